@@ -164,7 +164,7 @@ func TestSearchesDescribeTheirEncoding(t *testing.T) {
 		{size: "2", next: "Step", search: explorer.DepthFirst, want: "search order"},
 	} {
 		spec := must(tla.Load(writeEffects(t, "N == "+c.size+"; "+body+"Next == "+c.next, ""), c.load))
-		sys := tla.WithTimes(spec.System(), func() float64 { return 0.5 })
+		sys := spec.System()
 		r := must(explorer.CheckSystem(t.Context(), sys, explorer.Options{Workers: 1, Search: c.search}))
 		if got := strings.Join(r.Encoding, " "); !strings.Contains(got, c.want) {
 			t.Errorf("%+v: got %q", c, got)

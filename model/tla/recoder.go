@@ -2,7 +2,7 @@ package tla
 
 // This file decides when a search compiles its model to flat states, widens their layout,
 // or returns to the evaluator. The decisions never affect a result. The work of the evaluator, in the
-// unit of eval.Machine.Work, decides when to compile. Timed trials decide whether the code stays.
+// unit of eval.Machine.Work, decides when to compile, and whether the code stays.
 
 import (
 	"cmp"
@@ -22,20 +22,16 @@ const (
 	minBudget = 2 << 20
 	// budgetShare is the ratio of the expected work of the rest of the search to the budget.
 	budgetShare = 4
-	// trialShare is the ratio of the states that a search expands to those of a trial.
-	trialShare = 48
-	// reviewGrowth and retryGrowth are the factors by which a search grows before the next trial,
-	// after the compiled code has won or lost.
-	reviewGrowth, retryGrowth = 3, 16
+	// reviewGrowth is the factor by which a search grows before the next review, which visits reviewStates.
+	reviewGrowth, reviewStates = 3, 128
+	// residueShare is the least ratio of the evaluator's work alone to the work that is counted under
+	// compiled code, at which that code stays.
+	residueShare = 10
 	// minMeasured is the least work from which the cost of a state is estimated.
 	minMeasured = 1 << 19
 	// conversionWork is the work of converting one stored state.
 	conversionWork = 50
-	// largeLevel is the size of a level that is too large to risk on an untried Program.
-	largeLevel = 20_000
-	// longChain is the ratio of stored states to a level at which the same holds for their conversion.
-	longChain  = 20_000
-	tableBytes = 32 << 20 // for each worker
+	tableBytes     = 32 << 20 // for each worker
 )
 
 // recoder is the core.Recoder of one search.
@@ -49,17 +45,14 @@ type recoder struct {
 	refusal   string // why the search uses the original System
 	final     bool   // the search will not compile again
 
-	meter     *atomic.Int64 // the work of the original System
-	stopwatch stopwatch
-	frontier  uint64    // of the previous level
-	since     milestone // where the current measurement began
-	metered   milestone // of the original System, before the previous level
-	lost      int64     // the work of the original System since the encoding last changed
-	perState  int64     // the cost of a state to the original System
-	cost      int64     // of the last compilation
-	reviewAt  int64     // the expanded states at the next trial
-	lead      int64     // about how many times as fast the compiled code was; a lead makes trials rarer and shorter
-	wasSlower bool      // compiled code has lost a trial
+	meter    *atomic.Int64 // the work of the original System
+	frontier uint64        // of the previous level
+	since    milestone     // where the current measurement began
+	metered  milestone     // of the original System, before the previous level
+	lost     int64         // the work of the original System since the encoding last changed
+	perState int64         // the cost of a state to the original System
+	cost     int64         // of the last compilation
+	reviewAt int64         // the expanded states at the next review
 }
 
 // A milestone is the work of the original System after a search has expanded some states.
@@ -72,7 +65,7 @@ func (m milestone) perStateSince(start milestone) int64 {
 
 func (w *worker) newRecoder(original *core.System, r core.Reduction) core.Recoder {
 	start := milestone{work: w.meter.Load()}
-	return &recoder{spec: w.spec, original: original, reduction: r, meter: w.meter, stopwatch: wallTime, lead: 1, since: start, metered: start}
+	return &recoder{spec: w.spec, original: original, reduction: r, meter: w.meter, since: start, metered: start}
 }
 
 // Recode implements core.Recoder.
@@ -93,7 +86,7 @@ func (r *recoder) Recode(p core.Progress) *core.Recoding {
 	case previous == nil:
 		if r.perState > 0 && r.perState < 2*conversionWork {
 			r.refusal = "the evaluator does too little work per state to gain from them."
-		} else if budget >= max(minBudget, 2*r.cost) && now.states >= r.reviewAt {
+		} else if budget >= max(minBudget, 2*r.cost) {
 			r.compile(p, budget, budget/8)
 		}
 	case budget > r.cost && r.repaysWidening(p, budget*budgetShare, lostPerState):
@@ -178,7 +171,7 @@ func (r *recoder) compile(p core.Progress, budget, sampling int64) {
 		r.stop(firstLine(err))
 	case c != nil:
 		r.cost = c.program.Cost() + r.sampler.cost
-		r.adopt(p, c, budget*budgetShare)
+		r.adopt(p, c)
 	}
 }
 
@@ -197,62 +190,30 @@ func (r *recoder) newCompilation(layout *flat.Layout, maxWork int64) *compilatio
 	return &compilation{spec: r.spec, original: r.original, reduction: r.reduction, view: view, program: flat.Compile(r.spec.program, layout, o)}
 }
 
-// adopt makes c the current compilation, unless it fails a trial. It is given the work that the
-// original System would still need.
-func (r *recoder) adopt(p core.Progress, c *compilation, remaining int64) {
-	states, tolerance := int64(0), 2.0 // The tables of c are still empty.
-	if r.current == nil && (r.wasSlower || p.Frontier >= largeLevel || p.States/p.Frontier >= longChain) {
-		states = r.trialStates(p, remaining)
-	}
-	if r.wasSlower {
-		tolerance = 1
-	}
-	switch t := r.sampler.try(p, r.current, c, states); {
-	case t.differs:
+// adopt makes c the current compilation, unless its results differ from those of the evaluator.
+func (r *recoder) adopt(p core.Progress, c *compilation) {
+	t := r.sampler.try(p, r.current, c, 0)
+	if t.differs {
 		r.stop(resultsDiffer)
-	case t.relativeTime() > tolerance:
-		r.suspend(p)
-	default:
-		r.current, r.layouts, r.perState = c, r.layouts+1, cmp.Or(r.perState, t.work/max(1, t.states))
-		r.reviewAt = r.metered.states + max(1, r.cost/max(1, r.perState))
+		return
 	}
+	r.current, r.layouts, r.perState = c, r.layouts+1, cmp.Or(r.perState, t.work/max(1, t.states))
+	r.reviewAt = r.metered.states + max(1, r.cost/max(1, r.perState))
 }
 
 const resultsDiffer = "the compiled model gave other successors than the evaluator; please report this"
 
-// trialStates returns the number of states that a trial may visit. All workers wait for it.
-func (r *recoder) trialStates(p core.Progress, remaining int64) int64 {
-	return remaining / cmp.Or(r.perState, 1000) / trialShare / int64(max(1, p.Workers))
-}
-
-// review returns to the original System if that is faster by enough to repay the conversion.
-// It is given the work that the original System would still need.
+// review returns to the original System if a variable is not flat, and the compiled code leaves much of
+// the work to the evaluator. It is given the work that the original System would still need.
 func (r *recoder) review(p core.Progress, remaining int64) {
-	const noise, maxLead = 0.05, 3
-	states := r.trialStates(p, remaining) / (r.lead * r.lead)
-	if states < 2*minRounds {
-		return
-	}
-	t := r.sampler.try(p, r.current, r.current, states)
-	if ratio := t.relativeTime(); ratio > 0 {
-		if ratio > 1 && r.lead > 1 { // A short trial cannot overturn a lead.
-			t = r.sampler.try(p, r.current, r.current, r.trialStates(p, remaining))
-		}
-		r.lead = int64(min(max(1/ratio, 1), maxLead))
-	}
-	r.reviewAt = reviewGrowth * r.lead * r.metered.states
-	switch saved := (t.relativeTime() - 1 - noise) * float64(remaining); {
+	r.reviewAt = reviewGrowth * r.metered.states
+	switch t := r.sampler.try(p, r.current, r.current, reviewStates); {
 	case t.differs:
 		r.stop(resultsDiffer)
-	case saved > float64(conversionOf(p)) && (p.Fits == nil || p.Fits(r.original)):
-		r.suspend(p)
+	case len(r.current.program.Layout().WithHandles()) == 0 || residueShare*t.residue <= t.work:
+	case remaining > conversionOf(p) && (p.Fits == nil || p.Fits(r.original)):
+		r.stop("the compiled code left too much work to the evaluator")
 	}
-}
-
-// suspend returns to the original System until the search is much larger. Tables gain from a longer search.
-func (r *recoder) suspend(p core.Progress) {
-	r.stop("the evaluator is faster for this model")
-	r.final, r.wasSlower, r.reviewAt = false, true, retryGrowth*int64(p.States)
 }
 
 // stop returns to the original System for the rest of the search.

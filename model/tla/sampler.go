@@ -79,7 +79,7 @@ type effort struct {
 // effortWithin returns the effort for a search that can afford the given work. A larger sample
 // may save a compilation, so it can always take half the work of one.
 func (r *recoder) effortWithin(budget int64, p core.Progress) effort {
-	const stored, minSteps = 128, 500
+	const stored, minSteps = 2048, 500
 	var share int64
 	if r.current != nil {
 		share = r.current.program.Cost() / 2

@@ -1,36 +1,16 @@
 package tla
 
 // This file runs compiled code and the evaluator on the same states, and compares their results
-// and their times. The two take turns, so the speed and the load of the machine affect both alike.
+// and their counted work.
 
 import (
-	"math"
 	"slices"
-	"time"
 
 	"mc/internal/core"
 	"mc/model/tla/internal/eval"
 )
 
-const (
-	// A trial doubles the states of a turn, up to maxTurn, until both sides together take turnTime.
-	maxTurn  = 512
-	turnTime = time.Millisecond
-	// maxTrialTime limits a trial, during which the search cannot stop.
-	maxTrialTime = 400 * time.Millisecond
-	// minRounds is the number of rounds that a timing needs.
-	minRounds      = 4
-	comparedStates = 64
-)
-
-// A stopwatch returns the time of one turn of a trial. Tests replace it.
-type stopwatch func(compiled bool, turn func()) time.Duration
-
-func wallTime(_ bool, turn func()) time.Duration {
-	start := time.Now()
-	turn()
-	return time.Since(start)
-}
+const batchStates, comparedStates = 8, 64
 
 // A trial compares a compilation with the original System.
 type trial struct {
@@ -39,26 +19,8 @@ type trial struct {
 	original, compiled *visitor
 
 	differs      bool
-	ratios       []float64 // for each round, the time of the compiled code over that of the evaluator
-	elapsed      time.Duration
-	states, work int64 // of the evaluator
-}
-
-// relativeTime returns the time of the compiled code over that of the evaluator, or 0 if the trial
-// was too short. The first half of the rounds fills the caches, and the median ignores interruptions.
-func (t *trial) relativeTime() float64 {
-	if len(t.ratios) < minRounds {
-		return 0
-	}
-	later := slices.Sorted(slices.Values(t.ratios[len(t.ratios)/2:]))
-	return later[(len(later)-1)/2]
-}
-
-// isClear reports whether a trial can end after the given share of its states. A closer result needs more of them.
-func (t *trial) isClear(share float64) bool {
-	const minShare, evidence = 0.125, 0.07
-	ratio := t.relativeTime()
-	return ratio > 0 && share > min(minShare, ratio/4) && share*math.Abs(math.Log(ratio)) > evidence
+	states, work int64 // of the evaluator alone
+	residue      int64 // the work that is counted under the compiled code
 }
 
 // try visits about the given number of recent states with a candidate and with the original
@@ -76,51 +38,33 @@ func (s *sampler) try(p core.Progress, c, candidate *compilation, states int64) 
 	}
 	t := &trial{sampler: s, worker: w, original: s.newVisitor(s.evaluator), compiled: s.newVisitor(w.system())}
 	t.original.walks, t.compiled.walks = p.Planned > 0, p.Planned > 0
+	before := w.machine.Work()
 	// An error ends the trial. The search reports that error if it reaches it.
 	_ = eval.Catch(func() { t.run(p, s.reader(p, c), states) })
+	t.residue = w.machine.Work() - before
 	return t
 }
 
-// run visits adjacent states of the frontier, as the search is about to do.
+// run visits adjacent states of the frontier, as the search is about to do. It visits at least two batches.
 func (t *trial) run(p core.Progress, read func(rank uint64) eval.State, states int64) {
 	const minSpan = 512
 	hasMemory := t.worker.spec.program.Table().Allowance()
-	rank := p.States - min(p.States, max((p.Frontier+1)/2, min(p.Frontier, uint64(states)), minSpan))
-	for size := firstTurn(states); rank < p.States && hasMemory(); {
-		var times [2]time.Duration
-		// The side that goes first also creates the new values, so each does that once in a round.
-		for first := range 2 {
-			var batch []eval.State
-			for end := min(rank+size, p.States); rank < end; rank++ {
-				batch = append(batch, read(rank))
-			}
-			if len(batch) == 0 || !t.turns(batch, first, &times) {
-				return
-			}
+	rank := p.States - min(p.States, max((p.Frontier+1)/2, minSpan))
+	// The side that goes first also creates the new values, so the sides alternate.
+	for first := 0; rank < p.States && hasMemory() && t.states < max(states, 2*batchStates); first = 1 - first {
+		var batch []eval.State
+		for end := min(rank+batchStates, p.States); rank < end; rank++ {
+			batch = append(batch, read(rank))
 		}
-		if times[0] > 0 {
-			t.ratios = append(t.ratios, float64(times[1])/float64(times[0]))
-		}
-		if t.elapsed += times[0] + times[1]; times[0]+times[1] < 2*turnTime && size < maxTurn && int64(size)*8*minRounds < states {
-			size *= 2
-		}
-		if t.states >= states || t.elapsed > maxTrialTime || t.isClear(float64(t.states)/float64(states)) {
+		if !t.turns(batch, first) {
 			return
 		}
 	}
 }
 
-// firstTurn returns the states of the first turn. A trial of no states has one round, which only compares results.
-func firstTurn(states int64) uint64 {
-	if states == 0 {
-		return 8
-	}
-	return 1
-}
-
-// turns lets both sides visit a batch, and adds their times: the evaluator's at index 0.
+// turns lets both sides visit a batch. The evaluator is side 0.
 // It reports whether all evaluations succeeded with equal results.
-func (t *trial) turns(batch []eval.State, first int, times *[2]time.Duration) bool {
+func (t *trial) turns(batch []eval.State, first int) bool {
 	s, w := t.sampler, t.worker
 	var states [2][]core.Ptr
 	words := make([]uint64, len(batch)*w.words)
@@ -134,8 +78,8 @@ func (t *trial) turns(batch []eval.State, first int, times *[2]time.Duration) bo
 	limit := work() + 8*int64(len(batch))*s.recoder.perState + minBudget
 	t.compiled.system.SetInterrupt(func() bool { return work() > limit })
 	for _, side := range [2]int{first, 1 - first} {
-		v, before, ok := [2]*visitor{t.original, t.compiled}[side], s.rival.work(), false
-		if times[side] += s.recoder.stopwatch(side == 1, func() { ok = v.visitAll(states[side]) }); !ok {
+		v, before := [2]*visitor{t.original, t.compiled}[side], s.rival.work()
+		if !v.visitAll(states[side]) {
 			return false
 		}
 		if side == 0 {

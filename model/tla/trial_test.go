@@ -6,7 +6,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -15,24 +14,6 @@ import (
 	"mc/internal/core"
 	"mc/model/tla/internal/flat"
 )
-
-// WithTimes returns a System in whose trials compiled code takes the given multiple of the evaluator's time.
-func WithTimes(sys *core.System, ratio func() float64) *core.System {
-	return sys.Edit(func(sys *core.System) {
-		if newRecoder := sys.NewRecoder; newRecoder != nil {
-			sys.NewRecoder = func(original *core.System, reduction core.Reduction) core.Recoder {
-				r := newRecoder(original, reduction).(*recoder)
-				r.stopwatch = func(compiled bool, turn func()) time.Duration {
-					if turn(); compiled {
-						return time.Duration(ratio() * float64(time.Microsecond))
-					}
-					return time.Microsecond
-				}
-				return r
-			}
-		}
-	})
-}
 
 // loadCounters returns a model of 65,536 states, the last of which violates Inv.
 func loadCounters(t *testing.T, o Options) *Spec {
@@ -55,7 +36,7 @@ Inv == \E i \in 1..8 : f[i] < 3
 	return spec
 }
 
-func TestTimeDecidesOnlyTheEncoding(t *testing.T) {
+func TestCompilationChangesOnlyTheEncoding(t *testing.T) {
 	search := func(o explorer.Options) func(*core.System) (result, notes []string) {
 		return func(sys *core.System) (result, notes []string) {
 			r, err := explorer.CheckSystem(t.Context(), sys, o)
@@ -82,48 +63,10 @@ func TestTimeDecidesOnlyTheEncoding(t *testing.T) {
 		},
 	} {
 		want, _ := run(loadCounters(t, Options{NoCompile: true}).System())
-		for ratio, note := range map[float64]string{0.3: "was compiled", 1.02: "was compiled", 1.6: "evaluator is faster"} {
-			got, notes := run(WithTimes(loadCounters(t, Options{}).System(), func() float64 { return ratio }))
-			if diff := cmp.Diff(want, got); diff != "" || !strings.Contains(notes[0], note) {
-				t.Errorf("%s with the ratio %v: %q\n%s", name, ratio, notes, diff)
-			}
+		got, notes := run(loadCounters(t, Options{}).System())
+		if diff := cmp.Diff(want, got); diff != "" || !strings.Contains(notes[0], "was compiled") {
+			t.Errorf("%s: %q\n%s", name, notes, diff)
 		}
-	}
-}
-
-func TestReviews(t *testing.T) {
-	ratio, fits := 0.5, true
-	sys := WithTimes(loadCounters(t, Options{}).System(), func() float64 { return ratio })
-	r, current := sys.NewRecoder(sys, core.Exact).(*recoder), sys
-	r.perState = 1000
-	for _, step := range []struct {
-		name           string
-		states         uint64
-		ratio          float64
-		fits, compiled bool
-	}{
-		{"first compilation", 30_000, 0.5, true, true},
-		{"no memory for the evaluator's states", 100_000, 3, false, true},
-		{"no trial is due", 110_000, 3, true, true},
-		{"slower", 400_000, 3, true, false},
-		{"too early to try again", 800_000, 0.5, true, false},
-		{"faster in a longer search", 9_000_000, 0.5, true, true},
-	} {
-		p := oneInitialState(current)
-		ratio, fits = step.ratio, step.fits
-		p.States, p.Frontier, p.Workers, p.Fits = step.states, 10_000, 4, func(*core.System) bool { return fits }
-		if next := r.Recode(p); next != nil {
-			current = next.System
-		}
-		if compiled := current != sys; compiled != step.compiled {
-			t.Fatalf("%s: %s", step.name, r.Notes())
-		}
-	}
-}
-
-func TestTrialIgnoresColdCachesAndInterruptions(t *testing.T) {
-	if got := (&trial{ratios: []float64{9, 5, 3, 0.5, 40, 0.5}}).relativeTime(); got != 0.5 {
-		t.Errorf("got %v", got)
 	}
 }
 
@@ -136,5 +79,63 @@ func TestTrialFindsADifference(t *testing.T) {
 	r.sampler.evaluator.Properties[0].State = func(core.Ptr) error { return os.ErrInvalid }
 	if !r.sampler.try(p, nil, r.current, 0).differs {
 		t.Error("the trial accepted another value of the invariant")
+	}
+}
+
+// loadHistories returns a model whose histories are all new, so no table can save the work of an invariant over them.
+func loadHistories(t *testing.T, invariant string, o Options) *core.System {
+	base := filepath.Join(t.TempDir(), "History")
+	for extension, text := range map[string]string{".cfg": "INIT Init NEXT Next INVARIANT Inv", ".tla": `---- MODULE History ----
+EXTENDS Naturals, Sequences
+VARIABLE h
+Init == h = <<>>
+Next == \E x \in 1..2 : h' = Append(h, x)
+Inv == h # [i \in 1..15 |-> 2] /\ ` + invariant + "\n===="} {
+		if err := os.WriteFile(base+extension, []byte(text), 0o666); err != nil {
+			t.Fatal(err)
+		}
+	}
+	spec, err := Load(base+".tla", o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return spec.System()
+}
+
+const costlyInvariant = `\A i, j \in DOMAIN h : h[i] + h[j] + i < 99 + j`
+
+func TestReviewDropsCodeThatSavesLittleWork(t *testing.T) {
+	search := func(o Options) (result, notes string) {
+		sys := loadHistories(t, costlyInvariant, o)
+		r, err := explorer.CheckSystem(t.Context(), sys, explorer.Options{Workers: 1})
+		if err != nil || r.Properties[0].Path == nil {
+			t.Fatal(r, err)
+		}
+		return fmt.Sprint(r.States, r.Actions, len(r.Properties[0].Path.Steps)), strings.Join(r.Encoding, " ")
+	}
+	want, _ := search(Options{NoCompile: true})
+	got, notes := search(Options{})
+	if _, again := search(Options{}); got != want || again != notes || !strings.Contains(notes, "too much work") {
+		t.Errorf("got %s with the notes %q and %q, want %s", got, notes, again, want)
+	}
+}
+
+// cramped is a Recoder of a search that has no memory for the states of the evaluator.
+type cramped struct{ core.Recoder }
+
+func (c cramped) Recode(p core.Progress) *core.Recoding {
+	p.Fits = func(*core.System) bool { return false }
+	return c.Recoder.Recode(p)
+}
+
+func TestReviewKeepsCodeIfOtherStatesDoNotFit(t *testing.T) {
+	sys := loadHistories(t, costlyInvariant, Options{}).Edit(func(sys *core.System) {
+		if newRecoder := sys.NewRecoder; newRecoder != nil {
+			sys.NewRecoder = func(original *core.System, r core.Reduction) core.Recoder { return cramped{newRecoder(original, r)} }
+		}
+	})
+	r, err := explorer.CheckSystem(t.Context(), sys, explorer.Options{Workers: 1})
+	if err != nil || !strings.Contains(r.Encoding[0], "was compiled") {
+		t.Fatal(r, err)
 	}
 }
