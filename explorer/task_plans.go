@@ -107,7 +107,11 @@ func (r *sharded) takeFrontier(p *plan, made []*report) {
 func (r *sharded) planVisits(p *plan) (_ *plan, err error) {
 	r.visitors.first.Store(nil)
 	r.s.open = r.s.roster()
-	if each := r.each(p.Last().States(), r.rates[0]); r.packed != nil {
+	states := p.Last().States()
+	if each := r.each(states, r.rates[0]); r.packed != nil {
+		if r.local { // A few costly states can make the rate far too low, and each task leaves a report and files.
+			each = max(each, min(states/manyTasks, longTask))
+		}
 		p.Tasks = shards.CutLevel(p.Last().Parts, each)
 	} else {
 		p.Tasks, err = r.cut(shards.OfKind(r.state.Frontier, shards.Order), min(each, r.visitors.taskStates()))
@@ -247,3 +251,6 @@ const (
 	guessedVisitRate = 20_000
 	leastMeasured    = 50 * time.Millisecond
 )
+
+// A process that performs all tasks cuts packed states into more than manyTasks only if each has longTask states.
+const manyTasks, longTask = 64, 1 << 16
