@@ -13,6 +13,7 @@ package explorer
 import (
 	"bytes"
 	"errors"
+	"fmt"
 	"io/fs"
 	"runtime/debug"
 	"slices"
@@ -137,6 +138,8 @@ func (b *breadthFirst) recode() error {
 	next, err := b.askRecoder()
 	if next == nil || err != nil {
 		return err
+	} else if next.Err != nil {
+		return s.wrongEncoding(next.Err)
 	}
 	words, keyWords := next.System.Words(), s.keyWords(next.System)
 	if !b.set.Fits(words, keyWords) {
@@ -166,6 +169,11 @@ func (b *breadthFirst) recode() error {
 	}
 	b.applyLimits()
 	return nil
+}
+
+// wrongEncoding returns the error of a search for core.Recoding.Err.
+func (s *search) wrongEncoding(err error) error {
+	return fmt.Errorf("%w: %w", s.fault("the search may have missed states"), err)
 }
 
 // converter converts states to another encoding on behalf of one goroutine.

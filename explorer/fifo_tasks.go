@@ -161,7 +161,10 @@ func (t *visitTask) run(workers []*visitor) error {
 			return err
 		}
 		t.paused.Store(false)
-		t.recode(workers)
+		if err := t.recode(workers); err != nil {
+			t.dropModel()
+			return err
+		}
 		var wg sync.WaitGroup
 		for _, w := range workers {
 			wg.Go(w.run)

@@ -62,7 +62,7 @@ func (n *savedNotes) notes(m *core.System) []string {
 }
 
 // recode asks the Recoder for the encoding of the next visits. No worker may run.
-func (t *visitTask) recode(workers []*visitor) {
+func (t *visitTask) recode(workers []*visitor) error {
 	e := t.encoding
 	visited := e.visited.Load()
 	e.roundEnd = visited + max(leastRound, visited)
@@ -72,7 +72,7 @@ func (t *visitTask) recode(workers []*visitor) {
 		samples, frontier = append(samples, w.samples.states...), frontier+uint64(len(w.rest))
 	}
 	if e.recoder == nil || len(samples) == 0 || frontier == 0 || !t.expands {
-		return
+		return nil
 	}
 	encode := func(from, to core.Ptr) { t.model.Copy(to, from) }
 	if e.system != nil {
@@ -96,6 +96,8 @@ func (t *visitTask) recode(workers []*visitor) {
 	case err != nil: // The table of values is full.
 		e.recoder = nil
 	case next == nil:
+	case next.Err != nil:
+		return t.s.wrongEncoding(next.Err)
 	case next.System == t.model:
 		e.system = nil
 	default:
@@ -103,6 +105,7 @@ func (t *visitTask) recode(workers []*visitor) {
 			e.system, e.recoder = nil, nil
 		}
 	}
+	return nil
 }
 
 // sampleAhead reads evenly spaced runs of the states at some positions. The states of a level resemble

@@ -34,6 +34,8 @@ func (q *strictSearch) recode(n int) error {
 	next := r.recoder.Recode(p)
 	if next == nil {
 		return nil
+	} else if next.Err != nil {
+		return s.wrongEncoding(next.Err)
 	}
 	growth := 8 * states * uint64(next.System.Words()+s.keyWords(next.System))
 	if memory := s.stateMemory(); memory > 0 && q.bytes()+old.Bytes()+growth > memory {

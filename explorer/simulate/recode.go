@@ -28,6 +28,8 @@ func (s *simulation) recode() error {
 		State: func(rank uint64, to core.Ptr) { current.m.Copy(to, samples[rank%uint64(len(samples))].Ptr()) }})
 	if next == nil {
 		return nil
+	} else if next.Err != nil {
+		return next.Err
 	}
 	states, err := convert(next, current.starts.states...)
 	if err != nil {

@@ -7,7 +7,7 @@ import (
 	"errors"
 )
 
-// ErrRecoding reports that the original System does not confirm a counterexample, which a
+// ErrRecoding reports that the original System does not confirm a counterexample or a step, which a
 // search may have found in another encoding.
 var ErrRecoding = errors.New("the compiled model and the evaluator disagree, which is a bug in mc")
 
@@ -65,6 +65,10 @@ type Progress struct {
 
 // A Recoding is another encoding of the states of a model.
 type Recoding struct {
+	// Err replaces the other fields if the current encoding has proved wrong. The search may
+	// have missed states in it, and must end with this error.
+	Err error
+
 	// System has the same rules and properties as the original, in the same order. The
 	// size of a state and of its key can differ, so keys must be computed again.
 	System *System

@@ -92,7 +92,9 @@ func (r *recoder) Recode(p core.Progress) *core.Recoding {
 	case budget > r.cost && r.repaysWidening(p, budget*budgetShare, lostPerState):
 		r.compile(p, budget, min(budget/8, now.states*r.perState/128))
 	case now.states >= r.reviewAt:
-		r.review(p, budget*budgetShare)
+		if err := r.review(p, budget*budgetShare); err != nil {
+			return &core.Recoding{Err: err}
+		}
 	}
 	if r.current == previous {
 		return nil
@@ -194,26 +196,26 @@ func (r *recoder) newCompilation(layout *flat.Layout, maxWork int64) *compilatio
 func (r *recoder) adopt(p core.Progress, c *compilation) {
 	t := r.sampler.try(p, r.current, c, 0)
 	if t.differs {
-		r.stop(resultsDiffer)
+		r.stop("the compiled model gave other successors than the evaluator; please report this")
 		return
 	}
 	r.current, r.layouts, r.perState = c, r.layouts+1, cmp.Or(r.perState, t.work/max(1, t.states))
 	r.reviewAt = r.metered.states + max(1, r.cost/max(1, r.perState))
 }
 
-const resultsDiffer = "the compiled model gave other successors than the evaluator; please report this"
-
 // review returns to the original System if a variable is not flat, and the compiled code leaves much of
 // the work to the evaluator. It is given the work that the original System would still need.
-func (r *recoder) review(p core.Progress, remaining int64) {
+// It fails if the code, which the search has already used, gives other results than the evaluator.
+func (r *recoder) review(p core.Progress, remaining int64) error {
 	r.reviewAt = reviewGrowth * r.metered.states
 	switch t := r.sampler.try(p, r.current, r.current, reviewStates); {
 	case t.differs:
-		r.stop(resultsDiffer)
+		return core.ErrRecoding
 	case len(r.current.program.Layout().WithHandles()) == 0 || residueShare*t.residue <= t.work:
 	case remaining > conversionOf(p) && (p.Fits == nil || p.Fits(r.original)):
 		r.stop("the compiled code left too much work to the evaluator")
 	}
+	return nil
 }
 
 // stop returns to the original System for the rest of the search.

@@ -1,6 +1,7 @@
 package tla
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -79,6 +80,52 @@ func TestTrialFindsADifference(t *testing.T) {
 	r.sampler.evaluator.Properties[0].State = func(core.Ptr) error { return os.ErrInvalid }
 	if !r.sampler.try(p, nil, r.current, 0).differs {
 		t.Error("the trial accepted another value of the invariant")
+	}
+}
+
+// misled is a Recoder whose evaluator disagrees with the compiled code, once the search uses that code.
+type misled struct{ *recoder }
+
+func (m misled) Recode(p core.Progress) *core.Recoding {
+	if m.current != nil {
+		m.sampler.evaluator.Properties[0].State = func(core.Ptr) error { return os.ErrInvalid }
+		m.reviewAt, m.cost = 0, 1<<60 // Review the code in place of widening its layout.
+	}
+	return m.recoder.Recode(p)
+}
+
+func TestDifferenceInUsedCodeEndsTheSearch(t *testing.T) {
+	for name, run := range map[string]func(*core.System) error{
+		"search": func(sys *core.System) error {
+			_, err := explorer.CheckSystem(t.Context(), sys, explorer.Options{Workers: 1})
+			return err
+		},
+		"shards": func(sys *core.System) error {
+			run, err := explorer.NewShardsSystem(sys, t.TempDir(), explorer.Options{Workers: 1})
+			if err != nil {
+				return err
+			}
+			defer run.Close()
+			if err = run.Init(); err == nil {
+				_, err = run.Next(t.Context(), explorer.Inline{States: 1 << 30})
+			}
+			return err
+		},
+		"simulation": func(sys *core.System) error {
+			_, err := simulate.WalkSystem(t.Context(), sys, simulate.Options{Walks: 30_000, Depth: 20, Workers: 1})
+			return err
+		},
+	} {
+		sys := loadCounters(t, Options{}).System().Edit(func(sys *core.System) {
+			if newRecoder := sys.NewRecoder; newRecoder != nil {
+				sys.NewRecoder = func(original *core.System, r core.Reduction) core.Recoder {
+					return misled{newRecoder(original, r).(*recoder)}
+				}
+			}
+		})
+		if err := run(sys); !errors.Is(err, core.ErrRecoding) {
+			t.Errorf("%s: got %v", name, err)
+		}
 	}
 }
 
