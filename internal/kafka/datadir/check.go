@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"math"
 	"slices"
+
+	"mc/internal/kafka/kafkalog"
 )
 
 // Partition is the state of a partition at the end of the input.
@@ -53,6 +55,8 @@ type Result struct {
 	Early bool
 	// Compacted reports that compaction prevents a complete comparison.
 	Compacted bool
+	// Remote reports that a replica relies on tiered storage for its oldest records.
+	Remote bool
 }
 
 // copySkew is the uncertainty, in milliseconds, of the time of a copy.
@@ -63,7 +67,7 @@ type replica struct {
 	*folder
 	span                   // from the log start offset to the log end offset
 	highWatermark, cleaned int64
-	copied                 int64
+	logStart, copied       int64
 	runs                   []run
 	has                    spans // includes what compaction removed
 	assigned               bool
@@ -83,6 +87,12 @@ type checker struct {
 // Check examines and compares the replicas of a partition.
 func (d *Disks) Check(p Partition) Result {
 	c := &checker{Partition: p, complete: len(p.Replicas) > 0}
+	folders := d.folders[key{p.Topic, p.Index}]
+	if i := slices.IndexFunc(folders, func(f *folder) bool { return f.topicID != "" }); i >= 0 && p.TopicID == "" &&
+		slices.ContainsFunc(folders, func(f *folder) bool { return f.topicID != "" && f.topicID != folders[i].topicID }) {
+		return Result{Findings: []Finding{{Severity: Unknown, Broker: kafkalog.Unknown, Last: -1,
+			Text: "has this partition under a different topic ID, and the logs do not show which ID is current"}}}
+	}
 	c.load(d)
 	for _, r := range c.replicas {
 		if !r.assigned {
@@ -108,13 +118,9 @@ func (c *checker) load(d *Disks) {
 			continue
 		}
 		r := c.newReplica(f, k)
-		for _, dir := range d.dirs { // Only one of a broker's directories has the metadata log.
-			if f.copied == 0 && f.broker >= 0 && dir.broker == f.broker {
-				r.copied = max(r.copied, dir.copied)
-			}
-		}
+		r.copied = d.copied(f)
 		r.current = r.copied == 0 || r.copied >= c.Since[r.broker]
-		deleted = max(deleted, f.offsets[logStartFile][k])
+		deleted = max(deleted, r.logStart)
 		if slices.ContainsFunc(f.segments, func(s *segment) bool { return s.gaps > 0 && s.fault == "" }) {
 			gapped++
 			c.Partition.Compacted = c.Partition.Compacted || f.offsets[cleanerFile] == nil
@@ -122,7 +128,7 @@ func (c *checker) load(d *Disks) {
 	}
 	slices.SortFunc(c.replicas, func(a, b *replica) int { return cmp.Or(cmp.Compare(a.broker, b.broker), cmp.Compare(a.path, b.path)) })
 	// Gaps inside segments suggest compaction if every replica has them, or if the cleaner checkpoint is missing.
-	c.Partition.Compacted = c.Partition.Compacted || c.cleaned > 0 || gapped == len(c.replicas)
+	c.Partition.Compacted = c.Partition.Compacted || gapped == len(c.replicas)
 	for _, r := range c.replicas {
 		// The epoch cache shows a deletion before the checkpoint does, but a rebuilt cache also starts late.
 		r.base = max(r.base, deleted, min(r.epochStart, c.start))
@@ -153,9 +159,18 @@ func (c *checker) load(d *Disks) {
 func (c *checker) newReplica(f *folder, k key) *replica {
 	slices.SortStableFunc(f.segments, func(a, b *segment) int { return cmp.Compare(a.base, b.base) })
 	last := f.segments[len(f.segments)-1]
-	r := &replica{folder: f, span: span{f.segments[0].base, last.end}, copied: f.copied,
-		highWatermark: f.offsets[highWatermarkFile][k], cleaned: f.offsets[cleanerFile][k],
-		assigned: len(c.Replicas) == 0 || f.broker < 0 || slices.Contains(c.Replicas, f.broker)}
+	// A checkpoint beyond the end of the log can belong to an earlier topic, so it explains no gap.
+	inLog := func(file string) int64 {
+		if offset := f.offsets[file][k]; offset <= last.end {
+			return offset
+		}
+		return 0
+	}
+	highWatermark, checkpointed := f.offsets[highWatermarkFile][k]
+	r := &replica{folder: f, span: span{f.segments[0].base, last.end},
+		highWatermark: highWatermark, cleaned: inLog(cleanerFile), logStart: inLog(logStartFile),
+		assigned: len(c.Replicas) == 0 || f.broker < 0 || slices.Contains(c.Replicas, f.broker) || c.eligible(f.broker)}
+	c.Partition.Compacted = c.Partition.Compacted || f.offsets[cleanerFile][k] > 0
 	for i, s := range f.segments {
 		if i+1 < len(f.segments) {
 			s.faulty.end = min(s.faulty.end, f.segments[i+1].base)
@@ -169,8 +184,8 @@ func (c *checker) newReplica(f *folder, k key) *replica {
 	}
 	if f.broker < 0 {
 		c.report(Unknown, r, f.path, span{}, nil, "has a data directory without a readable "+nodeIDFile)
-	} else if c.Examined = append(c.Examined, f.broker); f.offsets[highWatermarkFile] == nil {
-		c.report(Unknown, r, f.name, span{}, nil, "has a data directory without a readable "+highWatermarkFile)
+	} else if c.Examined = append(c.Examined, f.broker); !checkpointed && r.end > 0 && r.assigned {
+		c.report(Unknown, r, f.name, span{}, nil, "has no "+highWatermarkFile+" that lists this partition")
 	}
 	c.replicas = append(c.replicas, r)
 	c.committed, c.cleaned = max(c.committed, r.highWatermark), max(c.cleaned, r.cleaned)
@@ -191,7 +206,7 @@ func (c *checker) report(severity Severity, r *replica, file string, s span, hol
 		s = span{}
 	}
 	if r.partial {
-		severity, text = Unknown, text+", but its archive is incomplete"
+		severity, text = Unknown, text+", but its copy is incomplete"
 	}
 	c.Findings = append(c.Findings, Finding{severity, r.broker, s.base, s.end - 1, holders, file, text})
 }
@@ -223,8 +238,10 @@ func (c *checker) lacks(r *replica, file string, s span, text string) {
 // checkStart looks for oldest segments that Kafka did not delete. Retention
 // moves the start of the epoch cache, and removing a file does not.
 func (c *checker) checkStart(r *replica) {
-	s := span{max(r.epochStart, r.offsets[logStartFile][key{c.Topic, c.Index}]), r.segments[0].base}
-	if holders, _ := c.holders(r, s); !s.empty() && !c.Tiered && (r.epochStart >= 0 || holders != nil) {
+	s := span{max(r.epochStart, r.logStart), r.segments[0].base}
+	if c.Tiered {
+		c.Remote = c.Remote || !s.empty()
+	} else if holders, _ := c.holders(r, s); !s.empty() && (r.epochStart >= 0 || holders != nil) {
 		c.report(Unknown, r, r.path, s, holders, fmt.Sprintf("has no segment for %v, and its checkpoints show no deletion of them", s))
 	}
 }
@@ -232,11 +249,7 @@ func (c *checker) checkStart(r *replica) {
 // unfinished reports whether the last segment of r ends in an unfinished write,
 // which log recovery removes. Kafka skips recovery after a clean shutdown.
 func (c *checker) unfinished(r *replica) bool {
-	torn, needed := r.segments[len(r.segments)-1].torn, r.highWatermark
-	if torn == garbled { // The broker counts the batch as part of its log.
-		needed = c.committed
-	}
-	return torn != noTear && (!r.stopped || r.end >= needed)
+	return r.segments[len(r.segments)-1].torn != noTear && (!r.stopped || r.end >= c.committed)
 }
 
 // checkSegments looks for damaged batches and gaps between the start and the end of r.
@@ -261,10 +274,14 @@ func (c *checker) checkSegments(r *replica) {
 		}
 		if next < s.end {
 			severity := AtRisk
-			if c.Partition.Compacted { // The cleaner may have merged the segments during the copy.
+			// The cleaner may have merged the segments during the copy. Only a copy can have two with one base offset.
+			if c.Partition.Compacted || next == s.base {
 				severity = Unknown
 			}
 			c.report(severity, r, s.file, span{next, s.end}, nil, fmt.Sprintf("has two segments for %v", span{next, s.end}))
+		}
+		if epoch := r.epochAt(s.end); len(s.runs) > 0 && next >= s.end && 0 <= epoch && epoch < s.runs[len(s.runs)-1].epoch {
+			c.report(AtRisk, r, s.file, span{}, nil, fmt.Sprintf("has a segment that ends with a higher leader epoch than the next one, which begins with epoch %d", epoch))
 		}
 		if s.gaps > maxGaps && s.lastGap > max(c.cleaned, r.base) {
 			c.report(Unknown, r, s.file, span{}, nil, fmt.Sprintf("has a segment with %d gaps, which no cleaner checkpoint covers", s.gaps))
@@ -321,23 +338,25 @@ func (r *replica) leastRecords(s span) (n int64) {
 	return n
 }
 
-// checkEnd requires every committed offset of a replica that can be elected. A
-// running broker also lacks the offsets that were committed after it was copied.
+// checkEnd requires every committed offset of a replica that can be elected. Any
+// other replica needs the offsets below its own high watermark, unless it crashed.
+// A running broker also lacks the offsets that were committed after it was copied.
+// Its files are not copied at one moment, so a later date does not rule that out.
 func (c *checker) checkEnd(r *replica) {
-	last := r.segments[len(r.segments)-1]
-	if !c.eligible(r.broker) || last.fault != "" && !c.unfinished(r) && last.faulty.base == last.end {
+	last, eligible := r.segments[len(r.segments)-1], c.eligible(r.broker)
+	if !eligible && !r.stopped && slices.ContainsFunc(c.replicas, r.copiedBefore) || last.fault != "" && !c.unfinished(r) && last.faulty.base == last.end {
 		return
 	}
 	torn := last.torn > padded
-	offline := c.Leader < 0 || r.broker != c.Leader && !slices.Contains(c.ISR, r.broker)
+	offline := eligible && (c.Leader < 0 || r.broker != c.Leader && !slices.Contains(c.ISR, r.broker))
 	var certain, possible int64
 	for _, o := range c.replicas {
 		ended := c.Ended[o.epochAt(r.end)] // when the first missing record's epoch ended
 		// A stopped broker can have restarted after a copy that has no date.
 		down := offline || r.stopped && (r.copied > 0 || o == r)
 		switch {
-		case o.highWatermark <= r.end:
-		case r.current && (down || o.copiedBefore(r) || ended > 0 && ended <= r.copied):
+		case o.highWatermark <= r.end || !eligible && o != r:
+		case r.current && (down || eligible && ended > 0 && ended <= r.copied):
 			certain = max(certain, o.highWatermark)
 		case r.current && r.copiedBefore(o) && r.copied >= c.Since[c.Leader] && !torn:
 			c.Early = true
@@ -348,6 +367,8 @@ func (c *checker) checkEnd(r *replica) {
 	severity, s, text := AtRisk, span{r.end, certain}, "can be elected, but its log ends before the committed %v"
 	if s.empty() {
 		severity, s.end, text = Unknown, possible, "lacks the committed %v, unless they arrived after its segments were copied"
+	} else if !eligible {
+		text = "stopped cleanly, but its log ends before the committed %v"
 	}
 	if text = fmt.Sprintf(text, s); torn {
 		text += "; " + last.fault
@@ -382,7 +403,7 @@ func (c *checker) checkAgreement(r *replica) {
 		if o == r {
 			continue
 		}
-		different, relabeled := compare(r.runs, o.runs, c.cleaned)
+		different, relabeled, common := compare(r.runs, o.runs, c.cleaned)
 		for n, s := range slices.Concat(different, relabeled) {
 			committed := s.within(span{0, o.highWatermark})
 			severity, subject := AtRisk, "records"
@@ -394,8 +415,7 @@ func (c *checker) checkAgreement(r *replica) {
 				severity = Unknown // The cleaner may be rewriting the batches.
 			case !committed.empty() && c.leads(r) && n < len(different):
 				severity, s = Lost, committed
-			case s.end < min(r.end, o.end): // The logs agree again, so no truncation repairs them.
-			case r.epochAt(s.base) == o.epochAt(s.base): // Truncation compares only the epochs.
+			case s.base < common: // No truncation repairs the difference.
 			case committed.empty() || s.base >= r.highWatermark && (early || !c.eligible(r.broker)):
 				continue
 			}

@@ -96,11 +96,16 @@ func TestCheck(t *testing.T) {
 		{"gap on the leader", "lost b1 10-19 [2 3]", func(c cluster, _ P) { c.put("1", 10) }},
 		{"gap in an old copy of the leader", "risk b1 10-19 [2 3]", func(c cluster, p P) { c.put("1", 10); p.Since = map[int32]int64{1: 200_000} }},
 		{"gap everywhere", "lost b1 10-19 []; lost b2 10-19 []; lost b3 10-19 []", func(c cluster, p P) { c.put("123", 10); p.Leader = -1 }},
-		{"gap in a removed replica", "", func(c cluster, p P) { c.put("3", 10); p.Replicas = []int32{1, 2} }},
+		{"gap in a removed replica", "", func(c cluster, p P) { c.put("3", 10); p.Replicas, p.ISR = []int32{1, 2}, []int32{1, 2} }},
+		{"gap in an ISR member that an older assignment lacks", "risk b3 10-19 [1 2]", func(c cluster, p P) { c.put("3", 10); p.Replicas = []int32{1, 2} }},
 		{"emptied segment", "risk b2 10-19 [1 3]", func(c cluster, _ P) { c["2/t-0/"+name(10)] = nil }},
 		{"wrong CRC", "risk b2 11-11 [1 3]", func(c cluster, _ P) { c.put("2", 10, flipped) }},
 		{"truncated older segment", "risk b2 11-19 [1 3]", func(c cluster, _ P) { c.put("2", 10, flipped[:100]) }},
 		{"overlapping segments", "risk b2 10-11 []", func(c cluster, _ P) { c.put("2", 0, batches(0, 12, 1)) }},
+		{"two copies of a segment", "unknown b1 10-19 []", func(c cluster, _ P) { c["1/t-0/"+name(10)+".gz"] = batches(10, 20, 1) }},
+		{"text in place of a segment", "unknown b1", func(c cluster, _ P) { c.put("1", 10, bytes.Repeat([]byte("text "), 20)) }},
+		{"one short message in an old format", "unknown b1", func(c cluster, _ P) { c.put("1", 10, patched(flipped[:40], 11, 28, 0, 0, 0, 0, 1)) }},
+		{"same lower epoch on all replicas", "risk b1; risk b2; risk b3", func(c cluster, _ P) { c.put("123", 10, batches(10, 20, 0)) }},
 		{"old format", "unknown b1", func(c cluster, _ P) { c.put("1", 10, patched(flipped, 16, 1)) }},
 
 		{"torn uncommitted batch", "", func(c cluster, _ P) { c.put("1", 20, batches(20, 31, 1)[:750]) }},
@@ -110,7 +115,21 @@ func TestCheck(t *testing.T) {
 			c.set("2", highWatermarkFile, 25)
 			c["2/time"] = []byte{90}
 		}},
-		{"torn batch after a crash", "", func(c cluster, p P) { c.put("2", 20, batches(20, 30, 1)[:690]); p.ISR = []int32{1, 3} }},
+		{"torn batch after a crash", "", func(c cluster, p P) {
+			c.put("2", 20, batches(20, 30, 1)[:690])
+			c["2/time"], p.ISR = []byte{90}, []int32{1, 3}
+		}},
+		{"wrong length on a running follower", "unknown b2 21-29 [1 3]", func(c cluster, p P) {
+			c.put("2", 20, patched(batches(20, 30, 1), 79, 1))
+			p.ISR = []int32{1, 3}
+		}},
+		{"wrong length above the high watermark after a clean stop", "risk b2 21-29 [1 3]", func(c cluster, p P) {
+			c.put("2", 20, patched(batches(20, 30, 1), 79, 1))
+			c.set("2", highWatermarkFile, 21)
+			c.stop("2")
+			p.ISR = []int32{1, 3}
+		}},
+		{"removed last segment after a clean stop", "risk b2 20-29 [1 3]", func(c cluster, p P) { c.put("2", 20); c.stop("2"); p.ISR = []int32{1, 3} }},
 		{"wrong last CRC after a clean stop", "risk b2 29-29 [1 3]", func(c cluster, p P) {
 			c.put("2", 20, patched(batches(20, 30, 1), 695, 0))
 			c.stop("2")
@@ -131,8 +150,8 @@ func TestCheck(t *testing.T) {
 		{"torn committed batch", "risk b2 29-29 [1 3]", func(c cluster, _ P) { c.put("2", 20, batches(20, 30, 1)[:690]); c.stop("2") }},
 		{"short stopped ISR member", "risk b2 25-29 [1 3]", func(c cluster, _ P) { c.put("2", 20, short); c.stop("2") }},
 		{"short ELR member", "risk b2 25-29 [1 3]", func(c cluster, p P) { c.put("2", 20, short); p.ISR, p.ELR = []int32{1}, []int32{2} }},
-		{"lagging follower", "", func(c cluster, p P) { c.put("2", 20, short); p.ISR = []int32{1, 3} }},
-		{"short later copy", "risk b2 25-29 [1 3]", func(c cluster, _ P) { c.put("2", 20, short); c["2/time"] = []byte{110} }},
+		{"lagging follower", "", func(c cluster, p P) { c.put("2", 20, short); c.set("2", highWatermarkFile, 25); p.ISR = []int32{1, 3} }},
+		{"segments copied before the metadata log", "unknown b2 25-29 [1 3]", func(c cluster, _ P) { c.put("2", 20, short); c["2/time"] = []byte{110} }},
 		{"short simultaneous copy", "unknown b2 25-29 [1 3]", func(c cluster, _ P) { c.put("2", 20, short); c.set("2", highWatermarkFile, 25) }},
 		{"short earlier copy", "", func(c cluster, _ P) {
 			c.put("2", 20, short)
@@ -141,8 +160,8 @@ func TestCheck(t *testing.T) {
 		}},
 		{"below its own high watermark", "unknown b2 25-29 [1 3]", func(c cluster, _ P) { c.put("2", 20, short); c["2/time"] = []byte{90} }},
 		{"short after the epoch ended", "risk b2 25-29 [1 3]", func(c cluster, p P) { c.put("2", 20, short); p.Ended = map[int32]int64{1: 50_000} }},
-		{"all short and stopped", "lost b3 25-29 []", func(c cluster, p P) { c.put("123", 20, short); c.stop("123"); p.Leader, p.ISR = -1, nil }},
-		{"all short after a crash", "unknown b3 25-29 []", func(c cluster, p P) { c.put("123", 20, short); p.Leader, p.ISR = -1, nil }},
+		{"all short and stopped", "lost b3 25-29 []; risk b1 25-29 []; risk b2 25-29 []; risk b3 25-29 []", func(c cluster, p P) { c.put("123", 20, short); c.stop("123"); p.Leader, p.ISR = -1, nil }},
+		{"all short after a crash", "unknown b1 25-29 []; unknown b2 25-29 []; unknown b3 25-29 []; unknown b3 25-29 []", func(c cluster, p P) { c.put("123", 20, short); p.Leader, p.ISR = -1, nil }},
 
 		{"uncommitted tail that a producer sent again", "", func(c cluster, p P) {
 			c.put("13", 20, short, batches(25, 30, 2))
@@ -151,6 +170,18 @@ func TestCheck(t *testing.T) {
 		}},
 		{"divergent uncommitted tail", "", func(c cluster, p P) {
 			c.put("13", 20, short, batch(25, 30, 2, "new"))
+			c.set("2", highWatermarkFile, 25)
+			p.ISR = []int32{1, 3}
+		}},
+		{"uncommitted tail that a producer partly sent again", "", func(c cluster, p P) {
+			c.put("13", 20, short, batches(25, 26, 2), batch(26, 30, 2, "new"))
+			c.set("2", highWatermarkFile, 25)
+			p.ISR = []int32{1, 3}
+		}},
+		{"uncommitted tail beside a compacted log", "", func(c cluster, p P) {
+			c.put("13", 20, short, batch(25, 26, 2, "new"), batch(28, 30, 2, "new"))
+			c.put("13", 30, batches(30, 31, 2))
+			c.set("13", cleanerFile, 30)
 			c.set("2", highWatermarkFile, 25)
 			p.ISR = []int32{1, 3}
 		}},
@@ -180,6 +211,8 @@ func TestCheck(t *testing.T) {
 		{"deleted records", "", func(c cluster, _ P) { c.put("2", 10); c.set("1", logStartFile, 22) }},
 		{"wrong CRC in deleted records", "risk b1", func(c cluster, _ P) { c.put("1", 10, flipped); c.set("1", logStartFile, 15) }},
 		{"retention during the copy", "unknown b1 10-19 [2 3]", func(c cluster, _ P) { c.put("1", 10); c["1/t-0/"+epochFile] = []byte("0\n1\n1 20\n") }},
+		{"log start offset beyond the log", "lost b1 10-19 [2 3]", func(c cluster, _ P) { c.put("1", 10); c.set("3", logStartFile, 500) }},
+		{"cleaner checkpoint beyond the log", "unknown b2 10-19 [1 3]", func(c cluster, _ P) { c.put("2", 10); c.set("2", cleanerFile, 500) }},
 		{"removed oldest segment", "unknown b2 0-9 [1 3]", func(c cluster, _ P) { c.put("2", 0) }},
 		{"gap before a rebuilt epoch cache", "risk b2 10-19 [1 3]", func(c cluster, _ P) { c.put("2", 10); c["2/t-0/"+epochFile] = []byte("0\n1\n1 25\n") }},
 		{"compaction", "", func(c cluster, _ P) { c.put("1", 0, batch(19, 20, 1, "")); c.put("1", 10); c.set("1", cleanerFile, 20) }},
@@ -210,11 +243,17 @@ func TestCheck(t *testing.T) {
 		{"earlier topic", "unknown b2", func(c cluster, p P) {
 			c["2/t-0/"+topicIDFile], p.TopicID = []byte("topic_id: LgKreX97TUi89FkbmolNGA"), "AgKreX97TUi89FkbmolNGA"
 		}},
+		{"two topics and no current id", "unknown b-2", func(c cluster, _ P) {
+			c.write("13", "t-0/"+topicIDFile, []byte("topic_id: LgKreX97TUi89FkbmolNGA"))
+			c.write("2", "t-0/"+topicIDFile, []byte("topic_id: AgKreX97TUi89FkbmolNGA"))
+			c.put("2", 0, batch(0, 10, 1, "old"))
+		}},
 		{"deleted folder", "", func(c cluster, _ P) { c["2/t-0.c2a129f7-delete/"+name(10)] = flipped }},
 		{"future and stray folders", "", func(c cluster, _ P) {
 			c["2/t-0.c2a129f7-future/"+name(0)], c["2/t-0.c2a129f7-stray/"+name(10)] = three, flipped
 		}},
 		{"no checkpoint", "unknown b2", func(c cluster, _ P) { c.write("2", highWatermarkFile, nil) }},
+		{"empty checkpoint", "unknown b2", func(c cluster, _ P) { c.write("2", highWatermarkFile, []byte{}) }},
 		{"no broker id", "unknown b-2", func(c cluster, _ P) { c.write("2", nodeIDFile, nil) }},
 	} {
 		c, p := healthy(), state()
@@ -264,7 +303,7 @@ func TestComparisonOfLongLogs(t *testing.T) {
 				}
 			}
 		}
-		got, relabeled := compare(runs[0], runs[1], 0)
+		got, relabeled, _ := compare(runs[0], runs[1], 0)
 		if _, missed := got.split(want); missed != nil || relabeled != nil || want.empty() != (got == nil) || got != nil && got[0].end-got[0].base > 600 {
 			t.Fatalf("got %v and %v, want %v", got, relabeled, want)
 		}

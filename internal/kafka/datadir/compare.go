@@ -5,7 +5,10 @@ package datadir
 // compares the content from the offset from on, between the run boundaries that
 // the replicas share. Elsewhere it compares only the epochs, and the
 // boundaries of the runs' last batches, which compaction preserves.
-func compare(a, b []run, from int64) (different, relabeled spans) {
+//
+// The last offset to which both replicas give the same epoch precedes common.
+// A follower truncates by epochs, so it keeps every difference before common.
+func compare(a, b []run, from int64) (different, relabeled spans, common int64) {
 	var byEpoch, same, bySum []span
 	// The sums cover the runs since the common boundary start, unless start is -1.
 	start, sumA, sumB := int64(-1), uint64(0), uint64(0)
@@ -15,6 +18,8 @@ func compare(a, b []run, from int64) (different, relabeled spans) {
 		if both := x.within(y.span); !both.empty() {
 			if x.epoch != y.epoch {
 				byEpoch = append(byEpoch, both)
+			} else {
+				common = both.end
 			}
 			switch {
 			case x.sparse || y.sparse || both.base < from:
@@ -57,7 +62,7 @@ func compare(a, b []run, from int64) (different, relabeled spans) {
 			different = append(different, s)
 		}
 	}
-	return union(different), relabeled
+	return union(different), relabeled, common
 }
 
 // splits reports whether r ends inside the last batch of o.

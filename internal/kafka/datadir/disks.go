@@ -14,6 +14,7 @@ import (
 	"math"
 	"path"
 	"regexp"
+	"slices"
 	"strconv"
 
 	"mc/internal/kafka/kafkalog"
@@ -127,8 +128,8 @@ func (d *Disks) AddSegment(name string, r io.Reader) error {
 	return s.read(r)
 }
 
-// MarkPartial notes that a segment comes from an archive that was not read to
-// its end. A file that its folder lacks may then exist on the broker.
+// MarkPartial notes that the folder of the named file was not read completely.
+// A segment that the folder lacks may then exist on the broker.
 func (d *Disks) MarkPartial(name string) { d.folderOf(name).partial = true }
 
 // AddText reads a file for which Describes is true.
@@ -162,6 +163,22 @@ func (d *Disks) AddText(name string, text []byte) error {
 
 // Empty reports whether the input has no segment of any partition.
 func (d *Disks) Empty() bool { return d.Segments == 0 && !d.Skipped }
+
+// Dated reports whether a replica of the partition was copied with its broker's metadata log.
+func (d *Disks) Dated(topic string, index int32) bool {
+	return slices.ContainsFunc(d.folders[key{topic, index}], func(f *folder) bool { return d.copied(f) > 0 })
+}
+
+// copied returns the time at which a folder was copied, or 0.
+func (d *Disks) copied(f *folder) int64 {
+	at := f.copied
+	for _, dir := range d.dirs { // Only one of a broker's directories has the metadata log.
+		if f.copied == 0 && f.broker >= 0 && dir.broker == f.broker {
+			at = max(at, dir.copied)
+		}
+	}
+	return at
+}
 
 // AddMetadataTime notes the time, in Unix milliseconds, of the last record in a
 // file of the metadata log. A running broker appends a record twice a second,

@@ -37,6 +37,8 @@ const (
 	maxRuns    = 10_000
 )
 
+const otherFormat = "has format version %d, and mc reads only version 2"
+
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
 // run summarizes consecutive intact batches of one leader epoch.
@@ -122,7 +124,11 @@ func (s *segment) read(r io.Reader) error {
 				have, window = have+n, window[n:]
 			}
 			if have < headerSize {
-				s.fail(position, truncated, "is truncated: the file ends after %d of the %d bytes of its header", have, headerSize)
+				if position == 0 && have > magicAt && h[magicAt] < 2 && !isZero(h[:have]) { // The older formats have shorter headers.
+					s.giveUp(position, otherFormat, h[magicAt])
+				} else {
+					s.fail(position, truncated, "is truncated: the file ends after %d of the %d bytes of its header", have, headerSize)
+				}
 				break
 			}
 		}
@@ -214,10 +220,10 @@ func isZero(b []byte) bool { return bytes.Count(b, []byte{0}) == len(b) }
 // checkHeader reports whether reading can continue with a batch of that size and format.
 func (s *segment) checkHeader(position, size int64, magic byte) bool {
 	switch {
-	case size > maxBatchSize:
+	case size > maxBatchSize && (magic == 2 || position > 0): // A file in another format has no length field here.
 		s.fail(position, noTear, "is oversized: it declares %d bytes, and the limit is 1 GiB", size)
 	case magic != 2:
-		s.giveUp(position, "has format version %d, and mc reads only version 2", magic)
+		s.giveUp(position, otherFormat, magic)
 	case size < headerSize:
 		s.fail(position, noTear, "is too short: it declares %d bytes, and its header alone has %d", size, headerSize)
 	case len(s.runs) >= maxRuns:

@@ -38,7 +38,8 @@ func (in *input) segment(f *logbundle.File, r io.Reader) (handled bool, err erro
 	return true, err
 }
 
-// markPartialDisks finds the segments of the archives that were not read to their end.
+// markPartialDisks finds the folders that may have more segments than were read. Those
+// have another file that is unreadable, or belong to an archive that has one.
 func (in *input) markPartialDisks(files []*logbundle.File) {
 	broken := map[string]bool{}
 	for _, f := range files {
@@ -47,10 +48,8 @@ func (in *input) markPartialDisks(files []*logbundle.File) {
 		}
 	}
 	for _, f := range files {
-		if f.Archived && broken[f.Path] {
-			if topic, _, ok := datadir.IsSegment(f.Name); ok && topic != "" {
-				in.disks.MarkPartial(f.Name)
-			}
+		if topic, _, ok := datadir.IsSegment(f.Name); topic != "" && broken[f.Path] && ok == f.Archived {
+			in.disks.MarkPartial(f.Name)
 		}
 	}
 }
@@ -73,8 +72,8 @@ type failingReader struct{ err error }
 
 func (r failingReader) Read([]byte) (int, error) { return 0, r.err }
 
-// finalState returns the last state of a partition. It prefers the metadata log,
-// which is as old as the disks, to the text logs.
+// finalState returns the last state of a partition. It prefers the metadata log to the
+// text logs if it is as old as the disks, or if the text logs show no later state.
 func (r *Report) finalState(p *Partition, history []*Event) datadir.Partition {
 	policy, _ := r.Setting(p.Topic, "cleanup.policy")
 	standard, _ := r.Setting(p.Topic, "log.cleanup.policy")
@@ -82,6 +81,9 @@ func (r *Report) finalState(p *Partition, history []*Event) datadir.Partition {
 	s := datadir.Partition{Topic: p.Topic, Index: p.Index, Leader: unknown, Replicas: p.Replicas, Since: map[int32]int64{}, Ended: map[int32]int64{},
 		Compacted: strings.Contains(cmp.Or(policy, standard), "compact"), Tiered: strings.EqualFold(tiered, "true")}
 	metadata := slices.ContainsFunc(history, func(e *Event) bool { return e.Metadata && e.ISR != nil })
+	if metadata && !r.in.disks.Dated(p.Topic, p.Index) {
+		metadata = lastPartitionEpoch(history, true) >= lastPartitionEpoch(history, false)
+	}
 	history = slices.DeleteFunc(slices.Clone(history), func(e *Event) bool { return e.Metadata != metadata || e.mayBeReplayed() })
 	slices.SortStableFunc(history, byTime)
 	for _, e := range history {
@@ -111,6 +113,16 @@ func (r *Report) finalState(p *Partition, history []*Event) datadir.Partition {
 		}
 	}
 	return s
+}
+
+// lastPartitionEpoch returns the highest partition epoch in the metadata log or in the text logs.
+func lastPartitionEpoch(history []*Event, metadata bool) (epoch int32) {
+	for _, e := range history {
+		if e.Metadata == metadata {
+			epoch = max(epoch, e.PartitionEpoch)
+		}
+	}
+	return epoch
 }
 
 // checkDisks adds the findings of the data directories to p. It reports whether
@@ -188,7 +200,7 @@ func (r *Report) describeDisks() {
 	}
 	r.Caveats = append(r.Caveats, assumption)
 	var absent []int32
-	early, compacted := 0, 0
+	early, compacted, remote := 0, 0, 0
 	for _, p := range r.Partitions {
 		for _, id := range p.Replicas {
 			if !slices.Contains(p.disks.Examined, id) && !slices.Contains(absent, id) {
@@ -201,6 +213,9 @@ func (r *Report) describeDisks() {
 		if p.disks.Compacted {
 			compacted++
 		}
+		if p.disks.Remote {
+			remote++
+		}
 	}
 	r.Caveats = append(r.Caveats, fmt.Sprintf("mc examined %s. Replicas that agree do not prove that nothing was lost, because all of them may have truncated the same records.", wording.Count(r.in.disks.Segments, "segment")))
 	if slices.Sort(absent); absent != nil {
@@ -211,5 +226,8 @@ func (r *Report) describeDisks() {
 	}
 	if compacted > 0 {
 		r.Caveats = append(r.Caveats, fmt.Sprintf("In %s, compaction has removed records. mc does not read keys, so it can mistake a lost record for a compacted one.", wording.Count(compacted, "partition")))
+	}
+	if remote > 0 {
+		r.Caveats = append(r.Caveats, fmt.Sprintf("In %s, mc assumes that tiered storage has the oldest records.", wording.Count(remote, "partition")))
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"archive/tar"
 	"bytes"
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"io"
 	"io/fs"
@@ -136,6 +137,20 @@ func TestIncompleteDisks(t *testing.T) {
 		t.Errorf("a complete archive without the segment gave %v", verdict(files))
 	}
 
+	// A segment that mc cannot read is not a missing one.
+	archive.Reset()
+	w = tar.NewWriter(&archive)
+	if err := errors.Join(w.AddFS(rest), w.WriteHeader(&tar.Header{Name: segment, Typeflag: tar.TypeLink, Linkname: "other"}), w.Close()); err != nil {
+		t.Fatal(err)
+	}
+	if files["data2.tar"].Data = archive.Bytes(); verdict(files) != Unknown {
+		t.Errorf("a hard link in place of the segment gave %v", verdict(files))
+	}
+	files = without(segment)
+	if files[segment+".xz"] = (&fstest.MapFile{Data: []byte("\xfd7zXZ\x00")}); verdict(files) != Unknown {
+		t.Errorf("a segment that is compressed with xz gave %v", verdict(files))
+	}
+
 	files = without("disks/")
 	files["controller-9/00000000000000000000.log"] = all["1-healthy/disks/data9/__cluster_metadata-0/00000000000000000000.log"]
 	if got, r := uncleared(t, files, "."); got != "0 unknown" || !r.Metadata {
@@ -147,5 +162,20 @@ func TestIncompleteDisks(t *testing.T) {
 	}
 	if len(batches) == 0 {
 		t.Error("no NoOpRecord of a real metadata log was recognized")
+	}
+}
+
+// A metadata dump can be older than the disks, and lack a replica that has since been added.
+func TestTextLogsReplaceOlderMetadata(t *testing.T) {
+	change := func(metadata bool, epoch int32, isr ...int32) *Event {
+		e := &Event{Event: kafkalog.NewEvent(kafkalog.ISRUpdated), Metadata: metadata, at: int64(epoch), stream: &stream{}}
+		e.PartitionEpoch, e.ISR, e.Replicas = epoch, isr, isr
+		return e
+	}
+	r, p := &Report{in: newInput(Options{})}, &Partition{Topic: "t", Replicas: []int32{1, 3}}
+	for dumped, want := range map[int32][]int32{4: {1, 3}, 6: {1, 2}} {
+		if s := r.finalState(p, []*Event{change(true, dumped, 1, 2), change(false, 5, 1, 3)}); !slices.Equal(s.ISR, want) || !slices.Equal(s.Replicas, want) {
+			t.Errorf("a dump of partition epoch %d gave %+v", dumped, s)
+		}
 	}
 }

@@ -62,7 +62,7 @@ func (r *reader) tar(at location, in *bufio.Reader, m *meter) error {
 			archive = tar.NewReader(in)
 		case err != nil && err != tar.ErrInsecurePath:
 			return damaged(err)
-		case h.Typeflag == tar.TypeSymlink:
+		case h.Typeflag == tar.TypeSymlink, h.Typeflag == tar.TypeLink && namedLikeSegment(h.Name):
 			links.add(at, h.Name, h.Linkname)
 		case h.Typeflag == tar.TypeReg, h.Typeflag == tar.TypeGNUSparse, h.Typeflag == tar.TypeCont:
 			member := at.member(h.Name)
@@ -138,7 +138,8 @@ func (r *reader) streamedZip(at location, in io.Reader) error {
 	return err
 }
 
-// archiveLinks finds the symbolic links to logs that an archive does not contain.
+// archiveLinks finds the symbolic links to logs that an archive does not contain, and
+// all links to segments, because the name of a segment gives its meaning.
 type archiveLinks struct {
 	first   int // index of the archive's first file
 	links   []location
@@ -146,7 +147,7 @@ type archiveLinks struct {
 }
 
 func (a *archiveLinks) add(archive location, name, target string) {
-	if !namedLikeLog(name) || len(a.links) >= MaxFiles {
+	if !namedLikeLog(name) && !namedLikeSegment(name) || len(a.links) >= MaxFiles {
 		return
 	}
 	if !path.IsAbs(target) {
@@ -167,7 +168,9 @@ func (a *archiveLinks) reportMissing(r *reader) {
 		}
 	}
 	for i, link := range a.links {
-		if !present[a.targets[i]] {
+		if namedLikeSegment(link.name) {
+			r.skip(link, errSegmentLink)
+		} else if !present[a.targets[i]] {
 			r.skip(link, errLink)
 		}
 	}

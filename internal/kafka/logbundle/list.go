@@ -25,8 +25,9 @@ func unreadable(at location, err error) input {
 }
 
 var (
-	errLink    = errors.New("the target of the symbolic link is missing; copy the target instead")
-	errSpecial = errors.New("the path is a device, pipe or socket; save the log to a file")
+	errLink        = errors.New("the target of the symbolic link is missing; copy the target instead")
+	errSegmentLink = errors.New("the archive has only a link to the segment; extract the archive")
+	errSpecial     = errors.New("the path is a device, pipe or socket; save the log to a file")
 )
 
 // lister finds each file once, however many paths and links lead to it.
@@ -111,7 +112,7 @@ func (l *lister) follow(at location) error {
 		err = errSpecial
 	}
 	if err != nil {
-		if namedLikeLog(at.name) {
+		if namedLikeLog(at.name) || namedLikeSegment(at.name) {
 			l.inputs = append(l.inputs, unreadable(at, err))
 		}
 		return nil
@@ -160,6 +161,12 @@ func (at location) join(member string) string {
 		return member
 	}
 	return path.Join(at.name, member)
+}
+
+// namedLikeSegment reports whether a file has the name of a data segment.
+func namedLikeSegment(name string) bool {
+	base := path.Base(name)
+	return span([]byte(base), digit) == 20 && base[20:] == ".log"
 }
 
 // namedLikeLog decides whether a file without readable content counts as missing

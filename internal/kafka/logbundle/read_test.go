@@ -120,6 +120,7 @@ func TestFormats(t *testing.T) {
 		"library":          {tarOf("a.jar", zipOf("a", logFile)), "a.jar binary 0"},
 		"macOS attributes": {tarOf("._s.log", "\x00\x05\x16\x07"), "._s.log binary 0"},
 		"zeroed log":       {tarOf("s.log.1", "\x00\x00\x00\x00"), "s.log.1 binary 0 error"},
+		"segment link":     {tarOf("s", logFile, "t-0/00000000000000000007.log", "-> ../s"), "s log 1; t-0/00000000000000000007.log skipped 0 error"},
 		"links":            {tarOf("a/logs", "-> ../b", "b/s", logFile, "c/s.log", "-> /x", "java", "-> /y"), "b/s log 1; c/s.log skipped 0 error"},
 	} {
 		t.Run(name, func(t *testing.T) {
