@@ -316,7 +316,8 @@ func (c *checker) checkCleaned(r *replica, s *segment, gap span) {
 	}
 	for _, o := range c.replicas {
 		// The keys below o.cleaned are distinct, so each later offset replaces at most one record.
-		if o.leastRecords(gap.within(span{0, o.cleaned})) > c.cleaned-o.cleaned {
+		both := span{max(r.base, o.base), min(r.end, o.cleaned)}
+		if inGap := o.leastRecords(gap.within(both)); inGap > 0 && max(inGap, o.leastRecords(both)-r.mostRecords(both)) > c.cleaned-o.cleaned {
 			c.report(Unknown, r, s.file, gap, []int32{o.broker}, fmt.Sprintf("has no record at %v, although compaction kept some on another replica", gap))
 			return
 		}
@@ -334,6 +335,17 @@ func (r *replica) leastRecords(s span) (n int64) {
 			break
 		}
 		n += max(0, x.records-(both.base-x.base)-(x.end-both.end))
+	}
+	return n
+}
+
+// mostRecords returns an upper bound on the number of records that r has in s.
+func (r *replica) mostRecords(s span) (n int64) {
+	for _, x := range r.runsFrom(s.base) {
+		if x.base >= s.end {
+			break
+		}
+		n += x.records
 	}
 	return n
 }

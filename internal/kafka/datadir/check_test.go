@@ -230,6 +230,12 @@ func TestCheck(t *testing.T) {
 			c.set("13", cleanerFile, 20)
 			c.set("2", cleanerFile, 30)
 		}},
+		{"segment that further compaction would explain, had it removed nothing else", "unknown b2 10-19 [1]", func(c cluster, _ P) {
+			c.put("2", 0, batches(5, 10, 1))
+			c.put("2", 10)
+			c.set("13", cleanerFile, 20)
+			c.set("2", cleanerFile, 30)
+		}},
 		{"removed compacted segment inside a longer run", "unknown b2 10-19 [1]", func(c cluster, _ P) {
 			c.put("13", 0, batches(0, 5000, 1))
 			c.put("123", 10)
