@@ -5,7 +5,6 @@ package mctest
 import (
 	"fmt"
 	"reflect"
-	"runtime"
 	"strings"
 	"testing"
 
@@ -101,15 +100,11 @@ type implementation struct {
 	read   func() any
 	view   reflect.Type         // of the results of read
 	whole  func(core.State) any // set if view is the model's own state type
-	source []place              // where the names of the actions may be, the likeliest place first
+	source *source              // of apply
 }
 
 func implementationOf[V any](apply func(Step) error, read func() V) implementation {
-	entry := reflect.ValueOf(apply).Pointer()
-	file, line := runtime.FuncForPC(entry).FileLine(entry)
-	_, caller, _, _ := runtime.Caller(2) // A method value has no file of its own.
-	return implementation{apply: apply, read: func() any { return read() }, view: reflect.TypeFor[V](),
-		source: []place{{file, line}, {file, 0}, {caller, 0}}}
+	return implementation{apply: apply, read: func() any { return read() }, view: reflect.TypeFor[V](), source: sourceOf(apply)}
 }
 
 // comparison treats nil as empty, and includes the unexported fields of a Go model's state.

@@ -7,14 +7,8 @@ package mctest
 // A driver therefore cannot be asked which names it knows, and its source code has to tell.
 
 import (
-	"go/ast"
-	"go/parser"
-	"go/token"
 	"hash/maphash"
-	"os"
-	"path/filepath"
 	"slices"
-	"strconv"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -37,7 +31,7 @@ func searchByName(t *testing.T, sys *core.System, impl implementation, o *option
 		return search(impl, false)
 	}
 	inner, outer := distinctNames(m)
-	hasInner, hasOuter := mentions(impl.source, inner, outer)
+	hasInner, hasOuter := impl.source.mentions(inner, outer)
 	d, failed, err := search(impl, hasOuter && !hasInner)
 	if hasInner != hasOuter || failed == nil && err == nil {
 		return d, failed, err
@@ -114,56 +108,4 @@ func (d *driver) grouped() string {
 		return ""
 	}
 	return "The action " + d.model.Groups() + ". The driver does not know these inner actions, so a wrong or missing one can pass; handle each of them by name."
-}
-
-// A place is the line of a Go function, or a whole file if the line is 0.
-type place struct {
-	file string
-	line int
-}
-
-// packageDir is the directory in which go test starts a test, before any call of Chdir.
-var packageDir, _ = os.Getwd()
-
-// mentions reports which of two lists have a name that is a string literal in the first of the places that has any.
-func mentions(places []place, inner, outer []string) (hasInner, hasOuter bool) {
-	for _, p := range places {
-		for _, text := range p.literals() {
-			hasInner, hasOuter = hasInner || slices.Contains(inner, text), hasOuter || slices.Contains(outer, text)
-		}
-		if hasInner || hasOuter {
-			break
-		}
-	}
-	return hasInner, hasOuter
-}
-
-// literals returns the string literals of a place, or nil if its file is not available.
-func (p place) literals() (texts []string) {
-	if !filepath.IsAbs(p.file) { // The test was built with -trimpath.
-		p.file = filepath.Join(packageDir, filepath.Base(p.file))
-	}
-	files := token.NewFileSet()
-	file, err := parser.ParseFile(files, p.file, nil, parser.SkipObjectResolution)
-	if err != nil {
-		return nil
-	}
-	var scope ast.Node = file
-	for n := range ast.Preorder(file) {
-		switch n.(type) {
-		case *ast.FuncDecl, *ast.FuncLit:
-			if files.Position(n.Pos()).Line <= p.line && p.line <= files.Position(n.End()).Line {
-				if scope = n; files.Position(n.Pos()).Line == p.line {
-					p.line = 0 // A later function on this line is another one.
-				}
-			}
-		}
-	}
-	for n := range ast.Preorder(scope) {
-		if literal, ok := n.(*ast.BasicLit); ok && literal.Kind == token.STRING {
-			text, _ := strconv.Unquote(literal.Value) // The parser has accepted the literal.
-			texts = append(texts, text)
-		}
-	}
-	return texts
 }
