@@ -36,6 +36,8 @@ Set(v, n) == v' = n
 Keep(v) == UNCHANGED v
 Both(A, B) == A /\ B
 With(Op(_)) == Op(1)
+RECURSIVE SetAfter(_)
+SetAfter(n) == IF n = 0 THEN x' = 1 ELSE SetAfter(n - 1)
 SetIf(c) == IF c THEN x' = 1 ELSE y' = 1
 Next == `
 	for next, want := range map[string]string{
@@ -52,6 +54,10 @@ Next == `
 		`SetIf(~Flag) /\ UNCHANGED x`:                                      "x",
 		`(IF y = 0 THEN UNCHANGED vars ELSE y' = 0) /\ x' = 1`:             "x",
 		`UNCHANGED vars /\ x' \in {1, 2}`:                                  "x",
+		`SetAfter(2) /\ UNCHANGED vars`:                                    "x",
+		`(x' = 1 \/ x' = x) /\ (y' = 1 \/ UNCHANGED vars)`:                 "x",
+		`(x' = 1 \/ UNCHANGED x) /\ (y' = 1 \/ UNCHANGED vars)`:            "x",
+		`SetAfter(2) /\ UNCHANGED y`:                                       "",
 		`SetIf(Flag) /\ UNCHANGED x`:                                       "",
 		`((Flag /\ x' = 1) \/ y' = 1) /\ UNCHANGED x`:                      "",
 		`(x' = 1 /\ UNCHANGED y) \/ (y' = 1 /\ UNCHANGED x)`:               "",

@@ -3,8 +3,9 @@
 //
 // TLC warns when it evaluates such a step. This package reads the formula instead, so the result
 // does not depend on the kind of search. It reports a conjunction in which one conjunct assigns
-// a variable and another keeps it, if at least one of the two does so in all of its branches.
-// Two conditional conjuncts are not reported, because their conditions may exclude each other.
+// a variable and another keeps it, if at least one of the two does so in all of its branches,
+// or if the first already gives the variable a value in every branch. Other conditional conjuncts
+// are not reported, because their conditions may exclude each other.
 package unchanged
 
 import (
@@ -45,6 +46,7 @@ type analysis struct {
 	constant           func(*ir.Expr) (value, known bool) // nil in the first pass
 	conflicts          []Conflict
 	expressions, depth int
+	recursing          []*ir.Def
 }
 
 // A use is an assignment of a variable, or its occurrence under UNCHANGED.
@@ -57,9 +59,12 @@ type use struct {
 type uses map[*ir.Variable]use
 
 // A summary describes the steps of an action. A nil summary stands for an action without steps.
-type summary struct{ assigned, kept uses }
+type summary struct {
+	assigned, kept uses
+	valued         uses // assigned, kept, or equated with their old values
+}
 
-func newSummary() *summary { return &summary{uses{}, uses{}} }
+func newSummary() *summary { return &summary{uses{}, uses{}, uses{}} }
 
 // A binding is a list of the arguments in scope.
 type binding struct {
@@ -141,14 +146,23 @@ func (a *analysis) action(e *ir.Expr, scope *binding) *summary {
 		if value, known := a.truth(e.Args[0], scope); value || !known {
 			return either(a.action(e.Args[1], scope), s)
 		}
+	case ir.Call: // The recursive calls in the body add no assignment.
+		if e.Def.Recursive && !e.Def.Function && !slices.Contains(a.recursing, e.Def) {
+			a.recursing = append(a.recursing, e.Def)
+			defer func() { a.recursing = a.recursing[:len(a.recursing)-1] }()
+			return a.action(e.Def.Body, bind(e.Def.Params, e.Args, scope, scope))
+		}
 	case ir.Compose: // The steps of the parts have different variables.
 		a.disjunction(e.Args, scope)
 	case ir.Unchanged:
 		a.keep(s.kept, e.Args[0], scope, e.Span)
+		s.valued.addConjunct(s.kept)
 	case ir.Eq, ir.In, ir.SubsetEq:
 		if left, inner := a.expand(e.Args[0], scope); left.Op == ir.Prime {
-			if v := a.variable(left.Args[0], inner); v != nil && v != a.variable(e.Args[1], scope) {
-				s.assigned[v] = use{at: e.Span, always: true, choice: e.Op != ir.Eq}
+			if v := a.variable(left.Args[0], inner); v != nil {
+				if s.valued[v] = (use{at: e.Span, always: true, choice: e.Op != ir.Eq}); v != a.variable(e.Args[1], scope) {
+					s.assigned[v] = s.valued[v]
+				}
 			}
 		}
 	}
@@ -224,6 +238,7 @@ func either(s, t *summary) *summary {
 	}
 	s.assigned.addBranch(t.assigned)
 	s.kept.addBranch(t.kept)
+	s.valued.addBranch(t.valued)
 	return s
 }
 
@@ -257,7 +272,7 @@ func (a *analysis) conjunction(conjuncts []*ir.Expr, scope *binding) *summary {
 			return nil
 		}
 		for _, v := range sorted(next.kept) {
-			if assigned, ok := s.assigned[v]; ok && (assigned.always || next.kept[v].always) {
+			if assigned, ok := s.assigned[v]; ok && (s.valued[v].always || next.kept[v].always) {
 				a.report(Conflict{v, assigned.at, next.kept[v].at})
 			}
 		}
@@ -276,6 +291,7 @@ func (a *analysis) conjunction(conjuncts []*ir.Expr, scope *binding) *summary {
 		}
 		s.assigned.addConjunct(next.assigned)
 		s.kept.addConjunct(next.kept)
+		s.valued.addConjunct(next.valued)
 	}
 	return s
 }
