@@ -134,7 +134,8 @@ func (p *checkPrinter) specReport(ctx context.Context, result check.Result) erro
 	}
 	p.suggestions(*target).Advise(r)
 	r.GoOn = cmp.Or(p.resumeHint, r.GoOn)
-	unsaved := traceOutput(p.Output).saveReport(ctx, p.loader, r, result.Code == verdict.OK)
+	fellBack := target.Scenario != nil && target.Scenario.FellBack // The earlier counterexample may need the larger search.
+	unsaved := traceOutput(p.Output).saveReport(ctx, p.loader, r, result.Code == verdict.OK && !fellBack)
 	if p.batch.Size() == 1 && len(p.Report) == 0 && unsaved == nil && ctx.Err() == nil {
 		r.Exit = new(int(result.Code)) // Nothing else can change the exit code.
 	}

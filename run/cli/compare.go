@@ -170,7 +170,7 @@ func (c *compareCommand) fill(ctx context.Context, env *environment, l *load.Loa
 	}
 	for _, cell := range cells {
 		if cell.Report != nil && err == nil {
-			err = c.outputs().traces.saveReport(context.WithoutCancel(ctx), l, cell.Report, compare.Table{{cell}}.Complete())
+			err = c.outputs().traces.saveReport(context.WithoutCancel(ctx), l, cell.Report, compare.Table{{cell}}.Complete() && !cell.FellBack)
 		}
 	}
 	return err

@@ -98,7 +98,7 @@ func (c *simulateCommand) Run(env *environment) error {
 	for _, q := range s.Properties {
 		c.prepareTrace(ctx, loader, q.Trace, false)
 	}
-	if err := c.save(ctx, loader, s, code == verdict.OK); err != nil {
+	if err := c.save(ctx, loader, s, code == verdict.OK && !s.Cut); err != nil {
 		return err
 	}
 	if err := c.print(env, s); err != nil {

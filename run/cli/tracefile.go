@@ -146,7 +146,7 @@ func (o traceOutput) removeStale(l *load.Loader, passed bool) error {
 func notifyKept(l *load.Loader, files ...string) bool {
 	kept := slices.DeleteFunc(slices.Clone(files), func(file string) bool { return !ownfile.Trace.Matches(file) })
 	if len(kept) > 0 {
-		l.Notifyf("the check produced no trace, but did not pass; kept %s, left by an earlier run", strings.Join(kept, " and "))
+		l.Notifyf("the check produced no trace, but did not pass in full; kept %s, left by an earlier run", strings.Join(kept, " and "))
 	}
 	return len(kept) > 0
 }
