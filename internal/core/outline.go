@@ -44,6 +44,19 @@ type Outline struct {
 	Tautology      bool   // every PROPERTY quantifies over the empty set
 }
 
+// Edits lists the changes to a copy of a specification that can hide a violation.
+type Edits struct {
+	Redefined []Edit // for each property whose meaning has changed, the nearest definition that differs
+	Unused    []Edit // the actions that nothing uses, unless the original does not use them either
+}
+
+// Edit is a definition in a copy of a module.
+type Edit struct {
+	Name string
+	Of   string // the property that depends on the definition, if any
+	At   Range
+}
+
 // SourceError holds the details of an error in a TLA+ specification. Obtain it with errors.As.
 type SourceError struct {
 	Range   Range

@@ -104,6 +104,9 @@ type Source struct {
 	// It may be called during a search.
 	UnusedSymmetry func() *SymmetryDefinition
 
+	// Edits compares the modules with their originals. originalOf returns "" for a file that has none.
+	Edits func(originalOf func(file string) string, properties []string) Edits
+
 	// Outline locates the initial predicate and the actions.
 	Outline func() Outline
 

@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"fmt"
+	"path/filepath"
 	"strings"
 	"time"
 
@@ -14,6 +15,7 @@ import (
 	"mc/run/cli/internal/suggest"
 	"mc/run/cli/outfile"
 	"mc/run/internal/check"
+	"mc/run/internal/filetree"
 	"mc/run/internal/history"
 	"mc/run/internal/load"
 	"mc/run/internal/modes"
@@ -23,7 +25,7 @@ import (
 
 // checkCommand holds the flags of mc check.
 type checkCommand struct {
-	Specs []string `arg:"" optional:"" name:"spec" help:"A spec file, a TLA+ module (Spec.tla), a directory of spec files and TLC configurations, or the name of a built-in spec (see mc list specs)."`
+	Specs []string `arg:"" optional:"" name:"spec" help:"A spec file, a TLA+ module (Spec.tla), a directory of spec files and TLC configurations, or the name of a built-in spec (see mc list specs). To write a spec, see mc help spec-format."`
 	Model string   `placeholder:"NAME" help:"Check a built-in model with its default settings instead of a spec file (see mc list models)."`
 
 	Mode singleMode `aliases:"as" placeholder:"MODE" help:"Check the guarantees of a mode. No spec is needed. ${modes}." generic:"-"`
@@ -132,6 +134,9 @@ func (c *checkRun) run(env *environment) error {
 		return err
 	}
 	targets := selection.Targets
+	if len(targets) > 1 && c.Output != "" && filepath.Ext(c.Output) == "" && filetree.Existing(c.Output) == "" && !isDirectory(c.Output) {
+		c.Output += "/" // A new name without an extension can only mean a directory here.
+	}
 	if err := c.validateTargets(ctx, env, targets); err != nil {
 		return err
 	}

@@ -31,6 +31,8 @@ type checkPrinter struct {
 	nameWidth int // of the longest name of a spec
 	ci        *cireport.Results
 	printed   []*report.Report
+	targets   []load.Target
+	reports   map[string]*report.Report // by the name of the spec
 
 	proofTraces proofTraces
 	failure     suiteFailure
@@ -43,13 +45,12 @@ type checkPrinter struct {
 // newCheckPrinter returns the printer of a batch, and connects the batch's requests to it.
 func newCheckPrinter(env *environment, c *checkRun, loader *load.Loader, batch *check.Batch) *checkPrinter {
 	p := &checkPrinter{checkRun: c, env: env, loader: loader, batch: batch, progress: &progress.Line{Out: env.status, Terminal: env.errTTY}}
-	var targets []load.Target
 	for i := range batch.Requests {
 		q := &batch.Requests[i]
 		p.connect(q)
-		targets, p.nameWidth = append(targets, q.Target), max(p.nameWidth, len(q.Spec.Name))
+		p.targets, p.nameWidth = append(p.targets, q.Target), max(p.nameWidth, len(q.Spec.Name))
 	}
-	p.ci = cireport.NewResults(targets)
+	p.ci, p.reports = cireport.NewResults(p.targets), map[string]*report.Report{}
 	p.proofTraces = proofTraces{traceOutput: traceOutput(c.Output), loader: loader}
 	if batch.Searched = p.explainSearch; batch.Proofs() > 0 && p.printsLines() {
 		p.held = new(bytes.Buffer)
@@ -143,7 +144,7 @@ func (p *checkPrinter) specReport(ctx context.Context, result check.Result) erro
 	if err := cmp.Or(exit.IO(p.progress.Apart(func() error { return p.print(r, target) })), unsaved); err != nil {
 		return mentionSavedResult(r, err)
 	}
-	p.printed = append(p.printed, r)
+	p.printed, p.reports[target.Spec.Name] = append(p.printed, r), r
 	return nil
 }
 
@@ -200,6 +201,7 @@ func (p *checkPrinter) finish(ctx context.Context, s check.Summary, err error) e
 	p.progress.Clear()
 	err = cmp.Or(err, p.explainProof(ctx))
 	err = cmp.Or(err, exit.IO(p.release()))
+	p.env.warnOfEdits(p.targets, p.reports)
 	if err == nil && s.Interrupted != nil {
 		p.env.notify("interrupted, " + suggest.AfterInterrupt(s.Interrupted, s.NotRun))
 	}

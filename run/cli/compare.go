@@ -71,6 +71,7 @@ func (c *compareCommand) Run(env *environment) error {
 		if err := c.fill(ctx, env, loader, table); err != nil {
 			return err
 		}
+		defer env.warnOfEdits(table.Targets(), nil)
 		interrupted := budget.Err(ctx) == context.Canceled
 		switch err := c.print(env, table, interrupted); {
 		case err != nil || table.Complete():
@@ -148,11 +149,10 @@ func (c *compareCommand) columns(names []string, catalog *modes.Catalog, host lo
 // fill validates every output. It then runs the cells until ctx ends, and saves their traces.
 func (c *compareCommand) fill(ctx context.Context, env *environment, l *load.Loader, table compare.Table) error {
 	cells := table.Cells()
-	var targets []load.Target
 	for _, cell := range cells {
-		targets, cell.Explain = append(targets, cell.Target), c.Output != ""
+		cell.Explain = c.Output != ""
 	}
-	if err := c.outputs().prepare(targets); err != nil {
+	if err := c.outputs().prepare(table.Targets()); err != nil {
 		return err
 	}
 	line := &progress.Line{Out: env.status, Terminal: env.errTTY}

@@ -12,6 +12,7 @@ import (
 
 	"mc/internal/program"
 	"mc/run/cli/internal/exit"
+	"mc/run/specfile"
 	"mc/run/verdict"
 	"mc/term"
 )
@@ -46,7 +47,8 @@ func (env *environment) printHelp(_ kong.HelpOptions, ctx *kong.Context) error {
 }
 
 // helpTopics are the pages of mc help that describe no command.
-var helpTopics = map[string]func(*helpPage, helpText){"exit-codes": (*helpPage).exitCodes, "predicates": (*helpPage).predicates}
+var helpTopics = map[string]func(*helpPage, helpText){"exit-codes": (*helpPage).exitCodes, "predicates": (*helpPage).predicates,
+	"spec-format": (*helpPage).specFormat}
 
 func (env *environment) printTopic(write func(*helpPage, helpText)) error {
 	p := env.newHelpPage()
@@ -75,6 +77,23 @@ func (p *helpPage) predicates(text helpText) {
 		p.examples(examples)
 	}
 	p.paragraph("For the terms of each model, run mc list terms.")
+}
+
+func (p *helpPage) specFormat(helpText) {
+	p.WriteString("Spec format\n")
+	p.paragraph("A spec is a YAML file that selects a model, its constants and its properties. mc check DIR runs every spec in a directory. Only name and model are required.")
+	p.WriteByte('\n')
+	for _, row := range [][2]string{
+		{"name: two-faults", "The name in results."},
+		{"model: Spec.tla", "A TLA+ module beside the spec, or a built-in model."},
+		{"set: {MaxFaults: 2}", "Constants, which replace those of Spec.cfg."},
+		{"check: [Safe]", "The properties. Default: those of Spec.cfg."},
+		{"controls: {old: {set: {Fix: 0}}}", "Changes under which the search must fail."},
+	} {
+		p.row(row[0], 32, row[1])
+	}
+	p.paragraph("With prove: {inductive: [IndInv]} and no controls, the spec is a proof instead of a search.")
+	p.paragraph("All keys: " + strings.Join(specfile.Keys(), ", ") + ".")
 }
 
 func (p *helpPage) exitCodes(helpText) {

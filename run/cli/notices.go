@@ -120,9 +120,15 @@ func (env *environment) warnOfEditedCopy(command string) {
 	if err != nil {
 		return
 	}
-	file := filetree.Existing(filepath.Join(starter.SpecDir, catalog.Model))
-	if tlaload.EditedModule(env.Specs.Files, []string{file}) != "" {
-		env.Warn(fmt.Sprintf("this result is for a built-in model, not for your edited %s; for that, run %s", file, suggest.Command(command, starter.SpecDir)))
+	for _, target := range []string{starter.SpecDir, "."} {
+		file := filetree.Existing(filepath.Join(target, catalog.Model))
+		if command == "simulate" { // It takes one spec.
+			target = file
+		}
+		if tlaload.EditedModule(env.Specs.Files, []string{file}) != "" {
+			env.Warn(fmt.Sprintf("this result is for a built-in model, not for your edited %s; for that, run %s", file, suggest.Command(command, target)))
+			return
+		}
 	}
 }
 

@@ -170,6 +170,7 @@ func (c *simulateCommand) load(ctx context.Context, env *environment, req load.R
 		return load.Target{}, err
 	}
 	env.warnControlsUnchecked(p.Spec)
+	env.warnIfBuiltin("simulate", []load.Target{p})
 	v, err := p.Entry.Vocabulary(p.Job.Set)
 	if err != nil {
 		return load.Target{}, err

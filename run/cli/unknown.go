@@ -239,6 +239,7 @@ func (m *mistake) topicChoices() (choices []guess.Choice) {
 	}
 	for _, name := range slices.Sorted(maps.Keys(helpTopics)) {
 		add(name, "help")
+		choices[len(choices)-1].Synonyms = append(strings.Split(name, "-"), name)
 	}
 	for _, name := range m.env.listNames() {
 		add(name, "list")

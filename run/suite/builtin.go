@@ -4,11 +4,14 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
+	"mc/internal/bounded"
 	"mc/internal/builtin"
 	"mc/internal/sourcefs"
+	"mc/internal/textenc"
 	"mc/model"
 	"mc/run/internal/names"
 	"mc/run/internal/tlaload"
@@ -46,7 +49,7 @@ func (r *resolver) useBuiltinFiles() {
 		switch similar := r.misspelling(dir, name); {
 		case similar != "":
 			r.complain(key, "%s is not beside this spec, but %s is; rename that file, or set %s to %s for the built-in one", name, similar, setting, *path)
-		case !isCopy || setting == "model" && tlaload.EditedModule(specs.Files, modulesIn(dir)) != "":
+		case !isCopy || setting == "model" && r.hasOwnCopy(dir, name):
 			r.complain(key, "%s is not beside this spec; add your file, or set %s to %s for the built-in one", name, setting, *path)
 		default:
 			r.warn(key, "%s is not beside this spec, so mc uses its built-in file of that name", name)
@@ -66,6 +69,27 @@ func (r *resolver) useBuiltinFiles() {
 		}
 	}
 }
+
+// hasOwnCopy reports whether the user seems to have a copy of a module that is missing from dir:
+// a module there or in a library is an edited built-in one, or mentions the missing one.
+func (r *resolver) hasOwnCopy(dir, name string) bool {
+	files := modulesIn(dir)
+	for _, library := range r.spec.Library {
+		files = append(files, modulesIn(library)...)
+	}
+	mention := regexp.MustCompile(`\b` + regexp.QuoteMeta(trimExtension(name)) + `\b`)
+	return tlaload.EditedModule(r.suite.Specs.Files, files) != "" || slices.ContainsFunc(files, func(file string) bool {
+		data, _ := bounded.ReadRegular(file, 16*bounded.MiB) // No spec can use an unreadable module.
+		isBuiltin := tlaload.Original(r.suite.Specs.Files, file) != ""
+		text := textenc.Decode(data)
+		if isBuiltin { // Its comments name other modules that it does not need.
+			text = strings.Join(extendsClause.FindAllString(text, -1), "\n")
+		}
+		return mention.MatchString(text)
+	})
+}
+
+var extendsClause = regexp.MustCompile(`(?m)^EXTENDS .*`)
 
 // modulesIn returns the TLA+ modules in a directory.
 func modulesIn(dir string) (files []string) {

@@ -1,9 +1,11 @@
 # The module that mc init --module copies, and its table for mc compare. The keys are those of modes.yml.
 model: KafkaReplication.tla
 specs: [tla-safety-rules, tla-preferred-elections, tla-recovery, kafka-without-power-failures, kafka-with-power-failures]
+history: [RecordCommit]
+idle: [ReapplyMetadata, Crash]  # The first is a bug that is off. The proofs cover the second.
 caveat: >-
-  This table cannot see a partition that never recovers, preferred elections, or a loss that needs more records,
-  elections or faults
+  This table cannot see a partition that never commits or never recovers, preferred elections, or a loss that needs
+  more records, elections or faults
 max_states: 20000000
 
 modes:

@@ -1,8 +1,8 @@
 package check_test
 
 import (
+	"errors"
 	"os"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -13,7 +13,7 @@ import (
 )
 
 var lockSuite = map[string]string{
-	"Lock.tla": `---- MODULE Lock ----
+	"specs/Lock.tla": `---- MODULE Lock ----
 CONSTANT Procs
 VARIABLES locked, inside
 Init     == locked = FALSE /\ inside = {}
@@ -25,9 +25,20 @@ Mutex      == \A p, q \in inside : p = q
 LockIsHeld == inside # {} => locked
 ====
 `,
-	"Lock.cfg":    "CONSTANT Procs = {a, b}\nINIT Init\nNEXT Next\nINVARIANT Mutex\nCHECK_DEADLOCK FALSE\n",
-	"search.yaml": "name: search\nmodel: Lock.tla\n",
-	"mutex.yaml": `name: mutex
+	"specs/Lock.cfg": "CONSTANT Procs = {a, b}\nINIT Init\nNEXT Next\nINVARIANT Mutex\nCHECK_DEADLOCK FALSE\n",
+	"deep/Count.tla": `---- MODULE Count ----
+EXTENDS Integers
+VARIABLES x, y
+Start  == x = 0 /\ y = 0
+Step   == x' = x + 1 /\ y' = IF x * x = 2 THEN 1 ELSE y
+Typed  == x \in Nat /\ y \in Nat
+Safe   == y = 0
+====
+`,
+	"deep/Count.cfg":    "INIT Start\nNEXT Step\nINVARIANT Safe\nCHECK_DEADLOCK FALSE\n",
+	"deep/count.yaml":   "name: count\nmodel: Count.tla\nprove: {inductive: [Typed, Safe]}\n",
+	"specs/search.yaml": "name: search\nmodel: Lock.tla\n",
+	"specs/mutex.yaml": `name: mutex
 title: At most one process is inside.
 model: Lock.tla
 prove:
@@ -61,6 +72,15 @@ func TestProofIsASpec(t *testing.T) {
 		{`~locked /|(CHOOSE q \in {} : TRUE) /`, "check specs", 75, `\?\?\? mutex not proved: skipped, because search has an evaluation error`, ""},
 		{unlocked, "check specs --json", verdict.Safety, `"mc.proof/1".*"verdict":"inconclusive"`, ""},
 
+		// Safe is true, but the proof without bounds cannot show that no square is 2.
+		{"", "check specs deep", verdict.Inconclusive, `^No violation was found.* open, .*: Step preserves Safe.* raise max_int.* \?\?\? count proved within bounds`, ""},
+		{"", "prove deep", verdict.Inconclusive, `needs a proof without bounds`, ""},
+		{"", "prove deep --max-int 3", verdict.OK, `holds-within-bounds`, ""},
+		{"", "prove deep/Count.tla --invariant Typed --invariant Safe", verdict.OK, `holds-within-bounds`, ""},
+		{"Safe]}|Safe]}\nexpect: {Safe: holds-within-bounds}", "check specs deep", verdict.OK, `ok count proved within bounds`, ""},
+		{"Typed, Safe]}|Typed]}\ncheck: [Typed]", "check specs deep", verdict.OK, `proved: Typed, not checked here: Safe`, ""},
+		{"", "check specs --deadlock", verdict.Inconclusive, `no result for deadlock`, ""},
+
 		{"", "check specs --never TRUE", verdict.Usage, `a proof cannot check the predicate`, ""},
 		{"", "check specs/mutex.yaml --dir run", verdict.Usage, `mutex is a proof`, ""},
 		{"", "simulate specs/mutex.yaml", verdict.Usage, `mutex.yaml:\d+.* states a proof`, ""},
@@ -70,12 +90,12 @@ func TestProofIsASpec(t *testing.T) {
 		{"  inductive|  inductiv", "prove specs/Lock.tla", verdict.Usage, `mutex.yaml:5.*inductive`, ""},
 	} {
 		t.Chdir(t.TempDir())
-		if err := os.Mkdir("specs", 0o777); err != nil {
+		if err := errors.Join(os.Mkdir("specs", 0o777), os.Mkdir("deep", 0o777)); err != nil {
 			t.Fatal(err)
 		}
 		old, replacement, _ := strings.Cut(c.edit, "|")
 		for name, text := range lockSuite {
-			if err := os.WriteFile(filepath.Join("specs", name), []byte(strings.Replace(text, old, replacement, 1)), 0o666); err != nil {
+			if err := os.WriteFile(name, []byte(strings.Replace(text, old, replacement, 1)), 0o666); err != nil {
 				t.Fatal(err)
 			}
 		}

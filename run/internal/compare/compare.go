@@ -79,6 +79,14 @@ func PlanWith(catalog *modes.Catalog, prefix string, columns []modes.Question, v
 // Cells returns the cells row by row.
 func (t Table) Cells() []*Cell { return slices.Concat(t...) }
 
+// Targets returns the loaded specs of the cells.
+func (t Table) Targets() (targets []load.Target) {
+	for _, c := range t.Cells() {
+		targets = append(targets, c.Target)
+	}
+	return targets
+}
+
 // Searches returns the cells, each followed by its original if it has one.
 func (t Table) Searches() (cells []*Cell) {
 	for _, c := range t.Cells() {
@@ -172,9 +180,10 @@ func (t Table) Complete() bool {
 	})
 }
 
-// isOpen reports whether a limit left a property without a verdict.
+// isOpen reports whether a limit left a property without a verdict. A module's constraint is such a limit.
 func (c *Cell) isOpen(p report.Property) bool {
-	return p.Verdict == model.Inconclusive || p.Trace == nil && len(c.Report.Outcome.Cut.Reasons) > 0
+	return p.Verdict == model.Inconclusive || c.Module != "" && p.Verdict != model.Holds && p.Verdict != model.Violated ||
+		p.Trace == nil && len(c.Report.Outcome.Cut.Reasons) > 0
 }
 
 // Proof returns the theorem that covers the cell, or nil. No theorem covers a cell that

@@ -6,6 +6,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 
 	"mc/explorer"
@@ -69,7 +70,24 @@ func (p *page) withOriginal(e entry, c *Cell, g modes.Guarantee) entry {
 	default:
 		e.text = before.text + " => " + e.text
 	}
+	if lost := c.lostActions(); len(lost) > 0 && now.Verdict == model.Holds {
+		e.text += p.note("The original takes these actions here, but the edit never can: " + strings.Join(lost, ", ") + ".")
+	}
 	return e
+}
+
+// lostActions returns the actions that the search of the original took, and that the edit has disabled.
+func (c *Cell) lostActions() (names []string) {
+	if c.Report == nil || c.Original.Report == nil {
+		return nil
+	}
+	unfired := c.Report.Unfired()
+	for _, a := range c.Original.Report.Outcome.Actions {
+		if a.Fired > 0 && slices.Contains(unfired, a.Rule) {
+			names = append(names, a.Rule)
+		}
+	}
+	return names
 }
 
 // changes summarizes the differences from the original module.

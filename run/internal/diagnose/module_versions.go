@@ -25,11 +25,12 @@ import (
 const versionsOperator = "ProtocolVersions"
 
 // ModuleVersion returns the constants that select a named version of a TLA+ specification.
+// unset has the values that other versions give to further constants.
 // The error is a *registry.NoVariant, unless the budget has ended.
-func ModuleVersion(entry registry.Entry, name string) (map[string]string, error) {
+func ModuleVersion(entry registry.Entry, name string) (set map[string]string, unset map[string][]string, err error) {
 	sys := registry.Module(entry).System()
-	refuse := func(format string, args ...any) (map[string]string, error) {
-		return nil, &registry.NoVariant{Name: name, Reason: fmt.Sprintf(format, args...)}
+	refuse := func(format string, args ...any) (map[string]string, map[string][]string, error) {
+		return nil, nil, &registry.NoVariant{Name: name, Reason: fmt.Sprintf(format, args...)}
 	}
 	const example = versionsOperator + " == [old |-> [Fixed |-> FALSE], new |-> [Fixed |-> TRUE]]"
 	if !sys.Source.Defines(versionsOperator) {
@@ -42,7 +43,7 @@ func ModuleVersion(entry registry.Entry, name string) (map[string]string, error)
 		text, err = e.Value(ctx, x, 0)
 	}
 	if stopped := budget.Err(ctx); stopped != nil {
-		return nil, stopped
+		return nil, nil, stopped
 	}
 	if err != nil {
 		return refuse("cannot evaluate %s as a constant: %s", versionsOperator, firstLine(err))
@@ -52,17 +53,20 @@ func ModuleVersion(entry registry.Entry, name string) (map[string]string, error)
 	if names != nil && i < 0 {
 		return refuse("%s has no such version; name a .tla file or one of %s%s", sys.Name, strings.Join(names, ", "), model.Nearest(name, names))
 	}
-	set := map[string]string{}
-	if i >= 0 {
-		constants, values := fieldsOf(versions[i])
+	set, unset = map[string]string{}, map[string][]string{}
+	for j := range names {
+		constants, values := fieldsOf(versions[j])
 		for k, constant := range constants {
-			set[constant] = values[k]
+			if unset[constant] = append(unset[constant], values[k]); j == i {
+				set[constant] = values[k]
+			}
 		}
 	}
+	maps.DeleteFunc(unset, func(constant string, _ []string) bool { return set[constant] != "" })
 	if len(set) == 0 {
 		return refuse("%s must map each version to a record of constants, as in %s", versionsOperator, example)
 	}
-	return set, nil
+	return set, unset, nil
 }
 
 func firstLine(err error) string {

@@ -3,6 +3,8 @@ package load
 import (
 	"context"
 	"errors"
+	"slices"
+	"strings"
 
 	"mc/internal/core"
 	"mc/model/tla"
@@ -25,7 +27,13 @@ type ModuleError struct {
 }
 
 func (e *Error) Error() string {
-	text := errors.Join(e.Unwrap()...).Error()
+	var messages []string
+	for _, cause := range e.Unwrap() {
+		if message := cause.Error(); !slices.Contains(messages, message) { // Several specs can read the same file.
+			messages = append(messages, message)
+		}
+	}
+	text := strings.Join(messages, "\n")
 	if len(e.Valid) > 0 {
 		text += "\nNo spec was checked, because every spec must load first."
 	}

@@ -13,6 +13,7 @@ import (
 
 	"mc/internal/builtin"
 	"mc/internal/sourcefs"
+	"mc/model"
 	"mc/run/internal/filetree"
 	"mc/run/internal/prove"
 	"mc/run/registry"
@@ -26,6 +27,12 @@ func (l *Loader) resolveProof(ctx context.Context, t *Target) (err error) {
 		return err
 	}
 	asked := slices.Clone(s.Check)
+	if l.Deadlock {
+		asked = append(asked, model.DeadlockName)
+	}
+	acceptsBounds := func(s *specfile.Spec) bool {
+		return slices.ContainsFunc(slices.Collect(maps.Values(s.Expect)), func(e specfile.Expectation) bool { return e.Verdict == model.HoldsWithinBounds })
+	}
 	s.Limits.Depth, s.Limits.States = cmp.Or(l.Search.MaxDepth, s.Limits.Depth), cmp.Or(l.Search.MaxStates, s.Limits.States) // The result lists them as ignored.
 	if t.Entry, err = l.resolveSpec(l.SuiteWith(ctx), s); err != nil {
 		return err
@@ -41,6 +48,7 @@ func (l *Loader) resolveProof(ctx context.Context, t *Target) (err error) {
 	}
 	t.Proof = &prove.Request{Spec: s, Module: module, Inductive: p.Inductive, Asked: asked, Any: p.Any,
 		MaxInt: cmp.Or(p.MaxInt, prove.DefaultBound), MaxLength: cmp.Or(p.MaxLength, prove.DefaultBound),
+		NoBounds:   s.Line("prove") > 0 && !acceptsBounds(s) && !acceptsBounds(t.written),
 		Parameters: p.Parameters, Caveat: p.Caveat, Workers: l.Search.Workers, Version: l.Version}
 	return nil
 }

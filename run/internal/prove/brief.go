@@ -31,6 +31,9 @@ func (r *Report) Line(w io.Writer, style Style, width int) error {
 	case r.proved():
 		text = "proved: " + r.provedNames()
 	}
+	if skipped := r.request.Module.Skipped(); len(skipped) > 0 && r.proved() {
+		text += ", not checked here: " + strings.Join(skipped, " ")
+	}
 	if r.Code == 0 {
 		mark = p.paint(term.BoldGreen, "ok  ")
 	} else if r.proved() && r.unmet() != "" {
@@ -51,7 +54,10 @@ func (r *Report) provedNames() string {
 }
 
 // NeedsLemmas reports whether a change of the lemmas may let the proof succeed.
-func (r *Report) NeedsLemmas() bool { return len(r.Failures) > 0 || r.unsupported }
+func (r *Report) NeedsLemmas() bool { return len(r.Failures) > 0 || r.unsupported || r.isOpen() }
+
+// isOpen reports whether the result does not pass, and an attempt without bounds fell short.
+func (r *Report) isOpen() bool { return r.Code != 0 && r.proved() && len(r.shortfalls()) > 0 }
 
 // Brief prints the failures without their states, and says what to adapt. details is the
 // command that prints the whole report, or "".
@@ -71,6 +77,10 @@ func (r *Report) Brief(w io.Writer, style Style, details string) error {
 	}
 	if n := len(failures) - most; n > 0 {
 		p.wrap("  ", "and "+count(n, "more failure"))
+	}
+	if r.isOpen() {
+		p.wrap("  ", strings.Join(r.shortfalls(), " "))
+		p.wrap("", "To look for a state in which such an obligation fails, raise max_int or max_length in the spec.")
 	}
 	if r.Stopped != "" {
 		p.diagnostic("  ", r.Stopped)

@@ -44,6 +44,7 @@ type Request struct {
 
 	MaxInt, MaxLength int
 	ExplicitBounds    bool // the user chose MaxInt or MaxLength, so the proof keeps its bounds
+	NoBounds          bool // a result that depends on a bound does not pass
 	Workers           int  // 0 means one for each CPU
 	Strict            bool
 	Version           string
@@ -326,6 +327,9 @@ func (r *Report) unmet() string {
 		if r.bounded() && expect[name].Verdict == model.Holds {
 			return "The spec expects " + name + " to hold without bounds"
 		}
+	}
+	if r.bounded() && r.request.NoBounds {
+		return "The spec needs a proof without bounds, unless it expects holds-within-bounds"
 	}
 	return ""
 }

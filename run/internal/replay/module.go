@@ -264,7 +264,7 @@ func (m *moduleChange) addVersion(ctx context.Context, source *traces.Source) er
 	if err != nil {
 		return err
 	}
-	version, err := diagnose.ModuleVersion(entry, m.as)
+	version, unset, err := diagnose.ModuleVersion(entry, m.as)
 	if err != nil {
 		return fmt.Errorf("%s %v", m.loader.Option("as"), err)
 	}
@@ -273,6 +273,11 @@ func (m *moduleChange) addVersion(ctx context.Context, source *traces.Source) er
 			return contradiction(m.loader, m.as, name, value)
 		}
 		m.set[name] = version[name]
+	}
+	for _, name := range slices.Sorted(maps.Keys(unset)) {
+		if value := m.trace.Constants[name]; m.set[name] == "" && slices.Contains(unset[name], value) {
+			m.loader.Notifyf("warning: version %s does not set %s, so the replay keeps %[2]s=%s of another version; use %s to change it", m.as, name, value, m.loader.Option("set"))
+		}
 	}
 	return nil
 }

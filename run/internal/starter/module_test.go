@@ -2,6 +2,7 @@ package starter_test
 
 import (
 	"encoding/json"
+	"errors"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -146,6 +147,123 @@ func TestEditedCopyIsNotOverlooked(t *testing.T) {
 		t.Fatal(err)
 	}
 	mc(t, "check -q specs", verdict.Usage, "KafkaInductive.tla is not beside this spec")
+}
+
+// edit replaces the first occurrence of each odd text in a file by the following one.
+func edit(t *testing.T, file string, pairs ...string) {
+	t.Helper()
+	text := read(t, file)
+	for pair := range slices.Chunk(pairs, 2) {
+		if !strings.Contains(text, pair[0]) {
+			t.Fatalf("%s lacks %q", file, pair[0])
+		}
+		text = strings.Replace(text, pair[0], pair[1], 1)
+	}
+	write(t, file, text)
+}
+
+const (
+	smallSuite = "check -q specs/tla-safety-rules.yaml specs/tla-preferred-elections.yaml --set Replicas={b1,b2} --set MaxRecords=1 " +
+		"--set MaxFences=1 --set MaxUnfences=1 --set MaxLagTimeouts=1"
+	smallTable = "compare -q specs epoch --replicas 2 --power-failures 1"
+)
+
+func TestMisplacedCopyIsNotOverlooked(t *testing.T) {
+	project(t, "maximal ISR")
+	mc(t, "simulate -q KafkaReplication --walks 1", verdict.OK, "not for your edited .* run mc simulate specs.KafkaReplication.tla")
+	t.Chdir("specs")
+	mc(t, "check -q tla-safety-rules --set MaxRecords=0", verdict.OK, `not for your edited KafkaReplication.tla; for that, run mc check \.`)
+	t.Chdir("..")
+	const check, missing = "check -q specs/tla-safety-rules.yaml", "KafkaReplication.tla is not beside this spec; add your file"
+	if err := os.Rename(module, "KafkaReplication.tla"); err != nil {
+		t.Fatal(err)
+	}
+	mc(t, check, verdict.Usage, missing)
+	if err := errors.Join(os.Remove("specs/KafkaInductive.tla"), os.Remove("specs/KafkaRecovery.tla")); err != nil {
+		t.Fatal(err)
+	}
+	mc(t, check+" --library .", verdict.Usage, missing)
+	write(t, "specs/Kip.tla", strings.Replace(read(t, "KafkaReplication.tla"), "MODULE KafkaReplication", "MODULE Kip", 1))
+	mc(t, check, verdict.Usage, missing)
+}
+
+func TestNewInvariantIsChecked(t *testing.T) {
+	project(t, "")
+	edit(t, module, "LogsAgreeBelowHw ==", "Empty == committed = <<>>\nLogsAgreeBelowHw ==")
+	edit(t, "specs/KafkaReplication.cfg", "INVARIANTS", "INVARIANTS Empty")
+	mc(t, smallSuite+" -o traces", verdict.Safety, "FAIL tla-safety-rules Empty violated")
+	mc(t, "show traces/tla-safety-rules.json", verdict.OK, "Empty")
+}
+
+func TestNewConstantIsReportedOncePerConfiguration(t *testing.T) {
+	project(t, "")
+	edit(t, module, "CONSTANTS\n", "CONSTANTS Flush,\n")
+	if out := mc(t, "check specs", verdict.BadConfig); strings.Count(out, "hint: add CONSTANT") != 3 {
+		t.Errorf("want one error for each of three configurations:\n%s", out)
+	}
+}
+
+func TestEditThatHidesViolationsGetsAWarning(t *testing.T) {
+	const wait = "Wait(r) == running[r] /\\ ~running[r] /\\ UNCHANGED vars\nInit =="
+	for _, c := range []struct {
+		name         string
+		edits        []string
+		suite, table string // patterns; "" means no warning
+	}{
+		{"layout", []string{"HasCommitted(r) == ", "HasCommitted(r) == (* all of them *)\n  "}, "", ""},
+		{"rule", []string{`\E kept \in 0..Leo(r) : Stop(r, kept)`, "Stop(r, Leo(r))"}, "", ""},
+		{"invariant", []string{"running[member] => hw", "FALSE => hw"},
+			`tla:\d+: HwWithinRunningIsr differs from the original`, "HwWithinRunningIsr differs"},
+		{"part of an invariant", []string{"HasCommitted(r) == ", `HasCommitted(r) == TRUE \/ ~`, "~Leo(r) >= Len(committed) /\\", "Leo(r) >= Len(committed) \\/"},
+			"HasCommitted differs .* CommittedNeverLost", "HasCommitted differs"},
+		{"history", []string{"Len(committed) + 1, hw'[l])", "1, 0)"}, "RecordCommit differs .* CommittedNeverLost", "RecordCommit differs"},
+		{"disabled fault", []string{"Stop(r, kept) ==\n", "Stop(r, kept) ==\n  /\\ kept < 0\n"},
+			"no search .* actions: PowerFailure, Restart;", `=> holds \[1\].* the edit never can: PowerFailure, Restart`},
+		{"dropped fault", []string{`\/ PowerFailure(r) `, ""}, "nothing uses the action PowerFailure", "nothing uses the action PowerFailure"},
+		{"forgotten action", []string{"Init ==", wait}, "nothing uses the action Wait", "nothing uses the action Wait"},
+		{"impossible action", []string{"Init ==", wait, `\/ Produce(r)`, `\/ Produce(r) \/ Wait(r)`}, "no search .* actions: Wait;", ""},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			if slices.Contains([]string{"rule", "invariant", "dropped fault"}, c.name) {
+				testtier.FullOnly(t)
+			}
+			project(t, "")
+			edit(t, module, c.edits...)
+			for line, pattern := range map[string]string{smallSuite: c.suite, smallTable: c.table} {
+				if out := mc(t, line, verdict.OK, pattern); pattern == "" && strings.Contains(out, "warning") {
+					t.Errorf("%s: unexpected warning\n%s", line, out)
+				}
+			}
+		})
+	}
+}
+
+func TestCompareLeadsFromAFixToASpec(t *testing.T) {
+	project(t, "")
+	edit(t, module, `\E kept \in 0..Leo(r) : Stop(r, kept)`, "Stop(r, Leo(r))")
+	out := mc(t, smallTable, verdict.OK, "fixes 2")
+	mc(t, strings.NewReplacer("'", "", ", ", ",").Replace(after(out, "Check a fixed cell: ")), verdict.OK, "2 invariants hold")
+	mc(t, after(out, "into a spec: "), verdict.OK, "set: .* All keys: about, check")
+	mc(t, "help spec", verdict.Usage, "mc help spec-format")
+}
+
+func TestCompareRejectsAConstraint(t *testing.T) {
+	project(t, "")
+	edit(t, module, "LogsAgreeBelowHw ==", "Small == controller.leaderEpoch = 0\nLogsAgreeBelowHw ==")
+	edit(t, "specs/KafkaReplication.cfg", "INVARIANTS", "CONSTRAINT Small\nINVARIANTS")
+	mc(t, smallTable, verdict.Inconclusive, "no complete cell.* Remove Small from the configuration")
+}
+
+func TestReplayNamesWhatAVersionKeeps(t *testing.T) {
+	project(t, "")
+	mc(t, "check -q "+module+" --set Replicas={b1,b2} --set MaxPowerFailures=2 --check CommittedNeverLost -o t.json", verdict.Safety)
+	const warning = "version epoch does not set ElrEnabled"
+	if _, out := execute("replay t.json --as epoch"); !strings.Contains(out, warning) {
+		t.Errorf("the replay keeps the ELR silently:\n%s", out)
+	}
+	if _, out := execute("replay t.json --as epoch --set ElrEnabled=FALSE"); strings.Contains(out, warning) {
+		t.Errorf("unexpected warning:\n%s", out)
+	}
 }
 
 func TestNewVariableNeedsItsType(t *testing.T) {

@@ -13,6 +13,7 @@ import (
 	"mc/run/internal/compare"
 	"mc/run/internal/filetree"
 	"mc/run/internal/modes"
+	"mc/run/registry"
 )
 
 // CheckScenario returns the command that checks a scenario.
@@ -35,24 +36,26 @@ func CheckCell(c *compare.Cell, flags ...string) string {
 	return Command(append(args, flags...)...)
 }
 
-// brokenCell returns the lines that show the first guarantee that an edit breaks.
-func brokenCell(t compare.Table) string {
+// changedCell returns the lines that show the first guarantee that an edit breaks, or else the last cell that it fixes.
+func changedCell(t compare.Table) (text string) {
 	for _, g := range t[0][0].Catalog.Guarantees {
 		for _, c := range t.Cells() {
 			if p := c.Result(g); c.Changed(g) && p.Trace != nil {
 				name := strings.TrimSuffix(c.Catalog.Model, ".tla")
 				return "Show a new failure: " + CheckCell(c, "--check", p.Name, "-o", "trace.json") +
 					"\nThen replay it on the original: " + Command("replay", "trace.json", "--as", name) + "\n"
+			} else if c.Changed(g) {
+				text = "Check a fixed cell: " + CheckCell(c) + "\nTo check it in CI, write its constants into a spec: " + Command("help", "spec-format") + "\n"
 			}
 		}
 	}
-	return ""
+	return text
 }
 
 // Example returns the lines that show a failing cell and replay it under the next mode.
 func Example(t compare.Table) string {
 	if t[0][0].Module != "" {
-		return brokenCell(t)
+		return changedCell(t)
 	}
 	cell, next := t.Example()
 	if cell == nil {
@@ -98,6 +101,8 @@ func AfterModes(t compare.Table, interrupted bool) (text string) {
 	first := t[0][0]
 	if !t.Complete() && interrupted {
 		text = "A search was interrupted. Repeat the command for a verdict.\n"
+	} else if constraints := constraintsOf(first); !t.Complete() && constraints != nil {
+		text = "A search left out states. Remove " + strings.Join(constraints, " and ") + " from the configuration, and raise any limit that you gave.\n"
 	} else if !t.Complete() {
 		var flags []string
 		for _, p := range first.Catalog.Parameters {
@@ -120,6 +125,15 @@ func AfterModes(t compare.Table, interrupted bool) (text string) {
 		return text + proofs(t) + first.Catalog.Caveat + ": try --release " + first.Catalog.ExampleRelease + ".\n"
 	}
 	return text + proofs(t) + "For this release's bugs under other faults, run " + Command("check", "--release", first.Release) + "\n"
+}
+
+// constraintsOf returns the constraints in the configuration of a cell's module.
+func constraintsOf(c *compare.Cell) []string {
+	if c.Module == "" {
+		return nil
+	}
+	module := registry.Module(c.Target.Entry)
+	return slices.Concat(module.Constraints(), module.ActionConstraints())
 }
 
 // fullCheck returns the line that points from the table of a module to its suite.
