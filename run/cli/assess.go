@@ -27,7 +27,7 @@ type assessCommand struct {
 	Release    string   `placeholder:"R" help:"Release to assess. Default: the release specified in your files, or else the newest release."`
 	Controller string   `placeholder:"MODE" help:"Controller mode, zookeeper or kraft. Default: the mode specified in your files, or else the mode that is most likely for the release."`
 	Factor     int      `name:"replication-factor" placeholder:"N" help:"The same as replication.factor=N."`
-	Survive    string   `placeholder:"EVENTS" help:"Faults that the cluster must survive, such as \"2 power failures, 1 session expiry\". mc also allows a default number of every fault that you do not list. To exclude one kind, add a phrase such as \"no process crashes\". To exclude all unlisted kinds, add \"nothing else\"."`
+	Survive    string   `placeholder:"EVENTS" help:"Faults that the cluster must survive, such as \"2 power failures, 1 session expiry\". Each kind of fault that you do not list can still occur a default number of times. To exclude one kind, add a phrase such as \"no process crashes\". To exclude all unlisted kinds, add \"nothing else\"."`
 	Compare    []string `sep:"none" placeholder:"R" help:"Show which risks an upgrade fixes, introduces or leaves unchanged, as in --compare 3.9 4.1."`
 	Brief      bool     `help:"List the risks only; omit fixes and mitigations."`
 	Risk       int      `placeholder:"N" help:"Show the symptoms, mitigations and counterexample of one risk. N is the risk's number in the list that mc assess prints."`
