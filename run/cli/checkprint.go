@@ -135,6 +135,9 @@ func (p *checkPrinter) specReport(ctx context.Context, result check.Result) erro
 	}
 	p.suggestions(*target).Advise(r)
 	r.GoOn = cmp.Or(p.resumeHint, r.GoOn)
+	if target.Scenario != nil && len(p.batch.Requests) == 1 {
+		r.Again = p.suggestions(*target).Repeat(r) // No command accepts the name of a mode's spec.
+	}
 	fellBack := target.Scenario != nil && target.Scenario.FellBack // The earlier counterexample may need the larger search.
 	unsaved := traceOutput(p.Output).saveReport(ctx, p.loader, r, result.Code == verdict.OK && !fellBack)
 	if p.batch.Size() == 1 && len(p.Report) == 0 && unsaved == nil && ctx.Err() == nil {

@@ -92,6 +92,18 @@ func TestReportsEqualThoseOfCheck(t *testing.T) {
 	}
 }
 
+func TestSingleReportNamesWorkingCommands(t *testing.T) {
+	t.Chdir(t.TempDir())
+	mc(t, "check --mode legacy --records 1 -o page.html", verdict.Safety)
+	page, err := os.ReadFile("page.html")
+	commands := regexp.MustCompile(`mc (check [^<]*), then mc (replay [^<]*)`).FindSubmatch(page)
+	if commands == nil {
+		t.Fatalf("the report has no commands (%v)", err)
+	}
+	mc(t, string(commands[1]), verdict.Safety)
+	mc(t, string(commands[2]), verdict.OK)
+}
+
 func TestLegacyLossAndItsFix(t *testing.T) {
 	t.Chdir(t.TempDir())
 	text := mc(t, "check --mode legacy --crashes 0 -o t.json", verdict.Safety, `(?s)commits record.*truncates.*empty log`, `Fixed by KIP-101`)
