@@ -82,6 +82,11 @@ func TestRecordStates(t *testing.T) {
 			"b1: a/committed b/truncated []"},
 		"the model's committed log outranks a high watermark": {[]state{{participant("committed", "[a@e0]"), replica("b1", first, "a", 1), replica("b2", follower, "x", 1)}},
 			"b1: a/committed; b2: x/uncommitted []"},
+		"a leader commits another record at the offset of a lost one": {[]state{
+			{participant("committed", "[a@e0]"), replica("b1", first, "a", 1), replica("b2", follower, "a", 0)},
+			{participant("committed", "[a@e0]"), replica("b1", "down", "a", 1), replica("b2", second, "b", 0)},
+			{participant("committed", "[a@e0]"), replica("b1", "down", "a", 1), replica("b2", second, "b", 1)}},
+			"b1: a/committed; b2: b/committed a/lost [a]"},
 		"long logs fold at the same offsets": {[]state{{replica("b1", first, "abcdefgh", 5), replica("b2", follower, "abcdef", 3)}},
 			"b1: a…c/committed d…e/committed f/uncommitted g…h/uncommitted; b2: a…c/committed d…e/committed f/uncommitted []"},
 	} {

@@ -69,6 +69,7 @@ type Ledger struct {
 	states    int
 	committed map[position]*Commit
 	held      map[position]map[string]bool // the replicas that ever had each record
+	hw        map[string]int               // of each replica in the last state
 }
 
 // Find returns the commit of a record, or nil.
@@ -110,12 +111,28 @@ func committedIn(view model.View, initial bool) (logs [][]model.Cell) {
 	return logs
 }
 
+// withReplacements adds the records that an acting leader has just committed in place of lost ones.
+// A model's committed log omits them, because it keeps the first record at each offset.
+func (l *Ledger) withReplacements(logs [][]model.Cell, view model.View, leaders map[string]string) [][]model.Cell {
+	for _, lane := range view.Lanes {
+		if lane.Log == nil {
+			continue
+		}
+		hw := lane.Log.HighWatermark
+		if before, known := l.hw[lane.Name]; known && hw > before && leaders[lane.Name] == Acting && len(logs) > 0 {
+			logs = append(logs, lane.Log.Cells[:max(0, min(hw, len(lane.Log.Cells), len(logs[0])))])
+		}
+		l.hw[lane.Name] = hw
+	}
+	return logs
+}
+
 // Add notes the next state. A lost record stays lost until an acting leader has it again.
 func (l *Ledger) Add(view model.View) (news News) {
 	step, leaders := l.states, leadersOf(view)
 	l.states++
 	if l.held == nil {
-		l.committed, l.held = map[position]*Commit{}, map[position]map[string]bool{}
+		l.committed, l.held, l.hw = map[position]*Commit{}, map[position]map[string]bool{}, map[string]int{}
 	}
 	holders := func(at position) map[string]bool {
 		if l.held[at] == nil {
@@ -128,7 +145,7 @@ func (l *Ledger) Add(view model.View) (news News) {
 			holders(position{offset, cell})[lane.Name] = true
 		}
 	}
-	for _, cells := range committedIn(view, step == 0) {
+	for _, cells := range l.withReplacements(committedIn(view, step == 0), view, leaders) {
 		for offset, cell := range cells {
 			if at := (position{offset, cell}); cell.Text != "" && l.committed[at] == nil {
 				c := &Commit{Offset: offset, Cell: cell, Step: step, By: "a leader", had: holders(at)}
