@@ -21,7 +21,7 @@ func (c lesson) side(i int) string { return side(c.Comparison, i) }
 
 func (c lesson) text() string {
 	if c.File.Source != nil {
-		told := slices.Concat([]string{comparisonAnswer(c.Comparison)}, survivors(c.Comparison), choices(c.Comparison), []string{c.Evidence})
+		told := slices.Concat([]string{comparisonAnswer(c.Comparison)}, divergence(c.Comparison), survivors(c.Comparison), choices(c.Comparison), []string{c.Evidence})
 		if c.Parting > 0 {
 			told = append(told, fmt.Sprintf("The two versions first differ in step %d, %s.", c.Parting, c.File.Title(c.Parting)))
 		}
@@ -59,6 +59,7 @@ func (c lesson) text() string {
 	if left := c.leftOut(c.Parting + 1); left != "" {
 		told = append(told, left)
 	}
+	told = append(told, divergence(c.Comparison)...)
 	return strings.TrimSpace(strings.Join(append(told, c.ending(), recoverySentences(c.Comparison)), " "))
 }
 

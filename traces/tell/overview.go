@@ -16,7 +16,7 @@ import (
 // overview prints the answer of a comparison, the final logs and the differences.
 func (t *teller) overview(c *traces.Comparison) {
 	t.wrap("", comparisonAnswer(c))
-	for _, sentence := range objections(c) {
+	for _, sentence := range append(divergence(c), objections(c)...) {
 		t.wrap("", sentence)
 	}
 	for _, sentence := range survivors(c) {
