@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/chromedp/chromedp/kb"
 )
 
 func (p *tab) lastStep() int {
@@ -76,6 +78,46 @@ func TestStartPageReasons(t *testing.T) {
 	p.until("the step is refused", `() => document.querySelector("[data-error]")?.textContent.includes("not enabled")`)
 }
 
+// TestStartPageLayout checks every step of every tab: labels stay inside their broker, clear of
+// each other and of messages, no box is blank, and the notes are in view.
+func TestStartPageLayout(t *testing.T) {
+	h := explore(t)
+	for _, size := range [][2]int{{1280, 800}, {390, 844}} {
+		p := blank(t)
+		p.size(size[0], size[1], "light")
+		for _, name := range []string{"kip-101", "kip-101-divergence", "kip-966"} {
+			p.to(h, "start", url.Values{"tab": {name}})
+			for step := range p.lastStep() + 1 {
+				p.onStep(step)
+				for _, problem := range value[[]string](p, layoutProblems) {
+					t.Errorf("%s at %d pixels, step %d: %s", name, size[0], step, problem)
+				}
+				p.press(kb.ArrowRight)
+			}
+			if bottom := slices.Max(p.edges("[data-note]", "bottom")); int(bottom) > size[1] {
+				t.Errorf("%s at %d pixels: the conclusion ends at %v", name, size[0], bottom)
+			}
+		}
+		p.quiet(h)
+	}
+}
+
+const layoutProblems = `() => [...document.querySelectorAll("[data-lane]:has([data-log])")].flatMap((lane) => {
+	const card = lane.getBoundingClientRect(), problems = [];
+	const parts = [...lane.querySelectorAll("[data-mark] > span, [data-unflushed], [data-field-name], [data-badge]")].filter((e) => e.checkVisibility());
+	const messages = [...lane.parentElement.querySelectorAll("[data-arrow]")];
+	parts.forEach((part, i) => {
+		const a = part.getBoundingClientRect();
+		if (a.left < card.left || a.right > card.right || a.bottom > card.bottom) problems.push(part.innerText + " leaves its broker");
+		for (const other of [...parts.slice(i + 1), ...messages]) {
+			const b = other.getBoundingClientRect();
+			if (a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom) problems.push(part.innerText + " overlaps " + other.innerText);
+		}
+	});
+	if ([...lane.querySelector("[data-log]").children].some((cell) => !cell.textContent)) problems.push("a box is blank");
+	return problems;
+})`
+
 // TestModeTable plays each failing cell to its end.
 func TestModeTable(t *testing.T) {
 	h := explore(t)
@@ -90,6 +132,7 @@ func TestModeTable(t *testing.T) {
 			slider.dispatchEvent(new Event("input"));
 			return [...document.querySelectorAll("[data-world]")].map((side) => side.querySelectorAll("[data-cell]").length);
 		}`)
+		p.wantText("h1", "In "+strings.Split(name, "-")[0]+" mode, ")
 		if strings.HasSuffix(name, ".committed-on-leader") && !slices.Equal(copies, []int{0, 3}[:len(copies)]) {
 			t.Errorf("%s ends with %v copies", name, copies)
 		}

@@ -16,6 +16,7 @@ import (
 
 // startTab is a comparison of the explorer's start page.
 type startTab struct {
+	Name           string
 	Captions, Hide []string
 	Film           struct {
 		Steps []string
@@ -57,14 +58,18 @@ func TestStartPage(t *testing.T) {
 		{0, 7, "b2", [2]string{"ISR deleted HW0", "ISR committed HW0"}},
 		{0, 8, "b2", [2]string{"elected ISR deleted HW0", "elected ISR committed HW0"}},
 		{0, 9, "b2", [2]string{"acting ISR lost HW0", "acting ISR committed HW1"}},
-		{1, 6, "b1", [2]string{"acting ISR uncommitted HW0", "acting ISR uncommitted HW0"}},
-		{1, 7, "b1", [2]string{"acting ISR committed HW1", "acting ISR committed HW1"}},
-		{1, 9, "b3", [2]string{"fenced committed HW0", "ELR fenced committed HW0"}},
-		{1, 12, "b1", [2]string{"ISR fenced deleted HW0", "ELR last known fenced deleted HW0"}},
-		{1, 13, "b1", [2]string{"elected ISR deleted HW0", "last known deleted HW0"}},
-		{1, 14, "b3", [2]string{"committed HW0", "elected ISR committed HW0"}},
-		{1, 16, "b1", [2]string{"acting ISR lost HW0", "deleted HW0"}},
-		{1, 16, "b3", [2]string{"committed HW0", "acting ISR committed HW0"}},
+		{1, 5, "b2", [2]string{"ISR committed HW1", "ISR committed HW1"}},
+		{1, 11, "b2", [2]string{"acting ISR lost HW0", "acting ISR lost HW0"}},
+		{1, 14, "b1", [2]string{"committed HW1", "committed HW1"}},
+		{1, 15, "b1", [2]string{"ISR committed HW1", "lost HW0"}},
+		{2, 6, "b1", [2]string{"acting ISR uncommitted HW0", "acting ISR uncommitted HW0"}},
+		{2, 7, "b1", [2]string{"acting ISR committed HW1", "acting ISR committed HW1"}},
+		{2, 9, "b3", [2]string{"fenced committed HW0", "ELR fenced committed HW0"}},
+		{2, 12, "b1", [2]string{"ISR fenced deleted HW0", "ELR last known fenced deleted HW0"}},
+		{2, 13, "b1", [2]string{"elected ISR deleted HW0", "last known deleted HW0"}},
+		{2, 14, "b3", [2]string{"committed HW0", "elected ISR committed HW0"}},
+		{2, 16, "b1", [2]string{"acting ISR lost HW0", "deleted HW0"}},
+		{2, 16, "b3", [2]string{"committed HW0", "acting ISR committed HW0"}},
 	} {
 		for i, side := range tabs[c.tab].Film.Sides {
 			nodes := side.Frames[c.step].Picture.Nodes
@@ -131,7 +136,7 @@ func TestDocsPicture(t *testing.T) {
 	for step, caption := range tab.Captions {
 		p.printf(`<g class="step" style="--at:%ds">`, step*pictureSeconds)
 		p.text("b l", 16, 34, fmt.Sprintf("%d/%d", step, last))
-		p.text("l", 70, 34, caption)
+		p.text("l", 70, 34, cmp.Or(caption, tab.Film.Sides[0].Frames[step].Title))
 		for i, side := range tab.Film.Sides {
 			p.printf(`<g transform="translate(%d)">`, i*pictureSide+20)
 			p.state(&side.Frames[max(step-1, 0)].Picture, &side.Frames[step].Picture)

@@ -9,15 +9,25 @@ import (
 )
 
 // TestStartPageEndings checks that each animation ends with no copy on one side, and a copy on every broker on the other.
+// The divergence ends with different logs on the first side only.
 func TestStartPageEndings(t *testing.T) {
 	for _, tab := range startTabs(t) {
+		for i, caption := range tab.Captions {
+			if caption != "" && slices.Index(tab.Captions, caption) < i {
+				t.Errorf("%s repeats the caption %q", tab.Name, caption)
+			}
+		}
 		for i, side := range tab.Film.Sides {
-			nodes := side.Frames[len(tab.Captions)-1].Picture.Nodes
+			last := side.Frames[len(tab.Captions)-1].Picture
+			nodes, diverges := last.Nodes, tab.Name == "kip-101-divergence"
+			if last.Diverged != (diverges && i == 0) {
+				t.Errorf("%s, %s: diverged is %t", tab.Name, side.Title, last.Diverged)
+			}
 			if !slices.ContainsFunc(nodes, func(n stateview.Node) bool { return n.Leader == stateview.Acting }) {
 				t.Errorf("%s ends without a leader", side.Title)
 			}
 			for _, n := range nodes {
-				if n.Log != nil && (n.Off || n.Log.End != i || n.Log.Records[0].State != []string{stateview.Lost, stateview.Committed}[i]) {
+				if n.Log != nil && !diverges && (n.Off || n.Log.End != i || n.Log.Records[0].State != []string{stateview.Lost, stateview.Committed}[i]) {
 					t.Errorf("%s: %s (%s) ends with the log %+v", side.Title, n.Name, n.Role, n.Log)
 				}
 			}

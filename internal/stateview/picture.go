@@ -17,9 +17,10 @@ import (
 type Picture struct {
 	Nodes    []Node        `json:"nodes"`
 	Messages []model.Arrow `json:"messages,omitempty"` // of the step that led to the state
-	Columns  int           `json:"columns,omitempty"`  // the number of cells that each log has room for
+	Columns  int           `json:"columns,omitempty"`  // the number of cells in the longest log
 	Lost     []string      `json:"lost,omitempty"`     // the names of the lost records
 	Safe     []string      `json:"safe,omitempty"`     // the committed records that the acting leader has
+	Diverged bool          `json:"diverged,omitempty"` // see Divergence
 	Drawing  []string      `json:"drawing,omitempty"`  // the model's own picture
 }
 
@@ -89,7 +90,7 @@ func (p *Painter) Next(view model.View, messages []model.Arrow) *Picture {
 	p.previous = &view
 	leaders := leadersOf(view)
 	news := p.ledger.Add(view)
-	out := &Picture{Nodes: []Node{}, Drawing: view.Picture}
+	out := &Picture{Nodes: []Node{}, Drawing: view.Picture, Diverged: Divergence(view) != nil}
 	out.Messages = slices.Concat(messages, acknowledgment(*before, view, leaders, messages))
 	out.Lost, out.Safe = p.ledger.verdict(news.Leader != "")
 	for _, lane := range view.Lanes {

@@ -61,7 +61,7 @@ export function pictureOf(label, choose) {
         picture.drawing
           ? picEl('pre', { class: 'pic-drawing', tabindex: 0, role: 'img', 'aria-label': 'Diagram of the state' }, picture.drawing.join('\n'))
           : '',
-        ...picOrder(picture.nodes).map((node) => picNode(node, picture.columns, options, Boolean(choose) && cluster)),
+        ...picOrder(picture.nodes).map((node) => picNode(node, options, Boolean(choose) && cluster)),
         wires,
       );
       select(selected);
@@ -85,7 +85,7 @@ function picLane(root, name) {
   return [...root.children].find((e) => e.dataset.lane === name);
 }
 
-function picNode(node, columns, options, clickable) {
+function picNode(node, options, clickable) {
   const shown = (f) => !f.detail || options.details === 'all' || (options.details === 'changed' && f.changed && !['LEO', 'HW'].includes(f.name));
   const wanted = (name) => !options.hide?.includes(name);
   const facts = (node.facts || []).filter((f) => wanted(f.name) && shown(f));
@@ -115,7 +115,7 @@ function picNode(node, columns, options, clickable) {
           (node.sets || []).filter(wanted).map((set) => tag(set, set)),
         ),
       ),
-    node.log && picLog(node.log, columns, options.hide),
+    node.log && picLog(node.log, options.hide),
     picEl('div', { class: 'pic-facts' }, facts.map((f) => picFact(f, options.details || !node.log))),
   );
 }
@@ -140,11 +140,11 @@ function picFact(fact, withOld) {
   );
 }
 
-function picLog(log, columns, hide) {
+function picLog(log, hide) {
   const records = log.records || [];
   const cells = records.map((r, i) => picRecord(r, picAbsent.includes(r.state) && r.offset < log.end && i > 0, hide));
   const beyond = records.findIndex((r) => picAbsent.includes(r.state) || r.offset >= log.hw);
-  while (cells.length < columns) cells.push(picEl('span', { class: 'pic-record pic-free' }, cells.length === 0 && 'empty'));
+  if (cells.length === 0) cells.push(picEl('span', { class: 'pic-record pic-free' }, 'empty'));
   const text = picEl('span', {}, picEl('span', { class: 'pic-long' }, 'high watermark'), picEl('span', { class: 'pic-short' }, 'HW'), ` ${log.hw}`);
   cells.splice(beyond < 0 ? records.length : beyond, 0, picEl('span', { class: 'pic-mark', 'data-mark': log.hw }, text));
   const words = records.map((r) => `offset ${r.offset}: ${r.text} of epoch ${r.epoch}, ${r.state}${r.unflushed ? ', unflushed' : ''}`).join('; ') || 'empty';
@@ -197,13 +197,11 @@ function picWire(root, wires, messages) {
     lines.append(path, head);
     wires.append(note);
     const height = note.getBoundingClientRect().height / scale;
-    // Without room beside the nodes, the label sits in the gap next to the receiver.
-    const gap = to > from ? ends[1].offsetTop - 3 : ends[1].offsetTop + ends[1].offsetHeight + 3;
-    let top = (room > 60 ? (from + to) / 2 : gap) - height / 2;
+    let top = (from + to) / 2 - height / 2;
     for (const [start, end] of taken.sort((a, b) => a[0] - b[0])) if (top < end + 3 && top + height > start - 3) top = end + 3;
     taken.push([top, top + height]);
-    note.style.top = `${top}px`;
-    routes.push({ message, path, head, note, rise: from - top - height / 2 });
+    note.style.top = `${top}px`; // A narrow picture ignores this, and lists the labels below the nodes.
+    routes.push({ message, path, head, note, rise: from - note.offsetTop - height / 2 });
   });
   return routes;
 }
@@ -278,9 +276,12 @@ function picAnimateRecord(root, cell, record, old, sender, timing, arrival) {
 
 // pictureVerdict returns the fate of the committed records, as a kind and a short text. A leader
 // with all records does not imply that every property holds, so the text mentions that only if
-// one of the pictures beside this one has lost a record.
+// one of the pictures beside this one has lost a record. The same applies to logs that match.
 export function pictureVerdict(picture, beside) {
   const list = (names) => (names.length > 1 ? `records ${names.join(', ')} are` : `record ${names[0]} is`);
+  const brief = picture.lost ? `, ${picture.lost.join(', ')} lost` : '';
+  if (picture.diverged) return { kind: 'lost', text: `✕ logs diverge${brief}` };
+  if (picture.lost && beside.some((other) => other.diverged)) return { kind: 'partial', text: `no divergence${brief}` };
   if (picture.lost) return { kind: 'lost', text: `✕ ${list(picture.lost)} lost` };
   if (!picture.safe) return { kind: '', text: '' };
   return { kind: 'safe', text: beside.some((other) => other.lost) ? `✓ ${list(picture.safe)} kept` : '' };

@@ -3,11 +3,11 @@ package explore
 // This file reads the comparisons of the start page, and the rules by which readers break them.
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
 	"maps"
-	"slices"
 	"strconv"
 
 	"mc/run/specfile"
@@ -23,7 +23,8 @@ type playground struct {
 	WhenDown  []string       `yaml:"when_down"` // the rules that apply by themselves to a node that is down
 	Automatic []string       `yaml:"automatic"` // the rules that always apply by themselves
 	Tabs      []struct {
-		Name      string         `yaml:"name"` // also that of a lesson
+		Name      string         `yaml:"name"`
+		Lesson    string         `yaml:"lesson"` // the default is Name
 		Label     string         `yaml:"label"`
 		Title     string         `yaml:"title"`
 		Spec      string         `yaml:"spec"`
@@ -36,7 +37,7 @@ type playground struct {
 		Hints     []hint         `yaml:"hints"`          // the steps of the challenge
 		Limit     string         `yaml:"limit"`          // what the fix does not prevent
 		Steps     []scriptedStep `yaml:"steps"`
-		Ending    string         `yaml:"ending"` // the caption while the replicas catch up
+		Ending    string         `yaml:"ending"` // the caption when the replicas start to catch up
 		End       scriptedStep   `yaml:"end"`    // the text of the last picture
 	} `yaml:"tabs"`
 }
@@ -57,6 +58,7 @@ type hint struct {
 // startTab is a comparison of the start page. The response to askStart is a list of them.
 type startTab struct {
 	Name      string   `json:"name"`
+	Lesson    string   `json:"lesson"`
 	Label     string   `json:"label"`
 	Title     string   `json:"title"`
 	Challenge string   `json:"challenge"`
@@ -136,7 +138,7 @@ func (e *Engine) startTabs() ([]startTab, error) {
 		if err != nil {
 			return nil, fmt.Errorf("%s: tab %s: %w", playgroundFile, t.Name, err)
 		}
-		tab := startTab{Name: t.Name, Label: t.Label, Title: t.Title, Challenge: t.Challenge, From: t.From, Hide: t.Hide,
+		tab := startTab{Name: t.Name, Lesson: cmp.Or(t.Lesson, t.Name), Label: t.Label, Title: t.Title, Challenge: t.Challenge, From: t.From, Hide: t.Hide,
 			Hints: t.Hints, Limit: t.Limit, Captions: []string{t.Start}}
 		q := Question{Place: own, Other: *other}
 		for _, step := range t.Steps {
@@ -150,7 +152,10 @@ func (e *Engine) startTabs() ([]startTab, error) {
 			return nil, fmt.Errorf("%s: tab %s: %w", playgroundFile, t.Name, err)
 		}
 		if added := len(tab.Film.Sides[0].Frames) - 1 - len(t.Steps); added > 0 {
-			t.Steps = slices.Concat(t.Steps, slices.Repeat([]scriptedStep{{Caption: t.Ending}}, added-1), []scriptedStep{t.End})
+			ending := make([]scriptedStep, added) // A step without a caption has the model's title.
+			ending[0].Caption = t.Ending
+			ending[added-1] = t.End
+			t.Steps = append(t.Steps, ending...)
 		}
 		for _, step := range t.Steps {
 			tab.Captions = append(tab.Captions, step.Caption)

@@ -12,10 +12,10 @@ when_down: [Fence]
 automatic: [Learn, Lookup, AlterPartition, AlterPartitionAnswer, Respond, Fetch]
 
 # Each step is an action of the model. The notes replace the model's titles below the two pictures.
-# After the last step, each side catches up by itself under the caption "ending", until the picture "end".
+# After the last step, each side catches up by itself, from the caption "ending" to the picture "end".
 tabs:
   - name: kip-101
-    label: KIP-101
+    label: KIP-101 loss
     title: How Kafka lost a record, and how KIP-101 keeps it
     spec: lesson-kip-101
     against: kip-101
@@ -59,8 +59,49 @@ tabs:
       caption: Both replicas now have the leader's log.
       notes: [No broker has the acknowledged record., Every broker has the acknowledged record.]
 
+  - name: kip-101-divergence
+    lesson: kip-101
+    label: KIP-101 divergence
+    title: How two logs diverged, and how KIP-101 repairs them
+    spec: divergence-after-power-failure-broken
+    against: kip-101
+    sides:
+      - {title: High-watermark truncation, subtitle: before 0.11}
+      - {title: Leader epoch truncation, subtitle: KIP-101}
+    start: Two versions of Kafka take the same steps, with two replicas and min.insync.replicas=1.
+    limit: KIP-101 changes only how followers truncate. It does not stop a replica that has lost records from becoming the leader.
+    steps:
+      - {do: Produce b1 all, caption: A producer writes record r1 to the leader with acks=all.}
+      - {do: Fetch b2, caption: The follower b2 asks the leader for new records. The response is in flight.}
+      - {do: Respond b2, caption: b2 copies r1. Neither broker has flushed the record to disk.}
+      - {do: Fetch b2, caption: "The next fetch commits r1, and the producer gets its ack."}
+      - {do: Respond b2, caption: b2 learns that r1 is committed. Both high watermarks are now 1.}
+      - {do: LossyCrash b2, caption: "b2 loses power, and with it the unflushed record."}
+      - {do: Kill b1, caption: b1 crashes too. Its log and its high watermark survive.}
+      - {do: Fence b1, caption: "b1's session expires first, so b2 is the last member of the ISR."}
+      - {do: Fence b2, caption: "b2's session expires, and the partition has no leader."}
+      - {do: Restart b2, caption: "b2 restarts first, with an empty log. The controller elects it."}
+      - do: Learn b2
+        caption: b2 leads without r1. KIP-101 does not prevent this loss.
+        notes: [The acknowledged record is lost., The acknowledged record is lost here too.]
+      - {do: Produce b2 all, caption: "b2 commits a new record, r2, at the offset where b1 has r1."}
+      - {do: Restart b1, caption: b1 restarts with r1 and high watermark 1.}
+      - do: Learn b1
+        caption: b1 becomes a follower of b2, and must decide which of its records to keep.
+        notes:
+          - b1 truncates to its high watermark, 1, and so keeps r1.
+          - b1 must ask the leader where epoch 0 ends before it fetches.
+      - do: Fetch b1
+        caption: Only the leader epochs reveal that the two records at offset 0 differ.
+        notes:
+          - b1 fetches from offset 1, seems to be in sync and rejoins the ISR.
+          - Epoch 0 ends at offset 0 on b2, so b1 deletes r1 and fetches r2.
+      - do: Respond b1
+        caption: KIP-101 makes the logs match again, but it cannot bring r1 back.
+        notes: ["At offset 0, b1 has r1 and b2 has r2. Neither broker notices.", Both brokers have r2 at offset 0.]
+
   - name: kip-966
-    label: KIP-966
+    label: KIP-966 loss
     title: How a power cut loses a record, and how KIP-966 keeps it
     spec: lesson-kip-966
     against: kip-966

@@ -36,11 +36,11 @@ export function failingCell(table, name) {
 export async function tabOfCell(app, name) {
   const cell = failingCell(app.table, name);
   const i = cell.results.findIndex((r) => r.name === name);
-  const { steps, witness } = cell.results[i];
+  const { steps, title, witness } = cell.results[i];
   const fixed = app.table.cells.find((c) => c.faults === cell.faults && c.results[i].verdict === 'holds');
   const film = await app.ask({ op: 'play-out', place: cell.place, other: (fixed || cell).place, steps });
-  film.sides = (fixed ? [cell, fixed] : [cell]).map((c, n) => ({ ...film.sides[n], title: fixed && `Mode ${c.mode}` }));
-  const captions = film.sides[0].frames.map((_, at) => fixed && at > steps.length && 'The replicas return and catch up.');
+  film.sides = (fixed ? [cell, fixed] : [cell]).map((c, n) => ({ ...film.sides[n], title: fixed && `${c.mode} mode` }));
+  const captions = [];
   captions[steps.length] = sentence(witness);
-  return { name, film, captions, locked: true, hide: ['epochs', 'last known'], title: `How ${cell.mode} mode fails with ${cell.faults}` };
+  return { name, film, captions, locked: true, hide: ['epochs', 'last known'], title };
 }

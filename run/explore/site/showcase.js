@@ -24,8 +24,8 @@ export function showcaseOf(app, tabs) {
     ]);
   function play(tab, state) {
     const { place, steps, sides } = tab.film;
-    const more = tab.label
-      ? el('a', { href: addressOf({ ...emptyState('lesson'), lesson: tab.name }) }, `Take the ${tab.label} lesson`)
+    const more = tab.lesson
+      ? el('a', { href: addressOf({ ...emptyState('lesson'), lesson: tab.lesson }) }, `Take the ${tab.lesson.toUpperCase()} lesson`)
       : el('a', { href: addressOf({ ...emptyState('run'), place, steps, at: steps.length }) }, 'Open this trace in the explorer');
     let opened = false;
     // The address follows the reader, but not the example while it plays by itself.

@@ -69,9 +69,15 @@ function isOwnStep(t, at) {
   return t.fork !== null && at > t.fork;
 }
 
+// captionOf describes a step. If the versions differ, it describes the first one in which a log
+// changes, or else the first one in which anything happens.
 function captionOf(t, at) {
-  const titles = new Set(t.film.sides.map((side) => side.frames[at].title));
-  const own = titles.size > 1 ? 'The two versions react differently.' : sentence([...titles][0]);
+  const frames = t.film.sides.map((side) => side.frames[at]);
+  const ends = (frame) => String(frame?.picture.nodes.map((node) => node.log?.end));
+  const moved = t.film.sides.findIndex((side) => ends(side.frames[at]) !== ends(side.frames[at - 1]));
+  const i = moved >= 0 ? moved : Math.max(0, frames.findIndex((frame) => frame.picture.nodes.some((node) => node.changed)));
+  const differ = frames.some((frame) => frame.title !== frames[i].title);
+  const own = sentence(differ ? `${t.script.sides[i].title}: ${frames[i].title}` : frames[i].title);
   return (!isOwnStep(t, at) && t.options.captions?.[at]) || own;
 }
 

@@ -27,7 +27,7 @@ const sides = (data.pictures?.sides || []).map(side => side.map(unpack)).map((pi
   return (i, animate) => {
     const { kind, text } = pictureVerdict(pictures[i], all.map(side => side[i]));
     picture.show(pictures[i], { animate });
-    Object.assign(verdict, { className: kind === 'lost' ? 'bad' : 'good', textContent: text });
+    Object.assign(verdict, { className: { lost: 'bad', safe: 'good' }[kind] || '', textContent: text });
   };
 });
 body.classList.toggle('pictured', sides.length > 0);
