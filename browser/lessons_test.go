@@ -70,7 +70,7 @@ func TestLessons(t *testing.T) {
 			diagrams  []string
 			solutions []solution
 		}{
-			{"kip-101", 3, []string{"epoch cache e0 from offset 0", "from b2 to b1: OffsetsForLeaderEpoch"}, []solution{
+			{"kip-101", 4, []string{"logs diverge", "no divergence", "epoch cache e0 from offset 0", "from b2 to b1: OffsetsForLeaderEpoch"}, []solution{
 				replaceEach("__", "3", "2", "3", "2"),
 				addSteps("fetch: b2", "elect: b2", "elect: b1", "learn: b2", "elect: b2", "learn: b2")}},
 			{"kip-497", 3, []string{"maximal ISR {b1, b2}", "pending ISR change", "AlterPartition"}, []solution{
@@ -168,6 +168,9 @@ func TestReleasedLessonLinks(t *testing.T) {
 		}
 		p.wantText("[data-closing]", "The lemma that", "mc prove KafkaReplication")
 	}
+	p.to(h, "lesson", url.Values{"lesson": {"kip-101"}, "page": {"8"}})
+	p.next()
+	p.wantText("#heading-lesson", "9. The second scenario")
 	p.quiet(h)
 }
 
@@ -220,7 +223,7 @@ func TestLessonNotation(t *testing.T) {
 	p.wantText("[data-diagram]", "view of b2's LEO")
 	p.wantText("[data-mark]", "high watermark")
 
-	p.to(h, "lesson", page("kip-966", "8"))
+	p.to(h, "lesson", url.Values{"lesson": {"kip-966"}, "page": {"8"}, "step": {"15"}})
 	p.wantText(`[data-lane="b3"]`, "newly elected")
 	p.wantAligned("[data-lane]")
 	p.to(h, "worlds", spec("lesson-kip-966"))

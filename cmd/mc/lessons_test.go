@@ -199,6 +199,21 @@ func TestPredictionsAreSeen(t *testing.T) {
 	}
 }
 
+// TestLessonsShowEachOutcome checks that the lessons narrate the truncations that their texts promise.
+func TestLessonsShowEachOutcome(t *testing.T) {
+	for name, wants := range map[string][]string{
+		"kip-101": {"With KIP-101: b1 sends OffsetsForLeaderEpoch", "deleting record m2"},
+		"kip-966": {"b2 truncates its log", "b3 truncates its log", "no replica has the record"},
+	} {
+		text := strings.Join(strings.Fields(typed(t, "mc learn --all "+name, t.TempDir())), " ")
+		for _, want := range wants {
+			if !strings.Contains(text, want) {
+				t.Errorf("the lesson %s lacks %q", name, want)
+			}
+		}
+	}
+}
+
 // seenAfter takes the steps of a scene's run one by one, and asks what its prediction
 // says.
 func seenAfter(t *testing.T, book *lesson.Book, s *lesson.Scene, step int) bool {
@@ -352,7 +367,7 @@ func lessonPage(t *testing.T, l *lesson.Told, pages map[string]string) string {
 		for _, text := range p.Ending {
 			fmt.Fprintf(&out, "\n%s\n", stepTitle.ReplaceAllString(text, "$1"))
 		}
-		out.WriteString(pictureOf(t, l, p, pages))
+		out.WriteString(pictureOf(t, l, p, i+1, pages))
 		if p.Predict != nil {
 			fmt.Fprintf(&out, "\n> %s\n\n<details><summary>Answer</summary>\n\n%s\n\n</details>\n", strings.TrimSpace(p.Predict.Question), strings.TrimSpace(p.Predict.Answer))
 		}
@@ -364,7 +379,7 @@ func lessonPage(t *testing.T, l *lesson.Told, pages map[string]string) string {
 }
 
 // pictureOf draws what has come of a whole run, alone or beside other rules.
-func pictureOf(t *testing.T, l *lesson.Told, p *lesson.Part, pages map[string]string) string {
+func pictureOf(t *testing.T, l *lesson.Told, p *lesson.Part, scene int, pages map[string]string) string {
 	t.Helper()
 	if !p.Whole() {
 		return ""
@@ -374,6 +389,9 @@ func pictureOf(t *testing.T, l *lesson.Told, p *lesson.Part, pages map[string]st
 		name, text = name+"-fixed", "The same steps with and without the fix"
 	} else if p.Course.Property.Name == "" {
 		name += "-safe"
+	}
+	if _, taken := pages[name+".svg"]; taken {
+		name = fmt.Sprintf("%s-scene-%d", l.Name, scene)
 	}
 	var out bytes.Buffer
 	if err := lesson.SVG(&out, p); err != nil {

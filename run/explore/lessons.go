@@ -53,6 +53,7 @@ type lessonScene struct {
 	Question   string           `json:"question,omitempty"`
 	Answer     string           `json:"answer,omitempty"`
 	Closing    bool             `json:"closing,omitempty"` // shown on the summary page
+	Page       int              `json:"page,omitempty"`    // in links, if the lesson sets it
 
 	Trace []string `json:"trace,omitempty"` // the actions of the whole trace of Spec
 	At    int      `json:"at,omitempty"`    // the step that the diagrams show
@@ -158,7 +159,7 @@ func (e *Engine) placeOf(text string) (*Place, error) {
 }
 
 func sceneOf(model string, p *lesson.Part) lessonScene {
-	s := lessonScene{Title: p.Title, Spec: p.Run, At: p.Until, Paragraphs: p.Paragraphs, Terms: lessonTerms(model, p.Words), Diagrams: p.Diagrams, Ending: p.Ending}
+	s := lessonScene{Title: p.Title, Spec: p.Run, At: p.Until, Page: p.Page, Paragraphs: p.Paragraphs, Terms: lessonTerms(model, p.Words), Diagrams: p.Diagrams, Ending: p.Ending}
 	s.Closing = p.Closing && p.Run == "" && len(p.Words) == 0 // The summary page shows only text.
 	for _, step := range p.Steps {
 		s.Steps = append(s.Steps, lessonStep(step))

@@ -220,10 +220,14 @@ func elsewhere(own *traces.Event, p *traces.Pair) string {
 	if p.Kind == traces.NotTaken {
 		return "The protocol forbids that action, so nothing happens in this step."
 	}
-	if p.Other == nil || tell.Account(p.Other) == tell.Account(own) {
+	if p.Other == nil || len(p.Extra) == 0 && tell.Account(p.Other) == tell.Account(own) {
 		return ""
 	}
-	return tell.Account(p.Other)
+	var accounts []string
+	for i := range p.Extra {
+		accounts = append(accounts, tell.Account(&p.Extra[i]))
+	}
+	return strings.Join(append(accounts, tell.Account(p.Other)), " ")
 }
 
 // Run is the run of a spec: the course of its script, as far as what it breaks if it

@@ -44,6 +44,10 @@ type Scene struct {
 	// Closing puts the text of the scene on the explorer's summary page. The scene then has no
 	// page of its own, so adding it does not change the page numbers in existing links.
 	Closing bool `yaml:"closing"`
+
+	// Page is the scene's number in the explorer's links. The other pages are numbered in order
+	// without this scene, so a number after the summary's keeps existing links valid.
+	Page int `yaml:"page"`
 }
 
 // Rules are other rules than those of a run.

@@ -3,7 +3,8 @@ place: 2
 title: Truncating by leader epoch (KIP-101)
 about: >-
   Before Kafka 0.11, a restarted follower truncates its log to its own high watermark, which can lose acknowledged
-  records. KIP-101 uses the leader epoch cache to find the truncation offset instead.
+  records. After a power failure, it can also leave two replicas with different records.
+  KIP-101 uses the leader epoch cache to find the truncation offset instead.
 words: [high watermark, ISR, leader epoch, epoch cache, truncation]
 legend: >-
   The brokers are named b1, b2 and so on. In the diagrams, a@e0 is record "a", written in leader epoch 0. The vertical bar in each log marks that replica's high watermark (HW). LEO is
@@ -80,10 +81,44 @@ scenes:
       sees: leo(b1) = 1 and leo(b2) = 2
   - title: The old leader truncates only the uncommitted record
     text: >-
-      b1 deletes record "b" and keeps the committed record "a", so KIP-101 works in this trace. However, KIP-101 leaves one weakness. The OffsetsForLeaderEpoch response contains an end offset, but does not say which leader epoch ends there. The KIP-279 lesson shows how this omission lets two logs diverge.
+      b1 deletes record "b" and keeps the committed record "a", so KIP-101 works in this trace.
     run: lesson-kip-101-fixed
     from: 15
     until: 15
+  - title: "The second scenario: both brokers fail"
+    page: 12
+    text: >-
+      KIP-101 describes a second failure of high-watermark truncation. This new trace has min.insync.replicas=1 and no leader epochs.
+      In steps 1 to 4, which are not shown, both replicas stored record m2 and the leader committed it. b2 has not flushed the record to disk.
+    run: divergence-after-power-failure-broken
+    from: 5
+    until: 12
+    predict:
+      question: b1 restarts with record m2 and high watermark 1, and follows b2. Which records does b1 truncate?
+      answer: >-
+        None. b1's log ends at its high watermark, so b1 keeps m2 at offset 0, where the leader has m3.
+      after: 14
+      sees: role(b1) = follower and leo(b1) = 1 and leo(b2) = 1
+  - title: The logs diverge
+    page: 13
+    text: >-
+      A high watermark is only an offset, so it cannot reveal that two records differ. b1 fetches from offset 1 and
+      rejoins the ISR. Consumers now read m3 at offset 0, but they would read m2 if b1 became the leader.
+    run: divergence-after-power-failure-broken
+    from: 13
+    until: 16
+  - title: Leader epochs remove the divergence
+    page: 14
+    text: >-
+      With KIP-101, b1 first asks where epoch 0 ends. b2 has no record of that epoch and returns offset 0, so b1 replaces m2 with m3.
+      The logs match again. Record m2 is lost in both runs, because the new leader lost it in the power failure. The KIP-966 lesson covers that kind of loss.
+
+
+      KIP-101 also leaves a weakness in truncation. The OffsetsForLeaderEpoch response contains an end offset, but does not say which leader epoch ends there. The KIP-279 lesson shows how this omission still lets two logs diverge.
+    run: divergence-after-power-failure-broken
+    against: {as: kip-101, labels: [without KIP-101, with KIP-101]}
+    from: 14
+    until: 16
   - title: The lemma that KIP-101 establishes
     closing: true
     text: >-

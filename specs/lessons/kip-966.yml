@@ -32,11 +32,12 @@ scenes:
       sees: leader = b1 and leo(b1) = 0 and leo(b3) = 1
   - title: The record is lost
     text: >-
-      b2 and b3 will delete the acknowledged record when they truncate to match the new leader's empty log.
-      mc checks the property committed-on-leader, which requires the leader to have every committed record.
-    run: lesson-kip-966
+      After step 15, the leader lacks a committed record, which violates the property committed-on-leader.
+      b2 and b3 still have the record, but a follower must match its leader's log. Each of them therefore truncates
+      its copy, until no broker has the acknowledged record.
+    run: lesson-kip-966-last-copy
     from: 13
-    until: 15
+    until: 24
   - title: With KIP-966, b2 leaves the ISR but does not enter the ELR
     text: >-
       The lesson now repeats the same failures with ELR enabled, starting when b2's session expires (step 8). Without
@@ -85,11 +86,12 @@ scenes:
     until: 13
   - title: Comparing the election without and with ELR
     text: >-
-      Without ELR, the controller elects b1, whose log is empty. With ELR, the controller elects b3, which has the record. In the run with ELR, b3 has not yet learned of its election after step 15, so b3 does not act as leader yet.
-    run: lesson-kip-966
+      Without ELR, the controller elects b1, whose log is empty, and both followers delete the record. With ELR, the
+      controller elects b3, which has the record. Steps 17 to 19 and step 22 are exchanges with leader b1, so they do not occur with ELR.
+    run: lesson-kip-966-last-copy
     against: {as: kip-966, labels: [without ELR, with ELR]}
     from: 13
-    until: 15
+    until: 24
   - title: What KIP-966 does not fix
     text: >-
       With min.insync.replicas=2, a committed record may have only two copies. In this new trace, b3 is fenced, so only b1 and b2 have record "a". Neither broker has flushed the record to disk.

@@ -20,7 +20,8 @@ export function lessonScreen(app) {
   };
   function draw(state, lesson) {
     const pages = pagesOf(app, state, lesson);
-    const at = Math.min(state.page || 0, pages.length - 1);
+    const named = pages.findIndex((p) => p.number === (state.page || 0));
+    const at = named < 0 ? pages.length - 1 : named;
     const { first = 0, last = 0 } = pages[at];
     const step = Math.max(first, Math.min(state.step ?? last, last));
     const key = `${state.lesson} ${at}`;
@@ -28,7 +29,7 @@ export function lessonScreen(app) {
       close();
       page = { ...pages[at].open(), key };
       const title = el('h2', { id: 'heading-lesson', tabindex: '-1' }, pages[at].title);
-      show(body, [el('section', { class: 'card', 'data-page': at }, title, page.root)], '#heading-lesson');
+      show(body, [el('section', { class: 'card', 'data-page': pages[at].number }, title, page.root)], '#heading-lesson');
       window.scrollTo(0, 0);
     }
     page.step?.(step);
@@ -68,28 +69,30 @@ export function lessonScreen(app) {
 }
 
 // pagesOf lists the pages. A scene's page shows the steps from first to last.
-// Links name a page by its index, so a closing scene shares the summary's page.
+// Links name a page by its number, which a closing scene or one with its own number does not shift.
 function pagesOf(app, state, lesson) {
   const exercises = lesson.exercises || [];
   const scenes = lesson.scenes.filter((s) => !s.closing);
   const closing = lesson.scenes.filter((s) => s.closing);
   const scene = (s, i) => ({
     title: `${i + 1}. ${s.title}`,
+    number: s.page,
     first: s.steps?.[0].number ?? s.at,
     last: s.at,
     open: () => scenePage(app, s, scenes.slice(0, i).findLast((earlier) => earlier.film)?.film),
   });
+  let next = 0;
   return [
     { title: 'Introduction', open: () => introduction(lesson) },
     ...scenes.map(scene),
     ...exercises.map((x, i) => ({ title: `Exercise ${i + 1}. ${x.title}`, open: () => exercisePage(app, x) })),
     { title: 'Summary', open: () => ({ root: lessonSummary(app, state, exercises, closing) }) },
-  ];
+  ].map((page) => ({ ...page, number: page.number ?? next++ }));
 }
 
 function navigationOf(app, state, pages, at, step) {
   const { first = 0, last = 0 } = pages[at];
-  const go = (page, to) => app.go({ ...state, page, step: to });
+  const go = (i, to) => app.go({ ...state, page: pages[i].number, step: to });
   const back = () => (step > first ? go(at, step - 1) : go(at - 1, pages[at - 1].last));
   const on = () => (step < last ? go(at, step + 1) : go(at + 1, pages[at + 1].first));
   return el(
