@@ -25,7 +25,7 @@ func requireOneScreen(t *testing.T, name, text string) {
 func TestSummaryCommands(t *testing.T) {
 	for command, wants := range map[string][]string{
 		"explain KIP-966":                          {"Problem:", "Fix:", "no violation in 4.0-elr, 4.1", "Run it:   mc check kip-966-data-loss", "--full"},
-		"explain kip-101":                          {"mc check kip-101-data-loss"},
+		"explain kip-101":                          {"mc check kip-101-data-loss", "log divergence after a power failure", "mc show divergence-after-power-failure-broken"},
 		"explain counterexample":                   {"trace.json"},
 		"explain 3.9":                              {"is protocol version kip-903 with some changes", "Differences from 3.7:", "(unclean_setting_ignored=off)", "!kafka_version"},
 		"explain invariant":                        {"every reachable state"},

@@ -8,6 +8,7 @@ import (
 
 	"mc/internal/wording"
 	"mc/model"
+	"mc/run/internal/catalog"
 	"mc/run/internal/display"
 	"mc/run/matrix"
 	"mc/run/registry"
@@ -26,6 +27,8 @@ type Library struct {
 	// Commands are what a reader may type to go on with a scenario; nil: none.
 	Commands func(s *Scenario, breaks bool) []string
 	Hints    Hints
+
+	catalog catalog.Catalog
 
 	once     sync.Once // for what is searched
 	subjects []subject
@@ -66,6 +69,9 @@ func Open(s *suite.Suite) (l *Library, err error) {
 		l.Scenarios = append(l.Scenarios, Scenario{spec, entry, &settings{}})
 	}
 	if l.Symptoms, err = readSymptoms(s.Specs); err != nil {
+		return nil, err
+	}
+	if l.catalog, err = catalog.Read(s.Specs); err != nil {
 		return nil, err
 	}
 	families := s.Models.Families()

@@ -47,6 +47,7 @@ func (a *Article) Summary(w io.Writer, color bool, width int) error {
 	}
 	if example != nil {
 		add(func(t *writer) { t.example(a, example) })
+		add(func(t *writer) { t.secondExample(a, example) })
 	}
 	for _, part := range a.definitions(example == nil) {
 		add(func(t *writer) { t.article(&part) })
@@ -175,6 +176,23 @@ func (t *writer) example(a *Article, s *Scenario) {
 	t.para("See:      ", strings.Join(display.Refs(told.Refs), ", "))
 	if len(told.Commands) > 0 {
 		t.line("Run it:   %s", told.Commands[0])
+	}
+}
+
+// secondExample describes one more trace of the catalog whose title begins with the topic, such as a KIP's second scenario.
+func (t *writer) secondExample(a *Article, example *Scenario) {
+	_, related := a.library.about(a.name)
+	for _, s := range related {
+		topic, _, _ := strings.Cut(s.Spec.Title, ":")
+		_, violates := s.broken()
+		if s == example || !strings.EqualFold(topic, a.name) || a.library.catalog.Section(s.Spec.Name).Name == "" || !violates && s.Spec.Script() == nil {
+			continue
+		}
+		told := a.library.told(s)
+		t.para("Also:     ", told.Title)
+		t.para("          ", opening(told.About))
+		t.line("Run it:   %s", program.Hint("mc show ")+s.Spec.Name)
+		return
 	}
 }
 
