@@ -105,8 +105,8 @@ func (c *Comparison) CheckProperties(names []string) error {
 		if parts == nil && configured && !done[name] {
 			c.Caveat = cmp.Or(c.Caveat, fmt.Sprintf("the check had the property %s, and that %s does not", name, second.m.noun()))
 		}
-		// After a skipped step, the run may stop anywhere, so a deadlock says nothing about the change.
-		if parts == nil || done[second.m.WholeName(parts[0])] || name == model.DeadlockName && c.Inconclusive() {
+		// After a skipped step, a TLA+ run may stop anywhere, and stays inconclusive. A search can confirm that of a Go model.
+		if parts == nil || done[second.m.WholeName(parts[0])] || name == model.DeadlockName && c.Inconclusive() && second.m.Source != nil {
 			continue
 		}
 		done[second.m.WholeName(parts[0])] = true

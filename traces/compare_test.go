@@ -158,3 +158,22 @@ func TestCompareChecksOtherProperties(t *testing.T) {
 		}
 	}
 }
+
+// A search can confirm a replay that skipped steps, so the replay must not ignore a deadlock.
+func TestCompareChecksDeadlockAfterSkippedSteps(t *testing.T) {
+	path := &model.Path[uint8]{Steps: []model.Transition[uint8]{{After: 1}, {After: 2}, {After: 3}}}
+	spec := Spec{Checked: []string{"good", model.DeadlockName}}
+	f, err := Record(counter(3), path, Meta{MC: "test", Spec: spec, Property: "good", Verdict: model.Violated})
+	if err != nil {
+		t.Fatal(err)
+	}
+	stuck := counter(3)
+	stuck.Rules[0].Expand = func(*uint8, *model.Steps[uint8]) {}
+	got, err := Compare(counter(3), f, stuck, [2]string{"a", "b"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := got.CheckProperties(nil); err != nil || len(got.Others) != 1 || got.Others[0].Property != model.DeadlockName {
+		t.Errorf("got %v, %v; want a deadlock", got.Others, err)
+	}
+}

@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"mc/explorer"
+	"mc/internal/builtin"
 	"mc/internal/fileguard"
 	"mc/internal/sourcefs"
 	"mc/model"
@@ -189,11 +190,12 @@ func (l *Loader) job(t *Target) registry.Job {
 // newJob returns a job whose traces list the properties of the check, unless mc itself defines them.
 func (l *Loader) newJob(t *Target, o explorer.Options) registry.Job {
 	job := suite.Job(t.Spec, o, l.Version)
-	if builtIn := t.Origin == FromBuiltin || t.Scenario != nil && t.Spec.Hash == ""; builtIn && len(t.Overrides.Check) == 0 {
+	ownModule := specfile.IsModule(t.Spec.Model) && !builtin.Is(t.Spec.Model)
+	if t.Origin != FromFile && !ownModule && !t.Overrides.addsProperties() {
 		return job
 	}
-	job.Spec.Checked = t.Spec.Check
-	for _, name := range t.Spec.Check {
+	job.Spec.Checked, _ = checkedProperties(t.Entry, t.Spec) // The search reports the error.
+	for _, name := range job.Spec.Checked {
 		if t.Spec.Expect[name].Verdict == model.Violated {
 			job.Spec.Expected = append(job.Spec.Expected, name)
 		}

@@ -29,7 +29,7 @@ func TestTimeoutReplacesTheStateGuard(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		spec.Text += c.edit
+		spec.Text, spec.Check = spec.Text+c.edit, []string{} // The target has no model to supply default properties.
 		target := &Target{Spec: spec, Origin: OriginOf(host.Suite.Specs, spec)}
 		if got := New(host, Request{Search: c.search}).job(target).Options.MaxStates; got != c.want {
 			t.Errorf("%s (edit %q, timeout %v): limit %d, want %d", c.spec, c.edit, c.search.Timeout, got, c.want)

@@ -42,6 +42,11 @@ func (o Overrides) ChangesCheck() bool {
 	return o.changesResults() || len(o.Check)+len(o.Library) > 0 || o.NoDeadlock
 }
 
+// addsProperties reports whether the overrides can check a property that the spec does not.
+func (o Overrides) addsProperties() bool {
+	return len(o.Check) > 0 || o.HasPredicates() || o.Deadlock || o.Config != ""
+}
+
 // changesResults reports whether the results that a spec expects may no longer apply.
 func (o Overrides) changesResults() bool {
 	return len(o.Set)+len(o.Without) > 0 || o.Config != "" || o.Release != "" || o.Fairness != "" || o.HasPredicates()
@@ -198,19 +203,28 @@ func (l *Loader) resolveSpec(models *suite.Suite, s *specfile.Spec) (registry.En
 	if expected {
 		s.Expect[model.DeadlockName] = expectation
 	}
-	if s.Check == nil && s.Script() == nil {
-		vocabulary, err := entry.Vocabulary(s.Constants())
-		if err != nil {
-			return nil, s.Complain("model", "%v", err)
-		}
-		for _, p := range vocabulary.Properties {
-			if !p.OnRequest {
-				s.Check = append(s.Check, p.Name)
-			}
-		}
+	if s.Check, err = checkedProperties(entry, s); err != nil {
+		return nil, s.Complain("model", "%v", err)
 	}
 	if !slices.Contains(s.Check, model.DeadlockName) {
 		s.Check = append(s.Check, model.DeadlockName)
 	}
 	return entry, nil
+}
+
+// checkedProperties returns the properties that a resolved spec lists, or else the defaults of its model.
+func checkedProperties(entry registry.Entry, s *specfile.Spec) (list []string, err error) {
+	if s.Check != nil || s.Script() != nil {
+		return s.Check, nil
+	}
+	vocabulary, err := entry.Vocabulary(s.Constants())
+	if err != nil {
+		return nil, err
+	}
+	for _, p := range vocabulary.Properties {
+		if !p.OnRequest {
+			list = append(list, p.Name)
+		}
+	}
+	return list, nil
 }

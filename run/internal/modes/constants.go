@@ -7,6 +7,7 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"strings"
 
 	"mc/internal/wording"
 	"mc/run/registry"
@@ -45,7 +46,8 @@ func (c *Catalog) ModeOf(e registry.Entry, set map[string]string) *Mode {
 // have, or nil. release is the name under which the constants select their version,
 // and prefix precedes the name of an option.
 func (c *Catalog) ScenarioOf(e registry.Entry, set map[string]string, release, prefix string) *Scenario {
-	values, q := Values(e, set), Question{Values: map[string]int{}}
+	values := Values(e, set)
+	q := Question{Values: c.parameters(values)}
 	differs := func(s Setting) bool { return values[s.Name] != s.Value }
 	if version := values[e.Variants().Key()]; version != c.Version {
 		q.Release = cmp.Or(release, version)
@@ -54,11 +56,27 @@ func (c *Catalog) ScenarioOf(e registry.Entry, set map[string]string, release, p
 	} else {
 		return nil
 	}
-	for _, p := range c.Parameters {
-		q.Values[p.Name], _ = strconv.Atoi(values[p.Constant]) // Every parameter is a number.
-	}
 	s, _ := c.Scenario(q, prefix) // Values outside the limits of the parameters have no scenario.
 	return s
+}
+
+// parameters returns the parameters among a result of Values.
+func (c *Catalog) parameters(values map[string]string) map[string]int {
+	parameters := map[string]int{}
+	for _, p := range c.Parameters {
+		parameters[p.Name], _ = strconv.Atoi(values[p.Constant]) // Every parameter is a number.
+	}
+	return parameters
+}
+
+// PropertiesOf returns the properties that a spec with the given name and constants checks,
+// if it is the spec of a scenario in any mode or release. Otherwise it returns nil.
+func (c *Catalog) PropertiesOf(e registry.Entry, name string, set map[string]string) []string {
+	s := Scenario{Catalog: c, Mode: &Mode{}, Values: c.parameters(Values(e, set))}
+	if !strings.HasSuffix(name, "-"+s.Name()) { // Without the name of a mode, s.Name has only the faults.
+		return nil
+	}
+	return s.properties()
 }
 
 // Apply returns a copy of set in mode m. A constant that has its default gets the default of m.

@@ -24,9 +24,7 @@ func (s *Scenario) Spec(key string, place specfile.Place) *specfile.Spec {
 	for _, setting := range slices.Concat(s.chosen(), s.derived()) {
 		spec.Set[setting.Name] = setting.Value
 	}
-	for _, g := range s.Guarantees() {
-		spec.Check = append(spec.Check, s.Property(g))
-	}
+	spec.Check = s.properties()
 	if s.Mode == nil { // The diagnosis of a release tries the cited fixes first.
 		for _, m := range c.Modes[1:] {
 			spec.Refs = append(spec.Refs, m.Ref)
@@ -42,10 +40,16 @@ func (s *Scenario) ModuleSpec(file string) *specfile.Spec {
 	for _, setting := range slices.Concat(s.chosen(), s.derived()) {
 		spec.Set[setting.Name] = setting.Value
 	}
-	for _, g := range s.Guarantees() {
-		spec.Check = append(spec.Check, s.Property(g))
-	}
+	spec.Check = s.properties()
 	return spec
+}
+
+// properties returns the invariant of each guarantee that can fail.
+func (s *Scenario) properties() (list []string) {
+	for _, g := range s.Guarantees() {
+		list = append(list, s.Property(g))
+	}
+	return list
 }
 
 // text returns the value of the parameter's constant.

@@ -166,7 +166,12 @@ func (m *moduleChange) follow(ctx context.Context, entry registry.Entry, source 
 	} else if module.ChecksDeadlock() {
 		names = append(names, model.DeadlockName)
 	}
-	for _, name := range m.recordedProperties(ctx, source) {
+	recorded, known := m.recordedProperties(ctx, entry, source)
+	triesDeadlock := !known && !slices.Contains(names, model.DeadlockName) // It alone does not make a trace list its properties.
+	if triesDeadlock {
+		recorded = append(recorded, model.DeadlockName)
+	}
+	for _, name := range recorded {
 		if !slices.Contains(names, name) {
 			names = append(names, name)
 		}
@@ -186,7 +191,13 @@ func (m *moduleChange) follow(ctx context.Context, entry registry.Entry, source 
 		cause, _, _ := strings.Cut(unloaded.Error(), "\n")
 		c.Caveat = cmp.Or(c.Caveat, "the other configured properties cannot be loaded: "+cause)
 	}
-	return c, checkProperties(c, names, m.spec)
+	err = checkProperties(c, names, m.spec)
+	violations := len(c.Others)
+	c.Others = slices.DeleteFunc(c.Others, func(v traces.Violation) bool { return triesDeadlock && v.Property == model.DeadlockName })
+	if !c.Broken[1] && (len(c.Others) < violations || !known && mayOmitProperties(m.loader, f)) {
+		c.Caveat = cmp.Or(c.Caveat, unlisted)
+	}
+	return c, err
 }
 
 // configured returns the properties of the configuration of a module that was loaded for a replay.
@@ -202,22 +213,23 @@ func configured(entry registry.Entry) []string {
 	return slices.Compact(names)
 }
 
-// recordedProperties returns the properties of the check that produced the trace. If neither the trace nor
-// a built-in spec lists them, they are those of the recorded configuration, as far as it still loads.
-func (m *moduleChange) recordedProperties(ctx context.Context, changed *traces.Source) []string {
+// recordedProperties returns the properties of the check that produced the trace. If neither the trace nor a built-in
+// spec lists them, they are those of the recorded configuration, and known only if that is unchanged.
+// The entry is the specification of changed.
+func (m *moduleChange) recordedProperties(ctx context.Context, entry registry.Entry, changed *traces.Source) (names []string, known bool) {
 	f := m.trace
 	if f.Spec.Checked != nil || produced(m.spec, f) {
-		return f.Spec.Checked
+		return f.Spec.Checked, true
 	}
 	recorded, err := f.Source.Find()
-	if err != nil || recorded.Config == changed.Config && propertiesOf(m.spec) == nil {
-		return nil
+	if err == nil && recorded.Config != changed.Config {
+		entry, err = m.loader.ModuleFor(ctx, recorded, f)
 	}
-	entry, err := m.loader.ModuleFor(ctx, recorded, f)
 	if err != nil {
-		return nil
+		return nil, false
 	}
-	return configured(entry)
+	sys := registry.Module(entry).System()
+	return configured(entry), !slices.Contains(f.Source.Changed(sys), sys.Source.Config)
 }
 
 // startsAnywhere reports whether f is the trace of a failed proof, whose first state may be unreachable.

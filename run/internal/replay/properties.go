@@ -13,6 +13,7 @@ import (
 	"mc/model"
 	"mc/run/internal/filetree"
 	"mc/run/internal/load"
+	"mc/run/internal/names"
 	"mc/run/internal/shell"
 	"mc/run/specfile"
 	"mc/traces"
@@ -49,7 +50,26 @@ func specOf(l *load.Loader, f *traces.File, name string) *specfile.Spec {
 	if err == nil && f.Source != nil && builtin.Is(f.Source.Module) { // The hash of such a spec also covers its module.
 		return embedded
 	}
+	if err == nil && embedded.Model == f.Model && f.Spec.Hash != "" && mayOmitProperties(l, f) { // An upgrade has changed the spec.
+		return embedded
+	}
 	return nil
+}
+
+// withOwnNames returns a spec, which may be nil, with the model's own names in place of aliases and guarantees.
+func withOwnNames(l *load.Loader, spec *specfile.Spec) *specfile.Spec {
+	if spec == nil {
+		return nil
+	}
+	resolved := spec.Clone()
+	if specfile.IsModule(spec.Model) {
+		for i, name := range spec.Check {
+			resolved.Check[i] = names.Definition(spec.Model, name)
+		}
+	} else if _, err := load.Resolve(&l.Suite, resolved); err != nil {
+		return spec // The replay reports each name that the model lacks.
+	}
+	return resolved
 }
 
 // propertiesOf returns the properties that a spec lists, or nil if it is unknown or uses the defaults.
@@ -60,16 +80,33 @@ func propertiesOf(spec *specfile.Spec) []string {
 	return slices.Clone(spec.Check)
 }
 
+// guaranteesOf returns the properties of the question, such as a mode, whose check produced f. It returns nil for any other trace.
+func guaranteesOf(l *load.Loader, f *traces.File) []string {
+	catalog, entry, err := l.Modes()
+	if err != nil || f.Model != catalog.Model || f.Spec.Hash != "" {
+		return nil
+	}
+	return catalog.PropertiesOf(entry, f.Spec.Name, f.Constants)
+}
+
 // produced reports whether spec is known to be the spec of f. The hash of a TLA+ spec also covers its module.
 func produced(spec *specfile.Spec, f *traces.File) bool {
 	return spec != nil && (spec.Hash == f.Spec.Hash || f.Source != nil && builtin.Is(f.Source.Module) && builtin.Is(spec.Model))
 }
 
+// unlisted is the caveat of a replay that cannot tell which properties the check had.
+const unlisted = "the trace does not list the properties of its check, and the file that named them has changed or no longer loads"
+
+// mayOmitProperties reports whether f may be from a release whose traces listed no properties.
+func mayOmitProperties(l *load.Loader, f *traces.File) bool {
+	return f.Spec.Checked == nil && f.MC != l.Version
+}
+
 // checkProperties evaluates the named properties in the new run. The spec may be nil.
 func checkProperties(c *traces.Comparison, names []string, spec *specfile.Spec) error {
 	err := c.CheckProperties(names)
-	for i, v := range c.Others {
-		if produced(spec, c.File) && spec.Expect[v.Property].Verdict == model.Violated {
+	for i, v := range c.Others { // A trace that lists its properties also has the expectations.
+		if spec != nil && c.File.Spec.Checked == nil && spec.Expect[v.Property].Verdict == model.Violated {
 			c.Others[i].Expected = true
 		}
 	}

@@ -2,6 +2,7 @@
 package replay
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -81,7 +82,7 @@ func Compare(ctx context.Context, l *load.Loader, f *traces.File, name, as strin
 	if err != nil {
 		return nil, err
 	}
-	spec := specOf(l, f, name)
+	spec := withOwnNames(l, specOf(l, f, name))
 	if f.Source != nil {
 		return (&moduleChange{l, f, spec, as, set}).compare(ctx)
 	}
@@ -105,6 +106,10 @@ func Compare(ctx context.Context, l *load.Loader, f *traces.File, name, as strin
 	} else if err != nil {
 		return nil, err
 	}
+	if f.Spec.Checked == nil {
+		listed := *c.File
+		listed.Spec.Checked, c.File = guaranteesOf(l, f), &listed
+	}
 	changed, constants, err := change.Model(l.Suite.Models, own, f)
 	if err != nil {
 		return nil, err
@@ -112,6 +117,10 @@ func Compare(ctx context.Context, l *load.Loader, f *traces.File, name, as strin
 	c.Search = searchCommand(l, f, constants, l.Option("model"), changed)
 	if err := checkProperties(c, propertiesOf(spec), spec); err != nil {
 		return nil, err
+	}
+	edited := spec != nil && f.Spec.Hash != "" && !produced(spec, f) && load.OriginOf(l.Suite.Specs, spec) == load.FromFile
+	if edited && mayOmitProperties(l, f) && !c.Broken[1] {
+		c.Caveat = cmp.Or(c.Caveat, unlisted)
 	}
 	return c, diagnose.Confirm(ctx, l.Suite.Models, change, c)
 }

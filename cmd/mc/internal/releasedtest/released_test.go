@@ -33,6 +33,8 @@ func TestMain(m *testing.M) {
 	}})
 }
 
+func TestRelease989233c4(t *testing.T) { runScripts(t, "989233c4", "989233c4") }
+
 func TestRelease7e01eacc(t *testing.T) { runScripts(t, "7e01eacc", "since-7e01eacc", "7e01eacc") }
 
 func TestReleaseCaf6cdcf(t *testing.T) { runScripts(t, "caf6cdcf", "since-7e01eacc", "caf6cdcf") }
