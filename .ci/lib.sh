@@ -14,6 +14,26 @@ corpus_tests='^TestCorpus|^TestLibrary(Interfaces|Names)$|^TestPublished(Digests
 
 step() { printf '\n=== %s (%ss)\n' "$*" "$SECONDS"; }
 
+# measure NAME COMMAND... runs a command, and saves its CPU time under a name.
+measure() {
+	(
+		"${@:2}" || exit
+		times >"$scratch/$1.cpu"
+	)
+}
+
+# cpu_seconds NAME prints a saved time. Its file has the output of the builtin times.
+cpu_seconds() {
+	tr ',ms' '.  ' <"$scratch/$1.cpu" | awk '{ sum += 60 * ($1 + $3) + $2 + $4 } END { printf "%.0f", sum }'
+}
+
+# print_budget LABEL NAME FACTOR compares a saved time with FACTOR times the one named build.
+print_budget() {
+	awk -v label="$1" -v used="$(cpu_seconds "$2")" -v build="$(cpu_seconds build)" -v factor="$3" 'BEGIN {
+		printf "%s: %d CPU-seconds, %.2f times a cold build of %d; the budget is %s times\n", label, used, used / build, build, factor
+	}'
+}
+
 # tool NAME ARG... runs a Go tool at the version pinned in tools/go.mod.
 tool() { go tool -modfile=tools/go.mod "$@"; }
 

@@ -48,3 +48,5 @@ jobs:
         with:
           go-version-file: go.mod
       - run: go test -timeout 2h ./...
+        env:
+          MC_TEST_TIER: ci

@@ -3,6 +3,7 @@ package main
 import (
 	"encoding/json"
 	"errors"
+	"math"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -13,6 +14,7 @@ import (
 
 	"mc/internal/testtier"
 	"mc/model/kafka"
+	"mc/run/cache"
 	"mc/run/matrix"
 )
 
@@ -46,6 +48,60 @@ func filled(t *testing.T, rows []matrix.Row, columns []matrix.Column, o matrix.O
 		t.Fatal(err)
 	}
 	return table
+}
+
+// TestMatrixSampleIsFresh repeats the small recorded searches, which show a change of the model,
+// and the smallest one that stopped at its limit, which shows a change of the engine.
+func TestMatrixSampleIsFresh(t *testing.T) {
+	testtier.Long(t)
+	rows, err := matrix.CuratedRows(shipped)
+	if err != nil {
+		t.Fatal(err)
+	}
+	results, err := cache.Open(t.TempDir()) // Many columns have the same constants.
+	if err != nil {
+		t.Fatal(err)
+	}
+	repeat := func(recorded *matrix.Table, row matrix.Row, names ...string) {
+		columns, err := matrix.Columns(kafka.Variants, strings.Join(names, ","))
+		if err != nil {
+			t.Fatal(err)
+		}
+		table := filled(t, []matrix.Row{row}, columns, matrix.Options{Workers: 2, Cache: results})
+		for i, got := range table.Rows[0].Cells {
+			want, _ := recorded.Cell(row.Spec.Name, row.Property, names[i])
+			if got.Verdict != want.Verdict || got.Length != want.Length || got.States != want.States || got.Depth != want.Depth {
+				t.Errorf("%[1]s under %s: %s with %d states, but %s with %d is recorded; run go test -tags matrix ./cmd/mc -run TestMatrixIsFresh -update -rows %[1]s",
+					row.Spec.Name, names[i], got.Text(), got.States, want.Text(), want.States)
+			}
+		}
+	}
+	var repeatStopped func()
+	searches, least := 0, uint64(math.MaxUint64)
+	for _, which := range []string{"generations", "releases", "branches"} {
+		recorded, err := recordedTable(which)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, row := range rows {
+			var small []string
+			for _, column := range recorded.Columns {
+				cell, _ := recorded.Cell(row.Spec.Name, row.Property, column.Name)
+				if cell.States <= 10_000 {
+					small = append(small, column.Name)
+				} else if cell.Verdict == matrix.Bound && cell.States < least {
+					least, repeatStopped = cell.States, func() { repeat(recorded, row, column.Name) }
+				}
+			}
+			if searches += len(small); len(small) > 0 {
+				repeat(recorded, row, small...)
+			}
+		}
+	}
+	if searches < 1000 || repeatStopped == nil {
+		t.Fatalf("the sample has only %d small searches, or none that stopped", searches)
+	}
+	repeatStopped()
 }
 
 // TestRecordIsWhatIsExplored: a cell that is taken from the record under another name

@@ -38,7 +38,7 @@ func Check(t rapid.TB, property func(*rapid.T)) {
 	check(t, 0, 0, property)
 }
 
-// CheckN is like Check, but it runs n cases in the quick tier.
+// CheckN is like Check, but it runs n cases unless the full tier is selected.
 func CheckN(t rapid.TB, n int, property func(*rapid.T)) {
 	t.Helper()
 	CheckUntil(t, n, func() bool { return true }, property)

@@ -29,6 +29,8 @@ var Commands = map[string]func(*testscript.TestScript, bool, []string){
 // and [stdin], which are true if the system has the device of that name.
 func Condition(name string) (bool, error) {
 	switch name {
+	case "quick":
+		return testtier.Quick(), nil
 	case "thorough":
 		return testtier.Full(), nil
 	case "zero", "full", "stdin":

@@ -49,7 +49,7 @@ func TestBrokenGoRules(t *testing.T) {
 				t.Fatal(err)
 			}
 			cmd := exec.Command("go", "test", "-vet=off", "-failfast", "-overlay", filepath.Join(dir, "overlay.json"), "-run", "TestRandomTransitions", ".")
-			cmd.Env = append(os.Environ(), "MC_TEST_TIER=")
+			cmd.Env = append(os.Environ(), "MC_TEST_TIER=ci")
 			if out, err := cmd.CombinedOutput(); err == nil || !strings.Contains(string(out), "is not a step of the module") {
 				t.Errorf("the test did not find the mutation (%v):\n%s", err, out)
 			}
