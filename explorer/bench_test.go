@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"mc/explorer"
+	"mc/internal/testtier"
 	"mc/model"
 )
 
@@ -81,6 +82,7 @@ func benchmarkCheck[S comparable](b *testing.B, m *model.Model[S], opt explorer.
 // TestSteadyStateAllocatesNothing: what a run allocates does not grow with
 // the number of its states.
 func TestSteadyStateAllocatesNothing(t *testing.T) {
+	testtier.Long(t)
 	allocations := func(bits int) float64 {
 		m := congruential(bits)
 		return testing.AllocsPerRun(2, func() {

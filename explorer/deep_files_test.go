@@ -129,6 +129,7 @@ func TestDeepRunsOnDisk(t *testing.T) {
 // merge of files as well, and whatever the loss of power leaves, a deep run is
 // resumed to the result of one that was not cut off.
 func TestDeepRunsCutOff(t *testing.T) {
+	testtier.Long(t)
 	r := rand.New(rand.NewPCG(13, 21))
 	resumed := 0
 	// Scheduling decides which disk operation fails, so draw until enough runs resume.

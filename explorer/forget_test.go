@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"mc/explorer"
+	"mc/internal/testtier"
 	"mc/model"
 )
 
@@ -82,6 +83,7 @@ func lifted(p *model.Property[uint8]) *model.Property[mile] {
 // something has the verdicts, the counts and the runs of one that does not have it;
 // and its runs are in its own numbers.
 func TestForgettingAgainstModelsWithoutNumbers(t *testing.T) {
+	testtier.Long(t)
 	r := rand.New(rand.NewPCG(5, 2))
 	verdicts := map[model.Verdict]int{}
 	for i := range 120 {

@@ -11,6 +11,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/core"
+	"mc/internal/testtier"
 	"mc/model/tla"
 )
 
@@ -88,6 +89,7 @@ Returns == []<>(x = 0)`
 }
 
 func TestLivenessWithoutReduction(t *testing.T) {
+	testtier.Long(t)
 	const spec = "\nSpec == Init /\\ [][Next]_vars /\\ WF_vars(Next)\nView == x\nReturns == []<>(x = 0)\nSettles == <>[](x = 0)"
 	for _, c := range []struct{ next, property, want string }{
 		{`x' = 1 - x /\ y' = (y + 1) % 5`, "Returns", "2 states; holds: "},

@@ -14,6 +14,7 @@ import (
 	"mc/explorer"
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/runs/runstest"
+	"mc/internal/testtier"
 	"mc/model"
 )
 
@@ -78,6 +79,7 @@ func TestRunsOfOlderForms(t *testing.T) {
 // TestKeptRuns: the verdicts on claims about runs, and the runs, are had again from
 // a result that is kept, however often, and nothing stays when it is released.
 func TestKeptRuns(t *testing.T) {
+	testtier.Long(t)
 	r := rand.New(rand.NewPCG(21, 3))
 	verdicts := map[model.Verdict]int{}
 	for i := range 30 {

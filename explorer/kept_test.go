@@ -103,6 +103,7 @@ func TestKeptIsNotSearchedAgain(t *testing.T) {
 // TestInterruptedRebuild: killed while the traces are rebuilt, a search that was
 // over is not searched again: only its levels are gone through for them.
 func TestInterruptedRebuild(t *testing.T) {
+	testtier.Long(t)
 	for _, memory := range []uint64{0, 1} {
 		disk := runstest.NewMemory()
 		opt := explorer.Options{Dir: "run", Keep: true, Workers: 1, Memory: memory}

@@ -65,7 +65,7 @@ func randomFairModule(random *rand.Rand) (body, config string) {
 
 func TestLazyFairnessChangesNoResult(t *testing.T) {
 	verdicts := map[model.Verdict]int{}
-	for seed := range uint64(testtier.Pick(120, 3000)) {
+	for seed := range uint64(testtier.Few(testtier.Pick(120, 3000))) {
 		body, config := randomFairModule(rand.New(rand.NewPCG(seed, 64)))
 		spec := loadText(t, body, config)
 		var results [2]string
@@ -93,7 +93,7 @@ func TestLazyFairnessChangesNoResult(t *testing.T) {
 			t.Fatalf("seed %d:\n%s%s\nlazy:\n%s\neager:\n%s", seed, body, config, results[0], results[1])
 		}
 	}
-	if verdicts[model.Holds] < 50 || verdicts[model.Violated] < 50 {
+	if least := testtier.Few(50); verdicts[model.Holds] < least || verdicts[model.Violated] < least {
 		t.Errorf("the verdicts are one-sided: %v", verdicts)
 	}
 }

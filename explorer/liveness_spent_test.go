@@ -15,6 +15,7 @@ import (
 // question, gives claims about runs the verdicts that it gives when it is asked in
 // every state.
 func TestBudgetOfZero(t *testing.T) {
+	testtier.Long(t)
 	r := rand.New(rand.NewPCG(27, 1))
 	verdicts := map[model.Verdict]int{}
 	for i := range testtier.Pick(300, 600) {

@@ -112,6 +112,7 @@ func waited(p *model.Property[uint8], l *model.Lasso[uint8]) bool {
 // TestRunsAgainstWalks: a claim holds if no walk breaks it, and the run that
 // breaks it is the least of the walks that do.
 func TestRunsAgainstWalks(t *testing.T) {
+	testtier.Long(t)
 	r := rand.New(rand.NewPCG(14, 8))
 	verdicts := map[model.Verdict]int{}
 	for i := range testtier.Pick(300, 1500) {

@@ -9,6 +9,7 @@ import (
 
 	"mc/explorer"
 	"mc/explorer/internal/mem"
+	"mc/internal/testtier"
 	"mc/model"
 )
 
@@ -16,6 +17,7 @@ import (
 // order and store, is used up before the run is cut, and nothing of it is
 // hidden in the heap.
 func TestMemoryHolds(t *testing.T) {
+	testtier.Long(t)
 	const limit = 8 << 20
 	for _, c := range combinations() {
 		if c.dir || !c.possible(1) {
@@ -50,6 +52,7 @@ func TestMemoryHolds(t *testing.T) {
 // that has reached its own limit, in every order and store: what is counted is
 // complete levels, or all states found, and nothing is said of the rest.
 func TestSystemMemory(t *testing.T) {
+	testtier.Long(t)
 	whole, err := explorer.Check(context.Background(), congruential(20), explorer.Options{Workers: 1})
 	if err != nil {
 		t.Fatal(err)
@@ -87,6 +90,7 @@ func TestSystemMemory(t *testing.T) {
 // TestSystemMemoryOnDisk: so is one with a directory, which has saved its complete
 // levels, and goes on from them to the result of one that was not cut.
 func TestSystemMemoryOnDisk(t *testing.T) {
+	testtier.Long(t)
 	want := decided(t, congruential(20), explorer.Options{Workers: 1})
 	for _, workers := range []int{1, 3} {
 		opt := explorer.Options{Workers: workers, Dir: t.TempDir(), Memory: explorer.NoLimit}

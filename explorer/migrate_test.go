@@ -17,6 +17,7 @@ import (
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/runs/runstest"
 	"mc/internal/proptest"
+	"mc/internal/testtier"
 	"mc/model"
 )
 
@@ -47,6 +48,7 @@ func sameFindings(t *rapid.T, want, got *explorer.Result[procs]) {
 // Another build gets the same result from a run as the build that saved it,
 // even if the disk fails and the machine crashes during the first attempt.
 func TestMigrationKeepsTheResult(t *testing.T) {
+	testtier.Long(t)
 	proptest.CheckN(t, 30, func(t *rapid.T) {
 		m, opt := drawTasks(t)
 		whole := opt
@@ -79,6 +81,7 @@ func TestMigrationKeepsTheResult(t *testing.T) {
 // A sharded run changes builds at random points, stops at its limits and then
 // continues under higher ones.
 func TestShardsMigrateAndContinue(t *testing.T) {
+	testtier.Long(t)
 	continued := 0
 	proptest.CheckUntil(t, 20, func() bool { return continued >= 3 }, func(t *rapid.T) {
 		disk := runstest.NewMemory()

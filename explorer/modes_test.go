@@ -265,17 +265,20 @@ func (t trial) checkEvaluationError() {
 func TestModes(t *testing.T) {
 	graphs := []testGraph{longWayFirst, excludedStart}
 	fixed := len(graphs)
-	for seed := range uint64(testtier.Pick(12, 200)) {
+	for seed := range uint64(testtier.Few(testtier.Pick(12, 200))) {
 		graphs = append(graphs, randomTestGraph(seed))
 	}
-	for _, m := range modes() {
+	for n, m := range modes() {
 		t.Run(m.name, func(t *testing.T) {
 			for i, g := range graphs {
 				keys := []keying{noKey, nodeKey}
 				if m.tla {
 					keys = append(keys, identityKey)
 				}
-				if i >= fixed && !testtier.Full() {
+				if testtier.Quick() && i != n%len(graphs) {
+					continue
+				}
+				if i >= fixed && !testtier.Full() || testtier.Quick() {
 					keys = keys[i%len(keys):][:1]
 				}
 				for _, key := range keys {
@@ -299,6 +302,7 @@ func TestModes(t *testing.T) {
 
 // TestModesStopAtOtherLimits stops an infinite search, so the results do not depend on timing.
 func TestModesStopAtOtherLimits(t *testing.T) {
+	testtier.Long(t)
 	cancelled, cancel := context.WithCancel(t.Context())
 	cancel()
 	for _, m := range modes() {

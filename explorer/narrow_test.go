@@ -12,6 +12,7 @@ import (
 )
 
 func TestNarrowLevelsChangeNothing(t *testing.T) {
+	testtier.Long(t)
 	for seed := range testtier.Pick[uint64](40, 1000) {
 		m := randomInterpreted(seed, 150)
 		for variant := range 4 {

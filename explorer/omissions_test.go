@@ -7,10 +7,12 @@ import (
 
 	"mc/explorer"
 	"mc/internal/core"
+	"mc/internal/testtier"
 	"mc/model"
 )
 
 func TestStateLimitChecksStoredStates(t *testing.T) {
+	testtier.Long(t)
 	g := testGraph{initial: []int{0}, edges: [][2]int{{0, 1}, {1, 2}}, excluded: 250, bad: 4, goal: 5, badStep: [2]int{250, 250}}
 	for to := 3; to < 200; to++ {
 		g.edges = append(g.edges, [2]int{2, to})

@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"mc/explorer"
+	"mc/internal/testtier"
 	"mc/model"
 )
 
@@ -117,6 +118,7 @@ func TestWideStatesInterned(t *testing.T) {
 // TestManySuccessorsMemory: a limit is kept to while one state is expanded, and
 // what is left of it is not.
 func TestManySuccessorsMemory(t *testing.T) {
+	testtier.Long(t)
 	const limit = 32 << 20
 	if keptTo(t, limit) {
 		return
@@ -142,6 +144,7 @@ func TestManySuccessorsMemory(t *testing.T) {
 // TestManySuccessorsMemoryOnDisk: a limit is kept to while one state is expanded that
 // has more successors than it has room for, and they go to disk.
 func TestManySuccessorsMemoryOnDisk(t *testing.T) {
+	testtier.Long(t)
 	const limit, successors = 8 << 20, 2_000_000
 	if keptTo(t, limit) {
 		return

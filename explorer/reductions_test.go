@@ -168,6 +168,7 @@ func (withoutSync) Sync(string) error    { return nil }
 func (withoutSync) SyncDir(string) error { return nil }
 
 func TestReductionsWithEveryStoreAndStop(t *testing.T) {
+	testtier.Long(t)
 	for seed := range testtier.Pick[uint64](8, 300) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			r := rand.New(rand.NewPCG(seed, 4))

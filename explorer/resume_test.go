@@ -16,6 +16,7 @@ import (
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/runs/runstest"
 	"mc/internal/proptest"
+	"mc/internal/testtier"
 	"mc/model"
 )
 
@@ -116,6 +117,7 @@ func inPieces(t *rapid.T, m *model.Model[procs], opt explorer.Options, judge fun
 // the power loss after it leaves, the run is resumed to the same result, or
 // says that there is nothing to resume.
 func TestCrashedRunsAgree(t *testing.T) {
+	testtier.Long(t)
 	proptest.Check(t, func(t *rapid.T) {
 		m, disk := randomModel(t), runstest.NewMemory()
 		opt := onDisk(t, disk)
@@ -177,6 +179,7 @@ func removeGarbled(t *rapid.T, disk *runstest.Memory, err error) bool {
 // the resumed run fail, or does not matter to it; it never gives another
 // result.
 func TestDamageIsNotBelieved(t *testing.T) {
+	testtier.Long(t)
 	const enough = 10
 	damaged := 0
 	proptest.CheckUntil(t, 100, func() bool { return damaged >= enough }, func(t *rapid.T) {

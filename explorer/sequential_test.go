@@ -289,7 +289,7 @@ func (m interpreted) expect(t *testing.T, opt explorer.Options, want searchEnd) 
 
 func TestSequentialOrderAgainstReference(t *testing.T) {
 	causes := map[string]bool{}
-	for seed := range testtier.Pick[uint64](60, 1000) {
+	for seed := range testtier.Few(testtier.Pick[uint64](60, 1000)) {
 		m := randomInterpreted(seed, testtier.Pick[uint32](400, 1500))
 		want := m.reference()
 		causes[want.Cause] = true
@@ -308,7 +308,7 @@ func TestSequentialOrderAgainstReference(t *testing.T) {
 			m.expect(t, many, want)
 		}
 	}
-	if len(causes) != 9 {
+	if len(causes) != 9 && !testtier.Quick() {
 		t.Errorf("the models end only in %v", causes)
 	}
 }
@@ -324,6 +324,7 @@ func (m interpreted) inDirectory(d runs.Disk, workers int, spill bool) explorer.
 
 // A search that reaches its state limit and a violation together reports the reference's violation.
 func TestSequentialViolationAtStateLimit(t *testing.T) {
+	testtier.Long(t)
 	for _, seed := range append([]uint64{72}, testtier.Pick(nil, []uint64{1, 2, 6, 7, 11, 12, 17, 22, 27, 32})...) {
 		m, found := randomInterpreted(seed, 3000), false
 		want := m.reference()
@@ -345,6 +346,7 @@ func TestSequentialViolationAtStateLimit(t *testing.T) {
 // One level of this model has a violation and, after it, an evaluation error. A search that is
 // saved at any point before the violation must report the violation after a migration.
 func TestMigrationKeepsTheFirstEvent(t *testing.T) {
+	testtier.Long(t)
 	m, saved := randomInterpreted(187, 3000), 0
 	for limit := 1; limit <= 20; limit++ {
 		for _, limits := range []explorer.Options{{MaxStates: uint64(limit)}, {MaxDepth: limit}} {

@@ -147,6 +147,7 @@ func (c *cluster) same(disk *runstest.Memory) {
 
 // TestShards: a run in tasks comes to what Check does, whoever does what how often.
 func TestShards(t *testing.T) {
+	testtier.Long(t)
 	const least = 20
 	tasks := 0
 	proptest.CheckUntil(t, 50, func() bool { return tasks >= least }, func(t *rapid.T) {
@@ -170,6 +171,7 @@ func ofStates(name string) bool { return filepath.Ext(name) == ".run" }
 
 // TestShardsOnABadDisk: it does, too, where names show late and operations fail.
 func TestShardsOnABadDisk(t *testing.T) {
+	testtier.Long(t)
 	fails := 0
 	proptest.CheckUntil(t, 100, func() bool { return fails >= 20 }, func(t *rapid.T) {
 		disk := runstest.NewMemory()

@@ -30,7 +30,7 @@ func referenceWithin(events []referenceEvent, opt explorer.Options) (end searchE
 // The result under a state limit is that of the reference, however the search divides and stores its levels.
 func TestStateLimitAgainstReference(t *testing.T) {
 	const nodes, initial = 90, 5
-	for seed := range testtier.Pick[uint64](16, 160) {
+	for seed := range testtier.Few(testtier.Pick[uint64](16, 160)) {
 		m, random, mode := randomInterpreted(seed, nodes), rand.New(rand.NewPCG(seed, 3)), (seed+seed/4)%4
 		m.rarity, m.noErrors = []uint32{200, 30, 30, 100}[mode], mode == 1 || mode == 2
 		events, _ := m.events(false)

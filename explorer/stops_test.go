@@ -139,6 +139,7 @@ func (g *layers) drawStop(t *testing.T, r *rand.Rand, opt explorer.Options) (con
 }
 
 func TestStoppedSearchesOmitNothing(t *testing.T) {
+	testtier.Long(t)
 	for seed := range testtier.Pick[uint64](12, 600) {
 		r := rand.New(rand.NewPCG(seed, 1))
 		g := drawLayers(r)
@@ -155,6 +156,7 @@ func TestStoppedSearchesOmitNothing(t *testing.T) {
 
 // The memory changes between the stops, so a saved search can move to disk when it resumes.
 func TestStoppedSearchesResume(t *testing.T) {
+	testtier.Long(t)
 	for seed := range testtier.Pick[uint64](12, 600) {
 		r, disk := rand.New(rand.NewPCG(seed, 2)), runstest.NewMemory()
 		g := drawLayers(r)

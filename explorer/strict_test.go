@@ -11,6 +11,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/core"
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/model/tla"
 )
@@ -110,6 +111,7 @@ Live == \A q \in D : []<>(TLCGet("level") > 0 /\ p = q) Sym == Permutations(D)`,
 }
 
 func TestTimeoutInAnAtom(t *testing.T) {
+	testtier.Long(t)
 	spec := loadModule(t, `VARIABLE x Spec == x = 0 /\ [][x' = 1 - x]_x
 Live == <>(\E a, b, c \in 1..100000 : a + b + c = x)`, "SPECIFICATION Spec PROPERTY Live")
 	for _, order := range explorer.Searches() {

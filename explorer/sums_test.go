@@ -14,6 +14,7 @@ import (
 	"mc/explorer"
 	"mc/explorer/internal/runs/runstest"
 	"mc/internal/proptest"
+	"mc/internal/testtier"
 	"mc/model"
 )
 
@@ -48,6 +49,7 @@ func slowSums(m *model.Model[procs], symmetry bool) (sums []string) {
 // memory or on disk, the sums are those of the twin, and no run has them that was not
 // asked.
 func TestSums(t *testing.T) {
+	testtier.Long(t)
 	root, n := t.TempDir(), 0
 	proptest.CheckN(t, 30, func(t *rapid.T) {
 		m := randomModel(t)

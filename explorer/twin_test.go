@@ -11,6 +11,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/proptest"
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/model/modeltest"
 )
@@ -302,6 +303,7 @@ func successors(m *model.Model[procs], from procs, a model.Action) (after []proc
 // properties is the same for any number of workers and any store, limits
 // included.
 func TestRunsAgree(t *testing.T) {
+	testtier.Long(t)
 	proptest.CheckN(t, 20, func(t *rapid.T) {
 		m := randomModel(t)
 		opt := explorer.Options{

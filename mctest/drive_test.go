@@ -13,6 +13,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/core"
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/model/tla"
 	"mc/traces"
@@ -95,6 +96,7 @@ func TestDriveAcceptsEveryAllowedChoice(t *testing.T) {
 
 // TestDriveFindsFaultInEveryReachedState breaks one action in one state at a time.
 func TestDriveFindsFaultInEveryReachedState(t *testing.T) {
+	testtier.Long(t)
 	spec := loadBag(t, "")
 	type site struct {
 		items     [4]bool

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"mc/explorer"
+	"mc/internal/testtier"
 	"mc/mctest"
 	"mc/model"
 )
@@ -157,6 +158,7 @@ func TestCounts(t *testing.T) {
 
 // TestCut: what a limit left open fails, but with -short.
 func TestCut(t *testing.T) {
+	testtier.Long(t)
 	dir := t.TempDir()
 	in(t, dir, "cut", false, nil, "not decided: holds-within-bounds, stopped by [max-states 9]")
 	in(t, dir, "cut", true, []string{"-test.short"}, "not decided within [max-states 9]")

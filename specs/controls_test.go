@@ -12,6 +12,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/invariants/kafka"
 	"mc/model"
 	"mc/model/kafka/recording"
@@ -83,6 +84,7 @@ func starterSpec(t *testing.T) string {
 
 // TestIntroductorySpecsCanFail requires a working control in each of these specs that expects no violation.
 func TestIntroductorySpecsCanFail(t *testing.T) {
+	testtier.Long(t)
 	passing := 0
 	for _, text := range introductorySpecs(t) {
 		spec, err := specfile.Parse("spec.yaml", []byte(text))
@@ -118,6 +120,7 @@ func TestIntroductorySpecsCanFail(t *testing.T) {
 // TestControlsBreakSafetyProperties pins the controls that must fail on a property of the protocol.
 // No other check shows that LogsAgreeBelowHw can be false.
 func TestControlsBreakSafetyProperties(t *testing.T) {
+	testtier.Long(t)
 	for name, property := range map[string]string{
 		"lesson-kip-101-fixed": "never-truncates-committed",
 		"tla-reelected-leader": "LogsAgreeBelowHw",

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/run/verdict"
 )
 
@@ -22,6 +23,7 @@ func wantReplay(t *testing.T, line string, code verdict.Code, text string) strin
 }
 
 func TestReplayAcceptsOnlyFixes(t *testing.T) {
+	testtier.Long(t)
 	t.Chdir(t.TempDir())
 	wantReplay(t, "check -q kip-101-data-loss -o go.json", verdict.OK, "")
 	wantReplay(t, "check -q tla-kip-101-data-loss -o tla.json", verdict.OK, "")
@@ -47,6 +49,7 @@ func TestReplayAcceptsOnlyFixes(t *testing.T) {
 }
 
 func TestReplayRejectsWaivedSearch(t *testing.T) {
+	testtier.Long(t)
 	t.Chdir(t.TempDir())
 	wantReplay(t, "check -q kip-101-data-loss --check hw-within-maximal-isr -o t.json", verdict.Safety, "")
 	const replay = "replay --strict t.json --set truncation=epoch-offset"
@@ -55,6 +58,7 @@ func TestReplayRejectsWaivedSearch(t *testing.T) {
 }
 
 func TestDiagnosisNamesNoFixThatIsPresent(t *testing.T) {
+	testtier.Long(t)
 	wantReplay(t, "check -q kip-101-fixed --set power_failures=1 --check hw-within-controller-isr", verdict.Safety,
 		"stays in the ISR, though it lacks committed record r1. Under version kip-966, the same steps no longer")
 }
@@ -76,6 +80,7 @@ func TestEditedScript(t *testing.T) {
 }
 
 func TestReplayReportsWaiverOfAnotherProperty(t *testing.T) {
+	testtier.Long(t)
 	t.Chdir(t.TempDir())
 	const spec = `name: power
 model: kafka
@@ -91,6 +96,7 @@ check: [committed-on-leader, hw-within-maximal-isr]
 }
 
 func TestSupersededFixIsReleased(t *testing.T) {
+	testtier.Long(t)
 	t.Chdir(t.TempDir())
 	wantReplay(t, "init --mode legacy", verdict.OK, "")
 	wantReplay(t, "check specs", verdict.Safety, "Fixed by KIP-101: under epoch mode")

@@ -7,11 +7,13 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/run/verdict"
 )
 
 // TestSavedFilesReplaceBuiltinOnes saves a TLA+ spec with each subset of its other files.
 func TestSavedFilesReplaceBuiltinOnes(t *testing.T) {
+	testtier.Long(t)
 	const spec, module, config = "tla-kip-101-data-loss.yaml", "KafkaReplication.tla", "KafkaReplication.cfg"
 	for _, saved := range [][]string{{spec}, {spec, module}, {spec, config}, {spec, module, config}} {
 		dir := t.TempDir()

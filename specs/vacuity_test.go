@@ -6,11 +6,13 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/run/verdict"
 )
 
 // TestUntestedPropertiesAreReported runs scripts, replays and controls that pass without testing their property.
 func TestUntestedPropertiesAreReported(t *testing.T) {
+	testtier.Long(t)
 	t.Chdir(t.TempDir())
 	const script = "name: s\nmodel: kafka\ncheck: [acked-all-never-lost]\nsteps:\n  - produce: {to: b1, values: a, acks: all}\n"
 	const search = "name: s\nmodel: kafka\ngeneration: kip-101\ncheck: [committed-on-leader]\n" +

@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"mc/internal/core"
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/model/tla"
 	"mc/traces"
@@ -89,6 +90,7 @@ Shown == IF n % 2 = 0 THEN [queue |-> queue, next |-> n'] ELSE [n |-> n]
 
 // TestEditsLoseNothing compares traces that use edits with the same traces in full.
 func TestEditsLoseNothing(t *testing.T) {
+	testtier.Long(t)
 	for _, name := range []string{"", "ALIAS Shown", "Go"} {
 		t.Run(name, func(t *testing.T) {
 			record := func() (*core.System, *traces.File) {

@@ -91,6 +91,7 @@ func TestIncompleteFilesAreNotWritten(t *testing.T) {
 
 // Every byte of a file counts: none can be changed without being noticed.
 func TestFlippedByteIsRefused(t *testing.T) {
+	testtier.Long(t)
 	_, f := lossFile(t)
 	text := []byte(written(t, f))
 	for i := 0; i < len(text); i += testtier.Pick(5, 1) {

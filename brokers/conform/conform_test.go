@@ -52,6 +52,7 @@ func against(t *testing.T, o *options, others map[string]string) *tally {
 // TestEqual holds that brokers that do as the model does are never found
 // different.
 func TestEqual(t *testing.T) {
+	testtier.Long(t)
 	result := against(t, ask(nil), nil)
 	for _, f := range result.Findings {
 		t.Errorf("different without a reason: %s after %s", f.Key, strings.Join(f.Schedule, "; "))
@@ -64,6 +65,7 @@ func TestEqual(t *testing.T) {
 // TestDifferent holds that brokers that do otherwise are found, and that the
 // schedule shown is short and shows it.
 func TestDifferent(t *testing.T) {
+	testtier.Long(t)
 	o := ask(nil)
 	o.walks = testtier.Pick(24, o.walks)
 	result := against(t, o, map[string]string{"strict_min_isr_hw": "off"})
@@ -162,6 +164,7 @@ func alter(v reflect.Value) {
 }
 
 func TestSeededFaultsBuildInEveryProfile(t *testing.T) {
+	testtier.Long(t)
 	j := &job{options: ask(map[string]string{})}
 	for _, s := range seeds {
 		if _, err := j.with(s); err != nil {

@@ -43,6 +43,7 @@ func TestExplainRunsNothing(t *testing.T) {
 
 // TestSameFacts holds that text and JSON say the same of a difference.
 func TestSameFacts(t *testing.T) {
+	testtier.Long(t)
 	o := ask(nil)
 	o.walks = testtier.Pick(24, o.walks)
 	result := against(t, o, map[string]string{"strict_min_isr_hw": "off"})

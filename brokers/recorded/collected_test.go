@@ -22,6 +22,7 @@ var quickVariations = map[string][]string{
 // TestVariations checks that the form in which logs are collected never changes
 // a data verdict and never causes a contradiction.
 func TestVariations(t *testing.T) {
+	testtier.Long(t)
 	for name, in := range incidents {
 		plain := loadBundle(t, in.archive)
 		for _, v := range in.variations() {

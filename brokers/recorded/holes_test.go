@@ -7,10 +7,13 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"mc/internal/testtier"
 )
 
 // A recording with missing lines must be reported as incomplete, or still match.
 func TestHolesAreNotContradictions(t *testing.T) {
+	testtier.Long(t)
 	for _, dir := range tierFolders(t, "e02", "e11") {
 		if !slices.Contains([]string{"e01", "e02", "e04", "e11"}, filepath.Base(dir)[:3]) {
 			continue

@@ -58,6 +58,7 @@ func inflate(t *testing.T, dir string, k int) {
 // TestInflated: recordings, true ones and ones that were tampered with, of which each record is
 // taken for many, come to the same verdict as they are: under a scale they are the same.
 func TestInflated(t *testing.T) {
+	testtier.Long(t)
 	r := rand.New(rand.NewPCG(20, 3))
 	all := slices.DeleteFunc(tierFolders(t, "d01", "d02", "d04", "e02", "e04", "e07", "e08", "e11", "ree"), func(dir string) bool { return strings.Contains(dir, "one-stall") })
 	ways, scaled := tamperings(), 0

@@ -128,6 +128,7 @@ var claims = []string{"acked-all-never-lost", "acked-one-lost", "committed-on-le
 
 // TestAccepted: every recording is a run of its release, and what was lost is known.
 func TestAccepted(t *testing.T) {
+	testtier.Long(t)
 	seen := 0
 	for _, dir := range folders(t) {
 		r, m, out, err := validate(t, dir, nil, 0)

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/model/evidence"
 )
 
@@ -219,6 +220,7 @@ func group(s *evidence.Scale, offset int) int {
 // or a later one, or the change says nothing that the rest does not say. Of a few that are
 // contradicted only at their end the search comes to its bounds.
 func TestTampered(t *testing.T) {
+	testtier.Long(t)
 	r := rand.New(rand.NewPCG(19, 1))
 	all := tierFolders(t, "d01", "e07", "e08", "e11")
 	refused, accepted, open, places := 0, 0, 0, 0

@@ -71,6 +71,7 @@ func results(t *testing.T, out string) map[string]map[string]any {
 // that of a run: results of all mixtures are kept in one place, so that one which lacked
 // something that decides it would be found under another mixture.
 func TestCachedIsFresh(t *testing.T) {
+	testtier.Long(t)
 	r := rand.New(rand.NewPCG(16, 4))
 	dir, kept, reports := suiteOf(t), t.TempDir(), t.TempDir()
 	bare := suite.Suite{Models: shipped.Models} // without specs among which a violation is looked for
@@ -140,6 +141,7 @@ var took = regexp.MustCompile(`[0-9.]+s`)
 // TestJobs: how many specs are checked at a time, and with how much memory, changes
 // neither what is said nor its order.
 func TestJobs(t *testing.T) {
+	testtier.Long(t)
 	want, codes, dir := "", map[verdict.Code]bool{}, suiteOf(t)
 	for _, args := range [][]string{{"--jobs=1"}, {}, {"--jobs=8", "--workers=2"}, {"--jobs=8", "--memory=32MiB"}} {
 		var out, errs bytes.Buffer

@@ -9,6 +9,7 @@ import (
 
 // Kafka 3.5 includes KIP-903. Its implementation introduced KAFKA-15221.
 func TestFixIsMissingFromTheRelease(t *testing.T) {
+	testtier.Long(t)
 	out := matchOutput(t, strings.Fields("check kafka-14139-broken --set generation=3.5 --set max_leader_epoch=2"), 12,
 		`^Fixed by KAFKA-15221: `)
 	if strings.Contains(out, "KIP-903") || strings.Contains(out, "fsync") {
@@ -18,6 +19,7 @@ func TestFixIsMissingFromTheRelease(t *testing.T) {
 
 // The scenario of another bug also tests a version with KIP-903, but that bug is not the cause.
 func TestFixOfAWholeVersionKeepsItsTicket(t *testing.T) {
+	testtier.Long(t)
 	out := matchOutput(t, strings.Fields("check kafka-14139-broken --check committed-on-leader"), 12, `^Fixed by KIP-903: `)
 	if strings.Contains(out, "KAFKA-14372") {
 		t.Errorf("the output names an unrelated bug:\n%s", out)
@@ -25,6 +27,7 @@ func TestFixOfAWholeVersionKeepsItsTicket(t *testing.T) {
 }
 
 func TestMatrixNamesTheRightCause(t *testing.T) {
+	testtier.Long(t)
 	for _, c := range testtier.Sample([]struct{ spec, column, want, wrong string }{
 		{"kafka-10432-broken", "2.8", "KAFKA-13141", "KAFKA-18106"},
 		{"kafka-10778-search-broken", "2.8", "KAFKA-13141", "KAFKA-18106"},

@@ -28,6 +28,7 @@ import (
 // From mc.trace/1 and from ITF what is read is what was written, and it
 // replays to the same end. The quick tier takes one small spec of each kind.
 func TestExpectedCounterexamples(t *testing.T) {
+	testtier.Long(t)
 	t.Parallel()
 	quick := []string{"die-hard", "kip-101-data-loss", "kafka-14010-progress-broken", "commit-takes-two-fetches"}
 	taken, kept, losses := 0, 0, 0
@@ -202,6 +203,7 @@ func rendered(t *testing.T, f *traces.File, format string, named func(i int) (*t
 // in the model, in the ladder, and played), and asks of each format that it
 // tells the last step.
 func TestEveryFormatOfEveryKindOfTrace(t *testing.T) {
+	testtier.Long(t)
 	for _, name := range []string{"kip-101-data-loss", "kip-279", "acks-one-lost-acks-all-kept"} {
 		file, ok := shippedSpecs.Path(name)
 		if !ok {

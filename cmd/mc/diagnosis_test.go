@@ -61,6 +61,7 @@ func whyNoFix(t *testing.T, name string) string {
 
 // TestSuggestedReplayShowsTheFix runs the command that each built-in counterexample suggests.
 func TestSuggestedReplayShowsTheFix(t *testing.T) {
+	testtier.Long(t)
 	t.Parallel()
 	names := []string{"kip-101-data-loss", "kip-279", "kafka-14139-broken", "jepsen-2013-broken"}
 	if testtier.Full() {
@@ -104,6 +105,7 @@ func TestSuggestedReplayShowsTheFix(t *testing.T) {
 
 // In Kafka 2.8, the scenario of KAFKA-1211 loses a record because of another bug.
 func TestCommandsNameTheSameFix(t *testing.T) {
+	testtier.Long(t)
 	t.Parallel()
 	var stdout, stderr bytes.Buffer
 	if code := mc(strings.Fields("check -q --json kafka-1211-broken --release 2.8 --check committed-on-leader"), &stdout, &stderr); code != verdict.Safety {

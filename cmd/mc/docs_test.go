@@ -29,6 +29,7 @@ const (
 // A block that opens with slowFence runs only in the full tier and with -update,
 // so other blocks must not depend on the files that it writes.
 func TestDocs(t *testing.T) {
+	testtier.Long(t)
 	var pages []string
 	err := filepath.WalkDir("../../docs", func(path string, _ fs.DirEntry, err error) error {
 		if filepath.Ext(path) == ".md" {

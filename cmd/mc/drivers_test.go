@@ -40,6 +40,7 @@ func TestDrivers(t *testing.T) {
 
 // TestNoDriver holds that what no driver can do is refused, with the reason.
 func TestNoDriver(t *testing.T) {
+	testtier.Long(t)
 	for name, want := range map[string]string{
 		"reelected-leader-session-expiry": "step 10 (Fence b2): b2's session must expire, but b1 has been paused since step 5, so b1's session would expire first",
 		"kip-101":                         "model kafkaspec/kip-101 does not map its actions to a real system",

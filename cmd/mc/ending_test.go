@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"mc/internal/stateview"
+	"mc/internal/testtier"
 )
 
 // TestStartPageEndings checks that each animation ends with no copy on one side, and a copy on every broker on the other.
@@ -37,6 +38,7 @@ func TestStartPageEndings(t *testing.T) {
 
 // TestExportedEndings checks the same for the exports, and that they state only what applies.
 func TestExportedEndings(t *testing.T) {
+	testtier.Long(t)
 	for command, texts := range map[string]map[string]bool{
 		"kip-101 --as kip-101":                {"a on 0 of 2": true, "a on 2 of 2": true, "enables unclean": true, "1 unflushed": false},
 		"kip-966 --as kip-966":                {"a on 0 of 3": true, "a on 3 of 3": true, "enables unclean": false, "1 unflushed": true, ">min ISR 2<": true},

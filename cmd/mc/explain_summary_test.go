@@ -23,6 +23,7 @@ func requireOneScreen(t *testing.T, name, text string) {
 }
 
 func TestSummaryCommands(t *testing.T) {
+	testtier.Long(t)
 	for command, wants := range map[string][]string{
 		"explain KIP-966":                          {"Problem:", "Fix:", "no violation in 4.0-elr, 4.1", "Run it:   mc check kip-966-data-loss", "--full"},
 		"explain kip-101":                          {"mc check kip-101-data-loss", "log divergence after a power failure", "mc show divergence-after-power-failure-broken"},
@@ -49,6 +50,7 @@ func TestSummaryCommands(t *testing.T) {
 }
 
 func TestSummaryFitsOneScreen(t *testing.T) {
+	testtier.Long(t)
 	l := library(t)
 	for _, name := range append(testtier.Sample(l.Names(), 20), "kafka", "ISR", "3.9", "liveness", "counterexample") {
 		a, _ := l.Find(name)
@@ -61,6 +63,7 @@ func TestSummaryFitsOneScreen(t *testing.T) {
 }
 
 func TestSummaryOfSpecs(t *testing.T) {
+	testtier.Long(t)
 	lists := listing.Lists(shipped.Models)
 	l, err := lists[len(lists)-1].Of(shipped, shipped.Models, &listing.Filter{})
 	if err != nil {

@@ -15,6 +15,7 @@ import (
 // TestEveryNameIsExplained holds that there is an article on every name that
 // mc prints, and that it can be written in both forms.
 func TestEveryNameIsExplained(t *testing.T) {
+	testtier.Long(t)
 	t.Parallel()
 	l := library(t)
 	names := l.Names()
@@ -46,6 +47,7 @@ func TestEveryNameIsExplained(t *testing.T) {
 // its number, with what makes the difference where it breaks something: its
 // broken and its fixed form are each other's twins.
 func TestEveryCaseIsExplained(t *testing.T) {
+	testtier.Long(t)
 	l := library(t)
 	for n := 1; n <= 40; n += testtier.Pick(13, 1) {
 		topic := fmt.Sprintf("R%02d", n)
@@ -67,6 +69,7 @@ func playsScript(t explain.Told) bool { return len(t.Claims) == 0 }
 // TestArticlesAreReadable holds that lines of text stay short, and that
 // topics are found whatever their case.
 func TestArticlesAreReadable(t *testing.T) {
+	testtier.Long(t)
 	l := library(t)
 	for _, topic := range []string{"kip-320", "KIP-966", "k01A", "r24", "fetch", "2.8", "MIN_INSYNC_REPLICAS"} {
 		a, found := l.Find(topic)
@@ -90,6 +93,7 @@ func TestArticlesAreReadable(t *testing.T) {
 // metric, a term), a ticket or a name leads to what speaks of it, and that what the
 // model leaves out is said to be left out.
 func TestWordsLead(t *testing.T) {
+	testtier.Long(t)
 	l := library(t)
 	for topic, says := range map[string]string{
 		"KAFKA-14704":                      `^The value depends on the version: .*; "off"\sfor\skip-497;\s(.*\n)*kafka-14704-broken: `,

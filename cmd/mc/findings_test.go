@@ -5,12 +5,14 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/run/verdict"
 )
 
 // TestFindingsAndFixes checks the reproductions in docs/findings.md. Each proposed
 // fix must stop its script at the step that causes the loss.
 func TestFindingsAndFixes(t *testing.T) {
+	testtier.Long(t)
 	for _, test := range []struct{ spec, fix, stopsAt string }{
 		{"min-isr-raised", "fence_min_isr_change=on", "step 6 (alter-partition)"},
 		{"min-isr-raised-during-a-stall", "fence_min_isr_change=on", "step 6 (learn b1)"},

@@ -144,6 +144,7 @@ func TestFormatsAreDescribed(t *testing.T) {
 // TestFormats holds what commands print to the schemas: it has all that they demand,
 // and nothing that they do not name.
 func TestFormats(t *testing.T) {
+	testtier.Long(t)
 	for _, f := range formats {
 		schema, err := strict(t, f.name, f.of).Resolve(nil)
 		if err != nil {

@@ -86,6 +86,7 @@ func FuzzSpec(f *testing.F) {
 // FuzzExplain: whatever is asked for, the answer is one of the two, and a terminal
 // obeys nothing of it. The topics that take searches have stories of their own.
 func FuzzExplain(f *testing.F) {
+	testtier.Long(f)
 	for _, topic := range testtier.Sample([]string{"\x1b[31m", "elections", "Truncating to offset", "--", "", "..", "2.4-x"}, 1) {
 		f.Add(topic)
 	}

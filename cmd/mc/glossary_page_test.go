@@ -79,6 +79,7 @@ func glossary(t *testing.T) (*explain.Library, []explain.Term) {
 // TestEveryTermIsTold: each word leads to one term, of one sentence and with a picture
 // that a run of the model made; and whatever a term refers to is there.
 func TestEveryTermIsTold(t *testing.T) {
+	testtier.Long(t)
 	l, all := glossary(t)
 	find := func(word string) (found []string) {
 		a, ok := l.Find(word)
@@ -129,6 +130,7 @@ func TestEveryTermIsTold(t *testing.T) {
 // TestPicturesShowTheirFields: a field that a picture wants is in it, and every script
 // that is there for a picture is drawn.
 func TestPicturesShowTheirFields(t *testing.T) {
+	testtier.Long(t)
 	drawn := map[string]bool{}
 	l, _ := glossary(t)
 	for _, e := range models() {
@@ -165,6 +167,7 @@ func TestPicturesShowTheirFields(t *testing.T) {
 
 // TestGlossaryPage keeps docs/reference/glossary.md the same as what runs show.
 func TestGlossaryPage(t *testing.T) {
+	testtier.Long(t)
 	l, all := glossary(t)
 	var page strings.Builder
 	intro, err := os.ReadFile("testdata/glossary-intro.md")

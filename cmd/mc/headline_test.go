@@ -50,6 +50,7 @@ func checkLoss(t *testing.T, want verdict.Code, settings string, more ...string)
 }
 
 func TestWideningDecidesEveryOutput(t *testing.T) {
+	testtier.Long(t)
 	for i, options := range [][]string{
 		{"--max-states", "8000", "--timeout", "1h", "--set", "replicas=2"},
 		nil, {"--timeout", "1h"}, {"--max-depth", "40", "--memory", "2GiB"}, {"--coverage", "--continue"},
@@ -73,6 +74,7 @@ func TestWideningDecidesEveryOutput(t *testing.T) {
 }
 
 func TestHoldsNamesKnownViolations(t *testing.T) {
+	testtier.Long(t)
 	const lastReplica, reelection = "last-replica-standing-broken", "reelected-leader-stale-offsets"
 	for i, test := range []struct{ settings, listed, absent string }{
 		{"generation=hw-truncation records=0", "kafka-1211-broken", ""},
@@ -115,6 +117,7 @@ func TestFindingDoesNotHideELR(t *testing.T) {
 }
 
 func TestFindingsAreLabeled(t *testing.T) {
+	testtier.Long(t)
 	for spec, fix := range map[string]string{
 		"reelected-leader-script":     "reelection_resets_follower_state=on",
 		"late-metadata-update-script": "reapply_same_partition_epoch=off",

@@ -21,6 +21,7 @@ import (
 // TestITFExports exports a run of every model and a trace of every kind. If
 // MC_TEST_ITF_DIR is set, it saves the exports there for .ci/itf.
 func TestITFExports(t *testing.T) {
+	testtier.Long(t)
 	t.Parallel()
 	for _, entry := range models() {
 		t.Run(entry.Name(), func(t *testing.T) { checkITFExports(t, sampleRun(t, entry)) })
@@ -37,6 +38,7 @@ func TestITFExports(t *testing.T) {
 }
 
 func TestReleasedITFInAnyFormatting(t *testing.T) {
+	testtier.Long(t)
 	t.Parallel()
 	for _, release := range []string{"c89cdd8", "f4025b4"} {
 		text, err := os.ReadFile("../../testdata/released/" + release + "/traces/kafka-search.itf.json")

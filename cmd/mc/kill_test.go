@@ -16,6 +16,7 @@ import (
 // TestKilledAtTheEnd kills a run between its last level and its output: the same
 // command gives the whole result when it is resumed, and so does mc run show.
 func TestKilledAtTheEnd(t *testing.T) {
+	testtier.Long(t)
 	root := t.TempDir()
 	dir, file := filepath.Join(root, "run"), filepath.Join(root, "t.json")
 	args := []string{"check", "-q", testtier.Pick("kip-279", "kip-320-first-try"), "--minimize", "-o", file}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/run/registry"
 	"mc/run/specfile"
@@ -61,6 +62,7 @@ type bugEntry struct {
 
 // TestKnownBugsPage compares the page with the specs. With -update, it writes the page.
 func TestKnownBugsPage(t *testing.T) {
+	testtier.Long(t)
 	layout, err := template.ParseFiles("testdata/known-bugs.md.tmpl")
 	if err != nil {
 		t.Fatal(err)

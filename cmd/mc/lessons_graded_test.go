@@ -164,6 +164,7 @@ func TestSchedulesAreGradedAsSessionsGo(t *testing.T) {
 // TestNumbersAreThoseOfTheState: of the numbers from 0 to 5 in a place exactly one is
 // taken, the others being right, and it is the one that the state shows there.
 func TestNumbersAreThoseOfTheState(t *testing.T) {
+	testtier.Long(t)
 	t.Parallel()
 	book, done := lessons(t), map[string]bool{}
 	for _, a := range answers {

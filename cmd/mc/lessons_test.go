@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/model/ask"
 	"mc/run/lesson"
 	"mc/run/specfile"
@@ -133,6 +134,7 @@ func lessons(t *testing.T) *lesson.Book {
 // TestExercises hands in every answer: right ones pass, and of the wrong ones of an
 // exercise, at least three, each is told something of its own.
 func TestExercises(t *testing.T) {
+	testtier.Long(t)
 	t.Parallel()
 	book := lessons(t)
 	right, told := map[string]int{}, map[string]map[string]string{}
@@ -252,6 +254,7 @@ func seenAfter(t *testing.T, book *lesson.Book, s *lesson.Scene, step int) bool 
 // TestLessonPages keeps docs/reference/lessons the same as what the lessons show today. Run it
 // with -update to write the pages and pictures.
 func TestLessonPages(t *testing.T) {
+	testtier.Long(t)
 	const dir = "../../docs/reference/lessons"
 	book := lessons(t)
 	pages := map[string]string{"README.md": lessonsIndex(book)}

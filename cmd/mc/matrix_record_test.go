@@ -54,6 +54,7 @@ func filled(t *testing.T, rows []matrix.Row, columns []matrix.Column, o matrix.O
 // and the smallest one that stopped at its limit, which shows a change of the engine.
 func TestMatrixSampleIsFresh(t *testing.T) {
 	testtier.Long(t)
+	testtier.Long(t)
 	rows, err := matrix.CuratedRows(shipped)
 	if err != nil {
 		t.Fatal(err)
@@ -107,6 +108,7 @@ func TestMatrixSampleIsFresh(t *testing.T) {
 // TestRecordIsWhatIsExplored: a cell that is taken from the record under another name
 // of a release is, to the number of states, what a search finds there.
 func TestRecordIsWhatIsExplored(t *testing.T) {
+	testtier.Long(t)
 	columns, err := matrix.Columns(kafka.Variants, "3.3,3.4,3.7,3.9,4.2,2.8.1,3.9.1")
 	if err != nil {
 		t.Fatal(err)
@@ -135,6 +137,7 @@ func TestRecordIsWhatIsExplored(t *testing.T) {
 // TestAgainShowsTheCell: the command that a violated cell names finds a trace of the
 // same length.
 func TestAgainShowsTheCell(t *testing.T) {
+	testtier.Long(t)
 	names := []string{}
 	for _, r := range quick(t, testtier.Pick[uint64](300, 3_000), "0.11", "2.8", "4.1") {
 		if !slices.Contains(names, r.Spec.Name) {
@@ -229,6 +232,7 @@ func TestPagesOfCells(t *testing.T) {
 
 // TestEveryBranchIsRecorded checks that the releases are all branches in order, and need no search.
 func TestEveryBranchIsRecorded(t *testing.T) {
+	testtier.Long(t)
 	rows, err := matrix.CuratedRows(shipped)
 	if err != nil {
 		t.Fatal(err)

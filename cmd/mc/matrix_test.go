@@ -13,6 +13,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mc/internal/testtier"
 	"mc/model/kafka"
 	"mc/report"
 	"mc/run/cache"
@@ -28,6 +29,7 @@ const matrixPage = "../../docs/reference/matrix.md"
 // into the recorded tables. That the recorded verdicts are right is for
 // TestMatrixIsFresh, behind the tag matrix.
 func TestMatrixPage(t *testing.T) {
+	testtier.Long(t)
 	rows, err := matrix.CuratedRows(shipped)
 	if err != nil {
 		t.Fatal(err)

@@ -57,6 +57,7 @@ func TestOnRecord(t *testing.T) {
 // TestNotReached: the commands for what a widening did not reach lead there, as
 // far as every sixteenth of them tells.
 func TestNotReached(t *testing.T) {
+	testtier.Long(t)
 	t.Parallel()
 	got := checked(t, verdict.Inconclusive, "--model", "kafka", "--set", "generation=3.7", "--widen", "--max-states", "1")
 	w := got.Widening
@@ -105,6 +106,7 @@ func onRecord(t *testing.T, release string) (found []shown) {
 // column has, and nothing that another scenario, or one's own setting, is to
 // blame for; a generation has what its specs expect besides.
 func TestFailuresOfARelease(t *testing.T) {
+	testtier.Long(t)
 	e, _ := shipped.Models.Find("kafka")
 	for release, more := range map[string]bool{"2.8": false, "3.7": false, "3.6": false, "4.3": true} {
 		if release != "3.7" && !testtier.Full() {

@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/run/verdict"
 )
 
@@ -50,6 +51,7 @@ var outside = regexp.MustCompile(`(?i)(https?:)?//[a-z0-9][^\s"'<]*|@import|\bsr
 // TestPagesAreSmallAndWhole holds that a page can be sent by mail and opened
 // from disk: it is small, and names nothing outside itself.
 func TestPagesAreSmallAndWhole(t *testing.T) {
+	testtier.Long(t)
 	for name, file := range pages(t) {
 		page, err := os.ReadFile(file)
 		if err != nil {

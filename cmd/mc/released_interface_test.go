@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"mc/cmd/mc/internal/scripttest"
+	"mc/internal/testtier"
 )
 
 // releasedMatches returns the fixtures of all releases that match pattern.
@@ -31,6 +32,7 @@ func successfulOutput(t *testing.T, args ...string) []byte {
 }
 
 func TestReleasedSpecsPass(t *testing.T) {
+	testtier.Long(t)
 	for _, file := range releasedMatches(t, "specs/*.yaml") {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			successfulOutput(t, "check", "-q", "--no-cache", "--timeout", "1h", "--workers", "1", file)

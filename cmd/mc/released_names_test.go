@@ -49,6 +49,7 @@ func TestReleasedSpecNames(t *testing.T) {
 // TestFormerNameAppearsInOutput runs commands with the former and the current name of a
 // spec. All output and all files must differ in that name, and in nothing else.
 func TestFormerNameAppearsInOutput(t *testing.T) {
+	testtier.Long(t)
 	const kafka7128 = "r05-kafka-7128-broken"
 	cases := [][2]string{
 		{"r05-kafka-7128-fixed", "check NAME --set isr_join_needs_epoch_start=off --json -o out/ --report junit=r.xml --report sarif=r.sarif"},

@@ -48,6 +48,7 @@ func reformatted(t *testing.T, text []byte) map[string][]byte {
 }
 
 func TestReleasedTracesReplay(t *testing.T) {
+	testtier.Long(t)
 	files, err := filepath.Glob("../../testdata/released/*/traces/*.json")
 	if err != nil || len(files) < 13 {
 		t.Fatalf("%d traces: %v", len(files), err)
@@ -95,6 +96,7 @@ var correctedTraces = map[string][2]string{
 // TestFirstReleaseTraces replays the trace, and checks the exported script, of
 // every spec that release c89cdd8 shipped.
 func TestFirstReleaseTraces(t *testing.T) {
+	testtier.Long(t)
 	files, err := filepath.Glob(filepath.Join(unpackTraces(t), "*.json"))
 	if err != nil || len(files) != 133 {
 		t.Fatalf("%d traces: %v", len(files), err)

@@ -11,6 +11,7 @@ import (
 
 // TestReleaseCases checks specs whose verdicts follow from Kafka's release history.
 func TestReleaseCases(t *testing.T) {
+	testtier.Long(t)
 	files, err := filepath.Glob("testdata/releases/*.yaml")
 	if err != nil || len(files) < 9 {
 		t.Fatalf("%d specs: %v", len(files), err)
@@ -28,6 +29,7 @@ func expectOutput(t *testing.T, code int, command, want string) {
 
 // TestPatchReleasesOmitFixedBugs checks the commands that use a preset's recorded results.
 func TestPatchReleasesOmitFixedBugs(t *testing.T) {
+	testtier.Long(t)
 	for _, command := range testtier.Sample([]string{"list specs --release", "explain --full"}, 1) {
 		for _, release := range testtier.Sample([]string{"3.4", "3.4.1", "2.7"}, 2) {
 			affected := release == "3.4"
@@ -40,6 +42,7 @@ func TestPatchReleasesOmitFixedBugs(t *testing.T) {
 }
 
 func TestControllerMode(t *testing.T) {
+	testtier.Long(t)
 	t.Chdir(t.TempDir())
 	const loss = "check -q --model kafka --release 3.9.1 --set replicas=2 --set records=1 --set fences=2 --set lossy_crashes=1 " +
 		"--set lag_timeouts=0 --check committed-on-leader"
@@ -58,6 +61,7 @@ func TestControllerMode(t *testing.T) {
 // TestUncorrectedPresets opens files that mc f4025b4 wrote with presets that have
 // since been corrected.
 func TestUncorrectedPresets(t *testing.T) {
+	testtier.Long(t)
 	dir := t.TempDir()
 	if err := os.CopyFS(dir, os.DirFS("../../testdata/released/f4025b4/presets")); err != nil {
 		t.Fatal(err)

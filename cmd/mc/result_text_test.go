@@ -49,6 +49,7 @@ func TestResultTextFitsOneScreen(t *testing.T) {
 }
 
 func TestResultTextFixCommandRuns(t *testing.T) {
+	testtier.Long(t)
 	t.Chdir(t.TempDir())
 	for _, args := range testtier.Sample([]string{"kip-101-data-loss", "kip-101-data-loss -o saved.json", "kip-101-data-loss --set kills=1", "kip-279"}, 2) {
 		var out bytes.Buffer
@@ -75,6 +76,7 @@ func TestResultTextStatesLimits(t *testing.T) {
 }
 
 func TestTutorialSpecPassesBriefly(t *testing.T) {
+	testtier.Long(t)
 	page, err := os.ReadFile("../../docs/ci.md")
 	if err != nil {
 		t.Fatal(err)
@@ -92,6 +94,7 @@ func TestTutorialSpecPassesBriefly(t *testing.T) {
 }
 
 func TestPassNamesUncheckedLosses(t *testing.T) {
+	testtier.Long(t)
 	const (
 		check = "mc check -q --model kafka --set generation=kip-101 --set replicas=2 --set records=1 --set session_expirations=0 --check committed-on-leader"
 		one   = "the loss of acks=1 records before they are committed was not checked; to find it, check acked-one-lost"

@@ -30,7 +30,10 @@ func runWithFixtures(t *testing.T, script, programs string) {
 	})
 }
 
-func TestReleasedRunDirectories(t *testing.T) { runWithFixtures(t, "released.txt", "") }
+func TestReleasedRunDirectories(t *testing.T) {
+	testtier.Long(t)
+	runWithFixtures(t, "released.txt", "")
+}
 
 // sourceEdit replaces the first occurrence of a text in a source file.
 type sourceEdit struct{ file, old, new string }

@@ -55,6 +55,7 @@ func agree(t *testing.T, name string, one, other map[string]decision) {
 // TestSymmetryDecidesAsWithout checks three brokers of specs/scale, and failures of them,
 // with symmetry and without: the verdicts, and the shortest lengths, are the same.
 func TestSymmetryDecidesAsWithout(t *testing.T) {
+	testtier.Long(t)
 	bounds := testtier.Pick([]string{"--set", "unfences=0", "--set", "reads=0"}, nil)
 	by, few, whole := decisions(t, append(bounds, "../../specs/scale/three-brokers-any-leader.yaml")...)
 	without, all, too := decisions(t, append(bounds, "../../specs/scale/three-brokers-without-symmetry.yaml")...)
@@ -77,6 +78,7 @@ func TestSymmetryDecidesAsWithout(t *testing.T) {
 
 // TestSymmetricTraceReplays replays what symmetry finds without it: a run with its names.
 func TestSymmetricTraceReplays(t *testing.T) {
+	testtier.Long(t)
 	file := filepath.Join(t.TempDir(), "trace.json")
 	var errs bytes.Buffer
 	spec := testtier.Pick("kip-101-data-loss", "late-metadata-update")

@@ -6,6 +6,7 @@ import (
 	"path"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/run/specfile"
 	"mc/run/suite"
 	"mc/run/verdict"
@@ -34,6 +35,7 @@ func seeds(t *testing.T) (all []*specfile.Spec) {
 // TestSeedScripts plays every script of the seeds. The searches are for mc
 // check specs.
 func TestSeedScripts(t *testing.T) {
+	testtier.Long(t)
 	for _, s := range seeds(t) {
 		if s.Script() == nil {
 			continue

@@ -5,11 +5,13 @@ import (
 	"os"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/run/verdict"
 )
 
 // TestSavedSpecsLoadAnywhere saves every built-in spec in an empty directory and loads it there.
 func TestSavedSpecsLoadAnywhere(t *testing.T) {
+	testtier.Long(t)
 	t.Chdir(t.TempDir())
 	for _, name := range shippedSpecs.Names() {
 		var text, errs bytes.Buffer

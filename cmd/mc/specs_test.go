@@ -17,6 +17,7 @@ import (
 // name, says in one sentence what it shows, and fits its model. Whether its
 // expectations are met is for mc check specs.
 func TestSpecs(t *testing.T) {
+	testtier.Long(t)
 	seen := map[string]string{}
 	for _, file := range shippedSpecs.Paths() {
 		s, err := shipped.Specs.Parse(file)
@@ -84,6 +85,7 @@ func asExpected(t *testing.T, directory string) {
 // none is named as if a proposal were what is broken, since that is the protocol
 // before it.
 func TestFormerNames(t *testing.T) {
+	testtier.Long(t)
 	proposal, names, former := regexp.MustCompile(`kip-\d+(-[a-z0-9-]+)?-(broken|partial)$`), shippedSpecs.Names(), map[string]string{}
 	for _, file := range shippedSpecs.Paths() {
 		s, err := shippedSpecs.Parse(file)

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/run/specfile"
 	"mc/run/verdict"
@@ -14,6 +15,7 @@ import (
 // TestStarterPairs checks that each pair differs only in its protocol version, that
 // the fixed spec holds exhaustively, and that a replay shows the effect of the fix.
 func TestStarterPairs(t *testing.T) {
+	testtier.Long(t)
 	specs := map[string]*specfile.Spec{}
 	for _, s := range specsIn(t, ".") {
 		specs[s.Name] = s

@@ -13,6 +13,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mc/internal/lazyregexp"
+	"mc/internal/testtier"
 	"mc/internal/wording"
 	"mc/run/explain"
 )
@@ -22,6 +23,7 @@ const symptomsPage = "../../docs/reference/symptoms.md"
 // TestSymptomsPage keeps docs/reference/symptoms.md the same as the files in
 // specs/symptoms. Run it with -update to write the page.
 func TestSymptomsPage(t *testing.T) {
+	testtier.Long(t)
 	l := library(t)
 	want := symptomPage(t, l)
 	if *update {

@@ -95,6 +95,7 @@ var symptoms = []struct {
 // TestSymptomsAreFound holds that what is typed leads to its topic, as it stands
 // and in a sentence.
 func TestSymptomsAreFound(t *testing.T) {
+	testtier.Long(t)
 	l := library(t)
 	for _, row := range testtier.Sample(symptoms, 12) {
 		for _, typed := range row.typed {
@@ -153,6 +154,7 @@ func parsed(t *testing.T, file string) *specfile.Spec {
 // is more to say on each symptom that is not left out, and that no two have a
 // name or a form in common.
 func TestSymptomsSee(t *testing.T) {
+	testtier.Long(t)
 	l := library(t)
 	if len(l.Symptoms) < 60 {
 		t.Errorf("there are %d symptoms only", len(l.Symptoms))
@@ -201,6 +203,7 @@ var strange = []string{
 
 // TestNothingIsFound holds that words about something else lead nowhere.
 func TestNothingIsFound(t *testing.T) {
+	testtier.Long(t)
 	l := library(t)
 	for _, words := range testtier.Sample(strange, 4) {
 		for _, question := range []string{words, "why do I get " + words} {
@@ -214,6 +217,7 @@ func TestNothingIsFound(t *testing.T) {
 // TestLeftOutIsSaid holds that of what the models leave out it is said, rather
 // than something of similar spelling told.
 func TestLeftOutIsSaid(t *testing.T) {
+	testtier.Long(t)
 	l := library(t)
 	for _, topic := range []string{"compaction", "log compaction", "cleanup.policy=compact", "consumer groups", "rebalance", "KIP-848", "quotas", "ACL",
 		"MirrorMaker", "schema registry", "Kafka Streams", "producer epoch", "PRODUCER_FENCED", "exactly once", "GROUP_COORDINATOR_NOT_AVAILABLE"} {
@@ -231,6 +235,7 @@ var inCluster = regexp.MustCompile(`What operators see[^:.]*: (.*)`)
 // TestSentencesAreFound holds that what the specs say of clusters leads to them,
 // typed as it stands: to a topic with the spec, or to a symptom that names one.
 func TestSentencesAreFound(t *testing.T) {
+	testtier.Long(t)
 	l := library(t)
 	saying := map[string][]string{} // the specs that say a sentence
 	for i := range l.Scenarios {

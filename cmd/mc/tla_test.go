@@ -60,6 +60,7 @@ func TestModuleCounts(t *testing.T) {
 
 // TestBuiltInModule uses the module in a directory that has no copy of it.
 func TestBuiltInModule(t *testing.T) {
+	testtier.Long(t)
 	dir := t.TempDir()
 	trace, module := filepath.Join(dir, "trace.json"), filepath.Join(dir, "KafkaReplication.tla")
 	matchOutput(t, []string{"check", "tla-power-failure-in-isr", "-o", trace}, 0, `module builtin:/tla/KafkaReplication.tla`)

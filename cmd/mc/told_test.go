@@ -55,6 +55,7 @@ func shippedTrace(t *testing.T, name string) *traces.File {
 // TestToldCourses holds what is told of each of them: the summary, the chapters, and the
 // steps that mean something.
 func TestToldCourses(t *testing.T) {
+	testtier.Long(t)
 	for _, name := range toldSpecs {
 		t.Run(name, func(t *testing.T) {
 			if !*update {

@@ -65,6 +65,7 @@ func TestValidateStockLogs(t *testing.T) {
 // No release prevents the loss in an unclean election. Only ELR prevents the
 // loss of the last ISR member's unflushed records.
 func TestValidatedLossesOnOtherReleases(t *testing.T) {
+	testtier.Long(t)
 	trace := t.TempDir() + "/trace.json"
 	for logs, withELR := range map[string]string{
 		stockLogs: "under both",
@@ -88,6 +89,7 @@ func TestValidateHealthyPartitions(t *testing.T) {
 }
 
 func TestValidateExitCodes(t *testing.T) {
+	testtier.Long(t)
 	const (
 		replacedDisk = recordings + "stock/p05-replaced-disk-3.8.1.tar.gz"
 		operators    = recordings + "../../../internal/kafka/dataloss/testdata/"

@@ -43,6 +43,7 @@ func openTerminal(t *testing.T, columns, rows uint16) (shown, terminal *os.File)
 // TestTextIsAsWideAsTheTerminal: sentences are wrapped where the terminal ends, and
 // at 96 columns where there is none.
 func TestTextIsAsWideAsTheTerminal(t *testing.T) {
+	testtier.Long(t)
 	for _, columns := range testtier.Sample([]int{50, 70, 120}, 1) {
 		shown, terminal := openTerminal(t, uint16(columns), 24)
 		go func() {
@@ -63,6 +64,7 @@ func TestTextIsAsWideAsTheTerminal(t *testing.T) {
 // TestNothingIsWiderThanTheTerminal: what people read is folded, on both streams, with
 // colours or without; only a word that has no space in it stands out.
 func TestNothingIsWiderThanTheTerminal(t *testing.T) {
+	testtier.Long(t)
 	const columns = 60
 	commands := [][]string{
 		{"check", "kip-101-data-loss"},

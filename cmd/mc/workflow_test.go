@@ -16,6 +16,7 @@ import (
 // TestGuideWorkflow runs the commands of the workflow of mc init on the spec of docs/ci.md, in an empty repository.
 // The script .ci/lint runs actionlint on that workflow.
 func TestGuideWorkflow(t *testing.T) {
+	testtier.Long(t)
 	if _, err := exec.LookPath("git"); err != nil || runtime.GOOS == "windows" {
 		t.Skip("the workflow needs git and a Unix shell")
 	}

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"mc/explorer/region"
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/model/examples/alternating"
 	"mc/model/examples/commit"
@@ -26,6 +27,7 @@ import (
 // TestExamples collects every example, whole if it has no more than 500 states,
 // and holds states, steps and marks to a slow exploration.
 func TestExamples(t *testing.T) {
+	testtier.Long(t)
 	whole := 0
 	for name, hold := range map[string]func(*testing.T) bool{
 		"alternating": hold(alternating.Template), "commit": hold(commit.Template), "diehard": hold(diehard.Template),

@@ -21,6 +21,7 @@ import (
 	"mc/explorer/simulate"
 	"mc/internal/core"
 	"mc/internal/proptest"
+	"mc/internal/testtier"
 	"mc/model"
 )
 
@@ -312,6 +313,7 @@ func TestClock(t *testing.T) {
 
 // TestCheckedSteps checks that a step does not count as checked if the timeout aborts its check.
 func TestCheckedSteps(t *testing.T) {
+	testtier.Long(t)
 	for finished := range uint8(2) {
 		synctest.Test(t, func(t *testing.T) {
 			m := graph([]edge{{0, 0, 1}, {1, 0, 2}}, 1, nil, nil)

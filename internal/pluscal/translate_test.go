@@ -8,6 +8,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"mc/internal/testtier"
 )
 
 func inModule(algorithm string) string {
@@ -148,6 +150,7 @@ func TestErrors(t *testing.T) {
 }
 
 func TestLimits(t *testing.T) {
+	testtier.Long(t)
 	var macros, arguments, variables strings.Builder
 	for i := range 40 {
 		fmt.Fprintf(&macros, "macro m%d() { m%d(); m%[2]d() } ", i+1, i)

@@ -14,6 +14,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"mc/internal/testtier"
 )
 
 // generic are the folders that know no concrete model.
@@ -53,6 +55,7 @@ var flag = regexp.MustCompile("(^|[ \"`])(--[a-z]|-[a-z][ \"])")
 // TestNoLibraryNamesAFlag holds that only the command line speaks of its flags:
 // whoever uses a package from elsewhere has none.
 func TestNoLibraryNamesAFlag(t *testing.T) {
+	testtier.Long(t)
 	for _, dir := range []string{"run", "report", "traces", "explorer", "model", "invariants"} {
 		each(t, dir, func(path string, file *ast.File) {
 			if strings.HasPrefix(filepath.ToSlash(path), "run/cli/") || filepath.ToSlash(path) == "run/suite/changed.go" {
@@ -96,6 +99,7 @@ func each(t *testing.T, dir string, visit func(path string, file *ast.File)) {
 // the sums of all that the product imports: a module that the product takes on
 // is missing there until `go mod tidy` is run in it, and nothing else tells.
 func TestModuleOutside(t *testing.T) {
+	testtier.Long(t)
 	cmd := exec.Command("go", "list", "-mod=readonly", "-deps", "./...")
 	cmd.Dir = filepath.Join("examples", "lock")
 	if told, err := cmd.CombinedOutput(); err != nil {
@@ -154,6 +158,7 @@ var ownFiles = []string{
 // TestFilesGoThroughTheGuard checks that no command can read or replace a user's file
 // without the overwrite protection.
 func TestFilesGoThroughTheGuard(t *testing.T) {
+	testtier.Long(t)
 	unguarded := regexp.MustCompile(`^(Open|OpenFile|OpenRoot|ReadFile|Create|WriteFile|Rename|Truncate)$`)
 	for _, dir := range []string{"run", "report", "traces", "explorer", "model", "invariants", "internal"} {
 		each(t, dir, func(path string, file *ast.File) {
@@ -174,6 +179,7 @@ func TestFilesGoThroughTheGuard(t *testing.T) {
 // TestInitStaysInItsPackage forbids init functions that assign to another package's
 // variables or register with it. Such a program depends on which packages are linked.
 func TestInitStaysInItsPackage(t *testing.T) {
+	testtier.Long(t)
 	each(t, ".", func(path string, file *ast.File) {
 		imported := map[string]bool{}
 		for _, spec := range file.Imports {

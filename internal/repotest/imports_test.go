@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"mc/internal/testtier"
 )
 
 // pkg is one package as go list describes it.
@@ -49,6 +51,7 @@ var testOnly = []string{
 
 // TestImportDirection checks that imports follow the layers of the design.
 func TestImportDirection(t *testing.T) {
+	testtier.Long(t)
 	all := list(t)
 	for _, p := range all {
 		if !ours(p.ImportPath) {
@@ -64,6 +67,7 @@ func TestImportDirection(t *testing.T) {
 
 // TestThirdPartyImports checks that only the packages listed in homes import a third-party module.
 func TestThirdPartyImports(t *testing.T) {
+	testtier.Long(t)
 	all := list(t)
 	for _, p := range all {
 		if !ours(p.ImportPath) {
@@ -86,6 +90,7 @@ func TestThirdPartyImports(t *testing.T) {
 // TestKafkaReaders checks that in the packages that serve every model, only the commands
 // that read Kafka's own files import the readers for them.
 func TestKafkaReaders(t *testing.T) {
+	testtier.Long(t)
 	for _, p := range list(t) {
 		path := p.ImportPath
 		isGeneric := slices.ContainsFunc(generic, func(dir string) bool { return within(path, "mc/"+dir) })

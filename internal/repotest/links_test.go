@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"mc/internal/testtier"
 )
 
 var (
@@ -26,6 +28,7 @@ var (
 // TestLinks checks the relative links of every Markdown file, and the paths
 // below docs/ that any file names.
 func TestLinks(t *testing.T) {
+	testtier.Long(t)
 	for _, link := range brokenLinks(t, os.DirFS(".")) {
 		t.Errorf("%s does not exist", link)
 	}

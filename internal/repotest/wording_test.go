@@ -10,6 +10,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"mc/internal/testtier"
 )
 
 // phraseReaders lists the code that may search a text for a phrase, and what it reads.
@@ -28,6 +30,7 @@ var phraseReaders = map[string]string{
 // code breaks without notice when a message is reworded. Pass the facts in a field instead,
 // and write the sentence in one place.
 func TestMessagesAreNotParsed(t *testing.T) {
+	testtier.Long(t)
 	searches := regexp.MustCompile(`^(strings\.(Contains|Cut|CutPrefix|CutSuffix|HasPrefix|HasSuffix|Index|LastIndex|NewReplacer|` +
 		`Replace|ReplaceAll|Split|SplitSeq|TrimPrefix|TrimSuffix)|regexp\.MustCompile|lazyregexp\.New)$`)
 	phrase := regexp.MustCompile(`(^|[ ^(])[a-z]{3,} | [a-z]{3,}($|[ )])`)

@@ -50,6 +50,7 @@ func forgetful() (list []map[string]string) {
 // walks, the same actions lead from a state and from what stands for it to states
 // that are one, and no claim and no condition of fairness tells the two apart.
 func TestForgettingChangesNothing(t *testing.T) {
+	testtier.Long(t)
 	for i, set := range forgetful() {
 		t.Run(fmt.Sprint(set), func(t *testing.T) {
 			m, _, err := Template.Build(set)

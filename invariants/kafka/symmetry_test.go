@@ -4,6 +4,7 @@ import (
 	"math/rand/v2"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/model/kafka"
 	"mc/model/modeltest"
@@ -27,6 +28,7 @@ var alike = []map[string]string{
 // TestNoClaimTellsBrokersApart holds that with next_leader: any no claim, about states or
 // steps, and no premise of one, asks who is who: a state with other names is judged alike.
 func TestNoClaimTellsBrokersApart(t *testing.T) {
+	testtier.Long(t)
 	decided := map[string]bool{}
 	for i, set := range alike {
 		set["next_leader"] = "any"

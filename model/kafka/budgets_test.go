@@ -17,6 +17,7 @@ import (
 // what the state can do once there is more of that budget. The slow twin builds
 // the model with more of it and looks.
 func TestStoppedAgreesWithMore(t *testing.T) {
+	testtier.Long(t)
 	rounds := uint64(100)
 	if testing.Short() {
 		rounds = 20

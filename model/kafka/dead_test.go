@@ -62,6 +62,7 @@ func protocols(t *testing.T, base map[string]string, name, value string) map[str
 // TestEveryConstantIsRead holds the tables of constants to the Protocol: any
 // two values of a constant must make different ones in some generation.
 func TestEveryConstantIsRead(t *testing.T) {
+	testtier.Long(t)
 	bases := []map[string]string{
 		{"kills": "1", "reads": "1", "records": "2", "track_acks": "separate"},
 		{"max_leader_epoch": "0"}, // logs that slide
@@ -210,6 +211,7 @@ func grounds() (list []ground) {
 // TestEveryConstantActs explores: any two values of a constant must lead to
 // other states or steps on some ground. A switch that nothing reads does not.
 func TestEveryConstantActs(t *testing.T) {
+	testtier.Long(t)
 	all, known := grounds(), runs{}
 	for k, c := range parameters() {
 		// The sample includes numbers because no other test in this package slides logs.
@@ -257,6 +259,7 @@ func likely(all []ground, c model.Constant) []ground {
 // TestEveryBudgetIsSpent holds each budget of one to its counter: it must be spent on
 // some ground, and exceeded neither there nor on a few more.
 func TestEveryBudgetIsSpent(t *testing.T) {
+	testtier.Long(t)
 	all, known := grounds(), runs{}
 	for _, a := range catalog.Bounds {
 		most, more := uint8(0), 5

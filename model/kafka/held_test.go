@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"strconv"
 	"testing"
+
+	"mc/internal/testtier"
 )
 
 var heldKinds = []struct {
@@ -105,6 +107,7 @@ func heldCut(x toldStep, m []string) bool {
 // TestWhatDidNotHappenDidNot holds every sentence about what a step did not bring about
 // against the state, or against the same step under the rule that it names.
 func TestWhatDidNotHappenDidNot(t *testing.T) {
+	testtier.Long(t)
 	seen := map[string]int{}
 	walked(t, 40, func(x toldStep) {
 		for _, h := range x.story.Held {

@@ -6,6 +6,7 @@ import (
 	"reflect"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/model/kafka/internal/catalog/catalogtest"
 )
@@ -14,6 +15,7 @@ import (
 // has: what the cause of a failure is looked for in. Widest has the bits of
 // every state.
 func TestMixturesFit(t *testing.T) {
+	testtier.Long(t)
 	mixtures := 600
 	if testing.Short() {
 		mixtures = 100

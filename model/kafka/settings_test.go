@@ -72,6 +72,7 @@ var later = map[string]string{
 // difference. Only a bound that is wider than one that did not bind, and what
 // takes longer, may make none. No state has a bit that Widest lacks.
 func TestEverySetting(t *testing.T) {
+	testtier.Long(t)
 	const limit = 700
 	for i, g := range Generations {
 		base := map[string]string{"generation": g.Name, "replicas": "2"}

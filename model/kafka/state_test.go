@@ -93,6 +93,7 @@ func TestStateTakesWholeLines(t *testing.T) {
 }
 
 func TestConform(t *testing.T) {
+	testtier.Long(t)
 	for _, set := range variants {
 		t.Run(fmt.Sprint(set), func(t *testing.T) { modeltest.Conform(t, build(t, set), testtier.Pick(200, 1500)) })
 	}
@@ -131,6 +132,7 @@ func reaching(m *model.Model[State], limit int, each func(model.Action)) (all []
 }
 
 func TestEveryRuleFires(t *testing.T) {
+	testtier.Long(t)
 	fired := map[string]bool{}
 	var rules []model.Rule[State]
 	for _, set := range variants {
@@ -174,6 +176,7 @@ type taker struct {
 // TestNarrowSteps expands reached states with whole copies and with narrow
 // ones: the steps must be the same.
 func TestNarrowSteps(t *testing.T) {
+	testtier.Long(t)
 	for _, set := range variants {
 		m := build(t, set)
 		var narrow []taken
@@ -192,6 +195,7 @@ func TestNarrowSteps(t *testing.T) {
 // TestRulesDoNotReadGhosts scrambles the ghosts of reached states: the same
 // actions must be enabled with the same effect on everything else.
 func TestRulesDoNotReadGhosts(t *testing.T) {
+	testtier.Long(t)
 	scrambled := Ghosts{AckedAll: 0x5a, AckedOne: 2, Nacked: 4, Conflict: true, ReadConflict: true, AfterAppend: true, Suspects: 3, Latest: 2, Deleted: 1}
 	scrambled.Committed = Log{Records: [Capacity]Record{NewRecord(3, 7), NewRecord(1, 2)}, End: 2}
 	scrambled.Consumed = Log{Records: [Capacity]Record{NewRecord(2, 5)}, End: 1}

@@ -113,6 +113,7 @@ var (
 // may, and what it lacks, as a look at the state before and the same step without
 // unclean elections and without recovery have it.
 func TestElectionsAreExplained(t *testing.T) {
+	testtier.Long(t)
 	seen := map[string]int{}
 	walked(t, 120, func(x toldStep) {
 		was, c := &x.before.Controller, &x.after.Controller
@@ -272,6 +273,7 @@ func said(what *regexp.Regexp, words string, group int) string {
 // TestTurnsSayWhatHappened holds the turns of random steps against the states: each
 // election, commitment and loss of records has one, and nothing else has.
 func TestTurnsSayWhatHappened(t *testing.T) {
+	testtier.Long(t)
 	walked(t, 30, func(x toldStep) {
 		kinds := map[model.TurnKind]int{}
 		for _, turn := range x.story.Turns {

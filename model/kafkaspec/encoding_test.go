@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/model"
 )
 
@@ -99,6 +100,7 @@ func TestStatesPackSmall(t *testing.T) {
 // use every promised bit. (async-isr starts out with the largest ISR and cannot
 // use all.)
 func TestWidest(t *testing.T) {
+	testtier.Long(t)
 	for _, constants := range [][]int{{2, 1, 1, 0}, {2, 2, 2, 1}, {2, 2, 3, 1}, {3, 1, 1, 1}, {3, 4, 5, 2}, {5, 4, 16, 6}} {
 		for _, p := range ladder {
 			m := build(t, p.name, constants...)

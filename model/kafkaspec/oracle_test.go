@@ -61,6 +61,7 @@ func readOracle(t *testing.T) []row {
 
 // TestOracle holds every small row against the slow twin of the engine.
 func TestOracle(t *testing.T) {
+	testtier.Long(t)
 	runs, size := map[string][]row{}, map[string]int{}
 	for _, r := range readOracle(t) {
 		runs[r.run()] = append(runs[r.run()], r)

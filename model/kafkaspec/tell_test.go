@@ -14,6 +14,7 @@ import (
 // words without a formatting slip, its messages go between lanes of the view,
 // and no two steps of one state are called the same.
 func TestEveryStepIsTold(t *testing.T) {
+	testtier.Long(t)
 	for _, p := range ladder {
 		m := build(t, p.name, 2, 2, testtier.Pick(1, 2), 2)
 		if told := tellAll(t, m); len(told) != len(m.Rules) {

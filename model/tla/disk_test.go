@@ -137,6 +137,7 @@ func compareWithMemory(t *testing.T, load func() *Spec, seed int, edit func(*exp
 }
 
 func TestRandomSpecsOnDisk(t *testing.T) {
+	testtier.Long(t)
 	hashed := false
 	eachStructuredSpec(t, 6, 300, 5, func(seed int, load func(Options) *Spec) {
 		hashed = compareWithMemory(t, func() *Spec { return load(Options{}) }, seed, func(o *explorer.Options) {
@@ -171,6 +172,7 @@ func loader(t *testing.T, body, config string) func() *Spec {
 
 // TestSemanticsOnDisk covers the order of violations and errors, and models without states.
 func TestSemanticsOnDisk(t *testing.T) {
+	testtier.Long(t)
 	archive, err := txtar.ParseFile("testdata/semantics.txt")
 	if err != nil {
 		t.Fatal(err)
@@ -200,6 +202,7 @@ Fails == f["b"] < 6 \/ f["c"] < 4 \/ 1 \div (f["a"] - 3) < 2
 `
 
 func TestWideLevelsOnDisk(t *testing.T) {
+	testtier.Long(t)
 	for seed, config := range []string{"INVARIANT Late", "INVARIANT Fails Late"} {
 		compareWithMemory(t, loader(t, wideSpec, "VIEW View "+config), seed, func(*explorer.Options) {})
 	}
@@ -207,6 +210,7 @@ func TestWideLevelsOnDisk(t *testing.T) {
 
 // TestResumeAfterOutgrowingMemory stops a search at limits and interrupts, and resumes it with a new Spec.
 func TestResumeAfterOutgrowingMemory(t *testing.T) {
+	testtier.Long(t)
 	load := loader(t, wideSpec, "VIEW View INVARIANT Late")
 	o := explorer.Options{Workers: 2, Memory: 1 << 30, Sums: true}
 	sys := load().System()

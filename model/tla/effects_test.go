@@ -13,6 +13,7 @@ import (
 	"mc/explorer"
 	"mc/explorer/simulate"
 	"mc/internal/core"
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/model/tla"
 	"mc/traces"
@@ -115,6 +116,7 @@ var effectCases = []struct{ name, body, config, want string }{
 }
 
 func TestEffects(t *testing.T) {
+	testtier.Long(t)
 	for _, c := range effectCases {
 		got := outcomeOf(t, writeEffects(t, c.body, c.config), tla.Runtime{}, "")
 		if got != c.want && !(strings.HasPrefix(c.want, "exit") && strings.HasPrefix(got, c.want)) {
@@ -139,6 +141,7 @@ func TestFalseConstants(t *testing.T) {
 
 // TestStrictOrderAgrees compares the search for models with effects to the ordinary one.
 func TestStrictOrderAgrees(t *testing.T) {
+	testtier.Long(t)
 	const body = `VARIABLES x, y; Init == x \in 0..1 /\ y = 0; A == x' = (x + 1) %% 5 /\ y' = y; B == x > 2 /\ y' = (y + x) %% 4 /\ x' = x; ` +
 		`Next == %s /\ (A \/ B); Spec == Init /\ [][Next]_<<x, y>> /\ WF_x(A); C == x + y < 7; V == x; Low == x + y < 6; ` +
 		`Often == []<>(x = 0); Settles == <>[](y = 0); Grows == [][y' >= y]_y`
@@ -209,6 +212,7 @@ func (c *cancelledLater) Err() error {
 }
 
 func TestLoadingLargeDataStopsAtLimits(t *testing.T) {
+	testtier.Long(t)
 	const tree = `RECURSIVE T(_); T(n) == IF n = 0 THEN <<>> ELSE LET t == T(n - 1) IN <<t, t>>; `
 	const image = `G == INSTANCE SVG; RECURSIVE T(_); T(n) == IF n = 0 THEN G!Group(<<>>, <<>>) ELSE LET t == T(n - 1) IN G!Group(<<t, t>>, <<>>); `
 	for _, body := range []string{

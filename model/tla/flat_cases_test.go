@@ -9,6 +9,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/core"
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/model/tla"
 	"mc/model/tla/internal/flattest"
@@ -16,6 +17,7 @@ import (
 
 // TestCompiledSearchesFindViolations checks modules whose first line gives TLC's exit code.
 func TestCompiledSearchesFindViolations(t *testing.T) {
+	testtier.Long(t)
 	for _, name := range []string{"AtFrame", "DeadGuard", "LostWrite"} {
 		path := "testdata/compiler/" + name + ".tla"
 		spec := must(tla.Load(path, tla.Options{}))
@@ -35,6 +37,7 @@ func TestCompiledSearchesFindViolations(t *testing.T) {
 
 // TestCompiledCodeKeepsErrors audits actions whose error a simplification could drop.
 func TestCompiledCodeKeepsErrors(t *testing.T) {
+	testtier.Long(t)
 	const module = `VARIABLES f, s, n; Off == FALSE; Bad(k) == 1 \div (k - k) > 0; ` +
 		`RECURSIVE Fn(_), Set(_), Var(_); Fn(k) == IF k = 0 THEN [i \in 1..2 |-> 1 \div (2 - i + f[1])] ELSE Fn(k - 1); ` +
 		`Set(k) == IF k = 0 THEN {i \in 1..(n + 2) : i = 1 \/ Bad(n)} ELSE Set(k - 1); Var(k) == IF k = 0 THEN n ELSE Var(k - 1); ` +
@@ -98,6 +101,7 @@ func TestEnabledInValuesIsCompiled(t *testing.T) {
 
 // TestSievesKeepSuccessors audits a bag whose actions accept different messages.
 func TestSievesKeepSuccessors(t *testing.T) {
+	testtier.Long(t)
 	const body = `VARIABLES bag, nodes, n; Init == bag = <<>> /\ nodes \in {{}, {1, 2}} /\ n = 0; ` +
 		`Put(m) == IF m \in DOMAIN bag THEN [bag EXCEPT ![m] = 2] ELSE bag @@ (m :> 1); ` +
 		`Takes(m, kind, r) == m.kind = kind /\ m.to = r /\ bag[m] > 0; Take(m) == bag' = [bag EXCEPT ![m] = @ - 1]; ` +
@@ -124,6 +128,7 @@ func TestGuardOnAnUnchangedVariable(t *testing.T) {
 // TestCompiledKeys checks that flat states count as one exactly where the evaluator's states do. The
 // views hide variables that decide the representative, so any other image would give another count.
 func TestCompiledKeys(t *testing.T) {
+	testtier.Long(t)
 	const body = `CONSTANT P; VARIABLES hidden, vote, log, clock; Init == hidden = [p \in P |-> 0] /\ vote = [p \in P |-> {}] /\ log = [p \in P |-> <<>>] /\ clock = 0; ` +
 		`Next == clock < 4 /\ clock' = clock + 1 /\ \E p \in P : (hidden' = [hidden EXCEPT ![p] = 1 - @] /\ UNCHANGED <<vote, log>>) ` +
 		`\/ (log' = [log EXCEPT ![p] = Append(@, clock)] /\ UNCHANGED <<vote, hidden>>) \/ (\E q \in P : vote[p] = {} /\ vote' = [vote EXCEPT ![p] = {q}] /\ UNCHANGED <<log, hidden>>); ` +
@@ -185,6 +190,7 @@ func TestConstantsOutsideGuardsStopEarly(t *testing.T) {
 // TestCompiledCodeKeepsDuplicates audits disjunctions whose only assignment the compiler can rule out.
 // Their duplicate successors count as generated states, and influence the choices of a simulation.
 func TestCompiledCodeKeepsDuplicates(t *testing.T) {
+	testtier.Long(t)
 	for _, guard := range []string{
 		`n >= 0 \/ f[1] > 0 \/ (DOMAIN f = {} /\ n' = 1)`,
 		`\E i \in 1..20 : i < 3 \/ (i > 30 /\ n' = 1)`,

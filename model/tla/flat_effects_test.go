@@ -13,6 +13,7 @@ import (
 	"mc/explorer"
 	"mc/explorer/simulate"
 	"mc/internal/core"
+	"mc/internal/testtier"
 	"mc/model/tla/internal/flat"
 	"mc/model/tla/internal/flattest"
 )
@@ -51,6 +52,7 @@ func eachEffectfulSpec(t *testing.T, quick, full int, test func(seed int, load f
 }
 
 func TestAuditOfEffects(t *testing.T) {
+	testtier.Long(t)
 	eachEffectfulSpec(t, 5, 100, func(_ int, load func(Options) *Spec) {
 		if _, err := flattest.Audit(load(Options{}).System(), 6); err != nil {
 			t.Error(err)
@@ -100,6 +102,7 @@ func resultWithEffects(t *testing.T, load func(Options) *Spec, seed int, counts 
 }
 
 func TestFaultsChangeNoEffects(t *testing.T) {
+	testtier.Long(t)
 	for name, simulates := range map[string]bool{"search": false, "simulation": true} {
 		t.Run(name, func(t *testing.T) {
 			var counts flattest.Switches

@@ -11,6 +11,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/core"
+	"mc/internal/testtier"
 	"mc/model/tla/internal/flattest"
 )
 
@@ -74,7 +75,10 @@ func storedResult(t *testing.T, load func(Options) *Spec, seed int, counts *flat
 	return lines
 }
 
-func TestFaultsChangeNoStoredSearch(t *testing.T) { checkFaults(t, 20, 500, storedResult) }
+func TestFaultsChangeNoStoredSearch(t *testing.T) {
+	testtier.Long(t)
+	checkFaults(t, 20, 500, storedResult)
+}
 
 // The flat states fit in memory for a while, but their values never do.
 func TestFlatStatesWithLargeValuesMoveToDisk(t *testing.T) {

@@ -30,7 +30,7 @@ func eachStructuredSpec(t *testing.T, quick, full, riskPeriod int, test func(see
 
 // eachGeneratedSpec calls test with a function that loads the module and configuration for a seed.
 func eachGeneratedSpec(t *testing.T, quick, full int, generate func(seed int) (module, config string), test func(seed int, load func(Options) *Spec)) {
-	base, count := filepath.Join(t.TempDir(), "Test"), testtier.Pick(quick, full)
+	base, count := filepath.Join(t.TempDir(), "Test"), testtier.Few(testtier.Pick(quick, full))
 	if *structuredCount > 0 {
 		count = *structuredCount
 	}
@@ -143,9 +143,15 @@ func simulationResult(t *testing.T, load func(Options) *Spec, seed int, counts *
 	return lines
 }
 
-func TestFaultsChangeNoSearch(t *testing.T) { checkFaults(t, 30, 500, searchResult) }
+func TestFaultsChangeNoSearch(t *testing.T) {
+	testtier.Long(t)
+	checkFaults(t, 30, 500, searchResult)
+}
 
-func TestFaultsChangeNoSimulation(t *testing.T) { checkFaults(t, 12, 200, simulationResult) }
+func TestFaultsChangeNoSimulation(t *testing.T) {
+	testtier.Long(t)
+	checkFaults(t, 12, 200, simulationResult)
+}
 
 func checkFaults(t *testing.T, quick, full int, result func(*testing.T, func(Options) *Spec, int, *flattest.Switches) []string) {
 	var counts flattest.Switches

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"mc/internal/core"
+	"mc/internal/testtier"
 	"mc/model/tla"
 	"mc/model/tla/internal/flat"
 	"mc/model/tla/internal/flattest"
@@ -64,6 +65,7 @@ var guardCases = []struct {
 
 // TestGuardsFailWhereTLCDoes checks the evaluator, and audits the compiled code.
 func TestGuardsFailWhereTLCDoes(t *testing.T) {
+	testtier.Long(t)
 	for _, c := range guardCases {
 		counts, err := flattest.Audit(must(tla.Load(writeEffects(t, guardModule+c.action, ""), tla.Options{})).System(), 10)
 		if err != nil || counts.Errors > 0 != c.fails {
@@ -74,6 +76,7 @@ func TestGuardsFailWhereTLCDoes(t *testing.T) {
 
 // TestEnabledStopsAtTheFirstWitness has guards that would not finish if every choice were tried.
 func TestEnabledStopsAtTheFirstWitness(t *testing.T) {
+	testtier.Long(t)
 	const module = `VARIABLE n; RECURSIVE G(_); G(k) == IF k <= 1 THEN n >= 0 ELSE G(k - 1) \/ G(k - 2); ` +
 		"\n---- MODULE Inner ----\nVARIABLE y\n" + `Can == ENABLED (y' = y /\ \E s \in SUBSET (1..(27 + y)) : y + 50 \notin s)` + "\n====\n" +
 		`I == INSTANCE Inner WITH y <- n + 1; Init == n \in 0..1; Next == n' = n /\ `
@@ -92,6 +95,7 @@ func TestEnabledStopsAtTheFirstWitness(t *testing.T) {
 
 // TestDeepGuardWithinEnabledReachesTheLimit has a recursion whose guards would exhaust the stack.
 func TestDeepGuardWithinEnabledReachesTheLimit(t *testing.T) {
+	testtier.Long(t)
 	module := `VARIABLE n; RECURSIVE W(_); W(k) == IF k = 0 THEN n >= 0 ELSE ` + strings.Repeat(`(k > 0 \/ n = 1) /\ `, 600) +
 		`W(k - 1); Init == n = 0; Next == n' = n /\ ENABLED `
 	for action, fails := range map[string]bool{`W(n + 100)`: false, `W(n + 19000)`: true} {

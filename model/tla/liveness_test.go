@@ -98,6 +98,7 @@ func TestPropertiesOfTLC(t *testing.T) {
 // Whatever the memory limit, a violated property is violated or inconclusive.
 // A complete search always gives the same counterexample.
 func TestLivenessUnderMemoryLimits(t *testing.T) {
+	testtier.Long(t)
 	spec := must(tla.Load(writeModule(t, `VARIABLES x, y
 		Next == \E d \in 1..20 : x' = (x + d) % 1000 /\ y' = IF x = 999 THEN 1 ELSE y
 		Spec == x = 0 /\ y = 0 /\ [][Next]_<<x, y>> /\ WF_x(Next)
@@ -160,7 +161,7 @@ func TestRandomProperties(t *testing.T) {
 	if len(results) != randomSpecs {
 		t.Fatalf("%s has %d results, want %d", randomResults, len(results), randomSpecs)
 	}
-	for seed, want := range results {
+	for seed, want := range results[:testtier.Few(len(results))] {
 		compareRandomSpec(t, seed, want)
 	}
 }
@@ -186,6 +187,7 @@ func TestRandomPropertiesOfTLC(t *testing.T) {
 // TLC rejects most formulas with nested actions. If such a property holds, no short lasso
 // may violate it by the definitions. A counterexample is verified by its replay.
 func TestNestedActionsAgainstAllShortLassos(t *testing.T) {
+	testtier.Long(t)
 	seeds, holding, inconclusive := 60, 0, 0
 	if testtier.Full() {
 		seeds = 2000

@@ -11,6 +11,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/core"
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/model/tla/internal/eval"
 	"mc/model/tla/internal/flattest"
@@ -18,6 +19,7 @@ import (
 
 // TestAttemptsAgreeWithNext compares the observed relation with the one that a search uses.
 func TestAttemptsAgreeWithNext(t *testing.T) {
+	testtier.Long(t)
 	eachStructuredSpec(t, 25, 1000, 5, func(_ int, load func(Options) *Spec) {
 		spec := load(Options{})
 		sys := spec.System().Labelled()

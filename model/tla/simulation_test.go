@@ -8,6 +8,7 @@ import (
 
 	"mc/explorer/simulate"
 	"mc/internal/core"
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/model/tla"
 	"mc/traces"
@@ -15,6 +16,7 @@ import (
 
 // The models are so small that some walk contains each counterexample.
 func TestSimulationAgreesOnProperties(t *testing.T) {
+	testtier.Long(t)
 	lassos := 0
 	forEachCase(t, "testdata/properties.txt", func(t *testing.T, path, want string) {
 		config := string(must(os.ReadFile(strings.TrimSuffix(path, ".tla") + ".cfg")))

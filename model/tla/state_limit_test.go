@@ -5,12 +5,14 @@ import (
 	"testing"
 
 	"mc/explorer"
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/model/tla/internal/flattest"
 )
 
 // An error beyond the state limit must not prevent the liveness check on the states within it.
 func TestLivenessAtStateLimit(t *testing.T) {
+	testtier.Long(t)
 	const discovered = 79 // before the expansion of x = 40 fails
 	eachGeneratedSpec(t, 1, 1, func(int) (string, string) {
 		return `---- MODULE Test ----

@@ -13,6 +13,7 @@ import (
 	"mc/explorer"
 	"mc/explorer/simulate"
 	"mc/internal/core"
+	"mc/internal/testtier"
 	"mc/model/tla/internal/flat"
 )
 
@@ -38,6 +39,7 @@ Inv == \E i \in 1..8 : f[i] < 3
 }
 
 func TestCompilationChangesOnlyTheEncoding(t *testing.T) {
+	testtier.Long(t)
 	search := func(o explorer.Options) func(*core.System) (result, notes []string) {
 		return func(sys *core.System) (result, notes []string) {
 			r, err := explorer.CheckSystem(t.Context(), sys, o)
@@ -152,6 +154,7 @@ Inv == h # [i \in 1..15 |-> 2] /\ ` + invariant + "\n===="} {
 const costlyInvariant = `\A i, j \in DOMAIN h : h[i] + h[j] + i < 99 + j`
 
 func TestReviewDropsCodeThatSavesLittleWork(t *testing.T) {
+	testtier.Long(t)
 	search := func(o Options) (result, notes string) {
 		sys := loadHistories(t, costlyInvariant, o)
 		r, err := explorer.CheckSystem(t.Context(), sys, explorer.Options{Workers: 1})
@@ -176,6 +179,7 @@ func (c cramped) Recode(p core.Progress) *core.Recoding {
 }
 
 func TestReviewKeepsCodeIfOtherStatesDoNotFit(t *testing.T) {
+	testtier.Long(t)
 	sys := loadHistories(t, costlyInvariant, Options{}).Edit(func(sys *core.System) {
 		if newRecoder := sys.NewRecoder; newRecoder != nil {
 			sys.NewRecoder = func(original *core.System, r core.Reduction) core.Recoder { return cramped{newRecoder(original, r)} }

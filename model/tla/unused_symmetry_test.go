@@ -12,6 +12,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/model/tla/internal/eval"
 	"mc/model/tla/internal/value"
 )
@@ -156,6 +157,7 @@ Next == \E p \in P, v \in V : Assign(s, s \cup {p}) /\ last' = v /\ out' = (` + 
 }
 
 func TestUnusedSymmetryOfExpressions(t *testing.T) {
+	testtier.Long(t)
 	for want, expressions := range map[string][]string{
 		"P V": {`Pick({Cardinality(Id(s)), Id(2)})`, `Pick({m.n : m \in [n : 1..2, from : P]})`, `ToString(<<p, 1>>[2])`, `Assert(p \in P, p)`,
 			`FoldFunction(+, 0, [q \in s |-> 1])`, `MapThenSumSet(LAMBDA q : IF q = p THEN 1 ELSE 2, s)`, `FoldSeq(LAMBDA a, b : a, p, <<p>>)`},
@@ -181,6 +183,7 @@ func TestUnusedSymmetryOfExpressions(t *testing.T) {
 }
 
 func TestUnusedSymmetryOfConfigurations(t *testing.T) {
+	testtier.Long(t)
 	for _, c := range [][3]string{
 		{"CONSTRAINT F", `Cardinality(s) < 2`, "P V"},
 		{"PROPERTY F", `[][s \subseteq s']_s`, "P V"},
@@ -214,6 +217,7 @@ func TestUnusedSymmetryOfConfigurations(t *testing.T) {
 
 // TestOrderIsFollowedThroughOperators hides a set in expressions that return it, and then chooses from it.
 func TestOrderIsFollowedThroughOperators(t *testing.T) {
+	testtier.Long(t)
 	identities := []string{`Id($)`, `Call(LAMBDA a? : a?, $)`, `Swap(1, {}, $)`, `LET a? == $ IN a?`, `[f |-> $]["f"]`, `[f |-> $][Id("f")]`, `("f" :> $).f`,
 		`<<{}, $>>[1 + 1]`, `Tail(<<{}, $>>)[1]`, `(<<{}>> \o <<$>>)[2]`, `Append(<<>>, $)[1]`, `Last(<<$>>)`, `SubSeq(<<{}, $>>, 2, 2)[1]`, `Reverse(<<{}, $>>)[1]`,
 		`SelectSeq(<<{}, $>>, LAMBDA a? : a? # {})[1]`, `SortSeq(<<{}, $>>, LAMBDA a?, b? : TRUE)[1]`, `RemoveFirst(<<{}, $>>, {})[1]`, `UNION SUBSET $`, `UNION kSubset(1, $)`,

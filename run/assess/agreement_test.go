@@ -18,6 +18,7 @@ import (
 // TestAgreesWithCheck compares assessments with one exhaustive search of all the faults.
 // The constants of that search are built here, without the assessment's help.
 func TestAgreesWithCheck(t *testing.T) {
+	testtier.Long(t)
 	k := shippedRisks(t)
 	releases := []string{"0.10.2", "0.11", "1.1.1", "2.0", "2.1.1", "2.6", "2.7", "2.8.0", "2.8.2", "3.0", "3.2", "3.3.2", "3.4",
 		"3.5.1", "3.6", "3.7", "3.9", "3.9.1", "4.0", "4.1", "4.3"}

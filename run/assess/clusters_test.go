@@ -104,6 +104,7 @@ const withELR = " eligible.leader.replicas.version=1"
 
 // The small state limit stops the sweep, so the scenarios alone must find these causes.
 func TestKnownScenarios(t *testing.T) {
+	testtier.Long(t)
 	const unclean = " unclean.leader.election.enable=true"
 	for i, c := range []struct{ cluster, faults, phrases string }{
 		{"3.9 replication.factor=2 min.insync.replicas=1" + unclean, "2 session expiries, 1 returning session",
@@ -144,6 +145,7 @@ func TestKnownScenarios(t *testing.T) {
 
 // A report without a loss must still point out unsafe settings.
 func TestNotesOnSettings(t *testing.T) {
+	testtier.Long(t)
 	for cluster, phrases := range map[string]string{
 		"min.insync.replicas=2":               "listed below. release=4.3; !only one copy; !An unclean; wrote 1 record or 2 records",
 		"min.insync.replicas=3":               "see the warning; writes fail while one broker is down",
@@ -172,6 +174,7 @@ func TestDefaultAssessments(t *testing.T) {
 
 // Without scenarios, the sweep must search past a bug to the loss that needs more faults.
 func TestBugDoesNotHideAvoidableLoss(t *testing.T) {
+	testtier.Long(t)
 	k := *shippedRisks(t)
 	k.Harms = slices.Clone(k.Harms)
 	for i := range k.Harms {
@@ -193,6 +196,7 @@ func TestBugDoesNotHideAvoidableLoss(t *testing.T) {
 }
 
 func TestLimitsAreNoAllClear(t *testing.T) {
+	testtier.Long(t)
 	for cluster, o := range map[string]assess.Options{
 		"3.9": {Timeout: time.Nanosecond},
 		"3.8": {States: 50, Survive: onlyFaults(t, "1 kill")},

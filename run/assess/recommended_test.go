@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/run/assess"
 )
 
@@ -37,6 +38,7 @@ func firstChange(a *assess.Answer) string {
 
 // Before Kafka 2.7, a restart needs a session expiry, so the risk that names min.insync.replicas does not occur.
 func TestRerunFindsAvoidableLoss(t *testing.T) {
+	testtier.Long(t)
 	k := shippedRisks(t)
 	for _, c := range []struct{ settings, faults, change string }{
 		{"replication.factor=2 min.insync.replicas=1", "1 power failure, 1 lag timeout", "min.insync.replicas=2"},

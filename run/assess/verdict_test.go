@@ -38,6 +38,7 @@ func fixture(t *testing.T, name string) assess.Inputs {
 }
 
 func TestFirstLine(t *testing.T) {
+	testtier.Long(t)
 	const avoidable, few = "these settings allow AVOIDABLE DATA LOSS.", "2 session expiries, 1 lag timeout"
 	for _, c := range []struct {
 		in                     assess.Inputs
@@ -71,6 +72,7 @@ func TestFirstLine(t *testing.T) {
 
 // The first line must cover a harmful topic that is not listed first.
 func TestSummaryOfTopics(t *testing.T) {
+	testtier.Long(t)
 	in := assess.Inputs{Release: "3.6", Files: []assess.File{{Name: "f", Data: []byte(
 		"Topic: a PartitionCount: 1 ReplicationFactor: 3 Configs: min.insync.replicas=2\n" +
 			"Topic: b PartitionCount: 1 ReplicationFactor: 2 Configs: min.insync.replicas=3\n")}}}

@@ -19,6 +19,7 @@ import (
 
 	"github.com/alecthomas/kong"
 
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/run/registry"
 	"mc/run/suite"
@@ -168,6 +169,7 @@ func signalWhenBusy(s os.Signal) {
 }
 
 func TestEveryCommandObeysItsBudget(t *testing.T) {
+	testtier.Long(t)
 	if name, isChild := os.LookupEnv(endingVariable); isChild {
 		if s := endings[name].signal; s != nil {
 			go signalWhenBusy(s)
@@ -207,6 +209,7 @@ func (c endlessCommand) test(t *testing.T, line, name string) {
 }
 
 func TestVerdictSurvivesAnEndlessExplanation(t *testing.T) {
+	testtier.Long(t)
 	endlessWorkspace(t)
 	for _, c := range []struct{ line, ending, want string }{
 		{"check Costly.tla", "memory", "cannot draw the operator TraceDiagram: the evaluation needs more memory"},
@@ -222,6 +225,7 @@ func TestVerdictSurvivesAnEndlessExplanation(t *testing.T) {
 
 // TestWideActions checks results whose explanation must not keep every step or value.
 func TestWideActions(t *testing.T) {
+	testtier.Long(t)
 	copyOf(t, "testdata/wide")
 	runLine(t, verdict.Safety, "check Queue.tla -o queue.json")
 	for _, c := range []struct {
@@ -242,6 +246,7 @@ func TestWideActions(t *testing.T) {
 }
 
 func TestExplorerObeysItsMemoryLimit(t *testing.T) {
+	testtier.Long(t)
 	endlessWorkspace(t)
 	for module, want := range map[string]string{"Wide.tla": "the steps from this state are not listed", "Loading.tla": "raise --memory"} {
 		_, out := runChild(t, "explore --text "+module, "memory")

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/report"
 	"mc/run/verdict"
 )
@@ -39,6 +40,7 @@ func counterWorkspace(t *testing.T, rest string) {
 }
 
 func TestControlResults(t *testing.T) {
+	testtier.Long(t)
 	const goal = "goal: {end: n = 5}\n"
 	for _, c := range []struct {
 		name, spec, flags string
@@ -99,6 +101,7 @@ func TestControlResults(t *testing.T) {
 }
 
 func TestInvalidControls(t *testing.T) {
+	testtier.Long(t)
 	for controls, want := range map[string]string{
 		"[a]":                                      "give each control a name",
 		"{a: {}}":                                  "control a changes nothing",

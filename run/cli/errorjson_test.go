@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"mc/internal/errorjson"
+	"mc/internal/testtier"
 	"mc/run/verdict"
 	"mc/traces"
 )
@@ -20,6 +21,7 @@ func errorDocument(t *testing.T, text string) (d errorjson.Document) {
 }
 
 func TestEveryCommandReportsErrorsAsJSON(t *testing.T) {
+	testtier.Long(t)
 	workspace(t, nil)
 	var visit func(prefix string, command reflect.Type)
 	visit = func(prefix string, command reflect.Type) {

@@ -17,6 +17,7 @@ import (
 
 	"github.com/alecthomas/kong"
 
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/run/registry"
 	"mc/run/suite"
@@ -131,6 +132,7 @@ var loadingCommands = []struct{ line, loads string }{
 }
 
 func TestCommandsAgainstInputs(t *testing.T) {
+	testtier.Long(t)
 	p := newMarkedProgram(t)
 	for _, command := range loadingCommands {
 		for _, input := range inputKinds {
@@ -155,6 +157,7 @@ func TestCommandsAgainstInputs(t *testing.T) {
 
 // TestNoOverrideIsIgnored gives each flag that changes a spec a value that does not exist. The command must fail.
 func TestNoOverrideIsIgnored(t *testing.T) {
+	testtier.Long(t)
 	p := newMarkedProgram(t)
 	flags := []string{"--config missing.cfg", "--set missing=1", "--without Missing", "--release missing", "--check missing",
 		"--never missing", "--goal missing", "--fairness missing", "--expect missing=holds", "--symmetry missing", "--as missing"}

@@ -26,6 +26,7 @@ Inv == Len(log) < %d
 }
 
 func TestLongTraceIsSmallAndReplays(t *testing.T) {
+	testtier.Long(t)
 	lengths := []int{200}
 	if testtier.Full() {
 		lengths = append(lengths, 1100, 3000)
@@ -47,6 +48,7 @@ func TestLongTraceIsSmallAndReplays(t *testing.T) {
 // Readers of release 989233c4 need the state, view and changes of each step, and readers
 // of 7e01eacc need the edits.
 func TestLargeTraceInResultHasAllFields(t *testing.T) {
+	testtier.Long(t)
 	const steps = 170
 	workspace(t, growingLog(steps))
 	for _, line := range []string{"check Log.tla --json", "simulate Log.tla --json --walks 1 --depth 200"} {

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/run/verdict"
 )
 
@@ -24,6 +25,7 @@ func copyOf(t *testing.T, dir string) {
 
 // TestModuleResults checks modules whose first line has the right result.
 func TestModuleResults(t *testing.T) {
+	testtier.Long(t)
 	cases, err := os.ReadDir("testdata/tla-cases")
 	if err != nil {
 		t.Fatal(err)
@@ -42,6 +44,7 @@ func TestModuleResults(t *testing.T) {
 }
 
 func TestLimitsCoverEvaluation(t *testing.T) {
+	testtier.Long(t)
 	copyOf(t, "testdata/limits")
 	const constant = "---- MODULE Constant ----\nEXTENDS Integers\nASSUME {q \\in SUBSET (1..23) : TRUE} # {}\n====\n"
 	const endless = "---- MODULE Endless ----\nEXTENDS Integers\nVARIABLE x\nInit == x = 0\nNext == (SUBSET (1..30)) \\subseteq ((SUBSET Nat) \\cup (SUBSET Int)) /\\ x' = x\n====\n"
@@ -71,6 +74,7 @@ func TestLimitsCoverEvaluation(t *testing.T) {
 }
 
 func TestViolationInHugeState(t *testing.T) {
+	testtier.Long(t)
 	copyOf(t, "testdata/limits")
 	out, _ := runLine(t, verdict.Safety, "check Dag.tla -o trace.json")
 	wantText(t, out, "violated after 40 steps", "too large to show")

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/run/verdict"
 )
 
@@ -51,6 +52,7 @@ func TestEnabledBesideDisabledActionIsAnOmission(t *testing.T) {
 }
 
 func TestUnfinishedEvaluationIsInconclusive(t *testing.T) {
+	testtier.Long(t)
 	const slow = `(x < 2 \/ \E s \in SUBSET (1..30) : Cardinality(s) + x < 0)`
 	for formula, definitions := range map[string]string{
 		"Inv":                     "Next == x' = x + 1\nInv == " + slow,
@@ -112,6 +114,7 @@ func TestSimulationOmitsControls(t *testing.T) {
 }
 
 func TestControlsShareTheTimeout(t *testing.T) {
+	testtier.Long(t)
 	counterWorkspace(t, "controls: {a: {set: {Max: 2000000000}}, b: {set: {Max: 2000000001}}}")
 	out, _ := runLine(t, verdict.Inconclusive, "check c.yaml --json --timeout 2s")
 	wantText(t, out, "earlier searches used up the time limit")

@@ -7,11 +7,13 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/report"
 	"mc/run/verdict"
 )
 
 func TestTranslationThatChangesTheMeaning(t *testing.T) {
+	testtier.Long(t)
 	for _, c := range []struct {
 		name string
 		line int

@@ -7,6 +7,7 @@ import (
 	"reflect"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/run/cli/internal/cireport"
 	"mc/run/suite"
 	"mc/run/verdict"
@@ -28,6 +29,7 @@ func TestCommandsWithOutputsAreProtected(t *testing.T) {
 }
 
 func TestNoCommandReplacesAnInput(t *testing.T) {
+	testtier.Long(t)
 	files := map[string]string{
 		"Brace.tla": braceModule, "Brace.cfg": braceConfig, "lib/Base.tla": baseModule, "other.conf": braceConfig,
 		"s.yaml": "name: s\nmodel: Brace.tla\nconfig: other.conf\nlibrary: [lib]\n",

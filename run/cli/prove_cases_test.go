@@ -4,10 +4,12 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/run/verdict"
 )
 
 func TestProveCases(t *testing.T) {
+	testtier.Long(t)
 	for _, c := range []struct {
 		line string
 		code verdict.Code

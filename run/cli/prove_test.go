@@ -9,6 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mc/internal/proofjson"
+	"mc/internal/testtier"
 	"mc/run/verdict"
 )
 
@@ -50,6 +51,7 @@ func evenWorkspace(t *testing.T, more map[string]string) {
 func flat(text string) string { return strings.Join(strings.Fields(text), " ") }
 
 func TestProveVerdicts(t *testing.T) {
+	testtier.Long(t)
 	evenWorkspace(t, map[string]string{
 		"More.cfg": "CONSTANTS Start = 0 Nodes = {a, b}\nINIT Init\nNEXT Next\nCONSTRAINT Small\nSYMMETRY Swaps\nPROPERTY Grows\nPOSTCONDITION Done\n"})
 	for _, c := range []struct {
@@ -131,6 +133,7 @@ func TestProveRefusesBadInput(t *testing.T) {
 }
 
 func TestProveSeveralSpecs(t *testing.T) {
+	testtier.Long(t)
 	evenWorkspace(t, map[string]string{
 		"s/even.yaml":  "name: even\nmodel: ../Even.tla\nset: {Start: 2}\nlimits: {states: 5}\n",
 		"s/exact.yaml": "name: exact\nmodel: ../Even.tla\nexpect: {NotThree: holds}\n",
@@ -160,6 +163,7 @@ func TestProveSeveralSpecs(t *testing.T) {
 }
 
 func TestFailedStepOpensAsATrace(t *testing.T) {
+	testtier.Long(t)
 	evenWorkspace(t, map[string]string{"s.yaml": "name: s\nmodel: Even.tla\nlimits: {depth: 2}\nexpect: {NotThree: holds-within-bounds}\n"})
 	const note = "not a counterexample of the model"
 	// The second lemma is an expression, which a trace cannot name as its property.

@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/run/verdict"
 )
 
@@ -39,6 +40,7 @@ Endless == \E n \in Nat : n > next
 }
 
 func TestProveWithoutBounds(t *testing.T) {
+	testtier.Long(t)
 	ticketsWorkspace(t)
 	for _, c := range []struct {
 		flags string
@@ -101,6 +103,7 @@ Shared == \E g, h \in 1..16 : g # h /\ seat[g] = seat[h]
 
 // TestProveAtALimitBeyondTheBounds has a bounded proof that ends at once, and a case beyond the bounds that no prover decides in time.
 func TestProveAtALimitBeyondTheBounds(t *testing.T) {
+	testtier.Long(t)
 	workspace(t, map[string]string{
 		"Seats.cfg": "INIT Init NEXT Next INVARIANT Shared CHECK_DEADLOCK FALSE",
 		"Seats.tla": `---- MODULE Seats ----
@@ -117,6 +120,7 @@ Shared == ticket > 4 => \E g, h \in 1..16 : g # h /\ seat[g] = seat[h]
 }
 
 func TestProveWritesScripts(t *testing.T) {
+	testtier.Long(t)
 	ticketsWorkspace(t)
 	count := func(kind string) int {
 		files, _ := filepath.Glob("smt/Tickets.*." + kind + ".smt2")

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/run/verdict"
 )
 
@@ -27,6 +28,7 @@ Indexed == [i \in 0..Size |-> i][n] >= 0
 const bankConfig = "CONSTANTS Fix = 0 Total = 1 Size = 9 Turns = 4 INIT Init NEXT Next INVARIANTS NoOverdraft Conserved Indexed"
 
 func TestReplayChecksConfiguredProperties(t *testing.T) {
+	testtier.Long(t)
 	workspace(t, map[string]string{"Bank.tla": bankModule, "Bank.cfg": bankConfig,
 		"one.yaml": "name: one\nmodel: Bank.tla\ncheck: [NoOverdraft]\n"})
 	runLine(t, verdict.Safety, "check -q Bank.tla -o t.json")
@@ -80,6 +82,7 @@ func TestRegressionTraceOfEditedModule(t *testing.T) {
 }
 
 func TestReplayRejectsWeakEvidence(t *testing.T) {
+	testtier.Long(t)
 	files := counterFiles(`Top == 3
 Most == 2
 Wide == FALSE

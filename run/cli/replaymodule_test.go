@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/run/verdict"
 )
 
@@ -46,6 +47,7 @@ func replayWorkspace(t *testing.T) {
 }
 
 func TestReplayOfChangedModule(t *testing.T) {
+	testtier.Long(t)
 	replayWorkspace(t)
 	runLine(t, verdict.Liveness, "check -q Merge.tla -o merge.json")
 	runLine(t, verdict.Safety, "check -q s/Starts.tla -o starts.json")

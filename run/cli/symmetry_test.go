@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/run/verdict"
 )
 
@@ -21,6 +22,7 @@ Inv == Cardinality({p \in P : has[p] = V}) <= Max
 }
 
 func TestSymmetryHintCanBePasted(t *testing.T) {
+	testtier.Long(t)
 	for _, header := range []string{"", ", TLC", "\nPermutations(S) == {}  Print == 1  Symmetry == 1  Symmetry2 == 2  SymmetryTLC == 3"} {
 		files := ownersFiles(header)
 		workspace(t, files)

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/run/verdict"
 )
 
@@ -75,6 +76,7 @@ func TestTestsAreBehaviorsUnderViewAndSymmetry(t *testing.T) {
 }
 
 func TestTestsHaveWholeArguments(t *testing.T) {
+	testtier.Long(t)
 	const module = `---- MODULE Long ----
 EXTENDS Integers
 VARIABLE x
@@ -95,6 +97,7 @@ Huge == Put([i \in 1..70000 |-> Line])
 }
 
 func TestTestsResults(t *testing.T) {
+	testtier.Long(t)
 	workspace(t, testsFiles)
 	for _, c := range []struct {
 		line string
@@ -156,6 +159,7 @@ func TestTestsDirectoryHasOnlyCurrentTests(t *testing.T) {
 }
 
 func TestLimitKeepsEarlierTests(t *testing.T) {
+	testtier.Long(t)
 	workspace(t, map[string]string{
 		"Ring.tla": "---- MODULE Ring ----\nEXTENDS Naturals\nCONSTANT N\nVARIABLE x\nInit == x = 0\nNext == x' = (x + 1) % N\n====\n",
 		"Ring.cfg": "CONSTANT N = 3\nINIT Init\nNEXT Next\n",

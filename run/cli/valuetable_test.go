@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"mc/internal/core"
+	"mc/internal/testtier"
 	"mc/run/verdict"
 )
 
@@ -27,6 +28,7 @@ Level == TLCGet("level") < 100
 `
 
 func TestFullValueTable(t *testing.T) {
+	testtier.Long(t)
 	defer func(bytes uint64) { core.ValueTableBytes = bytes }(core.ValueTableBytes)
 	core.ValueTableBytes = 4 << 20
 	const (

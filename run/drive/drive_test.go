@@ -8,10 +8,13 @@ import (
 	"testing"
 
 	"github.com/goccy/go-yaml"
+
+	"mc/internal/testtier"
 )
 
 // TestDrivers holds every driver to be short, told of, and readable by who is to carry it out.
 func TestDrivers(t *testing.T) {
+	testtier.Long(t)
 	folder, err := filepath.Glob("drivers/*")
 	if err != nil || len(folder) != len(Drivers) {
 		t.Fatalf("%d files are there of %d drivers (%v)", len(folder), len(Drivers), err)

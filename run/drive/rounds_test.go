@@ -12,6 +12,8 @@ import (
 	"time"
 
 	"github.com/goccy/go-yaml"
+
+	"mc/internal/testtier"
 )
 
 // course is what becomes of tasks, and with which code a driver is to end.
@@ -34,6 +36,7 @@ var courses = []course{
 // TestRounds has drivers carried out by their tools, or by what stands for these in
 // testdata, over a program that stands for mc.
 func TestRounds(t *testing.T) {
+	testtier.Long(t)
 	for _, name := range []string{"xargs", "make", "slurm", "kubernetes", "dask", "pyspark", "argo"} {
 		for _, c := range courses {
 			t.Run(name+"/"+c.name, func(t *testing.T) {

@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"mc/internal/testtier"
 )
 
 func answerText(t *testing.T, query string) string {
@@ -28,6 +30,7 @@ func pastedFile(t *testing.T, name string) string {
 
 // Each answer names the harmless causes that mc validate allows for.
 func TestHarmlessCauses(t *testing.T) {
+	testtier.Long(t)
 	for _, c := range [][2]string{
 		{pastedFile(t, "spurious-below-hw.log"), "can be a false alarm, because a follower could raise its high watermark over uncommitted records just before it removed them (KAFKA-14704)"},
 		{pastedFile(t, "spurious-below-hw.log"), "If the broker runs Kafka 2.8.0 to 3.4.0"},
@@ -70,6 +73,7 @@ func TestBugsAreOnlyPossibleCauses(t *testing.T) {
 }
 
 func TestPrefixDoesNotChangeTheAnswer(t *testing.T) {
+	testtier.Long(t)
 	line := pastedFile(t, "halting-old-prefix.log")
 	if got, want := answerText(t, line), answerText(t, strings.Replace(line, "[ReplicaFetcherThread-0-4], ", "", 1)); got != want {
 		t.Errorf("with the prefix:\n%s\nwithout it:\n%s", got, want)

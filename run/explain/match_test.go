@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"mc/internal/kafka/pasted"
+	"mc/internal/testtier"
 	"mc/run/suite"
 )
 
@@ -53,6 +54,7 @@ func TestEveryTemplateHasOneSymptom(t *testing.T) {
 }
 
 func TestRecordedMessages(t *testing.T) {
+	testtier.Long(t)
 	l := symptomLibrary(t)
 	data, err := os.ReadFile("testdata/p01-messages.tsv")
 	if err != nil {

@@ -11,6 +11,7 @@ import (
 	"pgregory.net/rapid"
 
 	"mc/internal/proptest"
+	"mc/internal/testtier"
 	"mc/model/examples/diehard"
 	"mc/model/examples/messages"
 	"mc/model/examples/missionaries"
@@ -136,6 +137,7 @@ func same(t *rapid.T, place explore.Place, steps []string, here *explore.At, twi
 // TestSeek: a search from anywhere finds a way that is as short as the slowest twin's,
 // which asks where a course stands, for each course there is.
 func TestSeek(t *testing.T) {
+	testtier.Long(t)
 	e := explore.New(puzzles(), "test")
 	for place, claim := range map[string]string{"die-hard": "never-four", "missionaries-and-cannibals": "somebody-stays"} {
 		place := explore.Place{Model: place}

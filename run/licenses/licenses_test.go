@@ -14,6 +14,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"mc/internal/testtier"
 )
 
 var update = flag.Bool("update", false, "write the record")
@@ -22,6 +24,7 @@ var update = flag.Bool("update", false, "write the record")
 // list names (which are those of go.mod), their versions, and their license
 // files in the module cache. Modules that only tests import are not in it.
 func TestRecord(t *testing.T) {
+	testtier.Long(t)
 	want := map[string][]byte{}
 	var table strings.Builder
 	for _, m := range product(t) {

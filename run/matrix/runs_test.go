@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"mc/explorer"
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/report"
 	"mc/run/registry"
@@ -119,6 +120,7 @@ func TestCauseOfRuns(t *testing.T) {
 // of every set of switches, on random models: the keys close them, and none can be
 // spared; where none are told, no set closes them of those that variants have.
 func TestCauseOfRunsBySearch(t *testing.T) {
+	testtier.Long(t)
 	r := rand.New(rand.NewPCG(7, 22))
 	told := map[Credit]int{}
 	for range 40 {

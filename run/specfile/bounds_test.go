@@ -5,6 +5,8 @@ import (
 	"runtime"
 	"strings"
 	"testing"
+
+	"mc/internal/testtier"
 )
 
 // beyond are files that are no specs, whatever they begin with: rows C1 to C4.
@@ -51,6 +53,7 @@ func indented(depth int) string {
 
 // TestBounds: each is refused in a few words, and with little memory.
 func TestBounds(t *testing.T) {
+	testtier.Long(t)
 	for text, want := range beyond() {
 		var before, after runtime.MemStats
 		runtime.ReadMemStats(&before)

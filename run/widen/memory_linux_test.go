@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"mc/explorer"
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/run/registry"
 	"mc/run/widen"
@@ -52,6 +53,7 @@ var cubes = model.Template[cube]{
 // which many runs are cut by it, because each gives back what it had before the
 // next begins; and none of them is tried again.
 func TestMemoryIsOfAll(t *testing.T) {
+	testtier.Long(t)
 	const limit, runs = 8 << 20, 6
 	e := registry.Of(cubes)
 	job := registry.Job{Options: explorer.Options{Workers: 1, Memory: limit, Check: []string{}}} // nothing to raise for

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/traces"
 )
 
@@ -30,6 +31,7 @@ func laced(t testing.TB, payload string) *traces.File {
 // TestHostileTexts puts each into every text of a trace: in no format does it
 // get out (hardening, D1 and D5 to D8).
 func TestHostileTexts(t *testing.T) {
+	testtier.Long(t)
 	for _, payload := range hostile {
 		f := laced(t, payload)
 		for _, format := range Formats() {
@@ -48,6 +50,7 @@ func TestHostileTexts(t *testing.T) {
 
 // FuzzRender does the same with any text.
 func FuzzRender(f *testing.F) {
+	testtier.Long(f)
 	for _, payload := range hostile {
 		f.Add(payload)
 	}

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"mc/explorer"
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/model/kafkaspec"
 	"mc/traces"
@@ -73,6 +74,7 @@ var rungs = []struct {
 // Every counterexample of the ladder goes to a file and back, replays, and is
 // told by the comparison apart from the protocol that mends it.
 func TestLadderTracesReplayAndPart(t *testing.T) {
+	testtier.Long(t)
 	for _, c := range rungs {
 		t.Run(c.name+"/"+c.property, func(t *testing.T) {
 			m, f := counterexample(t, c.name, c.set, c.property, false)

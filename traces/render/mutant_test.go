@@ -5,6 +5,7 @@ import (
 	"errors"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/model/kafkaspec"
 	"mc/traces"
@@ -28,6 +29,7 @@ func toMutate(t testing.TB) *mutated {
 
 // TestMutants goes through a few of what FuzzMutant tries.
 func TestMutants(t *testing.T) {
+	testtier.Long(t)
 	x, made := toMutate(t), 0
 	for n := range 24 {
 		if mutant := tracetest.Mutant(x.file, []byte{byte(n), byte(n), byte(37 * n), byte(11 * n)}); mutant != nil {

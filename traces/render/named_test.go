@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"mc/internal/proptest"
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/model/kafkaspec"
 	"mc/traces"
@@ -20,6 +21,7 @@ import (
 // TestNamesInITFReadBack: what is written with names is a trace of the format, and reads
 // back as the very same trace; its sets are those that the view shows.
 func TestNamesInITFReadBack(t *testing.T) {
+	testtier.Long(t)
 	m, set := ladder(t, "kip-320", constants("3", "2", "2", "2"))
 	proptest.CheckN(t, 30, func(t *rapid.T) {
 		path := &model.Path[kafkaspec.State]{}

@@ -7,6 +7,8 @@ import (
 
 	"gonum.org/v1/gonum/graph/simple"
 	"gonum.org/v1/gonum/graph/topo"
+
+	"mc/internal/testtier"
 )
 
 func in(marks []bool) Region { return func(s uint32) bool { return marks[s] } }
@@ -70,6 +72,7 @@ func rings(r *rand.Rand, conditions int) *drawn {
 
 // TestStrongIsNotWeak: on graphs in which it matters, again by definition.
 func TestStrongIsNotWeak(t *testing.T) {
+	testtier.Long(t)
 	r := rand.New(rand.NewPCG(14, 2))
 	differ, graphs := 0, 10000
 	for i := range graphs {

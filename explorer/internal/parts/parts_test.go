@@ -12,6 +12,7 @@ import (
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/runs/runstest"
 	"mc/internal/proptest"
+	"mc/internal/testtier"
 )
 
 type state = [2]uint64
@@ -87,6 +88,7 @@ func drawShared(t *rapid.T, f *Folder, levels [][]state) *Part {
 // TestWindow: of a part that levels share each level can be read by itself, in
 // any order, whatever room there is.
 func TestWindow(t *testing.T) {
+	testtier.Long(t)
 	proptest.Check(t, func(t *rapid.T) {
 		levels := drawLevels(t)
 		f := &Folder{Disk: runstest.NewMemory(), Dir: "d", Words: 2}

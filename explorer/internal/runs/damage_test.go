@@ -37,6 +37,7 @@ func whole(t testing.TB, h runs.Header, n int, salt uint64) []byte {
 // TestEveryChange changes every byte of a small file to every other value, and
 // every bit of one with several blocks.
 func TestEveryChange(t *testing.T) {
+	testtier.Long(t)
 	for _, h := range []runs.Header{{Words: 2, Rules: true, Run: [16]byte{1, 2, 3}}, {Words: 1}} {
 		data := whole(t, h, 3, 0)
 		for at, was := range data {

@@ -7,6 +7,7 @@ import (
 
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/runs/runstest"
+	"mc/internal/testtier"
 )
 
 // trial is one fault in the course of replacing a file.
@@ -44,6 +45,7 @@ func eachTrial(t *testing.T, prepare func(*runstest.Memory), act func(runs.Disk)
 // TestFaultyWrite replaces a file while the disk fails, and then loses power:
 // there is the old file or the new one, and never a part that is believed.
 func TestFaultyWrite(t *testing.T) {
+	testtier.Long(t)
 	h := runs.Header{Words: 2, Rules: true}
 	old, fresh := made(h, runs.BlockRecords+5, 1), made(h, 2*runs.BlockRecords+5, 2)
 	check := func(t *testing.T, tr trial, m *runstest.Memory, err error) {
@@ -75,6 +77,7 @@ func TestFaultyWrite(t *testing.T) {
 // TestCrashAnywhere loses power after each operation of a disk that has no
 // fault.
 func TestCrashAnywhere(t *testing.T) {
+	testtier.Long(t)
 	h := runs.Header{Words: 1}
 	old, fresh := made(h, 5, 1), made(h, runs.BlockRecords+5, 2)
 	seen := map[bool]int{}

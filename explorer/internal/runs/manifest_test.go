@@ -11,6 +11,7 @@ import (
 
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/runs/runstest"
+	"mc/internal/testtier"
 )
 
 var errNoSpace = error(syscall.ENOSPC)
@@ -53,6 +54,7 @@ func TestManifest(t *testing.T) {
 
 // TestManifestChange changes, cuts and extends a manifest everywhere.
 func TestManifestChange(t *testing.T) {
+	testtier.Long(t)
 	d := runstest.NewMemory()
 	mustWrite(t, d, progress{Level: 3, Counts: []uint64{1, 2}})
 	whole := d.Get(path)

@@ -6,11 +6,13 @@ import (
 	"pgregory.net/rapid"
 
 	"mc/internal/proptest"
+	"mc/internal/testtier"
 )
 
 // TestFind: what was inserted is found under its number, in a copy, too, and what
 // was not is nobody's.
 func TestFind(test *testing.T) {
+	testtier.Long(test)
 	proptest.Check(test, func(t *rapid.T) {
 		r := openLeastRule(test, rapid.SampledFrom([]string{"exact", "interned", "fp64"}).Draw(t, "store"), RankedOptions{Rules: 1})
 		defer r.Free()

@@ -7,6 +7,7 @@ import (
 	"pgregory.net/rapid"
 
 	"mc/internal/proptest"
+	"mc/internal/testtier"
 )
 
 // TestNumberedAgreesWithAMap: numbers come without gaps, and with them state,
@@ -50,6 +51,7 @@ func TestNumberedAgreesWithAMap(t *testing.T) {
 
 // TestSetsStayWithinTheirLimit: a set fills what it may take, and no more.
 func TestSetsStayWithinTheirLimit(t *testing.T) {
+	testtier.Long(t)
 	const most = 6 << 20
 	for name := range openers {
 		s := openLeastRule(t, name, RankedOptions{Rules: 1, Memory: most})

@@ -3,10 +3,13 @@ package store
 import (
 	"math/rand/v2"
 	"testing"
+
+	"mc/internal/testtier"
 )
 
 // TestPrintsAgainstMap fills a table to its limit, enlarges it, and compares it with a map.
 func TestPrintsAgainstMap(t *testing.T) {
+	testtier.Long(t)
 	for _, name := range []string{"fp64", "fp128"} {
 		r := openLeastRule(t, name, RankedOptions{Rules: 1, Memory: 1}) // The table grows only when it must.
 		random, marks := rand.New(rand.NewPCG(1, 2)), map[uint64]uint64{}

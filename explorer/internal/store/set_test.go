@@ -108,6 +108,7 @@ func (g ruledGraph) expand(t *testing.T, r *Ranked, states RankRange, workers in
 
 // TestLeastRuleAgainstMap also saves an exact set twice within each level, and resumes from the second checkpoint.
 func TestLeastRuleAgainstMap(t *testing.T) {
+	testtier.Long(t)
 	for seed := range testtier.Pick[uint64](2, 40) {
 		g := ruledGraph{20_000 + seed, []int{20, MaxRules}[seed%2]}
 		want, wantCreated := g.reference()

@@ -7,6 +7,7 @@ import (
 	"pgregory.net/rapid"
 
 	"mc/internal/proptest"
+	"mc/internal/testtier"
 )
 
 // TestPlaces: a slot's line, detour and tag tell its place, whatever the
@@ -38,6 +39,7 @@ func TestPlaces(t *testing.T) {
 // the size from which no state is read for it, by one goroutine or several,
 // keeps every state, its number and its rule.
 func TestGrowth(t *testing.T) {
+	testtier.Long(t)
 	for _, slots := range []uint64{firstSlots, manyLines * lineSlots} {
 		e, err := newExact(testWords, 0, 0)
 		if err != nil {

@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"mc/internal/proptest"
+	"mc/internal/testtier"
 )
 
 // cluster holds files by name. A directory's name is its broker's id, and its
@@ -272,6 +273,7 @@ func TestCheck(t *testing.T) {
 
 // The base offset and the leader epoch are outside the CRC.
 func TestEveryChangedBitIsFound(t *testing.T) {
+	testtier.Long(t)
 	for _, base := range []int64{10, 20} {
 		for bit := range 62 * 8 {
 			c, data := healthy(), batches(base, base+10, 1)

@@ -38,6 +38,7 @@ func wantUncleared(t *testing.T, name string, c *cluster, o Options) {
 
 // Each kind of message can be missing from all logs.
 func TestMissingMessagesDoNotClear(t *testing.T) {
+	testtier.Long(t)
 	for _, message := range []string{"ISR updated", "Recovering 1", "Truncating", "Broker id=2"} {
 		drop := func(log []byte) []byte {
 			lines := slices.Collect(bytes.Lines(log))

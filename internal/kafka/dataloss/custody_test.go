@@ -137,6 +137,7 @@ func falseClear(t *testing.T, schedules int, edit func([]byte) []byte) string {
 }
 
 func TestNoScheduleWithALossIsCleared(t *testing.T) {
+	testtier.Long(t)
 	if script := falseClear(t, testtier.Pick(40, 2000), slices.Clone); script != "" {
 		t.Errorf("no loss seen after %s", script)
 	}

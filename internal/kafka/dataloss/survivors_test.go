@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"mc/internal/proptest"
+	"mc/internal/testtier"
 )
 
 // state gives the summary of p and its state at the end of the logs.
@@ -65,6 +66,7 @@ func TestShortenedFollowerIsReported(t *testing.T) {
 
 // TestEveryStepAgainstTheSimulator analyzes the logs after each step.
 func TestEveryStepAgainstTheSimulator(t *testing.T) {
+	testtier.Long(t)
 	var steps []string
 	for step := range strings.SplitSeq("write,stop#,crash#,start#,boot#,elect#,unclean#,fetch#,write fetch1 fetch2 fetch3,move#,lag#,checkpoint#,wipe#,stop# wipe# boot#", ",") {
 		for _, id := range []string{"1", "2", "3"} {

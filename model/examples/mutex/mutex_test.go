@@ -4,12 +4,14 @@ import (
 	"testing"
 
 	"mc/explorer/figures"
+	"mc/internal/testtier"
 	"mc/model/modeltest"
 )
 
 func TestConform(t *testing.T) { modeltest.Conform(t, lock(3), 300) }
 
 func TestFigures(t *testing.T) {
+	testtier.Long(t)
 	figures.Hold(t, lock(6), figures.Figures{
 		Distinct: 724274, Generated: 2729079, Depth: 61,
 		Levels: []int{1, 3, 9, 28, 60, 138, 266, 429, 675, 940, 1246, 1721, 2338, 3240, 4388, 5450, 6573, 7628, 8761,

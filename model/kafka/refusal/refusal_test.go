@@ -115,6 +115,7 @@ var ofRefused = []string{"Fetch", "FetchEarly", "FetchWaits", "Poll"}
 // rule says that budgets alone stand in its way; one that is enabled, or would be but
 // for budgets, has none.
 func TestEveryRefusalHasItsReason(t *testing.T) {
+	testtier.Long(t)
 	seen, missing := map[string]int{}, ""
 	for seed := uint64(1); seed <= 5; seed++ { // some mixtures are rare
 		mixtures, stride, visited := 400, testtier.Pick(5, 1), 0
@@ -247,6 +248,7 @@ func (p picture) field(lane, name string) string {
 
 // TestReasonsAreTrue reads the sentences that people go by most against the view.
 func TestReasonsAreTrue(t *testing.T) {
+	testtier.Long(t)
 	read := make([]int, len(readings))
 	verify := func(m *model.Model[kafka.State], p *kafka.Protocol, s *kafka.State) {
 		view := picture(m.Describe(s))

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"mc/internal/testtier"
 	"mc/model/kafka"
 	"mc/model/schedule"
 )
@@ -36,6 +37,7 @@ func form(kind uint8, name, key, value string) schedule.Command {
 // it, ends in a panic or in an error of the program: it is refused before it
 // runs, or carried out, or fails with its step.
 func FuzzScript(f *testing.F) {
+	testtier.Long(f)
 	for _, c := range Language().Commands {
 		find, _ := find(c.Name)
 		keys := append(find.keys(), "")

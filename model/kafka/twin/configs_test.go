@@ -140,12 +140,13 @@ func TestRandomConfigurations(t *testing.T) {
 	if everything || testtier.Full() {
 		sample(t, 1, configurations, width)
 	} else {
-		sample(t, 1, configurations/2, 2)
+		sample(t, 1, testtier.Few[uint64](configurations/2), 2)
 	}
 }
 
 // TestOperations compares reassignments, requested elections and disk replacements.
 func TestOperations(t *testing.T) {
+	testtier.Long(t)
 	for i, set := range []map[string]string{
 		{"generation": "kip-966", "completes_with_lagging_replica": "on"},
 		{"generation": "kip-966", "replicas": "4"},

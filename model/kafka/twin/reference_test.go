@@ -39,6 +39,7 @@ func references(t *testing.T) (all []run) {
 // TestReference holds the model to the twin in the states of the reference specs,
 // in a sample of them or, behind the tag twin, in all.
 func TestReference(t *testing.T) {
+	testtier.Long(t)
 	for _, r := range references(t) {
 		t.Run(r.name, func(t *testing.T) {
 			r.width = testtier.Pick(min(2, referenceWidth), referenceWidth)

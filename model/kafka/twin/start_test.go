@@ -20,6 +20,7 @@ func from(words ...string) (list []model.Given) {
 // TestStartAnywhere holds the two to each other from states that no run of theirs need
 // come to.
 func TestStartAnywhere(t *testing.T) {
+	testtier.Long(t)
 	morning := from("leader", "", "nobody", "leader_epoch", "", "1", "isr", "", "b1, b2", "fenced", "", "b1, b2",
 		"role", "b1", "down", "role", "b2", "down", "log", "b2", "a", "hw", "b2", "1")
 	forked := from("leader_epoch", "", "3", "isr", "", "b1, b2", "fenced", "", "b3", "log", "b1", "a, x", "log", "b2", "a, y",

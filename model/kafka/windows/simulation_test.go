@@ -142,6 +142,7 @@ func checkerFor(t *testing.T, release string, zooKeeper bool) *Checker {
 // The model is the oracle: the logs of its own runs are never contradicted,
 // even with missing lines, and the search explains nearly all complete logs.
 func TestRandomRuns(t *testing.T) {
+	testtier.Long(t)
 	runs, explained := 0, 0
 	for _, cluster := range [][2]string{{"4.1", kafka.KRaft}, {"3.7", kafka.KRaft}, {"3.5", kafka.KRaft}, {"3.7", kafka.ZooKeeper}, {"3.1", kafka.ZooKeeper}} {
 		c := checkerFor(t, cluster[0], cluster[1] == kafka.ZooKeeper)

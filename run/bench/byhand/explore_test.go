@@ -13,6 +13,7 @@ import (
 
 // TestSameAsTheModel: the loop counts what the engine counts on the model.
 func TestSameAsTheModel(t *testing.T) {
+	testtier.Long(t)
 	cases := []byhand.Constants{{1, 1, 0}, {2, 1, 1}, {1, 2, 1}, {2, 2, 1}, {2, 3, 1}, {3, 3, 1}, {2, 2, 2}, {1, 1, 3}}
 	for _, c := range testtier.Pick(cases[:7], cases) {
 		got, err := byhand.Explore(c, true)

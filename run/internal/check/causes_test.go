@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/report"
 	"mc/run/internal/check"
 	"mc/run/internal/diagnose"
@@ -22,6 +23,7 @@ func text(t *testing.T, r *report.Report, style report.Style) string {
 }
 
 func TestViolationsShareACause(t *testing.T) {
+	testtier.Long(t)
 	set := map[string]string{"generation": "hw-truncation", "replicas": "2", "kills": "1", "restart_before_fence": "on", "lag_timeouts": "0", "reply_hw": "after"}
 	r, code := run(t, request(t, set, 0, "hw-within-maximal-isr", "committed-on-leader", "leader-in-isr"))
 	if code != verdict.Safety || len(r.Causes) != 1 {
@@ -42,6 +44,7 @@ func TestViolationsShareACause(t *testing.T) {
 }
 
 func TestDataLossIsReportedDuringTheWidening(t *testing.T) {
+	testtier.Long(t)
 	q := request(t, map[string]string{"generation": "hw-truncation", "replicas": "2"}, 8000, "committed-on-leader", "leader-in-isr")
 	var events []string
 	var interim strings.Builder

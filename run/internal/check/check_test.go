@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/invariants/kafka"
 	"mc/model"
 	"mc/model/kafka/script"
@@ -51,6 +52,7 @@ func run(t *testing.T, q check.Request) (*report.Report, verdict.Code) {
 // The default bounds allow no crash, so only a widening finds the loss that KIP-101 fixed.
 // TestWideningDecidesEveryOutput expects the same result from mc check.
 func TestWideningWithoutTheCommandLine(t *testing.T) {
+	testtier.Long(t)
 	q := request(t, map[string]string{"generation": "hw-truncation", "replicas": "2"}, 8000, "committed-never-lost")
 	if r, code := run(t, q); code != verdict.OK || r.Widened != nil || len(r.Beyond) == 0 {
 		t.Errorf("without widening: exit code %d, %d known violations", code, len(r.Beyond))

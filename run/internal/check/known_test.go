@@ -17,6 +17,7 @@ import (
 // TestDescriptionsOfferNoPresentSetting turns on each recorded fix in turn, under the
 // constants of built-in specs, and reads the known violations that remain.
 func TestDescriptionsOfferNoPresentSetting(t *testing.T) {
+	testtier.Long(t)
 	s := builtin
 	record, err := matrix.NewRecord(s)
 	if err != nil {
@@ -82,6 +83,7 @@ func TestDescriptionsOfferNoPresentSetting(t *testing.T) {
 
 // Flushing every write prevents each loss that needs a power failure.
 func TestMitigationRemovesKnownViolations(t *testing.T) {
+	testtier.Long(t)
 	for flush, want := range map[string]bool{"off": true, "on": false} {
 		q := request(t, map[string]string{"generation": "4.0", "records": "0", "fsync_each_write": flush}, 0, "committed-on-leader")
 		q.Confirm = flush == "on"

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"mc/explorer/simulate"
+	"mc/internal/testtier"
 	"mc/invariants/kafka"
 	"mc/report"
 	"mc/report/pipeline"
@@ -58,6 +59,7 @@ func wantWaiver(t *testing.T, property string, faults map[string]string, reason 
 }
 
 func TestEveryWaiverInEveryFormat(t *testing.T) {
+	testtier.Long(t)
 	m, _, err := kafka.Template.Build(nil)
 	if err != nil {
 		t.Fatal(err)
@@ -85,6 +87,7 @@ func TestEveryWaiverInEveryFormat(t *testing.T) {
 }
 
 func TestWaiverWithWiderBounds(t *testing.T) {
+	testtier.Long(t)
 	q := request(t, map[string]string{"generation": "kip-320", "replicas": "2", "records": "0"}, 20_000, "hw-within-maximal-isr")
 	q.Spec.Name, q.Widen, q.Strict = "own", check.Always, true
 	if r, code := run(t, q); code != verdict.Inconclusive || r.Outcome.Properties[0].Waived == "" {

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/run/cli"
 	"mc/run/suite"
 	"mc/run/verdict"
@@ -48,6 +49,7 @@ prove:
 }
 
 func TestProofIsASpec(t *testing.T) {
+	testtier.Long(t)
 	const weak, unlocked = ", LockIsHeld]|]", `~locked /\ |`
 	for _, c := range []struct {
 		edit, command string // edit is OLD|NEW

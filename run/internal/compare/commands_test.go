@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"mc/internal/comparejson"
+	"mc/internal/testtier"
 	"mc/invariants/kafka"
 	"mc/model/kafka/script"
 	"mc/run"
@@ -46,6 +47,7 @@ func after(text, label string) string {
 }
 
 func TestCommandsOfTheTable(t *testing.T) {
+	testtier.Long(t)
 	t.Chdir(t.TempDir())
 	for flags, code := range map[string]verdict.Code{"": verdict.Safety, " -o traces": verdict.OK} {
 		text := mc(t, "compare --replicas 2 --power-failures 1"+flags, verdict.OK, `1 power failure +FAILS.*FAILS.*holds\n`, `\* Running ISR members only`)
@@ -65,6 +67,7 @@ func TestCommandsOfTheTable(t *testing.T) {
 
 // The files of a cell are those of mc check, and their title names the faults that the trace needs.
 func TestReportsEqualThoseOfCheck(t *testing.T) {
+	testtier.Long(t)
 	for _, c := range []struct{ flags, file, title, fix string }{
 		{"--mode legacy --records 1 --crashes 1", "legacy-1-crash",
 			"In legacy mode, a committed record is lost after 2 broker session expirations (1 crash allowed, but not needed)", "epoch mode"},
@@ -111,6 +114,7 @@ func TestLegacyLossAndItsFix(t *testing.T) {
 }
 
 func TestResultsAndErrors(t *testing.T) {
+	testtier.Long(t)
 	for _, c := range []struct {
 		line    string
 		code    verdict.Code
@@ -154,6 +158,7 @@ func TestResultsAndErrors(t *testing.T) {
 }
 
 func TestInit(t *testing.T) {
+	testtier.Long(t)
 	read := func(file string) string {
 		data, err := os.ReadFile(file)
 		if err != nil {
@@ -182,6 +187,7 @@ func TestInit(t *testing.T) {
 }
 
 func TestStarterOfASafeScenarioPasses(t *testing.T) {
+	testtier.Long(t)
 	for flags, setup := range map[string]string{
 		"--mode legacy": `legacy mode: 3 of 3 guarantees hold; legacy mode is still unsafe`,
 		"--mode epoch":  `epoch mode: 3 of 3 guarantees hold`,
@@ -197,6 +203,7 @@ func TestStarterOfASafeScenarioPasses(t *testing.T) {
 }
 
 func TestStarterUnderAnotherMode(t *testing.T) {
+	testtier.Long(t)
 	t.Chdir(t.TempDir())
 	mc(t, "init --release=3.9 --release=4.1", verdict.Usage, `cannot use both`)
 	mc(t, "init 3.9", verdict.Usage, `mc init --release 3.9`)
@@ -209,6 +216,7 @@ func TestStarterUnderAnotherMode(t *testing.T) {
 }
 
 func TestStarterWithThreeReplicas(t *testing.T) {
+	testtier.Long(t)
 	t.Chdir(t.TempDir())
 	mc(t, "init safe --release 4.1 --min-isr 3 --crashes 0", verdict.OK)
 	mc(t, "check safe/specs", verdict.OK, `control legacy-truncation: the check fails as required`)
@@ -218,6 +226,7 @@ func TestStarterWithThreeReplicas(t *testing.T) {
 
 // The mark and the explanation must name the step in which the changed rule acts.
 func TestCauseOfAChangedRule(t *testing.T) {
+	testtier.Long(t)
 	for _, c := range []struct{ change, property, step, why string }{
 		{"isr_join_needs_epoch_start=off --records 1", "committed-on-leader", `fetches from offset 0 \[pending on b3: add`, `b3 considers b2 in sync at offset 0, though b2 lacks record r1.*KAFKA-7128`},
 		{"skip_divergence_check=on", "committed-on-leader", `fetches from offset 1; b2 commits`, `b2 counts b3 as having record r1, though b3 has record r2`},

@@ -87,6 +87,7 @@ func moduleVerdicts(t *testing.T, c *Cell) (verdicts []model.Verdict) {
 }
 
 func TestVerdictsEqualTheModule(t *testing.T) {
+	testtier.Long(t)
 	for _, c := range grid(t) {
 		t.Run(strings.Join(c.Args(""), "-"), func(t *testing.T) {
 			search(t, c)
@@ -104,6 +105,7 @@ func TestVerdictsEqualTheModule(t *testing.T) {
 
 // A pass of elr mode means little unless a replica is elected from the ELR after a commit.
 func TestBoundsReachAnElectionFromTheELR(t *testing.T) {
+	testtier.Long(t)
 	for _, c := range []*Cell{row(t, 3, 2, 1, 0)[2], row(t, 3, 2, 0, 1)[2]} {
 		m, _, err := kafka.Template.Build(c.Target.Job.Set)
 		if err != nil {
@@ -123,6 +125,7 @@ func TestBoundsReachAnElectionFromTheELR(t *testing.T) {
 }
 
 func TestStarterControlsFail(t *testing.T) {
+	testtier.Long(t)
 	host := testHost(t)
 	for _, c := range slices.Concat(grid(t), row(t, 3, 2, 0, 0)[1:2]) {
 		spec := must(specfile.Parse("replication.yaml", []byte(c.Starter("generation"))))
@@ -158,6 +161,7 @@ func TestTraceMovesToTheModelOfAnotherMode(t *testing.T) {
 }
 
 func TestSmallBoundsNameTheSettingToRaise(t *testing.T) {
+	testtier.Long(t)
 	host := testHost(t)
 	run := func(elr string, set ...string) (model.Verdict, string) {
 		spec := must(specfile.Parse("s.yaml", []byte("name: s\nmodel: kafka\ncheck: [committed-on-leader]\n"+

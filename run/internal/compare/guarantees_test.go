@@ -12,6 +12,7 @@ import (
 )
 
 func TestMainCheckNeedsTheDivergenceCheck(t *testing.T) {
+	testtier.Long(t)
 	t.Chdir(t.TempDir())
 	const small = " --mode epoch --replicas 2 --min-isr 1 --crashes 0"
 	mc(t, "check --strict"+small, verdict.OK, `3 of 3 guarantees hold`)
@@ -23,6 +24,7 @@ func TestMainCheckNeedsTheDivergenceCheck(t *testing.T) {
 }
 
 func TestFallbackToOneRecord(t *testing.T) {
+	testtier.Long(t)
 	t.Chdir(t.TempDir())
 	const epoch = "check --mode epoch --replicas 2 "
 	const tooLarge = `(?s)1 record.*logs cannot diverge.*too large.*add --records 2`
@@ -39,6 +41,7 @@ func TestFallbackToOneRecord(t *testing.T) {
 }
 
 func TestResumedRunReachesTwoRecords(t *testing.T) {
+	testtier.Long(t)
 	t.Chdir(t.TempDir())
 	const epoch = "check --mode epoch --replicas 2 --dir run "
 	mc(t, epoch+"--max-depth 5", verdict.Inconclusive)
@@ -52,6 +55,7 @@ func TestResumedRunReachesTwoRecords(t *testing.T) {
 }
 
 func TestKnownLossesAreOmissions(t *testing.T) {
+	testtier.Long(t)
 	t.Chdir(t.TempDir())
 	text := mc(t, "check --mode legacy --replicas 2 --strict", verdict.Inconclusive, `holds \[1\] +Committed`)
 	mc(t, "mc check "+after(text, "  mc check "), verdict.Safety, `Kafka 0.10.2`)
@@ -77,6 +81,7 @@ func TestRestartInStepsKeepsTheVerdict(t *testing.T) {
 }
 
 func TestOwnPropertiesUseTheSameFormat(t *testing.T) {
+	testtier.Long(t)
 	t.Chdir(t.TempDir())
 	mc(t, "init --mode epoch --replicas 2", verdict.OK)
 	for _, subject := range []string{"check --mode epoch --replicas 2 ", "check specs "} {
@@ -114,6 +119,7 @@ func TestOwnPropertiesUseTheSameFormat(t *testing.T) {
 }
 
 func TestCitedProofsPass(t *testing.T) {
+	testtier.Long(t)
 	mc(t, "check --mode epoch --replicas 5 --max-states 100", verdict.Inconclusive, `(?s)stopped early.*mc prove .*--any Replicas`)
 	for _, line := range []string{"check --mode epoch --replicas 2 --set lag_timeouts=0", "check --mode elr --replicas 2 --power-failures 2", "check --mode legacy --replicas 1",
 		"check --mode elr --replicas 5 --min-isr 3 --crashes 1 --power-failures 2 --max-states 10"} {

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"mc/explorer"
+	"mc/internal/testtier"
 	"mc/invariants/kafka"
 	"mc/run/internal/check"
 	"mc/run/internal/load"
@@ -22,6 +23,7 @@ var updateTable = flag.Bool("update-table", false, "rewrite the table of the exp
 // TestStoredTable compares the table of the explorer's start page with real searches.
 // The type modeTable in run/explore describes the file.
 func TestStoredTable(t *testing.T) {
+	testtier.Long(t)
 	type object = map[string]any
 	must := func(err error) {
 		t.Helper()

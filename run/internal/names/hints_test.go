@@ -3,9 +3,12 @@ package names_test
 import (
 	"fmt"
 	"testing"
+
+	"mc/internal/testtier"
 )
 
 func TestGuaranteesOfModule(t *testing.T) {
+	testtier.Long(t)
 	for name, definition := range map[string]string{
 		"Committed offsets are never lost": "CommittedNeverLost",
 		"HW never exceeds any ISR LEO":     "HwWithinIsr",

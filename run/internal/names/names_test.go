@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/internal/wording"
 	"mc/invariants/kafka"
 	"mc/model/kafka/script"
@@ -77,6 +78,7 @@ func resolve(text string, flags map[string]string) (*specfile.Spec, error) {
 // TestEveryConstantInEveryPlace compares each other name of a constant, and each value of
 // each setting, with the constants that it stands for.
 func TestEveryConstantInEveryPlace(t *testing.T) {
+	testtier.Long(t)
 	type synonym struct {
 		name, value string
 		means       map[string]string
@@ -161,6 +163,7 @@ func TestEveryConstantInEveryPlace(t *testing.T) {
 }
 
 func TestEveryPropertyInEveryPlace(t *testing.T) {
+	testtier.Long(t)
 	means := map[string][]string{}
 	for _, p := range must(entry.Vocabulary(nil)).Properties {
 		others := slices.Clone(p.Aliases)
@@ -248,12 +251,14 @@ func TestErrors(t *testing.T) {
 }
 
 func TestKafkaNamesInSpec(t *testing.T) {
+	testtier.Long(t)
 	mc(t, 0, "check", writeSpec(t, head+`generation: kip-101
 set: {replication.factor: 2, min.insync.replicas: 2, unclean.leader.election.enable: false}
 check: [committed-on-leader]`))
 }
 
 func TestKafkaNamesInReplay(t *testing.T) {
+	testtier.Long(t)
 	for _, command := range []string{"replay", "show"} {
 		got := mc(t, 0, command, "kip-101-data-loss", "--set", "min.insync.replicas=1")
 		if !strings.Contains(got, "min_insync_replicas=1") {
@@ -275,6 +280,7 @@ func TestScriptUsesCurrentNames(t *testing.T) {
 }
 
 func TestGuaranteeVerdicts(t *testing.T) {
+	testtier.Long(t)
 	const name = "Committed offsets never lost"
 	mc(t, 12, "check", "kip-101-data-loss", "--check", name)
 	mc(t, 0, "check", "kip-101-data-loss", "--check", name, "--expect", name+"=violated")

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/invariants/kafka"
 	"mc/model/kafka/script"
 	"mc/run/cli"
@@ -72,6 +73,7 @@ func mc(t *testing.T, want verdict.Code, line string) {
 }
 
 func TestPassRemovesTraceOfEveryFormat(t *testing.T) {
+	testtier.Long(t)
 	workspace(t)
 	mc(t, 0, "show kip-101-data-loss -o loss.json")
 	for _, format := range render.Formats() {
@@ -94,6 +96,7 @@ func TestPassRemovesTraceOfEveryFormat(t *testing.T) {
 }
 
 func TestEditedTraceIsForeign(t *testing.T) {
+	testtier.Long(t)
 	workspace(t)
 	for name, addition := range map[string]string{"t.md": "\n" + notes, "t.txt": notes, "t.yaml": "  - do: Fetch b1\n"} {
 		mc(t, 0, "check kip-101-data-loss -o out/"+name)
@@ -119,6 +122,7 @@ func TestReleasedFiles(t *testing.T) {
 }
 
 func TestPassKeepsUsersFiles(t *testing.T) {
+	testtier.Long(t)
 	workspace(t)
 	for _, text := range []string{notes, "", `{"see": {"schema":"mc.trace/1"}}`, `{"#meta":{"format":"ITF"}}`, "sequenceDiagram\n    a->>b: hello\n"} {
 		for _, name := range []string{"notes.md", "Bit.json", "Bit.html", "Bit.1.json", "test-000009.itf.json"} {
@@ -138,6 +142,7 @@ func TestPassKeepsUsersFiles(t *testing.T) {
 
 // TestFailedWriteKeepsEarlierSet blocks the last file of each set with a directory.
 func TestFailedWriteKeepsEarlierSet(t *testing.T) {
+	testtier.Long(t)
 	for _, test := range []struct {
 		code                   verdict.Code
 		first, second, blocked string

@@ -144,6 +144,7 @@ func wantBroken(t *testing.T, r *Report, lemma string) {
 // TestDeletedRuleBreaksALemma shows that the proof depends on each safety rule of the module.
 // .ci/run checks the proof of the intact module.
 func TestDeletedRuleBreaksALemma(t *testing.T) {
+	testtier.Long(t)
 	var deletions []struct {
 		Rule, CaughtBy string
 		Edits          []edit

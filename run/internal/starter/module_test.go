@@ -102,6 +102,7 @@ func project(t *testing.T, rule string) {
 }
 
 func TestInitCopiesTheBuiltinFiles(t *testing.T) {
+	testtier.Long(t)
 	project(t, "")
 	files, _ := filepath.Glob("specs/*")
 	for _, file := range files {
@@ -127,6 +128,7 @@ func TestInitCopiesTheBuiltinFiles(t *testing.T) {
 }
 
 func TestFailureStartsWithItsCounterexample(t *testing.T) {
+	testtier.Long(t)
 	project(t, "maximal ISR")
 	out := mc(t, "check -q specs/kafka-with-power-failures.yaml specs/tla-safety-rules.yaml", verdict.Safety,
 		`^tla-safety-rules fails. Counterexample .* offset 0 .* FAIL tla-safety-rules .* skipped, because tla-safety-rules .* 1 skipped`)
@@ -141,6 +143,7 @@ func TestFailureStartsWithItsCounterexample(t *testing.T) {
 
 // The original must not pass in place of the user's copy.
 func TestEditedCopyIsNotOverlooked(t *testing.T) {
+	testtier.Long(t)
 	project(t, "maximal ISR")
 	mc(t, "check -q KafkaReplication --set MaxFences=0", verdict.OK, "not for your edited specs.KafkaReplication.tla; for that, run mc check specs")
 	if err := os.Remove("specs/KafkaInductive.tla"); err != nil {
@@ -169,6 +172,7 @@ const (
 )
 
 func TestMisplacedCopyIsNotOverlooked(t *testing.T) {
+	testtier.Long(t)
 	project(t, "maximal ISR")
 	mc(t, "simulate -q KafkaReplication --walks 1", verdict.OK, "not for your edited .* run mc simulate specs.KafkaReplication.tla")
 	t.Chdir("specs")
@@ -188,6 +192,7 @@ func TestMisplacedCopyIsNotOverlooked(t *testing.T) {
 }
 
 func TestNewInvariantIsChecked(t *testing.T) {
+	testtier.Long(t)
 	project(t, "")
 	edit(t, module, "LogsAgreeBelowHw ==", "Empty == committed = <<>>\nLogsAgreeBelowHw ==")
 	edit(t, "specs/KafkaReplication.cfg", "INVARIANTS", "INVARIANTS Empty")
@@ -204,6 +209,7 @@ func TestNewConstantIsReportedOncePerConfiguration(t *testing.T) {
 }
 
 func TestEditThatHidesViolationsGetsAWarning(t *testing.T) {
+	testtier.Long(t)
 	const wait = "Wait(r) == running[r] /\\ ~running[r] /\\ UNCHANGED vars\nInit =="
 	for _, c := range []struct {
 		name         string
@@ -239,6 +245,7 @@ func TestEditThatHidesViolationsGetsAWarning(t *testing.T) {
 }
 
 func TestCompareLeadsFromAFixToASpec(t *testing.T) {
+	testtier.Long(t)
 	project(t, "")
 	edit(t, module, `\E kept \in 0..Leo(r) : Stop(r, kept)`, "Stop(r, Leo(r))")
 	out := mc(t, smallTable, verdict.OK, "fixes 2")
@@ -248,6 +255,7 @@ func TestCompareLeadsFromAFixToASpec(t *testing.T) {
 }
 
 func TestCompareRejectsAConstraint(t *testing.T) {
+	testtier.Long(t)
 	project(t, "")
 	edit(t, module, "LogsAgreeBelowHw ==", "Small == controller.leaderEpoch = 0\nLogsAgreeBelowHw ==")
 	edit(t, "specs/KafkaReplication.cfg", "INVARIANTS", "CONSTRAINT Small\nINVARIANTS")
@@ -255,6 +263,7 @@ func TestCompareRejectsAConstraint(t *testing.T) {
 }
 
 func TestReplayNamesWhatAVersionKeeps(t *testing.T) {
+	testtier.Long(t)
 	project(t, "")
 	mc(t, "check -q "+module+" --set Replicas={b1,b2} --set MaxPowerFailures=2 --check CommittedNeverLost -o t.json", verdict.Safety)
 	const warning = "version epoch does not set ElrEnabled"
@@ -267,6 +276,7 @@ func TestReplayNamesWhatAVersionKeeps(t *testing.T) {
 }
 
 func TestNewVariableNeedsItsType(t *testing.T) {
+	testtier.Long(t)
 	project(t, "")
 	text := strings.NewReplacer("VARIABLES\n", "VARIABLES\n  ready,\n", "vars        == <<", "vars        == <<ready, ",
 		"Init == \\E", "Init == ready = TRUE /\\ \\E", "Next == \\E", "Next == ready /\\ UNCHANGED ready /\\ \\E").Replace(read(t, module))
@@ -276,6 +286,7 @@ func TestNewVariableNeedsItsType(t *testing.T) {
 }
 
 func TestCompareMarksChangedCells(t *testing.T) {
+	testtier.Long(t)
 	project(t, "maximal ISR")
 	const flags = " -q --mode epoch --crashes 0"
 	out := mc(t, "compare "+module+flags, verdict.OK, `breaks 2 cells and fixes 0.* no crash holds => FAILS \(10 steps\).* cannot see .* run: mc check specs$`)
@@ -294,6 +305,7 @@ func TestCompareMarksChangedCells(t *testing.T) {
 
 // TestModuleTableAgreesWithTheGoModel compares the verdicts of the two tables.
 func TestModuleTableAgreesWithTheGoModel(t *testing.T) {
+	testtier.Long(t)
 	verdicts := func(line string) (list []string) {
 		var d comparejson.Document
 		if err := json.Unmarshal([]byte(mc(t, line+" -q --json --records 1"+testtier.Pick(" --replicas 2", ""), verdict.OK)), &d); err != nil {

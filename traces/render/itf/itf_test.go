@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"mc/internal/proptest"
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/traces"
 	"mc/traces/internal/toy"
@@ -49,6 +50,7 @@ func TestITFReadsBackAndReplays(t *testing.T) {
 }
 
 func TestITFOfARandomRunReadsBack(t *testing.T) {
+	testtier.Long(t)
 	proptest.CheckN(t, 30, func(t *rapid.T) {
 		c := toy.Config{Brokers: rapid.IntRange(1, 3).Draw(t, "brokers"), Records: rapid.IntRange(0, 4).Draw(t, "records"), Kills: rapid.IntRange(0, 3).Draw(t, "kills")}
 		m := toy.Model(c)
@@ -127,6 +129,7 @@ func TestITFIsReadStrictly(t *testing.T) {
 
 // A run that goes on for ever has the format's own loop, and reads back.
 func TestITFOfALassoReadsBack(t *testing.T) {
+	testtier.Long(t)
 	m := toy.Commit(true)
 	proptest.Check(t, func(t *rapid.T) {
 		lasso := toy.Lasso(m, rapid.IntRange(0, 9).Draw(t, "steps"), func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "choice") })
@@ -158,6 +161,7 @@ func TestITFOfALassoReadsBack(t *testing.T) {
 // TestITFOfVariablesThatComeAndGo: a trace may leave a part of a state out where it is
 // zero, and an ITF file has the same variables in every state.
 func TestITFOfVariablesThatComeAndGo(t *testing.T) {
+	testtier.Long(t)
 	_, loss := lossFile(t)
 	parts := []string{`"a":%d`, `"b":{"c":[%d,true],"d":"x"}`, `"e":[{"f":%d}]`, `"g":%d`}
 	proptest.Check(t, func(rt *rapid.T) {

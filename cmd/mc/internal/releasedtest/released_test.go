@@ -14,6 +14,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"mc/cmd/mc/internal/scripttest"
+	"mc/internal/testtier"
 	"mc/invariants/kafka"
 	"mc/model/examples/diehard"
 	"mc/model/kafka/recording"
@@ -35,11 +36,20 @@ func TestMain(m *testing.M) {
 
 func TestRelease989233c4(t *testing.T) { runScripts(t, "989233c4", "989233c4") }
 
-func TestRelease7e01eacc(t *testing.T) { runScripts(t, "7e01eacc", "since-7e01eacc", "7e01eacc") }
+func TestRelease7e01eacc(t *testing.T) {
+	testtier.Long(t)
+	runScripts(t, "7e01eacc", "since-7e01eacc", "7e01eacc")
+}
 
-func TestReleaseCaf6cdcf(t *testing.T) { runScripts(t, "caf6cdcf", "since-7e01eacc", "caf6cdcf") }
+func TestReleaseCaf6cdcf(t *testing.T) {
+	testtier.Long(t)
+	runScripts(t, "caf6cdcf", "since-7e01eacc", "caf6cdcf")
+}
 
-func TestBuiltinFiles(t *testing.T) { runScripts(t, "", "builtin") }
+func TestBuiltinFiles(t *testing.T) {
+	testtier.Long(t)
+	runScripts(t, "", "builtin")
+}
 
 // runScripts runs each script in its own copy of the files of a release, if one is given.
 func runScripts(t *testing.T, release string, scripts ...string) {

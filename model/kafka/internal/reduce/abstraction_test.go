@@ -121,7 +121,7 @@ func replays(m *model.Model[kafka.State], r explorer.PropertyResult[kafka.State]
 
 func TestAbstractionKeepsVerdicts(t *testing.T) {
 	r, decided, spurious, drawn := newRand(), 0, 0, 0
-	for ; decided < cmp.Or(*configurations, testtier.Pick(15, 200)); drawn++ {
+	for ; decided < cmp.Or(*configurations, testtier.Few(testtier.Pick(15, 200))); drawn++ {
 		set, m := randomReducible(r)
 		difference, complete, repeated := compareVerdicts(t, m, testtier.Pick[uint64](5_000, 150_000))
 		if difference != "" {
@@ -203,6 +203,7 @@ func unsimulated(t *testing.T, m *model.Model[kafka.State], limit int) string {
 
 // The verdicts depend on few states, so this test compares every observable state.
 func TestAbstractionReachesEveryObservableState(t *testing.T) {
+	testtier.Long(t)
 	r := newRand()
 	for range testtier.Pick(20, 100) {
 		set, m := randomReducible(r)
@@ -238,6 +239,7 @@ func TestAbstractionUnderEverySwitch(t *testing.T) {
 
 // Each mistake must fail a comparison of verdicts or of observable states, on the same random configurations.
 func TestWrongAbstractionsAreCaught(t *testing.T) {
+	testtier.Long(t)
 	byVerdict := func(m *model.Model[kafka.State]) string {
 		difference, _, _ := compareVerdicts(t, m, 3_000)
 		return difference

@@ -183,6 +183,7 @@ func permutation(r *rand.Rand, p *Protocol) []int {
 // TestInterchangeable holds that with next_leader: any brokers are: a state with other
 // names takes the same steps with other names, and budgets stop the same.
 func TestInterchangeable(t *testing.T) {
+	testtier.Long(t)
 	elections := map[string]bool{}
 	wander(t, 5, testtier.Pick(100, 500), func(m *model.Model[State], p *Protocol, s *State, r *rand.Rand) string {
 		to := permutation(r, p)

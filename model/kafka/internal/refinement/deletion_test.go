@@ -81,6 +81,7 @@ func anyViolated(verdicts map[string]model.Verdict) bool {
 // TestDeletedRuleFailsShippedSpec deletes each rule in turn. TestPassingChecks shows
 // that the same specs pass on the intact module.
 func TestDeletedRuleFailsShippedSpec(t *testing.T) {
+	testtier.Long(t)
 	var deletions []deletion
 	if err := json.Unmarshal([]byte(readText(t, filepath.Join(moduleDir, "testdata", "deletions.json"))), &deletions); err != nil || len(deletions) == 0 {
 		t.Fatalf("read %d deletions: %v", len(deletions), err)
@@ -120,6 +121,7 @@ func TestDeletedRuleFailsShippedSpec(t *testing.T) {
 
 // TestDefaultNeedsBothFixes turns off KIP-101 and KIP-966 in the default configuration.
 func TestDefaultNeedsBothFixes(t *testing.T) {
+	testtier.Long(t)
 	for _, fix := range []string{"EpochTruncation", "ElrEnabled"} {
 		o := tla.Options{Config: configPath, Set: map[string]string{fix: "FALSE"}, Check: []string{"CommittedNeverLost"}}
 		if verdicts := verdictsOf(t, modulePath, o); verdicts["CommittedNeverLost"] != model.Violated {
@@ -144,6 +146,7 @@ var passingChecks = map[string]uint64{
 
 // TestPassingChecks leaves the large searches to the full tier; .ci/run also checks them.
 func TestPassingChecks(t *testing.T) {
+	testtier.Long(t)
 	for name, states := range passingChecks {
 		t.Run(name, func(t *testing.T) {
 			if states > 200_000 {

@@ -252,7 +252,7 @@ func TestRandomTransitions(t *testing.T) {
 				manyFaults + " restart_before_fence=on recovery=none unclean_restart_leaves_isr=off", manyFaults + " planned_elections=3"}
 			for k, bounds := range configurations[:testtier.Pick(1, len(configurations))] {
 				r := newRecorder(t, v, bounds)
-				r.sample(uint64(10*i+k), testtier.Pick(150, 4000), testtier.Pick(1, 8))
+				r.sample(uint64(10*i+k), testtier.Few(testtier.Pick(150, 4000)), testtier.Pick(1, 8))
 				t.Logf("%s: %d distinct steps", bounds, len(r.steps))
 				if mismatch := r.firstMismatch(t); mismatch != "" {
 					t.Errorf("%s: %s", bounds, mismatch)
@@ -283,6 +283,7 @@ func TestAllTransitions(t *testing.T) {
 
 // TestKnownBugIsNoStep shows that the check can fail: the module lacks KAFKA-7128.
 func TestKnownBugIsNoStep(t *testing.T) {
+	testtier.Long(t)
 	r := newRecorder(t, version{true, true}, manyFaults+" min_insync_replicas=1 isr_join_needs_epoch_start=off")
 	r.sample(1, 500, 1)
 	if mismatch := r.firstMismatch(t); !strings.HasPrefix(mismatch, "Fetch") {

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/model"
 	"mc/model/tla"
 )
@@ -14,6 +15,7 @@ import (
 var bugSpecs = map[string]string{"tla-stale-offsets": "KeepsStaleOffsets", "tla-forgotten-expansion": "ForgetsExpansion"}
 
 func TestBugLosesARecord(t *testing.T) {
+	testtier.Long(t)
 	for name, bug := range bugSpecs {
 		module, o := shippedCheck(t, name)
 		with := verdictsOf(t, module, o)["CommittedNeverLost"]
@@ -46,6 +48,7 @@ func TestPreferredElectionIsAStep(t *testing.T) {
 
 // TestNewNamesAreLocal loads a user's module that defines every name added since the last release.
 func TestNewNamesAreLocal(t *testing.T) {
+	testtier.Long(t)
 	released := readText(t, filepath.Join(moduleDir, "../released/caf6cdcf/tla/KafkaReplication.tla"))
 	var definitions string
 	for _, m := range regexp.MustCompile(`(?m)^(?:LOCAL )?(\w+)(?:\(.*?\))? *==`).FindAllStringSubmatch(readText(t, modulePath), -1) {

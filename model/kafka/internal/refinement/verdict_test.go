@@ -83,6 +83,7 @@ func violated[S comparable](t *testing.T, name string, result *explorer.Result[S
 // TestSameVerdicts checks CommittedNeverLost on the module and on the Go model. With both
 // fixes, a loss must also lie outside the limits that the invariant's comment states.
 func TestSameVerdicts(t *testing.T) {
+	testtier.Long(t)
 	for name, settings := range clusters {
 		if name != "fenced restarts" && !testtier.Full() {
 			continue

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/model/tla/internal/value"
 )
 
@@ -67,6 +68,7 @@ func bulkCalls() []bulkCall {
 }
 
 func TestLimits(t *testing.T) {
+	testtier.Long(t)
 	for _, c := range bulkCalls() {
 		t.Run(c.name+" memory", func(t *testing.T) {
 			r := newRig(t, Options{AllowWrite: true})

@@ -1,8 +1,13 @@
 package eval
 
-import "testing"
+import (
+	"testing"
+
+	"mc/internal/testtier"
+)
 
 func TestCachesStayWithinLimit(t *testing.T) {
+	testtier.Long(t)
 	spec := modelOf(`Next == \E d \in 1..20 : x' = (x + d * d + Cardinality({i \in 1..9 : i < x})) % 100000 /\ UNCHANGED <<y, z>>`, "")
 	grown := func(limit int64) (bytes int) {
 		p := must(Compile(spec, Options{}))

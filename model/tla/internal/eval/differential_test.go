@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"mc/internal/testtier"
 )
 
 // grammar generates integers (I), sets (S), predicates (P), actions (A) and
@@ -72,6 +74,7 @@ func transitions(m *Machine) []string {
 
 // FuzzOptimizations checks that optimized and plain code agree on random actions.
 func FuzzOptimizations(f *testing.F) {
+	testtier.Long(f)
 	for seed := range uint64(40) {
 		f.Add(seed)
 	}

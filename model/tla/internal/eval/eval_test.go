@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/model/tla/internal/ir"
 	"mc/model/tla/internal/resolve"
 	"mc/model/tla/internal/value"
@@ -202,6 +203,7 @@ func TestPrintIsNotMemoized(t *testing.T) {
 }
 
 func TestExponentialInlining(t *testing.T) {
+	testtier.Long(t)
 	body := "Next == FALSE\nF0(n) == n\n"
 	for i := range 40 {
 		body += fmt.Sprintf("F%d(n) == IF n >= 0 THEN F%d(n + 1) ELSE F%[2]d(n - 1)\n", i+1, i)

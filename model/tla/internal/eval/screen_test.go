@@ -39,6 +39,7 @@ var similarScans = [][2]string{
 }
 
 func TestScansMatchPlainCode(t *testing.T) {
+	testtier.Long(t)
 	const definitions = `Before(a, b) == \E i \in 1..Len(z) : z[i] = a /\ \E j \in i..Len(z) : z[j] = b /\ j > i
 States == (1..2) \X {<<1>>, 2 :> 1, 1 :> 0 @@ 3 :> 2} \X ([1..3 -> 0..2] \cup {<<>>, <<1, 2, 1, "a">>})
 `

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"mc/internal/proof"
+	"mc/internal/testtier"
 )
 
 // withExcesses is like summary, and adds how a bounded result leaves its bounds.
@@ -21,6 +22,7 @@ func withExcesses(r *result) string {
 }
 
 func TestBounds(t *testing.T) {
+	testtier.Long(t)
 	const evaluated = ` /\ ToString({x}) # ""` // Only the evaluator can compute it.
 	for _, c := range []struct{ init, next, ind, safe, want string }{
 		{`x = 0`, `x' = (x + 1) % 3`, `x \in Nat`, `x < 3`, "proved"},
@@ -80,6 +82,7 @@ func eachOrder(front, rest []string, visit func([]string)) {
 
 // TestOrderOfConjuncts replaces $ by each order of the conjuncts.
 func TestOrderOfConjuncts(t *testing.T) {
+	testtier.Long(t)
 	for _, c := range []struct{ init, next, ind, conjuncts, want string }{
 		{`x = 0 /\ y = 0`, `x <= 5 /\ x' = x + 1 /\ y' = y`, `$`, `x \in Nat; x \in 0..5; y = 0`, "Next breaks"},
 		{`x = 0 /\ y = 0`, `x < 5 /\ x' = x + 1 /\ y' = y`, `$`, `x \in Nat; x \in 0..5; y \in Nat`, "proved"},
@@ -112,6 +115,7 @@ func TestOrderOfConjuncts(t *testing.T) {
 // TestRepresentation compares the encoder with the evaluator on operators that can see how a value was written.
 // The evaluator computes Known, because the encoder cannot compute its condition.
 func TestRepresentation(t *testing.T) {
+	testtier.Long(t)
 	for _, set := range []string{`100..(100 + n)`, `SUBSET (1..n)`, `[1..n -> {1, 2}]`, `[b : 1..n, a : 1..2]`, `(1..n) \X (1..2)`,
 		`kSubset(2, 1..n)`, `kSubset(2, 1..n) \cup {{1}}`} {
 		for _, use := range []string{`ToString(S)`, `ToString(<<[a |-> S]>>)`, `ToString([s \in S |-> 1])`, `SetToSeq(S)`,

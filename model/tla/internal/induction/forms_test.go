@@ -6,10 +6,12 @@ import (
 	"testing"
 
 	"mc/internal/proof"
+	"mc/internal/testtier"
 )
 
 // TestGuardedRanges compares each formula with the same formula over a finite set that includes its range.
 func TestGuardedRanges(t *testing.T) {
+	testtier.Long(t)
 	for _, formula := range []string{
 		`\A k \in Nat : k <= x => k # 6`, `\A k \in Int : -x < k /\ x > k => k # -5`, `\E k \in Nat \ {0} : x >= k /\ k % 5 = 0`,
 		`\A i, j \in Nat : i < j /\ j <= x => i + j < 11`, `\A i \in Nat : \A j \in Nat : i <= j => (j < x => i < 5)`,
@@ -30,6 +32,7 @@ func TestGuardedRanges(t *testing.T) {
 }
 
 func TestOtherFormsOfTypes(t *testing.T) {
+	testtier.Long(t)
 	const (
 		byRound = `\E A \in SUBSET [r : 0..1, v : 1..20], B \in SUBSET (21..50) :
   x = [r \in 0..1 |-> {m.v : m \in {m \in A : m.r = r}} \cup B]`

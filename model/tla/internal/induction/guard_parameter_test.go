@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"mc/internal/proof"
+	"mc/internal/testtier"
 )
 
 func TestGuardThatAssignsThroughAParameter(t *testing.T) {
@@ -35,6 +36,7 @@ Safe == TRUE`
 }
 
 func TestChoiceAfterAnUnsupportedGuard(t *testing.T) {
+	testtier.Long(t)
 	const module = `VARIABLE x
 Do(A) == \E n \in Nat : A /\ n < 2
 Init == x = 0

@@ -17,6 +17,7 @@ import (
 
 	"mc/internal/core"
 	"mc/internal/proof"
+	"mc/internal/testtier"
 	"mc/model/tla"
 )
 
@@ -75,6 +76,7 @@ func summary(r *result) string {
 }
 
 func TestVerdicts(t *testing.T) {
+	testtier.Long(t)
 	const unrestricted = "unsupported: the inductive invariant does not give the possible values of the variable "
 	for _, c := range []struct{ name, body, want string }{
 		{"a successor may exceed the bounds", `VARIABLE x
@@ -200,6 +202,7 @@ Ind == x \in 0..1 /\ y = 0  Spec == Init /\ [][Next]_`+subscript, proof.Options{
 
 // TestStoredValues checks that an error counts in a part of a value that nothing reads.
 func TestStoredValues(t *testing.T) {
+	testtier.Long(t)
 	for _, guard := range []string{
 		`Len(<<Set>>) = 1`, `Len(<<SUBSET Set>>) = 1`, `Len(<<Recursive>>) = 1`, `Len(<<[i \in 1..2 |-> Large]>>) = 1`,
 		`[a |-> Large, b |-> 1].b = 1`, `[<<1, 2>> EXCEPT ![1] = Large][2] = 2`, `Len(Append(<<>>, Set)) = 1`, `TLCEval(Large)[5] > 0`,

@@ -3,6 +3,8 @@ package logic
 import (
 	"math"
 	"testing"
+
+	"mc/internal/testtier"
 )
 
 // TestRandomFacts evaluates each kind of fact for arguments that no search has selected.
@@ -88,6 +90,7 @@ func TestRandomFiniteness(t *testing.T) {
 
 // TestRandomSums compares the prover with an enumeration, for linear conditions on three small integers.
 func TestRandomSums(t *testing.T) {
+	testtier.Long(t)
 	open := 0
 	eachWorld(t, 400, func(w *world) bool {
 		w.window = 3

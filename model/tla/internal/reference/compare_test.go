@@ -32,7 +32,7 @@ func seeds(quick, full int) (first, end int) {
 	if *specCount > 0 {
 		return *firstSeed, *firstSeed + *specCount
 	}
-	return *firstSeed, *firstSeed + testtier.Pick(quick, full)
+	return *firstSeed, *firstSeed + testtier.Few(testtier.Pick(quick, full))
 }
 
 // write saves a specification with a configuration, and returns the path of its root module.

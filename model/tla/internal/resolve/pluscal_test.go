@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"mc/internal/pluscal"
+	"mc/internal/testtier"
 	"mc/model/tla/internal/ir"
 	"mc/model/tla/internal/source"
 )
@@ -29,6 +30,7 @@ func loadAlgorithm(t *testing.T, text, base string) ir.Source {
 }
 
 func TestAlgorithmThatIsNotChecked(t *testing.T) {
+	testtier.Long(t)
 	const (
 		algorithm = "(* --algorithm A { variable x = 0; { a: x := 1 } } *)"
 		behavior  = "VARIABLE y\nSpec == y = 0 /\\ [][y' = y]_y\n"

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/model/tla/internal/source"
 )
 
@@ -48,6 +49,7 @@ func TestAllSemanticErrors(t *testing.T) {
 }
 
 func TestErrorListIsBounded(t *testing.T) {
+	testtier.Long(t)
 	var distinct, repeated []string
 	for i := range 1000 {
 		distinct, repeated = append(distinct, fmt.Sprint("a", i)), append(repeated, "a")

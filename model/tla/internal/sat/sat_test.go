@@ -6,6 +6,8 @@ import (
 	"math/rand/v2"
 	"slices"
 	"testing"
+
+	"mc/internal/testtier"
 )
 
 func newSolver(variables int) *Solver {
@@ -57,6 +59,7 @@ func TestIncrementalUseAgreesWithEnumeration(t *testing.T) {
 
 // A wrongly learned clause shows as a planted solution that the solver no longer finds.
 func TestFindsPlantedSolutions(t *testing.T) {
+	testtier.Long(t)
 	const variables = 200
 	random, reductions := rand.New(rand.NewPCG(3, 4)), 0
 	for range 8 {

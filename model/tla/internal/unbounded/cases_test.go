@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"mc/internal/proof"
+	"mc/internal/testtier"
 )
 
 // expect requires that a result is "proved" or "open", or that it stopped with a text.
@@ -30,6 +31,7 @@ const caseWork = 500_000
 
 // TestClaims proves predicates from type conditions, for any P, Q and N. Each open claim is false or undefined.
 func TestClaims(t *testing.T) {
+	testtier.Long(t)
 	for want, claims := range map[string][]string{
 		"proved": {
 			`\A i \in Nat : \E k \in Nat : k > i`, `\A k \in Nat : k \in 1..Len(s) => s[k] \in Int`, `x + Len(s) >= 0`, `x % 3 < 3`,
@@ -147,6 +149,7 @@ func TestCancellation(t *testing.T) {
 
 // TestWorkLimit stops the bounded prover in each of its parts.
 func TestWorkLimit(t *testing.T) {
+	testtier.Long(t)
 	for part, claim := range map[string]string{
 		"encoder":   `\A a, b, c \in 0..300 : a + b + c + x >= 0`,
 		"solver":    `\E a, b \in 1..14 : a # b /\ f[a] = f[b]`,

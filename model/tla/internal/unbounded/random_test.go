@@ -47,7 +47,7 @@ func (c tally) record(m *model, seed int, invariant, flaw string, r *proof.Unbou
 // eachSeed runs a test, which must prove most true claims and meet each of the flaws.
 func eachSeed(t *testing.T, quick, full int, flaws []string, test func(c tally, seed int)) {
 	defer debug.SetGCPercent(debug.SetGCPercent(800))
-	c, n := tally{}, testtier.Pick(quick, full)
+	c, n := tally{}, testtier.Few(testtier.Pick(quick, full))
 	if *specCount > 0 {
 		n = *specCount
 	}

@@ -4,6 +4,8 @@ import (
 	"math/rand/v2"
 	"slices"
 	"testing"
+
+	"mc/internal/testtier"
 )
 
 // symmetricValues generates values with few different parts, so that many permutations tie.
@@ -43,6 +45,7 @@ func (g symmetricValues) draw(depth int) Value {
 }
 
 func TestLeastIsTheLeastOfAllImages(t *testing.T) {
+	testtier.Long(t)
 	h := newHeap()
 	models := func(names ...string) (list []Value) {
 		for _, name := range names {

@@ -16,6 +16,7 @@ import (
 // TestCases runs each directory of testdata. The first line of its module gives the exit code,
 // and the file command gives the command unless it is mc check.
 func TestCases(t *testing.T) {
+	testtier.Long(t)
 	t.Setenv("MC_CACHE", "off")
 	expectation, word := regexp.MustCompile(`^\\\* expect: exit (\d+)(?:, (.*\S))?`), regexp.MustCompile(`'[^']*'|\S+`)
 	entries, err := os.ReadDir("testdata")

@@ -158,6 +158,7 @@ func cells(t *testing.T) (list []cell) {
 }
 
 func TestTable(t *testing.T) {
+	testtier.Long(t)
 	const mostShown = 3
 	var (
 		mutex  sync.Mutex
@@ -198,6 +199,7 @@ func TestTable(t *testing.T) {
 
 // TestBallastNeedsTheDisk checks that the states of the modes with ballast do not fit in memory.
 func TestBallastNeedsTheDisk(t *testing.T) {
+	testtier.Long(t)
 	for _, m := range modes() {
 		if m.ballast == "" {
 			continue

@@ -5,6 +5,8 @@ import (
 	"os/exec"
 	"strings"
 	"testing"
+
+	"mc/internal/testtier"
 )
 
 const faultsModule = `---- MODULE Faults ----
@@ -92,6 +94,7 @@ func compareExitCodes(t *testing.T, check func(args []string) (exit int, output 
 }
 
 func TestExitCodes(t *testing.T) {
+	testtier.Long(t)
 	compareExitCodes(t, func(args []string) (int, string) { return invoke(t.Context(), Checker, args...) })
 }
 

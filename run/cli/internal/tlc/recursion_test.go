@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"mc/internal/testtier"
 )
 
 const recursiveModule = `---- MODULE R ----
@@ -66,6 +68,7 @@ func writeRecursive(t *testing.T, fairness, property string) {
 }
 
 func TestRecursiveTemporalOperators(t *testing.T) {
+	testtier.Long(t)
 	t.Chdir(t.TempDir())
 	for _, c := range recursiveCases {
 		for _, property := range []string{c.property, c.expansion} {

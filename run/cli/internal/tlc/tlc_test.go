@@ -12,6 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mc/internal/fileguard"
+	"mc/internal/testtier"
 )
 
 // workspace changes to a copy of testdata, and writes Jobs.cfg with the given sections.
@@ -125,6 +126,7 @@ const (
 )
 
 func TestOptions(t *testing.T) {
+	testtier.Long(t)
 	for _, c := range []struct {
 		sections, args string
 		exit           int
