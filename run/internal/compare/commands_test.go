@@ -111,6 +111,9 @@ func TestLegacyLossAndItsFix(t *testing.T) {
 	t.Chdir(t.TempDir())
 	text := mc(t, "check --mode legacy --crashes 0 -o t.json", verdict.Safety, `(?s)commits record.*truncates.*empty log`, `Fixed by KIP-101`)
 	mc(t, after(text, "To see the fix, run: ")+" --strict", verdict.OK, `under legacy mode, but not under epoch mode`)
+	// A release or a version replaces the mode's truncation rule.
+	mc(t, "replay t.json --as 3.9", verdict.OK, `under legacy mode, but not under (version )?3.9`)
+	mc(t, "replay t.json --as hw-truncation", verdict.OK, `committed-on-leader under (both )?legacy mode`)
 }
 
 func TestResultsAndErrors(t *testing.T) {

@@ -18,25 +18,31 @@ func modeChange(own registry.Entry, f *traces.File, name string) (c *modes.Catal
 		return nil, nil, nil
 	}
 	c, _ = modes.Read(names.ReadBuiltin) // The commands that need the catalog report its errors.
-	if to = c.Mode(name); to == nil || c.Model != own.Name() {
+	if c == nil || c.Model != own.Name() {
 		return nil, nil, nil
 	}
-	return c, c.ModeOf(own, f.Constants), to
+	return c, c.ModeOf(own, f.Constants), c.Mode(name)
 }
 
 // ChangesMode reports whether replaying f under the given name changes only its mode.
 // For a trace that was not recorded in a mode, the name selects a protocol version.
 func ChangesMode(own registry.Entry, f *traces.File, name string) bool {
-	_, from, _ := modeChange(own, f, name)
-	return from != nil
+	_, from, to := modeChange(own, f, name)
+	return from != nil && to != nil
 }
 
 // variantFor returns the model of f under the named mode or protocol version.
 func variantFor(models registry.Models, own registry.Entry, f *traces.File, name string) (registry.Variant, error) {
 	switch c, from, to := modeChange(own, f, name); {
-	case from != nil:
+	case from != nil && to != nil:
 		set, err := to.Apply(own, f.Constants)
 		return registry.Variant{Entry: own, Set: set}, err
+	case from != nil: // The version has its own rules in place of the mode's.
+		set, err := c.Without(from, own, f.Constants)
+		if err != nil {
+			return registry.Variant{}, err
+		}
+		return models.As(own, name, set)
 	case to != nil && to.Version == "":
 		name = c.Version
 	}

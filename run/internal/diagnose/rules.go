@@ -215,7 +215,9 @@ func (r Rules) target(models registry.Models, own registry.Entry, f *traces.File
 // differ, the values of these.
 func (r Rules) names(own registry.Entry, f *traces.File) [2]string {
 	if _, from, to := modeChange(own, f, r.As); from != nil {
-		r.As = to.Name + " mode"
+		if to != nil {
+			r.As = to.Name + " mode"
+		}
 		return [2]string{from.Name + " mode", r.String()}
 	}
 	name, ok := registry.Present(own, f.Constants)

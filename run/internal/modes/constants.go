@@ -96,3 +96,15 @@ func (m *Mode) Apply(e registry.Entry, set map[string]string) (map[string]string
 	}
 	return changed, nil
 }
+
+// Without returns the constants of set, apart from those that make it mode m.
+func (c *Catalog) Without(m *Mode, e registry.Entry, set map[string]string) (map[string]string, error) {
+	constants, err := e.Constants(set)
+	rest, settings := maps.Clone(set), slices.Concat(c.Design, m.Set)
+	for _, constant := range constants {
+		if slices.ContainsFunc(settings, func(s Setting) bool { return s.Name == constant.Display() }) {
+			delete(rest, constant.Name)
+		}
+	}
+	return rest, err
+}
