@@ -58,7 +58,7 @@ func tableWith(t *testing.T, d deletion) string {
 	return string(out)
 }
 
-// docs/what-a-pass-means.md lists the rules whose deletion makes no cell fail.
+// docs/reference/checking.md lists the rules whose deletion makes no cell fail.
 func TestTableSeesDeletedRules(t *testing.T) {
 	var deletions []deletion
 	read := check[[]byte](t)
