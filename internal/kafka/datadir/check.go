@@ -3,6 +3,7 @@ package datadir
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"math"
 	"slices"
 
@@ -24,6 +25,7 @@ type Partition struct {
 	Ended map[int32]int64
 	// Compacted and Tiered give the topic's cleanup.policy and remote.storage.enable.
 	Compacted, Tiered bool
+	Deleted           bool // the logs show the deletion of the topic with TopicID
 }
 
 // Severity orders findings.
@@ -51,8 +53,8 @@ type Finding struct {
 type Result struct {
 	Findings []Finding // worst first
 	Examined []int32   // the brokers whose segments were read
-	// Early reports that a replica was copied before its last records arrived.
-	Early bool
+	// Uneven reports that some records were not compared, because the copies start or end at different offsets.
+	Uneven bool
 	// Compacted reports that compaction prevents a complete comparison.
 	Compacted bool
 	// Remote reports that a replica relies on tiered storage for its oldest records.
@@ -70,8 +72,7 @@ type replica struct {
 	logStart, copied       int64
 	runs                   []run
 	has                    spans // includes what compaction removed
-	assigned               bool
-	current                bool // the copy is not older than the broker's role
+	current                bool  // the copy is not older than the broker's role
 }
 
 type checker struct {
@@ -87,21 +88,35 @@ type checker struct {
 // Check examines and compares the replicas of a partition.
 func (d *Disks) Check(p Partition) Result {
 	c := &checker{Partition: p, complete: len(p.Replicas) > 0}
-	folders := d.folders[key{p.Topic, p.Index}]
-	if i := slices.IndexFunc(folders, func(f *folder) bool { return f.topicID != "" }); i >= 0 && p.TopicID == "" &&
-		slices.ContainsFunc(folders, func(f *folder) bool { return f.topicID != "" && f.topicID != folders[i].topicID }) {
-		return Result{Findings: []Finding{{Severity: Unknown, Broker: kafkalog.Unknown, Last: -1,
-			Text: "has this partition under a different topic ID, and the logs do not show which ID is current"}}}
+	// Without a live topic ID in the logs, all folders must belong to one topic.
+	id := p.TopicID
+	for _, f := range d.folders[key{p.Topic, p.Index}] {
+		if id = cmp.Or(id, f.topicID); (p.TopicID == "" || p.Deleted) && !f.belongsTo(id) {
+			return Result{Findings: []Finding{{Severity: Unknown, Broker: kafkalog.Unknown, Last: -1,
+				Text: "has this partition under a different topic ID, and the logs do not show which ID is current"}}}
+		}
+	}
+	if p.Deleted {
+		return Result{}
 	}
 	c.load(d)
+	c.checkPresence(d)
 	for _, r := range c.replicas {
-		if !r.assigned {
-			continue // The broker deletes the folder when it next runs.
+		if !c.assigned(r.broker) && r.copied > 0 {
+			continue // The metadata log shows the removal, so the broker deletes the folder when it next runs.
 		}
+		first := len(c.Findings)
 		c.checkStart(r)
 		c.checkSegments(r)
 		c.checkEnd(r)
 		c.checkAgreement(r)
+		if len(c.Findings) == first { // Any other fault also lowers the count.
+			c.checkCount(r)
+		}
+		for i := first; i < len(c.Findings) && !c.assigned(r.broker); i++ {
+			c.Findings[i].Severity = Unknown
+			c.Findings[i].Text += ", but a reassignment may have removed its replica"
+		}
 	}
 	c.checkHighWatermark()
 	c.Result.Compacted = c.cleaned > 0
@@ -114,7 +129,7 @@ func (c *checker) load(d *Disks) {
 	var deleted int64 // by DeleteRecords, which applies to all replicas
 	gapped := 0
 	for _, f := range d.folders[k] {
-		if len(f.segments) == 0 || f.topicID != "" && c.TopicID != "" && f.topicID != c.TopicID {
+		if len(f.segments) == 0 || !f.belongsTo(c.TopicID) {
 			continue
 		}
 		r := c.newReplica(f, k)
@@ -143,16 +158,35 @@ func (c *checker) load(d *Disks) {
 		r.has = union(has)
 	}
 	for _, id := range c.Replicas {
-		if slices.Contains(c.Examined, id) {
+		c.complete = c.complete && slices.Contains(c.Examined, id)
+	}
+}
+
+// checkPresence requires segments of each broker that can be elected, and of each
+// directory whose checkpoint shows that its replica had committed records.
+func (c *checker) checkPresence(d *Disks) {
+	k := key{c.Topic, c.Index}
+	var reported []int32
+	for _, name := range slices.Sorted(maps.Keys(d.dirs)) {
+		dir, text := d.dirs[name], ""
+		examined, highWatermark := slices.Contains(c.Examined, dir.broker), dir.offsets[highWatermarkFile][k]
+		// A checkpoint still lists a replica that has just moved to another directory of the broker.
+		excused := examined
+		if f := d.find(k, dir); f != nil {
+			excused = len(f.segments) > 0 || !f.belongsTo(c.TopicID)
+		}
+		switch {
+		case slices.Contains(reported, dir.broker):
+			continue
+		case !examined && c.eligible(dir.broker):
+			text = "can be elected, but its data directories have no segment of this partition"
+		case !excused && highWatermark > 0 && c.assigned(dir.broker):
+			text = fmt.Sprintf("has high watermark %d, but its data directory has no segment of this partition", highWatermark)
+		default:
 			continue
 		}
-		c.complete = false
-		for _, dir := range d.dirs {
-			if dir.broker == id && c.eligible(id) {
-				c.Findings = append(c.Findings, Finding{Severity: Unknown, Broker: id, Last: -1, Text: "can be elected, but its data directories have no segment of this partition"})
-				break
-			}
-		}
+		c.complete, reported = false, append(reported, dir.broker)
+		c.Findings = append(c.Findings, Finding{Severity: Unknown, Broker: dir.broker, Last: -1, File: name, Text: text})
 	}
 }
 
@@ -168,8 +202,7 @@ func (c *checker) newReplica(f *folder, k key) *replica {
 	}
 	highWatermark, checkpointed := f.offsets[highWatermarkFile][k]
 	r := &replica{folder: f, span: span{f.segments[0].base, last.end},
-		highWatermark: highWatermark, cleaned: inLog(cleanerFile), logStart: inLog(logStartFile),
-		assigned: len(c.Replicas) == 0 || f.broker < 0 || slices.Contains(c.Replicas, f.broker) || c.eligible(f.broker)}
+		highWatermark: highWatermark, cleaned: inLog(cleanerFile), logStart: inLog(logStartFile)}
 	c.Partition.Compacted = c.Partition.Compacted || f.offsets[cleanerFile][k] > 0
 	for i, s := range f.segments {
 		if i+1 < len(f.segments) {
@@ -184,13 +217,18 @@ func (c *checker) newReplica(f *folder, k key) *replica {
 	}
 	if f.broker < 0 {
 		c.report(Unknown, r, f.path, span{}, nil, "has a data directory without a readable "+nodeIDFile)
-	} else if c.Examined = append(c.Examined, f.broker); !checkpointed && r.end > 0 && r.assigned {
+	} else if c.Examined = append(c.Examined, f.broker); !checkpointed && r.end > 0 && c.assigned(f.broker) {
 		c.report(Unknown, r, f.name, span{}, nil, "has no "+highWatermarkFile+" that lists this partition")
 	}
 	c.replicas = append(c.replicas, r)
 	c.committed, c.cleaned = max(c.committed, r.highWatermark), max(c.cleaned, r.cleaned)
 	c.start, c.active = max(c.start, r.base), max(c.active, last.base)
 	return r
+}
+
+// assigned reports whether a broker may have a replica.
+func (c *checker) assigned(id int32) bool {
+	return len(c.Replicas) == 0 || id < 0 || slices.Contains(c.Replicas, id) || c.eligible(id)
 }
 
 func (c *checker) eligible(id int32) bool {
@@ -249,7 +287,8 @@ func (c *checker) checkStart(r *replica) {
 // unfinished reports whether the last segment of r ends in an unfinished write,
 // which log recovery removes. Kafka skips recovery after a clean shutdown.
 func (c *checker) unfinished(r *replica) bool {
-	return r.segments[len(r.segments)-1].torn != noTear && (!r.stopped || r.end >= c.committed)
+	torn := r.segments[len(r.segments)-1].torn
+	return torn != noTear && (!r.stopped || r.end >= c.committed && torn != garbled)
 }
 
 // checkSegments looks for damaged batches and gaps between the start and the end of r.
@@ -317,7 +356,7 @@ func (c *checker) checkCleaned(r *replica, s *segment, gap span) {
 	for _, o := range c.replicas {
 		// The keys below o.cleaned are distinct, so each later offset replaces at most one record.
 		both := span{max(r.base, o.base), min(r.end, o.cleaned)}
-		if inGap := o.leastRecords(gap.within(both)); inGap > 0 && max(inGap, o.leastRecords(both)-r.mostRecords(both)) > c.cleaned-o.cleaned {
+		if inGap := o.leastRecords(gap.within(both), run.all); inGap > 0 && max(inGap, o.leastRecords(both, run.all)-r.mostRecords(both)) > c.cleaned-o.cleaned {
 			c.report(Unknown, r, s.file, gap, []int32{o.broker}, fmt.Sprintf("has no record at %v, although compaction kept some on another replica", gap))
 			return
 		}
@@ -327,14 +366,33 @@ func (c *checker) checkCleaned(r *replica, s *segment, gap span) {
 	}
 }
 
+// checkCount looks for lost records inside compacted segments, because the cleaner merges the
+// segments around a missing one. Expired tombstones often leave gaps there, so they do not count.
+func (c *checker) checkCount(r *replica) {
+	var batches []span
+	for _, x := range r.runs {
+		batches = append(batches, x.span)
+	}
+	cleaned := span{r.base, min(r.end, c.cleaned)}
+	_, gaps := union(batches).split(cleaned)
+	for _, s := range append(gaps, cleaned) {
+		for _, o := range c.replicas {
+			if s := s.within(span{o.base, o.cleaned}); o.leastRecords(s, run.lasting)-r.mostRecords(s) > c.cleaned-o.cleaned {
+				c.report(Unknown, r, r.path, s, []int32{o.broker}, fmt.Sprintf("has fewer records at %v than compaction kept on another replica", s))
+				return
+			}
+		}
+	}
+}
+
 // leastRecords returns a lower bound on the number of records that r has in s.
-func (r *replica) leastRecords(s span) (n int64) {
+func (r *replica) leastRecords(s span, count func(run) int64) (n int64) {
 	for _, x := range r.runsFrom(s.base) {
 		both := x.within(s)
 		if both.empty() {
 			break
 		}
-		n += max(0, x.records-(both.base-x.base)-(x.end-both.end))
+		n += max(0, count(x)-(both.base-x.base)-(x.end-both.end))
 	}
 	return n
 }
@@ -371,7 +429,7 @@ func (c *checker) checkEnd(r *replica) {
 		case r.current && (down || eligible && ended > 0 && ended <= r.copied):
 			certain = max(certain, o.highWatermark)
 		case r.current && r.copiedBefore(o) && r.copied >= c.Since[c.Leader] && !torn:
-			c.Early = true
+			c.Uneven = true
 		default:
 			possible = max(possible, o.highWatermark)
 		}
@@ -415,21 +473,24 @@ func (c *checker) checkAgreement(r *replica) {
 		if o == r {
 			continue
 		}
-		different, relabeled, common := compare(r.runs, o.runs, c.cleaned)
+		different, relabeled, common, skipped := compare(r.runs, o.runs, c.cleaned)
+		c.Uneven = c.Uneven || skipped
 		for n, s := range slices.Concat(different, relabeled) {
 			committed := s.within(span{0, o.highWatermark})
 			severity, subject := AtRisk, "records"
 			if n >= len(different) {
 				subject = "leader epoch"
 			}
-			switch early := !r.current || !r.stopped && r.copiedBefore(o); {
+			switch {
 			case c.Partition.Compacted && s.base < c.active && r.epochAt(s.base) == o.epochAt(s.base):
 				severity = Unknown // The cleaner may be rewriting the batches.
 			case !committed.empty() && c.leads(r) && n < len(different):
 				severity, s = Lost, committed
 			case s.base < common: // No truncation repairs the difference.
-			case committed.empty() || s.base >= r.highWatermark && (early || !c.eligible(r.broker)):
+			case committed.empty() || s.base >= r.highWatermark && !c.eligible(r.broker):
 				continue
+			case s.base >= r.highWatermark && (!r.current || !r.stopped && r.copiedBefore(o)):
+				severity = Unknown // r may have truncated the records after the copy.
 			}
 			same := func(f Finding) bool { return f.Severity == severity && f.First == s.base && f.Last == s.end-1 }
 			if i := slices.IndexFunc(c.Findings[first:], same); i >= 0 {

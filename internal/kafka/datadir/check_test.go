@@ -55,6 +55,9 @@ func (c cluster) set(dirs, file string, offset int64) {
 	c.write(dirs, file, fmt.Appendf(nil, "0\n1\nt 0 %d\n", offset))
 }
 
+// empty removes the segments of a healthy replica.
+func (c cluster) empty(dirs string) { c.put(dirs, 0); c.put(dirs, 10); c.put(dirs, 20) }
+
 func (c cluster) stop(dirs string) { c.write(dirs, shutdownFile, []byte{}) }
 
 func (c cluster) check(t interface{ Fatal(...any) }, p Partition) string {
@@ -99,6 +102,11 @@ func TestCheck(t *testing.T) {
 		{"gap everywhere", "lost b1 10-19 []; lost b2 10-19 []; lost b3 10-19 []", func(c cluster, p P) { c.put("123", 10); p.Leader = -1 }},
 		{"gap in a removed replica", "", func(c cluster, p P) { c.put("3", 10); p.Replicas, p.ISR = []int32{1, 2}, []int32{1, 2} }},
 		{"gap in an ISR member that an older assignment lacks", "risk b3 10-19 [1 2]", func(c cluster, p P) { c.put("3", 10); p.Replicas = []int32{1, 2} }},
+		{"gap in a replica that an undated assignment lacks", "unknown b3 10-19 [1 2]", func(c cluster, p P) {
+			c.put("3", 10)
+			c.write("123", "time", nil)
+			p.Replicas, p.ISR = []int32{1, 2}, []int32{1, 2}
+		}},
 		{"emptied segment", "risk b2 10-19 [1 3]", func(c cluster, _ P) { c["2/t-0/"+name(10)] = nil }},
 		{"wrong CRC", "risk b2 11-11 [1 3]", func(c cluster, _ P) { c.put("2", 10, flipped) }},
 		{"truncated older segment", "risk b2 11-19 [1 3]", func(c cluster, _ P) { c.put("2", 10, flipped[:100]) }},
@@ -135,6 +143,11 @@ func TestCheck(t *testing.T) {
 			c.put("2", 20, patched(batches(20, 30, 1), 695, 0))
 			c.stop("2")
 			p.ISR = []int32{1, 3}
+		}},
+		{"wrong CRC above the high watermark after a clean stop", "risk b2", func(c cluster, _ P) {
+			c.put("123", 30, batches(30, 31, 1))
+			c.put("2", 30, patched(batches(30, 31, 1), 65, 0))
+			c.stop("2")
 		}},
 		{"wrong length after a clean stop", "risk b2 21-29 [1 3]", func(c cluster, p P) {
 			c.put("2", 20, patched(batches(20, 30, 1), 79, 1))
@@ -190,6 +203,11 @@ func TestCheck(t *testing.T) {
 			c.put("13", 20, short, batch(25, 30, 2, "new"))
 			c.set("2", highWatermarkFile, 25)
 		}},
+		{"earlier copy of a divergent ISR member", "unknown b2 25-29 [1 3]", func(c cluster, _ P) {
+			c.put("13", 20, short, batch(25, 30, 2, "new"))
+			c.set("2", highWatermarkFile, 25)
+			c["2/time"] = []byte{90}
+		}},
 		{"other records in the same epoch", "lost b1 25-29 [2]; risk b2 25-29 [1 3]; risk b3 25-29 [2]", func(c cluster, _ P) { c.put("2", 20, short, batch(25, 30, 1, "other")) }},
 		{"other tail in the same epoch", "risk b1 30-30 [2]; risk b2 30-30 [1]", func(c cluster, _ P) {
 			c.put("1", 30, batch(30, 31, 1, "one"))
@@ -216,7 +234,7 @@ func TestCheck(t *testing.T) {
 		{"cleaner checkpoint beyond the log", "unknown b2 10-19 [1 3]", func(c cluster, _ P) { c.put("2", 10); c.set("2", cleanerFile, 500) }},
 		{"removed oldest segment", "unknown b2 0-9 [1 3]", func(c cluster, _ P) { c.put("2", 0) }},
 		{"gap before a rebuilt epoch cache", "risk b2 10-19 [1 3]", func(c cluster, _ P) { c.put("2", 10); c["2/t-0/"+epochFile] = []byte("0\n1\n1 25\n") }},
-		{"compaction", "", func(c cluster, _ P) { c.put("1", 0, batch(19, 20, 1, "")); c.put("1", 10); c.set("1", cleanerFile, 20) }},
+		{"compaction", "", func(c cluster, _ P) { c.put("1", 0, batches(19, 20, 1)); c.put("1", 10); c.set("1", cleanerFile, 20) }},
 		{"compaction in progress", "unknown b1 0-7 [2 3]", func(c cluster, p P) { c.put("1", 0, batches(8, 10, 1)); p.Compacted = true }},
 		{"removed compacted segment", "unknown b2 10-19 [1]", func(c cluster, _ P) { c.put("2", 10); c.set("123", cleanerFile, 20) }},
 		{"compaction without its checkpoint", "unknown b1 0-7 [2 3]", func(c cluster, _ P) { c.put("1", 0, batches(8, 10, 1)); c.write("1", cleanerFile, nil) }},
@@ -244,9 +262,45 @@ func TestCheck(t *testing.T) {
 			c.put("2", 20, batches(20, 5000, 1))
 			c.set("123", cleanerFile, 30)
 		}},
+		{"removed segment that the cleaner has merged since", "unknown b2 5-14 [1]", func(c cluster, _ P) {
+			c.put("2", 0, batches(0, 5, 1), batches(15, 20, 1))
+			c.put("2", 10)
+			c.set("123", cleanerFile, 20)
+		}},
+		{"tombstone that has expired on one replica", "", func(c cluster, _ P) {
+			c.put("13", 0, batches(0, 5, 1), rewritten(batches(5, 6, 1), 0x40, 1), batches(6, 10, 1))
+			c.put("2", 0, batches(0, 5, 1), batches(6, 10, 1))
+			c.set("123", cleanerFile, 20)
+		}},
+		{"other records after compaction", "unknown b1 19-19 [2]; unknown b2 19-19 [1 3]; unknown b3 19-19 [2]", func(c cluster, _ P) {
+			c.put("2", 10, batches(10, 19, 1), batch(19, 20, 1, "other"))
+			c.set("123", cleanerFile, 20)
+		}},
+		{"batch that each cleaner has rewritten", "", func(c cluster, _ P) {
+			c.put("13", 0, rewritten(batch(0, 10, 1, "one"), 0, 4))
+			c.put("2", 0, rewritten(batch(0, 10, 1, "other"), 0, 4))
+			c.put("13", 10, batch(10, 20, 1, "tombstone"))
+			c.put("2", 10, rewritten(batch(10, 20, 1, "tombstone"), 0x40, 10))
+			c.set("123", cleanerFile, 20)
+		}},
 		{"wrong CRC after compaction", "risk b2 11-11 [1 3]", func(c cluster, _ P) { c.put("2", 10, flipped); c.set("123", cleanerFile, 20) }},
 
 		{"missing replica", "unknown b2", func(c cluster, _ P) { c.put("2", 0); c.put("2", 10); c.put("2", 20) }},
+		{"missing ISR member that an older assignment lacks", "unknown b2", func(c cluster, p P) { c.empty("2"); p.Replicas = []int32{1, 3} }},
+		{"no segment outside the ISR", "unknown b2", func(c cluster, p P) { c.empty("2"); p.ISR = []int32{1, 3} }},
+		{"no segment and no broker id", "unknown b-2", func(c cluster, _ P) { c.empty("2"); c.write("2", nodeIDFile, nil) }},
+		{"no segment and no records", "", func(c cluster, p P) { c.empty("2"); c.set("2", highWatermarkFile, 0); p.ISR = []int32{1, 3} }},
+		{"no segment in a removed replica", "", func(c cluster, p P) { c.empty("3"); p.Replicas, p.ISR = []int32{1, 2}, []int32{1, 2} }},
+		{"replica that moved to another directory", "", func(c cluster, _ P) { c["4/"+nodeIDFile] = c["2/"+nodeIDFile]; c.set("4", highWatermarkFile, 20) }},
+		{"second folder without a segment", "unknown b2", func(c cluster, _ P) {
+			c["4/"+nodeIDFile], c["4/t-0/"+epochFile] = c["2/"+nodeIDFile], c["2/t-0/"+epochFile]
+			c.set("4", highWatermarkFile, 40)
+		}},
+		{"gap in a deleted topic", "", func(c cluster, p P) { c.put("2", 10); p.TopicID, p.Deleted = "AgKreX97TUi89FkbmolNGA", true }},
+		{"successor of a deleted topic", "unknown b-2", func(c cluster, p P) {
+			c.write("123", "t-0/"+topicIDFile, []byte("topic_id: LgKreX97TUi89FkbmolNGA"))
+			p.TopicID, p.Deleted = "AgKreX97TUi89FkbmolNGA", true
+		}},
 		{"earlier topic", "unknown b2", func(c cluster, p P) {
 			c["2/t-0/"+topicIDFile], p.TopicID = []byte("topic_id: LgKreX97TUi89FkbmolNGA"), "AgKreX97TUi89FkbmolNGA"
 		}},
@@ -311,9 +365,39 @@ func TestComparisonOfLongLogs(t *testing.T) {
 				}
 			}
 		}
-		got, relabeled, _ := compare(runs[0], runs[1], 0)
-		if _, missed := got.split(want); missed != nil || relabeled != nil || want.empty() != (got == nil) || got != nil && got[0].end-got[0].base > 600 {
+		got, relabeled, _, skipped := compare(runs[0], runs[1], rapid.SampledFrom([]int64{0, 1 << 30}).Draw(t, "cleaner checkpoint"))
+		if _, missed := got.split(want); missed != nil || skipped || relabeled != nil || want.empty() != (got == nil) || got != nil && got[0].end-got[0].base > 600 {
 			t.Fatalf("got %v and %v, want %v", got, relabeled, want)
 		}
 	})
+}
+
+func runsOf(t *testing.T, data ...[]byte) []run {
+	var s segment
+	if err := s.read(bytes.NewReader(slices.Concat(data...))); err != nil {
+		t.Fatal(err)
+	}
+	return s.runs
+}
+
+// One cleaner has removed a batch from every run, so that no two sums are comparable.
+func TestComparisonAfterUnequalCompaction(t *testing.T) {
+	for payload, want := range map[string]bool{"some data": false, "other": true} {
+		var thinned []byte
+		for o := int64(0); o < 1000; o++ {
+			if o%8 != 3 {
+				thinned = append(thinned, batch(o, o+1, 1, payload)...)
+			}
+		}
+		if got, _, _, _ := compare(runsOf(t, batches(0, 1000, 1)), runsOf(t, thinned), 1000); (got != nil) != want {
+			t.Errorf("%s: got the differences %v", payload, got)
+		}
+	}
+}
+
+func TestSkippedComparisonIsReported(t *testing.T) {
+	diverged := runsOf(t, batches(0, 999, 1), batch(999, 1000, 1, "other"))
+	if got, _, _, skipped := compare(runsOf(t, batches(0, 1001, 1)), diverged, 0); got == nil && !skipped {
+		t.Error("compare reported neither the difference nor that it skipped the last run")
+	}
 }

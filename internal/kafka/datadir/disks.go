@@ -107,15 +107,26 @@ func (d *Disks) folderOf(name string) *folder {
 	dir := d.directory(path.Dir(parent))
 	topic, index, _ := kafkalog.SplitPartition(path.Base(parent))
 	k := key{topic, index}
+	f := d.find(k, dir)
+	if f == nil {
+		f = &folder{directory: dir, path: parent, epochStart: -1}
+		d.folders[k] = append(d.folders[k], f)
+	}
+	return f
+}
+
+// find returns the folder of a partition in a directory, or nil.
+func (d *Disks) find(k key, dir *directory) *folder {
 	for _, f := range d.folders[k] {
 		if f.directory == dir {
 			return f
 		}
 	}
-	f := &folder{directory: dir, path: parent, epochStart: -1}
-	d.folders[k] = append(d.folders[k], f)
-	return f
+	return nil
 }
+
+// belongsTo reports whether f may belong to the topic with that ID, which may be empty.
+func (f *folder) belongsTo(id string) bool { return f.topicID == "" || id == "" || f.topicID == id }
 
 // AddSegment reads a file for which IsSegment returns a topic. It returns only
 // the errors of r; Check reports the faults of the content.

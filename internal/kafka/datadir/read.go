@@ -26,6 +26,7 @@ const (
 
 const (
 	controlBit   = 0x20
+	horizonBit   = 0x40 // the cleaner has set a delete horizon
 	maxBatchSize = 1 << 30
 	bufferSize   = 64 << 10
 )
@@ -44,12 +45,38 @@ var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 // run summarizes consecutive intact batches of one leader epoch.
 type run struct {
 	span
-	last    int64  // the base offset of the last batch
-	records int64  // without transaction markers
-	sum     uint64 // of the batches' hashes, so that the sums of runs can be added
-	epoch   int32
-	sparse  bool // the run contains gaps
+	last     int64  // the base offset of the last batch
+	records  int64  // without transaction markers
+	expiring int64  // the records in batches with a delete horizon, which may be tombstones
+	sum      uint64 // of the batches' hashes, so that the sums of runs can be added
+	epoch    int32
+	sparse   bool // the run contains gaps
+	// The digests of all batches, and of the last one, omit the batches that the cleaner has rewritten.
+	originals, lastOriginal digest
 }
+
+func (r run) all() int64     { return r.records }
+func (r run) lasting() int64 { return r.records - r.expiring }
+
+// digest summarizes a set of batches by sums of hashes.
+type digest struct{ offsets, content uint64 }
+
+// original returns the digest of a batch, or zero if the cleaner has rewritten it.
+// The cleaner copies a batch byte for byte, unless it removes a record or sets a delete horizon.
+func original(header []byte, base int64, sum uint64) digest {
+	count := binary.BigEndian.Uint32(header[countAt:])
+	if count != binary.BigEndian.Uint32(header[lastDeltaAt:])+1 || hasHorizon(header) {
+		return digest{}
+	}
+	// A linear hash would give the offsets 1 and 4 the same sum as 2 and 3.
+	x := (uint64(base) + uint64(count)<<40) * 0x9e3779b97f4a7c15
+	return digest{(x ^ x>>32) * x, sum}
+}
+
+func (d digest) plus(o digest) digest { return digest{d.offsets + o.offsets, d.content + o.content} }
+
+// contradicts reports whether two sets have batches at the same offsets, but different content.
+func (d digest) contradicts(o digest) bool { return d.offsets == o.offsets && d.content != o.content }
 
 // tear is a fault that an unfinished write can leave at the end of a file.
 type tear int
@@ -151,7 +178,11 @@ func (s *segment) read(r io.Reader) error {
 		}
 		base, epoch := int64(binary.BigEndian.Uint64(h)), int32(binary.BigEndian.Uint32(h[epochAt:]))
 		last, want := int64(binary.BigEndian.Uint32(h[lastDeltaAt:])), binary.BigEndian.Uint32(h[crcAt:])
-		count := records(h)
+		count, kept := records(h), original(h, base, hash(base, want))
+		var expiring int64
+		if hasHorizon(h) {
+			expiring = count
+		}
 
 		var crc uint32
 		if have > 0 {
@@ -172,7 +203,7 @@ func (s *segment) read(r io.Reader) error {
 		case base < s.end || base-s.base > math.MaxInt32-last: // Kafka's indexes hold 32-bit relative offsets.
 			s.fail(position, noTear, "has the base offset %d, which is out of order", base)
 		default:
-			s.add(position, run{span: span{base, base + last + 1}, last: base, records: count, epoch: epoch, sum: hash(base, crc)})
+			s.add(position, run{span: span{base, base + last + 1}, last: base, records: count, expiring: expiring, epoch: epoch, sum: hash(base, crc), originals: kept, lastOriginal: kept})
 		}
 	}
 	if err == nil || err == io.EOF {
@@ -194,11 +225,14 @@ func (s *segment) readOrdinary(b []byte) (n int) {
 	for len(b) >= headerSize {
 		size := int64(binary.BigEndian.Uint32(b[lengthAt:])) + epochAt
 		end, crc := r.end+int64(binary.BigEndian.Uint32(b[lastDeltaAt:]))+1, binary.BigEndian.Uint32(b[crcAt:])
-		if size < headerSize || size > int64(len(b)) || b[magicAt] != 2 || end >= limit || int64(binary.BigEndian.Uint64(b)) != r.end ||
+		if size < headerSize || size > int64(len(b)) || b[magicAt] != 2 || hasHorizon(b) || end >= limit || int64(binary.BigEndian.Uint64(b)) != r.end ||
 			int32(binary.BigEndian.Uint32(b[epochAt:])) != r.epoch || crc32.Update(0, castagnoli, b[attributesAt:size]) != crc {
 			break
 		}
-		r.sum, r.records, r.last, r.end = r.sum+hash(r.end, crc), r.records+records(b), r.end, end
+		sum := hash(r.end, crc)
+		kept := original(b, r.end, sum)
+		r.originals, r.lastOriginal = r.originals.plus(kept), kept
+		r.sum, r.records, r.last, r.end = r.sum+sum, r.records+records(b), r.end, end
 		b, n = b[size:], n+int(size)
 	}
 	s.end = r.end
@@ -212,6 +246,8 @@ func records(header []byte) int64 {
 	}
 	return int64(binary.BigEndian.Uint32(header[countAt:]))
 }
+
+func hasHorizon(header []byte) bool { return header[attributesAt+1]&horizonBit != 0 }
 
 func hash(base int64, crc uint32) uint64 { return (uint64(crc) + 1) * uint64(2*base+1) }
 
@@ -263,7 +299,8 @@ func (s *segment) extend(r run, acrossGap bool) {
 		gap := last.end < r.base
 		if last.epoch == r.epoch && last.base>>s.stride == last.end>>s.stride && (!gap || acrossGap) {
 			last.last, last.end, last.sparse = r.last, r.end, last.sparse || r.sparse || gap
-			last.records, last.sum = last.records+r.records, last.sum+r.sum
+			last.records, last.expiring, last.sum = last.records+r.records, last.expiring+r.expiring, last.sum+r.sum
+			last.originals, last.lastOriginal = last.originals.plus(r.originals), r.lastOriginal
 			return
 		}
 	}

@@ -38,6 +38,13 @@ func batches(base, end int64, epoch int32) (b []byte) {
 	return b
 }
 
+// rewritten returns a batch with the attributes and the record count that the cleaner gave it.
+func rewritten(b []byte, attributes, count byte) []byte {
+	b = patched(patched(b, 22, attributes), 60, count)
+	binary.BigEndian.PutUint32(b[17:], crc32.Checksum(b[21:], castagnoli))
+	return b
+}
+
 func patched(b []byte, at int, with ...byte) []byte {
 	b = slices.Clone(b)
 	copy(b[at:], with)

@@ -138,9 +138,7 @@ func (r *Report) checkDisks(p *Partition, histories [][]*Event) (lost bool) {
 		}
 	}
 	state := r.finalState(p, latest)
-	if r.in.deletedTopics[state.TopicID] != nil {
-		return false
-	}
+	state.Deleted = r.in.deletedTopics[state.TopicID] != nil
 	p.disks = r.in.disks.Check(state)
 	for _, f := range p.disks.Findings {
 		f.Holders = slices.DeleteFunc(f.Holders, func(id int32) bool { return id < 0 })
@@ -200,15 +198,15 @@ func (r *Report) describeDisks() {
 	}
 	r.Caveats = append(r.Caveats, assumption)
 	var absent []int32
-	early, compacted, remote := 0, 0, 0
+	uneven, compacted, remote := 0, 0, 0
 	for _, p := range r.Partitions {
 		for _, id := range p.Replicas {
 			if !slices.Contains(p.disks.Examined, id) && !slices.Contains(absent, id) {
 				absent = append(absent, id)
 			}
 		}
-		if p.disks.Early {
-			early++
+		if p.disks.Uneven {
+			uneven++
 		}
 		if p.disks.Compacted {
 			compacted++
@@ -221,8 +219,8 @@ func (r *Report) describeDisks() {
 	if slices.Sort(absent); absent != nil {
 		r.Caveats = append(r.Caveats, fmt.Sprintf("Some replicas were not examined, because the input lacks their segments on %s.", brokerList(absent)))
 	}
-	if early > 0 {
-		r.Caveats = append(r.Caveats, fmt.Sprintf("In %s, the latest records were not compared, because the disks were copied at different times.", wording.Count(early, "partition")))
+	if uneven > 0 {
+		r.Caveats = append(r.Caveats, fmt.Sprintf("In %s, the oldest or latest records were not compared, because the copies of the replicas start or end at different offsets.", wording.Count(uneven, "partition")))
 	}
 	if compacted > 0 {
 		r.Caveats = append(r.Caveats, fmt.Sprintf("In %s, compaction has removed records. mc does not read keys, so it can mistake a lost record for a compacted one.", wording.Count(compacted, "partition")))
