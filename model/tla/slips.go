@@ -76,11 +76,11 @@ func processSets(e *ir.Expr) (sets []*ir.Expr) {
 			}
 			return true
 		})
-		if set == nil || set.Level != ir.ConstantLevel {
+		if set == nil {
 			return nil
 		}
 		if guard.Op == ir.Eq {
-			set = &ir.Expr{Op: ir.SetEnum, Span: set.Span, Args: []*ir.Expr{set}}
+			set = &ir.Expr{Op: ir.SetEnum, Level: set.Level, Span: set.Span, Args: []*ir.Expr{set}}
 		}
 		sets = append(sets, set)
 	}
@@ -95,25 +95,65 @@ func isNamed(d *ir.Def, name string) bool {
 // sharedIdentifier returns a warning if a set of processes overlaps one of the earlier sets.
 func (s *Spec) sharedIdentifier(m *eval.Machine, earlier []*ir.Expr, set *ir.Expr) (ir.Warning, bool) {
 	for _, other := range earlier {
-		shared, ok := s.constantValue(m, &ir.Expr{Op: ir.Intersect, Span: set.Span, Args: []*ir.Expr{set, other}})
-		if !ok {
-			continue
-		}
-		if text := m.Heap().Show(shared, 80); text != "{}" {
+		both := &ir.Expr{Op: ir.Intersect, Level: max(set.Level, other.Level), Span: set.Span, Args: []*ir.Expr{set, other}}
+		switch shared, ok := s.nonemptyValue(m, both); {
+		case shared != "":
 			return ir.Warning{Span: set.Span, Message: fmt.Sprintf("this process and the one at %s share the identifiers %s, with which only the earlier process runs; give each process its own identifiers",
-				location(other.Span), text)}, true
+				location(other.Span), shared)}, true
+		case !ok && both.Level != ir.ConstantLevel:
+			return ir.Warning{Span: set.Span, Message: fmt.Sprintf("mc could not compare the identifiers of this process and the one at %s in all initial states, and only one process runs with a shared identifier; use constants as identifiers",
+				location(other.Span))}, true
 		}
 	}
 	return ir.Warning{}, false
 }
 
-// constantValue evaluates a constant expression, unless it has effects. The search reports any error that matters.
-func (s *Spec) constantValue(m *eval.Machine, e *ir.Expr) (value.Value, bool) {
+// maxInitialStates limits the states in which nonemptyValue evaluates a set.
+const maxInitialStates = 10_000
+
+// nonemptyValue returns the text of a set in the first initial state in which it is not empty.
+// If there is none, ok reports whether it evaluated the set in all initial states.
+func (s *Spec) nonemptyValue(m *eval.Machine, set *ir.Expr) (text string, ok bool) {
+	code := s.pureFormula(set)
+	if code == nil {
+		return "", false
+	}
+	count := 0
+	isEmpty := func(state eval.State) bool {
+		v, err := m.Value(code, state, nil)
+		count++
+		if ok = err == nil && count <= maxInitialStates; ok && m.Heap().Show(v, 80) != "{}" {
+			text = m.Heap().Show(v, 80)
+		}
+		return ok && text == ""
+	}
+	if set.Level == ir.ConstantLevel {
+		isEmpty(nil)
+	} else if effects, _ := effectsOf(s.program.Behavior()[0]); effects == 0 {
+		ok = true
+		if err := s.program.NewMachine().Init(isEmpty); err != nil {
+			return "", false
+		}
+	}
+	return text, ok
+}
+
+// pureFormula compiles an expression. It returns nil if that fails, or if the expression has effects.
+func (s *Spec) pureFormula(e *ir.Expr) *eval.Formula {
 	code, err := s.program.Formula(e)
 	if err != nil {
-		return value.None, false
+		return nil
 	}
 	if effects, _ := effectsOf(code); effects != 0 {
+		return nil
+	}
+	return code
+}
+
+// constantValue evaluates a constant expression, unless it has effects. The search reports any error that matters.
+func (s *Spec) constantValue(m *eval.Machine, e *ir.Expr) (value.Value, bool) {
+	code := s.pureFormula(e)
+	if code == nil {
 		return value.None, false
 	}
 	v, err := m.Value(code, nil, nil)

@@ -38,6 +38,7 @@ Both(A, B) == A /\ B
 With(Op(_)) == Op(1)
 RECURSIVE SetAfter(_)
 SetAfter(n) == IF n = 0 THEN x' = 1 ELSE SetAfter(n - 1)
+Pick == x' \in {1, 2}
 SetIf(c) == IF c THEN x' = 1 ELSE y' = 1
 Next == `
 	for next, want := range map[string]string{
@@ -54,6 +55,12 @@ Next == `
 		`SetIf(~Flag) /\ UNCHANGED x`:                                      "x",
 		`(IF y = 0 THEN UNCHANGED vars ELSE y' = 0) /\ x' = 1`:             "x",
 		`UNCHANGED vars /\ x' \in {1, 2}`:                                  "x",
+		`UNCHANGED vars /\ Pick`:                                           "x",
+		`Keep(x) /\ y' = 1 /\ Pick`:                                        "x",
+		`y' = 1 /\ UNCHANGED x /\ \E n \in 0..1 : x' \in {n}`:              "x",
+		`UNCHANGED x /\ y' = 1 /\ x' \subseteq {1}`:                        "x",
+		`((x' = 1 /\ y' = 1) \/ Keep(vars)) /\ Pick`:                       "",
+		`LET A == y' = 1 /\ UNCHANGED x IN A /\ Pick`:                      "",
 		`SetAfter(2) /\ UNCHANGED vars`:                                    "x",
 		`(x' = 1 \/ x' = x) /\ (y' = 1 \/ UNCHANGED vars)`:                 "x",
 		`(x' = 1 \/ UNCHANGED x) /\ (y' = 1 \/ UNCHANGED vars)`:            "x",
@@ -87,10 +94,14 @@ func TestSharedProcessIdentifiers(t *testing.T) {
 		{`\in A`, `= 0`, `\in {n + 1 : n \in A}`, "{2}"},
 		{`\in {"a"} \X A`, `\in {"b"} \X A`, `= <<"b", 1>>`, `{<<"b", 1>>}`},
 		{`\in A \cup {2}`, `\in 3..4`, `= 0`, ""},
+		{`\in 1..v`, `= 3`, `= 0`, "{3}"},
+		{`= v`, `= 7`, `= 7`, "{7}"},
+		{`\in 1..v`, `= v + 1`, `= 0`, ""},
 		{`\in {}`, `\in {}`, `= 0`, ""},
 	} {
 		spec := loadSlip(t, `CONSTANT A
 (* --algorithm M
+variable v \in 2..3;
 process p `+c.first+` begin P: skip; end process;
 process q `+c.second+` begin Q: skip; end process;
 process r `+c.third+` begin R: skip; end process;
@@ -98,6 +109,19 @@ end algorithm; *)`, "CONSTANT A = {1, 2} SPECIFICATION Spec")
 		got := spec.resolved.Sources[0].TranslationWarnings
 		if c.want == "" && len(got) > 0 || c.want != "" && (len(got) != 1 || !strings.Contains(got[0].Message, "identifiers "+c.want+",")) {
 			t.Errorf("%+v: got the warnings %v", c, got)
+		}
+	}
+}
+
+func TestIdentifiersThatCannotBeCompared(t *testing.T) {
+	for _, values := range []string{"1..20000", "Nat"} {
+		spec := loadSlip(t, `(* --algorithm M
+variable v \in `+values+`;
+process p = v begin P: skip; end process;
+process q = -1 begin Q: skip; end process;
+end algorithm; *)`, "SPECIFICATION Spec")
+		if got := spec.resolved.Sources[0].TranslationWarnings; len(got) != 1 || !strings.Contains(got[0].Message, "could not compare") {
+			t.Errorf("%s: got the warnings %v", values, got)
 		}
 	}
 }

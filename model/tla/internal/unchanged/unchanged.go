@@ -158,7 +158,7 @@ func (a *analysis) action(e *ir.Expr, scope *binding) *summary {
 		a.keep(s.kept, e.Args[0], scope, e.Span)
 		s.valued.addConjunct(s.kept)
 	case ir.Eq, ir.In, ir.SubsetEq:
-		if left, inner := a.expand(e.Args[0], scope); left.Op == ir.Prime {
+		if left, inner := a.expand(e.Args[0], scope); left.Op == ir.Prime && (e.Op == ir.Eq || !a.isType(e.Args[1], scope)) {
 			if v := a.variable(left.Args[0], inner); v != nil {
 				if s.valued[v] = (use{at: e.Span, always: true, choice: e.Op != ir.Eq}); v != a.variable(e.Args[1], scope) {
 					s.assigned[v] = s.valued[v]
@@ -175,6 +175,12 @@ func (a *analysis) variable(e *ir.Expr, scope *binding) *ir.Variable {
 		return e.Var
 	}
 	return nil
+}
+
+// isType reports whether e is a standard infinite set. Membership in it is a test, and cannot assign a variable.
+func (a *analysis) isType(e *ir.Expr, scope *binding) bool {
+	e, _ = a.expand(e, scope)
+	return e.Op == ir.Strings || e.Op == ir.Builtin && slices.Contains([]string{"Naturals!Nat", "Integers!Int", "Sequences!Seq"}, e.Text)
 }
 
 // keep adds the variables of the operand of UNCHANGED.
@@ -282,8 +288,11 @@ func (a *analysis) conjunction(conjuncts []*ir.Expr, scope *binding) *summary {
 			assigned := next.assigned[v]
 			kept, isKept := s.kept[v]
 			_, isAssigned := s.assigned[v]
-			if assigned.choice { // A choice counts only if it is written beside the UNCHANGED.
-				isKept = conjunct.Op == ir.In && slices.ContainsFunc(conjuncts, func(e *ir.Expr) bool { return e.Span == kept.at })
+			if assigned.choice && isKept { // A choice counts only if the UNCHANGED is itself one of the conjuncts.
+				isKept = slices.ContainsFunc(conjuncts, func(e *ir.Expr) bool {
+					e, _ = a.expand(e, scope)
+					return e.Span == kept.at
+				})
 			}
 			if isKept && (kept.always || assigned.always && !isAssigned) {
 				a.report(Conflict{v, assigned.at, kept.at})
