@@ -61,16 +61,20 @@ func (r run) lasting() int64 { return r.records - r.expiring }
 // digest summarizes a set of batches by sums of hashes.
 type digest struct{ offsets, content uint64 }
 
-// original returns the digest of a batch, or zero if the cleaner has rewritten it.
-// The cleaner copies a batch byte for byte, unless it removes a record or sets a delete horizon.
-func original(header []byte, base int64, sum uint64) digest {
-	count := binary.BigEndian.Uint32(header[countAt:])
-	if count != binary.BigEndian.Uint32(header[lastDeltaAt:])+1 || hasHorizon(header) {
-		return digest{}
-	}
+// newDigest returns the digest of consecutive batches. It equals the sum of their own digests.
+func newDigest(s span, sum uint64) digest {
 	// A linear hash would give the offsets 1 and 4 the same sum as 2 and 3.
-	x := (uint64(base) + uint64(count)<<40) * 0x9e3779b97f4a7c15
-	return digest{(x ^ x>>32) * x, sum}
+	mix := func(offset int64) uint64 {
+		x := uint64(offset) * 0x9e3779b97f4a7c15
+		return (x ^ x>>32) * x
+	}
+	return digest{mix(s.end) - mix(s.base), sum}
+}
+
+// isOriginal reports whether a batch is as its leader wrote it. The cleaner copies a
+// batch byte for byte, unless it removes a record or sets a delete horizon.
+func isOriginal(header []byte) bool {
+	return binary.BigEndian.Uint32(header[countAt:]) == binary.BigEndian.Uint32(header[lastDeltaAt:])+1 && !hasHorizon(header)
 }
 
 func (d digest) plus(o digest) digest { return digest{d.offsets + o.offsets, d.content + o.content} }
@@ -178,10 +182,12 @@ func (s *segment) read(r io.Reader) error {
 		}
 		base, epoch := int64(binary.BigEndian.Uint64(h)), int32(binary.BigEndian.Uint32(h[epochAt:]))
 		last, want := int64(binary.BigEndian.Uint32(h[lastDeltaAt:])), binary.BigEndian.Uint32(h[crcAt:])
-		count, kept := records(h), original(h, base, hash(base, want))
-		var expiring int64
-		if hasHorizon(h) {
-			expiring = count
+		b := run{span: span{base, base + last + 1}, last: base, records: records(h), epoch: epoch, sum: hash(base, want)}
+		if isOriginal(h) {
+			b.originals = newDigest(b.span, b.sum)
+			b.lastOriginal = b.originals
+		} else if hasHorizon(h) {
+			b.expiring = b.records
 		}
 
 		var crc uint32
@@ -203,7 +209,7 @@ func (s *segment) read(r io.Reader) error {
 		case base < s.end || base-s.base > math.MaxInt32-last: // Kafka's indexes hold 32-bit relative offsets.
 			s.fail(position, noTear, "has the base offset %d, which is out of order", base)
 		default:
-			s.add(position, run{span: span{base, base + last + 1}, last: base, records: count, expiring: expiring, epoch: epoch, sum: hash(base, crc), originals: kept, lastOriginal: kept})
+			s.add(position, b)
 		}
 	}
 	if err == nil || err == io.EOF {
@@ -213,8 +219,8 @@ func (s *segment) read(r io.Reader) error {
 	return err
 }
 
-// readOrdinary is the fast path of read. It takes the intact batches at the start
-// of b that only lengthen the last run, and returns their size.
+// readOrdinary is the fast path of read. It takes the intact, original batches at
+// the start of b that only lengthen the last run, and returns their size.
 func (s *segment) readOrdinary(b []byte) (n int) {
 	if len(s.runs) == 0 || s.fault != "" {
 		return 0
@@ -222,20 +228,22 @@ func (s *segment) readOrdinary(b []byte) (n int) {
 	r := &s.runs[len(s.runs)-1]
 	// The batch that ends the run or changes the stride takes the slow path.
 	limit := min((r.base>>s.stride+1)<<s.stride, s.base+min(int64(1)<<(s.stride+strideBits), math.MaxInt32))
+	var sum, lastSum uint64
 	for len(b) >= headerSize {
 		size := int64(binary.BigEndian.Uint32(b[lengthAt:])) + epochAt
 		end, crc := r.end+int64(binary.BigEndian.Uint32(b[lastDeltaAt:]))+1, binary.BigEndian.Uint32(b[crcAt:])
-		if size < headerSize || size > int64(len(b)) || b[magicAt] != 2 || hasHorizon(b) || end >= limit || int64(binary.BigEndian.Uint64(b)) != r.end ||
+		if size < headerSize || size > int64(len(b)) || b[magicAt] != 2 || !isOriginal(b) || end >= limit || int64(binary.BigEndian.Uint64(b)) != r.end ||
 			int32(binary.BigEndian.Uint32(b[epochAt:])) != r.epoch || crc32.Update(0, castagnoli, b[attributesAt:size]) != crc {
 			break
 		}
-		sum := hash(r.end, crc)
-		kept := original(b, r.end, sum)
-		r.originals, r.lastOriginal = r.originals.plus(kept), kept
-		r.sum, r.records, r.last, r.end = r.sum+sum, r.records+records(b), r.end, end
+		lastSum = hash(r.end, crc)
+		sum, r.records, r.last, r.end = sum+lastSum, r.records+records(b), r.end, end
 		b, n = b[size:], n+int(size)
 	}
-	s.end = r.end
+	if n > 0 {
+		r.originals, r.lastOriginal = r.originals.plus(newDigest(span{s.end, r.end}, sum)), newDigest(span{r.last, r.end}, lastSum)
+		r.sum, s.end = r.sum+sum, r.end
+	}
 	return n
 }
 

@@ -95,6 +95,7 @@ func FuzzSegment(f *testing.F) {
 	}
 	long := batches(0, 300, 1) // long enough for the fast path
 	f.Add(long)
+	f.Add(slices.Concat(long[:290*70], rewritten(batches(290, 291, 1), 0x40, 1), long[291*70:]))
 	for _, at := range []int{7, 11, 15, 16, 65} {
 		f.Add(patched(long, 290*70+at, 0))
 	}
