@@ -31,7 +31,8 @@ mkdir -p "$work/common/completion"
 "$work/mc" man >"$work/common/mc.1"
 for shell in bash zsh fish; do "$work/mc" completion "$shell" >"$work/common/completion/mc.$shell"; done
 "$work/mc" licenses --text >"$work/common/LICENSES"
-git ls-files -z README.md CHANGELOG.md DEVELOPING.md .ci/README.md docs specs 'brokers/*.md' packaging/Containerfile ':!:specs/*.go' |
+git ls-files -z README.md CHANGELOG.md DEVELOPING.md .ci/README.md docs specs 'brokers/*.md' packaging/Containerfile \
+	run/internal/starter/workflow.yml ':!:specs/*.go' |
 	tar --null -T - -cf - | tar -C "$work/common" -xf -
 GOOS=js GOARCH=wasm go build -buildvcs=true -trimpath -ldflags='-s -w -buildid=' -o "$work/common/mc.wasm" ./cmd/mc
 cp "$(go env GOROOT)/lib/wasm/wasm_exec.js" "$work/common/"
