@@ -159,6 +159,23 @@ func TestCompareChecksOtherProperties(t *testing.T) {
 	}
 }
 
+func TestCompareReportsAMissingProperty(t *testing.T) {
+	path := &model.Path[uint8]{Steps: []model.Transition[uint8]{{After: 1}, {After: 2}, {After: 3}}}
+	f, err := Record(counter(3), path, Meta{MC: "test", Property: "good", Verdict: model.Violated})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, missing := range map[string]bool{"good": false, "removed": true} {
+		got, err := Compare(counter(3), f, counter(9), [2]string{"a", "b"})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := got.CheckProperties([]string{name}); err != nil || strings.Contains(got.Caveat, "property "+name) != missing {
+			t.Errorf("%s: the caveat is %q, %v", name, got.Caveat, err)
+		}
+	}
+}
+
 // A search can confirm a replay that skipped steps, so the replay must not ignore a deadlock.
 func TestCompareChecksDeadlockAfterSkippedSteps(t *testing.T) {
 	path := &model.Path[uint8]{Steps: []model.Transition[uint8]{{After: 1}, {After: 2}, {After: 3}}}

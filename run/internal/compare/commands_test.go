@@ -96,6 +96,7 @@ func TestReportsEqualThoseOfCheck(t *testing.T) {
 }
 
 func TestSingleReportNamesWorkingCommands(t *testing.T) {
+	testtier.Long(t)
 	t.Chdir(t.TempDir())
 	mc(t, "check --mode legacy --records 1 -o page.html", verdict.Safety)
 	page, err := os.ReadFile("page.html")
@@ -108,6 +109,7 @@ func TestSingleReportNamesWorkingCommands(t *testing.T) {
 }
 
 func TestLegacyLossAndItsFix(t *testing.T) {
+	testtier.Long(t)
 	t.Chdir(t.TempDir())
 	text := mc(t, "check --mode legacy --crashes 0 -o t.json", verdict.Safety, `(?s)commits record.*truncates.*empty log`, `Fixed by KIP-101`)
 	mc(t, after(text, "To see the fix, run: ")+" --strict", verdict.OK, `under legacy mode, but not under epoch mode`)
