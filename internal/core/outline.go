@@ -47,7 +47,7 @@ type Outline struct {
 // Edits lists the changes to a copy of a specification that can hide a violation.
 type Edits struct {
 	Redefined []Edit // for each property whose meaning has changed, the nearest definition that differs
-	Unused    []Edit // the actions that nothing uses, unless the original does not use them either
+	Unused    []Edit // the actions that no step takes, unless the original does not take them either
 }
 
 // Edit is a definition in a copy of a module.
@@ -55,6 +55,8 @@ type Edit struct {
 	Name string
 	Of   string // the property that depends on the definition, if any
 	At   Range
+
+	Replaced bool // a setting replaces the definition
 }
 
 // SourceError holds the details of an error in a TLA+ specification. Obtain it with errors.As.

@@ -104,8 +104,8 @@ type Source struct {
 	// It may be called during a search.
 	UnusedSymmetry func() *SymmetryDefinition
 
-	// Edits compares the modules with their originals. originalOf returns "" for a file that has none.
-	Edits func(originalOf func(file string) string, properties []string) Edits
+	// Edits compares the definitions with those of the same names in the files of some original modules.
+	Edits func(originals, properties []string) Edits
 
 	// Outline locates the initial predicate and the actions.
 	Outline func() Outline

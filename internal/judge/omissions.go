@@ -50,6 +50,14 @@ const (
 	SmallBounds          OmissionKind = "small-bounds"          // the bounds are too small for a known violation
 )
 
+// EditedModule marks a warning in a CI report about a copy of a built-in module. No result
+// has such an omission, because the edit may be intended.
+const EditedModule OmissionKind = "edited-module"
+
+// IsMinor reports whether omissions of this kind can hide only an evaluation error, never a
+// violation. Reports show them beside the verdict, but do not count them or warn about them.
+func (k OmissionKind) IsMinor() bool { return k == SkippedFairness }
+
 // Omissions lists what a result leaves out.
 type Omissions []Omission
 

@@ -4,9 +4,8 @@ package tla
 
 import (
 	"maps"
+	"regexp"
 	"slices"
-	"strings"
-	"unicode"
 
 	"mc/internal/core"
 	"mc/model/tla/internal/source"
@@ -19,10 +18,11 @@ type definitions map[string]definition
 type definition struct {
 	at    source.Span
 	shape string
-	uses  []string // identifiers and operators
+	uses  []string // identifiers and operators, outside fairness conditions
+	fair  []string // those inside
 }
 
-// read adds the definitions of a module. It ignores a file that is not one.
+// read adds the definitions of a module, unless an earlier module has their names. It ignores a file that is not one.
 func (d definitions) read(f *source.File) {
 	tree, err := syntax.Parse(f)
 	if err != nil {
@@ -38,77 +38,107 @@ func (d definitions) read(f *source.File) {
 		default:
 			continue
 		}
-		def := definition{at: name.Span}
-		def.shape = syntax.Shape(unit, func(used string) {
-			if used != name.Name {
-				def.uses = append(def.uses, used)
-			}
-		})
-		d[name.Name] = def
+		if _, known := d[name.Name]; !known {
+			d[name.Name] = newDefinition(name, unit)
+		}
 	}
 }
 
-// reach returns a name and every name that its definition uses, directly or not. Nearer ones come first.
-func (d definitions) reach(name string) []string {
-	names, seen := []string{name}, map[string]bool{name: true}
+func newDefinition(name syntax.Ident, unit syntax.Unit) definition {
+	def := definition{at: name.Span}
+	def.shape = syntax.Shape(unit, func(used string) {
+		if used != name.Name {
+			def.uses = append(def.uses, used)
+		}
+	})
+	syntax.NormalShape(unit, func(e syntax.Expr) syntax.Expr {
+		if _, ok := e.(*syntax.Fairness); ok {
+			syntax.Shape(e, func(used string) {
+				if i := slices.Index(def.uses, used); i >= 0 {
+					def.uses, def.fair = slices.Delete(def.uses, i, i+1), append(def.fair, used)
+				}
+			})
+		}
+		return e
+	})
+	return def
+}
+
+// reach returns some names and every name that their definitions use, directly or not. Nearer ones come first.
+func (d definitions) reach(roots ...string) (names []string) {
+	seen := map[string]bool{}
+	add := func(list []string) {
+		for _, name := range list {
+			if !seen[name] {
+				names, seen[name] = append(names, name), true
+			}
+		}
+	}
+	add(roots)
 	for i := 0; i < len(names); i++ {
-		for _, used := range d[names[i]].uses {
-			if !seen[used] {
-				names, seen[used] = append(names, used), true
-			}
-		}
+		add(d[names[i]].uses)
 	}
 	return names
 }
 
-// used returns the names that some definition uses.
-func (d definitions) used() map[string]bool {
-	names := map[string]bool{}
+func changesState(used string) bool { return used == "'" || used == "UNCHANGED" }
+
+// unused returns the outermost actions that the roots do not reach, unless the roots did not
+// reach them before either. A fairness condition takes no step, so it does not count as a use.
+func (d definitions) unused(before definitions, roots []string) []string {
+	var fair, idle, inner []string
 	for _, def := range d {
-		for _, name := range def.uses {
-			names[name] = true
+		fair = append(fair, def.fair...)
+	}
+	used, wasUsed, fair := d.reach(roots...), before.reach(roots...), d.reach(fair...)
+	for _, name := range slices.Sorted(maps.Keys(d)) {
+		_, existed := before[name]
+		groupsFairActions := slices.Contains(fair, name) && !slices.ContainsFunc(d[name].uses, changesState)
+		if (slices.Contains(wasUsed, name) || !existed && !groupsFairActions) &&
+			!slices.Contains(used, name) && slices.ContainsFunc(d.reach(name), changesState) {
+			idle, inner = append(idle, name), append(inner, d[name].uses...)
 		}
 	}
-	return names
+	return slices.DeleteFunc(idle, func(name string) bool { return slices.Contains(inner, name) })
 }
 
-func (d definitions) isAction(name string) bool {
-	return slices.ContainsFunc(d.reach(name), func(used string) bool { return used == "'" || used == "UNCHANGED" })
-}
+// configWord matches a comment or a name in a configuration.
+var configWord = regexp.MustCompile(`\\\*.*|(?s:\(\*.*?\*\))|\w+`)
 
 // edits implements [core.Source.Edits].
-func (s *Spec) edits(originalOf func(file string) string, properties []string) (e core.Edits) {
+func (s *Spec) edits(originals, properties []string) (e core.Edits) {
 	now, before := definitions{}, definitions{}
-	var configured []string
+	for _, path := range originals {
+		if f, err := source.ReadFile(path); err == nil {
+			before.read(f)
+		}
+	}
+	roots, replaced := slices.Clone(properties), map[string]bool{}
 	for _, f := range s.resolved.Sources {
 		if f.Module == "" {
-			configured = strings.FieldsFunc(f.File.Text, func(r rune) bool { return r != '_' && !unicode.IsLetter(r) && !unicode.IsDigit(r) })
-			continue
+			roots = append(roots, configWord.FindAllString(f.File.Text, -1)...)
+		} else {
+			now.read(f.File)
 		}
-		original, err := source.ReadFile(originalOf(f.Path))
-		if err != nil {
-			original = f.File
-		}
-		now.read(f.File)
-		before.read(original)
 	}
-	locate := func(name, of string) core.Edit { return core.Edit{Name: name, Of: of, At: rangeOf(now[name].at)} }
+	for _, c := range s.resolved.Constants {
+		roots, replaced[configWord.FindString(c.Name)] = append(roots, configWord.FindString(c.Text)), true
+	}
+	locate := func(name, of string) core.Edit {
+		return core.Edit{Name: name, Of: of, At: rangeOf(now[name].at), Replaced: replaced[name]}
+	}
+	differs := func(name string) bool {
+		was, existed := before[name]
+		return existed && (now[name].shape != was.shape || replaced[name])
+	}
 	for _, property := range properties {
-		names := now.reach(property)
-		i := slices.IndexFunc(names, func(name string) bool { return now[name].shape != before[name].shape && now[name].shape != "" })
-		if _, existed := before[property]; existed && i >= 0 {
+		names := slices.DeleteFunc(now.reach(property), func(name string) bool { return now[name].shape == "" })
+		if i := slices.IndexFunc(names, differs); i >= 0 && before[property].shape != "" {
 			e.Redefined = append(e.Redefined, locate(names[i], property))
 		}
 	}
-	used, wasUsed := now.used(), before.used()
-	for _, name := range slices.Concat(configured, properties) {
-		used[name] = true
-	}
-	for _, name := range slices.Sorted(maps.Keys(now)) {
-		_, existed := before[name]
-		if !used[name] && (wasUsed[name] || !existed) && now.isAction(name) {
-			e.Unused = append(e.Unused, locate(name, ""))
-		}
+	for _, name := range now.unused(before, roots) {
+		e.Unused = append(e.Unused, locate(name, ""))
 	}
 	return e
 }

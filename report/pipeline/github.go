@@ -11,7 +11,9 @@ import (
 func annotations(w io.Writer, s *Suite) error {
 	for _, c := range s.findings() {
 		level, place := "error", ""
-		if c.state == open {
+		if c.omission.IsMinor() {
+			level = "notice"
+		} else if c.state == open {
 			level = "warning"
 		}
 		if c.file != "" {

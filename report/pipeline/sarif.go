@@ -157,7 +157,9 @@ func (c claim) rule() (id, doc string) {
 
 func (c claim) sarif(rule string, index int) sarifResult {
 	level := "error"
-	if c.state == open {
+	if c.omission.IsMinor() {
+		level = "note"
+	} else if c.state == open {
 		level = "warning"
 	}
 	r := sarifResult{Rule: rule, Index: index, Level: level, Message: sarifMessage(c.title() + ": " + c.said),

@@ -50,7 +50,7 @@ type Result struct {
 	// Proof takes the place of Report for the check of an inductive invariant. It is for mc's own packages.
 	Proof []proof.Finding
 
-	// Omissions lists what the proof leaves out. It is for mc's own packages.
+	// Omissions lists what the proof leaves out, and warnings that Report lacks. It is for mc's own packages.
 	Omissions judge.Omissions
 
 	// Definition, if set, returns where a TLA+ property is defined. The file is empty if that is not known.
@@ -116,7 +116,7 @@ func (r *Result) claims(s *Suite) (all []claim) {
 func (r *Result) checked(s *Suite) (all []claim) {
 	o := r.Report.Outcome
 	for i, p := range o.Properties {
-		c := claim{of: r, suite: s, name: p.Name, file: r.File, line: r.line(p.Name), said: r.Report.Said(i), trace: p.Trace}
+		c := claim{of: r, suite: s, name: p.Name, file: r.File, line: r.line(p.Name), said: r.Report.Said(i) + r.Omissions.Of(p.Name).Suffix(), trace: p.Trace}
 		c.moveToModule()
 		switch f := r.Report.Findings[i]; {
 		case f.Open:
@@ -230,7 +230,7 @@ func (s *Suite) findings() []claim {
 func (r *Result) omitted(s *Suite) (all []claim) {
 	list := r.Omissions
 	if r.Report != nil {
-		list = r.Report.Outcome.Omissions()
+		list = slices.Concat(r.Report.Outcome.Omissions(), list)
 	}
 	for _, m := range list {
 		c := claim{of: r, suite: s, name: string(m.Kind), omission: m.Kind, file: r.File, line: r.line(m.Property), state: open, said: term.Visible(cmp.Or(m.Detail, m.Text))}

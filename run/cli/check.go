@@ -134,7 +134,7 @@ func (c *checkRun) run(env *environment) error {
 		return err
 	}
 	targets := selection.Targets
-	if len(targets) > 1 && c.Output != "" && filepath.Ext(c.Output) == "" && filetree.Existing(c.Output) == "" && !isDirectory(c.Output) {
+	if len(targets) > 1 && c.Output != "" && c.Output != "-" && filepath.Ext(c.Output) == "" && filetree.Existing(c.Output) == "" && !isDirectory(c.Output) {
 		c.Output += "/" // A new name without an extension can only mean a directory here.
 	}
 	if err := c.validateTargets(ctx, env, targets); err != nil {

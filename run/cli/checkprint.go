@@ -16,6 +16,7 @@ import (
 	"mc/run/internal/check"
 	"mc/run/internal/compare"
 	"mc/run/internal/load"
+	"mc/run/specfile"
 	"mc/run/verdict"
 	"mc/term"
 )
@@ -32,7 +33,7 @@ type checkPrinter struct {
 	ci        *cireport.Results
 	printed   []*report.Report
 	targets   []load.Target
-	reports   map[string]*report.Report // by the name of the spec
+	results   map[*specfile.Spec]check.Result
 
 	proofTraces proofTraces
 	failure     suiteFailure
@@ -50,7 +51,7 @@ func newCheckPrinter(env *environment, c *checkRun, loader *load.Loader, batch *
 		p.connect(q)
 		p.targets, p.nameWidth = append(p.targets, q.Target), max(p.nameWidth, len(q.Spec.Name))
 	}
-	p.ci, p.reports = cireport.NewResults(p.targets), map[string]*report.Report{}
+	p.ci, p.results = cireport.NewResults(p.targets), map[*specfile.Spec]check.Result{}
 	p.proofTraces = proofTraces{traceOutput: traceOutput(c.Output), loader: loader}
 	if batch.Searched = p.explainSearch; batch.Proofs() > 0 && p.printsLines() {
 		p.held = new(bytes.Buffer)
@@ -96,6 +97,9 @@ func (p *checkPrinter) notify(message string) {
 
 // result prints one result. An error ends the check.
 func (p *checkPrinter) result(ctx context.Context, result check.Result) error {
+	if result.Request != nil {
+		p.results[result.Request.Spec] = result
+	}
 	switch {
 	case result.Request != nil && result.Err != nil:
 		return p.specError(result)
@@ -147,7 +151,7 @@ func (p *checkPrinter) specReport(ctx context.Context, result check.Result) erro
 	if err := cmp.Or(exit.IO(p.progress.Apart(func() error { return p.print(r, target) })), unsaved); err != nil {
 		return mentionSavedResult(r, err)
 	}
-	p.printed, p.reports[target.Spec.Name] = append(p.printed, r), r
+	p.printed = append(p.printed, r)
 	return nil
 }
 
@@ -204,7 +208,7 @@ func (p *checkPrinter) finish(ctx context.Context, s check.Summary, err error) e
 	p.progress.Clear()
 	err = cmp.Or(err, p.explainProof(ctx))
 	err = cmp.Or(err, exit.IO(p.release()))
-	p.env.warnOfEdits(p.targets, p.reports)
+	p.env.warnOfEdits(p.targets, p.results, p.ci)
 	if err == nil && s.Interrupted != nil {
 		p.env.notify("interrupted, " + suggest.AfterInterrupt(s.Interrupted, s.NotRun))
 	}

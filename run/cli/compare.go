@@ -71,7 +71,7 @@ func (c *compareCommand) Run(env *environment) error {
 		if err := c.fill(ctx, env, loader, table); err != nil {
 			return err
 		}
-		defer env.warnOfEdits(table.Targets(), nil)
+		defer env.warnOfEdits(table.Targets(), nil, nil)
 		interrupted := budget.Err(ctx) == context.Canceled
 		switch err := c.print(env, table, interrupted); {
 		case err != nil || table.Complete():

@@ -4,56 +4,121 @@ package cli
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
+	"mc/internal/builtin"
 	"mc/internal/core"
+	"mc/internal/judge"
+	"mc/internal/proofjson"
 	"mc/internal/sourcefs"
-	"mc/report"
+	"mc/run/cli/internal/cireport"
+	"mc/run/internal/check"
 	"mc/run/internal/load"
 	"mc/run/internal/modes"
 	"mc/run/internal/tlaload"
 	"mc/run/registry"
+	"mc/run/specfile"
 )
 
+// moduleCopy is a copy of the built-in module, with the targets that read it.
+type moduleCopy struct {
+	*environment
+	catalog *modes.Catalog
+	file    string
+	targets []load.Target
+	edited  bool              // some module of the targets differs from its original, or the copy has another name
+	ci      *cireport.Results // may be nil
+}
+
 // warnOfEdits warns if the targets check a copy of the module that redefines a property or has
-// an action that nothing takes. reports has the results of the searches of a suite, if any.
-func (env *environment) warnOfEdits(targets []load.Target, reports map[string]*report.Report) {
+// an action that nothing takes. Only a suite has results.
+func (env *environment) warnOfEdits(targets []load.Target, results map[*specfile.Spec]check.Result, ci *cireport.Results) {
 	catalog, err := load.Host{Suite: env.Suite}.ModuleModes()
 	if err != nil {
 		return
 	}
-	copies := map[string][]load.Target{}
+	var copies []*moduleCopy
 	for _, t := range targets {
-		i := slices.IndexFunc(t.Spec.Sources, func(file string) bool { return sourcefs.Base(file) == catalog.Model })
-		if i >= 0 && tlaload.EditedModule(env.Specs.Files, t.Spec.Sources) != "" {
-			copies[t.Spec.Sources[i]] = append(copies[t.Spec.Sources[i]], t)
+		file := copyIn(t, catalog)
+		if file == "" {
+			continue
 		}
+		i := slices.IndexFunc(copies, func(c *moduleCopy) bool { return c.file == file })
+		if i < 0 {
+			i, copies = len(copies), append(copies, &moduleCopy{environment: env, catalog: catalog, file: file, ci: ci})
+		}
+		c := copies[i]
+		c.targets = append(c.targets, t)
+		c.edited = c.edited || sourcefs.Base(file) != catalog.Model || tlaload.EditedModule(env.Specs.Files, t.Spec.Sources) != ""
 	}
-	for _, file := range slices.Sorted(maps.Keys(copies)) {
-		env.warnOfDefinitions(catalog, copies[file])
-		if idle := idleActions(catalog, copies[file], reports); len(idle) > 0 {
-			env.Warn(fmt.Sprintf("no search of %s can take these actions: %s; check their conditions, or add a spec with larger bounds", file, strings.Join(idle, ", ")))
+	for _, c := range copies {
+		c.warnOfDefinitions()
+		if idle := c.idleActions(results); len(idle) > 0 && c.edited {
+			c.warn(c.targets[0], core.Range{}, "no search of %s can take these actions: %s; check their conditions, or add a spec with larger bounds",
+				c.file, strings.Join(idle, ", "))
 		}
 	}
 }
 
-func (env *environment) warnOfDefinitions(catalog *modes.Catalog, targets []load.Target) {
+// copyIn returns the file of the target's copy of the module, or "". For a renamed
+// copy, which still defines the main guarantee and its history, it returns the directory.
+func copyIn(t load.Target, catalog *modes.Catalog) string {
+	module := registry.Module(t.Entry)
+	if module == nil {
+		return ""
+	}
+	file := sourcefs.Dir(t.Spec.Model)
+	if i := slices.IndexFunc(t.Spec.Sources, func(file string) bool { return sourcefs.Base(file) == catalog.Model }); i >= 0 {
+		file = t.Spec.Sources[i]
+	} else if defines := module.System().Source.Defines; !defines(catalog.Guarantees[0].Property) || !slices.ContainsFunc(catalog.History, defines) {
+		return ""
+	}
+	if builtin.Is(file) {
+		return ""
+	}
+	return file
+}
+
+// warn prints a warning, and adds it to the result of a target in the CI reports.
+func (c *moduleCopy) warn(t load.Target, at core.Range, format string, args ...any) {
+	text := fmt.Sprintf(format, args...)
+	if c.ci != nil {
+		c.ci.Warn(t.Spec, judge.Omission{Kind: judge.EditedModule, File: at.File, Line: at.Line, Text: "warning: " + text, Detail: text})
+	}
+	if at.File != "" {
+		text = fmt.Sprintf("%s:%d: %s", at.File, at.Line, text)
+	}
+	c.Warn(text)
+}
+
+// editsOf compares the specification of a target with the built-in modules.
+func (c *moduleCopy) editsOf(t load.Target) core.Edits {
+	var originals []string
+	for _, file := range slices.Concat(t.Spec.Sources, []string{c.catalog.Model}) {
+		if original := tlaload.Original(c.Specs.Files, file); specfile.IsModule(original) && !slices.Contains(originals, original) {
+			originals = append(originals, original)
+		}
+	}
+	properties := slices.DeleteFunc(slices.Concat(t.Spec.Check, c.catalog.History), func(name string) bool {
+		return t.Proof != nil && slices.Contains(t.Proof.Inductive, name) // Users are meant to adapt the lemmas.
+	})
+	return registry.Module(t.Entry).System().Source.Edits(originals, properties)
+}
+
+func (c *moduleCopy) warnOfDefinitions() {
 	var changed, unused []core.Edit
 	affected, unusedBy, readBy := map[core.Edit][]string{}, map[core.Edit]int{}, map[string]int{}
-	for _, t := range targets {
-		properties := slices.DeleteFunc(slices.Concat(t.Spec.Check, catalog.History), func(name string) bool {
-			return t.Proof != nil && slices.Contains(t.Proof.Inductive, name) // Users are meant to adapt the lemmas.
-		})
-		edits := registry.Module(t.Entry).System().Source.Edits(func(file string) string { return tlaload.Original(env.Specs.Files, file) }, properties)
+	first := map[core.Edit]load.Target{}
+	for _, t := range c.targets {
+		edits := c.editsOf(t)
 		for _, e := range edits.Redefined {
 			property := e.Of
 			if e.Of = ""; affected[e] == nil {
-				changed = append(changed, e)
+				changed, first[e] = append(changed, e), t
 			}
-			if slices.Contains(catalog.History, property) {
-				property = catalog.Guarantees[0].Property
+			if slices.Contains(c.catalog.History, property) {
+				property = c.catalog.Guarantees[0].Property
 			}
 			if !slices.Contains(affected[e], property) {
 				affected[e] = append(affected[e], property)
@@ -61,7 +126,7 @@ func (env *environment) warnOfDefinitions(catalog *modes.Catalog, targets []load
 		}
 		for _, e := range edits.Unused {
 			if unusedBy[e]++; unusedBy[e] == 1 {
-				unused = append(unused, e)
+				unused, first[e] = append(unused, e), t
 			}
 		}
 		for _, file := range t.Spec.Sources {
@@ -69,25 +134,28 @@ func (env *environment) warnOfDefinitions(catalog *modes.Catalog, targets []load
 		}
 	}
 	for _, e := range changed {
-		env.Warn(fmt.Sprintf("%s:%d: %s differs from the original, so the results for %s may not be about the same guarantee",
-			e.At.File, e.At.Line, e.Name, strings.Join(affected[e], ", ")))
+		change := "differs from the original"
+		if e.Replaced {
+			change = "is replaced by a setting"
+		}
+		c.warn(first[e], e.At, "%s %s, so the results for %s may not be about the same guarantee", e.Name, change, strings.Join(affected[e], ", "))
 	}
 	for _, e := range unused {
-		if unusedBy[e] >= readBy[e.At.File] {
-			env.Warn(fmt.Sprintf("%s:%d: nothing uses the action %s, so it was not checked; add it to the next-state relation, or remove it", e.At.File, e.At.Line, e.Name))
+		if unusedBy[e] >= readBy[e.At.File] && c.edited {
+			c.warn(first[e], e.At, "nothing uses the action %s, so it was not checked; add it to the next-state relation, or remove it", e.Name)
 		}
 	}
 }
 
 // idleActions returns the actions that none of several exhaustive searches took.
 // The report of a single search lists such actions itself.
-func idleActions(catalog *modes.Catalog, targets []load.Target, reports map[string]*report.Report) (idle []string) {
+func (c *moduleCopy) idleActions(results map[*specfile.Spec]check.Result) (idle []string) {
 	searches := 0
-	for _, t := range targets {
+	for _, t := range c.targets {
 		if t.Proof != nil {
 			continue
 		}
-		r := reports[t.Spec.Name]
+		r := results[t.Spec].Report
 		if r == nil {
 			return nil
 		}
@@ -95,10 +163,27 @@ func idleActions(catalog *modes.Catalog, targets []load.Target, reports map[stri
 		if searches++; searches == 1 {
 			idle = unfired
 		}
-		idle = slices.DeleteFunc(idle, func(name string) bool { return !slices.Contains(unfired, name) || slices.Contains(catalog.Idle, name) })
+		idle = slices.DeleteFunc(idle, func(name string) bool { return !slices.Contains(unfired, name) })
 	}
 	if searches < 2 {
 		return nil
 	}
-	return idle
+	return slices.DeleteFunc(idle, func(name string) bool {
+		return slices.Contains(c.catalog.Idle, name) || slices.Contains(c.catalog.Proved, name) && !c.proofsExclude(name, results)
+	})
+}
+
+// proofsExclude reports whether the targets have proofs, and each has shown that an action is never enabled.
+func (c *moduleCopy) proofsExclude(action string, results map[*specfile.Spec]check.Result) (excluded bool) {
+	for _, t := range c.targets {
+		if t.Proof == nil {
+			continue
+		}
+		r := results[t.Spec].Proof
+		excluded = r != nil && slices.ContainsFunc(r.Actions, func(a proofjson.Action) bool { return a.Name == action && a.Disabled })
+		if !excluded {
+			break
+		}
+	}
+	return excluded
 }

@@ -121,7 +121,7 @@ func (c *proveCommand) Run(env *environment) error {
 	env.warnIfBuiltin("prove", p.Targets)
 	p.ci = cireport.NewResults(p.Targets)
 	err = p.run(ctx)
-	env.warnOfEdits(p.Targets, nil)
+	env.warnOfEdits(p.Targets, nil, p.ci)
 	return cmp.Or(env.writeReports(c.Report, p.ci), err)
 }
 

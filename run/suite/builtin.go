@@ -72,10 +72,15 @@ func (r *resolver) useBuiltinFiles() {
 
 // hasOwnCopy reports whether the user seems to have a copy of a module that is missing from dir:
 // a module there or in a library is an edited built-in one, or mentions the missing one.
+// A proof among other specs is also evidence, because mc init --module writes such a suite.
 func (r *resolver) hasOwnCopy(dir, name string) bool {
-	files := modulesIn(dir)
+	isSpec := func(file string) bool { return filepath.Ext(file) == filepath.Ext(r.spec.File()) }
+	if r.spec.Proof != nil && len(filesIn(dir, isSpec)) > 1 {
+		return true
+	}
+	files := filesIn(dir, specfile.IsModule)
 	for _, library := range r.spec.Library {
-		files = append(files, modulesIn(library)...)
+		files = append(files, filesIn(library, specfile.IsModule)...)
 	}
 	mention := regexp.MustCompile(`\b` + regexp.QuoteMeta(trimExtension(name)) + `\b`)
 	return tlaload.EditedModule(r.suite.Specs.Files, files) != "" || slices.ContainsFunc(files, func(file string) bool {
@@ -91,11 +96,11 @@ func (r *resolver) hasOwnCopy(dir, name string) bool {
 
 var extendsClause = regexp.MustCompile(`(?m)^EXTENDS .*`)
 
-// modulesIn returns the TLA+ modules in a directory.
-func modulesIn(dir string) (files []string) {
+// filesIn returns the files of a directory whose names match.
+func filesIn(dir string, match func(name string) bool) (files []string) {
 	entries, _ := os.ReadDir(dir) // An unreadable directory has no file that a spec could use.
 	for _, e := range entries {
-		if specfile.IsModule(e.Name()) {
+		if match(e.Name()) {
 			files = append(files, filepath.Join(dir, e.Name()))
 		}
 	}

@@ -2,10 +2,12 @@
 model: KafkaReplication.tla
 specs: [tla-safety-rules, tla-preferred-elections, tla-recovery, kafka-without-power-failures, kafka-with-power-failures]
 history: [RecordCommit]
-idle: [ReapplyMetadata, Crash]  # The first is a bug that is off. The proofs cover the second.
+idle: [ReapplyMetadata]  # a bug that is off
+proved: [Crash]
+progress: Len(committed) >= MaxRecords
 caveat: >-
-  This table cannot see a partition that never commits or never recovers, preferred elections, or a loss that needs
-  more records, elections or faults
+  This table cannot see a partition that never recovers, preferred elections, or a loss that needs more records,
+  elections or faults
 max_states: 20000000
 
 modes:

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"mc/internal/judge"
 	"mc/report"
 	"mc/run/internal/load"
 	"mc/run/internal/prove"
@@ -155,7 +156,7 @@ func (s *Summary) addSpec(result Result) {
 	}
 	if r := result.Report; r != nil {
 		s.Totals.Unchecked += len(result.Request.Spec.Liveness)
-		if len(r.Outcome.Omissions()) > 0 {
+		if slices.ContainsFunc(r.Outcome.Omissions(), func(m judge.Omission) bool { return !m.Kind.IsMinor() }) {
 			s.Totals.Omitting++
 		}
 		if r.Cached {

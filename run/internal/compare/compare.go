@@ -33,6 +33,9 @@ type Cell struct {
 	Module   string
 	Settings map[string]string // the constants that differ from the module's configuration
 	Original *Cell             // the same cell of the module that Module is a copy of; may be nil
+
+	stalled    string // if set, the sentence that says why the guarantees of Module are vacuous
+	unfinished bool   // a limit or an interrupt ended the search for progress
 }
 
 // Table has a row for each set of faults, and a column for each mode or release.
@@ -140,6 +143,11 @@ func (t Table) Run(ctx context.Context, host load.Host, maxStates uint64, begin 
 			c.Scenario, c.Report = cmp.Or(results[i].Request.Scenario, c.Scenario), results[i].Report
 		}
 	}
+	for _, c := range t.Cells() {
+		if c.Original != nil && c.count(model.Holds) > 0 {
+			c.checkProgress(ctx, host, &checker)
+		}
+	}
 	return nil
 }
 
@@ -151,11 +159,15 @@ type SearchError struct {
 
 func (e *SearchError) Error() string { return e.Cell + ": " + e.Err.Error() }
 
-// Result returns the result for a guarantee. Its verdict is holds, violated or inconclusive.
+// Result returns the result for a guarantee. Its verdict is holds, violated or inconclusive,
+// or vacuous for an edited module that makes no progress.
 func (c *Cell) Result(g modes.Guarantee) report.Property {
 	if c.Report != nil {
 		for _, p := range c.Report.Outcome.Properties {
 			if p.Name == c.Property(g) && (p.Verdict == model.Holds || p.Verdict == model.Violated) {
+				if c.stalled != "" && p.Verdict == model.Holds {
+					p.Verdict = model.Vacuous
+				}
 				return p
 			}
 		}
@@ -176,13 +188,13 @@ func (c *Cell) count(v model.Verdict) (n int) {
 // Complete reports whether every cell has a verdict on every property.
 func (t Table) Complete() bool {
 	return !slices.ContainsFunc(t.Searches(), func(c *Cell) bool {
-		return c.Report == nil || slices.ContainsFunc(c.Report.Outcome.Properties, c.isOpen)
+		return c.Report == nil || c.unfinished || slices.ContainsFunc(c.Report.Outcome.Properties, c.isOpen)
 	})
 }
 
 // isOpen reports whether a limit left a property without a verdict. A module's constraint is such a limit.
 func (c *Cell) isOpen(p report.Property) bool {
-	return p.Verdict == model.Inconclusive || c.Module != "" && p.Verdict != model.Holds && p.Verdict != model.Violated ||
+	return p.Verdict == model.Inconclusive || c.Module != "" && p.Verdict == model.HoldsWithinBounds ||
 		p.Trace == nil && len(c.Report.Outcome.Cut.Reasons) > 0
 }
 

@@ -8,6 +8,9 @@ func (t Table) Document(command, proof func(*Cell) string) comparejson.Document 
 	for _, c := range t.Cells() {
 		cell := comparejson.Cell{Module: c.Module, Release: c.Release, Parameters: c.Values, Bounds: map[string]int{}, Command: command(c),
 			Notes: c.Notes(), Proof: proof(c)}
+		if c.stalled != "" {
+			cell.Notes = append(cell.Notes, c.stalled)
+		}
 		if c.Mode != nil {
 			cell.Mode = c.Mode.Name
 		}

@@ -10,8 +10,11 @@ import (
 	"strings"
 
 	"mc/explorer"
+	"mc/internal/budget"
 	"mc/internal/wording"
 	"mc/model"
+	"mc/report"
+	"mc/run/internal/check"
 	"mc/run/internal/load"
 	"mc/run/internal/modes"
 	"mc/run/registry"
@@ -48,13 +51,37 @@ func (t Table) LoadModule(ctx context.Context, host load.Host, search explorer.O
 	return nil
 }
 
+// checkProgress searches an edited module for the catalog's Progress. Unless it finds
+// such a state, the guarantees that hold count as vacuous.
+func (c *Cell) checkProgress(ctx context.Context, host load.Host, checker *check.Checker) {
+	goal, spec := c.Catalog.Progress, c.ModuleSpec(c.Module)
+	spec.Check, spec.Symmetry = []string{}, c.Target.Spec.Symmetry
+	spec.Ask(true, "", goal, "")
+	host.Suite.Warn = nil // The cell's own search has warned.
+	o := c.Target.Job.Options
+	target, err := load.New(host, load.Request{Search: explorer.Options{Workers: o.Workers, MaxStates: o.MaxStates, Memory: o.Memory}}).Spec(ctx, spec)
+	found := model.Inconclusive
+	if err == nil {
+		if r := checker.RunFallback(ctx, check.Request{Target: target}.Undiagnosed()); r.Err == nil {
+			i := slices.IndexFunc(r.Report.Outcome.Properties, func(p report.Property) bool { return p.Name == spec.Questions[0].Name })
+			found = r.Report.Outcome.Properties[i].Verdict
+		}
+	}
+	const doubt = ", so the guarantees may hold only because it makes no progress."
+	if found == model.Unreachable {
+		c.stalled = "The edit never reaches " + goal + doubt
+	} else if found != model.Reached {
+		c.stalled, c.unfinished = "mc could not decide whether the edit reaches "+goal+doubt, budget.Err(ctx) != nil
+	}
+}
+
 // Changed reports whether the module and its original have opposite verdicts on a guarantee.
 func (c *Cell) Changed(g modes.Guarantee) bool {
 	if c.Original == nil {
 		return false
 	}
 	now, before := c.Result(g).Verdict, c.Original.Result(g).Verdict
-	return now != before && now != model.Inconclusive && before != model.Inconclusive
+	return now == model.Holds && before == model.Violated || now == model.Violated && before == model.Holds
 }
 
 // withOriginal adds the result of the original module to an entry, unless the two are the same.
@@ -70,7 +97,10 @@ func (p *page) withOriginal(e entry, c *Cell, g modes.Guarantee) entry {
 	default:
 		e.text = before.text + " => " + e.text
 	}
-	if lost := c.lostActions(); len(lost) > 0 && now.Verdict == model.Holds {
+	if now.Verdict == model.Vacuous {
+		e.text += p.note(c.stalled)
+	}
+	if lost := c.lostActions(); len(lost) > 0 && (now.Verdict == model.Holds || now.Verdict == model.Vacuous) {
 		e.text += p.note("The original takes these actions here, but the edit never can: " + strings.Join(lost, ", ") + ".")
 	}
 	return e
@@ -95,7 +125,7 @@ func (t Table) changes() string {
 	counts := map[model.Verdict]int{}
 	for _, c := range t.Cells() {
 		for _, g := range c.Guarantees() {
-			if c.Changed(g) {
+			if c.Changed(g) || c.Result(g).Verdict == model.Vacuous {
 				counts[c.Result(g).Verdict]++
 			}
 		}
@@ -103,6 +133,9 @@ func (t Table) changes() string {
 	first := t[0][0]
 	subject := "Compared with the original, " + first.Module
 	switch broken, fixed := counts[model.Violated], counts[model.Holds]; {
+	case counts[model.Vacuous] > 0:
+		return fmt.Sprintf("%s breaks %s, fixes %d and makes %d vacuous. The table shows a change as original => edit.",
+			subject, wording.Count(broken, "cell"), fixed, counts[model.Vacuous])
 	case broken+fixed > 0:
 		return fmt.Sprintf("%s breaks %s and fixes %d. The table shows a change as original => edit.", subject, wording.Count(broken, "cell"), fixed)
 	case !t.Complete():

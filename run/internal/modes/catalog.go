@@ -27,7 +27,9 @@ type Catalog struct {
 	Model          string   // a model in Go, or the file name of a built-in module
 	Specs          []string // the built-in specs that check a copy of that module
 	History        []string // the definitions of that module that record what the main guarantee is about
-	Idle           []string // the actions that the searches among Specs never take
+	Idle           []string // the actions that none of Specs takes
+	Proved         []string // the actions that only the proofs among Specs take
+	Progress       string   // a predicate that every search of that module must reach, or else its guarantees hold vacuously
 	Product        string   // precedes the number of a release
 	Caveat         string   // how the modes differ from releases, without a final period
 	ExampleRelease string   `yaml:"example_release"`

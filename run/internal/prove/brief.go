@@ -34,6 +34,9 @@ func (r *Report) Line(w io.Writer, style Style, width int) error {
 	if skipped := r.request.Module.Skipped(); len(skipped) > 0 && r.proved() {
 		text += ", not checked here: " + strings.Join(skipped, " ")
 	}
+	if len(r.Ignored) > 0 && r.proved() {
+		text += ", ignored: " + strings.Join(r.Ignored, ", ")
+	}
 	if r.Code == 0 {
 		mark = p.paint(term.BoldGreen, "ok  ")
 	} else if r.proved() && r.unmet() != "" {

@@ -3,6 +3,7 @@ package starter
 import (
 	"context"
 	"path/filepath"
+	"regexp"
 	"slices"
 
 	"mc/internal/builtin"
@@ -11,10 +12,14 @@ import (
 	"mc/run/internal/modes"
 )
 
+var checkKey = regexp.MustCompile(`(?m)^check: .*\n`)
+
 // ModuleFiles returns copies of the built-in specs of a catalog, and of every file that they read.
-// The module comes first.
+// The module comes first. The searches lose their lists of properties, so that they check
+// whatever the user adds to a configuration.
 func ModuleFiles(ctx context.Context, host load.Host, dir string, c *modes.Catalog) (files []File, err error) {
 	var sources, specFiles []string
+	isSearch := map[string]bool{}
 	loader, specs := load.New(host, load.Request{WithProofs: true}), host.Suite.Specs
 	for _, name := range c.Specs {
 		spec, err := host.Suite.Embedded(name)
@@ -26,6 +31,7 @@ func ModuleFiles(ctx context.Context, host load.Host, dir string, c *modes.Catal
 		}
 		file, _ := specs.Path(name)
 		sources, specFiles = append(sources, spec.Sources...), append(specFiles, builtin.Path(file))
+		isSearch[builtin.Path(file)] = spec.Proof == nil
 	}
 	for _, source := range append(sources, specFiles...) {
 		name, embedded := builtin.Name(source)
@@ -36,6 +42,9 @@ func ModuleFiles(ctx context.Context, host load.Host, dir string, c *modes.Catal
 		text, err := specs.Data(name)
 		if err != nil {
 			return nil, err
+		}
+		if isSearch[source] {
+			text = checkKey.ReplaceAll(text, nil)
 		}
 		files = append(files, File{path, string(text)})
 	}

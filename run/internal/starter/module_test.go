@@ -107,6 +107,9 @@ func TestInitCopiesTheBuiltinFiles(t *testing.T) {
 	files, _ := filepath.Glob("specs/*")
 	for _, file := range files {
 		original, err := suite.Specs{Files: specs.Files}.Data("tla/" + filepath.Base(file))
+		if strings.HasPrefix(filepath.Base(file), "tla-") { // A search takes its properties from the configuration.
+			original = []byte(strings.Replace(string(original), "check: "+after(string(original), "\ncheck: ")+"\n", "", 1))
+		}
 		if got, _ := os.ReadFile(file); err != nil || string(got) != string(original) {
 			t.Errorf("%s is not a copy of a built-in file: %v", file, err)
 		}
@@ -171,6 +174,14 @@ const (
 	smallTable = "compare -q specs epoch --replicas 2 --power-failures 1"
 )
 
+// smallProject is an unedited project without the controls, which need the full bounds.
+func smallProject(t *testing.T) {
+	project(t, "")
+	for _, file := range []string{"specs/tla-preferred-elections.yaml", "specs/tla-recovery.yaml"} {
+		edit(t, file, "controls:\n", "#")
+	}
+}
+
 func TestMisplacedCopyIsNotOverlooked(t *testing.T) {
 	testtier.Long(t)
 	project(t, "maximal ISR")
@@ -189,6 +200,30 @@ func TestMisplacedCopyIsNotOverlooked(t *testing.T) {
 	mc(t, check+" --library .", verdict.Usage, missing)
 	write(t, "specs/Kip.tla", strings.Replace(read(t, "KafkaReplication.tla"), "MODULE KafkaReplication", "MODULE Kip", 1))
 	mc(t, check, verdict.Usage, missing)
+}
+
+// The built-in modules must not pass in place of those that the user has moved away.
+func TestMovedModulesAreNotOverlooked(t *testing.T) {
+	testtier.Long(t)
+	project(t, "")
+	for _, name := range []string{"KafkaReplication.tla", "KafkaRecovery.tla", "KafkaInductive.tla"} {
+		if err := os.Rename(filepath.Join("specs", name), name); err != nil {
+			t.Fatal(err)
+		}
+	}
+	mc(t, "check -q specs", verdict.Usage, "KafkaInductive.tla is not beside this spec; add your file")
+}
+
+func TestBuiltinSearchesKeepTheirProperties(t *testing.T) {
+	testtier.Long(t)
+	smallProject(t)
+	edit(t, "specs/KafkaReplication.cfg", "INVARIANTS", `\*`)
+	edit(t, "specs/KafkaRecovery.cfg", "PROPERTY", `\*`)
+	const small = " --set Replicas={b1} --set MaxRecords=0 --set MaxFences=0 --config specs/"
+	mc(t, "check -q tla-safety-rules"+small+"KafkaReplication.cfg", verdict.OK, "3 invariants hold")
+	mc(t, "check -q tla-preferred-elections"+small+"KafkaReplication.cfg", verdict.OK, "3 invariants hold")
+	mc(t, "check -q tla-recovery"+small+"KafkaRecovery.cfg", verdict.OK, "1 liveness property holds")
+	mc(t, smallSuite+" -o -", verdict.Usage, "stores one trace")
 }
 
 func TestNewInvariantIsChecked(t *testing.T) {
@@ -233,7 +268,7 @@ func TestEditThatHidesViolationsGetsAWarning(t *testing.T) {
 			if slices.Contains([]string{"rule", "invariant", "dropped fault"}, c.name) {
 				testtier.FullOnly(t)
 			}
-			project(t, "")
+			smallProject(t)
 			edit(t, module, c.edits...)
 			for line, pattern := range map[string]string{smallSuite: c.suite, smallTable: c.table} {
 				if out := mc(t, line, verdict.OK, pattern); pattern == "" && strings.Contains(out, "warning") {
@@ -242,6 +277,96 @@ func TestEditThatHidesViolationsGetsAWarning(t *testing.T) {
 			}
 		})
 	}
+}
+
+// tinySuite includes the recovery check, and has no records.
+const tinySuite = "check -q specs/tla-safety-rules.yaml specs/tla-recovery.yaml --set Replicas={b1,b2} --set MaxRecords=0 --set MaxFences=0"
+
+func TestDisguisedEditGetsAWarning(t *testing.T) {
+	testtier.Long(t)
+	const cfg, recovery, fair = "specs/KafkaReplication.cfg", "specs/KafkaRecovery.tla", "WF_vars(Restart(r) \\/ Unfence(r))"
+	const wait = "Wait(r) == running[r] /\\ UNCHANGED vars\nInit =="
+	type edits map[string][]string
+	for _, c := range []struct {
+		name, pattern string
+		edits         edits
+	}{
+		{"only fairness has an old action", "nothing uses the action Restart", edits{module: {` \/ Restart(r)`, ""}}},
+		{"only fairness has a new action", "nothing uses the action Wait", edits{module: {"Init ==", wait}, recovery: {fair, fair + " /\\ WF_vars(Wait(r))"}}},
+		{"only a comment has the action", "nothing uses the action Wait", edits{module: {"Init ==", wait}, cfg: {"SPECIFICATION", "\\* Wait\n(* Wait *) SPECIFICATION"}}},
+		{"fairness groups actions", "", edits{recovery: {fair, "WF_vars(Return(r))", "Fairness ==", "Return(r) == Restart(r) \\/ Unfence(r)\nFairness =="}}},
+		{"replaced by the configuration", "LogsAgreeBelowHw is replaced by a setting", edits{cfg: {"None = None", "None = None LogsAgreeBelowHw <- HwWithinRunningIsr"}}},
+		{"moved to another module", `Util.tla:3: Min differs`, edits{module: {"TLC\n", "TLC, Util\n", "Min(S) ==", "Least(S) =="}}},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			smallProject(t)
+			write(t, "specs/Util.tla", "---- MODULE Util ----\nEXTENDS Integers\nMin(S) == CHOOSE x \\in S : \\A y \\in S : y >= x\n====\n")
+			for file, pairs := range c.edits {
+				edit(t, file, pairs...)
+			}
+			if out := mc(t, tinySuite, verdict.OK, c.pattern); c.pattern == "" && strings.Contains(out, "nothing uses") {
+				t.Errorf("unexpected warning\n%s", out)
+			}
+		})
+	}
+}
+
+func TestRenamedCopyGetsAWarning(t *testing.T) {
+	testtier.Long(t)
+	project(t, "")
+	edit(t, module, "MODULE KafkaReplication", "MODULE Kip", "running[member] => hw", "FALSE => hw")
+	write(t, "Kip.tla", read(t, module))
+	write(t, "Kip.cfg", read(t, "specs/KafkaReplication.cfg"))
+	mc(t, "compare -q Kip.tla epoch --replicas 1 --power-failures 1", verdict.OK, `Kip.tla:\d+: HwWithinRunningIsr differs`)
+	mc(t, "check -q Kip.tla --set Replicas={b1} --set MaxPowerFailures=0", verdict.OK, `Kip.tla:\d+: HwWithinRunningIsr differs`)
+}
+
+func TestReportsHaveTheWarnings(t *testing.T) {
+	testtier.Long(t)
+	smallProject(t)
+	edit(t, module, "running[member] => hw", "FALSE => hw", "Stop(r, kept) ==\n", "Stop(r, kept) ==\n  /\\ kept < 0\n")
+	mc(t, tinySuite+" --report github --report junit=r.xml --report markdown=r.md --report sarif=r.sarif", verdict.OK,
+		`::warning file=specs/KafkaReplication.tla,line=\d+,title=tla-safety-rules/edited-module::HwWithinRunningIsr differs`, `::warning [^ ]*::no search of`)
+	for _, file := range []string{"r.xml", "r.md", "r.sarif"} {
+		if text := read(t, file); !strings.Contains(text, "HwWithinRunningIsr differs") || !strings.Contains(text, "PowerFailure, Restart") {
+			t.Errorf("%s lacks a warning:\n%s", file, text)
+		}
+	}
+}
+
+// Only the proofs take this action.
+func TestImpossibleCrashGetsAWarning(t *testing.T) {
+	testtier.FullOnly(t)
+	smallProject(t)
+	edit(t, module, `Spend("crashes") /\`, `Spend("crashes") /\ ~running[r] /\`)
+	mc(t, "check -q specs --set Replicas={b1,b2}", verdict.OK, "no search .* actions: Crash;")
+}
+
+func TestSkippedFairnessIsNoWarning(t *testing.T) {
+	testtier.Long(t)
+	smallProject(t)
+	out := mc(t, "check -q specs/tla-safety-rules.yaml specs/tla-recovery.yaml --set Replicas={b1,b2} --set MaxRecords=1 --set MaxFences=1 --report github",
+		verdict.OK, "unneeded fairness conditions were skipped", `2 specs, all as expected \(`, "::notice [^ ]*skipped-fairness")
+	if strings.Contains(out, "warning") {
+		t.Errorf("unexpected warning\n%s", out)
+	}
+}
+
+// A constant that selects the edit must not turn off the controls.
+func TestControlsRunWithAChangedConstant(t *testing.T) {
+	testtier.Long(t)
+	project(t, "")
+	mc(t, "check -q specs/tla-recovery.yaml --set MaxRecords=0 --set MaxFences=0", verdict.Unmet, "bounds are too small")
+}
+
+func TestEditThatCommitsNothingFixesNothing(t *testing.T) {
+	testtier.Long(t)
+	project(t, "")
+	edit(t, module, "ELSE hw[l]..Max({hw[l], replicated})", "ELSE {hw[l]}")
+	mc(t, smallTable, verdict.OK, `fixes 0 and makes 2 vacuous.* FAILS \(8 steps\) => vacuous \[1\].* never reaches Len\(committed\)`)
+	mc(t, smallTable+" --json", verdict.OK, `"verdict":"vacuous","original":"violated"`)
+	write(t, module, strings.ReplaceAll(read(t, module), "committed", "history"))
+	mc(t, smallTable, verdict.OK, "fixes 0 .* could not decide whether the edit reaches")
 }
 
 func TestCompareLeadsFromAFixToASpec(t *testing.T) {

@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"errors"
 	"path/filepath"
+	"slices"
 	"strings"
 
+	"mc/internal/judge"
 	"mc/model/tla"
 	"mc/report"
 	"mc/report/pipeline"
@@ -75,6 +77,12 @@ func (rs *Results) Set(spec *specfile.Spec, r *report.Report, err error) *pipeli
 	result.Report, result.Failed = r, ""
 	setError(result, err)
 	return result
+}
+
+// Warn adds a warning to the result of a target's spec.
+func (rs *Results) Warn(spec *specfile.Spec, warning judge.Omission) {
+	result := &rs.list[rs.index[spec]]
+	result.Omissions = append(slices.Clip(result.Omissions), warning)
 }
 
 // Add records the report or the error of a file that is not a spec.
