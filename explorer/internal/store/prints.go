@@ -137,7 +137,7 @@ func (t *printTable) resize(slots uint64) error {
 		}
 		const stretch = 1 << 16 // words
 		if end := (i + 1) * size; end-kept >= stretch {
-			mem.Forget(old[kept:end])
+			mem.Forget(old[:end]) // The kernel could turn a page that remained between two stretches into a huge page.
 			kept = end
 		}
 	}

@@ -34,6 +34,8 @@ func (e *NoPlace) Unwrap() error { return e.Err }
 // NewHashedRanked returns an empty set with fingerprints of 64 or 128 bits. Its temporary
 // file is in dir, or in the system's directory for such files. The set cannot be saved.
 func NewHashedRanked(o RankedOptions, width int, dir string) (*Ranked, error) {
+	const overlap = 3 << 20 // While the table grows, a huge page of the new one coexists with the rest of the old one.
+	o.Memory -= min(o.Memory/10, overlap)
 	r, err := NewRanked(o)
 	if err != nil {
 		return nil, err
