@@ -97,6 +97,7 @@ func (m misled) Recode(p core.Progress) *core.Recoding {
 }
 
 func TestDifferenceInUsedCodeEndsTheSearch(t *testing.T) {
+	testtier.Long(t)
 	for name, run := range map[string]func(*core.System) error{
 		"search": func(sys *core.System) error {
 			_, err := explorer.CheckSystem(t.Context(), sys, explorer.Options{Workers: 1})
