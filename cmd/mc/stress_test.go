@@ -33,7 +33,7 @@ var (
 	stressModel  = flag.String("model", "kafkaspec/kip-320-first-try", "the model to explore")
 	stressSet    = flag.String("set", "log_size=2,max_records=2,max_leader_epoch=2", "its constants")
 	stressCheck  = flag.String("properties", "WeakIsr,StrongIsr,TypeOk", "the properties to check")
-	stressMemory = flag.String("memory", "4MiB", "the memory of the runs that spill")
+	stressMemory = flag.String("memory", "5MiB", "the memory of the runs that spill; with less, a diagnosis is cut short")
 	stressEvery  = flag.String("every", "40ms", "the time between checkpoints")
 	stressDelay  = flag.Duration("delay", 0, "the minimum time until a kill")
 	stressKills  = flag.Int("kills", 24, "how often to kill")
