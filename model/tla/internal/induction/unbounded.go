@@ -123,7 +123,7 @@ func (p *prover) withoutBoundedStage() *Result {
 func (p *prover) dropBounds(r *Result, arbitrary []unbounded.Constant) {
 	d, isDiagnostic := errors.AsType[*source.Diagnostic](r.Stopped)
 	isRefusal := isDiagnostic && (d.Class == source.Unsupported || d.Class == source.Limit)
-	if len(r.Failures) > 0 || !isRefusal && (r.Stopped != nil || p.ctx.Err() != nil) {
+	if len(r.Failures) > 0 || !isRefusal && r.Stopped != nil {
 		return
 	}
 	dependsOnBounds := isRefusal || r.UsesMaxInt || r.UsesMaxLength

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"mc/internal/proof"
@@ -143,6 +144,34 @@ func TestCancellation(t *testing.T) {
 	r := m.prove(`x \in Nat`, proof.Options{Context: ctx, MaxInt: 3,
 		UnboundedOptions: proof.UnboundedOptions{Stages: proof.BothStages, Export: func(proof.Cell, string, string) { cancel() }}})
 	if !r.Proved() || r.Unbounded == nil || !errors.Is(r.Unbounded.Stopped, context.Canceled) {
+		t.Errorf("got %+v, want a bounded proof and a cancelled attempt", r)
+	}
+}
+
+// A fuse is a context that is cancelled when it has been polled a number of times.
+type fuse struct {
+	context.Context
+	cancel func()
+	polls  atomic.Int64
+}
+
+func (f *fuse) Err() error {
+	if f.polls.Add(-1) == 0 {
+		f.cancel()
+	}
+	return f.Context.Err()
+}
+
+// TestCancellationBetweenStages cancels at the first poll after those of the bounded proof.
+func TestCancellationBetweenStages(t *testing.T) {
+	m, f := load(t, `VARIABLE x Init == x = 0  Next == x' = x + 1`, initAndNext), &fuse{}
+	f.Context, f.cancel = context.WithCancel(t.Context())
+	defer f.cancel()
+	o := proof.Options{Context: f, MaxInt: 3}
+	m.prove(`x \in Nat /\ x < 9`, o)
+	f.polls.Store(1 - f.polls.Load())
+	o.Stages = proof.BothStages
+	if r := m.prove(`x \in Nat /\ x < 9`, o); !r.Proved() || r.Unbounded == nil || !errors.Is(r.Unbounded.Stopped, context.Canceled) {
 		t.Errorf("got %+v, want a bounded proof and a cancelled attempt", r)
 	}
 }
