@@ -26,6 +26,8 @@ type Options struct {
 	// WorkLimit, if positive, stops the check after that much Work, and makes it use one worker.
 	// The unit is about one assignment of the solver. It suits only the stage OnlyBounded.
 	WorkLimit int64
+	// PastOverflows makes the check look for another failure of an obligation that has an overflow. It needs one worker.
+	PastOverflows bool
 	// NoSymmetry checks every instance of an action, even if another instance implies it.
 	NoSymmetry bool
 	// Progress, if set, receives the number of finished and of all groups of obligations.

@@ -34,6 +34,9 @@ Cube == next * next * next * next * next >= next
 Quotient == 1 \div (40 - next) >= 0
 Printable == ToString(next) # ""
 Indexed == Printable /\ <<1, 2, 3, 4, 5, 6>>[next + 1] > 0
+Scaled == next * 100000000 >= 0
+Before == Scaled /\ next # 17
+Within == next * 100000000 # 1700000000
 Endless == \E n \in Nat : n > next
 ====
 `})
@@ -61,6 +64,10 @@ func TestProveWithoutBounds(t *testing.T) {
 		{"--check Indexed", verdict.Safety, []string{"Indexed has an evaluation error", "next = 6"}},
 		// An overflow is no counterexample.
 		{"--check Cube --json", verdict.OK, []string{`"max_int":3`, `"open":[{"obligation":"implication","formula":"Cube"}]`}},
+		// It does not hide one either.
+		{"--check Before", verdict.Safety, []string{"Before does not follow", "next = 17"}},
+		{"--invariant Before", verdict.Safety, []string{"Take does not preserve Before", "next = 16"}},
+		{"--check Within", verdict.Safety, []string{"Within does not follow", "next = 17"}},
 		{"--check Printable", verdict.OK, []string{"holds-within-bounds", "Tickets.tla:18", "cannot use the operator ToString"}},
 		{"--any Procs --any Step --any Procs", verdict.OK, []string{"holds (exit 0)", "any Procs, Spare = {b}, any Step",
 			"for any nonempty finite set Procs of new model values and any integer Step, provided that Step > 0."}},

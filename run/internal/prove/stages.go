@@ -56,7 +56,7 @@ func followUp(source *core.Source, o *proof.Options, first *proof.Result[core.St
 	// An overflow does not refute an obligation about mathematical integers.
 	refutes := func(f proof.Failure[core.State]) bool { return !f.Overflow }
 	larger, attempt := *o, first.Unbounded
-	larger.UnboundedOptions, larger.WorkLimit = proof.UnboundedOptions{}, followUpWork
+	larger.UnboundedOptions, larger.WorkLimit, larger.PastOverflows = proof.UnboundedOptions{}, followUpWork, true
 	isDone := func() bool {
 		isLarge := int64(min(larger.MaxInt, larger.MaxLength)) >= followUpMargin*max(DefaultBound, first.LargestNumber)
 		return isLarge && followUpWork-larger.WorkLimit >= minFollowUpWork || larger.WorkLimit <= 0 || max(larger.MaxInt, larger.MaxLength) > math.MaxInt32/2

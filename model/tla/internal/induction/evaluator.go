@@ -46,7 +46,8 @@ func (j *job) isFailure(err error) bool {
 
 // record keeps a failure, unless this job or an earlier one has found one for the cell.
 func (j *job) record(c cell, err error, states ...eval.State) {
-	if j.hasFailed(c) {
+	replaces := j.isProvisional(c)
+	if j.hasFailed(c) && !replaces {
 		return
 	}
 	if err != nil {
@@ -75,7 +76,7 @@ func (j *job) record(c cell, err error, states ...eval.State) {
 		f.Reason, f.Location = j.explain(j.machine, f.Formula, j.code[j.claim(c).Expr], states[len(states)-1])
 	}
 	j.locked(func() {
-		if old, ok := j.failures[c]; !ok || old.job > j.number {
+		if old, ok := j.failures[c]; !ok || old.job > j.number || replaces {
 			j.failures[c] = f
 		}
 	})

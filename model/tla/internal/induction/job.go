@@ -86,6 +86,12 @@ func (j *job) hasFailed(c cell) (failed bool) {
 	return failed
 }
 
+// isProvisional reports whether the failure of the cell is an overflow that another failure should replace.
+func (j *job) isProvisional(c cell) (provisional bool) {
+	j.locked(func() { provisional = j.options.PastOverflows && j.failures[c].Overflow })
+	return provisional
+}
+
 // stateOf returns the values of s in the last solution.
 func (j *job) stateOf(s *state, holds func(bit) bool) eval.State {
 	values := make(eval.State, len(s.variables))
@@ -142,8 +148,8 @@ func (j *job) checkGoals(c cell, o *obligation, s *state, evaluate func(eval.Sta
 	for i, g := range o.goals {
 		c.claim = i
 		reached := []bit{o.when, o.doubt.not()}
-		for k := 0; k < len(g) && !j.hasFailed(c); k++ {
-			if !j.resolve(c, o, s, evaluate, append(reached, o.ready[i], g[k].doubt)...) {
+		for k := 0; k < len(g) && (!j.hasFailed(c) || j.isProvisional(c)); k++ {
+			if !j.resolve(c, o, s, evaluate, append(reached, o.ready[i], g[k].doubt)...) && !j.isProvisional(c) {
 				break
 			}
 			reached = append(reached, g[k].doubt.not())
