@@ -107,6 +107,10 @@ type Source struct {
 	// Edits compares the definitions with those of the same names in the files of some original modules.
 	Edits func(originals, properties []string) Edits
 
+	// Redefined returns a property whose meaning differs from that under the given constants, and the formula
+	// in it that only one of the configurations replaces, or that they replace differently. Otherwise it returns "".
+	Redefined func(constants map[string]string) (property, formula string)
+
 	// Outline locates the initial predicate and the actions.
 	Outline func() Outline
 

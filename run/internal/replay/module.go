@@ -158,7 +158,7 @@ func (m *moduleChange) compare(ctx context.Context) (*traces.Comparison, error) 
 func (m *moduleChange) follow(ctx context.Context, entry registry.Entry, source *traces.Source, labels [2]string) (*traces.Comparison, error) {
 	f, module := m.trace, registry.Module(entry)
 	if startsAnywhere(f) {
-		return entry.Compare(f, entry, nil, labels)
+		return compareOn(entry, f, labels)
 	}
 	sys, names := module.System(), propertiesOf(m.spec)
 	if names == nil {
@@ -183,7 +183,7 @@ func (m *moduleChange) follow(ctx context.Context, entry registry.Entry, source 
 			entry = complete
 		}
 	}
-	c, err := entry.Compare(f, entry, nil, labels)
+	c, err := compareOn(entry, f, labels)
 	if err != nil {
 		return nil, err
 	}
@@ -198,6 +198,30 @@ func (m *moduleChange) follow(ctx context.Context, entry registry.Entry, source 
 		c.Caveat = cmp.Or(c.Caveat, unlisted)
 	}
 	return c, err
+}
+
+// compareOn takes the actions of f on a changed module. A change that weakens a property shows no fix.
+func compareOn(changed registry.Entry, f *traces.File, labels [2]string) (*traces.Comparison, error) {
+	c, err := changed.Compare(f, changed, nil, labels)
+	if err != nil || c.Broken[1] || f.Verdict != model.Violated {
+		return c, err
+	}
+	sys := registry.Module(changed).System()
+	if property, formula := sys.Source.Redefined(f.Constants); formula != "" {
+		if formula != property {
+			formula += ", which " + property + " uses"
+		}
+		c.Caveat = cmp.Or(c.Caveat, "the change replaces the definition of "+formula)
+	}
+	if len(f.Steps) == 0 || !slices.Contains(f.Source.Changed(sys), sys.Source.Config) {
+		return c, nil
+	}
+	for _, name := range append([]string{f.Property.Name}, f.Spec.Checked...) { // An INVARIANT may have become a PROPERTY.
+		if parts := sys.Parts(name); len(parts) == 1 && sys.PartKind(parts[0]) == core.InitialPart {
+			c.Caveat = cmp.Or(c.Caveat, "the changed configuration checks "+name+" only in the initial states")
+		}
+	}
+	return c, nil
 }
 
 // configured returns the properties of the configuration of a module that was loaded for a replay.
