@@ -33,20 +33,25 @@ func ChangesMode(own registry.Entry, f *traces.File, name string) bool {
 
 // variantFor returns the model of f under the named mode or protocol version.
 func variantFor(models registry.Models, own registry.Entry, f *traces.File, name string) (registry.Variant, error) {
-	switch c, from, to := modeChange(own, f, name); {
+	c, from, to := modeChange(own, f, name)
+	switch {
 	case from != nil && to != nil:
 		set, err := to.Apply(own, f.Constants)
 		return registry.Variant{Entry: own, Set: set}, err
-	case from != nil: // The version has its own rules in place of the mode's.
-		set, err := c.Without(from, own, f.Constants)
-		if err != nil {
-			return registry.Variant{}, err
-		}
-		return models.As(own, name, set)
 	case to != nil && to.Version == "":
 		name = c.Version
 	}
-	return models.As(own, name, f.Constants)
+	if from == nil && c != nil && f.Spec.Hash == "" { // The check may have changed some constants of a mode.
+		from = c.ModeOfSpec(f.Spec.Name)
+	}
+	if from == nil {
+		return models.As(own, name, f.Constants)
+	}
+	set, err := c.Without(from, own, f.Constants) // The version has its own rules in place of the mode's.
+	if err != nil {
+		return registry.Variant{}, err
+	}
+	return models.As(own, name, set)
 }
 
 // FindMode returns the first of the given modes that removes counterexample f, or nil.

@@ -97,12 +97,20 @@ func (m *Mode) Apply(e registry.Entry, set map[string]string) (map[string]string
 	return changed, nil
 }
 
-// Without returns the constants of set, apart from those that make it mode m.
+// ModeOfSpec returns the mode of the scenario that has the given name, or nil.
+func (c *Catalog) ModeOfSpec(name string) *Mode {
+	if i := slices.IndexFunc(c.Modes, func(m Mode) bool { return strings.HasPrefix(name, m.Name+"-") }); i >= 0 {
+		return &c.Modes[i]
+	}
+	return nil
+}
+
+// Without returns the constants of set, apart from those that have the value that mode m gives them.
 func (c *Catalog) Without(m *Mode, e registry.Entry, set map[string]string) (map[string]string, error) {
 	constants, err := e.Constants(set)
 	rest, settings := maps.Clone(set), slices.Concat(c.Design, m.Set)
 	for _, constant := range constants {
-		if slices.ContainsFunc(settings, func(s Setting) bool { return s.Name == constant.Display() }) {
+		if slices.ContainsFunc(settings, func(s Setting) bool { return s.Name == constant.Display() && s.Value == set[constant.Name] }) {
 			delete(rest, constant.Name)
 		}
 	}
