@@ -11,6 +11,7 @@ package explorer
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -80,6 +81,9 @@ func (b *breadthFirst) explore(ctx context.Context) error {
 	}
 	defer b.s.watch(ctx, b.measure)()
 	err := b.visitLevels()
+	if errors.Is(err, core.ErrRecoding) && b.dir != nil {
+		b.dir.everSaved = false // The saved levels may lack states, so no search may resume from them.
+	}
 	if err == nil {
 		b.saveLevelsIfNeeded()
 		err = b.s.checkLiveness(ctx, b, b.expanded(), len(b.sizes))

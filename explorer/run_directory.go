@@ -42,7 +42,7 @@ type runDirectory struct {
 	saveTime time.Duration // of that checkpoint
 
 	owned      bool     // the directory is this run's
-	everSaved  bool     // it holds a checkpoint
+	everSaved  bool     // it holds a usable checkpoint
 	namesFiles bool     // its manifest names state files
 	levelsLost error    // why a finished search could not save its levels
 	superseded []string // see origin.Superseded
@@ -273,7 +273,7 @@ func (d *runDirectory) keep(whole bool) *Kept {
 	}}
 }
 
-// abandon removes the files of a run that has failed before its first checkpoint.
+// abandon removes the files of a run that has failed without a usable checkpoint.
 func (d *runDirectory) abandon() {
 	if d != nil && d.owned && !d.everSaved {
 		_ = d.clear() // The caller reports the original failure.

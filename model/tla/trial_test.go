@@ -103,6 +103,18 @@ func TestDifferenceInUsedCodeEndsTheSearch(t *testing.T) {
 			_, err := explorer.CheckSystem(t.Context(), sys, explorer.Options{Workers: 1})
 			return err
 		},
+		"resumed search": func(sys *core.System) error {
+			o := explorer.Options{Workers: 1, Dir: t.TempDir(), MaxDepth: 2}
+			if _, err := explorer.CheckSystem(t.Context(), sys, o); err != nil {
+				t.Fatal(err)
+			}
+			o.Resume, o.MaxDepth = true, 0
+			_, failure := explorer.CheckSystem(t.Context(), sys, o)
+			if _, err := explorer.CheckSystem(t.Context(), sys, o); !errors.As(err, new(*explorer.NothingToResume)) {
+				t.Errorf("resuming after the difference: got %v, want no checkpoint", err)
+			}
+			return failure
+		},
 		"shards": func(sys *core.System) error {
 			run, err := explorer.NewShardsSystem(sys, t.TempDir(), explorer.Options{Workers: 1})
 			if err != nil {
