@@ -24,7 +24,7 @@ import (
 type assessCommand struct {
 	Settings []string `arg:"" optional:"" help:"Kafka settings, such as min.insync.replicas=2, or files that contain them. mc reads properties files, Docker Compose files, Kubernetes manifests, Helm values, Terraform files and the output of Kafka's admin tools."`
 
-	Release    string   `placeholder:"R" help:"Release to assess. Default: the release specified in your files, or else the newest release."`
+	Release    string   `placeholder:"R" help:"Release to assess. Default: the release specified in your files, or else 4.3 (3.9 with ZooKeeper)."`
 	Controller string   `placeholder:"MODE" help:"Controller mode, zookeeper or kraft. Default: the mode specified in your files, or else the mode that is most likely for the release."`
 	Factor     int      `name:"replication-factor" placeholder:"N" help:"The same as replication.factor=N."`
 	Survive    string   `placeholder:"EVENTS" help:"Faults that the cluster must survive, such as \"2 power failures, 1 session expiry\". Each kind of fault that you do not list can still occur a default number of times. To exclude one kind, add a phrase such as \"no process crashes\". To exclude all unlisted kinds, add \"nothing else\"."`
