@@ -67,7 +67,7 @@ func leaves(of reflect.Type) (all []reflect.StructField) {
 func structs(command reflect.Type, names map[string]bool) {
 	names[command.Name()] = true
 	for f := range command.Fields() {
-		if f.Anonymous {
+		if f.Anonymous && f.Type.Kind() == reflect.Struct {
 			structs(f.Type, names)
 		}
 	}
