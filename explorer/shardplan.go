@@ -16,6 +16,7 @@ import (
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/shards"
 	"mc/explorer/internal/sum"
+	"mc/internal/core"
 )
 
 // planning is how long Next works on what is little before it writes down how far it is.
@@ -57,7 +58,9 @@ func (r *sharded) Next(ctx context.Context, o Inline) (*Stand, error) {
 			if err := ctx.Err(); err != nil {
 				return nil, err
 			}
-			if done[i], err = r.performUntil(ctx, p, i); err != nil {
+			if done[i], err = r.performUntil(ctx, p, i); errors.Is(err, core.ErrRecoding) {
+				return nil, r.condemn(err)
+			} else if err != nil {
 				return nil, err
 			}
 		}

@@ -368,6 +368,11 @@ func (r *sharded) latest() (*plan, error) {
 	} else if err != nil {
 		return nil, err
 	}
+	if failure, err := r.folder.Refused(wholeRun); err != nil {
+		return nil, err
+	} else if failure != nil {
+		return nil, r.s.wrongEncoding(core.ErrRecoding)
+	}
 	return p, r.restore(p)
 }
 

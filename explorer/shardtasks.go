@@ -11,6 +11,7 @@ import (
 
 	"mc/explorer/internal/expand"
 	"mc/explorer/internal/shards"
+	"mc/internal/core"
 )
 
 // Do implements Shards.
@@ -50,6 +51,9 @@ func (r *sharded) Do(ctx context.Context, task string) error {
 		return err
 	}
 	made, err := r.performUntil(ctx, p, a.Task)
+	if errors.Is(err, core.ErrRecoding) {
+		return r.condemn(err)
+	}
 	if err == nil {
 		err = shards.Publish(r.folder, made)
 	}
@@ -85,6 +89,18 @@ func (r *sharded) Refuse(task string, code int, text string) error {
 		return err
 	}
 	return r.folder.Refuse(shards.Failure{Attempt: a, Code: code, Text: text})
+}
+
+// wholeRun stands for every task of a run. No plan has its number.
+var wholeRun = shards.Attempt{}
+
+// condemn records that compiled code has disagreed with the evaluator, and returns that error.
+// The levels of the run may lack states, so no process may continue it.
+func (r *sharded) condemn(cause error) error {
+	if r.local { // The search removes its own files.
+		return cause
+	}
+	return errors.Join(cause, r.folder.Refuse(shards.Failure{Attempt: wholeRun, Text: cause.Error()}))
 }
 
 // performUntil is perform, but it abandons the task of an interpreted model when ctx ends.

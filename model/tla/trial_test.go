@@ -124,6 +124,9 @@ func TestDifferenceInUsedCodeEndsTheSearch(t *testing.T) {
 			if err = run.Init(); err == nil {
 				_, err = run.Next(t.Context(), explorer.Inline{States: 1 << 30})
 			}
+			if _, later := run.Stand(); !errors.Is(later, core.ErrRecoding) {
+				t.Errorf("opening the run after the difference: got %v, want the same error", later)
+			}
 			return err
 		},
 		"simulation": func(sys *core.System) error {

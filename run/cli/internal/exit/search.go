@@ -54,6 +54,8 @@ func Shard(spec string, err error) error {
 		text = fmt.Sprintf("%s does not match this run: %s; use the program that wrote it, or start a new run with mc shard init", foreign.Path, foreign.What)
 	case errors.As(err, &damaged):
 		text = fmt.Sprintf("%s is damaged at byte %d: %s; restore the file, or start a new run with mc shard init", damaged.Path, damaged.Offset, damaged.What)
+	case errors.Is(err, core.ErrRecoding):
+		text = describe(err) + "; this run cannot continue, so use mc check --no-compile"
 	default:
 		return Search(spec, err)
 	}
