@@ -111,6 +111,11 @@ type Source struct {
 	// in it that only one of the configurations replaces, or that they replace differently. Otherwise it returns "".
 	Redefined func(constants map[string]string) (property, formula string)
 
+	// PropertyDigests returns a digest of each conjunct of a property other than TRUE. A digest covers the definitions
+	// that the conjunct uses, but only the names of the given constants and of those that the configuration sets.
+	// It omits subscripts, and the operands of ENABLED and of fairness conditions.
+	PropertyDigests func(property string, constants map[string]string) (digests []string, known bool)
+
 	// Outline locates the initial predicate and the actions.
 	Outline func() Outline
 

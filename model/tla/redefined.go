@@ -3,7 +3,6 @@ package tla
 // This file finds the properties to which two configurations give different meanings.
 
 import (
-	"slices"
 	"strings"
 
 	"mc/model/tla/internal/ir"
@@ -25,14 +24,10 @@ func (s *Spec) redefined(recorded map[string]string) (property, formula string) 
 			changed[assignedName(c.Name)] = c.OwnLevel
 		}
 	}
-	properties := slices.Concat(r.Invariants, r.Properties)
-	for _, p := range s.asked {
-		properties = append(properties, ir.Formula{Name: p.Name, Expr: p.expr})
-	}
-	for _, p := range properties {
+	for _, p := range s.checkedFormulas() {
 		ir.Walk(p.Expr, func(e *ir.Expr) bool {
 			if e.Op == ir.Call && formula == "" {
-				name := e.Def.Name[strings.LastIndex(e.Def.Name, "!")+1:]
+				name := unqualified(e.Def)
 				if ownLevel := changed[name]; ownLevel != nil && (len(e.Def.Params) > 0 || max(e.Def.Body.Level, ownLevel()) > ir.ConstantLevel) {
 					formula = name
 				}

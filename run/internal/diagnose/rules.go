@@ -70,16 +70,12 @@ func (r Rules) Compare(models registry.Models, f *traces.File) (*traces.Comparis
 	return own.Compare(f, other, set, r.names(own, f))
 }
 
-// Model returns the name and the constants of the model that r makes of the model of f.
-func (r Rules) Model(models registry.Models, own registry.Entry, f *traces.File) (name string, set map[string]string, err error) {
-	if r, err = r.current(own, f); err != nil {
-		return "", nil, err
+// Model returns the model that r makes of the model of f, with its constants.
+func (r Rules) Model(models registry.Models, own registry.Entry, f *traces.File) (changed registry.Variant, err error) {
+	if r, err = r.current(own, f); err == nil {
+		changed.Entry, changed.Set, err = r.target(models, own, f)
 	}
-	other, set, err := r.target(models, own, f)
-	if err != nil {
-		return "", nil, err
-	}
-	return other.Name(), set, nil
+	return changed, err
 }
 
 // remedy says where the names are that As takes.

@@ -133,7 +133,7 @@ func (m *moduleChange) compare(ctx context.Context) (*traces.Comparison, error) 
 	} else {
 		noteEdits(l, entry, f)
 	}
-	c, err := m.follow(ctx, entry, source, labels)
+	c, checked, err := m.follow(ctx, entry, source, labels)
 	if err != nil {
 		return nil, err
 	}
@@ -144,8 +144,12 @@ func (m *moduleChange) compare(ctx context.Context) (*traces.Comparison, error) 
 	for _, dir := range source.Library {
 		target = append(target, l.Option("library"), dir)
 	}
-	c.Search = searchCommand(l, f, source.Set, target...)
 	diagnose.SearchModule(ctx, entry, c, isVersion)
+	if !c.Broken[1] && c.Caveat == "" && f.Verdict == model.Violated && f.Property.Name != "" && !startsAnywhere(f) { // A failed proof needs other lemmas.
+		c.Caveat = m.weakened(ctx, checked.entry, append([]string{f.Property.Name}, checked.names...))
+	}
+	violated := diagnose.SearchOthers(ctx, registry.Variant{Entry: checked.entry}, c, checked.names)
+	c.Search = searchCommand(l, f, cmp.Or(violated, f.Property.Name), source.Set, target...)
 	if release, _, ok := builtin.Release(source.Module); ok && !c.Broken[1] {
 		c.Evidence = strings.TrimSpace(fmt.Sprintf("%s This result is for the built-in module of release %s. "+
 			"The current module may have other counterexamples; search it with %s.", c.Evidence, release, program.Hint("mc check")))
@@ -153,12 +157,19 @@ func (m *moduleChange) compare(ctx context.Context) (*traces.Comparison, error) 
 	return c, nil
 }
 
+// recordedCheck is a changed specification with the properties that the check of the trace is known to have had.
+type recordedCheck struct {
+	entry registry.Entry
+	names []string
+}
+
 // follow takes the actions of the trace and evaluates every configured property.
 // The entry has only the property of the trace, if the trace names one.
-func (m *moduleChange) follow(ctx context.Context, entry registry.Entry, source *traces.Source, labels [2]string) (*traces.Comparison, error) {
+func (m *moduleChange) follow(ctx context.Context, entry registry.Entry, source *traces.Source, labels [2]string) (_ *traces.Comparison, checked recordedCheck, _ error) {
 	f, module := m.trace, registry.Module(entry)
 	if startsAnywhere(f) {
-		return compareOn(entry, f, labels)
+		c, err := compareOn(entry, f, labels)
+		return c, recordedCheck{entry: entry}, err
 	}
 	sys, names := module.System(), propertiesOf(m.spec)
 	if names == nil {
@@ -167,6 +178,9 @@ func (m *moduleChange) follow(ctx context.Context, entry registry.Entry, source 
 		names = append(names, model.DeadlockName)
 	}
 	recorded, known := m.recordedProperties(ctx, entry, source)
+	if known {
+		checked.names = recorded
+	}
 	triesDeadlock := !known && !slices.Contains(names, model.DeadlockName) // It alone does not make a trace list its properties.
 	if triesDeadlock {
 		recorded = append(recorded, model.DeadlockName)
@@ -183,9 +197,10 @@ func (m *moduleChange) follow(ctx context.Context, entry registry.Entry, source 
 			entry = complete
 		}
 	}
+	checked.entry = entry
 	c, err := compareOn(entry, f, labels)
 	if err != nil {
-		return nil, err
+		return nil, checked, err
 	}
 	if unloaded != nil {
 		cause, _, _ := strings.Cut(unloaded.Error(), "\n")
@@ -197,7 +212,7 @@ func (m *moduleChange) follow(ctx context.Context, entry registry.Entry, source 
 	if !c.Broken[1] && (len(c.Others) < violations || !known && mayOmitProperties(m.loader, f)) {
 		c.Caveat = cmp.Or(c.Caveat, unlisted)
 	}
-	return c, err
+	return c, checked, err
 }
 
 // compareOn takes the actions of f on a changed module. A change that weakens a property shows no fix.

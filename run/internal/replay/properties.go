@@ -113,9 +113,9 @@ func checkProperties(c *traces.Comparison, names []string, spec *specfile.Spec) 
 	return err
 }
 
-// searchCommand returns the command that searches a changed model for a violation of the property of f.
+// searchCommand returns the command that searches a changed model for a violation of a property.
 // The target is the arguments that select the model. The result is "" if no command has the start of f.
-func searchCommand(l *load.Loader, f *traces.File, set map[string]string, target ...string) string {
+func searchCommand(l *load.Loader, f *traces.File, property string, set map[string]string, target ...string) string {
 	if f.Init != nil || startsAnywhere(f) {
 		return ""
 	}
@@ -126,13 +126,13 @@ func searchCommand(l *load.Loader, f *traces.File, set map[string]string, target
 	for _, action := range f.Without {
 		args = append(args, l.Option("without"), action)
 	}
-	switch asked := slices.IndexFunc(f.Asked, func(q traces.Question) bool { return q.Name == f.Property.Name }); {
+	switch asked := slices.IndexFunc(f.Asked, func(q traces.Question) bool { return q.Name == property }); {
 	case asked >= 0 && f.Verdict == model.Reached:
 		args = append(args, l.Option("goal"), f.Asked[asked].Text)
 	case asked >= 0:
 		args = append(args, l.Option("never"), f.Asked[asked].Text)
-	case f.Property.Name != "":
-		args = append(args, l.Option("check"), f.Property.Name)
+	case property != "":
+		args = append(args, l.Option("check"), property)
 	}
 	if f.Source == nil && f.Loop != nil && f.Loop.Fairness != "" {
 		args = append(args, l.Option("fairness"), f.Loop.Fairness)

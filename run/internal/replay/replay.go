@@ -110,11 +110,10 @@ func Compare(ctx context.Context, l *load.Loader, f *traces.File, name, as strin
 		listed := *c.File
 		listed.Spec.Checked, c.File = guaranteesOf(l, f), &listed
 	}
-	changed, constants, err := change.Model(l.Suite.Models, own, f)
+	changed, err := change.Model(l.Suite.Models, own, f)
 	if err != nil {
 		return nil, err
 	}
-	c.Search = searchCommand(l, f, constants, l.Option("model"), changed)
 	if err := checkProperties(c, propertiesOf(spec), spec); err != nil {
 		return nil, err
 	}
@@ -122,7 +121,12 @@ func Compare(ctx context.Context, l *load.Loader, f *traces.File, name, as strin
 	if edited && mayOmitProperties(l, f) && !c.Broken[1] {
 		c.Caveat = cmp.Or(c.Caveat, unlisted)
 	}
-	return c, diagnose.Confirm(ctx, l.Suite.Models, change, c)
+	if err := diagnose.Confirm(ctx, l.Suite.Models, change, c); err != nil {
+		return nil, err
+	}
+	violated := diagnose.SearchOthers(ctx, changed, c, f.Spec.Checked)
+	c.Search = searchCommand(l, f, cmp.Or(violated, f.Property.Name), changed.Set, l.Option("model"), changed.Entry.Name())
+	return c, nil
 }
 
 func contradiction(l *load.Loader, as, name, value string) error {
