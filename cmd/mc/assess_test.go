@@ -65,7 +65,7 @@ var clusters = []cluster{
 		"min-isr-of-one, back-before-it-was-fenced, expansion-forgotten, " +
 			"reelected-leader-keeps-beliefs, stale-fetch-response, read-then-gone, far-behind-and-in-sync, offline"},
 	{"B6", "3.9", "unclean.leader.election.enable=true", "no power failure",
-		"unclean-election, expansion-forgotten, reelected-leader-keeps-beliefs, stale-fetch-response, read-then-gone, " +
+		"unclean-election, read-then-gone, expansion-forgotten, reelected-leader-keeps-beliefs, stale-fetch-response, " +
 			"far-behind-and-in-sync, offline, refused"},
 	{"B7", "3.9", "log.flush.interval.messages=1", "2 power failures",
 		"expansion-forgotten, reelected-leader-keeps-beliefs, stale-fetch-response, far-behind-and-in-sync, offline, refused"},
@@ -77,7 +77,7 @@ var clusters = []cluster{
 			"read-then-gone, far-behind-and-in-sync, offline, written-but-not-shown | more-power-failures-than-elr-carries, " +
 			"min-isr-raised"},
 	{"B10", "4.3", "min.insync.replicas=3 eligible.leader.replicas.version=1", "rolling restart and 2 power failures",
-		"unclean-shutdowns-empty-the-elr, reelected-leader-keeps-beliefs, refused, far-behind-and-in-sync, offline"},
+		"unclean-shutdowns-empty-the-elr, reelected-leader-keeps-beliefs, refused, read-then-gone, far-behind-and-in-sync, offline"},
 }
 
 // TestClusters checks which risks the known scenarios find, and their order.
