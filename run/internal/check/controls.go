@@ -54,7 +54,10 @@ func (c *Checker) runControls(ctx context.Context, q Request, r *report.Report, 
 			result.Result, result.Detail = report.ControlInconclusive, "earlier searches used up the time limit. Raise the limit"
 			codes = append(codes, judge.Inconclusive)
 		default:
-			codes = append(codes, c.runControl(ctx, q, controlCheck{q.Controls[i]}, r, &result))
+			code, timedOut := c.runControl(ctx, q, controlCheck{q.Controls[i]}, r, &result)
+			if codes = append(codes, code); timedOut { // Its limit included the time to load it, so it may end before the deadline.
+				deadline = time.Now()
+			}
 		}
 		r.Controls = append(r.Controls, result)
 	}
@@ -66,18 +69,23 @@ func (c *Checker) runControls(ctx context.Context, q Request, r *report.Report, 
 }
 
 // runControl searches the model with a control's changes, and fills in result.
-func (c *Checker) runControl(ctx context.Context, q Request, control controlCheck, r *report.Report, result *report.Control) judge.Code {
+func (c *Checker) runControl(ctx context.Context, q Request, control controlCheck, r *report.Report, result *report.Control) (code judge.Code, timedOut bool) {
 	targets, err := control.targets(r.Outcome)
 	if err != nil {
 		result.Result, result.Detail = report.ControlError, err.Error()
-		return judge.Usage
+		return judge.Usage, false
 	}
 	out, _, err := c.outcome(ctx, control.request(q, targets))
 	if err != nil {
-		return control.judgeError(ctx, err, result)
+		return control.judgeError(ctx, err, result), false
 	}
+	return control.judgeOutcome(r, out, targets, result), out.Cut.By(explorer.Timeout)
+}
+
+// judgeOutcome decides whether the control's search made the targets fail, and fills in result.
+func (c controlCheck) judgeOutcome(r *report.Report, out *report.Outcome, targets []report.Property, result *report.Control) judge.Code {
 	result.States = out.States.Distinct
-	if control.WantsAssertion { // A failed assertion would have been an error.
+	if c.WantsAssertion { // A failed assertion would have been an error.
 		out.Properties = []report.Property{{Name: load.Assertion, Verdict: model.Holds}}
 	}
 	var evidence, passed, open []string
@@ -93,10 +101,10 @@ func (c *Checker) runControl(ctx context.Context, q Request, control controlChec
 		}
 	}
 	switch {
-	case control.isMetBy(result.Failed):
+	case c.isMetBy(result.Failed):
 		result.Result, result.Detail = report.ControlDetected, strings.Join(evidence, ", and ")
-		return control.judgeBounds(r, out, result)
-	case !control.isMetBy(slices.Concat(result.Failed, open)):
+		return c.judgeBounds(r, out, result)
+	case !c.isMetBy(slices.Concat(result.Failed, open)):
 		result.Result, result.Detail = report.ControlMissed, whyMissed(r.Outcome, out, passed)
 		return judge.Unmet
 	}
