@@ -70,8 +70,18 @@ func (r Rules) Compare(models registry.Models, f *traces.File) (*traces.Comparis
 	return own.Compare(f, other, set, r.names(own, f))
 }
 
-// Model returns the model that r makes of the model of f, with its constants.
-func (r Rules) Model(models registry.Models, own registry.Entry, f *traces.File) (changed registry.Variant, err error) {
+// Model returns the name and the constants of the model that r makes of the model of f.
+func (r Rules) Model(models registry.Models, own registry.Entry, f *traces.File) (name string, set map[string]string, err error) {
+	changed, err := ChangedModel(r, models, own, f)
+	if err != nil {
+		return "", nil, err
+	}
+	return changed.Entry.Name(), changed.Set, nil
+}
+
+// ChangedModel returns the model that r makes of the model of f, with its constants.
+// It is not a method because package cure exports Rules.
+func ChangedModel(r Rules, models registry.Models, own registry.Entry, f *traces.File) (changed registry.Variant, err error) {
 	if r, err = r.current(own, f); err == nil {
 		changed.Entry, changed.Set, err = r.target(models, own, f)
 	}

@@ -110,7 +110,7 @@ func Compare(ctx context.Context, l *load.Loader, f *traces.File, name, as strin
 		listed := *c.File
 		listed.Spec.Checked, c.File = guaranteesOf(l, f), &listed
 	}
-	changed, err := change.Model(l.Suite.Models, own, f)
+	changed, err := diagnose.ChangedModel(change, l.Suite.Models, own, f)
 	if err != nil {
 		return nil, err
 	}
