@@ -46,6 +46,11 @@ func TestReleaseCaf6cdcf(t *testing.T) {
 	runScripts(t, "caf6cdcf", "since-7e01eacc", "caf6cdcf")
 }
 
+func TestRelease8bd68332(t *testing.T) {
+	testtier.Long(t)
+	runScripts(t, "8bd68332", "8bd68332")
+}
+
 func TestBuiltinFiles(t *testing.T) {
 	testtier.Long(t)
 	runScripts(t, "", "builtin")
