@@ -2,9 +2,14 @@ package dataloss
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
+
+	"pgregory.net/rapid"
+
+	"mc/internal/proptest"
 )
 
 func TestLateRejoin(t *testing.T) {
@@ -37,7 +42,7 @@ func TestLateRejoin(t *testing.T) {
 		{"no return", compact + away + "25h move2", "[]"},
 		{"empty disk", compact + away + "25h wipe3 start3 fetch3", "[]"},
 		{"stalled rebuild", compact + away + "roll1 wipe3 start3 roll3 write fetch2 25h fetch3", "[3]"},
-		{"rebuild that began late", compact + away + "roll1 wipe3 start3 25h roll3 fetch3", "[]"},
+		{"rebuild that stalled in its first segment", compact + away + "roll1 wipe3 start3 25h roll3 fetch3", "[3]"},
 		{"election after a late catch-up", compact + away + "25h roll1 follow3 rejoin3", "[3]"},
 		{"restart after a late catch-up", compact + away + "25h roll1 roll3 load3 rejoin3", "[3]"},
 		{"reset by retention", compact + away + "25h start3 reset fetch3", "[]"},
@@ -47,37 +52,95 @@ func TestLateRejoin(t *testing.T) {
 	} {
 		for _, s := range []style{{life: true}, {life: true, old: true}, {life: true, console: true}} {
 			c := newCluster(s).run(replicated + " move2 move1")
-			var rolled int64
-			for word := range strings.FieldsSeq(test.script) {
-				if d, err := time.ParseDuration(word); err == nil {
-					c.now = c.now.Add(d)
-				} else if name, value, ok := strings.Cut(word, "="); strings.HasPrefix(name, "log.") {
-					c.log(simController, "controller", "[QuorumController id=%d] Replayed ConfigRecord for ConfigResource(type=BROKER, name='') which set configuration %s to %s", simController, name, value)
-				} else if ok {
-					c.log(simController, "controller", "[QuorumController id=%d] Replayed ConfigRecord for ConfigResource(type=TOPIC, name='t') which set configuration %s to %s", simController, name, value)
-				} else if word == "forget" {
-					clear(c.files)
-				} else if id, ok := strings.CutPrefix(word, "roll"); ok { // A follower rolls where the leader did.
-					if id == "1" {
-						rolled = c.offset(len(c.brokers[1].records))
-					}
-					c.log(int(id[0]-'0'), "server", "[LocalLog partition=t-0, dir=/d] Rolled new log segment at offset %d in 1 ms.", rolled)
-				} else if word == "follow3" {
-					c.log(3, "server", "[Broker id=3] Follower t-0 starts at leader epoch %d from offset %d with partition epoch 90 and high watermark %[2]d. Current leader is 1. Previous leader Some(1) and previous leader epoch was 1.", c.epoch, rolled)
-				} else if word == "load3" {
-					c.log(3, "server", "Completed load of Log(dir=/d/t-0, topic=t, partition=0, highWatermark=0, lastStableOffset=0, logStartOffset=0, logEndOffset=%d) with 1 segments in 1ms (1/1 completed in /d)", rolled)
-				} else if word == "rejoin3" {
-					c.now = c.now.Add(time.Second)
-					c.log(1, "server", "[Partition t-0 broker=1] ISR updated to 1,2,3  and version updated to 91")
-				} else if word == "reset" {
-					c.log(3, "server", "[ReplicaFetcher replicaId=3, leaderId=1, fetcherId=0] Reset fetch offset for partition t-0 from 1 to current leader's start offset 2")
-				} else {
-					c.run(word)
-				}
-			}
+			c.runCompacted(test.script)
 			if _, p := c.analyze(t); fmt.Sprint(p.stale) != test.want || (p.Verdict == NoLossSeen) != (p.stale == nil) {
 				t.Errorf("%s, %+v: got %s and %v, want %s; gaps %v", test.name, s, p.Verdict, p.stale, test.want, p.Gaps)
 			}
 		}
 	}
+}
+
+// runCompacted is like run, and also takes durations, settings and single log lines.
+func (c *cluster) runCompacted(script string) {
+	var rolled int64
+	for word := range strings.FieldsSeq(script) {
+		if d, err := time.ParseDuration(word); err == nil {
+			c.now = c.now.Add(d)
+		} else if name, value, ok := strings.Cut(word, "="); strings.HasPrefix(name, "log.") {
+			c.log(simController, "controller", "[QuorumController id=%d] Replayed ConfigRecord for ConfigResource(type=BROKER, name='') which set configuration %s to %s", simController, name, value)
+		} else if ok {
+			c.log(simController, "controller", "[QuorumController id=%d] Replayed ConfigRecord for ConfigResource(type=TOPIC, name='t') which set configuration %s to %s", simController, name, value)
+		} else if word == "forget" {
+			clear(c.files)
+		} else if id, ok := strings.CutPrefix(word, "roll"); ok { // A follower rolls where the leader did.
+			if id == "1" {
+				rolled = c.offset(len(c.brokers[1].records))
+			}
+			c.log(int(id[0]-'0'), "server", "[LocalLog partition=t-0, dir=/d] Rolled new log segment at offset %d in 1 ms.", rolled)
+		} else if word == "follow3" {
+			c.log(3, "server", "[Broker id=3] Follower t-0 starts at leader epoch %d from offset %d with partition epoch 90 and high watermark %[2]d. Current leader is 1. Previous leader Some(1) and previous leader epoch was 1.", c.epoch, rolled)
+		} else if word == "load3" {
+			c.log(3, "server", "Completed load of Log(dir=/d/t-0, topic=t, partition=0, highWatermark=0, lastStableOffset=0, logStartOffset=0, logEndOffset=%d) with 1 segments in 1ms (1/1 completed in /d)", rolled)
+		} else if word == "rejoin3" {
+			c.now = c.now.Add(time.Second)
+			c.log(1, "server", "[Partition t-0 broker=1] ISR updated to 1,2,3  and version updated to 91")
+		} else if word == "reset" {
+			c.log(3, "server", "[ReplicaFetcher replicaId=3, leaderId=1, fetcherId=0] Reset fetch offset for partition t-0 from 1 to current leader's start offset 2")
+		} else {
+			c.run(word)
+		}
+	}
+}
+
+func TestAbsenceSinceBeforeTheLogs(t *testing.T) {
+	for _, script := range []string{"fetch3 move2", "move2 fetch3", "stop3 start3 fetch3 move2"} {
+		for policy, want := range map[string]Verdict{"compact": Unknown, "delete": NoLossSeen} {
+			c := newCluster(style{life: true}).run(replicated)
+			c.runCompacted("lag3 write fetch2 25h forget cleanup.policy=" + policy + " " + script)
+			if _, p := c.analyze(t); p.Verdict != want {
+				t.Errorf("%s, %s: got %s, want %s; gaps %v", script, policy, p.Verdict, want, p.Gaps)
+			}
+		}
+	}
+}
+
+// The simulator knows when each record was committed. A broker must be named if it adds a
+// record of more than a day ago to its log, and must not be if it was never absent for a day.
+func TestLateRejoinAgainstSimulator(t *testing.T) {
+	proptest.CheckN(t, 500, func(t *rapid.T) {
+		c := newCluster(style{life: true, old: rapid.Bool().Draw(t, "old"), zones: rapid.Bool().Draw(t, "zones")}).run(replicated)
+		c.runCompacted("cleanup.policy=compact move2 move1")
+		committed := map[int]time.Time{}
+		inSync := [4]time.Time{c.now, c.now, c.now, c.now}
+		var must, may [4]bool
+		for range 40 {
+			verb := rapid.SampledFrom(strings.Fields("wait fetch write stop start lag crash move wipe")).Draw(t, "verb")
+			id := rapid.IntRange(1, 3).Draw(t, "broker")
+			b, followers := &c.brokers[id], slices.Clone(c.isr)
+			had := len(b.records)
+			if verb == "wait" {
+				c.now = c.now.Add(13 * time.Hour)
+			} else if verb != "wipe" || !slices.Contains(c.isr, id) {
+				c.run(fmt.Sprint(verb, id))
+			}
+			if verb == "fetch" && 0 < had && had < len(b.records) && c.now.Sub(committed[b.records[had]]) > day {
+				must[id] = true
+			}
+			must[id] = must[id] && !b.absent
+			for _, id := range c.isr {
+				c.step("fetch", id)
+				may[id] = may[id] || !slices.Contains(followers, id) && c.now.Sub(inSync[id]) > day
+				inSync[id] = c.now
+			}
+			if verb == "write" && committed[c.serial].IsZero() {
+				committed[c.serial] = c.now
+			}
+		}
+		_, p := c.analyze(t)
+		for id := int32(1); id <= 3; id++ {
+			if named := slices.Contains(p.stale, id); must[id] && !named || named && !may[id] {
+				t.Fatalf("got %v; required %v, allowed %v", p.stale, must[1:], may[1:])
+			}
+		}
+	})
 }
