@@ -76,7 +76,7 @@ func (t *validated) files() {
 	}
 	text := fmt.Sprintf("Read %s in %s.", quantity(lines, "line"), quantity(used, "file"))
 	if skipped := len(t.Logs.Input.Files) - used; skipped > 0 {
-		text += fmt.Sprintf(" Skipped %s without usable content.", quantity(skipped, "file"))
+		text += fmt.Sprintf(" Skipped %s that the check does not use.", quantity(skipped, "file"))
 	}
 	t.line("%s", text)
 	if len(empty) > 0 && t.Logs.withData(DataUnknown) > 0 {

@@ -37,6 +37,7 @@ type input struct {
 	unnamed         []*Event          // events that have a topic id but no topic name
 	topicNames      map[string]string // by topic id
 	creations       map[string]*Event // the latest creation of a log, by topic
+	cleaned         map[string]bool   // the topics that a log cleaner names
 	recordedRelease string
 	identity        clusterIdentity
 	metadataInput
@@ -106,7 +107,7 @@ func newInput(o Options) *input {
 	in.store.partitions = map[partitionKey]*eventList{}
 	in.origins, in.binarySeen = map[*kafkalog.Record]origin{}, map[recordKey]bool{}
 	in.dirNodes, in.checkpoints = map[string]int32{}, map[partitionKey][]checkpoint{}
-	in.creations = map[string]*Event{}
+	in.creations, in.cleaned = map[string]*Event{}, map[string]bool{}
 	in.lastStarts = map[startKey]Event{}
 	in.used = map[*logbundle.File]bool{}
 	return in
@@ -171,6 +172,10 @@ func (in *input) line(l *logbundle.Line, e *kafkalog.Event) {
 	case kafkalog.Notice:
 		if in.messages <= maxExcerpt && e.Partition >= 0 && e.Topic != "" && e.Topic != kafkalog.MetadataTopic && notices[e.Template.ID] != "" {
 			in.notices = append(in.notices, &Event{Event: *e, Line: l.Number, at: l.Time, stream: s})
+		}
+	case kafkalog.CleaningStarted:
+		if len(in.cleaned) < maxPartitions {
+			in.cleaned[e.Topic] = true
 		}
 	case kafkalog.Unreachable:
 		s.noteUnreachable(e.Leader, l.Time)

@@ -33,10 +33,12 @@ func (in *input) noteCreation(e *Event) {
 func (r *Report) readSettings() {
 	r.settings = map[scope]map[string]string{}
 	r.minISR, r.minISRChanges = map[string]int{}, map[string][]minISRChange{}
-	r.replaced = map[topicSetting][]replacedValue{}
+	r.replaced = map[topicSetting][]settingValue{}
+	r.listed = map[string]bool{}
+	starting := map[int32]bool{}
 	for topic, e := range r.in.creations {
 		if e.locate(); r.overlaps(e.at, 0) {
-			r.settings[scope{topic: topic, broker: unknown}] = e.Settings()
+			r.settings[scope{topic: topic, broker: unknown}], r.listed[topic] = e.Settings(), true
 		}
 	}
 	logged := map[scope]string{} // min.insync.replicas after the latest change
@@ -48,12 +50,18 @@ func (r *Report) readSettings() {
 		before := r.settings[s][minISRSetting]
 		for name, standard := range brokerDefaults {
 			if k := (topicSetting{e.Topic, name}); e.Kind == kafkalog.ConfigReplaced || e.Kind == kafkalog.ConfigChanged && (e.Name == name || e.Name == standard) {
-				r.replaced[k] = append(r.replaced[k], replacedValue{e.at, r.topicValue(e.Topic, name), r.settings[s][name] != ""})
+				// A starting node repeats old changes, so it shows what an unknown value was.
+				if old := r.valueUntil(k, e.at); old.known || !starting[e.Node] {
+					r.replaced[k] = append(r.replaced[k], old)
+				}
 			}
 		}
 		switch e.Kind {
+		case kafkalog.Starting, kafkalog.Started:
+			starting[e.Node] = e.Kind == kafkalog.Starting
+			continue
 		case kafkalog.ConfigReplaced:
-			r.settings[s] = e.Settings()
+			r.settings[s], r.listed[e.Topic] = e.Settings(), true
 		case kafkalog.ConfigChanged, kafkalog.FeatureChanged:
 			if r.settings[s] == nil {
 				r.settings[s] = map[string]string{}
@@ -114,23 +122,34 @@ var brokerDefaults = map[string]string{policySetting: "log.cleanup.policy", tomb
 
 type topicSetting struct{ topic, name string }
 
-// replacedValue is the value of a topic's setting until a time. The empty topic has the brokers' default.
-type replacedValue struct {
+// settingValue is the value of a topic's setting until a time. The empty topic has the brokers' default.
+type settingValue struct {
 	until int64
 	value string
 	own   bool // the topic overrode the default
+	known bool // the logs show whether it did
+}
+
+// valueUntil returns the value of a setting after the changes that readSettings has replayed so far.
+func (r *Report) valueUntil(k topicSetting, until int64) settingValue {
+	own := r.settings[scope{topic: k.topic, broker: unknown}][k.name] != ""
+	return settingValue{until, r.topicValue(k.topic, k.name), own, own || r.listed[k.topic]}
 }
 
 // valuesDuring returns the values that a setting in brokerDefaults may have had in an interval.
-func (r *Report) valuesDuring(topic, name string, from, to int64) (values []string) {
-	last := replacedValue{math.MaxInt64, r.topicValue(topic, name), r.settings[scope{topic: topic, broker: unknown}][name] != ""}
-	for _, old := range append(slices.Clip(r.replaced[topicSetting{topic, name}]), last) {
-		if old.until > from && (old.own || topic == "") {
-			values = append(values, old.value)
-		} else if old.until > from {
-			values = append(values, r.valuesDuring("", name, from, to)...)
+// An unknown value may be the default or the next logged one.
+func (r *Report) valuesDuring(topic, name string, from, to int64) (values []settingValue) {
+	k := topicSetting{topic, name}
+	for _, v := range append(slices.Clip(r.replaced[k]), r.valueUntil(k, math.MaxInt64)) {
+		if v.until > from && (v.own || topic == "") {
+			values = append(values, v)
+		} else if v.until > from {
+			for _, standard := range r.valuesDuring("", name, from, to) {
+				v.value = standard.value
+				values = append(values, v)
+			}
 		}
-		if old.until > to && old.own { // The first logged value can be a restart's replay of an old change.
+		if v.until > to && v.known {
 			break
 		}
 	}

@@ -35,13 +35,13 @@ func (t *timeline) checkTombstones() {
 		if a == nil {
 			continue
 		}
-		length := "more than"
+		length := fmt.Sprintf("an absence that began at %s and exceeds", timeOf(a.since).Format("2006-01-02 15:04"))
 		if a.since == 0 {
 			length = "an absence whose start the logs do not show, and which may exceed"
 		}
-		summary := fmt.Sprintf("Broker %d rejoined the ISR after %s delete.retention.ms (%d). "+missedTombstones, r.id, length, t.tombstoneRetention(a.since, a.rejoined.at))
+		summary := fmt.Sprintf("Broker %d rejoined the ISR after %s delete.retention.ms=%d. "+missedTombstones, r.id, length, t.tombstoneRetention(a.since, a.rejoined.at))
 		p.stale, p.Unsettled = append(p.stale, r.id), true
-		p.addGap(Gap{summary, fmt.Sprintf("Compare the keys on broker %d with those on a replica that stayed in the ISR, or rebuild it from that replica.", r.id)})
+		p.addGap(Gap{summary, "Compare the replicas' keys, and rebuild each replica that has such records."})
 		p.Custody = append(p.Custody, Link{Broker: r.id, LeaderEpoch: a.epoch, Broken: true, Summary: summary, Evidence: []Evidence{
 			{a.left.File, a.left.Line, a.left.Time, fmt.Sprintf("Broker %d is not in sync.", r.id)},
 			{a.rejoined.File, a.rejoined.Line, a.rejoined.Time, fmt.Sprintf("Broker %d is in the ISR.", r.id)},
@@ -91,7 +91,7 @@ func beginsWithReturn(events []*Event) bool {
 type absence struct {
 	left, rejoined *Event // left is nil until a message shows that the replica is not in sync
 	since          int64  // the last time at which the replica was in the ISR or empty, or 0
-	end            int64  // its last logged log end offset, or unknown
+	end            int64  // a lower bound on its log end offset, or unknown if the next start gives it
 	lag            int64  // the longest time for which it may have lacked a committed record
 	epoch          int32  // the leader epoch of the return
 }
@@ -128,9 +128,10 @@ func (t *timeline) lateReturn(id int32, events []*Event, bounds []commitBound) (
 		if e.ISR == nil {
 			continue
 		}
-		if last != nil && slices.Contains(last.committedISR(), id) && (last.PartitionEpoch < 0 || e.PartitionEpoch <= last.PartitionEpoch+1) ||
-			a.left == nil && t.report.in.leavesAt(id, e.at) {
-			a = &absence{since: e.at, end: unknown} // The broker was in the ISR until now.
+		if a.left == nil && t.report.in.leavesAt(id, e.at) {
+			a = &absence{since: e.at, end: unknown}
+		} else if last != nil && slices.Contains(last.committedISR(), id) && (last.PartitionEpoch < 0 || e.PartitionEpoch <= last.PartitionEpoch+1) {
+			a = &absence{since: e.at}
 		}
 		if last = e; !slices.Contains(e.committedISR(), id) {
 			a.left = cmp.Or(a.left, e)
@@ -165,13 +166,14 @@ func (in *input) leavesAt(id int32, at int64) bool {
 // math.MaxInt64 if the topic was not compacted then.
 func (t *timeline) tombstoneRetention(from, to int64) int64 {
 	r, p, lowest := t.report, t.partition, int64(math.MaxInt64)
-	_, logged := r.Setting(p.Topic, policySetting)
-	implied := !logged && (p.Topic == "__consumer_offsets" || p.Topic == "__transaction_state" || r.in.disks.Cleaned(p.Topic, p.Index))
-	if !implied && !slices.ContainsFunc(r.valuesDuring(p.Topic, policySetting, from, to), func(policy string) bool { return strings.Contains(policy, "compact") }) {
+	// An unlogged policy is compaction if Kafka or the cleaner treats the topic so.
+	implied := p.Topic == "__consumer_offsets" || p.Topic == "__transaction_state" || r.in.cleaned[p.Topic] || r.in.disks.Cleaned(p.Topic, p.Index)
+	compacts := func(v settingValue) bool { return strings.Contains(v.value, "compact") || implied && !v.known }
+	if !slices.ContainsFunc(r.valuesDuring(p.Topic, policySetting, from, to), compacts) {
 		return lowest
 	}
-	for _, value := range r.valuesDuring(p.Topic, tombstoneSetting, from, to) {
-		n, err := strconv.ParseInt(value, 10, 64)
+	for _, v := range r.valuesDuring(p.Topic, tombstoneSetting, from, to) {
+		n, err := strconv.ParseInt(v.value, 10, 64)
 		if err != nil {
 			n = day.Milliseconds() // Kafka's default
 		}

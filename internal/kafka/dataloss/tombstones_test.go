@@ -45,6 +45,13 @@ func TestLateRejoin(t *testing.T) {
 		{"rebuild that stalled in its first segment", compact + away + "roll1 wipe3 start3 25h roll3 fetch3", "[3]"},
 		{"election after a late catch-up", compact + away + "25h roll1 follow3 rejoin3", "[3]"},
 		{"restart after a late catch-up", compact + away + "25h roll1 roll3 load3 rejoin3", "[3]"},
+		{"restart after a catch-up without a roll", compact + "lag3 write fetch2 25h roll1 load3 rejoin3", "[3]"},
+		{"compaction that only the cleaner shows", "forget move2 move1" + away + "clean 25h start3 fetch3", "[3]"},
+		{"unlogged compaction disabled later", "forget move2 move1" + away + "clean 25h start3 fetch3 cleanup.policy=delete", "[3]"},
+		{"compaction enabled later", away + "25h start3 fetch3 1h " + compact + "clean", "[]"},
+		{"default retention lowered later", compact + away + "2m start3 fetch3 1h delete.retention.ms=100", "[]"},
+		{"long retention that only a start shows", "forget move2 move1" + away + "25h start3 replay3 fetch3", "[]"},
+		{"longer absence", "forget move2 move1" + away + "200h start3 replay3 fetch3", "[3]"},
 		{"reset by retention", compact + away + "25h start3 reset fetch3", "[]"},
 		{"moved to another directory", compact + away + "25h start3 fetch3 reset", "[3]"},
 		{"rebuilt later", compact + away + "25h start3 fetch3 stop3 wipe3 start3 fetch3", "[]"},
@@ -70,6 +77,10 @@ func (c *cluster) runCompacted(script string) {
 			c.log(simController, "controller", "[QuorumController id=%d] Replayed ConfigRecord for ConfigResource(type=BROKER, name='') which set configuration %s to %s", simController, name, value)
 		} else if ok {
 			c.log(simController, "controller", "[QuorumController id=%d] Replayed ConfigRecord for ConfigResource(type=TOPIC, name='t') which set configuration %s to %s", simController, name, value)
+		} else if word == "clean" {
+			c.log(1, "log-cleaner", "Cleaner 0: Beginning cleaning of log t-0")
+		} else if word == "replay3" {
+			c.log(3, "server", "[DynamicConfigPublisher broker id=3] Updating topic t with new configuration : cleanup.policy -> compact,delete.retention.ms -> 604800000")
 		} else if word == "forget" {
 			clear(c.files)
 		} else if id, ok := strings.CutPrefix(word, "roll"); ok { // A follower rolls where the leader did.

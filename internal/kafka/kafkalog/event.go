@@ -87,6 +87,8 @@ const (
 	LogStartMoved
 	// LocalStartMoved says that only tiered storage has the records below StartOffset.
 	LocalStartMoved
+	// CleaningStarted says that the log cleaner compacts the log.
+	CleaningStarted
 	// LogEndSeen says that the log reached Offset, as when a segment rolls.
 	LogEndSeen
 	// ReplicaCreated says that the broker starts to host a partition, which

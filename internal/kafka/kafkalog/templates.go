@@ -123,6 +123,7 @@ var logTemplates = []Template{
 	{"log-moved", LogMoved, "LogManager", "3.0-4.3", "The current replica is successfully replaced with the future replica for {partition}"},
 	{"log-start-moved", LogStartMoved, "UnifiedLog", "3.0-4.3", "Incremented log start offset to {startOffset} due to"},
 	{"log-start-moved", LocalStartMoved, "UnifiedLog", "3.6-4.3", "Incremented local log start offset to {startOffset} due to"},
+	{"cleaning-started", CleaningStarted, "Cleaner", "3.0-4.3", "Cleaner {number}: Beginning cleaning of log {partition}"},
 	{"segment-rolled", LogEndSeen, "LocalLog", "3.0-4.3", "Rolled new log segment at offset {offset} in"},
 	{"producer-snapshot", LogEndSeen, "ProducerStateManager", "3.0-4.3", "Wrote producer snapshot at offset {offset} with"},
 	{"producer-state-loaded", Notice, "UnifiedLog", "3.0-4.3", "Loading producer state till offset"},
