@@ -64,19 +64,11 @@ func (t *timeline) chronology() (events []*Event, bounds []commitBound) {
 			continue
 		}
 		events, epoch, version = append(events, e), max(epoch, e.LeaderEpoch), max(version, e.PartitionEpoch)
-		leads := e.Kind == kafkalog.BecomeLeader || e.Kind == kafkalog.StayLeader
-		if leads {
-			leader = e.Node
-		}
-		if offset := max(e.Offset, e.HighWatermark); (leads || e.Node == leader && e.isRoll()) && offset >= bounds[len(bounds)-1].offset {
-			bounds = append(bounds, commitBound{e.at, offset})
+		if e.Kind == kafkalog.BecomeLeader || e.Kind == kafkalog.StayLeader {
+			leader, bounds = e.Node, append(bounds, commitBound{e.at, max(e.Offset, e.HighWatermark, bounds[len(bounds)-1].offset)})
 		}
 	}
 	return events, bounds
-}
-
-func (e *Event) isRoll() bool {
-	return e.Kind == kafkalog.LogEndSeen && e.Template.ID == "segment-rolled"
 }
 
 // beginsWithReturn reports whether the first logged change adds an unidentified replica to the ISR.
@@ -92,14 +84,22 @@ type absence struct {
 	left, rejoined *Event // left is nil until a message shows that the replica is not in sync
 	since          int64  // the last time at which the replica was in the ISR or empty, or 0
 	end            int64  // a lower bound on its log end offset, or unknown if the next start gives it
-	lag            int64  // the longest time for which it may have lacked a committed record
-	epoch          int32  // the leader epoch of the return
+	restarted      bool
+	resumed        int64 // the last time at which it began to follow a leader, if it has restarted
+	epoch          int32 // the leader epoch of the return
 }
 
-// fetch notes that the log may have grown beyond a.end as late as the given time.
-func (a *absence) fetch(at int64, bounds []commitBound) {
+// toleratedLag is the default replica.lag.time.max.ms. A follower that rejoins this soon after it
+// resumes fetching counts as current from then on, because an ISR member may lag for as long.
+const toleratedLag = 30 * second
+
+// isLate reports whether an absence that ends at the given time exceeds the tombstone retention.
+func (t *timeline) isLate(a *absence, at int64, bounds []commitBound) bool {
+	if at-a.resumed <= toleratedLag {
+		at = a.resumed
+	}
 	i := sort.Search(len(bounds), func(i int) bool { return bounds[i].offset > max(a.end, 0) })
-	a.lag = max(a.lag, at-max(a.since, bounds[i-1].at))
+	return at-max(a.since, bounds[i-1].at) > t.tombstoneRetention(a.since, at)
 }
 
 // lateReturn returns a broker's first absence with too long a lag, or nil. It omits the
@@ -119,11 +119,13 @@ func (t *timeline) lateReturn(id int32, events []*Event, bounds []commitBound) (
 			if !led || !t.report.overlaps(0, e.at) {
 				late, led = nil, false
 			}
-		case e.Kind == kafkalog.LogLoaded, a.left != nil && (e.isRoll() || e.Kind == kafkalog.Truncated):
-			if e.isRoll() || 0 <= a.end && a.end < e.Offset {
-				a.fetch(e.at, bounds)
+		case e.Kind == kafkalog.LogLoaded, e.Kind == kafkalog.Truncated && a.left != nil:
+			a.left, a.restarted = cmp.Or(a.left, e), a.restarted || e.Kind == kafkalog.LogLoaded
+			if a.end == unknown || e.Offset < a.end {
+				a.end = e.Offset
 			}
-			a.left, a.end = cmp.Or(a.left, e), e.Offset
+		case e.Kind == kafkalog.BecomeFollower && a.restarted:
+			a.resumed = e.at
 		}
 		if e.ISR == nil {
 			continue
@@ -137,7 +139,7 @@ func (t *timeline) lateReturn(id int32, events []*Event, bounds []commitBound) (
 			a.left = cmp.Or(a.left, e)
 			continue
 		}
-		if a.fetch(e.at, bounds); late == nil && a.left != nil && a.lag > t.tombstoneRetention(a.since, e.at) {
+		if late == nil && a.left != nil && t.isLate(a, e.at, bounds) {
 			late, a.rejoined, a.epoch = a, e, epoch
 		}
 		a, led = &absence{since: e.at, end: unknown}, led || late != nil && e.Leader == id
