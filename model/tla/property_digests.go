@@ -13,13 +13,16 @@ import (
 	"mc/model/tla/internal/ir"
 )
 
-// scopeKey stands for the constraints and the view. They have a digest as a property does, because they can hide a violation.
-const scopeKey = "CONSTRAINT or VIEW"
+// These keys stand for formulas that have a digest as a property does, because they can hide a violation.
+const (
+	scopeKey       = "CONSTRAINT or VIEW"
+	assumptionsKey = "the temporal assumptions" // other than fairness
+)
 
 // propertyDigests implements [core.Source.PropertyDigests].
 func (s *Spec) propertyDigests(others ...string) map[string][]core.PropertyDigest {
 	all := map[string][]core.PropertyDigest{}
-	for _, name := range slices.Concat(s.Checks(), others, []string{scopeKey}) {
+	for _, name := range slices.Concat(s.Checks(), others, []string{scopeKey, assumptionsKey}) {
 		if m := s.meaningOf(name); len(m.digests) > 0 {
 			all[name] = m.digests
 		}
@@ -36,21 +39,25 @@ type meaning struct {
 	calls     map[*ir.Def]string // the text that stands for a definition in the digests of its callers
 	visited   map[aliasUse]bool
 	actions   map[*ir.Def]bool // the definitions of which the next-state action consists
+	reads     []string         // the variables that the property uses
 	variables int
 }
 
 // meaningOf describes a definition or a predicate. A goal, deadlock or an unknown name has no digests.
 func (s *Spec) meaningOf(property string) *meaning {
-	m := &meaning{nil, map[string]*ir.Def{}, map[*ir.Def]bool{}, map[*ir.Def]bool{}, map[*ir.Def]string{}, map[aliasUse]bool{}, map[*ir.Def]bool{}, len(s.resolved.Variables)}
+	m := &meaning{nil, map[string]*ir.Def{}, map[*ir.Def]bool{}, map[*ir.Def]bool{}, map[*ir.Def]string{}, map[aliasUse]bool{}, map[*ir.Def]bool{}, nil, len(s.resolved.Variables)}
 	if s.HasBehavior() {
 		markUses(s.resolved.Init.Expr, m.behavior)
 		markUses(s.resolved.Next.Expr, m.behavior)
 		m.markActions(s.resolved.Next.Expr)
 	}
-	if property == scopeKey {
+	if formulas, limits := s.limits(property); limits {
 		text := ""
-		for _, f := range s.scopeFormulas() {
+		for _, f := range formulas {
 			text += m.variablesDigest(f.Expr)
+		}
+		if view := s.resolved.View; property == scopeKey && view != nil && m.variablesDigest(view.Expr) != allVariables {
+			text += fmt.Sprint(" of ", m.variables) // The view also omits a new variable.
 		}
 		m.add(property, text, true)
 	} else if i := slices.IndexFunc(s.asked, func(p predicate) bool { return p.Name == property }); i < 0 {
@@ -69,13 +76,29 @@ func markUses(e *ir.Expr, used map[*ir.Def]bool) {
 	ir.Walk(e, func(e *ir.Expr) bool { used[e.Def] = true; return true })
 }
 
-func (s *Spec) scopeFormulas() []ir.Formula {
-	formulas := slices.Concat(s.resolved.Constraints, s.resolved.ActionConstraints)
+// limits returns the formulas of scopeKey or assumptionsKey.
+func (s *Spec) limits(key string) (formulas []ir.Formula, ok bool) {
+	if key == assumptionsKey {
+		return slices.DeleteFunc(slices.Clone(s.resolved.Temporal), isFairness), true
+	}
+	formulas = slices.Concat(s.resolved.Constraints, s.resolved.ActionConstraints)
 	if s.resolved.View != nil {
 		formulas = append(formulas, *s.resolved.View)
 	}
-	return formulas
+	return formulas, key == scopeKey
 }
+
+// isFairness reports whether WF and SF are the only temporal operators in f.
+func isFairness(f ir.Formula) bool {
+	other := false
+	ir.Walk(f.Expr, func(e *ir.Expr) bool {
+		other = other || e.Op == ir.Always || e.Op == ir.Eventually || e.Op == ir.LeadsTo
+		return e.Op != ir.WeakFair && e.Op != ir.StrongFair
+	})
+	return !other
+}
+
+const allVariables = "all variables"
 
 // variablesDigest is digest, but a tuple of all variables stays the same when a fix adds one.
 func (m *meaning) variablesDigest(e *ir.Expr) string {
@@ -88,7 +111,7 @@ func (m *meaning) variablesDigest(e *ir.Expr) string {
 		return true
 	})
 	if isTuple && len(listed) == m.variables {
-		return "all variables"
+		return allVariables
 	}
 	return m.digest(e, false)
 }
@@ -170,7 +193,7 @@ func (m *meaning) digest(e *ir.Expr, selects bool) string {
 			return m.digest(children[0], selects)
 		}
 	case ir.Var:
-		text += e.Var.Name
+		text, m.reads = text+e.Var.Name, append(m.reads, e.Var.Name)
 	case ir.ParamRef:
 		text += e.Param.Name
 	case ir.Lambda:

@@ -42,10 +42,14 @@ func releasedForms(originals []string) iter.Seq[*Spec] {
 func (s *Spec) sets(name string) bool { return s.Constants()[name] != "" }
 
 // weakened implements [core.Source.Weakened].
-func (s *Spec) weakened(property string, before []core.PropertyDigest, parameters, originals []string) string {
+func (s *Spec) weakened(property string, before []core.PropertyDigest, parameters, same, originals []string) string {
 	m := s.meaningOf(property)
-	if property == scopeKey && len(s.scopeFormulas()) == 0 {
+	formulas, limits := s.limits(property)
+	if limits && len(formulas) == 0 {
 		return ""
+	}
+	if limits || len(m.reads) > 0 && !slices.ContainsFunc(m.reads, func(name string) bool { return !slices.Contains(same, name) }) {
+		parameters = nil
 	}
 	changed := firstChange(before, m.digests, func(name string) bool {
 		d := m.defs[name]

@@ -60,7 +60,8 @@ func editedBank(t *testing.T, edits ...string) *core.Source {
 // Traces store these digests, so they must never change.
 func TestPropertyDigestsAreStable(t *testing.T) {
 	want := map[string]string{
-		"CONSTRAINT or VIEW": "e3b0c44298fc1c14",
+		"CONSTRAINT or VIEW":       "e3b0c44298fc1c14",
+		"the temporal assumptions": "e3b0c44298fc1c14",
 
 		"Forms":   "455f4f676a4d38f6 b3712297d8ac1e08",
 		"Live":    "0fbe1b9f3bcd6a8a",
@@ -114,7 +115,7 @@ func TestWeakenedNamesTheDefinition(t *testing.T) {
 		{"Steady", "x' < x", "x' <= x", "Steady"},
 	} {
 		settings := []string{"Floor", "Cap", "Fixed", "Mode", "Users", "Solvent", "AtLeast"}
-		if got := editedBank(t, c.old, c.new).Weakened(c.property, before[c.property], settings, nil); got != c.want {
+		if got := editedBank(t, c.old, c.new).Weakened(c.property, before[c.property], settings, nil, nil); got != c.want {
 			t.Errorf("%s after replacing %q by %q: got %q, want %q", c.property, c.old, c.new, got, c.want)
 		}
 	}
@@ -135,7 +136,7 @@ func TestReleasedDefinitionIsNotWeakened(t *testing.T) {
 			t.Errorf("the copy with %s redefines %v", to, got)
 		}
 		for from, recorded := range copies {
-			got := changed.Weakened("Safe", recorded.PropertyDigests()["Safe"], nil, originals)
+			got := changed.Weakened("Safe", recorded.PropertyDigests()["Safe"], nil, nil, originals)
 			if want := from != to && (from == own || to == own); (got != "") != want {
 				t.Errorf("from %s to %s: got %q", from, to, got)
 			}
@@ -147,7 +148,7 @@ func TestPrimedConditionIsNoAction(t *testing.T) {
 	with := func(limit string) *core.Source {
 		return editedBank(t, "Pay ==", "Big == x' > "+limit+"\nPay ==", "y' = y", "y' = IF Big THEN y ELSE <<>>", "[x' < x]", "[Big => x = 0]")
 	}
-	if got := with("9").Weakened("Steady", with("1").PropertyDigests()["Steady"], nil, nil); got != "Big" {
+	if got := with("9").Weakened("Steady", with("1").PropertyDigests()["Steady"], nil, nil, nil); got != "Big" {
 		t.Errorf("the edit of Big is reported as %q", got)
 	}
 }

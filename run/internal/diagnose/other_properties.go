@@ -55,6 +55,9 @@ func SearchOthers(ctx context.Context, changed registry.Variant, c *traces.Compa
 			c.Caveat, c.Confirmed = "a search finds other steps that violate "+violated, false
 			return violated
 		}
+		if p.Verdict == model.Vacuous && f.Source != nil { // Many properties of a Go model apply only to some versions.
+			c.Caveat, c.Confirmed = vacuous(p.Name), false
+		}
 	}
 	if len(out.Cut.Reasons) > 0 && !out.Cut.By(explorer.MaxStates) {
 		c.Caveat, c.Confirmed = searchStopped, false
