@@ -101,6 +101,7 @@ func (in *input) analyze(ctx context.Context, read func(context.Context, logbund
 		return nil, err
 	}
 	r.readSettings()
+	r.readSettingHistory()
 	r.findSilentNodes()
 	r.describeInput()
 

@@ -53,8 +53,7 @@ type Report struct {
 	// name stands for the brokers' default.
 	minISRChanges map[string][]minISRChange
 	// replaced lists the earlier values of the compactionSettings, by time.
-	replaced map[topicSetting][]settingValue
-	listed   map[string]bool // the topics whose overrides a message lists in full
+	history map[scope][]settingMessage
 	// clusterStopped reports that the logs end with a shutdown of all nodes.
 	clusterStopped bool
 }

@@ -1,8 +1,6 @@
 package dataloss
 
 import (
-	"cmp"
-	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -23,9 +21,11 @@ type scope struct {
 // message gives the settings that a topic was created with.
 func (in *input) noteCreation(e *Event) {
 	if last := in.creations[e.Topic]; last == nil && len(in.creations) < maxListEvents {
-		in.creations[e.Topic] = new(*e)
+		in.creations[e.Topic], in.firstCreations[e.Topic] = new(*e), new(*e)
 	} else if last != nil && last.at < e.at {
 		*last = *e
+	} else if first := in.firstCreations[e.Topic]; first != nil && e.at < first.at {
+		*first = *e
 	}
 }
 
@@ -33,12 +33,9 @@ func (in *input) noteCreation(e *Event) {
 func (r *Report) readSettings() {
 	r.settings = map[scope]map[string]string{}
 	r.minISR, r.minISRChanges = map[string]int{}, map[string][]minISRChange{}
-	r.replaced = map[topicSetting][]settingValue{}
-	r.listed = map[string]bool{}
-	starting := map[int32]bool{}
 	for topic, e := range r.in.creations {
 		if e.locate(); r.overlaps(e.at, 0) {
-			r.settings[scope{topic: topic, broker: unknown}], r.listed[topic] = e.Settings(), true
+			r.settings[scope{topic: topic, broker: unknown}] = e.Settings()
 		}
 	}
 	logged := map[scope]string{} // min.insync.replicas after the latest change
@@ -48,20 +45,9 @@ func (r *Report) readSettings() {
 		}
 		s := scope{e.Topic, e.Broker, e.Kind == kafkalog.FeatureChanged}
 		before := r.settings[s][minISRSetting]
-		for name, standard := range brokerDefaults {
-			if k := (topicSetting{e.Topic, name}); e.Kind == kafkalog.ConfigReplaced || e.Kind == kafkalog.ConfigChanged && (e.Name == name || e.Name == standard) {
-				// A starting node repeats old changes, so it shows what an unknown value was.
-				if old := r.valueUntil(k, e.at); old.known || !starting[e.Node] {
-					r.replaced[k] = append(r.replaced[k], old)
-				}
-			}
-		}
 		switch e.Kind {
-		case kafkalog.Starting, kafkalog.Started:
-			starting[e.Node] = e.Kind == kafkalog.Starting
-			continue
 		case kafkalog.ConfigReplaced:
-			r.settings[s], r.listed[e.Topic] = e.Settings(), true
+			r.settings[s] = e.Settings()
 		case kafkalog.ConfigChanged, kafkalog.FeatureChanged:
 			if r.settings[s] == nil {
 				r.settings[s] = map[string]string{}
@@ -104,56 +90,6 @@ func (r *Report) Setting(topic, name string) (string, bool) {
 		}
 	}
 	return "", false
-}
-
-// topicValue returns a topic's setting, or else the brokers' default for it, in lower case.
-func (r *Report) topicValue(topic, name string) string {
-	value, _ := r.Setting(topic, name)
-	standard, _ := r.Setting(topic, brokerDefaults[name])
-	return strings.ToLower(cmp.Or(value, standard))
-}
-
-const (
-	policySetting    = "cleanup.policy"
-	tombstoneSetting = "delete.retention.ms"
-)
-
-var brokerDefaults = map[string]string{policySetting: "log.cleanup.policy", tombstoneSetting: "log.cleaner.delete.retention.ms", "preallocate": "log.preallocate"}
-
-type topicSetting struct{ topic, name string }
-
-// settingValue is the value of a topic's setting until a time. The empty topic has the brokers' default.
-type settingValue struct {
-	until int64
-	value string
-	own   bool // the topic overrode the default
-	known bool // the logs show whether it did
-}
-
-// valueUntil returns the value of a setting after the changes that readSettings has replayed so far.
-func (r *Report) valueUntil(k topicSetting, until int64) settingValue {
-	own := r.settings[scope{topic: k.topic, broker: unknown}][k.name] != ""
-	return settingValue{until, r.topicValue(k.topic, k.name), own, own || r.listed[k.topic]}
-}
-
-// valuesDuring returns the values that a setting in brokerDefaults may have had in an interval.
-// An unknown value may be the default or the next logged one.
-func (r *Report) valuesDuring(topic, name string, from, to int64) (values []settingValue) {
-	k := topicSetting{topic, name}
-	for _, v := range append(slices.Clip(r.replaced[k]), r.valueUntil(k, math.MaxInt64)) {
-		if v.until > from && (v.own || topic == "") {
-			values = append(values, v)
-		} else if v.until > from {
-			for _, standard := range r.valuesDuring("", name, from, to) {
-				v.value = standard.value
-				values = append(values, v)
-			}
-		}
-		if v.until > to && v.known {
-			break
-		}
-	}
-	return values
 }
 
 // milliseconds returns a broker setting, or the given default.

@@ -170,12 +170,13 @@ func (t *timeline) tombstoneRetention(from, to int64) int64 {
 	r, p, lowest := t.report, t.partition, int64(math.MaxInt64)
 	// An unlogged policy is compaction if Kafka or the cleaner treats the topic so.
 	implied := p.Topic == "__consumer_offsets" || p.Topic == "__transaction_state" || r.in.cleaned[p.Topic] || r.in.disks.Cleaned(p.Topic, p.Index)
-	compacts := func(v settingValue) bool { return strings.Contains(v.value, "compact") || implied && !v.known }
-	if !slices.ContainsFunc(r.valuesDuring(p.Topic, policySetting, from, to), compacts) {
+	implied = implied && slices.Contains(r.overridesDuring(scope{topic: p.Topic, broker: unknown}, policySetting, from, to), unlogged)
+	compacts := func(policy string) bool { return strings.Contains(strings.ToLower(policy), "compact") }
+	if !implied && !slices.ContainsFunc(r.valuesDuring(p.Topic, policySetting, from, to), compacts) {
 		return lowest
 	}
-	for _, v := range r.valuesDuring(p.Topic, tombstoneSetting, from, to) {
-		n, err := strconv.ParseInt(v.value, 10, 64)
+	for _, value := range r.valuesDuring(p.Topic, tombstoneSetting, from, to) {
+		n, err := strconv.ParseInt(value, 10, 64)
 		if err != nil {
 			n = day.Milliseconds() // Kafka's default
 		}
