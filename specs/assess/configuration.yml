@@ -139,7 +139,7 @@ derived:
 workloads:
   - {name: 1 record}
   - {name: 2 records, set: {records: "2"}}
-omitted: sites and racks, larger workloads, partition reassignments, retention, compaction and transactions
+omitted: sites, racks, larger workloads, reassignments, retention, compaction and transactions
 
 # Steps for the scenarios in harms.yml. Steps of brokers that do not exist are skipped.
 macros:
