@@ -267,6 +267,20 @@ func (p *problem) checkBounds(result facts, inside region) {
 	}
 }
 
+// withLargerChoices returns the facts of a proof that also takes steps whose choices lie just
+// beyond the bounds. mc may find such a step, and must then report an invariant that it violates.
+func (p *problem) withLargerChoices(within facts) facts {
+	larger := *p
+	larger.maxInt, larger.maxLength = p.maxInt+1, p.maxLength+1
+	larger.load()
+	result := maps.Clone(within)
+	larger.checkBounds(result, slices.DeleteFunc(slices.Clone(p.solve("Types", point{}).points), func(at point) bool { return p.truth("Ind", at) != isTrue }))
+	if result[proved] {
+		return within
+	}
+	return result
+}
+
 // checkLargerBounds returns an error if larger bounds add an initial state or a step to the executions of p.
 func (p *problem) checkLargerBounds() (err error) {
 	defer func() {

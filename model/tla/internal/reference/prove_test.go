@@ -87,6 +87,9 @@ func compareProofs(t *testing.T, first, end, percentEvaluated int, generate func
 		}
 		if err == nil {
 			got := factsOf(p, r)
+			if expected[proved] && !got[proved] {
+				expected = p.withLargerChoices(expected)
+			}
 			for _, fact := range slices.Sorted(maps.Keys(expected)) {
 				if got[fact] != expected[fact] {
 					err = errors.Join(err, fmt.Errorf("%q is %v for mc, and %v for the reference evaluator", fact, got[fact], expected[fact]))
