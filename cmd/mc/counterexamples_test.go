@@ -63,7 +63,7 @@ func TestExpectedCounterexamples(t *testing.T) {
 }
 
 var (
-	lossInWords   = regexp.MustCompile(`(?:record (\S+) is|records (.+?) are|(\d+) records, \S+ to \S+, are) lost: (?:the leader|no replica)`)
+	lossInWords   = regexp.MustCompile(`(?:record (\S+) is|records ((?:\S+, )*\S+ and \S+) are|(\d+) records, \S+ to \S+, are) lost: (?:the leader|no replica)`)
 	lossInDiagram = regexp.MustCompile(`<text class="bd"[^>]*>(\S+|\d+ records) lost</text>`)
 )
 
@@ -71,10 +71,16 @@ var (
 func compareLostRecords(t *testing.T, f *traces.File) int {
 	t.Helper()
 	losses := func(format string, pattern *regexp.Regexp) (found []string) {
-		for _, m := range pattern.FindAllStringSubmatch(string(rendered(t, f, format, nil)), -1) {
+		out := string(rendered(t, f, format, nil))
+		if format == "text" && f.Property.Name == "" { // Text prints the timeline only to explain a property.
+			for _, moment := range f.Analysis().Timeline {
+				out += moment.Words() + "\n"
+			}
+		}
+		for _, m := range pattern.FindAllStringSubmatch(out, -1) {
 			switch {
 			case m[1] != "":
-				found = append(found, m[1])
+				found = append(found, strings.Trim(m[1], `\"`)) // Only sentences quote a name.
 			case m[2] != "": // A diagram only counts the records of a list.
 				found = append(found, fmt.Sprint(strings.Count(m[2], ",")+2, " records"))
 			default:
