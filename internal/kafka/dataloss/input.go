@@ -72,7 +72,7 @@ type source struct {
 	// name no node form the anonymous stream.
 	streams           map[int32]*stream
 	anonymous, recent *stream
-	config            map[string]string // the configuration dump being read
+	dumping           *stream // the stream whose configuration dump is being read
 }
 
 // stream is the lines of a source that name the same node, or no node.
@@ -94,6 +94,7 @@ type stream struct {
 	server   bool
 	config   map[string]string
 	configAt int64
+	dumps    []settingMessage // see noteStatic
 	// firstConfigAt is the time of the first configuration dump, or 0.
 	firstConfigAt int64
 	// lowestMinISR is the lowest min.insync.replicas of the replaced dumps, or 0.
@@ -162,7 +163,7 @@ func (in *input) line(l *logbundle.Line, e *kafkalog.Event) {
 	if l.Level != logbundle.Info {
 		in.noteRefusal(l)
 	}
-	s.source.config = nil
+	s.source.dumping = nil
 	if e.Kind == kafkalog.BrokerStarting {
 		e.Kind = kafkalog.Starting
 	} else if e.Kind.IsDetail() {
@@ -187,7 +188,7 @@ func (in *input) line(l *logbundle.Line, e *kafkalog.Event) {
 			s.lowestMinISR = lowerMinISR(s.lowestMinISR, s.config)
 			s.firstConfigAt = cmp.Or(s.firstConfigAt, l.Time)
 			s.config, s.configAt = map[string]string{}, l.Time
-			s.source.config = s.config
+			s.source.dumping = s
 		}
 	default:
 		in.event = Event{Event: *e, Line: l.Number, at: l.Time, stream: s}
@@ -222,9 +223,10 @@ func (s *stream) observe(l *logbundle.Line, e *kafkalog.Event) {
 // otherLine reads a line that does not start a log entry.
 func (in *input) otherLine(l *logbundle.Line) {
 	const maxSettings = 2000
-	if src := in.sources[l.Source]; src != nil && src.config != nil && len(src.config) < maxSettings {
+	if src := in.sources[l.Source]; src != nil && src.dumping != nil && len(src.dumping.config) < maxSettings {
 		if name, value, ok := kafkalog.ParseSetting(l.Message); ok {
-			src.config[name] = value
+			src.dumping.config[name] = value
+			src.dumping.noteStatic(name, value)
 			return
 		}
 	}

@@ -22,7 +22,8 @@ type node struct {
 	// stopped reports that the log ends with a shutdown.
 	stopped  bool
 	configAt int64
-	starts   []*Event // how each start found the log directories
+	dumps    []settingMessage // in order of time
+	starts   []*Event         // how each start found the log directories
 	// disks holds the starts and the failures of log directories.
 	disks         []*Event
 	versions      []*Event

@@ -168,10 +168,11 @@ func (in *input) leavesAt(id int32, at int64) bool {
 // math.MaxInt64 if the topic was not compacted then.
 func (t *timeline) tombstoneRetention(from, to int64) int64 {
 	r, p, lowest := t.report, t.partition, int64(math.MaxInt64)
-	// An unlogged policy is compaction if Kafka or the cleaner treats the topic so.
+	// Signs of compaction count unless the logs show that it applied only at another time.
 	implied := p.Topic == "__consumer_offsets" || p.Topic == "__transaction_state" || r.in.cleaned[p.Topic] || r.in.disks.Cleaned(p.Topic, p.Index)
-	implied = implied && slices.Contains(r.overridesDuring(scope{topic: p.Topic, broker: unknown}, policySetting, from, to), unlogged)
 	compacts := func(policy string) bool { return strings.Contains(strings.ToLower(policy), "compact") }
+	implied = implied && (slices.Contains(overridesDuring(r.history[scope{topic: p.Topic, broker: unknown}], policySetting, from, to), unlogged) ||
+		!slices.ContainsFunc(r.valuesDuring(p.Topic, policySetting, 0, math.MaxInt64), compacts))
 	if !implied && !slices.ContainsFunc(r.valuesDuring(p.Topic, policySetting, from, to), compacts) {
 		return lowest
 	}

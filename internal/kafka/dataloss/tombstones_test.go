@@ -55,7 +55,10 @@ func TestLateRejoin(t *testing.T) {
 		{"default retention lowered later", compact + away + "2m start3 fetch3 1h delete.retention.ms=100", "[]"},
 		{"long retention that only a start shows", "forget move2 move1" + away + "25h start3 replay3 fetch3", "[]"},
 		{"retention raised before a new log", "forget " + compact + "move2 move1" + away + "25h start3 fetch3 delete.retention.ms=604800000 1m create2", "[3]"},
-		{"long default of all brokers", compact + "week1 week2 week3" + away + "25h start3 fetch3", "[]"},
+		{"long default of all brokers", compact + "week1 week2 week3" + away + "25h start3 week3 fetch3", "[]"},
+		{"short static default raised later", compact + "hour1 hour2 hour3" + away + "2h start3 fetch3 week1 week2 week3", "[3]"},
+		{"static default lowered later", compact + "week1 week2 week3" + away + "2h start3 fetch3 hour1", "[]"},
+		{"compaction by an unlogged default", away + "clean 25h start3 fetch3", "[3]"},
 		{"long default of one broker", compact + "week1" + away + "25h start3 fetch3", "[3]"},
 		{"static default raised later", compact + away + "25h start3 fetch3 week1 week2 week3", "[3]"},
 		{"longer absence", "forget move2 move1" + away + "200h start3 replay3 fetch3", "[3]"},
@@ -84,8 +87,8 @@ func (c *cluster) runCompacted(script string) {
 			c.log(simController, "controller", "[QuorumController id=%d] Replayed ConfigRecord for ConfigResource(type=BROKER, name='') which set configuration %s to %s", simController, name, value)
 		} else if ok {
 			c.log(simController, "controller", "[QuorumController id=%d] Replayed ConfigRecord for ConfigResource(type=TOPIC, name='t') which set configuration %s to %s", simController, name, value)
-		} else if id, ok := strings.CutPrefix(word, "week"); ok {
-			c.log(int(id[0]-'0'), "server", "KafkaConfig values: \n\tlog.cleaner.delete.retention.ms = 604800000\n")
+		} else if ms := map[string]int{"week": 168 * hour, "hour": hour}[word[:len(word)-1]]; ms > 0 {
+			c.log(int(word[4]-'0'), "server", "KafkaConfig values: \n\tlog.cleaner.delete.retention.ms = %d\n", ms)
 		} else if word == "create2" {
 			c.log(2, "server", "Created log for partition t-0 in /e/t-0.0123456789abcdef0123456789abcdef-future with properties {cleanup.policy=compact, delete.retention.ms=604800000}")
 		} else if word == "clean" {

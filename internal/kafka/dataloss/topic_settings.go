@@ -27,7 +27,7 @@ func (r *Report) topicValue(topic, name string) string {
 	return strings.ToLower(cmp.Or(value, standard))
 }
 
-// settingMessage is a message that gives dynamic settings.
+// settingMessage is a message that gives settings.
 type settingMessage struct {
 	at       int64
 	values   map[string]string
@@ -35,9 +35,27 @@ type settingMessage struct {
 	change   bool // otherwise, a new log or a starting node repeats the current values
 }
 
+// noteStatic keeps a setting of the stream's latest configuration dump, if it is one of brokerDefaults.
+func (s *stream) noteStatic(name, value string) {
+	for _, standard := range brokerDefaults {
+		if name == standard {
+			s.dumps = append(s.dumps, settingMessage{at: s.configAt, values: map[string]string{name: value}, change: true})
+		}
+	}
+}
+
 // readSettingHistory lists the messages of each scope in order of time.
 func (r *Report) readSettingHistory() {
 	r.history = map[scope][]settingMessage{}
+	for _, s := range r.in.store.streams {
+		if n := r.in.nodes[s.node]; n != nil {
+			for _, m := range s.dumps {
+				m.at -= s.offset
+				n.dumps = append(n.dumps, m)
+			}
+			slices.SortStableFunc(n.dumps, func(a, b settingMessage) int { return cmp.Compare(a.at, b.at) })
+		}
+	}
 	creations := slices.AppendSeq(slices.Collect(maps.Values(r.in.firstCreations)), maps.Values(r.in.creations))
 	for _, e := range r.in.firstCreations {
 		e.locate()
@@ -60,8 +78,8 @@ func (r *Report) readSettingHistory() {
 
 // overridesDuring returns the values that the messages give a setting between the last change
 // before an interval and the first change after it. The empty value is the default.
-func (r *Report) overridesDuring(s scope, name string, from, to int64) (values []string) {
-	for _, m := range r.history[s] {
+func overridesDuring(messages []settingMessage, name string, from, to int64) (values []string) {
+	for _, m := range messages {
 		value, given := m.values[name]
 		switch {
 		case !given && !m.complete:
@@ -73,7 +91,9 @@ func (r *Report) overridesDuring(s scope, name string, from, to int64) (values [
 		case m.change && m.at > to:
 			return values
 		}
-		values = append(values, value)
+		if !slices.Contains(values, value) {
+			values = append(values, value)
+		}
 	}
 	if values == nil {
 		return []string{unlogged}
@@ -84,22 +104,22 @@ func (r *Report) overridesDuring(s scope, name string, from, to int64) (values [
 // valuesDuring returns the values that a setting in brokerDefaults may have had in an interval,
 // on any broker. The empty value is Kafka's default.
 func (r *Report) valuesDuring(topic, name string, from, to int64) []string {
-	override := func(s scope, name string, defaults []string) []string {
-		values := r.overridesDuring(s, name, from, to)
+	override := func(messages []settingMessage, name string, defaults []string) []string {
+		values := overridesDuring(messages, name, from, to)
 		if own := slices.DeleteFunc(values, func(v string) bool { return v == "" || v == unlogged }); len(own) < len(values) {
 			return append(own, defaults...)
 		}
 		return values
 	}
-	var static, dynamic []string
-	standard := brokerDefaults[name]
+	var defaults []string
 	for id, n := range r.in.nodes {
 		if n.Broker {
-			static, dynamic = append(static, n.Config[standard]), append(dynamic, override(scope{broker: id}, standard, nil)...)
-		}
-		if n.Broker && n.configAt-n.ClockOffset.Milliseconds() > from { // The broker may have had another value before that start.
-			static = append(static, "")
+			values := []string{""}
+			for _, layer := range [][]settingMessage{n.dumps, r.history[scope{broker: unknown}], r.history[scope{broker: id}]} {
+				values = override(layer, brokerDefaults[name], values)
+			}
+			defaults = append(defaults, values...)
 		}
 	}
-	return override(scope{topic: topic, broker: unknown}, name, append(dynamic, override(scope{broker: unknown}, standard, static)...))
+	return override(r.history[scope{topic: topic, broker: unknown}], name, defaults)
 }
