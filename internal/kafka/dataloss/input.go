@@ -38,7 +38,7 @@ type input struct {
 	topicNames      map[string]string // by topic id
 	creations       map[string]*Event // the latest creation of a log, by topic
 	cleaned         map[string]bool   // the topics that a log cleaner names
-	firstCreations  map[string]*Event // the earliest creation of a log, by topic
+	createdWith     map[creation]*Event
 	recordedRelease string
 	identity        clusterIdentity
 	metadataInput
@@ -109,7 +109,7 @@ func newInput(o Options) *input {
 	in.store.partitions = map[partitionKey]*eventList{}
 	in.origins, in.binarySeen = map[*kafkalog.Record]origin{}, map[recordKey]bool{}
 	in.dirNodes, in.checkpoints = map[string]int32{}, map[partitionKey][]checkpoint{}
-	in.creations, in.firstCreations, in.cleaned = map[string]*Event{}, map[string]*Event{}, map[string]bool{}
+	in.creations, in.createdWith, in.cleaned = map[string]*Event{}, map[creation]*Event{}, map[string]bool{}
 	in.lastStarts = map[startKey]Event{}
 	in.used = map[*logbundle.File]bool{}
 	return in

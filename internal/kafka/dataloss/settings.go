@@ -17,15 +17,24 @@ type scope struct {
 	features bool
 }
 
+// creation stands for the logs of a topic that were created with the same settings in one minute.
+type creation struct {
+	topic, settings string
+	minute          int64
+}
+
 // noteCreation keeps the settings of a new log. In ZooKeeper mode, no other
 // message gives the settings that a topic was created with.
 func (in *input) noteCreation(e *Event) {
-	if last := in.creations[e.Topic]; last == nil && len(in.creations) < maxListEvents {
-		in.creations[e.Topic], in.firstCreations[e.Topic] = new(*e), new(*e)
-	} else if last != nil && last.at < e.at {
-		*last = *e
-	} else if first := in.firstCreations[e.Topic]; first != nil && e.at < first.at {
-		*first = *e
+	if key := (creation{e.Topic, e.Value, e.at / (60 * second)}); in.createdWith[key] == nil {
+		if len(in.createdWith) == maxListEvents {
+			in.overflow = true
+			return
+		}
+		in.createdWith[key] = new(*e)
+	}
+	if last := in.creations[e.Topic]; last == nil || last.at < e.at {
+		in.creations[e.Topic] = new(*e)
 	}
 }
 

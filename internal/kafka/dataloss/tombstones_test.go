@@ -55,6 +55,8 @@ func TestLateRejoin(t *testing.T) {
 		{"default retention lowered later", compact + away + "2m start3 fetch3 1h delete.retention.ms=100", "[]"},
 		{"long retention that only a start shows", "forget move2 move1" + away + "25h start3 replay3 fetch3", "[]"},
 		{"retention raised before a new log", "forget " + compact + "move2 move1" + away + "25h start3 fetch3 delete.retention.ms=604800000 1m create2", "[3]"},
+		{"short retention that only one new log shows", "forget move2 move1 create2 1h createHour" + away + "2h start3 fetch3 1h create2", "[3]"},
+		{"long retention that only new logs show", "forget move2 move1 create2 1h create2" + away + "2h start3 fetch3 1h create2", "[]"},
 		{"long default of all brokers", compact + "week1 week2 week3" + away + "25h start3 week3 fetch3", "[]"},
 		{"short static default raised later", compact + "hour1 hour2 hour3" + away + "2h start3 fetch3 week1 week2 week3", "[3]"},
 		{"static default lowered later", compact + "week1 week2 week3" + away + "2h start3 fetch3 hour1", "[]"},
@@ -89,8 +91,8 @@ func (c *cluster) runCompacted(script string) {
 			c.log(simController, "controller", "[QuorumController id=%d] Replayed ConfigRecord for ConfigResource(type=TOPIC, name='t') which set configuration %s to %s", simController, name, value)
 		} else if ms := map[string]int{"week": 168 * hour, "hour": hour}[word[:len(word)-1]]; ms > 0 {
 			c.log(int(word[4]-'0'), "server", "KafkaConfig values: \n\tlog.cleaner.delete.retention.ms = %d\n", ms)
-		} else if word == "create2" {
-			c.log(2, "server", "Created log for partition t-0 in /e/t-0.0123456789abcdef0123456789abcdef-future with properties {cleanup.policy=compact, delete.retention.ms=604800000}")
+		} else if ms := map[string]int{"create2": 168 * hour, "createHour": hour}[word]; ms > 0 {
+			c.log(2, "server", "Created log for partition t-0 in /e/t-0.0123456789abcdef0123456789abcdef-future with properties {cleanup.policy=compact, delete.retention.ms=%d}", ms)
 		} else if word == "clean" {
 			c.log(1, "log-cleaner", "Cleaner 0: Beginning cleaning of log t-0")
 		} else if word == "replay3" {

@@ -56,8 +56,8 @@ func (r *Report) readSettingHistory() {
 			slices.SortStableFunc(n.dumps, func(a, b settingMessage) int { return cmp.Compare(a.at, b.at) })
 		}
 	}
-	creations := slices.AppendSeq(slices.Collect(maps.Values(r.in.firstCreations)), maps.Values(r.in.creations))
-	for _, e := range r.in.firstCreations {
+	creations := slices.Collect(maps.Values(r.in.createdWith))
+	for _, e := range creations {
 		e.locate()
 	}
 	starting := map[int32]bool{}
