@@ -106,7 +106,7 @@ func TestRoutineOperationsAreCleared(t *testing.T) {
 
 func TestVerdictsAgreeWithTheSimulator(t *testing.T) {
 	verdicts := map[Verdict]int{}
-	proptest.CheckN(t, 200, func(t *rapid.T) {
+	proptest.CheckUntil(t, 200, func() bool { return len(verdicts) == 4 }, func(t *rapid.T) {
 		c := randomCluster(t, "start# unclean#,write crash1 stop2 crash3,"+routineSteps+",crash#,cut#,wipe#,start# elr#")
 		_, p := c.analyze(t)
 		verdicts[p.Verdict]++
