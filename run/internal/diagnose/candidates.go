@@ -195,7 +195,7 @@ func (m *catalog) reverted() (fixes []Fix) {
 		fix := m.change(map[string]string{c.Name: c.Default})
 		if refs := references(c.Ref); m.cites(refs) {
 			fix.Rules.Set, fix.Kind, fix.Tickets, fix.Suspected = []Value{{c.Name, c.Default}}, Released, refs, true
-		} else if c.Prevents.By != c.Default {
+		} else if c.Prevents.By != c.Default || m.isUndone(c) {
 			continue
 		}
 		fixes = append(fixes, fix)
@@ -215,13 +215,10 @@ func (m *catalog) released() (fixes []Fix) {
 	seen := map[Value]bool{}
 	for _, v := range m.later {
 		for _, c := range m.constants {
-			if c.Role != model.OfVariant || c.NotThere || c.Prevents.By == "" || c.Ref == "" {
+			if c.Role != model.OfVariant || c.NotThere || c.Prevents.By == "" || c.Ref == "" || m.isUndone(c) {
 				continue
 			}
 			value, _ := m.variants.Cell(v.Name, c.Name)
-			if last, _ := m.variants.Cell(m.later[len(m.later)-1].Name, c.Name); last != c.Prevents.By && last != model.NotThere {
-				continue // A later version undid this change.
-			}
 			if !seen[Value{c.Name, value}] && (value == c.Prevents.By || Superseded(m.variants, c, value, c.Prevents.By)) {
 				seen[Value{c.Name, value}] = true
 				fix := m.change(map[string]string{c.Name: value})
@@ -231,6 +228,16 @@ func (m *catalog) released() (fixes []Fix) {
 		}
 	}
 	return fixes
+}
+
+// isUndone reports whether the latest version lacks the protective value of a protocol constant.
+// The constant's ticket may then be the one that removed that value.
+func (m *catalog) isUndone(c model.Constant) bool {
+	if c.Role != model.OfVariant || len(m.later) == 0 {
+		return false
+	}
+	last, _ := m.variants.Cell(m.later[len(m.later)-1].Name, c.Name)
+	return last != c.Prevents.By && last != model.NotThere
 }
 
 // versions returns the later protocol versions, or the later models with the same state type.
@@ -247,7 +254,7 @@ func (m *catalog) versions(trustCited bool) (fixes []Fix) {
 	return fixes
 }
 
-// introduced returns the tickets that a later version includes and the trace's version lacks.
+// introduced returns the tickets that a later version includes and the trace's model lacks.
 func (m *catalog) introduced(name string) []string {
 	version, _, _ := m.variants.Find(name)
 	tickets := references(version.Ref)
@@ -260,7 +267,7 @@ func (m *catalog) introduced(name string) []string {
 	}
 	var changed, unchanged []string
 	for i, c := range after {
-		if c.Default == m.constants[i].Default {
+		if c.Default == m.constants[i].Default || c.Default == m.values[c.Name] {
 			unchanged = append(unchanged, references(c.Ref)...)
 		} else {
 			changed = append(changed, references(c.Ref)...)
