@@ -6,7 +6,7 @@ import "mc/internal/wording"
 func Vocabulary() *wording.Vocabulary {
 	v := &wording.Vocabulary{Constants: map[string]string{}, Events: map[string]wording.Noun{}, Behaviors: map[string]string{},
 		Causes: map[string]string{}, Fixes: map[string]string{}, Features: map[string]string{}, History: releaseHistory{},
-		Tuning: []string{StateReduction}, SymmetricTerms: true}
+		Tuning: []string{StateReduction}, Finite: map[string]string{"numbers": "renumbered"}, SymmetricTerms: true}
 	for e := range All {
 		if e.Alias != "" {
 			v.Constants[e.Name] = e.Alias
