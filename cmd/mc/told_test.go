@@ -95,8 +95,8 @@ func TestToldCourses(t *testing.T) {
 var (
 	whatAndWhen = regexp.MustCompile(`Record (\S+ \(epoch \d+\)) at offset (\d+) was committed in step (\d+), when (b\d)'s high watermark advanced\.`)
 	cutNow      = regexp.MustCompile(`\. (b\d) lost the record in step (\d+), when (.*?)\. `)
-	cutBefore   = regexp.MustCompile(`(b\d) had already removed the record in step (\d+), when (.*?)\. The loss becomes visible in step (\d+), when (.*?)\. `)
-	neverThere  = regexp.MustCompile(`(b\d) never replicated the record\. The loss becomes visible in step (\d+), when (.*?)\. `)
+	cutBefore   = regexp.MustCompile(`(b\d) had already removed the record in step (\d+), when (.*?)\. The violation occurs in step (\d+), when (.*?)\. `)
+	neverThere  = regexp.MustCompile(`(b\d) never replicated the record\. The violation occurs in step (\d+), when (.*?)\. `)
 	closing     = regexp.MustCompile(`^(Fixed by (\S+?): |A newer version alone does not prevent this violation; a setting must change\. Under (\S+)=(\S+), .* a search of up to \d+ states finds no violation|Cause: .*found by mc, no upstream ticket.* With the proposed fix )`)
 )
 

@@ -45,12 +45,12 @@ func (l loss) text() string {
 			told += l.whatItKnew(they)
 		}
 	case l.Early > 0:
-		told += fmt.Sprintf(" %s had already removed %s in step %d%s. The loss becomes visible in step %d%s.",
+		told += fmt.Sprintf(" %s had already removed %s in step %d%s. The violation occurs in step %d%s.",
 			l.From, them, l.Early, l.title(l.Early), end, l.title(end))
 	case end == 0:
 		told += fmt.Sprintf(" %s does not have %s.", l.From, them)
 	default:
-		told += fmt.Sprintf(" %s never replicated %s. The loss becomes visible in step %d%s.", l.From, them, end, l.title(end))
+		told += fmt.Sprintf(" %s never replicated %s. The violation occurs in step %d%s.", l.From, them, end, l.title(end))
 	}
 	if len(l.Also) > 0 {
 		also := make([]string, len(l.Also))

@@ -19,7 +19,7 @@ func TestTextOfARecordThatWasNeverThere(t *testing.T) {
 		f.Steps[i].View.Lanes[3].Log.Cells = nil
 	}
 	got := Losses(f)
-	if len(got) != 1 || !strings.Contains(got[0], "b2 never replicated the record. The loss becomes visible in step 3, when b2 fetches at 1") {
+	if len(got) != 1 || !strings.Contains(got[0], "b2 never replicated the record. The violation occurs in step 3, when b2 fetches at 1") {
 		t.Errorf("got %q", got)
 	}
 }
