@@ -19,7 +19,7 @@ import (
 
 var (
 	suggestedReplay = regexp.MustCompile(`(?m)^(?:See the fix|Compare): mc (replay \S+ (?:--as|--set) (\S+).*)$`)
-	searchEvidence  = regexp.MustCompile(`Under [^,]+, (a search of up to \d+ states|an exhaustive search of \d+ states|a different \d+-step trace)[^.]*\.`)
+	searchEvidence  = regexp.MustCompile(`Under [^,:]+, (a search of up to \d+ states|an exhaustive search of \d+ states|a different \d+-step trace)[^.]*\.`)
 )
 
 func unwrapped(text []byte) string { return strings.Join(strings.Fields(string(text)), " ") }
@@ -29,6 +29,32 @@ var withoutFix = []string{
 	"kafka-16540-broken", "kafka-19996-broken", "kafka-4313-control", "kafka-8346-own-partition",
 	"lost-alter-partition-not-retried", "lost-alter-partition-script",
 	"follower-high-watermark-may-fall", "last-leader-returns-without-its-page-cache",
+}
+
+const otherBug = "trace still violates the property"
+
+// unconfirmed lists the specs whose suggested replay is inconclusive, by the reason that it must state.
+var unconfirmed = map[string][]string{
+	otherBug: {
+		"different-records-at-one-offset", "diverging-fetch-counted", "empty-replica-joins-isr-late-metadata",
+		"isr-shrink-unconfirmed", "kafka-10101-broken", "kafka-13773-broken", "kafka-14139-broken-late-metadata",
+		"kafka-15221-broken-late-metadata", "kafka-16234-broken", "kafka-18991-broken", "kafka-5758-broken", "kafka-6604-broken",
+		"kafka-7128-with-alter-partition-broken-late-metadata", "kafka-725-broken", "kafka-7897-partial", "kafka-8346-broken",
+		"leader-broker-epoch-not-checked-late-metadata", "leader-epochs-repair-divergence", "lesson-kip-497-eager-shrink",
+		"min-isr-1-loses-only-copy", "unclean-election-enabled", "unclean-election-search",
+	},
+	// These scripts are longer than the traces that a short search reaches.
+	"stopped before it reached traces as long as this one": {
+		"isr-expansion-ignores-epoch-start", "kafka-10778-broken", "kafka-12996-broken", "kafka-14372-broken", "kafka-15665-broken",
+		"kafka-16146-broken", "kafka-16452-broken", "kafka-2143-broken", "kafka-2960-broken", "kafka-851-broken",
+		"kafka-9338-broken", "kafka-9539-broken", "late-metadata-update-in-3-5", "late-metadata-update-script", "lesson-kip-320",
+		"lesson-kip-966-last-copy", "lesson-last-known-leader", "min-isr-raised", "min-isr-raised-during-a-stall",
+		"offline-partition-unclean-election", "reelected-leader-script", "unclean-election-lowers-latest-offset",
+	},
+	// The spec's own faults waive another of its properties.
+	"is waived after": {
+		"elr-delayed-registration-search", "kafka-15241-broken",
+	},
 }
 
 // whyNoFix says why the check of a spec must not suggest a replay, or returns "" if it must.
@@ -63,7 +89,7 @@ func whyNoFix(t *testing.T, name string) string {
 func TestSuggestedReplayShowsTheFix(t *testing.T) {
 	testtier.Long(t)
 	t.Parallel()
-	names := []string{"kip-101-data-loss", "kip-279", "kafka-14139-broken", "jepsen-2013-broken"}
+	names := []string{"kip-101-data-loss", "kip-279", "kafka-14139-broken", "jepsen-2013-broken", "kafka-1148-broken", "unclean-election-with-kip-279"}
 	if testtier.Full() {
 		names = nil
 		for _, file := range shippedSpecs.Paths() {
@@ -85,23 +111,56 @@ func TestSuggestedReplayShowsTheFix(t *testing.T) {
 			} else if command == nil {
 				t.Fatalf("the check suggests no replay:\n%s", checked)
 			}
-			replay := unwrapped(successfulOutput(t, shellWords(string(command[1]))...))
-			evidence, fix := searchEvidence.FindString(unwrapped(checked)), regexp.QuoteMeta(string(command[2]))
-			want := `^The same steps violate \S+ under [^,]+, but not under (version )?` + fix +
-				`|^[^,]+ loses committed .*\. With the same faults, (version )?` + fix + `[^,]* keeps (it|them)\.`
-			if strings.Contains(replay, "(skipped)") {
-				if evidence == "" || evidence != searchEvidence.FindString(replay) {
-					t.Errorf("%s: the check and the replay state different evidence:\n%s\n%s", name, checked, replay)
-				}
-				if strings.Contains(evidence, "shorter traces") || strings.Contains(evidence, "a different") {
-					want = `^(These steps violate|[^,]+ loses committed) .* The replay under (version )?` + fix
+			var stdout, stderr bytes.Buffer
+			code := mc(shellWords(string(command[1])+" --strict"), &stdout, &stderr)
+			replay, fix := unwrapped(stdout.Bytes()), regexp.QuoteMeta(string(command[2]))
+			wantCode, want := verdict.OK, `^The same steps violate \S+ under [^,]+, but not under (version )?`+fix+
+				`|^[^,]+ loses committed .*\. With the same faults, (version )?`+fix+`[^,]* keeps (it|them)\.`
+			for reason, specs := range unconfirmed {
+				if slices.Contains(specs, name) {
+					wantCode, want = verdict.Inconclusive, fix+`.* is inconclusive.*`+reason
 				}
 			}
-			if !regexp.MustCompile(want).MatchString(replay) {
-				t.Errorf("%s: mc %s does not show the fix:\n%s", name, command[1], replay)
+			if code != wantCode || !regexp.MustCompile(want).MatchString(replay) {
+				t.Errorf("mc %s --strict: exit code %d, want %d and %s:\n%s%s", command[1], code, wantCode, want, &stdout, &stderr)
+			}
+			// A replay that meets a waiver does not search.
+			if strings.Contains(replay, "(skipped)") && !strings.Contains(want, "waived") || strings.Contains(replay, otherBug) {
+				if evidence := searchEvidence.FindString(unwrapped(checked)); evidence == "" || evidence != searchEvidence.FindString(replay) {
+					t.Errorf("the check and the replay state different evidence:\n%s\n%s", checked, &stdout)
+				}
 			}
 		})
 	}
+}
+
+// A ticket is no fix if the change removes or undoes it, or if the spec already includes it.
+func TestCheckCreditsOnlyTicketsThatTheFixAdds(t *testing.T) {
+	testtier.Long(t)
+	t.Parallel()
+	for name, want := range map[string]string{
+		"kafka-14372-search-broken":             "Fixed by KAFKA-14372: ",
+		"empty-replica-joins-isr-late-metadata": "KAFKA-4485 removes this counterexample: ",
+		"strict-min-isr-alone":                  "Under version kip-966, the same steps",
+	} {
+		resultText(t, "mc check -q "+name, verdict.OK, `\n`+want)
+	}
+}
+
+func TestLaggingReadReplicaIsNoLoss(t *testing.T) {
+	if text := unwrapped(successfulOutput(t, "check", "-q", "kafka-14372-broken")); strings.Contains(text, "The loss") {
+		t.Errorf("mc reports a loss:\n%s", text)
+	}
+}
+
+// The model of a script allows any number of lag timeouts, so it has infinitely many partition epochs.
+func TestSearchAfterAScriptEnds(t *testing.T) {
+	replay := successfulOutput(t, "replay", "-v", "--strict", "kafka-1148-broken", "--set", "fail_produce_on_leader_change=on")
+	command := regexp.MustCompile(`mc check .*`).Find(replay)
+	if command == nil {
+		t.Fatalf("the replay suggests no search:\n%s", replay)
+	}
+	resultText(t, string(command), verdict.OK, `exhaustive search`)
 }
 
 // In Kafka 2.8, the scenario of KAFKA-1211 loses a record because of another bug.
