@@ -26,11 +26,11 @@ type creation struct {
 // noteCreation keeps the settings of a new log. In ZooKeeper mode, no other
 // message gives the settings that a topic was created with.
 func (in *input) noteCreation(e *Event) {
-	if key := (creation{e.Topic, e.Value, e.at / (60 * second)}); in.createdWith[key] == nil {
-		if len(in.createdWith) == maxListEvents {
-			in.overflow = true
-			return
-		}
+	key := creation{e.Topic, e.Value, e.at / (60 * second)}
+	if last := in.createdWith[key]; last == nil && len(in.createdWith) == maxListEvents {
+		in.overflow = true
+		return
+	} else if last == nil || last.at < e.at {
 		in.createdWith[key] = new(*e)
 	}
 	if last := in.creations[e.Topic]; last == nil || last.at < e.at {

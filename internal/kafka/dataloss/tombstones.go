@@ -21,7 +21,7 @@ const missedTombstones = "It may have missed tombstones or transaction markers t
 // The lag counts from the last time at which the logs show the replica to be current: it
 // was in the ISR, its log was empty, or the leader had committed nothing beyond its log.
 func (t *timeline) checkTombstones() {
-	if t.tombstoneRetention(0, math.MaxInt64) == math.MaxInt64 {
+	if !t.wasCompacted() || t.tombstoneRetention(0, math.MaxInt64) == math.MaxInt64 {
 		return
 	}
 	p := t.partition
@@ -95,15 +95,16 @@ const toleratedLag = 30 * second
 
 // isLate reports whether an absence that ends at the given time exceeds the tombstone retention.
 func (t *timeline) isLate(a *absence, at int64, bounds []commitBound) bool {
+	retention := t.tombstoneRetention(a.since, at)
 	if at-a.resumed <= toleratedLag {
 		at = a.resumed
 	}
 	i := sort.Search(len(bounds), func(i int) bool { return bounds[i].offset > max(a.end, 0) })
-	return at-max(a.since, bounds[i-1].at) > t.tombstoneRetention(a.since, at)
+	return at-max(a.since, bounds[i-1].at) > retention
 }
 
 // lateReturn returns a broker's first absence with too long a lag, or nil. It omits the
-// absence if the broker discarded that log before it led.
+// absence if the broker replaced that log with an empty one before it led.
 func (t *timeline) lateReturn(id int32, events []*Event, bounds []commitBound) (late *absence) {
 	a, led := &absence{end: unknown}, false
 	var last *Event // the latest message with the ISR
@@ -113,8 +114,7 @@ func (t *timeline) lateReturn(id int32, events []*Event, bounds []commitBound) (
 		switch {
 		case e.Node != id:
 		// A reset in the ISR belongs to a copy that is moving between log directories.
-		case e.Kind == kafkalog.LogCreated, e.Kind == kafkalog.LogDeleted, e.Kind == kafkalog.LogReset && a.left != nil,
-			e.Kind == kafkalog.LogLoaded && e.Offset == 0:
+		case e.Kind == kafkalog.LogCreated, e.Kind == kafkalog.LogReset && a.left != nil, e.Kind == kafkalog.LogLoaded && e.Offset == 0:
 			a = &absence{left: a.left, since: e.at}
 			if !led || !t.report.overlaps(0, e.at) {
 				late, led = nil, false
@@ -130,9 +130,9 @@ func (t *timeline) lateReturn(id int32, events []*Event, bounds []commitBound) (
 		if e.ISR == nil {
 			continue
 		}
-		if a.left == nil && t.report.in.leavesAt(id, e.at) {
+		if stops, fenced := t.report.in.leavesAt(id, e.at); a.left == nil && stops {
 			a = &absence{since: e.at, end: unknown}
-		} else if last != nil && slices.Contains(last.committedISR(), id) && (last.PartitionEpoch < 0 || e.PartitionEpoch <= last.PartitionEpoch+1) {
+		} else if a.left == nil && fenced || last != nil && slices.Contains(last.committedISR(), id) && (last.PartitionEpoch < 0 || e.PartitionEpoch <= last.PartitionEpoch+1) {
 			a = &absence{since: e.at}
 		}
 		if last = e; !slices.Contains(e.committedISR(), id) {
@@ -155,28 +155,28 @@ func (e *Event) committedISR() []int32 {
 	return e.ISR
 }
 
-// leavesAt reports whether a broker began to shut down, or was fenced, shortly before a time.
-func (in *input) leavesAt(id int32, at int64) bool {
+// leavesAt reports whether a broker began to shut down, and whether it was fenced, shortly before a time.
+// A fenced broker may still be running, so its next start does not show where its log ended.
+func (in *input) leavesAt(id int32, at int64) (stops, fenced bool) {
 	leaves := func(events []*Event, kind kafkalog.Kind) bool {
 		return slices.ContainsFunc(during(events, at-shutdownWindow, at+minSkew), func(e *Event) bool { return e.Kind == kind })
 	}
 	n := in.nodes[id]
-	return n != nil && (leaves(n.lifecycle, kafkalog.Stopping) || leaves(n.fencings, kafkalog.BrokerFenced))
+	return n != nil && leaves(n.lifecycle, kafkalog.Stopping), n != nil && leaves(n.fencings, kafkalog.BrokerFenced)
 }
 
-// tombstoneRetention returns the lowest delete.retention.ms in an interval, or
-// math.MaxInt64 if the topic was not compacted then.
-func (t *timeline) tombstoneRetention(from, to int64) int64 {
-	r, p, lowest := t.report, t.partition, int64(math.MaxInt64)
-	// Signs of compaction count unless the logs show that it applied only at another time.
-	implied := p.Topic == "__consumer_offsets" || p.Topic == "__transaction_state" || r.in.cleaned[p.Topic] || r.in.disks.Cleaned(p.Topic, p.Index)
+// wasCompacted reports whether the input shows that the topic was compacted at any time.
+func (t *timeline) wasCompacted() bool {
+	r, p := t.report, t.partition
 	compacts := func(policy string) bool { return strings.Contains(strings.ToLower(policy), "compact") }
-	implied = implied && (slices.Contains(overridesDuring(r.history[scope{topic: p.Topic, broker: unknown}], policySetting, from, to), unlogged) ||
-		!slices.ContainsFunc(r.valuesDuring(p.Topic, policySetting, 0, math.MaxInt64), compacts))
-	if !implied && !slices.ContainsFunc(r.valuesDuring(p.Topic, policySetting, from, to), compacts) {
-		return lowest
-	}
-	for _, value := range r.valuesDuring(p.Topic, tombstoneSetting, from, to) {
+	return p.Topic == "__consumer_offsets" || p.Topic == "__transaction_state" || r.in.cleaned[p.Topic] || r.in.disks.Cleaned(p.Topic, p.Index) ||
+		slices.ContainsFunc(r.valuesDuring(p.Topic, policySetting, 0, math.MaxInt64), compacts)
+}
+
+// tombstoneRetention returns the lowest delete.retention.ms in an interval.
+func (t *timeline) tombstoneRetention(from, to int64) int64 {
+	lowest := int64(math.MaxInt64)
+	for _, value := range t.report.valuesDuring(t.partition.Topic, tombstoneSetting, from, to) {
 		n, err := strconv.ParseInt(value, 10, 64)
 		if err != nil {
 			n = day.Milliseconds() // Kafka's default

@@ -14,6 +14,7 @@ import (
 
 func TestLateRejoin(t *testing.T) {
 	const compact, away = "cleanup.policy=compact ", " stop3 write fetch2 "
+	const week, again = "delete.retention.ms=604800000 ", "recreate " + compact + "write fetch2 fetch3 move2 move1 1h "
 	for _, test := range []struct{ name, script, want string }{
 		{"long absence", compact + away + "25h start3 fetch3", "[3]"},
 		{"crash", compact + "crash3 write fetch2 25h start3 fetch3", "[3]"},
@@ -51,7 +52,15 @@ func TestLateRejoin(t *testing.T) {
 		{"restart after a catch-up without a roll", compact + "lag3 write fetch2 25h roll1 load3 rejoin3", "[3]"},
 		{"compaction that only the cleaner shows", "forget move2 move1" + away + "clean 25h start3 fetch3", "[3]"},
 		{"unlogged compaction disabled later", "forget move2 move1" + away + "clean 25h start3 fetch3 cleanup.policy=delete", "[3]"},
-		{"compaction enabled later", away + "25h start3 fetch3 1h " + compact + "clean", "[]"},
+		{"compaction enabled later", away + "25h start3 fetch3 1h " + compact + "clean", "[3]"},
+		{"compaction set on the topic later", away + "clean 25h start3 fetch3 1h " + compact, "[3]"},
+		{"long retention that only a later message shows", "forget move2 move1 " + compact + away + "25h start3 fetch3 1h replay3", "[3]"},
+		{"long retention that only a later log shows", "forget move2 move1 " + compact + away + "25h start3 fetch3 100h create2", "[3]"},
+		{"retention raised during the start", "forget move2 move1 " + compact + away + "25h start3 replay3 " + week + "fetch3", "[3]"},
+		{"topic created twice in a minute", "15s recreate " + week + again + away + "25h start3 fetch3", "[3]"},
+		{"replayed retention of a deleted topic", week + "1h " + again + week + "1h" + away + "25h start3 fetch3", "[3]"},
+		{"cancelled move to another directory", compact + away + "25h start3 fetch3 cancel3 1h move3", "[3]"},
+		{"fenced, caught up and restarted", compact + "fence3 lag3 write fetch2 1m move2 move1 25h roll1 load3 fetch3 move2", "[3]"},
 		{"default retention lowered later", compact + away + "2m start3 fetch3 1h delete.retention.ms=100", "[]"},
 		{"long retention that only a start shows", "forget move2 move1" + away + "25h start3 replay3 fetch3", "[]"},
 		{"retention raised before a new log", "forget " + compact + "move2 move1" + away + "25h start3 fetch3 delete.retention.ms=604800000 1m create2", "[3]"},
@@ -93,6 +102,10 @@ func (c *cluster) runCompacted(script string) {
 			c.log(int(word[4]-'0'), "server", "KafkaConfig values: \n\tlog.cleaner.delete.retention.ms = %d\n", ms)
 		} else if ms := map[string]int{"create2": 168 * hour, "createHour": hour}[word]; ms > 0 {
 			c.log(2, "server", "Created log for partition t-0 in /e/t-0.0123456789abcdef0123456789abcdef-future with properties {cleanup.policy=compact, delete.retention.ms=%d}", ms)
+		} else if word == "cancel3" {
+			c.log(3, "server", "Log for partition t-0 is renamed to /e/t-0.0123456789abcdef0123456789abcdef-delete and is scheduled for deletion")
+		} else if word == "fence3" {
+			c.log(simController, "controller", "[QuorumController id=%d] Fencing broker 3 because its session has timed out.", simController)
 		} else if word == "clean" {
 			c.log(1, "log-cleaner", "Cleaner 0: Beginning cleaning of log t-0")
 		} else if word == "replay3" {

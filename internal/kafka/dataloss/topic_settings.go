@@ -14,8 +14,6 @@ import (
 const (
 	policySetting    = "cleanup.policy"
 	tombstoneSetting = "delete.retention.ms"
-	// unlogged stands for an override that a topic may have had.
-	unlogged = "?"
 )
 
 var brokerDefaults = map[string]string{policySetting: "log.cleanup.policy", tombstoneSetting: "log.cleaner.delete.retention.ms", "preallocate": "log.preallocate"}
@@ -29,10 +27,11 @@ func (r *Report) topicValue(topic, name string) string {
 
 // settingMessage is a message that gives settings.
 type settingMessage struct {
-	at       int64
-	values   map[string]string
-	complete bool // the scope overrides no other setting
-	change   bool // otherwise, a new log or a starting node repeats the current values
+	at         int64
+	values     map[string]string
+	complete   bool // the scope overrides no other setting
+	change     bool // otherwise, a new log or a starting node repeats the current values
+	replayable bool // a controller logs its old records again when it restarts
 }
 
 // noteStatic keeps a setting of the stream's latest configuration dump, if it is one of brokerDefaults.
@@ -67,7 +66,7 @@ func (r *Report) readSettingHistory() {
 		case kafkalog.Starting, kafkalog.Started:
 			starting[e.Node] = e.Kind == kafkalog.Starting
 		case kafkalog.ConfigChanged:
-			m.values = map[string]string{e.Name: e.Value}
+			m.values, m.replayable = map[string]string{e.Name: e.Value}, !e.Metadata
 			r.history[s] = append(r.history[s], m)
 		case kafkalog.ConfigReplaced, kafkalog.LogCreated:
 			m.values, m.complete = e.Settings(), true
@@ -77,28 +76,29 @@ func (r *Report) readSettingHistory() {
 }
 
 // overridesDuring returns the values that the messages give a setting between the last change
-// before an interval and the first change after it. The empty value is the default.
-func overridesDuring(messages []settingMessage, name string, from, to int64) (values []string) {
+// before an interval and the first change after it. It adds the empty value, which is the default,
+// unless a message precedes the interval or the interval has only repetitions.
+func overridesDuring(messages []settingMessage, name string, from, to int64) []string {
+	values, seen := map[string]bool{}, map[string]bool{}
+	var before, repeated, changed bool
 	for _, m := range messages {
 		value, given := m.values[name]
-		switch {
-		case !given && !m.complete:
+		if !given && !m.complete {
 			continue
-		case m.change && m.at <= from:
-			values = nil
-		case m.change && values == nil: // The change may have kept this value.
-			values = []string{unlogged}
-		case m.change && m.at > to:
-			return values
 		}
-		if !slices.Contains(values, value) {
-			values = append(values, value)
+		change := m.change && !(m.replayable && seen[value])
+		if m.at > to && change && len(values) > 0 { // A first change may have kept its value.
+			break
+		} else if m.at <= from && change {
+			clear(values)
 		}
+		values[value], seen[value] = true, true
+		before, repeated, changed = before || m.at <= from, repeated || m.at <= to, changed || m.change && m.at <= to
 	}
-	if values == nil {
-		return []string{unlogged}
+	if !before && (!repeated || changed) {
+		values[""] = true
 	}
-	return values
+	return slices.Collect(maps.Keys(values))
 }
 
 // valuesDuring returns the values that a setting in brokerDefaults may have had in an interval,
@@ -106,7 +106,7 @@ func overridesDuring(messages []settingMessage, name string, from, to int64) (va
 func (r *Report) valuesDuring(topic, name string, from, to int64) []string {
 	override := func(messages []settingMessage, name string, defaults []string) []string {
 		values := overridesDuring(messages, name, from, to)
-		if own := slices.DeleteFunc(values, func(v string) bool { return v == "" || v == unlogged }); len(own) < len(values) {
+		if own := slices.DeleteFunc(values, func(v string) bool { return v == "" }); len(own) < len(values) {
 			return append(own, defaults...)
 		}
 		return values
