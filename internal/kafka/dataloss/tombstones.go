@@ -26,7 +26,7 @@ func (t *timeline) checkTombstones() {
 	}
 	p := t.partition
 	events, bounds := t.chronology()
-	if beginsWithReturn(events) {
+	if t.hasUnexplainedReturn(events) {
 		p.Unsettled = true
 		p.addGap(Gap{"A replica rejoined the ISR after an absence whose start the logs do not show. " + missedTombstones, "Add the earlier logs of the leader."})
 	}
@@ -49,8 +49,8 @@ func (t *timeline) checkTombstones() {
 	}
 }
 
-// commitBound says that no record at or after an offset was committed before a time.
-type commitBound struct{ at, offset int64 }
+// commitBound says that the committed records ended between the offsets low and high at a time.
+type commitBound struct{ at, low, high int64 }
 
 // chronology returns the events in order of time, without those that reflect obsolete
 // metadata, and the ascending bounds that the leaders logged.
@@ -65,26 +65,53 @@ func (t *timeline) chronology() (events []*Event, bounds []commitBound) {
 		}
 		events, epoch, version = append(events, e), max(epoch, e.LeaderEpoch), max(version, e.PartitionEpoch)
 		if e.Kind == kafkalog.BecomeLeader || e.Kind == kafkalog.StayLeader {
-			leader, bounds = e.Node, append(bounds, commitBound{e.at, max(e.Offset, e.HighWatermark, bounds[len(bounds)-1].offset)})
+			b := bounds[len(bounds)-1]
+			leader, bounds = e.Node, append(bounds, commitBound{e.at, max(b.low, e.HighWatermark), max(b.high, e.HighWatermark, e.Offset)})
 		}
 	}
 	return events, bounds
 }
 
-// beginsWithReturn reports whether the first logged change adds an unidentified replica to the ISR.
-func beginsWithReturn(events []*Event) bool {
-	i := slices.IndexFunc(events, func(e *Event) bool { return e.Kind == kafkalog.ISRUpdated })
-	return i >= 0 && !slices.ContainsFunc(events[:i], func(e *Event) bool {
-		return e.isRestart() || e.ISR != nil && e.PartitionEpoch != events[i].PartitionEpoch
-	})
+// hasUnexplainedReturn reports whether a leader adds an unidentified replica to the ISR, which the
+// logs have not shown for longer than the tombstone retention.
+func (t *timeline) hasUnexplainedReturn(events []*Event) bool {
+	var previous, current *Event // the latest messages with the ISR of the last two partition epochs
+	restarts := map[int32]int64{}
+	for _, e := range events {
+		if e.isRestart() {
+			restarts[e.Node] = e.at
+		}
+		if e.ISR == nil {
+			continue
+		}
+		if current != nil && current.PartitionEpoch != e.PartitionEpoch {
+			previous = current
+		}
+		if current = e; e.Kind != kafkalog.ISRUpdated || e.follows(previous) {
+			continue
+		}
+		since := cmp.Or(previous, &Event{}).at
+		restarted := func(id int32) bool { return id != e.Node && restarts[id] > since }
+		if !slices.ContainsFunc(e.ISR, restarted) && e.at-since > t.tombstoneRetention(since, e.at) {
+			return true
+		}
+	}
+	return false
+}
+
+// follows reports whether the partition epochs show no change between an earlier message, which may be nil, and e.
+func (e *Event) follows(earlier *Event) bool {
+	return earlier != nil && (earlier.PartitionEpoch < 0 || e.PartitionEpoch <= earlier.PartitionEpoch+1)
 }
 
 // absence is a time that a replica spent outside the ISR.
 type absence struct {
 	left, rejoined *Event // left is nil until a message shows that the replica is not in sync
-	since          int64  // the last time at which the replica was in the ISR or empty, or 0
+	since          int64  // the last time at which the replica was in the ISR with this log, or 0
+	emptied        int64  // the time at which the running broker began with an empty log, or 0
 	end            int64  // a lower bound on its log end offset, or unknown if the next start gives it
 	restarted      bool
+	outdated       bool  // it restarted without records that were committed while it was in the ISR
 	resumed        int64 // the last time at which it began to follow a leader, if it has restarted
 	epoch          int32 // the leader epoch of the return
 }
@@ -99,14 +126,14 @@ func (t *timeline) isLate(a *absence, at int64, bounds []commitBound) bool {
 	if at-a.resumed <= toleratedLag {
 		at = a.resumed
 	}
-	i := sort.Search(len(bounds), func(i int) bool { return bounds[i].offset > max(a.end, 0) })
+	i := sort.Search(len(bounds), func(i int) bool { return bounds[i].high > max(a.end, 0) })
 	return at-max(a.since, bounds[i-1].at) > retention
 }
 
 // lateReturn returns a broker's first absence with too long a lag, or nil. It omits the
-// absence if the broker replaced that log with an empty one before it led.
+// absence if the broker discarded that log before it led.
 func (t *timeline) lateReturn(id int32, events []*Event, bounds []commitBound) (late *absence) {
-	a, led := &absence{end: unknown}, false
+	a, led, deleted := &absence{end: unknown}, false, false
 	var last *Event // the latest message with the ISR
 	var epoch int32
 	for _, e := range events {
@@ -115,12 +142,16 @@ func (t *timeline) lateReturn(id int32, events []*Event, bounds []commitBound) (
 		case e.Node != id:
 		// A reset in the ISR belongs to a copy that is moving between log directories.
 		case e.Kind == kafkalog.LogCreated, e.Kind == kafkalog.LogReset && a.left != nil, e.Kind == kafkalog.LogLoaded && e.Offset == 0:
-			a = &absence{left: a.left, since: e.at}
-			if !led || !t.report.overlaps(0, e.at) {
-				late, led = nil, false
+			a = &absence{left: a.left, since: a.since, emptied: e.at}
+		case e.Kind == kafkalog.LogDeleted:
+			deleted = true
+		case e.Kind == kafkalog.LogLoaded: // The disk need not be the one that the broker last used.
+			a.left, a.restarted, a.emptied = cmp.Or(a.left, e), true, 0
+			if i := sort.Search(len(bounds), func(i int) bool { return bounds[i].low > e.Offset }); e.Offset > 0 && i < len(bounds) && bounds[i].at <= a.since {
+				a.since, a.outdated = bounds[i].at, true
 			}
-		case e.Kind == kafkalog.LogLoaded, e.Kind == kafkalog.Truncated && a.left != nil:
-			a.left, a.restarted = cmp.Or(a.left, e), a.restarted || e.Kind == kafkalog.LogLoaded
+			fallthrough
+		case e.Kind == kafkalog.Truncated && a.left != nil:
 			if a.end == unknown || e.Offset < a.end {
 				a.end = e.Offset
 			}
@@ -131,18 +162,24 @@ func (t *timeline) lateReturn(id int32, events []*Event, bounds []commitBound) (
 			continue
 		}
 		if stops, fenced := t.report.in.leavesAt(id, e.at); a.left == nil && stops {
-			a = &absence{since: e.at, end: unknown}
-		} else if a.left == nil && fenced || last != nil && slices.Contains(last.committedISR(), id) && (last.PartitionEpoch < 0 || e.PartitionEpoch <= last.PartitionEpoch+1) {
-			a = &absence{since: e.at}
+			a = &absence{since: e.at, end: unknown, emptied: a.emptied}
+		} else if a.left == nil && fenced || !a.outdated && e.follows(last) && slices.Contains(last.committedISR(), id) {
+			a = &absence{since: e.at, emptied: a.emptied}
 		}
 		if last = e; !slices.Contains(e.committedISR(), id) {
 			a.left = cmp.Or(a.left, e)
 			continue
 		}
+		if a.since, deleted = max(a.since, a.emptied), false; a.emptied != 0 && !led {
+			late = nil
+		}
 		if late == nil && a.left != nil && t.isLate(a, e.at, bounds) {
 			late, a.rejoined, a.epoch = a, e, epoch
 		}
 		a, led = &absence{since: e.at, end: unknown}, led || late != nil && e.Leader == id
+	}
+	if deleted && a.left != nil && !led {
+		return nil
 	}
 	return late
 }

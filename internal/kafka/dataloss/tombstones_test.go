@@ -2,9 +2,11 @@ package dataloss
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
+	"testing/fstest"
 	"time"
 
 	"pgregory.net/rapid"
@@ -58,7 +60,13 @@ func TestLateRejoin(t *testing.T) {
 		{"long retention that only a later log shows", "forget move2 move1 " + compact + away + "25h start3 fetch3 100h create2", "[3]"},
 		{"retention raised during the start", "forget move2 move1 " + compact + away + "25h start3 replay3 " + week + "fetch3", "[3]"},
 		{"topic created twice in a minute", "15s recreate " + week + again + away + "25h start3 fetch3", "[3]"},
-		{"replayed retention of a deleted topic", week + "1h " + again + week + "1h" + away + "25h start3 fetch3", "[3]"},
+		{"replayed retention of a deleted topic", week + "1h " + again + "replayed:" + week + "1h" + away + "25h start3 fetch3", "[3]"},
+		{"retention that only a replay shows", "forget move2 move1 clean replayed:" + week + "1h" + away + "25h start3 fetch3", "[3]"},
+		{"old snapshot", compact + "save3 write fetch2 fetch3 move2 move1 72h stop3 5m restore3 start3 fetch3", "[3]"},
+		{"recent snapshot", compact + "72h save3 write fetch2 fetch3 move2 move1 1h stop3 5m restore3 start3 fetch3", "[]"},
+		{"one start without the disk", compact + away + "25h save3 wipe3 start3 stop3 restore3 start3 fetch3", "[3]"},
+		{"old disk after a rebuild", compact + away + "1m move2 move1 save3 wipe3 start3 fetch3 72h stop3 restore3 start3 fetch3", "[3]"},
+		{"reassigned later", compact + away + "25h start3 fetch3 1h lag3 cancel3 1h move2", "[]"},
 		{"cancelled move to another directory", compact + away + "25h start3 fetch3 cancel3 1h move3", "[3]"},
 		{"fenced, caught up and restarted", compact + "fence3 lag3 write fetch2 1m move2 move1 25h roll1 load3 fetch3 move2", "[3]"},
 		{"default retention lowered later", compact + away + "2m start3 fetch3 1h delete.retention.ms=100", "[]"},
@@ -90,14 +98,31 @@ func TestLateRejoin(t *testing.T) {
 
 // runCompacted is like run, and also takes durations, settings and single log lines.
 func (c *cluster) runCompacted(script string) {
+	const record = "[QuorumController id=%d] Replayed ConfigRecord for ConfigResource(type=%s, name='%s') which set configuration %s to %s"
 	var rolled int64
+	var saved simBroker
+	overrides := map[string]string{}
 	for word := range strings.FieldsSeq(script) {
 		if d, err := time.ParseDuration(word); err == nil {
 			c.now = c.now.Add(d)
 		} else if name, value, ok := strings.Cut(word, "="); strings.HasPrefix(name, "log.") {
-			c.log(simController, "controller", "[QuorumController id=%d] Replayed ConfigRecord for ConfigResource(type=BROKER, name='') which set configuration %s to %s", simController, name, value)
-		} else if ok {
-			c.log(simController, "controller", "[QuorumController id=%d] Replayed ConfigRecord for ConfigResource(type=TOPIC, name='t') which set configuration %s to %s", simController, name, value)
+			c.log(simController, "controller", record, simController, "BROKER", "", name, value)
+			c.log(2, "server", "[DynamicConfigPublisher broker id=2] Updating cluster configuration : %s -> %s", name, value)
+		} else if name, replayed := strings.CutPrefix(name, "replayed:"); ok {
+			if c.log(simController, "controller", record, simController, "TOPIC", "t", name, value); !replayed {
+				overrides[name] = name + " -> " + value
+				c.log(2, "server", "[DynamicConfigPublisher broker id=2] Updating topic t with new configuration : %s", strings.Join(slices.Sorted(maps.Values(overrides)), ","))
+			}
+		} else if word == "recreate" {
+			clear(overrides)
+			c.run(word)
+		} else if word == "save3" {
+			saved = c.brokers[3]
+			saved.records, saved.down = slices.Clone(saved.records), true
+		} else if word == "restore3" {
+			c.brokers[3] = saved
+		} else if word == "expire" {
+			maps.DeleteFunc(c.files, func(name string, _ *fstest.MapFile) bool { return strings.Contains(name, "server.log") })
 		} else if ms := map[string]int{"week": 168 * hour, "hour": hour}[word[:len(word)-1]]; ms > 0 {
 			c.log(int(word[4]-'0'), "server", "KafkaConfig values: \n\tlog.cleaner.delete.retention.ms = %d\n", ms)
 		} else if ms := map[string]int{"create2": 168 * hour, "createHour": hour}[word]; ms > 0 {
@@ -140,6 +165,20 @@ func TestAbsenceSinceBeforeTheLogs(t *testing.T) {
 			if _, p := c.analyze(t); p.Verdict != want {
 				t.Errorf("%s, %s: got %s, want %s; gaps %v", script, policy, p.Verdict, want, p.Gaps)
 			}
+		}
+	}
+}
+
+func TestUnidentifiedReturn(t *testing.T) {
+	for script, want := range map[string]Verdict{
+		"25h expire clean fetch3 move3":                           Unknown,
+		"1h expire clean fetch3 move3":                            NoLossSeen,
+		"25h stop2 forget clean wipe2 start2 fetch3 fetch2 move3": Unknown,
+	} {
+		c := newCluster(style{life: true}).run(replicated)
+		c.runCompacted("move2 move1 lag3 write fetch2 " + script)
+		if _, p := c.analyze(t); p.Verdict != want {
+			t.Errorf("%s: got %s, want %s; gaps %v", script, p.Verdict, want, p.Gaps)
 		}
 	}
 }

@@ -31,7 +31,7 @@ type settingMessage struct {
 	values     map[string]string
 	complete   bool // the scope overrides no other setting
 	change     bool // otherwise, a new log or a starting node repeats the current values
-	replayable bool // a controller logs its old records again when it restarts
+	replayable bool // a controller logs old records again when it restarts, so the message excludes no value
 }
 
 // noteStatic keeps a setting of the stream's latest configuration dump, if it is one of brokerDefaults.
@@ -79,21 +79,20 @@ func (r *Report) readSettingHistory() {
 // before an interval and the first change after it. It adds the empty value, which is the default,
 // unless a message precedes the interval or the interval has only repetitions.
 func overridesDuring(messages []settingMessage, name string, from, to int64) []string {
-	values, seen := map[string]bool{}, map[string]bool{}
+	values := map[string]bool{}
 	var before, repeated, changed bool
 	for _, m := range messages {
 		value, given := m.values[name]
-		if !given && !m.complete {
+		if !given && !m.complete || m.replayable && m.at > to {
 			continue
-		}
-		change := m.change && !(m.replayable && seen[value])
-		if m.at > to && change && len(values) > 0 { // A first change may have kept its value.
+		} else if m.at > to && m.change && repeated { // A first change may have kept its value.
 			break
-		} else if m.at <= from && change {
+		} else if m.at <= from && m.change && !m.replayable {
 			clear(values)
 		}
-		values[value], seen[value] = true, true
-		before, repeated, changed = before || m.at <= from, repeated || m.at <= to, changed || m.change && m.at <= to
+		if values[value] = true; m.at <= to && !m.replayable {
+			before, repeated, changed = before || m.at <= from, true, changed || m.change
+		}
 	}
 	if !before && (!repeated || changed) {
 		values[""] = true
