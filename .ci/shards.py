@@ -51,10 +51,13 @@ def words(pid):
 
 
 def until(what, seconds, true):
-    end = time.monotonic() + seconds
+    """Waits for a condition. The time limit applies to each level, because a slow machine needs more tasks."""
+    end, reached = time.monotonic() + seconds, level()
     while not (is_so := true()):
         if time.monotonic() > end:
-            sys.exit(f"{what}: not after {seconds} s")
+            if level() <= reached:
+                sys.exit(f"{what}: no progress beyond level {reached} in {seconds} s")
+            end, reached = time.monotonic() + seconds, level()
         time.sleep(0.002)
     return is_so
 
