@@ -11,6 +11,7 @@ import (
 // structuredGrammar generates actions and predicates over functions, records, sets and
 // sequences. In a rule, $p binds a process, $i an integer and $m a message, and ?p, ?i and
 // ?m use one that is in scope. A lower-case symbol is in the scope of the rule's binders.
+// $k binds a name that only its own rule uses.
 // The first three rules of a symbol terminate. Some rules fail in some states, or change the type of a variable.
 var structuredGrammar = map[string][]string{
 	"Proc": {"?p", "?p", "a", "lead", "<Msg>.to", "IF <Test> THEN <Proc> ELSE <Proc>", `CHOOSE $p \in Procs : <test> \/ $p = c`},
@@ -58,11 +59,11 @@ var structuredGrammar = map[string][]string{
 		`[$p \in Procs |-> <int>]' = [[$p \in Procs |-> <int>] EXCEPT ![?p] = <Int>]`, "<<<Count>, <Int>>>' = <<<Count>, <Int>>>", "<Node> # <Node>", "<Action>", `<Action> \/ <Action> \/ <Step> \/ <Action>`},
 }
 
-var grammarToken = regexp.MustCompile(`<[A-Za-z]+>|[$?][pim]`)
+var grammarToken = regexp.MustCompile(`<[A-Za-z]+>|[$?][pimk]`)
 
 // deriveStructured expands a symbol. The names are those in scope, each starting with its type.
-func deriveStructured(r *rand.Rand, symbol string, depth int, names []string) string {
-	rules := structuredGrammar[symbol]
+func deriveStructured(r *rand.Rand, grammar map[string][]string, symbol string, depth int, names []string) string {
+	rules := grammar[symbol]
 	if depth <= 0 {
 		rules = rules[:3]
 	}
@@ -79,9 +80,9 @@ func deriveStructured(r *rand.Rand, symbol string, depth int, names []string) st
 		case token[0] == '?':
 			return pickName(r, token[1], names)
 		case token[1] >= 'a':
-			return deriveStructured(r, strings.ToUpper(token[1:2])+token[2:len(token)-1], depth-1, inner)
+			return deriveStructured(r, grammar, strings.ToUpper(token[1:2])+token[2:len(token)-1], depth-1, inner)
 		}
-		return deriveStructured(r, token[1:len(token)-1], depth-1, names)
+		return deriveStructured(r, grammar, token[1:len(token)-1], depth-1, names)
 	}) + ")"
 }
 
@@ -96,7 +97,9 @@ func pickName(r *rand.Rand, kind byte, names []string) string {
 // structuredSpec returns a random module named Test and its configuration. Unless it is risky, few of its states have errors.
 func structuredSpec(seed int, risky bool) (module, config string) {
 	r := rand.New(rand.NewPCG(uint64(seed), 50))
-	derive := func(symbol string, names ...string) string { return deriveStructured(r, symbol, 1+r.IntN(4), names) }
+	derive := func(symbol string, names ...string) string {
+		return deriveStructured(r, structuredGrammar, symbol, 1+r.IntN(4), names)
+	}
 	key := func() string { return []string{"a", "<<a, b>>[1]", "p"}[r.IntN(3)] }
 	update := fmt.Sprintf("[count EXCEPT ![%s] = %d, ![%s] = (@ + 1) %% 3]", key(), r.IntN(3), key())
 	module = `---- MODULE Test ----

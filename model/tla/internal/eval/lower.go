@@ -266,5 +266,11 @@ func (l *lowerer) native(e *ir.Expr, s scope) *node {
 		n.slots, body = l.abstract(operator, s)
 		n.args = append(n.args, body)
 	}
+	if l.splitting != nil && (n.text == nativeQuantify || n.text == nativeFoldSet) {
+		return l.overMembers(s, n, func(s scope, element *node) *node {
+			args := append([]*node{element}, n.slots[1:]...)
+			return l.applyOperator(operator, transform(args, func(a *node) *argument { return l.valueArgument(s, a) }), s)
+		})
+	}
 	return l.add(s, n)
 }

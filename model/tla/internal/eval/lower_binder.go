@@ -38,21 +38,18 @@ func (l *lowerer) nest(e *ir.Expr, s scope, sets []*node, body func(scope) *node
 		}
 		return l.junction(s, node{op: ir.And, args: parts, unrolled: true})
 	}
-	if l.splitting != nil {
-		if n := l.overMembers(e.Op, s, sets, instance); n != nil {
+	quantifier := e.Op == ir.Exists || e.Op == ir.Forall
+	if l.splitting != nil && quantifier {
+		if n := l.quantifyMembers(e.Op, s, sets, instance); n != nil {
 			return n
 		}
 	}
 	slot := l.slot(s)
-	args := append([]*node{sets[last], instance(s, slot)}, sets[:last]...)
-	if e.Op == ir.SetFilter && args[1].splitEnabled && l.isExplicit(args[0]) { // Each ENABLED can then be compiled on its own.
-		if members := l.asMembers(s, args[0]); members != nil {
-			if n := l.overMembers(e.Op, s, []*node{members}, instance); n != nil {
-				return n
-			}
-		}
+	loop := node{op: e.Op, slots: []*node{slot}, args: append([]*node{sets[last], instance(s, slot)}, sets[:last]...)}
+	if l.splitting != nil && !quantifier && last == 0 {
+		return l.overMembers(s, loop, instance)
 	}
-	return l.hoist(s, l.add(s, node{op: e.Op, slots: []*node{slot}, args: args}))
+	return l.hoist(s, l.add(s, loop))
 }
 
 // unrollable returns the elements of set if a binder over it should be unrolled.
@@ -113,7 +110,13 @@ func (l *lowerer) function(e *ir.Expr, s scope, body func(key *node) *node) *nod
 	large := domain.op == opConst && l.heap.Size(domain.val) > maxFoldedDomain
 	n := node{op: ir.Function, slots: []*node{key}, args: []*node{domain, body(key)}, unfoldable: large}
 	if l.splitting != nil && l.isExplicit(domain) && domain.val.Canonical() {
-		n.at = body
+		bodies := map[*node]*node{}
+		n.at = func(key *node) *node {
+			if bodies[key] == nil {
+				bodies[key] = body(key)
+			}
+			return bodies[key]
+		}
 	}
 	return l.add(s, n)
 }

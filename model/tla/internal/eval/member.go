@@ -62,8 +62,7 @@ func (g *generator) isLazy(n *node) bool {
 	var operands []*node
 	switch n.op {
 	case ir.SetFilter:
-		base := n.args[0]
-		c.lazy = !base.isPartOfState() && !g.lowerer.isExplicit(base)
+		c.lazy = !n.args[0].explicit
 	case ir.Union, ir.Intersect, ir.Difference, ir.PowerSet, ir.Product, ir.RecordSet, opOuter:
 		operands = n.args
 	case ir.If, ir.FunctionSet:
@@ -81,6 +80,19 @@ func (g *generator) isLazy(n *node) bool {
 	}
 	c.lazy, c.lazyKnown = c.lazy || slices.ContainsFunc(operands, g.isLazy), true
 	return c.lazy
+}
+
+// yieldsExplicit reports whether the set n is never symbolic.
+func (l *lowerer) yieldsExplicit(n *node) bool {
+	switch n.op {
+	case ir.SetEnum, ir.SetMap, opMembers:
+		return true
+	case ir.SetFilter, ir.Difference:
+		return n.args[0].explicit
+	case ir.Union, ir.Intersect:
+		return n.args[0].explicit && n.args[1].explicit
+	}
+	return n.isPartOfState() || l.isExplicit(n)
 }
 
 // member returns the code that tests membership in the set n.

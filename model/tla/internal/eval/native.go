@@ -21,6 +21,11 @@ const (
 	nativeMapsTo      = "TLC!:>"
 	nativeLen         = "Sequences!Len"
 	nativeBagToSet    = "Bags!BagToSet"
+	nativeSetToBag    = "Bags!SetToBag"
+	nativeBagOfAll    = "Bags!BagOfAll"
+	nativeCopiesIn    = "Bags!CopiesIn"
+	nativeQuantify    = "FiniteSetsExt!Quantify"
+	nativeFoldSet     = "FiniteSetsExt!FoldSet"
 	nativeCardinality = "FiniteSets!Cardinality"
 )
 

@@ -91,11 +91,12 @@ type node struct {
 	shared     *atomic.Uint32 // the value of a constant definition, once it is known
 
 	// Only a Specializer sets these fields.
-	shape   *Shape                // the node is the literal of this shape; for an Enabled, its primed variables are split
-	total   bool                  // the evaluation cannot fail
-	boolean bool                  // the node is a Boolean field
-	at      func(key *node) *node // lowers the body of a Function on a constant domain for a constant key
+	shape    *Shape                // the node is the literal of this shape; for an Enabled, its primed variables are split
+	total    bool                  // the evaluation cannot fail
+	memberOf *Shape                // the Subset of which the node is a Boolean field
+	at       func(key *node) *node // lowers the body of a Function on a constant domain for a constant key
 
+	explicit         bool // see lowerer.yieldsExplicit
 	infiniteSet      bool // the node may be or contain an infinite set
 	infiniteFunction bool // the node may be or contain a function on an infinite set
 }
@@ -140,7 +141,7 @@ func (n *node) isBoolean() bool {
 	case ir.Builtin:
 		return isComparison(n.text)
 	case ir.Var:
-		return n.boolean
+		return n.memberOf != nil
 	}
 	return false
 }

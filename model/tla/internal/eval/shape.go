@@ -49,9 +49,11 @@ type splitting struct {
 	shapes     []*Shape // by variable
 	firstField int      // the position of field 0 in a bank
 	literals   map[literalKey]*node
-	twins      map[*node]*node // see Specializer.ValueAt
-	inlining   int             // the depth of inlined recursion
-	inlinedAt  int             // the value of lowerer.lowered before the outermost of those calls
+	members    map[membersKey][]member
+	comparable map[value.Value]bool // sets whose elements are all comparable with each other
+	twins      map[*node]*node      // see Specializer.ValueAt
+	inlining   int                  // the depth of inlined recursion
+	inlinedAt  int                  // the value of lowerer.lowered before the outermost of those calls
 }
 
 type literalKey struct {
@@ -83,7 +85,7 @@ func (l *lowerer) shapeLiteral(s scope, shape *Shape, bank int) *node {
 	if shape.Kind == Subset {
 		n.op = opMembers
 		for _, bit := range n.args {
-			bit.boolean = true
+			bit.memberOf = shape
 		}
 	}
 	l.literals[key] = l.create(s, n)
@@ -119,13 +121,11 @@ func (l *lowerer) simplify(s scope, n *node) *node {
 			return n.args[last]
 		}
 	case ir.In:
-		return l.splitMembership(s, n.args[0], n.args[1])
-	case ir.SubsetEq:
-		if set := n.args[1]; set.op == opConst && n.args[0].op == opMembers && n.args[0].total {
-			return l.splitInclusion(s, n.args[0], set.val)
+		if n.args[0].op == opParts {
+			return l.splitMembership(s, n.args[0], n.args[1])
 		}
 	}
-	return nil
+	return l.simplifySet(s, n)
 }
 
 // isFallible reports whether dropping n could hide an error. A primed field may have no value yet.
@@ -195,34 +195,10 @@ func beforeUpdates(f *node, path []*node) *node {
 	return f
 }
 
-// reading returns result, which replaces an expression that reads set. If set is primed,
-// the result still depends on it, because reading it before its assignment is an error.
-func (l *lowerer) reading(s scope, set, result *node) *node {
-	if !set.isVolatile() {
-		return result
-	}
-	field := set.paths[len(set.paths)-1].prefix(1)
-	return l.and(s, l.operation(s, ir.Not, l.operation(s, ir.Not, l.operation(s, ir.Eq, field, field))), result)
-}
-
-// splitMembership simplifies x \in set.
+// splitMembership simplifies x \in set for a split function x.
 func (l *lowerer) splitMembership(s scope, x, set *node) *node {
-	if set.op == opMembers && set.total && x.op == opConst {
-		if i := l.position(set.val, x); i >= 0 {
-			return set.args[i]
-		}
-		if x.val.Canonical() && l.heap.ComparableWithAll(x.val, set.val) {
-			return l.reading(s, set, l.constant(s, value.False))
-		}
-	}
 	// With a primed variable on the left, the membership may be an assignment.
 	if set.op != opConst || !x.total || x.isVolatile() {
-		return nil
-	}
-	if base := l.heap.PowerSetBase(set.val); base != value.None && x.op == opMembers {
-		return l.splitInclusion(s, x, base)
-	}
-	if x.op != opParts {
 		return nil
 	}
 	factors := l.heap.Factors(set.val, x.val)
@@ -234,117 +210,6 @@ func (l *lowerer) splitMembership(s scope, x, set *node) *node {
 		tests[i] = l.operation(s, ir.In, x.args[i], l.constant(s, factor))
 	}
 	return l.and(s, tests...)
-}
-
-// splitInclusion simplifies members \subseteq set.
-func (l *lowerer) splitInclusion(s scope, members *node, set value.Value) *node {
-	if members.isVolatile() {
-		return nil
-	}
-	var tests []*node
-	for i, element := range l.heap.Items(members.val) {
-		tests = append(tests, l.implies(s, members.args[i], l.operation(s, ir.In, l.constant(s, element), l.constant(s, set))))
-	}
-	return l.and(s, tests...)
-}
-
-// implies returns condition => conclusion for a condition that cannot fail.
-func (l *lowerer) implies(s scope, condition, conclusion *node) *node {
-	switch {
-	case conclusion.is(value.True):
-		return conclusion
-	case conclusion.is(value.False):
-		return l.operation(s, ir.Not, condition)
-	}
-	return l.operation(s, ir.If, condition, conclusion, l.constant(s, value.True))
-}
-
-// asMembers returns a set as an opMembers that cannot fail, or nil.
-func (l *lowerer) asMembers(s scope, set *node) *node {
-	switch {
-	case set.op == opMembers && set.total:
-		return set
-	case l.isExplicit(set) && set.val.Canonical() && len(l.heap.Items(set.val)) <= maxSplitSet:
-		return &node{op: opMembers, val: set.val, total: true, args: transform(l.heap.Items(set.val), func(value.Value) *node { return l.constant(s, value.True) })}
-	case set.op != ir.Union && set.op != ir.Difference && set.op != ir.Intersect || set.isVolatile():
-		return nil
-	}
-	a, b := l.asMembers(s, set.args[0]), l.asMembers(s, set.args[1])
-	if a == nil || b == nil || len(a.args)*len(b.args) > maxSplitSet*maxSplitSet ||
-		slices.ContainsFunc(l.heap.Items(a.val), func(x value.Value) bool { return !l.heap.ComparableWithAll(x, b.val) }) {
-		return nil
-	}
-	has := func(set *node, x value.Value) *node {
-		if i := slices.Index(l.heap.Items(set.val), x); i >= 0 {
-			return set.args[i]
-		}
-		return l.constant(s, value.False)
-	}
-	var keys []value.Value
-	var tests []*node
-	for _, x := range l.heap.Items(l.heap.Intern(l.heap.Set(slices.Concat(l.heap.Items(a.val), l.heap.Items(b.val))...))) {
-		var test *node
-		switch set.op {
-		case ir.Union:
-			test = l.or(s, has(a, x), has(b, x))
-		case ir.Intersect:
-			test = l.and(s, has(a, x), has(b, x))
-		default:
-			test = l.and(s, has(a, x), l.operation(s, ir.Not, has(b, x)))
-		}
-		if !test.is(value.False) {
-			keys, tests = append(keys, x), append(tests, test)
-		}
-	}
-	if len(keys) == 0 {
-		return nil
-	}
-	return l.asMembers(s, l.add(s, node{op: opMembers, val: l.heap.Intern(l.heap.Set(keys...)), args: tests}))
-}
-
-// overMembers unrolls a binder over a split set. It returns nil if it cannot.
-func (l *lowerer) overMembers(op ir.Op, s scope, sets []*node, instance func(scope, *node) *node) *node {
-	set := sets[len(sets)-1]
-	if set.op == opConst {
-		return nil
-	}
-	set = l.asMembers(s, set) // The binder can stop early, so no condition of a member may be able to fail.
-	listed := func(n *node) bool { return l.isExplicit(n) || l.asMembers(s, n) != nil }
-	if set == nil || op != ir.Exists && op != ir.Forall && op != ir.SetFilter || op == ir.SetFilter && set.isVolatile() ||
-		l.lowered > splitBudget || s.copies*len(set.args) > maxSplitCopies {
-		return nil
-	}
-	others := slices.DeleteFunc(slices.Clone(sets[:len(sets)-1]), listed)
-	if len(others) > 0 && (op != ir.Exists || set.isVolatile() || slices.ContainsFunc(others, (*node).isVolatile)) {
-		return nil
-	}
-	s.copies *= len(set.args)
-	var keys []value.Value
-	var parts []*node
-	for i, element := range l.heap.Items(set.val) {
-		part := instance(s, l.constant(s, element))
-		if op == ir.Forall {
-			parts = append(parts, l.implies(s, set.args[i], part))
-		} else if !part.is(value.False) {
-			keys, parts = append(keys, element), append(parts, l.and(s, set.args[i], part))
-		}
-	}
-	if len(others) > 0 { // The other sets must be enumerable even if this one is empty.
-		empty := transform(set.args, func(member *node) *node { return l.operation(s, ir.Not, member) })
-		args := append([]*node{l.constant(s, value.EmptySet), l.constant(s, value.False)}, others...)
-		check := l.add(s, node{op: ir.Exists, slots: []*node{l.slot(s)}, args: args})
-		// The conditional keeps a filter from running the check in advance, for every state.
-		parts = append(parts, l.and(s, append(empty, l.operation(s, ir.If, set.args[0], args[1], check))...))
-	}
-	switch {
-	case op == ir.Exists:
-		return l.reading(s, set, l.or(s, parts...))
-	case op == ir.Forall:
-		return l.reading(s, set, l.junction(s, node{op: ir.And, args: parts, index: everyInstance}))
-	case len(keys) == 0:
-		return l.constant(s, value.EmptySet)
-	}
-	return l.add(s, node{op: opMembers, val: l.heap.Intern(l.heap.Set(keys...)), args: parts})
 }
 
 // inlinesRecursion reports whether a recursive call is expanded like any other call,

@@ -270,13 +270,18 @@ func (p *Program) source(set *eval.Term, sc *scope, iterate func(*value.Heap, va
 	})}
 }
 
-// equality compiles a comparison with a primed part of the state, or returns nil.
+// equality compiles a comparison with a primed function or part of the state, or returns nil.
 func (p *Program) equality(t *eval.Term, sc *scope) operation {
 	left, right := t.Arg(0), t.Arg(1)
 	if left.Shape() == nil || !left.IsPrimed() {
 		left, right = right, left
 	}
 	shape := left.Shape()
+	if shape == nil && t.IsPrimed() && t.HasCode() && !p.layout.hasHandle(p.reads(t, sc)) {
+		if pointwise := p.terms.Pointwise(t); pointwise != nil {
+			return p.predicate(pointwise, sc)
+		}
+	}
 	if shape == nil || !left.IsPrimed() || !right.HasCode() || shape.Kind == eval.Leaf && right.Shape() != shape {
 		return nil
 	}

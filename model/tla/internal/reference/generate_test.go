@@ -24,7 +24,7 @@ func (s specification) String() string {
 //	I  an integer from 0 to 2         K  a constant I          N  an I without primes
 //	V  an I that can be primed        W  a variable            U  the tuple of all variables
 //	P  a predicate                    G  a P without primes    Q  a P after all assignments
-//	S  a set of integers              R  a P that can be primed
+//	S  a set of integers              R  a P that can be primed  H  an S that can be primed
 //	X  an action that assigns the variable #
 //	A  an action that assigns all variables of the module
 //	B  an action that needs no earlier assignment      E  a B under ENABLED   D  a B as an argument
@@ -40,8 +40,8 @@ var rules = map[byte][]string{
 		"LET $f[$ \\in 0..2] == IF $ = 0 THEN ~I ELSE ($f[$ - 1] + ~i) % 3 IN $f[~I]",
 		"LET RECURSIVE $r(_) $r($) == IF $ = 0 THEN ~I ELSE (~i + $r($ - 1)) % 3 IN $r(~I)",
 		"!Compose(~O, ~N)", "'~V'", "'~V'", "'After(~V)", "'[<<~V>> EXCEPT ![1] = After(@)][1]", "'!Later(~V, ~V, ~I)"},
-	'S': {"{~I, ~I}", "1..~I", "~S \\cup ~S", "~S \\ {~I}", "~S \\cap ~S", "{$ \\in ~S : ~p}", "{~i : $ \\in ~S}"},
-	'P': {"~I # ~I", "~I <= ~I", "~I = ~I", "~I \\in ~S", "~S \\subseteq ~S", "~P /\\ ~P", "~P \\/ ~P", "~P => ~P", "\\lnot ~P",
+	'S': {"{~I, ~I}", "1..~I", "~S \\cup ~S", "~S \\ {~I}", "~S \\cap ~S", "{$ \\in ~S : ~p}", "{~i : $ \\in ~S}", "(0..2) \\ ~S", "{$ \\in 0..2 : $ \\in ~S}", "'~H'"},
+	'P': {"~I # ~I", "~I <= ~I", "~I = ~I", "~I \\in ~S", "~S \\subseteq ~S", "~S # ~S", "~P /\\ ~P", "~P \\/ ~P", "~P => ~P", "\\lnot ~P",
 		"\\A $ \\in ~S : ~p", "\\E $ \\in ~S : ~p", "ENABLED ~E", "ENABLED ~E", "ENABLED ~E", "!Can(~E)", "!CanBe(~W, ~N)", "!CanAll(~E, ~E, ~N)",
 		"'UNCHANGED ~V", "'~R'", "'~B", "'Grows(~V) /\\ \\lnot Grows(~V)", "'Grows(~V) \\/ Grows(~V)", "'<<~P>>_<<~V>>"},
 	'X': {"#' = ~N", "#' \\in 0..2", "#' \\in 0..2", "#' \\in ~T", "UNCHANGED #", "~X \\/ ~X", "~G /\\ ~X", "Set(#, ~N)",
@@ -162,12 +162,12 @@ func (c context) usable(symbol byte) (texts []string) {
 
 func (g *generator) derive(symbol byte, c context) string {
 	switch symbol {
-	case 'K', 'N', 'V', 'G', 'T', 'R':
-		c.assigned, c.constant, c.primed = false, c.constant || symbol == 'K', c.primed || symbol == 'V' || symbol == 'R'
+	case 'K', 'N', 'V', 'G', 'T', 'R', 'H':
+		c.assigned, c.constant, c.primed = false, c.constant || symbol == 'K', c.primed || symbol == 'V' || symbol == 'R' || symbol == 'H'
 		if symbol == 'V' && g.IntN(2) == 0 {
 			return g.pick(c.variables...)
 		}
-		return g.derive("IIIPSP"[strings.IndexByte("KNVGTR", symbol)], c)
+		return g.derive("IIIPSPS"[strings.IndexByte("KNVGTRH", symbol)], c)
 	case 'Q':
 		c.assigned, c.tested = true, true
 		return g.derive('P', c)
