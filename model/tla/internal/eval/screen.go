@@ -36,7 +36,7 @@ type screenEntry struct {
 // screened gives l a screen, if the condition starts with suitable guards. The body of l must
 // evaluate the condition first, and must do nothing unless the result is as wanted.
 func (g *generator) screened(l *loop, condition *node, wanted bool) *loop {
-	if g.caching != cacheAcrossStates || condition == nil || l.node.prints || l.node.isEffectful() {
+	if g.caching != cacheAcrossStates || l.node.prints || l.node.isEffectful() {
 		return l
 	}
 	b := screenBuilder{generator: g, slot: l.node.slots[0]}
