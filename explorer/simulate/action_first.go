@@ -9,6 +9,19 @@ import (
 	"slices"
 )
 
+// reportDiscarding calls Options.Discarding when it is due.
+func (s *simulation) reportDiscarding() {
+	const minUnused, unusedPerStep = 100_000, 10
+	var used, unused uint64
+	for _, w := range s.walkers {
+		used, unused = used+w.tally.used, unused+w.tally.unused
+	}
+	if _, steps := s.totals(); s.o.Discarding != nil && s.m.NextOf != nil && unused > max(minUnused, used, unusedPerStep*steps) {
+		s.o.Discarding()
+		s.o.Discarding = nil
+	}
+}
+
 // stepActionFirst is step for Options.ActionFirst.
 func (w *walker) stepActionFirst() bool {
 	if !w.stay.continues {

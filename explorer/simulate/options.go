@@ -41,6 +41,9 @@ type Options struct {
 	// of the first such walk. KeepGoing overrides it.
 	StopAtFirst bool
 
+	// Discarding, if set, is called once if ActionFirst would save much work, because
+	// most successors so far belong to actions that the walks did not take.
+	Discarding func()
 	// Progress, if set, is called after each round.
 	Progress func(walks, steps uint64)
 

@@ -293,6 +293,7 @@ func (s *simulation) round() error {
 	all.Wait()
 	s.next = to
 	s.gather()
+	s.reportDiscarding()
 	if s.o.Progress != nil {
 		s.o.Progress(s.totals())
 	}

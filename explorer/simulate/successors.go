@@ -36,10 +36,11 @@ type successor struct {
 
 // choice is the step drawn so far among those of one rule.
 type choice struct {
-	seen    uint64
-	action  model.Action
-	state   core.Ptr
-	pending int // its index among the pending successors, or -1
+	generated uint64 // also counts the steps that a constraint excludes
+	seen      uint64
+	action    model.Action
+	state     core.Ptr
+	pending   int // its index among the pending successors, or -1
 
 	kept   successors // all those of the rule, if it has stuttered in the stay with the number keptIn
 	keptIn uint64
@@ -48,7 +49,7 @@ type choice struct {
 // drawForAllRules expands the state once and draws one step of each rule.
 func (w *walker) drawForAllRules() {
 	for i := range w.byRule {
-		w.byRule[i].seen = 0
+		w.byRule[i].generated, w.byRule[i].seen = 0, 0
 	}
 	w.generated = 0
 	w.dropPending()
@@ -63,7 +64,7 @@ func (w *walker) drawForAllRules() {
 func (w *walker) offer(a model.Action, after core.Ptr) {
 	w.generated++
 	c, within := &w.byRule[a.Rule], w.within(w.single, a.Rule, after)
-	if within {
+	if c.generated++; within {
 		if c.seen++; w.below(c.seen) == 0 {
 			w.m.Copy(c.state, after)
 			c.action, c.pending = a, len(w.pending.steps)

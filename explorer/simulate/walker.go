@@ -97,6 +97,7 @@ type draw struct {
 // tally counts what a walker has done.
 type tally struct {
 	walks, steps uint64
+	used, unused uint64   // successors of the actions that were taken, and of the others
 	finished     uint64   // walks that the end of the simulation did not cut short
 	unfinished   string   // see Result.Unfinished
 	stuck        bool     // that evaluation took most of the time
@@ -281,6 +282,8 @@ func (w *walker) step() bool {
 		}
 		if w.draw(w.drawn[i].rule) {
 			if w.byRule != nil {
+				used := w.byRule[w.drawn[i].rule].generated
+				w.tally.used, w.tally.unused = w.tally.used+used, w.tally.unused+uint64(w.generated)-used
 				w.checkAlternatives(w.drawn[i].rule)
 			}
 			w.arrive(false)

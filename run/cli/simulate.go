@@ -224,6 +224,11 @@ func walkable(p *load.Target, v *registry.Vocabulary) error {
 }
 
 func (c *simulateCommand) progress(env *environment, o *simulate.Options) {
+	if !c.Quiet {
+		o.Discarding = func() {
+			fmt.Fprintln(env.err, "mc: hint: the walks discard most of the successors that they generate; --action-first is usually faster, but a seed then gives different walks")
+		}
+	}
 	if c.Quiet || !env.errTTY {
 		return
 	}
