@@ -118,7 +118,7 @@ check_specs() {
 			cat "$scratch/specs.log"
 			return 1
 		fi
-		tail -n 1 "$scratch/specs.log"
+		grep -E "^[0-9]+ specs" "$scratch/specs.log" || head -n 1 "$scratch/specs.log"
 	done
 	cmp "$scratch/first.xml" "$scratch/cached.xml"
 	cmp "$scratch/first.sarif" "$scratch/cached.sarif"

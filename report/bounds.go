@@ -7,7 +7,6 @@ import (
 
 	"mc/explorer"
 	"mc/internal/wording"
-	"mc/model"
 )
 
 // bounded reports that a bound may have decided: some property came out as it
@@ -47,14 +46,6 @@ func (o *Outcome) Limits(constants []string) (words []string) {
 	return words
 }
 
-// within describes the search in the headline of a pass that has a line about its bounds.
-func (o *Outcome) within() string {
-	if words := o.Binding(); o.Verdict == model.Holds && len(o.Properties)*len(words) > 0 {
-		return " in an exhaustive search"
-	}
-	return ""
-}
-
 // bounds says in how many states each budget stopped a step, and which never
 // did; it is empty if nothing depends on it.
 func (o *Outcome) bounds() string {
@@ -92,21 +83,14 @@ func (o *Outcome) bounds() string {
 func (o *Outcome) briefBounds() string {
 	var limits []string
 	for _, b := range o.Budgets {
-		if b.Limit > 0 && (b.Stopped+b.Jointly > 0 || !o.Exhaustive) {
+		if o.bounded() && b.Limit > 0 && (b.Stopped+b.Jointly > 0 || !o.Exhaustive) {
 			limits = append(limits, limited(b))
 		}
 	}
 	if counts := wording.Counts(o.Model, limits); counts != nil {
-		return "each trace has at most " + listed(counts)
+		return "at most " + listed(counts)
 	}
-	return o.bounds()
-}
-
-// settings returns the constants that are not bounds.
-func (o *Outcome) settings() []Setting {
-	return slices.DeleteFunc(slices.Clone(o.Constants), func(c Setting) bool {
-		return slices.ContainsFunc(o.Budgets, func(b explorer.BudgetUse) bool { return b.Constant == c.Name })
-	})
+	return strings.Join(limits, ", ")
 }
 
 // never is as much of it as the run has seen.
@@ -118,14 +102,13 @@ func (o *Outcome) never() string {
 }
 
 // leftOut names what budgets of 0 leave out.
-func (o *Outcome) leftOut() string {
-	var words []string
+func (o *Outcome) leftOut() (words []string) {
 	for _, b := range o.Budgets {
 		if o.bounded() && b.Limit == 0 && b.Without != "" {
 			words = append(words, b.Without)
 		}
 	}
-	return strings.Join(words, ", ")
+	return words
 }
 
 // listed joins words as a sentence has them.

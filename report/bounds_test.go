@@ -20,10 +20,10 @@ func TestBounds(t *testing.T) {
 		Budgets: []explorer.BudgetUse{use("kills", 1, 12, 3, "epochs"), use("epochs", 2, 0, 3, "kills"), use("reads", 1, 0, 0),
 			use("crashes", 0, 0, 0)}}
 	for what, is := range map[string]struct{ got, want string }{
-		"headline": {o.within(), " in an exhaustive search"},
+		"brief":    {o.briefBounds(), "kills <= 1, epochs <= 2, reads <= 1"},
 		"binding":  {strings.Join(o.Binding(), " and "), "kills <= 1 and epochs <= 2"},
 		"bounds":   {o.bounds(), "the limit kills <= 1 blocked a step in 12 of the explored states; the limit epochs <= 2 has no effect unless you also raise kills; limits that did not restrict the search: reads"},
-		"left out": {o.leftOut(), "no crashes"},
+		"left out": {listed(o.leftOut()), "no crashes"},
 	} {
 		if is.got != is.want {
 			t.Errorf("%s: %q, want %q", what, is.got, is.want)
@@ -34,14 +34,14 @@ func TestBounds(t *testing.T) {
 		t.Errorf("a cut run: %q", o.bounds())
 	}
 	o.Cut.Reasons, o.Budgets = nil, o.Budgets[2:]
-	if got, want := o.bounds()+o.within(), "no limit blocked a step; limits that did not restrict the search: reads"; got != want {
+	if got, want := o.bounds(), "no limit blocked a step; limits that did not restrict the search: reads"; got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
 	if got := o.boundsByName()["crashes"]; got.LeftOut != "no crashes" || got.Limit != 0 {
 		t.Errorf("in JSON: %+v", got)
 	}
 	o.Budgets = nil
-	if got := o.bounds() + o.within() + o.leftOut(); got != "" {
+	if got := o.bounds() + o.briefBounds() + listed(o.leftOut()); got != "" {
 		t.Errorf("of no budgets: %q", got)
 	}
 }

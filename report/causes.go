@@ -5,15 +5,12 @@ package report
 import (
 	"cmp"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 
+	"mc/internal/page"
 	"mc/internal/wording"
-	"mc/model"
-	"mc/term"
 	"mc/traces"
-	"mc/traces/tell"
 )
 
 // Cause is a group of counterexamples that changes of the same constants remove.
@@ -41,63 +38,35 @@ func (r *Report) Grouped() bool {
 	return len(r.Causes) > 0 && (r.TracePrinted || r.Outcome.violations() > 1 && !counted)
 }
 
-// causeHeadings has the heading for each kind of cause.
-var causeHeadings = map[string]string{
-	"fixed-bug":   "Bugs that later versions fix",
-	"version":     "Bugs that later versions fix",
-	"unfixed-bug": "Known bugs without a released fix",
-	"finding":     "Bugs " + wording.FoundByMC,
-	"setting":     "Settings",
-	"unknown":     "No known cause",
+// byCause reports whether the causes replace the rows of the violated properties.
+func (t *writer) byCause() bool {
+	const mostViolations = 4
+	return t.Grouped() && !t.style.Verbose && (t.TracePrinted || t.ViolatedBeyond || t.Outcome.violations() > mostViolations)
 }
 
-// detailedCauses is the number of causes that the short form describes in full.
-const detailedCauses = 7
-
-// causes prints the causes under their headings, in the order of each heading's first cause.
-// The short form describes the first cause of every heading, then the others as space allows.
-func (t *writer) causes() {
-	var headings []string
-	detailed := map[int]bool{}
-	for i, c := range t.Causes {
-		if heading := causeHeadings[c.Kind]; !slices.Contains(headings, heading) {
-			headings, detailed[i] = append(headings, heading), true
+// causeRows returns a row for each cause.
+func (t *writer) causeRows() (rows []page.Row) {
+	for _, c := range t.Causes {
+		row := page.Row{Verdict: page.Fails, Text: t.cause(c)}
+		if t.style.Verbose {
+			row.Text += " Violates " + listed(c.Properties) + ".\n" + c.Command
+		}
+		if t.byCause() || t.Grouped() && t.style.Verbose {
+			rows = append(rows, row)
 		}
 	}
-	for i := 0; i < len(t.Causes) && (len(detailed) < detailedCauses || t.style.Verbose); i++ {
-		detailed[i] = true
-	}
-	t.workingFixes()
-	t.printf("The violations in this version have %s.\n", plural(len(t.Causes), "cause"))
-	for _, heading := range headings {
-		t.printf("%s:\n", heading)
-		var more []string
-		for i, c := range t.Causes {
-			switch {
-			case causeHeadings[c.Kind] != heading:
-			case detailed[i]:
-				t.cause(c)
-			default:
-				more = append(more, cmp.Or(c.Ticket, c.change(t.Outcome.Model)))
-			}
-		}
-		if more != nil {
-			t.row("* ", with(fmt.Sprintf("%d more: %s", len(more), strings.Join(more, ", ")), t.Advice.Rules))
-		}
-	}
+	return rows
 }
 
-// cause prints one cause. Commands are never wrapped, so they can be copied.
-func (t *writer) cause(c Cause) {
-	name := t.Outcome.Model
-	text := c.Summary + "."
+// cause describes a cause, its impact, the faults that it needs, and its fix.
+func (t *writer) cause(c Cause) string {
+	name, text := t.Outcome.Model, c.Summary
 	if c.Ticket != "" {
 		text = c.Ticket + ": " + text
+	} else if c.Kind == "finding" {
+		text += " (" + wording.FoundByMC + ")"
 	}
-	if c.Impact != "" {
-		text += " Impact: " + wording.Impact(name, c.Impact) + "."
-	}
-	text += " Needs " + c.faults(name) + "."
+	text += ". Impact: " + cmp.Or(wording.Impact(name, c.Impact), "a violation") + " after " + c.faults(name) + "."
 	switch change := c.change(name); {
 	case c.Partial && c.FixedIn != nil:
 		text += " Version " + c.FixedIn[0] + " removes this trace, but others remain."
@@ -106,19 +75,13 @@ func (t *writer) cause(c Cause) {
 	case c.Kind == "finding":
 		text += " Proposed fix: " + change + "."
 	case c.Kind == "unfixed-bug":
-		text += " The model avoids it with " + change + "."
+		text += " No release has a fix. The model avoids it with " + change + "."
 	case c.Keys != nil && t.Outcome.has(c.Keys): // Only a search with wider bounds lacked the setting.
 		text += " This check already has " + change + ", which prevents it."
 	case change != "":
 		text += " Fix: " + change + "."
 	}
-	if t.style.Verbose {
-		text += " Violates " + listed(c.Properties) + "."
-	}
-	t.row("* ", text)
-	if c.Command != "" {
-		t.printf("    %s\n", c.Command)
-	}
+	return text
 }
 
 // has reports whether the run's constants already have all these values.
@@ -149,49 +112,4 @@ func (c Cause) faults(modelName string) string {
 	}
 	slices.Sort(counts)
 	return listed(counts)
-}
-
-// workingFixes names the earlier bugs that this version has fixed.
-func (t *writer) workingFixes() {
-	if len(t.Includes) == 0 {
-		return
-	}
-	text := "Fixes included since the oldest modeled version: " + listed(t.Includes) + "."
-	others := slices.DeleteFunc(slices.Clone(t.Fixed), func(ref string) bool { return slices.Contains(t.Includes, ref) })
-	if len(others) > 0 && t.style.Verbose {
-		text += " Exhaustive searches also confirm these fixes: " + listed(others) + "."
-	} else if len(others) > 0 {
-		text += " " + with(fmt.Sprintf("Exhaustive searches confirm %d other fixes", len(others)), t.Advice.Rules) + "."
-	}
-	t.labeled(text)
-}
-
-// Interim prints the counterexample of the first cause while the search for others continues.
-func (r *Report) Interim(w io.Writer, style Style) error {
-	t, c := &writer{Report: r, style: style}, r.Causes[0]
-	verdict := fmt.Sprintf("%s violated (%s)", c.Properties[0], wording.Impact(r.Outcome.Model, c.Impact))
-	t.printf("%s: %s; searching for other causes\n", style.paint(term.Bold, strings.TrimSpace(r.Subject.Name+" "+r.Subject.Changed)), style.paint(term.BoldRed, verdict))
-	t.workingFixes()
-	t.printf("\n")
-	o := tell.Options{Color: style.Color, Width: style.Width, Unicode: true, Unfolded: true}
-	if r.Advice.Compare != nil && c.Trace.Closed != nil {
-		o.Compare = r.Advice.Compare(r, c.Trace)
-	}
-	if err := tell.Brief(&t.out, c.Trace, o); err != nil {
-		return err
-	}
-	_, err := fmt.Fprintln(w, t.out.String())
-	return err
-}
-
-// omitted summarizes what the short form of a grouped report leaves out.
-func (t *writer) omitted() {
-	text := with("Properties that hold were checked only within bounds", t.Advice.Rules) + "."
-	if !slices.ContainsFunc(t.Outcome.Properties, func(p Property) bool { return p.Verdict != model.Violated }) {
-		text = ""
-	}
-	if len(t.Beyond) > 0 {
-		text += " " + with(fmt.Sprintf("The bounds and settings of this check exclude %s", plural(len(t.Beyond), "known violation")), t.Advice.Rules) + "."
-	}
-	t.wrap("", strings.TrimSpace(text))
 }

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/term"
+	"mc/internal/page"
 )
 
 // Control is the result of one control: a change of constants under which the check must fail.
@@ -80,30 +80,22 @@ func (r *Report) controlFailures() string {
 	return strings.Join(parts, "; ")
 }
 
-// controlsInLine summarizes the controls for a one-line result.
-func (r *Report) controlsInLine() (text string) {
-	if failures := r.controlFailures(); failures != "" {
-		return "; " + failures
-	}
-	if n := len(r.controlsWith(ControlDetected)); n > 0 {
-		text = "; " + plural(n, "control") + " as expected"
-	}
-	if n := len(r.controlsWith(ControlSkipped)); n > 0 && r.Met {
-		text += "; " + plural(n, "control") + " not checked"
-	}
-	return text
-}
+var controlVerdicts = map[string]page.Verdict{ControlDetected: page.OK, ControlMissed: page.Fails, ControlError: page.Fails,
+	ControlInconclusive: page.Incomplete, ControlSkipped: page.NotChecked}
 
-// controls prints a row for each control. It omits those that a failed search made pointless.
-func (t *writer) controls() {
+// controlRows returns a row for each control, unless a failed search made them pointless.
+func (t *writer) controlRows() (rows []page.Row) {
 	if !t.propertiesMet() {
-		return
+		return nil
 	}
 	for _, c := range t.Controls {
-		first, rest, _ := strings.Cut(c.String(), "\n")
-		t.row("  control "+c.Name+": ", term.Visible(first))
-		for line := range strings.Lines(rest) { // An error may quote the source.
-			t.printf("    %s\n", term.Visible(strings.TrimSuffix(line, "\n")))
+		text := c.String()
+		if c.Result == ControlMissed {
+			text += ". A control adds a known bug, which the search must find."
+		} else if c.Result == ControlSkipped {
+			text = c.Detail
 		}
+		rows = append(rows, page.Row{Verdict: controlVerdicts[c.Result], Text: "control " + c.Name + ": " + text, Notable: c.unmet()})
 	}
+	return rows
 }

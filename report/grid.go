@@ -63,7 +63,7 @@ func (t *writer) grid() {
 	t.printf("With the grid: %s, %.1fs\n", plural(states, "state"), seconds)
 	if t.style.Verbose {
 		for _, p := range t.Grid {
-			t.row("  ", fmt.Sprintf("%s: %s (%s, %.2fs)", p, p.Verdict, plural(p.States, "state"), p.Seconds))
+			t.out.Wrap("  ", fmt.Sprintf("%s: %s (%s, %.2fs)", p, p.Verdict, plural(p.States, "state"), p.Seconds))
 		}
 	}
 }

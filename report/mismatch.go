@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"mc/internal/core"
+	"mc/internal/page"
 	"mc/model"
 	"mc/term"
 )
@@ -35,26 +36,25 @@ func NewLogMismatch(m *core.Mismatch, steps int, state []model.Field) *LogMismat
 	return out
 }
 
-// mismatch prints the entry of a log that the specification rejects, if there is one.
-func (t *writer) mismatch() {
+// mismatch describes the entry of a log that the specification rejects, or returns "".
+func (t *writer) mismatch() string {
 	const maxValueWidth = 600
 	if t.Outcome.Module == nil || t.Outcome.Module.Mismatch == nil {
-		return
+		return ""
 	}
-	m := t.Outcome.Module.Mismatch
-	t.printf("\n%s:%d: no step of the specification matches this entry\n", t.style.paint(term.Bold, m.File), m.Line)
-	t.wrap("  ", m.Entry)
-	t.printf("\nState before the entry, after %s:\n", plural(m.Steps, "step"))
+	m, w := t.Outcome.Module.Mismatch, &page.Writer{Width: t.style.Width}
+	fmt.Fprintf(w, "%s:%d: no step of the specification matches this entry\n", t.style.paint(term.Bold, m.File), m.Line)
+	w.Wrap("  ", m.Entry)
+	fmt.Fprintf(w, "\nState before the entry, after %s:\n", plural(m.Steps, "step"))
 	for _, v := range m.State {
 		if !t.style.Whole && !t.style.Verbose {
 			v.Value = term.Clip(v.Value, maxValueWidth)
 		}
-		t.row("  "+v.Name+" = ", v.Value)
+		w.Wrap("  "+v.Name+" = ", v.Value)
 	}
 	if m.Reasons != nil {
-		t.printf("\nNearest match:\n")
+		fmt.Fprintf(w, "\nNearest match:\n")
 	}
-	for _, reason := range m.Reasons {
-		t.row("  ", reason)
-	}
+	w.Wrap("  ", m.Reasons...)
+	return w.String()
 }

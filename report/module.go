@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"mc/explorer"
+	"mc/internal/page"
 	"mc/model"
 )
 
@@ -51,13 +52,12 @@ func (m *Module) assumptions() string {
 	if m.Assumptions == 0 {
 		return "nothing to check: the configuration names no behavior, and the module has no assumptions"
 	}
-	return clause(m.Assumptions, "assumption", model.Holds)
+	return page.Count(slices.Repeat([]page.Row{{Verdict: page.Holds, Noun: "assumption"}}, m.Assumptions))
 }
 
-// moduleSetup prints the files and the settings of a TLA+ specification.
-func (t *writer) moduleSetup() {
+// moduleScope names the files and the settings of a TLA+ specification.
+func (t *writer) moduleScope() []string {
 	m := t.Outcome.Module
-	t.labeled("module " + m.Path + ", configuration " + m.Config)
 	var constants []string
 	for _, c := range t.Outcome.Constants {
 		if strings.HasPrefix(c.Text, "<-") {
@@ -73,15 +73,17 @@ func (t *writer) moduleSetup() {
 	if m.Order != "" {
 		order = "one worker, in TLC's order, because of " + m.Order
 	}
-	for _, line := range [][2]string{
-		{"constants", strings.Join(constants, ", ")}, {"constraints", strings.Join(m.Constraints, ", ")},
-		{"symmetry", m.Symmetry}, {"view", m.View}, {"disabled actions", strings.Join(t.Subject.Without, ", ")},
-		{"inputs", strings.Join(m.Inputs, ", ")}, {"random seed", seed}, {"search order", order},
-	} {
-		if line[1] != "" {
-			t.row(line[0]+": ", line[1])
-		}
+	if !t.Outcome.passesAny() && !t.style.Verbose && !t.style.Whole {
+		constants = nil
 	}
+	return slices.Concat([]string{"Module " + m.Path + ", configuration " + m.Config}, field("Constants", constants...),
+		field("Constraints", m.Constraints...), field("Symmetry", m.Symmetry), field("View", m.View),
+		field("Inputs", m.Inputs...), field("Random seed", seed), field("Search order", order))
+}
+
+// passesAny reports whether the result has more than counterexamples, and so depends on the size of the model.
+func (o *Outcome) passesAny() bool {
+	return len(o.Properties) == 0 || slices.ContainsFunc(o.Properties, func(p Property) bool { return p.Trace == nil && !p.undecided() })
 }
 
 // undecided reports whether p is open only because the search stopped at the first violation.

@@ -6,6 +6,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/judge"
+	"mc/internal/page"
 	"mc/internal/wording"
 	"mc/model"
 	"mc/traces"
@@ -168,6 +169,8 @@ type Script struct {
 	Steps   int          // of the script
 	Actions int          // of the model
 	Trace   *traces.File // the whole run
+
+	Outline *page.Outline // for mc's own packages
 }
 
 // Run is what a result cost, which differs from run to run.

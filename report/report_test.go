@@ -41,7 +41,7 @@ func TestLacks(t *testing.T) {
 	if err := r.Text(&out, Style{}); err != nil {
 		t.Fatal(err)
 	}
-	for _, want := range []string{"  e  vacuous without reads and acks=all|any\n",
+	for _, want := range []string{"  vacuous  e without reads and acks=all|any\n",
 		"warning: e holds vacuously: its premise was never true, and cannot be true without reads and acks=all|any\n"} {
 		if !strings.Contains(out.String(), want) {
 			t.Errorf("lacks %q:\n%s", want, &out)
@@ -55,9 +55,9 @@ func TestText(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, want := range []string{
-		"toy: 1 invariant holds vacuously, 4 invariants hold, stopped by max-depth 7\n",
-		"model toy: brokers=3\n",
-		"  e  vacuous\n",
+		"toy: 4 of 5 invariants hold, 1 vacuous, stopped by max-depth 7\n",
+		"Model toy: brokers=3\n",
+		"  vacuous  e\n",
 		"5,000 states generated, 1,200 distinct, depth 7; incomplete search\n",
 		"takes 10.0 bytes with storage overhead",
 		"warning: search stopped by max-depth 7: 300 states were found but not yet explored\n",
@@ -98,7 +98,7 @@ func TestLine(t *testing.T) {
 	if err := cutRun().Line(&out, Style{}, 5); err != nil {
 		t.Fatal(err)
 	}
-	if want := "ok    toy    e vacuous, 4 properties hold  (1200 states, 0.5s)\n"; out.String() != want {
+	if want := "  ok  toy    4 of 5 invariants hold, 1 vacuous, stopped by max-depth 7  (1200 states, 0.5s)\n        vacuous: e\n"; out.String() != want {
 		t.Errorf("got  %q\nwant %q", out.String(), want)
 	}
 }

@@ -1,13 +1,10 @@
 package report
 
 import (
-	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
 	"slices"
-	"strings"
-	"text/tabwriter"
 
 	"mc/explorer/simulate"
 	"mc/internal/jsonsplice"
@@ -15,9 +12,7 @@ import (
 	"mc/internal/program"
 	"mc/internal/wording"
 	"mc/model"
-	"mc/term"
 	"mc/traces"
-	"mc/traces/tell"
 )
 
 // SimulationSchema names the format of what random walks have met.
@@ -111,57 +106,6 @@ func failsSimulation(p Walked) bool {
 	return judge.Sampled{Kind: p.Kind, Found: p.Found, Expected: p.Expected}.Fails()
 }
 
-// Text says what was walked and what was found, and tells one trace.
-func (s *Simulation) Text(w io.Writer, style Style) error {
-	t := &walks{Simulation: s, style: style}
-	t.head()
-	t.properties()
-	t.coverage()
-	if _, err := io.WriteString(w, t.out.String()); err != nil {
-		return err
-	}
-	p := s.Trace()
-	if p == nil {
-		return nil
-	}
-	if _, err := fmt.Fprintln(w); err != nil {
-		return err
-	}
-	return tell.Text(w, p.Trace, tell.Options{
-		Color: style.Color, Width: style.Width, Expected: p.Expected, Unicode: true, Unfolded: true, Replay: s.Replay})
-}
-
-// walks writes a simulation as text.
-type walks struct {
-	*Simulation
-	style Style
-	out   strings.Builder
-}
-
-func (t *walks) printf(format string, args ...any) { fmt.Fprintf(&t.out, format, args...) }
-
-func (t *walks) head() {
-	word := t.style.paint(term.BoldAmber, "nothing found (simulation is not exhaustive)")
-	if slices.ContainsFunc(t.Properties, func(p Walked) bool { return p.Found && !p.Kind.IsGoal() }) {
-		word = t.style.paint(term.BoldGreen, "found a violation, as expected")
-	} else if slices.ContainsFunc(t.Properties, func(p Walked) bool { return p.Found }) {
-		word = t.style.paint(term.BoldGreen, "reached a goal state")
-	}
-	if t.Inconclusive != "" {
-		word = t.style.paint(term.BoldAmber, "inconclusive, because "+t.Inconclusive)
-	}
-	if t.Broken() {
-		word = t.style.paint(term.BoldRed, string(model.Violated))
-	}
-	word += t.Omissions().Suffix()
-	t.printf("%s: %s\n", t.style.paint(term.Bold, t.Subject.Name), word)
-	if taken := t.Subject.taken(); taken != "" {
-		t.printf("%s\n", taken)
-	}
-	setup := term.Wrap("", "model "+t.Model+under(t.Model, t.Constants), cmp.Or(t.style.Width, 96)-2)
-	t.printf("\n%s\n\n", strings.Join(slices.Collect(setup), "\n  "))
-}
-
 // under says with which constants a model was run, as far as that need be said.
 func under(modelName string, constants []Setting) string {
 	text, sep := "", ": "
@@ -174,75 +118,6 @@ func under(modelName string, constants []Setting) string {
 	return text
 }
 
-func (t *walks) properties() {
-	tab := tabwriter.NewWriter(&t.out, 0, 0, 2, ' ', 0)
-	for i := range t.Properties {
-		p := &t.Properties[i]
-		said := p.Word()
-		for _, m := range t.Omitted {
-			if m.Property == p.Name {
-				said += "; " + m.Text
-			}
-		}
-		if p.Trace != nil { // A postcondition has none.
-			if p.Kind.Temporal() {
-				said += fmt.Sprintf(" in random walk %d", p.Walk)
-			} else {
-				said += fmt.Sprintf(" at step %d of random walk %d", p.Step, p.Walk)
-			}
-			if p.Expected {
-				said += ", as expected"
-			}
-		}
-		fmt.Fprintf(tab, "%s\t%s\n", p.Name, said)
-		if p.Witness != "" {
-			fmt.Fprintf(tab, "\t%s\n", p.Witness)
-		}
-		if p.Trace != nil && len(p.Trace.Steps) > 0 && !t.Unshortened {
-			fmt.Fprintf(tab, "\tmc shortened the trace to %s, but a shorter trace may exist\n", plural(len(p.Trace.Steps), "step"))
-		}
-	}
-	tab.Flush()
-	if len(t.Properties) > 0 {
-		t.printf("\n")
-	}
-}
-
-func (t *walks) coverage() {
-	how := plural(t.Walks, "walk")
-	if t.Swarm {
-		how += " (with random action probabilities)"
-	}
-	t.printf("%s of at most %s, seed %d; %s in total, %s steps per second", how, plural(t.Depth, "step"), t.Seed, plural(t.Steps, "step"),
-		rounded(float64(t.Steps)/max(t.Seconds, 1e-9)))
-	switch {
-	case t.Interrupted:
-		t.printf("; interrupted")
-	case t.Cut:
-		t.printf("; stopped by the timeout")
-	}
-	t.printf("\n")
-	if t.Ended > 0 {
-		t.printf("%s ended early because no step was possible", plural(t.Ended, "walk"))
-		if t.Constrained {
-			t.printf(" or a constraint stopped the walk")
-		}
-		t.printf("\n")
-	}
-	if never := t.never(); len(never) > 0 {
-		t.printf("actions never taken: %s\n", strings.Join(never, ", "))
-	}
-	if p := t.Trace(); p != nil && t.Again != nil {
-		t.printf("reproduce: %s\n", t.Again(p.Walk))
-	}
-	if t.style.Verbose {
-		t.rules()
-		for _, note := range t.Encoding {
-			t.printf("%s\n", note)
-		}
-	}
-}
-
 // never are the rules that no walk took though it could have.
 func (s *Simulation) never() (names []string) {
 	for _, r := range s.Rules {
@@ -251,17 +126,6 @@ func (s *Simulation) never() (names []string) {
 		}
 	}
 	return names
-}
-
-func (t *walks) rules() {
-	tab := tabwriter.NewWriter(&t.out, 0, 0, 2, ' ', tabwriter.AlignRight)
-	fmt.Fprintf(tab, "action\ttimes taken\twalks that took it\t\n")
-	for _, r := range t.Rules {
-		if !r.Absent {
-			fmt.Fprintf(tab, "%s\t%d\t%d\t\n", r.Name, r.Fired, r.Walks)
-		}
-	}
-	tab.Flush()
 }
 
 type simulation struct {

@@ -20,8 +20,8 @@ func TestSimulation(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, c := range []struct{ in, want string }{
-		{text.String(), "safe   no violation found\n"},
-		{text.String(), "lives  not checked: simulation cannot decide liveness; use mc check\n"},
+		{text.String(), "not seen     a violation of safe\n"},
+		{text.String(), "not checked  lives: simulation cannot decide liveness; use mc check\n"},
 		{text.String(), "\n1 walk of at most 1 step, seed 0; 1 step in total, "},
 		{text.String(), " per second; interrupted\n1 walk ended early because no step was possible\n"},
 		{object.String(), `"ended_by_clock":false,"interrupted":true,`},

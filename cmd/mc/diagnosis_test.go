@@ -207,12 +207,12 @@ func TestCheckCreditsOnlyTicketsThatTheFixAdds(t *testing.T) {
 	for name, want := range map[string]string{
 		"kafka-14372-search-broken":             "Fixed by KAFKA-14372: ",
 		"empty-replica-joins-isr-late-metadata": "Cause: a metadata update drops",
-		"kafka-13207-broken":                    "Fixed by KAFKA-13207: under fetcher_truncates_removed_partition=off",
+		"kafka-13207-broken":                    "Fixed by KAFKA-13207: (?s).*--set fetcher_truncates_removed_partition=off",
 		"kafka-9338-search-broken":              "Fixed by KAFKA-9338: ",
-		"lesson-kip-279":                        "Fixed by KIP-279: under kip-279, ",
-		"lesson-kip-320":                        "Fixed by KIP-320: under kip-320, ",
-		"lesson-kip-903":                        "Fixed by KIP-903: under kip-903, ",
-		"strict-min-isr-alone":                  "Under version kip-966, the same steps",
+		"lesson-kip-279":                        "Fixed by KIP-279: (?s).*--as kip-279\n",
+		"lesson-kip-320":                        "Fixed by KIP-320: (?s).*--as kip-320\n",
+		"lesson-kip-903":                        "Fixed by KIP-903: (?s).*--as kip-903\n",
+		"strict-min-isr-alone":                  "Fixed by version kip-966: ",
 	} {
 		resultText(t, "mc check -q "+name, verdict.OK, `\n`+want)
 	}
@@ -308,14 +308,16 @@ func TestCommandsNameTheSameFix(t *testing.T) {
 func TestFirstScreenListsCauses(t *testing.T) {
 	testtier.FullOnly(t)
 	for command, patterns := range map[string][]string{
-		"mc check -q --model kafka --set generation=hw-truncation": {`truncates to its stale high watermark`, `\nBugs that later versions fix:\n\* KIP-101: `},
-		"mc check -q --release 4.1":                                {`\nFixes included .*KIP-101`, `KIP-966`, `\nBugs found by mc`, `\nSettings:\n`},
+		"mc check -q --model kafka --set generation=hw-truncation": {`truncates to its stale high watermark`, `\n\n  FAILS +KIP-101: `},
+		"mc check -q --release 4.1":                                {`\(found by mc`, `Fix:\s+fsync_each_write=on`},
 	} {
 		text := resultText(t, command, verdict.Safety, patterns...)
 		if lines, traces := strings.Count(text, "\n"), strings.Count(text, "\nCounterexample "); lines > 80 || traces != 1 {
 			t.Errorf("%s: %d lines and %d counterexamples:\n%s", command, lines, traces, text)
 		}
-		for _, cause := range regexp.MustCompile(`(?m)^    mc (check .*)$`).FindAllStringSubmatch(text, -1) {
+		const causeCommand = `(?m)^ {9,}mc (check .*)$`
+		text = resultText(t, command+" -v", verdict.Safety, causeCommand)
+		for _, cause := range regexp.MustCompile(causeCommand).FindAllStringSubmatch(text, -1) {
 			var stdout bytes.Buffer
 			if code := mc(shellWords(cause[1]), &stdout, &bytes.Buffer{}); code != verdict.Safety || !strings.Contains(stdout.String(), "\nCounterexample ") {
 				t.Errorf("mc %s: exit code %d\n%s", cause[1], code, &stdout)

@@ -85,7 +85,7 @@ func interruptCheck(t *testing.T, searches int, args ...string) (stdout, last st
 // TestInterrupt checks that an interrupted search prints its partial result.
 func TestInterrupt(t *testing.T) {
 	out, _ := interruptCheck(t, 1, "--model", "kafkaspec/kip-320")
-	for _, want := range []string{": inconclusive, stopped by an interrupt", " distinct, depth ", "; incomplete search"} {
+	for _, want := range []string{": incomplete, stopped by an interrupt", " distinct, depth ", "; incomplete search"} {
 		if !strings.Contains(out, want) {
 			t.Errorf("the output lacks %q:\n%s", want, out)
 		}
@@ -99,7 +99,7 @@ func TestInterruptSuite(t *testing.T) {
 	if !strings.HasPrefix(last, "mc: interrupted, progress not saved") || !strings.HasSuffix(last, "; 2 more specs were not run") {
 		t.Errorf("the last line on standard error is %q", last)
 	}
-	if strings.Count(out, "\n") != 3 || !strings.Contains(out, "???   kip-") || !strings.Contains(out, "\n2 specs, ") {
+	if strings.Count(out, "  incomplete  kip-") != 2 || !strings.HasPrefix(out, "incomplete, stopped after 2 of 4 specs") {
 		t.Errorf("want a report of 2 specs, got:\n%s", out)
 	}
 }

@@ -48,7 +48,7 @@ func TestControllerMode(t *testing.T) {
 		"--set lag_timeouts=0 --check committed-on-leader"
 	expectOutput(t, 12, loss, "Kafka 3.9.1 in KRaft mode")
 	const tiny = "check -q --model kafka --set records=0 --set fences=0 --set lag_timeouts=0 --check none"
-	expectOutput(t, 0, tiny+" --release 3.7", "controller=kraft")
+	expectOutput(t, 0, tiny+" --release 3.7 -v", "controller=kraft")
 	expectOutput(t, 0, tiny+" --release 3.7 --set unclean_elections=1", "unclean_elections=1 has no effect")
 	expectOutput(t, 2, tiny+" --release 4.1 --set controller=zookeeper", "Kafka 4.1 has only controller=kraft")
 

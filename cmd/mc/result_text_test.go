@@ -31,12 +31,12 @@ func resultText(t *testing.T, command string, code verdict.Code, patterns ...str
 func TestResultTextFitsOneScreen(t *testing.T) {
 	t.Chdir(t.TempDir())
 	text := resultText(t, "mc check kip-101-data-loss", verdict.OK,
-		`^kip-101-data-loss: 2 invariants violated, as expected \(exit 0\)\n`, `violated after 9 steps`,
+		`^kip-101-data-loss: 2 of 2 properties violated, as expected \(exit 0\)\n`, `FAILS \(9 steps\)  Committed offsets are never lost`,
 		`\n  5  b2.*\n  6  b2 restarts`, `(?s)\n  7  .*<- cause.*\n  8  .*\n  9  .*<- violation`,
-		`r1@e0 is record r1, written in leader epoch 0`, `Fixed by KIP-101: .*\nSee the fix: mc replay kip-101-data-loss --as kip-101\n`,
-		`22,108 states generated, 8,442 distinct`)
-	if n := strings.Count(text, "\n"); n > 45 {
-		t.Errorf("%d lines, want at most 45:\n%s", n, text)
+		`Fixed by KIP-101: .*\nSee the fix: mc replay kip-101-data-loss --as kip-101\n`)
+	resultText(t, "mc check kip-101-data-loss -v", verdict.OK, `r1@e0 is record r1, written in leader epoch 0`, `22,108 states generated, 8,442 distinct`)
+	if n := strings.Count(text, "\n"); n > 23 {
+		t.Errorf("%d lines, want at most 23:\n%s", n, text)
 	}
 	for line := range strings.SplitSeq(text, "\n") {
 		if term.Width(line) > 100 {
@@ -45,7 +45,8 @@ func TestResultTextFitsOneScreen(t *testing.T) {
 	}
 	const cached = "mc check kip-101-data-loss --cache results"
 	first := resultText(t, cached, verdict.OK, `<- cause`)
-	resultText(t, cached, verdict.OK, "^"+regexp.QuoteMeta(first)+"Cached result")
+	before, after, _ := strings.Cut(regexp.QuoteMeta(first), "See the fix")
+	resultText(t, cached, verdict.OK, "^"+before+"Cached result.*\nSee the fix"+after)
 }
 
 func TestResultTextFixCommandRuns(t *testing.T) {
@@ -76,8 +77,8 @@ func TestResultTextFixCommandRuns(t *testing.T) {
 
 func TestResultTextStatesLimits(t *testing.T) {
 	resultText(t, "mc check kip-101-data-loss --max-depth 4", verdict.Inconclusive,
-		`^\S+ inconclusive, stopped by max-depth 4.*\(exit 3\)`, `bounds: each trace has at most 1 record, `, `not explored: `,
-		`disabled actions: Elect`, `incomplete search`)
+		`^\S+ incomplete, stopped by max-depth 4.*\(exit 3\)`, `Bounds: .* at most 1 record, `, `Not explored: `,
+		`Disabled actions: Elect`, `incomplete search`)
 }
 
 func TestTutorialSpecPassesBriefly(t *testing.T) {
@@ -90,8 +91,8 @@ func TestTutorialSpecPassesBriefly(t *testing.T) {
 	if err := os.WriteFile("one-crash.yaml", regexp.MustCompile("(?s)name: one-crash\n[^`]*").Find(page), 0o666); err != nil {
 		t.Fatal(err)
 	}
-	text := resultText(t, "mc check one-crash.yaml", verdict.OK, `^one-crash: 1 invariant holds`, `1 process crash`, `not explored: power failures`,
-		`control without-kip-101: the check fails as required`, `\n\n(Other known violation: .*data loss.*\n){3}\n`, `more; -v lists them`)
+	text := resultText(t, "mc check one-crash.yaml", verdict.OK, `^one-crash: 1 of 1 guarantee holds`, `1\sprocess\scrash`, `Not explored: power failures`,
+		`control without-kip-101: the check fails as required`, `\d known violations, such as ".*data loss`, `-v\slists\sthem`)
 	if n := strings.Count(text, "\n"); n > 20 {
 		t.Errorf("%d lines, want at most 20:\n%s", n, text)
 	}
@@ -111,7 +112,7 @@ func TestPassNamesUncheckedLosses(t *testing.T) {
 		" --set acks=0": {zero},
 		" --set acks=any --set track_acks=with-hw": {one, zero},
 	} {
-		got := regexp.MustCompile(`the loss of .*`).FindAllString(resultText(t, check+flags, verdict.OK), -1)
+		got := regexp.MustCompile(`the loss of acks.*`).FindAllString(resultText(t, check+flags, verdict.OK), -1)
 		if !slices.Equal(got, want) {
 			t.Errorf("%q: got the warnings %q, want %q", flags, got, want)
 		}

@@ -50,7 +50,7 @@ func TestModuleMatchesStarterSpecs(t *testing.T) {
 
 // The counts are those of TLC.
 func TestModuleCounts(t *testing.T) {
-	matchOutput(t, []string{"check", "tla-kip-101-data-loss"}, 0, `CommittedNeverLost +violated after 8 steps`)
+	matchOutput(t, []string{"check", "tla-kip-101-data-loss"}, 0, `FAILS \(8 steps\) +CommittedNeverLost`)
 	if testtier.Full() {
 		matchOutput(t, []string{"check", "KafkaReplication"}, 0, `2,233,167 states generated, 396,551 distinct`)
 		matchOutput(t, []string{"check", "tla-kip-101-fixed"}, 0, `388,415 states generated, 97,492 distinct`)
@@ -63,7 +63,7 @@ func TestBuiltInModule(t *testing.T) {
 	testtier.Long(t)
 	dir := t.TempDir()
 	trace, module := filepath.Join(dir, "trace.json"), filepath.Join(dir, "KafkaReplication.tla")
-	matchOutput(t, []string{"check", "tla-power-failure-in-isr", "-o", trace}, 0, `module builtin:/tla/KafkaReplication.tla`)
+	matchOutput(t, []string{"check", "tla-power-failure-in-isr", "-o", trace}, 0, `Module builtin:/tla/KafkaReplication.tla`)
 	matchOutput(t, []string{"replay", trace}, 0, `Replay succeeded`)
 	matchOutput(t, []string{"list", "specs", "--grep", "^tla-"}, 0, `tla-kip-966-fixed +KafkaReplication`)
 	matchOutput(t, []string{"explain", "tla-kip-966-fixed"}, 0, `mc check tla-kip-966-fixed`)

@@ -100,9 +100,9 @@ func TestCommands(t *testing.T) {
 		code int
 		want []string
 	}{
-		{"check -q peterson", 0, []string{"peterson: 1 invariant holds, as expected", "  exclusive  holds\n", "; exhaustive search"}},
-		{"check -q turn-first -o " + trace, 0, []string{"exclusive  violated after 6 steps", "6  Enter p1"}},
-		{"check -q peterson --set order=no-turn", 12, []string{"FAIL  exclusive"}},
+		{"check -q peterson", 0, []string{"peterson: 1 of 1 invariant holds, as expected", "  holds  exclusive\n", "; exhaustive search"}},
+		{"check -q turn-first -o " + trace, 0, []string{"FAILS (6 steps)  exclusive", "6  Enter p1"}},
+		{"check -q peterson --set order=no-turn", 12, []string{"1 of 1 invariant violated", "FAILS"}},
 		{"check -q peterson --set order=no-trun", 2, []string{`did you mean "no-turn"`}},
 		{"check -q specs", 0, []string{"3 specs, all as expected"}},
 		{"check -q --json peterson", 0, []string{`"schema":"mc.result/1"`, `"exhaustive":true`}},

@@ -52,12 +52,12 @@ func TestControlResults(t *testing.T) {
 		{"flag lowers a bound", noFix, "--set Max=2", verdict.Unmet, "missed", "the bounds are too small"},
 		{"flag sets the same constant", noFix, "--set Fixed=TRUE", verdict.OK, "detected", "Inv is violated"},
 		{"flag removes the action", noFix, "--without Step", verdict.Unmet, "missed", "the bounds are too small"},
-		{"flag selects properties", noFix, "--check TypeOK", verdict.OK, "skipped", "not checked, because flags select the properties"},
+		{"flag selects properties", noFix, "--check TypeOK", verdict.OK, "skipped", "not checked control no-fix: flags select the properties"},
 		{"strict with selected properties", noFix, "--check TypeOK --strict", verdict.Inconclusive, "inconclusive", "a strict check requires it"},
 		{"goal beside an invariant", goal + "check: [Inv]\ncontrols: {short: {set: {Max: 2, Fixed: FALSE}}}", "", verdict.Unmet, "missed", "failure of Inv"},
 		{"depth first", noFix, "--search depth-first", verdict.OK, "detected", "Inv is violated"},
 		{"own check fails", noFix + "set: {Fixed: FALSE}", "", verdict.Safety, "skipped", "Inv"},
-		{"own check stops", noFix, "--max-depth 2", verdict.Inconclusive, "skipped", "inconclusive"},
+		{"own check stops", noFix, "--max-depth 2", verdict.Inconclusive, "skipped", "incomplete, stopped"},
 		{"changes nothing", "controls: {same: {set: {Fixed: TRUE}}}", "", verdict.Unmet, "missed", "changes no constant"},
 		{"state limit", "limits: {states: 50}\ncontrols: {long: {set: {Max: 100000}}}", "", verdict.Inconclusive, "inconclusive", "Raise the limit"},
 		{"accepted depth limit", noFix + "limits: {depth: 2}\ncheck: [Inv]\nexpect: {Inv: holds-within-bounds}", "--no-deadlock", verdict.Inconclusive, "inconclusive", "control no-fix is inconclusive"},
@@ -133,7 +133,7 @@ func TestControlsInReports(t *testing.T) {
 		"s/small.yaml": counterSpec("small", "set: {Max: 2}\n"+noFix),
 	})
 	out, _ := runLine(t, verdict.Unmet, "check -q s --report junit=j.xml --report sarif=s.json --report markdown=m.md --report github")
-	wantText(t, out, "ok    good", "1 control as expected", "FAIL  small", "2 specs, 1 not as expected", "::error file=s/small.yaml,line=4,title=small/control/no-fix::")
+	wantText(t, out, "ok     good", "1 control as expected", "FAILS  small", "2 specs, 1 not as expected", "::error file=s/small.yaml,line=4,title=small/control/no-fix::")
 	wantText(t, readText(t, "j.xml"), `tests="8" failures="1" errors="0"`, `<testcase name="control/no-fix" classname="good"`)
 	wantText(t, readText(t, "s.json"), `"ruleId": "control"`, `"level": "error"`, "the bounds are too small")
 	wantText(t, readText(t, "m.md"), "| FAIL | small | control/no-fix |")

@@ -12,6 +12,7 @@ import (
 
 	"mc/internal/builtin"
 	"mc/internal/fileguard"
+	"mc/internal/page"
 	"mc/internal/program"
 	"mc/report"
 	"mc/run/cli/internal/exit"
@@ -168,4 +169,9 @@ func version() string {
 		return "(devel)"
 	}
 	return moduleVersion(info.Main)
+}
+
+// print writes a result.
+func (env *environment) print(p *page.Page) error {
+	return p.Print(env.prose, bool(env.colors), env.columns)
 }

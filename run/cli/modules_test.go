@@ -55,7 +55,7 @@ func TestLimitsCoverEvaluation(t *testing.T) {
 	}
 	for line, want := range map[string]string{
 		"check SubsetValue.tla --memory 16MiB --workers 2":          "stopped by memory",
-		"check SubsetValue.tla --memory 16MiB --search depth-first": "inconclusive",
+		"check SubsetValue.tla --memory 16MiB --search depth-first": "incomplete, stopped",
 		"check ConstSet.tla --memory 16MiB --workers 2":             "stopped by memory",
 		"check Double.tla --memory 16MiB --workers 2":               "stopped by memory",
 		"check Double.tla --memory 16MiB --dir run":                 "stopped by memory",
@@ -77,7 +77,7 @@ func TestViolationInHugeState(t *testing.T) {
 	testtier.Long(t)
 	copyOf(t, "testdata/limits")
 	out, _ := runLine(t, verdict.Safety, "check Dag.tla -o trace.json")
-	wantText(t, out, "violated after 40 steps", "too large to show")
+	wantText(t, out, "FAILS (40 steps)", "too large to show")
 	runLine(t, verdict.OK, "replay trace.json")
 }
 

@@ -72,7 +72,7 @@ func TestRegressionTraceOfEditedModule(t *testing.T) {
 			t.Errorf("the check after the edit %q changed the trace", replacements)
 		}
 	}
-	edit(verdict.OK, "Bank.json  NoOverdraft holds", "Fix > 0", "TRUE", "[Fix]", "[3]")
+	edit(verdict.OK, "not seen: a violation of NoOverdraft", "Fix > 0", "TRUE", "[Fix]", "[3]")
 	_, stderr := runLine(t, verdict.Fault, "replay "+trace)
 	_, suggested, _ := strings.Cut(stderr, "run: ")
 	out, _ := runLine(t, verdict.OK, strings.Join(strings.Fields(strings.ReplaceAll(suggested, "'", ""))[1:], " ")+" --strict")
@@ -80,7 +80,7 @@ func TestRegressionTraceOfEditedModule(t *testing.T) {
 
 	edit(verdict.OK, "step 2, Pay, is no longer enabled", "n < Turns", "from > 0")
 	edit(verdict.Inconclusive, "Bank has no action Pay", "n < Turns", "from > 0", "Pay", "Transfer")
-	edit(verdict.Safety, "Bank.json  NoOverdraft violated after 1 step", "from - 1", "from - 2")
+	edit(verdict.Safety, "scripted steps)\n           NoOverdraft (1 step)", "from - 1", "from - 2")
 	runLine(t, verdict.OK, "replay s/testdata/mc/Bank.2.json")
 }
 

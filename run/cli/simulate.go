@@ -56,7 +56,7 @@ type simulateCommand struct {
 	JSON    bool   `name:"json" help:"Print JSON (schema mc.simulation/1)."`
 	Output  string `short:"o" placeholder:"FILE" help:"Write the first counterexample to FILE. The extension selects the format."`
 	Quiet   bool   `short:"q" help:"Do not print progress on standard error."`
-	Verbose bool   `short:"v" help:"Also print how often each action was taken, and whether a TLA+ module was compiled."`
+	Verbose bool   `short:"v" help:"Also print the full trace, how often each action was taken, and whether a TLA+ module was compiled."`
 }
 
 // Help is what the command says of itself beyond a sentence.
@@ -101,7 +101,7 @@ func (c *simulateCommand) Run(env *environment) error {
 	if err := c.save(ctx, loader, s, code == verdict.OK && !s.Cut); err != nil {
 		return err
 	}
-	if err := c.print(env, s); err != nil {
+	if err := c.print(env, p, loader.Host, s, code); err != nil {
 		return exit.IO(err)
 	}
 	if code == verdict.Inconclusive && s.Cut && s.Steps == 0 {
@@ -243,7 +243,7 @@ func (c *simulateCommand) progress(env *environment, o *simulate.Options) {
 
 // annotate adds the description of the spec and the commands that repeat a walk.
 func (c *simulateCommand) annotate(env *environment, p load.Target, s *report.Simulation) {
-	s.Subject = report.Subject{Name: p.Spec.Name, Title: p.Spec.Title, Without: p.Spec.Without, Asked: p.Spec.Asked, Taken: p.Spec.Taken}
+	s.Subject = report.Subject{Name: p.Spec.Name, Title: p.Spec.Title, Setup: check.Setup(p), Without: p.Spec.Without, Asked: p.Spec.Asked, Taken: p.Spec.Taken}
 	s.Again = func(walk uint64) string {
 		if c.Walk != nil {
 			return suggest.Repeat(env.args)
@@ -272,9 +272,15 @@ func (c *simulateCommand) save(ctx context.Context, loader *load.Loader, s *repo
 	return saveTrace(c.Output, p.Trace, "", format.Name, o)
 }
 
-func (c *simulateCommand) print(env *environment, s *report.Simulation) error {
+func (c *simulateCommand) print(env *environment, t load.Target, host load.Host, s *report.Simulation, code verdict.Code) error {
 	if c.JSON {
 		return s.JSON(env.out)
 	}
-	return s.Text(env.prose, env.style(c.Verbose))
+	var properties []report.Property
+	for _, p := range s.Properties {
+		properties = append(properties, report.Property{Name: p.Name, Verdict: model.Verdict(p.Word())})
+	}
+	result := s.Page(env.style(c.Verbose), check.Labels(t, host, properties))
+	result.Exit = new(int(code))
+	return env.print(result)
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"mc/internal/core"
+	"mc/internal/page"
 	"mc/model"
 	"mc/model/schedule"
 	"mc/report"
@@ -52,7 +53,7 @@ func (e *entry) Play(job Job, sc schedule.Script) (_ *report.Outcome, err error)
 	}
 	p := &played{m: m, run: run, job: job}
 	p.out = report.Outcome{Model: e.template.Name, Impacts: e.template.Impacts, Constants: settings, Verdict: model.Holds,
-		Script: &report.Script{Steps: len(sc.Steps), Actions: len(run.Taken)}}
+		Script: &report.Script{Steps: len(sc.Steps), Actions: len(run.Taken), Outline: &page.Outline{Steps: outline(e.template.Name, sc, run)}}}
 	p.path.Start = run.Start
 	for _, t := range run.Taken {
 		p.path.Steps = append(p.path.Steps, core.Transition{Action: t.Action, After: t.After})

@@ -3,7 +3,6 @@ package tell
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"mc/traces"
 	"mc/traces/internal/views"
@@ -63,16 +62,7 @@ func Effect(c *traces.Comparison) string {
 	if p.Kind == traces.NotTaken {
 		return fmt.Sprintf("cannot all occur, because step %d (%s) is impossible.", p.Step, c.File.Title(p.Step))
 	}
-	return fmt.Sprintf("no longer violate %s. The outcome first changes in step %d. In that step, %s",
-		c.File.Property.Name, p.Step, continued(Account(p.Other)))
-}
-
-// continued puts a leading article in lower case, so that text can continue a sentence.
-func continued(text string) string {
-	if first, rest, _ := strings.Cut(text, " "); first == "The" || first == "A" || first == "An" {
-		return strings.ToLower(first) + " " + rest
-	}
-	return text
+	return fmt.Sprintf("no longer violate %s. The outcome first changes in step %d.", c.File.Property.Name, p.Step)
 }
 
 // keeps reports that the replica has the lost records under the other rules

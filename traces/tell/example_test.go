@@ -26,11 +26,13 @@ func ExampleText() {
 	}
 	_ = tell.Text(os.Stdout, f, tell.Options{Replay: "run it again"})
 	// Output:
-	// VIOLATED  dark
-	//   What should be true: The lamp is off.
-	//   What went wrong: the lamp is on.
+	// light: dark violated
+	// This trace comes from the model light.
 	//
-	//   This trace comes from the model light. The trace has 1 step.
+	//   FAILS (1 step)  dark
+	//
+	// What should be true: The lamp is off.
+	// What went wrong: the lamp is on.
 	//
 	// initial state
 	//      lamp: is off

@@ -346,23 +346,6 @@ func (t *teller) ending() string {
 	return fmt.Sprintf("%s: %s%s", p.Name, t.f.Verdict, ref)
 }
 
-// replay says how to take the steps again.
-func (t *teller) replay() {
-	if t.o.Replay != "" {
-		t.line("Replay: %s", t.o.Replay)
-	}
-}
-
-func (t *teller) verdictColor(verdict model.Verdict) term.Color {
-	if t.o.Expected {
-		return term.Bold
-	}
-	if verdict == model.Violated {
-		return term.BoldRed
-	}
-	return term.BoldGreen
-}
-
 func (t *teller) paint(color term.Color, text string) string {
 	return term.Paint(t.o.Color).Text(color, text)
 }

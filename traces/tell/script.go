@@ -22,6 +22,7 @@ func (t *teller) restOfScript() {
 	for i := t.f.States(); i < rest.f.States(); i++ {
 		rest.titleLine(i, nil)
 	}
+	rest.wrap("", contrast.Outcome(rest.f))
 	t.out.Write(rest.out.Bytes())
 }
 

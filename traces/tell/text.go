@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
-	"io"
+	"slices"
 	"strings"
 
 	"mc/model"
@@ -12,6 +12,7 @@ import (
 	"mc/traces"
 	"mc/traces/internal/notes"
 	"mc/traces/internal/views"
+	"mc/traces/tell/internal/contrast"
 )
 
 // Options choose how Text writes.
@@ -42,23 +43,17 @@ type Options struct {
 	Script *traces.File
 }
 
-// Text tells f as a story: what went wrong, then each step in words with what
-// it changed and a picture of the logs, then the property that is broken.
-func Text(w io.Writer, f *traces.File, o Options) error {
-	t := drawingTeller(f, o)
-	t.head()
-	if o.From <= 0 {
+// expanded prints the initial state, each step with its changes, and the violation.
+func (t *teller) expanded() {
+	if t.o.From <= 0 {
 		t.start()
 	}
 	t.steps()
-	if t.until() == len(f.Steps) {
+	if t.until() == len(t.f.Steps) {
 		t.lastState()
 		t.end()
 		t.restOfScript()
 	}
-	t.replay()
-	_, err := w.Write(t.out.Bytes())
-	return err
 }
 
 // steps tells the steps that are asked for; of a long trace that is told whole, in
@@ -147,27 +142,21 @@ func (t *teller) until() int {
 	return len(t.f.Steps)
 }
 
-// heading is the verdict with its property.
-func (t *teller) heading() {
-	f := t.f
-	if f.Property.Name == "" {
-		t.line("%s", t.paint(term.Bold, cmp.Or(strings.ToUpper(string(f.Verdict)), "TRACE")))
-	} else {
-		t.line("%s", t.paint(t.verdictColor(f.Verdict), strings.ToUpper(string(f.Verdict))+"  "+f.Property.Name))
+// explanation prints what went wrong and why, or else the outcome.
+func (t *teller) explanation() {
+	sentences := slices.Concat(Finding(t.f), Losses(t.f), Why(t.f))
+	if f := t.f; f.Source == nil && f.Spec.Title == "" && f.Property.Doc != "" { // Finding leaves this to the heading.
+		sentences = slices.Insert(sentences, 0, requirement(f))
 	}
-}
-
-// head says in the first lines what was found and where.
-func (t *teller) head() {
-	f := t.f
-	t.heading()
-	for _, sentence := range Summary(f) {
-		t.wrap("  ", sentence)
+	if t.f.Property.Name == "" {
+		sentences = append(sentences, contrast.Outcome(t.f))
 	}
-	t.line("")
-	t.wrap("  ", Origin(f))
-	t.diagramProblem("  ")
-	t.line("")
+	for _, sentence := range sentences {
+		t.wrap("", sentence)
+	}
+	if t.diagramProblem(""); t.out.Len() > 0 {
+		t.line("")
+	}
 }
 
 func (t *teller) start() {

@@ -35,10 +35,10 @@ func TestViolationsShareACause(t *testing.T) {
 		t.Errorf("got %+v", c)
 	}
 	short, long := text(t, r, report.Style{}), text(t, r, report.Style{Verbose: true})
-	if strings.Count(short, "Counterexample (committed-on-leader)") != 1 || strings.Contains(short, "leader-in-isr") || !strings.Contains(short, "* KIP-101: ") {
+	if strings.Count(short, "Counterexample (committed-on-leader)") != 1 || strings.Count(short, "KIP-101") != 1 {
 		t.Errorf("the short form is\n%s", short)
 	}
-	if !strings.Contains(long, "leader-in-isr") || !strings.Contains(long, "FAIL  hw-within-maximal-isr") || !strings.Contains(long, "* KIP-101: ") {
+	if !strings.Contains(long, "leader-in-isr") || !strings.Contains(long, "FAILS (7 steps)  hw-within-maximal-isr") || !strings.Contains(long, "  KIP-101: ") {
 		t.Errorf("the verbose form is\n%s", long)
 	}
 }
@@ -63,7 +63,7 @@ func TestDataLossIsReportedDuringTheWidening(t *testing.T) {
 		t.Errorf("the first cause is %+v, after\n%s", r.Causes[0], &interim)
 	}
 	final := text(t, r, report.Style{})
-	if headline, _, _ := strings.Cut(final, "\n"); !strings.Contains(headline, "stopped at a limit") || strings.Contains(final, "Counterexample") {
+	if headline, _, _ := strings.Cut(final, "\n"); !strings.Contains(headline, "stopped at a limit") || strings.Count(final, "Counterexample") != 1 || strings.Contains(final, "leader-in-isr") {
 		t.Errorf("the final report is\n%s", final)
 	}
 }

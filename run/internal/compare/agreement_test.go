@@ -54,5 +54,5 @@ func TestModuleTableLetsBrokersReturn(t *testing.T) {
 	if g := c.Guarantees[2]; g.Verdict != "violated" || g.Steps != 15 || g.Bounds["MaxUnfences"] != 1 {
 		t.Errorf("got %+v, want a divergence in 15 steps with MaxUnfences=1", g)
 	}
-	mc(t, c.Command+testtier.Pick(" --set MaxLagTimeouts=0", "")+" --expect LogsAgreeBelowHw=violated", verdict.Safety, `LogsAgreeBelowHw +violated after 15 steps`)
+	mc(t, c.Command+testtier.Pick(" --set MaxLagTimeouts=0", "")+" --expect LogsAgreeBelowHw=violated", verdict.Safety, `FAILS \(15 steps\) +LogsAgreeBelowHw`)
 }

@@ -34,7 +34,7 @@ func TestSecondRecoveryNeedsTheLastKnownElr(t *testing.T) {
 	testtier.Long(t)
 	t.Chdir(t.TempDir())
 	const faults = " --replicas 2 --crashes 2 --power-failures 1"
-	mc(t, checkBalanced+faults+clearEarly, verdict.Safety, `keep_last_known_elr=off`, `from\s+the\s+last\s+known\s+ELR`)
+	mc(t, checkBalanced+faults+clearEarly+" --full", verdict.Safety, `keep_last_known_elr=off`, `from\s+the\s+last\s+known\s+ELR`)
 	mc(t, checkBalanced+faults+" --dir run --max-depth 6", verdict.Inconclusive)
 	mc(t, checkBalanced+faults+" --dir run --resume", verdict.OK)
 

@@ -18,26 +18,20 @@ func (d *Diagnosis) Cure(e registry.Entry) *traces.Cure {
 		return nil
 	}
 	cure := &traces.Cure{Rules: d.rules().String(), Ref: d.ticket(), Step: max(d.Replay.Parting, 0)}
-	label, effect, prevents := d.label(), tell.Effect(d.Replay), d.prevents(e)
-	switch finding := d.finding(); {
-	case d.Kind == Finding:
-		cure.Words = fmt.Sprintf("Cause: %s (%s; see %s). With the proposed fix %s, the same steps %s",
-			finding.Summary, wording.FoundByMC, finding.Page, label, effect)
-		prevents = ""
-	case d.Kind == Setting && d.LastResort:
-		cure.Words = fmt.Sprintf("A newer %s alone does not prevent this violation; a setting must change. Under %s, the same steps %s",
-			wording.Kind(e.Name(), e.Variants().Families[0].One), label, effect)
-	case d.Kind == Setting:
-		cure.Words = fmt.Sprintf("Cause: the setting %s. Under %s, the same steps %s", d.Replay.Label(0), label, effect)
-	case d.Kind == Unreleased:
-		cure.Words = fmt.Sprintf("Cause: %s, which no later version fixes. Under %s, the same steps %s", cure.Ref, label, effect)
-	case cure.Ref == "":
-		cure.Words = fmt.Sprintf("Under %s, the same steps %s", label, effect)
+	name := cmp.Or(d.name, cure.Ref, d.label())
+	switch finding := d.finding(); d.Kind {
+	case Finding:
+		cure.Words = fmt.Sprintf("Cause: %s (%s; see %s). Proposed fix: %s.", finding.Summary, wording.FoundByMC, finding.Page, d.label())
+	case Unreleased:
+		cure.Words = fmt.Sprintf("Cause: %s, which no later version fixes. The model avoids it with %s.", name, d.label())
+	case Setting:
+		cure.Words = fmt.Sprintf("Fixed by the setting %s: %s", name, d.effect(e))
 	default:
-		cure.Words = fmt.Sprintf("Fixed by %s: under %s, the same steps %s", cure.Ref, d.Replay.Label(1), effect)
+		cure.Words = fmt.Sprintf("Fixed by %s: %s", name, d.effect(e))
 	}
-	cure.Words += prevents
-	if d.Also != nil {
+	if d.Also != nil && (d.Kind == Finding || d.Kind == Setting) { // The label has every constant.
+		cure.Words += " It also fixes another bug that these faults reach."
+	} else if d.Also != nil {
 		cure.Words += " The same faults reach another bug, so the fix includes " + wording.Rules(e.Name(), Rules{Set: d.Also}.String()) + "."
 	}
 	cure.Words = strings.TrimSpace(cure.Words + " " + d.scope)
@@ -50,7 +44,8 @@ func (d *Diagnosis) Summary(e registry.Entry) string {
 	if ticket := d.ticket(); ticket != "" && !strings.EqualFold(ticket, d.Rules.As) {
 		text += " (" + ticket + ")"
 	}
-	return strings.TrimSpace(text + "." + d.prevents(e) + " " + d.scope)
+	rule, _ := d.prevents(e)
+	return strings.TrimSpace(strings.TrimSpace(text+". "+rule) + " " + d.scope)
 }
 
 // ticket returns the ticket to name for a bug: one that the spec cites, if possible.
@@ -81,9 +76,27 @@ func (d *Diagnosis) label() string {
 	return d.Replay.Label(1)
 }
 
-// prevents returns the model's sentence on what the fix prevents, with a leading space, or "".
-// Of the constants that a version changes, it describes the first that has the fix's ticket.
-func (d *Diagnosis) prevents(e registry.Entry) string {
+// effect completes the sentence that names the fix. It says what changes in the trace if the fix
+// is a mode or saves a record from deletion, and otherwise what the fix prevents.
+func (d *Diagnosis) effect(e registry.Entry) string {
+	saves := slices.ContainsFunc(d.Replay.File.Analysis().Losses, func(l traces.Loss) bool {
+		return l.Cut > 0 && l.Cut < len(d.Replay.Pairs) && slices.ContainsFunc(d.Replay.Pairs[l.Cut].Changes, func(c traces.Change) bool {
+			return c.What == traces.RecordChanged && c.Lane == l.From
+		})
+	})
+	rule, sole := d.prevents(e)
+	switch mechanism := tell.Mechanism(d.Replay); {
+	case mechanism != "" && (saves || d.name != "" || !sole):
+		return mechanism + "."
+	case sole:
+		return strings.ToLower(rule[:1]) + rule[1:]
+	}
+	return "the same steps " + tell.Effect(d.Replay)
+}
+
+// prevents returns the model's sentence on what the fix prevents, or "".
+// If the fix changes several constants, the sentence describes the first, and sole is false.
+func (d *Diagnosis) prevents(e registry.Entry) (text string, sole bool) {
 	f, set := d.Replay.File, map[string]string{}
 	if d.Rules.As != "" {
 		set[e.Variants().Key()] = d.Rules.As
@@ -91,17 +104,15 @@ func (d *Diagnosis) prevents(e registry.Entry) string {
 	before, err := e.Constants(f.Constants)
 	after, wrong := e.Constants(set)
 	if err != nil || wrong != nil || len(before) != len(after) {
-		return ""
+		return "", false
 	}
 	for i, c := range after {
 		p := c.Prevents
 		changed := slices.Contains(d.Rules.Set, Value{c.Name, p.By}) || d.Rules.As != "" && c.Default == p.By &&
 			cmp.Or(f.Constants[c.Name], before[i].Default) != p.By && slices.Contains(references(c.Ref), d.ticket())
-		if p.By != "" && changed && len(d.Rules.Set) == 1 {
-			return " " + p.Words
-		} else if p.By != "" && changed {
-			return fmt.Sprintf(" With %s=%s, %s%s", c.Display(), p.By, strings.ToLower(p.Words[:1]), p.Words[1:])
+		if p.By != "" && changed {
+			text, sole = cmp.Or(text, p.Words), text == ""
 		}
 	}
-	return ""
+	return text, sole
 }

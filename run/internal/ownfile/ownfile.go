@@ -40,6 +40,7 @@ var isTrace = startsWith(
 	`sequenceDiagram\n(    participant p\d+ as .*\n)+    (p\d+\S+|Note over p[\d,p]+:) (1\.|violated:|reachable:) `,
 	`@startuml\n(participant ".*" as p\d+\n)+(p\d+ \S+ p\d+|note over p[\d, p]+) : (1\.|violated:|reachable:) `,
 	`# Driver script for brokers/cluster`,
+	`\S.*: (\S.* (violated|reached|found|failure)|one trace of \d+ steps?)\n(\S.*\n)*This trace comes from `,
 	`[A-Z-]+(  .+)?\n(  .*\n|\n)*  This trace comes from `,
 	`(VIOLATED|REACHABLE)  \S+\n(  .*\n|\n)*  .*, model \S+`,
 	`## .*\n\n(\*\*[a-z-]+\*\* `+"`.+`"+` · |.*This trace comes from )`,
@@ -48,7 +49,7 @@ var isTrace = startsWith(
 )
 
 // hasNotes reports whether text follows the last line of a trace in text or Markdown.
-var hasNotes = startsWith(`[A-Z#](.*\n)+Replay: .*\n(  .*\n)*\n*\S`)
+var hasNotes = startsWith(`[^<{](.*\n)+Replay: .*\n(  .*\n)*\n*\S`)
 
 // startsWith returns a function that reports whether text starts with one of the patterns.
 // A checkout may have added a byte order mark or carriage returns.

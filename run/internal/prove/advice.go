@@ -4,6 +4,7 @@ package prove
 
 import (
 	"fmt"
+	"slices"
 
 	"mc/internal/proofjson"
 	"mc/traces/tell"
@@ -73,14 +74,37 @@ func (p *printer) printsCounterexample() bool {
 }
 
 // counterexample prints the trace that the search found, if any.
-func (p *printer) counterexample() {
+func (p *printer) counterexample(short bool) {
 	if p.printsCounterexample() {
 		// A strings.Builder returns no error.
-		_ = tell.Brief(p, p.Counterexample, tell.Options{Color: p.style.Color, Width: p.style.Width, Unicode: true, Unfolded: true})
+		_ = tell.Brief(p, p.Counterexample, tell.Options{Color: p.style.Color, Width: p.style.Width, Unicode: true, Unfolded: true, Short: short})
 	} else if p.Counterexample != nil {
-		p.wrap("", "Add "+p.request.Flags.Full+" to print the trace.")
+		p.Wrap("", "Add "+p.request.Flags.Full+" to print the trace.")
 	}
 	if p.Counterexample != nil && p.Search.Trace != "" {
-		p.wrap("", "The trace is saved in "+p.Search.Trace)
+		p.Wrap("", "The trace is saved in "+p.Search.Trace)
 	}
+}
+
+// NeedsLemmas reports whether a change of the lemmas may let the proof succeed.
+func (r *Report) NeedsLemmas() bool { return len(r.Failures) > 0 || r.unsupported || r.isOpen() }
+
+// isOpen reports whether the result does not pass, and an attempt without bounds fell short.
+func (r *Report) isOpen() bool { return r.Code != 0 && r.proved() && len(r.shortfalls()) > 0 }
+
+// repair says what to change in a spec whose proof has no failure and does not pass, or returns "".
+func (r *Report) repair() string {
+	if r.isOpen() {
+		return "To look for a state in which such an obligation fails, raise max_int or max_length in the spec."
+	}
+	if !r.unsupported || len(r.Lemmas) == 0 {
+		return ""
+	}
+	first := r.Lemmas[0]
+	return fmt.Sprintf("The lemmas begin with %s (%s:%d). A new variable needs its type there. "+
+		"If an action's safety depends on the variable, a further lemma must relate it to the others.", first.Name, first.File, first.Line)
+}
+
+func (r *Report) hasFailure(obligations ...string) bool {
+	return slices.ContainsFunc(r.Failures, func(f proofjson.Failure) bool { return slices.Contains(obligations, f.Obligation) })
 }

@@ -227,7 +227,7 @@ func TestTheoremIsStated(t *testing.T) {
 		}
 		const want = "lose no committed record, for the brokers {b1}, min ISR 2 and the bounds below. " +
 			"This theorem is about the module KafkaReplication, without the known bugs of Kafka releases."
-		if text := strings.Join(strings.Fields(out.String()), " "); !strings.Contains(text, want) || strings.Contains(text, "constants:") != verbose {
+		if text := strings.Join(strings.Fields(out.String()), " "); !strings.Contains(text, want) || strings.Contains(text, "Constants:") != verbose {
 			t.Errorf("with Verbose = %v, got:\n%s", verbose, &out)
 		}
 	}

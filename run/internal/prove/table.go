@@ -73,7 +73,7 @@ func (p *printer) table() {
 	}
 	p.legend(columns, numbered)
 	if omitted := all - len(columns); omitted > 0 {
-		p.wrap("  ", fmt.Sprintf("Every lemma is preserved by the %s that the table omits.", count(omitted, "action")))
+		p.Wrap("  ", fmt.Sprintf("Every lemma is preserved by the %s that the table omits.", count(omitted, "action")))
 	}
 	p.WriteByte('\n')
 }
@@ -89,7 +89,7 @@ func (p *printer) rows(columns []column, nameWidth int) {
 		for _, c := range columns {
 			mark := marks[c.outcomes[i]]
 			if c.outcomes[i] == proofjson.Fails {
-				mark = p.paint(term.BoldRed, mark)
+				mark = p.Paint(term.BoldRed, mark)
 			}
 			line += strings.Repeat(" ", c.width()-1) + mark
 		}
@@ -101,10 +101,10 @@ func (p *printer) rows(columns []column, nameWidth int) {
 func (p *printer) legend(columns []column, numbered bool) {
 	var actions []string
 	for _, c := range columns[1:] {
-		actions = append(actions, strings.TrimSpace(c.head)+" "+c.name)
+		actions = append(actions, strings.TrimSpace(c.head)+"="+c.name)
 	}
 	if numbered {
-		p.list("  actions:", actions)
+		p.Wrap("  actions: ", strings.Join(actions, ", "))
 	}
 	fmt.Fprintln(p, "  . holds   X fails   ? undecided")
 }

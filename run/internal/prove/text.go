@@ -1,6 +1,6 @@
 package prove
 
-// This file prints a Report.
+// This file prints the failures of a proof.
 
 import (
 	"cmp"
@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/page"
 	"mc/internal/proofjson"
 	"mc/internal/tlatext"
 	"mc/model"
@@ -22,13 +23,14 @@ import (
 type Style struct {
 	report.Style      // Whole prints the state and the step of every failure
 	Exit         bool // the exit code of the report is that of the command
+	InSuite      bool // the page explains the failure of a suite
 }
 
 // exampleLines is the number of lines after which the remaining failures omit their states.
 const exampleLines = 100
 
 type printer struct {
-	strings.Builder
+	page.Writer
 	*Report
 	style Style
 	alone bool // the reader does not see the earlier failures
@@ -37,43 +39,7 @@ type printer struct {
 func (r *Report) newPrinter(style Style) *printer {
 	const defaultWidth, minWidth = 100, 40
 	style.Width = max(min(cmp.Or(style.Width, defaultWidth), defaultWidth), minWidth)
-	return &printer{Report: r, style: style}
-}
-
-// Text prints the verdict, what it covers, and the failures.
-func (r *Report) Text(w io.Writer, style Style) error {
-	p := r.newPrinter(style)
-	p.heading()
-	p.WriteByte('\n')
-	if len(r.Failures) > 0 {
-		p.wrap("", r.conclusion())
-		p.counterexample()
-		p.blankLine()
-	}
-	if p.printsCounterexample() && !style.Whole && !style.Verbose {
-		p.wrap("", "Failed obligations ("+r.request.Flags.Full+" prints their states, which may be unreachable):")
-		p.failedObligations()
-	} else if !r.proved() || style.Verbose {
-		p.table()
-		p.failures()
-	}
-	if len(r.Failures) == 0 {
-		p.wrap("", r.conclusion())
-	}
-	if r.Stopped != "" {
-		p.diagnostic("", "The check stopped: "+r.Stopped)
-	}
-	for _, sentence := range r.shortfalls() {
-		p.wrap("", sentence)
-	}
-	for _, m := range r.Omissions {
-		if m.Detail != "" {
-			p.wrap("", "note: "+m.Detail)
-		}
-	}
-	p.notes()
-	_, err := io.WriteString(w, p.String())
-	return err
+	return &printer{Writer: page.Writer{Color: style.Color, Width: style.Width}, Report: r, style: style}
 }
 
 // JSON prints the report as one line.
@@ -83,107 +49,34 @@ func (r *Report) JSON(w io.Writer) error {
 	return encoder.Encode(r.Document)
 }
 
-func (p *printer) paint(c term.Color, text string) string {
-	return term.Paint(p.style.Color).Text(c, text)
-}
-
-func (p *printer) wrap(indent, text string) {
-	for line := range term.Wrap(indent, term.Visible(text), p.style.Width) {
-		fmt.Fprintln(p, line)
-	}
-}
-
-func (p *printer) blankLine() {
-	if !strings.HasSuffix(p.String(), "\n\n") {
-		p.WriteByte('\n')
-	}
-}
-
-// diagnostic wraps the first line of an error, and keeps the layout of its source lines.
-func (p *printer) diagnostic(indent, text string) {
-	lines := strings.Split(strings.TrimRight(text, "\n"), "\n")
-	p.wrap(indent, lines[0])
-	for _, line := range lines[1:] {
-		fmt.Fprintln(p, indent+term.Visible(line))
-	}
-}
-
-// list prints a label and items, and breaks lines only between items. It omits an empty list.
-func (p *printer) list(label string, items []string) {
-	line := label
-	for i, item := range items {
-		if item = " " + term.Visible(item); i < len(items)-1 {
-			item += ","
-		}
-		if i > 0 && term.Width(line+item) > p.style.Width {
-			fmt.Fprintln(p, line)
-			line = strings.Repeat(" ", len(label))
-		}
-		line += item
-	}
-	if len(items) > 0 {
-		fmt.Fprintln(p, line)
-	}
-}
-
-func (p *printer) heading() {
-	color, line := term.BoldAmber, term.Visible(p.Spec)+": "+p.Verdict
-	switch {
-	case len(p.Failures) > 0:
-		color, line = term.BoldRed, line+", "+count(len(p.Failures), "failure")
-	case p.Code == 0:
-		color = term.BoldGreen
-	}
-	line += term.Visible(p.Omissions.Suffix())
-	if p.style.Exit {
-		line += fmt.Sprintf(" (exit %d)", p.Code)
-	}
-	fmt.Fprintln(p, p.paint(color, line))
-	if p.Title != "" && p.proved() { // A title states a result.
-		p.wrap("", p.theorem())
-	}
-	if p.Caveat != "" && p.proved() {
-		p.wrap("", p.Caveat)
-	}
-	if p.statesTheorem() && !p.style.Verbose {
-		return
-	}
-	p.wrap("", "module "+p.Module+", configuration "+p.Config)
-	p.list("constants:", p.constants())
-}
-
 func (p *printer) failures() {
 	brief := 0
 	for i, f := range p.Failures {
 		if i > 0 && !p.style.Whole && strings.Count(p.String(), "\n") > exampleLines {
 			brief++
 		}
-		fmt.Fprintln(p, p.paint(term.Bold, fmt.Sprintf("%d. %s", i+1, term.Visible(headline(f)))))
+		fmt.Fprintln(p, p.Paint(term.Bold, fmt.Sprintf("%d. %s", i+1, term.Visible(headline(f)))))
 		if brief == 0 {
 			p.example(i)
 		}
 		if brief > 0 && f.Next != nil {
-			p.wrap("   ", "step "+f.Step)
+			p.Wrap("   ", "step "+f.Step)
 		}
 		p.cause(f)
 		if f.Trace != "" {
-			p.wrap("   ", "saved in "+f.Trace)
+			p.Wrap("   ", "saved in "+f.Trace)
 		}
 		if brief == 0 || i == len(p.Failures)-1 {
 			p.WriteByte('\n')
 		}
 	}
 	if brief > 0 {
-		p.wrap("", fmt.Sprintf("Add %s to print the states of the last %s.", p.request.Flags.Full, count(brief, "failure")))
+		p.Wrap("", fmt.Sprintf("Add %s to print the states of the last %s.", p.request.Flags.Full, count(brief, "failure")))
 	}
 }
 
 func (p *printer) cause(f proofjson.Failure) {
-	if f.Error != "" {
-		p.diagnostic("   ", f.Error)
-	} else {
-		p.wrap("   ", cmp.Or(f.Reason, f.Formula+" is false"))
-	}
+	p.Wrap("   ", cmp.Or(f.Error, f.Reason, f.Formula+" is false"))
 }
 
 // example prints the state of failure i and its step. It refers to an earlier failure that has the same ones.
@@ -212,7 +105,7 @@ func (p *printer) example(i int) {
 func (p *printer) step(f proofjson.Failure, state, next []model.Field) {
 	at := ""
 	if f.StepAt != "" {
-		at = p.paint(term.Dim, "   at "+term.Visible(f.StepAt))
+		at = p.Paint(term.Dim, "   at "+term.Visible(f.StepAt))
 	}
 	fmt.Fprintln(p, "   step "+strings.Join(tlatext.Lines(term.Visible(f.Step), p.style.Width-8), "\n        ")+at)
 	for k, v := range next {
@@ -227,28 +120,5 @@ func (p *printer) conjunct(formula string) {
 	for _, line := range tlatext.Lines(term.Visible(formula), p.style.Width-len(prefix)) {
 		fmt.Fprintln(p, prefix+line)
 		prefix = strings.Repeat(" ", len(prefix))
-	}
-}
-
-// notes prints what qualifies the verdict.
-func (p *printer) notes() {
-	var disabled, symmetric []string
-	for _, a := range p.Actions {
-		if a.Disabled {
-			disabled = append(disabled, a.Name)
-		}
-	}
-	for _, set := range p.Symmetric {
-		symmetric = append(symmetric, "{"+strings.Join(set, ", ")+"}")
-	}
-	p.list("never enabled:", disabled)
-	p.list("not checked:", p.NotChecked)
-	p.list("ignored:", p.Ignored)
-	if p.labelsStopped != nil {
-		p.wrap("", "warning: "+p.labelWarning())
-	}
-	if p.style.Verbose {
-		p.list("verified symmetry:", symmetric)
-		fmt.Fprintf(p, "%s, %.1fs\n", count(p.Queries, "solver call"), p.Seconds)
 	}
 }

@@ -146,11 +146,11 @@ func TestReplayOnTheOriginalDropsAddedSettings(t *testing.T) {
 	mc(t, "replay t.json --as KafkaReplication --set Added=2", verdict.BadConfig, "cannot set Added")
 }
 
-func TestFailureStartsWithItsCounterexample(t *testing.T) {
+func TestFailureShowsItsCounterexample(t *testing.T) {
 	testtier.Long(t)
 	project(t, "maximal ISR")
 	out := mc(t, "check -q specs/kafka-with-power-failures.yaml specs/tla-safety-rules.yaml", verdict.Safety,
-		`^tla-safety-rules fails. Counterexample .* offset 0 .* FAIL tla-safety-rules .* skipped, because tla-safety-rules .* 1 skipped`)
+		`^2 specs, 1 not as expected; 1 skipped.* FAILS tla-safety-rules .* skipped, because tla-safety-rules .* Counterexample .* b1 appends r1`)
 	if lines := strings.Count(out, "\n"); lines > 35 {
 		t.Errorf("the result has %d lines:\n%s", lines, out)
 	}
@@ -252,7 +252,7 @@ func TestNewInvariantIsChecked(t *testing.T) {
 	project(t, "")
 	edit(t, module, "LogsAgreeBelowHw ==", "Empty == committed = <<>>\nLogsAgreeBelowHw ==")
 	edit(t, "specs/KafkaReplication.cfg", "INVARIANTS", "INVARIANTS Empty")
-	mc(t, smallSuite+" -o traces", verdict.Safety, "FAIL tla-safety-rules Empty violated")
+	mc(t, smallSuite+" -o traces", verdict.Safety, "FAILS tla-safety-rules [^F]* Empty ")
 	mc(t, "show traces/tla-safety-rules.json", verdict.OK, "Empty")
 }
 
@@ -283,7 +283,7 @@ func TestEditThatHidesViolationsGetsAWarning(t *testing.T) {
 			"no search .* actions: PowerFailure, Restart;", `=> holds \[1\].* the edit never can: PowerFailure, Restart`},
 		{"dropped fault", []string{`\/ PowerFailure(r) `, ""}, "nothing uses the action PowerFailure", "nothing uses the action PowerFailure"},
 		{"forgotten action", []string{"Init ==", wait}, "nothing uses the action Wait", "nothing uses the action Wait"},
-		{"impossible action", []string{"Init ==", wait, `\/ Produce(r)`, `\/ Produce(r) \/ Wait(r)`}, "no search takes these actions: Wait .* 1 with omissions", ""},
+		{"impossible action", []string{"Init ==", wait, `\/ Produce(r)`, `\/ Produce(r) \/ Wait(r)`}, "1 with omissions.* no search takes these actions: Wait ", ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			if slices.Contains([]string{"rule", "invariant", "dropped fault"}, c.name) {
@@ -367,7 +367,7 @@ func TestSkippedFairnessIsNoWarning(t *testing.T) {
 	testtier.Long(t)
 	smallProject(t)
 	out := mc(t, "check -q specs/tla-safety-rules.yaml specs/tla-recovery.yaml --set Replicas={b1,b2} --set MaxRecords=1 --set MaxFences=1 --report github",
-		verdict.OK, "unneeded fairness conditions were skipped", `2 specs, all as expected \(`, "::notice [^ ]*skipped-fairness")
+		verdict.OK, "unneeded fairness conditions were skipped", `2 specs, all as expected; [\d.]+s`, "::notice [^ ]*skipped-fairness")
 	if strings.Contains(out, "warning") {
 		t.Errorf("unexpected warning\n%s", out)
 	}
@@ -428,7 +428,7 @@ func TestNewVariableNeedsItsType(t *testing.T) {
 		"Init == \\E", "Init == ready = TRUE /\\ \\E", "Next == \\E", "Next == ready /\\ UNCHANGED ready /\\ \\E").Replace(read(t, module))
 	write(t, module, text)
 	mc(t, "check -q specs/kafka-with-power-failures.yaml specs/tla-safety-rules.yaml --set MaxFences=0 --set MaxRecords=1", verdict.BadConfig,
-		`^No violation was found.* the variable ready .* TypeOK \(specs.KafkaInductive.tla:\d+\)`)
+		`No violation was found.* the variable ready .* TypeOK \(specs.KafkaInductive.tla:\d+\)`)
 }
 
 func TestCompareMarksChangedCells(t *testing.T) {
@@ -436,7 +436,7 @@ func TestCompareMarksChangedCells(t *testing.T) {
 	project(t, "maximal ISR")
 	const flags = " -q --mode epoch --crashes 0"
 	out := mc(t, "compare "+module+flags, verdict.OK, `breaks 2 cells and fixes 0.* no crash holds => FAILS \(10 steps\).* cannot see .* run: mc check specs$`)
-	mc(t, after(out, "Show a new failure: "), verdict.Safety, "CommittedNeverLost violated after 10 steps")
+	mc(t, after(out, "Show a new failure: "), verdict.Safety, "FAILS .10 steps. CommittedNeverLost")
 	var d comparejson.Document
 	if err := json.Unmarshal([]byte(mc(t, "compare specs --json"+flags, verdict.OK)), &d); err != nil {
 		t.Fatal(err)
@@ -458,7 +458,7 @@ func TestSuiteSeesEveryHarmfulChange(t *testing.T) {
 			code, out := execute("check -q specs")
 			if fails := code == verdict.Safety || code == verdict.Liveness; fails != (c.CaughtBy != "") || !fails && code != verdict.OK {
 				t.Errorf("exit code %d\n%s", code, out)
-			} else if fails && c.CaughtBy != "proof" && !strings.Contains(out, "FAIL  tla-") {
+			} else if fails && c.CaughtBy != "proof" && !regexp.MustCompile(`FAILS +tla-`).MatchString(out) {
 				t.Errorf("no search has a counterexample\n%s", out)
 			}
 		})

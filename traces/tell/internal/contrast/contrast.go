@@ -78,7 +78,7 @@ func After(c *traces.Comparison, n notes.Notes, step int) (t Table) {
 		if !decided && (decisive || t.Turn == 0 && row.Differs()) {
 			decided, t.Turn, t.Instead = decisive, i, ""
 			if p.Other != nil && views.HasLogs(f.Start.View) {
-				t.Instead = words.List(slices.DeleteFunc(clauses[1], func(s string) bool { return slices.Contains(clauses[0], s) }))
+				t.Instead = words.List(slices.DeleteFunc(clauses[1], func(s string) bool { return s == noLeader || slices.Contains(clauses[0], s) }))
 			}
 		}
 		t.Rows = append(t.Rows, row)

@@ -5,6 +5,7 @@ package contrast
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"mc/internal/stateview"
 	"mc/model"
@@ -127,9 +128,21 @@ func namesOf(commits []*stateview.Commit) (names []string) {
 	return names
 }
 
+// list joins the names of records. It abbreviates a long series whose names differ only in a number.
 func list(records []string) string {
-	if n := len(records); n > 3 {
-		return records[0] + " to " + records[n-1]
+	stem := func(name string) string { return strings.TrimRight(name, "0123456789") }
+	var items []string
+	for len(records) > 0 {
+		n := 1
+		for n < len(records) && stem(records[n]) == stem(records[0]) {
+			n++
+		}
+		if n > 3 {
+			items = append(items, records[0]+" to "+records[n-1])
+		} else {
+			items = append(items, records[:n]...)
+		}
+		records = records[n:]
 	}
-	return words.List(records)
+	return words.List(items)
 }

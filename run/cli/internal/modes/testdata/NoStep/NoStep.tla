@@ -1,4 +1,4 @@
-\* expect: exit 3, inconclusive, because no walk took a step
+\* expect: exit 3, incomplete, because no walk took a step
 ---- MODULE NoStep ----
 EXTENDS Naturals, TLC
 VARIABLE x

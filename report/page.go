@@ -1,0 +1,225 @@
+package report
+
+// This file puts the result of a check on a page.
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"mc/internal/page"
+	"mc/internal/program"
+	"mc/model"
+	"mc/term"
+	"mc/traces"
+	"mc/traces/tell"
+)
+
+// Style says how text is written.
+type Style struct {
+	Color   bool
+	Verbose bool
+	Whole   bool // tell the counterexample step by step; Verbose does, too
+	Width   int  // columns to wrap sentences at; 0 is 96
+}
+
+func (s Style) paint(c term.Color, text string) string { return term.Paint(s.Color).Text(c, text) }
+
+// Text prints the answer, its scope, the verdicts, the first counterexample and the omissions.
+func (r *Report) Text(w io.Writer, style Style) error {
+	return r.Page(style, page.Labels{}).Print(w, style.Color, style.Width)
+}
+
+// Interim prints a report whose search for further causes has not ended.
+func (r *Report) Interim(w io.Writer, style Style) error {
+	early := *r
+	early.TracePrinted, early.Findings = true, make([]Finding, len(r.Outcome.Properties))
+	p := early.Page(style, page.Labels{})
+	p.Answer = r.Causes[0].Properties[0] + " violated; searching for other causes"
+	return p.Print(w, style.Color, style.Width)
+}
+
+// Page returns the content of Text. It is for mc's own packages.
+func (r *Report) Page(style Style, labels page.Labels) *page.Page {
+	t := newWriter(r, style, labels)
+	p := t.verdicts()
+	if p.Scope = t.scope(); r.Outcome.onlyAssumptions() {
+		return p
+	}
+	for _, property := range r.Outcome.Properties {
+		if text := "Assuming " + property.assumption(r.Outcome.Model); property.Fairness != "" && !slices.Contains(p.Scope, text) {
+			p.Scope = append(p.Scope, text)
+		}
+	}
+	t.trace(p)
+	p.Omissions, p.Warnings = t.omissions(), r.Warnings()
+	t.statistics()
+	p.Details = t.out.String()
+	return p
+}
+
+// writer fills the page of a report.
+type writer struct {
+	*Report
+	style  Style
+	labels page.Labels
+	out    page.Writer // receives Page.Details
+}
+
+func newWriter(r *Report, style Style, labels page.Labels) *writer {
+	return &writer{r, style, labels, page.Writer{Color: style.Color, Width: style.Width}}
+}
+
+// verdicts returns a page that has only the answer and the rows.
+func (t *writer) verdicts() *page.Page {
+	rows := t.propertyRows()
+	p := &page.Page{Subject: cmp.Or(t.labels.Subject, strings.TrimSpace(t.Subject.Name+" "+t.Subject.Changed)),
+		Answer: t.answer(rows), Status: page.Fails, Exit: t.Exit, Rows: t.abridge(rows)}
+	if t.Met {
+		p.Status = page.OK
+	} else if t.open() {
+		p.Status = page.Incomplete
+	}
+	if p.Rows = slices.Concat(t.causeRows(), p.Rows, t.controlRows()); !t.byCause() {
+		p.Footnotes = t.labels.Footnotes
+	}
+	return p
+}
+
+// answer summarizes the rows of the properties, with everything that qualifies them.
+func (t *writer) answer(rows []page.Row) string {
+	o, text := t.Outcome, page.Count(rows)
+	switch gone := t.noLongerViolated(); {
+	case o.onlyAssumptions():
+		text = o.Module.assumptions()
+	case gone != nil:
+		text = "the steps no longer violate " + strings.Join(gone, ", ")
+	case len(rows) == 0:
+		text = "no property checked"
+	case o.Properties[0].Script && o.Properties[0].Verdict == model.Violated:
+		text = strings.TrimSuffix("the script does not run as written, "+text, ", ")
+	case o.Properties[0].Script && o.Verdict != model.Violated:
+		text = strings.TrimSuffix("the script runs as written, "+text, ", ")
+	case t.ViolatedBeyond && !o.violatedWithin():
+		text += " with wider bounds"
+	}
+	if t.byCause() {
+		text += ", with " + plural(len(t.Causes), "cause")
+	}
+	switch failures := t.controlFailures(); {
+	case failures != "":
+		text = with(failures, text) + t.limit()
+	case t.open() || text == "":
+		text = with(string(page.Incomplete)+t.limit(), text)
+	case t.Subject.Announced && t.Met:
+		text += t.limit() + ", as expected"
+	case t.Subject.Announced:
+		text += t.limit() + ", not as expected"
+	default:
+		text += t.limit()
+	}
+	return text + t.gridInLine() + t.caveats() + o.Omissions().Suffix()
+}
+
+// noLongerViolated returns the properties that a completed script satisfies, although it expects a violation.
+func (r *Report) noLongerViolated() (names []string) {
+	if r.Outcome.Script == nil || r.Outcome.Verdict == model.Violated {
+		return nil
+	}
+	for i, f := range r.Findings {
+		if p := r.Outcome.Properties[i]; !p.Script && p.Verdict == model.Holds && p.Waived == "" && !f.Met && !f.Open {
+			names = append(names, p.Name)
+		}
+	}
+	return names
+}
+
+// brief reports whether the model's one-line summary replaces the details of the search.
+func (t *writer) brief() bool { return t.Subject.Setup != "" && !t.style.Verbose }
+
+// scope describes what was checked. Only a verdict without a trace depends on the bounds.
+func (t *writer) scope() (lines []string) {
+	o := t.Outcome
+	if t.labels.Scope != nil && !t.style.Verbose {
+		return append(field("Changed", t.labels.Changes...), t.labels.Scope...)
+	}
+	if t.Subject.Changed == "" || o.Verdict == model.Violated { // A title may be wrong for other inputs.
+		lines = []string{t.Subject.Title}
+	}
+	lines = slices.Concat(lines, []string{t.Subject.taken()}, field("Changed", t.labels.Changes...))
+	setup := t.Subject.Setup
+	if t.labels.Modified && setup != "" {
+		setup += ", changed rules"
+	}
+	switch {
+	case o.Module != nil:
+		return append(lines, t.moduleScope()...)
+	case o.Script != nil && !t.style.Verbose:
+		return append(lines, "Bounds: "+cmp.Or(setup, o.Model+under(o.Model, o.Constants))+"; one trace")
+	case t.brief() && t.ViolatedBeyond:
+		return append(lines, "Bounds: "+with(setup, o.briefBounds())+", and then wider bounds (-v lists all)")
+	case t.brief():
+		return append(lines, "Bounds: "+with(setup, o.briefBounds())+" (-v lists all)")
+	}
+	lines = append(lines, t.Subject.Setup, "Model "+o.Model+under(o.Model, o.Constants))
+	if !t.style.Verbose {
+		return append(lines, field("Bounds", o.briefBounds())...)
+	}
+	if t.Subject.Setup != "" {
+		lines = append(lines, program.Hint("To look up a constant, run mc explain NAME."))
+	}
+	return append(lines, field("Bounds", strings.ReplaceAll(o.bounds(), "; ", "\n        "))...)
+}
+
+// field returns a line with a label and a list, or nothing if the list is empty.
+func field(label string, items ...string) []string {
+	if text := strings.Join(items, ", "); text != "" {
+		return []string{label + ": " + text}
+	}
+	return nil
+}
+
+// trace adds the counterexample, the run of a script, or the entry of a log that no step matches.
+func (t *writer) trace(p *page.Page) {
+	f, expanded := t.Trace(), t.style.Whole || t.style.Verbose
+	if m := t.Outcome.Module; f != nil && (m == nil || m.Mismatch == nil || expanded) {
+		command := func(advise func(*Report, *traces.File) string) string {
+			if advise == nil {
+				return ""
+			}
+			return advise(t.Report, f)
+		}
+		o := t.style.traceOptions()
+		if o.Whole, o.Replay = command(t.Advice.Whole), command(t.Advice.Replay); f.Closed != nil {
+			o.Compare = command(t.Advice.Compare)
+		}
+		var outline *page.Outline
+		if sc := t.Outcome.Script; sc != nil && sc.Trace == f {
+			outline = sc.Outline
+		} else if sc != nil && sc.Outline != nil && len(sc.Trace.Steps) > len(f.Steps) {
+			o.Script = sc.Trace
+		}
+		tell.Fill(p, f, o, expanded, outline)
+	}
+	p.Steps += t.mismatch()
+}
+
+func (s Style) traceOptions() tell.Options {
+	return tell.Options{Color: s.Color, Width: s.Width, Unicode: true, Unfolded: true, Short: true}
+}
+
+// omissions lists what the search did not try.
+func (t *writer) omissions() (lines []string) {
+	o := t.Outcome
+	if t.labels.Scope == nil && o.bounded() && o.Script == nil && !t.byCause() || !t.brief() {
+		const most = 3
+		events := o.leftOut()
+		if t.brief() && len(events) > most+1 {
+			events = append(events[:most], fmt.Sprint("and ", len(events)-most, " more"))
+		}
+		lines = slices.Concat(lines, field("Disabled actions", t.Subject.Without...), field("Not explored", events...))
+	}
+	return append(lines, t.beyond()...)
+}

@@ -1,0 +1,119 @@
+package report
+
+// This file puts the result of a simulation on a page.
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"slices"
+	"text/tabwriter"
+
+	"mc/internal/page"
+	"mc/internal/program"
+	"mc/model"
+	"mc/traces/tell"
+)
+
+// Text prints the answer, its scope, the verdicts and one trace.
+func (s *Simulation) Text(w io.Writer, style Style) error {
+	return s.Page(style, page.Labels{}).Print(w, style.Color, style.Width)
+}
+
+// Page returns the content of Text. It is for mc's own packages.
+func (s *Simulation) Page(style Style, labels page.Labels) *page.Page {
+	p := &page.Page{Subject: cmp.Or(labels.Subject, s.Subject.Name), Status: page.OK, Rows: s.rows(labels, style), Footnotes: labels.Footnotes}
+	switch p.Answer = cmp.Or(page.Count(p.Rows), "no property checked"); {
+	case s.Broken():
+		p.Status = page.Fails
+	case s.Inconclusive != "":
+		p.Status, p.Answer = page.Incomplete, "incomplete, because "+s.Inconclusive
+	case slices.ContainsFunc(s.Properties, func(p Walked) bool { return p.Found && !p.Kind.IsGoal() }):
+		p.Answer += ", as expected"
+	default:
+		p.Status, p.Answer = page.Incomplete, p.Answer+" (simulation is not exhaustive)"
+	}
+	p.Answer += s.Omissions().Suffix()
+	if style.Verbose || labels.Scope == nil && (s.Subject.Setup == "" || s.Trace() == nil) {
+		labels.Scope = []string{s.Subject.taken(), "Model " + s.Model + under(s.Model, s.Constants)}
+	} else if labels.Scope == nil {
+		labels.Scope = []string{s.Subject.taken(), "Bounds: " + s.Subject.Setup + " (-v lists all)"}
+	}
+	p.Scope, p.Omissions = append(field("Changed", labels.Changes...), labels.Scope...), field("Actions never taken", s.never()...)
+	if found := s.Trace(); found != nil {
+		o := style.traceOptions()
+		if s.Again != nil {
+			p.Next = "Reproduce: " + s.Again(found.Walk) + "\n"
+		}
+		if s.Replay != "" {
+			p.Next += "Replay: " + s.Replay + "\n"
+		}
+		if tell.Fill(p, found.Trace, o, style.Verbose || style.Whole, nil); len(found.Trace.Steps) > 0 && !s.Unshortened {
+			p.Steps += "mc shortened the walk, but a shorter trace may exist.\n"
+		}
+	}
+	p.Details = s.statistics(style)
+	return p
+}
+
+func (s *Simulation) rows(labels page.Labels, style Style) (rows []page.Row) {
+	for i, w := range s.Properties {
+		p := Property{Name: w.Name, Kind: w.Kind, Part: w.Part, Trace: w.Trace, Verdict: model.Verdict(w.Word())}
+		row := p.row(labels, style.Verbose)
+		switch {
+		case w.Undecided():
+			row.Verdict, row.Text = page.NotChecked, row.Text+program.Hint(": simulation cannot decide liveness; use mc check")
+		case !w.Found && !w.Premise && !w.Kind.IsGoal():
+			row.Verdict, row.Text = page.Vacuous, row.Text+": "+w.Word()
+		case !w.Found:
+			p.markUnseen(&row)
+		case w.Trace == nil: // A postcondition has none.
+		case w.Kind.Temporal():
+			row.Text += fmt.Sprintf(", in random walk %d", w.Walk)
+		default:
+			row.Text += fmt.Sprintf(", at step %d of random walk %d", w.Step, w.Walk)
+		}
+		if w.Found && w.Expected && s.Broken() {
+			row.Text += ", as expected"
+		}
+		if &s.Properties[i] != s.Trace() {
+			row.Below = []string{w.Witness}
+		}
+		rows = append(rows, row)
+	}
+	return rows
+}
+
+func (s *Simulation) statistics(style Style) string {
+	w, walks := &page.Writer{}, plural(s.Walks, "walk")
+	if s.Swarm {
+		walks += " (with random action probabilities)"
+	}
+	text := fmt.Sprintf("%s of at most %s, seed %d; %s in total, %s steps per second", walks, plural(s.Depth, "step"), s.Seed,
+		plural(s.Steps, "step"), rounded(float64(s.Steps)/max(s.Seconds, 1e-9)))
+	if s.Interrupted {
+		text += "; interrupted"
+	} else if s.Cut {
+		text += "; stopped by the timeout"
+	}
+	if s.Ended > 0 {
+		if text += "\n" + plural(s.Ended, "walk") + " ended early because no step was possible"; s.Constrained {
+			text += " or a constraint stopped the walk"
+		}
+	}
+	if w.Line(text); !style.Verbose {
+		return w.String()
+	}
+	tab := tabwriter.NewWriter(w, 0, 0, 2, ' ', tabwriter.AlignRight)
+	fmt.Fprintf(tab, "action\ttimes taken\twalks that took it\t\n")
+	for _, r := range s.Rules {
+		if !r.Absent {
+			fmt.Fprintf(tab, "%s\t%d\t%d\t\n", r.Name, r.Fired, r.Walks)
+		}
+	}
+	tab.Flush()
+	for _, note := range s.Encoding {
+		w.Line(note)
+	}
+	return w.String()
+}

@@ -1,0 +1,167 @@
+package prove
+
+// This file puts the result of a proof on a page.
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"mc/internal/page"
+	"mc/internal/proofjson"
+)
+
+// Text prints the verdict, what it covers, and the failures.
+func (r *Report) Text(w io.Writer, style Style) error {
+	return r.Page(style).Print(w, style.Color, style.Width)
+}
+
+// Page returns the content of Text.
+func (r *Report) Page(style Style) *page.Page {
+	p, out := r.verdicts(), r.newPrinter(style)
+	if style.Exit {
+		p.Exit = new(int(r.Code))
+	}
+	if r.proved() { // A title states a result.
+		p.Scope = []string{r.theorem(), r.Caveat}
+	}
+	if !r.statesTheorem() || style.Verbose {
+		p.Scope = append(p.Scope, "Module "+r.Module+", configuration "+r.Config, labeled("Constants", r.constants()))
+	}
+	out.Wrap("", r.conclusion())
+	out.counterexample(!style.Whole && !style.Verbose)
+	if detailed := style.Whole || style.Verbose; len(r.Failures) > 0 && !detailed && (out.printsCounterexample() || style.InSuite) {
+		p.Next = "To print the state of each failure, which may be unreachable, add " + r.request.Flags.Full + ".\n"
+	} else if !r.proved() || style.Verbose {
+		if out.Gap(); detailed || len(r.Failures) != 1 {
+			out.table()
+		}
+		out.failures()
+	}
+	if p.Steps = out.String(); r.Stopped != "" {
+		p.Omissions = []string{"The check stopped: " + r.Stopped}
+	}
+	p.Omissions = append(p.Omissions, r.shortfalls()...)
+	for _, m := range r.Omissions {
+		if m.Detail != "" {
+			p.Omissions = append(p.Omissions, "note: "+m.Detail)
+		}
+	}
+	p.Omissions = append(p.Omissions, r.notes(style.Verbose)...)
+	if style.InSuite {
+		p.Omissions = append(p.Omissions, r.repair())
+	}
+	return p
+}
+
+// Row summarizes the result for a suite, with the name of the spec padded to a width.
+func (r *Report) Row(width int) page.Row {
+	p := r.verdicts()
+	switch {
+	case r.unsupported:
+		p.Answer += ": the prover cannot use the module with these lemmas"
+	case r.Stopped != "":
+		p.Answer += ": " + firstLine(r.Stopped)
+	case r.proved():
+		clauses := []string{page.Count(p.Rows) + r.forConstants(), labeled("not checked here", r.request.Module.Skipped()), labeled("ignored", r.Ignored), r.unmet()}
+		p.Answer = strings.Join(slices.DeleteFunc(clauses, func(s string) bool { return s == "" }), "; ") + r.Omissions.Suffix()
+	}
+	p.Answer += fmt.Sprintf("  (proof, %.1fs)", r.Seconds)
+	return p.Row(width)
+}
+
+// verdicts returns a page that has only the answer and the rows.
+func (r *Report) verdicts() *page.Page {
+	p, verdict := &page.Page{Subject: r.Spec, Status: page.Incomplete}, page.NotProved
+	if r.proved() && r.bounded() {
+		verdict = page.ProvedInBounds
+	} else if r.proved() {
+		verdict = page.Proved
+	}
+	names := slices.Clone(r.Inductive)
+	for _, invariant := range r.Invariants {
+		if !slices.Contains(names, invariant.Name) {
+			names = append(names, invariant.Name)
+		}
+	}
+	for _, name := range names {
+		p.Rows = append(p.Rows, page.Row{Verdict: verdict, Text: name, Noun: "invariant"})
+	}
+	switch p.Answer = page.Count(p.Rows); {
+	case r.Counterexample != nil:
+		p.Status, p.Answer, p.Rows = page.Fails, "not proved, because "+r.finding(), r.failureRows()
+	case len(r.Failures) > 0:
+		p.Status, p.Answer, p.Rows = page.Fails, "not proved, "+count(len(r.Failures), "failure"), r.failureRows()
+	case r.Verdict == proofjson.Vacuous:
+		p.Answer = string(page.Vacuous)
+	case r.Code != 0:
+		p.Answer = strings.TrimSuffix(string(page.Incomplete)+"; "+p.Answer, "; ")
+	}
+	if p.Answer += r.Omissions.Suffix(); r.Code == 0 {
+		p.Status = page.OK
+	}
+	return p
+}
+
+// failureRows returns a row for each of the first lemmas that have a failure.
+func (r *Report) failureRows() (rows []page.Row) {
+	const most = 6
+	failures := byLemma(r.Failures)
+	for i, f := range failures {
+		row := page.Row{Verdict: page.Fails, Text: headline(f), Below: []string{firstLine(f.Error)}, Notable: true}
+		if i == most {
+			row.Text, row.Below = count(len(failures)-most, "more obligation"), nil
+			return append(rows, row)
+		}
+		if at := r.formula(f.Formula); at.File != "" {
+			row.Text += fmt.Sprintf(" (%s:%d)", at.File, at.Line)
+		}
+		rows = append(rows, row)
+	}
+	return rows
+}
+
+// notes returns what qualifies the verdict. Some of the lines may be empty.
+func (r *Report) notes(verbose bool) []string {
+	var disabled, symmetric []string
+	for _, a := range r.Actions {
+		if a.Disabled {
+			disabled = append(disabled, a.Name)
+		}
+	}
+	for _, set := range r.Symmetric {
+		symmetric = append(symmetric, "{"+strings.Join(set, ", ")+"}")
+	}
+	lines := []string{labeled("never enabled", disabled), labeled("not checked", r.NotChecked), labeled("ignored", r.Ignored)}
+	if r.labelsStopped != nil {
+		lines = append(lines, "warning: "+r.labelWarning())
+	}
+	if verbose {
+		lines = append(lines, labeled("verified symmetry", symmetric), fmt.Sprintf("%s, %.1fs", count(r.Queries, "solver call"), r.Seconds))
+	}
+	return lines
+}
+
+// labeled returns a label with a list, or "" if the list is empty.
+func labeled(label string, items []string) string {
+	if len(items) == 0 {
+		return ""
+	}
+	return label + ": " + strings.Join(items, ", ")
+}
+
+// byLemma merges the failures in which several actions do not preserve the same lemma.
+func byLemma(failures []proofjson.Failure) (merged []proofjson.Failure) {
+	for _, f := range failures {
+		i := slices.IndexFunc(merged, func(g proofjson.Failure) bool {
+			return g.Formula == f.Formula && g.Obligation == f.Obligation && g.Error+f.Error == ""
+		})
+		if i < 0 || f.Action == "" {
+			merged = append(merged, f)
+		} else if !slices.Contains(strings.Split(merged[i].Action, " or "), f.Action) {
+			merged[i].Action += " or " + f.Action
+		}
+	}
+	return merged
+}

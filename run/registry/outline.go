@@ -1,0 +1,57 @@
+package registry
+
+// This file describes the steps of a script for its result.
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"mc/internal/core"
+	"mc/internal/page"
+	"mc/internal/wording"
+	"mc/model/schedule"
+)
+
+// outline describes the steps of a script up to the first that fails.
+func outline(modelName string, sc schedule.Script, run *schedule.Run[core.State]) (steps []page.ScriptStep) {
+	words, taken := wording.DiagramOf(modelName), 0
+	for i, step := range sc.Steps {
+		before, s := taken, page.ScriptStep{}
+		for taken < len(run.Taken) && run.Taken[taken].Step <= i+1 {
+			taken++
+		}
+		s.Actions = taken
+		if run.Failure != nil && run.Failure.Step <= i+1 {
+			s.Event = step.Command.String() + " (fails)"
+			return append(steps, s)
+		}
+		if format, known := words.Commands[step.Command.Name]; format != "" && len(step.Command.Args) > 0 {
+			s.Event = fmt.Sprintf(format, wording.List(step.Command.Args[0].Values, "and"))
+		} else if !known && taken == before {
+			s.Event = step.Command.String()
+		}
+		if i := slices.IndexFunc(step.Expect, func(w schedule.Want) bool { return w.Key == "refused" }); i >= 0 {
+			s.Event = step.Command.String() + " is refused: " + strings.Join(step.Expect[i].Values, ", ")
+		}
+		s.Observed, s.Note = observed(words.Observed, step.Expect), strings.Join(strings.Fields(step.Note), " ")
+		steps = append(steps, s)
+	}
+	return steps
+}
+
+// observed returns the expectations of a step that have a label, such as "HW b1=1 b2=0".
+func observed(keys []wording.Labeled, wants []schedule.Want) (facts []string) {
+	for _, key := range keys {
+		text := key.Label
+		for _, w := range wants {
+			if w.Key == key.Field {
+				text += " " + strings.TrimPrefix(w.Of+"=", "=") + strings.Join(w.Values, ", ")
+			}
+		}
+		if text != key.Label {
+			facts = append(facts, text)
+		}
+	}
+	return facts
+}
