@@ -125,6 +125,18 @@ func (o *stateFiles) Clear() error {
 	return errors.Join(o.Ranked.Clear(), o.Sweep())
 }
 
+// finishOrMoveToDisk ends the search in memory, whose loop returned err. If the states have
+// outgrown memory, it completes the search on disk.
+func (b *breadthFirst) finishOrMoveToDisk(err error) error {
+	if err == errOutgrown {
+		err = b.continueOnDisk(nil)
+	}
+	if err == nil && b.ended == nil {
+		b.finish()
+	}
+	return err
+}
+
 // continueOnDisk completes the search from files. Without a saved position, it starts at
 // the last complete level.
 func (b *breadthFirst) continueOnDisk(saved *savedTasks) error {

@@ -94,7 +94,7 @@ func (b *breadthFirst) endAtFirstEvent(partial *store.RankRange) error {
 func (b *breadthFirst) checkPartial(partial store.RankRange, finds []expand.Find) (err error) {
 	b.first.Store(nil)
 	b.s.limits.CheckOnly.Store(true)
-	if err := b.visit(partial); err != nil {
+	if err := b.checkAndExpand(partial); err != nil {
 		return err
 	}
 	first, discovery := b.first.Load(), event{expanding: true}

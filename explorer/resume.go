@@ -7,9 +7,35 @@ import (
 	"slices"
 
 	"mc/explorer/internal/expand"
+	"mc/explorer/internal/limit"
 	"mc/explorer/internal/runs"
 	"mc/internal/core"
 )
+
+// startOrResume restores a saved search, or else adds the initial states as the first level.
+func (b *breadthFirst) startOrResume() error {
+	if restored, err := b.resume(); err != nil || restored {
+		return err
+	}
+	b.beginLevel()
+	return b.begin()
+}
+
+// saveIfDue verifies the last level. It then writes a checkpoint if one is due, or if the
+// search halts before that level, as it does at the depth limit.
+func (b *breadthFirst) saveIfDue() error {
+	limits := &b.s.limits
+	if err := b.verifyLevel(); err != nil {
+		return err
+	}
+	if limits.TooDeep(len(b.sizes)) {
+		limits.HaltAt(limit.Depth)
+	}
+	if b.dir != nil && !b.resumed && (b.dir.due() || limits.Halted()) {
+		return b.save(false)
+	}
+	return nil
+}
 
 // save writes a checkpoint. The workers may have paused within the last level.
 func (b *breadthFirst) save(withinLevel bool) error {

@@ -16,6 +16,16 @@ import (
 	"mc/internal/core"
 )
 
+// stopsAtLimit reports whether the level after a depth is unfinished, or exceeds the state limit.
+// It saves a complete level, which a resumed search can use.
+func (b *breadthFirst) stopsAtLimit(depth int) (bool, error) {
+	tooMany := len(b.sizes) > depth && b.s.limits.HaltIfTooMany(b.distinct())
+	if tooMany && b.dir != nil {
+		return true, b.save(false)
+	}
+	return tooMany || len(b.sizes) == depth, nil
+}
+
 // hasExcessLevel reports whether the state limit has dropped a level that could decide a property.
 func (c *levelCounts) hasExcessLevel() bool {
 	s := c.s
