@@ -34,8 +34,8 @@ print_budget() {
 	}'
 }
 
-# tool NAME ARG... runs a Go tool at the version pinned in tools/go.mod.
-tool() { go tool -modfile=tools/go.mod "$@"; }
+# tool NAME ARG... runs a Go tool at the version pinned in .ci/tools/go.mod.
+tool() { go tool -modfile=.ci/tools/go.mod "$@"; }
 
 install_packages() {
 	local as_root=()

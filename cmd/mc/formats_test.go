@@ -154,7 +154,7 @@ func TestFormatsAreDescribed(t *testing.T) {
 // and nothing that they do not name.
 func TestFormats(t *testing.T) {
 	testtier.Long(t)
-	released, err := filepath.Abs("../../testdata/released")
+	released, err := filepath.Abs("../../internal/testdata/released")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -28,7 +28,7 @@ func TestITFExports(t *testing.T) {
 	}
 	for _, kind := range testtier.Sample([]string{"kafka-search", "kafka-script", "goal", "init", "loop"}, 3) {
 		t.Run(kind, func(t *testing.T) {
-			text, err := os.ReadFile("../../testdata/released/f4025b4/traces/" + kind + ".json")
+			text, err := os.ReadFile("../../internal/testdata/released/f4025b4/traces/" + kind + ".json")
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -41,7 +41,7 @@ func TestReleasedITFInAnyFormatting(t *testing.T) {
 	testtier.Long(t)
 	t.Parallel()
 	for _, release := range []string{"c89cdd8", "f4025b4"} {
-		text, err := os.ReadFile("../../testdata/released/" + release + "/traces/kafka-search.itf.json")
+		text, err := os.ReadFile("../../internal/testdata/released/" + release + "/traces/kafka-search.itf.json")
 		if err != nil {
 			t.Fatal(err)
 		}

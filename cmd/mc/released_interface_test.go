@@ -14,7 +14,7 @@ import (
 // releasedMatches returns the fixtures of all releases that match pattern.
 func releasedMatches(t *testing.T, pattern string) []string {
 	t.Helper()
-	files, err := filepath.Glob("../../testdata/released/*/" + pattern)
+	files, err := filepath.Glob("../../internal/testdata/released/*/" + pattern)
 	if err != nil || len(files) == 0 {
 		t.Fatalf("no fixtures match %s: %v", pattern, err)
 	}

@@ -22,7 +22,7 @@ import (
 
 // TestReleasedSpecNames checks that every spec of every release is still found by its name and by its path.
 func TestReleasedSpecNames(t *testing.T) {
-	list, err := os.ReadFile("../../testdata/released/spec-paths.txt")
+	list, err := os.ReadFile("../../internal/testdata/released/spec-paths.txt")
 	if err != nil {
 		t.Fatal(err)
 	}

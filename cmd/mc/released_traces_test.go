@@ -49,7 +49,7 @@ func reformatted(t *testing.T, text []byte) map[string][]byte {
 
 func TestReleasedTracesReplay(t *testing.T) {
 	testtier.Long(t)
-	files, err := filepath.Glob("../../testdata/released/*/traces/*.json")
+	files, err := filepath.Glob("../../internal/testdata/released/*/traces/*.json")
 	if err != nil || len(files) < 13 {
 		t.Fatalf("%d traces: %v", len(files), err)
 	}
@@ -70,7 +70,7 @@ func TestReleasedTracesReplay(t *testing.T) {
 			traceCommand(t, 0, "replay", variant)
 		}
 	}
-	const first = "../../testdata/released/c89cdd8/"
+	const first = "../../internal/testdata/released/c89cdd8/"
 	traceCommand(t, 0, "replay", first+"traces/kafka-search.json", "--as", "kip-101")
 	traceCommand(t, 0, "replay", first+"traces/kafka-alter-partition.json", "--as", "kip-966")
 	traceCommand(t, 0, "show", first+"traces/kafka-alter-partition.json", "--format", "itf")
@@ -124,7 +124,7 @@ func TestFirstReleaseTraces(t *testing.T) {
 
 func unpackTraces(t *testing.T) string {
 	t.Helper()
-	packed, err := os.ReadFile("../../testdata/released/c89cdd8/shipped-traces.tar.gz")
+	packed, err := os.ReadFile("../../internal/testdata/released/c89cdd8/shipped-traces.tar.gz")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -63,7 +63,7 @@ func TestControllerMode(t *testing.T) {
 func TestUncorrectedPresets(t *testing.T) {
 	testtier.Long(t)
 	dir := t.TempDir()
-	if err := os.CopyFS(dir, os.DirFS("../../testdata/released/f4025b4/presets")); err != nil {
+	if err := os.CopyFS(dir, os.DirFS("../../internal/testdata/released/f4025b4/presets")); err != nil {
 		t.Fatal(err)
 	}
 	t.Chdir(dir)

@@ -25,7 +25,7 @@ func runWithFixtures(t *testing.T, script, programs string) {
 			env.Setenv("MC_CACHE", "off")
 			env.Setenv("GOMAXPROCS", childProcs)
 			env.Setenv("BIN", programs)
-			return os.CopyFS(env.WorkDir, os.DirFS("../../testdata/released"))
+			return os.CopyFS(env.WorkDir, os.DirFS("../../internal/testdata/released"))
 		},
 	})
 }

@@ -13,7 +13,7 @@ import (
 	"testing"
 )
 
-const exportsFile = "testdata/api/exports.txt"
+const exportsFile = "internal/testdata/api/exports.txt"
 
 var updateExports = goflag.Bool("update-exports", false, "rewrite "+exportsFile)
 

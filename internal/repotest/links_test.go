@@ -54,7 +54,7 @@ func brokenLinks(t *testing.T, root fs.FS) (broken []string) {
 			return err
 		}
 		// Released fixtures name the pages of their own release.
-		if entry.IsDir() && (file == ".git" || file == "testdata/released" || entry.Name() == "node_modules") {
+		if entry.IsDir() && (file == ".git" || file == "internal/testdata/released" || entry.Name() == "node_modules") {
 			return fs.SkipDir
 		}
 		if !entry.Type().IsRegular() || file == "internal/repotest/links_test.go" {

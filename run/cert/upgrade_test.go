@@ -11,7 +11,7 @@ import (
 
 func TestParseIgnoresFormatting(t *testing.T) {
 	for _, name := range []string{"kafka", "ladder"} {
-		data, err := os.ReadFile("../../testdata/released/f4025b4/" + name + ".cert.json")
+		data, err := os.ReadFile("../../internal/testdata/released/f4025b4/" + name + ".cert.json")
 		if err != nil {
 			t.Fatal(err)
 		}

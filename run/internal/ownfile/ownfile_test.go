@@ -109,7 +109,7 @@ func TestEditedTraceIsForeign(t *testing.T) {
 
 func TestReleasedFiles(t *testing.T) {
 	for pattern, kind := range map[string]ownfile.Kind{"traces/*.json": ownfile.Trace, "proof/step*": ownfile.Trace, "tests/*/test-*": ownfile.Test} {
-		files, _ := filepath.Glob("../../../testdata/released/*/" + pattern)
+		files, _ := filepath.Glob("../../../internal/testdata/released/*/" + pattern)
 		if len(files) == 0 {
 			t.Errorf("no file matches %s", pattern)
 		}

@@ -26,7 +26,7 @@ func TestSuiteChecksFailover(t *testing.T) {
 func TestInitAddsChecksToAnEarlierFolder(t *testing.T) {
 	testtier.Long(t)
 	dir := t.TempDir()
-	if err := os.CopyFS(dir, os.DirFS("../../../testdata/released/ae62ed74/init")); err != nil {
+	if err := os.CopyFS(dir, os.DirFS("../../../internal/testdata/released/ae62ed74/init")); err != nil {
 		t.Fatal(err)
 	}
 	t.Chdir(dir)

@@ -202,7 +202,7 @@ func TestFixedIn(t *testing.T) {
 
 // TestFormerPresets compares the frozen presets with the constants that mc f4025b4 reported.
 func TestFormerPresets(t *testing.T) {
-	text, err := os.ReadFile("../../../../testdata/released/f4025b4/presets/constants.txt")
+	text, err := os.ReadFile("../../../../internal/testdata/released/f4025b4/presets/constants.txt")
 	if err != nil {
 		t.Fatal(err)
 	}

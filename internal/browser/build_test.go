@@ -45,7 +45,7 @@ func run(t *testing.T, env []string, name string, args ...string) string {
 
 func told(env []string, name string, args ...string) (string, error) {
 	cmd := exec.Command(name, args...)
-	cmd.Dir, cmd.Env = "..", append(os.Environ(), env...)
+	cmd.Dir, cmd.Env = "../..", append(os.Environ(), env...)
 	var stderr strings.Builder
 	cmd.Stderr = &stderr
 	out, err := cmd.Output()

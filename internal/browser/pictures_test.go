@@ -37,7 +37,7 @@ var shown = []struct {
 }
 
 const (
-	gallery  = "../docs/explorer"
+	gallery  = "../../docs/explorer"
 	heaviest = 600_000 // bytes that they have together
 )
 

@@ -1,4 +1,4 @@
-module mc/browser
+module mc/internal/browser
 
 go 1.26
 
