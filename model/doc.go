@@ -1,10 +1,15 @@
 // Package model defines a system to check: its state, its actions and its properties.
-// Start here to write a model, then pass it to mctest.Check or explorer.Check.
-// docs/writing-models.md is the tutorial.
 //
-// A [Model] has initial states, a list of actions ([Rule]) and a list of properties
-// ([Property]). Traces take their action names, descriptions and diagrams from the same
-// value. A [Template] builds a Model from constants, so that a spec file can configure it.
+// A first model needs four names:
+//
+//   - [Model] holds the initial states, the actions and the properties.
+//   - [Rule] is an action.
+//   - [Steps] receives the successors that an action produces.
+//   - [Invariant] makes a property that every reachable state must satisfy.
+//
+// Pass the model to mctest.Check or explorer.Check. docs/writing-models.md is the tutorial.
+// Everything else in this package is optional. For example, a [Template] builds a Model
+// from constants, so that a spec file can configure it.
 //
 // # States
 //

@@ -115,6 +115,7 @@ var layers = [][]string{
 	{"mc/internal/proofjson", "mc/internal/comparejson"},
 	{"mc/internal/judge"},
 	{"mc/traces", "mc/explorer"}, // beside each other: neither knows the other
+	{"mc/internal/page"},
 	{"mc/term"},
 	{"mc/model/schedule", "mc/model/evidence", "mc/model/modeltest", "mc/model/small", "mc/model/tla"},
 	{"mc/model/ask"}, // which scripts have words for
