@@ -142,9 +142,9 @@ func (s *search) run() ending {
 	s.literal(s.True)
 	s.learn(s.hypothesis)
 	s.prepare(s.Not(s.goal))
-	denial := s.literal(s.Not(s.goal))
+	s.solver.Add(s.literal(s.Not(s.goal)))
 	lastWork := s.work + firstWork<<(s.attempt/2)
-	for s.round = 1; s.solve(denial); s.round++ {
+	for s.round = 1; s.solve(); s.round++ {
 		if s.work > lastWork || s.round > firstRounds+moreRounds*s.attempt || len(s.elements) > firstElements+moreElements*s.attempt {
 			return abandoned
 		}
@@ -168,7 +168,7 @@ func (s *search) run() ending {
 }
 
 // solve gives the pending facts to the solver, and reports whether it finds a solution.
-func (s *search) solve(assumption sat.Literal) bool {
+func (s *search) solve() bool {
 	for i := 0; i < len(s.pending); i++ { // The list grows.
 		s.depth = s.note(s.pending[i]).depth
 		s.prepare(s.pending[i])
@@ -176,7 +176,7 @@ func (s *search) solve(assumption sat.Literal) bool {
 	}
 	s.facts, s.pending = append(s.facts, s.pending...), nil
 	s.solver.Work, s.solver.MaxWork = 0, s.maxWork-s.work+1
-	possible, err := s.solver.Solve(s.ctx, assumption)
+	possible, err := s.solver.Solve(s.ctx)
 	if s.work += s.solver.Work; err != nil {
 		Stop(err)
 	}
