@@ -11,6 +11,7 @@ import (
 	"mc/internal/conclude"
 	"mc/internal/core"
 	"mc/internal/judge"
+	"mc/internal/wording"
 	"mc/model"
 	"mc/traces"
 	"mc/traces/tell"
@@ -177,7 +178,7 @@ func (c *checking) wrong(t *testing.T, r *explorer.Result[core.State], p *explor
 	said := string(p.Verdict)
 	f, err := c.trace(r, p)
 	if f != nil {
-		said += " after " + length(f)
+		said += " after " + wording.Count(len(f.Steps), "step")
 	}
 	if given {
 		said += fmt.Sprintf(", expected %s", want)
@@ -219,12 +220,4 @@ func (c *checking) fail(t *testing.T, f *traces.File, said string) {
 	}
 	t.Errorf("%s: %s\n\n%s", said, f.Property.Witness, story.String())
 	leave(t, f)
-}
-
-// length is that of a trace in words.
-func length(f *traces.File) string {
-	if n := len(f.Steps); n != 1 {
-		return fmt.Sprintf("%d steps", n)
-	}
-	return "1 step"
 }

@@ -59,7 +59,7 @@ func (o *Outcome) bounds() string {
 		switch {
 		case b.Limit == 0:
 		case b.Stopped > 0 && counts != nil:
-			binding = append(binding, fmt.Sprintf("each trace has at most %s (%s hit this limit)", counts[0], plural(b.Stopped, "state")))
+			binding = append(binding, fmt.Sprintf("each trace has at most %s (%s hit this limit)", counts[0], wording.Count(b.Stopped, "state")))
 		case b.Stopped > 0:
 			binding = append(binding, fmt.Sprintf("the limit %s blocked a step in %d of the explored states", limit, b.Stopped))
 		case b.Jointly > 0:

@@ -7,6 +7,7 @@ import (
 	"text/tabwriter"
 
 	"mc/explorer"
+	"mc/internal/wording"
 	"mc/model"
 	"mc/term"
 )
@@ -16,7 +17,7 @@ import (
 // premises were never true, is said by the warnings.
 func (t *writer) coverage() {
 	o := t.Outcome
-	t.printf("\ncoverage of %s", plural(o.States.Distinct, "state"))
+	t.printf("\ncoverage of %s", wording.Count(o.States.Distinct, "state"))
 	if n := o.Cut.Frontier; n > 0 {
 		t.printf(" found, %d of them explored", o.States.Distinct-min(n, o.States.Distinct))
 	}
@@ -97,7 +98,7 @@ func (o *Outcome) covered() (lines []string) {
 		}
 	}
 	for _, p := range o.Coverage.Premises {
-		premises = append(premises, fmt.Sprintf("%s in %s", p.Property, plural(p.True, "state")))
+		premises = append(premises, fmt.Sprintf("%s in %s", p.Property, wording.Count(p.True, "state")))
 	}
 	for _, b := range o.Budgets {
 		if b.Limit > 0 && b.Stopped+b.Jointly == 0 {

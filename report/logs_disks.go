@@ -1,6 +1,10 @@
 package report
 
-import "fmt"
+import (
+	"fmt"
+
+	"mc/internal/wording"
+)
 
 // diskWords maps Partition.DataFromDisks to display text.
 var diskWords = map[DataResult]string{DataLost: "damaged", DataAtRisk: "damaged", DataUnknown: "unknown", NoLossSeen: "no damage seen", "": "not examined"}
@@ -22,7 +26,7 @@ func (t *validated) sources() {
 	t.line("Logs: %s.", tally(dataResults, func(r DataResult) int { return logs[r] }))
 	text := tally([]string{diskWords[DataLost], diskWords[DataUnknown], diskWords[""], diskWords[NoLossSeen]}, func(word string) int { return disks[word] })
 	if tails > 0 {
-		text += ". In " + quantity(tails, "partition") + ", the tail was not compared, because a copy ends before the latest committed records"
+		text += ". In " + wording.Quantity(tails, "partition") + ", the tail was not compared, because a copy ends before the latest committed records"
 	}
 	t.line("Disks: %s.", text)
 }

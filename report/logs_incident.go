@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"mc/internal/wording"
 )
 
 const (
@@ -115,9 +117,9 @@ func (t *validated) advice(label string, most int, textsOf func(*Partition) []st
 
 func offsetCount(n int64, atLeast bool) string {
 	if atLeast {
-		return "at least " + quantity(n, "offset")
+		return "at least " + wording.Quantity(n, "offset")
 	}
-	return quantity(n, "offset")
+	return wording.Quantity(n, "offset")
 }
 
 func (r *RecordsAtRisk) summary(withCount bool) string {

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"time"
+
+	"mc/internal/wording"
 )
 
 // input describes what was read and what it cannot show.
@@ -74,9 +76,9 @@ func (t *validated) files() {
 			empty = append(empty, t.position(f.Name, 0))
 		}
 	}
-	text := fmt.Sprintf("Read %s in %s.", quantity(lines, "line"), quantity(used, "file"))
+	text := fmt.Sprintf("Read %s in %s.", wording.Quantity(lines, "line"), wording.Quantity(used, "file"))
 	if skipped := len(t.Logs.Input.Files) - used; skipped > 0 {
-		text += fmt.Sprintf(" Skipped %s that the check does not use.", quantity(skipped, "file"))
+		text += fmt.Sprintf(" Skipped %s that the check does not use.", wording.Quantity(skipped, "file"))
 	}
 	t.line("%s", text)
 	if len(empty) > 0 && t.Logs.withData(DataUnknown) > 0 {
@@ -92,7 +94,7 @@ func (f LogFile) String() string {
 	}
 	text := f.Name + ": " + f.Kind
 	if f.Lines > 0 {
-		text += ", " + quantity(f.Lines, "line")
+		text += ", " + wording.Quantity(f.Lines, "line")
 	}
 	if f.Damaged > 0 {
 		text += fmt.Sprintf(" (%d damaged)", f.Damaged)

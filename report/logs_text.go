@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"mc/internal/wording"
 	"mc/term"
 )
 
@@ -75,7 +76,7 @@ func (t *validated) list(indent, noun string, n, most int, print func(i int)) {
 		print(i)
 	}
 	if shown < n {
-		t.line("%s... and %s", indent, quantity(n-shown, "more "+noun))
+		t.line("%s... and %s", indent, wording.Quantity(n-shown, "more "+noun))
 	}
 }
 
@@ -86,13 +87,6 @@ func (t *validated) line(format string, args ...any) {
 
 func escaped(text string) string { return strings.ReplaceAll(term.Visible(text), "\n", `\n`) }
 
-func quantity[N int | int64](n N, noun string) string {
-	if n != 1 {
-		noun += "s"
-	}
-	return grouped(uint64(n)) + " " + noun
-}
-
 func (t *validated) answer() {
 	l := t.Logs
 	scope := func(n int) string {
@@ -100,9 +94,9 @@ func (t *validated) answer() {
 		case len(l.Partitions) == 1:
 			return escaped(l.Partitions[0].Name)
 		case n == len(l.Partitions):
-			return quantity(n, "partition")
+			return wording.Quantity(n, "partition")
 		}
-		return grouped(uint64(n)) + " of " + quantity(len(l.Partitions), "partition")
+		return wording.Number(uint64(n)) + " of " + wording.Quantity(len(l.Partitions), "partition")
 	}
 	text, color := "no data loss seen in "+scope(len(l.Partitions)), term.BoldGreen
 	unknown, atRisk := l.withData(DataUnknown), l.withData(DataAtRisk)
@@ -110,7 +104,7 @@ func (t *validated) answer() {
 	case DataLost:
 		text, color = "DATA LOST in "+scope(l.withData(DataLost)), term.BoldRed
 		if atRisk > 0 {
-			text += "; DATA AT RISK in " + grouped(uint64(atRisk)) + " more"
+			text += "; DATA AT RISK in " + wording.Number(uint64(atRisk)) + " more"
 		}
 	case DataAtRisk:
 		text, color = "DATA AT RISK in "+scope(atRisk), term.BoldRed
@@ -122,7 +116,7 @@ func (t *validated) answer() {
 		if l.hasDisks() {
 			subject = "the input is"
 		}
-		text += "; " + subject + " inconclusive for " + grouped(uint64(unknown)) + " more"
+		text += "; " + subject + " inconclusive for " + wording.Number(uint64(unknown)) + " more"
 	}
 	if l.Input.Since != "" {
 		text += " since " + escaped(l.Input.Since)
@@ -131,10 +125,10 @@ func (t *validated) answer() {
 		text += " until " + escaped(l.Input.Until)
 	}
 	if n := len(l.where(func(p *Partition) bool { return p.LostEarlier })); n > 0 {
-		text, color = text+"; DATA LOST before that period in "+quantity(n, "partition"), term.BoldRed
+		text, color = text+"; DATA LOST before that period in "+wording.Quantity(n, "partition"), term.BoldRed
 	}
 	if n := len(l.where(func(p *Partition) bool { return p.Offline })); n > 0 {
-		text += "; NO LEADER for " + quantity(n, "partition")
+		text += "; NO LEADER for " + wording.Quantity(n, "partition")
 		if color == term.BoldGreen {
 			color = term.BoldAmber
 		}
@@ -148,9 +142,9 @@ func (t *validated) answer() {
 	case l.Stopped:
 		text, color = text+"; the comparison with the model is INCOMPLETE", term.BoldAmber
 	case l.Conformance() == NotChecked && unknown == 0:
-		text, color = text+"; "+quantity(l.withConformance(NotChecked), "partition")+" not checked against the model", term.BoldAmber
+		text, color = text+"; "+wording.Quantity(l.withConformance(NotChecked), "partition")+" not checked against the model", term.BoldAmber
 	case l.Conformance() == NotModelled && unknown == 0:
-		text += "; " + quantity(l.withConformance(NotModelled), "partition") + " not explained by the model"
+		text += "; " + wording.Quantity(l.withConformance(NotModelled), "partition") + " not explained by the model"
 	}
 	t.printf("%s: %s\n", t.style.paint(term.Bold, escaped(t.Recording)), t.style.paint(color, text))
 }
@@ -301,7 +295,7 @@ func (t *validated) table() {
 			note = removed[0].summary()
 		}
 		if len(removed) > 1 {
-			note += ", and " + quantity(len(removed)-1, "more range")
+			note += ", and " + wording.Quantity(len(removed)-1, "more range")
 		}
 		if p.AtRisk != nil && p.Data != DataLost {
 			note = p.AtRisk.summary(false)
@@ -324,7 +318,7 @@ func (t *validated) table() {
 		t.line("Data: %s. Conformance: %s.", tally(dataResults, l.withData), tally(conformances, l.withConformance))
 	}
 	if n := len(l.where(func(p *Partition) bool { return len(t.removed(p)) < len(p.Removed) })); n > 0 {
-		t.line("In %s, brokers truncated uncommitted records after a leader change. This is normal.", quantity(n, "partition"))
+		t.line("In %s, brokers truncated uncommitted records after a leader change. This is normal.", wording.Quantity(n, "partition"))
 	}
 }
 
@@ -332,7 +326,7 @@ func tally[R ~string](results []R, count func(R) int) string {
 	var parts []string
 	for _, result := range results {
 		if n := count(result); n > 0 {
-			parts = append(parts, grouped(uint64(n))+" "+string(result))
+			parts = append(parts, wording.Number(uint64(n))+" "+string(result))
 		}
 	}
 	return strings.Join(parts, ", ")
@@ -372,7 +366,7 @@ func (t *validated) join(items []string, most int) string {
 	shown := t.limit(len(items), most)
 	text := strings.Join(items[:shown], ", ")
 	if shown < len(items) {
-		text += " and " + grouped(uint64(len(items)-shown)) + " more"
+		text += " and " + wording.Number(uint64(len(items)-shown)) + " more"
 	}
 	return text
 }

@@ -11,6 +11,7 @@ import (
 
 	"mc/internal/page"
 	"mc/internal/program"
+	"mc/internal/wording"
 	"mc/model"
 	"mc/term"
 	"mc/traces"
@@ -106,7 +107,7 @@ func (t *writer) answer(rows []page.Row) string {
 		text += " with wider bounds"
 	}
 	if t.byCause() {
-		text += ", with " + plural(len(t.Causes), "cause")
+		text += ", with " + wording.Count(len(t.Causes), "cause")
 	}
 	switch failures := t.controlFailures(); {
 	case failures != "":

@@ -5,7 +5,6 @@ package report
 import (
 	"cmp"
 	"fmt"
-	"strconv"
 	"strings"
 
 	"mc/internal/judge"
@@ -73,7 +72,7 @@ func (p *Property) row(labels page.Labels, verbose bool) page.Row {
 		row.Text = "No deadlock"
 	}
 	if p.Trace != nil {
-		row.Length = plural(len(p.Trace.Steps), "step")
+		row.Length = wording.Count(len(p.Trace.Steps), "step")
 	}
 	return row
 }
@@ -135,16 +134,7 @@ func after(f *traces.File) string {
 	if len(f.Steps) == 0 {
 		return " in the initial state"
 	}
-	return " after " + plural(len(f.Steps), "step")
-}
-
-// grouped formats n with thousands separators.
-func grouped(n uint64) string {
-	text := strconv.FormatUint(n, 10)
-	for i := len(text) - 3; i > 0; i -= 3 {
-		text = text[:i] + "," + text[i:]
-	}
-	return text
+	return " after " + wording.Count(len(f.Steps), "step")
 }
 
 // Said describes the verdict on property i for a CI report, in a line without its name.

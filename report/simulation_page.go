@@ -11,6 +11,7 @@ import (
 
 	"mc/internal/page"
 	"mc/internal/program"
+	"mc/internal/wording"
 	"mc/model"
 	"mc/traces/tell"
 )
@@ -85,19 +86,19 @@ func (s *Simulation) rows(labels page.Labels, style Style) (rows []page.Row) {
 }
 
 func (s *Simulation) statistics(style Style) string {
-	w, walks := &page.Writer{}, plural(s.Walks, "walk")
+	w, walks := &page.Writer{}, wording.Count(s.Walks, "walk")
 	if s.Swarm {
 		walks += " (with random action probabilities)"
 	}
-	text := fmt.Sprintf("%s of at most %s, seed %d; %s in total, %s steps per second", walks, plural(s.Depth, "step"), s.Seed,
-		plural(s.Steps, "step"), rounded(float64(s.Steps)/max(s.Seconds, 1e-9)))
+	text := fmt.Sprintf("%s of at most %s, seed %d; %s in total, %s steps per second", walks, wording.Count(s.Depth, "step"), s.Seed,
+		wording.Count(s.Steps, "step"), rounded(float64(s.Steps)/max(s.Seconds, 1e-9)))
 	if s.Interrupted {
 		text += "; interrupted"
 	} else if s.Cut {
 		text += "; stopped by the timeout"
 	}
 	if s.Ended > 0 {
-		if text += "\n" + plural(s.Ended, "walk") + " ended early because no step was possible"; s.Constrained {
+		if text += "\n" + wording.Count(s.Ended, "walk") + " ended early because no step was possible"; s.Constrained {
 			text += " or a constraint stopped the walk"
 		}
 	}

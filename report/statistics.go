@@ -7,6 +7,7 @@ import (
 	"slices"
 	"text/tabwriter"
 
+	"mc/internal/wording"
 	"mc/model"
 )
 
@@ -21,7 +22,7 @@ func (t *writer) statistics() {
 	}
 	switch {
 	case o.Script != nil && t.style.Verbose:
-		t.printf("The script ran %s (%s in the model); other interleavings were not checked.\n", plural(o.Script.Steps, "step"), plural(o.Script.Actions, "action"))
+		t.printf("The script ran %s (%s in the model); other interleavings were not checked.\n", wording.Count(o.Script.Steps, "step"), wording.Count(o.Script.Actions, "action"))
 	case o.Script != nil, t.brief() && t.Trace() != nil:
 	case t.brief() && t.labels.Scope != nil && o.Exhaustive && !t.ViolatedBeyond:
 		t.printf("mc searched all %d states within these bounds.\n", o.States.Distinct)
@@ -51,17 +52,17 @@ func (t *writer) counts() {
 	if t.ViolatedBeyond {
 		t.printf("Original bounds: ")
 	}
-	t.printf("%s generated, %s distinct, depth %d; %s\n", quantity(int64(o.States.Generated), "state"), grouped(o.States.Distinct), o.States.Depth, t.extent())
+	t.printf("%s generated, %s distinct, depth %d; %s\n", wording.Quantity(int64(o.States.Generated), "state"), wording.Number(o.States.Distinct), o.States.Depth, t.extent())
 	if o.Forgets != "" {
 		t.printf("states are counted %s\n", o.Forgets)
 	}
 	if o.Exhaustive && o.Deadlocks > 0 && t.Trace() == nil && !t.brief() || t.style.Verbose {
 		t.printf("Each state has %d to %d possible next steps (%.2f on average); no step is possible in %s.\n",
-			o.OutDegree.Min, o.OutDegree.Max, o.OutDegree.Mean, plural(o.Deadlocks, "state"))
+			o.OutDegree.Min, o.OutDegree.Max, o.OutDegree.Mean, wording.Count(o.Deadlocks, "state"))
 	}
 	if t.style.Verbose {
 		t.printf("State storage: %s (probability of missing a state: %.2g); the search used %s and took %.2fs.\n",
-			o.Run.Store, o.Run.CollisionProbability, plural(o.Run.Workers, "worker"), o.Run.Seconds)
+			o.Run.Store, o.Run.CollisionProbability, wording.Count(o.Run.Workers, "worker"), o.Run.Seconds)
 	}
 	if g := o.Graph; g != nil && t.style.Verbose {
 		kept := map[bool]string{true: "kept", false: "recomputed on demand"}[g.Kept]
@@ -79,13 +80,6 @@ func (t *writer) counts() {
 				float64(f.Levels)/float64(f.States))
 		}
 	}
-}
-
-func plural[N int | uint64](n N, word string) string {
-	if n == 1 {
-		return "1 " + word
-	}
-	return fmt.Sprintf("%d %ss", n, word)
 }
 
 // extent says how much of the space was seen.

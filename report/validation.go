@@ -114,7 +114,7 @@ func (t *validated) recording() {
 		t.cut()
 		t.stuck()
 	default:
-		t.printf("\nNo trace within the bounds explains this line (%s searched).\n", quantity(t.Places, "state"))
+		t.printf("\nNo trace within the bounds explains this line (%s searched).\n", wording.Quantity(t.Places, "state"))
 		t.coarse()
 		t.stuck()
 	}
@@ -150,7 +150,7 @@ func (t *validated) search() {
 	for _, why := range t.Because {
 		t.line("%s", why)
 	}
-	t.line("The trace has %s. The logs do not show %d of these steps, so mc inferred them.", plural(len(t.Course.Steps), "step"), t.Unseen)
+	t.line("The trace has %s. The logs do not show %d of these steps, so mc inferred them.", wording.Count(len(t.Course.Steps), "step"), t.Unseen)
 	for _, note := range t.Notes {
 		t.line("Note: %s", note)
 	}

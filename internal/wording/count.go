@@ -6,11 +6,27 @@ import (
 )
 
 // Count returns a number with a noun whose plural ends in "s", as in "1 step" or "2 steps".
-func Count(n int, noun string) string {
+func Count[N int | uint8 | uint64](n N, noun string) string {
 	if n == 1 {
 		return "1 " + noun
 	}
 	return fmt.Sprintf("%d %ss", n, noun)
+}
+
+// Number formats n with thousands separators.
+func Number(n uint64) string {
+	if n < 1000 {
+		return fmt.Sprint(n)
+	}
+	return fmt.Sprintf("%s,%03d", Number(n/1000), n%1000)
+}
+
+// Quantity is like Count, with thousands separators.
+func Quantity[N int | int64 | uint64](n N, noun string) string {
+	if n != 1 {
+		noun += "s"
+	}
+	return Number(uint64(n)) + " " + noun
 }
 
 // List joins items with commas and a conjunction, as in "a, b or c".

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"mc/internal/digraph"
+	"mc/internal/wording"
 )
 
 // analysis holds the strongly connected components and shortest paths of a
@@ -78,13 +79,13 @@ func (a *analysis) notes() []string {
 			terminal++
 		}
 	}
-	lines := []string{fmt.Sprintf("the drawn states form %s (%d terminal)", counted(len(a.terminal), "strongly connected component"), terminal)}
+	lines := []string{fmt.Sprintf("the drawn states form %s (%d terminal)", wording.Count(len(a.terminal), "strongly connected component"), terminal)}
 	for _, p := range a.paths {
 		verb := "violates"
 		if p.Goal {
 			verb = "reaches"
 		}
-		lines = append(lines, fmt.Sprintf("the shortest drawn path that %s %s has %s", verb, oneLine(p.Property), counted(len(p.States)-1, "step")))
+		lines = append(lines, fmt.Sprintf("the shortest drawn path that %s %s has %s", verb, oneLine(p.Property), wording.Count(len(p.States)-1, "step")))
 	}
 	return lines
 }

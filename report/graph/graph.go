@@ -15,6 +15,7 @@ import (
 	"fmt"
 	"strings"
 
+	"mc/internal/wording"
 	"mc/model"
 	"mc/term"
 	"mc/traces"
@@ -167,19 +168,12 @@ func (n *Node) marks() (marks []string) {
 		marks = append(marks, "deadlock")
 	}
 	if n.Beyond > 0 {
-		marks = append(marks, counted(n.Beyond, "step")+" to states not drawn")
+		marks = append(marks, wording.Count(n.Beyond, "step")+" to states not drawn")
 	}
 	if n.Outside > 0 {
-		marks = append(marks, counted(n.Outside, "step")+" leaving the state constraint")
+		marks = append(marks, wording.Count(n.Outside, "step")+" leaving the state constraint")
 	}
 	return marks
-}
-
-func counted(n int, what string) string {
-	if n == 1 {
-		return "1 " + what
-	}
-	return fmt.Sprintf("%d %ss", n, what)
 }
 
 // label is what an edge says: each action on a line, and what they break.
@@ -197,7 +191,7 @@ func (g *Graph) summary() string {
 	for _, e := range g.Edges {
 		steps += len(e.Actions)
 	}
-	text := counted(len(g.Nodes), "state") + ", " + counted(steps, "step")
+	text := wording.Count(len(g.Nodes), "state") + ", " + wording.Count(steps, "step")
 	if g.Run != "" {
 		text += "; bold: the trace of " + oneLine(g.Run)
 	}

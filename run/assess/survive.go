@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"mc/internal/wording"
 	"mc/model"
 )
 
@@ -127,7 +128,7 @@ func (k *Know) said(of Budgets) string {
 	if len(words) == 0 {
 		return "no faults"
 	}
-	return series(words)
+	return wording.List(words, "and")
 }
 
 // has reports whether budgets are within what is to be survived.

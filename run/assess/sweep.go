@@ -4,6 +4,8 @@ import (
 	"maps"
 	"math"
 	"slices"
+
+	"mc/internal/wording"
 )
 
 // A sweep searches all combinations of n faults, for n = 0, 1, 2, and so on. A size is
@@ -128,7 +130,7 @@ func (s *sweeper) run(allowance uint64) error {
 					return nil
 				}
 			}
-			s.progress("%s, combination %d/%d: %s", quantity(n, "fault"), i+1, len(all), s.said(faults))
+			s.progress("%s, combination %d/%d: %s", wording.Count(n, "fault"), i+1, len(all), s.said(faults))
 			why, err := s.combination(faults, most)
 			if err != nil {
 				return err

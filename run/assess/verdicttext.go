@@ -5,6 +5,7 @@ import (
 	"io"
 	"slices"
 
+	"mc/internal/wording"
 	"mc/term"
 )
 
@@ -22,7 +23,7 @@ func (t *writer) verdict(a *Answer) {
 		}
 	}
 	if len(changes) > 0 {
-		t.field("Change", "Set "+series(changes)+".")
+		t.field("Change", "Set "+wording.List(changes, "and")+".")
 	}
 	t.remaining(a)
 	t.warnings(a.Setup)
@@ -61,7 +62,7 @@ func warningsBelow(n int) string {
 	if n == 1 {
 		return "the warning below."
 	}
-	return "the " + quantity(n, "warning") + " below."
+	return "the " + wording.Count(n, "warning") + " below."
 }
 
 func (t *writer) headline(color term.Color, text string, incomplete bool, limit string) {
@@ -114,12 +115,12 @@ func (t *writer) remaining(a *Answer) {
 	}
 	var causes []string
 	if bugs > 0 {
-		causes = append(causes, quantity(bugs, "upstream bug"))
+		causes = append(causes, wording.Count(bugs, "upstream bug"))
 	}
 	if others > 0 {
-		causes = append(causes, quantity(others, "protocol limitation"))
+		causes = append(causes, wording.Count(others, "protocol limitation"))
 	}
-	t.field("Other loss", fmt.Sprintf("Data can still be lost through %s. The smallest trigger is %s.", series(causes), smallest.Events))
+	t.field("Other loss", fmt.Sprintf("Data can still be lost through %s. The smallest trigger is %s.", wording.List(causes, "and"), smallest.Events))
 }
 
 // SummaryText writes one verdict for the answers of several setups of the same cluster.
@@ -133,7 +134,7 @@ func (k *Know) SummaryText(w io.Writer, answers []*Answer, paint term.Paint, wid
 			limit = a.Limit
 		}
 	}
-	all := quantity(len(answers), "topic configuration")
+	all := wording.Count(len(answers), "topic configuration")
 	color, text := term.Bold, "no avoidable data loss found in "+all+"."
 	switch {
 	case harmful > 0:

@@ -57,14 +57,6 @@ func (t *writer) flush(w io.Writer) error {
 	return err
 }
 
-// quantity returns "1 fault" or "2 faults".
-func quantity(n int, noun string) string {
-	if n != 1 {
-		noun += "s"
-	}
-	return itoa(n) + " " + noun
-}
-
 // sentence capitalizes a clause and ends it with a period.
 func sentence(clause string) string {
 	if clause == "" {
@@ -72,14 +64,6 @@ func sentence(clause string) string {
 	}
 	first, size := utf8.DecodeRuneInString(clause)
 	return string(unicode.ToUpper(first)) + clause[size:] + "."
-}
-
-// series returns "a", "a and b" or "a, b and c".
-func series(items []string) string {
-	if last := len(items) - 1; last > 0 {
-		return strings.Join(items[:last], ", ") + " and " + items[last]
-	}
-	return strings.Join(items, "")
 }
 
 // abridged joins the first few items of a list and counts the rest.

@@ -6,6 +6,7 @@ import (
 	"io"
 	"strings"
 
+	"mc/internal/wording"
 	"mc/run/registry"
 )
 
@@ -184,15 +185,15 @@ func (d *Diff) JSON(out io.Writer) error {
 func (f Fired) words(names [2]string) string {
 	for i, has := range f.Has {
 		if !has {
-			return fmt.Sprintf("only %s has this action. It ran %s and led to %s.", names[1-i], counted(f.Fired[1-i], "time"), counted(f.New[1-i], "new state"))
+			return fmt.Sprintf("only %s has this action. It ran %s and led to %s.", names[1-i], wording.Quantity(f.Fired[1-i], "time"), wording.Quantity(f.New[1-i], "new state"))
 		}
 	}
 	difference := change(f.Fired[0], f.Fired[1])
 	if often := times(f.Fired[0], f.Fired[1]); often != "" {
 		difference += ", " + often
 	}
-	return fmt.Sprintf("it ran %s in %s and %s in %s (%s). Of those runs, %s and %s led to a state not seen before.", counted(f.Fired[0], "time"), names[0],
-		counted(f.Fired[1], "time"), names[1], difference, thousands(f.New[0]), thousands(f.New[1]))
+	return fmt.Sprintf("it ran %s in %s and %s in %s (%s). Of those runs, %s and %s led to a state not seen before.", wording.Quantity(f.Fired[0], "time"), names[0],
+		wording.Quantity(f.Fired[1], "time"), names[1], difference, wording.Number(f.New[0]), wording.Number(f.New[1]))
 }
 
 // words is a change of verdict: "violated after 8 steps in A, but holds in B".
@@ -202,7 +203,7 @@ func (v Verdicts) words(names [2]string) string {
 		case v.Verdicts[i] == "":
 			return "not checked"
 		case v.Lengths[i] > 0:
-			return fmt.Sprintf("%s after %s", v.Verdicts[i], counted(uint64(v.Lengths[i]-1), "step"))
+			return fmt.Sprintf("%s after %s", v.Verdicts[i], wording.Quantity(uint64(v.Lengths[i]-1), "step"))
 		}
 		return v.Verdicts[i]
 	}
@@ -215,7 +216,7 @@ func (v Verdicts) words(names [2]string) string {
 // words is a number in both.
 func (c Count) words() string {
 	if c.Values[0] == c.Values[1] {
-		return thousands(c.Values[0]) + " in both"
+		return wording.Number(c.Values[0]) + " in both"
 	}
-	return fmt.Sprintf("%s → %s (%s)", thousands(c.Values[0]), thousands(c.Values[1]), change(c.Values[0], c.Values[1]))
+	return fmt.Sprintf("%s → %s (%s)", wording.Number(c.Values[0]), wording.Number(c.Values[1]), change(c.Values[0], c.Values[1]))
 }

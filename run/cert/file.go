@@ -9,6 +9,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/statelayout"
+	"mc/internal/wording"
 	"mc/model"
 	"mc/model/ask"
 	"mc/report"
@@ -197,7 +198,7 @@ func (f *File) certifies() string {
 	what := "all reachable states"
 	switch {
 	case len(f.Cut.Reasons) > 0:
-		what = fmt.Sprintf("only the first %s of the breadth-first search", counted(uint64(f.States.Depth), "level"))
+		what = fmt.Sprintf("only the first %s of the breadth-first search", wording.Quantity(uint64(f.States.Depth), "level"))
 	case !f.Whole:
 		what = "all states within the constraint"
 	}

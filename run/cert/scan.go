@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"strings"
 	"unicode/utf16"
+
+	"mc/internal/wording"
 )
 
 // Limits that Parse checks before it decodes a certificate.
@@ -71,7 +73,7 @@ func (s *scanner) value(depth int, inLevels bool) error {
 	}
 	if s.levels > maxLevels || s.values > maxValues || depth > maxNesting {
 		return fmt.Errorf("a certificate is limited to %s levels, %s other values and a nesting depth of %d",
-			thousands(maxLevels), thousands(maxValues), maxNesting)
+			wording.Number(maxLevels), wording.Number(maxValues), maxNesting)
 	}
 	token, err := s.decoder.Token()
 	if err != nil {

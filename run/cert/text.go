@@ -6,6 +6,7 @@ import (
 	"io"
 	"strings"
 
+	"mc/internal/wording"
 	"mc/report"
 	"mc/run/cache"
 	"mc/term"
@@ -74,7 +75,7 @@ func (d *Diff) Markdown(out io.Writer) error {
 			if len(r.steps)+len(r.below) == 0 {
 				continue
 			}
-			fmt.Fprintf(w, "\n<details><summary>%s: %s</summary>\n\n", escaped(r.name), counted(uint64(len(r.steps)), "step"))
+			fmt.Fprintf(w, "\n<details><summary>%s: %s</summary>\n\n", escaped(r.name), wording.Quantity(uint64(len(r.steps)), "step"))
 			for i, step := range r.steps {
 				fmt.Fprintf(w, "%d. %s\n", i+1, escaped(step))
 			}
@@ -117,7 +118,7 @@ func (f *File) Line(out io.Writer, width int, file string) error {
 		width = narrow
 	}
 	text := fmt.Sprintf("%s: %s. The search found %s and reached depth %d. The certificate %s records this result for later verification, and covers %s.", f.Spec.Name, f.Verdict,
-		counted(f.States.Distinct, "state"), f.States.Depth, file, f.Certifies)
+		wording.Quantity(f.States.Distinct, "state"), f.States.Depth, file, f.Certifies)
 	for line := range term.Wrap("", text, width) {
 		if _, err := fmt.Fprintln(out, line); err != nil {
 			return err
@@ -133,10 +134,10 @@ func (f *File) Verified(out io.Writer, width int, file string, again *File, dept
 	}
 	var lines []string
 	compared := fmt.Sprintf("mc repeated the search to depth %d and found the same %s. mc also compared how often %s ran and the results of %s, and found no difference.",
-		again.States.Depth, counted(again.States.Distinct, "state"), counted(uint64(len(f.Rules)), "action"), counted(uint64(len(f.Properties)), "property check"))
+		again.States.Depth, wording.Quantity(again.States.Distinct, "state"), wording.Quantity(uint64(len(f.Rules)), "action"), wording.Quantity(uint64(len(f.Properties)), "property check"))
 	if depth > 0 {
 		compared = fmt.Sprintf("mc repeated the search to depth %d of %d and found the same %s. Deeper states were not verified.", depth,
-			f.States.Depth, counted(again.States.Distinct, "state"))
+			f.States.Depth, wording.Quantity(again.States.Distinct, "state"))
 	}
 	switch {
 	case len(differences) > 0:

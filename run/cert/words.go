@@ -3,31 +3,16 @@ package cert
 import (
 	"fmt"
 	"strings"
+
+	"mc/internal/wording"
 )
-
-// thousands writes 1234567 as 1,234,567.
-func thousands(n uint64) string {
-	text := fmt.Sprint(n)
-	for i := len(text) - 3; i > 0; i -= 3 {
-		text = text[:i] + "," + text[i:]
-	}
-	return text
-}
-
-// counted is a number of things.
-func counted(n uint64, what string) string {
-	if n != 1 {
-		what += "s"
-	}
-	return thousands(n) + " " + what
-}
 
 // change is how a number went from one to the other: "+1,204".
 func change(a, b uint64) string {
 	if b >= a {
-		return "+" + thousands(b-a)
+		return "+" + wording.Number(b-a)
 	}
-	return "-" + thousands(a-b)
+	return "-" + wording.Number(a-b)
 }
 
 // times is how often one number is the other, where that says more than a
@@ -35,7 +20,7 @@ func change(a, b uint64) string {
 func times(a, b uint64) string {
 	digits := func(x float64) string {
 		if x >= 10 {
-			return thousands(uint64(x + 0.5))
+			return wording.Number(uint64(x + 0.5))
 		}
 		return strings.TrimSuffix(fmt.Sprintf("%.1f", x), ".0")
 	}

@@ -71,7 +71,7 @@ func (c *runShowCommand) printProgress(env *environment, manifest *explorer.Save
 	}
 	progress := "it has not written a checkpoint yet"
 	if !manifest.Begun {
-		progress = fmt.Sprintf("it found %s and reached depth %d in %v", distinctStates(manifest.States), manifest.Depth, manifest.Elapsed.Round(time.Millisecond))
+		progress = fmt.Sprintf("it found %s and reached depth %d in %v", wording.Count(manifest.States, "distinct state"), manifest.Depth, manifest.Elapsed.Round(time.Millisecond))
 	}
 	_, err := fmt.Fprintf(env.prose, "The directory %q contains an unfinished run: %s.\n"+
 		"If a limit stopped the run, first raise that limit in the command below.\nTo resume, run: %s\n", c.Dir, progress, suggest.Resume(args))

@@ -13,6 +13,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/program"
+	"mc/internal/wording"
 	"mc/report"
 	"mc/run/cli/form"
 	"mc/run/cli/internal/exit"
@@ -201,22 +202,14 @@ func (c *shardNextCommand) line(dir, task string) string {
 // howFar is how far a run is, in a line.
 func howFar(dir string, s *explorer.Stand) string {
 	if s.Ended {
-		return fmt.Sprintf(program.Hint("the search has finished: it found %s and reached depth %d. To see the result, run mc shard show --run %s"), distinctStates(s.States), s.Depth, shell.Quote(dir))
+		return fmt.Sprintf(program.Hint("the search has finished: it found %s and reached depth %d. To see the result, run mc shard show --run %s"), wording.Count(s.States, "distinct state"), s.Depth, shell.Quote(dir))
 	}
 	what := map[string]string{"expand": "explore", "judge": "check", "merge": "merge", "seek": "trace the counterexample back through"}[s.Work]
 	tasks := fmt.Sprintf("%d tasks are left", len(s.Tasks))
 	if len(s.Tasks) == 1 {
 		tasks = "1 task is left"
 	}
-	return fmt.Sprintf("%s, which will %s the states at depth %d. So far, the search has found %s and reached depth %d", tasks, what, s.Level, distinctStates(s.States), s.Depth)
-}
-
-// distinctStates returns "1 distinct state" or "2 distinct states".
-func distinctStates(n uint64) string {
-	if n == 1 {
-		return "1 distinct state"
-	}
-	return fmt.Sprintf("%d distinct states", n)
+	return fmt.Sprintf("%s, which will %s the states at depth %d. So far, the search has found %s and reached depth %d", tasks, what, s.Level, wording.Count(s.States, "distinct state"), s.Depth)
 }
 
 // shardDoCommand is mc shard do.

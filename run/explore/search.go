@@ -5,11 +5,11 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
 	"mc/explorer"
+	"mc/internal/wording"
 	"mc/model"
 	"mc/run/registry"
 	"mc/run/suite"
@@ -140,11 +140,11 @@ func (s *Sought) sentence(names []string, outcome string) string {
 	}
 	switch {
 	case s.Found:
-		return fmt.Sprintf("The property %s is %s after %s. No shorter trace exists. The search explored %s.", s.Claim, outcome, counted(len(s.Steps), "step"), counted(int(s.States), "state"))
+		return fmt.Sprintf("The property %s is %s after %s. No shorter trace exists. The search explored %s.", s.Claim, outcome, wording.Quantity(len(s.Steps), "step"), wording.Quantity(int(s.States), "state"))
 	case s.Whole:
-		return fmt.Sprintf("No trace exists in which %s is %s. The search explored every state that is reachable from the current state within the model's bounds (%s).", claims, outcome, counted(int(s.States), "state"))
+		return fmt.Sprintf("No trace exists in which %s is %s. The search explored every state that is reachable from the current state within the model's bounds (%s).", claims, outcome, wording.Quantity(int(s.States), "state"))
 	}
-	return fmt.Sprintf("Inconclusive: the search stopped at a limit. The search explored %s, up to %d steps from the current state, without finding the requested trace.", counted(int(s.States), "state"), s.Depth)
+	return fmt.Sprintf("Inconclusive: the search stopped at a limit. The search explored %s, up to %d steps from the current state, without finding the requested trace.", wording.Quantity(int(s.States), "state"), s.Depth)
 }
 
 // check explores the whole space of a place.
@@ -195,16 +195,4 @@ func (c *Checked) sentence() string {
 		space = "The search stopped at a limit and is incomplete"
 	}
 	return fmt.Sprintf("%s. Properties violated: %d of %d.", space, broken, len(c.Properties))
-}
-
-// counted is a number of things: "1 step", "8,442 states".
-func counted(n int, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	digits := strconv.Itoa(n)
-	for i := len(digits) - 3; i > 0; i -= 3 {
-		digits = digits[:i] + "," + digits[i:]
-	}
-	return digits + " " + noun + "s"
 }

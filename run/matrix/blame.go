@@ -15,7 +15,7 @@ func (k Turned) String() string {
 		words = []string{wording.FoundByMC}
 	}
 	if k.undoes() {
-		return k.Key + "=" + k.Value + " (not a fix: it undoes " + series(k.Undoes, " and ") + ")"
+		return k.Key + "=" + k.Value + " (not a fix: it undoes " + wording.List(k.Undoes, "and") + ")"
 	}
 	if k.Own {
 		words = append([]string{"the fix that the scenario tests"}, words...)
@@ -45,9 +45,9 @@ func (k Turned) finding() (wording.Finding, bool) {
 
 // String says what closes a violation.
 func (c *Closed) String() string {
-	text := "the violation disappears if you set " + listed(c.Keys, " together with ")
+	text := "the violation disappears if you set " + listed(c.Keys, "together with")
 	if len(c.Or) > 0 {
-		text += ", or if you instead set " + listed(c.Or, " or ")
+		text += ", or if you instead set " + listed(c.Or, "or")
 	}
 	switch {
 	case c.Within:
@@ -63,7 +63,7 @@ func listed(keys []Turned, last string) string {
 	for i, k := range keys {
 		words[i] = k.String()
 	}
-	return series(words, last)
+	return wording.List(words, last)
 }
 
 // Blame names, in a few words, whose a violation is that is not wholly the

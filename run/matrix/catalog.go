@@ -39,15 +39,15 @@ func (v Violation) Description() string {
 		}
 	}
 	if present != nil {
-		text += " This check already has " + series(present, " and ") + "."
+		text += " This check already has " + wording.List(present, "and") + "."
 	}
 	switch {
 	case fixes == nil:
 		return text
 	case present != nil:
-		return text + " In the model, the fix also needs " + series(fixes, " and ") + "."
+		return text + " In the model, the fix also needs " + wording.List(fixes, "and") + "."
 	}
-	return text + " In the model, the fix is " + series(fixes, " and ") + "."
+	return text + " In the model, the fix is " + wording.List(fixes, "and") + "."
 }
 
 // Violations returns the recorded violations of some properties under the protocol that

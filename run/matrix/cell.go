@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"mc/explorer"
+	"mc/internal/wording"
 	"mc/model"
 	"mc/report"
 	"mc/traces"
@@ -161,9 +162,9 @@ func (c Cell) shown() string {
 func (c Cell) spelled() string {
 	switch {
 	case c.Stem > 0 && c.Turn == 0:
-		return "violated, because the system is stuck forever after " + count(c.Stem-1, "step")
+		return "violated, because the system is stuck forever after " + wording.Count(c.Stem-1, "step")
 	case c.Stem > 0:
-		return fmt.Sprintf("violated, because the system enters an endless %d-step loop after %s", c.Turn, count(c.Stem-1, "step"))
+		return fmt.Sprintf("violated, because the system enters an endless %d-step loop after %s", c.Turn, wording.Count(c.Stem-1, "step"))
 	case c.Verdict == Bound && c.Depth > 0 && c.Reason == "":
 		return "inconclusive, because the search reached its state limit at depth " + strconv.Itoa(c.Depth)
 	case c.Verdict == Bound:

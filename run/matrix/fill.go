@@ -49,7 +49,7 @@ type Progress struct {
 }
 
 func (p Progress) String() string {
-	return fmt.Sprintf("matrix: %d of %d cells; %s under %s: %s states", p.Done, p.Cells, p.Row, p.Column, thousands(p.States))
+	return fmt.Sprintf("matrix: %d of %d cells; %s under %s: %s states", p.Done, p.Cells, p.Row, p.Column, wording.Number(p.States))
 }
 
 // KeepError is a result that could not be kept for the next run.

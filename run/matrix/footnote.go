@@ -50,7 +50,7 @@ func (f footnote) text(c Cell) string {
 // waiting names the bounds that are the only reason why progress stops.
 func (f footnote) waiting(bounds []string) string {
 	if counts := wording.Counts(f.model, bounds); counts != nil {
-		return "the system gets stuck only because the scenario allows no more than " + series(counts, " and ")
+		return "the system gets stuck only because the scenario allows no more than " + wording.List(counts, "and")
 	}
 	return "the system gets stuck only because the model reaches its bound " + strings.Join(shownBounds(f.model, bounds), " or ")
 }
@@ -66,7 +66,7 @@ func unmetReason(e registry.Entry, need, constant, value string) string {
 		for one := range strings.SplitSeq(values, "|") {
 			settings = append(settings, name+"="+one)
 		}
-		need = series(settings, " or ")
+		need = wording.List(settings, "or")
 	}
 	return fmt.Sprintf("This scenario requires %s, but this version is modeled with %s=%s.", need, constant, value)
 }
@@ -79,7 +79,7 @@ func (footnote) cause(c Cell) string {
 		for _, k := range c.Closed.Keys {
 			settings = append(settings, strings.TrimSuffix(k.Key+"="+k.Was, "="))
 		}
-		return "This violation occurs only because the scenario sets " + series(settings, " and ") + "."
+		return "This violation occurs only because the scenario sets " + wording.List(settings, "and") + "."
 	case Other:
 		return "This violation is not caused by the bug named in the table row."
 	case Part:
@@ -101,7 +101,7 @@ func seeTickets(keys ...Turned) string {
 	if len(tickets) == 0 {
 		return ""
 	}
-	return " (see " + series(tickets, " and ") + ")"
+	return " (see " + wording.List(tickets, "and") + ")"
 }
 
 // fault describes the faulty behavior, after a space, if one setting removes a violation.
@@ -124,7 +124,7 @@ func (f footnote) changes(keys []Turned) string {
 	text := ""
 	for _, k := range keys {
 		if k.undoes() {
-			text += "The violation depends on the change made by " + series(k.Undoes, " and ") + ". Setting " + k.Key + "=" + k.Value +
+			text += "The violation depends on the change made by " + wording.List(k.Undoes, "and") + ". Setting " + k.Key + "=" + k.Value +
 				" undoes that change in the model, which identifies a cause but is not a fix. "
 		}
 	}
@@ -195,16 +195,7 @@ func nounSeries(noun string, names []string) string {
 	if len(names) > 1 {
 		noun += "s"
 	}
-	return noun + " " + series(names, " and ")
-}
-
-// series joins words with commas, and the final two with last.
-func series(words []string, last string) string {
-	n := len(words) - 1
-	if n < 1 {
-		return strings.Join(words, "")
-	}
-	return strings.Join(words[:n], ", ") + last + words[n]
+	return noun + " " + wording.List(names, "and")
 }
 
 // shown returns a copy of c, which may be nil, with the display names of a model's constants.

@@ -181,7 +181,7 @@ func (v *view) hover(r Line, c Column, cell Cell) string {
 	if cell.Reason != "" {
 		return text + ": " + cell.Reason
 	}
-	text = fmt.Sprintf("%s; %s states, depth %d", text, thousands(cell.States), cell.Depth)
+	text = fmt.Sprintf("%s; %s states, depth %d", text, wording.Number(cell.States), cell.Depth)
 	if len(cell.Within) > 0 {
 		text += "; bounds: " + v.bounds(cell.Within)
 	}

@@ -232,7 +232,7 @@ func (t *Table) within(l Line) string {
 // bounds describes bounds such as "kills <= 1", in words if the model has them.
 func (t *Table) bounds(list []string) string {
 	if counts := wording.Counts(t.model(), list); counts != nil {
-		return "each trace has at most " + series(counts, " and ")
+		return "each trace has at most " + wording.List(counts, "and")
 	}
 	return strings.Join(shownBounds(t.model(), list), ", ")
 }
@@ -332,7 +332,7 @@ func (t *Table) violatedLegend(spelled bool) string {
 	for _, credit := range credits {
 		n := counts[credit]
 		if all += n; n > 0 {
-			words = append(words, fmt.Sprintf(credit.words(), count(n, "violation")))
+			words = append(words, fmt.Sprintf(credit.words(), wording.Count(n, "violation")))
 		}
 	}
 	if all == 0 {
@@ -344,15 +344,7 @@ func (t *Table) violatedLegend(spelled bool) string {
 		}
 	}
 	return fmt.Sprintf("%s A violation without a footnote is caused by the bug named in its row. The table has %s. %s",
-		plain, count(all, "violation"), strings.Join(words, " "))
-}
-
-// count returns a number with a noun in the singular or plural.
-func count(n int, noun string) string {
-	if n != 1 {
-		noun += "s"
-	}
-	return fmt.Sprintf("%d %s", n, noun)
+		plain, wording.Count(all, "violation"), strings.Join(words, " "))
 }
 
 // Credits counts the violated cells by whose they are.
@@ -382,7 +374,7 @@ func (t *Table) boundLegend(spelled bool) string {
 		case i > 0:
 			words += ", "
 		}
-		words += thousands(n)
+		words += wording.Number(n)
 	}
 	text := fmt.Sprintf("bound at depth n: inconclusive, because the search stopped early without finding a violation. "+
 		"Any counterexample would need at least n steps. Each scenario has its own limit, which is %s states.", words)
@@ -393,14 +385,6 @@ func (t *Table) boundLegend(spelled bool) string {
 		text += " For " + schedules
 	}
 	return text
-}
-
-func thousands(n uint64) string {
-	s := fmt.Sprint(n)
-	for i := len(s) - 3; i > 0; i -= 3 {
-		s = s[:i] + "," + s[i:]
-	}
-	return s
 }
 
 // name is the displayed name of a row's scenario. It is the spec name if the short form is ambiguous.

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"mc/internal/proofjson"
+	"mc/internal/wording"
 	"mc/traces/tell"
 )
 
@@ -15,7 +16,7 @@ const maxPrintedSteps = 40
 
 // finding states what the counterexample shows.
 func (r *Report) finding() string {
-	when := " after " + count(r.Search.Steps, "step")
+	when := " after " + wording.Count(r.Search.Steps, "step")
 	if r.Search.Steps == 0 {
 		when = " in an initial state"
 	}
@@ -62,11 +63,11 @@ func (r *Report) advice() string {
 }
 
 func (r *Report) searchedStates() string {
-	states := count(int(r.Search.States), "reachable state")
+	states := wording.Count(int(r.Search.States), "reachable state")
 	if r.Search.Exhaustive {
 		return "all " + states
 	}
-	return fmt.Sprintf("%s (up to %s)", states, count(r.Search.Depth, "step"))
+	return fmt.Sprintf("%s (up to %s)", states, wording.Count(r.Search.Depth, "step"))
 }
 
 func (p *printer) printsCounterexample() bool {

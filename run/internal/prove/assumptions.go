@@ -7,6 +7,7 @@ import (
 
 	"mc/internal/judge"
 	"mc/internal/sourcefs"
+	"mc/internal/wording"
 )
 
 func (r *Report) skippedAssumptions() (list judge.Omissions) {
@@ -34,5 +35,5 @@ func (r *Report) replacementAdvice() string {
 		return ""
 	}
 	return fmt.Sprintf(" The configuration replaces %s, so a step that leaves the replacement breaks the type invariant."+
-		" In that case, remove the replacement; %s and %s bound a proof instead.", enumerate(names), r.request.Flags.MaxInt, r.request.Flags.MaxLength)
+		" In that case, remove the replacement; %s and %s bound a proof instead.", wording.List(names, "and"), r.request.Flags.MaxInt, r.request.Flags.MaxLength)
 }

@@ -11,6 +11,7 @@ import (
 	"mc/internal/core"
 	"mc/internal/judge"
 	"mc/internal/proof"
+	"mc/internal/wording"
 )
 
 // omissions returns what the result leaves out.
@@ -23,7 +24,7 @@ func (r *Report) omissions(result *proof.Result[core.State]) (list judge.Omissio
 		list = append(list, r.fixedConstants())
 	}
 	if n := len(r.request.Spec.Grid); n > 0 {
-		text := "the proof skipped " + count(n, "grid point")
+		text := "the proof skipped " + wording.Count(n, "grid point")
 		list = append(list, judge.Omission{Kind: judge.SkippedGridPoint, Text: text,
 			Detail: text + ", because it uses only the spec's own constants; search the grid with mc check"})
 	}
@@ -60,9 +61,9 @@ func (r *Report) exceededBound(excesses []proof.Excess) judge.Omission {
 	at := r.formula(excesses[0].Action)
 	m.Text, m.File, m.Line = actions[effects[0]][0]+effects[0], at.File, at.Line
 	if len(excesses) > 1 {
-		m.Text += fmt.Sprintf(" (and %s)", count(len(excesses)-1, "more action"))
+		m.Text += fmt.Sprintf(" (and %s)", wording.Count(len(excesses)-1, "more action"))
 		for i, effect := range effects {
-			effects[i] = enumerate(actions[effect]) + effect
+			effects[i] = wording.List(actions[effect], "and") + effect
 		}
 		m.Detail = strings.Join(effects, "; ")
 	}

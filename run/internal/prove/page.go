@@ -10,6 +10,7 @@ import (
 
 	"mc/internal/page"
 	"mc/internal/proofjson"
+	"mc/internal/wording"
 )
 
 // Text prints the verdict, what it covers, and the failures.
@@ -92,7 +93,7 @@ func (r *Report) verdicts() *page.Page {
 	case r.Counterexample != nil:
 		p.Status, p.Answer, p.Rows = page.Fails, "not proved, because "+r.finding(), r.failureRows()
 	case len(r.Failures) > 0:
-		p.Status, p.Answer, p.Rows = page.Fails, "not proved, "+count(len(r.Failures), "failure"), r.failureRows()
+		p.Status, p.Answer, p.Rows = page.Fails, "not proved, "+wording.Count(len(r.Failures), "failure"), r.failureRows()
 	case r.Verdict == proofjson.Vacuous:
 		p.Answer = string(page.Vacuous)
 	case r.Code != 0:
@@ -111,7 +112,7 @@ func (r *Report) failureRows() (rows []page.Row) {
 	for i, f := range failures {
 		row := page.Row{Verdict: page.Fails, Text: headline(f), Below: []string{firstLine(f.Error)}, Notable: true}
 		if i == most {
-			row.Text, row.Below = count(len(failures)-most, "more obligation"), nil
+			row.Text, row.Below = wording.Count(len(failures)-most, "more obligation"), nil
 			return append(rows, row)
 		}
 		if at := r.formula(f.Formula); at.File != "" {
@@ -138,7 +139,7 @@ func (r *Report) notes(verbose bool) []string {
 		lines = append(lines, "warning: "+r.labelWarning())
 	}
 	if verbose {
-		lines = append(lines, labeled("verified symmetry", symmetric), fmt.Sprintf("%s, %.1fs", count(r.Queries, "solver call"), r.Seconds))
+		lines = append(lines, labeled("verified symmetry", symmetric), fmt.Sprintf("%s, %.1fs", wording.Count(r.Queries, "solver call"), r.Seconds))
 	}
 	return lines
 }

@@ -8,21 +8,8 @@ import (
 	"strings"
 
 	"mc/internal/proofjson"
+	"mc/internal/wording"
 )
-
-func count(n int, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return fmt.Sprintf("%d %ss", n, noun)
-}
-
-func enumerate(names []string) string {
-	if n := len(names) - 1; n > 0 {
-		return strings.Join(names[:n], ", ") + " and " + names[n]
-	}
-	return strings.Join(names, "")
-}
 
 // headline states a failure in a few words.
 func headline(f proofjson.Failure) string {
@@ -55,9 +42,9 @@ func (r *Report) bounds() string {
 		bounds = append(bounds, fmt.Sprintf("integers from Nat or Int up to %d in magnitude (%s)", *r.MaxInt, r.request.Flags.MaxInt))
 	}
 	if r.MaxLength != nil {
-		bounds = append(bounds, fmt.Sprintf("sequences from Seq of up to %s (%s)", count(*r.MaxLength, "item"), r.request.Flags.MaxLength))
+		bounds = append(bounds, fmt.Sprintf("sequences from Seq of up to %s (%s)", wording.Count(*r.MaxLength, "item"), r.request.Flags.MaxLength))
 	}
-	return enumerate(bounds)
+	return wording.List(bounds, "and")
 }
 
 // scope names the executions that a proof covers.
@@ -90,12 +77,12 @@ func (r *Report) conclusion() string {
 			implied = append(implied, invariant.Name)
 		}
 	}
-	text := fmt.Sprintf("%s is inductive (%s, %s)", r.inductive(), count(len(r.Lemmas), "lemma"), count(len(r.Actions), "action"))
+	text := fmt.Sprintf("%s is inductive (%s, %s)", r.inductive(), wording.Count(len(r.Lemmas), "lemma"), wording.Count(len(r.Actions), "action"))
 	if r.staysInBounds {
 		text = "No initial state or step leaves the bounds. Within them, " + text
 	}
 	if len(implied) > 0 {
-		text += " and implies " + enumerate(implied) + ". These invariants hold"
+		text += " and implies " + wording.List(implied, "and") + ". These invariants hold"
 	} else {
 		text += ". It holds"
 	}

@@ -6,6 +6,8 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"mc/internal/wording"
 )
 
 // statesTheorem reports whether the first sentence has all that a reader needs to know of the constants.
@@ -53,7 +55,7 @@ func (r *Report) forConstants() string {
 	if len(list) == 0 {
 		return ""
 	}
-	return " for " + enumerate(list)
+	return " for " + wording.List(list, "and")
 }
 
 // theorem returns the title, with the values of the parameters.
@@ -65,5 +67,5 @@ func (r *Report) theorem() string {
 	if r.bounded() {
 		conditions = append(conditions, "the bounds below")
 	}
-	return strings.TrimSuffix(r.Title, ".") + ", for " + enumerate(conditions) + "."
+	return strings.TrimSuffix(r.Title, ".") + ", for " + wording.List(conditions, "and") + "."
 }

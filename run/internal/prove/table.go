@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"mc/internal/proofjson"
+	"mc/internal/wording"
 	"mc/term"
 )
 
@@ -73,7 +74,7 @@ func (p *printer) table() {
 	}
 	p.legend(columns, numbered)
 	if omitted := all - len(columns); omitted > 0 {
-		p.Wrap("  ", fmt.Sprintf("Every lemma is preserved by the %s that the table omits.", count(omitted, "action")))
+		p.Wrap("  ", fmt.Sprintf("Every lemma is preserved by the %s that the table omits.", wording.Count(omitted, "action")))
 	}
 	p.WriteByte('\n')
 }

@@ -14,6 +14,7 @@ import (
 	"mc/internal/page"
 	"mc/internal/proofjson"
 	"mc/internal/tlatext"
+	"mc/internal/wording"
 	"mc/model"
 	"mc/report"
 	"mc/term"
@@ -71,7 +72,7 @@ func (p *printer) failures() {
 		}
 	}
 	if brief > 0 {
-		p.Wrap("", fmt.Sprintf("Add %s to print the states of the last %s.", p.request.Flags.Full, count(brief, "failure")))
+		p.Wrap("", fmt.Sprintf("Add %s to print the states of the last %s.", p.request.Flags.Full, wording.Count(brief, "failure")))
 	}
 }
 

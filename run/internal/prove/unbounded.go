@@ -13,6 +13,7 @@ import (
 	"mc/internal/judge"
 	"mc/internal/proof"
 	"mc/internal/proofjson"
+	"mc/internal/wording"
 )
 
 // maxNamedCells limits the open obligations that a sentence names.
@@ -68,7 +69,7 @@ func (r *Report) isUnbounded() bool { return succeeded(r.Any) || succeeded(r.Unb
 func (r *Report) lacksAny() bool { return len(r.request.Any) > 0 && !succeeded(r.Any) }
 
 func (r *Report) fixedConstants() judge.Omission {
-	return judge.Omission{Kind: judge.FixedConstant, Text: "proved only for the configured " + enumerate(r.request.Any)}
+	return judge.Omission{Kind: judge.FixedConstant, Text: "proved only for the configured " + wording.List(r.request.Any, "and")}
 }
 
 // generality continues a sentence about the executions that a proof covers.
@@ -76,7 +77,7 @@ func (r *Report) generality() (text string) {
 	if r.isUnbounded() {
 		text = ", with no bound on integers or sequences"
 		if names := r.replacedSets(); names != nil {
-			text += " other than the configuration's replacement of " + enumerate(names)
+			text += " other than the configuration's replacement of " + wording.List(names, "and")
 		}
 	}
 	if !succeeded(r.Any) {
@@ -92,20 +93,20 @@ func (r *Report) generality() (text string) {
 	for _, name := range slices.Sorted(maps.Keys(r.Any.Members)) {
 		constants = append(constants, "any "+name+` \in `+r.Any.Members[name])
 	}
-	text += ", for " + enumerate(constants)
+	text += ", for " + wording.List(constants, "and")
 	conditions := r.Any.Assumptions
 	if len(r.Any.Sets) > 1 {
 		conditions = append([]string{"the sets are disjoint"}, conditions...)
 	}
 	if len(conditions) > 0 {
-		text += ", provided that " + enumerate(conditions)
+		text += ", provided that " + wording.List(conditions, "and")
 	}
 	var fixed []string
 	for _, name := range r.Any.Fixed {
 		fixed = append(fixed, name+" stays "+strings.TrimSpace(strings.TrimPrefix(r.Constants[name], "<-")))
 	}
 	if len(fixed) > 0 {
-		text += ", where " + enumerate(fixed)
+		text += ", where " + wording.List(fixed, "and")
 	}
 	return text
 }
@@ -139,13 +140,13 @@ func (r *Report) shortfalls() (sentences []string) {
 			claims = append(claims, fmt.Sprintf("and %d more", n))
 		}
 		if len(claims) > 0 {
-			sentences = append(sentences, fmt.Sprintf("%s leaves %s open, which may be true or false: %s.", subject, count(len(a.Open), "obligation"), strings.Join(claims, "; ")))
+			sentences = append(sentences, fmt.Sprintf("%s leaves %s open, which may be true or false: %s.", subject, wording.Count(len(a.Open), "obligation"), strings.Join(claims, "; ")))
 		}
 		if a.Stopped != "" && a.Stopped != r.Stopped {
 			sentences = append(sentences, subject+" stopped: "+firstLine(a.Stopped)+".")
 		}
 	}
-	add(r.Any, "The proof for any "+enumerate(r.request.Any))
+	add(r.Any, "The proof for any "+wording.List(r.request.Any, "and"))
 	add(r.Unbounded, "The proof without bounds")
 	if r.searched > 1 {
 		sentences = append(sentences, fmt.Sprintf("A search found no counterexample with bounds %d times as large, and went no further.", r.searched))

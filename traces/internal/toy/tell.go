@@ -3,6 +3,7 @@ package toy
 import (
 	"fmt"
 
+	"mc/internal/wording"
 	"mc/model"
 )
 
@@ -29,15 +30,8 @@ func tellFetch(a model.Args, before, after *State) model.Story {
 	return model.Story{
 		Title: fmt.Sprintf("%s fetches at %d", f, was.LEO), Words: words,
 		Arrows: []model.Arrow{{From: f, To: l, Text: fmt.Sprintf("fetch %d", was.LEO)}, {From: l, To: f,
-			Text: fmt.Sprintf("%s, HW %d", count(is.LEO-was.LEO, "record"), is.HW)}},
+			Text: fmt.Sprintf("%s, HW %d", wording.Count(is.LEO-was.LEO, "record"), is.HW)}},
 	}
-}
-
-func count(n uint8, what string) string {
-	if n == 1 {
-		return "1 " + what
-	}
-	return fmt.Sprintf("%d %ss", n, what)
 }
 
 func tellKill(a model.Args, before, _ *State) model.Story {

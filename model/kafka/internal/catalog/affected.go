@@ -101,7 +101,7 @@ func (rows bugRows) describe() string {
 		where := map[string]string{KRaft: " in KRaft mode", ZooKeeper: " in ZooKeeper mode"}[mode]
 		fix := "No release has a fix" + where + "."
 		if last.Until != nil {
-			fix = "The fix is in " + series(last.Until) + "."
+			fix = "The fix is in " + wording.List(last.Until, "and") + "."
 		}
 		sentences = append(sentences, "The problem affects Kafka "+some.ranges(mode)+where+".", fix)
 		if last.Only != "" {
@@ -144,13 +144,5 @@ func (rows bugRows) ranges(mode string) string {
 	if ranges == nil && rows[0].Until != nil { // The fix precedes the oldest modeled release.
 		return "releases before " + rows[0].Until[0]
 	}
-	return series(ranges)
-}
-
-// series joins words with commas, and the last two with "and".
-func series(words []string) string {
-	if n := len(words) - 1; n > 0 {
-		return strings.Join(words[:n], ", ") + " and " + words[n]
-	}
-	return strings.Join(words, "")
+	return wording.List(ranges, "and")
 }

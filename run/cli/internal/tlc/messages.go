@@ -150,14 +150,6 @@ func (p *printer) duration(d time.Duration) string {
 	return fmt.Sprintf("%02dh %02dmin", seconds/3600, seconds/60%60)
 }
 
-// grouped writes n with commas between the thousands.
-func grouped(n uint64) string {
-	if n < 1000 {
-		return fmt.Sprint(n)
-	}
-	return fmt.Sprintf("%s,%03d", grouped(n/1000), n%1000)
-}
-
 func plural(n uint64) string {
 	if n == 1 {
 		return ""

@@ -13,6 +13,7 @@ import (
 	"mc/internal/core"
 	"mc/internal/judge"
 	"mc/internal/temporal"
+	"mc/internal/wording"
 	"mc/model"
 	"mc/report"
 	"mc/run/internal/check"
@@ -235,9 +236,9 @@ func (r *run) printSuccess() {
 
 func (r *run) printProgress(depth int, generated, distinct, queued uint64) {
 	minutes := max(time.Since(r.began), time.Millisecond).Minutes()
-	rate := func(n uint64) string { return grouped(uint64(float64(n) / minutes)) }
+	rate := func(n uint64) string { return wording.Number(uint64(float64(n) / minutes)) }
 	r.infof(codeProgress, "Progress(%d) at %s: %s states generated (%s s/min), %s distinct states found (%s ds/min), %s states left on queue.",
-		depth, now(), grouped(generated), rate(generated), grouped(distinct), rate(distinct), grouped(queued))
+		depth, now(), wording.Number(generated), rate(generated), wording.Number(distinct), rate(distinct), wording.Number(queued))
 }
 
 func (r *run) printStatistics(out *report.Outcome) {
