@@ -2,43 +2,12 @@ package report
 
 import (
 	"fmt"
-	"reflect"
 	"slices"
 	"strings"
 
 	"mc/internal/wording"
 	"mc/model"
 )
-
-// known says which failures on record the violations are, those that are the
-// same together.
-func (o *Outcome) known() (lines []string) {
-	var told []int
-	for i, p := range o.Properties {
-		if len(p.Known) == 0 || slices.Contains(told, i) {
-			continue
-		}
-		var names []string
-		for j := i; j < len(o.Properties); j++ {
-			if reflect.DeepEqual(o.Properties[j].Known, p.Known) {
-				told, names = append(told, j), append(names, o.Properties[j].Name)
-			}
-		}
-		var words []string
-		for _, k := range p.Known {
-			words = append(words, k.describe(o.Model))
-		}
-		subject, more := "the violation of "+listed(names)+" matches ", ". The violation also matches "
-		if len(names) > 1 {
-			subject, more = "the violations of "+listed(names)+" match ", ". The violations also match "
-		}
-		if len(names) > 3 && len(names) == o.violations() {
-			subject = fmt.Sprintf("all %d violations match ", len(names))
-		}
-		lines = append(lines, "known bug: "+subject+strings.Join(words, more))
-	}
-	return lines
-}
 
 // violations counts the violated properties.
 func (o *Outcome) violations() (n int) {
@@ -51,11 +20,8 @@ func (o *Outcome) violations() (n int) {
 }
 
 // String names the failure, and what closes it.
-func (k Known) String() string { return k.describe("") }
-
-// describe is String with the display names of a model's constants.
-func (k Known) describe(modelName string) string {
-	keys := assignments(modelName, k.Keys)
+func (k Known) String() string {
+	keys := assignments("", k.Keys)
 	if f, ok := wording.FindingFixedBy(strings.Join(keys, " ")); ok {
 		return "a Kafka bug (" + wording.FoundByMC + " or fix). In that bug, " + f.Summary + " (see " + f.Page + "). To check the rest of the protocol, apply the proposed fix by setting " + keys[0]
 	}

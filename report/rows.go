@@ -51,7 +51,7 @@ func (t *writer) propertyRows() (rows []page.Row) {
 		if !p.undecided() && (p.Trace == nil || p.Trace != shown && !t.brief() || p.Trace.Property.Witness != p.Witness) {
 			row.Below = []string{p.Witness}
 		}
-		if !f.Met && p.Trace != nil && p.Trace != shown && p.Trace.Closed != nil && t.labels.Scope == nil && (shown.Closed == nil || shown.Closed.Rules != p.Trace.Closed.Rules) {
+		if (!f.Met || t.style.Verbose) && p.Trace != nil && p.Trace != shown && p.Trace.Closed != nil && t.labels.Scope == nil && (shown.Closed == nil || shown.Closed.Rules != p.Trace.Closed.Rules) {
 			row.Below = append(row.Below, p.Trace.Closed.Words)
 		}
 		row.Notable = !f.Met && !p.undecided() && (row.Verdict != page.Incomplete || len(o.Cut.Reasons) == 0) ||

@@ -17,7 +17,7 @@ func (t *writer) printf(format string, args ...any) { fmt.Fprintf(&t.out, format
 func (t *writer) statistics() {
 	o := t.Outcome
 	if t.style.Verbose {
-		t.out.Wrap("", slices.Concat(o.known(), field("Fixes included since the oldest modeled version", t.Includes...),
+		t.out.Wrap("", slices.Concat(field("Fixes included since the oldest modeled version", t.Includes...),
 			field("Fixes that exhaustive searches confirm in this version", t.Fixed...))...)
 	}
 	switch {

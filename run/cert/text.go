@@ -6,6 +6,7 @@ import (
 	"io"
 	"strings"
 
+	"mc/internal/page"
 	"mc/internal/wording"
 	"mc/report"
 	"mc/run/cache"
@@ -119,12 +120,7 @@ func (f *File) Line(out io.Writer, width int, file string) error {
 	}
 	text := fmt.Sprintf("%s: %s. The search found %s and reached depth %d. The certificate %s records this result for later verification, and covers %s.", f.Spec.Name, f.Verdict,
 		wording.Quantity(f.States.Distinct, "state"), f.States.Depth, file, f.Certifies)
-	for line := range term.Wrap("", text, width) {
-		if _, err := fmt.Fprintln(out, line); err != nil {
-			return err
-		}
-	}
-	return nil
+	return (&page.Page{Scope: []string{text}}).Print(out, false, width)
 }
 
 // Verified says what came of holding a run to a certificate.

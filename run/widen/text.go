@@ -8,6 +8,7 @@ import (
 	"text/tabwriter"
 	"time"
 
+	"mc/internal/page"
 	"mc/internal/wording"
 )
 
@@ -60,13 +61,13 @@ func (t *Tried) Words() string {
 func (t *Tried) became() string {
 	switch {
 	case t.Found():
-		return fmt.Sprintf("violated after %s", counted(t.Length()-1, "step", "steps"))
+		return fmt.Sprintf("%s (%s)", page.Fails, wording.Count(t.Length()-1, "step"))
 	case t.Refused != "":
 		return "cannot be checked: " + t.Refused
 	case t.Whole:
 		return fmt.Sprintf("not reproduced (all %d states checked)", t.Visited)
 	}
-	return "inconclusive"
+	return string(page.Incomplete)
 }
 
 // Text writes what came of what is on record, the table of what was covered, then what
@@ -113,7 +114,7 @@ func (t *Told) tried(out io.Writer) {
 			missed++
 		}
 	}
-	fmt.Fprintf(out, "\n%s known for this protocol version: %d reproduced, %d inconclusive",
+	fmt.Fprintf(out, "\n%s known for this protocol version: %d reproduced, %d incomplete",
 		counted(len(t.Tried), "failure", "failures"), found, missed)
 	if rest := len(t.Tried) - found - missed; rest > 0 {
 		fmt.Fprintf(out, ", %d not reproducible with these settings", rest)

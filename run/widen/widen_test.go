@@ -191,8 +191,8 @@ func TestTold(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, want := range []string{"no bound can be raised to reach more states", "dry is violated after 3 steps with pails=2 cups=1:\n  look at dry\n",
-		"2 failures known for this protocol version: 1 reproduced, 1 inconclusive\nEach row tries to reproduce a known failure, using the bounds of the spec that demonstrates it.",
-		"flood                 dry       violated after 3 steps  look at flood\n", "far                   sound     inconclusive            look at far\n"} {
+		"2 failures known for this protocol version: 1 reproduced, 1 incomplete\nEach row tries to reproduce a known failure, using the bounds of the spec that demonstrates it.",
+		"flood                 dry       FAILS (3 steps)  look at flood\n", "far                   sound     incomplete       look at far\n"} {
 		if !strings.Contains(text.String(), want) {
 			t.Errorf("lacks %q:\n%s", want, &text)
 		}

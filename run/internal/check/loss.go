@@ -22,16 +22,13 @@ func (l *firstLoss) watching() bool {
 
 func (l *firstLoss) wants(p report.Property) bool { return l.watching() && l.severity(p.Impact) == 0 }
 
-// offer reports the most serious of some violations, if it is the first data loss.
+// offer keeps the most serious of some violations, if it is the first data loss.
 func (l *firstLoss) offer(found ...violation) {
 	if !l.watching() || len(found) == 0 {
 		return
 	}
 	if v := l.sorted(found)[0]; l.wants(v.Property) {
 		l.trace = v.Trace
-		if l.Loss != nil {
-			l.Loss(&report.Report{Subject: l.report.Subject, Outcome: l.report.Outcome, Includes: l.report.Includes, Causes: l.causes([]violation{v}, nil)})
-		}
 	}
 }
 

@@ -30,14 +30,15 @@ func (r *Report) Page(style Style) *page.Page {
 	if !r.statesTheorem() || style.Verbose {
 		p.Scope = append(p.Scope, "Module "+r.Module+", configuration "+r.Config, labeled("Constants", r.constants()))
 	}
+	if style.Verbose || r.Stopped != "" && !r.unsupported {
+		p.Rows = append(p.Rows, r.lemmaRows()...)
+	}
 	out.Wrap("", r.conclusion())
 	out.counterexample(!style.Whole && !style.Verbose)
 	if detailed := style.Whole || style.Verbose; len(r.Failures) > 0 && !detailed && (out.printsCounterexample() || style.InSuite) {
 		p.Next = "To print the state of each failure, which may be unreachable, add " + r.request.Flags.Full + ".\n"
-	} else if !r.proved() || style.Verbose {
-		if out.Gap(); detailed || len(r.Failures) != 1 {
-			out.table()
-		}
+	} else if len(r.Failures) > 0 {
+		out.Gap()
 		out.failures()
 	}
 	if p.Steps = out.String(); r.Stopped != "" {
@@ -105,20 +106,30 @@ func (r *Report) verdicts() *page.Page {
 	return p
 }
 
-// failureRows returns a row for each of the first lemmas that have a failure.
+// failureRows returns a row for each lemma that has a failure.
 func (r *Report) failureRows() (rows []page.Row) {
-	const most = 6
-	failures := byLemma(r.Failures)
-	for i, f := range failures {
+	for _, f := range byLemma(r.Failures) {
 		row := page.Row{Verdict: page.Fails, Text: headline(f), Below: []string{firstLine(f.Error)}, Notable: true}
-		if i == most {
-			row.Text, row.Below = wording.Count(len(failures)-most, "more obligation"), nil
-			return append(rows, row)
-		}
 		if at := r.formula(f.Formula); at.File != "" {
 			row.Text += fmt.Sprintf(" (%s:%d)", at.File, at.Line)
 		}
 		rows = append(rows, row)
+	}
+	return rows
+}
+
+// lemmaRows returns a row for each lemma without a failure. A row names the obligations that are undecided.
+func (r *Report) lemmaRows() (rows []page.Row) {
+	for i, lemma := range r.Lemmas {
+		by := map[string][]string{lemma.Initially: {"Init"}}
+		for _, a := range r.Actions {
+			by[a.Preserves[i]] = append(by[a.Preserves[i]], a.Name)
+		}
+		if open := by[proofjson.Undecided]; open != nil && len(by) > 1 {
+			rows = append(rows, page.Row{Verdict: page.Incomplete, Text: "lemma " + lemma.Name + ", for " + wording.List(open, "and")})
+		} else if open == nil && by[proofjson.Fails] == nil {
+			rows = append(rows, page.Row{Verdict: page.OK, Text: "lemma " + lemma.Name + ", for Init and every action"})
+		}
 	}
 	return rows
 }

@@ -88,24 +88,21 @@ func manyFailures(t *testing.T, actions int) *Report {
 
 func TestManyFailuresFitATerminal(t *testing.T) {
 	const width = 80
-	for actions, tables := range map[int]int{14: 1, 100: 2} {
+	for _, actions := range []int{14, 100} {
 		var brief, full strings.Builder
 		r := manyFailures(t, actions)
 		if err := errors.Join(r.Text(&brief, Style{Style: report.Style{Width: width}}), r.Text(&full, Style{Style: report.Style{Width: width, Whole: true}})); err != nil {
 			t.Fatal(err)
 		}
-		marks := 0
 		for line := range strings.Lines(brief.String()) {
-			if strings.HasPrefix(line, "  Later") {
-				marks += strings.Count(line, " X")
-			}
 			if line = strings.TrimSuffix(line, "\n"); term.Width(line) > width && !strings.Contains(line, string(filepath.Separator)+"M.") {
 				t.Errorf("a line exceeds %d columns: %s", width, line)
 			}
 		}
 		count := func(text *strings.Builder, phrase string) int { return strings.Count(text.String(), phrase) }
-		if rows := count(&brief, "\n  LaterLeadersHoldCommitted17 "); marks != 30 || rows != tables {
-			t.Errorf("got %d marks in %d tables, want 30 in %d:\n%s", marks, rows, tables, &brief)
+		rows, _, _ := strings.Cut(brief.String(), "Nothing is proved")
+		if strings.Count(rows, "FAILS") != 18 || strings.Count(rows, "AcceptAlterPartition") != 30 {
+			t.Errorf("want a row for each of 18 lemmas, with 30 actions in all:\n%s", rows)
 		}
 		if count(&brief, "x < 0 is false") != 30 || count(&brief, "x' = ") > 15 || count(&brief, "--full") != 1 || count(&full, "x' = ") != 30 {
 			t.Errorf("want every failure, and every state only with --full:\n%s", &brief)
