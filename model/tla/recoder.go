@@ -21,12 +21,16 @@ const (
 	// minBudget is the work that a search must be able to afford before it compiles.
 	minBudget = 2 << 20
 	// budgetShare is the ratio of the expected work of the rest of the search to the budget.
-	budgetShare = 4
+	// Walks have less in common than the states of a level, so they fill the tables more slowly.
+	budgetShare, simulationShare = 4, 16
+	// maxSimulatedCost limits the compilation for a simulation in which a variable is not flat.
+	// Larger code has so many tables that their lookups take longer than the evaluator.
+	maxSimulatedCost = 24 << 20
 	// reviewGrowth is the factor by which a search grows before the next review, which visits reviewStates.
 	reviewGrowth, reviewStates = 3, 128
-	// residueShare is the least ratio of the evaluator's work alone to the work that is counted under
-	// compiled code, at which that code stays.
-	residueShare = 10
+	// Compiled code stays if the work that is counted under it is at most this share of the evaluator's
+	// work alone. A variable that is not flat makes many lookups miss, and their time is not counted.
+	maxResidue, maxResidueWithHandles = 0.8, 0.125
 	// minMeasured is the least work from which the cost of a state is estimated.
 	minMeasured = 1 << 19
 	// conversionWork is the work of converting one stored state.
@@ -79,7 +83,11 @@ func (r *recoder) Recode(p core.Progress) *core.Recoding {
 	} else if previous == nil && now.work-r.since.work >= minMeasured {
 		r.perState, r.since = now.perStateSince(r.since), now
 	}
-	budget := r.remaining(p) / budgetShare
+	remaining := r.remaining(p)
+	budget := remaining / budgetShare
+	if p.Planned > 0 && previous == nil {
+		budget = remaining / simulationShare
+	}
 	lostPerState := float64(now.work-r.metered.work) / float64(max(1, now.states-r.metered.states))
 	r.frontier, r.metered, r.lost = p.Frontier, now, r.lost+now.work-r.metered.work
 	switch {
@@ -89,10 +97,10 @@ func (r *recoder) Recode(p core.Progress) *core.Recoding {
 		} else if budget >= max(minBudget, 2*r.cost) {
 			r.compile(p, budget, budget/8)
 		}
-	case budget > r.cost && r.repaysWidening(p, budget*budgetShare, lostPerState):
+	case budget > r.cost && r.repaysWidening(p, remaining, lostPerState):
 		r.compile(p, budget, min(budget/8, now.states*r.perState/128))
 	case now.states >= r.reviewAt:
-		if err := r.review(p, budget*budgetShare); err != nil {
+		if err := r.review(p, remaining); err != nil {
 			return &core.Recoding{Err: err}
 		}
 	}
@@ -158,17 +166,23 @@ func (r *recoder) repaysWidening(p core.Progress, remaining int64, lostPerState 
 // within the budget.
 func (r *recoder) compile(p core.Progress, budget, sampling int64) {
 	var c *compilation
+	limit, last := max(budget, 2*r.cost), false
 	err := eval.Catch(func() {
 		layout := r.sample(p, r.effortWithin(sampling, p), flat.Variation{})
 		if layout == nil {
 			r.stop(fmt.Sprintf("a packed state would exceed %d bytes", 8*flat.MaxWords))
-		} else {
-			c = r.newCompilation(layout, max(budget, 2*r.cost))
+			return
 		}
+		if p.Planned > 0 && limit > maxSimulatedCost && len(layout.WithHandles()) > 0 {
+			limit, last = maxSimulatedCost, true
+		}
+		c = r.newCompilation(layout, limit)
 	})
 	switch {
+	case errors.Is(err, eval.ErrCancelled) && last:
+		r.stop("the compiled code would be too large for random walks")
 	case errors.Is(err, eval.ErrCancelled):
-		r.cost, r.refusal = max(budget, 2*r.cost), "compiling would have taken longer than it saves."
+		r.cost, r.refusal = limit, "compiling would have taken longer than it saves."
 	case err != nil:
 		r.stop(firstLine(err))
 	case c != nil:
@@ -203,15 +217,19 @@ func (r *recoder) adopt(p core.Progress, c *compilation) {
 	r.reviewAt = r.metered.states + max(1, r.cost/max(1, r.perState))
 }
 
-// review returns to the original System if a variable is not flat, and the compiled code leaves much of
+// review returns to the original System if the compiled code leaves much of
 // the work to the evaluator. It is given the work that the original System would still need.
 // It fails if the code, which the search has already used, gives other results than the evaluator.
 func (r *recoder) review(p core.Progress, remaining int64) error {
 	r.reviewAt = reviewGrowth * r.metered.states
+	share := maxResidue
+	if len(r.current.program.Layout().WithHandles()) > 0 {
+		share = maxResidueWithHandles
+	}
 	switch t := r.sampler.try(p, r.current, r.current, reviewStates); {
 	case t.differs:
 		return core.ErrRecoding
-	case len(r.current.program.Layout().WithHandles()) == 0 || residueShare*t.residue <= t.work:
+	case float64(t.residue) <= share*float64(t.work):
 	case remaining > conversionOf(p) && (p.Fits == nil || p.Fits(r.original)):
 		r.stop("the compiled code left too much work to the evaluator")
 	}
