@@ -94,7 +94,7 @@ func (g *generator) application(n *node) valueCode {
 		f, x := function(m), key(m)
 		return m.at(n).Apply(f, x)
 	}
-	if p, ok := g.path(n, n.scope.frame); ok {
+	if p, ok := pathOf(n); ok {
 		return p.code(general)
 	}
 	return general

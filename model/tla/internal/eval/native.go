@@ -17,8 +17,6 @@ const (
 	nativeInt         = "Integers!Int"
 	nativeSeq         = "Sequences!Seq"
 	nativeEval        = "TLC!TLCEval"
-	nativeMerge       = "TLC!@@"
-	nativeMapsTo      = "TLC!:>"
 	nativeLen         = "Sequences!Len"
 	nativeBagToSet    = "Bags!BagToSet"
 	nativeSetToBag    = "Bags!SetToBag"
@@ -66,40 +64,9 @@ func (g *generator) comparison(n *node) testCode {
 	}
 }
 
-// extension generates f @@ (k :> v), which adds a message to a bag, without the intermediate function.
-func (g *generator) extension(n *node) valueCode {
-	function, key, item := g.value(n.args[0]), g.value(n.args[1].args[0]), g.value(n.args[1].args[1])
-	return func(m *Machine) value.Value {
-		f, k, v := function(m), key(m), item(m)
-		return m.at(n).Extend(f, k, v)
-	}
-}
-
 func (n *node) isNative(name string) bool { return n.op == ir.Builtin && n.text == name }
 
-// positions generates k..Len(s), over which a formula scans a history.
-func (g *generator) positions(n *node) valueCode {
-	first, sequence, general := g.value(n.args[0]), g.value(n.args[1].args[0]), g.nativeCall(n)
-	return func(m *Machine) value.Value {
-		if k, items := first(m), m.heap.TupleItems(sequence(m)); k.IsSmallInt() && items != nil {
-			return m.heap.Range(k.SmallInt(), len(items))
-		}
-		return general(m)
-	}
-}
-
 func (g *generator) native(n *node) valueCode {
-	switch {
-	case !g.lowerer.optimize || n.prints:
-	case n.text == nativeMerge && n.args[1].isNative(nativeMapsTo) && !n.args[1].isConstant():
-		return g.extension(n)
-	case n.text == nativeRange && n.args[1].isNative(nativeLen) && n.args[1].args[0].pathLength > 0:
-		return g.positions(n)
-	}
-	return g.nativeCall(n)
-}
-
-func (g *generator) nativeCall(n *node) valueCode {
 	op, _ := builtin.Lookup(n.text)
 	args, call := transform(n.args, g.value), op.Func
 	var operator *lambda

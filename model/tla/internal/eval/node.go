@@ -203,7 +203,7 @@ func (n *node) estimate() {
 		n.fullCost = min(n.fullCost+a.fullCost, maxCost)
 	}
 	n.fullCost = min(n.fullCost*repeats, maxCost)
-	if n.pathLength > 1 && !n.isVolatile() { // It is usually cached.
+	if n.pathLength > 1 && !n.isVolatile() { // One closure reads it.
 		n.cost, n.fullCost = 2, 2
 	}
 }

@@ -12,8 +12,6 @@ type path struct {
 	inSlot bool
 	index  int
 	keys   []pathKey
-	// cell caches a part of the current state while owner is unchanged. It is 0 if unused.
-	cell, owner int
 }
 
 // A pathKey is a constant, or a slot if the constant is None.
@@ -22,15 +20,8 @@ type pathKey struct {
 	slot     int32
 }
 
-// path returns n as a path for code that runs in frame f, if n has that form.
-func (g *generator) path(n *node, f *frame) (path, bool) {
-	c, owner, cell := g.of(n), n.owner(), 0
-	if g.caching == cacheAcrossStates && n.pathLength > 1 && !n.isVolatile() && n.scope.frame == f {
-		if c.pathCell == 0 {
-			c.pathCell = f.reserve(1)
-		}
-		cell = c.pathCell
-	}
+// pathOf returns n as a path, if n has that form.
+func pathOf(n *node) (path, bool) {
 	var keys []pathKey
 	for ; n.op == ir.Apply && len(keys) < maxPathLength; n = n.args[0] {
 		key := n.args[1]
@@ -40,7 +31,7 @@ func (g *generator) path(n *node, f *frame) (path, bool) {
 		keys = append(keys, pathKey{key.val, int32(key.index)})
 	}
 	slices.Reverse(keys)
-	return path{n.op == opSlot, n.index, keys, cell, owner}, n.op == opSlot || n.op == ir.Var
+	return path{n.op == opSlot, n.index, keys}, n.op == opSlot || n.op == ir.Var
 }
 
 func (p *path) root(m *Machine) value.Value {
@@ -62,22 +53,11 @@ func (k pathKey) get(m *Machine) value.Value {
 //go:noinline
 func (p path) code(general valueCode) valueCode {
 	return func(m *Machine) value.Value {
-		v := p.cached(m)
-		if v == value.None {
-			if v = p.read(m); v == value.None {
-				return general(m)
-			}
+		if v := p.read(m); v != value.None {
+			return v
 		}
-		return v
+		return general(m)
 	}
-}
-
-// cached returns the value of p if its cell is valid, and otherwise None.
-func (p *path) cached(m *Machine) value.Value {
-	if c := &m.cells[p.cell]; c.stamp == m.cells[p.owner].stamp {
-		return c.val // Cell 0 always holds None.
-	}
-	return value.None
 }
 
 // read returns the value of p, or None if Heap.Find has no answer.
@@ -85,9 +65,6 @@ func (p *path) read(m *Machine) value.Value {
 	v := p.root(m)
 	for _, key := range p.keys {
 		v = m.heap.Find(v, key.get(m))
-	}
-	if p.cell != 0 {
-		m.cells[p.cell] = cell{v, m.cells[p.owner].stamp}
 	}
 	return v
 }

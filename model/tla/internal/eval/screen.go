@@ -49,7 +49,7 @@ func (g *generator) screened(l *loop, condition *node, wanted bool) *loop {
 		l.screen.mask = ^value.None
 	}
 	if b.function != nil {
-		p, _ := g.path(b.function, l.node.scope.frame)
+		p, _ := pathOf(b.function)
 		l.screen.function = &p
 	}
 	return l

@@ -3,10 +3,7 @@ package flat
 // This file replaces choices by filters. Most alternatives of a next-state relation are
 // disabled in most states, and a few lookups can refute all of them together.
 
-import (
-	"math/bits"
-	"slices"
-)
+import "slices"
 
 const (
 	minFiltered = 4 // alternatives
@@ -104,7 +101,6 @@ func (p *Program) newChoice(alternatives []alternative, inner func(operation) op
 // newFilter returns a filter for at most 64 alternatives. It applies inner to their other operations.
 func (p *Program) newFilter(alternatives []alternative, inner func(operation) operation) *filter {
 	f := &filter{all: 1<<len(alternatives) - 1, alternatives: transform(alternatives, func(a alternative) filtered { return a.filtered(inner) })}
-	p.shareGuards(f.alternatives, f.all, new(int))
 	for _, g := range p.groups(alternatives) {
 		f.groups = append(f.groups, p.newLookup(g.reads, 2, g.fill))
 	}
@@ -119,41 +115,6 @@ func (a alternative) filtered(inner func(operation) operation) filtered {
 		return inner(op)
 	})...)
 	return filtered{whole: sequence(append(slices.Clip(a.guards), rest)...), rest: rest}
-}
-
-// shareGuards moves the guards with which several of the chosen alternatives continue to
-// their lists of shared guards. It counts those guards.
-func (p *Program) shareGuards(list []filtered, chosen uint64, count *int) {
-	first := func(a filtered) operation {
-		if op, ok := a.rest.(*all); ok && p.isGuard(op.operands[0]) {
-			return op.operands[0]
-		}
-		return nil
-	}
-	for ; chosen != 0 && *count < 64; chosen &= chosen - 1 {
-		guard := sharedGuard{operation: first(list[bits.TrailingZeros64(chosen)]), bit: 1 << *count}
-		for i, a := range list {
-			if chosen>>i&1 == 1 && guard.operation != nil && first(a) == guard.operation {
-				guard.users |= 1 << i
-			}
-		}
-		if bits.OnesCount64(guard.users) < 2 {
-			continue
-		}
-		for i := range list {
-			if a := &list[i]; guard.users>>i&1 == 1 {
-				a.shared, a.rest = append(a.shared, guard), sequence(a.rest.(*all).operands[1:]...)
-			}
-		}
-		*count++
-		p.shareGuards(list, guard.users, count)
-		chosen &^= guard.users & (guard.users - 1)
-	}
-}
-
-func (p *Program) isGuard(op operation) bool {
-	_, isGuard := p.guards[op]
-	return isGuard
 }
 
 // A group has the guards that read certain bits.

@@ -258,14 +258,6 @@ type filter struct {
 // A filtered is an alternative with and without the guards that the groups evaluate.
 type filtered struct {
 	whole, rest operation
-	shared      []sharedGuard // these precede rest
-}
-
-// A sharedGuard is too costly for a group, but several alternatives have it after the same shared guards.
-type sharedGuard struct {
-	operation
-	users uint64 // the alternatives
-	bit   uint64 // identifies the guard within its filter
 }
 
 func (f *filter) run(m *Machine) bool {
@@ -285,23 +277,12 @@ func (f *filter) candidates(m *Machine) (pending, doubtful uint64) {
 
 func (f *filter) runSome(m *Machine, pending, doubtful uint64) (found bool) {
 	saved := m.saveNext()
-	var passed uint64 // the shared guards that are true
-alternatives:
 	for pending != 0 && !found {
 		i := bits.TrailingZeros64(pending)
 		a := &f.alternatives[i]
 		if pending &= pending - 1; doubtful>>i&1 != 0 {
 			found = a.whole.run(m)
 		} else {
-			for k := range a.shared {
-				if g := &a.shared[k]; passed&g.bit == 0 {
-					if !g.run(m) {
-						pending &^= g.users &^ doubtful
-						continue alternatives
-					}
-					passed |= g.bit
-				}
-			}
 			found = a.rest.run(m)
 		}
 		m.restoreNext(saved)

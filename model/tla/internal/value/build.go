@@ -115,18 +115,26 @@ func (h *Heap) sort(items []Value) (n int, ok bool) {
 		slices.Sort(items)
 		return len(slices.Compact(items)), true
 	}
-	const shortList = 12
-	if len(items) > shortList {
+	const shortList, longList = 12, 64
+	if len(items) > longList {
 		slices.SortFunc(items, func(a, b Value) int {
 			h.step()
 			return int(h.compare(a, b, 0))
 		})
 	}
-	// This insertion sort takes one comparison per item of a sorted list.
+	// Unless it bisects, this insertion sort takes one comparison per item of a sorted list.
+	bisect := len(items) > shortList && len(items) <= longList
 	for _, item := range items {
 		at, o := n, ordering(-1)
-		for ; at > 0; at-- {
-			if o = h.compare(items[at-1], item, 0); o != 1 {
+		for low := 0; low < at; {
+			probe := at - 1
+			if bisect {
+				h.step()
+				probe = (low + at) / 2
+			}
+			if o = h.compare(items[probe], item, 0); o == 1 {
+				at = probe
+			} else if low = probe + 1; o != -1 {
 				break
 			}
 		}

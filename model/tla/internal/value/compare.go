@@ -74,10 +74,11 @@ func (h *Heap) compare(a, b Value, depth int) ordering {
 	if !(a & b).isNode() {
 		return h.compareKinds(a, b, depth)
 	}
-	cached := &h.orders[pairIndex(a, b)]
-	stable := max(a, b).Stable()
-	if stable && cached.a == a && cached.b == b {
-		return ordering(cached.result)
+	var cached *pairResult[int8]
+	if max(a, b).Stable() {
+		if cached = &h.orders[pairIndex(a, b)]; cached.a == a && cached.b == b {
+			return ordering(cached.result)
+		}
 	}
 	p, q := h.node(a), h.node(b)
 	if depth > 0 {
@@ -87,7 +88,7 @@ func (h *Heap) compare(a, b Value, depth int) ordering {
 		return h.compareKinds(a, b, depth)
 	}
 	o := h.compareNodes(p, q, depth)
-	if stable && !o.incomparable() {
+	if cached != nil && !o.incomparable() {
 		*cached = pairResult[int8]{a, b, int8(o)}
 	}
 	return o

@@ -1,7 +1,5 @@
 package value
 
-import "cmp"
-
 // NewTuple returns a tuple of length n and its items, which the caller must fill.
 func (h *Heap) NewTuple(n int) (Value, []Value) {
 	if n == 0 {
@@ -156,28 +154,14 @@ func (h *Heap) Extend(f, key, v Value) Value {
 	if at >= 0 {
 		return f
 	}
-	kind, domain, old := KindFunc, h.withElement(oldDomain, ^at, key), h.Items(f)
-	if key.IsSmallInt() && isOneToN(h.Items(domain)) {
+	kind, old := KindFunc, h.Items(f)
+	domain, keys := h.allocate(KindSet, None, len(old)+1)
+	insert(keys, h.Items(oldDomain), ^at, key)
+	if key.IsSmallInt() && isOneToN(keys) {
 		kind, domain = KindTuple, None
 	}
 	result, values := h.allocate(kind, domain, len(old)+1)
 	insert(values, old, ^at, v)
-	return result
-}
-
-// withElement returns an explicit set with a new element at the given index. Many bags have the
-// same domain, so the result is cached if the table already holds it.
-func (h *Heap) withElement(set Value, at int, x Value) Value {
-	cached := h.position(set, x)
-	known := cached.set == set && cached.element == x
-	if known && cached.extended != None {
-		return cached.extended
-	}
-	result, items := h.allocate(KindSet, None, h.node(set).len()+1)
-	if insert(items, h.Items(set), at, x); known && max(set, x).Canonical() {
-		cached.extended = h.table.find(lookupHash(KindSet, None, items), KindSet, None, items)
-		return cmp.Or(cached.extended, result)
-	}
 	return result
 }
 

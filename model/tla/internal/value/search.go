@@ -13,7 +13,6 @@ const (
 type position struct {
 	set, element Value
 	index        int32 // see locate
-	extended     Value // the canonical set with the absent element added, or None if that is unknown
 }
 
 func (h *Heap) position(set, x Value) *position {
