@@ -53,6 +53,10 @@ func TestCompiledCodeKeepsErrors(t *testing.T) {
 		"set from a recursion":               `n' = n /\ 1 \in Set(1)`,
 		"variable from a recursion":          `Var(1)' = 0`,
 		"variable from a condition":          `(IF DOMAIN f = {1, 2} THEN n' ELSE 0) = 0`,
+		"operand of an empty difference":     `n' = n /\ "a" \notin {i \in s[1] \cap Nat : i > 0} \ s[1]`,
+		"subset of an empty difference":      `n' = n /\ ~({"a"} \subseteq {i \in s[1] \cup s[2] : i > 0} \ s[1])`,
+		"replaced value of a mapping":        `n' = n /\ [i \in 1..2 |-> s'] = [[i \in 1..2 |-> IF i = 1 THEN Bad(n) ELSE s] EXCEPT ![1] = s]`,
+		"mapped value after a difference":    `n' = n /\ [i \in 1..2 |-> <<s', 0>>] # [i \in 1..2 |-> IF i = 2 THEN Bad(n) ELSE <<s, 1>>]`,
 		"filter in a union":                  `n' = n /\ \A k \in 1..(n + 1) : 1 \in {1} \cup {i \in s[k] : Bad(i)}`,
 		"filter as the set of an exists":     `n' = n /\ (s[1] = {} \/ \E i \in {j \in s[1] : j = 3 \/ Bad(n)} : i = 3)`,
 		"filter as the set of a forall":      `n' = n /\ \A i \in {j \in s[1] : j = 3 \/ Bad(n)} : i = 4`,
@@ -85,6 +89,19 @@ func TestCompiledCodeKeepsErrors(t *testing.T) {
 		counts, err := flattest.Audit(must(tla.Load(writeEffects(t, module+action, ""), tla.Options{})).System(), 100)
 		if err != nil || counts.Errors == 0 {
 			t.Errorf("%s: %+v: %v", name, counts, err)
+		}
+	}
+}
+
+// TestMembershipSkipsUnneededElements audits filters that fail only if they are listed.
+func TestMembershipSkipsUnneededElements(t *testing.T) {
+	for _, action := range []string{
+		`s' = SUBSET {1, 2} /\ {1} \in {x \in s' \ {{2}} : 2 \div Cardinality(x) > 1} /\ FALSE`,
+		`s' = s /\ 2 \in s \cup {x \in s \cup {1} : 6 \div (3 - x) > 0}`,
+	} {
+		counts, err := flattest.Audit(must(tla.Load(writeEffects(t, `VARIABLE s; Init == s = {2, 3}; Next == `+action, ""), tla.Options{})).System(), 10)
+		if err != nil || counts.Errors != 0 {
+			t.Errorf("%s: %+v: %v", action, counts, err)
 		}
 	}
 }

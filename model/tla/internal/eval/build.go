@@ -124,7 +124,6 @@ func (l *lowerer) create(s scope, n node) *node {
 	n.estimate()
 	n.measure()
 	l.markInfinite(&n)
-	n.explicit = l.yieldsExplicit(&n)
 	n.hasUniversal = n.op == ir.Forall || term(&n).IsUniversal() && n.op == ir.And ||
 		slices.ContainsFunc(n.guardOperands(), func(a *node) bool { return a.hasUniversal })
 	n.hasChoice = n.op == ir.Or || n.op == ir.Exists || slices.ContainsFunc(n.guardOperands(), func(a *node) bool { return a.hasChoice })

@@ -10,7 +10,7 @@ import (
 func (g *generator) membership(n *node) testCode {
 	element, set := g.value(n.args[0]), n.args[1]
 	switch {
-	case g.isLazy(set):
+	case g.isLazy(set), g.wasLazy(set):
 		contains := g.member(set)
 		return func(m *Machine) bool { return contains(m, element(m)) }
 	case set.op == opConst:
@@ -29,10 +29,16 @@ func (g *generator) membership(n *node) testCode {
 
 func (g *generator) inclusion(n *node) testCode {
 	left := g.value(n.args[0])
-	if g.isLazy(n.args[1]) {
-		contains := g.member(n.args[1])
+	if g.isLazy(n.args[1]) || g.wasLazy(n.args[1]) {
+		contains, whole := g.member(n.args[1]), valueCode(nil)
+		if !g.isLazy(n.args[1]) { // It can fail even if the left operand is empty.
+			whole = g.value(n.args[1])
+		}
 		return func(m *Machine) bool {
 			s := left(m)
+			if whole != nil {
+				whole(m)
+			}
 			return contains.all(m, m.at(n).Elements(s))
 		}
 	}
@@ -62,7 +68,8 @@ func (g *generator) isLazy(n *node) bool {
 	var operands []*node
 	switch n.op {
 	case ir.SetFilter:
-		c.lazy = !n.args[0].explicit
+		base := n.args[0]
+		c.lazy = !base.isPartOfState() && !g.lowerer.isExplicit(base)
 	case ir.Union, ir.Intersect, ir.Difference, ir.PowerSet, ir.Product, ir.RecordSet, opOuter:
 		operands = n.args
 	case ir.If, ir.FunctionSet:
@@ -82,17 +89,15 @@ func (g *generator) isLazy(n *node) bool {
 	return c.lazy
 }
 
-// yieldsExplicit reports whether the set n is never symbolic.
-func (l *lowerer) yieldsExplicit(n *node) bool {
-	switch n.op {
-	case ir.SetEnum, ir.SetMap, opMembers:
-		return true
-	case ir.SetFilter, ir.Difference:
-		return n.args[0].explicit
-	case ir.Union, ir.Intersect:
-		return n.args[0].explicit && n.args[1].explicit
+// wasLazy reports whether n combines a filter that may have been lazy before its specialization.
+func (g *generator) wasLazy(n *node) bool {
+	c := g.of(n)
+	if !c.wasLazyKnown && g.lowerer.splitting != nil && (n.op == ir.Union || n.op == ir.Intersect || n.op == ir.Difference) {
+		c.wasLazy, c.wasLazyKnown = slices.ContainsFunc(n.args, func(a *node) bool {
+			return a.op == ir.SetFilter || a.op == opMembers && a.shape == nil || g.wasLazy(a)
+		}), true
 	}
-	return n.isPartOfState() || l.isExplicit(n)
+	return c.wasLazy
 }
 
 // member returns the code that tests membership in the set n.
@@ -102,6 +107,12 @@ func (g *generator) member(n *node) memberCode {
 	case c.member != nil:
 	case g.isLazy(n):
 		c.member = g.lazyMember(n)
+	case g.wasLazy(n): // Either test can fail where the other does not.
+		eager, lazy := g.valueMember(n), g.lazyMember(n)
+		c.member = func(m *Machine, x value.Value) bool {
+			lazy(m, x)
+			return eager(m, x)
+		}
 	default:
 		c.member = g.valueMember(n)
 	}

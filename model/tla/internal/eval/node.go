@@ -96,7 +96,6 @@ type node struct {
 	memberOf *Shape                // the Subset of which the node is a Boolean field
 	at       func(key *node) *node // lowers the body of a Function on a constant domain for a constant key
 
-	explicit         bool // see lowerer.yieldsExplicit
 	infiniteSet      bool // the node may be or contain an infinite set
 	infiniteFunction bool // the node may be or contain a function on an infinite set
 }
