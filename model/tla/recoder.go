@@ -95,7 +95,7 @@ func (r *recoder) Recode(p core.Progress) *core.Recoding {
 		if r.perState > 0 && r.perState < 2*conversionWork {
 			r.refusal = "the evaluator does too little work per state to gain from them."
 		} else if budget >= max(minBudget, 2*r.cost) {
-			r.compile(p, budget, budget/8)
+			r.compile(p, budget, remaining/budgetShare/8)
 		}
 	case budget > r.cost && r.repaysWidening(p, remaining, lostPerState):
 		r.compile(p, budget, min(budget/8, now.states*r.perState/128))
