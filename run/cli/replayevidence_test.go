@@ -80,7 +80,7 @@ func TestRegressionTraceOfEditedModule(t *testing.T) {
 
 	edit(verdict.OK, "step 2, Pay, is no longer enabled", "n < Turns", "from > 0")
 	edit(verdict.Inconclusive, "Bank has no action Pay", "n < Turns", "from > 0", "Pay", "Transfer")
-	edit(verdict.Safety, "scripted steps)\n           NoOverdraft (1 step)", "from - 1", "from - 2")
+	edit(verdict.Safety, "NoOverdraft (1 step)", "from - 1", "from - 2")
 	runLine(t, verdict.OK, "replay s/testdata/mc/Bank.2.json")
 }
 

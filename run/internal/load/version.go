@@ -13,6 +13,7 @@ import (
 	"mc/model"
 	"mc/model/schedule"
 	"mc/run/internal/diagnose/known"
+	"mc/run/internal/filetree"
 	"mc/run/internal/modes"
 	"mc/run/internal/names"
 	"mc/run/registry"
@@ -90,6 +91,9 @@ func (l *Loader) makePortable(t *Target) error {
 			maps.Copy(bounds, row.Set)
 		}
 	}
+	if file := filetree.Existing(s.File()); file != "" && !slices.Contains(l.Names, s.Name) {
+		l.Notifyf("%s is an exact copy of a built-in spec, so the selected version replaces its protocol constants", file)
+	}
 	scenario := Portable(entry, resolved, bounds)
 	s.Set, s.Without = scenario.Set, scenario.Without
 	for _, e := range s.Expect {
@@ -161,19 +165,20 @@ func (l *Loader) applyRelease(release string, set map[string]string, s *specfile
 
 // keptSwitches lists the protocol constants in which a resolved spec differs from the mode or the version
 // that the overrides select. It omits those that the overrides set themselves.
-func (l *Loader) keptSwitches(t *Target) (kept []string) {
+func (l *Loader) keptSwitches(t *Target) (kept, switches []string) {
 	o, e := t.Overrides, t.Entry
 	flags, _ := ParseAssignments("", o.Set) // The target has accepted these names.
 	flags, _ = e.Current(flags)
 	key := e.Variants().Key()
-	if key == "" || t.Origin == FromModel || t.portable || o.Mode+o.Release+flags[key] == "" {
-		return nil
+	if key == "" || t.Origin == FromModel {
+		return nil, nil
 	}
 	written, _ := e.Current(t.written.Set)
 	protocol, _ := registry.Protocol(e, t.Job.Set)
 	standard := maps.Clone(t.Job.Set)
 	maps.DeleteFunc(standard, func(name, _ string) bool { return protocol[name] != "" && written[name] != "" && flags[name] == "" })
-	if c, _, _ := l.Modes(); o.Mode != "" {
+	if o.Mode != "" {
+		c, _, _ := l.Modes()
 		maps.Copy(standard, c.Constants(e, c.Mode(o.Mode)))
 	}
 	defaults, _ := registry.Protocol(e, standard)
@@ -183,5 +188,15 @@ func (l *Loader) keptSwitches(t *Target) (kept []string) {
 		}
 	}
 	slices.Sort(kept)
-	return kept
+	switches = slices.Clone(kept)
+	constants, _ := e.Constants(t.Job.Set)
+	for _, c := range constants {
+		if value := t.Job.Set[c.Name]; protocol[c.Name] == "" && c.Prevents.By != "" && value == written[c.Name] && value != "" && value != c.Default {
+			switches = append(switches, c.Display()+"="+value)
+		}
+	}
+	if t.portable || o.Mode+o.Release+flags[key] == "" {
+		kept = nil
+	}
+	return kept, switches
 }

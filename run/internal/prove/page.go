@@ -145,7 +145,8 @@ func (r *Report) notes(verbose bool) []string {
 	for _, set := range r.Symmetric {
 		symmetric = append(symmetric, "{"+strings.Join(set, ", ")+"}")
 	}
-	lines := []string{labeled("never enabled", disabled), labeled("not checked", r.NotChecked), labeled("ignored", r.Ignored)}
+	unchecked := slices.DeleteFunc(slices.Clone(r.NotChecked), func(name string) bool { return slices.Contains(r.Inductive, name) })
+	lines := []string{labeled("never enabled", disabled), labeled("not checked", unchecked), labeled("ignored", r.Ignored)}
 	if r.labelsStopped != nil {
 		lines = append(lines, "warning: "+r.labelWarning())
 	}
