@@ -11,6 +11,7 @@ import (
 
 	"mc/internal/testtier"
 	"mc/internal/wording"
+	"mc/model"
 	"mc/report"
 	"mc/run/assess"
 	"mc/run/matrix"
@@ -49,6 +50,9 @@ func TestCheckOnReleaseAgreesWithMatrix(t *testing.T) {
 				for i, cell := range row.Cells {
 					if cell.Verdict == matrix.NotApplicable {
 						continue
+					}
+					if cell.Verdict == matrix.Waits { // Progress stops only at a bound.
+						cell.Verdict = string(model.HoldsWithinBounds)
 					}
 					args := []string{"check", spec, "--release", comparedReleases[i], "--check", row.Property}
 					if !row.Script {
