@@ -145,7 +145,7 @@ func TestTraceToEvaluationError(t *testing.T) {
 		t.Fatalf("got %v", err)
 	}
 	f := must(traces.RecordSystem(spec.System(), failure.Path, traces.Meta{MC: "test", Verdict: model.Inconclusive}))
-	wantText(t, rendered(t, f, "text"), "1  Test(a)", "The trace has 1 step.")
+	wantText(t, rendered(t, f, "text"), "1  Test(a)", "one trace of 1 step")
 	r := must(traces.ReplaySystem(spec.System(), f))
 	if _, err := traces.ChoicesSystem(spec.System(), r, f, 1); err != nil {
 		t.Errorf("the choices in the failing state: %v", err)
