@@ -55,6 +55,8 @@ func TestCompiledCodeKeepsErrors(t *testing.T) {
 		"variable from a condition":          `(IF DOMAIN f = {1, 2} THEN n' ELSE 0) = 0`,
 		"operand of an empty difference":     `n' = n /\ "a" \notin {i \in s[1] \cap Nat : i > 0} \ s[1]`,
 		"subset of an empty difference":      `n' = n /\ ~({"a"} \subseteq {i \in s[1] \cup s[2] : i > 0} \ s[1])`,
+		"power set of an empty difference":   `n' = n /\ {"a"} \notin SUBSET ({i \in s[1] \cap Nat : i > 0} \ s[1])`,
+		"field in an empty difference":       `n' = n /\ [k |-> "a"] \notin [k : {i \in s[1] \cap Nat : i > 0} \ s[1]]`,
 		"replaced value of a mapping":        `n' = n /\ [i \in 1..2 |-> s'] = [[i \in 1..2 |-> IF i = 1 THEN Bad(n) ELSE s] EXCEPT ![1] = s]`,
 		"mapped value after a difference":    `n' = n /\ [i \in 1..2 |-> <<s', 0>>] # [i \in 1..2 |-> IF i = 2 THEN Bad(n) ELSE <<s, 1>>]`,
 		"filter in a union":                  `n' = n /\ \A k \in 1..(n + 1) : 1 \in {1} \cup {i \in s[k] : Bad(i)}`,

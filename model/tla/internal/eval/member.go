@@ -65,11 +65,14 @@ func (g *generator) isLazy(n *node) bool {
 	if c.lazyKnown {
 		return c.lazy
 	}
-	var operands []*node
+	c.lazy = n.op == ir.SetFilter && !n.args[0].isPartOfState() && !g.lowerer.isExplicit(n.args[0])
+	c.lazy, c.lazyKnown = c.lazy || slices.ContainsFunc(testedOperands(n), g.isLazy), true
+	return c.lazy
+}
+
+// testedOperands returns the sets to which a lazy test of membership in n passes the test on.
+func testedOperands(n *node) (operands []*node) {
 	switch n.op {
-	case ir.SetFilter:
-		base := n.args[0]
-		c.lazy = !base.isPartOfState() && !g.lowerer.isExplicit(base)
 	case ir.Union, ir.Intersect, ir.Difference, ir.PowerSet, ir.Product, ir.RecordSet, opOuter:
 		operands = n.args
 	case ir.If, ir.FunctionSet:
@@ -85,15 +88,14 @@ func (g *generator) isLazy(n *node) bool {
 			operands = sets.args[1:]
 		}
 	}
-	c.lazy, c.lazyKnown = c.lazy || slices.ContainsFunc(operands, g.isLazy), true
-	return c.lazy
+	return operands
 }
 
 // wasLazy reports whether n combines a filter that may have been lazy before its specialization.
 func (g *generator) wasLazy(n *node) bool {
 	c := g.of(n)
-	if !c.wasLazyKnown && g.lowerer.splitting != nil && (n.op == ir.Union || n.op == ir.Intersect || n.op == ir.Difference) {
-		c.wasLazy, c.wasLazyKnown = slices.ContainsFunc(n.args, func(a *node) bool {
+	if !c.wasLazyKnown && g.lowerer.splitting != nil {
+		c.wasLazy, c.wasLazyKnown = slices.ContainsFunc(testedOperands(n), func(a *node) bool {
 			return a.op == ir.SetFilter || a.op == opMembers && a.shape == nil || g.wasLazy(a)
 		}), true
 	}
