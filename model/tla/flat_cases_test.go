@@ -57,6 +57,7 @@ func TestCompiledCodeKeepsErrors(t *testing.T) {
 		"subset of an empty difference":      `n' = n /\ ~({"a"} \subseteq {i \in s[1] \cup s[2] : i > 0} \ s[1])`,
 		"power set of an empty difference":   `n' = n /\ {"a"} \notin SUBSET ({i \in s[1] \cap Nat : i > 0} \ s[1])`,
 		"field in an empty difference":       `n' = n /\ [k |-> "a"] \notin [k : {i \in s[1] \cap Nat : i > 0} \ s[1]]`,
+		"filter of an empty difference":      `n' = n /\ "a" \notin {k \in {i \in s[1] \cap Nat : i > 0} \ s[1] : k > 0}`,
 		"replaced value of a mapping":        `n' = n /\ [i \in 1..2 |-> s'] = [[i \in 1..2 |-> IF i = 1 THEN Bad(n) ELSE s] EXCEPT ![1] = s]`,
 		"mapped value after a difference":    `n' = n /\ [i \in 1..2 |-> <<s', 0>>] # [i \in 1..2 |-> IF i = 2 THEN Bad(n) ELSE <<s, 1>>]`,
 		"filter in a union":                  `n' = n /\ \A k \in 1..(n + 1) : 1 \in {1} \cup {i \in s[k] : Bad(i)}`,

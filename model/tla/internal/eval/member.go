@@ -110,11 +110,8 @@ func (g *generator) member(n *node) memberCode {
 	case g.isLazy(n):
 		c.member = g.lazyMember(n)
 	case g.wasLazy(n): // Either test can fail where the other does not.
-		eager, lazy := g.valueMember(n), g.lazyMember(n)
-		c.member = func(m *Machine, x value.Value) bool {
-			lazy(m, x)
-			return eager(m, x)
-		}
+		eager := g.valueMember(n)
+		c.member = withErrorsOf(g.lazyMember(n), eager)
 	default:
 		c.member = g.valueMember(n)
 	}
@@ -182,7 +179,19 @@ func (g *generator) filterMember(n *node) memberCode {
 	}
 	// TLC filters an explicit set at once, so an error for any element counts.
 	base := g.value(unfiltered)
-	return selected(func(m *Machine) bool { return m.heap.Kind(base(m)) == value.KindSet }, g.valueMember(n), lazy)
+	code := selected(func(m *Machine) bool { return m.heap.Kind(base(m)) == value.KindSet }, g.valueMember(n), lazy)
+	if g.wasLazy(unfiltered) {
+		return withErrorsOf(lazy, code)
+	}
+	return code
+}
+
+// withErrorsOf returns a test that has the result of code, and also fails if other does.
+func withErrorsOf(other, code memberCode) memberCode {
+	return func(m *Machine, x value.Value) bool {
+		other(m, x)
+		return code(m, x)
+	}
 }
 
 func (g *generator) unionMember(sets []*node) memberCode {
