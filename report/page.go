@@ -18,6 +18,12 @@ import (
 	"mc/traces/tell"
 )
 
+func init() {
+	page.OfCheck = func(r, style any, labels page.Labels) *page.Page { return r.(*Report).page(style.(Style), labels) }
+	page.OfSimulation = func(s, style any, labels page.Labels) *page.Page { return s.(*Simulation).page(style.(Style), labels) }
+	page.RowOfCheck = func(r any, width int) page.Row { return r.(*Report).row(width) }
+}
+
 // Style says how text is written.
 type Style struct {
 	Color   bool
@@ -30,20 +36,20 @@ func (s Style) paint(c term.Color, text string) string { return term.Paint(s.Col
 
 // Text prints the answer, its scope, the verdicts, the first counterexample and the omissions.
 func (r *Report) Text(w io.Writer, style Style) error {
-	return r.Page(style, page.Labels{}).Print(w, style.Color, style.Width)
+	return r.page(style, page.Labels{}).Print(w, style.Color, style.Width)
 }
 
 // Interim prints a report whose search for further causes has not ended.
 func (r *Report) Interim(w io.Writer, style Style) error {
 	early := *r
 	early.TracePrinted, early.Findings = true, make([]Finding, len(r.Outcome.Properties))
-	p := early.Page(style, page.Labels{})
+	p := early.page(style, page.Labels{})
 	p.Answer = r.Causes[0].Properties[0] + " violated; searching for other causes"
 	return p.Print(w, style.Color, style.Width)
 }
 
-// Page returns the content of Text. It is for mc's own packages.
-func (r *Report) Page(style Style, labels page.Labels) *page.Page {
+// page returns the content of Text.
+func (r *Report) page(style Style, labels page.Labels) *page.Page {
 	t := newWriter(r, style, labels)
 	p := t.verdicts()
 	if p.Scope = t.scope(); r.Outcome.onlyAssumptions() {
@@ -202,7 +208,7 @@ func (t *writer) trace(p *page.Page) {
 		} else if sc != nil && sc.Outline != nil && len(sc.Trace.Steps) > len(f.Steps) {
 			o.Script = sc.Trace
 		}
-		tell.Fill(p, f, o, expanded, outline)
+		page.AddTrace(p, f, o, expanded, outline)
 	}
 	p.Steps += t.mismatch()
 }

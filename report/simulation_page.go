@@ -13,16 +13,15 @@ import (
 	"mc/internal/program"
 	"mc/internal/wording"
 	"mc/model"
-	"mc/traces/tell"
 )
 
 // Text prints the answer, its scope, the verdicts and one trace.
 func (s *Simulation) Text(w io.Writer, style Style) error {
-	return s.Page(style, page.Labels{}).Print(w, style.Color, style.Width)
+	return s.page(style, page.Labels{}).Print(w, style.Color, style.Width)
 }
 
-// Page returns the content of Text. It is for mc's own packages.
-func (s *Simulation) Page(style Style, labels page.Labels) *page.Page {
+// page returns the content of Text.
+func (s *Simulation) page(style Style, labels page.Labels) *page.Page {
 	p := &page.Page{Subject: cmp.Or(labels.Subject, s.Subject.Name), Status: page.OK, Rows: s.rows(labels, style), Footnotes: labels.Footnotes}
 	switch p.Answer = cmp.Or(page.Count(p.Rows), "no property checked"); {
 	case s.Broken():
@@ -49,7 +48,7 @@ func (s *Simulation) Page(style Style, labels page.Labels) *page.Page {
 		if s.Replay != "" {
 			p.Next += "Replay: " + s.Replay + "\n"
 		}
-		if tell.Fill(p, found.Trace, o, style.Verbose || style.Whole, nil); len(found.Trace.Steps) > 0 && !s.Unshortened {
+		if page.AddTrace(p, found.Trace, o, style.Verbose || style.Whole, nil); len(found.Trace.Steps) > 0 && !s.Unshortened {
 			p.Steps += "mc shortened the walk, but a shorter trace may exist.\n"
 		}
 	}

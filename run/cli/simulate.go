@@ -14,6 +14,7 @@ import (
 
 	"mc/explorer/simulate"
 	"mc/internal/budget"
+	"mc/internal/page"
 	"mc/internal/program"
 	"mc/model"
 	"mc/report"
@@ -280,7 +281,7 @@ func (c *simulateCommand) print(env *environment, t load.Target, host load.Host,
 	for _, p := range s.Properties {
 		properties = append(properties, report.Property{Name: p.Name, Verdict: model.Verdict(p.Word())})
 	}
-	result := s.Page(env.style(c.Verbose), check.Labels(t, host, properties))
+	result := page.OfSimulation(s, env.style(c.Verbose), check.Labels(t, host, properties))
 	result.Exit = new(int(code))
 	return env.print(result)
 }

@@ -12,6 +12,12 @@ import (
 	"mc/traces"
 )
 
+func init() {
+	page.AddTrace = func(p *page.Page, f, o any, expanded bool, script *page.Outline) {
+		fill(p, f.(*traces.File), o.(Options), expanded, script)
+	}
+}
+
 // Text prints the verdict of f and its explanation, then each step with its changes and a diagram of the logs.
 func Text(w io.Writer, f *traces.File, o Options) error {
 	p := &page.Page{Subject: cmp.Or(f.Spec.Name, f.Model), Answer: "one trace of " + wording.Count(len(f.Steps), "step"), Scope: []string{f.Spec.Title, source(f)}}
@@ -29,7 +35,7 @@ func Text(w io.Writer, f *traces.File, o Options) error {
 			p.Status = page.OK
 		}
 	}
-	Fill(p, f, o, true, nil)
+	fill(p, f, o, true, nil)
 	if all := Settings(f); all != "" {
 		p.Omissions = []string{"Constants: " + all + "."}
 	}
@@ -40,13 +46,13 @@ func Text(w io.Writer, f *traces.File, o Options) error {
 // deciding steps, the cause and the fix. No step is omitted, so every fault is visible.
 func Brief(w io.Writer, f *traces.File, o Options) error {
 	var p page.Page
-	Fill(&p, f, o, false, nil)
+	fill(&p, f, o, false, nil)
 	return p.Print(w, o.Color, o.Width)
 }
 
-// Fill adds the steps of f, its fix and its commands to a page. It is for mc's own packages.
+// fill adds the steps of f, its fix and its commands to a page.
 // Unless expanded is set, each step has only a title. If a script is given, its steps replace the model's.
-func Fill(p *page.Page, f *traces.File, o Options, expanded bool, script *page.Outline) {
+func fill(p *page.Page, f *traces.File, o Options, expanded bool, script *page.Outline) {
 	t := drawingTeller(f, o)
 	switch {
 	case expanded:
