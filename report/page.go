@@ -18,12 +18,6 @@ import (
 	"mc/traces/tell"
 )
 
-func init() {
-	page.OfCheck = func(r, style any, labels page.Labels) *page.Page { return r.(*Report).page(style.(Style), labels) }
-	page.OfSimulation = func(s, style any, labels page.Labels) *page.Page { return s.(*Simulation).page(style.(Style), labels) }
-	page.RowOfCheck = func(r any, width int) page.Row { return r.(*Report).row(width) }
-}
-
 // Style says how text is written.
 type Style struct {
 	Color   bool
@@ -36,7 +30,7 @@ func (s Style) paint(c term.Color, text string) string { return term.Paint(s.Col
 
 // Text prints the answer, its scope, the verdicts, the first counterexample and the omissions.
 func (r *Report) Text(w io.Writer, style Style) error {
-	return r.page(style, page.Labels{}).Print(w, style.Color, style.Width)
+	return r.page(style, page.DraftOf(w).Labels).Print(w, style.Color, style.Width)
 }
 
 // Interim prints a report whose search for further causes has not ended.
@@ -208,9 +202,19 @@ func (t *writer) trace(p *page.Page) {
 		} else if sc != nil && sc.Outline != nil && len(sc.Trace.Steps) > len(f.Steps) {
 			o.Script = sc.Trace
 		}
-		page.AddTrace(p, f, o, expanded, outline)
+		t.style.addTrace(p, f, o, outline)
 	}
 	p.Steps += t.mismatch()
+}
+
+// addTrace adds the steps of f, its fix and its commands to a page.
+func (s Style) addTrace(p *page.Page, f *traces.File, o tell.Options, outline *page.Outline) {
+	d, print := &page.Draft{Outline: outline}, tell.Brief
+	if s.Whole || s.Verbose {
+		print = tell.Text
+	}
+	_ = print(d, f, o) // A draft cannot fail.
+	p.Explanation, p.Steps, p.Fix, p.Next = d.Explanation, d.Steps, d.Fix, p.Next+d.Next
 }
 
 func (s Style) traceOptions() tell.Options {

@@ -17,11 +17,7 @@ import (
 
 // Text prints the answer, its scope, the verdicts and one trace.
 func (s *Simulation) Text(w io.Writer, style Style) error {
-	return s.page(style, page.Labels{}).Print(w, style.Color, style.Width)
-}
-
-// page returns the content of Text.
-func (s *Simulation) page(style Style, labels page.Labels) *page.Page {
+	labels := page.DraftOf(w).Labels
 	p := &page.Page{Subject: cmp.Or(labels.Subject, s.Subject.Name), Status: page.OK, Rows: s.rows(labels, style), Footnotes: labels.Footnotes}
 	switch p.Answer = cmp.Or(page.Count(p.Rows), "no property checked"); {
 	case s.Broken():
@@ -41,19 +37,18 @@ func (s *Simulation) page(style Style, labels page.Labels) *page.Page {
 	}
 	p.Scope, p.Omissions = append(field("Changed", labels.Changes...), labels.Scope...), field("Actions never taken", s.never()...)
 	if found := s.Trace(); found != nil {
-		o := style.traceOptions()
 		if s.Again != nil {
 			p.Next = "Reproduce: " + s.Again(found.Walk) + "\n"
 		}
 		if s.Replay != "" {
 			p.Next += "Replay: " + s.Replay + "\n"
 		}
-		if page.AddTrace(p, found.Trace, o, style.Verbose || style.Whole, nil); len(found.Trace.Steps) > 0 && !s.Unshortened {
+		if style.addTrace(p, found.Trace, style.traceOptions(), nil); len(found.Trace.Steps) > 0 && !s.Unshortened {
 			p.Steps += "mc shortened the walk, but a shorter trace may exist.\n"
 		}
 	}
 	p.Details = s.statistics(style)
-	return p
+	return p.Print(w, style.Color, style.Width)
 }
 
 func (s *Simulation) rows(labels page.Labels, style Style) (rows []page.Row) {

@@ -281,7 +281,7 @@ func (c *simulateCommand) print(env *environment, t load.Target, host load.Host,
 	for _, p := range s.Properties {
 		properties = append(properties, report.Property{Name: p.Name, Verdict: model.Verdict(p.Word())})
 	}
-	result := page.OfSimulation(s, env.style(c.Verbose), check.Labels(t, host, properties))
+	result := page.Capture(s.Text, env.style(c.Verbose), check.Labels(t, host, properties))
 	result.Exit = new(int(code))
 	return env.print(result)
 }

@@ -12,12 +12,6 @@ import (
 	"mc/traces"
 )
 
-func init() {
-	page.AddTrace = func(p *page.Page, f, o any, expanded bool, script *page.Outline) {
-		fill(p, f.(*traces.File), o.(Options), expanded, script)
-	}
-}
-
 // Text prints the verdict of f and its explanation, then each step with its changes and a diagram of the logs.
 func Text(w io.Writer, f *traces.File, o Options) error {
 	p := &page.Page{Subject: cmp.Or(f.Spec.Name, f.Model), Answer: "one trace of " + wording.Count(len(f.Steps), "step"), Scope: []string{f.Spec.Title, source(f)}}
@@ -35,7 +29,14 @@ func Text(w io.Writer, f *traces.File, o Options) error {
 			p.Status = page.OK
 		}
 	}
-	fill(p, f, o, true, nil)
+	t := drawingTeller(f, o)
+	t.explanation()
+	p.Explanation = t.out.String()
+	t.out.Reset()
+	t.expanded()
+	if t.fill(p); o.Replay != "" {
+		p.Next += "Replay: " + o.Replay + "\n"
+	}
 	if all := Settings(f); all != "" {
 		p.Omissions = []string{"Constants: " + all + "."}
 	}
@@ -45,37 +46,26 @@ func Text(w io.Writer, f *traces.File, o Options) error {
 // Brief prints a summary of f: the violation, the title of every step, diagrams of the
 // deciding steps, the cause and the fix. No step is omitted, so every fault is visible.
 func Brief(w io.Writer, f *traces.File, o Options) error {
-	var p page.Page
-	fill(&p, f, o, false, nil)
-	return p.Print(w, o.Color, o.Width)
-}
-
-// fill adds the steps of f, its fix and its commands to a page.
-// Unless expanded is set, each step has only a title. If a script is given, its steps replace the model's.
-func fill(p *page.Page, f *traces.File, o Options, expanded bool, script *page.Outline) {
 	t := drawingTeller(f, o)
-	switch {
-	case expanded:
-		if p.Answer != "" { // A caller without a headline has its own introduction.
-			t.explanation()
-		}
-		t.expanded()
-	case script != nil:
+	if script := page.DraftOf(w).Outline; script != nil {
 		t.outline(script.Steps)
-	default:
+	} else {
 		t.brief()
 	}
-	if o.Whole != "" && !expanded {
+	if o.Whole != "" {
 		t.line("Full trace: %s", o.Whole)
 	}
-	p.Steps += t.out.String()
-	if f.Closed != nil && o.Replayed == "" {
-		p.Fix = f.Closed.Words
+	return t.fill(new(page.Page)).Print(w, o.Color, o.Width)
+}
+
+// fill puts the printed steps and the fix on a page.
+func (t *teller) fill(p *page.Page) *page.Page {
+	p.Steps = t.out.String()
+	if t.f.Closed != nil && t.o.Replayed == "" {
+		p.Fix = t.f.Closed.Words
 	}
-	if f.Closed != nil && o.Compare != "" {
-		p.Next += "See the fix: " + o.Compare + "\n"
+	if t.f.Closed != nil && t.o.Compare != "" {
+		p.Next = "See the fix: " + t.o.Compare + "\n"
 	}
-	if expanded && o.Replay != "" {
-		p.Next += "Replay: " + o.Replay + "\n"
-	}
+	return p
 }

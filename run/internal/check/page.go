@@ -20,7 +20,7 @@ func Page(t load.Target, host load.Host, r *report.Report, style report.Style) *
 	shown, out := *r, *r.Outcome
 	shown.Outcome, shown.Notes = &out, slices.DeleteFunc(slices.Clone(r.Notes), func(note string) bool { return note == t.KeptNote() })
 	if s == nil || style.Verbose {
-		return page.OfCheck(&shown, style, labels)
+		return page.Capture(shown.Text, style, labels)
 	}
 	out.Properties, shown.Findings = nil, nil
 	index := func(name string) int {
@@ -37,7 +37,7 @@ func Page(t load.Target, host load.Host, r *report.Report, style report.Style) *
 	if out.Coverage == nil {
 		out.Actions = nil // The bounds disable some actions on purpose, so those need no warning.
 	}
-	p := page.OfCheck(&shown, style, labels)
+	p := page.Capture(shown.Text, style, labels)
 	for _, m := range out.Omissions().Except(judge.SkippedControl) {
 		if m.Detail != "" && !slices.Contains(p.Warnings, m.Detail) && !slices.Contains(p.Omissions, m.Detail) {
 			p.Omissions = append(p.Omissions, m.Detail)
