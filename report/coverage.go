@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"text/tabwriter"
 
 	"mc/explorer"
+	"mc/internal/page"
 	"mc/internal/wording"
 	"mc/model"
 	"mc/term"
@@ -17,21 +17,14 @@ import (
 // premises were never true, is said by the warnings.
 func (t *writer) coverage() {
 	o := t.Outcome
-	t.printf("\ncoverage of %s", wording.Count(o.States.Distinct, "state"))
+	t.Printf("\ncoverage of %s", wording.Count(o.States.Distinct, "state"))
 	if n := o.Cut.Frontier; n > 0 {
-		t.printf(" found, %d of them explored", o.States.Distinct-min(n, o.States.Distinct))
+		t.Printf(" found, %d of them explored", o.States.Distinct-min(n, o.States.Distinct))
 	}
-	t.printf(" (%s)\n", t.extent())
-	tab := tabwriter.NewWriter(&t.out, 0, 0, 2, ' ', tabwriter.AlignRight)
-	fmt.Fprintf(tab, "action\ttimes taken\tnew states\tenabled (states)\thit a bound (states)\tat depths\t\n")
-	for i, r := range o.Coverage.Rules {
-		if a := o.Actions[i]; !r.Absent {
-			fmt.Fprintf(tab, "%s\t%d\t%d\t%d\t%d\t%s\t\n", r.Rule, a.Fired, a.New, r.Enabled, r.Stopped, depths(r))
-		}
-	}
-	tab.Flush()
+	t.Printf(" (%s)\n", t.extent())
+	t.actions()
 	for _, line := range o.covered() {
-		t.printf("%s\n", line)
+		t.Printf("%s\n", line)
 	}
 	t.conjuncts()
 }
@@ -41,20 +34,16 @@ func (t *writer) conjuncts() {
 	const maxText = 60
 	c, rule, never := t.Outcome.Coverage, "", uint64(0)
 	if c.ConjunctsOmitted != "" {
-		t.printf("conjunct coverage is incomplete: %s\n", c.ConjunctsOmitted)
+		t.Printf("conjunct coverage is incomplete: %s\n", c.ConjunctsOmitted)
 	}
 	if len(c.Conjuncts) == 0 {
 		return
 	}
-	width, locationWidth := len("evaluated"), 0
-	for _, one := range c.Conjuncts {
-		width, locationWidth = max(width, len(fmt.Sprint(one.Evaluated))), max(locationWidth, len(one.Location))
-	}
-	t.printf("\n%*s  %*s  %-*s  conjunct\n", width, "evaluated", width, "true", locationWidth, "line")
+	table := page.Table{{}, {"evaluated", "true", "line", "conjunct"}}
 	for _, one := range c.Conjuncts {
 		if one.Rule != rule {
 			rule = one.Rule
-			t.printf("%s\n", rule)
+			table.Add(rule)
 		}
 		mark := ""
 		if one.Evaluated == 0 {
@@ -65,16 +54,16 @@ func (t *writer) conjuncts() {
 		if one.True == 0 {
 			never++
 		}
-		t.printf("%*d  %*d  %-*s  %s%s%s\n", width, one.Evaluated, width, one.True, locationWidth, one.Location,
-			strings.Repeat("  ", one.Depth), term.Clip(one.Text, maxText), mark)
+		table.Add(one.Evaluated, one.True, one.Location, strings.Repeat("  ", one.Depth)+term.Clip(one.Text, maxText)+mark)
 	}
+	t.Table("", table, 2)
 	seen := t.Outcome.seen()
 	if c.ConjunctsOmitted != "" {
 		seen = "in the counted states"
 	} else if t.Outcome.Deadlocks == 0 && slices.ContainsFunc(t.Outcome.Properties, func(p Property) bool { return p.Kind == model.Deadlock && p.Verdict == model.Violated }) {
 		seen += " and the deadlock"
 	}
-	t.printf("conjuncts that were never true %s: %d of %d\n", seen, never, len(c.Conjuncts))
+	t.Printf("conjuncts that were never true %s: %d of %d\n", seen, never, len(c.Conjuncts))
 }
 
 // depths are the levels of the states that a rule led out of, from the first to

@@ -61,10 +61,10 @@ func (t *writer) grid() {
 		return
 	}
 	states, seconds := t.work()
-	t.printf("With the grid: %s, %.1fs\n", wording.Count(states, "state"), seconds)
+	t.Printf("With the grid: %s, %.1fs\n", wording.Count(states, "state"), seconds)
 	if t.style.Verbose {
 		for _, p := range t.Grid {
-			t.out.Wrap("  ", fmt.Sprintf("%s: %s (%s, %.2fs)", p, p.Verdict, wording.Count(p.States, "state"), p.Seconds))
+			t.Wrap("  ", fmt.Sprintf("%s: %s (%s, %.2fs)", p, p.Verdict, wording.Count(p.States, "state"), p.Seconds))
 		}
 	}
 }

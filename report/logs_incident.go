@@ -58,7 +58,7 @@ func (t *validated) strayFolders() {
 		all = append(all, t.Logs.Partitions[i].Stray...)
 	}
 	if len(all) > 0 {
-		t.printf("\nStray folders, which Kafka neither serves nor deletes:\n")
+		t.Printf("\nStray folders, which Kafka neither serves nor deletes:\n")
 	}
 	t.list("  ", "folder", len(all), maxRows, func(i int) {
 		t.line("  %s  %s", t.position(all[i].File, all[i].Line), all[i].Says)

@@ -5,12 +5,13 @@ import (
 	"strings"
 	"time"
 
+	"mc/internal/page"
 	"mc/internal/wording"
 )
 
 // input describes what was read and what it cannot show.
 func (t *validated) input() {
-	t.printf("\n")
+	t.Printf("\n")
 	t.cluster()
 	t.files()
 	for _, caveat := range t.Logs.Caveats {
@@ -90,7 +91,7 @@ func (t *validated) files() {
 // String returns the file's name and what was read from it, on one line.
 func (f LogFile) String() string {
 	if f.Error != "" && f.Lines == 0 {
-		return escaped(f.Name + ": " + f.Error)
+		return page.OneLine(f.Name + ": " + f.Error)
 	}
 	text := f.Name + ": " + f.Kind
 	if f.Lines > 0 {
@@ -105,5 +106,5 @@ func (f LogFile) String() string {
 	case !f.Used:
 		text += ", skipped"
 	}
-	return escaped(text)
+	return page.OneLine(text)
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"mc/internal/page"
 	"mc/internal/wording"
 	"mc/term"
 )
@@ -82,17 +83,15 @@ func (t *validated) list(indent, noun string, n, most int, print func(i int)) {
 
 // line prints one line. Text from the input cannot add lines or colors.
 func (t *validated) line(format string, args ...any) {
-	t.printf("%s\n", strings.TrimRight(escaped(fmt.Sprintf(format, args...)), " "))
+	t.Line(page.OneLine(fmt.Sprintf(format, args...)))
 }
-
-func escaped(text string) string { return strings.ReplaceAll(term.Visible(text), "\n", `\n`) }
 
 func (t *validated) answer() {
 	l := t.Logs
 	scope := func(n int) string {
 		switch {
 		case len(l.Partitions) == 1:
-			return escaped(l.Partitions[0].Name)
+			return page.OneLine(l.Partitions[0].Name)
 		case n == len(l.Partitions):
 			return wording.Quantity(n, "partition")
 		}
@@ -119,10 +118,10 @@ func (t *validated) answer() {
 		text += "; " + subject + " inconclusive for " + wording.Number(uint64(unknown)) + " more"
 	}
 	if l.Input.Since != "" {
-		text += " since " + escaped(l.Input.Since)
+		text += " since " + page.OneLine(l.Input.Since)
 	}
 	if l.Input.Until != "" {
-		text += " until " + escaped(l.Input.Until)
+		text += " until " + page.OneLine(l.Input.Until)
 	}
 	if n := len(l.where(func(p *Partition) bool { return p.LostEarlier })); n > 0 {
 		text, color = text+"; DATA LOST before that period in "+wording.Quantity(n, "partition"), term.BoldRed
@@ -146,11 +145,11 @@ func (t *validated) answer() {
 	case l.Conformance() == NotModelled && unknown == 0:
 		text += "; " + wording.Quantity(l.withConformance(NotModelled), "partition") + " not explained by the model"
 	}
-	t.printf("%s: %s\n", t.style.paint(term.Bold, escaped(t.Recording)), t.style.paint(color, text))
+	t.Printf("%s: %s\n", t.style.paint(term.Bold, page.OneLine(t.Recording)), t.style.paint(color, text))
 }
 
 func (t *validated) partition(p *Partition) {
-	t.printf("\n%s\n", t.style.paint(term.Bold, escaped(p.Name)))
+	t.Printf("\n%s\n", t.style.paint(term.Bold, page.OneLine(p.Name)))
 	removed := t.removed(p)
 	t.list("  ", "offset range", len(removed), maxRanges, func(i int) {
 		r := &removed[i]
@@ -286,7 +285,7 @@ func (t *validated) table() {
 		width = max(width, len(p.Name))
 	}
 	const row = "%-*s  %-12s  %s%-12s  %s"
-	t.printf("\n")
+	t.Printf("\n")
 	t.line(row, width, "PARTITION", "DATA", l.sourceColumns("LOGS", "DISKS"), "CONFORMANCE", "")
 	t.list("", "partition", len(l.Partitions), maxRows, func(i int) {
 		p, note := &l.Partitions[i], ""
@@ -336,7 +335,7 @@ func tally[R ~string](results []R, count func(R) int) string {
 func (t *validated) groups(heading string, textsOf func(*Partition) []string) {
 	texts, names := t.group(textsOf)
 	if len(texts) > 0 {
-		t.printf("\n%s\n", heading)
+		t.Printf("\n%s\n", heading)
 	}
 	t.list("  ", "reason", len(texts), maxGroups, func(i int) {
 		affected := "All partitions"
@@ -363,12 +362,7 @@ func (t *validated) group(textsOf func(*Partition) []string) (texts []string, na
 }
 
 func (t *validated) join(items []string, most int) string {
-	shown := t.limit(len(items), most)
-	text := strings.Join(items[:shown], ", ")
-	if shown < len(items) {
-		text += " and " + wording.Number(uint64(len(items)-shown)) + " more"
-	}
-	return text
+	return wording.Few(items, t.limit(len(items), most))
 }
 
 func (t *validated) nodes(role string, ids []int32) string {

@@ -4,7 +4,6 @@ package report
 
 import (
 	"cmp"
-	"fmt"
 	"io"
 	"slices"
 	"strings"
@@ -57,16 +56,16 @@ func (r *Report) page(style Style, labels page.Labels) *page.Page {
 	t.trace(p)
 	p.Omissions, p.Warnings = t.omissions(), r.Warnings()
 	t.statistics()
-	p.Details = t.out.String()
+	p.Details = t.String()
 	return p
 }
 
 // writer fills the page of a report.
 type writer struct {
 	*Report
-	style  Style
-	labels page.Labels
-	out    page.Writer // receives Page.Details
+	style       Style
+	labels      page.Labels
+	page.Writer // receives Page.Details
 }
 
 func newWriter(r *Report, style Style, labels page.Labels) *writer {
@@ -228,7 +227,7 @@ func (t *writer) omissions() (lines []string) {
 		const most = 3
 		events := o.leftOut()
 		if t.brief() && len(events) > most+1 {
-			events = append(events[:most], fmt.Sprint("and ", len(events)-most, " more"))
+			events = wording.Abridge(events, most)
 		}
 		lines = slices.Concat(lines, field("Disabled actions", t.Subject.Without...), field("Not explored", events...))
 	}

@@ -43,7 +43,7 @@ func (t *validated) scale() {
 // coarse says what a refusal does not exclude.
 func (t *validated) coarse() {
 	if t.Scale != nil {
-		t.printf("  mc grouped the records. A trace that splits a group might explain the line.\n")
+		t.Printf("  mc grouped the records. A trace that splits a group might explain the line.\n")
 	}
 }
 
@@ -72,6 +72,6 @@ func (t *validated) cut() {
 	if t.Full {
 		limit = "memory"
 	}
-	t.printf("\nThe search reached its %s limit after %s. The longest trace ends before this line.\n", limit, wording.Quantity(t.Places, "state"))
+	t.Printf("\nThe search reached its %s limit after %s. The longest trace ends before this line.\n", limit, wording.Quantity(t.Places, "state"))
 	t.coarse()
 }

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"text/tabwriter"
 
 	"mc/internal/page"
 	"mc/internal/program"
@@ -99,14 +98,13 @@ func (s *Simulation) statistics(style Style) string {
 	if w.Line(text); !style.Verbose {
 		return w.String()
 	}
-	tab := tabwriter.NewWriter(w, 0, 0, 2, ' ', tabwriter.AlignRight)
-	fmt.Fprintf(tab, "action\ttimes taken\twalks that took it\t\n")
+	table := page.Table{{"action", "times taken", "walks that took it"}}
 	for _, r := range s.Rules {
 		if !r.Absent {
-			fmt.Fprintf(tab, "%s\t%d\t%d\t\n", r.Name, r.Fired, r.Walks)
+			table.Add(r.Name, r.Fired, r.Walks)
 		}
 	}
-	tab.Flush()
+	w.Table("  ", table, len(table[0]))
 	for _, note := range s.Encoding {
 		w.Line(note)
 	}

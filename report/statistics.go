@@ -3,80 +3,78 @@ package report
 // This file prints the counts and tables of a search.
 
 import (
-	"fmt"
 	"slices"
-	"text/tabwriter"
 
+	"mc/internal/page"
 	"mc/internal/wording"
 	"mc/model"
 )
-
-func (t *writer) printf(format string, args ...any) { fmt.Fprintf(&t.out, format, args...) }
 
 // statistics prints the size of the search, and the tables that the user asked for.
 func (t *writer) statistics() {
 	o := t.Outcome
 	if t.style.Verbose {
-		t.out.Wrap("", slices.Concat(field("Fixes included since the oldest modeled version", t.Includes...),
+		t.Wrap("", slices.Concat(field("Fixes included since the oldest modeled version", t.Includes...),
 			field("Fixes that exhaustive searches confirm in this version", t.Fixed...))...)
 	}
 	switch {
 	case o.Script != nil && t.style.Verbose:
-		t.printf("The script ran %s (%s in the model); other interleavings were not checked.\n", wording.Count(o.Script.Steps, "step"), wording.Count(o.Script.Actions, "action"))
+		t.Printf("The script ran %s (%s in the model); other interleavings were not checked.\n", wording.Count(o.Script.Steps, "step"), wording.Count(o.Script.Actions, "action"))
 	case o.Script != nil, t.brief() && t.Trace() != nil:
 	case t.brief() && t.labels.Scope != nil && o.Exhaustive && !t.ViolatedBeyond:
-		t.printf("mc searched all %d states within these bounds.\n", o.States.Distinct)
+		t.Printf("mc searched all %d states within these bounds.\n", o.States.Distinct)
 	default:
 		t.counts()
 	}
 	if t.grid(); t.Cached {
-		t.printf("Cached result: time and memory figures are from the original run.\n")
+		t.Printf("Cached result: time and memory figures are from the original run.\n")
 	}
 	if o.Coverage != nil {
 		t.coverage()
 	} else if t.style.Verbose && o.Script == nil {
-		t.rules()
+		t.Printf("\n")
+		t.actions()
 	}
 	if t.style.Verbose && o.Script == nil {
-		if t.printf("\nnew states per depth: %v\n", o.States.Levels); len(o.Sums) > 0 {
-			t.printf("digests per depth: %v\n", o.Sums)
+		if t.Printf("\nnew states per depth: %v\n", o.States.Levels); len(o.Sums) > 0 {
+			t.Printf("digests per depth: %v\n", o.Sums)
 		}
 	}
 	if t.Widened != nil {
-		_ = t.Widened.Text(&t.out) // The writer cannot fail.
+		_ = t.Widened.Text(t) // The writer cannot fail.
 	}
 }
 
 func (t *writer) counts() {
 	o := t.Outcome
 	if t.ViolatedBeyond {
-		t.printf("Original bounds: ")
+		t.Printf("Original bounds: ")
 	}
-	t.printf("%s generated, %s distinct, depth %d; %s\n", wording.Quantity(int64(o.States.Generated), "state"), wording.Number(o.States.Distinct), o.States.Depth, t.extent())
+	t.Printf("%s generated, %s distinct, depth %d; %s\n", wording.Quantity(int64(o.States.Generated), "state"), wording.Number(o.States.Distinct), o.States.Depth, t.extent())
 	if o.Forgets != "" {
-		t.printf("states are counted %s\n", o.Forgets)
+		t.Printf("states are counted %s\n", o.Forgets)
 	}
 	if o.Exhaustive && o.Deadlocks > 0 && t.Trace() == nil && !t.brief() || t.style.Verbose {
-		t.printf("Each state has %d to %d possible next steps (%.2f on average); no step is possible in %s.\n",
+		t.Printf("Each state has %d to %d possible next steps (%.2f on average); no step is possible in %s.\n",
 			o.OutDegree.Min, o.OutDegree.Max, o.OutDegree.Mean, wording.Count(o.Deadlocks, "state"))
 	}
 	if t.style.Verbose {
-		t.printf("State storage: %s (probability of missing a state: %.2g); the search used %s and took %.2fs.\n",
+		t.Printf("State storage: %s (probability of missing a state: %.2g); the search used %s and took %.2fs.\n",
 			o.Run.Store, o.Run.CollisionProbability, wording.Count(o.Run.Workers, "worker"), o.Run.Seconds)
 	}
 	if g := o.Graph; g != nil && t.style.Verbose {
 		kept := map[bool]string{true: "kept", false: "recomputed on demand"}[g.Kept]
-		t.printf("liveness graph: %d edges, %s, %.1f bytes each, %.2fs\n", g.Edges, kept, g.PerEdge(), g.Elapsed.Seconds())
+		t.Printf("liveness graph: %d edges, %s, %.1f bytes each, %.2fs\n", g.Edges, kept, g.PerEdge(), g.Elapsed.Seconds())
 	}
 	if t.style.Verbose {
-		t.printf("Each state is encoded in %d bits, padded to %d bytes, and takes %.1f bytes with storage overhead; peak memory %s\n",
+		t.Printf("Each state is encoded in %d bits, padded to %d bytes, and takes %.1f bytes with storage overhead; peak memory %s\n",
 			o.Run.PackedBits, o.Run.PackedBytes, o.Run.BytesPerState(o.States.Distinct), Size(o.Run.PeakMemory))
 		if o.Run.Encoding != "" {
-			t.printf("%s\n", o.Run.Encoding)
+			t.Printf("%s\n", o.Run.Encoding)
 		}
-		t.printf("%s\n", o.Run.allowance())
+		t.Printf("%s\n", o.Run.allowance())
 		if f := o.Run.Files; f != nil && f.States > 0 {
-			t.printf("peak disk use %s; state files %s, %.1f bytes per state\n", Size(f.Peak), Size(f.Levels),
+			t.Printf("peak disk use %s; state files %s, %.1f bytes per state\n", Size(f.Peak), Size(f.Levels),
 				float64(f.Levels)/float64(f.States))
 		}
 	}
@@ -115,16 +113,18 @@ func (o *Outcome) finishedExtent() string {
 	return "exhaustive search within the constraints"
 }
 
-// rules is the table of rules: how often each fired, and how many states it
-// was the first to reach. Absent ones are left out.
-func (t *writer) rules() {
-	t.printf("\n")
-	tab := tabwriter.NewWriter(&t.out, 0, 0, 2, ' ', tabwriter.AlignRight)
-	fmt.Fprintf(tab, "action\ttimes taken\tnew states\t\n")
-	for _, a := range t.Outcome.Actions {
-		if !a.Absent {
-			fmt.Fprintf(tab, "%s\t%d\t%d\t\n", a.Rule, a.Fired, a.New)
+// actions prints how often the search took each action, and with coverage where the action was enabled.
+func (t *writer) actions() {
+	c, table := t.Outcome.Coverage, page.Table{{"action", "times taken", "new states"}}
+	if c != nil {
+		table[0] = append(table[0], "enabled (states)", "hit a bound (states)", "at depths")
+	}
+	for i, a := range t.Outcome.Actions {
+		if c == nil && !a.Absent {
+			table.Add(a.Rule, a.Fired, a.New)
+		} else if c != nil && i < len(c.Rules) && !c.Rules[i].Absent {
+			table.Add(c.Rules[i].Rule, a.Fired, a.New, c.Rules[i].Enabled, c.Rules[i].Stopped, depths(c.Rules[i]))
 		}
 	}
-	tab.Flush()
+	t.Table("  ", table, len(table[0]))
 }

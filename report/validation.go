@@ -1,11 +1,11 @@
 package report
 
 import (
-	"encoding/json"
 	"fmt"
 	"io"
 	"strings"
 
+	"mc/internal/page"
 	"mc/internal/wording"
 	"mc/term"
 	"mc/traces"
@@ -91,7 +91,7 @@ func (v *Validation) Text(w io.Writer, style Style, steps bool) error {
 	} else {
 		t.logs()
 		if v.Course != nil && (steps || style.Verbose) {
-			t.printf("\nTrace of %s:\n", escaped(v.Logs.Traced))
+			t.Printf("\nTrace of %s:\n", page.OneLine(v.Logs.Traced))
 			t.legend("")
 			t.search()
 		}
@@ -99,8 +99,7 @@ func (v *Validation) Text(w io.Writer, style Style, steps bool) error {
 	if steps && v.Course != nil {
 		t.course()
 	}
-	_, err := io.WriteString(w, t.out.String())
-	return err
+	return t.Flush(w)
 }
 
 // recording writes a result that has no partitions.
@@ -114,7 +113,7 @@ func (t *validated) recording() {
 		t.cut()
 		t.stuck()
 	default:
-		t.printf("\nNo trace within the bounds explains this line (%s searched).\n", wording.Quantity(t.Places, "state"))
+		t.Printf("\nNo trace within the bounds explains this line (%s searched).\n", wording.Quantity(t.Places, "state"))
 		t.coarse()
 		t.stuck()
 	}
@@ -124,10 +123,8 @@ func (t *validated) recording() {
 type validated struct {
 	*Validation
 	style Style
-	out   strings.Builder
+	page.Writer
 }
-
-func (t *validated) printf(format string, args ...any) { fmt.Fprintf(&t.out, format, args...) }
 
 func (t *validated) head() {
 	colour := term.BoldGreen
@@ -137,7 +134,7 @@ func (t *validated) head() {
 	case t.Cut || len(t.Broken) > 0:
 		colour = term.BoldAmber
 	}
-	t.printf("%s: %s\n\n", t.style.paint(term.Bold, escaped(t.Recording)), t.style.paint(colour, t.Word()))
+	t.Printf("%s: %s\n\n", t.style.paint(term.Bold, page.OneLine(t.Recording)), t.style.paint(colour, t.Word()))
 }
 
 // search describes the model and the trace that was found in it.
@@ -162,12 +159,12 @@ func (t *validated) search() {
 
 // broken lists the violated invariants.
 func (t *validated) broken() {
-	t.printf("\n")
+	t.Printf("\n")
 	if len(t.Broken) == 0 {
 		t.line("The trace violates no invariant.")
 	}
 	for _, b := range t.Broken {
-		t.printf("%s  %s\n", t.style.paint(term.BoldRed, "VIOLATED"), t.violation(b, true))
+		t.Printf("%s  %s\n", t.style.paint(term.BoldRed, "VIOLATED"), t.violation(b, true))
 	}
 	t.named(t.Broken)
 }
@@ -209,14 +206,14 @@ func (t *validated) stuck() {
 
 // course tells every step with the lines that show it.
 func (t *validated) course() {
-	t.printf("\n")
+	t.Printf("\n")
 	for i := range t.Course.Steps {
 		e := &t.Course.Steps[i]
-		t.printf("%4d  %s", i+1, e.Title)
+		t.Printf("%4d  %s", i+1, e.Title)
 		if len(t.Shown[i]) == 0 {
-			t.printf("  (inferred)")
+			t.Printf("  (inferred)")
 		}
-		t.printf("\n")
+		t.Printf("\n")
 		for _, s := range t.Shown[i] {
 			t.line("        %s  %s  %s", clock(s.At), t.position(s.File, s.Line), s.Says)
 		}
@@ -287,9 +284,7 @@ func (v *Validation) JSON(w io.Writer) error {
 		out.Data, out.Conformance, out.Stopped, out.Partitions = l.Data(), l.Conformance(), l.Stopped, l.Partitions
 		out.Traced, out.Legend, out.Caveats, out.Input = l.Traced, l.Legend, l.Caveats, &l.Input
 	}
-	e := json.NewEncoder(w)
-	e.SetEscapeHTML(false)
-	return e.Encode(out)
+	return page.JSON(w, out, "")
 }
 
 func orEmpty[T any](list []T) []T {

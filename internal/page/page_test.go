@@ -1,8 +1,13 @@
 package page
 
 import (
+	"fmt"
+	"io"
+	"math/rand/v2"
+	"regexp"
 	"strings"
 	"testing"
+	"text/tabwriter"
 
 	"github.com/google/go-cmp/cmp"
 )
@@ -51,6 +56,50 @@ Replay: mc replay lock
 		t.Fatal(err)
 	}
 	if diff := cmp.Diff(want, out.String()); diff != "" {
+		t.Error(diff)
+	}
+}
+
+func TestTableAgreesWithTabwriter(t *testing.T) {
+	r := rand.New(rand.NewPCG(1, 2))
+	for i := range 200 {
+		columns, numeric, indent, flags := 2+r.IntN(4), 0, "", uint(0)
+		if i%2 == 0 {
+			numeric, indent, flags = columns, "  ", tabwriter.AlignRight
+		}
+		var got, want Writer
+		table, reference := make(Table, 1+r.IntN(5)), tabwriter.NewWriter(&want, 0, 0, 2, ' ', flags)
+		for row := range table {
+			for range columns {
+				table[row] = append(table[row], strings.Repeat("é", r.IntN(6)))
+			}
+			fmt.Fprintln(reference, strings.Join(table[row], "\t")+"\t")
+		}
+		if err := reference.Flush(); err != nil {
+			t.Fatal(err)
+		}
+		got.Table(indent, table, numeric)
+		if diff := cmp.Diff(regexp.MustCompile(" +\n").ReplaceAllString(want.String(), "\n"), got.String()); diff != "" {
+			t.Fatal(diff)
+		}
+	}
+}
+
+func TestHeadingsAndColorsWidenNoColumn(t *testing.T) {
+	w := Writer{Color: true}
+	failure := w.Paint(Fails.Color(), "FAILS")
+	table := Table{{"a long heading"}, {failure, "a"}, {}, {"ok", "b"}}
+	w.Table("", table, 1)
+	if _, width := table.Widths(); width != 8 || w.String() != "a long heading\n"+failure+"  a\n\n   ok  b\n" {
+		t.Errorf("the table has width %d:\n%s", width, w.String())
+	}
+}
+
+func TestCapture(t *testing.T) {
+	text := func(w io.Writer, answer string) error {
+		return (&Page{Subject: DraftOf(w).Labels.Subject, Answer: answer}).Print(w, false, 0)
+	}
+	if diff := cmp.Diff(&Page{Subject: "lock", Answer: "ok"}, Capture(text, "ok", Labels{Subject: "lock"})); diff != "" {
 		t.Error(diff)
 	}
 }

@@ -1,10 +1,10 @@
 package graph
 
 import (
-	"encoding/json"
 	"io"
 	"reflect"
 
+	"mc/internal/page"
 	"mc/model"
 )
 
@@ -66,7 +66,5 @@ func (g *Graph) JSON(w io.Writer) error {
 	for _, e := range g.Edges {
 		out.Edges = append(out.Edges, edgeJSON{e.From, e.To, e.Actions, e.Broken, e.OnRun})
 	}
-	encoder := json.NewEncoder(w)
-	encoder.SetEscapeHTML(false)
-	return encoder.Encode(out)
+	return page.JSON(w, out, "")
 }

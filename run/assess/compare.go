@@ -3,10 +3,11 @@ package assess
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"io"
 	"slices"
 	"time"
+
+	"mc/internal/page"
 )
 
 // UpgradeSchema names the JSON form of an upgrade.
@@ -265,7 +266,5 @@ func (k *Know) news(u *Upgrade) (all []string) {
 
 // JSON writes the upgrade as one object.
 func (u *Upgrade) JSON(w io.Writer) error {
-	e := json.NewEncoder(w)
-	e.SetEscapeHTML(false)
-	return e.Encode(u)
+	return page.JSON(w, u, "")
 }

@@ -13,7 +13,7 @@ import (
 
 // UpgradeText writes the risks that an upgrade fixes, introduces and leaves unchanged.
 func (k *Know) UpgradeText(w io.Writer, u *Upgrade, paint term.Paint, width int) error {
-	t := &writer{know: k, paint: paint, width: columns(width)}
+	t := newWriter(k, paint, width)
 	sections := []struct {
 		title   string
 		changes []Change
@@ -58,7 +58,7 @@ func (k *Know) UpgradeText(w io.Writer, u *Upgrade, paint term.Paint, width int)
 	for _, note := range u.Brings {
 		t.line(" * %s", note)
 	}
-	return t.flush(w)
+	return t.Flush(w)
 }
 
 func (t *writer) change(u *Upgrade, c Change) {

@@ -2,13 +2,13 @@ package assess
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"io"
 	"maps"
 	"slices"
 	"strings"
 
+	"mc/internal/page"
 	"mc/internal/program"
 	"mc/internal/wording"
 	"mc/term"
@@ -16,9 +16,7 @@ import (
 
 // JSON writes the answer as one object.
 func (a *Answer) JSON(w io.Writer) error {
-	e := json.NewEncoder(w)
-	e.SetEscapeHTML(false)
-	return e.Encode(a)
+	return page.JSON(w, a, "")
 }
 
 var sectionTitles = [...]string{
@@ -30,7 +28,7 @@ var sectionTitles = [...]string{
 
 // Text writes the verdict, the extent of the search and a summary of each risk.
 func (k *Know) Text(w io.Writer, a *Answer, paint term.Paint, width int) error {
-	t := &writer{know: k, paint: paint, width: columns(width)}
+	t := newWriter(k, paint, width)
 	t.verdict(a)
 	t.setup(a.Setup)
 	for _, note := range a.Notes {
@@ -53,7 +51,7 @@ func (k *Know) Text(w io.Writer, a *Answer, paint term.Paint, width int) error {
 		}
 		t.summary(len(a.Found)+i+1, &a.Beyond[i], true)
 	}
-	return t.flush(w)
+	return t.Flush(w)
 }
 
 // release names a release with its product, such as "Kafka 3.9".
@@ -68,21 +66,21 @@ func (t *writer) release(s *Setup) string {
 
 // setup lists each setting with its source.
 func (t *writer) setup(s *Setup) {
-	t.out.WriteByte('\n')
+	t.WriteByte('\n')
 	rows := []Given{{Name: "release", Value: s.Release}}
 	if s.Controller != "" {
 		rows = append(rows, Given{Name: "controller", Value: s.Controller})
 	}
 	for _, g := range append(rows, s.Settled...) {
 		setting, source := "  "+g.Name+"="+g.Value, s.Sources[g.Name].From
-		if column := 40; len(setting) < column && t.width >= 2*column && source != "" {
-			t.hanging(term.Pad(setting, column), source, nil)
+		if column := 40; len(setting) < column && t.Width >= 2*column && source != "" {
+			t.Paragraph(term.Pad(page.OneLine(setting), column), page.OneLine(source))
 		} else {
 			t.line("%s (%s)", setting, cmp.Or(source, "source unknown"))
 		}
 	}
 	if len(s.Topics) > 0 {
-		t.field("Topics", abridged(s.Topics, 8))
+		t.field("Topics", wording.Few(s.Topics, 8))
 	}
 	var ignored []string
 	for _, idle := range s.Idle {
@@ -93,7 +91,7 @@ func (t *writer) setup(s *Setup) {
 		}
 	}
 	if ignored = append(ignored, s.Unknown...); len(ignored) > 0 {
-		t.field("Not used", "mc ignored these settings: "+abridged(ignored, 2)+".")
+		t.field("Not used", "mc ignored these settings: "+wording.Few(ignored, 2)+".")
 	}
 }
 
@@ -277,10 +275,10 @@ func (k *Know) RiskText(w io.Writer, a *Answer, n int, paint term.Paint, width i
 	if n < 1 || n > len(all) {
 		return &Mistake{fmt.Sprintf("there is no risk %d; the assessment found %s", n, wording.Count(len(all), "risk"))}
 	}
-	t, f := &writer{know: k, paint: paint, width: columns(width)}, &all[n-1]
+	t, f := newWriter(k, paint, width), &all[n-1]
 	t.verdict(a)
 	if len(a.Setup.Topics) > 0 {
-		t.field("Topics", abridged(a.Setup.Topics, 8))
+		t.field("Topics", wording.Few(a.Setup.Topics, 8))
 	}
 	t.heading(term.Bold, fmt.Sprintf("%d. %s%s", n, f.Title, citation(f.Refs, f.Origin)))
 	t.line("%s", f.Story)
@@ -309,7 +307,7 @@ func (k *Know) RiskText(w io.Writer, a *Answer, n int, paint term.Paint, width i
 	}
 	if f.Command != "" {
 		t.heading(term.Bold, "To search for the shortest counterexample with these faults, run:")
-		t.out.WriteString("  " + f.Command + "\n") // not wrapped, so that it can be copied
+		t.WriteString("  " + f.Command + "\n") // not wrapped, so that it can be copied
 	}
-	return t.flush(w)
+	return t.Flush(w)
 }

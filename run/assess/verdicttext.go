@@ -125,7 +125,7 @@ func (t *writer) remaining(a *Answer) {
 
 // SummaryText writes one verdict for the answers of several setups of the same cluster.
 func (k *Know) SummaryText(w io.Writer, answers []*Answer, paint term.Paint, width int) error {
-	t := &writer{know: k, paint: paint, width: columns(width)}
+	t := newWriter(k, paint, width)
 	harmful, doubtful, limit := 0, false, ""
 	for _, a := range answers {
 		harmful += yes(a.Verdict == AvoidableLoss || a.Verdict == WritesFail)
@@ -150,10 +150,10 @@ func (k *Know) SummaryText(w io.Writer, answers []*Answer, paint term.Paint, wid
 	for i, a := range answers {
 		topics := "Broker defaults"
 		if len(a.Setup.Topics) > 0 {
-			topics = abridged(a.Setup.Topics, 3)
+			topics = wording.Few(a.Setup.Topics, 3)
 		}
 		_, text := t.conclusion(a)
 		t.line("%2d. %s: %s", i+1, topics, text)
 	}
-	return t.flush(w)
+	return t.Flush(w)
 }

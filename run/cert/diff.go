@@ -1,11 +1,11 @@
 package cert
 
 import (
-	"encoding/json"
 	"fmt"
 	"io"
 	"strings"
 
+	"mc/internal/page"
 	"mc/internal/wording"
 	"mc/run/registry"
 )
@@ -176,9 +176,7 @@ func paired[T any](a, b []T, name func(T) string, visit func(string, *T, *T)) {
 
 // JSON writes the difference as one object.
 func (d *Diff) JSON(out io.Writer) error {
-	e := json.NewEncoder(out)
-	e.SetEscapeHTML(false)
-	return e.Encode(d)
+	return page.JSON(out, d, "")
 }
 
 // words is a rule in a sentence: "occurs 12 times as often: taken 100 → 1,200 times (+1,100)".

@@ -2,10 +2,11 @@ package cert
 
 import (
 	"bufio"
+	"cmp"
 	"fmt"
 	"io"
-	"strings"
 
+	"mc/internal/markup"
 	"mc/internal/page"
 	"mc/internal/wording"
 	"mc/report"
@@ -13,49 +14,40 @@ import (
 	"mc/term"
 )
 
-// narrow is the width of text where nobody says how wide it may be.
-const narrow = 100
+// newWriter returns a writer for a width, or for 100 columns if the width is 0.
+func newWriter(width int) *page.Writer { return &page.Writer{Width: cmp.Or(max(width, 0), 100)} }
 
 // Text tells a difference to people.
 func (d *Diff) Text(out io.Writer, style report.Style) error {
-	w := bufio.NewWriter(out)
-	width := style.Width
-	if width <= 0 {
-		width = narrow
-	}
-	lines := func(indent, text string) {
-		for line := range term.Wrap(indent, text, width) {
-			fmt.Fprintln(w, line)
-		}
-	}
-	lines("", fmt.Sprintf("%s → %s", d.Names[0], d.Names[1]))
+	w := newWriter(style.Width)
+	w.Paragraph("", fmt.Sprintf("%s → %s", d.Names[0], d.Names[1]))
 	for i, c := range d.Certifies {
 		if i == 0 || c != d.Certifies[0] {
-			lines("  ", "The results for "+d.Names[i]+" cover "+c+".")
+			w.Paragraph("  ", "The results for "+d.Names[i]+" cover "+c+".")
 		}
 	}
 	for _, s := range d.sections() {
 		if s.title != "" {
 			fmt.Fprintln(w)
-			lines("", s.title)
+			w.Paragraph("", s.title)
 		}
 		for _, r := range s.rows {
-			lines("  ", r.name+": "+r.words)
+			w.Paragraph("  ", r.name+": "+r.words)
 			for i, step := range r.steps {
-				lines("    ", fmt.Sprintf("%d. %s", i+1, step))
+				w.Paragraph("    ", fmt.Sprintf("%d. %s", i+1, step))
 			}
 			for _, b := range r.below {
-				lines("    ", b)
+				w.Paragraph("    ", b)
 			}
 		}
 		if s.note != "" {
 			if s.title == "" {
 				fmt.Fprintln(w)
 			}
-			lines("", s.note)
+			w.Paragraph("", s.note)
 		}
 	}
-	return w.Flush()
+	return w.Flush(out)
 }
 
 // Markdown tells a difference to those who review a change.
@@ -92,70 +84,34 @@ func (d *Diff) Markdown(out io.Writer) error {
 	return w.Flush()
 }
 
-// escaped keeps a text from meaning anything in markdown.
-func escaped(text string) string {
-	var out strings.Builder
-	for _, r := range strings.ReplaceAll(term.Visible(text), "\n", " ") {
-		switch {
-		case strings.ContainsRune("\\`*_[]|#~$!@", r):
-			out.WriteRune('\\')
-			out.WriteRune(r)
-		case r == '<':
-			out.WriteString("&lt;")
-		case r == '>':
-			out.WriteString("&gt;")
-		case r == '&':
-			out.WriteString("&amp;")
-		default:
-			out.WriteRune(r)
-		}
-	}
-	return out.String()
-}
+func escaped(text string) string { return markup.Markdown(term.Visible(text)) }
 
 // Line says in a line what a certificate is of.
 func (f *File) Line(out io.Writer, width int, file string) error {
-	if width <= 0 {
-		width = narrow
-	}
 	text := fmt.Sprintf("%s: %s. The search found %s and reached depth %d. The certificate %s records this result for later verification, and covers %s.", f.Spec.Name, f.Verdict,
 		wording.Quantity(f.States.Distinct, "state"), f.States.Depth, file, f.Certifies)
-	return (&page.Page{Scope: []string{text}}).Print(out, false, width)
+	return (&page.Page{Scope: []string{text}}).Print(out, false, newWriter(width).Width)
 }
 
 // Verified says what came of holding a run to a certificate.
 func (f *File) Verified(out io.Writer, width int, file string, again *File, depth int, differences []string) error {
-	if width <= 0 {
-		width = narrow
-	}
-	var lines []string
+	w := newWriter(width)
 	compared := fmt.Sprintf("mc repeated the search to depth %d and found the same %s. mc also compared how often %s ran and the results of %s, and found no difference.",
 		again.States.Depth, wording.Quantity(again.States.Distinct, "state"), wording.Quantity(uint64(len(f.Rules)), "action"), wording.Quantity(uint64(len(f.Properties)), "property check"))
 	if depth > 0 {
 		compared = fmt.Sprintf("mc repeated the search to depth %d of %d and found the same %s. Deeper states were not verified.", depth,
 			f.States.Depth, wording.Quantity(again.States.Distinct, "state"))
 	}
-	switch {
-	case len(differences) > 0:
-		lines = append(lines, fmt.Sprintf("%s: the results differ from the certificate", file))
-	default:
-		lines = append(lines, fmt.Sprintf("%s: the results match the certificate. %s", file, compared))
+	if len(differences) > 0 {
+		w.Wrap("", file+": the results differ from the certificate")
+	} else {
+		w.Wrap("", file+": the results match the certificate. "+compared)
 	}
-	for _, d := range differences {
-		lines = append(lines, "  "+d)
-	}
+	w.Wrap("  ", differences...)
 	if f.Program.Sum != again.Program.Sum {
-		lines = append(lines, "The certificate was written by a different build (mc "+f.Program.Version+", "+f.Program.Sum+").")
+		w.Wrap("", "The certificate was written by a different build (mc "+f.Program.Version+", "+f.Program.Sum+").")
 	}
-	for _, l := range lines {
-		indent := l[:len(l)-len(strings.TrimLeft(l, " "))]
-		for line := range term.Wrap(indent, l, width) {
-			if _, err := fmt.Fprintln(out, line); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
+	return w.Flush(out)
 }
 
 // Foreign says of a certificate that another program made it.

@@ -2,12 +2,12 @@ package cli
 
 import (
 	"bufio"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"os"
 
+	"mc/internal/page"
 	"mc/internal/program"
 	"mc/model"
 	"mc/run/cli/internal/exit"
@@ -138,10 +138,7 @@ func (c *learnCheckCommand) Run(env *environment) error {
 		return err
 	}
 	if c.JSON {
-		e := json.NewEncoder(env.out)
-		e.SetIndent("", "  ")
-		e.SetEscapeHTML(false)
-		err = e.Encode(grade)
+		err = page.JSON(env.out, grade, "  ")
 	} else {
 		err = grade.Text(env.prose)
 	}

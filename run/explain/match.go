@@ -132,11 +132,11 @@ func (w messageWording) matches(message string) bool {
 func (t *writer) caveat(a *Article) {
 	switch {
 	case a.Match == MatchGuess:
-		t.para("", "Guess: mc found no exact match. The entry below shares some words with your text, but may not answer your question.")
+		t.Paragraph("", "Guess: mc found no exact match. The entry below shares some words with your text, but may not answer your question.")
 	case a.Match == MatchUnknown:
-		t.para("", "mc does not know this message and cannot tell whether it indicates a problem.")
+		t.Paragraph("", "mc does not know this message and cannot tell whether it indicates a problem.")
 	case a.UnknownLines > 0 && a.Match == MatchIdentifier:
-		t.para("", "mc does not know this message, but recognizes a name in it and explains that name below.")
+		t.Paragraph("", "mc does not know this message, but recognizes a name in it and explains that name below.")
 	case a.UnknownLines > 0:
 		t.line("mc does not know %d of these log lines. The explanation covers only the others.", a.UnknownLines)
 	}

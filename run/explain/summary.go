@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/page"
 	"mc/internal/program"
 	"mc/internal/wording"
 	"mc/run/internal/display"
@@ -23,14 +24,14 @@ func (a *Article) Summary(w io.Writer, color bool, width int) error {
 		return err
 	}
 	var sections []string
-	caveat := &writer{width: cmp.Or(width, 96)}
+	caveat := &writer{Writer: page.Writer{Width: width}}
 	caveat.caveat(a)
-	room := summaryLines - 1 - strings.Count(caveat.out.String(), "\n")
+	room := summaryLines - 1 - strings.Count(caveat.String(), "\n")
 	// The first section is always printed, and later ones only if they fit.
 	add := func(write func(*writer)) {
-		t := &writer{color: color, width: cmp.Or(width, 96), short: true, hints: a.hints()}
+		t := &writer{Writer: page.Writer{Color: color, Width: width}, short: true, hints: a.hints()}
 		write(t)
-		text := t.out.String()
+		text := t.String()
 		if n := strings.Count(text, "\n") + 1; text != "" && (n <= room || sections == nil) {
 			sections, room = append(sections, text), room-n
 		}
@@ -56,7 +57,7 @@ func (a *Article) Summary(w io.Writer, color bool, width int) error {
 	if footer := a.hints().Footer; footer != "" {
 		sections = append(sections, footer+"\n")
 	}
-	text := caveat.out.String() + strings.Join(sections, "\n")
+	text := caveat.String() + strings.Join(sections, "\n")
 	_, err := io.WriteString(w, strings.ReplaceAll(text, "\n\n\n", "\n\n"))
 	return err
 }
@@ -140,10 +141,10 @@ func (l *Library) releaseRow(s *Scenario) (*matrix.Table, *matrix.Line) {
 func (t *writer) version(p *Protocol, withResults bool) {
 	t.protocolHead(p)
 	if p.Of != "" {
-		t.para("", fmt.Sprintf("In mc, version %s is protocol version %s with some changes.", p.Name, p.Of))
+		t.Paragraph("", fmt.Sprintf("In mc, version %s is protocol version %s with some changes.", p.Name, p.Of))
 	}
 	if withResults && len(p.Hit) > 0 {
-		t.para("", fmt.Sprintf(program.Hint("Of the %d bug scenarios that mc matrix checks for version %s, %d show a violation. In %d of them, the cause is the scenario's own bug."),
+		t.Paragraph("", fmt.Sprintf(program.Hint("Of the %d bug scenarios that mc matrix checks for version %s, %d show a violation. In %d of them, the cause is the scenario's own bug."),
 			len(p.Hit)+p.Spared, cmp.Or(p.asked, p.Name), len(p.Hit), len(slices.DeleteFunc(slices.Clone(p.Hit), func(h Hit) bool { return !h.affected }))))
 		if t.hints.Matrix != "" {
 			t.line("Run it: %s %s", t.hints.Matrix, cmp.Or(p.asked, p.Name))
@@ -159,21 +160,21 @@ func (t *writer) example(a *Article, s *Scenario) {
 	if !violates || isKIP(a.name) && row == nil || reference.MatchString(a.name) && !s.mainlyAbout(a.name) {
 		label = "Example:  "
 	}
-	t.para(label, told.Title)
-	t.para("          ", opening(told.About))
-	t.para("Impact:   ", wording.Impact(s.Entry.Name(), told.Impact))
+	t.Paragraph(label, told.Title)
+	t.Paragraph("          ", opening(told.About))
+	t.Paragraph("Impact:   ", wording.Impact(s.Entry.Name(), told.Impact))
 	if s.Spec.Script() == nil {
 		var results []string
 		for _, e := range s.expected() {
 			results = append(results, e.property+" "+e.shown())
 		}
-		t.para("Result:   ", strings.Join(results, "; "))
+		t.Paragraph("Result:   ", strings.Join(results, "; "))
 	}
 	if violates {
-		t.para("Fix:      ", a.library.fix(s))
+		t.Paragraph("Fix:      ", a.library.fix(s))
 	}
-	t.para("Releases: ", told.Releases)
-	t.para("See:      ", strings.Join(display.Refs(told.Refs), ", "))
+	t.Paragraph("Releases: ", told.Releases)
+	t.Paragraph("See:      ", strings.Join(display.Refs(told.Refs), ", "))
 	if len(told.Commands) > 0 {
 		t.line("Run it:   %s", told.Commands[0])
 	}
@@ -189,8 +190,8 @@ func (t *writer) secondExample(a *Article, example *Scenario) {
 			continue
 		}
 		told := a.library.told(s)
-		t.para("Also:     ", told.Title)
-		t.para("          ", opening(told.About))
+		t.Paragraph("Also:     ", told.Title)
+		t.Paragraph("          ", opening(told.About))
 		t.line("Run it:   %s", program.Hint("mc show ")+s.Spec.Name)
 		return
 	}
@@ -247,10 +248,10 @@ func opening(text string) (out string) {
 // names prints a list, which a summary abbreviates.
 func (t *writer) names(title string, all []string) {
 	const limit = 12
-	if t.short && len(all) > limit {
-		all = append(all[:limit:limit], fmt.Sprintf("and %d more", len(all)-limit))
+	if t.short {
+		all = wording.Abridge(all, limit)
 	}
-	t.para("", title+cmp.Or(strings.Join(all, ", "), "none")+".")
+	t.Paragraph("", title+cmp.Or(strings.Join(all, ", "), "none")+".")
 }
 
 func isKIP(topic string) bool { return strings.HasPrefix(strings.ToLower(topic), "kip-") }

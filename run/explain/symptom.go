@@ -243,32 +243,32 @@ func (t *writer) symptom(s *Symptom, match Match) {
 	t.head(s.Words[0], article(cmp.Or(kindNames[s.Kind], s.Kind)))
 	switch s.Kind {
 	case "configuration", "subject", "phrase":
-		t.para("", "Applies to: "+s.By+".")
+		t.Paragraph("", "Applies to: "+s.By+".")
 	case "log line":
-		t.para("", "Logged by: "+s.By+".")
+		t.Paragraph("", "Logged by: "+s.By+".")
 	case "metric":
-		t.para("", "Reported by: "+s.By+".")
+		t.Paragraph("", "Reported by: "+s.By+".")
 	case "error code":
-		t.para("", "Returned by: "+s.By+".")
+		t.Paragraph("", "Returned by: "+s.By+".")
 	default:
-		t.para("", "Source: "+s.By+".")
+		t.Paragraph("", "Source: "+s.By+".")
 	}
 	verdict := natures[s.Is]
 	if match == MatchGuess && s.Is != Elsewhere {
 		verdict = ""
 	}
-	t.para("", strings.TrimSpace(verdict+" "+s.Means))
+	t.Paragraph("", strings.TrimSpace(verdict+" "+s.Means))
 	for _, detail := range s.Details {
-		t.para("", "In your log: "+detail)
+		t.Paragraph("", "In your log: "+detail)
 	}
 	if s.LeftOut != "" {
-		t.para("", "Not modeled by mc: "+strings.TrimSuffix(s.LeftOut, ".")+".")
+		t.Paragraph("", "Not modeled by mc: "+strings.TrimSuffix(s.LeftOut, ".")+".")
 	}
 	if s.Releases != "" {
-		t.para("", "Kafka releases: "+strings.TrimSuffix(s.Releases, ".")+".")
+		t.Paragraph("", "Kafka releases: "+strings.TrimSuffix(s.Releases, ".")+".")
 	}
 	if s.Next != "" {
-		t.para("", "Advice: "+s.Next)
+		t.Paragraph("", "Advice: "+s.Next)
 	}
 	t.relatedNames(s)
 	t.exampleCommands(s.Commands)
@@ -282,17 +282,17 @@ func (t *writer) relatedNames(s *Symptom) {
 		if names == nil || kind == "example specs" && !t.short {
 			continue
 		}
-		t.para("", heading)
+		t.Paragraph("", heading)
 		heading = ""
-		t.para("  "+kind+": ", strings.Join(names, ", "))
+		t.Paragraph("  "+kind+": ", strings.Join(names, ", "))
 	}
 	if t.short || len(s.examples) == 0 {
 		return
 	}
 	t.line("%s", program.Hint("Example specs (scenarios that you can run with mc check NAME):"))
 	for _, m := range s.examples {
-		t.para("  * ", m.Name)
-		t.para("    ", strings.TrimSuffix(m.Title, "."))
+		t.Paragraph("  * ", m.Name)
+		t.Paragraph("    ", strings.TrimSuffix(m.Title, "."))
 	}
 }
 
@@ -304,7 +304,7 @@ func (t *writer) exampleCommands(commands []string) {
 		} else if t.short {
 			return
 		}
-		t.para("", t.hints.Captions[i])
+		t.Paragraph("", t.hints.Captions[i])
 		t.line("  %s", command)
 	}
 }

@@ -90,7 +90,7 @@ func asWords(words []string) (patterns []*regexp.Regexp) {
 func (t *writer) term(one Term) {
 	if one.LeftOut {
 		t.head(one.Name, "not covered by the "+one.Model+" model")
-		t.para("", one.Doc+" mc cannot find bugs in this area.")
+		t.Paragraph("", one.Doc+" mc cannot find bugs in this area.")
 		return
 	}
 	if one.Model == "" {
@@ -98,18 +98,18 @@ func (t *writer) term(one Term) {
 	} else {
 		t.head(one.Name, "a term used in the "+one.Model+" model")
 	}
-	t.para("", one.Sentence)
+	t.Paragraph("", one.Sentence)
 	if one.Sentence != "" && len(one.Also) > 0 {
-		t.para("", "Also called: "+strings.Join(one.Also, ", ")+".")
+		t.Paragraph("", "Also called: "+strings.Join(one.Also, ", ")+".")
 	}
 	t.scene(one.Scene)
-	t.para("", one.Doc)
+	t.Paragraph("", one.Doc)
 	var see []string
 	for _, topic := range one.See {
 		see = append(see, wording.Constant(one.Model, topic))
 	}
 	if len(see) > 0 {
-		t.para("", program.Hint("Related topics for mc explain: ")+strings.Join(see, ", "))
+		t.Paragraph("", program.Hint("Related topics for mc explain: ")+strings.Join(see, ", "))
 	}
 	if t.short {
 		return
@@ -121,7 +121,7 @@ func (t *writer) term(one Term) {
 		if t.hints.FindSpecs != "" {
 			text += " (" + t.hints.FindSpecs + ")"
 		}
-		t.para("", text+".")
+		t.Paragraph("", text+".")
 	}
 }
 
@@ -165,8 +165,8 @@ func (t *writer) scene(s *Scene) {
 		t.line("%s", line)
 	}
 	t.line("")
-	t.para("", s.Says)
-	t.para("", program.Hint("To see the steps that lead to this state, run: mc show ")+s.Spec)
+	t.Paragraph("", s.Says)
+	t.Paragraph("", program.Hint("To see the steps that lead to this state, run: mc show ")+s.Spec)
 }
 
 // reference is a ticket or a proposal: one is as good as no other.

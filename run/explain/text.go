@@ -2,13 +2,13 @@ package explain
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"io"
 	"slices"
 	"strconv"
 	"strings"
 
+	"mc/internal/page"
 	"mc/internal/program"
 	"mc/internal/wording"
 	"mc/model"
@@ -19,18 +19,14 @@ import (
 
 // JSON writes the article as mc.explain/1.
 func (a *Article) JSON(w io.Writer) error {
-	e := json.NewEncoder(w)
-	e.SetIndent("", "  ")
-	e.SetEscapeHTML(false)
-	return e.Encode(a)
+	return page.JSON(w, a, "  ")
 }
 
 // Text writes the article for a terminal of so many columns; 0 is 96.
 func (a *Article) Text(w io.Writer, color bool, width int) error {
-	t := &writer{color: color, width: cmp.Or(width, 96), hints: a.hints()}
+	t := &writer{Writer: page.Writer{Color: color, Width: width}, hints: a.hints()}
 	t.article(a)
-	_, err := io.WriteString(w, t.out.String())
-	return err
+	return t.Flush(w)
 }
 
 func (t *writer) article(a *Article) {
@@ -52,7 +48,7 @@ func (t *writer) article(a *Article) {
 	}
 	for _, r := range a.Rules {
 		t.head(strings.Join(append([]string{r.Name}, r.Params...), " "), "an action of the "+r.Model+" model")
-		t.para("", withRef(r.Doc, r.Ref))
+		t.Paragraph("", withRef(r.Doc, r.Ref))
 	}
 	for _, p := range a.Properties {
 		name := p.Name
@@ -60,9 +56,9 @@ func (t *writer) article(a *Article) {
 			name += " (also called " + strings.Join(aliases, ", ") + ")"
 		}
 		t.head(name, "a property of the "+p.Model+" model ("+display.Kind(p.Kind)+")")
-		t.para("", withRef(p.Doc, p.Ref))
+		t.Paragraph("", withRef(p.Doc, p.Ref))
 		if p.Impact != "" {
-			t.para("", p.meaning())
+			t.Paragraph("", p.meaning())
 		}
 		if a.stated { // A question needs one example, not the list of all specs.
 			t.firstExample(p.Broken)
@@ -72,12 +68,12 @@ func (t *writer) article(a *Article) {
 	}
 	for _, f := range a.Fairness {
 		t.head(f.Name, "a fairness assumption of the "+f.Model+" model")
-		t.para("", f.Doc)
+		t.Paragraph("", f.Doc)
 		t.mentions("Specs with a violation under this assumption:", f.Broken)
 	}
 	for _, m := range a.Models {
 		t.head(m.Name, "a model")
-		t.para("", m.Doc)
+		t.Paragraph("", m.Doc)
 		t.names("Constants: ", wording.Conditions(m.Name, m.Constants))
 		t.names("Actions: ", m.Rules)
 		t.names("Properties: ", m.Properties)
@@ -102,10 +98,10 @@ func (t *writer) senses(a *Article) {
 	if len(a.Senses) == 0 {
 		return
 	}
-	t.para("", a.Topic+" can refer to:")
+	t.Paragraph("", a.Topic+" can refer to:")
 	for _, s := range a.Senses {
-		t.para("  * ", s.Is)
-		t.para("    ", "Run: "+s.Ask)
+		t.Paragraph("  * ", s.Is)
+		t.Paragraph("    ", "Run: "+s.Ask)
 	}
 }
 
@@ -126,42 +122,24 @@ func (t *writer) hits(a *Article) {
 	t.line("")
 	t.line(program.Hint("%s (to read one, run mc explain NAME):"), title)
 	for _, f := range found {
-		t.para("  * ", fmt.Sprintf("%s (%s)", a.library.shownName(f), hitKind(f)))
-		t.para("    ", strings.TrimSuffix(f.Title, "."))
+		t.Paragraph("  * ", fmt.Sprintf("%s (%s)", a.library.shownName(f), hitKind(f)))
+		t.Paragraph("    ", strings.TrimSuffix(f.Title, "."))
 	}
 }
 
 // writer collects paragraphs.
 type writer struct {
-	out   strings.Builder
-	color bool
-	width int
+	page.Writer
 	short bool // abbreviate lists
 	hints Hints
 }
 
-func (t *writer) line(format string, args ...any) { fmt.Fprintf(&t.out, format+"\n", args...) }
+func (t *writer) line(format string, args ...any) { t.Printf(format+"\n", args...) }
 
 // head begins a section: a name and what kind of thing it is.
 func (t *writer) head(name, kind string) {
-	if t.out.Len() > 0 {
-		t.line("")
-	}
-	if !t.color {
-		t.para("", name+": "+kind)
-		return
-	}
-	t.line("%s: %s", term.Paint(t.color).Text(term.Bold, name), kind)
-}
-
-// para writes text in lines of a readable length; those after the first are
-// indented as deep as the mark before it.
-func (t *writer) para(mark, text string) {
-	indent := strings.Repeat(" ", term.Width(mark))
-	for line := range term.Wrap(indent, text, t.width) {
-		t.line("%s%s", mark, strings.TrimPrefix(line, indent))
-		mark = indent
-	}
+	t.Gap()
+	t.Paragraph("", t.Paint(term.Bold, name)+": "+kind)
 }
 
 // article is a word with its article.
@@ -176,7 +154,7 @@ func article(word string) string {
 func (t *writer) firstExample(list []Mention) {
 	if len(list) > 0 {
 		i := max(0, slices.IndexFunc(list, func(m Mention) bool { return strings.HasSuffix(m.Name, starterSuffix) }))
-		t.para("Example: ", list[i].Title)
+		t.Paragraph("Example: ", list[i].Title)
 		t.line(program.Hint("Run it:  mc check %s"), list[i].Name)
 	}
 }
@@ -191,7 +169,7 @@ func (t *writer) mentions(title string, list []Mention) {
 	}
 	t.line("%s", title)
 	for _, m := range list {
-		t.para("  * ", strings.TrimSuffix(m.Title, ".")+".")
+		t.Paragraph("  * ", strings.TrimSuffix(m.Title, ".")+".")
 		t.line("    Spec: %s", m.Name)
 		t.expected("    ", m)
 	}
@@ -200,7 +178,7 @@ func (t *writer) mentions(title string, list []Mention) {
 // expected writes a spec's expected results, with one line for each verdict.
 func (t *writer) expected(indent string, m Mention) {
 	if m.script {
-		t.para(indent, "This spec runs a fixed sequence of steps.")
+		t.Paragraph(indent, "This spec runs a fixed sequence of steps.")
 		return
 	}
 	if m.expected == nil {
@@ -220,7 +198,7 @@ func (t *writer) expected(indent string, m Mention) {
 	}
 	for _, verdict := range verdicts {
 		label := cmp.Or(verdictLabels[verdict], "Properties with the verdict "+string(verdict))
-		t.para(indent, label+": "+strings.Join(properties[verdict], ", ")+m.condition+".")
+		t.Paragraph(indent, label+": "+strings.Join(properties[verdict], ", ")+m.condition+".")
 	}
 }
 
@@ -231,7 +209,7 @@ var verdictLabels = map[model.Verdict]string{
 
 func (t *writer) values(modelName string, list []Value) {
 	for _, v := range list {
-		t.para("  * ", strings.TrimSpace(fmt.Sprintf("%s: %s in that spec, %s in this one. %s", wording.Constant(modelName, v.Key), v.Value, v.Was, v.conditional())))
+		t.Paragraph("  * ", strings.TrimSpace(fmt.Sprintf("%s: %s in that spec, %s in this one. %s", wording.Constant(modelName, v.Key), v.Value, v.Was, v.conditional())))
 	}
 }
 
@@ -246,7 +224,7 @@ func (v Value) conditional() string {
 // described says what the system does with the value, or else describes the constant.
 func (v Value) described(modelName string) string {
 	if clause := wording.Behaviors.Setting(modelName, v.Key, v.Value); clause != "" {
-		return withRef(capital(clause)+".", v.Ref)
+		return withRef(wording.Capital(clause)+".", v.Ref)
 	}
 	return v.conditional()
 }
@@ -266,16 +244,16 @@ func (t *writer) protocolHead(p *Protocol) {
 	}
 	t.head(cmp.Or(p.asked, p.title()), kind)
 	if p.asked != "" {
-		t.para("", strings.Join(p.modeled, " "))
+		t.Paragraph("", strings.Join(p.modeled, " "))
 	}
 	if len(p.differs) > 0 {
-		t.para("", "Differences from "+p.Name+":")
+		t.Paragraph("", "Differences from "+p.Name+":")
 	}
 	for _, sentence := range p.differs {
-		t.para("  * ", sentence)
+		t.Paragraph("  * ", sentence)
 	}
 	if p.Doc != "" && !slices.Contains(p.modeled, sentence(p.Doc)) {
-		t.para("", sentence(p.Doc))
+		t.Paragraph("", sentence(p.Doc))
 	}
 }
 
@@ -283,23 +261,23 @@ func (t *writer) protocol(p *Protocol) {
 	t.protocolHead(p)
 	switch {
 	case p.Of != "" && len(p.Changes) == 0:
-		t.para("", "mc models "+p.Name+" in the same way as "+p.Of+".")
+		t.Paragraph("", "mc models "+p.Name+" in the same way as "+p.Of+".")
 	case p.Of != "":
-		t.para("", "mc models "+p.Name+" by applying these changes to "+p.Of+":")
+		t.Paragraph("", "mc models "+p.Name+" by applying these changes to "+p.Of+":")
 	case p.Since != "" && len(p.Changes) > 0:
-		t.para("", "Changes since "+p.Since+":")
+		t.Paragraph("", "Changes since "+p.Since+":")
 	}
 	for _, v := range p.Changes {
 		doc := v.described(p.model)
-		t.para("  * ", fmt.Sprintf("%s: %s (was %s). %s", wording.Constant(p.model, v.Key), v.Value, v.Was, doc))
+		t.Paragraph("  * ", fmt.Sprintf("%s: %s (was %s). %s", wording.Constant(p.model, v.Key), v.Value, v.Was, doc))
 	}
 	if len(p.Hit) > 0 {
-		t.para("", fmt.Sprintf(program.Hint("In this version, %d of the known bug scenarios show no violation (see mc matrix). The following scenarios do show one:"), p.Spared))
+		t.Paragraph("", fmt.Sprintf(program.Hint("In this version, %d of the known bug scenarios show no violation (see mc matrix). The following scenarios do show one:"), p.Spared))
 	}
 	for _, h := range p.Hit {
-		t.para("  * ", strings.TrimSuffix(h.Title, ".")+".")
+		t.Paragraph("  * ", strings.TrimSuffix(h.Title, ".")+".")
 		t.line("    Scenario: %s", h.Scenario)
-		t.para("    ", fmt.Sprintf("A %s is violated %s%s.", h.noun(), display.After(h.Length), h.supposing(p.model))+h.cause(p.model))
+		t.Paragraph("    ", fmt.Sprintf("A %s is violated %s%s.", h.noun(), display.After(h.Length), h.supposing(p.model))+h.cause(p.model))
 	}
 }
 
@@ -381,23 +359,23 @@ func (t *writer) key(k *Key) {
 	if k.Range == (model.Constant{Switch: true}).Range() {
 		doc = wording.WhenOn(doc)
 	}
-	t.para("", withRef(doc, k.Ref))
-	t.para("", "Values: "+strings.ReplaceAll(k.Range, " | ", ", ")+".")
+	t.Paragraph("", withRef(doc, k.Ref))
+	t.Paragraph("", "Values: "+strings.ReplaceAll(k.Range, " | ", ", ")+".")
 	if name != k.Name {
-		t.para("", "JSON output calls this constant "+k.Name+". "+t.hints.Aliases)
+		t.Paragraph("", "JSON output calls this constant "+k.Name+". "+t.hints.Aliases)
 	}
 	if p := k.Prevents; p != nil {
-		t.para("", fmt.Sprintf("Effect of %s=%s: %s", name, p.By, p.Words))
+		t.Paragraph("", fmt.Sprintf("Effect of %s=%s: %s", name, p.By, p.Words))
 	}
 	if k.Default != "" {
-		t.para("", "Default: "+k.Default+".")
+		t.Paragraph("", "Default: "+k.Default+".")
 	}
 	for i, c := range k.Families {
 		title := "The value depends on the " + wording.Kind(k.Model, c.Family.One) + ": "
 		if i > 0 {
 			title = "Some " + c.Family.Name + " set their own value: "
 		}
-		t.para("", inEach(title, c.Values))
+		t.Paragraph("", inEach(title, c.Values))
 	}
 	t.mentions("Specs whose result depends on this constant:", k.Decides)
 	if !t.short || len(k.Decides) == 0 {
@@ -410,9 +388,7 @@ func (t *writer) key(k *Key) {
 }
 
 // sentence gives a description that is not empty a capital letter and a period.
-func sentence(doc string) string { return capital(strings.TrimSuffix(doc, ".")) + "." }
-
-func capital(word string) string { return strings.ToUpper(word[:1]) + word[1:] }
+func sentence(doc string) string { return wording.Capital(strings.TrimSuffix(doc, ".")) + "." }
 
 func inEach(title string, list []Value) string {
 	if len(list) == 0 {
@@ -443,42 +419,42 @@ func changedConstants(modelName string, list []Value) string {
 
 func (t *writer) told(s *Told) {
 	t.head(s.Name, s.Title)
-	t.para("", s.About)
+	t.Paragraph("", s.About)
 	if len(s.Formerly) > 0 {
-		t.para("", "Formerly called "+strings.Join(s.Formerly, ", ")+".")
+		t.Paragraph("", "Formerly called "+strings.Join(s.Formerly, ", ")+".")
 	}
 	refs := display.Refs(s.Refs)
 	if len(refs) > 0 {
-		t.para("", "See "+strings.Join(refs, ", ")+".")
+		t.Paragraph("", "See "+strings.Join(refs, ", ")+".")
 	}
 	if s.Generation != "" {
-		t.para("", "Protocol version: "+s.Generation+changedConstants(s.modelName(), s.Varies))
+		t.Paragraph("", "Protocol version: "+s.Generation+changedConstants(s.modelName(), s.Varies))
 	}
 	for _, c := range s.Claims {
 		expected := ""
 		if c.shown != "" {
 			expected = " (expected: " + c.shown + ")"
 		}
-		t.para("", fmt.Sprintf("Property %s%s: %s", c.Property, expected, c.Doc))
+		t.Paragraph("", fmt.Sprintf("Property %s%s: %s", c.Property, expected, c.Doc))
 	}
 	if s.Impact != "" {
-		t.para("", "Impact: "+wording.Impact(s.modelName(), s.Impact)+".")
+		t.Paragraph("", "Impact: "+wording.Impact(s.modelName(), s.Impact)+".")
 	}
 	if s.Fairness != "" {
-		t.para("", "mc checks liveness "+wording.Assuming(s.modelName(), s.Fairness)+".")
+		t.Paragraph("", "mc checks liveness "+wording.Assuming(s.modelName(), s.Fairness)+".")
 	}
 	if len(s.Liveness) > 0 {
-		t.para("", "Related liveness properties that this spec does not check: "+strings.Join(s.Liveness, ", ")+".")
+		t.Paragraph("", "Related liveness properties that this spec does not check: "+strings.Join(s.Liveness, ", ")+".")
 	}
 	if s.Twin != nil {
-		t.para("", "The spec "+s.Twin.Name+" checks the same scenario with different settings.")
+		t.Paragraph("", "The spec "+s.Twin.Name+" checks the same scenario with different settings.")
 		t.expected("  ", s.Twin.Mention)
-		t.para("", "Differences from the spec "+s.Twin.Name+":")
+		t.Paragraph("", "Differences from the spec "+s.Twin.Name+":")
 		t.values(s.modelName(), s.Twin.Differs)
 	}
-	t.para("", s.Releases)
+	t.Paragraph("", s.Releases)
 	for _, line := range s.Where {
-		t.para("", line)
+		t.Paragraph("", line)
 	}
 	if s.Story != nil {
 		t.story(s.Story)
@@ -492,15 +468,15 @@ func (t *writer) told(s *Told) {
 func (t *writer) story(s *Story) {
 	t.line("")
 	if s.None != "" {
-		t.para("", "Counterexample: "+s.None+".")
+		t.Paragraph("", "Counterexample: "+s.None+".")
 		return
 	}
-	t.para("", fmt.Sprintf("Trace (%d steps):", len(s.Steps)))
+	t.Paragraph("", fmt.Sprintf("Trace (%d steps):", len(s.Steps)))
 	for i, words := range s.Steps {
-		t.para(fmt.Sprintf("%4d. ", i+1), words)
+		t.Paragraph(fmt.Sprintf("%4d. ", i+1), words)
 	}
 	for _, words := range s.Ending {
-		t.para("", strings.TrimSuffix(words, ".")+".")
+		t.Paragraph("", strings.TrimSuffix(words, ".")+".")
 	}
 	t.line("")
 }

@@ -6,9 +6,8 @@ import (
 	"fmt"
 	"regexp"
 	"strings"
-	"unicode"
-	"unicode/utf8"
 
+	"mc/internal/wording"
 	"mc/model"
 	"mc/report"
 	"mc/run/internal/diagnose"
@@ -70,8 +69,7 @@ func capitalize(text string) string {
 	if brokerName.MatchString(text) {
 		return text
 	}
-	first, size := utf8.DecodeRuneInString(text)
-	return string(unicode.ToUpper(first)) + text[size:]
+	return wording.Capital(text)
 }
 
 // Whole reports whether the run is told to its end, or beside other rules.

@@ -1,11 +1,11 @@
 package lesson
 
 import (
-	"cmp"
 	"fmt"
 	"io"
 	"strings"
 
+	"mc/internal/page"
 	"mc/term"
 )
 
@@ -24,12 +24,12 @@ type Teller struct {
 
 // Tell writes the lesson, and stops at each question.
 func (t *Teller) Tell(l *Told) error {
-	if err := t.write(t.opening(l)); err != nil {
+	if err := t.opening(l); err != nil {
 		return err
 	}
 	var asked *Predict
 	for i := range l.Parts {
-		if err := t.write(t.part(i+1, &l.Parts[i], asked)); err != nil {
+		if err := t.part(i+1, &l.Parts[i], asked); err != nil {
 			return err
 		}
 		if asked = l.Parts[i].Predict; asked != nil && t.Pause != nil {
@@ -38,66 +38,57 @@ func (t *Teller) Tell(l *Told) error {
 			}
 		}
 	}
-	return t.write(t.closing(l, asked))
+	return t.closing(l, asked)
 }
 
-func (t *Teller) write(text string) error {
-	_, err := io.WriteString(t.Out, text)
-	return err
-}
-
-func (t *Teller) para(out *strings.Builder, indent, text string) {
-	for line := range term.Wrap(indent, text, cmp.Or(t.Width, usual)) {
-		out.WriteString(line + "\n")
-	}
-}
+func (t *Teller) writer() *page.Writer { return &page.Writer{Color: bool(t.Color), Width: t.Width} }
 
 // opening is what the lesson is about, and the words that it needs.
-func (t *Teller) opening(l *Told) string {
-	var out strings.Builder
-	fmt.Fprintf(&out, "%s\n", t.Color.Text(term.Bold, l.Name+": "+l.Title))
-	t.para(&out, "", strings.Join(strings.Fields(l.About), " "))
+func (t *Teller) opening(l *Told) error {
+	out := t.writer()
+	out.Printf("%s\n", out.Paint(term.Bold, l.Name+": "+l.Title))
+	out.Paragraph("", l.About)
 	if len(l.Words) > 0 {
 		out.WriteString("\nTerms\n")
 	}
 	for _, w := range l.Words {
-		t.para(&out, "  ", w.Name+": "+w.Sentence)
+		out.Paragraph("  ", w.Name+": "+w.Sentence)
 	}
 	if l.Legend != "" {
 		out.WriteString("\n")
-		t.para(&out, "", l.Legend)
+		out.Paragraph("", l.Legend)
 	}
-	return out.String()
+	return out.Flush(t.Out)
 }
 
 // part is a scene; before it the answer to what the last one asked.
-func (t *Teller) part(n int, p *Part, asked *Predict) string {
-	var out strings.Builder
-	t.answer(&out, asked)
-	fmt.Fprintf(&out, "\n%s\n", t.Color.Text(term.Bold, fmt.Sprintf("%d. %s", n, p.Title)))
+func (t *Teller) part(n int, p *Part, asked *Predict) error {
+	out := t.writer()
+	t.answer(out, asked)
+	out.Printf("\n%s\n", out.Paint(term.Bold, fmt.Sprintf("%d. %s", n, p.Title)))
 	for _, text := range p.Paragraphs {
-		t.para(&out, "", text)
+		out.Paragraph("", text)
 	}
 	for _, w := range p.Words {
 		out.WriteString("\n")
-		t.para(&out, "", w.Name+": "+w.Sentence)
-		t.drawn(&out, w.Picture)
-		t.para(&out, "", w.Says)
+		out.Paragraph("", w.Name+": "+w.Sentence)
+		t.drawn(out, w.Picture)
+		out.Paragraph("", w.Says)
 	}
-	t.steps(&out, p)
-	t.drawn(&out, p.Picture)
+	t.steps(out, p)
+	t.drawn(out, p.Picture)
 	for _, text := range p.Ending {
 		out.WriteString("\n")
-		t.para(&out, "", text)
+		out.Paragraph("", text)
 	}
 	if p.Predict != nil {
 		out.WriteString("\n")
-		t.para(&out, "", "Question: "+strings.Join(strings.Fields(p.Predict.Question), " "))
+		out.Paragraph("", "Question: "+p.Predict.Question)
 	}
-	return out.String()
+	return out.Flush(t.Out)
 }
 
-func (t *Teller) steps(out *strings.Builder, p *Part) {
+func (t *Teller) steps(out *page.Writer, p *Part) {
 	if len(p.Steps) > 0 {
 		out.WriteString("\n")
 	}
@@ -107,38 +98,38 @@ func (t *Teller) steps(out *strings.Builder, p *Part) {
 			text = s.Label + ": " + text
 		}
 		if s.Shared != "" {
-			t.para(out, "  ", fmt.Sprintf("%d. In both runs: %s", s.Number, s.Shared))
-			t.para(out, "     ", text)
+			out.Paragraph("  ", fmt.Sprintf("%d. In both runs: %s", s.Number, s.Shared))
+			out.Paragraph("     ", text)
 		} else {
-			t.para(out, "  ", fmt.Sprintf("%d. %s", s.Number, text))
+			out.Paragraph("  ", fmt.Sprintf("%d. %s", s.Number, text))
 		}
 		if s.Other != "" {
-			t.para(out, "     ", s.OtherLabel+": "+s.Other)
+			out.Paragraph("     ", s.OtherLabel+": "+s.Other)
 		}
 	}
 }
 
-func (t *Teller) drawn(out *strings.Builder, lines []string) {
+func (t *Teller) drawn(out *page.Writer, lines []string) {
 	if len(lines) > 0 {
-		fmt.Fprintf(out, "\n%s\n", strings.Join(lines, "\n"))
+		out.Printf("\n%s\n", strings.Join(lines, "\n"))
 	}
 }
 
-func (t *Teller) answer(out *strings.Builder, asked *Predict) {
+func (t *Teller) answer(out *page.Writer, asked *Predict) {
 	if asked != nil {
 		out.WriteString("\n")
-		t.para(out, "", "Answer: "+strings.Join(strings.Fields(asked.Answer), " "))
+		out.Paragraph("", "Answer: "+asked.Answer)
 	}
 }
 
 // closing has the answer to the last question, and the exercises.
-func (t *Teller) closing(l *Told, asked *Predict) string {
-	var out strings.Builder
-	t.answer(&out, asked)
+func (t *Teller) closing(l *Told, asked *Predict) error {
+	out := t.writer()
+	t.answer(out, asked)
 	for i, e := range l.Exercises {
-		fmt.Fprintf(&out, "\n%s\n", t.Color.Text(term.Bold, fmt.Sprintf("Exercise %d. %s", i+1, e.Title)))
+		out.Printf("\n%s\n", out.Paint(term.Bold, fmt.Sprintf("Exercise %d. %s", i+1, e.Title)))
 		for _, text := range paragraphs(e.Task) {
-			t.para(&out, "", text)
+			out.Paragraph("", text)
 		}
 		if t.Commands == nil {
 			continue
@@ -147,5 +138,5 @@ func (t *Teller) closing(l *Told, asked *Predict) string {
 			out.WriteString("  " + c + "\n")
 		}
 	}
-	return out.String()
+	return out.Flush(t.Out)
 }

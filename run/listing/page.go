@@ -4,6 +4,7 @@ import (
 	"io"
 	"strings"
 
+	"mc/internal/page"
 	"mc/term"
 )
 
@@ -34,7 +35,7 @@ const gap, hanging = 2, 4
 // Text lays the page out in so many columns; 0: each row is one line, however long
 // it is.
 func (p *Page) Text(w io.Writer, columns int) error {
-	var out strings.Builder
+	out := page.Writer{Width: columns}
 	for i := 0; i < len(p.lines); {
 		end := i
 		for end < len(p.lines) && p.lines[end].row {
@@ -51,12 +52,11 @@ func (p *Page) Text(w io.Writer, columns int) error {
 		}
 		i = end + 1
 	}
-	_, err := io.WriteString(w, out.String())
-	return err
+	return out.Flush(w)
 }
 
 // block writes rows whose columns are below each other.
-func block(out *strings.Builder, rows []line, columns int) {
+func block(out *page.Writer, rows []line, columns int) {
 	at := begin(rows)
 	for _, r := range rows {
 		before, last := "", len(r.cells)-1
@@ -86,35 +86,25 @@ func begin(rows []line) []int {
 
 // sentence writes the last cell of a row behind what is before it; where there is
 // little room for it, in the lines below.
-func sentence(out *strings.Builder, before string, cells []string, columns int) {
+func sentence(out *page.Writer, before string, cells []string, columns int) {
 	text, begins := cells[len(cells)-1], term.Width(before)
 	switch {
 	case columns == 0 || begins+term.Width(text) <= columns || len(cells) == 1:
-		out.WriteString(strings.TrimRight(before+text, " ") + "\n")
+		out.Line(before + text)
 	case begins <= columns/2:
-		for part := range term.Wrap("", text, columns-begins) {
-			out.WriteString(before + part + "\n")
-			before = strings.Repeat(" ", begins)
-		}
+		out.Paragraph(before, text)
 	default:
-		out.WriteString(strings.TrimRight(strings.Join(cells[:len(cells)-1], strings.Repeat(" ", gap)), " ") + "\n")
-		deep := len(before) - len(strings.TrimLeft(before, " ")) + hanging
-		for part := range term.Wrap(strings.Repeat(" ", deep), text, columns) {
-			out.WriteString(part + "\n")
-		}
+		out.Line(strings.Join(cells[:len(cells)-1], strings.Repeat(" ", gap)))
+		out.Paragraph(strings.Repeat(" ", len(before)-len(strings.TrimLeft(before, " "))+hanging), text)
 	}
 }
 
 // fitted is a grid as rows that have room.
-func fitted(grid [][]string, columns int) (rows []line) {
+func fitted(grid page.Table, columns int) (rows []line) {
 	for _, cells := range grid {
 		rows = append(rows, line{cells: cells, row: true})
 	}
-	at, widest := begin(rows), 0
-	for _, r := range rows {
-		widest = max(widest, at[len(r.cells)-1]+term.Width(r.cells[len(r.cells)-1]))
-	}
-	if columns == 0 || widest <= columns {
+	if _, width := grid.Widths(); columns == 0 || width <= columns {
 		return rows
 	}
 	rows = nil

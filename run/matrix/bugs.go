@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"mc/internal/wording"
-	"mc/term"
 )
 
 // bugs lists the bugs that affect the only column, worst first, and then the undecided ones.
@@ -30,34 +29,34 @@ func (x *text) bugs() {
 	if undecided != nil {
 		headline += fmt.Sprintf(" (%d more inconclusive)", len(undecided))
 	}
-	x.out.WriteString(x.paint.Text(term.Bold, headline) + "\n")
+	x.Heading(headline)
 	if column.As != "" {
-		x.paragraph("", column.Doc+".")
+		x.Paragraph("", column.Doc+".")
 	}
 	heading := ""
 	for _, r := range affected {
 		r.Fairness = "" // Liveness properties need no heading of their own.
 		if next := x.heading(r); next != heading {
 			heading = next
-			x.out.WriteString("\n" + x.paint.Text(term.Bold, heading+":") + "\n")
+			x.Heading(heading + ":")
 		}
 		x.bug(r)
 	}
 	if undecided != nil {
-		x.out.WriteString("\n" + x.paint.Text(term.Bold, "Inconclusive, because the search neither reproduced the bug nor ruled it out:") + "\n")
+		x.Heading("Inconclusive, because the search neither reproduced the bug nor ruled it out:")
 	}
 	for _, r := range undecided {
 		x.bug(r)
 	}
 	if x.Recorded > 0 {
-		x.out.WriteString("\n")
-		x.paragraph("", x.recordedLegend())
+		x.WriteString("\n")
+		x.Paragraph("", x.recordedLegend())
 	}
 }
 
 // bug writes the title of a row, and below it the affected releases and the spec.
 func (x *text) bug(r Line) {
-	x.paragraph("* ", wording.Title(r.currentName(), strings.TrimSuffix(r.Title, ".")))
-	x.paragraph("    ", r.Releases)
-	x.paragraph("    spec: ", r.Spec)
+	x.Paragraph("* ", wording.Title(r.currentName(), strings.TrimSuffix(r.Title, ".")))
+	x.Paragraph("    ", r.Releases)
+	x.Paragraph("    spec: ", r.Spec)
 }

@@ -36,7 +36,7 @@ func (f footnote) text(c Cell) string {
 	case c.Reason != "":
 		return c.Reason
 	case len(c.Waits) > 0:
-		return capital(f.waiting(c.Waits)) + "."
+		return wording.Capital(f.waiting(c.Waits)) + "."
 	case c.Unattributed:
 		return "mc did not identify the cause of this violation. The cause may not be the bug that this scenario tests for."
 	case c.Credit == Open:
@@ -155,7 +155,7 @@ func (f footnote) fixes(keys []Turned) string {
 	}
 	text := fmt.Sprintf("Preventing the violation takes these %d changes together:\n", len(fixes))
 	for i, fix := range fixes {
-		text += fmt.Sprintf("%d. %s%s. In the model, this fix is %s.%s\n", i+1, capital(fix), seeTickets(keys[i]), settings[i], findings[i])
+		text += fmt.Sprintf("%d. %s%s. In the model, this fix is %s.%s\n", i+1, wording.Capital(fix), seeTickets(keys[i]), settings[i], findings[i])
 	}
 	return text
 }

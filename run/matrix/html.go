@@ -23,7 +23,7 @@ var (
 	pageJS string
 )
 
-var page = template.Must(template.New("matrix").Funcs(template.FuncMap{
+var htmlTemplate = template.Must(template.New("matrix").Funcs(template.FuncMap{
 	"next": func(i int) int { return i + 1 },
 }).Parse(pageHTML))
 
@@ -84,7 +84,7 @@ func (t *Table) HTML(w io.Writer) error {
 	}
 	for _, p := range v.parts {
 		if p.title != "" {
-			s.Parts = append(s.Parts, sheetPart{Title: capital(p.title)})
+			s.Parts = append(s.Parts, sheetPart{Title: wording.Capital(p.title)})
 		}
 		for _, g := range p.groups {
 			part := sheetPart{Title: g.title}
@@ -95,7 +95,7 @@ func (t *Table) HTML(w io.Writer) error {
 		}
 	}
 	s.Linked = slices.ContainsFunc(s.Rows, func(r sheetRow) bool { return len(r.Told) > 0 })
-	return page.Execute(w, s)
+	return htmlTemplate.Execute(w, s)
 }
 
 // heading is that of the page.
@@ -138,7 +138,7 @@ func (v *view) sheetRow(r Line, taken names) sheetRow {
 		if c.Length > 0 || answered {
 			told := sheetTold{taken.free(label + "-" + v.Columns[j].Name), v.Columns[j].Name, answer.word, c.Discrepancy, c.shown(), v.why(c), c.Page, c.Again}
 			if answered {
-				told.Verdict, told.Why = c.spelled(), capital(told.Why)
+				told.Verdict, told.Why = c.spelled(), wording.Capital(told.Why)
 			}
 			if cell.Link = c.Page; cell.Link == "" || answered {
 				cell.Link = "#" + told.ID

@@ -21,7 +21,7 @@ func (t *Table) Markdown(w io.Writer) error {
 	out, v := &strings.Builder{}, t.view()
 	for _, p := range v.parts {
 		if p.title != "" {
-			fmt.Fprintf(out, "\n**%s:**\n\n", capital(p.title))
+			fmt.Fprintf(out, "\n**%s:**\n\n", wording.Capital(p.title))
 		}
 		for _, g := range p.groups {
 			if g.title != "" {

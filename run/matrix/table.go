@@ -10,6 +10,7 @@ import (
 
 	"mc/internal/bounded"
 	"mc/internal/jsonlimit"
+	"mc/internal/page"
 	"mc/internal/wording"
 	"mc/model"
 	"mc/run/internal/display"
@@ -161,10 +162,7 @@ func familyOf(rows []Row, columns []Column) string {
 
 // JSON writes the table as mc.matrix/1.
 func (t *Table) JSON(w io.Writer) error {
-	e := json.NewEncoder(w)
-	e.SetIndent("", " ")
-	e.SetEscapeHTML(false)
-	return e.Encode(t)
+	return page.JSON(w, t, " ")
 }
 
 // Read is the inverse of JSON.

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/page"
 	"mc/internal/wording"
 	"mc/model"
 	"mc/report"
@@ -19,154 +20,111 @@ import (
 // verdicts and where they are. Unless the style is verbose, a table of known bugs
 // with a single column is written as a list of that version's bugs.
 func (t *Table) Text(w io.Writer, style report.Style) error {
-	x := &text{view: t.view(), width: style.Width, paint: term.Paint(style.Color)}
+	x := &text{t.view(), page.Writer{Color: style.Color, Width: cmp.Or(style.Width, proseWidth)}}
 	if len(t.Columns) == 1 && t.aboutBugs() && !style.Verbose {
 		x.bugs()
-		_, err := io.WriteString(w, x.out.String())
-		return err
+		return x.Flush(w)
 	}
-	x.measure()
-	switch {
-	case len(x.Rows) == 0:
-	case x.fits():
-		x.table()
-		x.out.WriteString("\n")
-	default:
-		x.listing()
-		x.out.WriteString("\n")
+	table := x.grid()
+	_, width := table.Widths()
+	listed := style.Width != 0 && width > style.Width
+	if listed {
+		table = x.listing()
 	}
-	for _, line := range x.about(!x.fits()) {
-		fmt.Fprintln(term.Fold(&x.out, cmp.Or(x.width, proseWidth)), line)
-	}
-	x.footnotes()
 	if len(x.Rows) > 0 {
-		x.out.WriteString("\n")
+		x.Writer.Table("", append(table, nil), 0)
 	}
-	x.titles()
-	_, err := io.WriteString(w, trimmed(x.out.String()))
-	return err
+	for _, line := range x.about(listed) {
+		fmt.Fprintln(term.Fold(x, x.Width), line)
+	}
+	if x.footnotes(); len(x.Rows) > 0 {
+		x.WriteString("\n")
+	}
+	x.titles(listed)
+	return x.Flush(w)
 }
 
 // text is a table as text.
 type text struct {
 	*view
-	width  int // of the terminal; 0 if there is none
-	paint  term.Paint
-	out    strings.Builder
-	widths []int // of the columns, as in the table
-	label  int   // of the names of the rows
+	page.Writer
 }
 
 const nameOfRows = "scenario"
 
-// measure finds the widths.
-func (x *text) measure() {
-	x.widths, x.label = make([]int, len(x.Columns)), term.Width(nameOfRows)
-	for j, c := range x.Columns {
-		x.widths[j] = term.Width(c.Name)
-	}
-	for _, r := range x.Rows {
-		for j := range r.Cells {
-			x.widths[j] = max(x.widths[j], term.Width(x.cell(r, j)))
-		}
-		x.label = max(x.label, term.Width(x.shownLabel(r)))
-	}
-}
-
-// gap is between columns.
+// gap indents the details of a row.
 const gap = "  "
 
-// fits reports whether the cells have room beside each other.
-func (x *text) fits() bool {
-	all := x.label
-	for _, n := range x.widths {
-		all += len(gap) + n
-	}
-	return x.width == 0 || all <= x.width
-}
-
-// table writes the cells in columns.
-func (x *text) table() {
-	x.out.WriteString(term.Pad(nameOfRows, x.label))
+// grid returns a table with a column for each version.
+func (x *text) grid() page.Table {
+	table := page.Table{{nameOfRows}}
 	for _, j := range x.order {
-		x.out.WriteString(gap + term.Pad(x.paint.Text(term.Bold, x.Columns[j].Name), x.widths[j]))
+		table[0] = append(table[0], x.Paint(term.Bold, x.Columns[j].Name))
 	}
-	x.out.WriteString("\n")
-	x.each(func(r Line) {
-		x.out.WriteString(term.Pad(x.shownLabel(r), x.label))
+	x.each(&table, func(r Line) {
+		row := []string{x.shownLabel(r)}
 		for _, j := range x.order {
-			x.out.WriteString(gap + term.Pad(x.paint.Text(x.headline(r.Cells[j]).color, x.cell(r, j)), x.widths[j]))
+			row = append(row, x.Paint(x.headline(r.Cells[j]).color, x.cell(r, j)))
 		}
-		x.out.WriteString("\n")
+		table = append(table, row)
 	})
+	return table
 }
 
-// listing writes of each row what it says, and under which columns.
-func (x *text) listing() {
+// listing returns the verdicts of each row with their versions, in a single column.
+func (x *text) listing() (table page.Table) {
 	names := make([]string, 0, len(x.order))
 	for _, j := range x.order {
 		names = append(names, x.Columns[j].Name)
 	}
-	fmt.Fprintf(&x.out, "The results below cover these versions: %s.\n", strings.Join(names, ", "))
-	x.each(func(r Line) {
-		fmt.Fprintf(&x.out, "%s\n", x.paint.Text(term.Bold, x.shownLabel(r)))
+	table.Add("The results below cover these versions: " + strings.Join(names, ", ") + ".")
+	x.each(&table, func(r Line) {
+		table.Add(x.Paint(term.Bold, x.shownLabel(r)))
 		for _, s := range x.said(r, x.headline) {
-			fmt.Fprintf(&x.out, "  %s: %s%s\n", strings.Join(s.where, ", "), x.paint.Text(s.color, s.spelled), s.note)
+			table.Add(gap + strings.Join(s.where, ", ") + ": " + x.Paint(s.color, s.spelled) + s.note)
 		}
 	})
+	return table
 }
 
-// each writes all rows, under their headings.
-func (x *text) each(row func(Line)) {
+// each adds the headings to a table, and calls add for each row under them.
+func (x *text) each(table *page.Table, add func(Line)) {
 	for _, p := range x.parts {
 		if p.title != "" {
-			x.out.WriteString(p.title + ":\n")
+			table.Add(p.title + ":")
 		}
 		for _, g := range p.groups {
 			if g.title != "" {
-				x.out.WriteString(x.paint.Text(term.Bold, g.title+":") + "\n")
+				table.Add(x.Paint(term.Bold, g.title+":"))
 			}
 			for _, r := range g.rows {
-				row(r)
+				add(r)
 			}
 		}
 	}
 }
 
 // titles describes the scenario of each row.
-func (x *text) titles() {
+func (x *text) titles(listed bool) {
 	for _, r := range x.rows() {
-		fmt.Fprintf(&x.out, "%s\n", x.shownLabel(r))
-		x.paragraph(gap, wording.Title(r.currentName(), strings.TrimSuffix(r.Title, ".")))
-		x.paragraph(gap+"property: ", x.claim(r))
+		x.Line(x.shownLabel(r))
+		x.Paragraph(gap, wording.Title(r.currentName(), strings.TrimSuffix(r.Title, ".")))
+		x.Paragraph(gap+"property: ", x.claim(r))
 		if x.name(r) != r.Spec {
-			x.paragraph(gap+"spec: ", r.Spec)
+			x.Paragraph(gap+"spec: ", r.Spec)
 		}
 		if within := x.within(r); within != "" {
-			x.paragraph(gap+"search bounds: ", within)
+			x.Paragraph(gap+"search bounds: ", within)
 		}
 		if r.Releases != "" {
-			x.paragraph(gap+"releases: ", r.Releases)
+			x.Paragraph(gap+"releases: ", r.Releases)
 		}
-		label := gap + "search results: "
-		for _, result := range x.results(r, !x.fits()) {
-			x.paragraph(label, result)
-			label = strings.Repeat(" ", len(label))
-		}
+		x.Wrap(gap+"search results: ", x.results(r, listed)...)
 	}
 }
 
 // proseWidth is where sentences wrap if the output is not a terminal.
 const proseWidth = 100
-
-// paragraph writes wrapped text after a label. Later lines align with the first.
-func (x *text) paragraph(label, text string) {
-	indent := strings.Repeat(" ", term.Width(label))
-	for line := range term.Wrap(indent, text, cmp.Or(x.width, proseWidth)) {
-		x.out.WriteString(label + strings.TrimPrefix(line, indent) + "\n")
-		label = indent
-	}
-}
 
 // footnotes writes the numbered notes, with a line for each item of a list.
 func (x *text) footnotes() {
@@ -174,7 +132,7 @@ func (x *text) footnotes() {
 		label := fmt.Sprintf("[%d] ", i+1)
 		for line := range strings.SplitSeq(note, "\n") {
 			number := itemNumber.FindString(line)
-			x.paragraph(label+number, line[len(number):])
+			x.Paragraph(label+number, line[len(number):])
 			label = strings.Repeat(" ", len(label))
 		}
 	}
@@ -254,15 +212,6 @@ func (c Cell) color() term.Color {
 		return term.Amber
 	}
 	return codes[c.Verdict]
-}
-
-// trimmed takes the padding off the ends of lines.
-func trimmed(text string) string {
-	lines := strings.Split(text, "\n")
-	for i := range lines {
-		lines[i] = strings.TrimRight(lines[i], " ")
-	}
-	return strings.Join(lines, "\n")
 }
 
 // headline is what the table shows in a cell.

@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"mc/internal/wording"
 )
@@ -101,20 +99,11 @@ func (v *view) heading(l Line) string {
 	}
 	if l.Fairness != "" {
 		if words == nil {
-			return capital(forEver)
+			return wording.Capital(forEver)
 		}
 		words = append(words, "("+forEver+")")
 	}
-	return capital(strings.Join(words, " "))
-}
-
-// capital is text with a large first letter.
-func capital(text string) string {
-	r, size := utf8.DecodeRuneInString(text)
-	if size == 0 {
-		return ""
-	}
-	return string(unicode.ToUpper(r)) + text[size:]
+	return wording.Capital(strings.Join(words, " "))
 }
 
 // rows are all that are shown, in their order.

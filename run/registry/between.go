@@ -3,10 +3,10 @@ package registry
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	"mc/explorer/between"
 	"mc/internal/core"
+	"mc/internal/wording"
 	"mc/report/graph"
 	"mc/traces"
 )
@@ -116,9 +116,7 @@ func courses(m, other *core.System, all []between.Refusal[core.State]) []Course 
 		for _, d := range traces.DiffShared(m.Describe(here.Ptr()), other.Describe(r.Other.Ptr())) {
 			c.Apart = append(c.Apart, fmt.Sprintf("%s: %s is %s versus %s", d.Lane, d.Field, word(d.Before), word(d.After)))
 		}
-		if n := len(c.Apart); n > differences {
-			c.Apart = append(slices.Clip(c.Apart[:differences]), fmt.Sprintf("and %d more", n-differences))
-		}
+		c.Apart = wording.Abridge(c.Apart, differences)
 		out = append(out, c)
 	}
 	return out

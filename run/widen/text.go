@@ -5,7 +5,6 @@ import (
 	"io"
 	"slices"
 	"strings"
-	"text/tabwriter"
 	"time"
 
 	"mc/internal/page"
@@ -73,20 +72,19 @@ func (t *Tried) became() string {
 // Text writes what came of what is on record, the table of what was covered, then what
 // breaks with the least raised, and the command for each.
 func (t *Told) Text(w io.Writer) error {
-	var out strings.Builder
-	fmt.Fprintf(&out, "\n--widen ran %s for more violations (%d states, %.0fs). It stopped because %s.\n",
+	var out page.Writer
+	out.Printf("\n--widen ran %s for more violations (%d states, %.0fs). It stopped because %s.\n",
 		counted(t.runs(), "search", "searches"), t.States, t.Took.Seconds(), t.end())
 	t.tried(&out)
 	t.covered(&out)
 	for _, b := range t.Breaks {
-		fmt.Fprintf(&out, "\n%s is violated after %s with %s:\n  %s\n", b.Property, counted(b.Length-1, "step", "steps"), t.bounds(b.Raised),
+		out.Printf("\n%s is violated after %s with %s:\n  %s\n", b.Property, counted(b.Length-1, "step", "steps"), t.bounds(b.Raised),
 			t.Command(b.Raised, b.Property))
 	}
 	if ended := t.ended(); len(ended) > 0 {
-		fmt.Fprintf(&out, "\nfinal bounds: %s\n", t.bounds(ended))
+		out.Printf("\nfinal bounds: %s\n", t.bounds(ended))
 	}
-	_, err := io.WriteString(w, out.String())
-	return err
+	return out.Flush(w)
 }
 
 // runs counts those of failures on record, too, that were begun.
@@ -102,7 +100,7 @@ func (t *Told) runs() int {
 
 // tried writes what came of each failure on record: what breaks first, in the order in which
 // it was tried.
-func (t *Told) tried(out io.Writer) {
+func (t *Told) tried(out *page.Writer) {
 	if len(t.Tried) == 0 {
 		return
 	}
@@ -114,14 +112,13 @@ func (t *Told) tried(out io.Writer) {
 			missed++
 		}
 	}
-	fmt.Fprintf(out, "\n%s known for this protocol version: %d reproduced, %d incomplete",
+	out.Printf("\n%s known for this protocol version: %d reproduced, %d incomplete",
 		counted(len(t.Tried), "failure", "failures"), found, missed)
 	if rest := len(t.Tried) - found - missed; rest > 0 {
-		fmt.Fprintf(out, ", %d not reproducible with these settings", rest)
+		out.Printf(", %d not reproducible with these settings", rest)
 	}
-	fmt.Fprintf(out, "\nEach row tries to reproduce a known failure, using the bounds of the spec that demonstrates it.\n\n")
-	tab := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
-	fmt.Fprintf(tab, "known failure (spec)\tproperty\tresult\tcommand to repeat the search\n")
+	out.Printf("\nEach row tries to reproduce a known failure, using the bounds of the spec that demonstrates it.\n\n")
+	table := page.Table{{"known failure (spec)", "property", "result", "command to repeat the search"}}
 	rank := func(s *Tried) int { return slices.Index([]bool{s.Found(), !s.Reached(), true}, true) }
 	order := make([]*Tried, len(t.Tried))
 	for i := range t.Tried {
@@ -133,9 +130,9 @@ func (t *Told) tried(out io.Writer) {
 		if s.Cause != "" {
 			name += " (" + s.Cause + ")"
 		}
-		fmt.Fprintf(tab, "%s\t%s\t%s\t%s\n", name, s.Property, s.became(), t.TriedCommand(s))
+		table.Add(name, s.Property, s.became(), t.TriedCommand(s))
 	}
-	tab.Flush()
+	out.Table("", table, 0)
 }
 
 func counted(n int, one, many string) string {
@@ -146,24 +143,19 @@ func counted(n int, one, many string) string {
 }
 
 // covered is the table of runs with more of some budgets.
-func (t *Told) covered(out io.Writer) {
-	var ended []Run
+func (t *Told) covered(out *page.Writer) {
+	table, cut := page.Table{{}, {"bounds", "states", "result"}}, len(t.Runs)
 	for _, r := range t.Runs {
 		if r.Whole || len(r.Broken) > 0 {
-			ended = append(ended, r)
+			table.Add(t.bounds(r.Raised), r.States, r.found())
+			cut--
 		}
 	}
-	if len(ended) > 0 {
-		fmt.Fprintln(out)
-		tab := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
-		fmt.Fprintf(tab, "bounds\tstates\tresult\n")
-		for _, r := range ended {
-			fmt.Fprintf(tab, "%s\t%d\t%s\n", t.bounds(r.Raised), r.States, r.found())
-		}
-		tab.Flush()
+	if cut < len(t.Runs) {
+		out.Table("", table, 0)
 	}
-	if cut := len(t.Runs) - len(ended); cut > 0 {
-		fmt.Fprintf(out, "\n%s too large to finish; the explored states contain no violation\n",
+	if cut > 0 {
+		out.Printf("\n%s too large to finish; the explored states contain no violation\n",
 			counted(cut, "search with higher bounds was", "searches with higher bounds were"))
 	}
 }

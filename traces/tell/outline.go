@@ -27,18 +27,16 @@ func (t *teller) outline(script []page.ScriptStep) {
 		if first <= i {
 			number = fmt.Sprint(first, "-", i+1)
 		}
-		w := page.Writer{Width: t.o.Width}
-		w.Wrap(fmt.Sprintf("%5s  ", number), cmp.Or(text, "no log changes"))
-		t.out.WriteString(w.String())
+		t.Wrap(fmt.Sprintf("%5s  ", number), cmp.Or(text, "no log changes"))
 		first = i + 2
 	}
-	t.wrap("", contrast.Outcome(t.f))
+	t.Paragraph("", contrast.Outcome(t.f))
 }
 
 // scriptStep describes a step that starts in a state. It adds the step's observations and its note while they fit the line.
 func (t *teller) scriptStep(from int, step page.ScriptStep) string {
 	const margin = 7
-	fits := func(text string) bool { return term.Width(text) <= t.o.Width-margin }
+	fits := func(text string) bool { return term.Width(text) <= t.Width-margin }
 	title := strings.Trim(step.Event+": "+t.actions(from, step.Actions, true), ": ")
 	if !fits(title) {
 		title = strings.Trim(step.Event+": "+t.actions(from, step.Actions, false), ": ")

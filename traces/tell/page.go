@@ -31,8 +31,8 @@ func Text(w io.Writer, f *traces.File, o Options) error {
 	}
 	t := drawingTeller(f, o)
 	t.explanation()
-	p.Explanation = t.out.String()
-	t.out.Reset()
+	p.Explanation = t.String()
+	t.Reset()
 	t.expanded()
 	if t.fill(p); o.Replay != "" {
 		p.Next += "Replay: " + o.Replay + "\n"
@@ -60,7 +60,7 @@ func Brief(w io.Writer, f *traces.File, o Options) error {
 
 // fill puts the printed steps and the fix on a page.
 func (t *teller) fill(p *page.Page) *page.Page {
-	p.Steps = t.out.String()
+	p.Steps = t.String()
 	if t.f.Closed != nil && t.o.Replayed == "" {
 		p.Fix = t.f.Closed.Words
 	}

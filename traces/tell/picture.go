@@ -23,7 +23,7 @@ func (t *teller) changes(changes []traces.Change) {
 	lane, told := "", []string(nil)
 	flush := func() {
 		if len(told) > 0 {
-			t.wrap("     ", lane+": "+strings.Join(told, ", "))
+			t.Paragraph("     ", lane+": "+strings.Join(told, ", "))
 		}
 		told = nil
 	}
@@ -54,11 +54,11 @@ func (t *teller) replicaChanges(changes []traces.Change) {
 		switch {
 		case c.What == traces.RecordChanged:
 		case c.Before == "":
-			t.wrap("     ", what+t.paint(term.Bold, c.After)+" (new)")
+			t.Paragraph("     ", what+t.Paint(term.Bold, c.After)+" (new)")
 		case c.After == "":
-			t.wrap("     ", what+t.paint(term.Bold, "none")+" (before this step: "+c.Before+")")
+			t.Paragraph("     ", what+t.Paint(term.Bold, "none")+" (before this step: "+c.Before+")")
 		default:
-			t.wrap("     ", what+t.beforeAfter(c))
+			t.Paragraph("     ", what+t.beforeAfter(c))
 		}
 	}
 }
@@ -76,14 +76,14 @@ func (t *teller) beforeAfter(c traces.Change) string {
 	if gone, come, kept := c.Items(); kept > 0 {
 		told := []string{fmt.Sprintf("(%d unchanged)", kept)}
 		for _, item := range gone {
-			told = append(told, t.paint(term.Red, "-["+item+"]"))
+			told = append(told, t.Paint(term.Red, "-["+item+"]"))
 		}
 		for _, item := range come {
-			told = append(told, t.paint(term.Green, "+["+item+"]"))
+			told = append(told, t.Paint(term.Green, "+["+item+"]"))
 		}
 		return strings.Join(told, " ")
 	}
-	return t.value(c.Before) + " " + t.sign.to + " " + t.paint(term.Bold, t.value(c.After))
+	return t.value(c.Before) + " " + t.sign.to + " " + t.Paint(term.Bold, t.value(c.After))
 }
 
 func (t *teller) value(text string) string {
@@ -200,7 +200,7 @@ func (t *teller) offsets(columns []textColumn) {
 	for _, c := range columns {
 		line += " " + term.Pad(offsetText(c.Run), c.width)
 	}
-	t.line("%s", t.paint(term.Dim, strings.TrimRight(line, " ")))
+	t.line("%s", t.Paint(term.Dim, strings.TrimRight(line, " ")))
 }
 
 // replica draws one log: the mark of a change, name, role, cells, HW, LEO and notes.
@@ -221,7 +221,7 @@ func (t *teller) replica(lane model.Lane, log *stateview.Log, changed bool, colu
 	lines, separator := []string{line}, "  "
 	for _, note := range notes {
 		last := &lines[len(lines)-1]
-		if term.Width(*last+separator+note) > t.o.Width {
+		if term.Width(*last+separator+note) > t.Width {
 			lines = append(lines, strings.Repeat(" ", 9+t.name)+note)
 		} else {
 			*last += separator + note
@@ -230,7 +230,7 @@ func (t *teller) replica(lane model.Lane, log *stateview.Log, changed bool, colu
 	}
 	for _, line := range lines {
 		if lane.Off {
-			line = t.paint(term.Dim, line)
+			line = t.Paint(term.Dim, line)
 		}
 		t.line("%s", line)
 	}
@@ -248,11 +248,11 @@ func (t *teller) gutter(l *stateview.Log, i int) string {
 func (t *teller) cellText(log *stateview.Log, c textColumn) string {
 	switch records := log.At(c.Run); {
 	case records == nil:
-		return t.paint(term.Dim, term.Pad(t.sign.none, c.width))
+		return t.Paint(term.Dim, term.Pad(t.sign.none, c.width))
 	case c.From >= log.End:
-		return t.paint(term.Red, term.Pad(t.sign.cut+recordsText(records), c.width))
+		return t.Paint(term.Red, term.Pad(t.sign.cut+recordsText(records), c.width))
 	case records[0].Changed:
-		return t.paint(term.Green, term.Pad(recordsText(records), c.width))
+		return t.Paint(term.Green, term.Pad(recordsText(records), c.width))
 	default:
 		return term.Pad(recordsText(records), c.width)
 	}
@@ -264,13 +264,11 @@ func (t *teller) end() {
 		t.line("")
 	}
 	for _, sentence := range Loop(t.f) {
-		t.wrap("     ", sentence)
+		t.Paragraph("     ", sentence)
 		t.line("")
 	}
 	why := append(Supposed(t.f), Evidence(t.f)...)
-	for _, sentence := range why {
-		t.wrap("     ", sentence)
-	}
+	t.Wrap("     ", why...)
 	t.reasons("     ")
 	if len(why)+len(t.f.Reasons()) > 0 {
 		t.line("")
@@ -284,8 +282,8 @@ func (t *teller) finding() {
 	if p.Name == "" {
 		return
 	}
-	t.line("%s", t.paint(term.Bold, t.ending()))
-	t.wrap("     ", p.Witness)
+	t.line("%s", t.Paint(term.Bold, t.ending()))
+	t.Paragraph("     ", p.Witness)
 	x := Explain(t.f)
 	t.parts(x)
 	t.timeline(x)
@@ -314,15 +312,15 @@ func (t *teller) timeline(x *Explanation) {
 		if m.What == traces.MomentCut || m.What == traces.MomentLost {
 			color = term.Red
 		}
-		t.line("     step %2d  %s", m.Step, t.paint(color, Moment(m)))
+		t.line("     step %2d  %s", m.Step, t.Paint(color, Moment(m)))
 	}
 }
 
 func (t *teller) yes(holds bool) string {
 	if holds {
-		return t.paint(term.Green, "yes")
+		return t.Paint(term.Green, "yes")
 	}
-	return t.paint(term.Red, "no ")
+	return t.Paint(term.Red, "no ")
 }
 
 // ending is what the last state shows. What the claim goes back to is said of
@@ -346,18 +344,4 @@ func (t *teller) ending() string {
 	return fmt.Sprintf("%s: %s%s", p.Name, t.f.Verdict, ref)
 }
 
-func (t *teller) paint(color term.Color, text string) string {
-	return term.Paint(t.o.Color).Text(color, text)
-}
-
-func (t *teller) line(format string, args ...any) {
-	text := fmt.Sprintf(format, args...)
-	t.out.WriteString(strings.TrimRight(text, " ") + "\n")
-}
-
-// wrap writes a sentence over as many lines as it needs.
-func (t *teller) wrap(indent, text string) {
-	for line := range term.Wrap(indent, text, t.o.Width) {
-		t.line("%s", line)
-	}
-}
+func (t *teller) line(format string, args ...any) { t.Line(fmt.Sprintf(format, args...)) }

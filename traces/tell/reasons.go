@@ -9,10 +9,10 @@ import (
 // reasons prints why a TLA+ counterexample makes no progress.
 func (t *teller) reasons(indent string) {
 	for _, group := range t.f.Reasons() {
-		t.wrap(indent, group[0])
+		t.Paragraph(indent, group[0])
 		for _, item := range group[1:] {
 			prefix := indent + "  "
-			for line := range term.Wrap("", term.Visible(item), max(20, t.o.Width-len(indent)-4)) {
+			for line := range term.Wrap("", term.Visible(item), max(20, t.Width-len(indent)-4)) {
 				t.line("%s%s", prefix, line)
 				prefix = indent + "    "
 			}

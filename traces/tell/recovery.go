@@ -38,13 +38,13 @@ func (t *teller) recovery(c *traces.Comparison) {
 		return
 	}
 	t.line("")
-	t.wrap("", "Continued under "+side(c, 1)+", without further faults and regardless of the trace's bounds:")
+	t.Paragraph("", "Continued under "+side(c, 1)+", without further faults and regardless of the trace's bounds:")
 	last := c.Pairs[len(c.Pairs)-1].Frame.View
 	before := last
 	for i := range c.Recovery.Steps {
 		e := &c.Recovery.Steps[i]
 		t.markedTitle(len(c.Pairs)+i, withNotes(e.Title, t.notes.Step(before, e.View)), nil)
-		t.wrap("      ", Account(e))
+		t.Paragraph("      ", Account(e))
 		before = e.View
 	}
 	t.replicas(last, before, func(string) bool { return false })

@@ -35,8 +35,7 @@ func Scene(w io.Writer, f *traces.File, fields []string, o Options) error {
 	for _, lane := range now.Lanes {
 		t.named(lane, views.Lane(before, lane.Name), fields)
 	}
-	_, err := w.Write(t.out.Bytes())
-	return err
+	return t.Flush(w)
 }
 
 // named writes the fields of a lane that are wanted, each with what it was before the
@@ -66,6 +65,6 @@ func (t *teller) named(now, before model.Lane, wanted []string) {
 		owner += "'s view" // A replica's fields can describe other replicas, and can be stale.
 	}
 	if len(told) > 0 {
-		t.wrap("       ", owner+": "+strings.Join(told, "; "))
+		t.Paragraph("       ", owner+": "+strings.Join(told, "; "))
 	}
 }

@@ -22,8 +22,8 @@ func (t *teller) restOfScript() {
 	for i := t.f.States(); i < rest.f.States(); i++ {
 		rest.titleLine(i, nil)
 	}
-	rest.wrap("", contrast.Outcome(rest.f))
-	t.out.Write(rest.out.Bytes())
+	rest.Paragraph("", contrast.Outcome(rest.f))
+	t.WriteString(rest.String())
 }
 
 // restOfScriptPairs prints the remaining steps of c.Script in both versions.
@@ -46,7 +46,7 @@ func (t *teller) restOfScriptPairs(c *traces.Comparison) {
 		}
 		rest.finalLogs(whole, whole.Pairs[len(whole.Pairs)-1].Frame.View)
 	}
-	t.out.Write(rest.out.Bytes())
+	t.WriteString(rest.String())
 }
 
 // firstDifference describes what the second run does in step c.Parting, which must not be the start.

@@ -18,7 +18,7 @@ func Step(f *traces.File, i int, o Options) string {
 	if i == len(f.Steps) {
 		t.end()
 	}
-	return t.out.String()
+	return t.String()
 }
 
 // Pair tells one step of a comparison alone.
@@ -28,7 +28,7 @@ func Pair(c *traces.Comparison, i int, o Options) string {
 	if i == len(c.Pairs)-1 {
 		t.verdicts(c)
 	}
-	return t.out.String()
+	return t.String()
 }
 
 // State lists everything that the view shows after step i.
@@ -36,23 +36,21 @@ func State(f *traces.File, i int, o Options) string {
 	t := newTeller(f, o)
 	if f.Source != nil {
 		t.variables(f.Frame(i).View)
-		return t.out.String()
+		return t.String()
 	}
 	for _, lane := range f.Frame(i).View.Lanes {
 		for _, row := range Rows(lane, lane) {
-			t.wrap("     ", lane.Name+": "+row.Name+" "+t.value(row.Is))
+			t.Paragraph("     ", lane.Name+": "+row.Name+" "+t.value(row.Is))
 		}
 	}
-	return t.out.String()
+	return t.String()
 }
 
 // Wrap breaks sentences into lines as Text does.
 func Wrap(sentences []string, o Options) string {
 	t := newTeller(&traces.File{}, o)
-	for _, s := range sentences {
-		t.wrap("  ", s)
-	}
-	return t.out.String()
+	t.Wrap("  ", sentences...)
+	return t.String()
 }
 
 // Details are what a step changed and the picture after it, as in Text but
@@ -71,7 +69,7 @@ func AllDetails(f *traces.File, o Options) []string {
 
 func (t *teller) details(i int) string {
 	f := t.f
-	t.out.Reset()
+	t.Reset()
 	if i == 0 {
 		t.fields(f.Start.View)
 	} else {
@@ -80,7 +78,7 @@ func (t *teller) details(i int) string {
 	t.scene(i)
 	t.picture(i)
 	var out strings.Builder
-	for line := range strings.Lines(t.out.String()) {
+	for line := range strings.Lines(t.String()) {
 		out.WriteString(strings.TrimPrefix(line, "     "))
 	}
 	return out.String()

@@ -1,12 +1,12 @@
 package tell
 
 import (
-	"bytes"
 	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
+	"mc/internal/page"
 	"mc/model"
 	"mc/term"
 	"mc/traces"
@@ -70,11 +70,11 @@ func (t *teller) steps() {
 	}
 	for i := max(t.o.From, 1); i <= t.until(); i++ {
 		if h := heading[i]; h != "" {
-			t.line("%s", t.paint(term.Bold, h))
+			t.line("%s", t.Paint(term.Bold, h))
 			t.line("")
 		}
 		if until := quiet[i]; until > 0 {
-			t.wrap("     ", Folding(t.f, i, until))
+			t.Paragraph("     ", Folding(t.f, i, until))
 			t.line("")
 			i = until
 			continue
@@ -85,9 +85,9 @@ func (t *teller) steps() {
 
 // teller writes one story.
 type teller struct {
+	page.Writer
 	f    *traces.File
 	o    Options
-	out  bytes.Buffer
 	sign signs
 	cell int // width of a cell in the pictures, the same for the whole story
 	name int // width of the lanes' names
@@ -114,7 +114,7 @@ func newTeller(f *traces.File, o Options) *teller {
 	if o.Unicode {
 		t.sign = unicodeSigns
 	}
-	t.o.Width = cmp.Or(o.Width, 96)
+	t.Color, t.Width = o.Color, cmp.Or(o.Width, 96)
 	for i := 0; i < f.States() && !listsVariables(f); i++ {
 		for _, lane := range f.Frame(i).View.Lanes {
 			t.measure(lane)
@@ -151,22 +151,20 @@ func (t *teller) explanation() {
 	if t.f.Property.Name == "" {
 		sentences = append(sentences, contrast.Outcome(t.f))
 	}
-	for _, sentence := range sentences {
-		t.wrap("", sentence)
-	}
-	if t.diagramProblem(""); t.out.Len() > 0 {
+	t.Wrap("", sentences...)
+	if t.diagramProblem(""); t.Len() > 0 {
 		t.line("")
 	}
 }
 
 func (t *teller) start() {
-	t.line("%s", t.paint(term.Bold, t.f.Title(0)))
+	t.line("%s", t.Paint(term.Bold, t.f.Title(0)))
 	t.fields(t.f.Start.View)
 	t.scene(0)
 	t.picture(0)
 	if t.cols > 0 {
 		t.line("")
-		t.wrap("     ", t.legendText())
+		t.Paragraph("     ", t.legendText())
 	}
 	t.line("")
 }
@@ -207,17 +205,17 @@ func (t *teller) step(i int) {
 	if e.Ref != "" {
 		rule += ", " + e.Ref
 	}
-	title := fmt.Sprintf("%3d  %s", i, t.paint(term.Bold, e.Title))
+	title := fmt.Sprintf("%3d  %s", i, t.Paint(term.Bold, e.Title))
 	if e.Title != e.Action || e.Ref != "" {
-		title += t.paint(term.Dim, "   ["+rule+"]")
+		title += t.Paint(term.Dim, "   ["+rule+"]")
 	}
 	if e.Aside {
-		title += t.paint(term.Dim, "   (not needed for the violation)")
+		title += t.Paint(term.Dim, "   (not needed for the violation)")
 	}
 	t.line("%s", title)
-	t.wrap("     ", e.Words)
+	t.Paragraph("     ", e.Words)
 	for _, a := range e.Arrows {
-		t.line("     %s", t.paint(term.Dim, fmt.Sprintf("%s %s %s: %s", a.From, t.sign.arrow, a.To, a.Text)))
+		t.line("     %s", t.Paint(term.Dim, fmt.Sprintf("%s %s %s: %s", a.From, t.sign.arrow, a.To, a.Text)))
 	}
 	t.changes(e.Changes)
 	t.scene(i)

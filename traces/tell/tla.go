@@ -27,14 +27,14 @@ func drawingTeller(f *traces.File, o Options) *teller { return newTeller(drawn(f
 // diagramProblem says why a TLA+ trace lacks the diagram that its module defines.
 func (t *teller) diagramProblem(indent string) {
 	if _, err := t.f.Diagram(); err != nil {
-		t.wrap(indent, "warning: "+words.Sentence(term.Visible(err.Error()))+" The trace lists the variables instead.")
+		t.Paragraph(indent, "warning: "+words.Sentence(term.Visible(err.Error()))+" The trace lists the variables instead.")
 	}
 }
 
 // conjunct prints one formula of a bulleted TLA+ list.
 func (t *teller) conjunct(formula string) {
 	prefix := `     /\ `
-	for _, line := range tlatext.Lines(term.Visible(formula), t.o.Width-len(prefix)) {
+	for _, line := range tlatext.Lines(term.Visible(formula), t.Width-len(prefix)) {
 		t.line("%s%s", prefix, line)
 		prefix = strings.Repeat(" ", len(prefix))
 	}
@@ -53,15 +53,15 @@ func (t *teller) variables(v model.View) {
 func (t *teller) action(i int, marks []string) { t.numbered(i, &t.f.Steps[i-1], marks) }
 
 func (t *teller) numbered(i int, e *traces.Event, marks []string) {
-	title := strings.Join(tlatext.Lines(term.Visible(e.Title), t.o.Width-5), "\n     ")
-	suffix := t.paint(term.Dim, "   at "+term.Visible(e.Ref))
+	title := strings.Join(tlatext.Lines(term.Visible(e.Title), t.Width-5), "\n     ")
+	suffix := t.Paint(term.Dim, "   at "+term.Visible(e.Ref))
 	if e.Aside {
-		suffix += t.paint(term.Dim, "   (not needed for the violation)")
+		suffix += t.Paint(term.Dim, "   (not needed for the violation)")
 	}
 	if len(marks) > 0 {
-		suffix += t.paint(term.Bold, "   <- "+strings.Join(marks, ", "))
+		suffix += t.Paint(term.Bold, "   <- "+strings.Join(marks, ", "))
 	}
-	t.line("%3d  %s%s", i, t.paint(term.Bold, title), suffix)
+	t.line("%3d  %s%s", i, t.Paint(term.Bold, title), suffix)
 	t.changes(e.Changes)
 }
 
@@ -88,7 +88,7 @@ func (t *teller) closingStep() bool {
 // lastState prints all variables at the end of a TLA+ trace, whose steps show only changes.
 func (t *teller) lastState() {
 	if listsVariables(t.f) && len(t.f.Steps) > 0 {
-		t.line("%s", t.paint(term.Bold, "last state"))
+		t.line("%s", t.Paint(term.Bold, "last state"))
 		t.variables(t.f.Last().View)
 		t.line("")
 	}
@@ -98,6 +98,5 @@ func (t *teller) lastState() {
 func Behavior(w io.Writer, f *traces.File, o Options) error {
 	t := newTeller(f, o)
 	t.behavior()
-	_, err := w.Write(t.out.Bytes())
-	return err
+	return t.Flush(w)
 }

@@ -103,7 +103,7 @@ func (t *teller) actionPair(c *traces.Comparison, p *traces.Pair, notes []string
 	}
 	changes := t.notes.Step(c.Pairs[p.Step-1].Frame.View, p.Frame.View)
 	if !slices.Equal(changes, t.notes.Step(c.File.Frame(p.Step-1).View, c.File.Frame(p.Step).View)) {
-		t.wrap("      ", "Under "+side(c, 1)+": "+withNotes(p.Other.Title, changes))
+		t.Paragraph("      ", "Under "+side(c, 1)+": "+withNotes(p.Other.Title, changes))
 	}
 	if p.Step == c.Parting {
 		t.twoPictures(c, p)

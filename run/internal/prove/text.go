@@ -4,7 +4,6 @@ package prove
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"io"
 	"maps"
@@ -45,9 +44,7 @@ func (r *Report) newPrinter(style Style) *printer {
 
 // JSON prints the report as one line.
 func (r *Report) JSON(w io.Writer) error {
-	encoder := json.NewEncoder(w)
-	encoder.SetEscapeHTML(false)
-	return encoder.Encode(r.Document)
+	return page.JSON(w, r.Document, "")
 }
 
 func (p *printer) failures() {

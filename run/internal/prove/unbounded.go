@@ -133,14 +133,11 @@ func (r *Report) shortfalls() (sentences []string) {
 			return
 		}
 		var claims []string
-		for _, c := range a.Open[:min(len(a.Open), maxNamedCells)] {
+		for _, c := range a.Open {
 			claims = append(claims, claimOf(c))
 		}
-		if n := len(a.Open) - len(claims); n > 0 {
-			claims = append(claims, fmt.Sprintf("and %d more", n))
-		}
 		if len(claims) > 0 {
-			sentences = append(sentences, fmt.Sprintf("%s leaves %s open, which may be true or false: %s.", subject, wording.Count(len(a.Open), "obligation"), strings.Join(claims, "; ")))
+			sentences = append(sentences, fmt.Sprintf("%s leaves %s open, which may be true or false: %s.", subject, wording.Count(len(a.Open), "obligation"), strings.Join(wording.Abridge(claims, maxNamedCells), "; ")))
 		}
 		if a.Stopped != "" && a.Stopped != r.Stopped {
 			sentences = append(sentences, subject+" stopped: "+firstLine(a.Stopped)+".")

@@ -13,6 +13,7 @@ import (
 
 	"mc/internal/core"
 	"mc/internal/fileguard"
+	"mc/internal/page"
 	"mc/internal/tlatext"
 	"mc/traces"
 )
@@ -54,9 +55,7 @@ func (r *run) dumpTrace(f *traces.File) error {
 			continue
 		}
 		err := fileguard.Write(d.file, func(w io.Writer) error {
-			encoder := json.NewEncoder(w)
-			encoder.SetEscapeHTML(false)
-			return encoder.Encode(r.traceJSON(f))
+			return page.JSON(w, r.traceJSON(f), "")
 		})
 		if err != nil {
 			return err
