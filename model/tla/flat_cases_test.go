@@ -53,11 +53,8 @@ func TestCompiledCodeKeepsErrors(t *testing.T) {
 		"set from a recursion":               `n' = n /\ 1 \in Set(1)`,
 		"variable from a recursion":          `Var(1)' = 0`,
 		"variable from a condition":          `(IF DOMAIN f = {1, 2} THEN n' ELSE 0) = 0`,
-		"operand of an empty difference":     `n' = n /\ "a" \notin {i \in s[1] \cap Nat : i > 0} \ s[1]`,
-		"subset of an empty difference":      `n' = n /\ ~({"a"} \subseteq {i \in s[1] \cup s[2] : i > 0} \ s[1])`,
-		"power set of an empty difference":   `n' = n /\ {"a"} \notin SUBSET ({i \in s[1] \cap Nat : i > 0} \ s[1])`,
-		"field in an empty difference":       `n' = n /\ [k |-> "a"] \notin [k : {i \in s[1] \cap Nat : i > 0} \ s[1]]`,
-		"filter of an empty difference":      `n' = n /\ "a" \notin {k \in {i \in s[1] \cap Nat : i > 0} \ s[1] : k > 0}`,
+		"filter from a function":             `n' = n /\ 1 \in {1} \cup [j \in {1} |-> {i \in 1..(n + 1) : Bad(i)}][1]`,
+		"filter after a member":              `n' = n /\ 3 \in {3} \cup {i \in s[1] \cup {3} : Bad(i)}`,
 		"replaced value of a mapping":        `n' = n /\ [i \in 1..2 |-> s'] = [[i \in 1..2 |-> IF i = 1 THEN Bad(n) ELSE s] EXCEPT ![1] = s]`,
 		"mapped value after a difference":    `n' = n /\ [i \in 1..2 |-> <<s', 0>>] # [i \in 1..2 |-> IF i = 2 THEN Bad(n) ELSE <<s, 1>>]`,
 		"filter in a union":                  `n' = n /\ \A k \in 1..(n + 1) : 1 \in {1} \cup {i \in s[k] : Bad(i)}`,
@@ -100,7 +97,7 @@ func TestCompiledCodeKeepsErrors(t *testing.T) {
 func TestMembershipSkipsUnneededElements(t *testing.T) {
 	for _, action := range []string{
 		`s' = SUBSET {1, 2} /\ {1} \in {x \in s' \ {{2}} : 2 \div Cardinality(x) > 1} /\ FALSE`,
-		`s' = s /\ 2 \in s \cup {x \in s \cup {1} : 6 \div (3 - x) > 0}`,
+		`s' = s /\ {2} \in {x \in SUBSET s : 6 \div Cardinality(x) > 0}`,
 	} {
 		counts, err := flattest.Audit(must(tla.Load(writeEffects(t, `VARIABLE s; Init == s = {2, 3}; Next == `+action, ""), tla.Options{})).System(), 10)
 		if err != nil || counts.Errors != 0 {
@@ -221,5 +218,38 @@ func TestCompiledCodeKeepsDuplicates(t *testing.T) {
 		if _, err := flattest.Audit(must(tla.Load(writeEffects(t, body, "INVARIANT I PROPERTY P"), tla.Options{})).System(), 10); err != nil {
 			t.Errorf("%s: %v", guard, err)
 		}
+	}
+}
+
+// TestEmptySetsTakeAnyType audits filters of explicit sets that fail only if they are tested lazily.
+func TestEmptySetsTakeAnyType(t *testing.T) {
+	testtier.Long(t)
+	const module = `VARIABLE s; F == {i \in s \cap Nat : i > 0}; Init == s = {2, 3}; Next == s' = s /\ `
+	for _, guard := range []string{
+		`"a" \notin F \ s`,
+		`~({"a"} \subseteq F \ s)`,
+		`{"a"} \notin SUBSET (F \ s)`,
+		`[k |-> "a"] \notin [k : F \ s]`,
+		`"a" \notin {k \in F \ s : k > 0}`,
+		`{"a"} \ (F \ s) = {"a"}`,
+		`\A k \in {s} : "a" \notin {i \in k : i > 0} \ s`,
+		`\A k \in s : "a" \notin (IF k > 0 THEN s ELSE F) \ s`,
+	} {
+		counts, err := flattest.Audit(must(tla.Load(writeEffects(t, module+guard, ""), tla.Options{})).System(), 10)
+		if err != nil || counts.Errors != 0 {
+			t.Errorf("%s: %+v: %v", guard, counts, err)
+		}
+	}
+}
+
+// TestChainOfFiltersIsComputedOnce does not end if each set is evaluated for each of its uses.
+func TestChainOfFiltersIsComputedOnce(t *testing.T) {
+	module := `VARIABLE x; Init == x = 1; Next == x' = x /\ LET S0 == {z \in {x, x + 1} : z > 0} `
+	for i := range 40 {
+		module += fmt.Sprintf(`S%d == S%d \ {z \in S%[2]d : z = %[1]d + 2} `, i+1, i)
+	}
+	spec := must(tla.Load(writeEffects(t, module+`IN Assert(0 \notin S40 /\ S40 = {1, 2}, S40)`, ""), tla.Options{}))
+	if r, err := explorer.CheckSystem(t.Context(), spec.System(), optionsFor(spec, 1)); err != nil || r.Verdict == model.Violated {
+		t.Errorf("%+v: %v", r, err)
 	}
 }

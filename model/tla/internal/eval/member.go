@@ -10,7 +10,7 @@ import (
 func (g *generator) membership(n *node) testCode {
 	element, set := g.value(n.args[0]), n.args[1]
 	switch {
-	case g.isLazy(set), g.wasLazy(set):
+	case g.isLazy(set):
 		contains := g.member(set)
 		return func(m *Machine) bool { return contains(m, element(m)) }
 	case set.op == opConst:
@@ -28,24 +28,21 @@ func (g *generator) membership(n *node) testCode {
 }
 
 func (g *generator) inclusion(n *node) testCode {
-	left := g.value(n.args[0])
-	if g.isLazy(n.args[1]) || g.wasLazy(n.args[1]) {
-		contains, whole := g.member(n.args[1]), valueCode(nil)
-		if !g.isLazy(n.args[1]) { // It can fail even if the left operand is empty.
-			whole = g.value(n.args[1])
-		}
-		return func(m *Machine) bool {
-			s := left(m)
-			if whole != nil {
-				whole(m)
-			}
-			return contains.all(m, m.at(n).Elements(s))
-		}
-	}
-	right := g.value(n.args[1])
-	return func(m *Machine) bool {
+	left, right := g.value(n.args[0]), g.value(n.args[1])
+	eager := func(m *Machine) bool {
 		a, b := left(m), right(m)
 		return m.at(n).Subset(a, b)
+	}
+	if !g.isLazy(n.args[1]) {
+		return eager
+	}
+	isEager, contains := g.isEager(n.args[1]), g.member(n.args[1])
+	return func(m *Machine) bool {
+		if isEager(m) {
+			return eager(m)
+		}
+		s := left(m)
+		return contains.all(m, m.at(n).Elements(s))
 	}
 }
 
@@ -65,14 +62,11 @@ func (g *generator) isLazy(n *node) bool {
 	if c.lazyKnown {
 		return c.lazy
 	}
-	c.lazy = n.op == ir.SetFilter && !n.args[0].isPartOfState() && !g.lowerer.isExplicit(n.args[0])
-	c.lazy, c.lazyKnown = c.lazy || slices.ContainsFunc(testedOperands(n), g.isLazy), true
-	return c.lazy
-}
-
-// testedOperands returns the sets to which a lazy test of membership in n passes the test on.
-func testedOperands(n *node) (operands []*node) {
+	var operands []*node
 	switch n.op {
+	case ir.SetFilter:
+		base := n.args[0]
+		c.lazy = !base.isPartOfState() && !g.lowerer.isExplicit(base)
 	case ir.Union, ir.Intersect, ir.Difference, ir.PowerSet, ir.Product, ir.RecordSet, opOuter:
 		operands = n.args
 	case ir.If, ir.FunctionSet:
@@ -88,18 +82,51 @@ func testedOperands(n *node) (operands []*node) {
 			operands = sets.args[1:]
 		}
 	}
-	return operands
+	c.lazy, c.lazyKnown = c.lazy || slices.ContainsFunc(operands, g.isLazy), true
+	return c.lazy
 }
 
-// wasLazy reports whether n combines a filter that may have been lazy before its specialization.
-func (g *generator) wasLazy(n *node) bool {
+// isEager returns the code that reports whether the set n is explicit, and filters only explicit sets.
+// TLC computes such a set at once, so it has the errors of its value and not those of a lazy test.
+func (g *generator) isEager(n *node) testCode {
 	c := g.of(n)
-	if !c.wasLazyKnown && g.lowerer.splitting != nil {
-		c.wasLazy, c.wasLazyKnown = slices.ContainsFunc(testedOperands(n), func(a *node) bool {
-			return a.op == ir.SetFilter || a.op == opMembers && a.shape == nil || g.wasLazy(a)
-		}), true
+	if c.eager == nil {
+		tests := g.eagerTests(n, map[*node]bool{})
+		c.eager = func(m *Machine) bool {
+			return !slices.ContainsFunc(tests, func(passes testCode) bool { return !passes(m) })
+		}
 	}
-	return c.wasLazy
+	return c.eager
+}
+
+// eagerTests returns the conjuncts of isEager. A set that n uses several times has only one.
+func (g *generator) eagerTests(n *node, seen map[*node]bool) (tests []testCode) {
+	if seen[n] {
+		return nil
+	}
+	switch seen[n] = true; {
+	case !g.isLazy(n):
+		set := g.value(n)
+		return []testCode{func(m *Machine) bool { return m.heap.Kind(set(m)) == value.KindSet }}
+	case n.op == ir.SetFilter:
+		return g.eagerTests(n.args[0], seen)
+	case n.op == ir.If:
+		condition, then, otherwise := g.test(n.args[0]), g.isEager(n.args[1]), g.isEager(n.args[2])
+		return []testCode{func(m *Machine) bool {
+			if condition(m) {
+				return then(m)
+			}
+			return otherwise(m)
+		}}
+	case n.op == ir.Union, n.op == ir.Intersect, n.op == ir.Difference:
+		for i, a := range n.args { // An operand that only removes elements may be symbolic.
+			if g.isLazy(a) || n.op == ir.Union || n.op == ir.Difference && i == 0 {
+				tests = append(tests, g.eagerTests(a, seen)...)
+			}
+		}
+		return tests
+	}
+	return []testCode{func(*Machine) bool { return false }}
 }
 
 // member returns the code that tests membership in the set n.
@@ -108,10 +135,7 @@ func (g *generator) member(n *node) memberCode {
 	switch {
 	case c.member != nil:
 	case g.isLazy(n):
-		c.member = g.lazyMember(n)
-	case g.wasLazy(n): // Either test can fail where the other does not.
-		eager := g.valueMember(n)
-		c.member = withErrorsOf(g.lazyMember(n), eager)
+		c.member = selected(g.isEager(n), g.valueMember(n), g.lazyMember(n))
 	default:
 		c.member = g.valueMember(n)
 	}
@@ -162,35 +186,13 @@ func (g *generator) lazyMember(n *node) memberCode {
 func (g *generator) filterMember(n *node) memberCode {
 	inBase, condition := g.member(n.args[0]), g.test(n.args[1])
 	slot, cost := n.slots[0].index, int64(n.args[1].cost)
-	lazy := func(m *Machine, x value.Value) bool {
+	return func(m *Machine, x value.Value) bool {
 		if !inBase(m, x) {
 			return false
 		}
 		m.bind(slot, x)
 		m.spend(cost)
 		return condition(m)
-	}
-	unfiltered := n.args[0]
-	for unfiltered.op == ir.SetFilter {
-		unfiltered = unfiltered.args[0]
-	}
-	if g.isLazy(unfiltered) {
-		return lazy
-	}
-	// TLC filters an explicit set at once, so an error for any element counts.
-	base := g.value(unfiltered)
-	code := selected(func(m *Machine) bool { return m.heap.Kind(base(m)) == value.KindSet }, g.valueMember(n), lazy)
-	if g.wasLazy(unfiltered) {
-		return withErrorsOf(lazy, code)
-	}
-	return code
-}
-
-// withErrorsOf returns a test that has the result of code, and also fails if other does.
-func withErrorsOf(other, code memberCode) memberCode {
-	return func(m *Machine, x value.Value) bool {
-		other(m, x)
-		return code(m, x)
 	}
 }
 

@@ -82,7 +82,7 @@ func (l *lowerer) overMembers(s scope, loop node, instance instantiator) *node {
 	}
 	list, bodies := l.instances(s, listed, instance)
 	switch {
-	case list == nil, loop.op == ir.SetFilter && l.newGenerator(cacheNothing).wasLazy(set): // A list would hide the errors of a membership test.
+	case list == nil:
 		return l.add(s, loop)
 	case loop.isNative(nativeQuantify):
 		return l.sizeOf(s, l.filter(s, set, list, bodies))

@@ -168,6 +168,9 @@ func (l *lowerer) project(s scope, f, key *node) *node {
 		}
 	case f.op == ir.Function && f.at != nil && l.position(f.args[0].val, key) >= 0:
 		if body := f.at(key); body.shape == nil && body.op != ir.Tuple || !body.isVolatile() { // f[k] must not become assignable.
+			if l.newGenerator(cacheNothing).isLazy(body) && !body.infiniteSet { // The evaluator lists the result of an application.
+				return l.operation(s, opWhole, body)
+			}
 			return l.called(s, body)
 		}
 	case f.op == ir.Apply && f.args[0].op == opParts && f.args[0].total: // g[i].x needs only the x of each g[i].
