@@ -1,7 +1,9 @@
 package tla_test
 
 import (
+	"fmt"
 	"os"
+	"strings"
 	"testing"
 
 	"mc/model/tla"
@@ -15,7 +17,8 @@ CONSTANTS Mode, Modes, Bugs, Acks, Nodes, None, Chosen
 VARIABLE x
 Rule == "old"
 Flag == FALSE
-Init == x = <<Mode, Modes, Acks, Nodes, None, Chosen, Rule, Flag, "stale" \in Bugs>>
+Flags == {FALSE}
+Init == x = <<Mode, Modes, Acks, Nodes, None, Chosen, Rule, Flag, Flags, "stale" \in Bugs>>
 Next == x' = x
 ====`,
 		"M.cfg": `CONSTANTS Mode = "lazy" Modes = {{"a"}} Bugs = {} Acks = "1" Nodes = {n1} None = None Chosen <- Rule INIT Init NEXT Next`,
@@ -30,6 +33,14 @@ Next == x' = x
 	}
 	if _, err := tla.Load("M.tla", tla.Options{Set: map[string]string{"Nodes": "{old}", "Mode": "old"}}); err == nil {
 		t.Error("a word that is both a string and a model value was accepted")
+	}
+	for word, warns := range map[string]bool{"Rule": true, "{Rule}": true, "<-Rule": false, `"Rule"`: false, "eager": false} {
+		for _, name := range []string{"Mode", "Flag"} {
+			warnings := fmt.Sprint(must(tla.Load("M.tla", tla.Options{Set: map[string]string{name: word}})).Warnings())
+			if strings.Contains(warnings, "does not use the definition Rule") != warns {
+				t.Errorf("%s=%s has the warnings %s", name, word, warnings)
+			}
+		}
 	}
 	for _, c := range []struct {
 		name, text, want string
@@ -54,6 +65,10 @@ Next == x' = x
 		{"Rule", "new", `"new"`, nil},
 		{"Chosen", "new", `"new"`, nil},
 		{"Flag", "on", "TRUE", nil},
+		{"Flags", "{off, true}", "{FALSE, TRUE}", nil},
+		{"Flags", "{true}", "{true}", []string{"Flags"}},
+		{"Bugs", "{{True}, {on}}", "{{TRUE}, {on}}", nil},
+		{"Modes", "{{true}}", `{{"true"}}`, nil},
 	} {
 		spec, err := tla.Load("M.tla", tla.Options{Set: map[string]string{c.name: c.text}, Literal: c.literal})
 		if err != nil {

@@ -54,6 +54,11 @@ func (l *loader) applySettings(cfg *config.Config, root *module, settings map[st
 		replaced := target.Value
 		if v := parseSetting(text); !slices.Contains(l.Literal, given) && (replaced == nil || v == nil || v.String() != replaced.String()) {
 			replaced = replacedValue(cfg, root, target)
+			for _, e := range leaves(v) {
+				if s := root.scope.symbols[e.Text]; e.Kind == config.ModelValue && s != nil && s.kind == definitionSymbol && !isModelValue[e.Text] && !l.hasString(e.Text) {
+					l.warn(target.Span, "%s=%s does not use the definition %s; to use a definition, write %[1]s=<-NAME", given, text, e.Text)
+				}
+			}
 			if quoted := l.quoteWords(text, replaced, isModelValue); quoted != text {
 				text, settings[given] = quoted, quoted
 			}
@@ -130,8 +135,10 @@ func spellBoolean(text string, replacesBoolean bool) string {
 // warnAboutBooleans reports model values that look like misspelled Booleans.
 func (l *loader) warnAboutBooleans(cfg *config.Config) {
 	for _, a := range cfg.Constants {
-		if v := a.Value; v != nil && v.Kind == config.ModelValue && v.Text != a.Name.Name && spellBoolean(v.Text, false) != v.Text {
-			l.warn(v.Span, "%s is a model value, not a Boolean; write %s for the Boolean", v.Text, spellBoolean(v.Text, false))
+		for _, v := range leaves(a.Value) {
+			if v.Kind == config.ModelValue && v.Text != a.Name.Name && spellBoolean(v.Text, false) != v.Text {
+				l.warn(v.Span, "%s is a model value, not a Boolean; write %s for the Boolean", v.Text, spellBoolean(v.Text, false))
+			}
 		}
 	}
 }

@@ -86,6 +86,7 @@ func (l *loader) hasString(word string) bool {
 }
 
 // quoteWords returns the text of a setting with quotes around each word that stands for a string.
+// It also spells the Booleans in a set.
 //
 // A word that is no known model value stands for a string if it replaces one, or if the specification
 // has that string. A word that replaces a string and is known as both is an error.
@@ -104,6 +105,7 @@ func (l *loader) quoteWords(text string, replaced *config.Value, isModelValue ma
 		text = compoundWord.ReplaceAllStringFunc(text, func(word string) string { return `"` + strings.Trim(word, `"`) + `"` })
 	}
 	v, changed := parseSetting(text), false
+	hasBooleans := slices.ContainsFunc(leaves(replaced), func(e *config.Value) bool { return e.Kind == config.Bool })
 	for _, e := range leaves(v) {
 		word := e.Span.Text()
 		switch {
@@ -113,9 +115,11 @@ func (l *loader) quoteWords(text string, replaced *config.Value, isModelValue ma
 				panic(configError(source.Span{}, "the setting %s is ambiguous: %s is both a string and a model value", text, word).
 					WithRemedy(`write '"%s"' for the string, or set the model value in the configuration`, word))
 			}
-		case e.Kind == config.ModelValue && (words != nil || l.hasString(word) && spellBoolean(word, replaced != nil && replaced.Kind == config.Bool) == word),
+		case e.Kind == config.ModelValue && (words != nil || l.hasString(word) && spellBoolean(word, hasBooleans) == word),
 			words != nil && (spelled[e.Kind] || l.hasString(word)):
 			e.Kind, e.Text, changed = config.String, word, true
+		case e != v && spellBoolean(word, hasBooleans) != word:
+			e.Kind, e.Bool, changed = config.Bool, spellBoolean(word, hasBooleans) == "TRUE", true
 		}
 	}
 	if !changed {
