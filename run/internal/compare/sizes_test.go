@@ -99,7 +99,7 @@ func TestCitationMatchesTheModule(t *testing.T) {
 func checkUncited(t *testing.T, host load.Host, why string) {
 	t.Helper()
 	table := runTable(t, host, []modes.Question{{Mode: "epoch"}}, map[string]int{"replicas": 5, "min-isr": 3, "crashes": 0})
-	if text := table.Text(report.Style{}); table[0][0].count(model.Holds) > 0 || table.Complete() || !strings.Contains(text, why) {
+	if text := table.Text(report.Style{}); table[0][0].count(model.Holds) > 0 || table.Complete() || table.Stopped() || !strings.Contains(text, why) {
 		t.Errorf("the table does not say %q:\n%s", why, text)
 	}
 }

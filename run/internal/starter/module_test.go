@@ -428,7 +428,7 @@ func TestNewVariableNeedsItsType(t *testing.T) {
 		"Init == \\E", "Init == ready = TRUE /\\ \\E", "Next == \\E", "Next == ready /\\ UNCHANGED ready /\\ \\E").Replace(read(t, module))
 	write(t, module, text)
 	mc(t, "check -q specs/kafka-with-power-failures.yaml specs/tla-safety-rules.yaml --set MaxFences=0 --set MaxRecords=1", verdict.BadConfig,
-		`No violation was found.* the variable ready .* TypeOK \(specs.KafkaInductive.tla:\d+\)`)
+		`No search found an unexpected violation.* the variable ready .* TypeOK \(specs.KafkaInductive.tla:\d+\)`)
 }
 
 func TestCompareMarksChangedCells(t *testing.T) {
