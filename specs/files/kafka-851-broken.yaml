@@ -13,7 +13,7 @@ check: [hw-within-controller-isr, committed-on-leader]
 expect:
   hw-within-controller-isr: violated
   committed-on-leader: violated
-refs: [KAFKA-851, KAFKA-6604]
+refs: [KAFKA-851]
 steps:
   - produce: {to: b1, values: m}
   - replicate: {follower: b2, rounds: 2}
