@@ -2,7 +2,6 @@
 package bounded
 
 import (
-	"bufio"
 	"bytes"
 	"errors"
 	"fmt"
@@ -69,18 +68,3 @@ func ReadRegular(name string, limit int64) ([]byte, error) {
 
 // TrimBOM removes a leading UTF-8 byte order mark.
 func TrimBOM(text []byte) []byte { return bytes.TrimPrefix(text, []byte("\ufeff")) }
-
-// Lines returns a scanner for lines shorter than limit bytes. It removes byte
-// order marks and line endings.
-func Lines(r io.Reader, limit int) *bufio.Scanner {
-	lines := bufio.NewScanner(r)
-	lines.Buffer(nil, limit)
-	lines.Split(func(data []byte, atEOF bool) (int, []byte, error) {
-		n, line, err := bufio.ScanLines(data, atEOF)
-		if n == 0 && len(data) >= limit {
-			err = fmt.Errorf("a line exceeds the limit of %d MiB; check that this is the right file", limit/MiB)
-		}
-		return n, TrimBOM(line), err
-	})
-	return lines
-}

@@ -86,9 +86,6 @@ func TypedProperty[S comparable](p *Property) *model.Property[S] {
 	return (*model.Property[S])(unsafe.Pointer(p))
 }
 
-// FairnessOf returns f as an untyped fairness assumption, without copying it.
-func FairnessOf[S comparable](f *model.Fairness[S]) *Fairness { return (*Fairness)(unsafe.Pointer(f)) }
-
 // PathOf returns an untyped copy of p, or nil if p is nil.
 func PathOf[S comparable](p *model.Path[S]) *Path {
 	if p == nil {

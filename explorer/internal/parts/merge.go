@@ -28,12 +28,6 @@ func (f *Folder) Merge(kind string, from, levels int, of []Source) (*Part, error
 	})
 }
 
-// MergeBytes is what merging needs of memory for each part.
-func (f *Folder) MergeBytes() uint64 {
-	b := NewBuffer(f.Words)
-	return uint64(len(b.states)*8 + len(b.rules))
-}
-
 // cursor is a place in a part.
 type cursor struct {
 	Source

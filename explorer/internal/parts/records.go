@@ -53,9 +53,6 @@ func (r *Records) All(do func(state []uint64, mark uint64) error) error {
 	return nil
 }
 
-// Room makes room for so many records in all, and tells whether there is any.
-func (r *Records) Room(n int) bool { return r.grow(n * r.stride) }
-
 func (r *Records) grow(words int) bool {
 	w, err := mem.Words(words)
 	if err != nil {
@@ -254,10 +251,7 @@ func (r *Records) merge(out []uint64, from, mid, to int) []uint64 {
 	return append(out, r.words[j*r.stride:to*r.stride]...)
 }
 
-// Unique drops all but the first of equal states; the records are sorted.
-func (r *Records) Unique() { r.UniqueBy(r.stride - 1) }
-
-// UniqueBy is Unique for states that are equal if their first words are.
+// UniqueBy keeps only the first of the states whose first words are equal. The records must be sorted.
 func (r *Records) UniqueBy(words int) {
 	if r.Len() == 0 {
 		return
