@@ -7,6 +7,7 @@ import (
 	"io"
 	"strings"
 
+	"mc/internal/tlatext"
 	"mc/term"
 )
 
@@ -70,6 +71,12 @@ func (w *Writer) Wrap(label string, paragraphs ...string) {
 			w.Line(indent + strings.TrimSuffix(line, "\n"))
 		}
 	}
+}
+
+// Conjunct writes one formula of a bulleted TLA+ list.
+func (w *Writer) Conjunct(formula string) {
+	const bullet, indent = `     /\ `, "\n        "
+	w.Line(bullet + strings.Join(tlatext.Lines(term.Visible(formula), cmp.Or(w.Width, defaultWidth)-len(bullet)), indent))
 }
 
 // rows writes the verdicts in one column, and their subjects in another. An expected failure is not red.

@@ -1,12 +1,14 @@
 package licenses
 
 import (
+	"cmp"
 	"embed"
 	"fmt"
 	"io"
 	"runtime/debug"
 	"strings"
-	"text/tabwriter"
+
+	"mc/internal/page"
 )
 
 //go:embed modules.txt texts
@@ -72,15 +74,12 @@ func of(known []Module, info *debug.BuildInfo) (all []Module) {
 
 // Table writes a line for each module.
 func Table(out io.Writer, modules []Module) error {
-	tab := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
+	w, table := page.Writer{}, page.Table{}
 	for _, m := range modules {
-		name := m.License
-		if name == "" {
-			name = "not on record; see its source"
-		}
-		fmt.Fprintf(tab, "%s\t%s\t%s\n", m.Path, m.Version, name)
+		table.Add(m.Path, m.Version, cmp.Or(m.License, "not on record; see its source"))
 	}
-	return tab.Flush()
+	w.Table("", table, 0)
+	return w.Flush(out)
 }
 
 // Texts writes the license files of each module, one after the other.

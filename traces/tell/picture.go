@@ -33,7 +33,7 @@ func (t *teller) changes(changes []traces.Change) {
 		}
 		if t.f.Source != nil {
 			if c.After != "" { // An ALIAS can have other fields in each state.
-				t.conjunct(c.Formula())
+				t.Conjunct(c.Formula())
 			}
 			continue
 		}

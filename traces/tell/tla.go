@@ -31,20 +31,11 @@ func (t *teller) diagramProblem(indent string) {
 	}
 }
 
-// conjunct prints one formula of a bulleted TLA+ list.
-func (t *teller) conjunct(formula string) {
-	prefix := `     /\ `
-	for _, line := range tlatext.Lines(term.Visible(formula), t.Width-len(prefix)) {
-		t.line("%s%s", prefix, line)
-		prefix = strings.Repeat(" ", len(prefix))
-	}
-}
-
 // variables prints a state of a TLA+ trace as a conjunction.
 func (t *teller) variables(v model.View) {
 	for _, lane := range v.Lanes {
 		for _, f := range lane.Fields {
-			t.conjunct(f.Name + " = " + f.Value)
+			t.Conjunct(f.Name + " = " + f.Value)
 		}
 	}
 }

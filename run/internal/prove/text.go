@@ -92,7 +92,7 @@ func (p *printer) example(i int) {
 	} else {
 		fmt.Fprintln(p, "   "+title)
 		for _, v := range x.state {
-			p.conjunct(v.Name + " = " + v.Value)
+			p.Conjunct(v.Name + " = " + v.Value)
 		}
 	}
 	if x.next != nil {
@@ -108,15 +108,7 @@ func (p *printer) step(f proofjson.Failure, state, next []model.Field) {
 	fmt.Fprintln(p, "   step "+strings.Join(tlatext.Lines(term.Visible(f.Step), p.style.Width-8), "\n        ")+at)
 	for k, v := range next {
 		for _, change := range tlatext.Diff(v.Name, state[k].Value, v.Value) {
-			p.conjunct(change.Formula())
+			p.Conjunct(change.Formula())
 		}
-	}
-}
-
-func (p *printer) conjunct(formula string) {
-	prefix := `     /\ `
-	for _, line := range tlatext.Lines(term.Visible(formula), p.style.Width-len(prefix)) {
-		fmt.Fprintln(p, prefix+line)
-		prefix = strings.Repeat(" ", len(prefix))
 	}
 }
