@@ -99,9 +99,9 @@ func TestCopiesOfHealthyCluster(t *testing.T) {
 					c[file] = data
 				}
 			}
-			// A copy can mix the files from before and after a truncation, or miss every segment.
+			// A copy can mix the files from before and after a truncation, or miss every record.
 			torn = torn || last > listed && p.Truncations[id] != nil ||
-				!slices.ContainsFunc(slices.Collect(maps.Keys(c)), func(file string) bool { return strings.HasPrefix(file, dir+"/t-0/0") })
+				!slices.ContainsFunc(slices.Collect(maps.Keys(c)), func(file string) bool { return strings.HasPrefix(file, dir+"/t-0/0") && len(c[file]) > 0 })
 		}
 		if got := c.check(t, p); strings.Contains(got, "lost") || strings.Contains(got, "risk") || strings.Contains(got, "unknown") && !torn {
 			t.Fatalf("got %q for %+v", got, p)
