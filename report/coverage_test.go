@@ -28,7 +28,7 @@ func TestCoverageText(t *testing.T) {
 	}
 	w := &writer{Report: &Report{Outcome: o}}
 	w.coverage()
-	text := w.out.String()
+	text := w.String()
 	for _, want := range []string{
 		"coverage of 9 states found, 7 of them explored (stopped once every property had a result)",
 		"Go 7 5 4 0 1..3", "Wait 0 0 0 3 -", "Stop 1 0 1 0 2",

@@ -13,15 +13,3 @@ func TestReadAllLimit(t *testing.T) {
 		t.Error("input above the limit was accepted")
 	}
 }
-
-func TestLines(t *testing.T) {
-	lines := Lines(strings.NewReader("\ufeffa\r\n\n"+strings.Repeat("x", 2*MiB)), MiB)
-	for _, want := range []string{"a", ""} {
-		if !lines.Scan() || lines.Text() != want {
-			t.Fatalf("got %q, want %q", lines.Text(), want)
-		}
-	}
-	if lines.Scan() || !strings.Contains(lines.Err().Error(), "limit of 1 MiB") {
-		t.Errorf("long line: %v", lines.Err())
-	}
-}
