@@ -29,20 +29,20 @@ func (g *generator) membership(n *node) testCode {
 
 func (g *generator) inclusion(n *node) testCode {
 	left, right := g.value(n.args[0]), g.value(n.args[1])
-	eager := func(m *Machine) bool {
+	if g.isLazy(n.args[1]) {
+		isEager, contains := g.isEager(n.args[1]), g.member(n.args[1])
+		return func(m *Machine) bool {
+			a := left(m)
+			if elements := m.at(n).Elements(a); len(elements) == 0 || !isEager(m) {
+				return contains.all(m, elements)
+			}
+			b := right(m)
+			return m.at(n).Subset(a, b)
+		}
+	}
+	return func(m *Machine) bool {
 		a, b := left(m), right(m)
 		return m.at(n).Subset(a, b)
-	}
-	if !g.isLazy(n.args[1]) {
-		return eager
-	}
-	isEager, contains := g.isEager(n.args[1]), g.member(n.args[1])
-	return func(m *Machine) bool {
-		if isEager(m) {
-			return eager(m)
-		}
-		s := left(m)
-		return contains.all(m, m.at(n).Elements(s))
 	}
 }
 
