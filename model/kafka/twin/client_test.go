@@ -169,16 +169,17 @@ func (t *twin) answer(s *state, l int, value int8) {
 
 // waitingAt calls try for every request that waits for a record of a log.
 func (t *twin) waitingAt(s state, rule string, try func(to *state, l int, o, value int8) bool) (all []step) {
+	var to state // It escapes, so all attempts share it.
 	for l := 1; l <= t.n; l++ {
 		b := &s.brokers[l]
 		for o := int8(0); o < b.log.end; o++ {
-			value, to := b.log.recs[o].value, s
-			if b.waiting&bit(value) != 0 && b.log.lastCopy(value) == o && try(&to, l, o, value) {
+			value := b.log.recs[o].value
+			if to = s; b.waiting&bit(value) != 0 && b.log.lastCopy(value) == o && try(&to, l, o, value) {
 				all = append(all, step{fmt.Sprintf("%s b%d r%d", rule, l, value), to})
 			}
 		}
 		for value, w := range s.kept {
-			if to := s; w.at == l && try(&to, l, w.end-1, int8(value)) {
+			if to = s; w.at == l && try(&to, l, w.end-1, int8(value)) {
 				all = append(all, step{fmt.Sprintf("%s b%d r%d", rule, l, value), to})
 			}
 		}

@@ -115,12 +115,31 @@ func (t *twin) spend(s *state, key string) bool {
 	if !t.counted(key) {
 		return limit > 0
 	}
+	if key == "records" && t.is("numbers", "sliding") {
+		limit += int(t.settled(s))
+	}
 	used := &s.used[counter(key)]
 	if int(*used) >= limit {
 		return false
 	}
 	*used++
 	return true
+}
+
+// settled returns the lowest high watermark that a broker has, or can get from its checkpoint or a response.
+func (t *twin) settled(s *state) int8 {
+	lowest := s.ghosts.committed.end
+	for _, b := range s.brokers[1 : t.n+1] {
+		if lowest = min(lowest, b.hw); t.keepsCheckpoint() {
+			lowest = min(lowest, b.checkpoint)
+		}
+		if b.answer.kind == records {
+			lowest = min(lowest, b.answer.hw)
+		} else if b.answer.kind != nothing {
+			lowest = min(lowest, b.answer.end)
+		}
+	}
+	return lowest
 }
 
 func (t *twin) truncatesToHW() bool {

@@ -184,6 +184,9 @@ func sample(t *testing.T, from, count uint64, width int) {
 	if !everything {
 		return
 	}
+	for _, r := range undrawn() {
+		r.noteValues(values)
+	}
 	for _, rule := range rules {
 		if fired[rule.name] == 0 {
 			t.Errorf("%s was never compared; widen what draw gives", rule.name)
@@ -196,6 +199,28 @@ func sample(t *testing.T, from, count uint64, width int) {
 				t.Errorf("%s=%s was never compared; widen what draw gives", c.Name, c.Text(v))
 			}
 		}
+	}
+}
+
+// undrawn returns a run for each value that needs other constants than draw gives.
+func undrawn() []run {
+	runs := []run{{name: "sliding", set: map[string]string{"generation": "kip-966", "numbers": "sliding", "max_leader_epoch": "0", "records": "2"}}}
+	constants, _ := kafka.Template.Constants(nil)
+	for _, c := range constants {
+		for _, version := range c.Choices {
+			if meant, err := kafka.Variants.Resolve(version); c.Name == "kafka_version" && err == nil {
+				runs = append(runs, run{name: version, set: map[string]string{"generation": meant.Name, c.Name: version, "kills": "1"}})
+			}
+		}
+	}
+	return runs
+}
+
+func TestUndrawnValues(t *testing.T) {
+	testtier.Long(t)
+	for _, r := range undrawn() {
+		r.width, r.depth = testtier.Pick(2, width), testtier.Pick(15, 30) // A longer sliding run overflows the logs of the twin.
+		t.Run(r.name, func(t *testing.T) { r.compare(t) })
 	}
 }
 

@@ -104,7 +104,7 @@ func (t *twin) fetchWaits(s state) (all []step) {
 		}
 		switch a := t.lookAt(lead, b); {
 		case a.kind == outOfRange && !t.asksForRange() && t.is("out_of_range", "retry"):
-			b.answer = answer{epoch: none}
+			b.answer = answer{}
 		default:
 			b.answer = t.filled(a, lead)
 			t.noteAsked(b)

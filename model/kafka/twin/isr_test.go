@@ -109,9 +109,11 @@ func once(s state, rule string, try func(to *state) bool) []step {
 // lagging calls try for every leader and every set of its followers that may lag,
 // after a lag timeout of each of the set.
 func (t *twin) lagging(s state, rule string, try func(to *state, l int, lag set) bool) (all []step) {
+	var to state // It escapes, so all attempts share it.
 	for l := 1; l <= t.n; l++ {
 		for lag := set(2); lag <= t.all; lag += 2 {
-			to, ok := s, lag&^t.all.without(l) == 0
+			to = s
+			ok := lag&^t.all.without(l) == 0
 			for _, f := range lag.members() {
 				ok = ok && t.mayLag(&to, l, f) && t.spend(&to, "lag_timeouts")
 				t.lag(&to, l, f)

@@ -26,9 +26,10 @@ func (t *twin) retain(s state) []step {
 // deletions are the steps of a budget in which a log begins later, at most where most
 // says.
 func (t *twin) deletions(s state, rule, budget string, most func(b *broker) int8) (all []step) {
+	var to state // It escapes, so all attempts share it.
 	for b := 1; b <= t.n; b++ {
 		for o := int8(1); o <= room; o++ {
-			to := s
+			to = s
 			x := &to.brokers[b]
 			if x.half != 0 || o <= x.logStart || o > most(x) || !t.spend(&to, budget) {
 				continue
