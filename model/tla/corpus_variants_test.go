@@ -54,6 +54,8 @@ func TestCorpusVariants(t *testing.T) {
 }
 
 func TestCorpusVariantsOfTLC(t *testing.T) {
+	proofs := filepath.Join(corpusDir(t), "tlaplus/tlapm/library") // Some models extend the modules of TLAPS.
+	t.Setenv("JAVA_TOOL_OPTIONS", os.Getenv("JAVA_TOOL_OPTIONS")+` "-DTLA-Library=`+proofs+`"`)
 	forEachVariant(t, func(t *testing.T, path, want string) {
 		if got := tlcPropertyResult(t, path); got != want {
 			t.Errorf("got %q, want %q", got, want)

@@ -52,8 +52,7 @@ func modes() (list []*mode) {
 		&mode{name: "simulate", command: simulate, flags: "--depth 30", run: runSimulation},
 		&mode{name: "simulate action first", command: simulate, flags: "--depth 30 --action-first", run: runSimulation},
 		&mode{name: "tlc", command: tlcSearch, run: runTLC},
-		// The search must not reach this depth before a timer or a signal stops it.
-		&mode{name: "tlc dfid", command: tlcSearch, flags: "-dfid 1000000000", run: runTLC},
+		&mode{name: "tlc dfid", command: tlcSearch, flags: endlessDFID, run: runTLC},
 		&mode{name: "tlc deque", command: tlcSearch, flags: "-Dtlc2.tool.queue.IStateQueue=StateDeque", words: []string{explorer.DepthFirst}, run: runTLC},
 		&mode{name: "tlc simulate", command: tlcSimulate, flags: "-seed 1 -depth 30", lacks: []string{"initial predicate"}, run: runTLC},
 		&mode{name: "library", command: library, run: runLibrary},

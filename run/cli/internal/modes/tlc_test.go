@@ -15,6 +15,9 @@ import (
 	"mc/run/verdict"
 )
 
+// endlessDFID has a depth that no search reaches before a timer or a signal stops it.
+const endlessDFID = "-dfid 1000000000"
+
 // differences lists the cells in which mc tlc may differ from TLC.
 var differences = []struct {
 	cells  string // a pattern for the names of the cells
@@ -87,7 +90,8 @@ func (s *session) tlc(t *testing.T, command []string) output {
 	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
 	defer cancel()
 	args, properties := slices.Clone(command[1:]), ""
-	for _, arg := range strings.Fields(s.tlcFlags(s.flags())) {
+	flags := strings.Replace(s.tlcFlags(s.flags()), endlessDFID, "-dfid 100", 1) // TLC allocates its stacks for the whole depth.
+	for _, arg := range strings.Fields(flags) {
 		if strings.HasPrefix(arg, "-D") {
 			properties += " " + arg
 		} else {
