@@ -31,5 +31,10 @@ func Lock(dir string) (unlock func(), err error) {
 		}
 		return nil, fmt.Errorf("runs: the run directory %s cannot be locked: %w; give one on another file system", dir, err)
 	}
-	return func() { f.Close() }, nil
+	return func() {
+		// Close alone keeps the lock while another goroutine starts a process,
+		// because the child shares the descriptor between fork and exec.
+		_ = Flock(int(f.Fd()), syscall.LOCK_UN)
+		f.Close()
+	}, nil
 }
