@@ -3,6 +3,7 @@ package modes
 // This file lists the modifiers, which the table crosses with its rows and columns.
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
@@ -72,10 +73,15 @@ var limits = map[explorer.ReasonKind]*modifier{
 	explorer.ValueTable: {name: "value table"},
 }
 
+func stopAfter(limit time.Duration) *modifier {
+	flag := fmt.Sprintf("-Dtlc2.TLC.stopAfter=%d", limit/time.Second)
+	return &modifier{name: "stopAfter", stops: true, pause: limit, flags: flags{}.and(flag, tlcSearch, tlcSimulate)}
+}
+
 // stops returns every reason for stopping: those of the explorer, and those that TLC adds.
 func stops(t *testing.T) []*modifier {
 	list := []*modifier{
-		{name: "stopAfter", pause: time.Second, flags: flags{}.and("-Dtlc2.TLC.stopAfter=1", tlcSearch, tlcSimulate)},
+		stopAfter(time.Second),
 		{name: "exit", flags: everywhere, words: []string{"TLCSet"}},
 	}
 	unknown := explorer.Reason{}.String()

@@ -82,6 +82,12 @@ func compareWithTLC(t *testing.T, c cell, command []string) {
 			return
 		}
 	}
+	// On a slow machine, the timer can stop one tool before the failure. A true difference remains with any timer.
+	if c.Has("stopAfter") && c.modifiers[0].pause < time.Minute {
+		c.modifiers = []*modifier{stopAfter(4 * c.modifiers[0].pause)}
+		compareWithTLC(t, c, command)
+		return
+	}
 	t.Errorf("%v: mc %s, but TLC %s\n%s", c, mc, tlc, &s.log)
 }
 
