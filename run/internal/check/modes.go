@@ -71,7 +71,7 @@ func citeChanges(q Request, out *report.Outcome) (undo func()) {
 func diagnoseMode(ctx context.Context, q Request, out *report.Outcome) error {
 	if i := slices.IndexFunc(out.Properties, func(p report.Property) bool { return diagnose.Applies(&p) }); i >= 0 {
 		f := out.Properties[i].Trace
-		cure, err := diagnose.FindMode(ctx, q.Entry, f, q.Scenario)
+		cure, err := diagnose.FindMode(ctx, q.Entry, f, q.Scenario, q.Job.Options.Warn)
 		f.Closed = cmp.Or(cure, f.Closed)
 		return err
 	}

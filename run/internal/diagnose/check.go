@@ -135,7 +135,9 @@ func objectionTo(out *report.Outcome, verdict string) (Judgement, bool) {
 }
 
 func atLimit(out *report.Outcome) Judgement {
-	return inconclusive(fmt.Sprintf("%s stopped the search of the changed model", out.Cut.Reasons[0]))
+	j := inconclusive(fmt.Sprintf("%s stopped the search of the changed model", out.Cut.Reasons[0]))
+	j.outOfMemory = out.Cut.By(explorer.Memory)
+	return j
 }
 
 func vacuous(property string) string { return property + " holds only vacuously after the change" }

@@ -1,11 +1,13 @@
 package diagnose_test
 
 import (
+	"context"
 	"errors"
 	"slices"
 	"testing"
 
 	"mc/explorer"
+	"mc/internal/budget"
 	"mc/model"
 	"mc/run/internal/diagnose"
 	"mc/run/registry"
@@ -65,6 +67,27 @@ func fall(t *testing.T) diagnose.Counterexample {
 		t.Fatal(err)
 	}
 	return diagnose.Counterexample{Entry: path, Trace: out.Properties[0].Trace}
+}
+
+func TestDiagnoseUnderSmallMemoryLimits(t *testing.T) {
+	for _, memory := range []uint64{0, 2 << 20, 5 << 20, 8 << 20, 16 << 20} {
+		ctx, stop := budget.Start(t.Context(), budget.Limits{Memory: memory, Metered: true})
+		d, err := diagnose.Diagnose(ctx, fall(t), slices.Values([]diagnose.Fix{on("paint"), on("net")}))
+		stop()
+		if err != nil || d == nil || d.Index != 1 {
+			t.Errorf("a limit of %d bytes: got %+v, %v; want the net", memory, d, err)
+		}
+	}
+}
+
+func TestDiagnoseWarnsWithoutMemory(t *testing.T) {
+	c, warnings := fall(t), 0
+	c.Warn = func(string) { warnings++ }
+	ctx, cancel := context.WithCancelCause(t.Context())
+	cancel(&budget.Exceeded{Memory: 16 << 20})
+	if d, err := diagnose.Diagnose(ctx, c, slices.Values([]diagnose.Fix{on("net")})); d != nil || err != nil || warnings != 1 {
+		t.Errorf("got %+v, %v and %d warnings; want no fix and one warning", d, err, warnings)
+	}
 }
 
 func on(switches ...string) (fix diagnose.Fix) {

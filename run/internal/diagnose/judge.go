@@ -5,6 +5,7 @@ package diagnose
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -22,6 +23,9 @@ import (
 // Limits on the states of a search with the same faults, and of a search of the whole model.
 const maxSameFaultsStates, maxStates = 300_000, 1_000_000
 
+// minMemory is the least memory of a judgement. A search on disk can find a counterexample with less.
+const minMemory = 16 << 20
+
 // Judgement is the verdict on a change, with the search that decided it.
 type Judgement struct {
 	Verdict    string // see package fix
@@ -32,6 +36,7 @@ type Judgement struct {
 	evidence       string
 	scope          string // says which runs the verdict covers
 	counterexample *traces.File
+	outOfMemory    bool
 }
 
 func inconclusive(reason string) Judgement {
@@ -41,7 +46,9 @@ func inconclusive(reason string) Judgement {
 func switchedOff(reason string) Judgement { return Judgement{Verdict: fix.SwitchedOff, reason: reason} }
 
 func searchFailed(err error) Judgement {
-	return inconclusive("a search of the changed model failed: " + firstLine(err))
+	j := inconclusive("a search of the changed model failed: " + firstLine(err))
+	j.outOfMemory = errors.Is(err, budget.ErrMemory)
+	return j
 }
 
 // Judge decides whether a change fixes the trace that c replays on it, and records the verdict in c.
@@ -55,7 +62,11 @@ func Judge(ctx context.Context, c *traces.Comparison, change Change, check *Chec
 	if !c.Broken[0] || f.Verdict != model.Violated && !change.avoidsGoals || f.Property.Name == "" || f.Source != nil && core.HasOwnStart(f.Source.Set) {
 		return Judgement{}
 	}
-	ctx, stop := budget.Start(ctx, budget.Limits{})
+	var limits budget.Limits
+	if memory := budget.Memory(ctx); memory > 0 {
+		limits.Memory = max(memory, minMemory)
+	}
+	ctx, stop := budget.Start(ctx, limits)
 	defer stop()
 	j := (&trial{change, c, f, check}).decide(ctx)
 	c.Verdict, c.Caveat, c.Evidence, c.Remaining = j.Verdict, j.reason, j.evidence, j.counterexample

@@ -22,14 +22,14 @@ func Applies(p *report.Property) bool {
 // Explain diagnoses every counterexample of out. It sets each property's Diagnosis and Known
 // and its trace's Closed from the same result, so that they cannot disagree.
 func Explain(ctx context.Context, models registry.Models, e registry.Entry, out *report.Outcome, bugs []Bug, o explorer.Options) error {
-	ctx, stop := budget.Start(ctx, budget.Limits{Time: o.Timeout})
+	ctx, stop := budget.Start(ctx, budget.Limits{Time: o.Timeout, Metered: true})
 	defer stop()
 	for i := range out.Properties {
 		p := &out.Properties[i]
 		if !Applies(p) {
 			continue
 		}
-		c := Counterexample{Models: models, Entry: e, Trace: p.Trace}
+		c := Counterexample{Models: models, Entry: e, Trace: p.Trace, Warn: o.Warn}
 		d, err := Diagnose(ctx, c, slices.Values(Candidates(c, bugs)))
 		if err != nil {
 			return err
