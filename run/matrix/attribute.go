@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"mc/internal/wording"
+	"mc/model"
 	"mc/run/cache"
 	"mc/run/internal/diagnose"
 	"mc/run/suite"
@@ -121,6 +122,13 @@ func (t *trials) citedFix() []diagnose.Fix {
 		return nil
 	}
 	fix := suspectedFix(keys)
+	// The spec may switch off another cause of the same violation, which the cell's version has.
+	set := t.row.Spec.Constants()
+	for _, c := range t.constants {
+		if value, ok := set[c.Name]; ok && c.Role == model.OfVariant && value != t.cell.values[c.Name] {
+			fix.Further = append(fix.Further, suspectedFix([]Turned{{Key: c.Name, Value: value}}))
+		}
+	}
 	for _, dropped := range append([]Turned{{}}, t.ofScenario()...) {
 		fix.Constants = maps.Clone(t.cell.job.Set)
 		for _, k := range keys {
