@@ -64,11 +64,11 @@ func TestResultTextFixCommandRuns(t *testing.T) {
 		}
 		headline := `The same steps violate .*but\snot\sunder`
 		if args == "kip-279" { // The fix disables the last step, so the replay must report the skip.
-			headline += `.*impossible under version kip-320: 11\.\nUnder version kip-320, an exhaustive search`
+			headline += `.*impossible under version kip-320: 11\.\nNo run with these faults violates StrongIsr`
 		}
 		short := `^.* loses committed record r1\. With the same faults, .*\skeeps\sit`
 		if args == "kip-279" {
-			short = `(?s)11  [^\n]*\(skipped\).*Under version kip-320, an exhaustive search`
+			short = `(?s)11  [^\n]*\(skipped\).*No run with these faults violates StrongIsr`
 		}
 		resultText(t, fix[2], verdict.OK, short)
 		resultText(t, fix[2]+" -v", verdict.OK, `(?s)^`+headline+`.*Final logs.*Final differences.*Steps:`)
