@@ -148,7 +148,7 @@ func TestAssessCommands(t *testing.T) {
 			}
 			text, _ := exec.Command("sh", "-c", f.Command+" -q").CombinedOutput()
 			steps := f.Length
-			if m := regexp.MustCompile(`FAILS \((\d+) step`).FindSubmatch(text); m != nil {
+			if m := regexp.MustCompile(`(?:FAILS|reached) \((\d+) step`).FindSubmatch(text); m != nil {
 				steps, _ = strconv.Atoi(string(m[1]))
 			}
 			if steps >= f.Length {
