@@ -127,14 +127,20 @@ func (u *unaskable) Error() string { return u.problem.Error() }
 
 // rowsOf makes the rows of one spec.
 func rowsOf(suite *suite.Suite, s *specfile.Spec) (rows []Row, err error) {
-	properties := slices.Clone(s.Check)
-	if properties == nil {
-		properties = sorted(s.Expect)
+	properties := func() []string {
+		if s.Check == nil {
+			return sorted(s.Expect)
+		}
+		return slices.Clone(s.Check)
 	}
-	if len(properties) == 0 {
+	if len(properties()) == 0 {
 		return nil, &unaskable{s.Complain("check", "the spec names no property to check; add check: or expect:")}
 	}
-	for _, property := range properties {
+	// Resolve replaces the name of a guarantee with the properties that mc check uses.
+	if _, err := load.Resolve(suite, s); err != nil {
+		return nil, err
+	}
+	for _, property := range properties() {
 		row, err := RowOf(suite, s, property)
 		if err != nil {
 			return nil, err
