@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"maps"
 	"slices"
+	"strings"
 
 	"mc/model"
 	"mc/run/internal/diagnose"
@@ -189,7 +190,8 @@ func (s Scenario) expected(by *specfile.Spec) model.Verdict {
 }
 
 // counterpart returns the closest candidate, or nil if each differs in more than three of the
-// constants that either spec sets. values caches the results of EffectiveValues.
+// constants that either spec sets. NAME-fixed is never too far from NAME-broken, whose script may
+// need other bounds. values caches the results of EffectiveValues.
 func (s Scenario) counterpart(candidates []*specfile.Spec, values map[*specfile.Spec]map[string]string) (closest *specfile.Spec) {
 	valuesOf := func(spec *specfile.Spec) map[string]string {
 		if values[spec] == nil {
@@ -197,7 +199,8 @@ func (s Scenario) counterpart(candidates []*specfile.Spec, values map[*specfile.
 		}
 		return values[spec]
 	}
-	fewest := 4
+	const maxDifferences = 3
+	fewest := maxDifferences + 1
 	for _, other := range candidates {
 		if other.Model != s.Spec.Model || other.Fairness != s.Spec.Fairness || !slices.Equal(other.Without, s.Spec.Without) ||
 			!Opposite(s.expected(other), s.expected(s.Spec)) {
@@ -207,9 +210,13 @@ func (s Scenario) counterpart(candidates []*specfile.Spec, values map[*specfile.
 		either := maps.Clone(a)
 		maps.Copy(either, b)
 		for name := range either {
-			if name == s.Entry.Variants().Key() && a[name] != b[name] || valuesOf(s.Spec)[name] != valuesOf(other)[name] {
+			isVersion := name == s.Entry.Variants().Key() || s.Entry.Variants().Selects(name)
+			if isVersion && a[name] != b[name] || valuesOf(s.Spec)[name] != valuesOf(other)[name] {
 				differences++
 			}
+		}
+		if name, ok := strings.CutSuffix(s.Spec.Name, "-broken"); ok && other.Name == name+"-fixed" {
+			differences = min(differences, maxDifferences)
 		}
 		if 0 < differences && differences < fewest {
 			closest, fewest = other, differences
