@@ -24,9 +24,10 @@ func (t *timeline) checkEnd(next []*Event, current bool) {
 	if len(now.events) == 0 {
 		return
 	}
-	now.keepLossesOfRemovedLogs()
 	d := now.findDisappearance(next)
-	if at := now.deletedAt(d); at != never && !now.erasedBefore(d, at) {
+	at := now.deletedAt(d)
+	now.keepLossesOfRemovedLogs(min(at, d.at))
+	if at != never && !now.erasedBefore(d, at) {
 		now.checkDeletion(min(at, d.at))
 		return
 	}
@@ -107,10 +108,11 @@ func (t *timeline) servedAfter(deletion *Event) bool {
 }
 
 // keepLossesOfRemovedLogs keeps the losses that a shortened log proved until its
-// broker removed it.
-func (t *timeline) keepLossesOfRemovedLogs() {
+// broker removed it. After the topic's end, the brokers remove intact logs too, so a
+// shortened log that remains proves nothing. An end of 0 is unknown.
+func (t *timeline) keepLossesOfRemovedLogs(end int64) {
 	for _, r := range t.replicas {
-		if e := r.shortRemoval; e != nil && e.at != 0 && len(t.losses) == 0 {
+		if e := r.shortRemoval; e != nil && e.at != 0 && e.at <= cmp.Or(end, never) && len(t.losses) == 0 {
 			t.keepLossesBefore(e.at, e.at)
 		}
 	}

@@ -74,6 +74,7 @@ func TestOnlyALoggedDeletionEndsCustody(t *testing.T) {
 		stopped = "stop3 stop2 stop1 "
 		strays  = "stray1 stray2 stray3 "
 		wiped   = "stop2 stop3 write write stop1 boot1 stop1 wipe1 boot1 "
+		emptied = "stop1 stop2 stop3 wipe3 boot3 stop3 " // Brokers 1 and 2 still have the record.
 	)
 	for _, c := range []struct {
 		script, want string
@@ -126,7 +127,16 @@ func TestOnlyALoggedDeletionEndsCustody(t *testing.T) {
 		{stopped + "reset purge1 purge2 purge3", "lost 0-0", 0},
 		{"reset delete1 delete2 delete3", "lost 0-0", 0},
 
+		{emptied, "at risk", 0},
+		{emptied + "remove " + strays, "unknown", 0},
+		{emptied + "remove purge1 purge2 purge3", "unknown", 0},
+		{emptied + strays, "unknown", 3},
+		{emptied + "reset " + strays, "at risk", 3},
+		{emptied + "reset purge1 purge2 purge3", "lost 0-0", 0},
+
 		{wiped, "lost 1-2", 0},
+		{wiped + "stop1 remove stray2 stray3 stray1", "lost 1-2", 0},
+		{wiped + "stop1 stray2 stray3 stray1", "lost 1-2", 3},
 		{wiped + "remove", "lost 1-2", 0},
 		{wiped + "delete1 create", "lost 1-2", 0},
 		{wiped + "stray2 stray3 create", "lost 1-2", 2},
@@ -216,7 +226,8 @@ func TestEndingsOfRandomHistories(t *testing.T) {
 		ending = cause + ending + rapid.SampledFrom([]string{"", " create"}).Draw(t, "successor")
 		_, after := c.runMetadata(ending).analyze(t)
 		if before.Verdict == Lost && after.Verdict != Lost || !deliberate && after.Verdict == NoLossSeen ||
-			deliberate && (before.Verdict == NoLossSeen && after.Verdict != NoLossSeen || before.Verdict != Lost && after.Verdict == Lost) {
+			deliberate && before.Verdict == NoLossSeen && after.Verdict != NoLossSeen ||
+			cause != "reset" && before.Verdict != Lost && after.Verdict == Lost {
 			t.Fatalf("%s: %s became %s %v after %s", script, summary(before), summary(after), after.Gaps, ending)
 		}
 	})
