@@ -143,6 +143,9 @@ func (q Request) cause(v violation) report.Cause {
 		Faults: q.faults(v), Command: v.command(), Trace: v.Trace}
 	d := v.Diagnosis
 	if d == nil {
+		if q.diagnosisStopped() {
+			c.Summary = "A limit stopped the search for the cause of the counterexample to " + v.Name
+		}
 		return c
 	}
 	c.Kind, c.Ticket, c.Version, c.Keys, c.Partial = d.Kind, d.Ticket, d.Version, d.Keys, d.RemainingLength > 0

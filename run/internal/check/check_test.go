@@ -4,12 +4,14 @@ import (
 	"maps"
 	"slices"
 	"testing"
+	"time"
 
 	"mc/internal/testtier"
 	"mc/invariants/kafka"
 	"mc/model"
 	"mc/model/kafka/script"
 	"mc/report"
+	"mc/run/cache"
 	"mc/run/internal/check"
 	"mc/run/internal/history"
 	"mc/run/internal/load"
@@ -65,5 +67,38 @@ func TestWideningWithoutTheCommandLine(t *testing.T) {
 	}
 	if len(p.Known) == 0 || !slices.Contains(p.Known[0].Refs, "KIP-101") {
 		t.Errorf("the known bugs are %+v, want KIP-101", p.Known)
+	}
+}
+
+// A script ignores the time limit, so the limit stops only its diagnosis.
+func TestStoppedDiagnosisIsNotCached(t *testing.T) {
+	testtier.Long(t)
+	results, err := cache.Open(t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, want := range []struct {
+		timeout     time.Duration
+		fix, cached bool
+	}{{time.Nanosecond, false, false}, {0, true, false}, {0, true, true}} {
+		spec, err := builtin.Embedded("lesson-kip-320")
+		if err != nil {
+			t.Fatal(err)
+		}
+		target, err := load.Resolve(builtin, spec)
+		if err != nil {
+			t.Fatal(err)
+		}
+		target.Job.Options.Timeout = want.timeout
+		warned := false
+		c := check.Checker{Suite: builtin, History: history.New(builtin, nil), Cache: results, Warn: func(string) { warned = true }}
+		r, _, err := c.Run(t.Context(), check.Request{Target: target})
+		if err != nil {
+			t.Fatal(err)
+		}
+		fix := slices.ContainsFunc(r.Outcome.Properties, func(p report.Property) bool { return p.Diagnosis != nil })
+		if fix != want.fix || warned == fix || r.Cached != want.cached {
+			t.Errorf("got fix %t, warning %t and cached %t; want %+v", fix, warned, r.Cached, want)
+		}
 	}
 }

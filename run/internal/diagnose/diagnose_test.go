@@ -4,7 +4,9 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 	"testing"
+	"time"
 
 	"mc/explorer"
 	"mc/internal/budget"
@@ -80,13 +82,19 @@ func TestDiagnoseUnderSmallMemoryLimits(t *testing.T) {
 	}
 }
 
-func TestDiagnoseWarnsWithoutMemory(t *testing.T) {
-	c, warnings := fall(t), 0
-	c.Warn = func(string) { warnings++ }
-	ctx, cancel := context.WithCancelCause(t.Context())
+func TestDiagnoseStopsAtALimit(t *testing.T) {
+	full, cancel := context.WithCancelCause(t.Context())
 	cancel(&budget.Exceeded{Memory: 16 << 20})
-	if d, err := diagnose.Diagnose(ctx, c, slices.Values([]diagnose.Fix{on("net")})); d != nil || err != nil || warnings != 1 {
-		t.Errorf("got %+v, %v and %d warnings; want no fix and one warning", d, err, warnings)
+	late, stop := budget.Start(t.Context(), budget.Limits{Time: time.Second, Spent: time.Hour})
+	defer stop()
+	for limit, ctx := range map[string]context.Context{"memory": full, "time": late} {
+		var warnings []string
+		c := fall(t)
+		c.Warn = func(text string) { warnings = append(warnings, text) }
+		d, err := diagnose.Diagnose(ctx, c, slices.Values([]diagnose.Fix{on("net"), on("net", "paint")}))
+		if d != nil || err != nil || len(warnings) != 1 || !strings.Contains(warnings[0], limit) {
+			t.Errorf("got %+v, %v and the warnings %q; want no fix and one warning about %s", d, err, warnings, limit)
+		}
 	}
 }
 

@@ -37,7 +37,7 @@ func ReplayWithFix(ctx context.Context, models registry.Models, own registry.Ent
 		}
 	}
 	d := &Diagnosis{Fix: Fix{Rules: r}}
-	if err := (Counterexample{Models: models, Entry: own, Trace: f}).try(ctx, d); errors.As(err, new(*traces.Divergence)) {
+	if err := (Counterexample{Models: models, Entry: own, Trace: f, limit: new(string)}).try(ctx, d); errors.As(err, new(*traces.Divergence)) {
 		return nil, err
 	} else if err != nil || d.Replay.Broken[1] {
 		return nil, nil
