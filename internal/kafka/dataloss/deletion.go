@@ -26,9 +26,10 @@ func (t *timeline) checkEnd(next []*Event, current bool) {
 	}
 	d := now.findDisappearance(next)
 	at := now.deletedAt(d)
-	now.keepLossesOfRemovedLogs(min(at, d.at))
+	now.topicEnd = min(at, d.at)
+	now.keepLossesOfRemovedLogs()
 	if at != never && !now.erasedBefore(d, at) {
-		now.checkDeletion(min(at, d.at))
+		now.checkDeletion(at)
 		return
 	}
 	for _, r := range now.replicas {
@@ -108,11 +109,10 @@ func (t *timeline) servedAfter(deletion *Event) bool {
 }
 
 // keepLossesOfRemovedLogs keeps the losses that a shortened log proved until its
-// broker removed it. After the topic's end, the brokers remove intact logs too, so a
-// shortened log that remains proves nothing. An end of 0 is unknown.
-func (t *timeline) keepLossesOfRemovedLogs(end int64) {
+// broker removed it.
+func (t *timeline) keepLossesOfRemovedLogs() {
 	for _, r := range t.replicas {
-		if e := r.shortRemoval; e != nil && e.at != 0 && e.at <= cmp.Or(end, never) && len(t.losses) == 0 {
+		if e := r.shortRemoval; e != nil && e.at != 0 && len(t.losses) == 0 {
 			t.keepLossesBefore(e.at, e.at)
 		}
 	}
@@ -137,14 +137,18 @@ func (t *timeline) checkLogStarts() {
 	}
 }
 
-// checkDeletion applies rule 4 of the chain of custody just before the deletion.
-func (t *timeline) checkDeletion(at int64) {
+// checkDeletion applies rule 4 of the chain of custody just before the topic's end.
+// A loss lasts until the logged deletion, which can be later.
+func (t *timeline) checkDeletion(deleted int64) {
+	at := t.topicEnd
 	if at == 0 {
 		return
 	}
-	t.keepLossesBefore(at, at)
+	t.keepLossesBefore(at, deleted)
+	// The clock that dates the end may be behind that of a broker with a shortened log.
+	t.keepLossesBefore(min(at+minSkew, t.report.endOfPeriod()), deleted)
 	before := t.before(at)
-	if before.custody.last == nil || !t.report.overlaps(at, at) {
+	if before.custody.last == nil || !t.report.overlaps(at, deleted) {
 		return
 	}
 	before.deleting = true

@@ -26,6 +26,11 @@ func (c *cluster) runMetadata(script string) *cluster {
 			c.log(simController, "controller", "[QuorumController id=9] Performing controller activation. The metadata log appears to be empty.")
 		case "remove":
 			c.log(simController, "controller", "[QuorumController id=9] Replayed RemoveTopicRecord for topic t with ID %s.", c.topicID())
+		case "lagging": // The next step is logged by a clock that is behind.
+			c.now = c.now.Add(-13 * time.Second)
+		case "load":
+			c.log(id, "server", "[BrokerServer id=%d] Starting broker", id)
+			c.log(id, "server", "Completed load of Log(dir=/d/t-0, topicId=%s, topic=t, partition=0, highWatermark=0, lastStableOffset=0, logStartOffset=0, logEndOffset=%d) with 1 segments", topicID, len(c.brokers[id].records))
 		case "completed":
 			c.log(simController, "controller", "[Topic Deletion Manager 9] Deletion of topic t successfully completed")
 		case "replay": // A restarted controller repeats the records of an earlier topic.
@@ -74,6 +79,7 @@ func TestOnlyALoggedDeletionEndsCustody(t *testing.T) {
 		stopped = "stop3 stop2 stop1 "
 		strays  = "stray1 stray2 stray3 "
 		wiped   = "stop2 stop3 write write stop1 boot1 stop1 wipe1 boot1 "
+		cut     = "stop2 stop3 write stop1 boot1 crash1 cut1 "
 		emptied = "stop1 stop2 stop3 wipe3 boot3 stop3 " // Brokers 1 and 2 still have the record.
 	)
 	for _, c := range []struct {
@@ -134,7 +140,14 @@ func TestOnlyALoggedDeletionEndsCustody(t *testing.T) {
 		{emptied + "reset " + strays, "at risk", 3},
 		{emptied + "reset purge1 purge2 purge3", "lost 0-0", 0},
 
+		{cut + "load1 " + strays, "lost 1-1", 3},
+		{cut + "stray2 stray3 load1 stray1", "lost 1-1", 3},
+		{cut + "reset load2 stray2 load3 stray3 load1 stray1", "lost 1-1", 3},
+		{cut + "remove load1 stray1", "lost 1-1", 0},
+
 		{wiped, "lost 1-2", 0},
+		{wiped + "lagging remove", "lost 1-2", 0},
+		{wiped + "lagging remove delete1", "lost 1-2", 0},
 		{wiped + "stop1 remove stray2 stray3 stray1", "lost 1-2", 0},
 		{wiped + "stop1 stray2 stray3 stray1", "lost 1-2", 3},
 		{wiped + "remove", "lost 1-2", 0},
@@ -146,6 +159,20 @@ func TestOnlyALoggedDeletionEndsCustody(t *testing.T) {
 			if summary(p) != c.want || len(p.Stray) != c.folders {
 				t.Errorf("%s, %+v: got %s, %d folders, %v; want %s, %d folders", c.script, s, summary(p), len(p.Stray), p.Gaps, c.want, c.folders)
 			}
+		}
+	}
+}
+
+func TestLossLastsUntilTheLoggedDeletion(t *testing.T) {
+	for _, ending := range []string{"", "remove", "remove stray1"} {
+		c := newCluster(style{life: true}).runMetadata(replicated + "stop2 stop3 write stop1 boot1 stop1 wipe1 boot1 stray2")
+		since := c.now.Add(time.Second).Format(time.DateTime)
+		r, err := AnalyzeFS(t.Context(), c.runMetadata("stray3 "+ending).files, Options{Since: since})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := summary(r.Partitions[0]); got != "lost 1-1" {
+			t.Errorf("%q: got %s, want lost 1-1", ending, got)
 		}
 	}
 }

@@ -44,10 +44,13 @@ func (t *timeline) checkSurvivors() {
 }
 
 // during returns the timeline up to the end of the period of r. Its gaps go to a
-// scratch partition.
+// scratch partition. It keeps the logs that were removed with their topic, because
+// the last log to be removed would otherwise look like the only copy.
 func (t *timeline) during(r *Report) *timeline {
 	end := r.endOfPeriod()
-	events := slices.DeleteFunc(slices.Clone(t.events), func(e *Event) bool { return e.at > end })
+	events := slices.DeleteFunc(slices.Clone(t.events), func(e *Event) bool {
+		return e.at > end || e.Kind == kafkalog.LogDeleted && t.topicEnd != 0 && e.at >= t.topicEnd
+	})
 	return newTimeline(r, &Partition{Topic: t.partition.Topic, events: t.partition.events}, events)
 }
 

@@ -51,6 +51,8 @@ type timeline struct {
 	custody   custody
 	// deleting reports that the timeline ends with the deletion of the topic.
 	deleting bool
+	// topicEnd is the time of the first sign that the topic has ended, or never. It is 0 if unknown.
+	topicEnd int64
 	// covered is the first epoch that began within the brokers' logs.
 	covered  int64
 	findings []finding // in the period
