@@ -127,8 +127,9 @@ func (u *unaskable) Error() string { return u.problem.Error() }
 
 // rowsOf makes the rows of one spec.
 func rowsOf(suite *suite.Suite, s *specfile.Spec) (rows []Row, err error) {
+	listsChecks := s.Check != nil // Resolve may add the default properties.
 	properties := func() []string {
-		if s.Check == nil {
+		if !listsChecks {
 			return sorted(s.Expect)
 		}
 		return slices.Clone(s.Check)
