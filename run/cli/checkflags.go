@@ -83,6 +83,8 @@ func (c *checkRun) dropSearchFlags(env *environment, scripts []load.Target) erro
 		case !flag.given:
 		case slices.Contains([]string{"--continue", "--coverage", "--widen"}, flag.name) && c.ChangedSince == "" && c.Shard.Whole():
 			return usage("%s applies only to searches, but %s is a script with fixed steps; remove the flag", flag.name, script)
+		case flag.name == "--timeout" || flag.name == "--memory":
+			env.Warn(flag.name + " limits only the explanation of a failure because " + script + " is a script")
 		default:
 			env.Warn(flag.name + " has no effect because " + script + " is a script")
 		}
