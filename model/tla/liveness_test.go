@@ -57,12 +57,12 @@ func propertyResult(t *testing.T, path string, o tla.Options) string {
 }
 
 // tlcPropertyResult is propertyResult for TLC. It skips the test unless MC_TLC is set.
-func tlcPropertyResult(t *testing.T, path string) string {
+func tlcPropertyResult(t *testing.T, path string, flags ...string) string {
 	command := strings.Fields(os.Getenv("MC_TLC"))
 	if len(command) == 0 {
 		t.Skip("set MC_TLC to a command that runs TLC")
 	}
-	tlc := exec.Command(command[0], append(command[1:], filepath.Base(path))...)
+	tlc := exec.Command(command[0], append(append(command[1:], flags...), filepath.Base(path))...)
 	tlc.Dir = filepath.Dir(path)
 	output, _ := tlc.CombinedOutput() // The exit status is the result.
 	counts := regexp.MustCompile(`(?m)^\d+ states generated, (\d+) distinct`).FindSubmatch(output)
@@ -89,7 +89,9 @@ func TestPropertiesOfTLC(t *testing.T) {
 		if strings.Contains(t.Name(), "beyond_TLC") {
 			return
 		}
-		if got := tlcPropertyResult(t, path); got != want {
+		// TLC draws its fingerprint function at random. With some, such as -fp 10, it misses
+		// the cycle under SYMMETRY, as its own warning predicts.
+		if got := tlcPropertyResult(t, path, "-fp", "0"); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	})
