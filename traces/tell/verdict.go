@@ -28,7 +28,7 @@ func rejection(c *traces.Comparison) string {
 	case c.Verdict == fix.FailsOtherwise && c.Remaining != nil && c.Remaining.Property.Name == c.File.Property.Name:
 		return sentenceStart(b) + " fixes these faults, but fails with others."
 	case c.Verdict == fix.FailsOtherwise:
-		return sentenceStart(b) + " fixes this violation, but fails another check."
+		return sentenceStart(b) + " fixes it but fails another check."
 	case c.Remains && c.Verdict != fix.Inconclusive:
 		return sentenceStart(b) + " still fails with other steps."
 	}
