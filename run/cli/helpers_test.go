@@ -3,8 +3,10 @@ package cli
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"mc/run/cli/internal/cireport"
 	"mc/run/suite"
@@ -51,6 +53,22 @@ func runLine(t *testing.T, want verdict.Code, line string) (stdout, stderr strin
 		t.Errorf("mc %s: exit code %d, want %d\n%.2000s%.2000s", line, code, want, &out, &err)
 	}
 	return out.String(), err.String()
+}
+
+// runToTimeout runs a command that only --timeout ends, and expects an inconclusive result with all parts.
+// On a slow machine, a short limit ends an earlier phase, such as loading. The limit therefore grows
+// until the command reaches the phase that the parts describe.
+func runToTimeout(t *testing.T, line string, parts ...string) {
+	t.Helper()
+	for limit := 50 * time.Millisecond; ; limit *= 4 {
+		stdout, stderr := runLine(t, verdict.Inconclusive, line+" --timeout "+limit.String())
+		got := flat(stdout + stderr)
+		missing := func(part string) bool { return !strings.Contains(got, part) }
+		if !slices.ContainsFunc(parts, missing) || limit > 30*time.Second {
+			wantText(t, got, parts...)
+			return
+		}
+	}
 }
 
 func readText(t *testing.T, file string) string {

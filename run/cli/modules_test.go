@@ -61,14 +61,14 @@ func TestLimitsCoverEvaluation(t *testing.T) {
 		"check Double.tla --memory 16MiB --dir run":                 "stopped by memory",
 		"check Constant.tla --memory 16MiB":                         "raise --memory",
 		"simulate ConstSet.tla --memory 16MiB":                      "raise --memory",
-		"check SlowAssume.tla --timeout 20ms":                       "raise --timeout",
-		"simulate SlowAssume.tla --timeout 20ms":                    "raise --timeout",
-		"check Endless.tla --timeout 50ms":                          "inconclusive",
-		"simulate Endless.tla --timeout 50ms":                       "raise --timeout",
 	} {
 		out, errors := runLine(t, verdict.Inconclusive, line)
 		wantText(t, out+errors, want)
 	}
+	runToTimeout(t, "check SlowAssume.tla", "before the constants and assumptions were evaluated", "raise --timeout")
+	runToTimeout(t, "simulate SlowAssume.tla", "before the constants and assumptions were evaluated", "raise --timeout")
+	runToTimeout(t, "check Endless.tla", "incomplete, stopped by timeout", "the counts omit 1 state found")
+	runToTimeout(t, "simulate Endless.tla", "the next-state relation or a constraint did not finish", "raise --timeout")
 	_, errors := runLine(t, verdict.TooLarge, "check RecAct.tla")
 	wantText(t, errors, "the recursion of A is more than 20000 calls deep")
 }

@@ -59,8 +59,7 @@ func TestUnfinishedEvaluationIsInconclusive(t *testing.T) {
 		"the next-state relation": "Next == (" + slow + " = TRUE) /\\ x' = x + 1\nInv == x >= 0",
 	} {
 		workspace(t, counterFiles(definitions))
-		out, _ := runLine(t, verdict.Inconclusive, "simulate M.tla --walks 1000 --workers 1 --timeout 2s")
-		wantText(t, out, "no walk finished", "the evaluation of "+formula)
+		runToTimeout(t, "simulate M.tla --walks 1000 --workers 1", "no walk finished", "the evaluation of "+formula)
 	}
 }
 
@@ -116,8 +115,7 @@ func TestSimulationOmitsControls(t *testing.T) {
 func TestControlsShareTheTimeout(t *testing.T) {
 	testtier.Long(t)
 	counterWorkspace(t, "controls: {a: {set: {Max: 2000000000}}, b: {set: {Max: 2000000001}}}")
-	out, _ := runLine(t, verdict.Inconclusive, "check c.yaml --json --timeout 2s")
-	wantText(t, out, "earlier searches used up the time limit")
+	runToTimeout(t, "check c.yaml --json", "earlier searches used up the time limit")
 }
 
 func TestExpectedPostcondition(t *testing.T) {
