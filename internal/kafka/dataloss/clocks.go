@@ -21,6 +21,9 @@ const (
 	maxReplay = 120 * second
 )
 
+// maxClocks limits the clocks that each sample aligns.
+const maxClocks = 1000
+
 // clock identifies the timestamps that need the same correction.
 type clock struct {
 	metadata bool
@@ -30,29 +33,30 @@ type clock struct {
 
 func clockOf(s *stream) clock { return clock{s.metadata, s.node, s.clock} }
 
-// sightings holds the time of one election on each clock that recorded it.
+// sightings holds the time of one election or registration on each clock that recorded it.
 type sightings map[clock]int64
 
 // alignClocks estimates the offset of each clock from the elections that it
-// shares with clocks already aligned. The reference is the metadata log if
-// there is one, and otherwise the most informative clock.
+// shares with clocks already aligned, or else from the shared registrations of brokers.
+// The reference is the metadata log if there is one, and otherwise the most informative clock.
 func (in *input) alignClocks() {
-	elections := in.sampleElections()
-	pending := slices.SortedFunc(maps.Keys(elections), func(a, b clock) int {
-		return cmp.Or(cmp.Compare(b.kind, a.kind), cmp.Compare(a.node, b.node))
-	})
-	offsets := map[clock]int64{}
+	elections, registrations := in.sampleElections(), in.sampleRegistrations()
+	byPrecision := func(a, b clock) int { return cmp.Or(cmp.Compare(b.kind, a.kind), cmp.Compare(a.node, b.node)) }
+	pending := slices.SortedFunc(maps.Keys(elections), byPrecision)
+	for _, c := range slices.SortedFunc(maps.Keys(registrations), byPrecision) {
+		if elections[c] == nil {
+			pending = append(pending, c)
+		}
+	}
+	offsets, groups, group := map[clock]int64{}, map[clock]int{}, 0
 	byKind := map[logbundle.Clock]int64{}
 	for len(pending) > 0 {
-		next, offset := 0, byKind[pending[0].kind]
-		for i, c := range pending {
-			if estimate, ok := estimateOffset(c, elections[c], offsets); ok {
-				next, offset = i, estimate
-				break
-			}
+		next, offset := firstEstimate(pending, offsets, elections, registrations)
+		if next < 0 {
+			next, offset, group = 0, byKind[pending[0].kind], group+1
 		}
 		c := pending[next]
-		offsets[c] = offset
+		offsets[c], groups[c] = offset, group
 		if _, ok := byKind[c.kind]; !ok {
 			byKind[c.kind] = nearestZone(offset)
 		}
@@ -63,8 +67,39 @@ func (in *input) alignClocks() {
 		if !ok {
 			offset = byKind[s.clock]
 		}
-		s.offset = offset
+		s.offset, s.clockGroup = offset, groups[clockOf(s)]
 	}
+}
+
+// firstEstimate returns the index and the offset of the first pending clock that shares an
+// event with an aligned clock, or -1. It tries the samples in order.
+func firstEstimate(pending []clock, offsets map[clock]int64, samples ...map[clock][]sightings) (int, int64) {
+	for _, sample := range samples {
+		for i, c := range pending {
+			if offset, ok := estimateOffset(c, sample[c], offsets); ok {
+				return i, offset
+			}
+		}
+	}
+	return -1, 0
+}
+
+// alignedWith reports whether the times of s can be compared with those of a node's log.
+func (s *stream) alignedWith(n *node) bool {
+	return s.node == n.ID || slices.Contains(n.clockGroups, s.clockGroup)
+}
+
+// isUnalignedDeletion reports whether e dates the deletion of a topic by a clock that is aligned with no broker's.
+func (in *input) isUnalignedDeletion(e *Event) bool {
+	if e.Kind != kafkalog.TopicDeleted {
+		return false
+	}
+	for _, n := range in.nodes {
+		if n.Broker && e.stream.alignedWith(n) {
+			return false
+		}
+	}
+	return true
 }
 
 func nearestZone(offset int64) int64 {
@@ -74,9 +109,9 @@ func nearestZone(offset int64) int64 {
 	return (offset + zoneStep/2) / zoneStep * zoneStep
 }
 
-func estimateOffset(c clock, elections []sightings, offsets map[clock]int64) (int64, bool) {
+func estimateOffset(c clock, events []sightings, offsets map[clock]int64) (int64, bool) {
 	var differences []int64
-	for _, seen := range elections {
+	for _, seen := range events {
 		earliest, found := int64(0), false
 		for other, at := range seen {
 			if offset, ok := offsets[other]; ok && (!found || at-offset < earliest) {
@@ -106,7 +141,7 @@ func estimateOffset(c clock, elections []sightings, offsets map[clock]int64) (in
 
 // sampleElections returns elections from an evenly spaced sample of partitions.
 func (in *input) sampleElections() map[clock][]sightings {
-	const samplePartitions, perPartition, maxClocks = 400, 100, 1000
+	const samplePartitions, perPartition = 400, 100
 	keys := slices.SortedFunc(maps.Keys(in.store.partitions), func(a, b partitionKey) int {
 		return cmp.Or(cmp.Compare(a.topic, b.topic), cmp.Compare(a.index, b.index))
 	})
@@ -151,6 +186,39 @@ func (in *input) sampleElections() map[clock][]sightings {
 			}
 			// A re-created topic repeats epochs, so only its latest creation counts.
 			seen[c] = max(seen[c], e.at)
+		}
+	}
+	return result
+}
+
+// sampleRegistrations returns the registrations of brokers. At INFO level, a controller
+// logs few elections, but both the broker and the controllers log each registration.
+func (in *input) sampleRegistrations() map[clock][]sightings {
+	const perClock = 100
+	type registration struct {
+		broker int32
+		epoch  int64
+	}
+	registrations, started := map[registration]sightings{}, map[clock]int64{}
+	result := map[clock][]sightings{}
+	for _, e := range slices.SortedFunc(slices.Values(slices.Concat(in.controllerStarts, in.nodeEvents)), byTime) {
+		c := clockOf(e.stream)
+		if e.startsController() || e.Kind == kafkalog.ClusterID {
+			started[c] = e.at
+		}
+		if e.Kind != kafkalog.BrokerRegistered || e.at == 0 || e.BrokerEpoch < 0 {
+			continue
+		}
+		if e.Role == kafkalog.ControllerRole && e.at-started[c] < maxReplay {
+			continue // A starting controller repeats old registrations.
+		}
+		key := registration{e.Broker, e.BrokerEpoch}
+		if registrations[key] == nil {
+			registrations[key] = sightings{}
+		}
+		seen := registrations[key]
+		if _, ok := seen[c]; !ok && len(result[c]) < perClock && (result[c] != nil || len(result) < maxClocks) {
+			seen[c], result[c] = e.at, append(result[c], seen)
 		}
 	}
 	return result

@@ -79,6 +79,13 @@ func (t *timeline) deletedAt(d disappearance) int64 {
 			note(r.deletion)
 		}
 	}
+	// The controller's clock may be behind. If it fenced a broker first, that broker's lines precede the deletion.
+	logged := at
+	for _, r := range t.replicas {
+		if n := in.nodes[r.id]; n != nil && n.fencedBy(logged) {
+			at = max(at, min(n.lastNamed+1, t.report.endOfPeriod()))
+		}
+	}
 	return at
 }
 

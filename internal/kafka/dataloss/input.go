@@ -32,15 +32,16 @@ type input struct {
 	// lastStarts holds the current file's latest log start offsets that were not stored.
 	lastStarts map[startKey]Event
 
-	nodeEvents      []*Event          // events without a partition
-	notices         []*Event          // of an excerpt
-	unnamed         []*Event          // events that have a topic id but no topic name
-	topicNames      map[string]string // by topic id
-	creations       map[string]*Event // the latest creation of a log, by topic
-	cleaned         map[string]bool   // the topics that a log cleaner names
-	createdWith     map[creation]*Event
-	recordedRelease string
-	identity        clusterIdentity
+	nodeEvents       []*Event          // events without a partition
+	controllerStarts []*Event          // see sampleRegistrations
+	notices          []*Event          // of an excerpt
+	unnamed          []*Event          // events that have a topic id but no topic name
+	topicNames       map[string]string // by topic id
+	creations        map[string]*Event // the latest creation of a log, by topic
+	cleaned          map[string]bool   // the topics that a log cleaner names
+	createdWith      map[creation]*Event
+	recordedRelease  string
+	identity         clusterIdentity
 	metadataInput
 	checkpointInput
 	disks      datadir.Disks
@@ -86,6 +87,8 @@ type stream struct {
 	clock       logbundle.Clock
 	first, last int64 // uncorrected
 	offset      int64
+	// clockGroup is equal for streams whose clocks are aligned with each other, or 0 if the stream dates no event.
+	clockGroup int
 
 	broker, controller bool
 	// fromStart reports that the first line precedes a controller's replay.
@@ -183,6 +186,9 @@ func (in *input) line(l *logbundle.Line, e *kafkalog.Event) {
 		s.noteUnreachable(e.Leader, l.Time)
 	case kafkalog.ClusterID:
 		in.identity.observe(e.Value, fmt.Sprintf("%s:%d", l.File.Name, l.Number))
+		if e.Role == kafkalog.ControllerRole { // This is the only sign of a start in controller.log.
+			in.keep(&in.controllerStarts, &Event{Event: *e, Line: l.Number, at: l.Time, stream: s})
+		}
 	case kafkalog.ConfigDump:
 		if l.Time >= s.configAt {
 			s.lowestMinISR = lowerMinISR(s.lowestMinISR, s.config)

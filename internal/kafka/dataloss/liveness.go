@@ -47,7 +47,7 @@ func (r *Report) findSilentNodes() {
 		}
 	}
 	// A starting controller repeats old records, which cannot undo a later fencing.
-	replaying, fenced := map[int32]bool{}, map[int32]int64{}
+	replaying, fenced := map[int32]bool{}, map[int32]*Event{}
 	for _, e := range in.nodeEvents {
 		switch replayed := replaying[e.Node] && !e.Metadata && e.BrokerEpoch >= 0; {
 		case e.at > end:
@@ -56,13 +56,16 @@ func (r *Report) findSilentNodes() {
 		case e.Kind == kafkalog.BrokerFenced:
 			suspected[e.Broker] = max(suspected[e.Broker], e.at)
 			if !replayed {
-				fenced[e.Broker] = e.at
+				fenced[e.Broker] = e
 			}
 		case e.Kind == kafkalog.BrokerUnfenced && suspected[e.Broker] <= e.at+minSkew:
 			if !replayed {
 				delete(fenced, e.Broker)
 			}
-			suspected[e.Broker] = fenced[e.Broker]
+			suspected[e.Broker] = 0
+			if f := fenced[e.Broker]; f != nil {
+				suspected[e.Broker] = f.at
+			}
 		case e.Kind == kafkalog.Started && suspected[e.Node] <= e.at+minSkew:
 			delete(suspected, e.Node)
 			delete(fenced, e.Node)
@@ -72,6 +75,9 @@ func (r *Report) findSilentNodes() {
 	r.clusterStopped = len(in.nodes) > 0
 	for id, n := range in.nodes {
 		n.suspected = suspected[id]
+		if e := fenced[id]; e != nil && !e.stream.alignedWith(n) {
+			n.unalignedFencing = e
+		}
 		n.silent = n.lastNamed > 0 && suspected[id] >= n.lastNamed
 		e := latestAt(n.lifecycle, end)
 		// Lines after the period do not show that the node was running at its end.
@@ -88,6 +94,11 @@ func (r *Report) findSilentNodes() {
 // silentAt reports whether other nodes had missed a silent node by the given time.
 func (n *node) silentAt(at int64) bool { return n.silent && n.suspected <= at }
 
+// fencedBy reports whether the node has an unalignedFencing that is not after the given time.
+func (n *node) fencedBy(at int64) bool {
+	return n.unalignedFencing != nil && n.unalignedFencing.at <= at
+}
+
 // mayHaveCrashed reports whether a broker that had not shut down by the end of
 // the period was missed by then. A crash takes up to a session timeout to show,
 // so a fencing or a start within that time also counts.
@@ -99,8 +110,8 @@ func (r *Report) mayHaveCrashed(id int32) bool {
 	if e := latestAt(n.lifecycle, end); e != nil && e.Kind != kafkalog.Starting {
 		return false
 	}
-	if n.silentAt(end) || r.Until.IsZero() {
-		return n.silentAt(end)
+	if missed := n.silentAt(end) || n.fencedBy(end); missed || r.Until.IsZero() {
+		return missed
 	}
 	limit := end + r.sessionTimeout()
 	later := during(n.lifecycle, end, math.MaxInt64)

@@ -39,6 +39,11 @@ type node struct {
 	// lastNamed is the time of the last line that names the node. The first lines
 	// of a new process do not.
 	lastNamed int64
+	// clockGroups holds the clockGroup of each of the node's streams that has one.
+	clockGroups []int
+	// unalignedFencing is a fencing that nothing undid, by a clock that is not aligned with
+	// the node's, or nil. The node's last line may precede it, whatever their times are.
+	unalignedFencing *Event
 }
 
 // attributeStreams decides which node wrote the lines that name none. It tries
@@ -126,6 +131,9 @@ func (r *Report) describeNodes() {
 		n.Broker, n.Controller = n.Broker || s.broker, n.Controller || s.controller
 		if s != s.source.anonymous && s.clock != logbundle.NoClock {
 			n.lastNamed = max(n.lastNamed, s.last-s.offset)
+		}
+		if s.clockGroup != 0 && !slices.Contains(n.clockGroups, s.clockGroup) {
+			n.clockGroups = append(n.clockGroups, s.clockGroup)
 		}
 		if s.server {
 			n.serverLogs = append(n.serverLogs, s)

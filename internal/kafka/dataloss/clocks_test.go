@@ -1,0 +1,114 @@
+package dataloss
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"mc/internal/testtier"
+)
+
+// shiftController adds d to every time in the controller's log.
+func (c *cluster) shiftController(d time.Duration) *cluster {
+	const layout = "[2006-01-02 15:04:05,000]"
+	for name, f := range c.files {
+		if strings.HasPrefix(name, fmt.Sprintf("k%d/", simController)) {
+			f.Data = regexp.MustCompile(`(?m)^\[.*?\]`).ReplaceAllFunc(f.Data, func(text []byte) []byte {
+				at, _ := time.Parse(layout, string(text))
+				return []byte(at.Add(d).Format(layout))
+			})
+		}
+	}
+	return c
+}
+
+var controllerOffsets = []time.Duration{-9 * time.Hour, -300 * time.Second, -30 * time.Second, -10 * time.Second, 30 * time.Second, 2 * time.Hour}
+
+// The simulated controller logs no election, so only a registration can align its clock.
+func TestControllerClockKeepsTheVerdict(t *testing.T) {
+	for script, want := range map[string]string{
+		"stop2 stop3 write write stop1 boot1 stop1 wipe1 boot1 remove":    "lost 1-2",
+		"stop2 stop3 write stop1 boot1 crash1 cut1 boot1 remove delete1":  "lost 1-1",
+		"stop1 stop2 write crash3 cut3 remove stray1 stray2 stray3":       "unknown",
+		"stop2 boot2 fetch2 remove delete1 delete2 delete3 crash1 crash2": "no loss seen",
+		"crash1 boot1 fetch1": "no loss seen",
+	} {
+		for _, d := range append(controllerOffsets, 0) {
+			c := newCluster(style{life: true, registrations: true}).run(replicated).runMetadata(script)
+			if _, p := c.shiftController(d).analyze(t); !strings.HasPrefix(summary(p), want) {
+				t.Errorf("%s, with the controller's clock off by %v: got %s, want %s", script, d, summary(p), want)
+			}
+		}
+	}
+}
+
+// No broker restarts, so nothing aligns the controller's clock.
+func TestUnalignedFencingHidesNoCrash(t *testing.T) {
+	for _, d := range controllerOffsets {
+		for script, cleared := range map[string]bool{"lag2 lag3 write crash1 cut1": false, "write crash1 cut1": true} {
+			c := newCluster(style{life: true}).run(replicated + script)
+			if _, p := c.shiftController(d).analyze(t); (p.Verdict == NoLossSeen) != cleared {
+				t.Errorf("%s, with the controller's clock off by %v: got %s", script, d, summary(p))
+			}
+		}
+	}
+}
+
+func TestUnalignedDeletionIsAnAssumption(t *testing.T) {
+	for script, want := range map[string]bool{"remove": true, "stop2 boot2 remove": false, "crash2": false} {
+		r, _ := newCluster(style{life: true, registrations: true}).run(replicated).runMetadata(script).analyze(t)
+		if got := strings.Contains(fmt.Sprint(r.Caveats), "assumes that the controller's clock"); got != want {
+			t.Errorf("%s: got the caveats %q", script, r.Caveats)
+		}
+	}
+}
+
+func TestReplayedRegistrationShiftsNoClock(t *testing.T) {
+	for _, start := range []string{"[ControllerServer id=9] Starting controller", "[QuorumController id=9] Creating new QuorumController with clusterId AAAAAAAAAAAAAAAAAAAAAA"} {
+		c := newCluster(style{life: true, registrations: true}).run(replicated + "stop2 boot2")
+		name := fmt.Sprintf("k%d/controller.log.0", simController)
+		_, registration, _ := strings.Cut(string(c.files[name].Data), "INFO ")
+		registration, _, _ = strings.Cut(registration, " (kafka.Class)")
+		delete(c.files, name)
+		c.now = c.now.Add(10 * time.Minute)
+		c.log(simController, "controller", "%s", start)
+		c.log(simController, "controller", "%s", registration)
+		r, _ := c.analyze(t)
+		if n := r.Nodes[len(r.Nodes)-1]; n.ID != simController || n.ClockOffset != 0 || !strings.Contains(registration, "RegisterBrokerRecord") {
+			t.Errorf("after %q and %q, node %d has the offset %v", start, registration, n.ID, n.ClockOffset)
+		}
+	}
+}
+
+func TestControllerClockHidesNoLoss(t *testing.T) {
+	testtier.Long(t)
+	steps := strings.Split("write,write,stop#,stop#,crash#,crash# cut#,start#,boot#,unclean#,write fetch1 fetch2 fetch3,move#,lag#,stop# wipe# boot#,crash# cut# boot#", ",")
+	for seed := range uint64(testtier.Pick(30, 1000)) {
+		random, script := rand.New(rand.NewPCG(seed, 0)), replicated
+		for range 1 + random.IntN(12) {
+			script += strings.ReplaceAll(steps[random.IntN(len(steps))], "#", fmt.Sprint(1+random.IntN(3))) + " "
+		}
+		for _, ending := range []string{"", "remove", "remove delete", "remove delete stray"} {
+			for _, d := range controllerOffsets {
+				c := newCluster(style{life: true, registrations: true}).run(script)
+				before := c.brokers
+				for step := range strings.FieldsSeq(ending) {
+					for id := 1; id <= 3; id++ {
+						if step == "remove" && id == 1 {
+							c.runMetadata(step)
+						} else if step != "remove" && before[id].down == (step == "stray") {
+							c.runMetadata(fmt.Sprint(step, id))
+						}
+					}
+				}
+				_, p := c.shiftController(d).analyze(t)
+				if lost := len(c.lost)+len(c.gone()) > 0; lost && p.Verdict == NoLossSeen || !lost && p.Verdict == Lost {
+					t.Errorf("%s%s, with the controller's clock off by %v: got %s", script, ending, d, summary(p))
+				}
+			}
+		}
+	}
+}
