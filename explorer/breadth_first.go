@@ -32,8 +32,8 @@ func (b *breadthFirst) visitLevel() (more bool, err error) {
 		return false, err
 	}
 
-	// The set has dropped each successor that it already held (insert in
-	// internal/store/ranked_writer.go). The others form the next level.
+	// The set has dropped each successor that it already held (insertAll in
+	// explorer/internal/store/ranked_writer.go). The others form the next level.
 	if err := b.keepNewStates(); err != nil {
 		return false, err
 	}
