@@ -191,28 +191,26 @@ func (in *input) sampleElections() map[clock][]sightings {
 	return result
 }
 
-// sampleRegistrations returns the registrations of brokers. At INFO level, a controller
-// logs few elections, but both the broker and the controllers log each registration.
+// noteRegistration keeps a message that dates the registration of a broker. The broker and the
+// active controller each log one when it happens. A controller can replay the record at any later time.
+func (in *input) noteRegistration(l *logbundle.Line, e *kafkalog.Event, s *stream) {
+	logged := e.Kind == kafkalog.Notice || e.Role == kafkalog.BrokerRole
+	if logged && e.BrokerEpoch >= 0 && l.Time != 0 && e.Template != nil && e.Template.ID == "broker-registered" {
+		in.keep(&in.registrations, &Event{Event: *e, at: l.Time, stream: s})
+	}
+}
+
+// sampleRegistrations returns the first registrations on each clock. At INFO level, a
+// controller logs few elections, so they may be the only events that it shares with the brokers.
 func (in *input) sampleRegistrations() map[clock][]sightings {
 	const perClock = 100
 	type registration struct {
 		broker int32
 		epoch  int64
 	}
-	registrations, started := map[registration]sightings{}, map[clock]int64{}
-	result := map[clock][]sightings{}
-	for _, e := range slices.SortedFunc(slices.Values(slices.Concat(in.controllerStarts, in.nodeEvents)), byTime) {
-		c := clockOf(e.stream)
-		if e.startsController() || e.Kind == kafkalog.ClusterID {
-			started[c] = e.at
-		}
-		if e.Kind != kafkalog.BrokerRegistered || e.at == 0 || e.BrokerEpoch < 0 {
-			continue
-		}
-		if e.Role == kafkalog.ControllerRole && e.at-started[c] < maxReplay {
-			continue // A starting controller repeats old registrations.
-		}
-		key := registration{e.Broker, e.BrokerEpoch}
+	registrations, result := map[registration]sightings{}, map[clock][]sightings{}
+	for _, e := range slices.SortedFunc(slices.Values(in.registrations), byTime) {
+		c, key := clockOf(e.stream), registration{e.Broker, e.BrokerEpoch}
 		if registrations[key] == nil {
 			registrations[key] = sightings{}
 		}

@@ -49,9 +49,16 @@ func TestControllerClockKeepsTheVerdict(t *testing.T) {
 func TestUnalignedFencingHidesNoCrash(t *testing.T) {
 	for _, d := range controllerOffsets {
 		for script, cleared := range map[string]bool{"lag2 lag3 write crash1 cut1": false, "write crash1 cut1": true} {
-			c := newCluster(style{life: true}).run(replicated + script)
-			if _, p := c.shiftController(d).analyze(t); (p.Verdict == NoLossSeen) != cleared {
-				t.Errorf("%s, with the controller's clock off by %v: got %s", script, d, summary(p))
+			for _, standby := range []bool{false, true} {
+				c := newCluster(style{life: true})
+				if standby { // The controller starts, and never becomes active.
+					c.log(simController, "controller", "[ControllerServer id=9] Starting controller")
+				}
+				c.run(replicated+script).edit(`Fencing broker 1 because its session has timed out`,
+					"Replayed BrokerRegistrationChangeRecord modifying the registration for broker 1: BrokerRegistrationChangeRecord(brokerId=1, brokerEpoch=5, fenced=1, inControlledShutdown=0)")
+				if _, p := c.shiftController(d).analyze(t); (p.Verdict == NoLossSeen) != cleared {
+					t.Errorf("%s, with the controller's clock off by %v (standby: %t): got %s", script, d, standby, summary(p))
+				}
 			}
 		}
 	}
@@ -66,20 +73,26 @@ func TestUnalignedDeletionIsAnAssumption(t *testing.T) {
 	}
 }
 
+// A standby controller replays a registration ten minutes late.
 func TestReplayedRegistrationShiftsNoClock(t *testing.T) {
-	for _, start := range []string{"[ControllerServer id=9] Starting controller", "[QuorumController id=9] Creating new QuorumController with clusterId AAAAAAAAAAAAAAAAAAAAAA"} {
-		c := newCluster(style{life: true, registrations: true}).run(replicated + "stop2 boot2")
-		name := fmt.Sprintf("k%d/controller.log.0", simController)
-		_, registration, _ := strings.Cut(string(c.files[name].Data), "INFO ")
-		registration, _, _ = strings.Cut(registration, " (kafka.Class)")
-		delete(c.files, name)
-		c.now = c.now.Add(10 * time.Minute)
-		c.log(simController, "controller", "%s", start)
-		c.log(simController, "controller", "%s", registration)
-		r, _ := c.analyze(t)
-		if n := r.Nodes[len(r.Nodes)-1]; n.ID != simController || n.ClockOffset != 0 || !strings.Contains(registration, "RegisterBrokerRecord") {
-			t.Errorf("after %q and %q, node %d has the offset %v", start, registration, n.ID, n.ClockOffset)
-		}
+	c := newCluster(style{life: true}).run(replicated + "stop2 boot2")
+	c.log(2, "server", "[BrokerLifecycleManager id=2] Successfully registered broker 2 with broker epoch 70")
+	c.now = c.now.Add(10 * time.Minute)
+	c.log(simController, "controller", "[QuorumController id=9] Replayed RegisterBrokerRecord establishing a new incarnation of broker 2: "+
+		"RegisterBrokerRecord(brokerId=2, isMigratingZkBroker=false, incarnationId=AAAAAAAAAAAAAAAAAAAAAA, brokerEpoch=70, endPoints=[])")
+	r, _ := c.analyze(t)
+	if n := r.Nodes[len(r.Nodes)-1]; n.ID != simController || n.ClockOffset != 0 {
+		t.Errorf("node %d has the offset %v", n.ID, n.ClockOffset)
+	}
+}
+
+// The other brokers remove their logs, so their clocks date the deletion.
+func TestIsolatedBrokerDoesNotPostponeADeletion(t *testing.T) {
+	c := newCluster(style{life: true}).run(replicated + "crash2").runMetadata("remove delete1 delete3")
+	c.now = c.now.Add(time.Minute)
+	c.log(2, "server", "[BrokerLifecycleManager id=2] Unable to send a heartbeat because the RPC got timed out before it could be sent.")
+	if _, p := c.analyze(t); p.Verdict != NoLossSeen {
+		t.Errorf("got %s %v", p.Verdict, p.Gaps)
 	}
 }
 

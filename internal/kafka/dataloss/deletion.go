@@ -73,17 +73,17 @@ func (t *timeline) deletedAt(d disappearance) int64 {
 			note(e)
 		}
 	}
-	for _, r := range t.replicas {
-		// A broker that loads a new metadata log deletes the topics that this log lacks.
-		if t.deletedWithTopic(r) && (forgotten == nil || r.deletion.at < forgotten.at) {
-			note(r.deletion)
-		}
-	}
 	// The controller's clock may be behind. If it fenced a broker first, that broker's lines precede the deletion.
 	logged := at
 	for _, r := range t.replicas {
 		if n := in.nodes[r.id]; n != nil && n.fencedBy(logged) {
 			at = max(at, min(n.lastNamed+1, t.report.endOfPeriod()))
+		}
+	}
+	for _, r := range t.replicas {
+		// A broker that loads a new metadata log deletes the topics that this log lacks.
+		if t.deletedWithTopic(r) && (forgotten == nil || r.deletion.at < forgotten.at) {
+			note(r.deletion)
 		}
 	}
 	return at

@@ -32,16 +32,16 @@ type input struct {
 	// lastStarts holds the current file's latest log start offsets that were not stored.
 	lastStarts map[startKey]Event
 
-	nodeEvents       []*Event          // events without a partition
-	controllerStarts []*Event          // see sampleRegistrations
-	notices          []*Event          // of an excerpt
-	unnamed          []*Event          // events that have a topic id but no topic name
-	topicNames       map[string]string // by topic id
-	creations        map[string]*Event // the latest creation of a log, by topic
-	cleaned          map[string]bool   // the topics that a log cleaner names
-	createdWith      map[creation]*Event
-	recordedRelease  string
-	identity         clusterIdentity
+	nodeEvents      []*Event          // events without a partition
+	registrations   []*Event          // see noteRegistration
+	notices         []*Event          // of an excerpt
+	unnamed         []*Event          // events that have a topic id but no topic name
+	topicNames      map[string]string // by topic id
+	creations       map[string]*Event // the latest creation of a log, by topic
+	cleaned         map[string]bool   // the topics that a log cleaner names
+	createdWith     map[creation]*Event
+	recordedRelease string
+	identity        clusterIdentity
 	metadataInput
 	checkpointInput
 	disks      datadir.Disks
@@ -163,6 +163,7 @@ func (in *input) line(l *logbundle.Line, e *kafkalog.Event) {
 	in.legacy = in.legacy || e.Template != nil && e.Template.IsLegacy()
 	s := in.streamOf(l, e.Node)
 	s.observe(l, e)
+	in.noteRegistration(l, e, s)
 	if l.Level != logbundle.Info {
 		in.noteRefusal(l)
 	}
@@ -186,9 +187,6 @@ func (in *input) line(l *logbundle.Line, e *kafkalog.Event) {
 		s.noteUnreachable(e.Leader, l.Time)
 	case kafkalog.ClusterID:
 		in.identity.observe(e.Value, fmt.Sprintf("%s:%d", l.File.Name, l.Number))
-		if e.Role == kafkalog.ControllerRole { // This is the only sign of a start in controller.log.
-			in.keep(&in.controllerStarts, &Event{Event: *e, Line: l.Number, at: l.Time, stream: s})
-		}
 	case kafkalog.ConfigDump:
 		if l.Time >= s.configAt {
 			s.lowestMinISR = lowerMinISR(s.lowestMinISR, s.config)

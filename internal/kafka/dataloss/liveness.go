@@ -47,7 +47,7 @@ func (r *Report) findSilentNodes() {
 		}
 	}
 	// A starting controller repeats old records, which cannot undo a later fencing.
-	replaying, fenced := map[int32]bool{}, map[int32]*Event{}
+	replaying, fenced := map[int32]bool{}, map[int32]int64{}
 	for _, e := range in.nodeEvents {
 		switch replayed := replaying[e.Node] && !e.Metadata && e.BrokerEpoch >= 0; {
 		case e.at > end:
@@ -56,16 +56,13 @@ func (r *Report) findSilentNodes() {
 		case e.Kind == kafkalog.BrokerFenced:
 			suspected[e.Broker] = max(suspected[e.Broker], e.at)
 			if !replayed {
-				fenced[e.Broker] = e
+				fenced[e.Broker] = e.at
 			}
 		case e.Kind == kafkalog.BrokerUnfenced && suspected[e.Broker] <= e.at+minSkew:
 			if !replayed {
 				delete(fenced, e.Broker)
 			}
-			suspected[e.Broker] = 0
-			if f := fenced[e.Broker]; f != nil {
-				suspected[e.Broker] = f.at
-			}
+			suspected[e.Broker] = fenced[e.Broker]
 		case e.Kind == kafkalog.Started && suspected[e.Node] <= e.at+minSkew:
 			delete(suspected, e.Node)
 			delete(fenced, e.Node)
@@ -75,7 +72,7 @@ func (r *Report) findSilentNodes() {
 	r.clusterStopped = len(in.nodes) > 0
 	for id, n := range in.nodes {
 		n.suspected = suspected[id]
-		if e := fenced[id]; e != nil && !e.stream.alignedWith(n) {
+		if e := latestAt(n.fencings, end); e != nil && e.Kind == kafkalog.BrokerFenced && !e.stream.alignedWith(n) {
 			n.unalignedFencing = e
 		}
 		n.silent = n.lastNamed > 0 && suspected[id] >= n.lastNamed

@@ -292,8 +292,8 @@ func (c *cluster) logRegistration(id int) {
 		return
 	}
 	epoch := c.now.UnixMilli() % 1_000_000
-	c.log(simController, "controller", "[QuorumController id=%d] Replayed RegisterBrokerRecord establishing a new incarnation of broker %d: "+
-		"RegisterBrokerRecord(brokerId=%[2]d, isMigratingZkBroker=false, incarnationId=AAAAAAAAAAAAAAAAAAAAAA, brokerEpoch=%d, endPoints=[])", simController, id, epoch)
+	c.log(simController, "controller", "[QuorumController id=%d] Registering a new incarnation of broker %d. Previous incarnation ID was A; new incarnation ID is B. "+
+		"Generated 0 record(s) to clean up previous incarnations. Broker epoch will become %d.", simController, id, epoch)
 	c.log(id, "server", "[BrokerLifecycleManager id=%d] Successfully registered broker %[1]d with broker epoch %d", id, epoch)
 }
 
