@@ -21,9 +21,6 @@ const (
 	maxReplay = 120 * second
 )
 
-// maxClocks limits the clocks that each sample aligns.
-const maxClocks = 1000
-
 // clock identifies the timestamps that need the same correction.
 type clock struct {
 	metadata bool
@@ -33,27 +30,29 @@ type clock struct {
 
 func clockOf(s *stream) clock { return clock{s.metadata, s.node, s.clock} }
 
-// sightings holds the time of one election or registration on each clock that recorded it.
+// sightings holds the time of one election on each clock that recorded it.
 type sightings map[clock]int64
 
 // alignClocks estimates the offset of each clock from the elections that it
-// shares with clocks already aligned, or else from the shared registrations of brokers.
-// The reference is the metadata log if there is one, and otherwise the most informative clock.
+// shares with clocks already aligned. The reference is the metadata log if
+// there is one, and otherwise the most informative clock.
 func (in *input) alignClocks() {
-	elections, registrations := in.sampleElections(), in.sampleRegistrations()
-	byPrecision := func(a, b clock) int { return cmp.Or(cmp.Compare(b.kind, a.kind), cmp.Compare(a.node, b.node)) }
-	pending := slices.SortedFunc(maps.Keys(elections), byPrecision)
-	for _, c := range slices.SortedFunc(maps.Keys(registrations), byPrecision) {
-		if elections[c] == nil {
-			pending = append(pending, c)
-		}
-	}
+	elections := in.sampleElections()
+	pending := slices.SortedFunc(maps.Keys(elections), func(a, b clock) int {
+		return cmp.Or(cmp.Compare(b.kind, a.kind), cmp.Compare(a.node, b.node))
+	})
 	offsets, groups, group := map[clock]int64{}, map[clock]int{}, 0
 	byKind := map[logbundle.Clock]int64{}
 	for len(pending) > 0 {
-		next, offset := firstEstimate(pending, offsets, elections, registrations)
+		next, offset := -1, byKind[pending[0].kind]
+		for i, c := range pending {
+			if estimate, ok := estimateOffset(c, elections[c], offsets); ok {
+				next, offset = i, estimate
+				break
+			}
+		}
 		if next < 0 {
-			next, offset, group = 0, byKind[pending[0].kind], group+1
+			next, group = 0, group+1
 		}
 		c := pending[next]
 		offsets[c], groups[c] = offset, group
@@ -71,35 +70,22 @@ func (in *input) alignClocks() {
 	}
 }
 
-// firstEstimate returns the index and the offset of the first pending clock that shares an
-// event with an aligned clock, or -1. It tries the samples in order.
-func firstEstimate(pending []clock, offsets map[clock]int64, samples ...map[clock][]sightings) (int, int64) {
-	for _, sample := range samples {
-		for i, c := range pending {
-			if offset, ok := estimateOffset(c, sample[c], offsets); ok {
-				return i, offset
-			}
-		}
-	}
-	return -1, 0
-}
-
 // alignedWith reports whether the times of s can be compared with those of a node's log.
 func (s *stream) alignedWith(n *node) bool {
 	return s.node == n.ID || slices.Contains(n.clockGroups, s.clockGroup)
 }
 
-// isUnalignedDeletion reports whether e dates the deletion of a topic by a clock that is aligned with no broker's.
+// isUnalignedDeletion reports whether e dates the deletion of a topic by a clock that is not aligned with every broker's.
 func (in *input) isUnalignedDeletion(e *Event) bool {
 	if e.Kind != kafkalog.TopicDeleted {
 		return false
 	}
 	for _, n := range in.nodes {
-		if n.Broker && e.stream.alignedWith(n) {
-			return false
+		if n.Broker && !e.stream.alignedWith(n) {
+			return true
 		}
 	}
-	return true
+	return false
 }
 
 func nearestZone(offset int64) int64 {
@@ -109,9 +95,9 @@ func nearestZone(offset int64) int64 {
 	return (offset + zoneStep/2) / zoneStep * zoneStep
 }
 
-func estimateOffset(c clock, events []sightings, offsets map[clock]int64) (int64, bool) {
+func estimateOffset(c clock, elections []sightings, offsets map[clock]int64) (int64, bool) {
 	var differences []int64
-	for _, seen := range events {
+	for _, seen := range elections {
 		earliest, found := int64(0), false
 		for other, at := range seen {
 			if offset, ok := offsets[other]; ok && (!found || at-offset < earliest) {
@@ -141,7 +127,7 @@ func estimateOffset(c clock, events []sightings, offsets map[clock]int64) (int64
 
 // sampleElections returns elections from an evenly spaced sample of partitions.
 func (in *input) sampleElections() map[clock][]sightings {
-	const samplePartitions, perPartition = 400, 100
+	const samplePartitions, perPartition, maxClocks = 400, 100, 1000
 	keys := slices.SortedFunc(maps.Keys(in.store.partitions), func(a, b partitionKey) int {
 		return cmp.Or(cmp.Compare(a.topic, b.topic), cmp.Compare(a.index, b.index))
 	})
@@ -186,37 +172,6 @@ func (in *input) sampleElections() map[clock][]sightings {
 			}
 			// A re-created topic repeats epochs, so only its latest creation counts.
 			seen[c] = max(seen[c], e.at)
-		}
-	}
-	return result
-}
-
-// noteRegistration keeps a message that dates the registration of a broker. The broker and the
-// active controller each log one when it happens. A controller can replay the record at any later time.
-func (in *input) noteRegistration(l *logbundle.Line, e *kafkalog.Event, s *stream) {
-	logged := e.Kind == kafkalog.Notice || e.Role == kafkalog.BrokerRole
-	if logged && e.BrokerEpoch >= 0 && l.Time != 0 && e.Template != nil && e.Template.ID == "broker-registered" {
-		in.keep(&in.registrations, &Event{Event: *e, at: l.Time, stream: s})
-	}
-}
-
-// sampleRegistrations returns the first registrations on each clock. At INFO level, a
-// controller logs few elections, so they may be the only events that it shares with the brokers.
-func (in *input) sampleRegistrations() map[clock][]sightings {
-	const perClock = 100
-	type registration struct {
-		broker int32
-		epoch  int64
-	}
-	registrations, result := map[registration]sightings{}, map[clock][]sightings{}
-	for _, e := range slices.SortedFunc(slices.Values(in.registrations), byTime) {
-		c, key := clockOf(e.stream), registration{e.Broker, e.BrokerEpoch}
-		if registrations[key] == nil {
-			registrations[key] = sightings{}
-		}
-		seen := registrations[key]
-		if _, ok := seen[c]; !ok && len(result[c]) < perClock && (result[c] != nil || len(result) < maxClocks) {
-			seen[c], result[c] = e.at, append(result[c], seen)
 		}
 	}
 	return result

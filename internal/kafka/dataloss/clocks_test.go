@@ -27,7 +27,7 @@ func (c *cluster) shiftController(d time.Duration) *cluster {
 
 var controllerOffsets = []time.Duration{-9 * time.Hour, -300 * time.Second, -30 * time.Second, -10 * time.Second, 30 * time.Second, 2 * time.Hour}
 
-// The simulated controller logs no election, so only a registration can align its clock.
+// The simulated controller logs no election, so mc cannot align its clock.
 func TestControllerClockKeepsTheVerdict(t *testing.T) {
 	for script, want := range map[string]string{
 		"stop2 stop3 write write stop1 boot1 stop1 wipe1 boot1 remove":    "lost 1-2",
@@ -37,7 +37,7 @@ func TestControllerClockKeepsTheVerdict(t *testing.T) {
 		"crash1 boot1 fetch1": "no loss seen",
 	} {
 		for _, d := range append(controllerOffsets, 0) {
-			c := newCluster(style{life: true, registrations: true}).run(replicated).runMetadata(script)
+			c := newCluster(style{life: true}).run(replicated).runMetadata(script)
 			if _, p := c.shiftController(d).analyze(t); !strings.HasPrefix(summary(p), want) {
 				t.Errorf("%s, with the controller's clock off by %v: got %s, want %s", script, d, summary(p), want)
 			}
@@ -45,7 +45,6 @@ func TestControllerClockKeepsTheVerdict(t *testing.T) {
 	}
 }
 
-// No broker restarts, so nothing aligns the controller's clock.
 func TestUnalignedFencingHidesNoCrash(t *testing.T) {
 	for _, d := range controllerOffsets {
 		for script, cleared := range map[string]bool{"lag2 lag3 write crash1 cut1": false, "write crash1 cut1": true} {
@@ -65,24 +64,40 @@ func TestUnalignedFencingHidesNoCrash(t *testing.T) {
 }
 
 func TestUnalignedDeletionIsAnAssumption(t *testing.T) {
-	for script, want := range map[string]bool{"remove": true, "stop2 boot2 remove": false, "crash2": false} {
-		r, _ := newCluster(style{life: true, registrations: true}).run(replicated).runMetadata(script).analyze(t)
-		if got := strings.Contains(fmt.Sprint(r.Caveats), "assumes that the controller's clock"); got != want {
-			t.Errorf("%s: got the caveats %q", script, r.Caveats)
+	for _, row := range []struct {
+		name, line, script string // The controller logs the line when the topic is created.
+		want               bool
+	}{
+		{"dedicated controller", "[QuorumController id=9] Started", "remove", true},
+		{"combined node", "[BrokerServer id=9] Starting broker", "remove", true},
+		{"no deletion", "[QuorumController id=9] Started", "crash2", false},
+		{"shared election", "[QuorumController id=9] Replayed PartitionRecord for new partition t-0 with topic ID " + newCluster(style{}).topicID() +
+			" and PartitionRegistration(replicas=[1, 2, 3], isr=[1, 2, 3], leader=1, leaderEpoch=0, partitionEpoch=0).", "remove", false},
+	} {
+		c := newCluster(style{life: true})
+		c.log(simController, "controller", "%s", row.line)
+		r, _ := c.run(replicated).runMetadata(row.script).analyze(t)
+		if got := strings.Contains(fmt.Sprint(r.Caveats), "assumes that the controller's clock"); got != row.want {
+			t.Errorf("%s: got the caveats %q", row.name, r.Caveats)
 		}
 	}
 }
 
-// A standby controller replays a registration ten minutes late.
-func TestReplayedRegistrationShiftsNoClock(t *testing.T) {
-	c := newCluster(style{life: true}).run(replicated + "stop2 boot2")
-	c.log(2, "server", "[BrokerLifecycleManager id=2] Successfully registered broker 2 with broker epoch 70")
-	c.now = c.now.Add(10 * time.Minute)
-	c.log(simController, "controller", "[QuorumController id=9] Replayed RegisterBrokerRecord establishing a new incarnation of broker 2: "+
-		"RegisterBrokerRecord(brokerId=2, isMigratingZkBroker=false, incarnationId=AAAAAAAAAAAAAAAAAAAAAA, brokerEpoch=70, endPoints=[])")
-	r, _ := c.analyze(t)
-	if n := r.Nodes[len(r.Nodes)-1]; n.ID != simController || n.ClockOffset != 0 {
-		t.Errorf("node %d has the offset %v", n.ID, n.ClockOffset)
+// A standby controller replays a registration late, and broker epochs repeat after the metadata log is lost.
+func TestRegistrationShiftsNoClock(t *testing.T) {
+	for _, message := range []string{
+		"Replayed RegisterBrokerRecord establishing a new incarnation of broker 2: " +
+			"RegisterBrokerRecord(brokerId=2, isMigratingZkBroker=false, incarnationId=AAAAAAAAAAAAAAAAAAAAAA, brokerEpoch=70, endPoints=[])",
+		"No previous registration found for broker 2. New incarnation ID is B.  Generated 0 record(s) to clean up previous incarnations. New broker epoch is 70.",
+	} {
+		c := newCluster(style{life: true}).run(replicated + "stop2 boot2")
+		c.log(2, "server", "[BrokerLifecycleManager id=2] Successfully registered broker 2 with broker epoch 70")
+		c.now = c.now.Add(10 * time.Minute)
+		c.log(simController, "controller", "[QuorumController id=9] %s", message)
+		r, _ := c.analyze(t)
+		if n := r.Nodes[len(r.Nodes)-1]; n.ID != simController || n.ClockOffset != 0 {
+			t.Errorf("%s: node %d has the offset %v", message, n.ID, n.ClockOffset)
+		}
 	}
 }
 
@@ -106,7 +121,7 @@ func TestControllerClockHidesNoLoss(t *testing.T) {
 		}
 		for _, ending := range []string{"", "remove", "remove delete", "remove delete stray"} {
 			for _, d := range controllerOffsets {
-				c := newCluster(style{life: true, registrations: true}).run(script)
+				c := newCluster(style{life: true}).run(script)
 				before := c.brokers
 				for step := range strings.FieldsSeq(ending) {
 					for id := 1; id <= 3; id++ {

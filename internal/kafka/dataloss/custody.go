@@ -464,7 +464,7 @@ func (t *timeline) checkLastHolder() *Link {
 			continue
 		}
 		// The fault that stopped the leader may have stopped this replica too.
-		if failed == 0 && !t.report.mayHaveCrashed(id) || failed != 0 && id != leader && t.report.outlived(id, failed) {
+		if failed == 0 && !t.mayHaveCrashed(id) || failed != 0 && id != leader && t.report.outlived(id, failed) {
 			return nil
 		}
 		remains = true

@@ -73,9 +73,13 @@ func (t *timeline) deletedAt(d disappearance) int64 {
 			note(e)
 		}
 	}
-	// The controller's clock may be behind. If it fenced a broker first, that broker's lines precede the deletion.
+	// The controller's clock may be behind. A broker that restarts receives a role only in a topic that exists.
+	// If the controller fenced a broker first, that broker's lines also precede the deletion.
 	logged := at
 	for _, r := range t.replicas {
+		if opened, role := r.lastOpening(), r.lastRole(); opened != nil && role != nil && opened.last.at >= logged {
+			at = max(at, min(role.at+1, t.report.endOfPeriod()))
+		}
 		if n := in.nodes[r.id]; n != nil && n.fencedBy(logged) {
 			at = max(at, min(n.lastNamed+1, t.report.endOfPeriod()))
 		}
@@ -158,7 +162,7 @@ func (t *timeline) checkDeletion(deleted int64) {
 	if before.custody.last == nil || !t.report.overlaps(at, deleted) {
 		return
 	}
-	before.deleting = true
+	before.deleted = deleted
 	if missing := before.checkLastHolder(); missing != nil {
 		p := t.partition
 		missing.Summary = cmp.Or(before.partition.doubt, doubtDown) + " The topic was then deleted."

@@ -33,7 +33,6 @@ type input struct {
 	lastStarts map[startKey]Event
 
 	nodeEvents      []*Event          // events without a partition
-	registrations   []*Event          // see noteRegistration
 	notices         []*Event          // of an excerpt
 	unnamed         []*Event          // events that have a topic id but no topic name
 	topicNames      map[string]string // by topic id
@@ -87,7 +86,7 @@ type stream struct {
 	clock       logbundle.Clock
 	first, last int64 // uncorrected
 	offset      int64
-	// clockGroup is equal for streams whose clocks are aligned with each other, or 0 if the stream dates no event.
+	// clockGroup is equal for streams whose clocks are aligned with each other, or 0 if the stream dates no election.
 	clockGroup int
 
 	broker, controller bool
@@ -163,7 +162,6 @@ func (in *input) line(l *logbundle.Line, e *kafkalog.Event) {
 	in.legacy = in.legacy || e.Template != nil && e.Template.IsLegacy()
 	s := in.streamOf(l, e.Node)
 	s.observe(l, e)
-	in.noteRegistration(l, e, s)
 	if l.Level != logbundle.Info {
 		in.noteRefusal(l)
 	}

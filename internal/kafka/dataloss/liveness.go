@@ -99,7 +99,8 @@ func (n *node) fencedBy(at int64) bool {
 // mayHaveCrashed reports whether a broker that had not shut down by the end of
 // the period was missed by then. A crash takes up to a session timeout to show,
 // so a fencing or a start within that time also counts.
-func (r *Report) mayHaveCrashed(id int32) bool {
+func (t *timeline) mayHaveCrashed(id int32) bool {
+	r := t.report
 	n, end := r.in.nodes[id], r.endOfPeriod()
 	if n == nil {
 		return false
@@ -107,7 +108,7 @@ func (r *Report) mayHaveCrashed(id int32) bool {
 	if e := latestAt(n.lifecycle, end); e != nil && e.Kind != kafkalog.Starting {
 		return false
 	}
-	if missed := n.silentAt(end) || n.fencedBy(end); missed || r.Until.IsZero() {
+	if missed := n.silentAt(end) || n.fencedBy(max(end, t.deleted)); missed || r.Until.IsZero() {
 		return missed
 	}
 	limit := end + r.sessionTimeout()

@@ -30,7 +30,6 @@ func (c *cluster) runMetadata(script string) *cluster {
 			c.now = c.now.Add(-13 * time.Second)
 		case "load":
 			c.log(id, "server", "[BrokerServer id=%d] Starting broker", id)
-			c.logRegistration(id)
 			c.log(id, "server", "Completed load of Log(dir=/d/t-0, topicId=%s, topic=t, partition=0, highWatermark=0, lastStableOffset=0, logStartOffset=0, logEndOffset=%d) with 1 segments", topicID, len(c.brokers[id].records))
 		case "completed":
 			c.log(simController, "controller", "[Topic Deletion Manager 9] Deletion of topic t successfully completed")
@@ -62,7 +61,6 @@ func (c *cluster) runMetadata(script string) *cluster {
 			c.brokers[id].down = true
 		case "stray", "purge": // Older releases delete a stray log.
 			c.log(id, "server", "[BrokerServer id=%d] Starting broker", id)
-			c.logRegistration(id)
 			c.log(id, "server", "Found stray log dir Log(dir=/d/t-0, topicId=%s, topic=t, partition=0, highWatermark=0, logStartOffset=0, logEndOffset=%d): the topicId %[1]s does not exist in the metadata image.", topicID, len(c.brokers[id].records))
 			if verb == "purge" {
 				c.log(id, "server", renamed)

@@ -18,8 +18,6 @@ type style struct {
 	life    bool  // messages about starts, stops and expired sessions
 	minISR2 bool  // min.insync.replicas=2
 	base    int64 // the offset of the first record
-
-	registrations bool // with life, the messages about the registration of a restarted broker
 }
 
 type simBroker struct {
@@ -258,7 +256,6 @@ func (c *cluster) step(verb string, id int) {
 		c.now = c.now.Add(10 * time.Second)
 		if c.life {
 			c.log(id, "server", "[BrokerServer id=%d] Starting broker", id)
-			c.logRegistration(id)
 			c.log(simController, "controller", "[QuorumController id=%d] The request from broker %d to unfence has been granted", simController, id)
 		}
 		if c.life && b.absent {
@@ -286,16 +283,6 @@ func (c *cluster) step(verb string, id int) {
 }
 
 const simController = 9
-
-func (c *cluster) logRegistration(id int) {
-	if !c.registrations {
-		return
-	}
-	epoch := c.now.UnixMilli() % 1_000_000
-	c.log(simController, "controller", "[QuorumController id=%d] Registering a new incarnation of broker %d. Previous incarnation ID was A; new incarnation ID is B. "+
-		"Generated 0 record(s) to clean up previous incarnations. Broker epoch will become %d.", simController, id, epoch)
-	c.log(id, "server", "[BrokerLifecycleManager id=%d] Successfully registered broker %[1]d with broker epoch %d", id, epoch)
-}
 
 func (c *cluster) logStop(id int) {
 	switch b := &c.brokers[id]; {

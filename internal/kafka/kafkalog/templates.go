@@ -173,8 +173,6 @@ var kraftTemplates = []Template{
 	{"broker-registered", BrokerRegistered, "ClusterControlManager", "3.6-4.3", "Replayed RegisterBrokerRecord establishing a new incarnation of broker {number}: " + registerBroker},
 	{"broker-registered", BrokerRegistered, "ClusterControlManager", "3.0-3.5", "Registered new broker: " + registerBroker},
 	{"broker-registered", BrokerRegistered, "ClusterControlManager", "3.0-3.5", "Re-registered broker id {number}: " + registerBroker},
-	{"broker-registered", Notice, "ClusterControlManager", "3.9-4.3", "No previous registration found for broker {broker}.{*}New broker epoch is {brokerEpoch}"},
-	{"broker-registered", Notice, "ClusterControlManager", "3.9-4.3", "Registering a new incarnation of broker {broker}.{*}Broker epoch will become {brokerEpoch}"},
 	{"broker-registered", Notice, "ClusterControlManager", "3.9-4.3", "No previous registration found for broker {broker}"},
 	{"broker-registered", Notice, "ClusterControlManager", "3.9-4.3", "Registering a new incarnation of broker {broker}"},
 	{"broker-unregistered", BrokerUnregistered, "ClusterControlManager", "3.6-4.3", "Replayed UnregisterBrokerRecord(brokerId={broker}"},
