@@ -111,6 +111,50 @@ func TestIsolatedBrokerDoesNotPostponeADeletion(t *testing.T) {
 	}
 }
 
+// The controller logs the messages about each broker after a rolling restart.
+func TestReturnedBrokersAreNotFenced(t *testing.T) {
+	for name, messages := range map[string][]string{
+		"KRaft 3.0": {"[Controller 9] Fenced broker: FenceBrokerRecord(id=#, epoch=5)", "[Controller 9] Unfenced broker: UnfenceBrokerRecord(id=#, epoch=50)"},
+		"ZooKeeper": {"[Controller id=9] Broker failure callback for #", "[Controller id=9] New broker startup callback for #,4"},
+	} {
+		c := newCluster(style{life: true}).run(replicated + "stop1 start1 fetch1 stop2 start2 fetch2 stop3 start3 fetch3")
+		for _, id := range []string{"1", "2", "3"} {
+			for _, message := range messages {
+				c.log(simController, "controller", "%s", strings.ReplaceAll(message, "#", id))
+			}
+		}
+		c.now = c.now.Add(time.Hour)
+		wantCleared(t, name, c.run("write fetch1 fetch2 fetch3 move2 move3"), Options{})
+	}
+}
+
+func TestLaterFaultsDoNotConcernADeletedTopic(t *testing.T) {
+	for _, d := range append(controllerOffsets, 0) {
+		c := newCluster(style{life: true}).run(replicated + "stop1 start1 fetch1").runMetadata("remove delete1 delete2 delete3")
+		c.now = c.now.Add(10 * time.Minute)
+		for id := 1; id <= 3; id++ {
+			c.log(simController, "controller", "[QuorumController id=9] Fencing broker %d because its session has timed out.", id)
+		}
+		wantCleared(t, d.String(), c.shiftController(d), Options{})
+	}
+}
+
+func TestReturnOfABrokerDoesNotPostponeADeletion(t *testing.T) {
+	c := newCluster(style{life: true}).run(replicated + "stop2 stop3 write stop1 boot1 stop1 wipe1 boot1 crash1").runMetadata("remove")
+	period := Options{Since: c.now.Add(time.Hour).Format(time.DateTime), Until: c.now.Add(2 * time.Hour).Format(time.DateTime)}
+	c.now = c.now.Add(3 * time.Hour)
+	wantCleared(t, "a later period", c.runMetadata("stray1 stray2 stray3"), period)
+}
+
+// The topic is deleted before the session of its only in-sync replica expires.
+func TestUnnoticedCrashBeforeADeletion(t *testing.T) {
+	c := newCluster(style{life: true}).run(replicated + "lag2 lag3 write stop1 start1")
+	c.brokers[1].down, c.brokers[1].crashed = true, true
+	c.run("cut1").runMetadata("remove delete2 delete3")
+	c.now = c.now.Add(time.Minute)
+	wantUncleared(t, "a shortened log", c.runMetadata("load1 stray1"), Options{})
+}
+
 func TestControllerClockHidesNoLoss(t *testing.T) {
 	testtier.Long(t)
 	steps := strings.Split("write,write,stop#,stop#,crash#,crash# cut#,start#,boot#,unclean#,write fetch1 fetch2 fetch3,move#,lag#,stop# wipe# boot#,crash# cut# boot#", ",")

@@ -25,11 +25,11 @@ func (t *timeline) checkEnd(next []*Event, current bool) {
 		return
 	}
 	d := now.findDisappearance(next)
-	at := now.deletedAt(d)
+	at, logged := now.deletedAt(d)
 	now.topicEnd = min(at, d.at)
 	now.keepLossesOfRemovedLogs()
 	if at != never && !now.erasedBefore(d, at) {
-		now.checkDeletion(at)
+		now.checkDeletion(at, logged)
 		return
 	}
 	for _, r := range now.replicas {
@@ -47,8 +47,8 @@ func (t *timeline) checkEnd(next []*Event, current bool) {
 }
 
 // deletedAt returns the time of the first evidence that the topic was deleted on
-// request, or never.
-func (t *timeline) deletedAt(d disappearance) int64 {
+// request, and the time at which a controller logged that deletion. Each can be never.
+func (t *timeline) deletedAt(d disappearance) (at, logged int64) {
 	in, at, identified := t.report.in, never, false
 	undone, _ := t.findRevival()
 	note := func(e *Event) {
@@ -73,16 +73,10 @@ func (t *timeline) deletedAt(d disappearance) int64 {
 			note(e)
 		}
 	}
-	// The controller's clock may be behind. A broker that restarts receives a role only in a topic that exists.
-	// If the controller fenced a broker first, that broker's lines also precede the deletion.
-	logged := at
+	// The controller's clock may be behind. A broker receives the state of a partition only while the topic exists.
+	logged = at
 	for _, r := range t.replicas {
-		if opened, role := r.lastOpening(), r.lastRole(); opened != nil && role != nil && opened.last.at >= logged {
-			at = max(at, min(role.at+1, t.report.endOfPeriod()))
-		}
-		if n := in.nodes[r.id]; n != nil && n.fencedBy(logged) {
-			at = max(at, min(n.lastNamed+1, t.report.endOfPeriod()))
-		}
+		at = max(at, min(r.updated+1, t.report.endOfPeriod()))
 	}
 	for _, r := range t.replicas {
 		// A broker that loads a new metadata log deletes the topics that this log lacks.
@@ -90,7 +84,7 @@ func (t *timeline) deletedAt(d disappearance) int64 {
 			note(r.deletion)
 		}
 	}
-	return at
+	return at, logged
 }
 
 // erasedBefore reports whether the loss of the metadata had made every broker
@@ -150,7 +144,7 @@ func (t *timeline) checkLogStarts() {
 
 // checkDeletion applies rule 4 of the chain of custody just before the topic's end.
 // A loss lasts until the logged deletion, which can be later.
-func (t *timeline) checkDeletion(deleted int64) {
+func (t *timeline) checkDeletion(deleted, logged int64) {
 	at := t.topicEnd
 	if at == 0 {
 		return
@@ -162,7 +156,13 @@ func (t *timeline) checkDeletion(deleted int64) {
 	if before.custody.last == nil || !t.report.overlaps(at, deleted) {
 		return
 	}
-	before.deleted = deleted
+	before.deleting, before.loggedDeletion = true, logged
+	for _, r := range t.replicas {
+		// The crash that shortened a log may precede the deletion, unless the broker had shut down.
+		if n, o := t.report.in.nodes[r.id], r.lastOpening(); n != nil && o != nil && o.at >= at && o.short() && !n.stoppedBy(at) {
+			delete(before.custody.holders, r.id)
+		}
+	}
 	if missing := before.checkLastHolder(); missing != nil {
 		p := t.partition
 		missing.Summary = cmp.Or(before.partition.doubt, doubtDown) + " The topic was then deleted."

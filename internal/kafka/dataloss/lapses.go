@@ -189,7 +189,7 @@ func (t *timeline) failedAt(id int32) int64 {
 	}
 	if r, ep := t.replica(id), t.lastEpoch(); t.downSince(id, r) == math.MaxInt64 {
 		// In ZooKeeper mode, a deletion begins by taking the partition offline.
-		if ep.leader < 0 && r != nil && r.epoch < ep.number && (t.deleted == 0 || ep.at < t.report.endOfPeriod()-minSkew) {
+		if ep.leader < 0 && r != nil && r.epoch < ep.number && (!t.deleting || ep.at < t.report.endOfPeriod()-minSkew) {
 			return ep.at // A running replica would have entered the epoch.
 		}
 		return 0

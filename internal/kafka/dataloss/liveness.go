@@ -72,7 +72,7 @@ func (r *Report) findSilentNodes() {
 	r.clusterStopped = len(in.nodes) > 0
 	for id, n := range in.nodes {
 		n.suspected = suspected[id]
-		if e := latestAt(n.fencings, end); e != nil && e.Kind == kafkalog.BrokerFenced && !e.stream.alignedWith(n) {
+		if e := latestAt(n.fencings, end); e != nil && e.isKRaftFencing() && !e.stream.alignedWith(n) {
 			n.unalignedFencing = e
 		}
 		n.silent = n.lastNamed > 0 && suspected[id] >= n.lastNamed
@@ -88,8 +88,20 @@ func (r *Report) findSilentNodes() {
 	r.clusterStopped = r.clusterStopped && last-first <= shutdownWindow
 }
 
+// isKRaftFencing reports whether a KRaft controller fences a broker in e. Unlike a
+// ZooKeeper controller, it also logs the return of each broker.
+func (e *Event) isKRaftFencing() bool {
+	return e.Kind == kafkalog.BrokerFenced && (e.Template == nil || e.Template.Class != "KafkaController")
+}
+
 // silentAt reports whether other nodes had missed a silent node by the given time.
 func (n *node) silentAt(at int64) bool { return n.silent && n.suspected <= at }
+
+// stoppedBy reports whether the node had begun to shut down by the given time, and had not started again.
+func (n *node) stoppedBy(at int64) bool {
+	e := latestAt(n.lifecycle, at)
+	return e != nil && e.Kind != kafkalog.Starting
+}
 
 // fencedBy reports whether the node has an unalignedFencing that is not after the given time.
 func (n *node) fencedBy(at int64) bool {
@@ -102,13 +114,14 @@ func (n *node) fencedBy(at int64) bool {
 func (t *timeline) mayHaveCrashed(id int32) bool {
 	r := t.report
 	n, end := r.in.nodes[id], r.endOfPeriod()
-	if n == nil {
+	if n == nil || n.stoppedBy(end) {
 		return false
 	}
-	if e := latestAt(n.lifecycle, end); e != nil && e.Kind != kafkalog.Starting {
-		return false
+	controllerEnd := end
+	if t.deleting && t.loggedDeletion != never {
+		controllerEnd = t.loggedDeletion
 	}
-	if missed := n.silentAt(end) || n.fencedBy(max(end, t.deleted)); missed || r.Until.IsZero() {
+	if missed := n.silentAt(end) || n.fencedBy(controllerEnd); missed || r.Until.IsZero() {
 		return missed
 	}
 	limit := end + r.sessionTimeout()
@@ -118,7 +131,8 @@ func (t *timeline) mayHaveCrashed(id int32) bool {
 		return restarts
 	}
 	fenced := func(e *Event) bool { return e != nil && e.Kind == kafkalog.BrokerFenced }
-	return slices.ContainsFunc(during(n.fencings, end, limit), fenced) || restarts && fenced(latestAt(n.fencings, end))
+	from := min(end, controllerEnd)
+	return slices.ContainsFunc(during(n.fencings, from, from+r.sessionTimeout()), fenced) || restarts && fenced(latestAt(n.fencings, end))
 }
 
 // downSince returns the time since which a broker's replica has been closed, or

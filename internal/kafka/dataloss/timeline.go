@@ -49,8 +49,10 @@ type timeline struct {
 	epochs    []*epoch   // by number
 	byNumber  map[int32]*epoch
 	custody   custody
-	// deleted is the logged time of the topic's deletion if the timeline ends with the topic, and otherwise 0.
-	deleted int64
+	// deleting reports that the timeline ends with the deletion of the topic.
+	deleting bool
+	// loggedDeletion is the time of that deletion on the controller's clock, or never.
+	loggedDeletion int64
 	// topicEnd is the time of the first sign that the topic has ended, or never. It is 0 if unknown.
 	topicEnd int64
 	// covered is the first epoch that began within the brokers' logs.

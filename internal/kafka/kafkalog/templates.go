@@ -161,6 +161,7 @@ var kraftTemplates = []Template{
 	{"broker-unfenced", BrokerUnfenced, "ClusterControlManager", "3.6-4.3", registrationChange + "fenced=-1"},
 	{"controlled-shutdown", ControlledShutdown, "ClusterControlManager", "3.6-4.3", registrationChange + "fenced=0, inControlledShutdown=1"},
 	{"broker-fenced", BrokerFenced, "ClusterControlManager", "3.0-3.2", "Fenced broker: FenceBrokerRecord(id={broker}, epoch={brokerEpoch})"},
+	{"broker-unfenced", BrokerUnfenced, "ClusterControlManager", "3.0-3.2", "Unfenced broker: UnfenceBrokerRecord(id={broker}, epoch={brokerEpoch})"},
 	{"broker-unfenced", BrokerUnfenced, "BrokerHeartbeatManager", "3.0-4.3", "The request from broker {broker} to unfence has been granted"},
 	{"controlled-shutdown", ControlledShutdown, "BrokerHeartbeatManager", "3.0-4.3", "Unfenced broker {broker} has requested and been granted a controlled shutdown"},
 	{"controlled-shutdown", BrokerFenced, "BrokerHeartbeatManager", "3.0-4.3", "Unfenced broker {broker} has requested and been granted an immediate shutdown"},
