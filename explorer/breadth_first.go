@@ -38,7 +38,8 @@ func (b *breadthFirst) visitLevel() (more bool, err error) {
 		return false, err
 	}
 
-	// Record the violations, and stop or go on.
+	// Record the violations, and stop or go on. The trace of a violating step ends in the
+	// next level, so the search accepts that level even if every property is settled.
 	depth := int(b.s.progress.depth.Load())
 	longestTrace := b.s.decide(depth, b.takeFind)
 	limited, err := b.stopsAtLimit(depth) // state_limit.go

@@ -252,7 +252,8 @@ func (w *RankedWriter) locate(c *rankedBatch) {
 	}
 }
 
-// insertAll inserts a located batch and empties it.
+// insertAll adds the new states of a located batch to the set, and empties the batch.
+// It drops the duplicates: repeats finds most of them at once, and insert handles the hard cases.
 func (w *RankedWriter) insertAll(c *rankedBatch) {
 	if c.n == 0 {
 		return
