@@ -69,6 +69,7 @@ func write(t *testing.T, file, text string) {
 // A change is an entry of a file in the format of specs/tla/testdata/deletions.json.
 type change struct {
 	Rule, CaughtBy string
+	Stalls         string // the liveness spec that fails, although no invariant needs the rule
 	Edits          []struct{ Old, New string }
 }
 
@@ -456,7 +457,11 @@ func TestSuiteSeesEveryHarmfulChange(t *testing.T) {
 		t.Run(c.Rule, func(t *testing.T) {
 			project(t, c.Rule)
 			code, out := execute("check -q specs")
-			if fails := code == verdict.Safety || code == verdict.Liveness; fails != (c.CaughtBy != "") || !fails && code != verdict.OK {
+			if c.Stalls != "" {
+				if code != verdict.Liveness || !regexp.MustCompile(`FAILS +`+c.Stalls).MatchString(out) {
+					t.Errorf("exit code %d, want a liveness violation of %s\n%s", code, c.Stalls, out)
+				}
+			} else if fails := code == verdict.Safety || code == verdict.Liveness; fails != (c.CaughtBy != "") || !fails && code != verdict.OK {
 				t.Errorf("exit code %d\n%s", code, out)
 			} else if fails && c.CaughtBy != "proof" && !regexp.MustCompile(`FAILS +tla-`).MatchString(out) {
 				t.Errorf("no search has a counterexample\n%s", out)
