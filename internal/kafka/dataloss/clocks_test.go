@@ -148,11 +148,31 @@ func TestReturnOfABrokerDoesNotPostponeADeletion(t *testing.T) {
 
 // The topic is deleted before the session of its only in-sync replica expires.
 func TestUnnoticedCrashBeforeADeletion(t *testing.T) {
-	c := newCluster(style{life: true}).run(replicated + "lag2 lag3 write stop1 start1")
-	c.brokers[1].down, c.brokers[1].crashed = true, true
-	c.run("cut1").runMetadata("remove delete2 delete3")
+	for _, evidence := range []string{"a shortened log", "an unfinished shutdown", "a fencing"} {
+		for _, d := range append(controllerOffsets, 0) {
+			c := newCluster(style{life: true}).run(replicated + "lag2 lag3 write stop1 start1")
+			c.now = c.now.Add(time.Minute)
+			if evidence == "an unfinished shutdown" {
+				c.log(1, "server", "[BrokerServer id=1] shutting down")
+			}
+			c.brokers[1].down, c.brokers[1].crashed = true, true
+			c.run("cut1").runMetadata("remove delete2")
+			if evidence == "a fencing" {
+				c.log(simController, "controller", "[QuorumController id=9] Fencing broker 1 because its session has timed out.")
+			}
+			if c.runMetadata("delete3"); evidence != "a fencing" {
+				c.now = c.now.Add(time.Minute)
+				c.runMetadata("load1 stray1")
+			}
+			wantUncleared(t, fmt.Sprint(evidence, ", with an offset of ", d), c.shiftController(d), Options{})
+		}
+	}
+}
+
+func TestLogsEmptiedBeforeADeletion(t *testing.T) {
+	c := newCluster(style{life: true}).run(replicated + "stop1 stop2 stop3 wipe1 wipe2 wipe3").runMetadata("remove")
 	c.now = c.now.Add(time.Minute)
-	wantUncleared(t, "a shortened log", c.runMetadata("load1 stray1"), Options{})
+	wantUncleared(t, "empty logs", c.runMetadata("load1 stray1 load2 stray2 load3 stray3"), Options{})
 }
 
 func TestControllerClockHidesNoLoss(t *testing.T) {

@@ -158,8 +158,8 @@ func (t *timeline) checkDeletion(deleted, logged int64) {
 	}
 	before.deleting, before.loggedDeletion = true, logged
 	for _, r := range t.replicas {
-		// The crash that shortened a log may precede the deletion, unless the broker had shut down.
-		if n, o := t.report.in.nodes[r.id], r.lastOpening(); n != nil && o != nil && o.at >= at && o.short() && !n.stoppedBy(at) {
+		// The fault that shortened a log may precede the deletion.
+		if o := r.lastOpening(); o != nil && o.at >= at && o.short() {
 			delete(before.custody.holders, r.id)
 		}
 	}

@@ -131,8 +131,9 @@ func (t *timeline) mayHaveCrashed(id int32) bool {
 		return restarts
 	}
 	fenced := func(e *Event) bool { return e != nil && e.Kind == kafkalog.BrokerFenced }
-	from := min(end, controllerEnd)
-	return slices.ContainsFunc(during(n.fencings, from, from+r.sessionTimeout()), fenced) || restarts && fenced(latestAt(n.fencings, end))
+	fencedAfter := func(at int64) bool { return slices.ContainsFunc(during(n.fencings, at, at+r.sessionTimeout()), fenced) }
+	// A controller that replays a deletion logs it late, so an earlier end counts too.
+	return fencedAfter(controllerEnd) || fencedAfter(min(end, controllerEnd)) || restarts && fenced(latestAt(n.fencings, end))
 }
 
 // downSince returns the time since which a broker's replica has been closed, or
