@@ -150,9 +150,6 @@ func (t *writer) scope() (lines []string) {
 	}
 	lines = slices.Concat(lines, []string{t.Subject.taken()}, field("Changed", t.labels.Changes...))
 	setup := t.Subject.Setup
-	if t.labels.Modified && setup != "" {
-		setup += ", changed rules"
-	}
 	switch {
 	case o.Module != nil:
 		return append(lines, t.moduleScope()...)

@@ -16,54 +16,76 @@ import (
 
 // propertyRows returns a row for each property.
 func (t *writer) propertyRows() (rows []page.Row) {
-	o, shown := t.Outcome, t.Trace()
-	for i, p := range o.Properties {
-		f, row := t.Findings[i], p.row(t.labels, t.style.Verbose)
-		sampled := o.Script != nil && !p.Kind.Temporal() || o.Module != nil && o.Module.Seed != nil
-		switch passes := p.Verdict == model.Holds || p.Verdict == model.HoldsWithinBounds; {
-		case p.Script && passes:
-			row.Verdict = page.OK
-		case f.Open && p.Trace == nil && p.Verdict != model.Violated && len(o.Cut.Reasons) > 0:
-			row.Verdict = page.Incomplete
-		case sampled && passes || o.Script != nil && p.Kind.IsGoal() && p.Trace == nil:
-			p.markUnseen(&row)
-		}
-		if f.Met && f.Note == "as expected" && t.Met {
-			f.Note = "" // The answer says so.
-		} else if !f.Met && f.Note == "" && (row.Verdict == page.Vacuous || row.Verdict == page.HoldsInBounds) {
-			f.Note = "which a strict check rejects"
-		}
-		if p.Wider != nil {
-			row.Text += "; mc found this failure" + p.widerBounds(o.Model)
-		}
-		if t.style.Verbose {
-			row.Text += p.impact(o.Model)
-		}
-		if p.Waived != "" {
-			row.Text += ", which is waived " + p.Waived
-		}
-		p.Fairness, p.Waived = "", "" // The scope names the fairness.
-		if row.Text += p.qualifications(o.Model, f.Note); p.Asked != "" && !p.Kind.IsGoal() && p.Name != "never" {
-			row.Text += ": never " + p.Asked
-		} else if p.Asked != "" {
-			row.Text += ": " + p.Asked
-		}
-		if !p.undecided() && (p.Trace == nil || p.Trace != shown && !t.brief() || p.Trace.Property.Witness != p.Witness) {
+	for i, p := range t.Outcome.Properties {
+		decided := t.judgedRow(i)
+		row := p.row(decided.Status, t.labels, t.style.Verbose)
+		row.Text += t.clauses(p, decided.Note)
+		row.Notable = decided.Notable
+		if decided.Status != judge.Preempted && t.needsWitness(p) {
 			row.Below = []string{p.Witness}
 		}
-		if (!f.Met || t.style.Verbose) && p.Trace != nil && p.Trace != shown && p.Trace.Closed != nil && t.labels.Scope == nil && (shown.Closed == nil || shown.Closed.Rules != p.Trace.Closed.Rules) {
+		if (!t.Findings[i].Met || t.style.Verbose) && t.hasOtherFix(p) {
 			row.Below = append(row.Below, p.Trace.Closed.Words)
 		}
-		row.Notable = !f.Met && !p.undecided() && (row.Verdict != page.Incomplete || len(o.Cut.Reasons) == 0) ||
-			p.counted() != "" || row.Verdict == page.Vacuous || o.Script != nil && !o.Properties[0].Script // A saved trace has no script.
 		rows = append(rows, row)
 	}
 	return rows
 }
 
-// row returns the name and the verdict of a property.
-func (p *Property) row(labels page.Labels, verbose bool) page.Row {
-	row := page.Row{Verdict: page.Of(p.Verdict), Text: p.Name, Noun: p.noun()}
+// judgedRow passes the facts about property i to the judge.
+func (r *Report) judgedRow(i int) judge.Row {
+	o, p, f := r.Outcome, &r.Outcome.Properties[i], r.Findings[i]
+	run := judge.Run{Met: r.Met, Limited: len(o.Cut.Reasons) > 0, Scripted: o.Script != nil,
+		Saved: o.Script != nil && !o.Properties[0].Script, Random: o.Module != nil && o.Module.Seed != nil}
+	return run.Row(judge.Checked{Kind: p.Kind, Verdict: p.Verdict, Script: p.Script, HasTrace: p.Trace != nil,
+		Preempted: p.undecided(), Counted: p.counted() != "", Met: f.Met, Open: f.Open, Note: f.Note})
+}
+
+// clauses returns the text that follows the name of a property in its row.
+func (t *writer) clauses(p Property, note string) (text string) {
+	modelName := t.Outcome.Model
+	if p.Wider != nil {
+		text += "; mc found this failure" + p.widerBounds(modelName)
+	}
+	if t.style.Verbose {
+		text += p.impact(modelName)
+	}
+	if p.Waived != "" {
+		text += ", which is waived " + p.Waived
+	}
+	p.Fairness, p.Waived = "", "" // The scope names the fairness.
+	text += p.qualifications(modelName, note)
+	switch {
+	case p.Asked == "":
+		return text
+	case p.Kind.IsGoal() || p.Name == "never":
+		return text + ": " + p.Asked
+	}
+	return text + ": never " + p.Asked
+}
+
+// needsWitness reports whether the row of p prints its witness. The witness of a trace is
+// printed with that trace, and a brief result omits the other traces.
+func (t *writer) needsWitness(p Property) bool {
+	if p.Trace == nil || p.Trace.Property.Witness != p.Witness {
+		return true
+	}
+	return p.Trace != t.Trace() && !t.brief()
+}
+
+// hasOtherFix reports whether p has a fix that differs from that of the printed trace.
+// The result of a mode or a release names only one fix.
+func (t *writer) hasOtherFix(p Property) bool {
+	if p.Trace == nil || p.Trace.Closed == nil || t.labels.Scope != nil {
+		return false
+	}
+	shown := t.Trace().Closed
+	return shown == nil || shown.Rules != p.Trace.Closed.Rules
+}
+
+// row returns the name and the status of a property.
+func (p *Property) row(status judge.Status, labels page.Labels, verbose bool) page.Row {
+	row := page.Row{Verdict: page.Spell(status), Text: p.Name, Noun: p.noun()}
 	if text := labels.Guarantees[p.Name]; text != "" {
 		if row.Text, row.Noun = text, "guarantee"; verbose {
 			row.Text += " (" + p.Name + ")"
@@ -74,28 +96,32 @@ func (p *Property) row(labels page.Labels, verbose bool) page.Row {
 	if p.Trace != nil {
 		row.Length = wording.Count(len(p.Trace.Steps), "step")
 	}
+	if status == judge.NotSeen {
+		row.Text = p.unseen(row.Text)
+	}
 	return row
 }
 
-// markUnseen changes the row of a property that a trace or a sample does not decide.
-func (p *Property) markUnseen(row *page.Row) {
-	switch row.Verdict = page.NotSeen; {
-	case row.Noun == page.Deadlock:
-		row.Text = "a deadlock"
-	case row.Text != p.Name:
-		row.Text = `a violation of "` + row.Text + `"`
-	case !p.Kind.IsGoal():
-		row.Text = "a violation of " + row.Text
+// unseen names the event that a trace or a sample does not contain, given the label of its property.
+func (p *Property) unseen(label string) string {
+	switch {
+	case p.noun() == page.Deadlock:
+		return "a deadlock"
+	case label != p.Name:
+		return `a violation of "` + label + `"`
+	case p.Kind.IsGoal():
+		return label
 	}
+	return "a violation of " + label
 }
 
 // abridge omits the rows that the answer or the causes replace. The properties that the first violation left open share a row.
 func (t *writer) abridge(all []page.Row) (rows []page.Row) {
 	holding := 0
 	for i, row := range all {
-		switch {
-		case row.Verdict == page.OK, t.Outcome.Properties[i].undecided(), t.byCause() && row.Verdict == page.Fails:
-		case t.byCause() && row.Verdict == page.Holds && !row.Notable:
+		switch status := t.judgedRow(i).Status; {
+		case status == judge.ScriptRuns, status == judge.Preempted, t.byCause() && status == judge.Violated:
+		case t.byCause() && status == judge.Holds && !row.Notable:
 			holding++
 		default:
 			rows = append(rows, row)

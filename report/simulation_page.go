@@ -8,10 +8,10 @@ import (
 	"io"
 	"slices"
 
+	"mc/internal/judge"
 	"mc/internal/page"
 	"mc/internal/program"
 	"mc/internal/wording"
-	"mc/model"
 )
 
 // Text prints the answer, its scope, the verdicts and one trace.
@@ -52,16 +52,15 @@ func (s *Simulation) Text(w io.Writer, style Style) error {
 
 func (s *Simulation) rows(labels page.Labels, style Style) (rows []page.Row) {
 	for i, w := range s.Properties {
-		p := Property{Name: w.Name, Kind: w.Kind, Part: w.Part, Trace: w.Trace, Verdict: model.Verdict(w.Word())}
-		row := p.row(labels, style.Verbose)
+		p := Property{Name: w.Name, Kind: w.Kind, Part: w.Part, Trace: w.Trace}
+		status := judge.Sampled{Kind: w.Kind, Found: w.Found}.Status(!w.Undecided(), w.Premise)
+		row := p.row(status, labels, style.Verbose)
 		switch {
-		case w.Undecided():
-			row.Verdict, row.Text = page.NotChecked, row.Text+program.Hint(": simulation cannot decide liveness; use mc check")
-		case !w.Found && !w.Premise && !w.Kind.IsGoal():
-			row.Verdict, row.Text = page.Vacuous, row.Text+": "+w.Word()
-		case !w.Found:
-			p.markUnseen(&row)
-		case w.Trace == nil: // A postcondition has none.
+		case status == judge.NotChecked:
+			row.Text += program.Hint(": simulation cannot decide liveness; use mc check")
+		case status == judge.Vacuous:
+			row.Text += ": " + w.Word()
+		case status == judge.NotSeen, w.Trace == nil: // A postcondition has no trace.
 		case w.Kind.Temporal():
 			row.Text += fmt.Sprintf(", in random walk %d", w.Walk)
 		default:

@@ -63,6 +63,9 @@ type Finding struct {
 	Note string // such as "as expected"; may be empty
 }
 
+// asExpected is the note of a property that has exactly the expected verdict.
+const asExpected = "as expected"
+
 // Check compares the verdicts of a search or a script with the expected ones.
 func Check(r Result, o Options) (j Judgement) {
 	j.Code = r.Omissions.Code(o)
@@ -88,7 +91,7 @@ func (r Result) compare(p Property, o Options) Finding {
 	case got == want && got == model.Vacuous && r.Limited: // An unexplored state could violate the property.
 		return Finding{Inconclusive, "as expected so far, but a limit stopped the search"}
 	case got == want && (p.Expect.Length == 0 || p.Expect.Length == p.Length):
-		return Finding{OK, "as expected"}
+		return Finding{OK, asExpected}
 	case got == want:
 		return Finding{Unmet, p.Expect.note()}
 	case o.ExactVerdict:

@@ -34,7 +34,6 @@ type Labels struct {
 	Subject    string
 	Scope      []string          // replaces the title, the model and the bounds
 	Changes    []string          // the protocol constants that differ from the selected version
-	Modified   bool              // such constants exist, and only a verbose result lists them
 	Guarantees map[string]string // the sentence for a property
 	Footnotes  []string          // to which the sentences refer
 }

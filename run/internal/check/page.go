@@ -49,9 +49,6 @@ func Page(t load.Target, host load.Host, r *report.Report, style report.Style) *
 // Labels returns the mode and the changes of a target, and the sentences for its properties.
 func Labels(t load.Target, host load.Host, properties []report.Property) page.Labels {
 	l := page.Labels{Changes: t.Switches, Guarantees: map[string]string{}}
-	if t.Origin == load.FromBuiltin && t.Kept == nil {
-		l.Changes, l.Modified = nil, l.Changes != nil
-	}
 	if s := t.Scenario; s != nil {
 		l.Subject, l.Changes = s.Subject(), s.Changes
 		if s.Changes != nil {
