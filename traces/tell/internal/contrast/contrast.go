@@ -2,15 +2,15 @@
 package contrast
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 
+	"mc/internal/cause"
 	"mc/internal/stateview"
-	"mc/internal/wording"
 	"mc/model"
-	"mc/term"
 	"mc/traces"
 	"mc/traces/internal/diagram"
 	"mc/traces/internal/notes"
@@ -21,23 +21,36 @@ import (
 // Row is one step, or a range of steps that have the same outcome in both runs.
 type Row struct {
 	Steps, Event string
-	Outcomes     [2]string
+	Outcomes     [2]string // both are empty if Event describes the step in both runs
 
 	copies string // the replicas that have the record that the step commits
 	stops  bool
+	quiet  bool // the first run has no effect, and the second has none either or skips the step
+	pinned bool // the step is the cause
 }
 
 // Differs reports whether the runs have different outcomes.
 func (r Row) Differs() bool { return r.Outcomes[0] != r.Outcomes[1] }
 
+// Step has what the text below a table needs to know about a step.
+type Step struct {
+	Row
+	Avoided []string // clauses on the effects that only the first run has
+	Instead string   // a clause that is true of the second run and not of the first, or ""
+
+	skipped  bool // by the second run
+	decisive bool // the runs differ in an election, a commit or a deletion
+	minor    bool // the runs have the same effects, and differ at most in other values
+}
+
 // Table is the summary of a comparison.
 type Table struct {
 	Rows []Row
 
-	// Turn is the first step in which an election, a commit or a deletion differs, or else the first
-	// with any difference, or else 0. Instead is what the second run does in that step, as a clause or "".
-	Turn    int
-	Instead string
+	Cause cause.Cause // of the first run's violation
+	First int         // the first step in which the runs differ, or 0
+	Turn  int         // the step in which the second run averts the cause; First if no cause is known
+	Steps []Step      // by number
 
 	Ending string // a clause on the acting leader at the end of the second run, or ""
 	Keeps  bool   // the second run commits the records that the first loses, and loses none
@@ -64,34 +77,22 @@ func Of(c *traces.Comparison, n notes.Notes) Table { return After(c, n, 0) }
 func After(c *traces.Comparison, n notes.Notes, step int) (t Table) {
 	f := c.File
 	first, second := newRun(n, f.Start.View), newRun(n, c.Pairs[0].Frame.View)
-	decided := false
+	t.Cause, t.Steps = cause.Of(f), make([]Step, len(c.Pairs))
 	for i := 1; i < len(c.Pairs); i++ {
 		p := &c.Pairs[i]
-		a, b := first.advance(f.Frame(i).View), second.advance(p.Frame.View)
-		clauses := outcomes(c, n, p, a, b)
-		row := Row{Steps: strconv.Itoa(i), Event: event(f, &f.Steps[i-1], p.Other), stops: a.stops,
-			Outcomes: [2]string{strings.Join(clauses[0], "; "), strings.Join(clauses[1], "; ")}}
-		if committed := first.news.Committed; committed != nil {
-			row.copies = first.copies(committed[0])
-		}
-		decisive := !slices.Equal(a.decisive, b.decisive) || p.Other == nil && !views.HasLogs(f.Start.View)
-		if !decided && (decisive || t.Turn == 0 && row.Differs()) {
-			decided, t.Turn, t.Instead = decisive, i, ""
-			if p.Other != nil && views.HasLogs(f.Start.View) {
-				t.Instead = words.List(slices.DeleteFunc(clauses[1], func(s string) bool { return s == noLeader || slices.Contains(clauses[0], s) }))
-			}
-		}
-		t.Rows = append(t.Rows, row)
+		moves := [2]move{first.take(f, &f.Steps[i-1], f.Frame(i).View), second.take(f, p.Other, p.Frame.View)}
+		t.Steps[i] = describe(c, p, moves, i == t.Cause.Step)
+		t.Rows = append(t.Rows, t.Steps[i].Row)
 	}
-	if i := c.Parting; t.Turn == 0 && i > 0 {
-		values := newDifferences(c, &c.Pairs[i])
-		t.Turn, t.Rows[i-1].Outcomes = i, [2]string{strings.Join(values[0], "; "), strings.Join(values[1], "; ")}
-	}
+	t.First = t.find(1, Step.Differs)
+	t.Turn = t.turn()
 	t.Rows = fold(t.Rows[step:])
 	if c.Recovery != nil {
 		for i := range c.Recovery.Steps {
 			e := &c.Recovery.Steps[i]
-			t.Rows = append(t.Rows, Row{Steps: "then", Event: event(f, e, nil), Outcomes: [2]string{1: strings.Join(second.advance(e.View).all, "; ")}})
+			row := Row{Steps: "then", Event: event(f, e, nil), Outcomes: [2]string{ended, strings.Join(second.advance(e.View).all, "; ")}}
+			row.Outcomes[1] = cmp.Or(row.Outcomes[1], e.Title)
+			t.Rows = append(t.Rows, row)
 		}
 	}
 	missing := finalLoss(f)
@@ -102,98 +103,118 @@ func After(c *traces.Comparison, n notes.Notes, step int) (t Table) {
 		t.Ending = second.leadership()
 	} else if t.Keeps {
 		lost := missing[0]
-		t.Rows = append(t.Rows, Row{Steps: "end", Outcomes: [2]string{1: second.copies(lost)}})
+		t.Rows = append(t.Rows, Row{Steps: "end", Event: "the final logs", Outcomes: [2]string{first.copies(lost), second.copies(lost)}})
 		elected := diagram.LeaderIn(second.view)
 		t.Keeps = elected == "" || slices.Contains(second.holders(lost), elected)
 	}
 	return t
 }
 
-// event describes a step without its outcome. The other run's step may be nil.
-func event(f *traces.File, e, other *traces.Event) string {
-	if format := wording.DiagramOf(f.Model).Events[e.Rule]; format != "" && f.Source == nil && len(e.Args) > 0 {
-		return f.Labelled(fmt.Sprintf(format, e.Args[0]))
+// describe summarizes one step of both runs.
+func describe(c *traces.Comparison, p *traces.Pair, moves [2]move, isCause bool) Step {
+	a, b := moves[0], moves[1]
+	clauses := outcomes(c, p, moves, isCause || p.Step == c.Parting)
+	s := Step{Row: Row{Steps: strconv.Itoa(p.Step), Event: event(c.File, a.event, p.Other), stops: a.stops, pinned: isCause,
+		Outcomes: [2]string{strings.Join(clauses[0], "; "), strings.Join(clauses[1], "; ")}}}
+	s.skipped, s.decisive = p.Other == nil, !slices.Equal(a.decisive, b.decisive)
+	s.quiet = len(clauses[0]) == 0 || p.Other == nil && a.all == nil && c.Pairs[p.Step-1].Kind == traces.NotTaken
+	if committed := a.news.Committed; committed != nil {
+		s.copies = a.copies(committed[0])
 	}
-	if other != nil && other.Title != e.Title {
-		return e.Action
+	isNarrated := views.HasLogs(a.view) && c.File.Source == nil
+	if isNarrated && len(clauses[0]) == 0 {
+		s.Outcomes = [2]string{a.event.Title, a.event.Title}
 	}
-	return e.Title
+	switch repeats := s.Outcomes[0] == s.Event; {
+	case repeats && !s.Differs():
+		s.Outcomes = [2]string{}
+	case repeats && p.Other == nil:
+		s.Outcomes[0] = happens
+	}
+	if p.Other != nil && views.HasLogs(a.view) {
+		s.Avoided, s.Instead = b.avoids(a), instead(c, p, a, b)
+		s.minor = slices.Equal(a.does(b), b.does(a)) && !titlesDiffer(a.event, p)
+	}
+	return s
 }
 
-// outcomes returns the clauses that describe a step in each run.
-func outcomes(c *traces.Comparison, n notes.Notes, p *traces.Pair, a, b effects) (clauses [2][]string) {
-	if clauses = [2][]string{a.all, b.all}; !slices.Equal(a.appended, b.appended) {
-		clauses = [2][]string{slices.Concat(a.appended, a.all), slices.Concat(b.appended, b.all)}
+// instead returns a clause that is true of move b and false of move a, or "".
+func instead(c *traces.Comparison, p *traces.Pair, a, b move) string {
+	if avoided := b.avoids(a); avoided != nil {
+		return words.List(avoided)
 	}
-	ends, hasLogs := [2]model.View{c.File.Frame(p.Step).View, p.Frame.View}, views.HasLogs(p.Frame.View)
-	for side, other := range []effects{b, a} {
-		for _, lane := range ends[side].Lanes {
-			if records := other.deleted[lane.Name]; records != "" && records == onlyIn(lane, views.Lane(ends[1-side], lane.Name)) {
-				clauses[side] = append(clauses[side], lane.Name+" keeps "+records)
-			}
-			if set := other.left[lane.Name]; set != "" && n.Has(ends[side], set, lane.Name) && diagram.LeaderIn(ends[side]) == "" {
-				clauses[side] = slices.Insert(clauses[side], 0, lane.Name+" stays in the "+set)
-			}
-		}
-		if diagram.LeaderIn(ends[side]) == "" && diagram.LeaderIn(ends[1-side]) != "" && clauses[side] == nil && other.all != nil {
-			clauses[side] = []string{noLeader}
+	if own := without(b.does(a), append(a.does(b), noLeader)); len(own) > 0 {
+		return words.List(own)
+	}
+	if !strings.HasPrefix(a.event.Title, b.event.Title) && c.File.Source == nil {
+		return b.event.Title
+	}
+	for _, x := range newChanges(c, p.Step) {
+		if x.Before != "" && x.After != "" {
+			return valueClause(c.File, x, x.After) + " instead of " + x.Before
 		}
 	}
-	if !hasLogs {
-		values := newDifferences(c, p)
-		clauses = [2][]string{append(clauses[0], values[0]...), append(clauses[1], values[1]...)}
-	}
-	switch {
-	case p.Other == nil:
-		clauses[1] = []string{"(skipped)"}
-	case p.OtherArguments && (!hasLogs || c.File.Source != nil):
-		clauses[1] = slices.Insert(clauses[1], 0, p.Other.Title)
-	}
-	for _, e := range slices.Backward(p.Extra) {
-		clauses[1] = slices.Insert(clauses[1], 0, "first, "+e.Title)
-	}
-	return clauses
+	return ""
 }
 
-// newDifferences returns the values of both runs for the first few fields that a step makes differ.
-func newDifferences(c *traces.Comparison, p *traces.Pair) (values [2][]string) {
-	const maxFields, maxWidth = 3, 60
-	for _, x := range p.Changes {
-		if slices.Contains(c.Pairs[p.Step-1].Changes, x) {
-			continue
-		}
-		if len(values[0]) == maxFields {
-			return [2][]string{append(values[0], "..."), append(values[1], "...")}
-		}
-		name := x.Field + " = "
-		if x.What != traces.ValueChanged {
-			name = x.Lane + " " + x.Field + " is "
-		}
-		for side, value := range []string{x.Before, x.After} {
-			values[side] = append(values[side], term.Clip(name+words.OrNothing(value), maxWidth))
+// find returns the first step from the given one that satisfies a condition, or 0.
+func (t *Table) find(from int, condition func(Step) bool) int {
+	if i := slices.IndexFunc(t.Steps[from:], condition); i >= 0 {
+		return from + i
+	}
+	return 0
+}
+
+// turn returns the step in which the second run averts the cause. That is the cause itself if the run
+// decides it differently, and a later step if the cause has the same outcome. A skipped step is
+// only the consequence of an earlier difference, if there is one.
+func (t *Table) turn() int {
+	at := t.Cause.Step
+	if at == 0 {
+		return t.First
+	}
+	candidates := []int{at}
+	if !t.Steps[at].Differs() {
+		candidates = []int{t.find(at, func(s Step) bool { return s.decisive }), t.find(at, Step.Differs)}
+	}
+	for _, i := range candidates {
+		if i > 0 && !t.Steps[i].skipped {
+			return i
 		}
 	}
-	return values
+	return cmp.Or(t.find(1, func(s Step) bool { return s.Differs() && !s.minor }), t.First)
 }
 
 // fold merges the steps up to the first commit, and each long run of steps without an outcome.
-// It never hides a difference or a replica that stops.
+// It never hides a difference, the cause or a replica that stops.
 func fold(rows []Row) (out []Row) {
 	const leastFolded = 4
-	if i := slices.IndexFunc(rows, func(r Row) bool { return r.copies != "" || r.stops || r.Differs() }); i > 0 && rows[i].copies != "" && !rows[i].Differs() {
-		out, rows = []Row{{Steps: rows[0].Steps + "-" + rows[i].Steps, Event: rows[i].Outcomes[0], Outcomes: [2]string{rows[i].copies, rows[i].copies}}}, rows[i+1:]
+	needed := func(r Row) bool { return r.stops || r.pinned || r.Differs() }
+	if i := slices.IndexFunc(rows, func(r Row) bool { return r.copies != "" || needed(r) }); i > 0 && !needed(rows[i]) {
+		out, rows = []Row{{Steps: rows[0].Steps + "-" + rows[i].Steps, Event: cmp.Or(rows[i].Outcomes[0], rows[i].Event), Outcomes: [2]string{rows[i].copies, rows[i].copies}}}, rows[i+1:]
 	}
 	for len(rows) > 0 {
-		n := 1
-		for n < len(rows) && rows[n].Outcomes == rows[0].Outcomes && !rows[n].stops {
+		row, n := rows[0], 0
+		for n < len(rows) && rows[n].foldsInto(row) {
 			n++
 		}
-		if row := rows[0]; n < leastFolded || row.stops || row.Outcomes[0] != "" {
-			out, n = append(out, row), 1
-		} else {
-			out = append(out, Row{Steps: row.Steps + "-" + rows[n-1].Steps, Event: fmt.Sprintf("(%d steps)", n), Outcomes: row.Outcomes})
+		if n < leastFolded {
+			out, rows = append(out, row), rows[1:]
+			continue
 		}
-		rows = rows[n:]
+		row.Steps, row.Event = row.Steps+"-"+rows[n-1].Steps, fmt.Sprintf("%d steps", n)
+		if row.Differs() {
+			row.Outcomes[0] = happens
+		} else {
+			row.Outcomes = [2]string{}
+		}
+		out, rows = append(out, row), rows[n:]
 	}
 	return out
+}
+
+// foldsInto reports whether r can be part of a range of steps that starts with first.
+func (r Row) foldsInto(first Row) bool {
+	routine := r.quiet && !r.stops && !r.pinned
+	return routine && r.Differs() == first.Differs()
 }

@@ -9,7 +9,7 @@ import (
 
 // TestFoldHidesNoDifferenceOrFault tries every sequence of six rows.
 func TestFoldHidesNoDifferenceOrFault(t *testing.T) {
-	kinds := []Row{{}, {stops: true}, {Outcomes: [2]string{"a", "b"}}, {Outcomes: [2]string{"commit", "commit"}, copies: "r1 is on b1"}}
+	kinds := []Row{{quiet: true}, {quiet: true, stops: true}, {Outcomes: [2]string{"a", "b"}}, {Outcomes: [2]string{"commit", "commit"}, copies: "r1 is on b1"}}
 	for code := range 1 << 12 {
 		rows := make([]Row, 6)
 		for i := range rows {
