@@ -82,7 +82,7 @@ func (d *decision) addLiveness(r *PropertyResult[core.State], record conclude.Re
 	for _, f := range d.fates {
 		verdict, witness := f.verdict(record, untested)
 		if f.part && witness != "" && witness != StoppedAtFirst {
-			witness = f.p.Name + ": " + witness
+			witness = "for " + f.p.Name + ", " + witness
 		}
 		if rank := slices.Index(severity, verdict); rank > worst || rank == worst && shorter(f.broken, r.Run) {
 			worst, r.Verdict, r.Witness, r.Run, r.Excuse = rank, verdict, witness, f.broken, f.excused

@@ -41,7 +41,7 @@ func assess(m unsafe.Pointer, size uintptr, property, fairness unsafe.Pointer, s
 			return nil, err
 		}
 		if got.Broken && len(p.Each) > 0 {
-			got.Why = one.Name + ": " + got.Why
+			got.Why = "for " + one.Name + ", " + got.Why
 		}
 		if first == nil || got.Broken {
 			first = got
@@ -249,7 +249,7 @@ func (r *round) breaks(p *Property[raw]) (bool, string) {
 	case EventuallyAlways:
 		for i := from; i <= last; i++ {
 			if s := r.lasso.state(i); !p.To(s) {
-				return true, "the property's required condition is false " + AfterStep(i) + ", in every repetition of the cycle"
+				return true, "the property fails " + AfterStep(i) + ", in every repetition of the cycle"
 			}
 		}
 		return false, "the condition stays true"
@@ -264,7 +264,10 @@ func (r *round) breaks(p *Property[raw]) (bool, string) {
 		if r.has < 0 {
 			return p.Kind == AlwaysEventuallyHas, "the cycle has no matching step"
 		}
-		return p.Kind == EventuallyNeverHas, fmt.Sprintf("step %d matches, in every repetition of the cycle", r.has)
+		if p.Kind == EventuallyNeverHas {
+			return true, fmt.Sprintf("step %d violates the property, in every repetition of the cycle", r.has)
+		}
+		return false, fmt.Sprintf("step %d matches, in every repetition of the cycle", r.has)
 	}
 	return false, "the property is not a liveness property"
 }
@@ -276,9 +279,9 @@ func (r *round) lacks(wanted func(*raw) bool, from int, again string) (bool, str
 	case met >= 0:
 		return false, "the condition is true " + AfterStep(met) + again
 	case from == 0:
-		return true, "the event that the property requires never happens"
+		return true, "the property fails from the initial state on"
 	}
-	return true, AfterStep(from) + ", the event that the property requires never happens"
+	return true, fmt.Sprintf("the property fails from step %d on", from)
 }
 
 // meets is the first state of the run, from the given one on, that is wanted; -1 if

@@ -8,6 +8,7 @@ import (
 
 	"mc/internal/core"
 	"mc/model"
+	"mc/traces/internal/views"
 )
 
 // Kinds of Divergence.
@@ -111,6 +112,9 @@ func replay(m *executor, f *File, out *Replayed[core.State]) error {
 	}
 	if f.Source != nil && f.drawing == nil {
 		f.drawing = draw(m, &out.Path)
+	}
+	if f.Source == nil && f.drawing == nil && views.HasLogs(f.Start.View) {
+		f.drawing = redraw(m, f, &out.Path)
 	}
 	if err == nil && f.reasons == nil {
 		findReasons(m, &out.Path, f)

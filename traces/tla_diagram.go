@@ -28,6 +28,20 @@ const (
 type drawing struct {
 	views []model.View
 	err   error
+	steps []Event // today's descriptions of a stored trace of a Go model
+}
+
+// redraw returns today's views and descriptions of a Go model's trace, or nil if the trace has them.
+func redraw(m *executor, f *File, path *core.Path) *drawing {
+	current := refreshed(m, f, path)
+	if current == f {
+		return nil
+	}
+	d := &drawing{steps: current.Steps}
+	for i := range current.States() {
+		d.views = append(d.views, current.Frame(i).View)
+	}
+	return d
 }
 
 // draw evaluates the diagram operator along a path. An ALIAS takes precedence over it.
@@ -86,6 +100,7 @@ func whichState(i int) string {
 
 // Diagram returns a copy of a TLA+ trace whose views are those of the module's TraceDiagram
 // operator. It returns f if the trace has no diagram, with an error if the operator is at fault.
+// For a stored trace of a Go model with logs, the copy has the views and descriptions of today's model.
 // A trace that was read from a file has a diagram only after a replay. It is for mc's own packages.
 func (f *File) Diagram() (*File, error) {
 	switch d := f.drawing; {
@@ -95,7 +110,10 @@ func (f *File) Diagram() (*File, error) {
 		return f, d.err
 	}
 	out := f.withViews(f.drawing.views)
-	if leader := diagram.LeaderIn(out.Last().View); leader != "" {
+	for i, step := range f.drawing.steps {
+		out.Steps[i].Title, out.Steps[i].Words = step.Title, step.Words
+	}
+	if leader := diagram.LeaderIn(out.Last().View); leader != "" && f.Source != nil {
 		about := model.Witness{Lanes: []string{leader}}
 		for _, lane := range slices.Concat(out.lanes()...) {
 			for len(about.Offsets) < views.Log(lane).HighWatermark {

@@ -1,9 +1,15 @@
-// Package cause finds the wrong decision in a counterexample. The result, the replay and
-// the browser all mark the step that it returns.
+// Package cause finds the wrong decision in a counterexample, and describes it with the values
+// that were compared. The result, the replay and the browser all mark the step that it returns.
+//
+// The package reads only the views of a trace's states, so it explains Go models, TLA+ modules
+// with a diagram and stored traces alike. Each kind of decision has one file: truncation.go,
+// divergence.go, commit.go, isr.go and election.go. A model reports any other kind in [model.Turn].
+// No verdict depends on this package.
 package cause
 
 import (
-	"cmp"
+	"fmt"
+	"slices"
 
 	"mc/model"
 	"mc/traces"
@@ -12,50 +18,141 @@ import (
 // Cause is the decision that leads to a violation.
 type Cause struct {
 	Step int    // 0 if no single step is known to be at fault
-	Text string // complete sentences, or "" if the model does not describe the decision
+	Text string // complete sentences, or "" if no cause is known
+}
+
+// String returns the cause as a labeled paragraph, or "" if no cause is known.
+func (c Cause) String() string {
+	switch {
+	case c.Text == "":
+		return ""
+	case c.Step == 0:
+		return "Cause: " + c.Text
+	}
+	return fmt.Sprintf("Cause (step %d): %s", c.Step, c.Text)
+}
+
+// blame ranks the decisions of a trace.
+type blame int
+
+const (
+	ordinary blame = iota // The decision did no harm that lasts until the end of the trace.
+	fault                 // A failure destroyed records. The protocol should tolerate that.
+	hazard                // The controller trusted a replica that lacks committed records.
+	defect                // A participant broke a rule on which the protocol relies.
+)
+
+// decision describes what a participant decided in one step.
+type decision struct {
+	Cause
+	blame blame
 }
 
 // Of returns the cause of a recorded or replayed counterexample.
+//
+// The first defect is the cause, because later decisions rely on it. Without a defect, a liveness
+// violation is explained by what is stuck. A safety violation is explained by the first
+// hazard, by the last fault, or else by the last step.
 func Of(f *traces.File) Cause {
-	step := causeStep(f)
-	if step == 0 || f.Verdict != model.Violated {
+	if f.Verdict != model.Violated {
 		return Cause{}
 	}
-	for _, t := range f.Steps[step-1].Turns {
-		if t.Cause != "" {
-			return Cause{step, t.Words + t.Cause + "."}
-		}
-	}
-	return Cause{Step: step}
-}
-
-// causeStep returns the first step that the model names as a cause, or else the step
-// that removed a committed record. It returns 0 if no cause is known.
-//
-// A protocol must tolerate a node that has missed an update, so such a cause counts only if there
-// is no other. It must also tolerate a loss, so a wrong belief that follows a loss takes its place.
-func causeStep(f *traces.File) int {
-	missed, loss := 0, 0
-	for i := range f.Steps {
-		for _, t := range f.Steps[i].Turns {
-			switch {
-			case t.Cause == "" || f.Steps[i].Aside:
-			case t.Kind == model.Missed:
-				missed = cmp.Or(missed, i+1)
-			case t.Kind == model.Loss:
-				loss = cmp.Or(loss, i+1)
-			case t.Kind == model.Belief:
-				return i + 1
-			default:
-				return cmp.Or(loss, i+1)
+	t := read(f)
+	byBlame := map[blame][]Cause{}
+	for i := 1; i < f.States(); i++ {
+		for _, d := range t.decisions(i) {
+			if !f.Steps[d.Step-1].Aside {
+				byBlame[d.blame] = append(byBlame[d.blame], d.Cause)
 			}
 		}
 	}
-	if step := cmp.Or(loss, missed); step > 0 {
-		return step
+	slices.SortStableFunc(byBlame[defect], func(a, b Cause) int { return a.Step - b.Step })
+	slices.Reverse(byBlame[fault])
+	lostRecords := slices.Concat(byBlame[hazard], byBlame[fault])
+
+	candidates := byBlame[defect]
+	switch {
+	case !t.tracksISR():
+		candidates = slices.Concat(candidates, lostRecords, byBlame[ordinary])
+	case f.Loop != nil:
+		candidates = slices.Concat(candidates, t.blockages(), byBlame[hazard], t.delays())
+	case f.Property.Name == model.DeadlockName:
+	case t.onlyLastStepMatters():
+		candidates = append(candidates, t.lastDecision())
+	default:
+		candidates = append(slices.Concat(candidates, lostRecords), t.lastDecision())
 	}
-	if losses := f.Analysis().Losses; len(losses) > 0 {
-		return cmp.Or(losses[0].Cut, losses[0].Early)
+	for _, c := range candidates {
+		if c.Text != "" {
+			return c
+		}
 	}
-	return 0
+	return Cause{}
+}
+
+// decisions returns the decisions that step i takes or reveals, the most specific first.
+func (t *trace) decisions(i int) []decision {
+	all := t.reported(i)
+	if t.states == nil {
+		return all
+	}
+	kinds := []func(step int, replica string) decision{t.truncation}
+	if t.tracksISR() {
+		kinds = append(kinds, t.divergence, t.futileTruncation, t.forgottenExpansion, t.commit, t.keptOffsets,
+			t.election, t.registration, t.expansion, t.admission, t.shrink)
+	}
+	for _, kind := range kinds {
+		for _, name := range t.names {
+			if d := kind(i, name); d.Text != "" {
+				all = append(all, d)
+			}
+		}
+	}
+	return all
+}
+
+// reported returns the causes that the model itself names for step i.
+func (t *trace) reported(i int) (all []decision) {
+	for _, turn := range t.file.Steps[i-1].Turns {
+		if turn.Cause == "" {
+			continue
+		}
+		rank := defect
+		switch turn.Kind {
+		case model.Missed:
+			rank = ordinary
+		case model.Loss:
+			rank = fault
+		}
+		all = append(all, decide(i, rank, turn.Words+turn.Cause+"."))
+	}
+	return all
+}
+
+// onlyLastStepMatters reports whether the trace violates an action property with a step that
+// removes no record. An earlier loss of records then only prepares that step.
+func (t *trace) onlyLastStepMatters() bool {
+	last := t.length()
+	if last == 0 || t.file.Property.Kind != model.Step.String() {
+		return false
+	}
+	return !slices.ContainsFunc(t.names, func(name string) bool { return t.removed(last, name) != nil })
+}
+
+// lastDecision describes the step in which the property becomes false.
+func (t *trace) lastDecision() Cause {
+	last := t.length()
+	if last == 0 {
+		return Cause{}
+	}
+	for _, d := range t.decisions(last) {
+		if d.Step == last {
+			return d.Cause
+		}
+	}
+	return Cause{last, t.file.Steps[last-1].Words}
+}
+
+func decide(step int, rank blame, sentences ...string) decision {
+	return decision{Cause{step, paragraph(sentences...)}, rank}
 }

@@ -60,3 +60,11 @@ func Few(items []string, most int) string {
 	}
 	return fmt.Sprintf("%s and %s more", strings.Join(items[:most], ", "), Number(uint64(len(items)-most)))
 }
+
+// RecordName quotes the name of a record if it has no digit, so that it is not read as a word.
+func RecordName(name string) string {
+	if strings.ContainsAny(name, "0123456789") {
+		return name
+	}
+	return `"` + name + `"`
+}

@@ -63,9 +63,9 @@ func (p *partition) rules() []model.Rule[State] {
 		{Name: "LeaderIncHighWatermark", Doc: "A leader commits the next record once all members of its ISR have it.", Ref: p.fencingRef,
 			Params: []model.Param{broker("leader", p.replicas)}, Expand: p.raiseHighWatermark, Tell: tellRaise},
 		{Name: "BecomeFollower", Doc: "A broker receives a newer LeaderAndIsr request that makes it a follower, and truncates its log.", Ref: p.truncationRef,
-			Params: []model.Param{broker("follower", p.replicas), epoch}, Expand: p.becomeFollower, Tell: tellFollow},
+			Params: []model.Param{broker("follower", p.replicas), epoch}, Expand: p.becomeFollower, Tell: p.tellFollow},
 		{Name: "FollowerFetch", Doc: "A follower copies the next record from its leader and takes over its high watermark.", Ref: p.fencingRef,
-			Params: []model.Param{broker("follower", p.replicas)}, Expand: p.fetch, Tell: tellFetch},
+			Params: []model.Param{broker("follower", p.replicas)}, Expand: p.fetch, Tell: p.tellFetch},
 	}
 	if p.fetchTruncate {
 		rules = append(rules, model.Rule[State]{Name: "FollowerTruncate", Doc: "A follower truncates its log after a fetch shows that it has diverged.", Ref: p.fencingRef,

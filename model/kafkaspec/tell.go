@@ -30,7 +30,11 @@ func tellShrink(args model.Args, before, after *State) model.Story {
 	default:
 		did = fmt.Sprintf("the ISR becomes %v under leader %v", after.ISR, after.Leader())
 	}
-	return tell(fmt.Sprintf("the controller declares %v dead in epoch %v", b, after.Epoch),
+	title := fmt.Sprintf("the controller declares %v dead in epoch %v", b, after.Epoch)
+	if after.ISR != before.ISR {
+		title += fmt.Sprintf("; %v leaves the ISR", b)
+	}
+	return tell(title,
 		fmt.Sprintf("The controller declares %v dead: in epoch %v %s.", b, after.Epoch, did))
 }
 
@@ -81,14 +85,25 @@ func tellRaise(args model.Args, _, after *State) model.Story {
 		title, r.ISR, r.Log.At(r.HighWatermark-1), r.HighWatermark-1))
 }
 
-func tellFollow(args model.Args, before, after *State) model.Story {
+func (p *partition) tellFollow(args model.Args, before, after *State) model.Story {
 	f, e := Broker(args[0]), Epoch(args[1])
 	title := fmt.Sprintf("%v becomes a follower of %v in epoch %v", f, after.LeaderOf(f), e)
 	words := title + ". " + cut(f, &before.Replicas[f], &after.Replicas[f]) + "."
 	if to := after.Replicas[f].End; to < before.Replicas[f].End {
 		title += fmt.Sprintf(" and truncates to offset %d", to)
+		old, l := &before.Replicas[f], after.LeaderOf(f)
+		words += fmt.Sprintf(" %s %v had high watermark %d and records of epochs %v, and %v has records of epochs %v.",
+			p.doc, f, old.HighWatermark, epochsOf(old), l, epochsOf(&before.Replicas[l]))
 	}
 	return tell(title, words, request(f, e))
+}
+
+// epochsOf returns the epoch of each record of a replica.
+func epochsOf(r *Replica) (epochs []Epoch) {
+	for o := range r.End {
+		epochs = append(epochs, r.Log.At(o).Epoch())
+	}
+	return epochs
 }
 
 func tellTruncate(args model.Args, before, after *State) model.Story {
@@ -114,7 +129,7 @@ func cut(b Broker, before, after *Replica) string {
 	return fmt.Sprintf("%v truncates its log to offset %d, deleting %s", b, after.End, strings.Join(lost, " and "))
 }
 
-func tellFetch(args model.Args, before, after *State) model.Story {
+func (p *partition) tellFetch(args model.Args, before, after *State) model.Story {
 	f := Broker(args[0])
 	l, r := after.LeaderOf(f), &after.Replicas[f]
 	o := r.End - 1
@@ -123,7 +138,12 @@ func tellFetch(args model.Args, before, after *State) model.Story {
 	if r.HighWatermark < before.Replicas[f].HighWatermark {
 		words += fmt.Sprintf(", down from %d", before.Replicas[f].HighWatermark)
 	}
-	return tell(fmt.Sprintf("%v fetches record %v at offset %d from %v", f, r.Log.At(o), o, l), words+".",
+	story := tell(fmt.Sprintf("%v fetches record %v at offset %d from %v", f, r.Log.At(o), o, l), words+".",
 		model.Arrow{From: f.String(), To: l.String(), Text: fmt.Sprintf("fetch at %d", o)},
 		model.Arrow{From: l.String(), To: f.String(), Text: fmt.Sprintf("%v, HW %d", r.Log.At(o), before.Replicas[l].HighWatermark)})
+	if leader := &before.Replicas[l]; p.compareLast && r.Epoch < leader.Epoch {
+		story.Turns = []model.Turn{{Kind: model.Belief, Words: fmt.Sprintf("%v serves %v's fetch in epoch %v", l, f, leader.Epoch),
+			Cause: fmt.Sprintf(". But %v is still in epoch %v, so it can later apply an outdated LeaderAndIsr request", f, r.Epoch)}}
+	}
+	return story
 }

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"mc/model"
+	"mc/internal/cause"
 	"mc/traces"
 )
 
@@ -52,29 +52,10 @@ func Folding(f *traces.File, from, until int) string {
 	return fmt.Sprintf("... routine steps %d to %d: %s", from, until, titles(f, from, until))
 }
 
-// someCauses is how many causes an account of a loss names, the last.
-const someCauses = 5
-
-// Why says what led to what a trace shows, as far as its model says so: beliefs that
-// were not true, what was gone, who was elected without having everything.
+// Why returns the cause of a violation as one paragraph, or nil if no cause is known.
 func Why(f *traces.File) []string {
-	if f.Verdict != model.Violated {
-		return nil
+	if text := cause.Of(f).String(); text != "" {
+		return []string{text}
 	}
-	var causes []string
-	for i := range f.Steps {
-		var here []string
-		for _, t := range f.Steps[i].Turns {
-			if t.Cause != "" {
-				here = append(here, t.Words+t.Cause)
-			}
-		}
-		if len(here) > 0 {
-			causes = append(causes, fmt.Sprintf("In step %d, %s.", i+1, strings.Join(here, ". In the same step, ")))
-		}
-	}
-	if len(causes) == 0 {
-		return nil
-	}
-	return []string{"Why: " + strings.Join(causes[max(0, len(causes)-someCauses):], " ")}
+	return nil
 }

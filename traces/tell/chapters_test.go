@@ -62,13 +62,13 @@ func TestQuiet(t *testing.T) {
 	})
 }
 
-// TestWhy: causes are named with their steps, of runs that break something.
+// TestWhy: only a violation has a cause, which is the first that the model names.
 func TestWhy(t *testing.T) {
 	f := &traces.File{Verdict: model.Violated, Steps: make([]traces.Event, 4)}
 	f.Steps[1].Turns = []model.Turn{{Words: "b1 missed epoch 1", Cause: ", and leads"}, {Words: "b1 counts on b2", Cause: ", which is empty"}}
 	f.Steps[2].Turns = []model.Turn{{Words: "r1 is committed"}}
 	f.Steps[3].Turns = []model.Turn{{Words: "b2 is elected", Cause: ", though it lacks r1"}}
-	want := "Why: In step 2, b1 missed epoch 1, and leads. In the same step, b1 counts on b2, which is empty. In step 4, b2 is elected, though it lacks r1."
+	want := "Cause (step 2): b1 missed epoch 1, and leads."
 	if got := Why(f); len(got) != 1 || got[0] != want {
 		t.Errorf("told %q, want %q", got, want)
 	}

@@ -3,9 +3,8 @@ package tell
 import (
 	"fmt"
 
-	"mc/model"
+	"mc/internal/cause"
 	"mc/traces"
-	"mc/traces/internal/views"
 	"mc/traces/internal/words"
 )
 
@@ -41,9 +40,6 @@ func (l loss) text() string {
 	switch {
 	case l.Cut > 0:
 		told += fmt.Sprintf(" %s lost %s in step %d%s.", l.From, them, l.Cut, l.title(l.Cut))
-		if !l.brief || len(Why(l.f)) == 0 {
-			told += l.whatItKnew(they)
-		}
 	case l.Early > 0:
 		told += fmt.Sprintf(" %s had already removed %s in step %d%s. The violation occurs in step %d%s.",
 			l.From, them, l.Early, l.title(l.Early), end, l.title(end))
@@ -79,24 +75,6 @@ func (l loss) whoWasTold() string {
 	return ""
 }
 
-// whatItKnew blames the replica's stale high watermark, if the replica truncated to it.
-// The high watermark is irrelevant to a power failure or to a truncation by leader epoch.
-func (l loss) whatItKnew(they string) string {
-	hw := views.Log(views.Lane(l.f.Frame(l.Cut-1).View, l.From)).HighWatermark
-	step := &l.f.Steps[l.Cut-1]
-	after := views.Lane(step.View, l.From)
-	toWatermark := true // Without the model's turns, only the length of the log is known.
-	for _, turn := range step.Turns {
-		if turn.Kind == model.Cut || turn.Kind == model.Loss {
-			toWatermark = turn.ToWatermark
-		}
-	}
-	if hw > l.Offset || after.Off || len(views.Log(after).Cells) != hw || !toWatermark {
-		return ""
-	}
-	return fmt.Sprintf(" %s did not know that %s committed, because its own high watermark was still %d.", l.From, they, hw)
-}
-
 // whoHas says where the records are at the end.
 func (l loss) whoHas(them string) string {
 	switch len(l.Holders) {
@@ -125,7 +103,7 @@ func Moment(m traces.Moment) string { return m.Words() }
 // Wrong returns the step to look at first: the cause of a violation, or else the result of [traces.Wrong].
 // c may be nil.
 func Wrong(f *traces.File, c *traces.Comparison) int {
-	if step := causeStep(drawn(f)); step > 0 && f.Verdict == model.Violated {
+	if step := cause.Of(f).Step; step > 0 {
 		return step
 	}
 	return traces.Wrong(f, c)

@@ -52,10 +52,11 @@ func Brief(w io.Writer, f *traces.File, o Options) error {
 	} else {
 		t.brief()
 	}
+	p := t.fill(new(page.Page))
 	if o.Whole != "" {
-		t.line("Full trace: %s", o.Whole)
+		p.Next += "Full trace: " + o.Whole + "\n"
 	}
-	return t.fill(new(page.Page)).Print(w, o.Color, o.Width)
+	return p.Print(w, o.Color, o.Width)
 }
 
 // fill puts the printed steps and the fix on a page.

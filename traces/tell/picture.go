@@ -55,12 +55,19 @@ func (t *teller) replicaChanges(changes []traces.Change) {
 		case c.What == traces.RecordChanged:
 		case c.Before == "":
 			t.Paragraph("     ", what+t.Paint(term.Bold, c.After)+" (new)")
+		case c.After == "" && changesRole(changes, c.Lane):
+			t.Paragraph("     ", what+t.Paint(term.Bold, "discarded")+" (before this step: "+c.Before+")")
 		case c.After == "":
 			t.Paragraph("     ", what+t.Paint(term.Bold, "none")+" (before this step: "+c.Before+")")
 		default:
 			t.Paragraph("     ", what+t.beforeAfter(c))
 		}
 	}
+}
+
+// changesRole reports whether a participant takes another role, which has other fields.
+func changesRole(changes []traces.Change, lane string) bool {
+	return slices.ContainsFunc(changes, func(c traces.Change) bool { return c.Lane == lane && c.What == traces.RoleChanged })
 }
 
 // owned is the possessive of a lane's name: "b2's", "clients'".

@@ -19,8 +19,12 @@ func (t *teller) restOfScript() {
 	}
 	rest := newTeller(t.o.Script, t.o)
 	rest.line(scriptContinues)
-	for i := t.f.States(); i < rest.f.States(); i++ {
-		rest.titleLine(i, nil)
+	if rest.hasStateTable() {
+		rest.stateTable(t.f.States(), func(int) []string { return nil })
+	} else {
+		for i := t.f.States(); i < rest.f.States(); i++ {
+			rest.titleLine(i, nil)
+		}
 	}
 	rest.Paragraph("", contrast.Outcome(rest.f))
 	t.WriteString(rest.String())

@@ -38,7 +38,7 @@ func Summary(f *traces.File) []string {
 		heading = requirement(f)
 	}
 	if f.Source != nil { // The lost records say more than the false conjunct.
-		return slices.Concat([]string{heading}, Losses(f), Finding(f))
+		return slices.Concat([]string{heading}, Losses(f), Finding(f), Why(f))
 	}
 	out := append([]string{heading}, Finding(f)...)
 	return slices.Concat(out, Losses(f), Why(f), Closed(f))

@@ -25,6 +25,9 @@ const (
 	Epochs  = "epochs"  // the first offset of each epoch
 )
 
+// recordedLEOs is a leader's function from followers to offsets. The view has one field for each follower.
+const recordedLEOs = "LEO_of"
+
 // maxOffset limits the length of a log and its high watermark.
 const maxOffset = 1000
 
@@ -118,6 +121,15 @@ func replica(path, text string) (lane model.Lane, err error) {
 	if text := fields[Epochs]; display(text) != "" {
 		if fields[Epochs], err = epochs(path+"."+Epochs, text); err != nil {
 			return lane, err
+		}
+	}
+	if followers, ok := entries(fields[recordedLEOs]); ok {
+		delete(fields, recordedLEOs)
+		for follower, leo := range followers {
+			if strings.HasPrefix(leo, "-") {
+				leo = "unknown"
+			}
+			fields[recordedLEOs+"_"+display(follower)] = leo
 		}
 	}
 	delete(fields, "LEO")

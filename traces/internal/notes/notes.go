@@ -146,9 +146,29 @@ func (n Notes) Step(before, after model.View) (notes []string) {
 	return notes
 }
 
+// DecidingSets returns the names of the sets that decide elections, those with more members in v first.
+func (n Notes) DecidingSets(v model.View) (names []string) {
+	for _, set := range n.of(v).Sets {
+		if set.Decides {
+			names = append(names, set.Field)
+		}
+	}
+	slices.SortStableFunc(names, func(a, b string) int { return len(n.Members(v, b)) - len(n.Members(v, a)) })
+	return names
+}
+
+// Members returns the replicas in the named set.
+func (n Notes) Members(v model.View, set string) (members []string) {
+	value := strings.Trim(views.Field(views.Lane(v, n.of(v).Authority), set), "{}")
+	for member := range strings.FieldsFuncSeq(value, func(r rune) bool { return r == ',' }) {
+		members = append(members, strings.TrimSpace(member))
+	}
+	return members
+}
+
 // Has reports whether a replica belongs to the named set.
 func (n Notes) Has(v model.View, set, name string) bool {
-	return slices.Contains(strings.Split(strings.Trim(views.Field(views.Lane(v, n.of(v).Authority), set), "{}"), ", "), name)
+	return slices.Contains(n.Members(v, set), name)
 }
 
 // Moves returns a clause for each replica that joins or leaves a deciding set in a step, and the set that each one leaves.
@@ -168,7 +188,7 @@ func (n Notes) Moves(before, after model.View, except string) (clauses []string,
 		}
 		switch {
 		case left != "" && joined != "":
-			clauses = append(clauses, lane.Name+" moves to the "+joined)
+			clauses = append(clauses, lane.Name+" moves from the "+left+" to the "+joined)
 		case left != "":
 			clauses = append(clauses, lane.Name+" leaves the "+left)
 		case joined != "":

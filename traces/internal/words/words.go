@@ -29,12 +29,7 @@ func Sentence(text string) string {
 
 // Name writes the name of a record for a sentence. A name without a digit, such as "a"
 // or "new", is quoted so that it is not read as a word.
-func Name(name string) string {
-	if strings.ContainsAny(name, "0123456789") {
-		return name
-	}
-	return `"` + name + `"`
-}
+func Name(name string) string { return wording.RecordName(name) }
 
 // Record spells out a record in diagram notation: new@e1 becomes "new" (epoch 1).
 // A name without an epoch is written as by [Name].

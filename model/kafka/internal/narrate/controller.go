@@ -79,22 +79,12 @@ func (p *Narrator) StopReplica(args model.Args, before, after *protocol.State) m
 		s.Words = fmt.Sprintf("A StopReplica request from leader epoch %d reaches %s. The broker is already in epoch %d and "+
 			"ignores the request.",
 			asked.Value(), name(b), is.Epoch)
+	case was.Epoch > asked.Value():
+		s.Words += fmt.Sprintf(" The request is stale, because the broker is already in epoch %d.", was.Epoch)
 	case was.Log.End > 0:
 		s.Words += fmt.Sprintf(" The deleted log ended at offset %d.", was.Log.End)
 	}
 	return s
-}
-
-// electionTitle is the title suffix for a step that changes the leader as a side effect.
-func electionTitle(rule string, before, after *protocol.State) string {
-	switch leader := after.Controller.Leader; {
-	case leader == before.Controller.Leader, rule == "Elect", rule == "DeposedWrites":
-		return ""
-	case leader == protocol.NoBroker:
-		return "; the partition goes offline"
-	default:
-		return "; the controller elects " + leader.String()
-	}
 }
 
 // electionReason explains why the new leader was chosen and which committed records it lacks,
@@ -218,6 +208,10 @@ func (p *Narrator) electionKindOf(before, after *protocol.State) electionKind {
 	if before.Brokers[l].Down() && !after.Brokers[l].Down() && p.ReregRemovesIsr && (p.Elr || was.Isr != protocol.SetOf(l)) {
 		clean := before.Brokers[l].Clean && p.CleanShutdownDetection
 		isr, elr = false, clean && (isr || elr)
+	}
+	if old := was.Leader; old != protocol.NoBroker && p.RequestStageOf(before, old.Index()) == protocol.RequestInFlight {
+		// An expansion that completes a reassignment can make the new member the leader.
+		isr = isr || p.RequestStageOf(after, old.Index()) == protocol.ResponseInFlight && p.Request(before, old.Index()).Isr.Has(l)
 	}
 	known := was.LastKnown | was.Isr | was.Elr
 	if p.Recovery == protocol.RecoverLastLeader {

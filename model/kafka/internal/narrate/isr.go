@@ -25,7 +25,7 @@ func lagSentences(leader *protocol.Broker, lag protocol.BrokerSet) string {
 
 func (p *Narrator) Shrink(args model.Args, before, after *protocol.State) model.Story {
 	l, who := int(args[0]), and(protocol.BrokerSet(args[1]))
-	s := model.Story{Title: withCommit(fmt.Sprintf("%s asks to remove lagging %s from the ISR", name(l), who), before, after, l)}
+	s := model.Story{Title: fmt.Sprintf("%s asks to remove lagging %s from the ISR", name(l), who)}
 	lag := lagSentences(&before.Brokers[l], protocol.BrokerSet(args[1]))
 	if p.IsrUpdate == protocol.ViaZooKeeper {
 		s.Title = fmt.Sprintf("%s removes lagging %s from the ISR", name(l), who)
@@ -73,19 +73,22 @@ func (p *Narrator) AlterPartition(args model.Args, before, after *protocol.State
 	l := int(args[0])
 	a := p.Request(before, l)
 	if !a.Version.Known() {
-		return model.Story{Title: "the controller receives a duplicate AlterPartition",
+		return model.Story{Title: "the controller " + ruling(p.Request(after, l).Answer, "a duplicate AlterPartition"),
 			Words: fmt.Sprintf("The controller receives an AlterPartition request from %s that it has already processed.", name(l)) + resultSentence(p.Request(after, l).Answer)}
 	}
-	return model.Story{Title: fmt.Sprintf("the controller %s ISR %s", resultVerb(p.Request(after, l).Answer), a.Isr),
+	return model.Story{Title: "the controller " + ruling(p.Request(after, l).Answer, "ISR "+a.Isr.String()),
 		Words: fmt.Sprintf("The controller processes %s's AlterPartition request to change the ISR to %s. The request is valid only if the partition's metadata is still at %s.", name(l), a.Isr, builtOn(a)) + resultSentence(p.Request(after, l).Answer) + partitionSentences(before, after)}
 }
 
-// resultVerb describes the controller's decision on an AlterPartition request.
-func resultVerb(a protocol.AlterPartitionResult) string {
-	if a == protocol.IneligibleReplica || a == protocol.StaleRequest {
-		return "rejects"
+// ruling describes the controller's decision on an AlterPartition request, as the predicate of a sentence.
+func ruling(a protocol.AlterPartitionResult, request string) string {
+	switch a {
+	case protocol.IneligibleReplica:
+		return "rejects " + request + " with INELIGIBLE_REPLICA"
+	case protocol.StaleRequest:
+		return "rejects " + request + " as stale"
 	}
-	return "accepts"
+	return "accepts " + request
 }
 
 // resultSentence describes the controller's response to an AlterPartition request.
@@ -119,7 +122,13 @@ func (p *Narrator) AlterPartitionResponse(args model.Args, before, after *protoc
 	if was.Request = after.Brokers[l].Request; after.Brokers[l] == was {
 		words += " The broker's state does not change."
 	}
-	return model.Story{Title: withCommit(name(l)+" receives the AlterPartition response", before, after, l), Words: words + isrSentence(before, after, l) + hwSentence(before, after, l),
+	if hw, couldAdvance := p.NextHW(after, l); couldAdvance && after.Brokers[l].Isr != was.Isr {
+		words += fmt.Sprintf(" %s does not recompute its high watermark (%d), although every member of the new ISR has reached offset %d.", name(l), was.HW, hw)
+	}
+	if current := after.Controller.Version; a.Answer == protocol.StaleRequest && was.Role == protocol.Leader && was.Version < current {
+		words += fmt.Sprintf(" %s has partition epoch %d, and waits for the metadata update with the controller's partition epoch %d.", name(l), was.Version.Value(), current.Value())
+	}
+	return model.Story{Title: name(l) + " receives the AlterPartition response: " + a.Answer.String(), Words: words + isrSentence(before, after, l) + hwSentence(before, after, l),
 		Arrows: []model.Arrow{send(controllerLane, name(l), "AlterPartition response ("+a.Answer.String()+")")}}
 }
 
@@ -138,7 +147,7 @@ func (p *Narrator) ResentAlterPartition(args model.Args, _, after *protocol.Stat
 			"the controller has already processed.", l),
 			Arrows: []model.Arrow{send(l, controllerLane, "AlterPartition")}}
 	}
-	return model.Story{Title: fmt.Sprintf("%s resends AlterPartition", l), Words: fmt.Sprintf("%s resends its AlterPartition request for ISR %s.", l, a.Isr),
+	return model.Story{Title: fmt.Sprintf("%s resends AlterPartition with ISR %s", l, a.Isr), Words: fmt.Sprintf("%s resends its AlterPartition request for ISR %s.", l, a.Isr),
 		Arrows: []model.Arrow{send(l, controllerLane, "AlterPartition "+a.Isr.String())}}
 }
 
@@ -159,7 +168,7 @@ func (p *Narrator) RetriableError(args model.Args, before, after *protocol.State
 
 func (p *Narrator) RejectionByDeposedController(args model.Args, _, _ *protocol.State) model.Story {
 	l := name(int(args[0]))
-	return model.Story{Title: "a deposed controller rejects AlterPartition",
+	return model.Story{Title: "a deposed controller rejects AlterPartition with FENCED_LEADER_EPOCH",
 		Words: fmt.Sprintf("A deposed controller tells %s that its leader epoch is fenced, and %s accepts that response.", l, l)}
 }
 

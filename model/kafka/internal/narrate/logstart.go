@@ -27,7 +27,7 @@ func (p *Narrator) LeaderEndOffset(args model.Args, before, after *protocol.Stat
 	b := &before.Brokers[f]
 	l := b.Leader.Index()
 	end := before.Brokers[l].Log.End
-	s := model.Story{Title: withTruncation(fmt.Sprintf("%s requests %s's log end offset", name(f), name(l)), before, after, f),
+	s := model.Story{Title: withTruncation(fmt.Sprintf("%s requests %s's log end offset and receives %d", name(f), name(l), end), before, after, f),
 		Words:  fmt.Sprintf("%s's fetch offset %d is out of range. It sends ListOffsets to %s and receives log end offset %d.", name(f), b.Log.End, name(l), end),
 		Arrows: []model.Arrow{send(name(f), name(l), "ListOffsets latest"), send(name(l), name(f), fmt.Sprintf("ListOffsets response (offset %d)", end))}}
 	switch {
@@ -46,14 +46,14 @@ func (p *Narrator) LeaderStartOffset(args model.Args, before, after *protocol.St
 	was, is := &before.Brokers[f], &after.Brokers[f]
 	l := was.Leader.Index()
 	start := before.Brokers[l].Start
-	s := model.Story{Title: fmt.Sprintf("%s requests %s's log start offset", name(f), name(l)),
+	s := model.Story{Title: fmt.Sprintf("%s requests %s's log start offset and receives %d", name(f), name(l), start),
 		Words:  fmt.Sprintf("%s sends ListOffsets to %s and receives log start offset %d.", name(f), name(l), start),
 		Arrows: []model.Arrow{send(name(f), name(l), "ListOffsets earliest"), send(name(l), name(f), fmt.Sprintf("ListOffsets response (offset %d)", start))}}
 	if was.Log.End == is.Log.End && was.Start == is.Start {
 		s.Words += fmt.Sprintf(" The follower keeps its log and resumes fetching at offset %d.", is.Log.End)
 		return s
 	}
-	s.Title += " and deletes its own log"
+	s.Title += "; " + name(f) + " deletes its own log"
 	s.Words += fmt.Sprintf(" The follower deletes its whole log (start offset %d, end offset %d) and restarts at offset %d.", was.Start, was.Log.End, start)
 	s.Words += hwSentence(before, after, f)
 	return s
@@ -64,14 +64,14 @@ func (p *Narrator) EarliestLocalOffset(args model.Args, before, after *protocol.
 	was, is := &before.Brokers[f], &after.Brokers[f]
 	l := was.Leader.Index()
 	local := before.Brokers[l].LocalStart()
-	s := model.Story{Title: fmt.Sprintf("%s requests %s's local log start offset", name(f), name(l)),
+	s := model.Story{Title: fmt.Sprintf("%s requests %s's local log start offset and receives %d", name(f), name(l), local),
 		Words:  fmt.Sprintf("%s sends ListOffsets to %s and receives local log start offset %d.", name(f), name(l), local),
 		Arrows: []model.Arrow{send(name(f), name(l), "ListOffsets earliest local"), send(name(l), name(f), fmt.Sprintf("ListOffsets response (offset %d)", local))}}
 	if is.Log == was.Log {
 		s.Words += " Remote storage has no segment before that offset, so the follower will retry."
 		return s
 	}
-	s.Title += " and restarts its log there"
+	s.Title += "; " + name(f) + " restarts its log there"
 	s.Words += fmt.Sprintf(" The follower deletes its log (LEO %d) and rebuilds its epoch cache from the preceding remote segment.", was.Log.End)
 	s.Words += hwSentence(before, after, f)
 	return s

@@ -24,14 +24,14 @@ const (
 // send returns a message between two lanes.
 func send(from, to, text string) model.Arrow { return model.Arrow{From: from, To: to, Text: text} }
 
-// Complete extends an action's description with what applies to every step: the reason
+// Complete extends an action's description with what applies to every step: its outcomes, the reason
 // for an election, the key events, and the effects that a reader might expect but did not occur.
 func (p *Narrator) Complete(rule string, describe Description) Description {
 	return func(args model.Args, before, after *protocol.State) model.Story {
 		s := describe(args, before, after)
 		s.Words += p.electionReason(rule, before, after)
-		s.Title += electionTitle(rule, before, after)
-		s.Turns = p.keyEvents(rule, before, after)
+		s.Title += p.outcomes(rule, before, after)
+		s.Turns = append(p.keyEvents(rule, before, after), p.defects(rule, before, after)...)
 		s.Held = p.withheldEffects(before, after)
 		s.Lost = p.lostMessages(rule, before, after)
 		return s

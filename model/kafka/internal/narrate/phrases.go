@@ -34,23 +34,13 @@ func truncationSentence(before, after *protocol.State, b int) string {
 	return fmt.Sprintf(" %s truncates its log to offset %d, deleting %s.", name(b), is, RecordsWithEpochs(before.Brokers[b].Log.Records[is:was]))
 }
 
-// withCommit extends a title if leader l's high watermark advanced.
-func withCommit(title string, before, after *protocol.State, l int) string {
-	if is := after.Brokers[l].HW; is > before.Brokers[l].HW {
-		if from, log := before.Ghosts.Committed.End, &after.Ghosts.Committed; log.End > from {
-			if records := recordNames(log.Records[from:log.End]); records != "" {
-				return fmt.Sprintf("%s; %s commits %s", title, name(l), records)
-			}
-		}
-		return fmt.Sprintf("%s; %s advances its high watermark to %d", title, name(l), is)
-	}
-	return title
-}
-
 // withTruncation extends a title if broker b truncated its log.
 func withTruncation(title string, before, after *protocol.State, b int) string {
 	if is := after.Brokers[b].Log.End; is < before.Brokers[b].Log.End {
-		return fmt.Sprintf("%s and truncates to offset %d", title, is)
+		title += fmt.Sprintf("; %s truncates to offset %d", name(b), is)
+		if log := &before.Brokers[b].Log; recordNames(log.Records[is:log.End]) != "" {
+			title += ", deleting " + recordNames(log.Records[is:log.End])
+		}
 	}
 	return title
 }

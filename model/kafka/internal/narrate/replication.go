@@ -13,18 +13,19 @@ func (p *Narrator) Fetch(args model.Args, before, after *protocol.State) model.S
 	b, r := &before.Brokers[f], &after.Brokers[f].Response
 	l := b.Leader.Index()
 	if r.Kind == protocol.NoResponse {
-		return model.Story{Title: fmt.Sprintf("%s opens a fetch session", name(f)),
+		return model.Story{Title: fmt.Sprintf("%s opens a fetch session; %s responds UNKNOWN_LEADER_EPOCH", name(f), name(l)),
 			Words: fmt.Sprintf("%s opens a fetch session with %s, which rejects the fetch because it does not know leader epoch %d yet.",
 				name(f), name(l), b.Epoch),
 			Arrows: []model.Arrow{send(name(f), name(l), fmt.Sprintf("Fetch (offset %d)", b.Log.End))}}
 	}
 	title := fmt.Sprintf("%s fetches from offset %d", name(f), b.Log.End)
-	if leader := &after.Brokers[l]; leader.NewsDue && leader.Change.Kind == protocol.Expand && before.Brokers[l].Change.Kind != protocol.Expand {
-		title += fmt.Sprintf("; %s asks to add it to the ISR", name(l)) // The outstanding metadata update can drop this request.
+	omits := ""
+	if b.EpochForgot {
+		omits = ", but omits its last fetched epoch, so the leader cannot check for divergence"
 	}
 	return model.Story{
-		Title: withCommit(title, before, after, l),
-		Words: fmt.Sprintf("%s fetches from %s at offset %d. %[2]s's response, which %[4]s, is now in flight.", name(f), name(l), b.Log.End, p.responseClause(r)) +
+		Title: title,
+		Words: fmt.Sprintf("%s fetches from %s at offset %d%s. %[2]s's response, which %[5]s, is now in flight.", name(f), name(l), b.Log.End, omits, p.responseClause(r)) +
 			isrSentence(before, after, l) + hwSentence(before, after, l),
 		Arrows: []model.Arrow{send(name(f), name(l), fmt.Sprintf("Fetch (offset %d)", b.Log.End))},
 	}
@@ -47,7 +48,7 @@ func (p *Narrator) Response(args model.Args, before, after *protocol.State) mode
 		return model.Story{Title: fmt.Sprintf("%s discards a stale response", name(f)),
 			Words: fmt.Sprintf("%s discards a stale response, which %s.", name(f), p.responseClause(r))}
 	}
-	title, from := fmt.Sprintf("%s receives the leader's response", name(f)), b.Leader
+	title, from := name(f)+" "+p.receipt(r), b.Leader
 	if p.TruncatesRemovedPartition(b, r) {
 		from = r.From
 	}
@@ -64,6 +65,23 @@ func (p *Narrator) Response(args model.Args, before, after *protocol.State) mode
 	}
 	return model.Story{Title: withTruncation(title, before, after, f), Words: words + truncationSentence(before, after, f) + hwSentence(before, after, f),
 		Arrows: []model.Arrow{send(from.String(), name(f), p.responseMessage(r))}}
+}
+
+// receipt is the predicate of the title of a step in which a follower handles a response and appends nothing.
+func (p *Narrator) receipt(r *protocol.Response) string {
+	switch r.Kind {
+	case protocol.Fetched:
+		return fmt.Sprintf("receives HW %d and appends nothing", shownHW(r.HW))
+	case protocol.Diverging:
+		return "receives the report of the divergence"
+	case protocol.TruncationPending:
+		return "acts on the divergence"
+	case protocol.OutOfRange:
+		return "receives OFFSET_OUT_OF_RANGE"
+	case protocol.HWTruncationPending:
+		return "starts its delayed truncation to the HW"
+	}
+	return "receives a response that " + p.responseClause(r)
 }
 
 func (p *Narrator) OffsetsForLeaderEpoch(args model.Args, before, after *protocol.State) model.Story {
@@ -84,10 +102,13 @@ func (p *Narrator) OffsetsForLeaderEpoch(args model.Args, before, after *protoco
 		reply = "with " + answer
 	}
 	words := fmt.Sprintf("%s sends OffsetsForLeaderEpoch to ask %s where epoch %d ends. %[2]s responds %[4]s.", name(f), b.Leader, e, reply) + truncationSentence(before, after, f)
+	if !p.SplitLookup && !r.Epoch.Known() {
+		words += fmt.Sprintf(" Without an end offset, %s falls back on its own high watermark, which is %d.", name(f), b.HW)
+	}
 	if !p.SplitLookup && after.Brokers[f].Log.End == b.Log.End {
 		words += fmt.Sprintf(" %s truncates nothing, so its log still ends at offset %d.", name(f), b.Log.End)
 	}
-	return model.Story{Title: withTruncation(fmt.Sprintf("%s sends OffsetsForLeaderEpoch for epoch %d", name(f), e), before, after, f), Words: words,
+	return model.Story{Title: withTruncation(fmt.Sprintf("%s sends OffsetsForLeaderEpoch for epoch %d; %s responds %s", name(f), e, b.Leader, reply), before, after, f), Words: words,
 		Arrows: []model.Arrow{send(name(f), b.Leader.String(), fmt.Sprintf("OffsetsForLeaderEpoch (epoch %d)", e)), send(b.Leader.String(), name(f), "OffsetsForLeaderEpoch response ("+answer+")")}}
 }
 
@@ -131,8 +152,11 @@ func (p *Narrator) MetadataUpdate(args model.Args, before, after *protocol.State
 			s.Words += fmt.Sprintf(" The leader discards its newer pending ISR change (%s).", was.Change)
 		}
 	case x.Role == protocol.Leader && was.Role == protocol.Leader && was.Epoch == x.Epoch:
-		s.Title = withCommit(fmt.Sprintf("%s receives an ISR update", name(b)), before, after, b)
+		s.Title = fmt.Sprintf("%s learns that the ISR is %s", name(b), x.Isr)
 		s.Words = fmt.Sprintf("%s learns that the ISR is %s, and continues as leader in epoch %d.", name(b), x.Isr, x.Epoch)
+		if was.EpochStart != x.EpochStart {
+			s.Words += fmt.Sprintf(" It treats the update as a new election, and moves the start of that epoch from offset %d to its log end offset, %d.", was.EpochStart, x.EpochStart)
+		}
 		if was.Gone != x.Gone {
 			s.Words += fmt.Sprintf(" The replicas are %s.", p.AllBrokers()&^x.Gone)
 		}

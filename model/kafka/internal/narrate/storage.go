@@ -1,6 +1,7 @@
 package narrate
 
 import (
+	"cmp"
 	"fmt"
 
 	"mc/model"
@@ -54,7 +55,11 @@ func (p *Narrator) PowerFailure(args model.Args, before, after *protocol.State) 
 		lost = fmt.Sprintf("The last of its %d records is lost, so its log now ends", was)
 	}
 	words := fmt.Sprintf("%s loses power. %s at offset %d.", name(b), lost, is)
-	return model.Story{Title: name(b) + " loses power", Words: words}
+	title := name(b) + " loses power"
+	if is < was {
+		title += " and its unflushed " + cmp.Or(recordNames(before.Brokers[b].Log.Records[is:was]), "records")
+	}
+	return model.Story{Title: title, Words: words}
 }
 
 // corruptionSentence names the records that a power failure corrupted.

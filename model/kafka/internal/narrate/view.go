@@ -68,7 +68,7 @@ func (p *Narrator) controllerView(s *protocol.State) model.Lane {
 	f.addIf(c.Removing != 0, "removing", c.Removing)
 	f.addIf(c.Offline != 0, "offline replicas", c.Offline)
 	f.addIf(c.Decided.Leader != protocol.NoBroker, "deposed controller", fmt.Sprintf("about to write leader %s, epoch %d, ISR %s", c.Decided.Leader, c.Decided.Epoch, c.Decided.Isr))
-	f.addIf(p.Bounds().MinIsrChanges.Enabled(), "min ISR", p.ControllerMinIsr(c))
+	f.addIf(p.Bounds().MinIsrChanges.Enabled() || p.BrokerMinIsr != p.MinIsr, "min ISR", p.ControllerMinIsr(c))
 	for b := range p.Brokers {
 		f.addIf(c.Incarnations[b] != 0, "broker epoch of "+name(b), c.Incarnations[b])
 	}
@@ -175,7 +175,8 @@ func (p *Narrator) leaderFields(x *protocol.Broker, b int, f *fields) {
 	f.add("partition epoch", x.Version.Value())
 	f.addIf(x.NewsDue, "metadata update", "pending")
 	f.addIf(x.Change.Kind != protocol.NoChange, "pending", x.Change)
-	f.addIf(x.Change.Kind != protocol.NoChange, "maximal ISR", p.MaximalIsr(x))
+	f.addIf(p.IsrUpdate == protocol.ViaAlterPartition, "maximal ISR", p.MaximalIsr(x))
+	f.addIf(p.StrictMinIsrHW || p.Elr, "min ISR", p.LeaderMinIsr(x))
 	f.addIf(p.KeepsEpochStart, "epoch start", x.EpochStart)
 	f.addIf(x.Response.Kind != protocol.NoResponse, "in flight", p.responseProse(&x.Response))
 	f.addIf(x.Waiting != 0, "waiting", x.Waiting)

@@ -10,20 +10,9 @@ import (
 
 	"mc/model"
 	"mc/traces"
-	"mc/traces/internal/notes"
 	"mc/traces/internal/views"
 	"mc/traces/internal/words"
 )
-
-// Effects returns the appends, elections, deletions and commits that lead to each state of f.
-func Effects(f *traces.File, n notes.Notes) []string {
-	r, all := newRun(n, f.Start.View), make([]string, f.States())
-	for i := 1; i < len(all); i++ {
-		e := r.advance(f.Frame(i).View)
-		all[i] = strings.Join(append(e.appended, e.decisive...), "; ")
-	}
-	return all
-}
 
 // Appends returns clauses on the records that the replicas gain between two states.
 func Appends(before, after model.View) []string {

@@ -1,0 +1,168 @@
+package cause
+
+// This file explains a liveness violation by what stays true throughout its cycle.
+
+import (
+	"fmt"
+	"slices"
+)
+
+// blockages returns the exchanges that never complete. Each one stops the protocol by itself.
+func (t *trace) blockages() (all []Cause) {
+	for _, kind := range []func(replica string) Cause{t.staleMetadata, t.stuckISRChange, t.truncationLoop} {
+		for _, name := range t.names {
+			all = append(all, kind(name))
+		}
+	}
+	return all
+}
+
+// delays returns the remaining reasons for a lack of progress, the most specific first.
+func (t *trace) delays() (all []Cause) {
+	for i := t.file.Loop.To + 1; i <= t.length(); i++ {
+		for _, d := range t.decisions(i) {
+			all = append(all, d.Cause)
+		}
+	}
+	all = append(all, t.missingLeader(), t.stuckHW())
+	for _, name := range t.names {
+		all = append(all, t.outsideISR(name))
+	}
+	return all
+}
+
+// forever reports whether a condition is true in every state of the cycle.
+func (t *trace) forever(holds func(state) bool) bool {
+	return !slices.ContainsFunc(t.states[t.file.Loop.To:], func(s state) bool { return !holds(s) })
+}
+
+// staleMetadata describes a leader that never learns of the controller's last change.
+func (t *trace) staleMetadata(name string) Cause {
+	isStale := func(s state) bool {
+		r := s.replicas[name]
+		own := r.fields.number("partition epoch")
+		return r.leads && (r.epoch < s.epoch || own != unknown && own < s.fields.number("partition epoch"))
+	}
+	s := t.end()
+	if !t.forever(isStale) || s.fenced.has(name) {
+		return Cause{}
+	}
+	leader, step := s.replicas[name], t.since(isStale)
+	belief := fmt.Sprintf("%s keeps acting as the leader of epoch %d, but the partition is in epoch %d.", name, leader.epoch, s.epoch)
+	if leader.epoch == s.epoch {
+		belief = fmt.Sprintf("%s keeps ISR %s and partition epoch %s. The controller has partition epoch %s, so %[1]s cannot change the ISR.",
+			name, leader.isr, leader.fields["partition epoch"], s.fields["partition epoch"])
+	}
+	missed := fmt.Sprintf("The controller changes the partition, but leader %s never applies that metadata update.", name)
+	if step > 0 && t.reported(step) != nil {
+		missed = t.reported(step)[0].Text
+	}
+	return Cause{step, paragraph(missed, belief)}
+}
+
+// stuckISRChange describes a leader that waits forever for the outcome of one request.
+func (t *trace) stuckISRChange(name string) Cause {
+	change := t.end().replicas[name].fields["pending"]
+	waits := func(s state) bool { return s.replicas[name].fields["pending"] == change }
+	if change == "" || !t.forever(waits) {
+		return Cause{}
+	}
+	step := max(t.since(waits), t.lastStep(t.length(), func(before, after state) bool {
+		return before.fields["AlterPartition"] != after.fields["AlterPartition"]
+	}))
+	return Cause{step, paragraph(t.account(step, ""),
+		fmt.Sprintf("The change (%s) stays pending on %s forever, which blocks every other ISR change.", change, name))}
+}
+
+// truncationLoop describes a follower that forever keeps an epoch that its leader does not know.
+func (t *trace) truncationLoop(name string) Cause {
+	if !t.forever(func(s state) bool { return s.unknownEmptyEpoch(name) != "" }) {
+		return Cause{}
+	}
+	return Cause{min(t.file.Loop.To+1, t.length()), t.end().unknownEmptyEpoch(name)}
+}
+
+// missingLeader describes a partition that stays offline.
+func (t *trace) missingLeader() Cause {
+	isOffline := func(s state) bool { return s.leader == "" }
+	if !t.forever(isOffline) {
+		return Cause{}
+	}
+	s := t.end()
+	return Cause{t.since(isOffline), fmt.Sprintf("The partition loses its leader, and the controller never elects another. "+
+		"The ISR stays %s, the ELR %s, and the set of fenced brokers %s.", s.isr, s.elr, s.fenced)}
+}
+
+// stuckHW describes a leader whose high watermark stays below its LEO.
+func (t *trace) stuckHW() Cause {
+	s := t.end()
+	leader, acts := s.actingLeader()
+	isStuck := func(s state) bool {
+		r := s.replicas[leader.name]
+		return staysLeader(r, leader) && r.hw == leader.hw && r.hw < r.leo() && slices.Equal(r.maximalISR, leader.maximalISR)
+	}
+	if !acts || !t.forever(isStuck) {
+		return Cause{}
+	}
+	step := t.since(isStuck)
+	stall := fmt.Sprintf("%s's HW stays at %d, below its LEO (%d)", leader.name, leader.hw, leader.leo())
+	if minISR := leader.fields.number("min ISR"); len(leader.isr) < minISR {
+		text := fmt.Sprintf("%s, because its ISR %s is smaller than min ISR (%d).", stall, leader.isr, minISR)
+		for _, name := range t.names {
+			text = paragraph(text, t.outsideISR(name).Text)
+		}
+		return Cause{step, text}
+	}
+	for _, name := range leader.maximalISR {
+		isBehind := s.replicas[name].leo() <= leader.hw || leader.showsRecordedLEO(name) && leader.recordedLEO(name) <= leader.hw
+		if name == leader.name || !isBehind {
+			continue
+		}
+		waits := fmt.Sprintf("%s, because %s is in its maximal ISR %s and %s.", stall, name, leader.maximalISR, progressClause(leader, s.replicas[name]))
+		if leader.isr.has(name) {
+			return Cause{step, paragraph(waits, fmt.Sprintf("%s never removes %s from the ISR.", leader.name, name))}
+		}
+		ended := t.since(func(s state) bool { return s.replicas[leader.name].fields["pending"] == "" })
+		return Cause{ended, paragraph(waits, fmt.Sprintf("But the ISR is %s, and the request to add %s has ended.", leader.isr, name))}
+	}
+	for i := t.length(); i > step; i-- {
+		if reported := t.reported(i); reported != nil { // The model knows of a wait that the view does not show.
+			return Cause{i, paragraph(reported[0].Text, "No later event makes the leader recompute the HW.")}
+		}
+	}
+	return Cause{step, fmt.Sprintf("%s, although every member of its maximal ISR %s has offset %d. %s does not advance the HW in this step, "+
+		"and no later event makes it do so.", stall, leader.maximalISR, leader.hw, leader.name)}
+}
+
+// outsideISR describes a replica that never returns to the ISR.
+func (t *trace) outsideISR(name string) Cause {
+	isOutside := func(s state) bool { return !s.isr.has(name) }
+	if !t.forever(isOutside) {
+		return Cause{}
+	}
+	s, step := t.end(), t.since(isOutside)
+	leader, follower := s.replicas[s.leader], s.replicas[name]
+	recorded := leader.recordedLEO(name)
+	var reason string
+	switch {
+	case t.forever(func(s state) bool { return s.replicas[name].down }):
+		reason = "because it never restarts"
+	case t.forever(func(s state) bool { return s.fenced.has(name) }):
+		reason = "because it stays fenced forever"
+	case s.fields.set("shutting down").has(name):
+		reason = "because it stays in controlled shutdown and never exits"
+	case !leader.leads:
+		return Cause{}
+	case recorded != unknown && recorded < leader.hw:
+		reason = fmt.Sprintf("because its fetch offset (%d) is below %s's HW (%d). The HW advances without waiting for a follower outside the ISR",
+			recorded, leader.name, leader.hw)
+		step = t.lastStepOf(leader.name, t.length(), func(before, after replica) bool { return after.hw > before.hw })
+	case recorded != unknown:
+		reason = fmt.Sprintf("although its fetch offset (%d) has reached %s's HW (%d)", recorded, leader.name, leader.hw)
+	case leader.showsRecordedLEO(name):
+		reason = "because it never completes a fetch from " + leader.name
+	default:
+		reason = "and " + progressClause(leader, follower)
+	}
+	return Cause{step, fmt.Sprintf("%s never rejoins the ISR, %s.", name, reason)}
+}

@@ -1,0 +1,69 @@
+package contrast
+
+// This file completes the titles of steps from the views of their states.
+
+import (
+	"slices"
+	"strings"
+
+	"mc/model"
+	"mc/traces"
+	"mc/traces/internal/diagram"
+	"mc/traces/internal/notes"
+	"mc/traces/internal/views"
+)
+
+// Titles returns a line for the initial state and for each step of a trace with logs.
+//
+// The title of a TLA+ step is only the name of its action, so it gets all effects. A Go model
+// writes its own titles, which get the commits unless the model reports those itself.
+func Titles(f *traces.File, n notes.Notes) []string {
+	titles := []string{f.Title(0)}
+	if leader := diagram.LeaderIn(f.Start.View); leader != "" {
+		titles[0] += ": " + leader + " leads"
+	}
+	r := newRun(n, f.Start.View)
+	for i := 1; i < f.States(); i++ {
+		before, after := r.view, f.Frame(i).View
+		e, title := r.advance(after), f.Title(i)
+		moves, _ := n.Moves(before, after, "")
+		switch {
+		case f.Source != nil:
+			if clauses := slices.Concat(beliefs(before, after), e.appended, moves, e.decisive); len(clauses) > 0 {
+				title += ": " + strings.Join(clauses, "; ")
+			}
+		case r.news.Committed != nil && !reportsCommits(f):
+			title += "; " + r.news.Committed[0].By + " commits " + list(namesOf(r.news.Committed))
+		}
+		titles = append(titles, title)
+	}
+	return titles
+}
+
+// reportsCommits reports whether the model marks the steps that commit records.
+func reportsCommits(f *traces.File) bool {
+	isCommit := func(turn model.Turn) bool { return turn.Kind == model.Commit }
+	return slices.ContainsFunc(f.Steps, func(e traces.Event) bool { return slices.ContainsFunc(e.Turns, isCommit) })
+}
+
+// beliefs returns a clause for each running replica that takes a new role, requests a change or learns a new ISR.
+func beliefs(before, after model.View) (clauses []string) {
+	for _, lane := range after.Lanes {
+		was := views.Lane(before, lane.Name)
+		changed := func(field string) bool {
+			return views.Field(lane, field) != "" && views.Field(lane, field) != views.Field(was, field)
+		}
+		switch {
+		case lane.Log == nil || lane.Off || was.Off:
+		case lane.Badge != was.Badge && lane.Badge != "":
+			clauses = append(clauses, lane.Name+"'s role is now "+lane.Badge)
+		case changed(diagram.Pending):
+			clauses = append(clauses, lane.Name+" asks to "+views.Field(lane, diagram.Pending))
+		case changed("ISR"):
+			clauses = append(clauses, lane.Name+" learns that the ISR is "+views.Field(lane, "ISR"))
+		case changed("maximal ISR"):
+			clauses = append(clauses, lane.Name+"'s maximal ISR becomes "+views.Field(lane, "maximal ISR"))
+		}
+	}
+	return clauses
+}
