@@ -66,11 +66,12 @@ func TestPagesAreSmallAndWhole(t *testing.T) {
 	}
 }
 
-// TestReportLeadsWithTheFix checks that the report of the KIP-966 loss explains the fix above its picture.
+// TestReportLeadsWithTheFix checks that the report of the KIP-966 loss explains the fix before its folded parts.
 func TestReportLeadsWithTheFix(t *testing.T) {
 	testtier.Long(t)
 	page := typed(t, "mc check -q --mode epoch --power-failures 1 -o p.html; cat p.html", t.TempDir())
-	if !regexp.MustCompile(`(?s)not violated under elr mode.*Under elr mode, in contrast, b1 leaves the ELR.*</header>`).MatchString(page) {
-		t.Errorf("the header does not explain the fix: %s", regexp.MustCompile(`(?s)<header>.*</header>`).FindString(page))
+	unfolded := regexp.MustCompile(`(?s)<header>.*?<details`).FindString(page)
+	if !regexp.MustCompile(`(?s)Fixed by KIP-966: .*b1 leaves the ELR.*not violated under elr mode`).MatchString(unfolded) {
+		t.Errorf("the report does not begin with the fix: %s", unfolded)
 	}
 }

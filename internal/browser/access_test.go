@@ -30,6 +30,7 @@ func TestAccess(t *testing.T) {
 		act   func(p *tab)
 	}{
 		{"start", nil, nil},
+		{"play", url.Values{"example": {lossSpec}, "step": {"7"}}, nil},
 		{"start", url.Values{"tab": {"kip-966"}, "step": {"16"}}, func(p *tab) { p.openNode("b2") }},
 		{"start", url.Values{"step": {"3"}}, func(p *tab) { p.choose("b2", "Kill b2") }},
 		{"lesson", url.Values{"lesson": {"kip-101"}, "page": {"3"}}, nil},

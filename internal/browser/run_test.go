@@ -47,6 +47,8 @@ func TestLossByHand(t *testing.T) {
 	each(t, func(t *testing.T, h *host) {
 		p := screen(t, h, "start", nil)
 		p.click(`[data-action="open"][data-kind="spec"][data-name="`+lossSpec+`"]`, "")
+		p.settled("play")
+		p.click(`[data-action="open-spec"]`, "")
 		p.settled("run")
 		lossByHand(t, p)
 		p.click(`[data-action="restart"]`, "")

@@ -2,6 +2,7 @@ package repotest
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"io"
@@ -143,8 +144,15 @@ func concrete(path string) bool {
 	return layer(path) < 0 && (within(path, "mc/model") || within(path, "mc/invariants") || within(path, "mc/specs"))
 }
 
+// rankedAs places the packages that belong to traces, but that the commands import too.
+var rankedAs = map[string]string{
+	"mc/internal/cause":      "mc/traces/tell/cause",
+	"mc/internal/storyboard": "mc/traces/render/storyboard",
+}
+
 // forbidden says why from must not depend on to, or "".
 func forbidden(from, to string) string {
+	from, to = cmp.Or(rankedAs[from], from), cmp.Or(rankedAs[to], to)
 	switch {
 	case within(from, "mc/model") && layer(from) >= 0 && strings.Contains(strings.Split(to, "/")[0], ".") && !ours(to):
 		return "the vocabulary knows only the standard library"

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"mc/internal/stateview"
+	"mc/internal/storyboard"
 	"mc/model"
 	"mc/run/registry"
 	"mc/traces"
@@ -95,7 +96,7 @@ func (p *place) pictures(f, drawn *traces.File, skipped int) ([]*stateview.Pictu
 			drawn = diagram
 		}
 	}
-	return picturesOf(drawn, stateview.Painter{}), nil
+	return storyboard.Of(drawn, stateview.Painter{}), nil
 }
 
 // event is the last of the named steps with the state after it. The file omits the

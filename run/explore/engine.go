@@ -90,6 +90,8 @@ func (e *Engine) Answer(ctx context.Context, q Question, progress func(Progress)
 		return e.lesson(q.Lesson)
 	case askStart:
 		return e.startTabs()
+	case askExample:
+		return e.example(ctx, q.Place.Spec, progress)
 	case askTable:
 		return e.table()
 	case AskGrade:
@@ -107,7 +109,9 @@ func (e *Engine) Answer(ctx context.Context, q Question, progress func(Progress)
 	}
 	switch q.Op {
 	case AskPlace:
-		return e.setting(p)
+		return e.setting(ctx, p, q.Brief)
+	case askFix:
+		return e.fixOf(ctx, p, q.Steps)
 	case AskAt:
 		at, err := p.where(q.Steps, q.From, q.Brief)
 		if c := e.cycleAt(p, q.Steps); c != nil && err == nil {

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"mc/internal/stateview"
+	"mc/internal/storyboard"
 	"mc/model"
 	"mc/run/registry"
 	"mc/traces"
@@ -136,16 +137,16 @@ func isDown(view model.View, names []string) bool {
 // sidesOf draws a trace and, if c is not nil, the same steps on the other version.
 func sidesOf(f *traces.File, c *traces.Comparison, show map[string]string) []filmSide {
 	sides := []filmSide{{}}
-	for i, picture := range picturesOf(f, stateview.Painter{Show: show, Brief: true}) {
+	for i, picture := range storyboard.Of(f, stateview.Painter{Show: show, Brief: true}) {
 		sides[0].Frames = append(sides[0].Frames, filmFrame{Title: f.Title(i), Picture: picture})
 	}
 	if c == nil {
 		return sides
 	}
 	other := filmSide{}
-	for i, picture := range otherPictures(c, stateview.Painter{Show: show, Brief: true}) {
+	for i, picture := range storyboard.OfOther(c, stateview.Painter{Show: show, Brief: true}) {
 		var titles []string
-		for _, step := range stepsOfPair(&c.Pairs[i]) {
+		for _, step := range storyboard.OtherSteps(&c.Pairs[i]) {
 			titles = append(titles, cmp.Or(step.Title, tell.Account(&step)))
 		}
 		frame := filmFrame{Title: cmp.Or(strings.Join(titles, "; then "), f.Title(i)), Picture: picture}
@@ -155,35 +156,4 @@ func sidesOf(f *traces.File, c *traces.Comparison, show map[string]string) []fil
 		other.Frames = append(other.Frames, frame)
 	}
 	return append(sides, other)
-}
-
-// picturesOf describes each state of a trace.
-func picturesOf(f *traces.File, painter stateview.Painter) []*stateview.Picture {
-	painter.Model, painter.Durability = f.Model, stateview.DurabilityOf(f.Model, f.Constants)
-	pictures := []*stateview.Picture{painter.Next(f.Start.View, nil)}
-	for i := range f.Steps {
-		pictures = append(pictures, painter.Next(f.Frame(i+1).View, f.Steps[i].Arrows))
-	}
-	return pictures
-}
-
-// otherPictures describes each state of the second version of a comparison.
-func otherPictures(c *traces.Comparison, painter stateview.Painter) (pictures []*stateview.Picture) {
-	painter.Model, painter.Durability = c.File.Model, stateview.DurabilityOf(c.File.Model, c.Constants)
-	for i := range c.Pairs {
-		var messages []model.Arrow
-		for _, step := range stepsOfPair(&c.Pairs[i]) {
-			messages = append(messages, step.Arrows...)
-		}
-		pictures = append(pictures, painter.Next(c.Pairs[i].Frame.View, messages))
-	}
-	return pictures
-}
-
-// stepsOfPair returns the steps that the second version takes for one step of the trace.
-func stepsOfPair(p *traces.Pair) []traces.Event {
-	if p.Other == nil {
-		return nil
-	}
-	return append(slices.Clone(p.Extra), *p.Other)
 }

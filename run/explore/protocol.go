@@ -12,7 +12,7 @@ type Question struct {
 	Place Place    `json:"place"`
 	Steps []string `json:"steps,omitempty"` // the course: names of steps, as Choice has them
 	From  int      `json:"from,omitempty"`  // at: the first step that is told; those before are known
-	Brief bool     `json:"brief,omitempty"` // at: of a TLA+ trace, describe only the initial state and the last two steps in full
+	Brief bool     `json:"brief,omitempty"` // at: of a TLA+ trace, describe only the initial state and the last two steps in full; place: omit Against
 
 	Impacts    []string `json:"impacts,omitempty"`    // seek: any claim that means one of these
 	Properties []string `json:"properties,omitempty"` // seek: or one of these
@@ -51,6 +51,8 @@ const (
 	askPlay     Op = "play"     // film: the pictures of the steps, also on Other if that is set
 	askPlayOut  Op = "play-out" // film: the same, continued after a loss until the replicas agree
 	askTable    Op = "table"    // modeTable: the stored results of mc compare
+	askExample  Op = "example"  // example: the trace and the fix that mc check prints for a spec
+	askFix      Op = "fix"      // the constants that fix the steps, by name
 )
 
 // Place is a model with constants, as a spec says or by itself.
@@ -130,6 +132,7 @@ type Subject struct {
 	Lost   bool     `json:"lost,omitempty"`   // something is gone then
 	Refs   []string `json:"refs,omitempty"`
 	Script bool     `json:"script,omitempty"` // it comes with a schedule: place gives its course
+	Plays  bool     `json:"plays,omitempty"`  // the catalog opens its trace in the player
 
 	Keywords string `json:"keywords,omitempty"` // additional text for the search
 	Section  string `json:"section,omitempty"`  // the title of its section in the catalog; empty for a regression variant
@@ -151,7 +154,7 @@ type Setting struct {
 	Starts   int        `json:"starts"`
 	Steps    []string   `json:"steps,omitempty"`    // of the schedule that the spec has
 	Lost     []string   `json:"lost,omitempty"`     // the impacts in which something is gone
-	Against  string     `json:"against,omitempty"`  // the variant, or KEY=VALUE, to compare with at first
+	Against  string     `json:"against,omitempty"`  // the fix that mc check names: a variant and KEY=VALUE words
 	Check    []string   `json:"check,omitempty"`    // the properties that the spec names
 	Module   bool       `json:"module,omitempty"`   // the model is a TLA+ module
 	Revision string     `json:"revision,omitempty"` // of the module's files

@@ -7,6 +7,8 @@ import (
 	"fmt"
 
 	"mc/internal/program"
+	"mc/model"
+	"mc/run/internal/diagnose"
 	"mc/traces/render"
 )
 
@@ -26,6 +28,15 @@ func (e *Engine) save(ctx context.Context, p *place, q Question) (*Saved, error)
 	}
 	name := cmp.Or(p.spec.Name, "trace")
 	o := render.Options{Replay: program.Hint("mc replay ") + name + ".json"}
+	isFiniteCounterexample := f.Verdict == model.Violated && f.Loop == nil
+	if format.Name == "html" && isFiniteCounterexample {
+		if f.Closed, err = diagnose.FindFix(ctx, e.suite.Models, p.entry, f); err != nil {
+			return nil, err
+		}
+		if o.Comparison, err = diagnose.ReplayWithFix(ctx, e.suite.Models, p.entry, f); err != nil {
+			return nil, err
+		}
+	}
 	for _, text := range q.Watch {
 		watch, err := p.watch(ctx, Question{Steps: q.Steps, Text: text})
 		if err != nil {

@@ -2,6 +2,7 @@ package explore
 
 import (
 	"cmp"
+	"context"
 	"maps"
 	"path"
 	"slices"
@@ -45,6 +46,7 @@ func (e *Engine) home() *Home {
 			one.Lost = slices.Contains(e.lost(entry), one.Impact)
 			h.addGuarantees(entry.Name(), v, spec, one.Group == ".")
 		}
+		one.Plays = hasExample(spec, one.Impact)
 		h.Specs = append(h.Specs, one)
 	}
 	for _, m := range e.suite.Models {
@@ -76,8 +78,8 @@ func (h *Home) addGuarantees(modelName string, v *registry.Vocabulary, spec *spe
 	}
 }
 
-// setting describes a place.
-func (e *Engine) setting(p *place) (*Setting, error) {
+// setting describes a place. A brief description omits the fix, which takes a search.
+func (e *Engine) setting(ctx context.Context, p *place, brief bool) (*Setting, error) {
 	constants, err := p.constants()
 	if err != nil {
 		return nil, err
@@ -97,8 +99,14 @@ func (e *Engine) setting(p *place) (*Setting, error) {
 		s.Impacts = append(s.Impacts, Impact{impact.Name, impact.Doc})
 	}
 	s.Lost = e.lost(p.entry)
-	s.Against = p.against()
-	return s, nil
+	if brief {
+		return s, nil
+	}
+	fix, err := e.fixOfSpec(ctx, p)
+	if fix != nil {
+		s.Against = fix.Rules
+	}
+	return s, err
 }
 
 // lost are the impacts in which something is gone.
@@ -114,18 +122,6 @@ func (e *Engine) lost(entry registry.Entry) (names []string) {
 		}
 	}
 	return names
-}
-
-// against is a variant to compare with: the next one.
-func (p *place) against() string {
-	name, ok := registry.Present(p.entry, p.spec.Constants())
-	if !ok {
-		return ""
-	}
-	if later := p.entry.Variants().Later(name); len(later) > 0 {
-		return later[0].Name
-	}
-	return ""
 }
 
 // constants are those of the model with the values of the place.

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"mc/internal/stateview"
+	"mc/internal/storyboard"
 	"mc/model"
 	"mc/run/internal/diagnose"
 	"mc/run/registry"
@@ -45,7 +46,7 @@ func (e *Engine) worlds(ctx context.Context, p *place, q Question) (*Worlds, err
 	for i := range w.Ends {
 		w.Ends[i] = End{c.Broken[i], f.Property.Name, c.Witness[i]}
 	}
-	own, other := picturesOf(f, stateview.Painter{Brief: true}), otherPictures(c, stateview.Painter{Brief: true})
+	own, other := storyboard.Of(f, stateview.Painter{Brief: true}), storyboard.OfOther(c, stateview.Painter{Brief: true})
 	for i := range f.States() {
 		left := Event{Title: f.Title(i), View: f.Frame(i).View}
 		if i > 0 {

@@ -1,6 +1,7 @@
 package render
 
 import (
+	"cmp"
 	"crypto/sha256"
 	_ "embed"
 	"encoding/base64"
@@ -11,7 +12,9 @@ import (
 	"strconv"
 	"strings"
 
+	"mc/internal/cause"
 	"mc/internal/fix"
+	"mc/internal/storyboard"
 	"mc/internal/wording"
 	"mc/model"
 	"mc/traces"
@@ -71,7 +74,8 @@ func sides(c *traces.Comparison) (out []pageSide) {
 	if c.File.Property.Name == "" {
 		return nil
 	}
-	for i, name := range c.Names {
+	for i := range c.Names {
+		name := c.Label(i)
 		if c.Broken[i] {
 			out = append(out, pageSide{"violated under " + name, ""})
 		} else if i == 1 && rejected(c) != "" {
@@ -81,7 +85,7 @@ func sides(c *traces.Comparison) (out []pageSide) {
 		}
 	}
 	for _, v := range c.Others {
-		out = append(out, pageSide{v.Property + " violated under " + c.Names[1], ""})
+		out = append(out, pageSide{v.Property + " violated under " + c.Label(1), ""})
 	}
 	return out
 }
@@ -206,7 +210,7 @@ func renderHTML(w io.Writer, f *traces.File, o Options) error {
 	}
 	if c := o.Comparison; c != nil {
 		p.Under, p.Other, p.Lesson, p.Sides = d.under(c.Label(0)), c.Label(1), tell.Lesson(c), sides(c)
-		if how := tell.Mechanism(c); how != "" && p.Lead != "" && len(p.Sides) == 2 && p.Sides[1].Good != "" {
+		if how := tell.Mechanism(c); how != "" && p.Closed == nil && p.Lead != "" && len(p.Sides) == 2 && p.Sides[1].Good != "" {
 			p.Lead += fmt.Sprintf(" Under %s, in contrast, %s.", p.Other, how)
 		}
 		for i := 0; c.Recovery != nil && i < len(c.Recovery.Steps); i++ {
@@ -244,6 +248,9 @@ type pageData struct {
 	End      int          `json:"end"`     // the last step of the trace itself, at which the page opens
 	Parting  int          `json:"parting"` // -1 without a comparison
 	Names    [2]string    `json:"names"`
+
+	CauseStep int    `json:"causeStep,omitempty"` // 0 if no cause is known, in which case Wrong is End
+	Cause     string `json:"cause,omitempty"`
 
 	Pictures *packedPictures `json:"pictures,omitempty"`
 }
@@ -285,7 +292,9 @@ type pageMoment struct {
 // newPageData describes the steps of a drawing, which may continue the trace and its comparison.
 func newPageData(trace *traces.File, comparison *traces.Comparison, drawn *drawing) pageData {
 	f, c := drawn.f, drawn.c
-	d := pageData{Width: drawn.width, Wrong: tell.Wrong(trace, comparison), End: drawn.end, Parting: -1, Pictures: pack(pagePictures(f, c))}
+	why := cause.Of(trace)
+	d := pageData{Width: drawn.width, Wrong: cmp.Or(why.Step, drawn.end), CauseStep: why.Step, Cause: why.Text, End: drawn.end, Parting: -1,
+		Pictures: pack(pagePictures(f, c, storyboard.Fields(trace, comparison)))}
 	for i := range f.States() {
 		s := pageStep{Title: f.Title(i), Parts: f.Frame(i).Parts, Lanes: pageLanes(f, i), Scene: f.Frame(i).View.Picture}
 		if i > 0 {

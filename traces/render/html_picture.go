@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"mc/internal/stateview"
-	"mc/model"
+	"mc/internal/storyboard"
 	"mc/traces"
 )
 
@@ -58,29 +58,14 @@ func pack(sides [][]*stateview.Picture) *packedPictures {
 
 // pagePictures returns the picture of each state, for the trace and for the other version
 // if c is not nil. A TLA+ trace has pictures only if it has a replica diagram.
-func pagePictures(f *traces.File, c *traces.Comparison) [][]*stateview.Picture {
+func pagePictures(f *traces.File, c *traces.Comparison, show map[string]string) [][]*stateview.Picture {
 	if f.Source != nil && !stateview.HasLogs(f.Start.View) {
 		return nil
 	}
-	painter := stateview.Painter{Model: f.Model, Brief: true, Durability: stateview.DurabilityOf(f.Model, f.Constants)}
-	other := painter
-	sides := [][]*stateview.Picture{{painter.Next(f.Start.View, nil)}}
-	for i := range f.Steps {
-		sides[0] = append(sides[0], painter.Next(f.Frame(i+1).View, f.Steps[i].Arrows))
-	}
-	if c == nil {
-		return sides
-	}
-	sides, other.Durability = append(sides, nil), stateview.DurabilityOf(f.Model, c.Constants)
-	for _, pair := range c.Pairs {
-		var messages []model.Arrow
-		for _, extra := range pair.Extra {
-			messages = append(messages, extra.Arrows...)
-		}
-		if pair.Other != nil {
-			messages = append(messages, pair.Other.Arrows...)
-		}
-		sides[1] = append(sides[1], other.Next(pair.Frame.View, messages))
+	painter := stateview.Painter{Show: show, Brief: true}
+	sides := [][]*stateview.Picture{storyboard.Of(f, painter)}
+	if c != nil {
+		sides = append(sides, storyboard.OfOther(c, painter))
 	}
 	return sides
 }

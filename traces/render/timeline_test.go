@@ -169,7 +169,7 @@ func TestOtherRulesShowWhatDiffers(t *testing.T) {
 func TestTimelineAgreesWithPicture(t *testing.T) {
 	_, f := lossFile(t)
 	d, lost := newDrawing(f, nil, true), false
-	for i, picture := range pagePictures(f, nil)[0] {
+	for i, picture := range pagePictures(f, nil, nil)[0] {
 		want := len(picture.Lost) > 0 && !lost
 		if tag := d.tag(d.columns[i]).text; strings.HasSuffix(tag, " lost") != want {
 			t.Errorf("step %d has the tag %q, and the picture has lost %q", i, tag, picture.Lost)

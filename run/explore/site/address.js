@@ -6,7 +6,7 @@ export function emptyState(screen) {
   return { screen, place: {}, steps: [], at: 0, watch: [], other: {}, cluster: { settings: {} } };
 }
 
-const screens = ['start', 'run', 'worlds', 'cluster', 'lesson'];
+const screens = ['start', 'play', 'run', 'worlds', 'cluster', 'lesson'];
 
 // addressOf is the hash of a screen.
 export function addressOf(state) {
@@ -34,8 +34,9 @@ export function addressOf(state) {
     put('page', state.page);
   }
   if (state.screen === 'start') put('tab', state.tab);
-  if (['start', 'lesson'].includes(state.screen) && state.step !== undefined) q.append('step', state.step);
-  if (state.screen === 'start') state.steps.forEach((step) => q.append('do', step));
+  if (state.screen === 'play') put('example', state.example);
+  if (['start', 'play', 'lesson'].includes(state.screen) && state.step !== undefined) q.append('step', state.step);
+  if (['start', 'play'].includes(state.screen)) state.steps.forEach((step) => q.append('do', step));
   const text = q.toString();
   return `#${state.screen}${text ? `?${text}` : ''}`;
 }
@@ -58,6 +59,7 @@ export function stateOf(hash) {
     if (key === 'spec' || key === 'model') state.place[key] = value;
     else if (key === 'lesson') state.lesson = value;
     else if (key === 'page') state.page = /^\d+$/.test(value) ? Number(value) : 0;
+    else if (key === 'example') state.example = value;
     else if (key === 'tab') state.tab = value;
     else if (key === 'step' && /^\d+$/.test(value)) state.step = Number(value);
     else if (key === 'do') state.steps.push(value);
@@ -74,6 +76,7 @@ export function stateOf(hash) {
   state.at = atOf(query, state.steps.length);
   if ((state.screen === 'run' || state.screen === 'worlds') && !state.place.spec && !state.place.model)
     return emptyState('start');
+  if (state.screen === 'play' && !state.example) return emptyState('start');
   return state;
 }
 

@@ -86,7 +86,7 @@ async function lastOf(reader, onProgress) {
 
 // searches are the questions that keep an engine busy. They have a worker of their own, so
 // that a click is answered meanwhile.
-const searches = ['seek', 'check', 'assess', 'home', 'grade'];
+const searches = ['seek', 'check', 'assess', 'home', 'grade', 'example', 'fix'];
 
 // workerCarrier asks engines that run in workers of the page.
 function workerCarrier() {

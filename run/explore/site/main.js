@@ -3,12 +3,13 @@ import { action, announce, el } from './dom.js';
 import { addressOf, emptyState, placeKey, stateOf } from './address.js';
 import { openCarrier } from './carrier.js';
 import { startScreen } from './start.js';
+import { exampleScreen } from './example.js';
 import { runScreen } from './run.js';
 import { worldsScreen } from './worlds.js';
 import { clusterScreen } from './cluster.js';
 import { lessonScreen } from './lesson.js';
 
-const makers = { start: startScreen, run: runScreen, worlds: worldsScreen, cluster: clusterScreen, lesson: lessonScreen };
+const makers = { start: startScreen, play: exampleScreen, run: runScreen, worlds: worldsScreen, cluster: clusterScreen, lesson: lessonScreen };
 
 // begin shows the first screen.
 export async function begin() {
@@ -61,7 +62,7 @@ export async function begin() {
   const first = stateOf(location.hash).screen;
   app.home = { specs: [], models: [], formats: [], cluster: false, pending: true };
   if (stored) ({ tabs: app.tabs, table: app.table } = JSON.parse(stored.textContent));
-  const early = ['run', 'worlds'].includes(first) || (first === 'start' && app.tabs?.length > 0);
+  const early = ['play', 'run', 'worlds'].includes(first) || (first === 'start' && app.tabs?.length > 0);
   const blocks = !early || first === 'start';
   if (early) route();
   if (blocks) busy(true);

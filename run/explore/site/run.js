@@ -144,7 +144,7 @@ async function update(s, state) {
   try {
     if (moved && s.key) s.searches.drop();
     s.key = placeKey(state.place);
-    const setting = s.app.kept.settings.get(s.key) || (await s.app.ask({ op: 'place', place: state.place }));
+    const setting = s.app.kept.settings.get(s.key) || (await s.app.ask({ op: 'place', brief: true, place: state.place }));
     s.app.kept.settings.set(s.key, setting);
     if (turn !== s.turn) return;
     const found = await locate(s, state);

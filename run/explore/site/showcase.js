@@ -2,7 +2,6 @@
 import { el, sentence, show } from './dom.js';
 import { addressOf, emptyState } from './address.js';
 import { failingCell, modeTableOf, tabOfCell } from './modes.js';
-import { prefersStill } from './player.js';
 import { theaterOf } from './theater.js';
 
 // showcaseOf returns the section. Its open(state) shows the tab and the steps that an address names.
@@ -23,23 +22,13 @@ export function showcaseOf(app, tabs) {
       app.table?.cells && modeTableOf(app.table, tab.name),
     ]);
   function play(tab, state) {
-    const { place, steps, sides } = tab.film;
+    const { place, steps } = tab.film;
     const more = tab.lesson
       ? el('a', { href: addressOf({ ...emptyState('lesson'), lesson: tab.lesson }) }, `Take the ${tab.lesson.toUpperCase()} lesson`)
       : el('a', { href: addressOf({ ...emptyState('run'), place, steps, at: steps.length }) }, 'Open this trace in the explorer');
-    let opened = false;
-    // The address follows the reader, but not the example while it plays by itself.
-    const located = (step, own) => {
-      const position = theater.forked || !theater.player.playing ? { step, steps: own } : {};
-      if (opened) history.replaceState(null, '', addressOf({ ...emptyState('start'), tab: tab.name, ...position }));
-    };
-    theater = theaterOf(app, tab.film, { ...tab, located });
+    theater = theaterOf(app, tab.film, { ...tab, page: { ...emptyState('start'), tab: tab.name } });
     frame(tab, theater.root, el('p', { class: 'dim source' }, "mc's model of Kafka computes every picture. ", more, '.'));
-    theater.show(Math.min(state.step ?? 0, sides[0].frames.length - 1));
-    opened = true;
-    const shared = steps.slice(0, state.step ?? 0);
-    if (state.steps.length && !tab.locked) theater.follow([...shared, ...state.steps], shared.length);
-    else if (state.step === undefined && !prefersStill()) theater.player.play(true);
+    theater.open(state);
   }
   function stop() {
     theater?.stop();

@@ -47,7 +47,7 @@ function catalogOf(app, heading) {
     el(
       'p',
       { class: 'lead' },
-      'Take a lesson, or open an example to choose each step, inject faults and search for counterexamples.',
+      'Take a lesson, or open a bug to play it beside its fix. In every example, you can also choose each step yourself.',
     ),
     app.home.cluster &&
       el('p', {}, el('a', { href: addressOf(emptyState('cluster')) }, 'Assess the risks of my cluster')),
@@ -145,18 +145,21 @@ function groupOfSubjects(name, subjects, usual, open) {
 
 const kindLabels = { lesson: 'Lesson', model: 'Model' };
 
+// screenOfSubject returns the screen that a catalog entry opens.
+function screenOfSubject(s) {
+  if (s.kind === 'lesson') return { ...emptyState('lesson'), lesson: s.name };
+  if (s.plays) return { ...emptyState('play'), example: s.name };
+  return { ...emptyState('run'), place: { [s.kind]: s.name } };
+}
+
 function subjectOf(s, usual) {
-  const target =
-    s.kind === 'lesson'
-      ? { ...emptyState('lesson'), lesson: s.name }
-      : { ...emptyState('run'), place: { [s.kind]: s.name } };
   return el(
     'li',
     {},
     el(
       'a',
       {
-        href: addressOf(target),
+        href: addressOf(screenOfSubject(s)),
         'data-action': 'open',
         'data-kind': s.kind,
         'data-name': s.name,

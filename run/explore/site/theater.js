@@ -5,11 +5,14 @@ import { addressOf, emptyState } from './address.js';
 import { hintOf, lossReason } from './advice.js';
 import { chooserOf } from './chooser.js';
 import { pictureOf, pictureVerdict } from './picture.js';
-import { playerOf, scrolledPast } from './player.js';
+import { playerOf, prefersStill, scrolledPast } from './player.js';
 
 // theaterOf returns the elements that play a film. These options are all optional:
 //
 //   captions   one for each state, in place of the model's titles
+//   marks      the notable steps, each with a label and a text
+//   violated   the property that the first version violates in its last state
+//   page       the screen whose address follows the reader after a call of open
 //   challenge  how to lose a record, starting at the step from
 //   hints      the steps of the challenge
 //   limit      what the second version does not prevent
@@ -22,7 +25,7 @@ import { playerOf, scrolledPast } from './player.js';
 //   located    called with the last of the film's own steps on screen, and the reader's steps after it
 export function theaterOf(app, script, options = {}) {
   const t = { app, script, options, film: script, at: 0, fork: null, turn: 0 };
-  const pace = (at) => (at === 0 ? 2200 : 1500 + (captionOf(t, at).length + (t.film.sides[0].frames[at].note?.length || 0) * 2) * 22);
+  const pace = (at) => (at === 0 ? 2200 : 1500 + (markedCaption(t, at).textContent.length + (t.film.sides[0].frames[at].note?.length || 0) * 2) * 22);
   t.player = playerOf((at) => drawFilm(t, at), pace);
   t.chooser = chooserOf((name) => takeOwnStep(t, name), () => selectNode(t, ''));
   t.caption = el('p', { class: 'film-caption', 'data-caption': true });
@@ -46,6 +49,14 @@ export function theaterOf(app, script, options = {}) {
     show(at) {
       Object.assign(t, { film: script, fork: null });
       drawFilm(t, at);
+    },
+    // open shows the position that an address names, or else starts to play.
+    open({ step, steps }) {
+      drawFilm(t, Math.min(step ?? 0, script.sides[0].frames.length - 1));
+      t.opened = true;
+      const shared = script.steps.slice(0, step ?? 0);
+      if (steps.length && !options.locked) playOwnSteps(t, [...shared, ...steps], shared.length);
+      else if (step === undefined && !prefersStill()) t.player.play(true);
     },
     // follow shows steps that leave the film after the step fork.
     follow: (steps, fork = script.steps.length) => playOwnSteps(t, steps, fork),
@@ -91,13 +102,14 @@ function drawFilm(t, at) {
   t.turn++;
   t.at = at;
   t.chooser.close();
-  show(t.caption, [at > 0 && el('span', { class: 'step-number' }, el('span', { class: 'unseen' }, 'Step '), String(at), ' '), captionOf(t, at)]);
+  show(t.caption, [at > 0 && el('span', { class: 'step-number' }, el('span', { class: 'unseen' }, 'Step '), String(at), ' '), markedCaption(t, at)]);
   t.sides.forEach((side, i) => {
-    const verdict = pictureVerdict(frames[i].picture, frames.map((frame) => frame.picture));
+    const verdict = verdictOfSide(t, frames, i);
+    const title = sentence(frames[i].title);
     side.picture.show(frames[i].picture, { animate, hide: t.options.hide });
     side.verdict.textContent = verdict.text;
     side.root.dataset.verdict = verdict.kind;
-    if (side.note) side.note.textContent = frames[i].note || (differ ? sentence(frames[i].title) : '');
+    if (side.note) side.note.textContent = frames[i].note || (differ && title !== captionOf(t, at) ? title : '');
   });
   t.player.set(at, t.fork === null ? t.film.sides[0].frames.length - 1 : t.film.steps.length);
   t.player.root.hidden = Boolean(t.options.guided) && t.fork === null;
@@ -106,6 +118,28 @@ function drawFilm(t, at) {
   t.options.moved?.(t.film.steps.slice(0, at), t.fork !== null);
   const left = Math.min(t.fork ?? at, at);
   t.options.located?.(left, t.film.steps.slice(left, at));
+  if (t.opened) {
+    // The address follows the reader, but not the example while it plays by itself.
+    const position = t.fork !== null || !t.player.playing ? { step: left, steps: t.film.steps.slice(left, at) } : {};
+    history.replaceState(null, '', addressOf({ ...t.options.page, ...position }));
+  }
+}
+
+// markedCaption returns the caption of a step, followed by its marks.
+function markedCaption(t, at) {
+  const marks = (t.options.marks || []).filter((mark) => mark.step === at && !isOwnStep(t, at));
+  const drawn = ({ label, text }) => el('span', { class: 'step-mark', 'data-marked': label }, ' ', el('b', {}, label), el('span', {}, ` ${text}`));
+  return el('span', {}, captionOf(t, at), marks.map(drawn));
+}
+
+// verdictOfSide returns the fate of the records. If there is none to report, the last state of a
+// counterexample has the verdict on its property instead.
+function verdictOfSide(t, frames, i) {
+  const pictures = frames.map((frame) => frame.picture);
+  const verdict = pictureVerdict(pictures[i], pictures);
+  const atViolation = t.options.violated && t.at === t.script.steps.length && !isOwnStep(t, t.at);
+  if (verdict.text || !atViolation) return verdict;
+  return i === 0 ? { kind: 'lost', text: '✕ violation' } : { kind: 'safe', text: '✓ no violation' };
 }
 
 // promptOf says what the reader can do next.

@@ -42,12 +42,16 @@ async function updateWorlds(s, state) {
   s.app.busy(true); // until it is drawn
   try {
     const key = placeKey(state.place);
-    s.setting = s.app.kept.settings.get(key) || (await s.app.ask({ op: 'place', place: state.place }));
+    s.setting = s.app.kept.settings.get(key) || (await s.app.ask({ op: 'place', brief: true, place: state.place }));
     s.app.kept.settings.set(key, s.setting);
     if (turn !== s.turn) return;
-    if (!Object.keys(state.other).length && s.setting.against) {
-      s.app.go({ ...state, other: against(s.setting) }, true);
-      return;
+    if (s.asked !== asked && !Object.keys(state.other).length) {
+      const other = await s.app.ask({ op: 'fix', place: state.place, steps: state.steps });
+      if (turn !== s.turn) return;
+      if (Object.keys(other).length) {
+        s.app.go({ ...state, other }, true);
+        return;
+      }
     }
     if (s.asked !== asked) {
       const answer = await s.app.ask({
@@ -79,14 +83,6 @@ async function updateWorlds(s, state) {
   } finally {
     s.app.busy(false);
   }
-}
-
-// against is what the model proposes to compare with.
-function against(setting) {
-  const i = setting.against.indexOf('=');
-  return i > 0
-    ? { [setting.against.slice(0, i)]: setting.against.slice(i + 1) }
-    : { [setting.variant]: setting.against };
 }
 
 // stageComparison gives the answer to a new player, whose position the address then follows.
@@ -140,6 +136,8 @@ function headOfWorlds(s) {
           `Go to the first difference (step ${answer.parting})`,
         ),
     ),
+    Object.keys(state.other).length === 0 &&
+      el('p', { class: 'offer', 'data-fix': 'none' }, 'Both sides show the same version, because mc knows no constants that fix this trace. Choose a version or a constant below.'),
     state.steps.length === 0 &&
       el(
         'p',

@@ -31,7 +31,6 @@ const sides = (data.pictures?.sides || []).map(side => side.map(unpack)).map((pi
   };
 });
 body.classList.toggle('pictured', sides.length > 0);
-$('single').hidden = !sides.length;
 
 function play(on) {
   const rewind = now === last || !playing && now === data.end;
@@ -63,6 +62,7 @@ function show(i, scroll) {
 
 // reach brings the chosen step into sight, beside the names.
 function reach() {
+  if (!$('overview').open) return;
   const box = $('scroll').getBoundingClientRect(), at = steps[now].getBoundingClientRect(), left = box.left + wide(names);
   const over = at.right - box.right, under = at.left - left;
   if (under >= -1 && over <= 1) return;
@@ -80,11 +80,13 @@ function remember() {
 
 function tell() {
   const s = data.steps[now];
-  const rule = [s.ref && 'See ' + s.ref, s.aside && 'the violation does not depend on this step',
+  const rule = [s.aside && 'the violation does not depend on this step',
     now === data.end && now < last && 'press Next to see what happens afterward'].filter(Boolean).join(' · ');
   const continued = now > data.end, title = continued ? 'the run continues after the end of the trace' : s.title;
-  const words = continued ? [s, s.other].map((side, n) => 'Under ' + data.names[n] + ': ' + side.title + '.').join(' ') : s.words;
-  $('story').replaceChildren(el('b', {}, (now ? 'Step ' + now + (continued ? '' : ' of ' + data.end) + ': ' : 'Start: ') + title + '. '), words || '', ' ', el('span', { class: 'rule' }, rule && '(' + rule + ')'));
+  const words = continued ? [s, s.other].map((side, n) => 'Under ' + data.names[n] + ': ' + side.title + '.').join(' ') : '';
+  const cause = now === data.causeStep ? [el('span', { class: 'chip' }, 'Cause'), data.cause || ''] : [];
+  $('words').textContent = [s.words, s.ref && 'See ' + s.ref + '.'].filter(Boolean).join(' ');
+  $('story').replaceChildren(el('b', {}, (now ? 'Step ' + now + (continued ? '' : ' of ' + data.end) + ': ' : 'Start: ') + title + '. '), words, ...cause, ' ', el('span', { class: 'rule' }, rule && '(' + rule + ')'));
   const lanes = (s.lanes || []).filter(l => showAll || l.rows.some(r => r[1] !== r[2]));
   $('changed').replaceChildren(el('h2', {}, showAll ? 'Full state' : now ? 'What this step changed' : 'Initial state'),
     s.scene ? el('pre', {}, s.scene.join('\n')) : '', ...lanes.map(card),
@@ -135,7 +137,13 @@ function elsewhere(s) {
 
 function press(id, on) { $(id).setAttribute('aria-pressed', on); return on; }
 function mode(id, on) { chosen[id] = on ? 'on' : 'off'; remember(); return press(id, on); }
-function single(on) { body.classList.toggle('single', press('single', on && sides.length > 0)); fit(); reach(); }
+// single folds the timeline, unless the page has no other picture.
+function single(on) { $('overview').open = !on || !sides.length; fit(); reach(); }
+function toggleTimeline() {
+  single($('overview').open);
+  chosen.single = $('overview').open ? 'off' : 'on';
+  remember();
+}
 function project(on) {
   body.classList.toggle('project', mode('project', on));
   fit(); reach();
@@ -150,10 +158,12 @@ const actions = {
   play: () => play(!playing),
   first: () => show(0, true), prev: () => show(now - 1, true), next: () => show(now + 1, true),
   wrong: () => show(data.wrong, true), end: () => show(data.end, true),
-  single: () => single(mode('single', !body.classList.contains('single'))), project: () => project(!body.classList.contains('project')),
+  project: () => project(!body.classList.contains('project')),
   all: () => all(!showAll), theme: () => theme(dark() ? 'light' : 'dark'),
 };
 for (const id in actions) $(id).onclick = actions[id];
+actions.single = toggleTimeline;
+$('overview').firstChild.onclick = e => { e.preventDefault(); toggleTimeline(); };
 actions.last = () => show(last, true);
 const keys = { ' ': 'play', ArrowLeft: 'prev', ArrowRight: 'next', Home: 'first', End: 'last', w: 'wrong', v: 'end', o: 'single', p: 'project', a: 'all', t: 'theme' };
 addEventListener('keydown', e => {
@@ -195,6 +205,7 @@ function fit() {
     for (let z = Math.max(1, Math.min(innerWidth / 680 / sides.length, 3)); (cluster.zoom = z) > .4 && room() < 0;) z -= .05;
     return;
   }
+  if (!$('overview').open) return;
   const box = $('scroll'), beside = wide(names), whole = [...$('picture').children].reduce((sum, c) => sum + wide(c), 0);
   const columns = Math.max(1, Math.floor((box.clientWidth - beside) / data.width));
   let z = whole > box.clientWidth ? box.clientWidth / (beside + columns * data.width) : Math.min(box.clientWidth / whole, 1.3);
@@ -209,8 +220,7 @@ function fit() {
 addEventListener('resize', () => { fit(); reach(); });
 document.addEventListener('fullscreenchange', () => { if (!document.fullscreenElement && body.classList.contains('project') && chosen.full) project(false); chosen.full = undefined; });
 
-addEventListener('beforeprint', () => { if ($('more')) $('more').open = true; });
-$('explain').onclick = () => { $('why').scrollIntoView({ block: 'end' }); $('why').focus({ preventScroll: true }); };
+addEventListener('beforeprint', () => document.querySelectorAll('details.part,#more').forEach(part => { part.open = true; }));
 
 $('wrong').hidden = data.wrong === data.end; // then the end says it all
 
@@ -236,7 +246,7 @@ function open() {
   for (const id of ['single', 'project', 'all', 'theme']) if (asked.has(id)) chosen[id] = asked.get(id);
   if (asked.has('theme')) theme(asked.get('theme'));
   show(asked.has('step') ? +asked.get('step') || 0 : now < 0 ? data.end : now);
-  single(on('single'));
+  single(asked.get('single') !== 'off');
   if (on('project') !== body.classList.contains('project')) project(on('project'));
   if (on('all') !== showAll) all(on('all'));
   reach();
@@ -307,7 +317,7 @@ function selftest() {
   key('v'); check($('play').textContent === 'Play', 'a key does not stop the player');
   const few = $('changed').querySelectorAll('tr').length;
   key('a'); check($('changed').querySelectorAll('tr').length >= few, 'a shows less'); key('a');
-  key('o'); check(!sides.length || !wide($('scroll')) && wide($('cluster')), 'o does not hide the timeline'); key('o');
+  key('o'); check(!sides.length || !$('overview').open && wide($('cluster')), 'o does not hide the timeline'); key('o');
   key('p');
   check(body.classList.contains('project') && $('project').getAttribute('aria-pressed') === 'true', 'p does not fill the screen');
   check(parseFloat(getComputedStyle($('story')).fontSize) >= 20 && (sides.length ? $('cluster').getBoundingClientRect().bottom <= innerHeight : inSight(steps[now])), 'nobody reads that from the last row');

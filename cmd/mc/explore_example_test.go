@@ -1,0 +1,144 @@
+package main
+
+import (
+	"bytes"
+	"encoding/json"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"mc/internal/cause"
+	"mc/internal/testtier"
+	"mc/run/cure"
+	"mc/run/explore"
+	"mc/traces"
+)
+
+// askExplorer returns the engine's answer as the page receives it.
+func askExplorer[A any](t *testing.T, e *explore.Engine, q explore.Question) (answer A) {
+	t.Helper()
+	got, err := e.Answer(t.Context(), q, func(explore.Progress) {})
+	if err != nil {
+		t.Fatalf("%s: %v", q.Op, err)
+	}
+	text, err := json.Marshal(got)
+	if err == nil {
+		err = json.Unmarshal(text, &answer)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return answer
+}
+
+type playedExample struct {
+	CauseStep int
+	Cause     string
+	Fix       []string
+	Other     map[string]string
+	Film      struct {
+		Steps []string
+		Sides []struct{ Frames []struct{ Title string } }
+	}
+}
+
+// A catalog entry plays the steps, the cause and the fix that mc check prints.
+func TestCatalogPlaysResultOfCheck(t *testing.T) {
+	testtier.Long(t)
+	t.Parallel()
+	engine := explore.New(shipped, "test")
+	engine.Workers = 1
+	var names []string
+	for _, s := range askExplorer[explore.Home](t, engine, explore.Question{Op: explore.AskHome}).Specs {
+		if s.Section != "" && s.Plays {
+			names = append(names, s.Name)
+		} else if strings.HasPrefix(s.Section, "Bugs") {
+			t.Errorf("the catalog does not play %s", s.Name)
+		}
+	}
+	if len(names) < 81 {
+		t.Fatalf("the catalog plays only %d specs", len(names))
+	}
+	for _, name := range testtier.Sample(names, 10) {
+		t.Run(name, func(t *testing.T) { wantResultOfCheck(t, engine, name) })
+	}
+}
+
+func wantResultOfCheck(t *testing.T, engine *explore.Engine, name string) {
+	path := filepath.Join(t.TempDir(), "trace.json")
+	printed := strings.Join(strings.Fields(string(successfulOutput(t, "check", name, "-o", path))), " ")
+	data, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	f, err := traces.Read(bytes.NewReader(data))
+	if err != nil {
+		t.Fatal(err)
+	}
+	own, err := cure.Owner(shipped.Models, f)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := own.Replay(f); err != nil { // The replay restores the cause, which a file does not store.
+		t.Fatal(err)
+	}
+	place := explore.Place{Spec: name}
+	x := askExplorer[playedExample](t, engine, explore.Question{Op: "example", Place: place})
+	if len(x.Film.Steps) != len(f.Steps) {
+		t.Fatalf("the browser plays %d steps, want %d", len(x.Film.Steps), len(f.Steps))
+	}
+	for i, frame := range x.Film.Sides[0].Frames {
+		if frame.Title != f.Title(i) {
+			t.Errorf("step %d is %q, want %q", i, frame.Title, f.Title(i))
+		}
+	}
+	if want := cause.Of(f); x.CauseStep != want.Step || x.Cause != want.Text {
+		t.Errorf("the cause is %q in step %d, want %+v", x.Cause, x.CauseStep, want)
+	}
+	if f.Closed == nil {
+		if x.Fix != nil || len(x.Film.Sides) != 1 {
+			t.Errorf("mc check names no fix, but the browser plays %q", x.Fix)
+		}
+		return
+	}
+	if !slices.Contains(x.Fix, f.Closed.Words) || !strings.Contains(printed, f.Closed.Words) || len(x.Film.Sides) != 2 {
+		t.Errorf("the browser plays %d versions with the fix %q, but mc check prints:\n%s", len(x.Film.Sides), x.Fix, printed)
+	}
+	if f.Model != "kafka" { // The fix of a port is another model, which "Compare versions" cannot select.
+		return
+	}
+	q := explore.Question{Op: "fix", Place: place, Steps: x.Film.Steps, Other: explore.Place{Spec: name, Set: x.Other}}
+	if got := askExplorer[map[string]string](t, engine, q); !maps.Equal(got, x.Other) {
+		t.Errorf("Compare versions opens %v, want %v", got, x.Other)
+	}
+	q.Op = explore.AskWorlds
+	if got := askExplorer[struct{ Verdict string }](t, engine, q); got.Verdict != "fixed" {
+		t.Errorf("the verdict on %v is %q", x.Other, got.Verdict)
+	}
+}
+
+func TestPlaceNamesFixOfCheck(t *testing.T) {
+	engine := explore.New(shipped, "test")
+	for name, want := range map[string]string{"kafka-13173-broken": "fence_one_at_a_time=on", "kip-101-fixed": ""} {
+		q := explore.Question{Op: explore.AskPlace, Place: explore.Place{Spec: name}}
+		if got := askExplorer[explore.Setting](t, engine, q).Against; got != want {
+			t.Errorf("%s is compared with %q, want %q", name, got, want)
+		}
+	}
+}
+
+func TestExplorerExportsReportWithFix(t *testing.T) {
+	testtier.Long(t)
+	engine := explore.New(shipped, "test")
+	place := explore.Place{Spec: "kip-101-data-loss"}
+	x := askExplorer[playedExample](t, engine, explore.Question{Op: "example", Place: place})
+	saved := askExplorer[explore.Saved](t, engine, explore.Question{Op: explore.AskSave, Format: "html", Place: place, Steps: x.Film.Steps})
+	for _, want := range []string{"Fixed by KIP-101", "not violated under"} {
+		if !strings.Contains(saved.Text, want) {
+			t.Errorf("the report lacks %q", want)
+		}
+	}
+}

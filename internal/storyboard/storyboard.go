@@ -1,0 +1,79 @@
+// Package storyboard describes each state of a trace as a cluster picture. The explorer and the
+// HTML report both play these pictures.
+package storyboard
+
+import (
+	"slices"
+	"strings"
+
+	"mc/internal/cause"
+	"mc/internal/stateview"
+	"mc/model"
+	"mc/traces"
+)
+
+// Of returns the picture of each state of a trace.
+func Of(f *traces.File, painter stateview.Painter) []*stateview.Picture {
+	painter.Model, painter.Durability = f.Model, stateview.DurabilityOf(f.Model, f.Constants)
+	pictures := []*stateview.Picture{painter.Next(f.Start.View, nil)}
+	for i := range f.Steps {
+		pictures = append(pictures, painter.Next(f.Frame(i+1).View, f.Steps[i].Arrows))
+	}
+	return pictures
+}
+
+// OfOther returns the picture of each state of the second version of a comparison.
+func OfOther(c *traces.Comparison, painter stateview.Painter) (pictures []*stateview.Picture) {
+	painter.Model, painter.Durability = c.File.Model, stateview.DurabilityOf(c.File.Model, c.Constants)
+	for i := range c.Pairs {
+		var messages []model.Arrow
+		for _, step := range OtherSteps(&c.Pairs[i]) {
+			messages = append(messages, step.Arrows...)
+		}
+		pictures = append(pictures, painter.Next(c.Pairs[i].Frame.View, messages))
+	}
+	return pictures
+}
+
+// OtherSteps returns the steps that the second version takes for one step of the trace.
+func OtherSteps(p *traces.Pair) []traces.Event {
+	if p.Other == nil {
+		return nil
+	}
+	return append(slices.Clone(p.Extra), *p.Other)
+}
+
+// routine lists the fields that the picture already conveys, or that most steps change.
+var routine = []string{"LEO", "HW", "ISR", "fenced", "committed", "waiting", "flushed", "partition epoch"}
+
+// Fields returns the additional fields that explain a counterexample, for [stateview.Painter.Show].
+// They are a leader's view of its followers, the fields that change in the causing step or the last
+// step, and those in which the two versions first differ. The comparison may be nil.
+func Fields(f *traces.File, c *traces.Comparison) map[string]string {
+	show := map[string]string{"maximal ISR": "", "log start": ""}
+	for i := range f.States() {
+		for _, lane := range f.Frame(i).View.Lanes {
+			for _, field := range lane.Fields {
+				if strings.HasPrefix(field.Name, "LEO") {
+					show[field.Name] = ""
+				}
+			}
+		}
+	}
+	var changes []traces.Change
+	for _, step := range []int{cause.Of(f).Step, len(f.Steps)} {
+		if step > 0 {
+			changes = append(changes, f.Steps[step-1].Changes...)
+		}
+	}
+	if c != nil && c.Parting >= 0 {
+		changes = append(changes, c.Pairs[c.Parting].Changes...)
+	}
+	for _, change := range changes {
+		show[change.Field] = ""
+	}
+	for _, name := range routine {
+		delete(show, name)
+	}
+	return show
+}

@@ -1,0 +1,82 @@
+package explore
+
+// This file turns the fix that package diagnose names into the second version of a comparison.
+
+import (
+	"context"
+	"strings"
+
+	"mc/model"
+	"mc/run/internal/diagnose"
+	"mc/run/registry"
+	"mc/traces"
+)
+
+// maxStatesForFix limits the search for a spec's counterexample when only its fix is wanted.
+const maxStatesForFix = 2_000_000
+
+// fixOf returns the constants that fix a reader's trace: those of the spec's fix, unless the
+// trace is a counterexample that needs another. The result is empty if no fix is known.
+func (e *Engine) fixOf(ctx context.Context, p *place, steps []string) (map[string]string, error) {
+	f, _, err := p.record(e, steps)
+	if err != nil {
+		return nil, err
+	}
+	if f.Closed, err = e.fixOfSpec(ctx, p); err != nil || f.Verdict != model.Violated {
+		return e.constantsOfFix(p, f), err
+	}
+	c, err := diagnose.ReplayWithFix(ctx, e.suite.Models, p.entry, f)
+	if err == nil && (c == nil || !c.Confirmed) {
+		f.Closed, err = diagnose.FindFix(ctx, e.suite.Models, p.entry, f)
+	}
+	return e.constantsOfFix(p, f), err
+}
+
+// fixOfSpec returns the fix that mc check names for an unchanged spec that expects a violation, or nil.
+func (e *Engine) fixOfSpec(ctx context.Context, p *place) (*traces.Cure, error) {
+	changed := len(p.place.Set) > 0 || len(p.place.Without) > 0 || p.place.Init != nil
+	if changed || p.isModule() || !expectsViolation(p.spec) {
+		return nil, nil
+	}
+	f, err := e.checkedTrace(ctx, p.place.Spec, Limits{States: maxStatesForFix}, func(Progress) {})
+	if f == nil {
+		return nil, err
+	}
+	return f.Closed, nil
+}
+
+// constantsOfFix returns the constants that apply the fix of f to a place. The result is empty if f
+// has no fix, or if the fix is another model.
+func (e *Engine) constantsOfFix(p *place, f *traces.File) map[string]string {
+	set := map[string]string{}
+	if f.Closed == nil {
+		return set
+	}
+	var rules diagnose.Rules
+	for word := range strings.FieldsSeq(f.Closed.Rules) {
+		if name, text, isConstant := strings.Cut(word, "="); isConstant {
+			rules.Set = append(rules.Set, diagnose.Value{Name: name, Text: text})
+		} else {
+			rules.As = word
+		}
+	}
+	change, err := diagnose.ChangeFor(rules, e.suite.Models, p.entry, f)
+	if err != nil || change.Entry.Name() != p.entry.Name() {
+		return set
+	}
+	for name, value := range change.Set {
+		if value != f.Constants[name] {
+			set[name] = value
+		}
+	}
+	// The rules of a version replace those that the spec sets.
+	given := p.spec.Constants()
+	fixed, _ := registry.Values(change.Entry, change.Set) // The diagnosis has built this model.
+	constants, _ := change.Entry.Constants(change.Set)
+	for _, k := range constants {
+		if value, isGiven := given[k.Name]; isGiven && k.Role == model.OfVariant && value != fixed[k.Name] {
+			set[k.Name] = fixed[k.Name]
+		}
+	}
+	return set
+}
