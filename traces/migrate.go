@@ -85,7 +85,7 @@ func refreshed(m *executor, f *File, path *core.Path) *File {
 		story := m.Story(step.Action, stateAt(path, i).Ptr(), step.After.Ptr())
 		e.Title = f.Labelled(story.Title)
 		e.Words = f.Labelled(strings.Join(append([]string{story.Words}, told.fresh(story.Held)...), " "))
-		changed = changed || e.Title != f.Steps[i].Title
+		changed = changed || e.Title != f.Steps[i].Title || e.Words != f.Steps[i].Words
 		e.Rule, e.Action = m.Rules[step.Action.Rule].Name, m.Text(step.Action)
 		e.View = f.describe(m.Describe(step.After.Ptr()))
 		e.Changes = Diff(c.Frame(i).View, e.View)
