@@ -36,16 +36,20 @@ func (t *trace) whyNotAwaited(i int, leader, follower replica, x record) string 
 			name, follower.leo(), leader.name, s.isr)
 	case s.elr.has(name):
 		return fmt.Sprintf(" with ISR %s%s %s is in the ELR, so the controller can elect it, but %s.",
-			leader.isr, minISRClause(s, leader), name, t.absenceClause(i, name, x))
+			leader.isr, t.minISRClause(i, leader.name), name, t.absenceClause(i, name, x))
 	}
 	return fmt.Sprintf(", because it waits only for its maximal ISR %s. But the controller's ISR is %s, and %s.",
 		leader.maximalISR, s.isr, t.absenceClause(i, name, x))
 }
 
 // minISRClause ends the sentence on a commit with a small ISR.
-func minISRClause(s state, leader replica) string {
-	own, controllers := leader.fields.number("min ISR"), s.fields.number("min ISR")
-	switch {
+func (t *trace) minISRClause(i int, name string) string {
+	before, leader := t.around(i, name)
+	own, controllers := leader.fields.number("min ISR"), t.states[i].fields.number("min ISR")
+	switch old := before.fields.number("min ISR"); {
+	case old != unknown && old < own && old <= len(leader.isr):
+		return fmt.Sprintf(", because its own min ISR is %d until it has applied the whole update. "+
+			"The controller's min ISR is %d, so the controller assumes that the HW has stopped.", old, own)
 	case own > len(leader.isr):
 		return fmt.Sprintf(", although its min ISR is %d.", own)
 	case own != unknown && own < controllers:
