@@ -69,7 +69,7 @@ func TestAssess(t *testing.T) {
 		broken bool
 		words  string // of the first evidence, or else of why
 	}{
-		"around":            {dropped, nil, lasso(t, 0, 0, 1, 2), true, "never"},
+		"around":            {dropped, nil, lasso(t, 0, 0, 1, 2), true, "fails from the initial state on"},
 		"drop is enabled":   {dropped, []model.Condition[uint8]{weak("Drop")}, lasso(t, 0, 0, 1, 2), false, "enabled at the start but never taken"},
 		"of one, weakly":    {dropped, []model.Condition[uint8]{weak("Drop n1")}, lasso(t, 0, 0, 1, 2), true, "not enabled at the start"},
 		"of one, strongly":  {dropped, []model.Condition[uint8]{strong("Drop n1")}, lasso(t, 0, 0, 1, 2), false, "enabled after step 1"},
@@ -81,7 +81,7 @@ func TestAssess(t *testing.T) {
 		"often":             {dropped, []model.Condition[uint8]{model.InfinitelyOften("at 2", at(2))}, lasso(t, 0, 0, 1, 2), true, "met after step 2"},
 		"not often":         {dropped, []model.Condition[uint8]{model.InfinitelyOften("at 2", at(2))}, lasso(t, 0, 0), false, "never met"},
 		"seldom":            {dropped, []model.Condition[uint8]{model.FinitelyOften[uint8]("Pass")}, lasso(t, 0, 0, 1, 2), false, "taken in step 1"},
-		"step again":        {passing, nil, lasso(t, 0, 0, 1, 2), true, "step 1 matches"},
+		"step again":        {passing, nil, lasso(t, 0, 0, 1, 2), true, "step 1 violates the property"},
 	} {
 		p := c.p.If(c.given...)
 		got, err := ring().Assess(&p, nil, c.run)

@@ -81,7 +81,7 @@ func TestLassosAreCompared(t *testing.T) {
 		broken bool
 		why    string
 	}{
-		{"the same", lamp(false), true, "after step 2, the event that the property requires never happens"},
+		{"the same", lamp(false), true, "the property fails from step 2 on"},
 		{"mended", lamp(true), false, "the trace violates the fairness assumption: weak fairness of Mend: enabled after step 2 but never taken in the cycle"},
 		{"never broken", stuck, false, "the condition is true after step 1, in every repetition of the cycle"},
 	} {

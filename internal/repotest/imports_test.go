@@ -115,7 +115,7 @@ var layers = [][]string{
 	{"mc/report", "mc/internal/testgen"},
 	{"mc/internal/proofjson", "mc/internal/comparejson"},
 	{"mc/internal/judge"},
-	{"mc/traces", "mc/explorer"}, // beside each other: neither knows the other
+	{"mc/traces", "mc/internal/cause", "mc/explorer"}, // beside each other: neither knows the other
 	{"mc/internal/page"},
 	{"mc/term"},
 	{"mc/model/schedule", "mc/model/evidence", "mc/model/modeltest", "mc/model/small", "mc/model/tla"},
