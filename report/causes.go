@@ -73,13 +73,15 @@ func (t *writer) cause(c Cause) string {
 	case c.FixedIn != nil:
 		text += " Fixed in " + listed(c.FixedIn) + "."
 	case c.Kind == "finding":
-		text += " Proposed fix: " + change + "."
+		text += " Proposed fix: " + c.rule(name) + "."
+	case c.Kind == "unfixed-bug" && t.Outcome.undoneBy(c.Keys) != nil:
+		text += " This is a side effect of " + listed(t.Outcome.undoneBy(c.Keys)) + ", and no release has a fix."
 	case c.Kind == "unfixed-bug":
-		text += " No release has a fix. The model avoids it with " + change + "."
+		text += " No release has the fix: " + c.rule(name) + "."
 	case c.Keys != nil && t.Outcome.has(c.Keys): // Only a search with wider bounds lacked the setting.
 		text += " This check already has " + change + ", which prevents it."
 	case change != "":
-		text += " Fix: " + change + "."
+		text += " Fix: " + c.rule(name) + "."
 	}
 	return text
 }
@@ -89,6 +91,28 @@ func (o *Outcome) has(keys []Key) bool {
 	return !slices.ContainsFunc(keys, func(k Key) bool {
 		return !slices.ContainsFunc(o.Constants, func(c Setting) bool { return c.Name == k.Name && c.Text == k.Value })
 	})
+}
+
+// undoneBy returns the tickets of the released changes that these values would revert.
+func (o *Outcome) undoneBy(keys []Key) (tickets []string) {
+	for _, k := range keys {
+		if i := slices.IndexFunc(o.Constants, func(c Setting) bool { return c.Name == k.Name }); i >= 0 {
+			tickets = append(tickets, wording.HistoryOf(o.Model).Undoes(k.Name, o.Constants[i].Text, k.Value)...)
+		}
+	}
+	return tickets
+}
+
+// rule states what the fix requires, followed by its constants.
+func (c Cause) rule(modelName string) string {
+	var rules []string
+	for _, k := range c.Keys {
+		rules = append(rules, wording.Fixes.Setting(modelName, k.Name, k.Value))
+	}
+	if rules == nil || slices.Contains(rules, "") {
+		return c.change(modelName)
+	}
+	return strings.Join(rules, ", and ") + " (" + c.change(modelName) + ")"
 }
 
 func (c Cause) change(modelName string) string {

@@ -206,13 +206,13 @@ func TestCheckCreditsOnlyTicketsThatTheFixAdds(t *testing.T) {
 	t.Parallel()
 	for name, want := range map[string]string{
 		"kafka-14372-search-broken":             "Fixed by KAFKA-14372: ",
-		"empty-replica-joins-isr-late-metadata": "Cause: a metadata update drops",
+		"empty-replica-joins-isr-late-metadata": `Proposed fix \(reapply_same_partition_epoch=off\): `,
 		"kafka-13207-broken":                    "Fixed by KAFKA-13207: (?s).*--set fetcher_truncates_removed_partition=off",
 		"kafka-9338-search-broken":              "Fixed by KAFKA-9338: ",
 		"lesson-kip-279":                        "Fixed by KIP-279: (?s).*--as kip-279\n",
 		"lesson-kip-320":                        "Fixed by KIP-320: (?s).*--as kip-320\n",
 		"lesson-kip-903":                        "Fixed by KIP-903: (?s).*--as kip-903\n",
-		"strict-min-isr-alone":                  "Fixed by version kip-966: ",
+		"strict-min-isr-alone":                  "Fixed by KIP-966: ",
 	} {
 		resultText(t, "mc check -q "+name, verdict.OK, `\n`+want)
 	}
@@ -220,7 +220,7 @@ func TestCheckCreditsOnlyTicketsThatTheFixAdds(t *testing.T) {
 
 func TestExplainNamesTheFixOfTheCheck(t *testing.T) {
 	testtier.Long(t)
-	resultText(t, "mc explain last-replica-standing", verdict.OK, `Fix: +The violation disappears with version kip-966\.`)
+	resultText(t, "mc explain last-replica-standing", verdict.OK, `Fix: +The violation disappears with version kip-966: the controller must`)
 }
 
 func TestLaggingReadReplicaIsNoLoss(t *testing.T) {

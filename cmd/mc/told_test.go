@@ -97,7 +97,7 @@ var (
 	cutNow      = regexp.MustCompile(`\. (b\d) lost the record in step (\d+), when (.*?)\. `)
 	cutBefore   = regexp.MustCompile(`(b\d) had already removed the record in step (\d+), when (.*?)\. The violation occurs in step (\d+), when (.*?)\. `)
 	neverThere  = regexp.MustCompile(`(b\d) never replicated the record\. The violation occurs in step (\d+), when (.*?)\. `)
-	closing     = regexp.MustCompile(`^(Fixed by (\S+?): |Fixed by the setting (\S+)=(\S+): |Cause: .*found by mc, no upstream ticket.* Proposed fix: )`)
+	closing     = regexp.MustCompile(`^(Fixed by (\S+?): |Fixed by the setting (\S+)=(\S+): |Proposed fix .*found by mc, no upstream ticket)`)
 )
 
 // TestSummaryHasTheFour reads the summaries alone, as somebody does who has no more time:
@@ -131,7 +131,7 @@ func TestSummaryHasTheFour(t *testing.T) {
 		return
 	}
 	end := tell.Closed(shippedTrace(t, "reelected-leader-stale-offsets"))
-	if len(end) != 1 || !strings.Contains(end[0], "Proposed fix: reelection_resets_follower_state=on.") {
+	if len(end) != 1 || !strings.Contains(end[0], "Proposed fix (reelection_resets_follower_state=on): ") {
 		t.Errorf("what no release closes is closed by: %q", end)
 	}
 }

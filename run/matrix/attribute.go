@@ -8,7 +8,6 @@ import (
 	"sync"
 
 	"mc/internal/wording"
-	"mc/model"
 	"mc/run/cache"
 	"mc/run/internal/diagnose"
 	"mc/run/suite"
@@ -82,26 +81,44 @@ func (f *filling) replayFixes(ctx context.Context, r *Row, t *task, cell *Cell) 
 	trial.own, _ = owners.of(r)
 	trial.keepLaterFixes()
 
-	c, searchable := diagnose.Counterexample{Entry: t.entry, Trace: t.trace}, t.script == nil && r.Fairness == ""
-	others := slices.DeleteFunc(diagnose.Candidates(c, owners.bugs(t.entry.Name())), func(fix diagnose.Fix) bool {
-		return fix.Kind != diagnose.Finding && (!cites || !searchable || fix.Specs == nil || fix.Kind == diagnose.Version)
+	c, candidates := trial.candidates()
+	candidates = slices.DeleteFunc(candidates, func(fix diagnose.Fix) bool {
+		costly := r.Fairness != "" && (!fix.Suspected || fix.Kind == diagnose.Version) // A cycle needs a complete search.
+		return fix.Kind != diagnose.Finding && (!cites || costly)
 	})
-	var own []diagnose.Fix
 	if keys := trial.ownKeys(); len(keys) > 0 {
-		own = append(own, suspectedFix(keys))
+		candidates = slices.Insert(candidates, 0, suspectedFix(keys))
 	}
-	d, err := diagnose.Diagnose(ctx, c, slices.Values(slices.Concat(own, others, trial.citedFix())))
-	if err != nil || d == nil {
+	d, err := diagnose.Diagnose(ctx, c, slices.Values(candidates))
+	if err != nil || d == nil || d.Changes() == nil {
 		cell.Unattributed = cites
 		return cmp.Or(err, ctx.Err())
 	}
-	cell.Closed = &Closed{Replayed: true}
-	for _, v := range d.Rules.Set {
-		cell.Closed.Keys = append(cell.Closed.Keys, Turned{Key: v.Name, Value: v.Text})
-	}
-	trial.label(cell.Closed)
+	cell.Closed = &Closed{Keys: trial.keysOf(d.Changes()), Replayed: true}
 	cell.Credit = trial.credited(cell.Closed)
 	return ctx.Err()
+}
+
+// candidates returns the cell's counterexample with the fixes that mc check would try.
+func (t *trials) candidates() (diagnose.Counterexample, []diagnose.Fix) {
+	trace := *t.cell.trace // Rows with the same search share a trace.
+	trace.Spec.Name, trace.Spec.Refs = t.row.Spec.Name, t.row.Spec.Refs
+	c := diagnose.Counterexample{Entry: t.cell.entry, Trace: &trace}
+	if t.cell.script != nil {
+		return c, diagnose.Candidates(c, nil)
+	}
+	return c, diagnose.Candidates(c, t.f.Owners.bugs(c.Entry.Name()))
+}
+
+// keysOf labels the changes of a fix. The row's own come first.
+func (t *trials) keysOf(changes []diagnose.Value) []Turned {
+	var closed Closed
+	for _, v := range changes {
+		closed.Keys = append(closed.Keys, Turned{Key: v.Name, Value: v.Text})
+	}
+	t.label(&closed)
+	slices.SortStableFunc(closed.Keys, ownFirst)
+	return closed.Keys
 }
 
 func suspectedFix(keys []Turned) diagnose.Fix {
@@ -110,36 +127,6 @@ func suspectedFix(keys []Turned) diagnose.Fix {
 		fix.Rules.Set = append(fix.Rules.Set, diagnose.Value{Name: k.Key, Text: k.Value})
 	}
 	return fix
-}
-
-// citedFix returns the part of the row's fix that the spec cites, as a list of at most one
-// candidate. A setting of the scenario is dropped if it does not apply with the fix.
-func (t *trials) citedFix() []diagnose.Fix {
-	keys := slices.DeleteFunc(t.ownKeys(), func(k Turned) bool {
-		return !slices.ContainsFunc(k.Refs, func(ref string) bool { return slices.Contains(t.row.Spec.Refs, ref) })
-	})
-	if len(keys) == 0 {
-		return nil
-	}
-	fix := suspectedFix(keys)
-	// The spec may switch off another cause of the same violation, which the cell's version has.
-	set := t.row.Spec.Constants()
-	for _, c := range t.constants {
-		if value, ok := set[c.Name]; ok && c.Role == model.OfVariant && value != t.cell.values[c.Name] {
-			fix.Further = append(fix.Further, suspectedFix([]Turned{{Key: c.Name, Value: value}}))
-		}
-	}
-	for _, dropped := range append([]Turned{{}}, t.ofScenario()...) {
-		fix.Constants = maps.Clone(t.cell.job.Set)
-		for _, k := range keys {
-			fix.Constants[k.Key] = k.Value
-		}
-		delete(fix.Constants, dropped.Key)
-		if _, err := t.cell.entry.Vocabulary(fix.Constants); err == nil {
-			return []diagnose.Fix{fix}
-		}
-	}
-	return nil
 }
 
 // keepLaterFixes treats a row's fix as applied if a later choice has replaced it in the

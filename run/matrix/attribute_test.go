@@ -7,7 +7,7 @@ import (
 	"mc/run/specfile"
 )
 
-// The row tests fix a, and another row tests fix c. No row tests d.
+// The row tests fix a, and another row tests fix c. A later version has d, and none has f.
 func TestAttributionNeedsAWorkingFix(t *testing.T) {
 	owners := &Owners{[]owner{
 		{spec: "row", property: "dry", model: "holed", own: map[string]string{"a": "on"}},
@@ -17,7 +17,7 @@ func TestAttributionNeedsAWorkingFix(t *testing.T) {
 		record: func() (*Record, error) { return nil, nil },
 		owners: func() (*Owners, error) { return owners, nil },
 	}
-	for fix, want := range map[string]Credit{"a": Own, "c": Other, "d": ""} {
+	for fix, want := range map[string]Credit{"a": Own, "c": Other, "d": Other, "f": ""} {
 		entry := holed(hole{fix})
 		spec := &specfile.Spec{Name: "row", Refs: []string{"T-a"}, Set: map[string]string{}}
 		row := Row{Spec: spec, Entry: entry, Models: registry.Models{entry}, Property: "dry", States: 100}

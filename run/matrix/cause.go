@@ -97,7 +97,7 @@ func (t *trials) later() (out []*task, err error) {
 // what others propose; what a variant has in which it stands with the own keys
 // besides; the switches of the variant that the column is based on;
 // then a setting of the scenario; at last the protocol of its spec, which
-// no variant need have.
+// no variant need have. The remaining candidates of mc check follow.
 func (t *trials) cause(ctx context.Context, later []*task) (Credit, *Closed, error) {
 	closed, err := t.closedBy(ctx, t.ownKeys())
 	if closed != nil || err != nil {
@@ -138,12 +138,48 @@ func (t *trials) cause(ctx context.Context, later []*task) (Credit, *Closed, err
 	if closed, err = t.closedBy(ctx, t.ofSpec()); closed != nil || err != nil {
 		return t.credited(closed), closed, err
 	}
+	if closed, err = t.closedByCandidate(ctx, later); closed != nil || err != nil {
+		return t.credited(closed), closed, err
+	}
 	return Open, nil, nil
+}
+
+// closedByCandidate tries the candidates of mc check that no later version includes,
+// first alone and then with the changes of the last version.
+func (t *trials) closedByCandidate(ctx context.Context, later []*task) (*Closed, error) {
+	if t.cell.trace == nil {
+		return nil, nil
+	}
+	bases := [][]Turned{nil}
+	if n := len(later); n > 0 && later[n-1].entry == t.cell.entry {
+		bases = append(bases, t.news(later[n-1], false))
+	}
+	_, candidates := t.candidates()
+	for _, base := range bases {
+		for _, fix := range candidates {
+			if fix.Kind == diagnose.Released || fix.Kind == diagnose.Version {
+				continue
+			}
+			if closed, err := t.closedByFixes(ctx, slices.Concat(base, t.keysOf(fix.Rules.Set))); closed != nil || err != nil {
+				return closed, err
+			}
+		}
+	}
+	return nil, nil
+}
+
+// changesProtocol reports whether a key selects a version or one of its rules, and not a setting of the scenario.
+func (t *trials) changesProtocol(k Turned) bool {
+	i := slices.IndexFunc(t.constants, func(c model.Constant) bool { return c.Name == k.Key })
+	return i < 0 || t.constants[i].Role == model.OfVariant || k.Key == t.row.Entry.Variants().Key()
 }
 
 // credited says whose a violation is that a later variant closes.
 func (t *trials) credited(closed *Closed) Credit {
 	c := credited(closed.keys())
+	if c == Other && !slices.ContainsFunc(closed.keys(), t.changesProtocol) {
+		return Scenario
+	}
 	if c == Other && len(t.own) == 0 {
 		return Unowned
 	}
@@ -201,7 +237,7 @@ func (t *trials) closedBy(ctx context.Context, keys []Turned) (*Closed, error) {
 			all = others
 		}
 	}
-	set, also, err := smallest(all, closes)
+	set, also, err := diagnose.Smallest(all, closes)
 	if err != nil {
 		return nil, err
 	}

@@ -163,7 +163,7 @@ func (q Request) cause(v violation) report.Cause {
 	name, k := q.Entry.Name(), d.Keys[max(0, slices.IndexFunc(d.Keys, hasTicket))]
 	finding, _ := wording.FindingFixedBy(k.Name + "=" + k.Value)
 	c.Summary = cmp.Or(finding.Summary, wording.Causes.Setting(name, k.Name, k.Value), wording.Behaviors.Setting(name, k.Name, values[k.Name]),
-		wording.Fixes.Setting(name, k.Name, k.Value), "the model runs with "+wording.Setting(name, k.Name, values[k.Name]))
+		"the model runs with "+wording.Setting(name, k.Name, values[k.Name]))
 	c.Summary = strings.ToUpper(c.Summary[:1]) + c.Summary[1:]
 	if d.Kind == string(diagnose.Released) {
 		c.FixedIn = q.fixedIn(d.Keys, values, v.Trace.Constants)

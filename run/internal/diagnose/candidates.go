@@ -36,14 +36,14 @@ func (b *Bug) Add(spec string, refs []string) {
 
 // Candidates returns the fixes for a counterexample, in the order in which to try them:
 //
-//  1. the fixes that the trace's spec was written for,
+//  1. the fixes that the trace's spec was written for, alone and then as part of a later version,
 //  2. the other known bugs and mc's findings,
 //  3. settings that the trace has changed from their safe default,
 //  4. single changes from later versions,
 //  5. as a last resort, whole later versions and all other settings.
 //
-// A whole version also fixes bugs that the spec does not cite. If bugs lists any, a cited
-// version is therefore a last resort too.
+// A whole version also fixes bugs that the spec does not cite. If bugs lists any, Diagnose
+// therefore adds no further fixes to a cited version.
 func Candidates(c Counterexample, bugs []Bug) []Fix {
 	m, err := newCatalog(c)
 	if err != nil {
@@ -60,21 +60,21 @@ func Candidates(c Counterexample, bugs []Bug) []Fix {
 	rank := func(f Fix) int {
 		switch {
 		case f.LastResort && f.Kind == Version && f.Suspected:
-			return 4
+			return 1
 		case f.LastResort && f.Kind == Version:
 			return 5
 		case f.LastResort:
 			return 6
 		case f.Kind == Finding && !slices.Contains(f.Specs, c.Trace.Spec.Name):
-			return 1
+			return 2
 		case f.Suspected:
 			return 0
 		case f.Kind == Setting:
-			return 2
+			return 3
 		case f.Specs != nil:
-			return 1
+			return 2
 		}
-		return 3
+		return 4
 	}
 	// The first of two equal changes has the better description.
 	seen := map[string]bool{"": true}
@@ -112,8 +112,16 @@ func newCatalog(c Counterexample) (m *catalog, err error) {
 	return m, nil
 }
 
-func (m *catalog) cites(tickets []string) bool {
-	return slices.ContainsFunc(tickets, func(ref string) bool { return slices.Contains(m.Trace.Spec.Refs, ref) })
+func (c Counterexample) cites(tickets []string) bool {
+	return slices.ContainsFunc(tickets, func(ref string) bool { return slices.Contains(c.Trace.Spec.Refs, ref) })
+}
+
+// constant returns the declaration of a constant, or the zero value.
+func (m *catalog) constant(name string) (c model.Constant) {
+	if i := slices.IndexFunc(m.constants, func(c model.Constant) bool { return c.Name == name }); i >= 0 {
+		c = m.constants[i]
+	}
+	return c
 }
 
 // change returns the fix that sets some constants. It omits those that need no change.

@@ -3,10 +3,13 @@ package diagnose
 import (
 	"cmp"
 	"fmt"
+	"path"
+	"regexp"
 	"slices"
 	"strings"
 
 	"mc/internal/wording"
+	"mc/run/internal/modes"
 	"mc/run/registry"
 	"mc/traces"
 	"mc/traces/tell"
@@ -18,24 +21,43 @@ func (d *Diagnosis) Cure(e registry.Entry) *traces.Cure {
 		return nil
 	}
 	cure := &traces.Cure{Rules: d.rules().String(), Ref: d.ticket(), Step: max(d.Replay.Parting, 0)}
-	name := cmp.Or(d.name, cure.Ref, d.label())
-	switch finding := d.finding(); d.Kind {
-	case Finding:
-		cure.Words = fmt.Sprintf("Cause: %s (%s; see %s). Proposed fix: %s.", finding.Summary, wording.FoundByMC, finding.Page, d.label())
-	case Unreleased:
-		cure.Words = fmt.Sprintf("Cause: %s, which no later version fixes. The model avoids it with %s.", name, d.label())
-	case Setting:
-		cure.Words = fmt.Sprintf("Fixed by the setting %s: %s", name, d.effect(e))
-	default:
-		cure.Words = fmt.Sprintf("Fixed by %s: %s", name, d.effect(e))
-	}
-	if d.Also != nil && (d.Kind == Finding || d.Kind == Setting) { // The label has every constant.
-		cure.Words += " It also fixes another bug that these faults reach."
-	} else if d.Also != nil {
-		cure.Words += " The same faults reach another bug, so the fix includes " + wording.Rules(e.Name(), Rules{Set: d.Also}.String()) + "."
-	}
-	cure.Words = strings.TrimSpace(cure.Words + " " + d.scope)
+	cure.Words = sentences(d.statement(e, d.heading(e)), d.effect(), d.origin(), d.scope)
 	return cure
+}
+
+// heading names the fix, and says whether a version has it.
+func (d *Diagnosis) heading(e registry.Entry) string {
+	name := cmp.Or(d.name, d.ticket(), d.label())
+	switch d.Kind {
+	case Finding:
+		return "Proposed fix (" + d.label() + ")"
+	case Unreleased:
+		text := fmt.Sprintf("No later version fixes %s. The model avoids it with %s", name, d.label())
+		before := modes.Values(e, d.Replay.File.Constants)
+		for _, v := range d.Rules.Set {
+			if undone := wording.HistoryOf(e.Name()).Undoes(v.Name, before[v.Name], v.Text); undone != nil {
+				return text + ", which undoes " + wording.List(undone, "and")
+			}
+		}
+		return text
+	case Setting:
+		return "Fixed by the setting " + name
+	}
+	return "Fixed by " + name
+}
+
+// origin describes the bug if mc found it.
+func (d *Diagnosis) origin() string {
+	if d.Kind != Finding {
+		return ""
+	}
+	finding := d.finding()
+	return fmt.Sprintf("Known bug: %s (%s; see %s).", finding.Summary, wording.FoundByMC, finding.Page)
+}
+
+// sentences joins the texts that are not empty.
+func sentences(texts ...string) string {
+	return strings.Join(slices.DeleteFunc(texts, func(text string) bool { return text == "" }), " ")
 }
 
 // Summary describes the fix to a reader who does not see the trace.
@@ -44,8 +66,7 @@ func (d *Diagnosis) Summary(e registry.Entry) string {
 	if ticket := d.ticket(); ticket != "" && !strings.EqualFold(ticket, d.Rules.As) {
 		text += " (" + ticket + ")"
 	}
-	rule, _ := d.prevents(e)
-	return strings.TrimSpace(strings.TrimSpace(text+". "+rule) + " " + d.scope)
+	return sentences(d.statement(e, text), d.scope)
 }
 
 // ticket returns the ticket to name for a bug: one that the spec cites, if possible.
@@ -76,43 +97,80 @@ func (d *Diagnosis) label() string {
 	return d.Replay.Label(1)
 }
 
-// effect completes the sentence that names the fix. It says what changes in the trace if the fix
-// is a mode or saves a record from deletion, and otherwise what the fix prevents.
-func (d *Diagnosis) effect(e registry.Entry) string {
-	saves := slices.ContainsFunc(d.Replay.File.Analysis().Losses, func(l traces.Loss) bool {
-		return l.Cut > 0 && l.Cut < len(d.Replay.Pairs) && slices.ContainsFunc(d.Replay.Pairs[l.Cut].Changes, func(c traces.Change) bool {
-			return c.What == traces.RecordChanged && c.Lane == l.From
-		})
-	})
-	rule, sole := d.prevents(e)
-	switch mechanism := tell.Mechanism(d.Replay); {
-	case mechanism != "" && (saves || d.name != "" || !sole):
-		return mechanism + "."
-	case sole:
-		return strings.ToLower(rule[:1]) + rule[1:]
+// effect says what the fix changes in the trace.
+func (d *Diagnosis) effect() string {
+	if mechanism := tell.Mechanism(d.Replay); mechanism != "" {
+		return "With this fix, " + mechanism + "."
 	}
-	return "the same steps " + tell.Effect(d.Replay)
+	return "With this fix, the same steps " + tell.Effect(d.Replay)
 }
 
-// prevents returns the model's sentence on what the fix prevents, or "".
-// If the fix changes several constants, the sentence describes the first, and sole is false.
-func (d *Diagnosis) prevents(e registry.Entry) (text string, sole bool) {
-	f, set := d.Replay.File, map[string]string{}
-	if d.Rules.As != "" {
-		set[e.Variants().Key()] = d.Rules.As
+// statement returns a heading followed by the rule of each change that the fix needs.
+func (d *Diagnosis) statement(e registry.Entry, heading string) string {
+	m, err := newCatalog(Counterexample{Entry: e, Trace: d.Replay.File})
+	if err != nil {
+		return heading + "."
 	}
-	before, err := e.Constants(f.Constants)
-	after, wrong := e.Constants(set)
-	if err != nil || wrong != nil || len(before) != len(after) {
-		return "", false
-	}
-	for i, c := range after {
-		p := c.Prevents
-		changed := slices.Contains(d.Rules.Set, Value{c.Name, p.By}) || d.Rules.As != "" && c.Default == p.By &&
-			cmp.Or(f.Constants[c.Name], before[i].Default) != p.By && slices.Contains(references(c.Ref), d.ticket())
-		if p.By != "" && changed {
-			text, sole = cmp.Or(text, p.Words), text == ""
+	text := heading + "."
+	for i, rule := range m.rulesOf(d) {
+		switch i {
+		case 0:
+			text = heading + ": " + rule + "."
+		case 1:
+			text += " In addition, " + rule + "."
+		default:
+			text += " " + wording.Capital(rule) + "."
 		}
 	}
-	return text, sole
+	for _, v := range d.Also {
+		rule := cmp.Or(m.rule(v, d.ticket()), "the fix includes "+wording.Setting(e.Name(), v.Name, v.Text))
+		text += " The same faults reach another bug, so " + rule + "."
+	}
+	return text
+}
+
+// rulesOf returns the rules of a fix, beginning with those of its ticket.
+// If a version has no rules for its changes, its description takes their place.
+func (m *catalog) rulesOf(d *Diagnosis) (rules []string) {
+	if d.rule != "" {
+		return []string{d.rule}
+	}
+	cited, others := m.parts(d.Rules, d.ticket())
+	for _, v := range slices.Concat(cited, others) {
+		presumed := d.needed == nil && slices.Contains(cited, v)
+		isNeeded := presumed || slices.Contains(d.needed, v) || slices.Contains(d.Rules.Set, v)
+		if rule := m.rule(v, d.ticket()); isNeeded && rule != "" {
+			rules = append(rules, rule)
+		}
+	}
+	if rules == nil && d.Rules.As != "" {
+		if version, _, _ := m.variants.Find(path.Base(d.Rules.As)); version.Doc != "" {
+			return []string{clause(version.Doc)}
+		}
+	}
+	return rules
+}
+
+// rule returns the clause that states what a value requires, or "". If the value does not belong to
+// the named ticket, the clause ends with its own. A model without rules can say what the value prevents.
+func (m *catalog) rule(v Value, named string) string {
+	c, name := m.constant(v.Name), m.Entry.Name()
+	rule := cmp.Or(wording.Fixes.Setting(name, v.Name, v.Text), wording.Behaviors.Setting(name, v.Name, v.Text))
+	if v.Text == c.Prevents.By {
+		rule = cmp.Or(rule, clause(c.Prevents.Words))
+	}
+	tickets := wording.Refs(Tickets(m.variants, c, v.Text))
+	hasOtherTicket := named != "" && len(tickets) > 0 && !slices.Contains(references(c.Ref), named)
+	if rule != "" && hasOtherTicket && wording.HistoryOf(name).Undoes(v.Name, m.values[v.Name], v.Text) == nil {
+		rule += " (" + tickets[0] + ")"
+	}
+	return rule
+}
+
+// capitalizedWord matches an ordinary first word, and not a name such as ISR or ZooKeeper.
+var capitalizedWord = regexp.MustCompile(`^[A-Z][a-z]*\b`)
+
+// clause makes a model's sentence fit after a colon.
+func clause(sentence string) string {
+	return capitalizedWord.ReplaceAllStringFunc(strings.TrimSuffix(sentence, "."), strings.ToLower)
 }

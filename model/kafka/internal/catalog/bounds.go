@@ -88,7 +88,9 @@ var Bounds = declare(model.OfBounds, []Entry{
 		Moot:    func(p *config) bool { return p.UncleanSettingIgnored },
 		Values: map[string]Phrases{
 			"0": {
-				Fix: "unclean leader election must be disabled",
+				Cause: "An unclean election chooses a leader that lacks committed records",
+				Fix: "with unclean.leader.election.enable=false, the controller must leave the partition offline rather than elect an " +
+					"out-of-sync replica",
 				Prevents: "A replica that lacks committed records cannot be elected; the partition stays offline instead " +
 					"(unclean.leader.election.enable=false).",
 			},

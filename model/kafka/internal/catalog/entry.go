@@ -49,11 +49,12 @@ type Entry struct {
 	cells    []string // the default of a switch in each generation, or model.NotThere
 }
 
-// Phrases describes one value of a constant. Every field is optional.
+// Phrases describes one value of a constant. A value that mc can name as a fix needs Fix.
+// It also needs Cause, unless the Behavior of the other values states the harm.
 type Phrases struct {
 	Behavior string // a clause that states what Kafka does with this value
 	Cause    string // a sentence, without its period, that states the fault that this value removes
-	Fix      string // a clause with "must" that states what this value requires
+	Fix      string // the rule: a clause with "must" that states what this value requires
 	Feature  string // completes "The scenario applies only to Kafka versions that"
 	Prevents string // a sentence that states what cannot happen; at most one value has it
 

@@ -1,4 +1,4 @@
-package matrix
+package diagnose
 
 import "slices"
 
@@ -6,10 +6,10 @@ import "slices"
 // asked about no set twice that it need not be: an answer may take a search.
 type closer func(set []int) (bool, error)
 
-// smallest finds a set of keys that closes a hole, when all of them do: one key
+// Smallest finds a set of keys that closes a hole, when all of them do: one key
 // or two, if that is enough, or else a set of which none can be spared. also
 // are the other keys that do it alone. Keys that come first go first.
-func smallest(keys []int, closes closer) (set, also []int, err error) {
+func Smallest(keys []int, closes closer) (set, also []int, err error) {
 	var alone []int
 	for _, k := range keys {
 		yes, err := closes([]int{k})

@@ -1,0 +1,113 @@
+package diagnose_test
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+
+	"mc/internal/fix"
+	"mc/internal/testtier"
+	"mc/internal/wording"
+	properties "mc/invariants/kafka"
+	"mc/model/kafka/script"
+	"mc/run/internal/diagnose"
+	"mc/run/internal/diagnose/known"
+	"mc/run/internal/modes"
+	"mc/run/registry"
+	"mc/run/suite"
+	"mc/specs"
+	"mc/traces"
+)
+
+func kafkaSuite() (registry.Entry, *suite.Suite) {
+	entry := registry.OfLanguage(*properties.Template, script.Language())
+	return entry, &suite.Suite{Models: registry.Models{entry}, Specs: suite.Specs{Files: specs.Files}}
+}
+
+func TestEveryCandidateHasARule(t *testing.T) {
+	testtier.Long(t)
+	entry, s := kafkaSuite()
+	bugs, err := known.Bugs(s, entry)
+	if err != nil {
+		t.Fatal(err)
+	}
+	values := map[diagnose.Value]bool{}
+	for _, version := range entry.Variants().All() {
+		f := &traces.File{Model: entry.Name(), Constants: map[string]string{entry.Variants().Key(): version.Name}}
+		for _, candidate := range diagnose.Candidates(diagnose.Counterexample{Entry: entry, Trace: f}, bugs) {
+			for _, v := range candidate.Rules.Set {
+				values[v] = true
+			}
+		}
+	}
+	if len(values) < 50 {
+		t.Fatalf("the candidates have only %d values", len(values))
+	}
+	for v := range values {
+		if wording.Fixes.Setting(entry.Name(), v.Name, v.Text) == "" {
+			t.Errorf("%s has no rule", v)
+		}
+	}
+}
+
+func TestEveryLaterModeHasARule(t *testing.T) {
+	_, s := kafkaSuite()
+	c, err := modes.Read(s.Specs.Data)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, m := range c.Modes[1:] {
+		if m.Rule == "" {
+			t.Errorf("mode %s has no rule", m.Name)
+		}
+	}
+	if wording.Fixes.Setting(c.Model, c.Proposal.Constant, c.Proposal.Value) == "" {
+		t.Error("the proposal has no rule")
+	}
+}
+
+func TestShippedFixesAreSmallestAndStateTheirRules(t *testing.T) {
+	testtier.Long(t)
+	entry, s := kafkaSuite()
+	want := map[string]string{
+		"kip-101-data-loss":  "kip-101",
+		"kafka-851-broken":   "checkpoint_drops_unhosted=off truncation=on-fetch",
+		"kafka-14010-broken": "proposal_after_error=again",
+		"kafka-7128-broken":  "expand_needs_leso=on",
+		"kafka-7415-broken":  "register_epoch_on_election=on",
+		"two-power-failures": "fsync_each_write=on",
+	}
+	for _, f := range shippedTraces(t, s, testtier.Pick(slices.Collect(maps.Keys(want)), nil)) {
+		c, name := diagnose.Counterexample{Models: s.Models, Entry: entry, Trace: f}, f.Spec.Name
+		d, err := diagnose.Diagnose(t.Context(), c, slices.Values(diagnose.Candidates(c, nil)))
+		if err != nil {
+			t.Fatal(err)
+		} else if d == nil {
+			continue
+		}
+		cure, changes := d.Cure(entry), d.Changes()
+		if cure.Rules == want[name] {
+			delete(want, name)
+		}
+		if !strings.Contains(cure.Words, " must ") {
+			t.Errorf("%s: %q states no rule", name, cure.Words)
+		}
+		for i, v := range changes {
+			if rule := wording.Fixes.Setting(f.Model, v.Name, v.Text); rule == "" || !strings.Contains(cure.Words, rule) {
+				t.Errorf("%s: the rule of %s is missing from %q", name, v, cure.Words)
+			}
+			alone, _, err := judged(t, s.Models, diagnose.Rules{Set: []diagnose.Value{v}}, f)
+			if err == nil && !alone.Broken[1] { // The fix keeps a change that stops the recorded steps.
+				continue
+			}
+			rest := diagnose.Rules{Set: slices.Delete(slices.Clone(changes), i, i+1)}
+			if replay, _, err := judged(t, s.Models, rest, f); err == nil && replay.Verdict == fix.Fixed {
+				t.Errorf("%s: the fix does not need %s", name, v)
+			}
+		}
+	}
+	if len(want) > 0 {
+		t.Errorf("these fixes were not named: %v", want)
+	}
+}
