@@ -87,7 +87,7 @@ func (f *filling) replayFixes(ctx context.Context, r *Row, t *task, cell *Cell) 
 		return fix.Kind != diagnose.Finding && (!cites || costly)
 	})
 	if keys := trial.ownKeys(); len(keys) > 0 {
-		candidates = slices.Insert(candidates, 0, suspectedFix(keys))
+		candidates = slices.Insert(candidates, 0, suspectedFix(keys, r.Spec.Refs))
 	}
 	d, err := diagnose.Diagnose(ctx, c, slices.Values(candidates))
 	if err != nil || d == nil || d.Changes() == nil {
@@ -121,8 +121,8 @@ func (t *trials) keysOf(changes []diagnose.Value) []Turned {
 	return closed.Keys
 }
 
-func suspectedFix(keys []Turned) diagnose.Fix {
-	fix := diagnose.Fix{Suspected: true}
+func suspectedFix(keys []Turned, tickets []string) diagnose.Fix {
+	fix := diagnose.Fix{Kind: diagnose.Released, Tickets: tickets, Suspected: true}
 	for _, k := range keys {
 		fix.Rules.Set = append(fix.Rules.Set, diagnose.Value{Name: k.Key, Text: k.Value})
 	}

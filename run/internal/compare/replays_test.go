@@ -135,8 +135,8 @@ func TestLossesLeadToTheirFixes(t *testing.T) {
 	testtier.Long(t)
 	t.Chdir(t.TempDir())
 	for _, c := range []struct{ flags, fix, step, search string }{
-		{"legacy", "KIP-101: b3 keeps r1", "applies metadata +b3 deletes r1 +b3 keeps r1", "epoch --records 1 --crashes 1"},
-		{"epoch --power-failures 1", "KIP-966: b1 leaves the ELR", "b1 restarts +b1 is elected +b1 leaves the ELR", "elr --records 1 --power-failures 1"},
+		{"legacy", `KIP-101: a follower must (?s:.*)b3\skeeps\sr1`, "applies metadata +b3 deletes r1 +b3 keeps r1", "epoch --records 1 --crashes 1"},
+		{"epoch --power-failures 1", `KIP-966: the controller must (?s:.*)b1\sleaves\sthe\sELR`, "b1 restarts +b1 is elected +b1 leaves the ELR", "elr --records 1 --power-failures 1"},
 		{"elr --replicas 2 --crashes 1 --power-failures 1", "the unreleased half of KIP-966", "is elected",
 			"elr --replicas 2 --records 1 --crashes 1 --power-failures 1 --set recovery=balanced"},
 	} {

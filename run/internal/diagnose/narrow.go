@@ -157,6 +157,11 @@ func (m *catalog) part(whole *Diagnosis, r Rules) *Diagnosis {
 	if part.Rules = r; whole.Kind == Version {
 		part.Kind = Released
 	}
+	for _, v := range r.Set {
+		if c := m.constant(v.Name); c.NotThere { // Another change is only its prerequisite.
+			part.Tickets = union(Tickets(m.variants, c, v.Text), part.Tickets)
+		}
+	}
 	return part
 }
 
