@@ -83,9 +83,15 @@ func (t *writer) hasOtherFix(p Property) bool {
 	return shown == nil || shown.Rules != p.Trace.Closed.Rules
 }
 
+// spellings has the word for each status.
+var spellings = map[judge.Status]page.Verdict{judge.Incomplete: page.Incomplete, judge.Preempted: page.Incomplete,
+	judge.Holds: page.Holds, judge.HoldsInBounds: page.HoldsInBounds, judge.Violated: page.Fails,
+	judge.Reached: page.Reached, judge.Unreachable: page.Unreachable, judge.Vacuous: page.Vacuous,
+	judge.NotSeen: page.NotSeen, judge.NotChecked: page.NotChecked, judge.ScriptRuns: page.OK}
+
 // row returns the name and the status of a property.
 func (p *Property) row(status judge.Status, labels page.Labels, verbose bool) page.Row {
-	row := page.Row{Verdict: page.Spell(status), Text: p.Name, Noun: p.noun()}
+	row := page.Row{Verdict: spellings[status], Text: p.Name, Noun: p.noun()}
 	if text := labels.Guarantees[p.Name]; text != "" {
 		if row.Text, row.Noun = text, "guarantee"; verbose {
 			row.Text += " (" + p.Name + ")"

@@ -26,9 +26,6 @@ const (
 var statuses = map[model.Verdict]Status{model.Holds: Holds, model.HoldsWithinBounds: HoldsInBounds,
 	model.Violated: Violated, model.Reached: Reached, model.Unreachable: Unreachable, model.Vacuous: Vacuous}
 
-// StatusOf returns the status of a verdict that nothing qualifies.
-func StatusOf(v model.Verdict) Status { return statuses[v] }
-
 // Run describes the search or the script to which a row belongs.
 type Run struct {
 	Met      bool // the whole result is as expected
@@ -79,7 +76,7 @@ func (r Run) status(p Checked) Status {
 	case sampled && passes, r.Scripted && p.Kind.IsGoal() && !found:
 		return NotSeen
 	}
-	return StatusOf(p.Verdict)
+	return statuses[p.Verdict]
 }
 
 func (r Run) note(p Checked, status Status) string {

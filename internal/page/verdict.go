@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/judge"
 	"mc/internal/wording"
 	"mc/model"
 	"mc/term"
@@ -32,15 +31,11 @@ const (
 	OK             Verdict = "ok" // a spec or a control has the expected result
 )
 
-var spellings = map[judge.Status]Verdict{judge.Incomplete: Incomplete, judge.Preempted: Incomplete, judge.Holds: Holds,
-	judge.HoldsInBounds: HoldsInBounds, judge.Violated: Fails, judge.Reached: Reached, judge.Unreachable: Unreachable,
-	judge.Vacuous: Vacuous, judge.NotSeen: NotSeen, judge.NotChecked: NotChecked, judge.ScriptRuns: OK}
-
-// Spell returns the spelling of a status.
-func Spell(s judge.Status) Verdict { return spellings[s] }
+var spellings = map[model.Verdict]Verdict{model.Holds: Holds, model.HoldsWithinBounds: HoldsInBounds,
+	model.Violated: Fails, model.Reached: Reached, model.Unreachable: Unreachable, model.Vacuous: Vacuous}
 
 // Of returns the spelling of the verdict of a search.
-func Of(v model.Verdict) Verdict { return Spell(judge.StatusOf(v)) }
+func Of(v model.Verdict) Verdict { return cmp.Or(spellings[v], Incomplete) }
 
 // Color returns the color of a verdict on a terminal.
 func (v Verdict) Color() term.Color {
