@@ -50,12 +50,14 @@ var routine = []string{"LEO", "HW", "ISR", "fenced", "committed", "waiting", "fl
 // They are a leader's view of its followers, the fields that change in the causing step or the last
 // step, and those in which the two versions first differ. The comparison may be nil.
 func Fields(f *traces.File, c *traces.Comparison) map[string]string {
-	show := map[string]string{"maximal ISR": "", "log start": ""}
+	show := map[string]string{"log start": ""}
 	for i := range f.States() {
 		for _, lane := range f.Frame(i).View.Lanes {
 			for _, field := range lane.Fields {
 				if strings.HasPrefix(field.Name, "LEO") {
 					show[field.Name] = ""
+				} else if field.Name == "pending" {
+					show["maximal ISR"] = ""
 				}
 			}
 		}
