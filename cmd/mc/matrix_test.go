@@ -287,7 +287,9 @@ unclean-election-by-default-broken 0.10.2 part truncation unclean_elections
 end-offset-without-epoch 0.10.2,0.11 part fence_lookup register_epoch_on_election truncation
 end-offset-without-epoch 2.8 other diverge_skips_state_update removed_partition_is_cut
 kafka-2729-broken 0.10.2,0.11,2.0,2.1 scenario isr_news_lost
-two-power-failures 0.10.2,0.11,2.0,2.1,2.8,3.1,3.3,3.5,3.6,3.7,4.0,4.1,4.3 open
+two-power-failures 0.11,2.0,2.1,3.1,3.3,3.5,3.6,3.7,4.0,4.1,4.3 scenario fsync_each_write
+two-power-failures 0.10.2 unowned fsync_each_write truncation
+two-power-failures 2.8 unowned fsync_each_write removed_partition_is_cut
 kafka-6361-progress-broken 0.10.2,0.11 part fence_lookup register_epoch_on_election truncation
 kafka-6361-progress-broken 2.0 other fence_lookup register_epoch_on_election
 kafka-7164-progress-broken 0.10.2 part truncate_every_epoch_bump truncation
