@@ -92,16 +92,15 @@ func decidingSteps(c *traces.Comparison, table contrast.Table) (paragraphs []str
 		return fmt.Sprintf("Step %d under %s: %s", step, side(c, run), text)
 	}
 	paragraphs = []string{under(marked, 0, first), under(marked, 1, second)}
-	step := table.First
-	if table.Turn < marked {
-		step = table.Turn
-	}
-	if step < marked {
-		text := words.Sentence(table.Steps[step].Instead)
-		if table.Steps[step].Instead == "" || step == table.Turn {
-			_, text = accounts(c, table, step)
-		}
-		paragraphs = append(paragraphs, fmt.Sprintf("The change already acts in step %d: %s", step, text))
+	const earlier = "The change already acts in step %d: %s"
+	switch instead := table.Steps[table.First].Instead; {
+	case table.Turn < marked && c.Pairs[table.Turn].Other == nil:
+		paragraphs = append(paragraphs, fmt.Sprintf("The change already prevents step %d.", table.Turn))
+	case table.Turn < marked:
+		_, text := accounts(c, table, table.Turn)
+		paragraphs = append(paragraphs, fmt.Sprintf(earlier, table.Turn, text))
+	case table.First < marked && instead != "":
+		paragraphs = append(paragraphs, fmt.Sprintf(earlier, table.First, words.Sentence(instead)))
 	}
 	if table.Turn > marked {
 		_, text := accounts(c, table, table.Turn)

@@ -128,16 +128,32 @@ func event(f *traces.File, e, other *traces.Event) string {
 	switch {
 	case isNarrated && formats[e.Rule] != "" && len(e.Args) > 0:
 		return f.Labelled(fmt.Sprintf(formats[e.Rule], e.Args[0]))
+	case isNarrated && other == nil && isBetweenReplicas(e): // The title includes the response.
+		return message(e.Arrows[0])
 	case other == nil || other.Title == e.Title:
 		return e.Title
 	case !isNarrated: // The user has named the actions.
 		return e.Action
+	case strings.HasPrefix(e.Title, other.Title+" "):
+		return other.Title
+	case strings.HasPrefix(other.Title, e.Title+" "):
+		return e.Title
 	case len(e.Arrows) > 0 && e.Arrows[0].From != e.Arrows[0].To:
-		return "a message from " + e.Arrows[0].From + " to " + e.Arrows[0].To
+		return message(e.Arrows[0])
 	case len(e.Args) > 0 && views.Lane(e.View, f.Labelled(e.Args[0])).Log != nil:
 		return "an event at " + f.Labelled(e.Args[0])
 	}
 	return "the next event"
+}
+
+func message(a model.Arrow) string { return "a message from " + a.From + " to " + a.To }
+
+// isBetweenReplicas reports whether a step starts with a message from one replica to another.
+func isBetweenReplicas(e *traces.Event) bool {
+	if len(e.Arrows) == 0 || e.Arrows[0].From == e.Arrows[0].To {
+		return false
+	}
+	return views.Lane(e.View, e.Arrows[0].From).Log != nil && views.Lane(e.View, e.Arrows[0].To).Log != nil
 }
 
 // outcomes returns the clauses that describe a step in each run: its effects, or else its titles if they

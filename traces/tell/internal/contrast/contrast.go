@@ -166,21 +166,18 @@ func (t *Table) find(from int, condition func(Step) bool) int {
 }
 
 // turn returns the step in which the second run averts the cause. That is the cause itself if the run
-// decides it differently, and a later step if the cause has the same outcome. A skipped step is
+// decides it differently, and otherwise the first decisive difference. A skipped step is
 // only the consequence of an earlier difference, if there is one.
 func (t *Table) turn() int {
 	at := t.Cause.Step
 	if at == 0 {
 		return t.First
 	}
-	candidates := []int{at}
 	if !t.Steps[at].Differs() {
-		candidates = []int{t.find(at, func(s Step) bool { return s.decisive }), t.find(at, Step.Differs)}
+		at = t.find(1, func(s Step) bool { return s.decisive })
 	}
-	for _, i := range candidates {
-		if i > 0 && !t.Steps[i].skipped {
-			return i
-		}
+	if at > 0 && !t.Steps[at].skipped {
+		return at
 	}
 	return cmp.Or(t.find(1, func(s Step) bool { return s.Differs() && !s.minor }), t.First)
 }
