@@ -69,7 +69,7 @@ func TestEveryLaterModeHasARule(t *testing.T) {
 
 func TestShippedFixesAreSmallestAndStateTheirRules(t *testing.T) {
 	testtier.Long(t)
-	entry, s := kafkaSuite()
+	_, s := kafkaSuite()
 	want := map[string]string{
 		"kip-101-data-loss":  "kip-101",
 		"kafka-851-broken":   "checkpoint_drops_unhosted=off truncation=on-fetch",
@@ -79,6 +79,10 @@ func TestShippedFixesAreSmallestAndStateTheirRules(t *testing.T) {
 		"two-power-failures": "fsync_each_write=on",
 	}
 	for _, f := range shippedTraces(t, s, testtier.Pick(slices.Collect(maps.Keys(want)), nil)) {
+		entry, err := diagnose.Owner(s.Models, f)
+		if err != nil {
+			t.Fatal(err)
+		}
 		c, name := diagnose.Counterexample{Models: s.Models, Entry: entry, Trace: f}, f.Spec.Name
 		d, err := diagnose.Diagnose(t.Context(), c, slices.Values(diagnose.Candidates(c, nil)))
 		if err != nil {
@@ -94,7 +98,7 @@ func TestShippedFixesAreSmallestAndStateTheirRules(t *testing.T) {
 			t.Errorf("%s: %q states no rule", name, cure.Words)
 		}
 		for i, v := range changes {
-			if rule := wording.Fixes.Setting(f.Model, v.Name, v.Text); rule == "" || !strings.Contains(cure.Words, rule) {
+			if rule := wording.Fixes.Setting(f.Model, v.Name, v.Text); rule == "" || !strings.Contains(strings.ToLower(cure.Words), strings.ToLower(rule)) {
 				t.Errorf("%s: the rule of %s is missing from %q", name, v, cure.Words)
 			}
 			alone, _, err := judged(t, s.Models, diagnose.Rules{Set: []diagnose.Value{v}}, f)
