@@ -23,8 +23,9 @@ func (t *trace) expansion(i int, name string) decision {
 			continue
 		}
 		stale := ""
-		if before.hw <= x.offset {
-			stale = fmt.Sprintf("%s's HW is stale, because it dates from before its election.", leader.name)
+		if before.hw < leader.epochStart() {
+			stale = fmt.Sprintf("%s's HW dates from before its election, and is below the offset at which its epoch starts (%d).",
+				leader.name, leader.epochStart())
 		}
 		return decide(i, defect, action, t.lacksCommitted(i, name, x), stale)
 	}
@@ -80,7 +81,7 @@ func (t *trace) forgottenExpansion(i int, name string) decision {
 		}
 		return decide(i, defect,
 			fmt.Sprintf("%s resets its maximal ISR from %s to %s, so its HW no longer waits for %s.", name, before.maximalISR, leader.maximalISR, follower),
-			fmt.Sprintf("But %s asked to add %s to the ISR in step %d, and %s.", name, follower, asked, acceptance))
+			fmt.Sprintf("But %s started a request to add %s to the ISR in step %d, and %s.", name, follower, asked, acceptance))
 	}
 	return decision{}
 }

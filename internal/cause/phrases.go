@@ -34,6 +34,8 @@ func cacheSentence(r replica) string {
 	switch {
 	case !ok:
 		return ""
+	case entries == nil && r.records() != nil:
+		return fmt.Sprintf("%s's epoch cache is empty, although its log has %s.", r.name, names(r.records()...))
 	case entries == nil:
 		return r.name + "'s epoch cache is empty."
 	}

@@ -107,7 +107,7 @@ func (t *trace) stuckHW() Cause {
 	step := t.since(isStuck)
 	stall := fmt.Sprintf("%s's HW stays at %d, below its LEO (%d)", leader.name, leader.hw, leader.leo())
 	if minISR := leader.fields.number("min ISR"); len(leader.isr) < minISR {
-		text := fmt.Sprintf("%s, because its ISR %s is smaller than min ISR (%d).", stall, leader.isr, minISR)
+		text := fmt.Sprintf("%s, because its ISR %s is smaller than min ISR (%d). That wait is intended, but it never ends.", stall, leader.isr, minISR)
 		for _, name := range t.names {
 			text = paragraph(text, t.outsideISR(name).Text)
 		}
@@ -159,6 +159,8 @@ func (t *trace) outsideISR(name string) Cause {
 		step = t.lastStepOf(leader.name, t.length(), func(before, after replica) bool { return after.hw > before.hw })
 	case recorded != unknown:
 		reason = fmt.Sprintf("although its fetch offset (%d) has reached %s's HW (%d)", recorded, leader.name, leader.hw)
+	case leader.showsRecordedLEO(name) && t.file.Source == nil && t.file.Loop.Stays():
+		reason = "because it sends no fetch, which this check's fairness assumption allows"
 	case leader.showsRecordedLEO(name):
 		reason = "because it never completes a fetch from " + leader.name
 	default:

@@ -162,6 +162,15 @@ func (r replica) below(end int) (records []record) {
 
 func (r replica) records() []record { return r.below(r.leo()) }
 
+// epochStart returns the offset at which a leader's own epoch starts. Not every protocol stores it.
+func (r replica) epochStart() int {
+	offset := r.leo()
+	for offset > 0 && r.log[offset-1].Epoch >= r.epoch {
+		offset--
+	}
+	return offset
+}
+
 // recordedLEO returns the last fetch offset that a leader has stored for a follower.
 func (r replica) recordedLEO(follower string) int { return r.fields.number("LEO of " + follower) }
 

@@ -102,6 +102,9 @@ func (d *Diagnosis) effect() string {
 	if mechanism := tell.Mechanism(d.Replay); mechanism != "" {
 		return "With this fix, " + mechanism + "."
 	}
+	if c := d.Replay; c.Parting > 0 && c.Pairs[c.Parting].Kind == traces.NotTaken {
+		return fmt.Sprintf("With this fix, step %d cannot happen.", c.Parting)
+	}
 	return "With this fix, the same steps " + tell.Effect(d.Replay)
 }
 

@@ -81,7 +81,11 @@ func isrChanges(before, after *protocol.Controller) (clauses []string) {
 	add(left&^after.Elr, "leave", "the ISR")
 	add(left&after.Elr, "move", "from the ISR to the ELR")
 	add(before.Elr&^after.Elr&^after.Isr, "leave", "the ELR")
-	add(after.Isr&^before.Isr, "join", "the ISR")
+	joined := after.Isr &^ before.Isr
+	if after.Leader != before.Leader && after.Leader != protocol.NoBroker {
+		joined &^= protocol.SetOf(after.Leader.Index()) // electionClause has the new leader.
+	}
+	add(joined, "join", "the ISR")
 	return clauses
 }
 
@@ -92,6 +96,8 @@ func electionClause(rule string, before, after *protocol.State) string {
 		return ""
 	case leader == protocol.NoBroker:
 		return "the partition goes offline"
+	case !before.Controller.Isr.Has(leader.Index()):
+		return "the controller elects " + leader.String() + " and adds it to the ISR"
 	default:
 		return "the controller elects " + leader.String()
 	}
@@ -110,10 +116,14 @@ func commitClause(before, after *protocol.State, l int) string {
 			fresh = append(fresh, leader.Log.Records[o])
 		}
 	}
-	if records := recordNames(fresh); records != "" {
+	switch records := recordNames(fresh); {
+	case records == "":
+		return fmt.Sprintf("%s advances its HW to %d", name(l), leader.HW)
+	case after.Controller.Leader != protocol.IDOf(l):
+		return name(l) + " commits " + records + ", unaware that it no longer leads"
+	default:
 		return name(l) + " commits " + records
 	}
-	return fmt.Sprintf("%s advances its HW to %d", name(l), leader.HW)
 }
 
 // fetcherFailure describes how follower f stops replicating when it handles a response.

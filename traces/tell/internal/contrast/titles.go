@@ -29,7 +29,11 @@ func Titles(f *traces.File, n notes.Notes) []string {
 		moves, _ := n.Moves(before, after, "")
 		switch {
 		case f.Source != nil:
-			if clauses := slices.Concat(beliefs(before, after), e.appended, moves, e.decisive); len(clauses) > 0 {
+			clauses := slices.Concat(beliefs(before, after), e.appended, moves, e.decisive)
+			if diagram.LeaderIn(after) == "" && diagram.LeaderIn(before) != "" {
+				clauses = append(clauses, "no replica is the leader now")
+			}
+			if len(clauses) > 0 {
 				title += ": " + strings.Join(clauses, "; ")
 			}
 		case r.news.Committed != nil && !reportsCommits(f):
