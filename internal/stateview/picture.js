@@ -48,7 +48,8 @@ export function pictureOf(label, choose) {
   return {
     root,
     select,
-    show(picture, options = {}) {
+    show(given, options = {}) {
+      const picture = { ...given, nodes: given.nodes.map(picOwnView) };
       const before = shown;
       const marks = picMarks(root);
       const focused = root.contains(document.activeElement) && document.activeElement.dataset.name;
@@ -72,6 +73,13 @@ export function pictureOf(label, choose) {
       }
     },
   };
+}
+
+// picOwnView labels a record as committed only below the replica's own high watermark.
+function picOwnView(node) {
+  if (!node.log?.records) return node;
+  const known = (r) => (r.state === 'committed' && r.offset >= node.log.hw ? { ...r, state: 'beyond HW' } : r);
+  return { ...node, log: { ...node.log, records: node.log.records.map(known) } };
 }
 
 // picOrder puts the replicas between the first other node and the rest, so that messages
@@ -145,10 +153,12 @@ function picLog(log, hide) {
   const cells = records.map((r, i) => picRecord(r, picAbsent.includes(r.state) && r.offset < log.end && i > 0, hide));
   const beyond = records.findIndex((r) => picAbsent.includes(r.state) || r.offset >= log.hw);
   if (cells.length === 0) cells.push(picEl('span', { class: 'pic-record pic-free' }, 'empty'));
+  const end = picEl('span', { class: 'pic-end', 'data-end': log.end }, picEl('span', { title: 'log end offset' }, `LEO ${log.end}`));
+  cells.splice(records.filter((r) => !picAbsent.includes(r.state)).length, 0, end);
   const text = picEl('span', {}, picEl('span', { class: 'pic-long' }, 'high watermark'), picEl('span', { class: 'pic-short' }, 'HW'), ` ${log.hw}`);
   cells.splice(beyond < 0 ? records.length : beyond, 0, picEl('span', { class: 'pic-mark', 'data-mark': log.hw }, text));
   const words = records.map((r) => `offset ${r.offset}: ${r.text} of epoch ${r.epoch}, ${r.state}${r.unflushed ? ', unflushed' : ''}`).join('; ') || 'empty';
-  return picEl('div', { class: 'pic-log', 'data-log': true, role: 'img', 'aria-label': `log: ${words}; high watermark ${log.hw}` }, cells);
+  return picEl('div', { class: 'pic-log', 'data-log': true, role: 'img', 'aria-label': `log: ${words}; high watermark ${log.hw}; log end offset ${log.end}` }, cells);
 }
 
 // picRecord draws a record. A displaced record is one whose offset another record has taken.
@@ -164,6 +174,7 @@ function picRecord(r, displaced, hide) {
       'data-state': r.state,
       title: r.text ? `offset ${r.offset}: ${r.count ? `${r.count} records` : 'record'} ${r.text}, written in epoch ${r.epoch}, ${r.state}` : undefined,
     },
+    !displaced && picEl('span', { class: 'pic-offset' }, picEl('span', {}, 'offset '), String(r.offset)),
     r.text && picEl('span', { class: 'pic-value' }, picEl('b', {}, r.text), picEl('small', {}, note)),
     picEl('span', { class: 'pic-state' }, picSigns[r.state], picEl('span', {}, ` ${r.state}`)),
     r.unflushed && !hide?.includes('unflushed') && picEl('span', { class: 'pic-unflushed', 'data-unflushed': true }, 'unflushed'),
