@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"reflect"
 	"slices"
-	"strings"
 
 	"mc/internal/core"
 	"mc/model"
@@ -72,20 +71,18 @@ func nameCorrection(d *Divergence, m *executor, e *Event, before, actual core.Pt
 	return d
 }
 
-// refreshed returns f with the actions, descriptions and views that m gives the replayed path
+// refreshed returns f with the actions, titles and views that m gives the replayed path
 // today. It returns f itself if they are unchanged.
 func refreshed(m *executor, f *File, path *core.Path) *File {
 	c := *f
 	c.Steps, c.analysis = slices.Clone(f.Steps), nil
 	c.Start.View = f.describe(m.Describe(path.Start.Ptr()))
 	changed := len(Diff(f.Start.View, c.Start.View)) > 0
-	told := news{}
 	for i := range path.Steps {
 		step, e := &path.Steps[i], &c.Steps[i]
 		story := m.Story(step.Action, stateAt(path, i).Ptr(), step.After.Ptr())
 		e.Title = f.Labelled(story.Title)
-		e.Words = f.Labelled(strings.Join(append([]string{story.Words}, told.fresh(story.Held)...), " "))
-		changed = changed || e.Title != f.Steps[i].Title || e.Words != f.Steps[i].Words
+		changed = changed || e.Title != f.Steps[i].Title
 		e.Rule, e.Action = m.Rules[step.Action.Rule].Name, m.Text(step.Action)
 		e.View = f.describe(m.Describe(step.After.Ptr()))
 		e.Changes = Diff(c.Frame(i).View, e.View)

@@ -28,10 +28,10 @@ const (
 type drawing struct {
 	views []model.View
 	err   error
-	steps []Event // today's descriptions of a stored trace of a Go model
+	steps []Event // today's titles of a stored trace of a Go model
 }
 
-// redraw returns today's views and descriptions of a Go model's trace, or nil if the trace has them.
+// redraw returns today's views and titles of a Go model's trace, or nil if the trace has them.
 func redraw(m *executor, f *File, path *core.Path) *drawing {
 	current := refreshed(m, f, path)
 	if current == f {
@@ -100,7 +100,7 @@ func whichState(i int) string {
 
 // Diagram returns a copy of a TLA+ trace whose views are those of the module's TraceDiagram
 // operator. It returns f if the trace has no diagram, with an error if the operator is at fault.
-// For a stored trace of a Go model with logs, the copy has the views and descriptions of today's model.
+// For a stored trace of a Go model with logs, the copy has the views and titles of today's model.
 // A trace that was read from a file has a diagram only after a replay. It is for mc's own packages.
 func (f *File) Diagram() (*File, error) {
 	switch d := f.drawing; {
@@ -111,7 +111,7 @@ func (f *File) Diagram() (*File, error) {
 	}
 	out := f.withViews(f.drawing.views)
 	for i, step := range f.drawing.steps {
-		out.Steps[i].Title, out.Steps[i].Words = step.Title, step.Words
+		out.Steps[i].Title = step.Title
 	}
 	if leader := diagram.LeaderIn(out.Last().View); leader != "" && f.Source != nil {
 		about := model.Witness{Lanes: []string{leader}}

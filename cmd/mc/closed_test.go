@@ -15,7 +15,7 @@ func TestClosed(t *testing.T) {
 		"kip-279":                              {"KIP-320", "kip-320"},
 		"leader-broker-epoch-not-checked":      {"KIP-497", "ap_carries_sender_broker_epoch=on"},
 		"diverging-fetch-counted":              {"KAFKA-13141", "diverge_skips_state_update=on"},
-		"follower-raises-hw-before-truncating": {"KAFKA-14704", "kip-903"},
+		"follower-raises-hw-before-truncating": {"KAFKA-14704", "diverge_skips_hw=on"},
 		"empty-replica-joins-isr":              {"KIP-903", "kip-903"},
 		"last-replica-standing-without-elr":    {"KIP-966", "kip-966"},
 		"isr-expansion-below-epoch-start":      {"KAFKA-7128", "expand_needs_leso=on"},

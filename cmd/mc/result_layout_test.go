@@ -20,6 +20,9 @@ var (
 	omissionLine = regexp.MustCompile(`^(warning|Not explored|Disabled actions): `)
 )
 
+// A result stays near one screen. These limits leave room for the state, the cause and the rule of the fix.
+const maxOtherLines, maxMedianLines = 32, 40
+
 // countLines returns the number of steps in a result, and the number of lines
 // that belong to no step, verdict row or omission.
 func countLines(text string) (steps, others int) {
@@ -59,7 +62,7 @@ func TestEveryResultFitsThePage(t *testing.T) {
 		if steps > 0 {
 			lengths = append(lengths, strings.Count(text, "\n"))
 		}
-		if others > 16 || !strings.Contains(text, "(exit ") || testtier.Full() && code != verdict.OK {
+		if others > maxOtherLines || !strings.Contains(text, "(exit ") || testtier.Full() && code != verdict.OK {
 			t.Errorf("%s has exit code %d and %d lines beside its steps, verdicts and omissions:\n%s", s.Name, code, others, text)
 		}
 		if s.Script() != nil && (steps == 0 || regexp.MustCompile(`\A.*: .*\bholds?\b|\n  holds`).MatchString(text)) {
@@ -81,13 +84,13 @@ func TestEveryResultFitsThePage(t *testing.T) {
 	}
 	slices.Sort(lengths)
 	t.Logf("%d results have a trace; the median has %d lines", len(lengths), lengths[len(lengths)/2])
-	if lengths[len(lengths)/2] > 28 {
-		t.Error("want a median of at most 28 lines")
+	if lengths[len(lengths)/2] > maxMedianLines {
+		t.Errorf("want a median of at most %d lines", maxMedianLines)
 	}
 }
 
 func TestLongResultIsCounted(t *testing.T) {
-	if _, others := countLines(resultText(t, "mc check kip-101-data-loss --full", verdict.OK)); others <= 16 {
+	if _, others := countLines(resultText(t, "mc check kip-101-data-loss --full", verdict.OK)); others <= maxOtherLines {
 		t.Errorf("the full trace counts as %d lines", others)
 	}
 }
@@ -103,7 +106,7 @@ func TestScriptsShowTheirOutcome(t *testing.T) {
 		"check different-records-at-one-offset":       `(?s)The script continues:.* b2 restarts.*Outcome: the logs diverge`,
 		"check not-enough-replicas":                   `error NOT_ENOUGH_REPLICAS`,
 		"check lag-shrink-by-the-leader":              `(?s)fetching stops on b3.*ISR \{b1, b2\}.*time 45s`,
-		"check lesson-kip-320":                        `Why: In step 16, b1 counts b2 as having record "new"`,
+		"check lesson-kip-320":                        `Cause \(step 16\): b1 leads in epoch 2, but serves a fetch from b2`,
 	} {
 		resultText(t, "mc "+command, verdict.OK, want)
 	}

@@ -35,8 +35,8 @@ func TestResultTextFitsOneScreen(t *testing.T) {
 		`\n  5  b2.*\n  6  b2 restarts`, `(?s)\n  7  .*<- cause.*\n  8  .*\n  9  .*<- violation`,
 		`Fixed by KIP-101: (?s:.*)\nSee the fix: mc replay kip-101-data-loss --as kip-101\n`)
 	resultText(t, "mc check kip-101-data-loss -v", verdict.OK, `r1@e0 is record r1, written in leader epoch 0`, `22,108 states generated, 8,442 distinct`)
-	if n := strings.Count(text, "\n"); n > 23 {
-		t.Errorf("%d lines, want at most 23:\n%s", n, text)
+	if n := strings.Count(text, "\n"); n > 34 {
+		t.Errorf("%d lines, want at most 34:\n%s", n, text)
 	}
 	for line := range strings.SplitSeq(text, "\n") {
 		if term.Width(line) > 100 {

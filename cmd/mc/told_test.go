@@ -115,8 +115,8 @@ func TestSummaryHasTheFour(t *testing.T) {
 				t.Fatalf("nothing says what was lost:\n%s", strings.Join(summary, "\n"))
 			}
 			holdLoss(t, f, summary[i])
-			why := slices.IndexFunc(summary, func(s string) bool { return strings.HasPrefix(s, "Why: ") })
-			if why < 0 || !strings.Contains(summary[why], "In step ") {
+			why := slices.IndexFunc(summary, func(s string) bool { return strings.HasPrefix(s, "Cause (step ") })
+			if why < 0 || !strings.Contains(summary[why], " in step ") {
 				t.Errorf("nothing says why:\n%s", strings.Join(summary, "\n"))
 			}
 			end := summary[len(summary)-1]

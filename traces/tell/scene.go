@@ -22,7 +22,7 @@ func Scene(w io.Writer, f *traces.File, fields []string, o Options) error {
 	now := f.Frame(last).View
 	before := f.Frame(max(last-1, 0)).View
 	if last > 0 {
-		t.line("State after %s:", f.Title(last))
+		t.Paragraph("", "State after "+f.Title(last)+":")
 	}
 	if views.HasLogs(now) {
 		t.replicas(before, now, func(lane string) bool {

@@ -126,8 +126,10 @@ func event(f *traces.File, e, other *traces.Event) string {
 	formats := wording.DiagramOf(f.Model).Events
 	isNarrated := views.HasLogs(e.View) && f.Source == nil
 	switch {
-	case isNarrated && formats[e.Rule] != "" && len(e.Args) > 0:
+	case isNarrated && strings.ContainsRune(formats[e.Rule], '%') && len(e.Args) > 0:
 		return f.Labelled(fmt.Sprintf(formats[e.Rule], e.Args[0]))
+	case isNarrated && formats[e.Rule] != "":
+		return formats[e.Rule]
 	case isNarrated && other == nil && isBetweenReplicas(e): // The title includes the response.
 		return message(e.Arrows[0])
 	case other == nil || other.Title == e.Title:
