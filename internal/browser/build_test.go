@@ -73,7 +73,7 @@ func built(build func(path string) error, name string) func(t *testing.T) string
 
 // program is mc for this machine.
 var program = built(func(path string) error {
-	_, err := told(nil, "go", "build", "-trimpath", "-o", path, "./cmd/mc")
+	_, err := told(nil, "go", "build", "-o", path, "./cmd/mc")
 	return err
 }, "mc")
 
