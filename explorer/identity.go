@@ -85,6 +85,11 @@ func (s *search) identity() (id [16]byte) {
 	}
 	for _, d := range s.decisions {
 		fmt.Fprintln(h, "claim", d.Property.Name)
+		for _, other := range s.decisions {
+			if s.prefers(other, d) { // The search stops checking d, so its saved decision depends on the option.
+				fmt.Fprintln(h, "superseded by", other.Property.Name)
+			}
+		}
 	}
 	for _, f := range s.sources() {
 		fmt.Fprintln(h, "source", f.Digest)

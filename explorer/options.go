@@ -30,7 +30,8 @@ type Options struct {
 	StopAtFirst bool
 	// SupersededBy maps an invariant to another one whose counterexample is preferred. Once that one
 	// is violated, the search does not wait for the first, and the result omits it.
-	// An invariant that is itself a key supersedes no other.
+	// An invariant that is itself a key supersedes no other. A run that is resumed with
+	// a different map checks its saved states again.
 	SupersededBy map[string]string
 	// Continue keeps going, and counts for each property all states or steps that
 	// decide it: PropertyResult.Breaks. The traces are the same.

@@ -42,3 +42,34 @@ func TestSupersededBy(t *testing.T) {
 		}
 	}
 }
+
+// The saved run stopped checking the second invariant before the state that violates it.
+func TestResumeWithoutSupersededBy(t *testing.T) {
+	avoids := func(name string, value uint8) model.Property[uint8] {
+		return model.Invariant(name, "The counter avoids a value.", func(s *uint8) error {
+			if *s == value {
+				return errors.New("the counter has that value")
+			}
+			return nil
+		})
+	}
+	m := &model.Model[uint8]{
+		Name: "counter", Init: func(add func(uint8)) { add(0) },
+		Rules: []model.Rule[uint8]{{Name: "Up", Doc: "The counter grows.",
+			Expand: func(s *uint8, out *model.Steps[uint8]) { *out.Step() = (*s + 1) % 20 }}},
+		Properties: []model.Property[uint8]{avoids("first", 2), avoids("second", 5), avoids("open", 99)},
+	}
+	for _, depth := range []int{2, 4, 10} {
+		o := explorer.Options{Workers: 1, Dir: t.TempDir(), MaxDepth: depth, SupersededBy: map[string]string{"second": "first"}}
+		if _, err := explorer.Check(t.Context(), m, o); err != nil {
+			t.Fatal(err)
+		}
+		r, err := explorer.Check(t.Context(), m, explorer.Options{Workers: 1, Dir: o.Dir, Resume: true})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if p := r.Properties[1]; p.Name != "second" || p.Verdict != model.Violated {
+			t.Errorf("saved at depth %d: %s has the verdict %s", depth, p.Name, p.Verdict)
+		}
+	}
+}

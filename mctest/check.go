@@ -68,6 +68,7 @@ func (c *checking) search(t *testing.T, names []string) *explorer.Result[core.St
 	t.Helper()
 	o := c.o.explore
 	o.Check, o.StopAtFirst = names, o.StopAtFirst || c.o.failFast
+	o.SupersededBy = nil // Each property has a subtest, which needs its verdict.
 	r, err := explorer.CheckSystem(t.Context(), c.m, o)
 	if err != nil {
 		t.Fatalf("mctest: %v", err)

@@ -176,3 +176,12 @@ func TestWords(t *testing.T) {
 	in(t, dir, "typo", false, nil, `names "whithin", which is not a property of the model`)
 	in(t, dir, "sound", true, []string{"-test.bench=Stairs", "-test.benchtime=1x"}, "states/s", "bytes/state")
 }
+
+func TestSupersededInvariantHasAVerdict(t *testing.T) {
+	m := stairs(true, 8)
+	second := m.Properties[0]
+	second.Name = "second"
+	m.Properties = append(m.Properties[:1], second)
+	mctest.Check(t, m, mctest.With(explorer.Options{SupersededBy: map[string]string{"second": "within"}}),
+		mctest.Expect("within", model.Violated), mctest.Expect("second", model.Violated))
+}

@@ -56,6 +56,7 @@ func Expect(property string, verdict model.Verdict) Option {
 }
 
 // With gives the options of the search: which properties, symmetry, limits.
+// SupersededBy has no effect, because each property has its own subtest.
 func With(explore explorer.Options) Option { return func(o *options) { o.explore = explore } }
 
 // Short is how many states a search has with -short.
