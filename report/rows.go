@@ -105,7 +105,15 @@ func (p *Property) row(status judge.Status, labels page.Labels, verbose bool) pa
 	if status == judge.NotSeen {
 		row.Text = p.unseen(row.Text)
 	}
+	if other := labels.CountedWith[p.Name]; other != "" {
+		row.Text, row.Noun = row.Text+" (counted with "+other+")", ""
+	}
 	return row
+}
+
+// isFolded reports whether p needs no row, because another row has the verdict on its guarantee.
+func (p *Property) isFolded(labels page.Labels, verbose bool) bool {
+	return labels.CountedWith[p.Name] != "" && !verbose && p.counted() == ""
 }
 
 // unseen names the event that a trace or a sample does not contain, given the label of its property.
@@ -126,6 +134,7 @@ func (t *writer) abridge(all []page.Row) (rows []page.Row) {
 	holding := 0
 	for i, row := range all {
 		switch status := t.judgedRow(i).Status; {
+		case t.Outcome.Properties[i].isFolded(t.labels, t.style.Verbose):
 		case status == judge.ScriptRuns, status == judge.Preempted, t.byCause() && status == judge.Violated:
 		case t.byCause() && status == judge.Holds && !row.Notable:
 			holding++

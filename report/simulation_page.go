@@ -53,6 +53,9 @@ func (s *Simulation) Text(w io.Writer, style Style) error {
 func (s *Simulation) rows(labels page.Labels, style Style) (rows []page.Row) {
 	for i, w := range s.Properties {
 		p := Property{Name: w.Name, Kind: w.Kind, Part: w.Part, Trace: w.Trace}
+		if p.isFolded(labels, style.Verbose) {
+			continue
+		}
 		status := judge.Sampled{Kind: w.Kind, Found: w.Found}.Status(!w.Undecided(), w.Premise)
 		row := p.row(status, labels, style.Verbose)
 		switch {

@@ -31,7 +31,7 @@ func resultText(t *testing.T, command string, code verdict.Code, patterns ...str
 func TestResultTextFitsOneScreen(t *testing.T) {
 	t.Chdir(t.TempDir())
 	text := resultText(t, "mc check kip-101-data-loss", verdict.OK,
-		`^kip-101-data-loss: 2 of 2 properties violated, as expected \(exit 0\)\n`, `FAILS \(9 steps\)  Committed offsets are never lost`,
+		`^kip-101-data-loss: 2 of 2 invariants violated, as expected \(exit 0\)\n`, `FAILS \(9 steps\)  committed-on-leader`,
 		`\n  5  b2.*\n  6  b2 restarts`, `(?s)\n  7  .*<- cause.*\n  8  .*\n  9  .*<- violation`,
 		`Fixed by KIP-101: (?s:.*)\nSee the fix: mc replay kip-101-data-loss --as kip-101\n`)
 	resultText(t, "mc check kip-101-data-loss -v", verdict.OK, `r1@e0 is record r1, written in leader epoch 0`, `22,108 states generated, 8,442 distinct`)

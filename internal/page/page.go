@@ -36,6 +36,9 @@ type Labels struct {
 	Changes    []string          // the protocol constants that differ from the selected version
 	Guarantees map[string]string // the sentence for a property
 	Footnotes  []string          // to which the sentences refer
+
+	// CountedWith maps a part of a guarantee to the part whose row has the verdict on that guarantee.
+	CountedWith map[string]string
 }
 
 // Outline has the steps of a script.

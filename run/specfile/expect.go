@@ -13,6 +13,10 @@ import (
 type Expectation struct {
 	Verdict model.Verdict // one of Verdicts
 	Length  int           // states in the trace of a breadth-first run; 0: any
+
+	// AnyPart means that the expectation is about a guarantee with several invariants, so that
+	// a violation of any of them meets it. Resolving the spec sets it.
+	AnyPart bool `json:",omitempty"`
 }
 
 // Verdicts are the words that an expectation may use.

@@ -22,18 +22,6 @@ func Page(t load.Target, host load.Host, r *report.Report, style report.Style) *
 	if s == nil || style.Verbose {
 		return page.Capture(shown.Text, style, labels)
 	}
-	out.Properties, shown.Findings = nil, nil
-	index := func(name string) int {
-		return slices.IndexFunc(r.Outcome.Properties, func(p report.Property) bool { return p.Name == name })
-	}
-	for i, p := range r.Outcome.Properties {
-		if len(t.Spec.Expect) == 0 { // The parts of a guarantee share one row.
-			if i = index(Deciding(s, r.Outcome, p).Name); index(s.Joined[p.Name]) >= 0 {
-				continue
-			}
-		}
-		out.Properties, shown.Findings = append(out.Properties, r.Outcome.Properties[i]), append(shown.Findings, r.Findings[i])
-	}
 	if out.Coverage == nil {
 		out.Actions = nil // The bounds disable some actions on purpose, so those need no warning.
 	}
@@ -48,7 +36,7 @@ func Page(t load.Target, host load.Host, r *report.Report, style report.Style) *
 
 // Labels returns the mode and the changes of a target, and the sentences for its properties.
 func Labels(t load.Target, host load.Host, properties []report.Property) page.Labels {
-	l := page.Labels{Changes: t.Switches, Guarantees: map[string]string{}}
+	l := page.Labels{Changes: t.Switches, Guarantees: map[string]string{}, CountedWith: map[string]string{}}
 	if s := t.Scenario; s != nil {
 		l.Subject, l.Changes = s.Subject(), s.Changes
 		if s.Changes != nil {
@@ -66,35 +54,34 @@ func Labels(t load.Target, host load.Host, properties []report.Property) page.La
 	if c == nil || c.Model != t.Entry.Name() {
 		return l
 	}
-	verdicts, notes := map[string]model.Verdict{}, 0
-	for _, p := range properties {
-		verdicts[p.Name] = p.Verdict
-	}
 	for _, p := range properties {
 		g, ok := c.GuaranteeOf(p.Name)
-		joined := func(part string) bool { return t.Scenario != nil && t.Scenario.Joined[part] != "" }
-		note, fails := "", p.Verdict == model.Violated
-		switch {
-		case !ok || c.IsSecondary(p.Name) && !joined(p.Name):
-			continue
-		case !fails && slices.ContainsFunc(g.Also, func(part string) bool { return verdicts[part] == "" }):
-			note = g.Alone
-		case !fails && slices.ContainsFunc(g.Also, func(part string) bool { return verdicts[part] != p.Verdict || verdicts[g.Property] != p.Verdict }):
-			continue // The sentence would claim too much.
+		switch deciding := t.Guarantees.Result(properties, p); {
+		case !ok:
+		case deciding.Name != p.Name:
+			l.CountedWith[p.Name] = deciding.Name
+		case !t.Guarantees.IsWhole(p.Name):
+			if p.Name == g.Property && mayPassForGuarantee(t, properties, p) {
+				l.Footnotes = append(l.Footnotes, g.Alone)
+			}
 		case p.Name == g.Weaker.Property:
-			g.Text, l.Footnotes = g.Text+" *", append(l.Footnotes, "* "+g.Weaker.Note)
+			l.Guarantees[p.Name], l.Footnotes = g.Text+" *", append(l.Footnotes, "* "+g.Weaker.Note)
 		case t.Scenario != nil && t.Scenario.Property(g) != g.Property:
-			note = "No mode keeps this form under " + g.Weaker.Fault() + ". Check " + g.Weaker.Property + " instead."
+			note := fmt.Sprintf("[1] No mode keeps this form under %s. Check %s instead.", g.Weaker.Fault(), g.Weaker.Property)
+			l.Guarantees[p.Name], l.Footnotes = g.Text+" [1]", append(l.Footnotes, note)
+		default:
+			l.Guarantees[p.Name] = g.Text
 		}
-		if note != "" && t.Scenario == nil && (slices.ContainsFunc(properties, doesNotHold) || t.Spec.Script() != nil) {
-			continue
-		} else if note != "" {
-			notes++
-			g.Text, l.Footnotes = fmt.Sprintf("%s [%d]", g.Text, notes), append(l.Footnotes, fmt.Sprintf("[%d] %s", notes, note))
-		}
-		l.Guarantees[p.Name] = g.Text
 	}
 	return l
+}
+
+// mayPassForGuarantee reports whether a reader could mistake the result of one part for a pass of the whole guarantee.
+func mayPassForGuarantee(t load.Target, properties []report.Property, p report.Property) bool {
+	if p.Verdict == model.Violated || len(t.Guarantees.Missing(p.Name)) == 0 {
+		return false
+	}
+	return t.Scenario != nil || t.Spec.Script() == nil && !slices.ContainsFunc(properties, doesNotHold)
 }
 
 func doesNotHold(p report.Property) bool { return p.Verdict != model.Holds }

@@ -101,7 +101,7 @@ func (q Request) retry(ctx context.Context, out *report.Outcome) error {
 	}
 	open := map[string]*report.Property{}
 	for i, p := range out.Properties {
-		if g, ok := s.Catalog.GuaranteeOf(p.Name); ok && g.If.Hold(s.Values) && Deciding(s, out, p).Trace == nil {
+		if g, ok := s.Catalog.GuaranteeOf(p.Name); ok && g.If.Hold(s.Values) && q.Guarantees.Result(out.Properties, p).Trace == nil {
 			open[p.Name] = &out.Properties[i]
 		}
 	}
@@ -151,7 +151,7 @@ func (q Request) retry(ctx context.Context, out *report.Outcome) error {
 			if out.Verdict != model.Violated {
 				out.Verdict = model.Inconclusive
 			}
-		case len(found.Cut.Reasons) > 0 && s.Joined[p.Name] == "":
+		case len(found.Cut.Reasons) > 0 && q.hasOwnRow(found, p):
 			omit(p.Name, "a limit stopped the search with %s=%d")
 		}
 	}

@@ -4,6 +4,7 @@ package judgement
 import (
 	"mc/internal/judge"
 	"mc/report"
+	"mc/run/internal/guarantee"
 	"mc/run/specfile"
 )
 
@@ -12,9 +13,13 @@ func Of(out *report.Outcome, expect map[string]specfile.Expectation, strict bool
 	r := judge.Result{Verdict: out.Verdict, Exhaustive: out.Exhaustive, Limited: len(out.Cut.Reasons) > 0, Scripted: out.Script != nil,
 		Omissions: out.Omissions(), Controls: controls}
 	for _, p := range out.Properties {
-		one := judge.Property{Name: p.Name, Kind: p.Kind, Part: p.Part, Script: p.Script, Verdict: p.Verdict, Length: p.States()}
+		name, e := p.Name, expect[p.Name]
+		if e.AnyPart {
+			p = guarantee.Decide(out.Model, out.Properties, p)
+		}
+		one := judge.Property{Name: name, Kind: p.Kind, Part: p.Part, Script: p.Script, Verdict: p.Verdict, Length: p.States()}
 		if p.Wider == nil { // An expectation is about the spec's own bounds.
-			one.Expect = judge.Expectation(expect[p.Name])
+			one.Expect = judge.Expectation{Verdict: e.Verdict, Length: e.Length}
 		}
 		r.Properties = append(r.Properties, one)
 	}

@@ -1,0 +1,74 @@
+// Package guarantee decides a guarantee that a model states as several invariants, its parts.
+//
+// The guarantee is violated if any part is, and holds only if every part was checked and holds.
+// The first part is the main one, whose counterexample is preferred. Every other property is
+// its own only part, so callers need no special case.
+package guarantee
+
+import (
+	"slices"
+
+	"mc/internal/wording"
+	"mc/model"
+	"mc/report"
+)
+
+// Parts returns all parts of the guarantee of a property, the main one first.
+func Parts(modelName, property string) []string { return wording.Conjuncts(modelName, property) }
+
+// Main returns the main part of the guarantee of a property.
+func Main(modelName, property string) string { return Parts(modelName, property)[0] }
+
+// Decide returns the result that decides the guarantee of p, which is one of the results.
+// That is the weakest result of any part, and of equal ones the first.
+func Decide(modelName string, results []report.Property, p report.Property) report.Property {
+	for _, part := range slices.Backward(Parts(modelName, p.Name)) {
+		if other, ok := find(results, part); ok && severity(other) >= severity(p) {
+			p = other
+		}
+	}
+	return p
+}
+
+// severity orders the verdicts of invariants, the weakest last.
+func severity(p report.Property) int {
+	return slices.Index([]model.Verdict{model.Holds, model.HoldsWithinBounds, model.Vacuous, model.Inconclusive, model.Violated}, p.Verdict)
+}
+
+func find(results []report.Property, name string) (report.Property, bool) {
+	for _, p := range results {
+		if p.Name == name {
+			return p, true
+		}
+	}
+	return report.Property{}, false
+}
+
+// Selection says how a check asks for the guarantees of its model.
+type Selection struct {
+	Model   string
+	Checked []string // the properties of the check
+
+	// Separate lists the parts that have their own verdict, because the user asks about each part.
+	Separate []string
+}
+
+// Missing returns the parts of the guarantee of a property that the check leaves out.
+func (s Selection) Missing(property string) []string {
+	return slices.DeleteFunc(Parts(s.Model, property), func(part string) bool {
+		return part == property || slices.Contains(s.Checked, part)
+	})
+}
+
+// IsWhole reports whether the check has one verdict on the whole guarantee of a property.
+func (s Selection) IsWhole(property string) bool {
+	return len(s.Missing(property)) == 0 && !slices.Contains(s.Separate, property)
+}
+
+// Result returns the result that decides the guarantee of p, or p if it has its own verdict.
+func (s Selection) Result(results []report.Property, p report.Property) report.Property {
+	if !s.IsWhole(p.Name) {
+		return p
+	}
+	return Decide(s.Model, results, p)
+}
