@@ -224,7 +224,7 @@ func TestCauses(t *testing.T) {
 		{"kafka-16540-raised-control", 5, []string{"its own min ISR is 1", "controller's min ISR is 2"}},
 		{"isr-shrink-unconfirmed", 4, []string{"has only asked to remove b2"}},
 		{"tla-forgotten-expansion", 6, []string{"maximal ISR from {b1, b2, b3} to {b1, b3}"}},
-		{"empty-replica-joins-isr", 9, []string{"fetch from offset 1 in step 6", "restart in step 8"}},
+		{"empty-replica-joins-isr", 9, []string{"fetch from offset 1 in step 6", "restarted since then, in step 8"}},
 		{"kip-966-data-loss", 10, []string{"last member of the ISR", "power failure of step 7"}},
 		{"jepsen-2013-broken", 2, []string{"unclean election", "not in the ISR {b1}"}},
 		{"lesson-two-power-failures", 8, []string{"No other replica has a copy"}},

@@ -127,7 +127,7 @@ func (t *trace) restartSince(first, last int, name string) string {
 	if step <= first {
 		return ""
 	}
-	return fmt.Sprintf("The controller does not notice that the fetch predates %s's restart in step %d.", name, step)
+	return fmt.Sprintf("The controller does not notice that %s has restarted since then, in step %d.", name, step)
 }
 
 // shrink describes step i if a leader drops an ISR member that has the leader's whole log.

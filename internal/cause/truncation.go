@@ -98,7 +98,11 @@ func (t *trace) lossInFault(i int, name string, lost []record) decision {
 	s, x := t.states[i], lost[0]
 	loss := fmt.Sprintf("%s loses %s in a %s.", name, names(lost...), cmp.Or(t.faultName(i), "failure"))
 	commit := t.commitClause(i, x) + "."
-	if t.tracksISR() {
+	switch {
+	case !t.tracksISR():
+	case t.ledger.Find(x.offset, x.Cell).Step > i:
+		commit = t.commitClause(i, x) + ", without knowing that this copy is gone."
+	default:
 		commit = t.commitClause(i, x) + ", but a commit only counts copies and does not make them durable."
 	}
 	result := ""

@@ -96,6 +96,8 @@ func electionClause(rule string, before, after *protocol.State) string {
 		return ""
 	case leader == protocol.NoBroker:
 		return "the partition goes offline"
+	case rule == "DeposedWrites":
+		return leader.String() + " is now the leader"
 	case !before.Controller.Isr.Has(leader.Index()):
 		return "the controller elects " + leader.String() + " and adds it to the ISR"
 	default:

@@ -29,7 +29,7 @@ func Titles(f *traces.File, n notes.Notes) []string {
 		moves, _ := n.Moves(before, after, "")
 		switch {
 		case f.Source != nil:
-			clauses := slices.Concat(beliefs(before, after), e.appended, moves, e.decisive)
+			clauses := slices.Concat(beliefs(before, after), e.appended, e.decisive, moves)
 			if diagram.LeaderIn(after) == "" && diagram.LeaderIn(before) != "" {
 				clauses = append(clauses, "no replica is the leader now")
 			}
