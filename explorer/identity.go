@@ -32,12 +32,7 @@ type origin struct {
 func (s *search) origin() *origin {
 	o := &origin{Build: s.build(), Model: s.m.Name, Identity: s.opt.Identity, Symmetry: s.opt.Symmetry,
 		Constants: s.opt.Constants, Defaults: s.opt.Check == nil}
-	for _, r := range s.m.Rules {
-		if !r.Absent {
-			o.Rules = append(o.Rules, r.Name)
-		}
-	}
-	slices.Sort(o.Rules)
+	o.Rules = enabledRules(s.m)
 	for _, f := range s.sources() {
 		o.Sources = append(o.Sources, f.Digest)
 	}
@@ -45,6 +40,26 @@ func (s *search) origin() *origin {
 		o.Properties = append(o.Properties, d.Property.Name)
 	}
 	return o
+}
+
+// enabledRules returns the sorted names of the rules that can fire.
+func enabledRules(m *core.System) (names []string) {
+	for _, r := range m.Rules {
+		if !r.Absent {
+			names = append(names, r.Name)
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+// hasFormerRules reports whether another build saved a run with the rules of s under their former names.
+func (s *search) hasFormerRules(saved *origin) bool {
+	if saved.Build.ID == s.build().ID {
+		return false
+	}
+	former, err := s.m.WithFormerNames()
+	return err == nil && slices.Equal(saved.Rules, enabledRules(former))
 }
 
 func (s *search) sources() []core.SourceFile {
@@ -127,6 +142,9 @@ func (s *search) originMismatch(saved *origin) string {
 		if value, known := now.Constants[name]; known && value != saved.Constants[name] {
 			return fmt.Sprintf("the saved run has %s=%s, not %s", name, saved.Constants[name], value)
 		}
+	}
+	if s.hasFormerRules(saved) {
+		now.Rules = saved.Rules
 	}
 	for _, name := range slices.Concat(saved.Rules, now.Rules) {
 		if slices.Contains(saved.Rules, name) != slices.Contains(now.Rules, name) {

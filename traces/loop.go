@@ -152,7 +152,8 @@ func closes(m *executor, path *core.Path, f *File) error {
 	to := stateAt(path, f.Loop.To).Ptr()
 	for _, step := range m.successors(path.Last().Ptr()) {
 		after := step.After.Ptr()
-		if m.Text(step.Action) == f.Loop.Action && m.Alike(after, to) && m.Adds(to, after) == f.Loop.Adds {
+		isRecorded := m.Text(step.Action) == f.Loop.Action || m.HadLabel(step.Action, f.Loop.Action)
+		if isRecorded && m.Alike(after, to) && m.Adds(to, after) == f.Loop.Adds {
 			return nil
 		}
 	}

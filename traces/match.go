@@ -26,6 +26,9 @@ func (m *executor) hasLabel(a model.Action, e *Event) bool {
 	if m.Source == nil {
 		return sameRule && m.Text(a) == e.Action || m.Migration != nil && m.Migration.FormerAction(m.Text(a)) == e.Action
 	}
+	if m.HadLabel(a, e.Action) {
+		return true
+	}
 	equal := func(arg model.Field, value string) bool { return tlatext.Equal(arg.Value, value) }
 	return sameRule && (slices.EqualFunc(m.Source.Label(a).Args, e.Args, equal) || core.SameAction(m.Text(a), e.Action))
 }

@@ -264,12 +264,14 @@ func (f *File) lastAction() string {
 // in s, the step may well be enabled, so the operation fails.
 func notEnabled(m *executor, s core.Ptr, e *Event, i int) *Divergence {
 	d := &Divergence{Step: i, Action: e.Action, Kind: NotEnabled}
-	if m.Rule(e.Rule) < 0 {
+	if m.Rule(e.Rule) < 0 && m.ActionsNamed(e.Rule) == nil {
 		d.Detail = fmt.Sprintf("%s has no action %s", m.Name, e.Rule)
 		return d
 	}
-	_, overflow := m.ruleSuccessors(m.Rule(e.Rule), s)
-	m.fail(overflow)
+	if rule := m.Rule(e.Rule); rule >= 0 {
+		_, overflow := m.ruleSuccessors(rule, s)
+		m.fail(overflow)
+	}
 	listed := map[string]bool{}
 	m.visitSuccessors(s, func(step *core.Step) {
 		if text := m.Text(step.Action); !listed[text] {

@@ -99,6 +99,9 @@ func firstDifference(pairs []Pair) int {
 // It also reports whether the specification has that action with those arguments.
 func whyDisabled(m *executor, s core.Ptr, e *Event) (reason string, exists bool) {
 	if m.Rule(e.Rule) < 0 {
+		if m.ActionsNamed(e.Rule) != nil {
+			return "none of its actions is enabled", true
+		}
 		return fmt.Sprintf("%s has no action %s", m.Name, e.Rule), false
 	}
 	if stopped := m.optionally(func() { reason, exists = m.Source.WhyDisabled(s, e.Rule, e.Args) }); stopped != nil {

@@ -10,7 +10,7 @@ import (
 // Replays and the explorer use it to take the steps of a trace on a changed model.
 func (sys *System) Outcomes(steps []Transition, action string) (outcomes []Transition) {
 	for _, t := range steps {
-		if text := sys.Text(t.Action); text == action || sys.Source != nil && SameAction(text, action) {
+		if text := sys.Text(t.Action); text == action || sys.Source != nil && SameAction(text, action) || sys.HadLabel(t.Action, action) {
 			outcomes = append(outcomes, t)
 		}
 	}

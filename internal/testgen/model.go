@@ -37,7 +37,7 @@ type Behavior struct {
 type Model struct {
 	*core.System
 
-	// OuterNames gives each action the name and arguments that it has in a trace. The
+	// OuterNames gives each action the name and arguments of its outer action. The
 	// steps of Next == (A \/ B) /\ UNCHANGED h are then named Next, instead of A and B.
 	OuterNames bool
 
@@ -57,10 +57,13 @@ func NewModel(sys *core.System) (*Model, error) {
 	if sys.Init == nil {
 		return nil, ErrNoInitialState
 	}
+	sys, err := sys.WithFormerNames() // Existing drivers expect them as the outer names.
+	if err != nil {
+		return nil, err
+	}
 	m := &Model{System: sys.ForWorker().Labelled().Edit(func(s *core.System) { s.OpenCollections = true })}
 	if m.Source != nil {
 		m.Source.KeepArguments()
-		var err error
 		if m.source, err = m.Source.ForTests(); err != nil {
 			return nil, err
 		}

@@ -187,10 +187,12 @@ func (c *simulateCommand) load(ctx context.Context, env *environment, req load.R
 func (c *simulateCommand) weighable(p *load.Target, v *registry.Vocabulary) error {
 	for _, given := range c.Weight {
 		rule, n, err := weight(given)
+		module := registry.Module(p.Entry)
+		isKnown := slices.Contains(v.RuleNames(), rule) || module != nil && module.System().ActionsNamed(rule) != nil
 		switch {
 		case err != nil:
 			return err
-		case !slices.Contains(v.RuleNames(), rule):
+		case !isKnown:
 			return usage("--weight %s: %s has no action %q%s; see mc list actions", given, p.Entry.Name(), rule,
 				model.Nearest(rule, v.RuleNames()))
 		case n == 0 || !slices.Contains(p.Job.Without, rule):

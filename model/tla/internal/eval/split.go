@@ -23,6 +23,9 @@ type naming struct {
 	nested bool // the name is not that of the whole relation
 	final  bool // further calls are helpers of the action and do not rename it
 
+	wrapped    bool // the part is inside a wrapper; see wrapper.go
+	isRelation bool // the part is the call of a wrapped relation
+
 	subaction *subaction // nil while TLC would split further; only lowering sets it
 	place     place      // set only while inner actions are lowered
 }
@@ -56,12 +59,17 @@ func (p *Program) split(e *ir.Expr, name naming) ([]*ir.Expr, naming) {
 		if !name.nested && len(actions) == 1 {
 			return actions, name
 		}
+		if effect := onlyEffect(e); !name.nested && !p.options.WholeWrappers && namedAlternatives(effect) != nil {
+			name.wrapped, name.isRelation = true, callsRelation(effect)
+			return []*ir.Expr{effect}, name
+		}
 	case ir.Call:
 		if def := e.Def; !name.final && !def.Recursive && !def.Library {
 			return []*ir.Expr{def.Body}, naming{
-				Action: Action{def.Name, def.Span, def.Body.Span},
-				nested: e != p.spec.Next.Expr,
-				final:  slices.ContainsFunc(e.Args, isVariable),
+				Action:  Action{def.Name, def.Span, def.Body.Span},
+				nested:  e != p.spec.Next.Expr && !name.isRelation,
+				wrapped: name.wrapped,
+				final:   slices.ContainsFunc(e.Args, isVariable),
 			}
 		}
 	}
@@ -99,7 +107,8 @@ func (p *Program) listActions() {
 		name naming
 	}
 	seen := map[part]bool{}
-	p.actionIndex = map[string]int{}
+	p.actionIndex, p.formerNames = map[string]int{}, map[string]string{}
+	_, whole := p.split(p.spec.Next.Expr, p.wholeRelation())
 	var visit func(*ir.Expr, naming)
 	visit = func(e *ir.Expr, name naming) {
 		if seen[part{e, name}] {
@@ -109,6 +118,9 @@ func (p *Program) listActions() {
 		parts, name := p.split(e, name)
 		for _, e := range parts {
 			visit(e, name)
+		}
+		if parts == nil && name.wrapped {
+			p.formerNames[name.Name] = whole.Name
 		}
 		if _, listed := p.actionIndex[name.Name]; parts == nil && !listed {
 			p.actionIndex[name.Name] = len(p.actions)

@@ -1,0 +1,34 @@
+package tla
+
+// This file relates the actions of a specification to the names in stored traces.
+
+import (
+	"mc/internal/core"
+	"mc/model/tla/internal/ir"
+)
+
+// withFormerNames implements [core.Source.WithFormerNames].
+func (s *Spec) withFormerNames() (*core.System, error) {
+	resolved := *s.resolved
+	resolved.Assumptions = nil
+	former := &Spec{path: s.path, options: s.options, resolved: &resolved, scope: s.scope, budget: s.budget}
+	former.options.wholeWrappers = true
+	if err := former.compile(func() bool { return false }); err != nil {
+		return nil, publicError(err)
+	}
+	former.runtime.EndLoading()
+	former.program.Table().SetLimit(0)
+	return former.System(), nil
+}
+
+// nextUses implements [core.Source.NextUses].
+func (s *Spec) nextUses(name string) (found bool) {
+	if !s.HasBehavior() {
+		return false
+	}
+	ir.Walk(s.resolved.Next.Expr, func(e *ir.Expr) bool {
+		found = found || e.Op == ir.Call && e.Def.Name == name
+		return !found
+	})
+	return found
+}
