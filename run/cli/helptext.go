@@ -167,7 +167,7 @@ var commandExits = map[string]map[verdict.Code]string{
 	"simulate":    {verdict.OK: "no unexpected violation found", verdict.Inconclusive: "no walk took a step, or another inconclusive result", verdict.Safety: "violation"},
 	"prove":       {verdict.OK: "proved", verdict.Inconclusive: "stopped at a limit, no initial state or step within the bounds, a requested property that is not an invariant, no proof for --any, or a partial result (with --strict)", verdict.Assumption: "false assumption", verdict.Safety: "an obligation fails", verdict.Interrupted: "interrupted", verdict.BadModule: "error in a TLA+ module", verdict.BadConfig: "error in a TLC configuration, or an unsupported construct"},
 	"tests":       {verdict.OK: "all tests written", verdict.Inconclusive: "stopped at a limit, or no test takes a step", verdict.Fault: "error in the model", verdict.Interrupted: "interrupted", verdict.BadModule: "error in a TLA+ module", verdict.BadConfig: "error in a TLC configuration"},
-	"replay":      {verdict.Unmet: "the violation remains (with --strict)", verdict.Inconclusive: "inconclusive (with --strict)", verdict.Fault: "the trace does not match the model"},
+	"replay":      {verdict.Unmet: "the violation remains (with --strict)", verdict.Inconclusive: "inconclusive, or fails with other steps (with --strict)", verdict.Fault: "the trace does not match the model"},
 	"eval":        {verdict.Inconclusive: "stopped at a limit", verdict.Fault: "the expression has no value", verdict.BadModule: "error in the expression or a module", verdict.BadConfig: "error in a TLC configuration"},
 	"graph":       {verdict.Inconclusive: "incomplete graph (with --strict)"},
 	"matrix":      {verdict.Unmet: "a result differs from the precomputed result (with --strict)"},

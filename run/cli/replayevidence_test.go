@@ -67,7 +67,7 @@ func TestRegressionTraceOfEditedModule(t *testing.T) {
 			t.Fatal(err)
 		}
 		out, stderr := runLine(t, code, check)
-		wantText(t, out+stderr, text)
+		wantText(t, flat(out+stderr), text)
 		if readText(t, trace) != saved {
 			t.Errorf("the check after the edit %q changed the trace", replacements)
 		}
@@ -75,11 +75,11 @@ func TestRegressionTraceOfEditedModule(t *testing.T) {
 	edit(verdict.OK, "not seen: a violation of NoOverdraft", "Fix > 0", "TRUE", "[Fix]", "[3]")
 	_, stderr := runLine(t, verdict.Fault, "replay "+trace)
 	_, suggested, _ := strings.Cut(stderr, "run: ")
-	out, _ := runLine(t, verdict.OK, strings.Join(strings.Fields(strings.ReplaceAll(suggested, "'", ""))[1:], " ")+" --strict")
+	out, _ := runLine(t, verdict.OK, strings.Join(strings.Fields(strings.ReplaceAll(suggested, "'", ""))[1:], " "))
 	wantText(t, out, "but not under")
 
-	edit(verdict.OK, "step 2, Pay, is no longer enabled", "n < Turns", "from > 0")
-	edit(verdict.Inconclusive, "Bank has no action Pay", "n < Turns", "from > 0", "Pay", "Transfer")
+	edit(verdict.OK, "A complete search finds no violation", "n < Turns", "from > 0")
+	edit(verdict.OK, "the action Pay is gone", "n < Turns", "from > 0", "Pay", "Transfer")
 	edit(verdict.Safety, "NoOverdraft (1 step)", "from - 1", "from - 2")
 	runLine(t, verdict.OK, "replay s/testdata/mc/Bank.2.json")
 }

@@ -4,45 +4,67 @@ package check
 
 import (
 	"context"
-	"errors"
 	"fmt"
+	"maps"
 	"slices"
 
 	"mc/model"
 	"mc/report"
 	"mc/run/internal/judgement"
-	"mc/run/internal/regression"
+	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/run/suite"
 	"mc/run/verdict"
 	"mc/traces"
 )
 
-// replay takes the steps of a regression trace. A violation fails unless the trace's spec expects it.
-// A trace that cannot be replayed tests nothing, so its result is inconclusive.
-func (c *Checker) replay(ctx context.Context, saved suite.Saved, b Batch) Result {
+// replay judges the current model by a regression trace. A violation fails unless the trace's spec expects it.
+func (b Batch) replay(ctx context.Context, saved suite.Saved) Result {
 	spec, property := saved.Trace.Spec, saved.Trace.Property.Name
-	var out *report.Outcome
-	entry, err := regression.Model(ctx, c.Suite.Models, c.Suite.Runtime.AllowExec, saved.Trace)
-	if err == nil {
-		out, err = regression.ByStates(entry, saved.Trace)
-	}
-	if errors.As(err, new(*traces.Divergence)) || err == nil && out.Verdict != model.Violated {
-		out, err = regression.ByActions(entry, saved.Trace)
-	}
+	isRepeated := slices.ContainsFunc(b.Requests, func(q Request) bool { return q.repeatsSearchOf(saved.Trace) })
+	out, err := b.JudgeTrace(ctx, saved, isRepeated)
 	if err != nil {
 		return Result{Name: saved.File, Code: verdict.Inconclusive,
-			Err: fmt.Errorf("%s: the saved trace can no longer be replayed: %v; if the trace is obsolete, delete the file", saved.File, err)}
+			Err: fmt.Errorf("%s: the saved trace is inconclusive: %v; if the trace is obsolete, delete the file", saved.File, err)}
 	}
 	expect := map[string]specfile.Expectation{}
 	for _, q := range b.Requests {
-		isSource := q.Spec.Name == spec.Name || slices.Contains(q.Spec.Formerly, spec.Name)
-		if isSource && q.Spec.Expect[property].Verdict == model.Violated {
-			expect[property] = specfile.Expectation{Verdict: out.Verdict}
+		if q.recorded(saved.Trace) && q.Spec.Expect[property].Verdict == model.Violated {
+			expect[out.Properties[0].Name] = specfile.Expectation{Verdict: out.Verdict}
 		}
 	}
 	r := &report.Report{Subject: report.Subject{Name: saved.File, Title: spec.Title}, Outcome: out, Saved: saved.File}
 	j := judgement.Of(out, expect, b.Strict)
 	judgement.Record(r, j)
 	return Result{Name: saved.File, Report: r, Code: verdict.Code(j.Code)}
+}
+
+// recorded reports whether a trace names the spec of q as its origin.
+func (q Request) recorded(f *traces.File) bool {
+	return q.Spec.Name == f.Spec.Name || slices.Contains(q.Spec.Formerly, f.Spec.Name)
+}
+
+// repeatsSearchOf reports whether q searches the model of a trace with its constants, and must prove its property.
+func (q Request) repeatsSearchOf(f *traces.File) bool {
+	o, property := q.Job.Options, f.Property.Name
+	_, hasExpectation := q.Spec.Expect[property]
+	isPlainSearch := isSearch(q) && len(q.Spec.Grid) == 0 && o.MaxDepth == 0 && f.Explored != nil
+	if !isPlainSearch || !q.recorded(f) || q.Entry == nil || q.Entry.Name() != f.Model || !slices.Equal(q.Job.Without, f.Without) {
+		return false
+	}
+	if hasExpectation && q.Spec.Expect[property].Verdict != model.Holds || !slices.Contains(o.Check, property) {
+		return false
+	}
+	if module := registry.Module(q.Entry); module != nil {
+		current := module.Constants()
+		for name, value := range f.Constants {
+			if current[name] != value {
+				return false
+			}
+		}
+		return true
+	}
+	recorded, err := registry.Values(q.Entry, f.Constants)
+	current, _ := registry.Values(q.Entry, q.Job.Set) // The loader has accepted these.
+	return err == nil && maps.Equal(recorded, current)
 }

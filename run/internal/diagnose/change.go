@@ -7,7 +7,6 @@ import (
 	"maps"
 	"slices"
 	"strconv"
-	"strings"
 
 	"mc/internal/tlatext"
 	"mc/internal/wording"
@@ -26,14 +25,30 @@ type Change struct {
 	// IsNamed says that the change is exactly a mode or a version.
 	IsNamed bool
 
-	workers        int // 0 uses every CPU
+	workers        int    // 0 uses every CPU
+	maxStates      uint64 // of a search of the whole model; 0 selects the default
+	isCurrent      bool   // see [Change.Current]
 	env            *wording.Environment
-	isVersion      bool   // the change only selects rules that the model itself offers
-	avoidsGoals    bool   // a trace that reaches a goal, such as a loss with acks=1, counts as a counterexample
-	isMitigation   bool   // see Fix.Mitigation
-	lowered        string // a constant that now allows fewer events
-	lowersAndEdits bool   // a module is edited, and resized is a constant of its configuration
-	resized        string // another changed constant that may be a bound
+	isVersion      bool     // the change only selects rules that the model itself offers
+	avoidsGoals    bool     // a trace that reaches a goal, such as a loss with acks=1, counts as a counterexample
+	isMitigation   bool     // see Fix.Mitigation
+	lowered        string   // a constant that now allows fewer events
+	lowersAndEdits bool     // a module is edited, and resized is a constant of its configuration
+	resized        string   // another changed constant that may be a bound
+	constants      []string // a clause for each constant that an edit of a module has changed
+}
+
+// Current returns c as the present form of the model that recorded the trace. Any part
+// of that model may have been edited, including the names of its events.
+func (c Change) Current() Change {
+	c.isCurrent, c.isVersion, c.IsNamed = true, false, false
+	return c
+}
+
+// Within returns c with the resources of a search of the whole model. Zero selects the default.
+func (c Change) Within(workers int, states uint64) Change {
+	c.workers, c.maxStates = workers, states
+	return c
 }
 
 // ChangeOf describes how a Go model differs from own, which is the model of f.
@@ -50,7 +65,7 @@ func ChangeOf(own registry.Entry, f *traces.File, changed registry.Variant) Chan
 			continue
 		}
 		c.isVersion = false
-		c.note(k.Name, k.Display(), was, is, k.Role == model.OfBounds && (declared == nil || isLower(is, was)))
+		c.note(k.Name, k.Display(), was, is, k.Role == model.OfBounds && isLower(is, was))
 	}
 	return c
 }
@@ -62,7 +77,7 @@ func ModuleChange(f *traces.File, changed registry.Entry, env *wording.Environme
 	source, after := registry.Module(changed).System().Source, registry.Module(changed).Constants()
 	before := maps.Clone(f.Constants)
 	for name, n := range source.Sizes() {
-		if _, recorded := f.Source.Sizes[name]; recorded {
+		if _, recorded := f.Source.Sizes[name]; recorded || tlatext.IsInteger(before[name]) {
 			after[name] = strconv.Itoa(n)
 		}
 	}
@@ -75,8 +90,25 @@ func ModuleChange(f *traces.File, changed registry.Entry, env *wording.Environme
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(before)) {
-		if was, is := before[name], after[name]; !tlatext.Equal(was, is) {
-			c.note(name, name, was, is, (isSize(was) || isSize(is)) && isLower(is, was))
+		was, is := before[name], after[name]
+		if tlatext.Equal(was, is) {
+			continue
+		}
+		isGone := is == "" && !source.Defines(name)
+		c.note(name, name, was, is, !isGone && mayShrink(was, is))
+		switch {
+		case source.Set[name] != f.Source.Set[name]: // The name of the change has this setting.
+		case isGone:
+			c.constants = append(c.constants, name+" is gone")
+		case is == "" || f.Constants[name] == "":
+			c.constants = append(c.constants, name+" has another definition")
+		default:
+			c.constants = append(c.constants, name+" was "+was+" and is "+is)
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(after)) {
+		if before[name] == "" {
+			c.constants = append(c.constants, name+" = "+after[name]+" is new")
 		}
 	}
 	c.lowersAndEdits = f.Constants[c.resized] != "" && after[c.resized] != "" && slices.ContainsFunc(f.Source.Changed(registry.Module(changed).System()), specfile.IsModule)
@@ -103,9 +135,6 @@ func isLower(a, b string) bool {
 	}
 	return a != "on" && a != "TRUE"
 }
-
-// isSize reports whether a TLA+ value is a number or a collection.
-func isSize(value string) bool { return strings.IndexAny(value, "-0123456789{<[(") == 0 }
 
 // with returns the constants of the changed model after further assignments, and with its
 // reductions on. A trace does not record the reductions, because they change no result.

@@ -19,7 +19,10 @@ import (
 )
 
 // Limits on the states of an ordinary check, and of one that need not be complete.
-const maxCheckedStates, sampledStates = 20_000_000, 200_000
+const (
+	MaxCheckedStates = 20_000_000
+	sampledStates    = 200_000
+)
 
 // Check is the ordinary check of a changed model.
 type Check struct {
@@ -46,7 +49,7 @@ func (t *trial) runCheck(ctx context.Context, fixed Judgement) Judgement {
 	case names != nil && t.check.Sampled:
 		out, err = t.search(ctx, names, nil, sampledStates)
 	case names != nil:
-		out, err = t.search(ctx, names, nil, maxCheckedStates)
+		out, err = t.search(ctx, names, nil, MaxCheckedStates)
 	}
 	if err != nil {
 		return inconclusive(cmp.Or(t.check.Objection, searchFailed(err).reason))
@@ -60,7 +63,7 @@ func (t *trial) runCheck(ctx context.Context, fixed Judgement) Judgement {
 	i := slices.IndexFunc(out.Properties, func(p report.Property) bool { return p.Verdict == model.Vacuous && t.trace.Source != nil })
 	switch limited := out.Cut.By(explorer.MaxStates); {
 	case limited && (!t.check.Sampled || t.check.Run != nil):
-		return atLimit(out)
+		return inconclusive("the check of the changed model stopped at its limit on states")
 	case limited:
 		fixed.scope = cmp.Or(fixed.scope, fmt.Sprintf("A search with other faults stopped at its limit of %d states.", sampledStates))
 	case t.missingFault(out) != "":
@@ -137,6 +140,12 @@ func objectionTo(out *report.Outcome, verdict string) (Judgement, bool) {
 func atLimit(out *report.Outcome) Judgement {
 	j := inconclusive(fmt.Sprintf("%s stopped the search of the changed model", out.Cut.Reasons[0]))
 	j.outOfMemory = out.Cut.By(explorer.Memory)
+	return j
+}
+
+func atStateLimit(states uint64) Judgement {
+	j := inconclusive(fmt.Sprintf("the search of the changed model stopped at its limit of %d states", states))
+	j.Limited = true
 	return j
 }
 

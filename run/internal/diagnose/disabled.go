@@ -3,8 +3,10 @@ package diagnose
 // This file finds the parts of a model that a change has switched off.
 
 import (
+	"cmp"
 	"maps"
 	"slices"
+	"strings"
 
 	"mc/internal/core"
 	"mc/internal/wording"
@@ -12,25 +14,71 @@ import (
 	"mc/run/registry"
 )
 
-// disabledAction returns a skipped action of the trace that is not among those taken, or "". A version may make
-// any event but a write impossible, such as a request from a deposed controller, and a Go model may drop a step of its protocol.
-func (t *trial) disabledAction(taken map[string]bool) string {
+// disabledAction returns a skipped action of the trace that the model still defines and that is not among
+// those taken, or "". It also reports whether the model declares the action to be a fault or a request.
+// A version may make any event but a write impossible, such as a request from a deposed controller,
+// and a Go model that declares its events may drop a step of its protocol.
+func (t *trial) disabledAction(taken map[string]bool) (action string, isDeclared bool) {
 	sys, err := t.system(t.with())
 	for _, step := range skipped(t.replay) {
 		name := t.trace.Steps[step-1].Rule
 		switch {
 		case taken[name] || t.isVersion && name != t.env.Write || slices.Contains(t.env.Bugs, name):
 		case err != nil || slices.Contains(t.env.Events, name):
-			return name
-		case sys.Source == nil:
-			if i := sys.Rule(name); i >= 0 && sys.Rules[i].Fault {
-				return name
-			}
-		case t.env.Events == nil || sys.Source.Defines(name): // A known module may lose a step that an edit added.
-			return name
+			return name, true
+		case sys.Rule(name) >= 0 && sys.Rules[sys.Rule(name)].Fault:
+			return name, true
+		case slices.ContainsFunc(sys.ActionsNamed(name), func(current string) bool { return taken[current] }):
+		case !t.declaresProtocol() && !isGone(sys, name):
+			action = cmp.Or(action, name)
 		}
 	}
-	return ""
+	return action, false
+}
+
+// declaresProtocol reports whether the model is a Go model that tells its events from the steps of its protocol.
+func (t *trial) declaresProtocol() bool { return t.trace.Source == nil && t.env.Events != nil }
+
+// isGone reports whether a model no longer defines an action. After a merge or a split, the
+// definition may remain as a part of other actions. A definition that nothing uses is not gone.
+func isGone(sys *core.System, action string) bool {
+	if sys.Source == nil {
+		i := sys.Rule(action)
+		return i < 0 || sys.Rules[i].Absent
+	}
+	return sys.ActionsNamed(action) == nil && (!sys.Source.Defines(action) || sys.Source.NextUses(action))
+}
+
+// goneActions returns the actions of the trace that an edit has removed from the model.
+func (t *trial) goneActions() (names []string) {
+	if t.isVersion || t.declaresProtocol() {
+		return nil
+	}
+	sys, err := t.system(t.with())
+	if err != nil { // The search reports the error.
+		return nil
+	}
+	for _, step := range t.trace.Steps {
+		if !slices.Contains(names, step.Rule) && isGone(sys, step.Rule) {
+			names = append(names, step.Rule)
+		}
+	}
+	return names
+}
+
+// differences states the changed constants and the actions that are gone, or returns "".
+// Only the author of a model knows whether it still describes the system.
+func (t *trial) differences() string {
+	facts := slices.Clone(t.constants)
+	if gone := t.goneActions(); len(gone) == 1 {
+		facts = append(facts, "the action "+gone[0]+" is gone")
+	} else if len(gone) > 1 {
+		facts = append(facts, "the actions "+wording.List(gone, "and")+" are gone")
+	}
+	if facts == nil {
+		return ""
+	}
+	return "Changes since the trace was recorded: " + strings.Join(facts, "; ") + "."
 }
 
 // blockedFault returns the first step that the replay skips, if it is a fault that no protocol can prevent. Otherwise it returns "".

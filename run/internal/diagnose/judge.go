@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"mc/explorer"
 	"mc/internal/budget"
@@ -31,6 +32,7 @@ type Judgement struct {
 	Verdict    string // see package fix
 	States     uint64
 	Exhaustive bool // the search covered the whole model, and not only the faults of the trace
+	Limited    bool // the search of the whole model stopped at its limit on states
 
 	reason         string // the clause that explains a verdict without a counterexample
 	evidence       string
@@ -55,7 +57,7 @@ func searchFailed(err error) Judgement {
 // It gives no verdict if the trace is no counterexample, or starts in a state that may be unreachable.
 //
 // A change fixes a trace if no run with the trace's events violates the property. For a model
-// without events, a deadlock or a cycle, a complete search decides. A change that switches off a fault,
+// without events, a deadlock or a cycle, a complete search decides. A change that switches off a declared fault,
 // the writes or the property is no fix. If check is not nil, the change must also pass that check.
 func Judge(ctx context.Context, c *traces.Comparison, change Change, check *Check) Judgement {
 	f := c.File
@@ -68,7 +70,13 @@ func Judge(ctx context.Context, c *traces.Comparison, change Change, check *Chec
 	}
 	ctx, stop := budget.Start(ctx, limits)
 	defer stop()
-	j := (&trial{change, c, f, check}).decide(ctx)
+	t := &trial{Change: change, replay: c, trace: f, check: check}
+	j := t.decide(ctx)
+	if j.Verdict == fix.Fixed {
+		j.evidence = strings.TrimSpace(j.evidence + " " + t.differences())
+	} else if t.isCurrent && !c.Broken[1] && j.counterexample == nil {
+		j = t.preferCounterexample(ctx, j)
+	}
 	c.Verdict, c.Caveat, c.Evidence, c.Remaining = j.Verdict, j.reason, j.evidence, j.counterexample
 	c.Scope, c.Confirmed, c.Remains = j.scope, j.Verdict == fix.Fixed, j.counterexample != nil
 	return j
@@ -80,6 +88,21 @@ type trial struct {
 	replay *traces.Comparison
 	trace  *traces.File
 	check  *Check
+
+	searchedWhole bool
+}
+
+// preferCounterexample replaces a refusal by a counterexample of the whole model, if a short search finds one.
+// A renamed fault looks like one that is switched off, and a renamed value like a changed property.
+func (t *trial) preferCounterexample(ctx context.Context, refusal Judgement) Judgement {
+	if t.searchedWhole {
+		return refusal
+	}
+	t.maxStates = min(cmp.Or(t.maxStates, maxStates), maxStates)
+	if j := t.searchWholeModel(ctx); j.counterexample != nil {
+		return j
+	}
+	return refusal
 }
 
 func (t *trial) decide(ctx context.Context) Judgement {
@@ -157,7 +180,7 @@ func (t *trial) searchSameFaults(ctx context.Context) (j Judgement, decided bool
 	case err != nil:
 		return searchFailed(err), true
 	case r.path != nil:
-		return t.failureOf(sys, set, r, " with no other faults"), true
+		return t.failureOf(sys, set, r), true
 	case r.waived != "":
 		return inconclusive(f.Property.Name + " is waived " + r.waived), true
 	case !r.complete && len(progress.missing) == 0:
@@ -168,7 +191,19 @@ func (t *trial) searchSameFaults(ctx context.Context) (j Judgement, decided bool
 		return switchedOff(progress.missing[0].Without), true
 	}
 	evidence := fmt.Sprintf("No run with these faults violates %s (%s).", f.Property.Name, wording.Count(r.states, "state"))
-	return Judgement{Verdict: fix.Fixed, States: uint64(r.states), evidence: evidence}, t.isMitigation || r.applies && t.disabledAction(r.taken) == ""
+	disabled, _ := t.disabledAction(r.taken)
+	decided = t.isMitigation || r.applies && disabled == "" && !t.mayHaveOtherEvents()
+	return Judgement{Verdict: fix.Fixed, States: uint64(r.states), evidence: evidence}, decided
+}
+
+// mayHaveOtherEvents reports whether an edit may have renamed or split the events of the trace, so that its schedule omits them.
+func (t *trial) mayHaveOtherEvents() bool {
+	if t.env.Events == nil {
+		return t.isCurrent || t.goneActions() != nil
+	}
+	isEvent := func(step int) bool { return slices.Contains(t.env.Events, t.trace.Steps[step-1].Rule) }
+	steps := skipped(t.replay)
+	return t.isCurrent && t.constants != nil && slices.ContainsFunc(steps, isEvent)
 }
 
 // safetyModel returns the changed model and its properties for a search under a schedule, or nil if that search does not apply.
@@ -189,7 +224,7 @@ func (t *trial) safetyModel(ctx context.Context, set map[string]string) (_ *core
 }
 
 // failureOf records the violation that a search under a schedule has found.
-func (t *trial) failureOf(sys *core.System, set map[string]string, r runs, where string) Judgement {
+func (t *trial) failureOf(sys *core.System, set map[string]string, r runs) Judgement {
 	if module := registry.Module(t.Entry); module != nil {
 		set = module.Constants()
 	}
@@ -198,24 +233,7 @@ func (t *trial) failureOf(sys *core.System, set map[string]string, r runs, where
 	if err != nil {
 		return searchFailed(err)
 	}
-	return failure(fix.StillFails, f, where)
-}
-
-// searchBeyondConstraint looks for a violation that a change has only moved past the state constraint.
-func (t *trial) searchBeyondConstraint(ctx context.Context, within uint64) (Judgement, bool) {
-	sys, properties := t.safetyModel(ctx, t.with())
-	if sys == nil {
-		return Judgement{}, false
-	}
-	free := &schedule{sys: sys, isEvent: make([]bool, len(sys.Rules)), unconstrained: true}
-	// The model need not be defined beyond its constraint, so an error only ends the search.
-	r, _ := free.search(ctx, sys, properties, int(min(unreducedStates+4*within, maxSameFaultsStates)))
-	if r.path == nil {
-		return Judgement{}, false
-	}
-	j := t.failureOf(sys, t.with(), r, " beyond the constraint")
-	j.Verdict, j.reason = fix.Inconclusive, cmp.Or(j.reason, "the constraint hides a violation")
-	return j, true
+	return failure(fix.StillFails, f, " with no other faults")
 }
 
 // beyondLimit judges a change that has too many runs with the same faults, as in a large cluster.
@@ -229,7 +247,7 @@ func (t *trial) beyondLimit(limit int) (j Judgement, decided bool) {
 	case t.IsNamed && keepsRecords, t.isMitigation:
 		return Judgement{Verdict: fix.Fixed, States: uint64(limit), scope: "The " + stopped + "."}, true
 	}
-	return inconclusive("the " + stopped), t.check == nil && t.env.Events != nil
+	return inconclusive("the " + stopped), t.check == nil && t.env.Events != nil && !t.isCurrent
 }
 
 // properties returns the property of the trace. If that is the main part of a guarantee, the other parts follow.
@@ -251,8 +269,9 @@ func (t *trial) spec() traces.Spec {
 func (t *trial) searchWholeModel(ctx context.Context) Judgement {
 	states, lifted := uint64(maxStates), t.env.Lifted
 	if t.check != nil {
-		states = maxCheckedStates
+		states = MaxCheckedStates
 	}
+	states, t.searchedWhole = cmp.Or(t.maxStates, states), true
 	if t.trace.Loop != nil { // A liveness check reports the bounds that it waits for.
 		lifted = nil
 	}
@@ -263,26 +282,27 @@ func (t *trial) searchWholeModel(ctx context.Context) Judgement {
 	if j, failed := objectionTo(out, fix.StillFails); failed {
 		return j
 	}
+	if out.Cut.By(explorer.MaxStates) {
+		return atStateLimit(states)
+	}
 	p, search := out.Properties[0], "A complete search"
-	switch action := t.disabledAction(takenIn(out)); {
-	case out.Cut.By(explorer.MaxStates):
-		return atLimit(out)
+	if out.Cut.Constraint > 0 {
+		search += " within the constraint"
+	}
+	evidence := fmt.Sprintf("%s finds no violation of %s (%s).", search, p.Name, wording.Count(int(out.States.Distinct), "state"))
+	switch action, isDeclared := t.disabledAction(takenIn(out)); {
 	case p.Verdict == model.Vacuous:
 		return switchedOff(vacuous(p.Name))
+	case isDeclared:
+		return switchedOff("it switches off the action " + action + ", which is a fault or a request")
 	case action != "":
-		return switchedOff("it switches off the action " + action + ", which may be a fault or a request")
+		j := inconclusive("the action " + action + " can never occur")
+		j.evidence = evidence + " If the fix is to remove " + action + ", delete its definition."
+		return j
 	case len(p.Waits) > 0 && !t.follows():
 		return inconclusive(p.Name + " holds only within " + p.Waits[0])
-	case out.Cut.Constraint > 0:
-		search += " within the constraint"
-		if !t.follows() {
-			if j, failed := t.searchBeyondConstraint(ctx, out.States.Distinct); failed {
-				return j
-			}
-		}
 	}
-	return Judgement{Verdict: fix.Fixed, States: out.States.Distinct, Exhaustive: true,
-		evidence: fmt.Sprintf("%s finds no violation of %s (%s).", search, p.Name, wording.Count(int(out.States.Distinct), "state"))}
+	return Judgement{Verdict: fix.Fixed, States: out.States.Distinct, Exhaustive: true, evidence: evidence}
 }
 
 // failure returns a verdict that rests on a counterexample. The phrase describes its faults.

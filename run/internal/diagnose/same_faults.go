@@ -32,8 +32,7 @@ type schedule struct {
 	outcome   string // the parameter that the protocol decides
 	positions map[model.Action][]int
 
-	unconstrained bool                         // the search ignores the constraints of the model
-	observe       func(before, after core.Ptr) // if set, receives the step to each new state
+	observe func(before, after core.Ptr) // if set, receives the step to each new state
 }
 
 // newSchedule returns the events among some steps, in the terms of sys. It returns nil if sys has no events.
@@ -114,7 +113,7 @@ func (s *schedule) search(ctx context.Context, sys *core.System, properties []*c
 
 	visit := func(parent, used int, step *core.Step) {
 		n, isNew := -1, true
-		if s.unconstrained || step.Within() {
+		if step.Within() {
 			if n, isNew = seen.Add(step.State, parent, step.Action); isNew {
 				prefixes = append(prefixes, len(queues))
 			}

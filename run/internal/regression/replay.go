@@ -2,13 +2,9 @@
 package regression
 
 import (
-	"cmp"
 	"context"
 	"errors"
-	"fmt"
-	"slices"
 
-	"mc/internal/core"
 	"mc/model"
 	"mc/report"
 	"mc/run/internal/diagnose"
@@ -30,64 +26,26 @@ func Model(ctx context.Context, models registry.Models, allowExec bool, f *trace
 func ByStates(entry registry.Entry, f *traces.File) (*report.Outcome, error) {
 	r, err := entry.Replay(f)
 	if d, ok := errors.AsType[*traces.Divergence](err); ok && d.Kind == traces.NotBroken || err == nil && !r.Broken {
-		return outcome(f, nil), nil
+		return Passed(f, ""), nil
 	} else if err != nil {
 		return nil, err
 	}
 	f.Property.Witness = r.Witness
-	return outcome(f, f), nil
+	return Failed(f, f), nil
 }
 
-// ByActions reports whether the recorded actions violate the property, whatever states they lead to.
-// A fix may disable a step or open a cycle, and the witness then says so. An action that the model
-// lacks is an error, because it may only have a new name.
-func ByActions(entry registry.Entry, f *traces.File) (*report.Outcome, error) {
-	builder, ok := entry.(interface {
-		System(registry.Job) (*core.System, error)
-	})
-	if !ok {
-		return ByStates(entry, f)
-	}
-	job := registry.Job{Without: f.Without}
-	if f.Source == nil {
-		job.Set = f.Constants
-	}
-	sys, err := builder.System(job)
-	if err != nil {
-		return nil, err
-	}
-	c, err := traces.FollowSystem(sys, f)
-	switch {
-	case err != nil:
-		return nil, err
-	case c.Broken[1]:
-		counterexample, err := c.Counterexample()
-		return outcome(f, cmp.Or(counterexample, f)), err
-	case c.Caveat != "" && f.Loop == nil:
-		return nil, errors.New(c.Caveat)
-	}
-	out := outcome(f, nil)
-	out.Properties[0].Witness = c.Caveat
-	for _, p := range slices.Backward(c.Pairs) {
-		if p.Kind != traces.NotTaken {
-			continue
-		}
-		step := &f.Steps[p.Step-1]
-		if sys.Rule(step.Rule) < 0 {
-			return nil, fmt.Errorf("%s has no action %s (step %d)", sys.Name, step.Rule, p.Step)
-		}
-		out.Script.Actions--
-		out.Properties[0].Witness = fmt.Sprintf("step %d, %s, is no longer enabled", p.Step, step.Action)
-	}
-	return out, nil
+// Passed returns the result of a saved trace whose bug is gone.
+func Passed(f *traces.File, evidence string) *report.Outcome {
+	return outcome(f, report.Property{Name: f.Property.Name, Kind: kindOf(f.Property), Verdict: model.Holds, Witness: evidence})
 }
 
-// outcome returns the result of a replay of f. The counterexample is nil if the property holds.
-func outcome(f, counterexample *traces.File) *report.Outcome {
-	p := report.Property{Name: f.Property.Name, Kind: kindOf(f.Property), Verdict: model.Holds}
-	if counterexample != nil {
-		p.Verdict, p.Witness, p.Trace = model.Violated, counterexample.Property.Witness, counterexample
-	}
+// Failed returns the result of a saved trace whose bug remains. The counterexample may have other steps.
+func Failed(f, counterexample *traces.File) *report.Outcome {
+	p := counterexample.Property
+	return outcome(f, report.Property{Name: p.Name, Kind: kindOf(p), Verdict: model.Violated, Witness: p.Witness, Trace: counterexample})
+}
+
+func outcome(f *traces.File, p report.Property) *report.Outcome {
 	return &report.Outcome{Model: f.Model, Verdict: p.Verdict, Properties: []report.Property{p},
 		Script: &report.Script{Steps: len(f.Steps), Actions: len(f.Steps), Trace: f}}
 }

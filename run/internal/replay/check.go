@@ -27,12 +27,30 @@ import (
 	"mc/traces"
 )
 
-// judgeChange gives c its verdict. Unless strict is set, the objection of the check is only a warning.
-func judgeChange(ctx context.Context, l *load.Loader, c *traces.Comparison, change diagnose.Change, ordinary diagnose.Check, strict bool) {
-	if strict {
-		diagnose.Judge(ctx, c, change, &ordinary)
-	} else if diagnose.Judge(ctx, c, change, nil).Exhaustive {
+// judging says how thoroughly to judge a change, and receives the judgement.
+type judging struct {
+	strict    bool   // a fix must also pass the ordinary check
+	maxStates uint64 // of a search of the whole model; 0 selects the judge's limit
+
+	// acceptsRedefinition makes a changed property or constraint a fact to state, instead of an objection.
+	acceptsRedefinition bool
+
+	result diagnose.Judgement
+}
+
+// judge gives c its verdict. Unless j is strict, the objection of the check is only a warning.
+func (j *judging) judge(ctx context.Context, l *load.Loader, c *traces.Comparison, change diagnose.Change, ordinary diagnose.Check) {
+	var required *diagnose.Check
+	if j.strict {
+		required = &ordinary
+	}
+	j.result = diagnose.Judge(ctx, c, change.Within(l.Search.Workers, j.maxStates), required)
+	switch {
+	case j.strict:
+	case j.result.Exhaustive:
 		c.Scope = "The search omitted any other properties."
+	case j.result.Limited:
+		c.Evidence = "A replay with " + l.Option("strict") + " searches further."
 	}
 	switch {
 	case c.Verdict == "" && !c.Broken[1]:

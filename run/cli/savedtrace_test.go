@@ -1,0 +1,210 @@
+package cli
+
+import (
+	"errors"
+	"os"
+	"strings"
+	"testing"
+
+	"mc/internal/testtier"
+	"mc/model"
+	"mc/run/registry"
+	"mc/run/suite"
+	"mc/run/verdict"
+)
+
+// With Max = 2, two clients can pass Test before either enters. The suite itself has Max = 1, and passes.
+var gateSuite = map[string]string{
+	"s/Gate.cfg":  `CONSTANTS Clients = {"a", "b"} Max = 1 INIT Init NEXT Next INVARIANT Alone CHECK_DEADLOCK FALSE`,
+	"s/gate.yaml": "name: gate\nmodel: Gate.tla\nset: {Max: 1}\n",
+	"s/Gate.tla": `---- MODULE Gate ----
+EXTENDS Naturals, FiniteSets
+CONSTANTS Clients, Max
+VARIABLE pc
+At(place) == {c \in Clients : pc[c] = place}
+Move(c, from, to) == pc[c] = from /\ pc' = [pc EXCEPT ![c] = to]
+Init == pc = [c \in Clients |-> "idle"]
+Test(c) == At("in") = {} /\ Cardinality(Clients \ At("idle")) < Max /\ Move(c, "idle", "ready")
+Enter(c) == TRUE /\ Move(c, "ready", "in")
+Next == \E c \in Clients : Test(c) \/ Enter(c)
+Alone == Cardinality(At("in")) < 2
+====
+`}
+
+const gateFix = `At("in") = {}|At("idle") = Clients`
+
+// With Max = 2, an update is lost.
+var counterSuite = map[string]string{
+	"s/Gate.cfg":  "CONSTANT Max = 1 SPECIFICATION Spec INVARIANT Correct",
+	"s/gate.yaml": "name: gate\nmodel: Gate.tla\n",
+	"s/Gate.tla": `---- MODULE Gate ----
+EXTENDS Naturals
+CONSTANT Max
+(* --algorithm Gate { variable count = 0;
+process (w \in 1..Max) variable tmp = 0; { Read: tmp := count; Write: count := tmp + 1 } } *)
+\* BEGIN TRANSLATION
+\* END TRANSLATION
+Correct == (\A p \in 1..Max : pc[p] = "Done") => count = Max
+====
+`}
+
+const savedGate = "s/testdata/mc/gate.json"
+
+func saveTraceOf(t *testing.T, files map[string]string) {
+	t.Helper()
+	workspace(t, files)
+	runLine(t, verdict.Safety, "check -q s --no-cache --set Max=2 -o s/testdata/mc/")
+}
+
+// editFiles applies replacements of the form "old|new|old|new" to the files on disk.
+func editFiles(t *testing.T, files map[string]string, edits string) {
+	t.Helper()
+	changed := false
+	for name := range files {
+		before := readText(t, name)
+		after := strings.NewReplacer(strings.Split(edits, "|")...).Replace(before)
+		changed = changed || after != before
+		if err := os.WriteFile(name, []byte(after), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if !changed {
+		t.Fatalf("the edit %q changes nothing", edits)
+	}
+}
+
+func TestSavedTraceSurvivesEdits(t *testing.T) {
+	testtier.Long(t)
+	const counterFix = "tmp + 1|count + 1"
+	for name, c := range map[string]struct {
+		files     map[string]string
+		edit, fix string
+	}{
+		"added step":        {gateSuite, `"idle", "ready"|"idle", "near"|\/ Enter(c)|\/ Enter(c) \/ Move(c, "near", "ready")`, gateFix},
+		"added last step":   {gateSuite, `"ready", "in"|"ready", "near"|\/ Enter(c)|\/ Enter(c) \/ Move(c, "near", "in")`, gateFix},
+		"renamed step":      {gateSuite, "Enter|Pass", gateFix},
+		"added label":       {counterSuite, "Write:|Wait: skip; Write:", counterFix},
+		"renamed label":     {counterSuite, "Write:|Store:", counterFix},
+		"added parameter":   {gateSuite, `Enter(c) ==|Enter(c, n) ==|\/ Enter(c)|\/ Enter(c, 1)`, gateFix},
+		"renamed parameter": {gateSuite, `Enter(c) == TRUE /\ Move(c|Enter(d) == TRUE /\ Move(d`, gateFix},
+		"added variable":    {gateSuite, `VARIABLE pc|VARIABLE pc, v|Init ==|Init == v = 0 /\|Next ==|Old ==|Alone ==|Next == Old /\ UNCHANGED v  Alone ==`, gateFix},
+		"renamed variable":  {gateSuite, "pc|stage", gateFix},
+		"added constant":    {gateSuite, "Clients, Max|Clients, Max, Doors|Max = 1|Max = 1 Doors = 1", gateFix},
+		"added setting":     {gateSuite, "Clients, Max|Clients, Max, Doors|Max: 1|Max: 1, Doors: 1", gateFix},
+		"renamed constant":  {gateSuite, "Clients|Users", `At("in") = {}|At("idle") = Users`},
+		"renamed setting":   {gateSuite, "Max|Limit", gateFix},
+		"added value":       {gateSuite, `"b"}|"b", "c"}`, gateFix},
+		"renamed values":    {gateSuite, `"a", "b"|"x", "y"`, gateFix},
+	} {
+		t.Run(name, func(t *testing.T) {
+			saveTraceOf(t, c.files)
+			editFiles(t, c.files, c.edit)
+			for _, flag := range []string{"", "--strict"} {
+				out, _ := runLine(t, verdict.Safety, "check -q s --no-cache "+flag)
+				wantText(t, out, "all as expected; 1 of 1 saved trace still failing")
+			}
+			editFiles(t, c.files, c.fix)
+			out, _ := runLine(t, verdict.OK, "check -q s --no-cache")
+			wantText(t, flat(out), "A complete search finds no violation")
+		})
+	}
+}
+
+func TestSuiteAndReplayJudgeAlike(t *testing.T) {
+	testtier.Long(t)
+	for name, c := range map[string]struct {
+		files      map[string]string
+		edit, text string
+		code       verdict.Code
+	}{
+		"merged":      {counterSuite, "Write:|", "the action Write is gone", verdict.OK},
+		"split":       {gateSuite, gateFix + `|Enter(c) ==|Walk(c) ==|Next ==|Run(c) == TRUE /\ Walk(c)  Enter(c) == Walk(c) \/ Run(c)  Next ==`, "the action Enter is gone", verdict.OK},
+		"renamed":     {gateSuite, gateFix + "|Test|Try|Enter|Pass", "the actions Test and Enter are gone", verdict.OK},
+		"deleted":     {gateSuite, `\/ Enter(c)||Enter(c) ==|\*`, "the action Enter is gone", verdict.OK},
+		"larger set":  {gateSuite, gateFix + `|"b"}|"b", "c"}`, `Clients was {"a", "b"} and is {"a", "b", "c"}`, verdict.OK},
+		"smaller set": {gateSuite, `, "b"}|}`, "change of Clients", verdict.Inconclusive},
+		"unused":      {gateSuite, `\/ Enter(c)|`, "Enter can never occur", verdict.Inconclusive},
+		"disabled":    {gateSuite, "TRUE|FALSE", "Enter can never occur", verdict.Inconclusive},
+		"weakened":    {gateSuite, "< 2|< 3", "meaning of the property", verdict.Inconclusive},
+	} {
+		t.Run(name, func(t *testing.T) {
+			saveTraceOf(t, c.files)
+			runLine(t, verdict.Unmet, "replay --strict "+savedGate)
+			editFiles(t, c.files, c.edit)
+			for _, command := range []string{"replay --strict " + savedGate, "check -q s --no-cache --strict"} {
+				out, stderr := runLine(t, c.code, command)
+				wantText(t, flat(out+stderr), c.text)
+			}
+		})
+	}
+}
+
+func TestSavedTraceAtLimit(t *testing.T) {
+	saveTraceOf(t, counterSuite)
+	editFiles(t, counterSuite, "Write:|Wait: skip; Write:")
+	const check = "check -q s --no-cache --max-states 6"
+	out, stderr := runLine(t, verdict.Inconclusive, check)
+	wantText(t, flat(out+stderr), "limit of 6 states", "1 of 1 saved trace inconclusive")
+
+	editFiles(t, counterSuite, "Max = 1|Max = 2")
+	out, _ = runLine(t, verdict.Inconclusive, check)
+	wantText(t, flat(out), "so its search decides")
+}
+
+type journal struct{ Written, Flushed, Acked, Lost bool }
+
+// journalSuite returns a program with one form of a Go model, as if its source had been edited.
+func journalSuite(crash string, mayAck func(*journal) bool) suite.Suite {
+	rule := func(name string, take func(*journal) bool) model.Rule[journal] {
+		return model.Rule[journal]{Name: name, Doc: name + ".", Fault: name == crash, Expand: func(_ *journal, out *model.Steps[journal]) {
+			if !take(out.Step()) {
+				out.Drop()
+			}
+		}}
+	}
+	m := &model.Model[journal]{Name: "journal", Init: func(add func(journal)) { add(journal{}) },
+		Rules: []model.Rule[journal]{
+			rule("Write", func(s *journal) bool { s.Written = true; return true }),
+			rule("Flush", func(s *journal) bool { s.Flushed = true; return s.Written }),
+			rule("Ack", func(s *journal) bool { s.Acked = true; return mayAck(s) }),
+			rule(crash, func(s *journal) bool { s.Lost = s.Acked && !s.Flushed; return true }),
+		},
+		Properties: []model.Property[journal]{model.Invariant("durable", "No record is lost.", func(s *journal) error {
+			if s.Lost {
+				return errors.New("the record is lost")
+			}
+			return nil
+		})},
+	}
+	return suite.Suite{Models: registry.Models{registry.Of(model.Template[journal]{Name: m.Name, Doc: "A journal.",
+		New: func(model.Values) (*model.Model[journal], error) { return m, nil }})}}
+}
+
+func TestSavedTraceOfEditedGoModel(t *testing.T) {
+	workspace(t, map[string]string{"s/j.yaml": "name: j\nmodel: journal\n"})
+	early := func(s *journal) bool { return s.Written }
+	late := func(s *journal) bool { return s.Flushed }
+	never := func(*journal) bool { return false }
+	const check, replay = "check -q s --no-cache", "replay s/testdata/mc/j.json --strict"
+	for _, c := range []struct {
+		crash         string
+		mayAck        func(*journal) bool
+		command, text string
+		code          verdict.Code
+	}{
+		{"Crash", early, check + " -o s/testdata/mc/", "durable", verdict.Safety},
+		{"Crash", early, replay, "under both", verdict.Unmet},
+		{"Reboot", early, replay, "still fails with other steps", verdict.Inconclusive},
+		{"Reboot", early, check, "saved trace still failing", verdict.Safety},
+		{"Reboot", late, check, "the action Crash is gone", verdict.OK},
+		{"Crash", late, replay + " -v", "passes its check", verdict.OK},
+		{"Crash", late, replay + " --as journal", "passes its check", verdict.OK},
+		{"Crash", never, replay, "Ack can never occur", verdict.Inconclusive},
+	} {
+		var out strings.Builder
+		if code := Main(journalSuite(c.crash, c.mayAck), strings.Fields(c.command), &out, &out); code != c.code {
+			t.Errorf("mc %s with %s: exit code %d, want %d\n%s", c.command, c.crash, code, c.code, &out)
+		}
+		wantText(t, flat(out.String()), c.text)
+	}
+}

@@ -1,0 +1,62 @@
+package replay
+
+// This file judges the current model by a trace that a suite keeps.
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+
+	"mc/internal/budget"
+	"mc/model"
+	"mc/report"
+	"mc/run/internal/diagnose"
+	"mc/run/internal/load"
+	"mc/run/internal/regression"
+	"mc/run/suite"
+)
+
+// repeatedStates limits a search that a spec of the suite repeats in full.
+const repeatedStates = 100_000
+
+// SavedJudge judges the saved traces of a suite.
+type SavedJudge struct {
+	Loader *load.Loader
+	Strict bool // a changed property makes the result inconclusive
+}
+
+// Judge returns a violation if the current model still has the bug of a trace, and a pass if the bug is fixed.
+// An error says why neither is known. isRepeated says that the trace's spec searches the same model in this command.
+func (s SavedJudge) Judge(ctx context.Context, saved suite.Saved, isRepeated bool) (*report.Outcome, error) {
+	f, search := saved.Trace, s.Loader.Search
+	l := load.New(s.Loader.Host, load.Request{Search: search, Runtime: s.Loader.Runtime})
+	l.Notify = func(string) {} // Edits since the recording are normal in a suite.
+	ctx, stop := budget.Start(ctx, budget.Limits{Time: search.Timeout, Memory: search.Memory})
+	defer stop()
+
+	if entry, err := l.ModelOf(ctx, f); err == nil { // The comparison reports any error.
+		if out, err := regression.ByStates(entry, f); err == nil && out.Verdict == model.Violated {
+			return out, nil
+		}
+	}
+	j := &judging{maxStates: cmp.Or(search.MaxStates, diagnose.MaxCheckedStates), acceptsRedefinition: !s.Strict}
+	if isRepeated {
+		j.maxStates = min(j.maxStates, repeatedStates)
+	}
+	c, err := j.compare(ctx, l, f, saved.File, "")
+	switch {
+	case err != nil:
+		return nil, err
+	case c.Broken[1]:
+		counterexample, err := c.Counterexample()
+		return regression.Failed(f, cmp.Or(counterexample, f)), err
+	case c.Remaining != nil:
+		return regression.Failed(f, c.Remaining), nil
+	case c.Confirmed:
+		return regression.Passed(f, c.Evidence), nil
+	case j.result.Limited && isRepeated:
+		return regression.Passed(f, fmt.Sprintf("The spec %s has the constants of this trace, so its search decides.", f.Spec.Name)), nil
+	}
+	return nil, errors.New(cmp.Or(c.Caveat, "the trace is not a counterexample to a property"))
+}
