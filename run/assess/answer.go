@@ -107,6 +107,8 @@ type Finding struct {
 	example *counterexample // nil if a probe found the risk
 	trace   *traces.File
 	rank    int // of the impact
+
+	avoidedBy map[string]string // the constants of the first remedy that makes the risk avoidable
 }
 
 // Ran is a search.

@@ -51,7 +51,7 @@ func (k *Know) brokerSetup(release string, given []Given) (*Setup, error) {
 	if err != nil {
 		return nil, err
 	}
-	s.Problems = problems
+	s.Problems, s.tooFewReplicas = problems, len(problems) > 0
 	s.addProblems(kafkaconfig.InternalProblems(version, internal))
 	s.warnOfInput(append(warnings, lowered...)...)
 	s.Sources[releaseKey] = Source{From: version.Source(kafkaconfig.CommandLine)}

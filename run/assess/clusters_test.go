@@ -166,7 +166,7 @@ func TestDefaultAssessments(t *testing.T) {
 	} {
 		report := reportOf(t, assessCluster(t, cluster, assess.Options{}))
 		expectPhrases(t, report, phrases+"; !INCOMPLETE")
-		if lines := strings.Count(report, "\n") - strings.Count(report, "Evidence:"); lines > 43 { // the command adds two
+		if lines := strings.Count(report, "\n") - strings.Count(report, "Evidence:") - strings.Count(report, "Assumed:"); lines > 43 { // the command adds two
 			t.Errorf("%d lines:\n%s", lines, report)
 		}
 	}

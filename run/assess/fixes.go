@@ -50,7 +50,9 @@ func (s *search) stillLoses(r Remedy, faults Budgets) bool {
 func (f *Finding) addRemedy(r Remedy, t Tested) {
 	t.Name, t.Says, t.Proposed, t.Optional = r.Name, r.Says, r.Proposed, r.Optional
 	f.Remedies = append(f.Remedies, t)
-	f.Avoidable = f.Avoidable || t.Helps && !t.Proposed && !t.Optional
+	if avoids := t.Helps && !t.Proposed && !t.Optional; avoids && !f.Avoidable {
+		f.Avoidable, f.avoidedBy = true, r.Set
+	}
 	slices.SortStableFunc(f.Remedies, func(a, b Tested) int { return no(a.Helps) - no(b.Helps) })
 }
 

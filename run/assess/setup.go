@@ -35,7 +35,8 @@ type Setup struct {
 	Warnings   []string          `json:"warnings,omitempty"`
 	Problems   []Problem         `json:"problems,omitempty"`
 
-	inputWarnings []string // the Warnings that still apply after a setting changes
+	inputWarnings  []string // the Warnings that still apply after a setting changes
+	tooFewReplicas bool     // the first of Problems is a replication factor below min.insync.replicas
 
 	asked  *Setting          // that nobody gave, and both values of which matter
 	choice *Setting          // whose value was chosen in place of one that nobody gave
@@ -258,7 +259,7 @@ func (k *Know) with(s *Setup, release string, changes ...Given) (*Setup, error) 
 	}
 	if release == s.Release {
 		next.Sources[releaseKey], next.choice = s.Sources[releaseKey], s.choice
-		next.Problems = s.Problems
+		next.Problems, next.tooFewReplicas = s.Problems, s.tooFewReplicas
 	}
 	next.Idle, next.Unknown, next.Topics = s.Idle, s.Unknown, s.Topics
 	next.warnOfInput(s.inputWarnings...)

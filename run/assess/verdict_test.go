@@ -46,7 +46,8 @@ func TestFirstLine(t *testing.T) {
 	}{
 		{fixture(t, "msk-zookeeper.tf"), few + ", 1 power failure", "Kafka 3.5.1: " + avoidable,
 			"controller=zookeeper; Set unclean.leader.election.enable=false (risk 1).; 1. Unclean leader election loses"},
-		{fixture(t, "helm-mentions-msk.yaml"), "1 power failure, 1 fence", "Kafka 4.3 (assumed): " + avoidable,
+		{fixture(t, "helm-mentions-msk.yaml"), "1 power failure, 1 fence",
+			"Kafka 4.3 (assumed): these settings allow AVOIDABLE DATA LOSS with the default replication.factor=1.",
 			"replication.factor=1; the chart runs one broker; !Amazon MSK default"},
 		{fixture(t, "prefixed-names.tfvars"), few, "Kafka 3.9.1: " + avoidable, "replication.factor=2; unclean.leader.election.enable=true"},
 		{inputsOf("", "", "node.id=1 process.roles=broker,controller default.replication.factor=3 min.insync.replicas=2 offsets.topic.replication.factor=1"),
@@ -68,6 +69,24 @@ func TestFirstLine(t *testing.T) {
 			t.Errorf("got %q, want %q", first, c.first)
 		}
 		expectPhrases(t, report, c.phrases)
+	}
+}
+
+func TestVerdictNamesDecidingDefaults(t *testing.T) {
+	testtier.Long(t)
+	const broker, loss = "broker.id=1 log.dirs=/data ", "2 lag timeouts, 2 fences, 1 power failure"
+	for _, c := range []struct{ release, settings, faults, phrases string }{
+		{"3.4", "min.insync.replicas=2", "1 election", "succeed on a topic with the default replication.factor=1."},
+		{"3.4", "min.insync.replicas=2 default.replication.factor=1", "1 election", "succeed with these settings."},
+		{"3.9", "min.insync.replicas=2", loss, "LOSS with the default replication.factor=1."},
+		{"3.9", "default.replication.factor=1", loss, "DATA LOSS."},
+		{"3.9", "offsets.topic.replication.factor=1", loss, "DATA LOSS."},
+		{"2.8", "default.replication.factor=3", loss, "LOSS with the default min.insync.replicas=1."},
+		{"2.8", "default.replication.factor=3 min.insync.replicas=1", loss, "DATA LOSS."},
+		{"3.9", "default.replication.factor=3", "1 election", "This verdict is for min.insync.replicas=1."},
+		{"3.9", "default.replication.factor=3 min.insync.replicas=2", "1 election", "!Assumed:"},
+	} {
+		expectPhrases(t, reportOf(t, assessInputs(t, inputsOf(c.release, "", broker+c.settings), c.faults)[0]), c.phrases)
 	}
 }
 

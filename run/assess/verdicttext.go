@@ -13,6 +13,10 @@ import (
 func (t *writer) verdict(a *Answer) {
 	color, text := t.conclusion(a)
 	t.headline(color, t.release(a.Setup)+": "+text, a.Expired, a.Limit)
+	harmful := a.Verdict == WritesFail || a.Verdict == AvoidableLoss // Such a headline names its defaults.
+	if defaults := t.know.decidingDefaults(a); len(defaults) > 0 && !harmful {
+		t.field("Assumed", "This verdict is for "+wording.List(defaults, "and")+".")
+	}
 	t.problems(a.Setup)
 	var changes []string
 	for i, f := range a.Found {
@@ -32,7 +36,12 @@ func (t *writer) verdict(a *Answer) {
 // conclusion says whether the settings allow avoidable loss. It never calls loss impossible.
 func (t *writer) conclusion(a *Answer) (term.Color, string) {
 	color, text := term.Bold, "no avoidable data loss found"
+	defaults := wording.List(t.know.decidingDefaults(a), "and")
 	switch {
+	case a.Verdict == WritesFail && defaults != "":
+		return term.BoldRed, a.Setup.blocked() + " on a topic with the default " + defaults + "."
+	case a.Verdict == AvoidableLoss && defaults != "":
+		return term.BoldRed, "these settings allow AVOIDABLE DATA LOSS with the default " + defaults + "."
 	case a.Verdict == WritesFail:
 		return term.BoldRed, a.Setup.blocked() + " with these settings."
 	case a.Verdict == AvoidableLoss:

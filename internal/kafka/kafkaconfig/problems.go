@@ -86,7 +86,7 @@ func (r *reader) checkInternalTopics(c *Cluster, inherited map[string]entry) err
 		case e.problem != nil && e.From == CommandLine:
 			return e.problem
 		case e.problem != nil:
-			r.warn("mc cannot read %s (%s), so it did not check that internal topic.", name, e.From)
+			r.warn("mc cannot read %s (%s), so it did not check that internal topic.", name, location(e.From))
 		case e.Text != "":
 			settings[name] = e.Value
 		}

@@ -81,6 +81,7 @@ type reader struct {
 	listed        map[string]bool // the names in rest
 	warnings      []string
 	problems      []Problem
+	messages      map[string]*message // by their text without locations
 	release       Release
 	module        terraform
 
@@ -308,16 +309,3 @@ func decode(f File) (string, error) {
 }
 
 func place(file string, line int) string { return fmt.Sprintf("%s:%d", file, line) }
-
-const maxWarnings = 20
-
-// warn adds a warning unless it is a repetition.
-func (r *reader) warn(format string, args ...any) {
-	text := fmt.Sprintf(format, args...)
-	if len(r.warnings) >= maxWarnings {
-		text = "Further warnings are omitted."
-	}
-	if !slices.Contains(r.warnings, text) {
-		r.warnings = append(r.warnings, text)
-	}
-}

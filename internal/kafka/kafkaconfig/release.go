@@ -190,7 +190,7 @@ func (r *reader) checkProtocol() {
 		e := r.brokerValue(name)
 		switch version := parsed(e.Text); {
 		case e.problem != nil:
-			r.warn("mc cannot read %s (%s) and ignores it.", name, e.From)
+			r.warn("mc cannot read %s (%s) and ignores it.", name, location(e.From))
 		case !version.olderBranch(r.release):
 		case name != messageFormat:
 			r.warn("mc does not model the effect of %s=%s (%s) on Kafka %s. Fixes that need a newer protocol are inactive in this cluster, so also assess release %[2]s.",
@@ -210,5 +210,5 @@ func (r *reader) checkProtocol() {
 }
 
 func (r *reader) warnOldFormat(e entry) {
-	r.warn("mc ignores message format %s (%s). That format has no leader epochs, so followers truncate to the high watermark; also assess release 0.10.2.", e.Text, e.From)
+	r.warn("mc ignores message format %s (%s). That format has no leader epochs, so followers truncate to the high watermark; also assess release 0.10.2.", e.Text, location(e.From))
 }

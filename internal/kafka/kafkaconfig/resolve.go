@@ -166,7 +166,7 @@ func (r *reader) choose(name string, entries []entry) entry {
 	for _, e := range entries {
 		if e.level == best.level && e.Text != best.Text && (name != Flush || e.Text == "1") {
 			r.warn("The inputs disagree on %s: %s (%s) and %s (%s). mc uses the first value, which is less safe.",
-				name, cmp.Or(best.Text, "unset"), best.From, e.Text, e.From)
+				name, cmp.Or(best.Text, "unset"), location(best.From), e.Text, location(e.From))
 			break
 		}
 	}

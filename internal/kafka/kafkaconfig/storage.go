@@ -2,7 +2,6 @@ package kafkaconfig
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"path"
 	"slices"
@@ -98,7 +97,7 @@ func (r *reader) checkEmbeddedValues(n *node) {
 	}
 	documents, err := parseYAML(n.file, strings.Repeat("\n", n.line)+n.text) // The padding keeps the line numbers.
 	if err != nil {
-		r.warn("mc cannot read the Helm values at %s, so it did not check their storage.", n.place())
+		r.warn("mc cannot read the Helm values at %s, so it did not check their storage.", location(n.place()))
 	}
 	for _, d := range documents {
 		if d.has("kafka") {
@@ -129,13 +128,7 @@ func (r *reader) checkPersistenceFlag(n *node) {
 }
 
 func (r *reader) reportPodStorage(at, change string) {
-	r.reportStorage(fmt.Sprintf("The storage at %s is not persistent, so a replaced pod loses its log.", at), change)
-}
-
-func (r *reader) reportStorage(text, change string) {
-	if p := (Problem{Text: text, Change: change}); len(r.problems) < maxWarnings && !slices.Contains(r.problems, p) {
-		r.problems = append(r.problems, p)
-	}
+	r.reportStorage(change, "The storage at %s is not persistent, so a replaced pod loses its log.", location(at))
 }
 
 // checkLogDirs checks that the log directories of every node outlive a restart.
@@ -169,7 +162,7 @@ func (r *reader) checkLogDirs() {
 		case s.container != nil && !stated:
 			r.checkImageDir(s.container)
 		case s.file != "" && len(r.containers) == 0:
-			r.warn("%s does not set log.dirs. The default, %s, is not persistent.", s.file, defaultDir)
+			r.warn("log.dirs is not set in %s. The default, %s, is not persistent.", location(s.file), defaultDir)
 		}
 	}
 	if !slices.ContainsFunc(nodes, func(s *scope) bool { return s.kraft }) {
@@ -203,11 +196,11 @@ func (r *reader) checkDirs(c *container, p Property) {
 		switch {
 		case m != nil && m.volatile == "":
 		case m != nil:
-			r.reportStorage(fmt.Sprintf("The storage at %s is not persistent: %s (%s) is on %s.", m.place, p.Name, p.Place, m.volatile), change)
+			r.reportStorage(change, "The storage at %s is not persistent: %s (%s) is on %s.", location(m.place), p.Name, location(p.Place), m.volatile)
 		case isTemporary(dir):
-			r.reportStorage(fmt.Sprintf("The storage at %s is not persistent: %s is in a temporary directory, which a restart or a cleanup job can empty.", p.Place, p.Name), change)
+			r.reportStorage(change, "The storage at %s is not persistent: %s is in a temporary directory, which a restart or a cleanup job can empty.", location(p.Place), p.Name)
 		case len(users) > 0 && (!mounted || !strings.HasPrefix(dir, "$")):
-			r.warn("mc found no volume for %s (%s). Without one, the storage is not persistent, and a replaced container loses its log.", p.Name, p.Place)
+			r.warn("mc found no volume for %s (%s). Without one, the storage is not persistent, and a replaced container loses its log.", p.Name, location(p.Place))
 		}
 	}
 }
@@ -237,11 +230,11 @@ func (r *reader) checkZooKeeper(c *container) {
 	}
 	for _, m := range c.mounts {
 		if m.volatile != "" && zooKeeperDir.MatchString(m.target) {
-			r.reportStorage(fmt.Sprintf("The storage at %s is not persistent: ZooKeeper keeps the cluster's metadata on %s.", m.place, m.volatile), "ZooKeeper's data volume to a persistent one")
+			r.reportStorage("ZooKeeper's data volume to a persistent one", "The storage at %s is not persistent: ZooKeeper keeps the cluster's metadata on %s.", location(m.place), m.volatile)
 		}
 	}
 	if len(c.mounts) == 0 {
-		r.warn("mc found no volume for ZooKeeper (%s). Without one, the cluster's metadata is not persistent.", c.image.Place)
+		r.warn("mc found no volume for ZooKeeper (%s). Without one, the cluster's metadata is not persistent.", location(c.image.Place))
 	}
 }
 
@@ -256,10 +249,10 @@ func (r *reader) checkImageDir(c *container) {
 	}
 	switch {
 	case m != nil && m.volatile != "":
-		r.reportStorage(fmt.Sprintf("The storage at %s is not persistent: the log directory is on %s.", m.place, m.volatile), "the data volume to a persistent one")
+		r.reportStorage("the data volume to a persistent one", "The storage at %s is not persistent: the log directory is on %s.", location(m.place), m.volatile)
 	case m != nil && known && c.docker && !c.fixedHost && strings.Contains(c.image.Value, "wurstmeister/"):
-		r.warn("The image (%s) names its log directory after the host name, which changes with the container, so the storage is not persistent. Set log.dirs.", c.image.Place)
+		r.warn("The image (%s) names its log directory after the host name, which changes with the container, so the storage is not persistent. Set log.dirs.", location(c.image.Place))
 	case m == nil && c.image.Value != "" && (known || !slices.ContainsFunc(c.mounts, func(m mount) bool { return m.volatile == "" })):
-		r.warn("mc found no volume for the image's default log directory (%s). Without one, the storage is not persistent. Mount a volume and set log.dirs to it.", c.image.Place)
+		r.warn("mc found no volume for the image's default log directory (%s). Without one, the storage is not persistent. Mount a volume and set log.dirs to it.", location(c.image.Place))
 	}
 }

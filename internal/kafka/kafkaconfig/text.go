@@ -27,7 +27,7 @@ func (r *reader) readProperties(file, text string) error {
 		switch p.Name {
 		case Factor, topicFlush:
 			if topic = true; broker {
-				r.warn("Brokers ignore the topic setting %s (%s). mc assumes that your topics have it.", p.Name, p.Place)
+				r.warn("Brokers ignore the topic setting %s (%s). mc assumes that your topics have it.", p.Name, location(p.Place))
 			}
 		case "retention.ms", "retention.bytes", "cleanup.policy", "segment.bytes":
 			topic = true
