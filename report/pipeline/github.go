@@ -3,13 +3,18 @@ package pipeline
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
+
+	"mc/internal/conclude"
+	"mc/internal/judge"
+	"mc/report"
 )
 
 // annotations are the commands by which a step of GitHub's runners marks lines:
 // https://docs.github.com/actions, "Workflow commands".
 func annotations(w io.Writer, s *Suite) error {
-	for _, c := range s.findings() {
+	for _, c := range oncePerFailure(s.findings()) {
 		level, place := "error", ""
 		if c.omission.IsMinor() {
 			level = "notice"
@@ -29,6 +34,51 @@ func annotations(w io.Writer, s *Suite) error {
 	}
 	_, err := fmt.Fprintf(w, "::notice::%s\n", message(s.Summary()))
 	return err
+}
+
+// oncePerFailure removes the findings that only follow from a failure, and merges those
+// that several specs report at one line. The summary still counts all of them.
+func oncePerFailure(findings []claim) (kept []claim) {
+	hasFailure := slices.ContainsFunc(findings, claim.isFailure)
+	for _, c := range findings {
+		if hasFailure && c.isUnfinishedWork() {
+			continue
+		}
+		if i := slices.IndexFunc(kept, c.repeats); i >= 0 {
+			kept[i].said += "\nAlso fails: " + c.title()
+		} else {
+			kept = append(kept, c)
+		}
+	}
+	return kept
+}
+
+func (c claim) isFailure() bool { return c.state >= unmet && !c.of.Skipped }
+
+// isUnfinishedWork reports whether a finding only says that a failure ended the check early.
+func (c claim) isUnfinishedWork() bool {
+	r := c.of.Report
+	switch {
+	case c.omission == "" && c.of.Skipped:
+		return true
+	case c.state != open, r == nil, r.Wrong() == nil:
+		return false
+	case c.omission == "":
+		return slices.ContainsFunc(r.Outcome.Properties, func(p report.Property) bool {
+			return p.Name == c.name && p.Witness == conclude.StoppedAtFirst
+		})
+	}
+	return c.omission == judge.SkippedControl || c.omission == judge.SkippedGridPoint
+}
+
+// repeats reports whether another spec has the same failure at the same line.
+func (c claim) repeats(other claim) bool {
+	if c.file == "" || c.line == 0 {
+		return false
+	}
+	samePlace := c.file == other.file && c.line == other.line
+	sameKind := c.isFailure() && c.state == other.state && c.name == other.name
+	return samePlace && sameKind && c.of.Name != other.of.Name
 }
 
 // message is the text of a command, which is one line.

@@ -27,7 +27,7 @@ type Results struct {
 func NewResults(targets []load.Target) *Results {
 	results := &Results{index: map[*specfile.Spec]int{}}
 	for _, t := range targets {
-		r := pipeline.Result{Name: t.Spec.Name, File: filetree.Existing(t.Spec.File()), Failed: "not run: mc exited before it reached this spec"}
+		r := pipeline.Result{Name: t.Spec.Name, File: filetree.Existing(t.Spec.File()), Skipped: true, Failed: "not run: mc exited before it reached this spec"}
 		r.Line = func(property string) int {
 			if name, ok := strings.CutPrefix(property, "control/"); ok {
 				return t.Spec.Line("controls." + name)
@@ -74,7 +74,7 @@ func OfLoadError(err error) *Results {
 // Set records the report and the error of a target's spec. Either may be nil.
 func (rs *Results) Set(spec *specfile.Spec, r *report.Report, err error) *pipeline.Result {
 	result := &rs.list[rs.index[spec]]
-	result.Report, result.Failed = r, ""
+	result.Report, result.Failed, result.Skipped = r, "", false
 	setError(result, err)
 	return result
 }
