@@ -3,11 +3,14 @@ package cli
 import (
 	"fmt"
 	"path/filepath"
+	"runtime/debug"
 	"slices"
 
 	"mc/run/cli/internal/exit"
 	"mc/run/cli/internal/suggest"
+	"mc/run/internal/actions"
 	"mc/run/internal/check"
+	"mc/run/internal/filetree"
 	"mc/run/internal/history"
 	"mc/run/internal/load"
 	"mc/run/internal/modes"
@@ -118,15 +121,40 @@ func (c *initCommand) writeModule(env *environment) error {
 
 // writeWorkflow writes the workflow unless it exists, and names the command that it runs.
 func (c *initCommand) writeWorkflow(env *environment) error {
-	workflow := starter.Workflow(c.Dir)
+	root, specs := c.placeInRepository()
+	info, _ := debug.ReadBuildInfo()
+	commit := commitOfMC(info)
+	workflow := starter.Workflow(c.Dir, specs, commit)
 	switch created, err := workflow.Create(); {
 	case err != nil:
 		return exit.IO(err)
 	case created:
 		fmt.Fprintf(env.out, "Wrote %s. In that file, set MC_REPOSITORY to the Git URL of mc.\n", workflow.Path)
+		if commit != "" {
+			fmt.Fprintf(env.out, "The workflow builds this program's commit, %.12s. To use another one, set MC_REVISION.\n", commit)
+		}
 	default:
 		fmt.Fprintf(env.out, "Kept %s, which already exists.\n", workflow.Path)
 	}
+	if specs != starter.SpecDir {
+		action := "Move that file to"
+		if filetree.Existing(starter.WorkflowPath(root)) != "" {
+			action = "Merge that file into"
+		}
+		fmt.Fprintf(env.out, "GitHub runs only the workflows at the repository's root. %s %s, where it must check %s.\n", action, starter.WorkflowPath(root), specs)
+	}
 	fmt.Fprintf(env.out, "Run the check: %s\n", suggest.Command("check", filepath.Join(c.Dir, starter.SpecDir)))
 	return nil
+}
+
+// placeInRepository returns the root of the Git repository that contains the project, and the
+// path of the specs from there. A project outside any repository is its own root.
+func (c *initCommand) placeInRepository() (root, specs string) {
+	dir := filetree.RealPath(filepath.Clean(c.Dir))
+	root = actions.GitRoot(dir)
+	specs, err := filepath.Rel(root, filepath.Join(dir, starter.SpecDir))
+	if root == "" || err != nil {
+		return dir, starter.SpecDir
+	}
+	return root, filepath.ToSlash(specs)
 }

@@ -17,6 +17,20 @@ func moduleVersion(m debug.Module) string {
 	return cmp.Or(m.Version, "(devel)")
 }
 
+// commitOfMC returns the Git commit from which mc was built, or "" if the build does not record it.
+// A program with its own models records only a commit of its own repository.
+func commitOfMC(info *debug.BuildInfo) string {
+	if info == nil || !strings.HasSuffix(info.Path, "/cmd/mc") {
+		return ""
+	}
+	for _, setting := range info.Settings {
+		if setting.Key == "vcs.revision" {
+			return setting.Value
+		}
+	}
+	return ""
+}
+
 // installedEngine returns the WebAssembly build beside this executable, or "".
 func installedEngine() string {
 	executable, err := os.Executable()

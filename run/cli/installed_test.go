@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"runtime/debug"
 	"testing"
+
+	"mc/run/internal/starter"
 )
 
 func TestModuleVersion(t *testing.T) {
@@ -29,5 +31,17 @@ func TestEngineBeside(t *testing.T) {
 		if got := engineBeside(filepath.Join(dir, name), name == "mcheck"); got != want {
 			t.Errorf("%s: engine %q, want %q", name, got, want)
 		}
+	}
+}
+
+func TestWorkflowPinsCommit(t *testing.T) {
+	stamp := []debug.BuildSetting{{Key: "vcs", Value: "git"}, {Key: "vcs.revision", Value: "1234e5"}}
+	for info, want := range map[*debug.BuildInfo]string{
+		{Path: "mc/cmd/mc", Settings: stamp}:        "1234e5",
+		{Path: "example.com/lock", Settings: stamp}: "main",
+		{Path: "mc/cmd/mc"}:                         "main",
+		nil:                                         "main",
+	} {
+		wantText(t, starter.Workflow("", starter.SpecDir, commitOfMC(info)).Text, `MC_REVISION: "`+want+`"`)
 	}
 }

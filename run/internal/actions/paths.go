@@ -20,7 +20,7 @@ func RepositoryPath(file string) string {
 	}
 	wd, real := filetree.RealPath("."), filetree.RealPath(file)
 	link := filepath.Join(filetree.RealPath(filepath.Dir(file)), filepath.Base(file))
-	for _, root := range []string{gitRoot(wd), gitRoot(real), filetree.RealPath(cmp.Or(os.Getenv("GITHUB_WORKSPACE"), wd)), wd} {
+	for _, root := range []string{GitRoot(wd), GitRoot(real), filetree.RealPath(cmp.Or(os.Getenv("GITHUB_WORKSPACE"), wd)), wd} {
 		for _, path := range []string{real, link} {
 			if rel, err := filepath.Rel(root, path); err == nil && filepath.IsLocal(rel) {
 				return filepath.ToSlash(rel)
@@ -30,8 +30,8 @@ func RepositoryPath(file string) string {
 	return ""
 }
 
-// gitRoot returns the root of the working tree that contains path, or "".
-func gitRoot(path string) string {
+// GitRoot returns the root of the working tree that contains path, or "".
+func GitRoot(path string) string {
 	for ; path != filepath.Dir(path); path = filepath.Dir(path) {
 		if _, err := os.Stat(filepath.Join(path, ".git")); err == nil {
 			return path

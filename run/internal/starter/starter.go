@@ -3,11 +3,15 @@ package starter
 
 import (
 	_ "embed"
+	"fmt"
 	"os"
 	"path/filepath"
+	"strconv"
+	"strings"
 
 	"mc/internal/fileguard"
 	"mc/run/internal/modes"
+	"mc/run/internal/shell"
 )
 
 //go:embed workflow.yml
@@ -24,9 +28,22 @@ func Spec(dir string, s *modes.Scenario, key string) File {
 	return File{filepath.Join(dir, SpecDir, s.Catalog.SpecName+".yaml"), s.Starter(key)}
 }
 
-// Workflow returns the GitHub workflow for a project in dir.
-func Workflow(dir string) File {
-	return File{filepath.Join(dir, ".github", "workflows", "mc.yml"), workflow}
+// WorkflowPath returns the path of the GitHub workflow for a project in dir.
+func WorkflowPath(dir string) string { return filepath.Join(dir, ".github", "workflows", "mc.yml") }
+
+// Workflow returns the GitHub workflow for a project in dir. specs is the path of the specs from
+// the repository's root. The workflow builds the given commit of mc, or the main branch if commit is empty.
+func Workflow(dir, specs, commit string) File {
+	const check = "mc check -q %s --timeout 20m --report github -o mc-traces/"
+	text := workflow
+	if commit != "" {
+		text = strings.Replace(text, `"main"`, strconv.Quote(commit), 1)
+	}
+	if specs != SpecDir {
+		command := fmt.Sprintf(check, shell.Quote("./"+specs))
+		text = strings.Replace(text, fmt.Sprintf(check, SpecDir), strconv.Quote(command), 1)
+	}
+	return File{WorkflowPath(dir), text}
 }
 
 // Exists reports whether anything has the file's path, even a broken link.
