@@ -8,6 +8,7 @@ import (
 
 	"mc/internal/core"
 	"mc/internal/judge"
+	"mc/internal/program"
 )
 
 // Omissions returns everything that the result leaves out. It is for mc's own packages.
@@ -68,5 +69,5 @@ func (p *Property) qualifiedWitness() string {
 	if !p.SkippedFairness {
 		return p.Witness
 	}
-	return strings.TrimPrefix(p.Witness+"; "+judge.FairnessNote, "; ")
+	return strings.TrimPrefix(p.Witness+"; "+program.Hint(judge.FairnessNote), "; ")
 }

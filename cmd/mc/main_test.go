@@ -21,6 +21,7 @@ func TestMain(m *testing.M) {
 	}
 	os.Setenv("GOMAXPROCS", childProcs)
 	testscript.Main(rareCollections{m}, map[string]func(){
+		"mcheck":        main,
 		"mc-announcing": announcingMain,
 		"mc": func() {
 			code := mc(os.Args[1:], os.Stdout, os.Stderr)

@@ -1,7 +1,7 @@
 // Package program adapts printed commands to the name of the running program.
 //
-// The source spells every command as "mc check ...". A program with its own models
-// must print its own name instead, because mc does not have those models.
+// The source spells every command as "mc check ...". A renamed mc, or a program with
+// its own models, must print its own name instead, because "mc" is then another program.
 package program
 
 import (
@@ -24,15 +24,16 @@ func Name() string { return name }
 func SetName(to string) { name = to }
 
 // NameOf returns the name of a program, given its executable and the import path of
-// its main package. A renamed mc is still mc. The result needs no quoting in a shell
-// or a format string.
+// its main package. A test binary or a WebAssembly file has the name of its program.
+// The result needs no quoting in a shell or a format string.
 func NameOf(executable, mainPackage string) string {
-	if strings.HasSuffix(strings.TrimSuffix(mainPackage, ".test"), "/cmd/mc") {
-		return defaultName
-	}
+	suffix := regexp.MustCompile(`(?i)(\.test)?(\.exe|\.wasm)?$`)
 	word := regexp.MustCompile(`^[\pL\pN_][\pL\pN_.-]*$`)
-	for _, candidate := range []string{strings.TrimSuffix(filepath.Base(executable), ".exe"), path.Base(mainPackage)} {
-		if word.MatchString(candidate) && candidate != "js" { // Browsers start every WebAssembly program as "js".
+	// Browsers start every WebAssembly program as "js", and the TLC launcher on Windows is a copy named "java".
+	borrowed := map[string]bool{"js": true, "java": true}
+	for _, candidate := range []string{filepath.Base(executable), path.Base(mainPackage)} {
+		candidate = suffix.ReplaceAllString(candidate, "")
+		if word.MatchString(candidate) && !borrowed[candidate] {
 			return candidate
 		}
 	}
@@ -40,9 +41,9 @@ func NameOf(executable, mainPackage string) string {
 }
 
 var invocation = sync.OnceValue(func() *regexp.Regexp {
-	const commands = "assess|bench|cert|check|completion|eval|explain|explore|graph|help|learn|licenses|list|" +
+	const commands = "assess|bench|cert|check|compare|completion|eval|explain|explore|graph|help|init|learn|licenses|list|" +
 		"man|matrix|prove|replay|run|shard|show|simulate|tests|tlc|translate|validate|why"
-	return regexp.MustCompile(`(^|[\s("'])mc((?: |", ")(?:` + commands + `|-+\w+)\b)`)
+	return regexp.MustCompile(`(^|[\s("'\x60])mc((?: |\n *|", ")(?:` + commands + `|-+\w+)\b)`)
 })
 
 // Hint replaces mc with the program's name in the commands that text contains, and

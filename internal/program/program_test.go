@@ -4,7 +4,13 @@ import "testing"
 
 func TestNameOf(t *testing.T) {
 	for _, c := range [][3]string{
-		{"bin/mcheck", "mc/cmd/mc", "mc"},
+		{"bin/mcheck", "mc/cmd/mc", "mcheck"},
+		{"go-build1/b001/exe/mc", "mc/cmd/mc", "mc"},
+		{"js", "mc/cmd/mc", "mc"},
+		{"java.exe", "mc/cmd/mc", "mc"},
+		{"mc.wasm", "mc/cmd/mc", "mc"},
+		{"mc.EXE", "mc/cmd/mc", "mc"},
+		{"mc.test.exe", "mc/cmd/mc.test", "mc"},
 		{"mc.test", "mc/cmd/mc.test", "mc"},
 		{"bin/lock-2", "example.com/lock", "lock-2"},
 		{"lock.exe", "example.com/other", "lock"},
@@ -23,6 +29,7 @@ func TestHint(t *testing.T) {
 	SetName("my-mc")
 	for text, want := range map[string]string{
 		"mc: no spec (mc list specs); see mc --help": "my-mc: no spec (my-mc list specs); see my-mc --help",
+		"run `mc init` or mc\n  compare":             "run `my-mc init` or my-mc\n  compare",
 		`run(["mc", "shard", "next"])`:               `run(["my-mc", "shard", "next"])`,
 		"mc checks testdata/mc check; use mc show":   "mc checks testdata/mc check; use my-mc show",
 	} {

@@ -46,7 +46,7 @@ var sections = []manual.Section{
 		{Word: "GOMAXPROCS", Means: "Number of CPUs to use. By default, mc runs one worker per CPU."},
 		{Word: "GOMEMLIMIT", Means: "Caps the default memory limit, which applies when --memory is not set."}}},
 	{Name: "see also", Terms: []manual.Term{
-		{Means: "mc explain TOPIC describes a ticket, constant or property. mc list prints the available names."}}},
+		{Means: "mc explain TOPIC describes a ticket, constant or property. mc list prints the built-in specs and names the other lists."}}},
 }
 
 func exitTerms() (terms []manual.Term) {

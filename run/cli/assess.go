@@ -102,14 +102,14 @@ func (c *assessCommand) Run(env *environment) error {
 		failure = one(setups[i])
 	}
 	if len(answers) > 1 && failure == nil && !c.JSON {
-		if err := exit.IO(know.SummaryText(env.prose, answers, env.colors, env.columns)); err != nil {
+		if err := exit.IO(know.SummaryText(env.guide, answers, env.colors, env.columns)); err != nil {
 			return err
 		}
 	}
 	worst := verdict.OK
 	for i, report := range reports {
 		if len(setups) > 1 && !c.JSON && (i > 0 || target == "") {
-			fmt.Fprintf(env.prose, "\n=== Configuration %d of %d ===\n", i+1, len(setups))
+			fmt.Fprintf(env.guide, "\n=== Configuration %d of %d ===\n", i+1, len(setups))
 		}
 		code, err := report()
 		if err != nil {
@@ -123,7 +123,7 @@ func (c *assessCommand) Run(env *environment) error {
 		return failure
 	}
 	if worst == verdict.Inconclusive && !c.JSON {
-		fmt.Fprintln(env.prose, "To let the search finish, allow fewer faults with --survive, or raise --timeout, --max-states or --memory.")
+		fmt.Fprintln(env.guide, "To let the search finish, allow fewer faults with --survive, or raise --timeout, --max-states or --memory.")
 	}
 	if worst != verdict.OK {
 		return exit.Status(worst)
@@ -177,11 +177,11 @@ func (c *assessCommand) assess(env *environment, know *assess.Know, answer *asse
 	case c.Risk > risks && !several && !answer.Expired:
 		return code, usage("--risk %d: the report has no such number; omit --risk to list the risks", c.Risk)
 	case c.Risk > 0 && c.Risk <= risks:
-		return code, exit.IO(know.RiskText(env.prose, answer, c.Risk, env.colors, env.columns))
+		return code, exit.IO(know.RiskText(env.guide, answer, c.Risk, env.colors, env.columns))
 	}
-	err = know.Text(env.prose, answer, env.colors, env.columns)
+	err = know.Text(env.guide, answer, env.colors, env.columns)
 	if err == nil && risks > 0 {
-		_, err = fmt.Fprintln(env.prose, "\nTo see the symptoms and a counterexample of risk number N, add --risk N to the command.")
+		_, err = fmt.Fprintln(env.guide, "\nTo see the symptoms and a counterexample of risk number N, add --risk N to the command.")
 	}
 	return code, exit.IO(err)
 }
@@ -194,7 +194,7 @@ func (c *assessCommand) compare(env *environment, know *assess.Know, upgrade *as
 	if c.JSON {
 		return code, exit.IO(upgrade.JSON(env.out))
 	}
-	return code, exit.IO(know.UpgradeText(env.prose, upgrade, env.colors, env.columns))
+	return code, exit.IO(know.UpgradeText(env.guide, upgrade, env.colors, env.columns))
 }
 
 // usageUnless is a mistake of whoever asked, unless it was interrupted.

@@ -13,8 +13,9 @@ import (
 
 // This file validates the flags of mc check.
 
-// validate refuses flags that contradict each other.
+// validate refuses flags that contradict each other, after it has applied the default mode.
 func (c *checkRun) validate(env *environment) error {
+	c.request = env.withDefaultMode(c.request)
 	o := &c.request.Search
 	if o.Workers < 0 || c.Jobs < 0 || o.MaxDepth < 0 || o.Timeout < 0 || o.Checkpoint < 0 {
 		return usage("--workers, --jobs, --max-depth, --timeout and --checkpoint cannot be negative; omit them to use the defaults")

@@ -32,6 +32,7 @@ type environment struct {
 
 	out, err io.Writer      // standard output and standard error, without control sequences from users' text
 	prose    io.Writer      // out, wrapped at the width of the terminal
+	guide    io.Writer      // prose, for built-in documentation, whose commands get the program's name
 	status   io.Writer      // standard error, for progress lines that move the cursor
 	stdout   *trackedWriter // the stream behind out
 	streams  []io.Writer    // standard output and standard error, unfiltered
@@ -52,6 +53,7 @@ func newEnvironment(s suite.Suite, args []string, stdout, stderr io.Writer) *env
 	env.stdout = &trackedWriter{to: fileguard.Stream(stdout)}
 	env.out = term.Filter(actions.Escape(env.stdout), env.colors)
 	env.prose = term.Fold(env.out, env.columns)
+	env.guide = program.Messages(env.prose)
 	env.status = fileguard.Stream(stderr)
 	env.err = program.Messages(term.Fold(term.Filter(actions.Escape(env.status), false), term.Columns(stderr)))
 	if !env.errTTY {
@@ -80,6 +82,7 @@ func (env *environment) loader(req load.Request) *load.Loader {
 
 // loadOne validates a request and loads its only spec. The purpose, such as "draw", appears in errors.
 func (env *environment) loadOne(ctx context.Context, purpose string, req load.Request) (load.Target, error) {
+	req = env.withDefaultMode(req)
 	if err := validateRequest(purpose, req); err != nil {
 		return load.Target{}, err
 	}

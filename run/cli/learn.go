@@ -60,7 +60,7 @@ func (c *learnLessonCommand) Run(env *environment) error {
 	if c.Print {
 		return c.write(env, func(out io.Writer) error { return lesson.Print(out, told) })
 	}
-	t := &lesson.Teller{Out: env.prose, Color: env.colors, Width: env.columns, Commands: exerciseCommands}
+	t := &lesson.Teller{Out: env.guide, Color: env.colors, Width: env.columns, Commands: exerciseCommands}
 	if env.columns > 0 && term.IsTerminal(os.Stdin) && !c.All {
 		p := &pager.Pager{Out: env.out, In: bufio.NewReader(os.Stdin), Size: func() (int, int) { return pager.Size(env.streams[0]) }}
 		t.Out = term.Fold(p, env.columns)
@@ -83,15 +83,15 @@ func (c *learnLessonCommand) list(env *environment, book *lesson.Book) error {
 		return usage("missing lesson name; run mc learn to list the lessons")
 	}
 	if len(book.Lessons) == 0 {
-		_, err := fmt.Fprintln(env.prose, "There are no lessons.")
+		_, err := fmt.Fprintln(env.guide, "There are no lessons.")
 		return exit.IO(err)
 	}
 	for _, l := range book.Lessons {
-		if _, err := fmt.Fprintf(env.prose, "%-8s  %s\n", l.Name, l.Title); err != nil {
+		if _, err := fmt.Fprintf(env.guide, "%-8s  %s\n", l.Name, l.Title); err != nil {
 			return exit.IO(err)
 		}
 	}
-	_, err := fmt.Fprintf(env.prose, program.Hint("\nStart the first lesson: mc learn %s\n"), book.Lessons[0].Name)
+	_, err := fmt.Fprintf(env.guide, program.Hint("\nStart the first lesson: mc learn %s\n"), book.Lessons[0].Name)
 	return exit.IO(err)
 }
 
@@ -140,7 +140,7 @@ func (c *learnCheckCommand) Run(env *environment) error {
 	if c.JSON {
 		err = page.JSON(env.out, grade, "  ")
 	} else {
-		err = grade.Text(env.prose)
+		err = grade.Text(env.guide)
 	}
 	if err == nil && !grade.Right {
 		return exit.Status(verdict.Unmet)

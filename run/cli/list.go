@@ -22,7 +22,7 @@ import (
 
 // listCommand is mc list.
 type listCommand struct {
-	What  string `arg:"" optional:"" help:"What to list, such as catalog (one spec for each bug or lesson), specs, models, versions, properties, actions or constants. To see all choices, run mc list without an argument."`
+	What  string `arg:"" optional:"" help:"What to list, such as catalog (one spec for each bug or lesson), specs, models, versions, properties, actions or constants. Without an argument, mc lists the catalog and names all other lists."`
 	Model string `placeholder:"NAME" help:"List only entries for this model or TLA+ module."`
 
 	Kip     string `placeholder:"N" help:"List only entries that cite this KIP, such as 966 or KIP-966." generic:"-"`
@@ -38,8 +38,27 @@ type listCommand struct {
 // listNames are what can be listed.
 func (env *environment) listNames() []string { return listing.Names(listing.Lists(env.Models)) }
 
-// Run prints the list.
+// Run prints the list. The default is the catalog, or the specs in a program without a catalog.
 func (c *listCommand) Run(env *environment) error {
+	if c.What != "" {
+		return c.print(env)
+	}
+	c.What = "catalog"
+	if sections, _ := catalog.Read(env.Specs); sections == nil || c.All {
+		c.What = "specs"
+	}
+	if err := c.print(env); err != nil || c.JSON {
+		return err
+	}
+	others := slices.DeleteFunc(env.listNames(), func(name string) bool { return name == c.What })
+	if env.modes() != nil {
+		others = slices.Insert(others, 0, "modes")
+	}
+	_, err := fmt.Fprintf(env.guide, "\nCheck a spec: mc check NAME\nOther lists (mc list NAME): %s\n", strings.Join(others, ", "))
+	return exit.IO(err)
+}
+
+func (c *listCommand) print(env *environment) error {
 	models := env.Models
 	if specfile.IsModule(c.Model) {
 		ctx, stop := interruptible()
@@ -64,10 +83,7 @@ func (c *listCommand) Run(env *environment) error {
 	}
 	lists := listing.Lists(env.Models)
 	i := slices.IndexFunc(lists, func(l listing.List) bool { return l.Name == c.What })
-	switch {
-	case c.What == "":
-		return usage("list needs an argument, such as specs, models or properties. All choices: %s", strings.Join(env.listNames(), ", "))
-	case i < 0:
+	if i < 0 {
 		return usage("unknown list %q%s; choose one of %s", c.What, model.Nearest(c.What, env.listNames()), strings.Join(env.listNames(), ", "))
 	}
 	filter, err := c.filter(lists, lists[i])
@@ -100,7 +116,7 @@ func (c *listCommand) Run(env *environment) error {
 	if browsing && env.columns > 0 {
 		l.Page = l.Overview(program.Hint("mc list catalog --grep '^GROUP$'"), "--all", "--kip, --ticket or --grep")
 	}
-	if err := exit.IO(l.Page.Text(env.prose, env.columns)); err != nil {
+	if err := exit.IO(l.Page.Text(env.guide, env.columns)); err != nil {
 		return err
 	}
 	if sections, _ := catalog.Read(env.Specs); browsing && env.columns == 0 && sections != nil {

@@ -53,6 +53,25 @@ func (env *environment) modes() *modes.Catalog {
 	return catalog
 }
 
+// withDefaultMode selects the default mode if a request has settings but nothing to apply them to.
+// If a setting names a version, it selects the modes' model instead, because a mode turns off that version's bugs.
+func (env *environment) withDefaultMode(req load.Request) load.Request {
+	if !selectsNothing(req) || len(req.Set) == 0 {
+		return req
+	}
+	catalog, entry, err := load.Host{Suite: env.Suite}.Modes()
+	if err != nil {
+		return req // The program has no modes, so the request still needs a spec.
+	}
+	set, _ := load.ParseAssignments("", req.Set) // The loader reports an invalid assignment.
+	if set["release"] != "" || set[entry.Variants().Key()] != "" {
+		req.Model = catalog.Model
+	} else {
+		req.Question = new(modes.Question)
+	}
+	return req
+}
+
 // declareModeFlags adds the flags of the parameters to c, and returns the help variables of the modes.
 func (env *environment) declareModeFlags(c *commands) kong.Vars {
 	catalog := env.modes()

@@ -20,13 +20,13 @@ import (
 )
 
 // announceNames reports what each name on the command line selected, unless that is
-// evident, and suggests the starter specs on the same topic.
+// evident or the result ends with a pointer for that name.
 func (env *environment) announceNames(l *load.Loader, targets []load.Target) {
 	for _, t := range targets {
 		if t.Scenario != nil {
 			return // The result names the mode or release.
 		}
-		if slices.Contains(l.Names, t.Spec.Name) {
+		if slices.Contains(l.Names, t.Spec.Name) && env.pointerToLoss(t.Spec.Name) == "" {
 			env.announceOtherMeanings(t.Spec)
 		}
 	}
@@ -34,25 +34,29 @@ func (env *environment) announceNames(l *load.Loader, targets []load.Target) {
 		if _, err := sourcefs.Stat(name); err == nil {
 			continue
 		}
-		env.announceMode(name)
-		if _, exact := env.Specs.Path(name); !exact {
+		if _, exact := env.Specs.Path(name); !exact && env.pointerToLoss(name) == "" {
 			env.announceTopic(l, name)
-		}
-		if starters := env.starterCommands(name); len(starters) > 0 {
-			fmt.Fprintf(env.err, "mc: for a short introduction, run %s\n", strings.Join(starters, " or "))
 		}
 	}
 }
 
-// announceMode points from the name of a proposal to the mode that has it.
-func (env *environment) announceMode(name string) {
-	if catalog := env.modes(); catalog != nil {
-		for _, m := range catalog.Modes {
-			if strings.EqualFold(m.Ref, name) {
-				env.notify("to check the current design with " + m.Ref + ", run " + program.Hint("mc check --mode "+m.Name))
-			}
+// pointerToLoss returns a line that leads from the name of a mode's proposal to
+// the spec of the loss that the proposal fixed. It returns "" for any other name.
+func (env *environment) pointerToLoss(name string) string {
+	catalog := env.modes()
+	if catalog == nil || filetree.Existing(name) != "" {
+		return ""
+	}
+	spec := strings.ToLower(name) + "-data-loss"
+	for _, m := range catalog.Modes {
+		if !strings.EqualFold(m.Ref, name) {
+			continue
+		}
+		if _, exists := env.Specs.Path(spec); exists {
+			return fmt.Sprintf("For the loss that %s fixed: %s\n", m.Ref, suggest.Command("check", spec))
 		}
 	}
+	return ""
 }
 
 // announceTopic reports what a ticket, KIP or protocol version selected.
@@ -72,22 +76,6 @@ func (env *environment) announceTopic(l *load.Loader, name string) {
 		}
 		fmt.Fprintf(env.err, "mc: %s is a protocol version; checking --model %s --set %s\n", name, model, set)
 	}
-}
-
-// starterCommands returns the commands that check the starter specs of a topic. These are
-// the specs named after the topic that are in the top directory, while others are below it.
-func (env *environment) starterCommands(topic string) (commands []string) {
-	topic = strings.ToLower(topic)
-	files := env.Specs.Paths()
-	if slices.Contains(files, topic+".yaml") {
-		return nil
-	}
-	for _, file := range files {
-		if !strings.Contains(file, "/") && strings.HasPrefix(file, topic+"-") {
-			commands = append(commands, "mc check "+strings.TrimSuffix(file, ".yaml"))
-		}
-	}
-	return commands
 }
 
 // announceOtherMeanings says what else the name of a built-in spec can mean, apart from the spec's own model.

@@ -2,6 +2,7 @@
 # Set the image (packaging/Containerfile), the ReadWriteMany claim and its mount path. In resources, set the
 # processors (= --task-workers) and the memory (= --task-memory plus 20%) of a task.
 # If next fails, the workflow fails and the log has the cause. If it is stopped, repeat the command to resume.
+# The template "next" must call the program by the name that it has in the image.
 apiVersion: argoproj.io/v1alpha1
 kind: Workflow
 metadata: {generateName: mc-}

@@ -1,7 +1,7 @@
 """Runs the tasks of mc shard on Dask: DASK=tcp://HOST:8786 python drive.py RUN [flags of mc shard next]
 
-Workers start with --nthreads = their cores / --task-workers and --memory-limit 0 (mc keeps to
---task-memory; Dask would count it as the worker's own and end it). Worker and driver see RUN under
+Start workers with --nthreads = their cores / --task-workers. Dask's --memory-limit does not count mc's
+processes, so leave --task-memory (default 2GiB) plus 20% free for each thread. Worker and driver see RUN under
 one path and mc under one name (--program). If this script is killed, repeat the command to resume.
 """
 import os, subprocess, sys, time

@@ -4,6 +4,7 @@
 # It runs where the ReadWriteMany volume of CLAIM is mounted as in the pods, at the directory that RUN is
 # in, and needs kubectl. IMAGE has sh, sed and mc (packaging/Containerfile). CPU = --task-workers; MEMORY =
 # --task-memory plus 20%. If this script is killed, repeat the command to resume.
+# If the program has another name in the image than on this machine, add --program NAME.
 set -uo pipefail
 : "${IMAGE:?}" "${CLAIM:?}"
 run=$1 before='' rounds=0 tasks=$1.tasks

@@ -1,7 +1,7 @@
 """Runs the tasks of mc shard on Spark: spark-submit drive.py RUN [flags of mc shard next]
 
 Set spark.task.cpus = --task-workers. mc is outside the JVM: on YARN and Kubernetes
-spark.executor.memoryOverhead is at least --task-memory, times the number of concurrent tasks, plus 20%.
+spark.executor.memoryOverhead is at least --task-memory (default 2GiB), times the number of concurrent tasks, plus 20%.
 Never set spark.executor.pyspark.memory: it limits the address space, and no Go program starts then.
 mc is built with CGO_ENABLED=0; RUN must have the same path on all nodes. If killed, repeat the command to resume.
 """

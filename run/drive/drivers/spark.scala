@@ -1,7 +1,7 @@
 // Runs the tasks of mc shard on Spark, with no Python on its workers:
 //   RUN=/shared/run NEXT='flags of mc shard next' spark-shell -i drive.scala
 // Set spark.task.cpus = --task-workers. mc is outside the JVM: on YARN and Kubernetes
-// spark.executor.memoryOverhead is at least --task-memory, times the number of concurrent tasks, plus 20%.
+// spark.executor.memoryOverhead is at least --task-memory (default 2GiB), times the number of concurrent tasks, plus 20%.
 // mc is built with CGO_ENABLED=0; RUN must have the same path on all nodes. If killed, repeat the command to resume.
 {
   import scala.sys.process._

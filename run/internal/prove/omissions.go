@@ -10,6 +10,7 @@ import (
 
 	"mc/internal/core"
 	"mc/internal/judge"
+	"mc/internal/program"
 	"mc/internal/proof"
 	"mc/internal/wording"
 )
@@ -26,7 +27,7 @@ func (r *Report) omissions(result *proof.Result[core.State]) (list judge.Omissio
 	if n := len(r.request.Spec.Grid); n > 0 {
 		text := "the proof skipped " + wording.Count(n, "grid point")
 		list = append(list, judge.Omission{Kind: judge.SkippedGridPoint, Text: text,
-			Detail: text + ", because it uses only the spec's own constants; search the grid with mc check"})
+			Detail: text + program.Hint(", because it uses only the spec's own constants; search the grid with mc check")})
 	}
 	unchecked := r.uncheckable()
 	for _, name := range r.unanswered() {

@@ -12,6 +12,7 @@ import (
 	"mc/explorer"
 	"mc/internal/core"
 	"mc/internal/judge"
+	"mc/internal/program"
 	"mc/internal/temporal"
 	"mc/internal/wording"
 	"mc/model"
@@ -216,7 +217,7 @@ func (r *run) printCaveats(out *report.Outcome) {
 		}
 	}
 	if skipped {
-		r.infof(codeGeneral, "%s.", judge.FairnessNote)
+		r.infof(codeGeneral, "%s.", program.Hint(judge.FairnessNote))
 	}
 }
 
