@@ -3,9 +3,9 @@ package starter
 
 import (
 	_ "embed"
-	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strconv"
 	"strings"
 
@@ -34,14 +34,14 @@ func WorkflowPath(dir string) string { return filepath.Join(dir, ".github", "wor
 // Workflow returns the GitHub workflow for a project in dir. specs is the path of the specs from
 // the repository's root. The workflow builds the given commit of mc, or the main branch if commit is empty.
 func Workflow(dir, specs, commit string) File {
-	const check = "mc check -q %s --timeout 20m --report github -o mc-traces/"
 	text := workflow
 	if commit != "" {
 		text = strings.Replace(text, `"main"`, strconv.Quote(commit), 1)
 	}
 	if specs != SpecDir {
-		command := fmt.Sprintf(check, shell.Quote("./"+specs))
-		text = strings.Replace(text, fmt.Sprintf(check, SpecDir), strconv.Quote(command), 1)
+		check := regexp.MustCompile(`mc\scheck.*\S`).FindString(text)
+		command := strings.Replace(check, SpecDir, shell.Quote("./"+specs), 1)
+		text = strings.Replace(text, check, strconv.Quote(command), 1)
 	}
 	return File{WorkflowPath(dir), text}
 }
