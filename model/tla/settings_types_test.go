@@ -1,8 +1,8 @@
 package tla_test
 
 import (
-	"fmt"
 	"os"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -33,14 +33,6 @@ Next == x' = x
 	}
 	if _, err := tla.Load("M.tla", tla.Options{Set: map[string]string{"Nodes": "{old}", "Mode": "old"}}); err == nil {
 		t.Error("a word that is both a string and a model value was accepted")
-	}
-	for word, warns := range map[string]bool{"Rule": true, "{Rule}": true, "<-Rule": false, `"Rule"`: false, "eager": false} {
-		for _, name := range []string{"Mode", "Flag"} {
-			warnings := fmt.Sprint(must(tla.Load("M.tla", tla.Options{Set: map[string]string{name: word}})).Warnings())
-			if strings.Contains(warnings, "does not use the definition Rule") != warns {
-				t.Errorf("%s=%s has the warnings %s", name, word, warnings)
-			}
-		}
 	}
 	for _, c := range []struct {
 		name, text, want string
@@ -75,6 +67,70 @@ Next == x' = x
 			t.Errorf("%s=%s: %v", c.name, c.text, err)
 		} else if got := spec.Constants()[c.name]; got != c.want {
 			t.Errorf("%s=%s gives %s, want %s", c.name, c.text, got, c.want)
+		}
+	}
+}
+
+func TestAmbiguousSettings(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for name, text := range map[string]string{
+		"M.tla": `---- MODULE M ----
+EXTENDS Integers, TLC
+CONSTANTS Mode, Slow, Acks, Lossy, Faults, Ids, Nodes, Leader, Infinity, Procs
+VARIABLE x
+Fast == "fast"
+Same == "Same"
+All == -1
+Quorum == 1 + 1
+Perms == Permutations(Procs)
+Init == x = <<"a", "drop", "Crash", "any">>
+Crash == x' = x
+Next == Crash
+====`,
+		"M.cfg": `CONSTANTS Mode = "safe" Slow = "slow" Acks = 1 Lossy = FALSE Faults = {"crash"} Ids = {1, 2} Nodes = {n1}
+Leader = n1 Infinity = Infinity Procs = {} INIT Init NEXT Next SYMMETRY Perms`,
+	} {
+		if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	load := func(setting string, allow bool) (string, error) {
+		name, text, _ := strings.Cut(setting, "=")
+		spec, err := tla.Load("M.tla", tla.Options{Set: map[string]string{name: text}, AllowAmbiguous: allow})
+		if err != nil {
+			return "", err
+		}
+		return spec.Constants()[name], nil
+	}
+	spelling := regexp.MustCompile(`'[^']+'|\w+=[\w-]+`)
+	for setting, meant := range map[string]string{
+		"Mode=Fast": `Mode="fast"`, "Mode=Slow": `Mode="slow"`, "Mode=SAFE": `Mode="safe"`,
+		"Acks=all": "Acks=-1", "Acks=All": "Acks=-1", "Acks=most": "Acks=Acks", "Acks=Quorum": "Acks=<-Quorum",
+		"Lossy=enabled": "Lossy=TRUE", "Lossy=Fast": `Lossy="fast"`, "Faults={crash, Drop}": `Faults={crash, "drop"}`,
+		"Faults={Fast}": `Faults={"fast"}`, "Ids={all}": "Ids={-1}", "Ids={1, all}": "Ids={1, -1}", "Nodes={Leader}": "Nodes={n1}",
+	} {
+		_, err := load(setting, false)
+		if err == nil || !strings.Contains(err.Error(), meant) {
+			t.Errorf("%s: got %v, want the spelling %s", setting, err, meant)
+			continue
+		}
+		_, hint, _ := strings.Cut(err.Error(), "write ")
+		for _, offered := range spelling.FindAllString(hint, -1) {
+			if _, err := load(strings.Trim(offered, "'"), false); err != nil && !strings.HasPrefix(offered, `'Ids={1, "`) {
+				t.Errorf("%s suggests %s: %v", setting, offered, err)
+			}
+		}
+		if _, err := load(setting, true); err != nil {
+			t.Errorf("a saved run with %s cannot resume: %v", setting, err)
+		}
+	}
+	for setting, want := range map[string]string{
+		"Mode=fast": `"fast"`, "Mode=Same": `"Same"`, "Mode=other": `"other"`, "Faults={Crash}": `{"Crash"}`,
+		"Acks=Infinity": "Infinity", "Acks=any": `"any"`, "Lossy=yes": "TRUE", "Ids={p1, p2}": "{p1, p2}",
+		"Leader=n2": "n2", "Procs={a, b}": "{a, b}",
+	} {
+		if got, err := load(setting, false); got != want {
+			t.Errorf("%s gives %s and %v, want %s", setting, got, err, want)
 		}
 	}
 }

@@ -47,6 +47,8 @@ type Options struct {
 	Set map[string]string
 	// Literal names the settings in which a word is a model value even if it replaces a string.
 	Literal []string
+	// AllowAmbiguous accepts the words that refuseAmbiguous would refuse.
+	AllowAmbiguous bool
 	// Check, if not nil, replaces the INVARIANT and PROPERTY sections by these definitions.
 	Check []string
 	// Predicates are expressions about a state or a step. They can use the names of a Scope.

@@ -42,7 +42,10 @@ func settingText(a config.Assignment) string {
 // place of its assignment, because the order decides the ranks of model values.
 // It also adds the missing quotes to the settings themselves, so that a trace records them.
 func (l *loader) applySettings(cfg *config.Config, root *module, settings map[string]string) {
-	applied, isModelValue := map[string]string{}, modelValues(cfg, settings)
+	applied, isModelValue := map[string]string{}, modelValues(cfg, root, settings)
+	original := *cfg
+	original.Constants = slices.Clone(cfg.Constants)
+	words := settingWords{l, &original, root, maps.Clone(settings), isModelValue}
 	for _, given := range slices.Sorted(maps.Keys(settings)) {
 		if given == core.StartSetting {
 			continue
@@ -54,10 +57,8 @@ func (l *loader) applySettings(cfg *config.Config, root *module, settings map[st
 		replaced := target.Value
 		if v := parseSetting(text); !slices.Contains(l.Literal, given) && (replaced == nil || v == nil || v.String() != replaced.String()) {
 			replaced = replacedValue(cfg, root, target)
-			for _, e := range leaves(v) {
-				if s := root.scope.symbols[e.Text]; e.Kind == config.ModelValue && s != nil && s.kind == definitionSymbol && !isModelValue[e.Text] && !l.hasString(e.Text) {
-					l.warn(target.Span, "%s=%s does not use the definition %s; to use a definition, write %[1]s=<-NAME", given, text, e.Text)
-				}
+			if !l.AllowAmbiguous {
+				words.refuseAmbiguous(setting{given, target.Name.Name, v, replaced})
 			}
 			if quoted := l.quoteWords(text, replaced, isModelValue); quoted != text {
 				text, settings[given] = quoted, quoted

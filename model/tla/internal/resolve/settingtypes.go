@@ -27,6 +27,15 @@ func leaves(v *config.Value) (all []*config.Value) {
 	return all
 }
 
+// hasKind reports whether a leaf of v has one of the kinds.
+func hasKind(v *config.Value, kinds ...config.Kind) bool {
+	return slices.ContainsFunc(leaves(v), func(e *config.Value) bool { return slices.Contains(kinds, e.Kind) })
+}
+
+func assignmentTo(name string) config.Assignment {
+	return config.Assignment{Name: syntax.Ident{Name: name}}
+}
+
 // parseSetting returns the value that a text has in a configuration, or nil.
 func parseSetting(text string) *config.Value {
 	v, err := config.ParseValue(source.NewFile("", []byte(text)))
@@ -49,17 +58,25 @@ func replacedValue(cfg *config.Config, root *module, target config.Assignment) *
 		return nil
 	}
 	v := parseSetting(s.origin().body.span.Text())
-	if slices.ContainsFunc(leaves(v), func(e *config.Value) bool { return e.Kind == config.ModelValue }) {
+	if hasKind(v, config.ModelValue) {
 		return nil // In a module, a word is the name of another definition.
 	}
 	return v
 }
 
 // modelValues returns the names of the model values in a configuration, and in the settings that replace sets of them.
-func modelValues(cfg *config.Config, settings map[string]string) map[string]bool {
+// A set that SYMMETRY permutes can have only model values.
+func modelValues(cfg *config.Config, root *module, settings map[string]string) map[string]bool {
 	names := map[string]bool{}
 	for name, text := range settings {
-		names[name] = name == text
+		names[name] = names[name] || name == text
+		isTarget := func(s *symbol) bool { return s == root.scope.symbols[name] }
+		isPermuted := root.scope.symbols[cfg.Symmetry.Name].dependsOn(isTarget) && !hasKind(replacedValue(cfg, root, assignmentTo(name)), config.String)
+		if v := parseSetting(text); v != nil && v.Kind == config.Set && isPermuted {
+			for _, e := range leaves(v) {
+				names[e.Text] = names[e.Text] || e.Kind == config.ModelValue
+			}
+		}
 	}
 	for _, a := range cfg.Constants {
 		values := leaves(a.Value)
@@ -105,7 +122,7 @@ func (l *loader) quoteWords(text string, replaced *config.Value, isModelValue ma
 		text = compoundWord.ReplaceAllStringFunc(text, func(word string) string { return `"` + strings.Trim(word, `"`) + `"` })
 	}
 	v, changed := parseSetting(text), false
-	hasBooleans := slices.ContainsFunc(leaves(replaced), func(e *config.Value) bool { return e.Kind == config.Bool })
+	hasBooleans := hasKind(replaced, config.Bool)
 	for _, e := range leaves(v) {
 		word := e.Span.Text()
 		switch {
