@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/judge"
 	"mc/internal/page"
 	"mc/internal/program"
 	"mc/internal/wording"
@@ -100,6 +101,8 @@ func (t *writer) answer(rows []page.Row) string {
 		text = "no property checked"
 	case o.Properties[0].Script && o.Properties[0].Verdict == model.Violated:
 		text = strings.TrimSuffix("the script does not run as written, "+text, ", ")
+	case o.Omitted.OfKind(judge.SkippedStep) != nil:
+		text = cmp.Or(text, "no property checked")
 	case o.Properties[0].Script && o.Verdict != model.Violated:
 		text = strings.TrimSuffix("the script runs as written, "+text, ", ")
 	case t.ViolatedBeyond && !o.violatedWithin():

@@ -39,6 +39,7 @@ const (
 	UnfinishedEvaluation OmissionKind = "unfinished-evaluation" // a limit ended the evaluation of a formula
 	SkippedControl       OmissionKind = "skipped-control"       // a control of the spec did not run
 	SkippedGridPoint     OmissionKind = "skipped-grid-point"    // a point of the spec's grid was not searched
+	SkippedStep          OmissionKind = "skipped-step"          // a step of a script is impossible in the selected version
 	UntakenAction        OmissionKind = "untaken-action"        // no search takes an action that an edit adds to a built-in module
 	SkippedFairness      OmissionKind = "skipped-fairness"      // a fairness condition was not evaluated in every state
 	DisabledAction       OmissionKind = "disabled-action"       // ENABLED is true for an action that the search never takes
@@ -66,6 +67,16 @@ type Omissions []Omission
 // Of returns the omissions that affect the verdict on a property.
 func (list Omissions) Of(property string) Omissions {
 	return slices.DeleteFunc(slices.Clone(list), func(m Omission) bool { return m.Property != "" && m.Property != property })
+}
+
+// OfKind returns the omissions of one kind, or nil.
+func (list Omissions) OfKind(kind OmissionKind) (found Omissions) {
+	for _, m := range list {
+		if m.Kind == kind {
+			found = append(found, m)
+		}
+	}
+	return found
 }
 
 // Except returns the omissions of the other kinds.

@@ -54,6 +54,9 @@ type Step struct {
 	Command Command
 	Expect  []Want
 	Note    string // for the reader of the run
+
+	// Optional lets the run continue if the command is impossible, its client receives an error or an expectation is not met.
+	Optional bool `json:",omitempty"`
 }
 
 // Script is a whole schedule.
@@ -78,7 +81,8 @@ type Run[S comparable] struct {
 	Taken   []Taken[S]
 	Labels  map[string]string // the model's names of things, and the script's
 	Clocked bool
-	Failure *Failure // nil: everything was as expected
+	Failure *Failure  // nil: everything was as expected
+	Skipped []Failure // the optional steps that were impossible or had another result
 }
 
 // Language is how a model plays scripts.

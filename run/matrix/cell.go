@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"mc/explorer"
+	"mc/internal/judge"
 	"mc/internal/wording"
 	"mc/model"
 	"mc/report"
@@ -81,6 +82,7 @@ func (c Cell) Text() string {
 // judged. Its one course proves nothing, so nothing found is a bound.
 func cellOfScript(out *report.Outcome) Cell {
 	script, p := out.Properties[0], out.Properties[1]
+	skipped := out.Omitted.OfKind(judge.SkippedStep)
 	switch {
 	case p.Kind.Temporal():
 		return Cell{Verdict: NotApplicable, Reason: p.Witness}
@@ -88,6 +90,8 @@ func cellOfScript(out *report.Outcome) Cell {
 		return Cell{Verdict: string(p.Verdict), Length: p.Trace.States()}
 	case script.Verdict == model.Violated:
 		return Cell{Verdict: NotApplicable, Reason: "the script cannot run in this version: " + script.Witness}
+	case skipped != nil:
+		return Cell{Verdict: NotApplicable, Reason: skipped[0].Detail}
 	}
 	return Cell{Verdict: Bound, States: uint64(1 + out.Script.Actions)}
 }

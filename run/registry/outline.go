@@ -35,6 +35,9 @@ func outline(modelName string, sc schedule.Script, run *schedule.Run[core.State]
 			s.Event = step.Command.String() + " is refused: " + strings.Join(step.Expect[i].Values, ", ")
 		}
 		s.Observed, s.Note = observed(words.Observed, step.Expect), strings.Join(strings.Fields(step.Note), " ")
+		if j := slices.IndexFunc(run.Skipped, func(f schedule.Failure) bool { return f.Step == i+1 }); j >= 0 {
+			s = page.ScriptStep{Actions: taken, Event: step.Command.String() + " (" + deviation(run.Skipped[j]) + ")"}
+		}
 		steps = append(steps, s)
 	}
 	return steps

@@ -1,10 +1,14 @@
 package registry
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 
 	"mc/internal/core"
+	"mc/internal/judge"
 	"mc/internal/page"
+	"mc/internal/wording"
 	"mc/model"
 	"mc/model/schedule"
 	"mc/report"
@@ -68,7 +72,33 @@ func (e *entry) Play(job Job, sc schedule.Script) (_ *report.Outcome, err error)
 			p.out.Properties[i].Lacks = model.Unmet(constants, values, needs(m, v.Name))
 		}
 	}
+	if run.Skipped != nil && p.out.Verdict != model.Violated { // A counterexample needs none of those steps.
+		p.out.Omitted = append(p.out.Omitted, skippedSteps(run.Skipped))
+	}
 	return &p.out, err
+}
+
+// deviation says in what way an optional step failed.
+func deviation(f schedule.Failure) string {
+	if f.Misses != nil {
+		return "different"
+	}
+	return "impossible"
+}
+
+// skippedSteps counts the optional steps that failed. Its detail names them, and explains
+// the first, from which the others usually follow.
+func skippedSteps(skipped []schedule.Failure) judge.Omission {
+	var commands, deviations []string
+	for _, f := range skipped {
+		commands = append(commands, f.Command)
+		if !slices.Contains(deviations, deviation(f)) {
+			deviations = append(deviations, deviation(f))
+		}
+	}
+	text := wording.Count(len(skipped), "step") + " " + wording.List(deviations, "or") + " in this version"
+	return judge.Omission{Kind: judge.SkippedStep, Text: text,
+		Detail: fmt.Sprintf("%s (%s), beginning with the script's %s", text, strings.Join(commands, "; "), skipped[0].Error())}
 }
 
 // played is a script that was carried out.

@@ -23,7 +23,7 @@ func Fits(m *model.Model[kafka.State], v model.Values, sc schedule.Script) (prob
 	x := &Player{p: p}
 	x.Session = &schedule.Session[kafka.State]{Model: m}
 	for i, step := range sc.Steps {
-		if wanted(step.Expect, "refused") != nil {
+		if step.Optional || wanted(step.Expect, "refused") != nil {
 			continue
 		}
 		for _, err := range x.mistakes(step) {

@@ -79,13 +79,15 @@ func Play(m *model.Model[kafka.State], v model.Values, sc schedule.Script) (*sch
 		slices.Reverse(readings)
 	}
 	run, err := playWith(m, v, sc, readings[0])
-	if err == nil && run.Failure != nil {
-		if other, err := playWith(m, v, sc, readings[1]); err == nil && other.Failure == nil {
+	if err == nil && !isComplete(run) {
+		if other, err := playWith(m, v, sc, readings[1]); err == nil && isComplete(other) {
 			return other, nil
 		}
 	}
 	return run, err
 }
+
+func isComplete(run *schedule.Run[kafka.State]) bool { return run.Failure == nil && run.Skipped == nil }
 
 func playWith(m *model.Model[kafka.State], v model.Values, sc schedule.Script, implied []string) (*schedule.Run[kafka.State], error) {
 	p, err := kafka.NewProtocol(v)
@@ -100,9 +102,15 @@ func playWith(m *model.Model[kafka.State], v model.Values, sc schedule.Script, i
 	run := &schedule.Run[kafka.State]{Start: x.Start, Clocked: sc.Clock != nil}
 	for i, step := range sc.Steps {
 		x.Step = i + 1
-		if run.Failure = x.play(step); run.Failure != nil {
+		failure := x.play(step)
+		if failure == nil {
+			continue
+		}
+		if !step.Optional {
+			run.Failure = failure
 			break
 		}
+		run.Skipped = append(run.Skipped, *failure)
 	}
 	run.Taken, run.Labels = x.Taken, x.labels.byName()
 	return run, nil
@@ -145,7 +153,7 @@ func (x *Player) carryOut(step schedule.Step) (wrong string) {
 		return x.refusedAs(refusal, err)
 	case err != nil:
 		return err.Error()
-	case x.outcome.errored != "" && wanted(step.Expect, "error") == nil:
+	case x.outcome.errored != "" && !step.Optional && wanted(step.Expect, "error") == nil:
 		return "the client received " + x.outcome.errored + ", which the step does not expect"
 	}
 	return ""

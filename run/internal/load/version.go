@@ -4,6 +4,7 @@ package load
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -22,6 +23,7 @@ import (
 
 // Portable returns the scenario of a resolved spec, which can run on any version of its model.
 // It omits the spec's version, its protocol constants and the expectations of its steps.
+// A version skips the steps that it cannot take.
 // bounds replace constants that suit only the spec's own version.
 func Portable(entry registry.Entry, spec *specfile.Spec, bounds map[string]string) *specfile.Spec {
 	s, key := spec.Clone(), entry.Variants().Key()
@@ -39,7 +41,7 @@ func Portable(entry registry.Entry, spec *specfile.Spec, bounds map[string]strin
 	maps.Copy(s.Set, bounds)
 	s.Steps = slices.Clone(s.Steps)
 	for i, step := range s.Steps {
-		s.Steps[i] = schedule.Step{Command: step.Command}
+		s.Steps[i] = schedule.Step{Command: step.Command, Optional: true}
 	}
 	s.Without = withCounterparts(entry, spec)
 	return s
@@ -96,12 +98,39 @@ func (l *Loader) makePortable(t *Target) error {
 	}
 	scenario := Portable(entry, resolved, bounds)
 	s.Set, s.Without = scenario.Set, scenario.Without
-	for _, e := range s.Expect {
-		if e.Verdict == model.Violated { // The steps expect the bug. Other scripts expect correct behavior.
-			s.Steps = scenario.Steps
+	if s.Steps == nil {
+		return nil
+	}
+	l.dropInapplicable(entry, s, o)
+	expectsViolation := slices.ContainsFunc(slices.Collect(maps.Values(s.Expect)), func(e specfile.Expectation) bool { return e.Verdict == model.Violated })
+	switch { // The steps of other scripts expect correct behavior, which every version must have.
+	case expectsViolation:
+		s.Steps = scenario.Steps
+	case strings.HasSuffix(name, "-broken"): // Only the expectations of the steps describe this bug.
+		s.Steps = slices.Clone(s.Steps)
+		for i := range s.Steps {
+			s.Steps[i].Optional = true
 		}
 	}
 	return nil
+}
+
+// dropInapplicable removes the constants of a script that the selected version does not have.
+func (l *Loader) dropInapplicable(entry registry.Entry, s *specfile.Spec, o Overrides) {
+	version := o.Release
+	if c, _, err := l.Modes(); version == "" && err == nil {
+		version = c.Version
+	}
+	flags, _ := ParseAssignments("", o.Set) // Applying the overrides reports these errors.
+	for _, name := range slices.Sorted(maps.Keys(s.Set)) {
+		v, _ := l.Suite.Models.Under(entry, version, map[string]string{name: s.Set[name]})
+		maps.Copy(v.Set, flags)
+		_, err := entry.Constants(v.Set)
+		if e, ok := errors.AsType[*wording.Inapplicable](err); ok && e.Name == wording.Constant(s.Model, name) {
+			l.Notifyf("%s runs without %s, which requires %s", s.Name, e.Name, e.Need)
+			delete(s.Set, name)
+		}
+	}
 }
 
 // selectModuleMode converts the mode of a TLA+ specification to assignments, which also select the points of a grid.
