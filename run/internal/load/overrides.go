@@ -52,6 +52,19 @@ func (o Overrides) changesResults() bool {
 	return len(o.Set)+len(o.Without) > 0 || o.Config != "" || o.Mode+o.Release != "" || o.Fairness != "" || o.HasPredicates()
 }
 
+// requirements returns the expectations that no override cancels. A goal that must be unreachable
+// is a requirement like an invariant, so it keeps its expectation as long as it is checked.
+func (o Overrides) requirements(expect map[string]specfile.Expectation) map[string]specfile.Expectation {
+	kept := map[string]specfile.Expectation{}
+	keepsProperties := len(o.Check) == 0 && !o.HasPredicates()
+	for name, e := range expect {
+		if e.Verdict == model.Unreachable && (keepsProperties || slices.Contains(o.Check, name)) {
+			kept[name] = e
+		}
+	}
+	return kept
+}
+
 // SearchPath returns the directories of Library.
 func (o Overrides) SearchPath() (dirs []string) {
 	for _, list := range o.Library {
@@ -79,7 +92,7 @@ func ParseAssignments(option string, assignments []string) (map[string]string, e
 // apply changes an unresolved spec. Each call of s.Override records the option that later errors blame.
 func (l *Loader) apply(o Overrides, s *specfile.Spec) error {
 	if o.changesResults() || len(o.Check) > 0 {
-		s.Expect = map[string]specfile.Expectation{}
+		s.Expect = o.requirements(s.Expect)
 	}
 	// A title states a result, which other inputs can overturn. Checking fewer properties cannot.
 	if o.changesResults() || slices.ContainsFunc(o.Check, func(name string) bool { return !slices.Contains(s.Check, name) }) {
