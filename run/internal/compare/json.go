@@ -18,6 +18,9 @@ func (t Table) Document(command, proof func(*Cell) string) comparejson.Document 
 		if c.uncited != "" {
 			cell.Notes = append(cell.Notes, c.uncited)
 		}
+		if c.Objection != "" {
+			cell.Notes = append(cell.Notes, c.Objection)
+		}
 		if c.Mode != nil {
 			cell.Mode = c.Mode.Name
 		}

@@ -143,6 +143,30 @@ func TestModelThatFailsOnlyAtSizeIsNotCited(t *testing.T) {
 	}
 }
 
+// The edit needs more session expirations than the cell's own search has.
+func TestSearchedCellIsGuarded(t *testing.T) {
+	testtier.Long(t)
+	for _, edited := range []bool{false, true} {
+		host, template := testHost(t), *kafka.Template
+		template.New = func(v model.Values) (*model.Model[cluster.State], error) {
+			if v = maps.Clone(v); edited && v["fences"] > 5 {
+				v["broker_min_insync_replicas"] = 1
+			}
+			return kafka.Template.New(v)
+		}
+		host.Suite.Models = registry.Models{registry.OfLanguage(template, script.Language())}
+		table := runTable(t, host, []modes.Question{{Mode: "elr"}}, map[string]int{"replicas": 2, "crashes": 0})
+		c := table[0][0]
+		if !c.IsCovered() || c.Proof() != nil {
+			t.Fatal("the cell fails, or cites its theorem before the guard")
+		}
+		must(table, table.Cite(t.Context(), host))
+		if (c.Proof() == nil) != edited || strings.Contains(c.Objection, "a random walk") != edited {
+			t.Errorf("edited=%v: the cell cites %v, with the objection %q", edited, c.Proof(), c.Objection)
+		}
+	}
+}
+
 func BenchmarkTable(b *testing.B) {
 	host := testHost(b)
 	for replicas := 3; replicas <= 5; replicas++ {

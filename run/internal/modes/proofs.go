@@ -47,6 +47,12 @@ func (c Citation) Current(read names.ReadFile) (string, error) {
 	return fmt.Sprintf("%x", h.Sum(nil)), nil
 }
 
+// Matches reports whether the files still have the text that was proved.
+func (c Citation) Matches(read names.ReadFile) bool {
+	digest, err := c.Current(read)
+	return err == nil && digest == c.Digest
+}
+
 // Proof returns the theorem that covers the scenario, or nil.
 func (s *Scenario) Proof() *Proof {
 	for i, p := range s.Catalog.Proofs {
