@@ -14,7 +14,7 @@ func (t *trace) election(i int, name string) decision {
 	if after.replicas[name].down && before.canElect(name) {
 		return decision{} // A stopped broker does no harm. The controller decides again when it restarts.
 	}
-	action := fmt.Sprintf("The controller elects %s, whose LEO is %d, %s.", name, after.replicas[name].leo(), electionReason(before, after, name))
+	action := fmt.Sprintf("The controller elects %s, whose LEO is %d, %s.", name, after.replicas[name].leo(), t.electionReason(before, after, name))
 	missing := t.missing(i, name)
 	if missing == nil && !before.canElect(name) { // The old leader can still commit without this replica.
 		missing = after.replicas[name].lacks(t.missing(t.length(), name))
@@ -28,8 +28,9 @@ func (t *trace) election(i int, name string) decision {
 	return decision{}
 }
 
-func electionReason(before, after state, name string) string {
+func (t *trace) electionReason(before, after state, name string) string {
 	restartsFromELR := before.elr.has(name) && before.replicas[name].down && !after.replicas[name].down
+	aggressive := t.file.Constants["recovery"] == "aggressive" && t.file.Constants["aggressive_asks_all"] == "on"
 	lastKnown := before.fields.set("last known")
 	switch {
 	case before.isr.has(name) && len(before.isr) == 1 && before.fenced.has(name):
@@ -38,6 +39,8 @@ func electionReason(before, after state, name string) string {
 		return fmt.Sprintf("because it is in the ISR %s", before.isr)
 	case before.elr.has(name) && !restartsFromELR:
 		return fmt.Sprintf("because no ISR member is left and %s is in the ELR %s", name, before.elr)
+	case aggressive:
+		return "because aggressive recovery takes the best log among the unfenced replicas, and does not wait for a fenced one"
 	case lastKnown.has(name) && len(after.elr) == 0:
 		return fmt.Sprintf("as a last resort: the ISR and the ELR are empty, and the last known candidates are %s", lastKnown)
 	case restartsFromELR:

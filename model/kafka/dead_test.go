@@ -194,6 +194,8 @@ func grounds() (list []ground) {
 		{"generation": "kip-966", "records": "0", "max_leader_epoch": "5", "min_insync_replicas": "2", "fences": "2", "lossy_crashes": "2"},
 		{"generation": "kip-966", "records": "0", "max_leader_epoch": "5", "min_insync_replicas": "2", "fences": "2", "kills": "2",
 			"recovery": "balanced", "keep_last_known_elr": "on"},
+		{"generation": "kip-966", "records": "1", "max_leader_epoch": "3", "min_insync_replicas": "1", "fences": "1", "lag_timeouts": "1",
+			"recovery": "aggressive", "aggressive_asks_all": "on"},
 	} {
 		set := maps.Clone(quiet)
 		maps.Copy(set, extra)

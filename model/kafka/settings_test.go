@@ -50,6 +50,7 @@ var later = map[string]string{
 	"state_reduction":        "a search, whose results it must not change",
 	"skip_divergence_check":  "two records at one offset",
 	"keep_last_known_elr":    "a balanced recovery",
+	"aggressive_asks_all":    "an aggressive recovery",
 	"cache_trunc_on_noop":    "an epoch without records that is deposed",
 	"out_of_range":           "a follower whose log is longer than its leader's",
 	"range_questions":        "a follower whose log is longer than its leader's",

@@ -1,6 +1,9 @@
 package registry
 
-import "mc/model"
+import (
+	"mc/internal/wording"
+	"mc/model"
+)
 
 // Values are the values of all constants of a model under set, in words.
 func Values(e Entry, set map[string]string) (map[string]string, error) {
@@ -35,8 +38,15 @@ func valuesOf(e Entry, set map[string]string, wanted func(model.Constant) bool) 
 
 // Assign sets a constant in set. If name is a former switch that was split, its
 // value also replaces the values that set has for the parts, except for those in keep.
+// The switches that a value implies come and go with it.
 func Assign(e Entry, set map[string]string, name, value string, keep map[string]string) {
+	for _, implied := range wording.ImpliedSwitches(e.Name(), map[string]string{name: set[name]}) {
+		if set[name] != value && keep[implied] == "" {
+			delete(set, implied)
+		}
+	}
 	set[name] = value
+	wording.AddImplied(e.Name(), map[string]string{name: value}, set, "on")
 	constants, _ := e.Constants(nil) // building the model reports the error
 	for _, part := range model.SplitInto(constants, name) {
 		if _, kept := keep[part]; !kept {

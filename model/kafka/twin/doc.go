@@ -26,7 +26,7 @@
 //   - Check ISR eligibility: isr_join_needs_unfenced_broker, isr_join_checks_broker_epoch
 //   - Track follower lag: caught_up_by_previous_fetch, reset_lag_timer_for_isr_only,
 //     idle_follower_stays_in_isr
-//   - Update the partition: elr, recovery, keep_last_known_elr, unclean_elections,
+//   - Update the partition: elr, recovery, keep_last_known_elr, aggressive_asks_all, unclean_elections,
 //     max_leader_epoch, next_leader
 //   - Produce: track_acks, reads_beyond_end
 //   - Fetch and FetchEarly: fence_fetch, truncation, ignore_diverging_fetch_offset,

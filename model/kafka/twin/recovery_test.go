@@ -18,3 +18,16 @@ func TestKeepLastKnownElr(t *testing.T) {
 		}
 	}
 }
+
+// With min ISR 1, two lag timeouts leave two candidates outside the ISR and the ELR.
+func TestAggressiveRecovery(t *testing.T) {
+	testtier.Long(t)
+	for _, minIsr := range []string{"1", "2"} {
+		r := run{name: "aggressive recovery", depth: testtier.Pick(6, 7), set: map[string]string{"generation": "kip-966", "replicas": "3",
+			"min_insync_replicas": minIsr, "records": "1", "fences": "2", "unfences": "1", "lag_timeouts": "2", "kills": "0",
+			"elections": "0", "max_leader_epoch": "3", "next_leader": "any", "recovery": "aggressive", "aggressive_asks_all": "on"}}
+		if r.compare(t).fired["Fence"] == 0 {
+			t.Error("Fence was never compared")
+		}
+	}
+}

@@ -15,7 +15,7 @@ var Generations = withKips([]model.Variant{
 	{Name: "kip-279", Ref: "KIP-279", Doc: "The OffsetsForLeaderEpoch response also names the epoch that its end offset belongs to. The follower can " +
 		"therefore find the last epoch that both logs share (Kafka 2.0)."},
 	{Name: "kip-320", Ref: "KIP-320", Doc: "Leaders reject follower requests from another leader epoch. A follower must reach" +
-		" the first offset of the leader's epoch to join the ISR (Kafka 2.1)."},
+		" the first offset of the leader's epoch to join the ISR (KAFKA-7128; Kafka 2.1)."},
 	{Name: "kip-497", Ref: "KIP-497", Doc: "Fetch responses report log divergence (KIP-595), and leaders change the ISR " +
 		"through AlterPartition requests (Kafka 3.1)."},
 	{Name: "kip-903", Ref: "KIP-903", Doc: "A broker that is fenced or has a stale broker epoch cannot join the ISR (KIP-841," +

@@ -120,6 +120,9 @@ func (p *Narrator) electionReason(rule string, before, after *protocol.State) st
 	case kind == fromElr:
 		return fmt.Sprintf(" The ISR was empty, so the controller chose from the ELR. %s was in the ELR %s and was neither fenced nor shutting down.",
 			l, c.Elr|protocol.SetOf(c.Leader.Index())) + missingSentence(after)
+	case kind == aggressive:
+		return fmt.Sprintf(" No ISR or ELR member is available, and aggressive recovery does not wait for one. The controller chose %s because it has"+
+			" the most complete log among the available replicas %s.", l, p.ActiveReplicas(c)) + missingSentence(after)
 	case kind == lastKnown && p.Recovery == protocol.RecoverLastLeader:
 		return fmt.Sprintf(" The controller chose %s because the ISR and ELR are empty and %[1]s is the last known leader.", l) + missingSentence(after)
 	case kind == lastKnown:
@@ -181,7 +184,7 @@ func (p *Narrator) offlineReason(c *protocol.Controller) string {
 	switch {
 	case p.UncleanSettingIgnored && p.Bounds().UncleanElections.Enabled():
 		return " No leader can be elected: " + words + ". The controller ignores unclean.leader.election.enable (KAFKA-12670)."
-	case !p.UncleanElectionEnabled():
+	case !p.UncleanElectionEnabled() && !p.RecoversAtOnce():
 		return " No leader can be elected: " + words + ". Unclean leader election is disabled."
 	case p.ActiveReplicas(c) == 0:
 		return " No leader can be elected: " + words + ". No other replica is available."
@@ -196,6 +199,7 @@ const (
 	fromIsr electionKind = iota
 	fromElr
 	lastKnown
+	aggressive
 	unclean
 )
 
@@ -225,6 +229,8 @@ func (p *Narrator) electionKindOf(before, after *protocol.State) electionKind {
 		return fromIsr
 	case elr:
 		return fromElr
+	case p.RecoversAtOnce():
+		return aggressive
 	case p.Elr && p.Recovery != protocol.RecoverNone && known.Has(l) && before.Used.UncleanElections == after.Used.UncleanElections &&
 		before.Used.AdminElections == after.Used.AdminElections:
 		return lastKnown

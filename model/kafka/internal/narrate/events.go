@@ -78,7 +78,8 @@ func (p *Narrator) controllerEvent(before, after *protocol.State) model.Turn {
 	if p.Recovery >= protocol.RecoverBalanced {
 		recovered = " from the last known ELR"
 	}
-	how := [...]string{fromElr: " from the ELR", lastKnown: recovered, unclean: " by unclean election"}[p.electionKindOf(before, after)]
+	how := [...]string{fromElr: " from the ELR", lastKnown: recovered, aggressive: " by aggressive recovery",
+		unclean: " by unclean election"}[p.electionKindOf(before, after)]
 	return model.Turn{Kind: model.Election, Words: fmt.Sprintf("%s is elected leader in epoch %d%s", c.Leader, c.Epoch, how)}
 }
 
