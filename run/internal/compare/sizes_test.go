@@ -160,7 +160,8 @@ func TestSearchedCellIsGuarded(t *testing.T) {
 		if !c.IsCovered() || c.Proof() != nil {
 			t.Fatal("the cell fails, or cites its theorem before the guard")
 		}
-		must(table, table.Cite(t.Context(), host))
+		c.Report.Outcome.States.Distinct = walkStates
+		c = CellOf(t.Context(), host, c.request, c.Report)
 		if (c.Proof() == nil) != edited || strings.Contains(c.Objection, "a random walk") != edited {
 			t.Errorf("edited=%v: the cell cites %v, with the objection %q", edited, c.Proof(), c.Objection)
 		}
