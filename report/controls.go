@@ -69,7 +69,7 @@ func (r *Report) controlsWith(result string) (names []string) {
 func (r *Report) controlFailures() string {
 	var parts []string
 	for _, kind := range [][3]string{
-		{ControlMissed, "control %s passes, so the bounds are too small to detect its bug", "controls %s pass, so the bounds are too small to detect their bugs"},
+		{ControlMissed, "control %s passes, so the bounds are too small or its bug is gone", "controls %s pass, so the bounds are too small or their bugs are gone"},
 		{ControlError, "control %s could not be checked", "controls %s could not be checked"},
 		{ControlInconclusive, "control %s is inconclusive", "controls %s are inconclusive"},
 	} {

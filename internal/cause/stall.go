@@ -26,7 +26,11 @@ func (t *trace) delays() (all []Cause) {
 	}
 	all = append(all, t.missingLeader(), t.stuckHW())
 	for _, name := range t.names {
-		all = append(all, t.outsideISR(name))
+		// The fairness of a module need not make a broker return, so the others must do without it.
+		isAway := func(s state) bool { return s.replicas[name].down || s.fenced.has(name) }
+		if t.file.Source == nil || !t.forever(isAway) {
+			all = append(all, t.outsideISR(name))
+		}
 	}
 	return all
 }

@@ -87,6 +87,7 @@ type Search struct {
 	States     uint64 `json:"states"`
 	Depth      int    `json:"depth"`
 	Exhaustive bool   `json:"exhaustive"`
+	Walks      uint64 `json:"walks,omitempty"` // the random walks that followed an incomplete search
 	Error      string `json:"error,omitempty"`
 }
 

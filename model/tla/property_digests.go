@@ -44,12 +44,21 @@ type meaning struct {
 }
 
 // meaningOf describes a definition or a predicate. A goal, deadlock or an unknown name has no digests.
-func (s *Spec) meaningOf(property string) *meaning {
+func (s *Spec) meaningOf(property string) *meaning { return s.meaningWith(property, nil) }
+
+// meaningWith is meaningOf for a module that was loaded without its behavior.
+// It takes the names of the actions from a copy of that module.
+func (s *Spec) meaningWith(property string, actionsOfCopy map[*ir.Def]bool) *meaning {
 	m := &meaning{nil, map[string]*ir.Def{}, map[*ir.Def]bool{}, map[*ir.Def]bool{}, map[*ir.Def]string{}, map[aliasUse]bool{}, map[*ir.Def]bool{}, nil, len(s.resolved.Variables)}
 	if s.HasBehavior() {
 		markUses(s.resolved.Init.Expr, m.behavior)
 		markUses(s.resolved.Next.Expr, m.behavior)
 		m.markActions(s.resolved.Next.Expr)
+	}
+	for action := range actionsOfCopy {
+		if e, err := s.scope.Definition(action.Name); err == nil {
+			m.markActions(e)
+		}
 	}
 	if formulas, limits := s.limits(property); limits {
 		text := ""

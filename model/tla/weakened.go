@@ -61,7 +61,7 @@ func (s *Spec) weakened(property string, before []core.PropertyDigest, parameter
 	}
 	var wasReleased, isReleased bool
 	for original := range releasedForms(originals) {
-		if released := original.meaningOf(property).digests; released != nil {
+		if released := original.meaningWith(property, m.actions).digests; released != nil {
 			wasReleased = wasReleased || firstChange(before, released, original.sets) == ""
 			isReleased = isReleased || firstChange(released, m.digests, original.sets) == ""
 		}
@@ -78,8 +78,9 @@ func (s *Spec) edits(originals, properties []string) core.Edits {
 	properties = slices.DeleteFunc(slices.Clone(properties), func(name string) bool { return !s.scope.Defines(name) })
 	for original := range releasedForms(originals) {
 		properties = slices.DeleteFunc(properties, func(property string) bool {
-			released := original.meaningOf(property).digests
-			name := firstChange(released, s.meaningOf(property).digests, original.sets)
+			m := s.meaningOf(property)
+			released := original.meaningWith(property, m.actions).digests
+			name := firstChange(released, m.digests, original.sets)
 			changed[property] = cmp.Or(changed[property], name)
 			return released != nil && name == ""
 		})

@@ -112,6 +112,12 @@ func (c *initCommand) writeModule(env *environment) error {
 			fmt.Fprintf(env.out, "Kept %s, which already exists.\n", f.Path)
 		}
 	}
+	if old := starter.Superseded(c.Dir, catalog); len(old) > 0 {
+		fmt.Fprintln(env.out, "The new specs replace these files. Move your own rows, properties and fairness conditions to the new files, and then delete:")
+		for _, path := range old {
+			fmt.Fprintf(env.out, "  %s\n", path)
+		}
+	}
 	if err := c.writeWorkflow(env); err != nil {
 		return err
 	}

@@ -67,7 +67,11 @@ func (r *Report) searchedStates() string {
 	if r.Search.Exhaustive {
 		return "all " + states
 	}
-	return fmt.Sprintf("%s (up to %s)", states, wording.Count(r.Search.Depth, "step"))
+	text := fmt.Sprintf("%s (up to %s)", states, wording.Count(r.Search.Depth, "step"))
+	if r.Search.Walks > 0 {
+		text += " and " + wording.Count(int(r.Search.Walks), "random walk")
+	}
+	return text
 }
 
 func (p *printer) printsCounterexample() bool {

@@ -81,11 +81,9 @@ func (r *Report) verdicts() *page.Page {
 	} else if r.proved() {
 		verdict = page.Proved
 	}
-	names := slices.Clone(r.Inductive)
-	for _, invariant := range r.Invariants {
-		if !slices.Contains(names, invariant.Name) {
-			names = append(names, invariant.Name)
-		}
+	names := r.guarantees()
+	if len(names) == 0 { // The lemmas are all that the user asked to prove.
+		names = r.Inductive
 	}
 	for _, name := range names {
 		p.Rows = append(p.Rows, page.Row{Verdict: verdict, Text: name, Noun: "invariant"})

@@ -11,8 +11,11 @@ import (
 	"slices"
 
 	"mc/explorer"
+	"mc/explorer/simulate"
 	"mc/internal/budget"
+	"mc/internal/core"
 	"mc/internal/proofjson"
+	"mc/model"
 	"mc/model/tla"
 	"mc/run/internal/tlaload"
 	"mc/traces"
@@ -21,19 +24,15 @@ import (
 // The limits of a search, unless the spec has its own. The constants of a proof seldom bound the states.
 const searchStates, searchDepth = 1_000_000, 1000
 
+// searchWalks is the number of random walks that follow an incomplete search.
+const searchWalks = 20_000
+
 // searchFailures sets r.Search and r.Counterexample.
 func (r *Report) searchFailures(ctx context.Context) {
-	if r.request.Spec.Limits.States == 0 {
-		var stop func()
-		ctx, stop = budget.StartOptional(ctx)
-		defer stop()
-	}
-	guarantees, lemmas := r.guarantees(), r.failedLemmas()
 	r.Search = &proofjson.Search{Outcome: proofjson.NotReached}
-	err := r.search(ctx, slices.Concat(lemmas, guarantees))
-	// A false lemma, or one without a value, must not hide a later violation.
-	if (err != nil || r.Search.Outcome == proofjson.FalseLemma) && len(guarantees) > 0 {
-		err = cmp.Or(r.search(ctx, guarantees), err)
+	err := r.findFailures(ctx, r.search)
+	if isOpen := !r.Violated() && !r.Search.Exhaustive; isOpen && ctx.Err() == nil {
+		err = cmp.Or(err, r.findFailures(ctx, r.walk))
 	}
 	if err != nil && !r.Violated() {
 		r.Search.Error, r.Search.Exhaustive = err.Error(), false
@@ -42,6 +41,24 @@ func (r *Report) searchFailures(ctx context.Context) {
 			r.Search.Outcome = proofjson.EvaluationError
 		}
 	}
+}
+
+// findFailures looks for a false lemma or guarantee by one method, which gets its own time limit.
+func (r *Report) findFailures(ctx context.Context, find func(context.Context, []string) error) (err error) {
+	if r.request.Spec.Limits.States == 0 {
+		var stop func()
+		ctx, stop = budget.StartOptional(ctx)
+		defer stop()
+	}
+	guarantees := r.guarantees()
+	if r.Counterexample == nil {
+		err = find(ctx, slices.Concat(r.failedLemmas(), guarantees))
+	}
+	// A false lemma, or one without a value, must not hide a later violation.
+	if (err != nil || r.Search.Outcome == proofjson.FalseLemma) && len(guarantees) > 0 {
+		err = cmp.Or(find(ctx, guarantees), err)
+	}
+	return err
 }
 
 // Violated reports whether the search found a counterexample to a guarantee.
@@ -75,12 +92,12 @@ func (r *Report) failedLemmas() (names []string) {
 	return names
 }
 
-// search looks for the shortest trace to a state in which one of the formulas is false.
-// It loads the specification again, as a replay does.
-func (r *Report) search(ctx context.Context, formulas []string) error {
+// load loads the specification again, as a replay does, with a property for each formula.
+// formulaOf maps the names of those properties to the formulas.
+func (r *Report) load(ctx context.Context, formulas []string) (_ *core.System, formulaOf map[string]string, _ error) {
 	spec := r.request.Spec
 	o := tla.Options{Config: spec.Config, Library: spec.Library, Set: spec.Set, Check: []string{}, AllStates: true, Context: ctx}
-	formulaOf := map[string]string{} // by property
+	formulaOf = map[string]string{}
 	for i, text := range formulas {
 		name := text
 		if !r.source.Defines(text) && !slices.Contains(r.request.Module.Invariants(), text) {
@@ -93,9 +110,18 @@ func (r *Report) search(ctx context.Context, formulas []string) error {
 	}
 	module, err := tlaload.Load(spec.Model, o, 0)
 	if err != nil {
+		return nil, nil, err
+	}
+	return module.System().WithBudget(ctx), formulaOf, nil
+}
+
+// search looks for the shortest trace to a state in which one of the formulas is false.
+func (r *Report) search(ctx context.Context, formulas []string) error {
+	sys, formulaOf, err := r.load(ctx, formulas)
+	if err != nil {
 		return err
 	}
-	sys := module.System().WithBudget(ctx)
+	spec := r.request.Spec
 	out, err := explorer.CheckSystem(ctx, sys.WithoutPostconditions(), explorer.Options{
 		Check: append([]string{}, slices.Sorted(maps.Keys(formulaOf))...), StopAtFirst: true,
 		KeepGoing: len(formulas) == 0, // An action can still have an error.
@@ -109,16 +135,52 @@ func (r *Report) search(ctx context.Context, formulas []string) error {
 	s.Depth = max(0, len(out.States.Levels)-1)
 	for _, p := range out.Properties {
 		if p.Name == out.FirstViolated && p.Path != nil {
-			meta := traces.Meta{MC: r.MC, Spec: traces.Spec{Name: spec.Name}, Constants: r.Constants, Property: p.Name, Verdict: p.Verdict}
-			trace, err := traces.RecordSystem(sys, p.Path, meta)
-			if err != nil {
-				return err
-			}
-			s.Outcome, s.Formula, r.Counterexample = proofjson.FalseLemma, formulaOf[p.Name], trace
-			if s.Steps = len(trace.Steps); slices.Contains(r.guarantees(), s.Formula) {
-				s.Outcome = proofjson.Violated
-			}
+			return r.keepTrace(sys, p.Path, p.Name, formulaOf[p.Name])
 		}
+	}
+	return nil
+}
+
+// walk is like search, but takes random walks, which reach much deeper states.
+func (r *Report) walk(ctx context.Context, formulas []string) error {
+	steps := simulate.DefaultDepth
+	if depth := r.request.Spec.Limits.Depth; depth > 0 {
+		steps = min(steps, depth-1) // The limit counts states.
+	}
+	if steps <= r.Search.Depth { // The search has been there.
+		return nil
+	}
+	sys, formulaOf, err := r.load(ctx, formulas)
+	if err != nil {
+		return err
+	}
+	out, err := simulate.WalkSystem(ctx, sys.WithoutPostconditions(), simulate.Options{
+		Check: append([]string{}, slices.Sorted(maps.Keys(formulaOf))...), StopAtFirst: true, KeepGoing: len(formulas) == 0,
+		Seed: 1, Walks: searchWalks, Depth: steps, Swarm: true, ActionFirst: true,
+		Workers: r.request.Workers, Memory: budget.Memory(ctx)})
+	if err != nil {
+		return err
+	}
+	r.Search.Walks = out.Walks
+	for _, p := range out.Properties {
+		if path := cmp.Or(p.Short, p.Path); p.Found && path != nil {
+			return r.keepTrace(sys, path, p.Name, formulaOf[p.Name])
+		}
+	}
+	return nil
+}
+
+// keepTrace records a path to a state in which the formula of a property is false.
+func (r *Report) keepTrace(sys *core.System, path *core.Path, property, formula string) error {
+	meta := traces.Meta{MC: r.MC, Spec: traces.Spec{Name: r.request.Spec.Name}, Constants: r.Constants, Property: property, Verdict: model.Violated}
+	trace, err := traces.RecordSystem(sys, path, meta)
+	if err != nil {
+		return err
+	}
+	s := r.Search
+	s.Outcome, s.Formula, s.Steps, r.Counterexample = proofjson.FalseLemma, formula, len(trace.Steps), trace
+	if slices.Contains(r.guarantees(), formula) {
+		s.Outcome = proofjson.Violated
 	}
 	return nil
 }

@@ -38,7 +38,13 @@ func TestRecoveryExampleApplies(t *testing.T) {
 func TestGridRefutesARecoveryThatAsksAll(t *testing.T) {
 	testtier.FullOnly(t)
 	recoveryProject(t)
-	mc(t, "check -q specs/tla-grid-invariants.yaml --set RecoveryAsksAll=TRUE", verdict.Safety, "MaxRecords=2")
+	mc(t, "check -q specs/tla-safety.yaml --set RecoveryAsksAll=TRUE", verdict.Safety, "MaxRecords=2")
+}
+
+func TestRecoveryPassesTheSuite(t *testing.T) {
+	testtier.FullOnly(t)
+	recoveryProject(t)
+	mc(t, "check -q specs/tla-safety.yaml specs/tla-progress.yaml specs/kafka-with-power-failures.yaml specs/kafka-without-power-failures.yaml", verdict.OK)
 }
 
 func TestRecoveryNeedsItsAssumptions(t *testing.T) {

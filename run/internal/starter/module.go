@@ -5,12 +5,10 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strings"
 
-	"mc/internal/bounded"
 	"mc/internal/builtin"
 	"mc/internal/sourcefs"
-	"mc/internal/textenc"
+	"mc/run/internal/filetree"
 	"mc/run/internal/load"
 	"mc/run/internal/modes"
 )
@@ -50,38 +48,31 @@ func ModuleFiles(ctx context.Context, host load.Host, dir string, c *modes.Catal
 			text = checkKey.ReplaceAll(text, nil)
 		}
 		files = append(files, File{path, string(text)})
-		if more, needed := missingRows(File{path, string(text)}); needed {
-			files = append(files, more)
-		}
 	}
 	return files, nil
 }
 
-var (
-	gridLine = regexp.MustCompile(`(?m)^  (?:- (\{.*\}).*|#.*)\n`)
-	gridKey  = regexp.MustCompile(`(?m)^grid:.*\n(?:(?:[ \t#-].*)?\r?\n)*`)
-	nameKey  = regexp.MustCompile(`(?m)^name: .*`)
-)
-
-// missingRows returns a further spec with the rows of a grid that the user's copy lacks, as a copy from an earlier release may.
-func missingRows(spec File) (_ File, needed bool) {
-	const suffix = "-added"
-	kept, err := bounded.ReadRegular(spec.Path, bounded.MiB)
-	if err != nil {
-		return File{}, false
-	}
-	compact := func(text string) string { return strings.Join(strings.Fields(text), "") }
-	has := compact(textenc.Decode(kept))
-	text := gridLine.ReplaceAllStringFunc(spec.Text, func(line string) string {
-		if strings.Contains(has, compact(gridLine.FindStringSubmatch(line)[1])) {
-			return ""
+// Superseded returns the files in dir that an earlier release wrote, and whose checks the current specs replace.
+func Superseded(dir string, c *modes.Catalog) (paths []string) {
+	for _, name := range c.Superseded {
+		if f := (File{Path: filepath.Join(dir, SpecDir, name)}); f.Exists() {
+			paths = append(paths, f.Path)
 		}
-		needed = true
-		return line
-	})
-	if own := textenc.Decode(kept) + "\n"; gridKey.MatchString(own) { // The user's other keys apply.
-		text = gridKey.ReplaceAllLiteralString(own, gridKey.FindString(text))
 	}
-	name := strings.TrimSuffix(filepath.Base(spec.Path), ".yaml")
-	return File{strings.TrimSuffix(spec.Path, ".yaml") + suffix + ".yaml", nameKey.ReplaceAllString(text, "name: "+name+suffix)}, needed
+	return paths
+}
+
+// SpecsBeside returns the specs of this or an earlier release that are in the directory of a copy of the module.
+func SpecsBeside(module string, c *modes.Catalog) (paths []string) {
+	const extension = ".yaml"
+	var names []string
+	for _, name := range c.Specs {
+		names = append(names, name+extension)
+	}
+	for _, name := range append(names, c.Superseded...) {
+		if path := filetree.Existing(filepath.Join(filepath.Dir(module), name)); path != "" && filepath.Ext(name) == extension {
+			paths = append(paths, path)
+		}
+	}
+	return paths
 }

@@ -20,7 +20,7 @@ import (
 	"mc/specs"
 )
 
-const module = "specs/KafkaReplication.tla"
+const module, builtinModule = "specs/KafkaReplication.tla", "../../../specs/tla/KafkaReplication.tla"
 
 func execute(line string) (verdict.Code, string) {
 	var out strings.Builder
@@ -70,6 +70,7 @@ func write(t *testing.T, file, text string) {
 type change struct {
 	Rule, CaughtBy string
 	Stalls         string // the liveness spec that fails, although no invariant needs the rule
+	Repairs        string // the control whose bug a harmless change fixes
 	Edits          []struct{ Old, New string }
 }
 
@@ -89,6 +90,27 @@ func project(t *testing.T, rule string) {
 	all := changes(t)
 	t.Chdir(t.TempDir())
 	mc(t, "init --module", verdict.OK)
+	apply(t, all, rule)
+}
+
+// enterReleasedFolder makes the working directory a copy of what a release's mc init --module wrote.
+func enterReleasedFolder(t *testing.T, release string) {
+	dir := t.TempDir()
+	if err := os.CopyFS(dir, os.DirFS("../../../internal/testdata/released/"+release+"/init")); err != nil {
+		t.Fatal(err)
+	}
+	t.Chdir(dir)
+}
+
+// earlierProject is like project, with the specs of release a67898eb. Some of those are single searches, which flags can make small.
+func earlierProject(t *testing.T, rule string) {
+	all, current := changes(t), read(t, builtinModule)
+	enterReleasedFolder(t, "a67898eb")
+	write(t, module, current)
+	apply(t, all, rule)
+}
+
+func apply(t *testing.T, all []change, rule string) {
 	if rule == "" {
 		return
 	}
@@ -115,8 +137,8 @@ func TestInitCopiesTheBuiltinFiles(t *testing.T) {
 			t.Errorf("%s is not a copy of a built-in file: %v", file, err)
 		}
 	}
-	if len(files) != 16 {
-		t.Errorf("got the files %v, want four modules, their configurations and eight specs", files)
+	if len(files) != 10 {
+		t.Errorf("got the files %v, want three modules, their configurations and four specs", files)
 	}
 	mc(t, "init --module", verdict.Usage, "already exist")
 	mc(t, "init --module --mode epoch", verdict.Usage, "takes no mode")
@@ -149,7 +171,7 @@ func TestReplayOnTheOriginalDropsAddedSettings(t *testing.T) {
 
 func TestFailureShowsItsCounterexample(t *testing.T) {
 	testtier.Long(t)
-	project(t, "maximal ISR")
+	earlierProject(t, "maximal ISR")
 	out := mc(t, "check -q specs/kafka-with-power-failures.yaml specs/tla-safety-rules.yaml", verdict.Safety,
 		`^2 specs, 1 not as expected; 1 skipped.* FAILS tla-safety-rules .* skipped, because tla-safety-rules .* Counterexample .* b1 appends r1`)
 	if lines := strings.Count(out, "\n"); lines > 35 {
@@ -193,7 +215,7 @@ const (
 
 // smallProject is an unedited project without the grids, and without the controls, which need the full bounds.
 func smallProject(t *testing.T) {
-	project(t, "")
+	earlierProject(t, "")
 	if err := errors.Join(os.Remove("specs/tla-grid-invariants.yaml"), os.Remove("specs/tla-grid-recovery.yaml"),
 		os.Remove("specs/tla-grid-serving.yaml"), os.Remove("specs/KafkaFailover.cfg")); err != nil {
 		t.Fatal(err)
@@ -206,7 +228,7 @@ func smallProject(t *testing.T) {
 
 func TestMisplacedCopyIsNotOverlooked(t *testing.T) {
 	testtier.Long(t)
-	project(t, "maximal ISR")
+	earlierProject(t, "maximal ISR")
 	mc(t, "simulate -q KafkaReplication --walks 1", verdict.OK, "not for your edited .* run mc simulate specs.KafkaReplication.tla")
 	t.Chdir("specs")
 	mc(t, "check -q tla-safety-rules --set MaxRecords=0", verdict.OK, `not for your edited KafkaReplication.tla; for that, run mc check \.`)
@@ -228,7 +250,7 @@ func TestMisplacedCopyIsNotOverlooked(t *testing.T) {
 func TestMovedModulesAreNotOverlooked(t *testing.T) {
 	testtier.Long(t)
 	project(t, "")
-	for _, name := range []string{"KafkaReplication.tla", "KafkaRecovery.tla", "KafkaInductive.tla"} {
+	for _, name := range []string{"KafkaReplication.tla", "KafkaProgress.tla", "KafkaInductive.tla"} {
 		if err := os.Rename(filepath.Join("specs", name), name); err != nil {
 			t.Fatal(err)
 		}
@@ -250,7 +272,7 @@ func TestBuiltinSearchesKeepTheirProperties(t *testing.T) {
 
 func TestNewInvariantIsChecked(t *testing.T) {
 	testtier.Long(t)
-	project(t, "")
+	earlierProject(t, "")
 	edit(t, module, "LogsAgreeBelowHw ==", "Empty == committed = <<>>\nLogsAgreeBelowHw ==")
 	edit(t, "specs/KafkaReplication.cfg", "INVARIANTS", "INVARIANTS Empty")
 	mc(t, smallSuite+" -o traces", verdict.Safety, "FAILS tla-safety-rules [^F]* Empty ")
@@ -258,10 +280,11 @@ func TestNewInvariantIsChecked(t *testing.T) {
 }
 
 func TestNewConstantIsReportedOncePerConfiguration(t *testing.T) {
+	testtier.Long(t)
 	project(t, "")
 	edit(t, module, "CONSTANTS\n", "CONSTANTS Flush,\n")
-	if out := mc(t, "check specs", verdict.BadConfig); strings.Count(out, "hint: add CONSTANT") != 4 {
-		t.Errorf("want one error for each of four configurations:\n%s", out)
+	if out := mc(t, "check specs", verdict.BadConfig); strings.Count(out, "hint: add CONSTANT") != 3 {
+		t.Errorf("want one error for each of three configurations:\n%s", out)
 	}
 }
 
@@ -377,7 +400,7 @@ func TestSkippedFairnessIsNoWarning(t *testing.T) {
 // A constant that selects the edit must not turn off the controls.
 func TestControlsRunWithAChangedConstant(t *testing.T) {
 	testtier.Long(t)
-	project(t, "")
+	earlierProject(t, "")
 	mc(t, "check -q specs/tla-recovery.yaml --set MaxRecords=0 --set MaxFences=0", verdict.Unmet, "bounds are too small")
 }
 
@@ -424,7 +447,7 @@ func TestReplayNamesWhatAVersionKeeps(t *testing.T) {
 
 func TestNewVariableNeedsItsType(t *testing.T) {
 	testtier.Long(t)
-	project(t, "")
+	earlierProject(t, "")
 	text := strings.NewReplacer("VARIABLES\n", "VARIABLES\n  ready,\n", "vars        == <<", "vars        == <<ready, ",
 		"Init == \\E", "Init == ready = TRUE /\\ \\E", "Next == \\E", "Next == ready /\\ UNCHANGED ready /\\ \\E").Replace(read(t, module))
 	write(t, module, text)
@@ -456,10 +479,14 @@ func TestSuiteSeesEveryHarmfulChange(t *testing.T) {
 	for _, c := range append(changes(t), change{}) {
 		t.Run(c.Rule, func(t *testing.T) {
 			project(t, c.Rule)
+			if c.Repairs != "" {
+				mc(t, "check -q specs/tla-safety.yaml", verdict.Unmet, "control "+c.Repairs+" passes", "remove the control from the spec")
+				edit(t, "specs/tla-safety.yaml", c.Repairs+":", "#")
+			}
 			code, out := execute("check -q specs")
 			if c.Stalls != "" {
-				if code != verdict.Liveness || !regexp.MustCompile(`FAILS +`+c.Stalls).MatchString(out) {
-					t.Errorf("exit code %d, want a liveness violation of %s\n%s", code, c.Stalls, out)
+				if code != verdict.Liveness || !regexp.MustCompile(`FAILS +tla-progress`).MatchString(out) {
+					t.Errorf("exit code %d, want a liveness violation\n%s", code, out)
 				}
 			} else if fails := code == verdict.Safety || code == verdict.Liveness; fails != (c.CaughtBy != "") || !fails && code != verdict.OK {
 				t.Errorf("exit code %d\n%s", code, out)
@@ -477,7 +504,7 @@ func TestCompareReportsTheGrid(t *testing.T) {
 	out = mc(t, after(out, "Show the counterexample: "), verdict.Safety, "at the grid point .* MaxCrashes=3")
 	mc(t, after(out, "on the original module: "), verdict.OK, "the original")
 	mc(t, smallTable+" --strict", verdict.Safety, "^The edit FAILS")
-	write(t, "specs/tla-grid-invariants.yaml", "name: large\nmodel: KafkaReplication.tla\nlimits: {states: 1}\ngrid: [{MinIsr: [1,2,3,4], MaxRecords: [1,2,3,4]}]")
+	write(t, "specs/tla-safety.yaml", "name: large\nmodel: KafkaReplication.tla\nlimits: {states: 1}\ngrid: [{MinIsr: [1,2,3,4], MaxRecords: [1,2,3,4]}]")
 	mc(t, smallTable, verdict.Inconclusive, "^The searches outside this table are incomplete")
 }
 
@@ -495,7 +522,7 @@ func TestUntakenActionIsAnOmission(t *testing.T) {
 	mc(t, check, verdict.OK)
 
 	edit(t, module, `\/ Wait(r)`, `\/ Wait(r) \/ (Leo(r) > 9 /\ UNCHANGED vars)`)
-	for _, name := range []string{"tla-grid-invariants", "tla-grid-recovery", "tla-grid-serving"} {
+	for _, name := range []string{"tla-safety", "tla-progress"} {
 		write(t, "specs/"+name+".yaml", "name: "+name+"\nmodel: KafkaReplication.tla\nset: {MaxFences: 0, MaxPowerFailures: 0}\ngrid: [{MinIsr: 1}]")
 	}
 	mc(t, smallTable, verdict.OK, "omission: no search takes these actions: Wait, Next")
