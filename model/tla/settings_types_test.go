@@ -1,6 +1,7 @@
 package tla_test
 
 import (
+	"fmt"
 	"os"
 	"regexp"
 	"strings"
@@ -99,6 +100,9 @@ Leader = n1 Infinity = Infinity Procs = {} INIT Init NEXT Next SYMMETRY Perms`,
 		spec, err := tla.Load("M.tla", tla.Options{Set: map[string]string{name: text}, AllowAmbiguous: allow})
 		if err != nil {
 			return "", err
+		}
+		if strings.Contains(fmt.Sprint(spec.Warnings()), "is ambiguous") != allow {
+			t.Errorf("%s has the warnings %v", setting, spec.Warnings())
 		}
 		return spec.Constants()[name], nil
 	}

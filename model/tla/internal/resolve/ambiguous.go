@@ -4,6 +4,7 @@ package resolve
 // A new string or model value equals nothing in the specification, so it can hide a violation.
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -48,11 +49,16 @@ func (v settingWords) refuseAmbiguous(s setting) {
 		if reason == "" {
 			continue
 		}
+		message := fmt.Sprintf("the setting %s=%s is ambiguous: %s %s", s.key, s.value, word.Text, reason)
+		if v.AllowAmbiguous {
+			v.warn(source.Span{}, "%s", message)
+			return
+		}
 		spellings = append(spellings, s.with(word, `"`+word.Text+`"`)+" for that string")
 		if word == s.value && !hasKind(s.replaced, config.String) {
 			spellings = append(spellings, s.with(word, s.name)+" for a new model value")
 		}
-		panic(configError(source.Span{}, "the setting %s=%s is ambiguous: %s %s", s.key, s.value, word.Text, reason).
+		panic(configError(source.Span{}, "%s", message).
 			WithRemedy("write %s", strings.Join(spellings, ", or ")))
 	}
 }

@@ -47,7 +47,7 @@ type Options struct {
 	Set map[string]string
 	// Literal names the settings in which a word is a model value even if it replaces a string.
 	Literal []string
-	// AllowAmbiguous accepts the words that refuseAmbiguous would refuse.
+	// AllowAmbiguous turns the errors of refuseAmbiguous into warnings.
 	AllowAmbiguous bool
 	// Check, if not nil, replaces the INVARIANT and PROPERTY sections by these definitions.
 	Check []string

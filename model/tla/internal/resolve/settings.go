@@ -57,9 +57,7 @@ func (l *loader) applySettings(cfg *config.Config, root *module, settings map[st
 		replaced := target.Value
 		if v := parseSetting(text); !slices.Contains(l.Literal, given) && (replaced == nil || v == nil || v.String() != replaced.String()) {
 			replaced = replacedValue(cfg, root, target)
-			if !l.AllowAmbiguous {
-				words.refuseAmbiguous(setting{given, target.Name.Name, v, replaced})
-			}
+			words.refuseAmbiguous(setting{given, target.Name.Name, v, replaced})
 			if quoted := l.quoteWords(text, replaced, isModelValue); quoted != text {
 				text, settings[given] = quoted, quoted
 			}
