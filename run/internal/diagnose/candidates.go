@@ -49,7 +49,7 @@ func Candidates(c Counterexample, bugs []Bug) []Fix {
 	if err != nil {
 		return nil
 	}
-	var fixes []Fix
+	fixes := m.withdrawn()
 	for _, bug := range bugs {
 		fixes = append(fixes, m.knownFixes(bug)...)
 	}
@@ -192,6 +192,17 @@ func (m *catalog) knownFix(bug Bug) Fix {
 	fix.Tickets, fix.Specs = union(shared, bug.Refs), bug.Specs
 	fix.Suspected = fix.Suspected || slices.Contains(bug.Specs, m.Trace.Spec.Name)
 	return fix
+}
+
+// withdrawn restores the default of each constant whose value implies a switch. That value and
+// the default belong to the same ticket, so the fix is a setting, and names no ticket.
+func (m *catalog) withdrawn() (fixes []Fix) {
+	for _, c := range m.constants {
+		if wording.ImpliedSwitches(m.Entry.Name(), map[string]string{c.Name: m.values[c.Name]}) != nil {
+			fixes = append(fixes, Fix{Rules: Rules{Set: []Value{{c.Name, c.Default}}}, Kind: Setting, Suspected: true})
+		}
+	}
+	return fixes
 }
 
 // reverted restores each switch that the trace has changed from its version's default.
