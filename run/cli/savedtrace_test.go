@@ -33,6 +33,9 @@ Alone == Cardinality(At("in")) < 2
 
 const gateFix = `At("in") = {}|At("idle") = Clients`
 
+// gateSwitch adds a constant that turns on a fix.
+const gateSwitch = `Clients, Max|Clients, Max, Safe|TRUE|(Safe => At("in") = {})`
+
 // With Max = 2, an update is lost.
 var counterSuite = map[string]string{
 	"s/Gate.cfg":  "CONSTANT Max = 1 SPECIFICATION Spec INVARIANT Correct",
@@ -80,21 +83,23 @@ func TestSavedTraceSurvivesEdits(t *testing.T) {
 		files     map[string]string
 		edit, fix string
 	}{
-		"added step":        {gateSuite, `"idle", "ready"|"idle", "near"|\/ Enter(c)|\/ Enter(c) \/ Move(c, "near", "ready")`, gateFix},
-		"added last step":   {gateSuite, `"ready", "in"|"ready", "near"|\/ Enter(c)|\/ Enter(c) \/ Move(c, "near", "in")`, gateFix},
-		"renamed step":      {gateSuite, "Enter|Pass", gateFix},
-		"added label":       {counterSuite, "Write:|Wait: skip; Write:", counterFix},
-		"renamed label":     {counterSuite, "Write:|Store:", counterFix},
-		"added parameter":   {gateSuite, `Enter(c) ==|Enter(c, n) ==|\/ Enter(c)|\/ Enter(c, 1)`, gateFix},
-		"renamed parameter": {gateSuite, `Enter(c) == TRUE /\ Move(c|Enter(d) == TRUE /\ Move(d`, gateFix},
-		"added variable":    {gateSuite, `VARIABLE pc|VARIABLE pc, v|Init ==|Init == v = 0 /\|Next ==|Old ==|Alone ==|Next == Old /\ UNCHANGED v  Alone ==`, gateFix},
-		"renamed variable":  {gateSuite, "pc|stage", gateFix},
-		"added constant":    {gateSuite, "Clients, Max|Clients, Max, Doors|Max = 1|Max = 1 Doors = 1", gateFix},
-		"added setting":     {gateSuite, "Clients, Max|Clients, Max, Doors|Max: 1|Max: 1, Doors: 1", gateFix},
-		"renamed constant":  {gateSuite, "Clients|Users", `At("in") = {}|At("idle") = Users`},
-		"renamed setting":   {gateSuite, "Max|Limit", gateFix},
-		"added value":       {gateSuite, `"b"}|"b", "c"}`, gateFix},
-		"renamed values":    {gateSuite, `"a", "b"|"x", "y"`, gateFix},
+		"added step":            {gateSuite, `"idle", "ready"|"idle", "near"|\/ Enter(c)|\/ Enter(c) \/ Move(c, "near", "ready")`, gateFix},
+		"added last step":       {gateSuite, `"ready", "in"|"ready", "near"|\/ Enter(c)|\/ Enter(c) \/ Move(c, "near", "in")`, gateFix},
+		"renamed step":          {gateSuite, "Enter|Pass", gateFix},
+		"added label":           {counterSuite, "Write:|Wait: skip; Write:", counterFix},
+		"renamed label":         {counterSuite, "Write:|Store:", counterFix},
+		"added parameter":       {gateSuite, `Enter(c) ==|Enter(c, n) ==|\/ Enter(c)|\/ Enter(c, 1)`, gateFix},
+		"renamed parameter":     {gateSuite, `Enter(c) == TRUE /\ Move(c|Enter(d) == TRUE /\ Move(d`, gateFix},
+		"added variable":        {gateSuite, `VARIABLE pc|VARIABLE pc, v|Init ==|Init == v = 0 /\|Next ==|Old ==|Alone ==|Next == Old /\ UNCHANGED v  Alone ==`, gateFix},
+		"renamed variable":      {gateSuite, "pc|stage", gateFix},
+		"added constant":        {gateSuite, "Clients, Max|Clients, Max, Doors|Max = 1|Max = 1 Doors = 1", gateFix},
+		"added setting":         {gateSuite, "Clients, Max|Clients, Max, Doors|Max: 1|Max: 1, Doors: 1", gateFix},
+		"overridden constant":   {gateSuite, gateSwitch + "|Max = 1|Max = 1 Safe = TRUE|Max: 1|Max: 1, Safe: FALSE", gateFix},
+		"overridden definition": {gateSuite, "Clients, Max|Clients, Max, Doors  Open == TRUE|TRUE|(Open \\/ At(\"in\") = {})|Max: 1|Max: 1, Doors: 1, Open: FALSE", gateFix},
+		"renamed constant":      {gateSuite, "Clients|Users", `At("in") = {}|At("idle") = Users`},
+		"renamed setting":       {gateSuite, "Max|Limit", gateFix},
+		"added value":           {gateSuite, `"b"}|"b", "c"}`, gateFix},
+		"renamed values":        {gateSuite, `"a", "b"|"x", "y"`, gateFix},
 	} {
 		t.Run(name, func(t *testing.T) {
 			saveTraceOf(t, c.files)
@@ -117,15 +122,17 @@ func TestSuiteAndReplayJudgeAlike(t *testing.T) {
 		edit, text string
 		code       verdict.Code
 	}{
-		"merged":      {counterSuite, "Write:|", "the action Write is gone", verdict.OK},
-		"split":       {gateSuite, gateFix + `|Enter(c) ==|Walk(c) ==|Next ==|Run(c) == TRUE /\ Walk(c)  Enter(c) == Walk(c) \/ Run(c)  Next ==`, "the action Enter is gone", verdict.OK},
-		"renamed":     {gateSuite, gateFix + "|Test|Try|Enter|Pass", "the actions Test and Enter are gone", verdict.OK},
-		"deleted":     {gateSuite, `\/ Enter(c)||Enter(c) ==|\*`, "the action Enter is gone", verdict.OK},
-		"larger set":  {gateSuite, gateFix + `|"b"}|"b", "c"}`, `Clients was {"a", "b"} and is {"a", "b", "c"}`, verdict.OK},
-		"smaller set": {gateSuite, `, "b"}|}`, "change of Clients", verdict.Inconclusive},
-		"unused":      {gateSuite, `\/ Enter(c)|`, "Enter can never occur", verdict.Inconclusive},
-		"disabled":    {gateSuite, "TRUE|FALSE", "Enter can never occur", verdict.Inconclusive},
-		"weakened":    {gateSuite, "< 2|< 3", "meaning of the property", verdict.Inconclusive},
+		"merged":              {counterSuite, "Write:|", "the action Write is gone", verdict.OK},
+		"split":               {gateSuite, gateFix + `|Enter(c) ==|Walk(c) ==|Next ==|Run(c) == TRUE /\ Walk(c)  Enter(c) == Walk(c) \/ Run(c)  Next ==`, "the action Enter is gone", verdict.OK},
+		"renamed":             {gateSuite, gateFix + "|Test|Try|Enter|Pass", "the actions Test and Enter are gone", verdict.OK},
+		"deleted":             {gateSuite, `\/ Enter(c)||Enter(c) ==|\*`, "the action Enter is gone", verdict.OK},
+		"larger set":          {gateSuite, gateFix + `|"b"}|"b", "c"}`, `Clients was {"a", "b"} and is {"a", "b", "c"}`, verdict.OK},
+		"smaller set":         {gateSuite, `, "b"}|}`, "change of Clients", verdict.Inconclusive},
+		"unused":              {gateSuite, `\/ Enter(c)|`, "Enter can never occur", verdict.Inconclusive},
+		"disabled":            {gateSuite, "TRUE|FALSE", "Enter can never occur", verdict.Inconclusive},
+		"unrelated constant":  {gateSuite, "< Max|< 1|Max|Retries", "assumes that Retries is the new name of Max", verdict.Inconclusive},
+		"fix set by the spec": {gateSuite, gateSwitch + "|Max = 1|Max = 1 Safe = FALSE|Max: 1|Max: 1, Safe: TRUE", "sets the new constant Safe to TRUE", verdict.OK},
+		"weakened":            {gateSuite, "< 2|< 3", "meaning of the property", verdict.Inconclusive},
 	} {
 		t.Run(name, func(t *testing.T) {
 			saveTraceOf(t, c.files)
@@ -149,6 +156,39 @@ func TestSavedTraceAtLimit(t *testing.T) {
 	editFiles(t, counterSuite, "Max = 1|Max = 2")
 	out, _ = runLine(t, verdict.Inconclusive, check)
 	wantText(t, flat(out), "so its search decides")
+}
+
+func TestSavedTraceIsNotLeftToAnotherSearch(t *testing.T) {
+	testtier.Long(t)
+	for _, key := range []string{"set: {Open: FALSE}", "config: Small.cfg"} {
+		t.Run(key, func(t *testing.T) {
+			saveTraceOf(t, counterSuite)
+			editFiles(t, counterSuite, "Write:|Wait: await Open; Write:|Max = 1|Max = 2|(* --|Open == TRUE (* --|Gate.tla|Gate.tla\n"+key)
+			if err := os.WriteFile("s/Small.cfg", []byte(readText(t, "s/Gate.cfg")+" CONSTRAINT Open"), 0o600); err != nil {
+				t.Fatal(err)
+			}
+			out, _ := runLine(t, verdict.Inconclusive, "check -q s --no-cache --max-states 3")
+			wantText(t, flat(out), "1 of 1 saved trace inconclusive")
+		})
+	}
+}
+
+func TestRenamedAndLoweredConstantIsNoFix(t *testing.T) {
+	workspace(t, gateSuite)
+	editFiles(t, gateSuite, "Max = 1|Max = 2")
+	runLine(t, verdict.Safety, "check -q s/Gate.tla -o t.json")
+	editFiles(t, gateSuite, "Max = 2|Limit = 1|set: {Max: 1}||Max|Limit")
+	out, _ := runLine(t, verdict.Inconclusive, "replay t.json --strict")
+	wantText(t, flat(out), "the change of Max")
+
+	editFiles(t, gateSuite, "Limit = 1|Limit = 2|"+gateFix)
+	runLine(t, verdict.OK, "replay t.json --strict")
+}
+
+func TestActionInsideAndOutsideWrapper(t *testing.T) {
+	workspace(t, gateSuite)
+	editFiles(t, gateSuite, `\/ Enter(c)|\/ Enter(c) \/ (Enter(c) /\ UNCHANGED pc)`)
+	runLine(t, verdict.Safety, "check -q s/Gate.tla --set Max=2 --without Next")
 }
 
 type journal struct{ Written, Flushed, Acked, Lost bool }

@@ -6,9 +6,12 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"os"
 	"slices"
 
+	"mc/internal/sourcefs"
 	"mc/model"
+	"mc/model/tla"
 	"mc/report"
 	"mc/run/internal/judgement"
 	"mc/run/registry"
@@ -49,22 +52,41 @@ func (q Request) repeatsSearchOf(f *traces.File) bool {
 	o, property := q.Job.Options, f.Property.Name
 	_, hasExpectation := q.Spec.Expect[property]
 	isPlainSearch := isSearch(q) && len(q.Spec.Grid) == 0 && o.MaxDepth == 0 && f.Explored != nil
-	if !isPlainSearch || !q.recorded(f) || q.Entry == nil || q.Entry.Name() != f.Model || !slices.Equal(q.Job.Without, f.Without) {
+	hasOwnRuns := q.Spec.Steps != nil || q.Spec.Init != nil || f.Source == nil && f.Loop != nil && f.Loop.Fairness != o.Fairness
+	if !isPlainSearch || hasOwnRuns || !q.recorded(f) || q.Entry == nil || q.Entry.Name() != f.Model || !slices.Equal(q.Job.Without, f.Without) {
 		return false
 	}
 	if hasExpectation && q.Spec.Expect[property].Verdict != model.Holds || !slices.Contains(o.Check, property) {
 		return false
 	}
 	if module := registry.Module(q.Entry); module != nil {
-		current := module.Constants()
-		for name, value := range f.Constants {
-			if current[name] != value {
-				return false
-			}
-		}
-		return true
+		return hasSourceOf(module, f)
 	}
 	recorded, err := registry.Values(q.Entry, f.Constants)
 	current, _ := registry.Values(q.Entry, q.Job.Set) // The loader has accepted these.
 	return err == nil && maps.Equal(recorded, current)
+}
+
+// hasSourceOf reports whether a specification has the files and the constants of a trace, and no further settings.
+func hasSourceOf(module *tla.Spec, f *traces.File) bool {
+	if f.Source == nil {
+		return false
+	}
+	recorded, err := f.Source.Find()
+	if err != nil {
+		return false
+	}
+	source, constants := module.System().Source, module.Constants()
+	maps.DeleteFunc(constants, func(name, _ string) bool { // The replay reads these from the same configuration.
+		return f.Constants[name] == "" && source.Set[name] == ""
+	})
+	before := append([]string{recorded.Module, recorded.Config}, recorded.Library...)
+	now := append([]string{source.Module, source.Config}, source.Library...)
+	return maps.Equal(constants, f.Constants) && slices.EqualFunc(before, now, isSamePath)
+}
+
+func isSamePath(a, b string) bool {
+	first, _ := sourcefs.Stat(a) // A missing file is not the same file.
+	second, _ := sourcefs.Stat(b)
+	return a == b || os.SameFile(first, second)
 }

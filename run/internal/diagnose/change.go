@@ -76,9 +76,17 @@ func ModuleChange(f *traces.File, changed registry.Entry, env *wording.Environme
 	c := Change{Variant: registry.Variant{Entry: changed}, env: cmp.Or(env, &wording.Environment{})}
 	source, after := registry.Module(changed).System().Source, registry.Module(changed).Constants()
 	before := maps.Clone(f.Constants)
+	var added []string // the values of the new constants and literal definitions
+	for name, value := range after {
+		if before[name] == "" {
+			added = append(added, value)
+		}
+	}
 	for name, n := range source.Sizes() {
 		if _, recorded := f.Source.Sizes[name]; recorded || tlatext.IsInteger(before[name]) {
 			after[name] = strconv.Itoa(n)
+		} else {
+			added = append(added, strconv.Itoa(n))
 		}
 	}
 	for name, n := range f.Source.Sizes {
@@ -95,7 +103,11 @@ func ModuleChange(f *traces.File, changed registry.Entry, env *wording.Environme
 			continue
 		}
 		isGone := is == "" && !source.Defines(name)
-		c.note(name, name, was, is, !isGone && mayShrink(was, is))
+		if isGone {
+			c.note(name, name, was, is, mayShrinkUnderNewName(was, added))
+		} else {
+			c.note(name, name, was, is, mayShrink(was, is))
+		}
 		switch {
 		case source.Set[name] != f.Source.Set[name]: // The name of the change has this setting.
 		case isGone:

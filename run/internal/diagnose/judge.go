@@ -123,18 +123,27 @@ func (t *trial) decide(ctx context.Context) Judgement {
 		j = t.searchWholeModel(ctx)
 	}
 	switch {
+	case j.Limited && t.dependsOnSize(): // A longer search could not confirm the change.
+		return t.refuseSize()
 	case j.Verdict != fix.Fixed:
 		return j
 	case stillLoses(t.replay):
 		return Judgement{Verdict: fix.StillFails, reason: "the steps still lose a committed record"}
-	case t.resized != "" && (t.lowersAndEdits || !t.follows()):
-		return inconclusive("the result may depend on the change of " + t.resized + ", which can be a bound")
+	case t.dependsOnSize():
+		return t.refuseSize()
 	case t.check != nil && slices.ContainsFunc(t.replay.Others, func(v traces.Violation) bool { return !v.Expected }):
 		return Judgement{Verdict: fix.FailsOtherwise}
 	case t.check != nil:
 		return t.runCheck(ctx, j)
 	}
 	return j
+}
+
+// dependsOnSize reports whether a lower number or a smaller set may be what prevents the violation.
+func (t *trial) dependsOnSize() bool { return t.resized != "" && (t.lowersAndEdits || !t.follows()) }
+
+func (t *trial) refuseSize() Judgement {
+	return inconclusive("the result may depend on the change of " + t.resized + ", which can be a bound")
 }
 
 // follows reports whether the changed model takes every recorded step, and reaches the situation of the violation.

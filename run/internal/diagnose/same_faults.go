@@ -35,7 +35,8 @@ type schedule struct {
 	observe func(before, after core.Ptr) // if set, receives the step to each new state
 }
 
-// newSchedule returns the events among some steps, in the terms of sys. It returns nil if sys has no events.
+// newSchedule returns the events among some steps, in the terms of sys. It returns nil if sys has no events,
+// or if a step has a former name, which does not say whether the step is an event.
 func newSchedule(sys *core.System, env *wording.Environment, steps []traces.Event) *schedule {
 	s := &schedule{sys: sys, outcome: wording.DiagramOf(sys.Name).Outcome, positions: map[model.Action][]int{}}
 	for _, rule := range sys.Rules {
@@ -45,6 +46,9 @@ func newSchedule(sys *core.System, env *wording.Environment, steps []traces.Even
 		return nil
 	}
 	for _, step := range steps {
+		if slices.ContainsFunc(sys.ActionsNamed(step.Rule), func(name string) bool { return name != step.Rule }) {
+			return nil
+		}
 		s.events = append(s.events, event{step.Rule, step.Args})
 		if i := sys.Rule(step.Rule); i >= 0 && !sys.Rules[i].Absent {
 			continue

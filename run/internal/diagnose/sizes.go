@@ -13,6 +13,21 @@ import (
 // mayShrink reports whether the new value of a constant, or a part of it, may be a lower number or a smaller collection.
 func mayShrink(was, is string) bool { return partMayShrink(was, is, 0) }
 
+// mayShrinkUnderNewName reports whether a constant that is gone may have been renamed and lowered:
+// some of the added values are of its kind, and each of those may be less.
+func mayShrinkUnderNewName(was string, added []string) (shrinks bool) {
+	for _, is := range added {
+		if !isSize(was) || !isSize(is) || tlatext.IsInteger(was) != tlatext.IsInteger(is) {
+			continue
+		}
+		if !mayShrink(was, is) {
+			return false
+		}
+		shrinks = true
+	}
+	return shrinks
+}
+
 func partMayShrink(was, is string, depth int) bool {
 	if tlatext.Equal(was, is) || !isSize(was) && !isSize(is) {
 		return false

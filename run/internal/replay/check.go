@@ -32,7 +32,7 @@ type judging struct {
 	strict    bool   // a fix must also pass the ordinary check
 	maxStates uint64 // of a search of the whole model; 0 selects the judge's limit
 
-	// acceptsRedefinition makes a changed property or constraint a fact to state, instead of an objection.
+	// acceptsRedefinition makes a changed property or constraint, or an assumed renaming, a fact to state, instead of an objection.
 	acceptsRedefinition bool
 
 	result diagnose.Judgement

@@ -35,8 +35,9 @@ func (s SavedJudge) Judge(ctx context.Context, saved suite.Saved, isRepeated boo
 	ctx, stop := budget.Start(ctx, budget.Limits{Time: search.Timeout, Memory: search.Memory})
 	defer stop()
 
-	if entry, err := l.ModelOf(ctx, f); err == nil { // The comparison reports any error.
-		if out, err := regression.ByStates(entry, f); err == nil && out.Verdict == model.Violated {
+	current := currentSettings(ctx, l, f, specOf(l, f, saved.File)).trace
+	if entry, err := l.ModelOf(ctx, current); err == nil { // The comparison reports any error.
+		if out, err := regression.ByStates(entry, current); err == nil && out.Verdict == model.Violated {
 			return out, nil
 		}
 	}

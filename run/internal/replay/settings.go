@@ -8,44 +8,70 @@ import (
 	"maps"
 	"slices"
 
+	"mc/run/internal/load"
 	"mc/run/registry"
+	"mc/run/specfile"
 	"mc/traces"
 )
 
-// updateSettings replaces m.trace if its settings no longer load. A new constant takes its value from the
-// trace's spec. If one recorded setting is gone and one constant is new, that constant takes the recorded value.
-// The result has a sentence for each such setting. If neither helps, the replay reports the error.
-func (m *moduleChange) updateSettings(ctx context.Context) (notes []string) {
-	f := m.trace
-	if _, err := m.loader.ModuleFor(ctx, nil, f); !isConfigError(err) {
-		return nil
+// settings are the recorded settings of a trace, adapted to the current module.
+type settings struct {
+	trace      *traces.File
+	notes      []string // a sentence for each value from the spec
+	assumption string   // a clause about a constant that may have been renamed
+}
+
+// currentSettings gives each new constant its value from the trace's spec, which may be nil.
+// If one recorded setting is gone and one constant is new, that constant takes the recorded value.
+// If the module still does not load, the trace stays as it is, and its replay reports the error.
+func currentSettings(ctx context.Context, l *load.Loader, f *traces.File, spec *specfile.Spec) settings {
+	if f.Source == nil {
+		return settings{trace: f}
 	}
+	isRecorded := func(name string) bool { return f.Constants[name] != "" }
 	added := map[string]string{}
-	if m.spec != nil {
-		maps.Copy(added, m.spec.Constants())
-		maps.DeleteFunc(added, func(name, _ string) bool { return f.Constants[name] != "" })
+	if spec != nil {
+		added = spec.Constants()
+		maps.DeleteFunc(added, func(name, _ string) bool { return isRecorded(name) })
 	}
 	for _, gone := range append([]string{""}, slices.Sorted(maps.Keys(f.Source.Set))...) {
-		entry, err := m.loader.ModuleFor(ctx, nil, withSettings(f, gone, added))
-		if err != nil {
+		entry, err := l.ModuleFor(ctx, nil, withSettings(f, gone, added))
+		if isConfigError(err) {
 			continue
+		} else if err != nil {
+			break
 		}
+		var s settings
+		var renamed string
 		if gone != "" {
 			module := registry.Module(entry)
-			fresh := slices.DeleteFunc(slices.Sorted(maps.Keys(module.Constants())), func(name string) bool { return f.Constants[name] != "" })
+			fresh := slices.DeleteFunc(slices.Sorted(maps.Keys(module.Constants())), isRecorded)
 			if len(fresh) != 1 || module.System().Source.Defines(gone) {
-				return nil
+				break
 			}
-			added[fresh[0]] = f.Source.Set[gone]
-			notes = append(notes, fmt.Sprintf("The constant %s is gone.", gone))
+			renamed = fresh[0]
+			added[renamed] = f.Source.Set[gone]
+			s.assumption = fmt.Sprintf("the replay assumes that %s is the new name of %s, and sets it to %s", renamed, gone, added[renamed])
 		}
 		for _, name := range slices.Sorted(maps.Keys(added)) {
-			notes = append(notes, fmt.Sprintf("The replay sets the new constant %s to %s.", name, added[name]))
+			switch {
+			case name == renamed:
+			case replacesDefinition(ctx, l, withSettings(f, gone, added), name):
+				delete(added, name)
+			default:
+				s.notes = append(s.notes, fmt.Sprintf("The replay sets the new constant %s to %s.", name, added[name]))
+			}
 		}
-		m.trace = withSettings(f, gone, added)
-		return notes
+		s.trace = withSettings(f, gone, added)
+		return s
 	}
-	return nil
+	return settings{trace: f}
+}
+
+// replacesDefinition reports whether a setting of f is not a constant of the module or of its configuration.
+func replacesDefinition(ctx context.Context, l *load.Loader, f *traces.File, name string) bool {
+	entry, err := l.ModuleFor(ctx, nil, withSettings(f, name, map[string]string{}))
+	return err == nil && registry.Module(entry).Constants()[name] == ""
 }
 
 // withSettings returns a copy of f without the setting gone, and with further settings.

@@ -107,8 +107,9 @@ func (p *Program) listActions() {
 		name naming
 	}
 	seen := map[part]bool{}
-	p.actionIndex, p.formerNames = map[string]int{}, map[string]string{}
+	p.actions, p.actionIndex, p.formerNames = nil, map[string]int{}, map[string]string{}
 	_, whole := p.split(p.spec.Next.Expr, p.wholeRelation())
+	var unwrapped []string
 	var visit func(*ir.Expr, naming)
 	visit = func(e *ir.Expr, name naming) {
 		if seen[part{e, name}] {
@@ -121,6 +122,8 @@ func (p *Program) listActions() {
 		}
 		if parts == nil && name.wrapped {
 			p.formerNames[name.Name] = whole.Name
+		} else if parts == nil && name.Name != whole.Name {
+			unwrapped = append(unwrapped, name.Name)
 		}
 		if _, listed := p.actionIndex[name.Name]; parts == nil && !listed {
 			p.actionIndex[name.Name] = len(p.actions)
@@ -128,6 +131,12 @@ func (p *Program) listActions() {
 		}
 	}
 	visit(p.spec.Next.Expr, p.wholeRelation())
+
+	// If a name occurred both inside and outside a wrapper, disabling one of those actions would disable both.
+	if slices.ContainsFunc(unwrapped, func(name string) bool { return p.formerNames[name] != "" }) {
+		p.options.WholeWrappers = true
+		p.listActions()
+	}
 }
 
 // relation lowers a part of the next-state relation and wraps each action in an
