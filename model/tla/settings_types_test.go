@@ -83,6 +83,11 @@ Fast == "fast"
 Same == "Same"
 All == -1
 Quorum == 1 + 1
+Half == (Acks \div 2)
+Limit == IF Lossy THEN Half ELSE Acks
+Wide == Acks >= 2
+Careful == LET risky == Lossy IN ~risky
+Nobody == CHOOSE n : n \notin Nodes
 Perms == Permutations(Procs)
 Init == x = <<"a", "drop", "Crash", "any">>
 Crash == x' = x
@@ -112,6 +117,8 @@ Leader = n1 Infinity = Infinity Procs = {} INIT Init NEXT Next SYMMETRY Perms`,
 		"Acks=all": "Acks=-1", "Acks=All": "Acks=-1", "Acks=most": "Acks=Acks", "Acks=Quorum": "Acks=<-Quorum",
 		"Lossy=enabled": "Lossy=TRUE", "Lossy=Fast": `Lossy="fast"`, "Faults={crash, Drop}": `Faults={crash, "drop"}`,
 		"Faults={Fast}": `Faults={"fast"}`, "Ids={all}": "Ids={-1}", "Ids={1, all}": "Ids={1, -1}", "Nodes={Leader}": "Nodes={n1}",
+		"Quorum=most": "a number", "Half=most": "a number", "Limit=most": "a number",
+		"Wide=yes": "Wide=TRUE", "Careful=enabled": "Careful=TRUE", "Leader=N1": "Leader=n1",
 	} {
 		_, err := load(setting, false)
 		if err == nil || !strings.Contains(err.Error(), meant) {
@@ -131,7 +138,7 @@ Leader = n1 Infinity = Infinity Procs = {} INIT Init NEXT Next SYMMETRY Perms`,
 	for setting, want := range map[string]string{
 		"Mode=fast": `"fast"`, "Mode=Same": `"Same"`, "Mode=other": `"other"`, "Faults={Crash}": `{"Crash"}`,
 		"Acks=Infinity": "Infinity", "Acks=any": `"any"`, "Lossy=yes": "TRUE", "Ids={p1, p2}": "{p1, p2}",
-		"Leader=n2": "n2", "Procs={a, b}": "{a, b}",
+		"Leader=n2": "n2", "Procs={a, b}": "{a, b}", "Nobody=none": "none", "Quorum=Infinity": "Infinity", "Wide=true": "TRUE",
 	} {
 		if got, err := load(setting, false); got != want {
 			t.Errorf("%s gives %s and %v, want %s", setting, got, err, want)

@@ -76,9 +76,9 @@ func (v settingWords) otherMeanings(s setting, word *config.Value) (reason strin
 	renamesMembers := word != s.value && !hasKind(s.value, config.Int)
 	switch {
 	case hasKind(s.replaced, config.String, config.ModelValue):
-	case hasKind(s.replaced, config.Bool):
+	case hasKind(s.replaced, config.Bool), v.computes(s.name, config.Bool):
 		return "replaces a Boolean", append(spellings, s.with(word, "TRUE"), s.with(word, "FALSE"))
-	case hasKind(s.replaced, config.Int) && !renamesMembers:
+	case hasKind(s.replaced, config.Int) && !renamesMembers, word == s.value && v.computes(s.name, config.Int):
 		return "replaces a number", append(spellings, "a number")
 	}
 	if spellings != nil {
@@ -130,7 +130,7 @@ func (v settingWords) reference(s setting, word *config.Value, name string) stri
 	return meaning + " itself"
 }
 
-// inOtherCase returns the spellings for the strings and names that differ from a word only in case.
+// inOtherCase returns the spellings for the strings, model values and names that differ from a word only in case.
 func (v settingWords) inOtherCase(s setting, word *config.Value) (spellings []string) {
 	if len(word.Text) == 1 { // The process n has nothing to do with the number N.
 		return nil
@@ -142,6 +142,11 @@ func (v settingWords) inOtherCase(s setting, word *config.Value) (spellings []st
 			if resembles(strings.Trim(text, `"`)) {
 				found[s.with(word, text)] = true
 			}
+		}
+	}
+	for name, isModelValue := range v.isModelValue {
+		if isModelValue && resembles(name) && !v.isConstant(name) && hasKind(s.replaced, config.ModelValue) {
+			found[s.with(word, name)] = true
 		}
 	}
 	for name := range v.root.scope.symbols {
