@@ -64,6 +64,9 @@ type Walked struct {
 	Impact   string
 	Premise  bool         // it was true somewhere
 	Trace    *traces.File // what is left of the walk when steps are left out of it
+
+	// Forbidden says that the spec expects the goal to be unreachable.
+	Forbidden bool
 }
 
 // Undecided reports that no walk can decide the property: it is about runs that
@@ -99,11 +102,11 @@ func (s *Simulation) Trace() *Walked {
 	return judge.Trace(candidates, judge.ViolationsFirst)
 }
 
-// Broken reports whether the walks found an unexpected violation.
+// Broken reports whether the walks found an unexpected violation, or reached a forbidden goal.
 func (s *Simulation) Broken() bool { return slices.ContainsFunc(s.Properties, failsSimulation) }
 
 func failsSimulation(p Walked) bool {
-	return judge.Sampled{Kind: p.Kind, Found: p.Found, Expected: p.Expected}.Fails()
+	return judge.Sampled{Kind: p.Kind, Found: p.Found, Expected: p.Expected, Forbidden: p.Forbidden}.Fails()
 }
 
 // under says with which constants a model was run, as far as that need be said.

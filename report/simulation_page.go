@@ -19,6 +19,8 @@ func (s *Simulation) Text(w io.Writer, style Style) error {
 	labels := page.DraftOf(w).Labels
 	p := &page.Page{Subject: cmp.Or(labels.Subject, s.Subject.Name), Status: page.OK, Rows: s.rows(labels, style), Footnotes: labels.Footnotes}
 	switch p.Answer = cmp.Or(page.Count(p.Rows), "no property checked"); {
+	case slices.ContainsFunc(s.Properties, func(p Walked) bool { return p.Found && p.Forbidden }):
+		p.Status, p.Answer = page.Fails, p.Answer+", not as expected"
 	case s.Broken():
 		p.Status = page.Fails
 	case s.Inconclusive != "":
@@ -68,6 +70,9 @@ func (s *Simulation) rows(labels page.Labels, style Style) (rows []page.Row) {
 			row.Text += fmt.Sprintf(", in random walk %d", w.Walk)
 		default:
 			row.Text += fmt.Sprintf(", at step %d of random walk %d", w.Step, w.Walk)
+		}
+		if w.Found && w.Forbidden {
+			row.Text += ", expected unreachable"
 		}
 		if w.Found && w.Expected && s.Broken() {
 			row.Text += ", as expected"

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"strings"
 	"testing"
 
 	"mc/internal/testtier"
@@ -23,6 +24,10 @@ func TestFlagsKeepAGoalUnreachable(t *testing.T) {
 		"--set N=4 --expect overflow=reachable": verdict.OK,
 	} {
 		runLine(t, code, "check -q --strict c.yaml "+flags)
+	}
+	runLine(t, verdict.OK, "simulate -q --walks 5 c.yaml")
+	if out, _ := runLine(t, verdict.Unmet, "simulate -q --walks 5 c.yaml --set N=4"); !strings.Contains(out, "expected unreachable") {
+		t.Errorf("the result does not name the expectation:\n%s", out)
 	}
 }
 

@@ -34,7 +34,7 @@ func Judge(out *report.Outcome, expect map[string]specfile.Expectation, strict b
 func OfSimulation(s *report.Simulation) Code {
 	var walks judge.Walks
 	for _, p := range s.Properties {
-		walks.Properties = append(walks.Properties, judge.Sampled{Kind: p.Kind, Part: p.Part, Found: p.Found, Expected: p.Expected})
+		walks.Properties = append(walks.Properties, judge.Sampled{Kind: p.Kind, Part: p.Part, Found: p.Found, Expected: p.Expected, Forbidden: p.Forbidden})
 	}
 	return Code(judge.Simulation(walks, judge.Options{}))
 }
