@@ -170,7 +170,9 @@ func (s *Spec) Drop(constant string) {
 func (s *Spec) Rename(old, name string) {
 	s.Set[name] = s.Set[old]
 	delete(s.Set, old)
-	s.places["set."+name] = s.places["set."+old]
+	if place, known := s.places["set."+old]; known {
+		s.places["set."+name] = place
+	}
 }
 
 // Stand puts the variant that a name stands for in the place of that name.
