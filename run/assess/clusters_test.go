@@ -147,7 +147,7 @@ func TestKnownScenarios(t *testing.T) {
 func TestNotesOnSettings(t *testing.T) {
 	testtier.Long(t)
 	for cluster, phrases := range map[string]string{
-		"min.insync.replicas=2":               "listed below. release=4.3; !only one copy; !An unclean; wrote 1 record or 2 records",
+		"min.insync.replicas=2":               "listed below. Assumed: This verdict is for replication.factor=3. release=4.3; !only one copy; !An unclean; wrote 1 record or 2 records",
 		"min.insync.replicas=3":               "see the warning; writes fail while one broker is down",
 		"min.insync.replicas=1":               "but see the warning; only one copy",
 		"unclean.leader.election.enable=true": "but see the warning; An unclean leader election",
