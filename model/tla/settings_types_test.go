@@ -77,7 +77,7 @@ func TestAmbiguousSettings(t *testing.T) {
 	for name, text := range map[string]string{
 		"M.tla": `---- MODULE M ----
 EXTENDS Integers, TLC
-CONSTANTS Mode, Slow, Acks, Lossy, Faults, Ids, Nodes, Leader, Infinity, Procs
+CONSTANTS Mode, Slow, Acks, Lossy, Faults, Ids, Nodes, Leader, Infinity, Procs, Down, Spare, Zones, Nil
 VARIABLE x
 Fast == "fast"
 Same == "Same"
@@ -85,6 +85,8 @@ All == -1
 Quorum == 1 + 1
 Half == (Acks \div 2)
 Limit == IF Lossy THEN Half ELSE Acks
+Size == CASE Lossy -> 1 [] OTHER -> 2
+First == CHOOSE n \in Nodes : TRUE
 Wide == Acks >= 2
 Careful == LET risky == Lossy IN ~risky
 Nobody == CHOOSE n : n \notin Nodes
@@ -94,7 +96,7 @@ Crash == x' = x
 Next == Crash
 ====`,
 		"M.cfg": `CONSTANTS Mode = "safe" Slow = "slow" Acks = 1 Lossy = FALSE Faults = {"crash"} Ids = {1, 2} Nodes = {n1}
-Leader = n1 Infinity = Infinity Procs = {} INIT Init NEXT Next SYMMETRY Perms`,
+Leader = n1 Infinity = Infinity Down = {n1} Spare = {} Zones = {z1} Nil = null Procs = {} INIT Init NEXT Next SYMMETRY Perms`,
 	} {
 		if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
 			t.Fatal(err)
@@ -119,6 +121,7 @@ Leader = n1 Infinity = Infinity Procs = {} INIT Init NEXT Next SYMMETRY Perms`,
 		"Faults={Fast}": `Faults={"fast"}`, "Ids={all}": "Ids={-1}", "Ids={1, all}": "Ids={1, -1}", "Nodes={Leader}": "Nodes={n1}",
 		"Quorum=most": "a number", "Half=most": "a number", "Limit=most": "a number",
 		"Wide=yes": "Wide=TRUE", "Careful=enabled": "Careful=TRUE", "Leader=N1": "Leader=n1",
+		"Size=most": "a number", "First=N1": "First=n1", "Down={N1}": "Down={n1}", "Spare={N1}": "Spare={n1}", "Zones={infinity}": "Zones={Infinity}",
 	} {
 		_, err := load(setting, false)
 		if err == nil || !strings.Contains(err.Error(), meant) {
@@ -139,6 +142,7 @@ Leader = n1 Infinity = Infinity Procs = {} INIT Init NEXT Next SYMMETRY Perms`,
 		"Mode=fast": `"fast"`, "Mode=Same": `"Same"`, "Mode=other": `"other"`, "Faults={Crash}": `{"Crash"}`,
 		"Acks=Infinity": "Infinity", "Acks=any": `"any"`, "Lossy=yes": "TRUE", "Ids={p1, p2}": "{p1, p2}",
 		"Leader=n2": "n2", "Procs={a, b}": "{a, b}", "Nobody=none": "none", "Quorum=Infinity": "Infinity", "Wide=true": "TRUE",
+		"Nil=NULL": "NULL", "Zones={Z1, Z2}": "{Z1, Z2}", "Zones={N1}": "{N1}",
 	} {
 		if got, err := load(setting, false); got != want {
 			t.Errorf("%s gives %s and %v, want %s", setting, got, err, want)

@@ -68,6 +68,9 @@ func (v settingWords) otherMeanings(s setting, word *config.Value) (reason strin
 	if v.namesOtherValue(word.Text) {
 		return "is also a name in module " + v.root.name, []string{v.reference(s, word, word.Text)}
 	}
+	if other := v.modelValueInOtherCase(s, word.Text); other != "" {
+		return "differs from a model value only in capitalization", []string{s.with(word, other)}
+	}
 	if v.isModelValue[word.Text] || v.hasString(word.Text) {
 		return "", nil
 	}
@@ -130,7 +133,36 @@ func (v settingWords) reference(s setting, word *config.Value, name string) stri
 	return meaning + " itself"
 }
 
-// inOtherCase returns the spellings for the strings, model values and names that differ from a word only in case.
+// modelValueInOtherCase returns a model value of another constant that differs from a new word only in case, or "".
+func (v settingWords) modelValueInOtherCase(s setting, word string) (other string) {
+	if len(word) == 1 || v.hasString(word) || hasKind(s.replaced, config.String, config.Int, config.Bool) {
+		return ""
+	}
+	wasMember := func(e *config.Value) bool { return hasLeaf(s.replaced, e.Text) }
+	for _, a := range v.cfg.Constants {
+		if hasLeaf(a.Value, word) {
+			return ""
+		}
+		// The clients c1 and c2 have nothing to do with the coordinators C1 and C2.
+		isDisjoint := s.value.Kind == config.Set && leaves(s.replaced) != nil && !slices.ContainsFunc(leaves(a.Value), wasMember)
+		isDeclared := hasLeaf(a.Value, a.Name.Name)
+		if a.Name.Name == s.name || isDisjoint && !isDeclared {
+			continue
+		}
+		for _, e := range leaves(v.valueOf(a.Name.Name)) {
+			if e.Kind == config.ModelValue && e.Text != word && strings.EqualFold(e.Text, word) {
+				other = e.Text
+			}
+		}
+	}
+	return other
+}
+
+func hasLeaf(v *config.Value, text string) bool {
+	return slices.ContainsFunc(leaves(v), func(e *config.Value) bool { return e.Text == text })
+}
+
+// inOtherCase returns the spellings for the strings and names that differ from a word only in case.
 func (v settingWords) inOtherCase(s setting, word *config.Value) (spellings []string) {
 	if len(word.Text) == 1 { // The process n has nothing to do with the number N.
 		return nil
@@ -142,11 +174,6 @@ func (v settingWords) inOtherCase(s setting, word *config.Value) (spellings []st
 			if resembles(strings.Trim(text, `"`)) {
 				found[s.with(word, text)] = true
 			}
-		}
-	}
-	for name, isModelValue := range v.isModelValue {
-		if isModelValue && resembles(name) && !v.isConstant(name) && hasKind(s.replaced, config.ModelValue) {
-			found[s.with(word, name)] = true
 		}
 	}
 	for name := range v.root.scope.symbols {

@@ -47,6 +47,9 @@ func (v settingWords) computes(name string, kind config.Kind) bool {
 			return false
 		case t.op == ir.If:
 			return slices.ContainsFunc(t.args[1:], inTerm)
+		case t.op == ir.Case:
+			arms := slices.Collect(slices.Chunk(t.args, 2))
+			return slices.ContainsFunc(arms, func(arm []*term) bool { return inTerm(arm[len(arm)-1]) })
 		case t.op == ir.Let:
 			return inTerm(t.args[0])
 		}
