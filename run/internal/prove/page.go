@@ -81,11 +81,7 @@ func (r *Report) verdicts() *page.Page {
 	} else if r.proved() {
 		verdict = page.Proved
 	}
-	names := r.guarantees()
-	if len(names) == 0 { // The lemmas are all that the user asked to prove.
-		names = r.Inductive
-	}
-	for _, name := range names {
+	for _, name := range r.claims() {
 		p.Rows = append(p.Rows, page.Row{Verdict: verdict, Text: name, Noun: "invariant"})
 	}
 	switch p.Answer = page.Count(p.Rows); {

@@ -77,6 +77,19 @@ func (r *Report) guarantees() []string {
 	return others
 }
 
+// claims returns the formulas that the result counts as invariants. If no
+// invariant remains to be derived from the lemmas, none of them is a mere helper.
+func (r *Report) claims() []string {
+	invariants := r.request.Module.Invariants()
+	switch {
+	case len(invariants) == 0:
+		return r.Inductive
+	case slices.ContainsFunc(invariants, func(name string) bool { return !slices.Contains(r.Inductive, name) }):
+		return r.guarantees()
+	}
+	return invariants
+}
+
 // failedLemmas returns the lemmas that have a failure. If one of them is not a definition
 // of the root module, it returns the formulas that contain the lemmas instead.
 func (r *Report) failedLemmas() (names []string) {
