@@ -96,6 +96,7 @@ func TestSavedTraceSurvivesEdits(t *testing.T) {
 		"added setting":         {gateSuite, "Clients, Max|Clients, Max, Doors|Max: 1|Max: 1, Doors: 1", gateFix},
 		"overridden constant":   {gateSuite, gateSwitch + "|Max = 1|Max = 1 Safe = TRUE|Max: 1|Max: 1, Safe: FALSE", gateFix},
 		"overridden definition": {gateSuite, "Clients, Max|Clients, Max, Doors  Open == TRUE|TRUE|(Open \\/ At(\"in\") = {})|Max: 1|Max: 1, Doors: 1, Open: FALSE", gateFix},
+		"fix switched off":      {gateSuite, `Clients, Max|Clients, Max  Safe == TRUE|TRUE|(Safe => At("in") = {})|Max: 1|Max: 1, Safe: FALSE`, `== At("in") = {}|== At("idle") = Clients`},
 		"renamed constant":      {gateSuite, "Clients|Users", `At("in") = {}|At("idle") = Users`},
 		"renamed setting":       {gateSuite, "Max|Limit", gateFix},
 		"added value":           {gateSuite, `"b"}|"b", "c"}`, gateFix},
@@ -142,6 +143,20 @@ func TestSuiteAndReplayJudgeAlike(t *testing.T) {
 				out, stderr := runLine(t, c.code, command)
 				wantText(t, flat(out+stderr), c.text)
 			}
+		})
+	}
+}
+
+func TestSavedTraceFindsItsSpecInAnyFile(t *testing.T) {
+	testtier.Long(t)
+	for _, name := range []string{"name: gate", "name: door\nformerly: [gate]"} {
+		t.Run(name, func(t *testing.T) {
+			files := map[string]string{"m/Gate.tla": gateSuite["s/Gate.tla"], "m/Gate.cfg": gateSuite["s/Gate.cfg"],
+				"s/small.yaml": "name: gate\nmodel: ../m/Gate.tla\nset: {Max: 1}\n"}
+			saveTraceOf(t, files)
+			editFiles(t, files, gateSwitch+"|Max = 1|Max = 1 Safe = TRUE|Max: 1|Max: 1, Safe: FALSE|name: gate|"+name)
+			runLine(t, verdict.Safety, "check -q s --no-cache")
+			runLine(t, verdict.Unmet, "replay --strict "+savedGate)
 		})
 	}
 }

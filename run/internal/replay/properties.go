@@ -4,6 +4,7 @@ package replay
 
 import (
 	"cmp"
+	"os"
 	"path/filepath"
 	"slices"
 
@@ -27,6 +28,9 @@ func specOf(l *load.Loader, f *traces.File, name string) *specfile.Spec {
 		return embedded
 	}
 	files, dirs := []string{name}, []string{filepath.Dir(name), "."}
+	if parent := filepath.Dir(dirs[0]); filepath.Base(parent) == "testdata" { // A suite keeps the trace.
+		dirs = slices.Insert(dirs, 0, filepath.Dir(parent))
+	}
 	if f.Source != nil {
 		if source, err := f.Source.Find(); err == nil {
 			dirs = append(dirs, filepath.Dir(source.Module))
@@ -36,11 +40,19 @@ func specOf(l *load.Loader, f *traces.File, name string) *specfile.Spec {
 		stem := filepath.Join(dir, filepath.Base(f.Spec.Name))
 		files = append(files, stem+".yaml", stem+".yml")
 	}
+	for _, dir := range dirs { // A file need not have the name of its spec.
+		entries, _ := os.ReadDir(dir) // An unreadable directory has no specs.
+		for _, e := range entries {
+			if extension := filepath.Ext(e.Name()); e.Type().IsRegular() && (extension == ".yaml" || extension == ".yml") {
+				files = append(files, filepath.Join(dir, e.Name()))
+			}
+		}
+	}
 	for _, file := range files {
 		if filetree.Existing(file) == "" || !load.IsSpecFile(file) {
 			continue
 		}
-		if spec, err := specfile.Read(file); err == nil && spec.Name == f.Spec.Name {
+		if spec, err := specfile.Read(file); err == nil && (spec.Name == f.Spec.Name || slices.Contains(spec.Formerly, f.Spec.Name)) {
 			return spec
 		}
 	}

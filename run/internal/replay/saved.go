@@ -15,6 +15,7 @@ import (
 	"mc/run/internal/load"
 	"mc/run/internal/regression"
 	"mc/run/suite"
+	"mc/traces"
 )
 
 // repeatedStates limits a search that a spec of the suite repeats in full.
@@ -36,10 +37,8 @@ func (s SavedJudge) Judge(ctx context.Context, saved suite.Saved, isRepeated boo
 	defer stop()
 
 	current := currentSettings(ctx, l, f, specOf(l, f, saved.File)).trace
-	if entry, err := l.ModelOf(ctx, current); err == nil { // The comparison reports any error.
-		if out, err := regression.ByStates(entry, current); err == nil && out.Verdict == model.Violated {
-			return out, nil
-		}
+	if out := violation(ctx, l, current); out != nil {
+		return out, nil
 	}
 	j := &judging{maxStates: cmp.Or(search.MaxStates, diagnose.MaxCheckedStates), acceptsRedefinition: !s.Strict}
 	if isRepeated {
@@ -60,4 +59,14 @@ func (s SavedJudge) Judge(ctx context.Context, saved suite.Saved, isRepeated boo
 		return regression.Passed(f, fmt.Sprintf("The spec %s has the constants of this trace, so its search decides.", f.Spec.Name)), nil
 	}
 	return nil, errors.New(cmp.Or(c.Caveat, "the trace is not a counterexample to a property"))
+}
+
+// violation returns the outcome of the recorded states if they violate the property of f in the current model, or nil.
+func violation(ctx context.Context, l *load.Loader, f *traces.File) *report.Outcome {
+	if entry, err := l.ModelOf(ctx, f); err == nil { // The comparison reports any error.
+		if out, err := regression.ByStates(entry, f); err == nil && out.Verdict == model.Violated {
+			return out
+		}
+	}
+	return nil
 }

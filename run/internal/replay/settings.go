@@ -53,10 +53,13 @@ func currentSettings(ctx context.Context, l *load.Loader, f *traces.File, spec *
 			added[renamed] = f.Source.Set[gone]
 			s.assumption = fmt.Sprintf("the replay assumes that %s is the new name of %s, and sets it to %s", renamed, gone, added[renamed])
 		}
+		// A replaced definition can bound the search, so it applies only if the violation remains.
+		remains := len(added) > 0 && violation(ctx, l, withSettings(f, gone, added)) != nil
 		for _, name := range slices.Sorted(maps.Keys(added)) {
 			switch {
 			case name == renamed:
-			case replacesDefinition(ctx, l, withSettings(f, gone, added), name):
+			case !remains && replacesDefinition(ctx, l, withSettings(f, gone, added), name):
+				s.notes = append(s.notes, fmt.Sprintf("The replay omits the spec's setting %s=%s.", name, added[name]))
 				delete(added, name)
 			default:
 				s.notes = append(s.notes, fmt.Sprintf("The replay sets the new constant %s to %s.", name, added[name]))
