@@ -86,6 +86,7 @@ Quorum == 1 + 1
 Half == (Acks \div 2)
 Limit == IF Lossy THEN Half ELSE Acks
 Size == CASE Lossy -> 1 [] OTHER -> 2
+Some == CHOOSE n \in 1..3 : TRUE
 First == CHOOSE n \in Nodes : TRUE
 Wide == Acks >= 2
 Careful == LET risky == Lossy IN ~risky
@@ -121,7 +122,7 @@ Leader = n1 Infinity = Infinity Down = {n1} Spare = {} Zones = {z1} Nil = null P
 		"Faults={Fast}": `Faults={"fast"}`, "Ids={all}": "Ids={-1}", "Ids={1, all}": "Ids={1, -1}", "Nodes={Leader}": "Nodes={n1}",
 		"Quorum=most": "a number", "Half=most": "a number", "Limit=most": "a number",
 		"Wide=yes": "Wide=TRUE", "Careful=enabled": "Careful=TRUE", "Leader=N1": "Leader=n1",
-		"Size=most": "a number", "First=N1": "First=n1", "Down={N1}": "Down={n1}", "Spare={N1}": "Spare={n1}", "Zones={infinity}": "Zones={Infinity}",
+		"Size=most": "a number", "Some=most": "a number", "First=N1": "First=n1", "Down={N1}": "Down={n1}", "Spare={N1}": "Spare={n1}", "Zones={infinity}": "Zones={Infinity}",
 	} {
 		_, err := load(setting, false)
 		if err == nil || !strings.Contains(err.Error(), meant) {

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"mc/model/tla/internal/config"
+	"mc/model/tla/internal/ir"
 	"mc/model/tla/internal/source"
 )
 
@@ -79,15 +80,31 @@ func (v settingWords) otherMeanings(s setting, word *config.Value) (reason strin
 	renamesMembers := word != s.value && !hasKind(s.value, config.Int)
 	switch {
 	case hasKind(s.replaced, config.String, config.ModelValue):
-	case hasKind(s.replaced, config.Bool), v.computes(s.name, config.Bool):
+	case hasKind(s.replaced, config.Bool):
 		return "replaces a Boolean", append(spellings, s.with(word, "TRUE"), s.with(word, "FALSE"))
-	case hasKind(s.replaced, config.Int) && !renamesMembers, word == s.value && v.computes(s.name, config.Int):
+	case hasKind(s.replaced, config.Int) && !renamesMembers:
 		return "replaces a number", append(spellings, "a number")
+	case word == s.value && s.replaced == nil && v.isComputed(s.name):
+		return "replaces a computed value", append(spellings, "a number", s.with(word, "TRUE"), s.with(word, "FALSE"))
 	}
 	if spellings != nil {
 		return "occurs in the specification only with other capitalization", spellings
 	}
 	return "", nil
+}
+
+// isComputed reports whether an expression gives a constant or definition its value.
+// An unbounded CHOOSE has no value, so a model value must replace it.
+func (v settingWords) isComputed(name string) bool {
+	if i := effectiveAssignment(v.cfg, name); i >= 0 {
+		name = v.cfg.Constants[i].Replacement.Name
+	}
+	s := v.root.scope.symbols[name]
+	if s == nil || s.origin().body == nil {
+		return false
+	}
+	body := s.origin().body
+	return body.op != ir.Choose || body.bounds[0].set != nil
 }
 
 // namesOtherValue reports whether a word names a constant expression whose value is not that word.
