@@ -133,6 +133,7 @@ func TestSuiteAndReplayJudgeAlike(t *testing.T) {
 		"disabled":            {gateSuite, "TRUE|FALSE", "Enter can never occur", verdict.Inconclusive},
 		"unrelated constant":  {gateSuite, "< Max|< 1|Max|Retries", "assumes that Retries is the new name of Max", verdict.Inconclusive},
 		"fix set by the spec": {gateSuite, gateSwitch + "|Max = 1|Max = 1 Safe = FALSE|Max: 1|Max: 1, Safe: TRUE", "sets the new constant Safe to TRUE", verdict.OK},
+		"omitted setting":     {gateSuite, `Clients, Max|Clients, Max  Safe == TRUE|TRUE|(Safe => At("in") = {})|Max: 1|Max: 1, Safe: FALSE|"idle", "ready"|"idle", "near"|\/ Enter(c)|\/ Enter(c) \/ Move(c, "near", "ready")`, "omits the spec's setting Safe=FALSE", verdict.Inconclusive},
 		"weakened":            {gateSuite, "< 2|< 3", "meaning of the property", verdict.Inconclusive},
 	} {
 		t.Run(name, func(t *testing.T) {

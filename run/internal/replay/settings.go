@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"mc/run/internal/load"
 	"mc/run/registry"
@@ -18,7 +19,7 @@ import (
 type settings struct {
 	trace      *traces.File
 	notes      []string // a sentence for each value from the spec
-	assumption string   // a clause about a constant that may have been renamed
+	assumption string   // clauses on renamed or omitted settings, which keep a strict check from confirming a fix
 }
 
 // currentSettings gives each new constant its value from the trace's spec, which may be nil.
@@ -43,6 +44,7 @@ func currentSettings(ctx context.Context, l *load.Loader, f *traces.File, spec *
 		}
 		var s settings
 		var renamed string
+		var assumptions []string
 		if gone != "" {
 			module := registry.Module(entry)
 			fresh := slices.DeleteFunc(slices.Sorted(maps.Keys(module.Constants())), isRecorded)
@@ -51,7 +53,7 @@ func currentSettings(ctx context.Context, l *load.Loader, f *traces.File, spec *
 			}
 			renamed = fresh[0]
 			added[renamed] = f.Source.Set[gone]
-			s.assumption = fmt.Sprintf("the replay assumes that %s is the new name of %s, and sets it to %s", renamed, gone, added[renamed])
+			assumptions = append(assumptions, fmt.Sprintf("the replay assumes that %s is the new name of %s, and sets it to %s", renamed, gone, added[renamed]))
 		}
 		// A replaced definition can bound the search, so it applies only if the violation remains.
 		remains := len(added) > 0 && violation(ctx, l, withSettings(f, gone, added)) != nil
@@ -59,13 +61,13 @@ func currentSettings(ctx context.Context, l *load.Loader, f *traces.File, spec *
 			switch {
 			case name == renamed:
 			case !remains && replacesDefinition(ctx, l, withSettings(f, gone, added), name):
-				s.notes = append(s.notes, fmt.Sprintf("The replay omits the spec's setting %s=%s.", name, added[name]))
+				assumptions = append(assumptions, fmt.Sprintf("the replay omits the spec's setting %s=%s", name, added[name]))
 				delete(added, name)
 			default:
 				s.notes = append(s.notes, fmt.Sprintf("The replay sets the new constant %s to %s.", name, added[name]))
 			}
 		}
-		s.trace = withSettings(f, gone, added)
+		s.trace, s.assumption = withSettings(f, gone, added), strings.Join(assumptions, ", and ")
 		return s
 	}
 	return settings{trace: f}
