@@ -121,7 +121,10 @@ func (t *trace) commitClause(i int, x record) string {
 
 // absenceClause says why a replica lacks a record after step i.
 func (t *trace) absenceClause(i int, name string, x record) string {
+	log := t.states[i].replicas[name].log
 	switch step := t.removal(i, name, x); {
+	case step == 0 && x.offset < len(log):
+		return fmt.Sprintf("%s has another record, of epoch %d, at offset %d", name, log[x.offset].Epoch, x.offset)
 	case step == 0:
 		return fmt.Sprintf("%s has not replicated %s", name, names(x))
 	case t.lostInFault(i, name, x):

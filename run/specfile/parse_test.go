@@ -47,8 +47,8 @@ func TestParse(t *testing.T) {
 		Without: []string{"Elect", "LossyCrash b1"},
 		Check:   []string{"committed-on-leader", "hw-within-maximal-isr"},
 		Expect: map[string]Expectation{
-			"committed-on-leader":   {"violated", 10},
-			"hw-within-maximal-isr": {"holds", 0},
+			"committed-on-leader":   {Verdict: "violated", Length: 10},
+			"hw-within-maximal-isr": {Verdict: "holds"},
 		},
 		Symmetry: Off,
 		Limits:   Limits{Time: time.Minute, Memory: 1 << 30, States: 1000, Depth: 12},
