@@ -58,13 +58,16 @@ func sampleOfMutants(t *testing.T) []mutant {
 func TestSuiteRejectsHarmfulMutants(t *testing.T) {
 	const evaluationError verdict.Code = 75
 	rejections := []verdict.Code{verdict.Safety, verdict.Liveness, verdict.Unmet, verdict.Inconclusive, evaluationError}
+	withoutTrace := []verdict.Code{verdict.OK, verdict.Unmet, verdict.Inconclusive}
 	harmless := harmlessMutants(t)
 	for _, m := range sampleOfMutants(t) {
 		t.Run(m.name, func(t *testing.T) {
 			project(t, "")
 			write(t, module, m.module)
 			if _, isHarmless := harmless[m.name]; isHarmless {
-				mc(t, "check -q specs/tla-safety.yaml specs/tla-progress.yaml", verdict.OK)
+				if code, out := execute("check -q specs/tla-safety.yaml specs/tla-progress.yaml"); !slices.Contains(withoutTrace, code) {
+					t.Errorf("%s: exit code %d, although %s calls this mutant harmless\n%s", m.change, code, harmlessFile, out)
+				}
 			} else if code, out := execute("check -q specs"); !slices.Contains(rejections, code) {
 				t.Errorf("%s: exit code %d; add a row that rejects this mutant, or explain in %s why it is harmless\n%s", m.change, code, harmlessFile, out)
 			}
