@@ -179,7 +179,7 @@ func TestEachInstance(t *testing.T) {
 		model.ForEach("fair", "", part("two", 2), part("two again", 2)).Under(stops),
 	}
 	p := check(t, m, explorer.Options{}).Properties
-	if p[0].Verdict != model.Violated || !strings.HasPrefix(p[0].Witness, "two: ") || len(p[0].Run.Lasso.Steps) != 0 {
+	if p[0].Verdict != model.Violated || !strings.HasPrefix(p[0].Witness, "for two, ") || len(p[0].Run.Lasso.Steps) != 0 {
 		t.Errorf("%+v", p[0])
 	}
 	if p[1].Verdict != model.Holds {

@@ -197,11 +197,11 @@ func TestSettings(t *testing.T) {
 	if after := load(t, options); len(options.Set) != 3 || !slices.Equal(before.Names, after.Names) {
 		t.Errorf("the settings %v change the ranks", options.Set)
 	}
-	options.Set = map[string]string{"A": "u", "B": " v ", "D": "<- R"}
-	if spec := load(t, options); show(spec.Assumptions...) != "Tuple(u v 2)" || !slices.Equal(spec.ModelValues, []string{"v", "u"}) {
+	options.Set = map[string]string{"A": "A", "B": " v ", "D": "<- R"}
+	if spec := load(t, options); show(spec.Assumptions...) != "Tuple(A v 2)" || !slices.Equal(spec.ModelValues, []string{"v", "A"}) {
 		t.Errorf("got %s with model values %v", show(spec.Assumptions...), spec.ModelValues)
 	}
-	for _, options.Set = range []map[string]string{{"a": "1"}, {"A": "{"}, {"A": ""}, {"A": "<-"}, {"A": "<- Z"}} {
+	for _, options.Set = range []map[string]string{{"a": "1"}, {"A": "u"}, {"A": "{"}, {"A": ""}, {"A": "<-"}, {"A": "<- Z"}} {
 		if _, err := Load(options); err == nil || !strings.Contains(err.Error(), "configuration error") {
 			t.Errorf("%v: got %v", options.Set, err)
 		}
