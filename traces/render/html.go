@@ -210,7 +210,9 @@ func renderHTML(w io.Writer, f *traces.File, o Options) error {
 	}
 	if c := o.Comparison; c != nil {
 		p.Under, p.Other, p.Lesson, p.Sides = d.under(c.Label(0)), c.Label(1), tell.Lesson(c), sides(c)
-		if how := tell.Mechanism(c); how != "" && p.Closed == nil && p.Lead != "" && len(p.Sides) == 2 && p.Sides[1].Good != "" {
+		leadLacksFix := p.Closed == nil && p.Lead != ""
+		otherSidePasses := len(p.Sides) == 2 && p.Sides[1].Good != ""
+		if how := tell.Mechanism(c); how != "" && leadLacksFix && otherSidePasses {
 			p.Lead += fmt.Sprintf(" Under %s, in contrast, %s.", p.Other, how)
 		}
 		for i := 0; c.Recovery != nil && i < len(c.Recovery.Steps); i++ {

@@ -52,8 +52,13 @@ func (q Request) repeatsSearchOf(f *traces.File) bool {
 	o, property := q.Job.Options, f.Property.Name
 	_, hasExpectation := q.Spec.Expect[property]
 	isPlainSearch := isSearch(q) && len(q.Spec.Grid) == 0 && o.MaxDepth == 0 && f.Explored != nil
-	hasOwnRuns := q.Spec.Steps != nil || q.Spec.Init != nil || f.Source == nil && f.Loop != nil && f.Loop.Fairness != o.Fairness
-	if !isPlainSearch || hasOwnRuns || !q.recorded(f) || q.Entry == nil || q.Entry.Name() != f.Model || !slices.Equal(q.Job.Without, f.Without) {
+	hasOwnRuns := q.Spec.Steps != nil || q.Spec.Init != nil
+	hasOtherFairness := f.Source == nil && f.Loop != nil && f.Loop.Fairness != o.Fairness
+	if !isPlainSearch || hasOwnRuns || hasOtherFairness {
+		return false
+	}
+	hasSameModel := q.Entry != nil && q.Entry.Name() == f.Model && slices.Equal(q.Job.Without, f.Without)
+	if !q.recorded(f) || !hasSameModel {
 		return false
 	}
 	if hasExpectation && q.Spec.Expect[property].Verdict != model.Holds || !slices.Contains(o.Check, property) {

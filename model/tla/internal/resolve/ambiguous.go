@@ -127,7 +127,11 @@ func (v settingWords) namesOtherValue(word string) bool {
 func (v settingWords) isConstant(name string) bool {
 	s := v.root.scope.symbols[name]
 	isVariable := func(s *symbol) bool { return s.kind == variableSymbol }
-	return s != nil && (s.kind == constantSymbol || s.kind == definitionSymbol) && len(s.params) == 0 && !s.dependsOn(isVariable)
+	if s == nil || len(s.params) > 0 {
+		return false
+	}
+	denotesValue := s.kind == constantSymbol || s.kind == definitionSymbol
+	return denotesValue && !s.dependsOn(isVariable)
 }
 
 // valueOf returns the literal value of a constant or definition, or nil.
