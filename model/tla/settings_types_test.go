@@ -75,14 +75,21 @@ Next == x' = x
 func TestAmbiguousSettings(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for name, text := range map[string]string{
+		"Base.tla": `---- MODULE Base ----
+EXTENDS Integers
+LOCAL Retries == 1
+LOCAL Total == 1 + 1
+LOCAL Buggy == FALSE
+====`,
 		"M.tla": `---- MODULE M ----
-EXTENDS Integers, TLC
-CONSTANTS Mode, Slow, Acks, Lossy, Faults, Ids, Nodes, Leader, Infinity, Procs, Down, Spare, Zones, Nil
+EXTENDS Base, TLC
+CONSTANTS Keys, Mode, Slow, Acks, Lossy, Faults, Ids, Nodes, Leader, Infinity, Procs, Down, Spare, Zones, Nil
 VARIABLE x
 Fast == "fast"
 Same == "Same"
 All == -1
 Quorum == 1 + 1
+Levels == 0..1
 Half == (Acks \div 2)
 Limit == IF Lossy THEN Half ELSE Acks
 Size == CASE Lossy -> 1 [] OTHER -> 2
@@ -97,7 +104,7 @@ Crash == x' = x
 Next == Crash
 ====`,
 		"M.cfg": `CONSTANTS Mode = "safe" Slow = "slow" Acks = 1 Lossy = FALSE Faults = {"crash"} Ids = {1, 2} Nodes = {n1}
-Leader = n1 Infinity = Infinity Down = {n1} Spare = {} Zones = {z1} Nil = null Procs = {} INIT Init NEXT Next SYMMETRY Perms`,
+Leader = n1 Infinity = Infinity Down = {n1} Spare = {} Zones = {z1} Nil = null Keys = {k} Procs = {} INIT Init NEXT Next SYMMETRY Perms`,
 	} {
 		if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
 			t.Fatal(err)
@@ -123,6 +130,7 @@ Leader = n1 Infinity = Infinity Down = {n1} Spare = {} Zones = {z1} Nil = null P
 		"Quorum=most": "a number", "Half=most": "a number", "Limit=most": "a number",
 		"Wide=yes": "Wide=TRUE", "Careful=enabled": "Careful=TRUE", "Leader=N1": "Leader=n1",
 		"Size=most": "a number", "Some=most": "a number", "First=N1": "First=n1", "Down={N1}": "Down={n1}", "Spare={N1}": "Spare={n1}", "Zones={infinity}": "Zones={Infinity}",
+		"Retries=most": "a number", "Total=most": "a number", "Buggy=enabled": "Buggy=TRUE", "Levels={1, most}": "a number", "Leader=K": "Leader=k",
 	} {
 		_, err := load(setting, false)
 		if err == nil || !strings.Contains(err.Error(), meant) {
@@ -131,7 +139,7 @@ Leader = n1 Infinity = Infinity Down = {n1} Spare = {} Zones = {z1} Nil = null P
 		}
 		_, hint, _ := strings.Cut(err.Error(), "write ")
 		for _, offered := range spelling.FindAllString(hint, -1) {
-			if _, err := load(strings.Trim(offered, "'"), false); err != nil && !strings.HasPrefix(offered, `'Ids={1, "`) {
+			if _, err := load(strings.Trim(offered, "'"), false); err != nil && !strings.Contains(offered, `={1, "`) {
 				t.Errorf("%s suggests %s: %v", setting, offered, err)
 			}
 		}
@@ -143,7 +151,7 @@ Leader = n1 Infinity = Infinity Down = {n1} Spare = {} Zones = {z1} Nil = null P
 		"Mode=fast": `"fast"`, "Mode=Same": `"Same"`, "Mode=other": `"other"`, "Faults={Crash}": `{"Crash"}`,
 		"Acks=Infinity": "Infinity", "Acks=any": `"any"`, "Lossy=yes": "TRUE", "Ids={p1, p2}": "{p1, p2}",
 		"Leader=n2": "n2", "Procs={a, b}": "{a, b}", "Nobody=none": "none", "Quorum=Infinity": "Infinity", "Wide=true": "TRUE",
-		"Nil=NULL": "NULL", "Zones={Z1, Z2}": "{Z1, Z2}", "Zones={N1}": "{N1}",
+		"Nil=NULL": "NULL", "Zones={Z1, Z2}": "{Z1, Z2}", "Zones={N1}": "{N1}", "Zones={K}": "{K}", "Levels={low, high}": "{low, high}",
 	} {
 		if got, err := load(setting, false); got != want {
 			t.Errorf("%s gives %s and %v, want %s", setting, got, err, want)

@@ -18,6 +18,7 @@ import (
 type setting struct {
 	key, name       string
 	value, replaced *config.Value // either is nil if it is not a literal
+	body            *term         // the replaced expression, or nil
 }
 
 // with returns the setting, quoted for a shell, with other text in place of one of its words.
@@ -84,7 +85,9 @@ func (v settingWords) otherMeanings(s setting, word *config.Value) (reason strin
 		return "replaces a Boolean", append(spellings, s.with(word, "TRUE"), s.with(word, "FALSE"))
 	case hasKind(s.replaced, config.Int) && !renamesMembers:
 		return "replaces a number", append(spellings, "a number")
-	case word == s.value && s.replaced == nil && v.isComputed(s.name):
+	case s.replacesComputed() && hasKind(s.value, config.Int):
+		return "stands among numbers", append(spellings, "a number")
+	case s.replacesComputed() && word == s.value:
 		return "replaces a computed value", append(spellings, "a number", s.with(word, "TRUE"), s.with(word, "FALSE"))
 	}
 	if spellings != nil {
@@ -93,18 +96,13 @@ func (v settingWords) otherMeanings(s setting, word *config.Value) (reason strin
 	return "", nil
 }
 
-// isComputed reports whether an expression gives a constant or definition its value.
+// replacesComputed reports whether the setting replaces an expression that is not a literal.
 // An unbounded CHOOSE has no value, so a model value must replace it.
-func (v settingWords) isComputed(name string) bool {
-	if i := effectiveAssignment(v.cfg, name); i >= 0 {
-		name = v.cfg.Constants[i].Replacement.Name
-	}
-	s := v.root.scope.symbols[name]
-	if s == nil || s.origin().body == nil {
+func (s setting) replacesComputed() bool {
+	if s.replaced != nil || s.body == nil {
 		return false
 	}
-	body := s.origin().body
-	return body.op != ir.Choose || body.bounds[0].set != nil
+	return s.body.op != ir.Choose || s.body.bounds[0].set != nil
 }
 
 // namesOtherValue reports whether a word names a constant expression whose value is not that word.
@@ -139,7 +137,7 @@ func (v settingWords) valueOf(name string) *config.Value {
 	if text, isSet := v.settings[name]; isSet {
 		return parseSetting(text)
 	}
-	return replacedValue(v.cfg, v.root, assignmentTo(name))
+	return v.replacedValue(v.cfg, v.root, assignmentTo(name))
 }
 
 // reference returns the spelling of a setting that has the value of name in place of a word.
@@ -156,7 +154,7 @@ func (v settingWords) reference(s setting, word *config.Value, name string) stri
 
 // modelValueInOtherCase returns a model value of another constant that differs from a new word only in case, or "".
 func (v settingWords) modelValueInOtherCase(s setting, word string) (other string) {
-	if len(word) == 1 || v.hasString(word) || hasKind(s.replaced, config.String, config.Int, config.Bool) {
+	if v.hasString(word) || hasKind(s.replaced, config.String, config.Int, config.Bool) {
 		return ""
 	}
 	wasMember := func(e *config.Value) bool { return hasLeaf(s.replaced, e.Text) }

@@ -42,7 +42,7 @@ func settingText(a config.Assignment) string {
 // place of its assignment, because the order decides the ranks of model values.
 // It also adds the missing quotes to the settings themselves, so that a trace records them.
 func (l *loader) applySettings(cfg *config.Config, root *module, settings map[string]string) {
-	applied, isModelValue := map[string]string{}, modelValues(cfg, root, settings)
+	applied, isModelValue := map[string]string{}, l.modelValues(cfg, root, settings)
 	original := *cfg
 	original.Constants = slices.Clone(cfg.Constants)
 	words := settingWords{l, &original, root, maps.Clone(settings), isModelValue}
@@ -56,8 +56,8 @@ func (l *loader) applySettings(cfg *config.Config, root *module, settings map[st
 		text := strings.TrimSpace(settings[given])
 		replaced := target.Value
 		if v := parseSetting(text); !slices.Contains(l.Literal, given) && (replaced == nil || v == nil || v.String() != replaced.String()) {
-			replaced = replacedValue(cfg, root, target)
-			words.refuseAmbiguous(setting{given, target.Name.Name, v, replaced})
+			replaced = l.replacedValue(cfg, root, target)
+			words.refuseAmbiguous(setting{given, target.Name.Name, v, replaced, l.replacedBody(cfg, root, target)})
 			if quoted := l.quoteWords(text, replaced, isModelValue); quoted != text {
 				text, settings[given] = quoted, quoted
 			}

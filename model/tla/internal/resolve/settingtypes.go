@@ -45,19 +45,34 @@ func parseSetting(text string) *config.Value {
 	return v
 }
 
+// replacedBody returns the expression that gives a constant or definition its value before its setting, or nil.
+func (l *loader) replacedBody(cfg *config.Config, root *module, target config.Assignment) *term {
+	name, owner := target.Name.Name, root
+	if i := effectiveAssignment(cfg, settingKey(target)); i >= 0 {
+		name = cfg.Constants[i].Replacement.Name
+	} else {
+		for _, m := range l.bound {
+			if m.name == target.Module.Name { // The root cannot see a LOCAL definition of another module.
+				owner = m
+			}
+		}
+	}
+	if s := owner.scope.symbols[syntax.Canonical(name)]; s != nil {
+		return s.origin().body
+	}
+	return nil
+}
+
 // replacedValue returns the literal value that a constant or definition has before its setting, or nil.
-func replacedValue(cfg *config.Config, root *module, target config.Assignment) *config.Value {
-	name := target.Name.Name
+func (l *loader) replacedValue(cfg *config.Config, root *module, target config.Assignment) *config.Value {
 	if i := effectiveAssignment(cfg, settingKey(target)); i >= 0 && cfg.Constants[i].Value != nil {
 		return cfg.Constants[i].Value
-	} else if i >= 0 {
-		name = cfg.Constants[i].Replacement.Name
 	}
-	s := root.scope.symbols[syntax.Canonical(name)]
-	if s == nil || s.origin().body == nil {
+	body := l.replacedBody(cfg, root, target)
+	if body == nil {
 		return nil
 	}
-	v := parseSetting(s.origin().body.span.Text())
+	v := parseSetting(body.span.Text())
 	if hasKind(v, config.ModelValue) {
 		return nil // In a module, a word is the name of another definition.
 	}
@@ -66,12 +81,12 @@ func replacedValue(cfg *config.Config, root *module, target config.Assignment) *
 
 // modelValues returns the names of the model values in a configuration, and in the settings that replace sets of them.
 // A set that SYMMETRY permutes can have only model values.
-func modelValues(cfg *config.Config, root *module, settings map[string]string) map[string]bool {
+func (l *loader) modelValues(cfg *config.Config, root *module, settings map[string]string) map[string]bool {
 	names := map[string]bool{}
 	for name, text := range settings {
 		names[name] = names[name] || name == text
 		isTarget := func(s *symbol) bool { return s == root.scope.symbols[name] }
-		isPermuted := root.scope.symbols[cfg.Symmetry.Name].dependsOn(isTarget) && !hasKind(replacedValue(cfg, root, assignmentTo(name)), config.String)
+		isPermuted := root.scope.symbols[cfg.Symmetry.Name].dependsOn(isTarget) && !hasKind(l.replacedValue(cfg, root, assignmentTo(name)), config.String)
 		if v := parseSetting(text); v != nil && v.Kind == config.Set && isPermuted {
 			for _, e := range leaves(v) {
 				names[e.Text] = names[e.Text] || e.Kind == config.ModelValue
