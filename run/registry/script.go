@@ -96,7 +96,7 @@ func skippedSteps(skipped []schedule.Failure) judge.Omission {
 			deviations = append(deviations, deviation(f))
 		}
 	}
-	text := wording.Count(len(skipped), "step") + " " + wording.List(deviations, "or") + " in this version"
+	text := wording.Count(len(skipped), "step") + " " + wording.List(deviations, "or") + " in this configuration"
 	return judge.Omission{Kind: judge.SkippedStep, Text: text,
 		Detail: fmt.Sprintf("%s (%s), beginning with the script's %s", text, strings.Join(commands, "; "), skipped[0].Error())}
 }

@@ -47,7 +47,7 @@ func TestBugScriptsRunOnReleases(t *testing.T) {
 func TestImpossibleStepsAreAnOmission(t *testing.T) {
 	testtier.Long(t)
 	const line = "check -q kafka-7414-script-broken --release 4.3"
-	if text := mc(t, line, verdict.OK, `1 step impossible`, `lookup b2 \(impossible\)`, `one trace`); strings.Contains(text, "as written") {
+	if text := mc(t, line, verdict.OK, `1 step impossible\s+in\s+this\s+configuration`, `lookup b2 \(impossible\)`, `one trace`); strings.Contains(text, "as written") {
 		t.Errorf("the result ignores the skipped step:\n%s", text)
 	}
 	mc(t, line+" --strict --json", verdict.Inconclusive, `"kind":"skipped-step".*lookup b2`)
