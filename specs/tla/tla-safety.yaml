@@ -34,7 +34,7 @@ grid:
 # Each control turns on a known bug, which some row must detect. A module that does less, such as one that
 # never commits, hides these bugs. If your change is meant to fix one of them, delete that control.
 controls:
-  without-kip-101: {set: {EpochTruncation: "FALSE"}}
+  without-kip-101: {set: {EpochTruncation: "FALSE"}, violates: LogsAgreeBelowHw}
   without-kip-966: {set: {ElrEnabled: "FALSE"}}
   stale-offsets: {set: {KeepsStaleOffsets: "TRUE"}, violates: CommittedNeverLost}
   forgotten-expansion: {set: {ForgetsExpansion: "TRUE"}}

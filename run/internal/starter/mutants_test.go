@@ -9,10 +9,13 @@ import (
 	"strconv"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/run/verdict"
 )
 
 const harmlessFile = "testdata/harmless-mutants.json"
+
+const evaluationError verdict.Code = 75
 
 // harmlessMutants returns the mutants that may pass the searches, by name. The reasons are model-labelled.
 func harmlessMutants(t *testing.T) (byName map[string]struct{ Change, Reason string }) {
@@ -29,6 +32,25 @@ func TestHarmlessMutantsExist(t *testing.T) {
 		if !exists || entry.Reason == "" {
 			t.Errorf("%s: %s has no reason, or is no longer the mutant in which %s", harmlessFile, name, entry.Change)
 		}
+	}
+}
+
+// The suite of release a67898eb rejects these mutants with tla-recovery, which the current suite lacks.
+func TestSuiteKeepsEarlierRejections(t *testing.T) {
+	testtier.FullOnly(t)
+	all := mutantsOf(read(t, builtinModule))
+	for name, c := range map[string]struct {
+		spec string
+		code verdict.Code
+	}{
+		"KeptAfterDivergence.condition.1": {"tla-safety.yaml", evaluationError},
+		"Unfence.guard.1":                 {"tla-progress.yaml", verdict.Liveness},
+	} {
+		t.Run(name, func(t *testing.T) {
+			project(t, "")
+			write(t, module, all[slices.IndexFunc(all, func(m mutant) bool { return m.name == name })].module)
+			mc(t, "check -q specs/"+c.spec, c.code)
+		})
 	}
 }
 
@@ -56,7 +78,6 @@ func sampleOfMutants(t *testing.T) []mutant {
 // TestSuiteRejectsHarmfulMutants belongs to the area mutants of .ci/full. A harmless
 // mutant skips the proofs, because a proof also fails if only a lemma needs a change.
 func TestSuiteRejectsHarmfulMutants(t *testing.T) {
-	const evaluationError verdict.Code = 75
 	rejections := []verdict.Code{verdict.Safety, verdict.Liveness, verdict.Unmet, verdict.Inconclusive, evaluationError}
 	withoutTrace := []verdict.Code{verdict.OK, verdict.Unmet, verdict.Inconclusive}
 	harmless := harmlessMutants(t)
