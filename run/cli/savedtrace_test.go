@@ -97,6 +97,7 @@ func TestSavedTraceSurvivesEdits(t *testing.T) {
 		"overridden constant":   {gateSuite, gateSwitch + "|Max = 1|Max = 1 Safe = TRUE|Max: 1|Max: 1, Safe: FALSE", gateFix},
 		"overridden definition": {gateSuite, "Clients, Max|Clients, Max, Doors  Open == TRUE|TRUE|(Open \\/ At(\"in\") = {})|Max: 1|Max: 1, Doors: 1, Open: FALSE", gateFix},
 		"fix switched off":      {gateSuite, `Clients, Max|Clients, Max  Safe == TRUE|TRUE|(Safe => At("in") = {})|Max: 1|Max: 1, Safe: FALSE`, `== At("in") = {}|== At("idle") = Clients`},
+		"fix off, added step":   {gateSuite, `Clients, Max|Clients, Max  Safe == TRUE|TRUE|(Safe => At("in") = {})|Max: 1|Max: 1, Safe: FALSE|"idle", "ready"|"idle", "near"|\/ Enter(c)|\/ Enter(c) \/ Move(c, "near", "ready")`, `== At("in") = {}|== At("idle") = Clients`},
 		"renamed constant":      {gateSuite, "Clients|Users", `At("in") = {}|At("idle") = Users`},
 		"renamed setting":       {gateSuite, "Max|Limit", gateFix},
 		"added value":           {gateSuite, `"b"}|"b", "c"}`, gateFix},
@@ -133,7 +134,7 @@ func TestSuiteAndReplayJudgeAlike(t *testing.T) {
 		"disabled":            {gateSuite, "TRUE|FALSE", "Enter can never occur", verdict.Inconclusive},
 		"unrelated constant":  {gateSuite, "< Max|< 1|Max|Retries", "assumes that Retries is the new name of Max", verdict.Inconclusive},
 		"fix set by the spec": {gateSuite, gateSwitch + "|Max = 1|Max = 1 Safe = FALSE|Max: 1|Max: 1, Safe: TRUE", "sets the new constant Safe to TRUE", verdict.OK},
-		"omitted setting":     {gateSuite, `Clients, Max|Clients, Max  Safe == TRUE|TRUE|(Safe => At("in") = {})|Max: 1|Max: 1, Safe: FALSE|"idle", "ready"|"idle", "near"|\/ Enter(c)|\/ Enter(c) \/ Move(c, "near", "ready")`, "omits the spec's setting Safe=FALSE", verdict.Inconclusive},
+		"omitted setting":     {gateSuite, gateFix + "|Clients, Max|Clients, Max  Safe == TRUE|Max: 1|Max: 1, Safe: FALSE", "omits the spec's setting Safe=FALSE", verdict.Inconclusive},
 		"weakened":            {gateSuite, "< 2|< 3", "meaning of the property", verdict.Inconclusive},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -150,10 +151,11 @@ func TestSuiteAndReplayJudgeAlike(t *testing.T) {
 
 func TestSavedTraceFindsItsSpecInAnyFile(t *testing.T) {
 	testtier.Long(t)
-	for _, name := range []string{"name: gate", "name: door\nformerly: [gate]"} {
-		t.Run(name, func(t *testing.T) {
+	for file, name := range map[string]string{"s/small.yaml": "name: gate", "s/door.yaml": "name: door\nformerly: [gate]", "s/sub/gate.yaml": "name: gate"} {
+		t.Run(file, func(t *testing.T) {
 			files := map[string]string{"m/Gate.tla": gateSuite["s/Gate.tla"], "m/Gate.cfg": gateSuite["s/Gate.cfg"],
-				"s/small.yaml": "name: gate\nmodel: ../m/Gate.tla\nset: {Max: 1}\n"}
+				file:        "name: gate\nmodel: " + strings.Repeat("../", strings.Count(file, "/")) + "m/Gate.tla\nset: {Max: 1}\n",
+				"gate.yaml": "name: gate\nmodel: m/Gate.tla\n"} // The last spec is not part of the suite.
 			saveTraceOf(t, files)
 			editFiles(t, files, gateSwitch+"|Max = 1|Max = 1 Safe = TRUE|Max: 1|Max: 1, Safe: FALSE|name: gate|"+name)
 			runLine(t, verdict.Safety, "check -q s --no-cache")
@@ -199,6 +201,41 @@ func TestRenamedAndLoweredConstantIsNoFix(t *testing.T) {
 
 	editFiles(t, gateSuite, "Limit = 1|Limit = 2|"+gateFix)
 	runLine(t, verdict.OK, "replay t.json --strict")
+}
+
+func TestConstantThatIsGone(t *testing.T) {
+	testtier.Long(t)
+	for name, c := range map[string]struct {
+		edit string
+		code verdict.Code
+	}{
+		"lowered beside a higher number": {"Max = 2|Limit = 1|Max|Limit|VARIABLE|Timeout == 5 VARIABLE|TRUE|Timeout > 0", verdict.Inconclusive},
+		"lowered by the spec":            {"Max|Limit|Gate.tla|Gate.tla\nset: {Limit: 1}", verdict.Inconclusive},
+		"fixed beside a lower number":    {gateFix + "|Max = 2|Doors = 1|Clients, Max|Clients, Doors|< Max|>= 0", verdict.OK},
+	} {
+		t.Run(name, func(t *testing.T) {
+			workspace(t, gateSuite)
+			editFiles(t, gateSuite, "Max = 1|Max = 2|set: {Max: 1}|")
+			runLine(t, verdict.Safety, "check -q s --no-cache -o s/testdata/mc/")
+			editFiles(t, gateSuite, c.edit)
+			runLine(t, c.code, "replay --strict "+savedGate)
+			runLine(t, c.code, "check -q s --no-cache")
+		})
+	}
+}
+
+func TestSavedLivenessTrace(t *testing.T) {
+	testtier.Long(t)
+	workspace(t, counterSuite)
+	editFiles(t, counterSuite, "--algorithm|--fair algorithm|INVARIANT Correct|PROPERTY Counts|Correct ==|Counts == <>(count = Max)  Correct ==")
+	runLine(t, verdict.Liveness, "check -q s --no-cache --set Max=2 -o s/testdata/mc/")
+	for _, edit := range []string{"Correct|Right", "Write:|Wait: skip; Write:"} {
+		editFiles(t, counterSuite, edit)
+		out, _ := runLine(t, verdict.Liveness, "check -q s --no-cache")
+		wantText(t, flat(out), "1 of 1 liveness property violated")
+	}
+	editFiles(t, counterSuite, "tmp + 1|count + 1")
+	runLine(t, verdict.OK, "check -q s --no-cache --strict")
 }
 
 func TestActionInsideAndOutsideWrapper(t *testing.T) {

@@ -24,6 +24,10 @@ type Change struct {
 	Objection string
 	// IsNamed says that the change is exactly a mode or a version.
 	IsNamed bool
+	// NewActions lists the actions of a module that may be declared events under other names.
+	NewActions []string
+	// WithSetting, if set, loads the changed module with one further setting.
+	WithSetting func(name, value string) (registry.Entry, error)
 
 	workers        int    // 0 uses every CPU
 	maxStates      uint64 // of a search of the whole model; 0 selects the default
@@ -35,6 +39,7 @@ type Change struct {
 	lowered        string   // a constant that now allows fewer events
 	lowersAndEdits bool     // a module is edited, and resized is a constant of its configuration
 	resized        string   // another changed constant that may be a bound
+	restorations   []Value  // if resized is gone and is the only such constant, its value under each name that it may have now
 	constants      []string // a clause for each constant that an edit of a module has changed
 }
 
@@ -72,21 +77,22 @@ func ChangeOf(own registry.Entry, f *traces.File, changed registry.Variant) Chan
 
 // ModuleChange describes how a TLA+ specification differs from that of f. The environment may be nil.
 // isVersion says that the change only selects a named version of unedited modules.
-func ModuleChange(f *traces.File, changed registry.Entry, env *wording.Environment, isVersion bool) Change {
+// newSettings names the constants of f that were added after its recording.
+func ModuleChange(f *traces.File, changed registry.Entry, env *wording.Environment, isVersion bool, newSettings ...string) Change {
 	c := Change{Variant: registry.Variant{Entry: changed}, env: cmp.Or(env, &wording.Environment{})}
 	source, after := registry.Module(changed).System().Source, registry.Module(changed).Constants()
 	before := maps.Clone(f.Constants)
-	var added []string // the values of the new constants and literal definitions
+	added := map[string]string{} // the values of the new constants and literal definitions
 	for name, value := range after {
-		if before[name] == "" {
-			added = append(added, value)
+		if before[name] == "" || slices.Contains(newSettings, name) {
+			added[name] = value
 		}
 	}
 	for name, n := range source.Sizes() {
 		if _, recorded := f.Source.Sizes[name]; recorded || tlatext.IsInteger(before[name]) {
 			after[name] = strconv.Itoa(n)
 		} else {
-			added = append(added, strconv.Itoa(n))
+			added[name] = strconv.Itoa(n)
 		}
 	}
 	for name, n := range f.Source.Sizes {
@@ -104,7 +110,7 @@ func ModuleChange(f *traces.File, changed registry.Entry, env *wording.Environme
 		}
 		isGone := is == "" && !source.Defines(name)
 		if isGone {
-			c.note(name, name, was, is, mayShrinkUnderNewName(was, added))
+			c.noteGone(name, was, lowerSuccessors(was, added))
 		} else {
 			c.note(name, name, was, is, mayShrink(was, is))
 		}
@@ -134,7 +140,18 @@ func (c *Change) note(constant, shown, was, is string, mayBeBound bool) {
 	case enables && isLower(is, was):
 		c.lowered = shown
 	case !enables && mayBeBound:
-		c.resized = shown
+		c.resized, c.restorations = shown, nil
+	}
+}
+
+// noteGone is note for a constant that is gone. It may have been lowered under the name of a successor.
+func (c *Change) noteGone(constant, was string, successors []string) {
+	isFirst := c.resized == ""
+	c.note(constant, constant, was, "", successors != nil)
+	if isFirst {
+		for _, name := range successors {
+			c.restorations = append(c.restorations, Value{Name: name, Text: was})
+		}
 	}
 }
 

@@ -23,7 +23,7 @@ func (t *trial) disabledAction(taken map[string]bool) (action string, isDeclared
 	for _, step := range skipped(t.replay) {
 		name := t.trace.Steps[step-1].Rule
 		switch {
-		case taken[name] || t.isVersion && name != t.env.Write || slices.Contains(t.env.Bugs, name):
+		case t.occurs(name, taken) || t.isVersion && name != t.env.Write || slices.Contains(t.env.Bugs, name):
 		case err != nil || slices.Contains(t.env.Events, name):
 			return name, true
 		case sys.Rule(name) >= 0 && sys.Rules[sys.Rule(name)].Fault:
@@ -34,6 +34,24 @@ func (t *trial) disabledAction(taken map[string]bool) (action string, isDeclared
 		}
 	}
 	return action, false
+}
+
+// Defines reports whether a TLA+ specification has an action or a definition of some name.
+func Defines(sys *core.System, name string) bool {
+	return sys.ActionsNamed(name) != nil || sys.Source.Defines(name)
+}
+
+// mayBeRenamed reports whether a module has lost the definition of an action, and has gained another action.
+func (t *trial) mayBeRenamed(action string) bool {
+	return t.NewActions != nil && !Defines(registry.Module(t.Entry).System(), action)
+}
+
+// occurs reports whether an action is among those taken, possibly under a new name.
+func (t *trial) occurs(action string, taken map[string]bool) bool {
+	if t.mayBeRenamed(action) {
+		return slices.ContainsFunc(t.NewActions, func(name string) bool { return taken[name] })
+	}
+	return taken[action]
 }
 
 // declaresProtocol reports whether the model is a Go model that tells its events from the steps of its protocol.
@@ -83,7 +101,11 @@ func (t *trial) differences() string {
 
 // blockedFault returns the first step that the replay skips, if it is a fault that no protocol can prevent. Otherwise it returns "".
 func (t *trial) blockedFault() string {
-	if steps := skipped(t.replay); steps != nil && t.env.Faults[t.trace.Steps[steps[0]-1].Rule] != "" {
+	steps := skipped(t.replay)
+	if steps == nil {
+		return ""
+	}
+	if name := t.trace.Steps[steps[0]-1].Rule; t.env.Faults[name] != "" && !t.mayBeRenamed(name) {
 		return t.trace.Title(steps[0])
 	}
 	return ""
@@ -93,7 +115,7 @@ func (t *trial) blockedFault() string {
 func (t *trial) missingFault(out *report.Outcome) string {
 	for _, name := range slices.Sorted(maps.Keys(t.env.Faults)) {
 		allowed := registry.Module(t.Entry).Constants()[t.env.Faults[name]] != "0" && !slices.Contains(t.trace.Without, name)
-		if allowed && out.Actions != nil && !takenIn(out)[name] {
+		if allowed && out.Actions != nil && !t.occurs(name, takenIn(out)) {
 			return name
 		}
 	}

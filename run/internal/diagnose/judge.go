@@ -129,7 +129,7 @@ func (t *trial) decide(ctx context.Context) Judgement {
 		return j
 	case stillLoses(t.replay):
 		return Judgement{Verdict: fix.StillFails, reason: "the steps still lose a committed record"}
-	case t.dependsOnSize():
+	case t.dependsOnSize() && !t.holdsAtRecordedSize(ctx):
 		return t.refuseSize()
 	case t.check != nil && slices.ContainsFunc(t.replay.Others, func(v traces.Violation) bool { return !v.Expected }):
 		return Judgement{Verdict: fix.FailsOtherwise}
@@ -141,6 +141,22 @@ func (t *trial) decide(ctx context.Context) Judgement {
 
 // dependsOnSize reports whether a lower number or a smaller set may be what prevents the violation.
 func (t *trial) dependsOnSize() bool { return t.resized != "" && (t.lowersAndEdits || !t.follows()) }
+
+// holdsAtRecordedSize reports whether the change is a fix whichever new name takes the value of the constant that is gone.
+func (t *trial) holdsAtRecordedSize(ctx context.Context) bool {
+	if t.restorations == nil || t.WithSetting == nil {
+		return false
+	}
+	for _, v := range t.restorations {
+		entry, err := t.WithSetting(v.Name, v.Text)
+		restored := *t
+		restored.Entry = entry
+		if err != nil || restored.searchWholeModel(ctx).Verdict != fix.Fixed {
+			return false
+		}
+	}
+	return true
+}
 
 func (t *trial) refuseSize() Judgement {
 	return inconclusive("the result may depend on the change of " + t.resized + ", which can be a bound")
@@ -212,7 +228,7 @@ func (t *trial) mayHaveOtherEvents() bool {
 	}
 	isEvent := func(step int) bool { return slices.Contains(t.env.Events, t.trace.Steps[step-1].Rule) }
 	steps := skipped(t.replay)
-	return t.isCurrent && t.constants != nil && slices.ContainsFunc(steps, isEvent)
+	return t.NewActions != nil || t.isCurrent && t.constants != nil && slices.ContainsFunc(steps, isEvent)
 }
 
 // safetyModel returns the changed model and its properties for a search under a schedule, or nil if that search does not apply.
@@ -256,7 +272,7 @@ func (t *trial) beyondLimit(limit int) (j Judgement, decided bool) {
 	case t.IsNamed && keepsRecords, t.isMitigation:
 		return Judgement{Verdict: fix.Fixed, States: uint64(limit), scope: "The " + stopped + "."}, true
 	}
-	return inconclusive("the " + stopped), t.check == nil && t.env.Events != nil && !t.isCurrent
+	return inconclusive("the " + stopped), t.check == nil && t.env.Events != nil && !t.isCurrent && t.NewActions == nil
 }
 
 // properties returns the property of the trace. If that is the main part of a guarantee, the other parts follow.

@@ -13,19 +13,20 @@ import (
 // mayShrink reports whether the new value of a constant, or a part of it, may be a lower number or a smaller collection.
 func mayShrink(was, is string) bool { return partMayShrink(was, is, 0) }
 
-// mayShrinkUnderNewName reports whether a constant that is gone may have been renamed and lowered:
-// some of the added values are of its kind, and each of those may be less.
-func mayShrinkUnderNewName(was string, added []string) (shrinks bool) {
-	for _, is := range added {
-		if !isSize(was) || !isSize(is) || tlatext.IsInteger(was) != tlatext.IsInteger(is) {
-			continue
+// lowerSuccessors returns the added names under which a constant that is gone may have been lowered.
+// It returns nil if one of them has the recorded size, which suggests a plain renaming.
+func lowerSuccessors(was string, added map[string]string) (names []string) {
+	for name, is := range added {
+		switch {
+		case !isSize(was) || !isSize(is) || tlatext.IsInteger(was) != tlatext.IsInteger(is):
+		case mayShrink(was, is):
+			names = append(names, name)
+		case !mayShrink(is, was):
+			return nil
 		}
-		if !mayShrink(was, is) {
-			return false
-		}
-		shrinks = true
 	}
-	return shrinks
+	slices.Sort(names)
+	return names
 }
 
 func partMayShrink(was, is string, depth int) bool {

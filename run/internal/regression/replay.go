@@ -54,7 +54,7 @@ func kindOf(p traces.Property) model.Kind {
 	if p.Name == model.DeadlockName {
 		return model.Deadlock
 	}
-	for k := model.Always; k <= model.ReachableStep; k++ {
+	for k := model.Always; k <= model.TemporalFormula; k++ {
 		if k.String() == p.Kind {
 			return k
 		}

@@ -29,7 +29,11 @@ func specOf(l *load.Loader, f *traces.File, name string) *specfile.Spec {
 	}
 	files, dirs := []string{name}, []string{filepath.Dir(name), "."}
 	if parent := filepath.Dir(dirs[0]); filepath.Base(parent) == "testdata" { // A suite keeps the trace.
-		dirs = slices.Insert(dirs, 0, filepath.Dir(parent))
+		for _, entry := range filetree.YAML(filepath.Dir(parent)) {
+			if entry.Err == nil { // The check of the suite reports the error.
+				files = append(files, entry.Path)
+			}
+		}
 	}
 	if f.Source != nil {
 		if source, err := f.Source.Find(); err == nil {

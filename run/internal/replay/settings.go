@@ -18,8 +18,10 @@ import (
 // settings are the recorded settings of a trace, adapted to the current module.
 type settings struct {
 	trace      *traces.File
-	notes      []string // a sentence for each value from the spec
-	assumption string   // clauses on renamed or omitted settings, which keep a strict check from confirming a fix
+	notes      []string  // a sentence for each value from the spec
+	assumption string    // clauses on renamed or omitted settings, which keep a strict check from confirming a fix
+	added      []string  // the new constants that have their values from the spec
+	complete   *settings // also has the omitted settings; nil if there are none
 }
 
 // currentSettings gives each new constant its value from the trace's spec, which may be nil.
@@ -55,18 +57,21 @@ func currentSettings(ctx context.Context, l *load.Loader, f *traces.File, spec *
 			added[renamed] = f.Source.Set[gone]
 			assumptions = append(assumptions, fmt.Sprintf("the replay assumes that %s is the new name of %s, and sets it to %s", renamed, gone, added[renamed]))
 		}
-		// A replaced definition can bound the search, so it applies only if the violation remains.
-		remains := len(added) > 0 && violation(ctx, l, withSettings(f, gone, added)) != nil
+		complete := &settings{trace: withSettings(f, gone, added), assumption: strings.Join(assumptions, "")}
 		for _, name := range slices.Sorted(maps.Keys(added)) {
 			switch {
 			case name == renamed:
-			case !remains && replacesDefinition(ctx, l, withSettings(f, gone, added), name):
+			case replacesDefinition(ctx, l, withSettings(f, gone, added), name): // It may bound the search.
 				assumptions = append(assumptions, fmt.Sprintf("the replay omits the spec's setting %s=%s", name, added[name]))
+				complete.notes = append(complete.notes, fmt.Sprintf("The replay applies the spec's setting %s=%s.", name, added[name]))
+				s.complete = complete
 				delete(added, name)
 			default:
+				s.added = append(s.added, name)
 				s.notes = append(s.notes, fmt.Sprintf("The replay sets the new constant %s to %s.", name, added[name]))
 			}
 		}
+		complete.notes = append(complete.notes, s.notes...)
 		s.trace, s.assumption = withSettings(f, gone, added), strings.Join(assumptions, ", and ")
 		return s
 	}

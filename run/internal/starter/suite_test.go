@@ -64,6 +64,45 @@ controls: {without-kip-966: {set: {ElrEnabled: "FALSE"}}}
 	mc(t, "check -q "+spec, verdict.OK)
 }
 
+func TestUndecidedControlFailsTheTable(t *testing.T) {
+	testtier.Long(t)
+	project(t, "every record is flushed")
+	if err := os.Remove("specs/tla-progress.yaml"); err != nil {
+		t.Fatal(err)
+	}
+	write(t, "specs/tla-safety.yaml", `name: tla-safety
+model: KafkaReplication.tla
+set: {Replicas: "{b1, b2}", MaxFences: 0, MaxLagTimeouts: 0}
+limits: {states: 3000}
+grid: [{MinIsr: 1}]
+controls: {repaired: {set: {ElrEnabled: "FALSE"}}, endless: {set: {MaxRecords: 1000}}}
+`)
+	out := mc(t, smallTable, verdict.Unmet, "has an unexpected result")
+	mc(t, after(out, "To see it, run: "), verdict.Unmet, "control repaired passes", "control endless: .* Raise the limit")
+}
+
+func TestFixMayRenameAnEvent(t *testing.T) {
+	testtier.Long(t)
+	const replay = "replay t.json --strict"
+	original := read(t, builtinModule)
+	project(t, "min-ISR gate")
+	broken := read(t, module)
+	mc(t, "check -q "+module+" --set Replicas={b1,b2} --set MaxFences=1 --set MaxPowerFailures=0 -o t.json", verdict.Safety)
+	for _, event := range []string{"Produce", "ProposeShrink", "Fence"} {
+		write(t, module, strings.ReplaceAll(broken, event+"(", "Renamed("))
+		mc(t, replay, verdict.Inconclusive, "still fails")
+		renamed := strings.ReplaceAll(original, event+"(", "Renamed(")
+		write(t, module, renamed)
+		mc(t, replay, verdict.OK, "the action "+event+" is gone")
+		mc(t, replay+" --as "+module, verdict.OK, "the action "+event+" is gone")
+
+		write(t, module, regexp.MustCompile(`(?m)^Renamed.*==$`).ReplaceAllString(renamed, "$0\n  /\\ FALSE"))
+		mc(t, replay, verdict.Inconclusive, "no fix")
+		write(t, module, regexp.MustCompile(`([/:]) Renamed\(.*?\)`).ReplaceAllString(renamed, "$1 FALSE"))
+		mc(t, replay, verdict.Inconclusive, "no fix")
+	}
+}
+
 func TestRemovedBugSaysWhatToDo(t *testing.T) {
 	testtier.Long(t)
 	project(t, "")
