@@ -90,6 +90,9 @@ func (s *search) decide(depth int, find func(property int) expand.Find) (longest
 		}
 		longest = max(longest, d.Length)
 	}
+	if longest > 0 {
+		s.showViolation()
+	}
 	return longest
 }
 

@@ -283,6 +283,7 @@ func (d *depthFirst) Decided(i int, at expand.Where) {
 	}
 	c := d.s.decisions[i]
 	c.Find, c.Length = d.x.Finds[i], length
+	d.s.showViolation()
 	d.ends[i], d.stale = last, true
 }
 

@@ -27,6 +27,7 @@ func (s *search) watch(ctx context.Context, measure func(*Progress)) (stop func(
 			p.Elapsed = time.Since(s.started)
 			measure(&p)
 			s.opt.Progress(p)
+			s.progress.reported.Store(&p)
 		}
 	}})
 }

@@ -106,6 +106,7 @@ type Options struct {
 	limit                    MemoryLimit // that Memory is
 	build                    *build.Info // nil is the running program
 	migration                *migration  // set while a saved run is recomputed
+	withoutTraces            bool        // a violation may be spurious, so the search reports only the verdict and the number of states
 	rehearsal                bool        // the search repeats another one, so a model's effects must stay within its worker
 
 	_ struct{}
@@ -123,6 +124,7 @@ type Progress struct {
 	Growth    float64       // Frontier divided by the size of the previous level; 0 if there is none
 	Elapsed   time.Duration // since the start
 	Doing     string        // what the search waits for, in a word or two; empty while it expands states
+	Violated  string        // the first safety property for which the search has a counterexample, or empty
 }
 
 // Shortest tells whether traces will be as short as any.

@@ -13,6 +13,26 @@ type progress struct {
 
 	restored atomic.Uint64 // the states that a resumed run began with
 	doing    atomic.Value  // a string: the activity, unless the search is expanding states
+	violated atomic.Value  // a string: see Progress.Violated
+
+	reported atomic.Pointer[Progress] // the latest report
+}
+
+// showViolation adds the first violated property to the following reports.
+func (s *search) showViolation() {
+	if violated := s.violated(); len(violated) > 0 && !s.opt.withoutTraces {
+		s.progress.violated.CompareAndSwap(nil, s.m.WholeName(violated[0].Property))
+	}
+}
+
+// announce reports an activity that follows the search, if the search was long enough to report progress.
+func (s *search) announce(activity string) {
+	if p := s.progress.reported.Load(); p != nil {
+		s.showViolation()
+		p.Doing = activity
+		p.Violated, _ = s.progress.violated.Load().(string)
+		s.opt.Progress(*p)
+	}
 }
 
 // showLevels notes that the search is expanding the last of the given levels.
@@ -36,6 +56,7 @@ func (p *progress) does(activity string) (done func()) {
 func (p *progress) snapshot(before uint64, since time.Duration) Progress {
 	r := Progress{States: p.states.Load(), Generated: p.generated.Load(), Depth: int(p.depth.Load()), Frontier: p.frontier.Load()}
 	r.Doing, _ = p.doing.Load().(string)
+	r.Violated, _ = p.violated.Load().(string)
 	r.Rate = float64(r.States-min(r.States, max(before, p.restored.Load()))) / since.Seconds()
 	if previous := p.previous.Load(); previous > 0 {
 		r.Growth = float64(r.Frontier) / float64(previous)

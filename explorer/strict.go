@@ -385,6 +385,7 @@ func (q *strictSearch) decided(i int, _ expand.Where) {
 	}
 	d.path, d.Find.Rank = q.pathTo(successor), q.offered
 	d.Length = len(d.path.Steps) + 1
+	q.s.showViolation()
 	if why := q.checker.Why; why != nil {
 		d.witness = model.AsWitness(why).Text
 	}

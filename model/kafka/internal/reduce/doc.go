@@ -3,6 +3,7 @@
 //	symmetry.go     merges states that differ only in broker names (with marks.go and rename.go)
 //	renumber.go     merges states that differ only in growing epochs and offsets
 //	abstraction.go  selects the reductions of state_reduction=on (erase.go, epochs.go and abstractactions.go)
+//	coarse.go       defines a smaller model for large passes, and coarse_audit.go tests its assumptions
 //	trial.go        runs the real actions for those reductions
 //	audit.go        tests their assumptions on the steps that sample.go chooses
 //	mask.go         lists the bits of a state that a configuration can set

@@ -1,0 +1,179 @@
+package reduce
+
+// This file defines the coarse model, which can only show that a guarantee holds.
+//
+// The guarantees read the logs, the high watermarks of all brokers, the committed records, the
+// controller's leader and ISR, whether that leader knows of its election, and which brokers run.
+// They compare records only for equality. Call these facts the view of a state. For each trace of
+// the real model, the coarse model has a trace that is no longer and ends in the same view, up
+// to a renaming of records. The only exception is described at hasConflictingCommits.
+//
+// Three rules transform the real trace into the coarse one. The reductions of erase.go then apply
+// as before. coarse_audit.go tests what the rules assume about the actions.
+//
+// # Rule 1: a fetch and its response are one step
+//
+// Processing a response changes only the follower. Until then, the follower cannot fetch, and
+// no step of another broker or of the controller reads its log or its high watermark. The
+// follower's other steps, a crash and a metadata update, discard the response. So if the trace
+// processes the response, that step can move back to the fetch. Otherwise the response is as
+// good as lost. The coarse fetch has both results, and neither changes the final view.
+//
+// # Rule 2: an election ends the old leader epoch
+//
+// The members of a leader epoch are its leader and the followers that have its metadata. Their
+// local steps are those of localActions. A local step is late if the controller has already
+// begun a later epoch. Move all late steps of an epoch, in their order, to just before the
+// controller's step that ended it. The result is a trace with the same final view:
+//
+//   - A broker applies only the latest metadata, so it cannot enter a past epoch. Each broker in
+//     a late step has therefore been a member since before the election, without a crash.
+//   - A leader serves only its own epoch, so a local step reads and changes only members. The
+//     steps that it passes read nothing that it changes. In particular, the controller reads no
+//     log, which excludes balanced and aggressive recovery.
+//   - A local step reads the controller only to decide whether a follower may join the ISR. The
+//     follower's broker epoch is unchanged. If the follower was fenced in between, the moved
+//     fetch must not start an expansion, and forEachFetch offers that. If it was unfenced in
+//     between, the moved fetch must start one, and fetchAtOnce offers that.
+//   - The controller rejects every AlterPartition request of a past epoch as stale, and the leader
+//     ignores that response. A moved request can stay in flight until the election. Every other
+//     response was sent before the election, so the leader can also receive it before.
+//   - The bounds limit only the totals of records and lag timeouts, which stay the same. A moved
+//     Produce step changes which record gets which ID, and no action reads an ID.
+//
+// A deposed leader can raise its high watermark, commit records and pass both to its followers.
+// The moved steps do all of that, with the same ISR and the same fetch offsets. Every broker
+// keeps its log and its high watermark when its epoch ends. The guarantees therefore still
+// compare the deposed leader's high watermark with the log of each later ISR member, its log
+// with all other logs, and its commits with the log of each later leader.
+//
+// After the move, a member of a past epoch only crashes or applies metadata. Both steps discard
+// its role, its ISR, its fetch offsets and its response, and its request has no effect.
+// endPastEpochs discards them at once, which leaves the broker idle, as after a restart.
+//
+// # Rule 3: an idle broker follows the leader at once
+//
+// This rule applies only if the metadata update changes nothing but the broker's role, leader
+// and epoch. An update that truncates the log or makes the broker leader remains a step. The view
+// does not distinguish an idle broker from a follower, and neither does any step of another
+// broker or of the controller. If the trace applies the update later in the same epoch, that step
+// is omitted. Otherwise the follower takes no step, and rule 2 makes it idle again.
+
+import (
+	"mc/internal/core"
+	"mc/model"
+	"mc/model/kafka/internal/protocol"
+)
+
+// localActions involve only the members of one leader epoch.
+var localActions = []string{"Produce", "Fetch", "Respond", "ProposeShrink", "AlterPartitionAnswer"}
+
+// allowsCoarseModel reports whether the argument above covers the configuration.
+func (a *abstractor) allowsCoarseModel() bool {
+	// With these settings, a local step reads more of the controller than the argument allows.
+	readsController := a.CommitBy != protocol.CommitByAnyLeader || a.RestartInSteps || a.Bounds().ControlledShutdowns.Enabled()
+	readsRecordIDs := a.TrackAcks != protocol.AcksOff || a.Idempotence
+	return a.offsets && !readsController && !readsRecordIDs
+}
+
+// coarseAbstraction returns the coarse model of a configuration that allows it.
+func coarseAbstraction(p *protocol.Protocol, rules []rule) *core.Abstraction {
+	a := newAbstractor(p, rules)
+	a.coarse = true
+	coarse := a.abstraction()
+	coarse.Doc = "after the coarse state reduction, which also merges traces that differ only in the timing of messages"
+	coarse.Rule, coarse.Terms = a.coarseRule, nil
+	coarse.Preserves = map[string]func(core.Ptr) bool{
+		"committed-on-leader":         hasConflictingCommits,
+		"committed-somewhere":         hasConflictingCommits,
+		"every-hw-within-isr":         nil,
+		"every-hw-within-running-isr": nil,
+		logMatching:                   nil,
+	}
+	return coarse
+}
+
+// hasConflictingCommits reports whether two leaders have committed different records at one
+// offset. The history keeps only the first of them, and rule 2 reorders commits. Whether a
+// conflict exists does not depend on that order, and without one, neither does the history.
+func hasConflictingCommits(s core.Ptr) bool { return core.As[protocol.State](s).Ghosts.Conflict }
+
+// coarseRule implements core.Abstraction.Rule for the coarse model.
+func (a *abstractor) coarseRule(name string, expand func(core.Ptr, *core.Steps)) func(core.Ptr, *core.Steps) {
+	if name == "Fetch" {
+		return a.untyped((*worker).fetchAtOnce)
+	}
+	return expand
+}
+
+// fetchAtOnce implements rule 1. It omits the steps that change nothing.
+// While a fenced broker can still return, a leader may also ask to add that broker to the ISR.
+func (w *worker) fetchAtOnce(s *protocol.State, out *protocol.Steps) {
+	from := s
+	if s.Used.Unfences < w.Bounds().SessionRecoveries.Limit {
+		w.unfenced = *s
+		w.unfenced.Controller.Fenced = 0
+		from = &w.unfenced
+	}
+	w.forEachFetch(from, func(fetch model.Action, fetched *protocol.State) {
+		f := actor(fetch)
+		fetched.Controller.Fenced |= s.Controller.Fenced
+		for i, response := range w.respond.run(fetched) {
+			if processed := w.respond.At(i); actor(response) == f && !w.onlyConsumes(fetched, processed, f) {
+				w.fetch.emit(out, fetch, processed)
+			}
+		}
+		if w.fetchChanges(s, fetched, f) {
+			fetched.Brokers[f].Response = protocol.Response{}
+			w.fetch.emit(out, fetch, fetched)
+		}
+	})
+}
+
+// isInPastEpoch reports whether broker b leads or follows in a leader epoch that has ended.
+func isInPastEpoch(s *protocol.State, b int) bool {
+	x := &s.Brokers[b]
+	return (x.Role == protocol.Leader || x.Role == protocol.Follower) && x.Epoch != s.Controller.Epoch
+}
+
+// endPastEpochs implements rule 2.
+func (a *abstractor) endPastEpochs(s *protocol.State) {
+	for b := range a.Brokers {
+		if !isInPastEpoch(s, b) {
+			continue
+		}
+		x := &s.Brokers[b]
+		x.Role, x.Leader, x.Epoch = protocol.Idle, protocol.NoBroker, 0
+		x.Version, x.Isr, x.Change, x.EpochStart = 0, 0, protocol.IsrChange{}, 0
+		x.Remotes = [protocol.MaxBrokers]protocol.FollowerState{}
+		x.Request, x.Response = protocol.AlterPartitionRequest{}, protocol.Response{}
+	}
+}
+
+// redirectIdleBrokers implements rule 3.
+func (a *abstractor) redirectIdleBrokers(s *protocol.State) {
+	c := &s.Controller
+	var idle, redirected protocol.BrokerSet
+	for b := range a.Brokers {
+		if s.Brokers[b].Role == protocol.Idle && c.Leader != protocol.IDOf(b) {
+			idle |= protocol.SetOf(b)
+		}
+	}
+	if idle == 0 || c.Leader == protocol.NoBroker {
+		return
+	}
+	w := a.workers.Get().(*worker)
+	for i, update := range w.learn.run(s) {
+		if b := actor(update); w.onlyRedirects(s, w.learn.At(i), b) {
+			redirected |= protocol.SetOf(b)
+		} else {
+			idle &^= protocol.SetOf(b)
+		}
+	}
+	a.workers.Put(w)
+	for b := range a.Brokers {
+		if x := &s.Brokers[b]; (idle & redirected).Has(b) {
+			x.Role, x.Leader, x.Epoch = protocol.Follower, c.Leader, c.Epoch
+		}
+	}
+}

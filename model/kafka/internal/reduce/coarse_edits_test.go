@@ -1,0 +1,103 @@
+package reduce_test
+
+import (
+	"testing"
+
+	"mc/explorer"
+	"mc/internal/core"
+	"mc/internal/testtier"
+	"mc/model"
+	"mc/model/kafka"
+	"mc/model/kafka/internal/protocol"
+)
+
+func isDeposed(s *kafka.State, b int) bool {
+	return s.Brokers[b].Role == protocol.Leader && !protocol.IsCurrentLeader(s, b)
+}
+
+// harmfulEdits change the step of broker b from s to next.
+var harmfulEdits = map[string]struct {
+	rule   string
+	change func(s, next *kafka.State, b int)
+}{
+	"a deposed leader waits for only one follower": {"Fetch", func(s, next *kafka.State, b int) {
+		if l := s.Brokers[b].Leader.Index(); isDeposed(s, l) {
+			next.Brokers[l].HW = max(next.Brokers[l].HW, min(s.Brokers[b].Log.End, s.Brokers[l].Log.End))
+		}
+	}},
+	"a deposed leader shrinks its ISR without the controller": {"ProposeShrink", func(s, next *kafka.State, b int) {
+		if x := &next.Brokers[b]; isDeposed(s, b) {
+			x.Isr, x.Change = x.Isr&^x.Change.Brokers, protocol.IsrChange{}
+		}
+	}},
+	"a deposed leader sends its LEO as its high watermark once its successor serves": {"Fetch", func(s, next *kafka.State, b int) {
+		l, successor := s.Brokers[b].Leader.Index(), s.Controller.Leader
+		if isDeposed(s, l) && successor != protocol.NoBroker && protocol.IsCurrentLeader(s, successor.Index()) {
+			next.Brokers[b].Response.HW = s.Brokers[l].Log.End
+		}
+	}},
+	"a deposed leader commits its log when it crashes": {"Kill", func(s, next *kafka.State, b int) {
+		if isDeposed(s, b) {
+			next.Brokers[b].HW = s.Brokers[b].Log.End
+		}
+	}},
+	"a new leader commits what the deposed leader has recorded for it": {"Learn", func(s, next *kafka.State, b int) {
+		for l := range s.Brokers {
+			if x := &next.Brokers[b]; x.Role == protocol.Leader && isDeposed(s, l) && s.Brokers[l].Remotes[b].End.Is(x.Log.End) {
+				x.HW = x.Log.End
+			}
+		}
+	}},
+	"a follower of a past epoch trusts the records that it receives": {"Respond", func(s, next *kafka.State, b int) {
+		if x := &next.Brokers[b]; x.Epoch != s.Controller.Epoch {
+			x.HW = x.Log.End
+		}
+	}},
+	"a crash with a pending response loses the log": {"Kill", func(s, next *kafka.State, b int) {
+		if x := &next.Brokers[b]; s.Brokers[b].Response.HW > x.HW {
+			x.Log = protocol.Log{}
+		}
+	}},
+	"a leader commits alone while another broker is idle": {"Produce", func(s, next *kafka.State, b int) {
+		for _, other := range s.Brokers[:3] {
+			if x := &next.Brokers[b]; other.Role == protocol.Idle {
+				x.HW = x.Log.End
+			}
+		}
+	}},
+	"a restarted broker trusts its log if the leader already serves": {"Learn", func(s, next *kafka.State, b int) {
+		if x := &next.Brokers[b]; s.Brokers[b].Role == protocol.Idle && x.Leader != protocol.NoBroker && protocol.IsCurrentLeader(s, x.Leader.Index()) {
+			x.HW = x.Log.End
+		}
+	}},
+	"a leader forgets its pending expansion when it appends": {"Produce", func(_, next *kafka.State, b int) {
+		if x := &next.Brokers[b]; x.Change.Kind == protocol.Expand {
+			x.Change = protocol.IsrChange{}
+		}
+	}},
+}
+
+// The coarse model or its audit must catch each edit alone, without the engine's search of the first unreduced levels.
+func TestCoarseModelCatchesHarmfulEdits(t *testing.T) {
+	testtier.Long(t)
+	options := explorer.Options{Check: guarantees, Symmetry: true, Workers: 1, StopAtFirst: true}
+	for name, e := range harmfulEdits {
+		plain := editedWith(t, nil, e.rule, e.change)
+		core.SetAbstraction(plain, nil)
+		if r, err := explorer.Check(t.Context(), plain, options); err != nil || r.Verdict != model.Violated {
+			t.Errorf("%s: the edit is harmless (%v)", name, err)
+		}
+		for _, replicas := range testtier.Pick([]string{"3"}, []string{"3", "4"}) {
+			m := editedWith(t, constants{"replicas": replicas}, e.rule, e.change)
+			r, err := explorer.CheckSystem(t.Context(), core.Of(m).Coarse(nil), options)
+			if err != nil {
+				t.Fatalf("%s: %v", name, err)
+			}
+			objection := core.Of(m).Abstraction().Coarser.Audit(r.States.Distinct)
+			t.Logf("%s, %s replicas: %s; audit: %v", name, replicas, r.Verdict, objection)
+			if r.Verdict == model.Holds && objection == nil || searchCoarsely(t, m, guarantees...).Verdict == model.Holds {
+				t.Errorf("%s: the coarse model passes with %s replicas", name, replicas)
+			}
+		}
+	}
+}
