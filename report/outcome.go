@@ -40,6 +40,9 @@ type Outcome struct {
 
 	// Omitted holds the omissions that no other field implies. It is for mc's own packages.
 	Omitted judge.Omissions
+
+	// Searches has a sentence for each search that ran, if the check of a mode or a release took several.
+	Searches []string
 }
 
 // Setting is a constant with its value.
@@ -73,6 +76,9 @@ type Property struct {
 	Trace   *traces.File     // nil if the verdict has none
 	Short   traces.Shortfall // what kept the trace from being the least, where that was asked for
 	Breaks  *explorer.Breaks // how much of the run decides it, if that was counted
+
+	// Caveat is a sentence that says why Trace may not be the shortest, if mc chose to search only some traces.
+	Caveat string
 
 	Diagnosis *Diagnosis // the fix that removes the counterexample; nil if none is known
 

@@ -16,6 +16,7 @@ func (t *writer) statistics() {
 	if t.style.Verbose {
 		t.Wrap("", slices.Concat(field("Fixes included since the oldest modeled version", t.Includes...),
 			field("Fixes that exhaustive searches confirm in this version", t.Fixed...))...)
+		t.searches()
 	}
 	switch {
 	case o.Script != nil && t.style.Verbose:
@@ -42,6 +43,15 @@ func (t *writer) statistics() {
 	}
 	if t.Widened != nil {
 		_ = t.Widened.Text(t) // The writer cannot fail.
+	}
+}
+
+func (t *writer) searches() {
+	if len(t.Outcome.Searches) > 0 {
+		t.Printf("mc ran these searches:\n")
+	}
+	for i, sentence := range t.Outcome.Searches {
+		t.Printf("  %d. %s\n", i+1, sentence)
 	}
 }
 

@@ -3,6 +3,7 @@ package progress
 import (
 	"fmt"
 	"io"
+	"slices"
 	"sync"
 	"time"
 
@@ -18,6 +19,9 @@ const (
 	logInterval      = 30 * time.Second
 )
 
+// longRun is the time after which a log names a violation before the result does.
+const longRun = 5 * time.Second
+
 // Line writes the progress of one run after the other to a stream.
 type Line struct {
 	Out      io.Writer
@@ -28,6 +32,8 @@ type Line struct {
 	mu    sync.Mutex
 	last  time.Time
 	width int // of what stands on the terminal
+
+	failed []string // the runs whose violation has been shown
 }
 
 // Show writes p if a progress line is due.
@@ -38,7 +44,19 @@ func (l *Line) Of(name string) func(explorer.Progress) {
 	return func(p explorer.Progress) { l.show(name, p) }
 }
 
-func (l *Line) show(name string, p explorer.Progress) { l.Say(Text(name, p)) }
+// show writes a report if a line is due, or if the report has news. In a log,
+// only the violation of a run that continues for some seconds is news.
+func (l *Line) show(name string, p explorer.Progress) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	isNews := p.Violated != "" && !slices.Contains(l.failed, name) && (l.Terminal || p.Elapsed >= longRun)
+	if isNews {
+		l.failed = append(l.failed, name)
+	}
+	if l.due() || isNews || l.Terminal && p.Doing != "" {
+		l.write(Text(name, p))
+	}
+}
 
 // Apart prints something else, on whatever stream, while there is no line.
 func (l *Line) Apart(print func() error) error {
@@ -86,6 +104,9 @@ func Text(name string, p explorer.Progress) string {
 	doing := ""
 	if p.Doing != "" {
 		doing = p.Doing + ", "
+	}
+	if p.Violated != "" {
+		doing = "found a violation of " + term.Visible(p.Violated) + "; " + doing
 	}
 	var growth, disk string
 	if p.Growth > 0 {

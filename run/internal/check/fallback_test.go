@@ -35,7 +35,9 @@ func TestInterruptAfterTheFallback(t *testing.T) {
 		checker, q := &Checker{Suite: &host.Suite}, Request{Target: target}.Undiagnosed()
 		ended, cancel := context.WithCancel(t.Context())
 		cancel()
-		result := checker.RunDefaults(ended, q, checker.RunFallback(t.Context(), q))
+		plan := checker.Plan(q)
+		plan.RunRequired(t.Context())
+		result := plan.Run(ended)
 		if result.Err != nil || result.Code == verdict.OK || (result.Code == verdict.Safety) != c.stands || !c.stands && !result.Report.Outcome.Cut.By(explorer.Interrupted) {
 			t.Errorf("%+v: got code %d, error %v and %+v", c.overrides, result.Code, result.Err, result.Report.Outcome.Cut)
 		}

@@ -87,7 +87,7 @@ func (c *Checker) runAfter(ctx context.Context, q Request, failed []Result) Resu
 		}
 	}
 	if isSearch(q) {
-		return c.RunAffordable(ctx, q)
+		return c.Plan(q).Run(ctx)
 	}
 	result := Result{Name: q.Spec.Name, Request: &q}
 	if result.Proof, result.Err = prove.Run(ctx, q.proofRequest()); result.Err == nil {

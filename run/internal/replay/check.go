@@ -128,7 +128,7 @@ func checkOfMode(l *load.Loader, f *traces.File, changed registry.Variant) func(
 		}
 		target.Job.Options.StopAtFirst = true
 		checker := check.Checker{Suite: &l.Suite, History: history.New(&l.Suite, nil)}
-		result := checker.RunAffordable(ctx, check.Request{Target: target, Strict: true}.Undiagnosed())
+		result := checker.Plan(check.Request{Target: target, Strict: true}.Undiagnosed()).Run(ctx)
 		if result.Err != nil {
 			return nil, result.Err
 		}

@@ -1,0 +1,223 @@
+package check
+
+// This file decides which searches answer a request. plan_run.go runs them.
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"mc/explorer"
+	"mc/internal/judge"
+	"mc/model"
+	"mc/report"
+	"mc/run/internal/judgement"
+	"mc/run/internal/modes"
+)
+
+// A method is a way to search.
+type method int
+
+const (
+	exhaustive  method = iota // visits every state, in the order that the request names
+	coarseFirst               // is exhaustive, unless a search of the coarse model shows that the properties hold
+	restricted                // tries only some traces; see package restrict
+)
+
+// A conclusion is what a search can establish about its question.
+type conclusion int
+
+const (
+	anyVerdict            conclusion = iota
+	violationOnly                    // the counterexample may not be the shortest
+	violationBeyondBounds            // see Request.failsBeyondBounds
+)
+
+// A search is one entry of a plan. It checks only the properties that have no counterexample yet.
+type search struct {
+	of        *question
+	method    method
+	bounds    map[string]int // replaces some bounds of the question
+	concludes conclusion
+
+	// These functions run when the search is due, because they depend on earlier results.
+	when      func() bool
+	maxStates func() uint64 // 0 means no limit
+}
+
+// searches lists the searches of a plan in order. The required ones give an answer. The optional ones
+// try to replace an answer to the fallback, which has smaller sizes, with one to the requested question.
+func (p *Plan) searches() (required, optional []search) {
+	requested, fallback := p.requested, p.fallback
+	s := requested.Scenario
+	if s == nil {
+		return []search{{of: requested, concludes: anyVerdict, when: always, maxStates: requested.limit}}, nil
+	}
+	first, mayTakeShortcuts := cmp.Or(fallback, requested), requested.asksOnlyForVerdicts()
+	complete := exhaustive
+	if mayTakeShortcuts && s.AllowsCoarseSearch() {
+		complete = coarseFirst
+	}
+	short := requested.atMost(s.Catalog.RestrictedStates)
+
+	// A large question first gets the searches that find most violations quickly.
+	if mayTakeShortcuts && s.IsLarge() {
+		required = append(required,
+			search{of: requested, method: restricted, concludes: violationOnly, when: always, maxStates: short},
+			search{of: requested, method: restricted, bounds: requested.higherBounds(), concludes: violationBeyondBounds,
+				when: func() bool { return requested.failsBeyondBounds() || requested.isViolated() }, maxStates: short})
+		for _, bounds := range first.lowerBounds() {
+			required = append(required, search{of: first, method: complete, bounds: bounds, concludes: violationOnly,
+				when: p.needsMoreFaults, maxStates: requested.atMost(s.Catalog.FewFaultsStates)})
+		}
+	}
+
+	// Every question gets a complete search. The guarantees that pass it are then tried with higher bounds.
+	decide := func(q *question, when func() bool, maxStates func() uint64) []search {
+		list := []search{{of: q, method: complete, concludes: anyVerdict, when: when, maxStates: maxStates}}
+		if !s.IsLarge() { // The restricted search misses the bugs that need late messages.
+			list = append(list, search{of: q, method: exhaustive, bounds: q.higherBounds(), concludes: violationBeyondBounds,
+				when: q.needsHigherBounds, maxStates: q.limitBeyondBounds})
+		}
+		return append(list, search{of: q, method: restricted, bounds: q.higherBounds(), concludes: violationBeyondBounds,
+			when: q.needsHigherBounds, maxStates: short})
+	}
+	required = append(required, decide(requested, func() bool { return !p.fallsBack() }, requested.limit)...)
+	if fallback == nil {
+		return required, nil
+	}
+	required = append(required, decide(fallback, p.fallsBack, fallback.limit)...)
+	return required, decide(requested, p.isWorthAnAttempt, p.affordableStates)
+}
+
+func always() bool { return true }
+
+// asksOnlyForVerdicts reports whether a request checks only invariants, and needs
+// neither the states of one particular search nor its counterexamples.
+func (q Request) asksOnlyForVerdicts() bool {
+	o := q.Job.Options
+	choosesSearch := o.Search != "" || o.MaxDepth > 0 || q.Job.Minimize
+	savesStates := o.Dir != "" || o.Result != ""
+	countsStates := o.Continue || o.KeepGoing || o.Coverage || o.Sums
+	if choosesSearch || savesStates || countsStates || len(q.Spec.Expect) > 0 || len(o.Check) == 0 {
+		return false
+	}
+	vocabulary, err := q.Entry.Vocabulary(q.Job.Set) // The search reports the error.
+	return err == nil && !slices.ContainsFunc(o.Check, func(name string) bool {
+		p, _ := vocabulary.Property(name)
+		return p.Kind != model.Always.String()
+	})
+}
+
+// failsBeyondBounds reports whether mc chose every bound, so that a violation with
+// higher bounds is a failure. Otherwise that violation is an omission.
+func (q Request) failsBeyondBounds() bool {
+	return q.IsQuestion() && len(q.Scenario.Changes) == 0 && len(q.Spec.Expect) == 0
+}
+
+func (q Request) probe() probe { return probe{q, q.Scenario.Catalog, modes.Values(q.Entry, q.Job.Set)} }
+
+// lowerBounds returns the bounds of the searches with few faults. A question that a theorem covers needs none.
+func (q Request) lowerBounds() (list []map[string]int) {
+	if q.Scenario.Proof() != nil {
+		return nil
+	}
+	current := q.probe()
+	for _, bounds := range q.Scenario.Catalog.FewFaults {
+		bounds = maps.Clone(bounds)
+		maps.DeleteFunc(bounds, func(name string, n int) bool { return n >= current.number(name) })
+		if len(bounds) > 0 {
+			list = append(list, bounds)
+		}
+	}
+	return slices.CompactFunc(list, maps.Equal)
+}
+
+// higherBounds returns the bounds that a guarantee without a theorem must also pass, or nil.
+func (q Request) higherBounds() map[string]int {
+	bound := q.Scenario.Catalog.Retry
+	if n := bound.Value(q.Scenario.Values); q.Scenario.Proof() == nil && n > q.probe().number(bound.Name) {
+		return map[string]int{bound.Name: n}
+	}
+	return nil
+}
+
+// atMost returns a limit on states that the user can only lower.
+func (q Request) atMost(states uint64) func() uint64 {
+	return func() uint64 { return min(states, cmp.Or(q.MaxStates, states)) }
+}
+
+// limit returns the limit of the complete search. The user should not wait long for the rest of a failure.
+func (q *question) limit() uint64 {
+	if q.failsRestricted || q.isViolated() && q.Guarantees.Result(q.out.Properties, q.out.Properties[0]).Trace != nil {
+		return cmp.Or(q.MaxStates, q.Scenario.Catalog.RestrictedStates)
+	}
+	return q.Job.Options.MaxStates
+}
+
+// limitBeyondBounds returns the limit of the exhaustive search with higher bounds. State reduction does less for a release.
+func (q *question) limitBeyondBounds() uint64 {
+	if q.Scenario.Mode == nil {
+		return max(q.Scenario.Catalog.RestrictedStates, q.out.States.Distinct)
+	}
+	return q.Scenario.Catalog.RestrictedStates
+}
+
+// needsHigherBounds reports whether the complete search has finished, and no earlier search has tried the higher bounds.
+func (q *question) needsHigherBounds() bool {
+	return q.searched && !q.failsRestricted && len(q.out.Cut.Reasons) == 0
+}
+
+// needsMoreFaults reports whether the searches so far have found nothing, and a larger one may still finish.
+func (p *Plan) needsMoreFaults() bool { return !p.requested.isViolated() && !p.fewFaultsUnfinished }
+
+// fallsBack reports whether the required searches answer the fallback.
+func (p *Plan) fallsBack() bool { return p.fallback != nil && !p.requested.failsRestricted }
+
+func (p *Plan) affordableStates() uint64 {
+	return cmp.Or(p.requested.MaxStates, p.requested.Scenario.Catalog.AffordableStates)
+}
+
+// isWorthAnAttempt reports whether a search of the requested question can improve on the answer to the fallback.
+func (p *Plan) isWorthAnAttempt() bool {
+	if !p.fallsBack() {
+		return false
+	}
+	s, first := p.requested.Scenario, p.fallback.out
+	// A counterexample can need two records, and still lie within a limit on depth or states.
+	isSpent := func(r explorer.Reason) bool { return r.Kind != explorer.MaxDepth && r.Kind != explorer.MaxStates }
+	timeout := p.requested.Job.Options.Timeout
+	switch {
+	case slices.ContainsFunc(first.Cut.Reasons, isSpent), timeout > 0 && p.spent >= timeout:
+		return false
+	case p.fallback.isViolated(): // The bugs of a release lie too deep in a large search, but those of a changed model may not.
+		return !s.IsLarge() || len(s.Changes) > 0
+	case s.Proof() != nil && first.Exhaustive: // The search can find no counterexample, so it must be able to finish.
+		return first.States.Distinct*uint64(s.Catalog.Growth.Value(s.Values)) <= p.affordableStates()
+	}
+	return true
+}
+
+// answered returns the question whose outcome the check reports. The requested question replaces
+// its fallback if its search is complete, has a further counterexample, or was interrupted.
+func (p *Plan) answered() *question {
+	requested, fallback := p.requested, p.fallback
+	if !p.fallsBack() {
+		return requested
+	}
+	if !requested.searched {
+		return fallback
+	}
+	code := func(q *question) judge.Code { return judgement.Of(q.out, q.Spec.Expect, q.Strict).Code }
+	fallbackFails := code(fallback) == judge.Safety || code(fallback) == judge.Liveness
+	isFurther := func(found report.Property) bool { return found.Trace != nil && !fallback.hasTrace(found.Name) }
+	switch out := requested.out; {
+	case len(out.Cut.Reasons) == 0:
+		return requested
+	case fallbackFails && code(requested) != code(fallback):
+		return fallback
+	case out.Cut.By(explorer.Interrupted), slices.ContainsFunc(out.Properties, isFurther):
+		return requested
+	}
+	return fallback
+}

@@ -1,0 +1,182 @@
+package check
+
+// This file runs the searches of a plan. plan_findings.go draws their conclusions.
+
+import (
+	"cmp"
+	"context"
+	"sync/atomic"
+	"time"
+
+	"mc/explorer"
+	"mc/internal/core"
+	"mc/internal/restrict"
+	"mc/model"
+	"mc/report"
+	"mc/run/internal/load"
+	"mc/run/internal/modes"
+)
+
+// A Plan holds the searches that answer one request, and their findings so far.
+type Plan struct {
+	checker            *Checker
+	requested          *question
+	fallback           *question // nil if the request has none
+	required, optional []search  // those that have not run yet
+
+	log                 []string // a sentence for each search that has run
+	spent               time.Duration
+	fewFaultsUnfinished bool // a search with few faults has reached a limit
+}
+
+// Plan returns the plan of a request.
+func (c *Checker) Plan(q Request) *Plan {
+	if q.Commands == nil {
+		q.Commands = noCommands{}
+	}
+	q.Job.Options.EagerFairness = q.Job.Options.EagerFairness || q.Strict
+	q.untestedFix = cmp.Or(q.untestedFix, new(atomic.Bool))
+	p := &Plan{checker: c, requested: &question{Request: q}}
+	if q.Fallback != nil {
+		p.fallback = &question{Request: q}
+		p.fallback.Target = *q.Fallback
+		p.fallback.Job.Options.Progress, p.fallback.Job.Options.EagerFairness = q.Job.Options.Progress, q.Job.Options.EagerFairness
+	}
+	p.required, p.optional = p.searches()
+	return p
+}
+
+// Run performs the whole check.
+func (p *Plan) Run(ctx context.Context) Result {
+	p.required, p.optional = append(p.required, p.optional...), nil
+	return p.RunRequired(ctx)
+}
+
+// RunRequired performs the check without the optional searches, which a later call of Run adds.
+func (p *Plan) RunRequired(ctx context.Context) Result {
+	q, err := p.outcome(ctx)
+	if err != nil {
+		return Result{Name: p.requested.Spec.Name, Request: &p.requested.Request, Err: err}
+	}
+	if q.result == nil {
+		q.result = &Result{Name: q.Spec.Name, Request: &q.Request}
+		q.result.Report, q.result.Code, q.result.Err = p.checker.report(ctx, q.Request, q.out, q.cached, p.spent)
+	}
+	return *q.result
+}
+
+// Affordable returns the scenario that a check of t would report. It gives up early if the fallback is large.
+func (c *Checker) Affordable(ctx context.Context, t load.Target) (*modes.Scenario, error) {
+	if t.Fallback == nil {
+		return t.Scenario, nil
+	}
+	s := t.Scenario
+	t.Fallback = new(*t.Fallback)
+	t.Fallback.Job.Options.MaxStates = s.Catalog.AffordableStates / uint64(max(1, s.Catalog.Growth.Value(s.Values)))
+	p := c.Plan(Request{Target: t}.Undiagnosed())
+	err := p.runAll(ctx, p.required)
+	if err == nil && len(p.answered().out.Cut.Reasons) == 0 {
+		err = p.runAll(ctx, p.optional)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return p.answered().Scenario, nil
+}
+
+// runAll runs each search that is still needed.
+func (p *Plan) runAll(ctx context.Context, list []search) (err error) {
+	for _, s := range list {
+		if !s.when() {
+			continue
+		}
+		switch s.concludes {
+		case anyVerdict:
+			err = p.decide(ctx, s)
+		case violationOnly:
+			err = p.findViolation(ctx, s)
+		case violationBeyondBounds:
+			err = p.findViolationBeyondBounds(ctx, s)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// run performs one search for some properties.
+func (p *Plan) run(ctx context.Context, s search, properties []string) (*report.Outcome, error) {
+	q := s.of.Request
+	o := &q.Job.Options
+	o.Check, o.MaxStates, o.Progress = properties, s.maxStates(), p.namingViolation(o.Progress)
+	if s.concludes != anyVerdict { // The user's choices concern only the search that decides the question.
+		*o = explorer.Options{Check: o.Check, SupersededBy: o.SupersededBy, Symmetry: o.Symmetry, Workers: o.Workers,
+			MaxStates: o.MaxStates, Memory: o.Memory, Timeout: o.Timeout, Progress: o.Progress}
+		q.Job.Set = q.probe().with(s.bounds)
+	}
+	if p.fallback != nil && s.of != p.fallback { // The run directory belongs to the fallback.
+		o.Dir, o.Resume, o.Checkpoint, o.Note = "", false, 0, ""
+	}
+	switch s.method {
+	case restricted:
+		o.Search, q.Job.Minimize = restrict.Search, false
+	case coarseFirst:
+		coarse := q
+		coarse.Job.Options.Search = core.CoarseSearch
+		out, err := p.runLogged(ctx, s, coarse)
+		// A limit that stops the coarse search would stop the larger one at no greater depth.
+		if err != nil || out.Verdict == model.Holds || len(out.Cut.Reasons) > 0 {
+			return out, err
+		}
+	}
+	return p.runLogged(ctx, s, q)
+}
+
+// runLogged searches within the time that is left, and adds the search to the log.
+func (p *Plan) runLogged(ctx context.Context, s search, q Request) (*report.Outcome, error) {
+	if o := &q.Job.Options; p.spent > 0 {
+		o.Timeout = remaining(o.Timeout, p.spent)
+	}
+	began := time.Now()
+	out, err := p.checker.search(ctx, q)
+	if err != nil {
+		return nil, err
+	}
+	p.spent += min(time.Since(began), elapsed(out)) // A resumed outcome includes earlier time.
+	for i := range out.Properties {
+		if found := &out.Properties[i]; found.Trace != nil {
+			found.Caveat = s.caveat()
+		}
+	}
+	if q.Scenario != nil && out.States.Distinct > 0 {
+		p.log = append(p.log, p.describe(s, q.Job.Options.Search, out))
+	}
+	return out, nil
+}
+
+// namingViolation returns a progress function that also names the violation of an earlier search.
+func (p *Plan) namingViolation(show func(explorer.Progress)) func(explorer.Progress) {
+	violated := cmp.Or(p.requested.firstViolated(), p.fallback.firstViolated())
+	if show == nil || violated == "" {
+		return show
+	}
+	return func(progress explorer.Progress) {
+		progress.Violated = violated
+		show(progress)
+	}
+}
+
+// SearchRestricted searches the restricted model of a request's scenario, up to some states.
+func (q Request) SearchRestricted(ctx context.Context, states uint64) (*report.Outcome, error) {
+	q.Job.Options.Search, q.Job.Options.MaxStates, q.Job.Minimize = restrict.Search, q.atMost(states)(), false
+	return q.Entry.Check(ctx, q.Job)
+}
+
+// remaining returns the rest of a timeout. Zero means no limit.
+func remaining(timeout, spent time.Duration) time.Duration {
+	if timeout <= 0 {
+		return 0
+	}
+	return max(time.Millisecond, (timeout - spent).Truncate(time.Millisecond))
+}
