@@ -41,7 +41,8 @@ type Outcome struct {
 	// Omitted holds the omissions that no other field implies. It is for mc's own packages.
 	Omitted judge.Omissions
 
-	// Searches has a sentence for each search that ran, if the check of a mode or a release took several.
+	// Searches has a sentence for each search that the check of a mode or a release ran.
+	// It is nil if one search decided a small question.
 	Searches []string
 }
 

@@ -92,3 +92,15 @@ func TestTextShowsGrowthAndDisk(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestViolationIsShownAtOnce(t *testing.T) {
+	for _, terminal := range []bool{false, true} {
+		var out strings.Builder
+		line := &Line{Out: &out, Terminal: terminal, Name: "spec", Columns: func() int { return 60 }}
+		line.Show(explorer.Progress{Elapsed: 9 * time.Second})
+		line.Show(explorer.Progress{Elapsed: 10 * time.Second, Violated: "safe"})
+		if !strings.Contains(out.String(), "spec: found a violation of safe; ") {
+			t.Errorf("terminal=%v: the progress is %q", terminal, &out)
+		}
+	}
+}

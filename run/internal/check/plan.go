@@ -117,9 +117,12 @@ func (q Request) failsBeyondBounds() bool {
 
 func (q Request) probe() probe { return probe{q, q.Scenario.Catalog, modes.Values(q.Entry, q.Job.Set)} }
 
+// hasTheorem reports whether a theorem says that every property of a request holds.
+func (q Request) hasTheorem() bool { return q.Scenario.Proves(q.Job.Options.Check) }
+
 // lowerBounds returns the bounds of the searches with few faults. A question that a theorem covers needs none.
 func (q Request) lowerBounds() (list []map[string]int) {
-	if q.Scenario.Proof() != nil {
+	if q.hasTheorem() {
 		return nil
 	}
 	current := q.probe()
@@ -184,18 +187,23 @@ func (p *Plan) isWorthAnAttempt() bool {
 		return false
 	}
 	s, first := p.requested.Scenario, p.fallback.out
-	// A counterexample can need two records, and still lie within a limit on depth or states.
-	isSpent := func(r explorer.Reason) bool { return r.Kind != explorer.MaxDepth && r.Kind != explorer.MaxStates }
-	timeout := p.requested.Job.Options.Timeout
 	switch {
-	case slices.ContainsFunc(first.Cut.Reasons, isSpent), timeout > 0 && p.spent >= timeout:
+	case ranOutOfResources(first), p.isOutOfTime():
 		return false
 	case p.fallback.isViolated(): // The bugs of a release lie too deep in a large search, but those of a changed model may not.
 		return !s.IsLarge() || len(s.Changes) > 0
-	case s.Proof() != nil && first.Exhaustive: // The search can find no counterexample, so it must be able to finish.
+	case p.requested.hasTheorem() && first.Exhaustive: // The search can find no counterexample, so it must be able to finish.
 		return first.States.Distinct*uint64(s.Catalog.Growth.Value(s.Values)) <= p.affordableStates()
 	}
 	return true
+}
+
+// ranOutOfResources reports whether anything but a limit on depth or states has stopped a search.
+// Those two limits apply to each search anew, and do not depend on the machine.
+func ranOutOfResources(out *report.Outcome) bool {
+	return slices.ContainsFunc(out.Cut.Reasons, func(r explorer.Reason) bool {
+		return r.Kind != explorer.MaxDepth && r.Kind != explorer.MaxStates
+	})
 }
 
 // answered returns the question whose outcome the check reports. The requested question replaces

@@ -25,8 +25,9 @@ type question struct {
 	searched        bool     // the complete search has run, or had nothing left to decide
 	triedBeyond     []string // the properties that need no further search with higher bounds
 
-	cached bool
-	result *Result // set once the outcome has been reported
+	cacheKey string
+	cached   bool
+	result   *Result // set once the outcome has been reported
 }
 
 func (q *question) isViolated() bool { return q.firstViolated() != "" }

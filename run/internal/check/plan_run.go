@@ -27,6 +27,7 @@ type Plan struct {
 	log                 []string // a sentence for each search that has run
 	spent               time.Duration
 	fewFaultsUnfinished bool // a search with few faults has reached a limit
+	starved             bool // a search has run out of time or memory
 }
 
 // Plan returns the plan of a request.
@@ -144,6 +145,7 @@ func (p *Plan) runLogged(ctx context.Context, s search, q Request) (*report.Outc
 		return nil, err
 	}
 	p.spent += min(time.Since(began), elapsed(out)) // A resumed outcome includes earlier time.
+	p.starved = p.starved || ranOutOfResources(out)
 	for i := range out.Properties {
 		if found := &out.Properties[i]; found.Trace != nil {
 			found.Caveat = s.caveat()
@@ -171,6 +173,11 @@ func (p *Plan) namingViolation(show func(explorer.Progress)) func(explorer.Progr
 func (q Request) SearchRestricted(ctx context.Context, states uint64) (*report.Outcome, error) {
 	q.Job.Options.Search, q.Job.Options.MaxStates, q.Job.Minimize = restrict.Search, q.atMost(states)(), false
 	return q.Entry.Check(ctx, q.Job)
+}
+
+func (p *Plan) isOutOfTime() bool {
+	timeout := p.requested.Job.Options.Timeout
+	return timeout > 0 && p.spent >= timeout
 }
 
 // remaining returns the rest of a timeout. Zero means no limit.

@@ -7,9 +7,11 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 
 	"mc/internal/program"
+	"mc/run/internal/guarantee"
 	"mc/run/internal/names"
 )
 
@@ -61,6 +63,15 @@ func (s *Scenario) Proof() *Proof {
 		}
 	}
 	return nil
+}
+
+// Proves reports whether the scenario has a theorem, and that theorem covers all the given properties.
+func (s *Scenario) Proves(properties []string) bool {
+	isOther := func(property string) bool {
+		g, ok := s.Catalog.GuaranteeOf(property)
+		return !ok || guarantee.Main(s.Catalog.Model, property) != s.Property(g) && property != g.Weaker.Property
+	}
+	return s.Proof() != nil && len(properties) > 0 && !slices.ContainsFunc(properties, isOther)
 }
 
 // ProofCommand returns the command that proves a theorem. prefix precedes the name of an option.

@@ -9,7 +9,9 @@ package reduce
 // to a renaming of records. The only exception is described at hasConflictingCommits.
 //
 // Three rules transform the real trace into the coarse one. The reductions of erase.go then apply
-// as before. coarse_audit.go tests what the rules assume about the actions.
+// as before. coarse_audit.go tests on a sample of steps what the rules assume about the actions.
+// It does not test two assumptions: that no action reads the history (State.Ghosts), and that no
+// action depends on the ID of a record or on the count of records or lag timeouts, except for a bound.
 //
 // # Rule 1: a fetch and its response are one step
 //
@@ -24,22 +26,26 @@ package reduce
 // The members of a leader epoch are its leader and the followers that have its metadata. Their
 // local steps are those of localActions. A local step is late if the controller has already
 // begun a later epoch. Move all late steps of an epoch, in their order, to just before the
-// controller's step that ended it. The result is a trace with the same final view:
+// controller's step that ended it. The result has the same final view. It is a trace of the real
+// model, except that a fetch may decide otherwise whether to start an ISR expansion:
 //
 //   - A broker applies only the latest metadata, so it cannot enter a past epoch. Each broker in
 //     a late step has therefore been a member since before the election, without a crash.
-//   - A leader serves only its own epoch, so a local step reads and changes only members. The
-//     steps that it passes read nothing that it changes. In particular, the controller reads no
-//     log, which excludes balanced and aggressive recovery.
-//   - A local step reads the controller only to decide whether a follower may join the ISR. The
-//     follower's broker epoch is unchanged. If the follower was fenced in between, the moved
-//     fetch must not start an expansion, and forEachFetch offers that. If it was unfenced in
-//     between, the moved fetch must start one, and fetchAtOnce offers that.
-//   - The controller rejects every AlterPartition request of a past epoch as stale, and the leader
-//     ignores that response. A moved request can stay in flight until the election. Every other
-//     response was sent before the election, so the leader can also receive it before.
+//   - A leader serves only its own epoch, so a local step reads and changes no other broker. The
+//     steps that it passes read nothing that it changes in the members. In particular, the
+//     controller reads no log, which excludes balanced and aggressive recovery.
+//   - A local step reads two things from the controller. The broker epochs of the members are
+//     unchanged. Whether a follower is fenced decides whether its fetch starts an expansion. If it
+//     was fenced in between, the moved fetch must not start one, and forEachFetch offers that. If
+//     it was unfenced in between, the moved fetch must start one, and fetchAtOnce offers that.
+//   - The leader can receive an AlterPartition response before the election if it was sent before.
+//     It ignores every other response: StaleRequest, and NewLeaderEpoch from the very step that
+//     ends the epoch. The step that receives one is therefore omitted. That step also frees the
+//     leader to send its next request, but only if it has no pending change. The request was then
+//     already stale at the election, and eraseRequest has removed it. A moved request stays in flight.
 //   - The bounds limit only the totals of records and lag timeouts, which stay the same. A moved
 //     Produce step changes which record gets which ID, and no action reads an ID.
+//   - No action reads the history, and the view has only its committed records.
 //
 // A deposed leader can raise its high watermark, commit records and pass both to its followers.
 // The moved steps do all of that, with the same ISR and the same fetch offsets. Every broker
@@ -48,8 +54,9 @@ package reduce
 // with all other logs, and its commits with the log of each later leader.
 //
 // After the move, a member of a past epoch only crashes or applies metadata. Both steps discard
-// its role, its ISR, its fetch offsets and its response, and its request has no effect.
-// endPastEpochs discards them at once, which leaves the broker idle, as after a restart.
+// its role, its ISR, its fetch offsets and its response. Its request can only forbid steps: it
+// delays the broker's next request, and after a crash it displaces an older one in State.Alter.
+// endPastEpochs discards all of these at once, which leaves the broker idle, as after a restart.
 //
 // # Rule 3: an idle broker follows the leader at once
 //

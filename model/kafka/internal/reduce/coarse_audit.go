@@ -15,6 +15,9 @@ import (
 // checkCoarseStep checks a step, and all local steps of the state before it.
 func (u *auditor) checkCoarseStep(st step) error {
 	for l := range u.Brokers {
+		if isInPastEpoch(st.after, l) && !u.ignoresLateResponse(st, l) {
+			return errors.New("a broker acts on an AlterPartition response that was sent at or after the end of its leader epoch")
+		}
 		if st.before.Brokers[l].Role != protocol.Leader {
 			continue
 		}
@@ -33,6 +36,18 @@ func (u *auditor) checkCoarseStep(st step) error {
 		return errors.New("the step has another result once past epochs have ended and idle brokers follow the leader")
 	}
 	return nil
+}
+
+// ignoresLateResponse checks the AlterPartition request of broker b, which is in a past epoch after the step.
+// Only a response from before the election may have an effect, because only that one can arrive before it.
+func (u *auditor) ignoresLateResponse(st step, b int) bool {
+	switch r := st.after.Brokers[b].Request; {
+	case r.Progress == protocol.NoRequest:
+		return true
+	case r.Answer == protocol.Accepted || r.Answer == protocol.IneligibleReplica:
+		return r == st.before.Brokers[b].Request
+	}
+	return u.ignoresRequest(st.after, b)
 }
 
 // hasDeposedLeader reports whether broker b is a deposed leader, or a follower that such a leader serves.

@@ -101,3 +101,22 @@ func TestCoarseModelCatchesHarmfulEdits(t *testing.T) {
 		}
 	}
 }
+
+// A shrink can itself end the leader epoch, and the leader cannot receive that response any earlier.
+func TestCoarseAuditSeesTheResponseThatEndsAnEpoch(t *testing.T) {
+	testtier.Long(t)
+	for name, change := range map[string]func(x *protocol.Broker, b int){
+		"the leader leads alone":     func(x *protocol.Broker, b int) { x.Isr, x.Change = protocol.SetOf(b), protocol.IsrChange{} },
+		"the leader commits its log": func(x *protocol.Broker, _ int) { x.HW = x.Log.End },
+		"no edit":                    func(*protocol.Broker, int) {},
+	} {
+		m := editedWith(t, constants{"shrink_bumps_leader_epoch": "on"}, "AlterPartitionAnswer", func(s, next *kafka.State, b int) {
+			if x := &s.Brokers[b]; x.Role == protocol.Leader && x.Request.Epoch == x.Epoch && x.Request.Answer == protocol.NewLeaderEpoch {
+				change(&next.Brokers[b], b)
+			}
+		})
+		if err := core.Of(m).Abstraction().Coarser.Audit(5_000); (err == nil) != (name == "no edit") {
+			t.Errorf("%s: the audit returns %v", name, err)
+		}
+	}
+}

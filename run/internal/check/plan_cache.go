@@ -1,0 +1,51 @@
+package check
+
+// This file stores the answer of a plan in the result cache.
+
+import (
+	"errors"
+
+	"mc/run/cache"
+	"mc/run/suite"
+)
+
+// readCache returns the question whose outcome the cache has, or nil.
+func (p *Plan) readCache() (*question, error) {
+	c, requested := p.checker, p.requested
+	if c.Cache == nil {
+		return nil, nil
+	}
+	key, err := suite.Key(requested.Entry, requested.Spec, requested.Job, requested.Strict)
+	if err != nil {
+		return nil, err
+	}
+	requested.cacheKey = key
+	questions := []*question{requested}
+	if p.fallback != nil {
+		p.fallback.cacheKey = cache.Key(map[string]any{"fallback of": key, "affordable": p.affordableStates()})
+		questions = append(questions, p.fallback)
+	}
+	for _, q := range questions {
+		out, err := suite.Get(c.Cache, q.cacheKey)
+		if err == nil {
+			q.out, q.cached = out, true
+			return q, nil
+		}
+		if damaged, ok := errors.AsType[*cache.Damaged](err); ok {
+			c.warnf("%s: ignoring a damaged result in the cache (%s)", q.Spec.Name, damaged.File)
+		}
+	}
+	return nil, nil
+}
+
+// writeCache stores the outcome of the answered question, unless more time or memory could change it.
+func (p *Plan) writeCache(q *question) {
+	c := p.checker
+	isFinal := p.optional == nil && !p.starved && !p.isOutOfTime() && !q.diagnosisStopped()
+	if c.Cache == nil || !isFinal || !suite.Keepable(q.out) {
+		return
+	}
+	if err := suite.Put(c.Cache, q.cacheKey, q.out); err != nil {
+		c.cacheFull.Do(func() { c.warnf("cannot write to the result cache: %v", err) })
+	}
+}
