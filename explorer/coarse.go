@@ -4,6 +4,7 @@ package explorer
 
 import (
 	"context"
+	"time"
 
 	"mc/internal/core"
 	"mc/model"
@@ -23,15 +24,20 @@ func searchCoarseModel(ctx context.Context, m *core.System, opt Options) (*Resul
 		return undecided, nil
 	}
 	opt.Search, opt.StopAtFirst, opt.withoutTraces = "", true, true
+	began := time.Now()
+	defer func() { undecided.Elapsed = time.Since(began) }()
 	r, err := runSearch(ctx, coarse, opt)
-	if err != nil { // The search of m reports the error, if m has it too.
+	if err != nil { // An action contradicts the coarse model, or has an error that the search of m reports.
 		return undecided, nil
 	}
 	abstraction := m.Abstraction().Coarser
 	if r.Verdict != model.Violated && passesAudit(ctx, m, abstraction, opt, r) {
 		r.Forgets = abstraction.Doc
+		for i, action := range r.Actions { // An action may occur only as a part of another one.
+			r.Actions[i].Absent = action.Fired == 0
+		}
 		return r, nil
 	}
-	undecided.States, undecided.Elapsed = r.States, r.Elapsed
+	undecided.States = r.States
 	return undecided, nil
 }

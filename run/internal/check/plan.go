@@ -152,8 +152,11 @@ func (q Request) atMost(states uint64) func() uint64 {
 
 // limit returns the limit of the complete search. The user should not wait long for the rest of a failure.
 func (q *question) limit() uint64 {
-	if q.failsRestricted || q.isViolated() && q.Guarantees.Result(q.out.Properties, q.out.Properties[0]).Trace != nil {
+	switch {
+	case q.failsRestricted:
 		return cmp.Or(q.MaxStates, q.Scenario.Catalog.RestrictedStates)
+	case q.isViolated() && q.Guarantees.Result(q.out.Properties, q.out.Properties[0]).Trace != nil:
+		return cmp.Or(q.MaxStates, q.Scenario.Catalog.AffordableStates) // Few faults cannot violate every property.
 	}
 	return q.Job.Options.MaxStates
 }

@@ -21,7 +21,7 @@ func (s search) caveat() string {
 	case s.method == restricted:
 		return "A restricted search found a counterexample, which may not be the shortest."
 	case s.concludes == violationOnly:
-		return "A search with lower bounds found a counterexample, which may not be the shortest."
+		return "A search with few faults and records found a counterexample, which may not be the shortest."
 	}
 	return ""
 }
@@ -59,6 +59,8 @@ func (p *Plan) describe(s search, order string, out *report.Outcome) string {
 		result = "found a violation of " + strings.Join(violated, " and ")
 	case len(out.Cut.Reasons) > 0:
 		result = "stopped early"
+	case out.Verdict == model.Holds && s.concludes == anyVerdict:
+		result = "showed that the properties hold"
 	case order == core.CoarseSearch && out.Verdict != model.Holds:
 		result = "could not rule out a violation"
 	}

@@ -145,6 +145,11 @@ func (p *Plan) runLogged(ctx context.Context, s search, q Request) (*report.Outc
 		return nil, err
 	}
 	p.spent += min(time.Since(began), elapsed(out)) // A resumed outcome includes earlier time.
+	for i, reason := range out.Cut.Reasons {
+		if timeout := p.requested.Job.Options.Timeout; reason.Kind == explorer.Timeout && timeout > 0 {
+			out.Cut.Reasons[i].Limit = uint64(timeout) // The searches have used it up together.
+		}
+	}
 	p.starved = p.starved || ranOutOfResources(out)
 	for i := range out.Properties {
 		if found := &out.Properties[i]; found.Trace != nil {

@@ -65,14 +65,14 @@ func TestSearchesOfAPlan(t *testing.T) {
 		search   explorer.Options
 		want     []string
 	}{
-		"a small question keeps its counts": {question: modes.Question{Values: sizes{"replicas": 2}}, want: []string{"breadth-first search found no"}},
-		"a larger pass is coarse":           {question: threeRecords, want: []string{"coarse model found no"}},
+		"a small question keeps its counts": {question: modes.Question{Values: sizes{"replicas": 2}}, want: []string{"breadth-first search showed"}},
+		"a larger pass is coarse":           {question: threeRecords, want: []string{"coarse model showed"}},
 		"a saved run keeps its counts":      {question: threeRecords, search: explorer.Options{Dir: t.TempDir()}, want: []string{"breadth-first"}},
 		"a depth limit counts real steps":   {question: threeRecords, search: explorer.Options{MaxDepth: 5}, want: []string{"breadth-first"}},
 		"one constant turns off both reductions": {question: threeRecords, set: []string{"state_reduction=off"},
 			search: explorer.Options{MaxStates: 1000}, want: []string{"breadth-first search stopped early"}},
 		"a search that cannot finish does not start": {question: modes.Question{Mode: "epoch", Values: sizes{"replicas": 4}},
-			search: explorer.Options{MaxStates: 100_000}, want: []string{"restricted", "coarse model with records=1 found no"}},
+			search: explorer.Options{MaxStates: 100_000}, want: []string{"restricted", "coarse model with records=1 showed"}},
 		"few faults find a bug that needs a late message": {question: modes.Question{Release: "3.9", Values: sizes{"replicas": 4}},
 			want: []string{"restricted.* found no", "restricted.*session_recoveries=1 found no", "process_crashes=0, records=1, session_expirations=1 found a violation"}},
 	} {
@@ -137,7 +137,7 @@ func TestFallbackIsCachedWithItsOmission(t *testing.T) {
 	for _, c := range []struct {
 		maxStates        uint64
 		cached, fellBack bool
-	}{{1000, false, true}, {1000, true, true}, {100_000, false, false}, {100_000, true, false}} {
+	}{{3000, false, true}, {3000, true, true}, {100_000, false, false}, {100_000, true, false}} {
 		question := &modes.Question{Values: map[string]int{"replicas": 2}}
 		p := planOf(t, load.Request{Question: question, Search: explorer.Options{MaxStates: c.maxStates}}, false)
 		p.checker.Cache = results

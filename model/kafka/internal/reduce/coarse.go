@@ -27,7 +27,7 @@ package reduce
 // local steps are those of localActions. A local step is late if the controller has already
 // begun a later epoch. Move all late steps of an epoch, in their order, to just before the
 // controller's step that ended it. The result has the same final view. It is a trace of the real
-// model, except that a fetch may decide otherwise whether to start an ISR expansion:
+// model, except that a fetch may omit an ISR expansion:
 //
 //   - A broker applies only the latest metadata, so it cannot enter a past epoch. Each broker in
 //     a late step has therefore been a member since before the election, without a crash.
@@ -36,8 +36,8 @@ package reduce
 //     controller reads no log, which excludes balanced and aggressive recovery.
 //   - A local step reads two things from the controller. The broker epochs of the members are
 //     unchanged. Whether a follower is fenced decides whether its fetch starts an expansion. If it
-//     was fenced in between, the moved fetch must not start one, and forEachFetch offers that. If
-//     it was unfenced in between, the moved fetch must start one, and fetchAtOnce offers that.
+//     was fenced in between, the moved fetch must not start one, and forEachFetch offers that. It
+//     cannot have been unfenced in between, because the coarse model excludes session recoveries.
 //   - The leader can receive an AlterPartition response before the election if it was sent before.
 //     It ignores every other response: StaleRequest, and NewLeaderEpoch from the very step that
 //     ends the epoch. The step that receives one is therefore omitted. That step also frees the
@@ -78,9 +78,10 @@ var localActions = []string{"Produce", "Fetch", "Respond", "ProposeShrink", "Alt
 // allowsCoarseModel reports whether the argument above covers the configuration.
 func (a *abstractor) allowsCoarseModel() bool {
 	// With these settings, a local step reads more of the controller than the argument allows.
-	readsController := a.CommitBy != protocol.CommitByAnyLeader || a.RestartInSteps || a.Bounds().ControlledShutdowns.Enabled()
+	readsController := a.CommitBy != protocol.CommitByAnyLeader || a.Bounds().ControlledShutdowns.Enabled()
+	unfencesMembers := a.RestartInSteps || a.Bounds().SessionRecoveries.Enabled()
 	readsRecordIDs := a.TrackAcks != protocol.AcksOff || a.Idempotence
-	return a.offsets && !readsController && !readsRecordIDs
+	return a.offsets && !readsController && !unfencesMembers && !readsRecordIDs
 }
 
 // coarseAbstraction returns the coarse model of a configuration that allows it.
@@ -114,17 +115,10 @@ func (a *abstractor) coarseRule(name string, expand func(core.Ptr, *core.Steps))
 }
 
 // fetchAtOnce implements rule 1. It omits the steps that change nothing.
-// While a fenced broker can still return, a leader may also ask to add that broker to the ISR.
 func (w *worker) fetchAtOnce(s *protocol.State, out *protocol.Steps) {
-	from := s
-	if s.Used.Unfences < w.Bounds().SessionRecoveries.Limit {
-		w.unfenced = *s
-		w.unfenced.Controller.Fenced = 0
-		from = &w.unfenced
-	}
-	w.forEachFetch(from, func(fetch model.Action, fetched *protocol.State) {
+	w.auditSearchedState(s)
+	w.forEachFetch(s, func(fetch model.Action, fetched *protocol.State) {
 		f := actor(fetch)
-		fetched.Controller.Fenced |= s.Controller.Fenced
 		for i, response := range w.respond.run(fetched) {
 			if processed := w.respond.At(i); actor(response) == f && !w.onlyConsumes(fetched, processed, f) {
 				w.fetch.emit(out, fetch, processed)

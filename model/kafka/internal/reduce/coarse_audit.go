@@ -6,11 +6,30 @@ package reduce
 import (
 	"errors"
 	"fmt"
+	"hash/crc32"
 	"slices"
 
 	"mc/model"
 	"mc/model/kafka/internal/protocol"
 )
+
+// auditInterval is the number of searched states for each one that auditSearchedState checks.
+const auditInterval = 4
+
+// auditSearchedState checks the local steps of a state that the coarse search expands. Those steps
+// stand for late ones, and they reach later commits than the sample of the audit does.
+// A failed check panics, which ends the coarse search without a conclusion.
+func (w *worker) auditSearchedState(s *protocol.State) {
+	if !isServing(s) || crc32.ChecksumIEEE(bytesOf(s)[:w.span])%auditInterval != 0 {
+		return
+	}
+	if w.auditor == nil {
+		w.auditor = w.newAuditor()
+	}
+	if err := w.auditor.checkLocalSteps(s, s.Controller.Leader.Index()); err != nil {
+		panic(err)
+	}
+}
 
 // checkCoarseStep checks a step, and all local steps of the state before it.
 func (u *auditor) checkCoarseStep(st step) error {
@@ -78,11 +97,15 @@ func (u *auditor) checkLocalSteps(s *protocol.State, l int) error {
 	return nil
 }
 
-// isolate sets alone to a state with only some members of s, whose controller agrees with their leader l.
+// isolate sets alone to a state with only some members of s, on the other side of an election:
+// a deposed leader l is in office there, and a current leader is deposed.
 func (u *auditor) isolate(alone, s *protocol.State, l int, members protocol.BrokerSet) {
 	leader := &s.Brokers[l]
 	*alone = protocol.State{}
 	alone.Controller = protocol.Controller{Leader: protocol.IDOf(l), Epoch: leader.Epoch, Version: leader.Version, Isr: leader.Isr}
+	if protocol.IsCurrentLeader(s, l) {
+		alone.Controller = protocol.Controller{Epoch: leader.Epoch + 1, Version: s.Controller.Version + 1, Fenced: protocol.SetOf(l)}
+	}
 	u.copyLocalState(alone, s, members)
 	for b := range u.Brokers {
 		if members.Has(b) {

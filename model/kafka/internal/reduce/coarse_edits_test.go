@@ -89,15 +89,32 @@ func TestCoarseModelCatchesHarmfulEdits(t *testing.T) {
 		}
 		for _, replicas := range testtier.Pick([]string{"3"}, []string{"3", "4"}) {
 			m := editedWith(t, constants{"replicas": replicas}, e.rule, e.change)
-			r, err := explorer.CheckSystem(t.Context(), core.Of(m).Coarse(nil), options)
-			if err != nil {
-				t.Fatalf("%s: %v", name, err)
-			}
-			objection := core.Of(m).Abstraction().Coarser.Audit(r.States.Distinct)
-			t.Logf("%s, %s replicas: %s; audit: %v", name, replicas, r.Verdict, objection)
-			if r.Verdict == model.Holds && objection == nil || searchCoarsely(t, m, guarantees...).Verdict == model.Holds {
+			if passesCoarsely(t, m) || searchCoarsely(t, m, guarantees...).Verdict == model.Holds {
 				t.Errorf("%s: the coarse model passes with %s replicas", name, replicas)
 			}
+		}
+	}
+}
+
+// passesCoarsely reports whether the guarantees hold in the coarse model, and both of its audits accept it.
+func passesCoarsely(t *testing.T, m *model.Model[kafka.State]) bool {
+	t.Helper()
+	r, err := explorer.CheckSystem(t.Context(), core.Of(m).Coarse(nil), explorer.Options{Check: guarantees, Symmetry: true, Workers: 1, StopAtFirst: true})
+	return err == nil && r.Verdict == model.Holds && core.Of(m).Abstraction().Coarser.Audit(r.States.Distinct) == nil
+}
+
+// The sample of the audit seldom has a partial commit of four replicas.
+func TestCoarseSearchAuditsItsOwnStates(t *testing.T) {
+	testtier.Long(t)
+	for _, harmful := range []bool{false, true} {
+		m := editedWith(t, constants{"replicas": "4", "records": "2", "kills": "0"}, "Fetch", func(s, next *kafka.State, b int) {
+			l := s.Brokers[b].Leader.Index()
+			if x := &next.Brokers[l]; harmful && isDeposed(s, l) && x.HW > s.Brokers[l].HW {
+				x.HW = x.Log.End
+			}
+		})
+		if passesCoarsely(t, m) == harmful {
+			t.Errorf("harmful=%v: the coarse search has the wrong result", harmful)
 		}
 	}
 }

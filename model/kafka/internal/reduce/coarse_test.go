@@ -213,11 +213,12 @@ func TestCoarseSearchOnlyShowsThatGuaranteesHold(t *testing.T) {
 		want     model.Verdict
 		searches bool
 	}{
-		"a pass":            {nil, guarantees, model.Holds, true},
-		"a violation":       {constants{"lossy_crashes": "1"}, guarantees, model.Inconclusive, true},
-		"another property":  {nil, []string{guarantees[0], model.DeadlockName}, model.Inconclusive, false},
-		"no reduction":      {constants{"state_reduction": "off"}, guarantees, model.Inconclusive, false},
-		"balanced recovery": {constants{"recovery": "balanced"}, guarantees, model.Inconclusive, false},
+		"a pass":             {nil, guarantees, model.Holds, true},
+		"a violation":        {constants{"lossy_crashes": "1"}, guarantees, model.Inconclusive, true},
+		"another property":   {nil, []string{guarantees[0], model.DeadlockName}, model.Inconclusive, false},
+		"no reduction":       {constants{"state_reduction": "off"}, guarantees, model.Inconclusive, false},
+		"session recoveries": {constants{"unfences": "1"}, guarantees, model.Inconclusive, false},
+		"balanced recovery":  {constants{"recovery": "balanced"}, guarantees, model.Inconclusive, false},
 	} {
 		m, _, err := invariants.Template.Build(merged(small, c.set))
 		if err != nil {
