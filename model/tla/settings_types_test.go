@@ -157,4 +157,7 @@ Leader = n1 Infinity = Infinity Down = {n1} Spare = {} Zones = {z1} Nil = null K
 			t.Errorf("%s gives %s and %v, want %s", setting, got, err, want)
 		}
 	}
+	if _, err := tla.Load("M.tla", tla.Options{Set: map[string]string{"Nodes": "{J, K}", "Leader": "K", "Spare": "{K}"}}); err != nil {
+		t.Errorf("a member of a new set is refused: %v", err)
+	}
 }

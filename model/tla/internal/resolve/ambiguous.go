@@ -157,6 +157,10 @@ func (v settingWords) modelValueInOtherCase(s setting, word string) (other strin
 	if v.hasString(word) || hasKind(s.replaced, config.String, config.Int, config.Bool) {
 		return ""
 	}
+	replacesMembers := s.replaced != nil && len(s.replaced.Elems) > 0
+	if v.isModelValue[word] && !replacesMembers { // A set introduces the word, as in Nodes={A, B} with Leader=A.
+		return ""
+	}
 	wasMember := func(e *config.Value) bool { return hasLeaf(s.replaced, e.Text) }
 	for _, a := range v.cfg.Constants {
 		if hasLeaf(a.Value, word) {
