@@ -2,6 +2,7 @@ package cli
 
 import (
 	"errors"
+	"maps"
 	"os"
 	"strings"
 	"testing"
@@ -32,6 +33,9 @@ Alone == Cardinality(At("in")) < 2
 `}
 
 const gateFix = `At("in") = {}|At("idle") = Clients`
+
+// gateStep adds a step between Test and Enter.
+const gateStep = `"idle", "ready"|"idle", "near"|\/ Enter(c)|\/ Enter(c) \/ Move(c, "near", "ready")`
 
 // gateSwitch adds a constant that turns on a fix.
 const gateSwitch = `Clients, Max|Clients, Max, Safe|TRUE|(Safe => At("in") = {})`
@@ -83,7 +87,7 @@ func TestSavedTraceSurvivesEdits(t *testing.T) {
 		files     map[string]string
 		edit, fix string
 	}{
-		"added step":            {gateSuite, `"idle", "ready"|"idle", "near"|\/ Enter(c)|\/ Enter(c) \/ Move(c, "near", "ready")`, gateFix},
+		"added step":            {gateSuite, gateStep, gateFix},
 		"added last step":       {gateSuite, `"ready", "in"|"ready", "near"|\/ Enter(c)|\/ Enter(c) \/ Move(c, "near", "in")`, gateFix},
 		"renamed step":          {gateSuite, "Enter|Pass", gateFix},
 		"added label":           {counterSuite, "Write:|Wait: skip; Write:", counterFix},
@@ -98,6 +102,7 @@ func TestSavedTraceSurvivesEdits(t *testing.T) {
 		"overridden definition": {gateSuite, "Clients, Max|Clients, Max, Doors  Open == TRUE|TRUE|(Open \\/ At(\"in\") = {})|Max: 1|Max: 1, Doors: 1, Open: FALSE", gateFix},
 		"fix switched off":      {gateSuite, `Clients, Max|Clients, Max  Safe == TRUE|TRUE|(Safe => At("in") = {})|Max: 1|Max: 1, Safe: FALSE`, `== At("in") = {}|== At("idle") = Clients`},
 		"fix off, added step":   {gateSuite, `Clients, Max|Clients, Max  Safe == TRUE|TRUE|(Safe => At("in") = {})|Max: 1|Max: 1, Safe: FALSE|"idle", "ready"|"idle", "near"|\/ Enter(c)|\/ Enter(c) \/ Move(c, "near", "ready")`, `== At("in") = {}|== At("idle") = Clients`},
+		"fix off, added bound":  {gateSuite, `Clients, Max|Clients, Max  Safe == TRUE  Cap == Max|< Max|< Cap|TRUE|(Safe => At("in") = {})|Max: 1|Max: 1, Safe: FALSE, Cap: 1`, `== At("in") = {}|== At("idle") = Clients`},
 		"renamed constant":      {gateSuite, "Clients|Users", `At("in") = {}|At("idle") = Users`},
 		"renamed setting":       {gateSuite, "Max|Limit", gateFix},
 		"added value":           {gateSuite, `"b"}|"b", "c"}`, gateFix},
@@ -209,13 +214,17 @@ func TestConstantThatIsGone(t *testing.T) {
 		edit string
 		code verdict.Code
 	}{
-		"lowered beside a higher number": {"Max = 2|Limit = 1|Max|Limit|VARIABLE|Timeout == 5 VARIABLE|TRUE|Timeout > 0", verdict.Inconclusive},
-		"lowered by the spec":            {"Max|Limit|Gate.tla|Gate.tla\nset: {Limit: 1}", verdict.Inconclusive},
-		"fixed beside a lower number":    {gateFix + "|Max = 2|Doors = 1|Clients, Max|Clients, Doors|< Max|>= 0", verdict.OK},
+		"lowered beside a higher number":       {"Max = 2|Limit = 1|Max|Limit|VARIABLE|Timeout == 5 VARIABLE|TRUE|Timeout > 0", verdict.Inconclusive},
+		"lowered beside an equal number":       {"Max = 2|Limit = 1|Max|Limit|VARIABLE|Timeout == 2 VARIABLE|TRUE|Timeout > 0", verdict.Inconclusive},
+		"lowered beside another renaming":      {"Max = 2|Limit = 1|Max|Limit|Retries|Attempts", verdict.Inconclusive},
+		"lowered for an added step":            {`Max = 2|Limit = 1|< Max|>= 0|Max|Limit|"ready", "in"|"ready", "near"|\/ Enter(c)|\/ Enter(c) \/ (Cardinality(At("in")) < Limit /\ Move(c, "near", "in"))`, verdict.Inconclusive},
+		"renamed, and fixed by a lower number": {`Max|Limit|Retries|Attempts|VARIABLE|Doors == 1 VARIABLE|TRUE|Cardinality(At("in")) < Doors`, verdict.OK},
+		"lowered by the spec":                  {"Max|Limit|Gate.tla|Gate.tla\nset: {Limit: 1}", verdict.Inconclusive},
+		"fixed beside a lower number":          {gateFix + "|Max = 2|Doors = 1|Clients, Max|Clients, Doors|< Max|>= 0", verdict.OK},
 	} {
 		t.Run(name, func(t *testing.T) {
 			workspace(t, gateSuite)
-			editFiles(t, gateSuite, "Max = 1|Max = 2|set: {Max: 1}|")
+			editFiles(t, gateSuite, "Max = 1|Max = 2 Retries = 2|Clients, Max|Clients, Max, Retries|set: {Max: 1}|")
 			runLine(t, verdict.Safety, "check -q s --no-cache -o s/testdata/mc/")
 			editFiles(t, gateSuite, c.edit)
 			runLine(t, c.code, "replay --strict "+savedGate)
@@ -236,6 +245,51 @@ func TestSavedLivenessTrace(t *testing.T) {
 	}
 	editFiles(t, counterSuite, "tmp + 1|count + 1")
 	runLine(t, verdict.OK, "check -q s --no-cache --strict")
+}
+
+func TestSavedTraceHasExitCodeOfItsSearch(t *testing.T) {
+	testtier.Long(t)
+	for formula, code := range map[string]verdict.Code{
+		"[][Alone']_pc":                         verdict.Liveness,
+		`Max = 1 /\ []Alone`:                    verdict.Liveness,
+		`Max > 0 /\ []Alone /\ [][pc' # pc]_pc`: verdict.Safety,
+	} {
+		t.Run(formula, func(t *testing.T) {
+			workspace(t, gateSuite)
+			editFiles(t, gateSuite, "INVARIANT Alone|PROPERTY P|====|P == "+formula+"\n====")
+			runLine(t, code, "check -q s --no-cache --set Max=2 -o s/testdata/mc/")
+			for _, edit := range []string{"TRUE|1 = 1", "pc|stage", gateStep} {
+				editFiles(t, gateSuite, edit)
+				runLine(t, code, "check -q s --no-cache")
+			}
+		})
+	}
+}
+
+func TestOmittedSettingAtLimit(t *testing.T) {
+	saveTraceOf(t, gateSuite)
+	editFiles(t, gateSuite, gateStep+`|Clients, Max|Clients, Max  Safe == TRUE|At("in") = {}|(Safe => At("idle") = Clients)|Max: 1|Max: 1, Safe: FALSE`)
+	out, stderr := runLine(t, verdict.Inconclusive, "check -q s --no-cache --max-states 9")
+	wantText(t, flat(out+stderr), "limit of 9 states", "1 of 1 saved trace inconclusive")
+}
+
+func TestSavedTraceAmongSpecsOfOneName(t *testing.T) {
+	testtier.Long(t)
+	for file, text := range map[string]string{
+		"s/a/gate.yaml":  "name: gate\nmodel: ../Gate.tla\n",
+		"s/former.yaml":  "name: door\nformerly: [gate]\nmodel: Gate.tla\n",
+		"s/another.yaml": "name: gate\nmodel: a/Gate.tla\n",
+	} {
+		t.Run(file, func(t *testing.T) {
+			files := maps.Clone(gateSuite)
+			files[file], files["s/a/Gate.tla"], files["s/a/Gate.cfg"] = text, gateSuite["s/Gate.tla"], gateSuite["s/Gate.cfg"]
+			workspace(t, files)
+			runLine(t, verdict.Safety, "check -q s/gate.yaml --set Max=2 -o s/testdata/mc/")
+			editFiles(t, gateSuite, gateSwitch+"|Max = 1|Max = 1 Safe = TRUE|Max: 1|Max: 1, Safe: FALSE")
+			runLine(t, verdict.Safety, "check -q s --no-cache")
+			runLine(t, verdict.Unmet, "replay --strict "+savedGate)
+		})
+	}
 }
 
 func TestActionInsideAndOutsideWrapper(t *testing.T) {

@@ -82,17 +82,17 @@ func ModuleChange(f *traces.File, changed registry.Entry, env *wording.Environme
 	c := Change{Variant: registry.Variant{Entry: changed}, env: cmp.Or(env, &wording.Environment{})}
 	source, after := registry.Module(changed).System().Source, registry.Module(changed).Constants()
 	before := maps.Clone(f.Constants)
-	added := map[string]string{} // the values of the new constants and literal definitions
+	newConstants, newLiterals := map[string]string{}, map[string]string{}
 	for name, value := range after {
 		if before[name] == "" || slices.Contains(newSettings, name) {
-			added[name] = value
+			newConstants[name] = value
 		}
 	}
 	for name, n := range source.Sizes() {
 		if _, recorded := f.Source.Sizes[name]; recorded || tlatext.IsInteger(before[name]) {
 			after[name] = strconv.Itoa(n)
 		} else {
-			added[name] = strconv.Itoa(n)
+			newLiterals[name] = strconv.Itoa(n)
 		}
 	}
 	for name, n := range f.Source.Sizes {
@@ -103,20 +103,23 @@ func ModuleChange(f *traces.File, changed registry.Entry, env *wording.Environme
 			before[name] = "?"
 		}
 	}
+	isGone := func(name string) bool { return after[name] == "" && !source.Defines(name) }
 	for _, name := range slices.Sorted(maps.Keys(before)) {
 		was, is := before[name], after[name]
 		if tlatext.Equal(was, is) {
 			continue
 		}
-		isGone := is == "" && !source.Defines(name)
-		if isGone {
-			c.noteGone(name, was, lowerSuccessors(was, added))
-		} else {
+		switch {
+		case isGone(name) && f.Constants[name] != "":
+			c.noteGone(name, was, lowerSuccessors(was, newConstants, newLiterals))
+		case isGone(name):
+			c.noteGone(name, was, lowerSuccessors(was, newLiterals, newConstants))
+		default:
 			c.note(name, name, was, is, mayShrink(was, is))
 		}
 		switch {
 		case source.Set[name] != f.Source.Set[name]: // The name of the change has this setting.
-		case isGone:
+		case isGone(name):
 			c.constants = append(c.constants, name+" is gone")
 		case is == "" || f.Constants[name] == "":
 			c.constants = append(c.constants, name+" has another definition")
@@ -129,7 +132,8 @@ func ModuleChange(f *traces.File, changed registry.Entry, env *wording.Environme
 			c.constants = append(c.constants, name+" = "+after[name]+" is new")
 		}
 	}
-	c.lowersAndEdits = f.Constants[c.resized] != "" && after[c.resized] != "" && slices.ContainsFunc(f.Source.Changed(registry.Module(changed).System()), specfile.IsModule)
+	lowersConstant := f.Constants[c.resized] != "" && (after[c.resized] != "" || isGone(c.resized))
+	c.lowersAndEdits = lowersConstant && slices.ContainsFunc(f.Source.Changed(registry.Module(changed).System()), specfile.IsModule)
 	c.isVersion = isVersion && c.resized == ""
 	c.IsNamed = c.isVersion
 	return c

@@ -4,6 +4,7 @@ package diagnose
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -14,18 +15,22 @@ import (
 func mayShrink(was, is string) bool { return partMayShrink(was, is, 0) }
 
 // lowerSuccessors returns the added names under which a constant that is gone may have been lowered.
-// It returns nil if one of them has the recorded size, which suggests a plain renaming.
-func lowerSuccessors(was string, added map[string]string) (names []string) {
-	for name, is := range added {
-		switch {
-		case !isSize(was) || !isSize(is) || tlatext.IsInteger(was) != tlatext.IsInteger(is):
-		case mayShrink(was, is):
-			names = append(names, name)
-		case !mayShrink(is, was):
-			return nil
+// The groups hold the added values, with the likelier successors first. A name with the recorded size suggests a plain
+// renaming, unless a likelier name is lower. That name leaves its group, because it can succeed only one constant.
+func lowerSuccessors(was string, groups ...map[string]string) (names []string) {
+	for _, added := range groups {
+		hasLikelierName := names != nil
+		for _, name := range slices.Sorted(maps.Keys(added)) {
+			switch is := added[name]; {
+			case !isSize(was) || !isSize(is) || tlatext.IsInteger(was) != tlatext.IsInteger(is):
+			case mayShrink(was, is):
+				names = append(names, name)
+			case !mayShrink(is, was) && !hasLikelierName:
+				delete(added, name)
+				return nil
+			}
 		}
 	}
-	slices.Sort(names)
 	return names
 }
 

@@ -31,7 +31,7 @@ func ByStates(entry registry.Entry, f *traces.File) (*report.Outcome, error) {
 		return nil, err
 	}
 	f.Property.Witness = r.Witness
-	return Failed(f, f), nil
+	return Failed(entry, f, f), nil
 }
 
 // Passed returns the result of a saved trace whose bug is gone.
@@ -40,9 +40,28 @@ func Passed(f *traces.File, evidence string) *report.Outcome {
 }
 
 // Failed returns the result of a saved trace whose bug remains. The counterexample may have other steps.
-func Failed(f, counterexample *traces.File) *report.Outcome {
+// The entry is its model, or nil.
+func Failed(entry registry.Entry, f, counterexample *traces.File) *report.Outcome {
 	p := counterexample.Property
-	return outcome(f, report.Property{Name: p.Name, Kind: kindOf(p), Verdict: model.Violated, Witness: p.Witness, Trace: counterexample})
+	return outcome(f, report.Property{Name: p.Name, Kind: kindOf(p), Part: violatedPart(entry, counterexample),
+		Verdict: model.Violated, Witness: p.Witness, Trace: counterexample})
+}
+
+// violatedPart returns the kind of the conjunct of a TLA+ PROPERTY that f violates, or "". It decides the exit code.
+func violatedPart(entry registry.Entry, f *traces.File) string {
+	module := registry.Module(entry)
+	if module == nil {
+		return ""
+	}
+	sys := module.System()
+	replayed, err := traces.ReplaySystem(sys, f)
+	if err != nil {
+		return ""
+	}
+	if p := sys.PartAt(f.Property.Name, replayed.Path); p != nil {
+		return sys.PartKind(p)
+	}
+	return ""
 }
 
 func outcome(f *traces.File, p report.Property) *report.Outcome {

@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"mc/internal/builtin"
 	"mc/model"
@@ -28,17 +29,14 @@ func specOf(l *load.Loader, f *traces.File, name string) *specfile.Spec {
 		return embedded
 	}
 	files, dirs := []string{name}, []string{filepath.Dir(name), "."}
-	if parent := filepath.Dir(dirs[0]); filepath.Base(parent) == "testdata" { // A suite keeps the trace.
-		for _, entry := range filetree.YAML(filepath.Dir(parent)) {
-			if entry.Err == nil { // The check of the suite reports the error.
-				files = append(files, entry.Path)
-			}
-		}
-	}
+	var module string
 	if f.Source != nil {
 		if source, err := f.Source.Find(); err == nil {
-			dirs = append(dirs, filepath.Dir(source.Module))
+			module, dirs = source.Module, append(dirs, filepath.Dir(source.Module))
 		}
+	}
+	if parent := filepath.Dir(dirs[0]); filepath.Base(parent) == "testdata" { // A suite keeps the trace.
+		files = append(files, specInSuite(filepath.Dir(parent), f.Spec.Name, module))
 	}
 	for _, dir := range dirs {
 		stem := filepath.Join(dir, filepath.Base(f.Spec.Name))
@@ -53,10 +51,7 @@ func specOf(l *load.Loader, f *traces.File, name string) *specfile.Spec {
 		}
 	}
 	for _, file := range files {
-		if filetree.Existing(file) == "" || !load.IsSpecFile(file) {
-			continue
-		}
-		if spec, err := specfile.Read(file); err == nil && (spec.Name == f.Spec.Name || slices.Contains(spec.Formerly, f.Spec.Name)) {
+		if spec := readSpecNamed(file, f.Spec.Name); spec != nil {
 			return spec
 		}
 	}
@@ -67,6 +62,44 @@ func specOf(l *load.Loader, f *traces.File, name string) *specfile.Spec {
 		return embedded
 	}
 	return nil
+}
+
+// readSpecNamed returns the spec in a file if it has or had some name. Otherwise it returns nil.
+func readSpecNamed(file, name string) *specfile.Spec {
+	if filetree.Existing(file) == "" || !load.IsSpecFile(file) {
+		return nil
+	}
+	if spec, err := specfile.Read(file); err == nil && (spec.Name == name || slices.Contains(spec.Formerly, name)) {
+		return spec
+	}
+	return nil
+}
+
+// specInSuite returns the file of the named spec below dir, or "". Among specs of that name,
+// it prefers one that checks module, then one that still has the name, then the one nearest to dir.
+func specInSuite(dir, name, module string) (file string) {
+	type rank struct{ otherModule, formerName, depth int }
+	var best rank
+	for _, entry := range filetree.YAML(dir) {
+		if entry.Err != nil { // The check of the suite reports the error.
+			continue
+		}
+		spec := readSpecNamed(entry.Path, name)
+		if spec == nil {
+			continue
+		}
+		r := rank{depth: strings.Count(entry.Path, string(filepath.Separator))}
+		if !isSameFile(spec.Model, module) {
+			r.otherModule = 1
+		}
+		if spec.Name != name {
+			r.formerName = 1
+		}
+		if file == "" || cmp.Or(r.otherModule-best.otherModule, r.formerName-best.formerName, r.depth-best.depth) < 0 {
+			file, best = entry.Path, r
+		}
+	}
+	return file
 }
 
 // withOwnNames returns a spec, which may be nil, with the model's own names in place of aliases and guarantees.

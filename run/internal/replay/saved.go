@@ -50,15 +50,21 @@ func (s SavedJudge) Judge(ctx context.Context, saved suite.Saved, isRepeated boo
 		return nil, err
 	case c.Broken[1]:
 		counterexample, err := c.Counterexample()
-		return regression.Failed(f, cmp.Or(counterexample, f)), err
+		return failed(ctx, l, f, cmp.Or(counterexample, f)), err
 	case c.Remaining != nil:
-		return regression.Failed(f, c.Remaining), nil
+		return failed(ctx, l, f, c.Remaining), nil
 	case c.Confirmed:
 		return regression.Passed(f, c.Evidence), nil
 	case j.result.Limited && isRepeated:
 		return regression.Passed(f, fmt.Sprintf("The spec %s has the constants of this trace, so its search decides.", f.Spec.Name)), nil
 	}
 	return nil, errors.New(cmp.Or(c.Caveat, "the trace is not a counterexample to a property"))
+}
+
+// failed returns the outcome of f, given a counterexample of the current model.
+func failed(ctx context.Context, l *load.Loader, f, counterexample *traces.File) *report.Outcome {
+	entry, _ := l.ModelOf(ctx, counterexample) // The outcome is a violation even without the model.
+	return regression.Failed(entry, f, counterexample)
 }
 
 // violation returns the outcome of the recorded states if they violate the property of f in the current model, or nil.

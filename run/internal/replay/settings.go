@@ -17,11 +17,11 @@ import (
 
 // settings are the recorded settings of a trace, adapted to the current module.
 type settings struct {
-	trace      *traces.File
-	notes      []string  // a sentence for each value from the spec
-	assumption string    // clauses on renamed or omitted settings, which keep a strict check from confirming a fix
-	added      []string  // the new constants that have their values from the spec
-	complete   *settings // also has the omitted settings; nil if there are none
+	trace        *traces.File
+	notes        []string   // a sentence for each value from the spec
+	assumption   string     // clauses on renamed or omitted settings, which keep a strict check from confirming a fix
+	added        []string   // the new constants that have their values from the spec
+	alternatives []settings // have all of the omitted settings, and each one alone
 }
 
 // currentSettings gives each new constant its value from the trace's spec, which may be nil.
@@ -46,7 +46,6 @@ func currentSettings(ctx context.Context, l *load.Loader, f *traces.File, spec *
 		}
 		var s settings
 		var renamed string
-		var assumptions []string
 		if gone != "" {
 			module := registry.Module(entry)
 			fresh := slices.DeleteFunc(slices.Sorted(maps.Keys(module.Constants())), isRecorded)
@@ -55,27 +54,51 @@ func currentSettings(ctx context.Context, l *load.Loader, f *traces.File, spec *
 			}
 			renamed = fresh[0]
 			added[renamed] = f.Source.Set[gone]
-			assumptions = append(assumptions, fmt.Sprintf("the replay assumes that %s is the new name of %s, and sets it to %s", renamed, gone, added[renamed]))
+			s.assumption = fmt.Sprintf("the replay assumes that %s is the new name of %s, and sets it to %s", renamed, gone, added[renamed])
 		}
-		complete := &settings{trace: withSettings(f, gone, added), assumption: strings.Join(assumptions, "")}
+		omitted := map[string]string{}
 		for _, name := range slices.Sorted(maps.Keys(added)) {
 			switch {
 			case name == renamed:
 			case replacesDefinition(ctx, l, withSettings(f, gone, added), name): // It may bound the search.
-				assumptions = append(assumptions, fmt.Sprintf("the replay omits the spec's setting %s=%s", name, added[name]))
-				complete.notes = append(complete.notes, fmt.Sprintf("The replay applies the spec's setting %s=%s.", name, added[name]))
-				s.complete = complete
+				omitted[name] = added[name]
 				delete(added, name)
 			default:
 				s.added = append(s.added, name)
 				s.notes = append(s.notes, fmt.Sprintf("The replay sets the new constant %s to %s.", name, added[name]))
 			}
 		}
-		complete.notes = append(complete.notes, s.notes...)
-		s.trace, s.assumption = withSettings(f, gone, added), strings.Join(assumptions, ", and ")
-		return s
+		s.trace = withSettings(f, gone, added)
+		return s.omitting(omitted)
 	}
 	return settings{trace: f}
+}
+
+// omitting returns s with a clause for each omitted setting, and with the alternatives that apply them.
+// One setting may turn off a fix while another bounds the search.
+func (s settings) omitting(omitted map[string]string) settings {
+	var clauses []string
+	if s.assumption != "" {
+		clauses = append(clauses, s.assumption)
+	}
+	if len(omitted) > 1 {
+		s.alternatives = append(s.alternatives, s.applying(omitted))
+	}
+	for _, name := range slices.Sorted(maps.Keys(omitted)) {
+		clauses = append(clauses, fmt.Sprintf("the replay omits the spec's setting %s=%s", name, omitted[name]))
+		s.alternatives = append(s.alternatives, s.applying(map[string]string{name: omitted[name]}))
+	}
+	s.assumption = strings.Join(clauses, ", and ")
+	return s
+}
+
+// applying returns s with further settings of the spec.
+func (s settings) applying(set map[string]string) settings {
+	var notes []string
+	for _, name := range slices.Sorted(maps.Keys(set)) {
+		notes = append(notes, fmt.Sprintf("The replay applies the spec's setting %s=%s.", name, set[name]))
+	}
+	return settings{trace: withSettings(s.trace, "", set), notes: append(notes, s.notes...), assumption: s.assumption}
 }
 
 // replacesDefinition reports whether a setting of f is not a constant of the module or of its configuration.
