@@ -218,7 +218,9 @@ func TestConstantThatIsGone(t *testing.T) {
 		"lowered beside an equal number":       {"Max = 2|Limit = 1|Max|Limit|VARIABLE|Timeout == 2 VARIABLE|TRUE|Timeout > 0", verdict.Inconclusive},
 		"lowered beside another renaming":      {"Max = 2|Limit = 1|Max|Limit|Retries|Attempts", verdict.Inconclusive},
 		"lowered for an added step":            {`Max = 2|Limit = 1|< Max|>= 0|Max|Limit|"ready", "in"|"ready", "near"|\/ Enter(c)|\/ Enter(c) \/ (Cardinality(At("in")) < Limit /\ Move(c, "near", "in"))`, verdict.Inconclusive},
-		"renamed, and fixed by a lower number": {`Max|Limit|Retries|Attempts|VARIABLE|Doors == 1 VARIABLE|TRUE|Cardinality(At("in")) < Doors`, verdict.OK},
+		"renamed, and fixed by a lower number": {`Max|Limit|Retries|Attempts|VARIABLE|Doors == 1 VARIABLE|TRUE|Cardinality(At("in")) < Doors`, verdict.Inconclusive}, // Doors may be the new name of Max.
+		"renamed, and fixed":                   {gateFix + "|Max|Limit|Retries|Attempts", verdict.OK},
+		"lowered beside an equal constant":     {"Max = 2|Limit = 1 Timeout = 2|Clients, Max|Clients, Timeout, Limit|Max|Limit", verdict.Inconclusive},
 		"lowered by the spec":                  {"Max|Limit|Gate.tla|Gate.tla\nset: {Limit: 1}", verdict.Inconclusive},
 		"fixed beside a lower number":          {gateFix + "|Max = 2|Doors = 1|Clients, Max|Clients, Doors|< Max|>= 0", verdict.OK},
 	} {

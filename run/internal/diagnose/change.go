@@ -82,17 +82,17 @@ func ModuleChange(f *traces.File, changed registry.Entry, env *wording.Environme
 	c := Change{Variant: registry.Variant{Entry: changed}, env: cmp.Or(env, &wording.Environment{})}
 	source, after := registry.Module(changed).System().Source, registry.Module(changed).Constants()
 	before := maps.Clone(f.Constants)
-	newConstants, newLiterals := map[string]string{}, map[string]string{}
+	added := map[string]string{} // the new constants and literal definitions
 	for name, value := range after {
 		if before[name] == "" || slices.Contains(newSettings, name) {
-			newConstants[name] = value
+			added[name] = value
 		}
 	}
 	for name, n := range source.Sizes() {
 		if _, recorded := f.Source.Sizes[name]; recorded || tlatext.IsInteger(before[name]) {
 			after[name] = strconv.Itoa(n)
 		} else {
-			newLiterals[name] = strconv.Itoa(n)
+			added[name] = strconv.Itoa(n)
 		}
 	}
 	for name, n := range f.Source.Sizes {
@@ -109,12 +109,9 @@ func ModuleChange(f *traces.File, changed registry.Entry, env *wording.Environme
 		if tlatext.Equal(was, is) {
 			continue
 		}
-		switch {
-		case isGone(name) && f.Constants[name] != "":
-			c.noteGone(name, was, lowerSuccessors(was, newConstants, newLiterals))
-		case isGone(name):
-			c.noteGone(name, was, lowerSuccessors(was, newLiterals, newConstants))
-		default:
+		if isGone(name) {
+			c.noteGone(name, was, lowerSuccessors(was, added))
+		} else {
 			c.note(name, name, was, is, mayShrink(was, is))
 		}
 		switch {

@@ -15,20 +15,12 @@ import (
 func mayShrink(was, is string) bool { return partMayShrink(was, is, 0) }
 
 // lowerSuccessors returns the added names under which a constant that is gone may have been lowered.
-// The groups hold the added values, with the likelier successors first. A name with the recorded size suggests a plain
-// renaming, unless a likelier name is lower. That name leaves its group, because it can succeed only one constant.
-func lowerSuccessors(was string, groups ...map[string]string) (names []string) {
-	for _, added := range groups {
-		hasLikelierName := names != nil
-		for _, name := range slices.Sorted(maps.Keys(added)) {
-			switch is := added[name]; {
-			case !isSize(was) || !isSize(is) || tlatext.IsInteger(was) != tlatext.IsInteger(is):
-			case mayShrink(was, is):
-				names = append(names, name)
-			case !mayShrink(is, was) && !hasLikelierName:
-				delete(added, name)
-				return nil
-			}
+func lowerSuccessors(was string, added map[string]string) (names []string) {
+	for _, name := range slices.Sorted(maps.Keys(added)) {
+		is := added[name]
+		isSameKind := isSize(was) && isSize(is) && tlatext.IsInteger(was) == tlatext.IsInteger(is)
+		if isSameKind && mayShrink(was, is) {
+			names = append(names, name)
 		}
 	}
 	return names
