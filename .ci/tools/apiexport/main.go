@@ -6,12 +6,15 @@ package main
 import (
 	"archive/zip"
 	"errors"
+	"go/ast"
+	"go/parser"
 	"go/token"
 	"go/types"
 	"io"
 	"log"
 	"os"
 	"path"
+	"slices"
 	"strings"
 
 	"golang.org/x/tools/go/gcexportdata"
@@ -30,15 +33,19 @@ func main() {
 
 func export(dir string) error {
 	config := &packages.Config{
-		Dir:  dir,
-		Env:  append(os.Environ(), "CGO_ENABLED=0"),
-		Fset: token.NewFileSet(),
-		Mode: packages.LoadAllSyntax | packages.NeedModule,
+		Dir:       dir,
+		Env:       append(os.Environ(), "CGO_ENABLED=0"),
+		Fset:      token.NewFileSet(),
+		Mode:      packages.LoadAllSyntax | packages.NeedModule,
+		ParseFile: parseDeclarations,
 	}
 	loaded, err := packages.Load(config, "./...")
 	if err != nil {
 		return err
 	}
+	packages.Visit(loaded, nil, func(p *packages.Package) {
+		p.Errors = slices.DeleteFunc(p.Errors, isUnusedImport)
+	})
 	if len(loaded) == 0 || packages.PrintErrors(loaded) > 0 {
 		return errors.New("cannot load the module")
 	}
@@ -66,6 +73,26 @@ func export(dir string) error {
 		}
 	}
 	return archive.Close()
+}
+
+// parseDeclarations parses a file without its function bodies, which do not affect
+// the API. Each body becomes an endless loop, which is valid for every signature.
+func parseDeclarations(fset *token.FileSet, name string, source []byte) (*ast.File, error) {
+	file, err := parser.ParseFile(fset, name, source, parser.SkipObjectResolution)
+	if err != nil {
+		return nil, err
+	}
+	for _, declaration := range file.Decls {
+		if function, ok := declaration.(*ast.FuncDecl); ok && function.Body != nil {
+			function.Body.List = []ast.Stmt{&ast.ForStmt{Body: &ast.BlockStmt{}}}
+		}
+	}
+	return file, nil
+}
+
+// isUnusedImport recognizes the error that the removal of function bodies causes.
+func isUnusedImport(err packages.Error) bool {
+	return strings.Contains(err.Msg, " imported ") && strings.HasSuffix(err.Msg, " and not used")
 }
 
 // adoptAliased makes pkg declare the types that it only aliases from its own internal
