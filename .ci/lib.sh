@@ -8,11 +8,23 @@ export MC_CACHE=off
 # .ci/run skips these specs, and .ci/full checks them.
 large_specs=(specs/scale/five-brokers-any-leader.yaml)
 
+# These packages have most of the code that shares memory between goroutines.
+# shellcheck disable=SC2034 # The scripts that source this file use it.
+concurrent_packages=(./explorer ./explorer/internal/store ./run/cli/progress)
+
 # These patterns select the tests that need TLC and the tests that need the TLA+ corpus.
 tlc_tests='OfTLC$|^TestExpressions$'
 corpus_tests='^TestCorpus|^TestLibrary(Interfaces|Names)$|^TestPublished(Digests|CopiesAreNative)$'
 
 step() { printf '\n=== %s (%ss)\n' "$*" "$SECONDS"; }
+
+# build_cheaply omits debugging information and makes garbage collections rarer, unless the
+# caller has chosen otherwise. Scripts that call it share their compiled packages.
+# Do not add -trimpath, with which every module that imports mc compiles mc again.
+build_cheaply() {
+	GOFLAGS="-gcflags=all=-dwarf=false -ldflags=-w $(go env GOFLAGS)"
+	export GOFLAGS GOGC=${GOGC:-400}
+}
 
 # measure NAME COMMAND... runs a command, and saves its CPU time under a name.
 measure() {
@@ -94,6 +106,12 @@ test_without_skips() {
 		return 1
 	fi
 }
+
+# slow_tests prints the package and the name of each test that .ci/run leaves to .ci/full.
+slow_tests() { grep -Ev '^(#|$)' .ci/slow-tests; }
+
+# slow_pattern prints the argument of -run or -skip that selects exactly those tests.
+slow_pattern() { slow_tests | awk '{ gsub("/", "$/^", $2); print "^" $2 "$" }' | paste -sd '|'; }
 
 # check_skips FILE reads the output of go test -json. It fails if a test was skipped for
 # want of TLC or the corpus, and no area of .ci/full selects that test.

@@ -39,12 +39,11 @@ func countLines(text string) (steps, others int) {
 	return steps, others
 }
 
+// checkResultPages checks the result of each spec, and returns the lengths of those with a trace.
 // The full tier lets every search end. The ci tier stops the larger ones, and omits the proofs.
-func TestEveryResultFitsThePage(t *testing.T) {
-	testtier.Long(t)
+func checkResultPages(t *testing.T, files []string) (lengths []int) {
 	t.Chdir(t.TempDir())
-	var lengths []int
-	for _, file := range shippedSpecs.Paths() {
+	for _, file := range files {
 		s, err := shipped.Specs.Parse(file)
 		if err != nil {
 			t.Fatal(err)
@@ -82,6 +81,22 @@ func TestEveryResultFitsThePage(t *testing.T) {
 			}
 		}
 	}
+	return lengths
+}
+
+func TestSampleOfResultsFitsThePage(t *testing.T) {
+	testtier.Long(t)
+	if testtier.Full() {
+		t.Skip("the sample would repeat TestEveryResultFitsThePage")
+	}
+	if len(checkResultPages(t, testtier.Sample(shippedSpecs.Paths(), 30))) == 0 {
+		t.Error("no result in the sample has a trace")
+	}
+}
+
+func TestEveryResultFitsThePage(t *testing.T) {
+	testtier.Long(t)
+	lengths := checkResultPages(t, shippedSpecs.Paths())
 	slices.Sort(lengths)
 	t.Logf("%d results have a trace; the median has %d lines", len(lengths), lengths[len(lengths)/2])
 	if lengths[len(lengths)/2] > maxMedianLines {
