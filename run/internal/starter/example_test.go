@@ -65,9 +65,9 @@ func TestRecoveryTheorem(t *testing.T) {
 	})
 	t.Run("controls", func(t *testing.T) {
 		for set, failure := range map[string]string{
-			"RecoveryByLength=TRUE": "Next does not preserve CandidatesKeep",
-			"RecoveryAsksAll=TRUE":  "Next does not preserve CandidatesKeep",
-			"RecoveryForgets=TRUE":  "Next does not preserve TracksASurvivor",
+			"RecoveryByLength=TRUE": "UncleanRecovery does not preserve CandidatesKeep",
+			"RecoveryAsksAll=TRUE":  "UncleanRecovery does not preserve CandidatesKeep",
+			"RecoveryForgets=TRUE":  "UncleanRecovery does not preserve TracksASurvivor",
 			"FewerThanMinIsr=2":     "does not preserve TracksASurvivor",
 			"EndsBelowMinIsr=TRUE":  "NextIncident does not preserve",
 		} {
