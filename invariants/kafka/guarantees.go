@@ -141,6 +141,9 @@ func (c *catalogue) logsAgree() declaration {
 
 func (c *catalogue) logMatching(s *State) error {
 	for a := 1; a < c.p.Brokers; a++ {
+		if s.Brokers[a].HW == 0 { // This is the common case, and leaves nothing to compare.
+			continue
+		}
 		for b := range a {
 			x, y := &s.Brokers[a], &s.Brokers[b]
 			for o := max(x.LocalStart(), y.LocalStart()); o < min(x.HW, y.HW, x.Log.End, y.Log.End); o++ {
