@@ -9,9 +9,9 @@ import (
 func TestReplicaShowsOwnView(t *testing.T) {
 	h := explore(t)
 	p := laptop(t, h, "start", url.Values{"tab": {"kip-101"}, "step": {"4"}})
-	p.wantText(`[data-world="0"] [data-lane="b1"] [data-log]`, "offset 0", "committed", "HW 1", "LEO 1")
+	p.wantText(`[data-world="0"] [data-lane="b1"] [data-log]`, "offset 0", "committed", "high watermark 1", "LEO 1")
 	const follower = `[data-world="0"] [data-lane="b2"] [data-log]`
-	p.wantText(follower, "offset 0", "beyond HW", "HW 0", "LEO 1")
+	p.wantText(follower, "offset 0", "beyond HW", "high watermark 0", "LEO 1")
 	p.refuseText(follower, "committed")
 	p.quiet(h)
 }
