@@ -121,6 +121,8 @@ func (p *Property) unseen(label string) string {
 	switch {
 	case p.noun() == page.Deadlock:
 		return "a deadlock"
+	case p.Name == "": // A saved trace can end in an error instead of a violation.
+		return "an error"
 	case label != p.Name:
 		return `a violation of "` + label + `"`
 	case p.Kind.IsGoal():

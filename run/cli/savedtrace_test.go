@@ -178,7 +178,7 @@ func TestSavedTraceAtLimit(t *testing.T) {
 
 	editFiles(t, counterSuite, "Max = 1|Max = 2")
 	out, _ = runLine(t, verdict.Inconclusive, check)
-	wantText(t, flat(out), "so its search decides")
+	wantText(t, flat(out), "so its result decides")
 }
 
 func TestSavedTraceIsNotLeftToAnotherSearch(t *testing.T) {

@@ -4,6 +4,7 @@ package check
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"os"
@@ -14,6 +15,7 @@ import (
 	"mc/model/tla"
 	"mc/report"
 	"mc/run/internal/judgement"
+	"mc/run/internal/load"
 	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/run/suite"
@@ -24,11 +26,13 @@ import (
 // replay judges the current model by a regression trace. A violation fails unless the trace's spec expects it.
 func (b Batch) replay(ctx context.Context, saved suite.Saved) Result {
 	spec, property := saved.Trace.Spec, saved.Trace.Property.Name
-	isRepeated := slices.ContainsFunc(b.Requests, func(q Request) bool { return q.repeatsSearchOf(saved.Trace) })
+	isRepeated := slices.ContainsFunc(b.Requests, func(q Request) bool { return q.repeatsSearchOf(saved.Trace) || q.provesPropertyOf(saved.Trace) })
 	out, err := b.JudgeTrace(ctx, saved, isRepeated)
-	if err != nil {
+	if code, _ := load.ModuleCode(err); property == "" && errors.As(err, new(*registry.EvaluationError)) {
+		return Result{Name: saved.File, Code: code, Err: fmt.Errorf("%s: the model still reaches an error: %w", saved.File, err)}
+	} else if err != nil {
 		return Result{Name: saved.File, Code: verdict.Inconclusive,
-			Err: fmt.Errorf("%s: the saved trace is inconclusive: %v; if the trace is obsolete, delete the file", saved.File, err)}
+			Err: fmt.Errorf("%s: the saved trace is inconclusive: %v; record it again, or delete the file if the trace is obsolete", saved.File, err)}
 	}
 	expect := map[string]specfile.Expectation{}
 	for _, q := range b.Requests {
@@ -70,6 +74,15 @@ func (q Request) repeatsSearchOf(f *traces.File) bool {
 	recorded, err := registry.Values(q.Entry, f.Constants)
 	current, _ := registry.Values(q.Entry, q.Job.Set) // The loader has accepted these.
 	return err == nil && maps.Equal(recorded, current)
+}
+
+// provesPropertyOf reports whether q must prove the invariant of a trace for the trace's model and constants.
+// Such a model often has infinitely many states, so no search could confirm a fix.
+func (q Request) provesPropertyOf(f *traces.File) bool {
+	if isSearch(q) || !q.recorded(f) || q.Proof.AcceptsBounds || len(q.Spec.Expect) > 0 {
+		return false
+	}
+	return slices.Contains(q.Proof.Module.Invariants(), f.Property.Name) && hasSourceOf(q.Proof.Module, f)
 }
 
 // hasSourceOf reports whether a specification has the files and the constants of a trace, and no further settings.

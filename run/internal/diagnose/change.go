@@ -106,7 +106,8 @@ func ModuleChange(f *traces.File, changed registry.Entry, env *wording.Environme
 	isGone := func(name string) bool { return after[name] == "" && !source.Defines(name) }
 	for _, name := range slices.Sorted(maps.Keys(before)) {
 		was, is := before[name], after[name]
-		if tlatext.Equal(was, is) {
+		keepsSetting := source.Set[name] != "" && source.Set[name] == f.Source.Set[name] && source.Set[name] == was
+		if tlatext.Equal(was, is) || keepsSetting { // A trace records a setting as the user spelled it.
 			continue
 		}
 		if isGone(name) {
@@ -118,7 +119,7 @@ func ModuleChange(f *traces.File, changed registry.Entry, env *wording.Environme
 		case source.Set[name] != f.Source.Set[name]: // The name of the change has this setting.
 		case isGone(name):
 			c.constants = append(c.constants, name+" is gone")
-		case is == "" || f.Constants[name] == "":
+		case is == "" || was == "?":
 			c.constants = append(c.constants, name+" has another definition")
 		default:
 			c.constants = append(c.constants, name+" was "+was+" and is "+is)

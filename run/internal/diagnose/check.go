@@ -81,8 +81,8 @@ func (t *trial) runCheck(ctx context.Context, fixed Judgement) Judgement {
 // checkedProperties returns the properties that the check has yet to decide. It omits goals.
 func (t *trial) checkedProperties(decided bool) (names []string) {
 	sys, _ := t.system(t.with()) // The search reports the error.
-	for _, name := range slices.Concat(t.properties()[:1], t.check.Properties) {
-		skip := slices.Contains(names, name) || decided && slices.Contains(t.properties(), name)
+	for _, name := range append([]string{t.trace.Property.Name}, t.check.Properties...) {
+		skip := name == "" || slices.Contains(names, name) || decided && slices.Contains(t.properties(), name)
 		if sys != nil {
 			for _, p := range sys.Parts(name) {
 				skip = skip || p.Kind.IsGoal()

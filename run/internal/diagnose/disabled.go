@@ -20,8 +20,11 @@ import (
 // and a Go model that declares its events may drop a step of its protocol.
 func (t *trial) disabledAction(taken map[string]bool) (action string, isDeclared bool) {
 	sys, err := t.system(t.with())
+	var names []string
 	for _, step := range skipped(t.replay) {
-		name := t.trace.Steps[step-1].Rule
+		names = append(names, t.trace.Steps[step-1].Rule)
+	}
+	for _, name := range append(names, t.closingAction()...) {
 		switch {
 		case t.occurs(name, taken) || t.isVersion && name != t.env.Write || slices.Contains(t.env.Bugs, name):
 		case err != nil || slices.Contains(t.env.Events, name):
@@ -34,6 +37,17 @@ func (t *trial) disabledAction(taken map[string]bool) (action string, isDeclared
 		}
 	}
 	return action, false
+}
+
+// closingAction returns the action that closes the trace's cycle, if there is one.
+// A version of a model may make that action impossible.
+func (t *trial) closingAction() []string {
+	loop := t.trace.Loop
+	if loop == nil || loop.Stays() || t.isVersion || t.declaresProtocol() {
+		return nil
+	}
+	name, _, _ := strings.Cut(loop.Action, "(")
+	return []string{name}
 }
 
 // Defines reports whether a TLA+ specification has an action or a definition of some name.
@@ -76,9 +90,13 @@ func (t *trial) goneActions() (names []string) {
 	if err != nil { // The search reports the error.
 		return nil
 	}
+	var recorded []string
 	for _, step := range t.trace.Steps {
-		if !slices.Contains(names, step.Rule) && isGone(sys, step.Rule) {
-			names = append(names, step.Rule)
+		recorded = append(recorded, step.Rule)
+	}
+	for _, name := range append(recorded, t.closingAction()...) {
+		if !slices.Contains(names, name) && isGone(sys, name) {
+			names = append(names, name)
 		}
 	}
 	return names

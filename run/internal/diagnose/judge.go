@@ -17,6 +17,7 @@ import (
 	"mc/internal/stateview"
 	"mc/internal/wording"
 	"mc/model"
+	"mc/report"
 	"mc/run/registry"
 	"mc/traces"
 )
@@ -31,8 +32,9 @@ const minMemory = 16 << 20
 type Judgement struct {
 	Verdict    string // see package fix
 	States     uint64
-	Exhaustive bool // the search covered the whole model, and not only the faults of the trace
-	Limited    bool // the search of the whole model stopped at its limit on states
+	Exhaustive bool  // the search covered the whole model, and not only the faults of the trace
+	Limited    bool  // the search of the whole model stopped at its limit on states
+	Err        error // the error that the changed model still reaches; see [EndsInError]
 
 	reason         string // the clause that explains a verdict without a counterexample
 	evidence       string
@@ -53,15 +55,23 @@ func searchFailed(err error) Judgement {
 	return j
 }
 
+// EndsInError reports whether f has the form of a TLA+ trace that leads to an error, such as a failed assertion.
+func EndsInError(f *traces.File) bool {
+	return f.Source != nil && f.Verdict == model.Inconclusive && f.Property.Name == "" && !core.HasOwnStart(f.Source.Set)
+}
+
 // Judge decides whether a change fixes the trace that c replays on it, and records the verdict in c.
 // It gives no verdict if the trace is no counterexample, or starts in a state that may be unreachable.
 //
 // A change fixes a trace if no run with the trace's events violates the property. For a model
 // without events, a deadlock or a cycle, a complete search decides. A change that switches off a declared fault,
 // the writes or the property is no fix. If check is not nil, the change must also pass that check.
+// Only such a check can decide a trace that ends in an error.
 func Judge(ctx context.Context, c *traces.Comparison, change Change, check *Check) Judgement {
 	f := c.File
-	if !c.Broken[0] || f.Verdict != model.Violated && !change.avoidsGoals || f.Property.Name == "" || f.Source != nil && core.HasOwnStart(f.Source.Set) {
+	isCounterexample := c.Broken[0] && f.Property.Name != "" && (f.Verdict == model.Violated || change.avoidsGoals)
+	isErrorToCheck := EndsInError(f) && check != nil
+	if !isCounterexample && !isErrorToCheck || f.Source != nil && core.HasOwnStart(f.Source.Set) {
 		return Judgement{}
 	}
 	var limits budget.Limits
@@ -117,7 +127,8 @@ func (t *trial) decide(ctx context.Context) Judgement {
 		return inconclusive(t.Objection)
 	}
 	j, decided := t.searchSameFaults(ctx)
-	if t.replay.Caveat != "" && t.trace.Loop == nil && j.counterexample == nil { // A fix may open a cycle.
+	needsCleanReplay := t.trace.Loop == nil && !EndsInError(t.trace) // A fix may open a cycle, and the search reports an error.
+	if needsCleanReplay && t.replay.Caveat != "" && j.counterexample == nil {
 		return inconclusive(t.replay.Caveat)
 	} else if !decided {
 		j = t.searchWholeModel(ctx)
@@ -234,7 +245,8 @@ func (t *trial) mayHaveOtherEvents() bool {
 // safetyModel returns the changed model and its properties for a search under a schedule, or nil if that search does not apply.
 func (t *trial) safetyModel(ctx context.Context, set map[string]string) (_ *core.System, properties []*core.Property) {
 	sys, err := t.system(set) // The search of the whole model reports the error.
-	if err != nil || t.trace.Loop != nil || t.trace.Property.Name == model.DeadlockName || sys.Effects != nil {
+	needsWholeModel := t.trace.Loop != nil || t.trace.Property.Name == model.DeadlockName || EndsInError(t.trace)
+	if err != nil || needsWholeModel || sys.Effects != nil {
 		return nil, nil
 	}
 	sys = sys.ForWorker().Labelled()
@@ -276,7 +288,11 @@ func (t *trial) beyondLimit(limit int) (j Judgement, decided bool) {
 }
 
 // properties returns the property of the trace. If that is the main part of a guarantee, the other parts follow.
+// For a trace that ends in an error, it returns the properties of the check, whose evaluation can be that error.
 func (t *trial) properties() []string {
+	if EndsInError(t.trace) {
+		return append([]string{}, t.check.Properties...) // A nil list would select the defaults.
+	}
 	name := t.trace.Property.Name
 	if parts := wording.Conjuncts(t.trace.Model, name); parts[0] == name {
 		return parts
@@ -301,7 +317,9 @@ func (t *trial) searchWholeModel(ctx context.Context) Judgement {
 		lifted = nil
 	}
 	out, err := t.search(ctx, t.properties(), lifted, states)
-	if err != nil {
+	if EndsInError(t.trace) && errors.As(err, new(*registry.EvaluationError)) && ctx.Err() == nil {
+		return Judgement{Verdict: fix.StillFails, reason: "it reaches an error at " + firstLine(err), Err: err}
+	} else if err != nil {
 		return searchFailed(err)
 	}
 	if j, failed := objectionTo(out, fix.StillFails); failed {
@@ -310,11 +328,16 @@ func (t *trial) searchWholeModel(ctx context.Context) Judgement {
 	if out.Cut.By(explorer.MaxStates) {
 		return atStateLimit(states)
 	}
-	p, search := out.Properties[0], "A complete search"
+	search, harm := "A complete search", "error"
+	var p report.Property
+	if !EndsInError(t.trace) {
+		p = out.Properties[0]
+		harm = "violation of " + p.Name
+	}
 	if out.Cut.Constraint > 0 {
 		search += " within the constraint"
 	}
-	evidence := fmt.Sprintf("%s finds no violation of %s (%s).", search, p.Name, wording.Count(int(out.States.Distinct), "state"))
+	evidence := fmt.Sprintf("%s finds no %s (%s).", search, harm, wording.Count(int(out.States.Distinct), "state"))
 	switch action, isDeclared := t.disabledAction(takenIn(out)); {
 	case p.Verdict == model.Vacuous:
 		return switchedOff(vacuous(p.Name))

@@ -30,6 +30,7 @@ import (
 // judging says how thoroughly to judge a change, and receives the judgement.
 type judging struct {
 	strict    bool   // a fix must also pass the ordinary check
+	isSaved   bool   // a suite keeps the trace
 	maxStates uint64 // of a search of the whole model; 0 selects the judge's limit
 
 	// acceptsRedefinition makes a changed property or constraint, or an assumed renaming, a fact to state, instead of an objection.
@@ -41,7 +42,7 @@ type judging struct {
 // judge gives c its verdict. Unless j is strict, the objection of the check is only a warning.
 func (j *judging) judge(ctx context.Context, l *load.Loader, c *traces.Comparison, change diagnose.Change, ordinary diagnose.Check) {
 	var required *diagnose.Check
-	if j.strict {
+	if j.strict || j.isSaved && diagnose.EndsInError(c.File) {
 		required = &ordinary
 	}
 	j.result = diagnose.Judge(ctx, c, change.Within(l.Search.Workers, j.maxStates), required)

@@ -140,6 +140,11 @@ func produced(spec *specfile.Spec, f *traces.File) bool {
 	return spec != nil && (spec.Hash == f.Spec.Hash || f.Source != nil && builtin.Is(f.Source.Module) && builtin.Is(spec.Model))
 }
 
+// isEdited reports whether the user has changed the spec since it produced f.
+func isEdited(l *load.Loader, spec *specfile.Spec, f *traces.File) bool {
+	return spec != nil && f.Spec.Hash != "" && !produced(spec, f) && load.OriginOf(l.Suite.Specs, spec) == load.FromFile
+}
+
 // unlisted is the caveat of a replay that cannot tell which properties the check had.
 const unlisted = "the trace does not list the properties of its check, and the file that named them has changed or no longer loads"
 

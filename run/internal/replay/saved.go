@@ -28,7 +28,8 @@ type SavedJudge struct {
 }
 
 // Judge returns a violation if the current model still has the bug of a trace, and a pass if the bug is fixed.
-// An error says why neither is known. isRepeated says that the trace's spec searches the same model in this command.
+// A *registry.EvaluationError is the bug of a trace that ends in an error. Any other error says why neither is known.
+// isRepeated says that the trace's spec decides the same question in this command.
 func (s SavedJudge) Judge(ctx context.Context, saved suite.Saved, isRepeated bool) (*report.Outcome, error) {
 	f, search := saved.Trace, s.Loader.Search
 	l := load.New(s.Loader.Host, load.Request{Search: search, Runtime: s.Loader.Runtime})
@@ -36,11 +37,12 @@ func (s SavedJudge) Judge(ctx context.Context, saved suite.Saved, isRepeated boo
 	ctx, stop := budget.Start(ctx, budget.Limits{Time: search.Timeout, Memory: search.Memory})
 	defer stop()
 
-	current := currentSettings(ctx, l, f, specOf(l, f, saved.File)).trace
-	if out := violation(ctx, l, current); out != nil {
+	current := currentSettings(ctx, l, f, specOf(l, f, saved.File))
+	if out := violation(ctx, l, current.trace); out != nil {
+		current.noteKept(s.Loader, saved.File)
 		return out, nil
 	}
-	j := &judging{maxStates: cmp.Or(search.MaxStates, diagnose.MaxCheckedStates), acceptsRedefinition: !s.Strict}
+	j := &judging{isSaved: true, maxStates: cmp.Or(search.MaxStates, diagnose.MaxCheckedStates), acceptsRedefinition: !s.Strict}
 	if isRepeated {
 		j.maxStates = min(j.maxStates, repeatedStates)
 	}
@@ -48,6 +50,8 @@ func (s SavedJudge) Judge(ctx context.Context, saved suite.Saved, isRepeated boo
 	switch {
 	case err != nil:
 		return nil, err
+	case j.result.Err != nil:
+		return nil, j.result.Err
 	case c.Broken[1]:
 		counterexample, err := c.Counterexample()
 		return failed(ctx, l, f, cmp.Or(counterexample, f)), err
@@ -56,7 +60,7 @@ func (s SavedJudge) Judge(ctx context.Context, saved suite.Saved, isRepeated boo
 	case c.Confirmed:
 		return regression.Passed(f, c.Evidence), nil
 	case j.result.Limited && isRepeated:
-		return regression.Passed(f, fmt.Sprintf("The spec %s has the constants of this trace, so its search decides.", f.Spec.Name)), nil
+		return regression.Passed(f, fmt.Sprintf("The spec %s has the constants of this trace, so its result decides.", f.Spec.Name)), nil
 	}
 	return nil, errors.New(cmp.Or(c.Caveat, "the trace is not a counterexample to a property"))
 }
@@ -69,7 +73,7 @@ func failed(ctx context.Context, l *load.Loader, f, counterexample *traces.File)
 
 // violation returns the outcome of the recorded states if they violate the property of f in the current model, or nil.
 func violation(ctx context.Context, l *load.Loader, f *traces.File) *report.Outcome {
-	if entry, err := l.ModelOf(ctx, f); err == nil { // The comparison reports any error.
+	if entry, err := l.ModelOf(ctx, f); err == nil && f.Property.Name != "" { // The comparison reports any error.
 		if out, err := regression.ByStates(entry, f); err == nil && out.Verdict == model.Violated {
 			return out
 		}

@@ -1,42 +1,106 @@
 package replay
 
-// This file applies the recorded settings of a trace to a module whose constants have changed.
+// This file applies the recorded settings of a trace to a model whose constants have changed.
+// values.go does the same for changed values.
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
+	"mc/internal/wording"
 	"mc/run/internal/load"
 	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/traces"
 )
 
-// settings are the recorded settings of a trace, adapted to the current module.
+// settings are the recorded settings of a trace, adapted to the current model.
 type settings struct {
 	trace        *traces.File
 	notes        []string   // a sentence for each value from the spec
 	assumption   string     // clauses on renamed or omitted settings, which keep a strict check from confirming a fix
 	added        []string   // the new constants that have their values from the spec
-	alternatives []settings // have all of the omitted settings, and each one alone
+	kept         []string   // a clause for each recorded value that the spec no longer has
+	alternatives []settings // can only show that the bug remains
 }
 
-// currentSettings gives each new constant its value from the trace's spec, which may be nil.
+// currentSettings returns the settings with which to judge the current model by a trace. The spec may be nil.
+func currentSettings(ctx context.Context, l *load.Loader, f *traces.File, spec *specfile.Spec) settings {
+	ofSpec := settingsOf(ctx, l, f, spec)
+	s := withCurrentConstants(ctx, l, withCurrentActions(ctx, l, f, spec), ofSpec)
+	if !slices.Equal(s.trace.Without, f.Without) {
+		s.notes = append(s.notes, fmt.Sprintf("The replay disables %s.", cmp.Or(wording.List(s.trace.Without, "and"), "no action")))
+	}
+	s.assumeStrings(ofSpec)
+	if !isEdited(l, spec, f) {
+		clear(ofSpec) // Any other recorded value has come from the command line.
+	}
+	return s.withCurrentValues(ctx, l, ofSpec)
+}
+
+// settingsOf returns the settings of a spec, which may be nil, as a trace records them.
+// A trace puts every string in quotes, whereas a spec need not.
+func settingsOf(ctx context.Context, l *load.Loader, f *traces.File, spec *specfile.Spec) map[string]string {
+	if spec == nil {
+		return map[string]string{}
+	}
+	set := spec.Constants()
+	if f.Source == nil || len(set) == 0 {
+		return set
+	}
+	source, err := f.Source.Find()
+	if err != nil { // The replay reports the error.
+		return set
+	}
+	source.Set = maps.Clone(set)
+	if entry, err := l.ModuleFor(ctx, source, f); err == nil {
+		for name, value := range registry.Module(entry).Constants() {
+			if set[name] != "" {
+				set[name] = value
+			}
+		}
+	}
+	return set
+}
+
+// withCurrentActions returns f with the actions that an edited spec disables, except those that f takes.
+// A disabled action that the model no longer has is dropped.
+func withCurrentActions(ctx context.Context, l *load.Loader, f *traces.File, spec *specfile.Spec) *traces.File {
+	if !isEdited(l, spec, f) || slices.Equal(spec.Without, f.Without) {
+		return f
+	}
+	current := *f
+	current.Without = nil
+	entry, err := l.ModelOf(ctx, &current)
+	if err != nil { // The replay reports the error.
+		return f
+	}
+	vocabulary, err := entry.Vocabulary(current.Constants)
+	if err != nil {
+		return f
+	}
+	for _, name := range slices.Concat(f.Without, spec.Without) {
+		isTaken := slices.ContainsFunc(f.Steps, func(step traces.Event) bool { return step.Rule == name })
+		if !isTaken && !slices.Contains(current.Without, name) && vocabulary.Without(name) == nil {
+			current.Without = append(current.Without, name)
+		}
+	}
+	return &current
+}
+
+// withCurrentConstants gives each new constant of a module its value from the settings of the trace's spec.
 // If one recorded setting is gone and one constant is new, that constant takes the recorded value.
 // If the module still does not load, the trace stays as it is, and its replay reports the error.
-func currentSettings(ctx context.Context, l *load.Loader, f *traces.File, spec *specfile.Spec) settings {
+func withCurrentConstants(ctx context.Context, l *load.Loader, f *traces.File, ofSpec map[string]string) settings {
 	if f.Source == nil {
 		return settings{trace: f}
 	}
-	isRecorded := func(name string) bool { return f.Constants[name] != "" }
-	added := map[string]string{}
-	if spec != nil {
-		added = spec.Constants()
-		maps.DeleteFunc(added, func(name, _ string) bool { return isRecorded(name) })
-	}
+	isRecorded := func(name string) bool { return f.Constants[name] != "" || f.Source.Set[name] != "" }
+	added := maps.Clone(ofSpec)
+	maps.DeleteFunc(added, func(name, _ string) bool { return isRecorded(name) })
 	for _, gone := range append([]string{""}, slices.Sorted(maps.Keys(f.Source.Set))...) {
 		entry, err := l.ModuleFor(ctx, nil, withSettings(f, gone, added))
 		if isConfigError(err) {
@@ -77,26 +141,30 @@ func currentSettings(ctx context.Context, l *load.Loader, f *traces.File, spec *
 // omitting returns s with a clause for each omitted setting, and with the alternatives that apply them.
 // One setting may turn off a fix while another bounds the search.
 func (s settings) omitting(omitted map[string]string) settings {
-	var clauses []string
-	if s.assumption != "" {
-		clauses = append(clauses, s.assumption)
-	}
 	if len(omitted) > 1 {
 		s.alternatives = append(s.alternatives, s.applying(omitted))
 	}
 	for _, name := range slices.Sorted(maps.Keys(omitted)) {
-		clauses = append(clauses, fmt.Sprintf("the replay omits the spec's setting %s=%s", name, omitted[name]))
 		s.alternatives = append(s.alternatives, s.applying(map[string]string{name: omitted[name]}))
 	}
-	s.assumption = strings.Join(clauses, ", and ")
+	for _, name := range slices.Sorted(maps.Keys(omitted)) {
+		s.assume(fmt.Sprintf("the replay omits the spec's setting %s=%s", name, omitted[name]))
+	}
 	return s
+}
+
+func (s *settings) assume(clause string) {
+	if s.assumption != "" {
+		s.assumption += ", and "
+	}
+	s.assumption += clause
 }
 
 // applying returns s with further settings of the spec.
 func (s settings) applying(set map[string]string) settings {
 	var notes []string
 	for _, name := range slices.Sorted(maps.Keys(set)) {
-		notes = append(notes, fmt.Sprintf("The replay applies the spec's setting %s=%s.", name, set[name]))
+		notes = append(notes, fmt.Sprintf("The replay applies the current setting %s=%s.", name, set[name]))
 	}
 	return settings{trace: withSettings(s.trace, "", set), notes: append(notes, s.notes...), assumption: s.assumption}
 }
@@ -107,16 +175,20 @@ func replacesDefinition(ctx context.Context, l *load.Loader, f *traces.File, nam
 	return err == nil && registry.Module(entry).Constants()[name] == ""
 }
 
-// withSettings returns a copy of f without the setting gone, and with further settings.
+// withSettings returns a copy of f without the setting gone, and with further or other settings.
 func withSettings(f *traces.File, gone string, added map[string]string) *traces.File {
 	update := func(recorded map[string]string) map[string]string {
-		values := maps.Clone(added)
+		values := map[string]string{}
 		maps.Copy(values, recorded)
+		maps.Copy(values, added)
 		delete(values, gone)
 		return values
 	}
-	updated, source := *f, *f.Source
-	source.Set = update(source.Set)
-	updated.Source, updated.Constants = &source, update(f.Constants)
+	updated := *f
+	updated.Constants = update(f.Constants)
+	if f.Source != nil {
+		updated.Source = new(*f.Source)
+		updated.Source.Set = update(f.Source.Set)
+	}
 	return &updated
 }

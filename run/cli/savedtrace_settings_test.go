@@ -1,0 +1,196 @@
+package cli
+
+import (
+	"errors"
+	"strings"
+	"testing"
+
+	"mc/internal/testtier"
+	"mc/model"
+	"mc/run/registry"
+	"mc/run/suite"
+	"mc/run/verdict"
+)
+
+const (
+	checkSuite  = "check -q s --no-cache"
+	replaySaved = "replay --strict " + savedGate
+
+	// gateMode has the bug only with Mode = "optimistic".
+	gateMode = `Clients, Max|Clients, Max, Mode|TRUE|(Mode = "optimistic" \/ At("in") = {})`
+	// gateForce adds an action that violates the invariant, and disables it.
+	gateForce = `Next ==|Force(c) == 1 = 1 /\ Move(c, "idle", "in")  Next ==|\/ Enter(c)|\/ Enter(c) \/ Force(c)|set:|` + "without: [Force]\nset:"
+)
+
+func TestSavedTraceAfterChangedValues(t *testing.T) {
+	testtier.Long(t)
+	const admin = `Clients, Max|Clients, Max, Admin|TRUE|(c = Admin \/ At("in") = {})|{"a", "b"}|{c1} Admin = c1`
+	for name, c := range map[string]struct{ before, flags, edit string }{
+		"string of the spec":           {gateMode + `|Max: 1|Max: 1, Mode: '"optimistic"'`, "", "optimistic|fast"},
+		"word of the spec":             {gateMode + "|Max: 1|Max: 1, Mode: optimistic", "", "optimistic|fast"},
+		"word of a new constant":       {"Alone|Alone ", "", gateMode + "|Max: 1|Max: 1, Mode: optimistic"},
+		"model value of a flag":        {admin, "--set Clients={c1,c2}", "c1|first"},
+		"inverted switch":              {gateSwitch + "|Max: 1|Max: 1, Safe: FALSE", "", "Safe: FALSE|Racy: TRUE|Safe =>|~Racy =>|Safe|Racy"},
+		"name of a disabled action":    {gateForce, "", "Force|Override"},
+		"action that the spec forbids": {"Alone|Alone ", "", "set:|without: [Enter]\nset:"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			workspace(t, gateSuite)
+			editFiles(t, gateSuite, c.before)
+			runLine(t, verdict.Safety, checkSuite+" --set Max=2 -o s/testdata/mc/ "+c.flags)
+			editFiles(t, gateSuite, c.edit)
+			out, _ := runLine(t, verdict.Safety, checkSuite)
+			wantText(t, out, "1 of 1 saved trace still failing")
+			editFiles(t, gateSuite, `== At("in") = {}|== At("idle") = Clients`)
+			runLine(t, verdict.OK, checkSuite)
+		})
+	}
+}
+
+func TestSavedTraceKeepsItsSettings(t *testing.T) {
+	testtier.Long(t)
+	workspace(t, gateSuite)
+	editFiles(t, gateSuite, gateMode+"|Max: 1|Max: 2, Mode: safe|Max = 1|Max = 1 Mode = \"safe\"")
+	runLine(t, verdict.Safety, checkSuite+" --set Mode=optimistic -o s/testdata/mc/")
+
+	editFiles(t, gateSuite, "name: gate|name: gate\ntitle: A gate")
+	_, stderr := runLine(t, verdict.Safety, checkSuite)
+	wantText(t, stderr, `keeps Mode="optimistic", although its spec now sets "safe"`)
+
+	editFiles(t, gateSuite, "optimistic|fast")
+	for _, command := range []string{checkSuite + " --strict", replaySaved} {
+		out, stderr := runLine(t, verdict.Inconclusive, command)
+		wantText(t, flat(out+stderr), "the specification does not have that string")
+	}
+}
+
+func TestFixBesideADisabledAction(t *testing.T) {
+	testtier.Long(t)
+	saveTraceOf(t, gateSuite)
+	editFiles(t, gateSuite, gateFix+"|"+gateForce)
+	for _, command := range []string{checkSuite + " --strict", replaySaved} {
+		out, _ := runLine(t, verdict.OK, command)
+		wantText(t, flat(out), "The replay disables Force.")
+	}
+}
+
+func TestSavedTraceOfAFailedAssertion(t *testing.T) {
+	testtier.Long(t)
+	const failedAssertion verdict.Code = 14
+	workspace(t, counterSuite)
+	editFiles(t, counterSuite, " INVARIANT Correct||Naturals|Naturals, TLC|count = 0|count = 0, done = 0|tmp + 1|tmp + 1; done := done + 1; Test: assert count = done")
+	runLine(t, failedAssertion, checkSuite+" --set Max=2 -o s/testdata/mc/")
+	for _, edit := range []string{"Correct|Right", "Write:|Wait: skip; Write:"} {
+		editFiles(t, counterSuite, edit)
+		out, _ := runLine(t, failedAssertion, checkSuite)
+		wantText(t, out, "1 of 1 saved trace still failing")
+		out, _ = runLine(t, verdict.Inconclusive, replaySaved)
+		wantText(t, flat(out), "still fails, because it reaches an error")
+	}
+	editFiles(t, counterSuite, "tmp + 1|count + 1")
+	out, _ := runLine(t, verdict.OK, checkSuite+" --strict")
+	wantText(t, flat(out), "not seen: an error", "A complete search finds no error")
+	runLine(t, verdict.OK, replaySaved)
+	runLine(t, verdict.Inconclusive, checkSuite+" --max-states 6")
+}
+
+func TestActionThatClosesTheCycle(t *testing.T) {
+	testtier.Long(t)
+	files := map[string]string{
+		"s/Gate.cfg":  "CONSTANT Max = 1 SPECIFICATION Spec PROPERTY Ends CHECK_DEADLOCK FALSE",
+		"s/gate.yaml": "name: gate\nmodel: Gate.tla\n",
+		"s/Gate.tla": `---- MODULE Gate ----
+EXTENDS Naturals
+CONSTANT Max
+VARIABLE x
+Up == x < 3 /\ x' = x + 1
+Reset == x = 2 /\ Max > 1 /\ x' = 0
+Next == Up \/ Reset
+Spec == x = 0 /\ [][Next]_x /\ WF_x(Up)
+Ends == <>(x = 3)
+====
+`}
+	for _, c := range []struct {
+		edit, text string
+		code       verdict.Code
+	}{
+		{"x = 2|x = 9", "Reset can never occur", verdict.Inconclusive},
+		{`\/ Reset|`, "Reset can never occur", verdict.Inconclusive},
+		{`\/ Reset||Reset ==|\*`, "the action Reset is gone", verdict.OK},
+		{"x = 2|x = 3", "finds no violation", verdict.OK},
+	} {
+		workspace(t, files)
+		runLine(t, verdict.Liveness, checkSuite+" --set Max=2 -o s/testdata/mc/")
+		editFiles(t, files, c.edit)
+		out, _ := runLine(t, c.code, replaySaved)
+		wantText(t, flat(out), c.text)
+	}
+}
+
+// The model has infinitely many states, so only the proof can confirm the fix.
+func TestProofDecidesItsSavedTrace(t *testing.T) {
+	testtier.Long(t)
+	files := map[string]string{
+		"s/P.cfg":  "INIT Init NEXT Next INVARIANT Safe",
+		"s/p.yaml": "name: p\nmodel: P.tla\nprove: {inductive: [TypeOK, Safe]}\n",
+		"s/P.tla": `---- MODULE P ----
+EXTENDS Naturals
+VARIABLES x, epoch
+Init == x = 0 /\ epoch = 0
+Add == TRUE /\ x' = x + 1 /\ epoch' = epoch
+Elect == epoch' = epoch + 1 /\ x' = x
+Next == Add \/ Elect
+TypeOK == x \in Nat /\ epoch \in Nat
+Safe == x < 3
+====
+`}
+	workspace(t, files)
+	runLine(t, verdict.Safety, checkSuite+" -o s/testdata/mc/")
+	editFiles(t, files, "TRUE|x < 2")
+	out, _ := runLine(t, verdict.OK, checkSuite)
+	wantText(t, flat(out), "so its result decides")
+	editFiles(t, files, "x < 2|epoch > 200000")
+	runLine(t, verdict.Inconclusive, checkSuite)
+}
+
+// lossySuite returns a model that loses its second record. With hasSwitch, the constant fsync prevents that by default.
+func lossySuite(hasSwitch bool) suite.Suite {
+	constants := []model.Constant{{Name: "records", Doc: "The number of records.", Default: "1", Max: 2}}
+	if hasSwitch {
+		constants = append(constants, model.Constant{Name: "fsync", Doc: "Flush each record.", Default: "on", Switch: true})
+	}
+	type state struct{ Written int8 }
+	build := func(v model.Values) (*model.Model[state], error) {
+		write := model.Rule[state]{Name: "Write", Doc: "Write a record.", Expand: func(s *state, out *model.Steps[state]) {
+			if int(s.Written) < v["records"] {
+				out.Step().Written++
+			}
+		}}
+		durable := model.Invariant("durable", "No record is lost.", func(s *state) error {
+			if s.Written > 1 && (!hasSwitch || !v.On("fsync")) {
+				return errors.New("the second record is lost")
+			}
+			return nil
+		})
+		return &model.Model[state]{Name: "journal", Init: func(add func(state)) { add(state{}) },
+			Rules: []model.Rule[state]{write}, Properties: []model.Property[state]{durable}}, nil
+	}
+	template := model.Template[state]{Name: "journal", Doc: "A journal.", Constants: model.Fixed(constants...), New: build}
+	return suite.Suite{Models: registry.Models{registry.Of(template)}}
+}
+
+func TestSavedTraceOfGoModelWithNewSetting(t *testing.T) {
+	files := map[string]string{"s/j.yaml": "name: j\nmodel: journal\n"}
+	workspace(t, files)
+	run := func(hasSwitch bool, command string, want verdict.Code) {
+		t.Helper()
+		var out strings.Builder
+		if code := Main(lossySuite(hasSwitch), strings.Fields(command), &out, &out); code != want {
+			t.Fatalf("mc %s: exit code %d, want %d\n%s", command, code, want, &out)
+		}
+	}
+	run(false, checkSuite+" --set records=2 -o s/testdata/mc/", verdict.Safety)
+	run(true, checkSuite, verdict.OK)
+	editFiles(t, files, "journal|journal\nset: {fsync: off}")
+	run(true, checkSuite, verdict.Safety)
+}
