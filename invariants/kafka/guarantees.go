@@ -2,6 +2,9 @@ package kafka
 
 // This file defines the guarantees of Kafka's replication protocol, which mc compare and
 // mc check --mode check. KafkaReplication.tla states them in TLA+, and declaration.go explains the fields.
+//
+// The coarse model preserves these invariants by name. They may read only the view that
+// model/kafka/internal/reduce/coarse.go defines, which does not say whether a deposed leader still serves.
 
 import "mc/model/kafka"
 

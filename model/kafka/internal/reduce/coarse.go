@@ -10,16 +10,18 @@ package reduce
 //
 // Three rules transform the real trace into the coarse one. The reductions of erase.go then apply
 // as before. coarse_audit.go tests on a sample of steps what the rules assume about the actions.
-// It does not test two assumptions: that no action reads the history (State.Ghosts), and that no
-// action depends on the ID of a record or on the count of records or lag timeouts, except for a bound.
+// It does not test that the guarantees read only the view, that no action reads the history
+// (State.Ghosts), or that no action depends on the ID of a record or on the count of records or
+// lag timeouts, except for a bound. TestCoarseModelReachesEveryView compares the two models directly.
 //
 // # Rule 1: a fetch and its response are one step
 //
 // Processing a response changes only the follower. Until then, the follower cannot fetch, and
-// no step of another broker or of the controller reads its log or its high watermark. The
-// follower's other steps, a crash and a metadata update, discard the response. So if the trace
-// processes the response, that step can move back to the fetch. Otherwise the response is as
-// good as lost. The coarse fetch has both results, and neither changes the final view.
+// no step of another broker or of the controller reads its log or its high watermark. A crash
+// or a metadata update of the follower discards the response. Its only other step receives an
+// AlterPartition response from its time as leader, and touches nothing that the fetch response
+// does. So if the trace processes the response, that step can move back to the fetch. Otherwise
+// the response is as good as lost. The coarse fetch has both results, and neither changes the final view.
 //
 // # Rule 2: an election ends the old leader epoch
 //
@@ -32,7 +34,8 @@ package reduce
 //   - A broker applies only the latest metadata, so it cannot enter a past epoch. Each broker in
 //     a late step has therefore been a member since before the election, without a crash.
 //   - A leader serves only its own epoch, so a local step reads and changes no other broker. The
-//     steps that it passes read nothing that it changes in the members. In particular, the
+//     steps that it passes read nothing that it changes in the members, except for the leader's
+//     request (see below). In particular, no election waits for the old leader, and the
 //     controller reads no log, which excludes balanced and aggressive recovery.
 //   - A local step reads two things from the controller. The broker epochs of the members are
 //     unchanged. Whether a follower is fenced decides whether its fetch starts an expansion. If it
@@ -40,12 +43,13 @@ package reduce
 //     cannot have been unfenced in between, because the coarse model excludes session recoveries.
 //   - The leader can receive an AlterPartition response before the election if it was sent before.
 //     It ignores every other response: StaleRequest, and NewLeaderEpoch from the very step that
-//     ends the epoch. The step that receives one is therefore omitted. That step also frees the
+//     ends the epoch. The step that receives one is therefore omitted, as is the controller's
+//     rejection of a late request, which changes nothing else. Receiving a response also frees the
 //     leader to send its next request, but only if it has no pending change. The request was then
 //     already stale at the election, and eraseRequest has removed it. A moved request stays in flight.
 //   - The bounds limit only the totals of records and lag timeouts, which stay the same. A moved
 //     Produce step changes which record gets which ID, and no action reads an ID.
-//   - No action reads the history, and the view has only its committed records.
+//   - No action reads the history or removes anything from it, and the view has only its committed records.
 //
 // A deposed leader can raise its high watermark, commit records and pass both to its followers.
 // The moved steps do all of that, with the same ISR and the same fetch offsets. Every broker
@@ -64,7 +68,7 @@ package reduce
 // and epoch. An update that truncates the log or makes the broker leader remains a step. The view
 // does not distinguish an idle broker from a follower, and neither does any step of another
 // broker or of the controller. If the trace applies the update later in the same epoch, that step
-// is omitted. Otherwise the follower takes no step, and rule 2 makes it idle again.
+// is omitted. Otherwise the follower takes no local step, and rule 2 makes it idle again.
 
 import (
 	"mc/internal/core"

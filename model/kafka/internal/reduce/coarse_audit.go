@@ -49,12 +49,33 @@ func (u *auditor) checkCoarseStep(st step) error {
 	switch {
 	case name == "Respond", isLocal && hasDeposedLeader(st.before, actor(st.action)):
 		return nil // The coarse model takes this step with the fetch, or before the election.
-	case !isLocal && !u.ignoresLateSteps(st):
+	case !keepsHistory(st):
+		return errors.New("the step removes a commit or a conflict from the history")
+	case unfencesPastMember(st):
+		return errors.New("the step unfences a broker in a past leader epoch")
+	case !isLocal && !(u.ignoresLateSteps(st, blankMember) && u.ignoresLateSteps(st, busyMember)):
 		return errors.New("the step reads or changes a broker in a past leader epoch")
 	case !u.repeats(st.before, st.action, st.after, u.emptyResponses):
 		return errors.New("the step has another result once past epochs have ended and idle brokers follow the leader")
 	}
 	return nil
+}
+
+// keepsHistory reports whether a step only adds to the history.
+func keepsHistory(st step) bool {
+	before, after := &st.before.Ghosts, &st.after.Ghosts
+	end := before.Committed.End
+	return slices.Equal(before.Committed.Records[:end], after.Committed.Records[:end]) && (after.Conflict || !before.Conflict)
+}
+
+func unfencesPastMember(st step) bool {
+	unfenced := st.before.Controller.Fenced &^ st.after.Controller.Fenced
+	for b := range st.after.Brokers {
+		if unfenced.Has(b) && isInPastEpoch(st.after, b) {
+			return true
+		}
+	}
+	return false
 }
 
 // ignoresLateResponse checks the AlterPartition request of broker b, which is in a past epoch after the step.
@@ -160,9 +181,16 @@ func (u *auditor) hasSameSteps(t *trial, s, alone *protocol.State, members proto
 	return len(u.unmatched) == 0
 }
 
-// ignoresLateSteps repeats a step that is not local without the data that late steps can change.
+// These brokers stand for the data that late steps can leave. A precondition
+// such as "the leader has committed its log" accepts the first, but not the second.
+var (
+	blankMember = protocol.Broker{}
+	busyMember  = protocol.Broker{Log: protocol.Log{End: 1}, Isr: 1, Change: protocol.IsrChange{Kind: protocol.Shrink, Brokers: 1}}
+)
+
+// ignoresLateSteps repeats a step that is not local, with other data in each broker that can take late steps.
 // The step must have the same result, and must not change that data itself.
-func (u *auditor) ignoresLateSteps(st step) bool {
+func (u *auditor) ignoresLateSteps(st step, other protocol.Broker) bool {
 	u.from, u.want = *st.before, *st.after
 	for b := range u.Brokers {
 		if !isInPastEpoch(st.after, b) {
@@ -174,7 +202,8 @@ func (u *auditor) ignoresLateSteps(st step) bool {
 		if *before != *after {
 			return false
 		}
-		*before = protocol.Broker{Role: before.Role, Leader: before.Leader, Epoch: before.Epoch, Request: request}
+		other.Role, other.Leader, other.Epoch, other.Request = before.Role, before.Leader, before.Epoch, request
+		*before = other
 		*after = *before
 		after.Request = response
 	}

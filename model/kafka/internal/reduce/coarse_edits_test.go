@@ -137,3 +137,23 @@ func TestCoarseAuditSeesTheResponseThatEndsAnEpoch(t *testing.T) {
 		}
 	}
 }
+
+// The coarse model moves a deposed leader's steps before the election, so the election must not depend on them.
+func TestCoarseAuditSeesEditedElections(t *testing.T) {
+	testtier.Long(t)
+	for name, change := range map[string]func(s, next *kafka.State){
+		"the election waits until the leader has committed its log": func(s, next *kafka.State) {
+			if l := s.Controller.Leader; l != protocol.NoBroker && s.Brokers[l.Index()].HW != s.Brokers[l.Index()].Log.End {
+				*next = *s
+			}
+		},
+		"the election forgets the committed records": func(_, next *kafka.State) { next.Ghosts.Committed = protocol.Log{} },
+		"the election unfences every broker":         func(_, next *kafka.State) { next.Controller.Fenced = 0 },
+		"no edit":                                    func(_, _ *kafka.State) {},
+	} {
+		m := editedWith(t, constants{"elections": "1"}, "Elect", func(s, next *kafka.State, _ int) { change(s, next) })
+		if err := core.Of(m).Abstraction().Coarser.Audit(5_000); (err == nil) != (name == "no edit") {
+			t.Errorf("%s: the audit returns %v", name, err)
+		}
+	}
+}
