@@ -16,6 +16,8 @@ func (t *writer) statistics() {
 	if t.style.Verbose {
 		t.Wrap("", slices.Concat(field("Fixes included since the oldest modeled version", t.Includes...),
 			field("Fixes that exhaustive searches confirm in this version", t.Fixed...))...)
+	}
+	if t.style.Verbose || t.Interrupted() { // The last search may have had no time.
 		t.searches()
 	}
 	switch {

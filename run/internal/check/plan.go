@@ -21,6 +21,7 @@ type method int
 const (
 	exhaustive  method = iota // visits every state, in the order that the request names
 	coarseFirst               // is exhaustive, unless a search of the coarse model shows that the properties hold
+	coarseOnly                // visits the states of the coarse model
 	restricted                // tries only some traces; see package restrict
 )
 
@@ -29,7 +30,8 @@ type conclusion int
 
 const (
 	anyVerdict            conclusion = iota
-	violationOnly                    // the counterexample may not be the shortest
+	violationOnly                    // the search omits some traces, or stops early
+	theoremInDoubt                   // the model may violate the guarantees that its theorem states
 	violationBeyondBounds            // see Request.failsBeyondBounds
 )
 
@@ -45,6 +47,8 @@ type search struct {
 	maxStates func() uint64 // 0 means no limit
 }
 
+func (s search) hasFewFaults() bool { return s.concludes == violationOnly && s.bounds != nil }
+
 // searches lists the searches of a plan in order. The required ones give an answer. The optional ones
 // try to replace an answer to the fallback, which has smaller sizes, with one to the requested question.
 func (p *Plan) searches() (required, optional []search) {
@@ -58,12 +62,13 @@ func (p *Plan) searches() (required, optional []search) {
 	if mayTakeShortcuts && s.AllowsCoarseSearch() {
 		complete = coarseFirst
 	}
-	short := requested.atMost(s.Catalog.RestrictedStates)
+	short, shallow := requested.atMost(s.Catalog.RestrictedStates), requested.atMost(s.Catalog.ShallowStates)
 
 	// A large question first gets the searches that find most violations quickly.
 	if mayTakeShortcuts && s.IsLarge() {
 		required = append(required,
 			search{of: requested, method: restricted, concludes: violationOnly, when: always, maxStates: short},
+			search{of: requested, method: exhaustive, concludes: violationOnly, when: p.needsShallowSearch, maxStates: shallow},
 			search{of: requested, method: restricted, bounds: requested.higherBounds(), concludes: violationBeyondBounds,
 				when: func() bool { return requested.failsBeyondBounds() || requested.isViolated() }, maxStates: short})
 		for _, bounds := range first.lowerBounds() {
@@ -87,7 +92,10 @@ func (p *Plan) searches() (required, optional []search) {
 		return required, nil
 	}
 	required = append(required, decide(fallback, p.fallsBack, fallback.limit)...)
-	return required, decide(requested, p.isWorthAnAttempt, p.affordableStates)
+
+	// A theorem excuses an attempt that cannot finish. The Go model may have been edited, so a short search tests that theorem.
+	optional = []search{{of: requested, method: coarseOnly, concludes: theoremInDoubt, when: p.isExcusedByTheorem, maxStates: shallow}}
+	return required, append(optional, decide(requested, p.isWorthAnAttempt, p.attemptStates)...)
 }
 
 func always() bool { return true }
@@ -145,18 +153,18 @@ func (q Request) higherBounds() map[string]int {
 	return nil
 }
 
-// atMost returns a limit on states that the user can only lower.
+// atMost returns a limit on states that the user or the spec can only lower.
 func (q Request) atMost(states uint64) func() uint64 {
-	return func() uint64 { return min(states, cmp.Or(q.MaxStates, states)) }
+	return func() uint64 { return min(states, cmp.Or(q.Job.Options.MaxStates, states)) }
 }
 
 // limit returns the limit of the complete search. The user should not wait long for the rest of a failure.
 func (q *question) limit() uint64 {
 	switch {
 	case q.failsRestricted:
-		return cmp.Or(q.MaxStates, q.Scenario.Catalog.RestrictedStates)
+		return cmp.Or(q.MaxStates, q.atMost(q.Scenario.Catalog.RestrictedStates)())
 	case q.isViolated() && q.Guarantees.Result(q.out.Properties, q.out.Properties[0]).Trace != nil:
-		return cmp.Or(q.MaxStates, q.Scenario.Catalog.AffordableStates) // Few faults cannot violate every property.
+		return cmp.Or(q.MaxStates, q.atMost(q.Scenario.Catalog.AffordableStates)()) // Few faults cannot violate every property.
 	}
 	return q.Job.Options.MaxStates
 }
@@ -174,6 +182,11 @@ func (q *question) needsHigherBounds() bool {
 	return q.searched && !q.failsRestricted && len(q.out.Cut.Reasons) == 0
 }
 
+// needsShallowSearch reports whether the searches with few faults, which have one record, could delay a short counterexample.
+func (p *Plan) needsShallowSearch() bool {
+	return p.fallback == nil && !p.requested.isViolated() && p.requested.lowerBounds() != nil
+}
+
 // needsMoreFaults reports whether the searches so far have found nothing, and a larger one may still finish.
 func (p *Plan) needsMoreFaults() bool { return !p.requested.isViolated() && !p.fewFaultsUnfinished }
 
@@ -184,21 +197,41 @@ func (p *Plan) affordableStates() uint64 {
 	return cmp.Or(p.requested.MaxStates, p.requested.Scenario.Catalog.AffordableStates)
 }
 
-// isWorthAnAttempt reports whether a search of the requested question can improve on the answer to the fallback.
-func (p *Plan) isWorthAnAttempt() bool {
-	if !p.fallsBack() {
+// expectsPass reports whether a theorem says that the requested question holds, as its fallback does.
+// The size of the fallback's search then predicts that of the attempt.
+func (p *Plan) expectsPass() bool {
+	usesCoarseModel := p.requested.Scenario.AllowsCoarseSearch() && p.requested.asksOnlyForVerdicts()
+	return p.fallsBack() && usesCoarseModel && p.requested.hasTheorem() && !p.fallback.isViolated() && !p.doubtsTheorem
+}
+
+// isExcusedByTheorem reports whether the attempt could neither finish nor find a counterexample.
+func (p *Plan) isExcusedByTheorem() bool {
+	if !p.expectsPass() || !p.hasResourcesLeft() {
 		return false
 	}
-	s, first := p.requested.Scenario, p.fallback.out
-	switch {
-	case ranOutOfResources(first), p.isOutOfTime():
+	s := p.requested.Scenario
+	return p.fallback.out.States.Distinct*uint64(s.Catalog.Growth.Value(s.Values)) > p.affordableStates()
+}
+
+// attemptStates returns the limit of the attempt. One that is expected to finish gets room for a low prediction.
+func (p *Plan) attemptStates() uint64 {
+	if p.expectsPass() && p.requested.MaxStates == 0 {
+		return 2 * p.affordableStates()
+	}
+	return p.affordableStates()
+}
+
+func (p *Plan) hasResourcesLeft() bool { return !ranOutOfResources(p.fallback.out) && !p.isOutOfTime() }
+
+// isWorthAnAttempt reports whether a search of the requested question can improve on the answer to the fallback.
+func (p *Plan) isWorthAnAttempt() bool {
+	switch s := p.requested.Scenario; {
+	case !p.fallsBack() || !p.hasResourcesLeft():
 		return false
 	case p.fallback.isViolated(): // The bugs of a release lie too deep in a large search, but those of a changed model may not.
 		return !s.IsLarge() || len(s.Changes) > 0
-	case p.requested.hasTheorem() && first.Exhaustive: // The search can find no counterexample, so it must be able to finish.
-		return first.States.Distinct*uint64(s.Catalog.Growth.Value(s.Values)) <= p.affordableStates()
 	}
-	return true
+	return !p.isExcusedByTheorem()
 }
 
 // ranOutOfResources reports whether anything but a limit on depth or states has stopped a search.

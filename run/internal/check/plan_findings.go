@@ -109,9 +109,9 @@ func (p *Plan) findViolation(ctx context.Context, s search) error {
 	}
 	out, err := p.run(ctx, s, properties)
 	switch {
-	case s.method == restricted:
+	case !s.hasFewFaults():
 		q.out = out
-		q.failsRestricted = q.isViolated()
+		q.failsRestricted = s.method == restricted && q.isViolated()
 		return err
 	case err != nil: // The user's settings or predicates may need the higher bounds. The complete search reports any other error.
 		return nil
@@ -126,6 +126,13 @@ func (p *Plan) findViolation(ctx context.Context, s search) error {
 		}
 	}
 	return p.requested.adopt(ctx, out)
+}
+
+// testTheorem searches the first states of the coarse model for a sign that the theorem does not cover the model.
+func (p *Plan) testTheorem(ctx context.Context, s search) error {
+	out, err := p.run(ctx, s, s.of.Job.Options.Check)
+	p.doubtsTheorem = err == nil && !out.Cut.By(explorer.MaxStates)
+	return err
 }
 
 // adopt takes the counterexamples of a search with lower bounds, if they are also counterexamples

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"mc/explorer"
 	"mc/internal/core"
 	"mc/internal/wording"
 	"mc/model"
@@ -20,7 +21,7 @@ func (s search) caveat() string {
 	switch {
 	case s.method == restricted:
 		return "A restricted search found a counterexample, which may not be the shortest."
-	case s.concludes == violationOnly:
+	case s.hasFewFaults():
 		return "A search with few faults and records found a counterexample, which may not be the shortest."
 	}
 	return ""
@@ -57,8 +58,12 @@ func (p *Plan) describe(s search, order string, out *report.Outcome) string {
 	switch {
 	case violated != nil:
 		result = "found a violation of " + strings.Join(violated, " and ")
+	case out.Cut.By(explorer.Interrupted):
+		result = "was interrupted"
+	case ranOutOfResources(out):
+		result = "ran out of time or memory"
 	case len(out.Cut.Reasons) > 0:
-		result = "stopped early"
+		result = "stopped at " + out.Cut.Reasons[0].String()
 	case out.Verdict == model.Holds && s.concludes == anyVerdict:
 		result = "showed that the properties hold"
 	case order == core.CoarseSearch && out.Verdict != model.Holds:

@@ -27,6 +27,7 @@ type Plan struct {
 	log                 []string // a sentence for each search that has run
 	spent               time.Duration
 	fewFaultsUnfinished bool // a search with few faults has reached a limit
+	doubtsTheorem       bool // the short search that tests a theorem has ended before its limit
 	starved             bool // a search has run out of time or memory
 }
 
@@ -96,6 +97,8 @@ func (p *Plan) runAll(ctx context.Context, list []search) (err error) {
 			err = p.decide(ctx, s)
 		case violationOnly:
 			err = p.findViolation(ctx, s)
+		case theoremInDoubt:
+			err = p.testTheorem(ctx, s)
 		case violationBeyondBounds:
 			err = p.findViolationBeyondBounds(ctx, s)
 		}
@@ -110,7 +113,7 @@ func (p *Plan) runAll(ctx context.Context, list []search) (err error) {
 func (p *Plan) run(ctx context.Context, s search, properties []string) (*report.Outcome, error) {
 	q := s.of.Request
 	o := &q.Job.Options
-	o.Check, o.MaxStates, o.Progress = properties, s.maxStates(), p.namingViolation(o.Progress)
+	o.Check, o.MaxStates, o.Progress = properties, s.maxStates(), p.progressOf(s, o.Progress)
 	if s.concludes != anyVerdict { // The user's choices concern only the search that decides the question.
 		*o = explorer.Options{Check: o.Check, SupersededBy: o.SupersededBy, Symmetry: o.Symmetry, Workers: o.Workers,
 			MaxStates: o.MaxStates, Memory: o.Memory, Timeout: o.Timeout, Progress: o.Progress}
@@ -122,6 +125,8 @@ func (p *Plan) run(ctx context.Context, s search, properties []string) (*report.
 	switch s.method {
 	case restricted:
 		o.Search, q.Job.Minimize = restrict.Search, false
+	case coarseOnly:
+		o.Search = core.CoarseSearch
 	case coarseFirst:
 		coarse := q
 		coarse.Job.Options.Search = core.CoarseSearch
@@ -136,7 +141,11 @@ func (p *Plan) run(ctx context.Context, s search, properties []string) (*report.
 
 // runLogged searches within the time that is left, and adds the search to the log.
 func (p *Plan) runLogged(ctx context.Context, s search, q Request) (*report.Outcome, error) {
-	if o := &q.Job.Options; p.spent > 0 {
+	o := &q.Job.Options
+	if s.hasFewFaults() { // The complete search keeps half of the time.
+		o.Timeout = (o.Timeout + 1) / 2
+	}
+	if p.spent > 0 {
 		o.Timeout = remaining(o.Timeout, p.spent)
 	}
 	began := time.Now()
@@ -162,11 +171,21 @@ func (p *Plan) runLogged(ctx context.Context, s search, q Request) (*report.Outc
 	return out, nil
 }
 
-// namingViolation returns a progress function that also names the violation of an earlier search.
-func (p *Plan) namingViolation(show func(explorer.Progress)) func(explorer.Progress) {
+// progressOf returns the progress function of a search. It names the violation of an
+// earlier search, and hides a violation that would only be an omission.
+func (p *Plan) progressOf(s search, show func(explorer.Progress)) func(explorer.Progress) {
 	violated := cmp.Or(p.requested.firstViolated(), p.fallback.firstViolated())
-	if show == nil || violated == "" {
+	findsOnlyOmissions := s.concludes == violationBeyondBounds && !s.of.failsBeyondBounds()
+	if violated == "" && !findsOnlyOmissions {
 		return show
+	}
+	return namingViolation(show, violated)
+}
+
+// namingViolation returns a progress function that names the given violation, or none, in place of the search's own.
+func namingViolation(show func(explorer.Progress), violated string) func(explorer.Progress) {
+	if show == nil {
+		return nil
 	}
 	return func(progress explorer.Progress) {
 		progress.Violated = violated

@@ -11,12 +11,14 @@ import (
 	"mc/explorer"
 	"mc/internal/testtier"
 	"mc/invariants/kafka"
+	"mc/model"
 	"mc/model/kafka/script"
 	"mc/report"
 	"mc/run/cache"
 	"mc/run/internal/load"
 	"mc/run/internal/modes"
 	"mc/run/registry"
+	"mc/run/specfile"
 	"mc/run/suite"
 	"mc/run/verdict"
 	"mc/specs"
@@ -70,9 +72,9 @@ func TestSearchesOfAPlan(t *testing.T) {
 		"a saved run keeps its counts":      {question: threeRecords, search: explorer.Options{Dir: t.TempDir()}, want: []string{"breadth-first"}},
 		"a depth limit counts real steps":   {question: threeRecords, search: explorer.Options{MaxDepth: 5}, want: []string{"breadth-first"}},
 		"one constant turns off both reductions": {question: threeRecords, set: []string{"state_reduction=off"},
-			search: explorer.Options{MaxStates: 1000}, want: []string{"breadth-first search stopped early"}},
+			search: explorer.Options{MaxStates: 1000}, want: []string{"breadth-first search stopped at max-states 1000"}},
 		"a search that cannot finish does not start": {question: modes.Question{Mode: "epoch", Values: sizes{"replicas": 4}},
-			search: explorer.Options{MaxStates: 100_000}, want: []string{"restricted", "coarse model with records=1 showed"}},
+			search: explorer.Options{MaxStates: 100_000}, want: []string{"restricted", "coarse model with records=1 showed", "coarse model with records=2 stopped at max-states 50000"}},
 		"few faults find a bug that needs a late message": {question: modes.Question{Release: "3.9", Values: sizes{"replicas": 4}},
 			want: []string{"restricted.* found no", "restricted.*session_recoveries=1 found no", "process_crashes=0, records=1, session_expirations=1 found a violation"}},
 	} {
@@ -125,6 +127,58 @@ func TestLimitedPlanNeverPasses(t *testing.T) {
 		if r := planOf(t, load.Request{Question: question, Search: search}, false).Run(t.Context()); r.Code != verdict.Inconclusive {
 			t.Errorf("%+v: got code %d and error %v", search, r.Code, r.Err)
 		}
+	}
+}
+
+func TestFewFaultsDoNotDelayAShortCounterexample(t *testing.T) {
+	testtier.Long(t)
+	question := &modes.Question{Values: map[string]int{"replicas": 4}}
+	never := load.Overrides{Never: []string{"leo(b) = 2 and size(fenced) = 1 and size(committed) = 0"}}
+	p := planOf(t, load.Request{Question: question, Overrides: never}, false)
+	found := resultOf(outcomeOf(t, p), "never")
+	if log := strings.Join(p.log, "\n"); found.Trace == nil || found.Caveat != "" || strings.Contains(log, "records=1") {
+		t.Errorf("got %+v after these searches:\n%s", found, log)
+	}
+}
+
+func TestEverySearchKeepsTheLimitOfItsSpec(t *testing.T) {
+	question := &modes.Question{Release: "3.9", Values: map[string]int{"replicas": 4, "records": 2}}
+	p := planOf(t, load.Request{Question: question}, false)
+	p.requested.Job.Options.MaxStates = 300
+	p.required, p.optional = p.searches()
+	outcomeOf(t, p)
+	for _, line := range p.log {
+		if !strings.Contains(line, "stopped at max-states 300 ") {
+			t.Error(line)
+		}
+	}
+}
+
+// The catalog cannot know that the source of the model has been edited.
+func TestTheoremDoesNotExcuseAnEditedModel(t *testing.T) {
+	testtier.Long(t)
+	p := planOf(t, load.Request{Question: &modes.Question{Values: map[string]int{"crashes": 3}}}, false)
+	catalog := *p.requested.Scenario.Catalog
+	catalog.Growth = modes.Bound{Largest: []string{"1000"}}
+	p.requested.Scenario.Catalog = &catalog
+	for _, q := range []*question{p.requested, p.fallback} {
+		q.Job.Set = maps.Clone(q.Job.Set)
+		q.Job.Set["skip_divergence_check"] = "on"
+	}
+	if out := outcomeOf(t, p); out.Verdict != model.Violated || !p.doubtsTheorem {
+		t.Errorf("got %s after these searches:\n%s", out.Verdict, strings.Join(p.log, "\n"))
+	}
+}
+
+func TestControlShowsNoViolationInItsProgress(t *testing.T) {
+	var got explorer.Progress
+	q := Request{}
+	q.Job.Options.Progress = func(p explorer.Progress) { got = p }
+	control := controlCheck{}
+	control.Spec = &specfile.Spec{}
+	control.request(q, nil).Job.Options.Progress(explorer.Progress{States: 7, Violated: "committed-on-leader"})
+	if got.States != 7 || got.Violated != "" {
+		t.Errorf("got %+v", got)
 	}
 }
 
