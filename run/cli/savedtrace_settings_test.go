@@ -55,12 +55,56 @@ func TestSavedTraceKeepsItsSettings(t *testing.T) {
 
 	editFiles(t, gateSuite, "name: gate|name: gate\ntitle: A gate")
 	_, stderr := runLine(t, verdict.Safety, checkSuite)
-	wantText(t, stderr, `keeps Mode="optimistic", although its spec now sets "safe"`)
+	wantText(t, stderr, `keeps Mode="optimistic", whereas its spec sets "safe"`)
 
 	editFiles(t, gateSuite, "optimistic|fast")
 	for _, command := range []string{checkSuite + " --strict", replaySaved} {
 		out, stderr := runLine(t, verdict.Inconclusive, command)
 		wantText(t, flat(out+stderr), "the specification does not have that string")
+	}
+	out, _ := runLine(t, verdict.OK, checkSuite)
+	wantText(t, flat(out), `The trace keeps Mode="optimistic", whereas its spec sets "safe".`)
+}
+
+func TestSavedErrorOfAModuleWithoutProperties(t *testing.T) {
+	testtier.Long(t)
+	const failedAssertion verdict.Code = 14
+	workspace(t, gateSuite)
+	editFiles(t, gateSuite, ` INVARIANT Alone||Naturals|Naturals, TLC|"ready", "in")|"ready", "in") /\ Assert(At("in") = {}, "occupied")`)
+	runLine(t, failedAssertion, checkSuite+" --set Max=2 -o s/testdata/mc/")
+	runLine(t, failedAssertion, checkSuite)
+	editFiles(t, gateSuite, `== At("in") = {}|== At("idle") = Clients`)
+	for _, command := range []string{checkSuite + " --strict", replaySaved} {
+		runLine(t, verdict.OK, command)
+	}
+}
+
+func TestRightFixAfterOtherSettings(t *testing.T) {
+	testtier.Long(t)
+	const lock = `Clients, Max|Clients, Max, Lock, Audit|TRUE|(Lock = "on" \/ At("in") = {})`
+	for name, c := range map[string]struct{ before, flags, edit string }{
+		"another constant changes the same word": {lock + `|Max = 1|Max = 1 Audit = "on"|Max: 1|Max: 1, Lock: '"on"'`, "--set Max=2", `Audit = "on"|Audit = "off"`},
+		"a grid has a string that the module lacks": {strings.Replace(gateMode, `= "optimistic"`, `# "safe"`, 1) +
+			`|Max = 1|Max = 2 Mode = "safe"|set: {Max: 1}|grid: [{Mode: [safe, fast]}]`, "", "Alone|Alone "},
+	} {
+		t.Run(name, func(t *testing.T) {
+			workspace(t, gateSuite)
+			editFiles(t, gateSuite, c.before)
+			runLine(t, verdict.Safety, checkSuite+" -o s/testdata/mc/ "+c.flags)
+			editFiles(t, gateSuite, c.edit+`|== At("in") = {}|== At("idle") = Clients`)
+			runLine(t, verdict.OK, checkSuite+" --strict")
+		})
+	}
+}
+
+func TestSpecCannotDisableAStepOfItsTrace(t *testing.T) {
+	files := map[string]string{"s/k.yaml": "name: k\nmodel: journal\n"}
+	workspace(t, files)
+	var out strings.Builder
+	Main(lossySuite(false), strings.Fields(checkSuite+" --set records=2 -o s/testdata/mc/"), &out, &out)
+	editFiles(t, files, "journal|journal\nwithout: [Write 1]")
+	if code := Main(lossySuite(false), strings.Fields(checkSuite), &out, &out); code != verdict.Safety {
+		t.Errorf("exit code %d\n%s", code, &out)
 	}
 }
 
@@ -87,7 +131,13 @@ func TestSavedTraceOfAFailedAssertion(t *testing.T) {
 		out, _ = runLine(t, verdict.Inconclusive, replaySaved)
 		wantText(t, flat(out), "still fails, because it reaches an error")
 	}
-	editFiles(t, counterSuite, "tmp + 1|count + 1")
+	editFiles(t, counterSuite, "Right ==|Small == done < 2  Right ==|SPECIFICATION|CONSTRAINT Small SPECIFICATION")
+	runLine(t, verdict.Inconclusive, replaySaved)
+
+	editFiles(t, counterSuite, "CONSTRAINT Small||tmp + 1|count + 1; await tmp = done")
+	runLine(t, verdict.Inconclusive, replaySaved) // The fix has a deadlock.
+
+	editFiles(t, counterSuite, "; await tmp = done|")
 	out, _ := runLine(t, verdict.OK, checkSuite+" --strict")
 	wantText(t, flat(out), "not seen: an error", "A complete search finds no error")
 	runLine(t, verdict.OK, replaySaved)
@@ -117,6 +167,7 @@ Ends == <>(x = 3)
 		{"x = 2|x = 9", "Reset can never occur", verdict.Inconclusive},
 		{`\/ Reset|`, "Reset can never occur", verdict.Inconclusive},
 		{`\/ Reset||Reset ==|\*`, "the action Reset is gone", verdict.OK},
+		{"Gate.tla|Gate.tla\nwithout: [Reset]", "under both", verdict.Unmet},
 		{"x = 2|x = 3", "finds no violation", verdict.OK},
 	} {
 		workspace(t, files)
@@ -161,9 +212,9 @@ func lossySuite(hasSwitch bool) suite.Suite {
 	}
 	type state struct{ Written int8 }
 	build := func(v model.Values) (*model.Model[state], error) {
-		write := model.Rule[state]{Name: "Write", Doc: "Write a record.", Expand: func(s *state, out *model.Steps[state]) {
+		write := model.Rule[state]{Name: "Write", Doc: "Write a record.", Params: []model.Param{{Name: "offset"}}, Expand: func(s *state, out *model.Steps[state]) {
 			if int(s.Written) < v["records"] {
-				out.Step().Written++
+				out.Step(uint8(s.Written)).Written++
 			}
 		}}
 		durable := model.Invariant("durable", "No record is lost.", func(s *state) error {

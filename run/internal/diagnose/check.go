@@ -11,6 +11,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/budget"
+	"mc/internal/core"
 	"mc/internal/fix"
 	"mc/internal/judge"
 	"mc/model"
@@ -80,15 +81,21 @@ func (t *trial) runCheck(ctx context.Context, fixed Judgement) Judgement {
 
 // checkedProperties returns the properties that the check has yet to decide. It omits goals.
 func (t *trial) checkedProperties(decided bool) (names []string) {
-	sys, _ := t.system(t.with()) // The search reports the error.
-	for _, name := range append([]string{t.trace.Property.Name}, t.check.Properties...) {
-		skip := name == "" || slices.Contains(names, name) || decided && slices.Contains(t.properties(), name)
-		if sys != nil {
-			for _, p := range sys.Parts(name) {
-				skip = skip || p.Kind.IsGoal()
-			}
+	for _, name := range t.withoutGoals(append([]string{t.trace.Property.Name}, t.check.Properties...)) {
+		if name != "" && !(decided && slices.Contains(t.properties(), name)) {
+			names = append(names, name)
 		}
-		if !skip {
+	}
+	return names
+}
+
+// withoutGoals returns the distinct properties that are not goals. The result is not nil, which would select the defaults.
+func (t *trial) withoutGoals(properties []string) []string {
+	sys, _ := t.system(t.with()) // The search reports the error.
+	names := []string{}
+	for _, name := range properties {
+		isGoal := sys != nil && slices.ContainsFunc(sys.Parts(name), func(p *core.Property) bool { return p.Kind.IsGoal() })
+		if !isGoal && !slices.Contains(names, name) {
 			names = append(names, name)
 		}
 	}

@@ -55,9 +55,10 @@ func searchFailed(err error) Judgement {
 	return j
 }
 
-// EndsInError reports whether f has the form of a TLA+ trace that leads to an error, such as a failed assertion.
+// EndsInError reports whether f is a TLA+ trace that leads to the error that ended a check, such as a failed assertion.
+// No other trace without a property has digests. Neither has an older trace, which therefore cannot be judged.
 func EndsInError(f *traces.File) bool {
-	return f.Source != nil && f.Verdict == model.Inconclusive && f.Property.Name == "" && !core.HasOwnStart(f.Source.Set)
+	return f.Source != nil && f.Verdict == model.Inconclusive && f.Property.Name == "" && len(f.Source.Properties) > 0
 }
 
 // Judge decides whether a change fixes the trace that c replays on it, and records the verdict in c.
@@ -291,7 +292,7 @@ func (t *trial) beyondLimit(limit int) (j Judgement, decided bool) {
 // For a trace that ends in an error, it returns the properties of the check, whose evaluation can be that error.
 func (t *trial) properties() []string {
 	if EndsInError(t.trace) {
-		return append([]string{}, t.check.Properties...) // A nil list would select the defaults.
+		return t.withoutGoals(t.check.Properties)
 	}
 	name := t.trace.Property.Name
 	if parts := wording.Conjuncts(t.trace.Model, name); parts[0] == name {

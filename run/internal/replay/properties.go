@@ -140,7 +140,7 @@ func produced(spec *specfile.Spec, f *traces.File) bool {
 	return spec != nil && (spec.Hash == f.Spec.Hash || f.Source != nil && builtin.Is(f.Source.Module) && builtin.Is(spec.Model))
 }
 
-// isEdited reports whether the user has changed the spec since it produced f.
+// isEdited reports whether the user has changed the spec, or its TLA+ modules, since it produced f.
 func isEdited(l *load.Loader, spec *specfile.Spec, f *traces.File) bool {
 	return spec != nil && f.Spec.Hash != "" && !produced(spec, f) && load.OriginOf(l.Suite.Specs, spec) == load.FromFile
 }

@@ -1,7 +1,7 @@
 package replay
 
 // This file applies the recorded settings of a trace to a model whose constants have changed.
-// values.go does the same for changed values.
+// values.go does the same for renamed values.
 
 import (
 	"cmp"
@@ -23,7 +23,7 @@ type settings struct {
 	notes        []string   // a sentence for each value from the spec
 	assumption   string     // clauses on renamed or omitted settings, which keep a strict check from confirming a fix
 	added        []string   // the new constants that have their values from the spec
-	kept         []string   // a clause for each recorded value that the spec no longer has
+	kept         []string   // a clause for each recorded word that differs from that of the spec
 	alternatives []settings // can only show that the bug remains
 }
 
@@ -34,11 +34,15 @@ func currentSettings(ctx context.Context, l *load.Loader, f *traces.File, spec *
 	if !slices.Equal(s.trace.Without, f.Without) {
 		s.notes = append(s.notes, fmt.Sprintf("The replay disables %s.", cmp.Or(wording.List(s.trace.Without, "and"), "no action")))
 	}
-	s.assumeStrings(ofSpec)
-	if !isEdited(l, spec, f) {
-		clear(ofSpec) // Any other recorded value has come from the command line.
+	if f.Source != nil {
+		return s.withRenamedValues(ctx, l, spec, ofSpec)
 	}
-	return s.withCurrentValues(ctx, l, ofSpec)
+	// A new constant of a Go model has its default, which the spec may replace.
+	maps.DeleteFunc(ofSpec, func(name, _ string) bool { return f.Constants[name] != "" })
+	if len(ofSpec) > 0 && isEdited(l, spec, f) {
+		s.alternatives = append(s.alternatives, s.applying(ofSpec))
+	}
+	return s
 }
 
 // settingsOf returns the settings of a spec, which may be nil, as a trace records them.
@@ -82,13 +86,20 @@ func withCurrentActions(ctx context.Context, l *load.Loader, f *traces.File, spe
 	if err != nil {
 		return f
 	}
-	for _, name := range slices.Concat(f.Without, spec.Without) {
-		isTaken := slices.ContainsFunc(f.Steps, func(step traces.Event) bool { return step.Rule == name })
-		if !isTaken && !slices.Contains(current.Without, name) && vocabulary.Without(name) == nil {
+	added := slices.DeleteFunc(slices.Clone(spec.Without), func(name string) bool { return takesAction(f, name) })
+	for _, name := range slices.Concat(f.Without, added) {
+		if !slices.Contains(current.Without, name) && vocabulary.Without(name) == nil {
 			current.Without = append(current.Without, name)
 		}
 	}
 	return &current
+}
+
+// takesAction reports whether f takes a named action, with any arguments. The name may have arguments too.
+func takesAction(f *traces.File, name string) bool {
+	rule := word.FindStringSubmatch(name)
+	isSame := func(label string) bool { return slices.Equal(word.FindStringSubmatch(label), rule) }
+	return f.Loop != nil && isSame(f.Loop.Action) || slices.ContainsFunc(f.Steps, func(step traces.Event) bool { return isSame(step.Rule) })
 }
 
 // withCurrentConstants gives each new constant of a module its value from the settings of the trace's spec.
@@ -133,6 +144,9 @@ func withCurrentConstants(ctx context.Context, l *load.Loader, f *traces.File, o
 			}
 		}
 		s.trace = withSettings(f, gone, added)
+		if value := ofSpec[renamed]; isWord(value) && value != added[renamed] { // The new name may have the opposite meaning.
+			s.alternatives = append(s.alternatives, s.applying(map[string]string{renamed: value}))
+		}
 		return s.omitting(omitted)
 	}
 	return settings{trace: f}

@@ -1,9 +1,9 @@
 package replay
 
-// This file handles a recorded setting whose value has changed or has a new name.
+// This file handles a recorded setting whose string or model value may have a new name.
 //
-// A trace does not say whether a setting came from its spec or from the command line. A fix must
-// therefore pass with the recorded values, and the current values can only show that the bug remains.
+// The former name equals nothing in the specification, so it can hide the bug. A fix must still
+// pass with the recorded settings, and the new names can only show that the bug remains.
 
 import (
 	"cmp"
@@ -12,106 +12,95 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"unicode"
 
 	"mc/internal/lazyregexp"
 	"mc/internal/tlatext"
+	"mc/report"
 	"mc/run/internal/load"
 	"mc/run/internal/shell"
 	"mc/run/registry"
+	"mc/run/specfile"
 )
 
-// withCurrentValues returns s with an alternative that has the current values in place of the recorded ones.
-// That alternative keeps the recorded sizes. ofSpec has the settings of the trace's spec, if the user has edited it.
-func (s settings) withCurrentValues(ctx context.Context, l *load.Loader, ofSpec map[string]string) settings {
+// withRenamedValues returns s with an alternative in which the recorded settings have their new names.
+// The spec may be nil, and ofSpec has its settings.
+func (s settings) withRenamedValues(ctx context.Context, l *load.Loader, spec *specfile.Spec, ofSpec map[string]string) settings {
 	f := s.trace
-	recorded, current := f.Constants, map[string]string{}
-	if f.Source != nil {
-		entry, err := l.ModelOf(ctx, f)
-		if err != nil { // The replay reports the error.
-			return s
-		}
-		recorded, current = f.Source.Set, registry.Module(entry).Constants()
+	entry, err := l.ModelOf(ctx, f)
+	if err != nil { // The replay reports the error.
+		return s
 	}
+	current := registry.Module(entry).Constants()
+	maps.DeleteFunc(current, func(name, _ string) bool { return f.Source.Set[name] != "" })
 	maps.Copy(current, ofSpec)
+	newNames := renamedWords(f.Constants, current)
+	maps.DeleteFunc(newNames, func(old, _ string) bool { return mentions(f, `"`+old+`"`) })
 
-	changed, newNames := map[string]string{}, renamedWords(f.Constants, current)
-	for name, was := range recorded {
-		if is := renameWords(was, newNames); is != was {
-			changed[name] = is
+	renamed := map[string]string{}
+	for _, name := range slices.Sorted(maps.Keys(f.Source.Set)) {
+		was := f.Source.Set[name]
+		if is := word.ReplaceAllStringFunc(was, func(old string) string { return cmp.Or(newNames[old], old) }); is != was {
+			renamed[name] = is
+		}
+		if is := ofSpec[name]; is != "" && is != was && isWord(was) {
+			s.kept = append(s.kept, fmt.Sprintf("keeps %s=%s, whereas its spec sets %s", name, was, is))
+		}
+		if strings.HasPrefix(was, `"`) && was != ofSpec[name] && !isInGrid(spec, name, was) && !mentions(f, was) {
+			s.assume(fmt.Sprintf("the replay keeps %s=%s, although the specification does not have that string", name, was))
 		}
 	}
-	for _, name := range slices.Sorted(maps.Keys(ofSpec)) {
-		switch was, is := f.Constants[name], ofSpec[name]; {
-		case was == "" && f.Source == nil:
-			changed[name] = is
-		case isWord(was) && isWord(is) && was != is:
-			changed[name] = is
-			s.kept = append(s.kept, fmt.Sprintf("keeps %s=%s, although its spec now sets %s", name, was, is))
-		}
-	}
-	if len(changed) > 0 {
-		alternative := s.applying(changed)
+	if len(renamed) > 0 {
+		alternative := s.applying(renamed)
 		alternative.assumption = "" // It may concern a value that the alternative has replaced.
 		s.alternatives = append(s.alternatives, alternative)
 	}
 	return s
 }
 
-// assumeStrings adds an assumption for each recorded string that neither the module nor the spec has.
-// Such a string equals nothing in the module, so it can hide the bug.
-func (s *settings) assumeStrings(ofSpec map[string]string) {
-	if s.trace.Source == nil {
-		return
-	}
-	set := s.trace.Source.Set
-	for _, name := range slices.Sorted(maps.Keys(set)) {
-		value := set[name]
-		if strings.HasPrefix(value, `"`) && value != ofSpec[name] && !mentions(s.trace, value) {
-			s.assume(fmt.Sprintf("the replay keeps %s=%s, although the specification does not have that string", name, value))
-		}
-	}
-}
-
 // noteKept explains why the named trace still fails after a change of its spec.
 func (s settings) noteKept(l *load.Loader, name string) {
 	for _, clause := range s.kept {
-		l.Notifyf("%s %s; if that change is the fix, delete the trace", shell.Quote(name), clause)
+		l.Notifyf("%s %s; if that setting is the fix, delete the trace", shell.Quote(name), clause)
 	}
+}
+
+// isInGrid reports whether a point of a spec's grid gives a constant some string. The spec may be nil.
+func isInGrid(spec *specfile.Spec, name, quoted string) bool {
+	return spec != nil && slices.ContainsFunc(slices.Concat(spec.Grid...), func(k report.Key) bool {
+		return k.Name == name && strings.Trim(k.Value, `"`) == strings.Trim(quoted, `"`)
+	})
+}
+
+// isWord reports whether a value is a string, a model value or a Boolean, and so cannot be a size.
+func isWord(value string) bool {
+	return strings.HasPrefix(value, `"`) || tlatext.IsModelValue(value) || value == "TRUE" || value == "FALSE"
 }
 
 var word = lazyregexp.New(`\w+`)
 
-func wordsOf(value string) (words []string) {
-	for _, match := range word.FindAllStringSubmatch(value, -1) {
+func wordsOf(values ...string) (words []string) {
+	for _, match := range word.FindAllStringSubmatch(strings.Join(values, " "), -1) {
 		words = append(words, match[0])
 	}
 	return words
 }
 
-// isWord reports whether a value is a name, a string or a Boolean, and so cannot be a size.
-func isWord(value string) bool {
-	return strings.IndexFunc(value, func(r rune) bool { return r == '"' || unicode.IsLetter(r) }) == 0
-}
-
-// renamedWords returns the new names of strings and model values. A constant
-// reveals a new name if it has as many words as before, and one of them is gone.
+// renamedWords returns the possible new names of strings and model values. A word has
+// a new name if no constant has it any more, and one constant has a new word in its place.
 func renamedWords(before, after map[string]string) map[string]string {
 	newNames := map[string]string{}
+	earlier, remaining := wordsOf(slices.Collect(maps.Values(before))...), wordsOf(slices.Collect(maps.Values(after))...)
 	for _, name := range slices.Sorted(maps.Keys(before)) {
 		was, is := wordsOf(before[name]), wordsOf(after[name])
 		if len(was) != len(is) {
 			continue
 		}
 		for i := range was {
-			if tlatext.IsModelValue(was[i]) && tlatext.IsModelValue(is[i]) && !slices.Contains(is, was[i]) {
+			areNames := tlatext.IsModelValue(was[i]) && tlatext.IsModelValue(is[i])
+			if areNames && !slices.Contains(remaining, was[i]) && !slices.Contains(earlier, is[i]) {
 				newNames[was[i]] = is[i]
 			}
 		}
 	}
 	return newNames
-}
-
-func renameWords(value string, newNames map[string]string) string {
-	return word.ReplaceAllStringFunc(value, func(old string) string { return cmp.Or(newNames[old], old) })
 }
