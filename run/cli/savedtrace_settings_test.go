@@ -28,6 +28,8 @@ func TestSavedTraceAfterChangedValues(t *testing.T) {
 	for name, c := range map[string]struct{ before, flags, edit string }{
 		"string of the spec":           {gateMode + `|Max: 1|Max: 1, Mode: '"optimistic"'`, "", "optimistic|fast"},
 		"word of the spec":             {gateMode + "|Max: 1|Max: 1, Mode: optimistic", "", "optimistic|fast"},
+		"string in a comment":          {gateMode + "|Max: 1|Max: 1, Mode: optimistic", "", `optimistic|fast|====|\* It was "optimistic".` + "\n===="},
+		"string of two words":          {strings.ReplaceAll(gateMode, "optimistic", "no-lock") + `|Max: 1|Max: 1, Mode: '"no-lock"'`, "", "no-lock|unlocked"},
 		"word of a new constant":       {"Alone|Alone ", "", gateMode + "|Max: 1|Max: 1, Mode: optimistic"},
 		"model value of a flag":        {admin, "--set Clients={c1,c2}", "c1|first"},
 		"inverted switch":              {gateSwitch + "|Max: 1|Max: 1, Safe: FALSE", "", "Safe: FALSE|Racy: TRUE|Safe =>|~Racy =>|Safe|Racy"},
@@ -60,7 +62,7 @@ func TestSavedTraceKeepsItsSettings(t *testing.T) {
 	editFiles(t, gateSuite, "optimistic|fast")
 	for _, command := range []string{checkSuite + " --strict", replaySaved} {
 		out, stderr := runLine(t, verdict.Inconclusive, command)
-		wantText(t, flat(out+stderr), "the specification does not have that string")
+		wantText(t, flat(out+stderr), "the specification does not have that value")
 	}
 	out, _ := runLine(t, verdict.OK, checkSuite)
 	wantText(t, flat(out), `The trace keeps Mode="optimistic", whereas its spec sets "safe".`)
@@ -142,6 +144,35 @@ func TestSavedTraceOfAFailedAssertion(t *testing.T) {
 	wantText(t, flat(out), "not seen: an error", "A complete search finds no error")
 	runLine(t, verdict.OK, replaySaved)
 	runLine(t, verdict.Inconclusive, checkSuite+" --max-states 6")
+}
+
+func TestSavedErrorUsesTheCurrentProperties(t *testing.T) {
+	testtier.Long(t)
+	const failedAssertion verdict.Code = 14
+	for name, edit := range map[string]string{
+		"no deadlock check":  "CHECK_DEADLOCK TRUE|CHECK_DEADLOCK FALSE",
+		"renamed invariant":  "Alone|Single|CHECK_DEADLOCK TRUE|CHECK_DEADLOCK FALSE",
+		"expected violation": "CHECK_DEADLOCK TRUE|CHECK_DEADLOCK FALSE|< 2|< 1|set:|expect: {Alone: violated}\nset:",
+	} {
+		t.Run(name, func(t *testing.T) {
+			workspace(t, gateSuite)
+			editFiles(t, gateSuite, `DEADLOCK FALSE|DEADLOCK TRUE|Naturals|Naturals, TLC|"idle", "ready")|"idle", "ready") /\ Assert(At("ready") = {}, "two")`)
+			runLine(t, failedAssertion, checkSuite+" --set Max=2 -o s/testdata/mc/")
+			editFiles(t, gateSuite, edit)
+			runLine(t, failedAssertion, checkSuite)
+			editFiles(t, gateSuite, `== At("in") = {}|== At("idle") = Clients`)
+			runLine(t, verdict.OK, checkSuite)
+		})
+	}
+}
+
+func TestRenamedModelValueOfAFlagConfirmsNoFix(t *testing.T) {
+	testtier.Long(t)
+	workspace(t, gateSuite)
+	editFiles(t, gateSuite, `Clients, Max|Clients, Max, Mode, Racy|TRUE|(Mode = Racy \/ At("in") = {})|Max = 1|Max = 1 Racy = Racy Mode = Careful`)
+	runLine(t, verdict.Safety, checkSuite+" --set Max=2 --set Mode=Racy -o s/testdata/mc/")
+	editFiles(t, gateSuite, "Racy|Fast")
+	runLine(t, verdict.Inconclusive, replaySaved)
 }
 
 func TestActionThatClosesTheCycle(t *testing.T) {

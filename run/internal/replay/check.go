@@ -73,8 +73,9 @@ func ordinaryCheck(f *traces.File, spec *specfile.Spec, properties []string) dia
 	if spec != nil {
 		c.Fairness = spec.Fairness
 	}
+	trustsSpec := spec != nil && (f.Spec.Checked == nil || diagnose.EndsInError(f))
 	for _, name := range properties {
-		if !slices.Contains(f.Spec.Expected, name) && (spec == nil || f.Spec.Checked != nil || spec.Expect[name].Verdict != model.Violated) {
+		if !slices.Contains(f.Spec.Expected, name) && (!trustsSpec || spec.Expect[name].Verdict != model.Violated) {
 			c.Properties = append(c.Properties, name)
 		}
 	}

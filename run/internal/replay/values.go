@@ -34,7 +34,6 @@ func (s settings) withRenamedValues(ctx context.Context, l *load.Loader, spec *s
 	maps.DeleteFunc(current, func(name, _ string) bool { return f.Source.Set[name] != "" })
 	maps.Copy(current, ofSpec)
 	newNames := renamedWords(f.Constants, current)
-	maps.DeleteFunc(newNames, func(old, _ string) bool { return mentions(f, `"`+old+`"`) })
 
 	renamed := map[string]string{}
 	for _, name := range slices.Sorted(maps.Keys(f.Source.Set)) {
@@ -45,8 +44,12 @@ func (s settings) withRenamedValues(ctx context.Context, l *load.Loader, spec *s
 		if is := ofSpec[name]; is != "" && is != was && isWord(was) {
 			s.kept = append(s.kept, fmt.Sprintf("keeps %s=%s, whereas its spec sets %s", name, was, is))
 		}
-		if strings.HasPrefix(was, `"`) && was != ofSpec[name] && !isInGrid(spec, name, was) && !mentions(f, was) {
-			s.assume(fmt.Sprintf("the replay keeps %s=%s, although the specification does not have that string", name, was))
+		cameFromModule := strings.HasPrefix(was, `"`) || f.Constants[was] == was // A module can declare a model value.
+		if cameFromModule && was != ofSpec[name] && !isInGrid(spec, name, was) && !mentions(f, was) {
+			s.assume(fmt.Sprintf("the replay keeps %s=%s, although the specification does not have that value", name, was))
+			if isWord(ofSpec[name]) {
+				renamed[name] = cmp.Or(renamed[name], ofSpec[name])
+			}
 		}
 	}
 	if len(renamed) > 0 {
