@@ -54,9 +54,8 @@ var formats = []format{
 		"mc check -q die-hard --goal 'big = 4' --check none -o t.json >/dev/null; cat t.json"}},
 	{traces.SchemaInit, reflect.TypeFor[traces.File](), []string{
 		"mc check -q kubernetes-kafka-98-search-broken -o t.json >/dev/null; cat t.json"}},
-	{traces.SchemaSource, reflect.TypeFor[traces.File](), []string{ // The trace of an error has no digests.
-		`printf -- '---- MODULE M ----\nVARIABLE x\nI == x = 0\nN == \\E y \\in {1} : x'"'"' = [i \\in {0} |-> y][x]\n====' >M.tla; echo INIT I NEXT N >M.cfg; ` +
-			"mc check -q M.tla -o t.json >/dev/null 2>&1; cat t.json"}},
+	{traces.SchemaSource, reflect.TypeFor[traces.File](), []string{ // The trace of an error in a proof has no digests.
+		failingModule + `mc prove -q M.tla --invariant 'x \in {0, 1}' -o t.json >/dev/null 2>&1; cat t.json`}},
 	{largeTraces[0], reflect.TypeFor[traces.File](), []string{
 		`printf -- '---- MODULE M ----\nEXTENDS Naturals\nVARIABLES x, y\nI == x = 0 /\\ y = [i \\in 1..2000 |-> i]\nN == x'"'"' = x + 1 /\\ UNCHANGED y\nP == x < 120\n====' >M.tla; ` +
 			"echo INIT I NEXT N >M.cfg; mc check -q M.tla --goal '~P' -o t.json >/dev/null; cat t.json"}},
@@ -64,6 +63,7 @@ var formats = []format{
 	{largeTraces[1], reflect.TypeFor[traces.File](), []string{ // A new TLA+ counterexample has digests, so mc rewrites a released one.
 		`gzip -dc "$RELEASED/6047b585/checked/long.json.gz" >t.json; mc show t.json --format json`}},
 	{"mc.trace/9", reflect.TypeFor[traces.File](), []string{
+		failingModule + "mc check -q M.tla -o t.json >/dev/null 2>&1; cat t.json",
 		`printf -- '---- MODULE M ----\nVARIABLE x\nI == x = 0\nN == x'"'"' = 1\nP == x = 0\nQ == x # 2\n====' >M.tla; ` +
 			"echo INIT I NEXT N INVARIANT P Q >M.cfg; mc check -q M.tla -o t.json >/dev/null; cat t.json"}},
 	{largeTraces[2], reflect.TypeFor[traces.File](), []string{
@@ -149,6 +149,9 @@ func TestFormatsAreDescribed(t *testing.T) {
 		}
 	}
 }
+
+// failingModule writes a module whose second step is an evaluation error.
+const failingModule = `printf -- '---- MODULE M ----\nVARIABLE x\nI == x = 0\nN == \\E y \\in {1} : x'"'"' = [i \\in {0} |-> y][x]\n====' >M.tla; echo INIT I NEXT N >M.cfg; `
 
 // TestFormats holds what commands print to the schemas: it has all that they demand,
 // and nothing that they do not name.
