@@ -49,6 +49,14 @@ var failsStrictly = map[string][]string{
 	"is waived after": {"elr-delayed-registration-search", "kafka-15241-broken"},
 }
 
+// fixedInVersion lists further specs whose fix "fails with others", each with a version that includes the fix.
+// The replay of a past version needs no ordinary check, so it passes --strict.
+var fixedInVersion = map[string]string{
+	"kafka-5758-broken": "kip-279", "kafka-6604-broken": "kip-497", "kafka-8346-broken": "kip-497",
+	"kafka-10101-broken": "kip-903", "kafka-13773-broken": "kip-903", "kafka-16234-broken": "kip-966",
+	"kafka-18991-broken": "kip-966", "unclean-election-with-kip-101": "kip-320",
+}
+
 // whyNoFix says why the check of a spec must not suggest a replay, or returns "" if it must.
 func whyNoFix(t *testing.T, name string) string {
 	t.Helper()
@@ -111,6 +119,10 @@ func TestSuggestedReplayShowsTheFix(t *testing.T) {
 				if slices.Contains(specs, name) {
 					wantCode, want = verdict.Inconclusive, reason
 				}
+			}
+			if version := fixedInVersion[name]; version != "" {
+				successfulOutput(t, "replay", trace, "--as", version, "--strict")
+				wantCode, want = verdict.Inconclusive, "fixes these faults, but fails with others"
 			}
 			var out bytes.Buffer
 			if code := mc(shellWords(string(command[1])+" --strict"), &out, &out); code != wantCode || !strings.Contains(unwrapped(out.Bytes()), want) {
