@@ -85,6 +85,21 @@ func TestGolden(t *testing.T) {
 	}
 }
 
+func TestFormatsHaveTheCaveatOfACounterexample(t *testing.T) {
+	const caveat = "The counterexample may not be the shortest."
+	violated := report.Property{Name: "safe", Verdict: model.Violated, Trace: loss(t), Caveat: caveat}
+	s := &Suite{Results: []Result{checked("large", "large.yaml", []report.Property{violated}, report.Finding{})}}
+	for _, f := range Formats() {
+		var out strings.Builder
+		if err := Write(&out, f.Name, s); err != nil {
+			t.Fatal(err)
+		}
+		if !strings.Contains(out.String(), caveat) {
+			t.Errorf("%s lacks the caveat:\n%s", f.Name, out.String())
+		}
+	}
+}
+
 // stated is what a format says of a claim that is not as expected.
 type stated struct {
 	claim string
