@@ -34,8 +34,10 @@ for shell in bash zsh fish; do "$work/mc" completion "$shell" >"$work/common/com
 git ls-files -z README.md CHANGELOG.md DEVELOPING.md .ci/README.md docs specs 'brokers/*.md' packaging/Containerfile \
 	model/kafka/internal/protocol/{state,truncation}.go invariants/kafka/guarantees.go \
 	model/modeltest/explore.go explorer/{breadth_first,worker}.go \
-	run/internal/diagnose/judge.go internal/page/page.go report/page.go \
-	examples/unclean-recovery run/internal/starter/workflow.yml ':!:specs/*.go' |
+	run/internal/{check/plan,diagnose/judge,guarantee/guarantee}.go model/kafka/internal/reduce/coarse.go \
+	internal/cause/cause.go internal/page/page.go report/page.go \
+	run/internal/starter/{workflow.yml,testdata/harmless-mutants.json} \
+	examples/unclean-recovery ':!:specs/*.go' |
 	tar --null -T - -cf - | tar -C "$work/common" -xf -
 GOOS=js GOARCH=wasm go build -buildvcs=true -trimpath -ldflags='-s -w -buildid=' -o "$work/common/mc.wasm" ./cmd/mc
 cp "$(go env GOROOT)/lib/wasm/wasm_exec.js" "$work/common/"
