@@ -156,7 +156,7 @@ func (c *checking) report(t *testing.T, name string, r *explorer.Result[core.Sta
 
 // omissions returns what the verdict on a property leaves out.
 func (c *checking) omissions(name string, p *explorer.PropertyResult[core.State]) judge.Omissions {
-	list := slices.Concat(judge.OfWaiver(name, p.Waived), judge.OfFairness(name, p.SkippedFairness), judge.OfConfiguration(c.m.Source), judge.OfConflicts(c.m.Source))
+	list := slices.Concat(judge.OfWaiver(name, p.Waived), judge.OfFairness(name, p.SkippedFairness), judge.OfConfiguration(c.m.Source), judge.OfConflicts(c.m.Source), judge.OfSettings(c.m.Source))
 	if s := c.m.Source; s != nil {
 		list = append(list, judge.OfTranslations(s.Stale, s.TranslationWarnings)...)
 	}

@@ -4,11 +4,13 @@ package judge
 
 import (
 	"fmt"
+	"maps"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"mc/internal/core"
+	"mc/internal/wording"
 )
 
 // OfWaiver returns the omission for a result of [mc/model.Property.Waived], which may be empty.
@@ -50,6 +52,32 @@ func OfConflicts(s *core.Source) (list Omissions) {
 	for _, c := range s.Conflicts {
 		list = append(list, Omission{Kind: AssignedUnchanged, File: c.File, Line: c.Line, Detail: c.Message,
 			Text: fmt.Sprintf("warning: %s is both assigned and UNCHANGED at %s:%d", c.Variable, filepath.Base(c.File), c.Line)})
+	}
+	return list
+}
+
+// OfSettings returns a warning for each setting with strings that the specification lacks.
+func OfSettings(s *core.Source) (list Omissions) {
+	if s == nil {
+		return nil
+	}
+	literals := map[string][]string{}
+	for _, u := range s.UnknownStrings {
+		literals[u.Setting] = append(literals[u.Setting], u.Literal)
+	}
+	for _, setting := range slices.Sorted(maps.Keys(literals)) {
+		text := fmt.Sprintf("the setting of %s has %s, which the specification does not contain", setting, wording.List(literals[setting], "and"))
+		list = append(list, Omission{Kind: UnknownString, Text: "warning: " + text,
+			Detail: text + "; correct the setting, or list the valid strings in an ASSUME"})
+	}
+	return list
+}
+
+// OfDoubts returns an omission for each clause that puts the pass of a saved trace in doubt.
+func OfDoubts(clauses []string) (list Omissions) {
+	for _, clause := range clauses {
+		list = append(list, Omission{Kind: DoubtedTrace, Text: "warning: " + clause,
+			Detail: "the saved trace may no longer detect its bug: " + clause})
 	}
 	return list
 }

@@ -7,7 +7,7 @@ import (
 )
 
 // Omission is something that a result leaves out. Every report shows it beside the verdict,
-// and [Options.Strict] rejects it. The bounds that a spec sets are not omissions, and neither
+// and [Options.Strict] rejects most kinds. The bounds that a spec sets are not omissions, and neither
 // are the states beyond a limit, which the verdict itself describes.
 type Omission struct {
 	Kind OmissionKind `json:"kind"`
@@ -51,6 +51,8 @@ const (
 	ExceededBound        OmissionKind = "exceeded-bound"        // an initial state or a step leaves the bounds of a proof
 	FixedConstant        OmissionKind = "fixed-constant"        // a proof covers only the configured value of a constant that should be arbitrary
 	SmallBounds          OmissionKind = "small-bounds"          // the bounds are too small for a known violation
+	UnknownString        OmissionKind = "unknown-string"        // a setting has a string that the specification lacks
+	DoubtedTrace         OmissionKind = "doubted-trace"         // the pass of a saved trace rests on an assumption
 )
 
 // EditedModule marks a warning in a CI report about a copy of a built-in module. No result
@@ -116,8 +118,14 @@ func (m Omission) clause(n int) string {
 	return m.Text
 }
 
+// Rejected returns the omissions that fail a strict check. An unknown string is only a
+// warning, because it may be meant to select an ELSE branch.
+func (list Omissions) Rejected() Omissions { return list.Except(UnknownString) }
+
 // Code returns the exit code of a result that has these omissions and passes otherwise.
-func (list Omissions) Code(o Options) Code { return codeIf(o.Strict && len(list) > 0, Inconclusive) }
+func (list Omissions) Code(o Options) Code {
+	return codeIf(o.Strict && len(list.Rejected()) > 0, Inconclusive)
+}
 
 // Qualify returns the finding on a property after the omissions are taken into account.
 func (list Omissions) Qualify(f Finding, property string, o Options) Finding {

@@ -11,7 +11,8 @@ import (
 func (s *Spec) withFormerNames() (*core.System, error) {
 	resolved := *s.resolved
 	resolved.Assumptions = nil
-	former := &Spec{path: s.path, options: s.options, resolved: &resolved, scope: s.scope, budget: s.budget}
+	former := &Spec{path: s.path, options: s.options, resolved: &resolved, scope: s.scope}
+	former.budget.Store(s.budget.Load())
 	former.options.wholeWrappers = true
 	if err := former.compile(func() bool { return false }); err != nil {
 		return nil, publicError(err)

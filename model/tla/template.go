@@ -76,7 +76,7 @@ func (t *template) build(values model.Values) (*core.System, error) {
 	}
 	if !maps.Equal(overrides, t.overrides) {
 		o := t.base.options
-		o.Set, o.Context = map[string]string{}, t.base.budget.Context() // The context of the first load may have ended.
+		o.Set, o.Context = map[string]string{}, t.base.budget.Load().Context() // The context of the first load may have ended.
 		maps.Copy(o.Set, t.base.options.Set)
 		maps.Copy(o.Set, overrides)
 		s, err := Load(t.base.path, o)

@@ -138,7 +138,8 @@ func describeEffects(m *core.System, cut explorer.Cut, out *report.Module) {
 
 // moduleOmissions returns what every check of a module with the job's settings leaves out.
 func moduleOmissions(m *core.System, job Job) judge.Omissions {
-	list := slices.Concat(judge.OfConfiguration(m.Source), judge.OfConflicts(m.Source), judge.OfDisabledActions(m.Source, job.Without, job.Options.Check))
+	list := slices.Concat(judge.OfConfiguration(m.Source), judge.OfConflicts(m.Source), judge.OfSettings(m.Source),
+		judge.OfDisabledActions(m.Source, job.Without, job.Options.Check))
 	if job.Options.Symmetry && m.Source != nil && m.Source.AssumesSymmetry {
 		const text = "SYMMETRY is assumed, although CHOOSE, ToString or a fold may tell its values apart"
 		list = append(list, judge.Omission{Kind: judge.UncheckedAssumption, Text: text, Detail: text + "; to check without it, turn symmetry off"})

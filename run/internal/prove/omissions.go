@@ -38,7 +38,7 @@ func (r *Report) omissions(result *proof.Result[core.State]) (list judge.Omissio
 	for _, name := range unchecked {
 		list = append(list, judge.Omission{Kind: judge.UncheckedProperty, Text: name + " was not checked"})
 	}
-	return slices.Concat(list, judge.OfTranslations(r.source.Stale, r.source.TranslationWarnings), judge.OfConflicts(r.source))
+	return slices.Concat(list, judge.OfTranslations(r.source.Stale, r.source.TranslationWarnings), judge.OfConflicts(r.source), judge.OfSettings(r.source))
 }
 
 // exceededBound returns one omission for all the ways to leave the bounds.

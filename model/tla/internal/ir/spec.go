@@ -46,6 +46,14 @@ type Spec struct {
 	// and then the configuration. It omits built-in modules.
 	Sources  []Source
 	Warnings []Warning
+
+	UnknownStrings []UnknownString
+}
+
+// UnknownString is a string of a setting that is no literal of the modules or the configuration.
+type UnknownString struct {
+	Setting string
+	Literal string // in quotes
 }
 
 // Formulas returns every formula of the model.

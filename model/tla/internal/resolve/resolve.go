@@ -85,10 +85,11 @@ func LoadWithScope(options Options) (spec *ir.Spec, scope Scope, err error) {
 	})
 	cfg := l.loadConfig(root)
 	cfg.Invariants, cfg.Postconditions = append(cfg.Invariants, invariants...), append(cfg.Postconditions, postconditions...)
-	l.applySettings(cfg, root, options.Set)
+	unknown := l.applySettings(cfg, root, options.Set)
 	l.warnAboutBooleans(cfg)
 	spec, scope = buildModel(root, cfg, l)
 	spec.Sources, spec.Warnings = slices.Clip(l.sources), slices.Clip(l.warnings)
+	spec.UnknownStrings = unknown
 	spec.Unconfigured = l.configMissing && l.Check == nil && l.Predicates == nil
 	scope.model.loaded, l.Cancelled = true, nil
 	return spec, scope, nil

@@ -7,6 +7,7 @@ import (
 
 	"mc/internal/core"
 	"mc/model/tla/internal/config"
+	"mc/model/tla/internal/ir"
 	"mc/model/tla/internal/source"
 	"mc/model/tla/internal/syntax"
 )
@@ -41,7 +42,9 @@ func settingText(a config.Assignment) string {
 // applySettings edits cfg as a user would edit the file. A setting takes the
 // place of its assignment, because the order decides the ranks of model values.
 // It also adds the missing quotes to the settings themselves, so that a trace records them.
-func (l *loader) applySettings(cfg *config.Config, root *module, settings map[string]string) {
+// It returns the strings that only the settings have.
+func (l *loader) applySettings(cfg *config.Config, root *module, settings map[string]string) (unknown []ir.UnknownString) {
+	literals := l.stringLiterals(cfg)
 	applied, isModelValue := map[string]string{}, l.modelValues(cfg, root, settings)
 	original := *cfg
 	original.Constants = slices.Clone(cfg.Constants)
@@ -68,6 +71,7 @@ func (l *loader) applySettings(cfg *config.Config, root *module, settings map[st
 				WithRemedy("both name the same definition, so give them the same value"))
 		}
 		applied[key] = text
+		unknown = append(unknown, unknownStrings(given, text, literals)...)
 		if i < 0 {
 			cfg.Constants = append(cfg.Constants, target)
 		} else if settingText(cfg.Constants[i]) == text {
@@ -79,6 +83,7 @@ func (l *loader) applySettings(cfg *config.Config, root *module, settings map[st
 			}
 		}
 	}
+	return unknown
 }
 
 // settingTarget returns an assignment to the symbol that a setting names. The key of a
