@@ -67,6 +67,7 @@ type Document struct {
 
 	Queries int     `json:"queries"` // calls of the SAT solver
 	Seconds float64 `json:"seconds"`
+	Cached  bool    `json:"cached,omitempty"` // the result and its time come from the cache
 }
 
 // The outcomes of a Search.

@@ -48,6 +48,9 @@ func Key(entry registry.Entry, s *specfile.Spec, job registry.Job, strict bool) 
 		"form": "mc.check/1", "model": entry.Name(), "values": values, "script": s.Script(), "questions": s.Questions,
 		"expect": s.Expect, "strict": strict, "sources": s.Sources,
 	}
+	if module := registry.Module(entry); module != nil {
+		parts["module"] = []any{module.Digest(), module.Files(), module.Checks(), module.System().Source.Set}
+	}
 	fields(parts, "job.", reflect.ValueOf(job))
 	delete(parts, "job.Options")
 	fields(parts, "option.", reflect.ValueOf(job.Options))

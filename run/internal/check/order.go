@@ -46,7 +46,6 @@ func (c *Checker) previewFails(ctx context.Context, q Request) bool {
 			return false
 		}
 		at.alone = true
-		at.Job.Spec.Name += "/preview" // The cache must not confuse this outcome with a diagnosed one.
 		o := &at.Job.Options
 		o.MaxStates, o.Progress = min(cmp.Or(o.MaxStates, previewStates), previewStates), nil
 		out, _, err := c.outcome(ctx, at.Undiagnosed())
@@ -90,7 +89,9 @@ func (c *Checker) runAfter(ctx context.Context, q Request, failed []Result) Resu
 		return c.Plan(q).Run(ctx)
 	}
 	result := Result{Name: q.Spec.Name, Request: &q}
-	if result.Proof, result.Err = prove.Run(ctx, q.proofRequest()); result.Err == nil {
+	request := q.proofRequest()
+	request.Cache = c.Cache
+	if result.Proof, result.Err = prove.Run(ctx, request); result.Err == nil {
 		result.Code = result.Proof.Code
 	}
 	return result

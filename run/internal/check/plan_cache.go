@@ -4,7 +4,9 @@ package check
 
 import (
 	"errors"
+	"slices"
 
+	"mc/report"
 	"mc/run/cache"
 	"mc/run/suite"
 )
@@ -27,6 +29,9 @@ func (p *Plan) readCache() (*question, error) {
 	}
 	for _, q := range questions {
 		out, err := suite.Get(c.Cache, q.cacheKey)
+		if err == cache.ErrNone && q.undiagnosed {
+			out, err = suite.Get(c.Cache, undiagnosedKey(q.cacheKey))
+		}
 		if err == nil {
 			q.out, q.cached = out, true
 			return q, nil
@@ -45,7 +50,14 @@ func (p *Plan) writeCache(q *question) {
 	if c.Cache == nil || !isFinal || !suite.Keepable(q.out) {
 		return
 	}
-	if err := suite.Put(c.Cache, q.cacheKey, q.out); err != nil {
+	key := q.cacheKey
+	if q.undiagnosed && slices.ContainsFunc(q.out.Properties, func(p report.Property) bool { return p.Trace != nil }) {
+		key = undiagnosedKey(key)
+	}
+	if err := suite.Put(c.Cache, key, q.out); err != nil {
 		c.cacheFull.Do(func() { c.warnf("cannot write to the result cache: %v", err) })
 	}
 }
+
+// undiagnosedKey keeps a counterexample without a diagnosis from the checks that need one.
+func undiagnosedKey(key string) string { return cache.Key(map[string]any{"undiagnosed": key}) }

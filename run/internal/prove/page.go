@@ -69,8 +69,15 @@ func (r *Report) Row(width int) page.Row {
 		clauses := []string{page.Count(p.Rows) + r.forConstants(), labeled("not checked here", r.request.Module.Skipped()), labeled("ignored", r.Ignored), r.unmet()}
 		p.Answer = strings.Join(slices.DeleteFunc(clauses, func(s string) bool { return s == "" }), "; ") + r.Omissions.Suffix()
 	}
-	p.Answer += fmt.Sprintf("  (proof, %.1fs)", r.Seconds)
+	p.Answer += fmt.Sprintf("  (proof, %s)", r.duration())
 	return p.Row(width)
+}
+
+func (r *Report) duration() string {
+	if r.Cached {
+		return fmt.Sprintf("%.1fs, cached", r.Seconds)
+	}
+	return fmt.Sprintf("%.1fs", r.Seconds)
 }
 
 // verdicts returns a page that has only the answer and the rows.
@@ -145,7 +152,7 @@ func (r *Report) notes(verbose bool) []string {
 		lines = append(lines, "warning: "+r.labelWarning())
 	}
 	if verbose {
-		lines = append(lines, labeled("verified symmetry", symmetric), fmt.Sprintf("%s, %.1fs", wording.Count(r.Queries, "solver call"), r.Seconds))
+		lines = append(lines, labeled("verified symmetry", symmetric), wording.Count(r.Queries, "solver call")+", "+r.duration())
 	}
 	return lines
 }

@@ -1,0 +1,52 @@
+package prove
+
+// This file keeps successful proofs in the result cache.
+
+import (
+	"time"
+
+	"mc/internal/core"
+	"mc/internal/proof"
+	"mc/run/cache"
+	"mc/run/registry"
+	"mc/run/suite"
+)
+
+// storedProof is the result of the provers, with the bounds at which they ended.
+// It has no verdict, which also depends on the expectations of the spec.
+type storedProof struct {
+	Result            *proof.Result[core.State]
+	MaxInt, MaxLength int
+	Seconds           float64
+}
+
+// inStagesOnce is inStages, unless the cache has the result. It then also returns the entry of the cache.
+func (q Request) inStagesOnce(source *core.Source, o *proof.Options) (*proof.Result[core.State], *storedProof, error) {
+	if q.Cache == nil || q.Scripts != nil || !source.Repeatable {
+		result, err := inStages(source, o)
+		return result, nil, err
+	}
+	search, err := suite.Key(registry.OfModule(q.Module), q.Spec, registry.Job{}, false)
+	if err != nil {
+		return nil, nil, err
+	}
+	key := cache.Key(map[string]any{"proof of": search, "inductive": o.Invariants, "any": o.Any, "stages": o.Stages,
+		"bounds": []int{o.MaxInt, o.MaxLength}})
+	var stored storedProof
+	if q.Cache.Get(key, &stored) && stored.Result != nil {
+		o.MaxInt, o.MaxLength = stored.MaxInt, stored.MaxLength
+		return stored.Result, &stored, nil
+	}
+	began := time.Now()
+	result, err := inStages(source, o)
+	if err == nil && o.Context.Err() == nil && isFinal(result) && q.Module.System().Source.Repeatable {
+		_ = q.Cache.Put(key, storedProof{result, o.MaxInt, o.MaxLength, time.Since(began).Seconds()}) // The next check proves it again.
+	}
+	return result, nil, err
+}
+
+// isFinal reports whether a proof has succeeded, and no attempt without bounds has ended early.
+func isFinal(r *proof.Result[core.State]) bool {
+	ended := func(attempt *proof.Unbounded) bool { return attempt == nil || attempt.Stopped == nil }
+	return r.Proved() && ended(r.General) && ended(r.Unbounded)
+}
