@@ -62,7 +62,7 @@ func TestSavedTraceKeepsItsSettings(t *testing.T) {
 	editFiles(t, gateSuite, "optimistic|fast")
 	for _, command := range []string{checkSuite + " --strict", replaySaved} {
 		out, stderr := runLine(t, verdict.Inconclusive, command)
-		wantText(t, flat(out+stderr), "the specification does not have that value")
+		wantText(t, flat(out+stderr), `the specification does not contain "optimistic"`)
 	}
 	out, _ := runLine(t, verdict.OK, checkSuite)
 	wantText(t, flat(out), `The trace keeps Mode="optimistic", whereas its spec sets "safe".`)
@@ -86,8 +86,8 @@ func TestRightFixAfterOtherSettings(t *testing.T) {
 	const lock = `Clients, Max|Clients, Max, Lock, Audit|TRUE|(Lock = "on" \/ At("in") = {})`
 	for name, c := range map[string]struct{ before, flags, edit string }{
 		"another constant changes the same word": {lock + `|Max = 1|Max = 1 Audit = "on"|Max: 1|Max: 1, Lock: '"on"'`, "--set Max=2", `Audit = "on"|Audit = "off"`},
-		"a grid has a string that the module lacks": {strings.Replace(gateMode, `= "optimistic"`, `# "safe"`, 1) +
-			`|Max = 1|Max = 2 Mode = "safe"|set: {Max: 1}|grid: [{Mode: [safe, fast]}]`, "", "Alone|Alone "},
+		"a grid has a string that only an ASSUME lists": {strings.Replace(gateMode, `= "optimistic"`, `# "safe"`, 1) +
+			`|VARIABLE|ASSUME Mode \in {"safe", "fast"} VARIABLE|Max = 1|Max = 2 Mode = "safe"|set: {Max: 1}|grid: [{Mode: [safe, fast]}]`, "", "Alone|Alone "},
 	} {
 		t.Run(name, func(t *testing.T) {
 			workspace(t, gateSuite)

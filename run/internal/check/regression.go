@@ -23,14 +23,31 @@ import (
 	"mc/traces"
 )
 
+// Stopped says which interrupt or limit has ended the judgement of a saved trace. The trace itself is not at fault.
+type Stopped struct{ Reason string }
+
+func (e *Stopped) Error() string { return e.Reason }
+
+// ErrInterrupted is the [Stopped] of an interrupt.
+var ErrInterrupted = &Stopped{"not checked, because mc was interrupted"}
+
 // replay judges the current model by a regression trace. A violation fails unless the trace's spec expects it.
 func (b Batch) replay(ctx context.Context, saved suite.Saved) Result {
+	interrupted := Result{Name: saved.File, Skipped: true, Code: verdict.Interrupted, Err: ErrInterrupted}
+	if ctx.Err() != nil {
+		return interrupted
+	}
 	spec, property := saved.Trace.Spec, saved.Trace.Property.Name
 	isRepeated := slices.ContainsFunc(b.Requests, func(q Request) bool { return q.repeatsSearchOf(saved.Trace) || q.provesPropertyOf(saved.Trace) })
 	out, err := b.JudgeTrace(ctx, saved, isRepeated)
-	if code, _ := load.ModuleCode(err); property == "" && errors.As(err, new(*registry.EvaluationError)) {
+	switch code, _ := load.ModuleCode(err); {
+	case errors.Is(err, ErrInterrupted):
+		return interrupted
+	case property == "" && errors.As(err, new(*registry.EvaluationError)):
 		return Result{Name: saved.File, Code: code, Err: fmt.Errorf("%s: the model still reaches an error: %w", saved.File, err)}
-	} else if err != nil {
+	case errors.As(err, new(*Stopped)):
+		return Result{Name: saved.File, Code: verdict.Inconclusive, Err: fmt.Errorf("%s: the saved trace was not checked: %w", saved.File, err)}
+	case err != nil:
 		return Result{Name: saved.File, Code: verdict.Inconclusive,
 			Err: fmt.Errorf("%s: the saved trace is inconclusive: %v; record it again, or delete the file if the trace is obsolete", saved.File, err)}
 	}

@@ -4,6 +4,7 @@ package diagnose
 
 import (
 	"cmp"
+	"context"
 	"maps"
 	"slices"
 	"strconv"
@@ -11,6 +12,7 @@ import (
 	"mc/internal/tlatext"
 	"mc/internal/wording"
 	"mc/model"
+	"mc/report"
 	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/traces"
@@ -28,6 +30,9 @@ type Change struct {
 	NewActions []string
 	// WithSetting, if set, loads the changed module with one further setting.
 	WithSetting func(name, value string) (registry.Entry, error)
+
+	// Search, if set, runs the searches of the whole model. It may return the outcome of an earlier search.
+	Search func(context.Context, registry.Entry, registry.Job) (*report.Outcome, error)
 
 	workers        int    // 0 uses every CPU
 	maxStates      uint64 // of a search of the whole model; 0 selects the default

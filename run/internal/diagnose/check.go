@@ -119,7 +119,11 @@ func (t *trial) search(ctx context.Context, names []string, lifted map[string]st
 	} else if t.check != nil {
 		o.Fairness = t.check.Fairness
 	}
-	return t.Entry.Check(ctx, registry.Job{Spec: t.spec(), Version: f.MC, Set: m.Set, Without: f.Without, Options: o})
+	job := registry.Job{Spec: t.spec(), Version: f.MC, Set: m.Set, Without: f.Without, Options: o}
+	if t.Search != nil {
+		return t.Search(ctx, t.Entry, job)
+	}
+	return t.Entry.Check(ctx, job)
 }
 
 // objectionTo reports whether a search rules out a pass, for any reason but its limit on states.
@@ -133,7 +137,7 @@ func objectionTo(out *report.Outcome, verdict string) (Judgement, bool) {
 		}
 	}
 	stopped := len(out.Cut.Reasons) > 0
-	switch omitted := out.Omissions().Except(judge.SkippedFairness); {
+	switch omitted := out.Omissions().Rejected().Except(judge.SkippedFairness); {
 	case stopped && !out.Cut.By(explorer.MaxStates):
 		return atLimit(out), true
 	case len(omitted) > 0:
@@ -146,7 +150,7 @@ func objectionTo(out *report.Outcome, verdict string) (Judgement, bool) {
 
 func atLimit(out *report.Outcome) Judgement {
 	j := inconclusive(fmt.Sprintf("%s stopped the search of the changed model", out.Cut.Reasons[0]))
-	j.outOfMemory = out.Cut.By(explorer.Memory)
+	j.OutOfMemory = out.Cut.By(explorer.Memory)
 	return j
 }
 

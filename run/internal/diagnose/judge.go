@@ -30,17 +30,17 @@ const minMemory = 16 << 20
 
 // Judgement is the verdict on a change, with the search that decided it.
 type Judgement struct {
-	Verdict    string // see package fix
-	States     uint64
-	Exhaustive bool  // the search covered the whole model, and not only the faults of the trace
-	Limited    bool  // the search of the whole model stopped at its limit on states
-	Err        error // the error that the changed model still reaches; see [EndsInError]
+	Verdict     string // see package fix
+	States      uint64
+	Exhaustive  bool  // the search covered the whole model, and not only the faults of the trace
+	Limited     bool  // the search of the whole model stopped at its limit on states
+	OutOfMemory bool  // a search stopped at the memory limit
+	Err         error // the error that the changed model still reaches; see [EndsInError]
 
 	reason         string // the clause that explains a verdict without a counterexample
 	evidence       string
 	scope          string // says which runs the verdict covers
 	counterexample *traces.File
-	outOfMemory    bool
 }
 
 func inconclusive(reason string) Judgement {
@@ -51,7 +51,7 @@ func switchedOff(reason string) Judgement { return Judgement{Verdict: fix.Switch
 
 func searchFailed(err error) Judgement {
 	j := inconclusive("a search of the changed model failed: " + firstLine(err))
-	j.outOfMemory = errors.Is(err, budget.ErrMemory)
+	j.OutOfMemory = errors.Is(err, budget.ErrMemory)
 	return j
 }
 

@@ -18,8 +18,19 @@ const Dir = "testdata/mc"
 
 // IsKept reports whether a file is among the regression traces of a suite. A passing check must not remove it.
 func IsKept(file string) bool {
+	_, isKept := SuiteOf(file)
+	return isKept
+}
+
+// SuiteOf returns the directory of the suite that keeps a file among its regression traces.
+func SuiteOf(file string) (dir string, isKept bool) {
 	absolute, err := filepath.Abs(file)
-	return err == nil && strings.Contains(filepath.ToSlash(absolute), "/"+Dir+"/")
+	absolute = filepath.ToSlash(absolute)
+	i := strings.LastIndex(absolute, "/"+Dir+"/")
+	if err != nil || i < 0 {
+		return "", false
+	}
+	return filepath.Join(file, strings.Repeat("../", strings.Count(absolute[i:], "/"))), true
 }
 
 // FileFor returns the JSON file in which to save f. That is the given file, unless it is a regression

@@ -14,6 +14,7 @@ import (
 	"mc/internal/fix"
 	"mc/internal/wording"
 	"mc/model"
+	"mc/model/ask"
 	"mc/report"
 	"mc/run/internal/check"
 	"mc/run/internal/compare"
@@ -22,6 +23,8 @@ import (
 	"mc/run/internal/load"
 	"mc/run/internal/modes"
 	"mc/run/internal/names"
+	"mc/run/internal/results"
+	"mc/run/internal/tlaload"
 	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/traces"
@@ -33,10 +36,13 @@ type judging struct {
 	isSaved   bool   // a suite keeps the trace
 	maxStates uint64 // of a search of the whole model; 0 selects the judge's limit
 
-	// acceptsRedefinition makes a changed property or constraint, or an assumed renaming, a fact to state, instead of an objection.
-	acceptsRedefinition bool
+	results *results.Store // may be nil
 
-	result diagnose.Judgement
+	// doubts has a clause for each changed property or constraint, and for each assumption about the settings.
+	// They are objections to a fix, except that a suite reports them as omissions.
+	doubts        []string
+	result        diagnose.Judgement
+	isAlternative bool // the result is for other settings than those of the trace
 }
 
 // judge gives c its verdict. Unless j is strict, the objection of the check is only a warning.
@@ -44,6 +50,11 @@ func (j *judging) judge(ctx context.Context, l *load.Loader, c *traces.Compariso
 	var required *diagnose.Check
 	if j.strict || j.isSaved && diagnose.EndsInError(c.File) {
 		required = &ordinary
+	}
+	if j.results != nil {
+		change.Search = func(ctx context.Context, entry registry.Entry, job registry.Job) (*report.Outcome, error) {
+			return j.results.Search(ctx, entry, predicatesOf(c.File), job)
+		}
 	}
 	j.result = diagnose.Judge(ctx, c, change.Within(l.Search.Workers, j.maxStates), required)
 	switch {
@@ -62,6 +73,14 @@ func (j *judging) judge(ctx context.Context, l *load.Loader, c *traces.Compariso
 	if c.Verdict == fix.Fixed && ordinary.Historical {
 		c.Scope = strings.TrimSpace(c.Scope + " This version may have other bugs.")
 	}
+}
+
+// predicatesOf returns the predicates that the check of a trace added to its model.
+func predicatesOf(f *traces.File) (list []ask.Question) {
+	for _, q := range f.Asked {
+		list = append(list, ask.Question{Name: q.Name, Goal: tlaload.IsGoal(q.Kind), Text: q.Text})
+	}
+	return list
 }
 
 // ordinaryCheck returns the check of some properties, without those that the spec of f expects to fail. The spec may be nil.

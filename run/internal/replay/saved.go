@@ -7,13 +7,19 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"mc/internal/budget"
+	"mc/internal/judge"
 	"mc/model"
 	"mc/report"
+	"mc/run/internal/check"
 	"mc/run/internal/diagnose"
+	"mc/run/internal/filetree"
 	"mc/run/internal/load"
 	"mc/run/internal/regression"
+	"mc/run/internal/results"
+	"mc/run/internal/tlaload"
 	"mc/run/suite"
 	"mc/traces"
 )
@@ -21,35 +27,50 @@ import (
 // repeatedStates limits a search that a spec of the suite repeats in full.
 const repeatedStates = 100_000
 
-// SavedJudge judges the saved traces of a suite.
+// SavedJudge judges the saved traces of a command, one at a time. They share loaded modules and searches.
 type SavedJudge struct {
-	Loader *load.Loader
-	Strict bool // a changed property makes the result inconclusive
+	loader  *load.Loader
+	modules tlaload.Modules
+	results *results.Store
+	folders map[string]*regression.Folder
+}
+
+// NewSavedJudge returns a judge with the limits and the result cache of a loader.
+func NewSavedJudge(l *load.Loader) *SavedJudge {
+	return &SavedJudge{loader: l, results: results.New(l.Cache), folders: map[string]*regression.Folder{}}
 }
 
 // Judge returns a violation if the current model still has the bug of a trace, and a pass if the bug is fixed.
-// A *registry.EvaluationError is the bug of a trace that ends in an error. Any other error says why neither is known.
-// isRepeated says that the trace's spec decides the same question in this command.
-func (s SavedJudge) Judge(ctx context.Context, saved suite.Saved, isRepeated bool) (*report.Outcome, error) {
-	f, search := saved.Trace, s.Loader.Search
-	l := load.New(s.Loader.Host, load.Request{Search: search, Runtime: s.Loader.Runtime})
-	l.Notify = func(string) {} // Edits since the recording are normal in a suite.
+// The omissions of a pass are the reasons to doubt it. isRepeated says that the trace's spec decides the
+// same question in this command.
+//
+// A *registry.EvaluationError is the bug of a trace that ends in an error. A *check.Stopped names the
+// interrupt or the limit that ended the work. Any other error says why the trace cannot be judged.
+func (s *SavedJudge) Judge(ctx context.Context, saved suite.Saved, isRepeated bool) (*report.Outcome, error) {
+	f, search := saved.Trace, s.loader.Search
+	l := load.New(s.loader.Host, load.Request{Search: search, Runtime: s.loader.Runtime})
+	l.Notify, l.Modules = func(string) {}, &s.modules // Edits since the recording are normal in a suite.
 	ctx, stop := budget.Start(ctx, budget.Limits{Time: search.Timeout, Memory: search.Memory})
 	defer stop()
 
-	current := currentSettings(ctx, l, f, specOf(l, f, saved.File))
+	current := currentSettings(ctx, l, f, withOwnNames(l, specOf(l, f, saved.File)))
 	if out := violation(ctx, l, current.trace); out != nil {
-		current.noteKept(s.Loader, saved.File)
+		current.noteKept(s.loader, saved.File)
 		return out, nil
 	}
-	j := &judging{isSaved: true, maxStates: cmp.Or(search.MaxStates, diagnose.MaxCheckedStates), acceptsRedefinition: !s.Strict}
+	j := &judging{isSaved: true, maxStates: cmp.Or(search.MaxStates, diagnose.MaxCheckedStates), results: s.results}
 	if isRepeated {
 		j.maxStates = min(j.maxStates, repeatedStates)
 	}
-	c, err := j.compare(ctx, l, f, saved.File, "")
+	c, err := j.compare(ctx, l, f, saved.File, "", &current)
+	passed := func(evidence string) (*report.Outcome, error) {
+		out := regression.Passed(f, evidence)
+		out.Omitted = judge.OfDoubts(slices.Concat(j.doubts, s.foreignFiles(saved)))
+		return out, nil
+	}
 	switch {
 	case err != nil:
-		return nil, err
+		return nil, cmp.Or(stopped(ctx, l, err), err)
 	case j.result.Err != nil:
 		return nil, j.result.Err
 	case c.Broken[1]:
@@ -58,11 +79,49 @@ func (s SavedJudge) Judge(ctx context.Context, saved suite.Saved, isRepeated boo
 	case c.Remaining != nil:
 		return failed(ctx, l, f, c.Remaining), nil
 	case c.Confirmed:
-		return regression.Passed(f, c.Evidence), nil
-	case j.result.Limited && isRepeated:
-		return regression.Passed(f, fmt.Sprintf("The spec %s has the constants of this trace, so its result decides.", f.Spec.Name)), nil
+		return passed(c.Evidence)
+	case j.result.Limited && isRepeated && !j.isAlternative:
+		return passed(fmt.Sprintf("The spec %s has the constants of this trace, so its result decides.", f.Spec.Name))
+	case j.result.Limited:
+		return nil, &check.Stopped{Reason: c.Caveat + "; raise " + l.Option("max-states")}
+	case j.result.OutOfMemory:
+		err = budget.ErrMemory
 	}
-	return nil, errors.New(cmp.Or(c.Caveat, "the trace is not a counterexample to a property"))
+	return nil, cmp.Or(stopped(ctx, l, err), errors.New(cmp.Or(c.Caveat, "the trace is not a counterexample to a property")))
+}
+
+// stopped returns a *check.Stopped if an interrupt or a limit has ended ctx or caused err, which may be nil.
+func stopped(ctx context.Context, l *load.Loader, err error) error {
+	switch err = errors.Join(budget.Err(ctx), err); {
+	case errors.Is(err, context.DeadlineExceeded):
+		return &check.Stopped{Reason: fmt.Sprintf("the time limit of %v was reached; raise %s", l.Search.Timeout, l.Option("timeout"))}
+	case errors.Is(err, budget.ErrMemory):
+		return &check.Stopped{Reason: "the memory limit was reached; raise " + l.Option("memory")}
+	case ctx.Err() != nil:
+		return check.ErrInterrupted
+	}
+	return nil
+}
+
+// foreignFiles returns a clause if the module or the configuration of a trace does not belong to its suite.
+func (s *SavedJudge) foreignFiles(saved suite.Saved) (clauses []string) {
+	dir, isKept := regression.SuiteOf(saved.File)
+	if !isKept || saved.Trace.Source == nil {
+		return nil
+	}
+	source, err := saved.Trace.Source.Find()
+	if err != nil { // The replay has found the module.
+		return nil
+	}
+	if s.folders[dir] == nil {
+		s.folders[dir] = regression.NewFolder(dir)
+	}
+	for _, file := range []string{source.Module, source.Config} {
+		if filetree.Existing(file) != "" && !s.folders[dir].Has(file) {
+			return []string{fmt.Sprintf("the replay reads %s, which is not in the suite and which none of its specs names", file)}
+		}
+	}
+	return nil
 }
 
 // failed returns the outcome of f, given a counterexample of the current model.

@@ -12,6 +12,7 @@ import (
 
 	"mc/internal/wording"
 	"mc/run/internal/load"
+	"mc/run/internal/tlaload"
 	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/traces"
@@ -21,7 +22,7 @@ import (
 type settings struct {
 	trace        *traces.File
 	notes        []string   // a sentence for each value from the spec
-	assumption   string     // clauses on renamed or omitted settings, which keep a strict check from confirming a fix
+	assumptions  []string   // a clause for each renamed, omitted or unknown setting, which puts a fix in doubt
 	added        []string   // the new constants that have their values from the spec
 	kept         []string   // a clause for each recorded word that differs from that of the spec
 	alternatives []settings // can only show that the bug remains
@@ -35,7 +36,7 @@ func currentSettings(ctx context.Context, l *load.Loader, f *traces.File, spec *
 		s.notes = append(s.notes, fmt.Sprintf("The replay disables %s.", cmp.Or(wording.List(s.trace.Without, "and"), "no action")))
 	}
 	if f.Source != nil {
-		return s.withRenamedValues(ctx, l, spec, ofSpec)
+		return s.withRenamedValues(ctx, l, ofSpec)
 	}
 	// A new constant of a Go model has its default, which the spec may replace.
 	maps.DeleteFunc(ofSpec, func(name, _ string) bool { return f.Constants[name] != "" })
@@ -114,7 +115,7 @@ func withCurrentConstants(ctx context.Context, l *load.Loader, f *traces.File, o
 	maps.DeleteFunc(added, func(name, _ string) bool { return isRecorded(name) })
 	for _, gone := range append([]string{""}, slices.Sorted(maps.Keys(f.Source.Set))...) {
 		entry, err := l.ModuleFor(ctx, nil, withSettings(f, gone, added))
-		if isConfigError(err) {
+		if tlaload.IsConfigError(err) {
 			continue
 		} else if err != nil {
 			break
@@ -129,7 +130,7 @@ func withCurrentConstants(ctx context.Context, l *load.Loader, f *traces.File, o
 			}
 			renamed = fresh[0]
 			added[renamed] = f.Source.Set[gone]
-			s.assumption = fmt.Sprintf("the replay assumes that %s is the new name of %s, and sets it to %s", renamed, gone, added[renamed])
+			s.assume("the replay assumes that %s is the new name of %s, and sets it to %s", renamed, gone, added[renamed])
 		}
 		omitted := map[string]string{}
 		for _, name := range slices.Sorted(maps.Keys(added)) {
@@ -162,16 +163,13 @@ func (s settings) omitting(omitted map[string]string) settings {
 		s.alternatives = append(s.alternatives, s.applying(map[string]string{name: omitted[name]}))
 	}
 	for _, name := range slices.Sorted(maps.Keys(omitted)) {
-		s.assume(fmt.Sprintf("the replay omits the spec's setting %s=%s", name, omitted[name]))
+		s.assume("the replay omits the spec's setting %s=%s", name, omitted[name])
 	}
 	return s
 }
 
-func (s *settings) assume(clause string) {
-	if s.assumption != "" {
-		s.assumption += ", and "
-	}
-	s.assumption += clause
+func (s *settings) assume(format string, args ...any) {
+	s.assumptions = append(slices.Clip(s.assumptions), fmt.Sprintf(format, args...))
 }
 
 // applying returns s with further settings of the spec.
@@ -180,7 +178,7 @@ func (s settings) applying(set map[string]string) settings {
 	for _, name := range slices.Sorted(maps.Keys(set)) {
 		notes = append(notes, fmt.Sprintf("The replay applies the current setting %s=%s.", name, set[name]))
 	}
-	return settings{trace: withSettings(s.trace, "", set), notes: append(notes, s.notes...), assumption: s.assumption}
+	return settings{trace: withSettings(s.trace, "", set), notes: append(notes, s.notes...), assumptions: s.assumptions}
 }
 
 // replacesDefinition reports whether a setting of f is not a constant of the module or of its configuration.

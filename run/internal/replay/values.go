@@ -15,16 +15,17 @@ import (
 
 	"mc/internal/lazyregexp"
 	"mc/internal/tlatext"
-	"mc/report"
+	"mc/internal/wording"
+	"mc/model/tla"
 	"mc/run/internal/load"
 	"mc/run/internal/shell"
 	"mc/run/registry"
-	"mc/run/specfile"
+	"mc/traces"
 )
 
 // withRenamedValues returns s with an alternative in which the recorded settings have their new names.
-// The spec may be nil, and ofSpec has its settings.
-func (s settings) withRenamedValues(ctx context.Context, l *load.Loader, spec *specfile.Spec, ofSpec map[string]string) settings {
+// ofSpec has the settings of the trace's spec.
+func (s settings) withRenamedValues(ctx context.Context, l *load.Loader, ofSpec map[string]string) settings {
 	f := s.trace
 	entry, err := l.ModelOf(ctx, f)
 	if err != nil { // The replay reports the error.
@@ -44,9 +45,8 @@ func (s settings) withRenamedValues(ctx context.Context, l *load.Loader, spec *s
 		if is := ofSpec[name]; is != "" && is != was && isWord(was) {
 			s.kept = append(s.kept, fmt.Sprintf("keeps %s=%s, whereas its spec sets %s", name, was, is))
 		}
-		cameFromModule := strings.HasPrefix(was, `"`) || f.Constants[was] == was // A module can declare a model value.
-		if cameFromModule && was != ofSpec[name] && !isInGrid(spec, name, was) && !mentions(f, was) {
-			s.assume(fmt.Sprintf("the replay keeps %s=%s, although the specification does not have that value", name, was))
+		if unknown := unknownValues(registry.Module(entry), f, name); unknown != nil {
+			s.assume("the replay keeps %s=%s, although the specification does not contain %s", name, was, wording.List(unknown, "or"))
 			if isWord(ofSpec[name]) {
 				renamed[name] = cmp.Or(renamed[name], ofSpec[name])
 			}
@@ -54,7 +54,7 @@ func (s settings) withRenamedValues(ctx context.Context, l *load.Loader, spec *s
 	}
 	if len(renamed) > 0 {
 		alternative := s.applying(renamed)
-		alternative.assumption = "" // It may concern a value that the alternative has replaced.
+		alternative.assumptions = nil // They may concern a value that the alternative has replaced.
 		s.alternatives = append(s.alternatives, alternative)
 	}
 	return s
@@ -67,11 +67,20 @@ func (s settings) noteKept(l *load.Loader, name string) {
 	}
 }
 
-// isInGrid reports whether a point of a spec's grid gives a constant some string. The spec may be nil.
-func isInGrid(spec *specfile.Spec, name, quoted string) bool {
-	return spec != nil && slices.ContainsFunc(slices.Concat(spec.Grid...), func(k report.Key) bool {
-		return k.Name == name && strings.Trim(k.Value, `"`) == strings.Trim(quoted, `"`)
-	})
+// unknownValues returns the strings in a setting of f that a module lacks, and the model values that it no longer declares.
+func unknownValues(module *tla.Spec, f *traces.File, setting string) (values []string) {
+	for _, u := range module.System().Source.UnknownStrings {
+		if u.Setting == setting {
+			values = append(values, u.Literal)
+		}
+	}
+	current := module.Constants()
+	for _, name := range wordsOf(f.Source.Set[setting]) {
+		if f.Constants[name] == name && current[name] != name {
+			values = append(values, name)
+		}
+	}
+	return values
 }
 
 // isWord reports whether a value is a string, a model value or a Boolean, and so cannot be a size.

@@ -41,6 +41,7 @@ type Replay struct {
 	Memory    uint64
 	Timeout   time.Duration
 	Others    []string // properties to load beside that of the trace
+	Modules   *Modules // may be nil
 }
 
 // Load loads source with the property and the predicates of f, whether or not the configuration
@@ -52,7 +53,7 @@ func (r Replay) Load(ctx context.Context, source *traces.Source, f *traces.File)
 		}
 	}
 	o := tla.Options{Config: source.Config, Library: source.Library, Set: source.Set,
-		Context: ctx, Memory: r.Memory, Runtime: tla.Runtime{Seed: f.Source.Seed, AllowExec: r.AllowExec}}
+		Memory: r.Memory, Runtime: tla.Runtime{Seed: f.Source.Seed, AllowExec: r.AllowExec}}
 	for name, text := range source.Set { // An earlier release may have read a word as a model value.
 		if text == f.Source.Set[name] && tlatext.Equal(text, f.Constants[name]) {
 			o.Literal = append(o.Literal, name)
@@ -67,12 +68,16 @@ func (r Replay) Load(ctx context.Context, source *traces.Source, f *traces.File)
 		}
 	}
 	for _, q := range f.Asked {
-		isGoal := q.Kind == model.Reachable.String() || q.Kind == model.ReachableStep.String()
-		o.Predicates = append(o.Predicates, tla.Predicate{Name: q.Name, Goal: isGoal, Text: q.Text})
+		o.Predicates = append(o.Predicates, tla.Predicate{Name: q.Name, Goal: IsGoal(q.Kind), Text: q.Text})
 	}
-	module, err := Load(source.Module, o, r.Timeout)
+	module, err := r.Modules.load(ctx, source.Module, o, r.Timeout)
 	if err != nil {
 		return nil, err
 	}
 	return registry.OfModule(module), nil
+}
+
+// IsGoal reports whether a kind of property, as a trace names it, is that of a goal.
+func IsGoal(kind string) bool {
+	return kind == model.Reachable.String() || kind == model.ReachableStep.String()
 }

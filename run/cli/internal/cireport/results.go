@@ -86,10 +86,11 @@ func (rs *Results) Warn(spec *specfile.Spec, warning judge.Omission) {
 }
 
 // Add records the report or the error of a file that is not a spec.
-func (rs *Results) Add(file string, r *report.Report, err error) {
+func (rs *Results) Add(file string, r *report.Report, err error) *pipeline.Result {
 	result := pipeline.Result{Name: file, File: file, Report: r}
 	setError(&result, err)
 	rs.list = append(rs.list, result)
+	return &rs.list[len(rs.list)-1]
 }
 
 // setError places an error in a TLA+ specification at its own line.

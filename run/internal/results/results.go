@@ -1,0 +1,57 @@
+// Package results answers each search of a command once.
+package results
+
+import (
+	"context"
+	"slices"
+
+	"mc/explorer"
+	"mc/model/ask"
+	"mc/report"
+	"mc/run/cache"
+	"mc/run/registry"
+	"mc/run/specfile"
+	"mc/run/suite"
+)
+
+// Store keeps the outcomes of searches in memory, and in the result cache if there is one.
+// It is not safe for concurrent use.
+type Store struct {
+	cache    *cache.Cache
+	outcomes map[string]*report.Outcome
+}
+
+// New returns a store for one command. The cache may be nil.
+func New(c *cache.Cache) *Store { return &Store{c, map[string]*report.Outcome{}} }
+
+// Search returns the outcome of a job, which the caller must not change.
+// The predicates are those with which a TLA+ module was loaded.
+func (s *Store) Search(ctx context.Context, entry registry.Entry, predicates []ask.Question, job registry.Job) (*report.Outcome, error) {
+	key, err := suite.Key(entry, &specfile.Spec{Questions: predicates}, job, false)
+	if err != nil {
+		return nil, err
+	}
+	if out, ok := s.outcomes[key]; ok {
+		return out, nil
+	}
+	out, err := suite.Get(s.cache, key)
+	if err != nil { // The search replaces a damaged result.
+		if out, err = entry.Check(ctx, job); err != nil {
+			return nil, err
+		}
+		if s.cache != nil && suite.Keepable(out) {
+			_ = suite.Put(s.cache, key, out) // The checks of the specs warn of a cache that cannot be written.
+		}
+	}
+	if isRepeatable(out) {
+		s.outcomes[key] = out
+	}
+	return out, nil
+}
+
+// isRepeatable reports whether another search in the same command would end in the same way.
+func isRepeatable(out *report.Outcome) bool {
+	dependsOnMachine := func(r explorer.Reason) bool { return r.Kind != explorer.MaxStates && r.Kind != explorer.MaxDepth }
+	hasEffects := out.Module != nil && out.Module.Effects
+	return !hasEffects && !slices.ContainsFunc(out.Cut.Reasons, dependsOnMachine)
+}
