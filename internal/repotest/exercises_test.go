@@ -40,8 +40,9 @@ func TestExercises(t *testing.T) {
 					edit.apply(t, dir)
 				}
 			}
-			if out, err := goTest(dir, e.fails); err == nil {
-				t.Errorf("without %s go test %s passes:\n%s", e.unwired, e.fails, out)
+			// A build error also fails go test, but shows nothing about the test.
+			if out, err := goTest(dir, e.fails); err == nil || !strings.Contains(string(out), "--- FAIL") {
+				t.Errorf("without %s, no test of go test %s fails:\n%s", e.unwired, e.fails, out)
 			}
 			for _, edit := range e.edits {
 				if edit.file == e.unwired {
