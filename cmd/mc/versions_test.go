@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"path"
+	"reflect"
 	"slices"
 	"strconv"
 	"strings"
@@ -97,5 +98,31 @@ func TestReleaseCheckNamesLossesOfAssess(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestReleaseInSetEqualsTheFlag(t *testing.T) {
+	testtier.Long(t)
+	type result struct {
+		Spec       string
+		Constants  map[string]any
+		Properties []struct{ Name, Verdict string }
+	}
+	for _, release := range []string{"2.8", "4.3", "hw-truncation", "kip-966"} {
+		for _, flags := range []string{"--replicas 2 --records 1", "kafka --power-failures 1 --set replication.factor=2 --set records=1"} {
+			check := func(selector ...string) (r result) {
+				decodeResult(t, &r, slices.Concat([]string{"check", "--max-states", "500", "--workers", "1"}, strings.Fields(flags), selector)...)
+				return r
+			}
+			want := check("--release", release)
+			if len(want.Properties) == 0 {
+				t.Fatalf("--release %s %s checks no property", release, flags)
+			}
+			for _, key := range []string{"release", "generation"} {
+				if got := check("--set", key+"="+release); !reflect.DeepEqual(got, want) {
+					t.Errorf("--set %s=%s %s gives\n%v, want\n%v", key, release, flags, got, want)
+				}
+			}
+		}
 	}
 }
