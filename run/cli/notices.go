@@ -64,7 +64,7 @@ func (env *environment) announceTopic(l *load.Loader, name string) {
 	if _, renamed := env.Specs.Former(name); renamed {
 		return // Loading the spec reported its new name.
 	}
-	if found, _ := env.Find(name); len(found) == 1 && specfile.IsModule(found[0].Model) {
+	if found, _ := l.Suite.Find(name); len(found) == 1 && specfile.IsModule(found[0].Model) {
 		return
 	} else if len(found) == 1 {
 		fmt.Fprintf(env.err, "mc: %s selects the built-in spec %s\n", name, found[0].Name)

@@ -9,6 +9,7 @@ import (
 	"mc/internal/builtin"
 	"mc/internal/sourcefs"
 	"mc/model"
+	"mc/run/internal/modes"
 	"mc/run/specfile"
 )
 
@@ -45,10 +46,10 @@ func (s *Suite) Find(name string) ([]*specfile.Spec, error) {
 	if spec, ok := s.Specs.module(name); ok {
 		return one(spec, nil)
 	}
-	if file, ok := s.renamedFile(name); ok {
+	if file, ok := s.currentFile(name); ok {
 		spec, err := specfile.Read(file)
 		if err == nil {
-			spec.Name = nameOf(sourcefs.Base(name))
+			spec.Name = trimExtension(sourcefs.Base(name))
 		}
 		return one(spec, err)
 	}
@@ -80,9 +81,15 @@ func (s *Suite) parseAs(name, file string) (*specfile.Spec, error) {
 	return spec, err
 }
 
-// renamedFile returns the current path of a built-in spec's file in a checkout or a
-// release archive, given the path that the file had before the spec was renamed.
-func (s *Suite) renamedFile(former string) (string, bool) {
+// currentFile returns the spec file that has taken the place of a missing file in the same directory.
+// That is its successor in a folder of mc init --module, or a renamed spec in a checkout or a release archive.
+func (s *Suite) currentFile(former string) (string, bool) {
+	if file := modes.Successor(s.Specs.Data, former, ".tla"); file != "" {
+		if s.Warn != nil {
+			s.Warn(fmt.Sprintf("%s does not exist, so mc uses its successor %s, which has other bounds", former, file))
+		}
+		return file, true
+	}
 	name, isSpec := strings.CutSuffix(sourcefs.Base(former), ".yaml")
 	if !isSpec {
 		return "", false

@@ -1,10 +1,12 @@
 # The module that mc init --module copies, and its table for mc compare. The keys are those of modes.yml.
 model: KafkaReplication.tla
 specs: [tla-safety, tla-progress, kafka-without-power-failures, kafka-with-power-failures]
-superseded: [tla-safety-rules.yaml, tla-preferred-elections.yaml, tla-recovery.yaml,
-             tla-grid-invariants.yaml, tla-grid-recovery.yaml, tla-grid-serving.yaml,
-             tla-grid-invariants-added.yaml, tla-grid-recovery-added.yaml, tla-grid-serving-added.yaml,
-             KafkaRecovery.tla, KafkaRecovery.cfg, KafkaFailover.tla, KafkaFailover.cfg]
+# The files that each spec replaces. A former module had faults in its configuration, which are now rows of the grid.
+superseded:
+  tla-safety: [tla-safety-rules.yaml, tla-preferred-elections.yaml, tla-grid-invariants.yaml, tla-grid-invariants-added.yaml]
+  tla-progress: [tla-recovery.yaml, tla-grid-recovery.yaml, tla-grid-recovery-added.yaml,
+                 tla-grid-serving.yaml, tla-grid-serving-added.yaml,
+                 KafkaRecovery.tla, KafkaRecovery.cfg, KafkaFailover.tla, KafkaFailover.cfg]
 history: [RecordCommit]
 idle: [ReapplyMetadata]  # a bug that is off
 proved: [Crash]  # in a suite without the grids

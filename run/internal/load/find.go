@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"path/filepath"
 	"slices"
 
 	"mc/internal/builtin"
@@ -151,6 +152,10 @@ func (l *Loader) specOfRelease() (*specfile.Spec, error) {
 
 func (l *Loader) newTarget(spec *specfile.Spec, o Overrides) (Target, error) {
 	t := Target{Spec: spec, Origin: OriginOf(l.Suite.Specs, spec), Overrides: o, written: spec.Clone()}
+	if l.replacesConfig(spec, o.Config) {
+		l.warn(fmt.Sprintf("%s does not exist, so mc uses the configuration of its successor %s", o.Config, spec.File()))
+		t.Overrides.Config = ""
+	}
 	err := l.makePortable(&t)
 	if o.Mode != "" && specfile.IsModule(spec.Model) {
 		err = l.selectModuleMode(&t.Overrides)
@@ -159,6 +164,17 @@ func (l *Loader) newTarget(spec *specfile.Spec, o Overrides) (Target, error) {
 		return t, err
 	}
 	return t, l.apply(t.Overrides, spec)
+}
+
+// replacesConfig reports whether a spec is the successor of a missing configuration; see [FindConfig].
+func (l *Loader) replacesConfig(spec *specfile.Spec, config string) bool {
+	if config == "" || filetree.Existing(FindConfig(config, spec.Model)) != "" {
+		return false
+	}
+	candidates := []string{config, sourcefs.Resolve(sourcefs.Dir(spec.Model), config)}
+	return slices.ContainsFunc(candidates, func(path string) bool {
+		return modes.Successor(l.Suite.Specs.Data, path, ".cfg") == filepath.Clean(spec.File())
+	})
 }
 
 // OriginOf classifies a spec. An edited copy of a built-in spec is a user's file, whatever its name.

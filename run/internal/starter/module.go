@@ -54,7 +54,7 @@ func ModuleFiles(ctx context.Context, host load.Host, dir string, c *modes.Catal
 
 // Superseded returns the files in dir that an earlier release wrote, and whose checks the current specs replace.
 func Superseded(dir string, c *modes.Catalog) (paths []string) {
-	for _, name := range c.Superseded {
+	for _, name := range c.FormerFiles() {
 		if f := (File{Path: filepath.Join(dir, SpecDir, name)}); f.Exists() {
 			paths = append(paths, f.Path)
 		}
@@ -69,7 +69,7 @@ func SpecsBeside(module string, c *modes.Catalog) (paths []string) {
 	for _, name := range c.Specs {
 		names = append(names, name+extension)
 	}
-	for _, name := range append(names, c.Superseded...) {
+	for _, name := range append(names, c.FormerFiles()...) {
 		if path := filetree.Existing(filepath.Join(filepath.Dir(module), name)); path != "" && filepath.Ext(name) == extension {
 			paths = append(paths, path)
 		}
