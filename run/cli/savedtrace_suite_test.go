@@ -46,7 +46,8 @@ func TestDoubtsOfASavedTrace(t *testing.T) {
 func TestUnknownStringKeepsTheExitCodeOfItsSpec(t *testing.T) {
 	testtier.Long(t)
 	const warning = "which the specification does not contain"
-	for _, edit := range []string{"Max: 1|Max: 2, Mode: optimstic", "set: {Max: 1}|grid: [{Mode: [safe, optimstic]}]"} {
+	for _, edit := range []string{"Max: 1|Max: 2, Mode: optimstic", "set: {Max: 1}|grid: [{Mode: [safe, optimstic]}]",
+		"set:|controls: {c: {set: {Max: 2, Mode: optimistic, Clients: '{\"a\", \"x\"}'}}}\nset:"} {
 		workspace(t, gateSuite)
 		editFiles(t, gateSuite, gateMode+`|Max = 1|Max = 1 Mode = "safe"|`+edit)
 		wantWarning(t, checkSuite+" --strict", warning)
@@ -152,4 +153,42 @@ Tiny == x < 2
 		editFiles(t, files, edit)
 		runLine(t, verdict.Safety, check)
 	}
+}
+
+func TestNestedSuiteKeepsItsTraces(t *testing.T) {
+	saveTraceOf(t, gateSuite)
+	runLine(t, verdict.Safety, "check -q . --no-cache")
+}
+
+func TestSpecThatChecksAnotherModuleIsADoubt(t *testing.T) {
+	testtier.Long(t)
+	saveTraceOf(t, gateSuite)
+	if err := os.WriteFile("s/Door.tla", []byte(strings.Replace(gateSuite["s/Gate.tla"], "Gate", "Door", 1)), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	editFiles(t, gateSuite, gateFix+"|model: Gate.tla|model: Door.tla\nconfig: Gate.cfg")
+	wantWarning(t, checkSuite, "but the spec gate checks")
+	runLine(t, verdict.Inconclusive, replaySaved)
+}
+
+func TestProofThatReadsDataIsNotCached(t *testing.T) {
+	testtier.Long(t)
+	files := map[string]string{
+		"s/P.cfg":  "INIT Init NEXT Next INVARIANT Safe",
+		"s/d.json": `{"n": 2}`,
+		"s/p.yaml": "name: p\nmodel: P.tla\nprove: {inductive: [TypeOK, Small]}\n",
+		"s/P.tla": `---- MODULE P ----
+EXTENDS Naturals, Json
+VARIABLE x
+Init == x = 0
+Next == x < 2 /\ x' = x + 1
+TypeOK == x \in 0..9
+Small == x <= JsonDeserialize("s/d.json").n
+Safe == x < 3
+====
+`}
+	workspace(t, files)
+	runLine(t, verdict.OK, "check -q s --cache cache")
+	editFiles(t, files, `"n": 2|"n": 9`)
+	runLine(t, verdict.Safety, "check -q s --cache cache")
 }

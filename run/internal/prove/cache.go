@@ -37,9 +37,10 @@ func (q Request) inStagesOnce(source *core.Source, o *proof.Options) (*proof.Res
 		o.MaxInt, o.MaxLength = stored.MaxInt, stored.MaxLength
 		return stored.Result, &stored, nil
 	}
-	began := time.Now()
+	began, inputs := time.Now(), q.Module.Digest()
 	result, err := inStages(source, o)
-	if err == nil && o.Context.Err() == nil && isFinal(result) && q.Module.System().Source.Repeatable {
+	readsNoMore := q.Module.System().Source.Repeatable && q.Module.Digest() == inputs // A lemma can read a data file.
+	if err == nil && o.Context.Err() == nil && isFinal(result) && readsNoMore {
 		_ = q.Cache.Put(key, storedProof{result, o.MaxInt, o.MaxLength, time.Since(began).Seconds()}) // The next check proves it again.
 	}
 	return result, nil, err

@@ -153,6 +153,8 @@ func (r *Report) notes(verbose bool) []string {
 	}
 	if verbose {
 		lines = append(lines, labeled("verified symmetry", symmetric), wording.Count(r.Queries, "solver call")+", "+r.duration())
+	} else if r.Cached {
+		lines = append(lines, "The result comes from the cache.")
 	}
 	return lines
 }

@@ -5,8 +5,8 @@ package regression
 
 import (
 	"cmp"
+	"fmt"
 	"os"
-	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -22,234 +22,181 @@ import (
 // Folder is the directory of a suite.
 type Folder struct {
 	dir   string
-	files func() []member
+	specs func() []*specfile.Spec // those of TLA+ modules
 }
 
-// A member is a module or configuration that is in a suite's directory, or that one of its specs names.
-type member struct {
-	path string
-	spec *specfile.Spec // the spec that names the file, or nil
-}
-
-// NewFolder returns the suite in a directory. It reads the directory when a trace first needs it.
+// NewFolder returns the suite in a directory. It reads the specs when a trace first needs them.
 func NewFolder(dir string) *Folder {
-	return &Folder{dir, sync.OnceValue(func() []member { return membersOf(dir) })}
-}
-
-// membersOf ignores unreadable files, which the check of the suite reports.
-func membersOf(dir string) (all []member) {
-	for _, entry := range filetree.List(dir, ".tla", ".cfg") {
-		if entry.Err == nil {
-			all = append(all, member{path: entry.Path})
-		}
-	}
-	for _, entry := range filetree.YAML(dir) {
-		if entry.Err != nil {
-			continue
-		}
-		spec, err := specfile.Read(entry.Path)
-		if err != nil || !specfile.IsModule(spec.Model) {
-			continue
-		}
-		config := cmp.Or(spec.Config, strings.TrimSuffix(spec.Model, sourcefs.Ext(spec.Model))+".cfg")
-		for _, file := range []string{spec.Model, config} {
-			if filetree.Existing(file) != "" {
-				all = append(all, member{file, spec})
+	return &Folder{dir, sync.OnceValue(func() (specs []*specfile.Spec) {
+		for _, entry := range filetree.YAML(dir) {
+			if entry.Err != nil { // The check of the suite reports unreadable files.
+				continue
+			}
+			if spec, err := specfile.Read(entry.Path); err == nil && specfile.IsModule(spec.Model) {
+				specs = append(specs, spec)
 			}
 		}
+		return specs
+	})}
+}
+
+func moduleOf(spec *specfile.Spec) string { return spec.Model }
+
+func configOf(spec *specfile.Spec) string {
+	return cmp.Or(spec.Config, strings.TrimSuffix(spec.Model, sourcefs.Ext(spec.Model))+".cfg")
+}
+
+// namedBySpecOf returns the distinct files that the specs with the name of the trace's spec refer to.
+func (s *Folder) namedBySpecOf(f *traces.File, fileOf func(*specfile.Spec) string) (files []string) {
+	for _, spec := range s.specs() {
+		isOwn := spec.Name == f.Spec.Name || slices.Contains(spec.Formerly, f.Spec.Name)
+		if file := filetree.Existing(fileOf(spec)); isOwn && file != "" && !containsFile(files, file) {
+			files = append(files, file)
+		}
 	}
-	return all
+	return files
 }
 
-func (m member) isNamedBySpecOf(f *traces.File) bool {
-	return m.spec != nil && (m.spec.Name == f.Spec.Name || slices.Contains(m.spec.Formerly, f.Spec.Name))
-}
-
-// Has reports whether a file is built in, is in the suite's directory, or is named by one of its specs.
-func (s *Folder) Has(file string) bool {
-	return builtin.Is(file) || slices.ContainsFunc(s.files(), func(m member) bool { return isSameFile(m.path, file) })
-}
-
-// Adopt makes a trace refer to the suite's own module, configuration and libraries.
-// It leaves the trace unchanged if the suite has no file that can be its module.
-func (s *Folder) Adopt(f *traces.File) {
+// Adopt makes the trace that was read from a file refer to the suite's own module, configuration and libraries.
+//
+// A recorded file of this suite stays. A file of the suite from which this one was copied or moved gives
+// way to the file at the same place here. If that is gone, the trace follows its spec to the new name.
+func (s *Folder) Adopt(f *traces.File, file string) {
 	if f.Source == nil {
 		return
 	}
-	recorded := f.Source
-	located, err := recorded.Find()
-	if err != nil {
-		located = recorded
+	located, err := f.Source.Find()
+	origin := filepath.FromSlash(f.Source.Dir) // the working directory of the check, if the trace has kept its place
+	if !filepath.IsAbs(origin) {
+		origin = filepath.Join(filetree.RealPath(filepath.Dir(file)), origin)
 	}
-	module := located.Module
-	if !builtin.Is(module) {
-		if module = cmp.Or(s.find(f, recorded.Module), s.renamedModule(f)); module == "" {
-			return
-		}
-	}
-	moved := relocation{source: recorded}
-	moved.add(recorded.Module, module, s)
-	if config := s.findConfig(f, module); config != "" {
-		moved.add(recorded.Config, config, s)
+	recorded := withPaths(f.Source, func(path string) string { return sourcefs.Resolve(origin, path) })
+	keptPlace := filetree.Existing(recorded.Module) != "" || s.samePlace(recorded.Module, origin) != ""
+	if err == nil && (!keptPlace || builtin.Is(recorded.Module)) {
+		recorded = located
 	}
 
-	adopted := *located
-	adopted.Module, adopted.Config = module, moved.pathOf(recorded.Config, located.Config)
-	adopted.Library, adopted.Files = nil, nil
-	for i, dir := range recorded.Library {
-		adopted.Library = append(adopted.Library, moved.pathOf(dir, located.Library[i]))
-	}
-	for i, file := range recorded.Files {
-		adopted.Files = append(adopted.Files, traces.SourceFile{Path: moved.pathOf(file.Path, located.Files[i].Path), Digest: file.Digest})
-	}
-	if err == nil && slices.EqualFunc(searchPath(&adopted), searchPath(located), isSameFile) {
+	adopted := withPaths(recorded, func(path string) string { return cmp.Or(s.samePlace(path, origin), path) })
+	adopted.Module = s.choose(f, recorded.Module, origin, moduleOf)
+	adopted.Config = s.choose(f, recorded.Config, origin, configOf)
+	isUnchanged := err == nil && slices.EqualFunc(searchPath(adopted), searchPath(located), isSameFile)
+	if _, missing := sourcefs.Stat(adopted.Module); isUnchanged || missing != nil {
 		return
 	}
-	adopted.Dir, f.Source = ".", &adopted // The paths are now relative to the working directory, as in a new trace.
+	f.Source = withPaths(adopted, sourcefs.Portable)
+	f.Source.Dir = "." // The paths are now relative to the working directory, as in a new trace.
 	f.SetPath("")
+}
+
+// choose returns the suite's form of a recorded module or configuration, or else the recorded path.
+func (s *Folder) choose(f *traces.File, recorded, origin string, fileOf func(*specfile.Spec) string) string {
+	named := s.namedBySpecOf(f, fileOf)
+	if recorded == "" || builtin.Is(recorded) || containsFile(named, recorded) {
+		return recorded
+	}
+	if file := s.samePlace(recorded, origin); file != "" {
+		return file
+	}
+	wasInSuite := s.formerSuite(recorded, origin) != ""
+	if len(named) == 1 && (wasInSuite || filetree.Existing(recorded) == "") {
+		return named[0]
+	}
+	return recorded
+}
+
+// samePlace returns the existing file of this suite that corresponds to a recorded path, or "".
+func (s *Folder) samePlace(recorded, origin string) string {
+	root := s.formerSuite(recorded, origin)
+	if root == "" {
+		return ""
+	}
+	relative, _ := below(root, recorded)
+	return filetree.Existing(filepath.Join(s.dir, relative))
+}
+
+// formerSuite returns the directory of the suite to which a recorded path belonged, or "". That is this
+// suite, another directory with saved traces, or a missing directory as deep below the origin as this suite.
+func (s *Folder) formerSuite(recorded, origin string) string {
+	if builtin.Is(recorded) {
+		return ""
+	}
+	if _, isInside := below(s.dir, recorded); isInside {
+		return s.dir
+	}
+	depth := func(dir string) int {
+		if relative, isInside := below(origin, dir); isInside {
+			return len(strings.Split(relative, string(filepath.Separator)))
+		}
+		return -1
+	}
+	for dir := sourcefs.Abs(recorded); dir != filepath.Dir(dir) && !s.isAbove(dir); dir = filepath.Dir(dir) {
+		hasMoved := filetree.Existing(dir) == "" && depth(dir) > 0 && depth(dir) == depth(s.dir)
+		if hasMoved || filetree.IsDir(filepath.Join(dir, filepath.FromSlash(Dir))) {
+			return dir
+		}
+	}
+	return ""
+}
+
+// isAbove reports whether a directory is that of the suite, or contains it.
+func (s *Folder) isAbove(dir string) bool {
+	_, isInside := below(dir, s.dir)
+	return isInside
+}
+
+// Doubts returns a clause if an adopted trace may judge other files than the suite checks.
+func (s *Folder) Doubts(f *traces.File) []string {
+	if f.Source == nil {
+		return nil
+	}
+	source, err := f.Source.Find()
+	if err != nil { // The replay reports the error.
+		return nil
+	}
+	for _, file := range []string{source.Module, source.Config} {
+		_, isInside := below(s.dir, file)
+		isNamed := func(spec *specfile.Spec) bool { return containsFile([]string{moduleOf(spec), configOf(spec)}, file) }
+		if filetree.Existing(file) != "" && !isInside && !slices.ContainsFunc(s.specs(), isNamed) {
+			return []string{fmt.Sprintf("the replay reads %s, which is not in the suite and which none of its specs names", file)}
+		}
+	}
+	if named := s.namedBySpecOf(f, moduleOf); named != nil && !containsFile(named, source.Module) {
+		return []string{fmt.Sprintf("the replay reads %s, but the spec %s checks %s", source.Module, f.Spec.Name, named[0])}
+	}
+	return nil
+}
+
+// withPaths returns a copy of a source in which the path of each file and library is converted.
+func withPaths(s *traces.Source, convert func(string) string) *traces.Source {
+	out := *s
+	out.Module, out.Library, out.Files = convert(s.Module), nil, nil
+	if s.Config != "" {
+		out.Config = convert(s.Config)
+	}
+	for _, dir := range s.Library {
+		out.Library = append(out.Library, convert(dir))
+	}
+	for _, f := range s.Files {
+		out.Files = append(out.Files, traces.SourceFile{Path: convert(f.Path), Digest: f.Digest})
+	}
+	return &out
 }
 
 func searchPath(s *traces.Source) []string { return append([]string{s.Module, s.Config}, s.Library...) }
 
-// find returns the member that best matches a recorded path of f, or "" if there is none or the choice is open.
-func (s *Folder) find(f *traces.File, recorded string) (file string) {
-	parts := partsOf(fromTrace(f.Source, recorded))
-	var best []int
-	isOpen := false
-	for _, m := range s.files() {
-		own := partsOf(s.relative(m.path))
-		shared := sharedSuffix(own, parts)
-		if shared == 0 {
-			continue
-		}
-		rank := []int{count(shared == len(own)), shared, count(m.isNamedBySpecOf(f))}
-		switch order := slices.Compare(rank, best); {
-		case order > 0:
-			file, best, isOpen = m.path, rank, false
-		case order == 0 && !isSameFile(file, m.path):
-			isOpen = true
-		}
+// below returns the path of a file from a directory, and whether the directory contains it.
+// The file itself may be a link to another directory.
+func below(dir, file string) (relative string, isInside bool) {
+	real := filepath.Join(filetree.RealPath(filepath.Dir(sourcefs.Abs(file))), filepath.Base(sourcefs.Abs(file)))
+	if filetree.IsDir(file) {
+		real = filetree.RealPath(file)
 	}
-	if isOpen {
-		return ""
-	}
-	return file
+	relative, err := filepath.Rel(filetree.RealPath(dir), real)
+	return relative, err == nil && filepath.IsLocal(relative)
 }
 
-// renamedModule returns the module of the trace's spec, unless several specs of that name have different modules.
-func (s *Folder) renamedModule(f *traces.File) (module string) {
-	for _, m := range s.files() {
-		if !m.isNamedBySpecOf(f) || m.path != m.spec.Model {
-			continue
-		}
-		if module != "" && !isSameFile(module, m.path) {
-			return ""
-		}
-		module = m.path
-	}
-	return module
-}
-
-// findConfig returns the suite's form of the trace's configuration, or "".
-func (s *Folder) findConfig(f *traces.File, module string) string {
-	recorded := f.Source
-	if recorded.Config == "" || builtin.Is(recorded.Config) {
-		return ""
-	}
-	stem := func(file string) string { return strings.TrimSuffix(file, sourcefs.Ext(file)) }
-	if stem(recorded.Config) == stem(recorded.Module) { // The default configuration follows its module.
-		if config := filetree.Existing(stem(module) + ".cfg"); config != "" {
-			return config
-		}
-	}
-	return s.find(f, recorded.Config)
-}
-
-// relative returns the path of a file from the suite's directory, with forward slashes.
-func (s *Folder) relative(file string) string {
-	relative, err := filepath.Rel(sourcefs.Abs(s.dir), sourcefs.Abs(file))
-	if err != nil {
-		return filepath.ToSlash(file)
-	}
-	return filepath.ToSlash(relative)
-}
-
-// A relocation derives the places of a trace's files from those of its module and its configuration.
-type relocation struct {
-	source *traces.Source
-	moves  []move
-}
-
-// A move leads from a recorded path, as fromTrace returns it, to a current one.
-type move struct{ from, to string }
-
-// add notes where a recorded file is now. If the file has kept its place in the suite, the whole suite has moved with it.
-func (r *relocation) add(recorded, current string, s *Folder) {
-	if builtin.Is(recorded) {
-		return
-	}
-	from, inSuite := fromTrace(r.source, recorded), s.relative(current)
-	dir := move{path.Dir(from), filepath.Dir(current)}
-	if root, ok := strings.CutSuffix(from, "/"+inSuite); ok {
-		dir = move{root, s.dir}
-	}
-	r.moves = append(r.moves, move{from, current}, dir)
-}
-
-// pathOf returns the current place of a recorded path. A file that belonged to a moved directory is
-// there, even if it has been deleted. Any other file keeps its relative place if it exists there.
-func (r *relocation) pathOf(recorded, otherwise string) string {
-	if recorded == "" || builtin.Is(recorded) {
-		return otherwise
-	}
-	from := fromTrace(r.source, recorded)
-	var inside, outside string
-	for _, m := range r.moves {
-		relative, err := filepath.Rel(filepath.FromSlash(m.from), filepath.FromSlash(from))
-		switch moved := filepath.Join(m.to, relative); {
-		case err != nil:
-		case relative == ".":
-			return m.to
-		case filepath.IsLocal(relative):
-			inside = cmp.Or(filetree.Existing(inside), moved)
-		default:
-			outside = cmp.Or(outside, filetree.Existing(moved))
-		}
-	}
-	return cmp.Or(inside, outside, otherwise)
-}
-
-// aboveTrace stands for the directory of a trace, and for those above it, whose names the trace does not record.
-var aboveTrace = strings.Repeat("/?", 64)
-
-// fromTrace returns a recorded path in absolute form.
-func fromTrace(s *traces.Source, recorded string) string {
-	switch {
-	case filepath.IsAbs(filepath.FromSlash(recorded)):
-		return recorded
-	case filepath.IsAbs(filepath.FromSlash(s.Dir)):
-		return path.Join(s.Dir, recorded)
-	}
-	return path.Join(aboveTrace, s.Dir, recorded)
-}
-
-// partsOf returns the names in a path.
-func partsOf(file string) []string {
-	return slices.DeleteFunc(strings.Split(file, "/"), func(name string) bool { return name == "" || name == ".." })
-}
-
-func sharedSuffix(a, b []string) (n int) {
-	for n < len(a) && n < len(b) && a[len(a)-1-n] == b[len(b)-1-n] {
-		n++
-	}
-	return n
-}
-
-func count(condition bool) int {
-	if condition {
-		return 1
-	}
-	return 0
+func containsFile(files []string, file string) bool {
+	return slices.ContainsFunc(files, func(other string) bool { return isSameFile(other, file) })
 }
 
 func isSameFile(a, b string) bool {

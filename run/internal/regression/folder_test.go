@@ -13,7 +13,7 @@ import (
 
 func TestAdopt(t *testing.T) {
 	const (
-		original = "specs/M.tla specs/M.cfg specs/lib/L.tla specs/cfg/A.cfg tla/M.tla tla/M.cfg "
+		original = "specs/M.tla specs/M.cfg specs/old/M.tla specs/lib/L.tla specs/cfg/A.cfg tla/M.tla tla/M.cfg specs/testdata/mc/t.json "
 		up       = "../../.."
 	)
 	for name, c := range map[string]struct {
@@ -23,22 +23,23 @@ func TestAdopt(t *testing.T) {
 		recorded string // the module, the configuration and the libraries
 		want     string
 	}{
-		"copy":                  {"copy/M.tla copy/M.cfg", "", up, "specs/M.tla specs/M.cfg", "copy/M.tla copy/M.cfg"},
-		"recorded in the suite": {"copy/M.tla copy/M.cfg", "", "../..", "M.tla M.cfg", "copy/M.tla copy/M.cfg"},
-		"moved into the suite":  {"copy/M.tla copy/M.cfg", "", ".", "specs/M.tla specs/M.cfg", "copy/M.tla copy/M.cfg"},
-		"unknown directory":     {"copy/M.tla copy/M.cfg", "", "", "specs/M.tla specs/M.cfg", "copy/M.tla copy/M.cfg"},
-		"namesake":              {"copy/M.tla copy/M.cfg copy/old/M.tla copy/old/M.cfg", "", up, "specs/M.tla specs/M.cfg", "copy/M.tla copy/M.cfg"},
-		"namesake below":        {"copy/M.tla copy/M.cfg copy/old/M.tla copy/old/M.cfg", "", up, "specs/old/M.tla specs/old/M.cfg", "copy/old/M.tla copy/old/M.cfg"},
-		"moved module":          {"copy/new/M.tla copy/new/M.cfg", "", up, "specs/M.tla specs/M.cfg", "copy/new/M.tla copy/new/M.cfg"},
-		"spec decides":          {"copy/a/M.tla copy/a/M.cfg copy/b/M.tla copy/b/M.cfg", "b/M.tla", up, "specs/M.tla specs/M.cfg", "copy/b/M.tla copy/b/M.cfg"},
-		"renamed module":        {"copy/N.tla copy/N.cfg", "N.tla", up, "specs/M.tla specs/M.cfg", "copy/N.tla copy/N.cfg"},
-		"library":               {"copy/M.tla copy/cfg/A.cfg copy/lib/L.tla", "", up, "specs/M.tla specs/cfg/A.cfg specs/lib", "copy/M.tla copy/cfg/A.cfg copy/lib"},
-		"deleted files":         {"copy/M.tla", "", up, "specs/M.tla specs/cfg/A.cfg specs/lib", "copy/M.tla copy/cfg/A.cfg copy/lib"},
-		"shared library":        {"copy/M.tla copy/M.cfg", "", up, "specs/M.tla specs/M.cfg tla", "copy/M.tla copy/M.cfg tla"},
-		"shared module":         {"copy/cfg/A.cfg", "../tla/M.tla", up, "tla/M.tla specs/cfg/A.cfg", "tla/M.tla copy/cfg/A.cfg"},
-		"copied shared module":  {"edit/M.tla edit/M.cfg", "../edit/M.tla", up, "tla/M.tla tla/M.cfg", "edit/M.tla edit/M.cfg"},
-		"unrelated namesake":    {"copy/M.tla copy/M.cfg", "../tla/M.tla", up, "tla/M.tla tla/M.cfg", "tla/M.tla tla/M.cfg"},
-		"no such module":        {"copy/N.tla", "", up, "specs/M.tla specs/M.cfg", "specs/M.tla specs/M.cfg"},
+		"copy":                           {"copy/M.tla copy/M.cfg", "", up, "specs/M.tla specs/M.cfg", "copy/M.tla copy/M.cfg"},
+		"recorded in the suite":          {"copy/M.tla copy/M.cfg", "", "../..", "M.tla M.cfg", "copy/M.tla copy/M.cfg"},
+		"moved into the suite":           {"copy/M.tla copy/M.cfg", "", ".", "specs/M.tla specs/M.cfg", "copy/M.tla copy/M.cfg"},
+		"unknown directory":              {"copy/M.tla copy/M.cfg", "", "", "specs/M.tla specs/M.cfg", "copy/M.tla copy/M.cfg"},
+		"namesake":                       {"copy/M.tla copy/M.cfg copy/old/M.tla copy/old/M.cfg", "", up, "specs/M.tla specs/M.cfg", "copy/M.tla copy/M.cfg"},
+		"namesake below":                 {"copy/M.tla copy/M.cfg copy/old/M.tla copy/old/M.cfg", "", up, "specs/old/M.tla specs/old/M.cfg", "copy/old/M.tla copy/old/M.cfg"},
+		"renamed suite":                  {"copy/M.tla copy/M.cfg", "", up, "gone/M.tla gone/M.cfg", "copy/M.tla copy/M.cfg"},
+		"directory named like the suite": {"copy/M.tla copy/M.cfg copy/copy/M.tla copy/copy/M.cfg", "", up, "copy/M.tla copy/M.cfg", "copy/M.tla copy/M.cfg"},
+		"moved module":                   {"copy/M.tla copy/M.cfg copy/new/M.tla copy/new/M.cfg", "new/M.tla", up, "copy/old/M.tla copy/old/M.cfg", "copy/new/M.tla copy/new/M.cfg"},
+		"module outside any suite":       {"copy/M.tla copy/M.cfg", "", up, "tla/M.tla tla/M.cfg", "tla/M.tla tla/M.cfg"},
+		"spec decides":                   {"copy/a/M.tla copy/a/M.cfg copy/b/M.tla copy/b/M.cfg", "b/M.tla", up, "specs/M.tla specs/M.cfg", "copy/b/M.tla copy/b/M.cfg"},
+		"renamed module":                 {"copy/N.tla copy/N.cfg", "N.tla", up, "specs/M.tla specs/M.cfg", "copy/N.tla copy/N.cfg"},
+		"library":                        {"copy/M.tla copy/cfg/A.cfg copy/lib/L.tla", "", up, "specs/M.tla specs/cfg/A.cfg specs/lib", "copy/M.tla copy/cfg/A.cfg copy/lib"},
+		"shared library":                 {"copy/M.tla copy/M.cfg", "", up, "specs/M.tla specs/M.cfg tla", "copy/M.tla copy/M.cfg tla"},
+		"shared module":                  {"copy/cfg/A.cfg", "../tla/M.tla", up, "tla/M.tla specs/cfg/A.cfg", "tla/M.tla copy/cfg/A.cfg"},
+		"unrelated namesake":             {"copy/M.tla copy/M.cfg", "../tla/M.tla", up, "tla/M.tla tla/M.cfg", "tla/M.tla tla/M.cfg"},
+		"no such module":                 {"copy/N.tla", "", up, "specs/M.tla specs/M.cfg", "specs/M.tla specs/M.cfg"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Chdir(t.TempDir())
@@ -53,7 +54,7 @@ func TestAdopt(t *testing.T) {
 			f := &traces.File{Spec: traces.Spec{Name: "m"}, Source: &traces.Source{Dir: c.dir, Module: paths[0], Config: paths[1], Library: paths[2:]}}
 			f.SetPath(filepath.FromSlash(trace))
 			dir, _ := SuiteOf(filepath.FromSlash(trace))
-			NewFolder(dir).Adopt(f)
+			NewFolder(dir).Adopt(f, filepath.FromSlash(trace))
 			source, err := f.Source.Find()
 			if err != nil {
 				t.Fatal(err)

@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"mc/internal/core"
 	"mc/internal/fileguard"
@@ -20,6 +21,26 @@ import (
 type Saved struct {
 	File  string
 	Trace *traces.File
+}
+
+// Suites returns the directories with saved traces among dir and the directories of its specs and configurations.
+func Suites(dir string) (suites []string) {
+	if !filetree.IsDir(dir) {
+		return nil
+	}
+	dirs := []string{filepath.Clean(dir)}
+	for _, entry := range filetree.List(dir, ".yaml", ".yml", ".cfg") {
+		if entry.Err != nil || IsKept(entry.Path) {
+			continue
+		}
+		for parent := filepath.Dir(entry.Path); !slices.Contains(dirs, parent) && parent != filepath.Dir(parent); parent = filepath.Dir(parent) {
+			dirs = append(dirs, parent)
+		}
+	}
+	return slices.DeleteFunc(dirs, func(dir string) bool {
+		_, err := os.Lstat(filepath.Join(dir, filepath.FromSlash(Dir)))
+		return errors.Is(err, fs.ErrNotExist)
+	})
 }
 
 // Read returns the traces of the suite in dir that show a failure, in the order of their files.
@@ -47,7 +68,7 @@ func Read(dir string, isFailure func(*traces.File) bool, skipped func(kind strin
 		case f.Source != nil && core.HasOwnStart(f.Source.Set):
 			skipped("traces of mc prove, which may start in an unreachable state", []string{entry.Path})
 		case isFailure(f):
-			folder.Adopt(f)
+			folder.Adopt(f, entry.Path)
 			all = append(all, Saved{entry.Path, f})
 		default:
 			skipped("traces that violate no property", []string{entry.Path})

@@ -7,7 +7,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 
 	"mc/internal/budget"
 	"mc/internal/judge"
@@ -15,7 +14,6 @@ import (
 	"mc/report"
 	"mc/run/internal/check"
 	"mc/run/internal/diagnose"
-	"mc/run/internal/filetree"
 	"mc/run/internal/load"
 	"mc/run/internal/regression"
 	"mc/run/internal/results"
@@ -32,12 +30,11 @@ type SavedJudge struct {
 	loader  *load.Loader
 	modules tlaload.Modules
 	results *results.Store
-	folders map[string]*regression.Folder
 }
 
 // NewSavedJudge returns a judge with the limits and the result cache of a loader.
 func NewSavedJudge(l *load.Loader) *SavedJudge {
-	return &SavedJudge{loader: l, results: results.New(l.Cache), folders: map[string]*regression.Folder{}}
+	return &SavedJudge{loader: l, results: results.New(l.Cache)}
 }
 
 // Judge returns a violation if the current model still has the bug of a trace, and a pass if the bug is fixed.
@@ -65,7 +62,7 @@ func (s *SavedJudge) Judge(ctx context.Context, saved suite.Saved, isRepeated bo
 	c, err := j.compare(ctx, l, f, saved.File, "", &current)
 	passed := func(evidence string) (*report.Outcome, error) {
 		out := regression.Passed(f, evidence)
-		out.Omitted = judge.OfDoubts(slices.Concat(j.doubts, s.foreignFiles(saved)))
+		out.Omitted = judge.OfDoubts(j.doubts)
 		return out, nil
 	}
 	switch {
@@ -99,27 +96,6 @@ func stopped(ctx context.Context, l *load.Loader, err error) error {
 		return &check.Stopped{Reason: "the memory limit was reached; raise " + l.Option("memory")}
 	case ctx.Err() != nil:
 		return check.ErrInterrupted
-	}
-	return nil
-}
-
-// foreignFiles returns a clause if the module or the configuration of a trace does not belong to its suite.
-func (s *SavedJudge) foreignFiles(saved suite.Saved) (clauses []string) {
-	dir, isKept := regression.SuiteOf(saved.File)
-	if !isKept || saved.Trace.Source == nil {
-		return nil
-	}
-	source, err := saved.Trace.Source.Find()
-	if err != nil { // The replay has found the module.
-		return nil
-	}
-	if s.folders[dir] == nil {
-		s.folders[dir] = regression.NewFolder(dir)
-	}
-	for _, file := range []string{source.Module, source.Config} {
-		if filetree.Existing(file) != "" && !s.folders[dir].Has(file) {
-			return []string{fmt.Sprintf("the replay reads %s, which is not in the suite and which none of its specs names", file)}
-		}
 	}
 	return nil
 }
