@@ -106,7 +106,7 @@ func Start(ctx context.Context, l Limits) (_ context.Context, stop func()) {
 	l.Memory = cmp.Or(l.Memory, Memory(ctx))
 	var heap uint64
 	if l.Memory > 0 && !l.Metered {
-		heap = max(heapWithin(l.Memory), HeapBytes()+minGrowth)
+		heap = heapLimit(l.Memory)
 	}
 	ctx, end := start(ctx, l, heap)
 	if heap > 0 && l.Memory < minGrowth { // The program alone exceeds such a limit.

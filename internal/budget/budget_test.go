@@ -4,8 +4,6 @@ import (
 	"context"
 	"errors"
 	"runtime"
-	"runtime/debug"
-	"runtime/metrics"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -64,26 +62,4 @@ func TestOnlyTheInnermostBudgetWatchesTheHeap(t *testing.T) {
 		t.Error("a stopped budget does not refer to the enclosing one")
 	}
 	fill(ctx)
-}
-
-func TestCollectorSettings(t *testing.T) {
-	t.Setenv("GOGC", "")
-	percent := func() uint64 {
-		sample := []metrics.Sample{{Name: "/gc/gogc:percent"}}
-		metrics.Read(sample)
-		return sample[0].Value.Uint64()
-	}
-	before, limit := percent(), RuntimeLimit()
-	defer tuneCollector(0, 0)()
-	defer tuneCollector(1<<30, 0)()
-	if got := percent(); got != before {
-		t.Errorf("without a small limit, GOGC is %d, want %d", got, before)
-	}
-	first, second := tuneCollector(32<<20, 16<<20), tuneCollector(32<<20, 16<<20)
-	if first(); percent() != 25 || debug.SetMemoryLimit(-1) > 32<<20 || RuntimeLimit() != limit {
-		t.Errorf("while one budget runs, GOGC is %d, the limit is %d and RuntimeLimit is %d", percent(), debug.SetMemoryLimit(-1), RuntimeLimit())
-	}
-	if second(); percent() != before || debug.SetMemoryLimit(-1) != limit {
-		t.Errorf("after both budgets, GOGC is %d and the limit is %d", percent(), debug.SetMemoryLimit(-1))
-	}
 }

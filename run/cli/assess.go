@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"mc/explorer"
+	"mc/internal/budget"
 	"mc/internal/program"
 	"mc/report"
 	"mc/run/assess"
@@ -64,7 +65,7 @@ func (c *assessCommand) Run(env *environment) error {
 	if err != nil {
 		return usage("--survive: %v", err)
 	}
-	ctx, stop := interruptible()
+	ctx, stop := startBudget(budget.Limits{Memory: uint64(c.Memory), Metered: true})
 	defer stop()
 	line := &progress.Line{Out: env.status, Terminal: env.errTTY}
 	o := assess.Options{Survive: survive, Workers: c.Workers, Timeout: c.Timeout, States: c.MaxStates, Memory: uint64(c.Memory), Brief: c.Brief,

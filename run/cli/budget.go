@@ -32,7 +32,7 @@ func startBudget(l budget.Limits) (context.Context, context.CancelFunc) {
 	}
 }
 
-// interruptible is startBudget for a command in which each search has its own limits.
+// interruptible is startBudget for a command that has no memory limit of its own.
 func interruptible() (context.Context, context.CancelFunc) {
 	return startBudget(budget.Limits{Metered: true})
 }

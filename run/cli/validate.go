@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"mc/explorer"
+	"mc/internal/budget"
 	"mc/internal/program"
 	"mc/model/evidence"
 	"mc/report"
@@ -52,7 +53,7 @@ func (c *validateCommand) Run(env *environment) error {
 		return err
 	}
 	o := registry.ValidateOptions{Version: version(), Memory: cmp.Or(uint64(c.Memory), explorer.DefaultMemory().Bytes)}
-	ctx, stop := interruptible()
+	ctx, stop := startBudget(budget.Limits{Memory: uint64(c.Memory), Metered: true})
 	defer stop()
 	line := &progress.Line{Out: env.status, Terminal: env.errTTY}
 	if !c.Quiet {
