@@ -7,8 +7,11 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"math"
 	"os"
+	"path/filepath"
 	"slices"
+	"strings"
 
 	"mc/internal/sourcefs"
 	"mc/model"
@@ -16,6 +19,7 @@ import (
 	"mc/report"
 	"mc/run/internal/judgement"
 	"mc/run/internal/load"
+	"mc/run/internal/regression"
 	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/run/suite"
@@ -52,8 +56,8 @@ func (b Batch) replay(ctx context.Context, saved suite.Saved) Result {
 			Err: fmt.Errorf("%s: the saved trace is inconclusive: %v; record it again, or delete the file if the trace is obsolete", saved.File, err)}
 	}
 	expect := map[string]specfile.Expectation{}
-	for _, q := range b.Requests {
-		if q.recorded(saved.Trace) && q.Spec.Expect[property].Verdict == model.Violated {
+	for _, q := range b.originsOf(saved) {
+		if q.Spec.Expect[property].Verdict == model.Violated {
 			expect[out.Properties[0].Name] = specfile.Expectation{Verdict: out.Verdict}
 		}
 	}
@@ -61,6 +65,25 @@ func (b Batch) replay(ctx context.Context, saved suite.Saved) Result {
 	j := judgement.Of(out, expect, b.Strict)
 	judgement.Record(r, j)
 	return Result{Name: saved.File, Report: r, Code: verdict.Code(j.Code)}
+}
+
+// originsOf returns the requests whose spec has recorded a trace. Of the specs with
+// its name, those are the nearest ones within the suite that keeps the trace.
+func (b Batch) originsOf(saved suite.Saved) (origins []Request) {
+	dir, _ := regression.SuiteOf(saved.File)
+	nearest := math.MaxInt
+	for _, q := range b.Requests {
+		place, err := filepath.Rel(sourcefs.Abs(dir), sourcefs.Abs(q.Spec.File()))
+		depth := strings.Count(place, string(filepath.Separator))
+		switch {
+		case !q.recorded(saved.Trace), err != nil, !filepath.IsLocal(place), depth > nearest:
+		case depth < nearest:
+			origins, nearest = []Request{q}, depth
+		default:
+			origins = append(origins, q)
+		}
+	}
+	return origins
 }
 
 // recorded reports whether a trace names the spec of q as its origin.

@@ -53,6 +53,10 @@ func holdsOtherTrace(file string, f *traces.File) bool {
 		return false
 	}
 	fileguard.AllowUpdate(file) // Reading the trace has made it an input.
-	return old.Property.Name != f.Property.Name ||
-		!slices.EqualFunc(old.Steps, f.Steps, func(a, b traces.Event) bool { return a.Action == b.Action })
+	return !haveSameSteps(old, f)
+}
+
+// haveSameSteps reports whether two traces have the same property and the same actions.
+func haveSameSteps(a, b *traces.File) bool {
+	return a.Property.Name == b.Property.Name && slices.EqualFunc(a.Steps, b.Steps, func(x, y traces.Event) bool { return x.Action == y.Action })
 }

@@ -5,15 +5,17 @@ package regression
 
 import (
 	"cmp"
+	"crypto/sha256"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
 
+	"mc/internal/bounded"
 	"mc/internal/builtin"
 	"mc/internal/sourcefs"
+	"mc/internal/textenc"
 	"mc/run/internal/filetree"
 	"mc/run/specfile"
 	"mc/traces"
@@ -40,128 +42,187 @@ func NewFolder(dir string) *Folder {
 	})}
 }
 
-func moduleOf(spec *specfile.Spec) string { return spec.Model }
-
-func configOf(spec *specfile.Spec) string {
-	return cmp.Or(spec.Config, strings.TrimSuffix(spec.Model, sourcefs.Ext(spec.Model))+".cfg")
+func defaultConfig(module string) string {
+	return strings.TrimSuffix(module, sourcefs.Ext(module)) + ".cfg"
 }
 
-// namedBySpecOf returns the distinct files that the specs with the name of the trace's spec refer to.
-func (s *Folder) namedBySpecOf(f *traces.File, fileOf func(*specfile.Spec) string) (files []string) {
+func configOf(spec *specfile.Spec) string { return cmp.Or(spec.Config, defaultConfig(spec.Model)) }
+
+// specOf returns the spec of a trace, or nil. Of several with its name, that is the one nearest to the
+// suite's directory. Among equals, it is the one that checks the given module.
+func (s *Folder) specOf(f *traces.File, module string) (own *specfile.Spec) {
+	depth := func(spec *specfile.Spec) int { return strings.Count(spec.File(), string(filepath.Separator)) }
 	for _, spec := range s.specs() {
-		isOwn := spec.Name == f.Spec.Name || slices.Contains(spec.Formerly, f.Spec.Name)
-		if file := filetree.Existing(fileOf(spec)); isOwn && file != "" && !containsFile(files, file) {
-			files = append(files, file)
+		switch {
+		case spec.Name != f.Spec.Name && !slices.Contains(spec.Formerly, f.Spec.Name):
+		case own == nil, depth(spec) < depth(own), depth(spec) == depth(own) && isSamePath(spec.Model, module):
+			own = spec
 		}
 	}
-	return files
+	return own
 }
 
-// Adopt makes the trace that was read from a file refer to the suite's own module, configuration and libraries.
+// Adopt makes the trace that was read from a file refer to the files of this suite.
 //
-// A recorded file of this suite stays. A file of the suite from which this one was copied or moved gives
-// way to the file at the same place here. If that is gone, the trace follows its spec to the new name.
+// If the suite has been copied or moved, all recorded paths move with it. The trace then takes
+// the module and the libraries of its spec in place of those that are missing or outside the suite.
 func (s *Folder) Adopt(f *traces.File, file string) {
 	if f.Source == nil {
 		return
 	}
 	located, err := f.Source.Find()
+	adopted := s.moved(f, file, located)
+	if spec := s.specOf(f, adopted.Module); spec != nil && !builtin.Is(adopted.Module) {
+		s.follow(adopted, spec)
+	}
+	isUnchanged := err == nil && slices.EqualFunc(searchPath(adopted), searchPath(located), isSamePath)
+	if _, missing := sourcefs.Stat(adopted.Module); !isUnchanged && missing == nil {
+		setSource(f, adopted)
+	}
+}
+
+// setSource gives a trace paths that are relative to the working directory, as those of a new trace are.
+func setSource(f *traces.File, source *traces.Source) {
+	f.Source = withPaths(source, sourcefs.Portable)
+	f.Source.Dir = "."
+	f.SetPath("")
+}
+
+// moved returns the source of a trace with the paths that follow from the place of its file.
+// located has the paths that [traces.Source.Find] returns, or is nil.
+func (s *Folder) moved(f *traces.File, file string, located *traces.Source) *traces.Source {
 	origin := filepath.FromSlash(f.Source.Dir) // the working directory of the check, if the trace has kept its place
 	if !filepath.IsAbs(origin) {
 		origin = filepath.Join(filetree.RealPath(filepath.Dir(file)), origin)
 	}
-	recorded := withPaths(f.Source, func(path string) string { return sourcefs.Resolve(origin, path) })
-	keptPlace := filetree.Existing(recorded.Module) != "" || s.samePlace(recorded.Module, origin) != ""
-	if err == nil && (!keptPlace || builtin.Is(recorded.Module)) {
-		recorded = located
+	source := withPaths(f.Source, func(path string) string { return sourcefs.Resolve(origin, path) })
+	root := s.formerRoot(f, file, source, origin)
+	switch isInPlace := root != "" || filetree.Existing(source.Module) != ""; {
+	case located == nil:
+	case !isInPlace:
+		source, root = located, s.formerRoot(f, file, located, "")
+	case builtin.Is(source.Module):
+		source.Module = located.Module // It may be that of an earlier release.
 	}
-
-	adopted := withPaths(recorded, func(path string) string { return cmp.Or(s.samePlace(path, origin), path) })
-	adopted.Module = s.choose(f, recorded.Module, origin, moduleOf)
-	adopted.Config = s.choose(f, recorded.Config, origin, configOf)
-	isUnchanged := err == nil && slices.EqualFunc(searchPath(adopted), searchPath(located), isSameFile)
-	if _, missing := sourcefs.Stat(adopted.Module); isUnchanged || missing != nil {
-		return
-	}
-	f.Source = withPaths(adopted, sourcefs.Portable)
-	f.Source.Dir = "." // The paths are now relative to the working directory, as in a new trace.
-	f.SetPath("")
-}
-
-// choose returns the suite's form of a recorded module or configuration, or else the recorded path.
-func (s *Folder) choose(f *traces.File, recorded, origin string, fileOf func(*specfile.Spec) string) string {
-	named := s.namedBySpecOf(f, fileOf)
-	if recorded == "" || builtin.Is(recorded) || containsFile(named, recorded) {
-		return recorded
-	}
-	if file := s.samePlace(recorded, origin); file != "" {
-		return file
-	}
-	wasInSuite := s.formerSuite(recorded, origin) != ""
-	if len(named) == 1 && (wasInSuite || filetree.Existing(recorded) == "") {
-		return named[0]
-	}
-	return recorded
-}
-
-// samePlace returns the existing file of this suite that corresponds to a recorded path, or "".
-func (s *Folder) samePlace(recorded, origin string) string {
-	root := s.formerSuite(recorded, origin)
 	if root == "" {
-		return ""
+		return source
 	}
-	relative, _ := below(root, recorded)
-	return filetree.Existing(filepath.Join(s.dir, relative))
+	return withPaths(source, func(path string) string {
+		relative, err := filepath.Rel(root, sourcefs.Abs(path))
+		if builtin.Is(path) || err != nil {
+			return path
+		}
+		if moved := filepath.Join(s.dir, relative); filepath.IsLocal(relative) || filetree.Existing(moved) != "" {
+			return moved
+		}
+		return path
+	})
 }
 
-// formerSuite returns the directory of the suite to which a recorded path belonged, or "". That is this
-// suite, another directory with saved traces, or a missing directory as deep below the origin as this suite.
-func (s *Folder) formerSuite(recorded, origin string) string {
-	if builtin.Is(recorded) {
-		return ""
-	}
-	if _, isInside := below(s.dir, recorded); isInside {
-		return s.dir
-	}
+// formerRoot returns the directory from which the suite was copied or moved, or "". That directory contains
+// the recorded module or configuration. It still has the same trace, or else it is gone and lay as deep below the origin.
+func (s *Folder) formerRoot(f *traces.File, file string, source *traces.Source, origin string) string {
+	place, _ := below(s.dir, file)
 	depth := func(dir string) int {
-		if relative, isInside := below(origin, dir); isInside {
+		if relative, isInside := below(origin, dir); isInside && origin != "" {
 			return len(strings.Split(relative, string(filepath.Separator)))
 		}
 		return -1
 	}
-	for dir := sourcefs.Abs(recorded); dir != filepath.Dir(dir) && !s.isAbove(dir); dir = filepath.Dir(dir) {
-		hasMoved := filetree.Existing(dir) == "" && depth(dir) > 0 && depth(dir) == depth(s.dir)
-		if hasMoved || filetree.IsDir(filepath.Join(dir, filepath.FromSlash(Dir))) {
-			return dir
+	for _, path := range []string{source.Module, source.Config} {
+		if _, isInside := below(s.dir, path); isInside || path == "" || builtin.Is(path) {
+			continue
+		}
+		for dir := filepath.Dir(sourcefs.Abs(path)); dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
+			isGone := filetree.Existing(dir) == "" && depth(dir) > 0 && depth(dir) == depth(s.dir)
+			if isGone || holdsTrace(filepath.Join(dir, place), f) {
+				return dir
+			}
 		}
 	}
 	return ""
 }
 
-// isAbove reports whether a directory is that of the suite, or contains it.
-func (s *Folder) isAbove(dir string) bool {
-	_, isInside := below(dir, s.dir)
-	return isInside
+// holdsTrace reports whether a file has a trace with the module, the property and the steps of f.
+func holdsTrace(file string, f *traces.File) bool {
+	other, err := readTrace(file)
+	return err == nil && other.Source != nil && other.Source.Module == f.Source.Module && haveSameSteps(other, f)
 }
 
-// Doubts returns a clause if an adopted trace may judge other files than the suite checks.
-func (s *Folder) Doubts(f *traces.File) []string {
-	if f.Source == nil {
-		return nil
+// follow gives a source the files of its spec in place of those that are missing or outside the suite.
+// A configuration has the constants of the trace, so it follows only under a new name.
+func (s *Folder) follow(source *traces.Source, spec *specfile.Spec) {
+	isOwn := func(path string) bool {
+		_, isInside := below(s.dir, path)
+		return isInside && filetree.Existing(path) != ""
 	}
-	source, err := f.Source.Find()
-	if err != nil { // The replay reports the error.
-		return nil
+	config, hadDefault := configOf(spec), source.Config == defaultConfig(source.Module)
+	hasNewModule := !isOwn(source.Module) && !isSamePath(source.Module, spec.Model)
+	if hasNewModule {
+		source.Module = spec.Model
 	}
-	for _, file := range []string{source.Module, source.Config} {
-		_, isInside := below(s.dir, file)
-		isNamed := func(spec *specfile.Spec) bool { return containsFile([]string{moduleOf(spec), configOf(spec)}, file) }
-		if filetree.Existing(file) != "" && !isInside && !slices.ContainsFunc(s.specs(), isNamed) {
-			return []string{fmt.Sprintf("the replay reads %s, which is not in the suite and which none of its specs names", file)}
+	followsModule := hadDefault && hasNewModule && spec.Config == ""
+	if source.Config != "" && !isOwn(source.Config) && (followsModule || isRecorded(source, config)) {
+		source.Config = config
+	}
+	isUnnamed := func(dir string) bool {
+		return !isOwn(dir) && !slices.ContainsFunc(spec.Library, func(named string) bool { return isSamePath(named, dir) })
+	}
+	// The first directory that has a module wins, so a recorded library that the spec does not name comes last.
+	own := slices.DeleteFunc(slices.Clone(source.Library), isUnnamed)
+	for _, dir := range slices.Concat(spec.Library, source.Library) {
+		if filetree.IsDir(dir) && !slices.ContainsFunc(own, func(other string) bool { return isSamePath(other, dir) }) {
+			own = append(own, dir)
 		}
 	}
-	if named := s.namedBySpecOf(f, moduleOf); named != nil && !containsFile(named, source.Module) {
-		return []string{fmt.Sprintf("the replay reads %s, but the spec %s checks %s", source.Module, f.Spec.Name, named[0])}
+	source.Library = own
+}
+
+// isRecorded reports whether a file has the text of one that the trace has recorded.
+func isRecorded(source *traces.Source, file string) bool {
+	data, err := bounded.ReadRegular(file, 16*bounded.MiB)
+	digest := fmt.Sprintf("%x", sha256.Sum256([]byte(textenc.Decode(data))))
+	return err == nil && slices.ContainsFunc(source.Files, func(f traces.SourceFile) bool { return f.Digest == digest })
+}
+
+// Compare relates an adopted trace to the files that the suite checks. It returns a clause if the trace
+// may judge other files. If its spec reads other files, it also returns a copy of the trace that reads those.
+func (s *Folder) Compare(f *traces.File) (doubts []string, asInSpec *traces.File) {
+	if f.Source == nil {
+		return nil, nil
+	}
+	source, err := f.Source.Find()
+	if err != nil || builtin.Is(source.Module) { // The replay reports the error.
+		return nil, nil
+	}
+	spec := s.specOf(f, source.Module)
+	if spec == nil {
+		return s.foreignFile(source.Module, source.Config), nil
+	}
+	named := *source
+	named.Module, named.Config, named.Library = spec.Model, filetree.Existing(configOf(spec)), spec.Library
+	if !isSamePath(source.Module, named.Module) {
+		doubts = []string{fmt.Sprintf("the replay reads %s, but the spec %s checks %s", source.Module, spec.Name, named.Module)}
+	} else if !isSamePath(source.Config, named.Config) {
+		doubts = s.foreignFile(source.Config)
+	}
+	if slices.EqualFunc(searchPath(source), searchPath(&named), isSamePath) {
+		return doubts, nil
+	}
+	asInSpec = new(*f)
+	setSource(asInSpec, &named)
+	return doubts, asInSpec
+}
+
+// foreignFile returns a clause for the first of some files that is outside the suite.
+func (s *Folder) foreignFile(files ...string) []string {
+	for _, file := range files {
+		isNamed := func(spec *specfile.Spec) bool {
+			return isSamePath(spec.Model, file) || isSamePath(configOf(spec), file)
+		}
+		if _, isInside := below(s.dir, file); filetree.Existing(file) != "" && !isInside && !slices.ContainsFunc(s.specs(), isNamed) {
+			return []string{fmt.Sprintf("the replay reads %s, which is not in the suite and which none of its specs names", file)}
+		}
 	}
 	return nil
 }
@@ -184,23 +245,24 @@ func withPaths(s *traces.Source, convert func(string) string) *traces.Source {
 
 func searchPath(s *traces.Source) []string { return append([]string{s.Module, s.Config}, s.Library...) }
 
-// below returns the path of a file from a directory, and whether the directory contains it.
-// The file itself may be a link to another directory.
+// below returns the path of a file from a directory, and whether the directory contains it, if only through a link.
 func below(dir, file string) (relative string, isInside bool) {
-	real := filepath.Join(filetree.RealPath(filepath.Dir(sourcefs.Abs(file))), filepath.Base(sourcefs.Abs(file)))
-	if filetree.IsDir(file) {
-		real = filetree.RealPath(file)
+	for _, from := range []string{sourcefs.Abs(dir), filetree.RealPath(dir)} {
+		for _, to := range []string{sourcefs.Abs(file), placeOf(file)} {
+			if relative, err := filepath.Rel(from, to); err == nil && filepath.IsLocal(relative) {
+				return relative, true
+			}
+		}
 	}
-	relative, err := filepath.Rel(filetree.RealPath(dir), real)
-	return relative, err == nil && filepath.IsLocal(relative)
+	return "", false
 }
 
-func containsFile(files []string, file string) bool {
-	return slices.ContainsFunc(files, func(other string) bool { return isSameFile(other, file) })
+// placeOf resolves the links in the directory of a file. A link to a module imports from its own directory, so it stays.
+func placeOf(file string) string {
+	if filetree.IsDir(file) {
+		return filetree.RealPath(file)
+	}
+	return filepath.Join(filetree.RealPath(filepath.Dir(sourcefs.Abs(file))), filepath.Base(file))
 }
 
-func isSameFile(a, b string) bool {
-	first, _ := sourcefs.Stat(a) // A missing file is not the same file.
-	second, _ := sourcefs.Stat(b)
-	return a == b || os.SameFile(first, second)
-}
+func isSamePath(a, b string) bool { return a == b || a != "" && b != "" && placeOf(a) == placeOf(b) }

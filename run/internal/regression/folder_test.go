@@ -13,7 +13,7 @@ import (
 
 func TestAdopt(t *testing.T) {
 	const (
-		original = "specs/M.tla specs/M.cfg specs/old/M.tla specs/lib/L.tla specs/cfg/A.cfg tla/M.tla tla/M.cfg specs/testdata/mc/t.json "
+		original = "specs/M.tla specs/M.cfg specs/old/M.tla specs/lib/L.tla specs/cfg/A.cfg tla/M.tla tla/M.cfg "
 		up       = "../../.."
 	)
 	for name, c := range map[string]struct {
@@ -36,6 +36,9 @@ func TestAdopt(t *testing.T) {
 		"spec decides":                   {"copy/a/M.tla copy/a/M.cfg copy/b/M.tla copy/b/M.cfg", "b/M.tla", up, "specs/M.tla specs/M.cfg", "copy/b/M.tla copy/b/M.cfg"},
 		"renamed module":                 {"copy/N.tla copy/N.cfg", "N.tla", up, "specs/M.tla specs/M.cfg", "copy/N.tla copy/N.cfg"},
 		"library":                        {"copy/M.tla copy/cfg/A.cfg copy/lib/L.tla", "", up, "specs/M.tla specs/cfg/A.cfg specs/lib", "copy/M.tla copy/cfg/A.cfg copy/lib"},
+		"library of the spec":            {"copy/M.tla copy/M.cfg copy/vendor/L.tla", "M.tla\nlibrary: [vendor]", up, "specs/M.tla specs/M.cfg specs/lib", "copy/M.tla copy/M.cfg copy/vendor"},
+		"library beside another suite":   {"copy/M.tla copy/M.cfg copy/lib/L.tla", "", up, "copy/M.tla copy/M.cfg specs/lib", "copy/M.tla copy/M.cfg specs/lib"},
+		"deleted configuration":          {"copy/M.tla copy/M.cfg", "M.tla", up, "specs/M.tla specs/cfg/A.cfg", "copy/M.tla copy/cfg/A.cfg"},
 		"shared library":                 {"copy/M.tla copy/M.cfg", "", up, "specs/M.tla specs/M.cfg tla", "copy/M.tla copy/M.cfg tla"},
 		"shared module":                  {"copy/cfg/A.cfg", "../tla/M.tla", up, "tla/M.tla specs/cfg/A.cfg", "tla/M.tla copy/cfg/A.cfg"},
 		"unrelated namesake":             {"copy/M.tla copy/M.cfg", "../tla/M.tla", up, "tla/M.tla tla/M.cfg", "tla/M.tla tla/M.cfg"},
@@ -52,6 +55,7 @@ func TestAdopt(t *testing.T) {
 			}
 			paths := strings.Fields(c.recorded)
 			f := &traces.File{Spec: traces.Spec{Name: "m"}, Source: &traces.Source{Dir: c.dir, Module: paths[0], Config: paths[1], Library: paths[2:]}}
+			writeOriginal(t, f)
 			f.SetPath(filepath.FromSlash(trace))
 			dir, _ := SuiteOf(filepath.FromSlash(trace))
 			NewFolder(dir).Adopt(f, filepath.FromSlash(trace))
@@ -75,3 +79,20 @@ func writeFile(t *testing.T, file, text string) {
 		t.Fatal(err)
 	}
 }
+
+// writeOriginal saves a trace in the suite of which the tested one is a copy.
+func writeOriginal(t *testing.T, f *traces.File) {
+	t.Helper()
+	original, err := readTrace(filepath.Join(fixtures, "4b598cd3/wrapped/lamp.json"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	f.Steps, f.Property, original.Source.Module = original.Steps, original.Property, f.Source.Module
+	var text strings.Builder
+	if err := original.Write(&text); err != nil {
+		t.Fatal(err)
+	}
+	writeFile(t, "specs/testdata/mc/t.json", text.String())
+}
+
+var fixtures, _ = filepath.Abs("../../../internal/testdata/released")

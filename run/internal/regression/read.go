@@ -23,13 +23,13 @@ type Saved struct {
 	Trace *traces.File
 }
 
-// Suites returns the directories with saved traces among dir and the directories of its specs and configurations.
+// Suites returns the directories with saved traces among dir and the directories of its specs and TLA+ files.
 func Suites(dir string) (suites []string) {
 	if !filetree.IsDir(dir) {
 		return nil
 	}
 	dirs := []string{filepath.Clean(dir)}
-	for _, entry := range filetree.List(dir, ".yaml", ".yml", ".cfg") {
+	for _, entry := range filetree.List(dir, ".yaml", ".yml", ".cfg", ".tla") {
 		if entry.Err != nil || IsKept(entry.Path) {
 			continue
 		}

@@ -12,6 +12,7 @@ import (
 
 	"mc/internal/wording"
 	"mc/run/internal/load"
+	"mc/run/internal/regression"
 	"mc/run/internal/tlaload"
 	"mc/run/registry"
 	"mc/run/specfile"
@@ -203,4 +204,13 @@ func withSettings(f *traces.File, gone string, added map[string]string) *traces.
 		updated.Source.Set = update(f.Source.Set)
 	}
 	return &updated
+}
+
+// inSuite adds the doubts about the files of a trace that a suite keeps. If the trace's
+// spec reads other files, those can also show that the bug remains.
+func (s *settings) inSuite(folder *regression.Folder) {
+	doubts, asInSpec := folder.Compare(s.trace)
+	if s.assumptions = slices.Concat(s.assumptions, doubts); asInSpec != nil {
+		s.alternatives = append(s.alternatives, settings{trace: asInSpec, notes: []string{"The replay reads the files that the trace's spec now names."}})
+	}
 }
