@@ -2,7 +2,7 @@ package traces
 
 import (
 	"mc/internal/stateview"
-	"mc/traces/internal/views"
+	"mc/internal/traceview/views"
 )
 
 // Analysis is what became of the records of a trace. It reads the pictures of

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"mc/internal/tlatext"
+	"mc/internal/traceview/views"
 	"mc/model"
-	"mc/traces/internal/views"
 )
 
 // Change is one thing that a step changed, as the view names it: a field of a

@@ -11,8 +11,8 @@ import (
 
 	"mc/internal/core"
 	"mc/internal/stateview"
+	"mc/internal/traceview/words"
 	"mc/model"
-	"mc/traces/internal/words"
 )
 
 // Violation is a property, other than that of the trace, that the second run of a comparison violates.

@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"mc/internal/jsonlimit"
-	"mc/traces/internal/words"
+	"mc/internal/traceview/words"
 )
 
 // Size limits of a file. The lower one applies unless the file begins like a trace,

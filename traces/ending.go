@@ -7,9 +7,9 @@ import (
 	"slices"
 
 	"mc/internal/core"
+	"mc/internal/traceview/views"
 	"mc/internal/wording"
 	"mc/model"
-	"mc/traces/internal/views"
 )
 
 // builder returns a model with the given constants and with all of its actions.

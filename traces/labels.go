@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/traceview/words"
 	"mc/model"
-	"mc/traces/internal/words"
 )
 
 // modelName is a name that a model may give a thing: a letter and a number.

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"mc/internal/stateview"
+	"mc/internal/traceview/views"
 	"mc/model"
-	"mc/traces/internal/views"
 )
 
 // Loss is a run of records that were below some replica's high watermark and

@@ -14,9 +14,9 @@ import (
 
 	"mc/internal/core"
 	"mc/internal/tlatext"
+	"mc/internal/traceview/words"
 	"mc/model"
 	"mc/term"
-	"mc/traces/internal/words"
 )
 
 // hasLabel reports whether a is the action that e records. Arguments are compared

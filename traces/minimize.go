@@ -10,8 +10,8 @@ import (
 
 	"mc/internal/budget"
 	"mc/internal/core"
+	"mc/internal/traceview/views"
 	"mc/model"
-	"mc/traces/internal/views"
 )
 
 // MinimizeOptions say what counts as less.

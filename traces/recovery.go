@@ -2,9 +2,9 @@ package traces
 
 import (
 	"mc/internal/core"
+	"mc/internal/traceview/views"
 	"mc/internal/wording"
 	"mc/model"
-	"mc/traces/internal/views"
 )
 
 // Recovery continues the second run of a comparison, which ended during an outage.

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"mc/internal/core"
+	"mc/internal/traceview/views"
 	"mc/model"
-	"mc/traces/internal/views"
 )
 
 // Kinds of Divergence.

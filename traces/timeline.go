@@ -3,7 +3,7 @@ package traces
 import (
 	"fmt"
 
-	"mc/traces/internal/words"
+	"mc/internal/traceview/words"
 )
 
 // Words describes the moment in one line.

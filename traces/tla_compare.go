@@ -10,8 +10,8 @@ import (
 
 	"mc/internal/budget"
 	"mc/internal/core"
+	"mc/internal/traceview/views"
 	"mc/model"
-	"mc/traces/internal/views"
 )
 
 // pairVariables sets c.Pairs and c.Parting from the second run of a TLA+ specification.

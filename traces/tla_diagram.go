@@ -13,9 +13,9 @@ import (
 
 	"mc/internal/budget"
 	"mc/internal/core"
+	"mc/internal/traceview/diagram"
+	"mc/internal/traceview/views"
 	"mc/model"
-	"mc/traces/internal/diagram"
-	"mc/traces/internal/views"
 )
 
 // Limits on the diagram of one trace.

@@ -148,6 +148,13 @@ func concrete(path string) bool {
 var rankedAs = map[string]string{
 	"mc/internal/cause":      "mc/traces/tell/cause",
 	"mc/internal/storyboard": "mc/traces/render/storyboard",
+
+	"mc/internal/explanation":        "mc/traces/tell/explanation",
+	"mc/internal/traceview/contrast": "mc/traces/tell/contrast",
+	"mc/internal/traceview/diagram":  "mc/traces/internal/diagram",
+	"mc/internal/traceview/notes":    "mc/traces/internal/notes",
+	"mc/internal/traceview/views":    "mc/traces/internal/views",
+	"mc/internal/traceview/words":    "mc/traces/internal/words",
 }
 
 // forbidden says why from must not depend on to, or "".
@@ -298,7 +305,7 @@ func TestForbidden(t *testing.T) {
 		{"mc/traces", "mc/traces/render"},
 		{"mc/traces/tell", "mc/traces/render"},
 		{"mc/traces/tell", "mc/traces/render/itf"},
-		{"mc/traces/internal/views", "mc/traces"},
+		{"mc/internal/traceview/views", "mc/traces"},
 		{"mc/traces/render", "mc/model/kafka"},
 		{"mc/term", "mc/traces"},
 		{"mc/mctest", "mc/run/suite"},
@@ -312,7 +319,7 @@ func TestForbidden(t *testing.T) {
 	}
 	for _, arrow := range [][2]string{
 		{"mc/traces/tell", "mc/traces"}, {"mc/traces/render", "mc/traces/tell"}, {"mc/traces/render", "mc/traces"},
-		{"mc/traces/render", "mc/traces/internal/fold"}, {"mc/traces", "mc/traces/internal/views"},
+		{"mc/traces/render", "mc/traces/internal/fold"}, {"mc/traces", "mc/internal/traceview/views"},
 	} {
 		if why := forbidden(arrow[0], arrow[1]); why != "" {
 			t.Errorf("%s may not depend on %s: %s", arrow[0], arrow[1], why)

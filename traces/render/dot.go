@@ -9,8 +9,8 @@ import (
 
 	"mc/internal/markup"
 	"mc/internal/tlatext"
+	"mc/internal/traceview/words"
 	"mc/traces"
-	"mc/traces/internal/words"
 )
 
 // renderDOT writes the state graph around the run: a node per state, labelled with what

@@ -4,11 +4,11 @@ import (
 	"slices"
 
 	"mc/internal/stateview"
+	"mc/internal/traceview/notes"
+	"mc/internal/traceview/views"
 	"mc/model"
 	"mc/term"
 	"mc/traces"
-	"mc/traces/internal/notes"
-	"mc/traces/internal/views"
 )
 
 // The measures of a column, in pixels.

@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"strings"
 
+	"mc/internal/traceview/views"
 	"mc/model"
 	"mc/traces"
-	"mc/traces/internal/views"
 )
 
 // playedOut returns the trace and the comparison to draw.

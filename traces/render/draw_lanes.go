@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/traceview/views"
 	"mc/model"
 	"mc/term"
 	"mc/traces"
-	"mc/traces/internal/views"
 )
 
 // draw draws column i, at the origin.

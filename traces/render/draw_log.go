@@ -5,9 +5,9 @@ import (
 	"fmt"
 
 	"mc/internal/stateview"
+	"mc/internal/traceview/views"
 	"mc/model"
 	"mc/term"
-	"mc/traces/internal/views"
 )
 
 // slot is where a run is drawn in a band: line, position in the line, and

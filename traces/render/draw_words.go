@@ -7,11 +7,11 @@ import (
 	"strconv"
 	"strings"
 
+	"mc/internal/traceview/views"
+	"mc/internal/traceview/words"
 	"mc/model"
 	"mc/term"
 	"mc/traces"
-	"mc/traces/internal/views"
-	"mc/traces/internal/words"
 )
 
 // whole sets text in lines of n letters. Nothing of it is left out: a word that

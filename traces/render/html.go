@@ -15,11 +15,11 @@ import (
 	"mc/internal/cause"
 	"mc/internal/fix"
 	"mc/internal/storyboard"
+	"mc/internal/traceview/views"
+	"mc/internal/traceview/words"
 	"mc/internal/wording"
 	"mc/model"
 	"mc/traces"
-	"mc/traces/internal/views"
-	"mc/traces/internal/words"
 	"mc/traces/tell"
 )
 

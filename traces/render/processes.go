@@ -11,8 +11,8 @@ import (
 	"strings"
 
 	"mc/internal/tlatext"
+	"mc/internal/traceview/views"
 	"mc/traces"
-	"mc/traces/internal/views"
 )
 
 const (

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/traceview/words"
 	"mc/model"
 	"mc/term"
 	"mc/traces"
-	"mc/traces/internal/words"
 	"mc/traces/tell"
 )
 

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
+	"mc/internal/traceview/views"
+	"mc/internal/traceview/words"
 	"mc/traces"
-	"mc/traces/internal/views"
-	"mc/traces/internal/words"
 )
 
 // Cure says what the other rules make of the schedule, or nil if it breaks

@@ -7,11 +7,11 @@ import (
 	"slices"
 
 	"mc/internal/stateview"
+	"mc/internal/traceview/diagram"
+	"mc/internal/traceview/views"
+	"mc/internal/traceview/words"
 	"mc/model"
 	"mc/traces"
-	"mc/traces/internal/diagram"
-	"mc/traces/internal/views"
-	"mc/traces/internal/words"
 )
 
 // divergence says which run ends with diverged logs, and what the other run does instead.

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/traceview/words"
 	"mc/model"
 	"mc/traces"
-	"mc/traces/internal/words"
 )
 
 // Supposed names the fairness under which a run that goes on for ever counts.

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/traceview/words"
 	"mc/internal/wording"
 	"mc/traces"
-	"mc/traces/internal/words"
 )
 
 // Lesson says in one paragraph where the two of a comparison part, why, and

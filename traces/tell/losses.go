@@ -4,8 +4,8 @@ import (
 	"fmt"
 
 	"mc/internal/cause"
+	"mc/internal/traceview/words"
 	"mc/traces"
-	"mc/traces/internal/words"
 )
 
 // Losses tells each loss of f in a few sentences.

@@ -9,10 +9,10 @@ import (
 	"strconv"
 	"strings"
 
+	"mc/internal/traceview/contrast"
+	"mc/internal/traceview/words"
 	"mc/term"
 	"mc/traces"
-	"mc/traces/internal/words"
-	"mc/traces/tell/internal/contrast"
 )
 
 // rowMarks returns the marks of the rows by their steps: the cause that the result marks,

@@ -9,10 +9,10 @@ import (
 	"strings"
 
 	"mc/internal/page"
+	"mc/internal/traceview/contrast"
+	"mc/internal/traceview/views"
 	"mc/model"
 	"mc/term"
-	"mc/traces/internal/views"
-	"mc/traces/tell/internal/contrast"
 )
 
 // outline prints the steps of a script and its outcome. A step without an effect joins the next one.

@@ -6,11 +6,11 @@ import (
 	"strings"
 
 	"mc/internal/stateview"
+	"mc/internal/traceview/views"
 	"mc/internal/wording"
 	"mc/model"
 	"mc/term"
 	"mc/traces"
-	"mc/traces/internal/views"
 )
 
 // changes lists what a step changed, a lane a line. What the picture of the

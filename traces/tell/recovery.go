@@ -3,10 +3,10 @@ package tell
 import (
 	"fmt"
 
+	"mc/internal/traceview/words"
 	"mc/internal/wording"
 	"mc/model"
 	"mc/traces"
-	"mc/traces/internal/words"
 )
 
 // recoverySentences summarizes the steps that end the second run's outage, or returns "".

@@ -4,8 +4,8 @@ import (
 	"strconv"
 	"strings"
 
+	"mc/internal/traceview/views"
 	"mc/model"
-	"mc/traces/internal/views"
 )
 
 // Row is one thing that a lane shows, before and after.

@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/traceview/notes"
+	"mc/internal/traceview/views"
 	"mc/internal/wording"
 	"mc/model"
 	"mc/traces"
-	"mc/traces/internal/notes"
-	"mc/traces/internal/views"
 )
 
 // Scene draws the last state of f: the step that led there by its title, all logs, with

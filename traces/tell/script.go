@@ -6,8 +6,8 @@ import (
 	"bytes"
 	"fmt"
 
+	"mc/internal/traceview/contrast"
 	"mc/traces"
-	"mc/traces/tell/internal/contrast"
 )
 
 const scriptContinues = "The script continues:"

@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/traceview/contrast"
+	"mc/internal/traceview/views"
 	"mc/term"
-	"mc/traces/internal/views"
-	"mc/traces/tell/internal/contrast"
 )
 
 const (

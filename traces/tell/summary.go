@@ -7,10 +7,10 @@ import (
 	"strings"
 
 	"mc/internal/core"
+	"mc/internal/traceview/words"
 	"mc/internal/wording"
 	"mc/model"
 	"mc/traces"
-	"mc/traces/internal/words"
 )
 
 // Heading is the line that names a trace.

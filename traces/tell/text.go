@@ -7,12 +7,12 @@ import (
 	"strings"
 
 	"mc/internal/page"
+	"mc/internal/traceview/contrast"
+	"mc/internal/traceview/notes"
+	"mc/internal/traceview/views"
 	"mc/model"
 	"mc/term"
 	"mc/traces"
-	"mc/traces/internal/notes"
-	"mc/traces/internal/views"
-	"mc/traces/tell/internal/contrast"
 )
 
 // Options choose how Text writes.

@@ -5,11 +5,11 @@ import (
 	"strings"
 
 	"mc/internal/tlatext"
+	"mc/internal/traceview/views"
+	"mc/internal/traceview/words"
 	"mc/model"
 	"mc/term"
 	"mc/traces"
-	"mc/traces/internal/views"
-	"mc/traces/internal/words"
 )
 
 // listsVariables reports whether f is a TLA+ trace that shows its variables instead of a diagram.

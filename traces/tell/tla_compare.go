@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"slices"
 
+	"mc/internal/traceview/diagram"
+	"mc/internal/traceview/views"
+	"mc/internal/traceview/words"
 	"mc/traces"
-	"mc/traces/internal/diagram"
-	"mc/traces/internal/views"
-	"mc/traces/internal/words"
 )
 
 // maxListed limits the steps that one sentence names.

@@ -9,9 +9,9 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/traceview/words"
 	"mc/traces"
 	"mc/traces/internal/jsontext"
-	"mc/traces/internal/words"
 	"mc/traces/tell"
 )
 

@@ -8,13 +8,13 @@ import (
 	"strings"
 
 	"mc/internal/stateview"
+	"mc/internal/traceview/diagram"
+	"mc/internal/traceview/views"
+	"mc/internal/traceview/words"
 	"mc/internal/wording"
 	"mc/model"
 	"mc/term"
 	"mc/traces"
-	"mc/traces/internal/diagram"
-	"mc/traces/internal/views"
-	"mc/traces/internal/words"
 )
 
 // The cells of a step that has no outcome of its own in a run.

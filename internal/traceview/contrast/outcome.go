@@ -8,10 +8,10 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/traceview/views"
+	"mc/internal/traceview/words"
 	"mc/model"
 	"mc/traces"
-	"mc/traces/internal/views"
-	"mc/traces/internal/words"
 )
 
 // Appends returns clauses on the records that the replicas gain between two states.

@@ -8,11 +8,11 @@ import (
 	"strings"
 
 	"mc/internal/stateview"
+	"mc/internal/traceview/diagram"
+	"mc/internal/traceview/notes"
+	"mc/internal/traceview/views"
+	"mc/internal/traceview/words"
 	"mc/model"
-	"mc/traces/internal/diagram"
-	"mc/traces/internal/notes"
-	"mc/traces/internal/views"
-	"mc/traces/internal/words"
 )
 
 const noLeader = "no leader"

@@ -10,9 +10,9 @@ import (
 	"strings"
 
 	"mc/internal/tlatext"
+	"mc/internal/traceview/views"
 	"mc/model"
 	"mc/term"
-	"mc/traces/internal/views"
 )
 
 // Operator is the name of the definition.

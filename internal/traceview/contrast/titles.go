@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/traceview/diagram"
+	"mc/internal/traceview/notes"
+	"mc/internal/traceview/views"
 	"mc/model"
 	"mc/traces"
-	"mc/traces/internal/diagram"
-	"mc/traces/internal/notes"
-	"mc/traces/internal/views"
 )
 
 // Titles returns a line for the initial state and for each step of a trace with logs.

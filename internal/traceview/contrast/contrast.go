@@ -10,12 +10,12 @@ import (
 
 	"mc/internal/cause"
 	"mc/internal/stateview"
+	"mc/internal/traceview/diagram"
+	"mc/internal/traceview/notes"
+	"mc/internal/traceview/views"
+	"mc/internal/traceview/words"
 	"mc/model"
 	"mc/traces"
-	"mc/traces/internal/diagram"
-	"mc/traces/internal/notes"
-	"mc/traces/internal/views"
-	"mc/traces/internal/words"
 )
 
 // Row is one step, or a range of steps that have the same outcome in both runs.

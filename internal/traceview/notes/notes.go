@@ -8,10 +8,10 @@ import (
 	"strings"
 
 	"mc/internal/tlatext"
+	"mc/internal/traceview/diagram"
+	"mc/internal/traceview/views"
 	"mc/internal/wording"
 	"mc/model"
-	"mc/traces/internal/diagram"
-	"mc/traces/internal/views"
 )
 
 // Notes produces the notes of one trace.
