@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/explanation"
 	"mc/internal/judge"
 	"mc/internal/page"
 	"mc/internal/program"
@@ -30,7 +31,7 @@ func (s Style) paint(c term.Color, text string) string { return term.Paint(s.Col
 
 // Text prints the answer, its scope, the verdicts, the first counterexample and the omissions.
 func (r *Report) Text(w io.Writer, style Style) error {
-	return r.page(style, page.DraftOf(w).Labels).Print(w, style.Color, style.Width)
+	return r.page(style, page.Labels{}).Print(w, style.Color, style.Width)
 }
 
 // Interim prints a report whose search for further causes has not ended.
@@ -44,21 +45,30 @@ func (r *Report) Interim(w io.Writer, style Style) error {
 
 // page returns the content of Text.
 func (r *Report) page(style Style, labels page.Labels) *page.Page {
+	return tell.Page(r.Explanation(style, labels), style.traceOptions())
+}
+
+// Explanation returns what every view says about the run. It is for mc's own packages.
+func (r *Report) Explanation(style Style, labels page.Labels) *explanation.Explanation {
 	t := newWriter(r, style, labels)
-	p := t.verdicts()
+	x := explanation.Of(t.run())
+	x.Summary = *t.verdicts(x.Results)
+	p := &x.Summary
 	if p.Scope = t.scope(); r.Outcome.onlyAssumptions() {
-		return p
+		return x
 	}
 	for _, property := range r.Outcome.Properties {
 		if text := "Assuming " + property.assumption(r.Outcome.Model); property.Fairness != "" && !slices.Contains(p.Scope, text) {
 			p.Scope = append(p.Scope, text)
 		}
 	}
-	t.trace(p)
-	p.Omissions, p.Warnings = t.omissions(), r.Warnings()
+	if x.Trace != nil {
+		p.Next = t.commands()
+	}
+	p.Steps, p.Omissions, p.Warnings = t.mismatch(), t.omissions(), r.Warnings()
 	t.statistics()
 	p.Details = t.String()
-	return p
+	return x
 }
 
 // writer fills the page of a report.
@@ -74,8 +84,8 @@ func newWriter(r *Report, style Style, labels page.Labels) *writer {
 }
 
 // verdicts returns a page that has only the answer and the rows.
-func (t *writer) verdicts() *page.Page {
-	rows := t.propertyRows()
+func (t *writer) verdicts(results []explanation.Result) *page.Page {
+	rows := t.propertyRows(results)
 	p := &page.Page{Subject: cmp.Or(t.labels.Subject, strings.TrimSpace(t.Subject.Name+" "+t.Subject.Changed)),
 		Answer: t.answer(rows), Status: page.Fails, Exit: t.Exit, Rows: t.abridge(rows)}
 	if t.Met {
@@ -181,43 +191,45 @@ func field(label string, items ...string) []string {
 	return nil
 }
 
-// trace adds the counterexample, the run of a script, or the entry of a log that no step matches.
-func (t *writer) trace(p *page.Page) {
-	f, expanded := t.Trace(), t.style.Whole || t.style.Verbose
-	if m := t.Outcome.Module; f != nil && (m == nil || m.Mismatch == nil || expanded) {
-		command := func(advise func(*Report, *traces.File) string) string {
-			if advise == nil {
-				return ""
-			}
-			return advise(t.Report, f)
-		}
-		o := t.style.traceOptions()
-		if o.Whole, o.Replay = command(t.Advice.Whole), command(t.Advice.Replay); f.Closed != nil {
-			o.Compare = command(t.Advice.Compare)
-		}
-		var outline *page.Outline
-		if sc := t.Outcome.Script; sc != nil && sc.Trace == f {
-			outline = sc.Outline
-		} else if sc != nil && sc.Outline != nil && len(sc.Trace.Steps) > len(f.Steps) {
-			o.Script = sc.Trace
-		}
-		t.style.addTrace(p, f, o, outline)
+// run returns the facts of the report. Its trace is the counterexample or the run of a script.
+// The entry of a log that no step matches takes the place of a short trace.
+func (t *writer) run() explanation.Run {
+	run := explanation.Run{Results: t.results(), Limit: t.limit()}
+	run.Totals.States, run.Totals.Seconds = t.work()
+	if m := t.Outcome.Module; m != nil && m.Mismatch != nil && !t.style.isLong() {
+		return run
 	}
-	p.Steps += t.mismatch()
+	run.Trace = t.Trace()
+	switch script := t.Outcome.Script; {
+	case run.Trace == nil, script == nil, script.Outline == nil:
+	case script.Trace == run.Trace:
+		run.Commands = script.Outline.Steps
+	case len(script.Trace.Steps) > len(run.Trace.Steps):
+		run.Script = script.Trace
+	}
+	return run
 }
 
-// addTrace adds the steps of f, its fix and its commands to a page.
-func (s Style) addTrace(p *page.Page, f *traces.File, o tell.Options, outline *page.Outline) {
-	d, print := &page.Draft{Outline: outline}, tell.Brief
-	if s.Whole || s.Verbose {
-		print = tell.Text
+// commands returns the lines with the commands that can follow the trace.
+func (t *writer) commands() string {
+	f := t.Trace()
+	command := func(advise func(*Report, *traces.File) string) string {
+		if advise == nil {
+			return ""
+		}
+		return advise(t.Report, f)
 	}
-	_ = print(d, f, o) // A draft cannot fail.
-	p.Explanation, p.Steps, p.Fix, p.Next = d.Explanation, d.Steps, d.Fix, p.Next+d.Next
+	next := explanation.Commands{Whole: command(t.Advice.Whole), Replay: command(t.Advice.Replay)}
+	if f.Closed != nil {
+		next.Compare = command(t.Advice.Compare)
+	}
+	return next.Lines(t.style.isLong())
 }
+
+func (s Style) isLong() bool { return s.Whole || s.Verbose }
 
 func (s Style) traceOptions() tell.Options {
-	return tell.Options{Color: s.Color, Width: s.Width, Unicode: true, Unfolded: true, Short: true}
+	return tell.Options{Color: s.Color, Width: s.Width, Unicode: true, Unfolded: true, Short: !s.isLong()}
 }
 
 // omissions lists what the search did not try.

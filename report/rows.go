@@ -3,10 +3,10 @@ package report
 // This file describes the verdict on each property.
 
 import (
-	"cmp"
 	"fmt"
 	"strings"
 
+	"mc/internal/explanation"
 	"mc/internal/judge"
 	"mc/internal/page"
 	"mc/internal/wording"
@@ -14,12 +14,23 @@ import (
 	"mc/traces"
 )
 
-// propertyRows returns a row for each property.
-func (t *writer) propertyRows() (rows []page.Row) {
+// results returns the status of each property.
+func (t *writer) results() []explanation.Result {
+	results := []explanation.Result{}
 	for i, p := range t.Outcome.Properties {
 		decided := t.judgedRow(i)
-		row := p.row(decided.Status, t.labels, t.style.Verbose)
-		row.Text += t.clauses(p, decided.Note)
+		result := p.result(decided.Status, t.labels, t.style.Verbose)
+		result.Clauses += t.clauses(p, decided.Note)
+		result.Evidence = t.evidence(p, decided.Status)
+		results = append(results, result)
+	}
+	return results
+}
+
+// propertyRows returns a row for each result.
+func (t *writer) propertyRows(results []explanation.Result) (rows []page.Row) {
+	for i, p := range t.Outcome.Properties {
+		decided, row := t.judgedRow(i), p.row(results[i], t.labels)
 		row.Notable = decided.Notable
 		if decided.Status != judge.Preempted && t.needsWitness(p) {
 			row.Below = []string{p.Witness}
@@ -89,24 +100,34 @@ var spellings = map[judge.Status]page.Verdict{judge.Incomplete: page.Incomplete,
 	judge.Reached: page.Reached, judge.Unreachable: page.Unreachable, judge.Vacuous: page.Vacuous,
 	judge.NotSeen: page.NotSeen, judge.NotChecked: page.NotChecked, judge.ScriptRuns: page.OK}
 
-// row returns the name and the status of a property.
-func (p *Property) row(status judge.Status, labels page.Labels, verbose bool) page.Row {
-	row := page.Row{Verdict: spellings[status], Text: p.Name, Noun: p.noun()}
+// result returns the status of a property, with its name in the words of the manual.
+func (p *Property) result(status judge.Status, labels page.Labels, verbose bool) explanation.Result {
+	r := explanation.Result{Property: p.Name, Status: spellings[status], Label: p.Name, Skipped: status == judge.Preempted, Trace: p.Trace}
 	if text := labels.Guarantees[p.Name]; text != "" {
-		if row.Text, row.Noun = text, "guarantee"; verbose {
-			row.Text += " (" + p.Name + ")"
+		if r.Label = text; verbose {
+			r.Label += " (" + p.Name + ")"
 		}
-	} else if row.Noun == page.Deadlock {
-		row.Text = "No deadlock"
-	}
-	if p.Trace != nil {
-		row.Length = wording.Count(len(p.Trace.Steps), "step")
+	} else if p.noun() == page.Deadlock {
+		r.Label = "No deadlock"
 	}
 	if status == judge.NotSeen {
-		row.Text = p.unseen(row.Text)
+		r.Label = p.unseen(r.Label)
 	}
 	if other := labels.CountedWith[p.Name]; other != "" {
-		row.Text, row.Noun = row.Text+" (counted with "+other+")", ""
+		r.Clauses = " (counted with " + other + ")"
+	}
+	return r
+}
+
+// row returns the row of the result of p, with the noun under which the answer counts it.
+func (p *Property) row(result explanation.Result, labels page.Labels) page.Row {
+	row := result.Row()
+	switch {
+	case labels.CountedWith[p.Name] != "":
+	case labels.Guarantees[p.Name] != "":
+		row.Noun = "guarantee"
+	default:
+		row.Noun = p.noun()
 	}
 	return row
 }
@@ -180,26 +201,38 @@ func after(f *traces.File) string {
 	return " after " + wording.Count(len(f.Steps), "step")
 }
 
-// Said describes the verdict on property i for a CI report, in a line without its name.
+// Said describes the verdict on property i in a line without its name.
 func (r *Report) Said(i int) string {
-	p, name := r.Outcome.Properties[i], r.Outcome.Model
-	text := cmp.Or(reportVerdicts[p.noun()][p.Verdict], string(p.Verdict))
+	return newWriter(r, Style{}, page.Labels{}).results()[i].Sentence()
+}
+
+// evidence returns the clauses of a property that the terminal prints in its answer, its scope or its trace.
+func (t *writer) evidence(p Property, status judge.Status) (text string) {
 	if p.Trace != nil {
-		text += after(p.Trace) + forEver(p.Trace) + p.widerBounds(name)
+		text = forEver(p.Trace)
 	}
-	if text += p.impact(name) + p.qualifications(name, r.Findings[i].Note); p.Witness != "" {
-		text += ": " + p.Witness
+	if status == judge.Incomplete {
+		text += t.limit()
+	}
+	if p.Fairness != "" {
+		text += ", assuming " + p.assumption(t.Outcome.Model)
+	}
+	if p.Witness != "" {
+		text += "; " + strings.TrimSuffix(p.Witness, ".")
+	}
+	for _, point := range t.Grid {
+		if point.Reported {
+			text += "; at the grid point " + point.String()
+		}
 	}
 	if p.foundByMC() {
 		text += "; cause: a bug " + wording.FoundByMC
 	}
-	return text + p.asked() + r.beyondOf(p.Name) + r.Outcome.Omissions().Of(p.Name).Except(judge.Waiver).Suffix()
-}
-
-// reportVerdicts has the words of CI reports for a script and for the deadlock check.
-var reportVerdicts = map[string]map[model.Verdict]string{
-	"":            {model.Holds: "passed", model.Violated: "failed"},
-	page.Deadlock: {model.Holds: "no deadlock", model.Violated: "deadlock found", model.HoldsWithinBounds: "no deadlock in the explored states"},
+	text += t.beyondOf(p.Name) + t.Outcome.Omissions().Of(p.Name).Except(judge.Waiver).Suffix()
+	if p.Caveat != "" {
+		text += ". " + p.Caveat
+	}
+	return text
 }
 
 // qualifications returns the clauses that follow a verdict.

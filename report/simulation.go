@@ -7,8 +7,10 @@ import (
 	"slices"
 
 	"mc/explorer/simulate"
+	"mc/internal/explanation"
 	"mc/internal/jsonsplice"
 	"mc/internal/judge"
+	"mc/internal/page"
 	"mc/internal/program"
 	"mc/internal/wording"
 	"mc/model"
@@ -159,17 +161,20 @@ type simulation struct {
 }
 
 type walked struct {
-	Name        string          `json:"name"`
-	Kind        string          `json:"kind"`
-	Found       *bool           `json:"found,omitempty"`
-	Undecided   bool            `json:"undecided,omitempty"`
-	Expected    bool            `json:"expected"`
-	Walk        *uint64         `json:"walk,omitempty"`
-	Step        int             `json:"step,omitempty"`
-	Witness     string          `json:"witness,omitempty"`
-	Impact      string          `json:"impact,omitempty"`
-	TraceLength int             `json:"trace_length,omitempty"`
-	Trace       json.RawMessage `json:"trace,omitempty"`
+	Name        string                 `json:"name"`
+	Kind        string                 `json:"kind"`
+	Found       *bool                  `json:"found,omitempty"`
+	Undecided   bool                   `json:"undecided,omitempty"`
+	Expected    bool                   `json:"expected"`
+	Walk        *uint64                `json:"walk,omitempty"`
+	Step        int                    `json:"step,omitempty"`
+	Witness     string                 `json:"witness,omitempty"`
+	Impact      string                 `json:"impact,omitempty"`
+	TraceLength int                    `json:"trace_length,omitempty"`
+	Status      page.Verdict           `json:"status"`
+	Cause       *explanation.CauseJSON `json:"cause,omitempty"`
+	Fix         *explanation.FixJSON   `json:"fix,omitempty"`
+	Trace       json.RawMessage        `json:"trace,omitempty"`
 }
 
 type rule struct {
@@ -187,9 +192,11 @@ func (s *Simulation) JSON(w io.Writer) error {
 	for _, c := range s.Constants {
 		out.Constants[c.Name] = scalar(c.Text)
 	}
+	results := s.results(page.Labels{}, Style{})
 	for i := range s.Properties {
 		p := &s.Properties[i]
-		one := walked{Name: p.Name, Kind: p.Kind.String(), Expected: p.Expected, Witness: p.Witness, Impact: p.Impact}
+		one := walked{Name: p.Name, Kind: p.Kind.String(), Expected: p.Expected, Witness: p.Witness, Impact: p.Impact, Status: results[i].Status}
+		one.Cause, one.Fix = explanation.JSON(p.Trace)
 		if one.Undecided = p.Undecided(); !one.Undecided {
 			one.Found = &p.Found
 		}

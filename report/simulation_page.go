@@ -8,16 +8,28 @@ import (
 	"io"
 	"slices"
 
+	"mc/internal/explanation"
 	"mc/internal/judge"
 	"mc/internal/page"
 	"mc/internal/program"
 	"mc/internal/wording"
+	"mc/traces/tell"
 )
 
 // Text prints the answer, its scope, the verdicts and one trace.
 func (s *Simulation) Text(w io.Writer, style Style) error {
-	labels := page.DraftOf(w).Labels
-	p := &page.Page{Subject: cmp.Or(labels.Subject, s.Subject.Name), Status: page.OK, Rows: s.rows(labels, style), Footnotes: labels.Footnotes}
+	return tell.Page(s.Explanation(style, page.Labels{}), style.traceOptions()).Print(w, style.Color, style.Width)
+}
+
+// Explanation returns what every view says about the simulation. It is for mc's own packages.
+func (s *Simulation) Explanation(style Style, labels page.Labels) *explanation.Explanation {
+	run := explanation.Run{Results: s.results(labels, style), Totals: explanation.Totals{Seconds: s.Seconds}}
+	if found := s.Trace(); found != nil {
+		run.Trace = found.Trace
+	}
+	x := explanation.Of(run)
+	x.Summary = page.Page{Subject: cmp.Or(labels.Subject, s.Subject.Name), Status: page.OK, Rows: s.rows(x.Results, labels, style), Footnotes: labels.Footnotes}
+	p := &x.Summary
 	switch p.Answer = cmp.Or(page.Count(p.Rows), "no property checked"); {
 	case slices.ContainsFunc(s.Properties, func(p Walked) bool { return p.Found && p.Forbidden }):
 		p.Status, p.Answer = page.Fails, p.Answer+", not as expected"
@@ -44,40 +56,54 @@ func (s *Simulation) Text(w io.Writer, style Style) error {
 		if s.Replay != "" {
 			p.Next += "Replay: " + s.Replay + "\n"
 		}
-		if style.addTrace(p, found.Trace, style.traceOptions(), nil); len(found.Trace.Steps) > 0 && !s.Unshortened {
-			p.Steps += "mc shortened the walk, but a shorter trace may exist.\n"
+		if len(found.Trace.Steps) > 0 && !s.Unshortened {
+			p.Steps = "mc shortened the walk, but a shorter trace may exist.\n"
 		}
 	}
 	p.Details = s.statistics(style)
-	return p.Print(w, style.Color, style.Width)
+	return x
 }
 
-func (s *Simulation) rows(labels page.Labels, style Style) (rows []page.Row) {
-	for i, w := range s.Properties {
-		p := Property{Name: w.Name, Kind: w.Kind, Part: w.Part, Trace: w.Trace}
-		if p.isFolded(labels, style.Verbose) {
-			continue
-		}
+func (w *Walked) property() *Property {
+	return &Property{Name: w.Name, Kind: w.Kind, Part: w.Part, Trace: w.Trace}
+}
+
+// results returns the status of each property.
+func (s *Simulation) results(labels page.Labels, style Style) []explanation.Result {
+	results := []explanation.Result{}
+	for _, w := range s.Properties {
 		status := judge.Sampled{Kind: w.Kind, Found: w.Found}.Status(!w.Undecided(), w.Premise)
-		row := p.row(status, labels, style.Verbose)
+		r := w.property().result(status, labels, style.Verbose)
 		switch {
 		case status == judge.NotChecked:
-			row.Text += program.Hint(": simulation cannot decide liveness; use mc check")
+			r.Clauses += program.Hint(": simulation cannot decide liveness; use mc check")
 		case status == judge.Vacuous:
-			row.Text += ": " + w.Word()
+			r.Clauses += ": " + w.Word()
 		case status == judge.NotSeen, w.Trace == nil: // A postcondition has no trace.
 		case w.Kind.Temporal():
-			row.Text += fmt.Sprintf(", in random walk %d", w.Walk)
+			r.Clauses += fmt.Sprintf(", in random walk %d", w.Walk)
 		default:
-			row.Text += fmt.Sprintf(", at step %d of random walk %d", w.Step, w.Walk)
+			r.Clauses += fmt.Sprintf(", at step %d of random walk %d", w.Step, w.Walk)
 		}
 		if w.Found && w.Forbidden {
-			row.Text += ", expected unreachable"
+			r.Clauses += ", expected unreachable"
 		}
 		if w.Found && w.Expected && s.Broken() {
-			row.Text += ", as expected"
+			r.Clauses += ", as expected"
 		}
-		if &s.Properties[i] != s.Trace() {
+		results = append(results, r)
+	}
+	return results
+}
+
+func (s *Simulation) rows(results []explanation.Result, labels page.Labels, style Style) (rows []page.Row) {
+	for i := range s.Properties {
+		w := &s.Properties[i]
+		if w.property().isFolded(labels, style.Verbose) {
+			continue
+		}
+		row := w.property().row(results[i], labels)
+		if w != s.Trace() {
 			row.Below = []string{w.Witness}
 		}
 		rows = append(rows, row)

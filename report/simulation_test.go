@@ -25,8 +25,8 @@ func TestSimulation(t *testing.T) {
 		{text.String(), "\n1 walk of at most 1 step, seed 0; 1 step in total, "},
 		{text.String(), " per second; interrupted\n1 walk ended early because no step was possible\n"},
 		{object.String(), `"ended_by_clock":false,"interrupted":true,`},
-		{object.String(), `{"name":"safe","kind":"always","found":false,"expected":false}`},
-		{object.String(), `{"name":"lives","kind":"leads-to","undecided":true,"expected":false}`},
+		{object.String(), `{"name":"safe","kind":"always","found":false,"expected":false,"status":"not seen"}`},
+		{object.String(), `{"name":"lives","kind":"leads-to","undecided":true,"expected":false,"status":"not checked"}`},
 	} {
 		if !strings.Contains(c.in, c.want) {
 			t.Errorf("lacks %q:\n%s", c.want, c.in)

@@ -267,7 +267,7 @@ func TestColorsSayWhatTheExitCodeSays(t *testing.T) {
 		if err := r.Text(&text, report.Style{Color: true, Whole: true}); err != nil {
 			t.Fatal(err)
 		}
-		first, _, found := strings.Cut(text.String(), "minitial state\x1b")
+		first, _, found := strings.Cut(text.String(), "minitial state")
 		if !found || expected == strings.Contains(first, red) || expected != strings.Contains(first, green) {
 			t.Errorf("expected %v, and the first screen is %q", expected, first)
 		}

@@ -18,6 +18,7 @@ import (
 	"mc/internal/comparejson"
 	"mc/internal/errorjson"
 	"mc/internal/proofjson"
+	"mc/internal/replayjson"
 	"mc/internal/testtier"
 	"mc/model"
 	"mc/report"
@@ -104,6 +105,7 @@ var formats = []format{
 		"mc cert diff -q --json kip-279 kip-320 --set replicas=2 --set max_leader_epoch=1 --max-states 200",
 		"mc cert diff -q --json kip-279 'kip-320 max_leader_epoch=1' --max-states 2000", "mc cert diff -q --json die-hard die-hard"}},
 	{comparejson.Schema, reflect.TypeFor[comparejson.Document](), []string{"mc compare -q --replicas 1 --json"}},
+	{replayjson.Schema, reflect.TypeFor[replayjson.Document](), []string{"mc replay kip-101-data-loss --json", "mc replay kip-101-data-loss --as kip-101 --json"}},
 	{proofjson.Schema, reflect.TypeFor[proofjson.Document](), []string{
 		`printf -- '---- MODULE M ----\nEXTENDS Naturals\nVARIABLE x\nI == x = 0\nN == x'"'"' = x + 2\nP == x \\in Nat /\\ x # 3\n====' >M.tla; ` +
 			"echo INIT I NEXT N INVARIANT P >M.cfg; mc prove -q --json M.tla --invariant P --max-int 5 --max-length 2"}},

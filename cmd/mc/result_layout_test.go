@@ -113,14 +113,14 @@ func TestLongResultIsCounted(t *testing.T) {
 func TestScriptsShowTheirOutcome(t *testing.T) {
 	testtier.Long(t)
 	for command, want := range map[string]string{
-		"check acks-one-lost-acks-all-kept":           `(?s)not seen .* 5  b1 appends lost-1 to lost-5 \[acks=1 ack.* 6  b1 crashes.*Outcome: no replica keeps lost-1 to lost-5; b1, b2 and b3 have ok-1`,
+		"check acks-one-lost-acks-all-kept":           `(?s)not seen .* 5  b1 appends lost-1 to lost-5; acks=1\s+ack.* 6  b1 crashes.*Outcome: no replica keeps lost-1 to lost-5; b1, b2 and b3 have ok-1`,
 		"check divergence-after-power-failure-broken": `Outcome: the logs diverge at offset 0; b1 has m2; b2 has m3\.`,
 		"show divergence-after-power-failure-broken":  `(?s)^\S+ one trace of 16 steps\n.*Outcome: the logs diverge`,
 		"check divergence-after-power-failure-fixed":  `Outcome: no replica keeps m2; b1 and b2 have m3\.`,
 		"check kafka-15241-fixed":                     `(?s)retain-local .* is refused: .*Outcome: no replica keeps "b" and "c"; .*from\soffset\s3`,
 		"check different-records-at-one-offset":       `(?s)The script continues:.* b2 restarts.*Outcome: the logs diverge`,
-		"check not-enough-replicas":                   `error NOT_ENOUGH_REPLICAS`,
-		"check lag-shrink-by-the-leader":              `(?s)fetching stops on b3.*ISR \{b1, b2\}.*time 45s`,
+		"check not-enough-replicas":                   `error\s+NOT_ENOUGH_REPLICAS`,
+		"check lag-shrink-by-the-leader":              `(?s)fetching stops on b3.*ISR \{b1, b2\}; time 45s +b1 b2\n`,
 		"check lesson-kip-320":                        `Cause \(step 16\): b1 leads in epoch 2, but serves a fetch from b2`,
 	} {
 		resultText(t, "mc "+command, verdict.OK, want)

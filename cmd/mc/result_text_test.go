@@ -62,16 +62,12 @@ func TestResultTextFixCommandRuns(t *testing.T) {
 		if fix[1] != "" {
 			resultText(t, fix[1], code)
 		}
-		headline := `The same steps violate .*but\snot\sunder`
+		short := `^.* loses committed record r1\. With the same faults,\s.*\skeeps\sit`
 		if args == "kip-279" { // The fix disables the last step, so the replay must report the skip.
-			headline += `.*impossible under version kip-320: 11\.\nNo run with these faults violates StrongIsr`
-		}
-		short := `^.* loses committed record r1\. With the same faults, .*\skeeps\sit`
-		if args == "kip-279" {
 			short = `(?s)11  [^\n]*\(skipped\).*No run with these faults violates StrongIsr`
 		}
 		resultText(t, fix[2], verdict.OK, short)
-		resultText(t, fix[2]+" -v", verdict.OK, `(?s)^`+headline+`.*Final logs.*Final differences.*Steps:`)
+		resultText(t, fix[2]+" -v", verdict.OK, short, `(?s)Steps:.*Final logs.*Final differences`)
 	}
 }
 

@@ -22,7 +22,6 @@ type Page struct {
 
 	Explanation string   // formatted sentences on the trace
 	Steps       string   // a formatted trace
-	Fix         string   // a paragraph
 	Omissions   []string // paragraphs on what the result does not cover
 	Warnings    []string // these may contain commands, so they are not wrapped
 	Details     string   // formatted counts and tables
@@ -52,12 +51,8 @@ type ScriptStep struct {
 	Note     string
 }
 
-// Print writes the page, or stores it if out is a [Draft]. A width of 0 selects the default.
+// Print writes the page. A width of 0 selects the default.
 func (p *Page) Print(out io.Writer, color bool, width int) error {
-	if d, ok := out.(*Draft); ok {
-		d.Page = *p
-		return nil
-	}
 	w := &Writer{Color: color, Width: width}
 	if p.Answer != "" {
 		w.Line(p.headline(w))
@@ -68,7 +63,6 @@ func (p *Page) Print(out io.Writer, color bool, width int) error {
 	w.Wrap("", p.Footnotes...)
 	w.Gap()
 	w.WriteString(p.Explanation + p.Steps)
-	w.Wrap("", p.Fix)
 	w.Wrap("", p.Omissions...)
 	for _, text := range p.Warnings {
 		w.Line(w.Paint(term.Amber, "warning:") + " " + term.Visible(text))

@@ -2,7 +2,6 @@ package page
 
 import (
 	"fmt"
-	"io"
 	"math/rand/v2"
 	"regexp"
 	"strings"
@@ -33,7 +32,7 @@ func TestCount(t *testing.T) {
 func TestPrint(t *testing.T) {
 	p := Page{Subject: "lock\x1b[2J", Answer: "1 of 2 invariants violated", Exit: new(12), Scope: []string{"", "Bounds: 2 clients"},
 		Rows:  []Row{{Verdict: Fails, Length: "1 step", Text: "Mutex"}, {Verdict: Holds, Text: "Every client has a number of its own", Below: []string{"a detail"}}},
-		Steps: "  1  Enter\n", Fix: "Fixed by a lock.", Omissions: []string{"Not explored: crashes\n  mc check --crashes 1 --replicas 3 --records 2 lock"},
+		Steps: "  1  Enter\nFixed by a lock.\n", Omissions: []string{"Not explored: crashes\n  mc check --crashes 1 --replicas 3 --records 2 lock"},
 		Warnings: []string{"Leave is never possible"}, Details: "3 states\n", Next: "Replay: mc replay lock\n"}
 	const want = `lock\x1b[2J: 1 of 2 invariants violated (exit 12)
 Bounds: 2 clients
@@ -92,14 +91,5 @@ func TestHeadingsAndColorsWidenNoColumn(t *testing.T) {
 	w.Table("", table, 1)
 	if _, width := table.Widths(); width != 8 || w.String() != "a long heading\n"+failure+"  a\n\n   ok  b\n" {
 		t.Errorf("the table has width %d:\n%s", width, w.String())
-	}
-}
-
-func TestCapture(t *testing.T) {
-	text := func(w io.Writer, answer string) error {
-		return (&Page{Subject: DraftOf(w).Labels.Subject, Answer: answer}).Print(w, false, 0)
-	}
-	if diff := cmp.Diff(&Page{Subject: "lock", Answer: "ok"}, Capture(text, "ok", Labels{Subject: "lock"})); diff != "" {
-		t.Error(diff)
 	}
 }

@@ -62,7 +62,8 @@ type Row struct {
 	Unwrapped bool
 }
 
-func (r Row) label() string {
+// Label returns the verdict with the length of its trace.
+func (r Row) Label() string {
 	if r.Length == "" {
 		return string(r.Verdict)
 	}

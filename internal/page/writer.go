@@ -83,14 +83,14 @@ func (w *Writer) Conjunct(formula string) {
 func (w *Writer) rows(rows []Row, status Verdict) {
 	width := 0
 	for _, r := range rows {
-		width = max(width, len(r.label()))
+		width = max(width, len(r.Label()))
 	}
 	for _, r := range rows {
 		color := r.Verdict.Color()
 		if color == term.BoldRed && status == OK {
 			color = term.Bold
 		}
-		label := "  " + term.Pad(w.Paint(color, r.label()), width+2)
+		label := "  " + term.Pad(w.Paint(color, r.Label()), width+2)
 		if r.Unwrapped {
 			w.Line(label + term.Visible(r.Text))
 		} else {

@@ -113,7 +113,7 @@ var layers = [][]string{
 	{"mc/cmd", "mc/brokers"}, // whoever runs something; neither knows the other
 	{"mc/run", "mc/mctest"},  // a command, and go test
 	{"mc/report", "mc/internal/testgen"},
-	{"mc/internal/proofjson", "mc/internal/comparejson"},
+	{"mc/internal/proofjson", "mc/internal/comparejson", "mc/internal/replayjson"},
 	{"mc/internal/judge"},
 	{"mc/traces", "mc/internal/cause", "mc/explorer"}, // beside each other: neither knows the other
 	{"mc/internal/page"},

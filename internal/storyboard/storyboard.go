@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/cause"
+	"mc/internal/explanation"
 	"mc/internal/stateview"
 	"mc/model"
 	"mc/traces"
@@ -63,7 +63,7 @@ func Fields(f *traces.File, c *traces.Comparison) map[string]string {
 		}
 	}
 	var changes []traces.Change
-	for _, step := range []int{cause.Of(f).Step, len(f.Steps)} {
+	for _, step := range []int{explanation.OfTrace(f).Cause.Step, len(f.Steps)} {
 		if step > 0 {
 			changes = append(changes, f.Steps[step-1].Changes...)
 		}

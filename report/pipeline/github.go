@@ -5,11 +5,10 @@ import (
 	"io"
 	"slices"
 	"strings"
-
-	"mc/internal/conclude"
-	"mc/internal/judge"
-	"mc/report"
 )
+
+// maxAnnotation is the number of characters of a message that GitHub's runner keeps.
+const maxAnnotation = 4096
 
 // annotations are the commands by which a step of GitHub's runners marks lines:
 // https://docs.github.com/actions, "Workflow commands".
@@ -27,7 +26,7 @@ func annotations(w io.Writer, s *Suite) error {
 				place += fmt.Sprintf("line=%d,", c.line)
 			}
 		}
-		_, err := fmt.Fprintf(w, "::%s %stitle=%s::%s\n", level, place, property(c.title()), message(c.said+"\n\n"+c.story()))
+		_, err := fmt.Fprintf(w, "::%s %stitle=%s::%s\n", level, place, property(c.title()), message(c.text(maxAnnotation, escapedSize)))
 		if err != nil {
 			return err
 		}
@@ -41,7 +40,7 @@ func annotations(w io.Writer, s *Suite) error {
 func oncePerFailure(findings []claim) (kept []claim) {
 	hasFailure := slices.ContainsFunc(findings, claim.isFailure)
 	for _, c := range findings {
-		if hasFailure && c.isUnfinishedWork() {
+		if c.state == skipped || hasFailure && c.of.Skipped {
 			continue
 		}
 		if i := slices.IndexFunc(kept, c.repeats); i >= 0 {
@@ -54,22 +53,6 @@ func oncePerFailure(findings []claim) (kept []claim) {
 }
 
 func (c claim) isFailure() bool { return c.state >= unmet && !c.of.Skipped }
-
-// isUnfinishedWork reports whether a finding only says that a failure ended the check early.
-func (c claim) isUnfinishedWork() bool {
-	r := c.of.Report
-	switch {
-	case c.omission == "" && c.of.Skipped:
-		return true
-	case c.state != open, r == nil, r.Wrong() == nil:
-		return false
-	case c.omission == "":
-		return slices.ContainsFunc(r.Outcome.Properties, func(p report.Property) bool {
-			return p.Name == c.name && p.Witness == conclude.StoppedAtFirst
-		})
-	}
-	return c.omission == judge.SkippedControl || c.omission == judge.SkippedGridPoint
-}
 
 // repeats reports whether another spec has the same failure at the same line.
 func (c claim) repeats(other claim) bool {
@@ -85,6 +68,8 @@ func (c claim) repeats(other claim) bool {
 func message(text string) string {
 	return strings.NewReplacer("%", "%25", "\r", "%0D", "\n", "%0A").Replace(strings.TrimRight(text, "\n"))
 }
+
+func escapedSize(text string) int { return len(message(text+".")) - 1 }
 
 // property is a value before the text.
 func property(text string) string {

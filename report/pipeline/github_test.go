@@ -27,7 +27,7 @@ func TestOneAnnotationPerFailure(t *testing.T) {
 		errors, warnings int
 		text             string
 	}{
-		"skipped work":  {[]Result{skipped, first, notRun}, 1, 0, "2 inconclusive, 1 not checked"},
+		"skipped work":  {[]Result{skipped, first, notRun}, 1, 0, "1 not as expected, 1 not checked, 2 skipped"},
 		"the same line": {[]Result{first, failing("second", "M.tla")}, 1, 0, "Also fails: second/safe"},
 		"another file":  {[]Result{first, failing("second", "N.tla")}, 2, 0, "title=second/safe"},
 		"a limit":       {[]Result{first, limited}, 1, 1, "title=limited/safe"},

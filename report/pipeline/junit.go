@@ -5,11 +5,10 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
-	"strings"
 )
 
-// The elements that the readers of JUnit's XML have in common. A claim of which
-// nothing can be said is an error, not a skipped test: it was to be decided.
+// The elements that the readers of JUnit's XML have in common. An undecided result is an
+// error, unless a failure has made mc skip it.
 type (
 	junitSuites struct {
 		XMLName  xml.Name     `xml:"testsuites"`
@@ -17,6 +16,7 @@ type (
 		Tests    int          `xml:"tests,attr"`
 		Failures int          `xml:"failures,attr"`
 		Errors   int          `xml:"errors,attr"`
+		Skipped  int          `xml:"skipped,attr,omitempty"`
 		Time     string       `xml:"time,attr"`
 		Suites   []junitSuite `xml:"testsuite"`
 	}
@@ -31,14 +31,18 @@ type (
 		Cases    []junitCase `xml:"testcase"`
 	}
 	junitCase struct {
-		Name    string      `xml:"name,attr"`
-		Class   string      `xml:"classname,attr"`
-		Time    string      `xml:"time,attr"`
-		File    string      `xml:"file,attr,omitempty"`
-		Line    int         `xml:"line,attr,omitempty"`
-		Failure *junitFault `xml:"failure"`
-		Error   *junitFault `xml:"error"`
-		Out     string      `xml:"system-out,omitempty"`
+		Name    string        `xml:"name,attr"`
+		Class   string        `xml:"classname,attr"`
+		Time    string        `xml:"time,attr"`
+		File    string        `xml:"file,attr,omitempty"`
+		Line    int           `xml:"line,attr,omitempty"`
+		Failure *junitFault   `xml:"failure"`
+		Error   *junitFault   `xml:"error"`
+		Skipped *junitSkipped `xml:"skipped"`
+		Out     string        `xml:"system-out,omitempty"`
+	}
+	junitSkipped struct {
+		Message string `xml:"message,attr"`
 	}
 	junitFault struct {
 		Message string `xml:"message,attr"`
@@ -52,9 +56,17 @@ func seconds(s float64) string { return fmt.Sprintf("%.3f", s) }
 func junit(w io.Writer, s *Suite) error {
 	all, count := s.claims()
 	out := junitSuites{Name: s.Program, Tests: len(all), Failures: count[unmet], Errors: count[open] + count[failed],
-		Time: seconds(s.Took())}
-	for i := range s.Results {
-		out.Suites = append(out.Suites, s.Results[i].junit(s))
+		Skipped: count[skipped], Time: seconds(s.Took())}
+	var order []*Result
+	byResult := map[*Result][]claim{}
+	for _, c := range failuresFirst(all) {
+		if byResult[c.of] == nil {
+			order = append(order, c.of)
+		}
+		byResult[c.of] = append(byResult[c.of], c)
+	}
+	for _, r := range order {
+		out.Suites = append(out.Suites, r.junit(byResult[r]))
 	}
 	if _, err := io.WriteString(w, xml.Header); err != nil {
 		return err
@@ -68,25 +80,30 @@ func junit(w io.Writer, s *Suite) error {
 	return err
 }
 
-func (r *Result) junit(s *Suite) junitSuite {
+func (r *Result) junit(claims []claim) junitSuite {
 	suite, took := junitSuite{Name: r.Name, File: filepath.ToSlash(r.File)}, 0.0
-	for _, c := range r.claims(s) {
+	for _, c := range claims {
 		suite.Tests++
 		took += c.took
 		one := junitCase{Name: c.name, Class: r.Name, Time: seconds(c.took), File: filepath.ToSlash(c.file), Line: c.line}
 		if one.Name == "" {
 			one.Name = r.Name
 		}
-		fault := &junitFault{Message: c.said, Type: c.state.String(), Text: strings.TrimRight(c.said+"\n\n"+c.story(), "\n")}
+		fault := func() *junitFault {
+			return &junitFault{Message: c.said, Type: c.state.String(), Text: c.text(maxCounterexample, bytesOf)}
+		}
 		switch c.state {
 		case met:
 			one.Out = c.said
+		case skipped:
+			suite.Skipped++
+			one.Skipped = &junitSkipped{c.said}
 		case unmet:
 			suite.Failures++
-			one.Failure = fault
+			one.Failure = fault()
 		default:
 			suite.Errors++
-			one.Error = fault
+			one.Error = fault()
 		}
 		suite.Cases = append(suite.Cases, one)
 	}

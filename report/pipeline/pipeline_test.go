@@ -174,8 +174,8 @@ func TestSARIF(t *testing.T) {
 	if err := json.Unmarshal([]byte(written(t, "sarif")), &log); err != nil {
 		t.Fatal(err)
 	}
-	run := log.Runs[0]
-	for i, want := range wanted(t) {
+	run, all := log.Runs[0], wanted(t)
+	for i, want := range []stated{all[0], all[2], all[3], all[1]} { // Failures come first.
 		r := run.Results[i]
 		at := r.Locations[0].Physical
 		level := map[string]string{"unmet": "error", "open": "warning", "failed": "error"}[want.level]
@@ -239,8 +239,8 @@ func sarifOf(t *testing.T, s *Suite) string {
 // TestAnnotations: a line for each, in which nothing ends early.
 func TestAnnotations(t *testing.T) {
 	lines := strings.Split(strings.TrimSuffix(written(t, "github"), "\n"), "\n")
-	want := []string{"::error file=specs/all of it.yaml,line=7,title=all/safe::violated after ", "::warning file=specs/all of it.yaml,line=9,",
-		"::error file=/abs/x.yaml,title=broken::the disk is full", "::error file=half.yaml,title=half::", "::notice::"}
+	want := []string{"::error file=specs/all of it.yaml,line=7,title=all/safe::FAILS (7 steps)", "::error file=/abs/x.yaml,title=broken::the disk is full",
+		"::error file=half.yaml,title=half::", "::warning file=specs/all of it.yaml,line=9,", "::notice::"}
 	if len(lines) != len(want) {
 		t.Fatalf("%d lines: %q", len(lines), lines)
 	}

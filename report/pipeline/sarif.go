@@ -8,8 +8,8 @@ import (
 	"path/filepath"
 	"strings"
 
+	"mc/internal/explanation"
 	"mc/term"
-	"mc/traces"
 )
 
 // What is used of SARIF 2.1.0, by the names that it has there.
@@ -29,7 +29,12 @@ type (
 		Driver sarifDriver `json:"driver"`
 	}
 	sarifInvocation struct {
-		ExecutionSuccessful bool `json:"executionSuccessful"`
+		ExecutionSuccessful bool                `json:"executionSuccessful"`
+		Notifications       []sarifNotification `json:"toolExecutionNotifications,omitempty"`
+	}
+	sarifNotification struct {
+		Level   string    `json:"level"`
+		Message sarifText `json:"message"`
 	}
 	sarifDriver struct {
 		Name    string      `json:"name"`
@@ -79,7 +84,8 @@ type (
 		Steps []sarifStep `json:"locations"`
 	}
 	sarifStep struct {
-		Location sarifLocation `json:"location"`
+		Location   sarifLocation `json:"location"`
+		Importance string        `json:"importance,omitempty"`
 	}
 )
 
@@ -119,7 +125,13 @@ func sarif(w io.Writer, s *Suite) error {
 		ColumnKind: "unicodeCodePoints", Results: []sarifResult{}}
 	rules := map[string]int{}
 	_, count := s.claims()
+	invocation := sarifInvocation{ExecutionSuccessful: count[failed] == 0}
+	invocation.Notifications = []sarifNotification{{"note", sarifMessage(s.Summary())}}
 	for _, c := range s.findings() {
+		if c.state == skipped { // A result would open an alert.
+			invocation.Notifications = append(invocation.Notifications, sarifNotification{"note", sarifMessage(c.title() + " was skipped: " + c.said)})
+			continue
+		}
 		id, doc := c.rule()
 		index, known := rules[id]
 		if !known {
@@ -130,7 +142,7 @@ func sarif(w io.Writer, s *Suite) error {
 		}
 		run.Results = append(run.Results, c.sarif(id, index))
 	}
-	run.Invocations = []sarifInvocation{{ExecutionSuccessful: count[failed] == 0}}
+	run.Invocations = []sarifInvocation{invocation}
 	e := json.NewEncoder(w)
 	e.SetIndent("", "  ")
 	return e.Encode(sarifLog{Version: "2.1.0", Schema: sarifSchema, Runs: []sarifRun{run}})
@@ -164,10 +176,17 @@ func (c claim) sarif(rule string, index int) sarifResult {
 	}
 	r := sarifResult{Rule: rule, Index: index, Level: level, Message: sarifMessage(c.title() + ": " + c.said),
 		Locations: []sarifLocation{c.place()}}
-	if c.trace != nil && len(c.trace.Steps) > maxFlowSteps {
+	if c.trace == nil {
+		return r
+	}
+	t := explanation.OfTrace(c.trace)
+	if len(c.trace.Steps) > maxFlowSteps {
 		r.Message.Text += " (the trace is too long for a code flow; save it with -o)"
-	} else if c.trace != nil && len(c.trace.Steps) > 0 {
-		r.Flows = []sarifFlow{{[]sarifThread{{c.steps(c.trace)}}}}
+	} else if len(c.trace.Steps) > 0 {
+		r.Flows = []sarifFlow{{[]sarifThread{{c.steps(t)}}}}
+	}
+	for _, paragraph := range t.Conclusion() {
+		r.Message.Text += "\n" + sarifMessage(term.Visible(paragraph)).Text
 	}
 	return r
 }
@@ -182,21 +201,24 @@ func (c claim) place() sarifLocation {
 }
 
 // steps places the steps of a trace at their TLA+ actions, or else at the claim.
-func (c claim) steps(f *traces.File) (steps []sarifStep) {
+func (c claim) steps(t *explanation.Trace) (steps []sarifStep) {
 	source := c.source()
-	for _, step := range f.Steps {
+	for i, step := range t.File.Steps {
 		own := c
 		if source != nil {
 			file, line, _ := source.Position(step.Ref)
 			own.moveTo(file, line)
 		}
 		at := own.place()
-		text := step.Title
+		text := t.Steps[i+1].String()
 		if step.Words != "" {
 			text += ": " + step.Words
 		}
 		at.Message = new(sarifMessage(term.Visible(text)))
-		steps = append(steps, sarifStep{at})
+		steps = append(steps, sarifStep{Location: at})
+		if t.Steps[i+1].Marks != nil {
+			steps[i].Importance = "essential"
+		}
 	}
 	return steps
 }

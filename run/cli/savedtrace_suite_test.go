@@ -167,6 +167,9 @@ func TestSpecThatChecksAnotherModuleIsADoubt(t *testing.T) {
 		t.Fatal(err)
 	}
 	editFiles(t, gateSuite, gateFix+"|model: Gate.tla|model: Door.tla\nconfig: Gate.cfg")
+	runLine(t, verdict.Safety, checkSuite)
+
+	editFiles(t, map[string]string{"s/Door.tla": ""}, gateFix)
 	wantWarning(t, checkSuite, "but the spec gate checks")
 	runLine(t, verdict.Inconclusive, replaySaved)
 }

@@ -113,7 +113,7 @@ func TestSavedTraceSurvivesEdits(t *testing.T) {
 			editFiles(t, c.files, c.edit)
 			for _, flag := range []string{"", "--strict"} {
 				out, _ := runLine(t, verdict.Safety, "check -q s --no-cache "+flag)
-				wantText(t, out, "all as expected; 1 of 1 saved trace still failing")
+				wantText(t, out, "1 of 1 saved trace still failing; 1 spec, all as expected")
 			}
 			editFiles(t, c.files, c.fix)
 			out, _ := runLine(t, verdict.OK, "check -q s --no-cache")

@@ -14,7 +14,6 @@ import (
 
 	"mc/explorer/simulate"
 	"mc/internal/budget"
-	"mc/internal/page"
 	"mc/internal/program"
 	"mc/model"
 	"mc/report"
@@ -283,7 +282,8 @@ func (c *simulateCommand) print(env *environment, t load.Target, host load.Host,
 	for _, p := range s.Properties {
 		properties = append(properties, report.Property{Name: p.Name, Verdict: model.Verdict(p.Word())})
 	}
-	result := page.Capture(s.Text, env.style(c.Verbose), check.Labels(t, host, properties))
+	style := env.style(c.Verbose)
+	result := check.Layout(s.Explanation(style, check.Labels(t, host, properties)), style)
 	result.Exit = new(int(code))
 	return env.print(result)
 }

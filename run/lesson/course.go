@@ -5,8 +5,10 @@ import (
 	"context"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
+	"mc/internal/explanation"
 	"mc/internal/wording"
 	"mc/model"
 	"mc/report"
@@ -43,13 +45,15 @@ type Part struct {
 	Ending     []string           // what is wrong at the end, where the run is told as far as that
 	Course     *traces.File       // the run up to there; nil if there is none
 	Comparison *traces.Comparison // the whole run beside other rules; nil if there is none
+
+	marks map[int][]string // of the steps
 }
 
 // ending is what is wrong at the end of a run, and how it came to that.
 func ending(f *traces.File) (all []string) {
 	if f.Verdict == model.Violated && f.Property.Name != "" {
 		all = append(all, "The trace violates the property "+f.Property.Name+"."+witness(f.Property.Witness))
-		all = append(all, tell.Losses(f)...)
+		all = slices.Concat(all, tell.Losses(f), tell.Why(f))
 	}
 	return all
 }
@@ -156,6 +160,7 @@ func (b *Book) part(l *Lesson, s *Scene, width int) (*Part, error) {
 		return p, b.beside(l, p, whole, width)
 	}
 	p.Course = upTo(whole, s.Until)
+	p.marks = map[int][]string{explanation.OfTrace(whole).Cause.Step: {explanation.MarkCause}}
 	for i := max(s.From, 1); i <= s.Until; i++ {
 		p.Steps = append(p.Steps, Step{Number: i, Words: tell.Account(&whole.Steps[i-1])})
 	}
@@ -178,7 +183,7 @@ func (b *Book) beside(l *Lesson, p *Part, whole *traces.File, width int) error {
 		return err
 	}
 	diagnose.Judge(context.Background(), c, change, nil)
-	p.Comparison, p.Lesson = c, tell.Lesson(c)
+	p.Comparison, p.Lesson, p.marks = c, tell.Lesson(c), explanation.Compare(c).Marks
 	labels := p.Against.Labels
 	if len(labels) == 0 {
 		labels = []string{"with " + c.Label(0), "with " + c.Label(1)}

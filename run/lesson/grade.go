@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/explanation"
 	"mc/model"
 	"mc/model/ask"
 	"mc/model/schedule"
@@ -340,12 +341,16 @@ func aside(out *report.Outcome) string {
 	return " These steps are unnecessary: " + strings.Join(names, ", ") + "."
 }
 
-// witnesses are what is wrong, in the model's words.
-func witnesses(out *report.Outcome) (text string) {
+// witnesses returns a sentence for each violated property, and the cause of the first violation.
+func witnesses(out *report.Outcome) string {
+	var text, cause string
 	for _, p := range out.Properties {
 		if p.Verdict == model.Violated && p.Witness != "" {
 			text += fmt.Sprintf(" The property %s is violated: %s.", p.Name, p.Witness)
 		}
+		if p.Verdict == model.Violated && p.Trace != nil && cause == "" {
+			cause = explanation.OfTrace(p.Trace).Cause.String()
+		}
 	}
-	return text
+	return strings.TrimRight(text+" "+cause, " ")
 }

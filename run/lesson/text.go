@@ -106,6 +106,9 @@ func (t *Teller) steps(out *page.Writer, p *Part) {
 		if s.Other != "" {
 			out.Paragraph("     ", s.OtherLabel+": "+s.Other)
 		}
+		if marks := p.marks[s.Number]; marks != nil {
+			out.Line("     " + out.Paint(term.Bold, "<- "+strings.Join(marks, ", ")))
+		}
 	}
 }
 

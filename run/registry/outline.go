@@ -43,12 +43,12 @@ func outline(modelName string, sc schedule.Script, run *schedule.Run[core.State]
 	return steps
 }
 
-// observed returns the expectations of a step that have a label, such as "HW b1=1 b2=0".
+// observed returns the expectations of a step that have a label, such as "error NOT_ENOUGH_REPLICAS".
 func observed(keys []wording.Labeled, wants []schedule.Want) (facts []string) {
 	for _, key := range keys {
 		text := key.Label
 		for _, w := range wants {
-			if w.Key == key.Field {
+			if w.Key == key.Field && !slices.Equal(w.Values, []string{"none"}) {
 				text += " " + strings.TrimPrefix(w.Of+"=", "=") + strings.Join(w.Values, ", ")
 			}
 		}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/explanation"
 	"mc/internal/markup"
 	"mc/internal/tlatext"
 	"mc/internal/traceview/words"
@@ -36,8 +37,13 @@ func renderDOT(w io.Writer, f *traces.File, o Options) error {
 			g.others(i, o.Choices(i), f.Property.Name)
 		}
 	}
+	t := explanation.OfTrace(f)
 	for i := range f.Steps {
-		g.edge(state(i), state(i+1), f.Steps[i].Title)
+		label := t.Steps[i+1].Title
+		if i+1 == t.Cause.Step {
+			label += " (" + explanation.MarkCause + ")"
+		}
+		g.edge(state(i), state(i+1), label)
 	}
 	if l := f.Loop; l != nil {
 		label := cmp.Or(l.Title, "stuttering")

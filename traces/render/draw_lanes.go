@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/explanation"
 	"mc/internal/traceview/views"
 	"mc/model"
 	"mc/term"
@@ -190,7 +191,7 @@ func (d *drawing) other(p *pen, c column) {
 		d.lines(inner, b.textAt(), d.otherLines(b, c))
 		d.group(p, class, inner)
 	}
-	if c.to == d.c.Parting {
+	if c.to == d.turn {
 		p.line("part", 1, d.head, 1, d.height-2)
 	}
 }
@@ -220,8 +221,10 @@ func (d *drawing) otherTag(c column) tag {
 		return tag{"gd", "not violated"}
 	case kind == traces.NotTaken:
 		return tag{"nt", "not enabled"}
-	case c.to == d.c.Parting:
-		return tag{"nt", "first difference"}
+	case c.to == d.turn && d.isFix:
+		return tag{"gd", explanation.MarkFix}
+	case c.to == d.turn:
+		return tag{"nt", "the runs differ"}
 	case d.timeline && kind == traces.Same && c.to == 0:
 		return tag{"no", d.alike()}
 	case d.timeline && kind == traces.Same:

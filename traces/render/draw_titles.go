@@ -3,6 +3,7 @@ package render
 import (
 	"fmt"
 
+	"mc/internal/explanation"
 	"mc/model"
 	"mc/term"
 	"mc/traces"
@@ -49,6 +50,9 @@ func (d *drawing) titles(p *pen, c column) {
 		number += " (continued)"
 	case d.f.Steps[c.to-1].Aside:
 		number += " (incidental)"
+	}
+	if c.from <= d.cause && d.cause <= c.to && d.cause > 0 {
+		number += ": " + explanation.MarkCause
 	}
 	p.text("no", columnMargin, 15, number)
 	lines := d.titleLines(c)
@@ -110,4 +114,12 @@ func (d *drawing) clipped(text string) string {
 		return text
 	}
 	return term.Clip(text, d.chars(10.5))
+}
+
+// markSteps takes the marked steps from the explanation of a trace, or of its comparison if that is not nil.
+func (d *drawing) markSteps(f *traces.File, c *traces.Comparison) {
+	if d.cause = explanation.OfTrace(f).Cause.Step; c != nil && c.Parting >= 0 {
+		x := explanation.Compare(c)
+		d.turn, d.isFix = x.Table.Turn, x.FixStep > 0
+	}
 }

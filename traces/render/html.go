@@ -12,7 +12,7 @@ import (
 	"strconv"
 	"strings"
 
-	"mc/internal/cause"
+	"mc/internal/explanation"
 	"mc/internal/fix"
 	"mc/internal/storyboard"
 	"mc/internal/traceview/views"
@@ -182,6 +182,7 @@ func renderHTML(w io.Writer, f *traces.File, o Options) error {
 	}
 	played, compared := playedOut(f, o.Comparison)
 	d := newDrawing(played, compared, true)
+	d.markSteps(f, o.Comparison)
 	js, css := sharedView("picture")
 	d.quiet = map[string]string{}
 	p := page{
@@ -294,7 +295,7 @@ type pageMoment struct {
 // newPageData describes the steps of a drawing, which may continue the trace and its comparison.
 func newPageData(trace *traces.File, comparison *traces.Comparison, drawn *drawing) pageData {
 	f, c := drawn.f, drawn.c
-	why := cause.Of(trace)
+	why := explanation.OfTrace(trace).Cause
 	d := pageData{Width: drawn.width, Wrong: cmp.Or(why.Step, drawn.end), CauseStep: why.Step, Cause: why.Text, End: drawn.end, Parting: -1,
 		Pictures: pack(pagePictures(f, c, storyboard.Fields(trace, comparison)))}
 	for i := range f.States() {

@@ -46,7 +46,7 @@ func TestRenderGolden(t *testing.T) {
 
 func TestRenderOfAComparison(t *testing.T) {
 	c := lossComparison(t)
-	for format, want := range map[string]string{"markdown": "first differ in step 6", "text": "first behave differently in step 6", "dot": "style=dashed"} {
+	for format, want := range map[string]string{"markdown": "Step 6 under version kip-101", "text": "Step 6 under version kip-101", "dot": "style=dashed"} {
 		if got := string(rendered(t, c.File, format, Options{Comparison: c})); !strings.Contains(got, want) {
 			t.Errorf("%s does not say %q:\n%s", format, want, got)
 		}

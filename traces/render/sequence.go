@@ -110,6 +110,9 @@ func (d *diagram) draw() {
 	if w := d.f.Property.Witness; w != "" {
 		d.note(max(len(d.names)-1, 0), d.text(string(d.f.Verdict)+": "+w))
 	}
+	for _, paragraph := range slices.Concat(tell.Why(d.f), tell.Closed(d.f)) {
+		d.turn(d.text(paragraph))
+	}
 }
 
 // step draws one step: its messages, those that do not arrive, what it does besides, and

@@ -21,6 +21,7 @@ const pictureWidth = 1200
 func renderSVG(w io.Writer, f *traces.File, o Options) error {
 	played, c := playedOut(f, o.Comparison)
 	d := newDrawing(played, c, false)
+	d.markSteps(f, o.Comparison)
 	p := &pen{}
 	y := pictureHead(p, f, o.Comparison, d.endingNote())
 	perRow := max((pictureWidth-16)/(d.width+4), 1)
@@ -52,10 +53,11 @@ func pictureHead(p *pen, f *traces.File, c *traces.Comparison, ending string) in
 		p.text(class, 12, y, string(f.Verdict)+": "+f.Property.Name)
 		y += 18
 	}
-	sentences := slices.Concat(tell.Losses(f), tell.Closed(f), tell.Finding(f), tell.Evidence(f))
+	cause := tell.Why(f)
 	if c != nil {
-		sentences = append(sentences, tell.Lesson(c))
+		cause = []string{tell.Lesson(c)} // It has the cause.
 	}
+	sentences := slices.Concat(tell.Finding(f), tell.Losses(f), tell.Evidence(f), cause, tell.Closed(f))
 	if ending != "" {
 		sentences = append(sentences, ending)
 	}

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"mc/internal/cause"
+	"mc/internal/explanation"
 	"mc/traces"
 )
 
@@ -20,7 +20,7 @@ func Chapter(c traces.Chapter) string {
 // Quiet are the runs of steps without news in a long trace, by their first step, with
 // their last. Where a trace has no chapters there is nothing to fold.
 func Quiet(f *traces.File) map[int]int {
-	out, wrong := map[int]int{}, Wrong(f, nil)
+	out, wrong := map[int]int{}, explanation.OfTrace(f).Marked()
 	for _, c := range f.Chapters() {
 		first := 0
 		for i := c.From; i <= c.Until+1; i++ {
@@ -54,7 +54,7 @@ func Folding(f *traces.File, from, until int) string {
 
 // Why returns the cause of a violation as one paragraph, or nil if no cause is known.
 func Why(f *traces.File) []string {
-	if text := cause.Of(f).String(); text != "" {
+	if text := explanation.OfTrace(f).Cause.String(); text != "" {
 		return []string{text}
 	}
 	return nil

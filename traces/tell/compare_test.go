@@ -5,13 +5,15 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/explanation"
 	"mc/traces"
 	"mc/traces/internal/toy"
 )
 
 func TestLessonSaysWhereTheTwoPart(t *testing.T) {
 	c := lossComparison(t)
-	for _, want := range []string{"first differ in step 6 (b2 restarts)", "Under version kip-101: b2 comes back and asks the leader", "At offset 0, b2 has no record under version hw-truncation, but record m0 (epoch 0) under version kip-101", "is not violated under version kip-101"} {
+	for _, want := range []string{"Version hw-truncation loses committed record m0. With the same faults, version kip-101 keeps it.",
+		"Step 6 under version hw-truncation: b2 comes back and cuts", "Step 6 under version kip-101: b2 comes back and asks the leader"} {
 		if !strings.Contains(Lesson(c), want) {
 			t.Errorf("the lesson does not say %q:\n%s", want, Lesson(c))
 		}
@@ -29,7 +31,7 @@ func TestLessonOfTheSameRules(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if lesson := Lesson(c); !strings.Contains(lesson, "have the same effect") {
+	if lesson := Lesson(c); !strings.Contains(lesson, "Every step has the same effect") {
 		t.Errorf("got %s", lesson)
 	}
 }
@@ -42,10 +44,10 @@ func TestLessonNamesTheStepsLeftOut(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if lesson := Lesson(c); !strings.Contains(lesson, "not enabled") || !strings.Contains(lesson, "step 6 (b2 restarts)") {
+	if lesson := Lesson(c); !strings.Contains(lesson, "The replay skips steps 5 and 6, which are not enabled") {
 		t.Errorf("the lesson does not name the steps left out: %s", lesson)
 	}
-	if answer := comparisonAnswer(c); !strings.Contains(answer, "under 1 kill is inconclusive") {
+	if answer := explanation.Compare(c).Answer; !strings.Contains(answer, "under 1 kill is inconclusive") {
 		t.Errorf("the answer ignores the skipped steps: %s", answer)
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"mc/internal/explanation"
 	"mc/internal/traceview/views"
 	"mc/internal/traceview/words"
 	"mc/traces"
@@ -23,7 +24,7 @@ func Cure(c *traces.Comparison, refs ...string) *traces.Cure {
 	for _, ref := range refs {
 		if slices.Contains(c.File.Spec.Refs, ref) {
 			out.Ref = ref
-			out.Words = fmt.Sprintf("Fixed by %s: under %s, the same steps %s", ref, version(c.Label(1)), Effect(c))
+			out.Words = fmt.Sprintf("Fixed by %s: under %s, the same steps %s", ref, explanation.Version(c.Label(1)), Effect(c))
 			return out
 		}
 	}
@@ -40,7 +41,7 @@ func Control(c *traces.Comparison) *traces.Cure {
 		return nil
 	}
 	return &traces.Cure{Rules: c.Names[1], Step: c.Pairs[c.Parting].Step,
-		Words: fmt.Sprintf("Under %s, the same steps %s", version(c.Label(1)), Effect(c))}
+		Words: fmt.Sprintf("Under %s, the same steps %s", explanation.Version(c.Label(1)), Effect(c))}
 }
 
 // Effect completes the sentence "Under the second version, the same steps ...", for a

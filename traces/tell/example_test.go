@@ -31,13 +31,13 @@ func ExampleText() {
 	//
 	//   FAILS (1 step)  dark
 	//
+	// Counterexample (dark): the lamp is on.
 	// What should be true: The lamp is off.
-	// What went wrong: the lamp is on.
 	//
 	// initial state
 	//      lamp: is off
 	//
-	//   1  somebody switches   [Switch]
+	//   1  somebody switches   [Switch]   <- violation
 	//      lamp: is off -> on
 	//
 	// In this state, dark is violated

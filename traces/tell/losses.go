@@ -3,7 +3,7 @@ package tell
 import (
 	"fmt"
 
-	"mc/internal/cause"
+	"mc/internal/explanation"
 	"mc/internal/traceview/words"
 	"mc/traces"
 )
@@ -12,7 +12,7 @@ import (
 func Losses(f *traces.File) (out []string) {
 	f = drawn(f)
 	for _, l := range f.Analysis().Losses {
-		out = append(out, loss{l, f, false}.text())
+		out = append(out, loss{l, f}.text())
 	}
 	return out
 }
@@ -20,8 +20,7 @@ func Losses(f *traces.File) (out []string) {
 // loss tells one loss of a trace.
 type loss struct {
 	traces.Loss
-	f     *traces.File
-	brief bool // steps by their numbers only
+	f *traces.File
 }
 
 func (l loss) text() string {
@@ -86,11 +85,8 @@ func (l loss) whoHas(them string) string {
 	return fmt.Sprintf(" At the end of the trace, only %s still have %s.", words.List(l.Holders), them)
 }
 
-// title is the title of a step in brackets, unless steps have numbers only.
+// title names a step inside a sentence.
 func (l loss) title(step int) string {
-	if l.brief {
-		return ""
-	}
 	if l.f.Source != nil { // The title is the name of an action.
 		return " (" + l.f.Title(step) + ")"
 	}
@@ -100,11 +96,11 @@ func (l loss) title(step int) string {
 // Moment is a moment as a line of a timeline.
 func Moment(m traces.Moment) string { return m.Words() }
 
-// Wrong returns the step to look at first: the cause of a violation, or else the result of [traces.Wrong].
-// c may be nil.
+// Wrong returns the step that every view marks: the cause of a violation, or else the first difference
+// of the comparison, or else the last step. c may be nil.
 func Wrong(f *traces.File, c *traces.Comparison) int {
-	if step := cause.Of(f).Step; step > 0 {
-		return step
+	if c != nil && c.Parting >= 0 {
+		return explanation.Compare(c).Marked()
 	}
-	return traces.Wrong(f, c)
+	return explanation.OfTrace(f).Marked()
 }

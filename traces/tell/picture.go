@@ -7,6 +7,7 @@ import (
 
 	"mc/internal/stateview"
 	"mc/internal/traceview/views"
+	"mc/internal/traceview/words"
 	"mc/internal/wording"
 	"mc/model"
 	"mc/term"
@@ -126,16 +127,9 @@ func (t *teller) picture(i int) {
 
 // replicas draws all logs of a state below each other.
 func (t *teller) replicas(before, after model.View, changed func(lane string) bool) {
-	t.lanes(before, after, true, changed)
-}
-
-// lanes draws all logs of a state, below the offsets if these are wanted.
-func (t *teller) lanes(before, after model.View, offsets bool, changed func(lane string) bool) {
 	grid := new(stateview.Ledger).Grid(before, after) // Only the timeline says what is committed or lost.
 	columns := t.columns(grid)
-	if offsets || t.cols > stateview.LongLog { // else every picture has the same columns
-		t.offsets(columns)
-	}
+	t.offsets(columns)
 	for _, lane := range after.Lanes {
 		if lane.Log != nil {
 			t.replica(lane, grid[lane.Name], changed(lane.Name), columns, t.notes.Replica(after, lane.Name))
@@ -270,7 +264,11 @@ func (t *teller) end() {
 	if t.closingStep() {
 		t.line("")
 	}
-	for _, sentence := range Loop(t.f) {
+	cycle := t.x.Cycle
+	if cycle == nil {
+		cycle = Loop(t.f)
+	}
+	for _, sentence := range cycle {
 		t.Paragraph("     ", sentence)
 		t.line("")
 	}
@@ -352,3 +350,23 @@ func (t *teller) ending() string {
 }
 
 func (t *teller) line(format string, args ...any) { t.Line(fmt.Sprintf(format, args...)) }
+
+func (t *teller) legendText() string {
+	return fmt.Sprintf("Legend: %s%s is the high watermark (HW). LEO is the log end offset. "+
+		"%s marks a removed record, %s an empty offset, and %s a changed replica.",
+		exampleRecord(t.f), t.sign.hw, t.sign.cut, t.sign.none, t.sign.changed)
+}
+
+// exampleRecord explains the notation of records with the first one in a trace.
+func exampleRecord(f *traces.File) string {
+	for i := range f.States() {
+		for _, lane := range f.Frame(i).View.Lanes {
+			for offset, c := range views.Log(lane).Cells {
+				if !views.Deleted(*lane.Log, offset) {
+					return fmt.Sprintf("%s is record %s, written in leader epoch %d. ", views.Record(c), words.Name(c.Text), c.Epoch)
+				}
+			}
+		}
+	}
+	return ""
+}

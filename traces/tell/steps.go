@@ -3,13 +3,14 @@ package tell
 import (
 	"strings"
 
+	"mc/internal/explanation"
 	"mc/traces"
 )
 
 // Step tells step i of f alone, the start if it is 0; after the last the
 // property that is broken.
 func Step(f *traces.File, i int, o Options) string {
-	t := drawingTeller(f, o)
+	t := tellerOf(explanation.OfTrace(f), o)
 	if i == 0 {
 		t.start()
 	} else {
@@ -21,12 +22,13 @@ func Step(f *traces.File, i int, o Options) string {
 	return t.String()
 }
 
-// Pair tells one step of a comparison alone.
+// Pair prints one step of a comparison in detail. The answer follows the last step.
 func Pair(c *traces.Comparison, i int, o Options) string {
+	x := explanation.Compare(c)
 	t := pairTeller(c, o)
-	t.pair(c, &c.Pairs[i])
-	if i == len(c.Pairs)-1 {
-		t.verdicts(c)
+	if t.pair(x, i, true); i == len(c.Pairs)-1 {
+		t.line("")
+		t.answer(x)
 	}
 	return t.String()
 }

@@ -7,27 +7,12 @@ import (
 	"strings"
 
 	"mc/internal/core"
+	"mc/internal/explanation"
 	"mc/internal/traceview/words"
 	"mc/internal/wording"
 	"mc/model"
 	"mc/traces"
 )
-
-// Heading is the line that names a trace.
-func Heading(f *traces.File) string {
-	if f.Source != nil && f.Spec.Title == "" && f.Verdict == model.Violated && f.Property.Name != "" {
-		if f.Property.Name == model.DeadlockName {
-			return f.Model + " reaches a deadlock"
-		}
-		return f.Model + " violates " + f.Property.Name
-	}
-	for _, text := range []string{f.Spec.Title, f.Property.Doc, f.Spec.Name} {
-		if text != "" {
-			return strings.TrimSuffix(text, ".")
-		}
-	}
-	return "A trace of " + f.Model
-}
 
 // Summary is what a reader who reads no further should know: the title, the
 // property, what breaks it, which records were lost where and when, why, and what
@@ -35,7 +20,7 @@ func Heading(f *traces.File) string {
 func Summary(f *traces.File) []string {
 	heading := words.Sentence(Heading(f))
 	if f.Source == nil && f.Spec.Title == "" && f.Property.Doc != "" {
-		heading = requirement(f)
+		heading = explanation.Requirement(f)
 	}
 	if f.Source != nil { // The lost records say more than the false conjunct.
 		return slices.Concat([]string{heading}, Losses(f), Finding(f), Why(f))
@@ -52,7 +37,7 @@ func Finding(f *traces.File) (out []string) {
 		out = append(out, core.StartNote)
 	}
 	if f.Source == nil && fresh(f.Property.Doc) { // A TLA+ property has no description of its own.
-		out = append(out, requirement(f))
+		out = append(out, explanation.Requirement(f))
 	}
 	if witness := words.Sentence(f.Property.Witness); fresh(witness) {
 		if f.Source == nil && f.Verdict == model.Violated {
@@ -61,46 +46,6 @@ func Finding(f *traces.File) (out []string) {
 		out = append(out, witness)
 	}
 	return slices.Concat(out, Loop(f), Supposed(f), reasonSentences(f.Reasons()))
-}
-
-// requirement is the property's description, labeled so that it is not read as a fact about the trace.
-func requirement(f *traces.File) string {
-	label := "Property: "
-	if f.Verdict == model.Violated {
-		label = "What should be true: "
-	}
-	return label + words.Sentence(f.Property.Doc)
-}
-
-// Loop says where a run that goes on for ever goes back to.
-func Loop(f *traces.File) []string {
-	switch l := f.Loop; {
-	case l == nil:
-		return nil
-	case l.Stays() && f.Source != nil:
-		return []string{"After the last step, the system stutters: its state never changes again."}
-	case l.Stays():
-		return []string{"After the last step, the system's state never changes again."}
-	case f.Source != nil:
-		target := "the initial state"
-		if l.To > 0 {
-			target = fmt.Sprint("the state after step ", l.To)
-		}
-		return []string{fmt.Sprintf("Step %d (%s) returns to %s, so steps %d to %[1]d repeat forever.", f.States(), l.Title, target, l.To+1)}
-	case l.To == 0:
-		return []string{fmt.Sprintf("The next step (%s) returns to the initial state%s. This cycle repeats forever.", l.Title, but(l))}
-	default:
-		return []string{fmt.Sprintf("The next step (%s) returns to the state after step %d%s. This cycle repeats forever.",
-			l.Title, l.To, but(l))}
-	}
-}
-
-// but is in what the state that a loop leads back to is another than it was.
-func but(l *traces.Loop) string {
-	if l.Adds == "" {
-		return ""
-	}
-	return ", except that each cycle adds " + l.Adds
 }
 
 // Closed says which other rules do without the harm, if that is known.
@@ -113,7 +58,7 @@ func Closed(f *traces.File) (out []string) {
 
 // Origin says where a trace comes from, with which constants, and how long it is.
 func Origin(f *traces.File) string {
-	text := source(f)
+	text := explanation.Source(f)
 	if all := settings(f); all != nil {
 		text += " Constants: " + strings.Join(all, ", ") + "."
 	}
@@ -124,7 +69,7 @@ func Origin(f *traces.File) string {
 }
 
 // Source names spec and model, and how long the trace is.
-func Source(f *traces.File) string { return source(f) + " " + length(f) }
+func Source(f *traces.File) string { return explanation.Source(f) + " " + length(f) }
 
 // Settings are the constants and what was taken out of the model.
 func Settings(f *traces.File) string {
@@ -133,16 +78,6 @@ func Settings(f *traces.File) string {
 		parts = append(parts, "action "+rule+" disabled")
 	}
 	return strings.Join(parts, ", ")
-}
-
-func source(f *traces.File) string {
-	switch f.Spec.Name {
-	case "":
-		return "This trace comes from the model " + f.Model + "."
-	case f.Model:
-		return "This trace comes from the spec " + f.Spec.Name + "."
-	}
-	return "This trace comes from the spec " + f.Spec.Name + ", which uses the model " + f.Model + "."
 }
 
 func settings(f *traces.File) (parts []string) {
@@ -169,3 +104,9 @@ func length(f *traces.File) string {
 	}
 	return fmt.Sprintf("The trace has %d steps.", len(f.Steps))
 }
+
+// Heading returns a title for a trace.
+func Heading(f *traces.File) string { return explanation.Heading(f) }
+
+// Loop describes the cycle of a trace, or returns nil.
+func Loop(f *traces.File) []string { return explanation.Loop(f) }

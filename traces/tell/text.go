@@ -3,11 +3,10 @@ package tell
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 
+	"mc/internal/explanation"
 	"mc/internal/page"
-	"mc/internal/traceview/contrast"
 	"mc/internal/traceview/notes"
 	"mc/internal/traceview/views"
 	"mc/model"
@@ -35,7 +34,7 @@ type Options struct {
 	// Compare is the command that Brief prints for replaying the trace with its fix, or "".
 	Compare string
 
-	// Short makes Comparison print one table of events and outcomes, and makes Brief omit the diagrams of logs.
+	// Short makes Comparison print only its answer and one table of events and outcomes.
 	Short bool
 	// Replayed, if set, names the model that has reproduced the trace. Brief then starts with that result.
 	Replayed string
@@ -43,9 +42,15 @@ type Options struct {
 	Script *traces.File
 }
 
-// expanded prints the initial state, each step with its changes, and the violation.
-func (t *teller) expanded() {
-	if t.o.From <= 0 {
+// long prints the sentences of the short layout, and then each step with its changes and a diagram of the logs.
+func (t *teller) long() {
+	t.opening()
+	if t.f.Source == nil && t.f.Property.Doc != "" {
+		t.Wrap("", explanation.Requirement(t.f))
+	}
+	t.Wrap("", Losses(t.f)...)
+	t.Wrap("", t.x.Conclusion()...)
+	if t.Gap(); t.o.From <= 0 {
 		t.start()
 	}
 	t.steps()
@@ -86,6 +91,7 @@ func (t *teller) steps() {
 // teller writes one story.
 type teller struct {
 	page.Writer
+	x    *explanation.Trace // nil if the teller only draws states
 	f    *traces.File
 	o    Options
 	sign signs
@@ -107,10 +113,7 @@ var (
 
 func newTeller(f *traces.File, o Options) *teller {
 	t := &teller{f: f, o: o, sign: asciiSigns}
-	t.notes = notes.New(f.Model, f.Property.Doc, len(f.Steps), func(i int) []model.Turn { return f.Steps[i].Turns }, f.Last().View)
-	if f.Source != nil {
-		t.notes = notes.OfModule(len(f.Steps), func(i int) model.View { return f.Frame(i).View })
-	}
+	t.notes = explanation.NotesOf(f)
 	if o.Unicode {
 		t.sign = unicodeSigns
 	}
@@ -120,6 +123,13 @@ func newTeller(f *traces.File, o Options) *teller {
 			t.measure(lane)
 		}
 	}
+	return t
+}
+
+// tellerOf returns a teller for the steps of an explanation.
+func tellerOf(x *explanation.Trace, o Options) *teller {
+	t := newTeller(x.File, o)
+	t.x = x
 	return t
 }
 
@@ -142,23 +152,8 @@ func (t *teller) until() int {
 	return len(t.f.Steps)
 }
 
-// explanation prints what went wrong and why, or else the outcome.
-func (t *teller) explanation() {
-	sentences := slices.Concat(Finding(t.f), Losses(t.f), Why(t.f))
-	if f := t.f; f.Source == nil && f.Spec.Title == "" && f.Property.Doc != "" { // Finding leaves this to the heading.
-		sentences = slices.Insert(sentences, 0, requirement(f))
-	}
-	if t.f.Property.Name == "" {
-		sentences = append(sentences, contrast.Outcome(t.f))
-	}
-	t.Wrap("", sentences...)
-	if t.diagramProblem(""); t.Len() > 0 {
-		t.line("")
-	}
-}
-
 func (t *teller) start() {
-	t.line("%s", t.Paint(term.Bold, t.f.Title(0)))
+	t.line("%s", t.Paint(term.Bold, t.x.Steps[0].Title)+t.suffix(t.x.Steps[0].Marks))
 	t.fields(t.f.Start.View)
 	t.scene(0)
 	t.picture(0)
@@ -192,27 +187,27 @@ func (t *teller) fields(v model.View) {
 
 // step tells step i: title, words, changes, picture.
 func (t *teller) step(i int) {
+	e, step := &t.f.Steps[i-1], t.x.Steps[i]
 	if t.f.Source != nil {
-		t.action(i, nil)
+		t.action(step.Number, e, step.Title, step.Marks)
 		if !listsVariables(t.f) {
 			t.picture(i)
 		}
 		t.line("")
 		return
 	}
-	e := &t.f.Steps[i-1]
 	rule := e.Action
 	if e.Ref != "" {
 		rule += ", " + e.Ref
 	}
-	title := fmt.Sprintf("%3d  %s", i, t.Paint(term.Bold, e.Title))
+	title := fmt.Sprintf("%3d  %s", i, t.Paint(term.Bold, step.Title))
 	if e.Title != e.Action || e.Ref != "" {
 		title += t.Paint(term.Dim, "   ["+rule+"]")
 	}
 	if e.Aside {
 		title += t.Paint(term.Dim, "   (not needed for the violation)")
 	}
-	t.line("%s", title)
+	t.line("%s", title+t.suffix(step.Marks))
 	t.Paragraph("     ", e.Words)
 	for _, a := range e.Arrows {
 		t.line("     %s", t.Paint(term.Dim, fmt.Sprintf("%s %s %s: %s", a.From, t.sign.arrow, a.To, a.Text)))
@@ -221,4 +216,12 @@ func (t *teller) step(i int) {
 	t.scene(i)
 	t.picture(i)
 	t.line("")
+}
+
+// suffix returns the marks of a step as the end of a line.
+func (t *teller) suffix(marks []string) string {
+	if marks == nil {
+		return ""
+	}
+	return "   " + t.mark(marks)
 }

@@ -2,11 +2,13 @@ package tell
 
 import (
 	"io"
+	"slices"
+	"strconv"
 	"strings"
 
+	"mc/internal/explanation"
 	"mc/internal/tlatext"
 	"mc/internal/traceview/views"
-	"mc/internal/traceview/words"
 	"mc/model"
 	"mc/term"
 	"mc/traces"
@@ -17,18 +19,8 @@ func listsVariables(f *traces.File) bool { return f.Source != nil && !views.HasL
 
 // drawn returns f with the views of its diagram, if it has one.
 func drawn(f *traces.File) *traces.File {
-	f, _ = f.Diagram() // diagramProblem reports the error.
+	f, _ = f.Diagram() // The explanation reports the error.
 	return f
-}
-
-// drawingTeller is newTeller for output that prefers the diagram of a TLA+ trace to its variables.
-func drawingTeller(f *traces.File, o Options) *teller { return newTeller(drawn(f), o) }
-
-// diagramProblem says why a TLA+ trace lacks the diagram that its module defines.
-func (t *teller) diagramProblem(indent string) {
-	if _, err := t.f.Diagram(); err != nil {
-		t.Paragraph(indent, "warning: "+words.Sentence(term.Visible(err.Error()))+" The trace lists the variables instead.")
-	}
 }
 
 // variables prints a state of a TLA+ trace as a conjunction.
@@ -40,30 +32,18 @@ func (t *teller) variables(v model.View) {
 	}
 }
 
-// action prints step i of a TLA+ trace: the action, its source line and what it changed.
-func (t *teller) action(i int, marks []string) { t.numbered(i, &t.f.Steps[i-1], marks) }
-
-func (t *teller) numbered(i int, e *traces.Event, marks []string) {
-	title := strings.Join(tlatext.Lines(term.Visible(e.Title), t.Width-5), "\n     ")
+// action prints a step of a TLA+ trace: its title, its source line and what it changed.
+func (t *teller) action(number string, e *traces.Event, title string, marks []string) {
+	lines := tlatext.Lines(term.Visible(title), t.Width-5)
+	if title != e.Title { // The effects are prose.
+		lines = slices.Collect(term.Wrap("", term.Visible(title), t.Width-5))
+	}
 	suffix := t.Paint(term.Dim, "   at "+term.Visible(e.Ref))
 	if e.Aside {
 		suffix += t.Paint(term.Dim, "   (not needed for the violation)")
 	}
-	if len(marks) > 0 {
-		suffix += t.Paint(term.Bold, "   <- "+strings.Join(marks, ", "))
-	}
-	t.line("%3d  %s%s", i, t.Paint(term.Bold, title), suffix)
+	t.line("%3s  %s%s", number, t.Paint(term.Bold, strings.Join(lines, "\n     ")), suffix+t.suffix(marks))
 	t.changes(e.Changes)
-}
-
-// behavior prints the initial state and every step of a TLA+ trace.
-func (t *teller) behavior() {
-	t.titleLine(0, marks(t.f, 0, 0))
-	t.variables(t.f.Start.View)
-	for i := 1; i < t.f.States(); i++ {
-		t.action(i, marks(t.f, i, 0))
-	}
-	t.closingStep()
 }
 
 // closingStep prints the step that closes the cycle of a TLA+ trace, and reports whether there is one.
@@ -72,7 +52,8 @@ func (t *teller) closingStep() bool {
 	if l == nil || l.View == nil {
 		return false
 	}
-	t.numbered(t.f.States(), &traces.Event{Title: l.Title, Ref: l.Ref, Changes: traces.Diff(t.f.Last().View, *l.View)}, []string{"cycle ends"})
+	e := &traces.Event{Title: l.Title, Ref: l.Ref, Changes: traces.Diff(t.f.Last().View, *l.View)}
+	t.action(strconv.Itoa(t.f.States()), e, e.Title, []string{"cycle ends"})
 	return true
 }
 
@@ -87,7 +68,8 @@ func (t *teller) lastState() {
 
 // Behavior prints only the states and steps of a TLA+ trace.
 func Behavior(w io.Writer, f *traces.File, o Options) error {
-	t := newTeller(f, o)
-	t.behavior()
+	t := tellerOf(explanation.OfTrace(f), o)
+	t.stateTable(t.x.Steps)
+	t.closingStep()
 	return t.Flush(w)
 }

@@ -28,7 +28,7 @@ const (
 // move is what one run does in a step. Its run is in the state after the step.
 type move struct {
 	*run
-	effects
+	changes
 	before model.View
 	event  *traces.Event // nil if the run skips the step
 	change string        // the noun for the subject of a pending request
@@ -39,7 +39,7 @@ func (r *run) take(f *traces.File, e *traces.Event, after model.View) move {
 	if sets := wording.DiagramOf(f.Model).Sets; sets != nil {
 		m.change = "change of the " + sets[0].Field
 	}
-	m.effects = r.advance(after)
+	m.changes = r.advance(after)
 	return m
 }
 
@@ -95,11 +95,16 @@ func (m move) avoids(other move) (clauses []string) {
 
 // keepsMembership returns a clause if only the other run moves a replica into or out of a set.
 func (m move) keepsMembership(replica string, other move) []string {
-	_, joined := m.notes.Moves(other.view, other.before, diagram.LeaderIn(other.view))
-	if set := other.left[replica]; set != "" && m.notes.Has(m.view, set, replica) && m.notes.Has(m.before, set, replica) {
+	joined := ""
+	for _, move := range other.moves {
+		if slices.Contains(move.Replicas, replica) {
+			joined = move.To
+		}
+	}
+	if set := leaves(other.moves, replica); set != "" && m.notes.Has(m.view, set, replica) && m.notes.Has(m.before, set, replica) {
 		return []string{replica + " stays in the " + set}
 	}
-	if set := joined[replica]; set != "" && m.left[replica] == "" && !m.notes.Has(m.view, set, replica) {
+	if set := joined; set != "" && leaves(m.moves, replica) == "" && !m.notes.Has(m.view, set, replica) {
 		return []string{replica + " is not added to the " + set}
 	}
 	return nil

@@ -70,14 +70,14 @@ func finalLoss(f *traces.File) []*stateview.Commit {
 	return stateview.FinalLoss(f.States(), func(i int) model.View { return f.Frame(i).View })
 }
 
-// Of returns the table of a comparison.
-func Of(c *traces.Comparison, n notes.Notes) Table { return After(c, n, 0) }
+// Of returns the table of a comparison whose first run has a given cause.
+func Of(c *traces.Comparison, n notes.Notes, found cause.Cause) Table { return After(c, n, found, 0) }
 
 // After is like Of, but omits the rows up to the given step.
-func After(c *traces.Comparison, n notes.Notes, step int) (t Table) {
+func After(c *traces.Comparison, n notes.Notes, found cause.Cause, step int) (t Table) {
 	f := c.File
 	first, second := newRun(n, f.Start.View), newRun(n, c.Pairs[0].Frame.View)
-	t.Cause, t.Steps = cause.Of(f), make([]Step, len(c.Pairs))
+	t.Cause, t.Steps = found, make([]Step, len(c.Pairs))
 	for i := 1; i < len(c.Pairs); i++ {
 		p := &c.Pairs[i]
 		moves := [2]move{first.take(f, &f.Steps[i-1], f.Frame(i).View), second.take(f, p.Other, p.Frame.View)}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/effects"
 	"mc/internal/stateview"
 	"mc/internal/traceview/diagram"
 	"mc/internal/traceview/notes"
@@ -17,15 +18,16 @@ import (
 
 const noLeader = "no leader"
 
-// effects has the clauses that describe one step.
-type effects struct {
+// changes has the clauses that describe one step.
+type changes struct {
 	all      []string
 	decisive []string          // the elections, commits and deletions among all
 	deleted  map[string]string // the records that each replica removes
-	left     map[string]string // the set that each replica leaves
-	appended []string          // clauses that matter only if the runs differ in them
+	moves    []effects.Move
+	appended []string // clauses that matter only if the runs differ in them
 
-	stops bool // a replica goes down
+	election string // a clause on a change of the leader, or ""
+	stops    bool   // a replica goes down
 }
 
 // run follows the states of one side of a comparison.
@@ -44,14 +46,14 @@ func newRun(n notes.Notes, start model.View) *run {
 }
 
 // advance moves the run to its next state.
-func (r *run) advance(after model.View) effects {
+func (r *run) advance(after model.View) changes {
 	before, led := r.view, r.news.Leader
 	r.view, r.news = after, r.ledger.Add(after)
 	r.lost = r.lost || r.news.Lost != nil
-	e := effects{deleted: map[string]string{}}
-	leader, elected := diagram.LeaderIn(after), ""
-	if leader != diagram.LeaderIn(before) && leader != "" {
-		elected, e.decisive = leader, []string{leader + " is elected"}
+	e := changes{deleted: map[string]string{}, moves: r.notes.Moves(before, after)}
+	leader := diagram.LeaderIn(after)
+	if e.election = effects.Election(diagram.LeaderIn(before), leader, ""); e.election != "" && leader != "" {
+		e.decisive = []string{e.election}
 	}
 	for _, lane := range after.Lanes {
 		was := views.Lane(before, lane.Name)
@@ -68,10 +70,9 @@ func (r *run) advance(after model.View) effects {
 		}
 	}
 	if r.news.Committed != nil {
-		e.decisive = append(e.decisive, r.news.Committed[0].By+" commits "+list(namesOf(r.news.Committed)))
+		e.decisive = append(e.decisive, r.commit())
 	}
-	e.all, e.left = r.notes.Moves(before, after, elected)
-	e.all = append(e.all, e.decisive...)
+	e.all = append(effects.Clauses(e.moves), e.decisive...)
 	switch {
 	case leader == "" && diagram.LeaderIn(before) != "":
 		e.all = append(e.all, noLeader)
@@ -79,6 +80,21 @@ func (r *run) advance(after model.View) effects {
 		e.all = append(e.all, r.leadership())
 	}
 	return e
+}
+
+// commit describes the records that the latest step has committed.
+func (r *run) commit() string {
+	return effects.Commit(r.news.Committed[0].By, list(namesOf(r.news.Committed)))
+}
+
+// leaves returns the set that a replica leaves in some moves, or "".
+func leaves(moves []effects.Move, replica string) string {
+	for _, m := range moves {
+		if slices.Contains(m.Replicas, replica) {
+			return m.From
+		}
+	}
+	return ""
 }
 
 // leadership says whether the acting leader has the committed records.

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/effects"
 	"mc/internal/traceview/diagram"
 	"mc/internal/traceview/notes"
 	"mc/internal/traceview/views"
@@ -13,7 +14,7 @@ import (
 	"mc/traces"
 )
 
-// Titles returns a line for the initial state and for each step of a trace with logs.
+// Titles returns a line for the initial state and for each step of a trace.
 //
 // The title of a TLA+ step is only the name of its action, so it gets all effects. A Go model
 // writes its own titles, which get the commits unless the model reports those itself.
@@ -22,22 +23,25 @@ func Titles(f *traces.File, n notes.Notes) []string {
 	if leader := diagram.LeaderIn(f.Start.View); leader != "" {
 		titles[0] += ": " + leader + " leads"
 	}
-	r := newRun(n, f.Start.View)
+	r, needsCommits := newRun(n, f.Start.View), !reportsCommits(f)
 	for i := 1; i < f.States(); i++ {
+		title := f.Title(i)
+		if !views.HasLogs(f.Start.View) {
+			titles = append(titles, title)
+			continue
+		}
 		before, after := r.view, f.Frame(i).View
-		e, title := r.advance(after), f.Title(i)
-		moves, _ := n.Moves(before, after, "")
-		switch {
+		switch e := r.advance(after); {
 		case f.Source != nil:
-			clauses := slices.Concat(beliefs(before, after), e.appended, e.decisive, moves)
-			if diagram.LeaderIn(after) == "" && diagram.LeaderIn(before) != "" {
-				clauses = append(clauses, "no replica is the leader now")
+			clauses := slices.Concat(beliefs(before, after), e.appended, e.decisive, effects.Clauses(e.moves))
+			if e.election != "" && diagram.LeaderIn(after) == "" {
+				clauses = append(clauses, e.election)
 			}
 			if len(clauses) > 0 {
 				title += ": " + strings.Join(clauses, "; ")
 			}
-		case r.news.Committed != nil && !reportsCommits(f):
-			title += "; " + r.news.Committed[0].By + " commits " + list(namesOf(r.news.Committed))
+		case r.news.Committed != nil && needsCommits:
+			title += "; " + r.commit()
 		}
 		titles = append(titles, title)
 	}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/effects"
 	"mc/internal/tlatext"
 	"mc/internal/traceview/diagram"
 	"mc/internal/traceview/views"
@@ -126,26 +127,6 @@ func (n Notes) Replica(v model.View, name string) []string {
 	return notes
 }
 
-// Step returns the deciding sets that a step changed and the changes that it requested.
-func (n Notes) Step(before, after model.View) (notes []string) {
-	d := n.of(after)
-	changed := func(lane, field string) (string, bool) {
-		value := views.Field(views.Lane(after, lane), field)
-		return value, value != "" && value != views.Field(views.Lane(before, lane), field)
-	}
-	for _, set := range d.Sets {
-		if value, ok := changed(d.Authority, set.Field); ok && set.Decides {
-			notes = append(notes, set.Field+" "+value)
-		}
-	}
-	for _, lane := range after.Lanes {
-		if value, ok := changed(lane.Name, d.Pending); ok {
-			notes = append(notes, "pending on "+lane.Name+": "+value)
-		}
-	}
-	return notes
-}
-
 // DecidingSets returns the names of the sets that decide elections, those with more members in v first.
 func (n Notes) DecidingSets(v model.View) (names []string) {
 	for _, set := range n.of(v).Sets {
@@ -171,31 +152,20 @@ func (n Notes) Has(v model.View, set, name string) bool {
 	return slices.Contains(n.Members(v, set), name)
 }
 
-// Moves returns a clause for each replica that joins or leaves a deciding set in a step, and the set that each one leaves.
-func (n Notes) Moves(before, after model.View, except string) (clauses []string, leaves map[string]string) {
-	leaves = map[string]string{}
+// Moves returns the changes of the deciding sets in a step, except that of a new leader.
+func (n Notes) Moves(before, after model.View) []effects.Move {
+	var replicas []string
 	for _, lane := range after.Lanes {
-		was, is := n.Membership(before, lane.Name), n.Membership(after, lane.Name)
-		var left, joined string
-		for _, set := range n.of(after).Sets {
-			switch in := slices.Contains(is, set.Member); {
-			case !set.Decides || lane.Name == except || in == slices.Contains(was, set.Member):
-			case in:
-				joined = set.Field
-			default:
-				left, leaves[lane.Name] = set.Field, set.Field
-			}
-		}
-		switch {
-		case left != "" && joined != "":
-			clauses = append(clauses, lane.Name+" moves from the "+left+" to the "+joined)
-		case left != "":
-			clauses = append(clauses, lane.Name+" leaves the "+left)
-		case joined != "":
-			clauses = append(clauses, lane.Name+" joins the "+joined)
-		}
+		replicas = append(replicas, lane.Name)
 	}
-	return clauses, leaves
+	elected := diagram.LeaderIn(after)
+	if elected == diagram.LeaderIn(before) {
+		elected = ""
+	}
+	has := func(v model.View) func(set, replica string) bool {
+		return func(set, replica string) bool { return n.Has(v, set, replica) }
+	}
+	return effects.Moves(replicas, n.DecidingSets(after), elected, has(before), has(after))
 }
 
 // Shows reports whether Replica reports a field of a replica.

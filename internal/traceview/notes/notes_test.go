@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/effects"
 	"mc/internal/wording"
 	"mc/model"
 )
@@ -48,8 +49,8 @@ func TestNotes(t *testing.T) {
 		{plain.Replica(before, "b1"), "in ISR"},
 		{plain.Replica(after, "b1"), "fenced; believes ISR {b1, b10}; pending: add {b2}"},
 		{plain.Membership(after, "b10"), "in ISR"},
-		{plain.Step(before, after), "ISR {b10}; pending on b1: add {b2}"},
-		{plain.Step(after, after), ""},
+		{effects.Clauses(plain.Moves(before, after)), "b1 leaves the ISR"},
+		{effects.Clauses(plain.Moves(after, after)), ""},
 		{notesFor("notes", "", model.Cut, before).Replica(before, "b1"), "in ISR; epoch cache 0:0"},
 		{notesFor("notes", "The epoch cache is sorted.", model.Loss, before).Replica(before, "b1"), "in ISR; epoch cache 0:0"},
 		{notesFor("notes", "", model.Loss, view(logOf("b1", 0), logOf("b2", 1))).Replica(before, "b1"), "in ISR; epoch cache 0:0"},
@@ -65,8 +66,8 @@ func TestNotesOfAModule(t *testing.T) {
 	before := view(lane("cluster", "ISR", "{b1}", "values", "{x}"), logOf("b1", 0))
 	after := view(lane("cluster", "ISR", "{}", "voters", "{b1}"), logOf("b1", 0))
 	n := OfModule(0, func(int) model.View { return before })
-	got := strings.Join(slices.Concat(n.Replica(before, "b1"), n.Step(before, after), n.Replica(after, "b1")), "; ")
-	if want := "in ISR; ISR {}; voters"; got != want {
+	got := strings.Join(slices.Concat(n.Replica(before, "b1"), effects.Clauses(n.Moves(before, after)), n.Replica(after, "b1")), "; ")
+	if want := "in ISR; b1 leaves the ISR; voters"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -7,31 +7,44 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/explanation"
 	"mc/internal/judge"
 	"mc/internal/page"
 	"mc/model"
 	"mc/report"
 	"mc/run/internal/load"
+	"mc/traces/tell"
 )
 
-// Page returns the result of the check of a target.
-func Page(t load.Target, host load.Host, r *report.Report, style report.Style) *page.Page {
-	labels, s := Labels(t, host, r.Outcome.Properties), t.Scenario
+// Explain returns the explanation of the check of a target.
+func Explain(t load.Target, host load.Host, r *report.Report, style report.Style) *explanation.Explanation {
+	labels := Labels(t, host, r.Outcome.Properties)
 	shown, out := *r, *r.Outcome
 	shown.Outcome, shown.Notes = &out, slices.DeleteFunc(slices.Clone(r.Notes), func(note string) bool { return note == t.KeptNote() })
-	if s == nil || style.Verbose {
-		return page.Capture(shown.Text, style, labels)
+	if t.Scenario == nil || style.Verbose {
+		return shown.Explanation(style, labels)
 	}
 	if out.Coverage == nil {
 		out.Actions = nil // The bounds disable some actions on purpose, so those need no warning.
 	}
-	p := page.Capture(shown.Text, style, labels)
+	x := shown.Explanation(style, labels)
+	p := &x.Summary
 	for _, m := range out.Omissions().Except(judge.SkippedControl) {
 		if m.Detail != "" && !slices.Contains(p.Warnings, m.Detail) && !slices.Contains(p.Omissions, m.Detail) {
 			p.Omissions = append(p.Omissions, m.Detail)
 		}
 	}
-	return p
+	return x
+}
+
+// Page returns the result of the check of a target.
+func Page(t load.Target, host load.Host, r *report.Report, style report.Style) *page.Page {
+	return Layout(Explain(t, host, r, style), style)
+}
+
+// Layout puts an explanation on a page in the style of a command.
+func Layout(x *explanation.Explanation, style report.Style) *page.Page {
+	return tell.Page(x, tell.Options{Color: style.Color, Width: style.Width, Unicode: true, Unfolded: true, Short: !style.Whole && !style.Verbose})
 }
 
 // Labels returns the mode and the changes of a target, and the sentences for its properties.

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"mc/internal/explanation"
 	"mc/internal/proofjson"
 	"mc/internal/wording"
 	"mc/traces/tell"
@@ -81,8 +82,8 @@ func (p *printer) printsCounterexample() bool {
 // counterexample prints the trace that the search found, if any.
 func (p *printer) counterexample(short bool) {
 	if p.printsCounterexample() {
-		// A strings.Builder returns no error.
-		_ = tell.Brief(p, p.Counterexample, tell.Options{Color: p.style.Color, Width: p.style.Width, Unicode: true, Unfolded: true, Short: short})
+		o := tell.Options{Color: p.style.Color, Width: p.style.Width, Unicode: true, Unfolded: true, Short: short}
+		p.WriteString(tell.Page(explanation.Of(explanation.Run{Trace: p.Counterexample}), o).Steps)
 	} else if p.Counterexample != nil {
 		p.Wrap("", "Add "+p.request.Flags.Full+" to print the trace.")
 	}

@@ -4,8 +4,10 @@ package narrate
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
+	"mc/internal/effects"
 	"mc/model/kafka/internal/protocol"
 )
 
@@ -19,7 +21,7 @@ func (p *Narrator) outcomes(rule string, before, after *protocol.State) string {
 		clauses = append(clauses, p.fetchError(before, after, b), expansionRequest(before, after, b))
 	}
 	if !titleNamesIsr[rule] {
-		clauses = append(clauses, isrChanges(&before.Controller, &after.Controller)...)
+		clauses = append(clauses, p.isrChanges(&before.Controller, &after.Controller)...)
 	}
 	clauses = append(clauses, electionClause(rule, before, after))
 	for b := range p.Brokers {
@@ -68,41 +70,42 @@ func expansionRequest(before, after *protocol.State, l int) string {
 	return ""
 }
 
-func isrChanges(before, after *protocol.Controller) (clauses []string) {
-	add := func(brokers protocol.BrokerSet, verb, object string) {
-		if brokers.Len() == 1 {
-			verb += "s"
-		}
-		if brokers != 0 {
-			clauses = append(clauses, and(brokers)+" "+verb+" "+object)
-		}
+func (p *Narrator) isrChanges(before, after *protocol.Controller) []string {
+	var brokers []string
+	for b := range p.Brokers {
+		brokers = append(brokers, name(b))
 	}
-	left := before.Isr &^ after.Isr
-	add(left&^after.Elr, "leave", "the ISR")
-	add(left&after.Elr, "move", "from the ISR to the ELR")
-	add(before.Elr&^after.Elr&^after.Isr, "leave", "the ELR")
-	joined := after.Isr &^ before.Isr
-	if after.Leader != before.Leader && after.Leader != protocol.NoBroker {
-		joined &^= protocol.SetOf(after.Leader.Index()) // electionClause has the new leader.
+	has := func(c *protocol.Controller) func(set, broker string) bool {
+		sets := map[string]protocol.BrokerSet{"ISR": c.Isr, "ELR": c.Elr}
+		return func(set, broker string) bool { return sets[set].Has(slices.Index(brokers, broker)) }
 	}
-	add(joined, "join", "the ISR")
-	return clauses
+	elected := ""
+	if after.Leader != before.Leader { // electionClause has the new leader.
+		elected = leaderOf(after)
+	}
+	return effects.Clauses(effects.Moves(brokers, []string{"ISR", "ELR"}, elected, has(before), has(after)))
+}
+
+func leaderOf(c *protocol.Controller) string {
+	if c.Leader == protocol.NoBroker {
+		return ""
+	}
+	return c.Leader.String()
 }
 
 // electionClause describes a change of the leader that is a side effect of a step.
 func electionClause(rule string, before, after *protocol.State) string {
+	clause := effects.Election(leaderOf(&before.Controller), leaderOf(&after.Controller), "the controller")
 	switch leader := after.Controller.Leader; {
-	case leader == before.Controller.Leader, rule == "Elect":
+	case clause == "", rule == "Elect":
 		return ""
 	case leader == protocol.NoBroker:
-		return "the partition goes offline"
 	case rule == "DeposedWrites":
 		return leader.String() + " is now the leader"
 	case !before.Controller.Isr.Has(leader.Index()):
-		return "the controller elects " + leader.String() + " and adds it to the ISR"
-	default:
-		return "the controller elects " + leader.String()
+		return clause + " and adds it to the ISR"
 	}
+	return clause
 }
 
 // commitClause describes an advance of leader l's high watermark.
@@ -122,9 +125,9 @@ func commitClause(before, after *protocol.State, l int) string {
 	case records == "":
 		return fmt.Sprintf("%s advances its HW to %d", name(l), leader.HW)
 	case after.Controller.Leader != protocol.IDOf(l):
-		return name(l) + " commits " + records + ", unaware that it no longer leads"
+		return effects.Commit(name(l), records) + ", unaware that it no longer leads"
 	default:
-		return name(l) + " commits " + records
+		return effects.Commit(name(l), records)
 	}
 }
 

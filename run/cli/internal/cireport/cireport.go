@@ -72,7 +72,7 @@ type Writer struct {
 func (w Writer) Write(reports []string, results *Results) error {
 	for _, given := range reports {
 		format, file, _ := strings.Cut(given, "=")
-		s := &pipeline.Suite{Program: w.Program, Results: slices.Clone(results.list)}
+		s := &pipeline.Suite{Program: w.Program, Answer: results.Answer, Shown: results.Shown, Results: slices.Clone(results.list)}
 		if format == "sarif" || format == "github" {
 			w.useRepositoryPaths(format, s)
 		}

@@ -19,6 +19,8 @@ import (
 
 // Results holds one result for each spec of a command, followed by those of other files.
 type Results struct {
+	Answer, Shown string // see [pipeline.Suite]
+
 	index map[*specfile.Spec]int // into list
 	list  []pipeline.Result
 }

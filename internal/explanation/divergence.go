@@ -1,4 +1,4 @@
-package tell
+package explanation
 
 // This file describes a comparison in which the logs of only one run end up diverged.
 
@@ -26,12 +26,12 @@ func divergence(c *traces.Comparison) []string {
 	if conflict == nil {
 		conflict, diverged = other, 1
 	}
-	out := []string{fmt.Sprintf("Under %s, the logs diverge: at offset %d, %s has %s and %s has %s.", side(c, diverged), conflict.Offset,
+	out := []string{fmt.Sprintf("Under %s, the logs diverge: at offset %d, %s has %s and %s has %s.", Side(c, diverged), conflict.Offset,
 		conflict.Replicas[0], views.Record(conflict.Records[0]), conflict.Replicas[1], views.Record(conflict.Records[1]))}
 	if step, title := repair(c, 1-diverged); step > 0 {
-		out = append(out, fmt.Sprintf("Under %s, step %d removes the divergence: %s", side(c, 1-diverged), step, words.Sentence(title)))
+		out = append(out, fmt.Sprintf("Under %s, step %d removes the divergence: %s", Side(c, 1-diverged), step, words.Sentence(title)))
 	} else {
-		out = append(out, fmt.Sprintf("Under %s, the run ends without a divergence.", side(c, 1-diverged)))
+		out = append(out, fmt.Sprintf("Under %s, the run ends without a divergence.", Side(c, 1-diverged)))
 	}
 	return append(out, sharedLoss(c, ends)...)
 }

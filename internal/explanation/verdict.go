@@ -1,4 +1,4 @@
-package tell
+package explanation
 
 // This file words the verdict on a change.
 
@@ -15,7 +15,7 @@ import (
 // rejection says why the second run of a comparison shows no fix, although it does not violate the
 // property. It returns "" if the change is a fix, or if the run itself has the violation.
 func rejection(c *traces.Comparison) string {
-	b := side(c, 1)
+	b := Side(c, 1)
 	switch {
 	case c.Broken[1] || c.Verdict == fix.Fixed || c.Verdict == "" && !c.Inconclusive() && !c.Remains:
 		return ""
@@ -41,7 +41,7 @@ func blockedStep(c *traces.Comparison) []string {
 	if i < 0 || c.Broken[1] {
 		return nil
 	}
-	return []string{fmt.Sprintf("Under %s, step %d, %s, is not enabled, because %s.", side(c, 1), i, c.File.Title(i), c.Pairs[i].Reason)}
+	return []string{fmt.Sprintf("Under %s, step %d, %s, is not enabled, because %s.", Side(c, 1), i, c.File.Title(i), c.Pairs[i].Reason)}
 }
 
 // sentenceStart capitalizes the name of a side, unless it starts with an identifier.

@@ -1,0 +1,186 @@
+package explanation
+
+// This file explains the steps of one trace.
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"mc/internal/cause"
+	"mc/internal/core"
+	"mc/internal/traceview/contrast"
+	"mc/internal/traceview/notes"
+	"mc/internal/traceview/words"
+	"mc/internal/wording"
+	"mc/model"
+	"mc/term"
+	"mc/traces"
+)
+
+// Trace is the explanation of a sequence of steps.
+type Trace struct {
+	File  *traces.File // with the views of its diagram, if it has one
+	Notes notes.Notes  // selects the protocol state that matters in this trace
+
+	Finding string   // what the trace demonstrates
+	Remarks []string // paragraphs on its initial state, its diagram and its faults
+
+	Columns  []Column // nil for a model without replicated logs
+	Steps    []Step   // the initial state and each action
+	Commands []Step   // the initial state and each command, if the trace is the whole run of a script
+	Rest     *Trace   // the steps that a script takes after the violation, or nil
+	Cycle    []string // paragraphs on how the trace continues forever
+
+	Requirement string // the property in words, unless the finding makes it evident
+	Outcome     string // the final logs of a trace that violates nothing
+	Cause       cause.Cause
+	Fix         *traces.Cure // nil if mc names none
+}
+
+// Step is a row of the state table.
+type Step struct {
+	Number string // empty for the initial state
+	State  int    // the index of the state after the step
+	Title  string // the action and its effects
+	Marks  []string
+}
+
+// String returns the title of the step with its marks.
+func (s Step) String() string {
+	if s.Marks == nil {
+		return s.Title
+	}
+	return s.Title + " (" + strings.Join(s.Marks, ", ") + ")"
+}
+
+// Marks of steps that the views also use.
+const (
+	MarkCause = "cause"
+	MarkFix   = "the fix"
+)
+
+func explainTrace(recorded *traces.File) *Trace {
+	f, err := recorded.Diagram()
+	t := &Trace{File: f, Notes: NotesOf(f), Finding: finding(f), Cause: cause.Of(f), Fix: f.Closed}
+	if f.Source != nil && core.HasOwnStart(f.Source.Set) {
+		t.Remarks = append(t.Remarks, core.StartNote)
+	}
+	if err != nil {
+		t.Remarks = append(t.Remarks, diagramProblem(err))
+	}
+	if faults := cause.Faults(f); faults != "" && f.Verdict.HasTrace() {
+		t.Remarks = append(t.Remarks, faults)
+	}
+	for i, title := range contrast.Titles(f, t.Notes) {
+		t.Steps = append(t.Steps, Step{Number: strings.TrimPrefix(strconv.Itoa(i), "0"), State: i, Title: title, Marks: t.marks(i)})
+	}
+	t.Columns, t.Cycle = t.columns(), cycle(f)
+
+	isEvident := isLiveness(f) || t.Cause.Text != "" && len(f.Analysis().Losses) > 0
+	if f.Source == nil && f.Property.Doc != "" && !isEvident {
+		t.Requirement = FirstSentence(Requirement(f))
+	}
+	if f.Property.Name == "" && f.Verdict != model.Violated {
+		t.Outcome = contrast.Outcome(f)
+	}
+	return t
+}
+
+// NotesOf selects the protocol state that matters in a trace.
+func NotesOf(f *traces.File) notes.Notes {
+	if f.Source != nil {
+		return notes.OfModule(len(f.Steps), func(i int) model.View { return f.Frame(i).View })
+	}
+	return notes.New(f.Model, f.Property.Doc, len(f.Steps), func(i int) []model.Turn { return f.Steps[i].Turns }, f.Last().View)
+}
+
+func diagramProblem(err error) string {
+	return "warning: " + words.Sentence(term.Visible(err.Error())) + " The trace lists the variables instead."
+}
+
+// Marked returns the step to look at first. That is the cause if one is known, and otherwise the last step.
+func (t *Trace) Marked() int { return cmp.Or(t.Cause.Step, len(t.File.Steps)) }
+
+// Conclusion returns the paragraphs that follow the steps: the outcome, the cause and the fix, as far as they are known.
+func (t *Trace) Conclusion() []string {
+	paragraphs := []string{t.Outcome, t.Cause.String()}
+	if t.Fix != nil {
+		paragraphs = append(paragraphs, t.Fix.Words)
+	}
+	return slices.DeleteFunc(paragraphs, func(text string) bool { return text == "" })
+}
+
+// marks returns the roles of a step in the trace.
+func (t *Trace) marks(step int) (marks []string) {
+	f := t.File
+	if step > 0 && step == t.Cause.Step {
+		marks = append(marks, MarkCause)
+	}
+	switch {
+	case f.Loop != nil && !f.Loop.Stays():
+		if step == min(f.Loop.To+1, len(f.Steps)) {
+			marks = append(marks, "cycle starts")
+		}
+	case step < len(f.Steps):
+	case f.Property.Name == model.DeadlockName:
+		marks = append(marks, "deadlock")
+	case f.Loop != nil && f.Source != nil:
+		marks = append(marks, "stuttering from here")
+	case f.Loop != nil:
+		marks = append(marks, "nothing changes after this step")
+	case f.Verdict == model.Violated:
+		marks = append(marks, "violation")
+	case f.Verdict == model.Reached:
+		marks = append(marks, "goal")
+	}
+	return marks
+}
+
+// cycle describes what follows the last step, unless the mark of that step says it.
+func cycle(f *traces.File) (paragraphs []string) {
+	if f.Loop == nil {
+		return nil
+	}
+	if !f.Loop.Stays() || f.Source != nil {
+		paragraphs = Loop(f)
+	}
+	if f.Source != nil && len(f.Loop.Evidence) == 0 {
+		paragraphs = append(paragraphs, "The specification has no fairness conditions, so any of its behaviors can stop or repeat a cycle. "+
+			"To assume progress, add a condition such as WF_vars(Next), or write fair before a PlusCal process.")
+	}
+	return paragraphs
+}
+
+// WithoutSummary returns t without the sentences of the short layout, for a long layout that follows it.
+func (t *Trace) WithoutSummary() *Trace {
+	return &Trace{File: t.File, Notes: t.Notes, Columns: t.Columns, Steps: t.Steps, Cycle: t.Cycle}
+}
+
+// Abridged returns t with only its last n steps and its cause. A step whose State is [Gap] replaces the others.
+func (t *Trace) Abridged(n int) *Trace {
+	if n >= max(len(t.Steps), len(t.Commands)) {
+		return t
+	}
+	abridge := func(all []Step) (kept []Step) {
+		omitted := 0
+		for i, step := range all {
+			if i < len(all)-n && !slices.Contains(step.Marks, MarkCause) {
+				omitted++
+				continue
+			}
+			if omitted > 0 {
+				kept, omitted = append(kept, Step{State: Gap, Title: "... (" + wording.Count(omitted, "state") + " omitted)"}), 0
+			}
+			kept = append(kept, step)
+		}
+		return kept
+	}
+	short := *t
+	short.Steps, short.Commands, short.Rest = abridge(t.Steps), abridge(t.Commands), nil
+	return &short
+}
+
+// Gap is the State of a step that stands for omitted steps.
+const Gap = -1

@@ -1,0 +1,82 @@
+// Package replayjson defines the JSON result of mc replay.
+package replayjson
+
+import (
+	"strings"
+
+	"mc/internal/explanation"
+	"mc/internal/page"
+	"mc/traces"
+)
+
+// Schema names the format. A version may gain fields.
+const Schema = "mc.replay/1"
+
+// Document is the result of a replay.
+type Document struct {
+	Schema   string       `json:"schema"`
+	Trace    string       `json:"trace"` // as the command line names it
+	Model    string       `json:"model"`
+	Property string       `json:"property,omitempty"`
+	Status   page.Verdict `json:"status,omitempty"` // of the property in the recorded run
+	Witness  string       `json:"witness,omitempty"`
+	Steps    []Step       `json:"steps"`
+
+	Cause *explanation.CauseJSON `json:"cause,omitempty"`
+	Fix   *explanation.FixJSON   `json:"fix,omitempty"`
+
+	Change   *Change `json:"change,omitempty"`
+	ExitCode int     `json:"exit_code"`
+}
+
+// Step is a step of the recorded run.
+type Step struct {
+	Step  int      `json:"step"`
+	Title string   `json:"title"`
+	Marks []string `json:"marks,omitempty"`
+}
+
+// Change is the result of the same steps under a changed model.
+type Change struct {
+	From     string   `json:"from"`
+	To       string   `json:"to"`
+	Answer   string   `json:"answer"`
+	Verdict  string   `json:"verdict,omitempty"` // see package fix
+	Violated bool     `json:"violated"`          // the steps still violate the property
+	Others   []string `json:"other_violations,omitempty"`
+	Skipped  []int    `json:"skipped_steps,omitempty"`
+	FixStep  int      `json:"fix_step,omitempty"`
+	Text     string   `json:"text"`
+	Search   string   `json:"search,omitempty"` // the command that checks the changed model
+}
+
+// OfTrace returns the result of a replay that reproduces a trace.
+func OfTrace(name string, f *traces.File) *Document {
+	x := explanation.Of(explanation.Run{Trace: f})
+	d := &Document{Schema: Schema, Trace: name, Model: f.Model, Property: f.Property.Name, Witness: f.Property.Witness, Steps: []Step{}}
+	for _, result := range x.Results {
+		d.Status = result.Status
+	}
+	for _, step := range x.Trace.Steps[1:] {
+		d.Steps = append(d.Steps, Step{step.State, step.Title, step.Marks})
+	}
+	d.Cause, d.Fix = explanation.JSON(f)
+	return d
+}
+
+// OfComparison returns the result of a replay with a change.
+func OfComparison(name string, c *traces.Comparison, exitCode int) *Document {
+	d, x := OfTrace(name, c.File), explanation.Compare(c)
+	d.ExitCode = exitCode
+	d.Change = &Change{From: c.Label(0), To: c.Label(1), Answer: x.Answer, Verdict: c.Verdict, Violated: c.Broken[1],
+		FixStep: x.FixStep, Text: strings.Join(x.Paragraphs(), " "), Search: c.Search}
+	for _, v := range c.Others {
+		d.Change.Others = append(d.Change.Others, v.Property)
+	}
+	for _, p := range c.Pairs {
+		if p.Kind == traces.NotTaken {
+			d.Change.Skipped = append(d.Change.Skipped, p.Step)
+		}
+	}
+	return d
+}
