@@ -64,6 +64,8 @@ func TestSuccessorChecksTheEditedModule(t *testing.T) {
 	const former = "specs/tla-grid-invariants.yaml"
 	mc(t, "check -q -o out/ "+former, verdict.Safety, "CommittedNeverLost")
 	mc(t, "replay --strict out/tla-grid-invariants.json", verdict.Unmet, "the current model loses data too")
+	mc(t, "show "+former, verdict.OK, successorNotice(former, "specs/tla-safety.yaml"), "CommittedNeverLost")
+	mc(t, "replay "+former, verdict.OK, successorNotice(former, "specs/tla-safety.yaml"))
 }
 
 func TestSuccessorReplacesOnlyAMissingFileBesideIt(t *testing.T) {
