@@ -221,7 +221,7 @@ func (t *writer) evidence(p Property, status judge.Status) (text string) {
 		text += "; " + strings.TrimSuffix(p.Witness, ".")
 	}
 	for _, point := range t.Grid {
-		if point.Reported {
+		if point.Reported && status != judge.Preempted {
 			text += "; at the grid point " + point.String()
 		}
 	}

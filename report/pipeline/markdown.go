@@ -35,9 +35,6 @@ func markdown(w io.Writer, s *Suite) error {
 	if shown := s.shown(all); shown >= 0 {
 		c := all[shown]
 		fmt.Fprintf(&out, "### %s\n\n", markup.Markdown(c.title()))
-		if s.only() == nil && c.of.Explanation != nil {
-			paragraphs(&out, c.of.Explanation.Summary.Scope)
-		}
 		fmt.Fprintf(&out, "%s\n\n", fenced(c.counterexample(maxCounterexample, bytesOf)))
 		all = slices.Delete(all, shown, shown+1)
 	}

@@ -80,16 +80,22 @@ func (r *Report) duration() string {
 	return fmt.Sprintf("%.1fs", r.Seconds)
 }
 
+// status returns the word for the invariants of the proof.
+func (r *Report) status() page.Verdict {
+	switch {
+	case !r.proved():
+		return page.NotProved
+	case r.bounded():
+		return page.ProvedInBounds
+	}
+	return page.Proved
+}
+
 // verdicts returns a page that has only the answer and the rows.
 func (r *Report) verdicts() *page.Page {
-	p, verdict := &page.Page{Subject: r.Spec, Status: page.Incomplete}, page.NotProved
-	if r.proved() && r.bounded() {
-		verdict = page.ProvedInBounds
-	} else if r.proved() {
-		verdict = page.Proved
-	}
+	p := &page.Page{Subject: r.Spec, Status: page.Incomplete}
 	for _, name := range r.claims() {
-		p.Rows = append(p.Rows, page.Row{Verdict: verdict, Text: name, Noun: "invariant"})
+		p.Rows = append(p.Rows, page.Row{Verdict: r.status(), Text: name, Noun: "invariant"})
 	}
 	switch p.Answer = page.Count(p.Rows); {
 	case r.Counterexample != nil:
