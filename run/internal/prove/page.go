@@ -83,6 +83,8 @@ func (r *Report) duration() string {
 // status returns the word for the invariants of the proof.
 func (r *Report) status() page.Verdict {
 	switch {
+	case r.skipped:
+		return page.NotChecked
 	case !r.proved():
 		return page.NotProved
 	case r.bounded():
