@@ -24,3 +24,73 @@ func TestFirstLevelsCheckASmallAbstraction(t *testing.T) {
 		}
 	}
 }
+
+// counterWithDetail counts to 200 in one field. Its abstraction takes steps of the given size, and
+// its audit of searched states fails at the value refuted. The invariant "near" fails at 20, and "far" holds.
+func counterWithDetail(stride, refuted uint8) *model.Model[pair] {
+	count := func(by uint8) func(*pair, *model.Steps[pair]) {
+		return func(s *pair, out *model.Steps[pair]) { out.Step().Detail = min(s.Detail+by, 200) }
+	}
+	m := &model.Model[pair]{Name: "counter", Init: func(add func(pair)) { add(pair{}) },
+		Rules: []model.Rule[pair]{{Name: "Count", Expand: count(1)}, {Name: "Skip", Expand: func(s *pair, out *model.Steps[pair]) {
+			for i := uint8(1); s.Detail == 0 && i < 10; i++ {
+				out.Step().Detail = 200 + i
+			}
+		}}},
+		Properties: []model.Property[pair]{
+			model.Invariant("near", "", func(s *pair) error { return failIf(s.Detail == 20, "bad") }),
+			model.Invariant("far", "", func(*pair) error { return nil })}}
+	for i := range m.Properties {
+		core.MarkReducible(&core.Of(m).Properties[i])
+	}
+	core.SetAbstraction(m, &core.Abstraction{Doc: "without skips", Erase: func(core.Ptr) {}, Audit: func(uint64) error { return nil },
+		AuditState: func(s core.Ptr) error { return failIf(pairAt(s).Detail == refuted, "refuted") },
+		Rule: func(name string, _ func(core.Ptr, *core.Steps)) func(core.Ptr, *core.Steps) {
+			return func(s core.Ptr, out *core.Steps) {
+				if name == "Count" {
+					count(stride)(pairAt(s), core.TypedSteps[pair](out))
+				}
+			}
+		}})
+	return m
+}
+
+func TestLimitedSearchKeepsTheEvidenceOfItsAbstraction(t *testing.T) {
+	const never = 255
+	for name, c := range map[string]struct {
+		stride, refuted   uint8
+		want              model.Verdict
+		suspected, failed bool
+	}{
+		"a confirmed counterexample survives a failed audit": {1, 5, model.Violated, false, true},
+		"a spurious counterexample is a suspicion":           {10, never, model.HoldsWithinBounds, true, false},
+		"a failed audit is recorded":                         {7, 14, model.HoldsWithinBounds, false, true},
+	} {
+		var doubts core.Doubts
+		r, err := explorer.Check(core.WithDoubts(t.Context(), &doubts), counterWithDetail(c.stride, c.refuted), explorer.Options{MaxStates: 25, Workers: 1})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if r.Verdict != c.want || r.Forgets != "" || (doubts.Suspected != nil) != c.suspected || (doubts.Abstract != nil) != c.failed {
+			t.Errorf("%s: got %s, counted %q, with the doubts %+v", name, r.Verdict, r.Forgets, doubts)
+		}
+	}
+}
+
+// The abstraction misses the violation, and only the audit of the first search fails.
+func TestFailedAuditOutlastsItsSearch(t *testing.T) {
+	ctx := core.WithDoubts(t.Context(), new(core.Doubts))
+	for _, refuted := range []uint8{14, 255} {
+		r, err := explorer.Check(ctx, counterWithDetail(7, refuted), explorer.Options{Check: []string{"far"}})
+		if err != nil || r.Verdict != model.Holds || r.Forgets != "" {
+			t.Errorf("got %+v and %v", r, err)
+		}
+	}
+}
+
+func TestSavedRunDropsAnAbstractionThatFailsItsAudit(t *testing.T) {
+	r, err := explorer.Check(t.Context(), counterWithDetail(7, 14), explorer.Options{Dir: t.TempDir()})
+	if err != nil || r.Verdict != model.Violated || len(r.Cut.Reasons) > 0 {
+		t.Errorf("got %+v and %v", r, err)
+	}
+}

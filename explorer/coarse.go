@@ -19,25 +19,44 @@ func searchCoarseModel(ctx context.Context, m *core.System, opt Options) (*Resul
 	for _, p := range properties {
 		undecided.Properties = append(undecided.Properties, PropertyResult[core.State]{Name: p.Name, Kind: p.Kind, Verdict: model.Inconclusive})
 	}
-	coarse := m.Coarse(properties)
-	if coarse == nil || abstractModel(m, opt) == nil || opt.Dir != "" {
+	coarse, doubts := m.Coarse(properties), core.DoubtsOf(ctx)
+	if coarse == nil || abstractModel(m, opt) == nil || opt.Dir != "" || doubts.Coarse != nil {
 		return undecided, nil
 	}
 	opt.Search, opt.StopAtFirst, opt.withoutTraces = "", true, true
 	began := time.Now()
 	defer func() { undecided.Elapsed = time.Since(began) }()
-	r, err := runSearch(ctx, coarse, opt)
-	if err != nil { // An action contradicts the coarse model, or has an error that the search of m reports.
+	r, err := runAudited(ctx, coarse, opt, true)
+	if err != nil { // The search of m reports an error of the model itself.
+		doubts.FailAudit(&core.CoarseAuditError{Err: err})
+		return undecided, nil
+	}
+	undecided.States = r.States
+	if r.Verdict == model.Violated {
+		for _, p := range r.Properties {
+			doubts.Suspected = append(doubts.Suspected, p.Name)
+		}
 		return undecided, nil
 	}
 	abstraction := m.Abstraction().Coarser
-	if r.Verdict != model.Violated && passesAudit(ctx, m, abstraction, opt, r) {
-		r.Forgets = abstraction.Doc
-		for i, action := range r.Actions { // An action may occur only as a part of another one.
-			r.Actions[i].Absent = action.Fired == 0
-		}
-		return r, nil
+	if doubts.Coarse == nil {
+		doubts.FailAudit(audit(ctx, m, abstraction, opt, r))
 	}
-	undecided.States = r.States
-	return undecided, nil
+	if doubts.Coarse != nil {
+		return undecided, nil
+	}
+	r.Forgets = abstraction.Doc
+	for i, action := range r.Actions { // An action may occur only as a part of another one.
+		r.Actions[i].Absent = action.Fired == 0
+	}
+	return r, nil
+}
+
+// violationsOnly returns the result of a search that has found a violation and needs no trace.
+func (s *search) violationsOnly() *Result[core.State] {
+	r := &Result[core.State]{Verdict: model.Violated, States: States{Distinct: s.progress.states.Load()}}
+	for _, d := range s.violated() {
+		r.Properties = append(r.Properties, PropertyResult[core.State]{Name: d.Property.Name, Kind: d.Property.Kind, Verdict: model.Violated})
+	}
+	return r
 }

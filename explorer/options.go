@@ -106,7 +106,7 @@ type Options struct {
 	limit                    MemoryLimit // that Memory is
 	build                    *build.Info // nil is the running program
 	migration                *migration  // set while a saved run is recomputed
-	withoutTraces            bool        // a violation may be spurious, so the search reports only the verdict and the number of states
+	withoutTraces            bool        // a violation may be spurious, so the search reports only the violated properties and the number of states
 	rehearsal                bool        // the search repeats another one, so a model's effects must stay within its worker
 
 	_ struct{}

@@ -10,6 +10,7 @@ import (
 // CoarseSearch is the value of explorer.Options.Search that searches the coarse model. Either
 // every property holds, or all are inconclusive. A result that names no limit then says nothing
 // about the original, and a result without states means that no coarse model applies.
+// The search reports a violation in the coarse model, or a failed audit, in its [Doubts].
 const CoarseSearch = "coarse search"
 
 var errNotPreserved = errors.New("the coarse model does not preserve the invariant in this state")

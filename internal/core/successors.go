@@ -109,7 +109,7 @@ func (g *Stepper) init(sys *System, r Reduction, batch int, sink func([]model.Ac
 	if deliver := sink; sys.abstract != nil {
 		sink = func(actions []model.Action) {
 			for i := range actions {
-				sys.abstract.Erase(g.gatherer.At(i))
+				sys.erase(g.gatherer.At(i))
 			}
 			deliver(actions)
 		}

@@ -53,6 +53,7 @@ const (
 	SmallBounds          OmissionKind = "small-bounds"          // the bounds are too small for a known violation
 	UnknownString        OmissionKind = "unknown-string"        // a setting has a string that the specification lacks
 	DoubtedTrace         OmissionKind = "doubted-trace"         // the pass of a saved trace rests on an assumption
+	SuspectedViolation   OmissionKind = "suspected-violation"   // no search has settled the evidence of a reduced search against a pass
 )
 
 // EditedModule marks a warning in a CI report about a copy of a built-in module. No result

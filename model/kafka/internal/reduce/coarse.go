@@ -9,7 +9,8 @@ package reduce
 // to a renaming of records. The only exception is described at hasConflictingCommits.
 //
 // Three rules transform the real trace into the coarse one. The reductions of erase.go then apply
-// as before. coarse_audit.go tests on a sample of steps what the rules assume about the actions.
+// as before. coarse_audit.go tests what the rules assume about the actions, on a sample of steps
+// and on the steps that audit_searched.go takes from searched states.
 // It does not test that the guarantees read only the view, that no action reads the history
 // (State.Ghosts), or that no action depends on the ID of a record or on the count of records or
 // lag timeouts, except for a bound. TestCoarseModelReachesEveryView compares the two models directly.
@@ -120,7 +121,6 @@ func (a *abstractor) coarseRule(name string, expand func(core.Ptr, *core.Steps))
 
 // fetchAtOnce implements rule 1. It omits the steps that change nothing.
 func (w *worker) fetchAtOnce(s *protocol.State, out *protocol.Steps) {
-	w.auditSearchedState(s)
 	w.forEachFetch(s, func(fetch model.Action, fetched *protocol.State) {
 		f := actor(fetch)
 		for i, response := range w.respond.run(fetched) {

@@ -6,42 +6,30 @@ package reduce
 import (
 	"errors"
 	"fmt"
-	"hash/crc32"
 	"slices"
 
 	"mc/model"
 	"mc/model/kafka/internal/protocol"
 )
 
-// auditInterval is the number of searched states for each one that auditSearchedState checks.
-const auditInterval = 4
-
-// auditSearchedState checks the local steps of a state that the coarse search expands. Those steps
-// stand for late ones, and they reach later commits than the sample of the audit does.
-// A failed check panics, which ends the coarse search without a conclusion.
-func (w *worker) auditSearchedState(s *protocol.State) {
-	if !isServing(s) || crc32.ChecksumIEEE(bytesOf(s)[:w.span])%auditInterval != 0 {
-		return
+// checkEpochs checks the local steps of each leader epoch in s.
+func (u *auditor) checkEpochs(s *protocol.State) error {
+	for l := range u.Brokers {
+		if s.Brokers[l].Role != protocol.Leader {
+			continue
+		}
+		if err := u.checkLocalSteps(s, l); err != nil {
+			return err
+		}
 	}
-	if w.auditor == nil {
-		w.auditor = w.newAuditor()
-	}
-	if err := w.auditor.checkLocalSteps(s, s.Controller.Leader.Index()); err != nil {
-		panic(err)
-	}
+	return nil
 }
 
-// checkCoarseStep checks a step, and all local steps of the state before it.
+// checkCoarseStep checks a step. checkEpochs has checked the state before it.
 func (u *auditor) checkCoarseStep(st step) error {
 	for l := range u.Brokers {
 		if isInPastEpoch(st.after, l) && !u.ignoresLateResponse(st, l) {
 			return errors.New("a broker acts on an AlterPartition response that was sent at or after the end of its leader epoch")
-		}
-		if st.before.Brokers[l].Role != protocol.Leader {
-			continue
-		}
-		if err := u.checkLocalSteps(st.before, l); err != nil {
-			return err
 		}
 	}
 	name := u.all.model.Rules[st.action.Rule].Name
@@ -55,7 +43,7 @@ func (u *auditor) checkCoarseStep(st step) error {
 		return errors.New("the step unfences a broker in a past leader epoch")
 	case !isLocal && !(u.ignoresLateSteps(st, blankMember) && u.ignoresLateSteps(st, busyMember)):
 		return errors.New("the step reads or changes a broker in a past leader epoch")
-	case !u.repeats(st.before, st.action, st.after, u.emptyResponses):
+	case !u.repeats(st.before, st.action, st.after, u.unprocessed):
 		return errors.New("the step has another result once past epochs have ended and idle brokers follow the leader")
 	}
 	return nil
@@ -112,7 +100,7 @@ func (u *auditor) checkLocalSteps(s *protocol.State, l int) error {
 	u.isolate(&u.from, s, l, members)
 	for _, t := range u.byRule {
 		if name := t.model.Rules[0].Name; slices.Contains(localActions, name) && !u.hasSameSteps(t, s, &u.from, members) {
-			return fmt.Errorf("in the same state, %s reads or changes something outside its leader epoch", name)
+			return fmt.Errorf("%s reads or changes something outside its leader epoch", name)
 		}
 	}
 	return nil

@@ -71,34 +71,38 @@ func sample(p *protocol.Protocol, t *trial, states int) iter.Seq[step] {
 
 const situationBits = 28
 
-// situations summarizes each broker and its relation to the controller, without broker names.
 func situations(p *protocol.Protocol, s *protocol.State) (all [protocol.MaxBrokers]uint64) {
-	c := &s.Controller
 	for b := range p.Brokers {
-		x := &s.Brokers[b]
-		var ahead, restarted bool // of any follower that has fetched
-		for f := 0; f < p.Brokers && x.Role == protocol.Leader; f++ {
-			ahead = ahead || x.Remotes[f].End.AtLeast(x.HW+1)
-			restarted = restarted || x.Remotes[f].End.Known() && c.Incarnations[f] != 0
-		}
-		all[b] = uint64(x.Role) | uint64(x.Change.Kind)<<2 | uint64(x.Request.Progress)<<4 | uint64(x.Request.Answer)<<6 |
-			uint64(x.Response.Kind)<<9 | bit(x.Response.Records[0] != 0)<<13 | bit(x.Log.End > x.HW)<<14 | bit(ahead)<<15 |
-			bit(x.Epoch == c.Epoch)<<16 | bit(x.Version == c.Version)<<17 | bit(x.Leader == c.Leader)<<18 |
-			bit(x.Leader == protocol.NoBroker)<<19 | bit(c.Leader == protocol.IDOf(b))<<20 | bit(c.Isr.Has(b))<<21 | bit(restarted)<<22
-		if x.Response.Kind == protocol.Fetched { // Its high watermark is lower, equal, one higher or more.
-			all[b] |= uint64(min(max(int(x.Response.HW)-int(x.HW)+1, 0), 3)) << 25
-		} else {
-			all[b] |= bit(x.Role == protocol.Follower && x.HW > 0) << 25
-		}
-		for f := 0; f < p.Brokers && c.Leader == protocol.IDOf(b) && x.Epoch != c.Epoch; f++ { // A follower can hear of the election first.
-			all[b] |= bit(s.Brokers[f].Epoch == c.Epoch && c.Isr.Has(f)) << 27
-		}
-		if x.Leader != protocol.NoBroker {
-			leader := &s.Brokers[x.Leader.Index()]
-			all[b] |= bit(leader.Role == protocol.Leader)<<23 | bit(leader.Epoch == x.Epoch)<<24
-		}
+		all[b] = situationOf(p, s, b)
 	}
 	return all
+}
+
+// situationOf summarizes broker b and its relation to the controller, without broker names.
+func situationOf(p *protocol.Protocol, s *protocol.State, b int) uint64 {
+	x, c := &s.Brokers[b], &s.Controller
+	var ahead, restarted uint64 // of any follower that has fetched
+	for f := 0; f < p.Brokers && x.Role == protocol.Leader; f++ {
+		ahead |= bit(x.Remotes[f].End.AtLeast(x.HW + 1))
+		restarted |= bit(x.Remotes[f].End.Known()) & bit(c.Incarnations[f] != 0)
+	}
+	situation := uint64(x.Role) | uint64(x.Change.Kind)<<2 | uint64(x.Request.Progress)<<4 | uint64(x.Request.Answer)<<6 |
+		uint64(x.Response.Kind)<<9 | bit(x.Response.Records[0] != 0)<<13 | bit(x.Log.End > x.HW)<<14 | ahead<<15 |
+		bit(x.Epoch == c.Epoch)<<16 | bit(x.Version == c.Version)<<17 | bit(x.Leader == c.Leader)<<18 |
+		bit(x.Leader == protocol.NoBroker)<<19 | bit(c.Leader == protocol.IDOf(b))<<20 | bit(c.Isr.Has(b))<<21 | restarted<<22
+	if x.Response.Kind == protocol.Fetched { // Its high watermark is lower, equal, one higher or more.
+		situation |= uint64(min(max(int(x.Response.HW)-int(x.HW)+1, 0), 3)) << 25
+	} else {
+		situation |= bit(x.Role == protocol.Follower && x.HW > 0) << 25
+	}
+	for f := 0; f < p.Brokers && c.Leader == protocol.IDOf(b) && x.Epoch != c.Epoch; f++ { // A follower can hear of the election first.
+		situation |= bit(s.Brokers[f].Epoch == c.Epoch && c.Isr.Has(f)) << 27
+	}
+	if x.Leader != protocol.NoBroker {
+		leader := &s.Brokers[x.Leader.Index()]
+		situation |= bit(leader.Role == protocol.Leader)<<23 | bit(leader.Epoch == x.Epoch)<<24
+	}
+	return situation
 }
 
 // clusterSituation summarizes the progress of an election.
