@@ -201,7 +201,8 @@ func (p *Plan) affordableStates() uint64 {
 // The size of the fallback's search then predicts that of the attempt.
 func (p *Plan) expectsPass() bool {
 	usesCoarseModel := p.requested.Scenario.AllowsCoarseSearch() && p.requested.asksOnlyForVerdicts()
-	return p.fallsBack() && usesCoarseModel && p.requested.hasTheorem() && !p.fallback.isViolated() && !p.doubtsTheorem
+	isInDoubt := p.doubtsTheorem || len(p.suspicions) > 0
+	return p.fallsBack() && usesCoarseModel && p.requested.hasTheorem() && !p.fallback.isViolated() && !isInDoubt
 }
 
 // isExcusedByTheorem reports whether the attempt could neither finish nor find a counterexample.
@@ -244,6 +245,7 @@ func ranOutOfResources(out *report.Outcome) bool {
 
 // answered returns the question whose outcome the check reports. The requested question replaces
 // its fallback if its search is complete, has a further counterexample, or was interrupted.
+// It also replaces a pass that a suspicion contradicts.
 func (p *Plan) answered() *question {
 	requested, fallback := p.requested, p.fallback
 	if !p.fallsBack() {
@@ -261,6 +263,8 @@ func (p *Plan) answered() *question {
 	case fallbackFails && code(requested) != code(fallback):
 		return fallback
 	case out.Cut.By(explorer.Interrupted), slices.ContainsFunc(out.Properties, isFurther):
+		return requested
+	case !fallbackFails && len(p.openSuspicions(out)) > 0:
 		return requested
 	}
 	return fallback

@@ -47,7 +47,8 @@ func (p *Plan) readCache() (*question, error) {
 func (p *Plan) writeCache(q *question) {
 	c := p.checker
 	isFinal := p.optional == nil && !p.starved && !p.isOutOfTime() && !q.diagnosisStopped()
-	if c.Cache == nil || !isFinal || !suite.Keepable(q.out) {
+	hasDoubts := len(p.openSuspicions(q.out)) > 0 || p.FailedAudit() // The outcome does not record them.
+	if c.Cache == nil || !isFinal || hasDoubts || !suite.Keepable(q.out) {
 		return
 	}
 	key := q.cacheKey

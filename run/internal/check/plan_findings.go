@@ -25,9 +25,10 @@ type question struct {
 	searched        bool     // the complete search has run, or had nothing left to decide
 	triedBeyond     []string // the properties that need no further search with higher bounds
 
-	cacheKey string
-	cached   bool
-	result   *Result // set once the outcome has been reported
+	cacheKey  string
+	cached    bool
+	explained *report.Outcome // a copy of the diagnosed outcome, without what its report adds
+	result    *Result         // set once the outcome has been reported
 }
 
 func (q *question) isViolated() bool { return q.firstViolated() != "" }
@@ -37,7 +38,11 @@ func (q *question) firstViolated() string {
 	if q == nil || q.out == nil {
 		return ""
 	}
-	for _, p := range q.out.Properties {
+	return firstViolated(q.out)
+}
+
+func firstViolated(out *report.Outcome) string {
+	for _, p := range out.Properties {
 		if p.Verdict == model.Violated {
 			return p.Name
 		}
@@ -45,8 +50,10 @@ func (q *question) firstViolated() string {
 	return ""
 }
 
-func (q *question) hasTrace(property string) bool {
-	p := resultOf(q.out, property)
+func (q *question) hasTrace(property string) bool { return hasTrace(q.out, property) }
+
+func hasTrace(out *report.Outcome, property string) bool {
+	p := resultOf(out, property)
 	return p != nil && p.Trace != nil
 }
 

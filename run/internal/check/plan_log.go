@@ -27,9 +27,9 @@ func (s search) caveat() string {
 	return ""
 }
 
-// describe returns a sentence about a search that has run. order is the value of its option Search.
-func (p *Plan) describe(s search, order string, out *report.Outcome) string {
-	name := "A breadth-first search"
+// describe returns a sentence about a search that has just run with the options o.
+func (p *Plan) describe(s search, o explorer.Options, out *report.Outcome) string {
+	name, order := "A breadth-first search", o.Search
 	switch {
 	case order == core.CoarseSearch:
 		name = "A search of the coarse model"
@@ -38,13 +38,10 @@ func (p *Plan) describe(s search, order string, out *report.Outcome) string {
 	case order != "":
 		name = "A " + order + " search"
 	}
-	bounds := map[string]int{}
-	for _, parameter := range s.of.Scenario.Catalog.Parameters {
-		if p.fallback != nil && parameter.Fallback > 0 {
-			bounds[parameter.Constant] = s.of.Scenario.Values[parameter.Name]
-		}
+	if s.method == coarseFirst && len(o.Check) < len(s.of.Job.Options.Check) {
+		name += " for " + wording.List(o.Check, "and")
 	}
-	if maps.Copy(bounds, s.bounds); len(bounds) > 0 {
+	if bounds := p.boundsOf(s); len(bounds) > 0 {
 		name += " with " + assignments(bounds)
 	}
 
@@ -66,10 +63,26 @@ func (p *Plan) describe(s search, order string, out *report.Outcome) string {
 		result = "stopped at " + out.Cut.Reasons[0].String()
 	case out.Verdict == model.Holds && s.concludes == anyVerdict:
 		result = "showed that the properties hold"
-	case order == core.CoarseSearch && out.Verdict != model.Holds:
-		result = "could not rule out a violation"
+	case order == core.CoarseSearch && p.doubts.Suspected != nil:
+		result = "could not rule out a violation of " + wording.List(p.doubts.Suspected, "and")
+	case order == core.CoarseSearch && p.FailedAudit():
+		result = "failed its audit"
 	}
 	return fmt.Sprintf("%s %s (%s).", name, result, wording.Quantity(int64(out.States.Distinct), "state"))
+}
+
+// boundsOf returns the bounds that distinguish a search from the others of its plan.
+func (p *Plan) boundsOf(s search) map[string]int {
+	bounds := map[string]int{}
+	if p.fallback != nil {
+		for _, parameter := range s.of.Scenario.Catalog.Parameters {
+			if parameter.Fallback > 0 {
+				bounds[parameter.Constant] = s.of.Scenario.Values[parameter.Name]
+			}
+		}
+	}
+	maps.Copy(bounds, s.bounds)
+	return bounds
 }
 
 // Caveats returns the distinct caveats of the counterexamples to some properties.

@@ -11,7 +11,6 @@ import (
 	"mc/explorer"
 	"mc/internal/core"
 	"mc/internal/restrict"
-	"mc/model"
 	"mc/report"
 	"mc/run/internal/load"
 	"mc/run/internal/modes"
@@ -29,6 +28,9 @@ type Plan struct {
 	fewFaultsUnfinished bool // a search with few faults has reached a limit
 	doubtsTheorem       bool // the short search that tests a theorem has ended before its limit
 	starved             bool // a search has run out of time or memory
+
+	doubts     core.Doubts
+	suspicions []suspicion // those that no search has settled
 }
 
 // Plan returns the plan of a request.
@@ -128,13 +130,7 @@ func (p *Plan) run(ctx context.Context, s search, properties []string) (*report.
 	case coarseOnly:
 		o.Search = core.CoarseSearch
 	case coarseFirst:
-		coarse := q
-		coarse.Job.Options.Search = core.CoarseSearch
-		out, err := p.runLogged(ctx, s, coarse)
-		// A limit that stops the coarse search would stop the larger one at no greater depth.
-		if err != nil || out.Verdict == model.Holds || len(out.Cut.Reasons) > 0 {
-			return out, err
-		}
+		return p.runSuspectsFirst(ctx, s, q)
 	}
 	return p.runLogged(ctx, s, q)
 }
@@ -149,7 +145,7 @@ func (p *Plan) runLogged(ctx context.Context, s search, q Request) (*report.Outc
 		o.Timeout = remaining(o.Timeout, p.spent)
 	}
 	began := time.Now()
-	out, err := p.checker.search(ctx, q)
+	out, err := p.searchWithDoubts(ctx, s, q)
 	if err != nil {
 		return nil, err
 	}
@@ -166,7 +162,7 @@ func (p *Plan) runLogged(ctx context.Context, s search, q Request) (*report.Outc
 		}
 	}
 	if q.Scenario != nil && out.States.Distinct > 0 {
-		p.log = append(p.log, p.describe(s, q.Job.Options.Search, out))
+		p.log = append(p.log, p.describe(s, q.Job.Options, out))
 	}
 	return out, nil
 }

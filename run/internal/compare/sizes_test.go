@@ -1,6 +1,7 @@
 package compare
 
 import (
+	"errors"
 	"fmt"
 	"io/fs"
 	"maps"
@@ -10,6 +11,7 @@ import (
 	"testing/fstest"
 
 	"mc/explorer"
+	"mc/internal/core"
 	"mc/internal/testtier"
 	"mc/invariants/kafka"
 	"mc/model"
@@ -124,6 +126,23 @@ func TestBrokenModelIsNotCited(t *testing.T) {
 	}
 	host.Suite.Models = registry.Models{registry.OfLanguage(template, script.Language())}
 	checkUncited(t, host, "this smaller search of the model fails")
+}
+
+// The unreduced model passes the smaller search, but the failed audit shows that it is not the model of the theorem.
+func TestModelThatFailsItsAuditIsNotCited(t *testing.T) {
+	testtier.Long(t)
+	host, template := testHost(t), *kafka.Template
+	template.New = func(v model.Values) (*model.Model[cluster.State], error) {
+		v = maps.Clone(v)
+		v["records"] = 1 // This keeps the unreduced search short.
+		m, err := kafka.Template.New(v)
+		if err == nil && core.Of(m).Abstraction() != nil {
+			core.Of(m).Abstraction().AuditState = func(core.Ptr) error { return errors.New("an edit") }
+		}
+		return m, err
+	}
+	host.Suite.Models = registry.Models{registry.OfLanguage(template, script.Language())}
+	checkUncited(t, host, "passes only without")
 }
 
 // The edit commits with two ISR members whatever min ISR is, so the smaller search cannot see it.
