@@ -56,6 +56,13 @@ var hiddenSteps = map[string]struct {
 		x := &s.Brokers[b]
 		return hasPartialQuorum(x) && x.Request.Answer == protocol.StaleRequest
 	}},
+	"a deposed leader that has lost a follower reads its offsets": {"Kill", false, func(s *kafka.State, b int) bool {
+		x, departed := &s.Brokers[b], false
+		for f, other := range s.Brokers {
+			departed = departed || x.Isr.Has(f) && other.Epoch > x.Epoch
+		}
+		return departed && hasPartialQuorum(x)
+	}},
 	"a demotion reads offsets that cannot raise the high watermark": {"Learn", false, func(s *kafka.State, b int) bool {
 		x, empty := &s.Brokers[b], 0
 		for _, recorded := range x.Remotes {

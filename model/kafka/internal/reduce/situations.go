@@ -1,6 +1,9 @@
 package reduce
 
 // This file decides whether a state shows the audit of searched states something new.
+//
+// The audit sees each situation once. Two states must therefore have different
+// situations if an erasure applies to only one of them, unless eraseFully ignores that condition.
 
 import (
 	"sync/atomic"
@@ -98,13 +101,16 @@ func hasDetails(s *protocol.State, b int, leader *protocol.Broker) bool {
 func withOffsets(p *protocol.Protocol, s *protocol.State, b int) uint64 {
 	x, c := &s.Brokers[b], &s.Controller
 	offsets := uint64(x.Log.End) | uint64(x.HW)<<8 | uint64(x.EpochStart)<<16
-	standing := bit(c.Fenced.Has(b)) | bit(c.Elr.Has(b))<<1 | bit(s.Alter.From == protocol.IDOf(b))<<2
-	return mix((offsets<<3|standing)<<situationBits | situationOf(p, s, b))
+	standing := bit(c.Fenced.Has(b)) | bit(c.Elr.Has(b))<<1
+	if s.Alter.From == protocol.IDOf(b) {
+		standing |= 1<<2 | bit(p.IsStaleRequest(c, &s.Alter, b))<<3
+	}
+	return mix((offsets<<4|standing)<<situationBits | situationOf(p, s, b))
 }
 
 // leaderSituation includes the leader's view of each follower. A sum does not depend on their names.
 func leaderSituation(p *protocol.Protocol, s *protocol.State, l int) uint64 {
-	situation := withOffsets(p, s, l)
+	situation := withOffsets(p, s, l) + bit(isBlockedForGood(p, s, &s.Brokers[l]))
 	for f := range p.Brokers {
 		if f != l {
 			situation += mix(followerView(s, &s.Brokers[l], f))
