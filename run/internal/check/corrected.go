@@ -17,7 +17,7 @@ const maxUncorrectedStates = 1_000_000
 // noteCorrection adds a note if a spec that fails its expectations meets them with the
 // presets of earlier mc releases. An error only means that it does not.
 func (c *Checker) noteCorrection(ctx context.Context, q Request, r *report.Report) {
-	if !r.Subject.Announced && q.Spec.Script() == nil || q.modified() || q.Spec.Uncorrected || specfile.IsModule(q.Spec.Model) {
+	if !r.Subject.Announced && q.Spec.Script() == nil || !q.isOneSearchAsWritten() || q.Spec.Uncorrected || specfile.IsModule(q.Spec.Model) {
 		return
 	}
 	spec, err := specfile.Parse(q.Spec.File(), []byte(q.Spec.Text))
@@ -41,4 +41,12 @@ func (c *Checker) noteCorrection(ctx context.Context, q Request, r *report.Repor
 		r.Notes = append(r.Notes, fmt.Sprintf("this spec passes with the model of an earlier mc release, which has since been corrected; "+
 			"update the spec, or add %s: %s to its set section to keep the old model", v.VersionKey(), v.Releases.Uncorrected))
 	}
+}
+
+// isOneSearchAsWritten reports whether the search that the text of the spec describes decides the whole check.
+// Only then does that search show that the same command would pass with other presets.
+func (q Request) isOneSearchAsWritten() bool {
+	o := q.Overrides
+	isOverridden := o.ChangesCheck() || o.Deadlock || len(o.Expect) > 0
+	return !isOverridden && q.Widen != Always && q.Scenario == nil && len(q.Grid)+len(q.Controls) == 0
 }

@@ -42,6 +42,29 @@ func TestSpecOfAnUncorrectedModel(t *testing.T) {
 	}
 }
 
+// The earlier model passes the spec, but not the check that the flags ask for.
+func TestOverriddenCheckIsNoCorrection(t *testing.T) {
+	old, err := os.ReadFile("testdata/kafka-15241-fixed.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, o := range []load.Overrides{{Never: []string{"hw(b) > 0"}}, {Check: []string{"none"}}, {Deadlock: true},
+		{Expect: []string{"history-has-no-hole=violated"}}, {Fairness: "none"}} {
+		spec, err := specfile.Parse("kafka-15241-fixed.yaml", old)
+		if err != nil {
+			t.Fatal(err)
+		}
+		entry, err := builtin.Resolve(spec)
+		if err != nil {
+			t.Fatal(err)
+		}
+		r, code := run(t, check.Request{Target: load.Target{Spec: spec, Entry: entry, Job: suite.Job(spec, suite.Options(spec), "test"), Overrides: o}})
+		if code == verdict.OK || strings.Contains(strings.Join(r.Notes, "\n"), "mc-f4025b4") {
+			t.Errorf("with %+v: exit code %d and notes %q", o, code, r.Notes)
+		}
+	}
+}
+
 func TestLimitIsNoCorrection(t *testing.T) {
 	const text = "name: small\nmodel: kafka\ngeneration: 4.0-elr\nset: {records: 1, replicas: 2, unfences: 0}\n" +
 		"check: [committed-never-lost]\nexpect: {committed-never-lost: holds}\n"
