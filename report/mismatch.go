@@ -32,7 +32,7 @@ func NewLogMismatch(m *core.Mismatch, steps int, state []model.Field) *LogMismat
 		return out
 	}
 	for _, d := range m.Nearest {
-		out.Reasons = append(out.Reasons, fmt.Sprintf("%s: %s (%s)", d.Text, d.Reason(), d.Location))
+		out.Reasons = append(out.Reasons, fmt.Sprintf("%s: %s (%s)", d.Text, d.Reason, d.Location))
 	}
 	return out
 }

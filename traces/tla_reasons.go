@@ -61,7 +61,7 @@ func disabledActions(m *executor, s core.State) [][]string {
 			continue
 		}
 		shown[d.Rule]++
-		group = append(group, fmt.Sprintf("%s: %s (%s)", d.Text, d.Reason(), d.Location))
+		group = append(group, fmt.Sprintf("%s: %s (%s)", d.Text, d.Reason, d.Location))
 	}
 	switch {
 	case len(group) == 1:

@@ -1,11 +1,5 @@
 package core
 
-import (
-	"strings"
-
-	"mc/model"
-)
-
 // Scope compiles the expressions that a user types about a model with a [Source]. It belongs to
 // the System that created it, and follows that System's SetInterrupt. No expression can run a
 // command or write a file.
@@ -38,26 +32,11 @@ type Disabled struct {
 	Label
 	Rule string
 
-	// Conjunct is the source text of the first false conjunct. If the action has
-	// alternatives, it belongs to the one with the most true conjuncts.
-	Conjunct string
-	Location string        // of Conjunct
-	Passed   int           // the number of true conjuncts before it
-	Values   []model.Field // the identifiers and operands in Conjunct, with abbreviated values
-}
-
-// Reason returns a clause such as "n[p] < 3 is false, where p = a, n[p] = 3".
-func (d *Disabled) Reason() string { return d.Conjunct + " is false" + Where(d.Values) }
-
-// Where returns a clause such as ", where p = a, n[p] = 3", or "" if there are no values.
-func Where(values []model.Field) string {
-	var text strings.Builder
-	separator := ", where "
-	for _, v := range values {
-		text.WriteString(separator + v.Name + " = " + v.Value)
-		separator = ", "
-	}
-	return text.String()
+	// Reason is a clause on the first false conjunct, such as "n[p] < 3 is false, where p = a, n[p] = 3".
+	// If the action has alternatives, the conjunct belongs to the one with the most true conjuncts.
+	Reason   string
+	Location string // of the conjunct
+	Passed   int    // the number of true conjuncts before it
 }
 
 // Conjunct is a conjunct of an action, for coverage.

@@ -46,7 +46,7 @@ func (w *worker) whyDisabled(s core.Ptr, rule string, args []string) (reason str
 		own = &around.Attempt
 	}
 	d := quiet.explainAttempt(core.Label{}, *own, state)
-	return fmt.Sprintf("%s (%s)", d.Reason(), d.Location), exists
+	return fmt.Sprintf("%s (%s)", d.Reason, d.Location), exists
 }
 
 func knownArguments(x *eval.Exclusion) (n int) {
@@ -88,5 +88,5 @@ func (w *worker) explainQuantifier(a eval.Attempt, state eval.State) string {
 		x.addIdentifiers(b.Set)
 		x.addValue(b.Set)
 	}
-	return fmt.Sprintf("no %s yields this step%s (%s)", strings.Join(bounds, ", "), core.Where(x.values), location(a.False.Span))
+	return fmt.Sprintf("no %s yields this step%s (%s)", strings.Join(bounds, ", "), assignments(", where ", x.values), location(a.False.Span))
 }

@@ -51,14 +51,14 @@ func TestDisabledActions(t *testing.T) {
 	}
 	var got []string
 	for _, d := range list {
-		got = append(got, fmt.Sprintf("%s, %s: %s", d.Text, d.Location, d.Reason()))
+		got = append(got, fmt.Sprintf("%s, %s: %s", d.Text, d.Location, d.Reason))
 	}
 	want := []string{
 		`Inc(a), Test.tla:6: n[p] < 3 is false, where p = a, n[p] = 3`,
 		`Inc(b), Test.tla:6: n[p] < 3 is false, where p = b, n[p] = 3`,
 		`Receive, Test.tla:22: \E m \in box : Receive(m) is false, where box = {}`,
-		`Off, Test.tla:9: Flag is false, where Flag = FALSE`,
-		`All, Test.tla:10: n[p] = y is false, where p = a, n[p] = 3, y = 0`,
+		`Off, Test.tla:9: Flag is false`,
+		`All, Test.tla:10: n[p] = y is false for p = a, where n[p] = 3, y = 0`,
 		`Either, Test.tla:13: y' > n[CHOOSE p \in P : TRUE] is false, where y' = 2, n[CHOOSE p \in P : TRUE] = 3`,
 		`Twice, Test.tla:15: UNCHANGED <<n, box, y>> is false, where y = 0, y' = 1`,
 		`Late, Test.tla:16: y' = k is false, where k = 7, y' = 1`,

@@ -35,7 +35,8 @@ func Example() {
 		}
 	}
 	// Output:
-	// Counterexample (Safe): owner = c is false for c = p (Lock.tla:23, in Owns).
+	// Counterexample (Safe): owner = c is false for c = p, where owner = q, although pc[c] =
+	// "critical" is true (Lock.tla:23, in Owns).
 	//   0  initial state
 	//      /\ pc = (p :> "idle" @@ q :> "idle")
 	//      /\ owner = Nobody

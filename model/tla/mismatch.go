@@ -151,8 +151,8 @@ func (w *worker) excluding(state, next eval.State) string {
 	describe := func(formulas []formula, s, t eval.State) string {
 		for _, f := range formulas {
 			if holds, err := w.machine(0).Holds(f.code, s, t); err == nil && !holds {
-				if failure, err := w.machine(0).Explain(f.code, s, t); err == nil && failure.Span.IsValid() {
-					return f.Name + ": " + falseConjunct(w.heap(), failure) + " (" + location(failure.Span) + ")"
+				if x, ok := w.explainFalse(f.code, nil, s, t); ok {
+					return f.Name + ": " + x.located(f.Name)
 				}
 				return f.Name
 			}

@@ -8,7 +8,6 @@ import (
 
 	"mc/internal/core"
 	"mc/model/tla/internal/effect"
-	"mc/model/tla/internal/eval"
 	"mc/model/tla/internal/ir"
 )
 
@@ -71,8 +70,7 @@ func (s *Spec) conclude(summary core.Summary) (results []core.Postcondition) {
 		if err = cmp.Or(err, failure); err != nil {
 			result.Err = errorIn(assumptionRole, err)
 		} else if !holds {
-			d := w.explainAttempt(core.Label{}, eval.Attempt{False: f.Expr}, nil)
-			result.Failure = d.Reason() + " (" + d.Location + ")"
+			result.Failure = w.explainConjunct(f.Expr, nil, nil, nil).located(f.Name)
 		}
 		results = append(results, result)
 	}

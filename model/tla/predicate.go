@@ -113,13 +113,16 @@ func (w *worker) predicateProperty(p predicate) core.Property {
 
 // explainPredicate returns the values that make p true in s, or for the step to s.
 func (w *worker) explainPredicate(p *predicate, before, s core.Ptr) string {
-	x := &operands{w: w, state: w.state(s)}
+	state, next := w.state(s), eval.State(nil)
 	if p.expr.Level == ir.ActionLevel {
-		x.state, x.next = w.optionalState(before), x.state
+		state, next = w.optionalState(before), state
 	}
-	if x.state != nil {
-		x.addCondition(p.expr)
+	if state == nil {
+		return ""
 	}
-	x.values = slices.DeleteFunc(x.values, func(f model.Field) bool { return f.Name == quoteSource(p.expr.Span) })
-	return quoteSource(p.expr.Span) + " is true" + core.Where(x.values)
+	x, _ := w.explainFalse(p.negated, nil, state, next)
+	if x.definition == "" { // The user has typed the text, so it has no location.
+		return x.text
+	}
+	return x.located(p.Name)
 }

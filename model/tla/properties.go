@@ -95,7 +95,7 @@ func (s *Spec) compileProperties(m *eval.Machine) error {
 
 func describeConjuncts(h *value.Heap, conjuncts []property.Conjunct) (out []temporal.Conjunct) {
 	for _, c := range conjuncts {
-		out = append(out, temporal.Conjunct{Formula: c.Formula, Text: quoteSource(c.Span), Where: boundValues(h, c.Bound), Ref: location(c.Span)})
+		out = append(out, temporal.Conjunct{Formula: c.Formula, Text: quoteSource(c.Span), Where: assignments(" for ", fieldsOf(h, c.Bound)), Ref: location(c.Span)})
 	}
 	return out
 }

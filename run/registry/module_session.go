@@ -54,7 +54,7 @@ func (c *course) disabled() (all []Impossible) {
 		before := len(all)
 		for _, d := range list {
 			if d.Rule == rule.Name {
-				all = append(all, Impossible{Action: d.Text, Rule: d.Rule, Why: fmt.Sprintf("%s (%s)", d.Reason(), d.Location)})
+				all = append(all, Impossible{Action: d.Text, Rule: d.Rule, Why: fmt.Sprintf("%s (%s)", d.Reason, d.Location)})
 			}
 		}
 		if len(all) == before && err == nil && !slices.ContainsFunc(enabled, func(t core.Transition) bool { return int(t.Action.Rule) == i }) {

@@ -3,6 +3,7 @@ package eval
 import (
 	"slices"
 
+	"mc/model/tla/internal/ir"
 	"mc/model/tla/internal/source"
 	"mc/model/tla/internal/value"
 )
@@ -11,6 +12,7 @@ import (
 type Named struct {
 	Name  string
 	Value value.Value
+	Param *ir.Param
 }
 
 // Step describes how a successor was generated.
@@ -60,7 +62,7 @@ func (m *Machine) describe(code *stepCode) Step {
 func (m *Machine) arguments(entries []*environment, codes []valueCode) (args []Named) {
 	for i, code := range codes {
 		if v := m.attempt(code, unlimitedWork); v != value.None {
-			args = append(args, Named{entries[i].param.Name, v})
+			args = append(args, Named{entries[i].param.Name, v, entries[i].param})
 		}
 	}
 	return args

@@ -63,7 +63,7 @@ sites:
 			if v == value.None && depends {
 				continue sites
 			}
-			x.Args = append(x.Args, Named{entry.param.Name, v})
+			x.Args = append(x.Args, Named{entry.param.Name, v, entry.param})
 		}
 		m.recordFalse(&x.Attempt, n)
 		wanted.Visit(x)

@@ -1,6 +1,7 @@
 package eval
 
 import (
+	"cmp"
 	"slices"
 
 	"mc/model/tla/internal/ir"
@@ -8,16 +9,25 @@ import (
 	"mc/model/tla/internal/value"
 )
 
-// Failure identifies the part of a formula that makes it false.
-type Failure struct {
-	Span  source.Span
-	Expr  *ir.Expr // the expression at Span
-	Path  []string // the definitions that lead to Span, outermost first
-	Bound []Named  // the witnesses of the universal quantifiers on the way, and the parameters in scope
+// A Fact is a Boolean expression with the value that it has in one evaluation.
+type Fact struct {
+	Expr   *ir.Expr
+	True   bool
+	Primed bool    // a prime around the expression makes it read the next state
+	Bound  []Named // the identifiers in scope
 }
 
-// Explain finds the first false conjunct of a formula that is false for s and t.
-// It looks into definitions, universal quantifiers, conditionals and implications.
+// Failure identifies the part of a formula that makes it false. Under a negation, that part is true.
+type Failure struct {
+	Fact // Bound also has the witnesses of the quantifiers on the way
+
+	Span     source.Span // of Expr
+	Path     []string    // the definitions that lead to Expr, outermost first
+	Premises []Fact      // of the implications on the way, outermost first
+}
+
+// Explain finds the smallest part that decides a formula that is false for s and t.
+// It looks into definitions, quantifiers, conditionals, implications and negations.
 func (m *Machine) Explain(f *Formula, s, t State) (Failure, error) {
 	u, err := f.plain()
 	if err != nil {
@@ -26,31 +36,63 @@ func (m *Machine) Explain(f *Formula, s, t State) (Failure, error) {
 	defer m.mute()()
 	var failure Failure
 	_, err = m.execute(u, func(m *Machine) bool {
-		last := u.root
-		var witnesses []Named
-		for n := last; n != nil && !n.scope.inLibrary() && n.op != opSlot; {
-			if n.op != opConst || last.op != ir.If {
-				last = n
-			}
-			operand := m.falseOperand(u, n)
-			if n.op == ir.Forall && operand != nil {
-				// The nodes of a quantifier are nested from its last bound to its first.
-				if witnesses = append(m.witnesses(n), witnesses...); len(n.args) == 2 {
-					failure.addBound(witnesses)
-					witnesses = nil
-				}
-			}
-			n = operand
-		}
-		failure.addBound(m.boundValues(u, last.scope))
-		failure.Expr, failure.Span = last.scope.expr, last.scope.expr.Span
-		for c := last.scope.calls; c != nil; c = c.caller {
-			failure.Path = append(failure.Path, c.call.Def.Name)
-		}
-		slices.Reverse(failure.Path)
+		failure = m.descend(u, f.expr)
 		return true
 	}, s, t)
 	return failure, err
+}
+
+// descend follows the deciding operands from the root of u, which is the false formula whole.
+func (m *Machine) descend(u *unit, whole *ir.Expr) (failure Failure) {
+	var witnesses []Named
+	n, libraryCall := u.root, (*ir.Expr)(nil)
+	for !n.scope.inLibrary() {
+		operand, isTrue := m.decidingOperand(u, n, failure.True)
+		if operand == nil || operand.op == opSlot || operand.op == opConst && n.op == ir.If {
+			break
+		}
+		if operand.scope.inLibrary() {
+			if libraryCall = callFrom(n.scope, operand.scope); libraryCall == nil {
+				break
+			}
+		}
+		switch {
+		case n.op == ir.Forall || n.op == ir.Exists:
+			// The nodes of a quantifier are nested from its last bound to its first.
+			if witnesses = append(m.witnesses(n), witnesses...); len(n.args) == 2 {
+				failure.addBound(witnesses)
+				witnesses = nil
+			}
+		case n.op == ir.If && n.scope.expr.Op == ir.Implies:
+			failure.Premises = append(failure.Premises, Fact{n.scope.expr.Args[0], true, n.scope.bank != 0, m.boundValues(u, n.scope)})
+		}
+		if failure.True = isTrue; libraryCall != nil {
+			break
+		}
+		n = operand
+	}
+	failure.addBound(m.boundValues(u, n.scope))
+	failure.Expr, failure.Primed = cmp.Or(libraryCall, n.scope.expr), n.scope.bank != 0
+	calls := n.scope.calls
+	if failure.Expr.Op == ir.Bool && calls != nil && calls.call != whole && calls.call.Def.Body == failure.Expr {
+		failure.Expr, calls = calls.call, calls.caller // The name of a constant says more than its value.
+	}
+	for ; calls != nil; calls = calls.caller {
+		failure.Path = append(failure.Path, calls.call.Def.Name)
+	}
+	slices.Reverse(failure.Path)
+	failure.Span = failure.Expr.Span
+	return failure
+}
+
+// callFrom returns the operand of outer that calls the library definition around inner, or nil.
+func callFrom(outer, inner scope) *ir.Expr {
+	for c := inner.calls; c != nil; c = c.caller {
+		if slices.Contains(outer.expr.Args, c.call) && c.call.Def.Library && (outer.expr.Op == ir.And || outer.expr.Op == ir.Or || outer.expr.Op == ir.Not) {
+			return c.call
+		}
+	}
+	return nil
 }
 
 // addBound adds values. An inner identifier hides an outer one of the same name.
@@ -66,31 +108,31 @@ func (f *Failure) addBound(values []Named) {
 
 func (s scope) inLibrary() bool { return s.calls != nil && s.calls.call.Def.Library }
 
-// falseOperand returns the operand that makes n false, or nil if there is no single one.
-func (m *Machine) falseOperand(u *unit, n *node) *node {
-	test := func(n *node) testCode { return inspect(u, func(g *generator) testCode { return g.test(n) }) }
-	switch n.op {
-	case ir.And:
+// decidingOperand returns the operand that gives n its value, and the value of that operand.
+// It returns nil if there is no single one.
+func (m *Machine) decidingOperand(u *unit, n *node, isTrue bool) (*node, bool) {
+	test := func(n *node) bool { return inspect(u, func(g *generator) testCode { return g.test(n) })(m) }
+	switch written := n.scope.expr.Op; {
+	case n.op == ir.Not && written == ir.Not:
+		return n.args[0], !isTrue
+	case n.op == ir.And && !isTrue, n.op == ir.Or && isTrue:
 		for _, a := range n.args {
-			if !test(a)(m) {
-				return a
+			if test(a) == isTrue {
+				return a, isTrue
 			}
 		}
-	case ir.Or:
-		if n.scope.expr.Op == ir.BoxAction { // The step changes the subscript, so the action is what fails.
-			return n.args[0]
-		}
-	case ir.If:
-		if test(n.args[0])(m) {
-			return n.args[1]
-		}
-		return n.args[2]
-	case ir.Forall:
-		if inspect(u, func(g *generator) *loop { return g.loop(n, g.test(n.args[1]), false) }).run(m) {
-			return n.args[1]
+	case n.op == ir.Or && written == ir.BoxAction: // The step changes the subscript, so the action is what fails.
+		return n.args[0], false
+	case n.op == ir.If && test(n.args[0]):
+		return n.args[1], isTrue
+	case n.op == ir.If:
+		return n.args[2], isTrue
+	case n.op == ir.Forall && !isTrue, n.op == ir.Exists && isTrue:
+		if inspect(u, func(g *generator) *loop { return g.loop(n, g.test(n.args[1]), isTrue) }).run(m) {
+			return n.args[1], isTrue
 		}
 	}
-	return nil
+	return nil, false
 }
 
 // witnesses returns the identifiers that the node n of a quantifier has bound.
@@ -102,7 +144,7 @@ func (m *Machine) witnesses(n *node) []Named {
 	}
 	named := make([]Named, len(values))
 	for i, v := range values {
-		named[i] = Named{bound.Params[i].Name, v}
+		named[i] = Named{bound.Params[i].Name, v, bound.Params[i]}
 	}
 	return named
 }
@@ -113,6 +155,9 @@ func (m *Machine) boundValues(u *unit, s scope) []Named {
 	current := m.activation
 	for _, entry := range s.env.since(nil) {
 		n, a := entry.arg.first(), current
+		if i := slices.IndexFunc(entry.arg.views, func(v view) bool { return v.viewpoint == s.viewpoint }); i >= 0 && s.bank != 0 {
+			n = entry.arg.views[i].node
+		}
 		for a != nil && a.frame != entry.arg.scope.frame {
 			a = a.parent
 		}
@@ -122,7 +167,7 @@ func (m *Machine) boundValues(u *unit, s scope) []Named {
 		m.switchTo(a)
 		code := inspect(u, func(g *generator) valueCode { return g.value(n) })
 		if v := m.attempt(code, foldingWork); v != value.None {
-			named = append(named, Named{entry.param.Name, v})
+			named = append(named, Named{entry.param.Name, v, entry.param})
 		}
 	}
 	m.switchTo(current)
