@@ -161,20 +161,21 @@ type simulation struct {
 }
 
 type walked struct {
-	Name        string                 `json:"name"`
-	Kind        string                 `json:"kind"`
-	Found       *bool                  `json:"found,omitempty"`
-	Undecided   bool                   `json:"undecided,omitempty"`
-	Expected    bool                   `json:"expected"`
-	Walk        *uint64                `json:"walk,omitempty"`
-	Step        int                    `json:"step,omitempty"`
-	Witness     string                 `json:"witness,omitempty"`
-	Impact      string                 `json:"impact,omitempty"`
-	TraceLength int                    `json:"trace_length,omitempty"`
-	Status      page.Verdict           `json:"status"`
-	Cause       *explanation.CauseJSON `json:"cause,omitempty"`
-	Fix         *explanation.FixJSON   `json:"fix,omitempty"`
-	Trace       json.RawMessage        `json:"trace,omitempty"`
+	Name        string                      `json:"name"`
+	Kind        string                      `json:"kind"`
+	Found       *bool                       `json:"found,omitempty"`
+	Undecided   bool                        `json:"undecided,omitempty"`
+	Expected    bool                        `json:"expected"`
+	Walk        *uint64                     `json:"walk,omitempty"`
+	Step        int                         `json:"step,omitempty"`
+	Witness     string                      `json:"witness,omitempty"`
+	Impact      string                      `json:"impact,omitempty"`
+	TraceLength int                         `json:"trace_length,omitempty"`
+	Status      page.Verdict                `json:"status"`
+	Cause       *explanation.CauseJSON      `json:"cause,omitempty"`
+	Fix         *explanation.FixJSON        `json:"fix,omitempty"`
+	Disallowed  *explanation.DisallowedJSON `json:"disallowed,omitempty"`
+	Trace       json.RawMessage             `json:"trace,omitempty"`
 }
 
 type rule struct {
@@ -197,6 +198,7 @@ func (s *Simulation) JSON(w io.Writer) error {
 		p := &s.Properties[i]
 		one := walked{Name: p.Name, Kind: p.Kind.String(), Expected: p.Expected, Witness: p.Witness, Impact: p.Impact, Status: results[i].Status}
 		one.Cause, one.Fix = explanation.JSON(p.Trace)
+		one.Disallowed = explanation.DisallowedIn(p.Trace)
 		if one.Undecided = p.Undecided(); !one.Undecided {
 			one.Found = &p.Found
 		}

@@ -60,7 +60,7 @@ func (r *replayedRun) violation(name string, loop *Loop) (at *attempt, witness s
 				}
 				if violated, why, _ := explained(r.m, p, v.observed(r.m)); violated {
 					where := whichState(v.traceStep)
-					if !slices.Contains(r.end.history(), v.attempt) {
+					if !slices.ContainsFunc(r.end.history(), func(a *attempt) bool { return a.step.After == v.step.After }) {
 						where += " with another outcome"
 					}
 					return v.attempt, where + ", " + why.Text, nil

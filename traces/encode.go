@@ -95,7 +95,7 @@ func encodeFile[Step any](f *File, start any, steps []Step) ([]byte, error) {
 	v := reflect.ValueOf(f).Elem()
 	for i := range v.NumField() {
 		key, options, _ := strings.Cut(v.Type().Field(i).Tag.Get("json"), ",")
-		if key == "" || key == "steps" || options == "omitempty" && v.Field(i).IsZero() {
+		if key == "" || key == "-" || key == "steps" || options == "omitempty" && v.Field(i).IsZero() {
 			continue
 		}
 		field := v.Field(i).Interface()

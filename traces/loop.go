@@ -45,7 +45,11 @@ func RecordLasso[S comparable](m *model.Model[S], lasso *model.Lasso[S], meta Me
 // RecordLassoSystem is RecordLasso for an untyped model. It is for mc's own packages.
 func RecordLassoSystem(sys *core.System, lasso *core.Lasso, meta Meta) (*File, error) {
 	m := newRecorder(sys)
-	return execute(m, func() (*File, error) { return recordLasso(m, lasso, meta) })
+	f, err := execute(m, func() (*File, error) { return recordLasso(m, lasso, meta) })
+	if err == nil {
+		testOnOriginal(m, f)
+	}
+	return f, err
 }
 
 func recordLasso(m *executor, lasso *core.Lasso, meta Meta) (*File, error) {

@@ -116,6 +116,9 @@ func replay(m *executor, f *File, out *Replayed[core.State]) error {
 	if f.Source == nil && f.drawing == nil && views.HasLogs(f.Start.View) {
 		f.drawing = redraw(m, f, &out.Path)
 	}
+	if f.OnOriginal == nil {
+		testOnOriginal(m, f)
+	}
 	if err == nil && f.reasons == nil {
 		findReasons(m, &out.Path, f)
 	}

@@ -7,6 +7,7 @@ import (
 	"html"
 	"math/rand/v2"
 	"os"
+	"reflect"
 	"regexp"
 	"slices"
 	"strings"
@@ -22,6 +23,7 @@ type viewFacts struct {
 		Name, Status string
 		Cause        *explanation.CauseJSON
 		Fix          *explanation.FixJSON
+		Disallowed   *explanation.DisallowedJSON
 		Trace        json.RawMessage
 	}
 	States struct{ Distinct uint64 }
@@ -29,9 +31,12 @@ type viewFacts struct {
 		States   uint64
 		Reported bool
 	}
-	Cause *explanation.CauseJSON
-	Fix   *explanation.FixJSON
-	Error string
+	Cause  *explanation.CauseJSON
+	Fix    *explanation.FixJSON
+	Error  string
+	Cached bool
+
+	Disallowed *explanation.DisallowedJSON
 }
 
 func (f viewFacts) totalStates() uint64 {
@@ -56,6 +61,10 @@ func viewRuns() []string {
 		"check grid.yaml",                                             // a grid
 		"check kafka-15510-progress-broken",                           // a cycle in the Go model
 	}
+	for _, edit := range viewEdits {
+		runs = append(runs, "check "+edit+"/KafkaReplication.tla "+twoBrokers)
+	}
+	runs = append(runs, "simulate OptimisticLeo/KafkaReplication.tla --walks 20000 --seed 1 "+twoBrokers)
 	random := rand.New(rand.NewPCG(1, 2))
 	for range testtier.Pick(3, 30) {
 		faults := []string{"legacy --set process_crashes=0", "legacy --set process_crashes=1", "epoch --set power_failures=1"}[random.IntN(3)]
@@ -64,6 +73,9 @@ func viewRuns() []string {
 	}
 	return runs
 }
+
+// viewEdits name edits of the Kafka module for which the original forbids one step, forbids several, and cannot be tested.
+var viewEdits = []string{"HwUsesIsr", "HarmlessShortcut", "RenamedVariable"}
 
 var viewFiles = map[string]string{
 	"Loop.tla":  "---- MODULE Loop ----\nEXTENDS Naturals\nCONSTANT N\nVARIABLE x\nNext == x' = (x + 1) % N\nSpec == x = 0 /\\ [][Next]_x /\\ WF_x(Next)\nEnds == <>(x = 9)\nSmall == x < 99\n====\n",
@@ -82,6 +94,9 @@ func TestViewsAgree(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
+			if dir, _, isCopy := strings.Cut(strings.Fields(command)[1], "/"); isCopy {
+				writeEditedCopy(t, dir)
+			}
 			command += " -q --workers 1"
 			facts := factsOf(t, command+" --json -o t.json")
 			for _, flags := range []string{"", " -v"} {
@@ -90,6 +105,9 @@ func TestViewsAgree(t *testing.T) {
 			if strings.HasPrefix(command, "check") {
 				facts.checkText(t, command+" --full", viewOutput(t, command+" --full"))
 				facts.checkReports(t, command)
+			}
+			if strings.HasPrefix(command, "check") && facts.Disallowed != nil {
+				facts.checkCached(t, command)
 			}
 			if _, err := os.Stat("t.json"); err == nil {
 				facts.checkTrace(t, "t.json")
@@ -131,7 +149,7 @@ func factsOf(t *testing.T, command string) (facts viewFacts) {
 	}
 	for _, p := range facts.Properties {
 		if strings.HasPrefix(command, "simulate") && p.Trace != nil {
-			facts.Cause, facts.Fix = p.Cause, p.Fix
+			facts.Cause, facts.Fix, facts.Disallowed = p.Cause, p.Fix, p.Disallowed
 			break
 		}
 	}
@@ -168,6 +186,14 @@ func (f viewFacts) checkSentences(t *testing.T, view, text string) {
 	if f.Fix != nil && !strings.Contains(oneLine(text), f.Fix.Text) {
 		t.Errorf("%s lacks the fix %q:\n%s", view, f.Fix.Text, text)
 	}
+	if f.Disallowed == nil {
+		return
+	}
+	for _, sentence := range strings.SplitAfter(f.Disallowed.Text, ". ") { // A view may put markup between paragraphs.
+		if !strings.Contains(strings.ReplaceAll(oneLine(text), `\`, ""), strings.ReplaceAll(oneLine(sentence), `\`, "")) {
+			t.Errorf("%s lacks the sentence %q:\n%s", view, sentence, text)
+		}
+	}
 }
 
 // checkExplanation also requires the mark of the cause, and no other.
@@ -181,6 +207,26 @@ func (f viewFacts) checkExplanation(t *testing.T, view, text string) {
 	if got := markedSteps(text, explanation.MarkCause); !slices.Equal(got, want) {
 		t.Errorf("%s marks the steps %v, want %v:\n%s", view, got, want, text)
 	}
+	want = nil
+	if f.Disallowed != nil && f.Cause == nil {
+		want = strings.Fields(strings.Trim(fmt.Sprint(f.Disallowed.Steps), "[]"))
+	}
+	if got := markedSteps(text, "not in the original"); !slices.Equal(got, want) {
+		t.Errorf("%s marks the steps %v as not in the original, want %v:\n%s", view, got, want, text)
+	}
+}
+
+// checkCached requires the same explanation of a result that comes from the cache.
+func (f viewFacts) checkCached(t *testing.T, command string) {
+	t.Helper()
+	command += " --cache cache"
+	viewOutput(t, command)
+	if cached := factsOf(t, command+" --json"); !cached.Cached || !reflect.DeepEqual(cached.Disallowed, f.Disallowed) {
+		t.Errorf("the second result has %+v and cached=%t, want %+v", cached.Disallowed, cached.Cached, f.Disallowed)
+	}
+	f.checkText(t, command, viewOutput(t, command))
+	f.checkExplanation(t, command+" --variables", viewOutput(t, command+" --variables"))
+	f.checkReports(t, command)
 }
 
 // checkText also requires that each row of the terminal has the status of a property.
@@ -256,8 +302,15 @@ func (f viewFacts) checkTrace(t *testing.T, file string) {
 	}
 	f.checkSentences(t, "the HTML report", html.UnescapeString(viewOutput(t, "show --alone --format html "+file)))
 	replayed := factsOf(t, "replay --json "+file)
-	if got, want := fmt.Sprint(replayed.Cause, replayed.Fix), fmt.Sprint(f.Cause, f.Fix); got != want {
+	if got, want := fmt.Sprint(replayed.Cause, replayed.Fix, replayed.Disallowed), fmt.Sprint(f.Cause, f.Fix, f.Disallowed); got != want {
 		t.Errorf("the JSON of the replay has %s, want %s", got, want)
+	}
+	if f.Disallowed != nil && f.Cause == nil {
+		for _, format := range []string{"svg", "dot", "html --alone"} {
+			if picture := viewOutput(t, "show "+file+" --format "+format); strings.Count(picture, "not in the original") != len(f.Disallowed.Steps) {
+				t.Errorf("the format %s does not mark the steps %v", format, f.Disallowed.Steps)
+			}
+		}
 	}
 	if f.Cause == nil || f.Cause.Step == 0 {
 		return

@@ -48,6 +48,17 @@ func Exists(path string) bool {
 	return err == nil && f.Close() == nil
 }
 
+// Modules returns the paths of the embedded TLA+ modules, without those of earlier releases.
+func Modules() (paths []string) {
+	if files := mounted.Load(); files != nil {
+		names, _ := fs.Glob(*files, "*/*.tla") // The pattern is valid.
+		for _, name := range names {
+			paths = append(paths, Path(name))
+		}
+	}
+	return paths
+}
+
 // Find returns the name within files of the file with the given base name.
 // It ignores the files of earlier releases.
 func Find(files fs.FS, base string) (name string, ok bool) {

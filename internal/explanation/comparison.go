@@ -24,10 +24,11 @@ type Comparison struct {
 	Qualifications []string // paragraphs that limit the answer
 	Values         []string // sentences on the values that violate a property
 
-	Table   contrast.Table
-	Marks   map[int][]string // by step
-	FixStep int              // the step with [MarkFix], or 0
-	Rest    *Continuation    // nil unless a script continues after the trace
+	Table      contrast.Table
+	Marks      map[int][]string // by step
+	FixStep    int              // the step with [MarkFix], or 0
+	Disallowed *Disallowed      // nil unless the runs have different modules
+	Rest       *Continuation    // nil unless a script continues after the trace
 
 	Account  []string // paragraphs on the deciding steps, which begin with the cause
 	Evidence string   // what a search of the changed model adds to the steps
@@ -44,7 +45,14 @@ type Continuation struct {
 // Compare returns the explanation of a comparison.
 func Compare(c *traces.Comparison) *Comparison {
 	x := &Comparison{Runs: c, Trace: OfTrace(c.File), Marks: map[int][]string{}}
-	x.Table = contrast.Of(c, NotesOf(c.File), x.Trace.Cause)
+	found := x.Trace.Cause
+	if c.OnSecond != nil {
+		x.Disallowed = disallowed(c.File, c.OnSecond, c.Label(0), c.Label(1))
+	}
+	if c.OnSecond != nil || x.Trace.Disallowed != nil { // The cause need not concern this change.
+		found.Text = ""
+	}
+	x.Table = contrast.Of(c, NotesOf(c.File), found)
 	x.Fixed = c.Broken[0] && !c.Broken[1] && rejection(c) == "" && c.Others == nil && c.File.Verdict == model.Violated
 
 	answer, isLoss := lossAnswer(c, x.Table)
@@ -64,7 +72,7 @@ func Compare(c *traces.Comparison) *Comparison {
 		x.Evidence = c.Evidence
 	}
 	all := slices.Concat(survivors(c), witnesses(c, true), choices(c), []string{skippedSteps(c), recoverySentences(c), c.Evidence})
-	if c.Parting > 0 && x.Marks[c.Parting] == nil {
+	if c.Parting > 0 && x.Marks[c.Parting] == nil && x.Disallowed == nil {
 		all = append(all, fmt.Sprintf("The two versions first behave differently in step %d.", c.Parting))
 	}
 	stated := slices.Concat(x.Values, x.Account, []string{x.Evidence, ""})
@@ -83,8 +91,14 @@ func Compare(c *traces.Comparison) *Comparison {
 // mark marks the cause, and the step in which a fix averts it. These are usually the same step, which is then marked as the fix.
 func (x *Comparison) mark() {
 	c, turn := x.Runs, x.Table.Turn
-	if step := x.Trace.Cause.Step; step > 0 && c.Broken[0] {
-		x.Marks[step] = []string{MarkCause}
+	for step := range c.File.States() {
+		if mark := x.Trace.Blame(step); mark != "" && c.Broken[0] && (mark == MarkCause || x.Disallowed == nil) {
+			x.Marks[step] = []string{mark}
+		}
+	}
+	if x.Disallowed != nil {
+		x.markDisallowed()
+		return
 	}
 	// A module can skip a step for other reasons than the fix, such as a new name.
 	isSkipped := c.File.Source != nil && c.Pairs[turn].Kind == traces.NotTaken
@@ -93,12 +107,40 @@ func (x *Comparison) mark() {
 	}
 }
 
+// markDisallowed marks the steps that the second module does not allow. Only a single one can be the fix.
+func (x *Comparison) markDisallowed() {
+	d, r := x.Disallowed, x.Runs.OnSecond
+	isFix := x.Fixed && !x.Table.Loses && len(d.Steps) == 1 && r.Violates && r.Redefined == nil
+	for _, step := range d.Steps {
+		if isFix && step == x.Table.Turn && step > 0 {
+			x.FixStep, x.Marks[step] = step, []string{MarkFix}
+		} else {
+			x.Marks[step] = append(x.Marks[step], d.Mark())
+		}
+	}
+}
+
+// moduleAccount is the account of two modules. It omits the cause of an edited copy if it describes that step anyway.
+func (x *Comparison) moduleAccount() []string {
+	t := x.Trace
+	isRepeated := t.Disallowed != nil && slices.Equal(t.Disallowed.Steps, x.Disallowed.Steps)
+	if t.Cause.Text == "" || !x.Runs.Broken[0] || isRepeated {
+		return x.Disallowed.Paragraphs
+	}
+	return append([]string{t.Cause.String()}, x.Disallowed.Paragraphs...)
+}
+
 func (x *Comparison) account() (paragraphs []string) {
+	if x.Disallowed != nil {
+		return x.moduleAccount()
+	}
 	c, found := x.Runs, x.Trace.Cause
 	if !c.Broken[0] {
 		found = cause.Cause{}
 	}
 	switch turn := x.Table.Turn; {
+	case x.Trace.Disallowed != nil && c.Broken[0]:
+		paragraphs = x.Trace.Diagnosis()
 	case c.Parting == 0:
 		paragraphs = []string{found.String(), "The two runs start from different states."}
 	case turn == 0 && c.Script != nil && c.Script.Parting > 0:
@@ -130,7 +172,7 @@ func (x *Comparison) Marked() int { return cmp.Or(x.Trace.Cause.Step, x.Table.Tu
 // Paragraphs returns the explanation for a view that does not show the table.
 func (x *Comparison) Paragraphs() []string {
 	c, account := x.Runs, x.Account
-	if x.Table.Turn > 0 && c.Parting > 0 && (c.Broken[0] == c.Broken[1] || !x.isDescribed()) {
+	if x.Disallowed == nil && x.Table.Turn > 0 && c.Parting > 0 && (c.Broken[0] == c.Broken[1] || !x.isDescribed()) {
 		table := x.Table
 		table.Cause, table.Turn = cause.Cause{}, table.First // The account has the cause.
 		account = append(slices.Clip(account), decidingSteps(c, table)...)

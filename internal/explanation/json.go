@@ -3,6 +3,8 @@ package explanation
 // This file has the parts of an explanation that JSON results share.
 
 import (
+	"strings"
+
 	"mc/traces"
 )
 
@@ -33,4 +35,30 @@ func JSON(f *traces.File) (cause *CauseJSON, fix *FixJSON) {
 		fix = &FixJSON{t.Fix.Rules, t.Fix.Ref, t.Fix.Step, t.Fix.Words}
 	}
 	return cause, fix
+}
+
+// DisallowedJSON has the steps of a trace that another module does not allow.
+type DisallowedJSON struct {
+	By    string `json:"by"`
+	Steps []int  `json:"steps"`          // 0 is the initial state
+	Text  string `json:"text,omitempty"` // empty if the cause describes the only step
+
+	Untested bool `json:"untested,omitempty"`
+}
+
+// JSON returns the JSON form of d, or nil if d is nil.
+func (d *Disallowed) JSON() *DisallowedJSON {
+	if d == nil {
+		return nil
+	}
+	return &DisallowedJSON{By: d.By, Steps: append([]int{}, d.Steps...), Text: strings.Join(d.Paragraphs, " "), Untested: d.Untested}
+}
+
+// DisallowedIn returns the steps of a trace, which may be nil, that the original of its module does not allow.
+// It returns nil unless the module is an edited copy.
+func DisallowedIn(f *traces.File) *DisallowedJSON {
+	if f == nil || f.OnOriginal == nil {
+		return nil
+	}
+	return OfTrace(f).Disallowed.JSON()
 }

@@ -30,12 +30,14 @@ type Trace struct {
 	Columns  []Column // nil for a model without replicated logs
 	Steps    []Step   // the initial state and each action
 	Commands []Step   // the initial state and each command, if the trace is the whole run of a script
+	Closing  []string // the marks of the step that closes the cycle of a TLA+ trace
 	Rest     *Trace   // the steps that a script takes after the violation, or nil
 	Cycle    []string // paragraphs on how the trace continues forever
 
 	Requirement string // the property in words, unless the finding makes it evident
 	Outcome     string // the final logs of a trace that violates nothing
 	Cause       cause.Cause
+	Disallowed  *Disallowed  // nil unless the trace is a counterexample of an edited copy of a built-in module
 	Fix         *traces.Cure // nil if mc names none
 }
 
@@ -64,6 +66,9 @@ const (
 func explainTrace(recorded *traces.File) *Trace {
 	f, err := recorded.Diagram()
 	t := &Trace{File: f, Notes: NotesOf(f), Finding: finding(f), Cause: cause.Of(f), Fix: f.Closed}
+	if f.OnOriginal != nil {
+		t.explainEdits(f.OnOriginal)
+	}
 	if f.Source != nil && core.HasOwnStart(f.Source.Set) {
 		t.Remarks = append(t.Remarks, core.StartNote)
 	}
@@ -76,7 +81,10 @@ func explainTrace(recorded *traces.File) *Trace {
 	for i, title := range contrast.Titles(f, t.Notes) {
 		t.Steps = append(t.Steps, Step{Number: strings.TrimPrefix(strconv.Itoa(i), "0"), State: i, Title: title, Marks: t.marks(i)})
 	}
-	t.Columns, t.Cycle = t.columns(), cycle(f)
+	t.Columns, t.Cycle, t.Closing = t.columns(), cycle(f), []string{"cycle ends"}
+	if mark := t.Blame(f.States()); mark != "" {
+		t.Closing = slices.Insert(t.Closing, 0, mark)
+	}
 
 	isEvident := isLiveness(f) || t.Cause.Text != "" && len(f.Analysis().Losses) > 0
 	if f.Source == nil && f.Property.Doc != "" && !isEvident {
@@ -100,12 +108,42 @@ func diagramProblem(err error) string {
 	return "warning: " + words.Sentence(term.Visible(err.Error())) + " The trace lists the variables instead."
 }
 
-// Marked returns the step to look at first. That is the cause if one is known, and otherwise the last step.
-func (t *Trace) Marked() int { return cmp.Or(t.Cause.Step, len(t.File.Steps)) }
+// Marked returns the step to look at first. That is the cause if one is known,
+// or the first step that the original does not allow, and otherwise the last step.
+func (t *Trace) Marked() int {
+	for step := 1; step < t.File.States(); step++ {
+		if t.Disallowed.Has(step) {
+			return step
+		}
+	}
+	return cmp.Or(t.Cause.Step, len(t.File.Steps))
+}
+
+// Blame returns the mark of a step that is the cause or that the original does not allow, or "".
+func (t *Trace) Blame(step int) string {
+	switch {
+	case step > 0 && step == t.Cause.Step:
+		return MarkCause
+	case t.Disallowed.Has(step):
+		return t.Disallowed.Mark()
+	}
+	return ""
+}
+
+// Diagnosis returns the paragraphs on the cause, or on the steps that the original does not allow.
+func (t *Trace) Diagnosis() (paragraphs []string) {
+	if t.Cause.Text != "" {
+		paragraphs = []string{t.Cause.String()}
+	}
+	if t.Disallowed != nil {
+		paragraphs = append(paragraphs, t.Disallowed.Paragraphs...)
+	}
+	return paragraphs
+}
 
 // Conclusion returns the paragraphs that follow the steps: the outcome, the cause and the fix, as far as they are known.
 func (t *Trace) Conclusion() []string {
-	paragraphs := []string{t.Outcome, t.Cause.String()}
+	paragraphs := append([]string{t.Outcome}, t.Diagnosis()...)
 	if t.Fix != nil {
 		paragraphs = append(paragraphs, t.Fix.Words)
 	}
@@ -115,8 +153,8 @@ func (t *Trace) Conclusion() []string {
 // marks returns the roles of a step in the trace.
 func (t *Trace) marks(step int) (marks []string) {
 	f := t.File
-	if step > 0 && step == t.Cause.Step {
-		marks = append(marks, MarkCause)
+	if mark := t.Blame(step); mark != "" {
+		marks = append(marks, mark)
 	}
 	switch {
 	case f.Loop != nil && !f.Loop.Stays():
@@ -155,7 +193,7 @@ func cycle(f *traces.File) (paragraphs []string) {
 
 // WithoutSummary returns t without the sentences of the short layout, for a long layout that follows it.
 func (t *Trace) WithoutSummary() *Trace {
-	return &Trace{File: t.File, Notes: t.Notes, Columns: t.Columns, Steps: t.Steps, Cycle: t.Cycle}
+	return &Trace{File: t.File, Notes: t.Notes, Columns: t.Columns, Steps: t.Steps, Cycle: t.Cycle, Closing: t.Closing}
 }
 
 // Abridged returns t with only its last n steps and its cause. A step whose State is [Gap] replaces the others.
@@ -166,7 +204,7 @@ func (t *Trace) Abridged(n int) *Trace {
 	abridge := func(all []Step) (kept []Step) {
 		omitted := 0
 		for i, step := range all {
-			if i < len(all)-n && !slices.Contains(step.Marks, MarkCause) {
+			if i < len(all)-n && !slices.Contains(step.Marks, MarkCause) && !t.Disallowed.isDescribed(step.State) {
 				omitted++
 				continue
 			}

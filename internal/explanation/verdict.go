@@ -38,7 +38,8 @@ func rejection(c *traces.Comparison) string {
 // blockedStep explains the first step that a changed TLA+ specification does not allow, if there is one.
 func blockedStep(c *traces.Comparison) []string {
 	i := slices.IndexFunc(c.Pairs, func(p traces.Pair) bool { return p.Reason != "" })
-	if i < 0 || c.Broken[1] {
+	isTested := c.OnSecond != nil && c.OnSecond.Untested == "" // The runs may have drifted apart before that step.
+	if i < 0 || c.Broken[1] || isTested {
 		return nil
 	}
 	return []string{fmt.Sprintf("Under %s, step %d, %s, is not enabled, because %s.", Side(c, 1), i, c.File.Title(i), c.Pairs[i].Reason)}

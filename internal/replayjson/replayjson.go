@@ -25,6 +25,8 @@ type Document struct {
 	Cause *explanation.CauseJSON `json:"cause,omitempty"`
 	Fix   *explanation.FixJSON   `json:"fix,omitempty"`
 
+	Disallowed *explanation.DisallowedJSON `json:"disallowed,omitempty"` // by the original of an edited copy
+
 	Change   *Change `json:"change,omitempty"`
 	ExitCode int     `json:"exit_code"`
 }
@@ -48,6 +50,8 @@ type Change struct {
 	FixStep  int      `json:"fix_step,omitempty"`
 	Text     string   `json:"text"`
 	Search   string   `json:"search,omitempty"` // the command that checks the changed model
+
+	Disallowed *explanation.DisallowedJSON `json:"disallowed,omitempty"` // by the changed module
 }
 
 // OfTrace returns the result of a replay that reproduces a trace.
@@ -61,6 +65,7 @@ func OfTrace(name string, f *traces.File) *Document {
 		d.Steps = append(d.Steps, Step{step.State, step.Title, step.Marks})
 	}
 	d.Cause, d.Fix = explanation.JSON(f)
+	d.Disallowed = x.Trace.Disallowed.JSON()
 	return d
 }
 
@@ -69,7 +74,7 @@ func OfComparison(name string, c *traces.Comparison, exitCode int) *Document {
 	d, x := OfTrace(name, c.File), explanation.Compare(c)
 	d.ExitCode = exitCode
 	d.Change = &Change{From: c.Label(0), To: c.Label(1), Answer: x.Answer, Verdict: c.Verdict, Violated: c.Broken[1],
-		FixStep: x.FixStep, Text: strings.Join(x.Paragraphs(), " "), Search: c.Search}
+		FixStep: x.FixStep, Text: strings.Join(x.Paragraphs(), " "), Search: c.Search, Disallowed: x.Disallowed.JSON()}
 	for _, v := range c.Others {
 		d.Change.Others = append(d.Change.Others, v.Property)
 	}

@@ -150,6 +150,7 @@ var rankedAs = map[string]string{
 	"mc/internal/storyboard": "mc/traces/render/storyboard",
 
 	"mc/internal/explanation":        "mc/traces/tell/explanation",
+	"mc/internal/stepcheck":          "mc/traces/internal/stepcheck",
 	"mc/internal/traceview/contrast": "mc/traces/tell/contrast",
 	"mc/internal/traceview/diagram":  "mc/traces/internal/diagram",
 	"mc/internal/traceview/notes":    "mc/traces/internal/notes",

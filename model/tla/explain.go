@@ -178,11 +178,16 @@ var stringOrComment = regexp.MustCompile(`"(\\.|[^"\\])*"|\\\*.*|\(\*(?s:.*?)\*\
 // quoteSource returns the start of an expression on one line, without its comments.
 func quoteSource(at source.Span) string {
 	const maxCharacters = 160
+	return withoutComments(at).Summary(maxCharacters)
+}
+
+// withoutComments returns a copy of some source text in which each comment is a space.
+func withoutComments(at source.Span) source.Span {
 	code := source.NewFile("", []byte(stringOrComment.ReplaceAllStringFunc(at.Text(), func(match string) string {
 		if match[0] == '"' {
 			return match
 		}
 		return " "
 	})))
-	return source.Span{File: code, End: source.Pos(len(code.Text))}.Summary(maxCharacters)
+	return source.Span{File: code, End: source.Pos(len(code.Text))}
 }

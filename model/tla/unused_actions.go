@@ -108,9 +108,7 @@ var configWord = regexp.MustCompile(`\\\*.*|(?s:\(\*.*?\*\))|\w+`)
 func (s *Spec) editedActions(originals, properties []string) (e core.Edits) {
 	now, before := definitions{}, definitions{}
 	for _, path := range originals {
-		if f, err := source.ReadFile(path); err == nil {
-			before.read(f)
-		}
+		before.readPath(path)
 	}
 	roots := slices.Clone(properties)
 	for _, f := range s.resolved.Sources {

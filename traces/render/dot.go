@@ -40,8 +40,8 @@ func renderDOT(w io.Writer, f *traces.File, o Options) error {
 	t := explanation.OfTrace(f)
 	for i := range f.Steps {
 		label := t.Steps[i+1].Title
-		if i+1 == t.Cause.Step {
-			label += " (" + explanation.MarkCause + ")"
+		if mark := t.Blame(i + 1); mark != "" {
+			label += " (" + mark + ")"
 		}
 		g.edge(state(i), state(i+1), label)
 	}

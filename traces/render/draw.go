@@ -35,9 +35,9 @@ type drawing struct {
 	end        int                     // the last step of the trace itself
 	durability [2]stateview.Durability // of each version
 
-	cause int  // the step that causes the violation, or 0
-	turn  int  // the step in which the second version averts the cause or first differs, or -1
-	isFix bool // that step is the fix
+	blame func(step int) string // see explanation.Trace.Blame
+	turn  int                   // the step in which the second version averts the cause or first differs, or -1
+	isFix bool                  // that step is the fix
 
 	// timeline joins the columns: the lanes go through all of them, and their
 	// names and the steps' titles stand beside and above, outside the drawing.
@@ -88,7 +88,7 @@ func (b band) bottom() int { return b.y + b.height }
 // newDrawing draws a timeline with one column per step, or columns to be set in
 // rows, in which steps that repeat the same action share one.
 func newDrawing(f *traces.File, c *traces.Comparison, timeline bool) *drawing {
-	d := &drawing{f: f, c: c, timeline: timeline, turn: -1, moments: byStep(f)}
+	d := &drawing{f: f, c: c, timeline: timeline, turn: -1, moments: byStep(f), blame: func(int) string { return "" }}
 	d.lanes, d.columns = participants(f), columnsOf(f, c, !timeline && !lacksValues(f))
 	d.end, d.durability[0] = lastOwnStep(f, c), stateview.DurabilityOf(f.Model, f.Constants)
 	if c != nil {

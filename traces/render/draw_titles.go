@@ -51,8 +51,11 @@ func (d *drawing) titles(p *pen, c column) {
 	case d.f.Steps[c.to-1].Aside:
 		number += " (incidental)"
 	}
-	if c.from <= d.cause && d.cause <= c.to && d.cause > 0 {
-		number += ": " + explanation.MarkCause
+	for step := c.from; step <= min(c.to, d.end); step++ {
+		if mark := d.blame(step); mark != "" {
+			number += ": " + mark
+			break
+		}
 	}
 	p.text("no", columnMargin, 15, number)
 	lines := d.titleLines(c)
@@ -118,7 +121,7 @@ func (d *drawing) clipped(text string) string {
 
 // markSteps takes the marked steps from the explanation of a trace, or of its comparison if that is not nil.
 func (d *drawing) markSteps(f *traces.File, c *traces.Comparison) {
-	if d.cause = explanation.OfTrace(f).Cause.Step; c != nil && c.Parting >= 0 {
+	if d.blame = explanation.OfTrace(f).Blame; c != nil && c.Parting >= 0 {
 		x := explanation.Compare(c)
 		d.turn, d.isFix = x.Table.Turn, x.FixStep > 0
 	}

@@ -244,6 +244,8 @@ func pageStyle(d *drawing) string {
 
 // pageData is what the script needs, as one JSON value.
 type pageData struct {
+	Disallowed []string `json:"-"` // paragraphs on the steps that the original of an edited module does not allow
+
 	Steps    []pageStep   `json:"steps"`
 	Timeline []pageMoment `json:"timeline"`
 	Width    int          `json:"width"`   // of a column
@@ -309,6 +311,7 @@ func newPageData(trace *traces.File, comparison *traces.Comparison, drawn *drawi
 		}
 		d.Steps = append(d.Steps, s)
 	}
+	d.addDisallowed(explanation.OfTrace(trace))
 	if c != nil {
 		d.Parting, d.Names = c.Parting, [2]string{c.Label(0), c.Label(1)}
 	}
@@ -393,4 +396,17 @@ func byStep(f *traces.File) [][]traces.Moment {
 		out[m.Step] = append(out[m.Step], m)
 	}
 	return out
+}
+
+// addDisallowed adds the steps that the original of an edited module does not allow, unless the cause has the only one.
+func (d *pageData) addDisallowed(t *explanation.Trace) {
+	if t.Disallowed == nil || t.Cause.Step > 0 {
+		return
+	}
+	d.Disallowed = t.Disallowed.Paragraphs
+	for _, step := range t.Disallowed.Steps {
+		if step < len(d.Steps) {
+			d.Steps[step].Words = "This is " + t.Disallowed.Mark() + "."
+		}
+	}
 }

@@ -52,10 +52,7 @@ func Folding(f *traces.File, from, until int) string {
 	return fmt.Sprintf("... routine steps %d to %d: %s", from, until, titles(f, from, until))
 }
 
-// Why returns the cause of a violation as one paragraph, or nil if no cause is known.
+// Why returns the paragraphs on the cause of a violation, or nil if no cause is known.
 func Why(f *traces.File) []string {
-	if text := explanation.OfTrace(f).Cause.String(); text != "" {
-		return []string{text}
-	}
-	return nil
+	return explanation.OfTrace(f).Diagnosis()
 }

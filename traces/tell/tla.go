@@ -53,7 +53,7 @@ func (t *teller) closingStep() bool {
 		return false
 	}
 	e := &traces.Event{Title: l.Title, Ref: l.Ref, Changes: traces.Diff(t.f.Last().View, *l.View)}
-	t.action(strconv.Itoa(t.f.States()), e, e.Title, []string{"cycle ends"})
+	t.action(strconv.Itoa(t.f.States()), e, e.Title, t.x.Closing)
 	return true
 }
 

@@ -41,6 +41,8 @@ type Step struct {
 	skipped  bool // by the second run
 	decisive bool // the runs differ in an election, a commit or a deletion
 	minor    bool // the runs have the same effects, and differ at most in other values
+
+	isDisallowed bool // by the second module, from the recorded state
 }
 
 // Table is the summary of a comparison.
@@ -81,11 +83,14 @@ func After(c *traces.Comparison, n notes.Notes, found cause.Cause, step int) (t 
 	for i := 1; i < len(c.Pairs); i++ {
 		p := &c.Pairs[i]
 		moves := [2]move{first.take(f, &f.Steps[i-1], f.Frame(i).View), second.take(f, p.Other, p.Frame.View)}
-		t.Steps[i] = describe(c, p, moves, i == t.Cause.Step)
+		t.Steps[i] = describe(c, p, moves, i == t.Cause.Step || c.OnSecond.Has(i))
+		t.Steps[i].isDisallowed = c.OnSecond.Has(i)
 		t.Rows = append(t.Rows, t.Steps[i].Row)
 	}
 	t.First = t.find(1, Step.Differs)
-	t.Turn = t.turn()
+	if t.Turn = t.turn(); c.OnSecond != nil { // Only a step that the second module does not allow can avert anything.
+		t.Turn = t.find(1, func(s Step) bool { return s.isDisallowed })
+	}
 	t.Rows = fold(t.Rows[step:])
 	if c.Recovery != nil {
 		for i := range c.Recovery.Steps {

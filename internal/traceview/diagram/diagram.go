@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"mc/internal/core"
 	"mc/internal/tlatext"
 	"mc/internal/traceview/views"
 	"mc/model"
@@ -16,7 +17,7 @@ import (
 )
 
 // Operator is the name of the definition.
-const Operator = "TraceDiagram"
+const Operator = core.DiagramOperator
 
 // The fields of a view that have a fixed meaning.
 const (

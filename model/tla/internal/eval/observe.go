@@ -141,6 +141,7 @@ type observer struct {
 	current    *Attempt // nil outside an action
 	visit      func(Attempt)
 	exclusions *Exclusions     // may be nil
+	waiver     *waiver         // may be nil
 	entered    []bool          // by action
 	unentered  map[int]Attempt // for each action, the first reason for skipping it
 	successors int
@@ -148,20 +149,26 @@ type observer struct {
 
 func (g *generator) probe(n *node, index int, p position, next testCode) testCode {
 	governed := g.lowerer.probes.governs[n]
-	body := g.action(n.args[0], p, func(m *Machine) bool {
+	pass := func(m *Machine) bool {
 		o := &m.observer
 		o.passes[index]++
 		o.passed++
 		more := next(m)
 		o.passed--
 		return more
-	})
+	}
+	body, isGuard := g.action(n.args[0], p, pass), !n.usesBank(p.bank)
 	return func(m *Machine) bool {
 		o := &m.observer
 		before := o.passes[index]
 		more := body(m)
 		if o.counts[2*index]++; o.passes[index] != before {
 			o.counts[2*index+1]++
+		} else if o.waiver != nil {
+			if isGuard && more && m.waives(n) {
+				pass(m)
+				return false
+			}
 		} else if o.explain {
 			m.noteFalse(n, governed.sites)
 		}
