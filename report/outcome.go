@@ -152,17 +152,6 @@ func (p *Property) without(modelName string) string {
 	return " without " + strings.Join(wording.Conditions(modelName, p.Lacks), " and ")
 }
 
-// asked says what was asked for, where no trace does.
-func (p *Property) asked() string {
-	switch {
-	case p.Asked == "" || p.Trace != nil:
-		return ""
-	case p.Kind.IsGoal():
-		return ": " + p.Asked
-	}
-	return ": never " + p.Asked
-}
-
 // States is the length of the property's trace; 0 if it has none.
 func (p *Property) States() int {
 	if p.Trace == nil {

@@ -193,14 +193,6 @@ func (p *Property) noun() string {
 	return "invariant"
 }
 
-// after gives the length of a trace in steps.
-func after(f *traces.File) string {
-	if len(f.Steps) == 0 {
-		return " in the initial state"
-	}
-	return " after " + wording.Count(len(f.Steps), "step")
-}
-
 // Said describes the verdict on property i in a line without its name.
 func (r *Report) Said(i int) string {
 	return newWriter(r, Style{}, page.Labels{}).results()[i].Sentence()
