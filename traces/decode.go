@@ -252,6 +252,9 @@ func (f *File) complete() error {
 		return Missing("the end of the file", "steps")
 	case len(f.Start.State) == 0:
 		return Missing("the initial state", "state")
+	case f.Schema == schemaMode || f.Schema == schemaModeEdited:
+	case f.schema() == schemaMode:
+		return &FileError{`key "mode"`, fmt.Sprintf("%s has none", f.Schema), WriteAgain}
 	case f.Schema == schemaDraws || f.Schema == schemaDrawsEdited:
 	case f.schema() == schemaDraws:
 		return &FileError{`key "draws" or "sizes"`, fmt.Sprintf("%s has none", f.Schema), WriteAgain}

@@ -77,6 +77,8 @@ func (f *File) sealEdited() (*editedFile, error) {
 		f.Schema = schemaDigestsEdited
 	} else if f.schema() == schemaDraws {
 		f.Schema = schemaDrawsEdited
+	} else if f.schema() == schemaMode {
+		f.Schema = schemaModeEdited
 	}
 	out := &editedFile{File: *f, Start: editedFrame{Parts: f.Start.Parts, Edits: edits[0]}, Steps: make([]editedStep, len(f.Steps))}
 	for i := range f.Steps {

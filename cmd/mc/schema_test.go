@@ -154,6 +154,7 @@ func specProperties(t *testing.T) map[string]*jsonschema.Schema {
 		"doc":      text("A longer description of the spec."),
 		"about":    text("Text that describes how the spec's problem shows up in a real cluster, and how to diagnose it."),
 		"model":    text("The model to check. Give the name of a built-in model (see `mc list models`), or the path of a TLA+ module relative to the spec file."),
+		"mode":     text("The mode of the Kafka model: `legacy`, `epoch` or `elr`. The spec gets the constants of `mc check --mode`, except those under `set`, and a search checks the guarantees by default. `--mode` and `--release` replace this key."),
 		"config":   text("The TLC configuration file of a TLA+ module. Default: the .cfg file with the same name as the module."),
 		"library":  texts("More directories to search for the modules that a TLA+ module imports."),
 		"set":      {Type: "object", Description: "Values for the model's constants, such as {replicas: 2}. If a value is a TLA+ set, put it in quotes, as in `{Nodes: \"{a, b}\"}`."},

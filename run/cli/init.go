@@ -55,7 +55,7 @@ func (c *initCommand) Run(env *environment) error {
 	if err != nil {
 		return err
 	}
-	spec := starter.Spec(c.Dir, target.Scenario, target.Entry.Variants().Key())
+	spec := starter.Spec(c.Dir, target.Scenario)
 	if spec.Exists() {
 		return usage("%s already exists, so nothing was written; edit that file, or remove it first", spec.Path)
 	}
@@ -65,7 +65,7 @@ func (c *initCommand) Run(env *environment) error {
 	if ctx.Err() != nil {
 		return exit.Status(verdict.Interrupted)
 	}
-	spec = starter.Spec(c.Dir, target.Scenario, target.Entry.Variants().Key())
+	spec = starter.Spec(c.Dir, target.Scenario)
 	if _, err := spec.Create(); err != nil {
 		return exit.IO(err)
 	}

@@ -176,6 +176,12 @@ func (d *decoder) unknown(path, key string, at, value ast.Node, known []string) 
 }
 
 func unknownKey(key string, known []string) string {
+	sameLetters := func(other string) bool {
+		return slices.Equal(slices.Sorted(slices.Values([]byte(key))), slices.Sorted(slices.Values([]byte(other))))
+	}
+	if i := slices.IndexFunc(known, sameLetters); i >= 0 { // By edit distance, "modle" is nearer to "mode" than to "model".
+		return fmt.Sprintf("unknown key %q, did you mean %q?", key, known[i])
+	}
 	return fmt.Sprintf("unknown key %q%s", key, or(model.DidYouMean(key, known), "; valid keys are "+strings.Join(known, ", ")))
 }
 

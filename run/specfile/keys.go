@@ -21,6 +21,7 @@ func keys(s *Spec) map[string]reader {
 		"doc":      scalar(&s.Doc),
 		"about":    scalar(&s.About),
 		"model":    scalar(&s.Model),
+		"mode":     scalar(&s.Mode),
 		"config":   scalar(&s.Config),
 		"library":  list(&s.Library),
 		"set":      constants(s.Set),

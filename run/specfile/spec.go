@@ -45,6 +45,9 @@ type Spec struct {
 	Without []string          // rules and actions to leave out
 	Init    []model.Given     // the state in which runs start; nil means the model's own
 
+	// Mode names the mode that supplies the constants which Set omits. Resolving the spec adds them to Set.
+	Mode string
+
 	// Config and Library are the configuration and the search path of a TLA+ module.
 	Config  string
 	Library []string
@@ -123,6 +126,9 @@ type foreign struct {
 // releaseKey selects the variant of any model, as the flag --release does.
 const releaseKey = "release"
 
+// modeKey selects a mode, as the flag --mode does.
+const modeKey = "mode"
+
 // selects reports whether f sets the given constant for variants.
 func (f foreign) selects(constant string) bool {
 	return constant != "" && (f.key == constant || f.key == releaseKey)
@@ -141,6 +147,9 @@ func (f foreign) problem(constant string) *Problem {
 // Adopt sets Variant from the key release, or from the key that is named after the model's
 // constant for variants. constant is empty if the model has none. Adopt reports all other unknown keys.
 func (s *Spec) Adopt(constant string) (problems Problems) {
+	if constant == modeKey && s.Mode != "" { // The model has its own meaning for the key.
+		s.foreign, s.Mode = append(s.foreign, foreign{key: modeKey, value: s.Mode}), ""
+	}
 	for _, f := range s.foreign {
 		if !f.selects(constant) {
 			problems = append(problems, f.problem(constant))
@@ -161,6 +170,9 @@ func (s *Spec) Adopt(constant string) (problems Problems) {
 // Drop forgets the value that a key of its own gives to a constant.
 func (s *Spec) Drop(constant string) {
 	s.foreign = slices.DeleteFunc(s.foreign, func(f foreign) bool { return f.selects(constant) })
+	if constant == modeKey {
+		s.Mode = ""
+	}
 	if s.Variant.Constant == constant {
 		s.Variant = Variant{}
 	}
@@ -302,6 +314,9 @@ func (s *Spec) validate() (problems Problems) {
 	}
 	if s.Grid != nil && (s.Proof != nil || !IsModule(s.Model)) {
 		complain("grid", "only the search of a TLA+ module can have a grid; write one spec for each point")
+	}
+	if s.Mode != "" && IsModule(s.Model) {
+		complain("mode", "a TLA+ module has no mode key; select its protocol with constants under set")
 	}
 	if s.Model == "" {
 		complain("model", "has no model; add model: followed by a name from mc list models")

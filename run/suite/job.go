@@ -22,7 +22,7 @@ func Job(s *specfile.Spec, o explorer.Options, version string) registry.Job {
 		o.Identity, o.Revision = identity(s), revision(s)
 	}
 	return registry.Job{
-		Spec:    traces.Spec{Name: s.Name, Title: s.Title, Hash: s.Hash, Refs: s.Refs},
+		Spec:    traces.Spec{Name: s.Name, Title: s.Title, Hash: s.Hash, Refs: s.Refs, Mode: s.Mode},
 		Version: version, Set: s.Constants(), Without: s.Without, Options: o,
 	}
 }

@@ -32,9 +32,16 @@ func renderScript(w io.Writer, f *traces.File, _ Options) error {
 		line("title: %s", strconv.Quote(f.Spec.Title))
 	}
 	line("model: %s", f.Model)
-	line("set:")
+	constants := f.Constants
+	if f.Mode != nil {
+		line("mode: %s", f.Mode.Name)
+		constants = f.Mode.Set
+	}
+	if f.Mode == nil || len(constants) > 0 {
+		line("set:")
+	}
 	set := map[string]string{}
-	for name, value := range f.Constants {
+	for name, value := range constants {
 		set[wording.Constant(f.Model, name)] = value
 	}
 	for _, key := range slices.Sorted(maps.Keys(set)) {

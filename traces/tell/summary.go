@@ -81,8 +81,12 @@ func Settings(f *traces.File) string {
 }
 
 func settings(f *traces.File) (parts []string) {
-	for _, name := range slices.Sorted(maps.Keys(f.Constants)) {
-		switch value := f.Constants[name]; {
+	constants := f.Constants
+	if f.Mode != nil {
+		parts, constants = []string{f.Mode.Name + " mode"}, f.Mode.Set
+	}
+	for _, name := range slices.Sorted(maps.Keys(constants)) {
+		switch value := constants[name]; {
 		case f.Source == nil:
 			parts = append(parts, wording.Constant(f.Model, name)+"="+value)
 		case name == core.StartSetting: // The trace shows that state.

@@ -169,3 +169,15 @@ func (p probe) violates(f *traces.File, changes ...map[string]int) bool {
 	c, err := p.Entry.Compare(f, p.Entry, p.with(changes...), [2]string{})
 	return err == nil && c.Broken[1]
 }
+
+// modesOf returns the modes of the request's model, or nil.
+func (c *Checker) modesOf(q Request) *modes.Catalog {
+	if q.Entry.Variants().Key() == "" {
+		return nil
+	}
+	catalog, _ := modes.Read(c.Suite.Specs.Data) // The commands that need the catalog report its errors.
+	if catalog == nil || catalog.Model != q.Entry.Name() {
+		return nil
+	}
+	return catalog
+}

@@ -60,6 +60,9 @@ func Labels(t load.Target, host load.Host, properties []report.Property) page.La
 		}
 		l.Scope = append(l.Scope, "Bounds: "+strings.Join(append(s.Sizes(), s.Faults()...), ", ")+" (-v lists all)")
 	}
+	if mode := t.Job.Spec.Mode; mode != "" && t.Spec.Script() != nil {
+		l.Subject = t.Spec.Name + " in " + mode + " mode"
+	}
 	if t.Entry.Variants().Key() == "" {
 		return l
 	}

@@ -223,11 +223,15 @@ func (r Rules) target(models registry.Models, own registry.Entry, f *traces.File
 // names of the two sets of rules: their variants, or, where only constants
 // differ, the values of these.
 func (r Rules) names(own registry.Entry, f *traces.File) [2]string {
-	if _, from, to := modeChange(own, f, r.As); from != nil {
-		if to != nil {
-			r.As = to.Name + " mode"
+	if c, from, to := modeChange(own, f, r.As); from != nil {
+		noun := " mode"
+		if c.ModeOf(own, f.Constants) == nil {
+			noun = " mode (changed)"
 		}
-		return [2]string{from.Name + " mode", r.String()}
+		if to != nil {
+			r.As = to.Name + noun
+		}
+		return [2]string{from.Name + noun, r.String()}
 	}
 	name, ok := registry.Present(own, f.Constants)
 	if !ok {

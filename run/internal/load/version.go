@@ -27,6 +27,7 @@ import (
 // bounds replace constants that suit only the spec's own version.
 func Portable(entry registry.Entry, spec *specfile.Spec, bounds map[string]string) *specfile.Spec {
 	s, key := spec.Clone(), entry.Variants().Key()
+	s.Mode = ""
 	s.Drop(key)
 	delete(s.Set, key)
 	constants, _ := entry.Constants(nil) // Building the model reports the error.
@@ -161,7 +162,9 @@ func (l *Loader) applyMode(name string, s *specfile.Spec) error {
 		return fmt.Errorf("%s: model %s has no modes; remove the flag", option, s.Model)
 	}
 	set := map[string]string{}
-	if own, _ := entry.Current(s.Constants()); c.ModeOf(entry, own) == nil { // Resolving the spec reports the error.
+	if s.Mode != "" {
+		s.Mode = mode.Name
+	} else if own, _ := entry.Current(s.Constants()); c.ModeOf(entry, own) == nil { // Resolving the spec reports the error.
 		set = c.Constants(entry, mode)
 		maps.DeleteFunc(set, func(name, _ string) bool { return own[name] != "" })
 	}
@@ -206,9 +209,9 @@ func (l *Loader) keptSwitches(t *Target) (kept, switches []string) {
 	protocol, _ := registry.Protocol(e, t.Job.Set)
 	standard := maps.Clone(t.Job.Set)
 	maps.DeleteFunc(standard, func(name, _ string) bool { return protocol[name] != "" && written[name] != "" && flags[name] == "" })
-	if o.Mode != "" {
+	if mode := cmp.Or(o.Mode, t.Spec.Mode); mode != "" {
 		c, _, _ := l.Modes()
-		maps.Copy(standard, c.Constants(e, c.Mode(o.Mode)))
+		maps.Copy(standard, c.Constants(e, c.Mode(mode)))
 	}
 	defaults, _ := registry.Protocol(e, standard)
 	for name, value := range protocol {

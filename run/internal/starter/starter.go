@@ -23,9 +23,9 @@ type File struct{ Path, Text string }
 // SpecDir is the directory of a project's specs.
 const SpecDir = "specs"
 
-// Spec returns the spec of a scenario for a project in dir. key is the model's constant for versions.
-func Spec(dir string, s *modes.Scenario, key string) File {
-	return File{filepath.Join(dir, SpecDir, s.Catalog.SpecName+".yaml"), s.Starter(key)}
+// Spec returns the spec of a scenario for a project in dir.
+func Spec(dir string, s *modes.Scenario) File {
+	return File{filepath.Join(dir, SpecDir, s.Catalog.SpecName+".yaml"), s.Starter()}
 }
 
 // WorkflowPath returns the path of the GitHub workflow for a project in dir.

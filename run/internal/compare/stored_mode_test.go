@@ -1,0 +1,130 @@
+package compare_test
+
+import (
+	"encoding/json"
+	"maps"
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+
+	"mc/internal/comparejson"
+	"mc/internal/testtier"
+	"mc/run/specfile"
+	"mc/run/verdict"
+	"mc/traces"
+)
+
+// writeKafkaSpec writes s.yaml with the given keys after its name and model.
+func writeKafkaSpec(t *testing.T, keys string) {
+	t.Helper()
+	if err := os.WriteFile("s.yaml", []byte("name: s\nmodel: kafka\n"+keys+"\n"), 0o666); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func savedTrace(t *testing.T, file string) *traces.File {
+	t.Helper()
+	text, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	f, err := traces.Parse(text)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return f
+}
+
+// causeAndFix returns those two paragraphs of a result, without their line breaks.
+func causeAndFix(result string) string {
+	match := regexp.MustCompile(`(?s)\n(Cause .*?)\n(\n|warning:|See the fix|Full trace|$)`).FindStringSubmatch(result)
+	if match == nil {
+		return ""
+	}
+	return strings.Join(strings.Fields(match[1]), " ")
+}
+
+func TestFailingCellsKeepModeCauseAndFix(t *testing.T) {
+	testtier.Long(t)
+	for name, flags := range map[string]string{"small": " --replicas 2 --records 1", "default": ""} {
+		t.Run(name, func(t *testing.T) {
+			t.Chdir(t.TempDir())
+			var d comparejson.Document
+			if err := json.Unmarshal([]byte(mc(t, "compare -q --json"+flags, verdict.OK)), &d); err != nil {
+				t.Fatal(err)
+			}
+			failing := 0
+			for _, c := range d.Cells {
+				for _, g := range c.Guarantees {
+					if g.Verdict == "violated" {
+						failing++
+						checkExport(t, c.Command+" --check "+g.Property, c.Mode)
+					}
+				}
+			}
+			if t.Logf("%d cells fail", failing); failing == 0 {
+				t.Error("the table has no counterexample")
+			}
+		})
+	}
+}
+
+// checkExport compares a failing check with its saved trace and with the script of that trace.
+func checkExport(t *testing.T, command, mode string) {
+	t.Helper()
+	want := causeAndFix(mc(t, command+" -q -o t.json", verdict.Safety, `\nCause `))
+	mc(t, "show t.json --format script -o s.yaml", verdict.OK)
+	for _, line := range []string{"replay t.json", "check -q s.yaml -o s.json"} {
+		if got := causeAndFix(mc(t, line, verdict.OK, mode+" mode")); got != want {
+			t.Errorf("%s; %s:\n got %s\nwant %s", command, line, got, want)
+		}
+	}
+	spec, err := specfile.Read("s.yaml")
+	if err != nil || spec.Mode != mode || len(spec.Set) > 4 {
+		t.Errorf("%s: got the script %+v, %v", command, spec, err)
+	}
+	found, played := savedTrace(t, "t.json"), savedTrace(t, "s.json")
+	if found.Spec.Mode != mode || played.Spec.Mode != mode || !maps.Equal(found.Constants, played.Constants) {
+		t.Errorf("%s: the check has %q %v, and the script has %q %v", command, found.Spec.Mode, found.Constants, played.Spec.Mode, played.Constants)
+	}
+	if err := os.Remove("s.yaml"); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func TestModeKeyMeansTheFlag(t *testing.T) {
+	testtier.Long(t)
+	t.Chdir(t.TempDir())
+	const flags = " --replicas 2 --records 1 --power-failures 1"
+	writeKafkaSpec(t, "mode: Epoch\nset: {replication.factor: 2, records: 1, power_failures: 1}")
+	for override, selector := range map[string]string{"": "--mode epoch", "--mode legacy": "--mode legacy", "--release 3.6": "--release 3.6"} {
+		mc(t, "check -q s.yaml -o key.json "+override, verdict.Safety)
+		mc(t, "check -q -o flag.json "+selector+flags, verdict.Safety)
+		key, flag := savedTrace(t, "key.json"), savedTrace(t, "flag.json")
+		if key.Spec.Mode != flag.Spec.Mode || !maps.Equal(key.Constants, flag.Constants) {
+			t.Errorf("%s: the key gives %q %v, and the flag gives %q %v", selector, key.Spec.Mode, key.Constants, flag.Spec.Mode, flag.Constants)
+		}
+	}
+	mc(t, "check -q s.yaml --mode elr", verdict.OK, `^elr mode: `)
+
+	// The constants of this trace are those of no mode, so only the key can name it.
+	mc(t, "check -q s.yaml -o t.json --set hw_waits_for_caught_up=on", verdict.Safety)
+	mc(t, "show t.json --format script", verdict.OK, `mode: epoch\nset:\n  hw_waits_for_caught_up: "on"\n  power_failures`)
+	mc(t, "replay t.json --as elr", verdict.OK, `elr\s+mode\s+\(changed\)\s+keeps`)
+}
+
+func TestWrongModeKey(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for keys, want := range map[string]string{
+		"mode: legasy":                          `s.yaml:3.*no mode "legasy".*legacy, epoch, elr`,
+		"mode: elr\nrelease: 3.9":               `both a mode and a version`,
+		"mode: elr\nset: {generation: kip-101}": `both a mode and a version`,
+	} {
+		writeKafkaSpec(t, keys)
+		var out strings.Builder
+		if code := execute("check s.yaml", &out); code == verdict.OK || !regexp.MustCompile(want).MatchString(out.String()) {
+			t.Errorf("%q: got exit code %d and %s, want %s", keys, code, &out, want)
+		}
+	}
+}
