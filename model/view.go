@@ -142,7 +142,7 @@ type Turn struct {
 	Words string // a clause without an end: it stands in headings and beside others
 
 	// Cause goes on with the clause, where harm that comes later may be due to it: ",
-	// though it lacks r1". What the protocol does as it should has none.
+	// though it lacks r1". In a model with an ISR, that of an Election or a Commit only gives its reason.
 	Cause string
 
 	// ToWatermark marks a Cut in which a replica truncates its log to its own high watermark.

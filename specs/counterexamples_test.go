@@ -24,10 +24,23 @@ import (
 // counterexample checks a built-in spec, and returns the printed result and the saved trace.
 func counterexample(t *testing.T, spec string) (string, *traces.File) {
 	t.Helper()
+	out, f := resultOf(t, append([]string{"check"}, strings.Fields(spec)...)...)
+	if f == nil {
+		t.Fatalf("no trace:\n%s", out)
+	}
+	return out, f
+}
+
+// resultOf runs a command, and returns its output and the trace that it saves, if any.
+func resultOf(t *testing.T, args ...string) (string, *traces.File) {
+	t.Helper()
 	var out bytes.Buffer
 	file := filepath.Join(t.TempDir(), "trace.json")
-	mc([]string{"check", "-q", "--workers", "1", spec, "-o", file}, &out, &out)
+	mc(append(args, "-q", "--workers", "1", "-o", file), &out, &out)
 	text, err := os.ReadFile(file)
+	if os.IsNotExist(err) {
+		return out.String(), nil
+	}
 	if err != nil {
 		t.Fatalf("%v\n%s", err, &out)
 	}
@@ -187,6 +200,7 @@ func TestCounterexamplesExplainThemselves(t *testing.T) {
 				t.Errorf("the result does not explain one marked step:\n%s", out)
 			}
 			explainPrefixes(t, f)
+			requireCauseBeforeLoss(t, out, f)
 		})
 	}
 }
@@ -228,6 +242,12 @@ func TestCauses(t *testing.T) {
 		{"kip-966-data-loss", 10, []string{"last member of the ISR", "power failure of step 7"}},
 		{"jepsen-2013-broken", 2, []string{"unclean election", "not in the ISR {b1}"}},
 		{"lesson-two-power-failures", 8, []string{"No other replica has a copy"}},
+		{"last-replica-standing-broken", 4, []string{"with ISR {b1}, although its min ISR is 2", "power failure destroys the last copy in step 5"}},
+		{"min-isr-raised-search", 7, []string{"its own min ISR is 1", "controller's min ISR is 2"}},
+		{"lesson-last-known-leader", 17, []string{"b1 is the last known leader"}},
+		{"tla-kip-966-data-loss", 9, []string{"whose LEO is 0. Before this step, the ISR is {b2}"}},
+		{"kafka-7104-search-broken", 6, []string{"It fetched from offset 0, and the response carries log start offset 1"}},
+		{"kafka-12996-broken", 18, []string{"instead of OFFSET_OUT_OF_RANGE"}},
 		{"kafka-725-broken", 14, []string{"offset 2", "HW, which is still 1"}},
 		{"kafka-2143-broken", 20, []string{"LEO (3)", "log start offset (0)"}},
 		{"kafka-15665-broken", 21, []string{"completes the reassignment", "b3 is not"}},

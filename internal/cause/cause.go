@@ -4,6 +4,7 @@
 // The package reads only the views of a trace's states, so it explains Go models, TLA+ modules
 // with a diagram and stored traces alike. Each kind of decision has one file: truncation.go,
 // divergence.go, commit.go, isr.go and election.go. A model reports any other kind in [model.Turn].
+// A view shows values but not rules, so only the model can give the reason for an election.
 // No verdict depends on this package.
 package cause
 
@@ -52,7 +53,8 @@ type decision struct {
 //
 // The first defect is the cause, because later decisions rely on it. Without a defect, a liveness
 // violation is explained by what is stuck. A safety violation is explained by the first
-// hazard, by the last fault, or else by the last step.
+// hazard, by the last fault, or else by the last step. No cause follows the step that removes
+// the last copy of a committed record, because no later decision can save that record.
 func Of(f *traces.File) Cause {
 	if f.Verdict != model.Violated {
 		return Cause{}
@@ -69,6 +71,13 @@ func Of(f *traces.File) Cause {
 	slices.SortStableFunc(byBlame[defect], func(a, b Cause) int { return a.Step - b.Step })
 	slices.Reverse(byBlame[fault])
 	lostRecords := slices.Concat(byBlame[hazard], byBlame[fault])
+	deadline := t.length()
+	if x, step := t.lastCopyLoss(); step > 0 {
+		deadline = step
+		if t.onlyFaultsRemove(x) { // The choice of a leader did not matter.
+			lostRecords = append([]Cause{t.commitBelowMinISR(x, step)}, byBlame[fault]...)
+		}
+	}
 
 	candidates := byBlame[defect]
 	switch {
@@ -83,7 +92,7 @@ func Of(f *traces.File) Cause {
 		candidates = append(slices.Concat(candidates, lostRecords), t.lastDecision())
 	}
 	for _, c := range candidates {
-		if c.Text != "" {
+		if c.Text != "" && c.Step <= deadline {
 			return c
 		}
 	}
@@ -114,7 +123,8 @@ func (t *trace) decisions(i int) []decision {
 // reported returns the causes that the model itself names for step i.
 func (t *trace) reported(i int) (all []decision) {
 	for _, turn := range t.file.Steps[i-1].Turns {
-		if turn.Cause == "" {
+		isReason := t.tracksISR() && (turn.Kind == model.Election || turn.Kind == model.Commit)
+		if turn.Cause == "" || isReason {
 			continue
 		}
 		rank := defect
@@ -127,6 +137,17 @@ func (t *trace) reported(i int) (all []decision) {
 		all = append(all, decide(i, rank, turn.Words+turn.Cause+"."))
 	}
 	return all
+}
+
+// reason returns the clause that the model adds to the election or the commit in step i, or "".
+// The states decide whether that step is at fault.
+func (t *trace) reason(i int, kind model.TurnKind) string {
+	for _, turn := range t.file.Steps[i-1].Turns {
+		if turn.Kind == kind && turn.Cause != "" {
+			return turn.Cause
+		}
+	}
+	return ""
 }
 
 // onlyLastStepMatters reports whether the trace violates an action property with a step that

@@ -32,13 +32,14 @@ func (t *trace) divergence(i int, name string) decision {
 	if t.lostInFault(i, leader.name, x) && x.offset >= leader.leo() {
 		return decision{} // The follower is right, and the logs do not conflict yet.
 	}
-	conflict := fmt.Sprintf("%s keeps %s at offset %d, where %s has %s.", name, names(x), x.offset, leader.name, recordAt(leader, x.offset))
+	conflict := conflictSentence(name, x, leader)
 
 	if follower.epoch != leader.epoch {
-		return decide(i, defect,
-			fmt.Sprintf("%s leads in epoch %d, but serves a fetch from %s, which is in epoch %d and has not truncated its log for epoch %[2]d.",
-				leader.name, leader.epoch, name, follower.epoch),
-			action, "But "+conflict)
+		epochs := fmt.Sprintf("%s leads in epoch %d, but serves a fetch from %s, which is in epoch %d", leader.name, leader.epoch, name, follower.epoch)
+		if follower.epoch < leader.epoch {
+			epochs += fmt.Sprintf(" and has not truncated its log for epoch %d", leader.epoch)
+		}
+		return decide(i, defect, epochs+".", action, "But "+conflict)
 	}
 	if d := t.wrongAppend(i, name, x); d.Text != "" {
 		return decide(d.Step, defect, d.Text, conflict)
@@ -55,11 +56,17 @@ func (t *trace) divergence(i int, name string) decision {
 	return decide(i, defect, t.account(i, ""), action, "But "+conflict)
 }
 
-func recordAt(r replica, offset int) string {
-	if offset >= r.leo() {
-		return "no record"
+// conflictSentence compares a follower's record with its leader's. It adds the epochs if both have the same name.
+func conflictSentence(follower string, x record, leader replica) string {
+	own, other := names(x), "no record"
+	if x.offset < leader.leo() {
+		cell := leader.log[x.offset]
+		if other = names(record{x.offset, cell}); other == own {
+			own += fmt.Sprintf(" (epoch %d)", x.Epoch)
+			other += fmt.Sprintf(" (epoch %d)", cell.Epoch)
+		}
 	}
-	return names(record{offset, r.log[offset]})
+	return fmt.Sprintf("%s keeps %s at offset %d, where %s has %s.", follower, own, x.offset, leader.name, other)
 }
 
 // wrongAppend returns the step before step i in which a follower appended a record that it should have refused.
@@ -69,8 +76,8 @@ func (t *trace) wrongAppend(i int, name string, x record) Cause {
 		return Cause{}
 	}
 	if epoch := t.states[step].replicas[name].epoch; epoch != unknown && x.Epoch > epoch {
-		return Cause{step, fmt.Sprintf("%s is in leader epoch %d, but appends %s, which is stamped with the later epoch %d. "+
-			"A comparison of epochs then cannot find the divergence.", name, epoch, names(x), x.Epoch)}
+		return Cause{step, fmt.Sprintf("%s is in leader epoch %d, but appends %s, which is stamped with the later epoch %d.",
+			name, epoch, names(x), x.Epoch)}
 	}
 	if stale := t.staleResponse(step, name); stale != "" {
 		return Cause{step, paragraph(fmt.Sprintf("%s appends %s from a fetch response.", name, names(x)), stale)}

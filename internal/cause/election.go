@@ -2,7 +2,13 @@ package cause
 
 // This file explains why the controller elects a replica, or keeps it as a candidate.
 
-import "fmt"
+import (
+	"cmp"
+	"fmt"
+
+	"mc/internal/wording"
+	"mc/model"
+)
 
 // election describes step i if it makes a replica the leader.
 func (t *trace) election(i int, name string) decision {
@@ -14,7 +20,8 @@ func (t *trace) election(i int, name string) decision {
 	if after.replicas[name].down && before.canElect(name) {
 		return decision{} // A stopped broker does no harm. The controller decides again when it restarts.
 	}
-	action := fmt.Sprintf("The controller elects %s, whose LEO is %d, %s.", name, after.replicas[name].leo(), t.electionReason(before, after, name))
+	reason := cmp.Or(t.reason(i, model.Election), ". Before this step, "+before.candidatesClause())
+	action := fmt.Sprintf("The controller elects %s, whose LEO is %d%s.", name, after.replicas[name].leo(), reason)
 	missing := t.missing(i, name)
 	if missing == nil && !before.canElect(name) { // The old leader can still commit without this replica.
 		missing = after.replicas[name].lacks(t.missing(t.length(), name))
@@ -28,27 +35,19 @@ func (t *trace) election(i int, name string) decision {
 	return decision{}
 }
 
-func (t *trace) electionReason(before, after state, name string) string {
-	restartsFromELR := before.elr.has(name) && before.replicas[name].down && !after.replicas[name].down
-	aggressive := t.file.Constants["recovery"] == "aggressive" && t.file.Constants["aggressive_asks_all"] == "on"
-	lastKnown := before.fields.set("last known")
-	switch {
-	case before.isr.has(name) && len(before.isr) == 1 && before.fenced.has(name):
-		return "because it is the last member of the ISR, and the last member is never removed"
-	case before.isr.has(name):
-		return fmt.Sprintf("because it is in the ISR %s", before.isr)
-	case before.elr.has(name) && !restartsFromELR:
-		return fmt.Sprintf("because no ISR member is left and %s is in the ELR %s", name, before.elr)
-	case aggressive:
-		return "because aggressive recovery takes the best log among the unfenced replicas, and does not wait for a fenced one"
-	case lastKnown.has(name) && len(after.elr) == 0:
-		return fmt.Sprintf("as a last resort: the ISR and the ELR are empty, and the last known candidates are %s", lastKnown)
-	case restartsFromELR:
-		return fmt.Sprintf("because no ISR member is left and %s was in the ELR before its restart", name)
-	case len(before.elr) > 0:
-		return fmt.Sprintf("in an unclean election: it is in neither the ISR %s nor the ELR %s", before.isr, before.elr)
+// candidatesClause lists the sets from which the controller can choose a leader.
+func (s state) candidatesClause() string {
+	items := []string{"the ISR is " + s.isr.String()}
+	if len(s.elr) > 0 {
+		items = append(items, "the ELR is "+s.elr.String())
 	}
-	return fmt.Sprintf("in an unclean election: it is not in the ISR %s", before.isr)
+	if lastKnown := s.fields.set("last known"); len(lastKnown) > 0 {
+		items = append(items, "the last known candidates are "+lastKnown.String())
+	}
+	if len(s.fenced) > 0 {
+		items = append(items, "the fenced brokers are "+s.fenced.String())
+	}
+	return wording.List(items, "and")
 }
 
 // followsUncleanElection reports whether an election before step i chose a replica that lacks
@@ -87,5 +86,5 @@ func (t *trace) registration(i int, name string) decision {
 	if stopped == 0 || t.faultName(stopped) == "" {
 		return decision{}
 	}
-	return decide(i, ordinary, action, fmt.Sprintf("It does not check what %s kept in the %s of step %d.", name, t.faultName(stopped), stopped))
+	return decide(i, ordinary, action, fmt.Sprintf("But %s stopped in the %s of step %d.", name, t.faultName(stopped), stopped))
 }

@@ -24,7 +24,7 @@ func (t *trace) expansion(i int, name string) decision {
 		}
 		stale := ""
 		if before.hw < leader.epochStart() {
-			stale = fmt.Sprintf("%s's HW dates from before its election, and is below the offset at which its epoch starts (%d).",
+			stale = fmt.Sprintf("%s's HW is below the offset at which its epoch starts (%d).",
 				leader.name, leader.epochStart())
 		}
 		return decide(i, defect, action, t.lacksCommitted(i, name, x), stale)
@@ -127,7 +127,7 @@ func (t *trace) restartSince(first, last int, name string) string {
 	if step <= first {
 		return ""
 	}
-	return fmt.Sprintf("The controller does not notice that %s has restarted since then, in step %d.", name, step)
+	return fmt.Sprintf("%s has restarted since then, in step %d.", name, step)
 }
 
 // shrink describes step i if a leader drops an ISR member that has the leader's whole log.
@@ -139,6 +139,6 @@ func (t *trace) shrink(i int, name string) decision {
 		return decision{}
 	}
 	return decide(i, ordinary,
-		fmt.Sprintf("%s removes %s from the ISR, because %[2]s has not fetched recently.", leader.name, name),
+		fmt.Sprintf("%s removes %s from the ISR.", leader.name, name),
 		fmt.Sprintf("But %s lacks nothing: it last fetched from offset %d, which is %s's LEO.", name, before.leo(), leader.name))
 }

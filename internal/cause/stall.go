@@ -54,7 +54,7 @@ func (t *trace) staleMetadata(name string) Cause {
 	leader, step := s.replicas[name], t.since(isStale)
 	belief := fmt.Sprintf("%s keeps acting as the leader of epoch %d, but the partition is in epoch %d.", name, leader.epoch, s.epoch)
 	if leader.epoch == s.epoch {
-		belief = fmt.Sprintf("%s keeps ISR %s and partition epoch %s. The controller has partition epoch %s, so %[1]s cannot change the ISR.",
+		belief = fmt.Sprintf("%s keeps ISR %s and partition epoch %s. The controller has partition epoch %s.",
 			name, leader.isr, leader.fields["partition epoch"], s.fields["partition epoch"])
 	}
 	missed := fmt.Sprintf("The controller changes the partition, but leader %s never applies that metadata update.", name)
@@ -75,7 +75,7 @@ func (t *trace) stuckISRChange(name string) Cause {
 		return before.fields["AlterPartition"] != after.fields["AlterPartition"]
 	}))
 	return Cause{step, paragraph(t.account(step, ""),
-		fmt.Sprintf("The change (%s) stays pending on %s forever, which blocks every other ISR change.", change, name))}
+		fmt.Sprintf("The change (%s) stays pending on %s forever.", change, name))}
 }
 
 // truncationLoop describes a follower that forever keeps an epoch that its leader does not know.
@@ -111,7 +111,7 @@ func (t *trace) stuckHW() Cause {
 	step := t.since(isStuck)
 	stall := fmt.Sprintf("%s's HW stays at %d, below its LEO (%d)", leader.name, leader.hw, leader.leo())
 	if minISR := leader.fields.number("min ISR"); len(leader.isr) < minISR {
-		text := fmt.Sprintf("%s, because its ISR %s is smaller than min ISR (%d). That wait is intended, but it never ends.", stall, leader.isr, minISR)
+		text := fmt.Sprintf("%s, and its ISR %s stays smaller than min ISR (%d).", stall, leader.isr, minISR)
 		for _, name := range t.names {
 			text = paragraph(text, t.outsideISR(name).Text)
 		}

@@ -99,6 +99,41 @@ func (t *trace) lostInFault(i int, name string, x record) bool {
 	return step > 0 && t.states[step].replicas[name].down
 }
 
+// holders returns the replicas that have a record in a state.
+func (t *trace) holders(s state, x record) (holders set) {
+	for _, name := range t.names {
+		if s.replicas[name].has(x) {
+			holders = append(holders, name)
+		}
+	}
+	return holders
+}
+
+// lastCopyLoss returns the first committed record that disappears from all replicas for the
+// rest of the trace, and the step that removes its last copy. The step is 0 if there is none.
+func (t *trace) lastCopyLoss() (first record, step int) {
+	for _, x := range t.committed(0, t.length()) {
+		isGone := func(s state) bool { return t.holders(s, x) == nil }
+		if !isGone(t.end()) {
+			continue
+		}
+		if i := t.since(isGone); i > 0 && (step == 0 || i < step) {
+			first, step = x, i
+		}
+	}
+	return first, step
+}
+
+// onlyFaultsRemove reports whether every replica that no longer has a record lost it in a fault.
+func (t *trace) onlyFaultsRemove(x record) bool {
+	for _, name := range t.names {
+		if t.removal(t.length(), name, x) > 0 && !t.lostInFault(t.length(), name, x) {
+			return false
+		}
+	}
+	return true
+}
+
 // account returns the model's own description of step i, or else a summary.
 func (t *trace) account(i int, summary string) string {
 	if i == 0 || t.file.Source != nil {

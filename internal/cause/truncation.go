@@ -97,22 +97,20 @@ func (t *trace) staleResponse(i int, name string) string {
 func (t *trace) lossInFault(i int, name string, lost []record) decision {
 	s, x := t.states[i], lost[0]
 	loss := fmt.Sprintf("%s loses %s in a %s.", name, names(lost...), cmp.Or(t.faultName(i), "failure"))
-	commit := t.commitClause(i, x) + "."
-	switch {
-	case !t.tracksISR():
-	case t.ledger.Find(x.offset, x.Cell).Step > i:
-		commit = t.commitClause(i, x) + ", without knowing that this copy is gone."
-	default:
-		commit = t.commitClause(i, x) + ", but a commit only counts copies and does not make them durable."
+	commit := t.commitClause(i, x)
+	if c := t.ledger.Find(x.offset, x.Cell); t.tracksISR() && c.Step > 0 {
+		if leader := t.states[c.Step].replicas[c.By]; leader.leads {
+			commit += ", with ISR " + leader.isr.String()
+		}
 	}
 	result := ""
 	switch {
-	case !slices.ContainsFunc(t.names, func(other string) bool { return s.replicas[other].has(x) }):
+	case t.holders(s, x) == nil:
 		result = "No other replica has a copy."
 	case t.end().isr.has(name):
-		result = fmt.Sprintf("The controller does not know of the loss yet, so it keeps %s in the ISR.", name)
+		result = name + " is in the ISR at the end of the trace."
 	case t.end().elr.has(name):
-		result = fmt.Sprintf("The controller does not know of the loss yet, so it lists %s in the ELR.", name)
+		result = name + " is in the ELR at the end of the trace."
 	}
-	return decide(i, fault, loss, commit, result)
+	return decide(i, fault, loss, commit+".", result)
 }

@@ -54,8 +54,11 @@ func (p *Narrator) fetcherDefect(rule string, before, after *protocol.State, f i
 	case response.Kind == protocol.HWTruncationPending && was.Leader != response.From:
 		return failure, fmt.Sprintf("The thread for %s truncates a partition that it no longer owns, because %s now leads", response.From, was.Leader)
 	case response.Start > max(is.HW, was.Log.End):
-		return failure, fmt.Sprintf("It fetched from offset %d, below the leader's log start offset. But instead of OFFSET_OUT_OF_RANGE, the response %s. "+
-			"The follower cannot adopt the log start offset (%d), which is above its own HW (%d)",
+		exchange := "It fetched from offset %d, and the response %s. "
+		if response.Kind == protocol.Diverging && p.DivergenceBeforeRange {
+			exchange = "It fetched from offset %d, below the leader's log start offset. But instead of OFFSET_OUT_OF_RANGE, the response %s. "
+		}
+		return failure, fmt.Sprintf(exchange+"The follower cannot adopt the log start offset (%d), which is above its own HW (%d)",
 			was.Log.End, p.responseClause(response), response.Start, is.HW)
 	case was.NoHW:
 		return failure, "It cannot truncate to its HW, which is -1"

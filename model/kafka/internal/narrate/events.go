@@ -22,7 +22,7 @@ func (p *Narrator) keyEvents(rule string, before, after *protocol.State) (turns 
 	for b := range p.Brokers {
 		add(staleViewEvent(before, after, b))
 		if after.Ghosts.Committed.End > before.Ghosts.Committed.End {
-			add(model.Turn{Kind: model.Commit, Words: commitClause(before, after, b)})
+			add(model.Turn{Kind: model.Commit, Words: commitClause(before, after, b), Cause: p.smallIsrClause(&after.Brokers[b])})
 		}
 	}
 	return turns
@@ -80,7 +80,46 @@ func (p *Narrator) controllerEvent(before, after *protocol.State) model.Turn {
 	}
 	how := [...]string{fromElr: " from the ELR", lastKnown: recovered, aggressive: " by aggressive recovery",
 		unclean: " by unclean election"}[p.electionKindOf(before, after)]
-	return model.Turn{Kind: model.Election, Words: fmt.Sprintf("%s is elected leader in epoch %d%s", c.Leader, c.Epoch, how)}
+	return model.Turn{Kind: model.Election, Words: fmt.Sprintf("%s is elected leader in epoch %d%s", c.Leader, c.Epoch, how),
+		Cause: p.electionClause(before, after)}
+}
+
+// electionClause continues a sentence on the new leader with the rule that elected it.
+func (p *Narrator) electionClause(before, after *protocol.State) string {
+	was, c := &before.Controller, &after.Controller
+	l := c.Leader.Index()
+	switch p.electionKindOf(before, after) {
+	case fromIsr:
+		wouldHaveLeft := was.Fenced.Has(l) || p.ReregRemovesIsr
+		if !p.Elr && was.Isr == protocol.SetOf(l) && wouldHaveLeft {
+			return ", because it is the last member of the ISR, and the last member is never removed"
+		}
+		return fmt.Sprintf(", because it is in the ISR %s", c.Isr)
+	case fromElr:
+		return fmt.Sprintf(", because no ISR member is left and %s is in the ELR", c.Leader)
+	case aggressive:
+		return ", because aggressive recovery takes the best log among the unfenced replicas, and does not wait for a fenced one"
+	case lastKnown:
+		if p.Recovery == protocol.RecoverLastLeader {
+			return fmt.Sprintf(", as a last resort: the ISR and the ELR are empty, and %s is the last known leader", c.Leader)
+		}
+		return fmt.Sprintf(", as a last resort: the ISR and the ELR are empty, and %s has the most complete log in the last known ELR", c.Leader)
+	}
+	switch {
+	case (was.Isr | was.Elr).Has(l):
+		return ", in an unclean election: after its restart, it is " + p.outsideIsr()
+	case was.Elr != 0:
+		return fmt.Sprintf(", in an unclean election: it is in neither the ISR %s nor the ELR %s", was.Isr, was.Elr)
+	}
+	return fmt.Sprintf(", in an unclean election: it is not in the ISR %s", was.Isr)
+}
+
+// smallIsrClause continues a sentence on a commit if the leader's ISR is smaller than min ISR.
+func (p *Narrator) smallIsrClause(leader *protocol.Broker) string {
+	if minIsr := p.LeaderMinIsr(leader); leader.Isr.Len() < minIsr {
+		return fmt.Sprintf(", although its min ISR is %d", minIsr)
+	}
+	return ""
 }
 
 // staleViewEvent reports that leader b acts on metadata that is out of date.
