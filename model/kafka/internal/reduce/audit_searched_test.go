@@ -104,6 +104,21 @@ func TestSearchedStatesShowHiddenSteps(t *testing.T) {
 	}
 }
 
+// The reduced model erases the offset when the follower leaves the ISR, several steps before its next fetch.
+func TestAuditFollowsAnOffsetAcrossAPowerFailure(t *testing.T) {
+	testtier.Long(t)
+	set := constants{"replicas": "3", "records": "1", "kills": "0", "lossy_crashes": "1"}
+	m := editedWith(t, set, "Fetch", func(s, next *kafka.State, f int) {
+		l := s.Brokers[f].Leader.Index()
+		if recorded := s.Brokers[l].Remotes[f].End; !s.Brokers[l].Isr.Has(f) && recorded.AtLeast(s.Brokers[f].Log.End+1) {
+			next.Brokers[l].Remotes[f].End = recorded
+		}
+	})
+	if searchAudit(t, core.Of(m).Abstract(nil)) == nil {
+		t.Error("the reduced model passes its audit although a recorded offset never falls")
+	}
+}
+
 // A searched state may be unreachable in the unreduced model, which must not cause a false alarm.
 func TestAuditAcceptsSearchedStates(t *testing.T) {
 	r := newRand()
