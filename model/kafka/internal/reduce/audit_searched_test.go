@@ -105,7 +105,7 @@ func TestSearchedStatesShowHiddenSteps(t *testing.T) {
 }
 
 // The reduced model erases the offset when the follower leaves the ISR, several steps before its next fetch.
-func TestAuditFollowsAnOffsetAcrossAPowerFailure(t *testing.T) {
+func TestAuditRejectsAFetchThatKeepsAStaleOffset(t *testing.T) {
 	testtier.Long(t)
 	set := constants{"replicas": "3", "records": "1", "kills": "0", "lossy_crashes": "1"}
 	m := editedWith(t, set, "Fetch", func(s, next *kafka.State, f int) {

@@ -63,8 +63,7 @@ func (set *situationSet) addPatterns(p *protocol.Protocol, s *protocol.State) (a
 		}
 		pattern := mix(^(bit(x.Epoch == s.Controller.Epoch) | bit(x.Log.End > x.HW)<<1 | bit(x.HW > 0)<<2 | uint64(x.Change.Kind)<<3))
 		for f := range p.Brokers {
-			recorded := bit(x.Remotes[f].End.Known()) | bit(x.Remotes[f].End.AtLeast(x.HW+1))<<1
-			pattern += mix(recorded | bit(x.Isr.Has(f))<<2 | staleOffsetStage(s, x, f)<<3)
+			pattern += mix(bit(x.Remotes[f].End.Known()) | bit(x.Remotes[f].End.AtLeast(x.HW+1))<<1 | bit(x.Isr.Has(f))<<2)
 		}
 		if set.add(pattern) {
 			actors = everyBroker
@@ -133,15 +132,5 @@ func followerSituation(p *protocol.Protocol, s *protocol.State, f int, leader *p
 // followerView summarizes what a leader has recorded about broker f, and whether f is its successor.
 func followerView(s *protocol.State, leader *protocol.Broker, f int) uint64 {
 	return uint64(leader.Remotes[f].End)<<3 | bit(leader.Isr.Has(f)) | bit(leader.Change.Brokers.Has(f))<<1 |
-		bit(s.Controller.Leader == protocol.IDOf(f))<<2 | staleOffsetStage(s, leader, f)<<16
-}
-
-// staleOffsetStage returns 0 unless broker f has lost records that the current leader has recorded for it.
-// Each step toward f's next fetch then gives another value, so the audit follows the offset until a fetch replaces it.
-func staleOffsetStage(s *protocol.State, leader *protocol.Broker, f int) uint64 {
-	x, c := &s.Brokers[f], &s.Controller
-	if leader.Epoch != c.Epoch || !leader.Remotes[f].End.AtLeast(x.Log.End+1) {
-		return 0
-	}
-	return 1 | bit(x.Down())<<1 | bit(c.Isr.Has(f))<<2 | bit(servingLeader(s, x) == leader)<<3
+		bit(s.Controller.Leader == protocol.IDOf(f))<<2
 }
