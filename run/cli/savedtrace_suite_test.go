@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"maps"
 	"os"
 	"strings"
 	"testing"
@@ -194,4 +195,33 @@ Safe == x < 3
 	runLine(t, verdict.OK, "check -q s --cache cache")
 	editFiles(t, files, `"n": 2|"n": 9`)
 	runLine(t, verdict.Safety, "check -q s --cache cache")
+}
+
+func TestSpecOfAnotherModuleDoesNotExcuseATrace(t *testing.T) {
+	testtier.Long(t)
+	files := map[string]string{}
+	for name, text := range gateSuite {
+		files[strings.Replace(name, "s/", "s/one/", 1)] = text
+		files[strings.Replace(name, "s/", "s/two/", 1)] = text
+	}
+	files["s/two/gate.yaml"] = "name: gate\nmodel: Gate.tla\nset: {Max: 2}\nexpect: {Alone: violated}\n"
+	workspace(t, files)
+	runLine(t, verdict.OK, checkSuite)
+	runLine(t, verdict.Safety, "check -q --no-cache s/one/gate.yaml --set Max=2 -o s/testdata/mc/")
+	runLine(t, verdict.Safety, checkSuite)
+}
+
+func TestFormerLibraryOfARenamedSpecIsADoubt(t *testing.T) {
+	testtier.Long(t)
+	const library = "---- MODULE Lib ----\n====\n"
+	files := map[string]string{"first/Lib.tla": library, "second/Lib.tla": library}
+	maps.Copy(files, gateSuite)
+	workspace(t, files)
+	editFiles(t, gateSuite, "EXTENDS|EXTENDS Lib,|set:|library: [../first]\nset:")
+	runLine(t, verdict.Safety, checkSuite+" --set Max=2 -o s/testdata/mc/")
+	editFiles(t, gateSuite, gateFix+"|name: gate|name: door")
+	runLine(t, verdict.OK, checkSuite+" --strict")
+	editFiles(t, gateSuite, "../first|../second")
+	wantWarning(t, checkSuite, "which is not in the suite")
+	runLine(t, verdict.Inconclusive, checkSuite+" --strict")
 }

@@ -13,6 +13,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/builtin"
 	"mc/internal/sourcefs"
 	"mc/model"
 	"mc/model/tla"
@@ -68,7 +69,7 @@ func (b Batch) replay(ctx context.Context, saved suite.Saved) Result {
 }
 
 // originsOf returns the requests whose spec has recorded a trace. Of the specs with
-// its name, those are the nearest ones within the suite that keeps the trace.
+// its name and its model, those are the nearest ones within the suite that keeps the trace.
 func (b Batch) originsOf(saved suite.Saved) (origins []Request) {
 	dir, _ := regression.SuiteOf(saved.File)
 	nearest := math.MaxInt
@@ -76,7 +77,7 @@ func (b Batch) originsOf(saved suite.Saved) (origins []Request) {
 		place, err := filepath.Rel(sourcefs.Abs(dir), sourcefs.Abs(q.Spec.File()))
 		depth := strings.Count(place, string(filepath.Separator))
 		switch {
-		case !q.recorded(saved.Trace), err != nil, !filepath.IsLocal(place), depth > nearest:
+		case !q.recorded(saved.Trace), !q.checksModelOf(saved.Trace), err != nil, !filepath.IsLocal(place), depth > nearest:
 		case depth < nearest:
 			origins, nearest = []Request{q}, depth
 		default:
@@ -89,6 +90,16 @@ func (b Batch) originsOf(saved suite.Saved) (origins []Request) {
 // recorded reports whether a trace names the spec of q as its origin.
 func (q Request) recorded(f *traces.File) bool {
 	return q.Spec.Name == f.Spec.Name || slices.Contains(q.Spec.Formerly, f.Spec.Name)
+}
+
+// checksModelOf reports whether q checks the Go model or the TLA+ module on which a trace is replayed.
+func (q Request) checksModelOf(f *traces.File) bool {
+	module := registry.Module(q.Entry)
+	if module == nil || f.Source == nil {
+		return q.Entry != nil && q.Entry.Name() == f.Model
+	}
+	recorded, err := f.Source.Find()
+	return err == nil && (builtin.Is(recorded.Module) || isSamePath(recorded.Module, module.System().Source.Module))
 }
 
 // repeatsSearchOf reports whether q searches the model of a trace with its constants, and must prove its property.

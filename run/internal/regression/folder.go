@@ -197,7 +197,14 @@ func (s *Folder) Compare(f *traces.File) (doubts []string, asInSpec *traces.File
 	}
 	spec := s.specOf(f, source.Module)
 	if spec == nil {
-		return s.foreignFile(source.Module, source.Config), nil
+		files := []string{source.Module, source.Config}
+		namesLibraries := func(other *specfile.Spec) bool {
+			return isSamePath(other.Model, source.Module) && len(other.Library) > 0
+		}
+		if slices.ContainsFunc(s.specs(), namesLibraries) { // Otherwise the libraries come from the command line.
+			files = searchPath(source)
+		}
+		return s.foreignFile(files...), nil
 	}
 	named := *source
 	named.Module, named.Config, named.Library = spec.Model, filetree.Existing(configOf(spec)), spec.Library
@@ -218,7 +225,8 @@ func (s *Folder) Compare(f *traces.File) (doubts []string, asInSpec *traces.File
 func (s *Folder) foreignFile(files ...string) []string {
 	for _, file := range files {
 		isNamed := func(spec *specfile.Spec) bool {
-			return isSamePath(spec.Model, file) || isSamePath(configOf(spec), file)
+			named := append([]string{spec.Model, configOf(spec)}, spec.Library...)
+			return slices.ContainsFunc(named, func(path string) bool { return isSamePath(path, file) })
 		}
 		if _, isInside := below(s.dir, file); filetree.Existing(file) != "" && !isInside && !slices.ContainsFunc(s.specs(), isNamed) {
 			return []string{fmt.Sprintf("the replay reads %s, which is not in the suite and which none of its specs names", file)}
