@@ -49,7 +49,7 @@ func (f viewFacts) totalStates() uint64 {
 	return states
 }
 
-// viewRuns returns seeded commands for each origin of a run. The browser's tests cover a run made by hand.
+// viewRuns returns seeded commands for each origin of a run. TestViewsOfARunByHandAgree covers a run made by hand.
 func viewRuns() []string {
 	runs := []string{
 		"check --mode epoch --replicas 2 --records 1",                 // a pass
@@ -301,6 +301,7 @@ func (f viewFacts) checkTrace(t *testing.T, file string) {
 		f.checkExplanation(t, command, viewOutput(t, command+" "+file))
 	}
 	f.checkSentences(t, "the HTML report", html.UnescapeString(viewOutput(t, "show --alone --format html "+file)))
+	f.checkExplorer(t, file)
 	replayed := factsOf(t, "replay --json "+file)
 	if got, want := fmt.Sprint(replayed.Cause, replayed.Fix, replayed.Disallowed), fmt.Sprint(f.Cause, f.Fix, f.Disallowed); got != want {
 		t.Errorf("the JSON of the replay has %s, want %s", got, want)

@@ -30,8 +30,8 @@
 //     committed or lost, and a record that its replica no longer has
 //   - data-tab, data-caption, data-note, data-chooser: a comparison of the start page, the
 //     caption of a step, the note below one version, and the steps of a clicked node
-//   - data-explains, data-marked, data-fix: the cause or the violation of a catalog entry, its
-//     mark in a caption, and the sentence about the fix
+//   - data-explanation, data-explains, data-marked, data-fix: the explanation of a trace, its cause
+//     or violation, a mark in a caption, and the sentence about the fix (named, none or pending)
 //   - data-fault: an action that injects a fault
 //   - data-refused, data-why: a disabled action and the reason
 //   - data-story, data-step, data-future: the trace, its steps and undone steps

@@ -49,6 +49,7 @@ func TestHints(t *testing.T) {
 		p = p.reopen(t, h)
 		p.onStep(step)
 		p.wantText(".prompt", "You lost a record in one version")
+		p.wantExplanation("Committed offsets are never lost", "Cause (step", strings.ToUpper(name))
 		p.quiet(h)
 	}
 }
@@ -58,11 +59,12 @@ func TestStartPageReasons(t *testing.T) {
 	h := explore(t)
 	p := laptop(t, h, "start", url.Values{"step": {"4"}, "do": {"LossyCrash b2", "Restart b2", "Fence b1", "Learn b2"}})
 	p.onStep(8)
-	p.wantText(".prompt", "both versions", "In step 5, b2 loses power", "b2 then leads without r1", "KIP-101 changes only")
+	p.wantText(".prompt", "both versions", "KIP-101 changes only")
+	p.wantExplanation("power failure of step 5", "is missing from leader b2")
 
 	p.to(h, "start", url.Values{"step": {"4"}, "do": {"LossyCrash b2", "LossyCrash b1"}})
 	p.onStep(6)
-	p.wantText(".prompt", "In step 6, b1 loses power", "No copy is left")
+	p.wantExplanation("Cause (step 6)", "committed-somewhere")
 
 	p.to(h, "start", url.Values{"tab": {"kip-966"}, "step": {"7"}})
 	p.wantText(`[data-lane="controller"]`, "min ISR 2")
@@ -133,6 +135,7 @@ func TestModeTable(t *testing.T) {
 			return [...document.querySelectorAll("[data-world]")].map((side) => side.querySelectorAll("[data-cell]").length);
 		}`)
 		p.wantText("h1", "In "+strings.Split(name, "-")[0]+" mode, ")
+		p.wantExplanation("Cause (step", "Fixed by")
 		if strings.HasSuffix(name, ".committed-on-leader") && !slices.Equal(copies, []int{0, 3}[:len(copies)]) {
 			t.Errorf("%s ends with %v copies", name, copies)
 		}
@@ -190,6 +193,8 @@ func TestCaptionsMatchPanels(t *testing.T) {
 	const cell = "epoch-1-power-failure.committed-on-leader"
 	last := value[string](p, `(s) => document.querySelector(s).textContent.match(/\d+/)[0]`, `[data-result="`+cell+`"]`)
 	p.to(h, "start", url.Values{"tab": {cell}, "step": {last}})
-	p.wantText("[data-caption]", "In epoch mode, committed record r1")
+	p.wantText("[data-caption]", "Violation")
+	p.wantText("h1", "In epoch mode")
+	p.wantExplanation("Committed record r1")
 	p.quiet(h)
 }

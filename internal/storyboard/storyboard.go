@@ -3,11 +3,13 @@
 package storyboard
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
 	"mc/internal/explanation"
 	"mc/internal/stateview"
+	"mc/internal/traceview/views"
 	"mc/model"
 	"mc/traces"
 )
@@ -15,9 +17,9 @@ import (
 // Of returns the picture of each state of a trace.
 func Of(f *traces.File, painter stateview.Painter) []*stateview.Picture {
 	painter.Model, painter.Durability = f.Model, stateview.DurabilityOf(f.Model, f.Constants)
-	pictures := []*stateview.Picture{painter.Next(f.Start.View, nil)}
+	pictures := []*stateview.Picture{paint(&painter, f.Start.View, nil)}
 	for i := range f.Steps {
-		pictures = append(pictures, painter.Next(f.Frame(i+1).View, f.Steps[i].Arrows))
+		pictures = append(pictures, paint(&painter, f.Frame(i+1).View, f.Steps[i].Arrows))
 	}
 	return pictures
 }
@@ -30,9 +32,21 @@ func OfOther(c *traces.Comparison, painter stateview.Painter) (pictures []*state
 		for _, step := range OtherSteps(&c.Pairs[i]) {
 			messages = append(messages, step.Arrows...)
 		}
-		pictures = append(pictures, painter.Next(c.Pairs[i].Frame.View, messages))
+		pictures = append(pictures, paint(&painter, c.Pairs[i].Frame.View, messages))
 	}
 	return pictures
+}
+
+// paint describes the next state. While an ISR change is pending, the picture also has the maximal ISR.
+func paint(painter *stateview.Painter, view model.View, messages []model.Arrow) *stateview.Picture {
+	always := painter.Show
+	if slices.ContainsFunc(view.Lanes, func(l model.Lane) bool { return views.Field(l, "pending") != "" }) {
+		painter.Show = map[string]string{"maximal ISR": ""}
+		maps.Copy(painter.Show, always)
+	}
+	picture := painter.Next(view, messages)
+	painter.Show = always
+	return picture
 }
 
 // OtherSteps returns the steps that the second version takes for one step of the trace.

@@ -29,8 +29,8 @@ import (
 type exploreCommand struct {
 	What string `arg:"" optional:"" help:"Spec, TLA+ module, model or trace file (from mc check -o) to open. If you omit this argument, you can choose a spec in the browser."`
 
-	versionFlags
-	moduleFlags
+	parameterFlags
+	modelFlags
 	execFlag
 
 	Text    bool        `help:"Explore in the terminal instead of a browser."`
@@ -90,8 +90,10 @@ func (c *exploreCommand) contradictions() error {
 		return usage("a trace names its own module and configuration; remove %s, or pass it to mc replay", suggest.Flags(c.overrides()))
 	case c.overrides().ChangesCheck() && c.What == "":
 		return usage("%s applies to a TLA+ module; name the module to explore", suggest.Flags(c.overrides()))
-	case c.versionFlags != versionFlags{} && (c.opensTrace() || c.Output != ""):
-		return usage("--as, --mode and --release do not apply to a trace or to -o; remove the flag")
+	case c.changesModel() && c.opensTrace():
+		return usage("a trace has its own mode and constants; remove the flags that change the model, or compare the trace with mc replay")
+	case c.changesModel() && c.Output != "":
+		return usage("-o exports the explorer with all built-in specs; remove the flags that change the model")
 	case c.Engine != "" && c.Output == "":
 		return usage("--engine requires -o")
 	case c.Output != "" && c.What != "":
@@ -106,17 +108,25 @@ func (c *exploreCommand) contradictions() error {
 	return nil
 }
 
+func (c *exploreCommand) changesModel() bool {
+	return c.versionFlags != versionFlags{} || len(c.Set)+len(c.Without)+len(c.values()) > 0
+}
+
 // engine returns an explorer that opens at the spec, model or trace of the command line.
 func (c *exploreCommand) engine(ctx context.Context, env *environment) (*explore.Engine, error) {
-	req := overrideFlags{modelFlags: modelFlags{moduleFlags: c.moduleFlags, versionFlags: c.versionFlags}}.request("", c.What)
+	req := overrideFlags{modelFlags: c.modelFlags}.request("", c.What)
 	req.Runtime = c.runtime()
 	if _, isModel := env.Models.Find(c.What); isModel {
 		req.Names, req.Model = nil, c.What
 	}
+	c.addTo(&req, c.versionFlags)
+	req = env.withDefaultMode(req)
 	loader := env.loader(req)
 	e := explore.New(loader.SuiteWith(ctx), version())
 	e.Workers, e.Memory, e.Command = c.Workers, uint64(c.Memory), shown
 	switch {
+	case selectsNothing(req) && c.changesModel():
+		return nil, validateRequest("explore", req)
 	case selectsNothing(req):
 		return e, nil
 	case !c.opensTrace():
@@ -143,6 +153,9 @@ func (c *exploreCommand) openSpec(loader *load.Loader, e *explore.Engine) error 
 	t := selection.Targets[0]
 	e.Opening = &explore.Opening{Place: explore.Place{Spec: t.Spec.Name}}
 	switch {
+	case t.IsQuestion() && t.Scenario.Mode != nil:
+		e.Own = t.Spec // Older addresses name this spec.
+		e.Opening.Place = explore.Place{Mode: t.Scenario.Mode.Name, Set: t.Spec.Constants(), Without: t.Spec.Without}
 	case t.Origin == load.FromFile || specfile.IsModule(t.Spec.Model) || t.Overrides.ChangesCheck() || t.IsQuestion():
 		e.Own = t.Spec
 	case t.Origin == load.FromModel:

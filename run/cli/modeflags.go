@@ -86,7 +86,7 @@ func (env *environment) declareModeFlags(c *commands) kong.Vars {
 		}
 		fields = append(fields, reflect.StructField{Name: fmt.Sprint("P", i), Type: reflect.TypeFor[*int](), Tag: reflect.StructTag(tag)})
 	}
-	for _, flags := range []*parameterFlags{&c.Check.parameterFlags, &c.Compare.parameterFlags, &c.Init.parameterFlags} {
+	for _, flags := range []*parameterFlags{&c.Check.parameterFlags, &c.Compare.parameterFlags, &c.Init.parameterFlags, &c.Explore.parameterFlags} {
 		flags.Plugins = kong.Plugins{reflect.New(reflect.StructOf(fields)).Interface()}
 	}
 	var summaries []string
@@ -94,6 +94,13 @@ func (env *environment) declareModeFlags(c *commands) kong.Vars {
 		summaries = append(summaries, m.Name+": "+m.Summary)
 	}
 	return kong.Vars{"modes": strings.Join(summaries, "; ")}
+}
+
+// addTo makes a request a question if the command line sets a parameter.
+func (f parameterFlags) addTo(req *load.Request, version versionFlags) {
+	if values := f.values(); len(values) > 0 {
+		req.Question = &modes.Question{Mode: string(version.Mode), Release: version.Release, Values: values}
+	}
 }
 
 // values returns the parameters that the command line sets.

@@ -131,40 +131,6 @@ func (e *Engine) activeConstants(f *traces.File) map[string]string {
 	return set
 }
 
-// Trace is the place and the course of a trace.
-func (e *Engine) Trace(f *traces.File) (*Opening, error) {
-	o, err := e.openSteps(f)
-	if err != nil || f.Loop == nil {
-		return o, err
-	}
-	return o, e.openLasso(o, f)
-}
-
-// openSteps is Trace without the step that closes a cycle.
-func (e *Engine) openSteps(f *traces.File) (*Opening, error) {
-	if f.Source != nil {
-		return e.moduleTrace(f)
-	}
-	o := &Opening{Place: Place{Model: f.Model, Set: e.activeConstants(f), Without: f.Without, Init: f.Init}}
-	if f.Spec.Name != "" {
-		if spec, err := e.suite.Embedded(f.Spec.Name); err == nil && spec.Hash == f.Spec.Hash && spec.Model == f.Model && len(spec.Questions) == 0 {
-			o.Place = Place{Spec: f.Spec.Name}
-		}
-	}
-	p, err := e.at(o.Place)
-	if err != nil {
-		return nil, err
-	}
-	if o.Steps, err = p.course(f); o.Place.Spec != "" && (err != nil || !p.hasSettingsOf(f)) {
-		o.Place = Place{Model: f.Model, Set: e.activeConstants(f), Without: f.Without, Init: f.Init}
-		if p, err = e.at(o.Place); err == nil {
-			o.Steps, err = p.course(f)
-		}
-	}
-	o.At = len(o.Steps)
-	return o, err
-}
-
 // releases lists every release that can be assessed, oldest first. It includes the
 // releases that the model defines as variations of another release.
 func (e *Engine) releases() []string {

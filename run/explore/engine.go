@@ -39,7 +39,7 @@ type Engine struct {
 	mutex   sync.Mutex
 	built   []*place // that were asked about lately, the last first
 	sources sources
-	lasso   *lasso // set before the first question
+	opened  *openedTrace // set before the first question
 }
 
 // New is an engine for what a suite has; version is that of the program.
@@ -90,8 +90,6 @@ func (e *Engine) Answer(ctx context.Context, q Question, progress func(Progress)
 		return e.lesson(q.Lesson)
 	case askStart:
 		return e.startTabs()
-	case askExample:
-		return e.example(ctx, q.Place.Spec, progress)
 	case askTable:
 		return e.table()
 	case AskGrade:
@@ -110,6 +108,10 @@ func (e *Engine) Answer(ctx context.Context, q Question, progress func(Progress)
 	switch q.Op {
 	case AskPlace:
 		return e.setting(ctx, p, q.Brief)
+	case askExample:
+		return e.example(ctx, p, q, progress)
+	case askExplain:
+		return e.explain(ctx, p, q)
 	case askFix:
 		return e.fixOf(ctx, p, q.Steps)
 	case AskAt:
@@ -198,47 +200,51 @@ func (p *place) sameEvent(name string) string {
 
 // trace is the course of a place as a file, about the worst that it comes to.
 func (p *place) trace(e *Engine) (*traces.File, error) {
-	meta := traces.Meta{MC: e.version, Verdict: model.Inconclusive, Constants: p.spec.Constants(), Without: p.spec.Without,
-		Spec: traces.Spec{Name: p.spec.Name, Title: p.spec.Title, Hash: p.spec.Hash, Refs: p.spec.Refs}}
-	worst, err := p.worst()
-	if err != nil {
-		return nil, err
-	}
-	if worst != nil {
-		meta.Property, meta.Verdict = worst.Name, model.Violated
-		if goal(*worst) {
-			meta.Verdict = model.Reached
-		}
-	}
-	return p.session.File(meta)
-}
-
-// worst is the claim that the end of the course decides: of the worst impact, those that
-// the spec is about first; nil if there is none.
-func (p *place) worst() (*registry.Property, error) {
-	var found *registry.Property
-	rank := func(c *registry.Property) int {
-		n := 2 * p.entry.Impacts().Rank(c.Impact)
-		if slices.Contains(p.spec.Check, c.Name) {
-			n--
-		}
-		if p.spec.Expect[c.Name].Verdict == model.Violated { // mc check prints the first of these.
-			return slices.Index(p.spec.Check, c.Name) - len(p.spec.Check) - 1
-		}
-		return n
-	}
-	for i := range p.claims {
-		c := &p.claims[i]
-		if found != nil && rank(found) <= rank(c) {
-			continue
-		}
+	for _, c := range p.byImportance(p.claims) {
 		judged, err := p.session.Judge(c.Name)
 		if err != nil {
 			return nil, err
 		}
 		if judged.Decided {
-			found = c
+			return p.session.File(p.meta(e, &c))
 		}
 	}
-	return found, nil
+	return p.session.File(p.meta(e, nil))
+}
+
+// meta describes a trace that violates or reaches a property, which may be nil.
+func (p *place) meta(e *Engine, decided *registry.Property) traces.Meta {
+	meta := traces.Meta{MC: e.version, Verdict: model.Inconclusive, Constants: p.spec.Constants(), Without: p.spec.Without,
+		Spec: traces.Spec{Name: p.spec.Name, Title: p.spec.Title, Hash: p.spec.Hash, Refs: p.spec.Refs}}
+	if decided != nil {
+		meta.Property, meta.Verdict = decided.Name, model.Violated
+		if goal(*decided) {
+			meta.Verdict = model.Reached
+		}
+	}
+	return meta
+}
+
+// byImportance orders properties for a trace that violates several. The property of the place comes first,
+// then the violations that the spec expects, and then the worst impact. No impact is worse than the main guarantee's.
+func (p *place) byImportance(properties []registry.Property) []registry.Property {
+	first := func(condition bool) int {
+		if condition {
+			return 0
+		}
+		return 1
+	}
+	keys := map[string][]int{}
+	for _, c := range properties {
+		checked, expected := slices.Index(p.spec.Check, c.Name), len(p.spec.Check)
+		if p.spec.Expect[c.Name].Verdict == model.Violated { // mc check prints the first of these.
+			expected = checked
+		}
+		isMain, impact := p.checksMainGuarantee(c.Name), p.entry.Impacts().Rank(c.Impact)
+		if isMain {
+			impact = 0
+		}
+		keys[c.Name] = []int{first(c.Name == p.place.Property), expected, impact, first(checked >= 0), first(isMain)}
+	}
+	return slices.SortedStableFunc(slices.Values(properties), func(a, b registry.Property) int { return slices.Compare(keys[a.Name], keys[b.Name]) })
 }

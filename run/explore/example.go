@@ -1,13 +1,13 @@
 package explore
 
-// This file plays the trace that mc check prints for a spec, beside the fix that mc check names.
+// This file plays a counterexample beside its fix: that of a spec, of a cell of the table or of a saved trace.
 
 import (
 	"cmp"
 	"context"
 	"fmt"
 
-	"mc/internal/cause"
+	"mc/internal/explanation"
 	"mc/internal/storyboard"
 	"mc/model"
 	"mc/run/internal/check"
@@ -16,7 +16,6 @@ import (
 	"mc/run/internal/load"
 	"mc/run/specfile"
 	"mc/traces"
-	"mc/traces/tell"
 )
 
 // example is the response to askExample.
@@ -24,13 +23,12 @@ type example struct {
 	Title string `json:"title"`
 	Film  *film  `json:"film"`
 
-	Violated  string   `json:"violated,omitempty"` // the property; empty unless the trace is a counterexample
-	Witness   string   `json:"witness,omitempty"`
-	Loop      []string `json:"loop,omitempty"`
-	CauseStep int      `json:"causeStep,omitempty"`
-	Cause     string   `json:"cause,omitempty"`
-	Fix       []string `json:"fix,omitempty"`
+	*account
 
+	// Place has the bounds of the trace, whereas that of Film has room for a reader's faults.
+	Place Place `json:"place"`
+	// Setting describes Place if the request has its own steps.
+	Setting *Setting `json:"setting,omitempty"`
 	// Other has the constants that apply the fix to the spec. It is empty if the fix is another model.
 	Other map[string]string `json:"other,omitempty"`
 	// Locked means that the reader cannot continue the trace with other steps.
@@ -74,38 +72,56 @@ func (e *Engine) checkedTrace(ctx context.Context, name string, limits Limits, p
 	return result.Trace(), nil
 }
 
-// example plays the result of a spec.
-func (e *Engine) example(ctx context.Context, name string, progress func(Progress)) (*example, error) {
-	p, err := e.at(Place{Spec: name})
-	if err != nil {
-		return nil, err
-	}
+// exampleTrace returns the steps of a request with their fix, or without steps the result of its spec.
+func (e *Engine) exampleTrace(ctx context.Context, p *place, q Question, progress func(Progress)) (*traces.File, error) {
+	name := q.Place.Spec
 	if p.isModule() {
-		return nil, fmt.Errorf("%s is a TLA+ module; open it step by step instead", name)
+		return nil, fmt.Errorf("%s is a TLA+ module; open it step by step instead", cmp.Or(name, q.Place.Model))
 	}
-	f, err := e.checkedTrace(ctx, name, Limits{}, progress)
+	if len(q.Steps) == 0 {
+		f, err := e.checkedTrace(ctx, name, Limits{}, progress)
+		if f == nil && err == nil {
+			err = fmt.Errorf("the check of %s has no trace to play; open the spec step by step instead", name)
+		}
+		return f, err
+	}
+	f, _, err := p.record(e, q.Steps)
 	if err != nil {
 		return nil, err
 	}
-	if f == nil {
-		return nil, fmt.Errorf("the check of %s has no trace to play; open the spec step by step instead", name)
+	f = cmp.Or(e.openedAt(p, q.Steps), f)
+	return f, e.addFix(ctx, p, f)
+}
+
+// example plays the result of exampleTrace. Given steps that lose a record continue until the replicas agree.
+func (e *Engine) example(ctx context.Context, p *place, q Question, progress func(Progress)) (*example, error) {
+	if q.Place.Model != "" {
+		p = e.byMode(p)
+	}
+	f, err := e.exampleTrace(ctx, p, q, progress)
+	if err != nil {
+		return nil, err
 	}
 	c, err := diagnose.ReplayWithFix(ctx, e.suite.Models, p.entry, f)
 	if err != nil {
 		return nil, err
 	}
-	start, steps, err := p.locate(f)
+	o, err := p.opening(f)
 	if err != nil {
 		return nil, err
 	}
 
-	why := cause.Of(f)
-	x := &example{Title: tell.Heading(f), Witness: f.Property.Witness, Loop: tell.Loop(f), CauseStep: why.Step, Cause: why.Text, Fix: tell.Closed(f)}
-	if f.Verdict == model.Violated {
-		x.Violated = f.Property.Name
+	x := &example{Title: explanation.Heading(f), account: p.accountOf(f), Place: o.Place}
+	shown, fields := f, storyboard.Fields(f, c)
+	if len(q.Steps) > 0 {
+		if x.Setting, err = e.setting(ctx, p, true); err != nil {
+			return nil, err
+		}
+		if c = c.PlayedOut(); c != nil {
+			shown = c.File
+		}
 	}
-	x.Film = &film{Place: Place{Spec: name, Start: start}, Labels: f.Labels, Steps: append([]string{}, steps...),
-		Sides: sidesOf(f, c, storyboard.Fields(f, c))}
+	x.Film = &film{Place: o.Place, Labels: f.Labels, Steps: append([]string{}, o.Steps...), Sides: sidesOf(shown, c, fields), Marks: x.Marks}
 	if c != nil {
 		x.Other = e.constantsOfFix(p, f)
 		for i, title := range []string{"Without the fix", "With the fix"} {
@@ -123,11 +139,10 @@ func (e *Engine) allowFaults(p *place, x *example) bool {
 	if rules, err := e.playground(p.entry.Name()); err != nil || rules.Model == "" {
 		return false
 	}
-	own, other, err := e.sandbox(p.place.Spec, "", x.Other)
+	own, other, err := e.sandbox(x.Place, "", x.Other)
 	if err != nil {
 		return false
 	}
-	own.Start = x.Film.Place.Start
 	q := Question{Place: own, Steps: x.Film.Steps}
 	if other != nil {
 		q.Other = *other

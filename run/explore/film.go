@@ -27,6 +27,8 @@ type film struct {
 	Steps    []string   `json:"steps"`
 	Sides    []filmSide `json:"sides"`
 	Possible []Choice   `json:"possible,omitempty"` // after the steps of the request
+
+	Marks map[int][]string `json:"marks,omitempty"` // by step
 }
 
 type filmSide struct {
@@ -58,7 +60,7 @@ func (e *Engine) film(p *place, q Question, ending bool) (*film, error) {
 		out.Possible[i].Title = f.Labelled(out.Possible[i].Title)
 	}
 	var c *traces.Comparison
-	if q.Other.Spec != "" || q.Other.Model != "" {
+	if cmp.Or(q.Other.Spec, q.Other.Model, q.Other.Mode) != "" {
 		there, err := e.at(q.Other)
 		if err != nil {
 			return nil, err

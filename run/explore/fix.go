@@ -1,13 +1,16 @@
 package explore
 
-// This file turns the fix that package diagnose names into the second version of a comparison.
+// This file asks package diagnose for the fix of a trace, and turns it into the second version of a comparison.
 
 import (
+	"cmp"
 	"context"
+	"maps"
 	"strings"
 
 	"mc/model"
 	"mc/run/internal/diagnose"
+	"mc/run/internal/modes"
 	"mc/run/registry"
 	"mc/traces"
 )
@@ -15,9 +18,31 @@ import (
 // maxStatesForFix limits the search for a spec's counterexample when only its fix is wanted.
 const maxStatesForFix = 2_000_000
 
+// lacksFix reports whether f names no fix, although it is a kind of counterexample that can have one.
+func lacksFix(f *traces.File) bool {
+	violatesSafety := f.Verdict == model.Violated && f.Loop == nil && f.Property.Name != "" && f.Property.Name != model.DeadlockName
+	return violatesSafety && f.Source == nil && f.Closed == nil
+}
+
+// addFix searches for the fix of a counterexample that lacks one. As in mc check, the fix of a mode is a later mode.
+func (e *Engine) addFix(ctx context.Context, p *place, f *traces.File) (err error) {
+	if !lacksFix(f) {
+		return nil
+	}
+	if short := e.byMode(p).place; short.Mode != "" && e.areBounds(p.modes, short.Set) {
+		f.Closed, err = diagnose.FindMode(ctx, p.entry, f, &modes.Scenario{Catalog: p.modes, Mode: p.mode()}, nil)
+	} else {
+		f.Closed, err = diagnose.FindFix(ctx, e.suite.Models, p.entry, f)
+	}
+	return cmp.Or(err, ctx.Err())
+}
+
 // fixOf returns the constants that fix a reader's trace: those of the spec's fix, unless the
 // trace is a counterexample that needs another. The result is empty if no fix is known.
 func (e *Engine) fixOf(ctx context.Context, p *place, steps []string) (map[string]string, error) {
+	if f := e.openedAt(p, steps); f != nil && f.Closed != nil {
+		return e.constantsOfFix(p, f), nil
+	}
 	f, _, err := p.record(e, steps)
 	if err != nil {
 		return nil, err
@@ -27,7 +52,8 @@ func (e *Engine) fixOf(ctx context.Context, p *place, steps []string) (map[strin
 	}
 	c, err := diagnose.ReplayWithFix(ctx, e.suite.Models, p.entry, f)
 	if err == nil && (c == nil || !c.Confirmed) {
-		f.Closed, err = diagnose.FindFix(ctx, e.suite.Models, p.entry, f)
+		f.Closed = nil
+		err = e.addFix(ctx, p, f)
 	}
 	return e.constantsOfFix(p, f), err
 }
@@ -68,6 +94,12 @@ func (e *Engine) constantsOfFix(p *place, f *traces.File) map[string]string {
 		if value != f.Constants[name] {
 			set[name] = value
 		}
+	}
+	if m := p.modes.Mode(rules.As); m != nil && p.place.Mode != "" {
+		implied := p.modes.Constants(p.entry, m)
+		maps.DeleteFunc(set, func(name, value string) bool { return implied[name] == value && p.place.Set[name] == "" })
+		set[modeKey] = m.Name
+		return set
 	}
 	// The rules of a version replace those that the spec sets.
 	given := p.spec.Constants()

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 
+	"mc/internal/explanation"
 	"mc/model"
 	"mc/model/schedule"
 	"mc/run/internal/load"
@@ -42,6 +43,9 @@ func (e *Engine) sceneFilm(book *lesson.Book, l *lesson.Lesson, part *lesson.Par
 		against = *part.Against
 	}
 	out := &film{Labels: f.Labels, Steps: steps[:part.Until], Sides: sidesOf(f, part.Comparison, shownFields(l))}
+	if out.Marks = marksOf(explanation.OfTrace(f)); part.Comparison != nil {
+		out.Marks = explanation.Compare(part.Comparison).Marks
+	}
 	for i := range out.Sides {
 		side := &out.Sides[i]
 		side.Frames = side.Frames[:part.Until+1]
@@ -52,7 +56,7 @@ func (e *Engine) sceneFilm(book *lesson.Book, l *lesson.Lesson, part *lesson.Par
 			side.Title = "with " + part.Comparison.Label(i)
 		}
 	}
-	out.Place, out.Other, err = e.sandbox(part.Run, against.As, against.Set)
+	out.Place, out.Other, err = e.sandbox(Place{Spec: part.Run}, against.As, against.Set)
 	return out, err
 }
 

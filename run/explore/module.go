@@ -34,14 +34,11 @@ func (e *Engine) moduleTrace(f *traces.File) (*Opening, error) {
 		isGoal := goal(registry.Property{Kind: q.Kind})
 		e.Own.Questions = append(e.Own.Questions, ask.Question{Name: q.Name, Goal: isGoal, Text: q.Text})
 	}
-	o := &Opening{Place: Place{Spec: e.Own.Name}}
-	p, err := e.at(o.Place)
+	p, err := e.at(Place{Spec: e.Own.Name})
 	if err != nil {
 		return nil, err
 	}
-	o.Place.Start, o.Steps, err = p.locate(f)
-	o.At = len(o.Steps)
-	return o, err
+	return p.opening(f)
 }
 
 // isModule reports whether the model is a TLA+ module.

@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -8,6 +9,7 @@ import (
 
 	"mc/model"
 	"mc/run/internal/load"
+	"mc/run/internal/modes"
 	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/traces"
@@ -22,6 +24,7 @@ type place struct {
 	place    Place          // as it was asked for
 	spec     *specfile.Spec // resolved
 	entry    registry.Entry
+	modes    *modes.Catalog // nil if the model has none
 	session  *registry.Session
 	words    *registry.Vocabulary
 	claims   []registry.Property // that are decided without a search, and the run is about
@@ -41,6 +44,9 @@ func dropStaleSelectors(entry registry.Entry, set map[string]string) {
 
 // build makes the model of a place.
 func (e *Engine) build(asked Place) (*place, error) {
+	if asked.Mode != "" {
+		asked = asked.with(nil)
+	}
 	spec, err := e.specOf(asked)
 	if err != nil {
 		return nil, err
@@ -75,6 +81,9 @@ func (e *Engine) build(asked Place) (*place, error) {
 		}
 	}
 	p := &place{place: asked, spec: spec, entry: entry}
+	if c, _ := e.modes(); c != nil && c.Model == spec.Model {
+		p.modes = c
+	}
 	if p.words, err = entry.Vocabulary(spec.Constants()); err != nil {
 		return nil, err
 	}
@@ -87,7 +96,8 @@ func (e *Engine) build(asked Place) (*place, error) {
 		}
 	}
 	for _, claim := range p.words.Properties {
-		switch about := !claim.OnRequest || slices.Contains(spec.Check, claim.Name); {
+		isNamed := slices.Contains(spec.Check, claim.Name) || claim.Name == asked.Property
+		switch about := !claim.OnRequest || isNamed; {
 		case claim.Temporal:
 		case about:
 			p.claims = append(p.claims, claim)
@@ -101,6 +111,10 @@ func (e *Engine) build(asked Place) (*place, error) {
 // specOf is what a place goes by: a spec that comes with the program, or a model.
 func (e *Engine) specOf(asked Place) (*specfile.Spec, error) {
 	switch {
+	case asked.Mode != "" && asked.Spec+asked.Model != "":
+		return nil, fmt.Errorf("the address names both the mode %s and %s; remove one of them", asked.Mode, cmp.Or(asked.Spec, asked.Model))
+	case asked.Mode != "":
+		return e.modeSpec(asked)
 	case asked.Spec != "":
 		if e.Own != nil && e.Own.Name == asked.Spec {
 			return e.Own.Clone(), nil

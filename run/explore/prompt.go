@@ -11,6 +11,8 @@ import (
 	"strings"
 
 	"mc/internal/core"
+	"mc/internal/explanation"
+	"mc/internal/page"
 	"mc/traces"
 	"mc/traces/tell"
 )
@@ -83,7 +85,7 @@ c             check the properties in this state
 s             print the full state
 h             print the trace so far
 l [PROPERTY]  find the shortest counterexample from this state
-v VERSION     replay this trace in another protocol version and compare
+v VERSION     replay this trace in another mode or protocol version and compare
 v NAME=VALUE  replay this trace with a changed constant and compare
 ?             print this help
 q             quit
@@ -164,6 +166,9 @@ func (x *prompt) show() error {
 			return err
 		}
 	}
+	if err := x.conclude(f); err != nil {
+		return err
+	}
 	if failure := x.p.session.Err(); failure != nil { // The actions before the failing one remain available.
 		if err := x.say("     Error: %v\n", failure); err != nil {
 			return err
@@ -181,6 +186,20 @@ func (x *prompt) show() error {
 		}
 	}
 	return nil
+}
+
+// conclude prints the cause and the fix in the step that first violates the property of the present trace.
+func (x *prompt) conclude(present *traces.File) error {
+	f, err := x.e.counterexample(x.p, Question{Steps: x.course, Properties: []string{present.Property.Name}})
+	if f == nil || f.Loop == nil && len(f.Steps) < len(x.course) {
+		return err
+	}
+	if err := x.e.addFix(context.Background(), x.p, f); err != nil {
+		return err
+	}
+	out := &page.Writer{Width: x.t.Width}
+	out.Wrap("     ", explanation.OfTrace(f).Conclusion()...)
+	return out.Flush(x.t.Out)
 }
 
 // number takes the step of a number.
@@ -328,16 +347,14 @@ func (x *prompt) other(words []string) error {
 	if len(words) != 1 {
 		return x.say("usage: v VERSION or v NAME=VALUE\n")
 	}
-	there := x.p.place
-	there.Set = map[string]string{}
-	for k, v := range x.p.place.Set {
-		there.Set[k] = v
-	}
 	name, value, is := strings.Cut(words[0], "=")
 	if !is {
 		name, value = x.p.entry.Variants().Key(), words[0]
 	}
-	there.Set[name] = value
+	if !is && x.p.place.Mode != "" && x.p.modes.Mode(value) != nil {
+		name = modeKey
+	}
+	there := x.p.place.with(map[string]string{name: value})
 	w, err := x.e.worlds(context.Background(), x.p, Question{Steps: x.course, Other: there})
 	if err != nil {
 		return x.say("%v\n", err)
@@ -353,6 +370,9 @@ func (x *prompt) other(words []string) error {
 // spec brings for the course.
 func (e *Engine) Ready() error {
 	p, err := e.at(e.Opening.Place)
+	if err == nil && e.Opening.Place.Mode != "" {
+		e.Opening.Place = e.byMode(p).place
+	}
 	if err == nil && e.Opening.Steps == nil {
 		e.Opening.Steps, e.Opening.At = p.script, 0
 	}

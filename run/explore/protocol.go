@@ -12,10 +12,10 @@ type Question struct {
 	Place Place    `json:"place"`
 	Steps []string `json:"steps,omitempty"` // the course: names of steps, as Choice has them
 	From  int      `json:"from,omitempty"`  // at: the first step that is told; those before are known
-	Brief bool     `json:"brief,omitempty"` // at: of a TLA+ trace, describe only the initial state and the last two steps in full; place: omit Against
+	Brief bool     `json:"brief,omitempty"` // at: of a TLA+ trace, describe only the initial state and the last two steps in full; place, explain: do not search for the fix
 
 	Impacts    []string `json:"impacts,omitempty"`    // seek: any claim that means one of these
-	Properties []string `json:"properties,omitempty"` // seek: or one of these
+	Properties []string `json:"properties,omitempty"` // seek: or one of these; explain: only these
 	Other      Place    `json:"other"`                // worlds: where the course is taken as well
 	Cluster    Cluster  `json:"cluster"`              // assess
 	Format     string   `json:"format,omitempty"`     // save: one of render's formats
@@ -25,7 +25,7 @@ type Question struct {
 	Watch      []string `json:"watch,omitempty"`      // save: the expressions that an HTML page shows
 
 	Settle bool              `json:"settle,omitempty"` // play: after the steps, the cluster continues by itself
-	Labels map[string]string `json:"labels,omitempty"` // play: the names of records, as in a trace file
+	Labels map[string]string `json:"labels,omitempty"` // play, explain: the names of records, as in a trace file
 }
 
 // Op is what is asked.
@@ -51,7 +51,8 @@ const (
 	askPlay     Op = "play"     // film: the pictures of the steps, also on Other if that is set
 	askPlayOut  Op = "play-out" // film: the same, continued after a loss until the replicas agree
 	askTable    Op = "table"    // modeTable: the stored results of mc compare
-	askExample  Op = "example"  // example: the trace and the fix that mc check prints for a spec
+	askExample  Op = "example"  // example: the trace and the fix that mc check prints for a spec, or the given steps with their fix
+	askExplain  Op = "explain"  // account: the violation that the steps reach, its cause and its fix
 	askFix      Op = "fix"      // the constants that fix the steps, by name
 )
 
@@ -63,6 +64,9 @@ type Place struct {
 	Without []string          `json:"without,omitempty"`
 	Init    []model.Given     `json:"init,omitempty"` // where runs start, where no spec says
 	Start   int               `json:"start,omitempty"`
+
+	Mode     string `json:"mode,omitempty"`     // in place of Spec and Model
+	Property string `json:"property,omitempty"` // the one to explain if a trace violates several
 }
 
 // Limits end a search: seconds, and states. 0 means no limit.
@@ -120,6 +124,8 @@ type Opening struct {
 	Place Place    `json:"place"`
 	Steps []string `json:"steps,omitempty"`
 	At    int      `json:"at"` // how many of the steps are taken
+
+	Plays bool `json:"plays,omitempty"` // the steps are a counterexample that opens in the player
 }
 
 // Subject is a spec or a model.
@@ -158,6 +164,9 @@ type Setting struct {
 	Check    []string   `json:"check,omitempty"`    // the properties that the spec names
 	Module   bool       `json:"module,omitempty"`   // the model is a TLA+ module
 	Revision string     `json:"revision,omitempty"` // of the module's files
+
+	Mode    string            `json:"mode,omitempty"`
+	Changed map[string]string `json:"changed,omitempty"` // the constants that differ from the spec, or else from the mode
 }
 
 // Impact is a kind of consequence that a broken claim has.
@@ -293,6 +302,10 @@ type Worlds struct {
 	Right    []Twin    `json:"right"` // as many
 	Switches []Switch  `json:"switches"`
 	Differ   []Switch  `json:"differ"` // all constants that differ
+
+	Paragraphs []string         `json:"paragraphs,omitempty"` // the parts of Sentence
+	Marks      map[int][]string `json:"marks,omitempty"`      // by step
+	Marked     int              `json:"marked"`               // the step to look at first
 }
 
 // End is what the course comes to.

@@ -7,7 +7,6 @@ import (
 	"fmt"
 
 	"mc/internal/program"
-	"mc/model"
 	"mc/run/internal/diagnose"
 	"mc/traces/render"
 )
@@ -21,18 +20,17 @@ func (e *Engine) save(ctx context.Context, p *place, q Question) (*Saved, error)
 	if err != nil {
 		return nil, err
 	}
-	f = cmp.Or(e.lassoAt(p, q.Steps), f)
+	f = cmp.Or(e.openedAt(p, q.Steps), f)
 	format, known := render.Find(q.Format)
 	if !known {
 		return nil, fmt.Errorf("unknown export format %q", q.Format)
 	}
 	name := cmp.Or(p.spec.Name, "trace")
 	o := render.Options{Replay: program.Hint("mc replay ") + name + ".json"}
-	isFiniteCounterexample := f.Verdict == model.Violated && f.Loop == nil
-	if format.Name == "html" && isFiniteCounterexample {
-		if f.Closed, err = diagnose.FindFix(ctx, e.suite.Models, p.entry, f); err != nil {
-			return nil, err
-		}
+	if err := e.addFix(ctx, p, f); err != nil {
+		return nil, err
+	}
+	if format.Name == "html" && f.Source == nil {
 		if o.Comparison, err = diagnose.ReplayWithFix(ctx, e.suite.Models, p.entry, f); err != nil {
 			return nil, err
 		}

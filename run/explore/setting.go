@@ -37,7 +37,7 @@ func (e *Engine) home() *Home {
 		}
 		file, _ := e.suite.Path(name)
 		one := Subject{Name: name, Title: cmp.Or(spec.Title, spec.Doc, name), Model: entry.Name(), Refs: spec.Refs, Script: spec.Script() != nil}
-		one.Group, one.Keywords, one.Section = path.Dir(file), text+modes(entry, spec), sections.Section(name).Title
+		one.Group, one.Keywords, one.Section = path.Dir(file), text+modeKeywords(entry, spec), sections.Section(name).Title
 		if words[spec.Model] == nil {
 			words[spec.Model], _ = entry.Vocabulary(nil) // without one nothing is said of impacts
 		}
@@ -87,7 +87,7 @@ func (e *Engine) setting(ctx context.Context, p *place, brief bool) (*Setting, e
 	v := p.entry.Variants()
 	s := &Setting{Place: p.place, Title: cmp.Or(p.spec.Title, p.spec.Doc, p.entry.Name()), About: p.spec.About, Refs: p.spec.Refs,
 		Model: p.entry.Name(), Settings: constants, Claims: []Claim{}, Impacts: []Impact{}, Starts: p.session.Starts, Steps: p.script, Check: p.spec.Check,
-		Module: p.isModule(), Revision: p.revision}
+		Module: p.isModule(), Revision: p.revision, Changed: p.place.Set}
 	if v != nil {
 		s.Subject, s.Variant, s.Variants = v.Subject, v.Key(), v.Names()
 	}
@@ -99,8 +99,8 @@ func (e *Engine) setting(ctx context.Context, p *place, brief bool) (*Setting, e
 		s.Impacts = append(s.Impacts, Impact{impact.Name, impact.Doc})
 	}
 	s.Lost = e.lost(p.entry)
-	if brief {
-		return s, nil
+	if err := e.describeMode(p, s); err != nil || brief {
+		return s, err
 	}
 	fix, err := e.fixOfSpec(ctx, p)
 	if fix != nil {
@@ -181,8 +181,8 @@ func keywords(spec *specfile.Spec) string {
 	return strings.Join(words, " ")
 }
 
-// modes returns the aliases of a spec's protocol version as searchable text, such as " legacy mode".
-func modes(entry registry.Entry, spec *specfile.Spec) (text string) {
+// modeKeywords returns the aliases of a spec's protocol version as searchable text, such as " legacy mode".
+func modeKeywords(entry registry.Entry, spec *specfile.Spec) (text string) {
 	v := entry.Variants()
 	if v.Key() == "" {
 		return ""

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"maps"
 	"strconv"
 
 	"mc/run/specfile"
@@ -102,10 +101,10 @@ func (g *playground) raised(spec *specfile.Spec) map[string]string {
 	return set
 }
 
-// sandbox returns a built-in spec with room for a reader's faults, and the same with another
+// sandbox returns a place with room for a reader's faults, and the same with another
 // protocol version and constants if either is given.
-func (e *Engine) sandbox(spec, version string, set map[string]string) (own Place, other *Place, err error) {
-	p, err := e.at(Place{Spec: spec})
+func (e *Engine) sandbox(base Place, version string, set map[string]string) (own Place, other *Place, err error) {
+	p, err := e.at(base)
 	if err != nil {
 		return own, nil, err
 	}
@@ -113,12 +112,12 @@ func (e *Engine) sandbox(spec, version string, set map[string]string) (own Place
 	if err != nil {
 		return own, nil, err
 	}
-	own = Place{Spec: spec, Set: g.raised(p.spec)}
+	own = base.with(g.raised(p.spec))
+	own.Property = ""
 	if version == "" && len(set) == 0 {
 		return own, nil, nil
 	}
-	other = &Place{Spec: spec, Set: maps.Clone(own.Set)}
-	if maps.Copy(other.Set, set); version != "" {
+	if other = new(own.with(set)); version != "" {
 		other.Set[p.entry.Variants().Key()] = version
 	}
 	return own, other, nil
@@ -132,7 +131,7 @@ func (e *Engine) startTabs() ([]startTab, error) {
 	}
 	tabs := []startTab{}
 	for _, t := range g.Tabs {
-		own, other, err := e.sandbox(t.Spec, t.Against, nil)
+		own, other, err := e.sandbox(Place{Spec: t.Spec}, t.Against, nil)
 		if err == nil && other == nil {
 			err = errors.New("the key against is required")
 		}

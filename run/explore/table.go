@@ -1,6 +1,6 @@
 package explore
 
-// This file reads the start page's table of modes against faults, and plays its counterexamples.
+// This file reads the start page's table of modes against faults.
 
 import (
 	"encoding/json"
@@ -31,6 +31,7 @@ type modeCell struct {
 		Note      string        `json:"note,omitempty"` // how the search weakened the guarantee
 		Verdict   model.Verdict `json:"verdict"`
 		Steps     []string      `json:"steps,omitempty"`
+		Property  string        `json:"property,omitempty"` // that the steps violate
 		Title     string        `json:"title,omitempty"`
 		Witness   string        `json:"witness,omitempty"`
 	} `json:"results"`

@@ -9,8 +9,10 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/explanation"
 	"mc/internal/stateview"
 	"mc/internal/storyboard"
+	"mc/internal/wording"
 	"mc/model"
 	"mc/run/internal/diagnose"
 	"mc/run/registry"
@@ -40,9 +42,12 @@ func (e *Engine) worlds(ctx context.Context, p *place, q Question) (*Worlds, err
 		return nil, err
 	}
 	change := diagnose.ChangeOf(p.entry, f, registry.Variant{Entry: there.entry, Set: there.spec.Constants()})
-	change.IsNamed = isVersion
+	change.IsNamed = isVersion || p.place.Mode != there.place.Mode && maps.Equal(p.place.Set, there.place.Set)
 	diagnose.Judge(ctx, c, change, nil)
-	w := &Worlds{Names: c.Names, Parting: c.Parting, Sentence: tell.Lesson(c), Verdict: c.Verdict, Switches: []Switch{}, Differ: []Switch{}}
+	x := explanation.Compare(c)
+	w := &Worlds{Names: c.Names, Parting: c.Parting, Paragraphs: x.Paragraphs(), Marks: x.Marks, Marked: x.Marked(),
+		Verdict: c.Verdict, Switches: []Switch{}, Differ: []Switch{}}
+	w.Sentence = strings.Join(w.Paragraphs, " ")
 	for i := range w.Ends {
 		w.Ends[i] = End{c.Broken[i], f.Property.Name, c.Witness[i]}
 	}
@@ -122,7 +127,15 @@ func (p *place) compare(f *traces.File, other registry.Entry, set map[string]str
 		return nil, fmt.Errorf("cannot compare %s with %s: the models have different state types", other.Name(), p.entry.Name())
 	}
 	own := p.spec.Constants()
-	return p.entry.Compare(f, other, set, [2]string{called(p.entry, own, other, set), called(other, set, p.entry, own)})
+	names := [2]string{called(p.entry, own, other, set), called(other, set, p.entry, own)}
+	if from, to := p.modes.ModeOf(p.entry, own), p.modes.ModeOf(other, set); from != nil && to != nil && from != to {
+		names = [2]string{from.Name + " mode", to.Name + " mode"}
+		moved := Place{Set: own}.with(p.modes.Constants(other, to)).Set
+		if changes := differing(other, set, moved); changes != "" {
+			names[1] += " with " + changes
+		}
+	}
+	return p.entry.Compare(f, other, set, names)
 }
 
 // called is what a set of rules is called beside another: its variant, or if both are the
@@ -133,6 +146,14 @@ func called(e registry.Entry, set map[string]string, other registry.Entry, their
 	if !there || !also {
 		name, against = e.Name(), other.Name()
 	}
+	if name != against {
+		return name
+	}
+	return cmp.Or(differing(e, set, theirs), name)
+}
+
+// differing lists the constants of set that have other values in theirs, apart from the version and the reductions.
+func differing(e registry.Entry, set, theirs map[string]string) string {
 	var apart []string
 	aliases := map[string]string{}
 	constants, _ := e.Constants(set) // the place was built with these values
@@ -140,12 +161,9 @@ func called(e registry.Entry, set map[string]string, other registry.Entry, their
 		aliases[c.Name] = c.Alias
 	}
 	for _, key := range slices.Sorted(maps.Keys(set)) {
-		if theirs[key] != set[key] && key != e.Variants().Key() {
+		if theirs[key] != set[key] && key != e.Variants().Key() && !wording.IsTuning(e.Name(), key) {
 			apart = append(apart, cmp.Or(aliases[key], key)+"="+set[key])
 		}
-	}
-	if name != against || len(apart) == 0 {
-		return name
 	}
 	return strings.Join(apart, ", ")
 }
@@ -177,7 +195,8 @@ func (p *place) switches(w *Worlds, c *traces.Comparison, there *place) error {
 	key := p.entry.Variants().Key()
 	for _, one := range own {
 		other, known := theirs[one.Name]
-		if !known || other == one.Value || one.Name == key || p.entry.Variants().Selects(one.Name) {
+		isSelector := one.Name == key || p.entry.Variants().Selects(one.Name)
+		if !known || other == one.Value || isSelector || wording.IsTuning(p.entry.Name(), one.Name) {
 			continue
 		}
 		s := Switch{Constant: one, Other: other}

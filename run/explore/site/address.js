@@ -3,7 +3,7 @@
 
 // emptyState is a screen without anything chosen.
 export function emptyState(screen) {
-  return { screen, place: {}, steps: [], at: 0, watch: [], other: {}, cluster: { settings: {} } };
+  return { screen, place: {}, steps: [], trace: [], at: 0, watch: [], other: {}, cluster: { settings: {} } };
 }
 
 const screens = ['start', 'play', 'run', 'worlds', 'cluster', 'lesson'];
@@ -34,7 +34,11 @@ export function addressOf(state) {
     put('page', state.page);
   }
   if (state.screen === 'start') put('tab', state.tab);
-  if (state.screen === 'play') put('example', state.example);
+  if (state.screen === 'play') {
+    put('example', state.example);
+    putPlace(put, state.place);
+    state.trace.forEach((step) => q.append('trace', step));
+  }
   if (['start', 'play', 'lesson'].includes(state.screen) && state.step !== undefined) q.append('step', state.step);
   if (['start', 'play'].includes(state.screen)) state.steps.forEach((step) => q.append('do', step));
   const text = q.toString();
@@ -44,10 +48,12 @@ export function addressOf(state) {
 function putPlace(put, place) {
   put('spec', place.spec);
   put('model', place.model);
+  put('mode', place.mode);
   for (const [key, value] of Object.entries(place.set || {})) put(`set.${key}`, value);
   (place.without || []).forEach((name) => put('without', name));
   if (place.init) put('init', JSON.stringify(place.init));
   put('start', place.start);
+  put('property', place.property);
 }
 
 // stateOf is the screen of a hash; what cannot be read is left out.
@@ -56,13 +62,14 @@ export function stateOf(hash) {
   const state = emptyState(screens.includes(name) ? name : 'start');
   const set = {};
   for (const [key, value] of new URLSearchParams(query)) {
-    if (key === 'spec' || key === 'model') state.place[key] = value;
+    if (['spec', 'model', 'mode', 'property'].includes(key)) state.place[key] = value;
     else if (key === 'lesson') state.lesson = value;
     else if (key === 'page') state.page = /^\d+$/.test(value) ? Number(value) : 0;
     else if (key === 'example') state.example = value;
     else if (key === 'tab') state.tab = value;
     else if (key === 'step' && /^\d+$/.test(value)) state.step = Number(value);
     else if (key === 'do') state.steps.push(value);
+    else if (key === 'trace') state.trace.push(value);
     else if (key === 'watch') state.watch.push(value);
     else if (key === 'without') (state.place.without ||= []).push(value);
     else if (key === 'init') readInit(state.place, value);
@@ -74,9 +81,8 @@ export function stateOf(hash) {
   }
   if (Object.keys(set).length) state.place.set = set;
   state.at = atOf(query, state.steps.length);
-  if ((state.screen === 'run' || state.screen === 'worlds') && !state.place.spec && !state.place.model)
-    return emptyState('start');
-  if (state.screen === 'play' && !state.example) return emptyState('start');
+  if ((state.screen === 'run' || state.screen === 'worlds') && !namesModel(state.place)) return emptyState('start');
+  if (state.screen === 'play' && !state.example && !state.trace.length) return emptyState('start');
   return state;
 }
 
@@ -99,6 +105,14 @@ function readInit(place, value) {
   }
 }
 
+/**
+ * @param {object} place
+ * @returns {boolean} whether the place selects a model
+ */
+export function namesModel(place) {
+  return Boolean(place.spec || place.model || place.mode);
+}
+
 // placeKey tells places apart.
 export function placeKey(place) {
   const q = new URLSearchParams();
@@ -111,6 +125,7 @@ export function placeKey(place) {
 
 // withSet is a place with one constant changed.
 export function withSet(place, name, value) {
+  if (place.mode && name === 'mode') return { ...place, mode: value };
   const set = { ...place.set, [name]: value };
   return { ...place, set };
 }

@@ -25,7 +25,7 @@ export function behindOf(s) {
         el(
           'label',
           { class: 'variant' },
-          el('span', {}, 'Compare with version'),
+          el('span', {}, state.place.mode ? 'Compare with mode' : 'Compare with version'),
           el(
             'select',
             {

@@ -88,24 +88,35 @@ async function lastOf(reader, onProgress) {
 // that a click is answered meanwhile.
 const searches = ['seek', 'check', 'assess', 'home', 'grade', 'example', 'fix'];
 
+/**
+ * roleOfQuestion names the worker for a question. The page starts and cancels the search for a fix
+ * by itself, so that search must not share a worker with those that the reader starts.
+ * @param {{op: string, brief?: boolean}} question
+ * @returns {string}
+ */
+function roleOfQuestion({ op, brief }) {
+  if (op === 'explain' && !brief) return 'fix';
+  return searches.includes(op) ? 'search' : 'clicks';
+}
+
 // workerCarrier asks engines that run in workers of the page.
 function workerCarrier() {
   let code;
   const compiled = () => (code ||= engineCode());
-  const engines = { clicks: null, search: null };
+  const engines = { clicks: null, search: null, fix: null };
   compiled().then(
     () => (engines.clicks ||= engineWorker(compiled)),
     () => {},
   );
   return {
     ask(question, onProgress) {
-      const role = searches.includes(question.op) ? 'search' : 'clicks';
+      const role = roleOfQuestion(question);
       const engine = (engines[role] ||= engineWorker(compiled));
       const promise = engine.ask(question, onProgress);
       if (role === 'clicks') return Object.assign(promise, { cancel() {} });
       promise.cancel = () => {
         // a busy engine cannot hear: it is ended
-        if (engines.search === engine) engines.search = engineWorker(compiled);
+        if (engines[role] === engine) engines[role] = role === 'search' ? engineWorker(compiled) : null;
         engine.end();
       };
       return promise;

@@ -1,7 +1,7 @@
 // The third screen: a form about a cluster, and what can happen to it. Each story opens
 // step by step.
 import { announce, chip, counted, el, prose, sentence, show, weight } from './dom.js';
-import { addressOf, emptyState } from './address.js';
+import { addressOf, emptyState, namesModel } from './address.js';
 import { progressOf } from './searches.js';
 import { impactLabel, publicRefs } from './labels.js';
 
@@ -275,7 +275,7 @@ const evidence = {
 };
 
 function findingOf(f, open, lost) {
-  const has = open && (open.place.spec || open.place.model);
+  const has = open && namesModel(open.place);
   return el(
     'article',
     { class: 'card finding', 'data-finding': f.harm, 'data-impact': f.impact },

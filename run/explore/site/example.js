@@ -1,115 +1,88 @@
-// The screen of a catalog entry. It plays the trace that mc check prints, beside the fix that mc check names.
-import { action, counted, el, sentence, show } from './dom.js';
+// Plays a counterexample beside its fix: that of a catalog entry, of a saved trace or of a cell of the table.
+import { counted, el, sentence, show } from './dom.js';
 import { addressOf, emptyState } from './address.js';
+import { modelFacts } from './rules.js';
 import { theaterOf } from './theater.js';
 
-/** @typedef {{step: number, label: string, text: string}} StepMark */
-
 /**
- * exampleScreen returns the screen.
+ * exampleScreen returns the screen of a catalog entry or a saved trace.
  * @param {object} app
  * @returns {object}
  */
 export function exampleScreen(app) {
-  const root = el('section', { class: 'showcase example' });
-  let theater = null;
-  let request = null;
-  function leave() {
-    theater?.stop();
-    request?.cancel();
-    theater = request = null;
-  }
-  async function update(state) {
-    leave();
-    const status = el('p', { class: 'dim', role: 'status' }, 'Checking the spec …');
-    const frame = (message) => show(root, [el('h1', {}, state.example), message, el('p', {}, emptyRunLink(state.example))]);
-    frame(status);
-    const asked = app.carrier.ask({ op: 'example', place: { spec: state.example } }, (progress) => {
-      status.textContent = `Checking the spec: ${counted(progress.states, 'state')} …`;
-    });
-    request = asked;
-    app.busy(true);
-    try {
-      const example = await asked;
-      if (request === asked) theater = playExample(app, root, example, state);
-    } catch (e) {
-      if (request === asked) frame(el('p', { class: 'error', 'data-error': true }, e.message));
-    } finally {
-      if (request === asked) request = null;
-      app.busy(false);
-    }
-  }
+  const root = el('section', { class: 'showcase' });
+  const nameOf = (state) => state.example || 'Counterexample';
+  let example = null;
   return {
     root,
     get title() {
-      return app.state.example;
+      return nameOf(app.state);
     },
-    update,
-    leave,
-    key: (e) => theater?.key(e),
+    update(state) {
+      example?.stop();
+      const heading = el('h1', {}, nameOf(state));
+      const question = state.example ? { place: { spec: state.example } } : { place: state.place, steps: state.trace };
+      example = exampleOf(app, question, state, heading);
+      show(root, [el('header', {}, heading), example.root]);
+    },
+    leave: () => example?.stop(),
+    key: (e) => example?.key(e),
   };
 }
 
 /**
- * @param {string} spec
+ * sourceOfExample says where a trace comes from, and links to its model.
+ * @param {{place: object, steps?: string[]}} question
+ * @param {object} [setting]
  * @returns {HTMLElement}
  */
-function emptyRunLink(spec) {
-  return el('a', { href: addressOf({ ...emptyState('run'), place: { spec } }), 'data-action': 'open-spec' }, 'Choose each step yourself');
+function sourceOfExample({ place, steps = [] }, setting) {
+  const href = addressOf({ ...emptyState('run'), place, steps, at: steps.length });
+  const link = (text) => el('a', { href, 'data-action': 'open-spec' }, text);
+  if (steps.length) return el('p', { class: 'meta source' }, setting && modelFacts(setting), link('Open this trace in the explorer'));
+  return el('p', { class: 'dim source' }, link('Choose each step yourself'), ', or run ', el('code', {}, `mc check ${place.spec}`), ' in a terminal.');
 }
 
 /**
- * marksOfExample returns the step of the wrong decision and the step of the outcome.
- * @param {object} example
- * @returns {StepMark[]}
- */
-function marksOfExample({ film, causeStep, cause, violated, witness, loop = [] }) {
-  const { frames } = film.sides[0];
-  const marks = [];
-  if (causeStep) marks.push({ step: causeStep, label: 'Cause', text: cause || sentence(frames[causeStep].title) });
-  if (violated || witness) {
-    const text = [sentence(witness || `the trace violates ${violated}`), ...loop].join(' ');
-    marks.push({ step: frames.length - 1, label: violated ? 'Violation' : 'Outcome', text });
-  }
-  return marks;
-}
-
-/**
- * playExample fills the screen, and returns its theater.
+ * exampleOf plays the given steps, or without steps the result of a spec.
  * @param {object} app
- * @param {HTMLElement} root
- * @param {object} example
- * @param {object} state
- * @returns {object}
+ * @param {{place: object, steps?: string[]}} question
+ * @param {object} state the address, which then follows the reader
+ * @param {HTMLElement} [heading] receives the title
+ * @returns {{root: HTMLElement, stop: function(): void, key: function(KeyboardEvent): void}}
  */
-function playExample(app, root, example, state) {
-  const { film, violated, locked } = example;
-  const marks = marksOfExample(example);
-  const captions = film.sides[0].frames.map((frame) => sentence(frame.title));
-  const theater = theaterOf(app, film, { captions, marks, locked, violated, page: { ...emptyState('play'), example: state.example } });
-  const jump = (step) => {
-    theater.stop();
-    theater.show(step);
-    theater.player.root.scrollIntoView({ block: 'nearest' });
+export function exampleOf(app, question, state, heading) {
+  const status = el('p', { class: 'dim', role: 'status' }, question.steps ? 'Testing the fix of the counterexample …' : 'Checking the spec …');
+  const root = el('div', { class: 'example' }, status, sourceOfExample(question));
+  let theater = null;
+  let request = app.carrier.ask({ ...question, op: 'example' }, (progress) => {
+    status.textContent = `Checking the spec: ${counted(progress.states, 'state')} …`;
+  });
+  function play(example) {
+    const { film, place, locked } = example;
+    const steps = question.steps || film.steps;
+    theater = theaterOf(app, film, { account: example, locked, page: { ...state, step: undefined, steps: [] } });
+    heading?.replaceChildren(example.title);
+    show(root, [theater.root, sourceOfExample({ ...question, place }, example.setting)]);
+    app.kept.run = { ...emptyState('run'), place, steps, at: steps.length, other: example.other || {} };
+    app.redrawBar();
+    theater.open(state);
+  }
+  app.busy(true);
+  request
+    .then((example) => request && play(example))
+    .catch((e) => show(root, [el('p', { class: 'error', 'data-error': true }, e.message), sourceOfExample(question)]))
+    .finally(() => {
+      request = null;
+      app.busy(false);
+    });
+  return {
+    root,
+    key: (e) => theater?.key(e),
+    stop() {
+      theater?.stop();
+      request?.cancel();
+      request = null;
+    },
   };
-  const line = ({ step, label, text }) =>
-    el('p', { 'data-explains': label }, action('jump', { onclick: () => jump(step) }, `${label} (step ${step}):`), ' ', text);
-  const causeWithoutStep = !example.causeStep && example.cause && el('p', {}, el('b', {}, 'Cause: '), example.cause);
-  const fix = example.fix?.join(' ') || (violated && 'mc names no fix for this counterexample.');
-  show(root, [
-    el('header', {}, el('h1', {}, example.title)),
-    el(
-      'div',
-      { class: 'explanation' },
-      marks.length > 0 && el('div', {}, causeWithoutStep, marks.map(line)),
-      fix && el('p', { 'data-fix': example.fix ? 'named' : 'none' }, fix),
-    ),
-    theater.root,
-    el('p', { class: 'dim source' }, emptyRunLink(state.example), ', or run ', el('code', {}, `mc check ${state.example}`), ' in a terminal.'),
-  ]);
-  const place = { spec: state.example, start: film.place.start };
-  app.kept.run = { ...emptyState('run'), place, steps: film.steps, at: film.steps.length, other: example.other || {} };
-  app.redrawBar();
-  theater.open(state);
-  return theater;
 }

@@ -1,6 +1,6 @@
 // Which screen is shown: the one that the address names.
 import { action, announce, el } from './dom.js';
-import { addressOf, emptyState, placeKey, stateOf } from './address.js';
+import { addressOf, emptyState, namesModel, placeKey, stateOf } from './address.js';
 import { openCarrier } from './carrier.js';
 import { startScreen } from './start.js';
 import { exampleScreen } from './example.js';
@@ -85,11 +85,8 @@ export async function begin() {
   shown = null;
   const open = app.home.open;
   if (open && !location.hash) {
-    history.replaceState(
-      null,
-      '',
-      addressOf({ ...emptyState('run'), place: open.place, steps: open.steps || [], at: open.at }),
-    );
+    const screen = open.plays ? { ...emptyState('play'), trace: open.steps } : { ...emptyState('run'), steps: open.steps || [], at: open.at };
+    history.replaceState(null, '', addressOf({ ...screen, place: open.place }));
   }
   route();
 }
@@ -115,7 +112,7 @@ function typing(target) {
 function bar(app) {
   const { state } = app;
   const here = (name) => (state.screen === name ? 'page' : null);
-  const has = state.place.spec || state.place.model;
+  const has = state.screen !== 'play' && namesModel(state.place);
   if (has) app.kept.run = state;
   if (state.screen === 'lesson') app.kept.lesson = state;
   const kept = app.kept.run;

@@ -1,5 +1,5 @@
 // The start page's table of modes against faults. A cell that fails links to its counterexample.
-import { counted, el, sentence } from './dom.js';
+import { counted, el } from './dom.js';
 import { addressOf, emptyState } from './address.js';
 
 // modeTableOf returns one table for each guarantee, and marks the result that current names.
@@ -27,20 +27,8 @@ export function modeTableOf({ cells, notes }, current) {
   );
 }
 
-// failingCell returns the cell whose counterexample has the given name, if there is one.
+// failingCell returns the title, the place and the steps of the counterexample with the given name, if there is one.
 export function failingCell(table, name) {
-  return table?.cells?.find((c) => c.results.some((r) => r.name === name && r.steps));
-}
-
-// tabOfCell plays a counterexample, beside the first mode that keeps the guarantee under the same faults.
-export async function tabOfCell(app, name) {
-  const cell = failingCell(app.table, name);
-  const i = cell.results.findIndex((r) => r.name === name);
-  const { steps, title, witness } = cell.results[i];
-  const fixed = app.table.cells.find((c) => c.faults === cell.faults && c.results[i].verdict === 'holds');
-  const film = await app.ask({ op: 'play-out', place: cell.place, other: (fixed || cell).place, steps });
-  film.sides = (fixed ? [cell, fixed] : [cell]).map((c, n) => ({ ...film.sides[n], title: fixed && `${c.mode} mode` }));
-  const captions = [];
-  captions[steps.length] = sentence(`in ${cell.mode} mode, ${witness}`);
-  return { name, film, captions, locked: true, hide: ['epochs', 'last known'], title };
+  const results = (table?.cells || []).flatMap((cell) => cell.results.map((r) => ({ ...r, place: { ...cell.place, property: r.property } })));
+  return results.find((r) => r.name === name && r.steps);
 }

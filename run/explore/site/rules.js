@@ -1,7 +1,7 @@
 // The rules at hand: which variant, which switches, which bounds. A change takes the same
 // course under it.
 import { action, card, chip, el, prose, show } from './dom.js';
-import { constantText } from './labels.js';
+import { constantText, publicRefs } from './labels.js';
 
 // rulesOf is an empty panel: fill(setting) shows the constants of a place.
 export function rulesOf(change, reset) {
@@ -37,6 +37,24 @@ export function rulesOf(change, reset) {
       );
     },
   };
+}
+
+/**
+ * modelFacts names a model by its spec, its mode or version, and the constants that differ from those.
+ * @param {object} setting
+ * @returns {HTMLElement[]}
+ */
+export function modelFacts(setting) {
+  const { spec } = setting.place;
+  const constant = (name) => setting.constants.find((c) => c.name === name);
+  const version = constant(setting.variant);
+  const kind = setting.module ? 'TLA+ module: ' : spec ? 'Spec: ' : 'Model: ';
+  return [
+    el('span', {}, kind, el('span', { class: 'name' }, (!setting.module && spec) || setting.model)),
+    version && el('span', {}, setting.mode ? `Mode: ${setting.mode}` : `Version: ${version.value}`),
+    ...publicRefs(setting.refs).map((ref) => el('span', {}, ref)),
+    ...Object.entries(setting.changed || {}).map(([name, value]) => chip(`${constant(name)?.label || name}=${value}`, 'quiet')),
+  ];
 }
 
 // moduleConstants are text fields, because a TLA+ constant can have any value.

@@ -1,16 +1,17 @@
 // The first screen: a course step by step. Its parts are filled from what is known of the
 // present node of the tree; what is not known is asked for.
-import { action, announce, chip, counted, download, el, number, prose, sentence, show } from './dom.js';
+import { action, announce, counted, download, el, number, prose, sentence, show } from './dom.js';
 import { placeKey, withSet } from './address.js';
 import { branch, learn, newTree, prune, startTitle, stepsOf, unknownFrom } from './course.js';
 import { chooserOf } from './chooser.js';
+import { explanationOf } from './explanation.js';
 import { pictureOf } from './picture.js';
 import { playerOf, prefersStill, scrolledPast } from './player.js';
 import { followEdits, moduleViewOf } from './module.js';
 import { trayOf } from './tray.js';
 import { marksOf, storyOf, treeOf } from './story.js';
 import { alertsOf, claimsOf, strickenOf } from './claims.js';
-import { rulesOf } from './rules.js';
+import { modelFacts, rulesOf } from './rules.js';
 import { searchesOf } from './searches.js';
 import { glanceOf } from './glance.js';
 import { publicRefs } from './labels.js';
@@ -50,6 +51,7 @@ export function runScreen(app) {
       s.turn++;
       s.searches.drop();
       s.player.pause();
+      s.explanation.set(null);
       s.stopFollowing?.();
       narrow.removeEventListener('change', arrange);
     },
@@ -76,6 +78,7 @@ function parts(s) {
   s.seek = (properties) => seek(s, properties);
   s.head = el('header', { class: 'head' });
   s.alert = el('div', { class: 'alerts' });
+  s.explanation = explanationOf(s.app, (i) => goTo(s.state.steps, i));
   s.tools = el('div', { class: 'tools', role: 'group', 'aria-label': 'Trace controls' });
   s.told = el('div', { class: 'told' });
   s.stage = el('div', { class: 'stage' });
@@ -126,6 +129,7 @@ function parts(s) {
         { class: 'left' },
         s.scene,
         s.alert,
+        s.explanation.root,
         s.glance.root,
         el('div', { class: 'pair' }, s.story.root, s.claims.root),
         s.tries.root,
@@ -166,6 +170,7 @@ async function reload(s) {
   s.app.kept.trees.clear();
   s.app.kept.settings.clear();
   s.searches.drop(false);
+  s.explanation.set(null);
   s.reloaded = s.state;
   await update(s, s.state);
 }
@@ -232,6 +237,7 @@ function render(s) {
     alertsOf(node.at.claims, setting),
     whole.at?.cycle && cycleOf(whole.at.cycle),
   ]);
+  explainTrace(s, whole);
   show(s.told, [el('h2', {}, node.depth ? `Step ${node.depth} · ${node.event.title}` : startTitle(node)), setting.module && toldOf(node, setting)]);
   show(s.words, setting.module ? [] : toldOf(node, setting));
   const names = (node.event.view.lanes || []).map((l) => l.name);
@@ -255,6 +261,18 @@ function render(s) {
   s.ruled = setting;
   s.searches.follow();
   announce(node.depth ? `Step ${node.depth}: ${node.event.words || node.event.title}` : startTitle(node));
+}
+
+/**
+ * explainTrace explains the violation at the end of the trace, or else the one in the present state.
+ * @param {object} s
+ * @param {object} whole the last node of the trace
+ */
+function explainTrace(s, whole) {
+  const end = [whole, s.node].find((node) => node.event?.broken || node.at?.cycle);
+  s.explanation.root.classList.toggle('stated', end === s.node || Boolean(s.setting.module));
+  if (end) s.explanation.ask({ place: s.state.place, steps: stepsOf(end), properties: end.event.broken?.map((c) => c.name) });
+  else s.explanation.set(null);
 }
 
 // drawState shows the picture of the present node, if it has one.
@@ -288,13 +306,13 @@ function layOut(s, isModule) {
   if (s.root.classList.toggle('module')) {
     s.root.querySelector('.columns').prepend(s.module.steps);
     s.stage.replaceChildren(s.module.diagram, s.module.state);
-    s.scene.before(s.alert);
+    s.scene.before(s.alert, s.explanation.root);
     s.story.root.remove();
     s.rules.root.before(s.claims.root);
   } else {
     s.module.steps.remove();
     s.stage.replaceChildren(s.picture.root);
-    s.scene.after(s.alert);
+    s.scene.after(s.alert, s.explanation.root);
     s.root.querySelector('.pair').append(s.story.root, s.claims.root);
   }
 }
@@ -306,19 +324,9 @@ function reloadedText(halt, state) {
 
 function headOf(s) {
   const { setting, state } = s;
-  const variant = setting.constants.find((c) => c.name === setting.variant);
-  const label = (key) => setting.constants.find((c) => c.name === key)?.label || key;
-  const name = (!setting.module && state.place.spec) || setting.model;
   return [
     el('h1', {}, setting.title),
-    el(
-      'p',
-      { class: 'meta' },
-      el('span', {}, setting.module ? 'TLA+ module: ' : state.place.spec ? 'Spec: ' : 'Model: ', el('span', { class: 'name' }, name)),
-      variant && el('span', {}, `Version: ${variant.value}`),
-      ...publicRefs(setting.refs).map((r) => el('span', {}, r)),
-      ...Object.entries(state.place.set || {}).map(([k, v]) => chip(`${label(k)}=${v}`, 'quiet')),
-    ),
+    el('p', { class: 'meta' }, modelFacts(setting)),
     setting.about && el('details', { class: 'about' }, el('summary', {}, 'About'), el('p', {}, prose(setting.about))),
     setting.steps &&
       !state.steps.length &&

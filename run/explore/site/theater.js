@@ -1,17 +1,17 @@
 // Plays a film: the pictures of a trace on one or two versions of a model. From any step, the
-// reader can click a node and continue with steps of their own.
+// reader can click a node and continue with steps of their own, whose violation the theater then explains.
 import { action, announce, el, sentence, show } from './dom.js';
 import { addressOf, emptyState } from './address.js';
-import { hintOf, lossReason } from './advice.js';
+import { hintOf } from './advice.js';
 import { chooserOf } from './chooser.js';
+import { explanationOf, outcomeText } from './explanation.js';
 import { pictureOf, pictureVerdict } from './picture.js';
 import { playerOf, prefersStill, scrolledPast } from './player.js';
 
 // theaterOf returns the elements that play a film. These options are all optional:
 //
 //   captions   one for each state, in place of the model's titles
-//   marks      the notable steps, each with a label and a text
-//   violated   the property that the first version violates in its last state
+//   account    the explanation of the film's own steps
 //   page       the screen whose address follows the reader after a call of open
 //   challenge  how to lose a record, starting at the step from
 //   hints      the steps of the challenge
@@ -30,6 +30,11 @@ export function theaterOf(app, script, options = {}) {
   t.chooser = chooserOf((name) => takeOwnStep(t, name), () => selectNode(t, ''));
   t.caption = el('p', { class: 'film-caption', 'data-caption': true });
   t.prompt = el('div', { class: 'prompt' });
+  t.explanation = explanationOf(app, (at) => {
+    t.player.pause();
+    drawFilm(t, at);
+    t.player.root.scrollIntoView({ block: 'nearest' });
+  });
   t.sides = script.sides.map((side, i) => sideOfFilm(t, side, i));
   const root = el(
     'div',
@@ -38,6 +43,7 @@ export function theaterOf(app, script, options = {}) {
     t.caption,
     el('div', { class: 'film-sides' }, t.sides.map((side) => side.root)),
     el('div', { class: 'film-controls' }, t.chooser.root, t.prompt),
+    t.explanation.root,
   );
   return {
     root,
@@ -66,6 +72,7 @@ export function theaterOf(app, script, options = {}) {
     stop() {
       t.turn++;
       t.player.pause();
+      t.explanation.set(null);
     },
   };
 }
@@ -83,13 +90,15 @@ function isOwnStep(t, at) {
   return t.fork !== null && at > t.fork;
 }
 
-// captionOf describes a step. If the versions differ, it describes the first one in which a log
-// changes, or else the first one in which anything happens.
+// captionOf describes a step. If the versions differ, it describes the one that a mark concerns, or the
+// first one in which a log changes, or else the first one in which anything happens.
 function captionOf(t, at) {
   const frames = t.film.sides.map((side) => side.frames[at]);
   const ends = (frame) => String(frame?.picture.nodes.map((node) => node.log?.end));
   const moved = t.film.sides.findIndex((side) => ends(side.frames[at]) !== ends(side.frames[at - 1]));
-  const i = moved >= 0 ? moved : Math.max(0, frames.findIndex((frame) => frame.picture.nodes.some((node) => node.changed)));
+  const marks = marksOfStep(t, at);
+  const changed = moved >= 0 ? moved : Math.max(0, frames.findIndex((frame) => frame.picture.nodes.some((node) => node.changed)));
+  const i = marks.length > 0 && !marks.includes('the fix') ? 0 : changed;
   const differ = frames.some((frame) => frame.title !== frames[i].title);
   const own = sentence(differ ? `${t.script.sides[i].title}: ${frames[i].title}` : frames[i].title);
   return (!isOwnStep(t, at) && t.options.captions?.[at]) || own;
@@ -102,11 +111,15 @@ function drawFilm(t, at) {
   t.turn++;
   t.at = at;
   t.chooser.close();
-  show(t.caption, [at > 0 && el('span', { class: 'step-number' }, el('span', { class: 'unseen' }, 'Step '), String(at), ' '), markedCaption(t, at)]);
+  explainFilm(t);
+  drawCaption(t);
+  const truncates = t.film.sides.some((side) => truncatesAt(side, at));
+  const hide = t.options.hide?.filter((field) => !(truncates && field === 'epochs'));
   t.sides.forEach((side, i) => {
     const verdict = verdictOfSide(t, frames, i);
     const title = sentence(frames[i].title);
-    side.picture.show(frames[i].picture, { animate, hide: t.options.hide });
+    side.picture.show(frames[i].picture, { animate, hide });
+    side.root.toggleAttribute('data-truncates', truncates);
     side.verdict.textContent = verdict.text;
     side.root.dataset.verdict = verdict.kind;
     if (side.note) side.note.textContent = frames[i].note || (differ && title !== captionOf(t, at) ? title : '');
@@ -125,11 +138,56 @@ function drawFilm(t, at) {
   }
 }
 
+/**
+ * truncatesAt reports whether a running replica shortens its log in a step. The epoch caches decide where.
+ * @param {{frames: object[]}} side
+ * @param {number} at
+ * @returns {boolean}
+ */
+function truncatesAt({ frames }, at) {
+  return at > 0 && frames[at].picture.nodes.some((node, i) => !node.off && node.log?.end < frames[at - 1].picture.nodes[i]?.log?.end);
+}
+
+/**
+ * explainFilm explains the film, or the reader's run as far as the reader has seen it. That run
+ * needs an explanation if it damages a log or violates the film's property.
+ * @param {object} t
+ */
+function explainFilm(t) {
+  const { film, script, options } = t;
+  t.explanation.root.toggleAttribute('data-own', t.fork !== null);
+  if (t.fork === null) return t.explanation.set(options.account);
+  t.seen = { film, at: t.seen?.film === film ? Math.max(t.seen.at, t.at) : t.at };
+  const damaged = film.sides.findIndex(({ frames }) => frames[t.seen.at].picture.lost || frames[t.seen.at].picture.diverged);
+  if (damaged < 0 && !options.account?.violated) return t.explanation.set(null);
+  const question = { place: damaged > 0 ? script.other : script.place, labels: script.labels, steps: film.steps.slice(0, t.seen.at) };
+  if (damaged < 0) question.properties = [options.account.violated];
+  t.explanation.ask(question).then(() => drawCaption(t));
+}
+
+/** @param {object} t */
+function drawCaption(t) {
+  show(t.caption, [t.at > 0 && el('span', { class: 'step-number' }, el('span', { class: 'unseen' }, 'Step '), String(t.at), ' '), markedCaption(t, t.at)]);
+}
+
+/**
+ * @param {object} t
+ * @param {number} at
+ * @returns {string[]}
+ */
+function marksOfStep(t, at) {
+  return (t.fork === null ? t.script : t.explanation.account)?.marks?.[at] || [];
+}
+
 // markedCaption returns the caption of a step, followed by its marks.
 function markedCaption(t, at) {
-  const marks = (t.options.marks || []).filter((mark) => mark.step === at && !isOwnStep(t, at));
-  const drawn = ({ label, text }) => el('span', { class: 'step-mark', 'data-marked': label }, ' ', el('b', {}, label), el('span', {}, ` ${text}`));
-  return el('span', {}, captionOf(t, at), marks.map(drawn));
+  const { account } = t.explanation;
+  const texts = account && t.fork === null ? { cause: account.cause, violation: outcomeText(account) } : {};
+  const drawn = (mark) => {
+    const label = mark === 'the fix' ? 'The fix acts here' : mark[0].toUpperCase() + mark.slice(1);
+    return el('span', { class: 'step-mark', 'data-marked': label }, ' ', el('b', {}, label), texts[mark] && el('span', {}, ` ${texts[mark]}`));
+  };
+  return el('span', {}, captionOf(t, at), marksOfStep(t, at).map(drawn));
 }
 
 // verdictOfSide returns the fate of the records. If there is none to report, the last state of a
@@ -137,7 +195,7 @@ function markedCaption(t, at) {
 function verdictOfSide(t, frames, i) {
   const pictures = frames.map((frame) => frame.picture);
   const verdict = pictureVerdict(pictures[i], pictures);
-  const atViolation = t.options.violated && t.at === t.script.steps.length && !isOwnStep(t, t.at);
+  const atViolation = t.options.account?.violated && t.at === t.script.steps.length && !isOwnStep(t, t.at);
   if (verdict.text || !atViolation) return verdict;
   return i === 0 ? { kind: 'lost', text: '✕ violation' } : { kind: 'safe', text: '✓ no violation' };
 }
@@ -197,12 +255,8 @@ function adviceOf(t, hint) {
   const lost = lostAt(t.at);
   if (lostAt(t.fork).includes(true)) return 'The record was lost before you took over.';
   if (hint.next) return `${hint.done ? '' : `${t.options.challenge} `}Hint ${hint.done + 1} of ${t.options.hints.length}: ${hint.next.text}`;
-  if (!lost.includes(false)) {
-    const reasons = t.film.sides.map((side) => lossReason(side.frames.slice(0, t.at + 1)));
-    const told = new Set(reasons).size > 1 ? reasons.map((reason, i) => `${t.script.sides[i].title}: ${reason}`) : [reasons[0]];
-    return [lost.length > 1 ? 'You lost a record in both versions.' : 'You lost a record.', ...told, t.options.limit].join(' ');
-  }
-  if (lost.includes(true)) return 'You lost a record in one version. The other version has not lost it.';
+  if (!lost.includes(false)) return `You lost a record${lost.length > 1 ? ' in both versions' : ''}. The cause is below. ${t.options.limit || ''}`;
+  if (lost.includes(true)) return 'You lost a record in one version. The other version has not lost it. The cause is below.';
   if (hint.strayed) return `You have left the hinted steps. ${t.options.challenge}`;
   return t.at < t.film.steps.length ? 'Click a broker, or let the cluster go on.' : 'The cluster is idle. Click a broker, or click the clients to write a record.';
 }

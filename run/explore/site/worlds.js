@@ -14,10 +14,11 @@ export function worldsScreen(app) {
   s.note = el('div', { class: 'alerts' });
   s.rules = el('section', { class: 'card behind', 'aria-labelledby': 'heading-behind' });
   s.stage = el('div');
+  s.account = el('div', { class: 'card sentence', 'data-sentence': true });
   s.differ = el('section', { class: 'card differ', 'aria-labelledby': 'heading-differ' });
   s.narration = el('div', { class: 'sides' });
   s.all = el('section', { class: 'card', 'aria-labelledby': 'heading-all' });
-  s.root = el('div', { class: 'two' }, s.head, s.note, s.stage, s.differ, s.narration, s.rules, s.all);
+  s.root = el('div', { class: 'two' }, s.head, s.note, s.stage, s.account, s.differ, s.narration, s.rules, s.all);
   return {
     root: s.root,
     get title() {
@@ -64,8 +65,8 @@ async function updateWorlds(s, state) {
       const first = !s.answer && state.at === state.steps.length && answer.parting >= 0;
       Object.assign(s, { answer, asked });
       stageComparison(s);
-      if (first && answer.parting !== state.at) {
-        s.app.go({ ...state, at: answer.parting }, true);
+      if (first && answer.marked !== state.at) {
+        s.app.go({ ...state, at: answer.marked }, true);
         return;
       }
     }
@@ -99,9 +100,10 @@ function stageComparison(s) {
     if (at !== s.state.at) s.app.go({ ...s.state, at }, true);
   };
   s.theater?.stop();
-  s.theater = theaterOf(s.app, { steps: s.state.steps, sides }, { locked: true, outcomes, located });
+  s.theater = theaterOf(s.app, { steps: s.state.steps, sides, marks: answer.marks }, { locked: true, outcomes, located });
   s.drawn = null;
   show(s.stage, [s.theater.root]);
+  show(s.account, answer.paragraphs.map((text) => el('p', {}, text)));
   show(s.head, headOfWorlds(s));
   show(s.rules, behindOf(s), '#heading-behind');
 }
@@ -132,8 +134,8 @@ function headOfWorlds(s) {
       answer.parting >= 0 &&
         action(
           'to-parting',
-          { onclick: () => s.app.go({ ...state, at: answer.parting }) },
-          `Go to the first difference (step ${answer.parting})`,
+          { onclick: () => s.app.go({ ...state, at: answer.marked }) },
+          `Go to the deciding step (step ${answer.marked})`,
         ),
     ),
     Object.keys(state.other).length === 0 &&
@@ -207,15 +209,13 @@ function stepButton(s, step, at) {
     s.app.go({ ...s.state, at: step });
     s.stage.scrollIntoView({ block: 'nearest' });
   };
-  return action('jump', { 'data-step': step, 'data-parting': step === s.answer.parting, 'aria-current': step === at && 'step', 'aria-label': `Show step ${step}`, onclick }, step);
+  return action('jump', { 'data-step': step, 'data-parting': step === s.answer.marked && s.answer.parting >= 0, 'aria-current': step === at && 'step', 'aria-label': `Show step ${step}`, onclick }, step);
 }
 
 function tableOf(s, at) {
   const { answer } = s;
-  const paragraphs = answer.sentence.split(/(?<=\.) (?=In both versions|Under |The states differ|At the end of the trace)/);
   return [
     el('h2', { id: 'heading-all' }, 'All steps'),
-    answer.sentence && el('div', { class: 'sentence', 'data-sentence': true }, paragraphs.map((text) => el('p', {}, text))),
     el(
       'table',
       {},
@@ -236,7 +236,7 @@ function tableOf(s, at) {
           const right = answer.right[k + 1];
           return el(
             'tr',
-            { class: `${k + 1 === answer.parting ? 'parting' : ''}${k + 1 === at ? ' present' : ''}` },
+            { class: `${k + 1 === answer.marked && answer.parting >= 0 ? 'parting' : ''}${k + 1 === at ? ' present' : ''}` },
             el('th', { scope: 'row' }, stepButton(s, k + 1, at)),
             el('td', {}, e.title),
             el(
