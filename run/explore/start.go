@@ -35,6 +35,7 @@ type playground struct {
 		From      int            `yaml:"challenge_from"` // the step at which the challenge starts
 		Hints     []hint         `yaml:"hints"`          // the steps of the challenge
 		Limit     string         `yaml:"limit"`          // what the fix does not prevent
+		Note      string         `yaml:"note"`           // how the comparison relates to the table of modes
 		Steps     []scriptedStep `yaml:"steps"`
 		Ending    string         `yaml:"ending"` // the caption when the replicas start to catch up
 		End       scriptedStep   `yaml:"end"`    // the text of the last picture
@@ -66,6 +67,7 @@ type startTab struct {
 	From      int      `json:"from"`
 	Hints     []hint   `json:"hints,omitempty"`
 	Limit     string   `json:"limit,omitempty"`
+	Note      string   `json:"note,omitempty"`
 	Captions  []string `json:"captions"`
 	Film      *film    `json:"film"`
 }
@@ -139,7 +141,7 @@ func (e *Engine) startTabs() ([]startTab, error) {
 			return nil, fmt.Errorf("%s: tab %s: %w", playgroundFile, t.Name, err)
 		}
 		tab := startTab{Name: t.Name, Lesson: cmp.Or(t.Lesson, t.Name), Label: t.Label, Title: t.Title, Challenge: t.Challenge, From: t.From, Hide: t.Hide,
-			Hints: t.Hints, Limit: t.Limit, Captions: []string{t.Start}}
+			Hints: t.Hints, Limit: t.Limit, Note: t.Note, Captions: []string{t.Start}}
 		q := Question{Place: own, Other: *other}
 		for _, step := range t.Steps {
 			q.Steps = append(q.Steps, step.Do)

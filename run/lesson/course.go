@@ -50,12 +50,22 @@ type Part struct {
 }
 
 // ending is what is wrong at the end of a run, and how it came to that.
-func ending(f *traces.File) (all []string) {
+func (b *Book) ending(f *traces.File) (all []string) {
 	if f.Verdict == model.Violated && f.Property.Name != "" {
-		all = append(all, "The trace violates the property "+f.Property.Name+"."+witness(f.Property.Witness))
+		all = append(all, "The trace violates "+b.propertyPhrase(f.Model, f.Property.Name)+"."+witness(f.Property.Witness))
 		all = slices.Concat(all, tell.Losses(f), tell.Why(f))
 	}
 	return all
+}
+
+// propertyPhrase names a property inside a sentence. A guarantee has the words of a result of mc check.
+func (b *Book) propertyPhrase(modelName, property string) string {
+	if c, _, err := (load.Host{Suite: *b.suite}).Modes(); err == nil && c.Model == modelName {
+		if g, ok := c.GuaranteeOf(property); ok {
+			return fmt.Sprintf("the guarantee %q (%s)", g.Text, property)
+		}
+	}
+	return "the property " + property
 }
 
 // witness formats the evidence of a violation as a sentence that follows another.
@@ -164,7 +174,7 @@ func (b *Book) part(l *Lesson, s *Scene, width int) (*Part, error) {
 	for i := max(s.From, 1); i <= s.Until; i++ {
 		p.Steps = append(p.Steps, Step{Number: i, Words: tell.Account(&whole.Steps[i-1])})
 	}
-	p.Ending = ending(p.Course)
+	p.Ending = b.ending(p.Course)
 	return p, p.draw(width, l.diagram(whole, s.Until))
 }
 
@@ -203,10 +213,11 @@ func (b *Book) beside(l *Lesson, p *Part, whole *traces.File, width int) error {
 		p.Steps = append(p.Steps, s)
 	}
 	if name := whole.Property.Name; name != "" && whole.Verdict == model.Violated && p.Until == len(whole.Steps) {
+		property := b.propertyPhrase(whole.Model, name)
 		for i, label := range labels {
-			result := "do not violate the property " + name + "."
+			result := "do not violate " + property + "."
 			if c.Broken[i] {
-				result = "violate the property " + name + "." + witness(c.Witness[i])
+				result = "violate " + property + "." + witness(c.Witness[i])
 			}
 			p.Ending = append(p.Ending, capitalize(label)+", these steps "+result)
 		}

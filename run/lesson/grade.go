@@ -270,7 +270,7 @@ func (g *grader) schedule() error {
 		return nil
 	}
 	g.out.Right = true
-	g.say("Your answer reaches the goal of the exercise in %d steps.%s", out.Script.Actions, witnesses(out))
+	g.say("Your answer reaches the goal of the exercise in %d steps.%s", out.Script.Actions, g.witnesses(out))
 	return nil
 }
 
@@ -342,11 +342,11 @@ func aside(out *report.Outcome) string {
 }
 
 // witnesses returns a sentence for each violated property, and the cause of the first violation.
-func witnesses(out *report.Outcome) string {
+func (g *grader) witnesses(out *report.Outcome) string {
 	var text, cause string
 	for _, p := range out.Properties {
 		if p.Verdict == model.Violated && p.Witness != "" {
-			text += fmt.Sprintf(" The property %s is violated: %s.", p.Name, p.Witness)
+			text += fmt.Sprintf(" %s is violated: %s.", capitalize(g.book.propertyPhrase(g.entry.Name(), p.Name)), p.Witness)
 		}
 		if p.Verdict == model.Violated && p.Trace != nil && cause == "" {
 			cause = explanation.OfTrace(p.Trace).Cause.String()

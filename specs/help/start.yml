@@ -22,10 +22,14 @@ tabs:
     spec: lesson-kip-101
     against: kip-101
     sides:
-      - {title: High-watermark truncation, subtitle: before Kafka 0.11}
-      - {title: Leader epoch truncation, subtitle: KIP-101}
+      - {title: High-watermark truncation, subtitle: as in legacy mode}
+      - {title: Leader epoch truncation, subtitle: as in epoch mode}
     start: Two versions of Kafka take the same steps. b1 is the leader, and b2 is in sync.
     hide: [min ISR, unflushed]
+    note: >-
+      This restart loses r1 only because the controller of that time left a restarted broker in the ISR
+      (`unclean_restart_leaves_isr=off`). Legacy mode has today's controller, which removes that broker, so the table below
+      loses r1 in two quick elections instead.
     challenge: To lose r1, make b2 delete it and then become the leader.
     challenge_from: 4
     hints:
@@ -53,13 +57,13 @@ tabs:
         notes: [The elected leader does not have r1., "b2 never got to ask, so the elected leader still has r1."]
       - do: Learn b2
         caption: b2 takes over. Every replica must now match b2's log.
-        notes: [The acknowledged record is lost. b1 will truncate its copy., "b2 never truncated, so the acknowledged record survives."]
+        notes: [The committed record is lost. b1 will truncate its copy., "b2 never truncated, so the committed record survives."]
       - {do: Unfence b1, caption: b1 reconnects to the controller.}
       - {do: Learn b1, caption: b1 becomes a follower of b2.}
     ending: Without KIP-101, b1 must delete r1 too. Unclean leader election, the default before 0.11, allows that.
     end:
       caption: Both replicas now have the leader's log.
-      notes: [No broker has the acknowledged record., Every broker has the acknowledged record.]
+      notes: [No broker has the committed record., Every broker has the committed record.]
 
   - name: kip-101-divergence
     lesson: kip-101
@@ -68,9 +72,9 @@ tabs:
     spec: divergence-after-power-failure-broken
     against: kip-101
     sides:
-      - {title: High-watermark truncation, subtitle: before 0.11}
-      - {title: Leader epoch truncation, subtitle: KIP-101}
-    start: Two versions of Kafka take the same steps, with two replicas and min.insync.replicas=1.
+      - {title: High-watermark truncation, subtitle: as in legacy mode}
+      - {title: Leader epoch truncation, subtitle: as in epoch mode}
+    start: Two versions of Kafka take the same steps, with two replicas and min ISR 1.
     limit: KIP-101 changes only how followers truncate. It does not stop a replica that has lost records from becoming the leader.
     steps:
       - {do: Produce b1 all, caption: A producer writes record r1 to the leader with acks=all.}
@@ -85,7 +89,7 @@ tabs:
       - {do: Restart b2, caption: "b2 restarts first, with an empty log. The controller elects it."}
       - do: Learn b2
         caption: b2 leads without r1. KIP-101 does not prevent this loss.
-        notes: [The acknowledged record is lost., The acknowledged record is lost here too.]
+        notes: [The committed record is lost., The committed record is lost here too.]
       - {do: Produce b2 all, caption: "b2 commits a new record, r2, at the offset where b1 has r1."}
       - {do: Restart b1, caption: b1 restarts with r1 and high watermark 1.}
       - do: Learn b1
@@ -104,14 +108,14 @@ tabs:
 
   - name: kip-966
     label: KIP-966 loss
-    title: How a power cut loses a record, and how KIP-966 keeps it
+    title: How a power failure loses a record, and how KIP-966 keeps it
     spec: lesson-kip-966
     against: kip-966
     hide: [epochs, last known]
     sides:
-      - {title: Without ELR, subtitle: before KIP-966}
-      - {title: With ELR, subtitle: "eligible leader replicas, KIP-966"}
-    start: Two versions of Kafka take the same steps, with three replicas and min.insync.replicas=2.
+      - {title: Without ELR, subtitle: as in epoch mode}
+      - {title: With ELR, subtitle: "eligible leader replicas, as in elr mode"}
+    start: Two versions of Kafka take the same steps, with three replicas and min ISR 2.
     challenge: To lose r1, leave b1 alone in the ISR and then cut its power.
     challenge_from: 7
     hints:
@@ -133,10 +137,10 @@ tabs:
       - {do: Fetch b2, caption: b2's next fetch tells the leader that b2 has r1.}
       - {do: Fetch b3, caption: "The whole ISR has r1, so the leader commits it and the producer gets its ack."}
       - do: Fence b2
-        caption: The controller loses contact with b2, fences it and removes it from the ISR.
+        caption: b2's session expires, so the controller fences it and removes it from the ISR.
         notes: [b1 and b3 can still commit records without b2., "b2 could miss the next commit, so it does not enter the ELR."]
       - do: Fence b3
-        caption: b3 loses contact too. The ISR is now below min.insync.replicas.
+        caption: b3's session expires too. The ISR is now below min ISR.
         notes:
           - b1 can commit acks=1 records alone, without b3.
           - Nothing can commit now, so b3 enters the ELR.
@@ -158,10 +162,10 @@ tabs:
         notes: [b1 leads with an empty log., b1 follows b3.]
       - do: Learn b3
         caption: b3 learns the result too. Every replica must now match the leader's log.
-        notes: [The acknowledged record is lost. b2 and b3 will truncate their copies., "The leader came from the ELR, so the acknowledged record survives."]
+        notes: [The committed record is lost. b2 and b3 will truncate their copies., "The leader came from the ELR, so the committed record survives."]
       - {do: Unfence b2, caption: b2 reconnects too.}
       - {do: Learn b2, caption: b2 learns who the leader is.}
     ending: The followers make their logs match that of the leader.
     end:
       caption: All three replicas now have the leader's log.
-      notes: [No broker has the acknowledged record., Every broker has the acknowledged record.]
+      notes: [No broker has the committed record., Every broker has the committed record.]

@@ -4,7 +4,8 @@ title: Truncating by leader epoch (KIP-101)
 about: >-
   Before Kafka 0.11, a restarted follower truncates its log to its own high watermark, which can lose acknowledged
   records. After a power failure, it can also leave two replicas with different records.
-  KIP-101 uses the leader epoch cache to find the truncation offset instead.
+  KIP-101 uses the leader epoch cache to find the truncation offset instead. mc's legacy mode has the old rule, and its
+  epoch mode has the new one.
 words: [high watermark, ISR, leader epoch, epoch cache, truncation]
 legend: >-
   The brokers are named b1, b2 and so on. In the diagrams, a@e0 is record "a", written in leader epoch 0. The vertical bar in each log marks that replica's high watermark (HW). LEO is
@@ -21,7 +22,7 @@ scenes:
     run: lesson-kip-101
     until: 4
   - title: The follower restarts
-    text: b2 crashes and restarts before its session expires. b2 keeps its log and stays in the ISR.
+    text: b2 crashes and restarts before its session expires. A crash keeps b2's log, and the controller of that time leaves b2 in the ISR.
     run: lesson-kip-101
     from: 5
     until: 6
@@ -44,7 +45,7 @@ scenes:
       sees: role(b2) = leader and leo(b2) = 0 and leo(b1) = 1
   - title: The record is lost
     text: >-
-      mc checks the property committed-on-leader, which requires the leader to have every committed record.
+      A committed record counts as lost as soon as a leader lacks it, because every follower must match the leader.
     run: lesson-kip-101
     from: 8
     until: 9
@@ -155,14 +156,14 @@ exercises:
     hints:
       5 hw b1: The leader's high watermark is the smallest log end offset in the ISR, as reported by fetch requests.
       5 hw b2: A follower learns the high watermark from a fetch response, and the latest response has not arrived.
-      7 leo b2: Only the broker process crashed. Does a process crash lose records that are in the page cache?
+      7 leo b2: Only the broker process crashed. Does a crash lose records that are in the page cache?
       8 leo b2: Before KIP-101, which of its own offsets does a follower truncate to?
   - title: Lose a record without a failure
     kind: schedule
     most: 10
     task: >-
-      Add steps so that the leader lacks a committed record, which violates the invariant
-      committed-on-leader. You may move leadership with elections, but you may not use crashes, power failures or session expiries. The trace may have at most 10 steps, including the steps that it already contains.
+      Add steps so that the leader lacks a committed record, which violates
+      the guarantee "Committed offsets are never lost". You may move leadership with elections, but you may not use crashes, power failures or expired sessions. The trace may have at most 10 steps, including the steps that it already contains.
     commands: [fetch, respond, elect, learn]
     start: |
       model: kafka

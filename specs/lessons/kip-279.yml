@@ -45,7 +45,7 @@ scenes:
       sees: role(b2) = leader and hw(b1) = 3 and leo(b2) = 3
   - title: The record is lost
     text: >-
-      mc checks the property committed-on-leader, which requires the leader to have every committed record.
+      A committed record counts as lost as soon as a leader lacks it, because every follower must match the leader.
     run: lesson-kip-279
     from: 15
     until: 17

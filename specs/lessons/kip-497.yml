@@ -57,7 +57,7 @@ scenes:
   - title: Without the maximal ISR, a record is lost
     text: >-
       This section starts a new trace and adds a deliberate bug to the protocol. With the bug, leader b1 commits records without b2 as soon as b1 asks the controller to remove b2 from the ISR.
-      mc checks the property committed-on-leader, which requires the leader to have every committed record.
+      A committed record counts as lost as soon as a leader lacks it, because every follower must match the leader.
     run: lesson-kip-497-eager-shrink
     against: {set: {shrink_isr_before_confirmation: "off"}, labels: [with the bug, without the bug]}
     until: 4

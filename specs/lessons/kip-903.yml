@@ -46,7 +46,7 @@ scenes:
       sees: role(b2) = leader and leo(b2) = 0 and leo(b1) = 1
   - title: The record is lost
     text: >-
-      mc checks the property committed-on-leader, which requires the leader to have every committed record.
+      A committed record counts as lost as soon as a leader lacks it, because every follower must match the leader.
     run: lesson-kip-903
     from: 11
     until: 12
@@ -77,8 +77,8 @@ exercises:
     most: 2
     task: >-
       With the configuration in the exercise file, a follower can join the ISR with an empty log and become leader. The new
-      leader then lacks a committed record, which violates the invariant committed-on-leader. Change one or two
-      constants so that the invariant holds in every state.
+      leader then lacks a committed record, which violates the guarantee "Committed offsets are never lost". Change one or two
+      constants so that the guarantee holds in every state.
     start: |
       model: kafka
       generation: kip-497

@@ -36,3 +36,13 @@ scenes:
     run: lesson-happy-path
     from: 8
     until: 10
+  - title: Guarantees, faults and modes
+    closing: true
+    text: |
+      mc checks three guarantees. Committed offsets are never lost. The high watermark never exceeds an ISR member's
+      log end offset. Replicas never disagree below their high watermarks.
+
+      A crash keeps a broker's unflushed records, and a power failure loses them. Sessions can also expire, and followers can lag.
+
+      In legacy mode, followers truncate to their high watermark. In epoch mode, they truncate by leader epoch (KIP-101).
+      In elr mode, the controller also tracks eligible leader replicas (KIP-966). `mc compare` shows which mode survives which faults.

@@ -22,6 +22,7 @@ export function modeTableOf({ cells, notes }, current) {
     { class: 'modes', 'data-modes': true },
     el('h2', {}, 'Which mode survives which faults?'),
     el('p', {}, rows[0].map((c) => [el('strong', {}, c.mode), `: ${c.summary}. `])),
+    el('p', {}, "A crash keeps a broker's unflushed records; a power failure loses them."),
     el('div', {}, cells[0].results.map(table)),
     [...footnotes, `These are the stored results of mc compare. ${notes.join(' ')}`].map((text) => el('p', { class: 'dim source' }, text)),
   );

@@ -1,5 +1,5 @@
 // The top of the start page: one tab for each comparison, which plays as soon as it opens, and the table of modes.
-import { el, show } from './dom.js';
+import { el, prose, show } from './dom.js';
 import { addressOf, emptyState } from './address.js';
 import { exampleOf } from './example.js';
 import { failingCell, modeTableOf } from './modes.js';
@@ -24,7 +24,8 @@ export function showcaseOf(app, tabs) {
   function play(tab, state) {
     const more = el('a', { href: addressOf({ ...emptyState('lesson'), lesson: tab.lesson }) }, `Take the ${tab.lesson.toUpperCase()} lesson`);
     player = theaterOf(app, tab.film, { ...tab, page: { ...emptyState('start'), tab: tab.name } });
-    frame(tab, player.root, el('p', { class: 'dim source' }, "mc's model of Kafka computes every picture. ", more, '.'));
+    const note = tab.note && el('p', { class: 'dim source', 'data-tab-note': true }, prose(tab.note));
+    frame(tab, player.root, note, el('p', { class: 'dim source' }, "mc's model of Kafka computes every picture. ", more, '.'));
     player.open(state);
   }
   function stop() {

@@ -209,7 +209,7 @@ function promptOf(t) {
     return [el('p', {}, el('strong', {}, 'Break it yourself: '), `click a broker to go back to step ${film.steps.length} and choose a fault.`), challengeButton(t)];
   }
   if (t.fork === null) {
-    return [el('p', {}, el('strong', {}, 'Break it yourself: '), 'click a broker to choose a fault, such as a crash or a power cut.'), challengeButton(t)];
+    return [el('p', {}, el('strong', {}, 'Break it yourself: '), 'click a broker to choose a fault, such as a crash or a power failure.'), challengeButton(t)];
   }
   const next = at < film.steps.length && film.sides[0].frames[at + 1];
   const alike = next && film.sides.every((side) => side.frames[at + 1].title === next.title);
