@@ -80,7 +80,8 @@ func (f viewFacts) checkAccount(t *testing.T, view string, a pageAccount) {
 			t.Errorf("%s has the marks %v, but the cause is step %d", view, a.Marks, cause.Step)
 		}
 	}
-	if got := strings.Join(a.Fix, " "); got != fix.Text {
+	mayAddFix := f.isSimulation && f.Fix == nil // A simulation tests no fixes, but the explorer does.
+	if got := strings.Join(a.Fix, " "); got != fix.Text && !mayAddFix {
 		t.Errorf("%s has the fix %q, want %q", view, got, fix.Text)
 	}
 	if !reflect.DeepEqual(a.Disallowed, f.Disallowed) {
@@ -94,7 +95,7 @@ func TestViewsOfARunByHandAgree(t *testing.T) {
 	t.Chdir(t.TempDir())
 	places := []explore.Place{
 		{Mode: "legacy", Set: map[string]string{"records": "1"}},
-		{Mode: "epoch", Set: map[string]string{"records": "1", "replicas": "2", "process_crashes": "0", "power_failures": "1"}},
+		{Mode: "epoch", Set: map[string]string{"records": "1", "replicas": "2", "power_failures": "1"}},
 		{Spec: "kip-101-data-loss"},
 	}
 	e, random := newExplorer(), rand.New(rand.NewPCG(3, 4))
@@ -122,6 +123,12 @@ func TestViewsOfARunByHandAgree(t *testing.T) {
 		facts := factsOf(t, "replay --json t.json")
 		facts.checkAccount(t, fmt.Sprint("the run ", q.Steps), a)
 		facts.checkTrace(t, "t.json")
+
+		q.Format = "script"
+		if err := os.WriteFile("s.yaml", []byte(askExplorer[explore.Saved](t, e, q).Text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		factsOf(t, "check -q --json s.yaml").checkAccount(t, fmt.Sprint("the script of ", q.Steps), a)
 	}
 }
 
@@ -168,9 +175,9 @@ func TestAddressOfATraceHasItsMode(t *testing.T) {
 	testtier.Long(t)
 	t.Chdir(t.TempDir())
 	for flags, want := range map[string]string{
-		"legacy":                                "map[records:1]",
-		"legacy --set fetch_response_hw=either": "map[records:1 reply_hw:either]",
-		"epoch --power-failures 1":              "map[kills:0 lossy_crashes:1 records:1]",
+		"legacy":                                 "map[records:1]",
+		"legacy --set hw_waits_for_caught_up=on": "map[hw_waits_for_caught_up:on records:1]",
+		"epoch --power-failures 1":               "map[lossy_crashes:1 records:1]",
 	} {
 		facts := factsOf(t, "check -q --workers 1 --records 1 --json -o t.json --mode "+flags)
 		o, other := openInExplorer(t, newExplorer(), "t.json"), newExplorer()

@@ -37,6 +37,8 @@ type viewFacts struct {
 	Cached bool
 
 	Disallowed *explanation.DisallowedJSON
+
+	isSimulation bool
 }
 
 func (f viewFacts) totalStates() uint64 {
@@ -147,8 +149,9 @@ func factsOf(t *testing.T, command string) (facts viewFacts) {
 	if facts.Error != "" {
 		t.Fatalf("mc %s: %s", command, facts.Error)
 	}
+	facts.isSimulation = strings.HasPrefix(command, "simulate")
 	for _, p := range facts.Properties {
-		if strings.HasPrefix(command, "simulate") && p.Trace != nil {
+		if facts.isSimulation && p.Trace != nil {
 			facts.Cause, facts.Fix, facts.Disallowed = p.Cause, p.Fix, p.Disallowed
 			break
 		}

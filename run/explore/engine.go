@@ -25,6 +25,7 @@ type Engine struct {
 	suite   *suite.Suite
 	version string
 	know    *assess.Know // nil: the suite has no form
+	catalog func() *Home
 
 	// Own is a spec that does not come with the program; nil: there is none.
 	Own *specfile.Spec
@@ -45,6 +46,7 @@ type Engine struct {
 // New is an engine for what a suite has; version is that of the program.
 func New(s *suite.Suite, version string) *Engine {
 	e := &Engine{suite: s, version: version}
+	e.catalog = sync.OnceValue(e.readCatalog)
 	if know, err := assess.Read(s); err == nil {
 		e.know = know
 	}
@@ -215,7 +217,7 @@ func (p *place) trace(e *Engine) (*traces.File, error) {
 // meta describes a trace that violates or reaches a property, which may be nil.
 func (p *place) meta(e *Engine, decided *registry.Property) traces.Meta {
 	meta := traces.Meta{MC: e.version, Verdict: model.Inconclusive, Constants: p.spec.Constants(), Without: p.spec.Without,
-		Spec: traces.Spec{Name: p.spec.Name, Title: p.spec.Title, Hash: p.spec.Hash, Refs: p.spec.Refs}}
+		Spec: traces.Spec{Name: p.spec.Name, Title: p.spec.Title, Hash: p.spec.Hash, Refs: p.spec.Refs, Mode: p.spec.Mode}}
 	if decided != nil {
 		meta.Property, meta.Verdict = decided.Name, model.Violated
 		if goal(*decided) {

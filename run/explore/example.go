@@ -96,7 +96,7 @@ func (e *Engine) exampleTrace(ctx context.Context, p *place, q Question, progres
 // example plays the result of exampleTrace. Given steps that lose a record continue until the replicas agree.
 func (e *Engine) example(ctx context.Context, p *place, q Question, progress func(Progress)) (*example, error) {
 	if q.Place.Model != "" {
-		p = e.byMode(p)
+		p = e.byMode(p, p.mode())
 	}
 	f, err := e.exampleTrace(ctx, p, q, progress)
 	if err != nil {

@@ -29,9 +29,10 @@ func (e *Engine) addFix(ctx context.Context, p *place, f *traces.File) (err erro
 	if !lacksFix(f) {
 		return nil
 	}
-	if short := e.byMode(p).place; short.Mode != "" && e.areBounds(p.modes, short.Set) {
-		f.Closed, err = diagnose.FindMode(ctx, p.entry, f, &modes.Scenario{Catalog: p.modes, Mode: p.mode()}, nil)
-	} else {
+	if m := p.modes.ModeOf(p.entry, f.Constants); m != nil {
+		f.Closed, err = diagnose.FindMode(ctx, p.entry, f, &modes.Scenario{Catalog: p.modes, Mode: m}, nil)
+	}
+	if f.Closed == nil && err == nil {
 		f.Closed, err = diagnose.FindFix(ctx, e.suite.Models, p.entry, f)
 	}
 	return cmp.Or(err, ctx.Err())

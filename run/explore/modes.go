@@ -7,22 +7,20 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"slices"
 
 	"mc/internal/wording"
 	"mc/run/internal/load"
 	"mc/run/internal/modes"
-	"mc/run/registry"
 	"mc/run/specfile"
 )
 
 // modeKey selects another mode in the Set of a place that has a Mode.
 const modeKey = "mode"
 
-// modes returns the program's modes and their model, or nil.
-func (e *Engine) modes() (*modes.Catalog, registry.Entry) {
-	c, entry, _ := load.Host{Suite: *e.suite}.Modes()
-	return c, entry
+// modes returns the program's modes, or nil.
+func (e *Engine) modes() *modes.Catalog {
+	c, _, _ := load.Host{Suite: *e.suite}.Modes()
+	return c
 }
 
 // with returns a copy of a place with further constants.
@@ -39,92 +37,42 @@ func (at Place) with(constants map[string]string) Place {
 
 // modeSpec returns the spec that mc check uses for the mode of a place. The caller applies the place's constants.
 func (e *Engine) modeSpec(asked Place) (*specfile.Spec, error) {
-	c, entry := e.modes()
+	c := e.modes()
 	if c == nil {
 		return nil, errors.New("no model in this program has modes; choose a spec on the home page")
 	}
-	if c.Mode(asked.Mode) == nil {
+	m := c.Mode(asked.Mode)
+	if m == nil {
 		return nil, fmt.Errorf("the address names the unknown mode %q; use %s", asked.Mode, wording.List(c.Names(), "or"))
 	}
-	s, err := c.Scenario(modes.Question{Mode: asked.Mode}, "")
-	if err != nil {
-		return nil, err
+	spec := specfile.New(c.Model, specfile.Place{Flag: "mode " + m.Name})
+	spec.Name, spec.Mode, spec.Limits.States = m.Name+"-mode", m.Name, c.MaxStates
+	spec.Title = wording.Capital(m.Name) + " mode: " + m.Summary
+
+	reduced := spec.Clone() // A constant or a disabled action can rule out symmetry reduction.
+	reduced.Symmetry, reduced.Set, reduced.Without, reduced.Init = specfile.On, asked.with(nil).Set, asked.Without, asked.Init
+	if _, err := e.suite.Resolve(reduced); err == nil {
+		spec.Symmetry = specfile.On
 	}
-	key, origin := entry.Variants().Key(), specfile.Place{Flag: "mode " + asked.Mode}
-	spec := s.Spec(key, origin)
-	if spec.Set, err = entry.Current(spec.Set); err != nil {
-		return nil, err
-	}
-	changes, err := entry.Current(asked.Set)
-	if err != nil {
-		return nil, err
-	}
-	if own := c.ScenarioOf(entry, Place{Set: spec.Set}.with(changes).Set, "", ""); own != nil {
-		spec.Name, spec.Check = own.Name(), own.Spec(key, origin).Check // The guarantees depend on the faults.
-	}
-	if cmp.Or(changes[key], c.Version) != c.Version { // A version has its own rules in place of the mode's.
-		spec.Set, err = c.Without(s.Mode, entry, spec.Set)
-	}
-	if !e.areBounds(c, changes) || asked.Without != nil || asked.Init != nil { // The change may rule out a reduction.
-		spec.Symmetry = specfile.Off
-		maps.DeleteFunc(spec.Set, func(name, _ string) bool { return wording.IsTuning(c.Model, name) })
-	}
-	spec.Title = wording.Capital(s.Subject()) + ": " + s.Mode.Summary
-	return spec, err
+	return spec, nil
 }
 
-// areBounds reports whether some constants only set the size of the cluster and the number of faults.
-func (e *Engine) areBounds(c *modes.Catalog, set map[string]string) bool {
-	rules, err := e.playground(c.Model)
-	if err != nil {
-		return false
-	}
-	for name := range set {
-		shown := wording.Constant(c.Model, name)
-		isParameter := slices.ContainsFunc(c.Parameters, func(p modes.Parameter) bool { return p.Constant == shown })
-		isBound := slices.ContainsFunc(c.Bounds, func(b modes.Bound) bool { return b.Name == shown })
-		if !isParameter && !isBound && rules.Limits[name] == 0 {
-			return false
-		}
-	}
-	return true
-}
-
-// mode returns the mode of a place, or nil.
+// mode returns the mode of a place, or nil. The constants decide for a place that names none.
 func (p *place) mode() *modes.Mode {
-	if p.place.Mode != "" && p.spec.Constants()[p.entry.Variants().Key()] == p.modes.Version {
-		return p.modes.Mode(p.place.Mode)
+	if m := p.modes.Mode(p.spec.Mode); m != nil {
+		return m
 	}
 	return p.modes.ModeOf(p.entry, p.spec.Constants())
 }
 
-// changesFrom returns the constants in which a place differs from the defaults of a mode.
-func (e *Engine) changesFrom(m *modes.Mode, p *place) (map[string]string, error) {
-	standard, err := e.modeSpec(Place{Mode: m.Name})
-	if err != nil {
-		return nil, err
-	}
-	before, err := registry.Values(p.entry, standard.Set)
-	if err != nil {
-		return nil, err
-	}
-	after, err := registry.Values(p.entry, p.spec.Constants())
-	named := Place{Set: standard.Set}.with(p.spec.Constants()).Set
-	maps.DeleteFunc(after, func(name, value string) bool {
-		return named[name] == "" || value == before[name] || wording.IsTuning(p.entry.Name(), name)
-	})
-	return after, err
-}
-
-// byMode returns the same model as p, named by its mode and the constants that differ from it.
-// It returns p if p has no mode, or if the mode cannot express it.
-func (e *Engine) byMode(p *place) *place {
-	m := p.mode()
+// byMode returns the same model as p, named by a mode and the constants that differ from it.
+// It returns p if m is nil, or if the mode cannot express it.
+func (e *Engine) byMode(p *place, m *modes.Mode) *place {
 	if m == nil {
 		return p
 	}
-	changes, err := e.changesFrom(m, p)
-	if err != nil {
+	changes := p.modes.Differences(p.entry, m, p.spec.Constants())
+	if changes == nil {
 		return p
 	}
 	short, err := e.at(Place{Mode: m.Name, Set: changes, Without: p.spec.Without, Init: p.spec.Init, Start: p.place.Start, Property: p.place.Property})
@@ -136,19 +84,24 @@ func (e *Engine) byMode(p *place) *place {
 
 // describeMode adds the mode of a place to its description. If the address names the mode,
 // the reader chooses among modes instead of versions.
-func (e *Engine) describeMode(p *place, s *Setting) (err error) {
+func (p *place) describeMode(s *Setting) {
 	m := p.mode()
 	if m == nil {
-		return nil
+		return
 	}
 	if s.Mode = m.Name; p.place.Spec == "" {
-		s.Changed, err = e.changesFrom(m, p)
+		s.Changed = p.modes.Differences(p.entry, m, p.spec.Constants())
 	}
-	if i := slices.IndexFunc(s.Settings, func(c Constant) bool { return c.Name == s.Variant }); i >= 0 && p.place.Mode != "" {
-		s.Variant, s.Variants = modeKey, p.modes.Names()
-		s.Settings[i] = Constant{Name: modeKey, Value: m.Name, Default: m.Name, Doc: p.modes.Caveat + ".", Kind: "choice", Choices: s.Variants}
+	if p.place.Mode == "" {
+		return
 	}
-	return err
+	defaults := p.modes.Expand(p.entry, m, nil)
+	for i, c := range s.Settings {
+		if s.Settings[i].Default = cmp.Or(defaults[c.Name], c.Default); c.Name == s.Variant {
+			s.Settings[i] = Constant{Name: modeKey, Value: m.Name, Default: m.Name, Doc: p.modes.Caveat + ".", Kind: "choice", Choices: p.modes.Names()}
+		}
+	}
+	s.Variant, s.Variants = modeKey, p.modes.Names()
 }
 
 // guaranteeOf returns the guarantee that a property checks, or the zero value.

@@ -73,7 +73,7 @@ func (e *Engine) openSteps(f *traces.File) (*Opening, error) {
 	if err != nil {
 		return nil, err
 	}
-	return e.byMode(p).opening(f)
+	return e.byMode(p, p.modes.ModeOfTrace(p.entry, f)).opening(f)
 }
 
 func isSpecOf(f *traces.File, spec *specfile.Spec) bool {

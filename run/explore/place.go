@@ -81,7 +81,7 @@ func (e *Engine) build(asked Place) (*place, error) {
 		}
 	}
 	p := &place{place: asked, spec: spec, entry: entry}
-	if c, _ := e.modes(); c != nil && c.Model == spec.Model {
+	if c := e.modes(); c != nil && c.Model == spec.Model {
 		p.modes = c
 	}
 	if p.words, err = entry.Vocabulary(spec.Constants()); err != nil {

@@ -371,7 +371,7 @@ func (x *prompt) other(words []string) error {
 func (e *Engine) Ready() error {
 	p, err := e.at(e.Opening.Place)
 	if err == nil && e.Opening.Place.Mode != "" {
-		e.Opening.Place = e.byMode(p).place
+		e.Opening.Place = e.byMode(p, p.mode()).place
 	}
 	if err == nil && e.Opening.Steps == nil {
 		e.Opening.Steps, e.Opening.At = p.script, 0

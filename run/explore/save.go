@@ -21,6 +21,7 @@ func (e *Engine) save(ctx context.Context, p *place, q Question) (*Saved, error)
 		return nil, err
 	}
 	f = cmp.Or(e.openedAt(p, q.Steps), f)
+	p.modes.Annotate(p.entry, f)
 	format, known := render.Find(q.Format)
 	if !known {
 		return nil, fmt.Errorf("unknown export format %q", q.Format)

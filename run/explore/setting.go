@@ -20,7 +20,14 @@ import (
 
 // home lists what there is to explore.
 func (e *Engine) home() *Home {
-	h := &Home{MC: e.version, Open: e.Opening, Specs: []Subject{}, Models: []Subject{}, Cluster: e.know != nil, Lessons: e.lessons()}
+	h := *e.catalog()
+	h.Open = e.Opening
+	return &h
+}
+
+// readCatalog resolves every built-in spec, which is too slow to repeat for each page.
+func (e *Engine) readCatalog() *Home {
+	h := &Home{MC: e.version, Specs: []Subject{}, Models: []Subject{}, Cluster: e.know != nil, Lessons: e.lessons()}
 	reader, words := e.suite.Reader(), map[string]*registry.Vocabulary{}
 	sections, _ := catalog.Read(e.suite.Specs) // Without a readable catalog, the page groups the specs by directory.
 	names := e.suite.Specs.Names()
@@ -99,8 +106,8 @@ func (e *Engine) setting(ctx context.Context, p *place, brief bool) (*Setting, e
 		s.Impacts = append(s.Impacts, Impact{impact.Name, impact.Doc})
 	}
 	s.Lost = e.lost(p.entry)
-	if err := e.describeMode(p, s); err != nil || brief {
-		return s, err
+	if p.describeMode(s); brief {
+		return s, nil
 	}
 	fix, err := e.fixOfSpec(ctx, p)
 	if fix != nil {

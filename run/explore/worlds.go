@@ -12,7 +12,6 @@ import (
 	"mc/internal/explanation"
 	"mc/internal/stateview"
 	"mc/internal/storyboard"
-	"mc/internal/wording"
 	"mc/model"
 	"mc/run/internal/diagnose"
 	"mc/run/registry"
@@ -152,7 +151,7 @@ func called(e registry.Entry, set map[string]string, other registry.Entry, their
 	return cmp.Or(differing(e, set, theirs), name)
 }
 
-// differing lists the constants of set that have other values in theirs, apart from the version and the reductions.
+// differing lists the constants of set that have other values in theirs, apart from the version.
 func differing(e registry.Entry, set, theirs map[string]string) string {
 	var apart []string
 	aliases := map[string]string{}
@@ -161,7 +160,7 @@ func differing(e registry.Entry, set, theirs map[string]string) string {
 		aliases[c.Name] = c.Alias
 	}
 	for _, key := range slices.Sorted(maps.Keys(set)) {
-		if theirs[key] != set[key] && key != e.Variants().Key() && !wording.IsTuning(e.Name(), key) {
+		if theirs[key] != set[key] && key != e.Variants().Key() {
 			apart = append(apart, cmp.Or(aliases[key], key)+"="+set[key])
 		}
 	}
@@ -196,7 +195,7 @@ func (p *place) switches(w *Worlds, c *traces.Comparison, there *place) error {
 	for _, one := range own {
 		other, known := theirs[one.Name]
 		isSelector := one.Name == key || p.entry.Variants().Selects(one.Name)
-		if !known || other == one.Value || isSelector || wording.IsTuning(p.entry.Name(), one.Name) {
+		if !known || other == one.Value || isSelector {
 			continue
 		}
 		s := Switch{Constant: one, Other: other}

@@ -1,5 +1,5 @@
 // Plays a counterexample beside its fix: that of a catalog entry, of a saved trace or of a cell of the table.
-import { counted, el, sentence, show } from './dom.js';
+import { counted, el, show } from './dom.js';
 import { addressOf, emptyState } from './address.js';
 import { modelFacts } from './rules.js';
 import { theaterOf } from './theater.js';
