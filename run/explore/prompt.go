@@ -359,7 +359,7 @@ func (x *prompt) other(words []string) error {
 	if err != nil {
 		return x.say("%v\n", err)
 	}
-	text := []string{w.Sentence}
+	text := w.Paragraphs
 	for _, s := range w.Switches {
 		text = append(text, fmt.Sprintf("Setting %s=%s (instead of %s) is enough to cause this difference. %s", cmp.Or(s.Label, s.Name), s.Other, s.Value, s.Prevents))
 	}

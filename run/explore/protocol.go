@@ -303,7 +303,8 @@ type Worlds struct {
 	Switches []Switch  `json:"switches"`
 	Differ   []Switch  `json:"differ"` // all constants that differ
 
-	Paragraphs []string         `json:"paragraphs,omitempty"` // the parts of Sentence
+	Paragraphs []string         `json:"paragraphs,omitempty"` // the first parts of Sentence
+	Details    []string         `json:"details,omitempty"`    // its other parts
 	Marks      map[int][]string `json:"marks,omitempty"`      // by step
 	Marked     int              `json:"marked"`               // the step to look at first
 }

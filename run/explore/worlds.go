@@ -46,7 +46,12 @@ func (e *Engine) worlds(ctx context.Context, p *place, q Question) (*Worlds, err
 	x := explanation.Compare(c)
 	w := &Worlds{Names: c.Names, Parting: c.Parting, Paragraphs: x.Paragraphs(), Marks: x.Marks, Marked: x.Marked(),
 		Verdict: c.Verdict, Switches: []Switch{}, Differ: []Switch{}}
-	w.Sentence = strings.Join(w.Paragraphs, " ")
+	for _, text := range x.Details {
+		if !slices.Contains(w.Paragraphs, text) {
+			w.Details = append(w.Details, text)
+		}
+	}
+	w.Sentence = strings.Join(slices.Concat(w.Paragraphs, w.Details), " ")
 	for i := range w.Ends {
 		w.Ends[i] = End{c.Broken[i], f.Property.Name, c.Witness[i]}
 	}

@@ -65,8 +65,8 @@ async function updateWorlds(s, state) {
       const first = !s.answer && state.at === state.steps.length && answer.parting >= 0;
       Object.assign(s, { answer, asked });
       stageComparison(s);
-      if (first && answer.marked !== state.at) {
-        s.app.go({ ...state, at: answer.marked }, true);
+      if (first && answer.parting !== state.at) {
+        s.app.go({ ...state, at: answer.parting }, true);
         return;
       }
     }
@@ -216,6 +216,7 @@ function tableOf(s, at) {
   const { answer } = s;
   return [
     el('h2', { id: 'heading-all' }, 'All steps'),
+    answer.details && el('div', { class: 'sentence', 'data-sentence': true }, answer.details.map((text) => el('p', {}, text))),
     el(
       'table',
       {},
