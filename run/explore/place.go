@@ -7,6 +7,7 @@ import (
 	"slices"
 	"sync"
 
+	"mc/internal/builtin"
 	"mc/model"
 	"mc/run/internal/load"
 	"mc/run/internal/modes"
@@ -83,6 +84,7 @@ func (e *Engine) build(asked Place) (*place, error) {
 	p := &place{place: asked, spec: spec, entry: entry}
 	if c := e.modes(); c != nil && c.Model == spec.Model {
 		p.modes = c
+		builtin.Mount(e.suite.Specs.Files) // A diagnosis reads the modes there.
 	}
 	if p.words, err = entry.Vocabulary(spec.Constants()); err != nil {
 		return nil, err
