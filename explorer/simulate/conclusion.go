@@ -5,11 +5,13 @@ package simulate
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 
 	"mc/internal/budget"
 	"mc/internal/conclude"
 	"mc/internal/core"
+	"mc/internal/wording"
 	"mc/model"
 )
 
@@ -42,6 +44,25 @@ func addPostconditions(ctx context.Context, m *core.System, o Options, r *Result
 		}
 	}
 	return nil
+}
+
+// resultAtLimit returns the result of the walks that ended before an overflow, and the overflow.
+// The result is nil if it would be empty.
+func (s *simulation) resultAtLimit(overflow error) (*Result[core.State], error) {
+	walks, _ := s.totals()
+	if walks == 0 && !slices.ContainsFunc(s.finds, func(f find) bool { return f.met }) {
+		return nil, overflow
+	}
+	r, err := s.result()
+	if err != nil {
+		return nil, err
+	}
+	reason := "the memory limit was reached"
+	if errors.As(overflow, new(*core.TableFull)) {
+		reason = "the table of values was full"
+	}
+	r.Inconclusive = reason + " after " + wording.Count(walks, "complete walk")
+	return r, s.withObstacle(overflow)
 }
 
 // whyInconclusive says why the walks tested too little to count as a pass, or returns "".

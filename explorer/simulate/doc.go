@@ -43,4 +43,8 @@
 // Nothing is kept of a walk but its number. The walk that decides a property is
 // taken a second time, and written down; then steps are left out of it as long as
 // the rest still decides the property.
+//
+// The walkers of a TLA+ model pause between two walks when the model may be worth compiling,
+// or when its table of values has grown. They then continue with a new table, so memory does not
+// depend on the number of walks. A model with effects keeps one table.
 package simulate

@@ -19,6 +19,9 @@ type starts struct {
 	total     uint64   // the number of candidates
 }
 
+// with returns the same initial states in another encoding or table.
+func (s *starts) with(states []core.State) *starts { return &starts{states, s.positions, s.total} }
+
 // choose returns each state with the same probability.
 func (s *starts) choose(below func(uint64) uint64) core.State {
 	if i, within := slices.BinarySearch(s.positions, below(s.total)); within {
@@ -55,10 +58,12 @@ func (s *simulation) checkInitialStates(memory uint64) error {
 			if size > memory {
 				core.Fail(fmt.Errorf("%s has too many initial states: %w", s.m.Name, core.ErrMemory))
 			}
-			s.m.LimitValues(int64(max(1, memory-size)))
+			s.memory = int64(max(1, memory-size))
+			s.m.LimitValues(s.memory)
 		}
 	})
-	s.gather()
+	s.collectFinds()
+	s.closeDecided()
 	switch {
 	case s.interrupted(err) || s.interrupted(w.err):
 		w.err = nil

@@ -84,8 +84,10 @@ func counterexamples(m *core.System, walk *core.Path, names []string) (violated 
 		}
 		return nil
 	})
+	var overflow error
+	graph.Temporal = notingOverflow(m.Temporal, &overflow)
 	r, err := explorer.CheckSystem(context.Background(), graph.WithoutPostconditions(), explorer.Options{Check: names, Workers: 1, Memory: explorer.NoLimit})
-	if err != nil {
+	if err = cmp.Or(overflow, err); err != nil {
 		return nil, false, err
 	}
 	violated, finished = map[string]*explorer.PropertyResult[core.State]{}, true
@@ -96,4 +98,28 @@ func counterexamples(m *core.System, walk *core.Path, names []string) (violated 
 		}
 	}
 	return violated, finished, nil
+}
+
+// notingOverflow returns formulas that record an evaluation that exceeds the memory limit.
+// A search only calls such a property inconclusive, but a walk must not pass unchecked.
+func notingOverflow(t *core.Temporal, overflow *error) *core.Temporal {
+	note := func() {
+		cause := recover()
+		if failure, ok := cause.(*core.Failure); ok && isOverflow(failure) {
+			*overflow = failure
+		}
+		if cause != nil {
+			panic(cause)
+		}
+	}
+	noting := *t
+	noting.State = func(atom int, s core.Ptr) bool {
+		defer note()
+		return t.State(atom, s)
+	}
+	noting.Step = func(atom int, before, after core.Ptr) bool {
+		defer note()
+		return t.Step(atom, before, after)
+	}
+	return &noting
 }

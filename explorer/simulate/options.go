@@ -31,8 +31,8 @@ type Options struct {
 	// Swarm leaves some rules out of each walk, weighs the rest at random, and
 	// lets some faults happen one to four times only.
 	Swarm bool
-	// ActionFirst makes a walk of a TLA+ model evaluate only the actions that it draws, as in
-	// TLC. The steps have the same probabilities, but a seed gives other walks. A Go model
+	// ActionFirst makes a walk of a TLA+ model evaluate only the actions that it draws.
+	// The steps have the same probabilities, but a seed gives other walks. A Go model
 	// always works this way.
 	ActionFirst bool
 	// KeepGoing walks on once every property is decided.

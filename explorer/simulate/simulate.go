@@ -3,13 +3,10 @@ package simulate
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"os"
 	"runtime"
 	"slices"
-	"sync"
-	"sync/atomic"
 	"time"
 
 	"mc/explorer/internal/expand"
@@ -78,13 +75,19 @@ type simulation struct {
 	starts    *starts // in the encoding of m
 	walkers   []*walker
 	recoder   core.Recoder   // nil if the model has only one encoding
-	restore   *core.Recoding // nil while the walkers use the encoding of m
+	restore   *core.Recoding // nil while the walkers use the encoding of table.owner
 	failure   error          // of a conversion to the encoding of m
 	began     time.Time
 	sampled   uint64 // the number of steps at the last call of the recoder
 	next      uint64 // the first walk that is not taken yet
 	control   limit.Control
 	clock     coarseClock
+
+	sampledWalks uint64 // next, at the last call of the recoder
+	table        table
+	memory       int64 // the limit of all tables together, or 0
+	replacements int   // of the table
+	copyFailure  error // why m could not be copied
 
 	// These fields are set only for a model with effects.
 	live   *core.System
@@ -108,10 +111,13 @@ func Walk[S comparable](ctx context.Context, m *model.Model[S], o Options) (*Res
 
 // WalkSystem is Walk for an untyped model, such as a TLA+ specification. After the walks, it
 // evaluates each postcondition of a specification once, and appends the results to the properties.
+//
+// If the values of a specification exceed the memory limit after a walk has ended or has decided a
+// property, WalkSystem returns an inconclusive result for the completed walks together with the error.
 func WalkSystem(ctx context.Context, m *core.System, o Options) (*Result[core.State], error) {
 	r, err := runWalks(ctx, m, o)
 	if err != nil {
-		return nil, err
+		return r, err
 	}
 	if err := addPostconditions(ctx, m, o, r); err != nil {
 		return nil, err
@@ -122,26 +128,32 @@ func WalkSystem(ctx context.Context, m *core.System, o Options) (*Result[core.St
 
 func runWalks(ctx context.Context, m *core.System, o Options) (*Result[core.State], error) {
 	s := &simulation{m: m.ForWorker(), o: o, starts: new(starts), began: time.Now()}
+	s.table.owner = s.m
 	s.control.Timeout = o.Timeout
 	defer s.control.Watch(ctx, limit.Watching{Spent: m.LoadTime})()
 	defer s.clock.start()()
-	if m.LimitValues != nil {
-		defer m.LimitValues(0)
-	}
+	defer limitValues(m, 0)
 	if err := s.prepare(); err != nil {
 		return nil, err
 	}
-	for s.more() {
-		if err := cmp.Or(s.recode(), s.callPeriodic()); err != nil {
-			return nil, err
+	var err error
+	for err == nil && s.more() {
+		if err = s.callPeriodic(); err == nil {
+			err = s.round()
 		}
-		if err := s.round(); err != nil || s.failure != nil {
-			return nil, cmp.Or(s.failure, err)
+		if s.failure != nil {
+			return nil, s.failure
 		}
+	}
+	if err != nil && !isOverflow(err) {
+		return nil, err
 	}
 	if s.status != nil {
 		s.status.Live = false
 		m.Effects.End(*s.status, nil)
+	}
+	if err != nil {
+		return s.resultAtLimit(err)
 	}
 	return s.result()
 }
@@ -167,7 +179,8 @@ func (s *simulation) prepare() error {
 		if room, known := machine.Memory(os.DirFS("/")); known && memory == 0 {
 			memory = room.Share()
 		}
-		s.m.LimitValues(int64(memory))
+		s.memory = int64(memory)
+		s.m.LimitValues(s.memory)
 	}
 	properties, err := s.m.Select(s.o.Check)
 	if err != nil {
@@ -186,7 +199,9 @@ func (s *simulation) prepare() error {
 		return err
 	}
 	s.o.StopAtFirst = s.o.StopAtFirst && (!s.o.KeepGoing || s.violated())
-	if s.m.NewRecoder != nil && s.o.Visit == nil { // The visitor needs the states in the encoding of the model.
+	s.table = newTable(s.m, s.memory, s.m.LoadTime)
+	s.table.setThresholds(originalShare, s.o.Workers)
+	if s.canRecode() {
 		s.recoder = s.m.NewRecoder(cmp.Or(s.live, s.m), core.Exact)
 	}
 	return nil
@@ -194,7 +209,7 @@ func (s *simulation) prepare() error {
 
 func (s *simulation) likeTLC() bool { return s.m.Source != nil && s.m.Source.LikeTLC }
 
-// startWalkers replaces the walkers by walkers of m, which keep their counts.
+// startWalkers replaces the walkers by walkers of m, which keep their counts and finds.
 // Their evaluations end when the simulation does.
 func (s *simulation) startWalkers(m *core.System, starts *starts) {
 	previous := s.walkers
@@ -209,12 +224,12 @@ func (s *simulation) startWalkers(m *core.System, starts *starts) {
 		}
 		w := newWalker(worker, &s.o, starts, s.decisions)
 		w.clock = &s.clock
-		w.over, w.sampling, s.walkers = &s.control.Aborted, s.m.NewRecoder != nil, append(s.walkers, w)
+		w.over, w.sampling, s.walkers = &s.control.Aborted, s.canRecode(), append(s.walkers, w)
 		if w.status = s.status; w.status != nil {
 			w.status.Predecessors, w.live, w.decode = w.predecessors, s.live, s.newDecoder()
 		}
 		if previous != nil {
-			w.tally = previous[i].tally
+			w.continueFrom(previous[i])
 		}
 	}
 }
@@ -268,40 +283,23 @@ func (s *simulation) more() bool {
 	return s.next == 0 || s.o.KeepGoing || open || !asked || s.o.Only != nil
 }
 
-// round takes the next walks, each by whoever is free.
+// round takes the next walks, and closes the properties that they decide.
 func (s *simulation) round() error {
-	from, to := s.next, s.next+Round
+	end := s.next + Round
 	if s.o.Walks > 0 {
-		to = min(to, s.o.Walks)
+		end = min(end, s.o.Walks)
 	}
-	var number atomic.Uint64
-	number.Store(from)
-	var all sync.WaitGroup
-	for _, w := range s.walkers {
-		all.Go(func() {
-			for n := number.Add(1) - 1; n < to && !s.over() && !exited(s.status); n = number.Add(1) - 1 {
-				if w.run(n); w.err != nil {
-					if s.interrupted(w.err) {
-						s.noteUnfinished(w)
-						w.err = nil
-					}
-					return
-				}
-			}
-		})
+	if err := s.walkUntil(end); err != nil {
+		return err
 	}
-	all.Wait()
-	s.next = to
-	s.gather()
+	s.closeDecided()
 	s.reportDiscarding()
 	if s.o.Progress != nil {
 		s.o.Progress(s.totals())
 	}
-	first := s.walkers[0] // The failed walk with the lowest number is reported.
-	for _, w := range s.walkers {
-		if w.err != nil && (first.err == nil || w.walk < first.walk) {
-			first = w
-		}
+	first := s.walkers[0]
+	if failed := s.failedWalks(); failed != nil {
+		first = s.walkers[failed[0].walker]
 	}
 	if violation := s.firstViolation(); violation.met && (first.err == nil || violation.walk < first.walk) {
 		for i, f := range s.finds {
@@ -317,9 +315,10 @@ func (s *simulation) round() error {
 // explain returns the error that ended a walk. To a failed evaluation, it adds the path.
 func (s *simulation) explain(w *walker) error {
 	failure, ok := w.err.(*core.Failure)
-	if !ok || errors.Is(failure, core.ErrMemory) {
+	if !ok || isOverflow(failure) {
 		return w.err
 	}
+	defer s.liftLimits()()
 	if failure.Successor != (core.State{}) {
 		failure.Successor = s.original(failure.Successor)
 	}
@@ -349,8 +348,9 @@ func (s *simulation) repeat(walk uint64, steps int) *walker {
 	return again
 }
 
-// gather puts together what the walkers of a round have found.
-func (s *simulation) gather() {
+// collectFinds adds the finds of the walkers to s.finds, with their states in the original table.
+func (s *simulation) collectFinds() {
+	defer s.liftLimits()()
 	for _, w := range s.walkers {
 		for i, f := range w.finds {
 			if f.before(s.finds[i]) {
@@ -358,8 +358,11 @@ func (s *simulation) gather() {
 				s.finds[i] = f
 			}
 		}
-		clear(w.finds)
 	}
+}
+
+// closeDecided ends the checks of the properties in s.finds.
+func (s *simulation) closeDecided() {
 	for i, f := range s.finds {
 		if f.met {
 			s.decisions[i].Length = f.step + 1
@@ -367,6 +370,7 @@ func (s *simulation) gather() {
 	}
 	open := expand.Open(s.decisions, expand.Counts{})
 	for _, w := range s.walkers {
+		clear(w.finds)
 		w.checker.Begin(open)
 	}
 }
@@ -380,7 +384,9 @@ func (s *simulation) totals() (walks, steps uint64) {
 
 // result sums up, and takes the walks again that decide a property.
 func (s *simulation) result() (*Result[core.State], error) {
+	defer s.liftLimits()()
 	r := &Result[core.State]{Workers: s.o.Workers, Encoding: s.m.EncodingNotes(s.recoder, "the walks are saved")}
+	r.Encoding = append(r.Encoding, s.tableNotes()...)
 	if why, _ := s.control.Reason(); s.over() {
 		r.Cut, r.Interrupted = why.Kind == limit.Time, why.Kind == limit.Interrupt
 	}
@@ -442,7 +448,7 @@ func (s *simulation) property(i int, f find) (Property[core.State], error) {
 	if !decided && trim.err == nil {
 		return p, fmt.Errorf("simulate: model %s: walk %d of seed %d cannot be reproduced: an action is nondeterministic", s.m.Name, f.walk, s.o.Seed)
 	}
-	p.Short = trim.shorten(trim.labelled(p.Path))
+	p.Short = s.shorten(trim, trim.labelled(p.Path))
 	if _, short := trim.decidedAt(p.Short); short != nil {
 		why = short
 	}

@@ -67,7 +67,7 @@ type walker struct {
 	stay        stay
 
 	sampling bool         // keep some states for the recoder
-	samples  []core.State // of this round
+	samples  []core.State // since the last call of the recoder
 	liveness []string     // the temporal formulas that this walk is checked for
 	behavior core.Path    // of this walk, if it is checked for any or the model has effects
 	status   *core.Status // nil unless the model has effects
@@ -85,6 +85,8 @@ type walker struct {
 	finds  []find
 	record *core.Path // if the walk is to be written down
 	until  int        // steps of it that are wanted
+
+	beforeWalk tally // kept only for a model with a table of values
 }
 
 // draw is a rule that can be drawn.
@@ -97,6 +99,7 @@ type draw struct {
 // tally counts what a walker has done.
 type tally struct {
 	walks, steps uint64
+	sampled      uint64   // the steps at the last call of the recoder
 	used, unused uint64   // successors of the actions that were taken, and of the others
 	finished     uint64   // walks that the end of the simulation did not cut short
 	unfinished   string   // see Result.Unfinished
@@ -106,6 +109,15 @@ type tally struct {
 	fired        []uint64 // by rule
 	within       []uint64 // walks in which each rule fired
 	last         []uint64 // the number of the last of these, plus one
+}
+
+// set makes t a copy of another tally, and reuses the memory of t.
+func (t *tally) set(other *tally) {
+	fired, within, last := t.fired[:0], t.within[:0], t.last[:0]
+	*t = *other
+	t.fired = append(fired, other.fired...)
+	t.within = append(within, other.within...)
+	t.last = append(last, other.last...)
 }
 
 func newWalker(m *core.System, o *Options, starts *starts, decisions []*expand.Decision) *walker {
@@ -140,6 +152,14 @@ func newWalker(m *core.System, o *Options, starts *starts, decisions []*expand.D
 		w.steps.Receive(w.receive)
 	}
 	return w
+}
+
+// continueFrom takes over the counts of a walker, and its finds in this round, which must have been collected.
+func (w *walker) continueFrom(previous *walker) {
+	w.tally, w.finds = previous.tally, previous.finds
+	for i := range w.finds {
+		w.checker.Finds[i].At = previous.checker.Finds[i].At
+	}
 }
 
 // below is a random number from 0 to n-1.

@@ -55,6 +55,7 @@ func (s *Spec) newCopy() (*core.System, error) {
 		}
 	}
 	loaded.Store(true)
+	c.program.ShareWarnings(s.program)
 	c.runtime.EndLoading()
 	return c.System(), nil
 }

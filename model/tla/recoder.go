@@ -43,20 +43,27 @@ type recoder struct {
 	spec      *Spec
 	original  *core.System
 	reduction core.Reduction
-	sampler   *sampler     // nil until the first compilation
-	current   *compilation // nil while the search uses the original System
-	layouts   int
-	refusal   string // why the search uses the original System
-	final     bool   // the search will not compile again
+	sampler   *sampler      // nil until the first compilation
+	current   *compilation  // nil while the search uses the original System
+	meter     *atomic.Int64 // the work of the original System
+	history
+}
 
-	meter    *atomic.Int64 // the work of the original System
-	frontier uint64        // of the previous level
-	since    milestone     // where the current measurement began
-	metered  milestone     // of the original System, before the previous level
-	lost     int64         // the work of the original System since the encoding last changed
-	perState int64         // the cost of a state to the original System
-	cost     int64         // of the last compilation
-	reviewAt int64         // the expanded states at the next review
+// history holds the measurements and decisions of a recoder, which refer to no table of values.
+type history struct {
+	layouts int
+	refusal string // why the search uses the original System
+	final   bool   // the search will not compile again
+
+	frontier uint64    // of the previous level
+	since    milestone // where the current measurement began
+	metered  milestone // of the original System, before the previous level
+	lost     int64     // the work of the original System since the encoding last changed
+	perState int64     // the cost of a state to the original System
+	cost     int64     // of the last compilation
+	reviewAt int64     // the expanded states at the next review
+
+	recompiled int64 // the cost of the compilations for new tables of values
 }
 
 // A milestone is the work of the original System after a search has expanded some states.
@@ -69,7 +76,7 @@ func (m milestone) perStateSince(start milestone) int64 {
 
 func (w *worker) newRecoder(original *core.System, r core.Reduction) core.Recoder {
 	start := milestone{work: w.meter.Load()}
-	return &recoder{spec: w.spec, original: original, reduction: r, meter: w.meter, since: start, metered: start}
+	return &recoder{spec: w.spec, original: original, reduction: r, meter: w.meter, history: history{since: start, metered: start}}
 }
 
 // Recode implements core.Recoder.
@@ -214,8 +221,11 @@ func (r *recoder) adopt(p core.Progress, c *compilation) {
 		return
 	}
 	r.current, r.layouts, r.perState = c, r.layouts+1, cmp.Or(r.perState, t.work/max(1, t.states))
-	r.reviewAt = r.metered.states + max(1, r.cost/max(1, r.perState))
+	r.reviewAt = r.metered.states + r.warmUpStates()
 }
+
+// warmUpStates returns the number of states in which new code can fill its tables before a review.
+func (r *recoder) warmUpStates() int64 { return max(1, r.cost/max(1, r.perState)) }
 
 // review returns to the original System if the compiled code leaves much of
 // the work to the evaluator. It is given the work that the original System would still need.

@@ -24,7 +24,7 @@ func TestRemainingWork(t *testing.T) {
 		{"distant limits", core.Progress{States: 10_000, Frontier: 8000, MaxStates: 1 << 60, MaxLevels: 1 << 30}, 1600, 50_000, 200_000},
 		{"no previous level", core.Progress{States: 10_000, Frontier: 8000, MaxLevels: 1}, 0, 7999, 8000},
 	} {
-		r := &recoder{perState: 1, frontier: c.previous}
+		r := &recoder{history: history{perState: 1, frontier: c.previous}}
 		if got := r.remaining(c.progress); got < c.atLeast || got > c.atMost {
 			t.Errorf("%s: got %d, want %d to %d", c.name, got, c.atLeast, c.atMost)
 		}

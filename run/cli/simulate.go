@@ -48,7 +48,7 @@ type simulateCommand struct {
 	Walk        *uint64     `placeholder:"N" help:"Run only random walk number N, to reproduce its result."`
 	Weight      []string    `sep:"none" placeholder:"ACTION=N" help:"Relative probability of choosing an action. The default weight is 1; 0 disables the action. Repeatable."`
 	Swarm       bool        `help:"Make the random walks differ more from each other (swarm testing). Each walk uses a random subset of the actions, with random probabilities. Some walks also allow fewer faults than the spec does."`
-	ActionFirst bool        `help:"For a TLA+ module, choose an action first and evaluate only that action, as TLC does. This is faster, but a seed gives different walks."`
+	ActionFirst bool        `help:"For a TLA+ module, choose an action first and evaluate only that action. This is faster, but a seed gives different walks. mc chooses by name, whereas TLC also distinguishes constant arguments, so the two can find different bugs."`
 	KeepGoing   bool        `help:"Run all the walks, to collect statistics. By default, mc stops as soon as it has a result for every property."`
 	Workers     int         `placeholder:"N" help:"Number of worker threads. Results are the same for any number. Default: one per CPU."`
 	Strict      bool        `help:"Fail if the result has an omission, such as a waived property or a stale PlusCal translation."`
@@ -88,9 +88,9 @@ func (c *simulateCommand) Run(env *environment) error {
 		}
 	}
 	c.progress(env, &o)
-	s, err := p.Entry.Walk(ctx, p.Job, o)
-	if err != nil {
-		return errors.Join(exit.Search(p.Spec.Name, err), traceOutput(c.Output).saveError(p.Spec.Name, err))
+	s, stopped := p.Entry.Walk(ctx, p.Job, o)
+	if s == nil {
+		return errors.Join(exit.Search(p.Spec.Name, stopped), traceOutput(c.Output).saveError(p.Spec.Name, stopped))
 	}
 	code := check.JudgeSimulation(s, p, c.Strict)
 	c.annotate(env, p, s)
@@ -104,7 +104,12 @@ func (c *simulateCommand) Run(env *environment) error {
 	if err := c.print(env, p, loader.Host, s, code); err != nil {
 		return exit.IO(err)
 	}
-	if code == verdict.Inconclusive && s.Cut && s.Steps == 0 {
+	switch {
+	case stopped != nil && s.Broken():
+		env.notify("the simulation stopped early: " + stopped.Error())
+	case stopped != nil:
+		env.notify(exit.AddHint(stopped).Error())
+	case code == verdict.Inconclusive && s.Cut && s.Steps == 0:
 		return exit.AddHint(fmt.Errorf("the time limit ended before the first step: %w", context.DeadlineExceeded))
 	}
 	return exit.Status(code)

@@ -67,7 +67,8 @@ type Entry interface {
 	// Shards makes that a search in tasks, in a directory.
 	Shards(job Job, dir string) (explorer.Shards, error)
 
-	// Walk takes random walks of the model.
+	// Walk takes random walks of the model. At the memory limit, it may return the completed
+	// walks together with the error, like simulate.WalkSystem.
 	Walk(ctx context.Context, job Job, o simulate.Options) (*report.Simulation, error)
 
 	// Language are the words in which scripts of the model are written, and states in

@@ -24,9 +24,9 @@ func (e *entry) Walk(ctx context.Context, job Job, o simulate.Options) (_ *repor
 	}
 	m, stop := startBudget(ctx, m, o.Timeout, o.Memory)
 	defer stop()
-	r, err := simulate.WalkSystem(ctx, m, o)
-	if err != nil {
-		return nil, withTrace(m, job, notable(settings), err)
+	r, stopped := simulate.WalkSystem(ctx, m, o)
+	if r == nil {
+		return nil, withTrace(m, job, notable(settings), stopped)
 	}
 	out := &report.Simulation{Model: e.template.Name, Constants: settings, Seed: o.Seed, Swarm: o.Swarm, Rules: r.Rules,
 		Walks: r.Walks, Steps: r.Steps, Ended: r.Ended, Depth: o.Depth, Cut: r.Cut, Interrupted: r.Interrupted, Seconds: r.Elapsed.Seconds(), Workers: r.Workers}
@@ -46,7 +46,7 @@ func (e *entry) Walk(ctx context.Context, job Job, o simulate.Options) (_ *repor
 		out.Properties = append(out.Properties, *p)
 		out.Omitted = append(out.Omitted, judge.OfWaiver(p.Name, r.Properties[i].Waived)...)
 	}
-	return out, nil
+	return out, stopped
 }
 
 // walked is what the walks say of a property, with the trace of what is left of

@@ -96,6 +96,9 @@ func (m *Machine) warn(n *node, message func() string) {
 	}
 }
 
+// ShareWarnings makes p and a Program of the same model warn only once about each expression.
+func (p *Program) ShareWarnings(other *Program) { p.warned = other.warned }
+
 // memoryError is a diagnostic that also unwraps to the *value.Error of a full table, and to core.ErrMemory.
 type memoryError struct {
 	*source.Diagnostic

@@ -36,7 +36,8 @@ type Profile struct {
 // A position is a variable or a part of one. The values of a function other than a
 // record share one position, because they usually have one type.
 type position struct {
-	values map[value.Value]bool
+	values      map[value.Value]bool
+	formerCount int // the result of count before Profile.MoveTo dropped some values
 
 	keys     value.Value // the domain of every value, or None
 	parts    []*position
@@ -47,6 +48,9 @@ type position struct {
 	longest int // the most items of any set or function
 	demand  int // the number of values that earlier layouts suggest
 }
+
+// count returns the number of distinct values that are known to have occurred.
+func (at *position) count() int { return max(len(at.values), at.formerCount) }
 
 // NewProfile returns a Profile that has observed nothing. The symmetry may be nil.
 func NewProfile(h *value.Heap, variables int, symmetry *value.Group) *Profile {
@@ -124,14 +128,14 @@ func (p *Profile) universe(at *position, form Form) value.Value {
 	}
 	// If the second half of the sample still found many elements, the sample has missed others.
 	n := len(elements)
-	if !form.splitsSets() || n == 0 || n > maxElements || form != Bits && n > few && (n > elementsPerEntry*at.largest || len(at.values) < n || recent > 2+n/10) {
+	if !form.splitsSets() || n == 0 || n > maxElements || form != Bits && n > few && (n > elementsPerEntry*at.largest || at.count() < n || recent > 2+n/10) {
 		return value.None
 	}
 	// A sample that has missed an element may miss others. A dictionary has room for further
 	// values, and a bit set has none.
 	at.split = cmp.Or(at.split, n)
-	if form != Bits && len(at.values) < fewSets && n > at.split {
-		at.demand = max(at.demand, 2*len(at.values))
+	if form != Bits && at.count() < fewSets && n > at.split {
+		at.demand = max(at.demand, 2*at.count())
 		return value.None
 	}
 	slices.SortFunc(elements, p.heap.Order)
@@ -180,13 +184,16 @@ func (p *Profile) plan(at *position, form Form) *plan {
 	if pl := form.leaf(at); pl != nil {
 		return pl
 	}
-	if at.longest > minChunked && max(len(at.values), at.demand) > fewLarge {
+	if at.longest > minChunked && max(at.count(), at.demand) > fewLarge {
 		return &plan{kind: eval.Chunked, at: at, bits: handleBits}
 	}
 	if len(at.values) <= maxDictionary {
 		addImages(p, at.values)
 	}
-	pl, limit := &plan{at: at, size: max(len(at.values), at.demand)}, maxNumbers
+	pl, limit := &plan{at: at, size: max(at.count(), at.demand)}, maxNumbers
+	if at.formerCount > 0 {
+		limit = maxDictionary
+	}
 	for v := range at.values {
 		if !v.IsSmallInt() {
 			limit = maxDictionary

@@ -1,6 +1,7 @@
 package tlc
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -28,9 +29,9 @@ func (r *run) runSimulation(ctx context.Context) (exit int, err error) {
 	if r.walkPrefix != "" {
 		o.Visit = r.walkWriter()
 	}
-	s, err := r.entry.Walk(ctx, job, o)
-	if err != nil {
-		return 0, err
+	s, stopped := r.entry.Walk(ctx, job, o)
+	if s == nil {
+		return 0, stopped
 	}
 	for _, walked := range s.Properties {
 		if p := (report.Property{Name: walked.Name, Kind: walked.Kind, Part: walked.Part, Witness: walked.Witness, Trace: walked.Trace}); walked.Found && exit == 0 {
@@ -39,7 +40,9 @@ func (r *run) runSimulation(ctx context.Context) (exit int, err error) {
 			}
 		}
 	}
-	if s.Inconclusive != "" && !s.Interrupted {
+	if stopped != nil {
+		exit = cmp.Or(exit, r.printError(stopped))
+	} else if s.Inconclusive != "" && !s.Interrupted {
 		exit = r.printInconclusive(s)
 	}
 	if p := s.Trace(); p != nil {

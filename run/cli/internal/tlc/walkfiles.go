@@ -27,6 +27,11 @@ func (r *run) walkWriter() func(*core.System, uint64, *core.Path) error {
 	return func(sys *core.System, walk uint64, path *core.Path) error {
 		second, known := seconds.Load(sys)
 		if !known {
+			for earlier := range seconds.Range {
+				if earlier.(*core.System).SideData != sys.SideData { // The simulation has replaced that table of values.
+					seconds.Delete(earlier)
+				}
+			}
 			second = sys.ForWorker()
 			seconds.Store(sys, second)
 		}
