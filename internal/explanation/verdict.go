@@ -24,6 +24,9 @@ func rejection(c *traces.Comparison) string {
 	case c.Verdict == fix.StillFails && c.Remaining == nil:
 		return fmt.Sprintf("%s still fails, because %s.", sentenceStart(b), c.Caveat)
 	case c.Verdict == fix.StillFails && c.Remaining.Explored == nil: // No search of the whole model found it.
+		if c.File.Source == nil && fix.Stops(c) {
+			return sentenceStart(b) + " stops this trace, but still fails with these faults."
+		}
 		return sentenceStart(b) + " still fails with these faults."
 	case c.Verdict == fix.FailsOtherwise && c.Remaining != nil && c.Remaining.Property.Name == c.File.Property.Name:
 		return sentenceStart(b) + " fixes these faults, but fails with others."

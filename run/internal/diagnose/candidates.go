@@ -8,6 +8,7 @@ import (
 
 	"mc/internal/wording"
 	"mc/model"
+	"mc/run/internal/modes"
 	"mc/run/registry"
 )
 
@@ -42,8 +43,7 @@ func (b *Bug) Add(spec string, refs []string) {
 //  4. single changes from later versions,
 //  5. as a last resort, whole later versions and all other settings.
 //
-// A whole version also fixes bugs that the spec does not cite. If bugs lists any, Diagnose
-// therefore adds no further fixes to a cited version.
+// A change that turns off a safeguard is a candidate only as the mark of a bug that has no fix.
 func Candidates(c Counterexample, bugs []Bug) []Fix {
 	m, err := newCatalog(c)
 	if err != nil {
@@ -57,6 +57,7 @@ func Candidates(c Counterexample, bugs []Bug) []Fix {
 	for i := range fixes {
 		fixes[i].Tickets = m.withoutIncluded(fixes[i].Tickets)
 	}
+	fixes = slices.DeleteFunc(fixes, func(f Fix) bool { return f.Kind != Unreleased && m.weakens(f) })
 	rank := func(f Fix) int {
 		switch {
 		case f.LastResort && f.Kind == Version && f.Suspected:
@@ -82,7 +83,7 @@ func Candidates(c Counterexample, bugs []Bug) []Fix {
 		defer func() { seen[f.Rules.String()] = true }()
 		return seen[f.Rules.String()]
 	})
-	slices.SortStableFunc(fixes, func(a, b Fix) int { return rank(a) - rank(b) })
+	slices.SortStableFunc(fixes, func(a, b Fix) int { return cmp.Or(rank(a)-rank(b), c.citation(a.Tickets...)-c.citation(b.Tickets...)) })
 	return fixes
 }
 
@@ -94,10 +95,13 @@ type catalog struct {
 	variants  *model.Variants
 	later     []model.Variant // the versions after the trace's, the nearest first
 	included  []string        // see Included
+
+	prerequisites []modes.Prerequisite
 }
 
 func newCatalog(c Counterexample) (m *catalog, err error) {
 	m = &catalog{Counterexample: c, variants: c.Entry.Variants(), included: Included(c.Entry, c.Trace.Constants)}
+	m.prerequisites = declaredPrerequisites(c.Entry)
 	if m.constants, err = c.Entry.Constants(c.Trace.Constants); err != nil {
 		return nil, err
 	}
@@ -114,6 +118,26 @@ func newCatalog(c Counterexample) (m *catalog, err error) {
 
 func (c Counterexample) cites(tickets []string) bool {
 	return slices.ContainsFunc(tickets, func(ref string) bool { return slices.Contains(c.Trace.Spec.Refs, ref) })
+}
+
+// citation returns the position at which the spec first cites one of the tickets. Other tickets come last.
+func (c Counterexample) citation(tickets ...string) int {
+	refs := wording.Refs(c.Trace.Spec.Refs)
+	if i := slices.IndexFunc(refs, func(ref string) bool { return slices.Contains(tickets, ref) }); i >= 0 {
+		return i
+	}
+	return len(refs)
+}
+
+// weakens reports whether a change turns off a safeguard of the newest protocol, or returns to an older mechanism.
+func (m *catalog) weakens(f Fix) bool {
+	return slices.ContainsFunc(f.Rules.Set, func(v Value) bool {
+		c, current := m.constant(v.Name), m.values[v.Name]
+		if len(c.Choices) > 2 {
+			return wording.HistoryOf(m.Entry.Name()).Undoes(v.Name, current, v.Text) != nil && v.Text != c.Prevents.By
+		}
+		return current == c.Prevents.By && !m.isUndone(c)
+	})
 }
 
 // constant returns the declaration of a constant, or the zero value.
@@ -145,7 +169,7 @@ func (m *catalog) change(set map[string]string) (fix Fix) {
 			fix.Kind, fix.LastResort = Setting, value != c.Default
 		}
 	}
-	slices.SortFunc(fix.Rules.Set, func(a, b Value) int { return cmp.Compare(a.Name, b.Name) })
+	fix.Rules.Set = sorted(fix.Rules.Set)
 	fix.Suspected = fix.Kind == Finding || fix.Kind != Setting && m.cites(fix.Tickets)
 	return fix
 }

@@ -36,6 +36,7 @@ type Change struct {
 
 	workers        int    // 0 uses every CPU
 	maxStates      uint64 // of a search of the whole model; 0 selects the default
+	sharesLimit    bool   // maxStates also limits the search with the same faults
 	isCurrent      bool   // see [Change.Current]
 	env            *wording.Environment
 	isVersion      bool     // the change only selects rules that the model itself offers
@@ -76,6 +77,16 @@ func ChangeOf(own registry.Entry, f *traces.File, changed registry.Variant) Chan
 		}
 		c.isVersion = false
 		c.note(k.Name, k.Display(), was, is, k.Role == model.OfBounds && isLower(is, was))
+	}
+	return c
+}
+
+// change is ChangeOf for the model that results from a candidate.
+func (candidate Fix) change(own registry.Entry, f *traces.File, changed registry.Variant) Change {
+	c := ChangeOf(own, f, changed)
+	c.workers, c.avoidsGoals, c.IsNamed = 1, true, candidate.Rules.As != "" && candidate.Rules.Set == nil
+	if candidate.Mitigation {
+		c.isMitigation, c.isVersion, c.lowered, c.resized = true, true, "", ""
 	}
 	return c
 }

@@ -156,7 +156,7 @@ func atLimit(out *report.Outcome) Judgement {
 
 func atStateLimit(states uint64) Judgement {
 	j := inconclusive(fmt.Sprintf("the search of the changed model stopped at its limit of %d states", states))
-	j.Limited = true
+	j.Limited, j.limit = true, byStates
 	return j
 }
 

@@ -15,19 +15,48 @@ import (
 	"mc/traces/tell"
 )
 
-// Cure describes the diagnosis for a trace file. It returns nil if d is nil.
+// Cure describes the diagnosis for a trace file. It returns nil if d is nil, or if d only turns off a safeguard.
 func (d *Diagnosis) Cure(e registry.Entry) *traces.Cure {
 	if d == nil {
 		return nil
 	}
-	cure := &traces.Cure{Rules: d.rules().String(), Ref: d.ticket(), Step: max(d.Replay.Parting, 0)}
-	cure.Words = sentences(d.statement(e, d.heading(e)), d.effect(), d.origin(), d.scope)
+	m, err := newCatalog(Counterexample{Entry: e, Trace: d.Replay.File})
+	if err != nil || m.weakens(d.Fix) {
+		return nil
+	}
+	cure := &traces.Cure{Rules: d.Rules.String(), Ref: d.Ticket(), Step: max(d.Replay.Parting, 0)}
+	cure.Words = sentences(m.statement(d, d.heading(e)), d.effect(), d.coverage(), d.origin())
 	return cure
+}
+
+// coverage says how far the fix was tested.
+func (d *Diagnosis) coverage() string {
+	subject := "the fix"
+	if d.needed != nil { // The version has further changes.
+		subject = d.label()
+	}
+	var text string
+	switch rest := d.counterexample; {
+	case rest != nil && rest.Explored == nil:
+		text = "The fix stops this trace, but another trace with the same faults still violates " + rest.Property.Name + "."
+	case rest != nil:
+		text = "The fix stops this trace, but another trace still violates " + rest.Property.Name + "."
+	case d.limit != "":
+		text = "mc tested " + subject + " only on this trace, because " + d.limit.stopped("the search of other runs") + "."
+	case d.Exhaustive:
+		text = "With " + subject + ", no run within these bounds violates " + d.Replay.File.Property.Name + "."
+	default:
+		text = "mc tested " + subject + " only with this trace's faults and requests, in the same order."
+	}
+	if d.unreduced != "" {
+		text += " " + wording.Capital(d.unreduced.stopped("the search for a smaller change")) + "."
+	}
+	return text
 }
 
 // heading names the fix, and says whether a version has it.
 func (d *Diagnosis) heading(e registry.Entry) string {
-	name := cmp.Or(d.name, d.ticket(), d.label())
+	name := cmp.Or(d.name, d.Ticket(), d.label())
 	switch d.Kind {
 	case Finding:
 		return "Proposed fix (" + d.label() + ")"
@@ -63,20 +92,23 @@ func sentences(texts ...string) string {
 // Summary describes the fix to a reader who does not see the trace.
 func (d *Diagnosis) Summary(e registry.Entry) string {
 	text := "The violation disappears with " + d.label()
-	if ticket := d.ticket(); ticket != "" && !strings.EqualFold(ticket, d.Rules.As) {
+	if ticket := d.Ticket(); ticket != "" && !strings.EqualFold(ticket, d.Rules.As) {
 		text += " (" + ticket + ")"
 	}
-	return sentences(d.statement(e, text), d.scope)
+	if m, err := newCatalog(Counterexample{Entry: e, Trace: d.Replay.File}); err == nil { // The replay has built this model.
+		text = m.statement(d, text)
+	}
+	return sentences(text, d.coverage())
 }
 
-// ticket returns the ticket to name for a bug: one that the spec cites, if possible.
-func (d *Diagnosis) ticket() string {
+// Ticket returns the ticket to name for a bug: the first that the spec cites, if possible.
+func (d *Diagnosis) Ticket() string {
 	tickets := wording.Refs(d.Tickets)
 	if len(tickets) == 0 || d.Kind == Finding || d.Kind == Setting {
 		return ""
 	}
-	cited := slices.IndexFunc(tickets, func(ref string) bool { return slices.Contains(d.Replay.File.Spec.Refs, ref) })
-	return tickets[max(cited, 0)]
+	c := Counterexample{Trace: d.Replay.File}
+	return slices.MinFunc(tickets, func(a, b string) int { return c.citation(a) - c.citation(b) })
 }
 
 // finding returns the bug found by mc that the fix is proposed for, or the zero value.
@@ -97,23 +129,20 @@ func (d *Diagnosis) label() string {
 	return d.Replay.Label(1)
 }
 
-// effect says what the fix changes in the trace.
+// effect says what the fix changes in the trace. A skipped step need not be impossible,
+// because a model omits an event that changes nothing.
 func (d *Diagnosis) effect() string {
 	if mechanism := tell.Mechanism(d.Replay); mechanism != "" {
 		return "With this fix, " + mechanism + "."
 	}
 	if c := d.Replay; c.Parting > 0 && c.Pairs[c.Parting].Kind == traces.NotTaken {
-		return fmt.Sprintf("With this fix, step %d cannot happen.", c.Parting)
+		return fmt.Sprintf("With this fix, step %d no longer has this effect.", c.Parting)
 	}
 	return "With this fix, the same steps " + tell.Effect(d.Replay)
 }
 
-// statement returns a heading followed by the rule of each change that the fix needs.
-func (d *Diagnosis) statement(e registry.Entry, heading string) string {
-	m, err := newCatalog(Counterexample{Entry: e, Trace: d.Replay.File})
-	if err != nil {
-		return heading + "."
-	}
+// statement returns a heading, followed by the rule of each change that the fix needs and the names of its prerequisites.
+func (m *catalog) statement(d *Diagnosis, heading string) string {
 	text := heading + "."
 	for i, rule := range m.rulesOf(d) {
 		switch i {
@@ -125,9 +154,15 @@ func (d *Diagnosis) statement(e registry.Entry, heading string) string {
 			text += " " + wording.Capital(rule) + "."
 		}
 	}
-	for _, v := range d.Also {
-		rule := cmp.Or(m.rule(v, d.ticket()), "the fix includes "+wording.Setting(e.Name(), v.Name, v.Text))
-		text += " The same faults reach another bug, so " + rule + "."
+	var required []string
+	for _, v := range d.Prerequisites {
+		tickets := append(wording.Refs(Tickets(m.variants, m.constant(v.Name), v.Text)), wording.Setting(m.Entry.Name(), v.Name, v.Text))
+		if !slices.Contains(tickets, d.Ticket()) {
+			required = union(required, tickets[:1])
+		}
+	}
+	if slices.Sort(required); required != nil {
+		text += " The fix requires " + wording.List(required, "and") + "."
 	}
 	return text
 }
@@ -138,11 +173,11 @@ func (m *catalog) rulesOf(d *Diagnosis) (rules []string) {
 	if d.rule != "" {
 		return []string{d.rule}
 	}
-	cited, others := m.parts(d.Rules, d.ticket())
+	cited, others := m.parts(d.Rules, d.Ticket())
 	for _, v := range slices.Concat(cited, others) {
 		presumed := d.needed == nil && slices.Contains(cited, v)
 		isNeeded := presumed || slices.Contains(d.needed, v) || slices.Contains(d.Rules.Set, v)
-		if rule := m.rule(v, d.ticket()); isNeeded && rule != "" {
+		if rule := m.rule(v, d.Ticket()); isNeeded && rule != "" && !slices.Contains(d.Prerequisites, v) {
 			rules = append(rules, rule)
 		}
 	}

@@ -14,7 +14,6 @@ import (
 	"mc/internal/budget"
 	"mc/internal/core"
 	"mc/internal/fix"
-	"mc/internal/stateview"
 	"mc/internal/wording"
 	"mc/model"
 	"mc/report"
@@ -41,6 +40,8 @@ type Judgement struct {
 	evidence       string
 	scope          string // says which runs the verdict covers
 	counterexample *traces.File
+	limit          limit // has stopped a search
+	visited        int   // the states of all searches
 }
 
 func inconclusive(reason string) Judgement {
@@ -88,6 +89,12 @@ func Judge(ctx context.Context, c *traces.Comparison, change Change, check *Chec
 	} else if t.isCurrent && !c.Broken[1] && j.counterexample == nil {
 		j = t.preferCounterexample(ctx, j)
 	}
+	switch j.visited = t.visited; {
+	case j.OutOfMemory:
+		j.limit = byMemory
+	case j.Verdict == fix.Inconclusive:
+		j.limit = cmp.Or(limitOf(ctx), j.limit)
+	}
 	c.Verdict, c.Caveat, c.Evidence, c.Remaining = j.Verdict, j.reason, j.evidence, j.counterexample
 	c.Scope, c.Confirmed, c.Remains = j.scope, j.Verdict == fix.Fixed, j.counterexample != nil
 	return j
@@ -101,6 +108,7 @@ type trial struct {
 	check  *Check
 
 	searchedWhole bool
+	visited       int // states
 }
 
 // preferCounterexample replaces a refusal by a counterexample of the whole model, if a short search finds one.
@@ -139,7 +147,7 @@ func (t *trial) decide(ctx context.Context) Judgement {
 		return t.refuseSize()
 	case j.Verdict != fix.Fixed:
 		return j
-	case stillLoses(t.replay):
+	case fix.StillLoses(t.replay):
 		return Judgement{Verdict: fix.StillFails, reason: "the steps still lose a committed record"}
 	case t.dependsOnSize() && !t.holdsAtRecordedSize(ctx):
 		return t.refuseSize()
@@ -209,10 +217,13 @@ func (t *trial) searchSameFaults(ctx context.Context) (j Judgement, decided bool
 	limit := maxSameFaultsStates
 	if t.check != nil && t.check.Historical { // No other search follows.
 		limit = maxStates
+	} else if t.sharesLimit {
+		limit = int(t.maxStates)
 	}
 	progress := t.newProgress(sys)
 	events.observe = progress.observe
 	r, err := events.searchReduced(ctx, properties, limit)
+	t.visited += events.visited
 	switch {
 	case err != nil:
 		return searchFailed(err), true
@@ -283,9 +294,11 @@ func (t *trial) beyondLimit(limit int) (j Judgement, decided bool) {
 	case t.check != nil && t.check.Run != nil && !t.check.Historical && t.isVersion: // That check includes these faults.
 		return Judgement{Verdict: fix.Fixed}, true
 	case t.IsNamed && keepsRecords, t.isMitigation:
-		return Judgement{Verdict: fix.Fixed, States: uint64(limit), scope: "The " + stopped + "."}, true
+		return Judgement{Verdict: fix.Fixed, States: uint64(limit), limit: byStates, scope: "The " + stopped + "."}, true
 	}
-	return inconclusive("the " + stopped), t.check == nil && t.env.Events != nil && !t.isCurrent && t.NewActions == nil
+	j = inconclusive("the " + stopped)
+	j.limit = byStates
+	return j, t.check == nil && t.env.Events != nil && !t.isCurrent && t.NewActions == nil
 }
 
 // properties returns the property of the trace. If that is the main part of a guarantee, the other parts follow.
@@ -323,6 +336,7 @@ func (t *trial) searchWholeModel(ctx context.Context) Judgement {
 	} else if err != nil {
 		return searchFailed(err)
 	}
+	t.visited += int(out.States.Distinct)
 	if j, failed := objectionTo(out, fix.StillFails); failed {
 		return j
 	}
@@ -361,26 +375,4 @@ func failure(verdict string, f *traces.File, faults string) Judgement {
 		result = "ends in a deadlock"
 	}
 	return Judgement{Verdict: verdict, counterexample: f, evidence: fmt.Sprintf("A trace of %s%s %s.", wording.Count(len(f.Steps), "step"), faults, result)}
-}
-
-// stillLoses reports whether both runs lose a record, and the property misses the second loss,
-// for example because no leader is elected. If both runs end with the same logs and the same
-// leader, the property does not concern those records.
-func stillLoses(c *traces.Comparison) bool {
-	f := c.File
-	if f.Loop != nil || len(f.Analysis().Losses) == 0 {
-		return false
-	}
-	var second stateview.Ledger
-	for _, p := range c.Pairs {
-		second.Add(p.Frame.View)
-	}
-	if !second.HasLoss() || len(stateview.FinalLoss(f.States(), func(i int) model.View { return f.Frame(i).View })) == 0 {
-		return false
-	}
-	a, b := f.Last().View, c.Pairs[len(c.Pairs)-1].Frame.View
-	leader := new(stateview.Ledger).Add(a).Leader
-	return leader == "" || leader != new(stateview.Ledger).Add(b).Leader || !slices.EqualFunc(a.Lanes, b.Lanes, func(x, y model.Lane) bool {
-		return x.Log == y.Log || x.Log != nil && y.Log != nil && slices.Equal(x.Log.Cells, y.Log.Cells)
-	})
 }

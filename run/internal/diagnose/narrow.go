@@ -1,71 +1,163 @@
 package diagnose
 
-// This file reduces a confirmed fix to the changes that it needs.
+// This file reduces a candidate to the changes that stop a trace.
 
 import (
 	"cmp"
-	"context"
 	"maps"
 	"slices"
 	"strings"
 
-	"mc/internal/fix"
 	"mc/internal/wording"
 	"mc/model"
 	"mc/run/registry"
-	"mc/traces"
 )
 
-// narrow returns a smallest part of d that still fixes the counterexample, or d if no part is confirmed.
-//
-// It prefers the changes that belong to the ticket of d, and never drops one that stops the recorded
-// steps by itself. Otherwise, the fix of a second bug that the same faults reach could take its credit.
-func (c Counterexample) narrow(ctx context.Context, d *Diagnosis) *Diagnosis {
-	divisible := d.Kind == Version || d.Kind != "" && len(d.Rules.Set) > 1
-	costly := d.scope != "" || c.Trace.Loop != nil // Every part would need a long search.
-	if !divisible || costly {
-		return d
-	}
-	m, err := newCatalog(c)
+// try returns the smallest accepted part of a candidate, or nil.
+func (t *tester) try(candidate Fix) (*Diagnosis, error) {
+	m, err := t.catalog()
 	if err != nil {
-		return d
+		return nil, err
 	}
-	version, _, _ := m.variants.Find(d.Rules.As)
-	ticket := cmp.Or(d.ticket(), version.Ref)
-	cited, others := m.parts(d.Rules, ticket)
-	all := slices.Concat(others, cited)
-	if len(all) < 2 {
-		if d.Kind == Version {
-			d.needed = all
+	if candidate.Kind != "" && candidate.Rules.As == "" {
+		candidate.Rules.Set = m.withPrerequisites(candidate.Rules.Set)
+	}
+	whole, err := t.replay(candidate)
+	if err != nil || !whole.test.stops {
+		return nil, err
+	}
+	whole.Prerequisites = m.prerequisitesAmong(whole.Changes())
+	isDivisible := whole.Kind == Version && m.variants.Key() != "" || whole.Kind != "" && len(whole.Rules.Set) > 1
+	if isDivisible && t.Trace.Loop == nil { // Every part would need a complete search.
+		if part := (&narrowing{tester: t, model: m, whole: whole}).smallest(); part != nil {
+			return part, nil
 		}
-		return d
+		whole.unreduced = t.ended
 	}
-	part := m.smallestPart(ctx, d, cited, nil)
-	if part == nil && len(others) > 0 {
-		var kept []Value
-		if i := slices.IndexFunc(cited, func(v Value) bool { return c.stops(Rules{Set: []Value{v}}, c.Trace) }); i >= 0 {
-			kept, all = cited[i:i+1], slices.Concat(others, cited[:i], cited[i+1:])
-		}
-		part = m.smallestPart(ctx, d, all, kept)
+	if !t.accepts(whole) {
+		return nil, nil
 	}
-	if part == nil || len(part.Rules.Set) == len(d.Rules.Set) {
-		return d
-	}
-	if slices.ContainsFunc(part.Rules.Set, func(v Value) bool { return slices.Contains(cited, v) }) {
-		part.Tickets, part.Specs = union([]string{ticket}, part.Tickets), d.Specs
-	}
-	if part.Tickets = m.withoutIncluded(part.Tickets); d.isNameOf(part) {
-		d.needed, d.Tickets = part.Rules.Set, part.Tickets
-		return d
+	return whole, nil
+}
+
+// narrowing is the search for the smallest part of a candidate that stops the counterexample.
+type narrowing struct {
+	*tester
+	model *catalog
+	whole *Diagnosis
+
+	ticket   string
+	cited    []Value      // the changes of that ticket
+	rejected []*Diagnosis // parts that may stop the counterexample only by accident
+}
+
+// smallest returns an accepted part, or nil. It prefers the changes that belong to the candidate's ticket.
+func (n *narrowing) smallest() *Diagnosis {
+	version, _, _ := n.model.variants.Find(n.whole.Rules.As)
+	n.ticket = cmp.Or(n.whole.Ticket(), version.Ref)
+	cited, others := n.model.parts(n.whole.Rules, n.ticket)
+	n.cited = cited
+	own := slices.Concat(without(n.model.withPrerequisites(cited), cited), cited)
+	part := n.among(own)
+	if others = without(others, own); part == nil && len(others) > 0 {
+		part = n.among(slices.Concat(others, own))
 	}
 	return part
 }
 
-// isNameOf reports whether d is the version that is named after the ticket of part, and whether its
-// other changes leave the first difference and the possible steps as they are.
-func (d *Diagnosis) isNameOf(part *Diagnosis) bool {
-	sameCourse := d.Replay.Parting == part.Replay.Parting && slices.Equal(skipped(d.Replay), skipped(part.Replay))
-	return d.Kind == Version && strings.EqualFold(d.Rules.As, part.ticket()) && sameCourse
+// among drops as many changes as possible, the first ones first, and returns the rest if it is accepted.
+//
+// A replay is much cheaper than a search. Each round therefore chooses a smallest part that stops all
+// known counterexamples, and searches only with that part. A failed search adds a counterexample.
+func (n *narrowing) among(changes []Value) *Diagnosis {
+	for n.mayFix(changes) {
+		least, _ := spare(changes, func(some []Value) (bool, error) { return n.mayFix(some), nil }) // The function returns no error.
+		part := n.part(least)
+		if part == nil {
+			break
+		}
+		if version := n.asVersion(part); version != nil {
+			return version
+		} else if n.accepts(part) {
+			return n.firstNeeded(part)
+		}
+		n.rejected = append(n.rejected, part)
+	}
+	return nil
+}
+
+// mayFix reports whether some changes stop the counterexample, and those of the rejected parts.
+// They must do so without their prerequisites too, which would otherwise deserve the credit.
+func (n *narrowing) mayFix(changes []Value) bool {
+	r := Rules{Set: n.model.withPrerequisites(changes)}
+	if len(changes) == 0 || !n.model.accepts(changes) || !n.stops(Rules{Set: sorted(changes)}) || !n.stops(r) {
+		return false
+	}
+	changed := n.replays[r.String()].changed
+	if env := wording.EnvironmentOf(n.Trace.Model); env != nil { // The searches have found the traces with these bounds.
+		changed.Set = maps.Clone(changed.Set)
+		maps.Copy(changed.Set, env.Lifted)
+	}
+	return !slices.ContainsFunc(n.rejected, func(d *Diagnosis) bool {
+		if d.counterexample == nil { // A further change would not alter that verdict.
+			return len(without(d.Rules.Set, r.Set)) == 0
+		}
+		return slices.Equal(d.Rules.Set, r.Set) || !n.stopsOn(d.counterexample, changed)
+	})
+}
+
+// firstNeeded returns the first rejected part that an accepted one includes, or else the latter.
+// Such a part is no accident, and the further changes concern other traces.
+func (n *narrowing) firstNeeded(accepted *Diagnosis) *Diagnosis {
+	for _, d := range n.rejected {
+		if len(without(d.Rules.Set, accepted.Rules.Set)) == 0 {
+			return d
+		}
+	}
+	return accepted
+}
+
+// part returns the replay with some changes and their prerequisites.
+func (n *narrowing) part(changes []Value) *Diagnosis {
+	m, f := n.model, n.whole.Fix
+	changes = m.withPrerequisites(changes)
+	prerequisites := m.prerequisitesAmong(changes)
+	if main := without(changes, prerequisites); !slices.Equal(changes, f.Rules.Set) {
+		set := map[string]string{}
+		for _, v := range main {
+			set[v.Name] = v.Text
+		}
+		f = m.change(set)
+		if f.Rules = (Rules{Set: changes}); n.whole.Kind == Version {
+			f.Kind = Released
+		}
+		if len(without(main, n.cited)) < len(main) {
+			f.Tickets, f.Specs, f.Suspected = union([]string{n.ticket}, f.Tickets), n.whole.Specs, n.whole.Suspected
+		}
+		f.Tickets = m.withoutIncluded(f.Tickets)
+	}
+	part, err := n.replay(f)
+	if err != nil {
+		return nil
+	}
+	part.Prerequisites, part.unreduced = prerequisites, n.ended
+	return part
+}
+
+// asVersion returns the candidate if it is the version that is named after the ticket of a part, has the same
+// effect, and does not fail with the same faults. Otherwise it returns nil.
+func (n *narrowing) asVersion(part *Diagnosis) *Diagnosis {
+	d := *n.whole
+	isOfTicket := len(without(part.Changes(), slices.Concat(part.Prerequisites, n.model.withPrerequisites(n.cited)))) == 0
+	if !strings.EqualFold(d.Rules.As, n.ticket) || !isOfTicket || n.rejected != nil || d.effect() != part.effect() {
+		return nil
+	}
+	d.needed, d.Prerequisites, d.unreduced = part.Rules.Set, part.Prerequisites, part.unreduced
+	d.Tickets = n.model.withoutIncluded(union([]string{n.ticket}, part.Tickets))
+	if n.judge(&d); d.counterexample != nil || !n.accepts(&d) {
+		return nil
+	}
+	return &d
 }
 
 // parts returns the changes of r that belong to a ticket, and the other ones.
@@ -98,85 +190,4 @@ func (m *catalog) parts(r Rules, ticket string) (cited, others []Value) {
 		}
 	}
 	return cited, others
-}
-
-// maxParts limits the parts of one fix that get a search.
-const maxParts = 24
-
-// smallestPart drops as many optional changes as possible, the first ones first.
-// It returns nil if it can confirm no part.
-//
-// A replay is much cheaper than a search. Each round therefore chooses a smallest part that stops all
-// known counterexamples, and searches only with that part. A failed search adds a counterexample.
-func (m *catalog) smallestPart(ctx context.Context, whole *Diagnosis, optional, kept []Value) *Diagnosis {
-	rulesOf := func(indexes []int) Rules {
-		changes := slices.Clone(kept)
-		for _, i := range indexes {
-			changes = append(changes, optional[i])
-		}
-		slices.SortFunc(changes, func(a, b Value) int { return cmp.Compare(a.Name, b.Name) })
-		return Rules{Set: changes}
-	}
-	known, refuted := []*traces.File{m.Trace}, map[string]bool{"": true}
-	mayFix := func(indexes []int) (bool, error) {
-		r := rulesOf(indexes)
-		refuted[r.String()] = refuted[r.String()] || !m.stopsAll(Rules{Set: slices.Concat(r.Set, whole.Also)}, known)
-		return !refuted[r.String()], ctx.Err()
-	}
-	all := make([]int, len(optional))
-	for i := range all {
-		all[i] = i
-	}
-	for range maxParts {
-		indexes, err := spare(all, mayFix)
-		r := rulesOf(indexes)
-		if err != nil || refuted[r.String()] {
-			break
-		}
-		part := m.part(whole, r)
-		if m.try(ctx, part) != nil {
-			break
-		}
-		if part.Verdict == fix.Fixed {
-			return part
-		}
-		if refuted[r.String()] = true; part.counterexample != nil {
-			known = append(known, part.counterexample)
-		}
-	}
-	return nil
-}
-
-// part returns the untested diagnosis with some changes of whole.
-func (m *catalog) part(whole *Diagnosis, r Rules) *Diagnosis {
-	set := map[string]string{}
-	for _, v := range r.Set {
-		set[v.Name] = v.Text
-	}
-	part := &Diagnosis{Fix: m.change(set), Index: whole.Index, Also: whole.Also, remaining: whole.remaining}
-	if part.Rules = r; whole.Kind == Version {
-		part.Kind = Released
-	}
-	for _, v := range r.Set {
-		if c := m.constant(v.Name); c.NotThere { // Another change is only its prerequisite.
-			part.Tickets = union(Tickets(m.variants, c, v.Text), part.Tickets)
-		}
-	}
-	return part
-}
-
-// stopsAll reports whether the model of the counterexample accepts a change, and whether
-// none of the traces then violates its property.
-func (c Counterexample) stopsAll(r Rules, all []*traces.File) bool {
-	entry, set, err := r.target(c.Models, c.Entry, c.Trace)
-	if err != nil {
-		return false
-	}
-	if env := wording.EnvironmentOf(c.Trace.Model); env != nil { // The searches have found the traces with these bounds.
-		maps.Copy(set, env.Lifted)
-	}
-	return !slices.ContainsFunc(all, func(f *traces.File) bool {
-		replay, err := c.Entry.Compare(f, entry, set, [2]string{})
-		return err != nil || replay.Broken[1]
-	})
 }

@@ -18,7 +18,7 @@ func FindFix(ctx context.Context, models registry.Models, own registry.Entry, f 
 		return nil, nil
 	}
 	c := Counterexample{Models: models, Entry: own, Trace: f}
-	d, err := Diagnose(ctx, c, slices.Values(Candidates(c, nil)))
+	d, err := Diagnose(ctx, c, slices.Values(slices.Concat(laterModesOf(own, f), affordable(c, nil))))
 	return d.Cure(own), err
 }
 
@@ -36,11 +36,16 @@ func ReplayWithFix(ctx context.Context, models registry.Models, own registry.Ent
 			r.As = word
 		}
 	}
-	d := &Diagnosis{Fix: Fix{Rules: r}}
-	if err := (Counterexample{Models: models, Entry: own, Trace: f, limit: new(string)}).try(ctx, d); errors.As(err, new(*traces.Divergence)) {
-		return nil, err
-	} else if err != nil || d.Replay.Broken[1] {
+	entry, set, err := r.target(models, own, f)
+	if err != nil {
 		return nil, nil
 	}
-	return d.Replay, nil
+	c, err := own.Compare(f, entry, set, r.names(own, f))
+	if errors.As(err, new(*traces.Divergence)) {
+		return nil, err
+	} else if err != nil || c.Broken[1] {
+		return nil, nil
+	}
+	Judge(ctx, c, Fix{Rules: r}.change(own, f, registry.Variant{Entry: entry, Set: set}), nil)
+	return c, nil
 }

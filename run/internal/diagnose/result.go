@@ -19,6 +19,19 @@ func Applies(p *report.Property) bool {
 	return p.Verdict == model.Violated && p.Trace != nil && p.Trace.Source == nil && !p.Script && p.Kind != model.Deadlock && !p.Kind.Temporal()
 }
 
+// isCycle reports whether p has a counterexample to a liveness property of a built-in model.
+func isCycle(p *report.Property) bool {
+	return p.Verdict == model.Violated && p.Trace != nil && p.Trace.Source == nil && p.Trace.Loop != nil
+}
+
+// affordable returns the candidates of a counterexample. Each candidate for a cycle needs
+// a complete search, so only the constants that the spec cites remain.
+func affordable(c Counterexample, bugs []Bug) []Fix {
+	return slices.DeleteFunc(Candidates(c, bugs), func(f Fix) bool {
+		return c.Trace.Loop != nil && (f.Kind == Version || !c.isOwn(f) && !c.cites(f.Tickets))
+	})
+}
+
 // Explain diagnoses every counterexample of out. It sets each property's Diagnosis and Known
 // and its trace's Closed from the same result, so that they cannot disagree.
 func Explain(ctx context.Context, models registry.Models, e registry.Entry, out *report.Outcome, bugs []Bug, o explorer.Options) error {
@@ -26,11 +39,11 @@ func Explain(ctx context.Context, models registry.Models, e registry.Entry, out 
 	defer stop()
 	for i := range out.Properties {
 		p := &out.Properties[i]
-		if !Applies(p) {
+		if !Applies(p) && !isCycle(p) {
 			continue
 		}
 		c := Counterexample{Models: models, Entry: e, Trace: p.Trace, Warn: o.Warn}
-		d, err := Diagnose(ctx, c, slices.Values(Candidates(c, bugs)))
+		d, err := Diagnose(ctx, c, slices.Values(affordable(c, bugs)))
 		if err != nil {
 			return err
 		}
@@ -53,8 +66,11 @@ func Explain(ctx context.Context, models registry.Models, e registry.Entry, out 
 }
 
 func (d *Diagnosis) summary() *report.Diagnosis {
-	s := &report.Diagnosis{Kind: string(d.Kind), Version: Rules{As: d.Rules.As}.String(), Ticket: d.ticket(), Skipped: skipped(d.Replay),
-		States: d.States, Exhaustive: d.Exhaustive, Confirmed: d.Also == nil && d.scope == "", RemainingLength: d.remaining}
+	s := &report.Diagnosis{Kind: string(d.Kind), Version: Rules{As: d.Rules.As}.String(), Ticket: d.Ticket(), Skipped: skipped(d.Replay),
+		States: d.States, Exhaustive: d.Exhaustive, Confirmed: d.IsConfirmed()}
+	if d.counterexample != nil {
+		s.RemainingLength = d.counterexample.States()
+	}
 	for _, v := range d.Rules.Set {
 		s.Keys = append(s.Keys, report.Key{Name: v.Name, Value: v.Text})
 	}

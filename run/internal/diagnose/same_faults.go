@@ -31,6 +31,7 @@ type schedule struct {
 	events    []event
 	outcome   string // the parameter that the protocol decides
 	positions map[model.Action][]int
+	visited   int // the states of all searches
 
 	observe func(before, after core.Ptr) // if set, receives the step to each new state
 }
@@ -165,6 +166,7 @@ func (s *schedule) search(ctx context.Context, sys *core.System, properties []*c
 			}
 		}
 	}
+	s.visited += seen.Len()
 	r.states, r.complete, r.taken = seen.Len(), err == nil && r.path == nil && seen.Len() <= limit, map[string]bool{}
 	for i, rule := range sys.Rules {
 		r.taken[rule.Name] = r.taken[rule.Name] || taken[i]
@@ -179,7 +181,7 @@ const unreducedStates = 20_000
 // searchReduced is search, with the model's abstraction if the runs are many. Only the
 // model itself supplies counterexamples, because those of an abstraction can be spurious.
 func (s *schedule) searchReduced(ctx context.Context, properties []*core.Property, limit int) (runs, error) {
-	if abstract := s.sys.Abstract(properties); abstract != nil {
+	if abstract := s.sys.Abstract(properties); abstract != nil && limit > unreducedStates {
 		r, err := s.search(ctx, s.sys, properties, unreducedStates)
 		if err != nil || r.complete || r.path != nil {
 			return r, err

@@ -52,7 +52,7 @@ func pair(keys []int, closes closer) ([]int, error) {
 
 // spare takes keys away from a set that closes a hole as long as it closes it:
 // many at once as long as that goes, then one by one until none can be spared.
-func spare(keys []int, closes closer) ([]int, error) {
+func spare[T any](keys []T, closes func(set []T) (bool, error)) ([]T, error) {
 	set := slices.Clone(keys)
 	for size := max(1, len(set)/2); ; {
 		before := len(set)

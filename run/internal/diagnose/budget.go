@@ -1,0 +1,164 @@
+package diagnose
+
+// This file replays and judges the candidates of one diagnosis within its budget.
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"sync"
+
+	"mc/internal/budget"
+	"mc/internal/fix"
+	"mc/run/registry"
+	"mc/traces"
+)
+
+const (
+	// totalStates is the budget of a diagnosis. That of a cycle is maxStates, because it needs a complete search.
+	totalStates = 300_000
+	// replayCost is the number of searched states that count as one replayed state, which needs a description.
+	replayCost = 10
+)
+
+// limit is the reason why some work has stopped, or "".
+type limit string
+
+const (
+	byStates    limit = "the state limit"
+	byTime      limit = "the time limit"
+	byMemory    limit = "the memory limit"
+	byInterrupt limit = "an interrupt"
+)
+
+// limitOf returns the reason why ctx has ended.
+func limitOf(ctx context.Context) limit {
+	switch err := budget.Err(ctx); {
+	case err == nil:
+		return ""
+	case errors.Is(err, budget.ErrMemory):
+		return byMemory
+	case errors.Is(err, context.DeadlineExceeded):
+		return byTime
+	}
+	return byInterrupt
+}
+
+// stopped returns the clause that says that l has stopped some work.
+func (l limit) stopped(work string) string { return string(l) + " stopped " + work }
+
+var errStopped = errors.New("a limit has stopped the diagnosis")
+
+// tester runs all replays and searches of one diagnosis.
+type tester struct {
+	Counterexample
+	ctx     context.Context
+	catalog func() (*catalog, error)
+
+	remaining int   // states
+	ended     limit // once it is set, the tester refuses all work
+	undecided bool  // some search has stopped at its share of the states
+
+	replays map[string]*replayed // by the change
+}
+
+// replayed is a change with its test on the counterexample.
+type replayed struct {
+	changed    registry.Variant
+	comparison *traces.Comparison
+	stops      bool
+	judgement  *Judgement // nil until a search has run
+}
+
+func newTester(ctx context.Context, c Counterexample) *tester {
+	t := &tester{Counterexample: c, ctx: ctx, remaining: totalStates, replays: map[string]*replayed{}}
+	t.catalog = sync.OnceValues(func() (*catalog, error) { return newCatalog(c) })
+	if c.states > 0 {
+		t.remaining = c.states
+	} else if c.Trace.Loop != nil {
+		t.remaining = maxStates
+	}
+	return t
+}
+
+// compare replays f on a changed model, if the budget allows that.
+func (t *tester) compare(f *traces.File, changed registry.Variant, names [2]string) (*traces.Comparison, error) {
+	if t.ended == "" {
+		t.ended = limitOf(t.ctx)
+	}
+	if t.ended == "" && t.remaining <= 0 {
+		t.ended = byStates
+	}
+	if t.ended != "" {
+		return nil, errStopped
+	}
+	t.remaining -= replayCost * f.States()
+	return t.Entry.Compare(f, changed.Entry, changed.Set, names)
+}
+
+// replay takes the steps of the counterexample with a fix. It returns a diagnosis without a verdict.
+func (t *tester) replay(f Fix) (_ *Diagnosis, err error) {
+	r := t.replays[f.Rules.String()]
+	if r == nil || f.Constants != nil {
+		r = &replayed{changed: registry.Variant{Entry: t.Entry, Set: maps.Clone(f.Constants)}}
+		if f.Constants == nil {
+			if r.changed.Entry, r.changed.Set, err = f.Rules.target(t.Models, t.Entry, t.Trace); err != nil {
+				return nil, err
+			}
+		}
+		if r.comparison, err = t.compare(t.Trace, r.changed, f.Rules.names(t.Entry, t.Trace)); err != nil {
+			return nil, err
+		}
+		r.stops = fix.Stops(r.comparison) || f.Mitigation && !r.comparison.Broken[1] // A mitigation may leave another loss.
+		if !r.stops {
+			r.comparison = nil // The replay of a long trace is large.
+		}
+		if f.Constants == nil {
+			t.replays[f.Rules.String()] = r
+		}
+	}
+	return &Diagnosis{Fix: f, Replay: r.comparison, test: r}, nil
+}
+
+// stops reports whether the model accepts a change, and whether the change stops the counterexample.
+func (t *tester) stops(r Rules) bool {
+	d, err := t.replay(Fix{Rules: r})
+	return err == nil && d.test.stops
+}
+
+// judge sets the verdict of a change that stops the counterexample.
+func (t *tester) judge(d *Diagnosis) {
+	if d.test.judgement != nil {
+		d.Judgement = *d.test.judgement
+		return
+	}
+	// A search leaves half of the budget to other candidates, unless it is the only evidence for this one.
+	states := t.remaining / 2
+	if d.Mitigation || t.Trace.Loop != nil {
+		states = t.remaining
+	}
+	change := d.change(t.Entry, t.Trace, d.test.changed)
+	change.maxStates, change.sharesLimit = uint64(max(states, 1)), true
+	j := Judge(t.ctx, d.Replay, change, nil)
+	d.Judgement, d.test.judgement = j, &j
+	t.remaining -= j.visited
+	if j.limit == byStates {
+		t.undecided = true
+	} else if j.limit != "" {
+		t.ended = j.limit
+	}
+}
+
+// warn reports the limit that has stopped the diagnosis, unless its result d says so and is reproducible.
+func (t *tester) warn(d *Diagnosis) {
+	const work = "the search for a fix"
+	switch {
+	case t.Warn == nil:
+	case t.ended == byTime, t.ended == byMemory:
+		t.Warn(t.ended.stopped(work) + "; raise the limit to complete it")
+	case t.ended == byInterrupt:
+		t.Warn(t.ended.stopped(work))
+	case d == nil && (t.ended == byStates || t.undecided):
+		t.Warn(byStates.stopped(work) + "; a shorter trace or a smaller model needs fewer states")
+	}
+}
