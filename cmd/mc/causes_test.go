@@ -40,18 +40,20 @@ func TestMatrixNamesTheRightCause(t *testing.T) {
 	}
 }
 
-// The spec's own fix needs two others in Kafka 0.11. Disabling unclean elections would only hide the bug.
-func TestCheckNamesAllFixesThatAReleaseNeeds(t *testing.T) {
+// In Kafka 0.11, the spec's trace survives KIP-279. Disabling unclean elections would only hide the bug.
+func TestCheckNamesTheFixThatAReleaseNeeds(t *testing.T) {
 	testtier.Long(t)
-	matchOutput(t, strings.Fields("check kafka-6361-broken --release 0.11"), 12, `^Fixed by KIP-279: `,
-		`--set fence_epoch_requests=on --set register_epoch_on_election=on --set truncation=epoch-pair$`)
+	matchOutput(t, strings.Fields("check kafka-6361-broken --release 0.11"), 12, `^Fixed by KIP-320: `,
+		`stops\sthis\strace,\sbut`, `\.json --set fence_fetch=on$`)
 }
 
 func TestMatrixNamesTheFixesOfCheck(t *testing.T) {
 	testtier.Long(t)
 	matchOutput(t, strings.Fields("matrix two-power-failures --columns 4.3 --recorded"), 0, `fsync_each_write=on`)
-	out := matchOutput(t, strings.Fields("matrix kafka-7415-broken --columns 2.0"), 0, `register_epoch_on_election=on`)
-	if strings.Contains(out, "different cause") {
+	// The counterexample of the second row survives the fix of KAFKA-7415.
+	matchOutput(t, strings.Fields("check kafka-7415-broken --release 2.0 --check remote-prefix-matches"), 12, `--set fence_epoch_requests=on$`)
+	out := matchOutput(t, strings.Fields("matrix kafka-7415-broken --columns 2.0"), 0, `register_epoch_on_election=on`, `violated in 10 steps \[`)
+	if strings.Contains(out, "reelection_resets_follower_state") {
 		t.Errorf("the matrix blames another bug:\n%s", out)
 	}
 }

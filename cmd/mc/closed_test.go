@@ -21,7 +21,7 @@ func TestClosed(t *testing.T) {
 		"isr-expansion-below-epoch-start":      {"KAFKA-7128", "expand_needs_leso=on"},
 		"end-offset-without-epoch":             {"KIP-279", "truncation=epoch-pair"},
 		"restarted-follower-truncates-to-hw":   {"KIP-101", "kip-101"},
-		"unclean-election-enabled":             {"", "unclean_elections=0 equal_epoch_news=off"}, // a dropped ISR expansion still loses a record there
+		"unclean-election-enabled":             {"", "unclean_elections=0"}, // a dropped ISR expansion still loses a record there
 		"unclean-election-by-default-broken":   {"", "unclean_elections=0"},
 		"reelected-leader-stale-offsets":       {"", "reelection_resets_remotes=on"},
 		"two-power-failures":                   {"", "fsync_each_write=on"},

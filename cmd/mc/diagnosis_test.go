@@ -32,7 +32,13 @@ func unwrapped(text []byte) string { return strings.Join(strings.Fields(string(t
 var withoutFix = []string{
 	"kafka-16540-broken", "kafka-19996-broken", "kafka-4313-control", "kafka-8346-own-partition",
 	"lost-alter-partition-not-retried", "lost-alter-partition-script",
-	"follower-high-watermark-may-fall", "last-leader-returns-without-its-page-cache",
+	"follower-high-watermark-may-fall",
+}
+
+// stopsOnlyTheTrace lists the specs whose faults also reach another bug, or have too many runs for a search.
+var stopsOnlyTheTrace = []string{
+	"isr-expansion-ignores-epoch-start", "kafka-10101-broken", "kafka-3978-broken", "kafka-6604-broken", "kafka-851-broken",
+	"kafka-9539-broken", "lesson-kip-320", "min-isr-raised", "unclean-election-enabled", "last-leader-returns-without-its-page-cache",
 }
 
 // failsStrictly lists the specs whose fix does not pass --strict, by the reason that the replay must state.
@@ -52,8 +58,8 @@ var failsStrictly = map[string][]string{
 // fixedInVersion lists further specs whose fix "fails with others", each with a version that includes the fix.
 // The replay of a past version needs no ordinary check, so it passes --strict.
 var fixedInVersion = map[string]string{
-	"kafka-5758-broken": "kip-279", "kafka-6604-broken": "kip-497", "kafka-8346-broken": "kip-497",
-	"kafka-10101-broken": "kip-903", "kafka-13773-broken": "kip-903", "kafka-16234-broken": "kip-966",
+	"kafka-5758-broken": "kip-279", "kafka-8346-broken": "kip-497",
+	"kafka-13773-broken": "kip-903", "kafka-16234-broken": "kip-966",
 	"kafka-18991-broken": "kip-966", "unclean-election-with-kip-101": "kip-320",
 }
 
@@ -82,8 +88,11 @@ func whyNoFix(t *testing.T, name string) string {
 			return ""
 		}
 	}
-	return "only liveness properties are violated"
+	return onlyLiveness
 }
+
+// onlyLiveness is the reason that allows a replay, if mc has confirmed the spec's own fix.
+const onlyLiveness = "only liveness properties are violated"
 
 // TestSuggestedReplayShowsTheFix runs the command that each built-in counterexample suggests.
 func TestSuggestedReplayShowsTheFix(t *testing.T) {
@@ -106,14 +115,23 @@ func TestSuggestedReplayShowsTheFix(t *testing.T) {
 			trace := filepath.Join(t.TempDir(), "t.json")
 			checked := successfulOutput(t, "check", "-q", name, "-o", trace)
 			command := suggestedReplay.FindSubmatch(checked)
-			if why := whyNoFix(t, name); why != "" && command != nil {
+			if why := whyNoFix(t, name); why == onlyLiveness && command != nil {
+				if replay := successfulOutput(t, shellWords(string(command[1]))...); !confirmation.MatchString(unwrapped(replay)) {
+					t.Errorf("mc %s does not confirm the fix:\n%s", command[1], replay)
+				}
+				return
+			} else if why != "" && command != nil {
 				t.Fatalf("the check suggests mc %s, although %s", command[1], why)
 			} else if why != "" {
 				return
 			} else if command == nil {
 				t.Fatalf("the check suggests no replay:\n%s", checked)
 			}
-			wantConfirmed(t, string(command[1]), trace)
+			if isConfirmed := wantSameVerdict(t, string(command[1]), trace); isConfirmed == slices.Contains(stopsOnlyTheTrace, name) {
+				t.Fatalf("the fix is confirmed: %t, contrary to stopsOnlyTheTrace", isConfirmed)
+			} else if !isConfirmed {
+				return
+			}
 			wantCode, want := verdict.OK, ""
 			for reason, specs := range failsStrictly {
 				if slices.Contains(specs, name) {
@@ -134,12 +152,10 @@ func TestSuggestedReplayShowsTheFix(t *testing.T) {
 
 var confirmation = regexp.MustCompile(`^The same steps violate \S+ under [^,]+, but not under |^[^,]+ loses committed .*\. With the same faults, [^,]* keeps (it|them)\.`)
 
-// wantConfirmed checks that a replay command and the browser both confirm the fix that a trace file names.
-func wantConfirmed(t *testing.T, command, trace string) {
+// wantSameVerdict checks that a replay command and the browser both agree with what a trace file says of its fix.
+// It reports whether the fix is confirmed.
+func wantSameVerdict(t *testing.T, command, trace string) bool {
 	t.Helper()
-	if replay := successfulOutput(t, shellWords(command)...); !confirmation.MatchString(unwrapped(replay)) {
-		t.Errorf("mc %s does not confirm the fix:\n%s", command, replay)
-	}
 	must := func(err error) {
 		t.Helper()
 		if err != nil {
@@ -150,6 +166,15 @@ func wantConfirmed(t *testing.T, command, trace string) {
 	must(err)
 	f, err := traces.Read(bytes.NewReader(data))
 	must(err)
+	want, pattern := "fixed", confirmation
+	if strings.Contains(f.Closed.Words, "state limit") { // The replay has a higher limit.
+		return false
+	} else if strings.Contains(f.Closed.Words, "stops this trace, but") {
+		want, pattern = "still-fails", regexp.MustCompile(`stops this trace, but still fails with these faults`)
+	}
+	if replay := successfulOutput(t, shellWords(command)...); !pattern.MatchString(unwrapped(replay)) {
+		t.Errorf("the verdict of mc %s is not %q:\n%s", command, want, replay)
+	}
 	own, err := cure.Owner(shipped.Models, f)
 	must(err)
 	var rules cure.Rules
@@ -178,12 +203,13 @@ func wantConfirmed(t *testing.T, command, trace string) {
 	}
 	answer, err := engine.Answer(t.Context(), explore.Question{Op: explore.AskWorlds, Place: opening.Place, Steps: opening.Steps, Other: other}, nil)
 	must(err)
-	if w := answer.(*explore.Worlds); w.Verdict != "fixed" {
+	if w := answer.(*explore.Worlds); w.Verdict != want {
 		t.Errorf("the browser's verdict on mc %s (%s) is %q (%s)", command, f.Property.Name, w.Verdict, w.Ends[0].Claim)
 	}
+	return want == "fixed"
 }
 
-// The check of a release names only fixes that the replay and the browser confirm.
+// The check of a release says the same of a fix as the replay and the browser.
 func TestFixesOfReleasesAreConfirmed(t *testing.T) {
 	testtier.Long(t)
 	t.Parallel()
@@ -200,7 +226,7 @@ func TestFixesOfReleasesAreConfirmed(t *testing.T) {
 					continue
 				}
 				named++
-				wantConfirmed(t, string(command[1]), trace)
+				wantSameVerdict(t, string(command[1]), trace)
 				if replicas == 1 && !bytes.Contains(command[1], []byte("fsync")) {
 					t.Errorf("mc %s: only a flush can save the only copy:\n%s", line, &out)
 				}
@@ -222,7 +248,7 @@ func TestCheckCreditsOnlyTicketsThatTheFixAdds(t *testing.T) {
 		"kafka-13207-broken":                    "Fixed by KAFKA-13207: (?s).*--set fetcher_truncates_removed_partition=off",
 		"kafka-9338-search-broken":              "Fixed by KAFKA-9338: ",
 		"lesson-kip-279":                        "Fixed by KIP-279: (?s).*--as kip-279\n",
-		"lesson-kip-320":                        "Fixed by KIP-320: (?s).*--as kip-320\n",
+		"lesson-kip-320":                        "Fixed by KIP-320: (?s).*--set fence_fetch=on\n",
 		"lesson-kip-903":                        "Fixed by KIP-903: (?s).*--as kip-903\n",
 		"strict-min-isr-alone":                  "Fixed by KIP-966: ",
 	} {

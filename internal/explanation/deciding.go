@@ -53,7 +53,7 @@ func accounts(c *traces.Comparison, table contrast.Table, step int) (first, seco
 	}
 	switch {
 	case p.Other == nil:
-		return first, "This step cannot happen, so the replay skips it."
+		return first, "The model has no such step here, so the replay skips it."
 	case c.File.Source != nil || len(p.Extra) > 0:
 		return first, second
 	}
@@ -122,7 +122,7 @@ func (x *Comparison) Sides(step int) (paragraphs []string) {
 	}
 	paragraphs = append([]string{under(0, first)}, extraSteps(c, step)...)
 	if p.Other == nil {
-		return append(paragraphs, "Under "+Side(c, 1)+", this step is impossible, so the replay skips it.")
+		return append(paragraphs, "Under "+Side(c, 1)+", the model has no such step here, so the replay skips it.")
 	}
 	return append(paragraphs, under(1, Account(p.Other)))
 }

@@ -24,7 +24,7 @@ func rejection(c *traces.Comparison) string {
 	case c.Verdict == fix.StillFails && c.Remaining == nil:
 		return fmt.Sprintf("%s still fails, because %s.", sentenceStart(b), c.Caveat)
 	case c.Verdict == fix.StillFails && c.Remaining.Explored == nil: // No search of the whole model found it.
-		if c.File.Source == nil && fix.Stops(c) {
+		if c.File.Source == nil && Stops(c) {
 			return sentenceStart(b) + " stops this trace, but still fails with these faults."
 		}
 		return sentenceStart(b) + " still fails with these faults."

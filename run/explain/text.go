@@ -12,6 +12,7 @@ import (
 	"mc/internal/program"
 	"mc/internal/wording"
 	"mc/model"
+	"mc/run/internal/catalog"
 	"mc/run/internal/display"
 	"mc/run/matrix"
 	"mc/term"
@@ -63,7 +64,7 @@ func (t *writer) article(a *Article) {
 		if a.stated { // A question needs one example, not the list of all specs.
 			t.firstExample(p.Broken)
 		} else {
-			t.mentions("Specs that show a violation of this property:", p.Broken)
+			t.mentions("Specs that show a violation of this property:", a.folded(p.Broken))
 		}
 	}
 	for _, f := range a.Fairness {
@@ -500,4 +501,14 @@ func (p *Protocol) title() string {
 		return strings.ToUpper(p.Name)
 	}
 	return p.Name
+}
+
+// folded returns some specs with one entry for each series.
+func (a *Article) folded(specs []Mention) []Mention {
+	if a.library == nil {
+		return specs
+	}
+	return catalog.Fold(a.library.catalog, specs, func(m Mention) string { return m.Name }, func(_ Mention, name, title string) Mention {
+		return Mention{Name: name, Title: wording.Title(name, title)}
+	})
 }

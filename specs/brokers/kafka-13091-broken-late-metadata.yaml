@@ -11,8 +11,8 @@ generation: kip-497
 set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 2,
       max_leader_epoch: 2, reply_hw: after, hw_waits_for_caught_up: off, shrink_bumps_leader_epoch: off,
       hw_after_alter_commit: off}
-check: [hw-raised-when-possible, committed-on-leader]
+check: [committed-on-leader, hw-raised-when-possible]
 expect:
-  hw-raised-when-possible: {violated: 5}
   committed-on-leader: {violated: 10}
+  hw-raised-when-possible: {violated: 5}
 limits: {states: 50000000}

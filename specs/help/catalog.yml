@@ -16,6 +16,8 @@
 - name: findings
   title: Bugs found by mc
   specs: [reelected-leader-stale-offsets, late-metadata-update, min-isr-raised, hw-stall]
+  series:
+    - {suffix: -late-metadata, title: The bug of late-metadata-update in the scenario of another spec}
 - name: truncation
   title: Bugs in truncation and leader epochs
   specs: [kafka-1211-broken, divergence-after-power-failure-broken, kafka-6361-broken, kafka-6880-broken, kafka-7164-broken,

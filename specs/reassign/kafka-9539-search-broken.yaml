@@ -10,6 +10,6 @@ set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, l
       max_leader_epoch: 3, reply_hw: after, reassignment: process, reassignments: 2, fetch_session_omits_epoch: off}
 check: [hw-within-controller-isr]
 expect:
-  hw-within-controller-isr: {violated: 10}
+  hw-within-controller-isr: {violated: 11}
 limits: {states: 50000000}
 refs: [KAFKA-9539, KIP-570]

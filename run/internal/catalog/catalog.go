@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io/fs"
 	"slices"
+	"strings"
 
 	"mc/run/specfile"
 	"mc/run/suite"
@@ -20,6 +21,14 @@ type Section struct {
 	Name  string   `yaml:"name"`
 	Title string   `yaml:"title"`
 	Specs []string `yaml:"specs"`
+
+	Series []Series `yaml:"series"`
+}
+
+// Series is a group of regression variants that repeat one bug. Their names have the same suffix.
+type Series struct {
+	Suffix string `yaml:"suffix"`
+	Title  string `yaml:"title"`
 }
 
 // Catalog lists the sections in reading order. The first section is for new users.
@@ -48,6 +57,22 @@ func (c Catalog) Section(spec string) Section {
 		}
 	}
 	return Section{}
+}
+
+// Fold returns a list in which one entry replaces the specs of each series, if the list has several.
+// The function entry makes that entry from the first of them.
+func Fold[T any](c Catalog, list []T, name func(T) string, entry func(first T, name, title string) T) []T {
+	for _, section := range c {
+		for _, s := range section.Series {
+			isMember := func(spec T) bool { return strings.HasSuffix(name(spec), s.Suffix) }
+			others := slices.DeleteFunc(slices.Clone(list), isMember)
+			if n := len(list) - len(others); n > 1 {
+				i := slices.IndexFunc(list, isMember)
+				list = slices.Insert(others, i, entry(list[i], "*"+s.Suffix, fmt.Sprintf("%s (%d specs)", s.Title, n)))
+			}
+		}
+	}
+	return list
 }
 
 // Sort orders a list like the catalog. Regression variants come last and keep their order.

@@ -92,13 +92,13 @@ func TestStoppedDiagnosisIsNotCached(t *testing.T) {
 			t.Fatal(err)
 		}
 		target.Job.Options.Timeout = want.timeout
-		warned := false
-		c := check.Checker{Suite: builtin, History: history.New(builtin, nil), Cache: results, Warn: func(string) { warned = true }}
+		c := check.Checker{Suite: builtin, History: history.New(builtin, nil), Cache: results}
 		r, _, err := c.Run(t.Context(), check.Request{Target: target})
 		if err != nil {
 			t.Fatal(err)
 		}
 		fix := slices.ContainsFunc(r.Outcome.Properties, func(p report.Property) bool { return p.Diagnosis != nil })
+		warned := slices.Contains(r.Warnings(), "the time limit stopped the search for a fix; raise the limit to complete it")
 		if fix != want.fix || warned == fix || r.Cached != want.cached {
 			t.Errorf("got fix %t, warning %t and cached %t; want %+v", fix, warned, r.Cached, want)
 		}

@@ -39,7 +39,7 @@ func (c *Checker) Plan(q Request) *Plan {
 		q.Commands = noCommands{}
 	}
 	q.Job.Options.EagerFairness = q.Job.Options.EagerFairness || q.Strict
-	q.untestedFix = cmp.Or(q.untestedFix, new(atomic.Bool))
+	q.untestedFix = cmp.Or(q.untestedFix, new(atomic.Pointer[string]))
 	p := &Plan{checker: c, requested: &question{Request: q}}
 	if q.Fallback != nil {
 		p.fallback = &question{Request: q}

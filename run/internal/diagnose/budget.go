@@ -9,7 +9,7 @@ import (
 	"sync"
 
 	"mc/internal/budget"
-	"mc/internal/fix"
+	"mc/internal/explanation"
 	"mc/run/registry"
 	"mc/traces"
 )
@@ -109,7 +109,7 @@ func (t *tester) replay(f Fix) (_ *Diagnosis, err error) {
 		if r.comparison, err = t.compare(t.Trace, r.changed, f.Rules.names(t.Entry, t.Trace)); err != nil {
 			return nil, err
 		}
-		r.stops = fix.Stops(r.comparison) || f.Mitigation && !r.comparison.Broken[1] // A mitigation may leave another loss.
+		r.stops = explanation.Stops(r.comparison) || f.Mitigation && !r.comparison.Broken[1] // A mitigation may leave another loss.
 		if !r.stops {
 			r.comparison = nil // The replay of a long trace is large.
 		}

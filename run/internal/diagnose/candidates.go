@@ -120,8 +120,17 @@ func (c Counterexample) cites(tickets []string) bool {
 	return slices.ContainsFunc(tickets, func(ref string) bool { return slices.Contains(c.Trace.Spec.Refs, ref) })
 }
 
-// citation returns the position at which the spec first cites one of the tickets. Other tickets come last.
+// isNamedAfter reports whether the name of the spec begins with one of the tickets.
+func (c Counterexample) isNamedAfter(tickets []string) bool {
+	return slices.ContainsFunc(tickets, func(ticket string) bool { return strings.HasPrefix(c.Trace.Spec.Name, strings.ToLower(ticket)+"-") })
+}
+
+// citation returns the position at which the spec first cites one of the tickets.
+// The ticket after which the spec is named comes first, and uncited tickets come last.
 func (c Counterexample) citation(tickets ...string) int {
+	if c.isNamedAfter(tickets) {
+		return -1
+	}
 	refs := wording.Refs(c.Trace.Spec.Refs)
 	if i := slices.IndexFunc(refs, func(ref string) bool { return slices.Contains(tickets, ref) }); i >= 0 {
 		return i
@@ -129,14 +138,20 @@ func (c Counterexample) citation(tickets ...string) int {
 	return len(refs)
 }
 
-// weakens reports whether a change turns off a safeguard of the newest protocol, or returns to an older mechanism.
+// citedFirst returns some tickets in the order of their citation.
+func (c Counterexample) citedFirst(tickets []string) []string {
+	return slices.SortedStableFunc(slices.Values(tickets), func(a, b string) int { return c.citation(a) - c.citation(b) })
+}
+
+// weakens reports whether a change turns off a safeguard, or returns to an older mechanism.
+// If a later version removes the safeguard, that counts as a fix only for a spec that cites it.
 func (m *catalog) weakens(f Fix) bool {
 	return slices.ContainsFunc(f.Rules.Set, func(v Value) bool {
 		c, current := m.constant(v.Name), m.values[v.Name]
 		if len(c.Choices) > 2 {
 			return wording.HistoryOf(m.Entry.Name()).Undoes(v.Name, current, v.Text) != nil && v.Text != c.Prevents.By
 		}
-		return current == c.Prevents.By && !m.isUndone(c)
+		return current == c.Prevents.By && !(m.isUndone(c) && f.Suspected)
 	})
 }
 
@@ -153,7 +168,8 @@ func (m *catalog) change(set map[string]string) (fix Fix) {
 	fix.Kind = Released
 	for _, c := range m.constants {
 		value, given := set[c.Name]
-		if !given || value == m.values[c.Name] || Superseded(m.variants, c, value, m.values[c.Name]) {
+		isOlder := given && value != c.Prevents.By && Superseded(m.variants, c, value, m.values[c.Name])
+		if !given || value == m.values[c.Name] || isOlder {
 			continue
 		}
 		fix.Rules.Set = append(fix.Rules.Set, Value{c.Name, value})
@@ -169,7 +185,7 @@ func (m *catalog) change(set map[string]string) (fix Fix) {
 			fix.Kind, fix.LastResort = Setting, value != c.Default
 		}
 	}
-	fix.Rules.Set = sorted(fix.Rules.Set)
+	fix.Rules.Set, fix.Tickets = sorted(fix.Rules.Set), m.citedFirst(fix.Tickets)
 	fix.Suspected = fix.Kind == Finding || fix.Kind != Setting && m.cites(fix.Tickets)
 	return fix
 }
@@ -236,7 +252,10 @@ func (m *catalog) reverted() (fixes []Fix) {
 			continue
 		}
 		fix := m.change(map[string]string{c.Name: c.Default})
-		if refs := references(c.Ref); m.cites(refs) {
+		// The ticket of a scenario's switch may be the one that added a feature.
+		refs := m.citedFirst(references(c.Ref))
+		isBug := c.Role == model.OfVariant || m.variants.Key() == "" || m.isNamedAfter(refs)
+		if m.cites(refs) && isBug {
 			fix.Rules.Set, fix.Kind, fix.Tickets, fix.Suspected = []Value{{c.Name, c.Default}}, Released, refs, true
 		} else if c.Prevents.By != c.Default || m.isUndone(c) {
 			continue
@@ -292,7 +311,7 @@ func (m *catalog) versions(trustCited bool) (fixes []Fix) {
 	for _, name := range models.Later(m.Entry, m.Trace.Constants) {
 		tickets := slices.DeleteFunc(m.withoutIncluded(m.introduced(name)), func(ref string) bool { return !m.cites([]string{ref}) })
 		cited := len(tickets) > 0
-		fixes = append(fixes, Fix{Rules: Rules{As: name}, Kind: Version, Tickets: tickets, Suspected: cited, LastResort: !cited || !trustCited})
+		fixes = append(fixes, Fix{Rules: Rules{As: name}, Kind: Version, Tickets: m.citedFirst(tickets), Suspected: cited, LastResort: !cited || !trustCited})
 	}
 	return fixes
 }

@@ -101,14 +101,14 @@ func (d *Diagnosis) Summary(e registry.Entry) string {
 	return sentences(text, d.coverage())
 }
 
-// Ticket returns the ticket to name for a bug: the first that the spec cites, if possible.
+// Ticket returns the ticket to name for a bug: one that the spec cites, if possible.
 func (d *Diagnosis) Ticket() string {
 	tickets := wording.Refs(d.Tickets)
 	if len(tickets) == 0 || d.Kind == Finding || d.Kind == Setting {
 		return ""
 	}
-	c := Counterexample{Trace: d.Replay.File}
-	return slices.MinFunc(tickets, func(a, b string) int { return c.citation(a) - c.citation(b) })
+	cited := slices.IndexFunc(tickets, func(ref string) bool { return slices.Contains(d.Replay.File.Spec.Refs, ref) })
+	return tickets[max(cited, 0)]
 }
 
 // finding returns the bug found by mc that the fix is proposed for, or the zero value.

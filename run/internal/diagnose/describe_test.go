@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/fix"
+	"mc/internal/explanation"
 	"mc/internal/testtier"
 	"mc/internal/wording"
 	properties "mc/invariants/kafka"
@@ -71,12 +71,15 @@ func TestShippedFixesAreSmallestAndStateTheirRules(t *testing.T) {
 	testtier.Long(t)
 	_, s := kafkaSuite()
 	want := map[string]string{
-		"kip-101-data-loss":  "kip-101",
-		"kafka-851-broken":   "checkpoint_drops_unhosted=off truncation=on-fetch",
-		"kafka-14010-broken": "proposal_after_error=again",
-		"kafka-7128-broken":  "expand_needs_leso=on",
-		"kafka-7415-broken":  "register_epoch_on_election=on",
-		"two-power-failures": "fsync_each_write=on",
+		"kip-101-data-loss":    "kip-101",
+		"kafka-851-broken":     "checkpoint_drops_unhosted=off",
+		"kafka-10101-broken":   "recovery_point_at_end_after_recovery=off",
+		"lesson-kip-320":       "fence_fetch=on",
+		"strict-min-isr-alone": "clean_shutdown_detection=on elr=on recovery=last-leader rereg_removes_isr=on",
+		"kafka-14010-broken":   "proposal_after_error=again",
+		"kafka-7128-broken":    "expand_needs_leso=on",
+		"kafka-7415-broken":    "register_epoch_on_election=on",
+		"two-power-failures":   "fsync_each_write=on",
 	}
 	for _, f := range shippedTraces(t, s, testtier.Pick(slices.Collect(maps.Keys(want)), nil)) {
 		entry, err := diagnose.Owner(s.Models, f)
@@ -98,15 +101,14 @@ func TestShippedFixesAreSmallestAndStateTheirRules(t *testing.T) {
 			t.Errorf("%s: %q states no rule", name, cure.Words)
 		}
 		for i, v := range changes {
+			if slices.Contains(d.Prerequisites, v) {
+				continue
+			}
 			if rule := wording.Fixes.Setting(f.Model, v.Name, v.Text); rule == "" || !strings.Contains(strings.ToLower(cure.Words), strings.ToLower(rule)) {
 				t.Errorf("%s: the rule of %s is missing from %q", name, v, cure.Words)
 			}
-			alone, _, err := judged(t, s.Models, diagnose.Rules{Set: []diagnose.Value{v}}, f)
-			if err == nil && !alone.Broken[1] { // The fix keeps a change that stops the recorded steps.
-				continue
-			}
 			rest := diagnose.Rules{Set: slices.Delete(slices.Clone(changes), i, i+1)}
-			if replay, _, err := judged(t, s.Models, rest, f); err == nil && replay.Verdict == fix.Fixed {
+			if replay, err := rest.Compare(s.Models, f); err == nil && explanation.Stops(replay) {
 				t.Errorf("%s: the fix does not need %s", name, v)
 			}
 		}

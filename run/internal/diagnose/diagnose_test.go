@@ -87,7 +87,9 @@ func TestDiagnoseStopsAtALimit(t *testing.T) {
 	cancel(&budget.Exceeded{Memory: 16 << 20})
 	late, stop := budget.Start(t.Context(), budget.Limits{Time: time.Second, Spent: time.Hour})
 	defer stop()
-	for limit, ctx := range map[string]context.Context{"memory": full, "time": late} {
+	interrupted, interrupt := context.WithCancel(t.Context())
+	interrupt()
+	for limit, ctx := range map[string]context.Context{"memory": full, "time": late, "interrupt": interrupted} {
 		var warnings []string
 		c := fall(t)
 		c.Warn = func(text string) { warnings = append(warnings, text) }

@@ -13,6 +13,7 @@ import (
 	"mc/explorer"
 	"mc/internal/budget"
 	"mc/internal/core"
+	"mc/internal/explanation"
 	"mc/internal/fix"
 	"mc/internal/wording"
 	"mc/model"
@@ -147,7 +148,7 @@ func (t *trial) decide(ctx context.Context) Judgement {
 		return t.refuseSize()
 	case j.Verdict != fix.Fixed:
 		return j
-	case fix.StillLoses(t.replay):
+	case explanation.StillLoses(t.replay):
 		return Judgement{Verdict: fix.StillFails, reason: "the steps still lose a committed record"}
 	case t.dependsOnSize() && !t.holdsAtRecordedSize(ctx):
 		return t.refuseSize()

@@ -25,10 +25,16 @@ func isCycle(p *report.Property) bool {
 }
 
 // affordable returns the candidates of a counterexample. Each candidate for a cycle needs
-// a complete search, so only the constants that the spec cites remain.
+// a complete search, so only those remain that the spec cites.
 func affordable(c Counterexample, bugs []Bug) []Fix {
-	return slices.DeleteFunc(Candidates(c, bugs), func(f Fix) bool {
-		return c.Trace.Loop != nil && (f.Kind == Version || !c.isOwn(f) && !c.cites(f.Tickets))
+	fixes := Candidates(c, bugs)
+	if c.Trace.Loop == nil {
+		return fixes
+	}
+	slices.SortStableFunc(fixes, func(a, b Fix) int { return c.citation(a.Tickets...) - c.citation(b.Tickets...) })
+	return slices.DeleteFunc(fixes, func(f Fix) bool {
+		isLikely := c.isOwn(f) || c.cites(f.Tickets)
+		return f.Kind == Version || !isLikely
 	})
 }
 

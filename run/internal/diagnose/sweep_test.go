@@ -3,7 +3,6 @@ package diagnose_test
 import (
 	"maps"
 	"math/rand/v2"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -12,7 +11,6 @@ import (
 	"mc/internal/fix"
 	"mc/internal/testtier"
 	properties "mc/invariants/kafka"
-	"mc/model"
 	"mc/model/kafka"
 	"mc/model/kafka/script"
 	"mc/run/internal/diagnose"
@@ -79,29 +77,11 @@ func refute(t *testing.T, changed registry.Variant, f *traces.File) (violated, e
 
 // shippedTraces returns the first finite counterexample of some built-in specs of the Kafka model, or of all.
 func shippedTraces(t *testing.T, s *suite.Suite, names []string) (all []*traces.File) {
-	for _, file := range s.Specs.Paths() {
-		if names != nil && !slices.Contains(names, strings.TrimSuffix(filepath.Base(file), ".yaml")) {
+	for _, spec := range failingSpecs(t, s, names) {
+		if spec.Fairness != "" {
 			continue
 		}
-		spec, err := s.Specs.Parse(file)
-		if err != nil {
-			t.Fatal(err)
-		}
-		fails := false
-		for _, e := range spec.Expect {
-			fails = fails || e.Verdict == model.Violated
-		}
-		if !fails || spec.Model != "kafka" || spec.Fairness != "" {
-			continue
-		}
-		entry, err := s.Resolve(spec)
-		if err != nil {
-			t.Fatal(err)
-		}
-		out, err := suite.Run(t.Context(), entry, spec, suite.Job(spec, suite.Options(spec), "test"))
-		if err != nil {
-			t.Fatal(err)
-		}
+		_, out := runSpec(t, s, spec)
 		for _, p := range out.Properties {
 			if diagnose.Applies(&p) {
 				all = append(all, p.Trace)
