@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"mc/explorer"
+	"mc/internal/explanation"
 	"mc/internal/judge"
 	"mc/internal/page"
 	"mc/internal/wording"
@@ -167,6 +168,9 @@ type Script struct {
 	Trace   *traces.File // the whole run
 
 	Outline *page.Outline // for mc's own packages
+
+	// Observed has the guarantees of the model that the script does not check. It is for mc's own packages.
+	Observed []explanation.Observation `json:"-"`
 }
 
 // Run is what a result cost, which differs from run to run.

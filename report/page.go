@@ -96,7 +96,36 @@ func (t *writer) verdicts(results []explanation.Result) *page.Page {
 	if p.Rows = slices.Concat(t.causeRows(), p.Rows, t.controlRows()); !t.byCause() {
 		p.Footnotes = t.labels.Footnotes
 	}
+	t.addObserved(p)
 	return p
+}
+
+// addObserved adds the guarantees that a script does not check. If it checks any property, only their violations appear.
+func (t *writer) addObserved(p *page.Page) {
+	script := t.Outcome.Script
+	if script == nil || script.Observed == nil {
+		return
+	}
+	checksNothing := len(t.Outcome.Properties) == 1 && t.Outcome.Verdict != model.Violated
+	explanation.AddObserved(p, script.Observed, checksNothing)
+	if explanation.FirstFailure(script.Observed) != "" && t.Met {
+		p.Footnotes = append(slices.Clip(p.Footnotes), "Only the properties that the spec lists under check affect the exit code.")
+	}
+}
+
+// observedFailure returns a clause on the violation of a guarantee that an otherwise passing script does not check, or "".
+func (r *Report) observedFailure() string {
+	if r.Outcome.Script == nil || r.Outcome.Verdict == model.Violated {
+		return ""
+	}
+	switch failure := explanation.FirstFailure(r.Outcome.Script.Observed); {
+	case failure == "":
+		return ""
+	case len(r.Outcome.Properties) > 1:
+		return "; outside its checks, " + failure
+	default:
+		return ", but " + failure
+	}
 }
 
 // answer summarizes the rows of the properties, with everything that qualifies them.
@@ -133,7 +162,7 @@ func (t *writer) answer(rows []page.Row) string {
 	default:
 		text += t.limit()
 	}
-	return text + t.gridInLine() + t.caveats() + o.Omissions().Suffix()
+	return text + t.observedFailure() + t.gridInLine() + t.caveats() + o.Omissions().Suffix()
 }
 
 // noLongerViolated returns the properties that a completed script satisfies, although it expects a violation.

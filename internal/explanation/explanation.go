@@ -8,6 +8,7 @@ package explanation
 import (
 	"cmp"
 
+	"mc/internal/cause"
 	"mc/internal/page"
 	"mc/internal/wording"
 	"mc/model"
@@ -88,6 +89,9 @@ func Of(run Run) *Explanation {
 		return x
 	}
 	if x.Trace = explainTrace(f); run.Commands != nil {
+		if f.Violation == nil { // The row of a refused step has its reason.
+			x.Trace.Cause = cause.Cause{}
+		}
 		x.Trace.Commands = x.Trace.byCommand(run.Commands)
 	} else if run.Script != nil {
 		x.Trace.Rest = explainTrace(run.Script)
@@ -107,6 +111,10 @@ func (x *Explanation) summarize(f *traces.File) {
 	p := &x.Summary
 	p.Subject, p.Answer = cmp.Or(f.Spec.Name, f.Model), "one trace of "+wording.Count(len(f.Steps), "step")
 	p.Scope = []string{f.Spec.Title, Source(f)}
+	if v := f.Violation; v != nil {
+		result := Result{Property: v.Property.Name, Status: page.Fails, Label: v.Property.Name, Trace: v}
+		x.Results, p.Rows = []Result{result}, []page.Row{result.Row()}
+	}
 	if !f.Verdict.HasTrace() {
 		return
 	}

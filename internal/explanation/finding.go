@@ -126,7 +126,7 @@ func lossClause(f *traces.File) (clause, pronoun string) {
 
 // Reproduced returns the paragraphs that take the place of the finding if a model has just replayed the trace.
 func (t *Trace) Reproduced(subject string) []string {
-	f := t.File
+	f := cmp.Or(t.File.Violation, t.File)
 	line, isLoss := reproduced(f, subject)
 	paragraphs := []string{line}
 	if !isLoss {

@@ -13,6 +13,7 @@ import (
 	"mc/internal/traceview/contrast"
 	"mc/internal/traceview/views"
 	"mc/model"
+	"mc/traces"
 )
 
 // maxActions is the number of actions beyond which the row of a command names only the turning points.
@@ -20,15 +21,13 @@ const maxActions = 3
 
 // byCommand returns the initial state and a step for each command. A command without an effect joins the next one.
 func (t *Trace) byCommand(commands []page.ScriptStep) []Step {
+	if t.File.Violation != nil {
+		return t.byAction(commands)
+	}
 	steps, from, first := []Step{t.Steps[0]}, 0, 1
 	for i, c := range commands {
-		title := strings.Trim(c.Event+": "+t.actions(from, c.Actions), ": ")
-		clauses := slices.DeleteFunc(append([]string{title}, c.Observed...), func(clause string) bool { return clause == "" })
-		title = strings.Join(clauses, "; ")
-		if title != "" && c.Note != "" {
-			title += ". "
-		}
-		if from, title = c.Actions, title+c.Note; title == "" && i < len(commands)-1 {
+		title := describe(c, t.actions(from, c.Actions))
+		if from = c.Actions; title == "" && i < len(commands)-1 {
 			continue
 		}
 		number := strconv.Itoa(i + 1)
@@ -38,6 +37,44 @@ func (t *Trace) byCommand(commands []page.ScriptStep) []Step {
 		steps, first = append(steps, Step{Number: number, State: c.Actions, Title: cmp.Or(title, "no log changes")}), i+2
 	}
 	return steps
+}
+
+// byAction is byCommand for a run with a violation. Its rows have the numbers of the actions,
+// to which the cause and the fix refer, and each marked action has its own row.
+func (t *Trace) byAction(commands []page.ScriptStep) []Step {
+	steps, from := []Step{t.Steps[0]}, 0
+	addRow := func(to int, c page.ScriptStep) {
+		row := Step{State: to, Title: describe(c, t.actions(from, to))}
+		switch {
+		case to == from && row.Title == "":
+			return
+		case to == from+1:
+			row.Number, row.Marks = t.Steps[to].Number, t.Steps[to].Marks
+		case to > from:
+			row.Number, row.Title = fmt.Sprint(from+1, "-", to), cmp.Or(row.Title, "no log changes")
+		}
+		steps, from = append(steps, row), to
+	}
+	for _, c := range commands {
+		for i := from + 1; i < c.Actions; i++ {
+			if t.Steps[i].Marks != nil || t.Steps[i+1].Marks != nil {
+				addRow(i, page.ScriptStep{Event: c.Event})
+				c.Event = ""
+			}
+		}
+		addRow(c.Actions, c)
+	}
+	return steps
+}
+
+// describe returns the title of a command, given the description of its actions.
+func describe(c page.ScriptStep, actions string) string {
+	clauses := append([]string{strings.Trim(c.Event+": "+actions, ": ")}, c.Observed...)
+	title := strings.Join(slices.DeleteFunc(clauses, func(clause string) bool { return clause == "" }), "; ")
+	if title != "" && c.Note != "" {
+		title += ". "
+	}
+	return title + c.Note
 }
 
 // actions describes the actions between two states. Of several actions on logs, it names those that
@@ -60,6 +97,12 @@ func (t *Trace) actions(from, to int) string {
 	}
 	if clauses = append(clauses, contrast.Appends(described, f.Frame(to).View)...); len(clauses) > maxActions && turns != nil {
 		clauses = turns
+	}
+	differs := func(e traces.Event) bool { return e.Rule != f.Steps[from].Rule }
+	if len(clauses) == 0 && !slices.ContainsFunc(f.Steps[from:to], differs) { // One command names several brokers.
+		for _, step := range t.Steps[from+1 : to+1] {
+			clauses = append(clauses, step.Title)
+		}
 	}
 	return strings.Join(clauses, "; ")
 }

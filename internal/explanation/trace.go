@@ -66,6 +66,9 @@ const (
 func explainTrace(recorded *traces.File) *Trace {
 	f, err := recorded.Diagram()
 	t := &Trace{File: f, Notes: NotesOf(f), Finding: finding(f), Cause: cause.Of(f), Fix: f.Closed}
+	if v := f.Violation; v != nil {
+		t.Finding, t.Cause = finding(v), cause.Of(v)
+	}
 	if f.OnOriginal != nil {
 		t.explainEdits(f.OnOriginal)
 	}
@@ -161,6 +164,8 @@ func (t *Trace) marks(step int) (marks []string) {
 		if step == min(f.Loop.To+1, len(f.Steps)) {
 			marks = append(marks, "cycle starts")
 		}
+	case f.Violation != nil && step == len(f.Violation.Steps):
+		marks = append(marks, "violation")
 	case step < len(f.Steps):
 	case f.Property.Name == model.DeadlockName:
 		marks = append(marks, "deadlock")

@@ -59,7 +59,7 @@ func OfTrace(name string, f *traces.File) *Document {
 	x := explanation.Of(explanation.Run{Trace: f})
 	d := &Document{Schema: Schema, Trace: name, Model: f.Model, Property: f.Property.Name, Witness: f.Property.Witness, Steps: []Step{}}
 	for _, result := range x.Results {
-		d.Status = result.Status
+		d.Status, d.Property, d.Witness = result.Status, result.Property, result.Trace.Property.Witness
 	}
 	for _, step := range x.Trace.Steps[1:] {
 		d.Steps = append(d.Steps, Step{step.State, step.Title, step.Marks})

@@ -62,7 +62,9 @@ func (e *entry) Play(job Job, sc schedule.Script) (_ *report.Outcome, err error)
 	for _, t := range run.Taken {
 		p.path.Steps = append(p.path.Steps, core.Transition{Action: t.Action, After: t.After})
 	}
-	e.explainRefusal(job, sc, p.path, run)
+	if e.language.WhyNot == nil { // A language that knows the reasons gives them itself.
+		e.explainRefusal(job, sc, p.path, run)
+	}
 	if err := p.script(); err != nil {
 		return nil, err
 	}

@@ -3,11 +3,14 @@ package suite
 // This file resolves the mode key of a spec.
 
 import (
+	"slices"
 	"strings"
 
 	"mc/model"
+	"mc/model/schedule"
 	"mc/run/internal/modes"
 	"mc/run/registry"
+	"mc/run/specfile"
 )
 
 // mode adds the constants of the spec's mode, and its guarantees if a search names no property.
@@ -37,6 +40,33 @@ func (r *resolver) mode(entry registry.Entry) {
 		spec.Set = c.Expand(entry, m, spec.Set)
 		if spec.Check == nil && spec.Script() == nil {
 			spec.Check = c.Properties(entry, spec.Set)
+		}
+	}
+}
+
+// renameCommands gives the commands of a script the meaning that they have with the mode key.
+// Without that key, it warns at the first use of each such command.
+func (r *resolver) renameCommands(entry registry.Entry) {
+	c, _ := modes.Read(r.suite.Specs.Data) // Resolving the mode reports the error.
+	if c == nil || c.Model != entry.Name() {
+		return
+	}
+	r.spec.Steps = slices.Clone(r.spec.Steps) // Clones of the spec share them.
+	for _, renamed := range c.Renamed {
+		for i, step := range r.spec.Steps {
+			if step.Command.Name != renamed.Command {
+				continue
+			}
+			if r.spec.Mode == "" {
+				r.warn(specfile.StepPath(i+1), "%s", renamed.Warning)
+				break
+			}
+			step.Command.Name = renamed.InMode
+			if entry.CheckScript(schedule.Script{Steps: []schedule.Step{{Command: step.Command}}}) != nil {
+				r.complain(specfile.StepPath(i+1), "%s", renamed.Misuse)
+			} else {
+				r.spec.Steps[i] = step
+			}
 		}
 	}
 }

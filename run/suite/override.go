@@ -6,7 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"slices"
+	"strconv"
 
+	"mc/internal/wording"
 	"mc/run/internal/names"
 	"mc/run/registry"
 	"mc/run/specfile"
@@ -34,7 +37,7 @@ func (s *Suite) Override(spec *specfile.Spec, values map[string]string, place fu
 	if err != nil {
 		return err
 	}
-	for _, a := range assignments {
+	for _, a := range inForce(entry, spec, assignments) {
 		if a.Constant == key {
 			spec.Drop(key)
 			if !names.IsSetting(a.Given) && a.Value != "" { // The spec's settings may have refined the new variant.
@@ -69,7 +72,7 @@ func (s *Suite) useOwnNames(entry registry.Entry, spec *specfile.Spec, newVarian
 		delete(spec.Set, e.Name)
 		return s.useOwnNames(entry, spec, newVariant)
 	}
-	for _, a := range assignments {
+	for _, a := range inForce(entry, spec, assignments) {
 		if a.Given == a.Constant {
 			continue
 		}
@@ -83,6 +86,30 @@ func (s *Suite) useOwnNames(entry registry.Entry, spec *specfile.Spec, newVarian
 		}
 	}
 	return err
+}
+
+// inForce lets the settings of a script apply to all its steps. In a search, a setting that enables
+// an event allows only a few of them. A bound that the user sets beside the setting keeps its value.
+func inForce(entry registry.Entry, spec *specfile.Spec, assignments []names.Assignment) []names.Assignment {
+	environment := wording.EnvironmentOf(entry.Name())
+	if spec.Steps == nil || environment == nil {
+		return assignments
+	}
+	for i, a := range assignments {
+		isExplicit := slices.ContainsFunc(assignments, func(other names.Assignment) bool {
+			return other.Constant == a.Constant && !names.IsSetting(other.Given)
+		})
+		if n, _ := strconv.Atoi(a.Value); n == 0 || isExplicit || !slices.Contains(environment.Enables, a.Constant) {
+			continue
+		}
+		constants, _ := entry.Constants(nil) // The assignments come from these constants.
+		for _, c := range constants {
+			if c.Name == a.Constant {
+				assignments[i].Value = strconv.Itoa(c.Max)
+			}
+		}
+	}
+	return assignments
 }
 
 // variantOf returns the name that a spec gives for its variant, or "".

@@ -15,7 +15,7 @@ steps:
   - produce: {to: b1, values: m, count: 2}
   - settle:
     expect: {committed: "m-1, m-2", isr: "1,2,3"}
-  - crash: b3
+  - power-failure: b3
   - start: b3
     expect: {role: {b3: idle}, leo: {b3: 0}, isr: "1,2,3"}
   - register: b3

@@ -14,7 +14,7 @@ steps:
   - produce: {to: b1, values: m2}
   - replicate: {follower: b2, rounds: 2}
     expect: {leo: {b1: 1, b2: 1}, hw: {b1: 1, b2: 1}, committed: m2}
-  - crash: b2
+  - power-failure: b2
     note: The broker loses its page cache, including record m2.
   - kill: b1
   - fence: b1

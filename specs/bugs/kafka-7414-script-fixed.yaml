@@ -17,7 +17,7 @@ steps:
     expect: {hw: {b1: 1, b2: 1}}
   - kill: b2
   - fence: b2
-  - crash: b1
+  - power-failure: b1
     note: b1 loses the record, which was only in its page cache.
   - fence: b1
   - restart: b1

@@ -24,7 +24,7 @@ steps:
     note: b2 finds no clean shutdown file and runs log recovery, but does not flush the log.
     expect: {log: {b2: m}, flushed: {b2: 0}, recovery_point: {b2: 1}}
   - learn: b2
-  - crash: b2
+  - power-failure: b2
     expect: {log: {b2: torn}}
   - fence: b2
   - restart: b2

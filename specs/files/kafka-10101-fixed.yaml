@@ -21,7 +21,7 @@ steps:
   - restart: b2
     expect: {log: {b2: m}, flushed: {b2: 0}}
   - learn: b2
-  - crash: b2
+  - power-failure: b2
     expect: {log: {b2: torn}}
   - fence: b2
   - restart: b2

@@ -16,7 +16,7 @@ steps:
   - produce: {to: b1, values: m}
   - replicate: {follower: b2, rounds: 2}
     expect: {committed: m}
-  - crash: b2
+  - power-failure: b2
     expect: {log: {b2: torn}}
   - fence: b2
   - load-fails: b2

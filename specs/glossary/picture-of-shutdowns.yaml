@@ -10,5 +10,5 @@ steps:
   - settle
   - stop: b2
     expect: {clean: {b2: yes}, flushed: {b2: 1}, log: {b2: a}}
-  - crash: b3
+  - power-failure: b3
     expect: {log: {b2: a, b3: none}, clean: {b3: no}}

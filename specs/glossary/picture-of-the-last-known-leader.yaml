@@ -11,7 +11,7 @@ steps:
   - kill: b2
   - fence: b2
   - learn: b1
-  - crash: b1
+  - power-failure: b1
   - fence: b1
     expect: {leader: nobody, isr: none, last_known: b1}
   - restart: b1

@@ -11,5 +11,5 @@ steps:
   - settle
   - kill: b2
     expect: {log: {b2: "a, b"}, flushed: {b2: 0}}
-  - crash: b3
+  - power-failure: b3
     expect: {log: {b3: a}}

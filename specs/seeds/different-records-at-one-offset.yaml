@@ -20,7 +20,7 @@ steps:
   - kill: b2
   - fence: b2
     expect: {isr: b1}
-  - crash: b1
+  - power-failure: b1
     expect: {leo: {b1: 0}}
   - fence: b1
     expect: {leader: nobody, isr: b1}

@@ -21,7 +21,7 @@ steps:
   - produce: {values: lost, count: 5, acks: all}
     expect: {acked: "ok-1..ok-10, lost-1..lost-5"}
     note: The leader is the only ISR member, but acks=all succeeds because min.insync.replicas is 1.
-  - crash: b1
+  - power-failure: b1
     expect: {log: {b1: ok-1..ok-10}}
   - await: {leader: nobody, within: 9s}
   - restart: b1

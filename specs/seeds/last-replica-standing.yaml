@@ -21,7 +21,7 @@ steps:
   - fence: b3
     expect: {isr: b1}
   - learn: b1
-  - crash: b1
+  - power-failure: b1
     expect: {leo: {b1: 0, b2: 1, b3: 1}}
   - fence: b1
     expect: {leader: nobody, isr: b1}

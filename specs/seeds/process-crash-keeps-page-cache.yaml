@@ -15,5 +15,5 @@ steps:
   - settle
   - kill: b1
     expect: {log: {b1: "a-1, a-2, b"}}
-  - crash: b2
+  - power-failure: b2
     expect: {log: {b2: "a-1, a-2"}}

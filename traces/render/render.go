@@ -118,6 +118,9 @@ func Render(w io.Writer, f *traces.File, name string, o Options) error {
 		return fmt.Errorf("traces: unknown format %q%s; choose from %s", name, model.DidYouMean(name, Names()),
 			strings.Join(Names(), ", "))
 	}
+	if c := o.Comparison; c != nil && c.Script != nil && f.Violation != nil && format.Name != "text" {
+		o.Comparison = c.Script // Only the text continues a comparison after its violation.
+	}
 	if o.Comparison != nil && f.Source != nil {
 		f = o.Comparison.File
 	} else if !format.ReadsBack && len(o.Watches) == 0 {

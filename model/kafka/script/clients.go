@@ -33,7 +33,7 @@ func produce(x *Player, a args) error {
 	if err != nil {
 		return err
 	}
-	word, err := a.one("acks", "all")
+	word, err := a.one("acks", or(x.acks, "all"))
 	acks, known := acksValues[word]
 	if err != nil || !known || count < 1 {
 		return fmt.Errorf("acks must be all, 1 or 0, and count at least 1; got acks=%s count=%d", word, count)
@@ -59,7 +59,7 @@ func retry(x *Player, a args) error {
 	if err != nil {
 		return err
 	}
-	word, err := a.one("acks", "all")
+	word, err := a.one("acks", or(x.acks, "all"))
 	acks, known := acksValues[word]
 	names := spread(a["value"])
 	if err != nil || !known || acks == kafka.AcksNone || len(names) == 0 {

@@ -155,8 +155,10 @@ func crash(x *Player, a args) error {
 	for _, b := range list {
 		if keeps < 0 || keeps == int(x.Now().Brokers[b].Flushed) {
 			err = x.must("LossyCrash", b)
+		} else if keeps == int(x.Now().Brokers[b].Log.End) {
+			err = x.must("Kill", b)
 		} else {
-			err = x.must("PartialCrash", b, uint8(keeps))
+			err = x.must("PartialCrash", b, uint8(min(keeps, kafka.Capacity)))
 		}
 		if err != nil {
 			return err

@@ -40,6 +40,7 @@ func (x *Player) mistakes(step schedule.Step) (all []error) {
 			all = append(all, err)
 		}
 	}
+	step.Command = unwrapped(step.Command)
 	c, ok := find(step.Command.Name)
 	if !ok {
 		return nil // Validate has complained

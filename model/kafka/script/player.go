@@ -8,6 +8,7 @@ import (
 	"mc/model"
 	"mc/model/kafka"
 	"mc/model/kafka/driver"
+	"mc/model/kafka/internal/catalog"
 	"mc/model/schedule"
 )
 
@@ -17,7 +18,7 @@ func Language() schedule.Language[kafka.State] {
 		WhyNot: WhyNot, Drive: driver.Drive}
 	l.Starts = starts()
 	for _, c := range commands {
-		l.Commands = append(l.Commands, schedule.Word{Name: c.name, Usage: c.usage, Doc: c.doc})
+		l.Commands = append(l.Commands, schedule.Word{Name: c.name, Usage: c.usage, Doc: c.description()})
 	}
 	for _, s := range sights {
 		l.Sights = append(l.Sights, schedule.Word{Name: s.name, Usage: s.of.String(), Doc: s.doc})
@@ -33,6 +34,8 @@ type Player struct {
 	time   timing
 
 	implied []string // see impliedActions
+	isTrial bool     // refusals need no reason, which is slow to find
+	acks    string   // the producer's setting, if the spec fixes it
 
 	frozen kafka.Set // processes that are stopped, sockets and all
 	held   kafka.Set // followers that fetch only when the script says so
@@ -51,6 +54,7 @@ type outcome struct {
 	began   time.Duration
 	taken   int // actions before it
 	errored string
+	refused error // why the command failed, if its step did not expect that
 	offsets []string
 	acked   map[string]time.Duration // waiting time of requests answered in it
 }
@@ -89,7 +93,7 @@ func Play(m *model.Model[kafka.State], v model.Values, sc schedule.Script) (*sch
 
 func isComplete(run *schedule.Run[kafka.State]) bool { return run.Failure == nil && run.Skipped == nil }
 
-func playWith(m *model.Model[kafka.State], v model.Values, sc schedule.Script, implied []string) (*schedule.Run[kafka.State], error) {
+func newPlayer(m *model.Model[kafka.State], v model.Values, sc schedule.Script, implied []string) (*Player, error) {
 	p, err := kafka.NewProtocol(v)
 	if err != nil {
 		return nil, err
@@ -99,6 +103,17 @@ func playWith(m *model.Model[kafka.State], v model.Values, sc schedule.Script, i
 		return nil, err
 	}
 	x.implied = implied
+	if acks := catalog.Named("acks").Constant(); acks.Text(v["acks"]) != "any" {
+		x.acks = acks.Text(v["acks"])
+	}
+	return x, nil
+}
+
+func playWith(m *model.Model[kafka.State], v model.Values, sc schedule.Script, implied []string) (*schedule.Run[kafka.State], error) {
+	x, err := newPlayer(m, v, sc, implied)
+	if err != nil {
+		return nil, err
+	}
 	run := &schedule.Run[kafka.State]{Start: x.Start, Clocked: sc.Clock != nil}
 	for i, step := range sc.Steps {
 		x.Step = i + 1
@@ -107,6 +122,9 @@ func playWith(m *model.Model[kafka.State], v model.Values, sc schedule.Script, i
 			continue
 		}
 		if !step.Optional {
+			if x.outcome.refused != nil {
+				failure.Reason = (&repair{failed: x, values: v, script: sc}).explain()
+			}
 			run.Failure = failure
 			break
 		}
@@ -151,12 +169,20 @@ func (x *Player) carryOut(step schedule.Step) (wrong string) {
 	switch {
 	case refusal != nil:
 		return x.refusedAs(refusal, err)
-	case err != nil:
+	case err == nil && x.outcome.errored != "" && !step.Optional && wanted(step.Expect, "error") == nil:
+		err = clientError(x.outcome.errored)
+	}
+	if x.outcome.refused = err; err != nil {
 		return err.Error()
-	case x.outcome.errored != "" && !step.Optional && wanted(step.Expect, "error") == nil:
-		return "the client received " + x.outcome.errored + ", which the step does not expect"
 	}
 	return ""
+}
+
+// clientError is an error that a producer or a consumer receives.
+type clientError string
+
+func (e clientError) Error() string {
+	return "the client received " + string(e) + ", which the step does not expect"
 }
 
 func wanted(wants []schedule.Want, key string) *schedule.Want {
@@ -171,6 +197,7 @@ func wanted(wants []schedule.Want, key string) *schedule.Want {
 // Do carries out one command. Its error says why it could not.
 func (x *Player) Do(c schedule.Command) error {
 	x.outcome = outcome{began: x.time.now, taken: len(x.Taken)}
+	c = unwrapped(c)
 	command, ok := find(c.Name)
 	if !ok {
 		return fmt.Errorf("script: there is no command %q%s", c.Name, model.DidYouMean(c.Name, commandNames()))

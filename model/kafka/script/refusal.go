@@ -1,6 +1,7 @@
 package script
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 
@@ -10,18 +11,41 @@ import (
 	"mc/model/schedule"
 )
 
+var errTrial = errors.New("the action is not enabled")
+
 // refuse says why an action is not enabled: the reason, where one is known,
 // and what could be done instead.
 func (x *Player) refuse(rule string, args ...uint8) error {
+	if x.isTrial {
+		return errTrial
+	}
 	a, ok := x.action(rule, args)
 	if !ok {
 		return fmt.Errorf("the model of this run has no action %s", rule)
 	}
-	why := ""
-	if r := refusal.Why(x.p, x.Now(), rule, a.Args); r.Why != "" {
-		why = ": " + r.Why
+	d := &disabledAction{text: x.Model.Text(a), why: refusal.Why(x.p, x.Now(), rule, a.Args).Why, absent: x.Model.Rules[a.Rule].Absent}
+	if len(args) < len(x.Model.Rules[a.Rule].Params) { // The step names no elected broker.
+		d.text = strings.Join(strings.Fields(d.text)[:1+len(args)], " ")
 	}
-	return fmt.Errorf("%s is not enabled%s; enabled actions: %s", x.Model.Text(a), why, few(x.Enabled(), 8))
+	d.message = d.reason() + "; enabled actions: " + few(x.Enabled(), 8)
+	return d
+}
+
+// disabledAction is the error of an action that the model does not allow in the current state.
+type disabledAction struct {
+	message string // what a step that expects the refusal can match
+	text    string // the action
+	why     string // the condition that fails, or "" if only a constant prevents the action
+	absent  bool   // the constants disable the action in every state
+}
+
+func (d *disabledAction) Error() string { return d.message }
+
+func (d *disabledAction) reason() string {
+	if d.why == "" {
+		return d.text + " is not enabled"
+	}
+	return d.text + " is not enabled: " + d.why
 }
 
 func few(list []string, n int) string {

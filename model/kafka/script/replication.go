@@ -1,7 +1,11 @@
 package script
 
 import (
+	"errors"
 	"fmt"
+	"slices"
+	"strconv"
+	"strings"
 
 	"mc/model/kafka"
 )
@@ -131,9 +135,40 @@ func do(x *Player, a args) error {
 	}
 	action, ok := x.Named(text)
 	if !ok {
-		return fmt.Errorf("%q is not enabled; enabled actions: %s", text, few(x.Enabled(), 8))
+		return x.doUnlisted(text)
 	}
 	rule := &x.Model.Rules[action.Rule]
 	x.take(rule.Name, action.Args[:len(rule.Params)]...)
 	return nil
+}
+
+// doUnlisted handles a text that names no enabled action. The text may only have omitted the elected broker.
+func (x *Player) doUnlisted(text string) error {
+	refused := &disabledAction{message: fmt.Sprintf("%q is not enabled; enabled actions: %s", text, few(x.Enabled(), 8)), text: strconv.Quote(text)}
+	rule, arguments, _ := strings.Cut(text, " ")
+	i, words := x.Model.Rule(rule), strings.Fields(arguments)
+	if i < 0 {
+		return errors.New(refused.message)
+	}
+	params := x.Model.Rules[i].Params
+	if n := len(words); n == len(params)-1 && params[n].Name == kafka.Elected {
+		params = params[:n]
+	}
+	if len(words) != len(params) {
+		return errors.New(refused.message)
+	}
+	values := make([]uint8, len(params))
+	for k, p := range params {
+		v, ok := x.argument(p, words[k])
+		if !ok || !slices.Contains(p.Values, v) {
+			return errors.New(refused.message)
+		}
+		values[k] = v
+	}
+	err := x.must(rule, values...)
+	if cause, ok := errors.AsType[*disabledAction](err); ok {
+		refused.why, refused.absent = cause.why, cause.absent
+		return refused
+	}
+	return err
 }

@@ -49,7 +49,7 @@ func ruleCommand(name string) (*command, bool) {
 	for i, p := range r.Params {
 		keys[i] = p.Name
 	}
-	return &command{name: name, usage: strings.Join(keys, " "), run: func(x *Player, a args) error { return x.rule(&r, a) }}, true
+	return &command{name: name, action: r.Name, usage: strings.Join(keys, " "), run: func(x *Player, a args) error { return x.rule(&r, a) }}, true
 }
 
 // isRule reports that a command is a step by the name of its rule.

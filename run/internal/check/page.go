@@ -62,6 +62,9 @@ func Labels(t load.Target, host load.Host, properties []report.Property) page.La
 	}
 	if mode := t.Job.Spec.Mode; mode != "" && t.Spec.Script() != nil {
 		l.Subject = t.Spec.Name + " in " + mode + " mode"
+		if l.Changes != nil {
+			l.Subject += ", changed"
+		}
 	}
 	if t.Entry.Variants().Key() == "" {
 		return l

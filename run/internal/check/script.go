@@ -3,26 +3,107 @@ package check
 // This file has the steps of a check that apply only to scripts.
 
 import (
+	"cmp"
 	"context"
+	"fmt"
+	"maps"
 	"slices"
+	"strings"
 
+	"mc/internal/explanation"
+	"mc/internal/page"
+	"mc/model"
 	"mc/report"
 	"mc/run/internal/diagnose"
 	"mc/run/internal/modes"
 )
 
-// diagnoseScript names the fix of a script's violation. In a mode, it tries the later modes first, as a search does.
+// diagnoseScript names the fix of each violation of a script. In a mode, it prefers a later mode, as a search does.
 func (c *Checker) diagnoseScript(ctx context.Context, q Request, out *report.Outcome) error {
-	i := slices.IndexFunc(out.Properties, func(p report.Property) bool { return diagnose.Applies(&p) })
-	if i < 0 {
-		return nil
+	catalog := c.modesOf(q)
+	mode := catalog.ModeOf(q.Entry, q.Job.Set)
+	if mode == nil && q.Spec.Mode == "" {
+		return c.diagnoseVersion(ctx, q, out, false)
 	}
-	catalog, f := c.modesOf(q), out.Properties[i].Trace
-	if mode := catalog.ModeOfTrace(q.Entry, f); mode != nil {
-		q.Scenario = &modes.Scenario{Catalog: catalog, Mode: mode}
-		if err := diagnoseMode(ctx, q, out); err != nil || f.Closed != nil {
+	q.Scenario = &modes.Scenario{Catalog: catalog, Mode: mode, Changes: q.Switches}
+	defer citeChanges(q, out)()
+	for i := range out.Properties {
+		p, one := &out.Properties[i], &report.Outcome{Properties: out.Properties[i : i+1]}
+		if !diagnose.Applies(p) {
+			continue
+		}
+		if mode != nil {
+			if err := diagnoseMode(ctx, q, one); err != nil {
+				return err
+			}
+		}
+		laterMode := p.Trace.Closed
+		if laterMode != nil && q.Spec.Mode != "" { // Without the key, a JSON result also has the field diagnosis.
+			continue
+		}
+		if err := c.diagnoseVersion(ctx, q, one, false); err != nil {
 			return err
 		}
+		p.Trace.Closed = cmp.Or(laterMode, p.Trace.Closed)
 	}
-	return c.diagnoseVersion(ctx, q, out, false)
+	return nil
+}
+
+// observeScript adds the guarantees that a script does not check to its judged report. They never change its exit code.
+func (c *Checker) observeScript(ctx context.Context, q Request, r *report.Report) error {
+	catalog, script := c.modesOf(q), r.Outcome.Script
+	if catalog == nil || script == nil {
+		return nil
+	}
+	run := script.Trace
+	if s := catalog.ScenarioIn(run.Spec.Mode, q.Entry, q.Job.Set, ""); s != nil && run.Spec.Mode != "" && catalog.ModeOfTrace(q.Entry, run) != nil {
+		r.Subject.Setup = strings.Join(s.Sizes(), ", ")
+	}
+	results, err := catalog.Observe(q.Entry, run)
+	if results == nil {
+		return err
+	}
+	if modes.FirstViolation(results) == nil {
+		r.Notes = append(r.Notes, hiddenLoss(q, catalog)...)
+	}
+	results = slices.DeleteFunc(results, func(p report.Property) bool { return slices.Contains(q.Spec.Check, p.Name) })
+	if v := modes.FirstViolation(results); v != nil && r.Trace() == run && catalog.IsScriptRun(run) {
+		shown := slices.DeleteFunc(slices.Clone(results), func(p report.Property) bool { return p.Trace != v })
+		if err := c.explain(ctx, q, &report.Outcome{Properties: shown}); err != nil {
+			return err
+		}
+		run.Violation, run.Closed = v, v.Closed
+	}
+	script.Observed = nil
+	for _, p := range results {
+		g, _ := catalog.GuaranteeOf(p.Name)
+		o := explanation.Observation{Result: explanation.Result{Property: p.Name, Status: page.NotSeen, Label: g.Text, Trace: p.Trace}}
+		if p.Name == g.Weaker.Property {
+			o.Footnote = g.Weaker.Note
+		}
+		if p.Verdict == model.Violated {
+			o.Status, o.Failure = page.Fails, g.Failure
+		} else if p.Waived != "" {
+			o.Clauses = ", which is waived " + p.Waived
+		}
+		script.Observed = append(script.Observed, o)
+	}
+	return nil
+}
+
+// hiddenLoss returns a note if the steps of a script lose a record without the safeguard of its mode.
+func hiddenLoss(q Request, catalog *modes.Catalog) (notes []string) {
+	mode := catalog.ModeOf(q.Entry, q.Job.Set)
+	if mode == nil || mode.Safeguard == nil {
+		return nil
+	}
+	off, main, job := mode.Safeguard, catalog.Guarantees[0], q.Job
+	change, _ := q.Entry.Current(map[string]string{off.Name: off.Value}) // One name cannot conflict.
+	job.Set, job.Options.Check = maps.Clone(job.Set), []string{main.Property}
+	maps.Copy(job.Set, change)
+	out, err := q.Entry.Play(job, *q.Spec.Script())
+	if err != nil || !slices.ContainsFunc(out.Properties, func(p report.Property) bool { return diagnose.Applies(&p) }) {
+		return nil
+	}
+	return []string{fmt.Sprintf("%s With %s=%s, %s in these steps.", off.Doc, off.Name, off.Value, main.Failure)}
 }

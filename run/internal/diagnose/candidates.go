@@ -53,7 +53,7 @@ func Candidates(c Counterexample, bugs []Bug) []Fix {
 	for _, bug := range bugs {
 		fixes = append(fixes, m.knownFixes(bug)...)
 	}
-	fixes = slices.Concat(fixes, m.reverted(), m.findings(), m.released(), m.versions(bugs == nil), m.settings())
+	fixes = slices.Concat(fixes, m.intermediate(), m.reverted(), m.findings(), m.released(), m.versions(bugs == nil), m.settings())
 	for i := range fixes {
 		fixes[i].Tickets = m.withoutIncluded(fixes[i].Tickets)
 	}
@@ -240,6 +240,21 @@ func (m *catalog) withdrawn() (fixes []Fix) {
 	for _, c := range m.constants {
 		if wording.ImpliedSwitches(m.Entry.Name(), map[string]string{c.Name: m.values[c.Name]}) != nil {
 			fixes = append(fixes, Fix{Rules: Rules{Set: []Value{{c.Name, c.Default}}}, Kind: Setting, Suspected: true})
+		}
+	}
+	return fixes
+}
+
+// intermediate returns the choices between an old mechanism that a changed mode has and the mode's own.
+func (m *catalog) intermediate() (fixes []Fix) {
+	if m.Trace.Spec.Mode == "" {
+		return nil
+	}
+	for _, c := range m.constants {
+		for _, value := range c.Choices {
+			if Superseded(m.variants, c, m.values[c.Name], value) && Superseded(m.variants, c, value, c.Default) {
+				fixes = append(fixes, m.change(map[string]string{c.Name: value}))
+			}
 		}
 	}
 	return fixes

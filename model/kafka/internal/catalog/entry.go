@@ -39,6 +39,7 @@ type Entry struct {
 	// Only bounds use these fields.
 	Noun     wording.Noun                       // the event that the bound counts
 	Without  string                             // what a limit of 0 excludes
+	Actions  []string                           // the actions that always count as the event
 	Counter  func(*protocol.EventCounts) *uint8 // the event's count in a state
 	Implied  func(*config) bool                 // another bound makes counting unnecessary
 	Moot     func(*config) bool                 // raising only this bound would allow nothing
