@@ -29,6 +29,9 @@ type Cause struct {
 	Partial bool           `json:"partial,omitempty"`  // the property is still violated in another way with the fix
 	Command string         `json:"command,omitempty"`
 	Trace   *traces.File   `json:"-"`
+
+	Settings []Key  `json:"settings,omitempty"` // the sizes and settings that it needs, if the check has others
+	File     string `json:"file,omitempty"`     // the saved trace
 }
 
 // Grouped reports whether the text lists causes instead of properties. Counts of
@@ -66,7 +69,11 @@ func (t *writer) cause(c Cause) string {
 	} else if c.Kind == "finding" {
 		text += " (" + wording.FoundByMC + ")"
 	}
-	text += ". Impact: " + cmp.Or(wording.Impact(name, c.Impact), "a violation") + " after " + c.faults(name) + "."
+	text += ". Impact: " + cmp.Or(wording.Impact(name, c.Impact), "a violation") + " after " + c.faults(name)
+	if c.Settings != nil {
+		text += ", with " + listed(assignments(name, c.Settings))
+	}
+	text += "."
 	switch change := c.change(name); {
 	case c.Partial && c.FixedIn != nil:
 		text += " Version " + c.FixedIn[0] + " removes this trace, but others remain."

@@ -347,7 +347,7 @@ func TestFirstScreenListsCauses(t *testing.T) {
 	testtier.FullOnly(t)
 	for command, patterns := range map[string][]string{
 		"mc check -q --model kafka --set generation=hw-truncation": {`truncates to its stale high watermark`, `\n\n  FAILS +KIP-101: `},
-		"mc check -q --release 4.1":                                {`\(found by mc`, `Fix:\s+fsync_each_write=on`},
+		"mc check -q --model kafka --release 4.1":                  {`\(found by mc`, `\(fsync_each_write=on\)`},
 	} {
 		text := resultText(t, command, verdict.Safety, patterns...)
 		if lines, traces := strings.Count(text, "\n"), strings.Count(text, "\nCounterexample "); lines > 80 || traces != 1 {

@@ -48,6 +48,7 @@ var formats = []format{
 		"mc check -q --json kafka-13207-broken", "mc check -q --json die-hard --goal 'big = 4'",
 		"mc check -q --json die-hard --cache c >/dev/null; mc check -q --json die-hard --cache c",
 		"mc check -q --json --model kafka --set generation=3.7 --set replicas=2 --check committed-on-leader --widen --max-states 2000",
+		"mc check -q --json --release 3.9 --check committed-on-leader --max-states 5000",
 	}},
 	{traces.Schema, reflect.TypeFor[traces.File](), []string{"mc show kip-101-data-loss --format json", "mc show die-hard --format json"}},
 	{traces.SchemaLoop, reflect.TypeFor[traces.File](), []string{"mc show kafka-14010-progress-broken --format json"}},

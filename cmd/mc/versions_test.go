@@ -73,7 +73,7 @@ func TestCheckOnReleaseAgreesWithMatrix(t *testing.T) {
 	}
 }
 
-// A check of a release tries the faults of the built-in specs, so the test omits losses that have no spec.
+// A widened check of a release tries the faults of the built-in specs, so the test omits losses that have no spec.
 func TestReleaseCheckNamesLossesOfAssess(t *testing.T) {
 	testtier.FullOnly(t)
 	for _, release := range comparedReleases {
@@ -81,7 +81,7 @@ func TestReleaseCheckNamesLossesOfAssess(t *testing.T) {
 			var assessed struct{ Found []assess.Finding }
 			var checked struct{ Causes []report.Cause }
 			decodeResult(t, &assessed, "assess", "--release", release)
-			decodeResult(t, &checked, "check", "--release", release)
+			decodeResult(t, &checked, "check", "--model", "kafka", "--release", release)
 			losses := slices.DeleteFunc(assessed.Found, func(f assess.Finding) bool { return !f.Loss || f.Spec == "" })
 			if len(losses) == 0 {
 				t.Fatal("mc assess found no loss")

@@ -1,7 +1,10 @@
 // Package comparejson defines the JSON output of mc compare.
 package comparejson
 
-import "mc/internal/judge"
+import (
+	"mc/internal/judge"
+	"mc/internal/releasejson"
+)
 
 // Schema identifies the format of a Document.
 const Schema = "mc.compare/1"
@@ -11,6 +14,8 @@ type Document struct {
 	Schema   string `json:"schema"`
 	Complete bool   `json:"complete"`
 	Cells    []Cell `json:"cells"`
+
+	Releases []*releasejson.Survey `json:"releases,omitempty"`
 }
 
 // Cell is the JSON form of a cell.

@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"mc/model"
+	"mc/run/internal/releases"
+	"mc/traces"
 )
 
 // remedies returns the remedies of a risk that the cluster can adopt.
@@ -56,9 +58,9 @@ func (f *Finding) addRemedy(r Remedy, t Tested) {
 	slices.SortStableFunc(f.Remedies, func(a, b Tested) int { return no(a.Helps) - no(b.Helps) })
 }
 
-// fixedIn looks up the releases that fix a risk. It returns nil if the risk does not
-// depend on the release.
-func (s *search) fixedIn(h *Harm) *Closing {
+// fixedIn looks up the releases that fix a risk, and replays its trace on them. It returns nil
+// if the risk does not depend on the release.
+func (s *search) fixedIn(h *Harm, trace *traces.File) *Closing {
 	name := h.Switch
 	if name == "" && h.Bug && len(h.Apart) == 1 {
 		name = slices.Collect(maps.Keys(h.Apart))[0]
@@ -69,16 +71,26 @@ func (s *search) fixedIn(h *Harm) *Closing {
 	variants := s.Entry.Variants()
 	_, faulty := s.constant(s.base, name)
 	c := &Closing{Ported: h.Ported, Tried: len(s.later())}
+	var fixed []model.Variant // the newest first
 	for _, later := range slices.Backward(s.later()) {
 		if _, value := s.constant(map[string]string{variants.Key(): later.Name}, name); value == faulty {
 			break
 		}
-		c.Variant, c.Says = later.Name, later.Doc
+		fixed = append(fixed, later)
+	}
+	for _, later := range slices.Backward(fixed) {
+		if releases.Stops(s.entryOf(h), trace, later.Name) {
+			c.Variant, c.Says = later.Name, later.Doc
+			break
+		}
 	}
 	if h.Bug {
-		c.Releases = variants.FixedIn(name, faulty, s.base)
+		c.Releases = releases.FixedIn(s.entryOf(h), trace, map[string]string{name: h.Apart[name]})
 	} else if _, own := s.constant(map[string]string{variants.Key(): s.setup.Variant}, name); own != faulty {
 		return nil // the release has the fix, and a setting disables it
+	}
+	if fixed != nil && c.Variant == "" && c.Releases == nil {
+		return nil // later releases have the fix, but these settings still allow the trace
 	}
 	return c
 }

@@ -7,7 +7,7 @@ func (s *search) summarize() error {
 	a := s.answer
 	for _, f := range s.risks {
 		if f.trace != nil && f.Closed == nil && !f.ByDesign {
-			f.Closed = s.fixedIn(f.harm)
+			f.Closed = s.fixedIn(f.harm, f.trace)
 		}
 		if s.Brief {
 			f.Closed, f.Remedies = nil, nil

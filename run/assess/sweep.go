@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	"mc/internal/wording"
+	"mc/report"
+	"mc/run/internal/releases"
 )
 
 // A sweep searches all combinations of n faults, for n = 0, 1, 2, and so on. A size is
@@ -162,27 +164,29 @@ func (s *sweeper) combination(faults Budgets, most uint64) (string, error) {
 			}
 		}
 	}
-	for range 1 + len(s.Harms) {
+	limit := ""
+	search := func() (*report.Property, error) {
 		violation, ran, err := s.check(s.harm, set, most)
-		s.result.States += ran.States
-		if violation == nil {
-			return ran.Why, err
+		if s.result.States += ran.States; violation == nil {
+			limit = ran.Why
 		}
+		return violation, err
+	}
+	err := releases.UntilPass(1+len(s.Harms), search, func(violation *report.Property) (bool, error) {
 		p, err := s.newPlayer(s.harm, set)
 		if err != nil {
-			return "", err
+			return false, err
 		}
 		steps, err := p.Course(violation.Trace)
 		if err != nil {
-			return "", err
+			return false, err
 		}
 		cause, err := s.explain(s.harm, set, steps)
 		if err != nil {
-			return "", err
+			return false, err
 		}
-		if set = s.changed(set, cause.Apart); set == nil {
-			break
-		}
-	}
-	return "", nil
+		set = s.changed(set, cause.Apart)
+		return set != nil, nil
+	})
+	return limit, err
 }

@@ -46,7 +46,9 @@ func (o traceOutput) saveReport(ctx context.Context, l *load.Loader, r *report.R
 	case o == "":
 		return nil
 	case o.isDir():
-		return o.saveFailure(ctx, l, r, passed)
+		file, err := o.saveFailure(ctx, l, r.Subject.Name, r.Wrong(), passed)
+		r.Saved = cmp.Or(file, r.Saved)
+		return err
 	case r.Trace() == nil:
 		return o.removeStale(l, passed)
 	}
@@ -64,42 +66,41 @@ func (o traceOutput) saveReport(ctx context.Context, l *load.Loader, r *report.R
 	return saveTrace(string(o), f, "", format.Name, options)
 }
 
-func (o traceOutput) saveFailure(ctx context.Context, l *load.Loader, r *report.Report, passed bool) error {
-	f := r.Wrong()
-	trace := regression.FileFor(o.file(r.Subject.Name, "json"), f)
+// saveFailure writes f to a directory, and returns the name of its file. Without a trace, a pass removes the earlier files.
+func (o traceOutput) saveFailure(ctx context.Context, l *load.Loader, name string, f *traces.File, passed bool) (string, error) {
+	trace := regression.FileFor(o.file(name, "json"), f)
 	if f == nil && regression.IsKept(trace) {
-		return nil
+		return "", nil
 	}
 	paths := []string{strings.TrimSuffix(trace, ".json") + ".html", trace}
 	if f == nil && !passed {
 		notifyKept(l, paths...)
-		return nil
+		return "", nil
 	}
 	var files fileguard.Set
 	defer files.Discard()
 	for _, file := range paths {
 		if f == nil {
 			if _, err := ownfile.Trace.Remove(file); err != nil {
-				return exit.IO(err)
+				return "", exit.IO(err)
 			}
 			continue
 		}
 		if err := ownfile.Trace.CheckReplace(file); err != nil {
-			return exit.IO(err)
+			return "", exit.IO(err)
 		}
 		format, options := formatOf(file), renderOptions(suggest.Command("replay", trace))
 		if format.Compares {
 			options.Comparison = replay.WithFix(ctx, l, f, false)
 		}
 		if err := files.Write(file, traceWriter(file, f, "", format.Name, options)); err != nil {
-			return exit.IO(err)
+			return "", exit.IO(err)
 		}
 	}
-	err := files.Commit()
-	if err == nil && f != nil {
-		r.Saved = trace
+	if err := files.Commit(); err != nil || f == nil {
+		return "", exit.IO(err)
 	}
-	return exit.IO(err)
+	return trace, nil
 }
 
 // saveError writes the trace that leads to an evaluation error, if err has one.

@@ -31,6 +31,8 @@ type failures struct {
 	set    map[string]string // makes the protocol
 	column Column            // the variant that it is, or begins with
 	list   []Failure
+
+	refused []string // the specs whose configuration no release accepts
 }
 
 // Failures are what a suite knows to fail under a protocol, which set makes of a
@@ -83,6 +85,9 @@ func (f *failures) recorded() error {
 		return err
 	}
 	for _, r := range rows {
+		if r.unreleased != "" {
+			f.refused = append(f.refused, r.Spec.Name)
+		}
 		cell, known := tables.Cell(r.Spec.Name, r.Property, f.column.Name)
 		if r.Fairness == "" && known && cell.Verdict == Violated && !cell.elsewhere() {
 			if err := f.add(&r, cell); err != nil {
@@ -164,7 +169,7 @@ func (f *failures) addAll(spec *specfile.Spec) error {
 
 // add adds a row under the variant.
 func (f *failures) add(r *Row, cell Cell) error {
-	if r.Entry.Name() != f.entry.Name() || r.Spec.Script() != nil {
+	if r.Entry.Name() != f.entry.Name() || r.Spec.Script() != nil || slices.Contains(f.refused, r.Spec.Name) {
 		return nil
 	}
 	there, err := r.under(f.column)

@@ -66,10 +66,11 @@ func (w *widening) tryAll(ctx context.Context) error {
 		f.Set, f.Without = w.within(f), w.lacking(f)
 		w.result.Tried = append(w.result.Tried, Tried{Failure: f})
 	}
+	isRedundant := func(t Tried) bool { return w.OnlyFailures && !t.Reached() && w.shown(t.Property) }
 	for _, turn := range turns {
 		for i := range w.result.Tried {
 			t := &w.result.Tried[i]
-			if t.Reached() || t.tooLarge || w.spent(ctx) {
+			if t.Reached() || t.tooLarge || isRedundant(*t) || w.spent(ctx) {
 				continue
 			}
 			if err := w.tryOne(ctx, t, max(patience, turn*cmp.Or(t.States, patience))); err != nil {
@@ -77,6 +78,7 @@ func (w *widening) tryAll(ctx context.Context) error {
 			}
 		}
 	}
+	w.result.Tried = slices.DeleteFunc(slices.Clone(w.result.Tried), isRedundant)
 	return nil
 }
 

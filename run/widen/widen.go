@@ -23,6 +23,9 @@ type Plan struct {
 	// this order.
 	Failures []Failure
 
+	// OnlyFailures raises no bound, and omits the Failures of a property that already has a counterexample.
+	OnlyFailures bool
+
 	// Ran and TriedOut say what a run covered, and what came of a failure, as soon as
 	// that is known; they may be nil.
 	Ran      func(Run)
@@ -102,13 +105,20 @@ func Widen(ctx context.Context, p Plan, first *report.Outcome) (*Result, error) 
 		w.most[c.Name] = c.Max
 	}
 	w.begin(first)
+	if p.OnlyFailures {
+		w.Failures = slices.DeleteFunc(slices.Clone(p.Failures), func(f Failure) bool {
+			return slices.ContainsFunc(first.Properties, func(q report.Property) bool { return q.Name == f.Property && q.Trace != nil })
+		})
+	}
 	if err := w.tryAll(ctx); err != nil {
 		return nil, err
 	}
 	idle := func(name string) bool { return slices.Contains(w.result.Idle, name) }
 	w.open = slices.DeleteFunc(w.open, idle)
 	w.result.Idle = slices.DeleteFunc(w.result.Idle, w.shown)
-	w.hint()
+	if w.hint(); p.OnlyFailures {
+		w.waiting = nil
+	}
 	if err := w.raising(ctx, w.hinted); err != nil {
 		return nil, err
 	}

@@ -15,6 +15,7 @@ import (
 	"mc/report"
 	"mc/run/internal/diagnose"
 	"mc/run/internal/diagnose/known"
+	"mc/run/internal/releases"
 	"mc/run/registry"
 	"mc/run/widen"
 	"mc/traces"
@@ -74,6 +75,7 @@ func (q Request) causes(all []violation, lead *traces.File) (causes []report.Cau
 		if !seen {
 			i, index[v.group()] = len(causes), len(causes)
 			causes = append(causes, q.cause(v))
+			causes[i].Settings = q.settingsOf(v)
 		}
 		c := &causes[i]
 		if c.Impact = q.Entry.Impacts().Worst(c.Impact, v.Impact); !slices.Contains(c.Properties, v.Name) {
@@ -84,9 +86,10 @@ func (q Request) causes(all []violation, lead *traces.File) (causes []report.Cau
 }
 
 // group identifies a cause. Several values of one constant fix the same behavior.
+// Nothing suggests that the unexplained counterexamples of different scenarios share a cause.
 func (v violation) group() string {
 	if v.Diagnosis == nil {
-		return ""
+		return v.scenario
 	}
 	names := []string{v.Diagnosis.Version}
 	for _, k := range v.Diagnosis.Keys {
@@ -166,29 +169,44 @@ func (q Request) cause(v violation) report.Cause {
 		"the model runs with "+wording.Setting(name, k.Name, values[k.Name]))
 	c.Summary = strings.ToUpper(c.Summary[:1]) + c.Summary[1:]
 	if d.Kind == string(diagnose.Released) {
-		c.FixedIn = q.fixedIn(d.Keys, values, v.Trace.Constants)
+		fix := map[string]string{}
+		for _, k := range d.Keys {
+			fix[k.Name] = k.Value
+		}
+		c.FixedIn = releases.FixedIn(q.Entry, v.Trace, fix)
 	}
 	return c
 }
 
-// fixedIn returns the first releases with the newest part of a fix, or nil if a part has no release.
-func (q Request) fixedIn(fix []report.Key, values, set map[string]string) (releases []string) {
-	numbers := func(release string) (parts []int) {
-		for part := range strings.SplitSeq(release, ".") {
-			n, _ := strconv.Atoi(part)
-			parts = append(parts, n)
-		}
-		return parts
-	}
-	for _, k := range fix {
-		first := q.Entry.Variants().FixedIn(k.Name, values[k.Name], set)
-		if len(first) == 0 {
-			return nil
-		} else if releases == nil || slices.Compare(numbers(first[0]), numbers(releases[0])) > 0 {
-			releases = first
+// settingsOf returns the sizes and settings that a counterexample needs and the request lacks.
+func (q Request) settingsOf(v violation) []report.Key {
+	var names []string
+	for _, k := range changedConstants(q, v.Trace.Constants) {
+		isBound := slices.ContainsFunc(v.budgets, func(b explorer.BudgetUse) bool { return b.Constant == k.Name })
+		if !isBound {
+			names = append(names, k.Name)
 		}
 	}
-	return releases
+	return q.otherSettings(v.Trace, names)
+}
+
+// otherSettings returns those of the named constants whose values in the request would prevent a counterexample.
+func (q Request) otherSettings(f *traces.File, names []string) (needed []report.Key) {
+	own, _ := registry.Values(q.Entry, q.Job.Set) // Both sets have been searched.
+	values, _ := registry.Values(q.Entry, f.Constants)
+	set := maps.Clone(f.Constants)
+	for _, name := range names {
+		restored := maps.Clone(set)
+		if delete(restored, name); q.Job.Set[name] != "" {
+			restored[name] = own[name]
+		}
+		if releases.Transfer(q.Entry, f, restored) != nil {
+			set = restored
+		} else {
+			needed = append(needed, report.Key{Name: name, Value: values[name]})
+		}
+	}
+	return needed
 }
 
 // faults returns the lowest fault bounds under which the steps of a counterexample are possible.

@@ -2,6 +2,7 @@ package check
 
 import (
 	"mc/report"
+	"mc/run/internal/modes"
 	"mc/run/widen"
 )
 
@@ -11,9 +12,13 @@ type Commands interface {
 	Raised(raised []widen.Raise, property string) string
 	// Scenario repeats a known scenario that a widening ran after the search first.
 	Scenario(first *report.Outcome, t *widen.Tried) string
+	// Question checks some properties of a scenario with further constants.
+	Question(s *modes.Scenario, set map[string]string, properties []string) string
 }
 
 type noCommands struct{}
+
+func (noCommands) Question(*modes.Scenario, map[string]string, []string) string { return "" }
 
 func (noCommands) Raised([]widen.Raise, string) string           { return "" }
 func (noCommands) Scenario(*report.Outcome, *widen.Tried) string { return "" }

@@ -59,7 +59,9 @@ func (c *Checker) addKnownViolations(ctx context.Context, q Request, r *report.R
 	if r.Grouped() {
 		r.Fixed, err = c.History.Fixed(q.Entry, q.Job.Set, nil)
 		r.Fixed = slices.DeleteFunc(r.Fixed, func(ticket string) bool { // Part of this ticket's bug remains.
-			return slices.ContainsFunc(r.Causes, func(c report.Cause) bool { return c.Ticket == ticket })
+			isItsFix := func(p report.Property) bool { return p.Diagnosis != nil && p.Diagnosis.Ticket == ticket }
+			return slices.ContainsFunc(r.Outcome.Properties, isItsFix) ||
+				slices.ContainsFunc(r.Causes, func(c report.Cause) bool { return c.Ticket == ticket })
 		})
 	} else if masked != nil {
 		r.Fixed, err = c.History.Fixed(q.Entry, q.Job.Set, masked)

@@ -21,6 +21,18 @@ func Explain(t load.Target, host load.Host, r *report.Report, style report.Style
 	labels := Labels(t, host, r.Outcome.Properties)
 	shown, out := *r, *r.Outcome
 	shown.Outcome, shown.Notes = &out, slices.DeleteFunc(slices.Clone(r.Notes), func(note string) bool { return note == t.KeptNote() })
+	if ListsBugs(r) {
+		c, _, _ := host.Modes() // The survey has read the catalog.
+		shown.Widened = nil
+		x := shown.Explanation(style, labels)
+		describeRelease(&x.Summary, r, c, style.Verbose)
+		return x
+	}
+	if r.Release != nil {
+		x := shown.Explanation(style, labels)
+		x.Summary.Footnotes = slices.Concat(x.Summary.Footnotes, describeSurvey(r.Release, style.Verbose))
+		return x
+	}
 	if t.Scenario == nil || style.Verbose {
 		return shown.Explanation(style, labels)
 	}
@@ -39,7 +51,12 @@ func Explain(t load.Target, host load.Host, r *report.Report, style report.Style
 
 // Page returns the result of the check of a target.
 func Page(t load.Target, host load.Host, r *report.Report, style report.Style) *page.Page {
-	return Layout(Explain(t, host, r, style), style)
+	x := Explain(t, host, r, style)
+	if ListsBugs(r) && !style.Whole && !style.Verbose { // No single trace is the answer.
+		x.Summary.Next = ""
+		return &x.Summary
+	}
+	return Layout(x, style)
 }
 
 // Layout puts an explanation on a page in the style of a command.

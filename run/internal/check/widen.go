@@ -66,6 +66,7 @@ func (c *Checker) widen(ctx context.Context, q Request, r *report.Report, loss *
 		}
 	}
 	known = slices.DeleteFunc(known, func(f Failure) bool { return q.Spec.Check != nil && !slices.Contains(q.Spec.Check, f.Property) })
+	plan.OnlyFailures = ListsBugs(r) // The survey replaces the raised bounds.
 	for _, f := range loss.likeliestFirst(known) {
 		plan.Failures = append(plan.Failures, f.Failure)
 	}
@@ -157,6 +158,9 @@ func shortCause(d *report.Diagnosis) string {
 func (c *Checker) adoptWidening(ctx context.Context, q Request, r *report.Report, told *widen.Told) (changed bool, err error) {
 	out := r.Outcome
 	r.Widened, r.WideningStopped = told, told.Left > 0 && len(told.Open) > len(told.Idle)
+	if ListsBugs(r) {
+		r.WideningStopped = told.Spent
+	}
 	// Without a list of properties, the known scenarios also check properties that the first search did not.
 	for _, t := range told.Tried {
 		if t.Found() && !slices.ContainsFunc(out.Properties, func(p report.Property) bool { return p.Name == t.Property }) {

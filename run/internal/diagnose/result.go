@@ -53,22 +53,27 @@ func Explain(ctx context.Context, models registry.Models, e registry.Entry, out 
 		if err != nil {
 			return err
 		}
-		p.Diagnosis, p.Known, p.Trace.Closed = nil, nil, d.Cure(e)
-		if d == nil {
-			continue
-		}
-		p.Diagnosis = d.summary()
-		if len(d.Specs) > 0 {
-			p.Known = []report.Known{{Specs: d.Specs, Refs: d.Tickets, Keys: p.Diagnosis.Keys, Finding: d.finding().Summary}}
-			if i := slices.IndexFunc(bugs, func(b Bug) bool { return slices.Equal(b.Specs, d.Specs) }); i >= 0 {
-				p.Known[0].Refs = union(bugs[i].Refs, d.Tickets)
-			}
-			if d.Rules.As != "" {
-				p.Known[0].Keys = []report.Key{{Name: e.Variants().Key(), Value: d.Rules.As}}
-			}
-		}
+		d.Store(p, e, bugs)
 	}
 	return nil
+}
+
+// Store makes d, which may be nil, the diagnosis of a property and of its trace.
+func (d *Diagnosis) Store(p *report.Property, e registry.Entry, bugs []Bug) {
+	p.Diagnosis, p.Known, p.Trace.Closed = nil, nil, d.Cure(e)
+	if d == nil {
+		return
+	}
+	p.Diagnosis = d.summary()
+	if len(d.Specs) > 0 {
+		p.Known = []report.Known{{Specs: d.Specs, Refs: d.Tickets, Keys: p.Diagnosis.Keys, Finding: d.finding().Summary}}
+		if i := slices.IndexFunc(bugs, func(b Bug) bool { return slices.Equal(b.Specs, d.Specs) }); i >= 0 {
+			p.Known[0].Refs = union(bugs[i].Refs, d.Tickets)
+		}
+		if d.Rules.As != "" {
+			p.Known[0].Keys = []report.Key{{Name: e.Variants().Key(), Value: d.Rules.As}}
+		}
+	}
 }
 
 func (d *Diagnosis) summary() *report.Diagnosis {

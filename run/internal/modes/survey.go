@@ -1,0 +1,95 @@
+package modes
+
+// This file lists the searches that find the bugs of a release.
+
+import (
+	"maps"
+	"slices"
+)
+
+// Survey declares the searches that find the bugs of a release.
+type Survey struct {
+	Searches []SurveySearch
+	Faults   []Parameter // the words for the fault bounds, in the order in which to list them
+
+	// Limit describes the faults that violate a guarantee by design.
+	Limit struct {
+		If   Conditions
+		Text string
+	}
+
+	Assumes  []Setting // a result states the Doc of each setting that the release has
+	Optional []Setting // fixes that a cluster must enable; the Doc follows the fixed release
+}
+
+// SurveySearch is one combination of faults.
+type SurveySearch struct {
+	Faults   map[string]int    // parameters; the other faults are 0
+	Sizes    map[string]int    // parameters that apply unless the user chooses them
+	Set      map[string]string // further constants
+	Requires map[string]string // the search applies only to a release with these constants
+	Note     string            // describes the part of Set that is not a fault bound
+}
+
+// SurveyRow is a search of a survey, with the sizes of a cluster.
+type SurveyRow struct {
+	SurveySearch
+	Scenario *Scenario
+}
+
+// SurveyRows returns the searches for a question. If the question names a fault, they
+// are the search with its faults, and those that only lower some of these faults.
+func (c *Catalog) SurveyRows(q Question, prefix string) (rows []SurveyRow, err error) {
+	searches := c.Survey.Searches
+	if c.NamesFault(q) {
+		searches = append(slices.Clip(searches), SurveySearch{Faults: q.Values})
+	}
+	for _, search := range searches {
+		s, err := c.Scenario(Question{Release: q.Release, Values: c.surveyValues(search, q)}, prefix)
+		if err != nil {
+			return nil, err
+		}
+		exceeds := func(p Parameter) bool { return p.Fault && s.Values[p.Name] > q.Values[p.Name] }
+		repeats := func(row SurveyRow) bool { return maps.Equal(row.Scenario.Values, s.Values) }
+		isUnwanted := search.Set != nil || slices.ContainsFunc(c.Parameters, exceeds) || slices.ContainsFunc(rows, repeats)
+		if !c.NamesFault(q) || !isUnwanted {
+			rows = append(rows, SurveyRow{search, s})
+		}
+	}
+	return rows, nil
+}
+
+// surveyValues returns the parameters of a search. A size that nobody chooses has its fallback.
+func (c *Catalog) surveyValues(search SurveySearch, q Question) map[string]int {
+	values := map[string]int{}
+	for _, p := range c.Parameters {
+		switch n, given := q.Values[p.Name]; {
+		case p.Fault:
+			values[p.Name] = search.Faults[p.Name]
+		case given:
+			values[p.Name] = n
+		case p.Fallback > 0:
+			values[p.Name] = max(p.Fallback, search.Sizes[p.Name])
+		}
+	}
+	return values
+}
+
+// FailsByDesign reports whether the row has more faults than the protocol is meant to survive.
+func (r SurveyRow) FailsByDesign() bool {
+	limit := r.Scenario.Catalog.Survey.Limit.If
+	return limit != nil && limit.Hold(r.Scenario.Values)
+}
+
+// Constants returns the constants of the search, except for the release.
+func (r SurveyRow) Constants() map[string]string {
+	set := map[string]string{}
+	for _, setting := range slices.Concat(r.Scenario.chosen(), r.Scenario.derived()) {
+		set[setting.Name] = setting.Value
+	}
+	maps.Copy(set, r.Set)
+	return set
+}
+
+// Properties returns the invariants that can fail in the search, the main one first.
+func (r SurveyRow) Properties() []string { return r.Scenario.properties() }

@@ -1,0 +1,79 @@
+package releases
+
+// This file names the bug behind a counterexample, and reproduces it on the unpatched release.
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"mc/report"
+	"mc/run/internal/diagnose"
+	"mc/traces"
+)
+
+// Bug is a counterexample with its fix.
+type Bug struct {
+	Search *Search           // found the counterexample, with the fixes of earlier bugs
+	Fix    map[string]string // without its prerequisites; nil if no fix is known
+
+	// Violation has the diagnosis. If Reproduced is set, its trace is one of the unpatched release.
+	Violation  report.Property
+	Reproduced bool
+
+	changes []diagnose.Value // Fix with the prerequisites that Search lacked
+	witness *Search          // the latest search that failed without the fix
+}
+
+func (b *Bug) hasSameFix(other *Bug) bool { return maps.Equal(b.Fix, other.Fix) }
+
+// maxEdits limits the steps by which the counterexample of the unpatched release may differ from that of a search.
+const maxEdits = 3
+
+// newBug returns the bug of a failed search. changes is its fix with the prerequisites, or nil.
+func (s *surveyor) newBug(ctx context.Context, search *Search, changes []diagnose.Value) *Bug {
+	bug := &Bug{Search: search, Violation: search.Violation, changes: changes, witness: search}
+	base := search.Row.Base
+	fixed := merged(base, s.patch([]*Bug{bug}))
+	for edits := range maxEdits + 1 {
+		f := adapt(s.Entry, search.Violation.Trace, base, edits)
+		if f == nil || edits > 0 && Transfer(s.Entry, f, fixed) != nil { // The edits may lead to another bug.
+			continue
+		}
+		if ordered, _, err := s.Entry.Minimize(f, traces.MinimizeOptions{States: 1, Context: ctx}); err == nil {
+			f = ordered
+		}
+		bug.Violation.Trace, bug.Violation.Witness, bug.Reproduced = f, f.Property.Witness, true
+		break
+	}
+	return bug
+}
+
+// identify returns the bug of a failed search, or nil if no change of the protocol stops its counterexample.
+func (s *surveyor) identify(ctx context.Context, search *Search) (*Bug, error) {
+	isLimited := false
+	c := diagnose.Counterexample{Entry: s.Entry, Trace: search.Violation.Trace, Warn: func(string) { isLimited = true }}
+	candidates := slices.DeleteFunc(diagnose.Candidates(c, s.Known), func(f diagnose.Fix) bool { return f.Kind == diagnose.Setting })
+	d, err := diagnose.Diagnose(ctx, c, slices.Values(candidates))
+	if d == nil || d.Changes() == nil {
+		if !s.hasEnded(ctx) && isLimited {
+			s.stop("the limit on the search for a fix")
+		}
+		return nil, err
+	}
+	bug := s.newBug(ctx, search, d.Changes())
+	bug.Fix = map[string]string{}
+	for _, v := range d.Changes() {
+		if !slices.Contains(d.Prerequisites, v) {
+			bug.Fix[v.Name] = v.Text
+		}
+	}
+	d.Store(&bug.Violation, s.Entry, s.Known)
+	if bug.Reproduced && len(search.Patch) > 0 { // The trace must say what this fix alone achieves.
+		alone := d.Fix
+		alone.Rules, c.Trace = diagnose.Rules{Set: bug.changes}, bug.Violation.Trace
+		d, err = diagnose.Diagnose(ctx, c, slices.Values([]diagnose.Fix{alone}))
+		c.Trace.Closed = d.Cure(s.Entry)
+	}
+	return bug, err
+}

@@ -1,0 +1,144 @@
+package releases_test
+
+import (
+	"bytes"
+	"io/fs"
+	"maps"
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"mc/internal/releasejson"
+	"mc/internal/testtier"
+	"mc/report"
+	"mc/run/internal/modes"
+	"mc/run/registry"
+	"mc/run/verdict"
+	"mc/specs"
+	"mc/traces/render"
+)
+
+type result struct {
+	Causes     []report.Cause
+	Release    *releasejson.Survey
+	Properties []struct{ Name, Verdict string }
+}
+
+// editedSpecs are the built-in specs with another catalog.
+type editedSpecs struct{ catalog []byte }
+
+func (e editedSpecs) Open(name string) (fs.File, error) {
+	if name == modes.File {
+		return fstest.MapFS{name: {Data: e.catalog}}.Open(name)
+	}
+	return specs.Files.Open(name)
+}
+
+// withSearches returns a program whose surveys have only some small searches.
+func withSearches(t *testing.T, searches ...string) program {
+	t.Helper()
+	catalog, err := shipped.Specs.Data(modes.File)
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, list := shipped, "  searches: ["+strings.Join(searches, ", ")+"]\n"
+	p.Specs.Files = editedSpecs{regexp.MustCompile(`  searches:\n(    .*\n)+`).ReplaceAll(catalog, []byte(list))}
+	return p
+}
+
+const (
+	lagging     = `{set: {session_expirations: "1"}}`
+	fastRestart = `{faults: {power-failures: 1}, set: {restart_before_fence: "on", session_expirations: "1", lag_timeouts: "0"}}`
+	bothFaults  = `{faults: {crashes: 1, power-failures: 1}}`
+	checkLosses = "mc check --release 3.9 --check committed-on-leader"
+)
+
+// verifyTraces confirms that each saved trace has the protocol of the unpatched release, and violates its property there.
+func verifyTraces(t *testing.T, r result) {
+	t.Helper()
+	release, _ := shipped.Models.Under(entry, r.Release.Release, nil)
+	want, _ := registry.Protocol(entry, release.Set)
+	for _, c := range r.Causes {
+		data, err := os.ReadFile(c.File)
+		if err != nil {
+			t.Fatal(err)
+		}
+		f, err := render.Read(bytes.NewReader(data))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got, err := registry.Protocol(entry, f.Constants); err != nil || !maps.Equal(got, want) {
+			t.Errorf("%s has the protocol %v, %v", c.File, got, err)
+		}
+		if replay, err := entry.Compare(f, entry, f.Constants, [2]string{}); err != nil || !replay.Broken[0] {
+			t.Errorf("%s does not replay: %v", c.File, err)
+		}
+		if (c.Kind == "fixed-bug") != (c.FixedIn != nil) || f.Closed == nil || f.Closed.Ref != c.Ticket {
+			t.Errorf("the cause is %+v, and its trace names the fix %+v", c, f.Closed)
+		}
+	}
+}
+
+func TestCheckListsBugs(t *testing.T) {
+	testtier.Long(t)
+	t.Chdir(t.TempDir())
+	mc := withSearches(t, lagging, fastRestart, bothFaults)
+	text := mc.run(t, checkLosses+" --cache cache", verdict.Safety, `found in Kafka 3.9: KAFKA-18106.*Kafka 3.9: 2 bugs`, `no ELR`,
+		`with restart_before_fence=on\. Fixed in 4\.0\.0\.`, `no violation of committed-on-leader`, `By design`, `!Counterexample`)
+	save := regexp.MustCompile(`Save every trace: (.*)`).FindStringSubmatch(text)[1]
+	r := decode[result](t, mc.run(t, save+" --json", verdict.Safety, `"cached":true`, `"widening"`))
+	if len(r.Causes) != 2 {
+		t.Fatalf("with a cache, the causes are %+v", r.Causes)
+	}
+	verifyTraces(t, r)
+	verifyFixes(t, r.Release)
+	mc.run(t, r.Causes[1].Command, verdict.Safety, `Fixed by KAFKA-18106`)
+	mc.run(t, "mc show traces/kafka.json", verdict.OK)
+}
+
+func TestCompareListsFixes(t *testing.T) {
+	testtier.Long(t)
+	mc := withSearches(t, lagging, fastRestart)
+	mc.run(t, "mc compare -q 3.9 4.3", verdict.OK, `needs needs A metadata update`, `needs - KAFKA-18106`, `\[4.3\] Cluster: .*ELR enabled`, `!FAILS`)
+	mc.run(t, "mc compare -q 3.9 4.3 --max-states 5000", verdict.Inconclusive, `needs \? KAFKA-18106`, `The list is incomplete`)
+}
+
+func TestLimitsGiveNoAllClear(t *testing.T) {
+	testtier.Long(t)
+	mc := withSearches(t, lagging, fastRestart)
+	mc.run(t, checkLosses+" --max-states 5000", verdict.Safety, `1 bug violates a guarantee; incomplete`, `may hide further bugs`, `!a complete search`)
+	for _, limit := range []string{"--max-states 10", "--timeout 1ns"} {
+		mc.run(t, checkLosses+" "+limit, verdict.Inconclusive, `stopped the search for the release's bugs`, `!a complete search`)
+		mc.run(t, "mc compare --json 3.9 "+limit, verdict.Inconclusive, `"complete":false`, `"sufficient":false`)
+	}
+}
+
+func TestViolationWithoutAFix(t *testing.T) {
+	testtier.Long(t)
+	mc := withSearches(t, `{set: {replicas: "2", min_insync_replicas: "1", unclean_elections: "1"}}`)
+	mc.run(t, "mc check --release 4.3 --check committed-on-leader", verdict.Safety, `the known fixes do not suffice`, `a violation remains`, `!a complete search`)
+}
+
+func TestFlagsThatSelectASurvey(t *testing.T) {
+	testtier.Long(t)
+	for flags, want := range map[string]bool{
+		"--release 3.9": true, "3.9.1": true, "--set release=3.9": true, "--release 4.3 --set elr=off --strict": true,
+		"--release 3.9 --set controller=zookeeper": true, "--release 0.10.2 --minimize": true,
+		"--release 3.9 --model kafka": false, "--release kip-320": false, "--release 3.9 --widen": false, "--release 3.9 --max-depth 9": false,
+		"--release 3.9 --set replicas=4": false, "--release 3.9 --set unclean_elections=1": false, "--release 3.9 --without Fence": false,
+		"--release 3.9 --check leader-in-isr": false, "--release 3.9 --never hw(b)>leo(b)": false, "--release 3.9 --crashes 2": false,
+	} {
+		r := decode[result](t, shipped.run(t, "mc check -q --json --max-states 2 "+flags, verdict.Inconclusive))
+		if got := r.Release != nil; got != want {
+			t.Errorf("%s: survey is %v, want %v", flags, got, want)
+		}
+	}
+}
+
+func TestWideningNamesOtherSettings(t *testing.T) {
+	testtier.Long(t)
+	shipped.run(t, "mc check -q -v --release 4.3 --check committed-on-leader,committed-somewhere --widen --max-states 300000", verdict.Safety,
+		`power failure[^.]*, with [^.]*min_insync_replicas=1`, `!kafka-16540`)
+}

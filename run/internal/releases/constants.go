@@ -1,0 +1,34 @@
+package releases
+
+// This file combines the constants of a release with those of its fixes.
+
+import (
+	"errors"
+	"maps"
+
+	"mc/internal/wording"
+	"mc/run/registry"
+)
+
+// merged returns the union of some constants. A later value replaces an earlier one.
+func merged(sets ...map[string]string) map[string]string {
+	all := map[string]string{}
+	for _, set := range sets {
+		maps.Copy(all, set)
+	}
+	return all
+}
+
+// applicable returns set without the constants whose mechanism is absent under the others.
+func applicable(e registry.Entry, set map[string]string) map[string]string {
+	set = merged(set)
+	for range len(set) {
+		_, err := e.Constants(set)
+		refused, ok := errors.AsType[*wording.Inapplicable](err)
+		if !ok {
+			break
+		}
+		maps.DeleteFunc(set, func(name, _ string) bool { return wording.Constant(e.Name(), name) == refused.Name })
+	}
+	return set
+}

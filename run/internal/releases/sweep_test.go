@@ -1,0 +1,96 @@
+package releases_test
+
+import (
+	"cmp"
+	"flag"
+	"slices"
+	"testing"
+
+	"mc/internal/wording"
+	"mc/model"
+	"mc/report"
+	"mc/run/assess"
+	"mc/run/internal/modes"
+	"mc/run/internal/releases"
+	"mc/run/registry"
+	"mc/run/verdict"
+)
+
+var sweep = flag.Bool("sweep", false, "check whole releases, as .ci/full bugs does")
+
+func requireSweep(t *testing.T) {
+	if !*sweep {
+		t.Skip("this test takes minutes; add -sweep")
+	}
+}
+
+func TestSweepOfReleases(t *testing.T) {
+	requireSweep(t)
+	const expansion, offsets, minIsr = "equal_epoch_news", "reelection_resets_remotes", "fence_min_isr_change"
+	for release, want := range map[string][]string{
+		"2.8": {"KAFKA-13141", "KAFKA-13207", "KAFKA-15583", "KAFKA-18991", "KIP-903", "KIP-966", offsets},
+		"3.5": {"KAFKA-15221", "KAFKA-15583", "KAFKA-18106", "KAFKA-18991", "KIP-966", expansion, offsets},
+		"3.9": {"KAFKA-18106", "KAFKA-18991", "KIP-966", expansion, offsets},
+		"4.0": {"KAFKA-18991", "KIP-966", expansion, offsets},
+		"4.3": {expansion, minIsr, offsets},
+		"4.4": {expansion, minIsr, offsets},
+	} {
+		t.Run(release, func(t *testing.T) {
+			t.Chdir(t.TempDir())
+			r := decode[result](t, shipped.run(t, "mc check -q --json -o traces/ --release "+release, verdict.Safety, `"name":"acked-all-never-lost"`))
+			verifyFixes(t, r.Release)
+			verifyTraces(t, r)
+			var got []string
+			for _, c := range r.Causes {
+				got = append(got, cmp.Or(c.Ticket, c.Keys[0].Name))
+			}
+			if slices.Sort(got); !slices.Equal(got, want) {
+				t.Errorf("the bugs are %v, want %v", got, want)
+			}
+			verifyOtherCommands(t, release, r.Causes)
+		})
+	}
+}
+
+// verifyOtherCommands compares the fixed releases of each bug with those of mc assess, and with the history that mc explain and mc matrix print.
+func verifyOtherCommands(t *testing.T, release string, causes []report.Cause) {
+	assessed := decode[struct{ Found []assess.Finding }](t, shipped.run(t, "mc assess -q --json --release "+release, verdict.OK))
+	for _, c := range causes {
+		if c.Ticket == "" {
+			continue
+		}
+		for _, f := range assessed.Found {
+			if slices.Contains(f.Refs, c.Ticket) && f.Closed != nil && f.Closed.Releases != nil && !slices.Equal(f.Closed.Releases, c.FixedIn) {
+				t.Errorf("%s is fixed in %v, but mc assess says %v", c.Ticket, c.FixedIn, f.Closed.Releases)
+			}
+		}
+		bug := wording.HistoryOf("kafka").Bug([]string{c.Ticket}, func(name, _ string) bool { return name == c.Keys[0].Name })
+		if bug == nil || !bug.Affects(release) || slices.ContainsFunc(c.FixedIn, bug.Affects) {
+			t.Errorf("%s is fixed in %v, but its history is %+v", c.Ticket, c.FixedIn, bug)
+		}
+	}
+}
+
+func TestSweepWithTwoRecords(t *testing.T) {
+	requireSweep(t)
+	catalog, err := modes.Read(shipped.Specs.Data)
+	if err != nil {
+		t.Fatal(err)
+	}
+	rows, err := catalog.SurveyRows(modes.Question{Release: "4.4", Values: map[string]int{"records": 2}}, "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	release, _ := shipped.Models.Under(entry, "4.4", nil)
+	r, err := releases.Survey(t.Context(), releases.Request{Entry: entry, Job: registry.Job{Set: release.Set}, Rows: rows})
+	if err != nil || len(r.Bugs) != 3 {
+		t.Fatalf("got %+v, %v", r, err)
+	}
+	for _, s := range r.Searches {
+		t.Log(s.Row.Faults, s.Row.Set, s.Verdict, s.States)
+		isTooLarge := s.Row.Set["min_isr_changes"] != "" && s.Verdict == model.Inconclusive // State reduction does not cover this fault.
+		if s.Verdict != model.Holds && !s.Row.FailsByDesign() && !isTooLarge {
+			t.Errorf("%v %v: %s", s.Row.Faults, s.Row.Set, s.Verdict)
+		}
+	}
+}
