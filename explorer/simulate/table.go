@@ -196,14 +196,17 @@ func (s *simulation) tableNotes() []string {
 	return []string{"mc discarded the values of earlier walks " + wording.Count(s.replacements, "time") + " to save memory."}
 }
 
-// withObstacle adds to an overflow why the model could not be copied, if that is the case.
+// withObstacle adds to an overflow why a new table did not avoid it.
 func (s *simulation) withObstacle(overflow error) error {
-	obstacle := s.copyFailure
-	if s.m.Unportable != "" {
-		obstacle = fmt.Errorf("the module uses %s", s.m.Unportable)
+	const kept = "%w\n  note: mc kept the values of all walks, because "
+	switch {
+	case s.m.Unportable != "":
+		return fmt.Errorf(kept+"the module uses %s", overflow, s.m.Unportable)
+	case s.copyFailure != nil:
+		return fmt.Errorf(kept+"%v", overflow, s.copyFailure)
+	case s.m.Portable():
+		return fmt.Errorf("%w\n  note: to discard the values of earlier walks, mc needs twice the memory "+
+			"of the constants, the initial states and one walk for each worker", overflow)
 	}
-	if obstacle == nil {
-		return overflow
-	}
-	return fmt.Errorf("%w\n  note: mc kept the values of all walks, because %v", overflow, obstacle)
+	return overflow
 }
