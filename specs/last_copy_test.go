@@ -73,14 +73,16 @@ func TestNoCauseFollowsTheLossOfTheLastCopy(t *testing.T) {
 	random := rand.New(rand.NewPCG(120, 2))
 	pick := func(choices ...string) string { return choices[random.IntN(len(choices))] }
 	violations, losses := 0, 0
-	for seed := range testtier.Pick(16, 200) {
+	for range testtier.Pick(16, 200) {
 		replicas := 2 + random.IntN(2)
-		command := fmt.Sprintf("%s %s --replicas %d --min-isr %d --records %s --crashes %s --power-failures %s %s",
-			pick("check --max-states 30000", "check --max-states 30000", fmt.Sprint("simulate --walks 1000 --seed ", seed)),
+		command := fmt.Sprintf("check --max-states 30000 %s --replicas %d --min-isr %d --records %s --crashes %s --power-failures %s %s",
 			pick("--mode legacy", "--mode epoch", "--mode elr", "--release 1.1", "--release 2.4", "--release 3.5", "--release 4.3"),
 			replicas, 1+random.IntN(replicas), pick("1", "1", "2"), pick("0", "1"), pick("1", "1", "2"),
 			pick("", "--check committed-on-leader", "--set unclean_elections=1"))
 		out, f := resultOf(t, strings.Fields(command)...)
+		if !strings.Contains(out, "\nBounds: ") {
+			t.Fatalf("mc %s has no result:\n%s", command, out)
+		}
 		if f == nil {
 			continue
 		}

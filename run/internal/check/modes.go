@@ -67,6 +67,24 @@ func citeChanges(q Request, out *report.Outcome) (undo func()) {
 	}
 }
 
+// isFixedByRuleOfNextMode reports whether the fix of the first counterexample only sets constants as the next mode does.
+// That fix has the name of the mode, even if the check has changed other constants.
+func isFixedByRuleOfNextMode(q Request, out *report.Outcome) bool {
+	s := q.Scenario
+	i := slices.IndexFunc(out.Properties, func(p report.Property) bool { return diagnose.Applies(&p) })
+	if s == nil || s.Mode == nil || i < 0 || out.Properties[i].Diagnosis == nil {
+		return false
+	}
+	keys, later := out.Properties[i].Diagnosis.Keys, s.Catalog.After(s.Mode.Name)
+	if len(keys) == 0 || len(later) == 0 {
+		return false
+	}
+	sets := func(m *modes.Mode, k report.Key) bool {
+		return slices.ContainsFunc(m.Set, func(v modes.Setting) bool { return v.Name == k.Name && v.Value == k.Value })
+	}
+	return !slices.ContainsFunc(keys, func(k report.Key) bool { return !sets(&later[0], k) || sets(s.Mode, k) })
+}
+
 // diagnoseMode names the later mode that removes the first counterexample.
 func diagnoseMode(ctx context.Context, q Request, out *report.Outcome) error {
 	if i := slices.IndexFunc(out.Properties, func(p report.Property) bool { return diagnose.Applies(&p) }); i >= 0 {

@@ -110,7 +110,7 @@ func (n *narrowing) mayFix(changes []Value) bool {
 // Such a part is no accident, and the further changes concern other traces.
 func (n *narrowing) firstNeeded(accepted *Diagnosis) *Diagnosis {
 	for _, d := range n.rejected {
-		if len(without(d.Rules.Set, accepted.Rules.Set)) == 0 {
+		if len(without(d.Rules.Set, accepted.Rules.Set)) == 0 && !n.mayBeAccident(d) {
 			return d
 		}
 	}
