@@ -150,7 +150,7 @@ func testTwoWorlds(t *testing.T, h *host) {
 	if got := p.names("[data-step][data-parting]", "data-step"); !slices.Equal(got, []string{"7"}) {
 		t.Errorf("the worlds part in step %v, want 7", got)
 	}
-	if got := value[string](p, `() => document.querySelector("[data-sentence]").innerText`); !strings.Contains(got, "step 7") {
+	if got := value[string](p, `() => document.querySelector("[data-sentence]").innerText`); !strings.Contains(got, "Step 7 under version kip-101") {
 		t.Errorf("the page says: %s", got)
 	}
 	if got := p.names("[data-switch][data-parts]", "data-switch"); !slices.Equal(got, []string{"truncation"}) {

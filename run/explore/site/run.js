@@ -2,7 +2,7 @@
 // present node of the tree; what is not known is asked for.
 import { action, announce, counted, download, el, number, prose, sentence, show } from './dom.js';
 import { placeKey, withSet } from './address.js';
-import { branch, learn, newTree, prune, startTitle, stepsOf, unknownFrom } from './course.js';
+import { branch, learn, newTree, pathOf, prune, startTitle, stepsOf, unknownFrom } from './course.js';
 import { chooserOf } from './chooser.js';
 import { explanationOf } from './explanation.js';
 import { pictureOf } from './picture.js';
@@ -264,15 +264,17 @@ function render(s) {
 }
 
 /**
- * explainTrace explains the violation at the end of the trace, or else the one in the present state.
+ * explainTrace explains the most important violation of the trace, even if later steps have undone it.
  * @param {object} s
  * @param {object} whole the last node of the trace
  */
-function explainTrace(s, whole) {
-  const end = [whole, s.node].find((node) => node.event?.broken || node.at?.cycle);
-  s.explanation.root.classList.toggle('stated', end === s.node || Boolean(s.setting.module));
-  if (end) s.explanation.ask({ place: s.state.place, steps: stepsOf(end), properties: end.event.broken?.map((c) => c.name) });
-  else s.explanation.set(null);
+async function explainTrace(s, whole) {
+  const violatedAt = (node) => (node.event?.broken || []).map((c) => c.name);
+  const properties = [...new Set(pathOf(whole).flatMap(violatedAt))];
+  if (properties.length === 0 && !whole.at?.cycle) return s.explanation.set(null);
+  await s.explanation.ask({ place: s.state.place, steps: stepsOf(whole), properties });
+  const stated = s.setting.module || whole.at?.cycle || violatedAt(s.node).includes(s.explanation.account?.violated);
+  s.explanation.root.classList.toggle('stated', Boolean(stated));
 }
 
 // drawState shows the picture of the present node, if it has one.
