@@ -33,7 +33,7 @@ func TestModule(t *testing.T) {
 	if got, want := p.names("[data-refused]", "data-refused"), []string{"Commit", "Truncate(b2)"}; !slices.Equal(got, want) {
 		t.Errorf("got the disabled actions %v, want %v", got, want)
 	}
-	p.wantText(`[data-refused="Commit"]`, "Len(log[r]) > hw[leader] is false, where r = b1, Len(log[r]) = 0, hw[leader] = 0")
+	p.wantText(`[data-refused="Commit"]`, "Len(log[r]) > hw[leader] is false for r = b1, where Len(log[r]) = 0, hw[leader] = 0")
 	p.take("Produce")
 	p.wantText("[data-changes]", "log[b1]: <<>> → <<0>>")
 	p.click(`[data-action="undo"]`, "")

@@ -119,7 +119,7 @@ function drawFilm(t, at) {
     const verdict = verdictOfSide(t, frames, i);
     const title = sentence(frames[i].title);
     side.picture.show(frames[i].picture, { animate, hide });
-    side.root.toggleAttribute('data-truncates', truncates);
+    side.root.toggleAttribute('data-truncates', truncates && at <= t.film.steps.length); // A phone needs the room for the conclusion.
     side.verdict.textContent = verdict.text;
     side.root.dataset.verdict = verdict.kind;
     if (side.note) side.note.textContent = frames[i].note || (differ && title !== captionOf(t, at) ? title : '');
