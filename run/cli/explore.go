@@ -91,7 +91,8 @@ func (c *exploreCommand) contradictions() error {
 	case c.overrides().ChangesCheck() && c.What == "":
 		return usage("%s applies to a TLA+ module; name the module to explore", suggest.Flags(c.overrides()))
 	case c.changesModel() && c.opensTrace():
-		return usage("a trace has its own mode and constants; remove the flags that change the model, or compare the trace with mc replay")
+		return usage("a trace has its own mode and constants, so --mode (--as), --release, --set, --without and the flags for sizes and faults " +
+			"do not apply; remove the flag, or compare the trace with mc replay")
 	case c.changesModel() && c.Output != "":
 		return usage("-o exports the explorer with all built-in specs; remove the flags that change the model")
 	case c.Engine != "" && c.Output == "":

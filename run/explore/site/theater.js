@@ -113,13 +113,14 @@ function drawFilm(t, at) {
   t.chooser.close();
   explainFilm(t);
   drawCaption(t);
-  const truncates = t.film.sides.some((side) => truncatesAt(side, at));
+  const isEnding = at > t.film.steps.length; // A phone then needs the room for the conclusion.
+  const truncates = !isEnding && t.film.sides.some((side) => truncatesAt(side, at));
   const hide = t.options.hide?.filter((field) => !(truncates && field === 'epochs'));
   t.sides.forEach((side, i) => {
     const verdict = verdictOfSide(t, frames, i);
     const title = sentence(frames[i].title);
     side.picture.show(frames[i].picture, { animate, hide });
-    side.root.toggleAttribute('data-truncates', truncates && at <= t.film.steps.length); // A phone needs the room for the conclusion.
+    side.root.toggleAttribute('data-truncates', truncates);
     side.verdict.textContent = verdict.text;
     side.root.dataset.verdict = verdict.kind;
     if (side.note) side.note.textContent = frames[i].note || (differ && title !== captionOf(t, at) ? title : '');
