@@ -16,6 +16,9 @@ type Survey struct {
 
 	Subject string `json:"-"` // the product and the release
 	Checked string `json:"-"` // names the invariants in a sentence
+
+	Caveats []string `json:"-"` // sentences on the guarantees that some searches do not check
+	Seconds float64  `json:"-"`
 }
 
 // Fix is the fix of one bug.

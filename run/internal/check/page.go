@@ -26,11 +26,14 @@ func Explain(t load.Target, host load.Host, r *report.Report, style report.Style
 		shown.Widened = nil
 		x := shown.Explanation(style, labels)
 		describeRelease(&x.Summary, r, c, style.Verbose)
+		addSurvey(x, r, c)
 		return x
 	}
 	if r.Release != nil {
 		x := shown.Explanation(style, labels)
-		x.Summary.Footnotes = slices.Concat(x.Summary.Footnotes, describeSurvey(r.Release, style.Verbose))
+		cluster := []string{"Cluster of the further searches: " + r.Release.Cluster}
+		x.Summary.Footnotes = slices.Concat(x.Summary.Footnotes, cluster, describeSurvey(r.Release, style.Verbose))
+		addSurvey(x, r, nil)
 		return x
 	}
 	if t.Scenario == nil || style.Verbose {

@@ -67,11 +67,13 @@ func (c *Checker) listBugs(ctx context.Context, q Request, r *report.Report, spe
 	if q.Spec.Check != nil {
 		s.only = namesOf(r.Outcome)
 	}
+	began := time.Now()
 	result, err := s.run(ctx, c)
 	if err != nil {
 		return err
 	}
 	r.Release = s.summary(result)
+	r.Release.Seconds = time.Since(began).Seconds()
 	for _, bug := range result.Bugs {
 		if bug.Reproduced {
 			r.Causes = append(r.Causes, s.causeOf(bug))
@@ -213,7 +215,21 @@ func (s survey) summary(result *releases.Result) *releasejson.Survey {
 			summary.Cluster = s.cluster(row)
 		}
 	}
+	for _, g := range s.catalog.Guarantees {
+		omits := func(search releasejson.Search) bool { return !slices.Contains(search.Properties, g.Property) }
+		if s.only == nil && g.Otherwise != "" && slices.ContainsFunc(summary.Searches, omits) {
+			summary.Caveats = append(summary.Caveats, partlyChecked(g, len(slices.DeleteFunc(slices.Clone(summary.Searches), omits))))
+		}
+	}
 	return summary
+}
+
+// partlyChecked returns a sentence on a guarantee that only n searches are large enough to violate.
+func partlyChecked(g modes.Guarantee, n int) string {
+	if n == 0 {
+		return fmt.Sprintf("These searches are too small to test %q.", g.Text)
+	}
+	return fmt.Sprintf("All but %d of these searches are too small to test %q.", n, g.Text)
 }
 
 // cluster describes the sizes of a row, the assumed settings and the user's changes.

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/explanation"
 	"mc/internal/page"
 	"mc/internal/releasejson"
 	"mc/internal/wording"
@@ -36,6 +37,24 @@ func describeRelease(p *page.Page, r *report.Report, c *modes.Catalog, details b
 		return
 	}
 	p.Scope, p.Rows, p.Footnotes, p.Omissions, p.Warnings = scope, rows, nil, notes, nil
+}
+
+// addSurvey adds the work of a survey to an explanation. A property has only one counterexample,
+// so its result names each of its bugs for the views that list properties.
+func addSurvey(x *explanation.Explanation, r *report.Report, c *modes.Catalog) {
+	x.Totals.Seconds += r.Release.Seconds
+	for _, search := range r.Release.Searches {
+		x.Totals.States += search.States
+	}
+	if !ListsBugs(r) {
+		return
+	}
+	for _, cause := range r.Causes {
+		row := bugRow(cause, c, false)
+		if i := slices.IndexFunc(x.Results, func(own explanation.Result) bool { return own.Property == cause.Properties[0] }); i >= 0 {
+			x.Results[i].Evidence += fmt.Sprintf("; bug: %s [%s]", row.Text, strings.Join(row.Below, " "))
+		}
+	}
 }
 
 func releaseAnswer(r *report.Report) string {
@@ -165,7 +184,7 @@ func DescribeSearches(s *releasejson.Survey, commands bool) (paragraphs []string
 			paragraphs[index[heading]] += "\n    " + search.Command
 		}
 	}
-	return paragraphs
+	return append(paragraphs, s.Caveats...)
 }
 
 func searchHeading(s *releasejson.Survey, search releasejson.Search) string {

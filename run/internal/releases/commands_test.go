@@ -88,9 +88,12 @@ func TestCheckListsBugs(t *testing.T) {
 	text := mc.run(t, checkLosses+" --cache cache", verdict.Safety, `found in Kafka 3.9: KAFKA-18106.*Kafka 3.9: 2 bugs`, `no ELR`,
 		`with restart_before_fence=on\. Fixed in 4\.0\.0\.`, `no violation of committed-on-leader`, `By design`, `!Counterexample`)
 	save := regexp.MustCompile(`Save every trace: (.*)`).FindStringSubmatch(text)[1]
-	r := decode[result](t, mc.run(t, save+" --json", verdict.Safety, `"cached":true`, `"widening"`))
+	r := decode[result](t, mc.run(t, save+" --json --report junit=bugs.xml", verdict.Safety, `"cached":true`, `"widening"`))
 	if len(r.Causes) != 2 {
 		t.Fatalf("with a cache, the causes are %+v", r.Causes)
+	}
+	if junit, err := os.ReadFile("bugs.xml"); err != nil || !regexp.MustCompile(`bug: A metadata update.*bug: KAFKA-18106`).Match(junit) {
+		t.Errorf("the report does not name both bugs: %v\n%s", err, junit)
 	}
 	verifyTraces(t, r)
 	verifyFixes(t, r.Release)
@@ -101,8 +104,17 @@ func TestCheckListsBugs(t *testing.T) {
 func TestCompareListsFixes(t *testing.T) {
 	testtier.Long(t)
 	mc := withSearches(t, lagging, fastRestart)
-	mc.run(t, "mc compare -q 3.9 4.3", verdict.OK, `needs needs A metadata update`, `needs - KAFKA-18106`, `\[4.3\] Cluster: .*ELR enabled`, `!FAILS`)
+	mc.run(t, "mc compare -q 3.9 4.3", verdict.OK, `needs needs A metadata update`, `needs - KAFKA-18106`, `\[4.3\] Cluster: .*ELR enabled`, `!FAILS`,
+		`too small to test "Replicas never disagree`)
 	mc.run(t, "mc compare -q 3.9 4.3 --max-states 5000", verdict.Inconclusive, `needs \? KAFKA-18106`, `The list is incomplete`)
+}
+
+func TestCellsDecideTheExitCodeOfAComparison(t *testing.T) {
+	testtier.Long(t)
+	const compare = "mc compare -q 3.5 --replicas 2 --records 1 --power-failures 1 --max-states 5000"
+	mc := withSearches(t, `{faults: {power-failures: 1}, set: {session_expirations: "4", session_recoveries: "4", lag_timeouts: "3"}}`)
+	mc.run(t, compare, verdict.OK, `The list is incomplete`, `FAILS`)
+	mc.run(t, compare+" --strict", verdict.Inconclusive)
 }
 
 func TestLimitsGiveNoAllClear(t *testing.T) {
