@@ -86,6 +86,8 @@ func Of(f *traces.File) Cause {
 	case f.Loop != nil:
 		candidates = slices.Concat(candidates, t.blockages(), byBlame[hazard], t.delays())
 	case f.Property.Name == model.DeadlockName:
+	case t.onlyLastStepMatters() && t.lowersHW(t.length()): // A leader without committed records has a lower HW.
+		candidates = append(slices.Concat(candidates, byBlame[hazard]), t.lastDecision())
 	case t.onlyLastStepMatters():
 		candidates = append(candidates, t.lastDecision())
 	default:

@@ -5,6 +5,7 @@ package cause
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"mc/internal/stateview"
 	"mc/traces"
@@ -86,6 +87,14 @@ func (t *trace) missing(i int, name string) []record {
 func (t *trace) removed(i int, name string) []record {
 	before, after := t.around(i, name)
 	return after.lacks(before.records())
+}
+
+// lowersHW reports whether the high watermark of a running replica falls in step i.
+func (t *trace) lowersHW(i int) bool {
+	return slices.ContainsFunc(t.names, func(name string) bool {
+		before, after := t.around(i, name)
+		return after.hw < before.hw && !after.down
+	})
 }
 
 // removal returns the last step up to step i that removed a record from a replica, or 0.

@@ -79,7 +79,7 @@ func (m move) avoids(other move) (clauses []string) {
 		if other.request(lane.Name) != "" && views.Field(lane, diagram.Pending) == "" && m.all == nil {
 			clauses = append(clauses, lane.Name+" requests no "+m.change)
 		}
-		gained := onlyIn(views.Lane(other.view, lane.Name), views.Lane(other.before, lane.Name))
+		gained := appended(views.Lane(other.before, lane.Name), views.Lane(other.view, lane.Name))
 		if m.appended == nil && gained != "" {
 			clauses = append(clauses, lane.Name+" does not append "+gained)
 		}

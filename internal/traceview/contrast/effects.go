@@ -65,7 +65,7 @@ func (r *run) advance(after model.View) changes {
 			}
 			e.deleted[lane.Name], e.decisive = records, append(e.decisive, lane.Name+verb+records)
 		}
-		if records := onlyIn(lane, was); records != "" {
+		if records := appended(was, lane); records != "" {
 			e.appended = append(e.appended, lane.Name+" appends "+records)
 		}
 	}
@@ -124,6 +124,14 @@ func (r *run) holders(c *stateview.Commit) (names []string) {
 
 func (r *run) copies(c *stateview.Commit) string {
 	return words.Name(c.Cell.Text) + " is on " + cmp.Or(words.List(r.holders(c)), "no replica")
+}
+
+// appended lists the records that a replica gains in one step. A stopped replica appends nothing, even if a fault alters a record.
+func appended(before, after model.Lane) string {
+	if after.Off {
+		return ""
+	}
+	return onlyIn(after, before)
 }
 
 // onlyIn lists the records that a has and b lacks.

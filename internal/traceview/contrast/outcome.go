@@ -16,7 +16,7 @@ import (
 
 // Appends returns clauses on the records that the replicas gain between two states.
 func Appends(before, after model.View) []string {
-	return byReplicas(after, "appends", "append", func(l model.Lane) string { return onlyIn(l, views.Lane(before, l.Name)) })
+	return byReplicas(after, "appends", "append", func(l model.Lane) string { return appended(views.Lane(before, l.Name), l) })
 }
 
 // byReplicas returns a clause for each group of replicas for which records returns the same text, except "".

@@ -61,12 +61,17 @@ func beliefs(before, after model.View) (clauses []string) {
 		changed := func(field string) bool {
 			return views.Field(lane, field) != "" && views.Field(lane, field) != views.Field(was, field)
 		}
+		isControllerWithSameISR := func(other model.Lane) bool {
+			return other.Log == nil && views.Field(other, "ISR") == views.Field(lane, "ISR")
+		}
 		switch {
 		case lane.Log == nil || lane.Off || was.Off:
 		case lane.Badge != was.Badge && lane.Badge != "":
 			clauses = append(clauses, lane.Name+"'s role is now "+lane.Badge)
 		case changed(diagram.Pending):
 			clauses = append(clauses, lane.Name+" asks to "+views.Field(lane, diagram.Pending))
+		case changed("ISR") && !slices.ContainsFunc(after.Lanes, isControllerWithSameISR):
+			clauses = append(clauses, lane.Name+"'s own ISR becomes "+views.Field(lane, "ISR"))
 		case changed("ISR"):
 			clauses = append(clauses, lane.Name+" learns that the ISR is "+views.Field(lane, "ISR"))
 		case changed("maximal ISR"):
