@@ -209,6 +209,9 @@ func TestSpecOfAnotherModuleDoesNotExcuseATrace(t *testing.T) {
 	runLine(t, verdict.OK, checkSuite)
 	runLine(t, verdict.Safety, "check -q --no-cache s/one/gate.yaml --set Max=2 -o s/testdata/mc/")
 	runLine(t, verdict.Safety, checkSuite)
+
+	editFiles(t, map[string]string{"s/two/gate.yaml": ""}, "model: Gate.tla|model: ../one/Gate.tla\nconfig: Gate.cfg")
+	runLine(t, verdict.Safety, checkSuite)
 }
 
 func TestFormerLibraryOfARenamedSpecIsADoubt(t *testing.T) {
@@ -222,6 +225,6 @@ func TestFormerLibraryOfARenamedSpecIsADoubt(t *testing.T) {
 	editFiles(t, gateSuite, gateFix+"|name: gate|name: door")
 	runLine(t, verdict.OK, checkSuite+" --strict")
 	editFiles(t, gateSuite, "../first|../second")
-	wantWarning(t, checkSuite, "which is not in the suite")
+	wantWarning(t, checkSuite, "which no spec of its module names")
 	runLine(t, verdict.Inconclusive, checkSuite+" --strict")
 }

@@ -69,7 +69,7 @@ func (b Batch) replay(ctx context.Context, saved suite.Saved) Result {
 }
 
 // originsOf returns the requests whose spec has recorded a trace. Of the specs with
-// its name and its model, those are the nearest ones within the suite that keeps the trace.
+// its name and its model, those are the nearest ones within the suite that keeps the trace. The recorded files break a tie.
 func (b Batch) originsOf(saved suite.Saved) (origins []Request) {
 	dir, _ := regression.SuiteOf(saved.File)
 	nearest := math.MaxInt
@@ -83,6 +83,10 @@ func (b Batch) originsOf(saved suite.Saved) (origins []Request) {
 		default:
 			origins = append(origins, q)
 		}
+	}
+	readsOtherFiles := func(q Request) bool { return !hasFilesOf(registry.Module(q.Entry), saved.Trace) }
+	if exact := slices.DeleteFunc(slices.Clone(origins), readsOtherFiles); len(exact) > 0 {
+		return exact
 	}
 	return origins
 }
@@ -138,20 +142,26 @@ func (q Request) provesPropertyOf(f *traces.File) bool {
 
 // hasSourceOf reports whether a specification has the files and the constants of a trace, and no further settings.
 func hasSourceOf(module *tla.Spec, f *traces.File) bool {
-	if f.Source == nil {
+	source, constants := module.System().Source, module.Constants()
+	maps.DeleteFunc(constants, func(name, _ string) bool { // The replay reads these from the same configuration.
+		return f.Constants[name] == "" && source.Set[name] == ""
+	})
+	return maps.Equal(constants, f.Constants) && hasFilesOf(module, f)
+}
+
+// hasFilesOf reports whether a specification, which may be nil, has the module, the configuration and the libraries of a trace.
+func hasFilesOf(module *tla.Spec, f *traces.File) bool {
+	if module == nil || f.Source == nil {
 		return false
 	}
 	recorded, err := f.Source.Find()
 	if err != nil {
 		return false
 	}
-	source, constants := module.System().Source, module.Constants()
-	maps.DeleteFunc(constants, func(name, _ string) bool { // The replay reads these from the same configuration.
-		return f.Constants[name] == "" && source.Set[name] == ""
-	})
+	source := module.System().Source
 	before := append([]string{recorded.Module, recorded.Config}, recorded.Library...)
 	now := append([]string{source.Module, source.Config}, source.Library...)
-	return maps.Equal(constants, f.Constants) && slices.EqualFunc(before, now, isSamePath)
+	return slices.EqualFunc(before, now, isSamePath)
 }
 
 func isSamePath(a, b string) bool {

@@ -190,6 +190,10 @@ func (s survey) conclude(out *report.Outcome, result *releases.Result) {
 		if _, isGuarantee := s.catalog.GuaranteeOf(p.Name); isGuarantee && p.Verdict == model.Holds && result.Stopped != "" {
 			p.Verdict, p.Witness = model.Inconclusive, text
 		}
+		// The survey skips the searches that are too small to violate the selected guarantees.
+		if g, _ := s.catalog.GuaranteeOf(p.Name); s.only != nil && g.Otherwise != "" && p.Verdict == model.Holds {
+			out.Omitted = append(out.Omitted, judge.Omission{Kind: judge.SmallBounds, Property: p.Name, Text: "searched with only some of the faults"})
+		}
 		verdicts = append(verdicts, p.Verdict)
 	}
 	out.Verdict = model.Overall(verdicts, out.Exhaustive)

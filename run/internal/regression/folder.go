@@ -197,14 +197,7 @@ func (s *Folder) Compare(f *traces.File) (doubts []string, asInSpec *traces.File
 	}
 	spec := s.specOf(f, source.Module)
 	if spec == nil {
-		files := []string{source.Module, source.Config}
-		namesLibraries := func(other *specfile.Spec) bool {
-			return isSamePath(other.Model, source.Module) && len(other.Library) > 0
-		}
-		if slices.ContainsFunc(s.specs(), namesLibraries) { // Otherwise the libraries come from the command line.
-			files = searchPath(source)
-		}
-		return s.foreignFile(files...), nil
+		return append(s.foreignFile(source.Module, source.Config), s.formerLibrary(source)...), nil
 	}
 	named := *source
 	named.Module, named.Config, named.Library = spec.Model, filetree.Existing(configOf(spec)), spec.Library
@@ -225,11 +218,27 @@ func (s *Folder) Compare(f *traces.File) (doubts []string, asInSpec *traces.File
 func (s *Folder) foreignFile(files ...string) []string {
 	for _, file := range files {
 		isNamed := func(spec *specfile.Spec) bool {
-			named := append([]string{spec.Model, configOf(spec)}, spec.Library...)
-			return slices.ContainsFunc(named, func(path string) bool { return isSamePath(path, file) })
+			return isSamePath(spec.Model, file) || isSamePath(configOf(spec), file)
 		}
 		if _, isInside := below(s.dir, file); filetree.Existing(file) != "" && !isInside && !slices.ContainsFunc(s.specs(), isNamed) {
 			return []string{fmt.Sprintf("the replay reads %s, which is not in the suite and which none of its specs names", file)}
+		}
+	}
+	return nil
+}
+
+// formerLibrary returns a clause if the specs of a trace's module name libraries, but not one of the trace's.
+// If they name none, the libraries come from the command line.
+func (s *Folder) formerLibrary(source *traces.Source) []string {
+	var named []string
+	for _, spec := range s.specs() {
+		if isSamePath(spec.Model, source.Module) {
+			named = append(named, spec.Library...)
+		}
+	}
+	for _, dir := range source.Library {
+		if named != nil && !slices.ContainsFunc(named, func(other string) bool { return isSamePath(other, dir) }) {
+			return []string{fmt.Sprintf("the replay reads the library %s, which no spec of its module names", dir)}
 		}
 	}
 	return nil

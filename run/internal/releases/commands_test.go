@@ -85,7 +85,7 @@ func TestCheckListsBugs(t *testing.T) {
 	testtier.Long(t)
 	t.Chdir(t.TempDir())
 	mc := withSearches(t, lagging, fastRestart, bothFaults)
-	text := mc.run(t, checkLosses+" --cache cache", verdict.Safety, `found in Kafka 3.9: KAFKA-18106.*Kafka 3.9: 2 bugs`, `no ELR`,
+	text := mc.run(t, checkLosses+" --cache cache", verdict.Safety, `found in Kafka 3.9: KAFKA-18106.*Kafka 3.9: 2 bugs`, `no ELR`, `returns only by restarting`,
 		`with restart_before_fence=on\. Fixed in 4\.0\.0\.`, `no violation of committed-on-leader`, `By design`, `!Counterexample`)
 	save := regexp.MustCompile(`Save every trace: (.*)`).FindStringSubmatch(text)[1]
 	r := decode[result](t, mc.run(t, save+" --json --report junit=bugs.xml", verdict.Safety, `"cached":true`, `"widening"`))
@@ -125,6 +125,14 @@ func TestLimitsGiveNoAllClear(t *testing.T) {
 		mc.run(t, checkLosses+" "+limit, verdict.Inconclusive, `stopped the search for the release's bugs`, `!a complete search`)
 		mc.run(t, "mc compare --json 3.9 "+limit, verdict.Inconclusive, `"complete":false`, `"sufficient":false`)
 	}
+}
+
+func TestSkippedSearchesAreAnOmission(t *testing.T) {
+	testtier.Long(t)
+	const check = "mc check -q --release 4.4 --check log-matching-below-hw --max-states 100000"
+	mc := withSearches(t, lagging, `{sizes: {records: 2}, set: {session_expirations: "0", lag_timeouts: "0"}}`)
+	mc.run(t, check, verdict.OK, `searched with only some of the faults`)
+	mc.run(t, check+" --strict", verdict.Inconclusive)
 }
 
 func TestViolationWithoutAFix(t *testing.T) {
