@@ -249,6 +249,7 @@ func TestCauses(t *testing.T) {
 		{"kafka-7104-search-broken", 6, []string{"It fetched from offset 0, and the response carries log start offset 1"}},
 		{"kafka-12996-broken", 18, []string{"instead of OFFSET_OUT_OF_RANGE"}},
 		{"--release 3.0 --replicas 2 --records 2 --power-failures 2 --check follower-hw-monotone", 8, []string{"power failure of step 7"}},
+		{"--release 4.1 --replicas 2 --records 1 --crashes 1 --power-failures 1 --set reassignments=1 --max-states 60000", 7, []string{"No other replica"}},
 		{"kafka-725-broken", 14, []string{"offset 2", "HW, which is still 1"}},
 		{"kafka-2143-broken", 20, []string{"LEO (3)", "log start offset (0)"}},
 		{"kafka-15665-broken", 21, []string{"completes the reassignment", "b3 is not"}},

@@ -80,7 +80,7 @@ func (t *trace) forgottenExpansion(i int, name string) decision {
 			acceptance = "the controller has accepted that request"
 		}
 		return decide(i, defect,
-			fmt.Sprintf("%s resets its maximal ISR from %s to %s, so its HW no longer waits for %s.", name, before.maximalISR, leader.maximalISR, follower),
+			fmt.Sprintf("%s resets its maximal ISR from %s to %s, which drops %s.", name, before.maximalISR, leader.maximalISR, follower),
 			fmt.Sprintf("But %s started a request to add %s to the ISR in step %d, and %s.", name, follower, asked, acceptance))
 	}
 	return decision{}
@@ -113,7 +113,7 @@ func (t *trace) admission(i int, name string) decision {
 	}
 	if leader.leads && !leader.maximalISR.has(name) {
 		return decide(i, defect, action, t.restartSince(asked, i, leader.name),
-			fmt.Sprintf("%s's maximal ISR is now %s, so its HW does not wait for %s.", leader.name, leader.maximalISR, name))
+			fmt.Sprintf("%s's maximal ISR is now %s, without %s.", leader.name, leader.maximalISR, name))
 	}
 	if objection := after.ineligibility(name); objection != "" {
 		return decide(i, ordinary, action, objection)

@@ -115,7 +115,15 @@ func readReplica(lane model.Lane) replica {
 }
 
 // canElect reports whether a clean election can choose a replica.
-func (s state) canElect(name string) bool { return s.isr.has(name) || s.elr.has(name) }
+func (s state) canElect(name string) bool {
+	return s.isr.has(name) || s.elr.has(name) && s.isAssigned(name)
+}
+
+// isAssigned reports whether a broker is a replica of the partition. The ELR can keep a former one.
+func (s state) isAssigned(name string) bool {
+	assigned := s.fields.set("replicas")
+	return (len(assigned) == 0 || assigned.has(name)) && !s.fields.set("removed replicas").has(name)
+}
 
 // reliesOn reports whether the controller or any leader assumes that a replica has all committed records.
 func (s state) reliesOn(name string) bool {

@@ -1,5 +1,5 @@
 name: different-records-at-one-offset
-title: "KIP-101: without leader epochs, the logs diverge after a power failure causes data loss"
+title: "A power failure causes data loss, and without leader epochs the logs stay diverged"
 doc: A high watermark is only an offset, so it cannot reveal that two logs contain different records.
 about: >-
   b2 crashes but keeps its record. b1 loses its copy in a power failure, becomes leader again and appends a different

@@ -136,7 +136,6 @@ var changeOfTicket = map[string]diagnose.Value{
 	"lesson-kip-497-eager-shrink":        {Name: "shrink_eagerly", Text: "off"},
 	"isr-shrink-unconfirmed":             {Name: "shrink_eagerly", Text: "off"},
 	"elr-without-strict-min-isr":         {Name: "strict_min_isr_hw", Text: "on"},
-	"different-records-at-one-offset":    {Name: "truncation", Text: "epoch-offset"},
 }
 
 var titleTicket = regexp.MustCompile(`^((?:KAFKA|KIP)-\d+):`)

@@ -129,7 +129,7 @@ func TestLimitsGiveNoAllClear(t *testing.T) {
 
 func TestSkippedSearchesAreAnOmission(t *testing.T) {
 	testtier.Long(t)
-	const check = "mc check -q --release 4.4 --check log-matching-below-hw --max-states 100000"
+	const check = "mc check -q --release 4.4 --check log-matching-below-hw --max-states 500000"
 	mc := withSearches(t, lagging, `{sizes: {records: 2}, set: {session_expirations: "0", lag_timeouts: "0"}}`)
 	mc.run(t, check, verdict.OK, `searched with only some of the faults`)
 	mc.run(t, check+" --strict", verdict.Inconclusive)
