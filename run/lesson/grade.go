@@ -80,7 +80,7 @@ func (b *Book) GradeContext(ctx context.Context, spec *specfile.Spec) (*Grade, e
 		return nil, err
 	}
 	g.entry = t.Entry
-	if err := spec.Warnings.Err(); err != nil { // an answer must not contain settings without effect
+	if err := warningsOnSettings(spec).Err(); err != nil { // an answer must not contain settings without effect
 		return nil, err
 	}
 	if v := spec.Variant; v.Constant != "" {
@@ -92,6 +92,16 @@ func (b *Book) GradeContext(ctx context.Context, spec *specfile.Spec) (*Grade, e
 	setting := func() error { return g.setting(ctx) }
 	err = map[Kind]func() error{Schedule: g.schedule, Setting: setting, Numbers: g.numbers}[g.exercise.Kind]()
 	return &g.out, err
+}
+
+// warningsOnSettings omits the warnings on steps, such as an ambiguous verb, which leave an answer valid.
+func warningsOnSettings(spec *specfile.Spec) specfile.Problems {
+	warnings := slices.Clone(spec.Warnings)
+	for i := range spec.Steps {
+		step := spec.Complain(specfile.StepPath(i+1), "").Place
+		warnings = slices.DeleteFunc(warnings, func(w *specfile.Problem) bool { return w.Place == step })
+	}
+	return warnings
 }
 
 // adopt gives the start the model's own key for variants. It also replaces aliases, so
