@@ -15,7 +15,7 @@ import (
 // the equivalent of l, which may be nil, with empty dictionaries. The profile must have no symmetry.
 // If the table is full, MoveTo panics like any operation, and p must not be used again.
 func (p *Profile) MoveTo(h *value.Heap, l *Layout) *Layout {
-	m := mover{from: p.heap.NewCodec(), to: h.NewCodec()}
+	m := mover{from: p.heap.NewCodec(), intern: h.NewCodec().Decode}
 	p.heap, p.hasMemory = h, nil
 	for _, at := range p.variables {
 		m.position(at)
@@ -26,10 +26,13 @@ func (p *Profile) MoveTo(h *value.Heap, l *Layout) *Layout {
 	return m.layout(l)
 }
 
-type mover struct{ from, to *value.Codec }
+type mover struct {
+	from   *value.Codec
+	intern func(block []uint32, words []uint64) ([]uint64, error) // adds encoded values to the new table
+}
 
 func (m mover) value(v value.Value) value.Value {
-	moved, err := m.to.Decode(m.from.Append(nil, []uint64{uint64(v)}), nil)
+	moved, err := m.intern(m.from.Append(nil, []uint64{uint64(v)}), nil)
 	if err != nil {
 		value.Fail("%v", err)
 	}
