@@ -160,7 +160,7 @@ func printedSteps(t *testing.T, out string) (steps []printedStep) {
 func TestCounterexamplesExplainThemselves(t *testing.T) {
 	testtier.Long(t)
 	errorCode := regexp.MustCompile(`[A-Z]+(_[A-Z]+)+`)
-	for _, spec := range append(testtier.Sample(failingKafkaSpecs(t), 20), "tla-kip-966-data-loss", "kafka-2477-broken") {
+	for _, spec := range append(testtier.Sample(failingKafkaSpecs(t), 20), "tla-kip-966-data-loss", "tla-last-known-leader", "kafka-2477-broken") {
 		t.Run(spec, func(t *testing.T) {
 			out, f := counterexample(t, spec)
 			steps := printedSteps(t, out)

@@ -85,7 +85,8 @@ func (m move) avoids(other move) (clauses []string) {
 		}
 	}
 	uncommitted := slices.DeleteFunc(slices.Clone(other.news.Committed), func(c *stateview.Commit) bool {
-		return m.ledger.Find(c.Offset, c.Cell) != nil
+		// The runs can give one record different offsets or epochs.
+		return m.ledger.Find(c.Offset, c.Cell) != nil || slices.Contains(namesOf(m.news.Committed), words.Name(c.Cell.Text))
 	})
 	if len(uncommitted) > 0 {
 		clauses = append(clauses, uncommitted[0].By+" does not commit "+list(namesOf(uncommitted)))

@@ -4,6 +4,7 @@ package contrast
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -66,7 +67,7 @@ func (r *run) advance(after model.View) changes {
 			e.deleted[lane.Name], e.decisive = records, append(e.decisive, lane.Name+verb+records)
 		}
 		if records := appended(was, lane); records != "" {
-			e.appended = append(e.appended, lane.Name+" appends "+records)
+			e.appended = append(e.appended, lane.Name+" appends "+records+epochIfAmbiguous(lane, after))
 		}
 	}
 	if r.news.Committed != nil {
@@ -132,6 +133,20 @@ func appended(before, after model.Lane) string {
 		return ""
 	}
 	return onlyIn(after, before)
+}
+
+// epochIfAmbiguous returns a suffix with the epoch of a replica's last record, if a different record
+// has the same name. A TLA+ module can name its records by their offsets.
+func epochIfAmbiguous(lane model.Lane, view model.View) string {
+	cells := views.Log(lane).Cells
+	last := cells[len(cells)-1]
+	isNamesake := func(c model.Cell) bool { return c.Text == last.Text && c.Epoch != last.Epoch }
+	for _, other := range view.Lanes {
+		if slices.ContainsFunc(views.Log(other).Cells, isNamesake) {
+			return fmt.Sprintf(" (epoch %d)", last.Epoch)
+		}
+	}
+	return ""
 }
 
 // onlyIn lists the records that a has and b lacks.

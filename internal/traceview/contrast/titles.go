@@ -34,8 +34,12 @@ func Titles(f *traces.File, n notes.Notes) []string {
 		switch e := r.advance(after); {
 		case f.Source != nil:
 			clauses := slices.Concat(beliefs(before, after), e.appended, e.decisive, effects.Clauses(e.moves))
-			if e.election != "" && diagram.LeaderIn(after) == "" {
+			switch leader := diagram.LeaderIn(after); {
+			case e.election == "":
+			case leader == "":
 				clauses = append(clauses, e.election)
+			case n.Has(after, "ISR", leader) && !n.Has(before, "ISR", leader): // The moves omit a new leader.
+				clauses[slices.Index(clauses, e.election)] += " and joins the ISR"
 			}
 			if len(clauses) > 0 {
 				title += ": " + strings.Join(clauses, "; ")

@@ -30,3 +30,14 @@ func TestCorruptionIsNoAppend(t *testing.T) {
 		}
 	}
 }
+
+func TestRecordsWithOneNameShowTheirEpoch(t *testing.T) {
+	lane := func(epoch int) model.Lane {
+		return model.Lane{Log: &model.Log{Cells: []model.Cell{{Text: "r1", Epoch: epoch}}}}
+	}
+	for epoch, want := range []string{"", " (epoch 1)"} {
+		if got := epochIfAmbiguous(lane(epoch), model.View{Lanes: []model.Lane{lane(0), lane(epoch)}}); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
