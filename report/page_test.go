@@ -18,7 +18,7 @@ func TestPage(t *testing.T) {
 	}
 	seen := map[string]bool{}
 	for _, root := range []any{result{}, simulation{}, traces.File{}} {
-		fields(reflect.TypeOf(root), seen)
+		fields(reflect.TypeOf(root), seen, map[reflect.Type]bool{})
 	}
 	if len(seen) < 60 {
 		t.Errorf("only %d fields were found", len(seen))
@@ -31,17 +31,21 @@ func TestPage(t *testing.T) {
 }
 
 // fields collects the names that a type has in JSON.
-func fields(t reflect.Type, seen map[string]bool) {
+func fields(t reflect.Type, seen map[string]bool, visited map[reflect.Type]bool) {
+	if visited[t] { // A trace can refer to another one.
+		return
+	}
+	visited[t] = true
 	switch t.Kind() {
 	case reflect.Pointer, reflect.Slice, reflect.Map, reflect.Array:
-		fields(t.Elem(), seen)
+		fields(t.Elem(), seen, visited)
 	case reflect.Struct:
 		for i := range t.NumField() {
 			name, _, _ := strings.Cut(t.Field(i).Tag.Get("json"), ",")
 			if name != "" && name != "-" {
 				seen[name] = true
 			}
-			fields(t.Field(i).Type, seen)
+			fields(t.Field(i).Type, seen, visited)
 		}
 	}
 }
