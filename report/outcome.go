@@ -170,7 +170,15 @@ type Script struct {
 	Outline *page.Outline // for mc's own packages
 
 	// Observed has the guarantees of the model that the script does not check. It is for mc's own packages.
-	Observed []explanation.Observation `json:"-"`
+	// The pointer keeps Script comparable.
+	Observed *[]explanation.Observation `json:"-"`
+}
+
+func (s *Script) observed() []explanation.Observation {
+	if s.Observed == nil {
+		return nil
+	}
+	return *s.Observed
 }
 
 // Run is what a result cost, which differs from run to run.

@@ -103,12 +103,12 @@ func (t *writer) verdicts(results []explanation.Result) *page.Page {
 // addObserved adds the guarantees that a script does not check. If it checks any property, only their violations appear.
 func (t *writer) addObserved(p *page.Page) {
 	script := t.Outcome.Script
-	if script == nil || script.Observed == nil {
+	if script == nil || script.observed() == nil {
 		return
 	}
 	checksNothing := len(t.Outcome.Properties) == 1 && t.Outcome.Verdict != model.Violated
-	explanation.AddObserved(p, script.Observed, checksNothing)
-	if explanation.FirstFailure(script.Observed) != "" && t.Met {
+	explanation.AddObserved(p, script.observed(), checksNothing)
+	if explanation.FirstFailure(script.observed()) != "" && t.Met {
 		p.Footnotes = append(slices.Clip(p.Footnotes), "Only the properties that the spec lists under check affect the exit code.")
 	}
 }
@@ -118,7 +118,7 @@ func (r *Report) observedFailure() string {
 	if r.Outcome.Script == nil || r.Outcome.Verdict == model.Violated {
 		return ""
 	}
-	switch failure := explanation.FirstFailure(r.Outcome.Script.Observed); {
+	switch failure := explanation.FirstFailure(r.Outcome.Script.observed()); {
 	case failure == "":
 		return ""
 	case len(r.Outcome.Properties) > 1:

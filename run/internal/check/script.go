@@ -74,7 +74,7 @@ func (c *Checker) observeScript(ctx context.Context, q Request, r *report.Report
 		}
 		run.Violation, run.Closed = v, v.Closed
 	}
-	script.Observed = nil
+	script.Observed = new([]explanation.Observation)
 	for _, p := range results {
 		g, _ := catalog.GuaranteeOf(p.Name)
 		o := explanation.Observation{Result: explanation.Result{Property: p.Name, Status: page.NotSeen, Label: g.Text, Trace: p.Trace}}
@@ -86,7 +86,7 @@ func (c *Checker) observeScript(ctx context.Context, q Request, r *report.Report
 		} else if p.Waived != "" {
 			o.Clauses = ", which is waived " + p.Waived
 		}
-		script.Observed = append(script.Observed, o)
+		*script.Observed = append(*script.Observed, o)
 	}
 	return nil
 }
