@@ -8,8 +8,13 @@ import (
 	"io"
 	"maps"
 	"reflect"
+	"slices"
 
 	"mc/explorer"
+	"mc/internal/core"
+	"mc/internal/explanation"
+	"mc/internal/stepcheck"
+	"mc/internal/tracemode"
 	"mc/model"
 	"mc/report"
 	"mc/run/cache"
@@ -98,7 +103,12 @@ type kept struct {
 	Outcome report.Outcome
 	Reasons []reason
 	Traces  []aside // in their order
+
+	Observed *observed
 }
+
+// observed keeps an empty list apart from a missing one.
+type observed struct{ List []explanation.Observation }
 
 // aside is what a file of a trace has not.
 type aside struct {
@@ -107,6 +117,11 @@ type aside struct {
 	Turns   [][]model.Turn
 	Held    []bool
 	Lost    [][]model.Arrow
+
+	OnOriginal *stepcheck.Result
+	Labels     []core.Label // see guardsOf
+	Mode       *tracemode.Setup
+	Violation  *traces.File // its own aside follows those of the outcome's traces
 }
 
 type changed struct {
@@ -129,7 +144,27 @@ func tracesOf(out *report.Outcome) (all []*traces.File) {
 	if out.Script != nil && out.Script.Trace != nil {
 		all = append(all, out.Script.Trace)
 	}
+	if out.Script != nil && out.Script.Observed != nil {
+		for _, o := range *out.Script.Observed {
+			if o.Trace != nil {
+				all = append(all, o.Trace)
+			}
+		}
+	}
 	return all
+}
+
+// guardsOf returns the false guards of r, which may be nil. In JSON, the location of a guard hides that of its label.
+func guardsOf(r *stepcheck.Result) (guards []*core.Disabled) {
+	if r == nil {
+		return nil
+	}
+	for _, d := range slices.Concat(r.Disallowed, r.Lacking) {
+		if d.Guard != nil {
+			guards = append(guards, d.Guard)
+		}
+	}
+	return guards
 }
 
 // Put keeps an outcome.
@@ -139,8 +174,18 @@ func Put(c *cache.Cache, key string, out *report.Outcome) error {
 	for _, r := range out.Cut.Reasons {
 		k.Reasons = append(k.Reasons, reason(r))
 	}
-	for _, t := range tracesOf(out) {
-		one := aside{About: t.Property.About}
+	if out.Script != nil && out.Script.Observed != nil {
+		k.Observed = &observed{*out.Script.Observed}
+	}
+	for queue := tracesOf(out); len(queue) > 0; queue = queue[1:] {
+		t := queue[0]
+		if t.Violation != nil {
+			queue = append(queue, t.Violation)
+		}
+		one := aside{About: t.Property.About, OnOriginal: t.OnOriginal, Mode: t.Mode, Violation: t.Violation}
+		for _, guard := range guardsOf(t.OnOriginal) {
+			one.Labels = append(one.Labels, guard.Label)
+		}
 		for _, step := range t.Steps {
 			one.Turns, one.Held, one.Lost = append(one.Turns, step.Turns), append(one.Held, step.Held), append(one.Lost, step.Lost)
 			for _, c := range step.Changes {
@@ -175,10 +220,25 @@ func Get(c *cache.Cache, key string) (*report.Outcome, error) {
 		return nil, &cache.Damaged{File: key}
 	}
 	var k kept
-	if err := json.NewDecoder(io.LimitReader(zip, maxUnpacked)).Decode(&k); err != nil || len(k.Traces) < len(tracesOf(&k.Outcome)) {
+	if err := json.NewDecoder(io.LimitReader(zip, maxUnpacked)).Decode(&k); err != nil {
 		return nil, &cache.Damaged{File: key}
 	}
-	for i, t := range tracesOf(&k.Outcome) {
+	if k.Outcome.Script != nil && k.Observed != nil {
+		k.Outcome.Script.Observed = &k.Observed.List
+	}
+	all := tracesOf(&k.Outcome)
+	for i := 0; i < len(all); i++ {
+		if i >= len(k.Traces) {
+			return nil, &cache.Damaged{File: key}
+		}
+		t := all[i]
+		t.OnOriginal, t.Mode, t.Violation = k.Traces[i].OnOriginal, k.Traces[i].Mode, k.Traces[i].Violation
+		for j, guard := range guardsOf(t.OnOriginal) {
+			guard.Label = k.Traces[i].Labels[j]
+		}
+		if t.Violation != nil {
+			all = append(all, t.Violation)
+		}
 		t.Property.About = k.Traces[i].About
 		n := 0
 		for s := range t.Steps {
