@@ -149,6 +149,10 @@ func (m *catalog) weakens(f Fix) bool {
 	return slices.ContainsFunc(f.Rules.Set, func(v Value) bool {
 		c, current := m.constant(v.Name), m.values[v.Name]
 		if len(c.Choices) > 2 {
+			hasCurrent := func(version model.Variant) bool { return version.Set[v.Name] == current }
+			if current != c.Default && !slices.ContainsFunc(m.variants.All(), hasCurrent) {
+				return false // The history cannot order a mechanism that no version has.
+			}
 			return wording.HistoryOf(m.Entry.Name()).Undoes(v.Name, current, v.Text) != nil && v.Text != c.Prevents.By
 		}
 		return current == c.Prevents.By && !(m.isUndone(c) && f.Suspected)
