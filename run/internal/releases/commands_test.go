@@ -75,7 +75,15 @@ func verifyTraces(t *testing.T, r result) {
 		if replay, err := entry.Compare(f, entry, f.Constants, [2]string{}); err != nil || !replay.Broken[0] {
 			t.Errorf("%s does not replay: %v", c.File, err)
 		}
-		if (c.Kind == "fixed-bug") != (c.FixedIn != nil) || f.Closed == nil || f.Closed.Ref != c.Ticket {
+		fixed := maps.Clone(f.Constants)
+		for _, k := range c.Keys {
+			fixed[k.Name] = k.Value
+		}
+		// If the same steps also reach another bug of the release, the trace rightly names no fix.
+		alone, err := entry.Compare(f, entry, fixed, [2]string{})
+		namesItsFix := f.Closed != nil && f.Closed.Ref == c.Ticket
+		needsAnotherFix := f.Closed == nil && err == nil && alone.Broken[1]
+		if (c.Kind == "fixed-bug") != (c.FixedIn != nil) || !namesItsFix && !needsAnotherFix {
 			t.Errorf("the cause is %+v, and its trace names the fix %+v", c, f.Closed)
 		}
 	}
