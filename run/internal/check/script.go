@@ -59,6 +59,10 @@ func (c *Checker) observeScript(ctx context.Context, q Request, r *report.Report
 	if s := catalog.ScenarioIn(run.Spec.Mode, q.Entry, q.Job.Set, ""); s != nil && run.Spec.Mode != "" && catalog.ModeOfTrace(q.Entry, run) != nil {
 		r.Subject.Setup = strings.Join(s.Sizes(), ", ")
 	}
+	if ctx.Err() != nil && !r.Met { // The check has failed anyway, and each further trace takes as long as a replay.
+		r.Notes = append(r.Notes, "mc stopped before it observed the guarantees that the script does not check")
+		return nil
+	}
 	results, err := catalog.Observe(q.Entry, run)
 	if results == nil {
 		return err
