@@ -80,8 +80,7 @@ func (f viewFacts) checkAccount(t *testing.T, view string, a pageAccount) {
 			t.Errorf("%s has the marks %v, but the cause is step %d", view, a.Marks, cause.Step)
 		}
 	}
-	mayAddFix := f.isSimulation && f.Fix == nil // A simulation tests no fixes, but the explorer does.
-	if got := strings.Join(a.Fix, " "); got != fix.Text && !mayAddFix {
+	if got := strings.Join(a.Fix, " "); got != fix.Text {
 		t.Errorf("%s has the fix %q, want %q", view, got, fix.Text)
 	}
 	if !reflect.DeepEqual(a.Disallowed, f.Disallowed) {

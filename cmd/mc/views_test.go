@@ -37,8 +37,6 @@ type viewFacts struct {
 	Cached bool
 
 	Disallowed *explanation.DisallowedJSON
-
-	isSimulation bool
 }
 
 func (f viewFacts) totalStates() uint64 {
@@ -63,6 +61,7 @@ func viewRuns() []string {
 		"check grid.yaml",                                             // a grid
 		"check kafka-15510-progress-broken",                           // a cycle in the Go model
 	}
+	runs = append(runs, "simulate --mode legacy --walk 2738", "simulate kip-101-data-loss --walks 100000")
 	for _, edit := range viewEdits {
 		runs = append(runs, "check "+edit+"/KafkaReplication.tla "+twoBrokers)
 	}
@@ -149,9 +148,9 @@ func factsOf(t *testing.T, command string) (facts viewFacts) {
 	if facts.Error != "" {
 		t.Fatalf("mc %s: %s", command, facts.Error)
 	}
-	facts.isSimulation = strings.HasPrefix(command, "simulate")
+	isSimulation := strings.HasPrefix(command, "simulate")
 	for _, p := range facts.Properties {
-		if facts.isSimulation && p.Trace != nil {
+		if isSimulation && p.Trace != nil {
 			facts.Cause, facts.Fix, facts.Disallowed = p.Cause, p.Fix, p.Disallowed
 			break
 		}

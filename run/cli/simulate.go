@@ -14,6 +14,7 @@ import (
 
 	"mc/explorer/simulate"
 	"mc/internal/budget"
+	"mc/internal/explanation"
 	"mc/internal/program"
 	"mc/model"
 	"mc/report"
@@ -95,6 +96,8 @@ func (c *simulateCommand) Run(env *environment) error {
 	code := check.JudgeSimulation(s, p, c.Strict)
 	c.annotate(env, p, s)
 	loader := env.loader(req)
+	checker := check.Checker{Suite: &loader.Suite, Warn: env.Warn}
+	checker.DiagnoseSimulation(ctx, s, p)
 	for _, q := range s.Properties {
 		c.prepareTrace(ctx, loader, q.Trace, false)
 	}
@@ -290,5 +293,16 @@ func (c *simulateCommand) print(env *environment, t load.Target, host load.Host,
 	style := env.style(c.Verbose)
 	result := check.Layout(s.Explanation(style, check.Labels(t, host, properties)), style)
 	result.Exit = new(int(code))
+	result.Next = explanation.Commands{Compare: replayWithFix(s)}.Lines(style.Verbose) + result.Next
 	return env.print(result)
+}
+
+// replayWithFix returns the commands that replay the printed counterexample with its fix, or "".
+func replayWithFix(s *report.Simulation) string {
+	found := s.Trace()
+	if found == nil || found.Trace.Closed == nil {
+		return ""
+	}
+	replay := cmp.Or(s.Replay, s.Again(found.Walk)+" -o trace.json; "+suggest.Command("replay", "trace.json"))
+	return replay + " " + shell.Join(suggest.Fix(found.Trace)...)
 }

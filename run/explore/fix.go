@@ -10,7 +10,6 @@ import (
 
 	"mc/model"
 	"mc/run/internal/diagnose"
-	"mc/run/internal/modes"
 	"mc/run/registry"
 	"mc/traces"
 )
@@ -24,17 +23,12 @@ func lacksFix(f *traces.File) bool {
 	return violatesSafety && f.Source == nil && f.Closed == nil
 }
 
-// addFix searches for the fix of a counterexample that lacks one. As in mc check, the fix of a mode is a later mode.
+// addFix searches for the fix of a counterexample that lacks one.
 func (e *Engine) addFix(ctx context.Context, p *place, f *traces.File) (err error) {
 	if !lacksFix(f) {
 		return nil
 	}
-	if m := p.modes.ModeOf(p.entry, f.Constants); m != nil {
-		f.Closed, err = diagnose.FindMode(ctx, p.entry, f, &modes.Scenario{Catalog: p.modes, Mode: m}, nil)
-	}
-	if f.Closed == nil && err == nil {
-		f.Closed, err = diagnose.FindFix(ctx, e.suite.Models, p.entry, f)
-	}
+	f.Closed, err = diagnose.FindFix(ctx, e.suite.Models, p.entry, f)
 	return cmp.Or(err, ctx.Err())
 }
 
