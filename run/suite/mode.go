@@ -14,7 +14,7 @@ import (
 )
 
 // mode adds the constants of the spec's mode, and its guarantees if a search names no property.
-// If an override has selected another version, the spec keeps only the sizes and bounds of its mode.
+// If an override has selected a version, the spec keeps only the sizes and bounds of its mode.
 func (r *resolver) mode(entry registry.Entry) {
 	spec, key := r.spec, entry.Variants().Key()
 	if spec.Mode == "" {
@@ -34,7 +34,9 @@ func (r *resolver) mode(entry registry.Entry) {
 		r.complain("mode", "the spec selects both a mode and a version; remove one of them")
 	default:
 		spec.Mode = m.Name
-		if version := spec.Set[key]; version != "" && version != c.Version {
+		// A spec that was resolved before also has the version of the modes, but no place for it.
+		hasOwnPlace := spec.Complain("set."+key, "").Place != spec.Complain("set", "").Place
+		if version := spec.Set[key]; version != "" && (version != c.Version || hasOwnPlace) {
 			spec.Mode, m = "", nil
 		}
 		spec.Set = c.Expand(entry, m, spec.Set)

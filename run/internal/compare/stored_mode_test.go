@@ -107,6 +107,11 @@ func TestModeKeyMeansTheFlag(t *testing.T) {
 		}
 	}
 	mc(t, "check -q s.yaml --mode elr", verdict.OK, `^elr mode: `)
+	for _, selector := range []string{"--release kip-966", "--set generation=kip-966"} { // The modes use this version too.
+		if out := mc(t, "check -q s.yaml --max-states 10 "+selector, verdict.Inconclusive); strings.Contains(out, "epoch mode") {
+			t.Errorf("%s does not replace the mode:\n%s", selector, out)
+		}
+	}
 
 	// The constants of this trace are those of no mode, so only the key can name it.
 	mc(t, "check -q s.yaml -o t.json --set hw_waits_for_caught_up=on", verdict.Safety)
@@ -126,5 +131,19 @@ func TestWrongModeKey(t *testing.T) {
 		if code := execute("check s.yaml", &out); code == verdict.OK || !regexp.MustCompile(want).MatchString(out.String()) {
 			t.Errorf("%q: got exit code %d and %s, want %s", keys, code, &out, want)
 		}
+	}
+}
+
+func TestSimulationNamesItsFix(t *testing.T) {
+	testtier.Long(t)
+	t.Chdir(t.TempDir())
+	for _, output := range []string{"", " -o t.json", " -o t.svg"} {
+		text := mc(t, "simulate --mode legacy --walk 2738"+output, verdict.Safety, `Fixed by KIP-101`)
+		replay := after(text, "See the fix: ")
+		if save, rest, mustSave := strings.Cut(replay, "; "); mustSave {
+			mc(t, save, verdict.Safety)
+			replay = rest
+		}
+		mc(t, replay, verdict.OK, `under epoch mode: b3 keeps r1`)
 	}
 }

@@ -168,7 +168,9 @@ func (l *Loader) applyMode(name string, s *specfile.Spec) error {
 		set = c.Constants(entry, mode)
 		maps.DeleteFunc(set, func(name, _ string) bool { return own[name] != "" })
 	}
-	set[entry.Variants().Key()] = c.Version
+	if s.Mode == "" { // A version would replace the key.
+		set[entry.Variants().Key()] = c.Version
+	}
 	for _, setting := range mode.Set {
 		set[setting.Name] = setting.Value
 	}
