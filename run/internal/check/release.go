@@ -22,23 +22,25 @@ import (
 	"mc/run/internal/modes"
 	"mc/run/internal/releases"
 	"mc/run/registry"
+	"mc/run/specfile"
 )
 
-// surveyedRelease returns the release whose bugs a request asks for, or "". Such a request
+// SurveyedRelease returns the release whose bugs a request asks for, or "". Such a request
 // may change the protocol and select guarantees, but it chooses no size, bound or other setting.
-func (q Request) surveyedRelease(c *modes.Catalog, out *report.Outcome) string {
+func (q Request) SurveyedRelease(c *modes.Catalog) string {
 	hasSurvey := c != nil && c.Model == q.Entry.Name() && c.Survey.Searches != nil
-	isBare := IsBareModel(q.Spec) && q.groups() && len(q.Job.Without) == 0 && len(out.Properties) > 0
-	if !q.ListsBugs || !hasSurvey || !isBare {
+	isBare := IsBareModel(q.Spec) && q.groups() && len(q.Job.Without) == 0
+	checksNothing := q.Job.Options.Check != nil && len(q.Job.Options.Check) == 0
+	if !q.ListsBugs || !hasSurvey || !isBare || checksNothing {
 		return ""
 	}
-	for _, p := range out.Properties {
-		if _, isGuarantee := c.GuaranteeOf(p.Name); !isGuarantee && q.Spec.Check != nil {
+	for _, name := range q.properties() {
+		if _, isGuarantee := c.GuaranteeOf(name); !isGuarantee && q.Spec.Check != nil {
 			return ""
 		}
 	}
 	variants := q.Entry.Variants()
-	protocol, _ := registry.Protocol(q.Entry, q.Job.Set) // The search has accepted the constants.
+	protocol, _ := registry.Protocol(q.Entry, q.Job.Set) // The loader has accepted the constants.
 	for name := range q.Job.Set {
 		if name != variants.Key() && !variants.Selects(name) && protocol[name] == "" {
 			return ""
@@ -57,7 +59,7 @@ func (c *Checker) listBugs(ctx context.Context, q Request, r *report.Report, spe
 		return nil
 	}
 	catalog, err := modes.Read(c.Suite.Specs.Data)
-	release := q.surveyedRelease(catalog, r.Outcome)
+	release := q.SurveyedRelease(catalog)
 	if release == "" {
 		return err
 	}
@@ -72,6 +74,7 @@ func (c *Checker) listBugs(ctx context.Context, q Request, r *report.Report, spe
 	if err != nil {
 		return err
 	}
+	c.warnOfUnusedConstants(q, result.Searches)
 	r.Release = s.summary(result)
 	r.Release.Seconds = time.Since(began).Seconds()
 	for _, bug := range result.Bugs {
@@ -87,6 +90,26 @@ func (c *Checker) listBugs(ctx context.Context, q Request, r *report.Report, spe
 	r.TracePrinted = r.Causes != nil
 	s.conclude(r.Outcome, result)
 	return nil
+}
+
+// warnOfUnusedConstants gives the warnings of a spec, except those about a constant that some search uses.
+func (c *Checker) warnOfUnusedConstants(q Request, searches []*releases.Search) {
+	used := map[specfile.Place]bool{}
+	for _, search := range searches {
+		set := search.Constants()
+		constants, _ := q.Entry.Constants(set) // The search has accepted them.
+		values, _ := model.Resolve(constants, set)
+		for name, value := range q.Job.Set {
+			if model.Idle(constants, values, map[string]string{name: value}) == nil {
+				used[q.Spec.Complain(q.Spec.ConstantPath(name), "").Place] = true
+			}
+		}
+	}
+	for _, warning := range q.Spec.Warnings {
+		if !used[warning.Place] {
+			c.warnf("warning: %v", warning)
+		}
+	}
 }
 
 // Survey returns the fixes that a release needs for a question. The constants of q select only that release.

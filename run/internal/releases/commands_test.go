@@ -170,3 +170,12 @@ func TestWideningNamesOtherSettings(t *testing.T) {
 	shipped.run(t, "mc check -q -v --release 4.3 --check committed-on-leader,committed-somewhere --widen --max-states 300000", verdict.Safety,
 		`power failure[^.]*, with [^.]*min_insync_replicas=1`, `!kafka-16540`)
 }
+
+func TestWarningConcernsAllSearches(t *testing.T) {
+	testtier.Long(t)
+	t.Chdir(t.TempDir())
+	const check = checkLosses + " --max-states 100 --set unclean_restart_leaves_isr=on"
+	withSearches(t, lagging).run(t, check, verdict.Inconclusive, `has no effect`)
+	withSearches(t, lagging, fastRestart).run(t, check, verdict.Inconclusive, `!has no effect`)
+	withSearches(t, fastRestart).run(t, check+" --max-depth 9", verdict.Inconclusive, `has no effect`)
+}
