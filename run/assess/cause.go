@@ -100,8 +100,12 @@ func (s *search) causeOf(h *Harm, c *counterexample) (*Harm, error) {
 	return risks[i], nil
 }
 
+// undecided is a result of firstFix.
+const undecided = -2
+
 // firstFix returns the index of the first change of constants that removes the
 // counterexample, or -1. A change that only postpones the violation does not remove it.
+// If a limit stops the test, the result is undecided, and the answer is incomplete.
 func (s *search) firstFix(h *Harm, c *counterexample, changes ...map[string]string) (index int, err error) {
 	if c.file == nil {
 		if c.file, err = s.traceOf(h, c.set, c.steps); err != nil {
@@ -118,7 +122,13 @@ func (s *search) firstFix(h *Harm, c *counterexample, changes ...map[string]stri
 			}
 		}
 	}
-	d, err := diagnose.Diagnose(s.ctx, diagnose.Counterexample{Entry: s.entryOf(h), Trace: c.file}, candidates)
+	isStopped := false
+	tested := diagnose.Counterexample{Entry: s.entryOf(h), Trace: c.file, Warn: func(string) { isStopped = true }}
+	d, err := diagnose.Diagnose(s.ctx, tested, candidates)
+	if d == nil && isStopped {
+		s.stop("a limit stopped the test of a change")
+		return undecided, err
+	}
 	if d == nil {
 		return -1, err
 	}

@@ -31,7 +31,7 @@ func (s *search) testRemedies(f *Finding, c *counterexample) error {
 			return err
 		}
 		helps := i == 0
-		f.addRemedy(r, Tested{Helps: helps, Partial: helps && !r.Proposed && s.stillLoses(r, c.takes)})
+		f.addRemedy(r, Tested{Helps: helps, Open: i == undecided, Partial: helps && !r.Proposed && s.stillLoses(r, c.takes)})
 	}
 	return nil
 }

@@ -71,3 +71,21 @@ func TestRerunDecidesUnknownCause(t *testing.T) {
 		t.Errorf("after a rerun that stopped, the verdict is %s, with the limit %q", a.Verdict, a.Limit)
 	}
 }
+
+func TestStoppedRemedyStaysOpen(t *testing.T) {
+	testtier.Long(t)
+	k := shippedRisks(t)
+	setup, err := k.Setup("3.9", []assess.Given{{Name: "min.insync.replicas", Value: "1"}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	remedies, isIncomplete, err := assess.RemediesAfterStop(t.Context(), k, setup, assess.Options{Survive: onlyFaults(t, "1 power failure")})
+	if err != nil || !isIncomplete || len(remedies) == 0 {
+		t.Fatalf("got %d remedies, incomplete=%t and the error %v", len(remedies), isIncomplete, err)
+	}
+	for _, r := range remedies {
+		if !r.Open || r.Helps {
+			t.Errorf("the untested remedy has a result: %+v", r)
+		}
+	}
+}
