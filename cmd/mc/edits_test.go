@@ -217,3 +217,15 @@ func TestWhichModulesAreEditedCopies(t *testing.T) {
 		t.Errorf("another module of that name has the steps %+v", facts.Disallowed)
 	}
 }
+
+func TestOriginalThatFailsToLoadGivesItsReason(t *testing.T) {
+	testtier.Long(t)
+	t.Setenv("MC_CACHE", "off")
+	t.Chdir(t.TempDir())
+	writeCopy(t, "copy", "tla", slices.Concat(hwUsesIsr, []string{"Symmetry ==", "One == 1\nSymmetry =="})...)
+	constants := strings.Replace(twoBrokers, "MinIsr=1", "MinIsr=<-One", 1)
+	facts := factsOf(t, "check -q --workers 1 --json copy/KafkaReplication.tla "+constants)
+	if d := facts.Disallowed; d == nil || !d.Untested || !strings.Contains(d.Text, "failed to load") || !strings.Contains(d.Text, "One") {
+		t.Errorf("got %+v", d)
+	}
+}

@@ -161,8 +161,11 @@ func (s *Spec) loadOriginal(path string) (*Spec, error) {
 		o.Predicates = nil
 		original, err = Load(path, o)
 	}
+	if e, ok := errors.AsType[*Error](err); ok {
+		err = errors.New(e.Message) // The full report has several lines.
+	}
 	if err != nil {
-		return nil, errors.New("it does not accept these constants")
+		return nil, fmt.Errorf("it failed to load: %w", err)
 	}
 	for _, name := range slices.Sorted(maps.Keys(original.Constants())) {
 		if name, _, _ = strings.Cut(name, "["); o.Set[name] == "" {
