@@ -58,6 +58,14 @@ func reportsCommits(f *traces.File) bool {
 	return slices.ContainsFunc(f.Steps, func(e traces.Event) bool { return slices.ContainsFunc(e.Turns, isCommit) })
 }
 
+// roleChange returns the clause for the new badge of a replica. A badge other than a role need not be a noun.
+func roleChange(lane model.Lane) string {
+	if word, _, _ := strings.Cut(lane.Badge, " "); word == "leader" || word == "follower" {
+		return lane.Name + "'s role is now " + lane.Badge
+	}
+	return lane.Name + `'s status is now "` + lane.Badge + `"`
+}
+
 // beliefs returns a clause for each running replica that takes a new role, requests a change or learns a new ISR.
 func beliefs(before, after model.View) (clauses []string) {
 	for _, lane := range after.Lanes {
@@ -71,7 +79,7 @@ func beliefs(before, after model.View) (clauses []string) {
 		switch {
 		case lane.Log == nil || lane.Off || was.Off:
 		case lane.Badge != was.Badge && lane.Badge != "":
-			clauses = append(clauses, lane.Name+"'s role is now "+lane.Badge)
+			clauses = append(clauses, roleChange(lane))
 		case changed(diagram.Pending):
 			clauses = append(clauses, lane.Name+" asks to "+views.Field(lane, diagram.Pending))
 		case changed("ISR") && !slices.ContainsFunc(after.Lanes, isControllerWithSameISR):

@@ -41,3 +41,14 @@ func TestRecordsWithOneNameShowTheirEpoch(t *testing.T) {
 		}
 	}
 }
+
+func TestBadgeThatIsNoRoleIsQuoted(t *testing.T) {
+	for badge, want := range map[string]string{
+		"follower of b1": "b2's role is now follower of b1",
+		"sees no leader": `b2's status is now "sees no leader"`,
+	} {
+		if got := roleChange(model.Lane{Name: "b2", Badge: badge}); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
