@@ -56,7 +56,11 @@ func (s *Simulation) Explanation(style Style, labels page.Labels) *explanation.E
 		if s.Replay != "" {
 			p.Next += "Replay: " + s.Replay + "\n"
 		}
-		if len(found.Trace.Steps) > 0 && !s.Unshortened {
+		switch {
+		case len(found.Trace.Steps) == 0, s.Unshortened:
+		case s.Cut || s.Interrupted:
+			p.Steps = "mc had limited time to shorten the walk, so a shorter trace may exist.\n"
+		default:
 			p.Steps = "mc shortened the walk, but a shorter trace may exist.\n"
 		}
 	}

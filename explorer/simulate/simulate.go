@@ -382,6 +382,9 @@ func (s *simulation) totals() (walks, steps uint64) {
 	return walks, steps
 }
 
+// shorteningTime is the time for shortening the counterexamples of a simulation that a timeout or an interrupt has ended.
+const shorteningTime = time.Second
+
 // result sums up, and takes the walks again that decide a property.
 func (s *simulation) result() (*Result[core.State], error) {
 	defer s.liftLimits()()
@@ -401,8 +404,10 @@ func (s *simulation) result() (*Result[core.State], error) {
 		r.Walks, r.Steps, r.Ended = r.Walks+w.tally.walks, r.Steps+w.tally.steps, r.Ended+w.tally.ended
 		r.Checked += w.tally.checked
 	}
+	deadline := time.Now().Add(shorteningTime)
+	isLate := func() bool { return s.over() && time.Now().After(deadline) }
 	for i, f := range s.finds {
-		p, err := s.property(i, f)
+		p, err := s.property(i, f, isLate)
 		if err != nil {
 			return nil, err
 		}
@@ -413,7 +418,7 @@ func (s *simulation) result() (*Result[core.State], error) {
 	return r, nil
 }
 
-func (s *simulation) property(i int, f find) (Property[core.State], error) {
+func (s *simulation) property(i int, f find, isLate func() bool) (Property[core.State], error) {
 	c := s.decisions[i].Property
 	p := Property[core.State]{Name: c.Name, Kind: c.Kind, Found: f.met, Walk: f.walk, Step: f.step, Path: f.path,
 		Premise: c.Premise == nil || s.decisions[i].Premise.Load()}
@@ -443,7 +448,7 @@ func (s *simulation) property(i int, f find) (Property[core.State], error) {
 		p.Short = p.Path
 		return p, nil
 	}
-	trim := newShortener(s.m, c, s.over)
+	trim := newShortener(s.m, c, isLate)
 	decided, why := trim.decidedAt(p.Path)
 	if !decided && trim.err == nil {
 		return p, fmt.Errorf("simulate: model %s: walk %d of seed %d cannot be reproduced: an action is nondeterministic", s.m.Name, f.walk, s.o.Seed)
