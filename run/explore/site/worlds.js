@@ -18,7 +18,8 @@ export function worldsScreen(app) {
   s.differ = el('section', { class: 'card differ', 'aria-labelledby': 'heading-differ' });
   s.narration = el('div', { class: 'sides' });
   s.all = el('section', { class: 'card', 'aria-labelledby': 'heading-all' });
-  s.root = el('div', { class: 'two' }, s.head, s.note, s.stage, s.account, s.differ, s.narration, s.rules, s.all);
+  const summary = el('div', { class: 'sides comparison-summary' }, s.account, s.differ);
+  s.root = el('div', { class: 'two' }, s.head, s.note, s.stage, summary, s.narration, s.rules, s.all);
   return {
     root: s.root,
     get title() {
