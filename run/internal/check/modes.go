@@ -67,15 +67,14 @@ func citeChanges(q Request, out *report.Outcome) (undo func()) {
 	}
 }
 
-// isFixedByRuleOfNextMode reports whether the fix of the first counterexample only sets constants as the next mode does.
+// isFixedByRuleOfNextMode reports whether the fix of a counterexample only sets constants as the next mode does.
 // That fix has the name of the mode, even if the check has changed other constants.
-func isFixedByRuleOfNextMode(q Request, out *report.Outcome) bool {
+func isFixedByRuleOfNextMode(q Request, p *report.Property) bool {
 	s := q.Scenario
-	i := slices.IndexFunc(out.Properties, func(p report.Property) bool { return diagnose.Applies(&p) })
-	if s == nil || s.Mode == nil || i < 0 || out.Properties[i].Diagnosis == nil {
+	if s == nil || s.Mode == nil || p.Diagnosis == nil {
 		return false
 	}
-	keys, later := out.Properties[i].Diagnosis.Keys, s.Catalog.After(s.Mode.Name)
+	keys, later := p.Diagnosis.Keys, s.Catalog.After(s.Mode.Name)
 	if len(keys) == 0 || len(later) == 0 {
 		return false
 	}
@@ -85,15 +84,41 @@ func isFixedByRuleOfNextMode(q Request, out *report.Outcome) bool {
 	return !slices.ContainsFunc(keys, func(k report.Key) bool { return !sets(&later[0], k) || sets(s.Mode, k) })
 }
 
-// diagnoseMode names the later mode that removes the first counterexample.
-func diagnoseMode(ctx context.Context, q Request, out *report.Outcome) error {
-	if i := slices.IndexFunc(out.Properties, func(p report.Property) bool { return diagnose.Applies(&p) }); i >= 0 {
-		f := out.Properties[i].Trace
-		cure, err := diagnose.FindMode(ctx, q.Entry, f, q.Scenario, q.Job.Options.Warn)
-		f.Closed = cmp.Or(cure, f.Closed)
-		return err
+func (q Request) isUnchangedMode() bool {
+	return q.Scenario != nil && q.Scenario.Mode != nil && len(q.Scenario.Changes) == 0
+}
+
+// counterexamples returns the properties whose traces can be diagnosed.
+func counterexamples(out *report.Outcome) (first, others []report.Property) {
+	all := slices.DeleteFunc(slices.Clone(out.Properties), func(p report.Property) bool { return !diagnose.Applies(&p) })
+	n := min(1, len(all))
+	return all[:n], all[n:]
+}
+
+// nameLaterModes calls diagnoseMode for each counterexample whose fix can have the name of a mode.
+func nameLaterModes(ctx context.Context, q Request, violated []report.Property) error {
+	for _, p := range violated {
+		if q.isUnchangedMode() || isFixedByRuleOfNextMode(q, &p) {
+			if err := diagnoseMode(ctx, q, p.Trace); err != nil {
+				return err
+			}
+		}
 	}
 	return nil
+}
+
+// nameFurtherFixes diagnoses the counterexamples after the first one, as far as a view shows their fixes.
+func nameFurtherFixes(ctx context.Context, q Request, r *report.Report) error {
+	_, others := counterexamples(r.Outcome)
+	isHidden := func(p report.Property) bool { return q.undiagnosed || !q.AllFixes && p.Trace != r.Trace() }
+	return nameLaterModes(ctx, q, slices.DeleteFunc(others, isHidden))
+}
+
+// diagnoseMode names the later mode that removes a counterexample.
+func diagnoseMode(ctx context.Context, q Request, f *traces.File) error {
+	cure, err := diagnose.FindMode(ctx, q.Entry, f, q.Scenario, q.stopDiagnosis)
+	f.Closed = cmp.Or(cure, f.Closed)
+	return err
 }
 
 // noteSmallBounds adds an omission if the spec's own faults lose data once they have the

@@ -46,6 +46,9 @@ func addSurvey(x *explanation.Explanation, r *report.Report, c *modes.Catalog) {
 	for _, search := range r.Release.Searches {
 		x.Totals.States += search.States
 	}
+	if x.Summary.Details != "" { // The statistics concern only the first search.
+		x.Summary.Details += wording.Count(x.Totals.States, "state") + " together with the further searches\n"
+	}
 	if !ListsBugs(r) {
 		return
 	}

@@ -33,7 +33,7 @@ func (c *Checker) diagnoseScript(ctx context.Context, q Request, out *report.Out
 			continue
 		}
 		if mode != nil {
-			if err := diagnoseMode(ctx, q, one); err != nil {
+			if err := diagnoseMode(ctx, q, p.Trace); err != nil {
 				return err
 			}
 		}
@@ -72,7 +72,7 @@ func (c *Checker) observeScript(ctx context.Context, q Request, r *report.Report
 	}
 	results = slices.DeleteFunc(results, func(p report.Property) bool { return slices.Contains(q.Spec.Check, p.Name) })
 	if v := modes.FirstViolation(results); v != nil && r.Trace() == run && catalog.IsScriptRun(run) {
-		shown := slices.DeleteFunc(slices.Clone(results), func(p report.Property) bool { return p.Trace != v })
+		shown := slices.DeleteFunc(slices.Clone(results), func(p report.Property) bool { return p.Trace != v && !q.AllFixes })
 		if err := c.explain(ctx, q, &report.Outcome{Properties: shown}); err != nil {
 			return err
 		}

@@ -137,7 +137,7 @@ func TestWrongModeKey(t *testing.T) {
 func TestSimulationNamesItsFix(t *testing.T) {
 	testtier.Long(t)
 	t.Chdir(t.TempDir())
-	for _, output := range []string{"", " -o t.json", " -o t.svg"} {
+	for _, output := range []string{"", " -o t.json", " -o t.svg", " --"} {
 		text := mc(t, "simulate --mode legacy --walk 2738"+output, verdict.Safety, `Fixed by KIP-101`)
 		replay := after(text, "See the fix: ")
 		if save, rest, mustSave := strings.Cut(replay, "; "); mustSave {
