@@ -52,7 +52,10 @@ func (r *Report) page(style Style, labels page.Labels) *page.Page {
 func (r *Report) Explanation(style Style, labels page.Labels) *explanation.Explanation {
 	t := newWriter(r, style, labels)
 	x := explanation.Of(t.run())
-	x.Summary = *t.verdicts(x.Results)
+	x.Summary, x.Unchecked = *t.verdicts(x.Results), r.unchecked()
+	if script := r.Outcome.Script; script != nil {
+		x.Observed = script.observed()
+	}
 	p := &x.Summary
 	if p.Scope = t.scope(); r.Outcome.onlyAssumptions() {
 		return x

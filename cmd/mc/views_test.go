@@ -89,12 +89,7 @@ func TestViewsAgree(t *testing.T) {
 	t.Setenv("MC_CACHE", "off")
 	for _, command := range viewRuns() {
 		t.Run(command, func(t *testing.T) {
-			t.Chdir(t.TempDir())
-			for name, text := range viewFiles {
-				if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
-					t.Fatal(err)
-				}
-			}
+			writeViewFiles(t, nil)
 			if dir, _, isCopy := strings.Cut(strings.Fields(command)[1], "/"); isCopy {
 				writeEditedCopy(t, dir)
 			}

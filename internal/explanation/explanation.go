@@ -76,6 +76,9 @@ type Explanation struct {
 	Limit   string
 	Trace   *Trace // nil if the run has no trace to show
 
+	Observed  []Observation // the guarantees that a script does not check
+	Unchecked string        // a clause on the properties of the spec that the run leaves out, or ""
+
 	// Summary has the answer, the scope, the rows and the omissions. It has no steps.
 	// The command that made the run supplies the wording that only it knows.
 	Summary page.Page

@@ -111,6 +111,15 @@ func diagramProblem(err error) string {
 	return "warning: " + words.Sentence(term.Visible(err.Error())) + " The trace lists the variables instead."
 }
 
+// Actions returns the steps after the initial state, including one that closes the cycle of a TLA+ trace.
+func (t *Trace) Actions() []Step {
+	steps := slices.Clip(t.Steps[1:])
+	if loop, n := t.File.Loop, t.File.States(); loop != nil && loop.View != nil {
+		steps = append(steps, Step{Number: strconv.Itoa(n), State: n, Title: loop.Title, Marks: t.Closing})
+	}
+	return steps
+}
+
 // Marked returns the step to look at first. That is the cause if one is known,
 // or the first step that the original does not allow, and otherwise the last step.
 func (t *Trace) Marked() int {

@@ -61,7 +61,7 @@ func OfTrace(name string, f *traces.File) *Document {
 	for _, result := range x.Results {
 		d.Status, d.Property, d.Witness = result.Status, result.Property, result.Trace.Property.Witness
 	}
-	for _, step := range x.Trace.Steps[1:] {
+	for _, step := range x.Trace.Actions() {
 		d.Steps = append(d.Steps, Step{step.State, step.Title, step.Marks})
 	}
 	d.Cause, d.Fix = explanation.JSON(f)

@@ -17,7 +17,7 @@ func annotations(w io.Writer, s *Suite) error {
 		level, place := "error", ""
 		if c.omission.IsMinor() {
 			level = "notice"
-		} else if c.state == open {
+		} else if c.state == open || c.state == observed {
 			level = "warning"
 		}
 		if c.file != "" {

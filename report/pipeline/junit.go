@@ -29,6 +29,7 @@ type (
 		Time     string      `xml:"time,attr"`
 		File     string      `xml:"file,attr,omitempty"`
 		Cases    []junitCase `xml:"testcase"`
+		Out      string      `xml:"system-out,omitempty"`
 	}
 	junitCase struct {
 		Name    string        `xml:"name,attr"`
@@ -55,7 +56,7 @@ func seconds(s float64) string { return fmt.Sprintf("%.3f", s) }
 
 func junit(w io.Writer, s *Suite) error {
 	all, count := s.claims()
-	out := junitSuites{Name: s.Program, Tests: len(all), Failures: count[unmet], Errors: count[open] + count[failed],
+	out := junitSuites{Name: s.Program, Tests: len(all) - count[observed], Failures: count[unmet], Errors: count[open] + count[failed],
 		Skipped: count[skipped], Time: seconds(s.Took())}
 	var order []*Result
 	byResult := map[*Result][]claim{}
@@ -83,6 +84,10 @@ func junit(w io.Writer, s *Suite) error {
 func (r *Result) junit(claims []claim) junitSuite {
 	suite, took := junitSuite{Name: r.Name, File: filepath.ToSlash(r.File)}, 0.0
 	for _, c := range claims {
+		if c.state == observed { // A test case would have to pass or fail.
+			suite.Out += c.name + ": " + c.text(maxCounterexample, bytesOf) + "\n\n"
+			continue
+		}
 		suite.Tests++
 		took += c.took
 		one := junitCase{Name: c.name, Class: r.Name, Time: seconds(c.took), File: filepath.ToSlash(c.file), Line: c.line}

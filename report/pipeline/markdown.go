@@ -22,14 +22,20 @@ func markdown(w io.Writer, s *Suite) error {
 		paragraphs(&out, only.Summary.Scope)
 	}
 	all, _ := s.claims()
+	for i, c := range all {
+		if first, _, isLong := strings.Cut(c.said, "\n"); isLong && c.state == failed { // An error can have an excerpt and a trace.
+			all[i].said, all[i].example = first, c.said
+		}
+	}
 	table(&out, failuresFirst(all))
 	var notes []string
 	for i := range s.Results {
 		if r := &s.Results[i]; r.Explanation != nil {
-			notes = append(notes, r.Explanation.Summary.Footnotes...)
+			isRepeated := func(note string) bool { return slices.Contains(notes, note) }
+			notes = append(notes, slices.DeleteFunc(slices.Clone(r.Explanation.Summary.Footnotes), isRepeated)...)
 		}
 	}
-	paragraphs(&out, slices.Compact(slices.Sorted(slices.Values(notes))))
+	paragraphs(&out, notes)
 
 	all = slices.DeleteFunc(all, func(c claim) bool { return c.state == met || c.trace == nil && c.example == "" })
 	if shown := s.shown(all); shown >= 0 {

@@ -6,10 +6,12 @@ import (
 	"io"
 	"net/url"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"mc/internal/explanation"
 	"mc/term"
+	"mc/traces"
 )
 
 // What is used of SARIF 2.1.0, by the names that it has there.
@@ -171,7 +173,7 @@ func (c claim) sarif(rule string, index int) sarifResult {
 	level := "error"
 	if c.omission.IsMinor() {
 		level = "note"
-	} else if c.state == open {
+	} else if c.state == open || c.state == observed {
 		level = "warning"
 	}
 	r := sarifResult{Rule: rule, Index: index, Level: level, Message: sarifMessage(c.title() + ": " + c.said),
@@ -203,20 +205,24 @@ func (c claim) place() sarifLocation {
 // steps places the steps of a trace at their TLA+ actions, or else at the claim.
 func (c claim) steps(t *explanation.Trace) (steps []sarifStep) {
 	source := c.source()
-	for i, step := range t.File.Steps {
-		own := c
+	events := slices.Clip(t.File.Steps)
+	if loop := t.File.Loop; loop != nil {
+		events = append(events, traces.Event{Ref: loop.Ref})
+	}
+	for i, action := range t.Actions() {
+		own, step := c, events[i]
 		if source != nil {
 			file, line, _ := source.Position(step.Ref)
 			own.moveTo(file, line)
 		}
 		at := own.place()
-		text := t.Steps[i+1].String()
+		text := action.String()
 		if step.Words != "" {
 			text += ": " + step.Words
 		}
 		at.Message = new(sarifMessage(term.Visible(text)))
 		steps = append(steps, sarifStep{Location: at})
-		if t.Steps[i+1].Marks != nil {
+		if action.Marks != nil {
 			steps[i].Importance = "essential"
 		}
 	}
