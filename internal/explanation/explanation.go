@@ -8,7 +8,6 @@ package explanation
 import (
 	"cmp"
 
-	"mc/internal/cause"
 	"mc/internal/page"
 	"mc/internal/wording"
 	"mc/model"
@@ -92,9 +91,6 @@ func Of(run Run) *Explanation {
 		return x
 	}
 	if x.Trace = explainTrace(f); run.Commands != nil {
-		if f.Violation == nil { // The row of a refused step has its reason.
-			x.Trace.Cause = cause.Cause{}
-		}
 		x.Trace.Commands = x.Trace.byCommand(run.Commands)
 	} else if run.Script != nil {
 		x.Trace.Rest = explainTrace(run.Script)

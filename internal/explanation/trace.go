@@ -68,6 +68,8 @@ func explainTrace(recorded *traces.File) *Trace {
 	t := &Trace{File: f, Notes: NotesOf(f), Finding: finding(f), Cause: cause.Of(f), Fix: f.Closed}
 	if v := f.Violation; v != nil {
 		t.Finding, t.Cause = finding(v), cause.Of(v)
+	} else if isFailedScript(f) { // The finding has the reason.
+		t.Cause = cause.Cause{}
 	}
 	if f.OnOriginal != nil {
 		t.explainEdits(f.OnOriginal)
@@ -97,6 +99,12 @@ func explainTrace(recorded *traces.File) *Trace {
 		t.Outcome = contrast.Outcome(f)
 	}
 	return t
+}
+
+// isFailedScript reports whether f ends at a command that was refused, or whose expectation is false.
+func isFailedScript(f *traces.File) bool {
+	violatesNoProperty := f.Verdict == model.Violated && f.Property.Name == ""
+	return violatesNoProperty && f.Source == nil && f.Spec.Hash != ""
 }
 
 // NotesOf selects the protocol state that matters in a trace.
@@ -182,6 +190,8 @@ func (t *Trace) marks(step int) (marks []string) {
 		marks = append(marks, "stuttering from here")
 	case f.Loop != nil:
 		marks = append(marks, "nothing changes after this step")
+	case isFailedScript(f):
+		marks = append(marks, "the script stops here")
 	case f.Verdict == model.Violated:
 		marks = append(marks, "violation")
 	case f.Verdict == model.Reached:
