@@ -41,11 +41,14 @@ func reportsOf(t *testing.T, command string) map[string]string {
 func TestReportsHaveWhatTheTerminalSays(t *testing.T) {
 	testtier.Long(t)
 	const script = "name: script\nmodel: kafka\nmode: epoch\nsteps:\n- produce: {values: a}\n"
+	const loss = script + "- settle\n- expire b1 b2\n- power-failure b3\n- expire b3\n- reconnect b1 b2\n- restart b3\n- settle\n"
 	writeViewFiles(t, map[string]string{
-		"loss.yaml": script + "- settle\n- expire b1 b2\n- power-failure b3\n- expire b3\n- reconnect b1 b2\n- restart b3\n- settle\n",
-		"step.yaml": script + "  expect: {leo: {b1: 2}}\n",
-		"Error.tla": "---- MODULE Error ----\nEXTENDS Loop\nDefined == 6 \\div (2 - x) > 0\n====\n",
-		"Error.cfg": "SPECIFICATION Spec CONSTANT N = 3 INVARIANT Defined",
+		"loss.yaml":    loss,
+		"late.yaml":    loss + "- produce b1 values=b\n",
+		"invalid.yaml": "title: invalid\n",
+		"step.yaml":    script + "  expect: {leo: {b1: 2}}\n",
+		"Error.tla":    "---- MODULE Error ----\nEXTENDS Loop\nDefined == 6 \\div (2 - x) > 0\n====\n",
+		"Error.cfg":    "SPECIFICATION Spec CONSTANT N = 3 INVARIANT Defined",
 	})
 	const reports = "markdown junit sarif github"
 	for _, c := range []struct{ specs, views, want string }{
@@ -53,9 +56,13 @@ func TestReportsHaveWhatTheTerminalSays(t *testing.T) {
 		{"loss.yaml grid.yaml", reports, "Committed offsets are never lost"},
 		{"loss.yaml grid.yaml", reports, "Cause (step"},
 		{"loss.yaml", "junit", `tests="1" failures="0" errors="0"`},
-		{"loss.yaml grid.yaml", "terminal markdown junit", "not checked here: Ends"},
+		{"loss.yaml grid.yaml", "terminal " + reports, "not checked here: Ends"},
+		{"Loop.tla --check Small", "terminal " + reports, "were not checked: Ends"},
+		{"--mode epoch --records 1 --replicas 2", "terminal " + reports, "With one record, logs cannot diverge"},
+		{"late.yaml", reports, "Fixed by KIP-966"},
 		{"step.yaml", "terminal " + reports, "b1 appends record"},
 		{"Loop.tla --no-deadlock", "terminal " + reports, "cycle ends"},
+		{"invalid.yaml", "markdown", "1 spec,"},
 		{"Error.tla", "markdown", "```\n"},
 	} {
 		views := reportsOf(t, "check "+c.specs)
@@ -64,6 +71,13 @@ func TestReportsHaveWhatTheTerminalSays(t *testing.T) {
 				t.Errorf("%s: the view %s lacks %q:\n%s", c.specs, name, c.want, views[name])
 			}
 		}
+	}
+
+	if cause := factsOf(t, "check --json late.yaml -o t.json").Cause; cause != nil {
+		t.Errorf("a refused command has the cause %+v", cause)
+	}
+	if text := viewOutput(t, "replay t.json"); strings.Contains(text, "<- cause") || strings.Contains(text, "<- violation") {
+		t.Errorf("the replay blames a step for a refused command:\n%s", text)
 	}
 
 	viewOutput(t, "check Loop.tla --no-deadlock -o t.json")

@@ -31,7 +31,8 @@ func annotations(w io.Writer, s *Suite) error {
 			return err
 		}
 	}
-	_, err := fmt.Fprintf(w, "::notice::%s\n", message(s.Summary()))
+	summary := strings.Join(append([]string{s.Summary()}, s.warnings()...), "\n")
+	_, err := fmt.Fprintf(w, "::notice::%s\n", message(clip(summary, maxAnnotation, escapedSize)))
 	return err
 }
 

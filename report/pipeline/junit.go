@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
+	"strings"
 )
 
 // The elements that the readers of JUnit's XML have in common. An undecided result is an
@@ -67,7 +68,7 @@ func junit(w io.Writer, s *Suite) error {
 		byResult[c.of] = append(byResult[c.of], c)
 	}
 	for _, r := range order {
-		out.Suites = append(out.Suites, r.junit(byResult[r]))
+		out.Suites = append(out.Suites, r.junit(byResult[r], r.warnings(s)))
 	}
 	if _, err := io.WriteString(w, xml.Header); err != nil {
 		return err
@@ -81,7 +82,7 @@ func junit(w io.Writer, s *Suite) error {
 	return err
 }
 
-func (r *Result) junit(claims []claim) junitSuite {
+func (r *Result) junit(claims []claim, warnings []string) junitSuite {
 	suite, took := junitSuite{Name: r.Name, File: filepath.ToSlash(r.File)}, 0.0
 	for _, c := range claims {
 		if c.state == observed { // A test case would have to pass or fail.
@@ -112,6 +113,7 @@ func (r *Result) junit(claims []claim) junitSuite {
 		}
 		suite.Cases = append(suite.Cases, one)
 	}
+	suite.Out += strings.Join(warnings, "\n")
 	suite.Time = seconds(took)
 	return suite
 }

@@ -46,10 +46,8 @@ func markdown(w io.Writer, s *Suite) error {
 	}
 	if only := s.only(); only != nil {
 		paragraphs(&out, only.Summary.Omissions)
-		for _, text := range only.Summary.Warnings {
-			paragraphs(&out, []string{"Warning: " + text})
-		}
 	}
+	paragraphs(&out, s.warnings())
 	for i, c := range all {
 		if out.Len() > maxSummary {
 			fmt.Fprintf(&out, "This summary has no room for %s.\n", wording.Count(len(all)-i, "further counterexample"))

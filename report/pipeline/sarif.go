@@ -129,6 +129,9 @@ func sarif(w io.Writer, s *Suite) error {
 	_, count := s.claims()
 	invocation := sarifInvocation{ExecutionSuccessful: count[failed] == 0}
 	invocation.Notifications = []sarifNotification{{"note", sarifMessage(s.Summary())}}
+	for _, text := range s.warnings() {
+		invocation.Notifications = append(invocation.Notifications, sarifNotification{"note", sarifMessage(text)})
+	}
 	for _, c := range s.findings() {
 		if c.state == skipped { // A result would open an alert.
 			invocation.Notifications = append(invocation.Notifications, sarifNotification{"note", sarifMessage(c.title() + " was skipped: " + c.said)})

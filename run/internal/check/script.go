@@ -71,12 +71,17 @@ func (c *Checker) observeScript(ctx context.Context, q Request, r *report.Report
 		r.Notes = append(r.Notes, hiddenLoss(q, catalog)...)
 	}
 	results = slices.DeleteFunc(results, func(p report.Property) bool { return slices.Contains(q.Spec.Check, p.Name) })
-	if v := modes.FirstViolation(results); v != nil && r.Trace() == run && catalog.IsScriptRun(run) {
-		shown := slices.DeleteFunc(slices.Clone(results), func(p report.Property) bool { return p.Trace != v && !q.AllFixes })
+	if r.Trace() == run && catalog.IsScriptRun(run) {
+		run.Violation = modes.FirstViolation(results)
+	}
+	isHidden := func(p report.Property) bool { return p.Trace == nil || p.Trace != run.Violation && !q.AllFixes }
+	if shown := slices.DeleteFunc(slices.Clone(results), isHidden); len(shown) > 0 {
 		if err := c.explain(ctx, q, &report.Outcome{Properties: shown}); err != nil {
 			return err
 		}
-		run.Violation, run.Closed = v, v.Closed
+	}
+	if run.Violation != nil {
+		run.Closed = run.Violation.Closed
 	}
 	script.Observed = new([]explanation.Observation)
 	for _, p := range results {
