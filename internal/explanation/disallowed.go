@@ -54,7 +54,11 @@ func (d *Disallowed) isDescribed(step int) bool {
 // A step is the cause only if nothing else separates the trace from a counterexample of the original.
 func (t *Trace) explainEdits(r *stepcheck.Result) {
 	const original = "the original"
+	stall := t.Cause.Text
 	t.Cause, t.Disallowed = cause.Cause{}, disallowed(t.File, r, "your copy", original)
+	if onlyLacksSteps := len(r.Disallowed) == 0 && len(r.Lacking) > 0; onlyLacksSteps && t.File.Loop != nil && stall != "" {
+		t.Disallowed.Paragraphs = slices.Insert(t.Disallowed.Paragraphs, 0, stall) // It says what never happens.
+	}
 	if len(r.Disallowed) != 1 || !r.Violates || r.Redefined != nil {
 		return
 	}
