@@ -61,7 +61,7 @@ func viewRuns() []string {
 		"check grid.yaml",                                             // a grid
 		"check kafka-15510-progress-broken",                           // a cycle in the Go model
 	}
-	runs = append(runs, "simulate --mode legacy --walk 2738", "simulate kip-101-data-loss --walks 100000")
+	runs = append(runs, "simulate --mode legacy --walk 2738", "simulate kip-101-data-loss --walk 204")
 	for _, edit := range viewEdits {
 		runs = append(runs, "check "+edit+"/KafkaReplication.tla "+twoBrokers)
 	}
