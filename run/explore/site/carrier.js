@@ -38,50 +38,45 @@ function hear(line, onProgress) {
 
 // serverCarrier asks the server that the page came from.
 function serverCarrier() {
-  async function stream(question, signal, onProgress) {
-    try {
-      const answer = await fetch('ask', {
-        method: 'POST',
-        signal,
-        body: JSON.stringify(question),
-        headers: { 'Content-Type': 'application/json' },
-      });
-      if (!answer.ok) throw new Error(await answer.text());
-      return await lastOf(answer.body.getReader(), onProgress);
-    } catch (e) {
-      if (signal.aborted) throw cancelledError();
-      if (e instanceof TypeError) throw new Error('cannot reach mc explore; restart it and reload this page');
-      throw e;
-    }
-  }
-  return {
-    ask(question, onProgress) {
-      const abort = new AbortController();
-      const promise = stream(question, abort.signal, onProgress);
-      promise.cancel = () => abort.abort();
-      return promise;
-    },
-  };
+  return { ask: askServer };
 }
 
-// lastOf reads an answer line by line to its end.
-async function lastOf(reader, onProgress) {
-  const decoder = new TextDecoder();
-  let rest = '';
-  let found;
-  for (;;) {
-    const { done, value } = await reader.read();
-    rest += decoder.decode(value || new Uint8Array(), { stream: !done });
-    const lines = rest.split('\n');
-    rest = lines.pop();
-    for (const line of lines) {
-      if (line) found = hear(line, onProgress) ?? found;
+/**
+ * askServer sends a question, and reads the response line by line. It uses XMLHttpRequest because a
+ * headless browser can capture the page before a script has read the stream of a finished fetch.
+ * @param {object} question
+ * @param {function(object): void} [onProgress]
+ * @returns {Promise<any> & {cancel: function(): void}}
+ */
+function askServer(question, onProgress) {
+  const request = new XMLHttpRequest();
+  const promise = new Promise((resolve, reject) => {
+    let offset = 0;
+    let answer;
+    function readLines() {
+      const end = request.responseText.lastIndexOf('\n') + 1;
+      const lines = request.responseText.slice(offset, end).split('\n').filter(Boolean);
+      offset = end;
+      try {
+        if (request.status !== 200) throw new Error(request.responseText);
+        for (const line of lines) answer = hear(line, onProgress) ?? answer;
+      } catch (error) {
+        reject(error);
+      }
     }
-    if (done) break;
-  }
-  if (rest) found = hear(rest, onProgress) ?? found;
-  if (found === undefined) throw new Error('the server response was incomplete; try again');
-  return found;
+    request.onprogress = readLines;
+    request.onload = () => {
+      readLines();
+      if (answer === undefined) reject(new Error('the server response was incomplete; try again'));
+      else resolve(answer);
+    };
+    request.onabort = () => reject(cancelledError());
+    request.onerror = () => reject(new Error('cannot reach mc explore; restart it and reload this page'));
+  });
+  request.open('POST', 'ask');
+  request.setRequestHeader('Content-Type', 'application/json');
+  request.send(JSON.stringify(question));
+  return Object.assign(promise, { cancel: () => request.abort() });
 }
 
 // searches are the questions that keep an engine busy. They have a worker of their own, so
