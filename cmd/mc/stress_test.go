@@ -12,6 +12,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -186,7 +187,7 @@ func TestStressDamage(t *testing.T) {
 			t.Fatal(err)
 		}
 		harm := hurt(t, random, dir)
-		if name, _, _ := strings.Cut(harm, ":"); name == "run.json" || strings.Contains(checkpoint, name) {
+		if name, _, _ := strings.Cut(harm, ":"); isNeeded(t, checkpoint, name) {
 			inCheckpoint++
 		}
 		code, out, said := runTo(t, spilling(dir, "--resume"))
@@ -212,6 +213,32 @@ func TestStressDamage(t *testing.T) {
 	if inCheckpoint == 0 || refused < inCheckpoint*3/4 {
 		t.Errorf("only %d of %d damaged checkpoints were refused", refused, inCheckpoint)
 	}
+}
+
+// isNeeded reports whether a run that resumes from a checkpoint must read a file.
+// A checkpoint still lists the candidates of a merge whose tasks have all finished.
+func isNeeded(t *testing.T, checkpoint, name string) bool {
+	t.Helper()
+	var saved struct {
+		Run struct {
+			Tasks struct {
+				Plan struct {
+					Tasks      []struct{}
+					Candidates []struct{ File string }
+				}
+				Done []*struct{}
+			}
+		}
+	}
+	if err := json.Unmarshal([]byte(checkpoint), &saved); err != nil {
+		t.Fatal(err)
+	}
+	tasks := saved.Run.Tasks
+	isFinished := len(tasks.Done) == len(tasks.Plan.Tasks) && !slices.Contains(tasks.Done, nil)
+	if isFinished && slices.Contains(tasks.Plan.Candidates, struct{ File string }{name}) {
+		return false
+	}
+	return name == "run.json" || strings.Contains(checkpoint, `"`+name+`"`)
 }
 
 // hurt damages a file of a run and says how.
