@@ -10,6 +10,9 @@ import (
 // Without returns a copy of m that lacks the named rules, or single instances
 // of them. A name is a rule ("Elect") or an action as Text renders it
 // ("LossyCrash b1"); where a single one is left out there is no symmetry.
+//
+// If m has Claims, Without rebuilds the properties that came from it. A property
+// that the caller added, replaced or removed stays that way.
 func (m *Model[S]) Without(names ...string) (*Model[S], error) {
 	out, err := without(unsafe.Pointer(m), names)
 	return (*Model[S])(out), err
@@ -57,7 +60,7 @@ func without(untyped unsafe.Pointer, names []string) (unsafe.Pointer, error) {
 	}
 	out.Rules = kept
 	if m.Claims != nil {
-		out.Properties = m.Claims(func(rule string) bool { return out.Rule(rule) >= 0 })
+		out.Properties = rebuildProperties(m, &out)
 	}
 	return unsafe.Pointer(&out), nil
 }
@@ -88,10 +91,13 @@ func filtered(r Rule[raw], banned map[string]bool) func(*raw, *Steps[raw]) {
 	}
 	expand := r.Expand
 	return func(s *raw, out *Steps[raw]) {
-		named := out.buffer.named
+		outer, named := out.buffer.skip, out.buffer.named
 		out.buffer.skip, out.buffer.named = skip, true
+		if outer != nil { // A later call of Without has filtered the same rule.
+			out.buffer.skip = func(a Action) bool { return outer(a) || skip(a) }
+		}
 		expand(s, out)
-		out.buffer.skip, out.buffer.named = nil, named
+		out.buffer.skip, out.buffer.named = outer, named
 	}
 }
 
