@@ -50,6 +50,7 @@ type compiler struct {
 	noted   []shown
 
 	terms            []string // those that the predicate reads
+	needs            []string // the distinct Needs of those terms
 	namesParticipant bool     // the predicate names a member of the default domain
 }
 
@@ -232,6 +233,11 @@ func (c *compiler) named(n *node, want *Type) code {
 		c.fail(n, "%s is not available: this run merges states that differ only in that value; use a run that keeps exact numbers", t.Name)
 	}
 	c.terms = append(c.terms, t.Name)
+	for _, need := range t.Needs {
+		if !slices.Contains(c.needs, need) {
+			c.needs = append(c.needs, need)
+		}
+	}
 	args := make([]func(*frame) int, len(n.kids))
 	things := make([]bool, len(n.kids))
 	for i, kid := range n.kids {

@@ -19,7 +19,7 @@ type Predicate struct {
 	shown  []shown // what its witness tells
 	frames *sync.Pool
 
-	terms            []string // see compiler
+	terms, needs     []string // see compiler
 	namesParticipant bool
 }
 
@@ -52,7 +52,7 @@ func Compile(v *Vocabulary, text string) (_ *Predicate, err *Problem) {
 	c := &compiler{v: v, tree: t, slots: map[*node]*slot{}, noting: -1, choices: 1}
 	p := &Predicate{Text: text, yes: c.truth(t.root)}
 	p.Steps, p.memory, p.Bits = c.steps, c.memory, c.bits
-	p.terms, p.namesParticipant = c.terms, c.namesParticipant
+	p.terms, p.needs, p.namesParticipant = c.terms, c.needs, c.namesParticipant
 	p.frames = &sync.Pool{New: func() any { return new(frame) }}
 	c.take(p)
 	return p, nil

@@ -123,6 +123,10 @@ type Term struct {
 	// Forgotten says that this run tells states apart up to the value
 	// (Model.Forgets): then nothing can be asked about it.
 	Forgotten bool
+
+	// Needs are the conditions, in the syntax of model.Constant.Needs, without which the
+	// model does not exercise the term. A predicate inherits them as Property.Needs.
+	Needs []string
 }
 
 // Role is a name that needs no quantifier: where it is not bound, the predicate asks

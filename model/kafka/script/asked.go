@@ -6,17 +6,19 @@ import (
 	"mc/model"
 	"mc/model/ask"
 	"mc/model/kafka"
+	"mc/model/kafka/internal/protocol"
 )
 
 // asked are the terms in which predicates speak of a state, under the names that
 // scripts have for the same sights.
 type asked struct {
 	p              *kafka.Protocol
+	config         *protocol.Protocol // p with its internal methods
 	broker, record *ask.Domain
 	role, pending  *ask.Domain
 	entry          *ask.Domain
 	brokers        []ask.Type // parameters
-	terms          []ask.Term
+	terms          []*term
 }
 
 // Ask offers the vocabulary of predicates about the model.
@@ -25,11 +27,25 @@ func Ask(_ *model.Model[kafka.State], v model.Values) (*ask.Vocabulary, error) {
 	if err != nil {
 		return nil, err
 	}
-	records := v["records"] + v["markers"]
-	a := &asked{p: p,
+	a := newAsked(p)
+	terms := make([]ask.Term, len(a.terms))
+	for i, t := range a.terms {
+		terms[i] = t.Term
+	}
+	return &ask.Vocabulary{Terms: terms, Default: a.broker, Domains: []*ask.Domain{a.broker, a.record},
+		Numbers: map[string]int{"max_leader_epoch": v["max_leader_epoch"], "replicas": p.Brokers, "records": v["records"]},
+		Memory:  func(s ask.State) *ask.Memory { return (*ask.Memory)(&(*kafka.State)(s).Asked) },
+		Roles: []ask.Role{{Name: "b", Among: "brokers"}, {Name: "f", Among: "followers"}, {Name: "l", Among: "leaders"},
+			{Name: "v", Among: "all_records"}, {Name: "e", Among: "0..max_leader_epoch"}}}, nil
+}
+
+// newAsked defines the terms of a configuration.
+func newAsked(p *kafka.Protocol) *asked {
+	config := (*protocol.Protocol)(p)
+	a := &asked{p: p, config: config,
 		broker: &ask.Domain{One: "broker", Many: "brokers", None: []string{"nobody"},
 			Names: names("b", p.Brokers), Part: func(name string) any { return model.LaneName(name) }},
-		record: &ask.Domain{One: "record", Many: "records", Names: names("r", records),
+		record: &ask.Domain{One: "record", Many: "records", Names: names("r", config.MaxRecordID()),
 			Part: func(name string) any { return model.RecordName(name) }},
 		role:    &ask.Domain{One: "role", Many: "roles", Names: []string{"idle", "follower", "leader", "down"}},
 		pending: &ask.Domain{One: "kind of change", Many: "kinds of change", Names: []string{"none", "expand", "shrink", "decided"}},
@@ -42,11 +58,7 @@ func Ask(_ *model.Model[kafka.State], v model.Values) (*ask.Vocabulary, error) {
 	a.ofController()
 	a.ofClients()
 	a.forget()
-	return &ask.Vocabulary{Terms: a.terms, Default: a.broker, Domains: []*ask.Domain{a.broker, a.record},
-		Numbers: map[string]int{"max_leader_epoch": v["max_leader_epoch"], "replicas": p.Brokers, "records": v["records"]},
-		Memory:  func(s ask.State) *ask.Memory { return (*ask.Memory)(&(*kafka.State)(s).Asked) },
-		Roles: []ask.Role{{Name: "b", Among: "brokers"}, {Name: "f", Among: "followers"}, {Name: "l", Among: "leaders"},
-			{Name: "v", Among: "all_records"}, {Name: "e", Among: "0..max_leader_epoch"}}}, nil
+	return a
 }
 
 // names are b1 to bn.
@@ -60,23 +72,23 @@ func names(letter string, n int) (all []string) {
 func (a *asked) thing(d *ask.Domain) ask.Type { return ask.Type{Shape: ask.Thing, Of: d} }
 func (a *asked) set(d *ask.Domain) ask.Type   { return ask.Type{Shape: ask.Set, Of: d} }
 
-func (a *asked) add(name string, params []ask.Type, typ ask.Type, doc string, see func(s *kafka.State, x ask.Args) int) {
-	a.terms = append(a.terms, ask.Term{Name: name, Doc: doc, Params: params, Type: typ,
+func (a *asked) add(name string, params []ask.Type, typ ask.Type, doc string, see func(s *kafka.State, x ask.Args) int) declaration {
+	return a.define(ask.Term{Name: name, Doc: doc, Params: params, Type: typ,
 		Num: func(s ask.State, x ask.Args) int { return see((*kafka.State)(s), x) }})
 }
 
 // of adds a term about a broker.
-func (a *asked) of(name string, typ ask.Type, doc string, see func(b *kafka.Broker) int) {
-	a.add(name, a.brokers[:1], typ, doc, func(s *kafka.State, x ask.Args) int { return see(&s.Brokers[x[0]]) })
+func (a *asked) of(name string, typ ask.Type, doc string, see func(b *kafka.Broker) int) declaration {
+	return a.add(name, a.brokers[:1], typ, doc, func(s *kafka.State, x ask.Args) int { return see(&s.Brokers[x[0]]) })
 }
 
 // at adds a term about the controller.
-func (a *asked) at(name string, typ ask.Type, doc string, see func(c *kafka.Controller) int) {
-	a.add(name, nil, typ, doc, func(s *kafka.State, _ ask.Args) int { return see(&s.Controller) })
+func (a *asked) at(name string, typ ask.Type, doc string, see func(c *kafka.Controller) int) declaration {
+	return a.add(name, nil, typ, doc, func(s *kafka.State, _ ask.Args) int { return see(&s.Controller) })
 }
 
-func (a *asked) list(name string, params []ask.Type, of *ask.Domain, doc string, see func(s *kafka.State, x ask.Args) ask.Items) {
-	a.terms = append(a.terms, ask.Term{Name: name, Doc: doc, Params: params,
+func (a *asked) list(name string, params []ask.Type, of *ask.Domain, doc string, see func(s *kafka.State, x ask.Args) ask.Items) declaration {
+	return a.define(ask.Term{Name: name, Doc: doc, Params: params,
 		Type: ask.Type{Shape: ask.List, Of: of},
 		List: func(s ask.State, x ask.Args) ask.Items { return see((*kafka.State)(s), x) }})
 }
@@ -90,23 +102,30 @@ func roleOf(b *kafka.Broker) int {
 }
 
 func (a *asked) ofBrokers() {
-	a.of("log_start", aNumber, "The broker's log start offset.", func(b *kafka.Broker) int { return int(b.Start) })
-	a.of("local_start", aNumber, "The broker's local log start offset.", func(b *kafka.Broker) int { return int(b.LocalStart()) })
+	a.of("log_start", aNumber, "The broker's log start offset.", func(b *kafka.Broker) int { return int(b.Start) }).
+		needs(a.deletion())
+	a.of("local_start", aNumber, "The broker's local log start offset.", func(b *kafka.Broker) int { return int(b.LocalStart()) }).
+		needs(a.deletion())
 	a.add("copied", a.brokers[:1], aNumber, "The offset up to which the broker believes that its log has been uploaded to remote storage.",
-		func(s *kafka.State, x ask.Args) int { return int(a.p.CopiedUpTo(s, x[0])) })
+		func(s *kafka.State, x ask.Args) int { return int(a.p.CopiedUpTo(s, x[0])) }).
+		needs("copies", "remote_storage=on").constantIf(!a.config.StoresEpochCache())
 	a.of("leo", aNumber, "The broker's log end offset.", func(b *kafka.Broker) int { return int(b.Log.End) })
 	a.of("hw", aNumber, "The broker's high watermark.", func(b *kafka.Broker) int { return int(b.HW) })
-	a.of("flushed", aNumber, "The offset up to which the broker's log is flushed to disk.", func(b *kafka.Broker) int { return int(b.Flushed) })
+	a.of("flushed", aNumber, "The offset up to which the broker's log is flushed to disk.", func(b *kafka.Broker) int { return int(flushedOffset(a.p, b)) }).
+		needs(a.flushing()...).untrackedIf(a.missesFlushes())
 	a.of("checkpoint", aNumber, "The high watermark in the broker's replication-offset-checkpoint file.",
-		func(b *kafka.Broker) int { return int(b.Checkpoint) })
+		func(b *kafka.Broker) int { return int(b.Checkpoint) }).
+		needs("checkpoints").untrackedIf(!a.config.Tracks().HWCheckpoint)
 	a.of("up", aTruth, "Whether the broker is running.", func(b *kafka.Broker) int { return bit(!b.Down()) })
 	a.of("role", a.thing(a.role), "The broker's own view of its role: leader, follower, idle (running, with neither role) or down.", roleOf)
 	a.of("follows", a.thing(a.broker), "The partition's leader according to the broker's own metadata.", func(b *kafka.Broker) int { return b.Leader.Index() })
 	a.of("epoch", aNumber, "The leader epoch in the broker's metadata.", func(b *kafka.Broker) int { return int(b.Epoch) })
 	a.of("truncating", aTruth, "Whether the broker must send OffsetsForLeaderEpoch before fetching.",
-		func(b *kafka.Broker) int { return bit(b.Truncating) })
+		func(b *kafka.Broker) int { return bit(b.Truncating) }).
+		constantIf(!a.config.SendsOffsetsForLeaderEpoch())
 	a.add("incarnation", a.brokers[:1], aNumber, "The number of times the broker has re-registered.",
-		func(s *kafka.State, x ask.Args) int { return int(s.Controller.Incarnations[x[0]]) })
+		func(s *kafka.State, x ask.Args) int { return int(s.Controller.Incarnations[x[0]]) }).
+		needs(withRestarts, "isr_update=alter-partition").untrackedIf(a.config.CanStop() && !a.config.Tracks().BrokerEpochs)
 }
 
 func (a *asked) ofLeaders() {
@@ -125,10 +144,12 @@ func (a *asked) ofLeaders() {
 		"value is `unknown`.",
 		leading(a.p.MaximalIsr))
 	a.of("pending", a.thing(a.pending), "The broker's pending ISR change: none, expand, shrink, or decided (an expansion whose request the leader has "+
-		"not sent yet).", func(b *kafka.Broker) int { return int(b.Change.Kind) })
-	a.of("epoch_start", aNumber, "The offset at which the current leader epoch starts, if the broker acts as leader.", func(b *kafka.Broker) int { return int(b.EpochStart) })
+		"not sent yet).", func(b *kafka.Broker) int { return int(b.Change.Kind) }).
+		constantIf(a.p.IsrUpdate == protocol.ViaZooKeeper && !a.p.SplitExpand)
+	a.of("epoch_start", aNumber, "The offset at which the current leader epoch starts, if the broker acts as leader.", func(b *kafka.Broker) int { return int(epochStart(a.p, b)) })
 	a.add("waiting", a.brokers[:1], a.set(a.record), "The records that the broker received with acks=all and has not yet responded to.",
-		func(s *kafka.State, x ask.Args) int { return int(s.WaitingAt(x[0]) >> 1) })
+		func(s *kafka.State, x ask.Args) int { return int(s.WaitingAt(x[0]) >> 1) }).
+		needs(withAcks, withAcksAll).untrackedIf(a.p.TrackAcks == kafka.AcksOff)
 	known := func(s *kafka.State, f, l int) int {
 		if end := s.Brokers[l].Remotes[f].End; end.Known() && f != l {
 			return int(end.Value())
@@ -148,13 +169,14 @@ func (a *asked) ofLeaders() {
 	}
 	a.remote("known_leo", aNumber, "The follower's LEO as recorded by the leader, or unknown if the leader has no value", known)
 	a.remote("lag", aNumber, "The number of records by which the follower is behind the leader, according to the leader", lag)
-	a.remote("caught_up", aTruth, "Whether the leader counts the follower as caught up", caughtUp)
+	a.remote("caught_up", aTruth, "Whether the leader counts the follower as caught up", caughtUp).
+		needs("hw_waits_for_caught_up=on").untrackedIf(!a.p.HWWaitsForCaughtUp)
 }
 
 // remote adds a term about a follower at a leader, by default the controller's.
-func (a *asked) remote(name string, typ ask.Type, doc string, see func(s *kafka.State, f, l int) int) {
-	a.add(name, a.brokers, typ, doc+". The first argument is the follower, and the second is the leader.", func(s *kafka.State, x ask.Args) int { return see(s, x[0], x[1]) })
-	a.add(name, a.brokers[:1], typ, doc+". If you name only the follower, mc uses the leader that the controller has elected.", func(s *kafka.State, x ask.Args) int {
+func (a *asked) remote(name string, typ ask.Type, doc string, see func(s *kafka.State, f, l int) int) declaration {
+	both := a.add(name, a.brokers, typ, doc+". The first argument is the follower, and the second is the leader.", func(s *kafka.State, x ask.Args) int { return see(s, x[0], x[1]) })
+	one := a.add(name, a.brokers[:1], typ, doc+". If you name only the follower, mc uses the leader that the controller has elected.", func(s *kafka.State, x ask.Args) int {
 		l := s.Controller.Leader.Index()
 		switch {
 		case l >= 0:
@@ -164,6 +186,7 @@ func (a *asked) remote(name string, typ ask.Type, doc string, see func(s *kafka.
 		}
 		return ask.Unknown
 	})
+	return append(both, one...)
 }
 
 func (a *asked) ofLogs() {
@@ -190,7 +213,8 @@ func (a *asked) ofLogs() {
 			}
 		}
 		return l
-	})
+	}).
+		constantIf(!a.config.StoresEpochCache() && !a.p.DerivedCache)
 	a.add("cache", []ask.Type{a.brokers[0], aNumber}, aNumber, "The start offset of an epoch in the broker's epoch cache, or none.",
 		func(s *kafka.State, x ask.Args) int {
 			c := a.p.CacheOf(&s.Brokers[x[0]])
@@ -201,7 +225,8 @@ func (a *asked) ofLogs() {
 				return int(start)
 			}
 			return ask.Unknown
-		})
+		}).
+		constantIf(!a.config.StoresEpochCache() && !a.p.DerivedCache)
 }
 
 // valuesOf are records, but for those that were deleted before anybody saw them.
@@ -215,25 +240,34 @@ func valuesOf(records []kafka.Record) (l ask.Items) {
 }
 
 func (a *asked) ofController() {
+	bounds := a.config.Bounds()
 	brokers, one := a.set(a.broker), a.thing(a.broker)
 	a.at("leader", one, "The leader in the controller's metadata.", func(c *kafka.Controller) int { return c.Leader.Index() })
 	a.at("leader_epoch", aNumber, "The leader epoch in the controller's metadata.", func(c *kafka.Controller) int { return int(c.Epoch) })
 	a.at("partition_epoch", aNumber, "The partition epoch in the controller's metadata.", func(c *kafka.Controller) int { return c.Version.Int() })
 	a.at("isr", brokers, "The ISR in the controller's metadata.", func(c *kafka.Controller) int { return int(c.Isr) })
-	a.at("elr", brokers, "The eligible leader replicas.", func(c *kafka.Controller) int { return int(c.Elr) })
-	a.at("last_known", brokers, "The controller's fallback leaders for when the ISR and ELR are both empty (Kafka's LastKnownElr field).", func(c *kafka.Controller) int { return int(c.LastKnown) })
+	a.at("elr", brokers, "The eligible leader replicas.", func(c *kafka.Controller) int { return int(c.Elr) }).
+		constantIf(!a.p.Elr)
+	a.at("last_known", brokers, "The controller's fallback leaders for when the ISR and ELR are both empty (Kafka's LastKnownElr field).", func(c *kafka.Controller) int { return int(c.LastKnown) }).
+		constantIf(a.p.Recovery == protocol.RecoverNone)
 	a.at("fenced", brokers, "The fenced brokers.", func(c *kafka.Controller) int { return int(c.Fenced) })
-	a.at("stopping", brokers, "The brokers in controlled shutdown.", func(c *kafka.Controller) int { return int(c.ShuttingDown) })
-	a.at("min_isr", aNumber, "The controller's value of min.insync.replicas.", func(c *kafka.Controller) int { return a.p.ControllerMinIsr(c) })
+	a.at("stopping", brokers, "The brokers in controlled shutdown.", func(c *kafka.Controller) int { return int(c.ShuttingDown) }).
+		needs("clean_stops")
+	a.at("min_isr", aNumber, "The controller's value of min.insync.replicas.", func(c *kafka.Controller) int { return a.p.ControllerMinIsr(c) }).
+		constantIf(!bounds.MinIsrChanges.Enabled() && !bounds.Reassignments.Enabled())
 	a.at("under_replicated", aTruth, "Whether some assigned replica is outside the ISR.",
 		func(c *kafka.Controller) int { return bit(a.p.UnderReplicated(c)) })
 	a.at("under_min_isr", aTruth, "Whether the ISR has fewer members than min.insync.replicas.",
 		func(c *kafka.Controller) int { return bit(c.Isr.Len() < a.p.ControllerMinIsr(c)) })
 	a.at("assigned", brokers, "The replicas in the assignment.",
-		func(c *kafka.Controller) int { return int(a.p.Replicas(c)) })
-	a.at("adding", brokers, "The replicas that the current reassignment adds.", func(c *kafka.Controller) int { return int(c.Adding) })
-	a.at("removing", brokers, "The replicas that the current reassignment removes.", func(c *kafka.Controller) int { return int(c.Removing) })
-	a.at("brokers", brokers, "All brokers.", func(*kafka.Controller) int { return 1<<a.p.Brokers - 1 })
+		func(c *kafka.Controller) int { return int(a.p.Replicas(c)) }).
+		constantIf(!bounds.Reassignments.Enabled())
+	a.at("adding", brokers, "The replicas that the current reassignment adds.", func(c *kafka.Controller) int { return int(c.Adding) }).
+		needs("reassignments", "reassignment=process", "initial_replicas or reassignments>1")
+	a.at("removing", brokers, "The replicas that the current reassignment removes.", func(c *kafka.Controller) int { return int(c.Removing) }).
+		needs("reassignments", "reassignment=process")
+	a.at("brokers", brokers, "All brokers.", func(*kafka.Controller) int { return 1<<a.p.Brokers - 1 }).
+		constantIf(true)
 	inRole := func(role int) func(s *kafka.State, _ ask.Args) int {
 		return func(s *kafka.State, _ ask.Args) (set int) {
 			for b := range a.p.Brokers {
@@ -257,8 +291,8 @@ func (a *asked) ofController() {
 }
 
 func (a *asked) ofClients() {
-	ghosts := func(name string, doc string, see func(g *kafka.Ghosts) kafka.Values) {
-		a.add(name, nil, a.set(a.record), doc, func(s *kafka.State, _ ask.Args) int { return int(see(&s.Ghosts) >> 1) })
+	ghosts := func(name string, doc string, see func(g *kafka.Ghosts) kafka.Values) declaration {
+		return a.add(name, nil, a.set(a.record), doc, func(s *kafka.State, _ ask.Args) int { return int(see(&s.Ghosts) >> 1) })
 	}
 	a.list("committed", nil, a.record, "The committed records: those that the high watermark of some leader has passed.",
 		func(s *kafka.State, _ ask.Args) ask.Items {
@@ -267,20 +301,28 @@ func (a *asked) ofClients() {
 	a.list("consumed", nil, a.record, "The records that consumers have received.",
 		func(s *kafka.State, _ ask.Args) ask.Items {
 			return valuesOf(s.Ghosts.Consumed.Records[:s.Ghosts.Consumed.End])
-		})
+		}).
+		needs("reads or reader=on")
 	a.add("lso", a.brokers[:1], aNumber, "The broker's last stable offset.",
-		func(s *kafka.State, x ask.Args) int { return int(a.p.LastStable(s, x[0])) })
+		func(s *kafka.State, x ask.Args) int { return int(a.p.LastStable(s, x[0])) }).
+		needs("markers", withAcks)
 	a.add("position", nil, aNumber, "The consumer's next fetch offset.",
-		func(s *kafka.State, _ ask.Args) int { return int(s.Reader.Position) })
+		func(s *kafka.State, _ ask.Args) int { return int(s.Reader.Position) }).
+		needs("reader=on")
 	a.add("reads_from", nil, a.thing(a.broker), "The consumer's preferred read replica. The value is `nobody` if the consumer fetches from the leader.",
-		func(s *kafka.State, _ ask.Args) int { return s.Reader.From.Index() })
+		func(s *kafka.State, _ ask.Args) int { return s.Reader.From.Index() }).
+		needs("reader=on", "fetch_from_follower=on")
 	a.add("conflict", nil, aTruth, "Whether two leaders have committed different records at one offset.",
 		func(s *kafka.State, _ ask.Args) int { return bit(s.Ghosts.Conflict) })
-	ghosts("acked", "The records acknowledged for acks=all.", func(g *kafka.Ghosts) kafka.Values { return g.AckedAll })
-	ghosts("acked_by_leader", "The records acknowledged for acks=1.", func(g *kafka.Ghosts) kafka.Values { return g.AckedOne })
-	ghosts("refused_after_append", "The records that the leader appended, although the producer received an error.", func(g *kafka.Ghosts) kafka.Values { return g.Nacked })
+	ghosts("acked", "The records acknowledged for acks=all.", func(g *kafka.Ghosts) kafka.Values { return g.AckedAll }).
+		needs(withAcks, withAcksAll).untrackedIf(a.p.TrackAcks == kafka.AcksOff)
+	ghosts("acked_by_leader", "The records acknowledged for acks=1.", func(g *kafka.Ghosts) kafka.Values { return g.AckedOne }).
+		needs(withAcks, "acks=1|any").untrackedIf(a.p.TrackAcks == kafka.AcksOff)
+	ghosts("refused_after_append", "The records that the leader appended, although the producer received an error.", func(g *kafka.Ghosts) kafka.Values { return g.Nacked }).
+		needs(a.refusals(), withAcksAll).untrackedIf(a.p.TrackAcks == kafka.AcksOff)
 	all := 1<<len(a.record.Names) - 1
-	a.add("all_records", nil, a.set(a.record), "Every record in the model, whether or not it has been produced yet.", func(*kafka.State, ask.Args) int { return all })
+	a.add("all_records", nil, a.set(a.record), "Every record in the model, whether or not it has been produced yet.", func(*kafka.State, ask.Args) int { return all }).
+		constantIf(true)
 }
 
 // kept are the terms that mean the same whatever offsets and partition epochs are
@@ -292,8 +334,7 @@ var kept = map[string]bool{"up": true, "role": true, "follows": true, "epoch": t
 
 // forget marks what this run does not tell states apart by.
 func (a *asked) forget() {
-	for i := range a.terms {
-		t := &a.terms[i]
+	for _, t := range a.terms {
 		switch a.p.Numbers {
 		case kafka.NumbersKept:
 		case kafka.Sliding:
