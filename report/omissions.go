@@ -49,7 +49,8 @@ func translationOmissions(stale []string, warnings []TranslationWarning) judge.O
 // remedies returns the details of the omissions that no other line of the text explains.
 func (o *Outcome) remedies() (lines []string) {
 	for _, m := range o.Omissions() {
-		if (m.Kind == judge.SkippedFairness || m.Kind == judge.DisabledAction) && !slices.Contains(lines, m.Detail) {
+		hasRemedy := m.Kind == judge.SkippedFairness || m.Kind == judge.DisabledAction || m.Kind == judge.RoutineEvent
+		if hasRemedy && m.Detail != "" && !slices.Contains(lines, m.Detail) {
 			lines = append(lines, m.Detail)
 		}
 	}

@@ -97,6 +97,9 @@ type Property struct {
 	// Lacks are conditions on the constants without which it is about nothing,
 	// and which the run does not meet: "reads", "track_acks=with-hw|separate".
 	Lacks []string
+
+	// Own says that the user added the property to the model. It is for mc's own packages.
+	Own bool
 }
 
 // Known is a failure on record: scenarios, and the values of constants that
@@ -143,11 +146,11 @@ func (p *Property) KindText() string {
 // without names what a claim lacks that holds of nothing for want of it, or a
 // goal that is not reached: " without reads".
 func (p *Property) without(modelName string) string {
-	if p.Asked != "" && p.Verdict == model.Unreachable {
+	if p.Asked != "" && p.Verdict == model.Unreachable && len(p.Lacks) == 0 {
 		return " within these bounds"
 	}
 	idle := p.Verdict == model.Vacuous || p.Verdict == model.Unreachable || p.Verdict == model.Inconclusive
-	if !idle || len(p.Lacks) == 0 {
+	if !idle && !p.Own || len(p.Lacks) == 0 {
 		return ""
 	}
 	return " without " + strings.Join(wording.Conditions(modelName, p.Lacks), " and ")

@@ -81,7 +81,7 @@ func (s *Simulation) results(labels page.Labels, style Style) []explanation.Resu
 		switch {
 		case status == judge.NotChecked:
 			r.Clauses += program.Hint(": simulation cannot decide liveness; use mc check")
-		case status == judge.Vacuous:
+		case status == judge.Vacuous && s.Omitted.Of(w.Name).OfKind(judge.UnmetNeed) == nil:
 			r.Clauses += ": " + w.Word()
 		case status == judge.NotSeen, w.Trace == nil: // A postcondition has no trace.
 		case w.Kind.Temporal():

@@ -54,6 +54,8 @@ const (
 	UnknownString        OmissionKind = "unknown-string"        // a setting has a string that the specification lacks
 	DoubtedTrace         OmissionKind = "doubted-trace"         // the pass of a saved trace rests on an assumption
 	SuspectedViolation   OmissionKind = "suspected-violation"   // no search has settled the evidence of a reduced search against a pass
+	UnmetNeed            OmissionKind = "unmet-need"            // a simulated property reads a value that the model does not track
+	RoutineEvent         OmissionKind = "routine-event"         // a routine event outside the bounds changes a verdict
 )
 
 // EditedModule marks a warning in a CI report about a copy of a built-in module. No result
@@ -120,8 +122,9 @@ func (m Omission) clause(n int) string {
 }
 
 // Rejected returns the omissions that fail a strict check. An unknown string is only a
-// warning, because it may be meant to select an ELSE branch.
-func (list Omissions) Rejected() Omissions { return list.Except(UnknownString) }
+// warning, because it may be meant to select an ELSE branch. So is a routine event, because the
+// verdict is right within its bounds.
+func (list Omissions) Rejected() Omissions { return list.Except(UnknownString).Except(RoutineEvent) }
 
 // Code returns the exit code of a result that has these omissions and passes otherwise.
 func (list Omissions) Code(o Options) Code {

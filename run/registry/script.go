@@ -69,10 +69,8 @@ func (e *entry) Play(job Job, sc schedule.Script) (_ *report.Outcome, err error)
 		return nil, err
 	}
 	err = p.properties()
-	for i, v := range p.out.Properties {
-		if v.Verdict == model.Vacuous {
-			p.out.Properties[i].Lacks = model.Unmet(constants, values, needs(m, v.Name))
-		}
+	for i := range p.out.Properties {
+		applyNeeds(&p.out.Properties[i], m, constants, values)
 	}
 	if run.Skipped != nil && p.out.Verdict != model.Violated { // A counterexample needs none of those steps.
 		p.out.Omitted = append(p.out.Omitted, skippedSteps(run.Skipped))

@@ -22,6 +22,10 @@ func (e *entry) Walk(ctx context.Context, job Job, o simulate.Options) (_ *repor
 	if err != nil {
 		return nil, err
 	}
+	constants, err := e.Constants(job.Set)
+	if err != nil {
+		return nil, err
+	}
 	m, stop := startBudget(ctx, m, o.Timeout, o.Memory)
 	defer stop()
 	r, stopped := simulate.WalkSystem(ctx, m, o)
@@ -46,6 +50,7 @@ func (e *entry) Walk(ctx context.Context, job Job, o simulate.Options) (_ *repor
 		out.Properties = append(out.Properties, *p)
 		out.Omitted = append(out.Omitted, judge.OfWaiver(p.Name, r.Properties[i].Waived)...)
 	}
+	applyNeedsToWalks(out, m, constants, values)
 	return out, stopped
 }
 

@@ -98,6 +98,9 @@ type Spec struct {
 	// release. Its variant gets the defaults that it had in that release.
 	Uncorrected bool
 
+	// KeepsHistory marks a spec that repeats a stored search, so that resolving it turns on no further history.
+	KeepsHistory bool
+
 	// BuiltinRelease selects the built-in TLA+ files of an earlier mc, to continue a run that it saved.
 	BuiltinRelease string
 

@@ -30,7 +30,9 @@ func (c Check) Raised(raised []widen.Raise, property string) string {
 		names, set[r.Constant] = append(names, r.Constant), fmt.Sprint(r.To)
 	}
 	subject := []string{cmp.Or(filetree.Existing(c.Spec.File()), c.Spec.Name)}
-	if c.Origin == load.FromModel {
+	if c.IsQuestion() {
+		subject, c.Overrides.Mode, c.Overrides.Release = c.Target.Scenario.Args("--"), "", ""
+	} else if c.Origin == load.FromModel {
 		subject = flag("--model", c.Spec.Model)
 	}
 	return c.checkProperty(subject, names, set, c.Overrides.Without, property)

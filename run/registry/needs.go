@@ -1,0 +1,61 @@
+package registry
+
+// This file applies the needs of a property to its result.
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"mc/internal/core"
+	"mc/internal/judge"
+	"mc/internal/userprop"
+	"mc/internal/wording"
+	"mc/model"
+	"mc/report"
+)
+
+// unmetNeeds returns the needs of a property that the values do not meet, and whether a user added that property.
+func unmetNeeds(m *core.System, property string, constants []model.Constant, values model.Values) (unmet []string, own bool) {
+	i := slices.IndexFunc(m.Properties, func(p core.Property) bool { return p.Name == property })
+	if i < 0 {
+		return nil, false
+	}
+	return model.Unmet(constants, values, m.Properties[i].Needs), m.Properties[i].Family == userprop.Family
+}
+
+// applyNeeds records the unmet needs of a result. They make the pass of a user's property vacuous,
+// because that property has read a value that the model does not track. A model's own property has a premise for this.
+func applyNeeds(p *report.Property, m *core.System, constants []model.Constant, values model.Values) {
+	p.Lacks, p.Own = unmetNeeds(m, p.Name, constants, values)
+	passes := p.Verdict == model.Holds || p.Verdict == model.HoldsWithinBounds
+	if passes && p.Own && p.Lacks != nil {
+		p.Verdict = model.Vacuous
+	}
+}
+
+// reviseVerdict updates the verdict of a passing search after applyNeeds.
+func reviseVerdict(out *report.Outcome) {
+	if out.Verdict != model.Holds {
+		return
+	}
+	var verdicts []model.Verdict
+	for _, p := range out.Properties {
+		verdicts = append(verdicts, p.Verdict)
+	}
+	if slices.Contains(verdicts, model.Vacuous) {
+		out.Verdict = model.Overall(verdicts, out.Exhaustive)
+	}
+}
+
+// applyNeedsToWalks is applyNeeds for a simulation.
+func applyNeedsToWalks(s *report.Simulation, m *core.System, constants []model.Constant, values model.Values) {
+	for i := range s.Properties {
+		p := &s.Properties[i]
+		if unmet, own := unmetNeeds(m, p.Name, constants, values); own && unmet != nil {
+			text := fmt.Sprintf("%q reads a value that is untracked without %s", p.Name, strings.Join(wording.Conditions(s.Model, unmet), " and "))
+			s.Omitted = append(s.Omitted, judge.Omission{Kind: judge.UnmetNeed, Property: p.Name, Text: text})
+			p.Premise = false
+		}
+	}
+}
