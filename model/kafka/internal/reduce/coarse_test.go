@@ -57,7 +57,7 @@ func viewOf(m *model.Model[kafka.State], s kafka.State) kafka.State {
 			log.Records[offset] = protocol.Record(slices.Index(records, log.Records[offset]))
 		}
 	}
-	return observe(m, &s)
+	return observe(m, &s, false)
 }
 
 // reach has the fewest steps to each view and each violation. It is complete up to depth steps.
