@@ -14,6 +14,7 @@ import (
 type asked struct {
 	p              *kafka.Protocol
 	config         *protocol.Protocol // p with its internal methods
+	hasStart       bool               // a script gives the initial state
 	broker, record *ask.Domain
 	role, pending  *ask.Domain
 	entry          *ask.Domain
@@ -27,7 +28,7 @@ func Ask(_ *model.Model[kafka.State], v model.Values) (*ask.Vocabulary, error) {
 	if err != nil {
 		return nil, err
 	}
-	a := newAsked(p)
+	a := newAsked(p, false)
 	terms := make([]ask.Term, len(a.terms))
 	for i, t := range a.terms {
 		terms[i] = t.Term
@@ -40,9 +41,9 @@ func Ask(_ *model.Model[kafka.State], v model.Values) (*ask.Vocabulary, error) {
 }
 
 // newAsked defines the terms of a configuration.
-func newAsked(p *kafka.Protocol) *asked {
+func newAsked(p *kafka.Protocol, hasStart bool) *asked {
 	config := (*protocol.Protocol)(p)
-	a := &asked{p: p, config: config,
+	a := &asked{p: p, config: config, hasStart: hasStart,
 		broker: &ask.Domain{One: "broker", Many: "brokers", None: []string{"nobody"},
 			Names: names("b", p.Brokers), Part: func(name string) any { return model.LaneName(name) }},
 		record: &ask.Domain{One: "record", Many: "records", Names: names("r", config.MaxRecordID()),
@@ -108,14 +109,14 @@ func (a *asked) ofBrokers() {
 		needs(a.deletion())
 	a.add("copied", a.brokers[:1], aNumber, "The offset up to which the broker believes that its log has been uploaded to remote storage.",
 		func(s *kafka.State, x ask.Args) int { return int(a.p.CopiedUpTo(s, x[0])) }).
-		needs("copies", "remote_storage=on").constantIf(!a.config.StoresEpochCache())
+		needs("copies", "remote_storage=on", "hw_stays_above_start=on").constantIf(!a.config.StoresEpochCache())
 	a.of("leo", aNumber, "The broker's log end offset.", func(b *kafka.Broker) int { return int(b.Log.End) })
 	a.of("hw", aNumber, "The broker's high watermark.", func(b *kafka.Broker) int { return int(b.HW) })
 	a.of("flushed", aNumber, "The offset up to which the broker's log is flushed to disk.", func(b *kafka.Broker) int { return int(flushedOffset(a.p, b)) }).
 		needs(a.flushing()...).untrackedIf(a.missesFlushes())
 	a.of("checkpoint", aNumber, "The high watermark in the broker's replication-offset-checkpoint file.",
 		func(b *kafka.Broker) int { return int(b.Checkpoint) }).
-		needs("checkpoints").untrackedIf(!a.config.Tracks().HWCheckpoint)
+		needs("checkpoints").untrackedIf(a.missesCheckpoints())
 	a.of("up", aTruth, "Whether the broker is running.", func(b *kafka.Broker) int { return bit(!b.Down()) })
 	a.of("role", a.thing(a.role), "The broker's own view of its role: leader, follower, idle (running, with neither role) or down.", roleOf)
 	a.of("follows", a.thing(a.broker), "The partition's leader according to the broker's own metadata.", func(b *kafka.Broker) int { return b.Leader.Index() })
@@ -125,7 +126,7 @@ func (a *asked) ofBrokers() {
 		constantIf(!a.config.SendsOffsetsForLeaderEpoch())
 	a.add("incarnation", a.brokers[:1], aNumber, "The number of times the broker has re-registered.",
 		func(s *kafka.State, x ask.Args) int { return int(s.Controller.Incarnations[x[0]]) }).
-		needs(withRestarts, "isr_update=alter-partition").untrackedIf(a.config.CanStop() && !a.config.Tracks().BrokerEpochs)
+		needs(a.registration()...).untrackedIf(a.config.CanStop() && !a.config.Tracks().BrokerEpochs)
 }
 
 func (a *asked) ofLeaders() {
@@ -146,7 +147,10 @@ func (a *asked) ofLeaders() {
 	a.of("pending", a.thing(a.pending), "The broker's pending ISR change: none, expand, shrink, or decided (an expansion whose request the leader has "+
 		"not sent yet).", func(b *kafka.Broker) int { return int(b.Change.Kind) }).
 		constantIf(a.p.IsrUpdate == protocol.ViaZooKeeper && !a.p.SplitExpand)
-	a.of("epoch_start", aNumber, "The offset at which the current leader epoch starts, if the broker acts as leader.", func(b *kafka.Broker) int { return int(epochStart(a.p, b)) })
+	start := a.of("epoch_start", aNumber, "The offset at which the current leader epoch starts, if the broker acts as leader.", func(b *kafka.Broker) int { return int(epochStart(a.p, b)) })
+	if a.p.KeepsStarts && !a.p.KeepsEpochStart { // The first record of the epoch may be deleted.
+		start.needs("expand_needs_leso=on").untrackedIf(true)
+	}
 	a.add("waiting", a.brokers[:1], a.set(a.record), "The records that the broker received with acks=all and has not yet responded to.",
 		func(s *kafka.State, x ask.Args) int { return int(s.WaitingAt(x[0]) >> 1) }).
 		needs(withAcks, withAcksAll).untrackedIf(a.p.TrackAcks == kafka.AcksOff)

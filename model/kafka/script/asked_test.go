@@ -71,7 +71,7 @@ func compareTerms(t *testing.T, x *Player, words *ask.Vocabulary, compared map[s
 				if sight.of != nobody {
 					want.Of = words.Default.Names[b]
 				}
-				_, seen, err := x.Look(want)
+				_, seen, err := x.lookUnchecked(want)
 				if err != nil {
 					t.Fatal(err)
 				}

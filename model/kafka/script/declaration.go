@@ -3,7 +3,16 @@ package script
 // This file lets a term declare the settings on which its value depends.
 // A term without a declaration must vary in every mode and release.
 
-import "mc/model/ask"
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"mc/internal/wording"
+	"mc/model"
+	"mc/model/ask"
+	"mc/model/kafka/internal/catalog"
+)
 
 // term is a term of predicates, with its declaration for one configuration.
 type term struct {
@@ -47,11 +56,34 @@ func (d declaration) constantIf(constant bool) {
 	}
 }
 
+// unmet returns the needs of the term that the constants do not meet.
+func (t *term) unmet(v model.Values) []string {
+	var constants []model.Constant
+	for _, need := range t.Needs {
+		for _, name := range model.Speaks(need) {
+			constants = append(constants, catalog.Named(name).Constant())
+		}
+	}
+	return model.Unmet(constants, v, t.Needs)
+}
+
+// checkTracked returns an error if the state omits the value of a script's key.
+func (x *Player) checkTracked(key string) error {
+	if x.terms == nil {
+		x.terms = newAsked(x.p, x.Model.Start != nil).terms
+	}
+	i := slices.IndexFunc(x.terms, func(t *term) bool { return t.Name == key && t.untracked })
+	if i < 0 {
+		return nil
+	}
+	needs := wording.Conditions(x.Model.Name, x.terms[i].unmet(x.values))
+	return fmt.Errorf("this configuration does not track %s; set %s", key, strings.Join(needs, ", and "))
+}
+
 // Conditions for needs.
 const (
-	withAcks     = "track_acks=with-hw|separate"
-	withAcksAll  = "acks=all|any"
-	withRestarts = "kills or lossy_crashes or clean_stops or half_appends or dir_failures or disk_replacements"
+	withAcks    = "track_acks=with-hw|separate"
+	withAcksAll = "acks=all|any"
 )
 
 // deletion returns the condition under which a log start offset moves. DeleteRecords requires KIP-107.
@@ -82,6 +114,19 @@ func (a *asked) flushing() []string {
 // missesFlushes reports whether a broker can flush its log without a trace in the state.
 func (a *asked) missesFlushes() bool {
 	bounds := a.config.Bounds()
-	flushes := bounds.Flushes.Enabled() || bounds.ControlledShutdowns.Enabled()
-	return flushes && !a.p.FsyncEachWrite && !a.config.Tracks().FlushedOffset
+	flushes := a.hasStart || bounds.Flushes.Enabled() || bounds.ControlledShutdowns.Enabled()
+	return flushes && !a.p.FsyncEachWrite && !a.config.CanLosePower()
+}
+
+// missesCheckpoints reports whether a broker can have a checkpoint file that the state omits.
+func (a *asked) missesCheckpoints() bool {
+	return !a.config.Tracks().HWCheckpoint && (a.hasStart || a.config.Bounds().ControlledShutdowns.Enabled())
+}
+
+// registration returns the conditions under which a broker gets a new broker epoch.
+func (a *asked) registration() []string {
+	if a.config.Tracks().BrokerEpochs {
+		return nil // Rarer faults also restart a broker.
+	}
+	return []string{"kills or lossy_crashes or clean_stops", "isr_update=alter-partition"}
 }

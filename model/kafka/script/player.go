@@ -30,6 +30,8 @@ func Language() schedule.Language[kafka.State] {
 type Player struct {
 	*schedule.Session[kafka.State]
 	p      *kafka.Protocol
+	values model.Values // the constants of p, if known
+	terms  []*term      // filled by checkTracked
 	labels labels
 	time   timing
 
@@ -102,7 +104,7 @@ func newPlayer(m *model.Model[kafka.State], v model.Values, sc schedule.Script, 
 	if err != nil {
 		return nil, err
 	}
-	x.implied = implied
+	x.implied, x.values = implied, v
 	if acks := catalog.Named("acks").Constant(); acks.Text(v["acks"]) != "any" {
 		x.acks = acks.Text(v["acks"])
 	}

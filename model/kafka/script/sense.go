@@ -224,7 +224,7 @@ func (g *beginning) seen(m *model.Model[kafka.State]) {
 		if at.Key == "although" {
 			continue
 		}
-		switch want, seen, err := x.Look(schedule.Want(at)); {
+		switch want, seen, err := x.lookUnchecked(schedule.Want(at)); {
 		case err != nil:
 			g.complain(at, "init: %v", err)
 		case want != seen:

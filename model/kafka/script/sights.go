@@ -151,7 +151,16 @@ var clientSights = []sight{
 func asActions(_ *Player, values []string) (string, error) { return listed(values), nil }
 
 // Look compares what is wanted with what is seen, both in one spelling.
+// It returns an error if the configuration does not track the value.
 func (x *Player) Look(w schedule.Want) (want, seen string, err error) {
+	if err := x.checkTracked(w.Key); err != nil {
+		return "", "", err
+	}
+	return x.lookUnchecked(w)
+}
+
+// lookUnchecked is Look, except that an untracked value reads as zero.
+func (x *Player) lookUnchecked(w schedule.Want) (want, seen string, err error) {
 	if w.Key == "waited" {
 		return x.waited(w)
 	}
