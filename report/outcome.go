@@ -2,6 +2,7 @@ package report
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"mc/explorer"
@@ -153,7 +154,16 @@ func (p *Property) without(modelName string) string {
 	if !idle && !p.Own || len(p.Lacks) == 0 {
 		return ""
 	}
-	return " without " + strings.Join(wording.Conditions(modelName, p.Lacks), " and ")
+	return " without " + p.needs(modelName)
+}
+
+// needs lists the unmet needs. A comma separates them if one has alternatives.
+func (p *Property) needs(modelName string) string {
+	separator := " and "
+	if slices.ContainsFunc(p.Lacks, func(need string) bool { return len(model.Speaks(need)) > 1 }) {
+		separator = ", and "
+	}
+	return strings.Join(wording.Conditions(modelName, p.Lacks), separator)
 }
 
 // States is the length of the property's trace; 0 if it has none.

@@ -64,6 +64,10 @@ func (t *writer) clauses(p Property, note string) (text string) {
 	if p.Waived != "" {
 		text += ", which is waived " + p.Waived
 	}
+	if p.Own && len(p.Lacks) > 0 {
+		text += " (needs " + p.needs(modelName) + ")"
+		p.Lacks = nil
+	}
 	p.Fairness, p.Waived = "", "" // The scope names the fairness.
 	text += p.qualifications(modelName, note)
 	switch {

@@ -32,6 +32,7 @@ func kafkaHost() load.Host {
 func planOf(t *testing.T, request load.Request, large bool) *Plan {
 	t.Helper()
 	host := kafkaHost()
+	host.Notify = func(message string) { t.Log(message) }
 	target, err := load.New(host, request).One(t.Context(), "check")
 	if err != nil {
 		t.Fatal(err)

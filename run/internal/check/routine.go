@@ -36,17 +36,27 @@ func (c *Checker) noteRoutineEvents(ctx context.Context, q Request, out *report.
 	if len(events) == 0 {
 		return
 	}
-	job := q.Job
-	job.Set = current.with(events)
-	walks, err := q.Entry.Walk(ctx, job, simulate.Options{Seed: 1, Walks: routineWalks, Swarm: true, Check: open, Workers: job.Options.Workers})
-	if err != nil { // A property need not be defined beyond the bounds of its check.
-		return
-	}
-	for _, walked := range walks.Properties {
-		if walked.Trace != nil {
-			out.Omitted = append(out.Omitted, q.routineOmission(resultOf(out, walked.Name), current.neededBy(walked.Trace, events)))
+	found := current.walk(ctx, events, open...)
+	for _, name := range open {
+		if f := found[name]; f != nil {
+			out.Omitted = append(out.Omitted, q.routineOmission(resultOf(out, name), current.fewestEvents(ctx, f, events)))
 		}
 	}
+}
+
+// walk returns a trace for each of the properties that random walks with further events decide.
+func (p probe) walk(ctx context.Context, events map[string]int, properties ...string) map[string]*traces.File {
+	job := p.Job
+	job.Set = p.with(events)
+	walks, err := p.Entry.Walk(ctx, job, simulate.Options{Seed: 1, Walks: routineWalks, Swarm: true, Check: properties, Workers: job.Options.Workers})
+	if err != nil { // A property need not be defined beyond the bounds of its check.
+		return nil
+	}
+	found := map[string]*traces.File{}
+	for _, walked := range walks.Properties {
+		found[walked.Name] = walked.Trace
+	}
+	return found
 }
 
 // openToRoutineEvents returns the properties for which a complete search has found no trace.
@@ -81,16 +91,20 @@ func (p probe) omittedRoutineEvents() map[string]int {
 	return events
 }
 
-// neededBy returns the events without which a trace no longer decides its property.
-func (p probe) neededBy(f *traces.File, events map[string]int) map[string]int {
-	needed := maps.Clone(events)
-	for _, name := range slices.Sorted(maps.Keys(events)) {
-		delete(needed, name)
-		if !p.violates(f, needed) {
-			needed[name] = events[name]
+// fewestEvents drops each event without which the same trace, or a new walk, decides the property of f.
+// It prefers the events that the catalog lists first.
+func (p probe) fewestEvents(ctx context.Context, f *traces.File, events map[string]int) map[string]int {
+	property := f.Property.Name
+	for _, name := range slices.Backward(p.catalog.Routine) {
+		fewer := maps.Clone(events)
+		delete(fewer, name)
+		if len(fewer) == len(events) || p.violates(f, fewer) {
+			events = fewer
+		} else if other := p.walk(ctx, fewer, property)[property]; other != nil {
+			f, events = other, fewer
 		}
 	}
-	return needed
+	return events
 }
 
 // routineOmission describes a walk that decides p with some further events.
@@ -112,7 +126,7 @@ func (q Request) routineOmission(p *report.Property, events map[string]int) judg
 	}
 	isGoFunction := p.Own && p.Asked == "" // No command knows that property.
 	if command := q.Commands.Raised(raised, p.Name); command != "" && !isGoFunction {
-		omission.Detail = "These bounds omit a routine event that " + effect + ". To see the trace, run:\n  " + command
+		omission.Detail = "these bounds omit a routine event that " + effect + "; to see the trace, run:\n  " + command
 	}
 	return omission
 }

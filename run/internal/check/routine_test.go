@@ -1,0 +1,100 @@
+package check
+
+import (
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"mc/explorer"
+	"mc/internal/judge"
+	"mc/internal/testtier"
+	"mc/internal/wording"
+	"mc/model"
+	"mc/report"
+	"mc/run/internal/load"
+	"mc/run/internal/modes"
+	"mc/run/verdict"
+)
+
+// checkPredicate returns the outcome of a predicate in elr mode, with its routine events.
+func checkPredicate(t *testing.T, sizes map[string]int, predicate string, set ...string) *report.Outcome {
+	t.Helper()
+	p := planOf(t, load.Request{Question: &modes.Question{Values: sizes}, Overrides: load.Overrides{Never: []string{predicate}, Set: set}}, false)
+	out := outcomeOf(t, p)
+	p.checker.noteRoutineEvents(t.Context(), p.requested.Request, out)
+	return out
+}
+
+func TestBeliefs(t *testing.T) {
+	testtier.Long(t)
+	table, err := os.ReadFile("testdata/beliefs.tsv")
+	if err != nil {
+		t.Fatal(err)
+	}
+	sizes := map[string]int{"replicas": testtier.Pick(2, 3), "records": 1, "crashes": 1}
+	for line := range strings.Lines(string(table)) {
+		if strings.HasPrefix(line, "#") {
+			continue
+		}
+		fields := strings.Split(line, "\t")
+		name, isTrue, settings, predicate := fields[0], fields[1] == "true", strings.Fields(fields[2]), fields[3]
+		t.Run(name, func(t *testing.T) {
+			out := checkPredicate(t, sizes, predicate)
+			p, deciding := out.Properties[0], settings[len(settings)-1]
+			named := strings.Join(wording.Conditions(out.Model, p.Lacks), " ") + out.Omitted.Suffix()
+			switch constant, _, _ := strings.Cut(deciding, "="); {
+			case isTrue:
+				if p.Trace != nil || out.Omitted != nil {
+					t.Errorf("a true belief has the verdict %s%s", p.Verdict, named)
+				}
+			case constant == "power_failures": // That fault is not routine.
+				if p := checkPredicate(t, sizes, predicate, deciding).Properties[0]; p.Verdict != model.Violated {
+					t.Errorf("the verdict with %s is %s", deciding, p.Verdict)
+				}
+			case constant == "-":
+				if p := checkPredicate(t, nil, predicate).Properties[0]; p.Verdict != model.Violated {
+					t.Errorf("the verdict is %s", p.Verdict)
+				}
+			case p.Lacks != nil && p.Verdict == model.Holds, !strings.Contains(named, constant):
+				t.Errorf("the verdict is %s, with %q; want the name %s", p.Verdict, named, constant)
+			}
+		})
+	}
+}
+
+func TestRoutineEventKeepsTheStrictExitCode(t *testing.T) {
+	testtier.Long(t)
+	request := load.Request{Question: &modes.Question{Values: map[string]int{"replicas": 2, "records": 1}},
+		Overrides: load.Overrides{Never: []string{"hw(b) falls and b not in followers", "hw(b) > leo(b)"}}}
+	p := planOf(t, request, false)
+	p.requested.Strict = true
+	r := p.Run(t.Context())
+	if r.Err != nil {
+		t.Fatal(r.Err)
+	}
+	want := judge.Omissions{{Kind: judge.RoutineEvent, Property: "never", Text: `a trace with checkpoints=1 violates "never"`}}
+	if got := r.Report.Outcome.Omitted; r.Code != verdict.OK || !slices.Equal(got, want) {
+		t.Errorf("exit code %d, omissions %+v", r.Code, got)
+	}
+}
+
+func TestSavedRunKeepsItsHistory(t *testing.T) {
+	testtier.Long(t)
+	released, current := t.TempDir(), t.TempDir()
+	if err := os.CopyFS(released, os.DirFS("testdata/untracked-run-4b598cd3")); err != nil {
+		t.Fatal(err)
+	}
+	search := func(o explorer.Options) model.Verdict {
+		question := &modes.Question{Mode: "epoch", Values: map[string]int{"replicas": 2, "records": 1, "crashes": 0}}
+		request := load.Request{Question: question, Overrides: load.Overrides{Never: []string{"size(acked) > 1"}}, Search: o, Args: []string{"check"}}
+		return outcomeOf(t, planOf(t, request, false)).Verdict
+	}
+	if got := search(explorer.Options{Dir: released, Resume: true}); got != model.Vacuous {
+		t.Errorf("the run without history has the verdict %s", got)
+	}
+	search(explorer.Options{Dir: current, MaxDepth: 3})
+	if got := search(explorer.Options{Dir: current, Resume: true}); got != model.Holds {
+		t.Errorf("the run with history has the verdict %s", got)
+	}
+}
