@@ -46,4 +46,5 @@ type Guarantee struct {
 
 	Evidence string         `json:"evidence,omitempty"` // exhaustive-search, restricted-search, cited-theorem or proof
 	Bounds   map[string]int `json:"bounds,omitempty"`   // those that the search for the counterexample raised
+	Lacks    []string       `json:"lacks,omitempty"`    // the unmet needs of a predicate's terms
 }

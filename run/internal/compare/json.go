@@ -33,6 +33,9 @@ func (t Table) Document(command, proof func(*Cell) string) comparejson.Document 
 		for _, g := range c.Guarantees() {
 			p := c.Result(g)
 			result := comparejson.Guarantee{Name: g.Text, Property: p.Name, Verdict: string(p.Verdict), Evidence: c.evidence(p)}
+			if c.HasPredicates() {
+				result.Lacks = p.Lacks
+			}
 			if p.Wider != nil {
 				result.Bounds = map[string]int{}
 				for _, k := range p.Wider.Changed {
