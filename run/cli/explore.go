@@ -29,7 +29,6 @@ import (
 type exploreCommand struct {
 	What string `arg:"" optional:"" help:"Spec, TLA+ module, model or trace file (from mc check -o) to open. If you omit this argument, you can choose a spec in the browser."`
 
-	parameterFlags
 	modelFlags
 	execFlag
 
@@ -120,7 +119,6 @@ func (c *exploreCommand) engine(ctx context.Context, env *environment) (*explore
 	if _, isModel := env.Models.Find(c.What); isModel {
 		req.Names, req.Model = nil, c.What
 	}
-	c.addTo(&req, c.versionFlags)
 	req = env.withDefaultMode(req)
 	loader := env.loader(req)
 	e := explore.New(loader.SuiteWith(ctx), version())

@@ -41,6 +41,7 @@ type modelFlags struct {
 	Set     []string `sep:"none" placeholder:"NAME=VALUE" help:"Set a Kafka setting, such as min.insync.replicas=2, or a parameter of the model (see mc list constants). For a TLA+ module, write VALUE as you would in a TLC .cfg file. Repeatable." generic:"Set a model constant (see mc list constants). For a TLA+ module, write VALUE as you would in a TLC .cfg file. Repeatable."`
 	Without []string `sep:"none" placeholder:"ACTION" help:"Disable an action of the model. For example, \"Fetch\" disables all fetches, and \"Fetch b2\" disables only the fetches that broker b2 sends. Repeatable." generic:"Disable an action of the model. Add arguments to disable it only for those arguments. Repeatable."`
 	versionFlags
+	parameterFlags
 }
 
 // predicateFlags add properties that the model does not define.
@@ -67,8 +68,8 @@ func (f overrideFlags) request(model string, specs ...string) load.Request {
 		specs = nil
 	}
 	var question *modes.Question
-	if f.Mode != "" {
-		question = &modes.Question{Mode: string(f.Mode), Release: f.Release}
+	if values := f.values(); f.Mode != "" || len(values) > 0 {
+		question = &modes.Question{Mode: string(f.Mode), Release: f.Release, Values: values}
 	}
 	return load.Request{Names: specs, Model: model, Question: question, Overrides: load.Overrides{
 		Config: f.Config, Library: f.Library, Release: f.Release, Set: f.Set, Without: f.Without,

@@ -86,9 +86,7 @@ func (env *environment) declareModeFlags(c *commands) kong.Vars {
 		}
 		fields = append(fields, reflect.StructField{Name: fmt.Sprint("P", i), Type: reflect.TypeFor[*int](), Tag: reflect.StructTag(tag)})
 	}
-	for _, flags := range []*parameterFlags{&c.Check.parameterFlags, &c.Compare.parameterFlags, &c.Init.parameterFlags, &c.Explore.parameterFlags} {
-		flags.Plugins = kong.Plugins{reflect.New(reflect.StructOf(fields)).Interface()}
-	}
+	declareParameters(reflect.ValueOf(c).Elem(), reflect.StructOf(fields))
 	var summaries []string
 	for _, m := range catalog.Modes {
 		summaries = append(summaries, m.Name+": "+m.Summary)
@@ -96,11 +94,21 @@ func (env *environment) declareModeFlags(c *commands) kong.Vars {
 	return kong.Vars{"modes": strings.Join(summaries, "; ")}
 }
 
-// addTo makes a request a question if the command line sets a parameter.
-func (f parameterFlags) addTo(req *load.Request, version versionFlags) {
-	if values := f.values(); len(values) > 0 {
-		req.Question = &modes.Question{Mode: string(version.Mode), Release: version.Release, Values: values}
+// declareParameters gives the flags to each command below parent that embeds parameterFlags.
+func declareParameters(parent reflect.Value, flags reflect.Type) {
+	for field, command := range parent.Fields() {
+		if _, isCommand := field.Tag.Lookup("cmd"); !isCommand {
+			continue
+		}
+		if c, ok := command.Addr().Interface().(interface{ declare(reflect.Type) }); ok {
+			c.declare(flags)
+		}
+		declareParameters(command, flags)
 	}
+}
+
+func (f *parameterFlags) declare(flags reflect.Type) {
+	f.Plugins = kong.Plugins{reflect.New(flags).Interface()}
 }
 
 // values returns the parameters that the command line sets.

@@ -156,6 +156,9 @@ func (l *Loader) newTarget(spec *specfile.Spec, o Overrides) (Target, error) {
 		l.warn(fmt.Sprintf("%s does not exist, so mc uses the configuration of its successor %s", o.Config, spec.File()))
 		t.Overrides.Config = ""
 	}
+	if err := l.selectModuleParameters(spec, &t.Overrides); err != nil {
+		return t, err
+	}
 	err := l.makePortable(&t)
 	if o.Mode != "" && specfile.IsModule(spec.Model) {
 		err = l.selectModuleMode(&t.Overrides)
