@@ -60,7 +60,8 @@ func (c *Cell) predicateNote(p report.Property) string {
 	case !c.HasPredicates():
 		return ""
 	case len(p.Lacks) > 0:
-		return "The predicate reads a value that is untracked without " + strings.Join(wording.Conditions(c.Catalog.Model, p.Lacks), " and ") + "."
+		needs := wording.Conditions(c.Catalog.Model, p.Lacks)
+		return "The predicate reads a value that is untracked without " + strings.Join(needs, ", and also without ") + "."
 	case p.Verdict == model.Vacuous:
 		return "The search never tested the predicate, because its precondition was never true."
 	}
