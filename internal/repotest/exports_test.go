@@ -70,7 +70,7 @@ func unsupportedExports(t *testing.T) map[string][]string {
 		supported = append(supported, string(row[1]))
 	}
 	exports := map[string][]string{}
-	for _, top := range []string{"brokers", "explorer", "invariants", "mctest", "model", "report", "run", "specs", "term", "traces"} {
+	for _, top := range []string{"brokers", "explorer", "invariants", "kafkatest", "mctest", "model", "report", "run", "specs", "term", "traces"} {
 		each(t, top, func(name string, file *ast.File) {
 			dir := path.Dir(filepath.ToSlash(name))
 			hidden := slices.ContainsFunc(strings.Split(dir, "/"), func(part string) bool { return part == "internal" || part == "testdata" })

@@ -110,8 +110,8 @@ func TestKafkaReaders(t *testing.T) {
 // a part may depend on those below it. Concrete models are no layer; see
 // concrete.
 var layers = [][]string{
-	{"mc/cmd", "mc/brokers"}, // whoever runs something; neither knows the other
-	{"mc/run", "mc/mctest"},  // a command, and go test
+	{"mc/cmd", "mc/brokers", "mc/kafkatest"}, // these run concrete models; none imports another
+	{"mc/run", "mc/mctest"},                  // a command, and go test
 	{"mc/report", "mc/internal/testgen"},
 	{"mc/internal/proofjson", "mc/internal/comparejson", "mc/internal/replayjson"},
 	{"mc/internal/judge"},
@@ -187,7 +187,7 @@ func forbidden(from, to string) string {
 		return "it lies above"
 	case layer(to) == layer(from) && part(from) != part(to):
 		return "they lie beside each other"
-	case within(to, "mc/run/cli") && from != "mc/run" && !within(from, "mc/cmd") && !within(from, "mc/run/cli"):
+	case within(to, "mc/run/cli") && from != "mc/run" && from != "mc/kafkatest" && !within(from, "mc/cmd") && !within(from, "mc/run/cli"):
 		return "only Main knows flags and terminals"
 	}
 	return backwards(from, to)
@@ -310,6 +310,7 @@ func TestForbidden(t *testing.T) {
 		{"mc/traces/render", "mc/model/kafka"},
 		{"mc/term", "mc/traces"},
 		{"mc/mctest", "mc/run/suite"},
+		{"mc/mctest", "mc/kafkatest"},
 		{"mc/mctest", "mc/model/kafka"},
 		{"mc/run/suite", "mc/mctest"},
 		{"mc/invariants/kafka", "mc/explorer"},

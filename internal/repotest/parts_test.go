@@ -19,7 +19,7 @@ var partNames = []string{"the checker", "the Kafka model", "the tools for operat
 
 func partOf(path string) int {
 	switch {
-	case slices.Contains([]string{"mc/cmd/mc", "mc/run", "mc/run/cli", "mc/run/explain", "mc/run/explore"}, path):
+	case slices.Contains([]string{"mc/cmd/mc", "mc/kafkatest", "mc/run", "mc/run/cli", "mc/run/explain", "mc/run/explore"}, path):
 		return commands
 	case atHome(path, []string{"mc/internal/kafka", "mc/run/assess", "mc/model/kafka/recording", "mc/model/kafka/windows",
 		"mc/cmd/mc/internal/kafkalogs", "mc/brokers"}):

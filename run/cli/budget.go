@@ -24,12 +24,21 @@ import (
 func startBudget(l budget.Limits) (context.Context, context.CancelFunc) {
 	signaled, stopSignals := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	context.AfterFunc(signaled, stopSignals)
-	l.Memory = cmp.Or(l.Memory, explorer.DefaultMemory().Bytes)
-	ctx, stop := budget.Start(signaled, l)
+	ctx, stop := budget.Start(signaled, withDefaultMemory(l))
 	return ctx, func() {
 		stop()
 		stopSignals()
 	}
+}
+
+// startTestBudget is like startBudget, but lets a signal end the whole test binary.
+func startTestBudget(l budget.Limits) (context.Context, context.CancelFunc) {
+	return budget.Start(context.Background(), withDefaultMemory(l))
+}
+
+func withDefaultMemory(l budget.Limits) budget.Limits {
+	l.Memory = cmp.Or(l.Memory, explorer.DefaultMemory().Bytes)
+	return l
 }
 
 // interruptible is startBudget for a command that has no memory limit of its own.

@@ -78,8 +78,11 @@ func (t *Told) Text(w io.Writer) error {
 	t.tried(&out)
 	t.covered(&out)
 	for _, b := range t.Breaks {
-		out.Printf("\n%s is violated after %s with %s:\n  %s\n", b.Property, counted(b.Length-1, "step", "steps"), t.bounds(b.Raised),
-			t.Command(b.Raised, b.Property))
+		out.Printf("\n%s is violated after %s with %s", b.Property, counted(b.Length-1, "step", "steps"), t.bounds(b.Raised))
+		if command := t.Command(b.Raised, b.Property); command != "" {
+			out.Printf(":\n  %s", command)
+		}
+		out.Printf("\n")
 	}
 	if ended := t.ended(); len(ended) > 0 {
 		out.Printf("\nfinal bounds: %s\n", t.bounds(ended))
