@@ -3,12 +3,14 @@ package report
 // This file lists what a result leaves out.
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
 	"mc/internal/core"
 	"mc/internal/judge"
 	"mc/internal/program"
+	"mc/model"
 )
 
 // Omissions returns everything that the result leaves out. It is for mc's own packages.
@@ -19,6 +21,9 @@ func (o *Outcome) Omissions() (list judge.Omissions) {
 	for _, p := range o.Properties {
 		list = append(list, judge.OfWaiver(p.Name, p.Waived)...)
 		list = append(list, judge.OfFairness(p.Name, p.SkippedFairness)...)
+		if p.Own && len(p.Lacks) > 0 && p.Verdict != model.Vacuous { // That verdict says so itself.
+			list = append(list, judge.Omission{Kind: judge.UnmetNeed, Property: p.Name, Text: p.unmetNeed(o.Model)})
+		}
 	}
 	return append(list, o.Omitted...)
 }
@@ -55,6 +60,11 @@ func (o *Outcome) remedies() (lines []string) {
 		}
 	}
 	return lines
+}
+
+// unmetNeed says which settings a user's property lacks.
+func (p *Property) unmetNeed(modelName string) string {
+	return fmt.Sprintf("%q reads a value that the model does not update without %s", p.Name, p.needs(modelName))
 }
 
 // waiver qualifies the verdict of a property that did not apply in some state.

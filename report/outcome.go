@@ -147,11 +147,11 @@ func (p *Property) KindText() string {
 // without names what a claim lacks that holds of nothing for want of it, or a
 // goal that is not reached: " without reads".
 func (p *Property) without(modelName string) string {
-	if p.Asked != "" && p.Verdict == model.Unreachable && len(p.Lacks) == 0 {
+	if p.Asked != "" && p.Verdict == model.Unreachable {
 		return " within these bounds"
 	}
 	idle := p.Verdict == model.Vacuous || p.Verdict == model.Unreachable || p.Verdict == model.Inconclusive
-	if !idle && !p.Own || len(p.Lacks) == 0 {
+	if !idle || len(p.Lacks) == 0 {
 		return ""
 	}
 	return " without " + p.needs(modelName)

@@ -54,7 +54,7 @@ const (
 	UnknownString        OmissionKind = "unknown-string"        // a setting has a string that the specification lacks
 	DoubtedTrace         OmissionKind = "doubted-trace"         // the pass of a saved trace rests on an assumption
 	SuspectedViolation   OmissionKind = "suspected-violation"   // no search has settled the evidence of a reduced search against a pass
-	UnmetNeed            OmissionKind = "unmet-need"            // a simulated property reads a value that the model does not track
+	UnmetNeed            OmissionKind = "unmet-need"            // a user's property reads a value that the model does not track
 	RoutineEvent         OmissionKind = "routine-event"         // a routine event outside the bounds changes a verdict
 )
 

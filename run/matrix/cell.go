@@ -106,7 +106,8 @@ func cellOf(out *report.Outcome) Cell {
 	} else {
 		c.Within = out.Binding()
 	}
-	if p.Verdict == model.Holds && len(p.Lacks) > 0 {
+	passes := p.Verdict == model.Holds || p.Verdict == model.Vacuous && p.Own
+	if passes && len(p.Lacks) > 0 {
 		return Cell{Verdict: NotApplicable, Reason: "the property is vacuous without " + strings.Join(p.Lacks, " and ")}
 	}
 	switch p.Verdict {

@@ -322,7 +322,7 @@ func (a *asked) ofClients() {
 		needs(withAcks, withAcksAll).untrackedIf(a.p.TrackAcks == kafka.AcksOff)
 	ghosts("acked_by_leader", "The records acknowledged for acks=1.", func(g *kafka.Ghosts) kafka.Values { return g.AckedOne }).
 		needs(withAcks, "acks=1|any").untrackedIf(a.p.TrackAcks == kafka.AcksOff)
-	ghosts("refused_after_append", "The records that the leader appended, although the producer received an error.", func(g *kafka.Ghosts) kafka.Values { return g.Nacked }).
+	ghosts("refused_after_append", "The records that the leader appended, and then rejected with NOT_ENOUGH_REPLICAS_AFTER_APPEND.", func(g *kafka.Ghosts) kafka.Values { return g.Nacked }).
 		needs(a.refusals(), withAcksAll).untrackedIf(a.p.TrackAcks == kafka.AcksOff)
 	all := 1<<len(a.record.Names) - 1
 	a.add("all_records", nil, a.set(a.record), "Every record in the model, whether or not it has been produced yet.", func(*kafka.State, ask.Args) int { return all }).

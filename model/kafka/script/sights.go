@@ -130,7 +130,7 @@ var clientSights = []sight{
 	{"conflict", nobody, "Whether two leaders have committed different records at one offset.", asWord, func(x *Player, _ int) string { return yes(x.Now().Ghosts.Conflict) }},
 	{"acked", nobody, "The records that were sent with acks=all and have been acknowledged.", asRecords, func(x *Player, _ int) string { return listed(x.labels.ofSet(x.Now().Ghosts.AckedAll)) }},
 	{"acked_by_leader", nobody, "The records that were sent with acks=1 and have been acknowledged.", asRecords, func(x *Player, _ int) string { return listed(x.labels.ofSet(x.Now().Ghosts.AckedOne)) }},
-	{"refused_after_append", nobody, "The records that the leader appended, although the producer received an error.", asRecords, func(x *Player, _ int) string { return listed(x.labels.ofSet(x.Now().Ghosts.Nacked)) }},
+	{"refused_after_append", nobody, "The records that the leader appended, and then rejected with NOT_ENOUGH_REPLICAS_AFTER_APPEND.", asRecords, func(x *Player, _ int) string { return listed(x.labels.ofSet(x.Now().Ghosts.Nacked)) }},
 	{"consumed", nobody, "The records that consumers have received.", asRecords, func(x *Player, _ int) string {
 		c := &x.Now().Ghosts.Consumed
 		return listed(x.labels.ofLog(c.Records[:c.End]))

@@ -42,10 +42,8 @@ func (c *Cell) Guarantees() (list []modes.Guarantee) {
 }
 
 // Notes returns the sentences that qualify the verdicts of a loaded cell.
-func (c *Cell) Notes() (sentences []string) {
-	if !c.HasPredicates() {
-		return c.Scenario.Notes()
-	}
+func (c *Cell) Notes() []string {
+	sentences := c.Scenario.Notes()
 	for _, g := range c.Guarantees() {
 		if note := c.predicateNote(c.Result(g)); note != "" && !slices.Contains(sentences, note) {
 			sentences = append(sentences, note)
