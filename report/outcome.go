@@ -9,6 +9,7 @@ import (
 	"mc/internal/explanation"
 	"mc/internal/judge"
 	"mc/internal/page"
+	"mc/internal/warning"
 	"mc/internal/wording"
 	"mc/model"
 	"mc/traces"
@@ -42,6 +43,9 @@ type Outcome struct {
 
 	// Omitted holds the omissions that no other field implies. It is for mc's own packages.
 	Omitted judge.Omissions
+
+	// Warnings holds the warnings of a TLA+ specification for the result cache. It is for mc's own packages.
+	Warnings []warning.Warning
 
 	// Searches has a sentence for each search that the check of a mode or a release ran.
 	// It is nil if one search decided a small question.

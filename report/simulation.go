@@ -12,6 +12,7 @@ import (
 	"mc/internal/judge"
 	"mc/internal/page"
 	"mc/internal/program"
+	"mc/internal/warning"
 	"mc/internal/wording"
 	"mc/model"
 	"mc/traces"
@@ -48,6 +49,7 @@ type Simulation struct {
 
 	TranslationWarnings []TranslationWarning // as in Module
 	Omitted             judge.Omissions      // as in Outcome
+	Log                 *warning.Log         // as in Report
 
 	Again  func(walk uint64) string // the command that takes a walk again; nil: it is not said
 	Replay string                   // how the steps of the trace that is told are taken again
@@ -158,6 +160,7 @@ type simulation struct {
 
 	TranslationWarnings []TranslationWarning `json:"translation_warnings,omitempty"`
 	Omissions           judge.Omissions      `json:"omissions,omitempty"`
+	Warnings            []string             `json:"warnings,omitempty"`
 }
 
 type walked struct {
@@ -190,6 +193,7 @@ func (s *Simulation) JSON(w io.Writer) error {
 		Constants: map[string]any{}, Seed: s.Seed, Swarm: s.Swarm, Walks: s.Walks, WalkDepth: s.Depth, Steps: s.Steps, Ended: s.Ended,
 		ByClock: s.Cut, Broken: s.Interrupted, Workers: s.Workers, Seconds: s.Seconds, Properties: []walked{}, Taking: map[string]rule{}, Never: s.never(), Stale: s.Stale}
 	out.Why, out.TranslationWarnings, out.Omissions = s.Inconclusive, s.TranslationWarnings, s.Omissions()
+	out.Warnings = s.Log.Texts()
 	for _, c := range s.Constants {
 		out.Constants[c.Name] = scalar(c.Text)
 	}

@@ -16,6 +16,7 @@ type Document struct {
 	Cells    []Cell `json:"cells"`
 
 	Releases []*releasejson.Survey `json:"releases,omitempty"`
+	Warnings []string              `json:"warnings,omitempty"`
 }
 
 // Cell is the JSON form of a cell.

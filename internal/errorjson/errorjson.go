@@ -13,6 +13,7 @@ type Document struct {
 	ExitCode int             `json:"exit_code"`
 	Error    string          `json:"error"`
 	Causes   []Cause         `json:"causes,omitempty"`
+	Warnings []string        `json:"warnings,omitempty"`
 	Trace    json.RawMessage `json:"trace,omitempty"`
 }
 

@@ -27,8 +27,9 @@ type Document struct {
 
 	Disallowed *explanation.DisallowedJSON `json:"disallowed,omitempty"` // by the original of an edited copy
 
-	Change   *Change `json:"change,omitempty"`
-	ExitCode int     `json:"exit_code"`
+	Change   *Change  `json:"change,omitempty"`
+	Warnings []string `json:"warnings,omitempty"`
+	ExitCode int      `json:"exit_code"`
 }
 
 // Step is a step of the recorded run.

@@ -31,7 +31,7 @@ func annotations(w io.Writer, s *Suite) error {
 			return err
 		}
 	}
-	summary := strings.Join(append([]string{s.Summary()}, s.warnings()...), "\n")
+	summary := strings.Join(append([]string{s.Summary()}, s.warnings(isUnmarked)...), "\n")
 	_, err := fmt.Fprintf(w, "::notice::%s\n", message(clip(summary, maxAnnotation, escapedSize)))
 	return err
 }
@@ -41,7 +41,7 @@ func annotations(w io.Writer, s *Suite) error {
 func oncePerFailure(findings []claim) (kept []claim) {
 	hasFailure := slices.ContainsFunc(findings, claim.isFailure)
 	for _, c := range findings {
-		if c.state == skipped || hasFailure && c.of.Skipped {
+		if c.state == skipped || hasFailure && c.of.Skipped && !c.isWarning {
 			continue
 		}
 		if i := slices.IndexFunc(kept, c.repeats); i >= 0 {

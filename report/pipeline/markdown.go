@@ -47,7 +47,7 @@ func markdown(w io.Writer, s *Suite) error {
 	if only := s.only(); only != nil {
 		paragraphs(&out, only.Summary.Omissions)
 	}
-	paragraphs(&out, s.warnings())
+	paragraphs(&out, s.warnings(anyWarning))
 	for i, c := range all {
 		if out.Len() > maxSummary {
 			fmt.Fprintf(&out, "This summary has no room for %s.\n", wording.Count(len(all)-i, "further counterexample"))

@@ -129,7 +129,7 @@ func sarif(w io.Writer, s *Suite) error {
 	_, count := s.claims()
 	invocation := sarifInvocation{ExecutionSuccessful: count[failed] == 0}
 	invocation.Notifications = []sarifNotification{{"note", sarifMessage(s.Summary())}}
-	for _, text := range s.warnings() {
+	for _, text := range s.warnings(isUnmarked) {
 		invocation.Notifications = append(invocation.Notifications, sarifNotification{"note", sarifMessage(text)})
 	}
 	for _, c := range s.findings() {
@@ -160,6 +160,8 @@ func (c claim) rule() (id, doc string) {
 		return notChecked, "A spec could not be checked."
 	case c.name == translationRule:
 		return c.name, "A PlusCal translation has the same meaning as its algorithm."
+	case c.isWarning:
+		return c.name, "The inputs of a check contain no likely mistake."
 	case c.omission != "":
 		return c.name, "A result leaves out no part of its check."
 	case strings.HasPrefix(c.name, controlPrefix):

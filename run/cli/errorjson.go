@@ -6,6 +6,7 @@ import (
 	"reflect"
 	"slices"
 
+	"mc/internal/warning"
 	"mc/run/cli/internal/exit"
 	"mc/run/verdict"
 )
@@ -25,8 +26,8 @@ func printsJSON(command reflect.Value) bool {
 }
 
 // printErrorJSON prints an error on standard output if the command prints JSON.
-func (env *environment) printErrorJSON(spec string, code verdict.Code, err error) {
+func (env *environment) printErrorJSON(spec string, code verdict.Code, err error, log *warning.Log) {
 	if env.json && env.stdout.err == nil {
-		_ = exit.WriteJSON(env.out, spec, code, err) // Main reports a failure of standard output.
+		_ = exit.WriteJSON(env.out, spec, code, err, log.Texts()) // Main reports a failure of standard output.
 	}
 }

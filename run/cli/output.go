@@ -132,5 +132,6 @@ func (env *environment) reportLoadError(reports []string, err error) error {
 	if conflict := env.checkOutputsAfterError(); conflict != nil {
 		return errors.Join(err, conflict)
 	}
+	results.KeepWarnings(env.warnings)
 	return errors.Join(err, env.writeReports(reports, results))
 }

@@ -93,10 +93,11 @@ func (c *simulateCommand) Run(env *environment) error {
 	if s == nil {
 		return errors.Join(exit.Search(p.Spec.Name, stopped), traceOutput(c.Output).saveError(p.Spec.Name, stopped))
 	}
+	s.Log = p.Warnings
 	code := check.JudgeSimulation(s, p, c.Strict)
 	c.annotate(env, p, s)
 	loader := env.loader(req)
-	checker := check.Checker{Suite: &loader.Suite, Warn: env.Warn}
+	checker := check.Checker{Suite: &loader.Suite}
 	checker.DiagnoseSimulation(ctx, s, p)
 	for _, q := range s.Properties {
 		c.prepareTrace(ctx, loader, q.Trace, false)

@@ -19,6 +19,7 @@ import (
 	"mc/model"
 	"mc/report"
 	"mc/run/internal/diagnose"
+	"mc/run/internal/load"
 	"mc/run/internal/modes"
 	"mc/run/internal/releases"
 	"mc/run/registry"
@@ -107,7 +108,7 @@ func (c *Checker) warnOfUnusedConstants(q Request, searches []*releases.Search) 
 	}
 	for _, warning := range q.Spec.Warnings {
 		if !used[warning.Place] {
-			c.warnf("warning: %v", warning)
+			q.Warnings.Add(load.SpecWarning(warning))
 		}
 	}
 }

@@ -35,7 +35,7 @@ func (l *Loader) Find() (*Selection, error) {
 	}
 	selection := &Selection{Unmatched: found.unmatched}
 	for _, spec := range found.specs {
-		t, err := l.continuedTarget(spec, found.overrides)
+		t, err := l.Logging(l.Warnings.Part()).continuedTarget(spec, found.overrides)
 		if err != nil {
 			return nil, err
 		}
@@ -151,9 +151,9 @@ func (l *Loader) specOfRelease() (*specfile.Spec, error) {
 }
 
 func (l *Loader) newTarget(spec *specfile.Spec, o Overrides) (Target, error) {
-	t := Target{Spec: spec, Origin: OriginOf(l.Suite.Specs, spec), Overrides: o, written: spec.Clone()}
+	t := Target{Spec: spec, Origin: OriginOf(l.Suite.Specs, spec), Overrides: o, Warnings: l.Warnings, written: spec.Clone()}
 	if l.replacesConfig(spec, o.Config) {
-		l.warn(fmt.Sprintf("%s does not exist, so mc uses the configuration of its successor %s", o.Config, spec.File()))
+		l.Warnings.Warnf("%s does not exist, so mc uses the configuration of its successor %s", o.Config, spec.File())
 		t.Overrides.Config = ""
 	}
 	if err := l.selectModuleParameters(spec, &t.Overrides); err != nil {

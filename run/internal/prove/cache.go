@@ -7,6 +7,7 @@ import (
 
 	"mc/internal/core"
 	"mc/internal/proof"
+	"mc/internal/warning"
 	"mc/run/cache"
 	"mc/run/registry"
 	"mc/run/suite"
@@ -18,6 +19,7 @@ type storedProof struct {
 	Result            *proof.Result[core.State]
 	MaxInt, MaxLength int
 	Seconds           float64
+	Warnings          []warning.Warning
 }
 
 // inStagesOnce is inStages, unless the cache has the result. It then also returns the entry of the cache.
@@ -35,13 +37,14 @@ func (q Request) inStagesOnce(source *core.Source, o *proof.Options) (*proof.Res
 	var stored storedProof
 	if q.Cache.Get(key, &stored) && stored.Result != nil {
 		o.MaxInt, o.MaxLength = stored.MaxInt, stored.MaxLength
+		q.Warnings.Add(stored.Warnings...)
 		return stored.Result, &stored, nil
 	}
 	began, inputs := time.Now(), q.Module.Digest()
 	result, err := inStages(source, o)
 	readsNoMore := q.Module.System().Source.Repeatable && q.Module.Digest() == inputs // A lemma can read a data file.
 	if err == nil && o.Context.Err() == nil && isFinal(result) && readsNoMore {
-		_ = q.Cache.Put(key, storedProof{result, o.MaxInt, o.MaxLength, time.Since(began).Seconds()}) // The next check proves it again.
+		_ = q.Cache.Put(key, storedProof{result, o.MaxInt, o.MaxLength, time.Since(began).Seconds(), q.Warnings.OfModule()}) // The next check proves it again.
 	}
 	return result, nil, err
 }

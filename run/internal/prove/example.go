@@ -73,7 +73,7 @@ func (r *Report) labelOf(sys *core.System, f proof.Failure[core.State]) (label c
 		}
 	})
 	if r.labelsStopped != nil {
-		r.Warnings = append(r.Warnings, r.labelWarning())
+		r.request.Warnings.Warn(r.labelWarning())
 	}
 	return label, found && r.labelsStopped == nil
 }

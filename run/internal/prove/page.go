@@ -156,9 +156,6 @@ func (r *Report) notes(verbose bool) []string {
 	}
 	unchecked := slices.DeleteFunc(slices.Clone(r.NotChecked), func(name string) bool { return slices.Contains(r.Inductive, name) })
 	lines := []string{labeled("never enabled", disabled), labeled("not checked", unchecked), labeled("ignored", r.Ignored)}
-	if r.labelsStopped != nil {
-		lines = append(lines, "warning: "+r.labelWarning())
-	}
 	if verbose {
 		lines = append(lines, labeled("verified symmetry", symmetric), wording.Count(r.Queries, "solver call")+", "+r.duration())
 	} else if r.Cached {

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/judge"
 	"mc/internal/page"
 	"mc/internal/proofjson"
 	"mc/internal/tlatext"
@@ -44,7 +45,14 @@ func (r *Report) newPrinter(style Style) *printer {
 
 // JSON prints the report as one line.
 func (r *Report) JSON(w io.Writer) error {
-	return page.JSON(w, r.Document, "")
+	d := r.Document
+	d.Warnings = slices.Clone(d.Warnings)
+	for _, logged := range r.request.Warnings.List() {
+		if !logged.IsIn(r.Omissions.OfKind(judge.AlteredTranslation)) { // The document has these already.
+			d.Warnings = append(d.Warnings, logged.String())
+		}
+	}
+	return page.JSON(w, d, "")
 }
 
 func (p *printer) failures() {

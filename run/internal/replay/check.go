@@ -68,7 +68,7 @@ func (j *judging) judge(ctx context.Context, l *load.Loader, c *traces.Compariso
 	case c.Verdict == "" && !c.Broken[1]:
 		c.Caveat = cmp.Or(c.Caveat, change.Objection, ordinary.Objection)
 	case c.Verdict == fix.Fixed && ordinary.Objection != "":
-		l.Notifyf("warning: %s", ordinary.Objection)
+		l.Warnings.Warnf("%s", ordinary.Objection)
 	}
 	if c.Verdict == fix.Fixed && ordinary.Historical {
 		c.Scope = strings.TrimSpace(c.Scope + " This version may have other bugs.")

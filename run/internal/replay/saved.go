@@ -10,6 +10,7 @@ import (
 
 	"mc/internal/budget"
 	"mc/internal/judge"
+	"mc/internal/warning"
 	"mc/model"
 	"mc/report"
 	"mc/run/internal/check"
@@ -45,7 +46,7 @@ func NewSavedJudge(l *load.Loader) *SavedJudge {
 // interrupt or the limit that ended the work. Any other error says why the trace cannot be judged.
 func (s *SavedJudge) Judge(ctx context.Context, saved suite.Saved, isRepeated bool) (*report.Outcome, error) {
 	f, search := saved.Trace, s.loader.Search
-	l := load.New(s.loader.Host, load.Request{Search: search, Runtime: s.loader.Runtime})
+	l := load.New(s.loader.Host, load.Request{Search: search, Runtime: s.loader.Runtime}).Logging(new(warning.Log))
 	l.Notify, l.Modules = func(string) {}, &s.modules // Edits since the recording are normal in a suite.
 	ctx, stop := budget.Start(ctx, budget.Limits{Time: search.Timeout, Memory: search.Memory})
 	defer stop()

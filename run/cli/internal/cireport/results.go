@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/judge"
+	"mc/internal/warning"
 	"mc/model/tla"
 	"mc/report"
 	"mc/report/pipeline"
@@ -42,6 +42,7 @@ func NewResults(targets []load.Target) *Results {
 				return at.File, at.Line
 			}
 		}
+		r.Log = t.Warnings
 		if results.index[t.Spec] = len(results.list); t.Fallback != nil {
 			results.index[t.Fallback.Spec] = len(results.list)
 		}
@@ -81,10 +82,15 @@ func (rs *Results) Set(spec *specfile.Spec, r *report.Report, err error) *pipeli
 	return result
 }
 
-// Warn adds a warning to the result of a target's spec.
-func (rs *Results) Warn(spec *specfile.Spec, warning judge.Omission) {
-	result := &rs.list[rs.index[spec]]
-	result.Omissions = append(slices.Clip(result.Omissions), warning)
+// KeepWarnings gives the first error of [OfLoadError] the warnings of a command that no valid spec has.
+func (rs *Results) KeepWarnings(command *warning.Log) {
+	rest := new(warning.Log)
+	for _, w := range command.List() {
+		if !slices.ContainsFunc(rs.list, func(r pipeline.Result) bool { return slices.Contains(r.Log.List(), w) }) {
+			rest.Add(w)
+		}
+	}
+	rs.list[0].Log = rest
 }
 
 // Add records the report or the error of a file that is not a spec.

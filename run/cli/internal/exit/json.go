@@ -16,9 +16,9 @@ import (
 
 // WriteJSON writes an error as a document of the schema mc.error.
 // The name of the spec is empty if the error ends the command.
-func WriteJSON(out io.Writer, spec string, code verdict.Code, err error) error {
+func WriteJSON(out io.Writer, spec string, code verdict.Code, err error, warnings []string) error {
 	var encoder jsonsplice.Encoder
-	d := errorjson.Document{Schema: errorjson.Schema, Spec: spec, ExitCode: int(code), Error: err.Error(), Causes: causesOf(err)}
+	d := errorjson.Document{Schema: errorjson.Schema, Spec: spec, ExitCode: int(code), Error: err.Error(), Causes: causesOf(err), Warnings: warnings}
 	if e, ok := errors.AsType[*registry.EvaluationError](err); ok && e.Trace != nil {
 		if write, err := e.Trace.Inline(); err == nil {
 			d.Trace = encoder.Placeholder(write)
