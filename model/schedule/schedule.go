@@ -64,6 +64,10 @@ type Script struct {
 	Steps []Step
 	Clock map[string]time.Duration // nil: the script has no clock
 	Init  []model.Given            // where it starts; nil: where the model does
+
+	// Fixed names the constants that an exercise prescribes. If it is not nil, the remedy
+	// for a refused step keeps them, the protocol version and the disabled actions.
+	Fixed []string `json:"-"`
 }
 
 // Taken is one action that a run took.

@@ -24,6 +24,9 @@ type repair struct {
 	script schedule.Script
 }
 
+// forbidden replaces a remedy that an exercise would reject.
+const forbidden = ". The exercise forbids this step"
+
 func (r *repair) step() schedule.Step { return r.script.Steps[r.failed.Step-1] }
 
 // explain returns the reason for the refusal, followed by a remedy.
@@ -51,6 +54,8 @@ func (r *repair) explain() string {
 		return d.reason() + steps
 	case d.why != "":
 		return d.reason() + ". Remove this step, or change the steps before it"
+	case d.absent && r.script.Fixed != nil:
+		return d.reason() + forbidden
 	case d.absent:
 		return d.reason() + ": this configuration does not have the action. Remove this step, or select another version"
 	}
@@ -98,6 +103,9 @@ func (r *repair) succeeds(x *Player) bool { return x != nil && x.fork().carryOut
 // missingSetting describes a change of one constant that allows the step, or returns "".
 func (r *repair) missingSetting(d *disabledAction) string {
 	if r.succeeds(r.replay(r.values)) {
+		if r.script.Fixed != nil {
+			return "the spec disables this action" + forbidden
+		}
 		return "the spec disables this action. Remove the action from without"
 	}
 	for _, c := range r.adjustable(d) {
@@ -110,6 +118,9 @@ func (r *repair) missingSetting(d *disabledAction) string {
 			reason := "the setting %s=%s disables this action"
 			if isNumber(c) && now > 0 {
 				reason = "this action would exceed the limit set by %s=%s"
+			}
+			if slices.Contains(r.script.Fixed, c.Name) {
+				return fmt.Sprintf(reason, c.Display(), c.Text(now)) + forbidden
 			}
 			return fmt.Sprintf(reason+". Write \"%[1]s: %[3]s\" under set", c.Display(), c.Text(now), c.Text(value))
 		}
@@ -161,7 +172,9 @@ func (r *repair) missingSteps() string {
 	for _, line := range events { // Each added step would raise its bound.
 		c, _ := find(schedule.Line(line).Name)
 		for bound := range boundsOf(map[string]int{c.action: 1}) {
-			v[bound] = min(v[bound]+1, catalog.Named(bound).Constant().Max)
+			if !slices.Contains(r.script.Fixed, bound) {
+				v[bound] = min(v[bound]+1, catalog.Named(bound).Constant().Max)
+			}
 		}
 	}
 	start := r.replay(v)
