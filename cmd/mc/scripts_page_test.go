@@ -127,7 +127,7 @@ Each step runs one command. Write the command as a YAML mapping, as in the examp
 
 - If a command cannot run in the current state, the script fails. mc gives the reason, and names a setting or earlier steps with which the command runs, if it finds them.
 - If a producer or consumer gets an error, the script fails unless the step expects that error, as in ` + "`expect: {error: NOT_ENOUGH_REPLICAS}`" + `.
-- To add ` + "`expect:`" + ` to a command without arguments, end the command with a colon, as in ` + "`- settle:`" + `.
+- To add ` + "`expect:`" + ` to a one-line command, end the command with a colon, as in ` + "`- settle:` or `- produce b1 acks=all:`" + `.
 - A spec can limit how many records and faults a trace contains, with settings such as ` + "`records: 2`" + `. These limits are called bounds. If a script does not set a bound, mc makes that bound high enough for its steps. A script with only ` + "`do:`" + ` steps keeps the bounds of its mode or version.
 - A Kafka setting applies to the whole script. For example, ` + "`unclean.leader.election.enable: true`" + ` allows any number of unclean elections.
 - To run a script on another version of Kafka's protocol, pass a flag such as ` + "`--set generation=kip-101`" + `. The script fails at the first step where that version does not behave as expected.

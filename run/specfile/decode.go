@@ -108,7 +108,8 @@ func (d *decoder) syntax(err error) *Problem {
 	if !errors.As(err, &located) || located.GetToken() == nil {
 		return &Problem{Place{File: d.file}, err.Error()}
 	}
-	return &Problem{d.placeOf(located.GetToken()), "invalid YAML: " + located.GetMessage()}
+	at := d.placeOf(located.GetToken())
+	return &Problem{at, "invalid YAML: " + or(d.stepSyntax(at.Line), located.GetMessage())}
 }
 
 func (d *decoder) place(n ast.Node) Place { return d.placeOf(start(n)) }

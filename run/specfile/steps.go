@@ -2,10 +2,13 @@ package specfile
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/goccy/go-yaml/ast"
 
+	"mc/internal/lazyregexp"
 	"mc/model"
 	"mc/model/schedule"
 )
@@ -49,13 +52,33 @@ func (d *decoder) step(path string, n ast.Node) (step schedule.Step) {
 				d.complain(at, "a step takes one command, but this step has both %s and %s; split it into two steps", step.Command.Name, key)
 				return
 			}
-			step.Command = schedule.Command{Name: key, Args: d.args(inner, value)}
+			step.Command = schedule.Line(key)
+			step.Command.Args = append(step.Command.Args, d.args(inner, value)...)
+			isExpectation := func(a schedule.Arg) bool { return strings.HasPrefix(a.Key, "expect.") }
+			if strings.HasSuffix(key, " expect") || strings.HasSuffix(key, " note") || slices.ContainsFunc(step.Command.Args, isExpectation) {
+				d.complain(at, stepKeyRemedy)
+			}
 		}
 	})
 	if commands == 0 {
 		d.complain(n, "this step has no command; to check the state without changing it, use the look command")
 	}
 	return step
+}
+
+const stepKeyRemedy = "to add expect: or note: to a step, end its command with a colon, and put the key on the next line, aligned with the command"
+
+// misplacedStepKey matches a one-line step that has a key on the same line, or on the next line without a colon between them.
+var misplacedStepKey = lazyregexp.New(`^ *- +\w[^:#\n]*(: +|(#.*)?\n +)(expect|note):`)
+
+// stepSyntax explains a syntax error at a line, if a key of a one-line step is its cause.
+func (d *decoder) stepSyntax(line int) string {
+	for i := max(line-2, 0); i < min(line, len(d.lines)); i++ {
+		if misplacedStepKey.MatchString(strings.Join(d.lines[i:min(i+2, len(d.lines))], "\n")) {
+			return stepKeyRemedy
+		}
+	}
+	return ""
 }
 
 // args reads "b2", [b2, b3], or {to: b1, acks: all}. A mapping in it becomes

@@ -92,3 +92,21 @@ func TestStepComplaints(t *testing.T) {
 		}
 	}
 }
+
+func TestOneLineStepTakesKeys(t *testing.T) {
+	const start = "name: x\nmodel: m\nsteps:\n  - produce b1 values=a,b"
+	s, err := Parse("x.yaml", []byte(start+":\n    expect: {error: E}\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := []schedule.Step{{Command: command("produce", arg("", "b1"), arg("values", "a", "b")), Expect: []schedule.Want{{Key: "error", Values: []string{"E"}}}}}
+	if diff := cmp.Diff(want, s.Steps); diff != "" {
+		t.Errorf("-want +got\n%s", diff)
+	}
+	for _, separator := range []string{" ", ", ", ": ", "\n    ", "\r\n    ", "\n      ", ":\n      "} {
+		_, err := Parse("x.yaml", []byte(start+separator+"expect: {error: E}\n"))
+		if err == nil || !strings.Contains(err.Error(), stepKeyRemedy) {
+			t.Errorf("separator %q: got %v, want the remedy", separator, err)
+		}
+	}
+}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"reflect"
 	"slices"
 	"strconv"
 	"strings"
@@ -36,8 +37,7 @@ func (r *repair) explain() string {
 		return err.Error()
 	}
 	if code, ok := errors.AsType[clientError](err); ok {
-		return err.Error() + r.partition() + r.missingSteps() +
-			fmt.Sprintf(". If you intend the error, add expect: {error: %s} to the step", string(code))
+		return err.Error() + r.partition() + r.missingSteps() + ". If you intend the error, " + howToExpect(r.step(), code)
 	}
 	d, ok := errors.AsType[*disabledAction](err)
 	if !ok {
@@ -60,6 +60,18 @@ func (r *repair) explain() string {
 		return d.reason() + ": this configuration does not have the action. Remove this step, or select another version"
 	}
 	return d.message
+}
+
+// howToExpect says how to make a step expect an error.
+func howToExpect(step schedule.Step, code clientError) string {
+	if len(step.Expect) > 0 {
+		return fmt.Sprintf("add error: %s to the step's expect", string(code))
+	}
+	line := step.Command.String()
+	if !reflect.DeepEqual(schedule.Line(line), step.Command) { // Only a mapping can have these arguments.
+		return fmt.Sprintf("add expect: {error: %s} to the step", string(code))
+	}
+	return fmt.Sprintf(`write the step as "- %s:" and add expect: {error: %s} on the next line, aligned with the command`, line, string(code))
 }
 
 // partition returns a sentence with the controller's leader and ISR.
