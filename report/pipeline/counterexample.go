@@ -14,10 +14,19 @@ import (
 // maxCounterexample limits the bytes of one counterexample in a file. GitHub rejects a job summary above 1 MiB.
 const maxCounterexample = 32 << 10
 
-// text returns the result of c, followed by its counterexample, within a limit on the size.
+// headline returns the result of c for an attribute or a table cell.
+func (c claim) headline() string { return clip(c.said, maxAnnotation, bytesOf) }
+
+// text returns the result of c, followed by its counterexample or by the rest of its error, within a limit on the size.
 func (c claim) text(limit int, size func(string) int) string {
-	said := clip(c.said, limit/4, size)
-	return strings.TrimRight(said+"\n\n"+c.counterexample(limit-size(said+"\n\n"), size), "\n")
+	separator, reserved, body := "\n\n", limit*3/4, c.counterexample
+	if c.details != "" { // The message of an error matters more than its steps.
+		separator, reserved = "\n", limit/8
+		body = func(limit int, size func(string) int) string { return clip(c.details, limit, size) }
+	}
+	limit -= size(separator)
+	said := clip(c.said, limit-min(reserved, size(body(limit, size))), size)
+	return strings.TrimRight(said+separator+body(limit-size(said), size), "\n")
 }
 
 // counterexample returns the short layout of the trace of c, or "". If that exceeds
@@ -43,16 +52,20 @@ func (c claim) counterexample(limit int, size func(string) int) string {
 	return clip(layout(max(fitting, 1)), limit, size)
 }
 
-// clip shortens a text to a limit on its size. It cuts long lines first, and then lines from the middle.
+// clip shortens a text to a limit on its size. It shortens the longest lines first, and then omits lines from the middle.
 func clip(text string, limit int, size func(string) int) string {
-	const maxLine, gap = 400, "..."
+	const minWidth, gap = 240, "..."
 	if size(text) <= limit {
 		return text
 	}
-	lines := strings.Split(text, "\n")
-	for i, line := range lines {
-		lines[i] = term.Clip(line, min(maxLine, limit/16))
+	narrowed := func(width int) (lines []string) {
+		for line := range strings.SplitSeq(text, "\n") {
+			lines = append(lines, clipLine(line, width))
+		}
+		return lines
 	}
+	fitting := sort.Search(limit, func(width int) bool { return size(strings.Join(narrowed(width+1), "\n")) > limit })
+	lines := narrowed(max(fitting, min(minWidth, limit/8)))
 	keeping := func(n int) string {
 		if 2*n >= len(lines) {
 			return strings.Join(lines, "\n")
@@ -60,6 +73,15 @@ func clip(text string, limit int, size func(string) int) string {
 		return strings.Join(lines[:n], "\n") + "\n" + gap + "\n" + strings.Join(lines[len(lines)-n:], "\n")
 	}
 	return keeping(sort.Search(len(lines), func(n int) bool { return size(keeping(n+1)) > limit }))
+}
+
+// clipLine keeps a number of bytes from the two ends of a line, because the cause of an error can follow a long value.
+func clipLine(line string, width int) string {
+	const gap = "…"
+	if len(line) <= width+len(gap) {
+		return line
+	}
+	return strings.ToValidUTF8(line[:width/2]+gap+line[len(line)-width/2:], "")
 }
 
 func bytesOf(text string) int { return len(text) }

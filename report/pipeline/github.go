@@ -5,6 +5,7 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"unicode/utf16"
 )
 
 // maxAnnotation is the number of characters of a message that GitHub's runner keeps.
@@ -26,7 +27,7 @@ func annotations(w io.Writer, s *Suite) error {
 				place += fmt.Sprintf("line=%d,", c.line)
 			}
 		}
-		_, err := fmt.Fprintf(w, "::%s %stitle=%s::%s\n", level, place, property(c.title()), message(c.text(maxAnnotation, escapedSize)))
+		_, err := fmt.Fprintf(w, "::%s %stitle=%s::%s\n", level, place, property(c.title()), message(c.annotation()))
 		if err != nil {
 			return err
 		}
@@ -34,6 +35,14 @@ func annotations(w io.Writer, s *Suite) error {
 	summary := strings.Join(append([]string{s.Summary()}, s.warnings(isUnmarked)...), "\n")
 	_, err := fmt.Fprintf(w, "::notice::%s\n", message(clip(summary, maxAnnotation, escapedSize)))
 	return err
+}
+
+// annotation returns the text of c. An error stays whole if it fits as the runner counts: unescaped, in UTF-16.
+func (c claim) annotation() string {
+	if whole := c.said + "\n" + c.details; c.details != "" && len(utf16.Encode([]rune(whole))) <= maxAnnotation {
+		return whole
+	}
+	return c.text(maxAnnotation, escapedSize)
 }
 
 // oncePerFailure removes the findings that only follow from a failure, and merges those

@@ -59,6 +59,7 @@ func junit(w io.Writer, s *Suite) error {
 	all, count := s.claims()
 	out := junitSuites{Name: s.Program, Tests: len(all) - count[observed], Failures: count[unmet], Errors: count[open] + count[failed],
 		Skipped: count[skipped], Time: seconds(s.Took())}
+	nameTestCases(all)
 	var order []*Result
 	byResult := map[*Result][]claim{}
 	for _, c := range failuresFirst(all) {
@@ -91,12 +92,9 @@ func (r *Result) junit(claims []claim, warnings []string) junitSuite {
 		}
 		suite.Tests++
 		took += c.took
-		one := junitCase{Name: c.name, Class: r.Name, Time: seconds(c.took), File: filepath.ToSlash(c.file), Line: c.line}
-		if one.Name == "" {
-			one.Name = r.Name
-		}
+		one := junitCase{Name: c.testCase.name, Class: c.testCase.class, Time: seconds(c.took), File: filepath.ToSlash(c.file), Line: c.line}
 		fault := func() *junitFault {
-			return &junitFault{Message: c.said, Type: c.state.String(), Text: c.text(maxCounterexample, bytesOf)}
+			return &junitFault{Message: c.headline(), Type: c.state.String(), Text: c.text(maxCounterexample, bytesOf)}
 		}
 		switch c.state {
 		case met:

@@ -22,11 +22,6 @@ func markdown(w io.Writer, s *Suite) error {
 		paragraphs(&out, only.Summary.Scope)
 	}
 	all, _ := s.claims()
-	for i, c := range all {
-		if first, _, isLong := strings.Cut(c.said, "\n"); isLong && c.state == failed { // An error can have an excerpt and a trace.
-			all[i].said, all[i].example = first, c.said
-		}
-	}
 	table(&out, failuresFirst(all))
 	var notes []string
 	for i := range s.Results {
@@ -37,11 +32,11 @@ func markdown(w io.Writer, s *Suite) error {
 	}
 	paragraphs(&out, notes)
 
-	all = slices.DeleteFunc(all, func(c claim) bool { return c.state == met || c.trace == nil && c.example == "" })
+	all = slices.DeleteFunc(all, func(c claim) bool { return c.state == met || c.trace == nil && c.example+c.details == "" })
 	if shown := s.shown(all); shown >= 0 {
 		c := all[shown]
 		fmt.Fprintf(&out, "### %s\n\n", markup.Markdown(c.title()))
-		fmt.Fprintf(&out, "%s\n\n", fenced(c.counterexample(maxCounterexample, bytesOf)))
+		fmt.Fprintf(&out, "%s\n\n", c.codeBlock())
 		all = slices.Delete(all, shown, shown+1)
 	}
 	if only := s.only(); only != nil {
@@ -53,7 +48,7 @@ func markdown(w io.Writer, s *Suite) error {
 			fmt.Fprintf(&out, "This summary has no room for %s.\n", wording.Count(len(all)-i, "further counterexample"))
 			break
 		}
-		fmt.Fprintf(&out, "<details><summary>%s</summary>\n\n%s\n</details>\n\n", html.EscapeString(c.title()), fenced(c.counterexample(maxCounterexample, bytesOf)))
+		fmt.Fprintf(&out, "<details><summary>%s</summary>\n\n%s\n</details>\n\n", html.EscapeString(c.title()), c.codeBlock())
 	}
 	_, err := io.WriteString(w, strings.TrimRight(out.String(), "\n")+"\n")
 	return err
@@ -78,7 +73,7 @@ func table(out *strings.Builder, all []claim) {
 			took = fmt.Sprintf("%.1f", t.Seconds)
 		}
 		delete(totals, c.of)
-		fmt.Fprintf(out, "| %v | %s | %s | %s | %s | %s |\n", c.state, markup.Markdown(term.Visible(c.of.Name)), markup.Markdown(c.name), markup.Markdown(c.said), states, took)
+		fmt.Fprintf(out, "| %v | %s | %s | %s | %s | %s |\n", c.state, markup.Markdown(term.Visible(c.of.Name)), markup.Markdown(c.name), markup.Markdown(c.headline()), states, took)
 	}
 	out.WriteString("\n")
 }
@@ -103,6 +98,14 @@ func (s *Suite) shown(all []claim) int {
 	}
 	isShown := func(c claim) bool { return c.of == spec && (spec.Report == nil || c.trace == spec.Report.Trace()) }
 	return max(slices.IndexFunc(all, isShown), 0)
+}
+
+// codeBlock returns the error or the counterexample of c in a fence.
+func (c claim) codeBlock() string {
+	if c.details != "" {
+		return fenced(c.text(maxCounterexample, bytesOf))
+	}
+	return fenced(c.counterexample(maxCounterexample, bytesOf))
 }
 
 // fenced is text in a fence that it cannot close.

@@ -158,6 +158,8 @@ func (c claim) rule() (id, doc string) {
 	switch {
 	case c.state == failed:
 		return notChecked, "A spec could not be checked."
+	case c.isAssertion:
+		return "assertion", "Every assertion of the specification holds."
 	case c.name == translationRule:
 		return c.name, "A PlusCal translation has the same meaning as its algorithm."
 	case c.isWarning:
@@ -181,7 +183,11 @@ func (c claim) sarif(rule string, index int) sarifResult {
 	} else if c.state == open || c.state == observed {
 		level = "warning"
 	}
-	r := sarifResult{Rule: rule, Index: index, Level: level, Message: sarifMessage(c.title() + ": " + c.said),
+	text := c.said
+	if c.details != "" {
+		text = c.text(maxCounterexample, bytesOf)
+	}
+	r := sarifResult{Rule: rule, Index: index, Level: level, Message: sarifMessage(c.title() + ": " + text),
 		Locations: []sarifLocation{c.place()}}
 	if c.trace == nil {
 		return r

@@ -19,7 +19,7 @@ func (r *Result) observations(s *Suite) (all []claim) {
 		if o.Failure == "" {
 			continue
 		}
-		c := claim{of: r, suite: s, name: o.Property, file: r.File, line: r.line(""), state: observed, trace: o.Trace,
+		c := claim{of: r, suite: s, name: o.Property, file: r.File, line: r.line(o.Property), state: observed, trace: o.Trace,
 			said: o.Sentence() + "; the spec does not list it under check, so it does not affect the exit code"}
 		if run := r.Report.Outcome.Script.Trace; run.Violation == o.Trace { // The terminal shows the whole run.
 			c.trace = run

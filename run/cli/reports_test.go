@@ -18,7 +18,7 @@ func TestReportPathsAreRelativeToTheRepository(t *testing.T) {
 	for _, spec := range []string{"Brace.tla --library ../lib", "s.yaml"} {
 		stdout, _ := runLine(t, verdict.Safety, "check "+spec+" --report github --report sarif=r.sarif --report junit=r.xml")
 		wantText(t, stdout, "::error file=specs/Brace.tla,line=5,")
-		wantText(t, readText(t, "r.xml"), `file="Brace.tla" line="5"`)
+		wantText(t, readText(t, "r.xml"), `file="specs/Brace.tla" line="5"`)
 		sarif := readText(t, "r.sarif")
 		wantText(t, sarif, "s # {{0}}", "Add({{0}})")
 		uris := regexp.MustCompile(`"uri": ".*"`).FindAllString(sarif, 2)

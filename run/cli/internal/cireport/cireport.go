@@ -73,9 +73,7 @@ func (w Writer) Write(reports []string, results *Results) error {
 	for _, given := range reports {
 		format, file, _ := strings.Cut(given, "=")
 		s := &pipeline.Suite{Program: w.Program, Answer: results.Answer, Shown: results.Shown, Results: slices.Clone(results.list)}
-		if format == "sarif" || format == "github" {
-			w.useRepositoryPaths(format, s)
-		}
+		w.useRepositoryPaths(format, s)
 		var err error
 		if file != "" {
 			err = fileguard.Write(file, func(out io.Writer) error { return pipeline.Write(out, format, s) })
@@ -105,12 +103,15 @@ func appendStepSummary(s *pipeline.Suite) error {
 }
 
 // useRepositoryPaths makes the file names relative to the repository root, against
-// which GitHub resolves the paths in annotations and SARIF.
+// which CI systems resolve the paths in a report.
 func (w Writer) useRepositoryPaths(format string, s *pipeline.Suite) {
 	known := map[string]string{} // Each step of a trace asks for a path.
 	s.Path = func(file string) string {
 		if _, ok := known[file]; !ok {
 			known[file] = actions.RepositoryPath(file)
+		}
+		if format == "junit" { // Only this format can name a module outside the repository.
+			return cmp.Or(known[file], file)
 		}
 		return known[file]
 	}

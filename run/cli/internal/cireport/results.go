@@ -30,12 +30,7 @@ func NewResults(targets []load.Target) *Results {
 	results := &Results{index: map[*specfile.Spec]int{}}
 	for _, t := range targets {
 		r := pipeline.Result{Name: t.Spec.Name, File: filetree.Existing(t.Spec.File()), Skipped: true, Failed: "not run: mc exited before it reached this spec"}
-		r.Line = func(property string) int {
-			if name, ok := strings.CutPrefix(property, "control/"); ok {
-				return t.Spec.Line("controls." + name)
-			}
-			return t.Spec.Line("expect."+property, "expect", "check", "steps", "model")
-		}
+		r.Line = linesOf(t.Spec, nil)
 		if module := registry.Module(t.Entry); module != nil {
 			r.Definition = func(property string) (string, int) {
 				at, _ := module.Position(property)
@@ -78,6 +73,7 @@ func OfLoadError(err error) *Results {
 func (rs *Results) Set(spec *specfile.Spec, r *report.Report, err error) *pipeline.Result {
 	result := &rs.list[rs.index[spec]]
 	result.Report, result.Failed, result.Skipped = r, "", false
+	result.Line = linesOf(spec, r)
 	setError(result, err)
 	return result
 }
@@ -106,7 +102,9 @@ func setError(r *pipeline.Result, err error) {
 	if err != nil {
 		r.Failed = err.Error()
 	}
-	if e, ok := errors.AsType[*tla.Error](err); ok && filetree.Existing(e.File) != "" {
+	e, ok := errors.AsType[*tla.Error](err)
+	r.FailedAssertion = ok && e.Kind == tla.AssertionFailed
+	if ok && filetree.Existing(e.File) != "" {
 		r.File, r.Line, r.Definition = e.File, func(string) int { return e.Line }, nil
 	}
 }
