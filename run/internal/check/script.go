@@ -38,9 +38,6 @@ func (c *Checker) diagnoseScript(ctx context.Context, q Request, out *report.Out
 			}
 		}
 		laterMode := p.Trace.Closed
-		if laterMode != nil && q.Spec.Mode != "" { // Without the key, a JSON result also has the field diagnosis.
-			continue
-		}
 		if err := c.diagnoseVersion(ctx, q, one, false); err != nil {
 			return err
 		}
