@@ -4,6 +4,7 @@ package diagnose
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"mc/run/internal/modes"
@@ -29,12 +30,25 @@ func (m *catalog) withPrerequisites(changes []Value) []Value {
 			c, current := m.constant(v.Name), m.values[v.Name]
 			isChosen := len(c.Choices) > 2 && current != c.Default // The user has selected another strategy.
 			isChanged := slices.ContainsFunc(all, func(other Value) bool { return other.Name == v.Name })
-			if current != v.Text && !isChosen && !isChanged {
+			if m.valueAfter(all[i], v.Name) != v.Text && !isChosen && !isChanged {
 				all = append(all, v)
 			}
 		}
 	}
 	return sorted(all)
+}
+
+// valueAfter returns the value of a constant after a change. A constant that does not apply
+// to the trace gets its default if the change makes it applicable.
+func (m *catalog) valueAfter(change Value, name string) string {
+	if !m.constant(name).NotThere {
+		return m.values[name]
+	}
+	set := map[string]string{}
+	maps.Copy(set, m.Trace.Constants)
+	set[change.Name] = change.Text
+	values, _ := registry.Values(m.Entry, set) // The model may refuse the change alone.
+	return cmp.Or(values[name], m.values[name])
 }
 
 // declaredPrerequisites returns the prerequisites of a model, or nil.
