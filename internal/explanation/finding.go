@@ -132,6 +132,9 @@ func (t *Trace) Reproduced(subject string) []string {
 	if !isLoss {
 		paragraphs = append(paragraphs, words.Sentence(f.Property.Witness))
 	}
+	if f != t.File && isFailedScript(t.File) {
+		paragraphs = append(paragraphs, t.Finding)
+	}
 	if f.Property.Name == "" {
 		paragraphs = append(paragraphs, f.Spec.Title) // It names the error in which a trace ends.
 	}

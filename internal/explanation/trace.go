@@ -66,9 +66,12 @@ const (
 func explainTrace(recorded *traces.File) *Trace {
 	f, err := recorded.Diagram()
 	t := &Trace{File: f, Notes: NotesOf(f), Finding: finding(f), Cause: cause.Of(f), Fix: f.Closed}
-	if v := f.Violation; v != nil {
+	switch v := f.Violation; {
+	case v != nil && isFailedScript(f):
+		t.Cause = cause.Of(v)
+	case v != nil:
 		t.Finding, t.Cause = finding(v), cause.Of(v)
-	} else if isFailedScript(f) { // The finding has the reason.
+	case isFailedScript(f): // The finding has the reason.
 		t.Cause = cause.Cause{}
 	}
 	if f.OnOriginal != nil {

@@ -67,11 +67,14 @@ func (c *Checker) observeScript(ctx context.Context, q Request, r *report.Report
 	if modes.FirstViolation(results) == nil {
 		r.Notes = append(r.Notes, hiddenLoss(q, catalog)...)
 	}
-	results = slices.DeleteFunc(results, func(p report.Property) bool { return slices.Contains(q.Spec.Check, p.Name) })
 	if r.Trace() == run && catalog.IsScriptRun(run) {
 		run.Violation = modes.FirstViolation(results)
 	}
-	isHidden := func(p report.Property) bool { return p.Trace == nil || p.Trace != run.Violation && !q.AllFixes }
+	isChecked := func(p report.Property) bool { return slices.Contains(q.Spec.Check, p.Name) }
+	isHidden := func(p report.Property) bool {
+		isListed := q.AllFixes && !isChecked(p)
+		return p.Trace == nil || p.Trace != run.Violation && !isListed
+	}
 	if shown := slices.DeleteFunc(slices.Clone(results), isHidden); len(shown) > 0 {
 		if err := c.explain(ctx, q, &report.Outcome{Properties: shown}); err != nil {
 			return err
@@ -81,7 +84,7 @@ func (c *Checker) observeScript(ctx context.Context, q Request, r *report.Report
 		run.Closed = run.Violation.Closed
 	}
 	script.Observed = new([]explanation.Observation)
-	for _, p := range results {
+	for _, p := range slices.DeleteFunc(results, isChecked) {
 		g, _ := catalog.GuaranteeOf(p.Name)
 		o := explanation.Observation{Result: explanation.Result{Property: p.Name, Status: page.NotSeen, Label: g.Text, Trace: p.Trace}}
 		if p.Name == g.Weaker.Property {
