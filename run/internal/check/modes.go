@@ -136,7 +136,10 @@ func (c *Checker) noteSmallBounds(ctx context.Context, q Request, r *report.Repo
 	}
 	p := probe{q, catalog, modes.Values(q.Entry, q.Job.Set)}
 	property := r.Outcome.Properties[i].Name
-	if raise := p.boundsToRaise(ctx, property); raise != nil {
+	if raise, starved := p.boundsToRaise(ctx, property); starved {
+		r.Outcome.Omitted = append(r.Outcome.Omitted, judge.Omission{Kind: judge.SmallBounds, Property: property,
+			Text: "the search with higher bounds ran out of time or memory"})
+	} else if raise != nil {
 		r.Outcome.Omitted = append(r.Outcome.Omitted, judge.Omission{Kind: judge.SmallBounds, Property: property,
 			Text: fmt.Sprintf("the bounds hide a violation of %s: set %s", property, strings.Join(raise, " and "))})
 	}
@@ -168,7 +171,8 @@ func (p probe) with(changes ...map[string]int) map[string]string {
 }
 
 // boundsToRaise returns the assignments under which a fault of the spec violates a property, or nil.
-func (p probe) boundsToRaise(ctx context.Context, property string) (assignments []string) {
+// It also reports whether its search ran out of time or memory.
+func (p probe) boundsToRaise(ctx context.Context, property string) (assignments []string, starved bool) {
 	parameters, noFaults, raised, lowered := map[string]int{}, map[string]int{}, map[string]int{}, map[string]int{}
 	for _, one := range p.catalog.Parameters {
 		if parameters[one.Name] = p.number(one.Constant); one.Fault && parameters[one.Name] > 0 {
@@ -184,17 +188,20 @@ func (p probe) boundsToRaise(ctx context.Context, property string) (assignments 
 		lowered[b.Name] = min(b.Value(parameters), p.number(b.Name))
 	}
 	if len(noFaults) == 0 || len(raised) == 0 {
-		return nil
+		return nil, false
 	}
 	o := p.Job.Options
 	out, err := p.Entry.Check(ctx, registry.Job{Set: p.with(raised, lowered), Without: p.Job.Without, Options: explorer.Options{
 		Check: []string{property}, Workers: o.Workers, Memory: o.Memory, Symmetry: o.Symmetry, MaxStates: confirmationStates}})
 	if err != nil { // The model does not support these bounds together with the spec's settings.
-		return nil
+		return nil, false
 	}
 	f := out.Properties[0].Trace
-	if f == nil || !p.violates(f, raised) || p.violates(f, raised, noFaults) {
-		return nil
+	if f == nil {
+		return nil, ranOutOfResources(out)
+	}
+	if !p.violates(f, raised) || p.violates(f, raised, noFaults) {
+		return nil, false
 	}
 	for _, b := range p.catalog.Probe.Raise {
 		for raised[b.Name] > p.number(b.Name) && p.violates(f, raised, map[string]int{b.Name: raised[b.Name] - 1}) {
@@ -204,7 +211,7 @@ func (p probe) boundsToRaise(ctx context.Context, property string) (assignments 
 			assignments = append(assignments, fmt.Sprintf("%s=%d", b.Name, raised[b.Name]))
 		}
 	}
-	return assignments
+	return assignments, false
 }
 
 // violates reports whether the steps of f violate its property in the changed spec.

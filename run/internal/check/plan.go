@@ -222,7 +222,9 @@ func (p *Plan) attemptStates() uint64 {
 	return p.affordableStates()
 }
 
-func (p *Plan) hasResourcesLeft() bool { return !ranOutOfResources(p.fallback.out) && !p.isOutOfTime() }
+// hasResourcesLeft reports whether the fallback's search has not run out of time or memory.
+// If the time ends just after that search, the next one starts anyway, and records that limit.
+func (p *Plan) hasResourcesLeft() bool { return !ranOutOfResources(p.fallback.out) }
 
 // isWorthAnAttempt reports whether a search of the requested question can improve on the answer to the fallback.
 func (p *Plan) isWorthAnAttempt() bool {

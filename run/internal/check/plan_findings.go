@@ -166,10 +166,15 @@ func (q *question) adopt(ctx context.Context, smaller *report.Outcome) error {
 			*resultOf(q.out, found.Name) = found
 		}
 	}
-	q.out.Properties = slices.DeleteFunc(slices.Clone(q.out.Properties), func(p report.Property) bool {
-		return q.hasTrace(q.Job.Options.SupersededBy[p.Name])
-	})
+	q.dropSuperseded()
 	return nil
+}
+
+// dropSuperseded removes each open part of a guarantee whose main part has failed, because no further search tests it.
+func (q *question) dropSuperseded() {
+	q.out.Properties = slices.DeleteFunc(slices.Clone(q.out.Properties), func(p report.Property) bool {
+		return p.Trace == nil && q.hasTrace(q.Job.Options.SupersededBy[p.Name])
+	})
 }
 
 // replay returns the counterexample that the steps of f have with the question's constants, or nil.
@@ -203,6 +208,7 @@ func (p *Plan) findViolationBeyondBounds(ctx context.Context, s search) error {
 		return err
 	}
 	isFinished := len(out.Cut.Reasons) == 0
+	endsCheck := out.Cut.By(explorer.Timeout) || out.Cut.By(explorer.Interrupted)
 	// The exhaustive search is expected to reach its limit on states, and the restricted search follows it.
 	continues := s.method != restricted && out.Cut.By(explorer.MaxStates)
 	for _, name := range open {
@@ -219,12 +225,13 @@ func (p *Plan) findViolationBeyondBounds(ctx context.Context, s search) error {
 			q.failsRestricted = q.failsRestricted || !q.searched
 		case found.Trace != nil:
 			q.omit(name, "the bounds hide a violation of "+name+": set "+assignments(s.bounds))
-		case out.Cut.By(explorer.Timeout) || out.Cut.By(explorer.Interrupted):
+		case endsCheck, ranOutOfResources(out) && q.failsBeyondBounds():
 			q.leaveUndecided(name, out.Cut.Reasons)
 		case !isFinished && !continues && q.hasOwnRow(out, *found):
 			q.omit(name, "a limit stopped the search with "+assignments(s.bounds))
 		}
 	}
+	q.dropSuperseded()
 	return nil
 }
 
@@ -233,7 +240,7 @@ func (q *question) openGuarantees() []string {
 	open := map[string]bool{}
 	for _, p := range q.out.Properties {
 		_, isGuarantee := q.Scenario.Catalog.GuaranteeOf(p.Name)
-		isSettled := q.Guarantees.Result(q.out.Properties, p).Trace != nil || slices.Contains(q.triedBeyond, p.Name)
+		isSettled := p.Trace != nil || slices.Contains(q.triedBeyond, p.Name)
 		if isGuarantee && !isSettled && q.Scenario.CanViolate(p.Name, nil) {
 			open[p.Name] = true
 		}

@@ -156,6 +156,7 @@ func (p *Plan) runLogged(ctx context.Context, s search, q Request) (*report.Outc
 		}
 	}
 	p.starved = p.starved || ranOutOfResources(out)
+	p.suspectUnfinished(s, out)
 	for i := range out.Properties {
 		if found := &out.Properties[i]; found.Trace != nil {
 			found.Caveat = s.caveat()

@@ -1,8 +1,8 @@
 package check
 
 // This file keeps the evidence against a pass that is not a counterexample: a violation in a
-// reduced model, or a failed audit of a reduction. The property stays undecided until a search
-// of at least the same size settles it.
+// reduced model, a failed audit of a reduction, or a search that ran out of time or memory.
+// The property stays undecided until a search of at least the same size settles it.
 
 import (
 	"context"
@@ -10,6 +10,7 @@ import (
 	"maps"
 	"slices"
 
+	"mc/explorer"
 	"mc/internal/core"
 	"mc/internal/judge"
 	"mc/model"
@@ -22,7 +23,10 @@ type suspicion struct {
 	of       *question
 	bounds   map[string]int // those of the search that raised it
 	isBeyond bool           // the bounds are higher than those of the question
+
+	// Exactly one of these fields states the reason.
 	omission judge.Omission
+	limits   []explorer.Reason
 }
 
 // isCoveredBy reports whether s searches every trace that the suspicion is about.
@@ -79,7 +83,7 @@ func (p *Plan) suspectViolation(s search, property string) {
 	}
 	omission := judge.Omission{Kind: judge.SuspectedViolation, Property: property, Text: "a suspected violation is unconfirmed",
 		Detail: evidence + ". No search has confirmed it or ruled it out."}
-	p.suspicions = append(p.suspicions, suspicion{property, s.of, s.bounds, s.concludes == violationBeyondBounds, omission})
+	p.suspicions = append(p.suspicions, suspicion{property: property, of: s.of, bounds: s.bounds, isBeyond: s.concludes == violationBeyondBounds, omission: omission})
 }
 
 // suspectAll suspects some properties because of a failed audit. That failure is about the
@@ -89,6 +93,18 @@ func (p *Plan) suspectAll(audit error, properties []string) {
 		Detail: fmt.Sprintf("The model contradicts an assumption of a state reduction (%v). Only a complete search without that reduction can pass.", audit)}
 	for _, name := range properties {
 		p.suspicions = append(p.suspicions, suspicion{property: name, of: p.requested, omission: omission})
+	}
+}
+
+// suspectUnfinished suspects the properties for which a faster or larger machine might have found a
+// counterexample, so that the fallback cannot pass in their place. A theorem rules out that counterexample.
+func (p *Plan) suspectUnfinished(s search, out *report.Outcome) {
+	mayFallBack := p.fallback != nil && s.of == p.requested
+	if !mayFallBack || !ranOutOfResources(out) || s.of.hasTheorem() {
+		return
+	}
+	for _, name := range namesOf(out) {
+		p.suspicions = append(p.suspicions, suspicion{property: name, of: s.of, limits: out.Cut.Reasons})
 	}
 }
 
@@ -110,7 +126,8 @@ func (p *Plan) openSuspicions(out *report.Outcome) []suspicion {
 
 // withSuspicions returns q, or a copy in which each suspected property is undecided. A later search can still use q.
 func (p *Plan) withSuspicions(q *question) *question {
-	open := p.openSuspicions(q.out)
+	statesLimit := q == p.requested || ranOutOfResources(q.out)
+	open := slices.DeleteFunc(p.openSuspicions(q.out), func(x suspicion) bool { return x.limits != nil && statesLimit })
 	if len(open) == 0 {
 		return q
 	}
@@ -118,7 +135,9 @@ func (p *Plan) withSuspicions(q *question) *question {
 	out.Searches = q.out.Searches
 	qualified := &question{Request: q.Request, out: out}
 	for _, x := range open {
-		if !slices.Contains(out.Omitted, x.omission) {
+		if x.limits != nil {
+			out.Cut.Reasons = x.limits
+		} else if !slices.Contains(out.Omitted, x.omission) {
 			out.Omitted = append(out.Omitted, x.omission)
 		}
 		if x.isBeyond && !q.failsBeyondBounds() { // Even a confirmed violation would only be an omission.

@@ -59,6 +59,8 @@ func (q Request) widens(out *report.Outcome, passed bool) bool {
 // widen searches with wider bounds, updates r, and reports whether a verdict changed.
 func (c *Checker) widen(ctx context.Context, q Request, r *report.Report, loss *firstLoss) (changed bool, err error) {
 	began, first, plan := time.Now(), r.Outcome, q.widenPlan(r.Outcome)
+	observer := &wideningObserver{Entry: q.Entry, first: first}
+	plan.Entry = observer
 	var known []Failure
 	if IsBareModel(q.Spec) && q.Entry.Variants().Key() != "" {
 		if known, err = c.History.Failures(q.Entry, q.Job.Set); err != nil {
@@ -102,13 +104,30 @@ func (c *Checker) widen(ctx context.Context, q Request, r *report.Report, loss *
 			t.Cause = shortCause(t.Outcome.Properties[0].Diagnosis)
 		}
 	}
-	return c.adoptWidening(ctx, q, r, &widen.Told{Result: result, Model: q.Entry.Name(), Took: time.Since(began), Command: q.Commands.Raised,
+	changed, err = c.adoptWidening(ctx, q, r, &widen.Told{Result: result, Model: q.Entry.Name(), Took: time.Since(began), Command: q.Commands.Raised,
 		TriedCommand: func(t *widen.Tried) string { return q.Commands.Scenario(first, t) }})
+	maxStates := plan.Job.Options.MaxStates
+	isOutOfTime := result.Spent && (maxStates == 0 || result.States < maxStates)
+	if r.WideningStopped && (observer.starved || isOutOfTime) && q.passes(first) {
+		leaveOpen(first, result.Open)
+		changed = true
+	}
+	return changed, err
+}
+
+// leaveOpen withdraws the verdicts that a faster or larger machine might have changed with wider bounds.
+func leaveOpen(out *report.Outcome, properties []string) {
+	for i := range out.Properties {
+		if p := &out.Properties[i]; p.Trace == nil && slices.Contains(properties, p.Name) {
+			p.Verdict, p.Witness = model.Inconclusive, "the search with wider bounds ran out of time or memory; raise that limit, or limit the states instead"
+		}
+	}
+	updateVerdict(out)
 }
 
 // widenPlan gives a widening the time that the first search left, and no saved run.
 func (q Request) widenPlan(first *report.Outcome) widen.Plan {
-	plan := widen.Plan{Entry: waiverCollector{q.Entry, first}, Job: q.Job, Fixed: map[string]bool{}}
+	plan := widen.Plan{Job: q.Job, Fixed: map[string]bool{}}
 	o := &plan.Job.Options
 	o.Progress, o.Dir, o.Continue, o.Coverage = nil, "", false, false
 	o.Resume, o.Checkpoint, o.Result = false, 0, ""
@@ -167,7 +186,6 @@ func (c *Checker) adoptWidening(ctx context.Context, q Request, r *report.Report
 			out.Properties = append(out.Properties, report.Property{Name: t.Property, Kind: t.Outcome.Properties[0].Kind})
 		}
 	}
-	var verdicts []model.Verdict
 	for i := range out.Properties {
 		p := &out.Properties[i]
 		if p.Trace == nil && !p.Kind.IsGoal() {
@@ -180,10 +198,9 @@ func (c *Checker) adoptWidening(ctx context.Context, q Request, r *report.Report
 				r.ViolatedBeyond = r.ViolatedBeyond || p.Wider != nil
 			}
 		}
-		verdicts = append(verdicts, p.Verdict)
 	}
 	if changed {
-		out.Verdict = model.Overall(verdicts, out.Exhaustive)
+		updateVerdict(out)
 	}
 	return changed, nil
 }
