@@ -56,7 +56,7 @@ func (v Violation) Description() string {
 func (r *Record) Violations(ctx context.Context, e registry.Entry, set map[string]string, properties []string, states uint64) (list []Violation) {
 	checked := known.EffectiveValues(e, set)
 	for _, s := range r.scenarios(e, set, properties, Violated) {
-		if cell, ok := r.violation(s); ok {
+		if cell, ok := r.violation(s); ok && s.Row.unreleased == "" {
 			list = append(list, Violation{s.Story, cell, !s.alike, checked, s.mitigated})
 		}
 	}

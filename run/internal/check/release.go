@@ -208,7 +208,6 @@ func (s survey) conclude(out *report.Outcome, result *releases.Result) {
 	if result.Stopped != "" {
 		out.Omitted = append(out.Omitted, judge.Omission{Kind: judge.SmallBounds, Text: text})
 	}
-	var verdicts []model.Verdict
 	for i := range out.Properties {
 		p := &out.Properties[i]
 		if _, isGuarantee := s.catalog.GuaranteeOf(p.Name); isGuarantee && p.Verdict == model.Holds && result.Stopped != "" {
@@ -218,9 +217,8 @@ func (s survey) conclude(out *report.Outcome, result *releases.Result) {
 		if g, _ := s.catalog.GuaranteeOf(p.Name); s.only != nil && g.Otherwise != "" && p.Verdict == model.Holds {
 			out.Omitted = append(out.Omitted, judge.Omission{Kind: judge.SmallBounds, Property: p.Name, Text: "searched with only some of the faults"})
 		}
-		verdicts = append(verdicts, p.Verdict)
 	}
-	out.Verdict = model.Overall(verdicts, out.Exhaustive)
+	updateVerdict(out)
 }
 
 func (s survey) summary(result *releases.Result) *releasejson.Survey {

@@ -176,9 +176,18 @@ func describeSurvey(s *releasejson.Survey, commands bool) (paragraphs []string) 
 }
 
 // DescribeSearches returns a paragraph for each result that the searches with all fixes have.
+// With commands, it lists every search and its command. Otherwise it only counts the passing ones.
 func DescribeSearches(s *releasejson.Survey, commands bool) (paragraphs []string) {
+	listed := slices.Clone(s.Searches)
+	if !commands {
+		listed = slices.DeleteFunc(listed, func(search releasejson.Search) bool { return search.Verdict == string(model.Holds) })
+	}
+	if passed := len(s.Searches) - len(listed); passed > 0 {
+		paragraphs = []string{fmt.Sprintf("%s, a complete search finds no violation of %s for %d of %d sets of faults (-v lists them).",
+			searchCondition(s), s.Checked, passed, len(s.Searches))}
+	}
 	index := map[string]int{}
-	for _, search := range s.Searches {
+	for _, search := range listed {
 		heading := searchHeading(s, search)
 		if _, seen := index[heading]; !seen {
 			index[heading], paragraphs = len(paragraphs), append(paragraphs, heading)
@@ -190,17 +199,21 @@ func DescribeSearches(s *releasejson.Survey, commands bool) (paragraphs []string
 	return append(paragraphs, s.Caveats...)
 }
 
-func searchHeading(s *releasejson.Survey, search releasejson.Search) string {
-	condition := "With these fixes"
+func searchCondition(s *releasejson.Survey) string {
 	if len(s.Fixes) == 0 {
-		condition = "In the stated cluster"
+		return "In the stated cluster"
 	}
+	return "With these fixes"
+}
+
+func searchHeading(s *releasejson.Survey, search releasejson.Search) string {
+	condition := searchCondition(s)
 	switch model.Verdict(search.Verdict) {
 	case model.Holds:
 		return condition + ", a complete search finds no violation of " + s.Checked + " for up to:"
 	case model.Violated:
 		if search.ByDesign != "" {
-			return search.ByDesign + " By design, a violation remains with:"
+			return search.ByDesign + " By design, a violation remains with these faults, so mc seeks no bugs there:"
 		}
 		return condition + ", a violation remains with:"
 	}

@@ -71,7 +71,7 @@ func (all Releases) Text(style report.Style) string {
 	w.Gap()
 	all.writeFixes(w)
 	all.writeShared(w, func(s *releasejson.Survey) []string { return []string{"Cluster: " + s.Cluster} })
-	all.writeShared(w, func(s *releasejson.Survey) []string { return check.DescribeSearches(s, false) })
+	all.writeShared(w, func(s *releasejson.Survey) []string { return check.DescribeSearches(s, style.Verbose) })
 	all.writeShared(w, func(s *releasejson.Survey) []string {
 		if s.Stopped == "" {
 			return nil

@@ -179,3 +179,22 @@ func TestWarningConcernsAllSearches(t *testing.T) {
 	withSearches(t, lagging, fastRestart).run(t, check, verdict.Inconclusive, `!has no effect`)
 	withSearches(t, fastRestart).run(t, check+" --max-depth 9", verdict.Inconclusive, `has no effect`)
 }
+
+func TestSurveyFindsDivergingLogs(t *testing.T) {
+	testtier.Long(t)
+	shipped.run(t, "mc check -q --release 3.9 --check log-matching-below-hw --max-states 1000000", verdict.Safety, `The logs diverge`)
+}
+
+func TestOneRecordShowsNoLogAgreement(t *testing.T) {
+	testtier.Long(t)
+	mc := withSearches(t, lagging)
+	const vacuous = `vacuous Replicas never disagree`
+	mc.run(t, checkLosses+",log-matching-below-hw -v", verdict.Safety, vacuous, `for up to: 1 expired session`)
+	mc.run(t, checkLosses, verdict.Safety, `for 1 of 1 sets of faults`, `!for up to`)
+	mc.run(t, "mc check --release 3.9 --check log-matching-below-hw --set replicas=2 --set session_expirations=1 --strict", verdict.Unmet, vacuous)
+}
+
+func TestRefusedConfigurationIsNoKnownViolation(t *testing.T) {
+	testtier.Long(t)
+	shipped.run(t, "mc check --release 4.3 --replicas 2 --records 1 --crashes 0 --strict", verdict.Inconclusive, `known violations`, `!16540`)
+}

@@ -92,8 +92,10 @@ func (c Check) specReproduces(t *widen.Tried, names []string) bool {
 	for _, name := range names {
 		o.Set = append(o.Set, name+"="+t.Set[name])
 	}
+	silent := c.Loader.Host
+	silent.Notify = func(string) {} // The user has not asked for this spec.
 	// A Go model loads at once, so it needs no deadline.
-	if _, err := load.New(c.Loader.Host, load.Request{Overrides: o}).Spec(context.Background(), spec); err != nil || len(spec.Warnings) > 0 {
+	if _, err := load.New(silent, load.Request{Overrides: o}).Spec(context.Background(), spec); err != nil || len(spec.Warnings) > 0 {
 		return false
 	}
 	set := spec.Constants()
