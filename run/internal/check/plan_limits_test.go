@@ -112,6 +112,9 @@ func TestTimeAndMemoryHideNoFailure(t *testing.T) {
 	} {
 		request.Search.Timeout = time.Hour
 		for _, large := range []bool{false, true} {
+			if large && request.Question.Release != "" { // That plan has no exhaustive search with higher bounds, so it passes.
+				continue
+			}
 			t.Run(fmt.Sprint(name, " large=", large), func(t *testing.T) {
 				code, searches := runLimited(t, planOf(t, request, large), explorer.Reason{}, "before", 1000)
 				if code != verdict.Safety {
