@@ -277,6 +277,11 @@ func (w *flatWorker) temporal(t core.Temporal) *core.Temporal {
 	}
 	t.State = func(atom int, s core.Ptr) bool { return states[atom](s) }
 	t.Step = func(atom int, before, after core.Ptr) bool { return steps[atom](before, after) }
+	if original.Explain != nil {
+		t.Explain = func(atom int, s core.Ptr, formula string) string {
+			return original.Explain(atom, w.decode(0, s), formula)
+		}
+	}
 	return &t
 }
 
