@@ -31,14 +31,7 @@ mkdir -p "$work/common/completion"
 "$work/mc" man >"$work/common/mc.1"
 for shell in bash zsh fish; do "$work/mc" completion "$shell" >"$work/common/completion/mc.$shell"; done
 "$work/mc" licenses --text >"$work/common/LICENSES"
-git ls-files -z --error-unmatch README.md CHANGELOG.md DEVELOPING.md .ci/README.md docs specs 'brokers/*.md' packaging/Containerfile \
-	model/kafka/internal/protocol/{state,truncation}.go invariants/kafka/guarantees.go \
-	model/modeltest/explore.go explorer/{breadth_first,worker}.go \
-	run/internal/{check/plan,diagnose/judge,guarantee/guarantee}.go model/kafka/internal/reduce/coarse.go \
-	internal/cause/cause.go internal/page/page.go report/page.go \
-	run/internal/starter/{workflow.yml,testdata/harmless-mutants.json} \
-	examples/unclean-recovery ':!:specs/*.go' |
-	tar --null -T - -cf - | tar -C "$work/common" -xf -
+bash packaging/files.sh | tar -T - -cf - | tar -C "$work/common" -xf -
 GOOS=js GOARCH=wasm go build -buildvcs=true -trimpath -ldflags='-s -w -buildid=' -o "$work/common/mc.wasm" ./cmd/mc
 cp "$(go env GOROOT)/lib/wasm/wasm_exec.js" "$work/common/"
 
