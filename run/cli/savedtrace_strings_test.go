@@ -1,0 +1,56 @@
+package cli
+
+import (
+	"strings"
+	"testing"
+
+	"mc/internal/testtier"
+	"mc/run/verdict"
+)
+
+var votesSuite = map[string]string{
+	"s/votes.yaml": "name: votes\nmodel: Votes.tla\n",
+	"s/Votes.cfg":  "CONSTANTS Nodes = {n1, n2, n3} First = n1 Flags = {} INIT Init NEXT Next INVARIANT Majority",
+	"s/Votes.tla": `---- MODULE Votes ----
+EXTENDS Naturals, FiniteSets
+CONSTANTS Nodes, First, Flags
+VARIABLES votes, decided, flags
+Init == votes = {} /\ decided = FALSE /\ flags = Flags
+Vote(n) == votes' = votes \cup {n} /\ UNCHANGED <<decided, flags>>
+Needed == IF "hasty" \in flags /\ "slow" # "quiet" THEN 1 ELSE 2
+Decide == Cardinality(votes) >= Needed /\ decided' = TRUE /\ UNCHANGED <<votes, flags>>
+Next == Decide \/ \E n \in Nodes : Vote(n)
+Majority == decided => 2 * Cardinality(votes) > Cardinality(Nodes)
+====`,
+}
+
+func TestOnlyStringsThatSelectABehaviorAreDoubted(t *testing.T) {
+	testtier.Long(t)
+	const fix, rename, hasty = "THEN 1|THEN 2", "hasty|eager", `--set Flags={"hasty"}`
+	for name, c := range map[string]struct {
+		before, flags, edit string
+		want                verdict.Code
+	}{
+		"nodes":                  {"", hasty, fix, verdict.OK},
+		"one of the nodes":       {"", hasty + ` --set First="c"`, fix, verdict.OK},
+		"a further node":         {`n1, n2, n3|"a", "b"`, hasty, fix, verdict.OK},
+		"a flag in a variable":   {"", hasty, rename, verdict.Inconclusive},
+		"a flag beside a second": {"", `--set Flags={"hasty","quiet"}`, rename, verdict.Inconclusive},
+	} {
+		t.Run(name, func(t *testing.T) {
+			workspace(t, votesSuite)
+			if c.before != "" {
+				editFiles(t, votesSuite, c.before)
+			}
+			runLine(t, verdict.Safety, `check -q s -o s/testdata/mc/ --set Nodes={"a","b","c"} `+c.flags)
+			editFiles(t, votesSuite, c.edit)
+			runLine(t, c.want, "replay s/testdata/mc/votes.json --strict")
+			for _, flag := range []string{"", "-v", "--report github"} {
+				out, _ := runLine(t, c.want, "check s --strict "+flag)
+				if strings.Contains(out, "still fails") || strings.Contains(out, "<- violation") {
+					t.Errorf("%s: a trace without a violation is printed as a failure:\n%s", flag, out)
+				}
+			}
+		})
+	}
+}
