@@ -155,7 +155,7 @@ func (c *exploreCommand) openSpec(loader *load.Loader, e *explore.Engine) error 
 	case t.IsQuestion() && t.Scenario.Mode != nil:
 		e.Own = t.Spec // Older addresses name this spec.
 		e.Opening.Place = explore.Place{Mode: t.Scenario.Mode.Name, Set: t.Spec.Constants(), Without: t.Spec.Without}
-	case t.Origin == load.FromFile || specfile.IsModule(t.Spec.Model) || t.Overrides.ChangesCheck() || t.IsQuestion():
+	case t.Origin == load.FromEarlierBuiltin, t.Origin == load.FromFile || specfile.IsModule(t.Spec.Model) || t.Overrides.ChangesCheck() || t.IsQuestion():
 		e.Own = t.Spec
 	case t.Origin == load.FromModel:
 		e.Opening.Place = explore.Place{Model: t.Spec.Model, Set: t.Spec.Set}

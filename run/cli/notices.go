@@ -97,7 +97,7 @@ func (env *environment) announceOtherMeanings(spec *specfile.Spec) {
 
 // warnControlsUnchecked tells the author of a spec that this command does not run its controls or its grid.
 func (env *environment) warnControlsUnchecked(s *specfile.Spec) {
-	if len(s.Controls) > 0 && load.OriginOf(env.Specs, s) != load.FromBuiltin {
+	if len(s.Controls) > 0 && !load.OriginOf(env.Specs, s).IsBuiltin() {
 		env.warnings.Warnf("the controls of %s were not checked; only %s runs controls", s.Name, program.Hint("mc check"))
 	}
 	if len(s.Grid) > 0 {

@@ -189,12 +189,16 @@ func OriginOf(builtin suite.Specs, spec *specfile.Spec) Origin {
 		return FromModel
 	}
 	file, ok := builtin.Path(spec.Name)
-	if !ok && slices.Contains(spec.Formerly, spec.Name) {
+	isReleased := wasReleased(spec.Text)
+	if !ok && (isReleased || slices.Contains(spec.Formerly, spec.Name)) {
 		file, ok = builtin.Former(spec.Name)
 	}
 	if ok {
 		if text, err := fs.ReadFile(builtin.Files, file); err == nil && string(text) == spec.Text {
 			return FromBuiltin
+		}
+		if isReleased {
+			return FromEarlierBuiltin
 		}
 	}
 	return FromFile

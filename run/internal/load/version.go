@@ -75,7 +75,7 @@ func (l *Loader) makePortable(t *Target) error {
 	if !ok || entry.Variants().Key() == "" || o.Mode+o.Release == "" {
 		return nil
 	}
-	t.portable = t.Origin == FromBuiltin
+	t.portable = t.Origin.IsBuiltin()
 	if run := l.continuedRun(); run != nil {
 		t.portable = run.Portable
 	}
