@@ -202,6 +202,12 @@ func (s *Spec) dataFiles() (files []core.SourceFile) {
 	return files
 }
 
+// readsAbsentFile reports whether an operator has looked for a file that does not exist. The result may change if it appears.
+func (s *Spec) readsAbsentFile() bool {
+	inputs, _ := s.runtime.Inputs()
+	return slices.ContainsFunc(inputs, func(in effect.Input) bool { return in.Digest == "" })
+}
+
 // writeInputs writes what a result depends on besides the source files and the constants.
 // It writes nothing for a model without operators of package effect.
 func (s *Spec) writeInputs(w io.Writer) {
@@ -243,6 +249,7 @@ func (w *worker) addInputs(out *core.Source) {
 		inSearch, _ := effectsOf(slices.Concat(s.searchFormulas(), codeOf(s.possible), codeOf(s.periodic))...)
 		out.HiddenInputs = out.HiddenInputs || (inSearch|afterSearch)&effect.Read != 0
 	}
+	out.HiddenInputs = out.HiddenInputs || s.readsAbsentFile()
 	if s.postconditions != nil || s.possible != nil {
 		out.Conclude = s.conclude
 	}
