@@ -231,7 +231,9 @@ func (t *writer) run() explanation.Run {
 	if m := t.Outcome.Module; m != nil && m.Mismatch != nil && !t.style.isLong() {
 		return run
 	}
-	run.Trace = t.Trace()
+	if !t.Outcome.isFixedTrace() {
+		run.Trace = t.Trace()
+	}
 	switch script := t.Outcome.Script; {
 	case run.Trace == nil, script == nil, script.Outline == nil:
 	case script.Trace == run.Trace:

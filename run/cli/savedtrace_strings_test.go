@@ -45,6 +45,8 @@ func TestOnlyStringsThatSelectABehaviorAreDoubted(t *testing.T) {
 			runLine(t, verdict.Safety, `check -q s -o s/testdata/mc/ --set Nodes={"a","b","c"} `+c.flags)
 			editFiles(t, votesSuite, c.edit)
 			runLine(t, c.want, "replay s/testdata/mc/votes.json --strict")
+			json, _ := runLine(t, c.want, "check s --strict --json")
+			wantText(t, json, `"trace":{`)
 			for _, flag := range []string{"", "-v", "--report github"} {
 				out, _ := runLine(t, c.want, "check s --strict "+flag)
 				if strings.Contains(out, "still fails") || strings.Contains(out, "<- violation") {
