@@ -114,6 +114,7 @@ var layers = [][]string{
 	{"mc/run", "mc/mctest"},                  // a command, and go test
 	{"mc/report", "mc/internal/testgen"},
 	{"mc/internal/proofjson", "mc/internal/comparejson", "mc/internal/replayjson"},
+	{"mc/internal/warning"},
 	{"mc/internal/judge"},
 	{"mc/traces", "mc/internal/cause", "mc/explorer"}, // beside each other: neither knows the other
 	{"mc/internal/page"},

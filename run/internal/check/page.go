@@ -19,8 +19,7 @@ import (
 // Explain returns the explanation of the check of a target.
 func Explain(t load.Target, host load.Host, r *report.Report, style report.Style) *explanation.Explanation {
 	labels := Labels(t, host, r.Outcome.Properties)
-	shown, out := *r, *r.Outcome
-	shown.Outcome, shown.Notes = &out, slices.DeleteFunc(slices.Clone(r.Notes), func(note string) bool { return note == t.KeptNote() })
+	shown := asShown(t, r, style)
 	if ListsBugs(r) {
 		c, _, _ := host.Modes() // The survey has read the catalog.
 		shown.Widened = nil
@@ -39,17 +38,30 @@ func Explain(t load.Target, host load.Host, r *report.Report, style report.Style
 	if t.Scenario == nil || style.Verbose {
 		return shown.Explanation(style, labels)
 	}
-	if out.Coverage == nil {
-		out.Actions = nil // The bounds disable some actions on purpose, so those need no warning.
-	}
 	x := shown.Explanation(style, labels)
 	p := &x.Summary
-	for _, m := range out.Omissions().Except(judge.SkippedControl) {
+	for _, m := range r.Outcome.Omissions().Except(judge.SkippedControl) {
 		if m.Detail != "" && !slices.Contains(p.Warnings, m.Detail) && !slices.Contains(p.Omissions, m.Detail) {
 			p.Omissions = append(p.Omissions, m.Detail)
 		}
 	}
 	return x
+}
+
+// asShown returns a copy of a report without the remarks that the page of its target does not need.
+func asShown(t load.Target, r *report.Report, style report.Style) *report.Report {
+	shown, out := *r, *r.Outcome
+	shown.Outcome, shown.Notes = &out, slices.DeleteFunc(slices.Clone(r.Notes), func(note string) bool { return note == t.KeptNote() })
+	wantsActions := style.Verbose || out.Coverage != nil
+	if t.Scenario != nil && r.Release == nil && !wantsActions {
+		out.Actions = nil // The bounds disable some actions on purpose, so those need no warning.
+	}
+	return &shown
+}
+
+// Warnings returns the warnings about the search of a target, without the cost of explaining its trace.
+func Warnings(t load.Target, r *report.Report) []string {
+	return asShown(t, r, report.Style{}).Warnings()
 }
 
 // Page returns the result of the check of a target.

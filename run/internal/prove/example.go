@@ -73,13 +73,9 @@ func (r *Report) labelOf(sys *core.System, f proof.Failure[core.State]) (label c
 		}
 	})
 	if r.labelsStopped != nil {
-		r.request.Warnings.Warn(r.labelWarning())
+		r.request.Warnings.Warn("the arguments of some steps are omitted, because " + budget.Omission(r.labelsStopped))
 	}
 	return label, found && r.labelsStopped == nil
-}
-
-func (r *Report) labelWarning() string {
-	return "the arguments of some steps are omitted, because " + budget.Omission(r.labelsStopped)
 }
 
 // findStep returns a step of the named action from s to the state with the given variables.

@@ -377,6 +377,11 @@ func TestReportsHaveTheWarnings(t *testing.T) {
 			t.Errorf("%s lacks a warning:\n%s", file, text)
 		}
 	}
+	const inJSON = `"warnings":\[[^\]]*`
+	for _, cached := range []string{"", `"cached":true`} {
+		mc(t, tinySuite+" --json --cache results", verdict.OK, cached, inJSON+"HwWithinRunningIsr differs", inJSON+"no search of")
+	}
+	mc(t, "compare -q --json specs epoch --replicas 1 --power-failures 1", verdict.OK, inJSON+"HwWithinRunningIsr differs")
 }
 
 // Without the grids, only the proofs take this action.

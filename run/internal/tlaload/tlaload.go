@@ -37,6 +37,8 @@ func Load(path string, o tla.Options, timeout time.Duration) (*tla.Spec, error) 
 // Replay holds the limits and permissions for the specification of a trace.
 // Such a specification neither prints nor writes files.
 type Replay struct {
+	Warn func(string) // receives the warnings of evaluations; may be nil
+
 	AllowExec bool
 	Memory    uint64
 	Timeout   time.Duration
@@ -52,7 +54,7 @@ func (r Replay) Load(ctx context.Context, source *traces.Source, f *traces.File)
 			return nil, err
 		}
 	}
-	o := tla.Options{Config: source.Config, Library: source.Library, Set: source.Set,
+	o := tla.Options{Config: source.Config, Library: source.Library, Set: source.Set, Warn: r.Warn,
 		Memory: r.Memory, Runtime: tla.Runtime{Seed: f.Source.Seed, AllowExec: r.AllowExec}}
 	for name, text := range source.Set { // An earlier release may have read a word as a model value.
 		if text == f.Source.Set[name] && tlatext.Equal(text, f.Constants[name]) {
