@@ -107,6 +107,7 @@ func (env *environment) runCommand(args []string) (err error) {
 	if err := env.protect(command.Addr().Interface()); err != nil {
 		return err
 	}
+	env.warnOfImageNames()
 	if err = parsed.Run(); err != nil && !errors.As(err, new(exit.Status)) && slices.Contains([]verdict.Code{verdict.Usage, verdict.BadConfig}, exit.Code(err)) {
 		return env.explainMisplaced(parsed, err)
 	}
