@@ -61,14 +61,45 @@ func OtherSteps(p *traces.Pair) []traces.Event {
 var routine = []string{"LEO", "HW", "ISR", "fenced", "committed", "waiting", "flushed", "partition epoch"}
 
 // Fields returns the additional fields that explain a counterexample, for [stateview.Painter.Show].
-// They are a leader's view of its followers, the fields that change in the causing step or the last
-// step, and those in which the two versions first differ. The comparison may be nil.
+// They are the fields that change in the causing step or the last step, and those in which the two
+// versions first differ. A leader's view of its followers is among them if one of those changes concerns
+// a leader, or if no step is the cause. The comparison may be nil.
 func Fields(f *traces.File, c *traces.Comparison) map[string]string {
-	show := map[string]string{"log start": ""}
+	cause := explanation.OfTrace(f).Cause.Step
+	show, concernsLeader := map[string]string{"log start": ""}, cause == 0
+	add := func(changes []traces.Change, before, after model.View) {
+		for _, change := range changes {
+			led, leads := tracksFollowers(before, change.Lane), tracksFollowers(after, change.Lane)
+			if comesWithRole := led != leads && (change.Before == "" || change.After == ""); !comesWithRole {
+				show[change.Field] = ""
+			}
+			concernsLeader = concernsLeader || led && leads
+		}
+	}
+	for _, step := range []int{cause, len(f.Steps)} {
+		if step > 0 {
+			add(f.Steps[step-1].Changes, f.Frame(step-1).View, f.Frame(step).View)
+		}
+	}
+	if c != nil && c.Parting >= 0 {
+		pair := &c.Pairs[c.Parting]
+		add(pair.Changes, c.File.Frame(c.Parting).View, pair.Frame.View)
+	}
+	if concernsLeader {
+		addLeaderFields(show, f)
+	}
+	for _, name := range routine {
+		delete(show, name)
+	}
+	return show
+}
+
+// addLeaderFields adds the fields from which the leaders of a trace compute the high watermark.
+func addLeaderFields(show map[string]string, f *traces.File) {
 	for i := range f.States() {
 		for _, lane := range f.Frame(i).View.Lanes {
 			for _, field := range lane.Fields {
-				if strings.HasPrefix(field.Name, "LEO") {
+				if isFollowerOffset(field) {
 					show[field.Name] = ""
 				} else if field.Name == "pending" {
 					show["maximal ISR"] = ""
@@ -76,20 +107,11 @@ func Fields(f *traces.File, c *traces.Comparison) map[string]string {
 			}
 		}
 	}
-	var changes []traces.Change
-	for _, step := range []int{explanation.OfTrace(f).Cause.Step, len(f.Steps)} {
-		if step > 0 {
-			changes = append(changes, f.Steps[step-1].Changes...)
-		}
-	}
-	if c != nil && c.Parting >= 0 {
-		changes = append(changes, c.Pairs[c.Parting].Changes...)
-	}
-	for _, change := range changes {
-		show[change.Field] = ""
-	}
-	for _, name := range routine {
-		delete(show, name)
-	}
-	return show
+}
+
+func isFollowerOffset(f model.Field) bool { return f.Name != "LEO" && strings.HasPrefix(f.Name, "LEO") }
+
+// tracksFollowers reports whether the named replica has a leader's view of its followers.
+func tracksFollowers(view model.View, name string) bool {
+	return slices.ContainsFunc(view.Lanes, func(l model.Lane) bool { return l.Name == name && slices.ContainsFunc(l.Fields, isFollowerOffset) })
 }
