@@ -72,6 +72,9 @@ func driven(t *testing.T, e *lesson.Exercise, name, text string) (*registry.Sess
 func comes(t *testing.T, e *lesson.Exercise, session *registry.Session) bool {
 	t.Helper()
 	for i, m := range e.Musts {
+		if m.Optional {
+			continue
+		}
 		name := m.Claim
 		if m.Ask != "" {
 			name = fmt.Sprint("asked-", i)

@@ -78,6 +78,7 @@ var answers = []answer{
 	{exercise: "kip-903-exercise-1", set: "fsync_each_write=on"},
 	{exercise: "kip-903-exercise-1", set: "eligible_not_fenced=on", says: "blocks the original counterexample"},
 	{exercise: "kip-903-exercise-1", set: "min_insync_replicas=2", says: "has no effect on the shortest counterexample"},
+	{exercise: "kip-903-exercise-1", set: "min_insync_replicas=3", says: "must still be able to commit"},
 	{exercise: "kip-903-exercise-1", set: "power_failures=0", says: "defines the scenario"},
 
 	{exercise: "kip-903-exercise-2", steps: "learn b1; crash b1; fence b1; restart b1; learn b1"},
@@ -388,6 +389,10 @@ func lessonsIndex(book *lesson.Book) string {
 	out.WriteString("\n## Exercises\n\n`mc learn NAME --exercise N -o FILE` writes an exercise file for you to complete. The comments in the file describe the task.\n" +
 		"`mc learn check FILE` grades the completed file by running it, so any answer that solves the task is accepted. If the answer is incorrect, mc prints a hint.\n" +
 		"The command's exit code is 0 for a correct answer, 1 for an incorrect answer, and 2 for an invalid file.\n")
+	out.WriteString("\nFor unfinished steps, mc also says how far the goal is, or how many steps to undo. The browser does so after each move, and shows the next step on request. Its address holds the answer.\n" +
+		"The search uses the faults that the browser offers for the exercise and those that the answer contains. It stops at 500,000 states, and then claims nothing.\n" +
+		"With `--json`, the field `progress` has the `status` (`reached`, `reachable`, `dead-end` or `unknown`), the `distance`, the `next` action, and the step to go `back` to.\n\n" +
+		"In a lesson file, an entry of `musts` with `optional: true` only selects a hint. The key `added` lists the constants that earlier versions of an exercise lacked, which an answer may omit.\n")
 	return out.String()
 }
 

@@ -13,6 +13,7 @@ import (
 	"mc/internal/wording"
 	"mc/model"
 	"mc/run/assess"
+	"mc/run/lesson"
 	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/run/suite"
@@ -26,6 +27,7 @@ type Engine struct {
 	version string
 	know    *assess.Know // nil: the suite has no form
 	catalog func() *Home
+	book    func() (*lesson.Book, error) // only for grades, which do not change it
 
 	// Own is a spec that does not come with the program; nil: there is none.
 	Own *specfile.Spec
@@ -47,6 +49,7 @@ type Engine struct {
 func New(s *suite.Suite, version string) *Engine {
 	e := &Engine{suite: s, version: version}
 	e.catalog = sync.OnceValue(e.readCatalog)
+	e.book = sync.OnceValues(func() (*lesson.Book, error) { return lesson.Open(s) })
 	if know, err := assess.Read(s); err == nil {
 		e.know = know
 	}
@@ -96,6 +99,8 @@ func (e *Engine) Answer(ctx context.Context, q Question, progress func(Progress)
 		return e.table()
 	case AskGrade:
 		return e.grade(ctx, q.Text)
+	case askCoach:
+		return e.coach(ctx, q)
 	case askRevision:
 		return e.revision(), nil
 	case AskForm:

@@ -12,6 +12,7 @@ import (
 	"mc/internal/stateview"
 	"mc/internal/storyboard"
 	"mc/model"
+	"mc/run/internal/playground"
 	"mc/run/registry"
 	"mc/traces"
 	"mc/traces/tell"
@@ -32,9 +33,9 @@ type film struct {
 }
 
 type filmSide struct {
-	Title    string      `json:"title,omitempty" yaml:"title"`
-	Subtitle string      `json:"subtitle,omitempty" yaml:"subtitle"`
-	Frames   []filmFrame `json:"frames" yaml:"-"` // the initial state, one for each step, and those of the ending
+	Title    string      `json:"title,omitempty"`
+	Subtitle string      `json:"subtitle,omitempty"`
+	Frames   []filmFrame `json:"frames"` // the initial state, one for each step, and those of the ending
 }
 
 type filmFrame struct {
@@ -93,11 +94,11 @@ func (e *Engine) continued(p *place, q Question, out *film) ([]string, error) {
 	if !q.Settle {
 		return q.Steps, nil
 	}
-	rules, err := e.playground(p.entry.Name())
+	rules, err := playground.Read(e.suite, p.entry.Name())
 	if err != nil {
 		return nil, err
 	}
-	return rules.settle(p.session)
+	return settle(rules, p.session)
 }
 
 // maxRounds stops a cluster that never settles.
@@ -105,7 +106,7 @@ const maxRounds = 12
 
 // settle takes the automatic actions in rounds, and returns the steps up to the last
 // round that reached a new state.
-func (g *playground) settle(s *registry.Session) ([]string, error) {
+func settle(g *playground.Rules, s *registry.Session) ([]string, error) {
 	unordered := slices.DeleteFunc(slices.Clone(g.WhenDown), func(rule string) bool { return slices.Contains(g.Automatic, rule) })
 	var seen []model.View
 	for range maxRounds {

@@ -6,12 +6,11 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strconv"
 
 	"mc/internal/explanation"
-	"mc/model"
 	"mc/model/schedule"
 	"mc/run/internal/load"
+	"mc/run/internal/playground"
 	"mc/run/lesson"
 	"mc/run/registry"
 	"mc/run/specfile"
@@ -83,7 +82,7 @@ func (e *Engine) exerciseFilm(l *lesson.Lesson, x *lessonExercise) error {
 	}
 	place := Place{Model: spec.Model, Set: maps.Clone(spec.Constants()), Without: spec.Without, Init: spec.Init}
 	if spec.Script() != nil {
-		if err := e.makeRoom(t.Entry, spec, given, place.Set); err != nil {
+		if place.Set, err = playground.ExerciseConstants(e.suite, t.Entry, spec, given); err != nil {
 			return err
 		}
 	}
@@ -119,29 +118,4 @@ func (e *Engine) exerciseFilm(l *lesson.Lesson, x *lessonExercise) error {
 		x.Shown = len(f.Steps)
 	}
 	return err
-}
-
-// makeRoom raises the limits on faults in set, except for those that the exercise gives.
-func (e *Engine) makeRoom(entry registry.Entry, spec *specfile.Spec, given, set map[string]string) error {
-	g, err := e.playground(entry.Name())
-	if err != nil {
-		return err
-	}
-	constants, err := entry.Constants(set)
-	if err != nil {
-		return err
-	}
-	if given, err = model.Current(constants, given); err != nil {
-		return err
-	}
-	limits := g.raised(spec)
-	for name, value := range g.Bounded {
-		limits[name] = strconv.Itoa(value)
-	}
-	for name, value := range limits {
-		if _, fixed := given[name]; !fixed {
-			set[name] = value
-		}
-	}
-	return nil
 }

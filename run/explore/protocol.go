@@ -53,6 +53,7 @@ const (
 	askTable    Op = "table"    // modeTable: the stored results of mc compare
 	askExample  Op = "example"  // example: the trace and the fix that mc check prints for a spec, or the given steps with their fix
 	askExplain  Op = "explain"  // account: the violation that the steps reach, its cause and its fix
+	askCoach    Op = "coach"    // coach.Advice: how far the goal is from the answer in Text, or from the steps of a challenge that starts at step From
 	askFix      Op = "fix"      // the constants that fix the steps, by name
 )
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -11,6 +12,7 @@ import (
 	"mc/explorer"
 	"mc/internal/wording"
 	"mc/model"
+	"mc/run/internal/playground"
 	"mc/run/registry"
 	"mc/run/suite"
 )
@@ -28,6 +30,10 @@ func (e *Engine) seek(ctx context.Context, p *place, q Question, progress func(P
 	if err != nil {
 		return nil, err
 	}
+	p, note, err := e.finite(p)
+	if err != nil {
+		return nil, err
+	}
 	search, already, err := p.prepare(q.Steps, names)
 	if err != nil || already != nil {
 		return already, err
@@ -41,8 +47,25 @@ func (e *Engine) seek(ctx context.Context, p *place, q Question, progress func(P
 	}
 	s := &Sought{Found: way.Property != "", Claim: way.Property, Impact: p.impact(way.Property), Witness: way.Witness, Steps: append([]string{}, way.Names...),
 		Whole: way.Result.Whole, States: way.Result.States, Depth: way.Result.Depth, Seconds: way.Result.Seconds}
-	s.Says = s.sentence(names, p.outcome(cmp.Or(s.Claim, names[0])))
+	s.Says = s.sentence(names, p.outcome(cmp.Or(s.Claim, names[0]))) + note
 	return s, p.describe(s, q.Steps)
+}
+
+// finite bounds a place that has infinitely many states, as that of a script may. The note names the bounds.
+func (e *Engine) finite(p *place) (_ *place, note string, err error) {
+	if p.words.Endless == "" {
+		return p, "", nil
+	}
+	rules, err := playground.Read(e.suite, p.entry.Name())
+	if err != nil {
+		return nil, "", err
+	}
+	bounds := rules.Finite()
+	for _, name := range slices.Sorted(maps.Keys(bounds)) {
+		note += fmt.Sprintf(" The search used the bound %s, where the spec has no limit.", wording.Setting(p.entry.Name(), name, bounds[name]))
+	}
+	p, err = e.at(p.place.with(bounds))
+	return p, note, err
 }
 
 // describe adds the step titles and the full witness to a trace that was found after the steps from.
@@ -144,7 +167,7 @@ func (s *Sought) sentence(names []string, outcome string) string {
 	case s.Whole:
 		return fmt.Sprintf("No trace exists in which %s is %s. The search explored every state that is reachable from the current state within the model's bounds (%s).", claims, outcome, wording.Quantity(int(s.States), "state"))
 	}
-	return fmt.Sprintf("Inconclusive: the search stopped at a limit. The search explored %s, up to %d steps from the current state, without finding the requested trace.", wording.Quantity(int(s.States), "state"), s.Depth)
+	return fmt.Sprintf("Inconclusive: the search stopped at a limit. The search explored %s, up to %s from the current state, without finding the requested trace.", wording.Quantity(int(s.States), "state"), wording.Quantity(max(s.Depth-1, 0), "step"))
 }
 
 // check explores the whole space of a place.

@@ -2,9 +2,13 @@ package explore
 
 import (
 	"encoding/json"
+	"fmt"
+	"html"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"mc/internal/fileguard"
@@ -15,8 +19,8 @@ import (
 // everything.
 func Write(path string, engine, loader []byte) error { return write(path, engine, loader, "") }
 
-// Export is like [Write], but also stores the pictures of the start page, which then
-// plays before the engine has loaded.
+// Export is like [Write], but also stores the pictures of the start page and the lessons, which then
+// play before the engine has loaded.
 func (e *Engine) Export(path string, engine, loader []byte) error {
 	tabs, err := e.startTabs()
 	if err != nil {
@@ -26,11 +30,21 @@ func (e *Engine) Export(path string, engine, loader []byte) error {
 	if err != nil {
 		return err
 	}
-	text, err := json.Marshal(map[string]any{"tabs": tabs, "table": table}) // The encoder escapes "<", so the text cannot end its element.
-	if err != nil {
-		return err
+	stored := map[string]any{"mc-start": map[string]any{"tabs": tabs, "table": table}}
+	for _, l := range e.lessons() {
+		if page, err := e.lesson(l.Name); err == nil { // The engine reports an invalid lesson when a reader opens it.
+			stored["mc-lesson-"+strings.ToLower(l.Name)] = page
+		}
 	}
-	return write(path, engine, loader, `<script type="application/json" id="mc-start">`+string(text)+"</script>\n")
+	var elements strings.Builder
+	for _, id := range slices.Sorted(maps.Keys(stored)) {
+		text, err := json.Marshal(stored[id]) // The encoder escapes "<", so the text cannot end its element.
+		if err != nil {
+			return err
+		}
+		fmt.Fprintf(&elements, `<script type="application/json" id="%s">%s</script>`+"\n", html.EscapeString(id), text)
+	}
+	return write(path, engine, loader, elements.String())
 }
 
 // withStart adds an element to the end of the page.

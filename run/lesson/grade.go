@@ -9,10 +9,12 @@ import (
 	"strings"
 
 	"mc/internal/explanation"
+	"mc/internal/wording"
 	"mc/model"
 	"mc/model/ask"
 	"mc/model/schedule"
 	"mc/report"
+	"mc/run/internal/coach"
 	"mc/run/internal/load"
 	"mc/run/registry"
 	"mc/run/specfile"
@@ -26,6 +28,9 @@ type Grade struct {
 	Title    string   `json:"title"`
 	Right    bool     `json:"right"`
 	Says     []string `json:"says"` // what was found, and, where it is not right, what to look at
+
+	// Progress says how far the goal is. Only an exercise with steps has it, and only if the steps are valid.
+	Progress *coach.Advice `json:"progress,omitempty"`
 }
 
 // Schema names the JSON form of a grade.
@@ -52,6 +57,11 @@ type grader struct {
 	constants []model.Constant
 	entry     registry.Entry
 	out       Grade
+
+	written     *specfile.Spec  // the answer before it was resolved
+	omitted     []string        // the settings of Exercise.Added that the answer lacks
+	played      *report.Outcome // nil unless the answer consists of valid steps
+	reachesGoal bool            // even if the answer is too long
 }
 
 // Grade runs the spec of a reader. The error is of a file that cannot be run at all.
@@ -61,17 +71,32 @@ func (b *Book) Grade(spec *specfile.Spec) (*Grade, error) {
 
 // GradeContext is like Grade, but stops searching when ctx is canceled.
 func (b *Book) GradeContext(ctx context.Context, spec *specfile.Spec) (*Grade, error) {
+	g, err := b.grade(ctx, spec)
+	if err != nil {
+		return nil, err
+	}
+	if g.played != nil {
+		err = g.advise(ctx)
+	}
+	if g.out.Right && g.omitted != nil {
+		g.say("The file is an earlier version of the exercise, without %s.", wording.List(g.omitted, "and"))
+	}
+	return &g.out, err
+}
+
+// grade decides whether an answer is correct.
+func (b *Book) grade(ctx context.Context, spec *specfile.Spec) (*grader, error) {
 	l, n, err := b.Exercise(spec.Name)
 	if err != nil {
 		return nil, spec.Complain("name", "%v", err)
 	}
-	g := &grader{book: b, lesson: l, exercise: &l.Exercises[n-1], spec: spec}
+	g := &grader{book: b, lesson: l, exercise: &l.Exercises[n-1], spec: spec, written: spec.Clone()}
 	g.out = Grade{Schema: Schema, Exercise: spec.Name, Title: g.exercise.Title, Says: []string{}}
 	if g.start, err = l.start(n); err != nil {
 		return nil, err
 	}
 	if g.unfilled() {
-		return &g.out, nil
+		return g, nil
 	}
 	g.ask()
 	g.given = maps.Clone(spec.Set) // a script is given more
@@ -91,7 +116,7 @@ func (b *Book) GradeContext(ctx context.Context, spec *specfile.Spec) (*Grade, e
 	}
 	setting := func() error { return g.setting(ctx) }
 	err = map[Kind]func() error{Schedule: g.schedule, Setting: setting, Numbers: g.numbers}[g.exercise.Kind]()
-	return &g.out, err
+	return g, err
 }
 
 // warningsOnSettings omits the warnings on steps, such as an ambiguous verb, which leave an answer valid.
@@ -117,6 +142,12 @@ func (g *grader) adopt() (err error) {
 		return err
 	}
 	g.given, err = model.Current(g.constants, g.given)
+	for _, c := range g.constants {
+		if _, isGiven := g.given[c.Name]; !isGiven && slices.Contains(g.exercise.Added, c.Display()) {
+			g.omitted = append(g.omitted, c.Display()+"="+g.start.Set[c.Name])
+			delete(g.start.Set, c.Name)
+		}
+	}
 	return err
 }
 
@@ -261,7 +292,7 @@ func (g *grader) schedule() error {
 	if g.otherSystem() || g.otherSteps() {
 		return nil
 	}
-	out, err := g.entry.Play(g.job(), *g.spec.Script())
+	out, err := g.entry.Play(g.job(), g.script())
 	if err != nil {
 		return err
 	}
@@ -269,19 +300,53 @@ func (g *grader) schedule() error {
 		g.say("Your answer contains a step that is impossible at that point in the trace. See %s.", strings.TrimSuffix(script.Witness, "."))
 		return nil
 	}
-	for i := range g.exercise.Musts {
+	g.played = out
+	for _, i := range g.conditions(out) {
 		ok, err := g.must(out, i)
 		if err != nil || !ok {
 			return err
 		}
 	}
+	g.reachesGoal = true
 	if n := out.Script.Actions; g.exercise.Most > 0 && n > g.exercise.Most {
-		g.say("Your answer reaches the goal in %d steps, but the exercise allows at most %d steps.%s", n, g.exercise.Most, aside(out))
+		g.say("Your answer reaches the goal in %d steps, but the exercise allows at most %d steps.", n, g.exercise.Most)
 		return nil
 	}
 	g.out.Right = true
 	g.say("Your answer reaches the goal of the exercise in %d steps.%s", out.Script.Actions, g.witnesses(out))
 	return nil
+}
+
+// script returns the steps of the answer, with the constants that it cannot change.
+func (g *grader) script() schedule.Script {
+	names := slices.AppendSeq([]string{}, maps.Keys(g.start.Constants()))
+	for name, isPolicy := range g.policies() {
+		if isPolicy {
+			names = append(names, name)
+		}
+	}
+	return schedule.Script{Steps: g.spec.Steps, Clock: g.spec.Clock, Init: g.spec.Init, Fixed: names}
+}
+
+// conditions returns the indexes of the conditions to check. The optional ones apply only if a required one is unmet.
+func (g *grader) conditions(out *report.Outcome) []int {
+	var all, required []int
+	isSolved := true
+	for i, m := range g.exercise.Musts {
+		all = append(all, i)
+		if !m.Optional {
+			required = append(required, i)
+			isSolved = isSolved && (m.Under != nil || m.isMetBy(g.property(out, i)))
+		}
+	}
+	if isSolved {
+		return required
+	}
+	return all
+}
+
+func (m *Must) isMetBy(p *report.Property) bool {
+	return p.Verdict == m.Is || p.Verdict == model.Vacuous && m.Is == model.Holds
 }
 
 // must holds the outcome of a schedule to one of the conditions.
@@ -299,7 +364,7 @@ func (g *grader) must(out *report.Outcome, i int) (bool, error) {
 		g.say("Your steps still violate the property %s when they are replayed with %s. The exercise requires a violation that this protocol version prevents. %s", p.Name, c.Names[1], m.Hint)
 		return false, nil
 	}
-	if p.Verdict == m.Is || p.Verdict == model.Vacuous && m.Is == model.Holds {
+	if m.isMetBy(p) {
 		return true, nil
 	}
 	said := mismatch(p, m.Is)
@@ -327,28 +392,6 @@ func (g *grader) property(out *report.Outcome, i int) *report.Property {
 		}
 	}
 	return &report.Property{Name: name, Verdict: model.Inconclusive}
-}
-
-// aside are the steps that what was found does not depend on.
-func aside(out *report.Outcome) string {
-	var names []string
-	for _, p := range out.Properties {
-		if p.Script || p.Trace == nil || len(names) > 0 {
-			continue
-		}
-		for i, s := range p.Trace.Steps {
-			if s.Aside {
-				names = append(names, fmt.Sprintf("%d (%s)", i+1, s.Title))
-			}
-		}
-		if left := out.Script.Actions - len(p.Trace.Steps); left > 0 {
-			names = append(names, fmt.Sprintf("every step after step %d", len(p.Trace.Steps)))
-		}
-	}
-	if names == nil {
-		return " No single step can be removed, so look for a different, shorter sequence of steps."
-	}
-	return " These steps are unnecessary: " + strings.Join(names, ", ") + "."
 }
 
 // witnesses returns a sentence for each violated property, and the cause of the first violation.

@@ -88,7 +88,8 @@ func TestUnsound(t *testing.T) {
 		"kind: schedule":                "kind: poem",
 		"    run: pour\n":               "",
 		", hint: The big jug never has four gallons.": "",
-		"is: violated": "is: likely",
+		"is: violated":      "is: likely",
+		"claim: never-four": "optional: true, claim: never-four",
 		"    task: There are to be four gallons in the big jug.\n": "",
 	} {
 		if !strings.Contains(jugs, was) {
@@ -119,6 +120,37 @@ func TestComparisonLabelsNameBothRuns(t *testing.T) {
 		_, err := book(t, strings.Replace(jugs, "    until: 2\n", "    until: 2\n    against: {labels: "+labels+"}\n", 1))
 		if err == nil || !strings.Contains(err.Error(), "labels must name both runs") {
 			t.Errorf("labels %s: got error %v", labels, err)
+		}
+	}
+}
+
+// TestMilestones checks that only an optional condition may be skipped, and that the coach respects the others.
+func TestMilestones(t *testing.T) {
+	const start = "name: jugs-exercise-1\nmodel: die-hard\nsteps:\n  - do: FillBig\n"
+	const rest = "  - do: BigToSmall\n  - do: EmptySmall\n  - do: BigToSmall\n  - do: FillBig\n  - do: BigToSmall\n"
+	for _, c := range []struct{ optional, steps, want string }{
+		{"true", rest, ": correct"},
+		{"false", rest, "Measure one gallon."},
+		{"true", "", "Measure one gallon.\nThe goal is 5 steps away."},
+		{"false", "", "mc does not know how far the goal is"},
+		{"true", "  - do: EmptyBig\n", "Undo the last step to return to step 1."},
+	} {
+		milestone := "      - {ask: Big = 1, is: reachable, hint: Measure one gallon., optional: " + c.optional + "}\n"
+		b, err := book(t, strings.Replace(jugs, "musts:\n", "musts:\n"+milestone, 1))
+		if err != nil {
+			t.Fatal(err)
+		}
+		spec, err := specfile.Parse("answer.yaml", []byte(start+c.steps))
+		if err != nil {
+			t.Fatal(err)
+		}
+		grade, err := b.Grade(spec)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var got strings.Builder
+		if err := grade.Text(&got); err != nil || !strings.Contains(got.String(), c.want) {
+			t.Errorf("%+v: got %s, %v", c, got.String(), err)
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	"mc/model"
@@ -21,13 +22,16 @@ func (g *grader) setting(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	for i, m := range g.exercise.Musts {
-		p := g.property(out, i)
+	for _, i := range g.conditions(out) {
+		m, p := g.exercise.Musts[i], g.property(out, i)
 		if p.Verdict == m.Is {
 			continue
 		}
 		if p.Verdict == model.Violated {
 			return g.stillBroken(ctx, p, m.Hint)
+		}
+		if m.Ask != "" {
+			p.Name = strconv.Quote(m.Ask)
 		}
 		g.say("With %s, %s. %s", changed, mismatch(p, m.Is), m.Hint)
 		return nil

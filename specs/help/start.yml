@@ -4,6 +4,9 @@ model: kafka
 # The limits under which a reader injects faults. An exercise keeps the limits that it sets itself.
 limits: {records: 2, kills: 15, lossy_crashes: 15, fences: 15, unfences: 15, elections: 15}
 
+# In an answer file, one fetch returns every record, so an exercise needs the same in the explorer.
+exercise: {fetch_records: 2}
+
 # These values replace the unlimited ones that only a script may have.
 bounded: {lag_timeouts: 14}
 
@@ -29,15 +32,16 @@ tabs:
     note: >-
       This restart loses r1 only because the controller of that time left a restarted broker in the ISR
       (`unclean_restart_leaves_isr=off`). Legacy mode has today's controller, which removes that broker, so the table below
-      loses r1 in two quick elections instead.
+      loses r1 in two quick elections instead. The hints cover two crashes and one expired session. With those faults, no order
+      of steps after step 4 loses r1 with KIP-101.
     challenge: To lose r1, make b2 delete it and then become the leader.
     challenge_from: 4
+    faults: {kills: "2", fences: "1", unfences: "1", lag_timeouts: "0"}
     hints:
       - {do: Kill b2, button: Crash b2, text: b2 does not know yet that r1 is committed. Crash it now.}
       - {do: Restart b2, button: Restart b2, text: "Restart b2 before its session expires, so that it stays in the ISR."}
       - {do: Learn b2, button: Let b2 follow b1, text: "Let b2 become a follower again, and watch its log."}
-      - {do: Kill b1, button: Crash b1, text: Crash b1 before b2 can fetch r1 again., early: true}
-      - {do: Fence b1, button: Expire b1's session, text: "Let b1's session expire, so that the controller elects b2."}
+      - {do: Fence b1, button: Expire b1's session, text: "Expire b1's session before b2 fetches r1 again, so that the controller elects b2."}
       - {do: Learn b2, button: Let b2 lead, text: Let b2 learn that it is the leader.}
     limit: KIP-101 changes only how followers truncate. It does not stop a replica that has lost records from becoming the leader.
     steps:
@@ -116,8 +120,12 @@ tabs:
       - {title: Without ELR, subtitle: as in epoch mode}
       - {title: With ELR, subtitle: "eligible leader replicas, as in elr mode"}
     start: Two versions of Kafka take the same steps, with three replicas and min ISR 2.
+    note: >-
+      The hints cover one power failure, three expired sessions and one reconnection. With those faults, no order of steps
+      after step 7 loses r1 with ELR.
     challenge: To lose r1, leave b1 alone in the ISR and then cut its power.
     challenge_from: 7
+    faults: {fences: "3", unfences: "1", lag_timeouts: "0"}
     hints:
       - {do: Fence b2, button: Expire b2's session, text: "Expire b2's session, so that b2 leaves the ISR."}
       - {do: Fence b3, button: Expire b3's session, text: "Expire b3's session too, so that the ISR falls below min ISR."}

@@ -163,13 +163,14 @@ exercises:
     most: 10
     task: >-
       Add steps so that the leader lacks a committed record, which violates
-      the guarantee "Committed offsets are never lost". You may move leadership with elections, but you may not use crashes, power failures or expired sessions. The trace may have at most 10 steps, including the steps that it already contains.
+      the guarantee "Committed offsets are never lost". You may move leadership with elections, but you may not use crashes, power failures, expired sessions or unclean elections. The trace may have at most 10 steps, including the steps that it already contains.
+    added: [unclean_elections]
     commands: [fetch, respond, elect, learn]
     start: |
       model: kafka
       generation: hw-truncation
       set: {replicas: 2, min_insync_replicas: 2, process_crashes: 0,
-            session_expirations: 0, power_failures: 0}
+            session_expirations: 0, power_failures: 0, unclean_elections: 0}
       steps:
         - produce: {to: b1, values: a, acks: all}
         - fetch: b2
@@ -177,6 +178,7 @@ exercises:
     musts:
       - ask: size(committed) > 0
         is: reachable
+        optional: true
         hint: The record is not committed yet. The leader commits it only after the follower fetches a second time.
       - claim: committed-on-leader
         is: violated

@@ -100,27 +100,33 @@ exercises:
         hint: >-
           How can the controller detect that the joining replica is fenced or has restarted? Alternatively, what would
           make the record survive a power failure?
+      - ask: size(committed) > 0
+        is: reachable
+        hint: The cluster must still be able to commit a record. How many in-sync replicas does a write need?
   - title: Lose a record despite KIP-903
     kind: schedule
     most: 8
     task: >-
       This exercise uses the KIP-903 protocol and min.insync.replicas=1. Add steps so that the
-      leader lacks a committed record. No replica may join the ISR during your steps. The file may have at most 8 steps, including the steps that it already contains.
+      leader lacks a committed record. You may not use planned or unclean elections. The file may have at most 8 steps, including the steps that it already contains.
+    added: [unclean_elections]
     commands: [learn, fence, unfence, power-failure, restart]
     start: |
       model: kafka
       generation: kip-903
       set: {replicas: 2, min_insync_replicas: 1, process_crashes: 0,
-            planned_elections: 0}
+            planned_elections: 0, unclean_elections: 0}
       steps:
         - produce: {to: b1, values: a}
         - fence: b2
     musts:
       - ask: size(committed) > 0
         is: reachable
+        optional: true
         hint: The record is not committed yet. Check whether b1 has learned that b2 left the ISR.
       - ask: size(committed) > 0 and leo(b1) = 0
         is: reachable
+        optional: true
         hint: b1 still has the record. Which fault destroys unflushed records?
       - claim: committed-on-leader
         is: violated

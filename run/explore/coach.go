@@ -1,0 +1,37 @@
+package explore
+
+import (
+	"context"
+	"errors"
+	"strings"
+
+	"mc/run/internal/coach"
+)
+
+// coach says how far the goal is. The request has the answer to an exercise, or else the steps of a
+// challenge, whose goal is to violate the first property of its spec.
+func (e *Engine) coach(ctx context.Context, q Question) (*coach.Advice, error) {
+	if q.Text != "" {
+		grade, err := e.grade(ctx, q.Text)
+		switch {
+		case err != nil:
+			return nil, err
+		case grade.Progress == nil:
+			return &coach.Advice{Status: coach.Unknown, Text: strings.Join(grade.Says, " ")}, nil
+		}
+		return grade.Progress, nil
+	}
+	p, err := e.at(q.Place)
+	if err != nil {
+		return nil, err
+	}
+	if len(p.spec.Check) == 0 {
+		return nil, errors.New("the challenge has no goal; name a property under the key check of its spec")
+	}
+	session, err := p.entry.Begin(p.spec.Constants(), p.spec.Without) // The place's own session stays free for clicks.
+	if err != nil {
+		return nil, err
+	}
+	task := coach.Task{Session: session, Goal: p.spec.Check[0], Given: max(q.From, 0), MaxStates: q.Limits.States, Labels: q.Labels}
+	return task.Advise(ctx, q.Steps)
+}
