@@ -32,8 +32,9 @@ func TestHints(t *testing.T) {
 		p := laptop(t, h, "start", url.Values{"tab": {name}})
 		p.click(`[data-action="challenge"]`, "")
 		step := p.playerStep()
-		p.choose("b1", "Kill b1")
-		p.click(".prompt .primary", "Back to the last hint")
+		p.choose("clients", "Produce b1 all")
+		p.wantCoach("outside", "exceeds the faults and writes")
+		p.click(".prompt .primary", "Go back")
 		p.onStep(step)
 		var hints []string
 		for len(p.visible(`[data-action="hint"]`)) > 0 {
@@ -116,6 +117,8 @@ const layoutProblems = `() => [...document.querySelectorAll("[data-lane]:has([da
 			if (a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom) problems.push(part.innerText + " overlaps " + other.innerText);
 		}
 	});
+	const [role, mark] = [".pic-role", "[data-mark] > span"].map((s) => lane.querySelector(s).getBoundingClientRect());
+	if (mark.left < role.right && mark.bottom - role.top > 3) problems.push("the high watermark overprints the role");
 	if ([...lane.querySelector("[data-log]").children].some((cell) => !cell.textContent)) problems.push("a box is blank");
 	return problems;
 })`

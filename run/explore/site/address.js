@@ -3,7 +3,7 @@
 
 // emptyState is a screen without anything chosen.
 export function emptyState(screen) {
-  return { screen, place: {}, steps: [], trace: [], at: 0, watch: [], other: {}, cluster: { settings: {} } };
+  return { screen, place: {}, steps: [], trace: [], at: 0, watch: [], blanks: [], other: {}, cluster: { settings: {} } };
 }
 
 const screens = ['start', 'play', 'run', 'worlds', 'cluster', 'lesson'];
@@ -32,6 +32,9 @@ export function addressOf(state) {
   if (state.screen === 'lesson') {
     put('lesson', state.lesson);
     put('page', state.page);
+    putPlace(put, { set: state.place.set });
+    state.blanks.forEach((value) => q.append('blank', value));
+    put('yaml', state.yaml);
   }
   if (state.screen === 'start') put('tab', state.tab);
   if (state.screen === 'play') {
@@ -40,7 +43,7 @@ export function addressOf(state) {
     state.trace.forEach((step) => q.append('trace', step));
   }
   if (['start', 'play', 'lesson'].includes(state.screen) && state.step !== undefined) q.append('step', state.step);
-  if (['start', 'play'].includes(state.screen)) state.steps.forEach((step) => q.append('do', step));
+  if (['start', 'play', 'lesson'].includes(state.screen)) state.steps.forEach((step) => q.append('do', step));
   const text = q.toString();
   return `#${state.screen}${text ? `?${text}` : ''}`;
 }
@@ -69,6 +72,8 @@ export function stateOf(hash) {
     else if (key === 'tab') state.tab = value;
     else if (key === 'step' && /^\d+$/.test(value)) state.step = Number(value);
     else if (key === 'do') state.steps.push(value);
+    else if (key === 'blank') state.blanks.push(value);
+    else if (key === 'yaml') state.yaml = value;
     else if (key === 'trace') state.trace.push(value);
     else if (key === 'watch') state.watch.push(value);
     else if (key === 'without') (state.place.without ||= []).push(value);

@@ -10,7 +10,6 @@ export function workerAddress() {
 // engineCode is the engine as a compiled module.
 export async function engineCode() {
   if (globalThis.mcOneFile) return globalThis.mcOneFile.engine();
-  if (globalThis.mcOneFile) return globalThis.mcOneFile.engine();
   const answer = await fetch('mc.wasm');
   if (!answer.ok)
     throw new Error(
@@ -81,7 +80,7 @@ function askServer(question, onProgress) {
 
 // searches are the questions that keep an engine busy. They have a worker of their own, so
 // that a click is answered meanwhile.
-const searches = ['seek', 'check', 'assess', 'home', 'grade', 'example', 'fix'];
+const searches = ['seek', 'check', 'assess', 'home', 'example', 'fix'];
 
 /**
  * roleOfQuestion names the worker for a question. The page starts and cancels the search for a fix
@@ -91,6 +90,7 @@ const searches = ['seek', 'check', 'assess', 'home', 'grade', 'example', 'fix'];
  */
 function roleOfQuestion({ op, brief }) {
   if (op === 'explain' && !brief) return 'fix';
+  if (op === 'coach' || op === 'grade') return 'coach'; // An exercise must not wait for the catalog.
   return searches.includes(op) ? 'search' : 'clicks';
 }
 
@@ -98,7 +98,7 @@ function roleOfQuestion({ op, brief }) {
 function workerCarrier() {
   let code;
   const compiled = () => (code ||= engineCode());
-  const engines = { clicks: null, search: null, fix: null };
+  const engines = { clicks: null, search: null, fix: null, coach: null };
   compiled().then(
     () => (engines.clicks ||= engineWorker(compiled)),
     () => {},

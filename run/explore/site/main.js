@@ -1,5 +1,5 @@
 // Which screen is shown: the one that the address names.
-import { action, announce, el } from './dom.js';
+import { action, announce, el, storedInPage } from './dom.js';
 import { addressOf, emptyState, namesModel, placeKey, stateOf } from './address.js';
 import { openCarrier } from './carrier.js';
 import { startScreen } from './start.js';
@@ -58,11 +58,11 @@ export async function begin() {
   window.addEventListener('popstate', route);
   document.addEventListener('keydown', (e) => shown && shown.key && !typing(e.target) && shown.key(e));
   // An exported page carries the pictures of its start page, and has no trace to open.
-  const stored = document.getElementById('mc-start');
+  const stored = storedInPage('mc-start');
   const first = stateOf(location.hash).screen;
   app.home = { specs: [], models: [], formats: [], cluster: false, pending: true };
-  if (stored) ({ tabs: app.tabs, table: app.table } = JSON.parse(stored.textContent));
-  const early = ['play', 'run', 'worlds'].includes(first) || (first === 'start' && app.tabs?.length > 0);
+  if (stored) ({ tabs: app.tabs, table: app.table } = stored);
+  const early = ['play', 'run', 'worlds', 'lesson'].includes(first) || (first === 'start' && app.tabs?.length > 0);
   const blocks = !early || first === 'start';
   if (early) route();
   if (blocks) busy(true);

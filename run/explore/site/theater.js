@@ -4,6 +4,7 @@ import { action, announce, el, sentence, show } from './dom.js';
 import { addressOf, emptyState } from './address.js';
 import { hintOf } from './advice.js';
 import { chooserOf } from './chooser.js';
+import { coachOf } from './coach.js';
 import { explanationOf, outcomeText } from './explanation.js';
 import { pictureOf, pictureVerdict } from './picture.js';
 import { playerOf, prefersStill, scrolledPast } from './player.js';
@@ -15,6 +16,8 @@ import { playerOf, prefersStill, scrolledPast } from './player.js';
 //   page       the screen whose address follows the reader after a call of open
 //   challenge  how to lose a record, starting at the step from
 //   hints      the steps of the challenge
+//   coach      the model with the faults of the challenge
+//   answer     returns the exercise file for the reader's steps
 //   limit      what the second version does not prevent
 //   hide       the fields that the pictures omit
 //   outcomes   an element for the heading of each version
@@ -28,6 +31,11 @@ export function theaterOf(app, script, options = {}) {
   const pace = (at) => (at === 0 ? 2200 : 1500 + (markedCaption(t, at).textContent.length + (t.film.sides[0].frames[at].note?.length || 0) * 2) * 22);
   t.player = playerOf((at) => drawFilm(t, at), pace);
   t.chooser = chooserOf((name) => takeOwnStep(t, name), () => selectNode(t, ''));
+  t.coach = coachOf(app, {
+    take: (name) => (t.player.pause(), takeOwnStep(t, name)),
+    back: (at) => (t.player.pause(), playOwnSteps(t, t.film.steps.slice(0, at), t.fork)),
+    reveals: options.manual,
+  });
   t.caption = el('p', { class: 'film-caption', 'data-caption': true });
   t.prompt = el('div', { class: 'prompt' });
   t.explanation = explanationOf(app, (at) => {
@@ -72,6 +80,7 @@ export function theaterOf(app, script, options = {}) {
     stop() {
       t.turn++;
       t.player.pause();
+      t.coach.follow(null);
       t.explanation.set(null);
     },
   };
@@ -127,6 +136,7 @@ function drawFilm(t, at) {
   });
   t.player.set(at, t.fork === null ? t.film.sides[0].frames.length - 1 : t.film.steps.length);
   t.player.root.hidden = Boolean(t.options.guided) && t.fork === null;
+  t.coach.follow(coachQuestion(t));
   show(t.prompt, promptOf(t), '[data-action="play"]');
   if (!t.player.playing) announce([t.caption, ...t.sides.flatMap((s) => [s.note, s.verdict])].map((e) => e?.textContent || '').join(' '));
   t.options.moved?.(t.film.steps.slice(0, at), t.fork !== null);
@@ -201,11 +211,23 @@ function verdictOfSide(t, frames, i) {
   return i === 0 ? { kind: 'lost', text: '✕ violation' } : { kind: 'safe', text: '✓ no violation' };
 }
 
+function isInChallenge({ options, fork, at }) {
+  return Boolean(options.hints) && fork === options.from && at >= fork;
+}
+
+// coachQuestion describes the position in an exercise or an unfinished challenge. It returns null in free play.
+function coachQuestion(t) {
+  const { film, script, options, at } = t;
+  if (options.answer && at >= script.steps.length) return { text: options.answer(film.steps.slice(script.steps.length, at)) };
+  if (!isInChallenge(t) || film.sides[0].frames[at].picture.lost) return null;
+  return { place: options.coach, labels: script.labels, steps: film.steps.slice(0, at), from: options.from };
+}
+
 // promptOf says what the reader can do next.
 function promptOf(t) {
   const { film, at, options } = t;
   if (options.locked) return [];
-  if (options.manual) return [el('p', {}, el('strong', {}, 'Click a broker'), ' to choose the next step.')];
+  if (options.manual) return [el('p', {}, el('strong', {}, 'Click a broker'), ' to choose the next step. ', t.coach.status), t.coach.buttons];
   if (t.fork === null && at > film.steps.length) {
     return [el('p', {}, el('strong', {}, 'Break it yourself: '), `click a broker to go back to step ${film.steps.length} and choose a fault.`), challengeButton(t)];
   }
@@ -214,7 +236,7 @@ function promptOf(t) {
   }
   const next = at < film.steps.length && film.sides[0].frames[at + 1];
   const alike = next && film.sides.every((side) => side.frames[at + 1].title === next.title);
-  const hint = options.hints && t.fork === options.from && at >= t.fork ? hintOf(options.hints, film.steps.slice(t.fork, at)) : {};
+  const hint = isInChallenge(t) ? hintOf(options.hints, film.steps.slice(t.fork, at)) : {};
   const hinted = hintButton(t, hint);
   const explorer = addressOf({ ...emptyState('run'), place: film.place, steps: film.steps, at });
   const leave = () => {
@@ -224,7 +246,7 @@ function promptOf(t) {
     drawFilm(t, fork);
   };
   return [
-    el('p', { class: 'own' }, el('strong', {}, 'Your run. '), adviceOf(t, hint)),
+    el('p', { class: 'own' }, el('strong', {}, 'Your run. '), adviceOf(t, hint), ' ', t.coach.status),
     hinted,
     next && action('go-on', { class: hinted ? null : 'primary', onclick: () => (t.player.pause(), drawFilm(t, at + 1)) }, alike ? `Go on: ${next.title}` : 'Go on'),
     challengeButton(t),
@@ -233,11 +255,10 @@ function promptOf(t) {
   ];
 }
 
-// hintButton takes the hinted step, or returns to the last state that had a hint.
-function hintButton(t, { next, strayed, done }) {
-  const button = (text, go) => action('hint', { class: 'primary', onclick: () => (t.player.pause(), go()) }, text);
-  if (strayed) return button('Back to the last hint', () => drawFilm(t, t.fork + done));
-  return next && button(next.button, () => takeOwnStep(t, next.do));
+// hintButton takes the step of the next written hint. After other steps, the coach's search supplies the hint.
+function hintButton(t, { next }) {
+  if (!next) return coachQuestion(t) && t.coach.buttons;
+  return action('hint', { class: 'primary', onclick: () => (t.player.pause(), takeOwnStep(t, next.do)) }, next.button);
 }
 
 function challengeButton(t) {
@@ -258,7 +279,7 @@ function adviceOf(t, hint) {
   if (hint.next) return `${hint.done ? '' : `${t.options.challenge} `}Hint ${hint.done + 1} of ${t.options.hints.length}: ${hint.next.text}`;
   if (!lost.includes(false)) return `You lost a record${lost.length > 1 ? ' in both versions' : ''}. The cause is below. ${t.options.limit || ''}`;
   if (lost.includes(true)) return 'You lost a record in one version. The other version has not lost it. The cause is below.';
-  if (hint.strayed) return `You have left the hinted steps. ${t.options.challenge}`;
+  if (hint.strayed) return t.options.challenge;
   return t.at < t.film.steps.length ? 'Click a broker, or let the cluster go on.' : 'The cluster is idle. Click a broker, or click the clients to write a record.';
 }
 

@@ -1,0 +1,72 @@
+// Shows how far the goal of an exercise or a challenge is. The engine decides and words the advice.
+import { action, el, sentence, show } from './dom.js';
+
+/**
+ * coachOf returns the status line and the buttons. Its follow(question) advises on a position, and
+ * follow(null) clears the advice. At most one search runs, so quick moves do not queue searches.
+ * @param {object} app
+ * @param {{take: function(string): void, back: function(number): void, reveals?: boolean}} moves
+ *   With reveals, the hint button describes its step before a second click takes it.
+ * @returns {{status: HTMLElement, buttons: HTMLElement, follow: function(?object): void}}
+ */
+export function coachOf(app, moves) {
+  const status = el('span', { class: 'coach', role: 'status' });
+  const buttons = el('span', { class: 'coach-buttons' });
+  const known = new Map();
+  let position = null; // has the question, its key, and the number of clicks on the hint button
+  let isSearching = false;
+
+  async function search({ question, key }) {
+    isSearching = true;
+    try {
+      known.set(key, await app.carrier.ask({ ...question, op: 'coach' }));
+    } catch (e) {
+      // Canceling a grade also ends this search, which draw then repeats.
+      if (!e.cancelled) known.set(key, { status: 'unknown', text: sentence(e.message) });
+    }
+    isSearching = false;
+    draw();
+  }
+
+  function requestHint() {
+    position.clicks = known.has(position.key) ? position.clicks + 1 : 1;
+    draw();
+  }
+
+  function buttonFor(advice, isRevealed) {
+    if (advice.back !== undefined) return action('go-back', { class: 'primary', onclick: () => moves.back(advice.back) }, `Go back to step ${advice.back}`);
+    if (!advice.next && advice.status !== 'pending') return null;
+    if (!moves.reveals) return action('hint', { class: 'primary', onclick: requestHint }, 'Hint: take the next step');
+    return action('hint', { onclick: requestHint }, isRevealed ? 'Take this step' : 'Hint');
+  }
+
+  function draw() {
+    if (!position) {
+      delete status.dataset.coach;
+      show(status, []);
+      show(buttons, []);
+      return;
+    }
+    const advice = known.get(position.key) || { status: 'pending', text: 'Searching for the goal …' };
+    if (advice.status === 'pending' && !isSearching) search(position);
+    if (advice.next && position.clicks > (moves.reveals ? 1 : 0)) {
+      position.clicks--;
+      moves.take(advice.next);
+    }
+    const isRevealed = advice.next && position.clicks > 0;
+    status.dataset.coach = advice.status;
+    show(status, [advice.text, isRevealed && el('span', { 'data-hint': advice.next }, ` Next: ${advice.hint}.`)]);
+    const button = buttonFor(advice, isRevealed);
+    // Replacing a button during a click would lose the click.
+    if (!button?.isEqualNode(buttons.firstChild)) show(buttons, [button], '[data-action="step-back"]');
+  }
+
+  return {
+    status,
+    buttons,
+    follow(question) {
+      position = question && { question, key: JSON.stringify(question), clicks: 0 };
+      draw();
+    },
+  };
+}
