@@ -56,6 +56,7 @@ func (p *tab) wantFit(name string) {
 		if value[bool](p, "() => (scrollTo(0, 0), document.documentElement.scrollWidth > innerWidth)") {
 			p.t.Errorf("%s overflows at %d pixels", name, size[0])
 		}
+		p.wantInView("h1, [data-coach], [data-action=hint], [data-action=go-back]")
 		p.picture(fmt.Sprint("coach-", name, "-", size[0]))
 	}
 }

@@ -123,7 +123,7 @@ tabs:
     note: >-
       The hints cover one power failure, three expired sessions and one reconnection. With those faults, no order of steps
       after step 7 loses r1 with ELR.
-    challenge: To lose r1, leave b1 alone in the ISR and then cut its power.
+    challenge: To lose r1, leave one broker alone in the ISR and cut its power.
     challenge_from: 7
     faults: {fences: "3", unfences: "1", lag_timeouts: "0"}
     hints:

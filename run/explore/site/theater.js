@@ -17,7 +17,7 @@ import { playerOf, prefersStill, scrolledPast } from './player.js';
 //   challenge  how to lose a record, starting at the step from
 //   hints      the steps of the challenge
 //   coach      the model with the faults of the challenge
-//   answer     returns the exercise file for the reader's steps
+//   answer     returns the exercise file for the reader's steps; the page then shows the coach
 //   limit      what the second version does not prevent
 //   hide       the fields that the pictures omit
 //   outcomes   an element for the heading of each version
@@ -56,6 +56,7 @@ export function theaterOf(app, script, options = {}) {
   return {
     root,
     player: t.player,
+    coach: t.coach,
     get forked() {
       return t.fork !== null;
     },
@@ -227,7 +228,7 @@ function coachQuestion(t) {
 function promptOf(t) {
   const { film, at, options } = t;
   if (options.locked) return [];
-  if (options.manual) return [el('p', {}, el('strong', {}, 'Click a broker'), ' to choose the next step. ', t.coach.status), t.coach.buttons];
+  if (options.manual) return [el('p', {}, el('strong', {}, 'Click a broker'), ' to choose the next step.')];
   if (t.fork === null && at > film.steps.length) {
     return [el('p', {}, el('strong', {}, 'Break it yourself: '), `click a broker to go back to step ${film.steps.length} and choose a fault.`), challengeButton(t)];
   }
