@@ -135,7 +135,7 @@ func TestMilestones(t *testing.T) {
 		{"false", "", "mc does not know how far the goal is"},
 		{"true", "  - do: EmptyBig\n", "Undo the last step to return to step 1."},
 	} {
-		milestone := "      - {ask: Big = 1, is: reachable, hint: Measure one gallon., optional: " + c.optional + "}\n"
+		milestone := "      - {ask: big = 1, is: reachable, hint: Measure one gallon., optional: " + c.optional + "}\n"
 		b, err := book(t, strings.Replace(jugs, "musts:\n", "musts:\n"+milestone, 1))
 		if err != nil {
 			t.Fatal(err)
