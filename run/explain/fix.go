@@ -9,9 +9,11 @@ import (
 	"mc/internal/wording"
 	"mc/model"
 	"mc/report"
+	"mc/run/internal/check"
 	"mc/run/internal/diagnose"
+	"mc/run/internal/history"
+	"mc/run/internal/load"
 	"mc/run/specfile"
-	"mc/run/suite"
 )
 
 // fixStates limits the search for the counterexample of a spec, so that an explanation stays quick.
@@ -43,17 +45,17 @@ func (l *Library) counterexample(ctx context.Context, s *Scenario) (c diagnose.C
 		return c
 	}
 	spec, err := l.suite.Embedded(s.Spec.Name) // The library has not read the steps of a script.
-	if err == nil {
-		c.Entry, err = l.suite.Resolve(spec)
-	}
 	if err != nil {
 		return c
 	}
-	job := suite.Job(spec, suite.Options(spec), "")
-	job.Options.MaxStates = fixStates
-	if out, err := suite.Run(ctx, c.Entry, spec, job); err == nil {
-		if i := slices.IndexFunc(out.Properties, func(p report.Property) bool { return !p.Script && p.Verdict == model.Violated }); i >= 0 {
-			c.Models, c.Trace = l.Models, out.Properties[i].Trace
+	t, err := load.Resolve(l.suite, spec)
+	if err != nil {
+		return c
+	}
+	t.Job.Options.MaxStates = fixStates
+	if r, err := history.Check(ctx, l.suite, check.Request{Target: t}.Undiagnosed()); err == nil {
+		if i := slices.IndexFunc(r.Outcome.Properties, func(p report.Property) bool { return !p.Script && p.Verdict == model.Violated }); i >= 0 {
+			c.Models, c.Entry, c.Trace = l.Models, t.Entry, r.Outcome.Properties[i].Trace
 		}
 	}
 	return c

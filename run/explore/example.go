@@ -65,8 +65,7 @@ func (e *Engine) checkedTrace(ctx context.Context, name string, limits Limits, p
 	if err != nil {
 		return nil, err
 	}
-	checker := check.Checker{Suite: &loader.Suite, History: history.New(&loader.Suite, nil)}
-	result, _, err := checker.Run(ctx, check.Request{Target: selection.Targets[0]})
+	result, err := history.Check(ctx, &loader.Suite, check.Request{Target: selection.Targets[0]})
 	if err := cmp.Or(err, ctx.Err()); err != nil {
 		return nil, err
 	}

@@ -84,3 +84,10 @@ func inRequestedRelease(q check.Request, s matrix.Story) matrix.Story {
 	}
 	return s
 }
+
+// Check runs one check with the history of a suite, for a caller that needs no exit code.
+func Check(ctx context.Context, s *suite.Suite, q check.Request) (*report.Report, error) {
+	checker := check.Checker{Suite: s, History: New(s, nil)}
+	r, _, err := checker.Run(ctx, q)
+	return r, err
+}
