@@ -17,7 +17,7 @@ func (m Moment) Words() string {
 	case n == 1:
 		records = "record " + names[0] + " is"
 	case n > 4:
-		records = fmt.Sprintf("%d records, %s to %s, are", n, names[0], names[n-1])
+		records = fmt.Sprintf("%d records, %s, are", n, words.Records(m.Records))
 	}
 	switch m.What {
 	case MomentCut:

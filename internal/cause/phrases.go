@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/recordnames"
 	"mc/internal/wording"
 )
 
@@ -17,15 +18,11 @@ func paragraph(sentences ...string) string {
 
 // names lists records, as in "r1 and r2".
 func names(records ...record) string {
-	const mostListed = 3
 	var all []string
 	for _, x := range records {
 		all = append(all, wording.RecordName(x.Text))
 	}
-	if len(all) > mostListed {
-		return all[0] + " to " + all[len(all)-1]
-	}
-	return wording.List(all, "and")
+	return recordnames.List(all)
 }
 
 // cacheSentence lists a replica's epoch cache. It returns "" if the protocol has none.

@@ -4,7 +4,9 @@ package stateview
 
 import (
 	"slices"
+	"strings"
 
+	"mc/internal/recordnames"
 	"mc/model"
 )
 
@@ -93,8 +95,10 @@ func (g Grid) Runs(merge bool) (runs []Run) {
 func (l *Log) markRuns(starts map[int]bool) {
 	starts[l.HW], starts[l.End] = true, true
 	continues := func(a, b Record) bool {
+		isNumbered := strings.ContainsAny(a.Text+b.Text, "0123456789")
+		leavesGap := isNumbered && a.Text != b.Text && !recordnames.Consecutive(a.Text, b.Text)
 		a.Offset, a.Text = a.Offset+1, b.Text
-		return a == b
+		return a == b && !leavesGap
 	}
 	for i, r := range l.Records {
 		if i == 0 || !continues(l.Records[i-1], r) {

@@ -50,8 +50,8 @@ func Effect(c *traces.Comparison) string {
 	for _, l := range c.File.Analysis().Losses {
 		if l.Cut > 0 && keeps(c, l) {
 			what := fmt.Sprintf("record %s", words.Name(l.Names[0]))
-			if n := len(l.Records); n > 1 {
-				what = fmt.Sprintf("records %s to %s", words.Name(l.Names[0]), words.Name(l.Names[n-1]))
+			if len(l.Records) > 1 {
+				what = "records " + words.Records(l.Names)
 			}
 			return fmt.Sprintf("no longer remove %s from %s in step %d.", what, l.From, l.Cut)
 		}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/recordnames"
 	"mc/internal/stateview"
 	"mc/internal/traceview/diagram"
 	"mc/internal/traceview/views"
@@ -89,7 +90,7 @@ func (m move) avoids(other move) (clauses []string) {
 		return m.ledger.Find(c.Offset, c.Cell) != nil || slices.Contains(namesOf(m.news.Committed), words.Name(c.Cell.Text))
 	})
 	if len(uncommitted) > 0 {
-		clauses = append(clauses, uncommitted[0].By+" does not commit "+list(namesOf(uncommitted)))
+		clauses = append(clauses, uncommitted[0].By+" does not commit "+recordnames.List(namesOf(uncommitted)))
 	}
 	return clauses
 }
@@ -120,7 +121,7 @@ func kept(own, otherBefore, otherAfter model.Lane) string {
 			names = append(names, words.Name(cell.Text))
 		}
 	}
-	return list(names)
+	return recordnames.List(names)
 }
 
 func without(clauses, others []string) []string {

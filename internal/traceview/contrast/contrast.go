@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"mc/internal/cause"
+	"mc/internal/recordnames"
 	"mc/internal/stateview"
 	"mc/internal/traceview/diagram"
 	"mc/internal/traceview/notes"
@@ -62,7 +63,7 @@ type Table struct {
 // Lost names the committed records whose loss is the violation of f. It returns "" for any other trace.
 func Lost(f *traces.File) (records string, count int) {
 	lost := finalLoss(f)
-	return list(namesOf(lost)), len(lost)
+	return recordnames.List(namesOf(lost)), len(lost)
 }
 
 func finalLoss(f *traces.File) []*stateview.Commit {

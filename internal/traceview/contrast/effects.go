@@ -6,9 +6,9 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"mc/internal/effects"
+	"mc/internal/recordnames"
 	"mc/internal/stateview"
 	"mc/internal/traceview/diagram"
 	"mc/internal/traceview/notes"
@@ -85,7 +85,7 @@ func (r *run) advance(after model.View) changes {
 
 // commit describes the records that the latest step has committed.
 func (r *run) commit() string {
-	return effects.Commit(r.news.Committed[0].By, list(namesOf(r.news.Committed)))
+	return effects.Commit(r.news.Committed[0].By, recordnames.List(namesOf(r.news.Committed)))
 }
 
 // leaves returns the set that a replica leaves in some moves, or "".
@@ -106,9 +106,9 @@ func (r *run) leadership() string {
 	})
 	switch {
 	case len(missing) > 0:
-		return r.news.Leader + " leads without " + list(namesOf(missing))
+		return r.news.Leader + " leads without " + recordnames.List(namesOf(missing))
 	case r.ledger.Commits != nil:
-		return r.news.Leader + " leads with " + list(namesOf(r.ledger.Commits))
+		return r.news.Leader + " leads with " + recordnames.List(namesOf(r.ledger.Commits))
 	}
 	return r.news.Leader + " leads"
 }
@@ -157,7 +157,7 @@ func onlyIn(a, b model.Lane) string {
 			names = append(names, words.Name(cell.Text))
 		}
 	}
-	return list(names)
+	return recordnames.List(names)
 }
 
 func namesOf(commits []*stateview.Commit) (names []string) {
@@ -165,23 +165,4 @@ func namesOf(commits []*stateview.Commit) (names []string) {
 		names = append(names, words.Name(c.Cell.Text))
 	}
 	return names
-}
-
-// list joins the names of records. It abbreviates a long series whose names differ only in a number.
-func list(records []string) string {
-	stem := func(name string) string { return strings.TrimRight(name, "0123456789") }
-	var items []string
-	for len(records) > 0 {
-		n := 1
-		for n < len(records) && stem(records[n]) == stem(records[0]) {
-			n++
-		}
-		if n > 3 {
-			items = append(items, records[0]+" to "+records[n-1])
-		} else {
-			items = append(items, records[:n]...)
-		}
-		records = records[n:]
-	}
-	return words.List(items)
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/recordnames"
 	"mc/internal/traceview/views"
 	"mc/internal/traceview/words"
 	"mc/model"
@@ -68,7 +69,7 @@ func Outcome(f *traces.File) string {
 		return cmp.Or(records, "no record")
 	})
 	if gone := slices.DeleteFunc(written, func(name string) bool { return kept[name] }); len(gone) > 0 {
-		clauses = slices.Insert(clauses, 0, "no replica keeps "+list(gone))
+		clauses = slices.Insert(clauses, 0, "no replica keeps "+recordnames.List(gone))
 	}
 	if offset := divergence(last); offset >= 0 {
 		clauses = slices.Insert(clauses, 0, fmt.Sprint("the logs diverge at offset ", offset))

@@ -5,6 +5,7 @@ package words
 import (
 	"strings"
 
+	"mc/internal/recordnames"
 	"mc/internal/wording"
 )
 
@@ -39,4 +40,14 @@ func Record(record string) string {
 		return Name(record)
 	}
 	return Name(record[:i]) + " (epoch " + record[i+len("@e"):] + ")"
+}
+
+// Records lists records by name, without the epochs of diagram notation.
+func Records(records []string) string {
+	var names []string
+	for _, record := range records {
+		name, _, _ := strings.Cut(record, "@e")
+		names = append(names, Name(name))
+	}
+	return recordnames.List(names)
 }

@@ -3,8 +3,8 @@ package narrate
 import (
 	"fmt"
 	"slices"
-	"strings"
 
+	"mc/internal/recordnames"
 	"mc/model/kafka/internal/protocol"
 )
 
@@ -112,13 +112,10 @@ func recordNames(records []protocol.Record) string {
 			names = append(names, r.Value().String())
 		}
 	}
-	if n := len(names); n > 3 {
-		return "records " + names[0] + " to " + names[n-1]
-	}
 	return recordList(names)
 }
 
-// RecordsWithEpochs lists every record with its epoch, or says "no records".
+// RecordsWithEpochs lists records with their epochs, or says "no records".
 func RecordsWithEpochs(records []protocol.Record) string {
 	records = slices.DeleteFunc(slices.Clone(records), func(r protocol.Record) bool { return r == 0 })
 	if len(records) == 0 {
@@ -141,13 +138,13 @@ func RecordsWithEpochs(records []protocol.Record) string {
 }
 
 func recordList(names []string) string {
-	switch last := len(names) - 1; last {
-	case -1:
-		return ""
+	switch len(names) {
 	case 0:
+		return ""
+	case 1:
 		return "record " + names[0]
 	default:
-		return "records " + strings.Join(names[:last], ", ") + " and " + names[last]
+		return "records " + recordnames.List(names)
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"mc/internal/recordnames"
 	"mc/model"
 	"mc/model/kafka/internal/protocol"
 )
@@ -296,12 +297,11 @@ func shownHW(hw protocol.Offset) int {
 
 // recordRange names the records of a nonempty response, as in "r1..r3".
 func recordRange(r *protocol.Response) string {
-	carried := r.Carried()
-	words := carried[0].Value().String()
-	if n := len(carried); n > 1 {
-		words += ".." + carried[n-1].Value().String()
+	var names []string
+	for _, record := range r.Carried() {
+		names = append(names, record.Value().String())
 	}
-	return words
+	return strings.Join(recordnames.Ranges(names, 2, ".."), ", ")
 }
 
 // epochEnd describes the epoch and end offset in a response.
