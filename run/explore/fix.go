@@ -6,7 +6,6 @@ import (
 	"cmp"
 	"context"
 	"maps"
-	"strings"
 
 	"mc/model"
 	"mc/run/internal/diagnose"
@@ -73,14 +72,7 @@ func (e *Engine) constantsOfFix(p *place, f *traces.File) map[string]string {
 	if f.Closed == nil {
 		return set
 	}
-	var rules diagnose.Rules
-	for word := range strings.FieldsSeq(f.Closed.Rules) {
-		if name, text, isConstant := strings.Cut(word, "="); isConstant {
-			rules.Set = append(rules.Set, diagnose.Value{Name: name, Text: text})
-		} else {
-			rules.As = word
-		}
-	}
+	rules := diagnose.RecordedFix(f)
 	change, err := diagnose.ChangeFor(rules, e.suite.Models, p.entry, f)
 	if err != nil || change.Entry.Name() != p.entry.Name() {
 		return set

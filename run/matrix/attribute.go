@@ -94,7 +94,11 @@ func (f *filling) replayFixes(ctx context.Context, r *Row, t *task, cell *Cell) 
 		cell.Unattributed = cites
 		return cmp.Or(err, ctx.Err())
 	}
-	cell.Closed = &Closed{Keys: trial.keysOf(d.Changes()), Replayed: true}
+	changes := d.Changes()
+	if credited(trial.keysOf(d.Further.Set)) != Other { // The same faults also reach the row's own bug.
+		changes = slices.Concat(changes, d.Further.Set)
+	}
+	cell.Closed = &Closed{Keys: trial.keysOf(changes), Replayed: true}
 	cell.Credit = trial.credited(cell.Closed)
 	return ctx.Err()
 }

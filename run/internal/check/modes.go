@@ -3,7 +3,6 @@ package check
 // This file has the steps of a check that use the program's modes.
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -43,14 +42,17 @@ func reorderTraces(ctx context.Context, q Request, out *report.Outcome) {
 // citeChanges makes each counterexample cite the tickets of the rules that the user has changed in
 // a scenario, so that a diagnosis first tries to restore those rules. The result undoes that.
 func citeChanges(q Request, out *report.Outcome) (undo func()) {
-	if q.Scenario == nil {
+	changed := q.Switches
+	if q.Scenario != nil {
+		changed = q.Scenario.Changes
+	} else if q.Spec.Mode == "" {
 		return func() {}
 	}
 	var tickets []string
 	constants, _ := q.Entry.Constants(q.Job.Set) // The search has accepted them.
 	for _, c := range constants {
 		changes := func(change string) bool { return strings.HasPrefix(change, c.Display()+"=") }
-		if c.Role == model.OfVariant && c.Ref != "" && slices.ContainsFunc(q.Scenario.Changes, changes) {
+		if c.Role == model.OfVariant && c.Ref != "" && slices.ContainsFunc(changed, changes) {
 			tickets = append(tickets, strings.Split(c.Ref, ", ")...)
 		}
 	}
@@ -67,58 +69,8 @@ func citeChanges(q Request, out *report.Outcome) (undo func()) {
 	}
 }
 
-// isFixedByRuleOfNextMode reports whether the fix of a counterexample only sets constants as the next mode does.
-// That fix has the name of the mode, even if the check has changed other constants.
-func isFixedByRuleOfNextMode(q Request, p *report.Property) bool {
-	s := q.Scenario
-	if s == nil || s.Mode == nil || p.Diagnosis == nil {
-		return false
-	}
-	keys, later := p.Diagnosis.Keys, s.Catalog.After(s.Mode.Name)
-	if len(keys) == 0 || len(later) == 0 {
-		return false
-	}
-	sets := func(m *modes.Mode, k report.Key) bool {
-		return slices.ContainsFunc(m.Set, func(v modes.Setting) bool { return v.Name == k.Name && v.Value == k.Value })
-	}
-	return !slices.ContainsFunc(keys, func(k report.Key) bool { return !sets(&later[0], k) || sets(s.Mode, k) })
-}
-
 func (q Request) isUnchangedMode() bool {
 	return q.Scenario != nil && q.Scenario.Mode != nil && len(q.Scenario.Changes) == 0
-}
-
-// counterexamples returns the properties whose traces can be diagnosed.
-func counterexamples(out *report.Outcome) (first, others []report.Property) {
-	all := slices.DeleteFunc(slices.Clone(out.Properties), func(p report.Property) bool { return !diagnose.Applies(&p) })
-	n := min(1, len(all))
-	return all[:n], all[n:]
-}
-
-// nameLaterModes calls diagnoseMode for each counterexample whose fix can have the name of a mode.
-func nameLaterModes(ctx context.Context, q Request, violated []report.Property) error {
-	for _, p := range violated {
-		if q.isUnchangedMode() || isFixedByRuleOfNextMode(q, &p) {
-			if err := diagnoseMode(ctx, q, p.Trace); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
-}
-
-// nameFurtherFixes diagnoses the counterexamples after the first one, as far as a view shows their fixes.
-func nameFurtherFixes(ctx context.Context, q Request, r *report.Report) error {
-	_, others := counterexamples(r.Outcome)
-	isHidden := func(p report.Property) bool { return q.undiagnosed || !q.AllFixes && p.Trace != r.Trace() }
-	return nameLaterModes(ctx, q, slices.DeleteFunc(others, isHidden))
-}
-
-// diagnoseMode names the later mode that removes a counterexample.
-func diagnoseMode(ctx context.Context, q Request, f *traces.File) error {
-	cure, err := diagnose.FindMode(ctx, q.Entry, f, q.Scenario, q.stopDiagnosis)
-	f.Closed = cmp.Or(cure, f.Closed)
-	return err
 }
 
 // noteSmallBounds adds an omission if the spec's own faults lose data once they have the

@@ -3,7 +3,6 @@ package check
 // This file has the steps of a check that apply only to scripts.
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -17,34 +16,6 @@ import (
 	"mc/run/internal/diagnose"
 	"mc/run/internal/modes"
 )
-
-// diagnoseScript names the fix of each violation of a script. In a mode, it prefers a later mode, as a search does.
-func (c *Checker) diagnoseScript(ctx context.Context, q Request, out *report.Outcome) error {
-	catalog := c.modesOf(q)
-	mode := catalog.ModeOf(q.Entry, q.Job.Set)
-	if mode == nil && q.Spec.Mode == "" {
-		return c.diagnoseVersion(ctx, q, out, false)
-	}
-	q.Scenario = &modes.Scenario{Catalog: catalog, Mode: mode, Changes: q.Switches}
-	defer citeChanges(q, out)()
-	for i := range out.Properties {
-		p, one := &out.Properties[i], &report.Outcome{Properties: out.Properties[i : i+1]}
-		if !diagnose.Applies(p) {
-			continue
-		}
-		if mode != nil {
-			if err := diagnoseMode(ctx, q, p.Trace); err != nil {
-				return err
-			}
-		}
-		laterMode := p.Trace.Closed
-		if err := c.diagnoseVersion(ctx, q, one, false); err != nil {
-			return err
-		}
-		p.Trace.Closed = cmp.Or(laterMode, p.Trace.Closed)
-	}
-	return nil
-}
 
 // observeScript adds the guarantees that a script does not check to its judged report. They never change its exit code.
 func (c *Checker) observeScript(ctx context.Context, q Request, r *report.Report) error {

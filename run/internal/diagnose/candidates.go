@@ -9,6 +9,7 @@ import (
 	"mc/internal/wording"
 	"mc/model"
 	"mc/run/internal/modes"
+	"mc/run/internal/names"
 	"mc/run/registry"
 )
 
@@ -35,13 +36,14 @@ func (b *Bug) Add(spec string, refs []string) {
 	b.Specs, b.Refs = union(b.Specs, []string{spec}), union(b.Refs, refs)
 }
 
-// Candidates returns the fixes for a counterexample, in the order in which to try them:
+// Candidates returns the fixes for a counterexample, in the order in which to try them.
+// In a mode, the rules that the user has changed come first, and then the later modes and the proposal. The others are:
 //
 //  1. the fixes that the trace's spec was written for, alone and then as part of a later version,
 //  2. the other known bugs and mc's findings,
 //  3. settings that the trace has changed from their safe default,
 //  4. single changes from later versions,
-//  5. as a last resort, whole later versions and all other settings.
+//  5. as a last resort, whole later versions, the proposal and all other settings.
 //
 // A change that turns off a safeguard is a candidate only as the mark of a bug that has no fix.
 func Candidates(c Counterexample, bugs []Bug) []Fix {
@@ -57,15 +59,21 @@ func Candidates(c Counterexample, bugs []Bug) []Fix {
 	for i := range fixes {
 		fixes[i].Tickets = m.withoutIncluded(fixes[i].Tickets)
 	}
-	fixes = slices.DeleteFunc(fixes, func(f Fix) bool { return f.Kind != Unreleased && m.weakens(f) })
+	fixes = slices.DeleteFunc(append(m.designs(), fixes...), func(f Fix) bool { return f.Kind != Unreleased && m.weakens(f) })
 	rank := func(f Fix) int {
 		switch {
-		case f.LastResort && f.Kind == Version && f.Suspected:
+		case m.restoresMode(f):
+			return -2
+		case f.isDesign() && !f.LastResort:
+			return -1
+		case f.LastResort && f.Kind == Version && f.Suspected && c.Trace.Spec.Hash != "": // A question cites the KIP of every mode.
 			return 1
 		case f.LastResort && f.Kind == Version:
 			return 5
-		case f.LastResort:
+		case f.isDesign():
 			return 6
+		case f.LastResort:
+			return 7
 		case f.Kind == Finding && !slices.Contains(f.Specs, c.Trace.Spec.Name):
 			return 2
 		case f.Suspected:
@@ -83,7 +91,12 @@ func Candidates(c Counterexample, bugs []Bug) []Fix {
 		defer func() { seen[f.Rules.String()] = true }()
 		return seen[f.Rules.String()]
 	})
-	slices.SortStableFunc(fixes, func(a, b Fix) int { return cmp.Or(rank(a)-rank(b), c.citation(a.Tickets...)-c.citation(b.Tickets...)) })
+	slices.SortStableFunc(fixes, func(a, b Fix) int {
+		if a.isDesign() && b.isDesign() { // Each one includes the previous one.
+			return 0
+		}
+		return cmp.Or(rank(a)-rank(b), c.citation(a.Tickets...)-c.citation(b.Tickets...))
+	})
 	return fixes
 }
 
@@ -96,12 +109,16 @@ type catalog struct {
 	later     []model.Variant // the versions after the trace's, the nearest first
 	included  []string        // see Included
 
-	prerequisites []modes.Prerequisite
+	modes modes.Catalog // empty if the model has no modes
+	mode  *modes.Mode   // of the trace, or nil
 }
 
 func newCatalog(c Counterexample) (m *catalog, err error) {
 	m = &catalog{Counterexample: c, variants: c.Entry.Variants(), included: Included(c.Entry, c.Trace.Constants)}
-	m.prerequisites = declaredPrerequisites(c.Entry)
+	declared, _ := modes.Read(names.ReadBuiltin) // The commands that need the modes report the error.
+	if declared != nil && declared.Model == c.Entry.Name() {
+		m.modes, m.mode = *declared, declared.ModeOf(c.Entry, c.Trace.Constants)
+	}
 	if m.constants, err = c.Entry.Constants(c.Trace.Constants); err != nil {
 		return nil, err
 	}

@@ -25,22 +25,22 @@ func (d *Diagnosis) Cure(e registry.Entry) *traces.Cure {
 		return nil
 	}
 	cure := &traces.Cure{Rules: d.Rules.String(), Ref: d.Ticket(), Step: max(d.Replay.Parting, 0)}
-	cure.Words = sentences(m.statement(d, d.heading(e)), d.effect(), d.coverage(), d.origin())
+	cure.Words = sentences(m.statement(d, d.heading(e)), d.effect(), d.coverage(), m.remainingBug(d), d.origin())
 	return cure
 }
 
 // coverage says how far the fix was tested.
 func (d *Diagnosis) coverage() string {
 	subject := "the fix"
-	if d.needed != nil { // The version has further changes.
+	if d.needed != nil && !d.isDesign() { // The version has further changes.
 		subject = d.label()
 	}
 	var text string
 	switch rest := d.counterexample; {
 	case rest != nil && rest.Explored == nil:
-		text = "The fix stops this trace, but another trace with the same faults still violates " + rest.Property.Name + "."
+		text = "The change stops this trace, but another trace with the same faults still violates " + rest.Property.Name + "."
 	case rest != nil:
-		text = "The fix stops this trace, but another trace still violates " + rest.Property.Name + "."
+		text = "The change stops this trace, but another trace still violates " + rest.Property.Name + "."
 	case d.limit != "":
 		text = "mc tested " + subject + " only on this trace, because " + d.limit.stopped("the search of other runs") + "."
 	case d.Exhaustive:
@@ -54,13 +54,33 @@ func (d *Diagnosis) coverage() string {
 	return text
 }
 
+// remainingBug names the cause of the counterexample that remains after a fix, or returns "".
+func (m *catalog) remainingBug(d *Diagnosis) string {
+	if d.counterexample == nil || d.Further.String() == "" {
+		return ""
+	}
+	changes := strings.Fields(d.Further.As)
+	for _, v := range d.Further.Set {
+		text := wording.Setting(m.Entry.Name(), v.Name, v.Text)
+		if finding, isFinding := wording.FindingFixedBy(v.String()); isFinding {
+			text += " (known bug: " + finding.Summary + ")"
+		} else if tickets := wording.Refs(Tickets(m.variants, m.constant(v.Name), v.Text)); len(tickets) > 0 {
+			text += " (" + tickets[0] + ")"
+		}
+		changes = append(changes, text)
+	}
+	return "That trace has another cause, and disappears with " + wording.List(changes, "and") + "."
+}
+
 // heading names the fix, and says whether a version has it.
 func (d *Diagnosis) heading(e registry.Entry) string {
 	name := cmp.Or(d.name, d.Ticket(), d.label())
-	switch d.Kind {
-	case Finding:
+	switch {
+	case d.isEvasion:
+		return "Only this trace is avoided by " + name
+	case d.Kind == Finding:
 		return "Proposed fix (" + d.label() + ")"
-	case Unreleased:
+	case d.Kind == Unreleased && !d.isDesign():
 		text := fmt.Sprintf("No later version fixes %s. The model avoids it with %s", name, d.label())
 		before := modes.Values(e, d.Replay.File.Constants)
 		for _, v := range d.Rules.Set {
@@ -69,7 +89,7 @@ func (d *Diagnosis) heading(e registry.Entry) string {
 			}
 		}
 		return text
-	case Setting:
+	case d.Kind == Setting:
 		return "Fixed by the setting " + name
 	}
 	return "Fixed by " + name
@@ -132,13 +152,17 @@ func (d *Diagnosis) label() string {
 // effect says what the fix changes in the trace. A skipped step need not be impossible,
 // because a model omits an event that changes nothing.
 func (d *Diagnosis) effect() string {
+	with := "With this fix"
+	if d.isEvasion {
+		with = "With this change"
+	}
 	if mechanism := tell.Mechanism(d.Replay); mechanism != "" {
-		return "With this fix, " + mechanism + "."
+		return with + ", " + mechanism + "."
 	}
 	if c := d.Replay; c.Parting > 0 && c.Pairs[c.Parting].Kind == traces.NotTaken {
-		return fmt.Sprintf("With this fix, step %d no longer has this effect.", c.Parting)
+		return fmt.Sprintf("%s, step %d no longer has this effect.", with, c.Parting)
 	}
-	return "With this fix, the same steps " + tell.Effect(d.Replay)
+	return with + ", the same steps " + tell.Effect(d.Replay)
 }
 
 // statement returns a heading, followed by the rule of each change that the fix needs and the names of its prerequisites.

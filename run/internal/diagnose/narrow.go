@@ -27,9 +27,13 @@ func (t *tester) try(candidate Fix) (*Diagnosis, error) {
 		return nil, err
 	}
 	whole.Prerequisites = m.prerequisitesAmong(whole.Changes())
+	n := &narrowing{tester: t, model: m, whole: whole}
 	isDivisible := whole.Kind == Version && m.variants.Key() != "" || whole.Kind != "" && len(whole.Rules.Set) > 1
-	if isDivisible && t.Trace.Loop == nil { // Every part would need a complete search.
-		if part := (&narrowing{tester: t, model: m, whole: whole}).smallest(); part != nil {
+	if whole.isDesign() {
+		cited, others := m.parts(whole.Rules, whole.Ticket())
+		whole.needed = sorted(append(cited, others...))
+	} else if isDivisible && t.Trace.Loop == nil { // Every part would need a complete search.
+		if part := n.smallest(); part != nil {
 			return part, nil
 		}
 		whole.unreduced = t.ended
@@ -37,7 +41,7 @@ func (t *tester) try(candidate Fix) (*Diagnosis, error) {
 	if !t.accepts(whole) {
 		return nil, nil
 	}
-	return whole, nil
+	return n.firstNeeded(whole), nil
 }
 
 // narrowing is the search for the smallest part of a candidate that stops the counterexample.
@@ -111,6 +115,9 @@ func (n *narrowing) mayFix(changes []Value) bool {
 func (n *narrowing) firstNeeded(accepted *Diagnosis) *Diagnosis {
 	for _, d := range n.rejected {
 		if len(without(d.Rules.Set, accepted.Rules.Set)) == 0 && !n.mayBeAccident(d) {
+			if accepted.IsConfirmed() {
+				d.Further = Rules{Set: without(accepted.Rules.Set, d.Rules.Set)}
+			}
 			return d
 		}
 	}

@@ -7,8 +7,6 @@ import (
 	"maps"
 	"slices"
 
-	"mc/run/internal/modes"
-	"mc/run/internal/names"
 	"mc/run/registry"
 	"mc/traces"
 )
@@ -51,18 +49,9 @@ func (m *catalog) valueAfter(change Value, name string) string {
 	return cmp.Or(values[name], m.values[name])
 }
 
-// declaredPrerequisites returns the prerequisites of a model, or nil.
-func declaredPrerequisites(e registry.Entry) []modes.Prerequisite {
-	c, _ := modes.Read(names.ReadBuiltin) // The commands that need the catalog report its errors.
-	if c == nil || c.Model != e.Name() {
-		return nil
-	}
-	return c.Prerequisites
-}
-
 // reliesOn returns the values without which v is unsafe, although the model accepts it.
 func (m *catalog) reliesOn(v Value) (values []Value) {
-	for _, p := range m.prerequisites {
+	for _, p := range m.modes.Prerequisites {
 		if p.Name != m.constant(v.Name).Display() || p.Value != v.Text {
 			continue
 		}

@@ -18,8 +18,20 @@ func FindFix(ctx context.Context, models registry.Models, own registry.Entry, f 
 		return nil, nil
 	}
 	c := Counterexample{Models: models, Entry: own, Trace: f}
-	d, err := Diagnose(ctx, c, slices.Values(slices.Concat(laterModesOf(own, f), affordable(c, nil))))
+	d, err := Diagnose(ctx, c, slices.Values(affordable(c, nil)))
 	return d.Cure(own), err
+}
+
+// RecordedFix returns the change of the fix that f names.
+func RecordedFix(f *traces.File) (r Rules) {
+	for word := range strings.FieldsSeq(f.Closed.Rules) {
+		if name, text, isConstant := strings.Cut(word, "="); isConstant {
+			r.Set = append(r.Set, Value{Name: name, Text: text})
+		} else {
+			r.As = word
+		}
+	}
+	return r
 }
 
 // ReplayWithFix replays f with the fix that f names. It returns nil if f names none, or one
@@ -28,14 +40,7 @@ func ReplayWithFix(ctx context.Context, models registry.Models, own registry.Ent
 	if f.Closed == nil {
 		return nil, nil
 	}
-	var r Rules
-	for word := range strings.FieldsSeq(f.Closed.Rules) {
-		if name, text, isConstant := strings.Cut(word, "="); isConstant {
-			r.Set = append(r.Set, Value{Name: name, Text: text})
-		} else {
-			r.As = word
-		}
-	}
+	r := RecordedFix(f)
 	entry, set, err := r.target(models, own, f)
 	if err != nil {
 		return nil, nil

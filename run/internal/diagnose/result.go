@@ -65,15 +65,24 @@ func (d *Diagnosis) Store(p *report.Property, e registry.Entry, bugs []Bug) {
 		return
 	}
 	p.Diagnosis = d.summary()
+	if i := slices.IndexFunc(bugs, d.isDesignedFor); i >= 0 {
+		d.Specs = bugs[i].Specs
+	}
 	if len(d.Specs) > 0 {
 		p.Known = []report.Known{{Specs: d.Specs, Refs: d.Tickets, Keys: p.Diagnosis.Keys, Finding: d.finding().Summary}}
 		if i := slices.IndexFunc(bugs, func(b Bug) bool { return slices.Equal(b.Specs, d.Specs) }); i >= 0 {
 			p.Known[0].Refs = union(bugs[i].Refs, d.Tickets)
 		}
-		if d.Rules.As != "" {
+		if p.Diagnosis.Version != "" {
 			p.Known[0].Keys = []report.Key{{Name: e.Variants().Key(), Value: d.Rules.As}}
 		}
 	}
+}
+
+// isDesignedFor reports whether d is a later mode with the ticket of a bug, and changes every constant of that bug's fix.
+func (d *Diagnosis) isDesignedFor(b Bug) bool {
+	shared := slices.DeleteFunc(slices.Clone(d.Changes()), func(v Value) bool { return b.Fix[v.Name] == "" })
+	return d.isDesign() && d.Kind == Released && slices.Contains(b.Refs, d.Ticket()) && len(shared) == len(b.Fix)
 }
 
 func (d *Diagnosis) summary() *report.Diagnosis {
@@ -82,7 +91,11 @@ func (d *Diagnosis) summary() *report.Diagnosis {
 	if d.counterexample != nil {
 		s.RemainingLength = d.counterexample.States()
 	}
-	for _, v := range d.Rules.Set {
+	keys := d.Rules.Set
+	if d.isDesign() { // A mode is not a version.
+		s.Version, keys = "", d.Changes()
+	}
+	for _, v := range keys {
 		s.Keys = append(s.Keys, report.Key{Name: v.Name, Value: v.Text})
 	}
 	return s

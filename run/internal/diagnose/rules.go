@@ -237,6 +237,7 @@ func (r Rules) names(own registry.Entry, f *traces.File) [2]string {
 	if !ok {
 		name = path.Base(f.Model)
 	}
+	name = cmp.Or(f.Constants[own.Variants().VersionKey()], name)
 	if r.As == "" {
 		name = r.before(own, f, name)
 	}
