@@ -3,6 +3,7 @@ package explanation
 // This file words the answer of a comparison.
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -47,7 +48,7 @@ func objections(c *traces.Comparison) (out []string) {
 }
 
 func comparisonAnswer(c *traces.Comparison) string {
-	name, a, b, verb := c.File.Property.Name, Side(c, 0), Side(c, 1), "violate"
+	name, a, b, verb := cmp.Or(c.File.Violation, c.File).Property.Name, Side(c, 0), Side(c, 1), "violate"
 	if c.File.Verdict == model.Reached {
 		verb = "reach"
 	}

@@ -17,6 +17,9 @@ import (
 // divergence says which run ends with diverged logs, and what the other run does instead.
 // It returns nothing if the property of the trace already tells the runs apart.
 func divergence(c *traces.Comparison) []string {
+	if c.Script != nil && c.Broken[1] { // The answer concerns the violation, after which the script continues.
+		c = c.Script
+	}
 	ends := [2]model.View{c.File.Last().View, c.Pairs[len(c.Pairs)-1].Frame.View}
 	conflict, diverged := stateview.Divergence(ends[0]), 0
 	other := stateview.Divergence(ends[1])
@@ -28,7 +31,7 @@ func divergence(c *traces.Comparison) []string {
 	}
 	out := []string{fmt.Sprintf("Under %s, the logs diverge: at offset %d, %s has %s and %s has %s.", Side(c, diverged), conflict.Offset,
 		conflict.Replicas[0], views.Record(conflict.Records[0]), conflict.Replicas[1], views.Record(conflict.Records[1]))}
-	if step, title := repair(c, 1-diverged); step > 0 {
+	if step, title := Repair(c, 1-diverged); step > 0 {
 		out = append(out, fmt.Sprintf("Under %s, step %d removes the divergence: %s", Side(c, 1-diverged), step, words.Sentence(title)))
 	} else {
 		out = append(out, fmt.Sprintf("Under %s, the run ends without a divergence.", Side(c, 1-diverged)))
@@ -48,8 +51,8 @@ func eventsOf(c *traces.Comparison, run, step int) []traces.Event {
 	return append(slices.Clone(p.Extra), *p.Other)
 }
 
-// repair returns the last step that removes a divergence from one run, or 0.
-func repair(c *traces.Comparison, run int) (step int, title string) {
+// Repair returns the last step that removes a divergence from one run, or 0.
+func Repair(c *traces.Comparison, run int) (step int, title string) {
 	diverged := stateview.Divergence([]model.View{c.File.Start.View, c.Pairs[0].Frame.View}[run]) != nil
 	for i := 1; i < len(c.Pairs); i++ {
 		for _, e := range eventsOf(c, run, i) {

@@ -119,7 +119,9 @@ func Render(w io.Writer, f *traces.File, name string, o Options) error {
 			strings.Join(Names(), ", "))
 	}
 	if c := o.Comparison; c != nil && c.Script != nil && f.Violation != nil && format.Name != "text" {
-		o.Comparison = c.Script // Only the text continues a comparison after its violation.
+		whole := *c.Script // Only the text continues a comparison after its violation.
+		whole.Broken, whole.Verdict, whole.Caveat, whole.Remaining = c.Broken, c.Verdict, c.Caveat, c.Remaining
+		o.Comparison = &whole
 	}
 	if o.Comparison != nil && f.Source != nil {
 		f = o.Comparison.File

@@ -3,6 +3,7 @@ package check
 // This file has the steps of a check that apply only to scripts.
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -51,6 +52,7 @@ func (c *Checker) observeScript(ctx context.Context, q Request, r *report.Report
 			return err
 		}
 	}
+	diagnose.AddRepair(ctx, q.Entry, run, cmp.Or(run.Violation, r.Trace(), run))
 	if run.Violation != nil {
 		run.Closed = run.Violation.Closed
 	}

@@ -5,9 +5,12 @@ package diagnose
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 
+	"mc/internal/explanation"
+	"mc/internal/stateview"
 	"mc/run/registry"
 	"mc/traces"
 )
@@ -53,4 +56,26 @@ func ReplayWithFix(ctx context.Context, models registry.Models, own registry.Ent
 	}
 	Judge(ctx, c, Fix{Rules: r}.change(own, f, registry.Variant{Entry: entry, Set: set}), nil)
 	return c, nil
+}
+
+// AddRepair extends the fix of a violation in a script whose run ends with diverged logs.
+// It names the first released change that acts only after the violation, and makes those logs agree again.
+func AddRepair(ctx context.Context, own registry.Entry, run, violation *traces.File) {
+	if violation.Closed == nil || stateview.Divergence(run.Last().View) == nil {
+		return
+	}
+	for _, f := range Candidates(Counterexample{Entry: own, Trace: violation}, nil) {
+		if f.Kind != Released || len(f.Tickets) == 0 || ctx.Err() != nil {
+			continue
+		}
+		c, err := f.Rules.Compare(registry.Models{own}, run)
+		if err != nil || c.Parting <= len(violation.Steps) || stateview.Divergence(c.Pairs[len(c.Pairs)-1].Frame.View) != nil {
+			continue
+		}
+		if step, _ := explanation.Repair(c, 1); step > 0 {
+			violation.Closed.Words += fmt.Sprintf(" %s (%s) does not prevent the violation, but makes the logs agree again in step %d.",
+				f.Tickets[0], c.Label(1), step)
+			return
+		}
+	}
 }
