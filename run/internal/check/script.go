@@ -12,7 +12,6 @@ import (
 
 	"mc/internal/explanation"
 	"mc/internal/page"
-	"mc/model"
 	"mc/report"
 	"mc/run/internal/diagnose"
 	"mc/run/internal/modes"
@@ -58,13 +57,16 @@ func (c *Checker) observeScript(ctx context.Context, q Request, r *report.Report
 	}
 	script.Observed = new([]explanation.Observation)
 	for _, p := range slices.DeleteFunc(results, isChecked) {
-		g, _ := catalog.GuaranteeOf(p.Name)
+		g, isGuarantee := catalog.GuaranteeOf(p.Name)
+		if !isGuarantee {
+			g = catalog.Permitted
+		}
 		o := explanation.Observation{Result: explanation.Result{Property: p.Name, Status: page.NotSeen, Label: g.Text, Trace: p.Trace}}
 		if p.Name == g.Weaker.Property {
 			o.Footnote = g.Weaker.Note
 		}
-		if p.Verdict == model.Violated {
-			o.Status, o.Failure = page.Fails, g.Failure
+		if p.Verdict.HasTrace() {
+			o.Status, o.Failure = page.Of(p.Verdict), g.Failure
 		} else if p.Waived != "" {
 			o.Clauses = ", which is waived " + p.Waived
 		}

@@ -15,7 +15,7 @@ import (
 )
 
 // Observe returns the result that decides each guarantee along a trace, in the order of the catalog.
-// It returns nil if the model no longer allows the steps.
+// The permitted loss follows if it occurs. Observe returns nil if the model no longer allows the steps.
 func (c *Catalog) Observe(e registry.Entry, f *traces.File) ([]report.Property, error) {
 	sc := schedule.Script{Init: f.Init}
 	for i := range f.Steps {
@@ -23,7 +23,7 @@ func (c *Catalog) Observe(e registry.Entry, f *traces.File) ([]report.Property, 
 		sc.Steps = append(sc.Steps, schedule.Step{Command: schedule.Command{Name: "do", Args: action}})
 	}
 	s := &Scenario{Catalog: c, Values: c.parameters(Values(e, f.Constants))}
-	var properties []string
+	properties := []string{c.Permitted.Property}
 	for _, g := range c.Guarantees {
 		properties = append(properties, guarantee.Parts(c.Model, s.Property(g))...)
 	}
@@ -42,6 +42,10 @@ func (c *Catalog) Observe(e registry.Entry, f *traces.File) ([]report.Property, 
 			p.Trace.Label(f.Labels)
 		}
 		results = append(results, p)
+	}
+	if i := slices.IndexFunc(out.Properties, func(p report.Property) bool { return p.Verdict == model.Reached }); i >= 0 {
+		out.Properties[i].Trace.Label(f.Labels)
+		results = append(results, out.Properties[i])
 	}
 	return results, nil
 }
