@@ -6,7 +6,6 @@ import (
 	"context"
 	"slices"
 
-	"mc/internal/wording"
 	"mc/model"
 	"mc/report"
 	"mc/run/internal/check"
@@ -27,11 +26,7 @@ func (l *Library) fix(s *Scenario) string {
 		if c.Trace == nil {
 			return
 		}
-		candidates := l.counterpart(s)
-		if c.Trace.Loop == nil { // Each candidate for a cycle needs a complete search.
-			candidates = append(diagnose.Candidates(c, nil), candidates...)
-		}
-		if d, _ := diagnose.Diagnose(ctx, c, slices.Values(candidates)); d != nil {
+		if d, _ := diagnose.Find(ctx, c, nil); d != nil {
 			s.settings.fix = d.Summary(c.Entry)
 		}
 	})
@@ -59,23 +54,4 @@ func (l *Library) counterexample(ctx context.Context, s *Scenario) (c diagnose.C
 		}
 	}
 	return c
-}
-
-// counterpart returns the change that leads to the nearest passing spec, unless it undoes a released change.
-func (l *Library) counterpart(s *Scenario) []diagnose.Fix {
-	twin := l.twin(s)
-	if twin == nil {
-		return nil
-	}
-	var r diagnose.Rules
-	for _, v := range twin.Differs {
-		if wording.HistoryOf(s.Entry.Name()).Undoes(v.Key, v.Was, v.Value) != nil {
-			return nil
-		} else if v.Key == s.Entry.Variants().Key() {
-			r.As = v.Value
-		} else {
-			r.Set = append(r.Set, diagnose.Value{Name: v.Key, Text: v.Value})
-		}
-	}
-	return []diagnose.Fix{{Rules: r, LastResort: true}}
 }

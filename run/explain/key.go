@@ -75,7 +75,7 @@ func (l *Library) key(e registry.Entry, c model.Constant) Key {
 		k.Prevents = &Prevented{c.Prevents.By, c.Prevents.Words}
 	}
 	if v := e.Variants(); len(v.Table([]model.Constant{c})) > 0 {
-		k.Default, k.Families = "", history(v, c.Name)
+		k.Default, k.Families = "", valueHistory(v, c.Name)
 	}
 	for i := range l.Scenarios {
 		s := &l.Scenarios[i]
@@ -104,8 +104,8 @@ func (l *Library) decides(s *Scenario, name string) bool {
 	return t != nil && slices.ContainsFunc(t.Differs, func(v Value) bool { return v.Key == name })
 }
 
-// history is a constant's row of the table of variants.
-func history(v *model.Variants, name string) (out []Cells) {
+// valueHistory is a constant's row of the table of variants.
+func valueHistory(v *model.Variants, name string) (out []Cells) {
 	for i, f := range v.Families {
 		cells := Cells{Family: f, Of: v.Families[0].One}
 		for _, one := range f.List {

@@ -32,7 +32,7 @@ func (e *Engine) addFix(ctx context.Context, p *place, f *traces.File) (err erro
 }
 
 // fixOf returns the constants that fix a reader's trace: those of the spec's fix, unless the
-// trace is a counterexample that needs another. The result is empty if no fix is known.
+// trace is a counterexample, which has its own. The result is empty if no fix is known.
 func (e *Engine) fixOf(ctx context.Context, p *place, steps []string) (map[string]string, error) {
 	if f := e.openedAt(p, steps); f != nil && f.Closed != nil {
 		return e.constantsOfFix(p, f), nil
@@ -41,13 +41,10 @@ func (e *Engine) fixOf(ctx context.Context, p *place, steps []string) (map[strin
 	if err != nil {
 		return nil, err
 	}
-	if f.Closed, err = e.fixOfSpec(ctx, p); err != nil || f.Verdict != model.Violated {
-		return e.constantsOfFix(p, f), err
-	}
-	c, err := diagnose.ReplayWithFix(ctx, e.suite.Models, p.entry, f)
-	if err == nil && (c == nil || !c.Confirmed) {
-		f.Closed = nil
+	if lacksFix(f) {
 		err = e.addFix(ctx, p, f)
+	} else {
+		f.Closed, err = e.fixOfSpec(ctx, p)
 	}
 	return e.constantsOfFix(p, f), err
 }

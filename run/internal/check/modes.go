@@ -39,36 +39,6 @@ func reorderTraces(ctx context.Context, q Request, out *report.Outcome) {
 	}
 }
 
-// citeChanges makes each counterexample cite the tickets of the rules that the user has changed in
-// a scenario, so that a diagnosis first tries to restore those rules. The result undoes that.
-func citeChanges(q Request, out *report.Outcome) (undo func()) {
-	changed := q.Switches
-	if q.Scenario != nil {
-		changed = q.Scenario.Changes
-	} else if q.Spec.Mode == "" {
-		return func() {}
-	}
-	var tickets []string
-	constants, _ := q.Entry.Constants(q.Job.Set) // The search has accepted them.
-	for _, c := range constants {
-		changes := func(change string) bool { return strings.HasPrefix(change, c.Display()+"=") }
-		if c.Role == model.OfVariant && c.Ref != "" && slices.ContainsFunc(changed, changes) {
-			tickets = append(tickets, strings.Split(c.Ref, ", ")...)
-		}
-	}
-	cited := map[*traces.File][]string{}
-	for _, p := range out.Properties {
-		if f := p.Trace; f != nil && tickets != nil {
-			cited[f], f.Spec.Refs = f.Spec.Refs, slices.Concat(f.Spec.Refs, tickets)
-		}
-	}
-	return func() {
-		for f, refs := range cited {
-			f.Spec.Refs = refs
-		}
-	}
-}
-
 func (q Request) isUnchangedMode() bool {
 	return q.Scenario != nil && q.Scenario.Mode != nil && len(q.Scenario.Changes) == 0
 }

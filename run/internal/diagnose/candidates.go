@@ -109,8 +109,9 @@ type catalog struct {
 	later     []model.Variant // the versions after the trace's, the nearest first
 	included  []string        // see Included
 
-	modes modes.Catalog // empty if the model has no modes
-	mode  *modes.Mode   // of the trace, or nil
+	modes      modes.Catalog     // empty if the model has no modes
+	mode       *modes.Mode       // nil unless the trace has the design of a mode
+	modeValues map[string]string // the constants of the mode in which the trace was recorded
 }
 
 func newCatalog(c Counterexample) (m *catalog, err error) {
@@ -118,6 +119,9 @@ func newCatalog(c Counterexample) (m *catalog, err error) {
 	declared, _ := modes.Read(names.ReadBuiltin) // The commands that need the modes report the error.
 	if declared != nil && declared.Model == c.Entry.Name() {
 		m.modes, m.mode = *declared, declared.ModeOf(c.Entry, c.Trace.Constants)
+	}
+	if recorded := declared.ModeOfTrace(c.Entry, c.Trace); recorded != nil {
+		m.modeValues = declared.Constants(c.Entry, recorded)
 	}
 	if m.constants, err = c.Entry.Constants(c.Trace.Constants); err != nil {
 		return nil, err
@@ -207,7 +211,8 @@ func (m *catalog) change(set map[string]string) (fix Fix) {
 		}
 	}
 	fix.Rules.Set, fix.Tickets = sorted(fix.Rules.Set), m.citedFirst(fix.Tickets)
-	fix.Suspected = fix.Kind == Finding || fix.Kind != Setting && m.cites(fix.Tickets)
+	restoresRule := len(fix.Rules.Set) == 1 && m.isSwitched(m.constant(fix.Rules.Set[0].Name))
+	fix.Suspected = fix.Kind == Finding || fix.Kind != Setting && (restoresRule || m.cites(fix.Tickets))
 	return fix
 }
 
@@ -291,7 +296,7 @@ func (m *catalog) reverted() (fixes []Fix) {
 		// The ticket of a scenario's switch may be the one that added a feature.
 		refs := m.citedFirst(references(c.Ref))
 		isBug := c.Role == model.OfVariant || m.variants.Key() == "" || m.isNamedAfter(refs)
-		if m.cites(refs) && isBug {
+		if m.cites(refs) && isBug || m.isSwitched(c) {
 			fix.Rules.Set, fix.Kind, fix.Tickets, fix.Suspected = []Value{{c.Name, c.Default}}, Released, refs, true
 		} else if c.Prevents.By != c.Default || m.isUndone(c) {
 			continue

@@ -31,7 +31,8 @@ func (t *tester) try(candidate Fix) (*Diagnosis, error) {
 	isDivisible := whole.Kind == Version && m.variants.Key() != "" || whole.Kind != "" && len(whole.Rules.Set) > 1
 	if whole.isDesign() {
 		cited, others := m.parts(whole.Rules, whole.Ticket())
-		whole.needed = sorted(append(cited, others...))
+		followsFromOthers := func(v Value) bool { return m.constant(v.Name).NotThere && m.constant(v.Name).Switch }
+		whole.needed = slices.DeleteFunc(append(sorted(cited), others...), followsFromOthers)
 	} else if isDivisible && t.Trace.Loop == nil { // Every part would need a complete search.
 		if part := n.smallest(); part != nil {
 			return part, nil

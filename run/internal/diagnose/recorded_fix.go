@@ -6,7 +6,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 
 	"mc/internal/explanation"
@@ -21,7 +20,7 @@ func FindFix(ctx context.Context, models registry.Models, own registry.Entry, f 
 		return nil, nil
 	}
 	c := Counterexample{Models: models, Entry: own, Trace: f}
-	d, err := Diagnose(ctx, c, slices.Values(affordable(c, nil)))
+	d, err := Find(ctx, c, nil)
 	return d.Cure(own), err
 }
 

@@ -24,18 +24,18 @@ func isCycle(p *report.Property) bool {
 	return p.Verdict == model.Violated && p.Trace != nil && p.Trace.Source == nil && p.Trace.Loop != nil
 }
 
-// affordable returns the candidates of a counterexample. Each candidate for a cycle needs
+// Find diagnoses a counterexample with its [Candidates]. Each candidate for a cycle needs
 // a complete search, so only those remain that the spec cites.
-func affordable(c Counterexample, bugs []Bug) []Fix {
+func Find(ctx context.Context, c Counterexample, bugs []Bug) (*Diagnosis, error) {
 	fixes := Candidates(c, bugs)
-	if c.Trace.Loop == nil {
-		return fixes
+	if c.Trace.Loop != nil {
+		slices.SortStableFunc(fixes, func(a, b Fix) int { return c.citation(a.Tickets...) - c.citation(b.Tickets...) })
+		fixes = slices.DeleteFunc(fixes, func(f Fix) bool {
+			isLikely := c.isOwn(f) || c.cites(f.Tickets)
+			return f.Kind == Version || !isLikely
+		})
 	}
-	slices.SortStableFunc(fixes, func(a, b Fix) int { return c.citation(a.Tickets...) - c.citation(b.Tickets...) })
-	return slices.DeleteFunc(fixes, func(f Fix) bool {
-		isLikely := c.isOwn(f) || c.cites(f.Tickets)
-		return f.Kind == Version || !isLikely
-	})
+	return Diagnose(ctx, c, slices.Values(fixes))
 }
 
 // Explain diagnoses every counterexample of out. It sets each property's Diagnosis and Known
@@ -49,7 +49,7 @@ func Explain(ctx context.Context, models registry.Models, e registry.Entry, out 
 			continue
 		}
 		c := Counterexample{Models: models, Entry: e, Trace: p.Trace, Warn: o.Warn}
-		d, err := Diagnose(ctx, c, slices.Values(affordable(c, bugs)))
+		d, err := Find(ctx, c, bugs)
 		if err != nil {
 			return err
 		}
@@ -79,10 +79,10 @@ func (d *Diagnosis) Store(p *report.Property, e registry.Entry, bugs []Bug) {
 	}
 }
 
-// isDesignedFor reports whether d is a later mode with the ticket of a bug, and changes every constant of that bug's fix.
+// isDesignedFor reports whether d is a later mode that shares its ticket and its main constant with the fix of a bug.
 func (d *Diagnosis) isDesignedFor(b Bug) bool {
-	shared := slices.DeleteFunc(slices.Clone(d.Changes()), func(v Value) bool { return b.Fix[v.Name] == "" })
-	return d.isDesign() && d.Kind == Released && slices.Contains(b.Refs, d.Ticket()) && len(shared) == len(b.Fix)
+	isMode := d.isDesign() && d.Kind == Released && len(d.needed) > 0
+	return isMode && slices.Contains(b.Refs, d.Ticket()) && b.Fix[d.needed[0].Name] != ""
 }
 
 func (d *Diagnosis) summary() *report.Diagnosis {

@@ -148,11 +148,10 @@ func checkOfMode(l *load.Loader, f *traces.File, changed registry.Variant) func(
 			return nil, err
 		}
 		target.Job.Options.StopAtFirst = true
-		checker := check.Checker{Suite: &l.Suite, History: history.New(&l.Suite, nil)}
-		result := checker.Plan(check.Request{Target: target, Strict: true}.Undiagnosed()).Run(ctx)
-		if result.Err != nil {
-			return nil, result.Err
+		r, err := history.Check(ctx, &l.Suite, check.Request{Target: target, Strict: true}.Undiagnosed())
+		if err != nil {
+			return nil, err
 		}
-		return result.Report.Outcome, nil
+		return r.Outcome, nil
 	}
 }
