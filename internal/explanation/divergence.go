@@ -36,6 +36,9 @@ func divergence(c *traces.Comparison) []string {
 	} else {
 		out = append(out, fmt.Sprintf("Under %s, the run ends without a divergence.", Side(c, 1-diverged)))
 	}
+	if v := c.File.Violation; v != nil && len(v.Analysis().Losses) > 0 { // The answer and the cause describe that loss.
+		return out
+	}
 	return append(out, sharedLoss(c, ends)...)
 }
 

@@ -44,8 +44,7 @@ func (c *Catalog) Observe(e registry.Entry, f *traces.File) ([]report.Property, 
 		results = append(results, p)
 	}
 	if i := slices.IndexFunc(out.Properties, func(p report.Property) bool { return p.Verdict == model.Reached }); i >= 0 {
-		out.Properties[i].Trace.Label(f.Labels)
-		results = append(results, out.Properties[i])
+		results = append(results, report.Property{Name: c.Permitted.Property, Verdict: model.Reached})
 	}
 	return results, nil
 }
