@@ -8,16 +8,13 @@ import (
 
 // Words describes the moment in one line.
 func (m Moment) Words() string {
-	names := make([]string, len(m.Records))
-	for i, r := range m.Records {
-		names[i] = words.Record(r)
-	}
-	records := "records " + words.List(names) + " are"
-	switch n := len(names); {
+	names := words.Records(m.Records)
+	records := "records " + names + " are"
+	switch n := len(m.Records); {
 	case n == 1:
-		records = "record " + names[0] + " is"
+		records = "record " + names + " is"
 	case n > 4:
-		records = fmt.Sprintf("%d records, %s, are", n, words.Records(m.Records))
+		records = fmt.Sprintf("%d records, %s, are", n, names)
 	}
 	switch m.What {
 	case MomentCut:

@@ -2,8 +2,9 @@
 package recordnames
 
 import (
+	"fmt"
+	"regexp"
 	"strconv"
-	"strings"
 
 	"mc/internal/wording"
 )
@@ -28,10 +29,15 @@ func Ranges(names []string, minLength int, separator string) (items []string) {
 	return items
 }
 
+// numbered matches the stem of a name, its number, and an optional remark such as " (epoch 1)".
+var numbered = regexp.MustCompile(`^(.*?)(\d+)( \(.*)?$`)
+
 // Consecutive reports whether b is a with the next number.
 func Consecutive(a, b string) bool {
-	stem := strings.TrimRight(a, "0123456789")
-	first, errA := strconv.Atoi(a[len(stem):])
-	second, errB := strconv.Atoi(strings.TrimPrefix(b, stem))
-	return errA == nil && errB == nil && strings.HasPrefix(b, stem) && second == first+1
+	m := numbered.FindStringSubmatch(a)
+	if m == nil {
+		return false
+	}
+	n, err := strconv.Atoi(m[2])
+	return err == nil && b == fmt.Sprintf("%s%0*d%s", m[1], len(m[2]), n+1, m[3])
 }

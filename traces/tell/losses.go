@@ -26,7 +26,7 @@ type loss struct {
 func (l loss) text() string {
 	what, they, them := fmt.Sprintf("Record %s at offset %d was", words.Record(l.Records[0]), l.Offset), "the record was", "the record"
 	if n := len(l.Records); n > 1 {
-		what = fmt.Sprintf("The %d records at offsets %d to %d, %s, were", n, l.Offset, l.Offset+n-1, words.Records(l.Names))
+		what = fmt.Sprintf("The %d records at offsets %d to %d, %s, were", n, l.Offset, l.Offset+n-1, words.Records(l.Records))
 		they, them = "the records were", "the records"
 	}
 	told := fmt.Sprintf("%s committed in step %d, when %s's high watermark advanced.", what, l.Committed, l.By)

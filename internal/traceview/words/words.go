@@ -42,12 +42,11 @@ func Record(record string) string {
 	return Name(record[:i]) + " (epoch " + record[i+len("@e"):] + ")"
 }
 
-// Records lists records by name, without the epochs of diagram notation.
+// Records lists records in the form of [Record].
 func Records(records []string) string {
 	var names []string
 	for _, record := range records {
-		name, _, _ := strings.Cut(record, "@e")
-		names = append(names, Name(name))
+		names = append(names, Record(record))
 	}
 	return recordnames.List(names)
 }
