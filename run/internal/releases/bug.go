@@ -49,12 +49,19 @@ func (s *surveyor) newBug(ctx context.Context, search *Search, changes []diagnos
 	return bug
 }
 
+// retryStates is the budget of a second diagnosis. The oldest releases have more runs with the same faults.
+const retryStates = 1_200_000
+
 // identify returns the bug of a failed search, or nil if no change of the protocol stops its counterexample.
 func (s *surveyor) identify(ctx context.Context, search *Search) (*Bug, error) {
 	isLimited := false
 	c := diagnose.Counterexample{Entry: s.Entry, Trace: search.Violation.Trace, Warn: func(string) { isLimited = true }}
 	candidates := slices.DeleteFunc(diagnose.Candidates(c, s.Known), func(f diagnose.Fix) bool { return f.Kind == diagnose.Setting })
 	d, err := diagnose.Diagnose(ctx, c, slices.Values(candidates))
+	if d == nil && isLimited {
+		isLimited = false
+		d, err = diagnose.Diagnose(ctx, c.Within(retryStates), slices.Values(candidates))
+	}
 	if d == nil || d.Changes() == nil {
 		if !s.hasEnded(ctx) && isLimited {
 			s.stop("the limit on the search for a fix")
