@@ -39,7 +39,7 @@ func Find(ctx context.Context, c Counterexample, bugs []Bug) (*Diagnosis, error)
 }
 
 // Explain diagnoses every counterexample of out. It sets each property's Diagnosis and Known
-// and its trace's Closed from the same result, so that they cannot disagree.
+// and its trace's Closed for the same ticket. If the fix is a mode, the former two describe its known bug.
 func Explain(ctx context.Context, models registry.Models, e registry.Entry, out *report.Outcome, bugs []Bug, o explorer.Options) error {
 	ctx, stop := budget.Start(ctx, budget.Limits{Time: o.Timeout, Metered: true})
 	defer stop()
@@ -54,6 +54,15 @@ func Explain(ctx context.Context, models registry.Models, e registry.Entry, out 
 			return err
 		}
 		d.Store(p, e, bugs)
+		if isMode := d != nil && d.isDesign() && d.Kind == Released; isMode && bugs != nil {
+			isOtherBug := func(f Fix) bool {
+				return f.Specs == nil || f.Kind != Released || !slices.Contains(f.Tickets, d.Ticket())
+			}
+			if part, _ := Diagnose(ctx, c, slices.Values(slices.DeleteFunc(Candidates(c, bugs), isOtherBug))); part != nil {
+				part.Store(p, e, bugs)
+				p.Trace.Closed = d.Cure(e)
+			}
+		}
 	}
 	return nil
 }
@@ -65,9 +74,6 @@ func (d *Diagnosis) Store(p *report.Property, e registry.Entry, bugs []Bug) {
 		return
 	}
 	p.Diagnosis = d.summary()
-	if i := slices.IndexFunc(bugs, d.isDesignedFor); i >= 0 {
-		d.Specs = bugs[i].Specs
-	}
 	if len(d.Specs) > 0 {
 		p.Known = []report.Known{{Specs: d.Specs, Refs: d.Tickets, Keys: p.Diagnosis.Keys, Finding: d.finding().Summary}}
 		if i := slices.IndexFunc(bugs, func(b Bug) bool { return slices.Equal(b.Specs, d.Specs) }); i >= 0 {
@@ -77,12 +83,6 @@ func (d *Diagnosis) Store(p *report.Property, e registry.Entry, bugs []Bug) {
 			p.Known[0].Keys = []report.Key{{Name: e.Variants().Key(), Value: d.Rules.As}}
 		}
 	}
-}
-
-// isDesignedFor reports whether d is a later mode that shares its ticket and its main constant with the fix of a bug.
-func (d *Diagnosis) isDesignedFor(b Bug) bool {
-	isMode := d.isDesign() && d.Kind == Released && len(d.needed) > 0
-	return isMode && slices.Contains(b.Refs, d.Ticket()) && b.Fix[d.needed[0].Name] != ""
 }
 
 func (d *Diagnosis) summary() *report.Diagnosis {
