@@ -176,7 +176,7 @@ func (m *catalog) weakens(f Fix) bool {
 			}
 			return wording.HistoryOf(m.Entry.Name()).Undoes(v.Name, current, v.Text) != nil && v.Text != c.Prevents.By
 		}
-		return current == c.Prevents.By && !(m.isUndone(c) && f.Suspected)
+		return current == c.Prevents.By && v.Text != current && !(m.isUndone(c) && f.Suspected)
 	})
 }
 
