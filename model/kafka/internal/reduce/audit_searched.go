@@ -87,4 +87,6 @@ func (u *auditor) checkFrom(s *protocol.State, actors protocol.BrokerSet, depth 
 }
 
 // hasActor reports whether the first argument of a rule is the broker that takes the step.
-func hasActor(r *rule) bool { return r.Name != "LateAlterPartition" && r.Name != "ElectUnclean" }
+func hasActor(r *rule) bool {
+	return r.Name != "LateAlterPartition" && r.Name != "ElectUnclean" && r.Name != "ChangeMinIsr"
+}

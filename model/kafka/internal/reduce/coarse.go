@@ -86,7 +86,8 @@ func (a *abstractor) allowsCoarseModel() bool {
 	readsController := a.CommitBy != protocol.CommitByAnyLeader || a.Bounds().ControlledShutdowns.Enabled()
 	unfencesMembers := a.RestartInSteps || a.Bounds().SessionRecoveries.Enabled()
 	readsRecordIDs := a.TrackAcks != protocol.AcksOff || a.Idempotence
-	return a.offsets && !readsController && !unfencesMembers && !readsRecordIDs
+	isExcluded := readsController || unfencesMembers || readsRecordIDs
+	return a.offsets && !a.minIsr && !isExcluded
 }
 
 // coarseAbstraction returns the coarse model of a configuration that allows it.

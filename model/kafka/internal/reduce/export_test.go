@@ -31,6 +31,9 @@ func WrongAbstractions(p *protocol.Protocol, rules []rule) map[string]*core.Abst
 				b.Response.HW = b.HW
 			}
 		}),
+		"a leader forgets a new min ISR": alsoErasing(func(_ *protocol.State, b *protocol.Broker) {
+			b.MinIsr = 0
+		}),
 		"a leader forgets every offset": alsoErasing(func(_ *protocol.State, b *protocol.Broker) {
 			b.Remotes = [protocol.MaxBrokers]protocol.FollowerState{}
 		}),

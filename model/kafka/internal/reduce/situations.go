@@ -93,14 +93,15 @@ func canCommit(leader, follower *protocol.Broker, f int) bool {
 func hasDetails(s *protocol.State, b int, leader *protocol.Broker) bool {
 	x := &s.Brokers[b]
 	hasMessage := x.Response.Kind != protocol.NoResponse || x.Request.Progress != protocol.NoRequest || s.Alter.From == protocol.IDOf(b)
-	isUpToDate := leader != nil && x.Epoch == s.Controller.Epoch
+	isUpToDate := leader != nil && x.Epoch == s.Controller.Epoch && x.MinIsr == s.Controller.MinIsr
 	return hasMessage || !isUpToDate && !x.Down()
 }
 
-// withOffsets adds to the situation of broker b its offsets, and more of its standing with the controller.
+// withOffsets adds to the situation of broker b its offsets, min ISR, and more of its standing with the controller.
 func withOffsets(p *protocol.Protocol, s *protocol.State, b int) uint64 {
 	x, c := &s.Brokers[b], &s.Controller
 	offsets := uint64(x.Log.End) | uint64(x.HW)<<8 | uint64(x.EpochStart)<<16
+	offsets |= uint64(x.MinIsr)<<24 | uint64(c.MinIsr)<<27
 	standing := bit(c.Fenced.Has(b)) | bit(c.Elr.Has(b))<<1
 	if s.Alter.From == protocol.IDOf(b) {
 		standing |= 1<<2 | bit(p.IsStaleRequest(c, &s.Alter, b))<<3
