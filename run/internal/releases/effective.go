@@ -1,0 +1,38 @@
+package releases
+
+// This file recognizes the searches that differ only in fixes without an effect.
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"mc/model"
+	"mc/run/registry"
+)
+
+// effectiveValues describes the values of all constants, except for the rules about an event that the bounds omit.
+// Two sets with the same description have the same traces.
+func effectiveValues(e registry.Entry, set map[string]string) (string, error) {
+	constants, err := e.Constants(set)
+	if err != nil {
+		return "", err
+	}
+	values, err := model.Resolve(constants, set)
+	if err != nil {
+		return "", err
+	}
+	isNoBound := func(name string) bool {
+		i := slices.IndexFunc(constants, func(c model.Constant) bool { return c.Name == name })
+		return i < 0 || constants[i].Switch || constants[i].Choices != nil
+	}
+	namesOnlyBounds := func(need string) bool { return !slices.ContainsFunc(model.Speaks(need), isNoBound) }
+	effective := maps.Clone(values)
+	for _, c := range constants {
+		isRule := c.Switch && c.Role == model.OfVariant
+		if isRule && slices.ContainsFunc(model.Unmet(constants, values, c.Needs), namesOnlyBounds) {
+			delete(effective, c.Name)
+		}
+	}
+	return fmt.Sprint(effective), nil
+}
