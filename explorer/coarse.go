@@ -46,9 +46,6 @@ func searchCoarseModel(ctx context.Context, m *core.System, opt Options) (*Resul
 		return undecided, nil
 	}
 	r.Forgets = abstraction.Doc
-	for i, action := range r.Actions { // An action may occur only as a part of another one.
-		r.Actions[i].Absent = action.Fired == 0
-	}
 	return r, nil
 }
 

@@ -47,6 +47,9 @@ type Outcome struct {
 	// Warnings holds the warnings of a TLA+ specification for the result cache. It is for mc's own packages.
 	Warnings []warning.Warning
 
+	// Coarse says that the search has merged some actions into others, so a count of 0 shows nothing. It is for mc's own packages.
+	Coarse bool
+
 	// Searches has a sentence for each search that the check of a mode or a release ran.
 	// It is nil if one search decided a small question.
 	Searches []string

@@ -59,13 +59,14 @@ func (p *Plan) searches() (required, optional []search) {
 	}
 	first, mayTakeShortcuts := cmp.Or(fallback, requested), requested.asksOnlyForVerdicts()
 	complete := exhaustive
-	if mayTakeShortcuts && s.AllowsCoarseSearch() {
+	if requested.usesCoarseModel() {
 		complete = coarseFirst
 	}
 	short, shallow := requested.atMost(s.Catalog.RestrictedStates), requested.atMost(s.Catalog.ShallowStates)
 
-	// A large question first gets the searches that find most violations quickly.
-	if mayTakeShortcuts && s.IsLarge() {
+	// The searches that find most violations quickly come first if the shortest trace is too costly or is not needed.
+	needsNoShortestTrace := requested.AnyTrace && fallback == nil && !requested.hasTheorem()
+	if mayTakeShortcuts && (s.IsLarge() || needsNoShortestTrace) {
 		required = append(required,
 			search{of: requested, method: restricted, concludes: violationOnly, when: always, maxStates: short},
 			search{of: requested, method: exhaustive, concludes: violationOnly, when: p.needsShallowSearch, maxStates: shallow},
@@ -117,6 +118,14 @@ func (q Request) asksOnlyForVerdicts() bool {
 	})
 }
 
+// usesCoarseModel reports whether a search of the coarse model is likely to save time.
+// It does for a large question, and for an expected pass that costs more than the audit of that model.
+func (q Request) usesCoarseModel() bool {
+	s := q.Scenario
+	expectsPass := q.hasTheorem() && s.Catalog.CoarsePays.Hold(s.Values)
+	return (expectsPass || s.AllowsCoarseSearch()) && q.asksOnlyForVerdicts()
+}
+
 // failsBeyondBounds reports whether mc chose every bound, so that a violation with
 // higher bounds is a failure. Otherwise that violation is an omission.
 func (q Request) failsBeyondBounds() bool {
@@ -128,9 +137,9 @@ func (q Request) probe() probe { return probe{q, q.Scenario.Catalog, modes.Value
 // hasTheorem reports whether a theorem says that every property of a request holds.
 func (q Request) hasTheorem() bool { return q.Scenario.Proves(q.Job.Options.Check) }
 
-// lowerBounds returns the bounds of the searches with few faults. A question that a theorem covers needs none.
+// lowerBounds returns the bounds of the searches with few faults. A small question, or one that a theorem covers, needs none.
 func (q Request) lowerBounds() (list []map[string]int) {
-	if q.hasTheorem() {
+	if q.hasTheorem() || !q.Scenario.IsLarge() {
 		return nil
 	}
 	current := q.probe()
@@ -161,6 +170,7 @@ func (q Request) atMost(states uint64) func() uint64 {
 // limit returns the limit of the complete search. The user should not wait long for the rest of a failure.
 func (q *question) limit() uint64 {
 	switch {
+	case q.Scenario == nil || !q.Scenario.IsLarge():
 	case q.failsRestricted:
 		return cmp.Or(q.MaxStates, q.atMost(q.Scenario.Catalog.RestrictedStates)())
 	case q.isViolated() && q.Guarantees.Result(q.out.Properties, q.out.Properties[0]).Trace != nil:
@@ -179,7 +189,8 @@ func (q *question) limitBeyondBounds() uint64 {
 
 // needsHigherBounds reports whether the complete search has finished, and no earlier search has tried the higher bounds.
 func (q *question) needsHigherBounds() bool {
-	return q.searched && !q.failsRestricted && len(q.out.Cut.Reasons) == 0
+	hasTried := q.failsRestricted && q.Scenario.IsLarge()
+	return q.searched && !hasTried && len(q.out.Cut.Reasons) == 0
 }
 
 // needsShallowSearch reports whether the searches with few faults, which have one record, could delay a short counterexample.
@@ -200,9 +211,8 @@ func (p *Plan) affordableStates() uint64 {
 // expectsPass reports whether a theorem says that the requested question holds, as its fallback does.
 // The size of the fallback's search then predicts that of the attempt.
 func (p *Plan) expectsPass() bool {
-	usesCoarseModel := p.requested.Scenario.AllowsCoarseSearch() && p.requested.asksOnlyForVerdicts()
 	isInDoubt := p.doubtsTheorem || len(p.suspicions) > 0
-	return p.fallsBack() && usesCoarseModel && p.requested.hasTheorem() && !p.fallback.isViolated() && !isInDoubt
+	return p.fallsBack() && p.requested.usesCoarseModel() && p.requested.hasTheorem() && !p.fallback.isViolated() && !isInDoubt
 }
 
 // isExcusedByTheorem reports whether the attempt could neither finish nor find a counterexample.

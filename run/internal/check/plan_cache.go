@@ -28,9 +28,11 @@ func (p *Plan) readCache() (*question, error) {
 		questions = append(questions, p.fallback)
 	}
 	for _, q := range questions {
-		out, err := suite.Get(c.Cache, q.cacheKey)
-		if err == cache.ErrNone && q.undiagnosed {
-			out, err = suite.Get(c.Cache, undiagnosedKey(q.cacheKey))
+		var out *report.Outcome
+		for _, key := range q.cacheKeys() {
+			if out, err = suite.Get(c.Cache, key); err != cache.ErrNone {
+				break
+			}
 		}
 		if err == nil {
 			q.out, q.cached = out, true
@@ -52,13 +54,23 @@ func (p *Plan) writeCache(q *question) {
 		return
 	}
 	key := q.cacheKey
-	if q.undiagnosed && slices.ContainsFunc(q.out.Properties, func(p report.Property) bool { return p.Trace != nil }) {
-		key = undiagnosedKey(key)
+	if keys := q.cacheKeys(); slices.ContainsFunc(q.out.Properties, func(p report.Property) bool { return p.Trace != nil }) {
+		key = keys[len(keys)-1]
 	}
 	if err := suite.Put(c.Cache, key, q.out); err != nil {
 		c.cacheFull.Do(func() { c.warnf("cannot write to the result cache: %v", err) })
 	}
 }
 
-// undiagnosedKey keeps a counterexample without a diagnosis from the checks that need one.
-func undiagnosedKey(key string) string { return cache.Key(map[string]any{"undiagnosed": key}) }
+// cacheKeys returns the keys of the outcomes that can answer a question. Its own counterexamples
+// get the last one, which keeps them from the checks that need a diagnosis or the shortest trace.
+func (q *question) cacheKeys() []string {
+	keys := []string{q.cacheKey}
+	if q.undiagnosed {
+		keys = append(keys, cache.Key(map[string]any{"undiagnosed": q.cacheKey}))
+	}
+	if q.AnyTrace {
+		keys = append(keys, cache.Key(map[string]any{"any trace": q.cacheKey}))
+	}
+	return keys
+}

@@ -208,11 +208,15 @@ func (p *Plan) findViolationBeyondBounds(ctx context.Context, s search) error {
 		return err
 	}
 	isFinished := len(out.Cut.Reasons) == 0
+	isPreliminary := !q.searched && !q.Scenario.IsLarge() // The complete search is followed by its own searches with higher bounds.
 	endsCheck := out.Cut.By(explorer.Timeout) || out.Cut.By(explorer.Interrupted)
 	// The exhaustive search is expected to reach its limit on states, and the restricted search follows it.
 	continues := s.method != restricted && out.Cut.By(explorer.MaxStates)
 	for _, name := range open {
 		found := resultOf(out, name)
+		if isPreliminary && !hasTrace(out, name) {
+			continue
+		}
 		if found == nil || found.Trace != nil || isFinished {
 			q.triedBeyond = append(q.triedBeyond, name)
 		}
