@@ -80,7 +80,7 @@ var Options = declare(model.OfScenario, []Entry{
 			"off, a power failure deletes unflushed records instead of corrupting them.",
 		Field:   onOff(func(p *config) *bool { return &p.TornWrites }),
 		Default: "off",
-		Needs:   []string{"lossy_crashes or loading_crashes"},
+		Needs:   []string{"lossy_crashes or loading_crashes or kills"},
 	},
 	{
 		Name:    "partial_loss",
