@@ -2,6 +2,7 @@ package registry
 
 import (
 	"context"
+	"fmt"
 
 	"mc/explorer/simulate"
 	"mc/internal/core"
@@ -39,6 +40,9 @@ func (e *entry) Walk(ctx context.Context, job Job, o simulate.Options) (_ *repor
 	out.TranslationWarnings = translationWarnings(m)
 	out.Constrained = m.Within != nil || m.ActionConstraint != nil
 	out.Omitted = moduleOmissions(m, job)
+	if r.Cut && r.Walks < o.Walks {
+		out.Omitted = append(out.Omitted, judge.Omission{Kind: judge.SmallBounds, Text: fmt.Sprintf("the time ended after %d of %d walks", r.Walks, o.Walks)})
+	}
 	for _, formula := range r.Unfinished {
 		out.Omitted = append(out.Omitted, judge.Omission{Kind: judge.UnfinishedEvaluation, Text: "the evaluation of " + formula + " did not finish"})
 	}

@@ -31,8 +31,9 @@ func (q Request) restsOnFirstSearch(r *report.Report) bool {
 	if r.Release != nil {
 		return ListsBugs(r)
 	}
-	isPlainSearch := r.Widened == nil && q.Spec.Script() == nil && q.Spec.Init == nil && len(q.Spec.Expect) == 0
-	return isPlainSearch && (q.Spec.Check != nil || q.Overrides.Release != "")
+	startsEmpty := q.Spec.Script() == nil && q.Spec.Init == nil
+	isAsked := q.Spec.Check != nil || q.Overrides.Release != ""
+	return startsEmpty && isAsked && !q.Origin.IsBuiltin()
 }
 
 // updateVerdict derives the verdict of an outcome from those of its properties.

@@ -2,7 +2,9 @@
 package judgement
 
 import (
+	"mc/explorer"
 	"mc/internal/judge"
+	"mc/model"
 	"mc/report"
 	"mc/run/internal/guarantee"
 	"mc/run/specfile"
@@ -12,12 +14,16 @@ import (
 func Of(out *report.Outcome, expect map[string]specfile.Expectation, strict bool, controls ...judge.Code) judge.Judgement {
 	r := judge.Result{Verdict: out.Verdict, Exhaustive: out.Exhaustive, Limited: len(out.Cut.Reasons) > 0, Scripted: out.Script != nil,
 		Omissions: out.Omissions(), Controls: controls}
+	dependsOnMachine := out.Cut.By(explorer.Timeout) || out.Cut.By(explorer.Memory)
 	for _, p := range out.Properties {
 		name, e := p.Name, expect[p.Name]
 		if e.AnyPart {
 			p = guarantee.Decide(out.Model, out.Properties, p)
 		}
 		one := judge.Property{Name: name, Kind: p.Kind, Part: p.Part, Script: p.Script, Verdict: p.Verdict, Length: p.States()}
+		if p.Verdict == model.HoldsWithinBounds && dependsOnMachine { // No expectation accepts such bounds.
+			one.Verdict = model.Inconclusive
+		}
 		if p.Wider == nil { // An expectation is about the spec's own bounds.
 			one.Expect = judge.Expectation{Verdict: e.Verdict, Length: e.Length}
 		}

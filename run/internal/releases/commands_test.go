@@ -191,7 +191,10 @@ func TestOneRecordShowsNoLogAgreement(t *testing.T) {
 	const vacuous = `vacuous Replicas never disagree`
 	mc.run(t, checkLosses+",log-matching-below-hw -v", verdict.Safety, vacuous, `for up to: 1 expired session`)
 	mc.run(t, checkLosses, verdict.Safety, `for 1 of 1 sets of faults`, `!for up to`)
-	mc.run(t, "mc check --release 3.9 --check log-matching-below-hw --set replicas=2 --set session_expirations=1 --strict", verdict.Unmet, vacuous)
+	const oneRecord = "mc check --release 3.9 --check log-matching-below-hw --set replicas=2 --set session_expirations=1 --strict"
+	mc.run(t, oneRecord, verdict.Unmet, vacuous)
+	mc.run(t, oneRecord+" --expect log-matching-below-hw=holds", verdict.Unmet, vacuous)
+	mc.run(t, oneRecord+" --expect log-matching-below-hw=vacuous", verdict.OK, vacuous)
 }
 
 func TestRefusedConfigurationIsNoKnownViolation(t *testing.T) {
