@@ -79,6 +79,8 @@ func (f *File) sealEdited() (*editedFile, error) {
 		f.Schema = schemaDrawsEdited
 	} else if f.schema() == schemaMode {
 		f.Schema = schemaModeEdited
+	} else if f.schema() == schemaStrings {
+		f.Schema = schemaStringsEdited
 	}
 	out := &editedFile{File: *f, Start: editedFrame{Parts: f.Start.Parts, Edits: edits[0]}, Steps: make([]editedStep, len(f.Steps))}
 	for i := range f.Steps {

@@ -82,6 +82,12 @@ var formats = []format{
 		`printf 'name: s\nmodel: kafka\nmode: elr\nset: {replicas: 5, fetch_records: 1}\nsteps:\n' >s.yaml; ` +
 			`for i in 1 2 3 4 5 6 7 8 9 10; do printf -- '- produce\n- settle\n- produce\n- settle\n' >>s.yaml; done; ` +
 			"mc check -q s.yaml -o t.json >/dev/null; mc replay t.json >/dev/null && cat t.json"}},
+	{"mc.trace/15", reflect.TypeFor[traces.File](), []string{
+		`printf -- '---- MODULE M ----\nCONSTANT C\nVARIABLE x\nI == x = {}\nN == x'"'"' = C\nP == x = {}\n====' >M.tla; ` +
+			`echo CONSTANT C = {} INIT I NEXT N INVARIANT P >M.cfg; mc check -q M.tla --set 'C={"a"}' -o t.json >/dev/null; mc show t.json --format json`}},
+	{largeTraces[5], reflect.TypeFor[traces.File](), []string{
+		`printf -- '---- MODULE M ----\nEXTENDS Naturals\nCONSTANT C\nVARIABLES x, y\nI == x = 0 /\\ y = [i \\in 1..2000 |-> C]\nN == x'"'"' = x + 1 /\\ UNCHANGED y\nP == x < 120\n====' >M.tla; ` +
+			`echo CONSTANT C = {} INIT I NEXT N INVARIANT P >M.cfg; mc check -q M.tla --set 'C={"a"}' -o t.json >/dev/null; mc show t.json --format json`}},
 	{report.ValidationSchema, report.Shapes()[report.ValidationSchema], []string{
 		"mc validate -q --json --topic orders.v1 --partition 1 brokers/recorded/testdata/stock/p01-unclean-election-stock-logs-4.1.1.tar.gz",
 		"mc validate -q --json brokers/recorded/testdata/d02-last-known-leader-fenced-4.0.0.tar.gz",
@@ -199,7 +205,7 @@ func strict(t *testing.T, name string, of reflect.Type) *jsonschema.Schema {
 	raw, words := &jsonschema.Schema{}, &jsonschema.Schema{Type: "string"}
 	types := map[reflect.Type]*jsonschema.Schema{reflect.TypeFor[json.RawMessage](): raw}
 	if of != reflect.TypeFor[traces.File]() {
-		trace := strict(t, "mc.trace/13", reflect.TypeFor[traces.File]())
+		trace := strict(t, "mc.trace/15", reflect.TypeFor[traces.File]())
 		trace.Schema, trace.Title = "", ""
 		trace.Properties["schema"] = words // any version
 		allowEdits(trace)
@@ -258,13 +264,16 @@ func strict(t *testing.T, name string, of reflect.Type) *jsonschema.Schema {
 	if slices.Contains(traces.Schemas[:12], name) {
 		delete(s.Properties["spec"].Properties, "mode")
 	}
+	if slices.Contains(traces.Schemas[:14], name) {
+		delete(s.Properties["source"].Properties, "unknown_strings")
+	}
 	s.Schema, s.Title = "https://json-schema.org/draft/2020-12/schema", name
 	var constant any = name
 	s.Properties["schema"] = &jsonschema.Schema{Const: &constant}
 	return s
 }
 
-var largeTraces = []string{"mc.trace/6", "mc.trace/8", "mc.trace/10", "mc.trace/12", "mc.trace/14"}
+var largeTraces = []string{"mc.trace/6", "mc.trace/8", "mc.trace/10", "mc.trace/12", "mc.trace/14", "mc.trace/16"}
 
 // allowEdits lets the states in the schema of a trace be edits, and returns their schemas.
 func allowEdits(trace *jsonschema.Schema) []*jsonschema.Schema {

@@ -31,18 +31,24 @@ func TestOnlyStringsThatSelectABehaviorAreDoubted(t *testing.T) {
 		before, flags, edit string
 		want                verdict.Code
 	}{
-		"nodes":                  {"", hasty, fix, verdict.OK},
-		"one of the nodes":       {"", hasty + ` --set First="c"`, fix, verdict.OK},
-		"a further node":         {`n1, n2, n3|"a", "b"`, hasty, fix, verdict.OK},
-		"a flag in a variable":   {"", hasty, rename, verdict.Inconclusive},
-		"a flag beside a second": {"", `--set Flags={"hasty","quiet"}`, rename, verdict.Inconclusive},
+		"nodes":                   {"", hasty, fix, verdict.OK},
+		"one of the nodes":        {"", hasty + ` --set First="c"`, fix, verdict.OK},
+		"a further node":          {`n1, n2, n3|"a", "b"`, hasty, fix, verdict.OK},
+		"a flag in a variable":    {"", hasty, rename, verdict.Inconclusive},
+		"a flag beside a second":  {"", `--set Flags={"hasty","quiet"}`, rename, verdict.Inconclusive},
+		"two flags in a variable": {`"slow" # "quiet"|"quiet" \in flags`, `--set Flags={"hasty","quiet"}`, rename + "|quiet|silent", verdict.Inconclusive},
+		"an argument of a step":   {`"hasty" \in flags|"hasty" \in votes`, `--set Nodes={"hasty","b","c"}`, rename, verdict.Inconclusive},
+		"a field of a record":     {`"hasty" \in flags|[f \in flags ↦ 1] = [hasty ↦ 1]`, hasty, rename, verdict.Inconclusive},
 	} {
 		t.Run(name, func(t *testing.T) {
 			workspace(t, votesSuite)
 			if c.before != "" {
 				editFiles(t, votesSuite, c.before)
 			}
-			runLine(t, verdict.Safety, `check -q s -o s/testdata/mc/ --set Nodes={"a","b","c"} `+c.flags)
+			if !strings.Contains(c.flags, "Nodes") {
+				c.flags += ` --set Nodes={"a","b","c"}`
+			}
+			runLine(t, verdict.Safety, "check -q s -o s/testdata/mc/ "+c.flags)
 			editFiles(t, votesSuite, c.edit)
 			runLine(t, c.want, "replay s/testdata/mc/votes.json --strict")
 			json, _ := runLine(t, c.want, "check s --strict --json")

@@ -36,7 +36,6 @@ func (s settings) withRenamedValues(ctx context.Context, l *load.Loader, ofSpec 
 	maps.Copy(current, ofSpec)
 	newNames := renamedWords(f.Constants, current)
 
-	names := nodeNames(registry.Module(entry).System().Source, f)
 	renamed := map[string]string{}
 	for _, name := range slices.Sorted(maps.Keys(f.Source.Set)) {
 		was := f.Source.Set[name]
@@ -46,7 +45,7 @@ func (s settings) withRenamedValues(ctx context.Context, l *load.Loader, ofSpec 
 		if is := ofSpec[name]; is != "" && is != was && isWord(was) {
 			s.kept = append(s.kept, fmt.Sprintf("keeps %s=%s, whereas its spec sets %s", name, was, is))
 		}
-		if unknown := unknownValues(registry.Module(entry), f, name, names); unknown != nil {
+		if unknown := unknownValues(registry.Module(entry), f, name); unknown != nil {
 			s.assume("the replay keeps %s=%s, although the specification does not contain %s (an ASSUME can list a valid value)", name, was, wording.List(unknown, "or"))
 			if isWord(ofSpec[name]) {
 				renamed[name] = cmp.Or(renamed[name], ofSpec[name])
@@ -69,10 +68,10 @@ func (s settings) noteKept(l *load.Loader, name string) {
 }
 
 // unknownValues returns the strings in a setting of f that a module lacks, and the model values that it no longer declares.
-// A module need not contain the names of its nodes.
-func unknownValues(module *tla.Spec, f *traces.File, setting string, nodeNames []string) (values []string) {
+// It omits the strings that the recorded module also lacked, such as the names of nodes, because no edit can have renamed them.
+func unknownValues(module *tla.Spec, f *traces.File, setting string) (values []string) {
 	for _, u := range module.System().Source.UnknownStrings {
-		if u.Setting == setting && !slices.Contains(nodeNames, u.Literal) {
+		if u.Setting == setting && !slices.Contains(f.Source.UnknownStrings, u.Literal) {
 			values = append(values, u.Literal)
 		}
 	}
