@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"mc/internal/testtier"
+	"mc/internal/warning"
 	"mc/invariants/kafka"
 	"mc/model"
 	"mc/model/kafka/script"
@@ -110,7 +111,7 @@ func TestInterruptSkipsSavedTraces(t *testing.T) {
 	defer cancel()
 	saved := suite.Saved{File: "t.json", Trace: &traces.File{}}
 	b := check.Batch{Traces: []suite.Saved{saved, saved, saved}}
-	b.JudgeTrace = func(context.Context, suite.Saved, bool) (*report.Outcome, error) {
+	b.JudgeTrace = func(context.Context, suite.Saved, bool, *warning.Log) (*report.Outcome, error) {
 		cancel()
 		return nil, check.ErrInterrupted
 	}

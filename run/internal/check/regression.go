@@ -15,6 +15,7 @@ import (
 
 	"mc/internal/builtin"
 	"mc/internal/sourcefs"
+	"mc/internal/warning"
 	"mc/model"
 	"mc/model/tla"
 	"mc/report"
@@ -37,14 +38,14 @@ func (e *Stopped) Error() string { return e.Reason }
 var ErrInterrupted = &Stopped{"not checked, because mc was interrupted"}
 
 // replay judges the current model by a regression trace. A violation fails unless the trace's spec expects it.
-func (b Batch) replay(ctx context.Context, saved suite.Saved) Result {
+func (b Batch) replay(ctx context.Context, saved suite.Saved, log *warning.Log) Result {
 	interrupted := Result{Name: saved.File, Skipped: true, Code: verdict.Interrupted, Err: ErrInterrupted}
 	if ctx.Err() != nil {
 		return interrupted
 	}
 	spec, property := saved.Trace.Spec, saved.Trace.Property.Name
 	isRepeated := slices.ContainsFunc(b.Requests, func(q Request) bool { return q.repeatsSearchOf(saved.Trace) || q.provesPropertyOf(saved.Trace) })
-	out, err := b.JudgeTrace(ctx, saved, isRepeated)
+	out, err := b.JudgeTrace(ctx, saved, isRepeated, log)
 	switch code, _ := load.ModuleCode(err); {
 	case errors.Is(err, ErrInterrupted):
 		return interrupted

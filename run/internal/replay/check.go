@@ -53,7 +53,7 @@ func (j *judging) judge(ctx context.Context, l *load.Loader, c *traces.Compariso
 	}
 	if j.results != nil {
 		change.Search = func(ctx context.Context, entry registry.Entry, job registry.Job) (*report.Outcome, error) {
-			return j.results.Search(ctx, entry, predicatesOf(c.File), job)
+			return j.results.Search(ctx, entry, predicatesOf(c.File), job, l.Warnings)
 		}
 	}
 	j.result = diagnose.Judge(ctx, c, change.Within(l.Search.Workers, j.maxStates), required)

@@ -40,13 +40,13 @@ func NewSavedJudge(l *load.Loader) *SavedJudge {
 
 // Judge returns a violation if the current model still has the bug of a trace, and a pass if the bug is fixed.
 // The omissions of a pass are the reasons to doubt it. isRepeated says that the trace's spec decides the
-// same question in this command.
+// same question in this command. The log receives the warnings, also those of shared modules and searches.
 //
 // A *registry.EvaluationError is the bug of a trace that ends in an error. A *check.Stopped names the
 // interrupt or the limit that ended the work. Any other error says why the trace cannot be judged.
-func (s *SavedJudge) Judge(ctx context.Context, saved suite.Saved, isRepeated bool) (*report.Outcome, error) {
+func (s *SavedJudge) Judge(ctx context.Context, saved suite.Saved, isRepeated bool, log *warning.Log) (*report.Outcome, error) {
 	f, search := saved.Trace, s.loader.Search
-	l := load.New(s.loader.Host, load.Request{Search: search, Runtime: s.loader.Runtime}).Logging(new(warning.Log))
+	l := load.New(s.loader.Host, load.Request{Search: search, Runtime: s.loader.Runtime}).Logging(log)
 	l.Notify, l.Modules = func(string) {}, &s.modules // Edits since the recording are normal in a suite.
 	ctx, stop := budget.Start(ctx, budget.Limits{Time: search.Timeout, Memory: search.Memory})
 	defer stop()

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"mc/explorer"
+	"mc/internal/warning"
 	"mc/model/ask"
 	"mc/report"
 	"mc/run/cache"
@@ -25,13 +26,15 @@ type Store struct {
 func New(c *cache.Cache) *Store { return &Store{c, map[string]*report.Outcome{}} }
 
 // Search returns the outcome of a job, which the caller must not change.
-// The predicates are those with which a TLA+ module was loaded.
-func (s *Store) Search(ctx context.Context, entry registry.Entry, predicates []ask.Question, job registry.Job) (*report.Outcome, error) {
+// The predicates are those with which a TLA+ module was loaded. The log must be the one that receives
+// the warnings of that module. Search stores them with a new outcome, and adds those of a stored outcome.
+func (s *Store) Search(ctx context.Context, entry registry.Entry, predicates []ask.Question, job registry.Job, log *warning.Log) (*report.Outcome, error) {
 	key, err := suite.Key(entry, &specfile.Spec{Questions: predicates}, job, false)
 	if err != nil {
 		return nil, err
 	}
 	if out, ok := s.outcomes[key]; ok {
+		log.Add(out.Warnings...)
 		return out, nil
 	}
 	out, err := suite.Get(s.cache, key)
@@ -39,10 +42,12 @@ func (s *Store) Search(ctx context.Context, entry registry.Entry, predicates []a
 		if out, err = entry.Check(ctx, job); err != nil {
 			return nil, err
 		}
+		out.Warnings = log.OfModule()
 		if s.cache != nil && suite.Keepable(out) {
 			_ = suite.Put(s.cache, key, out) // The checks of the specs warn of a cache that cannot be written.
 		}
 	}
+	log.Add(out.Warnings...)
 	if isRepeatable(out) {
 		s.outcomes[key] = out
 	}

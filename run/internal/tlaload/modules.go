@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"errors"
 	"slices"
+	"sync"
 	"time"
 
 	"mc/internal/budget"
@@ -26,10 +27,43 @@ type Modules struct {
 }
 
 type loaded struct {
-	key    string
-	module *tla.Spec
-	err    error
-	bytes  func() int64 // of the module's values
+	key      string
+	module   *tla.Spec
+	err      error
+	bytes    func() int64 // of the module's values
+	warnings *relay
+}
+
+// relay passes the warnings of a module to each of its users in turn, because a module gives each warning only once.
+type relay struct {
+	mutex sync.Mutex
+	texts []string
+	warn  func(string) // of the latest user; may be nil
+}
+
+func (r *relay) add(text string) {
+	r.mutex.Lock()
+	defer r.mutex.Unlock()
+	r.texts = append(r.texts, text)
+	sendWarnings(r.warn, text)
+}
+
+// redirect passes the earlier warnings and all later ones to warn.
+func (r *relay) redirect(warn func(string)) {
+	r.mutex.Lock()
+	defer r.mutex.Unlock()
+	r.warn = warn
+	sendWarnings(warn, r.texts...)
+}
+
+// sendWarnings passes each text to warn, which may be nil.
+func sendWarnings(warn func(string), texts ...string) {
+	if warn == nil {
+		return
+	}
+	for _, text := range texts {
+		warn(text)
+	}
 }
 
 // load is [Load] for options that neither print nor write.
@@ -46,10 +80,13 @@ func (m *Modules) load(ctx context.Context, path string, o tla.Options, timeout 
 		if found.module != nil {
 			found.module.System().Source.UseBudget(ctx)
 		}
+		found.warnings.redirect(o.Warn)
 		return found.module, found.err
 	}
+	warnings := &relay{warn: o.Warn}
+	o.Warn = warnings.add
 	module, err := Load(path, o, timeout)
-	result := loaded{key, module, err, func() int64 { return 0 }}
+	result := loaded{key, module, err, func() int64 { return 0 }, warnings}
 	isReusable := IsConfigError(err)
 	if err == nil {
 		sys := module.System()

@@ -37,7 +37,7 @@ func Load(path string, o tla.Options, timeout time.Duration) (*tla.Spec, error) 
 // Replay holds the limits and permissions for the specification of a trace.
 // Such a specification neither prints nor writes files.
 type Replay struct {
-	Warn func(string) // receives the warnings of evaluations; may be nil
+	Warn func(string) // receives the warnings of loading and of evaluations; may be nil
 
 	AllowExec bool
 	Memory    uint64
@@ -76,6 +76,7 @@ func (r Replay) Load(ctx context.Context, source *traces.Source, f *traces.File)
 	if err != nil {
 		return nil, err
 	}
+	sendWarnings(r.Warn, module.Warnings()...)
 	return registry.OfModule(module), nil
 }
 
