@@ -33,5 +33,6 @@ func (e *Engine) coach(ctx context.Context, q Question) (*coach.Advice, error) {
 		return nil, err
 	}
 	task := coach.Task{Session: session, Goal: p.spec.Check[0], Given: max(q.From, 0), MaxStates: q.Limits.States, Labels: q.Labels}
+	task.Scope = "the faults and writes that the hints cover"
 	return task.Advise(ctx, q.Steps)
 }

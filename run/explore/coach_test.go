@@ -232,7 +232,7 @@ func (x *exercise) checkUnnecessary(t *testing.T, long []string) {
 func TestLastReplicaStandingExercise(t *testing.T) {
 	testtier.Long(t)
 	current := exerciseOf(t, "kip-966", 1).Start
-	released := regexp.MustCompile(`,\s+unclean_restart_leaves_isr: on`).ReplaceAllString(current, "")
+	released := regexp.MustCompile(`,\s+unclean_restart_leaves_isr: on, disk_replacements: 0`).ReplaceAllString(current, "")
 	const restart = "  - power-failure: %[1]s\n  - restart: %[1]s\n  - learn: %[1]s\n"
 	shortcut := fmt.Sprintf(restart, "b1")
 	want := map[string]bool{
@@ -248,6 +248,28 @@ func TestLastReplicaStandingExercise(t *testing.T) {
 	for text, right := range want {
 		if got := grade(t, text); got.Right != right {
 			t.Errorf("got %s for\n%s", got.Says, text)
+		}
+	}
+}
+
+// TestFaultsOfAnswerFiles covers the faults that the explorer does not offer.
+func TestFaultsOfAnswerFiles(t *testing.T) {
+	testtier.Long(t)
+	const forbidden = "The exercise forbids this step."
+	for _, c := range []struct {
+		lesson      string
+		exercise    int
+		steps, want string
+	}{
+		{"kip-903", 2, "learn: b1; fence: b1; unfence: b2; elect-unclean; learn: b2", forbidden},
+		{"kip-966", 1, "fence: b2; fence: b3; replace-disk: b1; restart: b1; learn: b1", forbidden},
+		{"kip-101", 2, "fetch: b2; replace-disk: b2", forbidden},
+		{"kip-101", 2, "fetch: b2; respond: b2", "within 10 steps with the actions that the explorer offers."},
+		{"kip-903", 2, "learn: b1; replace-disk: b1; fence: b1; restart: b1; learn: b1", "reaches the goal of the exercise"},
+	} {
+		text := exerciseOf(t, c.lesson, c.exercise).Start + "  - " + strings.ReplaceAll(c.steps, "; ", "\n  - ")
+		if got := strings.Join(grade(t, text).Says, " "); !strings.Contains(got, c.want) {
+			t.Errorf("%s, %s: got %q, want %q", c.lesson, c.steps, got, c.want)
 		}
 	}
 }

@@ -75,6 +75,7 @@ func (g *grader) progress(ctx context.Context, goal string) (*coach.Advice, erro
 		return nil, err
 	}
 	task := coach.Task{Session: session, Goal: goal, Given: g.actionsBefore(len(g.start.Steps)), MaxSteps: g.exercise.Most, Labels: out.Script.Trace.Labels}
+	task.Scope = "the actions that the explorer offers" // An answer file may also use others, such as a controlled shutdown.
 	task.Accepts = func(trace []string) bool {
 		steps := slices.Clone(g.written.Steps[:len(g.start.Steps)])
 		for _, action := range trace[task.Given:] {

@@ -163,14 +163,15 @@ exercises:
     most: 10
     task: >-
       Add steps so that the leader lacks a committed record, which violates
-      the guarantee "Committed offsets are never lost". You may move leadership with elections, but you may not use crashes, power failures, expired sessions or unclean elections. The trace may have at most 10 steps, including the steps that it already contains.
-    added: [unclean_elections]
+      the guarantee "Committed offsets are never lost". You may move leadership with elections, but you may not use crashes, power failures, disk replacements, expired sessions or unclean elections. The trace may have at most 10 steps, including the steps that it already contains.
+    added: [unclean_elections, admin_unclean_elections, disk_replacements]
     commands: [fetch, respond, elect, learn]
     start: |
       model: kafka
       generation: hw-truncation
       set: {replicas: 2, min_insync_replicas: 2, process_crashes: 0,
-            session_expirations: 0, power_failures: 0, unclean_elections: 0}
+            session_expirations: 0, power_failures: 0, unclean_elections: 0,
+            admin_unclean_elections: 0, disk_replacements: 0}
       steps:
         - produce: {to: b1, values: a, acks: all}
         - fetch: b2

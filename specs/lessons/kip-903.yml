@@ -109,13 +109,14 @@ exercises:
     task: >-
       This exercise uses the KIP-903 protocol and min.insync.replicas=1. Add steps so that the
       leader lacks a committed record. You may not use planned or unclean elections. The file may have at most 8 steps, including the steps that it already contains.
-    added: [unclean_elections]
+    added: [unclean_elections, admin_unclean_elections]
     commands: [learn, fence, unfence, power-failure, restart]
     start: |
       model: kafka
       generation: kip-903
       set: {replicas: 2, min_insync_replicas: 1, process_crashes: 0,
-            planned_elections: 0, unclean_elections: 0}
+            planned_elections: 0, unclean_elections: 0,
+            admin_unclean_elections: 0}
       steps:
         - produce: {to: b1, values: a}
         - fence: b2

@@ -21,6 +21,7 @@ const defaultMaxStates = 500_000
 type Task struct {
 	Session   *registry.Session // the model with the allowed faults; Advise changes its position
 	Goal      string            // the property to violate or to reach
+	Scope     string            // describes what Session allows, as in "the faults that the hints cover"
 	Given     int               // the number of first steps that the student cannot undo
 	MaxSteps  int               // includes the given steps; 0 means no limit
 	MaxStates uint64            // for each search; 0 selects the default
@@ -103,7 +104,7 @@ func (t *Task) assess(ctx context.Context, steps []string) (*Advice, error) {
 	case passed:
 		return t.along(steps, nil), nil
 	case isOutside:
-		return &Advice{Status: Outside, Text: fmt.Sprintf("Step %d exceeds the faults and writes that the hints cover.", stopped.Step)}, nil
+		return &Advice{Status: Outside, Text: fmt.Sprintf("Step %d exceeds %s.", stopped.Step, t.Scope)}, nil
 	}
 	return t.search(ctx, steps)
 }
@@ -155,11 +156,11 @@ func (t *Task) along(steps, rest []string) *Advice {
 }
 
 func (t *Task) deadEnd() *Advice {
-	text := "The goal can no longer be reached with the faults of this scenario"
+	text := "The goal can no longer be reached"
 	if t.MaxSteps > 0 {
-		text += " and at most " + wording.Count(t.MaxSteps, "step")
+		text += " within " + wording.Count(t.MaxSteps, "step")
 	}
-	return &Advice{Status: DeadEnd, Text: text + "."}
+	return &Advice{Status: DeadEnd, Text: text + " with " + t.Scope + "."}
 }
 
 func unknown(reason string) *Advice {
