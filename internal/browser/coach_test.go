@@ -17,6 +17,22 @@ func (p *tab) wantCoach(status string, phrases ...string) {
 	p.wantText(`[data-coach="`+status+`"]`, phrases...)
 }
 
+// takeHint requests a hint, which must be hidden until then, and takes its step. It returns the hint.
+func (p *tab) takeHint(whileShown ...func()) string {
+	p.t.Helper()
+	if hints := p.visible("[data-hint]"); len(hints) > 0 {
+		p.t.Errorf("the hints %q appear without a request", hints)
+	}
+	p.until("the search has ended", `() => !document.querySelector("[data-coach=pending]")`)
+	p.click(`[data-action="hint"]`, "Hint")
+	hint := value[string](p, `() => document.querySelector("[data-hint]").textContent`)
+	for _, check := range whileShown {
+		check()
+	}
+	p.click(`[data-action="hint"]`, "")
+	return hint
+}
+
 // move takes steps whose last argument names their node.
 func (p *tab) move(steps ...string) {
 	p.t.Helper()
@@ -129,21 +145,33 @@ func TestAnswersSurviveAReload(t *testing.T) {
 
 func TestHintsContinueAChallenge(t *testing.T) {
 	h := explore(t)
-	p := laptop(t, h, "start", url.Values{"tab": {"kip-966"}, "step": {"3"}})
+	p := laptop(t, h, "start", url.Values{"tab": {"kip-966"}, "step": {"7"}})
 	if p.move("Fence b3"); len(p.visible("[data-coach]")) > 0 {
 		t.Error("the page coaches free play")
 	}
 	p.click(`[data-action="challenge"]`, "")
+	p = p.reopen(t, h)
+	p.wantCoach("reachable", "6 steps away")
 	p.move("Fence b3")
+	p = p.reopen(t, h)
 	p.wantCoach("reachable", "5 steps away")
+	p.size(390, 844, "light")
+	if p.edges(".prompt", "bottom")[0] > p.edges(`[data-world="1"]`, "top")[0] {
+		t.Error("on a phone, the controls do not end above the second picture")
+	}
+	p.wantInView(`[data-world="0"] [data-lane]`)
 	p.wantFit("challenge")
 	for step := 9; step <= 13; step++ {
-		p.click(`[data-action="hint"]`, "")
+		p.takeHint()
 		p.onStep(step)
 	}
 	p.wantVerdicts("lost", "")
 	if link := value[string](p, "() => location.hash"); !strings.Contains(link, "step=7&do=Fence+b3&") {
 		t.Errorf("the hints discarded the student's step: %s", link)
+	}
+	p.click(`[data-action="leave-run"]`, "")
+	if p.move("Fence b3"); len(p.visible("[data-coach]")) > 0 {
+		t.Error("the page coaches free play after a challenge")
 	}
 	p.quiet(h)
 }

@@ -48,7 +48,7 @@ func TestControlsInView(t *testing.T) {
 			p.wantInView(all)
 			p.picture(fmt.Sprintf("hint-%s-%d", name, size[0]))
 			for step := p.playerStep(); len(p.visible(`[data-action="hint"]`)) > 0; step++ {
-				p.click(`[data-action="hint"]`, "")
+				p.takeHint(func() { p.wantInView(all) })
 				p.onStep(step + 1)
 				p.wantInView(all)
 			}

@@ -25,7 +25,7 @@ func (p *tab) reopen(t *testing.T, h *host) *tab {
 	return laptop(t, h, "start", query)
 }
 
-// TestHints loses a record by clicking only the highlighted button, and shares the run by its address.
+// TestHints loses a record by clicking only the hint button, and shares the run by its address.
 func TestHints(t *testing.T) {
 	h := explore(t)
 	for _, name := range []string{"kip-101", "kip-966"} {
@@ -38,12 +38,11 @@ func TestHints(t *testing.T) {
 		p.onStep(step)
 		var hints []string
 		for len(p.visible(`[data-action="hint"]`)) > 0 {
-			hint := value[string](p, `() => document.querySelector(".prompt .own").textContent`)
+			hint := p.takeHint()
 			if slices.Contains(hints, hint) {
 				t.Fatalf("%s repeats the hint %q", name, hint)
 			}
 			hints, step = append(hints, hint), step+1
-			p.click(".prompt .primary", "")
 			p.onStep(step)
 		}
 		p.wantVerdicts("lost", "safe")
@@ -162,12 +161,17 @@ func TestKIP101Scenario(t *testing.T) {
 	h := explore(t)
 	for _, button := range []string{"go-on", "hint"} {
 		p := laptop(t, h, "start", url.Values{"step": {"4"}})
+		advance := func() { p.click(`[data-action="go-on"]`, "") }
+		if button == "hint" {
+			p.click(`[data-action="challenge"]`, "")
+			advance = func() { p.takeHint() }
+		}
 		p.choose("b2", "Kill b2")
 		p.choose("b2", "Restart b2")
 		p.choose("b1", "Kill b1")
 		p.refuseText(".prompt", "left the hinted steps", "truncates")
 		for step := 8; step <= 10; step++ {
-			p.click(`[data-action="`+button+`"]`, "")
+			advance()
 			p.onStep(step)
 		}
 		p.wantVerdicts("lost", "safe")

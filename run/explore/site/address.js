@@ -37,6 +37,7 @@ export function addressOf(state) {
     put('yaml', state.yaml);
   }
   if (state.screen === 'start') put('tab', state.tab);
+  if (state.challenge) put('challenge', 'on');
   if (state.screen === 'play') {
     put('example', state.example);
     putPlace(put, state.place);
@@ -70,6 +71,7 @@ export function stateOf(hash) {
     else if (key === 'page') state.page = /^\d+$/.test(value) ? Number(value) : 0;
     else if (key === 'example') state.example = value;
     else if (key === 'tab') state.tab = value;
+    else if (key === 'challenge') state.challenge = value === 'on';
     else if (key === 'step' && /^\d+$/.test(value)) state.step = Number(value);
     else if (key === 'do') state.steps.push(value);
     else if (key === 'blank') state.blanks.push(value);

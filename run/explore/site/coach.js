@@ -4,16 +4,16 @@ import { action, el, sentence, show } from './dom.js';
 /**
  * coachOf returns the status line and the buttons. Its follow(question) advises on a position, and
  * follow(null) clears the advice. At most one search runs, so quick moves do not queue searches.
+ * The hint button describes its step, and a second click takes it.
  * @param {object} app
- * @param {{take: function(string): void, back: function(number): void, reveals?: boolean}} moves
- *   With reveals, the hint button describes its step before a second click takes it.
+ * @param {{take: function(string): void, back: function(number): void}} moves
  * @returns {{status: HTMLElement, buttons: HTMLElement, follow: function(?object): void}}
  */
 export function coachOf(app, moves) {
   const status = el('span', { class: 'coach', role: 'status' });
   const buttons = el('span', { class: 'coach-buttons' });
   const known = new Map();
-  let position = null; // has the question, its key, and the number of clicks on the hint button
+  let position = null; // has the question, its key, and whether the student has requested a hint
   let isSearching = false;
 
   async function search({ question, key }) {
@@ -29,15 +29,15 @@ export function coachOf(app, moves) {
   }
 
   function requestHint() {
-    position.clicks = known.has(position.key) ? position.clicks + 1 : 1;
+    position.wantsHint = true;
     draw();
   }
 
   function buttonFor(advice, isRevealed) {
     if (advice.back !== undefined) return action('go-back', { class: 'primary', onclick: () => moves.back(advice.back) }, `Go back to step ${advice.back}`);
     if (!advice.next && advice.status !== 'pending') return null;
-    if (!moves.reveals) return action('hint', { class: 'primary', onclick: requestHint }, 'Hint: take the next step');
-    return action('hint', { onclick: requestHint }, isRevealed ? 'Take this step' : 'Hint');
+    if (!isRevealed) return action('hint', { onclick: requestHint }, 'Hint');
+    return action('hint', { class: 'primary', onclick: () => moves.take(advice.next) }, 'Take this step');
   }
 
   function draw() {
@@ -49,11 +49,7 @@ export function coachOf(app, moves) {
     }
     const advice = known.get(position.key) || { status: 'pending', text: 'Searching for the goal …' };
     if (advice.status === 'pending' && !isSearching) search(position);
-    if (advice.next && position.clicks > (moves.reveals ? 1 : 0)) {
-      position.clicks--;
-      moves.take(advice.next);
-    }
-    const isRevealed = advice.next && position.clicks > 0;
+    const isRevealed = advice.next && position.wantsHint;
     status.dataset.coach = advice.status;
     show(status, [advice.text, isRevealed && el('span', { 'data-hint': advice.next }, ` Next: ${advice.hint}.`)]);
     const button = buttonFor(advice, isRevealed);
@@ -65,7 +61,7 @@ export function coachOf(app, moves) {
     status,
     buttons,
     follow(question) {
-      position = question && { question, key: JSON.stringify(question), clicks: 0 };
+      position = question && { question, key: JSON.stringify(question), wantsHint: false };
       draw();
     },
   };

@@ -27,14 +27,13 @@ import { playerOf, prefersStill, scrolledPast } from './player.js';
 //   moved      called with the steps on screen and whether the reader has changed them
 //   located    called with the last of the film's own steps on screen, and the reader's steps after it
 export function theaterOf(app, script, options = {}) {
-  const t = { app, script, options, film: script, at: 0, fork: null, turn: 0 };
+  const t = { app, script, options, film: script, at: 0, fork: null, turn: 0, hasChosenChallenge: false };
   const pace = (at) => (at === 0 ? 2200 : 1500 + (markedCaption(t, at).textContent.length + (t.film.sides[0].frames[at].note?.length || 0) * 2) * 22);
   t.player = playerOf((at) => drawFilm(t, at), pace);
   t.chooser = chooserOf((name) => takeOwnStep(t, name), () => selectNode(t, ''));
   t.coach = coachOf(app, {
     take: (name) => (t.player.pause(), takeOwnStep(t, name)),
     back: (at) => (t.player.pause(), playOwnSteps(t, t.film.steps.slice(0, at), t.fork)),
-    reveals: options.manual,
   });
   t.caption = el('p', { class: 'film-caption', 'data-caption': true });
   t.prompt = el('div', { class: 'prompt' });
@@ -66,11 +65,13 @@ export function theaterOf(app, script, options = {}) {
       drawFilm(t, at);
     },
     // open shows the position that an address names, or else starts to play.
-    open({ step, steps }) {
+    open({ step, steps, challenge }) {
       drawFilm(t, Math.min(step ?? 0, script.sides[0].frames.length - 1));
       t.opened = true;
       const shared = script.steps.slice(0, step ?? 0);
+      t.hasChosenChallenge = Boolean(challenge && options.hints) && step === options.from;
       if (steps.length && !options.locked) playOwnSteps(t, [...shared, ...steps], shared.length);
+      else if (t.hasChosenChallenge) startChallenge(t);
       else if (step === undefined && !prefersStill()) t.player.play(true);
     },
     // follow shows steps that leave the film after the step fork.
@@ -120,6 +121,7 @@ function drawFilm(t, at) {
   const differ = frames.some((frame) => frame.title !== frames[0].title);
   t.turn++;
   t.at = at;
+  t.hasChosenChallenge &&= t.fork === t.options.from;
   t.chooser.close();
   explainFilm(t);
   drawCaption(t);
@@ -138,6 +140,7 @@ function drawFilm(t, at) {
   t.player.set(at, t.fork === null ? t.film.sides[0].frames.length - 1 : t.film.steps.length);
   t.player.root.hidden = Boolean(t.options.guided) && t.fork === null;
   t.coach.follow(coachQuestion(t));
+  t.prompt.classList.toggle('challenge', isInChallenge(t));
   show(t.prompt, promptOf(t), '[data-action="play"]');
   if (!t.player.playing) announce([t.caption, ...t.sides.flatMap((s) => [s.note, s.verdict])].map((e) => e?.textContent || '').join(' '));
   t.options.moved?.(t.film.steps.slice(0, at), t.fork !== null);
@@ -146,7 +149,7 @@ function drawFilm(t, at) {
   if (t.opened) {
     // The address follows the reader, but not the example while it plays by itself.
     const position = t.fork !== null || !t.player.playing ? { step: left, steps: t.film.steps.slice(left, at) } : {};
-    history.replaceState(null, '', addressOf({ ...t.options.page, ...position }));
+    history.replaceState(null, '', addressOf({ ...t.options.page, ...position, challenge: isInChallenge(t) }));
   }
 }
 
@@ -212,8 +215,8 @@ function verdictOfSide(t, frames, i) {
   return i === 0 ? { kind: 'lost', text: '✕ violation' } : { kind: 'safe', text: '✓ no violation' };
 }
 
-function isInChallenge({ options, fork, at }) {
-  return Boolean(options.hints) && fork === options.from && at >= fork;
+function isInChallenge({ hasChosenChallenge, fork, at }) {
+  return hasChosenChallenge && fork !== null && at >= fork;
 }
 
 // coachQuestion describes the position in an exercise or an unfinished challenge. It returns null in free play.
@@ -225,7 +228,7 @@ function coachQuestion(t) {
 }
 
 // promptOf says what the reader can do next.
-function promptOf(t) {
+function promptOf(t, wantsHint = false) {
   const { film, at, options } = t;
   if (options.locked) return [];
   if (options.manual) return [el('p', {}, el('strong', {}, 'Click a broker'), ' to choose the next step.')];
@@ -238,7 +241,7 @@ function promptOf(t) {
   const next = at < film.steps.length && film.sides[0].frames[at + 1];
   const alike = next && film.sides.every((side) => side.frames[at + 1].title === next.title);
   const hint = isInChallenge(t) ? hintOf(options.hints, film.steps.slice(t.fork, at)) : {};
-  const hinted = hintButton(t, hint);
+  const hinted = hintButton(t, hint, wantsHint);
   const explorer = addressOf({ ...emptyState('run'), place: film.place, steps: film.steps, at });
   const leave = () => {
     const fork = t.fork;
@@ -247,7 +250,7 @@ function promptOf(t) {
     drawFilm(t, fork);
   };
   return [
-    el('p', { class: 'own' }, el('strong', {}, 'Your run. '), adviceOf(t, hint), ' ', t.coach.status),
+    el('p', { class: 'own' }, el('strong', {}, 'Your run. '), wantsHint ? writtenHint(t, hint) : adviceOf(t), ' ', t.coach.status),
     hinted,
     next && action('go-on', { class: hinted ? null : 'primary', onclick: () => (t.player.pause(), drawFilm(t, at + 1)) }, alike ? `Go on: ${next.title}` : 'Go on'),
     challengeButton(t),
@@ -256,31 +259,43 @@ function promptOf(t) {
   ];
 }
 
-// hintButton takes the step of the next written hint. After other steps, the coach's search supplies the hint.
-function hintButton(t, { next }) {
+function writtenHint(t, { done, next }) {
+  return el('span', { 'data-hint': next.do }, `Hint ${done + 1} of ${t.options.hints.length}: ${next.text}`);
+}
+
+// hintButton reveals the next written hint, and then takes its step. After other steps, the coach's search supplies the hint.
+function hintButton(t, { next }, isRevealed) {
   if (!next) return coachQuestion(t) && t.coach.buttons;
+  const reveal = () => {
+    t.player.pause();
+    show(t.prompt, promptOf(t, true), '[data-action="hint"]');
+    announce(next.text);
+  };
+  if (!isRevealed) return action('hint', { onclick: reveal }, 'Hint');
   return action('hint', { class: 'primary', onclick: () => (t.player.pause(), takeOwnStep(t, next.do)) }, next.button);
+}
+
+function startChallenge(t) {
+  const { from } = t.options;
+  t.player.pause();
+  Object.assign(t, { film: { ...t.script, steps: t.script.steps.slice(0, from) }, fork: from, hasChosenChallenge: Boolean(t.options.hints) });
+  drawFilm(t, from);
 }
 
 function challengeButton(t) {
   const { from } = t.options;
-  const start = () => {
-    t.player.pause();
-    Object.assign(t, { film: { ...t.script, steps: t.script.steps.slice(0, from) }, fork: from });
-    drawFilm(t, from);
-  };
-  return from && action('challenge', { class: t.fork === null ? 'primary' : null, onclick: start }, t.fork === null ? 'Lose a record, with hints' : `Start again at step ${from}`);
+  const label = t.hasChosenChallenge ? `Start again at step ${from}` : 'Lose a record, with hints';
+  return from && action('challenge', { class: t.fork === null ? 'primary' : null, onclick: () => startChallenge(t) }, label);
 }
 
 // adviceOf describes the reader's run.
-function adviceOf(t, hint) {
+function adviceOf(t) {
   const lostAt = (at) => t.film.sides.map((side) => Boolean(side.frames[at].picture.lost));
   const lost = lostAt(t.at);
   if (lostAt(t.fork).includes(true)) return 'The record was lost before you took over.';
-  if (hint.next) return `${hint.done ? '' : `${t.options.challenge} `}Hint ${hint.done + 1} of ${t.options.hints.length}: ${hint.next.text}`;
   if (!lost.includes(false)) return `You lost a record${lost.length > 1 ? ' in both versions' : ''}. The cause is below. ${t.options.limit || ''}`;
   if (lost.includes(true)) return 'You lost a record in one version. The other version has not lost it. The cause is below.';
-  if (hint.strayed) return t.options.challenge;
+  if (isInChallenge(t)) return t.options.challenge;
   return t.at < t.film.steps.length ? 'Click a broker, or let the cluster go on.' : 'The cluster is idle. Click a broker, or click the clients to write a record.';
 }
 
