@@ -9,24 +9,23 @@ import (
 	"mc/internal/wording"
 )
 
-// List joins names for a sentence, as in "m1 to m4, m6 and m7".
-func List(names []string) string { return wording.List(Ranges(names, 4, " to "), "and") }
-
-// Ranges replaces each series of at least minLength consecutively numbered names by its first and last name.
-func Ranges(names []string, minLength int, separator string) (items []string) {
+// List joins names for a sentence, as in "m1 to m4, m6 and m7". Only consecutive numbers form a range.
+func List(names []string) string {
+	const minLength = 4
+	var items []string
 	for len(names) > 0 {
 		n := 1
 		for n < len(names) && Consecutive(names[n-1], names[n]) {
 			n++
 		}
 		if n >= minLength {
-			items = append(items, names[0]+separator+names[n-1])
+			items = append(items, names[0]+" to "+names[n-1])
 		} else {
 			items = append(items, names[:n]...)
 		}
 		names = names[n:]
 	}
-	return items
+	return wording.List(items, "and")
 }
 
 // numbered matches the stem of a name, its number, and an optional remark such as " (epoch 1)".

@@ -2,6 +2,7 @@
 package replayjson
 
 import (
+	"cmp"
 	"strings"
 
 	"mc/internal/explanation"
@@ -72,14 +73,15 @@ func OfTrace(name string, f *traces.File) *Document {
 
 // OfComparison returns the result of a replay with a change.
 func OfComparison(name string, c *traces.Comparison, exitCode int) *Document {
-	d, x := OfTrace(name, c.File), explanation.Compare(c)
+	whole := cmp.Or(c.Script, c) // A script continues after the violation that c judges.
+	d, x := OfTrace(name, whole.File), explanation.Compare(c)
 	d.ExitCode = exitCode
 	d.Change = &Change{From: c.Label(0), To: c.Label(1), Answer: x.Answer, Verdict: c.Verdict, Violated: c.Broken[1],
 		FixStep: x.FixStep, Text: strings.Join(x.Paragraphs(), " "), Search: c.Search, Disallowed: x.Disallowed.JSON()}
 	for _, v := range c.Others {
 		d.Change.Others = append(d.Change.Others, v.Property)
 	}
-	for _, p := range c.Pairs {
+	for _, p := range whole.Pairs {
 		if p.Kind == traces.NotTaken {
 			d.Change.Skipped = append(d.Change.Skipped, p.Step)
 		}

@@ -73,7 +73,10 @@ func (t *trial) runCheck(ctx context.Context, fixed Judgement) Judgement {
 		return switchedOff(vacuous(out.Properties[i].Name))
 	case t.check.Redefined != nil:
 		fixed.scope = "The changed model also passes its check, but it redefines " + strings.Join(t.check.Redefined, " and ") + "."
-	case !t.check.Historical:
+	case t.check.Historical:
+	case t.check.Sampled && t.check.Run == nil:
+		fixed.scope = "A search within the trace's bounds also finds no violation of " + t.trace.Property.Name + "."
+	default:
 		fixed.scope = "The changed model also passes its check."
 	}
 	return fixed

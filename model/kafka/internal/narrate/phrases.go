@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"mc/internal/recordnames"
+	"mc/internal/wording"
 	"mc/model/kafka/internal/protocol"
 )
 
@@ -144,7 +144,7 @@ func recordList(names []string) string {
 	case 1:
 		return "record " + names[0]
 	default:
-		return "records " + recordnames.List(names)
+		return "records " + wording.List(names, "and") // A script can rename records, so a range could become false.
 	}
 }
 

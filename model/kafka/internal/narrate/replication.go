@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"strings"
 
-	"mc/internal/recordnames"
 	"mc/model"
 	"mc/model/kafka/internal/protocol"
 )
@@ -278,7 +277,7 @@ func (p *Narrator) responseSummary(r *protocol.Response) string {
 	}
 	words := "no records"
 	if len(r.Carried()) > 0 {
-		words = recordRange(r)
+		words = carriedRecords(r)
 	}
 	words += fmt.Sprintf(", HW %d", shownHW(r.HW))
 	if p.Tracks().ReplicatedLogStart {
@@ -295,13 +294,13 @@ func shownHW(hw protocol.Offset) int {
 	return int(hw)
 }
 
-// recordRange names the records of a nonempty response, as in "r1..r3".
-func recordRange(r *protocol.Response) string {
+// carriedRecords names the records of a nonempty response, as in "r1, r2".
+func carriedRecords(r *protocol.Response) string {
 	var names []string
 	for _, record := range r.Carried() {
 		names = append(names, record.Value().String())
 	}
-	return strings.Join(recordnames.Ranges(names, 2, ".."), ", ")
+	return strings.Join(names, ", ")
 }
 
 // epochEnd describes the epoch and end offset in a response.
