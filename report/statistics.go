@@ -139,4 +139,7 @@ func (t *writer) actions() {
 		}
 	}
 	t.Table("  ", table, len(table[0]))
+	if t.Outcome.Coarse {
+		t.Line("The coarse model merges some actions into others, so their counts are 0.")
+	}
 }
