@@ -3,10 +3,11 @@ package check
 // This file withdraws the pass of a guarantee that no search could have violated.
 
 import (
-	"slices"
+	"strconv"
 
 	"mc/model"
 	"mc/report"
+	"mc/run/internal/modes"
 )
 
 // markVacuous changes the verdict of each guarantee that cannot fail with the constants of a request.
@@ -18,11 +19,23 @@ func (c *Checker) markVacuous(q Request, out *report.Outcome) {
 	for i := range out.Properties {
 		p := &out.Properties[i]
 		g, _ := catalog.GuaranteeOf(p.Name)
-		if p.Verdict == model.Holds && g.If != nil && !slices.Contains(catalog.Properties(q.Entry, q.Job.Set), p.Name) {
+		if p.Verdict == model.Holds && g.If != nil && !g.If.Hold(q.numbers()) {
 			p.Verdict = model.Vacuous
+			if q.Scenario == nil { // A scenario has this sentence among its notes.
+				p.Witness = g.Otherwise
+			}
 			updateVerdict(out)
 		}
 	}
+}
+
+// numbers returns the numeric constants of a request. Any other value counts as 0.
+func (q Request) numbers() map[string]int {
+	numbers := map[string]int{}
+	for name, value := range modes.Values(q.Entry, q.Job.Set) {
+		numbers[name], _ = strconv.Atoi(value)
+	}
+	return numbers
 }
 
 // restsOnFirstSearch reports whether the guarantees that the user asks for have passed only with the request's own constants.
@@ -32,8 +45,8 @@ func (q Request) restsOnFirstSearch(r *report.Report) bool {
 		return ListsBugs(r)
 	}
 	startsEmpty := q.Spec.Script() == nil && q.Spec.Init == nil
-	isAsked := q.Spec.Check != nil || q.Overrides.Release != ""
-	return startsEmpty && isAsked && !q.Origin.IsBuiltin()
+	isAsked := (q.Spec.Check != nil || q.Overrides.Release != "") && !q.Origin.IsBuiltin()
+	return startsEmpty && isAsked && !q.widens(r.Outcome, q.passes(r.Outcome))
 }
 
 // updateVerdict derives the verdict of an outcome from those of its properties.

@@ -195,6 +195,8 @@ func TestOneRecordShowsNoLogAgreement(t *testing.T) {
 	mc.run(t, oneRecord, verdict.Unmet, vacuous)
 	mc.run(t, oneRecord+" --expect log-matching-below-hw=holds", verdict.Unmet, vacuous)
 	mc.run(t, oneRecord+" --expect log-matching-below-hw=vacuous", verdict.OK, vacuous)
+	mc.run(t, oneRecord+" --set retries=1", verdict.OK, `!vacuous`)
+	mc.run(t, oneRecord+" --set records=2", verdict.OK, `!vacuous`)
 }
 
 func TestRefusedConfigurationIsNoKnownViolation(t *testing.T) {
