@@ -1,6 +1,7 @@
 package script
 
 import (
+	"encoding/json"
 	"fmt"
 	"maps"
 	"math/rand/v2"
@@ -10,7 +11,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/goccy/go-yaml"
 	"github.com/google/go-cmp/cmp"
 
 	"mc/internal/core"
@@ -20,6 +20,7 @@ import (
 	"mc/model/kafka"
 	"mc/model/kafka/internal/catalog"
 	"mc/model/schedule"
+	"mc/run/specfile"
 )
 
 type settings = map[string]string
@@ -178,7 +179,14 @@ func modeSettings(t *testing.T) map[string]settings {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := yaml.Unmarshal(text, &file); err != nil || len(file.Modes) == 0 {
+	var catalog map[string]any // The reader refuses the keys that a struct lacks.
+	if err := specfile.Beside(text, &catalog); err != nil {
+		t.Fatal(err)
+	}
+	if text, err = json.Marshal(catalog); err != nil {
+		t.Fatal(err)
+	}
+	if err := json.Unmarshal(text, &file); err != nil || len(file.Modes) == 0 {
 		t.Fatalf("the catalog has no modes: %v", err)
 	}
 	modes := map[string]settings{}
