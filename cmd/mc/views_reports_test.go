@@ -73,7 +73,10 @@ func TestReportsHaveWhatTheTerminalSays(t *testing.T) {
 		}
 	}
 
-	if cause := factsOf(t, "check --json late.yaml -o t.json").Cause; cause != nil {
+	if cause := factsOf(t, "check --json late.yaml").Cause; cause == nil || !strings.Contains(cause.Text, "The controller elects b3") {
+		t.Errorf("the loss before a refused command has the cause %+v", cause)
+	}
+	if cause := factsOf(t, "check --json step.yaml -o t.json").Cause; cause != nil {
 		t.Errorf("a refused command has the cause %+v", cause)
 	}
 	if text := viewOutput(t, "replay t.json"); strings.Contains(text, "<- cause") || strings.Contains(text, "<- violation") {

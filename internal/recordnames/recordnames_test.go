@@ -31,7 +31,8 @@ func TestRangesExpandToTheirRecords(t *testing.T) {
 				names = append(names, fmt.Sprint("m", i))
 			}
 		}
-		for _, item := range Ranges(names, 2, "..") {
+		items := strings.NewReplacer(" to ", "..", " and ", " ", ",", "").Replace(List(names))
+		for item := range strings.FieldsSeq(items) {
 			var first, last int
 			if _, err := fmt.Sscanf(item, "m%d..m%d", &first, &last); err != nil {
 				last = first
