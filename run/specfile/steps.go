@@ -55,7 +55,8 @@ func (d *decoder) step(path string, n ast.Node) (step schedule.Step) {
 			step.Command = schedule.Line(key)
 			step.Command.Args = append(step.Command.Args, d.args(inner, value)...)
 			isExpectation := func(a schedule.Arg) bool { return strings.HasPrefix(a.Key, "expect.") }
-			if strings.HasSuffix(key, " expect") || strings.HasSuffix(key, " note") || slices.ContainsFunc(step.Command.Args, isExpectation) {
+			lastWord := key[strings.LastIndexByte(key, ' ')+1:]
+			if lastWord == "expect" || lastWord == "note" || slices.ContainsFunc(step.Command.Args, isExpectation) {
 				d.complain(at, stepKeyRemedy)
 			}
 		}
