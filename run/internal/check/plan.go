@@ -239,7 +239,7 @@ func (p *Plan) hasResourcesLeft() bool { return !ranOutOfResources(p.fallback.ou
 // isWorthAnAttempt reports whether a search of the requested question can improve on the answer to the fallback.
 func (p *Plan) isWorthAnAttempt() bool {
 	switch s := p.requested.Scenario; {
-	case !p.fallsBack() || !p.hasResourcesLeft():
+	case !p.fallsBack() || !p.hasResourcesLeft(), p.isOutOfTime() && p.requested.hasTheorem():
 		return false
 	case p.fallback.isViolated(): // The bugs of a release lie too deep in a large search, but those of a changed model may not.
 		return !s.IsLarge() || len(s.Changes) > 0
