@@ -140,6 +140,6 @@ func (t *writer) actions() {
 	}
 	t.Table("  ", table, len(table[0]))
 	if t.Outcome.Coarse {
-		t.Line("The coarse model merges some actions into others, so their counts are 0.")
+		t.Writer.Line("The coarse model merges some actions into others, so their counts are 0.")
 	}
 }

@@ -45,6 +45,7 @@ func TestReportsHaveWhatTheTerminalSays(t *testing.T) {
 	writeViewFiles(t, map[string]string{
 		"loss.yaml":    loss,
 		"late.yaml":    loss + "- produce b1 values=b\n",
+		"refused.yaml": script + "- produce b2 values=b\n",
 		"invalid.yaml": "title: invalid\n",
 		"step.yaml":    script + "  expect: {leo: {b1: 2}}\n",
 		"Error.tla":    "---- MODULE Error ----\nEXTENDS Loop\nDefined == 6 \\div (2 - x) > 0\n====\n",
@@ -76,7 +77,7 @@ func TestReportsHaveWhatTheTerminalSays(t *testing.T) {
 	if cause := factsOf(t, "check --json late.yaml").Cause; cause == nil || !strings.Contains(cause.Text, "The controller elects b3") {
 		t.Errorf("the loss before a refused command has the cause %+v", cause)
 	}
-	if cause := factsOf(t, "check --json step.yaml -o t.json").Cause; cause != nil {
+	if cause := factsOf(t, "check --json refused.yaml -o t.json").Cause; cause != nil {
 		t.Errorf("a refused command has the cause %+v", cause)
 	}
 	if text := viewOutput(t, "replay t.json"); strings.Contains(text, "<- cause") || strings.Contains(text, "<- violation") {
