@@ -62,3 +62,14 @@ func TestOnlyStringsThatSelectABehaviorAreDoubted(t *testing.T) {
 		})
 	}
 }
+
+func TestRenamedElseBranchIsNoFix(t *testing.T) {
+	files := map[string]string{
+		"M.tla": "---- MODULE M ----\nCONSTANT C\nVARIABLE x\nI == x = 0\nN == x' = IF C = \"safe\" THEN 1 ELSE 2\nP == x # 2\n====\n",
+		"M.cfg": `CONSTANT C = "safe" INIT I NEXT N INVARIANT P`,
+	}
+	workspace(t, files)
+	runLine(t, verdict.Safety, `check -q M.tla --set C="fast" -o t.json`)
+	editFiles(t, files, `"safe" THEN 1 ELSE 2|"unsafe" THEN 2 ELSE 1`)
+	runLine(t, verdict.Inconclusive, "replay t.json --strict")
+}

@@ -45,7 +45,8 @@ func (q Request) restsOnFirstSearch(r *report.Report) bool {
 		return ListsBugs(r)
 	}
 	startsEmpty := q.Spec.Script() == nil && q.Spec.Init == nil
-	isAsked := (q.Spec.Check != nil || q.Overrides.Release != "") && !q.Origin.IsBuiltin()
+	choosesProperties := !q.Origin.IsBuiltin() || len(q.Overrides.Check) > 0
+	isAsked := choosesProperties && (q.Spec.Check != nil || q.Overrides.Release != "")
 	return startsEmpty && isAsked && !q.widens(r.Outcome, q.passes(r.Outcome))
 }
 

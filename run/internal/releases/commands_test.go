@@ -195,6 +195,7 @@ func TestOneRecordShowsNoLogAgreement(t *testing.T) {
 	mc.run(t, oneRecord, verdict.Unmet, vacuous)
 	mc.run(t, oneRecord+" --expect log-matching-below-hw=holds", verdict.Unmet, vacuous)
 	mc.run(t, oneRecord+" --expect log-matching-below-hw=vacuous", verdict.OK, vacuous)
+	mc.run(t, "mc check kip-101-data-loss --set records=1 --check log-matching-below-hw", verdict.OK, vacuous)
 	mc.run(t, oneRecord+" --set retries=1", verdict.OK, `!vacuous`)
 	mc.run(t, oneRecord+" --set records=2", verdict.OK, `!vacuous`)
 }

@@ -68,10 +68,10 @@ func (s settings) noteKept(l *load.Loader, name string) {
 }
 
 // unknownValues returns the strings in a setting of f that a module lacks, and the model values that it no longer declares.
-// It omits the strings that the recorded module also lacked, such as the names of nodes, because no edit can have renamed them.
+// It omits the names of nodes.
 func unknownValues(module *tla.Spec, f *traces.File, setting string) (values []string) {
 	for _, u := range module.System().Source.UnknownStrings {
-		if u.Setting == setting && !slices.Contains(f.Source.UnknownStrings, u.Literal) {
+		if u.Setting == setting && !isNodeName(f, u.Literal) {
 			values = append(values, u.Literal)
 		}
 	}
@@ -82,6 +82,13 @@ func unknownValues(module *tla.Spec, f *traces.File, setting string) (values []s
 		}
 	}
 	return values
+}
+
+// isNodeName reports whether a string belongs to a collection, and the recorded module also lacked it.
+// A string that stands alone may have selected an ELSE branch, to which an edit can give another name.
+func isNodeName(f *traces.File, literal string) bool {
+	hasMember := func(value string) bool { return !isWord(value) && strings.Contains(value, literal) }
+	return slices.Contains(f.Source.UnknownStrings, literal) && slices.ContainsFunc(slices.Collect(maps.Values(f.Constants)), hasMember)
 }
 
 // isWord reports whether a value is a string, a model value or a Boolean, and so cannot be a size.
