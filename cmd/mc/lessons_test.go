@@ -392,7 +392,7 @@ func lessonsIndex(book *lesson.Book) string {
 	out.WriteString("\nFor unfinished steps, mc also says how far the goal is, or how many steps to undo. The browser does so after each move, and shows the next step on request. Its address holds the answer.\n" +
 		"The search uses the faults that the browser offers for the exercise and those that the answer contains. It stops at 500,000 states, and then claims nothing.\n" +
 		"With `--json`, the field `progress` has the `status` (`reached`, `reachable`, `dead-end` or `unknown`), the `distance`, the `next` action, and the step to go `back` to.\n\n" +
-		"In a lesson file, an entry of `musts` with `optional: true` only selects a hint. The key `added` lists the constants that earlier versions of an exercise lacked, which an answer may omit.\n")
+		"In a lesson file, `musts` lists the conditions that an answer must meet. A condition with `optional: true` does not affect the grade; mc uses it only to choose a hint. The key `added` lists the constants that earlier versions of an exercise lacked, which an answer may omit.\n")
 	return out.String()
 }
 
