@@ -50,7 +50,8 @@ func (c claim) annotation() string {
 func oncePerFailure(findings []claim) (kept []claim) {
 	hasFailure := slices.ContainsFunc(findings, claim.isFailure)
 	for _, c := range findings {
-		if c.state == skipped || hasFailure && c.of.Skipped && !c.isWarning {
+		isSkippedAfterFailure := hasFailure && c.of.Skipped && !c.isWarning
+		if c.state == skipped || isSkippedAfterFailure {
 			continue
 		}
 		if i := slices.IndexFunc(kept, c.repeats); i >= 0 {

@@ -151,11 +151,13 @@ func (c *exploreCommand) openSpec(loader *load.Loader, e *explore.Engine) error 
 	}
 	t := selection.Targets[0]
 	e.Opening = &explore.Opening{Place: explore.Place{Spec: t.Spec.Name}}
+	isUserFile := t.Origin == load.FromEarlierBuiltin || t.Origin == load.FromFile
+	dependsOnFlags := t.Overrides.ChangesCheck() || t.IsQuestion()
 	switch {
 	case t.IsQuestion() && t.Scenario.Mode != nil:
 		e.Own = t.Spec // Older addresses name this spec.
 		e.Opening.Place = explore.Place{Mode: t.Scenario.Mode.Name, Set: t.Spec.Constants(), Without: t.Spec.Without}
-	case t.Origin == load.FromEarlierBuiltin, t.Origin == load.FromFile || specfile.IsModule(t.Spec.Model) || t.Overrides.ChangesCheck() || t.IsQuestion():
+	case isUserFile, dependsOnFlags, specfile.IsModule(t.Spec.Model):
 		e.Own = t.Spec
 	case t.Origin == load.FromModel:
 		e.Opening.Place = explore.Place{Model: t.Spec.Model, Set: t.Spec.Set}

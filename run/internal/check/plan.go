@@ -212,7 +212,9 @@ func (p *Plan) affordableStates() uint64 {
 // The size of the fallback's search then predicts that of the attempt.
 func (p *Plan) expectsPass() bool {
 	isInDoubt := p.doubtsTheorem || len(p.suspicions) > 0
-	return p.fallsBack() && p.requested.usesCoarseModel() && p.requested.hasTheorem() && !p.fallback.isViolated() && !isInDoubt
+	fallbackPasses := p.fallsBack() && !p.fallback.isViolated()
+	trustsTheorem := p.requested.hasTheorem() && !isInDoubt
+	return fallbackPasses && trustsTheorem && p.requested.usesCoarseModel()
 }
 
 // isExcusedByTheorem reports whether the attempt could neither finish nor find a counterexample.

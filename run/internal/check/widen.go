@@ -108,7 +108,8 @@ func (c *Checker) widen(ctx context.Context, q Request, r *report.Report, loss *
 		TriedCommand: func(t *widen.Tried) string { return q.Commands.Scenario(first, t) }})
 	maxStates := plan.Job.Options.MaxStates
 	isOutOfTime := result.Spent && (maxStates == 0 || result.States < maxStates)
-	if r.WideningStopped && (observer.starved || isOutOfTime) && q.passes(first) {
+	dependsOnMachine := r.WideningStopped && (observer.starved || isOutOfTime)
+	if dependsOnMachine && q.passes(first) {
 		leaveOpen(first, result.Open)
 		changed = true
 	}

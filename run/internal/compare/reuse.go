@@ -45,7 +45,8 @@ func (c *Cell) decidedBy(earlier []*Cell) *Cell {
 func (c *Cell) passesWith(other *Cell) bool {
 	haveTheorems := c.Scenario.Proof() != nil && other.Scenario.Proof() != nil
 	isSearchedInFull := !other.IsLarge() && other.Target.Fallback == nil
-	return haveTheorems && isSearchedInFull && c.isComparable(other) && c.isWithin(other)
+	hasEveryTrace := c.isComparable(other) && c.isWithin(other)
+	return haveTheorems && isSearchedInFull && hasEveryTrace
 }
 
 // isComparable reports whether c may take its verdicts from another cell, which must have the same protocol and invariants.

@@ -61,12 +61,13 @@ func Candidates(c Counterexample, bugs []Bug) []Fix {
 	}
 	fixes = slices.DeleteFunc(append(m.designs(), fixes...), func(f Fix) bool { return f.Kind != Unreleased && m.weakens(f) })
 	rank := func(f Fix) int {
+		isCitedBySpecFile := f.Suspected && c.Trace.Spec.Hash != "" // A question cites the KIP of every mode.
 		switch {
 		case m.restoresMode(f):
 			return -2
 		case f.isDesign() && !f.LastResort:
 			return -1
-		case f.LastResort && f.Kind == Version && f.Suspected && c.Trace.Spec.Hash != "": // A question cites the KIP of every mode.
+		case f.LastResort && f.Kind == Version && isCitedBySpecFile:
 			return 1
 		case f.LastResort && f.Kind == Version:
 			return 5
