@@ -21,9 +21,15 @@ func stateJSON(m *core.System, s core.Ptr) (json.RawMessage, error) {
 	if m.Source != nil {
 		return encodeVariables(m.Source.Variables(s))
 	}
-	text, err := appendValue(nil, m.Value(s))
-	return json.RawMessage(text), err
+	buffer := stateBuffers.Get().(*[]byte)
+	defer stateBuffers.Put(buffer)
+	text, err := appendValue((*buffer)[:0], m.Value(s))
+	*buffer = text
+	return bytes.Clone(text), err
 }
+
+// stateBuffers saves stateJSON from growing a new buffer for each state.
+var stateBuffers = sync.Pool{New: func() any { return new([]byte) }}
 
 // sameState reports whether a state is the one that was written down, whatever the
 // order of its fields. A field that only one of the two has must be zero.
