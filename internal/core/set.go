@@ -67,6 +67,9 @@ func (set *Set) record(n int) []uint64 {
 // At returns state n, which the caller must not modify.
 func (set *Set) At(n int) Ptr { return PtrOf(&set.record(n)[0]) }
 
+// BytesAt returns the memory of state n, which the caller must not modify.
+func (set *Set) BytesAt(n int) []byte { return bytesAt(set.At(n), set.size) }
+
 // identity returns the bytes that distinguish a state with the given key.
 func (set *Set) identity(s Ptr, key []uint64) []byte {
 	if set.keyOf == nil {

@@ -111,7 +111,9 @@ type runs struct {
 
 // search visits up to limit states of sys, which is the model of the schedule or an abstraction of it.
 func (s *schedule) search(ctx context.Context, sys *core.System, properties []*core.Property, limit int) (r runs, err error) {
-	seen, stepper := sys.NewSet(), sys.NewStepper(core.Exact)
+	states, stepper := newVisitedStates(sys), sys.NewStepper(core.Exact)
+	seen, current := states.set, sys.New() // current is the state that the search is expanding
+	var rejected error
 	queues := make([][]int, len(s.events)+1) // the states to expand, by their prefix
 	var prefixes []int                       // by state
 	taken := make([]bool, len(sys.Rules))
@@ -119,7 +121,11 @@ func (s *schedule) search(ctx context.Context, sys *core.System, properties []*c
 	visit := func(parent, used int, step *core.Step) {
 		n, isNew := -1, true
 		if step.Within() {
-			if n, isNew = seen.Add(step.State, parent, step.Action); isNew {
+			var err error
+			if n, isNew, err = states.add(step.State, parent, step.Action); err != nil {
+				rejected = err
+				return
+			} else if isNew {
 				prefixes = append(prefixes, len(queues))
 			}
 			if used < prefixes[n] {
@@ -130,7 +136,7 @@ func (s *schedule) search(ctx context.Context, sys *core.System, properties []*c
 		if p := properties[0]; isNew {
 			r.applies = r.applies || stepper.Premise(p, step.State)
 			if s.observe != nil && parent >= 0 {
-				s.observe(seen.At(parent), step.State)
+				s.observe(current, step.State)
 			}
 			if p.Waived != nil && r.waived == "" {
 				r.waived = stepper.Waived(p, step.State)
@@ -141,12 +147,12 @@ func (s *schedule) search(ctx context.Context, sys *core.System, properties []*c
 			if ofStates := p.Kind.Subject() == model.OfStates; ofStates && isNew {
 				violated, _ = stepper.DecidedIn(p, step.State)
 			} else if !ofStates && parent >= 0 {
-				violated, _ = stepper.DecidedBy(p, seen.At(parent), step.Action, step.State)
+				violated, _ = stepper.DecidedBy(p, current, step.Action, step.State)
 			}
 			if violated && r.path == nil {
 				r.violated, r.path = sys.WholeName(p), &core.Path{Start: sys.State(step.State)}
 				if parent >= 0 {
-					*r.path = seen.Path(parent)
+					r.path = states.path(parent)
 					r.path.Steps = append(r.path.Steps, core.Transition{Action: step.Action, After: sys.State(step.State)})
 				}
 			}
@@ -154,15 +160,18 @@ func (s *schedule) search(ctx context.Context, sys *core.System, properties []*c
 	}
 
 	err = stepper.Initial(func(step *core.Step) { visit(-1, 0, step) })
+	err = cmp.Or(err, rejected)
 	for used := range queues {
 		for i := 0; i < len(queues[used]) && err == nil && r.path == nil && seen.Len() <= limit; i++ {
 			if n := queues[used][i]; prefixes[n] == used {
-				err = cmp.Or(budget.Err(ctx), stepper.Successors(seen.At(n), func(step *core.Step) {
+				states.load(current, n)
+				err = stepper.Successors(current, func(step *core.Step) {
 					if next, allowed := s.after(used, step.Action); allowed {
 						taken[step.Action.Rule] = true
 						visit(n, next, step)
 					}
-				}))
+				})
+				err = cmp.Or(budget.Err(ctx), err, rejected)
 			}
 		}
 	}
