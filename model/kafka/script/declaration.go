@@ -70,7 +70,8 @@ func (t *term) unmet(v model.Values) []string {
 // checkTracked returns an error if the state omits the value of a script's key.
 func (x *Player) checkTracked(key string) error {
 	if x.terms == nil {
-		x.terms = newAsked(x.p, x.Model.Start != nil).terms
+		a := newAsked(x.p, x.Model.Start != nil)
+		x.terms = append(a.terms, a.scriptOnlyTerms()...)
 	}
 	i := slices.IndexFunc(x.terms, func(t *term) bool { return t.Name == key && t.untracked })
 	if i < 0 {
@@ -78,6 +79,14 @@ func (x *Player) checkTracked(key string) error {
 	}
 	needs := wording.Conditions(x.Model.Name, x.terms[i].unmet(x.values))
 	return fmt.Errorf("this configuration does not track %s; set %s", key, strings.Join(needs, ", and "))
+}
+
+// scriptOnlyTerms declares the keys that no predicate can read, and whose values the state can omit.
+func (a *asked) scriptOnlyTerms() []*term {
+	tracks := a.config.Tracks()
+	recoveryPoint := ask.Term{Name: "recovery_point", Needs: []string{"torn_writes=on", "recovery_point_at_end_after_recovery=on"}}
+	sessions := ask.Term{Name: "sessions", Needs: []string{"fence_fetch=on", "session_forgets_epoch=on"}}
+	return []*term{{Term: recoveryPoint, untracked: !tracks.RecoveryPoint}, {Term: sessions, untracked: !tracks.FetchSessions}}
 }
 
 // Conditions for needs.

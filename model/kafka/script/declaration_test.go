@@ -291,6 +291,10 @@ func TestScriptNamesTheSettingOfAnUntrackedKey(t *testing.T) {
 		{"flushed", "b2", settings{"lossy_crashes": "1"}, ""},
 		{"flushed", "b2", settings{"clean_stops": "1"}, "power_failures or power_failures_during_load"},
 		{"epoch_start", "b1", settings{"generation": "0.11", "retentions": "1"}, "isr_join_needs_epoch_start=on"},
+		{"recovery_point", "b2", settings{"generation": "2.1", "lossy_crashes": "1"}, "torn_writes=on"},
+		{"recovery_point", "b2", settings{"generation": "2.1", "lossy_crashes": "1", "torn_writes": "on"}, ""},
+		{"sessions", "b2", nil, "fetch_session_omits_epoch=on"},
+		{"sessions", "b2", settings{"generation": "2.1"}, ""},
 	} {
 		built := configure(t, c.set)
 		x, err := newPlayer(built.model, built.values, schedule.Script{}, nil)
