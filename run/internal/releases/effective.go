@@ -11,7 +11,7 @@ import (
 	"mc/run/registry"
 )
 
-// effectiveValues describes the values of all constants, except for the rules about an event that the bounds omit.
+// effectiveValues describes the values of all constants, except for the rules that have an unmet need.
 // Two sets with the same description have the same traces.
 func effectiveValues(e registry.Entry, set map[string]string) (string, error) {
 	constants, err := e.Constants(set)
@@ -22,15 +22,16 @@ func effectiveValues(e registry.Entry, set map[string]string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	isNoBound := func(name string) bool {
+	// The description may omit a switch, so a need that names one does not count.
+	mayBeOmitted := func(name string) bool {
 		i := slices.IndexFunc(constants, func(c model.Constant) bool { return c.Name == name })
-		return i < 0 || constants[i].Switch || constants[i].Choices != nil
+		return i < 0 || constants[i].Switch
 	}
-	namesOnlyBounds := func(need string) bool { return !slices.ContainsFunc(model.Speaks(need), isNoBound) }
+	isReliable := func(need string) bool { return !slices.ContainsFunc(model.Speaks(need), mayBeOmitted) }
 	effective := maps.Clone(values)
 	for _, c := range constants {
 		isRule := c.Switch && c.Role == model.OfVariant
-		if isRule && slices.ContainsFunc(model.Unmet(constants, values, c.Needs), namesOnlyBounds) {
+		if isRule && slices.ContainsFunc(model.Unmet(constants, values, c.Needs), isReliable) {
 			delete(effective, c.Name)
 		}
 	}

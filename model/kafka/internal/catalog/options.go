@@ -80,7 +80,7 @@ var Options = declare(model.OfScenario, []Entry{
 			"off, a power failure deletes unflushed records instead of corrupting them.",
 		Field:   onOff(func(p *config) *bool { return &p.TornWrites }),
 		Default: "off",
-		Needs:   []string{"lossy_crashes or loading_crashes or kills"},
+		Needs:   []string{"lossy_crashes or loading_crashes or kills or half_appends or dir_failures or out_of_range=halt"},
 	},
 	{
 		Name:    "partial_loss",

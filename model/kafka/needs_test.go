@@ -1,0 +1,113 @@
+package kafka
+
+import (
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"mc/internal/core"
+	"mc/internal/testtier"
+	"mc/model"
+	"mc/model/kafka/internal/catalog"
+	"mc/model/kafka/internal/protocol"
+)
+
+// visible is an action with the main fields of its successor.
+type visible struct {
+	action     model.Action
+	isr, elr   Set
+	leader     protocol.BrokerID
+	logs       [3]Log
+	caches     [3]Cache
+	watermarks [3]Offset
+	knownIsrs  [3]Set
+}
+
+// walk returns the steps that are enabled along seeded walks, or nil if the constants are invalid.
+func walk(t *testing.T, set map[string]string) (steps []visible) {
+	m, _, err := Template.Build(set)
+	if err != nil {
+		return nil
+	}
+	random, stepper := rand.New(rand.NewPCG(1, 2)), core.Of(m).NewStepper(core.Exact)
+	var next []State
+	visit := func(step *core.Step) {
+		s := core.As[State](step.State)
+		v := visible{action: step.Action, isr: s.Controller.Isr, elr: s.Controller.Elr, leader: s.Controller.Leader}
+		for i, b := range s.Brokers[:len(v.logs)] {
+			v.logs[i], v.caches[i], v.watermarks[i], v.knownIsrs[i] = b.Log, b.Cache, b.HW, b.Isr
+		}
+		next, steps = append(next, *s), append(steps, v)
+	}
+	for i := range 1500 {
+		if len(next) == 0 || i%50 == 0 {
+			m.Init(func(s State) { next = []State{s} })
+		}
+		s := next[random.IntN(len(next))]
+		next = next[:0]
+		if err := stepper.Successors(core.PtrOf(&s), visit); err != nil {
+			t.Fatalf("%v: %v", set, err)
+		}
+	}
+	return steps
+}
+
+// randomSettings returns valid constants with a few random faults and a few changed rules.
+func randomSettings(random *rand.Rand) map[string]string {
+	set := map[string]string{"generation": Generations[random.IntN(len(Generations))].Name,
+		"replicas": []string{"2", "3"}[random.IntN(2)], "min_insync_replicas": "1", "records": "3", "fences": "3"}
+	for _, entries := range [][]catalog.Entry{catalog.Bounds, catalog.Options, catalog.Switches} {
+		for range 5 {
+			c := entries[random.IntN(len(entries))].Constant()
+			texts := values(c)
+			changed := with(set, c.Name, texts[random.IntN(len(texts))])
+			if _, _, err := Template.Build(changed); err == nil {
+				set = changed
+			}
+		}
+	}
+	return set
+}
+
+// actsWithoutItsNeeds reports whether a constant has a side effect that no survey relies on. The bound
+// on a fault can enable a helper action, such as a flush. An idempotent producer cannot write after a gap.
+func actsWithoutItsNeeds(c model.Constant) bool {
+	isBound := slices.ContainsFunc(catalog.Bounds, func(e catalog.Entry) bool { return e.Name == c.Name })
+	return isBound || c.Name == "idempotence"
+}
+
+// mc warns that a constant with an unmet need has no effect, and a survey of a release skips its search.
+func TestConstantWithUnmetNeedHasNoEffect(t *testing.T) {
+	testtier.Long(t)
+	configurations := []map[string]string{
+		{"generation": "2.1", "replicas": "2", "records": "2", "kills": "1", "torn_writes": "on"},
+		{"generation": "4.3", "replicas": "2", "records": "2", "elections": "2", "out_of_range": "halt", "skip_divergence_check": "on"},
+	}
+	random := rand.New(rand.NewPCG(131, 1))
+	for range testtier.Pick(4, 200) {
+		configurations = append(configurations, randomSettings(random))
+	}
+	reported := map[string]bool{}
+	for _, set := range configurations {
+		constants, _, _ := Template.Under(set)
+		resolved, _ := model.Resolve(constants, set)
+		want := walk(t, set)
+		if want == nil {
+			t.Fatalf("%v is invalid", set)
+		}
+		for _, c := range constants {
+			if reported[c.Name] || actsWithoutItsNeeds(c) || model.Unmet(constants, resolved, c.Needs) == nil {
+				continue
+			}
+			for _, text := range values(c) {
+				if text == c.Text(resolved[c.Name]) {
+					continue
+				}
+				if got := walk(t, with(set, c.Name, text)); got != nil && !slices.Equal(got, want) {
+					reported[c.Name] = true
+					t.Errorf("%s=%s needs %q, but it changes the steps of %v", c.Name, text, c.Needs, set)
+				}
+			}
+		}
+	}
+}
