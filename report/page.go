@@ -158,15 +158,17 @@ func (t *writer) answer(rows []page.Row) string {
 		text = with(failures, text) + t.limit()
 	case t.open() || text == "":
 		text = with(string(page.Incomplete)+t.limit(), text)
-	case t.Subject.Announced && t.Met:
+	case t.Subject.Announced && t.Met && !slices.ContainsFunc(t.Findings, isTolerated):
 		text += t.limit() + ", as expected"
-	case t.Subject.Announced:
+	case t.Subject.Announced && !t.Met:
 		text += t.limit() + ", not as expected"
 	default:
 		text += t.limit()
 	}
 	return text + t.observedFailure() + t.gridInLine() + t.caveats() + o.Omissions().Suffix()
 }
+
+func isTolerated(f Finding) bool { return judge.Checked{Met: f.Met, Note: f.Note}.IsTolerated() }
 
 // noLongerViolated returns the properties that a completed script satisfies, although it expects a violation.
 func (r *Report) noLongerViolated() (names []string) {

@@ -66,6 +66,12 @@ type Finding struct {
 // asExpected is the note of a property that has exactly the expected verdict.
 const asExpected = "as expected"
 
+// expectedHolds is the note of a vacuous property that should hold.
+const expectedHolds = "expected holds"
+
+// IsTolerated reports whether the property passes only because the check is not strict.
+func (p Checked) IsTolerated() bool { return p.Met && p.Note == expectedHolds }
+
 // Check compares the verdicts of a search or a script with the expected ones.
 func Check(r Result, o Options) (j Judgement) {
 	j.Code = r.Omissions.Code(o)
@@ -98,7 +104,7 @@ func (r Result) compare(p Property, o Options) Finding {
 	case want == model.HoldsWithinBounds && got == model.Holds:
 		return Finding{OK, "as expected, and the search was exhaustive"}
 	case want == model.Holds && got == model.Vacuous && (r.Exhaustive || r.Scripted): // No other state can satisfy the premise.
-		return Finding{codeIf(o.Strict, Unmet), "expected holds"}
+		return Finding{codeIf(o.Strict, Unmet), expectedHolds}
 	}
 	return Finding{r.mismatchCode(p, o), p.Expect.note()}
 }
