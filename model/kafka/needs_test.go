@@ -82,6 +82,7 @@ func TestConstantWithUnmetNeedHasNoEffect(t *testing.T) {
 	configurations := []map[string]string{
 		{"generation": "2.1", "replicas": "2", "records": "2", "kills": "1", "torn_writes": "on"},
 		{"generation": "4.3", "replicas": "2", "records": "2", "elections": "2", "out_of_range": "halt", "skip_divergence_check": "on"},
+		{"generation": "4.3", "replicas": "2", "records": "1", "lossy_crashes": "1", "dir_failures": "1", "load_error_stops_cleanly": "on"},
 	}
 	random := rand.New(rand.NewPCG(131, 1))
 	for range testtier.Pick(4, 200) {

@@ -52,7 +52,8 @@ func TestIdleFixesChangeNoBehavior(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, release := range testtier.Pick([]string{"4.3"}, []string{"0.10.2", "0.11", "2.6", "3.5", "4.3"}) {
+	releases := []string{"0.10.2", "0.11", "1.1", "2.0", "2.1", "2.4", "2.6", "2.8", "3.3", "3.5", "3.7", "3.9", "4.1", "4.3"}
+	for _, release := range testtier.Pick([]string{"4.3"}, releases) {
 		declared, err := catalog.SurveyRows(modes.Question{Release: release}, "")
 		if err != nil {
 			t.Fatal(err)
