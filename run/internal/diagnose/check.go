@@ -110,7 +110,8 @@ func (t *trial) search(ctx context.Context, names []string, lifted map[string]st
 	f, m := t.trace, Finite(registry.Variant{Entry: t.Entry, Set: t.with(lifted)})
 	o := explorer.Options{Check: names, StopAtFirst: true, MaxStates: states, Workers: t.workers, Memory: budget.Memory(ctx) / 2}
 	if sys, err := t.system(m.Set); err == nil {
-		o.Symmetry = f.Symmetry && sys.Canonical != nil && (sys.Source == nil || !sys.Source.AssumesSymmetry)
+		allowsSymmetry := sys.Canonical != nil && sys.Forgets == nil
+		o.Symmetry = f.Symmetry && allowsSymmetry && (sys.Source == nil || !sys.Source.AssumesSymmetry)
 		for _, name := range names {
 			for _, p := range sys.Parts(name) {
 				o.Symmetry = o.Symmetry && !p.Kind.Temporal()
