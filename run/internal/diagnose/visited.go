@@ -23,7 +23,8 @@ type visitedStates struct {
 }
 
 func newVisitedStates(sys *core.System) *visitedStates {
-	if sys.Widest == nil || sys.Key != nil {
+	// With Forgets, Widest describes only the states from which the details are gone.
+	if sys.Widest == nil || sys.Key != nil || sys.Forgets != nil {
 		return &visitedStates{sys: sys, set: sys.NewSet(), used: sys.Size()}
 	}
 	used := min(sys.Size(), max(1, len(bytes.TrimRight(sys.Mask(), "\x00"))))

@@ -42,6 +42,19 @@ func TestVisitedStatesAgreeWithTheFullSet(t *testing.T) {
 	}
 }
 
+func TestVisitedStatesKeepForgottenDetails(t *testing.T) {
+	forgets := &model.Forgetting[paddedState]{Apply: func(s *paddedState) { s[2] = 0 }}
+	sys := core.Of(&model.Model[paddedState]{Name: "padded", Widest: &paddedState{1, 1}, Forgets: forgets})
+	states, want := newVisitedStates(sys), paddedState{2: 1}
+	n, _, err := states.add(core.PtrOf(&want), -1, model.Action{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := core.TypedPath[paddedState](states.path(n)).Start; got != want {
+		t.Errorf("got %v, want %v", got, want)
+	}
+}
+
 func TestVisitedStatesRejectAStateBeyondWidest(t *testing.T) {
 	states := newVisitedStates(systemWithWidest(&paddedState{1, 1}))
 	if _, _, err := states.add(core.PtrOf(&paddedState{2: 1}), -1, model.Action{}); !errors.Is(err, errBeyondWidest) {
