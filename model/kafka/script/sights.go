@@ -58,7 +58,7 @@ var brokerSights = []sight{
 	{"copied", broker, "The offset up to which the broker believes that its log has been copied to remote storage.", asWord, func(x *Player, b int) string { return fmt.Sprint(x.p.CopiedUpTo(x.Now(), b)) }},
 	{"reads_remote", broker, "The records that the broker can read from remote storage but no longer has on disk.", asRecords, readsRemote},
 	{"flushed", broker, "The offset up to which the broker's log is flushed to disk.", asWord, ofBroker(func(x *Player, b *state) string { return fmt.Sprint(flushedOffset(x.p, b)) })},
-	{"recovery_point", broker, "The broker's recovery point, which is the offset at which log recovery starts. Use this key only with bugs that set a wrong recovery point, such as KAFKA-10101.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.RecoveryPoint) })},
+	{"recovery_point", broker, "The broker's recovery point, which is the offset at which log recovery starts. Use this key only with bugs that set a wrong recovery point, such as KAFKA-10101. The model tracks it only with `torn_writes` and `recovery_point_at_end_after_recovery`.", asWord, ofBroker(func(_ *Player, b *state) string { return fmt.Sprint(b.RecoveryPoint) })},
 	{"marker", broker, "Whether the broker has the marker file that a clean shutdown writes.", asWord, ofBroker(func(_ *Player, b *state) string { return yes(b.Clean) })},
 	{"index_torn", broker, "Whether the broker's time index has undetected corruption.", asWord, ofBroker(func(_ *Player, b *state) string { return yes(b.IndexTorn) })},
 	{"half_append", broker, "The record that a failed append left in the broker's log file (see the `half-append` command). The value is the record's name, or `none`.", asRecords, ofBroker(halfAppend)},
@@ -74,7 +74,7 @@ var brokerSights = []sight{
 	{"truncating", broker, "Whether the broker must send OffsetsForLeaderEpoch before fetching.", asWord, ofBroker(func(_ *Player, b *state) string { return yes(b.Truncating) })},
 	{"fetcher", broker, "The state of the broker's replica fetcher. The normal value is `running`. The value `none` means that the broker has no fetcher. A `failed` fetcher has stopped fetching this partition. A `dead` fetcher's thread has exited. The value `starved` means that every Fetch request fails because of an error in another partition.", asWord, fetcher},
 	{"stop_replica", broker, "The leader epoch in a StopReplica request that is on its way to the broker. The value is `none` if no such request is in flight.", asWord, ofBroker(stopReplica)},
-	{"sessions", broker, "The leaders with which the broker has an open fetch session. Sessions matter for the bug KAFKA-9338, in which a leader skips its epoch check for fetches in an open session.", asBrokers, ofBroker(func(_ *Player, b *state) string { return b.Sessions.String() })},
+	{"sessions", broker, "The leaders with which the broker has an open fetch session. Sessions matter for the bug KAFKA-9338, in which a leader skips its epoch check for fetches in an open session. The model tracks them only with `fetch_session_omits_epoch`.", asBrokers, ofBroker(func(_ *Player, b *state) string { return b.Sessions.String() })},
 	{"incarnation", broker, "The number of times the broker has re-registered.", asWord, func(x *Player, b int) string { return fmt.Sprint(x.Now().Controller.Incarnations[b]) }},
 }
 
