@@ -28,7 +28,7 @@ func TestSweepOfReleases(t *testing.T) {
 	requireSweep(t)
 	const expansion, offsets, minIsr = "equal_epoch_news", "reelection_resets_remotes", "fence_min_isr_change"
 	for release, want := range map[string][]string{
-		"2.8": {"KAFKA-13141", "KAFKA-13207", "KAFKA-15583", "KAFKA-18991", "KIP-903", "KIP-966", offsets},
+		"2.8": {"KAFKA-13141", "KAFKA-13207", "KAFKA-14704", "KAFKA-15583", "KAFKA-18991", "KIP-903", "KIP-966", offsets},
 		"3.5": {"KAFKA-15221", "KAFKA-15583", "KAFKA-18106", "KAFKA-18991", "KIP-966", expansion, offsets},
 		"3.9": {"KAFKA-18106", "KAFKA-18991", "KIP-966", expansion, offsets},
 		"4.0": {"KAFKA-18991", "KIP-966", expansion, offsets},
@@ -88,8 +88,7 @@ func TestSweepWithTwoRecords(t *testing.T) {
 	}
 	for _, s := range r.Searches {
 		t.Log(s.Row.Faults, s.Row.Set, s.Verdict, s.States)
-		isTooLarge := s.Row.Set["min_isr_changes"] != "" && s.Verdict == model.Inconclusive // State reduction does not cover this fault.
-		if s.Verdict != model.Holds && !s.Row.FailsByDesign() && !isTooLarge {
+		if s.Verdict != model.Holds && !s.Row.FailsByDesign() {
 			t.Errorf("%v %v: %s", s.Row.Faults, s.Row.Set, s.Verdict)
 		}
 	}
