@@ -98,10 +98,33 @@ const routineSteps = "write,stop#,safely#,start#,fetch#,write fetch1 fetch2 fetc
 func TestRoutineOperationsAreCleared(t *testing.T) {
 	proptest.CheckN(t, 100, func(t *rapid.T) {
 		c := randomCluster(t, routineSteps).run("start1 start2 start3")
-		if _, p := c.analyze(t); p.Verdict != NoLossSeen || len(c.lost) > 0 {
+		_, p := c.analyze(t)
+		if p.Verdict == Unknown { // TestCrashJustAfterAJoinIsDoubted shows the only acceptable reason.
+			_, p = c.withPauses().analyze(t)
+		}
+		if p.Verdict != NoLossSeen || len(c.lost) > 0 {
 			t.Fatalf("got %s %v, lost %v", summary(p), p.Gaps, c.lost)
 		}
 	})
+}
+
+// withPauses repeats the steps of c, with a pause after each ISR expansion.
+func (c *cluster) withPauses() *cluster {
+	s := c.style
+	s.patient = true
+	return newCluster(s).run(strings.Join(c.history, " "))
+}
+
+// Without KIP-903, a replica can join the ISR because of a fetch from before its crash.
+// If the leader crashes just afterwards, the logs cannot rule that out.
+func TestCrashJustAfterAJoinIsDoubted(t *testing.T) {
+	c := newCluster(style{}).run("stop2 move3 safely1 start1 fetch1 safely3 start2 start3")
+	if _, p := c.analyze(t); p.Verdict != Unknown {
+		t.Errorf("got %s, want unknown", summary(p))
+	}
+	if _, p := c.withPauses().analyze(t); p.Verdict != NoLossSeen {
+		t.Errorf("with a pause after the join: got %s %v", summary(p), p.Gaps)
+	}
 }
 
 func TestVerdictsAgreeWithTheSimulator(t *testing.T) {

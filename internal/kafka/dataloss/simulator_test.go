@@ -17,6 +17,7 @@ type style struct {
 	console bool  // a second copy of every line
 	life    bool  // messages about starts, stops and expired sessions
 	minISR2 bool  // min.insync.replicas=2
+	patient bool  // a minute passes after a replica joins the ISR
 	base    int64 // the offset of the first record
 }
 
@@ -40,6 +41,7 @@ type cluster struct {
 	topic, rotation, serial int
 	committed               []int
 	lost                    map[int64]bool
+	history                 []string // the steps so far
 }
 
 func newCluster(s style) *cluster {
@@ -189,7 +191,7 @@ func (c *cluster) run(script string) *cluster {
 		if verb != step {
 			id = int(step[len(verb)] - '0')
 		}
-		c.now = c.now.Add(300 * time.Millisecond)
+		c.now, c.history = c.now.Add(300*time.Millisecond), append(c.history, step)
 		c.step(verb, id)
 	}
 	return c
@@ -207,6 +209,9 @@ func (c *cluster) step(verb string, id int) {
 		b.records, b.watermark = slices.Clone(c.brokers[c.leader].records), c.brokers[c.leader].watermark
 		if c.commit(); !inISR {
 			c.setISR(append(others, id))
+			if c.patient {
+				c.now = c.now.Add(time.Minute)
+			}
 		}
 	case verb == "lag" && c.leader > 0 && c.leader != id && inISR:
 		c.setISR(others)
