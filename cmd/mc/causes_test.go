@@ -57,3 +57,12 @@ func TestMatrixNamesTheFixesOfCheck(t *testing.T) {
 		t.Errorf("the matrix blames another bug:\n%s", out)
 	}
 }
+
+// Every release up to 3.3 violates this property. A mixture with the rules of 3.5 passes even without KIP-320.
+func TestMatrixPrefersTheFixesOfANearVersion(t *testing.T) {
+	testtier.Long(t)
+	out := matchOutput(t, strings.Fields("matrix kafka-6880-broken --columns 2.0 --causes"), 0, `fence_fetch=on`)
+	if strings.Contains(out, "KIP-595") {
+		t.Errorf("the matrix credits a later design:\n%s", out)
+	}
+}

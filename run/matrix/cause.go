@@ -92,8 +92,20 @@ func (t *trials) later() (out []*task, err error) {
 	return out, nil
 }
 
+// nearestFirst orders later variants by the number of rules that they change. Separate models keep their order.
+// The changes of a distant version form mixtures that no release has, and such a mixture can hide the row's bug.
+func (t *trials) nearestFirst(later []*task) []*task {
+	distance := func(l *task) int {
+		if l.entry != t.cell.entry {
+			return 0
+		}
+		return len(t.news(l, false))
+	}
+	return slices.SortedStableFunc(slices.Values(later), func(a, b *task) int { return distance(a) - distance(b) })
+}
+
 // cause tries the row's own keys first: it is theirs if they do it. Otherwise
-// it takes what the first later variant has otherwise in which the claim stands;
+// it takes what the nearest later variant has otherwise in which the claim stands;
 // what others propose; what a variant has in which it stands with the own keys
 // besides; the switches of the variant that the column is based on;
 // then a setting of the scenario; at last the protocol of its spec, which
@@ -103,7 +115,8 @@ func (t *trials) cause(ctx context.Context, later []*task) (Credit, *Closed, err
 	if closed != nil || err != nil {
 		return Own, closed, err
 	}
-	for _, l := range later {
+	nearest := t.nearestFirst(later)
+	for _, l := range nearest {
 		if stands, err := t.stands(ctx, l); err != nil {
 			return "", nil, err
 		} else if !stands {
@@ -121,7 +134,7 @@ func (t *trials) cause(ctx context.Context, later []*task) (Credit, *Closed, err
 	if closed, err = t.closedByProposal(ctx, t.proposed(later)); closed != nil || err != nil {
 		return t.credited(closed), closed, err
 	}
-	for _, l := range later {
+	for _, l := range nearest {
 		if len(t.own) == 0 || l.entry != t.cell.entry {
 			break
 		}
