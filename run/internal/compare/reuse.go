@@ -4,6 +4,7 @@ package compare
 // so a failure extends to the rows with more faults, and a pass to those with fewer.
 
 import (
+	"context"
 	"slices"
 
 	"mc/model"
@@ -14,9 +15,13 @@ import (
 func (c *Cell) sharesVerdicts() bool { return c.VerdictsOnly && c.Module == "" && !c.HasPredicates() }
 
 // inOrderOfSearch is Searches, except that a cell comes last if the expected pass of another cell would contain it.
-func (t Table) inOrderOfSearch() []*Cell {
-	var first, last []*Cell
+// Under a time limit, that larger search may not finish, so the rows keep their order.
+func (t Table) inOrderOfSearch(ctx context.Context) []*Cell {
 	cells := t.Searches()
+	if _, hasTimeLimit := ctx.Deadline(); hasTimeLimit {
+		return cells
+	}
+	var first, last []*Cell
 	for _, c := range cells {
 		if slices.ContainsFunc(cells, c.passesWith) {
 			last = append(last, c)

@@ -1,15 +1,19 @@
 package compare
 
 import (
+	"context"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 
 	"mc/explorer"
 	"mc/internal/testtier"
+	"mc/model"
 	"mc/report"
 	"mc/run/cache"
 	"mc/run/internal/load"
+	"mc/run/internal/modes"
 )
 
 func searchedTable(t *testing.T, host load.Host, sizes map[string]int, verdictsOnly bool) Table {
@@ -46,5 +50,27 @@ func TestCacheKeepsTracesShortest(t *testing.T) {
 	got, want := searchedTable(t, cached, sizes, false), searchedTable(t, testHost(t), sizes, false)
 	if diff := cmp.Diff(want.Text(report.Style{Verbose: true}), got.Text(report.Style{Verbose: true})); diff != "" {
 		t.Errorf("the tables differ (-want +got):\n%s", diff)
+	}
+}
+
+func TestTimeLimitKeepsTheSmallestVerdict(t *testing.T) {
+	testtier.Long(t)
+	host := testHost(t)
+	table := must(Plan(host, []modes.Question{{Mode: "epoch"}}, map[string]int{"replicas": 2, "records": 1}))
+	must(table, table.Load(t.Context(), host, explorer.Options{}))
+	for _, c := range table.Cells() {
+		c.VerdictsOnly = true
+	}
+	ctx, expire := context.WithTimeout(t.Context(), 24*time.Hour)
+	defer expire()
+	noCrash := table[0][0]
+	must(table, table.Run(ctx, host, 0, func(_ int, c *Cell) func(explorer.Progress) {
+		if c != noCrash {
+			expire()
+		}
+		return nil
+	}))
+	if !noCrash.hasOnly(model.Holds, noCrash) || table.Complete() {
+		t.Errorf("want only the first row to hold:\n%s", table.Text(report.Style{}))
 	}
 }
