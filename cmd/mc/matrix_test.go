@@ -221,7 +221,7 @@ func TestLossesAreNotHidden(t *testing.T) {
 }
 
 // creditsByHand are rows, columns, the credit, and the keys that close the cell:
-// first what the row's own keys close, then the others, as trials by hand found
+// first what the row's own keys close, then the others, as separate checks found
 // them that turned each key alone and compared the resolved constants.
 const creditsByHand = `kafka-1211-broken/committed-on-leader 0.10.2 own truncation
 kafka-1211-broken/hw-within-maximal-isr 0.10.2 own truncation
@@ -262,8 +262,8 @@ kafka-6880-broken 0.11,2.0 part fence_fetch truncate_every_epoch_bump
 kafka-6880-broken 2.8 other diverge_skips_hw diverge_skips_state_update removed_partition_is_cut
 kafka-6880-broken 3.1,3.3 other diverge_skips_hw
 kafka-7128-broken 0.10.2 part expand_needs_leso truncation
-kafka-7164-broken 0.10.2 other diverge_skips_hw last_fetched_epoch_kept truncation
-kafka-7164-broken 0.11,2.0 other diverge_skips_hw last_fetched_epoch_kept truncation
+kafka-7164-broken 0.10.2 part fence_fetch truncate_every_epoch_bump truncation
+kafka-7164-broken 0.11,2.0 part fence_fetch truncate_every_epoch_bump
 kafka-7164-broken 2.8 other diverge_skips_hw diverge_skips_state_update removed_partition_is_cut
 kafka-7164-broken 3.1,3.3 other diverge_skips_hw
 kafka-7415-broken 0.10.2 part fence_lookup register_epoch_on_election truncation
@@ -303,7 +303,11 @@ kafka-13091-progress-idle-follower-broken 3.1,3.3,3.6,3.7,4.0,4.0-elr,4.1,4.3 ot
 kafka-19996-progress-broken 3.6 other equal_epoch_news
 kafka-19996-progress-broken 3.7,4.0,4.0-elr,4.1,4.3 part equal_epoch_news strict_min_isr_hw
 kafka-7414-power-failure-progress-broken 0.10.2,0.11,2.0 own out_of_range
-kafka-14296-progress-slow-shutdown-broken 0.10.2,0.11,2.0,2.1,2.8 other shrink_bumps_leader_epoch
+kafka-14296-progress-slow-shutdown-broken 0.10.2,0.11,2.0,2.1 other shrink_bumps_leader_epoch
+kafka-14296-progress-slow-shutdown-broken 2.8 other eligible_not_fenced hw_ignores_ineligible
+hw-truncation-min-isr-2 3.6 other strict_min_isr_hw
+last-replica-standing-broken/committed-on-leader 3.1 part eligible_not_fenced elr rereg_removes_isr
+last-replica-standing-broken/acked-all-never-lost 3.1 part eligible_not_fenced elr rereg_removes_isr
 `
 
 // TestVerdictsByHand holds rows that were searched by hand under every release

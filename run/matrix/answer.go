@@ -76,11 +76,14 @@ func (c Cell) searched() string {
 		return unknown
 	case c.Credit != Other:
 		return yes
-	case c.Closed.Within || c.Closed.Replayed || len(c.Closed.Waits) > 0:
+	case !c.Closed.isConfirmed():
 		return unknown // The other bug may hide this one.
 	}
 	return no
 }
+
+// isConfirmed reports whether an exhaustive search passes with the fix.
+func (c *Closed) isConfirmed() bool { return !c.Within && !c.Replayed && len(c.Waits) == 0 }
 
 // compared answers from the release history, which either lists the version or does not,
 // and explains any difference from the search. The constants model the bug.
@@ -89,6 +92,7 @@ func (c Cell) compared(listed bool, constants []string) (affected, discrepancy s
 	needsFix := slices.ContainsFunc(c.Closed.keys(), isFix)
 	if listed {
 		const but = "The release history lists this version as affected, but "
+		hasOtherFix := c.Closed != nil && !needsFix && c.Credit != Scenario && !slices.ContainsFunc(c.Closed.Or, isFix)
 		switch {
 		case c.Verdict == NotApplicable:
 			return yes, but + "the scenario needs a feature that the version lacks or does not enable by default."
@@ -96,8 +100,10 @@ func (c Cell) compared(listed bool, constants []string) (affected, discrepancy s
 			return yes, but + "the scenario does not reproduce the bug in this version within its bounds."
 		case c.Verdict != Violated:
 			return yes, but + "the search was inconclusive."
-		case c.Closed != nil && !needsFix && c.Credit != Scenario && !slices.ContainsFunc(c.Closed.Or, isFix):
+		case hasOtherFix && c.Closed.isConfirmed():
 			return yes, but + "the scenario does not isolate the bug in this version: other fixes remove the violation."
+		case hasOtherFix:
+			return yes, but + "other fixes stop the counterexample that mc found. mc has not established whether the bug remains with those fixes."
 		}
 		return yes, ""
 	}

@@ -41,6 +41,21 @@ func TestAnswers(t *testing.T) {
 	}
 }
 
+func TestUnconfirmedFixRemovesNoViolation(t *testing.T) {
+	for name, fix := range map[string]Closed{
+		"confirmed":   {},
+		"state limit": {Within: true},
+		"replayed":    {Replayed: true},
+		"spent bound": {Waits: []string{"fences <= 1"}},
+	} {
+		fix.Keys = []Turned{{Key: "other"}}
+		_, text := Cell{Verdict: Violated, Credit: Other, Closed: &fix}.compared(true, []string{"fix"})
+		if claims := strings.Contains(text, "remove the violation"); text == "" || claims != (name == "confirmed") {
+			t.Errorf("%s: the discrepancy is %q", name, text)
+		}
+	}
+}
+
 func TestReadRejectsInvalidAnswers(t *testing.T) {
 	for _, cells := range []string{`{"affected":"maybe"},{"affected":"no"}`, `{"affected":"yes"},{}`, `{},{"affected":"no"}`} {
 		_, err := Read([]byte(`{"schema":"mc.matrix/1","columns":[{"name":"a"},{"name":"b"}],"rows":[{"spec":"s","cells":[` + cells + `]}]}`))

@@ -264,8 +264,8 @@ func (t *trials) closed(ctx context.Context, set, also []int) (*Closed, error) {
 		return nil, err
 	}
 	c := &Closed{Within: cell.Verdict == Bound, Waits: cell.Waits}
-	for _, i := range set {
-		c.Keys = append(c.Keys, t.keys[i])
+	if c.Keys, err = t.applicable(set); err != nil {
+		return nil, err
 	}
 	for _, i := range also {
 		c.Or = append(c.Or, t.keys[i])

@@ -29,7 +29,7 @@ func (c Credit) words() string {
 	}[c]
 }
 
-// Closed is what closes a violation: keys none of which can be spared.
+// Closed is what closes a violation: keys none of which can be spared within the state limit.
 type Closed struct {
 	Keys []Turned `json:"keys"`
 

@@ -153,7 +153,7 @@ func (f footnote) fixes(keys []Turned) string {
 	case len(fixes) == 1:
 		return "To prevent the violation, " + fixes[0] + seeTickets(keys[0]) + ". In the model, this fix is " + settings[0] + "." + findings[0] + " "
 	}
-	text := fmt.Sprintf("Preventing the violation takes these %d changes together:\n", len(fixes))
+	text := fmt.Sprintf("Together, these %d changes prevent the violation:\n", len(fixes))
 	for i, fix := range fixes {
 		text += fmt.Sprintf("%d. %s%s. In the model, this fix is %s.%s\n", i+1, wording.Capital(fix), seeTickets(keys[i]), settings[i], findings[i])
 	}

@@ -138,6 +138,24 @@ func (t *trials) meaningful(set []int) []int {
 	return some
 }
 
+// applicable returns the changes of a fix, except those to a rule that another change removes.
+// The model rejects any value for such a rule.
+func (t *trials) applicable(fix []int) ([]Turned, error) {
+	set, _, _ := t.realise(t.turned(fix))
+	constants, err := t.cell.entry.Constants(set)
+	if err != nil {
+		return nil, err
+	}
+	var changes []Turned
+	for _, i := range fix {
+		isRemoved := func(c model.Constant) bool { return c.Name == t.keys[i].Key && c.NotThere }
+		if !slices.ContainsFunc(constants, isRemoved) {
+			changes = append(changes, t.keys[i])
+		}
+	}
+	return changes, nil
+}
+
 // realise finds constants under which everything has the wanted values. One that
 // a variant does not know may be known to another; so it begins with each.
 func (t *trials) realise(want map[string]string) (set, values map[string]string, ok bool) {

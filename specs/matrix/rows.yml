@@ -3,7 +3,7 @@
 # the protocol is the column's, and leader epochs are not scarce. A row may give
 #   states: another limit of states than the usual one;
 #   set:    other bounds;
-#   further: larger limits under some columns, which have more states than that;
+#   further: larger limits under some columns, where the cell or its fix has more states than that;
 #   own:    what closes the failure that the row is about; otherwise that in which
 #           the spec differs from the one of the same system that keeps its claim;
 #   needs:  keys without which the property means nothing: where they do not
@@ -15,7 +15,7 @@
 - {spec: kafka-1211-broken, property: committed-on-leader}
 - {spec: kafka-1211-broken, property: acked-all-never-lost, set: {track_acks: with-hw}, own: {truncation: epoch-offset}}
 - {spec: kafka-1211-broken, property: hw-within-maximal-isr}
-- {spec: hw-truncation-min-isr-2, property: committed-on-leader, own: {truncation: epoch-offset}}
+- {spec: hw-truncation-min-isr-2, property: committed-on-leader, own: {truncation: epoch-offset}, further: {"3.6": 3000000}}
 - {spec: kafka-6361-broken, property: remote-prefix-matches, states: 5000000}
 - {spec: kafka-6880-broken, property: log-matching-below-hw}
 - {spec: kafka-7128-broken, property: committed-on-leader}
@@ -33,9 +33,11 @@
 - {spec: kafka-14139-broken, property: committed-on-leader, set: {max_leader_epoch: 2}}
 - {spec: kafka-15021-broken, property: hw-waits-only-for-eligible, needs: [hw_ignores_ineligible], own: {hw_ignores_ineligible: "on"}}
 - {spec: kafka-15021-broken, property: epoch-bumped-only-when-needed, own: {shrink_bumps_leader_epoch: "off"}}
-- {spec: last-replica-standing-broken, property: committed-on-leader, own: {elr: "on", rereg_removes_isr: "on"}}
-- {spec: last-replica-standing-broken, property: acked-all-never-lost, set: {track_acks: with-hw}, own: {elr: "on", rereg_removes_isr: "on"}}
-- {spec: kafka-18106-broken, property: committed-on-leader}
+- {spec: last-replica-standing-broken, property: committed-on-leader, own: {elr: "on", rereg_removes_isr: "on"},
+   further: {"0.10.2": 4000000, "3.1": 3000000, "3.2": 3000000, "3.6": 3000000, kip-497: 3000000}}
+- {spec: last-replica-standing-broken, property: acked-all-never-lost, set: {track_acks: with-hw}, own: {elr: "on", rereg_removes_isr: "on"},
+   further: {"0.10.2": 4000000, "3.1": 3000000, "3.2": 3000000, kip-497: 3000000}}
+- {spec: kafka-18106-broken, property: committed-on-leader, further: {"3.5": 3000000}}
 - {spec: kafka-19522-broken, property: fenced-not-in-isr, needs: [last_known_leader_must_be_alive]}
 - {spec: kafka-19996-broken, property: newcomer-not-alone-behind}
 - {spec: kafka-4313-control, property: newcomer-caught-up}
