@@ -2,15 +2,22 @@ package main
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"mc/internal/testtier"
 	"mc/model/kafka"
 )
 
-// A user must be able to apply each recorded fix to its release.
+// Each recorded fix comes from a search, and a user can apply it to its version.
 func TestRecordedFixesAreValidSettings(t *testing.T) {
-	table, err := recordedTable("releases")
+	for _, name := range []string{"generations", "releases", "branches"} {
+		t.Run(name, func(t *testing.T) { checkRecordedFixes(t, name) })
+	}
+}
+
+func checkRecordedFixes(t *testing.T, name string) {
+	table, err := recordedTable(name)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -19,7 +26,13 @@ func TestRecordedFixesAreValidSettings(t *testing.T) {
 			if cell.Closed == nil {
 				continue
 			}
+			if cell.Closed.Replayed {
+				t.Errorf("%s in %s: no search has tested the fix", row.Spec, table.Columns[i].Name)
+			}
 			set := map[string]string{"generation": table.Columns[i].Name}
+			if column := table.Columns[i]; column.As != "" {
+				set["generation"], set["kafka_version"] = column.As, column.Name
+			}
 			for _, change := range cell.Closed.Keys {
 				set[change.Key] = change.Value
 			}
@@ -57,5 +70,15 @@ func TestCheckConfirmsRecordedFixes(t *testing.T) {
 		for i := range fix {
 			matchOutput(t, slices.Concat(check, fix[:i], fix[i+1:]), c.violated, `^  FAILS `)
 		}
+	}
+}
+
+// The scenario has no controlled shutdown to detect. The state limit rules out the recorded cell.
+func TestReplayedFixHasNoIdleChange(t *testing.T) {
+	testtier.Long(t)
+	out := matchOutput(t, strings.Fields("matrix last-replica-standing-broken --columns 3.0 --max-states 100000 --json"), 0,
+		`"key": "elr"`, `"replayed": true`)
+	if strings.Contains(out, "clean_shutdown_detection") {
+		t.Errorf("the fix has a change without effect:\n%s", out)
 	}
 }

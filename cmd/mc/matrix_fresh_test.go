@@ -4,7 +4,6 @@ package main
 
 import (
 	"flag"
-	"io/fs"
 	"os"
 	"slices"
 	"strings"
@@ -52,11 +51,6 @@ func TestMatrixIsFresh(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if which == "branches" { // Its causes come from replays, as in mc matrix without --causes.
-			source := *shipped
-			source.Specs.Files = withoutBranches{os.DirFS("../../specs")}
-			credited.Owners, credited.Attribution = nil, matrix.NewAttribution(&source, rows)
-		}
 		if *update {
 			record(t, which, among(t, which, matrix.NewTable(rows, columns), filled(t, some, columns, credited)))
 			continue
@@ -64,17 +58,6 @@ func TestMatrixIsFresh(t *testing.T) {
 		isRecorded(t, which, filled(t, some, columns, plain))
 		isRecorded(t, which, filled(t, sample(some), columns, credited))
 	}
-}
-
-// withoutBranches hides the recorded table of branches. An attribution prefers
-// a recorded cause, so that table would otherwise confirm itself.
-type withoutBranches struct{ fs.FS }
-
-func (f withoutBranches) Open(name string) (fs.File, error) {
-	if name == "matrix/branches.json" {
-		return nil, fs.ErrNotExist
-	}
-	return f.FS.Open(name)
 }
 
 // named are the rows that are asked for; all if none is.

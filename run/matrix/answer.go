@@ -103,7 +103,7 @@ func (c Cell) compared(listed bool, constants []string) (affected, discrepancy s
 		case hasOtherFix && c.Closed.isConfirmed():
 			return yes, but + "the scenario does not isolate the bug in this version: other fixes remove the violation."
 		case hasOtherFix:
-			return yes, but + "other fixes stop the counterexample that mc found. mc has not established whether the bug remains with those fixes."
+			return yes, but + "other fixes stop the counterexample that mc found."
 		}
 		return yes, ""
 	}

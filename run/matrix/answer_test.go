@@ -49,7 +49,11 @@ func TestUnconfirmedFixRemovesNoViolation(t *testing.T) {
 		"spent bound": {Waits: []string{"fences <= 1"}},
 	} {
 		fix.Keys = []Turned{{Key: "other"}}
-		_, text := Cell{Verdict: Violated, Credit: Other, Closed: &fix}.compared(true, []string{"fix"})
+		cell := Cell{Verdict: Violated, Credit: Other, Closed: &fix}
+		if clearsBug := strings.Contains(cell.note(), "is not caused by"); clearsBug != (name == "confirmed") {
+			t.Errorf("%s: the footnote is %q", name, cell.note())
+		}
+		_, text := cell.compared(true, []string{"fix"})
 		if claims := strings.Contains(text, "remove the violation"); text == "" || claims != (name == "confirmed") {
 			t.Errorf("%s: the discrepancy is %q", name, text)
 		}

@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"mc/internal/wording"
+	"mc/model"
 	"mc/run/cache"
 	"mc/run/internal/diagnose"
 	"mc/run/suite"
@@ -98,9 +99,30 @@ func (f *filling) replayFixes(ctx context.Context, r *Row, t *task, cell *Cell) 
 	if credited(trial.keysOf(d.Further.Set)) != Other { // The same faults also reach the row's own bug.
 		changes = slices.Concat(changes, d.Further.Set)
 	}
-	cell.Closed = &Closed{Keys: trial.keysOf(changes), Replayed: true}
+	cell.Closed = &Closed{Keys: trial.keysOf(trial.withoutIdle(changes)), Replayed: true}
 	cell.Credit = trial.credited(cell.Closed)
 	return ctx.Err()
+}
+
+// withoutIdle drops the changes that have no effect in the row's scenario, so that they earn no credit.
+// A fix that is a whole design can have such changes.
+func (t *trials) withoutIdle(changes []diagnose.Value) []diagnose.Value {
+	return slices.DeleteFunc(slices.Clone(changes), func(change diagnose.Value) bool {
+		set := maps.Clone(t.cell.job.Set)
+		for _, other := range changes {
+			if other != change {
+				set[other.Name] = other.Text
+			}
+		}
+		constants, err := t.cell.entry.Constants(set)
+		if err != nil { // Another change relies on this one.
+			return false
+		}
+		values, err := model.Resolve(constants, set)
+		return err == nil && slices.ContainsFunc(constants, func(c model.Constant) bool {
+			return c.Name == change.Name && len(model.Unmet(constants, values, c.Needs)) > 0
+		})
+	})
 }
 
 // candidates returns the cell's counterexample with the fixes that mc check would try.

@@ -81,6 +81,9 @@ func (footnote) cause(c Cell) string {
 		}
 		return "This violation occurs only because the scenario sets " + wording.List(settings, "and") + "."
 	case Other:
+		if !c.Closed.isConfirmed() {
+			return "Another fix stops this counterexample, but mc has not ruled out the bug named in the table row."
+		}
 		return "This violation is not caused by the bug named in the table row."
 	case Part:
 		return "The bug named in this table row is not the only cause of this violation."
@@ -181,7 +184,7 @@ func (f footnote) fix(c *Closed) string {
 	}
 	switch {
 	case c.Replayed:
-		more = append(more, "mc checked only that these settings remove the shortest counterexample, so longer counterexamples may remain.")
+		more = append(more, "mc checked only that these settings stop one shortest counterexample, so other counterexamples may remain.")
 	case c.Within:
 		more = append(more, "This result is not fully verified: the search with these settings found no violation, but stopped at its state limit.")
 	case len(c.Waits) > 0:
