@@ -92,7 +92,10 @@ func (c Cell) compared(listed bool, constants []string) (affected, discrepancy s
 	needsFix := slices.ContainsFunc(c.Closed.keys(), isFix)
 	if listed {
 		const but = "The release history lists this version as affected, but "
-		hasOtherFix := c.Closed != nil && !needsFix && c.Credit != Scenario && !slices.ContainsFunc(c.Closed.Or, isFix)
+		hasProtocolFix := c.Closed != nil && c.Credit != Scenario
+		ownFixIsAlternative := hasProtocolFix && slices.ContainsFunc(c.Closed.Or, isFix)
+		namesOwnFix := needsFix || ownFixIsAlternative
+		hasOtherFix := hasProtocolFix && !namesOwnFix
 		switch {
 		case c.Verdict == NotApplicable:
 			return yes, but + "the scenario needs a feature that the version lacks or does not enable by default."
