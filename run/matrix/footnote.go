@@ -82,7 +82,7 @@ func (footnote) cause(c Cell) string {
 		return "This violation occurs only because the scenario sets " + wording.List(settings, "and") + "."
 	case Other:
 		if !c.Closed.isConfirmed() {
-			return "Another fix stops this counterexample, but mc has not ruled out the bug named in the table row."
+			return "The fix for a different bug stops the counterexample that mc found, but the bug named in the table row may also cause this violation."
 		}
 		return "This violation is not caused by the bug named in the table row."
 	case Part:
