@@ -137,11 +137,15 @@ type Commands struct {
 	Compare string // replays the trace with its fix
 	Whole   string // prints the long layout
 	Replay  string // takes the steps again
+
+	StillFails bool // the verdict of Compare is that the change is no fix
 }
 
 // Lines returns the commands that follow the short or the long layout.
 func (c Commands) Lines(isLong bool) (lines string) {
-	if c.Compare != "" {
+	if c.Compare != "" && c.StillFails {
+		lines = "Compare: " + c.Compare + "\n"
+	} else if c.Compare != "" {
 		lines = "See the fix: " + c.Compare + "\n"
 	}
 	switch {

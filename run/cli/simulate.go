@@ -23,6 +23,7 @@ import (
 	"mc/run/cli/internal/suggest"
 	"mc/run/internal/check"
 	"mc/run/internal/load"
+	"mc/run/internal/replay"
 	"mc/run/internal/shell"
 	"mc/run/registry"
 	"mc/run/specfile"
@@ -105,7 +106,7 @@ func (c *simulateCommand) Run(env *environment) error {
 	if err := c.save(ctx, loader, s, code == verdict.OK && !s.Cut); err != nil {
 		return err
 	}
-	if err := c.print(env, p, loader.Host, s, code); err != nil {
+	if err := c.print(ctx, env, p, loader, s, code); err != nil {
 		return exit.IO(err)
 	}
 	switch {
@@ -283,7 +284,7 @@ func (c *simulateCommand) save(ctx context.Context, loader *load.Loader, s *repo
 	return saveTrace(c.Output, p.Trace, "", format.Name, o)
 }
 
-func (c *simulateCommand) print(env *environment, t load.Target, host load.Host, s *report.Simulation, code verdict.Code) error {
+func (c *simulateCommand) print(ctx context.Context, env *environment, t load.Target, loader *load.Loader, s *report.Simulation, code verdict.Code) error {
 	if c.JSON {
 		return s.JSON(env.out)
 	}
@@ -292,9 +293,11 @@ func (c *simulateCommand) print(env *environment, t load.Target, host load.Host,
 		properties = append(properties, report.Property{Name: p.Name, Verdict: model.Verdict(p.Word())})
 	}
 	style := env.style(c.Verbose)
-	result := check.Layout(s.Explanation(style, check.Labels(t, host, properties)), style)
+	result := check.Layout(s.Explanation(style, check.Labels(t, loader.Host, properties)), style)
 	result.Exit = new(int(code))
-	result.Next = explanation.Commands{Compare: replayWithFix(s)}.Lines(style.Verbose) + result.Next
+	next := explanation.Commands{Compare: replayWithFix(s)}
+	next.StillFails = next.Compare != "" && replay.FailsWithFix(ctx, loader, s.Trace().Trace)
+	result.Next = next.Lines(style.Verbose) + result.Next
 	return env.print(result)
 }
 

@@ -27,7 +27,7 @@ func (l *Library) fix(s *Scenario) string {
 			return
 		}
 		if d, _ := diagnose.Find(ctx, c, nil); d != nil {
-			s.settings.fix = d.Summary(c.Entry)
+			s.settings.fix = d.Summary()
 		}
 	})
 	return s.settings.fix

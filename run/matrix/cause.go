@@ -250,7 +250,7 @@ func (t *trials) closedBy(ctx context.Context, keys []Turned) (*Closed, error) {
 			all = others
 		}
 	}
-	set, also, err := diagnose.Smallest(all, closes)
+	set, also, err := smallestSubset(all, closes)
 	if err != nil {
 		return nil, err
 	}

@@ -14,7 +14,6 @@ import (
 	"mc/model"
 	"mc/report"
 	"mc/run/internal/diagnose"
-	"mc/run/internal/diagnose/known"
 	"mc/run/internal/releases"
 	"mc/run/registry"
 	"mc/run/widen"
@@ -235,14 +234,4 @@ func (q Request) faults(v violation) map[string]int {
 		}
 	}
 	return needed
-}
-
-// ownBugFirst puts the bug of a spec before the other bugs whose fixes are as large.
-// Those fixes may include its own, and would then get the credit.
-func ownBugFirst(bugs []diagnose.Bug, spec string) []diagnose.Bug {
-	i := slices.IndexFunc(bugs, func(b diagnose.Bug) bool { return slices.Contains(b.Specs, spec) })
-	if i < 0 {
-		return bugs
-	}
-	return known.SmallestFirst(slices.Concat(bugs[i:i+1], bugs[:i], bugs[i+1:]))
 }

@@ -158,7 +158,7 @@ func (c *Checker) diagnoseScenario(ctx context.Context, q Request, t *widen.Trie
 	if spec, err := c.Suite.Embedded(t.Name); err == nil {
 		trace.Spec.Refs = spec.Refs
 	}
-	return c.diagnose(ctx, q, t.Outcome, true)
+	return c.diagnose(ctx, q, t.Outcome)
 }
 
 // shortCause names the bug of a diagnosis for a table, or returns "".
@@ -222,7 +222,7 @@ func (c *Checker) widerVerdict(ctx context.Context, q Request, told *widen.Told,
 	one.Properties[0].Wider = &report.Wider{Changed: changedConstants(q, job.Set), Command: command}
 	var err error
 	if !slices.ContainsFunc(told.Tried, func(t widen.Tried) bool { return t.Outcome == found }) { // Scenarios are already diagnosed.
-		err = c.diagnose(ctx, q, &one, true)
+		err = c.diagnose(ctx, q, &one)
 	}
 	return one.Properties[0], err
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/builtin"
 	"mc/internal/explanation"
 	"mc/internal/testtier"
 	"mc/internal/wording"
@@ -21,6 +22,7 @@ import (
 )
 
 func kafkaSuite() (registry.Entry, *suite.Suite) {
+	builtin.Mount(specs.Files)
 	entry := registry.OfLanguage(*properties.Template, script.Language())
 	return entry, &suite.Suite{Models: registry.Models{entry}, Specs: suite.Specs{Files: specs.Files}}
 }

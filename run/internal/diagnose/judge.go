@@ -108,6 +108,8 @@ type trial struct {
 	trace  *traces.File
 	check  *Check
 
+	repeated []string // if not nil, the properties of the user's check, which keeps the bounds of the trace
+
 	searchedWhole bool
 	visited       int // states
 }
@@ -307,6 +309,8 @@ func (t *trial) beyondLimit(limit int) (j Judgement, decided bool) {
 func (t *trial) properties() []string {
 	if EndsInError(t.trace) {
 		return t.withoutGoals(t.check.Properties)
+	} else if t.repeated != nil {
+		return t.repeated
 	}
 	name := t.trace.Property.Name
 	if parts := wording.Conjuncts(t.trace.Model, name); parts[0] == name {
@@ -328,7 +332,7 @@ func (t *trial) searchWholeModel(ctx context.Context) Judgement {
 		states = MaxCheckedStates
 	}
 	states, t.searchedWhole = cmp.Or(t.maxStates, states), true
-	if t.trace.Loop != nil { // A liveness check reports the bounds that it waits for.
+	if t.trace.Loop != nil || t.repeated != nil { // A liveness check reports the bounds that it waits for.
 		lifted = nil
 	}
 	out, err := t.search(ctx, t.properties(), lifted, states)

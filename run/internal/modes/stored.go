@@ -45,13 +45,18 @@ func (s *Scenario) valueOf(p Parameter) int {
 // Expand completes set with the constants that the check of mode m has. If m is nil, it adds only
 // the sizes, the bounds and the settings of the search. Both maps use the model's own names.
 func (c *Catalog) Expand(e registry.Entry, m *Mode, set map[string]string) map[string]string {
-	s := c.scenarioFor(e, m, set)
-	all := map[string]string{e.Variants().Key(): c.Version}
+	all := c.scenarioFor(e, m, set).constants(e)
+	maps.Copy(all, set)
+	return all
+}
+
+// constants returns the settings of a mode's scenario under the model's own names.
+func (s *Scenario) constants(e registry.Entry) map[string]string {
+	all := map[string]string{e.Variants().Key(): s.Catalog.Version}
 	for _, setting := range slices.Concat(s.chosen(), s.derived()) {
 		all[setting.Name] = setting.Value
 	}
 	all, _ = e.Current(all) // A catalog has one name for each constant.
-	maps.Copy(all, set)
 	return all
 }
 
@@ -66,6 +71,22 @@ func (c *Catalog) Differences(e registry.Entry, m *Mode, set map[string]string) 
 		return nil
 	}
 	return changes
+}
+
+// UnchangedMode returns the scenario of set if set differs from a mode only in its parameters, and otherwise nil.
+func (c *Catalog) UnchangedMode(e registry.Entry, set map[string]string) *Scenario {
+	m := c.ModeOf(e, set)
+	if m == nil {
+		return nil
+	}
+	s := c.scenarioFor(e, m, set)
+	standard := Values(e, s.constants(e))
+	for name, value := range Values(e, set) {
+		if value != standard[name] && !wording.IsTuning(e.Name(), name) {
+			return nil
+		}
+	}
+	return s
 }
 
 // Fewest returns the fewest assignments that complete turns into the constants of m.

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/builtin"
 	"mc/model"
 	"mc/run/internal/diagnose"
 	"mc/run/registry"
@@ -102,7 +103,18 @@ func Scenarios(s *suite.Suite, list []Listed) (all []Scenario, err error) {
 }
 
 // Bugs returns the known safety bugs of a model. Smaller fixes come first.
-func Bugs(s *suite.Suite, of registry.Entry) (bugs []diagnose.Bug, err error) {
+func Bugs(s *suite.Suite, of registry.Entry) ([]diagnose.Bug, error) {
+	if of.Variants().Key() == "" {
+		return nil, nil
+	}
+	if bugs := diagnose.RecordedBugs(s.Specs.Data, of.Name()); bugs != nil {
+		builtin.Mount(s.Specs.Files) // A diagnosis reads the prerequisites of these fixes there.
+		return bugs, nil
+	}
+	return derive(s, of)
+}
+
+func derive(s *suite.Suite, of registry.Entry) (bugs []diagnose.Bug, err error) {
 	list, err := List(s.Specs)
 	if err != nil {
 		return nil, err

@@ -1,4 +1,4 @@
-package diagnose
+package matrix
 
 import (
 	"math/rand/v2"
@@ -22,7 +22,7 @@ func TestSmallest(t *testing.T) {
 		for i := range keys {
 			keys[i] = i
 		}
-		got, also, err := Smallest(keys, closes)
+		got, also, err := smallestSubset(keys, closes)
 		if err != nil {
 			t.Fatal(err)
 		}

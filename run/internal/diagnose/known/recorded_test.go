@@ -1,0 +1,36 @@
+package known
+
+import (
+	"encoding/json"
+	"flag"
+	"os"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"mc/invariants/kafka"
+	"mc/model/kafka/script"
+	"mc/run/internal/diagnose"
+	"mc/run/registry"
+	"mc/run/suite"
+	"mc/specs"
+)
+
+var update = flag.Bool("update", false, "rewrite specs/"+diagnose.BugFile)
+
+func TestRecordedBugsAreFresh(t *testing.T) {
+	entry := registry.OfLanguage(*kafka.Template, script.Language())
+	s := &suite.Suite{Models: registry.Models{entry}, Specs: suite.Specs{Files: specs.Files}}
+	want, err := derive(s, entry)
+	if err != nil || len(want) == 0 {
+		t.Fatalf("found %d bugs: %v", len(want), err)
+	}
+	if *update {
+		data, _ := json.MarshalIndent(map[string][]diagnose.Bug{entry.Name(): want}, "", " ")
+		if err := os.WriteFile("../../../../specs/"+diagnose.BugFile, append(data, '\n'), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	} else if diff := cmp.Diff(want, diagnose.RecordedBugs(s.Specs.Data, entry.Name())); diff != "" {
+		t.Errorf("run go test ./run/internal/diagnose/known -run TestRecordedBugsAreFresh -update\n%s", diff)
+	}
+}
