@@ -186,3 +186,11 @@ func TestResultSaysWhatRemains(t *testing.T) {
 		}
 	}
 }
+
+func TestModeWithoutItsPrerequisiteIsNoFix(t *testing.T) {
+	testtier.Long(t)
+	args := strings.Fields("--mode=epoch --replicas=2 --records=1 --power-failures=1 --set=strict_min_isr_hw=off --check=every-hw-within-running-isr")
+	if fix := check(t, args...).Trace.Closed; !strings.Contains(fix.Rules, "strict_min_isr_hw=on") || !strings.Contains(fix.Words, "no run") {
+		t.Errorf("got %+v, want a fix that restores the prerequisite and passes", fix)
+	}
+}
