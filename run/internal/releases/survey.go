@@ -43,7 +43,6 @@ type surveyor struct {
 	Request
 	rows    []*Row
 	bugs    []*Bug
-	retired []*Bug // see retireFixes
 	stopped string
 }
 
@@ -58,7 +57,7 @@ func Survey(ctx context.Context, q Request) (*Result, error) {
 	if err := s.addFixes(ctx); err != nil {
 		return nil, err
 	}
-	seen := slices.Concat(s.bugs, s.retired)
+	seen := slices.Clone(s.bugs)
 	failure, err := s.firstFailure(ctx, rows, s.patch(s.bugs))
 	if failure == nil && err == nil {
 		err = s.dropNeedlessFixes(ctx)
@@ -102,32 +101,12 @@ func (s *surveyor) addFixes(ctx context.Context) error {
 			search.hasNoFix = true // The other rows may still have bugs with a fix.
 			return true, err
 		}
-		s.add(bug)
-		s.retireFixes()
+		if s.Found != nil {
+			s.Found(bug)
+		}
+		s.bugs = append(s.bugs, bug)
 		return true, err
 	})
-}
-
-// add applies the fix of a bug. A retired bug that returns keeps its first counterexample.
-func (s *surveyor) add(bug *Bug) {
-	if i := slices.IndexFunc(s.retired, bug.hasSameFix); i >= 0 && s.retired[i].Reproduced {
-		bug.Search, bug.Violation, bug.Reproduced = s.retired[i].Search, s.retired[i].Violation, true
-	} else if s.Found != nil {
-		s.Found(bug)
-	}
-	s.bugs = append(s.bugs, bug)
-}
-
-// retireFixes withdraws each earlier fix whose counterexample the other fixes now stop. Such a fix may have stopped it
-// by accident, and would make later counterexamples impossible on the release. If the fix is needed, it returns and stays.
-func (s *surveyor) retireFixes() {
-	for i := len(s.bugs) - 2; i >= 0; i-- {
-		bug, others := s.bugs[i], slices.Concat(s.bugs[:i], s.bugs[i+1:])
-		isIndependent := maps.Equal(s.patch(others), s.patchWithout(i)) && len(s.patch(others))+len(bug.changes) == len(s.patch(s.bugs))
-		if isIndependent && !slices.ContainsFunc(s.retired, bug.hasSameFix) && !s.failsWithout(i) {
-			s.bugs, s.retired = others, append(s.retired, bug)
-		}
-	}
 }
 
 // failsWithout reports whether the latest counterexample of a bug is possible with all other fixes.
