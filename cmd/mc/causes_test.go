@@ -28,12 +28,12 @@ func TestFixOfAWholeVersionKeepsItsTicket(t *testing.T) {
 
 func TestMatrixNamesTheRightCause(t *testing.T) {
 	testtier.Long(t)
-	for _, c := range testtier.Sample([]struct{ spec, column, want, wrong string }{
+	for _, c := range []struct{ spec, column, want, wrong string }{
 		{"kafka-10432-broken", "2.8", "KAFKA-13141", "KAFKA-18106"},
 		{"kafka-10778-search-broken", "2.8", "KAFKA-13141", "KAFKA-18106"},
 		{"kafka-15665-search-broken", "4.3", `(?s)4\.3,\s+Kafka\s+deliberately.*KAFKA-19975`, "the scenario sets"},
-		{"kafka-2729-progress-idle-follower-broken", "0.11", "(?i)violated|fail", "identify"},
-	}, 2) {
+		{"kafka-2729-progress-idle-follower-broken", "0.11", `(?s)not\s+the\s+only\s+cause.*leader_misses_isr_updates=off`, "identify"},
+	} {
 		if out := matchOutput(t, []string{"matrix", c.spec, "--columns", c.column}, 0, c.want); strings.Contains(out, c.wrong) {
 			t.Errorf("%s in %s: the output contains %q:\n%s", c.spec, c.column, c.wrong, out)
 		}

@@ -33,6 +33,17 @@ func (r *Row) recordedBug() *wording.Bug {
 	})
 }
 
+// constantsOf returns the constants that model the row's bug, in the releases or in the scenario.
+func (r *Row) constantsOf(bug *wording.Bug) []string {
+	if bug == nil {
+		return nil
+	}
+	if c, ok := r.bugSwitch(); ok && c.Role == model.OfScenario {
+		return append([]string{c.Name}, bug.Constants...)
+	}
+	return bug.Constants
+}
+
 // releases names the releases that the row's bug affects, if the history records them.
 func (r *Row) releases() string {
 	if bug := r.bug(); bug != nil {
@@ -47,12 +58,13 @@ func (t *Table) answer(rows []Row) {
 	for i := range rows {
 		r := &rows[i]
 		bug, history := r.bug(), wording.HistoryOf(r.Entry.Name())
+		constants := r.constantsOf(bug)
 		for j, column := range t.Columns {
 			c := &t.Rows[i].Cells[j]
 			c.Closed.markUndoing(history)
 			switch {
 			case bug != nil:
-				c.Affected, c.Discrepancy = c.compared(bug.Affects(column.Name), bug.Constants)
+				c.Affected, c.Discrepancy = c.compared(bug.Affects(column.Name), constants)
 			case r.unreleased != "":
 				c.Affected, c.Discrepancy = no, ""
 				if c.searched() == yes {

@@ -9,6 +9,8 @@ import (
 	"mc/model"
 	"mc/run/cache"
 	"mc/run/internal/diagnose"
+	"mc/run/internal/modes"
+	settings "mc/run/internal/names"
 )
 
 // credit finds for each violated cell of a table what closes it.
@@ -344,7 +346,11 @@ func (t *trials) proposed(later []*task) (keys []Turned) {
 
 // ofScenario are the policies of the scenario, as they are by themselves.
 func (t *trials) ofScenario() (keys []Turned) {
+	tracking := modes.TrackingOf(settings.ReadBuiltin, t.row.Entry.Name())
 	for _, c := range t.constants {
+		if tracking != nil && tracking.Name == c.Display() { // Without it, the violation is only invisible.
+			continue
+		}
 		policy := c.Role == model.OfScenario && (c.Switch || c.Choices != nil) && c.Name != t.row.Entry.Variants().Key()
 		if set, given := t.row.Spec.Set[c.Name]; policy && given && set != c.Default && !t.row.Entry.Variants().Selects(c.Name) {
 			keys = append(keys, t.key(c, c.Default))

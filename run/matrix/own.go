@@ -38,7 +38,7 @@ func NewOwners(s *suite.Suite, others []Row) (*Owners, error) {
 	if err != nil {
 		return nil, err
 	}
-	return newOwners(s, slices.Concat(rows, others))
+	return newOwners(s, rows, others...)
 }
 
 // OwnersOf are those of the curated rows about one model, which are all that Tell
@@ -54,7 +54,8 @@ func OwnersOf(s *suite.Suite, of registry.Entry) (*Owners, error) {
 	return newOwners(s, slices.DeleteFunc(rows, func(r Row) bool { return r.Entry.Name() != of.Name() }))
 }
 
-func newOwners(s *suite.Suite, rows []Row) (*Owners, error) {
+func newOwners(s *suite.Suite, curated []Row, others ...Row) (*Owners, error) {
+	rows := slices.Concat(curated, others)
 	var scenarios []known.Scenario
 	for _, r := range rows {
 		scenarios = append(scenarios, known.Scenario{Spec: r.Spec, Entry: r.Entry, Property: registry.Property{Name: r.Property}, Fix: r.Own})
@@ -65,10 +66,31 @@ func newOwners(s *suite.Suite, rows []Row) (*Owners, error) {
 	o := &Owners{}
 	for i, r := range rows {
 		if _, known := o.of(&r); !known {
+			isWholeVersion := r.Own == nil && len(scenarios[i].Fix) > maxChangesOfOneBug
+			if i >= len(curated) && isWholeVersion { // Most of its changes fix other bugs.
+				if c, ok := r.bugSwitch(); ok {
+					scenarios[i].Fix = map[string]string{c.Name: c.Default}
+				}
+			}
 			o.list = append(o.list, owner{r.Spec.Name, r.Property, scenarios[i].Fix, r.Entry.Name(), r.Spec.Refs, r.Fairness != ""})
 		}
 	}
 	return o, nil
+}
+
+const maxChangesOfOneBug = 2
+
+// bugSwitch returns the switch with which the row's spec turns on a bug that it cites.
+func (r *Row) bugSwitch() (model.Constant, bool) {
+	constants, _ := r.Entry.Constants(r.Spec.Constants()) // The spec is resolved.
+	for _, c := range constants {
+		value, isSet := r.Spec.Set[c.Name]
+		turnsOnBug := isSet && value != c.Default && c.Prevents.By == c.Default
+		if turnsOnBug && c.Switch && slices.Contains(r.Spec.Refs, c.Ref) {
+			return c, true
+		}
+	}
+	return model.Constant{}, false
 }
 
 // of are the own keys of a row.
