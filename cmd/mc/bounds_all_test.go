@@ -1,5 +1,3 @@
-//go:build matrix
-
 package main
 
 import (
@@ -8,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/run/verdict"
 )
 
@@ -15,9 +14,10 @@ import (
 // story: the budget that makes the most states is not the one that saved the
 // claim, and what binds is among those that the result names.
 func TestBoundsInFull(t *testing.T) {
-	const (
-		lost = "--set min_insync_replicas=1 --check acked-all-never-lost --set track_acks=with-hw "
-		fail = "--set generation=3.7 --set lossy_crashes=1 "
+	testtier.FullOnly(t)
+	const ( // The dropped ISR expansion would lose a record within each of these bounds.
+		lost = "--set min_insync_replicas=1 --check acked-all-never-lost --set track_acks=with-hw --set reapply_same_partition_epoch=off "
+		fail = "--set generation=3.7 --set lossy_crashes=1 --set reapply_same_partition_epoch=off "
 	)
 	for _, c := range []struct {
 		args   string

@@ -1,5 +1,3 @@
-//go:build matrix
-
 package main
 
 import (
@@ -9,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/model/kafka"
 	"mc/run/cache"
 	"mc/run/matrix"
@@ -27,6 +26,7 @@ var someRows = flag.String("rows", "", "rows of the matrix to explore: scenarios
 // TestKnownBugsPage with -update to show it. With -rows it is about those rows alone,
 // and records them in their places among the others.
 func TestMatrixIsFresh(t *testing.T) {
+	testtier.FullOnly(t)
 	rows, err := matrix.CuratedRows(shipped)
 	if err != nil {
 		t.Fatal(err)

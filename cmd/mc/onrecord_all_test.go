@@ -1,16 +1,16 @@
-//go:build matrix
-
 package main
 
 import (
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/run/matrix"
 )
 
 // TestOnRecordEverywhere is TestOnRecord for every release with a column, and for
 // one that is a release with a feature switched on.
 func TestOnRecordEverywhere(t *testing.T) {
+	testtier.FullOnly(t)
 	table, err := recordedTable("releases")
 	if err != nil {
 		t.Fatal(err)

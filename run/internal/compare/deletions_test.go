@@ -1,5 +1,3 @@
-//go:build matrix
-
 package compare_test
 
 import (
@@ -10,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"mc/internal/testtier"
 )
 
 // deletion is the Go form of an edit in specs/tla/testdata/deletions.json.
@@ -61,6 +61,7 @@ func tableWith(t *testing.T, d deletion, flags ...string) string {
 
 // docs/reference/checking.md lists the rules whose deletion makes no cell fail.
 func TestTableSeesDeletedRules(t *testing.T) {
+	testtier.FullOnly(t)
 	var deletions []deletion
 	read := check[[]byte](t)
 	read(nil, json.Unmarshal(read(os.ReadFile("testdata/deletions.json")), &deletions))
@@ -75,6 +76,7 @@ func TestTableSeesDeletedRules(t *testing.T) {
 }
 
 func TestLargeTableCitesNothingWithoutARule(t *testing.T) {
+	testtier.FullOnly(t)
 	var deletions []deletion
 	read := check[[]byte](t)
 	read(nil, json.Unmarshal(read(os.ReadFile("testdata/deletions.json")), &deletions))

@@ -2,10 +2,10 @@ package releases_test
 
 import (
 	"cmp"
-	"flag"
 	"slices"
 	"testing"
 
+	"mc/internal/testtier"
 	"mc/internal/wording"
 	"mc/model"
 	"mc/report"
@@ -16,20 +16,14 @@ import (
 	"mc/run/verdict"
 )
 
-var sweep = flag.Bool("sweep", false, "check whole releases, as .ci/full bugs does")
-
-func requireSweep(t *testing.T) {
-	if !*sweep {
-		t.Skip("this test takes minutes; add -sweep")
-	}
-}
-
 func TestSweepOfReleases(t *testing.T) {
-	requireSweep(t)
+	testtier.FullOnly(t)
 	const expansion, offsets, minIsr = "equal_epoch_news", "reelection_resets_remotes", "fence_min_isr_change"
 	for release, want := range map[string][]string{
 		"2.8": {"KAFKA-13141", "KAFKA-13207", "KAFKA-14704", "KAFKA-15583", "KAFKA-18991", "KIP-903", "KIP-966", offsets},
+		"3.3": {"KAFKA-14704", "KAFKA-15583", "KAFKA-18106", "KAFKA-18991", "KIP-903", "KIP-966", expansion, offsets},
 		"3.5": {"KAFKA-15221", "KAFKA-15583", "KAFKA-18106", "KAFKA-18991", "KIP-966", expansion, offsets},
+		"3.6": {"KAFKA-15221", "KAFKA-15583", "KAFKA-18106", "KAFKA-18991", "KIP-966", expansion, offsets},
 		"3.9": {"KAFKA-18106", "KAFKA-18991", "KIP-966", expansion, offsets},
 		"4.0": {"KAFKA-18991", "KIP-966", expansion, offsets},
 		"4.3": {expansion, minIsr, offsets},
@@ -49,6 +43,15 @@ func TestSweepOfReleases(t *testing.T) {
 			}
 			verifyOtherCommands(t, release, r.Causes)
 		})
+	}
+}
+
+// A later fix stops the counterexample of KAFKA-18106, and the limit prevents a complete search without its own fix.
+func TestFoundBugStaysAtALimit(t *testing.T) {
+	testtier.FullOnly(t)
+	r := decode[result](t, shipped.run(t, "mc check -q --json --release 3.3 --check committed-on-leader --max-states 160000", verdict.Safety))
+	if !slices.ContainsFunc(r.Causes, func(c report.Cause) bool { return c.Ticket == "KAFKA-18106" }) {
+		t.Errorf("the bugs lack KAFKA-18106: %+v", r.Release.Fixes)
 	}
 }
 
@@ -72,7 +75,7 @@ func verifyOtherCommands(t *testing.T, release string, causes []report.Cause) {
 }
 
 func TestSweepWithTwoRecords(t *testing.T) {
-	requireSweep(t)
+	testtier.FullOnly(t)
 	catalog, err := modes.Read(shipped.Specs.Data)
 	if err != nil {
 		t.Fatal(err)
