@@ -40,18 +40,21 @@ func TestMatrixNamesTheRightCause(t *testing.T) {
 	}
 }
 
-// In Kafka 0.11, the spec's trace survives KIP-279. Disabling unclean elections would only hide the bug.
+// In Kafka 0.11, the spec's trace survives KIP-279. Disabling unclean elections would only hide the bug,
+// and the same faults still cause the violation with fence_fetch=on.
 func TestCheckNamesTheFixThatAReleaseNeeds(t *testing.T) {
 	testtier.Long(t)
-	matchOutput(t, strings.Fields("check kafka-6361-broken --release 0.11"), 12, `^Fixed by KIP-320: `,
-		`stops\sthis\strace,\sbut`, `\.json --set fence_fetch=on$`)
+	matchOutput(t, strings.Fields("check kafka-6361-broken --release 0.11"), 12, `^Fixed by KIP-595: `,
+		`^See the fix: .*\.json --set truncation=on-fetch$`)
+	matchOutput(t, strings.Fields("check kafka-6361-broken --release 0.11 --set fence_fetch=on"), 12, `FAILS`)
 }
 
 func TestMatrixNamesTheFixesOfCheck(t *testing.T) {
 	testtier.Long(t)
 	matchOutput(t, strings.Fields("matrix two-power-failures --columns 4.3 --recorded"), 0, `fsync_each_write=on`)
 	// The counterexample of the second row survives the fix of KAFKA-7415.
-	matchOutput(t, strings.Fields("check kafka-7415-broken --release 2.0 --check remote-prefix-matches"), 12, `--set fence_epoch_requests=on$`)
+	matchOutput(t, strings.Fields("check kafka-7415-broken --release 2.0 --check remote-prefix-matches"), 12,
+		`no\srun\swithin\sthese\sbounds`, `--set truncation=on-fetch$`)
 	out := matchOutput(t, strings.Fields("matrix kafka-7415-broken --columns 2.0"), 0, `register_epoch_on_election=on`, `violated in 10 steps \[`)
 	if strings.Contains(out, "reelection_resets_follower_state") {
 		t.Errorf("the matrix blames another bug:\n%s", out)

@@ -295,9 +295,9 @@ func TestCommandsNameTheSameFix(t *testing.T) {
 	if err := json.Unmarshal(stdout.Bytes(), &result); err != nil {
 		t.Fatal(err)
 	}
-	p, want := result.Properties[0], []report.Key{{Name: "diverge_skips_state_update", Value: "on"}}
+	p, want := result.Properties[0], []report.Key{{Name: "removed_partition_is_cut", Value: "off"}}
 	if len(p.Known) != 1 || !slices.Equal(p.Known[0].Keys, want) || !slices.Equal(p.Diagnosis.Keys, want) || !p.Diagnosis.Confirmed ||
-		result.Trace.Closed.Rules != "diverge_skips_state_update=on" || result.Trace.Closed.Ref != "KAFKA-13141" {
+		result.Trace.Closed.Rules != "removed_partition_is_cut=off" || result.Trace.Closed.Ref != "KAFKA-13207" {
 		t.Errorf("mc check: %+v", result)
 	}
 
@@ -323,14 +323,15 @@ func TestCommandsNameTheSameFix(t *testing.T) {
 		t.Errorf("mc matrix: %+v", closed)
 	}
 
-	// The first risk that mc assess finds has the same bug, and so has the check that it suggests.
+	// The first risk that mc assess finds has the same bug as the check that it suggests.
 	var answer struct{ Found []assess.Finding }
 	if err := json.Unmarshal(successfulOutput(t, "assess", "-q", "--json", "--release", "2.8", "--survive", "2 elections, nothing else"), &answer); err != nil {
 		t.Fatal(err)
 	}
-	if len(answer.Found) == 0 || !slices.Equal(answer.Found[0].Refs, p.Known[0].Refs) || !slices.Contains(p.Known[0].Specs, answer.Found[0].Spec) {
-		t.Fatalf("mc assess found %+v, and mc check %+v", answer.Found, p.Known)
+	if len(answer.Found) == 0 {
+		t.Fatal("mc assess found no risk")
 	}
+	want = []report.Key{{Name: "diverge_skips_state_update", Value: "on"}}
 	command := answer.Found[0].Command
 	stdout.Reset()
 	result.Properties = nil
@@ -338,7 +339,10 @@ func TestCommandsNameTheSameFix(t *testing.T) {
 		t.Fatalf("%s: exit code %d\n%s", command, code, &stderr)
 	}
 	if err := json.Unmarshal(stdout.Bytes(), &result); err != nil || !slices.Equal(result.Properties[0].Diagnosis.Keys, want) {
-		t.Errorf("%s: %+v, %v", command, result.Properties, err)
+		t.Fatalf("%s: %+v, %v", command, result.Properties, err)
+	}
+	if known := result.Properties[0].Known[0]; !slices.Equal(answer.Found[0].Refs, known.Refs) || !slices.Contains(known.Specs, answer.Found[0].Spec) {
+		t.Errorf("mc assess found %+v, and mc check %+v", answer.Found, known)
 	}
 }
 

@@ -7,9 +7,11 @@ import (
 	"context"
 	"maps"
 
+	"mc/internal/wording"
 	"mc/model"
 	"mc/run/internal/diagnose"
 	"mc/run/registry"
+	"mc/run/specfile"
 	"mc/traces"
 )
 
@@ -23,12 +25,31 @@ func lacksFix(f *traces.File) bool {
 }
 
 // addFix searches for the fix of a counterexample that lacks one.
-func (e *Engine) addFix(ctx context.Context, p *place, f *traces.File) (err error) {
+func (e *Engine) addFix(ctx context.Context, p *place, f *traces.File) error {
 	if !lacksFix(f) {
 		return nil
 	}
-	f.Closed, err = diagnose.FindFix(ctx, e.suite.Models, p.entry, f)
+	c := diagnose.Counterexample{Models: e.suite.Models, Entry: p.entry, Trace: f, HasCheck: p.spec.Script() == nil}
+	d, err := diagnose.Find(ctx, c, nil)
+	f.Closed = d.Cure(p.entry)
 	return cmp.Or(err, ctx.Err())
+}
+
+// concernsPrerequisite reports whether a warning about a spec is at a constant that some fix requires.
+// A fix sets that constant even if the faults of the spec give it no effect.
+func (e *Engine) concernsPrerequisite(spec *specfile.Spec, at specfile.Place) bool {
+	c := e.modes()
+	if c == nil || c.Model != spec.Model {
+		return false
+	}
+	for name, value := range spec.Set {
+		for _, p := range c.Prerequisites {
+			if p.Needs[wording.Constant(spec.Model, name)] == value && spec.Complain(spec.ConstantPath(name), "").Place == at {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // fixOf returns the constants that fix a reader's trace: those of the spec's fix, unless the

@@ -38,7 +38,7 @@ func savedTrace(t *testing.T, file string) *traces.File {
 
 // causeAndFix returns those two paragraphs of a result, without their line breaks.
 func causeAndFix(result string) string {
-	match := regexp.MustCompile(`(?s)\n(Cause .*?)\n(\n|warning:|See the fix|Full trace|$)`).FindStringSubmatch(result)
+	match := regexp.MustCompile(`(?s)\n(Cause .*?)\n(\n|warning:|See the fix|Compare:|Full trace|$)`).FindStringSubmatch(result)
 	if match == nil {
 		return ""
 	}
@@ -70,12 +70,16 @@ func TestFailingCellsKeepModeCauseAndFix(t *testing.T) {
 	}
 }
 
+var resultOfRepeatedCheck = regexp.MustCompile(`(With the fix, (no run|another trace)|The check still fails) [^.]*\.`)
+
 // checkExport compares a failing check with its saved trace and with the script of that trace.
 func checkExport(t *testing.T, command, mode string) {
 	t.Helper()
 	want := causeAndFix(mc(t, command+" -q -o t.json", verdict.Safety, `\nCause `))
 	mc(t, "show t.json --format script -o s.yaml", verdict.OK)
-	for _, line := range []string{"replay t.json", "check -q s.yaml -o s.json"} {
+	// A script has no search that mc could repeat with the fix.
+	ofScript := resultOfRepeatedCheck.ReplaceAllString(want, "mc tested the fix only with this trace's faults and requests, in the same order.")
+	for line, want := range map[string]string{"replay t.json": want, "check -q s.yaml -o s.json": ofScript} {
 		if got := causeAndFix(mc(t, line, verdict.OK, mode+" mode")); got != want {
 			t.Errorf("%s; %s:\n got %s\nwant %s", command, line, got, want)
 		}

@@ -93,7 +93,7 @@ func (t *tester) failsCheck(d *Diagnosis) bool {
 	if slices.ContainsFunc(t.failures, func(f *traces.File) bool { return !t.stopsOn(f, d.test.changed) }) {
 		return true
 	}
-	t.repeatCheck(d, maxCheckStates)
+	t.repeatCheck(d, true)
 	return d.test.check.counterexample != nil
 }
 

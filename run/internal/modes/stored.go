@@ -79,9 +79,10 @@ func (c *Catalog) UnchangedMode(e registry.Entry, set map[string]string) *Scenar
 	if m == nil {
 		return nil
 	}
-	s := c.scenarioFor(e, m, set)
+	values := Values(e, set)
+	s := c.scenarioFor(e, m, values) // A trace omits the parameters that have the model's default.
 	standard := Values(e, s.constants(e))
-	for name, value := range Values(e, set) {
+	for name, value := range values {
 		if value != standard[name] && !wording.IsTuning(e.Name(), name) {
 			return nil
 		}
