@@ -36,6 +36,8 @@ type breadthFirst struct {
 	cost        stateCost       // see cost.go
 	first       firstEvent      // see fifo_events.go
 
+	firstAborted firstEvent // the first state that an abort may have left unchecked; see final_check.go
+
 	// A worker that finds the last open property violated stops the expansion of the level.
 	decided []atomic.Bool // by property: a state of the current level decides it
 	open    atomic.Int64  // the properties that no state has decided

@@ -215,6 +215,8 @@ type taskRun struct {
 	savedTasks
 	outer *breadthFirst
 	began time.Time
+
+	abandoned []*report // of the task that a halt has left unfinished, which no checkpoint holds
 }
 
 // setTarget lets tasks grow with the run. Short tasks lose little work at an interrupt,
@@ -307,9 +309,11 @@ func (t *taskRun) step() error {
 		s.haltForValues(err)
 	case err == nil:
 		t.Done = append(t.Done, made)
+		return nil
 	case err != errAborted:
 		return err
 	}
+	t.abandoned = withoutCounts(made)
 	return nil
 }
 
@@ -321,24 +325,13 @@ func (t *taskRun) interrupt(why limit.Reason) error {
 	s, p := t.s, t.Plan
 	s.limits.Reset()
 	s.limits.Halt(why)
-	next, end := &plan{Number: p.Number + 1, Segments: p.Segments}, t.state.Pending
-	switch {
-	case end != nil:
-		next = t.endingAt(next, end)
-	case p.Work == shards.Merge:
-		t.dropAfter(p.Level - 1)
-		next = t.ending(next)
-	default:
-		if err := t.checkRest(); err != nil {
-			return err
-		}
-		end, err := t.combine(p, t.Done)
-		if err != nil {
-			return err
-		}
-		t.unchecked.Store(len(t.Done) < len(p.Tasks))
-		next = t.endingAt(next, end)
+	t.outer.files.named = t.files()
+	next := &plan{Number: p.Number + 1, Segments: p.Segments}
+	end, err := t.checkStoredStates(next)
+	if err != nil {
+		return err
 	}
+	next, t.abandoned = t.endingAt(next, end), nil
 	for t.savedTasks = (savedTasks{Plan: next}); t.Plan.Work != shards.Ended; {
 		if err := t.step(); err != nil {
 			return err
@@ -347,24 +340,7 @@ func (t *taskRun) interrupt(why limit.Reason) error {
 	if s.over() {
 		return t.save()
 	}
-	return nil
-}
-
-// checkRest checks the states that the current plan has not visited, unless the search is aborted
-// first. Without FIFO order, the least violation can be in any task.
-func (t *taskRun) checkRest() error {
-	check := *t.Plan
-	check.Work = shards.Judge
-	for t.packed != nil && len(t.Done) < len(check.Tasks) {
-		made, err := t.perform(&check, len(t.Done))
-		if err == errAborted {
-			break
-		} else if err != nil {
-			return err
-		}
-		t.Done = append(t.Done, made)
-	}
-	return nil
+	return t.outer.files.Sweep()
 }
 
 // save writes a checkpoint: the result if the search is over, and otherwise the position.
@@ -384,6 +360,7 @@ func (t *taskRun) save() error {
 	if err := b.dir.commit(c, true); err != nil {
 		return err
 	}
+	keepReported(named, t.abandoned) // The final check reads these files.
 	b.files.named = named
 	return errors.Join(b.set.Clear(), b.files.Sweep())
 }

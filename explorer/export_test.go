@@ -1,10 +1,12 @@
 package explorer
 
 import (
+	"context"
 	"path/filepath"
 	"slices"
 
 	"mc/explorer/internal/build"
+	"mc/explorer/internal/limit"
 	"mc/explorer/internal/mem"
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/store"
@@ -69,6 +71,34 @@ func RunOutOfMemory[S comparable](m *model.Model[S], opt Options, at int) (stopp
 	defer b.close()
 	err = b.visitLevels()
 	return s.cut.By(SystemMemory), err
+}
+
+// Injector lets a model end its own breadth-first search at a limit.
+type Injector struct{ b *breadthFirst }
+
+// Limits returns the limits of the running search.
+func (in *Injector) Limits() *limit.Control { return &in.b.s.limits }
+
+// Refuse makes the set of a search with one worker fail for lack of memory.
+func (in *Injector) Refuse() { in.b.workers[0].writer.Fail(&mem.Refused{}) }
+
+// OnDisk reports whether the search has outgrown memory.
+func (in *Injector) OnDisk() bool { return in.b.s.onDisk.Load() }
+
+// Check runs the search.
+func (in *Injector) Check(ctx context.Context, m *core.System, opt Options) (*Result[core.State], error) {
+	s, err := newSearch(m, opt)
+	if err != nil {
+		return nil, err
+	}
+	if in.b, err = newBreadthFirst(s); err != nil {
+		return nil, err
+	}
+	defer in.b.close()
+	if err := in.b.explore(ctx); err != nil {
+		return nil, err
+	}
+	return in.b.result()
 }
 
 // WithLivenessBounds returns o with other numbers of states for the first periodic

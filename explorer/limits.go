@@ -114,7 +114,7 @@ func refused(err error) bool {
 func (s *search) limitValues(store uint64) {
 	const leastSlack = 8 << 20
 	if memory := s.limits.Memory; s.m.LimitValues != nil && memory > 0 {
-		s.m.LimitValues(int64(memory - min(memory, store) + max(leastSlack, memory/20)))
+		s.m.LimitValues(int64(memory - min(memory, store) + max(leastSlack, memory/20) + s.valueReserve))
 	}
 }
 

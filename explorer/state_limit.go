@@ -1,8 +1,7 @@
 package explorer
 
-// This file checks the level in which a breadth-first search reaches Options.MaxStates.
+// This file ends a breadth-first search at Options.MaxStates. final_check.go checks the last level.
 //
-// The counts omit that level, so a find in it is recorded as a successor of the level before.
 // The checked states must not depend on the workers. A search in FIFO order ends where a single
 // worker would discover the first state beyond the limit, and checks the states before that one.
 // Any other search completes the level, so that it finds the least violation, unless that level is far too large.
@@ -24,33 +23,6 @@ func (b *breadthFirst) stopsAtLimit(depth int) (bool, error) {
 		return true, b.save(false)
 	}
 	return tooMany || len(b.sizes) == depth, nil
-}
-
-// hasExcessLevel reports whether the state limit has dropped a level that could decide a property.
-func (c *levelCounts) hasExcessLevel() bool {
-	s := c.s
-	why, _ := s.limits.Reason()
-	return why.Kind == limit.States && !s.limits.TooMany(c.distinct()) && len(s.decisions) > 0 && !s.settled() && !s.limits.Aborted.Load()
-}
-
-// checkExcessLevel checks the dropped level. If ended is set, the set has already completed it.
-func (b *breadthFirst) checkExcessLevel(ended bool) error {
-	s, depth, total := b.s, len(b.sizes), b.s.total.Clone()
-	b.beginLevel()
-	err := b.checkExcess(ended)
-	b.collectCounts()
-	b.unchecked.Store(false) // An abort does not affect the levels that are reported.
-	s.total = total
-	s.decide(depth, b.takeFind)
-	return err
-}
-
-// asSuccessor converts a find in a level to one in a successor of the level before.
-func asSuccessor(f expand.Find) expand.Find {
-	if f.At == expand.AtState {
-		f.At = expand.Outside
-	}
-	return f
 }
 
 // endAtStateLimit halts the search if the visit of a level has exceeded the state limit. The workers
@@ -119,20 +91,6 @@ func (b *breadthFirst) precedesStateLimit(i int, find expand.Find) (bool, error)
 	x.Load(&state[0], parent)
 	repeated := x.Guard(x.Expand) == core.ErrAbandoned && !s.limits.Aborted.Load()
 	return !repeated || x.Finds[i].At != expand.Nowhere, nil
-}
-
-func (b *breadthFirst) checkExcess(ended bool) error {
-	if b.set.Err() != nil {
-		return nil
-	}
-	if !ended {
-		if err := b.set.EndLevel(b.s.total.Created); b.s.haltIfNoRoom(err, b.set.Bytes()) {
-			return nil
-		} else if err != nil {
-			return b.dir.failed("moving states to disk", err)
-		}
-	}
-	return b.checkUnreported(b.set.Range(b.distinct(), min(b.set.Len(), b.haltAbove)))
 }
 
 // statesToHalt returns the number of states above which the workers give up completing the next

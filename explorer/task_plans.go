@@ -187,7 +187,7 @@ func (r *sharded) merged(p *plan, done []*report) (*plan, error) {
 		return r.checkingPartial(next)
 	}
 	switch sealed := r.sealLevel(); {
-	case !sealed && r.hasExcessLevel():
+	case !sealed && r.needsFinalCheck():
 		r.state.Pending = &pendingEnd{Level: p.Level - 1, Finds: make([]savedFind, len(r.s.decisions))}
 		return r.checkingPartial(next)
 	case !sealed:

@@ -91,6 +91,7 @@ func (w *worker) visitPortion(p store.Portion) bool {
 		w.noteError(w.x.Guard(w.visit))
 		if w.s.limits.Aborted.Load() {
 			b.unchecked.Store(true)
+			b.firstAborted.offer(&event{rank: max(p.From+1, w.rest.From) - 1})
 			return false
 		}
 	}

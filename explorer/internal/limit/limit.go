@@ -82,6 +82,7 @@ type Control struct {
 	mutex    sync.Mutex
 	halted   bool
 	reason   Reason
+	grace    gracePeriod
 }
 
 // Halt ends the search for the given reason, unless it already has one.
@@ -169,20 +170,17 @@ type Watching struct {
 // Watch halts the search when ctx ends or the time is up, until stop is called.
 func (c *Control) Watch(ctx context.Context, w Watching) (stop func()) {
 	c.deadline = time.Now().Add(c.Timeout - w.Spent)
-	var timeout, abort <-chan time.Time
+	var timeout <-chan time.Time
 	if c.Timeout > 0 {
 		timeout = time.After(c.TimeLeft())
 	}
 	done, interrupted := make(chan struct{}), ctx.Done()
 	halt := func(why Reason) {
-		c.Halt(why)
 		var grace time.Duration
 		if w.Grace != nil {
 			grace = w.Grace()
 		}
-		if grace >= 0 && abort == nil {
-			abort = time.After(grace)
-		}
+		c.expire(why, grace)
 	}
 	var watcher sync.WaitGroup
 	watcher.Go(func() {
@@ -197,8 +195,6 @@ func (c *Control) Watch(ctx context.Context, w Watching) (stop func()) {
 				halt(ReasonFor(budget.Err(ctx)))
 			case <-timeout:
 				halt(c.At(Time))
-			case <-abort:
-				c.Abort()
 			case now := <-tick.C:
 				if w.Tick != nil {
 					w.Tick(now)
@@ -209,6 +205,9 @@ func (c *Control) Watch(ctx context.Context, w Watching) (stop func()) {
 	return func() {
 		close(done)
 		watcher.Wait()
+		c.mutex.Lock()
+		defer c.mutex.Unlock()
+		c.cancelAbort()
 	}
 }
 

@@ -228,6 +228,16 @@ func (r *Ranked) Exceeds(n uint64) (_ bool, err error) {
 	return r.Len() > n, err
 }
 
+// RankPending gives ranks to the new states of the open level, and leaves that level open. After an
+// error, the states that already have ranks can still be read. No writer may run.
+func (r *Ranked) RankPending() error {
+	if r.External() && r.top() > 0 && r.err == nil {
+		return r.spill()
+	}
+	r.account()
+	return nil
+}
+
 // Bytes returns the memory in use, including the side data.
 func (r *Ranked) Bytes() uint64 { return r.bufferBytes.Load() + r.side.bytes() }
 
