@@ -109,7 +109,10 @@ func (c *Checker) widen(ctx context.Context, q Request, r *report.Report, loss *
 	maxStates := plan.Job.Options.MaxStates
 	isOutOfTime := result.Spent && (maxStates == 0 || result.States < maxStates)
 	dependsOnMachine := r.WideningStopped && (observer.starved || isOutOfTime)
-	if dependsOnMachine && q.passes(first) {
+	// A limit is the normal end of a widening that the user has asked for.
+	skipsKnown := slices.ContainsFunc(result.Tried, func(t widen.Tried) bool { return !t.Reached() })
+	endsNormally := q.Widen == Always && !skipsKnown && ctx.Err() == nil
+	if dependsOnMachine && !endsNormally && q.passes(first) {
 		leaveOpen(first, result.Open)
 		changed = true
 	}
