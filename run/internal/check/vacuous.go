@@ -3,6 +3,7 @@ package check
 // This file withdraws the pass of a guarantee that no search could have violated.
 
 import (
+	"slices"
 	"strconv"
 
 	"mc/model"
@@ -29,6 +30,26 @@ func (c *Checker) markVacuous(q Request, out *report.Outcome) {
 	}
 }
 
+// noteUntested warns about each guarantee that keeps its pass although it cannot fail, as a default property does.
+func (c *Checker) noteUntested(q Request, r *report.Report) {
+	catalog, hasOwnNotes := c.modesOf(q), q.Scenario != nil || r.Release != nil
+	if catalog == nil || hasOwnNotes || !q.isUsersSearch() {
+		return
+	}
+	numbers := q.numbers()
+	for _, b := range r.Outcome.Budgets {
+		if _, isFixed := q.Spec.Constants()[b.Constant]; r.Widened != nil && !isFixed {
+			numbers[b.Constant]++ // The widening says how far it has raised this bound.
+		}
+	}
+	for _, p := range r.Outcome.Properties {
+		g, _ := catalog.GuaranteeOf(p.Name)
+		if p.Verdict == model.Holds && !g.If.Hold(numbers) && !slices.Contains(r.Notes, g.Otherwise) {
+			r.Notes = append(r.Notes, g.Otherwise)
+		}
+	}
+}
+
 // numbers returns the numeric constants of a request. Any other value counts as 0.
 func (q Request) numbers() map[string]int {
 	numbers := map[string]int{}
@@ -44,10 +65,14 @@ func (q Request) restsOnFirstSearch(r *report.Report) bool {
 	if r.Release != nil {
 		return ListsBugs(r)
 	}
+	isAsked := q.Spec.Check != nil || q.Overrides.Release != ""
+	return q.isUsersSearch() && isAsked && !q.widens(r.Outcome, q.passes(r.Outcome))
+}
+
+// isUsersSearch reports whether a search starts with empty logs, and no built-in spec has chosen its properties.
+func (q Request) isUsersSearch() bool {
 	startsEmpty := q.Spec.Script() == nil && q.Spec.Init == nil
-	choosesProperties := !q.Origin.IsBuiltin() || len(q.Overrides.Check) > 0
-	isAsked := choosesProperties && (q.Spec.Check != nil || q.Overrides.Release != "")
-	return startsEmpty && isAsked && !q.widens(r.Outcome, q.passes(r.Outcome))
+	return startsEmpty && (!q.Origin.IsBuiltin() || len(q.Overrides.Check) > 0)
 }
 
 // updateVerdict derives the verdict of an outcome from those of its properties.
