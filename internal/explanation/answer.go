@@ -28,8 +28,8 @@ func Version(name string) string {
 	return "version " + name
 }
 
-// objections names the other properties that the second run violates, and the first step that it cannot take.
-func objections(c *traces.Comparison) (out []string) {
+// otherViolations names the other properties that the second run violates, in at most one sentence.
+func otherViolations(c *traces.Comparison) (out []string) {
 	var names []string
 	for _, v := range c.Others {
 		name := v.Property
@@ -44,7 +44,7 @@ func objections(c *traces.Comparison) (out []string) {
 	if names != nil {
 		out = append(out, fmt.Sprintf("Under %s, the steps violate %s.", Side(c, 1), words.List(names)))
 	}
-	return append(out, blockedStep(c)...)
+	return out
 }
 
 func comparisonAnswer(c *traces.Comparison) string {

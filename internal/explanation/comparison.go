@@ -56,7 +56,11 @@ func Compare(c *traces.Comparison) *Comparison {
 	x.Fixed = c.Broken[0] && !c.Broken[1] && rejection(c) == "" && c.Others == nil && c.File.Verdict == model.Violated
 
 	answer, isLoss := lossAnswer(c, x.Table)
-	x.Answer, x.Qualifications = answer, append(divergence(c), objections(c)...)
+	others := otherViolations(c)
+	if failsOnlyAnother(c) {
+		answer, others = others[0]+" "+answer, nil
+	}
+	x.Answer, x.Qualifications = answer, slices.Concat(divergence(c), others, blockedStep(c))
 	if _, err := c.File.Diagram(); err != nil {
 		x.Qualifications = append(x.Qualifications, diagramProblem(err))
 	}

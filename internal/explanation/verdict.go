@@ -12,6 +12,16 @@ import (
 	"mc/traces"
 )
 
+// ViolatesAnother reports whether the second run violates another property than that of the trace, against the spec's expectation.
+func ViolatesAnother(c *traces.Comparison) bool {
+	return slices.ContainsFunc(c.Others, func(v traces.Violation) bool { return !v.Expected })
+}
+
+// failsOnlyAnother reports whether such a violation is the only known failure of a judged change.
+func failsOnlyAnother(c *traces.Comparison) bool {
+	return ViolatesAnother(c) && c.Verdict != "" && c.Verdict != fix.StillFails
+}
+
 // rejection says why the second run of a comparison shows no fix, although it does not violate the
 // property. It returns "" if the change is a fix, or if the run itself has the violation.
 func rejection(c *traces.Comparison) string {
@@ -28,6 +38,10 @@ func rejection(c *traces.Comparison) string {
 			return sentenceStart(b) + " stops this trace, but still fails with these faults."
 		}
 		return sentenceStart(b) + " still fails with these faults."
+	case failsOnlyAnother(c) && c.Caveat != "":
+		return fmt.Sprintf("mc did not confirm that %s fixes that, because %s.", b, c.Caveat)
+	case failsOnlyAnother(c):
+		return sentenceStart(b) + " fixes only that violation."
 	case c.Verdict == fix.FailsOtherwise && c.Remaining != nil && c.Remaining.Property.Name == c.File.Property.Name:
 		return sentenceStart(b) + " fixes these faults, but fails with others."
 	case c.Verdict == fix.FailsOtherwise:

@@ -6,7 +6,7 @@ package fix
 const (
 	Fixed          = "fixed"
 	StillFails     = "still-fails"     // with the faults of the trace
-	FailsOtherwise = "fails-otherwise" // the change fixes those faults, but fails its ordinary check
+	FailsOtherwise = "fails-otherwise" // the change fails its ordinary check, with other faults or another property
 	SwitchedOff    = "switched-off"    // the change removes a fault, the writes or the property
 	Inconclusive   = "inconclusive"    // because of a limit, a waiver or a changed property
 )

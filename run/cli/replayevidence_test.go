@@ -55,6 +55,17 @@ func TestReplayChecksConfiguredProperties(t *testing.T) {
 	}
 }
 
+func TestStrictReplayStopsAtAnotherViolation(t *testing.T) {
+	endless := strings.Replace(bankModule, "n < Turns", "TRUE", 1)
+	workspace(t, map[string]string{"Bank.tla": endless, "Bank.cfg": bankConfig})
+	runLine(t, verdict.Safety, "check -q Bank.tla -o t.json")
+	out, _ := runLine(t, verdict.Unmet, "replay t.json --strict --set Fix=1")
+	if !strings.HasPrefix(out, "Under Fix=1, the steps violate Conserved.") || strings.Contains(out, "inconclusive") {
+		t.Errorf("the replay does not lead with the violation:\n%s", out)
+	}
+	wantText(t, flat(out), "limit of 10000 states")
+}
+
 func TestRegressionTraceOfEditedModule(t *testing.T) {
 	workspace(t, map[string]string{"s/Bank.tla": bankModule, "s/Bank.cfg": bankConfig + " CHECK_DEADLOCK FALSE"})
 	const check, trace = "check -q s --strict --no-cache -o s/testdata/mc/", "s/testdata/mc/Bank.json"

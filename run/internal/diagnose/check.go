@@ -23,6 +23,8 @@ import (
 const (
 	MaxCheckedStates = 20_000_000
 	sampledStates    = 200_000
+
+	statesAfterFailure = 10_000 // The replayed steps fail the check, so a search can only add detail.
 )
 
 // Check is the ordinary check of a changed model.

@@ -84,6 +84,10 @@ func Judge(ctx context.Context, c *traces.Comparison, change Change, check *Chec
 	ctx, stop := budget.Start(ctx, limits)
 	defer stop()
 	t := &trial{Change: change, replay: c, trace: f, check: check}
+	failsCheck := check != nil && explanation.ViolatesAnother(c)
+	if failsCheck {
+		t.maxStates = cmp.Or(t.maxStates, statesAfterFailure)
+	}
 	j := t.decide(ctx)
 	if j.Verdict == fix.Fixed {
 		j.evidence = strings.TrimSpace(j.evidence + " " + t.differences())
@@ -95,6 +99,9 @@ func Judge(ctx context.Context, c *traces.Comparison, change Change, check *Chec
 		j.limit = byMemory
 	case j.Verdict == fix.Inconclusive:
 		j.limit = cmp.Or(limitOf(ctx), j.limit)
+	}
+	if failsCheck && j.Verdict == fix.Inconclusive {
+		j.Verdict = fix.FailsOtherwise
 	}
 	c.Verdict, c.Caveat, c.Evidence, c.Remaining = j.Verdict, j.reason, j.evidence, j.counterexample
 	c.Scope, c.Confirmed, c.Remains = j.scope, j.Verdict == fix.Fixed, j.counterexample != nil
@@ -154,7 +161,7 @@ func (t *trial) decide(ctx context.Context) Judgement {
 		return Judgement{Verdict: fix.StillFails, reason: "the steps still lose a committed record"}
 	case t.dependsOnSize() && !t.holdsAtRecordedSize(ctx):
 		return t.refuseSize()
-	case t.check != nil && slices.ContainsFunc(t.replay.Others, func(v traces.Violation) bool { return !v.Expected }):
+	case t.check != nil && explanation.ViolatesAnother(t.replay):
 		return Judgement{Verdict: fix.FailsOtherwise}
 	case t.check != nil:
 		return t.runCheck(ctx, j)

@@ -11,6 +11,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/budget"
+	"mc/internal/explanation"
 	"mc/internal/fix"
 	"mc/internal/wording"
 	"mc/model"
@@ -61,7 +62,7 @@ func (j *judging) judge(ctx context.Context, l *load.Loader, c *traces.Compariso
 	case j.strict:
 	case j.result.Exhaustive:
 		c.Scope = "The search omitted any other properties."
-	case j.result.Limited:
+	case j.result.Limited && !explanation.ViolatesAnother(c):
 		c.Evidence = "A replay with " + l.Option("strict") + " searches further."
 	}
 	switch {
