@@ -32,19 +32,37 @@ func (c *levelCounts) needsFinalCheck() bool {
 // beginFinalCheck gives the check some time and memory, until end is called.
 func (b *breadthFirst) beginFinalCheck() (end func()) {
 	s := b.s
-	grace := s.gracePeriod()
-	if grace < 0 { // The stored states can far outnumber those that the search has checked.
-		grace = max(time.Second, s.limits.Timeout/10)
-	}
 	s.valueReserve = finalCheckValueBytes
 	b.limitValues()
-	endGrace := s.limits.FinalCheck(grace)
+	endGrace := s.limits.FinalCheck(s.finalCheckTime())
 	return func() {
-		why, _ := s.limits.Reason()
-		// The state limit alone would say that every state up to it was checked.
-		if cause := endGrace(); cause != (limit.Reason{}) && why.Kind == limit.States {
-			s.cut.Reasons = append(s.cut.Reasons, reasonOf(cause))
+		if aborted := endGrace(); aborted {
+			s.noteUnchecked()
 		}
+	}
+}
+
+// finalCheckTime returns how long the check may run after a timeout. It gets the rest of the grace period,
+// unless a liveness check needs that. It always gets a short time, because one expansion can use the whole period.
+func (s *search) finalCheckTime() time.Duration {
+	const short = 500 * time.Millisecond
+	switch grace := s.gracePeriod(); {
+	case grace < 0:
+		return short
+	case grace <= short || len(s.temporal()) > 0:
+		return min(grace, short)
+	default:
+		return max(grace-s.limits.Overtime(), short)
+	}
+}
+
+// noteUnchecked adds the limit that has left states unchecked to the result. A limit on states or
+// depth alone would say that every state up to it was checked.
+func (s *search) noteUnchecked() {
+	why, _ := s.limits.Reason()
+	isExact := why.Kind == limit.States || why.Kind == limit.Depth
+	if cause := reasonOf(s.limits.AbortCause()); isExact && !s.cut.By(cause.Kind) {
+		s.cut.Reasons = append(s.cut.Reasons, cause)
 	}
 }
 
@@ -53,7 +71,9 @@ const finalCheckValueBytes = 4 << 20
 
 // checkStoredStates checks the part of the last level that an abort has skipped, and then the unfinished level.
 func (b *breadthFirst) checkStoredStates() error {
-	if err := b.set.RankPending(); err != nil && !b.s.haltIfNoRoom(err, b.set.Bytes()) {
+	if err := b.set.RankPending(); b.s.haltIfNoRoom(err, b.set.Bytes()) {
+		b.s.noteUnchecked()
+	} else if err != nil {
 		return b.dir.failed("moving states to disk", err)
 	}
 	defer b.beginFinalCheck()()

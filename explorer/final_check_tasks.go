@@ -4,6 +4,7 @@ package explorer
 // of the candidates that the tasks have written.
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 
@@ -113,7 +114,8 @@ func (t *taskRun) cutShortMerges(candidates []shards.Part) ([]shards.Task, error
 		records += p.Records
 	}
 	leastTasks := 1 + t.distinct()/mostStates
-	return t.cut(candidates, min(mostCandidates, 1+records/leastTasks))
+	each := min(mostCandidates, 1+records/leastTasks)
+	return t.cut(candidates, cmp.Or(t.s.opt.portionSize, each))
 }
 
 // checkMerged returns the finds among the new states of one task of a merge.

@@ -30,9 +30,11 @@ Typed == y \in 0..3
 Safe == y # 3
 ====`
 
-func tlaFan(t *testing.T) *core.System {
+func tlaFan(t *testing.T) *core.System { return loadFan(t, fanModule, "Typed Safe") }
+
+func loadFan(t *testing.T, module, invariants string) *core.System {
 	base := filepath.Join(t.TempDir(), "Fan")
-	for extension, text := range map[string]string{".tla": fanModule, ".cfg": "INIT Init NEXT Next INVARIANTS Typed Safe"} {
+	for extension, text := range map[string]string{".tla": module, ".cfg": "INIT Init NEXT Next INVARIANTS " + invariants} {
 		if err := os.WriteFile(base+extension, []byte(text), 0o666); err != nil {
 			t.Fatal(err)
 		}
@@ -44,25 +46,34 @@ func tlaFan(t *testing.T) *core.System {
 	return spec.System()
 }
 
+type fanPoint struct{ X, Y uint16 }
+
 func goFan(*testing.T) *core.System {
-	type state struct{ X, Y uint16 }
-	next := func(s *state, out *model.Steps[state]) {
+	return goFanOf(3, forbidInFan("Safe", func(s fanPoint) bool { return s.Y == 3 }))
+}
+
+// goFanOf returns a fan in which each state of level 2 has some number of successors. Its first property holds.
+func goFanOf(successors uint8, properties ...model.Property[fanPoint]) *core.System {
+	next := func(s *fanPoint, out *model.Steps[fanPoint]) {
 		for x := uint16(1); x <= 300 && s.X == 0; x++ {
 			out.Step(uint8(x>>8), uint8(x)).X = x
 		}
-		for y := uint8(1); y <= 3 && s.X > 0 && s.Y == 0; y++ {
+		for y := uint8(1); y <= successors && s.X > 0 && s.Y == 0; y++ {
 			out.Step(0, y).Y = uint16(y)
 		}
 	}
-	safe := func(s *state) error {
-		if s.Y == 3 {
-			return errors.New("y is 3")
+	return core.Of(&model.Model[fanPoint]{Name: "fan", Init: func(add func(fanPoint)) { add(fanPoint{}) },
+		Rules:      []model.Rule[fanPoint]{{Name: "Next", Params: []model.Param{{Name: "high"}, {Name: "low"}}, Expand: next}},
+		Properties: slices.Insert(properties, 0, forbidInFan("Typed", func(fanPoint) bool { return false }))})
+}
+
+func forbidInFan(name string, isForbidden func(fanPoint) bool) model.Property[fanPoint] {
+	return model.Invariant(name, "", func(s *fanPoint) error {
+		if isForbidden(*s) {
+			return errors.New("the state is forbidden")
 		}
 		return nil
-	}
-	return core.Of(&model.Model[state]{Name: "fan", Init: func(add func(state)) { add(state{}) },
-		Rules:      []model.Rule[state]{{Name: "Next", Params: []model.Param{{Name: "high"}, {Name: "low"}}, Expand: next}},
-		Properties: []model.Property[state]{model.Invariant("Typed", "", func(*state) error { return nil }), model.Invariant("Safe", "", safe)}})
+	})
 }
 
 // swollenValues take half of 64 MiB once the search has checked a state. With that limit, the search moves to disk.
@@ -169,8 +180,14 @@ func (c limitedFan) search(t *testing.T, opt explorer.Options) *explorer.Result[
 
 func (c limitedFan) test(t *testing.T) {
 	first := c.options()
-	first.StopAtFirst = true
-	c.search(t, first)
+	first.StopAtFirst, first.Keep = true, first.Dir != ""
+	if c.search(t, first); first.Keep {
+		first.Resume = true
+		kept, err := explorer.CheckSystem(t.Context(), injecting(c.system(t), func() {}), first)
+		if err != nil || kept.Verdict != model.Violated || len(kept.Properties[1].Path.Steps) != 2 {
+			t.Fatalf("the kept result is %+v, with the error %v", kept, err)
+		}
+	}
 
 	opt := c.options()
 	if r := c.search(t, opt); r.Checkpoint != opt.Dir {

@@ -81,13 +81,14 @@ func (c *levelCounts) dropAfter(depth int) {
 // finish records how far the search came, once it expands no more states.
 func (c *levelCounts) finish() {
 	s := c.s
-	switch {
-	case !c.unchecked.Load():
-	case len(c.sizes) > 1:
-		c.dropAfter(len(c.sizes) - 1)
-	default:
-		c.setSizes([]uint64{0})
-		c.truncated = true
+	if c.unchecked.Load() {
+		s.noteUnchecked()
+		if len(c.sizes) > 1 {
+			c.dropAfter(len(c.sizes) - 1)
+		} else {
+			c.setSizes([]uint64{0})
+			c.truncated = true
+		}
 	}
 	s.cut.Frontier = c.lastSize()
 	if s.cut.Frontier == 0 {

@@ -66,13 +66,30 @@ func (c *Control) cancelAbort() {
 	}
 }
 
+// Overtime returns the time since the timeout or the interrupt, or zero if neither has happened.
+func (c *Control) Overtime() time.Duration {
+	c.mutex.Lock()
+	defer c.mutex.Unlock()
+	if !c.grace.hasBegun() {
+		return 0
+	}
+	return time.Since(c.grace.began)
+}
+
+// AbortCause returns why a search was aborted. Without a timeout or an interrupt, it ran out of memory.
+func (c *Control) AbortCause() Reason {
+	c.mutex.Lock()
+	defer c.mutex.Unlock()
+	return cmp.Or(c.grace.cause, c.At(Memory))
+}
+
 // FinalCheck lets a halted search evaluate properties until end is called, even if it was aborted.
-// The check has its own grace period, and suspends that of the search: an expansion may have used
-// all of that period, or a liveness check may need its rest. An interrupt aborts the check at once.
+// After a timeout, the check may run for the given time. It suspends the grace period, because a
+// liveness check may need the rest of it. An interrupt aborts the check at once.
 // No worker may be running.
 //
-// The function end returns the timeout or interrupt that has aborted the check, or the zero Reason.
-func (c *Control) FinalCheck(grace time.Duration) (end func() Reason) {
+// The function end reports whether the check was aborted.
+func (c *Control) FinalCheck(grace time.Duration) (end func() bool) {
 	c.mutex.Lock()
 	defer c.mutex.Unlock()
 	g, began := &c.grace, time.Now()
@@ -81,16 +98,13 @@ func (c *Control) FinalCheck(grace time.Duration) (end func() Reason) {
 	if g.hasBegun() {
 		c.abortAfter(grace)
 	}
-	return func() (cause Reason) {
+	return func() bool {
 		c.mutex.Lock()
 		defer c.mutex.Unlock()
 		g.final = 0
-		if c.Aborted.Swap(wasAborted) {
-			cause = g.cause
-		}
 		if g.hasBegun() {
 			c.abortAfter(g.leftAt(began))
 		}
-		return cause
+		return c.Aborted.Swap(wasAborted)
 	}
 }

@@ -23,7 +23,7 @@ func TestFinalCheckSuspendsTheGracePeriod(t *testing.T) {
 			end := c.FinalCheck(10 * time.Second)
 			wantAborted(9*time.Second, false)
 			wantAborted(2*time.Second, true)
-			if cause := end(); cause.Kind != Time {
+			if cause := c.AbortCause(); !end() || cause.Kind != Time {
 				t.Errorf("the check was aborted by %v", cause)
 			}
 			wantAborted(time.Second, grace == time.Second)
@@ -44,7 +44,7 @@ func TestInterruptAbortsTheFinalCheck(t *testing.T) {
 		}
 		interrupt()
 		synctest.Wait()
-		if cause := end(); cause.Kind != Interrupt {
+		if cause := c.AbortCause(); !end() || cause.Kind != Interrupt {
 			t.Errorf("the check was aborted by %v", cause)
 		}
 	})
