@@ -26,25 +26,17 @@ const (
 // a file has reasons only after a replay. It is for mc's own packages.
 func (f *File) Reasons() [][]string { return f.reasons }
 
-// ViolatesSafetyFormula reports whether f violates a temporal formula of a kind that fairness cannot
-// make true. Like Reasons, it needs a recording or a replay, and is for mc's own packages.
-func (f *File) ViolatesSafetyFormula() bool { return f.isSafety }
-
 // findReasons sets the reasons of f, whose states are those of path.
 func findReasons(m *executor, path *core.Path, f *File) {
-	if f.Loop != nil && m.Temporal != nil {
-		conjuncts := m.Temporal.Properties[core.PartName(f.Property.Name, core.LivenessPart)]
-		f.isSafety = temporal.All(conjuncts).IsSafety()
-	}
 	if m.Source == nil || m.Source.LikeTLC || f.Verdict != model.Violated {
 		return
 	}
 	var stopped error
-	switch {
+	switch property := core.PartName(f.Property.Name, core.LivenessPart); {
 	case f.Property.Name == model.DeadlockName:
 		stopped = m.optionally(func() { f.reasons = disabledActions(m, path.Last()) })
 	case f.Loop == nil || m.Temporal == nil || len(path.Steps)-f.Loop.To >= maxCycleStates:
-	case !f.isSafety: // Fairness cannot prevent a finite violation.
+	case !temporal.All(m.Temporal.Properties[property]).IsSafety(): // Fairness cannot prevent a finite violation.
 		stopped = m.optionally(func() { f.reasons = unfairActions(m, &core.Lasso{Path: *path, Loop: f.Loop.To}) })
 	}
 	if stopped != nil {

@@ -211,7 +211,8 @@ func cycle(f *traces.File) (paragraphs []string) {
 	if !f.Loop.Stays() || f.Source != nil {
 		paragraphs = Loop(f)
 	}
-	if f.Source != nil && len(f.Loop.Evidence) == 0 && !f.ViolatesSafetyFormula() {
+	// The violation of a safety formula has no reasons, because fairness cannot prevent it.
+	if len(f.Reasons()) > 0 && len(f.Loop.Evidence) == 0 {
 		paragraphs = append(paragraphs, "The specification has no fairness conditions, so any of its behaviors can stop or repeat a cycle. "+
 			"To assume progress, add a condition such as WF_vars(Next), or write fair before a PlusCal process.")
 	}
