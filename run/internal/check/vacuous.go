@@ -9,6 +9,7 @@ import (
 	"mc/model"
 	"mc/report"
 	"mc/run/internal/modes"
+	"mc/run/widen"
 )
 
 // markVacuous changes the verdict of each guarantee that cannot fail with the constants of a request.
@@ -37,15 +38,24 @@ func (c *Checker) noteUntested(q Request, r *report.Report) {
 		return
 	}
 	numbers := q.numbers()
-	for _, b := range r.Outcome.Budgets {
-		if _, isFixed := q.Spec.Constants()[b.Constant]; r.Widened != nil && !isFixed {
-			numbers[b.Constant]++ // The widening says how far it has raised this bound.
-		}
+	if told, isWidened := r.Widened.(*widen.Told); isWidened {
+		raiseToTested(numbers, told)
 	}
 	for _, p := range r.Outcome.Properties {
 		g, _ := catalog.GuaranteeOf(p.Name)
 		if p.Verdict == model.Holds && !g.If.Hold(numbers) && !slices.Contains(r.Notes, g.Otherwise) {
 			r.Notes = append(r.Notes, g.Otherwise)
+		}
+	}
+}
+
+// raiseToTested raises each number to its highest value in a complete search of a widening.
+func raiseToTested(numbers map[string]int, told *widen.Told) {
+	for _, run := range told.Runs {
+		for _, raised := range run.Raised {
+			if run.Whole {
+				numbers[raised.Constant] = max(numbers[raised.Constant], raised.To)
+			}
 		}
 	}
 }
