@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"strings"
@@ -12,14 +13,14 @@ import (
 // challenge, whose goal is to violate the first property of its spec.
 func (e *Engine) coach(ctx context.Context, q Question) (*coach.Advice, error) {
 	if q.Text != "" {
-		grade, err := e.grade(ctx, q.Text)
+		grade, err := e.grade(ctx, q)
 		switch {
 		case err != nil:
 			return nil, err
 		case grade.Progress == nil:
 			return &coach.Advice{Status: coach.Unknown, Text: strings.Join(grade.Says, " ")}, nil
 		}
-		return grade.Progress, nil
+		return withoutUndo(grade.Progress), nil
 	}
 	p, err := e.at(q.Place)
 	if err != nil {
@@ -34,5 +35,16 @@ func (e *Engine) coach(ctx context.Context, q Question) (*coach.Advice, error) {
 	}
 	task := coach.Task{Session: session, Goal: p.spec.Check[0], Given: max(q.From, 0), MaxStates: q.Limits.States, Labels: q.Labels}
 	task.Scope = "the faults and writes that the hints cover"
-	return task.Advise(ctx, q.Steps)
+	advice, err := task.Advise(ctx, q.Steps)
+	if err != nil {
+		return nil, err
+	}
+	return withoutUndo(advice), nil
+}
+
+// withoutUndo omits the request to undo steps, for which the page has a button.
+func withoutUndo(advice *coach.Advice) *coach.Advice {
+	short := *advice
+	short.Text = cmp.Or(advice.Reason, advice.Text)
+	return &short
 }

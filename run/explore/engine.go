@@ -98,7 +98,9 @@ func (e *Engine) Answer(ctx context.Context, q Question, progress func(Progress)
 	case askTable:
 		return e.table()
 	case AskGrade:
-		return e.grade(ctx, q.Text)
+		return e.grade(ctx, q)
+	case askAnswer:
+		return e.answerFilm(q)
 	case askCoach:
 		return e.coach(ctx, q)
 	case askRevision:

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"mc/internal/explanation"
+	"mc/model"
 	"mc/model/schedule"
 	"mc/run/internal/load"
 	"mc/run/internal/playground"
@@ -100,7 +101,7 @@ func (e *Engine) exerciseFilm(l *lesson.Lesson, x *lessonExercise) error {
 		if err != nil {
 			return nil, err
 		}
-		if out.Script == nil || out.Script.Trace == nil {
+		if out.Script == nil || out.Script.Trace == nil || out.Properties[0].Verdict != model.Holds {
 			return nil, fmt.Errorf("the steps of the exercise %q cannot be played", x.Title)
 		}
 		return out.Script.Trace, nil

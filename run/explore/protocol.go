@@ -12,7 +12,7 @@ type Question struct {
 	Place Place    `json:"place"`
 	Steps []string `json:"steps,omitempty"` // the course: names of steps, as Choice has them
 	From  int      `json:"from,omitempty"`  // at: the first step that is told; those before are known
-	Brief bool     `json:"brief,omitempty"` // at: of a TLA+ trace, describe only the initial state and the last two steps in full; place, explain: do not search for the fix
+	Brief bool     `json:"brief,omitempty"` // at: of a TLA+ trace, describe only the initial state and the last two steps in full; place, explain: do not search for the fix; grade: omit the cause and the steps to undo
 
 	Impacts    []string `json:"impacts,omitempty"`    // seek: any claim that means one of these
 	Properties []string `json:"properties,omitempty"` // seek: or one of these; explain: only these
@@ -20,7 +20,7 @@ type Question struct {
 	Cluster    Cluster  `json:"cluster"`              // assess
 	Format     string   `json:"format,omitempty"`     // save: one of render's formats
 	Limits     Limits   `json:"limits"`               // seek, check, assess
-	Lesson     string   `json:"lesson,omitempty"`     // lesson: the lesson's name
+	Lesson     string   `json:"lesson,omitempty"`     // lesson: the lesson's name; grade, coach, answer: the name that Text must have, if set
 	Text       string   `json:"text,omitempty"`       // grade: the completed exercise file; watch: the expression
 	Watch      []string `json:"watch,omitempty"`      // save: the expressions that an HTML page shows
 
@@ -54,6 +54,7 @@ const (
 	askExample  Op = "example"  // example: the trace and the fix that mc check prints for a spec, or the given steps with their fix
 	askExplain  Op = "explain"  // account: the violation that the steps reach, its cause and its fix
 	askCoach    Op = "coach"    // coach.Advice: how far the goal is from the answer in Text, or from the steps of a challenge that starts at step From
+	askAnswer   Op = "answer"   // film: the steps of the answer in Text
 	askFix      Op = "fix"      // the constants that fix the steps, by name
 )
 

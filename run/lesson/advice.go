@@ -31,6 +31,9 @@ func (g *grader) advise(ctx context.Context) error {
 	if steps := g.unnecessary(ctx, goal); steps != nil {
 		g.say("These steps are unnecessary: %s.", strings.Join(steps, ", "))
 	} else if g.out.Progress != nil {
+		if g.reachesGoal {
+			g.out.Says = nil // The advice also says that the answer is too long.
+		}
 		g.say("%s", g.out.Progress.Text)
 	}
 	return ctx.Err()
@@ -76,6 +79,9 @@ func (g *grader) progress(ctx context.Context, goal string) (*coach.Advice, erro
 	}
 	task := coach.Task{Session: session, Goal: goal, Given: g.actionsBefore(len(g.start.Steps)), MaxSteps: g.exercise.Most, Labels: out.Script.Trace.Labels}
 	task.Scope = "the actions that the explorer offers" // An answer file may also use others, such as a controlled shutdown.
+	if g.reachesGoal {
+		task.TooLong = g.tooLong()
+	}
 	task.Accepts = func(trace []string) bool {
 		steps := slices.Clone(g.written.Steps[:len(g.start.Steps)])
 		for _, action := range trace[task.Given:] {

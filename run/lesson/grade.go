@@ -309,12 +309,17 @@ func (g *grader) schedule() error {
 	}
 	g.reachesGoal = true
 	if n := out.Script.Actions; g.exercise.Most > 0 && n > g.exercise.Most {
-		g.say("Your answer reaches the goal in %d steps, but the exercise allows at most %d steps.", n, g.exercise.Most)
+		g.say("%s", g.tooLong())
 		return nil
 	}
 	g.out.Right = true
 	g.say("Your answer reaches the goal of the exercise in %d steps.%s", out.Script.Actions, g.witnesses(out))
 	return nil
+}
+
+// tooLong describes an answer that reaches the goal with too many steps.
+func (g *grader) tooLong() string {
+	return fmt.Sprintf("Your answer reaches the goal in %d steps, but the exercise allows at most %d steps.", g.played.Script.Actions, g.exercise.Most)
 }
 
 // script returns the steps of the answer, with the constants that it cannot change.
@@ -361,23 +366,23 @@ func (g *grader) must(out *report.Outcome, i int) (bool, error) {
 		if err != nil || !c.Broken[1] {
 			return err == nil, err
 		}
-		g.say("Your steps still violate the property %s when they are replayed with %s. The exercise requires a violation that this protocol version prevents. %s", p.Name, c.Names[1], m.Hint)
+		g.say("Your steps still violate %s when they are replayed with %s. The exercise requires a violation that this protocol version prevents. %s", g.phrase(p), c.Names[1], m.Hint)
 		return false, nil
 	}
 	if m.isMetBy(p) {
 		return true, nil
 	}
-	said := mismatch(p, m.Is)
-	if m.Ask != "" {
-		said = "they do not reach the goal of the exercise"
+	if p.Verdict == model.Violated {
+		g.say("Your steps are valid, but they violate %s.%s %s", g.phrase(p), witness(p.Witness), m.Hint)
+	} else {
+		g.say("Your steps are valid, but they do not reach the goal of the exercise. %s", m.Hint)
 	}
-	g.say("Your steps are valid, but %s. %s", said, m.Hint)
 	return false, nil
 }
 
-// mismatch describes a verdict that differs from the required one.
-func mismatch(p *report.Property, want model.Verdict) string {
-	return fmt.Sprintf("the property %s has the result %q, and the exercise requires %q", p.Name, p.Verdict, want)
+// phrase names a property by its guarantee, if it has one.
+func (g *grader) phrase(p *report.Property) string {
+	return g.book.propertyPhrase(g.entry.Name(), p.Name)
 }
 
 // property is the outcome of what one of the conditions is about.
@@ -399,7 +404,7 @@ func (g *grader) witnesses(out *report.Outcome) string {
 	var text, cause string
 	for _, p := range out.Properties {
 		if p.Verdict == model.Violated && p.Witness != "" {
-			text += fmt.Sprintf(" %s is violated: %s.", capitalize(g.book.propertyPhrase(g.entry.Name(), p.Name)), p.Witness)
+			text += fmt.Sprintf(" %s is violated: %s.", capitalize(g.phrase(&p)), p.Witness)
 		}
 		if p.Verdict == model.Violated && p.Trace != nil && cause == "" {
 			cause = explanation.OfTrace(p.Trace).Cause.String()

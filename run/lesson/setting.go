@@ -2,9 +2,9 @@ package lesson
 
 import (
 	"context"
+	"fmt"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 
 	"mc/model"
@@ -30,10 +30,11 @@ func (g *grader) setting(ctx context.Context) error {
 		if p.Verdict == model.Violated {
 			return g.stillBroken(ctx, p, m.Hint)
 		}
-		if m.Ask != "" {
-			p.Name = strconv.Quote(m.Ask)
+		if p.Verdict == model.Inconclusive {
+			g.say("With %s, the search stopped at a limit, so mc cannot accept the answer. %s", changed, m.Hint)
+		} else {
+			g.say("With %s, your answer does not reach the goal of the exercise. %s", changed, m.Hint)
 		}
-		g.say("With %s, %s. %s", changed, mismatch(p, m.Is), m.Hint)
 		return nil
 	}
 	g.out.Right = true
@@ -93,16 +94,18 @@ func (g *grader) stillBroken(ctx context.Context, p *report.Property, hint strin
 		}
 	}
 	c, err := rules.cure().Compare(g.book.suite.Models, out.Properties[0].Trace)
-	switch {
-	case err != nil:
+	if err != nil {
 		return err
+	}
+	outcome := fmt.Sprintf("With %s, %s is still violated.%s", c.Label(1), g.phrase(p), witness(p.Witness))
+	switch {
 	case c.Parting < 0:
-		g.say("With %s, the property %s is still violated. The change has no effect on the shortest counterexample. %s", c.Label(1), p.Name, hint)
+		g.say("%s The change has no effect on the shortest counterexample. %s", outcome, hint)
 	case c.Broken[1]:
-		g.say("With %s, the property %s is still violated, although the counterexample changes from step %d onward. %s", c.Label(1), p.Name, c.Parting, hint)
+		g.say("%s The counterexample changes from step %d onward. %s", outcome, c.Parting, hint)
 	default:
-		g.say("With %s, the property %s is still violated. The change blocks the original counterexample at step %d, but another counterexample of %d steps exists. %s",
-			c.Label(1), p.Name, c.Parting, len(p.Trace.Steps), hint)
+		g.say("%s The change blocks the original counterexample at step %d, but another counterexample of %d steps exists. %s",
+			outcome, c.Parting, len(p.Trace.Steps), hint)
 	}
 	return nil
 }

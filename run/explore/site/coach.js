@@ -7,9 +7,10 @@ import { action, el, sentence, show } from './dom.js';
  * The hint button describes its step, and a second click takes it.
  * @param {object} app
  * @param {{take: function(string): void, back: function(number): void}} moves
+ * @param {function(string): void} [advised] receives the status of the position
  * @returns {{status: HTMLElement, buttons: HTMLElement, follow: function(?object): void}}
  */
-export function coachOf(app, moves) {
+export function coachOf(app, moves, advised) {
   const status = el('span', { class: 'coach', role: 'status' });
   const buttons = el('span', { class: 'coach-buttons' });
   const known = new Map();
@@ -51,10 +52,11 @@ export function coachOf(app, moves) {
     if (advice.status === 'pending' && !isSearching) search(position);
     const isRevealed = advice.next && position.wantsHint;
     status.dataset.coach = advice.status;
-    show(status, [advice.text, isRevealed && el('span', { 'data-hint': advice.next }, ` Next: ${advice.hint}.`)]);
+    show(status, [el('span', { class: 'coach-text' }, advice.text), isRevealed && el('span', { 'data-hint': advice.next }, ` Next: ${advice.hint}.`)]);
     const button = buttonFor(advice, isRevealed);
     // Replacing a button during a click would lose the click.
     if (!button?.isEqualNode(buttons.firstChild)) show(buttons, [button], '[data-action="step-back"]');
+    advised?.(advice.status);
   }
 
   return {

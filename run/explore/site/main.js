@@ -56,6 +56,10 @@ export async function begin() {
     if (changed) window.scrollTo(0, 0);
   }
   window.addEventListener('popstate', route);
+  document.querySelector('.skip').addEventListener('click', (e) => {
+    e.preventDefault(); // Following the link would replace the screen in the address.
+    main.focus();
+  });
   document.addEventListener('keydown', (e) => shown && shown.key && !typing(e.target) && shown.key(e));
   // An exported page carries the pictures of its start page, and has no trace to open.
   const stored = storedInPage('mc-start');

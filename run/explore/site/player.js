@@ -19,14 +19,16 @@ export function scrolledPast(element) {
 }
 
 // playerOf returns the controls. They call seek(step), and the screen then calls set(step, last).
-// While playing, they wait pace(step) milliseconds on each step.
+// While playing, they wait pace(step) milliseconds on each step. If set also receives a function
+// undo, the Back button becomes an Undo button that calls it. The keys and the slider never do.
 export function playerOf(seek, pace) {
+  let undo = null;
   let at = 0;
   let last = 0;
   let playing = false;
   let timer = 0;
   const toggle = action('play', { class: 'play', title: 'Play or pause (Space)', onclick: () => (playing ? pause() : play()) });
-  const back = action('step-back', { title: 'Previous step (← or PageUp)', 'aria-label': 'Back', onclick: () => move(at - 1) }, '◂ Back');
+  const back = action('step-back', { onclick: () => (undo ? undo() : move(at - 1)) });
   const forward = action('step', { title: 'Next step (→ or PageDown)', 'aria-label': 'Step', onclick: () => move(at + 1) }, 'Step ▸');
   const slider = el('input', { type: 'range', min: 0, 'aria-label': 'Step', 'data-field': 'step', oninput: () => move(slider.valueAsNumber) });
   const count = el('span', { class: 'count' });
@@ -39,6 +41,9 @@ export function playerOf(seek, pace) {
     toggle.toggleAttribute('data-playing', playing);
     const focused = document.activeElement;
     toggle.disabled = slider.disabled = last === 0;
+    back.textContent = undo ? '↶ Undo' : '◂ Back';
+    back.ariaLabel = undo ? 'Undo' : 'Back';
+    back.title = undo ? 'Remove the last step of your answer' : 'Previous step (← or PageUp)';
     back.disabled = at === 0;
     forward.disabled = at === last;
     if ([back, forward].includes(focused) && focused.disabled) slider.focus({ preventScroll: true });
@@ -67,8 +72,8 @@ export function playerOf(seek, pace) {
     get playing() {
       return playing;
     },
-    set(step, end) {
-      [at, last] = [step, end];
+    set(step, end, onUndo = null) {
+      [at, last, undo] = [step, end, onUndo];
       draw();
     },
     key(e) {

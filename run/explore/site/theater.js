@@ -17,14 +17,13 @@ import { playerOf, prefersStill, scrolledPast } from './player.js';
 //   challenge  how to lose a record, starting at the step from
 //   hints      the steps of the challenge
 //   coach      the model with the faults of the challenge
-//   answer     returns the exercise file for the reader's steps; the page then shows the coach
+//   move       receives the steps after the reader's move; the page then loads their film and places the explanation
 //   limit      what the second version does not prevent
 //   hide       the fields that the pictures omit
 //   outcomes   an element for the heading of each version
 //   guided     the page has its own controls, so the player appears only in the reader's run
-//   manual     the cluster takes no step by itself, and the film's own steps cannot be changed
 //   locked     the nodes cannot be clicked
-//   moved      called with the steps on screen and whether the reader has changed them
+//   moved      called with whether the reader has left the film's own steps
 //   located    called with the last of the film's own steps on screen, and the reader's steps after it
 export function theaterOf(app, script, options = {}) {
   const t = { app, script, options, film: script, at: 0, fork: null, turn: 0, hasChosenChallenge: false };
@@ -50,12 +49,12 @@ export function theaterOf(app, script, options = {}) {
     t.caption,
     el('div', { class: 'film-sides' }, t.sides.map((side) => side.root)),
     el('div', { class: 'film-controls' }, t.chooser.root, t.prompt),
-    t.explanation.root,
+    !options.move && t.explanation.root,
   );
   return {
     root,
     player: t.player,
-    coach: t.coach,
+    explanation: t.explanation.root,
     get forked() {
       return t.fork !== null;
     },
@@ -74,8 +73,17 @@ export function theaterOf(app, script, options = {}) {
       else if (t.hasChosenChallenge) startChallenge(t);
       else if (step === undefined && !prefersStill()) t.player.play(true);
     },
-    // follow shows steps that leave the film after the step fork.
-    follow: (steps, fork = script.steps.length) => playOwnSteps(t, steps, fork),
+    // load shows a step of a film that continues the film's own steps.
+    load(film, at = film.steps.length) {
+      t.player.pause();
+      Object.assign(t, { film, fork: script.steps.length });
+      drawFilm(t, at);
+    },
+    // offerUndo sets the function of the Undo button, which replaces Back at the last step. It may be null.
+    offerUndo(undo) {
+      t.undo = undo;
+      drawPlayer(t);
+    },
     key(e) {
       if (!scrolledPast(root)) t.player.key(e);
     },
@@ -137,13 +145,13 @@ function drawFilm(t, at) {
     side.root.dataset.verdict = verdict.kind;
     if (side.note) side.note.textContent = frames[i].note || (differ && title !== captionOf(t, at) ? title : '');
   });
-  t.player.set(at, t.fork === null ? t.film.sides[0].frames.length - 1 : t.film.steps.length);
+  drawPlayer(t);
   t.player.root.hidden = Boolean(t.options.guided) && t.fork === null;
   t.coach.follow(coachQuestion(t));
   t.prompt.classList.toggle('challenge', isInChallenge(t));
   show(t.prompt, promptOf(t), '[data-action="play"]');
   if (!t.player.playing) announce([t.caption, ...t.sides.flatMap((s) => [s.note, s.verdict])].map((e) => e?.textContent || '').join(' '));
-  t.options.moved?.(t.film.steps.slice(0, at), t.fork !== null);
+  t.options.moved?.(t.fork !== null);
   const left = Math.min(t.fork ?? at, at);
   t.options.located?.(left, t.film.steps.slice(left, at));
   if (t.opened) {
@@ -151,6 +159,12 @@ function drawFilm(t, at) {
     const position = t.fork !== null || !t.player.playing ? { step: left, steps: t.film.steps.slice(left, at) } : {};
     history.replaceState(null, '', addressOf({ ...t.options.page, ...position, challenge: isInChallenge(t) }));
   }
+}
+
+/** @param {object} t */
+function drawPlayer({ player, film, fork, at, undo }) {
+  const last = fork === null ? film.sides[0].frames.length - 1 : film.steps.length;
+  player.set(at, last, at === last ? undo : null);
 }
 
 /**
@@ -171,11 +185,11 @@ function truncatesAt({ frames }, at) {
 function explainFilm(t) {
   const { film, script, options } = t;
   t.explanation.root.toggleAttribute('data-own', t.fork !== null);
-  if (t.fork === null) return t.explanation.set(options.account);
+  if (t.fork === null || options.locked) return t.explanation.set(options.account);
   t.seen = { film, at: t.seen?.film === film ? Math.max(t.seen.at, t.at) : t.at };
   const damaged = film.sides.findIndex(({ frames }) => frames[t.seen.at].picture.lost || frames[t.seen.at].picture.diverged);
   if (damaged < 0 && !options.account?.violated) return t.explanation.set(null);
-  const question = { place: damaged > 0 ? script.other : script.place, labels: script.labels, steps: film.steps.slice(0, t.seen.at) };
+  const question = { place: damaged > 0 ? script.other : film.place, labels: film.labels, steps: film.steps.slice(0, t.seen.at) };
   if (damaged < 0) question.properties = [options.account.violated];
   t.explanation.ask(question).then(() => drawCaption(t));
 }
@@ -219,10 +233,9 @@ function isInChallenge({ hasChosenChallenge, fork, at }) {
   return hasChosenChallenge && fork !== null && at >= fork;
 }
 
-// coachQuestion describes the position in an exercise or an unfinished challenge. It returns null in free play.
+// coachQuestion describes the position in an unfinished challenge. It returns null in free play.
 function coachQuestion(t) {
   const { film, script, options, at } = t;
-  if (options.answer && at >= script.steps.length) return { text: options.answer(film.steps.slice(script.steps.length, at)) };
   if (!isInChallenge(t) || film.sides[0].frames[at].picture.lost) return null;
   return { place: options.coach, labels: script.labels, steps: film.steps.slice(0, at), from: options.from };
 }
@@ -231,7 +244,7 @@ function coachQuestion(t) {
 function promptOf(t, wantsHint = false) {
   const { film, at, options } = t;
   if (options.locked) return [];
-  if (options.manual) return [el('p', {}, el('strong', {}, 'Click a broker'), ' to choose the next step.')];
+  if (options.move) return film.steps.length > t.script.steps.length ? [] : [el('p', {}, el('strong', {}, 'Click a broker'), ' to choose the next step.')];
   if (t.fork === null && at > film.steps.length) {
     return [el('p', {}, el('strong', {}, 'Break it yourself: '), `click a broker to go back to step ${film.steps.length} and choose a fault.`), challengeButton(t)];
   }
@@ -305,13 +318,13 @@ function selectNode(t, name) {
 }
 
 function playQuestion(t, steps, more) {
-  return { op: 'play', place: t.script.place, labels: t.script.labels, steps, ...more };
+  return { op: 'play', place: t.film.place, labels: t.film.labels, steps, ...more };
 }
 
 async function openChooser(t, name) {
   if (t.selected === name) return t.chooser.close();
   t.player.pause();
-  if (t.options.manual && t.at < t.script.steps.length) drawFilm(t, t.script.steps.length);
+  if (t.options.move && t.at < t.script.steps.length) drawFilm(t, t.script.steps.length);
   if (t.at > t.film.steps.length) drawFilm(t, t.film.steps.length); // In the ending, the two versions take different steps.
   const turn = ++t.turn;
   const { nodes } = t.film.sides[0].frames[t.at].picture;
@@ -322,13 +335,14 @@ async function openChooser(t, name) {
 }
 
 function takeOwnStep(t, name) {
-  return playOwnSteps(t, [...t.film.steps.slice(0, t.at), name], Math.min(t.fork ?? t.at, t.at));
+  const steps = [...t.film.steps.slice(0, t.at), name];
+  return t.options.move ? t.options.move(steps) : playOwnSteps(t, steps, Math.min(t.fork ?? t.at, t.at));
 }
 
 // playOwnSteps shows the last of some steps, which leave the film's own after the step fork.
 async function playOwnSteps(t, steps, fork) {
   const turn = ++t.turn;
-  const film = await askOrComplain(t, playQuestion(t, steps, { other: t.script.other, settle: !t.options.manual }));
+  const film = await askOrComplain(t, playQuestion(t, steps, { other: t.script.other, settle: true }));
   if (!film || turn !== t.turn) return;
   Object.assign(t, { film, fork });
   drawFilm(t, steps.length);

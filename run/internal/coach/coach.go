@@ -26,6 +26,7 @@ type Task struct {
 	MaxSteps  int               // includes the given steps; 0 means no limit
 	MaxStates uint64            // for each search; 0 selects the default
 	Labels    map[string]string // the names of records
+	TooLong   string            // replaces the text of a dead end, if the steps reach the goal but exceed MaxSteps
 
 	// Accepts reports whether a trace that reaches the goal also meets the task's other conditions. It may be nil.
 	Accepts func(steps []string) bool
@@ -51,6 +52,8 @@ type Advice struct {
 	Next     string `json:"next,omitempty"`     // the action of the first of those steps
 	Hint     string `json:"hint,omitempty"`     // describes Next
 	Back     *int   `json:"back,omitempty"`     // the last step after which the goal is reachable
+
+	Reason string `json:"-"` // Text without the request to undo steps; set only with Back
 }
 
 // AtGoal returns the advice for a finished task.
@@ -71,7 +74,7 @@ func (t *Task) Advise(ctx context.Context, steps []string) (*Advice, error) {
 			continue
 		}
 		if earlier.Status != Unknown {
-			advice.Back = &n
+			advice.Back, advice.Reason = &n, advice.Text
 			advice.Text += fmt.Sprintf(" Undo the last %s to return to step %d.", lastSteps(len(steps)-n), n)
 		}
 		break
@@ -156,6 +159,9 @@ func (t *Task) along(steps, rest []string) *Advice {
 }
 
 func (t *Task) deadEnd() *Advice {
+	if t.TooLong != "" {
+		return &Advice{Status: DeadEnd, Text: t.TooLong}
+	}
 	text := "The goal can no longer be reached"
 	if t.MaxSteps > 0 {
 		text += " within " + wording.Count(t.MaxSteps, "step")
