@@ -53,7 +53,7 @@ func TestGradesDescribeRecordsAndBrokers(t *testing.T) {
 	testtier.Long(t)
 	unfinished := exerciseOf(t, "kip-966", 1).typed(strings.TrimSuffix(lastReplicaLoss, "; learn: b1"))
 	unsafe := strings.Replace(exerciseOf(t, "kip-966", 2).Start, "min_insync_replicas: 2", "min_insync_replicas: 1", 1)
-	for text, want := range map[string]string{unfinished: "The broker with the empty log must lead.", unsafe: "at offset 0"} {
+	for text, want := range map[string]string{unfinished: "The broker with the empty log must lead.", unsafe: "No broker still has"} {
 		if got := strings.Join(grade(t, text).Says, " "); !strings.Contains(got, want) || strings.Contains(got, "has the result") {
 			t.Errorf("got %q, want %q", got, want)
 		}
