@@ -389,7 +389,7 @@ func lessonsIndex(book *lesson.Book) string {
 	out.WriteString("\n## Exercises\n\n`mc learn NAME --exercise N -o FILE` writes an exercise file for you to complete. The comments in the file describe the task.\n" +
 		"`mc learn check FILE` grades the completed file by running it, so any answer that solves the task is accepted. If the answer is incorrect, mc prints a hint.\n" +
 		"The command's exit code is 0 for a correct answer, 1 for an incorrect answer, and 2 for an invalid file.\n")
-	out.WriteString("\nFor unfinished steps, mc also says how far the goal is, or how many steps to undo. The browser does so after each move, and shows the next step on request. Its address holds the answer.\n" +
+	out.WriteString("\nFor unfinished steps, mc also says how far the goal is, or how many steps to undo. The browser does so after each move, and shows the next step on request. Its address holds the answer, which only a move, Undo, typing or Reset changes. A move from an earlier step replaces the later steps.\n" +
 		"The search uses the faults that the browser offers for the exercise and those that the answer contains. It stops at 500,000 states, and then claims nothing.\n" +
 		"With `--json`, the field `progress` has the `status` (`reached`, `reachable`, `dead-end` or `unknown`), the `distance`, the `next` action, and the step to go `back` to.\n\n" +
 		"In a lesson file, `musts` lists the conditions that an answer must meet. A condition with `optional: true` does not affect the grade; mc uses it only to choose a hint. The key `added` lists the constants that earlier versions of an exercise lacked, which an answer may omit.\n")

@@ -61,7 +61,7 @@ scenes:
     text: >-
       This section and the next two show a new trace with KIP-101. This time, leader b1 stays available after b2 restarts. b2 asks b1 for the end offset of epoch 0, the latest
       epoch in b2's leader epoch cache. Epoch 0 is still the current epoch, so b1 returns its log end offset, 1. b2 has
-      no records to truncate.
+      no records to truncate. Current followers skip this request, and learn of a divergence from the Fetch response instead.
     run: lesson-kip-101-fixed
     from: 7
     until: 8
@@ -112,7 +112,8 @@ scenes:
     page: 14
     text: >-
       With KIP-101, b1 first asks where epoch 0 ends. b2 has no record of that epoch and returns offset 0, so b1 replaces m2 with m3.
-      The logs match again. Record m2 is lost in both runs, because the new leader lost it in the power failure. The KIP-966 lesson covers that kind of loss.
+      That is the KIP's design; Kafka 0.11 to 2.0.0 returned no offset here, so the follower still truncated to its high watermark.
+      In this trace, the logs match again. Record m2 is lost in both runs, because the new leader lost it in the power failure. The KIP-966 lesson covers that kind of loss.
 
 
       KIP-101 also leaves a weakness in truncation. The OffsetsForLeaderEpoch response contains an end offset, but does not say which leader epoch ends there. The KIP-279 lesson shows how this omission still lets two logs diverge.
@@ -162,8 +163,8 @@ exercises:
     kind: schedule
     most: 10
     task: >-
-      Add steps so that the leader lacks a committed record, which violates
-      the guarantee "Committed offsets are never lost". You may move leadership with elections, but you may not use crashes, power failures, disk replacements, expired sessions or unclean elections. The trace may have at most 10 steps, including the steps that it already contains.
+      Make the leader lack a committed record. Add at most 7 steps. You may move leadership with elections, but you may not use
+      crashes, power failures, disk replacements, expired sessions or unclean elections.
     added: [unclean_elections, admin_unclean_elections, disk_replacements]
     commands: [fetch, respond, elect, learn]
     start: |

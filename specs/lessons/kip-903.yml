@@ -107,8 +107,7 @@ exercises:
     kind: schedule
     most: 8
     task: >-
-      This exercise uses the KIP-903 protocol and min.insync.replicas=1. Add steps so that the
-      leader lacks a committed record. You may not use planned or unclean elections. The file may have at most 8 steps, including the steps that it already contains.
+      Make the leader lack a committed record, with KIP-903 and min.insync.replicas=1. Add at most 6 steps, without planned or unclean elections.
     added: [unclean_elections, admin_unclean_elections]
     commands: [learn, fence, unfence, power-failure, restart]
     start: |
