@@ -6,8 +6,8 @@ import { coachOf } from './coach.js';
 import { constantText } from './labels.js';
 import { theaterOf } from './theater.js';
 
-// inputOf returns the theater of an exercise, with its form or its coach.
-export function inputOf(app, exercise, write) {
+// exerciseInput returns the theater of an exercise, with its form or its coach.
+export function exerciseInput(app, exercise, write) {
   if (exercise.blanks) return blanksInput(app, exercise, write);
   return exercise.constants ? constantsInput(app, exercise, write) : stepsInput(app, exercise, write);
 }
