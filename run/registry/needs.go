@@ -24,6 +24,25 @@ func unmetNeeds(m *core.System, property string, constants []model.Constant, val
 	return model.Unmet(constants, values, m.Properties[i].Needs), m.Properties[i].Family == userprop.Family
 }
 
+// newlyUnmet returns the unmet needs that a change has added. A trace has violated its property
+// despite the earlier ones. A need stays the same if a release only adds or removes an alternative.
+func newlyUnmet(earlier, unmet []string) []string {
+	return slices.DeleteFunc(slices.Clone(unmet), func(need string) bool {
+		return slices.ContainsFunc(earlier, func(old string) bool { return hasAlternatives(need, old) || hasAlternatives(old, need) })
+	})
+}
+
+// hasAlternatives reports whether a need has every alternative of another.
+func hasAlternatives(need, other string) bool {
+	alternatives := strings.Split(need, " or ")
+	for alternative := range strings.SplitSeq(other, " or ") {
+		if !slices.Contains(alternatives, alternative) {
+			return false
+		}
+	}
+	return true
+}
+
 // applyNeeds records the unmet needs of a result. They make the pass of a user's property vacuous,
 // because that property has read a value that the model does not track. A model's own property has a premise for this.
 func applyNeeds(p *report.Property, m *core.System, constants []model.Constant, values model.Values) {

@@ -256,7 +256,7 @@ func (a *asked) ofController() {
 		constantIf(a.p.Recovery == protocol.RecoverNone)
 	a.at("fenced", brokers, "The fenced brokers.", func(c *kafka.Controller) int { return int(c.Fenced) })
 	a.at("stopping", brokers, "The brokers in controlled shutdown.", func(c *kafka.Controller) int { return int(c.ShuttingDown) }).
-		needs("clean_stops")
+		constantIf(!bounds.ControlledShutdowns.Enabled())
 	a.at("min_isr", aNumber, "The controller's value of min.insync.replicas.", func(c *kafka.Controller) int { return a.p.ControllerMinIsr(c) }).
 		constantIf(!bounds.MinIsrChanges.Enabled() && !bounds.Reassignments.Enabled())
 	a.at("under_replicated", aTruth, "Whether some assigned replica is outside the ISR.",

@@ -263,7 +263,7 @@ func TestPredicateInheritsNeeds(t *testing.T) {
 		"b in isr and b in elr":                  nil,
 		"v in acked and v in waiting(l)":         {withAcks, withAcksAll},
 		"once checkpoint(b1) > 0 later up(b1)":   {"checkpoints"},
-		"any x in stopping: checkpoint(x) rises": {"clean_stops", "checkpoints"},
+		"any x in stopping: checkpoint(x) rises": {"checkpoints"},
 	} {
 		template := ask.Template(*kafka.Template, Ask, []ask.Question{{Name: "own", Text: text}})
 		m, _, err := template.Build(nil)
