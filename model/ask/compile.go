@@ -141,19 +141,21 @@ func (c *compiler) prime(n *node, want *Type) code {
 	c.steps, c.primed = true, true
 	k := c.part(n, want)
 	c.primed = false
-	after := func(x *frame) frame { y := *x; y.now = x.next; return y }
-	switch {
-	case k.yes != nil:
-		yes := k.yes
-		k.yes = func(x *frame) bool { y := after(x); return yes(&y) }
-	case k.list != nil:
-		list := k.list
-		k.list = func(x *frame) Items { y := after(x); return list(&y) }
-	default:
-		num := k.num
-		k.num = func(x *frame) int { y := after(x); return num(&y) }
+	return code{k.typ, afterStep(k.yes), afterStep(k.num), afterStep(k.list)}
+}
+
+// afterStep evaluates a part, which may be nil, in the next state. A copy of the frame would escape to the heap.
+func afterStep[T any](part func(*frame) T) func(*frame) T {
+	if part == nil {
+		return nil
 	}
-	return k
+	return func(x *frame) T {
+		now := x.now
+		x.now = x.next
+		value := part(x)
+		x.now = now
+		return value
+	}
 }
 
 func (c *compiler) added(n *node) code {

@@ -24,22 +24,18 @@ func (c *compiler) quantified(n *node) code {
 	c.names = append(c.names, b)
 	body := c.truth(n.kids[0])
 	c.names = c.names[:at]
-	return code{yes: func(x *frame) bool {
-		found := false
-		among(x, func(v int) bool {
-			x.names[at] = v
-			found = body(x) == any
-			return !found
-		})
-		return found == any
-	}}
+	decides := func(x *frame, v int) bool {
+		x.names[at] = v
+		return body(x) == any
+	}
+	return code{yes: func(x *frame) bool { return among(x, decides) == any }}
 }
 
 // mostChoices is how many choices quantifiers may go through, one in the other.
 const mostChoices = 1 << 12
 
-// each calls for the values of a name until one is enough.
-type each func(x *frame, visit func(v int) bool)
+// each tries the values of a variable until enough returns true, and reports whether it did.
+type each func(x *frame, enough func(x *frame, v int) bool) bool
 
 // among are the values that a quantifier ranges over.
 func (c *compiler) among(n *node) (b bound, among each) {
@@ -60,31 +56,30 @@ func (c *compiler) among(n *node) (b bound, among each) {
 	}
 	if k.list != nil {
 		b.most = MostItems
-		return b, func(x *frame, visit func(int) bool) {
+		return b, func(x *frame, enough func(*frame, int) bool) bool {
 			items := k.list(x)
-			for _, item := range items.all() {
-				if !visit(int(item)) {
-					return
-				}
-			}
+			return slices.ContainsFunc(items.all(), func(item uint8) bool { return enough(x, int(item)) })
 		}
 	}
-	return b, func(x *frame, visit func(int) bool) {
-		for i, set := 0, k.bits()(x); set != 0; i, set = i+1, set>>1 {
-			if set&1 != 0 && !visit(i) {
-				return
+	members := k.bits()
+	return b, func(x *frame, enough func(*frame, int) bool) bool {
+		for i, set := 0, members(x); set != 0; i, set = i+1, set>>1 {
+			if set&1 != 0 && enough(x, i) {
+				return true
 			}
 		}
+		return false
 	}
 }
 
 func from(least, size int) each {
-	return func(_ *frame, visit func(int) bool) {
+	return func(x *frame, enough func(*frame, int) bool) bool {
 		for v := least; v < least+size; v++ {
-			if !visit(v) {
-				return
+			if enough(x, v) {
+				return true
 			}
 		}
+		return false
 	}
 }
 

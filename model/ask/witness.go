@@ -39,13 +39,10 @@ func (p *Predicate) best(x *frame) {
 	var choose func(k int) bool
 	choose = func(k int) bool {
 		if k < len(p.outer) {
-			found := false
-			p.outer[k].among(x, func(v int) bool {
+			return p.outer[k].among(x, func(x *frame, v int) bool {
 				x.names[k] = v
-				found = choose(k + 1)
-				return !found
+				return choose(k + 1)
 			})
-			return found
 		}
 		n := 0
 		for _, part := range p.parts {

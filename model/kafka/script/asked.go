@@ -96,7 +96,7 @@ func (a *asked) list(name string, params []ask.Type, of *ask.Domain, doc string,
 
 var aNumber, aTruth = ask.Type{Shape: ask.Number}, ask.Type{Shape: ask.Truth}
 
-func bit(is bool) int { return map[bool]int{true: 1}[is] }
+func bit(is bool) int { return int(protocol.Bit(is)) }
 
 func roleOf(b *kafka.Broker) int {
 	return [...]int{kafka.Idle: 0, kafka.Follower: 1, kafka.Leader: 2, kafka.Stopped: 3}[b.Role]
