@@ -198,6 +198,11 @@ func (a *asked) ofLogs() {
 		func(s *kafka.State, x ask.Args) ask.Items {
 			return valuesOf(records(&s.Brokers[x[0]], s.Brokers[x[0]].Log.End))
 		})
+	position := []ask.Type{a.brokers[0], aNumber}
+	a.add("log", position, a.thing(a.record), "The record at an offset of the broker's log, or none.",
+		atOffset(ask.None, func(r kafka.Record) int { return int(r.Value()) - 1 }))
+	a.add("epochs", position, aNumber, "The leader epoch of the record at an offset of the broker's log, or unknown.",
+		atOffset(ask.Unknown, func(r kafka.Record) int { return int(r.Epoch()) }))
 	a.list("sees", a.brokers[:1], a.record, "The records that a consumer would get by reading the broker's log from the beginning.",
 		func(s *kafka.State, x ask.Args) ask.Items {
 			return valuesOf(records(&s.Brokers[x[0]], s.Brokers[x[0]].HW))
@@ -241,6 +246,17 @@ func valuesOf(records []kafka.Record) (l ask.Items) {
 		}
 	}
 	return l
+}
+
+// atOffset returns a term that reads one record of a broker's local log.
+func atOffset(missing int, read func(kafka.Record) int) func(*kafka.State, ask.Args) int {
+	return func(s *kafka.State, x ask.Args) int {
+		b, offset := &s.Brokers[x[0]], x[1]
+		if offset < int(b.LocalStart()) || offset >= int(b.Log.End) || b.Log.Records[offset] == 0 {
+			return missing
+		}
+		return read(b.Log.Records[offset])
+	}
 }
 
 func (a *asked) ofController() {
