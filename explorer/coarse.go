@@ -20,7 +20,9 @@ func searchCoarseModel(ctx context.Context, m *core.System, opt Options) (*Resul
 		undecided.Properties = append(undecided.Properties, PropertyResult[core.State]{Name: p.Name, Kind: p.Kind, Verdict: model.Inconclusive})
 	}
 	coarse, doubts := m.Coarse(properties), core.DoubtsOf(ctx)
-	if coarse == nil || abstractModel(m, opt) == nil || opt.Dir != "" || doubts.Coarse != nil {
+	isSaved := opt.Dir != "" || opt.Resume
+	asksForVerdicts := len(properties) > 0 && !opt.needsEveryState() && !isSaved
+	if coarse == nil || !asksForVerdicts || doubts.Coarse != nil {
 		return undecided, nil
 	}
 	opt.Search, opt.StopAtFirst, opt.withoutTraces = "", true, true
@@ -38,7 +40,7 @@ func searchCoarseModel(ctx context.Context, m *core.System, opt Options) (*Resul
 		}
 		return undecided, nil
 	}
-	abstraction := m.Abstraction().Coarser
+	abstraction := coarse.AbstractedBy()
 	if doubts.Coarse == nil {
 		doubts.FailAudit(audit(ctx, m, abstraction, opt, r))
 	}
@@ -46,6 +48,10 @@ func searchCoarseModel(ctx context.Context, m *core.System, opt Options) (*Resul
 		return undecided, nil
 	}
 	r.Forgets = abstraction.Doc
+	if n := len(m.Rules); len(r.Actions) > n { // Stuttering is no action of m.
+		r.States.Generated -= r.Actions[n].Fired
+		r.Actions = r.Actions[:n]
+	}
 	return r, nil
 }
 

@@ -1,13 +1,15 @@
 package core
 
-// This file derives the coarse model; see [Abstraction.Coarser].
+// This file derives the models that can only show a pass; see [Abstraction.Coarser] and [Abstraction.Fit].
 
 import (
 	"errors"
 	"slices"
+
+	"mc/model"
 )
 
-// CoarseSearch is the value of explorer.Options.Search that searches the coarse model. Either
+// CoarseSearch is the value of explorer.Options.Search that searches the model of [System.Coarse]. Either
 // every property holds, or all are inconclusive. A result that names no limit then says nothing
 // about the original, and a result without states means that no coarse model applies.
 // The search reports a violation in the coarse model, or a failed audit, in its [Doubts].
@@ -15,30 +17,103 @@ const CoarseSearch = "coarse search"
 
 var errNotPreserved = errors.New("the coarse model does not preserve the invariant in this state")
 
-// Coarse returns the coarse model. It returns nil unless that model preserves all the given properties.
+// stuttering stands for each step of the original that changes no primed term. A reduction may omit or
+// move such a step. A predicate has the same value on that step as on a step that does nothing.
+var stuttering = Rule{Name: "Stutter", Expand: func(_ Ptr, out *Steps) { out.Step() }}
+
+// Coarse returns the coarse model, or a model that is fitted to the user's predicates. It returns nil unless
+// that model preserves all the given properties, and is smaller than the model of the ordinary search.
+// For an action property, the model has a stuttering rule after those of sys.
 func (sys *System) Coarse(properties []*Property) *System {
-	if sys.Abstract(properties) == nil || sys.Abstraction().Coarser == nil {
+	a := sys.smallestAbstraction(properties)
+	if a == nil {
 		return nil
 	}
-	a := sys.Abstraction().Coarser
-	for _, p := range properties {
-		if _, preserved := a.Preserves[p.Name]; !preserved || p.Asked != "" {
-			return nil
-		}
-	}
 	coarse := sys.abstractedBy(a)
+	if slices.ContainsFunc(properties, func(p *Property) bool { return p.Step != nil }) {
+		coarse.Rules = append(coarse.Rules, stuttering)
+	}
 	coarse.Properties = slices.Clone(sys.Properties)
 	for i, p := range sys.Properties {
-		isException := a.Preserves[p.Name]
-		if isException == nil {
-			continue
-		}
-		coarse.Properties[i].State = func(s Ptr) error {
-			if isException(s) {
-				return errNotPreserved
-			}
-			return p.State(s)
+		if isException := a.exceptionOf(&p); isException != nil {
+			coarse.Properties[i] = failingAt(isException, p)
 		}
 	}
 	return coarse
+}
+
+// AbstractedBy returns the abstraction from which an abstract or a coarse model derives.
+func (sys *System) AbstractedBy() *Abstraction { return sys.abstract }
+
+// MergesActions reports whether a [CoarseSearch] for the named properties uses a coarse model.
+func (sys *System) MergesActions(names []string) bool {
+	properties, err := sys.Select(names)
+	return err == nil && sys.smallestAbstraction(properties).isCoarse()
+}
+
+func (a *Abstraction) isCoarse() bool { return a != nil && a.Preserves != nil }
+
+// smallestAbstraction returns the abstraction of [System.Coarse], or nil.
+func (sys *System) smallestAbstraction(properties []*Property) *Abstraction {
+	a := sys.Abstraction()
+	if a == nil || !a.describes(sys) {
+		return nil
+	}
+	var all Reading
+	coarser, hasPredicates := a.Coarser, false
+	for _, p := range properties {
+		switch r := markOf(p).reading; {
+		case p.Kind != model.Always && p.Kind != model.Step:
+			return nil
+		case r != nil:
+			all.add(*r)
+			hasPredicates = true
+		case !IsReducible(p):
+			return nil
+		case coarser != nil:
+			if _, preserved := coarser.Preserves[p.Name]; !preserved {
+				coarser = nil
+			}
+		}
+	}
+	if !hasPredicates {
+		return coarser
+	}
+	if all.Undeclared || a.Fit == nil {
+		return nil
+	}
+	if fitted := a.Fit(all, coarser != nil); fitted.isCoarse() || sys.Abstract(properties) == nil {
+		return fitted
+	}
+	return nil
+}
+
+// exceptionOf returns a test for the states in which the model may not preserve p, or nil.
+func (a *Abstraction) exceptionOf(p *Property) func(Ptr) bool {
+	if r := markOf(p).reading; r != nil && a.Exception != nil {
+		return a.Exception(*r)
+	}
+	return a.Preserves[p.Name]
+}
+
+// failingAt returns a copy of p that also fails in each exceptional state. For an
+// action property, the stuttering step makes every state the start of a step.
+func failingAt(isException func(Ptr) bool, p Property) Property {
+	if check := p.State; check != nil {
+		p.State = func(s Ptr) error {
+			if isException(s) {
+				return errNotPreserved
+			}
+			return check(s)
+		}
+	}
+	if check := p.Step; check != nil {
+		p.Step = func(before Ptr, action model.Action, after Ptr) error {
+			if isException(before) {
+				return errNotPreserved
+			}
+			return check(before, action, after)
+		}
+	}
+	return p
 }

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"math/bits"
 	"slices"
+
+	"mc/internal/core"
 )
 
 // mostNames is how many names may be bound around one part.
@@ -49,9 +51,9 @@ type compiler struct {
 	noting  int // how many names are bound around the parts that a witness tells of
 	noted   []shown
 
-	terms            []string // those that the predicate reads
-	needs            []string // the distinct Needs of those terms
-	namesParticipant bool     // the predicate names a member of the default domain
+	reading          core.Reading // of the terms in the predicate
+	needs            []string     // the distinct Needs of those terms
+	namesParticipant bool         // the predicate names a member of the default domain
 }
 
 // complaint is a panic that compile turns into an error.
@@ -234,7 +236,7 @@ func (c *compiler) named(n *node, want *Type) code {
 	if t.Forgotten {
 		c.fail(n, "%s is not available: this run merges states that differ only in that value; use a run that keeps exact numbers", t.Name)
 	}
-	c.terms = append(c.terms, t.Name)
+	c.reading.AddTerm(t.reading, c.primed)
 	for _, need := range t.Needs {
 		if !slices.Contains(c.needs, need) {
 			c.needs = append(c.needs, need)
@@ -266,7 +268,7 @@ func (c *compiler) plain(n *node, want *Type) (code, bool) {
 		return code{yes: func(*frame) bool { return v }}, true
 	case want != nil && want.Shape == Thing:
 		if i, ok := want.Of.number(n.name); ok {
-			c.namesParticipant = c.namesParticipant || want.Of == c.v.Default && i != None
+			c.noteName(want.Of, i)
 			return constant(*want, i)
 		}
 	case want != nil && want.Shape == Set && n.name == "unknown",
@@ -289,11 +291,22 @@ func (c *compiler) plain(n *node, want *Type) (code, bool) {
 func (c *compiler) thing(name string) (k code, found bool) {
 	for _, d := range c.v.Domains {
 		if i := slices.Index(d.Names, name); i >= 0 && !found {
-			c.namesParticipant = c.namesParticipant || d == c.v.Default
+			c.noteName(d, i)
 			k, found = code{typ: Type{Thing, d}, num: func(*frame) int { return i }}, true
 		}
 	}
 	return k, found
+}
+
+// noteName records that the predicate names member i of a domain, so that no reduction may rename it.
+func (c *compiler) noteName(d *Domain, i int) {
+	switch {
+	case i == None:
+	case d == c.v.Default:
+		c.namesParticipant = true
+	default:
+		c.reading.NamesValue = true
+	}
 }
 
 func (c *compiler) size(n *node) code {

@@ -3,6 +3,8 @@ package ask
 import (
 	"fmt"
 	"sync"
+
+	"mc/internal/core"
 )
 
 // Predicate is a predicate that a model's vocabulary gives a meaning. Goroutines may
@@ -19,7 +21,8 @@ type Predicate struct {
 	shown  []shown // what its witness tells
 	frames *sync.Pool
 
-	terms, needs     []string // see compiler
+	reading          core.Reading // see compiler
+	needs            []string
 	namesParticipant bool
 }
 
@@ -52,7 +55,7 @@ func Compile(v *Vocabulary, text string) (_ *Predicate, err *Problem) {
 	c := &compiler{v: v, tree: t, slots: map[*node]*slot{}, noting: -1, choices: 1}
 	p := &Predicate{Text: text, yes: c.truth(t.root)}
 	p.Steps, p.memory, p.Bits = c.steps, c.memory, c.bits
-	p.terms, p.needs, p.namesParticipant = c.terms, c.needs, c.namesParticipant
+	p.reading, p.needs, p.namesParticipant = c.reading, c.needs, c.namesParticipant
 	p.frames = &sync.Pool{New: func() any { return new(frame) }}
 	c.take(p)
 	return p, nil

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"unsafe"
 
+	"mc/internal/core"
 	"mc/model"
 )
 
@@ -127,6 +128,12 @@ type Term struct {
 	// Needs are the conditions, in the syntax of model.Constant.Needs, without which the
 	// model does not exercise the term. A predicate inherits them as Property.Needs.
 	Needs []string
+
+	reading core.TermReading
+}
+
+func init() {
+	core.ReadingOfTerm = func(term any) *core.TermReading { return &term.(*Term).reading }
 }
 
 // Role is a name that needs no quantifier: where it is not bound, the predicate asks

@@ -7,6 +7,7 @@ import (
 	"mc/model/ask"
 	"mc/model/kafka"
 	"mc/model/kafka/internal/protocol"
+	"mc/model/kafka/internal/reduce"
 )
 
 // asked are the terms in which predicates speak of a state, under the names that
@@ -104,29 +105,35 @@ func roleOf(b *kafka.Broker) int {
 
 func (a *asked) ofBrokers() {
 	a.of("log_start", aNumber, "The broker's log start offset.", func(b *kafka.Broker) int { return int(b.Start) }).
-		needs(a.deletion())
+		readsLog(reduce.OtherFields).needs(a.deletion())
 	a.of("local_start", aNumber, "The broker's local log start offset.", func(b *kafka.Broker) int { return int(b.LocalStart()) }).
-		needs(a.deletion())
+		readsLog(reduce.OtherFields).needs(a.deletion())
 	a.add("copied", a.brokers[:1], aNumber, "The offset up to which the broker believes that its log has been uploaded to remote storage.",
 		func(s *kafka.State, x ask.Args) int { return int(a.p.CopiedUpTo(s, x[0])) }).
 		needs("copies", "remote_storage=on", "hw_stays_above_start=on").constantIf(!a.config.StoresEpochCache())
-	a.of("leo", aNumber, "The broker's log end offset.", func(b *kafka.Broker) int { return int(b.Log.End) })
-	a.of("hw", aNumber, "The broker's high watermark.", func(b *kafka.Broker) int { return int(b.HW) })
+	a.of("leo", aNumber, "The broker's log end offset.", func(b *kafka.Broker) int { return int(b.Log.End) }).
+		readsLog(reduce.NoDetails)
+	a.of("hw", aNumber, "The broker's high watermark.", func(b *kafka.Broker) int { return int(b.HW) }).
+		readsLog(reduce.NoDetails)
 	a.of("flushed", aNumber, "The offset up to which the broker's log is flushed to disk.", func(b *kafka.Broker) int { return int(flushedOffset(a.p, b)) }).
-		needs(a.flushing()...).untrackedIf(a.missesFlushes())
+		readsLog(reduce.OtherFields).needs(a.flushing()...).untrackedIf(a.missesFlushes())
 	a.of("checkpoint", aNumber, "The high watermark in the broker's replication-offset-checkpoint file.",
 		func(b *kafka.Broker) int { return int(b.Checkpoint) }).
 		needs("checkpoints").untrackedIf(a.missesCheckpoints())
-	a.of("up", aTruth, "Whether the broker is running.", func(b *kafka.Broker) int { return bit(!b.Down()) })
-	a.of("role", a.thing(a.role), "The broker's own view of its role: leader, follower, idle (running, with neither role) or down.", roleOf)
-	a.of("follows", a.thing(a.broker), "The partition's leader according to the broker's own metadata.", func(b *kafka.Broker) int { return b.Leader.Index() })
-	a.of("epoch", aNumber, "The leader epoch in the broker's metadata.", func(b *kafka.Broker) int { return int(b.Epoch) })
+	a.of("up", aTruth, "Whether the broker is running.", func(b *kafka.Broker) int { return bit(!b.Down()) }).
+		reads(reduce.NoDetails)
+	a.of("role", a.thing(a.role), "The broker's own view of its role: leader, follower, idle (running, with neither role) or down.", roleOf).
+		reads(reduce.FollowerRoles)
+	a.of("follows", a.thing(a.broker), "The partition's leader according to the broker's own metadata.", func(b *kafka.Broker) int { return b.Leader.Index() }).
+		reads(reduce.FollowerRoles)
+	a.of("epoch", aNumber, "The leader epoch in the broker's metadata.", func(b *kafka.Broker) int { return int(b.Epoch) }).
+		reads(reduce.FollowerRoles | reduce.LeaderEpochs)
 	a.of("truncating", aTruth, "Whether the broker must send OffsetsForLeaderEpoch before fetching.",
 		func(b *kafka.Broker) int { return bit(b.Truncating) }).
-		constantIf(!a.config.SendsOffsetsForLeaderEpoch())
+		readsLog(reduce.OtherFields).constantIf(!a.config.SendsOffsetsForLeaderEpoch())
 	a.add("incarnation", a.brokers[:1], aNumber, "The number of times the broker has re-registered.",
 		func(s *kafka.State, x ask.Args) int { return int(s.Controller.Incarnations[x[0]]) }).
-		needs(a.registration()...).untrackedIf(a.config.CanStop() && !a.config.Tracks().BrokerEpochs)
+		reads(reduce.BrokerEpochs).needs(a.registration()...).untrackedIf(a.config.CanStop() && !a.config.Tracks().BrokerEpochs)
 }
 
 func (a *asked) ofLeaders() {
@@ -140,20 +147,23 @@ func (a *asked) ofLeaders() {
 	}
 	a.of("known_isr", a.set(a.broker), "The broker's copy of the ISR, without pending changes. For a broker that is not acting as leader, the value "+
 		"is `unknown`.",
-		leading(func(b *kafka.Broker) kafka.Set { return b.Isr }))
+		leading(func(b *kafka.Broker) kafka.Set { return b.Isr })).
+		reads(reduce.PastEpochs)
 	a.of("maximal_isr", a.set(a.broker), "The broker's ISR plus the followers that it has asked to add. For a broker that is not acting as leader, the "+
 		"value is `unknown`.",
-		leading(a.p.MaximalIsr))
+		leading(a.p.MaximalIsr)).
+		reads(reduce.DeposedChanges)
 	a.of("pending", a.thing(a.pending), "The broker's pending ISR change: none, expand, shrink, or decided (an expansion whose request the leader has "+
 		"not sent yet).", func(b *kafka.Broker) int { return int(b.Change.Kind) }).
-		constantIf(a.p.IsrUpdate == protocol.ViaZooKeeper && !a.p.SplitExpand)
-	start := a.of("epoch_start", aNumber, "The offset at which the current leader epoch starts, if the broker acts as leader.", func(b *kafka.Broker) int { return int(epochStart(a.p, b)) })
+		reads(reduce.DeposedChanges | reduce.FailedShrinks).constantIf(a.p.IsrUpdate == protocol.ViaZooKeeper && !a.p.SplitExpand)
+	start := a.of("epoch_start", aNumber, "The offset at which the current leader epoch starts, if the broker acts as leader.", func(b *kafka.Broker) int { return int(epochStart(a.p, b)) }).
+		reads(reduce.PastEpochs | reduce.OtherFields)
 	if a.p.KeepsStarts && !a.p.KeepsEpochStart { // The first record of the epoch may be deleted.
 		start.needs("expand_needs_leso=on").untrackedIf(true)
 	}
 	a.add("waiting", a.brokers[:1], a.set(a.record), "The records that the broker received with acks=all and has not yet responded to.",
 		func(s *kafka.State, x ask.Args) int { return int(s.WaitingAt(x[0]) >> 1) }).
-		needs(withAcks, withAcksAll).untrackedIf(a.p.TrackAcks == kafka.AcksOff)
+		reads(reduce.Acknowledgments).needs(withAcks, withAcksAll).untrackedIf(a.p.TrackAcks == kafka.AcksOff)
 	known := func(s *kafka.State, f, l int) int {
 		if end := s.Brokers[l].Remotes[f].End; end.Known() && f != l {
 			return int(end.Value())
@@ -171,10 +181,12 @@ func (a *asked) ofLeaders() {
 		r := &lead.Remotes[f]
 		return bit(r.CaughtUp || a.p.IdleStuckStays && r.End.Is(lead.Log.End))
 	}
-	a.remote("known_leo", aNumber, "The follower's LEO as recorded by the leader, or unknown if the leader has no value", known)
-	a.remote("lag", aNumber, "The number of records by which the follower is behind the leader, according to the leader", lag)
+	a.remote("known_leo", aNumber, "The follower's LEO as recorded by the leader, or unknown if the leader has no value", known).
+		reads(reduce.FetchOffsets)
+	a.remote("lag", aNumber, "The number of records by which the follower is behind the leader, according to the leader", lag).
+		reads(reduce.FetchOffsets)
 	a.remote("caught_up", aTruth, "Whether the leader counts the follower as caught up", caughtUp).
-		needs("hw_waits_for_caught_up=on").untrackedIf(!a.p.HWWaitsForCaughtUp)
+		reads(reduce.FetchOffsets).needs("hw_waits_for_caught_up=on").untrackedIf(!a.p.HWWaitsForCaughtUp)
 }
 
 // remote adds a term about a follower at a leader, by default the controller's.
@@ -197,23 +209,29 @@ func (a *asked) ofLogs() {
 	a.list("log", a.brokers[:1], a.record, "The records in the broker's log, including unflushed records.",
 		func(s *kafka.State, x ask.Args) ask.Items {
 			return valuesOf(records(&s.Brokers[x[0]], s.Brokers[x[0]].Log.End))
-		})
+		}).
+		readsLog(reduce.NoDetails)
 	position := []ask.Type{a.brokers[0], aNumber}
 	a.add("log", position, a.thing(a.record), "The record at an offset of the broker's log, or none.",
-		atOffset(ask.None, func(r kafka.Record) int { return int(r.Value()) - 1 }))
+		atOffset(ask.None, func(r kafka.Record) int { return int(r.Value()) - 1 })).
+		readsLog(reduce.NoDetails)
 	a.add("epochs", position, aNumber, "The leader epoch of the record at an offset of the broker's log, or unknown.",
-		atOffset(ask.Unknown, func(r kafka.Record) int { return int(r.Epoch()) }))
+		atOffset(ask.Unknown, func(r kafka.Record) int { return int(r.Epoch()) })).
+		readsLog(reduce.LeaderEpochs)
 	a.list("sees", a.brokers[:1], a.record, "The records that a consumer would get by reading the broker's log from the beginning.",
 		func(s *kafka.State, x ask.Args) ask.Items {
 			return valuesOf(records(&s.Brokers[x[0]], s.Brokers[x[0]].HW))
-		})
+		}).
+		readsLog(reduce.NoDetails)
 	a.list("epochs", a.brokers[:1], nil, "The leader epoch of each record in the broker's log.", func(s *kafka.State, x ask.Args) (l ask.Items) {
 		b := &s.Brokers[x[0]]
 		for _, r := range records(b, b.Log.End) {
 			l.Add(uint8(r.Epoch()))
 		}
 		return l
-	})
+	}).
+		readsLog(reduce.LeaderEpochs)
+	// A derived cache has the epoch of a deposed leader.
 	a.list("cache", a.brokers[:1], a.entry, "The broker's leader epoch cache.", func(s *kafka.State, x ask.Args) (l ask.Items) {
 		c := a.p.CacheOf(&s.Brokers[x[0]])
 		for e := range kafka.Epoch(kafka.MaxLeaderEpoch + 1) {
@@ -223,7 +241,7 @@ func (a *asked) ofLogs() {
 		}
 		return l
 	}).
-		constantIf(!a.config.StoresEpochCache() && !a.p.DerivedCache)
+		readsLog(reduce.LeaderEpochs | reduce.PastEpochs).constantIf(!a.config.StoresEpochCache() && !a.p.DerivedCache)
 	a.add("cache", []ask.Type{a.brokers[0], aNumber}, aNumber, "The start offset of an epoch in the broker's epoch cache, or none.",
 		func(s *kafka.State, x ask.Args) int {
 			c := a.p.CacheOf(&s.Brokers[x[0]])
@@ -235,7 +253,7 @@ func (a *asked) ofLogs() {
 			}
 			return ask.Unknown
 		}).
-		constantIf(!a.config.StoresEpochCache() && !a.p.DerivedCache)
+		readsLog(reduce.LeaderEpochs | reduce.PastEpochs).constantIf(!a.config.StoresEpochCache() && !a.p.DerivedCache)
 }
 
 // valuesOf are records, but for those that were deleted before anybody saw them.
@@ -262,32 +280,39 @@ func atOffset(missing int, read func(kafka.Record) int) func(*kafka.State, ask.A
 func (a *asked) ofController() {
 	bounds := a.config.Bounds()
 	brokers, one := a.set(a.broker), a.thing(a.broker)
-	a.at("leader", one, "The leader in the controller's metadata.", func(c *kafka.Controller) int { return c.Leader.Index() })
-	a.at("leader_epoch", aNumber, "The leader epoch in the controller's metadata.", func(c *kafka.Controller) int { return int(c.Epoch) })
-	a.at("partition_epoch", aNumber, "The partition epoch in the controller's metadata.", func(c *kafka.Controller) int { return c.Version.Int() })
-	a.at("isr", brokers, "The ISR in the controller's metadata.", func(c *kafka.Controller) int { return int(c.Isr) })
+	a.at("leader", one, "The leader in the controller's metadata.", func(c *kafka.Controller) int { return c.Leader.Index() }).
+		reads(reduce.NoDetails)
+	a.at("leader_epoch", aNumber, "The leader epoch in the controller's metadata.", func(c *kafka.Controller) int { return int(c.Epoch) }).
+		reads(reduce.LeaderEpochs)
+	a.at("partition_epoch", aNumber, "The partition epoch in the controller's metadata.", func(c *kafka.Controller) int { return c.Version.Int() }).
+		reads(reduce.PartitionEpochs)
+	a.at("isr", brokers, "The ISR in the controller's metadata.", func(c *kafka.Controller) int { return int(c.Isr) }).
+		reads(reduce.NoDetails)
 	a.at("elr", brokers, "The eligible leader replicas.", func(c *kafka.Controller) int { return int(c.Elr) }).
-		constantIf(!a.p.Elr)
+		reads(reduce.NoDetails).constantIf(!a.p.Elr)
 	a.at("last_known", brokers, "The controller's fallback leaders for when the ISR and ELR are both empty (Kafka's LastKnownElr field).", func(c *kafka.Controller) int { return int(c.LastKnown) }).
-		constantIf(a.p.Recovery == protocol.RecoverNone)
-	a.at("fenced", brokers, "The fenced brokers.", func(c *kafka.Controller) int { return int(c.Fenced) })
+		reads(reduce.NoDetails).constantIf(a.p.Recovery == protocol.RecoverNone)
+	a.at("fenced", brokers, "The fenced brokers.", func(c *kafka.Controller) int { return int(c.Fenced) }).
+		reads(reduce.NoDetails)
 	a.at("stopping", brokers, "The brokers in controlled shutdown.", func(c *kafka.Controller) int { return int(c.ShuttingDown) }).
-		constantIf(!bounds.ControlledShutdowns.Enabled())
+		reads(reduce.NoDetails).constantIf(!bounds.ControlledShutdowns.Enabled())
 	a.at("min_isr", aNumber, "The controller's value of min.insync.replicas.", func(c *kafka.Controller) int { return a.p.ControllerMinIsr(c) }).
-		constantIf(!bounds.MinIsrChanges.Enabled() && !bounds.Reassignments.Enabled())
+		reads(reduce.NoDetails).constantIf(!bounds.MinIsrChanges.Enabled() && !bounds.Reassignments.Enabled())
 	a.at("under_replicated", aTruth, "Whether some assigned replica is outside the ISR.",
-		func(c *kafka.Controller) int { return bit(a.p.UnderReplicated(c)) })
+		func(c *kafka.Controller) int { return bit(a.p.UnderReplicated(c)) }).
+		reads(reduce.NoDetails)
 	a.at("under_min_isr", aTruth, "Whether the ISR has fewer members than min.insync.replicas.",
-		func(c *kafka.Controller) int { return bit(c.Isr.Len() < a.p.ControllerMinIsr(c)) })
+		func(c *kafka.Controller) int { return bit(c.Isr.Len() < a.p.ControllerMinIsr(c)) }).
+		reads(reduce.NoDetails)
 	a.at("assigned", brokers, "The replicas in the assignment.",
 		func(c *kafka.Controller) int { return int(a.p.Replicas(c)) }).
-		constantIf(!bounds.Reassignments.Enabled())
+		reads(reduce.OtherFields).constantIf(!bounds.Reassignments.Enabled())
 	a.at("adding", brokers, "The replicas that the current reassignment adds.", func(c *kafka.Controller) int { return int(c.Adding) }).
-		needs("reassignments", "reassignment=process", "initial_replicas or reassignments>1")
+		reads(reduce.OtherFields).needs("reassignments", "reassignment=process", "initial_replicas or reassignments>1")
 	a.at("removing", brokers, "The replicas that the current reassignment removes.", func(c *kafka.Controller) int { return int(c.Removing) }).
-		needs("reassignments", "reassignment=process")
+		reads(reduce.OtherFields).needs("reassignments", "reassignment=process")
 	a.at("brokers", brokers, "All brokers.", func(*kafka.Controller) int { return 1<<a.p.Brokers - 1 }).
-		constantIf(true)
+		reads(reduce.NoDetails).constantIf(true)
 	inRole := func(role int) func(s *kafka.State, _ ask.Args) int {
 		return func(s *kafka.State, _ ask.Args) (set int) {
 			for b := range a.p.Brokers {
@@ -305,9 +330,12 @@ func (a *asked) ofController() {
 				return ask.None
 			}
 			return l
-		})
-	a.add("leaders", nil, brokers, "The brokers that are acting as leader.", inRole(2))
-	a.add("followers", nil, brokers, "The brokers that are acting as followers.", inRole(1))
+		}).
+		reads(reduce.NoDetails)
+	a.add("leaders", nil, brokers, "The brokers that are acting as leader.", inRole(2)).
+		reads(reduce.PastEpochs)
+	a.add("followers", nil, brokers, "The brokers that are acting as followers.", inRole(1)).
+		reads(reduce.FollowerRoles)
 }
 
 func (a *asked) ofClients() {
@@ -317,7 +345,8 @@ func (a *asked) ofClients() {
 	a.list("committed", nil, a.record, "The committed records: those that the high watermark of some leader has passed.",
 		func(s *kafka.State, _ ask.Args) ask.Items {
 			return valuesOf(s.Ghosts.Committed.Records[:s.Ghosts.Committed.End])
-		})
+		}).
+		readsCommits(reduce.CommitOrder)
 	a.list("consumed", nil, a.record, "The records that consumers have received.",
 		func(s *kafka.State, _ ask.Args) ask.Items {
 			return valuesOf(s.Ghosts.Consumed.Records[:s.Ghosts.Consumed.End])
@@ -333,16 +362,17 @@ func (a *asked) ofClients() {
 		func(s *kafka.State, _ ask.Args) int { return s.Reader.From.Index() }).
 		needs("reader=on", "fetch_from_follower=on")
 	a.add("conflict", nil, aTruth, "Whether two leaders have committed different records at one offset.",
-		func(s *kafka.State, _ ask.Args) int { return bit(s.Ghosts.Conflict) })
+		func(s *kafka.State, _ ask.Args) int { return bit(s.Ghosts.Conflict) }).
+		readsCommits(reduce.NoDetails)
 	ghosts("acked", "The records acknowledged for acks=all.", func(g *kafka.Ghosts) kafka.Values { return g.AckedAll }).
-		needs(withAcks, withAcksAll).untrackedIf(a.p.TrackAcks == kafka.AcksOff)
+		reads(reduce.Acknowledgments).needs(withAcks, withAcksAll).untrackedIf(a.p.TrackAcks == kafka.AcksOff)
 	ghosts("acked_by_leader", "The records acknowledged for acks=1.", func(g *kafka.Ghosts) kafka.Values { return g.AckedOne }).
-		needs(withAcks, "acks=1|any").untrackedIf(a.p.TrackAcks == kafka.AcksOff)
+		reads(reduce.Acknowledgments).needs(withAcks, "acks=1|any").untrackedIf(a.p.TrackAcks == kafka.AcksOff)
 	ghosts("refused_after_append", "The records that the leader appended, and then rejected with NOT_ENOUGH_REPLICAS_AFTER_APPEND.", func(g *kafka.Ghosts) kafka.Values { return g.Nacked }).
-		needs(a.refusals(), withAcksAll).untrackedIf(a.p.TrackAcks == kafka.AcksOff)
+		reads(reduce.Acknowledgments).needs(a.refusals(), withAcksAll).untrackedIf(a.p.TrackAcks == kafka.AcksOff)
 	all := 1<<len(a.record.Names) - 1
 	a.add("all_records", nil, a.set(a.record), "Every record in the model, whether or not it has been produced yet.", func(*kafka.State, ask.Args) int { return all }).
-		constantIf(true)
+		reads(reduce.NoDetails).constantIf(true)
 }
 
 // kept are the terms that mean the same whatever offsets and partition epochs are

@@ -1,17 +1,19 @@
 package script
 
-// This file lets a term declare the settings on which its value depends.
-// A term without a declaration must vary in every mode and release.
+// This file lets a term declare the settings on which its value depends, and the details that it reads.
+// A term without the former must vary in every mode and release. A term without the latter allows no state reduction.
 
 import (
 	"fmt"
 	"slices"
 	"strings"
 
+	"mc/internal/core"
 	"mc/internal/wording"
 	"mc/model"
 	"mc/model/ask"
 	"mc/model/kafka/internal/catalog"
+	"mc/model/kafka/internal/reduce"
 )
 
 // term is a term of predicates, with its declaration for one configuration.
@@ -27,6 +29,28 @@ type declaration []*term
 func (a *asked) define(t ask.Term) declaration {
 	d := declaration{{Term: t}}
 	a.terms = append(a.terms, d...)
+	return d
+}
+
+// reads declares the details that state reduction must keep for the term; see reduce/predicates.go.
+func (d declaration) reads(details core.Details) declaration {
+	return d.readsWithPrime(details, reduce.NoDetails)
+}
+
+// readsLog is reads for a term that can change when a follower processes a fetch response.
+func (d declaration) readsLog(details core.Details) declaration {
+	return d.readsWithPrime(details, reduce.LateResponses)
+}
+
+// readsCommits is reads for a term that can change when a deposed leader commits a record.
+func (d declaration) readsCommits(details core.Details) declaration {
+	return d.readsWithPrime(details, reduce.PastEpochs)
+}
+
+func (d declaration) readsWithPrime(details, primed core.Details) declaration {
+	for _, t := range d {
+		*core.ReadingOfTerm(&t.Term) = core.TermReading{Declared: true, Details: details, Primed: primed}
+	}
 	return d
 }
 

@@ -13,6 +13,7 @@ import (
 	"mc/report"
 	"mc/run/internal/judgement"
 	"mc/run/internal/modes"
+	"mc/run/specfile"
 )
 
 // A method is a way to search.
@@ -57,7 +58,7 @@ func (p *Plan) searches() (required, optional []search) {
 	if s == nil {
 		return []search{{of: requested, concludes: anyVerdict, when: always, maxStates: requested.limit}}, nil
 	}
-	first, mayTakeShortcuts := cmp.Or(fallback, requested), requested.asksOnlyForVerdicts()
+	first, mayTakeShortcuts := cmp.Or(fallback, requested), requested.asksOnlyForVerdicts(model.Always)
 	complete := exhaustive
 	if requested.usesCoarseModel() {
 		complete = coarseFirst
@@ -101,9 +102,9 @@ func (p *Plan) searches() (required, optional []search) {
 
 func always() bool { return true }
 
-// asksOnlyForVerdicts reports whether a request checks only invariants, and needs
+// asksOnlyForVerdicts reports whether a request checks only properties of the given kinds, and needs
 // neither the states of one particular search nor its counterexamples.
-func (q Request) asksOnlyForVerdicts() bool {
+func (q Request) asksOnlyForVerdicts(kinds ...model.Kind) bool {
 	o := q.Job.Options
 	choosesSearch := o.Search != "" || o.MaxDepth > 0 || q.Job.Minimize
 	savesStates := o.Dir != "" || o.Result != ""
@@ -114,16 +115,37 @@ func (q Request) asksOnlyForVerdicts() bool {
 	vocabulary, err := q.Entry.Vocabulary(q.Job.Set) // The search reports the error.
 	return err == nil && !slices.ContainsFunc(o.Check, func(name string) bool {
 		p, _ := vocabulary.Property(name)
-		return p.Kind != model.Always.String()
+		return !slices.ContainsFunc(kinds, func(k model.Kind) bool { return p.Kind == k.String() })
 	})
 }
 
 // usesCoarseModel reports whether a search of the coarse model is likely to save time.
 // It does for a large question, and for an expected pass that costs more than the audit of that model.
 func (q Request) usesCoarseModel() bool {
+	if len(q.Spec.Questions) > 0 { // A user's predicate usually holds.
+		return q.asksOnlyForVerdicts(model.Always, model.Step)
+	}
 	s := q.Scenario
 	expectsPass := q.hasTheorem() && s.Catalog.CoarsePays.Hold(s.Values)
-	return (expectsPass || s.AllowsCoarseSearch()) && q.asksOnlyForVerdicts()
+	return (expectsPass || s.AllowsCoarseSearch()) && q.asksOnlyForVerdicts(model.Always)
+}
+
+// gainsSymmetry reports whether a spec that does not mention symmetry is searched with it, as the equivalent
+// flags are. Expected counts and stored states exclude that. So does a Go invariant, which may name a broker.
+func (q Request) gainsSymmetry() bool {
+	isOpen := q.Scenario != nil && q.Spec.Mode != "" && q.Spec.Symmetry == specfile.Unset
+	if !isOpen || !q.asksOnlyForVerdicts(model.Always, model.Step) {
+		return false
+	}
+	vocabulary, err := q.Entry.Vocabulary(q.Job.Set) // The search reports the error.
+	if err != nil || vocabulary.Asymmetric != "" {
+		return false
+	}
+	return !slices.ContainsFunc(q.Job.Options.Check, func(name string) bool {
+		p, _ := vocabulary.Property(name)
+		_, isGuarantee := q.Scenario.Catalog.GuaranteeOf(p.Name)
+		return p.Asked == "" && !isGuarantee
+	})
 }
 
 // failsBeyondBounds reports whether mc chose every bound, so that a violation with

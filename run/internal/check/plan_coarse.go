@@ -21,7 +21,7 @@ func (p *Plan) runSuspectsFirst(ctx context.Context, s search, q Request) (*repo
 	coarse.Job.Options.Search = core.CoarseSearch
 	out, err := p.runLogged(ctx, s, coarse)
 	// A limit that stops the coarse search would stop the larger one at no greater depth.
-	if err != nil || out.Verdict == model.Holds || len(out.Cut.Reasons) > 0 {
+	if err != nil || showsPass(out) || len(out.Cut.Reasons) > 0 {
 		return out, err
 	}
 	o, suspects := q.Job.Options, p.doubts.Suspected
@@ -52,6 +52,15 @@ func (p *Plan) runSuspectsFirst(ctx context.Context, s search, q Request) (*repo
 		return nil, err
 	}
 	return joinOutcomes(o, first, rest), nil
+}
+
+// showsPass reports whether a coarse search has decided every property.
+// A predicate that lacks a setting is vacuous in any search that does not violate it.
+func showsPass(out *report.Outcome) bool {
+	return out.Verdict == model.Holds || out.Exhaustive && !slices.ContainsFunc(out.Properties, func(p report.Property) bool {
+		lacksSetting := p.Verdict == model.Vacuous && p.Asked != ""
+		return p.Verdict != model.Holds && !lacksSetting
+	})
 }
 
 func namesOf(out *report.Outcome) (names []string) {

@@ -31,8 +31,10 @@ func (s search) caveat() string {
 func (p *Plan) describe(s search, o explorer.Options, out *report.Outcome) string {
 	name, order := "A breadth-first search", o.Search
 	switch {
-	case order == core.CoarseSearch:
+	case out.Coarse:
 		name = "A search of the coarse model"
+	case order == core.CoarseSearch:
+		name = "A search with the state reductions that the predicates allow"
 	case s.method == restricted:
 		name = "A restricted search"
 	case order != "":

@@ -115,6 +115,7 @@ func (p *Plan) runAll(ctx context.Context, list []search) (err error) {
 func (p *Plan) run(ctx context.Context, s search, properties []string) (*report.Outcome, error) {
 	q := s.of.Request
 	o := &q.Job.Options
+	o.Symmetry = o.Symmetry || q.gainsSymmetry()
 	o.Check, o.MaxStates, o.Progress = properties, s.maxStates(), p.progressOf(s, o.Progress)
 	if s.concludes != anyVerdict { // The user's choices concern only the search that decides the question.
 		*o = explorer.Options{Check: o.Check, SupersededBy: o.SupersededBy, Symmetry: o.Symmetry, Workers: o.Workers,

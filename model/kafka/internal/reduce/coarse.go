@@ -90,13 +90,12 @@ func (a *abstractor) allowsCoarseModel() bool {
 	return a.offsets && !a.minIsr && !isExcluded
 }
 
-// coarseAbstraction returns the coarse model of a configuration that allows it.
-func coarseAbstraction(p *protocol.Protocol, rules []rule) *core.Abstraction {
-	a := newAbstractor(p, rules)
+// coarseAbstraction turns a into the coarse model. The configuration must allow that.
+func (a *abstractor) coarseAbstraction() *core.Abstraction {
 	a.coarse = true
 	coarse := a.abstraction()
 	coarse.Doc = "after the coarse state reduction, which also merges traces that differ only in the timing of messages"
-	coarse.Rule, coarse.Terms = a.coarseRule, nil
+	coarse.Rule, coarse.Exception = a.coarseRule, coarseException
 	coarse.Preserves = map[string]func(core.Ptr) bool{
 		"committed-on-leader":         hasConflictingCommits,
 		"committed-somewhere":         hasConflictingCommits,

@@ -1,0 +1,65 @@
+package core
+
+// This file records what a user's predicate reads, so that a model can choose its reductions.
+
+// Details is a set of things that reductions remove from a model. The model defines the bits.
+type Details uint32
+
+// TermReading declares the details on which a term of predicates depends.
+// The zero value declares nothing, and allows no reduction.
+type TermReading struct {
+	Declared bool
+	Details  Details
+	Primed   Details // the further details that the term needs under a prime
+}
+
+// ReadingOfTerm returns the declaration in an *ask.Term. Package ask sets
+// this function, which keeps the declaration out of the public API.
+var ReadingOfTerm func(term any) *TermReading
+
+// Reading is what some predicates read.
+type Reading struct {
+	Details    Details
+	Undeclared bool // some term has no declaration
+	NamesValue bool // a predicate names a value that is no participant, such as a record
+}
+
+// AddTerm adds one use of a term.
+func (r *Reading) AddTerm(t TermReading, primed bool) {
+	r.add(Reading{Details: t.Details, Undeclared: !t.Declared})
+	if primed {
+		r.Details |= t.Primed
+	}
+}
+
+func (r *Reading) add(other Reading) {
+	r.Details |= other.Details
+	r.Undeclared = r.Undeclared || other.Undeclared
+	r.NamesValue = r.NamesValue || other.NamesValue
+}
+
+// Observes reports whether the abstract model preserves a state predicate with the given reading.
+func (a *Abstraction) Observes(r Reading) bool {
+	return !r.Undeclared && r.Details&^a.Observable == 0
+}
+
+// SetReading declares what p reads. Replacing the predicate of p removes the declaration.
+func SetReading(p *Property, r Reading) {
+	m := markOf(p)
+	m.reading = &r
+	*untyped.Reducible(p) = m
+}
+
+// A mark holds the declarations about a property.
+type mark struct {
+	predicates any // the functions for which the declarations are valid
+	reducible  bool
+	reading    *Reading // nil unless the property is a user's predicate
+}
+
+func markOf(p *Property) mark {
+	if m, _ := (*untyped.Reducible(p)).(mark); m.predicates == predicatesOf(p) {
+		return m
+	}
+	return mark{predicates: predicatesOf(p)}
+}

@@ -1,0 +1,226 @@
+package reduce_test
+
+// This file compares the verdicts on random predicates with those of the unreduced model.
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"mc/explorer"
+	"mc/internal/core"
+	"mc/internal/testtier"
+	"mc/model"
+	"mc/model/ask"
+	"mc/model/kafka/internal/reduce"
+)
+
+// asking returns the model with a predicate as its first property.
+func (s *subject) asking(t *testing.T, text string) *core.System {
+	t.Helper()
+	sys, err := ask.AnswerSystem(s.sys, s.words, []ask.Question{{Name: "own", Text: text}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return sys
+}
+
+func literal(typ ask.Type, v int) string {
+	switch {
+	case v == ask.Unknown:
+		return "unknown"
+	case typ.Shape == ask.Truth:
+		return fmt.Sprint(v != 0)
+	case typ.Shape == ask.Number:
+		return fmt.Sprintf("%d - %d", max(v, 0), max(-v, 0))
+	case typ.Shape == ask.Thing && v == ask.None:
+		return "none"
+	case typ.Shape == ask.Thing:
+		return typ.Of.Names[v]
+	}
+	var members []string
+	for i, name := range typ.Of.Names {
+		if v>>i&1 != 0 {
+			members = append(members, name)
+		}
+	}
+	return "{" + strings.Join(members, ", ") + "}"
+}
+
+// facts returns a true condition for each argument of a term in a state.
+func facts(term *ask.Term, s core.Ptr, prime string) (all []string) {
+	for _, args := range arguments(term) {
+		var names []string
+		for i, p := range term.Params {
+			names = append(names, literal(p, args[i]))
+		}
+		call := term.Name
+		if names != nil {
+			call += "(" + strings.Join(names, ", ") + ")"
+		}
+		if term.List != nil {
+			all = append(all, fmt.Sprintf("size(%s%s) = %d", call, prime, term.List(ask.State(s), args).Len))
+		} else {
+			all = append(all, call+prime+" = "+literal(term.Type, term.Num(ask.State(s), args)))
+		}
+	}
+	return all
+}
+
+// randomPredicate describes a random real step with one term and some others. Few steps fit such
+// a description. Half of the predicates negate one condition, which usually leaves no step.
+func (s *subject) randomPredicate(r *rand.Rand, term *ask.Term, primed bool) string {
+	step := s.real.steps[r.IntN(len(s.real.steps))]
+	before, after := s.real.states[step[0]], s.real.states[step[1]]
+	parts := facts(term, before, "")
+	if primed {
+		parts = append(parts, facts(term, after, "'")...)
+	}
+	for _, other := range s.termsWithin(readingOf(term, false).Details|reduce.CommitOrder, false) {
+		namesRecord := hasRecords(other) && other.List == nil
+		if !namesRecord && len(other.Params) < 2 && r.IntN(4) > 0 {
+			parts = append(parts, facts(other, before, "")...)
+		}
+	}
+	if i := r.IntN(len(parts)); r.IntN(2) == 0 {
+		parts[i] = "not (" + parts[i] + ")"
+	}
+	return strings.Join(parts, " and ")
+}
+
+func (g *stateGraph) violates(p *core.Property) bool {
+	for i := 0; p.State != nil && i < len(g.states); i++ {
+		if p.State(g.states[i]) != nil {
+			return true
+		}
+	}
+	for i := 0; p.Step != nil && i < len(g.steps); i++ {
+		if p.Step(g.states[g.steps[i][0]], model.Action{}, g.states[g.steps[i][1]]) != nil {
+			return true
+		}
+	}
+	return false
+}
+
+// A tally counts the verdicts on random predicates.
+type tally struct {
+	holding, violated, spurious int
+	wrongPasses                 []string
+}
+
+// comparePredicates tries n predicates for each term, and n more with a prime. shortcut may change what they read.
+func (s *subject) comparePredicates(t *testing.T, r *rand.Rand, terms []ask.Term, n int, shortcut func(*core.Reading), total *tally) {
+	type choice struct {
+		core.Reading
+		primed bool
+	}
+	var chosen choice
+	graphs, a := map[choice]*stateGraph{}, s.sys.Abstraction()
+	fit := a.Fit
+	defer func() { a.Fit = fit }()
+	a.Fit = func(reading core.Reading, mayBeCoarse bool) *core.Abstraction {
+		shortcut(&reading)
+		chosen.Reading = reading
+		return fit(reading, mayBeCoarse)
+	}
+	for i := range 2 * n * len(terms) {
+		term := &terms[i/2/n]
+		chosen.primed = i%2 == 1
+		text := s.randomPredicate(r, term, chosen.primed)
+		sys := s.asking(t, text)
+		own := []*core.Property{&sys.Properties[0]}
+		reduced := sys.Coarse(own)
+		if reduced == nil {
+			reduced = sys.Abstract(own)
+		}
+		if isReduced := reduced != nil; isReduced != core.ReadingOfTerm(term).Declared {
+			t.Fatalf("%s is reduced: %v", text, isReduced)
+		}
+		if reduced == nil {
+			continue
+		}
+		if graphs[chosen] == nil {
+			graphs[chosen] = graphOf(t, reduced, unlimited)
+		}
+		switch want, got := s.real.violates(own[0]), graphs[chosen].violates(&reduced.Properties[0]); {
+		case want && !got:
+			total.wrongPasses = append(total.wrongPasses, text)
+		case want:
+			total.violated++
+		case got:
+			total.spurious++
+		default:
+			total.holding++
+		}
+	}
+}
+
+func TestRandomPredicatesKeepTheirVerdicts(t *testing.T) {
+	testtier.Long(t)
+	r, total := newRand(), tally{}
+	forEachSubject(t, r, func(s *subject) {
+		total.wrongPasses = nil
+		s.comparePredicates(t, r, s.words.Terms, testtier.Pick(1, 3), func(*core.Reading) {}, &total)
+		for _, text := range total.wrongPasses {
+			t.Errorf("%v: a wrong pass for %s", s.set, text)
+		}
+	})
+	t.Logf("%+v", total)
+	if total.holding < total.violated/4 || total.spurious > total.holding/10 {
+		t.Errorf("too few predicates pass in the reduced models: %+v", total)
+	}
+}
+
+func TestRandomPredicatesRefuteShortcuts(t *testing.T) {
+	testtier.Long(t)
+	ignoring := func(d core.Details) func(*core.Reading) {
+		return func(r *core.Reading) { r.Details = r.Details&^d | reduce.PastEpochs }
+	}
+	s := newSubject(t, merged(design, twoReplicas), unlimited)
+	for name, c := range map[string]struct {
+		term     string
+		shortcut func(*core.Reading)
+	}{
+		"each response is processed at once": {"hw", ignoring(reduce.LateResponses)},
+		"an orphaned follower is idle":       {"follows", ignoring(reduce.FollowerRoles)},
+		"a named record can be renamed":      {"log", func(r *core.Reading) { r.NamesValue = false }},
+		"every predicate is coarse":          {"leaders", func(r *core.Reading) { r.Details &^= reduce.PastEpochs }},
+	} {
+		terms := slices.DeleteFunc(slices.Clone(s.words.Terms), func(term ask.Term) bool { return term.Name != c.term })
+		r, total := newRand(), tally{}
+		for round := 0; round < 200 && total.wrongPasses == nil; round++ {
+			s.comparePredicates(t, r, terms[len(terms)-1:], 20, c.shortcut, &total)
+		}
+		t.Logf("%s: %d predicates", name, total.holding+total.violated)
+		if total.wrongPasses == nil {
+			t.Errorf("no predicate refutes that %s", name)
+		}
+	}
+}
+
+// The first predicate needs the stuttering step, and the others meet conflicting commits. The audit would hide a mistake.
+func TestCoarseSearchSuspectsWhatItOmits(t *testing.T) {
+	testtier.Long(t)
+	quiet := constants{"fences": "0", "lag_timeouts": "0", "records": "1"}
+	for text, set := range map[string]constants{
+		"not (isr changes) and all x: hw(x) = 1": quiet,
+		"size(committed) > 2":                    {"unclean_elections": "1", "unfences": "0", "kills": "1", "fences": "2"},
+		"size(committed) > 2 and isr changes":    {"unclean_elections": "1", "unfences": "0", "kills": "1", "fences": "2"},
+	} {
+		s := newSubject(t, merged(design, twoReplicas, set), unlimited)
+		a := s.sys.Abstraction()
+		fit := a.Fit
+		a.Fit = func(r core.Reading, mayBeCoarse bool) *core.Abstraction {
+			fitted := fit(r, mayBeCoarse)
+			fitted.Audit = nil
+			return fitted
+		}
+		var doubts core.Doubts
+		o := explorer.Options{Check: []string{"own"}, Search: core.CoarseSearch, Workers: 1}
+		if _, err := explorer.CheckSystem(core.WithDoubts(t.Context(), &doubts), s.asking(t, text), o); err != nil || doubts.Suspected == nil {
+			t.Errorf("%s is no suspect (error: %v)", text, err)
+		}
+	}
+}
