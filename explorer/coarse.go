@@ -4,6 +4,7 @@ package explorer
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"mc/internal/core"
@@ -26,6 +27,7 @@ func searchCoarseModel(ctx context.Context, m *core.System, opt Options) (*Resul
 		return undecided, nil
 	}
 	opt.Search, opt.StopAtFirst, opt.withoutTraces = "", true, true
+	opt.Check = withStuttering(properties)
 	began := time.Now()
 	defer func() { undecided.Elapsed = time.Since(began) }()
 	r, err := runAudited(ctx, coarse, opt, true)
@@ -35,11 +37,12 @@ func searchCoarseModel(ctx context.Context, m *core.System, opt Options) (*Resul
 	}
 	undecided.States = r.States
 	if r.Verdict == model.Violated {
-		for _, p := range r.Properties {
-			doubts.Suspected = append(doubts.Suspected, p.Name)
-		}
+		doubts.Suspected = append(doubts.Suspected, suspects(properties, r)...)
 		return undecided, nil
 	}
+	r.Properties = slices.DeleteFunc(r.Properties, func(result PropertyResult[core.State]) bool {
+		return slices.Contains(opt.Check[len(properties):], result.Name)
+	})
 	abstraction := coarse.AbstractedBy()
 	if doubts.Coarse == nil {
 		doubts.FailAudit(audit(ctx, m, abstraction, opt, r))
@@ -48,11 +51,32 @@ func searchCoarseModel(ctx context.Context, m *core.System, opt Options) (*Resul
 		return undecided, nil
 	}
 	r.Forgets = abstraction.Doc
-	if n := len(m.Rules); len(r.Actions) > n { // Stuttering is no action of m.
-		r.States.Generated -= r.Actions[n].Fired
-		r.Actions = r.Actions[:n]
-	}
 	return r, nil
+}
+
+// withStuttering returns the names of the properties, followed by those of their invariants for stuttering.
+func withStuttering(properties []*core.Property) []string {
+	var names, stuttering []string
+	for _, p := range properties {
+		names = append(names, p.Name)
+		if p.Step != nil {
+			stuttering = append(stuttering, core.StutteringName(p.Name))
+		}
+	}
+	return append(names, stuttering...)
+}
+
+// suspects names the properties that a result of violationsOnly concerns.
+func suspects(properties []*core.Property, r *Result[core.State]) (names []string) {
+	for _, p := range properties {
+		concerns := func(found PropertyResult[core.State]) bool {
+			return found.Name == p.Name || found.Name == core.StutteringName(p.Name)
+		}
+		if slices.ContainsFunc(r.Properties, concerns) {
+			names = append(names, p.Name)
+		}
+	}
+	return names
 }
 
 // violationsOnly returns the result of a search that has found a violation and needs no trace.

@@ -17,30 +17,34 @@ const CoarseSearch = "coarse search"
 
 var errNotPreserved = errors.New("the coarse model does not preserve the invariant in this state")
 
-// stuttering stands for each step of the original that changes no primed term. A reduction may omit or
-// move such a step. A predicate has the same value on that step as on a step that does nothing.
-var stuttering = Rule{Name: "Stutter", Expand: func(_ Ptr, out *Steps) { out.Step() }}
-
 // Coarse returns the coarse model, or a model that is fitted to the user's predicates. It returns nil unless
 // that model preserves all the given properties, and is smaller than the model of the ordinary search.
-// For an action property, the model has a stuttering rule after those of sys.
+// A search for an action property must also check the invariant that [StutteringName] names.
 func (sys *System) Coarse(properties []*Property) *System {
 	a := sys.smallestAbstraction(properties)
 	if a == nil {
 		return nil
 	}
 	coarse := sys.abstractedBy(a)
-	if slices.ContainsFunc(properties, func(p *Property) bool { return p.Step != nil }) {
-		coarse.Rules = append(coarse.Rules, stuttering)
-	}
 	coarse.Properties = slices.Clone(sys.Properties)
 	for i, p := range sys.Properties {
-		if isException := a.exceptionOf(&p); isException != nil {
-			coarse.Properties[i] = failingAt(isException, p)
+		if p.State != nil {
+			coarse.Properties[i].State = failingAt(a.exceptionOf(&p), p.State)
+		}
+	}
+	for _, p := range properties {
+		if p.Step != nil {
+			stutter := func(s Ptr) error { return p.Step(s, model.Action{}, s) }
+			coarse.Properties = append(coarse.Properties,
+				Property{Name: StutteringName(p.Name), Kind: model.Always, State: failingAt(a.exceptionOf(p), stutter)})
 		}
 	}
 	return coarse
 }
+
+// StutteringName names the invariant that checks an action property on a step that does nothing. A predicate
+// has the same value on each step that changes no primed term, and a reduction may omit or move such a step.
+func StutteringName(property string) string { return property + " (stuttering)" }
 
 // AbstractedBy returns the abstraction from which an abstract or a coarse model derives.
 func (sys *System) AbstractedBy() *Abstraction { return sys.abstract }
@@ -96,24 +100,15 @@ func (a *Abstraction) exceptionOf(p *Property) func(Ptr) bool {
 	return a.Preserves[p.Name]
 }
 
-// failingAt returns a copy of p that also fails in each exceptional state. For an
-// action property, the stuttering step makes every state the start of a step.
-func failingAt(isException func(Ptr) bool, p Property) Property {
-	if check := p.State; check != nil {
-		p.State = func(s Ptr) error {
-			if isException(s) {
-				return errNotPreserved
-			}
-			return check(s)
-		}
+// failingAt returns an invariant that also fails in each exceptional state. isException may be nil.
+func failingAt(isException func(Ptr) bool, invariant func(Ptr) error) func(Ptr) error {
+	if isException == nil {
+		return invariant
 	}
-	if check := p.Step; check != nil {
-		p.Step = func(before Ptr, action model.Action, after Ptr) error {
-			if isException(before) {
-				return errNotPreserved
-			}
-			return check(before, action, after)
+	return func(s Ptr) error {
+		if isException(s) {
+			return errNotPreserved
 		}
+		return invariant(s)
 	}
-	return p
 }

@@ -186,6 +186,9 @@ func (s *subject) missedSteps(t *testing.T, read, kept core.Details) (missed int
 		return all
 	}
 	abstract, reached := graphOf(t, fitted, unlimited), map[[2]uint64]bool{}
+	for i := range abstract.states { // The search also checks stuttering.
+		abstract.steps = append(abstract.steps, [2]int{i, i})
+	}
 	got := values(abstract, 0)
 	if isCoarse {
 		got = append(got, values(abstract, 1)...)

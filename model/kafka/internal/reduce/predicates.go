@@ -25,7 +25,7 @@ package reduce
 // # Action properties
 //
 // Take a real trace whose last step makes the predicate true. If that step changes no primed term, the predicate
-// is also true of a step that does nothing in the same state. core.System.Coarse adds that step to every state.
+// is also true of a step that does nothing in the same state. core.System.Coarse checks that step in every state.
 //
 // Otherwise the step changes more than erased details, so it is not omitted. It must not move either:
 //

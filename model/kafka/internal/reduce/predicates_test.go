@@ -112,23 +112,18 @@ type tally struct {
 
 // comparePredicates tries n predicates for each term, and n more with a prime. shortcut may change what they read.
 func (s *subject) comparePredicates(t *testing.T, r *rand.Rand, terms []ask.Term, n int, shortcut func(*core.Reading), total *tally) {
-	type choice struct {
-		core.Reading
-		primed bool
-	}
-	var chosen choice
-	graphs, a := map[choice]*stateGraph{}, s.sys.Abstraction()
+	var chosen core.Reading
+	graphs, a := map[core.Reading]*stateGraph{}, s.sys.Abstraction()
 	fit := a.Fit
 	defer func() { a.Fit = fit }()
 	a.Fit = func(reading core.Reading, mayBeCoarse bool) *core.Abstraction {
 		shortcut(&reading)
-		chosen.Reading = reading
+		chosen = reading
 		return fit(reading, mayBeCoarse)
 	}
 	for i := range 2 * n * len(terms) {
 		term := &terms[i/2/n]
-		chosen.primed = i%2 == 1
-		text := s.randomPredicate(r, term, chosen.primed)
+		text := s.randomPredicate(r, term, i%2 == 1)
 		sys := s.asking(t, text)
 		own := []*core.Property{&sys.Properties[0]}
 		reduced := sys.Coarse(own)
@@ -144,7 +139,11 @@ func (s *subject) comparePredicates(t *testing.T, r *rand.Rand, terms []ask.Term
 		if graphs[chosen] == nil {
 			graphs[chosen] = graphOf(t, reduced, unlimited)
 		}
-		switch want, got := s.real.violates(own[0]), graphs[chosen].violates(&reduced.Properties[0]); {
+		got := graphs[chosen].violates(&reduced.Properties[0])
+		if stuttering, found := reduced.Property(core.StutteringName("own")); found {
+			got = got || graphs[chosen].violates(stuttering)
+		}
+		switch want := s.real.violates(own[0]); {
 		case want && !got:
 			total.wrongPasses = append(total.wrongPasses, text)
 		case want:
