@@ -68,6 +68,8 @@ func TestWitness(t *testing.T) {
 		"n(h3) = unknown and size(open) = 2":      "n(h3) is unknown, open is {h1, h2}",
 		"any x: n(x) falls and mayor' = nobody":   "x is h1, n(x) is 1, n(x)' is 0, mayor' is none",
 		"not lit(h1)":                             "lit(h1) is false",
+		"not (all x in open: n(x) < 2)":           "x is h2, n(x) is 2",
+		"not (all x: all y: n(x) != n(y) + 1)":    "x is h2, y is h1, n(x) is 2, n(y) is 1",
 		"true":                                    "true",
 		"any x in open: all y in open: n(y) >= 1": "x is h1, open is {h1, h2}",
 	} {
@@ -81,6 +83,18 @@ func TestWitness(t *testing.T) {
 		if got := p.witness(State(&s), State(&next), 0).Error(); got != want {
 			t.Errorf("%s: %s; want %s", text, got, want)
 		}
+	}
+}
+
+func TestEvaluationDoesNotAllocate(t *testing.T) {
+	p, wrong := Compile(townWords(), "any x in round: all y: any k in 0..2: n(x)' > n(y) + k or n(m) falls or not (round' contains open)")
+	if wrong != nil {
+		t.Fatal(wrong)
+	}
+	s := town{Open: 1, Visits: 2}
+	x := &frame{now: State(&s), next: State(&s)}
+	if n := testing.AllocsPerRun(10, func() { p.yes(x) }); n != 0 {
+		t.Errorf("an evaluation allocates %v times", n)
 	}
 }
 

@@ -88,13 +88,13 @@ func (n *node) moveTo(at int) {
 
 // take takes a predicate apart for its witness.
 func (c *compiler) take(p *Predicate) {
-	n := c.tree.root
+	n := existential(c.tree.root)
 	for n.op == "any" {
 		b, among := c.among(n)
 		b.name = n.name
 		p.outer = append(p.outer, layer{b, among})
 		c.names = append(c.names, b)
-		n = n.kids[0]
+		n = existential(n.kids[0])
 	}
 	c.noting, c.noted = len(c.names), nil
 	for _, kid := range conjuncts(n) {
@@ -110,6 +110,17 @@ func (c *compiler) take(p *Predicate) {
 		}
 		told[s.text] = true
 	}
+}
+
+// existential rewrites "not all x: P" as "any x: not P", so that a witness can name x.
+func existential(n *node) *node {
+	if n.op != "not" || n.kids[0].op != "all" {
+		return n
+	}
+	some, negation := *n.kids[0], *n
+	negation.kids = some.kids[:1]
+	some.op, some.kids = "any", append([]*node{&negation}, some.kids[1:]...)
+	return &some
 }
 
 // note keeps a term for the witness, if it means the same wherever the parts are
