@@ -107,7 +107,7 @@ func (f *fate) verdict(record conclude.Record, untested bool) (model.Verdict, st
 	case f.broken != nil:
 		return model.Violated, f.witness
 	case f.excused != nil:
-		p.Bounded = f.excused.String()
+		p.Bounded = f.excuse
 	case f.noFair && f.unsound != "":
 		p.Vacuous = "no explored behavior satisfies the fairness assumption; " + f.unsound
 	case f.noFair:

@@ -12,6 +12,7 @@ import (
 	"mc/explorer/internal/fair"
 	"mc/explorer/internal/graph"
 	"mc/internal/core"
+	"mc/internal/wording"
 	"mc/model"
 )
 
@@ -27,6 +28,7 @@ type fate struct {
 	fairness *core.Fairness // what is supposed of runs
 	broken   *RunResult[core.State]
 	excused  *Excuse[core.State]
+	excuse   string // the sentence for excused, with the current names of the bounds
 	witness  string
 	vacuous  bool   // none ever waits
 	noFair   bool   // no run is fair
@@ -249,6 +251,15 @@ func together(workers, n int, do func(i int) error) error {
 
 // String says why a claim holds only within bounds.
 func (e *Excuse[S]) String() string { return excuseText(e.Budgets, e.Constraint, e.Sets) }
+
+// textFor is String with the names that a model's users know.
+func (e *Excuse[S]) textFor(modelName string) string {
+	var names []string
+	for _, budget := range e.Budgets {
+		names = append(names, wording.Constant(modelName, budget))
+	}
+	return excuseText(names, e.Constraint, e.Sets)
+}
 
 func excuseText(budgets []string, constraint bool, sets int) string {
 	var by []string

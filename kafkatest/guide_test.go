@@ -10,7 +10,7 @@ import (
 )
 
 func isrComplete(s *kafka.State) error {
-	for b := range s.Brokers {
+	for b := range 3 { // the number of replicas; s.Brokers also has unused slots
 		if s.Controller.Isr.Has(b) && s.Brokers[b].Log.End < s.Ghosts.Committed.End {
 			return fmt.Errorf("ISR member b%d lacks a committed offset", b+1)
 		}

@@ -15,6 +15,7 @@ import (
 	"github.com/goccy/go-yaml/parser"
 	"github.com/goccy/go-yaml/token"
 
+	"mc/internal/lazyregexp"
 	"mc/model"
 )
 
@@ -109,7 +110,18 @@ func (d *decoder) syntax(err error) *Problem {
 		return &Problem{Place{File: d.file}, err.Error()}
 	}
 	at := d.placeOf(located.GetToken())
-	return &Problem{at, "invalid YAML: " + or(d.stepSyntax(at.Line), located.GetMessage())}
+	return &Problem{at, "invalid YAML: " + or(d.stepSyntax(at.Line), or(d.predicateSyntax(at.Line), located.GetMessage()))}
+}
+
+// unquotedQuantifier matches a line with a quantifier outside double quotes and comments.
+var unquotedQuantifier = lazyregexp.New(`^[^"#]*\b(any|all) +\w+( +in [^:]+)? *:( |$)`)
+
+// predicateSyntax explains a syntax error at a line, if the colon of a quantifier is its cause.
+func (d *decoder) predicateSyntax(line int) string {
+	if line < 1 || line > len(d.lines) || !unquotedQuantifier.MatchString(d.lines[line-1]) {
+		return ""
+	}
+	return "the predicate contains a colon; put it in double quotes"
 }
 
 func (d *decoder) place(n ast.Node) Place { return d.placeOf(start(n)) }

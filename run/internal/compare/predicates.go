@@ -44,6 +44,9 @@ func (c *Cell) Guarantees() (list []modes.Guarantee) {
 // Notes returns the sentences that qualify the verdicts of a loaded cell.
 func (c *Cell) Notes() []string {
 	sentences := c.Scenario.Notes()
+	if c.HasPredicates() {
+		sentences = append(sentences, c.Scenario.OwnNotes()...)
+	}
 	for _, g := range c.Guarantees() {
 		if note := c.predicateNote(c.Result(g)); note != "" && !slices.Contains(sentences, note) {
 			sentences = append(sentences, note)

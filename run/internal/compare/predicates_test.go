@@ -131,3 +131,20 @@ func TestPredicateThatARoutineEventBreaks(t *testing.T) {
 	text := mcQuoted(t, line, verdict.OK, "no crash holds [1] holds [1] holds [1]", "--set session_recoveries=1")
 	mcQuoted(t, "mc "+after(text, "  mc "), verdict.Safety)
 }
+
+func TestThirdGuaranteeAsAPredicate(t *testing.T) {
+	testtier.Long(t)
+	const differ = "any x: any y: any o in 0..records: o < hw(x) and o < hw(y) and log(x, o) != log(y, o)"
+	line := "mc compare -q " + testtier.Pick("--replicas 2 --min-isr 1 --crashes 0 --power-failures 1", "")
+	builtin := decodeResult[comparejson.Document](t, line).Cells
+	seen := map[string]bool{}
+	for i, c := range decodeResult[comparejson.Document](t, line+" --never '"+differ+"'").Cells {
+		got, want := c.Guarantees[0].Verdict, builtin[i].Guarantees[2].Verdict
+		if seen[got] = true; got != want {
+			t.Errorf("%s: the predicate is %s, but the guarantee is %s", c.Command, got, want)
+		}
+	}
+	if !seen["violated"] {
+		t.Error("no cell violates the predicate")
+	}
+}
