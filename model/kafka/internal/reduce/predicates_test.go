@@ -69,11 +69,22 @@ func facts(term *ask.Term, s core.Ptr, prime string) (all []string) {
 	return all
 }
 
+// randomStep draws a step. Half of the draws prefer one that changes the term.
+func (g *stateGraph) randomStep(r *rand.Rand, term *ask.Term) (before, after core.Ptr) {
+	for range 1 + 100*r.IntN(2) {
+		step := g.steps[r.IntN(len(g.steps))]
+		before, after = g.states[step[0]], g.states[step[1]]
+		if !slices.Equal(facts(term, before, ""), facts(term, after, "")) {
+			break
+		}
+	}
+	return before, after
+}
+
 // randomPredicate describes a random real step with one term and some others. Few steps fit such
 // a description. Half of the predicates negate one condition, which usually leaves no step.
 func (s *subject) randomPredicate(r *rand.Rand, term *ask.Term, primed bool) string {
-	step := s.real.steps[r.IntN(len(s.real.steps))]
-	before, after := s.real.states[step[0]], s.real.states[step[1]]
+	before, after := s.real.randomStep(r, term)
 	parts := facts(term, before, "")
 	if primed {
 		parts = append(parts, facts(term, after, "'")...)
