@@ -2,6 +2,7 @@ package compare_test
 
 import (
 	"encoding/json"
+	"fmt"
 	"os/exec"
 	"slices"
 	"strings"
@@ -140,6 +141,10 @@ func TestThirdGuaranteeAsAPredicate(t *testing.T) {
 	seen := map[string]bool{}
 	for i, c := range decodeResult[comparejson.Document](t, line+" --never '"+differ+"'").Cells {
 		got, want := c.Guarantees[0].Verdict, builtin[i].Guarantees[2].Verdict
+		if n, isRaised := builtin[i].Guarantees[2].Bounds["session_recoveries"]; isRaised { // mc raises it only for a guarantee.
+			check := fmt.Sprintf("%s -q --set session_recoveries=%v", c.Command, n)
+			got = decodeResult[struct{ Properties []struct{ Verdict string } }](t, check).Properties[0].Verdict
+		}
 		if seen[got] = true; got != want {
 			t.Errorf("%s: the predicate is %s, but the guarantee is %s", c.Command, got, want)
 		}
