@@ -139,26 +139,43 @@ func (c *compiler) contained(n *node) code {
 		c.fail(n, "%s is %s, but %s is %s; the element types must match",
 			c.tree.of(left), m.typ, c.tree.of(right), k.typ)
 	}
-	whole, part := m.bits(), k.bits()
-	return code{yes: func(x *frame) bool { return part(x)&^whole(x) == 0 }}
+	whole, part := m.members(), k.members()
+	return code{yes: func(x *frame) bool {
+		has := whole(x)
+		for i, word := range part(x) {
+			if word&^has[i] != 0 {
+				return false
+			}
+		}
+		return true
+	}}
 }
 
-// bits are the things of a set or a list.
-func (k code) bits() func(*frame) uint64 {
+// itemSet has a bit for every value of a list item.
+type itemSet [256 / 64]uint64
+
+// members returns the elements of a set or a list.
+func (k code) members() func(*frame) itemSet {
 	if k.list == nil {
-		return func(x *frame) uint64 {
-			if set := k.num(x); set != Unknown {
-				return uint64(set)
-			}
-			return 0
-		}
+		bits := k.bits()
+		return func(x *frame) itemSet { return itemSet{bits(x)} }
 	}
-	return func(x *frame) (set uint64) {
+	return func(x *frame) (set itemSet) {
 		items := k.list(x)
 		for _, item := range items.all() {
-			set |= 1 << item
+			set[item/64] |= 1 << (item % 64)
 		}
 		return set
+	}
+}
+
+// bits returns the elements of a set. An unknown set has none.
+func (k code) bits() func(*frame) uint64 {
+	return func(x *frame) uint64 {
+		if set := k.num(x); set != Unknown {
+			return uint64(set)
+		}
+		return 0
 	}
 }
 

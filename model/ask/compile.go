@@ -204,6 +204,9 @@ func (c *compiler) set(n *node, want *Type) code {
 	for _, kid := range n.kids[len(things):] {
 		things = append(things, c.typed(kid, Type{Thing, typ.Of}).num)
 	}
+	if len(typ.Of.Names) > 64 && things != nil {
+		return sortedList(typ.Of, things)
+	}
 	return code{typ: typ, num: func(x *frame) int {
 		set := 0
 		for _, thing := range things {
@@ -212,6 +215,19 @@ func (c *compiler) set(n *node, want *Type) code {
 			}
 		}
 		return set
+	}}
+}
+
+// sortedList represents a set whose type has too many values for the bits of a number.
+func sortedList(of *Domain, elements []func(*frame) int) code {
+	return code{typ: Type{List, of}, list: func(x *frame) (items Items) {
+		for _, element := range elements {
+			if v := element(x); v >= 0 && !items.has(v) {
+				items.Add(uint8(v))
+			}
+		}
+		slices.Sort(items.all())
+		return items
 	}}
 }
 
