@@ -8,6 +8,7 @@ import (
 	"maps"
 	"slices"
 
+	"mc/explorer"
 	"mc/explorer/simulate"
 	"mc/internal/judge"
 	"mc/model"
@@ -40,8 +41,23 @@ func (c *Checker) noteRoutineEvents(ctx context.Context, q Request, out *report.
 	for _, name := range open {
 		if f := found[name]; f != nil {
 			out.Omitted = append(out.Omitted, q.routineOmission(resultOf(out, name), current.fewestEvents(ctx, f, events)))
+		} else if q.failsWithHigherBounds(ctx, resultOf(out, name)) {
+			out.Omitted = append(out.Omitted, q.routineOmission(resultOf(out, name), q.higherBounds()))
 		}
 	}
+}
+
+// failsWithHigherBounds gives a user's invariant the restricted search that follows the pass of a guarantee.
+func (q Request) failsWithHigherBounds(ctx context.Context, p *report.Property) bool {
+	isOwnInvariant := p.Own && p.Kind == model.Always
+	if !isOwnInvariant || q.Scenario == nil || q.higherBounds() == nil {
+		return false
+	}
+	o := q.Job.Options
+	q.Job.Set = q.probe().with(q.higherBounds())
+	q.Job.Options = explorer.Options{Check: []string{p.Name}, Symmetry: o.Symmetry, Workers: o.Workers, Memory: o.Memory, Timeout: o.Timeout}
+	out, err := q.SearchRestricted(ctx, q.Scenario.Catalog.RestrictedStates)
+	return err == nil && hasTrace(out, p.Name) // As for a walk, a miss adds nothing.
 }
 
 // walk returns a trace for each of the properties that random walks with further events decide.

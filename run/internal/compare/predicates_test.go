@@ -133,6 +133,13 @@ func TestPredicateThatARoutineEventBreaks(t *testing.T) {
 	mcQuoted(t, "mc "+after(text, "  mc "), verdict.Safety)
 }
 
+// Random walks miss this counterexample.
+func TestPredicateGetsTheSearchWithASessionRecovery(t *testing.T) {
+	testtier.Long(t)
+	const differ = "any x: any y: any o in 0..records: o < hw(x) and o < hw(y) and log(x, o) != log(y, o)"
+	mcQuoted(t, "mc compare -q legacy --crashes 0 --never '"+differ+"'", verdict.OK, "holds [1]", "--set session_recoveries=1")
+}
+
 func TestThirdGuaranteeAsAPredicate(t *testing.T) {
 	testtier.Long(t)
 	const differ = "any x: any y: any o in 0..records: o < hw(x) and o < hw(y) and log(x, o) != log(y, o)"
