@@ -134,7 +134,8 @@ func (q Request) usesCoarseModel() bool {
 // flags are. Expected counts and stored states exclude that. So does a Go invariant, which may name a broker.
 func (q Request) gainsSymmetry() bool {
 	isOpen := q.Scenario != nil && q.Spec.Mode != "" && q.Spec.Symmetry == specfile.Unset
-	if !isOpen || !q.asksOnlyForVerdicts(model.Always, model.Step) {
+	mayNameBrokers := len(q.Job.Without) > 0 || q.Spec.Init != nil
+	if !isOpen || mayNameBrokers || !q.asksOnlyForVerdicts(model.Always, model.Step) {
 		return false
 	}
 	vocabulary, err := q.Entry.Vocabulary(q.Job.Set) // The search reports the error.

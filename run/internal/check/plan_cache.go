@@ -17,7 +17,9 @@ func (p *Plan) readCache() (*question, error) {
 	if c.Cache == nil {
 		return nil, nil
 	}
-	key, err := suite.Key(requested.Entry, requested.Spec, requested.Job, requested.Strict)
+	job := requested.Job
+	job.Options.Symmetry = job.Options.Symmetry || requested.gainsSymmetry()
+	key, err := suite.Key(requested.Entry, requested.Spec, job, requested.Strict)
 	if err != nil {
 		return nil, err
 	}
