@@ -2,6 +2,8 @@
 package judgement
 
 import (
+	"slices"
+
 	"mc/explorer"
 	"mc/internal/judge"
 	"mc/model"
@@ -14,7 +16,7 @@ import (
 func Of(out *report.Outcome, expect map[string]specfile.Expectation, strict bool, controls ...judge.Code) judge.Judgement {
 	r := judge.Result{Verdict: out.Verdict, Exhaustive: out.Exhaustive, Limited: len(out.Cut.Reasons) > 0, Scripted: out.Script != nil,
 		Omissions: out.Omissions(), Controls: controls}
-	dependsOnMachine := out.Cut.By(explorer.Timeout) || out.Cut.By(explorer.Memory)
+	dependsOnMachine := slices.ContainsFunc([]explorer.ReasonKind{explorer.Timeout, explorer.Memory, explorer.SystemMemory, explorer.ValueTable}, out.Cut.By)
 	for _, p := range out.Properties {
 		name, e := p.Name, expect[p.Name]
 		if e.AnyPart {
