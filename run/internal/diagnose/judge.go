@@ -86,7 +86,7 @@ func Judge(ctx context.Context, c *traces.Comparison, change Change, check *Chec
 	t := &trial{Change: change, replay: c, trace: f, check: check}
 	failsCheck := check != nil && explanation.ViolatesAnother(c)
 	if failsCheck {
-		t.maxStates = cmp.Or(t.maxStates, statesAfterFailure)
+		t.maxStates = min(cmp.Or(t.maxStates, maxStates), statesAfterFailure)
 	}
 	j := t.decide(ctx)
 	if j.Verdict == fix.Fixed {
