@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/builtin"
 	"mc/internal/explanation"
 	"mc/internal/testtier"
 	"mc/internal/wording"
@@ -22,7 +21,6 @@ import (
 )
 
 func kafkaSuite() (registry.Entry, *suite.Suite) {
-	builtin.Mount(specs.Files)
 	entry := registry.OfLanguage(*properties.Template, script.Language())
 	return entry, &suite.Suite{Models: registry.Models{entry}, Specs: suite.Specs{Files: specs.Files}}
 }

@@ -11,7 +11,6 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/builtin"
 	"mc/model"
 	"mc/run/internal/diagnose"
 	"mc/run/registry"
@@ -104,11 +103,7 @@ func Scenarios(s *suite.Suite, list []Listed) (all []Scenario, err error) {
 
 // Bugs returns the known safety bugs of a model. Smaller fixes come first.
 func Bugs(s *suite.Suite, of registry.Entry) ([]diagnose.Bug, error) {
-	if of.Variants().Key() == "" {
-		return nil, nil
-	}
-	if bugs := diagnose.RecordedBugs(s.Specs.Data, of.Name()); bugs != nil {
-		builtin.Mount(s.Specs.Files) // A diagnosis reads the prerequisites of these fixes there.
+	if bugs := diagnose.RecordedBugs(s.Specs.Data, of.Name()); bugs != nil || of.Variants().Key() == "" {
 		return bugs, nil
 	}
 	return derive(s, of)
