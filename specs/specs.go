@@ -7,8 +7,6 @@ package specs
 import (
 	"embed"
 	"io/fs"
-
-	"mc/internal/builtin"
 )
 
 // Files holds the specs and data files. A renamed spec can also be opened by its former path.
@@ -16,6 +14,3 @@ var Files fs.FS = withFormerPaths{files}
 
 //go:embed *.yaml */*.yaml */*.yml help/*.json matrix/*.json tla/*.tla tla/*.cfg tla/*.json tla/*.ndjson released
 var files embed.FS
-
-// A diagnosis reads the modes and the known bugs from these files, unless a command supplies its own.
-func init() { builtin.Mount(Files) }

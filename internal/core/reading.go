@@ -13,9 +13,15 @@ type TermReading struct {
 	Primed   Details // the further details that the term needs under a prime
 }
 
-// ReadingOfTerm returns the declaration in an *ask.Term. Package ask sets
-// this function, which keeps the declaration out of the public API.
-var ReadingOfTerm func(term any) *TermReading
+// TermDeclaration holds a TermReading. An ask.Term embeds it, which adds nothing to the public API.
+type TermDeclaration struct{ reading TermReading }
+
+func (d *TermDeclaration) termReading() *TermReading { return &d.reading }
+
+// ReadingOfTerm returns the declaration in an *ask.Term.
+func ReadingOfTerm(term interface{ termReading() *TermReading }) *TermReading {
+	return term.termReading()
+}
 
 // Reading is what some predicates read.
 type Reading struct {

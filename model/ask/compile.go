@@ -204,7 +204,7 @@ func (c *compiler) set(n *node, want *Type) code {
 	for _, kid := range n.kids[len(things):] {
 		things = append(things, c.typed(kid, Type{Thing, typ.Of}).num)
 	}
-	if len(typ.Of.Names) > 64 && things != nil {
+	if fitsInBits := len(typ.Of.Names) > 0 && len(typ.Of.Names) <= 64; !fitsInBits && things != nil {
 		return sortedList(typ.Of, things)
 	}
 	return code{typ: typ, num: func(x *frame) int {
@@ -252,7 +252,7 @@ func (c *compiler) named(n *node, want *Type) code {
 	if t.Forgotten {
 		c.fail(n, "%s is not available: this run merges states that differ only in that value; use a run that keeps exact numbers", t.Name)
 	}
-	c.reading.AddTerm(t.reading, c.primed)
+	c.reading.AddTerm(*core.ReadingOfTerm(t), c.primed)
 	for _, need := range t.Needs {
 		if !slices.Contains(c.needs, need) {
 			c.needs = append(c.needs, need)

@@ -30,6 +30,9 @@ const (
 
 // name is the thing i as people write it.
 func (d *Domain) name(i int) string {
+	if i >= 0 && len(d.Names) == 0 {
+		return "some " + d.One
+	}
 	if i < 0 || i >= len(d.Names) {
 		return "none"
 	}
@@ -129,12 +132,10 @@ type Term struct {
 	// model does not exercise the term. A predicate inherits them as Property.Needs.
 	Needs []string
 
-	reading core.TermReading
+	declaration
 }
 
-func init() {
-	core.ReadingOfTerm = func(term any) *core.TermReading { return &term.(*Term).reading }
-}
+type declaration = core.TermDeclaration
 
 // Role is a name that needs no quantifier: where it is not bound, the predicate asks
 // for any thing or number of Among.
