@@ -37,12 +37,20 @@ func (c *Checker) noteRoutineEvents(ctx context.Context, q Request, out *report.
 	if len(events) == 0 {
 		return
 	}
+	if timeout := q.Job.Options.Timeout; timeout > 0 {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, timeout)
+		defer cancel()
+	}
 	found := current.walk(ctx, events, open...)
 	for _, name := range open {
 		if f := found[name]; f != nil {
 			out.Omitted = append(out.Omitted, q.routineOmission(resultOf(out, name), current.fewestEvents(ctx, f, events)))
 		} else if q.failsWithHigherBounds(ctx, resultOf(out, name)) {
 			out.Omitted = append(out.Omitted, q.routineOmission(resultOf(out, name), q.higherBounds()))
+		} else if ctx.Err() != nil {
+			text := fmt.Sprintf("mc stopped before it had tried %q with routine events", name)
+			out.Omitted = append(out.Omitted, judge.Omission{Kind: judge.RoutineEvent, Property: name, Text: text})
 		}
 	}
 }
@@ -55,7 +63,7 @@ func (q Request) failsWithHigherBounds(ctx context.Context, p *report.Property) 
 	}
 	o := q.Job.Options
 	q.Job.Set = q.probe().with(q.higherBounds())
-	q.Job.Options = explorer.Options{Check: []string{p.Name}, Symmetry: o.Symmetry, Workers: o.Workers, Memory: o.Memory, Timeout: o.Timeout}
+	q.Job.Options = explorer.Options{Check: []string{p.Name}, Symmetry: o.Symmetry, Workers: o.Workers, Memory: o.Memory, MaxStates: o.MaxStates}
 	out, err := q.SearchRestricted(ctx, q.Scenario.Catalog.RestrictedStates)
 	return err == nil && hasTrace(out, p.Name) // As for a walk, a miss adds nothing.
 }
