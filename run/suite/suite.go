@@ -185,6 +185,7 @@ func (s Specs) module(name string) (*specfile.Spec, bool) {
 // Data reads a file that is no spec, as recorded tables are; it is nil if the
 // program brings none. A large one may be there as file.gz alone.
 func (s Specs) Data(file string) ([]byte, error) {
+	builtin.MountDefault(s.Files) // A diagnosis reads the modes and the known bugs there.
 	if s.Files == nil {
 		return nil, fs.ErrNotExist
 	}
