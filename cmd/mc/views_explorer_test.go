@@ -127,6 +127,9 @@ func TestViewsOfARunByHandAgree(t *testing.T) {
 		if err := os.WriteFile("s.yaml", []byte(askExplorer[explore.Saved](t, e, q).Text), 0o600); err != nil {
 			t.Fatal(err)
 		}
+		// A script has no search that mc could repeat with the fix.
+		a.Fix = []string{strings.Replace(strings.Join(a.Fix, " "), "With the fix, no run within these bounds violates committed-on-leader.",
+			"mc tested the fix only with this trace's faults and requests, in the same order.", 1)}
 		factsOf(t, "check -q --json s.yaml").checkAccount(t, fmt.Sprint("the script of ", q.Steps), a)
 	}
 }

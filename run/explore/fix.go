@@ -29,7 +29,8 @@ func (e *Engine) addFix(ctx context.Context, p *place, f *traces.File) error {
 	if !lacksFix(f) {
 		return nil
 	}
-	c := diagnose.Counterexample{Models: e.suite.Models, Entry: p.entry, Trace: f, HasCheck: p.spec.Script() == nil}
+	hasCheck := (p.place.Mode != "" || p.place.Spec != "") && p.spec.Script() == nil // An exercise has only the bounds of its steps.
+	c := diagnose.Counterexample{Models: e.suite.Models, Entry: p.entry, Trace: f, HasCheck: hasCheck}
 	d, err := diagnose.Find(ctx, c, nil)
 	f.Closed = d.Cure(p.entry)
 	return cmp.Or(err, ctx.Err())
