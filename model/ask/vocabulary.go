@@ -132,9 +132,11 @@ type Term struct {
 	// model does not exercise the term. A predicate inherits them as Property.Needs.
 	Needs []string
 
+	//lint:ignore U1000 core.ReadingOfTerm calls the unexported method of this embedded type.
 	declaration
 }
 
+//lint:ignore U1000 Term embeds this alias, so that the field is not exported.
 type declaration = core.TermDeclaration
 
 // Role is a name that needs no quantifier: where it is not bound, the predicate asks
