@@ -194,3 +194,13 @@ func TestModeWithoutItsPrerequisiteIsNoFix(t *testing.T) {
 		t.Errorf("got %+v, want a fix that restores the prerequisite and passes", fix)
 	}
 }
+
+// Removing a safeguard is no candidate, but it can be the only part of a later version that stops a trace.
+func TestVersionNarrowsToARemovedSafeguard(t *testing.T) {
+	testtier.Long(t)
+	t.Setenv("MC_CACHE", "off")
+	got := check(t, "--release=3.3", "--check=epoch-bumped-only-when-needed").Trace.Closed
+	if got.Rules != "shrink_bumps_leader_epoch=off" || got.Ref != "KAFKA-15021" {
+		t.Errorf("the fix is %q (%s), want the switch of KAFKA-15021", got.Rules, got.Ref)
+	}
+}
