@@ -102,6 +102,6 @@ func goTest(dir, words string) ([]byte, error) {
 	// Only the outer test has a timeout, so that a slow machine cannot fail an exercise.
 	cmd := exec.Command("go", append([]string{"test", "-timeout=0"}, strings.Fields(words)...)...)
 	cmd.Dir = dir
-	cmd.Env = append(os.Environ(), "GOFLAGS=-trimpath") // what is not changed need not be compiled again
+	cmd.Env = append(os.Environ(), "GOFLAGS=-trimpath "+os.Getenv("GOFLAGS")) // what is not changed need not be compiled again
 	return cmd.CombinedOutput()
 }
