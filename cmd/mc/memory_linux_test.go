@@ -19,7 +19,7 @@ func peakOf(t *testing.T, environment []string, args ...string) (code int, out s
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "status")
 	cmd := exec.Command("mc", args...)
-	cmd.Env = append(append(os.Environ(), peakFile+"="+file), environment...)
+	cmd.Env = append(append(os.Environ(), peakFile+"="+file, "GOGC="), environment...) // GOGC would keep mc from tuning the collector.
 	text, err := cmd.CombinedOutput()
 	if exit := (*exec.ExitError)(nil); err != nil && !errors.As(err, &exit) {
 		t.Fatal(err)
