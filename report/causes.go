@@ -69,11 +69,7 @@ func (t *writer) cause(c Cause) string {
 	} else if c.Kind == "finding" {
 		text += " (" + wording.FoundByMC + ")"
 	}
-	text += ". Impact: " + cmp.Or(wording.Impact(name, c.Impact), "a violation") + " after " + c.faults(name)
-	if c.Settings != nil {
-		text += ", with " + listed(assignments(name, c.Settings))
-	}
-	text += "."
+	text += "." + t.impactOf(c)
 	switch change := c.change(name); {
 	case c.Partial && c.FixedIn != nil:
 		text += " Version " + c.FixedIn[0] + " removes this trace, but others remain."
@@ -93,6 +89,20 @@ func (t *writer) cause(c Cause) string {
 	return text
 }
 
+// impactOf returns the sentence on the impact of a cause and its faults. A long list has it only for data loss.
+func (t *writer) impactOf(c Cause) string {
+	const mostDetailed = 12
+	name, isLong := t.Outcome.Model, len(t.Causes) > mostDetailed && !t.style.Verbose
+	if isLong && !wording.IsLoss(name, c.Impact) {
+		return ""
+	}
+	text := " Impact: " + cmp.Or(wording.Impact(name, c.Impact), "a violation") + " after " + c.faults(name)
+	if c.Settings != nil {
+		text += ", with " + listed(assignments(name, c.Settings))
+	}
+	return text + "."
+}
+
 // has reports whether the run's constants already have all these values.
 func (o *Outcome) has(keys []Key) bool {
 	return !slices.ContainsFunc(keys, func(k Key) bool {
@@ -110,13 +120,14 @@ func (o *Outcome) undoneBy(keys []Key) (tickets []string) {
 	return tickets
 }
 
-// rule states what the fix requires, followed by its constants.
+// rule states what the fix requires, followed by its constants. A redesign has too many rules for one sentence.
 func (c Cause) rule(modelName string) string {
+	const mostRules = 3
 	var rules []string
 	for _, k := range c.Keys {
 		rules = append(rules, wording.Fixes.Setting(modelName, k.Name, k.Value))
 	}
-	if rules == nil || slices.Contains(rules, "") {
+	if rules == nil || len(rules) > mostRules || slices.Contains(rules, "") {
 		return c.change(modelName)
 	}
 	return strings.Join(rules, ", and ") + " (" + c.change(modelName) + ")"

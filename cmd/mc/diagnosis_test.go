@@ -350,8 +350,9 @@ func TestCommandsNameTheSameFix(t *testing.T) {
 func TestFirstScreenListsCauses(t *testing.T) {
 	testtier.FullOnly(t)
 	for command, patterns := range map[string][]string{
-		"mc check -q --model kafka --set generation=hw-truncation": {`truncates to its stale high watermark`, `\n\n  FAILS +KIP-101: `},
-		"mc check -q --model kafka --release 4.1":                  {`\(found by mc`, `\(fsync_each_write=on\)`},
+		"mc check -q --model kafka --set generation=hw-truncation": {`truncates to its stale high watermark`, `\n\n  FAILS +KIP-101: `,
+			`FAILS +A re-elected leader`, `never possible within the original bounds: Restart`},
+		"mc check -q --model kafka --release 4.1": {`\(found by mc`, `\(fsync_each_write=on\)`},
 	} {
 		text := resultText(t, command, verdict.Safety, patterns...)
 		if lines, traces := strings.Count(text, "\n"), strings.Count(text, "\nCounterexample "); lines > 80 || traces != 1 {
