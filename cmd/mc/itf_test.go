@@ -26,7 +26,7 @@ func TestITFExports(t *testing.T) {
 	for _, entry := range models() {
 		t.Run(entry.Name(), func(t *testing.T) { checkITFExports(t, sampleRun(t, entry)) })
 	}
-	for _, kind := range testtier.Sample([]string{"kafka-search", "kafka-script", "goal", "init", "loop"}, 3) {
+	for _, kind := range []string{"kafka-search", "kafka-script", "goal", "init", "loop"} {
 		t.Run(kind, func(t *testing.T) {
 			text, err := os.ReadFile("../../internal/testdata/released/f4025b4/traces/" + kind + ".json")
 			if err != nil {

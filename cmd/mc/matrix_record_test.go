@@ -113,7 +113,7 @@ func TestRecordIsWhatIsExplored(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	rows := testtier.Sample(quick(t, testtier.Pick[uint64](500, 8_000), "2.8", "3.3", "3.7", "4.1"), 4)
+	rows := quick(t, testtier.Pick[uint64](500, 8_000), "2.8", "3.3", "3.7", "4.1")
 	record, err := matrix.NewRecord(shipped)
 	if err != nil {
 		t.Fatal(err)

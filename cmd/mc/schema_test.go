@@ -15,7 +15,6 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/jsonschema-go/jsonschema"
 
-	"mc/internal/testtier"
 	"mc/model"
 	"mc/run/assess"
 	"mc/run/specfile"
@@ -54,7 +53,7 @@ func TestSchemaTakesSpecs(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, file := range testtier.Sample(shippedSpecs.Paths(), 60) {
+	for _, file := range shippedSpecs.Paths() {
 		data, err := shippedSpecs.Data(file)
 		if err != nil {
 			t.Fatal(err)

@@ -97,7 +97,7 @@ var symptoms = []struct {
 func TestSymptomsAreFound(t *testing.T) {
 	testtier.Long(t)
 	l := library(t)
-	for _, row := range testtier.Sample(symptoms, 12) {
+	for _, row := range symptoms {
 		for _, typed := range row.typed {
 			for _, question := range []string{typed, "why do I get " + typed, "What does " + typed + " mean?"} {
 				var topics []string
@@ -115,8 +115,9 @@ func TestSymptomsAreFound(t *testing.T) {
 // TestReaderResolvesAlike holds that specs which are only spoken of are given
 // the same names as those that are run.
 func TestReaderResolvesAlike(t *testing.T) {
+	testtier.Long(t)
 	reader := shipped.Reader()
-	for _, file := range testtier.Sample(shipped.Specs.Paths(), 20) {
+	for _, file := range shipped.Specs.Paths() {
 		spoken, run := parsed(t, file), parsed(t, file)
 		entry, err := reader.Resolve(spoken)
 		if err != nil {
@@ -160,7 +161,7 @@ func TestSymptomsSee(t *testing.T) {
 		t.Errorf("there are %d symptoms only", len(l.Symptoms))
 	}
 	taken, seen := map[string]string{}, map[string]bool{}
-	for _, s := range testtier.Sample(l.Symptoms, 5) {
+	for _, s := range l.Symptoms {
 		if len(s.See) == 0 && s.Is != explain.Elsewhere {
 			t.Errorf("%s names no topic", s.Name)
 		}
@@ -205,7 +206,7 @@ var strange = []string{
 func TestNothingIsFound(t *testing.T) {
 	testtier.Long(t)
 	l := library(t)
-	for _, words := range testtier.Sample(strange, 4) {
+	for _, words := range strange {
 		for _, question := range []string{words, "why do I get " + words} {
 			if a, found := l.Find(question); found {
 				t.Errorf("%q leads to %v", question, a.Hits)
@@ -249,7 +250,7 @@ func TestSentencesAreFound(t *testing.T) {
 	if len(saying) < 40 {
 		t.Errorf("%d things are said of clusters", len(saying))
 	}
-	for _, sentence := range testtier.Sample(slices.Sorted(maps.Keys(saying)), 3) {
+	for _, sentence := range slices.Sorted(maps.Keys(saying)) {
 		specs := saying[sentence]
 		var topics []string
 		for _, h := range l.Search(sentence) {

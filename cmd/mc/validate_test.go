@@ -82,8 +82,8 @@ func TestValidatedLossesOnOtherReleases(t *testing.T) {
 }
 
 func TestValidateHealthyPartitions(t *testing.T) {
-	for _, name := range testtier.Sample([]string{"orders.v1-0", "orders.v1-2", "app.audit-log-0", "app.audit-log-1",
-		"click-stream-0", "click-stream-1", "click-stream-2"}, 1) {
+	for _, name := range []string{"orders.v1-0", "orders.v1-2", "app.audit-log-0", "app.audit-log-1",
+		"click-stream-0", "click-stream-1", "click-stream-2"} {
 		i := strings.LastIndex(name, "-")
 		matchOutput(t, []string{"validate", stockLogs, "--topic", name[:i], "--partition", name[i+1:], "--until", "00:59:27"}, 0, `: no data loss seen in `+name+` until`)
 	}

@@ -44,7 +44,7 @@ func openTerminal(t *testing.T, columns, rows uint16) (shown, terminal *os.File)
 // at 96 columns where there is none.
 func TestTextIsAsWideAsTheTerminal(t *testing.T) {
 	testtier.Long(t)
-	for _, columns := range testtier.Sample([]int{50, 70, 120}, 1) {
+	for _, columns := range []int{50, 70, 120} {
 		shown, terminal := openTerminal(t, uint16(columns), 24)
 		go func() {
 			mc([]string{"explain", "hw-within-maximal-isr"}, terminal, terminal)
@@ -108,13 +108,13 @@ func TestNothingIsWiderThanTheTerminal(t *testing.T) {
 
 // TestProgressOnTerminal checks that long commands report progress when stderr is a terminal.
 func TestProgressOnTerminal(t *testing.T) {
-	for _, c := range testtier.Sample([]struct {
+	for _, c := range []struct {
 		args []string
 		want string
 	}{
 		{[]string{"bench", "--only", "kip-320-e1/none/exact/w1", "--runs", "2"}, "mc: round 2 of 2: kip-320-e1/none/exact/w1"},
 		{append([]string{"check", "--model", "kafkaspec/kip-320"}, hugeBounds...), " states, "},
-	}, 1) {
+	} {
 		shown, terminal := openTerminal(t, 200, 24)
 		cmd := exec.Command("mc", c.args...)
 		cmd.Stderr = terminal
