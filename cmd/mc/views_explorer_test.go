@@ -144,6 +144,7 @@ func TestViewsOfATableCellAgree(t *testing.T) {
 			Results []struct {
 				Property string
 				Steps    []string
+				Place    *explore.Place
 			}
 		}
 	}
@@ -151,8 +152,9 @@ func TestViewsOfATableCellAgree(t *testing.T) {
 	for _, cell := range askExplorer[table](t, e, explore.Question{Op: "table"}).Cells {
 		for _, r := range cell.Results {
 			command := fmt.Sprintf("check --mode %s --crashes %s --power-failures %s --check %s", cell.Mode, cell.Place.Set["kills"], cell.Place.Set["lossy_crashes"], r.Property)
-			if cell.Place.Property = r.Property; r.Steps != nil {
-				questions[command] = explore.Question{Op: "example", Place: cell.Place, Steps: r.Steps}
+			place := *cmp.Or(r.Place, &cell.Place)
+			if place.Property = r.Property; r.Steps != nil {
+				questions[command] = explore.Question{Op: "example", Place: place, Steps: r.Steps}
 			}
 		}
 	}

@@ -34,6 +34,7 @@ type modeCell struct {
 		Property  string        `json:"property,omitempty"` // that the steps violate
 		Title     string        `json:"title,omitempty"`
 		Witness   string        `json:"witness,omitempty"`
+		Place     *Place        `json:"place,omitempty"` // if only another result needs the cell's higher bound
 	} `json:"results"`
 }
 

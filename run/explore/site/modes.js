@@ -40,6 +40,6 @@ export function modeTableOf({ cells, notes }, current) {
 
 // failingCell returns the title, the place and the steps of the counterexample with the given name, if there is one.
 export function failingCell(table, name) {
-  const results = (table?.cells || []).flatMap((cell) => cell.results.map((r) => ({ ...r, place: { ...cell.place, property: r.property } })));
+  const results = (table?.cells || []).flatMap((cell) => cell.results.map((r) => ({ ...r, place: { ...(r.place ?? cell.place), property: r.property } })));
   return results.find((r) => r.name === name && r.steps);
 }
