@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"maps"
 	"os"
@@ -95,7 +96,7 @@ func wantResultOfCheck(t *testing.T, engine *explore.Engine, name string) {
 			t.Errorf("step %d is %q, want %q", i, frame.Title, f.Title(i))
 		}
 	}
-	if want := cause.Of(f); x.CauseStep != want.Step || x.Cause != want.Text {
+	if want := cause.Of(cmp.Or(f.Violation, f)); x.CauseStep != want.Step || x.Cause != want.Text {
 		t.Errorf("the cause is %q in step %d, want %+v", x.Cause, x.CauseStep, want)
 	}
 	if f.Closed == nil {
@@ -115,8 +116,12 @@ func wantResultOfCheck(t *testing.T, engine *explore.Engine, name string) {
 		t.Errorf("Compare versions opens %v, want %v", got, x.Other)
 	}
 	q.Op = explore.AskWorlds
-	if got := askExplorer[struct{ Verdict string }](t, engine, q); got.Verdict != "fixed" {
-		t.Errorf("the verdict on %v is %q", x.Other, got.Verdict)
+	want := "fixed"
+	if slices.Contains(stopsOnlyTheTrace, name) && strings.Contains(f.Closed.Words, "stops this trace, but") {
+		want = "still-fails"
+	}
+	if got := askExplorer[struct{ Verdict string }](t, engine, q); got.Verdict != want {
+		t.Errorf("the verdict on %v is %q, want %q", x.Other, got.Verdict, want)
 	}
 }
 

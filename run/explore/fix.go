@@ -30,7 +30,9 @@ func (e *Engine) addFix(ctx context.Context, p *place, f *traces.File) error {
 		return nil
 	}
 	hasCheck := (p.place.Mode != "" || p.place.Spec != "") && p.spec.Script() == nil // An exercise has only the bounds of its steps.
-	c := diagnose.Counterexample{Models: e.suite.Models, Entry: p.entry, Trace: f, HasCheck: hasCheck}
+	checked := *f
+	checked.Symmetry = f.Symmetry || hasCheck && p.spec.Symmetry == specfile.On
+	c := diagnose.Counterexample{Models: e.suite.Models, Entry: p.entry, Trace: &checked, HasCheck: hasCheck}
 	d, err := diagnose.Find(ctx, c, nil)
 	f.Closed = d.Cure(p.entry)
 	return cmp.Or(err, ctx.Err())
