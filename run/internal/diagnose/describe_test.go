@@ -10,6 +10,7 @@ import (
 	"mc/internal/testtier"
 	"mc/internal/wording"
 	properties "mc/invariants/kafka"
+	"mc/model"
 	"mc/model/kafka/script"
 	"mc/run/internal/diagnose"
 	"mc/run/internal/diagnose/known"
@@ -94,6 +95,12 @@ func TestShippedFixesAreSmallestAndStateTheirRules(t *testing.T) {
 			continue
 		}
 		cure, changes := d.Cure(entry), d.Changes()
+		if cure == nil { // The change only marks a bug that has no fix.
+			if d.Kind != diagnose.Unreleased {
+				t.Errorf("%s: the fix %s has no description", name, d.Rules)
+			}
+			continue
+		}
 		if cure.Rules == want[name] {
 			delete(want, name)
 		}
@@ -108,7 +115,12 @@ func TestShippedFixesAreSmallestAndStateTheirRules(t *testing.T) {
 				t.Errorf("%s: the rule of %s is missing from %q", name, v, cure.Words)
 			}
 			rest := diagnose.Rules{Set: slices.Delete(slices.Clone(changes), i, i+1)}
-			if replay, err := rest.Compare(s.Models, f); err == nil && explanation.Stops(replay) {
+			if replay, err := rest.Compare(s.Models, f); err != nil || !explanation.Stops(replay) {
+				continue
+			}
+			var withRest checked // A prerequisite can stop the trace and still fail the check.
+			withRest.Trace.Property, withRest.Trace.Closed.Rules = f.Property, rest.String()
+			if !slices.Equal(rest.Set, d.Prerequisites) || verdictWithFix(t, withRest, "", name) != model.Violated {
 				t.Errorf("%s: the fix does not need %s", name, v)
 			}
 		}
