@@ -167,7 +167,11 @@ func TestLookingKeepsTheAnswer(t *testing.T) {
 		s := &student{tab: laptop(t, h, "lesson", lastReplicaLink()), random: rand.New(rand.NewPCG(1, 2))}
 		s.start = s.answerFile()
 		used := laptop(t, h, "lesson", lastReplicaLink(lastReplicaSteps...))
-		for _, edit := range strings.Fields("move move undo finish reset type move undo finish") {
+		edits := "move move undo finish reset type move undo finish"
+		if strings.HasSuffix(t.Name(), "/wasm") { // Each new page compiles the engine, so each kind of edit occurs once.
+			edits = "type undo move finish reset"
+		}
+		for edit := range strings.FieldsSeq(edits) {
 			s.edit(edit)
 			s.wantAnswer(edit)
 			s.lookAround()
