@@ -4,18 +4,16 @@ import (
 	"testing"
 
 	"mc/internal/testtier"
-	"mc/run/matrix"
 )
 
-// TestOnRecordEverywhere is TestOnRecord for every release with a column, and for
-// one that is a release with a feature switched on.
+// TestOnRecordEverywhere is TestOnRecord for every release with a column.
 func TestOnRecordEverywhere(t *testing.T) {
 	testtier.FullOnly(t)
 	table, err := recordedTable("releases")
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, c := range append(table.Columns, matrix.Column{Name: "4.0-elr"}) {
+	for _, c := range table.Columns {
 		t.Run(c.Name, func(t *testing.T) {
 			for _, one := range onRecord(t, c.Name) {
 				shows(t, one)

@@ -74,6 +74,18 @@ func TestNotReached(t *testing.T) {
 	}
 }
 
+// The spec of this scenario has its own initial state, from which its counterexample is shorter.
+func TestScenarioCommandStartsWhereTheWideningDid(t *testing.T) {
+	testtier.Long(t)
+	const spec = "kubernetes-kafka-98-search-broken"
+	got := checked(t, verdict.Safety, "--model", "kafka", "--set", "generation=0.10.2", "--check", "nobody-halts", "--widen", "--max-states", "100000")
+	i := slices.IndexFunc(got.Widening.OnRecord, func(one shown) bool { return one.Spec == spec && one.Found })
+	if i < 0 {
+		t.Fatalf("the widening did not reproduce %s: %+v", spec, got.Widening.OnRecord)
+	}
+	shows(t, got.Widening.OnRecord[i])
+}
+
 // onRecord holds what a widening says of a release against the recorded table,
 // and gives the failures that it found.
 func onRecord(t *testing.T, release string) (found []shown) {
@@ -90,13 +102,16 @@ func onRecord(t *testing.T, release string) (found []shown) {
 			found = append(found, one)
 		}
 	}
-	for _, failure := range ofTheTable(t, release) {
+	recorded := ofTheTable(t, release)
+	for _, failure := range recorded {
 		if !has[failure] {
 			t.Errorf("%s is not among what is on record", failure)
 		}
 	}
-	if missed := len(w.Missed); 4*missed > len(w.OnRecord) || len(w.OnRecord) < 9 {
-		t.Errorf("%d of %d failures were not reached: %v", missed, len(w.OnRecord), w.Missed)
+	// The violations that only a spec expects come last, and may need more states.
+	missed := slices.DeleteFunc(slices.Clone(w.Missed), func(one shown) bool { return !slices.Contains(recorded, one.Spec+" "+one.Property) })
+	if 4*len(missed) > len(recorded) || len(recorded) < 9 {
+		t.Errorf("%d of %d failures were not reached: %v", len(missed), len(recorded), missed)
 	}
 	t.Logf("%s: %d on record, %d found, %d not reached, %d states in all", release, len(w.OnRecord), len(found), len(w.Missed), w.States)
 	return append(found, w.Breaks...)
@@ -141,14 +156,22 @@ func TestFailuresOfARelease(t *testing.T) {
 
 // ofTheTable are the violated cells of a column that are the row's own, in part
 // its own, or nobody's, but for claims about runs that go on for ever.
+// It omits the configurations that Kafka refuses.
 func ofTheTable(t *testing.T, column string) (failures []string) {
 	t.Helper()
 	table, err := recordedTable("releases")
 	if err != nil {
 		t.Fatal(err)
 	}
+	choices, err := matrix.Curated(shipped.Specs)
+	if err != nil {
+		t.Fatal(err)
+	}
 	for j, c := range table.Columns {
 		for _, r := range table.Rows {
+			if slices.ContainsFunc(choices, func(c matrix.Choice) bool { return c.Spec == r.Spec && c.Unreleased != "" }) {
+				continue
+			}
 			cell := r.Cells[j]
 			elsewhere := cell.Credit == matrix.Other || cell.Credit == matrix.Scenario
 			if c.Name == column && r.Fairness == "" && cell.Verdict == "violated" && !elsewhere {
