@@ -24,7 +24,7 @@ import (
 
 // TestRecordedAnswers compares the answers in the recorded tables with the release history.
 // With -update, it writes today's titles and answers into the tables.
-// TestMatrixIsFresh, behind the tag matrix, checks the verdicts.
+// TestMatrixIsFresh checks the verdicts in the full tier.
 func TestRecordedAnswers(t *testing.T) {
 	testtier.Long(t)
 	rows, err := matrix.CuratedRows(shipped)
