@@ -86,6 +86,19 @@ func TestScenarioCommandStartsWhereTheWideningDid(t *testing.T) {
 	shows(t, got.Widening.OnRecord[i])
 }
 
+// Only the corrupt record in the initial state of this scenario's spec leads to its violation.
+func TestWideningKeepsAViolationThatItCannotCheck(t *testing.T) {
+	testtier.Long(t)
+	const command = "mc check -q --release 4.0 --set replicas=3 --check log-matching-below-hw --widen --max-states 320000"
+	text := resultText(t, command, verdict.OK, `\A.*1 known violation; the search with wider bounds stopped at a limit`,
+		`Not explored: 1 known violation, such as "KAFKA-18723`)
+	row := regexp.MustCompile(`cannot be checked: it needs the initial state of its spec +(mc check .*)`).FindStringSubmatch(text)
+	if row == nil {
+		t.Fatalf("the widening has no row for the scenario:\n%s", text)
+	}
+	checked(t, verdict.Safety, shellWords(row[1])[2:]...)
+}
+
 // onRecord holds what a widening says of a release against the recorded table,
 // and gives the failures that it found.
 func onRecord(t *testing.T, release string) (found []shown) {

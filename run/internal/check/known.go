@@ -69,8 +69,11 @@ func (c *Checker) addKnownViolations(ctx context.Context, q Request, r *report.R
 	if err != nil || properties == nil {
 		return err
 	}
-	if r.Widened != nil && IsBareModel(q.Spec) && !slices.ContainsFunc(r.Outcome.Properties, func(p report.Property) bool { return p.Kind.Temporal() }) {
-		return nil // The widening has tried each known violation of a safety property.
+	// A widening tries each known violation of a safety property.
+	hasLiveness := slices.ContainsFunc(r.Outcome.Properties, func(p report.Property) bool { return p.Kind.Temporal() })
+	triedKnown, unchecked := r.Widened != nil && IsBareModel(q.Spec) && !hasLiveness, uncheckedScenarios(r)
+	if triedKnown && unchecked == nil {
+		return nil
 	}
 	var states uint64
 	if q.Confirm {
@@ -86,9 +89,14 @@ func (c *Checker) addKnownViolations(ctx context.Context, q Request, r *report.R
 		return err
 	}
 	for _, v := range known {
-		if !slices.Contains(masked, v.Property) || !slices.Contains(reported, v.Spec) {
+		isTried := triedKnown && !slices.Contains(unchecked, v.Spec)
+		isReported := slices.Contains(masked, v.Property) && slices.Contains(reported, v.Spec)
+		if !isTried && !isReported {
 			r.Beyond = append(r.Beyond, v.KnownViolation)
 		}
+	}
+	if triedKnown {
+		return nil
 	}
 	return c.noteSmallBounds(ctx, q, r, passed)
 }

@@ -76,6 +76,7 @@ func (c *Checker) widen(ctx context.Context, q Request, r *report.Report, loss *
 	defer stop()
 	var failed error
 	plan.TriedOut = func(t widen.Tried) {
+		c.noteInitialState(&t)
 		q.step(t.Words())
 		if t.Found() && failed == nil {
 			if failed = c.diagnoseScenario(ctx, q, &t); failed == nil && loss.wants(t.Outcome.Properties[0]) {
@@ -100,7 +101,8 @@ func (c *Checker) widen(ctx context.Context, q Request, r *report.Report, loss *
 		return false, err
 	}
 	for i := range result.Tried {
-		if t := &result.Tried[i]; t.Found() {
+		t := &result.Tried[i]
+		if c.noteInitialState(t); t.Found() {
 			t.Cause = shortCause(t.Outcome.Properties[0].Diagnosis)
 		}
 	}
@@ -117,6 +119,29 @@ func (c *Checker) widen(ctx context.Context, q Request, r *report.Report, loss *
 		changed = true
 	}
 	return changed, err
+}
+
+// noteInitialState marks a scenario as unchecked if its search passed without the initial state of its spec.
+// A widening starts from the model's initial state, because it reports only the violations that the model can reach.
+func (c *Checker) noteInitialState(t *widen.Tried) {
+	if t.Found() || !t.Whole {
+		return
+	}
+	if spec, err := c.Suite.Embedded(t.Name); err == nil && spec.Init != nil {
+		t.Refused = "it needs the initial state of its spec"
+	}
+}
+
+// uncheckedScenarios returns the names of the known scenarios that the widening of a report could not check.
+func uncheckedScenarios(r *report.Report) (names []string) {
+	if told, ok := r.Widened.(*widen.Told); ok {
+		for _, t := range told.Tried {
+			if t.Refused != "" {
+				names = append(names, t.Name)
+			}
+		}
+	}
+	return names
 }
 
 // leaveOpen withdraws the verdicts that a faster or larger machine might have changed with wider bounds.
