@@ -86,15 +86,22 @@ func (t *writer) cause(c Cause) string {
 	case change != "":
 		text += " Fix: " + c.rule(name) + "."
 	}
+	if c.Partial && c.FixedIn == nil {
+		text += " Other traces remain."
+	}
 	return text
 }
 
-// impactOf returns the sentence on the impact of a cause and its faults. A long list has it only for data loss.
+// impactOf returns the sentence on the impact of a cause and its faults. A long list has it only for
+// the loss of committed records, and otherwise names just the settings.
 func (t *writer) impactOf(c Cause) string {
 	const mostDetailed = 12
 	name, isLong := t.Outcome.Model, len(t.Causes) > mostDetailed && !t.style.Verbose
 	if isLong && !wording.IsLoss(name, c.Impact) {
-		return ""
+		if c.Settings == nil {
+			return ""
+		}
+		return " It needs " + listed(assignments(name, c.Settings)) + "."
 	}
 	text := " Impact: " + cmp.Or(wording.Impact(name, c.Impact), "a violation") + " after " + c.faults(name)
 	if c.Settings != nil {

@@ -351,7 +351,8 @@ func TestFirstScreenListsCauses(t *testing.T) {
 	testtier.FullOnly(t)
 	for command, patterns := range map[string][]string{
 		"mc check -q --model kafka --set generation=hw-truncation": {`truncates to its stale high watermark`, `\n\n  FAILS +KIP-101: `,
-			`FAILS +A re-elected leader`, `never possible within the original bounds`},
+			`FAILS +A re-elected leader`, `never possible within the original bounds: Restart`,
+			`It\s+needs\s+reassignment=process\.`, `\(reelection_resets_follower_state=on\)\.\s+Other\s+traces\s+remain\.`},
 		"mc check -q --model kafka --release 4.1": {`\(found by mc`, `\(fsync_each_write=on\)`},
 	} {
 		text := resultText(t, command, verdict.Safety, patterns...)
