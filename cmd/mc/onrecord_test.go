@@ -91,8 +91,8 @@ func TestWideningKeepsAViolationThatItCannotCheck(t *testing.T) {
 	testtier.Long(t)
 	const command = "mc check -q --release 4.0 --set replicas=3 --check log-matching-below-hw --widen --max-states 320000"
 	text := resultText(t, command, verdict.OK, `\A.*1 known violation; the search with wider bounds stopped at a limit`,
-		`Not explored: 1 known violation, such as "KAFKA-18723`)
-	row := regexp.MustCompile(`cannot be checked: it needs the initial state of its spec +(mc check .*)`).FindStringSubmatch(text)
+		`Not explored: 1 known violation, such as "KAFKA-18723`, `0 reproduced, 0 incomplete, 1 not checked\n`)
+	row := regexp.MustCompile(`cannot be checked: its spec has another initial state +(mc check .*)`).FindStringSubmatch(text)
 	if row == nil {
 		t.Fatalf("the widening has no row for the scenario:\n%s", text)
 	}
@@ -103,7 +103,11 @@ func TestWideningKeepsAViolationThatItCannotCheck(t *testing.T) {
 // and gives the failures that it found.
 func onRecord(t *testing.T, release string) (found []shown) {
 	t.Helper()
-	got := checked(t, verdict.Safety, "--model", "kafka", "--set", "generation="+release, "--widen", "--max-states", minute)
+	states := minute
+	if release == "4.3" { // The specs of mc's own findings add larger searches to this release.
+		states = "1500000"
+	}
+	got := checked(t, verdict.Safety, "--model", "kafka", "--set", "generation="+release, "--widen", "--max-states", states)
 	w := got.Widening
 	if w == nil {
 		t.Fatal("was not widened")
@@ -115,16 +119,13 @@ func onRecord(t *testing.T, release string) (found []shown) {
 			found = append(found, one)
 		}
 	}
-	recorded := ofTheTable(t, release)
-	for _, failure := range recorded {
+	for _, failure := range ofTheTable(t, release) {
 		if !has[failure] {
 			t.Errorf("%s is not among what is on record", failure)
 		}
 	}
-	// The violations that only a spec expects come last, and may need more states.
-	missed := slices.DeleteFunc(slices.Clone(w.Missed), func(one shown) bool { return !slices.Contains(recorded, one.Spec+" "+one.Property) })
-	if 4*len(missed) > len(recorded) || len(recorded) < 9 {
-		t.Errorf("%d of %d failures were not reached: %v", len(missed), len(recorded), missed)
+	if missed := len(w.Missed); 4*missed > len(w.OnRecord) || len(w.OnRecord) < 9 {
+		t.Errorf("%d of %d failures were not reached: %v", missed, len(w.OnRecord), w.Missed)
 	}
 	t.Logf("%s: %d on record, %d found, %d not reached, %d states in all", release, len(w.OnRecord), len(found), len(w.Missed), w.States)
 	return append(found, w.Breaks...)

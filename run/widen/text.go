@@ -107,17 +107,22 @@ func (t *Told) tried(out *page.Writer) {
 	if len(t.Tried) == 0 {
 		return
 	}
-	found, missed := 0, 0
+	found, missed, refused := 0, 0, 0
 	for i := range t.Tried {
 		if s := &t.Tried[i]; s.Found() {
 			found++
 		} else if !s.Reached() {
 			missed++
+		} else if s.Refused != "" {
+			refused++
 		}
 	}
 	out.Printf("\n%s known for this protocol version: %d reproduced, %d incomplete",
 		counted(len(t.Tried), "failure", "failures"), found, missed)
-	if rest := len(t.Tried) - found - missed; rest > 0 {
+	if refused > 0 {
+		out.Printf(", %d not checked", refused)
+	}
+	if rest := len(t.Tried) - found - missed - refused; rest > 0 {
 		out.Printf(", %d not reproducible with these settings", rest)
 	}
 	out.Printf("\nEach row tries to reproduce a known failure, using the bounds of the spec that demonstrates it.\n\n")

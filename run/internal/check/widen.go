@@ -128,7 +128,7 @@ func (c *Checker) noteInitialState(t *widen.Tried) {
 		return
 	}
 	if spec, err := c.Suite.Embedded(t.Name); err == nil && spec.Init != nil {
-		t.Refused = "it needs the initial state of its spec"
+		t.Refused = "its spec has another initial state"
 	}
 }
 
