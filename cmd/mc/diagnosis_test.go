@@ -369,3 +369,15 @@ func TestFirstScreenListsCauses(t *testing.T) {
 		}
 	}
 }
+
+// The search with the same faults reaches its limit, so the check's remaining trace need not have other faults.
+func TestFailingCheckAdmitsAnUndecidedFix(t *testing.T) {
+	testtier.Long(t)
+	const command = "mc check -q --release 0.10.2 --replicas 3 --min-isr 2 --crashes 0 --power-failures 1 --set checkpoints=1 --records 1 --max-states 300000"
+	text := strings.Join(strings.Fields(resultText(t, command, verdict.Safety)), " ")
+	for _, want := range []string{"The check still fails with the fix", "The same faults may suffice, because the state limit stopped their search."} {
+		if !strings.Contains(text, want) {
+			t.Errorf("the result lacks %q:\n%s", want, text)
+		}
+	}
+}
