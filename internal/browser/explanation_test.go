@@ -6,6 +6,7 @@ import (
 	"net/url"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 )
 
@@ -38,6 +39,9 @@ func TestRoutesShowCauseAndFix(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "trace.json")
 	legacy := resultOfCheck(t, "--mode", "legacy", "-o", file)
 	restart := resultOfCheck(t, lossSpec)
+	sandbox := restart // The start page raises the bounds, so it cannot complete the check with the fix.
+	sandbox.Fix.Text = strings.Replace(restart.Fix.Text, "With version kip-101, no run within these bounds violates committed-on-leader.",
+		"mc tested version kip-101 only with this trace's faults and requests, in the same order.", 1)
 	h := explore(t, file)
 	for name, route := range map[string]struct {
 		hash string
@@ -46,7 +50,7 @@ func TestRoutesShowCauseAndFix(t *testing.T) {
 		"saved":   {"", legacy},
 		"cell":    {"#start?tab=legacy-1-crash.committed-on-leader", legacy},
 		"catalog": {"#play?example=late-metadata-update", resultOfCheck(t, "late-metadata-update")},
-		"own":     {"#start?" + url.Values{"step": {"4"}, "do": lossSteps[4:]}.Encode(), restart},
+		"own":     {"#start?" + url.Values{"step": {"4"}, "do": lossSteps[4:]}.Encode(), sandbox},
 		"steps":   {"#run?" + course(spec(lossSpec), lossSteps).Encode(), restart},
 	} {
 		t.Run(name, func(t *testing.T) {
