@@ -128,8 +128,10 @@ func TestViewsOfARunByHandAgree(t *testing.T) {
 			t.Fatal(err)
 		}
 		// A script has no search that mc could repeat with the fix.
-		a.Fix = []string{strings.Replace(strings.Join(a.Fix, " "), "With the fix, no run within these bounds violates committed-on-leader.",
-			"mc tested the fix only with this trace's faults and requests, in the same order.", 1)}
+		for _, subject := range []string{"the fix", "version kip-101"} {
+			a.Fix = []string{strings.Replace(strings.Join(a.Fix, " "), "With "+subject+", no run within these bounds violates committed-on-leader.",
+				"mc tested "+subject+" only with this trace's faults and requests, in the same order.", 1)}
+		}
 		factsOf(t, "check -q --json s.yaml").checkAccount(t, fmt.Sprint("the script of ", q.Steps), a)
 	}
 }
