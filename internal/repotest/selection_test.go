@@ -11,6 +11,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"mc/internal/testtier"
 )
 
 // declaredTest is a test function with the conditions under which it runs.
@@ -72,7 +74,7 @@ type testCommand struct {
 
 // computedArguments has the values of the arguments that the scripts compute.
 var computedArguments = strings.NewReplacer(
-	`"${long_packages[@]}"`, "./...", // The area tests has the other packages.
+	`"${long_packages[@]}"`, "./...", // The area tests has the other packages that the tier affects.
 	`-run "^($tests)\$" "./$(dirname "$file")"`, "-tagged ./...",
 	`test_matching "$tlc_tests"`, `MC_TLC= MC_TLA_CORPUS= go test ./... -run "$tlc_tests"`,
 	`test_matching "$corpus_tests"`, `MC_TLA_CORPUS= go test ./... -run "$corpus_tests"`,
@@ -135,17 +137,19 @@ func (c testCommand) selects(test declaredTest) bool {
 	return isBuilt && c.run.MatchString(test.name) && !c.skip.MatchString(test.name)
 }
 
-func TestScriptsSelectEveryTest(t *testing.T) {
-	read := func(file string) string {
-		text, err := os.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
-		}
-		return strings.ReplaceAll(string(text), "\r\n", "\n")
+func readSource(t *testing.T, file string) string {
+	t.Helper()
+	text, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
 	}
-	tests, full := declaredTests(t), read(".ci/lib.sh")+read(".ci/full")
+	return strings.ReplaceAll(string(text), "\r\n", "\n")
+}
+
+func TestScriptsSelectEveryTest(t *testing.T) {
+	tests, full := declaredTests(t), readSource(t, ".ci/lib.sh")+readSource(t, ".ci/full")
 	unselected := func(full string) (names []string) {
-		commands := append(testCommands(full, true), testCommands(read(".ci/run"), false)...)
+		commands := append(testCommands(full, true), testCommands(readSource(t, ".ci/run"), false)...)
 		for _, test := range tests {
 			if !slices.ContainsFunc(commands, func(c testCommand) bool { return c.selects(test) }) {
 				names = append(names, test.dir+" "+test.name)
@@ -160,5 +164,36 @@ func TestScriptsSelectEveryTest(t *testing.T) {
 		if unselected(strings.ReplaceAll(full, argument, "")) == nil {
 			t.Errorf("this test does not notice that .ci/full lacks %q", argument)
 		}
+	}
+}
+
+// The area tests selects its packages with the pattern tier_uses. The pattern must match each
+// function of testtier that tells the full tier from the ci tier, and each helper package that uses one.
+func TestAreaTestsSeesEveryUseOfTheTier(t *testing.T) {
+	testtier.Long(t)
+	pattern := firstGroup(regexp.MustCompile(`(?m)^tier_uses='(.+)'$`), readSource(t, ".ci/full"))
+	if pattern == "" {
+		t.Fatal(".ci/full does not set tier_uses")
+	}
+	uses := regexp.MustCompile(pattern)
+	functions := regexp.MustCompile(`(?m)^func ([A-Z]\w*)`)
+	for _, match := range functions.FindAllStringSubmatch(readSource(t, "internal/testtier/testtier.go"), -1) {
+		isSameInBothTiers := slices.Contains([]string{"Quick", "Long", "Few"}, match[1])
+		if !isSameInBothTiers && !uses.MatchString("testtier."+match[1]) {
+			t.Errorf("tier_uses in .ci/full lacks testtier.%s", match[1])
+		}
+	}
+	err := fs.WalkDir(os.DirFS("."), ".", func(file string, _ fs.DirEntry, err error) error {
+		if err != nil || path.Ext(file) != ".go" || strings.HasSuffix(file, "_test.go") {
+			return err
+		}
+		source, helper := readSource(t, file), path.Base(path.Dir(file))
+		if uses.MatchString(source) && !uses.MatchString(helper+".") {
+			t.Errorf("%s depends on the tier, but tier_uses in .ci/full lacks the package %s", file, helper)
+		}
+		return nil
+	})
+	if err != nil {
+		t.Fatal(err)
 	}
 }
