@@ -7,8 +7,6 @@ import (
 	"slices"
 
 	"mc/model"
-	"mc/run/internal/diagnose/known"
-	"mc/run/registry"
 	"mc/traces"
 )
 
@@ -20,10 +18,10 @@ type trials struct {
 	cell   *task // as it is
 
 	constants []model.Constant
-	own       map[string]string   // the row's own keys, as they close
-	keys      []Turned            // that may be turned
-	bases     []map[string]string // constants of the row under each variant, the cell's first
-	found     []*traces.File      // ways to break the claim
+	own       map[string]string // the row's own keys, as they close
+	keys      []Turned          // that may be turned
+	mixer     *mixer
+	found     []*traces.File // ways to break the claim
 }
 
 // newTrials is for one violated cell.
@@ -38,12 +36,13 @@ func newTrials(f *filling, r *Row, c Column) (*trials, error) {
 	}
 	t.own, _ = f.Owners.of(r)
 	t.keepLaterFixes()
-	t.bases = append(t.bases, t.cell.job.Set)
+	bases := []map[string]string{t.cell.job.Set}
 	for _, one := range r.Entry.Variants().All() {
 		if there, err := r.under(Column{Name: one.Name}); err == nil {
-			t.bases = append(t.bases, there.Set)
+			bases = append(bases, there.Set)
 		}
 	}
+	t.mixer = newMixer(t.cell.entry, t.cell.values, bases)
 	return t, nil
 }
 
@@ -55,18 +54,18 @@ func (t *trials) try(ctx context.Context, set []int) (Cell, error) {
 	if len(set) == 0 {
 		return t.cell.cell, nil
 	}
-	constants, values, _ := t.realise(t.turned(set))
-	if reason := t.row.lacks(values); reason != "" {
+	mixed := t.mixture(set)
+	if reason := t.row.lacks(mixed.values); reason != "" {
 		return Cell{Verdict: NotApplicable, Reason: reason}, nil
 	}
-	one := t.row.task(t.column, t.cell.entry, constants, t.cell.job.Options.MaxStates)
-	one.settle(values)
+	one := t.row.task(t.column, t.cell.entry, mixed.set, t.cell.job.Options.MaxStates)
+	one.settle(mixed.values)
 	if before, known := t.f.known(one.key); known && before.Verdict == Holds {
 		return before, nil
 	}
 	// The replays come first, because a known counterexample may be deeper than the search.
 	for _, f := range t.found {
-		c, err := one.entry.Compare(f, one.entry, constants, [2]string{})
+		c, err := one.entry.Compare(f, one.entry, mixed.set, [2]string{})
 		if errors.As(err, new(*traces.Divergence)) {
 			return Cell{Verdict: Violated}, err
 		} else if err != nil || c.Broken[1] || c.Caveat != "" && f.Loop == nil {
@@ -107,19 +106,19 @@ func (t *trials) learn(one *task) {
 	}
 }
 
-// turned are the values of the cell with the keys at some places turned.
-func (t *trials) turned(set []int) map[string]string {
-	values := maps.Clone(t.cell.values)
-	for _, i := range set {
-		values[t.keys[i].Key] = t.keys[i].Value
+// mixture returns the cell's constants with the keys at the given indexes changed, or nil if the model rejects them.
+func (t *trials) mixture(set []int) *mixture {
+	changes := map[string]string{}
+	for _, i := range slices.Sorted(slices.Values(set)) { // If two keys name one constant, the later key wins.
+		changes[t.keys[i].Key] = t.keys[i].Value
 	}
-	return values
+	return t.mixer.with(changes)
 }
 
 // meaningful are those of some keys that can be turned together: a key may need
 // another to have a meaning.
 func (t *trials) meaningful(set []int) []int {
-	if _, _, ok := t.realise(t.turned(set)); ok {
+	if t.mixture(set) != nil {
 		return set
 	}
 	var some []int
@@ -129,7 +128,7 @@ func (t *trials) meaningful(set []int) []int {
 			if slices.Contains(some, i) {
 				continue
 			}
-			if _, _, ok := t.realise(t.turned(append(slices.Clone(some), i))); ok {
+			if t.mixture(append(slices.Clone(some), i)) != nil {
 				some, more = append(some, i), true
 			}
 		}
@@ -141,8 +140,7 @@ func (t *trials) meaningful(set []int) []int {
 // applicable returns the changes of a fix, except those to a rule that another change removes.
 // The model rejects any value for such a rule.
 func (t *trials) applicable(fix []int) ([]Turned, error) {
-	set, _, _ := t.realise(t.turned(fix))
-	constants, err := t.cell.entry.Constants(set)
+	constants, err := t.cell.entry.Constants(t.mixture(fix).set)
 	if err != nil {
 		return nil, err
 	}
@@ -154,43 +152,6 @@ func (t *trials) applicable(fix []int) ([]Turned, error) {
 		}
 	}
 	return changes, nil
-}
-
-// realise finds constants under which everything has the wanted values. One that
-// a variant does not know may be known to another; so it begins with each.
-func (t *trials) realise(want map[string]string) (set, values map[string]string, ok bool) {
-	return realise(t.cell.entry, t.bases, want)
-}
-
-// realise finds constants of a model under which everything has the wanted
-// values. A value that is named may bring others along; so it begins with each
-// base, and names what differs until nothing does.
-func realise(e registry.Entry, bases []map[string]string, want map[string]string) (
-	set, values map[string]string, ok bool) {
-	const rounds = 4
-	for _, base := range bases {
-		set = maps.Clone(base)
-		for range rounds {
-			values = known.EffectiveValues(e, set)
-			if values == nil {
-				break
-			}
-			same := true
-			for name, value := range want {
-				if values[name] != value {
-					set[name], same = value, false
-				}
-			}
-			if !same {
-				continue
-			}
-			if _, err := e.Vocabulary(set); err != nil {
-				return nil, nil, false // they do not go together, however they are named
-			}
-			return set, values, true
-		}
-	}
-	return nil, nil, false
 }
 
 // known is a verdict that was found before, now or by an earlier run.
