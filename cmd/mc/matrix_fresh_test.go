@@ -46,19 +46,25 @@ func TestMatrixIsFresh(t *testing.T) {
 	if len(some) == 0 {
 		t.Fatalf("-rows %s: no row is of such a scenario; specs/matrix/rows.yml has them", *someRows)
 	}
-	for _, which := range []string{"generations", "releases", "branches"} {
+	var allColumns []matrix.Column
+	for _, which := range recordedSets {
 		columns, err := matrix.Columns(kafka.Variants, strings.Replace(which, "branches", otherBranches, 1))
 		if err != nil {
 			t.Fatal(err)
 		}
 		if *update {
 			record(t, which, among(t, which, matrix.NewTable(rows, columns), filled(t, some, columns, credited)))
-			continue
 		}
-		isRecorded(t, which, filled(t, some, columns, plain))
-		isRecorded(t, which, filled(t, sample(some), columns, credited))
+		allColumns = append(allColumns, columns...)
+	}
+	if !*update {
+		// The cache keeps no traces, so separate tables would repeat each trial that finds a violation.
+		isRecorded(t, filled(t, sample(some), allColumns, credited))
+		isRecorded(t, filled(t, some, allColumns, plain))
 	}
 }
+
+var recordedSets = []string{"generations", "releases", "branches"}
 
 // named are the rows that are asked for; all if none is.
 func named(rows []matrix.Row) (some []matrix.Row) {
@@ -108,14 +114,18 @@ func sample(rows []matrix.Row) (some []matrix.Row) {
 	return some
 }
 
-// isRecorded holds a table against the recorded one.
-func isRecorded(t *testing.T, which string, table *matrix.Table) {
+// isRecorded compares a table with the recorded ones.
+func isRecorded(t *testing.T, table *matrix.Table) {
 	t.Helper()
-	recorded, err := recordedTable(which)
-	if err != nil {
-		t.Fatal(err)
+	var recorded matrix.Recorded
+	for _, which := range recordedSets {
+		one, err := recordedTable(which)
+		if err != nil {
+			t.Fatal(err)
+		}
+		recorded.Tables = append(recorded.Tables, one)
 	}
-	differ, missing := table.Differences(&matrix.Recorded{Tables: []*matrix.Table{recorded}})
+	differ, missing := table.Differences(&recorded)
 	for _, d := range differ {
 		t.Error(d)
 	}
