@@ -2,8 +2,8 @@ package main
 
 import (
 	"bytes"
-	"cmp"
 	"encoding/json"
+	"fmt"
 	"maps"
 	"os"
 	"path/filepath"
@@ -13,6 +13,7 @@ import (
 
 	"mc/internal/cause"
 	"mc/internal/testtier"
+	"mc/model"
 	"mc/run/cure"
 	"mc/run/explore"
 	"mc/traces"
@@ -63,7 +64,10 @@ func TestCatalogPlaysResultOfCheck(t *testing.T) {
 	if len(names) < 81 {
 		t.Fatalf("the catalog plays only %d specs", len(names))
 	}
-	for _, name := range testtier.Sample(names, 10) {
+	// One script violates only guarantees that it does not check, and the other expects two violations.
+	names = append(testtier.Sample(names, 10), "divergence-after-power-failure-broken", "kafka-10101-broken")
+	slices.Sort(names)
+	for _, name := range slices.Compact(names) {
 		t.Run(name, func(t *testing.T) { wantResultOfCheck(t, engine, name) })
 	}
 }
@@ -96,7 +100,11 @@ func wantResultOfCheck(t *testing.T, engine *explore.Engine, name string) {
 			t.Errorf("step %d is %q, want %q", i, frame.Title, f.Title(i))
 		}
 	}
-	if want := cause.Of(cmp.Or(f.Violation, f)); x.CauseStep != want.Step || x.Cause != want.Text {
+	if f.Verdict != model.Violated && f.Closed != nil { // A file does not store the violation of an unchecked guarantee.
+		if line := fmt.Sprintf("Cause (step %d): %s Fixed by", x.CauseStep, x.Cause); !strings.Contains(printed, line) {
+			t.Errorf("the browser shows %q, but mc check prints:\n%s", line, printed)
+		}
+	} else if want := cause.Of(f); x.CauseStep != want.Step || x.Cause != want.Text {
 		t.Errorf("the cause is %q in step %d, want %+v", x.Cause, x.CauseStep, want)
 	}
 	if f.Closed == nil {
@@ -120,7 +128,14 @@ func wantResultOfCheck(t *testing.T, engine *explore.Engine, name string) {
 	if slices.Contains(stopsOnlyTheTrace, name) && strings.Contains(f.Closed.Words, "stops this trace, but") {
 		want = "still-fails"
 	}
-	if got := askExplorer[struct{ Verdict string }](t, engine, q); got.Verdict != want {
+	got := askExplorer[struct {
+		Verdict string
+		Ends    [2]explore.End
+	}](t, engine, q)
+	if f.Verdict == model.Violated && got.Ends[0].Claim != f.Property.Name {
+		t.Errorf("Compare versions tests %q, want %s", got.Ends[0].Claim, f.Property.Name)
+	}
+	if got.Verdict != want {
 		t.Errorf("the verdict on %v is %q, want %q", x.Other, got.Verdict, want)
 	}
 }

@@ -243,9 +243,9 @@ func (p *place) byImportance(properties []registry.Property) []registry.Property
 		}
 		return 1
 	}
-	keys := map[string][]int{}
+	keys, reported := map[string][]int{}, p.reportOrder()
 	for _, c := range properties {
-		checked, expected := slices.Index(p.spec.Check, c.Name), len(p.spec.Check)
+		checked, expected := slices.Index(reported, c.Name), len(reported)
 		if p.spec.Expect[c.Name].Verdict == model.Violated { // mc check prints the first of these.
 			expected = checked
 		}
@@ -256,4 +256,13 @@ func (p *place) byImportance(properties []registry.Property) []registry.Property
 		keys[c.Name] = []int{first(c.Name == p.place.Property), expected, impact, first(checked >= 0), first(isMain)}
 	}
 	return slices.SortedStableFunc(slices.Values(properties), func(a, b registry.Property) int { return slices.Compare(keys[a.Name], keys[b.Name]) })
+}
+
+// reportOrder returns the spec's properties in the order of the result of mc check.
+// A search keeps the spec's order, and a script uses the model's.
+func (p *place) reportOrder() []string {
+	if p.spec.Script() == nil {
+		return p.spec.Check
+	}
+	return slices.DeleteFunc(p.words.PropertyNames(), func(name string) bool { return !slices.Contains(p.spec.Check, name) })
 }
