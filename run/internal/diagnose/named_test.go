@@ -78,12 +78,16 @@ func replayNamedFix(t *testing.T, models registry.Models, f *traces.File) (chang
 	entry := models[0]
 	before, after := known.EffectiveValues(entry, f.Constants), known.EffectiveValues(entry, c.Constants)
 	constants, _ := entry.Constants(f.Constants)
+	remaining, _ := entry.Constants(c.Constants)
 	for _, k := range constants {
 		if before[k.Name] == after[k.Name] {
 			continue
 		}
 		changed = append(changed, k.Name)
-		if r.As == "" && k.Switch && !k.NotThere && known.Protects(entry.Variants(), k, before[k.Name]) {
+		// A fix may replace the mechanism that a safeguard protects. The switch then does not exist.
+		isRemoved := slices.ContainsFunc(remaining, func(now model.Constant) bool { return now.Name == k.Name && now.NotThere })
+		isSwitchInBoth := k.Switch && !k.NotThere && !isRemoved
+		if r.As == "" && isSwitchInBoth && known.Protects(entry.Variants(), k, before[k.Name]) {
 			t.Errorf("%s turns off the safeguard %s", r, k.Name)
 		}
 	}
@@ -145,7 +149,8 @@ func TestShippedFixesStopTheirTraces(t *testing.T) {
 	_, s := kafkaSuite()
 	counts := map[string]int{}
 	sample := strings.Fields(`kafka-9539-search-broken kafka-1382-broken kafka-2477-broken kafka-6604-broken kafka-15608-broken
-		kafka-14296-broken kafka-14372-progress-broken kafka-13790-broken-late-metadata kafka-16540-broken two-power-failures`)
+		kafka-14296-broken kafka-14372-progress-broken kafka-13790-broken-late-metadata kafka-16540-broken two-power-failures
+		lesson-last-known-leader`)
 	for _, spec := range failingSpecs(t, s, testtier.Pick(sample, nil)) {
 		t.Run(spec.Name, func(t *testing.T) {
 			entry, out := runSpec(t, s, spec)
