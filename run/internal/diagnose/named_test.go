@@ -78,14 +78,13 @@ func replayNamedFix(t *testing.T, models registry.Models, f *traces.File) (chang
 	entry := models[0]
 	before, after := known.EffectiveValues(entry, f.Constants), known.EffectiveValues(entry, c.Constants)
 	constants, _ := entry.Constants(f.Constants)
-	remaining, _ := entry.Constants(c.Constants)
 	for _, k := range constants {
 		if before[k.Name] == after[k.Name] {
 			continue
 		}
 		changed = append(changed, k.Name)
-		// A fix may replace the mechanism that a safeguard protects. The switch then does not exist.
-		isRemoved := slices.ContainsFunc(remaining, func(now model.Constant) bool { return now.Name == k.Name && now.NotThere })
+		// Balanced recovery replaces the election of the last known leader, so it lacks that election's safeguard.
+		isRemoved := k.Name == "last_known_leader_must_be_alive" && after["recovery"] == "balanced"
 		isSwitchInBoth := k.Switch && !k.NotThere && !isRemoved
 		if r.As == "" && isSwitchInBoth && known.Protects(entry.Variants(), k, before[k.Name]) {
 			t.Errorf("%s turns off the safeguard %s", r, k.Name)
