@@ -64,7 +64,7 @@ func TestCatalogPlaysResultOfCheck(t *testing.T) {
 	if len(names) < 81 {
 		t.Fatalf("the catalog plays only %d specs", len(names))
 	}
-	// One script violates only guarantees that it does not check, and the other expects two violations.
+	// Every sample includes a script that violates only unchecked guarantees, and a script that expects two violations.
 	names = append(testtier.Sample(names, 10), "divergence-after-power-failure-broken", "kafka-10101-broken")
 	slices.Sort(names)
 	for _, name := range slices.Compact(names) {

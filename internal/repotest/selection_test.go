@@ -74,7 +74,7 @@ type testCommand struct {
 
 // computedArguments has the values of the arguments that the scripts compute.
 var computedArguments = strings.NewReplacer(
-	`"${long_packages[@]}"`, "./...", // The area tests has the other packages that the tier affects.
+	`"${long_packages[@]}"`, "./...", // area_tests runs the other packages that the tier affects.
 	`-run "^($tests)\$" "./$(dirname "$file")"`, "-tagged ./...",
 	`test_matching "$tlc_tests"`, `MC_TLC= MC_TLA_CORPUS= go test ./... -run "$tlc_tests"`,
 	`test_matching "$corpus_tests"`, `MC_TLA_CORPUS= go test ./... -run "$corpus_tests"`,
@@ -167,8 +167,8 @@ func TestScriptsSelectEveryTest(t *testing.T) {
 	}
 }
 
-// The area tests selects its packages with the pattern tier_uses. The pattern must match each
-// function of testtier that tells the full tier from the ci tier, and each helper package that uses one.
+// The pattern tier_uses selects the packages of area_tests. It must match each function of testtier whose
+// result differs between the ci tier and the full tier, and each helper package that calls such a function.
 func TestAreaTestsSeesEveryUseOfTheTier(t *testing.T) {
 	testtier.Long(t)
 	pattern := firstGroup(regexp.MustCompile(`(?m)^tier_uses='(.+)'$`), readSource(t, ".ci/full"))

@@ -24,8 +24,8 @@ type mixer struct {
 	found  map[string]*mixture
 }
 
-// newMixer returns a mixer that starts from each base in turn,
-// because a constant that one version rejects may be valid in another.
+// newMixer returns a mixer for a cell. The bases are the cell's constants, followed by the row's constants in each version.
+// The mixer starts from each base in turn, because a constant that one version rejects may be valid in another.
 func newMixer(e registry.Entry, values map[string]string, bases []map[string]string) *mixer {
 	m := &mixer{entry: e, values: values, found: map[string]*mixture{}}
 	for _, set := range bases {
