@@ -8,6 +8,7 @@ import (
 
 	"mc/internal/explanation"
 	"mc/model"
+	"mc/run/registry"
 	"mc/traces"
 )
 
@@ -85,7 +86,9 @@ func (e *Engine) counterexample(p *place, q Question) (*traces.File, error) {
 	if q.Properties != nil {
 		candidates = slices.Concat(p.claims, p.asked)
 	}
-	for _, c := range p.byImportance(candidates) {
+	var violated []registry.Property
+	firstStep := map[string]int{}
+	for _, c := range candidates {
 		if goal(c) || q.Properties != nil && !slices.Contains(q.Properties, c.Name) {
 			continue
 		}
@@ -94,15 +97,19 @@ func (e *Engine) counterexample(p *place, q Question) (*traces.File, error) {
 			if err != nil {
 				return nil, err
 			}
-			if !judged.Decided {
-				continue
+			if judged.Decided {
+				violated, firstStep[c.Name] = append(violated, c), n
+				break
 			}
-			f, err := p.session.Between(0, n, p.meta(e, &c))
-			if err == nil {
-				f.Label(q.Labels)
-			}
-			return f, err
 		}
 	}
-	return nil, nil
+	c := p.mostImportant(violated)
+	if c == nil {
+		return nil, nil
+	}
+	f, err := p.session.Between(0, firstStep[c.Name], p.meta(e, c))
+	if err == nil {
+		f.Label(q.Labels)
+	}
+	return f, err
 }

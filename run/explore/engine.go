@@ -207,18 +207,19 @@ func (p *place) sameEvent(name string) string {
 	return ""
 }
 
-// trace is the course of a place as a file, about the worst that it comes to.
+// trace returns the session's steps as a file about the most important property that the last step decides.
 func (p *place) trace(e *Engine) (*traces.File, error) {
-	for _, c := range p.byImportance(p.claims) {
+	var decided []registry.Property
+	for _, c := range p.claims {
 		judged, err := p.session.Judge(c.Name)
 		if err != nil {
 			return nil, err
 		}
 		if judged.Decided {
-			return p.session.File(p.meta(e, &c))
+			decided = append(decided, c)
 		}
 	}
-	return p.session.File(p.meta(e, nil))
+	return p.session.File(p.meta(e, p.mostImportant(decided)))
 }
 
 // meta describes a trace that violates or reaches a property, which may be nil.
@@ -232,37 +233,4 @@ func (p *place) meta(e *Engine, decided *registry.Property) traces.Meta {
 		}
 	}
 	return meta
-}
-
-// byImportance orders properties for a trace that violates several. The property of the place comes first,
-// then the violations that the spec expects, and then the worst impact. No impact is worse than the main guarantee's.
-func (p *place) byImportance(properties []registry.Property) []registry.Property {
-	first := func(condition bool) int {
-		if condition {
-			return 0
-		}
-		return 1
-	}
-	keys, reported := map[string][]int{}, p.reportOrder()
-	for _, c := range properties {
-		checked, expected := slices.Index(reported, c.Name), len(reported)
-		if p.spec.Expect[c.Name].Verdict == model.Violated { // mc check prints the first of these.
-			expected = checked
-		}
-		isMain, impact := p.checksMainGuarantee(c.Name), p.entry.Impacts().Rank(c.Impact)
-		if isMain {
-			impact = 0
-		}
-		keys[c.Name] = []int{first(c.Name == p.place.Property), expected, impact, first(checked >= 0), first(isMain)}
-	}
-	return slices.SortedStableFunc(slices.Values(properties), func(a, b registry.Property) int { return slices.Compare(keys[a.Name], keys[b.Name]) })
-}
-
-// reportOrder returns the spec's properties in the order of the result of mc check.
-// A search keeps the spec's order, and a script uses the model's.
-func (p *place) reportOrder() []string {
-	if p.spec.Script() == nil {
-		return p.spec.Check
-	}
-	return slices.DeleteFunc(p.words.PropertyNames(), func(name string) bool { return !slices.Contains(p.spec.Check, name) })
 }

@@ -1,0 +1,81 @@
+package explore_test
+
+import (
+	"encoding/json"
+	"testing"
+
+	"mc/internal/testtier"
+	"mc/model"
+	"mc/run/explore"
+	"mc/run/specfile"
+)
+
+// In each row, a trace violates several properties. The request "example" runs mc check.
+func TestScreensShowTheViolationThatCheckPrints(t *testing.T) {
+	testtier.Long(t)
+	const (
+		script, search     = "kafka-10101-broken", "kip-101-data-loss"
+		loss, recovery, hw = "committed-on-leader", "recovered-is-durable", "hw-within-maximal-isr"
+	)
+	for _, row := range []struct {
+		name, spec      string
+		check, expected []string
+		want            string
+	}{
+		{"both expected", script, []string{recovery, loss}, []string{recovery, loss}, loss},
+		{"unexpected loss", script, []string{recovery, loss}, []string{recovery}, loss},
+		{"expected loss", script, []string{recovery, loss}, []string{loss}, recovery},
+		{"unchecked loss", script, []string{recovery}, nil, recovery},
+		{"nothing checked", "divergence-after-power-failure-broken", nil, nil, loss},
+		{"search with an unexpected loss", search, []string{hw, loss}, []string{hw}, loss},
+		{"search without expectations", search, []string{hw, loss}, nil, loss},
+	} {
+		t.Run(row.name, func(t *testing.T) {
+			spec, err := kafkaSuite.Embedded(row.spec)
+			if err != nil {
+				t.Fatal(err)
+			}
+			spec.Check, spec.Expect = row.check, map[string]specfile.Expectation{}
+			for _, name := range row.expected {
+				spec.Expect[name] = specfile.Expectation{Verdict: model.Violated}
+			}
+			e, place := explore.New(kafkaSuite, ""), explore.Place{Spec: row.spec}
+			e.Own, e.Workers = spec, 1
+
+			printed, steps := violationOf(t, e, explore.Question{Op: "example", Place: place})
+			if row.check != nil && printed != row.want {
+				t.Errorf("mc check prints %q, want %s", printed, row.want)
+			}
+			if row.spec == script { // The whole script violates both properties.
+				steps = answer[explore.Setting](t, e, explore.Question{Op: explore.AskPlace, Place: place, Brief: true}).Steps
+			}
+			if got, _ := violationOf(t, e, explore.Question{Op: "explain", Place: place, Steps: steps, Brief: true}); got != row.want {
+				t.Errorf("the browser explains %q, want %s", got, row.want)
+			}
+			compared := answer[explore.Worlds](t, e, explore.Question{Op: explore.AskWorlds, Place: place, Other: place, Steps: steps})
+			if got := compared.Ends[0].Claim; got != row.want {
+				t.Errorf("Compare versions tests %q, want %s", got, row.want)
+			}
+		})
+	}
+}
+
+func violationOf(t *testing.T, e *explore.Engine, q explore.Question) (property string, steps []string) {
+	t.Helper()
+	var reply struct {
+		Error  string
+		Answer struct {
+			Violated string
+			Film     pageFilm
+		}
+	}
+	text, err := json.Marshal(q)
+	if err != nil {
+		t.Fatal(err)
+	}
+	e.Serve(t.Context(), text, func(line []byte) { err = json.Unmarshal(line, &reply) })
+	if err != nil || reply.Error != "" {
+		t.Fatalf("%s: %v %s", q.Op, err, reply.Error)
+	}
+	return reply.Answer.Violated, reply.Answer.Film.Steps
+}
