@@ -63,6 +63,7 @@ var later = map[string]string{
 	"restart":                "a broker that stops itself",
 	"restart_before_fence":   "a broker that stops itself",
 	"loading_crashes":        "a broker that stops itself",
+	"torn_writes":            "a broker that stops itself",
 	"same_epoch_keeps_state": "a change within an epoch",
 
 	"fence_fetch": "two elections", "truncate_every_epoch_bump": "two elections", "reelection_resets_remotes": "two elections",
