@@ -189,3 +189,14 @@ func TestOwnValue(t *testing.T) {
 		}
 	}
 }
+
+// A follower that halts runs log recovery, so torn_writes changes its recovery point without any crash.
+func TestTornWritesActAfterAHalt(t *testing.T) {
+	testtier.Long(t)
+	const limit = 100_000
+	set := map[string]string{"generation": "hw-truncation", "replicas": "2", "min_insync_replicas": "1",
+		"records": "2", "fences": "3", "max_leader_epoch": "3"}
+	if look(t, set, limit).sum == look(t, with(set, "torn_writes", "on"), limit).sum {
+		t.Error("torn_writes=on changes no state")
+	}
+}
