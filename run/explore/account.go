@@ -82,32 +82,16 @@ func (e *Engine) counterexample(p *place, q Question) (*traces.File, error) {
 	if _, err := p.follow(q.Steps); err != nil {
 		return nil, err
 	}
-	candidates := p.claims
+	candidates := slices.Clone(p.claims)
 	if q.Properties != nil {
-		candidates = slices.Concat(p.claims, p.asked)
+		isUnwanted := func(c registry.Property) bool { return !slices.Contains(q.Properties, c.Name) }
+		candidates = slices.DeleteFunc(append(candidates, p.asked...), isUnwanted)
 	}
-	var violated []registry.Property
-	firstStep := map[string]int{}
-	for _, c := range candidates {
-		if goal(c) || q.Properties != nil && !slices.Contains(q.Properties, c.Name) {
-			continue
-		}
-		for n := range p.session.Steps() + 1 {
-			judged, err := p.session.JudgeAt(c.Name, n)
-			if err != nil {
-				return nil, err
-			}
-			if judged.Decided {
-				violated, firstStep[c.Name] = append(violated, c), n
-				break
-			}
-		}
-	}
-	c := p.mostImportant(violated)
+	c, step, err := p.findProperty(slices.DeleteFunc(candidates, goal), 0)
 	if c == nil {
-		return nil, nil
+		return nil, err
 	}
-	f, err := p.session.Between(0, firstStep[c.Name], p.meta(e, c))
+	f, err := p.session.Between(0, step, p.meta(e, c))
 	if err == nil {
 		f.Label(q.Labels)
 	}

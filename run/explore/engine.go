@@ -207,19 +207,13 @@ func (p *place) sameEvent(name string) string {
 	return ""
 }
 
-// trace returns the session's steps as a file about the most important property that the last step decides.
+// trace returns the session's steps as a file about the most important property that the last step violates or reaches.
 func (p *place) trace(e *Engine) (*traces.File, error) {
-	var decided []registry.Property
-	for _, c := range p.claims {
-		judged, err := p.session.Judge(c.Name)
-		if err != nil {
-			return nil, err
-		}
-		if judged.Decided {
-			decided = append(decided, c)
-		}
+	c, _, err := p.findProperty(p.claims, p.session.Steps())
+	if err != nil {
+		return nil, err
 	}
-	return p.session.File(p.meta(e, p.mostImportant(decided)))
+	return p.session.File(p.meta(e, c))
 }
 
 // meta describes a trace that violates or reaches a property, which may be nil.

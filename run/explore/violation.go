@@ -3,20 +3,47 @@ package explore
 // This file chooses the property to show if a trace violates several.
 
 import (
+	"cmp"
+	"maps"
 	"slices"
 
 	"mc/internal/judge"
+	"mc/run/internal/check"
 	"mc/run/internal/modes"
 	"mc/run/registry"
 )
 
-// mostImportant chooses among the properties that a trace violates or reaches. It returns nil if there are none.
-// Unless the place names a property, the result is the violation that mc check prints for the spec.
-func (p *place) mostImportant(decided []registry.Property) *registry.Property {
+// findProperty returns the most important property that the session violates or reaches at step from or later,
+// and the first such step. It returns an evaluation error only if it finds no property.
+func (p *place) findProperty(properties []registry.Property, from int) (_ *registry.Property, step int, firstErr error) {
+	var decided []registry.Property
+	steps := map[string]int{}
+	for _, c := range properties {
+		for n := from; n <= p.session.Steps(); n++ {
+			judged, err := p.session.JudgeAt(c.Name, n)
+			if err != nil {
+				firstErr = cmp.Or(firstErr, err)
+				break
+			}
+			if judged.Decided {
+				decided, steps[c.Name] = append(decided, c), n
+				break
+			}
+		}
+	}
+	if decided == nil {
+		return nil, 0, firstErr
+	}
+	c := p.mostImportant(decided, steps)
+	return c, steps[c.Name], nil
+}
+
+// mostImportant returns the property that the place names, or else the one that judge.Trace prefers. It sorts decided.
+func (p *place) mostImportant(decided []registry.Property, steps map[string]int) *registry.Property {
 	if i := slices.IndexFunc(decided, func(c registry.Property) bool { return c.Name == p.place.Property }); i >= 0 {
 		return &decided[i]
 	}
-	listed := p.listedProperties()
+	listed, earliest := p.listedProperties(), slices.Min(slices.Collect(maps.Values(steps)))
 	slices.SortStableFunc(decided, func(a, b registry.Property) int { return slices.Compare(p.rank(a, listed), p.rank(b, listed)) })
 	var candidates []judge.Candidate[registry.Property]
 	for _, c := range decided {
@@ -24,18 +51,21 @@ func (p *place) mostImportant(decided []registry.Property) *registry.Property {
 		if e, ok := p.spec.Expect[c.Name]; ok {
 			isExpected = e.HasTrace()
 		}
-		isFailure := !isExpected && slices.Contains(listed, c.Name)
-		candidates = append(candidates, judge.Candidate[registry.Property]{Trace: &c, Unmet: isFailure})
+		candidates = append(candidates, judge.Candidate[registry.Property]{
+			Trace:    &c,
+			Unmet:    !isExpected && slices.Contains(listed, c.Name),
+			Earliest: p.isModule() && steps[c.Name] == earliest,
+		})
 	}
 	return judge.Trace(candidates, judge.InOrder)
 }
 
 // listedProperties returns the properties that the report of mc check lists for the spec, in that report's order.
-// It returns nil for a search without expectations, whose report starts with the worst impact.
+// It returns nil if the report lists causes instead, so that the worst impact comes first.
 func (p *place) listedProperties() (names []string) {
 	isScript := p.spec.Script() != nil
 	switch {
-	case !isScript && len(p.spec.Expect) == 0:
+	case check.GroupsByCause(p.entry, p.spec):
 		return nil
 	case !isScript && p.spec.Check != nil:
 		return p.spec.Check
@@ -54,7 +84,8 @@ func (p *place) listedProperties() (names []string) {
 }
 
 // rank returns the sort key of a property. The listed invariants come first, then the guarantees that
-// mc check observes along a script, and then the worst impact. No impact is worse than the main guarantee's.
+// mc check observes along a script, and then the worst impact. The main guarantee counts as the worst impact.
+// Among equal impacts, a checked property comes first, and then the main guarantee.
 func (p *place) rank(c registry.Property, listed []string) []uint {
 	position, observed := -1, -1
 	if !goal(c) {
@@ -71,6 +102,7 @@ func (p *place) rank(c registry.Property, listed []string) []uint {
 	return []uint{uint(position), uint(observed), uint(impact), firstIf(slices.Contains(p.spec.Check, c.Name)), firstIf(isMain)}
 }
 
+// firstIf returns a sort key that puts true before false.
 func firstIf(condition bool) uint {
 	if condition {
 		return 0

@@ -2,6 +2,8 @@ package explore_test
 
 import (
 	"encoding/json"
+	"os"
+	"path/filepath"
 	"testing"
 
 	"mc/internal/testtier"
@@ -43,7 +45,7 @@ func TestScreensShowTheViolationThatCheckPrints(t *testing.T) {
 			e.Own, e.Workers = spec, 1
 
 			printed, steps := violationOf(t, e, explore.Question{Op: "example", Place: place})
-			if row.check != nil && printed != row.want {
+			if row.check != nil && printed != row.want { // Without a check, the result is the whole script and names no property.
 				t.Errorf("mc check prints %q, want %s", printed, row.want)
 			}
 			if row.spec == script { // The whole script violates both properties.
@@ -57,6 +59,30 @@ func TestScreensShowTheViolationThatCheckPrints(t *testing.T) {
 				t.Errorf("Compare versions tests %q, want %s", got, row.want)
 			}
 		})
+	}
+}
+
+func TestModuleShowsItsEarliestViolation(t *testing.T) {
+	for _, row := range []struct{ invariants, want string }{
+		{"A == n < 3  B == n < 1", "B"},
+		{"A == n < 2  B == n < 2", "A"},
+		{"A == n < 2  B == <<TRUE, TRUE>>[n + 1]", "A"}, // B has no value if A is false.
+	} {
+		base := filepath.Join(t.TempDir(), "M")
+		for extension, text := range map[string]string{
+			".tla": "---- MODULE M ----\nEXTENDS Naturals\nVARIABLE n\nInit == n = 0\nInc == n' = n + 1\n" + row.invariants + "\n====\n",
+			".cfg": "INIT Init NEXT Inc INVARIANT A B",
+		} {
+			if err := os.WriteFile(base+extension, []byte(text), 0o600); err != nil {
+				t.Fatal(err)
+			}
+		}
+		e := explore.New(puzzles(), "")
+		e.Own = specfile.ForModule(base + ".tla")
+		q := explore.Question{Op: "explain", Place: explore.Place{Spec: e.Own.Name}, Steps: []string{"Inc", "Inc", "Inc"}, Brief: true}
+		if got, _ := violationOf(t, e, q); got != row.want {
+			t.Errorf("%s: the browser explains %q, want %s", row.invariants, got, row.want)
+		}
 	}
 }
 

@@ -16,6 +16,7 @@ import (
 	"mc/run/internal/diagnose"
 	"mc/run/internal/releases"
 	"mc/run/registry"
+	"mc/run/specfile"
 	"mc/run/widen"
 	"mc/traces"
 )
@@ -28,11 +29,13 @@ type violation struct {
 	command  func() string // repeats its search
 }
 
-// groups reports whether a check's violations are grouped. A spec with expectations or a
-// script is about particular properties, so its report lists those.
-func (q Request) groups() bool {
-	return !q.IsQuestion() && q.Entry.Variants().Key() != "" && len(q.Spec.Expect) == 0 && q.Spec.Script() == nil
+// GroupsByCause reports whether the check of a spec groups its violations by cause. A spec with
+// expectations or a script is about particular properties, so its report lists those.
+func GroupsByCause(e registry.Entry, spec *specfile.Spec) bool {
+	return e.Variants().Key() != "" && len(spec.Expect) == 0 && spec.Script() == nil
 }
+
+func (q Request) groups() bool { return !q.IsQuestion() && GroupsByCause(q.Entry, q.Spec) }
 
 // violations returns the counterexamples of a report, including those of its widening.
 func (q Request) violations(r *report.Report) (all []violation) {
