@@ -197,7 +197,7 @@ func (l *lowerer) step(e *ir.Expr, s scope, name naming, args []*environment) *n
 	if body.is(value.False) {
 		return body
 	}
-	n := node{op: opStep, index: l.program.actionIndex[name.Name], args: []*node{body}}
+	n := node{op: opStep, index: l.program.actionIndex[name.Name], args: []*node{body}, hasStep: true}
 	n.banks = 1 << 1 // A step is an action even if it has no primes.
 	if l.probes != nil {
 		l.probes.steps = append(l.probes.steps, site{n.index, args})

@@ -94,6 +94,8 @@ func (p *Program) conjuncts(list []*eval.Term, sc *scope, at place, next continu
 		case variable >= 0 || t.Kind() == eval.If || !p.isComplete(at) && t.MayBranch():
 			rest := newContinuation(func(at place) operation { return p.conjuncts(list, sc, at, next) })
 			return sequence(append(ops, p.branching(t, variable, sc, at, rest))...)
+		case t.HasNamedAction():
+			return sequence(append(ops, p.giveUp(t, "a choice of actions after the last assignment is not compiled"))...)
 		case !p.isDefined(t, at):
 			return sequence(append(ops, new(fallback))...)
 		default:
