@@ -136,6 +136,20 @@ func (g *typedGenerator) addSteps(p *problem, c typedContext) *problem {
 	return g.conclude(p, func() string { return `\A i \in Procs : ` + g.expression("B", c.with("i", "M")) })
 }
 
+// definitionProblem returns a problem whose action evaluates one definition in different next states.
+func definitionProblem(g *typedGenerator) *problem {
+	p, c := g.declare()
+	if p == nil {
+		return nil
+	}
+	c.depth = 1
+	p.define("Begin", g.action(typedContext{depth: 1}, c.variables, ""))
+	p.define("Changes", "IF x' = x THEN 0 ELSE 1")
+	alternative := func() string { return fmt.Sprintf(`(%s /\ Changes = %d)`, g.action(c, c.variables, "'"), g.IntN(2)) }
+	p.actions = []string{p.define("A1", fmt.Sprintf(`TRUE /\ (%s \/ %s)`, alternative(), alternative()))}
+	return g.conclude(p, func() string { return g.expression("B", c) })
+}
+
 // boundsProblem returns a problem with an infinite type. Its invariant is often false in one state beyond the bounds.
 func boundsProblem(g *typedGenerator) *problem {
 	p, c := g.declare()

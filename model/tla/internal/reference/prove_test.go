@@ -140,6 +140,7 @@ func TestRandomProofs(t *testing.T) {
 		{"values", typedProblem, 120, 3500, 4, []string{"with an error", "with a bound"}},
 		{"processes", processProblem, 60, 1500, 10, []string{"with symmetry"}},
 		{"bounds", boundsProblem, 60, 2000, 4, []string{"closed under their steps", "with a state beyond the bounds", "with a choice beyond the bounds"}},
+		{"definitions", definitionProblem, 20, 300, 4, nil},
 		// The circuit lacks ENABLED with a variable that an instance replaces by an expression.
 		{"instances", instanceProblem, 20, 500, 70, nil},
 	} {
