@@ -89,6 +89,9 @@ func interchangeable(r *rand.Rand) (m *model.Model[State], p *Protocol, set map[
 		set = map[string]string{"generation": "kip-966", "dir_failures": "2", "reassignments": "1", "admin_unclean_elections": "1",
 			"disk_replacements": "1", "max_leader_epoch": "5"}
 	}
+	if r.IntN(25) == 0 { // Here a reassignment or a controlled shutdown often replaces the leader.
+		set = map[string]string{"generation": "kip-966", "reassignment": "process", "reassignments": "3", "clean_stops": "2", "max_leader_epoch": "5"}
+	}
 	set["next_leader"] = "any"
 	for _, key := range []string{"fences", "unfences", "kills", "max_leader_epoch"} { // so that there are elections
 		if set[key] == "" && r.IntN(2) == 0 {
@@ -221,9 +224,6 @@ func TestInterchangeable(t *testing.T) {
 		return ""
 	})
 	for _, rule := range []string{"Fence", "Unfence", "Restart", "ShutDown", "AlterPartition", "Reassign", "RemoveReplica", "ReportDir"} {
-		if rule == "Reassign" && !testtier.Full() {
-			continue // It takes hundreds of mixtures to reach this election.
-		}
 		if !elections[rule] && !testing.Short() {
 			t.Errorf("no %s has elected anybody", rule)
 		}
