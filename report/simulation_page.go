@@ -42,6 +42,9 @@ func (s *Simulation) Explanation(style Style, labels page.Labels) *explanation.E
 	default:
 		p.Status, p.Answer = page.Incomplete, p.Answer+" (simulation is not exhaustive)"
 	}
+	if p.Status == page.Fails && s.Inconclusive != "" {
+		p.Answer += "; " + s.Inconclusive
+	}
 	p.Answer += s.Omissions().Suffix()
 	if style.Verbose || labels.Scope == nil && (s.Subject.Setup == "" || s.Trace() == nil) {
 		labels.Scope = []string{s.Subject.taken(), "Model " + s.Model + under(s.Model, s.Constants)}

@@ -33,3 +33,15 @@ func TestSimulation(t *testing.T) {
 		}
 	}
 }
+
+func TestFailedSimulationStatesItsLimit(t *testing.T) {
+	s := &Simulation{Subject: Subject{Name: "toy"}, Model: "toy", Inconclusive: "the memory limit was reached after 2 complete walks",
+		Properties: []Walked{{Name: "safe", Kind: model.Always, Premise: true}, {Name: "wrong", Kind: model.Always, Found: true}}}
+	var text strings.Builder
+	if err := s.Text(&text, Style{}); err != nil {
+		t.Fatal(err)
+	}
+	if verdict, _, _ := strings.Cut(text.String(), "\n"); !strings.Contains(verdict, "violated; "+s.Inconclusive) {
+		t.Errorf("the verdict omits the limit: %s", verdict)
+	}
+}

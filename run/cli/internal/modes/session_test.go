@@ -165,10 +165,11 @@ func (s *session) readCheck(o output) result {
 // readSimulation reads the JSON result of mc simulate.
 func (s *session) readSimulation(o output) result {
 	var out struct {
-		Steps       int
-		Timeout     bool `json:"ended_by_clock"`
-		Interrupted bool
-		Properties  []struct {
+		Steps        int
+		Timeout      bool `json:"ended_by_clock"`
+		Interrupted  bool
+		Inconclusive string
+		Properties   []struct {
 			Name  string
 			Found bool
 		}
@@ -185,7 +186,7 @@ func (s *session) readSimulation(o output) result {
 	r := result{outcome: s.classify(o.code, violated), code: o.code}
 	switch {
 	case r.outcome != passed:
-	case out.Timeout || out.Interrupted || s.Has("exit") || o.code == verdict.Inconclusive:
+	case out.Timeout || out.Interrupted || out.Inconclusive != "" || s.Has("exit") || o.code == verdict.Inconclusive:
 		r.outcome = incomplete
 	case out.Steps == 0:
 		r.outcome = unexpected

@@ -122,6 +122,8 @@ func (c cell) isEssential() bool {
 	switch {
 	case c.mode.slow || c.modifiers == nil:
 		return c.modifiers == nil
+	case c.mode.command == simulate && c.modifierNames() == "continue+memory":
+		return c.Is("none")
 	case c.Stops():
 		return len(c.modifiers) == 1 && c.Is("none", "postcondition")
 	}
