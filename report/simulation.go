@@ -43,7 +43,7 @@ type Simulation struct {
 	Unshortened bool // the model has effects, so its traces are whole walks
 	Stale       bool // a PlusCal translation does not match its algorithm
 	Constrained bool // a constraint can also end a walk
-	// Inconclusive says why the walks tested too little to count as a pass. It is usually empty.
+	// Inconclusive says why the walks tested too little to count as a pass, or which limit stopped them. It is usually empty.
 	Inconclusive string
 	Encoding     []string // as in simulate.Result
 

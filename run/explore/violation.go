@@ -3,7 +3,6 @@ package explore
 // This file chooses the property to show if a trace violates several.
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 
@@ -13,32 +12,33 @@ import (
 	"mc/run/registry"
 )
 
-// findProperty returns the most important property that the session violates or reaches at step from or later,
-// and the first such step. It returns an evaluation error only if it finds no property.
-func (p *place) findProperty(properties []registry.Property, from int) (_ *registry.Property, step int, firstErr error) {
-	var decided []registry.Property
+// findProperty returns the most important property that the session violates or reaches from firstStep onward,
+// and the first step that does so. As in a search, an evaluation error is the result if it precedes every such property.
+func (p *place) findProperty(properties []registry.Property, firstStep int) (*registry.Property, int, error) {
 	steps := map[string]int{}
-	for _, c := range properties {
-		for n := from; n <= p.session.Steps(); n++ {
-			judged, err := p.session.JudgeAt(c.Name, n)
-			if err != nil {
-				firstErr = cmp.Or(firstErr, err)
-				break
+	isUndecided := func(c registry.Property) bool { _, ok := steps[c.Name]; return !ok }
+	for n := firstStep; n <= p.session.Steps(); n++ {
+		for _, c := range properties {
+			if !isUndecided(c) {
+				continue
 			}
-			if judged.Decided {
-				decided, steps[c.Name] = append(decided, c), n
-				break
+			switch judged, err := p.session.JudgeAt(c.Name, n); {
+			case err != nil && len(steps) == 0:
+				return nil, 0, err
+			case err == nil && judged.Decided:
+				steps[c.Name] = n
 			}
 		}
 	}
-	if decided == nil {
-		return nil, 0, firstErr
+	if len(steps) == 0 {
+		return nil, 0, nil
 	}
-	c := p.mostImportant(decided, steps)
+	c := p.mostImportant(slices.DeleteFunc(slices.Clone(properties), isUndecided), steps)
 	return c, steps[c.Name], nil
 }
 
-// mostImportant returns the property that the place names, or else the one that judge.Trace prefers. It sorts decided.
+// mostImportant returns the property that the place names, or else the one that judge.Trace prefers.
+// The map steps has the first step that violates or reaches each property. The function reorders the slice.
 func (p *place) mostImportant(decided []registry.Property, steps map[string]int) *registry.Property {
 	if i := slices.IndexFunc(decided, func(c registry.Property) bool { return c.Name == p.place.Property }); i >= 0 {
 		return &decided[i]

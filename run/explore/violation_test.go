@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"mc/internal/testtier"
@@ -67,6 +68,8 @@ func TestModuleShowsItsEarliestViolation(t *testing.T) {
 		{"A == n < 3  B == n < 1", "B"},
 		{"A == n < 2  B == n < 2", "A"},
 		{"A == n < 2  B == <<TRUE, TRUE>>[n + 1]", "A"}, // B has no value if A is false.
+		{"A == <<TRUE, TRUE>>[n + 1]  B == n < 1", "B"},
+		{"A == <<TRUE, TRUE>>[n + 1]  B == n < 2", ""}, // The evaluation error comes first.
 	} {
 		base := filepath.Join(t.TempDir(), "M")
 		for extension, text := range map[string]string{
@@ -80,7 +83,11 @@ func TestModuleShowsItsEarliestViolation(t *testing.T) {
 		e := explore.New(puzzles(), "")
 		e.Own = specfile.ForModule(base + ".tla")
 		q := explore.Question{Op: "explain", Place: explore.Place{Spec: e.Own.Name}, Steps: []string{"Inc", "Inc", "Inc"}, Brief: true}
-		if got, _ := violationOf(t, e, q); got != row.want {
+		if row.want == "" {
+			if _, err := e.Answer(t.Context(), q, nil); err == nil || !strings.Contains(err.Error(), "outside the domain") {
+				t.Errorf("%s: the error is %v, want that of A", row.invariants, err)
+			}
+		} else if got, _ := violationOf(t, e, q); got != row.want {
 			t.Errorf("%s: the browser explains %q, want %s", row.invariants, got, row.want)
 		}
 	}

@@ -82,20 +82,6 @@ func (g *generator) step(n *node, p position, next testCode) testCode {
 	}
 }
 
-// testedStep returns the code of an opStep that is a predicate, because every variable already has a value.
-// The evaluation stops at the first true action, which therefore names the step.
-func (g *generator) testedStep(n *node) valueCode {
-	body := g.value(n.args[0])
-	if !n.hasStep { // An inner action keeps the name of its outer action.
-		return body
-	}
-	step := g.stepCode(n)
-	return func(m *Machine) value.Value {
-		m.step = step
-		return body(m)
-	}
-}
-
 // Describe is like Next, but it is slower and describes each step.
 func (m *Machine) Describe(s State, yield func(step Step, successor State) bool) error {
 	return m.nextPlain(s, func(_ int, successor State) bool { return yield(m.describe(m.step), successor) })

@@ -69,7 +69,6 @@ type node struct {
 	// hasChoice marks a node that may have a disjunction or an \E in such a place.
 	hasChoice bool
 	// hasStep marks a node that is or contains the opStep of one of Program.actions.
-	// Its evaluation sets Machine.step, so its value is never cached.
 	hasStep bool
 	// isDefinition marks the expansion of a call, which other formulas may also contain.
 	isDefinition bool

@@ -91,11 +91,9 @@ func (p *Program) conjuncts(list []*eval.Term, sc *scope, at place, next continu
 				return sequence(append(ops, new(fallback))...)
 			}
 			ops, at = append(ops, p.assign(t.Arg(0).Shape(), t.Arg(1), sc, nextBase)), at.with(variable)
-		case variable >= 0 || t.Kind() == eval.If || !p.isComplete(at) && t.MayBranch():
+		case variable >= 0 || t.Kind() == eval.If || t.HasNamedAction() || !p.isComplete(at) && t.MayBranch():
 			rest := newContinuation(func(at place) operation { return p.conjuncts(list, sc, at, next) })
 			return sequence(append(ops, p.branching(t, variable, sc, at, rest))...)
-		case t.HasNamedAction():
-			return sequence(append(ops, p.giveUp(t, "a choice of actions after the last assignment is not compiled"))...)
 		case !p.isDefined(t, at):
 			return sequence(append(ops, new(fallback))...)
 		default:

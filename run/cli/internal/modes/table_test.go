@@ -122,7 +122,7 @@ func (c cell) isEssential() bool {
 	switch {
 	case c.mode.slow || c.modifiers == nil:
 		return c.modifiers == nil
-	case c.mode.command == simulate && c.modifierNames() == "continue+memory":
+	case c.mode.command == simulate && c.modifierNames() == "continue+memory": // The exit code of the violation does not show the limit.
 		return c.Is("none")
 	case c.Stops():
 		return len(c.modifiers) == 1 && c.Is("none", "postcondition")
