@@ -122,7 +122,8 @@ func compareCoarse(t *testing.T, m *model.Model[kafka.State], reference *core.Sy
 	return want, missed(got.views, want.views), missed(got.violations, want.violations)
 }
 
-// The reference is the unreduced model, or for four replicas the reduced one.
+// The reference is the unreduced model, or for four replicas the reduced one. The reduced model can
+// reach spurious views, so a larger and at least equally deep search of the unreduced model decides each difference.
 func TestCoarseModelReachesEveryView(t *testing.T) {
 	r, total := newRand(), map[string]int{}
 	limit := testtier.Pick(5_000, 60_000)
@@ -133,6 +134,14 @@ func TestCoarseModelReachesEveryView(t *testing.T) {
 			reference = reference.Abstract(nil)
 		}
 		want, views, violations := compareCoarse(t, m, reference, limit)
+		if views > 0 && violations == 0 && set["replicas"] == "4" {
+			var unreduced *reach
+			unreduced, views, violations = compareCoarse(t, m, core.Of(m), 3_000_000)
+			t.Logf("%v: the unreduced search has depth %d; complete: %t", set, unreduced.depth, unreduced.whole)
+			if !unreduced.whole && unreduced.depth < want.depth {
+				t.Errorf("%v: the unreduced search ends before depth %d", set, want.depth)
+			}
+		}
 		if views+violations > 0 {
 			t.Errorf("%v: the coarse model misses %d views and %d violations", set, views, violations)
 		}
