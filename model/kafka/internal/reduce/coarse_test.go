@@ -134,7 +134,8 @@ func TestCoarseModelReachesEveryView(t *testing.T) {
 			reference = reference.Abstract(nil)
 		}
 		want, views, violations := compareCoarse(t, m, reference, limit)
-		if views > 0 && violations == 0 && set["replicas"] == "4" {
+		mayBeSpurious := set["replicas"] == "4" && views > 0 && violations == 0
+		if mayBeSpurious {
 			var unreduced *reach
 			unreduced, views, violations = compareCoarse(t, m, core.Of(m), 3_000_000)
 			t.Logf("%v: the unreduced search has depth %d; complete: %t", set, unreduced.depth, unreduced.whole)
