@@ -8,24 +8,36 @@ import (
 	"mc/model/tla/internal/flattest"
 )
 
-// After UNCHANGED of every variable, each true action is still a step of its own.
-func TestActionAfterTheLastAssignmentNamesItsStep(t *testing.T) {
-	const module = `VARIABLE x
-Init == x = 1
-Never == x = 5 /\ x' = 0
-Any == \E v \in 0..0 : x' \in 0..2
-At(v) == x = v /\ x' < 3
-Next == Never \/ (UNCHANGED x /\ `
-	for choice, want := range map[string]string{
-		`Any`:                   "Any",
-		`(At(7) \/ Any)`:        "Any",
-		`\E v \in 0..2 : At(v)`: "At",
-		`\E v \in 0..x : At(v)`: "At",
-		`(At(7) \/ At(x))`:      "At",
-		`(At(1) \/ Any)`:        "At Any",
-		`(Any \/ At(1))`:        "Any At",
+// After UNCHANGED of every variable, a choice is one action, and its evaluation stops at the first true alternative.
+func TestChoiceAfterTheLastAssignmentIsOneAction(t *testing.T) {
+	const module = `VARIABLES x, y
+vars == <<x, y>>
+Keep(v) == UNCHANGED v
+Init == x = 1 /\ y = 1
+Never == x = 5 /\ x' = 0 /\ y' = 0
+Any == \E v \in 0..0 : x' \in 1..1
+At(v) == x = v /\ x' = v
+Undefined == <<TRUE>>[x' + 1]
+Old == At(7) \/ Any
+Wrapped == (UNCHANGED x /\ (At(7) \/ Any \/ Undefined)) \/ At(9)
+Next == Never \/ `
+	for relation, want := range map[string]string{
+		`(UNCHANGED vars /\ Any)`:                      "Any",
+		`(UNCHANGED vars /\ At(1))`:                    "At",
+		`(UNCHANGED vars /\ Old)`:                      "Old",
+		`(UNCHANGED vars /\ (At(7) \/ Any))`:           "Next",
+		`(UNCHANGED vars /\ (At(1) \/ Any))`:           "Next",
+		`(UNCHANGED vars /\ (At(7) \/ At(8)))`:         "",
+		`(UNCHANGED vars /\ \E v \in 0..2 : At(v))`:    "Next",
+		`(UNCHANGED vars /\ \E v \in 0..x : At(v))`:    "Next",
+		`(UNCHANGED vars /\ (Any \/ Undefined))`:       "Next",
+		`(Keep(vars) /\ (Any \/ Undefined))`:           "Next",
+		`(x' = x /\ y' = y /\ (Any \/ Undefined))`:     "Next",
+		`(UNCHANGED y /\ Wrapped)`:                     "Wrapped",
+		`(UNCHANGED y /\ x > 0 /\ (At(1) \/ Any))`:     "At Any",
+		`(y' = y /\ (At(1) \/ Any) /\ UNCHANGED vars)`: "At Any",
 	} {
-		spec := loadSlip(t, module+choice+")", "INIT Init NEXT Next")
+		spec := loadSlip(t, module+relation, "INIT Init NEXT Next")
 		for _, sys := range []*core.System{spec.System(), spec.System().Labelled()} {
 			var states []core.State
 			var names []string
@@ -35,11 +47,11 @@ Next == Never \/ (UNCHANGED x /\ `
 				err = stepper.Successors(states[i].Ptr(), func(st *core.Step) { names = append(names, sys.Rules[st.Action.Rule].Name) })
 			}
 			if err != nil || strings.Join(names, " ") != want {
-				t.Errorf("%s: the steps are %v (%v), want %s", choice, names, err, want)
+				t.Errorf("%s: the steps are %v (%v), want %s", relation, names, err, want)
 			}
 		}
 		if _, err := flattest.Audit(spec.System(), 10); err != nil {
-			t.Errorf("%s: %v", choice, err)
+			t.Errorf("%s: %v", relation, err)
 		}
 	}
 }

@@ -136,7 +136,6 @@ func (l *lowerer) create(s scope, n node) *node {
 	for i, a := range n.args {
 		a.uses++
 		n.unfoldable = n.unfoldable || a.unfoldable
-		n.hasStep = n.hasStep || a.hasStep
 		switch {
 		case len(n.slots) > 0 && i > 0:
 			a.hoisted = a.hoisted || a.owner() < n.slots[0].index

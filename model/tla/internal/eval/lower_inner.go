@@ -38,9 +38,7 @@ func (name innerNaming) arguments() []*environment {
 func (l *lowerer) outerStep(e *ir.Expr, s scope, outer naming, params, bound []*environment) *node {
 	name := innerNaming{Action: outer.Action, place: outer.place, outer: l.program.actionIndex[outer.Name], params: params, bound: bound}
 	name.outerArgs = name.arguments()
-	step := l.innerStep(s, name, l.innerRelation(e, s, name))
-	step.hasStep = true
-	return step
+	return l.innerStep(s, name, l.innerRelation(e, s, name))
 }
 
 func (l *lowerer) innerStep(s scope, name innerNaming, body *node) *node {

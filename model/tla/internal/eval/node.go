@@ -68,8 +68,6 @@ type node struct {
 	hasUniversal bool
 	// hasChoice marks a node that may have a disjunction or an \E in such a place.
 	hasChoice bool
-	// hasStep marks a node that is or contains the opStep of one of Program.actions.
-	hasStep bool
 	// isDefinition marks the expansion of a call, which other formulas may also contain.
 	isDefinition bool
 	// isEntry marks the opSlot of a scope; see lowerer.entering.

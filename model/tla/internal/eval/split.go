@@ -26,6 +26,8 @@ type naming struct {
 	wrapped    bool // the part is inside a wrapper; see wrapper.go
 	isRelation bool // the part is the call of a wrapped relation
 
+	unchanged variableSet // the variables that the wrappers assign before the part
+
 	subaction *subaction // nil while TLC would split further; only lowering sets it
 	place     place      // set only while inner actions are lowered
 }
@@ -46,6 +48,10 @@ func endsSubaction(e *ir.Expr) bool {
 
 // split returns the parts of e that may be different actions, and their naming.
 func (p *Program) split(e *ir.Expr, name naming) ([]*ir.Expr, naming) {
+	// Once every variable has a value, TLC tests a choice as a predicate and stops at its first true alternative.
+	if isChoice := e.Op == ir.Or || e.Op == ir.Exists; isChoice && name.unchanged.isComplete() {
+		return nil, name
+	}
 	switch e.Op {
 	case ir.Or, ir.Let:
 		return e.Args, name
@@ -61,15 +67,17 @@ func (p *Program) split(e *ir.Expr, name naming) ([]*ir.Expr, naming) {
 		}
 		if effect := onlyEffect(e); !name.nested && !p.options.WholeWrappers && namedAlternatives(effect) != nil {
 			name.wrapped, name.isRelation = true, callsRelation(effect)
+			name.unchanged = p.addUnchanged(name.unchanged, e.Args[:slices.Index(e.Args, effect)])
 			return []*ir.Expr{effect}, name
 		}
 	case ir.Call:
 		if def := e.Def; !name.final && !def.Recursive && !def.Library {
 			return []*ir.Expr{def.Body}, naming{
-				Action:  Action{def.Name, def.Span, def.Body.Span},
-				nested:  e != p.spec.Next.Expr && !name.isRelation,
-				wrapped: name.wrapped,
-				final:   slices.ContainsFunc(e.Args, isVariable),
+				Action:    Action{def.Name, def.Span, def.Body.Span},
+				unchanged: name.unchanged,
+				nested:    e != p.spec.Next.Expr && !name.isRelation,
+				wrapped:   name.wrapped,
+				final:     slices.ContainsFunc(e.Args, isVariable),
 			}
 		}
 	}
@@ -197,7 +205,7 @@ func (l *lowerer) step(e *ir.Expr, s scope, name naming, args []*environment) *n
 	if body.is(value.False) {
 		return body
 	}
-	n := node{op: opStep, index: l.program.actionIndex[name.Name], args: []*node{body}, hasStep: true}
+	n := node{op: opStep, index: l.program.actionIndex[name.Name], args: []*node{body}}
 	n.banks = 1 << 1 // A step is an action even if it has no primes.
 	if l.probes != nil {
 		l.probes.steps = append(l.probes.steps, site{n.index, args})

@@ -5,6 +5,7 @@ package eval
 
 import (
 	"slices"
+	"strings"
 
 	"mc/model/tla/internal/ir"
 )
@@ -24,6 +25,26 @@ func onlyEffect(e *ir.Expr) *ir.Expr {
 // keepsVariables reports whether e is UNCHANGED, or calls a definition that is.
 func keepsVariables(e *ir.Expr) bool {
 	return isUnchanged(e) || isNamedAction(e) && keepsVariables(e.Def.Body)
+}
+
+// A variableSet has the byte '1' or '0' for each variable, or is empty. It is a string so that a naming is comparable.
+type variableSet string
+
+// isComplete reports whether the set has every variable.
+func (s variableSet) isComplete() bool { return s != "" && !strings.Contains(string(s), "0") }
+
+// addUnchanged adds the variables of the conjuncts that precede a wrapped part. Each conjunct is a guard or UNCHANGED.
+func (p *Program) addUnchanged(set variableSet, conjuncts []*ir.Expr) variableSet {
+	members := []byte(strings.Repeat("0", p.variables))
+	copy(members, set)
+	for i := range members {
+		uses := nextValueUses{i, map[nextValueUse]bool{}}
+		keeps := func(e *ir.Expr) bool { return keepsVariables(e) && uses.always(e, true) }
+		if slices.ContainsFunc(conjuncts, keeps) {
+			members[i] = '1'
+		}
+	}
+	return variableSet(members)
 }
 
 // namedAlternatives returns the calls among the alternatives of e, which may be nil.
