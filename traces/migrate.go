@@ -59,6 +59,31 @@ func recordedView(m *executor, frame *Frame, actual core.Ptr) (view model.View, 
 	return m.Describe(s), true
 }
 
+// misnamedSteps returns the stuttering steps of wrapped actions that lead to a recorded state of an unchanged TLA+ specification.
+// Releases 4b598cd3 to b983d3ec could give the step of UNCHANGED vars /\ (A \/ B) the name of an unrelated action.
+func misnamedSteps(recorded recordedState, candidates []*attempt) (next []*attempt, err error) {
+	m, source := recorded.m, recorded.f.Source
+	if source == nil || source.Changed(m.System) != nil {
+		return nil, nil
+	}
+	for _, a := range candidates {
+		if !recorded.matches(a.step.After) {
+			continue
+		}
+		err = m.eachSuccessor(a.step.After, func(t core.Transition) bool {
+			stutters := t.After == a.step.After && m.FormerName(m.Rules[t.Action.Rule].Name) != ""
+			if stutters {
+				next = append(next, &attempt{parent: a, step: t})
+			}
+			return !stutters
+		})
+		if err != nil {
+			return nil, err
+		}
+	}
+	return next, nil
+}
+
 // nameCorrection adds the model correction that explains d, if m knows of one.
 // If the step is not enabled, actual is nil.
 func nameCorrection(d *Divergence, m *executor, e *Event, before, actual core.Ptr) *Divergence {
