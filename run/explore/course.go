@@ -1,6 +1,8 @@
 package explore
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -31,7 +33,7 @@ func (p *place) where(steps []string, from int, brief bool) (*At, error) {
 	if err != nil {
 		return nil, err
 	}
-	at := &At{Halt: halt, Possible: p.possible(f.Last().View), Impossible: p.impossible(f.Last().View), Claims: []ClaimHere{}}
+	at := &At{Halt: halt, Possible: p.possible(f.Last().View), Impossible: p.impossible(f.Last().View)}
 	if err := p.session.Err(); err != nil {
 		at.Failure = err.Error()
 	}
@@ -42,10 +44,10 @@ func (p *place) where(steps []string, from int, brief bool) (*At, error) {
 		return nil, err
 	}
 	for i := from; i <= last; i++ {
-		event, err := p.event(f, skipped, names[:i])
-		if err != nil {
-			return nil, err
-		}
+		var failure string
+		at.Claims, failure = p.evaluateProperties(i)
+		at.Failure = cmp.Or(at.Failure, failure)
+		event := p.event(f, skipped, names[:i], at.Claims)
 		switch n := i - skipped; {
 		case n < 0:
 		case problem != nil:
@@ -67,13 +69,8 @@ func (p *place) where(steps []string, from int, brief bool) (*At, error) {
 		}
 		at.Steps = append(at.Steps, event)
 	}
-	for _, c := range p.claims {
-		here, err := p.here(c, last)
-		if err != nil {
-			return nil, err
-		}
-		here.Witness = p.witness(c.Name, here.Witness)
-		at.Claims = append(at.Claims, here)
+	for i, c := range at.Claims {
+		at.Claims[i].Witness = p.witness(c.Name, c.Witness)
 	}
 	return at, nil
 }
@@ -101,7 +98,7 @@ func (p *place) pictures(f, drawn *traces.File, skipped int) ([]*stateview.Pictu
 
 // event is the last of the named steps with the state after it. The file omits the
 // skipped first steps, whose events are brief.
-func (p *place) event(f *traces.File, skipped int, names []string) (Event, error) {
+func (p *place) event(f *traces.File, skipped int, names []string, results []ClaimHere) Event {
 	i := len(names)
 	e := Event{Title: f.Title(0), View: f.Start.View}
 	switch {
@@ -113,18 +110,14 @@ func (p *place) event(f *traces.File, skipped int, names []string) (Event, error
 		e = told(&f.Steps[i-skipped-1])
 		e.Name, e.View = names[i-1], f.Frame(i-skipped).View
 	}
-	for _, c := range p.claims {
-		here, err := p.here(c, i)
-		if err != nil {
-			return e, err
-		}
-		if here.Decided && !goal(c) {
+	for _, here := range results {
+		if here.Decided && !p.isGoal(here.Name) {
 			here.Parts = nil
 			e.Broken = append(e.Broken, here)
 		}
 	}
 	p.worstFirst(e.Broken)
-	return e, nil
+	return e
 }
 
 // told is an event as the explorer has it.
@@ -137,13 +130,23 @@ func told(from *traces.Event) Event {
 	return e
 }
 
-// here is what the course after n steps says of a claim.
-func (p *place) here(c registry.Property, n int) (ClaimHere, error) {
-	judged, err := p.session.JudgeAt(c.Name, n)
-	if err != nil {
-		return ClaimHere{}, err
+// evaluateProperties returns the result of each property after n steps. It omits a property
+// that has no value, so that the error hides no violation, and describes the first such error.
+func (p *place) evaluateProperties(n int) (results []ClaimHere, failure string) {
+	results = []ClaimHere{}
+	for _, c := range p.claims {
+		judged, err := p.session.JudgeAt(c.Name, n)
+		if err != nil {
+			failure = cmp.Or(failure, fmt.Sprintf("%s has no value in state %d: %v", c.Name, n, err))
+			continue
+		}
+		results = append(results, ClaimHere{Name: c.Name, Decided: judged.Decided, Witness: judged.Witness, Impact: c.Impact, Parts: judged.Parts})
 	}
-	return ClaimHere{Name: c.Name, Decided: judged.Decided, Witness: judged.Witness, Impact: c.Impact, Parts: judged.Parts}, nil
+	return results, failure
+}
+
+func (p *place) isGoal(property string) bool {
+	return slices.ContainsFunc(p.claims, func(c registry.Property) bool { return c.Name == property && goal(c) })
 }
 
 // worstFirst orders claims by what they mean.

@@ -272,9 +272,9 @@ func (x *prompt) claims() error {
 	if err != nil {
 		return err
 	}
-	for i, c := range at.Claims {
+	for _, c := range at.Claims {
 		word := "ok  "
-		switch is := goal(x.p.claims[i]); {
+		switch is := x.p.isGoal(c.Name); {
 		case c.Decided && is:
 			word = "GOAL"
 		case c.Decided:
@@ -289,6 +289,9 @@ func (x *prompt) claims() error {
 		if err := x.say("%s\n", line); err != nil {
 			return err
 		}
+	}
+	if at.Failure != "" {
+		return x.say("     Error: %s\n", at.Failure)
 	}
 	return nil
 }

@@ -3,10 +3,12 @@ package explore
 // This file chooses the property to show if a trace violates several.
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
 	"mc/internal/judge"
+	"mc/model"
 	"mc/run/internal/check"
 	"mc/run/internal/modes"
 	"mc/run/registry"
@@ -15,6 +17,8 @@ import (
 // findProperty returns the most important property that the session violates or reaches from firstStep onward,
 // and the first step that does so. As in a search, an evaluation error is the result if it precedes every such property.
 func (p *place) findProperty(properties []registry.Property, firstStep int) (*registry.Property, int, error) {
+	properties = slices.Clone(properties)
+	slices.SortStableFunc(properties, func(a, b registry.Property) int { return cmp.Compare(p.kindOrder(a), p.kindOrder(b)) })
 	steps := map[string]int{}
 	isUndecided := func(c registry.Property) bool { _, ok := steps[c.Name]; return !ok }
 	for n := firstStep; n <= p.session.Steps(); n++ {
@@ -33,7 +37,7 @@ func (p *place) findProperty(properties []registry.Property, firstStep int) (*re
 	if len(steps) == 0 {
 		return nil, 0, nil
 	}
-	c := p.mostImportant(slices.DeleteFunc(slices.Clone(properties), isUndecided), steps)
+	c := p.mostImportant(slices.DeleteFunc(properties, isUndecided), steps)
 	return c, steps[c.Name], nil
 }
 
@@ -83,7 +87,7 @@ func (p *place) listedProperties() (names []string) {
 	return names
 }
 
-// rank returns the sort key of a property. The listed invariants come first, then the guarantees that
+// rank returns the sort key of a property. Within kindOrder, the listed invariants come first, then the guarantees that
 // mc check observes along a script, and then the worst impact. The main guarantee counts as the worst impact.
 // Among equal impacts, a checked property comes first, and then the main guarantee.
 func (p *place) rank(c registry.Property, listed []string) []uint {
@@ -99,7 +103,12 @@ func (p *place) rank(c registry.Property, listed []string) []uint {
 		impact = 0
 	}
 	// As an unsigned number, the index -1 sorts last.
-	return []uint{uint(position), uint(observed), uint(impact), firstIf(slices.Contains(p.spec.Check, c.Name)), firstIf(isMain)}
+	return []uint{p.kindOrder(c), uint(position), uint(observed), uint(impact), firstIf(slices.Contains(p.spec.Check, c.Name)), firstIf(isMain)}
+}
+
+// kindOrder returns a sort key that puts the action properties of a module last, as a search does within one step.
+func (p *place) kindOrder(c registry.Property) uint {
+	return firstIf(!p.isModule() || c.Kind != model.Step.String())
 }
 
 // firstIf returns a sort key that puts true before false.

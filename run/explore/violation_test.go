@@ -70,27 +70,53 @@ func TestModuleShowsItsEarliestViolation(t *testing.T) {
 		{"A == n < 2  B == <<TRUE, TRUE>>[n + 1]", "A"}, // B has no value if A is false.
 		{"A == <<TRUE, TRUE>>[n + 1]  B == n < 1", "B"},
 		{"A == <<TRUE, TRUE>>[n + 1]  B == n < 2", ""}, // The evaluation error comes first.
+		{"A == [][n' < 2]_n  B == [](n < 2)", "B"},
+		{"A == [][n' < 1]_n  B == [](n < 2)", "A"},
+		{"A == [][<<TRUE, TRUE>>[n' + 1]]_n  B == [](n < 2)", "B"},
+		{"A == [][n' < 2]_n  B == [](<<TRUE, TRUE>>[n + 1])", ""},
 	} {
-		base := filepath.Join(t.TempDir(), "M")
-		for extension, text := range map[string]string{
-			".tla": "---- MODULE M ----\nEXTENDS Naturals\nVARIABLE n\nInit == n = 0\nInc == n' = n + 1\n" + row.invariants + "\n====\n",
-			".cfg": "INIT Init NEXT Inc INVARIANT A B",
-		} {
-			if err := os.WriteFile(base+extension, []byte(text), 0o600); err != nil {
-				t.Fatal(err)
-			}
+		config := "INVARIANT A B"
+		if strings.Contains(row.invariants, "[]") {
+			config = "PROPERTY A B"
 		}
-		e := explore.New(puzzles(), "")
-		e.Own = specfile.ForModule(base + ".tla")
+		e := exploreCounter(t, row.invariants, config)
 		q := explore.Question{Op: "explain", Place: explore.Place{Spec: e.Own.Name}, Steps: []string{"Inc", "Inc", "Inc"}, Brief: true}
 		if row.want == "" {
 			if _, err := e.Answer(t.Context(), q, nil); err == nil || !strings.Contains(err.Error(), "outside the domain") {
-				t.Errorf("%s: the error is %v, want that of A", row.invariants, err)
+				t.Errorf("%s: the error is %v, want an evaluation error", row.invariants, err)
 			}
 		} else if got, _ := violationOf(t, e, q); got != row.want {
 			t.Errorf("%s: the browser explains %q, want %s", row.invariants, got, row.want)
 		}
 	}
+}
+
+func TestPropertyWithoutValueHidesNoViolation(t *testing.T) {
+	e := exploreCounter(t, "A == <<TRUE, TRUE>>[n + 1]  B == n < 2", "INVARIANT A B")
+	at := answer[explore.At](t, e, explore.Question{Op: explore.AskAt, Place: explore.Place{Spec: e.Own.Name}, Steps: []string{"Inc", "Inc"}})
+	if len(at.Claims) != 1 || at.Claims[0].Name != "B" || !at.Claims[0].Decided {
+		t.Errorf("the results are %+v, want only the violation of B", at.Claims)
+	}
+	if !strings.HasPrefix(at.Failure, "A has no value in state 2") {
+		t.Errorf("the failure is %q, want the error of A", at.Failure)
+	}
+}
+
+// exploreCounter opens a module whose action Inc increments n.
+func exploreCounter(t *testing.T, definitions, config string) *explore.Engine {
+	t.Helper()
+	base := filepath.Join(t.TempDir(), "M")
+	for extension, text := range map[string]string{
+		".tla": "---- MODULE M ----\nEXTENDS Naturals\nVARIABLE n\nInit == n = 0\nInc == n' = n + 1\n" + definitions + "\n====\n",
+		".cfg": "INIT Init NEXT Inc " + config,
+	} {
+		if err := os.WriteFile(base+extension, []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	e := explore.New(puzzles(), "")
+	e.Own = specfile.ForModule(base + ".tla")
+	return e
 }
 
 func violationOf(t *testing.T, e *explore.Engine, q explore.Question) (property string, steps []string) {
