@@ -13,6 +13,9 @@ func TestChoiceAfterTheLastAssignmentIsOneAction(t *testing.T) {
 	const module = `VARIABLES x, y
 vars == <<x, y>>
 Keep(v) == UNCHANGED v
+KeepSecond(a, b) == UNCHANGED b
+KeepResult(f(_)) == UNCHANGED f(1)
+All(i) == vars
 Init == x = 1 /\ y = 1
 Never == x = 5 /\ x' = 0 /\ y' = 0
 Any == \E v \in 0..0 : x' \in 1..1
@@ -22,20 +25,23 @@ Old == At(7) \/ Any
 Wrapped == (UNCHANGED x /\ (At(7) \/ Any \/ Undefined)) \/ At(9)
 Next == Never \/ `
 	for relation, want := range map[string]string{
-		`(UNCHANGED vars /\ Any)`:                      "Any",
-		`(UNCHANGED vars /\ At(1))`:                    "At",
-		`(UNCHANGED vars /\ Old)`:                      "Old",
-		`(UNCHANGED vars /\ (At(7) \/ Any))`:           "Next",
-		`(UNCHANGED vars /\ (At(1) \/ Any))`:           "Next",
-		`(UNCHANGED vars /\ (At(7) \/ At(8)))`:         "",
-		`(UNCHANGED vars /\ \E v \in 0..2 : At(v))`:    "Next",
-		`(UNCHANGED vars /\ \E v \in 0..x : At(v))`:    "Next",
-		`(UNCHANGED vars /\ (Any \/ Undefined))`:       "Next",
-		`(Keep(vars) /\ (Any \/ Undefined))`:           "Next",
-		`(x' = x /\ y' = y /\ (Any \/ Undefined))`:     "Next",
-		`(UNCHANGED y /\ Wrapped)`:                     "Wrapped",
-		`(UNCHANGED y /\ x > 0 /\ (At(1) \/ Any))`:     "At Any",
-		`(y' = y /\ (At(1) \/ Any) /\ UNCHANGED vars)`: "At Any",
+		`(UNCHANGED vars /\ Any)`:                                      "Any",
+		`(UNCHANGED vars /\ At(1))`:                                    "At",
+		`(UNCHANGED vars /\ Old)`:                                      "Old",
+		`(UNCHANGED vars /\ (At(7) \/ Any))`:                           "Next",
+		`(UNCHANGED vars /\ (At(1) \/ Any))`:                           "Next",
+		`(UNCHANGED vars /\ (At(7) \/ At(8)))`:                         "",
+		`(UNCHANGED vars /\ \E v \in 0..2 : At(v))`:                    "Next",
+		`(UNCHANGED vars /\ \E v \in 0..x : At(v))`:                    "Next",
+		`(UNCHANGED vars /\ (Any \/ Undefined))`:                       "Next",
+		`(KeepResult(All) /\ (Any \/ Undefined))`:                      "Next",
+		`(UNCHANGED (IF TRUE THEN vars ELSE x) /\ (Any \/ Undefined))`: "Next",
+		`(KeepSecond(x, y) /\ (At(1) \/ Any))`:                         "At Any",
+		`(Keep(vars) /\ (Any \/ Undefined))`:                           "Next",
+		`(x' = x /\ y' = y /\ (Any \/ Undefined))`:                     "Next",
+		`(UNCHANGED y /\ Wrapped)`:                                     "Wrapped",
+		`(UNCHANGED y /\ x > 0 /\ (At(1) \/ Any))`:                     "At Any",
+		`(y' = y /\ (At(1) \/ Any) /\ UNCHANGED vars)`:                 "At Any",
 	} {
 		spec := loadSlip(t, module+relation, "INIT Init NEXT Next")
 		for _, sys := range []*core.System{spec.System(), spec.System().Labelled()} {

@@ -27,7 +27,8 @@ func keepsVariables(e *ir.Expr) bool {
 	return isUnchanged(e) || isNamedAction(e) && keepsVariables(e.Def.Body)
 }
 
-// A variableSet has the byte '1' or '0' for each variable, or is empty. It is a string so that a naming is comparable.
+// A variableSet has the byte '1' at the index of each member, and '0' for each other variable.
+// The empty string has no members. The type is a string so that a naming is comparable.
 type variableSet string
 
 // isComplete reports whether the set has every variable.
@@ -37,14 +38,36 @@ func (s variableSet) isComplete() bool { return s != "" && !strings.Contains(str
 func (p *Program) addUnchanged(set variableSet, conjuncts []*ir.Expr) variableSet {
 	members := []byte(strings.Repeat("0", p.variables))
 	copy(members, set)
-	for i := range members {
-		uses := nextValueUses{i, map[nextValueUse]bool{}}
-		keeps := func(e *ir.Expr) bool { return keepsVariables(e) && uses.always(e, true) }
-		if slices.ContainsFunc(conjuncts, keeps) {
-			members[i] = '1'
+	for _, e := range conjuncts {
+		if !keepsVariables(e) {
+			continue
+		}
+		for _, v := range usedVariables(e) {
+			if isConcrete := 0 <= v.Index && v.Index < p.variables; isConcrete {
+				members[v.Index] = '1'
+			}
 		}
 	}
 	return variableSet(members)
+}
+
+// usedVariables returns the variables in e and in its definitions, except in arguments that an operator ignores.
+func usedVariables(e *ir.Expr) (variables []*ir.Variable) {
+	ignored := map[*ir.Expr]bool{}
+	ir.Walk(e, func(e *ir.Expr) bool {
+		switch {
+		case ignored[e]:
+			return false
+		case e.Op == ir.Var:
+			variables = append(variables, e.Var)
+		case e.Op == ir.Call:
+			for i, a := range e.Args {
+				ignored[a] = !readsParam(e.Def.Body, e.Def.Params[i])
+			}
+		}
+		return true
+	})
+	return variables
 }
 
 // namedAlternatives returns the calls among the alternatives of e, which may be nil.
