@@ -1,7 +1,7 @@
 package explore
 
 import (
-	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -34,19 +34,16 @@ func (p *place) where(steps []string, from int, brief bool) (*At, error) {
 		return nil, err
 	}
 	at := &At{Halt: halt, Possible: p.possible(f.Last().View), Impossible: p.impossible(f.Last().View)}
-	if err := p.session.Err(); err != nil {
-		at.Failure = err.Error()
-	}
+	actionErr := p.session.Err()
 	names := p.session.Names()
 	drawn, problem := f.Diagram()
 	pictures, err := p.pictures(f, drawn, skipped)
 	if err != nil {
 		return nil, err
 	}
+	var propertyErr error
 	for i := from; i <= last; i++ {
-		var failure string
-		at.Claims, failure = p.evaluateProperties(i)
-		at.Failure = cmp.Or(at.Failure, failure)
+		at.Claims, propertyErr = p.evaluateProperties(i)
 		event := p.event(f, skipped, names[:i], at.Claims)
 		switch n := i - skipped; {
 		case n < 0:
@@ -68,6 +65,9 @@ func (p *place) where(steps []string, from int, brief bool) (*At, error) {
 			event.View, event.Brief = initial.Start.View, false
 		}
 		at.Steps = append(at.Steps, event)
+	}
+	if err := errors.Join(propertyErr, actionErr); err != nil {
+		at.Failure = err.Error()
 	}
 	for i, c := range at.Claims {
 		at.Claims[i].Witness = p.witness(c.Name, c.Witness)
@@ -131,18 +131,18 @@ func told(from *traces.Event) Event {
 }
 
 // evaluateProperties returns the result of each property after n steps. It omits a property
-// that has no value, so that the error hides no violation, and describes the first such error.
-func (p *place) evaluateProperties(n int) (results []ClaimHere, failure string) {
+// that has no value, so that the error hides no violation, and returns the errors of all such properties.
+func (p *place) evaluateProperties(n int) (results []ClaimHere, undefined error) {
 	results = []ClaimHere{}
 	for _, c := range p.claims {
 		judged, err := p.session.JudgeAt(c.Name, n)
 		if err != nil {
-			failure = cmp.Or(failure, fmt.Sprintf("%s has no value in state %d: %v", c.Name, n, err))
+			undefined = errors.Join(undefined, fmt.Errorf("%s has no value: %w", c.Name, err))
 			continue
 		}
 		results = append(results, ClaimHere{Name: c.Name, Decided: judged.Decided, Witness: judged.Witness, Impact: c.Impact, Parts: judged.Parts})
 	}
-	return results, failure
+	return results, undefined
 }
 
 func (p *place) isGoal(property string) bool {

@@ -213,7 +213,7 @@ type At struct {
 	Impossible []Refused   `json:"impossible"`        // and what keeps it from being done
 	Claims     []ClaimHere `json:"claims"`            // those that are decided without a search
 	Halt       *Halt       `json:"halt,omitempty"`    // where the course that was asked for ends before its time
-	Failure    string      `json:"failure,omitempty"` // the error of a TLA+ action in this state, or of a property
+	Failure    string      `json:"failure,omitempty"` // the errors of the properties and of a TLA+ action in this state
 }
 
 // Halt is a step of a course that cannot be taken.

@@ -92,13 +92,20 @@ func TestModuleShowsItsEarliestViolation(t *testing.T) {
 }
 
 func TestPropertyWithoutValueHidesNoViolation(t *testing.T) {
-	e := exploreCounter(t, "A == <<TRUE, TRUE>>[n + 1]  B == n < 2", "INVARIANT A B")
-	at := answer[explore.At](t, e, explore.Question{Op: explore.AskAt, Place: explore.Place{Spec: e.Own.Name}, Steps: []string{"Inc", "Inc"}})
-	if len(at.Claims) != 1 || at.Claims[0].Name != "B" || !at.Claims[0].Decided {
-		t.Errorf("the results are %+v, want only the violation of B", at.Claims)
-	}
-	if !strings.HasPrefix(at.Failure, "A has no value in state 2") {
-		t.Errorf("the failure is %q, want the error of A", at.Failure)
+	// A and D have no value in the last state, and C has none in the state before it.
+	const invariants = "A == <<TRUE, TRUE>>[n + 1]  B == n < 2  C == [i \\in {0, 2} |-> TRUE][n]  D == A"
+	e := exploreCounter(t, invariants, "INVARIANT A B C D")
+	for from := range 3 {
+		q := explore.Question{Op: explore.AskAt, Place: explore.Place{Spec: e.Own.Name}, Steps: []string{"Inc", "Inc"}, From: from}
+		at := answer[explore.At](t, e, q)
+		if len(at.Claims) != 2 || at.Claims[0].Name != "B" || !at.Claims[0].Decided || at.Claims[1].Decided {
+			t.Errorf("from step %d: the results are %+v, want that B is violated and C is not", from, at.Claims)
+		}
+		for name, want := range map[string]bool{"A": true, "C": false, "D": true} {
+			if strings.Contains(at.Failure, name+" has no value") != want {
+				t.Errorf("from step %d: the failure is %q; should it name %s: %t", from, at.Failure, name, want)
+			}
+		}
 	}
 }
 
