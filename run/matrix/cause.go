@@ -13,24 +13,38 @@ import (
 	settings "mc/run/internal/names"
 )
 
-// credit finds for each violated cell of a table what closes it.
-func (f *filling) credit(ctx context.Context, rows []Row, table *Table) error {
-	type place struct{ row, column int }
-	var places []place
+// credit finds the cause of each violated cell of a table. Cells that share their search
+// with an earlier cell come last, so that they find its cause in the cache.
+func (f *filling) credit(ctx context.Context, rows []Row, table *Table, tasks [][]*task) error {
+	var first, repeated []cellIndex
 	for i, r := range table.Rows {
 		for j, c := range r.Cells {
-			if c.Verdict == Violated && c.Credit == "" {
-				places = append(places, place{i, j})
+			switch {
+			case c.Verdict != Violated || c.Credit != "":
+			case slices.Contains(tasks[i][:j], tasks[i][j]):
+				repeated = append(repeated, cellIndex{i, j})
+			default:
+				first = append(first, cellIndex{i, j})
 			}
 		}
 	}
-	f.causes = len(places)
+	f.causes = len(first) + len(repeated)
+	if err := f.creditCells(ctx, rows, table, first); err != nil {
+		return err
+	}
+	return f.creditCells(ctx, rows, table, repeated)
+}
+
+type cellIndex struct{ row, column int }
+
+// creditCells finds the causes of several cells concurrently.
+func (f *filling) creditCells(ctx context.Context, rows []Row, table *Table, cells []cellIndex) error {
 	cause := f.cause
 	if f.Owners == nil {
 		cause = f.attribute
 	}
-	return f.each(ctx, len(places), func(ctx context.Context, n int) error {
-		at := places[n]
+	return f.each(ctx, len(cells), func(ctx context.Context, n int) error {
+		at := cells[n]
 		r, c := &rows[at.row], table.Columns[at.column]
 		cell := &table.Rows[at.row].Cells[at.column]
 		if err := cause(ctx, r, c, cell); err != nil {
@@ -57,7 +71,7 @@ func (f *filling) cause(ctx context.Context, r *Row, c Column, cell *Cell) error
 	key := cache.Key(decides)
 	var found Cell
 	if !f.Cache.Get(key, &found) {
-		if err := f.search(ctx, t.cell); err != nil { // for a way to break the claim
+		if err := f.findTrace(ctx, t.cell); err != nil {
 			return err
 		}
 		t.learn(t.cell)

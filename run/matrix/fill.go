@@ -92,7 +92,7 @@ func Fill(ctx context.Context, rows []Row, columns []Column, o Options) (*Table,
 	}
 	answer(Line.mayDiffer) // Rows that are left out need no causes.
 	if o.Owners != nil || o.Attribution != nil {
-		if err := f.credit(ctx, rows, table); err != nil {
+		if err := f.credit(ctx, rows, table, tasks); err != nil {
 			return nil, err
 		}
 	}
@@ -276,7 +276,7 @@ func worded(e registry.Entry, err error) string {
 func (f *filling) run(ctx context.Context) error {
 	return f.each(ctx, len(f.todo), func(ctx context.Context, i int) error {
 		t := f.todo[i]
-		if err := f.perform(ctx, t); err != nil {
+		if err := f.search(ctx, t); err != nil {
 			return err
 		}
 		f.ended(t)

@@ -71,16 +71,10 @@ func (f *filling) stories(ctx context.Context, rows []Row, table *Table, tasks [
 
 // told finds the trace of a cell, if this run has not, and tells it.
 func (f *filling) told(ctx context.Context, s Story, t *task) (page string, err error) {
+	if err := f.findTrace(ctx, t); err != nil {
+		return "", err
+	}
 	if s.Trace = t.trace; s.Trace == nil {
-		s.Trace = f.way(t.key)
-	}
-	if s.Trace == nil {
-		if err := f.search(ctx, t); err != nil {
-			return "", err
-		}
-		s.Trace = t.trace
-	}
-	if s.Trace == nil {
 		return "", nil // what ended this search did not end the other
 	}
 	if s.Row.former != "" {

@@ -175,7 +175,7 @@ func (f *filling) search(ctx context.Context, t *task) error {
 	f.mu.Lock()
 	f.tried[t.key] = t.cell
 	if t.trace != nil {
-		f.ways[t.key] = t.trace
+		f.ways[t.key] = copyTrace(t.trace)
 	}
 	f.mu.Unlock()
 	return nil
@@ -185,5 +185,24 @@ func (f *filling) search(ctx context.Context, t *task) error {
 func (f *filling) way(key string) *traces.File {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	return f.ways[key]
+	return copyTrace(f.ways[key])
+}
+
+// findTrace sets the result and the trace of a task. It searches only if no search of this run has found them.
+func (f *filling) findTrace(ctx context.Context, t *task) error {
+	if t.trace = f.way(t.key); t.trace == nil {
+		return f.search(ctx, t)
+	}
+	t.cell, _ = f.known(t.key)
+	return nil
+}
+
+// copyTrace returns a copy that one worker can replay, which annotates its steps. The trace may be nil.
+func copyTrace(trace *traces.File) *traces.File {
+	if trace == nil {
+		return nil
+	}
+	copied := *trace
+	copied.Steps = slices.Clone(trace.Steps)
+	return &copied
 }
