@@ -167,7 +167,7 @@ func TestScriptsSelectEveryTest(t *testing.T) {
 	}
 }
 
-// The pattern tier_uses selects the packages of area_tests. It must match each function of testtier whose
+// The pattern tier_uses selects the tests of area_tests. It must match each function of testtier whose
 // result differs between the ci tier and the full tier, and each helper package that calls such a function.
 func TestAreaTestsSeesEveryUseOfTheTier(t *testing.T) {
 	testtier.Long(t)
