@@ -91,7 +91,7 @@ func (p *Program) conjuncts(list []*eval.Term, sc *scope, at place, next continu
 				return sequence(append(ops, new(fallback))...)
 			}
 			ops, at = append(ops, p.assign(t.Arg(0).Shape(), t.Arg(1), sc, nextBase)), at.with(variable)
-		case variable >= 0 || t.Kind() == eval.If || !p.isComplete(at) && t.MayBranch():
+		case variable >= 0 || p.branches(t, at):
 			rest := newContinuation(func(at place) operation { return p.conjuncts(list, sc, at, next) })
 			return sequence(append(ops, p.branching(t, variable, sc, at, rest))...)
 		case !p.isDefined(t, at):
@@ -104,6 +104,15 @@ func (p *Program) conjuncts(list []*eval.Term, sc *scope, at place, next continu
 		}
 	}
 	return sequence(append(ops, next(at))...)
+}
+
+// branches reports whether t is compiled as a choice of actions instead of as a predicate.
+// Once every variable has a value, only an IF still branches.
+func (p *Program) branches(t *eval.Term, at place) bool {
+	if t.Kind() == eval.If {
+		return true
+	}
+	return !p.isComplete(at) && t.MayBranch()
 }
 
 // exhaustive compiles a guard that tries every way of satisfying t. Within ENABLED, package
