@@ -179,12 +179,41 @@ var commandExits = map[string]map[verdict.Code]string{
 	"cert verify": {verdict.Unmet: "the results differ", verdict.Inconclusive: "stopped at a limit"},
 }
 
-// helpVariables returns the values of the ${name} references in help texts.
-func helpVariables() kong.Vars {
-	return kong.Vars{"modes": "This program has no modes", "program": program.Name(), "version": program.Name() + " " + version(),
-		"formats": strings.Join(render.Names(), ", "),
-		"shells":  strings.Join(manual.Shells(), ", "),
-		"reports": cireport.Help(), "stores": storeHelp(explorer.Stores()), "searches": searchHelp(explorer.Searches())}
+// programVariables returns the values that kong inserts into defaults, and the text of --version.
+func programVariables() kong.Vars {
+	return kong.Vars{"program": program.Name(), "version": program.Name() + " " + version()}
+}
+
+// expandHelp replaces the ${name} references in the help of flags and arguments.
+// These long texts are not kong.Vars, because kong parses every variable again for each flag.
+func (env *environment) expandHelp(k *kong.Kong) error {
+	references := strings.NewReplacer(
+		"${modes}", env.modeHelp(),
+		"${formats}", strings.Join(render.Names(), ", "),
+		"${shells}", strings.Join(manual.Shells(), ", "),
+		"${reports}", cireport.Help(),
+		"${stores}", storeHelp(explorer.Stores()),
+		"${searches}", searchHelp(explorer.Searches()),
+	)
+	return kong.Visit(k.Model, func(node kong.Visitable, next kong.Next) error {
+		if value, ok := node.(*kong.Value); ok {
+			value.Help = references.Replace(value.Help)
+		}
+		return next(nil)
+	})
+}
+
+// modeHelp lists the program's modes with their summaries.
+func (env *environment) modeHelp() string {
+	catalog := env.modes()
+	if catalog == nil {
+		return "This program has no modes"
+	}
+	var summaries []string
+	for _, m := range catalog.Modes {
+		summaries = append(summaries, m.Name+": "+m.Summary)
+	}
+	return strings.Join(summaries, "; ")
 }
 
 // storeHelp and searchHelp describe what there is, the default first.

@@ -175,7 +175,8 @@ func omitOtherCommands(args []string) kong.Option {
 
 // parser returns a parser that reads args into c.
 func (env *environment) parser(c *commands, args []string) *kong.Kong {
-	return kong.Must(c, kong.Name(program.Name()), kong.Bind(env), helpVariables(), env.declareModeFlags(c), kong.Writers(env.out, env.err), omitOtherCommands(args),
+	env.declareModeFlags(c)
+	return kong.Must(c, kong.Name(program.Name()), kong.Bind(env), programVariables(), kong.Writers(env.out, env.err), omitOtherCommands(args),
 		kong.Exit(func(code int) { panic(exit.Status(code)) }),
-		kong.PostBuild(acceptAutoWorkers), kong.Help(env.printHelp))
+		kong.PostBuild(acceptAutoWorkers), kong.PostBuild(env.expandHelp), kong.Help(env.printHelp))
 }

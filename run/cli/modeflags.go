@@ -72,11 +72,11 @@ func (env *environment) withDefaultMode(req load.Request) load.Request {
 	return req
 }
 
-// declareModeFlags adds the flags of the parameters to c, and returns the help variables of the modes.
-func (env *environment) declareModeFlags(c *commands) kong.Vars {
+// declareModeFlags adds the flags of the parameters to c.
+func (env *environment) declareModeFlags(c *commands) {
 	catalog := env.modes()
 	if catalog == nil {
-		return kong.Vars{}
+		return
 	}
 	var fields []reflect.StructField
 	for i, p := range catalog.Parameters {
@@ -87,11 +87,6 @@ func (env *environment) declareModeFlags(c *commands) kong.Vars {
 		fields = append(fields, reflect.StructField{Name: fmt.Sprint("P", i), Type: reflect.TypeFor[*int](), Tag: reflect.StructTag(tag)})
 	}
 	declareParameters(reflect.ValueOf(c).Elem(), reflect.StructOf(fields))
-	var summaries []string
-	for _, m := range catalog.Modes {
-		summaries = append(summaries, m.Name+": "+m.Summary)
-	}
-	return kong.Vars{"modes": strings.Join(summaries, "; ")}
 }
 
 // declareParameters gives the flags to each command below parent that embeds parameterFlags.
