@@ -142,7 +142,7 @@ func TestRecordedRows(t *testing.T) {
 			recorded.Rows[i].Cells = nil
 		}
 		if diff := cmp.Diff(empty, recorded); diff != "" {
-			t.Errorf("the %s table was recorded of other rows; if only words differ, run go test ./cmd/mc -run TestRecordedAnswers -update, else first MC_TEST_TIER=full go test -timeout 4h ./cmd/mc -run TestMatrixIsFresh -update\n%s", which, diff)
+			t.Errorf("the %s table was recorded of other rows; if only words differ, run go test ./cmd/mc -run TestRecordedAnswers -update, else first MC_TEST_TIER=full go test -timeout 4h ./run/matrix -run TestMatrixIsFresh -update\n%s", which, diff)
 		}
 	}
 }
