@@ -81,7 +81,7 @@ func TestMatrixIsFresh(t *testing.T) {
 
 // fillDistinct fills one row, but searches only one of the columns that differ in constants
 // without effect. The seed chooses that column. TestConstantWithUnmetNeedHasNoEffect in
-// model/kafka tests that those constants have no effect.
+// model/kafka tests the effect of the protocol's rules; only the seeds cover the other constants.
 func fillDistinct(t *testing.T, row Row, columns []Column, o Options) *Table {
 	t.Helper()
 	seed, _ := strconv.ParseUint(os.Getenv("RAPID_SEED"), 10, 64) // Without a seed, the choice is fixed.
