@@ -5,8 +5,19 @@ scratch=$(mktemp -d)
 trap 'chmod -R u+w "$scratch"; rm -rf "$scratch"' EXIT
 export MC_CACHE=off
 
-# .ci/run skips these specs, and .ci/full checks them.
-large_specs=(specs/scale/five-brokers-any-leader.yaml)
+# .ci/run skips these specs, and .ci/full checks them. Each is one of the longest searches.
+# .ci/run keeps kip-966-fixed, tla-kip-966-fixed and tla-safety, which check the main guarantees.
+large_specs=(
+	specs/brokers/{kafka-16540-fixed,safety-with-three-replicas,unclean-election-by-default-fixed}-late-metadata.yaml
+	specs/brokers/late-metadata-update-clean-election-search.yaml
+	specs/bugs/kafka-13141-three-replicas-{broken,fixed}.yaml
+	specs/bugs/kafka-16540-fixed.yaml
+	specs/reference/isr-expansion-at-epoch-start.yaml
+	specs/scale/five-brokers-any-leader.yaml
+	specs/seeds/{clean-election-search,safety-with-three-replicas,safety-with-two-replicas}.yaml
+	specs/tla/tla-grid-{invariants,recovery,serving}.yaml
+	specs/tla/tla-{epoch-fencing,progress,recovery,safety-rules}.yaml
+)
 
 # These packages have most of the code that shares memory between goroutines.
 # shellcheck disable=SC2034 # The scripts that source this file use it.
