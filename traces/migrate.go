@@ -70,8 +70,10 @@ func misnamedSteps(recorded recordedState, candidates []*attempt, i int) (next [
 	nameIsUnknown := m.ActionsNamed(f.Steps[i-1].Rule) == nil
 	for _, a := range candidates {
 		err = m.eachSuccessor(a.step.After, func(t core.Transition) bool {
-			isWrapped, stutters := m.FormerName(m.Rules[t.Action.Rule].Name) != "", t.After == a.step.After
-			matches := isWrapped && (stutters || nameIsUnknown) && recorded.matches(t.After)
+			isWrapped := m.FormerName(m.Rules[t.Action.Rule].Name) != ""
+			stutters := t.After == a.step.After
+			mayBeMisnamed := isWrapped && (stutters || nameIsUnknown)
+			matches := mayBeMisnamed && recorded.matches(t.After)
 			if matches {
 				m.Effects.NoteStep(a.step.After, t, f.nonce(i-1))
 				next = append(next, &attempt{parent: a, step: t})
