@@ -59,26 +59,23 @@ func recordedView(m *executor, frame *Frame, actual core.Ptr) (view model.View, 
 	return m.Describe(s), true
 }
 
-// misnamedSteps returns the steps of wrapped actions that match step i of an unchanged TLA+ specification, except in name.
-// In UNCHANGED v /\ (A \/ B), releases 4b598cd3 to b983d3ec named A and B even where the choice is now one action,
-// and could give a stuttering step the name of an unrelated action.
-func misnamedSteps(recorded recordedState, candidates []*attempt, i int) (next []*attempt, err error) {
-	m, f := recorded.m, recorded.f
-	if f.Source == nil || f.Source.Changed(m.System) != nil {
+// misnamedSteps returns the stuttering steps of wrapped actions that lead to a recorded state of an unchanged TLA+ specification.
+// Releases 4b598cd3 to b983d3ec could give the step of UNCHANGED vars /\ (A \/ B) the name of an unrelated action.
+func misnamedSteps(recorded recordedState, candidates []*attempt) (next []*attempt, err error) {
+	m, source := recorded.m, recorded.f.Source
+	if source == nil || source.Changed(m.System) != nil {
 		return nil, nil
 	}
-	nameIsUnknown := m.ActionsNamed(f.Steps[i-1].Rule) == nil
 	for _, a := range candidates {
+		if !recorded.matches(a.step.After) {
+			continue
+		}
 		err = m.eachSuccessor(a.step.After, func(t core.Transition) bool {
-			isWrapped := m.FormerName(m.Rules[t.Action.Rule].Name) != ""
-			stutters := t.After == a.step.After
-			mayBeMisnamed := isWrapped && (stutters || nameIsUnknown)
-			matches := mayBeMisnamed && recorded.matches(t.After)
-			if matches {
-				m.Effects.NoteStep(a.step.After, t, f.nonce(i-1))
+			stutters := t.After == a.step.After && m.FormerName(m.Rules[t.Action.Rule].Name) != ""
+			if stutters {
 				next = append(next, &attempt{parent: a, step: t})
 			}
-			return !matches
+			return !stutters
 		})
 		if err != nil {
 			return nil, err

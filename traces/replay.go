@@ -184,7 +184,7 @@ func matchingSteps(m *executor, f *File, candidates []*attempt, i, limit int) (n
 	} else if err != nil {
 		return nil, err
 	}
-	if next, err = misnamedSteps(recorded, candidates, i); next != nil || err != nil {
+	if next, err = misnamedSteps(recorded, candidates); next != nil || err != nil {
 		return next, err
 	}
 	return nil, divergence(recorded, candidates[0].step.After, i)

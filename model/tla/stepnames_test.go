@@ -15,6 +15,8 @@ vars == <<x, y>>
 Keep(v) == UNCHANGED v
 KeepSecond(a, b) == UNCHANGED b
 KeepResult(f(_)) == UNCHANGED f(1)
+Second(a, b) == b
+KeepNested(a, b) == UNCHANGED Second(a, b)
 All(i) == vars
 Init == x = 1 /\ y = 1
 Never == x = 5 /\ x' = 0 /\ y' = 0
@@ -37,6 +39,9 @@ Next == Never \/ `
 		`(KeepResult(All) /\ (Any \/ Undefined))`:                      "Next",
 		`(UNCHANGED (IF TRUE THEN vars ELSE x) /\ (Any \/ Undefined))`: "Next",
 		`(KeepSecond(x, y) /\ (At(1) \/ Any))`:                         "At Any",
+		`(KeepNested(x, y) /\ (At(1) \/ Any))`:                         "At Any",
+		`(KeepNested(x, vars) /\ (Any \/ Undefined))`:                  "Next",
+		`(UNCHANGED (IF FALSE THEN x ELSE y) /\ (At(1) \/ Any))`:       "At Any",
 		`(Keep(vars) /\ (Any \/ Undefined))`:                           "Next",
 		`(x' = x /\ y' = y /\ (Any \/ Undefined))`:                     "Next",
 		`(UNCHANGED y /\ Wrapped)`:                                     "Wrapped",

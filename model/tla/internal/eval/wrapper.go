@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"mc/model/tla/internal/ir"
+	"mc/model/tla/internal/unchanged"
 )
 
 // FormerNames maps each action inside a wrapper to the name that it has with Options.WholeWrappers.
@@ -42,32 +43,13 @@ func (p *Program) addUnchanged(set variableSet, conjuncts []*ir.Expr) variableSe
 		if !keepsVariables(e) {
 			continue
 		}
-		for _, v := range usedVariables(e) {
+		for _, v := range unchanged.Variables(e) {
 			if isConcrete := 0 <= v.Index && v.Index < p.variables; isConcrete {
 				members[v.Index] = '1'
 			}
 		}
 	}
 	return variableSet(members)
-}
-
-// usedVariables returns the variables in e and in its definitions, except in arguments that an operator ignores.
-func usedVariables(e *ir.Expr) (variables []*ir.Variable) {
-	ignored := map[*ir.Expr]bool{}
-	ir.Walk(e, func(e *ir.Expr) bool {
-		switch {
-		case ignored[e]:
-			return false
-		case e.Op == ir.Var:
-			variables = append(variables, e.Var)
-		case e.Op == ir.Call:
-			for i, a := range e.Args {
-				ignored[a] = !readsParam(e.Def.Body, e.Def.Params[i])
-			}
-		}
-		return true
-	})
-	return variables
 }
 
 // namedAlternatives returns the calls among the alternatives of e, which may be nil.

@@ -42,6 +42,16 @@ func Find(action *ir.Expr, constant func(*ir.Expr) (value, known bool)) []Confli
 	return a.conflicts
 }
 
+// Variables returns the variables to which every step of an action gives a value, whatever the constants are.
+// For UNCHANGED e, they are the variables that e names directly or in tuples.
+func Variables(action *ir.Expr) (variables []*ir.Variable) {
+	a := &analysis{constant: func(e *ir.Expr) (value, known bool) { return e.Int == 1, e.Op == ir.Bool }}
+	if s := a.action(action, nil); s != nil {
+		variables = slices.DeleteFunc(sorted(s.valued), func(v *ir.Variable) bool { return !s.valued[v].always })
+	}
+	return variables
+}
+
 type analysis struct {
 	constant           func(*ir.Expr) (value, known bool) // nil in the first pass
 	conflicts          []Conflict
@@ -191,6 +201,12 @@ func (a *analysis) keep(kept uses, e *ir.Expr, scope *binding, at source.Span) {
 	case ir.Tuple:
 		for _, component := range e.Args {
 			a.keep(kept, component, scope, at)
+		}
+	case ir.If:
+		if value, known := a.truth(e.Args[0], scope); known && value {
+			a.keep(kept, e.Args[1], scope, at)
+		} else if known {
+			a.keep(kept, e.Args[2], scope, at)
 		}
 	}
 }
