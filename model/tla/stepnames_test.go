@@ -1,6 +1,7 @@
 package tla
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -50,14 +51,7 @@ Next == Never \/ `
 	} {
 		spec := loadSlip(t, module+relation, "INIT Init NEXT Next")
 		for _, sys := range []*core.System{spec.System(), spec.System().Labelled()} {
-			var states []core.State
-			var names []string
-			stepper := sys.NewStepper(core.Exact)
-			err := stepper.Initial(func(st *core.Step) { states = append(states, sys.State(st.State)) })
-			for i := 0; err == nil && i < len(states); i++ {
-				err = stepper.Successors(states[i].Ptr(), func(st *core.Step) { names = append(names, sys.Rules[st.Action.Rule].Name) })
-			}
-			if err != nil || strings.Join(names, " ") != want {
+			if names, err := firstStepNames(sys); err != nil || names != want {
 				t.Errorf("%s: the steps are %v (%v), want %s", relation, names, err, want)
 			}
 		}
@@ -65,4 +59,32 @@ Next == Never \/ `
 			t.Errorf("%s: %v", relation, err)
 		}
 	}
+}
+
+// The evaluator reduces a constant condition, so every variable has a value before the choice.
+func TestChoiceAfterUnchangedOfAConstantConditionIsOneAction(t *testing.T) {
+	const module = `VARIABLES x, y
+N == 1
+Init == x = 1 /\ y = 1
+Never == x = 5 /\ x' = 0 /\ y' = 0
+At(v) == x = v /\ x' = v
+Next == Never \/ (UNCHANGED (%s) /\ (At(1) \/ At(2)))`
+	for _, operand := range []string{`IF N = 1 THEN <<x, y>> ELSE y`, `CASE N = 2 -> y [] OTHER -> <<x, y>>`} {
+		sys := loadSlip(t, fmt.Sprintf(module, operand), "INIT Init NEXT Next").System()
+		if names, err := firstStepNames(sys); err != nil || names != "Next" {
+			t.Errorf("%s: the steps are %q (%v), want Next", operand, names, err)
+		}
+	}
+}
+
+// firstStepNames returns the actions of the steps from the initial states.
+func firstStepNames(sys *core.System) (string, error) {
+	var states []core.State
+	var names []string
+	stepper := sys.NewStepper(core.Exact)
+	err := stepper.Initial(func(st *core.Step) { states = append(states, sys.State(st.State)) })
+	for i := 0; err == nil && i < len(states); i++ {
+		err = stepper.Successors(states[i].Ptr(), func(st *core.Step) { names = append(names, sys.Rules[st.Action.Rule].Name) })
+	}
+	return strings.Join(names, " "), err
 }

@@ -42,8 +42,9 @@ func Find(action *ir.Expr, constant func(*ir.Expr) (value, known bool)) []Confli
 	return a.conflicts
 }
 
-// Variables returns the variables to which every step of an action gives a value, whatever the constants are.
-// For UNCHANGED e, they are the variables that e names directly or in tuples.
+// Variables returns the variables to which every step of an action gives a value. For UNCHANGED e,
+// they are the variables that e names directly or in tuples. If a constant condition in e is not
+// literally TRUE or FALSE, the result includes the variables of both branches.
 func Variables(action *ir.Expr) (variables []*ir.Variable) {
 	a := &analysis{constant: func(e *ir.Expr) (value, known bool) { return e.Int == 1, e.Op == ir.Bool }}
 	if s := a.action(action, nil); s != nil {
@@ -139,14 +140,7 @@ func (a *analysis) action(e *ir.Expr, scope *binding) *summary {
 		return a.conjunction(e.Args, scope)
 	case ir.Or:
 		return a.disjunction(e.Args, scope)
-	case ir.If:
-		if value, known := a.truth(e.Args[0], scope); known && value {
-			return a.action(e.Args[1], scope)
-		} else if known {
-			return a.action(e.Args[2], scope)
-		}
-		return a.disjunction(e.Args[1:], scope)
-	case ir.Case:
+	case ir.If, ir.Case:
 		return a.disjunction(a.arms(e.Args, scope), scope)
 	case ir.Exists, ir.AngleAction:
 		return a.action(e.Args[0], scope)
@@ -202,11 +196,12 @@ func (a *analysis) keep(kept uses, e *ir.Expr, scope *binding, at source.Span) {
 		for _, component := range e.Args {
 			a.keep(kept, component, scope, at)
 		}
-	case ir.If:
-		if value, known := a.truth(e.Args[0], scope); known && value {
-			a.keep(kept, e.Args[1], scope, at)
-		} else if known {
-			a.keep(kept, e.Args[2], scope, at)
+	case ir.If, ir.Case:
+		if e.Args[0].Level != ir.ConstantLevel { // The UNCHANGED is then only a test.
+			return
+		}
+		for _, arm := range a.arms(e.Args, scope) {
+			a.keep(kept, arm, scope, at)
 		}
 	}
 }
@@ -234,7 +229,7 @@ func (a *analysis) truth(e *ir.Expr, scope *binding) (value, known bool) {
 	return a.constant(e)
 }
 
-// arms returns the values of a CASE whose guards are not always false.
+// arms returns the values of an IF or a CASE whose guards are not always false.
 func (a *analysis) arms(args []*ir.Expr, scope *binding) (arms []*ir.Expr) {
 	for ; len(args) > 1; args = args[2:] {
 		if value, known := a.truth(args[0], scope); known && value {
