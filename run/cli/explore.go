@@ -132,6 +132,9 @@ func (c *exploreCommand) engine(ctx context.Context, env *environment) (*explore
 		return e, c.openSpec(loader, e)
 	}
 	f, err := loader.Trace(ctx, c.What)
+	if err == nil && f.Source != nil && len(f.Without) > 0 {
+		_, _ = loader.ModelOf(ctx, f) // Loading migrates the disabled actions. The explorer reports any error.
+	}
 	if err == nil {
 		e.Opening, err = e.Trace(f)
 	}

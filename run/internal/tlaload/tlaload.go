@@ -8,10 +8,12 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"mc/explorer"
 	"mc/internal/budget"
+	"mc/internal/core"
 	"mc/internal/tlatext"
 	"mc/model"
 	"mc/model/tla"
@@ -48,6 +50,7 @@ type Replay struct {
 
 // Load loads source with the property and the predicates of f, whether or not the configuration
 // lists that property. If source is nil, Load uses the current form of the files that f names.
+// Load also migrates f.Without.
 func (r Replay) Load(ctx context.Context, source *traces.Source, f *traces.File) (_ registry.Entry, err error) {
 	if source == nil {
 		if source, err = f.Source.Find(); err != nil {
@@ -77,7 +80,20 @@ func (r Replay) Load(ctx context.Context, source *traces.Source, f *traces.File)
 		return nil, err
 	}
 	sendWarnings(r.Warn, module.Warnings()...)
+	dropMergedActions(f, module.System())
 	return registry.OfModule(module), nil
+}
+
+// dropMergedActions migrates a trace that disables an action which its unchanged module no longer has.
+// In UNCHANGED vars /\ (A \/ B), releases 4b598cd3 to b983d3ec had the actions A and B, which change no state.
+func dropMergedActions(f *traces.File, sys *core.System) {
+	isMerged := func(action string) bool {
+		name, _, _ := strings.Cut(action, " ")
+		return sys.ActionsNamed(name) == nil
+	}
+	if slices.ContainsFunc(f.Without, isMerged) && f.Source.Changed(sys) == nil {
+		f.Without = slices.DeleteFunc(slices.Clone(f.Without), isMerged)
+	}
 }
 
 // IsGoal reports whether a kind of property, as a trace names it, is that of a goal.
