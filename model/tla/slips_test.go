@@ -68,6 +68,8 @@ Next == `
 		`SetIf(Flag) /\ UNCHANGED x`:                                       "",
 		`((Flag /\ x' = 1) \/ y' = 1) /\ UNCHANGED x`:                      "",
 		`(x' = 1 /\ UNCHANGED y) \/ (y' = 1 /\ UNCHANGED x)`:               "",
+		`x' = 1 /\ y' = y /\ Keep(IF x = 5 THEN x ELSE y)`:                 "",
+		`\E n \in 0..1 : x' = n /\ y' = y /\ Keep(IF n = 0 THEN x ELSE y)`: "",
 		`x' = x /\ UNCHANGED vars`:                                         "",
 		`ENABLED (x' = 1) /\ UNCHANGED vars`:                               "",
 		`x' = 1 /\ y' = 1 /\ ~UNCHANGED x`:                                 "",

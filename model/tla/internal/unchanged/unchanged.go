@@ -43,10 +43,11 @@ func Find(action *ir.Expr, constant func(*ir.Expr) (value, known bool)) []Confli
 }
 
 // Variables returns the variables to which every step of an action gives a value. For UNCHANGED e,
-// they are the variables that e names directly or in tuples. If a constant condition in e is not
+// they are the variables that e names directly or in tuples. If a condition in e is not
 // literally TRUE or FALSE, the result includes the variables of both branches.
 func Variables(action *ir.Expr) (variables []*ir.Variable) {
-	a := &analysis{constant: func(e *ir.Expr) (value, known bool) { return e.Int == 1, e.Op == ir.Bool }}
+	literal := func(e *ir.Expr) (value, known bool) { return e.Int == 1, e.Op == ir.Bool }
+	a := &analysis{constant: literal, keepsBranches: true}
 	if s := a.action(action, nil); s != nil {
 		variables = slices.DeleteFunc(sorted(s.valued), func(v *ir.Variable) bool { return !s.valued[v].always })
 	}
@@ -55,6 +56,7 @@ func Variables(action *ir.Expr) (variables []*ir.Variable) {
 
 type analysis struct {
 	constant           func(*ir.Expr) (value, known bool) // nil in the first pass
+	keepsBranches      bool                               // UNCHANGED of an IF or a CASE keeps the variables of each possible branch
 	conflicts          []Conflict
 	expressions, depth int
 	recursing          []*ir.Def
@@ -197,7 +199,7 @@ func (a *analysis) keep(kept uses, e *ir.Expr, scope *binding, at source.Span) {
 			a.keep(kept, component, scope, at)
 		}
 	case ir.If, ir.Case:
-		if e.Args[0].Level != ir.ConstantLevel { // The UNCHANGED is then only a test.
+		if !a.keepsBranches {
 			return
 		}
 		for _, arm := range a.arms(e.Args, scope) {
