@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"mc/explorer"
@@ -86,12 +85,13 @@ func (r Replay) Load(ctx context.Context, source *traces.Source, f *traces.File)
 
 // dropMergedActions migrates a trace that disables an action which its unchanged module no longer has.
 // In UNCHANGED vars /\ (A \/ B), releases 4b598cd3 to b983d3ec had the actions A and B, which change no state.
+// Such an action can prevent a deadlock, so the trace of a deadlock keeps the name, and its replay fails.
 func dropMergedActions(f *traces.File, sys *core.System) {
 	isMerged := func(action string) bool {
-		name, _, _ := strings.Cut(action, " ")
-		return sys.ActionsNamed(name) == nil
+		_, err := sys.Without(action)
+		return err != nil
 	}
-	if slices.ContainsFunc(f.Without, isMerged) && f.Source.Changed(sys) == nil {
+	if f.Property.Name != model.DeadlockName && slices.ContainsFunc(f.Without, isMerged) && f.Source.Changed(sys) == nil {
 		f.Without = slices.DeleteFunc(slices.Clone(f.Without), isMerged)
 	}
 }
