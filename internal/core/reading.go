@@ -11,6 +11,9 @@ type TermReading struct {
 	Declared bool
 	Details  Details
 	Primed   Details // the further details that the term needs under a prime
+
+	// Symmetric says that the term treats all participants alike.
+	Symmetric bool
 }
 
 // TermDeclaration holds a TermReading. An ask.Term embeds it, which adds nothing to the public API.
@@ -28,11 +31,12 @@ type Reading struct {
 	Details    Details
 	Undeclared bool // some term has no declaration
 	NamesValue bool // a predicate names a value that is no participant, such as a record
+	Asymmetric bool // some term may treat one participant differently
 }
 
 // AddTerm adds one use of a term.
 func (r *Reading) AddTerm(t TermReading, primed bool) {
-	r.add(Reading{Details: t.Details, Undeclared: !t.Declared})
+	r.add(Reading{Details: t.Details, Undeclared: !t.Declared, Asymmetric: !t.Symmetric})
 	if primed {
 		r.Details |= t.Primed
 	}
@@ -42,6 +46,7 @@ func (r *Reading) add(other Reading) {
 	r.Details |= other.Details
 	r.Undeclared = r.Undeclared || other.Undeclared
 	r.NamesValue = r.NamesValue || other.NamesValue
+	r.Asymmetric = r.Asymmetric || other.Asymmetric
 }
 
 // Observes reports whether the abstract model preserves a state predicate with the given reading.

@@ -6,6 +6,7 @@ import (
 	"mc/internal/core"
 	"mc/model"
 	"mc/model/schedule"
+	"mc/run/internal/profiles"
 	"mc/traces"
 )
 
@@ -19,7 +20,10 @@ type Session struct {
 	Starts int
 
 	c *course
+	profileLink
 }
+
+type profileLink = profiles.Link
 
 // Enabled is an action that can be taken now.
 type Enabled struct {
@@ -104,7 +108,7 @@ func (e *entry) Begin(set map[string]string, without []string) (_ *Session, err 
 		return nil, fmt.Errorf("registry: %s has no initial state", m.Name)
 	}
 	c.path.Start = c.starts[0]
-	return &Session{Starts: len(c.starts), c: c}, nil
+	return &Session{Starts: len(c.starts), c: c, profileLink: profiles.LinkTo(m.Profile())}, nil
 }
 
 // course is the path of a session.

@@ -126,7 +126,7 @@ func (r *resolver) useEarlierRelease() {
 // definition is names.Definition, except that it selects the weaker form of a guarantee if the
 // spec's faults require that. A spec that mentions the stronger form by name keeps it.
 func (r *resolver) definition(name string) string {
-	hint := names.HintFor(r.spec.Model, name)
+	hint := names.HintFor(r.suite.Models, r.spec.Model, name)
 	if hint.Weaker != "" && r.unmentioned(registry.Property{Name: hint.Property}) {
 		quiet, bare := *r.suite, r.spec.Clone()
 		quiet.Warn, bare.Check = nil, []string{hint.Weaker}
@@ -134,7 +134,7 @@ func (r *resolver) definition(name string) string {
 			return hint.Weaker
 		}
 	}
-	return names.Definition(r.spec.Model, name)
+	return names.Definition(r.suite.Models, r.spec.Model, name)
 }
 
 // warnAboutDefaults prints the hints for the properties that the user checks or expects.

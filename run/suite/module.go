@@ -14,6 +14,7 @@ import (
 	"mc/internal/sourcefs"
 	"mc/model"
 	"mc/model/tla"
+	"mc/run/internal/profiles"
 	"mc/run/internal/tlaload"
 	"mc/run/registry"
 	"mc/run/specfile"
@@ -82,6 +83,7 @@ func (s *Suite) resolveModule(spec *specfile.Spec) (registry.Entry, error) {
 	for name := range spec.Set { // The load has put quotes around the strings.
 		spec.Set[name] = cmp.Or(source.Set[name], spec.Set[name])
 	}
+	r.profile = profiles.Of(entry)
 	if r.vocabulary, err = entry.Vocabulary(spec.Constants()); err != nil {
 		return nil, err
 	}

@@ -2,6 +2,7 @@ package verdict
 
 import (
 	"mc/internal/judge"
+	"mc/internal/profile"
 	"mc/report"
 	"mc/run/internal/judgement"
 	"mc/run/specfile"
@@ -22,7 +23,11 @@ type Judgement struct {
 
 // Judge compares each property of the outcome with what expect says of it.
 func Judge(out *report.Outcome, expect map[string]specfile.Expectation, strict bool) Judgement {
-	decided := judgement.Of(out, expect, strict)
+	var conjuncts profile.Conjuncts
+	if out.Profile != nil {
+		conjuncts = out.Profile.Conjuncts
+	}
+	decided := judgement.Of(out, conjuncts, expect, strict)
 	j := Judgement{Code: Code(decided.Code), Expected: decided.Code == judge.OK}
 	for _, f := range decided.Findings {
 		j.Findings = append(j.Findings, Finding{Code(f.Code), f.Note})

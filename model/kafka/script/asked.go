@@ -3,6 +3,7 @@ package script
 import (
 	"fmt"
 
+	"mc/internal/core"
 	"mc/model"
 	"mc/model/ask"
 	"mc/model/kafka"
@@ -33,6 +34,7 @@ func Ask(_ *model.Model[kafka.State], v model.Values) (*ask.Vocabulary, error) {
 	terms := make([]ask.Term, len(a.terms))
 	for i, t := range a.terms {
 		terms[i] = t.Term
+		core.ReadingOfTerm(&terms[i]).Symmetric = true // Each term takes its brokers as arguments.
 	}
 	return &ask.Vocabulary{Terms: terms, Default: a.broker, Domains: []*ask.Domain{a.broker, a.record},
 		Numbers: map[string]int{"max_leader_epoch": v["max_leader_epoch"], "replicas": p.Brokers, "records": v["records"]},

@@ -11,7 +11,6 @@ import (
 	"mc/internal/judge"
 	"mc/model"
 	"mc/report"
-	"mc/run/internal/judgement"
 	"mc/run/internal/modes"
 	"mc/run/specfile"
 )
@@ -291,7 +290,7 @@ func (p *Plan) answered() *question {
 	if !requested.searched {
 		return fallback
 	}
-	code := func(q *question) judge.Code { return judgement.Of(q.out, q.Spec.Expect, q.Strict).Code }
+	code := func(q *question) judge.Code { return q.judge(q.out).Code }
 	fallbackFails := code(fallback) == judge.Safety || code(fallback) == judge.Liveness
 	isFurther := func(found report.Property) bool { return found.Trace != nil && !fallback.hasTrace(found.Name) }
 	switch out := requested.out; {

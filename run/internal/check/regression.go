@@ -64,7 +64,7 @@ func (b Batch) replay(ctx context.Context, saved suite.Saved, log *warning.Log) 
 		}
 	}
 	r := &report.Report{Subject: report.Subject{Name: saved.File, Title: spec.Title}, Outcome: out, Saved: saved.File}
-	j := judgement.Of(out, expect, b.Strict)
+	j := judgement.Of(out, nil, expect, b.Strict) // Each expectation is about one property.
 	judgement.Record(r, j)
 	return Result{Name: saved.File, Report: r, Code: verdict.Code(j.Code)}
 }

@@ -124,7 +124,7 @@ func TestReleasedScriptsKeepStepsAndExitCode(t *testing.T) {
 			actions = append(actions, step.Action)
 		}
 		sum := sha256.Sum256([]byte(strings.Join(actions, "\n")))
-		if got := fmt.Sprintf("%d %d %x", judgement.Of(out, spec.Expect, false).Code, len(actions), sum[:6]); got != want {
+		if got := fmt.Sprintf("%d %d %x", judgement.Of(out, out.Profile.Conjuncts, spec.Expect, false).Code, len(actions), sum[:6]); got != want {
 			t.Errorf("%s: got %s, want %s", file, got, want)
 		}
 	}

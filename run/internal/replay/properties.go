@@ -110,7 +110,7 @@ func withOwnNames(l *load.Loader, spec *specfile.Spec) *specfile.Spec {
 	resolved := spec.Clone()
 	if specfile.IsModule(spec.Model) {
 		for i, name := range spec.Check {
-			resolved.Check[i] = cmp.Or(names.HintFor(spec.Model, name).Weaker, names.Definition(spec.Model, name)) // The trace lists a stronger form.
+			resolved.Check[i] = cmp.Or(names.HintFor(l.Suite.Models, spec.Model, name).Weaker, names.Definition(l.Suite.Models, spec.Model, name)) // The trace lists a stronger form.
 		}
 	} else if _, err := load.Resolve(&l.Suite, resolved); err != nil {
 		return spec // The replay reports each name that the model lacks.

@@ -1,0 +1,39 @@
+// Package outcomes joins a cached outcome to the model that produced it.
+package outcomes
+
+import (
+	"mc/internal/profile"
+	"mc/internal/wording"
+	"mc/report"
+	"mc/traces"
+)
+
+// Attach gives out and its traces the profile of their model, which the cache does not hold.
+func Attach(out *report.Outcome, p *profile.Profile) {
+	out.Profile = p
+	for _, f := range Traces(out) {
+		for ; f != nil; f = f.Violation {
+			wording.Attach(f, f.Model, p.Words)
+		}
+	}
+}
+
+// Traces returns the traces of an outcome, in a fixed order.
+func Traces(out *report.Outcome) (all []*traces.File) {
+	for i := range out.Properties {
+		if t := out.Properties[i].Trace; t != nil {
+			all = append(all, t)
+		}
+	}
+	if out.Script != nil && out.Script.Trace != nil {
+		all = append(all, out.Script.Trace)
+	}
+	if out.Script != nil && out.Script.Observed != nil {
+		for _, o := range *out.Script.Observed {
+			if o.Trace != nil {
+				all = append(all, o.Trace)
+			}
+		}
+	}
+	return all
+}
