@@ -9,7 +9,7 @@ import (
 
 	"mc/explorer"
 	"mc/explorer/internal/store"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model"
 )
 

@@ -12,7 +12,7 @@ import (
 
 	"mc/explorer"
 	"mc/explorer/internal/runs/runstest"
-	"mc/internal/proptest"
+	"mc/internal/test/proptest"
 	"mc/model"
 	"mc/model/modeltest"
 )

@@ -9,8 +9,8 @@ import (
 
 	"mc/explorer/internal/expand"
 	"mc/explorer/internal/mem"
-	"mc/internal/conclude"
 	"mc/internal/core"
+	"mc/internal/core/conclude"
 	"mc/model"
 )
 

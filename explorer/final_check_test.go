@@ -13,7 +13,7 @@ import (
 	"mc/explorer/internal/limit"
 	"mc/explorer/internal/runs/runstest"
 	"mc/internal/core"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/model/tla"
 	"mc/traces"

@@ -12,7 +12,7 @@ import (
 	"mc/explorer/internal/fair"
 	"mc/explorer/internal/graph"
 	"mc/internal/core"
-	"mc/internal/temporal"
+	"mc/internal/tla/temporal"
 )
 
 // formulaCheck decides temporal formulas on the graph of a search.

@@ -17,7 +17,7 @@ import (
 	"mc/explorer"
 	"mc/explorer/internal/runs/runstest"
 	"mc/internal/core"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model"
 )
 

@@ -8,7 +8,7 @@ import (
 	"mc/explorer"
 	"mc/explorer/internal/runs/runstest"
 	"mc/internal/core"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 func TestNarrowLevelsChangeNothing(t *testing.T) {

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"mc/explorer/internal/limit"
-	"mc/internal/budget"
-	"mc/internal/conclude"
+	"mc/internal/base/budget"
 	"mc/internal/core"
+	"mc/internal/core/conclude"
 	"mc/model"
 )
 

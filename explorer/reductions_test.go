@@ -17,7 +17,7 @@ import (
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/store"
 	"mc/internal/core"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/model/modeltest"
 )

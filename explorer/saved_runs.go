@@ -12,7 +12,7 @@ import (
 
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/shards"
-	"mc/internal/builtin"
+	"mc/internal/base/builtin"
 )
 
 // Kept is the result of a run in its directory.

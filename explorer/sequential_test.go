@@ -23,7 +23,7 @@ import (
 	"mc/explorer/internal/runs/runstest"
 	"mc/explorer/simulate"
 	"mc/internal/core"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model"
 )
 

@@ -14,9 +14,9 @@ import (
 	"slices"
 
 	"mc/explorer/internal/runs"
-	"mc/internal/bounded"
+	"mc/internal/base/bounded"
+	"mc/internal/base/sourcefs"
 	"mc/internal/core"
-	"mc/internal/sourcefs"
 )
 
 func copyName(f core.SourceFile) string { return cmp.Or(f.Copy, sourcefs.Base(f.Path)) }

@@ -11,7 +11,7 @@ import (
 	"mc/explorer/internal/graph"
 	"mc/explorer/internal/store"
 	"mc/internal/core"
-	"mc/internal/temporal"
+	"mc/internal/tla/temporal"
 )
 
 // A graphSource holds the states from which a state graph is built.

@@ -10,7 +10,7 @@ import (
 
 	"mc/explorer"
 	"mc/explorer/internal/runs/runstest"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // referenceWithin returns the causes and traces of a search that ends when it discovers a state beyond the limit.

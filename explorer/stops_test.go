@@ -15,7 +15,7 @@ import (
 
 	"mc/explorer"
 	"mc/explorer/internal/runs/runstest"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model"
 )
 

@@ -11,7 +11,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/core"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/model/tla"
 )

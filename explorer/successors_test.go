@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"mc/explorer"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model"
 )
 

@@ -10,8 +10,8 @@ import (
 	"pgregory.net/rapid"
 
 	"mc/explorer"
-	"mc/internal/proptest"
-	"mc/internal/testtier"
+	"mc/internal/test/proptest"
+	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/model/modeltest"
 )

@@ -16,7 +16,7 @@ import (
 	"sync"
 	"testing"
 
-	"mc/internal/gotest"
+	"mc/internal/base/gotest"
 	"mc/invariants/kafka"
 	"mc/model"
 	"mc/model/kafka/script"

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	kt "mc/kafkatest"
 	"mc/model"
 	"mc/model/kafka"

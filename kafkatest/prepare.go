@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/userprop"
+	"mc/internal/core"
 	"mc/invariants/kafka"
 	"mc/model"
 )
@@ -36,7 +36,7 @@ func prepare(invariants []property) error {
 		if err != nil {
 			return fmt.Errorf("invariant %q: %w", p.Name, err)
 		}
-		p.Family, p.Asked, p.Aliases = userprop.Family, "", nil
+		p.Family, p.Asked, p.Aliases = core.UserFamily, "", nil
 		p.OnRequest = true // The scenarios of known bugs keep their own properties.
 		taken = append(taken, p.Name)
 	}

@@ -8,10 +8,10 @@ import (
 	"testing"
 
 	"mc/explorer"
-	"mc/internal/conclude"
+	"mc/internal/base/english"
 	"mc/internal/core"
-	"mc/internal/judge"
-	"mc/internal/wording"
+	"mc/internal/core/conclude"
+	"mc/internal/result/judge"
 	"mc/model"
 	"mc/traces"
 	"mc/traces/tell"
@@ -179,7 +179,7 @@ func (c *checking) wrong(t *testing.T, r *explorer.Result[core.State], p *explor
 	said := string(p.Verdict)
 	f, err := c.trace(r, p)
 	if f != nil {
-		said += " after " + wording.Count(len(f.Steps), "step")
+		said += " after " + english.Count(len(f.Steps), "step")
 	}
 	if given {
 		said += fmt.Sprintf(", expected %s", want)

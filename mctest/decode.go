@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"mc/internal/tlatext"
+	"mc/internal/tla/tlatext"
 	"mc/model"
 )
 

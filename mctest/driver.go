@@ -15,10 +15,10 @@ import (
 	"testing"
 
 	"mc/explorer"
+	"mc/internal/base/english"
 	"mc/internal/core"
-	"mc/internal/itfvalue"
 	"mc/internal/testgen"
-	"mc/internal/wording"
+	"mc/internal/tla/itfvalue"
 	"mc/model"
 	"mc/traces"
 )
@@ -60,12 +60,12 @@ func drive(t *testing.T, sys *core.System, impl implementation, o *options) {
 	case err != nil:
 		t.Fatalf("mctest: %v", err)
 	case d.graph == nil:
-		t.Logf("%s with %s passed", wording.Count(d.tests, "random walk"), wording.Count(d.steps, "step"))
+		t.Logf("%s with %s passed", english.Count(d.tests, "random walk"), english.Count(d.steps, "step"))
 	case d.graph.Stopped != nil:
-		t.Skipf("-short: only the tests of the first %s ran", wording.Count(d.graph.Explored, "state"))
+		t.Skipf("-short: only the tests of the first %s ran", english.Count(d.graph.Explored, "state"))
 	default:
 		t.Logf("%s with %s passed; the implementation reached %d of %s, and took every enabled action in each",
-			wording.Count(d.tests, "test"), wording.Count(d.steps, "step"), len(d.goals)-d.uncertain, wording.Count(d.graph.States, "state"))
+			english.Count(d.tests, "test"), english.Count(d.steps, "step"), len(d.goals)-d.uncertain, english.Count(d.graph.States, "state"))
 		for _, note := range []string{d.unidentified(), d.untaken()} {
 			if note != "" {
 				t.Log(note)
@@ -187,7 +187,7 @@ func (d *driver) complete() (*failure, error) {
 		return nil, nil
 	} else if stopped != nil {
 		return nil, fmt.Errorf("the tests are incomplete: %w after %s; use smaller constants, raise MaxStates with mctest.With, or use mctest.Walks",
-			stopped, wording.Count(d.graph.Explored, "state"))
+			stopped, english.Count(d.graph.Explored, "state"))
 	}
 	failed, incomplete := d.meetGoals()
 	if failed != nil {
@@ -218,7 +218,7 @@ func (d *driver) describe(f *failure) string {
 	for _, v := range d.variables(f.start) {
 		initial = append(initial, v.Name+" = "+v.Value)
 	}
-	fmt.Fprintf(&text, "the implementation does not follow %s after %s:\n%4d  init: %.500s\n", d.model.Name, wording.Count(len(f.labels), "step"), 0, strings.Join(initial, ", "))
+	fmt.Fprintf(&text, "the implementation does not follow %s after %s:\n%4d  init: %.500s\n", d.model.Name, english.Count(len(f.labels), "step"), 0, strings.Join(initial, ", "))
 	for i, label := range f.labels {
 		fmt.Fprintf(&text, "%4d  %s\n", i+1, label)
 	}

@@ -14,8 +14,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mc/internal/core"
-	"mc/internal/itfvalue"
 	"mc/internal/testgen"
+	"mc/internal/tla/itfvalue"
 	"mc/model"
 )
 

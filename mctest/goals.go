@@ -7,9 +7,9 @@ import (
 	"fmt"
 	"slices"
 
+	"mc/internal/base/english"
 	"mc/internal/core"
 	"mc/internal/testgen"
-	"mc/internal/wording"
 	"mc/model"
 )
 
@@ -175,7 +175,7 @@ func (d *driver) unidentified() string {
 		return ""
 	}
 	return fmt.Sprintf("The result of read does not show whether the implementation reached %s, so the tests can miss a fault there; compare more variables.",
-		wording.Count(count, "more state"))
+		english.Count(count, "more state"))
 }
 
 // untaken returns a sentence about the transitions that no test is known to have taken, or "" if there are none.
@@ -193,5 +193,5 @@ func (d *driver) untaken() string {
 		return ""
 	}
 	return fmt.Sprintf("The implementation was never seen to take %d of the model's %s, such as an outcome of %.200s. "+
-		"To require an outcome, give it an action or an argument of its own.", count, wording.Count(d.graph.Transitions(), "transition"), first)
+		"To require an outcome, give it an action or an argument of its own.", count, english.Count(d.graph.Transitions(), "transition"), first)
 }

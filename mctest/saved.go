@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/base/statelayout"
 	"mc/internal/core"
-	"mc/internal/statelayout"
 	"mc/model"
 	"mc/traces"
 	"mc/traces/render"

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"mc/internal/program"
+	"mc/internal/base/program"
 )
 
 // Meant is the variant that a name stands for.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"mc/explorer"
-	"mc/internal/wording"
+	"mc/internal/base/english"
 )
 
 // counted is how much of the run decides a property, in a result.
@@ -47,7 +47,7 @@ func (p *Property) counted() string {
 	}
 	text := fmt.Sprintf("%s %s", word, share(b))
 	if b.Astray > 0 {
-		text += fmt.Sprintf(", and by %s leaving the state constraint", wording.Count(b.Astray, "step"))
+		text += fmt.Sprintf(", and by %s leaving the state constraint", english.Count(b.Astray, "step"))
 	}
 	return text
 }
@@ -56,11 +56,11 @@ func (p *Property) counted() string {
 func share(b *explorer.Breaks) string {
 	switch {
 	case b.Steps && b.Orbits:
-		return fmt.Sprintf("by %d of %s (up to symmetry)", b.Found, wording.Count(b.Of, "step"))
+		return fmt.Sprintf("by %d of %s (up to symmetry)", b.Found, english.Count(b.Of, "step"))
 	case b.Steps:
-		return fmt.Sprintf("by %d of %s", b.Found, wording.Count(b.Of, "step"))
+		return fmt.Sprintf("by %d of %s", b.Found, english.Count(b.Of, "step"))
 	case b.Orbits:
-		return fmt.Sprintf("in %d of %s (sets of symmetric states)", b.Found, wording.Count(b.Of, "orbit"))
+		return fmt.Sprintf("in %d of %s (sets of symmetric states)", b.Found, english.Count(b.Of, "orbit"))
 	}
-	return fmt.Sprintf("in %d of %s", b.Found, wording.Count(b.Of, "state"))
+	return fmt.Sprintf("in %d of %s", b.Found, english.Count(b.Of, "state"))
 }

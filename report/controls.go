@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/page"
+	"mc/internal/result/page"
 )
 
 // Control is the result of one control: a change of constants under which the check must fail.

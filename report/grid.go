@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/wording"
+	"mc/internal/base/english"
 	"mc/model"
 	"mc/term"
 )
@@ -41,7 +41,7 @@ func (r *Report) gridInLine() string {
 	if len(r.Grid) == 0 || !r.propertiesMet() {
 		return ""
 	}
-	return "; also at " + wording.Count(len(r.Grid), "grid point")
+	return "; also at " + english.Count(len(r.Grid), "grid point")
 }
 
 // work returns the states and the time of the reported search and the grid together.
@@ -61,10 +61,10 @@ func (t *writer) grid() {
 		return
 	}
 	states, seconds := t.work()
-	t.Printf("With the grid: %s, %.1fs\n", wording.Count(states, "state"), seconds)
+	t.Printf("With the grid: %s, %.1fs\n", english.Count(states, "state"), seconds)
 	if t.style.Verbose {
 		for _, p := range t.Grid {
-			t.Wrap("  ", fmt.Sprintf("%s: %s (%s, %.2fs)", p, p.Verdict, wording.Count(p.States, "state"), p.Seconds))
+			t.Wrap("  ", fmt.Sprintf("%s: %s (%s, %.2fs)", p, p.Verdict, english.Count(p.States, "state"), p.Seconds))
 		}
 	}
 }

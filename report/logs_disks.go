@@ -3,7 +3,7 @@ package report
 import (
 	"fmt"
 
-	"mc/internal/wording"
+	"mc/internal/base/english"
 )
 
 // diskWords maps Partition.DataFromDisks to display text.
@@ -26,7 +26,7 @@ func (t *validated) sources() {
 	t.line("Logs: %s.", tally(dataResults, func(r DataResult) int { return logs[r] }))
 	text := tally([]string{diskWords[DataLost], diskWords[DataUnknown], diskWords[""], diskWords[NoLossSeen]}, func(word string) int { return disks[word] })
 	if tails > 0 {
-		text += ". In " + wording.Quantity(tails, "partition") + ", the tail was not compared, because a copy ends before the latest committed records"
+		text += ". In " + english.Quantity(tails, "partition") + ", the tail was not compared, because a copy ends before the latest committed records"
 	}
 	t.line("Disks: %s.", text)
 }

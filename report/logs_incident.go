@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/wording"
+	"mc/internal/base/english"
 )
 
 const (
@@ -117,9 +117,9 @@ func (t *validated) advice(label string, most int, textsOf func(*Partition) []st
 
 func offsetCount(n int64, atLeast bool) string {
 	if atLeast {
-		return "at least " + wording.Quantity(n, "offset")
+		return "at least " + english.Quantity(n, "offset")
 	}
-	return wording.Quantity(n, "offset")
+	return english.Quantity(n, "offset")
 }
 
 func (r *RecordsAtRisk) summary(withCount bool) string {

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
-	"mc/internal/page"
-	"mc/internal/wording"
+	"mc/internal/base/english"
+	"mc/internal/result/page"
 )
 
 // input describes what was read and what it cannot show.
@@ -77,9 +77,9 @@ func (t *validated) files() {
 			empty = append(empty, t.position(f.Name, 0))
 		}
 	}
-	text := fmt.Sprintf("Read %s in %s.", wording.Quantity(lines, "line"), wording.Quantity(used, "file"))
+	text := fmt.Sprintf("Read %s in %s.", english.Quantity(lines, "line"), english.Quantity(used, "file"))
 	if skipped := len(t.Logs.Input.Files) - used; skipped > 0 {
-		text += fmt.Sprintf(" Skipped %s that the check does not use.", wording.Quantity(skipped, "file"))
+		text += fmt.Sprintf(" Skipped %s that the check does not use.", english.Quantity(skipped, "file"))
 	}
 	t.line("%s", text)
 	if len(empty) > 0 && t.Logs.withData(DataUnknown) > 0 {
@@ -95,7 +95,7 @@ func (f LogFile) String() string {
 	}
 	text := f.Name + ": " + f.Kind
 	if f.Lines > 0 {
-		text += ", " + wording.Quantity(f.Lines, "line")
+		text += ", " + english.Quantity(f.Lines, "line")
 	}
 	if f.Damaged > 0 {
 		text += fmt.Sprintf(" (%d damaged)", f.Damaged)

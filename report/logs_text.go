@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"mc/internal/page"
-	"mc/internal/wording"
+	"mc/internal/base/english"
+	"mc/internal/result/page"
 	"mc/term"
 )
 
@@ -77,7 +77,7 @@ func (t *validated) list(indent, noun string, n, most int, print func(i int)) {
 		print(i)
 	}
 	if shown < n {
-		t.line("%s... and %s", indent, wording.Quantity(n-shown, "more "+noun))
+		t.line("%s... and %s", indent, english.Quantity(n-shown, "more "+noun))
 	}
 }
 
@@ -93,9 +93,9 @@ func (t *validated) answer() {
 		case len(l.Partitions) == 1:
 			return page.OneLine(l.Partitions[0].Name)
 		case n == len(l.Partitions):
-			return wording.Quantity(n, "partition")
+			return english.Quantity(n, "partition")
 		}
-		return wording.Number(uint64(n)) + " of " + wording.Quantity(len(l.Partitions), "partition")
+		return english.Number(uint64(n)) + " of " + english.Quantity(len(l.Partitions), "partition")
 	}
 	text, color := "no data loss seen in "+scope(len(l.Partitions)), term.BoldGreen
 	unknown, atRisk := l.withData(DataUnknown), l.withData(DataAtRisk)
@@ -103,7 +103,7 @@ func (t *validated) answer() {
 	case DataLost:
 		text, color = "DATA LOST in "+scope(l.withData(DataLost)), term.BoldRed
 		if atRisk > 0 {
-			text += "; DATA AT RISK in " + wording.Number(uint64(atRisk)) + " more"
+			text += "; DATA AT RISK in " + english.Number(uint64(atRisk)) + " more"
 		}
 	case DataAtRisk:
 		text, color = "DATA AT RISK in "+scope(atRisk), term.BoldRed
@@ -115,7 +115,7 @@ func (t *validated) answer() {
 		if l.hasDisks() {
 			subject = "the input is"
 		}
-		text += "; " + subject + " inconclusive for " + wording.Number(uint64(unknown)) + " more"
+		text += "; " + subject + " inconclusive for " + english.Number(uint64(unknown)) + " more"
 	}
 	if l.Input.Since != "" {
 		text += " since " + page.OneLine(l.Input.Since)
@@ -124,10 +124,10 @@ func (t *validated) answer() {
 		text += " until " + page.OneLine(l.Input.Until)
 	}
 	if n := len(l.where(func(p *Partition) bool { return p.LostEarlier })); n > 0 {
-		text, color = text+"; DATA LOST before that period in "+wording.Quantity(n, "partition"), term.BoldRed
+		text, color = text+"; DATA LOST before that period in "+english.Quantity(n, "partition"), term.BoldRed
 	}
 	if n := len(l.where(func(p *Partition) bool { return p.Offline })); n > 0 {
-		text += "; NO LEADER for " + wording.Quantity(n, "partition")
+		text += "; NO LEADER for " + english.Quantity(n, "partition")
 		if color == term.BoldGreen {
 			color = term.BoldAmber
 		}
@@ -141,9 +141,9 @@ func (t *validated) answer() {
 	case l.Stopped:
 		text, color = text+"; the comparison with the model is INCOMPLETE", term.BoldAmber
 	case l.Conformance() == NotChecked && unknown == 0:
-		text, color = text+"; "+wording.Quantity(l.withConformance(NotChecked), "partition")+" not checked against the model", term.BoldAmber
+		text, color = text+"; "+english.Quantity(l.withConformance(NotChecked), "partition")+" not checked against the model", term.BoldAmber
 	case l.Conformance() == NotModelled && unknown == 0:
-		text += "; " + wording.Quantity(l.withConformance(NotModelled), "partition") + " not explained by the model"
+		text += "; " + english.Quantity(l.withConformance(NotModelled), "partition") + " not explained by the model"
 	}
 	t.Printf("%s: %s\n", t.style.paint(term.Bold, page.OneLine(t.Recording)), t.style.paint(color, text))
 }
@@ -294,7 +294,7 @@ func (t *validated) table() {
 			note = removed[0].summary()
 		}
 		if len(removed) > 1 {
-			note += ", and " + wording.Quantity(len(removed)-1, "more range")
+			note += ", and " + english.Quantity(len(removed)-1, "more range")
 		}
 		if p.AtRisk != nil && p.Data != DataLost {
 			note = p.AtRisk.summary(false)
@@ -317,7 +317,7 @@ func (t *validated) table() {
 		t.line("Data: %s. Conformance: %s.", tally(dataResults, l.withData), tally(conformances, l.withConformance))
 	}
 	if n := len(l.where(func(p *Partition) bool { return len(t.removed(p)) < len(p.Removed) })); n > 0 {
-		t.line("In %s, brokers truncated uncommitted records after a leader change. This is normal.", wording.Quantity(n, "partition"))
+		t.line("In %s, brokers truncated uncommitted records after a leader change. This is normal.", english.Quantity(n, "partition"))
 	}
 }
 
@@ -325,7 +325,7 @@ func tally[R ~string](results []R, count func(R) int) string {
 	var parts []string
 	for _, result := range results {
 		if n := count(result); n > 0 {
-			parts = append(parts, wording.Number(uint64(n))+" "+string(result))
+			parts = append(parts, english.Number(uint64(n))+" "+string(result))
 		}
 	}
 	return strings.Join(parts, ", ")
@@ -362,7 +362,7 @@ func (t *validated) group(textsOf func(*Partition) []string) (texts []string, na
 }
 
 func (t *validated) join(items []string, most int) string {
-	return wording.Few(items, t.limit(len(items), most))
+	return english.Few(items, t.limit(len(items), most))
 }
 
 func (t *validated) nodes(role string, ids []int32) string {

@@ -3,9 +3,9 @@ package report
 import (
 	"fmt"
 
+	"mc/internal/base/english"
 	"mc/internal/core"
-	"mc/internal/page"
-	"mc/internal/wording"
+	"mc/internal/result/page"
 	"mc/model"
 	"mc/term"
 )
@@ -46,7 +46,7 @@ func (t *writer) mismatch() string {
 	m, w := t.Outcome.Module.Mismatch, &page.Writer{Width: t.style.Width}
 	fmt.Fprintf(w, "%s:%d: no step of the specification matches this entry\n", t.style.paint(term.Bold, m.File), m.Line)
 	w.Wrap("  ", m.Entry)
-	fmt.Fprintf(w, "\nState before the entry, after %s:\n", wording.Count(m.Steps, "step"))
+	fmt.Fprintf(w, "\nState before the entry, after %s:\n", english.Count(m.Steps, "step"))
 	for _, v := range m.State {
 		if !t.style.Whole && !t.style.Verbose {
 			v.Value = term.Clip(v.Value, maxValueWidth)

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"mc/explorer"
-	"mc/internal/page"
+	"mc/internal/result/page"
 	"mc/model"
 )
 

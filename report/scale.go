@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/wording"
+	"mc/internal/base/english"
 )
 
 // Scale says which numbers of a recording 0, 1, 2, ... of the model stand for, where the
@@ -36,7 +36,7 @@ func (t *validated) scale() {
 	}
 	t.line("Model %s and real %[1]s: %s. Each model record represents the range up to the next number.", s.Of, strings.Join(list, " "))
 	if s.Between > 0 {
-		t.line("mc rounded down the %s in %s, and did not check the events within a range.", s.Of, wording.Count(s.Between, "line"))
+		t.line("mc rounded down the %s in %s, and did not check the events within a range.", s.Of, english.Count(s.Between, "line"))
 	}
 }
 
@@ -72,6 +72,6 @@ func (t *validated) cut() {
 	if t.Full {
 		limit = "memory"
 	}
-	t.Printf("\nThe search reached its %s limit after %s. The longest trace ends before this line.\n", limit, wording.Quantity(t.Places, "state"))
+	t.Printf("\nThe search reached its %s limit after %s. The longest trace ends before this line.\n", limit, english.Quantity(t.Places, "state"))
 	t.coarse()
 }

@@ -5,8 +5,8 @@ package report
 import (
 	"slices"
 
-	"mc/internal/page"
-	"mc/internal/wording"
+	"mc/internal/base/english"
+	"mc/internal/result/page"
 	"mc/model"
 )
 
@@ -22,7 +22,7 @@ func (t *writer) statistics() {
 	}
 	switch {
 	case o.Script != nil && t.style.Verbose:
-		t.Printf("The script ran %s (%s in the model); other interleavings were not checked.\n", wording.Count(o.Script.Steps, "step"), wording.Count(o.Script.Actions, "action"))
+		t.Printf("The script ran %s (%s in the model); other interleavings were not checked.\n", english.Count(o.Script.Steps, "step"), english.Count(o.Script.Actions, "action"))
 	case o.Script != nil, t.brief() && t.Trace() != nil:
 	case t.brief() && t.labels.Scope != nil && o.Exhaustive && !t.ViolatedBeyond:
 		t.Printf("mc searched all %d states within these bounds.\n", o.States.Distinct)
@@ -62,17 +62,17 @@ func (t *writer) counts() {
 	if t.ViolatedBeyond {
 		t.Printf("Original bounds: ")
 	}
-	t.Printf("%s generated, %s distinct, depth %d; %s\n", wording.Quantity(int64(o.States.Generated), "state"), wording.Number(o.States.Distinct), o.States.Depth, t.extent())
+	t.Printf("%s generated, %s distinct, depth %d; %s\n", english.Quantity(int64(o.States.Generated), "state"), english.Number(o.States.Distinct), o.States.Depth, t.extent())
 	if o.Forgets != "" {
 		t.Printf("states are counted %s\n", o.Forgets)
 	}
 	if o.Exhaustive && o.Deadlocks > 0 && t.Trace() == nil && !t.brief() || t.style.Verbose {
 		t.Printf("Each state has %d to %d possible next steps (%.2f on average); no step is possible in %s.\n",
-			o.OutDegree.Min, o.OutDegree.Max, o.OutDegree.Mean, wording.Count(o.Deadlocks, "state"))
+			o.OutDegree.Min, o.OutDegree.Max, o.OutDegree.Mean, english.Count(o.Deadlocks, "state"))
 	}
 	if t.style.Verbose {
 		t.Printf("State storage: %s (probability of missing a state: %.2g); the search used %s and took %.2fs.\n",
-			o.Run.Store, o.Run.CollisionProbability, wording.Count(o.Run.Workers, "worker"), o.Run.Seconds)
+			o.Run.Store, o.Run.CollisionProbability, english.Count(o.Run.Workers, "worker"), o.Run.Seconds)
 	}
 	if g := o.Graph; g != nil && t.style.Verbose {
 		kept := map[bool]string{true: "kept", false: "recomputed on demand"}[g.Kept]

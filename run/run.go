@@ -4,7 +4,7 @@ import (
 	"os"
 	"runtime/debug"
 
-	"mc/internal/program"
+	"mc/internal/base/program"
 	"mc/model"
 	"mc/model/evidence"
 	"mc/model/schedule"

@@ -13,9 +13,9 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/cause"
-	"mc/internal/testtier"
-	"mc/internal/tlatext"
+	"mc/internal/result/cause"
+	"mc/internal/test/testtier"
+	"mc/internal/tla/tlatext"
 	"mc/model"
 	"mc/model/kafka"
 	"mc/traces"

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // A replay under KIP-497 skips a shrink in ZooKeeper, although AlterPartition can make the same change.

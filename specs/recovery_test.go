@@ -3,7 +3,7 @@ package specs_test
 import (
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/run/verdict"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"mc/internal/proptest"
+	"mc/internal/test/proptest"
 )
 
 func TestVisible(t *testing.T) {

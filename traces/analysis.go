@@ -1,8 +1,8 @@
 package traces
 
 import (
-	"mc/internal/stateview"
-	"mc/internal/traceview/views"
+	"mc/internal/view/stateview"
+	"mc/internal/view/views"
 )
 
 // Analysis is what became of the records of a trace. It reads the pictures of

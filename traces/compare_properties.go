@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"mc/internal/core"
-	"mc/internal/stateview"
-	"mc/internal/traceview/words"
+	"mc/internal/view/stateview"
+	"mc/internal/view/words"
 	"mc/model"
 )
 

@@ -8,8 +8,8 @@ import (
 	"io"
 	"slices"
 
-	"mc/internal/jsonlimit"
-	"mc/internal/traceview/words"
+	"mc/internal/base/jsonlimit"
+	"mc/internal/view/words"
 )
 
 // Size limits of a file. The lower one applies unless the file begins like a trace,

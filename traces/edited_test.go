@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"mc/internal/core"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/model/tla"
 	"mc/traces"

@@ -6,8 +6,8 @@ package traces
 // the election that follows. A replay repeats the event, and the changed model decides the outcome.
 
 import (
-	"mc/internal/lazyregexp"
-	"mc/internal/tlatext"
+	"mc/internal/base/lazyregexp"
+	"mc/internal/tla/tlatext"
 	"mc/model"
 )
 

@@ -16,7 +16,7 @@ import (
 	"context"
 	"errors"
 
-	"mc/internal/budget"
+	"mc/internal/base/budget"
 	"mc/internal/core"
 	"mc/model"
 )

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"unicode/utf16"
 
-	"mc/internal/statelayout"
+	"mc/internal/base/statelayout"
 	"mc/traces/internal/jsontext"
 )
 

@@ -3,8 +3,8 @@ package traces
 import (
 	"slices"
 
-	"mc/internal/stateview"
-	"mc/internal/traceview/views"
+	"mc/internal/view/stateview"
+	"mc/internal/view/views"
 	"mc/model"
 )
 

@@ -13,8 +13,8 @@ import (
 	"strings"
 
 	"mc/internal/core"
-	"mc/internal/tlatext"
-	"mc/internal/traceview/words"
+	"mc/internal/tla/tlatext"
+	"mc/internal/view/words"
 	"mc/model"
 	"mc/term"
 )

@@ -7,7 +7,7 @@ import (
 	"pgregory.net/rapid"
 
 	"mc/internal/core"
-	"mc/internal/proptest"
+	"mc/internal/test/proptest"
 	"mc/model"
 	"mc/traces/internal/toy"
 )

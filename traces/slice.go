@@ -1,7 +1,7 @@
 package traces
 
 import (
-	"mc/internal/budget"
+	"mc/internal/base/budget"
 	"mc/internal/core"
 	"mc/model"
 )

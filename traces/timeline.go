@@ -3,7 +3,7 @@ package traces
 import (
 	"fmt"
 
-	"mc/internal/traceview/words"
+	"mc/internal/view/words"
 )
 
 // Words describes the moment in one line.

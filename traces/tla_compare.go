@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/budget"
+	"mc/internal/base/budget"
 	"mc/internal/core"
-	"mc/internal/traceview/views"
+	"mc/internal/view/views"
 	"mc/model"
 )
 

@@ -11,10 +11,10 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/budget"
+	"mc/internal/base/budget"
 	"mc/internal/core"
-	"mc/internal/traceview/diagram"
-	"mc/internal/traceview/views"
+	"mc/internal/view/diagram"
+	"mc/internal/view/views"
 	"mc/model"
 )
 

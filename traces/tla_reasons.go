@@ -9,9 +9,9 @@ import (
 	"fmt"
 	"slices"
 
-	"mc/internal/budget"
+	"mc/internal/base/budget"
 	"mc/internal/core"
-	"mc/internal/temporal"
+	"mc/internal/tla/temporal"
 	"mc/model"
 )
 

@@ -12,7 +12,7 @@ import (
 	"maps"
 	"slices"
 
-	"mc/internal/budget"
+	"mc/internal/base/budget"
 	"mc/internal/core"
 	"mc/model"
 	"mc/traces/internal/jsontext"

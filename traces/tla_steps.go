@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"mc/internal/core"
-	"mc/internal/stepcheck"
-	"mc/internal/tlatext"
+	"mc/internal/core/stepcheck"
+	"mc/internal/tla/tlatext"
 	"mc/model"
 )
 

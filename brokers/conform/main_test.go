@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // TestUsage holds that what whoever calls can put right ends with 2 and says

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"mc/internal/kafka/dataloss"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model/evidence"
 	"mc/model/kafka/recording"
 	"mc/model/kafka/windows"

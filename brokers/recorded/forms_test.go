@@ -10,7 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model/evidence"
 	"mc/model/kafka/recording"
 )

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // A recording with missing lines must be reported as incomplete, or still match.

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // anOffset are the places of logs, request logs and files where an offset stands.

@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"mc/explorer/retrace"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	invariants "mc/invariants/kafka"
 	"mc/model"
 	"mc/model/evidence"

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model/evidence"
 )
 

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // Kafka 3.5 includes KIP-903. Its implementation introduced KAFKA-15221.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // firstGuides are the pages that show only whole outputs. TestDocs runs every mc command in them.

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/stateview"
+	"mc/internal/view/stateview"
 	"mc/run/explore"
 	"mc/traces"
 )

@@ -13,7 +13,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // Opening fences of console blocks. Markdown renderers ignore the second word.

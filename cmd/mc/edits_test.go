@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/explanation"
-	"mc/internal/testtier"
+	"mc/internal/result/explanation"
+	"mc/internal/test/testtier"
 	"mc/specs"
 )
 

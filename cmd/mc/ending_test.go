@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/stateview"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
+	"mc/internal/view/stateview"
 )
 
 // TestStartPageEndings checks that each animation ends with no copy on one side, and a copy on every broker on the other.

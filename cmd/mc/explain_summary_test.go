@@ -6,7 +6,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/run/listing"
 )
 

@@ -11,8 +11,8 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/cause"
-	"mc/internal/testtier"
+	"mc/internal/result/cause"
+	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/run/cure"
 	"mc/run/explore"

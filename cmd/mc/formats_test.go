@@ -15,11 +15,8 @@ import (
 	"github.com/google/jsonschema-go/jsonschema"
 
 	"mc/explorer"
-	"mc/internal/comparejson"
-	"mc/internal/errorjson"
-	"mc/internal/proofjson"
-	"mc/internal/replayjson"
-	"mc/internal/testtier"
+	"mc/internal/result/document"
+	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/report"
 	"mc/report/graph"
@@ -116,12 +113,12 @@ var formats = []format{
 	{cert.DiffSchema, reflect.TypeFor[cert.Diff](), []string{
 		"mc cert diff -q --json kip-279 kip-320 --set replicas=2 --set max_leader_epoch=1 --max-states 200",
 		"mc cert diff -q --json kip-279 'kip-320 max_leader_epoch=1' --max-states 2000", "mc cert diff -q --json die-hard die-hard"}},
-	{comparejson.Schema, reflect.TypeFor[comparejson.Document](), []string{"mc compare -q --replicas 1 --json"}},
-	{replayjson.Schema, reflect.TypeFor[replayjson.Document](), []string{"mc replay kip-101-data-loss --json", "mc replay kip-101-data-loss --as kip-101 --json"}},
-	{proofjson.Schema, reflect.TypeFor[proofjson.Document](), []string{
+	{document.CompareSchema, reflect.TypeFor[document.Comparison](), []string{"mc compare -q --replicas 1 --json"}},
+	{document.ReplaySchema, reflect.TypeFor[document.Replay](), []string{"mc replay kip-101-data-loss --json", "mc replay kip-101-data-loss --as kip-101 --json"}},
+	{document.ProofSchema, reflect.TypeFor[document.Proof](), []string{
 		`printf -- '---- MODULE M ----\nEXTENDS Naturals\nVARIABLE x\nI == x = 0\nN == x'"'"' = x + 2\nP == x \\in Nat /\\ x # 3\n====' >M.tla; ` +
 			"echo INIT I NEXT N INVARIANT P >M.cfg; mc prove -q --json M.tla --invariant P --max-int 5 --max-length 2"}},
-	{errorjson.Schema, reflect.TypeFor[errorjson.Document](), []string{"mc check --json die-hard --set n=1"}},
+	{document.ErrorSchema, reflect.TypeFor[document.Error](), []string{"mc check --json die-hard --set n=1"}},
 	{bench.Schema, reflect.TypeFor[bench.Report](), nil}, // it takes too long here; TestFormatsAreDescribed looks at the type
 }
 

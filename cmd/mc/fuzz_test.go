@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/run/specfile"
 	"mc/run/suite"
 )

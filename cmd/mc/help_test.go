@@ -12,7 +12,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/run/assess"
 	"mc/run/cli"
 	"mc/run/specfile"

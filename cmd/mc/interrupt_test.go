@@ -15,7 +15,7 @@ import (
 	"syscall"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/report"
 	"mc/run/registry"
 )

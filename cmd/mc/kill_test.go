@@ -10,7 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // TestKilledAtTheEnd kills a run between its last level and its output: the same

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"text/template"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/model/kafka"
 	"mc/run/specfile"

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"unicode"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/model/ask"
 	"mc/run/lesson"

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model/ask"
 	"mc/run/lesson"
 	"mc/run/specfile"

@@ -8,7 +8,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"mc/cmd/mc/internal/scripttest"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // childProcs is GOMAXPROCS for child processes. It is fixed because the default

@@ -13,7 +13,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model/kafka"
 	"mc/report"
 	"mc/run/cache"

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // peakOf runs mc in a separate process. It returns the exit code, the output, the peak

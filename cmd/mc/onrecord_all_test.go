@@ -3,7 +3,7 @@ package main
 import (
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // TestOnRecordEverywhere is TestOnRecord for every release with a column.

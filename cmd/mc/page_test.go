@@ -7,7 +7,7 @@ import (
 	"regexp"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/run/verdict"
 )
 

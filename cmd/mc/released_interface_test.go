@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"mc/cmd/mc/internal/scripttest"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // releasedMatches returns the fixtures of all releases that match pattern.

@@ -14,7 +14,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/run/specfile"
 	"mc/run/verdict"
 	"mc/specs"

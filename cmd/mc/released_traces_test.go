@@ -14,7 +14,7 @@ import (
 	"testing"
 	"unicode/utf16"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // traceCommand runs mc, requires an exit code, and returns both outputs.

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/judge"
-	"mc/internal/testtier"
+	"mc/internal/result/judge"
+	"mc/internal/test/testtier"
 	"mc/run/verdict"
 )
 

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/run/explore"
 	"mc/run/verdict"
 	"mc/traces"

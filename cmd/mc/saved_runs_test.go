@@ -12,7 +12,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"mc/cmd/mc/internal/scripttest"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // runWithFixtures runs a script next to a copy of the released fixtures.

@@ -7,7 +7,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/run/suite"
 )

@@ -6,7 +6,7 @@ import (
 	"path"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/run/specfile"
 	"mc/run/suite"
 	"mc/run/verdict"

@@ -6,7 +6,7 @@ import (
 	"sync"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/run/cli"
 	"mc/run/explain"
 	"mc/run/suite"

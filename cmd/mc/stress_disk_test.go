@@ -13,7 +13,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"mc/internal/errorjson"
+	"mc/internal/result/document"
 )
 
 // stressDisks are sizes in KiB.
@@ -67,7 +67,7 @@ func TestStressFullDisk(t *testing.T) {
 			}
 			stopped++
 			first, _, _ := strings.Cut(out, "\n")
-			if got := essence(t, first); got["schema"] != errorjson.Schema { // The result was printed, but its trace had no room.
+			if got := essence(t, first); got["schema"] != document.ErrorSchema { // The result was printed, but its trace had no room.
 				notWritten++
 				if diff := cmp.Diff(want, got); diff != "" {
 					t.Errorf("%s KiB: what is told is another result:\n%s", size, diff)

@@ -5,7 +5,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // TestModuleMatchesStarterSpecs checks that each starter spec and its TLA+ counterpart have

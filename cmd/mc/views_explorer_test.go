@@ -12,8 +12,8 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/explanation"
-	"mc/internal/testtier"
+	"mc/internal/result/explanation"
+	"mc/internal/test/testtier"
 	"mc/run/explore"
 	"mc/traces"
 )

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // writeViewFiles makes a new working directory with viewFiles and some others.

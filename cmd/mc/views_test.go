@@ -13,8 +13,8 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/explanation"
-	"mc/internal/testtier"
+	"mc/internal/result/explanation"
+	"mc/internal/test/testtier"
 )
 
 // viewFacts are the parts of a JSON result on which every view must agree.

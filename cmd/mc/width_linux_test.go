@@ -11,7 +11,7 @@ import (
 	"testing"
 	"unsafe"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/term"
 )
 

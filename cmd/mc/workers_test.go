@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/run/verdict"
 )
 

@@ -10,7 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"mc/explorer/between"
-	"mc/internal/proptest"
+	"mc/internal/test/proptest"
 	"mc/model"
 )
 

@@ -3,7 +3,7 @@
 package oracletest
 
 import (
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // limit is the number of distinct states beyond which a row is left to

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"mc/explorer/region"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/model/examples/alternating"
 	"mc/model/examples/commit"

@@ -14,8 +14,8 @@ import (
 
 	"gonum.org/v1/gonum/graph"
 
+	"mc/internal/base/digraph"
 	"mc/internal/core"
-	"mc/internal/digraph"
 	"mc/model"
 )
 

@@ -12,7 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"mc/explorer/region"
-	"mc/internal/proptest"
+	"mc/internal/test/proptest"
 	"mc/model"
 )
 

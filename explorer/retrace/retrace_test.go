@@ -8,7 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"mc/explorer/retrace"
-	"mc/internal/proptest"
+	"mc/internal/test/proptest"
 	"mc/model"
 	"mc/model/evidence"
 )

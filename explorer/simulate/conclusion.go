@@ -8,10 +8,10 @@ import (
 	"errors"
 	"slices"
 
-	"mc/internal/budget"
-	"mc/internal/conclude"
+	"mc/internal/base/budget"
+	"mc/internal/base/english"
 	"mc/internal/core"
-	"mc/internal/wording"
+	"mc/internal/core/conclude"
 	"mc/model"
 )
 
@@ -61,7 +61,7 @@ func (s *simulation) resultAtLimit(overflow error) (*Result[core.State], error) 
 	if errors.As(overflow, new(*core.TableFull)) {
 		reason = "the table of values was full"
 	}
-	r.Inconclusive = reason + " after " + wording.Count(walks, "complete walk")
+	r.Inconclusive = reason + " after " + english.Count(walks, "complete walk")
 	return r, s.withObstacle(overflow)
 }
 

@@ -20,8 +20,8 @@ import (
 
 	"mc/explorer/simulate"
 	"mc/internal/core"
-	"mc/internal/proptest"
-	"mc/internal/testtier"
+	"mc/internal/test/proptest"
+	"mc/internal/test/testtier"
 	"mc/model"
 )
 

@@ -10,8 +10,8 @@ import (
 	"slices"
 	"time"
 
+	"mc/internal/base/english"
 	"mc/internal/core"
-	"mc/internal/wording"
 )
 
 const (
@@ -193,7 +193,7 @@ func (s *simulation) tableNotes() []string {
 	if s.replacements == 0 {
 		return nil
 	}
-	return []string{"mc discarded the values of earlier walks " + wording.Count(s.replacements, "time") + " to save memory."}
+	return []string{"mc discarded the values of earlier walks " + english.Count(s.replacements, "time") + " to save memory."}
 }
 
 // withObstacle adds to an overflow why a new table did not avoid it.

@@ -6,7 +6,7 @@ import (
 	"context"
 	"time"
 
-	"mc/internal/budget"
+	"mc/internal/base/budget"
 )
 
 // WithBudget returns a shallow copy of sys whose Budget is that of ctx.

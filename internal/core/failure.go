@@ -1,6 +1,6 @@
 package core
 
-import "mc/internal/budget"
+import "mc/internal/base/budget"
 
 // ErrMemory reports that an evaluation needs more memory than System.LimitValues allows.
 var ErrMemory = budget.ErrMemory

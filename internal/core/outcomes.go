@@ -3,7 +3,7 @@ package core
 import (
 	"strings"
 
-	"mc/internal/tlatext"
+	"mc/internal/tla/tlatext"
 )
 
 // Outcomes returns those of steps that take the action with the given text, such as "Fetch(b1, 2)".

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"unsafe"
 
-	"mc/internal/opaque"
+	"mc/internal/base/opaque"
 	"mc/model"
 )
 

@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"slices"
 
-	"mc/internal/temporal"
+	"mc/internal/tla/temporal"
 	"mc/model"
 )
 

@@ -8,7 +8,7 @@ import (
 	"errors"
 	"fmt"
 
-	"mc/internal/wording"
+	"mc/internal/base/english"
 )
 
 // DefaultMaxSize is the default limit on the bytes of all tests together.
@@ -104,19 +104,19 @@ func (e *Export) prepareWalks(ctx, exploring context.Context) error {
 	if limit := limitOf(exploring, err); limit != nil && finished > 0 {
 		e.Stopped, err = limit, nil
 	}
-	e.Coverage = fmt.Sprintf(", of %s with seed %d", wording.Count(walks.Count, "random walk"), walks.Seed)
+	e.Coverage = fmt.Sprintf(", of %s with seed %d", english.Count(walks.Count, "random walk"), walks.Seed)
 	walks.Count, walks.Memory = finished, 0
 	e.generate = func(accept func(*Behavior) bool) error { return walks.Run(ctx, e.model, accept) }
 	return cmp.Or(failure, err)
 }
 
 func coverageOf(g *Graph, taken int) string {
-	text := fmt.Sprintf(", which take %d of the %s of %s", taken, wording.Count(g.Transitions(), "transition"), wording.Count(g.Explored, "state"))
+	text := fmt.Sprintf(", which take %d of the %s of %s", taken, english.Count(g.Transitions(), "transition"), english.Count(g.Explored, "state"))
 	if g.Reduced() {
 		text += " (equivalent states count as one)"
 	}
 	if g.States > g.Explored {
-		text += fmt.Sprintf("; mc did not explore %s", wording.Count(g.States-g.Explored, "more known state"))
+		text += fmt.Sprintf("; mc did not explore %s", english.Count(g.States-g.Explored, "more known state"))
 	}
 	return text
 }

@@ -15,7 +15,7 @@ import (
 	"slices"
 
 	"mc/internal/core"
-	"mc/internal/itfvalue"
+	"mc/internal/tla/itfvalue"
 )
 
 // DefaultDepth is the default number of steps at which a test ends.

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/wording"
+	"mc/internal/base/english"
 	"mc/model"
 )
 
@@ -94,5 +94,5 @@ func (m *Model) Untaken(taken map[string]bool) string {
 	if len(names) == 0 {
 		return ""
 	}
-	return fmt.Sprintf("No test takes %s of the model: %s.", wording.Count(len(names), "action"), strings.Join(names, ", "))
+	return fmt.Sprintf("No test takes %s of the model: %s.", english.Count(len(names), "action"), strings.Join(names, ", "))
 }

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/base/english"
 	"mc/internal/core"
-	"mc/internal/wording"
 	"mc/model"
 )
 
@@ -63,7 +63,7 @@ func (r *Refusals) In(states ...core.State) (disabled []model.Action, _ error) {
 
 // Summary describes tests with the given number of refusals.
 func (r *Refusals) Summary(count int) string {
-	text := fmt.Sprintf("The tests also try %s.", wording.Count(count, "disabled action"))
+	text := fmt.Sprintf("The tests also try %s.", english.Count(count, "disabled action"))
 	if len(r.except) > 0 {
 		text += fmt.Sprintf(" They do not test the guards of %s.", strings.Join(r.except, ", "))
 	}

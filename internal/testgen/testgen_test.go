@@ -11,7 +11,7 @@ import (
 	"pgregory.net/rapid"
 
 	"mc/internal/core"
-	"mc/internal/proptest"
+	"mc/internal/test/proptest"
 	"mc/model"
 )
 

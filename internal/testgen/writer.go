@@ -8,7 +8,7 @@ import (
 	"strconv"
 
 	"mc/internal/core"
-	"mc/internal/itfvalue"
+	"mc/internal/tla/itfvalue"
 	"mc/model"
 )
 

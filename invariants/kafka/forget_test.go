@@ -5,7 +5,7 @@ import (
 	"maps"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model/modeltest"
 )
 

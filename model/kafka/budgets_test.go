@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/model/kafka/internal/catalog"
 )

@@ -6,7 +6,7 @@ import (
 	"reflect"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/model/kafka/internal/catalog/catalogtest"
 )

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"unsafe"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model"
 )
 

@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/model/modeltest"
 )

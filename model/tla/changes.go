@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/builtin"
+	"mc/internal/base/builtin"
 	"mc/internal/core"
 	"mc/model/tla/internal/ir"
 	"mc/model/tla/internal/source"

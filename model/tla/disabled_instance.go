@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"mc/internal/core"
-	"mc/internal/tlatext"
+	"mc/internal/tla/tlatext"
 	"mc/model/tla/internal/eval"
 	"mc/model/tla/internal/ir"
 	"mc/model/tla/internal/value"

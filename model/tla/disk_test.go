@@ -19,7 +19,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/core"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // swollen is side data that seems to grow whenever the engine looks at it.

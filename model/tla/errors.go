@@ -4,8 +4,8 @@ import (
 	"errors"
 	"fmt"
 
+	"mc/internal/base/sourcefs"
 	"mc/internal/core"
-	"mc/internal/sourcefs"
 	"mc/model/tla/internal/eval"
 	"mc/model/tla/internal/source"
 	"mc/model/tla/internal/value"

@@ -10,7 +10,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/core"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model/tla/internal/flat"
 	"mc/model/tla/internal/flattest"
 )

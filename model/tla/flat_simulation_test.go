@@ -12,7 +12,7 @@ import (
 
 	"mc/explorer/simulate"
 	"mc/internal/core"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model/tla/internal/flattest"
 )
 

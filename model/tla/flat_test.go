@@ -13,7 +13,7 @@ import (
 	"mc/explorer"
 	"mc/explorer/simulate"
 	"mc/internal/core"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model/tla/internal/flat"
 	"mc/model/tla/internal/flattest"
 )

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"mc/internal/core"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model/tla"
 	"mc/model/tla/internal/flat"
 	"mc/model/tla/internal/flattest"

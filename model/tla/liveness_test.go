@@ -14,7 +14,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/core"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/model/tla"
 	"mc/traces"

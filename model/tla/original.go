@@ -9,9 +9,9 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/builtin"
+	"mc/internal/base/builtin"
+	"mc/internal/base/sourcefs"
 	"mc/internal/core"
-	"mc/internal/sourcefs"
 	"mc/model/tla/internal/ir"
 	"mc/model/tla/internal/resolve"
 	"mc/model/tla/internal/source"

@@ -7,7 +7,7 @@ import (
 	"sync"
 
 	"mc/internal/core"
-	"mc/internal/temporal"
+	"mc/internal/tla/temporal"
 	"mc/model"
 	"mc/model/tla/internal/eval"
 	"mc/model/tla/internal/ir"

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"mc/internal/core"
-	"mc/internal/proof"
+	"mc/internal/tla/proof"
 	"mc/model/tla/internal/eval"
 	"mc/model/tla/internal/induction"
 	"mc/model/tla/internal/ir"

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/proof"
+	"mc/internal/tla/proof"
 	"mc/model/tla"
 )
 

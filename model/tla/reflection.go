@@ -5,8 +5,8 @@ package tla
 import (
 	"strings"
 
+	"mc/internal/base/sourcefs"
 	"mc/internal/core"
-	"mc/internal/sourcefs"
 	"mc/model/tla/internal/effect"
 	"mc/model/tla/internal/ir"
 	"mc/model/tla/internal/source"

@@ -8,7 +8,7 @@ import (
 
 	"mc/explorer/simulate"
 	"mc/internal/core"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/model/tla"
 	"mc/traces"

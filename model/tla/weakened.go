@@ -7,7 +7,7 @@ import (
 	"iter"
 	"slices"
 
-	"mc/internal/builtin"
+	"mc/internal/base/builtin"
 	"mc/internal/core"
 	"mc/model/tla/internal/ir"
 	"mc/model/tla/internal/resolve"

@@ -9,7 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"mc/internal/builtin"
+	"mc/internal/base/builtin"
 	"mc/internal/core"
 	"mc/model/tla"
 )

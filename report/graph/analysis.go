@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"mc/internal/digraph"
-	"mc/internal/wording"
+	"mc/internal/base/digraph"
+	"mc/internal/base/english"
 )
 
 // analysis holds the strongly connected components and shortest paths of a
@@ -79,13 +79,13 @@ func (a *analysis) notes() []string {
 			terminal++
 		}
 	}
-	lines := []string{fmt.Sprintf("the drawn states form %s (%d terminal)", wording.Count(len(a.terminal), "strongly connected component"), terminal)}
+	lines := []string{fmt.Sprintf("the drawn states form %s (%d terminal)", english.Count(len(a.terminal), "strongly connected component"), terminal)}
 	for _, p := range a.paths {
 		verb := "violates"
 		if p.Goal {
 			verb = "reaches"
 		}
-		lines = append(lines, fmt.Sprintf("the shortest drawn path that %s %s has %s", verb, oneLine(p.Property), wording.Count(len(p.States)-1, "step")))
+		lines = append(lines, fmt.Sprintf("the shortest drawn path that %s %s has %s", verb, oneLine(p.Property), english.Count(len(p.States)-1, "step")))
 	}
 	return lines
 }

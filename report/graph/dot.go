@@ -5,7 +5,7 @@ import (
 	"io"
 	"strings"
 
-	"mc/internal/markup"
+	"mc/internal/base/markup"
 )
 
 // DOT writes the graph for Graphviz.

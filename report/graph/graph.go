@@ -15,7 +15,7 @@ import (
 	"fmt"
 	"strings"
 
-	"mc/internal/wording"
+	"mc/internal/base/english"
 	"mc/model"
 	"mc/term"
 	"mc/traces"
@@ -168,10 +168,10 @@ func (n *Node) marks() (marks []string) {
 		marks = append(marks, "deadlock")
 	}
 	if n.Beyond > 0 {
-		marks = append(marks, wording.Count(n.Beyond, "step")+" to states not drawn")
+		marks = append(marks, english.Count(n.Beyond, "step")+" to states not drawn")
 	}
 	if n.Outside > 0 {
-		marks = append(marks, wording.Count(n.Outside, "step")+" leaving the state constraint")
+		marks = append(marks, english.Count(n.Outside, "step")+" leaving the state constraint")
 	}
 	return marks
 }
@@ -191,7 +191,7 @@ func (g *Graph) summary() string {
 	for _, e := range g.Edges {
 		steps += len(e.Actions)
 	}
-	text := wording.Count(len(g.Nodes), "state") + ", " + wording.Count(steps, "step")
+	text := english.Count(len(g.Nodes), "state") + ", " + english.Count(steps, "step")
 	if g.Run != "" {
 		text += "; bold: the trace of " + oneLine(g.Run)
 	}

@@ -4,7 +4,7 @@ import (
 	"io"
 	"reflect"
 
-	"mc/internal/page"
+	"mc/internal/result/page"
 	"mc/model"
 )
 

@@ -6,7 +6,7 @@ import (
 	"sort"
 	"strings"
 
-	"mc/internal/explanation"
+	"mc/internal/result/explanation"
 	"mc/term"
 	"mc/traces/tell"
 )

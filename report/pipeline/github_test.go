@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/conclude"
-	"mc/internal/judge"
-	"mc/internal/proof"
+	"mc/internal/core/conclude"
+	"mc/internal/result/judge"
+	"mc/internal/tla/proof"
 	"mc/model"
 	"mc/report"
 )

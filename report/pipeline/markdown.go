@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/explanation"
-	"mc/internal/markup"
-	"mc/internal/wording"
+	"mc/internal/base/english"
+	"mc/internal/base/markup"
+	"mc/internal/result/explanation"
 	"mc/term"
 )
 
@@ -45,7 +45,7 @@ func markdown(w io.Writer, s *Suite) error {
 	paragraphs(&out, s.warnings(anyWarning))
 	for i, c := range all {
 		if out.Len() > maxSummary {
-			fmt.Fprintf(&out, "This summary has no room for %s.\n", wording.Count(len(all)-i, "further counterexample"))
+			fmt.Fprintf(&out, "This summary has no room for %s.\n", english.Count(len(all)-i, "further counterexample"))
 			break
 		}
 		fmt.Fprintf(&out, "<details><summary>%s</summary>\n\n%s\n</details>\n\n", html.EscapeString(c.title()), c.codeBlock())

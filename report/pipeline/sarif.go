@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/explanation"
+	"mc/internal/result/explanation"
 	"mc/term"
 	"mc/traces"
 )

@@ -5,8 +5,8 @@ package pipeline
 import (
 	"slices"
 
-	"mc/internal/judge"
-	"mc/internal/warning"
+	"mc/internal/result/judge"
+	"mc/internal/result/warning"
 	"mc/term"
 )
 

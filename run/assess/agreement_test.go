@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"mc/explorer"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model/kafka"
 	"mc/run/assess"
 	"mc/run/registry"

@@ -11,7 +11,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"mc/internal/proptest"
+	"mc/internal/test/proptest"
 	"mc/model"
 	"mc/run/assess"
 	"mc/run/registry"

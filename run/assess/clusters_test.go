@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	invariants "mc/invariants/kafka"
 	"mc/model/kafka/script"
 	"mc/run/assess"

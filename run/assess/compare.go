@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"mc/internal/page"
+	"mc/internal/result/page"
 )
 
 // UpgradeSchema names the JSON form of an upgrade.

@@ -8,7 +8,7 @@ import (
 	"github.com/magiconair/properties"
 	"pgregory.net/rapid"
 
-	"mc/internal/proptest"
+	"mc/internal/test/proptest"
 )
 
 // TestPropertiesTwin checks that parsing line by line agrees with parsing the whole

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"mc/internal/wording"
+	"mc/internal/base/english"
 	"mc/model"
 )
 
@@ -128,7 +128,7 @@ func (k *Know) said(of Budgets) string {
 	if len(words) == 0 {
 		return "no faults"
 	}
-	return wording.List(words, "and")
+	return english.List(words, "and")
 }
 
 // has reports whether budgets are within what is to be survived.

@@ -5,7 +5,7 @@ import (
 	"math"
 	"slices"
 
-	"mc/internal/wording"
+	"mc/internal/base/english"
 	"mc/report"
 	"mc/run/internal/releases"
 )
@@ -132,7 +132,7 @@ func (s *sweeper) run(allowance uint64) error {
 					return nil
 				}
 			}
-			s.progress("%s, combination %d/%d: %s", wording.Count(n, "fault"), i+1, len(all), s.said(faults))
+			s.progress("%s, combination %d/%d: %s", english.Count(n, "fault"), i+1, len(all), s.said(faults))
 			why, err := s.combination(faults, most)
 			if err != nil {
 				return err

@@ -5,7 +5,7 @@ import (
 	"io"
 	"slices"
 
-	"mc/internal/wording"
+	"mc/internal/base/english"
 	"mc/term"
 )
 
@@ -15,7 +15,7 @@ func (t *writer) verdict(a *Answer) {
 	t.headline(color, t.release(a.Setup)+": "+text, a.Expired, a.Limit)
 	harmful := a.Verdict == WritesFail || a.Verdict == AvoidableLoss // Such a headline names its defaults.
 	if defaults := t.know.decidingDefaults(a); len(defaults) > 0 && !harmful {
-		t.field("Assumed", "This verdict is for "+wording.List(defaults, "and")+".")
+		t.field("Assumed", "This verdict is for "+english.List(defaults, "and")+".")
 	}
 	t.problems(a.Setup)
 	var changes []string
@@ -27,7 +27,7 @@ func (t *writer) verdict(a *Answer) {
 		}
 	}
 	if len(changes) > 0 {
-		t.field("Change", "Set "+wording.List(changes, "and")+".")
+		t.field("Change", "Set "+english.List(changes, "and")+".")
 	}
 	t.remaining(a)
 	t.warnings(a.Setup)
@@ -36,7 +36,7 @@ func (t *writer) verdict(a *Answer) {
 // conclusion says whether the settings allow avoidable loss. It never calls loss impossible.
 func (t *writer) conclusion(a *Answer) (term.Color, string) {
 	color, text := term.Bold, "no avoidable data loss found"
-	defaults := wording.List(t.know.decidingDefaults(a), "and")
+	defaults := english.List(t.know.decidingDefaults(a), "and")
 	switch {
 	case a.Verdict == WritesFail && defaults != "":
 		return term.BoldRed, a.Setup.blocked() + " on a topic with the default " + defaults + "."
@@ -71,7 +71,7 @@ func warningsBelow(n int) string {
 	if n == 1 {
 		return "the warning below."
 	}
-	return "the " + wording.Count(n, "warning") + " below."
+	return "the " + english.Count(n, "warning") + " below."
 }
 
 func (t *writer) headline(color term.Color, text string, incomplete bool, limit string) {
@@ -124,12 +124,12 @@ func (t *writer) remaining(a *Answer) {
 	}
 	var causes []string
 	if bugs > 0 {
-		causes = append(causes, wording.Count(bugs, "upstream bug"))
+		causes = append(causes, english.Count(bugs, "upstream bug"))
 	}
 	if others > 0 {
-		causes = append(causes, wording.Count(others, "protocol limitation"))
+		causes = append(causes, english.Count(others, "protocol limitation"))
 	}
-	t.field("Other loss", fmt.Sprintf("Data can still be lost through %s. The smallest trigger is %s.", wording.List(causes, "and"), smallest.Events))
+	t.field("Other loss", fmt.Sprintf("Data can still be lost through %s. The smallest trigger is %s.", english.List(causes, "and"), smallest.Events))
 }
 
 // SummaryText writes one verdict for the answers of several setups of the same cluster.
@@ -143,7 +143,7 @@ func (k *Know) SummaryText(w io.Writer, answers []*Answer, paint term.Paint, wid
 			limit = a.Limit
 		}
 	}
-	all := wording.Count(len(answers), "topic configuration")
+	all := english.Count(len(answers), "topic configuration")
 	color, text := term.Bold, "no avoidable data loss found in "+all+"."
 	switch {
 	case harmful > 0:
@@ -159,7 +159,7 @@ func (k *Know) SummaryText(w io.Writer, answers []*Answer, paint term.Paint, wid
 	for i, a := range answers {
 		topics := "Broker defaults"
 		if len(a.Setup.Topics) > 0 {
-			topics = wording.Few(a.Setup.Topics, 3)
+			topics = english.Few(a.Setup.Topics, 3)
 		}
 		_, text := t.conclusion(a)
 		t.line("%2d. %s: %s", i+1, topics, text)

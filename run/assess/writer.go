@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"regexp"
 
-	"mc/internal/page"
-	"mc/internal/wording"
+	"mc/internal/base/english"
+	"mc/internal/result/page"
 	"mc/term"
 )
 
@@ -47,5 +47,5 @@ func sentence(clause string) string {
 	if clause == "" {
 		return ""
 	}
-	return wording.Capital(clause) + "."
+	return english.Capital(clause) + "."
 }

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"mc/explorer"
-	"mc/internal/wording"
+	"mc/internal/base/english"
 )
 
 // Target is a figure beside what it is to be.
@@ -53,7 +53,7 @@ func (r *Report) targets() (all []Target) {
 func (r *Report) addFlagship(add adder) {
 	for _, v := range slices.Concat(variants, extensions) {
 		for _, workers := range []int{1, 2} {
-			add(Target{What: fmt.Sprintf("kafka model, %s, %s: states per second of user time", v.name, wording.Count(workers, "worker")), Unit: "M", AtLeast: 1},
+			add(Target{What: fmt.Sprintf("kafka model, %s, %s: states per second of user time", v.name, english.Count(workers, "worker")), Unit: "M", AtLeast: 1},
 				[]Case{flagship(v, workers)}, perSecond)
 		}
 	}
@@ -68,7 +68,7 @@ func bytes(s []*Series) float64     { return s[0].BytesPerState }
 func (r *Report) addLadder(add adder) {
 	one, two := ladder(middle, both, exact, 1), ladder(middle, both, exact, 2)
 	for _, c := range []Case{one, two} {
-		add(Target{What: fmt.Sprintf("kip-320, 10 M states, both invariants, %s: states per second of user time", wording.Count(c.Workers, "worker")), Unit: "M", AtLeast: 4.5}, []Case{c}, perSecond)
+		add(Target{What: fmt.Sprintf("kip-320, 10 M states, both invariants, %s: states per second of user time", english.Count(c.Workers, "worker")), Unit: "M", AtLeast: 4.5}, []Case{c}, perSecond)
 	}
 	add(Target{What: "kip-320, 10 M states, 2 workers: states per second of wall time", Unit: "M", AtLeast: 8},
 		[]Case{two}, func(s []*Series) float64 { return s[0].PerSecond / 1e6 })

@@ -6,7 +6,7 @@ import (
 	"io"
 	"strings"
 
-	"mc/internal/page"
+	"mc/internal/result/page"
 )
 
 // JSON writes the report as one line.

@@ -11,7 +11,7 @@ import (
 	"path/filepath"
 	"sync"
 
-	"mc/internal/bounded"
+	"mc/internal/base/bounded"
 )
 
 // Cache is a directory of results. A nil Cache keeps nothing.

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"mc/run/internal/ownfile"
+	"mc/internal/base/ownfile"
 )
 
 // binaries is how many builds keep their results; those of older ones go.

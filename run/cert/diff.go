@@ -5,8 +5,8 @@ import (
 	"io"
 	"strings"
 
-	"mc/internal/page"
-	"mc/internal/wording"
+	"mc/internal/base/english"
+	"mc/internal/result/page"
 	"mc/run/registry"
 )
 
@@ -183,15 +183,15 @@ func (d *Diff) JSON(out io.Writer) error {
 func (f Fired) words(names [2]string) string {
 	for i, has := range f.Has {
 		if !has {
-			return fmt.Sprintf("only %s has this action. It ran %s and led to %s.", names[1-i], wording.Quantity(f.Fired[1-i], "time"), wording.Quantity(f.New[1-i], "new state"))
+			return fmt.Sprintf("only %s has this action. It ran %s and led to %s.", names[1-i], english.Quantity(f.Fired[1-i], "time"), english.Quantity(f.New[1-i], "new state"))
 		}
 	}
 	difference := change(f.Fired[0], f.Fired[1])
 	if often := times(f.Fired[0], f.Fired[1]); often != "" {
 		difference += ", " + often
 	}
-	return fmt.Sprintf("it ran %s in %s and %s in %s (%s). Of those runs, %s and %s led to a state not seen before.", wording.Quantity(f.Fired[0], "time"), names[0],
-		wording.Quantity(f.Fired[1], "time"), names[1], difference, wording.Number(f.New[0]), wording.Number(f.New[1]))
+	return fmt.Sprintf("it ran %s in %s and %s in %s (%s). Of those runs, %s and %s led to a state not seen before.", english.Quantity(f.Fired[0], "time"), names[0],
+		english.Quantity(f.Fired[1], "time"), names[1], difference, english.Number(f.New[0]), english.Number(f.New[1]))
 }
 
 // words is a change of verdict: "violated after 8 steps in A, but holds in B".
@@ -201,7 +201,7 @@ func (v Verdicts) words(names [2]string) string {
 		case v.Verdicts[i] == "":
 			return "not checked"
 		case v.Lengths[i] > 0:
-			return fmt.Sprintf("%s after %s", v.Verdicts[i], wording.Quantity(uint64(v.Lengths[i]-1), "step"))
+			return fmt.Sprintf("%s after %s", v.Verdicts[i], english.Quantity(uint64(v.Lengths[i]-1), "step"))
 		}
 		return v.Verdicts[i]
 	}
@@ -214,7 +214,7 @@ func (v Verdicts) words(names [2]string) string {
 // words is a number in both.
 func (c Count) words() string {
 	if c.Values[0] == c.Values[1] {
-		return wording.Number(c.Values[0]) + " in both"
+		return english.Number(c.Values[0]) + " in both"
 	}
-	return fmt.Sprintf("%s → %s (%s)", wording.Number(c.Values[0]), wording.Number(c.Values[1]), change(c.Values[0], c.Values[1]))
+	return fmt.Sprintf("%s → %s (%s)", english.Number(c.Values[0]), english.Number(c.Values[1]), change(c.Values[0], c.Values[1]))
 }

@@ -8,8 +8,8 @@ import (
 	"slices"
 
 	"mc/explorer"
-	"mc/internal/statelayout"
-	"mc/internal/wording"
+	"mc/internal/base/english"
+	"mc/internal/base/statelayout"
 	"mc/model"
 	"mc/model/ask"
 	"mc/report"
@@ -198,7 +198,7 @@ func (f *File) certifies() string {
 	what := "all reachable states"
 	switch {
 	case len(f.Cut.Reasons) > 0:
-		what = fmt.Sprintf("only the first %s of the breadth-first search", wording.Quantity(uint64(f.States.Depth), "level"))
+		what = fmt.Sprintf("only the first %s of the breadth-first search", english.Quantity(uint64(f.States.Depth), "level"))
 	case !f.Whole:
 		what = "all states within the constraint"
 	}

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"regexp"
 
-	"mc/internal/statelayout"
+	"mc/internal/base/statelayout"
 )
 
 // MaxFile bounds what is read, in bytes: far above any certificate.

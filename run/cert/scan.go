@@ -8,7 +8,7 @@ import (
 	"strings"
 	"unicode/utf16"
 
-	"mc/internal/wording"
+	"mc/internal/base/english"
 )
 
 // Limits that Parse checks before it decodes a certificate.
@@ -73,7 +73,7 @@ func (s *scanner) value(depth int, inLevels bool) error {
 	}
 	if s.levels > maxLevels || s.values > maxValues || depth > maxNesting {
 		return fmt.Errorf("a certificate is limited to %s levels, %s other values and a nesting depth of %d",
-			wording.Number(maxLevels), wording.Number(maxValues), maxNesting)
+			english.Number(maxLevels), english.Number(maxValues), maxNesting)
 	}
 	token, err := s.decoder.Token()
 	if err != nil {

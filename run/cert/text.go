@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"io"
 
-	"mc/internal/markup"
-	"mc/internal/page"
-	"mc/internal/wording"
+	"mc/internal/base/english"
+	"mc/internal/base/markup"
+	"mc/internal/result/page"
 	"mc/report"
 	"mc/run/cache"
 	"mc/term"
@@ -68,7 +68,7 @@ func (d *Diff) Markdown(out io.Writer) error {
 			if len(r.steps)+len(r.below) == 0 {
 				continue
 			}
-			fmt.Fprintf(w, "\n<details><summary>%s: %s</summary>\n\n", escaped(r.name), wording.Quantity(uint64(len(r.steps)), "step"))
+			fmt.Fprintf(w, "\n<details><summary>%s: %s</summary>\n\n", escaped(r.name), english.Quantity(uint64(len(r.steps)), "step"))
 			for i, step := range r.steps {
 				fmt.Fprintf(w, "%d. %s\n", i+1, escaped(step))
 			}
@@ -89,7 +89,7 @@ func escaped(text string) string { return markup.Markdown(term.Visible(text)) }
 // Line says in a line what a certificate is of.
 func (f *File) Line(out io.Writer, width int, file string) error {
 	text := fmt.Sprintf("%s: %s. The search found %s and reached depth %d. The certificate %s records this result for later verification, and covers %s.", f.Spec.Name, f.Verdict,
-		wording.Quantity(f.States.Distinct, "state"), f.States.Depth, file, f.Certifies)
+		english.Quantity(f.States.Distinct, "state"), f.States.Depth, file, f.Certifies)
 	return (&page.Page{Scope: []string{text}}).Print(out, false, newWriter(width).Width)
 }
 
@@ -97,10 +97,10 @@ func (f *File) Line(out io.Writer, width int, file string) error {
 func (f *File) Verified(out io.Writer, width int, file string, again *File, depth int, differences []string) error {
 	w := newWriter(width)
 	compared := fmt.Sprintf("mc repeated the search to depth %d and found the same %s. mc also compared how often %s ran and the results of %s, and found no difference.",
-		again.States.Depth, wording.Quantity(again.States.Distinct, "state"), wording.Quantity(uint64(len(f.Rules)), "action"), wording.Quantity(uint64(len(f.Properties)), "property check"))
+		again.States.Depth, english.Quantity(again.States.Distinct, "state"), english.Quantity(uint64(len(f.Rules)), "action"), english.Quantity(uint64(len(f.Properties)), "property check"))
 	if depth > 0 {
 		compared = fmt.Sprintf("mc repeated the search to depth %d of %d and found the same %s. Deeper states were not verified.", depth,
-			f.States.Depth, wording.Quantity(again.States.Distinct, "state"))
+			f.States.Depth, english.Quantity(again.States.Distinct, "state"))
 	}
 	if len(differences) > 0 {
 		w.Wrap("", file+": the results differ from the certificate")

@@ -4,15 +4,15 @@ import (
 	"fmt"
 	"strings"
 
-	"mc/internal/wording"
+	"mc/internal/base/english"
 )
 
 // change is how a number went from one to the other: "+1,204".
 func change(a, b uint64) string {
 	if b >= a {
-		return "+" + wording.Number(b-a)
+		return "+" + english.Number(b-a)
 	}
-	return "-" + wording.Number(a-b)
+	return "-" + english.Number(a-b)
 }
 
 // times is how often one number is the other, where that says more than a
@@ -20,7 +20,7 @@ func change(a, b uint64) string {
 func times(a, b uint64) string {
 	digits := func(x float64) string {
 		if x >= 10 {
-			return wording.Number(uint64(x + 0.5))
+			return english.Number(uint64(x + 0.5))
 		}
 		return strings.TrimSuffix(fmt.Sprintf("%.1f", x), ".0")
 	}

@@ -5,7 +5,7 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"mc/internal/program"
+	"mc/internal/base/program"
 	"mc/run/cli/internal/exit"
 	"mc/run/cli/manual"
 	"mc/run/licenses"

@@ -11,13 +11,13 @@ import (
 	"time"
 
 	"mc/explorer"
-	"mc/internal/budget"
-	"mc/internal/program"
+	"mc/internal/base/budget"
+	"mc/internal/base/program"
+	"mc/internal/base/shell"
 	"mc/report"
 	"mc/run/assess"
 	"mc/run/cli/internal/exit"
 	"mc/run/cli/progress"
-	"mc/run/internal/shell"
 	"mc/run/verdict"
 )
 

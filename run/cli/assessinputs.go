@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"mc/internal/bounded"
+	"mc/internal/base/bounded"
 	"mc/run/assess"
 )
 

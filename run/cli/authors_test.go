@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/errorjson"
+	"mc/internal/result/document"
 	"mc/run/verdict"
 )
 
@@ -91,7 +91,7 @@ func TestAllSemanticErrors(t *testing.T) {
 	copyOf(t, "testdata/authors/three-errors")
 	out, errors := runLine(t, verdict.BadModule, "check Lease.tla --json")
 	wantInOrder(t, errors, "Lease.tla:26:18: semantic error: hodler", "Lease.tla:44:33: semantic error: Stal", "Lease.tla:57:78: semantic error: Send takes")
-	var document errorjson.Document
+	var document document.Error
 	if err := json.Unmarshal([]byte(out), &document); err != nil || len(document.Causes) != 3 || document.Causes[2].Line != 57 {
 		t.Errorf("error %v, causes %+v", err, document.Causes)
 	}

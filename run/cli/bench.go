@@ -13,7 +13,7 @@ import (
 	"slices"
 
 	"mc/explorer"
-	"mc/internal/program"
+	"mc/internal/base/program"
 	"mc/run/bench"
 	"mc/run/cli/internal/exit"
 	"mc/run/cli/progress"

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"mc/explorer"
-	"mc/internal/budget"
+	"mc/internal/base/budget"
 	"mc/report"
 	"mc/run/cli/form"
 	"mc/run/cli/internal/exit"

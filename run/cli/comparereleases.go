@@ -7,7 +7,7 @@ import (
 	"errors"
 	"io"
 
-	"mc/internal/budget"
+	"mc/internal/base/budget"
 	"mc/run/cli/internal/exit"
 	"mc/run/cli/internal/suggest"
 	"mc/run/cli/progress"

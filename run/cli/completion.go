@@ -8,7 +8,7 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"mc/internal/program"
+	"mc/internal/base/program"
 	"mc/model"
 	"mc/run/cli/internal/exit"
 	"mc/run/cli/manual"

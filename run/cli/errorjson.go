@@ -6,7 +6,7 @@ import (
 	"reflect"
 	"slices"
 
-	"mc/internal/warning"
+	"mc/internal/result/warning"
 	"mc/run/cli/internal/exit"
 	"mc/run/verdict"
 )

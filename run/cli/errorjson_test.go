@@ -6,15 +6,15 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/errorjson"
-	"mc/internal/testtier"
+	"mc/internal/result/document"
+	"mc/internal/test/testtier"
 	"mc/run/verdict"
 	"mc/traces"
 )
 
-func errorDocument(t *testing.T, text string) (d errorjson.Document) {
+func errorDocument(t *testing.T, text string) (d document.Error) {
 	t.Helper()
-	if err := json.Unmarshal([]byte(text), &d); err != nil || d.Schema != errorjson.Schema || d.Error == "" {
+	if err := json.Unmarshal([]byte(text), &d); err != nil || d.Schema != document.ErrorSchema || d.Error == "" {
 		t.Errorf("not an error document (%v): %s", err, text)
 	}
 	return d

@@ -13,9 +13,9 @@ import (
 	"strings"
 
 	"mc/explorer"
-	"mc/internal/bounded"
-	"mc/internal/budget"
-	"mc/internal/sourcefs"
+	"mc/internal/base/bounded"
+	"mc/internal/base/budget"
+	"mc/internal/base/sourcefs"
 	"mc/report"
 	"mc/run/cli/internal/exit"
 	"mc/run/cli/internal/suggest"

@@ -17,7 +17,7 @@ import (
 	"testing"
 
 	"mc/explorer"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/run/cli/internal/exit"
 	"mc/run/verdict"
 	"mc/traces"

@@ -3,7 +3,7 @@ package cli
 // This file adapts mc check to a Go test that runs it.
 
 import (
-	"mc/internal/gotest"
+	"mc/internal/base/gotest"
 	"mc/run/specfile"
 )
 

@@ -10,7 +10,7 @@ import (
 	"github.com/alecthomas/kong"
 
 	"mc/explorer"
-	"mc/internal/program"
+	"mc/internal/base/program"
 	"mc/run/assess"
 	"mc/run/cli/internal/cireport"
 	"mc/run/cli/manual"

@@ -6,15 +6,15 @@ import (
 	"runtime/debug"
 	"slices"
 
+	"mc/internal/base/filetree"
+	"mc/run/cli/internal/actions"
 	"mc/run/cli/internal/exit"
+	"mc/run/cli/internal/starter"
 	"mc/run/cli/internal/suggest"
-	"mc/run/internal/actions"
 	"mc/run/internal/check"
-	"mc/run/internal/filetree"
 	"mc/run/internal/history"
 	"mc/run/internal/load"
 	"mc/run/internal/modes"
-	"mc/run/internal/starter"
 	"mc/run/specfile"
 	"mc/run/verdict"
 )

@@ -17,7 +17,7 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/run/registry"
 	"mc/run/suite"

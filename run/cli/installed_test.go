@@ -6,7 +6,7 @@ import (
 	"runtime/debug"
 	"testing"
 
-	"mc/run/internal/starter"
+	"mc/run/cli/internal/starter"
 )
 
 func TestModuleVersion(t *testing.T) {

@@ -7,8 +7,8 @@ import (
 	"io"
 	"os"
 
-	"mc/internal/page"
-	"mc/internal/program"
+	"mc/internal/base/program"
+	"mc/internal/result/page"
 	"mc/model"
 	"mc/run/cli/internal/exit"
 	"mc/run/cli/internal/pager"

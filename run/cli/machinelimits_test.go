@@ -3,7 +3,7 @@ package cli
 import (
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/run/verdict"
 )
 

@@ -10,9 +10,9 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"mc/internal/fileguard"
-	"mc/internal/lazyregexp"
-	"mc/internal/program"
+	"mc/internal/base/fileguard"
+	"mc/internal/base/lazyregexp"
+	"mc/internal/base/program"
 	"mc/run/cli/internal/exit"
 	"mc/run/cli/internal/launcher"
 	"mc/run/suite"

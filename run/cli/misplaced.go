@@ -12,12 +12,12 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"mc/internal/bounded"
-	"mc/internal/textenc"
+	"mc/internal/base/bounded"
+	"mc/internal/base/filetree"
+	"mc/internal/base/shell"
+	"mc/internal/base/textenc"
 	"mc/run/cli/internal/suggest"
-	"mc/run/internal/filetree"
 	"mc/run/internal/load"
-	"mc/run/internal/shell"
 	"mc/run/specfile"
 )
 

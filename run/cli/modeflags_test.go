@@ -7,7 +7,7 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/invariants/kafka"
 	"mc/run/registry"
 	"mc/run/suite"

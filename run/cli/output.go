@@ -9,11 +9,11 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/fileguard"
+	"mc/internal/base/fileguard"
+	"mc/internal/base/filetree"
 	"mc/run/cli/internal/cireport"
 	"mc/run/cli/internal/exit"
 	"mc/run/cli/outfile"
-	"mc/run/internal/filetree"
 	"mc/run/internal/load"
 	"mc/run/specfile"
 	"mc/run/suite"

@@ -7,12 +7,12 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/fileguard"
-	"mc/internal/sourcefs"
+	"mc/internal/base/fileguard"
+	"mc/internal/base/filetree"
+	"mc/internal/base/sourcefs"
 	"mc/run/cli/internal/exit"
 	"mc/run/cli/outfile"
 	"mc/run/explore"
-	"mc/run/internal/filetree"
 	"mc/run/verdict"
 )
 

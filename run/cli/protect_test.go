@@ -7,7 +7,7 @@ import (
 	"reflect"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/run/cli/internal/cireport"
 	"mc/run/suite"
 	"mc/run/verdict"

@@ -6,7 +6,7 @@ import (
 	"path"
 	"slices"
 
-	"mc/internal/builtin"
+	"mc/internal/base/builtin"
 	"mc/run/cli/internal/exit"
 )
 

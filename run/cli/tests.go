@@ -10,16 +10,16 @@ import (
 	"strings"
 	"time"
 
-	"mc/internal/budget"
+	"mc/internal/base/budget"
+	"mc/internal/base/english"
 	"mc/internal/core"
 	"mc/internal/testgen"
-	"mc/internal/wording"
 	"mc/report"
 	"mc/run/cli/form"
 	"mc/run/cli/internal/exit"
+	"mc/run/cli/internal/testfiles"
 	"mc/run/cli/outfile"
 	"mc/run/internal/load"
-	"mc/run/internal/testfiles"
 	"mc/run/registry"
 	"mc/run/verdict"
 )
@@ -214,7 +214,7 @@ func (c *testsCommand) conclude(env *environment, name string, m *testgen.Model,
 	if c.Output == "" || c.Output == os.Stdout.Name() {
 		out = env.err
 	}
-	fmt.Fprintf(out, "%s: wrote %s with %s%s (exit %d)\n%s", name, wording.Count(e.Tests, "test"), wording.Count(e.Steps, "step"), e.Coverage, code, remark)
+	fmt.Fprintf(out, "%s: wrote %s with %s%s (exit %d)\n%s", name, english.Count(e.Tests, "test"), english.Count(e.Steps, "step"), e.Coverage, code, remark)
 	if code != verdict.OK {
 		return exit.Status(code)
 	}

@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/base/shell"
 	"mc/run/cli/internal/exit"
 	"mc/run/cli/internal/launcher"
 	"mc/run/cli/internal/tlc"
 	"mc/run/internal/load"
-	"mc/run/internal/shell"
 )
 
 // tlcCommand is mc tlc.

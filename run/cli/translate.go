@@ -9,12 +9,12 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"mc/internal/fileguard"
-	"mc/internal/pluscal"
-	"mc/internal/pluscal/pcaltrans"
-	"mc/internal/program"
+	"mc/internal/base/fileguard"
+	"mc/internal/base/program"
+	"mc/internal/base/shell"
+	"mc/internal/tla/pluscal"
+	"mc/internal/tla/pluscal/pcaltrans"
 	"mc/run/cli/internal/exit"
-	"mc/run/internal/shell"
 	"mc/run/verdict"
 )
 

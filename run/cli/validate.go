@@ -9,13 +9,13 @@ import (
 	"strings"
 
 	"mc/explorer"
-	"mc/internal/budget"
-	"mc/internal/program"
+	"mc/internal/base/budget"
+	"mc/internal/base/program"
+	"mc/internal/base/shell"
 	"mc/model/evidence"
 	"mc/report"
 	"mc/run/cli/internal/exit"
 	"mc/run/cli/progress"
-	"mc/run/internal/shell"
 	"mc/run/registry"
 	"mc/run/verdict"
 )

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"mc/internal/core"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/run/verdict"
 )
 

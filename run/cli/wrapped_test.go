@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"mc/internal/profile"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/invariants/kafka"
 	"mc/model"
 	"mc/run/internal/profiles"

@@ -9,7 +9,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // TestDrivers holds every driver to be short, told of, and readable by who is to carry it out.

@@ -13,7 +13,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // course is what becomes of tasks, and with which code a driver is to end.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 func answerText(t *testing.T, query string) string {

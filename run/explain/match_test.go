@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"mc/internal/kafka/pasted"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/run/suite"
 )
 

@@ -6,7 +6,7 @@ import (
 	"fmt"
 
 	"mc/explorer"
-	"mc/internal/program"
+	"mc/internal/base/program"
 	"mc/run/cache"
 	"mc/run/registry"
 	"mc/traces"

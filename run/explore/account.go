@@ -6,7 +6,7 @@ import (
 	"context"
 	"slices"
 
-	"mc/internal/explanation"
+	"mc/internal/result/explanation"
 	"mc/model"
 	"mc/run/registry"
 	"mc/traces"

@@ -13,7 +13,7 @@ import (
 	"sync"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	invariants "mc/invariants/kafka"
 	"mc/model"
 	"mc/model/kafka/script"

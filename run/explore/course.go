@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/stateview"
-	"mc/internal/storyboard"
+	"mc/internal/result/storyboard"
+	"mc/internal/view/stateview"
 	"mc/model"
 	"mc/run/registry"
 	"mc/traces"

@@ -7,14 +7,14 @@ import (
 	"context"
 	"fmt"
 
-	"mc/internal/explanation"
-	"mc/internal/storyboard"
+	"mc/internal/result/explanation"
+	"mc/internal/result/storyboard"
 	"mc/model"
 	"mc/run/internal/check"
+	"mc/run/internal/coach"
 	"mc/run/internal/diagnose"
 	"mc/run/internal/history"
 	"mc/run/internal/load"
-	"mc/run/internal/playground"
 	"mc/run/specfile"
 	"mc/traces"
 )
@@ -136,7 +136,7 @@ func (e *Engine) example(ctx context.Context, p *place, q Question, progress fun
 // allowFaults moves an example to models with room for a reader's faults. It reports whether
 // there are such models, and whether they can take the steps.
 func (e *Engine) allowFaults(p *place, x *example) bool {
-	if rules, err := playground.Read(e.suite, p.entry.Name()); err != nil || rules.Model == "" {
+	if rules, err := coach.Read(e.suite, p.entry.Name()); err != nil || rules.Model == "" {
 		return false
 	}
 	own, other, err := e.sandbox(x.Place, "", x.Other)

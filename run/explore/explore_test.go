@@ -10,8 +10,8 @@ import (
 
 	"pgregory.net/rapid"
 
-	"mc/internal/proptest"
-	"mc/internal/testtier"
+	"mc/internal/test/proptest"
+	"mc/internal/test/testtier"
 	"mc/model/examples/diehard"
 	"mc/model/examples/messages"
 	"mc/model/examples/missionaries"

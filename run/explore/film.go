@@ -9,10 +9,10 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/stateview"
-	"mc/internal/storyboard"
+	"mc/internal/result/storyboard"
+	"mc/internal/view/stateview"
 	"mc/model"
-	"mc/run/internal/playground"
+	"mc/run/internal/coach"
 	"mc/run/registry"
 	"mc/traces"
 	"mc/traces/tell"
@@ -94,7 +94,7 @@ func (e *Engine) continued(p *place, q Question, out *film) ([]string, error) {
 	if !q.Settle {
 		return q.Steps, nil
 	}
-	rules, err := playground.Read(e.suite, p.entry.Name())
+	rules, err := coach.Read(e.suite, p.entry.Name())
 	if err != nil {
 		return nil, err
 	}
@@ -106,7 +106,7 @@ const maxRounds = 12
 
 // settle takes the automatic actions in rounds, and returns the steps up to the last
 // round that reached a new state.
-func settle(g *playground.Rules, s *registry.Session) ([]string, error) {
+func settle(g *coach.Rules, s *registry.Session) ([]string, error) {
 	unordered := slices.DeleteFunc(slices.Clone(g.WhenDown), func(rule string) bool { return slices.Contains(g.Automatic, rule) })
 	var seen []model.View
 	for range maxRounds {

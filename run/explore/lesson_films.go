@@ -7,11 +7,11 @@ import (
 	"maps"
 	"slices"
 
-	"mc/internal/explanation"
+	"mc/internal/result/explanation"
 	"mc/model"
 	"mc/model/schedule"
+	"mc/run/internal/coach"
 	"mc/run/internal/load"
-	"mc/run/internal/playground"
 	"mc/run/lesson"
 	"mc/run/registry"
 	"mc/run/specfile"
@@ -83,7 +83,7 @@ func (e *Engine) exerciseFilm(l *lesson.Lesson, x *lessonExercise) error {
 	}
 	place := Place{Model: spec.Model, Set: maps.Clone(spec.Constants()), Without: spec.Without, Init: spec.Init}
 	if spec.Script() != nil {
-		if place.Set, err = playground.ExerciseConstants(e.suite, t.Entry, spec, given); err != nil {
+		if place.Set, err = coach.ExerciseConstants(e.suite, t.Entry, spec, given); err != nil {
 			return err
 		}
 	}

@@ -8,7 +8,7 @@ import (
 	"fmt"
 	"maps"
 
-	"mc/internal/wording"
+	"mc/internal/base/english"
 	"mc/run/internal/load"
 	"mc/run/internal/modes"
 	"mc/run/specfile"
@@ -43,11 +43,11 @@ func (e *Engine) modeSpec(asked Place) (*specfile.Spec, error) {
 	}
 	m := c.Mode(asked.Mode)
 	if m == nil {
-		return nil, fmt.Errorf("the address names the unknown mode %q; use %s", asked.Mode, wording.List(c.Names(), "or"))
+		return nil, fmt.Errorf("the address names the unknown mode %q; use %s", asked.Mode, english.List(c.Names(), "or"))
 	}
 	spec := specfile.New(c.Model, specfile.Place{Flag: "mode " + m.Name})
 	spec.Name, spec.Mode, spec.Limits.States = m.Name+"-mode", m.Name, c.MaxStates
-	spec.Title = wording.Capital(m.Name) + " mode: " + m.Summary
+	spec.Title = english.Capital(m.Name) + " mode: " + m.Summary
 
 	reduced := spec.Clone() // A constant or a disabled action can rule out symmetry reduction.
 	reduced.Symmetry, reduced.Set, reduced.Without, reduced.Init = specfile.On, asked.with(nil).Set, asked.Without, asked.Init

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"mc/internal/core"
-	"mc/internal/stateview"
+	"mc/internal/view/stateview"
 	"mc/model"
 	"mc/model/ask"
 	"mc/run/registry"

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"sync"
 
-	"mc/internal/builtin"
+	"mc/internal/base/builtin"
 	"mc/model"
 	"mc/run/internal/load"
 	"mc/run/internal/modes"

@@ -11,8 +11,8 @@ import (
 	"strings"
 
 	"mc/internal/core"
-	"mc/internal/explanation"
-	"mc/internal/page"
+	"mc/internal/result/explanation"
+	"mc/internal/result/page"
 	"mc/traces"
 	"mc/traces/tell"
 )

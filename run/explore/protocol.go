@@ -1,7 +1,7 @@
 package explore
 
 import (
-	"mc/internal/stateview"
+	"mc/internal/view/stateview"
 	"mc/model"
 	"mc/traces"
 )

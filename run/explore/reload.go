@@ -10,7 +10,7 @@ import (
 	"strconv"
 	"strings"
 
-	"mc/internal/builtin"
+	"mc/internal/base/builtin"
 	"mc/model/tla"
 	"mc/run/specfile"
 )

@@ -6,7 +6,7 @@ import (
 	"context"
 	"fmt"
 
-	"mc/internal/program"
+	"mc/internal/base/program"
 	"mc/run/internal/diagnose"
 	"mc/traces/render"
 )

@@ -7,24 +7,24 @@ import (
 	"errors"
 	"fmt"
 
-	"mc/run/internal/playground"
+	"mc/run/internal/coach"
 )
 
 // startTab is a comparison of the start page. The response to askStart is a list of them.
 type startTab struct {
-	Name      string            `json:"name"`
-	Lesson    string            `json:"lesson"`
-	Label     string            `json:"label"`
-	Title     string            `json:"title"`
-	Challenge string            `json:"challenge"`
-	Hide      []string          `json:"hide,omitempty"`
-	From      int               `json:"from"`
-	Hints     []playground.Hint `json:"hints,omitempty"`
-	Limit     string            `json:"limit,omitempty"`
-	Note      string            `json:"note,omitempty"`
-	Captions  []string          `json:"captions"`
-	Film      *film             `json:"film"`
-	Coach     Place             `json:"coach"` // the model with the faults of the challenge
+	Name      string       `json:"name"`
+	Lesson    string       `json:"lesson"`
+	Label     string       `json:"label"`
+	Title     string       `json:"title"`
+	Challenge string       `json:"challenge"`
+	Hide      []string     `json:"hide,omitempty"`
+	From      int          `json:"from"`
+	Hints     []coach.Hint `json:"hints,omitempty"`
+	Limit     string       `json:"limit,omitempty"`
+	Note      string       `json:"note,omitempty"`
+	Captions  []string     `json:"captions"`
+	Film      *film        `json:"film"`
+	Coach     Place        `json:"coach"` // the model with the faults of the challenge
 }
 
 // sandbox returns a place with room for a reader's faults, and the same with another
@@ -34,7 +34,7 @@ func (e *Engine) sandbox(base Place, version string, set map[string]string) (own
 	if err != nil {
 		return own, nil, err
 	}
-	g, err := playground.Read(e.suite, p.entry.Name())
+	g, err := coach.Read(e.suite, p.entry.Name())
 	if err != nil {
 		return own, nil, err
 	}
@@ -51,7 +51,7 @@ func (e *Engine) sandbox(base Place, version string, set map[string]string) (own
 
 // startTabs plays the comparisons of the start page.
 func (e *Engine) startTabs() ([]startTab, error) {
-	g, err := playground.Read(e.suite, "")
+	g, err := coach.Read(e.suite, "")
 	if err != nil {
 		return nil, err
 	}
@@ -62,7 +62,7 @@ func (e *Engine) startTabs() ([]startTab, error) {
 			err = errors.New("the key against is required")
 		}
 		if err != nil {
-			return nil, fmt.Errorf("%s: tab %s: %w", playground.File, t.Name, err)
+			return nil, fmt.Errorf("%s: tab %s: %w", coach.File, t.Name, err)
 		}
 		tab := startTab{Name: t.Name, Lesson: cmp.Or(t.Lesson, t.Name), Label: t.Label, Title: t.Title, Challenge: t.Challenge, From: t.From, Hide: t.Hide,
 			Hints: t.Hints, Limit: t.Limit, Note: t.Note, Captions: []string{t.Start}, Coach: Place{Spec: t.Spec}.with(g.Finite()).with(t.Faults)}
@@ -75,10 +75,10 @@ func (e *Engine) startTabs() ([]startTab, error) {
 			tab.Film, err = e.film(p, q, true)
 		}
 		if err != nil {
-			return nil, fmt.Errorf("%s: tab %s: %w", playground.File, t.Name, err)
+			return nil, fmt.Errorf("%s: tab %s: %w", coach.File, t.Name, err)
 		}
 		if added := len(tab.Film.Sides[0].Frames) - 1 - len(t.Steps); added > 0 {
-			ending := make([]playground.Step, added) // A step without a caption has the model's title.
+			ending := make([]coach.Step, added) // A step without a caption has the model's title.
 			ending[0].Caption = t.Ending
 			ending[added-1] = t.End
 			t.Steps = append(t.Steps, ending...)

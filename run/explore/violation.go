@@ -7,7 +7,7 @@ import (
 	"maps"
 	"slices"
 
-	"mc/internal/judge"
+	"mc/internal/result/judge"
 	"mc/model"
 	"mc/run/internal/check"
 	"mc/run/internal/modes"

@@ -9,9 +9,9 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/explanation"
-	"mc/internal/stateview"
-	"mc/internal/storyboard"
+	"mc/internal/result/explanation"
+	"mc/internal/result/storyboard"
+	"mc/internal/view/stateview"
 	"mc/model"
 	"mc/run/internal/diagnose"
 	"mc/run/registry"

@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/fileguard"
+	"mc/internal/base/fileguard"
 )
 
 // Write writes the page with its engine: the program built for browsers, and the loader

@@ -13,7 +13,6 @@ import (
 	"mc/model/schedule"
 	"mc/report"
 	"mc/run/internal/coach"
-	"mc/run/internal/playground"
 	"mc/run/registry"
 )
 
@@ -61,7 +60,7 @@ func (g *grader) withSteps(ctx context.Context, steps []schedule.Step) *grader {
 
 // progress searches from the end of the answer, with the faults that the explorer offers and those that the answer uses.
 func (g *grader) progress(ctx context.Context, goal string) (*coach.Advice, error) {
-	set, err := playground.ExerciseConstants(g.book.suite, g.entry, g.spec, g.given)
+	set, err := coach.ExerciseConstants(g.book.suite, g.entry, g.spec, g.given)
 	if err != nil {
 		return nil, err
 	}

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/explanation"
-	"mc/internal/wording"
+	"mc/internal/base/english"
+	"mc/internal/result/explanation"
 	"mc/model"
 	"mc/report"
 	"mc/run/internal/diagnose"
@@ -83,7 +83,7 @@ func capitalize(text string) string {
 	if brokerName.MatchString(text) {
 		return text
 	}
-	return wording.Capital(text)
+	return english.Capital(text)
 }
 
 // Whole reports whether the run is told to its end, or beside other rules.

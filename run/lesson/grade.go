@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/explanation"
-	"mc/internal/wording"
+	"mc/internal/base/english"
+	"mc/internal/result/explanation"
 	"mc/model"
 	"mc/model/ask"
 	"mc/model/schedule"
@@ -79,7 +79,7 @@ func (b *Book) GradeContext(ctx context.Context, spec *specfile.Spec) (*Grade, e
 		err = g.advise(ctx)
 	}
 	if g.out.Right && g.omitted != nil {
-		g.say("The file is an earlier version of the exercise, without %s.", wording.List(g.omitted, "and"))
+		g.say("The file is an earlier version of the exercise, without %s.", english.List(g.omitted, "and"))
 	}
 	return &g.out, err
 }

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/program"
+	"mc/internal/base/program"
 	"mc/model/schedule"
 )
 

@@ -5,7 +5,7 @@ import (
 	"io"
 	"strings"
 
-	"mc/internal/page"
+	"mc/internal/result/page"
 	"mc/term"
 )
 

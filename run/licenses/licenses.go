@@ -8,7 +8,7 @@ import (
 	"runtime/debug"
 	"strings"
 
-	"mc/internal/page"
+	"mc/internal/result/page"
 )
 
 //go:embed modules.txt texts

@@ -15,7 +15,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 var update = flag.Bool("update", false, "write the record")

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"mc/internal/program"
+	"mc/internal/base/program"
 	"mc/run/internal/catalog"
 	"mc/run/registry"
 	"mc/run/suite"

@@ -4,7 +4,7 @@ import (
 	"io"
 	"strings"
 
-	"mc/internal/page"
+	"mc/internal/result/page"
 	"mc/term"
 )
 

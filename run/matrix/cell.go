@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"mc/explorer"
-	"mc/internal/judge"
-	"mc/internal/wording"
+	"mc/internal/base/english"
+	"mc/internal/result/judge"
 	"mc/model"
 	"mc/report"
 	"mc/traces"
@@ -167,9 +167,9 @@ func (c Cell) shown() string {
 func (c Cell) spelled() string {
 	switch {
 	case c.Stem > 0 && c.Turn == 0:
-		return "violated, because the system is stuck forever after " + wording.Count(c.Stem-1, "step")
+		return "violated, because the system is stuck forever after " + english.Count(c.Stem-1, "step")
 	case c.Stem > 0:
-		return fmt.Sprintf("violated, because the system enters an endless %d-step loop after %s", c.Turn, wording.Count(c.Stem-1, "step"))
+		return fmt.Sprintf("violated, because the system enters an endless %d-step loop after %s", c.Turn, english.Count(c.Stem-1, "step"))
 	case c.Verdict == Bound && c.Depth > 0 && c.Reason == "":
 		return "inconclusive, because the search reached its state limit at depth " + strconv.Itoa(c.Depth)
 	case c.Verdict == Bound:

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/invariants/kafka"
 	"mc/model"
 	"mc/model/kafka/script"

@@ -11,7 +11,8 @@ import (
 	"sync"
 
 	"mc/explorer"
-	"mc/internal/wording"
+	"mc/internal/base/english"
+	"mc/internal/profile/wording"
 	"mc/model"
 	"mc/model/schedule"
 	"mc/run/cache"
@@ -49,7 +50,7 @@ type Progress struct {
 }
 
 func (p Progress) String() string {
-	return fmt.Sprintf("matrix: %d of %d cells; %s under %s: %s states", p.Done, p.Cells, p.Row, p.Column, wording.Number(p.States))
+	return fmt.Sprintf("matrix: %d of %d cells; %s under %s: %s states", p.Done, p.Cells, p.Row, p.Column, english.Number(p.States))
 }
 
 // KeepError is a result that could not be kept for the next run.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/wording"
+	"mc/internal/profile/wording"
 	"mc/model"
 	"mc/run/internal/diagnose/known"
 	"mc/run/registry"

@@ -7,7 +7,7 @@ import (
 	"path"
 	"slices"
 
-	"mc/internal/bounded"
+	"mc/internal/base/bounded"
 	"mc/model"
 	"mc/run/suite"
 )

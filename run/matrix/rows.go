@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/wording"
+	"mc/internal/profile/wording"
 	"mc/run/internal/diagnose/known"
 	"mc/run/internal/load"
 	"mc/run/specfile"

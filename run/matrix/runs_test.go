@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"mc/explorer"
-	"mc/internal/testtier"
-	"mc/internal/wording"
+	"mc/internal/base/english"
+	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/report"
 	"mc/run/registry"
@@ -246,7 +246,7 @@ func TestRunsLast(t *testing.T) {
 		}
 		return said
 	}
-	if got := heads(); !slices.Equal(got, []string{"//2", "/" + wording.Capital(forEver) + "/2"}) {
+	if got := heads(); !slices.Equal(got, []string{"//2", "/" + english.Capital(forEver) + "/2"}) {
 		t.Errorf("headings %q", got)
 	}
 	for i := range table.Rows {
@@ -254,7 +254,7 @@ func TestRunsLast(t *testing.T) {
 	}
 	table.Columns = make([]Column, 2)
 	table.DifferFirst()
-	want := []string{"//1", "/" + wording.Capital(forEver) + "/1", sameEverywhere + "//1", sameEverywhere + "/" + wording.Capital(forEver) + "/1"}
+	want := []string{"//1", "/" + english.Capital(forEver) + "/1", sameEverywhere + "//1", sameEverywhere + "/" + english.Capital(forEver) + "/1"}
 	if got := heads(); !slices.Equal(got, want) {
 		t.Errorf("parted: headings %q, want %q", got, want)
 	}

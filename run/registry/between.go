@@ -5,8 +5,8 @@ import (
 	"fmt"
 
 	"mc/explorer/between"
+	"mc/internal/base/english"
 	"mc/internal/core"
-	"mc/internal/wording"
 	"mc/report/graph"
 	"mc/traces"
 )
@@ -116,7 +116,7 @@ func courses(m, other *core.System, all []between.Refusal[core.State]) []Course 
 		for _, d := range traces.DiffShared(m.Describe(here.Ptr()), other.Describe(r.Other.Ptr())) {
 			c.Apart = append(c.Apart, fmt.Sprintf("%s: %s is %s versus %s", d.Lane, d.Field, word(d.Before), word(d.After)))
 		}
-		c.Apart = wording.Abridge(c.Apart, differences)
+		c.Apart = english.Abridge(c.Apart, differences)
 		out = append(out, c)
 	}
 	return out

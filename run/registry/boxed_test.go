@@ -9,7 +9,7 @@ import (
 
 	"mc/explorer"
 	"mc/explorer/simulate"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/model/examples/mutex"
 	"mc/model/examples/twophase"

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"mc/explorer"
-	"mc/internal/budget"
+	"mc/internal/base/budget"
 	"mc/internal/core"
 )
 

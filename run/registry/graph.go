@@ -7,7 +7,7 @@ import (
 
 	"mc/explorer"
 	"mc/explorer/region"
-	"mc/internal/budget"
+	"mc/internal/base/budget"
 	"mc/internal/core"
 	"mc/model"
 	"mc/report/graph"

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"mc/explorer"
-	"mc/internal/budget"
+	"mc/internal/base/budget"
 	"mc/internal/core"
 	"mc/model"
 	"mc/report"

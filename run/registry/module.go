@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"mc/explorer"
+	"mc/internal/base/sourcefs"
 	"mc/internal/core"
-	"mc/internal/judge"
-	"mc/internal/sourcefs"
+	"mc/internal/result/judge"
 	"mc/model"
 	"mc/model/schedule"
 	"mc/model/tla"

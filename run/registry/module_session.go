@@ -8,10 +8,10 @@ import (
 	"fmt"
 	"slices"
 
-	"mc/internal/budget"
+	"mc/internal/base/budget"
 	"mc/internal/core"
-	"mc/internal/stateview"
-	"mc/run/internal/expression"
+	"mc/internal/view/expression"
+	"mc/internal/view/stateview"
 	"mc/traces"
 )
 

@@ -4,8 +4,8 @@ package registry
 // joins those parts, so that users see one property under its own name.
 
 import (
-	"mc/internal/conclude"
 	"mc/internal/core"
+	"mc/internal/core/conclude"
 	"mc/model"
 	"mc/report"
 )

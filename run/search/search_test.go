@@ -8,7 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"mc/internal/proptest"
+	"mc/internal/test/proptest"
 )
 
 // TestWords holds what a text is taken apart into.

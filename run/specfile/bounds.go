@@ -6,8 +6,8 @@ import (
 
 	"github.com/goccy/go-yaml/token"
 
-	"mc/internal/fileguard"
-	"mc/internal/yamllimit"
+	"mc/internal/base/fileguard"
+	"mc/internal/base/yamllimit"
 )
 
 // What a spec may have at most; specs of people have a small part of it. The

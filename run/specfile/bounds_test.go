@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // beyond are files that are no specs, whatever they begin with: rows C1 to C4.

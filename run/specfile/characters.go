@@ -9,7 +9,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"mc/internal/textenc"
+	"mc/internal/base/textenc"
 )
 
 // normalize converts a file to UTF-8 with LF line endings.

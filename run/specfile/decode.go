@@ -15,7 +15,7 @@ import (
 	"github.com/goccy/go-yaml/parser"
 	"github.com/goccy/go-yaml/token"
 
-	"mc/internal/lazyregexp"
+	"mc/internal/base/lazyregexp"
 	"mc/model"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/sourcefs"
+	"mc/internal/base/sourcefs"
 )
 
 // IsModule reports whether a model name or path refers to a TLA+ module.

@@ -8,7 +8,7 @@ import (
 
 	"github.com/goccy/go-yaml/ast"
 
-	"mc/internal/lazyregexp"
+	"mc/internal/base/lazyregexp"
 	"mc/model"
 	"mc/model/schedule"
 )

@@ -11,8 +11,8 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/builtin"
-	"mc/run/internal/filetree"
+	"mc/internal/base/builtin"
+	"mc/internal/base/filetree"
 )
 
 // Changes tells which files differ from those of a revision, in the git repositories

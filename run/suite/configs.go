@@ -11,10 +11,10 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/bounded"
-	"mc/internal/sourcefs"
-	"mc/internal/textenc"
-	"mc/run/internal/filetree"
+	"mc/internal/base/bounded"
+	"mc/internal/base/filetree"
+	"mc/internal/base/sourcefs"
+	"mc/internal/base/textenc"
 	"mc/run/specfile"
 )
 

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"mc/explorer"
+	"mc/internal/base/filetree"
 	"mc/internal/core"
-	"mc/run/internal/filetree"
 	"mc/run/specfile"
 )
 

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/builtin"
-	"mc/internal/sourcefs"
+	"mc/internal/base/builtin"
+	"mc/internal/base/sourcefs"
 	"mc/model"
 	"mc/run/internal/modes"
 	"mc/run/specfile"

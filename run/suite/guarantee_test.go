@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"mc/internal/profile"
-	"mc/internal/wording"
+	"mc/internal/profile/wording"
 	"mc/model"
 	"mc/report"
 	"mc/run/cache"

@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"mc/internal/core"
-	"mc/internal/userprop"
 	"mc/model"
 	"mc/run/internal/modes"
 	"mc/run/registry"
@@ -56,7 +55,7 @@ func checkedNeeds(spec *specfile.Spec, entry registry.Entry, builtin bool) (need
 	}
 	for _, p := range m.Properties {
 		isTested := slices.Contains(spec.Check, p.Name) && spec.Expect[p.Name].Verdict != model.Vacuous
-		if isTested && (builtin || p.Family == userprop.Family) {
+		if isTested && (builtin || p.Family == core.UserFamily) {
 			needs = append(needs, p.Needs...)
 		}
 	}

@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/sourcefs"
+	"mc/internal/base/sourcefs"
 	"mc/model"
 	"mc/model/tla"
 	"mc/run/internal/profiles"

@@ -11,8 +11,8 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/bounded"
-	"mc/internal/builtin"
+	"mc/internal/base/bounded"
+	"mc/internal/base/builtin"
 	"mc/model/tla"
 	"mc/run/registry"
 	"mc/run/specfile"

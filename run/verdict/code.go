@@ -3,7 +3,7 @@ package verdict
 import (
 	"fmt"
 
-	"mc/internal/judge"
+	"mc/internal/result/judge"
 )
 
 // Code is an exit code of mc.

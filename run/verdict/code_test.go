@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"mc/internal/judge"
+	"mc/internal/result/judge"
 )
 
 // TestCodes: each code that a run can end with is told, in ascending order.

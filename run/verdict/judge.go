@@ -1,8 +1,8 @@
 package verdict
 
 import (
-	"mc/internal/judge"
 	"mc/internal/profile"
+	"mc/internal/result/judge"
 	"mc/report"
 	"mc/run/internal/judgement"
 	"mc/run/specfile"

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"mc/explorer"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/run/registry"
 	"mc/run/widen"

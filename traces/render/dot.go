@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/explanation"
-	"mc/internal/markup"
-	"mc/internal/tlatext"
-	"mc/internal/traceview/words"
+	"mc/internal/base/markup"
+	"mc/internal/result/explanation"
+	"mc/internal/tla/tlatext"
+	"mc/internal/view/words"
 	"mc/traces"
 )
 

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"strings"
 
-	"mc/internal/traceview/views"
+	"mc/internal/view/views"
 	"mc/model"
 	"mc/traces"
 )

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/explanation"
-	"mc/internal/traceview/views"
+	"mc/internal/result/explanation"
+	"mc/internal/view/views"
 	"mc/model"
 	"mc/term"
 	"mc/traces"

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"fmt"
 
-	"mc/internal/stateview"
-	"mc/internal/traceview/views"
+	"mc/internal/view/stateview"
+	"mc/internal/view/views"
 	"mc/model"
 	"mc/term"
 )

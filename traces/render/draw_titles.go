@@ -3,7 +3,7 @@ package render
 import (
 	"fmt"
 
-	"mc/internal/explanation"
+	"mc/internal/result/explanation"
 	"mc/model"
 	"mc/term"
 	"mc/traces"

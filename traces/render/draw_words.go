@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"mc/internal/traceview/views"
-	"mc/internal/traceview/words"
+	"mc/internal/view/views"
+	"mc/internal/view/words"
 	"mc/model"
 	"mc/term"
 	"mc/traces"

@@ -12,12 +12,11 @@ import (
 	"strconv"
 	"strings"
 
-	"mc/internal/explanation"
-	"mc/internal/fix"
-	"mc/internal/storyboard"
-	"mc/internal/traceview/views"
-	"mc/internal/traceview/words"
-	"mc/internal/wording"
+	"mc/internal/profile/wording"
+	"mc/internal/result/explanation"
+	"mc/internal/result/storyboard"
+	"mc/internal/view/views"
+	"mc/internal/view/words"
 	"mc/model"
 	"mc/traces"
 	"mc/traces/tell"
@@ -65,9 +64,9 @@ type pageSide struct{ Text, Good string }
 // rejected labels a second run that has no violation and yet shows no fix. Otherwise it returns "".
 func rejected(c *traces.Comparison) string {
 	if c.Verdict == "" && (c.Inconclusive() || c.Remains) {
-		return fix.Label(fix.Inconclusive)
+		return explanation.VerdictLabel(explanation.Inconclusive)
 	}
-	return fix.Label(c.Verdict)
+	return explanation.VerdictLabel(c.Verdict)
 }
 
 func sides(c *traces.Comparison) (out []pageSide) {

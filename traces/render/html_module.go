@@ -12,8 +12,8 @@ import (
 	"unicode/utf16"
 	"unicode/utf8"
 
-	"mc/internal/stateview"
-	"mc/internal/wording"
+	"mc/internal/profile/wording"
+	"mc/internal/view/stateview"
 	"mc/model"
 	"mc/traces"
 	"mc/traces/internal/delta"

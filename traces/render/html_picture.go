@@ -6,8 +6,8 @@ import (
 	"encoding/json"
 	"strings"
 
-	"mc/internal/stateview"
-	"mc/internal/storyboard"
+	"mc/internal/result/storyboard"
+	"mc/internal/view/stateview"
 	"mc/traces"
 )
 

@@ -5,8 +5,8 @@ import (
 	"io"
 	"strings"
 
-	"mc/internal/explanation"
-	"mc/internal/markup"
+	"mc/internal/base/markup"
+	"mc/internal/result/explanation"
 	"mc/traces"
 	"mc/traces/tell"
 )

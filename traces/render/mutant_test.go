@@ -5,7 +5,7 @@ import (
 	"errors"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/model/kafkaspec"
 	"mc/traces"

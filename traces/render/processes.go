@@ -10,8 +10,8 @@ import (
 	"strconv"
 	"strings"
 
-	"mc/internal/tlatext"
-	"mc/internal/traceview/views"
+	"mc/internal/tla/tlatext"
+	"mc/internal/view/views"
 	"mc/traces"
 )
 

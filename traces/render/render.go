@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/stateview"
+	"mc/internal/view/stateview"
 	"mc/model"
 	"mc/term"
 	"mc/traces"

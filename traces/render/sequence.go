@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/markup"
+	"mc/internal/base/markup"
 	"mc/model"
 	"mc/traces"
 	"mc/traces/tell"

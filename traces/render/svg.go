@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/traceview/words"
+	"mc/internal/view/words"
 	"mc/model"
 	"mc/term"
 	"mc/traces"

@@ -8,7 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"mc/internal/proptest"
+	"mc/internal/test/proptest"
 	"mc/model"
 	"mc/term"
 	"mc/traces"

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"mc/internal/explanation"
+	"mc/internal/result/explanation"
 	"mc/traces"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/explanation"
+	"mc/internal/result/explanation"
 	"mc/traces"
 	"mc/traces/internal/toy"
 )

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
-	"mc/internal/explanation"
-	"mc/internal/traceview/views"
-	"mc/internal/traceview/words"
+	"mc/internal/result/explanation"
+	"mc/internal/view/views"
+	"mc/internal/view/words"
 	"mc/traces"
 )
 

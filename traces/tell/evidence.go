@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/traceview/words"
+	"mc/internal/view/words"
 	"mc/model"
 	"mc/traces"
 )

@@ -3,8 +3,8 @@ package tell
 import (
 	"fmt"
 
-	"mc/internal/explanation"
-	"mc/internal/traceview/words"
+	"mc/internal/result/explanation"
+	"mc/internal/view/words"
 	"mc/traces"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"mc/internal/traceview/contrast"
+	"mc/internal/result/contrast"
 	"mc/term"
 	"mc/traces"
 )

@@ -6,8 +6,8 @@ import (
 	"io"
 	"slices"
 
-	"mc/internal/explanation"
-	"mc/internal/page"
+	"mc/internal/result/explanation"
+	"mc/internal/result/page"
 	"mc/traces"
 )
 

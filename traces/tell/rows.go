@@ -4,7 +4,7 @@ import (
 	"strconv"
 	"strings"
 
-	"mc/internal/traceview/views"
+	"mc/internal/view/views"
 	"mc/model"
 )
 

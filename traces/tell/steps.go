@@ -3,7 +3,7 @@ package tell
 import (
 	"strings"
 
-	"mc/internal/explanation"
+	"mc/internal/result/explanation"
 	"mc/traces"
 )
 

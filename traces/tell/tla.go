@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"strings"
 
-	"mc/internal/explanation"
-	"mc/internal/tlatext"
-	"mc/internal/traceview/views"
+	"mc/internal/result/explanation"
+	"mc/internal/tla/tlatext"
+	"mc/internal/view/views"
 	"mc/model"
 	"mc/term"
 	"mc/traces"

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"sync"
 
-	"mc/internal/filesum"
+	"mc/explorer/internal/filesum"
 )
 
 // Info identifies a build.

@@ -12,7 +12,7 @@ import (
 	"mc/explorer/internal/pack"
 	"mc/explorer/internal/store"
 	"mc/internal/core"
-	"mc/internal/proptest"
+	"mc/internal/test/proptest"
 	"mc/model"
 )
 

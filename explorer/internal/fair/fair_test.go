@@ -8,7 +8,7 @@ import (
 	"gonum.org/v1/gonum/graph/simple"
 	"gonum.org/v1/gonum/graph/topo"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 func in(marks []bool) Region { return func(s uint32) bool { return marks[s] } }

@@ -6,7 +6,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"mc/internal/proptest"
+	"mc/internal/test/proptest"
 )
 
 // item is a state in the twin: a slice that is searched.

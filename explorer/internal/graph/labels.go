@@ -5,7 +5,7 @@ import (
 	"sync"
 
 	"mc/internal/core"
-	"mc/internal/temporal"
+	"mc/internal/tla/temporal"
 	"mc/model"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"mc/explorer/internal/fair"
-	"mc/internal/temporal"
+	"mc/internal/tla/temporal"
 )
 
 // Problem asks for a behavior that satisfies a case.

@@ -13,7 +13,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"mc/internal/budget"
+	"mc/internal/base/budget"
 )
 
 // Kind identifies a limit. Run directories store these numbers.

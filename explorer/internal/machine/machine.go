@@ -4,7 +4,7 @@ import (
 	"io/fs"
 	"math"
 
-	"mc/internal/budget"
+	"mc/internal/base/budget"
 )
 
 // Room is memory that a process may still take.

@@ -12,7 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"mc/internal/core"
-	"mc/internal/proptest"
+	"mc/internal/test/proptest"
 )
 
 // instructionSets returns every combination of instructions that this processor can execute.

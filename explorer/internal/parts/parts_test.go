@@ -11,8 +11,8 @@ import (
 
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/runs/runstest"
-	"mc/internal/proptest"
-	"mc/internal/testtier"
+	"mc/internal/test/proptest"
+	"mc/internal/test/testtier"
 )
 
 type state = [2]uint64

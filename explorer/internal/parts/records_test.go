@@ -7,7 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"mc/internal/proptest"
+	"mc/internal/test/proptest"
 )
 
 // TestSort: records of every width come out in order, whatever bits differ.

@@ -7,7 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"mc/internal/proptest"
+	"mc/internal/test/proptest"
 )
 
 // TestCodec: what is packed is unpacked, whichever way words lie in memory.

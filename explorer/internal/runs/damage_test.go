@@ -11,7 +11,7 @@ import (
 
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/runs/runstest"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // believed reads data as a file and tells whether it was taken for good.

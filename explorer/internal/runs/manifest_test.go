@@ -11,7 +11,7 @@ import (
 
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/runs/runstest"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 var errNoSpace = error(syscall.ENOSPC)

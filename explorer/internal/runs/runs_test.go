@@ -16,7 +16,7 @@ import (
 
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/runs/runstest"
-	"mc/internal/proptest"
+	"mc/internal/test/proptest"
 )
 
 const path = "run/level-3"

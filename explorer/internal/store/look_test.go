@@ -5,8 +5,8 @@ import (
 
 	"pgregory.net/rapid"
 
-	"mc/internal/proptest"
-	"mc/internal/testtier"
+	"mc/internal/test/proptest"
+	"mc/internal/test/testtier"
 )
 
 // TestFind: what was inserted is found under its number, in a copy, too, and what

@@ -6,8 +6,8 @@ import (
 
 	"pgregory.net/rapid"
 
-	"mc/internal/proptest"
-	"mc/internal/testtier"
+	"mc/internal/test/proptest"
+	"mc/internal/test/testtier"
 )
 
 // TestNumberedAgreesWithAMap: numbers come without gaps, and with them state,

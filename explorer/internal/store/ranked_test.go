@@ -10,7 +10,7 @@ import (
 	"unsafe"
 
 	"mc/explorer/internal/runs/runstest"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // randomGraph has the nodes below its size. If it is keyed, three nodes share a key.

@@ -10,7 +10,7 @@ import (
 
 	"mc/explorer/internal/mem"
 	"mc/explorer/internal/runs/runstest"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 const testWords = 2

@@ -6,8 +6,8 @@ import (
 
 	"pgregory.net/rapid"
 
-	"mc/internal/proptest"
-	"mc/internal/testtier"
+	"mc/internal/test/proptest"
+	"mc/internal/test/testtier"
 )
 
 // TestPlaces: a slot's line, detour and tag tell its place, whatever the

@@ -5,7 +5,7 @@ import (
 	"reflect"
 	"slices"
 
-	"mc/internal/statelayout"
+	"mc/internal/base/statelayout"
 )
 
 // addedField is a number in the state that has no place in the layout.

@@ -12,7 +12,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"mc/internal/proptest"
+	"mc/internal/test/proptest"
 )
 
 // mixed has fields of all widths, with padding between them.

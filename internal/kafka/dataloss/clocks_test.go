@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // shiftController adds d to every time in the controller's log.

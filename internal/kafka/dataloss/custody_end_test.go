@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 func wantCleared(t *testing.T, name string, c *cluster, o Options) {

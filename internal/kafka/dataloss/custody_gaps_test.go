@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // edit replaces a pattern in all logs.

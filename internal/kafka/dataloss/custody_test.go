@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 func TestMissingLinks(t *testing.T) {

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"mc/internal/kafka/logbundle"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // trueLoss is a loss that the comparison of acknowledged and consumed records found.

@@ -18,7 +18,7 @@ import (
 
 	"mc/internal/kafka/kafkalog"
 	"mc/internal/kafka/logbundle"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // unpack returns the files of an archive in testdata.

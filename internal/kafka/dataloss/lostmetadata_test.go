@@ -12,7 +12,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"mc/internal/proptest"
+	"mc/internal/test/proptest"
 )
 
 // runMetadata is like run, with further steps that concern the topic as a whole.

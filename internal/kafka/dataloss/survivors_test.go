@@ -9,8 +9,8 @@ import (
 
 	"pgregory.net/rapid"
 
-	"mc/internal/proptest"
-	"mc/internal/testtier"
+	"mc/internal/test/proptest"
+	"mc/internal/test/testtier"
 )
 
 // state gives the summary of p and its state at the end of the logs.

@@ -11,7 +11,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"mc/internal/proptest"
+	"mc/internal/test/proptest"
 )
 
 func TestLateRejoin(t *testing.T) {

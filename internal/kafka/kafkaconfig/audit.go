@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/lazyregexp"
+	"mc/internal/base/lazyregexp"
 )
 
 // The audit guarantees that no reader drops a setting silently. It scans the text of

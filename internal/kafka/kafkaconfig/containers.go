@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"mc/internal/lazyregexp"
+	"mc/internal/base/lazyregexp"
 )
 
 // container is a Compose service or a container of a Kubernetes pod.

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/bounded"
-	"mc/internal/lazyregexp"
+	"mc/internal/base/bounded"
+	"mc/internal/base/lazyregexp"
 )
 
 // envFile is a list of environment variables.

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/bounded"
-	"mc/internal/lazyregexp"
+	"mc/internal/base/bounded"
+	"mc/internal/base/lazyregexp"
 )
 
 // computed is the text of an expression that mc does not evaluate.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/lazyregexp"
+	"mc/internal/base/lazyregexp"
 )
 
 // Only a file's structure identifies a platform: the readers pass the values of

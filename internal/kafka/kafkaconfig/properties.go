@@ -8,7 +8,7 @@ import (
 
 	"github.com/magiconair/properties"
 
-	"mc/internal/bounded"
+	"mc/internal/base/bounded"
 )
 
 // maxSettings is the number of settings that a properties file may have.

@@ -16,7 +16,7 @@ import (
 	"strings"
 	"unicode/utf16"
 
-	"mc/internal/lazyregexp"
+	"mc/internal/base/lazyregexp"
 )
 
 // Model is the name of the model that these settings configure.

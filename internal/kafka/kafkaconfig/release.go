@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"mc/internal/lazyregexp"
+	"mc/internal/base/lazyregexp"
 )
 
 // Release is an Apache Kafka version. The zero value is an unknown version.

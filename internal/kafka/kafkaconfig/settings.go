@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"mc/internal/lazyregexp"
+	"mc/internal/base/lazyregexp"
 )
 
 // Names of the settings in a Group.

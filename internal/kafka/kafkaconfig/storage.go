@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/lazyregexp"
+	"mc/internal/base/lazyregexp"
 )
 
 const (

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/lazyregexp"
+	"mc/internal/base/lazyregexp"
 )
 
 var (

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"mc/internal/lazyregexp"
+	"mc/internal/base/lazyregexp"
 )
 
 var (

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"mc/internal/wording"
+	"mc/internal/base/english"
 )
 
 const (
@@ -46,7 +46,7 @@ func (r *reader) merge(change, format string, args ...any) (previous, text strin
 			if !slices.Contains(m.locations[i], string(at)) {
 				m.locations[i] = append(m.locations[i], string(at))
 			}
-			merged[i] = wording.Few(m.locations[i], maxLocations)
+			merged[i] = english.Few(m.locations[i], maxLocations)
 		}
 	}
 	previous, m.text = m.text, fmt.Sprintf(format, merged...)

@@ -12,9 +12,9 @@ import (
 	"github.com/goccy/go-yaml/parser"
 	"github.com/goccy/go-yaml/token"
 
-	"mc/internal/bounded"
-	"mc/internal/lazyregexp"
-	"mc/internal/yamllimit"
+	"mc/internal/base/bounded"
+	"mc/internal/base/lazyregexp"
+	"mc/internal/base/yamllimit"
 )
 
 // Limits of a YAML file.

@@ -12,7 +12,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"mc/internal/proptest"
+	"mc/internal/test/proptest"
 )
 
 // describe prints the template id and the fields that an event sets.

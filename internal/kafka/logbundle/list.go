@@ -10,7 +10,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"mc/internal/fileguard"
+	"mc/internal/base/fileguard"
 )
 
 // input is a file that is not inside an archive.

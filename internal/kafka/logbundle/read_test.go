@@ -23,7 +23,7 @@ import (
 	"github.com/klauspost/compress/zstd"
 	"pgregory.net/rapid"
 
-	"mc/internal/proptest"
+	"mc/internal/test/proptest"
 )
 
 func must(err error) {

@@ -7,7 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"mc/internal/proptest"
+	"mc/internal/test/proptest"
 )
 
 func TestTimestampsAgreeWithTimePackage(t *testing.T) {

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"mc/explorer/figures"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model/modeltest"
 )
 

@@ -4,8 +4,8 @@ import (
 	"errors"
 	"hash/maphash"
 
+	"mc/internal/base/digraph"
 	"mc/internal/core"
-	"mc/internal/digraph"
 	"mc/model"
 	"mc/model/kafka"
 )

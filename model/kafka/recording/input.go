@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/bounded"
+	"mc/internal/base/bounded"
 	"mc/internal/kafka/kafkalog"
 	"mc/internal/kafka/logbundle"
 	"mc/model/kafka"

@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"mc/internal/bounded"
+	"mc/internal/base/bounded"
 )
 
 // Limits of a recording. docs/reference/files.md lists them.

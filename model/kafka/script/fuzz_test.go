@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model/kafka"
 	"mc/model/schedule"
 )

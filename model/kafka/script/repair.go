@@ -11,7 +11,7 @@ import (
 	"strconv"
 	"strings"
 
-	"mc/internal/wording"
+	"mc/internal/base/english"
 	"mc/model"
 	"mc/model/kafka"
 	"mc/model/kafka/internal/catalog"
@@ -206,7 +206,7 @@ func (r *repair) missingSteps() string {
 	for i, line := range added {
 		added[i] = strconv.Quote(line)
 	}
-	return ". Add " + wording.List(added, "and") + " before this step"
+	return ". Add " + english.List(added, "and") + " before this step"
 }
 
 // sufficientSteps takes each possible event and lets the brokers react to it, until the refused step succeeds.

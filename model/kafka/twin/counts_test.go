@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"mc/explorer"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // small are runs whose spaces are visited whole. Each has what random ones

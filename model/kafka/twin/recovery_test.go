@@ -3,7 +3,7 @@ package twin
 import (
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // Two replicas reach a recovery with a tie. Three reach a planned election below min ISR.

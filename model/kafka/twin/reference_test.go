@@ -4,7 +4,7 @@ import (
 	"io/fs"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/run/specfile"
 	"mc/specs"
 )

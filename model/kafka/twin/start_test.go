@@ -3,7 +3,7 @@ package twin
 import (
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/model/kafka"
 	"mc/model/kafka/script"

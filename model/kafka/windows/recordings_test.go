@@ -13,7 +13,7 @@ import (
 
 	"mc/internal/kafka/dataloss"
 	"mc/internal/kafka/kafkalog"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	invariants "mc/invariants/kafka"
 	"mc/model/evidence"
 )

@@ -7,7 +7,7 @@ import (
 
 	"mc/internal/kafka/dataloss"
 	"mc/internal/kafka/kafkalog"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/model/kafka"
 )

@@ -9,7 +9,7 @@ import (
 	"github.com/alecthomas/kong"
 	"pgregory.net/rapid"
 
-	"mc/internal/proptest"
+	"mc/internal/test/proptest"
 	"mc/run/cli/manual"
 )
 

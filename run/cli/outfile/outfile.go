@@ -4,7 +4,7 @@ package outfile
 import (
 	"io"
 
-	"mc/internal/fileguard"
+	"mc/internal/base/fileguard"
 )
 
 // Write replaces a file atomically where the system allows it, and follows symbolic links.

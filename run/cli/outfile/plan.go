@@ -11,9 +11,9 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/fileguard"
-	"mc/internal/sourcefs"
-	"mc/run/internal/filetree"
+	"mc/internal/base/fileguard"
+	"mc/internal/base/filetree"
+	"mc/internal/base/sourcefs"
 )
 
 // Plan lists the files that a command uses. Empty names are ignored.

@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"mc/internal/testtier"
-	"mc/internal/warning"
+	"mc/internal/result/warning"
+	"mc/internal/test/testtier"
 	"mc/invariants/kafka"
 	"mc/model"
 	"mc/model/kafka/script"

@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"mc/internal/wording"
+	"mc/internal/profile/wording"
 	"mc/model"
 	"mc/report"
 	"mc/run/registry"

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"mc/explorer/simulate"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/invariants/kafka"
 	"mc/report"
 	"mc/report/pipeline"

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/explanation"
-	"mc/internal/judge"
-	"mc/internal/page"
+	"mc/internal/result/explanation"
+	"mc/internal/result/judge"
+	"mc/internal/result/page"
 	"mc/model"
 	"mc/report"
 	"mc/run/internal/load"

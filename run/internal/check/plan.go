@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"mc/explorer"
-	"mc/internal/judge"
+	"mc/internal/result/judge"
 	"mc/model"
 	"mc/report"
 	"mc/run/internal/modes"

@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"mc/explorer"
+	"mc/internal/base/english"
 	"mc/internal/core"
-	"mc/internal/wording"
 	"mc/model"
 	"mc/report"
 )
@@ -41,7 +41,7 @@ func (p *Plan) describe(s search, o explorer.Options, out *report.Outcome) strin
 		name = "A " + order + " search"
 	}
 	if s.method == coarseFirst && len(o.Check) < len(s.of.Job.Options.Check) {
-		name += " for " + wording.List(o.Check, "and")
+		name += " for " + english.List(o.Check, "and")
 	}
 	if bounds := p.boundsOf(s); len(bounds) > 0 {
 		name += " with " + assignments(bounds)
@@ -66,11 +66,11 @@ func (p *Plan) describe(s search, o explorer.Options, out *report.Outcome) strin
 	case out.Verdict == model.Holds && s.concludes == anyVerdict:
 		result = "showed that the properties hold"
 	case order == core.CoarseSearch && p.doubts.Suspected != nil:
-		result = "could not rule out a violation of " + wording.List(p.doubts.Suspected, "and")
+		result = "could not rule out a violation of " + english.List(p.doubts.Suspected, "and")
 	case order == core.CoarseSearch && p.FailedAudit():
 		result = "failed its audit"
 	}
-	return fmt.Sprintf("%s %s (%s).", name, result, wording.Quantity(int64(out.States.Distinct), "state"))
+	return fmt.Sprintf("%s %s (%s).", name, result, english.Quantity(int64(out.States.Distinct), "state"))
 }
 
 // boundsOf returns the bounds that distinguish a search from the others of its plan.

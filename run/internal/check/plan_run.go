@@ -10,7 +10,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/core"
-	"mc/internal/restrict"
+	"mc/internal/core/restrict"
 	"mc/report"
 	"mc/run/internal/load"
 	"mc/run/internal/modes"

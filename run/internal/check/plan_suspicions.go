@@ -12,7 +12,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/core"
-	"mc/internal/judge"
+	"mc/internal/result/judge"
 	"mc/model"
 	"mc/report"
 )

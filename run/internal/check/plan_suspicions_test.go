@@ -11,9 +11,9 @@ import (
 
 	"mc/explorer"
 	"mc/internal/core"
-	"mc/internal/judge"
-	"mc/internal/restrict"
-	"mc/internal/testtier"
+	"mc/internal/core/restrict"
+	"mc/internal/result/judge"
+	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/report"
 	"mc/run/cache"

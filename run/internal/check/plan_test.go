@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"mc/explorer"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/invariants/kafka"
 	"mc/model"
 	"mc/model/kafka/script"

@@ -13,9 +13,9 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/builtin"
-	"mc/internal/sourcefs"
-	"mc/internal/warning"
+	"mc/internal/base/builtin"
+	"mc/internal/base/sourcefs"
+	"mc/internal/result/warning"
 	"mc/model"
 	"mc/model/tla"
 	"mc/report"

@@ -10,7 +10,7 @@ import (
 
 	"mc/explorer"
 	"mc/explorer/simulate"
-	"mc/internal/judge"
+	"mc/internal/result/judge"
 	"mc/model"
 	"mc/report"
 	"mc/run/internal/modes"

@@ -10,8 +10,8 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/explanation"
-	"mc/internal/page"
+	"mc/internal/result/explanation"
+	"mc/internal/result/page"
 	"mc/report"
 	"mc/run/internal/diagnose"
 	"mc/run/internal/modes"

@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"mc/explorer"
-	"mc/internal/builtin"
+	"mc/internal/base/builtin"
+	"mc/internal/base/sourcefs"
 	"mc/internal/core"
-	"mc/internal/sourcefs"
 	"mc/model"
 	"mc/report"
 	"mc/run/registry"

@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"mc/explorer"
-	"mc/internal/wording"
+	"mc/internal/base/english"
 	"mc/run/registry"
 	"mc/traces"
 )
@@ -86,7 +86,7 @@ func lastSteps(n int) string {
 	if n == 1 {
 		return "step"
 	}
-	return wording.Count(n, "step")
+	return english.Count(n, "step")
 }
 
 func (a *Advice) needsUndo() bool { return a.Status == DeadEnd || a.Status == Outside }
@@ -154,7 +154,7 @@ func (t *Task) along(steps, rest []string) *Advice {
 	}
 	enabled := t.Session.Enabled()
 	next := enabled[slices.IndexFunc(enabled, func(e registry.Enabled) bool { return e.Name == rest[0] })]
-	return &Advice{Status: Reachable, Text: fmt.Sprintf("The goal is %s away.", wording.Count(len(rest), "step")),
+	return &Advice{Status: Reachable, Text: fmt.Sprintf("The goal is %s away.", english.Count(len(rest), "step")),
 		Distance: len(rest), Next: next.Name, Hint: (&traces.File{Labels: t.Labels}).Labelled(next.Title)}
 }
 
@@ -164,7 +164,7 @@ func (t *Task) deadEnd() *Advice {
 	}
 	text := "The goal can no longer be reached"
 	if t.MaxSteps > 0 {
-		text += " within " + wording.Count(t.MaxSteps, "step")
+		text += " within " + english.Count(t.MaxSteps, "step")
 	}
 	return &Advice{Status: DeadEnd, Text: text + " with " + t.Scope + "."}
 }

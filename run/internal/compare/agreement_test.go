@@ -6,14 +6,14 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/comparejson"
-	"mc/internal/testtier"
+	"mc/internal/result/document"
+	"mc/internal/test/testtier"
 	"mc/run/verdict"
 )
 
-func cellsOf(t *testing.T, arguments string) []comparejson.Cell {
+func cellsOf(t *testing.T, arguments string) []document.CompareCell {
 	t.Helper()
-	var d comparejson.Document
+	var d document.Comparison
 	if err := json.Unmarshal([]byte(mc(t, "compare -q --json "+arguments, verdict.OK)), &d); err != nil || len(d.Cells) == 0 {
 		t.Fatalf("compare %s has no cells: %v", arguments, err)
 	}
@@ -40,7 +40,7 @@ func TestTablesAgree(t *testing.T) {
 	}
 }
 
-func verdictsOf(c comparejson.Cell) string {
+func verdictsOf(c document.CompareCell) string {
 	var text strings.Builder
 	for _, g := range c.Guarantees {
 		fmt.Fprintf(&text, "%s: %s\n", g.Name, g.Verdict)

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // deletion is the Go form of an edit in specs/tla/testdata/deletions.json.

@@ -3,14 +3,14 @@ package compare
 import (
 	"strconv"
 
-	"mc/internal/comparejson"
+	"mc/internal/result/document"
 )
 
 // Document returns the JSON form of the table. The functions return the commands that show and prove a cell.
-func (t Table) Document(command, proof func(*Cell) string) comparejson.Document {
-	d := comparejson.Document{Schema: comparejson.Schema, Complete: t.Complete()}
+func (t Table) Document(command, proof func(*Cell) string) document.Comparison {
+	d := document.Comparison{Schema: document.CompareSchema, Complete: t.Complete()}
 	for _, c := range t.Cells() {
-		cell := comparejson.Cell{Module: c.Module, Release: c.Release, Parameters: c.Values, Bounds: map[string]int{}, Command: command(c),
+		cell := document.CompareCell{Module: c.Module, Release: c.Release, Parameters: c.Values, Bounds: map[string]int{}, Command: command(c),
 			Notes: c.Notes(), Proof: proof(c)}
 		if c.stalled != "" {
 			cell.Notes = append(cell.Notes, c.stalled)
@@ -32,7 +32,7 @@ func (t Table) Document(command, proof func(*Cell) string) comparejson.Document 
 		}
 		for _, g := range c.Guarantees() {
 			p := c.Result(g)
-			result := comparejson.Guarantee{Name: g.Text, Property: p.Name, Verdict: string(p.Verdict), Evidence: c.evidence(p)}
+			result := document.Guarantee{Name: g.Text, Property: p.Name, Verdict: string(p.Verdict), Evidence: c.evidence(p)}
 			if c.HasPredicates() {
 				result.Lacks = p.Lacks
 			}

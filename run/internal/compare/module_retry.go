@@ -8,7 +8,7 @@ import (
 	"strconv"
 
 	"mc/explorer"
-	"mc/internal/builtin"
+	"mc/internal/base/builtin"
 	"mc/model"
 	"mc/report"
 	"mc/run/internal/check"

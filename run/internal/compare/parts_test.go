@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/report"
 	"mc/run/matrix"
 	"mc/run/verdict"

@@ -10,8 +10,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"mc/internal/comparejson"
-	"mc/internal/testtier"
+	"mc/internal/result/document"
+	"mc/internal/test/testtier"
 	"mc/run/cli"
 	"mc/run/verdict"
 )
@@ -70,7 +70,7 @@ func TestPredicateCellsEqualTheirChecks(t *testing.T) {
 	} {
 		line := smallTable + `epoch elr --never "` + predicate + `"`
 		var want []string
-		for _, c := range decodeResult[comparejson.Document](t, line).Cells {
+		for _, c := range decodeResult[document.Comparison](t, line).Cells {
 			check := decodeResult[struct{ Properties []struct{ Verdict string } }](t, c.Command+" -q --symmetry off")
 			if len(c.Guarantees) != 1 || c.Guarantees[0].Verdict != check.Properties[0].Verdict || c.Proof != "" {
 				t.Errorf("%s: the check has %+v, but the cell is %+v", c.Command, check, c)
@@ -144,9 +144,9 @@ func TestThirdGuaranteeAsAPredicate(t *testing.T) {
 	testtier.Long(t)
 	const differ = "any x: any y: any o in 0..records: o < hw(x) and o < hw(y) and log(x, o) != log(y, o)"
 	line := "mc compare -q " + testtier.Pick("--replicas 2 --min-isr 1 --crashes 0 --power-failures 1", "")
-	builtin := decodeResult[comparejson.Document](t, line).Cells
+	builtin := decodeResult[document.Comparison](t, line).Cells
 	seen := map[string]bool{}
-	for i, c := range decodeResult[comparejson.Document](t, line+" --never '"+differ+"'").Cells {
+	for i, c := range decodeResult[document.Comparison](t, line+" --never '"+differ+"'").Cells {
 		got, want := c.Guarantees[0].Verdict, builtin[i].Guarantees[2].Verdict
 		if n, isRaised := builtin[i].Guarantees[2].Bounds["session_recoveries"]; isRaised { // mc raises it only for a guarantee.
 			check := fmt.Sprintf("%s -q --set session_recoveries=%v", c.Command, n)

@@ -10,8 +10,8 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/page"
-	"mc/internal/releasejson"
+	"mc/internal/result/document"
+	"mc/internal/result/page"
 	"mc/report"
 	"mc/run/internal/check"
 	"mc/run/internal/load"
@@ -19,7 +19,7 @@ import (
 )
 
 // Releases has the survey of each release of a table.
-type Releases []*releasejson.Survey
+type Releases []*document.Survey
 
 // Survey finds the fixes that each release of a loaded table needs, unless its cluster is too large for complete searches.
 // values has the user's parameters, and connect sets the commands and the callbacks of each request.
@@ -45,12 +45,12 @@ func (t Table) Survey(ctx context.Context, host load.Host, values map[string]int
 
 // Complete reports whether no limit has stopped a survey.
 func (all Releases) Complete() bool {
-	return !slices.ContainsFunc(all, func(s *releasejson.Survey) bool { return s.Stopped != "" })
+	return !slices.ContainsFunc(all, func(s *document.Survey) bool { return s.Stopped != "" })
 }
 
 // Replace reports whether every column of a table is a release with a bug. The cells then add little to the surveys.
 func (all Releases) Replace(t Table) bool {
-	return len(all) == len(t[0]) && !slices.ContainsFunc(all, func(s *releasejson.Survey) bool { return len(s.Fixes) == 0 })
+	return len(all) == len(t[0]) && !slices.ContainsFunc(all, func(s *document.Survey) bool { return len(s.Fixes) == 0 })
 }
 
 // The entries of the table of fixes.
@@ -70,9 +70,9 @@ func (all Releases) Text(style report.Style) string {
 	w.Wrap("", "Which fixes does each release need to keep the guarantees?")
 	w.Gap()
 	all.writeFixes(w)
-	all.writeShared(w, func(s *releasejson.Survey) []string { return []string{"Cluster: " + s.Cluster} })
-	all.writeShared(w, func(s *releasejson.Survey) []string { return check.DescribeSearches(s, style.Verbose) })
-	all.writeShared(w, func(s *releasejson.Survey) []string {
+	all.writeShared(w, func(s *document.Survey) []string { return []string{"Cluster: " + s.Cluster} })
+	all.writeShared(w, func(s *document.Survey) []string { return check.DescribeSearches(s, style.Verbose) })
+	all.writeShared(w, func(s *document.Survey) []string {
 		if s.Stopped == "" {
 			return nil
 		}
@@ -83,7 +83,7 @@ func (all Releases) Text(style report.Style) string {
 }
 
 func (all Releases) writeFixes(w *page.Writer) {
-	var fixes []releasejson.Fix
+	var fixes []document.Fix
 	for _, s := range all {
 		for _, fix := range s.Fixes {
 			if indexOfFix(fixes, fix) < 0 {
@@ -95,7 +95,7 @@ func (all Releases) writeFixes(w *page.Writer) {
 		return
 	}
 	used := map[string]bool{}
-	columns := func(entry func(*releasejson.Survey) string) string {
+	columns := func(entry func(*document.Survey) string) string {
 		text := "  "
 		for _, s := range all {
 			text += fmt.Sprintf("%-*s ", max(len(s.Release), len(neededWithRest)), entry(s))
@@ -103,9 +103,9 @@ func (all Releases) writeFixes(w *page.Writer) {
 		}
 		return text + " "
 	}
-	w.Line(columns(func(s *releasejson.Survey) string { return s.Release }) + "Bug")
+	w.Line(columns(func(s *document.Survey) string { return s.Release }) + "Bug")
 	for _, fix := range fixes {
-		w.Wrap(columns(func(s *releasejson.Survey) string { return need(s, fix) }), fix.Title)
+		w.Wrap(columns(func(s *document.Survey) string { return need(s, fix) }), fix.Title)
 	}
 	w.Gap()
 	if used[notNeeded] {
@@ -119,12 +119,12 @@ func (all Releases) writeFixes(w *page.Writer) {
 	}
 }
 
-func indexOfFix(list []releasejson.Fix, fix releasejson.Fix) int {
-	return slices.IndexFunc(list, func(other releasejson.Fix) bool { return maps.Equal(other.Set, fix.Set) })
+func indexOfFix(list []document.Fix, fix document.Fix) int {
+	return slices.IndexFunc(list, func(other document.Fix) bool { return maps.Equal(other.Set, fix.Set) })
 }
 
 // need says whether a release needs a fix. The fix may be a prerequisite of a listed one.
-func need(s *releasejson.Survey, fix releasejson.Fix) string {
+func need(s *document.Survey, fix document.Fix) string {
 	isApplied := true
 	for name, value := range fix.Set {
 		isApplied = isApplied && s.Searches[0].Set[name] == value
@@ -141,7 +141,7 @@ func need(s *releasejson.Survey, fix releasejson.Fix) string {
 }
 
 // writeShared prints each distinct paragraph once. One that applies only to some releases begins with their names.
-func (all Releases) writeShared(w *page.Writer, paragraphs func(*releasejson.Survey) []string) {
+func (all Releases) writeShared(w *page.Writer, paragraphs func(*document.Survey) []string) {
 	var order []string
 	releases := map[string][]string{}
 	for _, s := range all {

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"mc/explorer"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/run/internal/compare"
 	"mc/run/internal/load"

@@ -8,7 +8,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mc/explorer"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/report"
 	"mc/run/cache"

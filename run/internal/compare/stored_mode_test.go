@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/comparejson"
-	"mc/internal/testtier"
+	"mc/internal/result/document"
+	"mc/internal/test/testtier"
 	"mc/run/specfile"
 	"mc/run/verdict"
 	"mc/traces"
@@ -50,7 +50,7 @@ func TestFailingCellsKeepModeCauseAndFix(t *testing.T) {
 	for name, flags := range map[string]string{"small": " --replicas 2 --records 1", "default": ""} {
 		t.Run(name, func(t *testing.T) {
 			t.Chdir(t.TempDir())
-			var d comparejson.Document
+			var d document.Comparison
 			if err := json.Unmarshal([]byte(mc(t, "compare -q --json"+flags, verdict.OK)), &d); err != nil {
 				t.Fatal(err)
 			}

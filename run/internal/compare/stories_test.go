@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/run/internal/judgement"
 	"mc/run/internal/load"
 	"mc/run/specfile"

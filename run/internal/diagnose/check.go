@@ -10,10 +10,10 @@ import (
 	"strings"
 
 	"mc/explorer"
-	"mc/internal/budget"
+	"mc/internal/base/budget"
 	"mc/internal/core"
-	"mc/internal/fix"
-	"mc/internal/judge"
+	"mc/internal/result/explanation"
+	"mc/internal/result/judge"
 	"mc/model"
 	"mc/report"
 	"mc/run/registry"
@@ -57,7 +57,7 @@ func (t *trial) runCheck(ctx context.Context, fixed Judgement) Judgement {
 	if err != nil {
 		return inconclusive(cmp.Or(t.check.Objection, searchFailed(err).reason))
 	}
-	if j, failed := objectionTo(out, fix.FailsOtherwise); failed {
+	if j, failed := objectionTo(out, explanation.FailsOtherwise); failed {
 		return j
 	} else if t.check.Objection != "" {
 		return inconclusive(t.check.Objection)

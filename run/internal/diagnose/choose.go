@@ -8,7 +8,7 @@ import (
 	"iter"
 	"slices"
 
-	"mc/internal/fix"
+	"mc/internal/result/explanation"
 	"mc/run/registry"
 	"mc/traces"
 )
@@ -82,10 +82,10 @@ func (d *Diagnosis) rank() []int {
 func (t *tester) accepts(d *Diagnosis) bool {
 	t.judge(d)
 	replayDecides := d.limit != "" && !d.Mitigation && t.Trace.Loop == nil // The replay of a cycle does not show progress.
-	if replayDecides && d.Verdict != fix.Fixed {
+	if replayDecides && d.Verdict != explanation.Fixed {
 		return d.isDesign() || t.isWrittenFor(d.Fix) || d.actsOnCause()
 	}
-	return d.Verdict == fix.Fixed
+	return d.Verdict == explanation.Fixed
 }
 
 // failsCheck reports whether the user's check has a counterexample after a change. That of a rival often saves the search.

@@ -8,8 +8,8 @@ import (
 	"fmt"
 	"strings"
 
-	"mc/internal/explanation"
-	"mc/internal/stateview"
+	"mc/internal/result/explanation"
+	"mc/internal/view/stateview"
 	"mc/run/registry"
 	"mc/traces"
 )

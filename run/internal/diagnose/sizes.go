@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/tlatext"
+	"mc/internal/tla/tlatext"
 )
 
 // mayShrink reports whether the new value of a constant, or a part of it, may be a lower number or a smaller collection.

@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"mc/internal/core"
-	"mc/internal/fix"
-	"mc/internal/testtier"
+	"mc/internal/result/explanation"
+	"mc/internal/test/testtier"
 	properties "mc/invariants/kafka"
 	"mc/model/kafka"
 	"mc/model/kafka/script"
@@ -104,7 +104,7 @@ func TestReferenceRefutesNoConfirmedFix(t *testing.T) {
 			return nil
 		}
 		switch counts[c.Verdict]++; {
-		case c.Verdict == fix.Fixed:
+		case c.Verdict == explanation.Fixed:
 			if violated, ended := refute(t, change.Variant, f); violated {
 				t.Errorf("%s: the reference refutes the confirmed fix %v", f.Spec.Name, set)
 			} else if !ended {
@@ -147,7 +147,7 @@ func TestReferenceRefutesNoConfirmedFix(t *testing.T) {
 			}
 		}
 	}
-	if t.Log("single switches:", counts); counts[fix.Fixed] == 0 || counts["refuted by both"] == 0 {
+	if t.Log("single switches:", counts); counts[explanation.Fixed] == 0 || counts["refuted by both"] == 0 {
 		t.Fatal("the sweep needs both right and wrong fixes")
 	}
 	clear(counts)

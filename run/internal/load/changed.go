@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"mc/run/internal/filetree"
+	"mc/internal/base/filetree"
 	"mc/run/registry"
 	"mc/run/suite"
 )

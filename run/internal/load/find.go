@@ -10,9 +10,9 @@ import (
 	"path/filepath"
 	"slices"
 
-	"mc/internal/builtin"
-	"mc/internal/sourcefs"
-	"mc/run/internal/filetree"
+	"mc/internal/base/builtin"
+	"mc/internal/base/filetree"
+	"mc/internal/base/sourcefs"
 	"mc/run/internal/modes"
 	"mc/run/specfile"
 	"mc/run/suite"

@@ -12,8 +12,8 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/testtier"
-	"mc/internal/textenc"
+	"mc/internal/base/textenc"
+	"mc/internal/test/testtier"
 )
 
 var update = flag.Bool("update", false, "rewrite released_specs.txt")

@@ -3,7 +3,7 @@ package load
 import (
 	"testing"
 
-	"mc/internal/warning"
+	"mc/internal/result/warning"
 	"mc/invariants/kafka"
 	"mc/run/registry"
 	"mc/run/specfile"

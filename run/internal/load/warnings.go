@@ -5,9 +5,9 @@ package load
 import (
 	"strconv"
 
-	"mc/internal/lazyregexp"
-	"mc/internal/sourcefs"
-	"mc/internal/warning"
+	"mc/internal/base/lazyregexp"
+	"mc/internal/base/sourcefs"
+	"mc/internal/result/warning"
 	"mc/run/specfile"
 )
 

@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"mc/run/internal/filetree"
+	"mc/internal/base/filetree"
 	"mc/run/internal/names"
 )
 

@@ -4,8 +4,8 @@ import (
 	"encoding/json"
 	"strings"
 
-	"mc/internal/bounded"
-	"mc/internal/builtin"
+	"mc/internal/base/bounded"
+	"mc/internal/base/builtin"
 )
 
 // Hint describes a property of a built-in TLA+ module.

@@ -3,7 +3,7 @@ package outcomes
 
 import (
 	"mc/internal/profile"
-	"mc/internal/wording"
+	"mc/internal/profile/wording"
 	"mc/report"
 	"mc/traces"
 )

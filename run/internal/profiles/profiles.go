@@ -5,7 +5,7 @@ package profiles
 
 import (
 	"mc/internal/profile"
-	"mc/internal/wording"
+	"mc/internal/profile/wording"
 )
 
 // Entry is a registry.Entry. The type parameter S is registry.Session, which lets that package import this one.

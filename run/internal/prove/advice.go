@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"slices"
 
-	"mc/internal/explanation"
-	"mc/internal/proofjson"
-	"mc/internal/wording"
+	"mc/internal/base/english"
+	"mc/internal/result/document"
+	"mc/internal/result/explanation"
 	"mc/traces/tell"
 )
 
@@ -17,7 +17,7 @@ const maxPrintedSteps = 40
 
 // finding states what the counterexample shows.
 func (r *Report) finding() string {
-	when := " after " + wording.Count(r.Search.Steps, "step")
+	when := " after " + english.Count(r.Search.Steps, "step")
 	if r.Search.Steps == 0 {
 		when = " in an initial state"
 	}
@@ -42,9 +42,9 @@ func (r *Report) advice() string {
 			}
 			text += "."
 		}
-	case s != nil && s.Outcome == proofjson.EvaluationError:
+	case s != nil && s.Outcome == document.EvaluationError:
 		return "Nothing is proved, because a reachable state has an evaluation error. Correct this expression: " + firstLine(s.Error)
-	case r.hasFailure(proofjson.Initiation):
+	case r.hasFailure(document.Initiation):
 		text += " A failure in an initial state is real: correct the formula or the initial predicate."
 	case s == nil || s.Error != "":
 		text += " The state of a failure may be unreachable. In that case, add a lemma that excludes it."
@@ -54,7 +54,7 @@ func (r *Report) advice() string {
 		text += " A search of " + r.searchedStates() + " found no failure, so a lemma may be missing. If the state of a failure is unreachable, " +
 			"add a lemma that excludes it. A trace beyond this search can still violate a lemma or an invariant."
 	}
-	if r.hasFailure(proofjson.Definedness) {
+	if r.hasFailure(document.Definedness) {
 		text += " Each lemma needs a value in every state that the lemmas before it allow, reachable or not."
 	}
 	if text += r.replacementAdvice(); s != nil && s.Error != "" {
@@ -64,13 +64,13 @@ func (r *Report) advice() string {
 }
 
 func (r *Report) searchedStates() string {
-	states := wording.Count(int(r.Search.States), "reachable state")
+	states := english.Count(int(r.Search.States), "reachable state")
 	if r.Search.Exhaustive {
 		return "all " + states
 	}
-	text := fmt.Sprintf("%s (up to %s)", states, wording.Count(r.Search.Depth, "step"))
+	text := fmt.Sprintf("%s (up to %s)", states, english.Count(r.Search.Depth, "step"))
 	if r.Search.Walks > 0 {
-		text += " and " + wording.Count(int(r.Search.Walks), "random walk")
+		text += " and " + english.Count(int(r.Search.Walks), "random walk")
 	}
 	return text
 }
@@ -112,5 +112,5 @@ func (r *Report) repair() string {
 }
 
 func (r *Report) hasFailure(obligations ...string) bool {
-	return slices.ContainsFunc(r.Failures, func(f proofjson.Failure) bool { return slices.Contains(obligations, f.Obligation) })
+	return slices.ContainsFunc(r.Failures, func(f document.Failure) bool { return slices.Contains(obligations, f.Obligation) })
 }

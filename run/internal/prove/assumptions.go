@@ -5,9 +5,9 @@ package prove
 import (
 	"fmt"
 
-	"mc/internal/judge"
-	"mc/internal/sourcefs"
-	"mc/internal/wording"
+	"mc/internal/base/english"
+	"mc/internal/base/sourcefs"
+	"mc/internal/result/judge"
 )
 
 func (r *Report) skippedAssumptions() (list judge.Omissions) {
@@ -35,5 +35,5 @@ func (r *Report) replacementAdvice() string {
 		return ""
 	}
 	return fmt.Sprintf(" The configuration replaces %s, so a step that leaves the replacement breaks the type invariant."+
-		" In that case, remove the replacement; %s and %s bound a proof instead.", wording.List(names, "and"), r.request.Flags.MaxInt, r.request.Flags.MaxLength)
+		" In that case, remove the replacement; %s and %s bound a proof instead.", english.List(names, "and"), r.request.Flags.MaxInt, r.request.Flags.MaxLength)
 }

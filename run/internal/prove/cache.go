@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"mc/internal/core"
-	"mc/internal/proof"
-	"mc/internal/warning"
+	"mc/internal/result/warning"
+	"mc/internal/tla/proof"
 	"mc/run/cache"
 	"mc/run/registry"
 	"mc/run/suite"

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/proof"
+	"mc/internal/tla/proof"
 	"mc/model/tla"
 )
 

@@ -12,11 +12,11 @@ import (
 	"strconv"
 	"strings"
 
-	"mc/internal/budget"
+	"mc/internal/base/budget"
+	"mc/internal/base/sourcefs"
 	"mc/internal/core"
-	"mc/internal/proof"
-	"mc/internal/proofjson"
-	"mc/internal/sourcefs"
+	"mc/internal/result/document"
+	"mc/internal/tla/proof"
 	"mc/model"
 	"mc/model/tla"
 	"mc/run/internal/tlaload"
@@ -26,12 +26,12 @@ import (
 // An example has the variables of a failure in declaration order, before and after its step.
 type example struct{ state, next []model.Field }
 
-var obligations = map[proof.Obligation]string{proof.Initiation: proofjson.Initiation, proof.Consecution: proofjson.Consecution,
-	proof.Implication: proofjson.Implication, proof.Definedness: proofjson.Definedness}
+var obligations = map[proof.Obligation]string{proof.Initiation: document.Initiation, proof.Consecution: document.Consecution,
+	proof.Implication: document.Implication, proof.Definedness: document.Definedness}
 
 // addFailure describes f. sys is labelled.
 func (r *Report) addFailure(sys *core.System, f proof.Failure[core.State]) {
-	out := proofjson.Failure{Obligation: obligations[f.Obligation], Formula: f.Formula, Action: f.Action, Step: f.Action, Reason: f.Reason}
+	out := document.Failure{Obligation: obligations[f.Obligation], Formula: f.Formula, Action: f.Action, Step: f.Action, Reason: f.Reason}
 	var x example
 	if len(f.States) > 0 {
 		x.state = sys.Source.Variables(f.States[0].Ptr())
@@ -120,7 +120,7 @@ func (r *Report) position(location string) (file string, line int) {
 }
 
 // formula returns the lemma, action or invariant with the given name, or the zero Formula.
-func (r *Report) formula(name string) proofjson.Formula {
+func (r *Report) formula(name string) document.Formula {
 	for _, l := range r.Lemmas {
 		if l.Name == name {
 			return l.Formula
@@ -136,7 +136,7 @@ func (r *Report) formula(name string) proofjson.Formula {
 			return i.Formula
 		}
 	}
-	return proofjson.Formula{}
+	return document.Formula{}
 }
 
 // Trace returns the example of failure i as a trace, or nil if the failure has no state.
@@ -173,7 +173,7 @@ func (r *Report) record(ctx context.Context, i int, property string) (*traces.Fi
 	o := tla.Options{Config: spec.Config, Library: spec.Library, Set: maps.Clone(spec.Set), Check: []string{}, Context: ctx}
 	meta := traces.Meta{MC: r.MC, Spec: traces.Spec{Name: spec.Name, Title: headline(failure)}, Constants: r.Constants,
 		Property: property, Verdict: model.Inconclusive}
-	if failure.Obligation != proofjson.Initiation {
+	if failure.Obligation != document.Initiation {
 		meta.Spec.Title += " (from a state that may be unreachable)"
 	}
 	if property != "" {
@@ -205,7 +205,7 @@ func (r *Report) record(ctx context.Context, i int, property string) (*traces.Fi
 		path.Steps = append(path.Steps, step)
 	}
 	f, err := traces.RecordSystem(sys, path, meta)
-	if err == nil && failure.Obligation == proofjson.Initiation { // The state is an initial state.
+	if err == nil && failure.Obligation == document.Initiation { // The state is an initial state.
 		delete(f.Source.Set, core.StartSetting)
 	}
 	return f, err

@@ -4,17 +4,17 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/proofjson"
+	"mc/internal/result/document"
 )
 
 func TestGeneralityNamesItsRestrictions(t *testing.T) {
-	proved := &proofjson.Attempt{Proved: true, Sets: []string{"P"}}
-	for want, d := range map[string]proofjson.Document{
+	proved := &document.Attempt{Proved: true, Sets: []string{"P"}}
+	for want, d := range map[string]document.Proof{
 		"with no bound on integers or sequences":            {Unbounded: proved},
 		"other than the configuration's replacement of Nat": {Unbounded: proved, Constants: map[string]string{"Nat": "<- Small"}},
 		"for any nonempty finite set P of new model values": {Any: proved},
 	} {
-		if got := (&Report{Document: d}).generality(); !strings.HasSuffix(got, want) {
+		if got := (&Report{Proof: d}).generality(); !strings.HasSuffix(got, want) {
 			t.Errorf("got %q, want the ending %q", got, want)
 		}
 	}

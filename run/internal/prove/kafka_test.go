@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/proofjson"
-	"mc/internal/testtier"
+	"mc/internal/result/document"
+	"mc/internal/test/testtier"
 	"mc/model/tla"
 	"mc/run/specfile"
 )
@@ -126,8 +126,8 @@ func proveKafka(t *testing.T, edits []edit, set map[string]string, bound int) *R
 // wantBroken requires a step that breaks the lemma, and that the step becomes a trace.
 func wantBroken(t *testing.T, r *Report, lemma string) {
 	t.Helper()
-	i := slices.IndexFunc(r.Failures, func(f proofjson.Failure) bool {
-		return f.Formula == lemma && f.Obligation == proofjson.Consecution && f.Error == ""
+	i := slices.IndexFunc(r.Failures, func(f document.Failure) bool {
+		return f.Formula == lemma && f.Obligation == document.Consecution && f.Error == ""
 	})
 	if i < 0 {
 		var failures []string
@@ -182,7 +182,7 @@ func TestBugBreaksALemma(t *testing.T) {
 		r := proveKafka(t, nil, map[string]string{bug + "[KafkaReplication]": "TRUE"}, 2)
 		wantBroken(t, r, lemma)
 		wantOpen(t, r)
-		if slices.ContainsFunc(r.Failures, func(f proofjson.Failure) bool { return f.Formula == "TypeOK" }) {
+		if slices.ContainsFunc(r.Failures, func(f document.Failure) bool { return f.Formula == "TypeOK" }) {
 			t.Errorf("%s breaks TypeOK", bug)
 		}
 	}
@@ -200,7 +200,7 @@ func TestTheoremNeedsItsConditions(t *testing.T) {
 		wantBroken(t, proveKafka(t, nil, set, 2), lemma)
 	}
 	r := proveKafka(t, nil, map[string]string{"MaxCrashes": "1"}, 1)
-	if len(r.Failures) == 0 || r.Failures[0].Formula != "NoLastResort" || r.Failures[0].Obligation != proofjson.Initiation {
+	if len(r.Failures) == 0 || r.Failures[0].Formula != "NoLastResort" || r.Failures[0].Obligation != document.Initiation {
 		t.Errorf("one crash and one power failure give %s with the failures %v, want NoLastResort to be false initially", r.Verdict, r.Failures)
 	}
 	wantOpen(t, r)

@@ -8,11 +8,11 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/base/english"
+	"mc/internal/base/program"
 	"mc/internal/core"
-	"mc/internal/judge"
-	"mc/internal/program"
-	"mc/internal/proof"
-	"mc/internal/wording"
+	"mc/internal/result/judge"
+	"mc/internal/tla/proof"
 )
 
 // omissions returns what the result leaves out.
@@ -25,7 +25,7 @@ func (r *Report) omissions(result *proof.Result[core.State]) (list judge.Omissio
 		list = append(list, r.fixedConstants())
 	}
 	if n := len(r.request.Spec.Grid); n > 0 {
-		text := "the proof skipped " + wording.Count(n, "grid point")
+		text := "the proof skipped " + english.Count(n, "grid point")
 		list = append(list, judge.Omission{Kind: judge.SkippedGridPoint, Text: text,
 			Detail: text + program.Hint(", because it uses only the spec's own constants; search the grid with mc check")})
 	}
@@ -62,9 +62,9 @@ func (r *Report) exceededBound(excesses []proof.Excess) judge.Omission {
 	at := r.formula(excesses[0].Action)
 	m.Text, m.File, m.Line = actions[effects[0]][0]+effects[0], at.File, at.Line
 	if len(excesses) > 1 {
-		m.Text += fmt.Sprintf(" (and %s)", wording.Count(len(excesses)-1, "more action"))
+		m.Text += fmt.Sprintf(" (and %s)", english.Count(len(excesses)-1, "more action"))
 		for i, effect := range effects {
-			effects[i] = wording.List(actions[effect], "and") + effect
+			effects[i] = english.List(actions[effect], "and") + effect
 		}
 		m.Detail = strings.Join(effects, "; ")
 	}

@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/page"
-	"mc/internal/proofjson"
-	"mc/internal/wording"
+	"mc/internal/base/english"
+	"mc/internal/result/document"
+	"mc/internal/result/page"
 )
 
 // Text prints the verdict, what it covers, and the failures.
@@ -103,8 +103,8 @@ func (r *Report) verdicts() *page.Page {
 	case r.Counterexample != nil:
 		p.Status, p.Answer, p.Rows = page.Fails, "not proved, because "+r.finding(), r.failureRows()
 	case len(r.Failures) > 0:
-		p.Status, p.Answer, p.Rows = page.Fails, "not proved, "+wording.Count(len(r.Failures), "failure"), r.failureRows()
-	case r.Verdict == proofjson.Vacuous:
+		p.Status, p.Answer, p.Rows = page.Fails, "not proved, "+english.Count(len(r.Failures), "failure"), r.failureRows()
+	case r.Verdict == document.Vacuous:
 		p.Answer = string(page.Vacuous)
 	case r.Code != 0:
 		p.Answer = strings.TrimSuffix(string(page.Incomplete)+"; "+p.Answer, "; ")
@@ -134,9 +134,9 @@ func (r *Report) lemmaRows() (rows []page.Row) {
 		for _, a := range r.Actions {
 			by[a.Preserves[i]] = append(by[a.Preserves[i]], a.Name)
 		}
-		if open := by[proofjson.Undecided]; open != nil && len(by) > 1 {
-			rows = append(rows, page.Row{Verdict: page.Incomplete, Text: "lemma " + lemma.Name + ", for " + wording.List(open, "and")})
-		} else if open == nil && by[proofjson.Fails] == nil {
+		if open := by[document.Undecided]; open != nil && len(by) > 1 {
+			rows = append(rows, page.Row{Verdict: page.Incomplete, Text: "lemma " + lemma.Name + ", for " + english.List(open, "and")})
+		} else if open == nil && by[document.Fails] == nil {
 			rows = append(rows, page.Row{Verdict: page.OK, Text: "lemma " + lemma.Name + ", for Init and every action"})
 		}
 	}
@@ -157,7 +157,7 @@ func (r *Report) notes(verbose bool) []string {
 	unchecked := slices.DeleteFunc(slices.Clone(r.NotChecked), func(name string) bool { return slices.Contains(r.Inductive, name) })
 	lines := []string{labeled("never enabled", disabled), labeled("not checked", unchecked), labeled("ignored", r.Ignored)}
 	if verbose {
-		lines = append(lines, labeled("verified symmetry", symmetric), wording.Count(r.Queries, "solver call")+", "+r.duration())
+		lines = append(lines, labeled("verified symmetry", symmetric), english.Count(r.Queries, "solver call")+", "+r.duration())
 	} else if r.Cached {
 		lines = append(lines, "The result comes from the cache.")
 	}
@@ -173,9 +173,9 @@ func labeled(label string, items []string) string {
 }
 
 // byLemma merges the failures in which several actions do not preserve the same lemma.
-func byLemma(failures []proofjson.Failure) (merged []proofjson.Failure) {
+func byLemma(failures []document.Failure) (merged []document.Failure) {
 	for _, f := range failures {
-		i := slices.IndexFunc(merged, func(g proofjson.Failure) bool {
+		i := slices.IndexFunc(merged, func(g document.Failure) bool {
 			return g.Formula == f.Formula && g.Obligation == f.Obligation && g.Error+f.Error == ""
 		})
 		if i < 0 || f.Action == "" {

@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"mc/internal/budget"
+	"mc/internal/base/budget"
 	"mc/report"
 )
 

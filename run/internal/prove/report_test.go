@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"mc/internal/core"
-	"mc/internal/proof"
+	"mc/internal/tla/proof"
 	"mc/model/tla"
 	"mc/report"
 	"mc/run/specfile"

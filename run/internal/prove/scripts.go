@@ -9,8 +9,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"mc/internal/proof"
-	"mc/run/internal/ownfile"
+	"mc/internal/base/ownfile"
+	"mc/internal/tla/proof"
 )
 
 // Scripts collects the scripts of one spec. They replace those of an earlier run.

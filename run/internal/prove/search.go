@@ -12,9 +12,9 @@ import (
 
 	"mc/explorer"
 	"mc/explorer/simulate"
-	"mc/internal/budget"
+	"mc/internal/base/budget"
 	"mc/internal/core"
-	"mc/internal/proofjson"
+	"mc/internal/result/document"
 	"mc/model"
 	"mc/model/tla"
 	"mc/run/internal/tlaload"
@@ -29,7 +29,7 @@ const searchWalks = 20_000
 
 // searchFailures sets r.Search and r.Counterexample.
 func (r *Report) searchFailures(ctx context.Context) {
-	r.Search = &proofjson.Search{Outcome: proofjson.NotReached}
+	r.Search = &document.ProofSearch{Outcome: document.NotReached}
 	err := r.findFailures(ctx, r.search)
 	if isOpen := !r.Violated() && !r.Search.Exhaustive; isOpen && ctx.Err() == nil {
 		err = cmp.Or(err, r.findFailures(ctx, r.walk))
@@ -37,8 +37,8 @@ func (r *Report) searchFailures(ctx context.Context) {
 	if err != nil && !r.Violated() {
 		r.Search.Error, r.Search.Exhaustive = err.Error(), false
 		e, ok := errors.AsType[*tla.Error](err)
-		if ok && r.Counterexample == nil && slices.ContainsFunc(r.Failures, func(f proofjson.Failure) bool { return firstLine(f.Error) == firstLine(e.Error()) }) {
-			r.Search.Outcome = proofjson.EvaluationError
+		if ok && r.Counterexample == nil && slices.ContainsFunc(r.Failures, func(f document.Failure) bool { return firstLine(f.Error) == firstLine(e.Error()) }) {
+			r.Search.Outcome = document.EvaluationError
 		}
 	}
 }
@@ -55,20 +55,20 @@ func (r *Report) findFailures(ctx context.Context, find func(context.Context, []
 		err = find(ctx, slices.Concat(r.failedLemmas(), guarantees))
 	}
 	// A false lemma, or one without a value, must not hide a later violation.
-	if (err != nil || r.Search.Outcome == proofjson.FalseLemma) && len(guarantees) > 0 {
+	if (err != nil || r.Search.Outcome == document.FalseLemma) && len(guarantees) > 0 {
 		err = cmp.Or(find(ctx, guarantees), err)
 	}
 	return err
 }
 
 // Violated reports whether the search found a counterexample to a guarantee.
-func (r *Report) Violated() bool { return r.Search != nil && r.Search.Outcome == proofjson.Violated }
+func (r *Report) Violated() bool { return r.Search != nil && r.Search.Outcome == document.Violated }
 
 // guarantees returns the invariants that the lemmas serve to prove. An invariant that
 // only lists lemmas is not one of them, unless there are no others.
 func (r *Report) guarantees() []string {
 	others := slices.DeleteFunc(r.request.Module.Invariants(), func(name string) bool {
-		isLemma := slices.ContainsFunc(r.Lemmas, func(l proofjson.Lemma) bool { return l.Name == name })
+		isLemma := slices.ContainsFunc(r.Lemmas, func(l document.Lemma) bool { return l.Name == name })
 		return slices.Contains(r.Inductive, name) && !isLemma
 	})
 	if len(others) == 0 {
@@ -94,7 +94,7 @@ func (r *Report) claims() []string {
 // of the root module, it returns the formulas that contain the lemmas instead.
 func (r *Report) failedLemmas() (names []string) {
 	for _, l := range r.Lemmas {
-		if !slices.ContainsFunc(r.Failures, func(f proofjson.Failure) bool { return f.Formula == l.Name }) {
+		if !slices.ContainsFunc(r.Failures, func(f document.Failure) bool { return f.Formula == l.Name }) {
 			continue
 		}
 		if !r.source.Defines(l.Name) {
@@ -191,9 +191,9 @@ func (r *Report) keepTrace(sys *core.System, path *core.Path, property, formula 
 		return err
 	}
 	s := r.Search
-	s.Outcome, s.Formula, s.Steps, r.Counterexample = proofjson.FalseLemma, formula, len(trace.Steps), trace
+	s.Outcome, s.Formula, s.Steps, r.Counterexample = document.FalseLemma, formula, len(trace.Steps), trace
 	if slices.Contains(r.guarantees(), formula) {
-		s.Outcome = proofjson.Violated
+		s.Outcome = document.Violated
 	}
 	return nil
 }

@@ -7,12 +7,12 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/proofjson"
-	"mc/internal/wording"
+	"mc/internal/base/english"
+	"mc/internal/result/document"
 )
 
 // headline states a failure in a few words.
-func headline(f proofjson.Failure) string {
+func headline(f document.Failure) string {
 	switch {
 	case f.Error != "" && f.Formula == "" && f.Action == "":
 		return "The initial predicate has an evaluation error"
@@ -20,13 +20,13 @@ func headline(f proofjson.Failure) string {
 		return f.Action + " has an evaluation error"
 	case f.Error != "" && f.Action != "":
 		return f.Formula + " has an evaluation error after " + f.Action
-	case f.Error != "" && f.Obligation == proofjson.Initiation:
+	case f.Error != "" && f.Obligation == document.Initiation:
 		return f.Formula + " has an evaluation error in an initial state"
 	case f.Error != "":
 		return f.Formula + " has an evaluation error"
-	case f.Obligation == proofjson.Initiation:
+	case f.Obligation == document.Initiation:
 		return f.Formula + " is false in an initial state"
-	case f.Obligation == proofjson.Consecution:
+	case f.Obligation == document.Consecution:
 		return f.Action + " does not preserve " + f.Formula
 	}
 	return f.Formula + " does not follow from the lemmas"
@@ -42,9 +42,9 @@ func (r *Report) bounds() string {
 		bounds = append(bounds, fmt.Sprintf("integers from Nat or Int up to %d in magnitude (%s)", *r.MaxInt, r.request.Flags.MaxInt))
 	}
 	if r.MaxLength != nil {
-		bounds = append(bounds, fmt.Sprintf("sequences from Seq of up to %s (%s)", wording.Count(*r.MaxLength, "item"), r.request.Flags.MaxLength))
+		bounds = append(bounds, fmt.Sprintf("sequences from Seq of up to %s (%s)", english.Count(*r.MaxLength, "item"), r.request.Flags.MaxLength))
 	}
-	return wording.List(bounds, "and")
+	return english.List(bounds, "and")
 }
 
 // scope names the executions that a proof covers.
@@ -58,11 +58,11 @@ func (r *Report) scope() string {
 // conclusion says what the check has shown.
 func (r *Report) conclusion() string {
 	switch r.Verdict {
-	case proofjson.NotProved:
+	case document.NotProved:
 		return r.advice()
-	case proofjson.Inconclusive:
+	case document.Inconclusive:
 		return "Nothing is proved, and no failure was found."
-	case proofjson.Vacuous:
+	case document.Vacuous:
 		if r.noStep {
 			return "Nothing is proved, because no action is enabled within these bounds: " + r.bounds() + "."
 		}
@@ -77,12 +77,12 @@ func (r *Report) conclusion() string {
 			implied = append(implied, invariant.Name)
 		}
 	}
-	text := fmt.Sprintf("%s is inductive (%s, %s)", r.inductive(), wording.Count(len(r.Lemmas), "lemma"), wording.Count(len(r.Actions), "action"))
+	text := fmt.Sprintf("%s is inductive (%s, %s)", r.inductive(), english.Count(len(r.Lemmas), "lemma"), english.Count(len(r.Actions), "action"))
 	if r.staysInBounds {
 		text = "No initial state or step leaves the bounds. Within them, " + text
 	}
 	if len(implied) > 0 {
-		text += " and implies " + wording.List(implied, "and") + ". These invariants hold"
+		text += " and implies " + english.List(implied, "and") + ". These invariants hold"
 	} else {
 		text += ". It holds"
 	}

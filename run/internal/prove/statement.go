@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/wording"
+	"mc/internal/base/english"
 )
 
 // statesTheorem reports whether the first sentence has all that a reader needs to know of the constants.
@@ -55,7 +55,7 @@ func (r *Report) forConstants() string {
 	if len(list) == 0 {
 		return ""
 	}
-	return " for " + wording.List(list, "and")
+	return " for " + english.List(list, "and")
 }
 
 // theorem returns the title, with the values of the parameters.
@@ -67,5 +67,5 @@ func (r *Report) theorem() string {
 	if r.bounded() {
 		conditions = append(conditions, "the bounds below")
 	}
-	return strings.TrimSuffix(r.Title, ".") + ", for " + wording.List(conditions, "and") + "."
+	return strings.TrimSuffix(r.Title, ".") + ", for " + english.List(conditions, "and") + "."
 }

@@ -10,11 +10,11 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/judge"
-	"mc/internal/page"
-	"mc/internal/proofjson"
-	"mc/internal/tlatext"
-	"mc/internal/wording"
+	"mc/internal/base/english"
+	"mc/internal/result/document"
+	"mc/internal/result/judge"
+	"mc/internal/result/page"
+	"mc/internal/tla/tlatext"
 	"mc/model"
 	"mc/report"
 	"mc/term"
@@ -45,7 +45,7 @@ func (r *Report) newPrinter(style Style) *printer {
 
 // JSON prints the report as one line.
 func (r *Report) JSON(w io.Writer) error {
-	d := r.Document
+	d := r.Proof
 	d.Warnings = slices.Clone(d.Warnings)
 	for _, logged := range r.request.Warnings.List() {
 		if !logged.IsIn(r.Omissions.OfKind(judge.AlteredTranslation)) { // The document has these already.
@@ -77,11 +77,11 @@ func (p *printer) failures() {
 		}
 	}
 	if brief > 0 {
-		p.Wrap("", fmt.Sprintf("Add %s to print the states of the last %s.", p.request.Flags.Full, wording.Count(brief, "failure")))
+		p.Wrap("", fmt.Sprintf("Add %s to print the states of the last %s.", p.request.Flags.Full, english.Count(brief, "failure")))
 	}
 }
 
-func (p *printer) cause(f proofjson.Failure) {
+func (p *printer) cause(f document.Failure) {
 	p.Wrap("   ", cmp.Or(f.Error, f.Reason, f.Formula+" is false"))
 }
 
@@ -92,10 +92,10 @@ func (p *printer) example(i int) {
 		return
 	}
 	title := "state (may be unreachable)"
-	if f.Obligation == proofjson.Initiation {
+	if f.Obligation == document.Initiation {
 		title = "initial state"
 	}
-	if same := slices.IndexFunc(p.Failures[:i], func(g proofjson.Failure) bool { return maps.Equal(f.State, g.State) }); same >= 0 && !p.alone {
+	if same := slices.IndexFunc(p.Failures[:i], func(g document.Failure) bool { return maps.Equal(f.State, g.State) }); same >= 0 && !p.alone {
 		fmt.Fprintf(p, "   %s: as in failure %d\n", title, same+1)
 	} else {
 		fmt.Fprintln(p, "   "+title)
@@ -108,7 +108,7 @@ func (p *printer) example(i int) {
 	}
 }
 
-func (p *printer) step(f proofjson.Failure, state, next []model.Field) {
+func (p *printer) step(f document.Failure, state, next []model.Field) {
 	at := ""
 	if f.StepAt != "" {
 		at = p.Paint(term.Dim, "   at "+term.Visible(f.StepAt))

@@ -10,10 +10,10 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/judge"
-	"mc/internal/proof"
-	"mc/internal/proofjson"
-	"mc/internal/wording"
+	"mc/internal/base/english"
+	"mc/internal/result/document"
+	"mc/internal/result/judge"
+	"mc/internal/tla/proof"
 )
 
 // maxNamedCells limits the open obligations that a sentence names.
@@ -30,16 +30,16 @@ func (q Request) unboundedOptions() proof.UnboundedOptions {
 	return o
 }
 
-func cellOf(c proof.Cell) proofjson.Cell {
-	return proofjson.Cell{Obligation: obligations[c.Obligation], Action: c.Action, Formula: c.Formula}
+func cellOf(c proof.Cell) document.ProofCell {
+	return document.ProofCell{Obligation: obligations[c.Obligation], Action: c.Action, Formula: c.Formula}
 }
 
 // describeAttempt returns nil if the attempt did not take place.
-func (r *Report) describeAttempt(u *proof.Unbounded) *proofjson.Attempt {
+func (r *Report) describeAttempt(u *proof.Unbounded) *document.Attempt {
 	if u == nil {
 		return nil
 	}
-	a := &proofjson.Attempt{Proved: u.Proved(), Assumptions: u.Assumptions, Fixed: u.Fixed, Members: map[string]string{}, Queries: u.Queries}
+	a := &document.Attempt{Proved: u.Proved(), Assumptions: u.Assumptions, Fixed: u.Fixed, Members: map[string]string{}, Queries: u.Queries}
 	for _, c := range u.Open {
 		a.Open = append(a.Open, cellOf(c))
 	}
@@ -60,7 +60,7 @@ func (r *Report) describeAttempt(u *proof.Unbounded) *proofjson.Attempt {
 	return a
 }
 
-func succeeded(a *proofjson.Attempt) bool { return a != nil && a.Proved }
+func succeeded(a *document.Attempt) bool { return a != nil && a.Proved }
 
 // isUnbounded reports whether the result rests on a proof without bounds.
 func (r *Report) isUnbounded() bool { return succeeded(r.Any) || succeeded(r.Unbounded) }
@@ -69,7 +69,7 @@ func (r *Report) isUnbounded() bool { return succeeded(r.Any) || succeeded(r.Unb
 func (r *Report) lacksAny() bool { return len(r.request.Any) > 0 && !succeeded(r.Any) }
 
 func (r *Report) fixedConstants() judge.Omission {
-	return judge.Omission{Kind: judge.FixedConstant, Text: "proved only for the configured " + wording.List(r.request.Any, "and")}
+	return judge.Omission{Kind: judge.FixedConstant, Text: "proved only for the configured " + english.List(r.request.Any, "and")}
 }
 
 // generality continues a sentence about the executions that a proof covers.
@@ -77,7 +77,7 @@ func (r *Report) generality() (text string) {
 	if r.isUnbounded() {
 		text = ", with no bound on integers or sequences"
 		if names := r.replacedSets(); names != nil {
-			text += " other than the configuration's replacement of " + wording.List(names, "and")
+			text += " other than the configuration's replacement of " + english.List(names, "and")
 		}
 	}
 	if !succeeded(r.Any) {
@@ -93,34 +93,34 @@ func (r *Report) generality() (text string) {
 	for _, name := range slices.Sorted(maps.Keys(r.Any.Members)) {
 		constants = append(constants, "any "+name+` \in `+r.Any.Members[name])
 	}
-	text += ", for " + wording.List(constants, "and")
+	text += ", for " + english.List(constants, "and")
 	conditions := r.Any.Assumptions
 	if len(r.Any.Sets) > 1 {
 		conditions = append([]string{"the sets are disjoint"}, conditions...)
 	}
 	if len(conditions) > 0 {
-		text += ", provided that " + wording.List(conditions, "and")
+		text += ", provided that " + english.List(conditions, "and")
 	}
 	var fixed []string
 	for _, name := range r.Any.Fixed {
 		fixed = append(fixed, name+" stays "+strings.TrimSpace(strings.TrimPrefix(r.Constants[name], "<-")))
 	}
 	if len(fixed) > 0 {
-		text += ", where " + wording.List(fixed, "and")
+		text += ", where " + english.List(fixed, "and")
 	}
 	return text
 }
 
 // claimOf states an obligation.
-func claimOf(c proofjson.Cell) string {
+func claimOf(c document.ProofCell) string {
 	switch {
 	case c.Formula == "":
 		return cmp.Or(c.Action, "the initial predicate") + " has no evaluation error and stores no infinite set"
-	case c.Obligation == proofjson.Initiation:
+	case c.Obligation == document.Initiation:
 		return c.Formula + " holds initially"
-	case c.Obligation == proofjson.Consecution:
+	case c.Obligation == document.Consecution:
 		return c.Action + " preserves " + c.Formula
-	case c.Obligation == proofjson.Implication:
+	case c.Obligation == document.Implication:
 		return "the lemmas imply " + c.Formula
 	}
 	return c.Formula + " always has a value"
@@ -128,7 +128,7 @@ func claimOf(c proofjson.Cell) string {
 
 // shortfalls says why the attempts did not succeed.
 func (r *Report) shortfalls() (sentences []string) {
-	add := func(a *proofjson.Attempt, subject string) {
+	add := func(a *document.Attempt, subject string) {
 		if a == nil {
 			return
 		}
@@ -137,13 +137,13 @@ func (r *Report) shortfalls() (sentences []string) {
 			claims = append(claims, claimOf(c))
 		}
 		if len(claims) > 0 {
-			sentences = append(sentences, fmt.Sprintf("%s leaves %s open, which may be true or false: %s.", subject, wording.Count(len(a.Open), "obligation"), strings.Join(wording.Abridge(claims, maxNamedCells), "; ")))
+			sentences = append(sentences, fmt.Sprintf("%s leaves %s open, which may be true or false: %s.", subject, english.Count(len(a.Open), "obligation"), strings.Join(english.Abridge(claims, maxNamedCells), "; ")))
 		}
 		if a.Stopped != "" && a.Stopped != r.Stopped {
 			sentences = append(sentences, subject+" stopped: "+firstLine(a.Stopped)+".")
 		}
 	}
-	add(r.Any, "The proof for any "+wording.List(r.request.Any, "and"))
+	add(r.Any, "The proof for any "+english.List(r.request.Any, "and"))
 	add(r.Unbounded, "The proof without bounds")
 	if r.searched > 1 {
 		sentences = append(sentences, fmt.Sprintf("A search found no counterexample with bounds %d times as large, and went no further.", r.searched))

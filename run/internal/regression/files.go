@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/bounded"
-	"mc/internal/fileguard"
+	"mc/internal/base/bounded"
+	"mc/internal/base/fileguard"
 	"mc/traces"
 	"mc/traces/render"
 )

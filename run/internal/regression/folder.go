@@ -12,11 +12,11 @@ import (
 	"strings"
 	"sync"
 
-	"mc/internal/bounded"
-	"mc/internal/builtin"
-	"mc/internal/sourcefs"
-	"mc/internal/textenc"
-	"mc/run/internal/filetree"
+	"mc/internal/base/bounded"
+	"mc/internal/base/builtin"
+	"mc/internal/base/filetree"
+	"mc/internal/base/sourcefs"
+	"mc/internal/base/textenc"
 	"mc/run/specfile"
 	"mc/traces"
 )

@@ -9,9 +9,9 @@ import (
 	"path/filepath"
 	"slices"
 
+	"mc/internal/base/fileguard"
+	"mc/internal/base/filetree"
 	"mc/internal/core"
-	"mc/internal/fileguard"
-	"mc/run/internal/filetree"
 	"mc/run/specfile"
 	"mc/traces"
 	"mc/traces/render"

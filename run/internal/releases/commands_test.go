@@ -10,8 +10,8 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"mc/internal/releasejson"
-	"mc/internal/testtier"
+	"mc/internal/result/document"
+	"mc/internal/test/testtier"
 	"mc/report"
 	"mc/run/internal/modes"
 	"mc/run/registry"
@@ -22,7 +22,7 @@ import (
 
 type result struct {
 	Causes     []report.Cause
-	Release    *releasejson.Survey
+	Release    *document.Survey
 	Properties []struct{ Name, Verdict string }
 }
 

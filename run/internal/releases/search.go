@@ -10,8 +10,8 @@ import (
 	"slices"
 
 	"mc/explorer"
-	"mc/internal/budget"
-	"mc/internal/restrict"
+	"mc/internal/base/budget"
+	"mc/internal/core/restrict"
 	"mc/model"
 	"mc/report"
 	"mc/run/internal/modes"

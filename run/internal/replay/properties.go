@@ -9,9 +9,9 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/builtin"
+	"mc/internal/base/builtin"
+	"mc/internal/base/filetree"
 	"mc/model"
-	"mc/run/internal/filetree"
 	"mc/run/internal/load"
 	"mc/run/internal/names"
 	"mc/run/specfile"

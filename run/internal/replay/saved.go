@@ -8,9 +8,9 @@ import (
 	"errors"
 	"fmt"
 
-	"mc/internal/budget"
-	"mc/internal/judge"
-	"mc/internal/warning"
+	"mc/internal/base/budget"
+	"mc/internal/result/judge"
+	"mc/internal/result/warning"
 	"mc/model"
 	"mc/report"
 	"mc/run/internal/check"

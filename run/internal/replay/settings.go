@@ -10,7 +10,7 @@ import (
 	"maps"
 	"slices"
 
-	"mc/internal/wording"
+	"mc/internal/base/english"
 	"mc/run/internal/load"
 	"mc/run/internal/regression"
 	"mc/run/internal/tlaload"
@@ -34,7 +34,7 @@ func currentSettings(ctx context.Context, l *load.Loader, f *traces.File, spec *
 	ofSpec := settingsOf(ctx, l, f, spec)
 	s := withCurrentConstants(ctx, l, withCurrentActions(ctx, l, f, spec), ofSpec)
 	if !slices.Equal(s.trace.Without, f.Without) {
-		s.notes = append(s.notes, fmt.Sprintf("The replay disables %s.", cmp.Or(wording.List(s.trace.Without, "and"), "no action")))
+		s.notes = append(s.notes, fmt.Sprintf("The replay disables %s.", cmp.Or(english.List(s.trace.Without, "and"), "no action")))
 	}
 	if f.Source != nil {
 		return s.withRenamedValues(ctx, l, ofSpec)

@@ -13,12 +13,12 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/lazyregexp"
-	"mc/internal/tlatext"
-	"mc/internal/wording"
+	"mc/internal/base/english"
+	"mc/internal/base/lazyregexp"
+	"mc/internal/base/shell"
+	"mc/internal/tla/tlatext"
 	"mc/model/tla"
 	"mc/run/internal/load"
-	"mc/run/internal/shell"
 	"mc/run/registry"
 	"mc/traces"
 )
@@ -46,7 +46,7 @@ func (s settings) withRenamedValues(ctx context.Context, l *load.Loader, ofSpec 
 			s.kept = append(s.kept, fmt.Sprintf("keeps %s=%s, whereas its spec sets %s", name, was, is))
 		}
 		if unknown := unknownValues(registry.Module(entry), f, name); unknown != nil {
-			s.assume("the replay keeps %s=%s, although the specification does not contain %s (an ASSUME can list a valid value)", name, was, wording.List(unknown, "or"))
+			s.assume("the replay keeps %s=%s, although the specification does not contain %s (an ASSUME can list a valid value)", name, was, english.List(unknown, "or"))
 			if isWord(ofSpec[name]) {
 				renamed[name] = cmp.Or(renamed[name], ofSpec[name])
 			}

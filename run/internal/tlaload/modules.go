@@ -10,7 +10,7 @@ import (
 	"sync"
 	"time"
 
-	"mc/internal/budget"
+	"mc/internal/base/budget"
 	"mc/model/tla"
 )
 

@@ -4,7 +4,7 @@ import (
 	"os"
 	"testing"
 
-	"mc/internal/budget"
+	"mc/internal/base/budget"
 	"mc/model/tla"
 )
 

@@ -6,10 +6,10 @@ import (
 	"io/fs"
 	"strings"
 
-	"mc/internal/bounded"
-	"mc/internal/builtin"
-	"mc/internal/sourcefs"
-	"mc/internal/textenc"
+	"mc/internal/base/bounded"
+	"mc/internal/base/builtin"
+	"mc/internal/base/sourcefs"
+	"mc/internal/base/textenc"
 )
 
 // Original returns the path of the embedded file that has the same name as a file, or "".

@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"mc/explorer"
-	"mc/internal/budget"
+	"mc/internal/base/budget"
 	"mc/internal/core"
-	"mc/internal/tlatext"
+	"mc/internal/tla/tlatext"
 	"mc/model"
 	"mc/model/tla"
 	"mc/run/registry"

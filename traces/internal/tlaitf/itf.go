@@ -2,8 +2,8 @@
 package tlaitf
 
 import (
-	"mc/internal/itfvalue"
-	"mc/internal/tlatext"
+	"mc/internal/tla/itfvalue"
+	"mc/internal/tla/tlatext"
 	"mc/traces/internal/jsontext"
 )
 

@@ -3,7 +3,7 @@ package toy
 import (
 	"fmt"
 
-	"mc/internal/wording"
+	"mc/internal/base/english"
 	"mc/model"
 )
 
@@ -30,7 +30,7 @@ func tellFetch(a model.Args, before, after *State) model.Story {
 	return model.Story{
 		Title: fmt.Sprintf("%s fetches at %d", f, was.LEO), Words: words,
 		Arrows: []model.Arrow{{From: f, To: l, Text: fmt.Sprintf("fetch %d", was.LEO)}, {From: l, To: f,
-			Text: fmt.Sprintf("%s, HW %d", wording.Count(is.LEO-was.LEO, "record"), is.HW)}},
+			Text: fmt.Sprintf("%s, HW %d", english.Count(is.LEO-was.LEO, "record"), is.HW)}},
 	}
 }
 

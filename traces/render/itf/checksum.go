@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/itfvalue"
+	"mc/internal/tla/itfvalue"
 	"mc/traces/internal/jsontext"
 )
 

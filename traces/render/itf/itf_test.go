@@ -9,8 +9,8 @@ import (
 
 	"pgregory.net/rapid"
 
-	"mc/internal/proptest"
-	"mc/internal/testtier"
+	"mc/internal/test/proptest"
+	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/traces"
 	"mc/traces/internal/toy"

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/itfvalue"
+	"mc/internal/tla/itfvalue"
 	"mc/traces"
 	"mc/traces/internal/jsontext"
 )

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/itfvalue"
+	"mc/internal/tla/itfvalue"
 	"mc/traces/internal/jsontext"
 )
 

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"mc/internal/bounded"
+	"mc/internal/base/bounded"
 	"mc/traces"
 	"mc/traces/internal/jsontext"
 )

@@ -6,7 +6,7 @@ import (
 	"maps"
 	"slices"
 
-	"mc/internal/itfvalue"
+	"mc/internal/tla/itfvalue"
 	"mc/traces"
 	"mc/traces/internal/jsontext"
 )

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/traceview/words"
+	"mc/internal/view/words"
 	"mc/traces"
 	"mc/traces/internal/jsontext"
 	"mc/traces/tell"

@@ -17,7 +17,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // Commands are the commands that a script can use in addition to those of testscript.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"sync"
 
-	"mc/internal/wording"
+	"mc/internal/profile/wording"
 	"mc/model"
 )
 

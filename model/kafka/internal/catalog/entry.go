@@ -9,7 +9,7 @@ package catalog
 import (
 	"strings"
 
-	"mc/internal/wording"
+	"mc/internal/profile/wording"
 	"mc/model"
 	"mc/model/kafka/internal/protocol"
 )

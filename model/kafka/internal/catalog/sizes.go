@@ -3,7 +3,7 @@ package catalog
 import (
 	"strconv"
 
-	"mc/internal/wording"
+	"mc/internal/profile/wording"
 	"mc/model"
 	"mc/model/kafka/internal/protocol"
 )

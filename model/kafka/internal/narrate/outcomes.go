@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/effects"
+	"mc/internal/view/effects"
 	"mc/model/kafka/internal/protocol"
 )
 

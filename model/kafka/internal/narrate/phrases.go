@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"mc/internal/wording"
+	"mc/internal/base/english"
 	"mc/model/kafka/internal/protocol"
 )
 
@@ -144,7 +144,7 @@ func recordList(names []string) string {
 	case 1:
 		return "record " + names[0]
 	default:
-		return "records " + wording.List(names, "and") // A script can rename records, so a range could become false.
+		return "records " + english.List(names, "and") // A script can rename records, so a range could become false.
 	}
 }
 

@@ -5,7 +5,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/core"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/model/kafka"
 	"mc/model/kafka/internal/protocol"

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"mc/internal/core"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	invariants "mc/invariants/kafka"
 	"mc/model/ask"
 	"mc/model/kafka"

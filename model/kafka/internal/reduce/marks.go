@@ -9,7 +9,7 @@ import (
 	"sync"
 	"unsafe"
 
-	"mc/internal/statelayout"
+	"mc/internal/base/statelayout"
 	"mc/model/kafka/internal/protocol"
 )
 

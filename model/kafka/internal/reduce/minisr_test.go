@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"mc/internal/core"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	invariants "mc/invariants/kafka"
 	"mc/model/kafka/internal/catalog"
 	"mc/model/kafka/internal/reduce"

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model"
 	. "mc/model/kafka"
 	"mc/model/kafka/internal/catalog/catalogtest"

@@ -12,8 +12,8 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/base/sourcefs"
 	"mc/internal/core"
-	"mc/internal/sourcefs"
 	"mc/model/tla/internal/value"
 )
 

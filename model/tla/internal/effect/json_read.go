@@ -10,7 +10,7 @@ import (
 	"strconv"
 	"unicode/utf8"
 
-	"mc/internal/bounded"
+	"mc/internal/base/bounded"
 	"mc/model/tla/internal/value"
 )
 

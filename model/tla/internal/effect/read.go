@@ -14,9 +14,9 @@ import (
 	"iter"
 	"time"
 
-	"mc/internal/bounded"
-	"mc/internal/fileguard"
-	"mc/internal/sourcefs"
+	"mc/internal/base/bounded"
+	"mc/internal/base/fileguard"
+	"mc/internal/base/sourcefs"
 	"mc/model/tla/internal/value"
 )
 

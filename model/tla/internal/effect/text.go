@@ -11,7 +11,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"mc/internal/sourcefs"
+	"mc/internal/base/sourcefs"
 	"mc/model/tla/internal/value"
 )
 

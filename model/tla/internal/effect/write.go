@@ -8,9 +8,9 @@ import (
 	"path/filepath"
 	"slices"
 
-	"mc/internal/builtin"
-	"mc/internal/fileguard"
-	"mc/internal/sourcefs"
+	"mc/internal/base/builtin"
+	"mc/internal/base/fileguard"
+	"mc/internal/base/sourcefs"
 	"mc/model/tla/internal/value"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/fileguard"
+	"mc/internal/base/fileguard"
 	"mc/model/tla/internal/value"
 )
 

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/model/tla/internal/ir"
 	"mc/model/tla/internal/resolve"
 	"mc/model/tla/internal/value"

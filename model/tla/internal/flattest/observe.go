@@ -9,7 +9,7 @@ import (
 	"strconv"
 
 	"mc/internal/core"
-	"mc/internal/temporal"
+	"mc/internal/tla/temporal"
 	"mc/model"
 )
 

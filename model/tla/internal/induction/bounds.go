@@ -8,7 +8,7 @@ package induction
 import (
 	"slices"
 
-	"mc/internal/proof"
+	"mc/internal/tla/proof"
 	"mc/model/tla/internal/eval"
 	"mc/model/tla/internal/ir"
 )

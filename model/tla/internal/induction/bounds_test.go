@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/proof"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
+	"mc/internal/tla/proof"
 )
 
 // withExcesses is like summary, and adds how a bounded result leaves its bounds.

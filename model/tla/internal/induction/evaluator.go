@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"mc/internal/core"
-	"mc/internal/proof"
+	"mc/internal/tla/proof"
 	"mc/model/tla/internal/eval"
 	"mc/model/tla/internal/ir"
 	"mc/model/tla/internal/source"

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/proof"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
+	"mc/internal/tla/proof"
 )
 
 // TestGuardedRanges compares each formula with the same formula over a finite set that includes its range.

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/proof"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
+	"mc/internal/tla/proof"
 )
 
 func TestGuardThatAssignsThroughAParameter(t *testing.T) {

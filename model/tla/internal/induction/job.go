@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"slices"
 
-	"mc/internal/proof"
+	"mc/internal/tla/proof"
 	"mc/model/tla/internal/eval"
 	"mc/model/tla/internal/ir"
 )

@@ -16,8 +16,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mc/internal/core"
-	"mc/internal/proof"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
+	"mc/internal/tla/proof"
 	"mc/model/tla"
 )
 

@@ -6,7 +6,7 @@ import (
 	"errors"
 	"slices"
 
-	"mc/internal/proof"
+	"mc/internal/tla/proof"
 	"mc/model/tla/internal/eval"
 	"mc/model/tla/internal/ir"
 	"mc/model/tla/internal/source"

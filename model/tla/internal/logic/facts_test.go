@@ -4,7 +4,7 @@ import (
 	"math"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // TestRandomFacts evaluates each kind of fact for arguments that no search has selected.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // falseProof starts the message of a test that has accepted a false formula. See TestBrokenProver in package unbounded.

@@ -1,7 +1,7 @@
 package property
 
 import (
-	"mc/internal/temporal"
+	"mc/internal/tla/temporal"
 	"mc/model/tla/internal/effect"
 	"mc/model/tla/internal/ir"
 )

@@ -11,7 +11,7 @@ package property
 import (
 	"slices"
 
-	"mc/internal/temporal"
+	"mc/internal/tla/temporal"
 	"mc/model/tla/internal/eval"
 	"mc/model/tla/internal/ir"
 	"mc/model/tla/internal/source"

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // TestBrokenEncoder inserts one error at a time into the prover, and expects the random proofs to find it.

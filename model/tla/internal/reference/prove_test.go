@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"mc/internal/core"
-	"mc/internal/proof"
+	"mc/internal/tla/proof"
 	"mc/model/tla"
 )
 

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"testing"
 
-	"mc/internal/proof"
+	"mc/internal/tla/proof"
 	"mc/model/tla"
 )
 

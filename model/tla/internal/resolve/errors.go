@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"mc/internal/core"
-	"mc/internal/pluscal"
+	"mc/internal/tla/pluscal"
 	"mc/model"
 	"mc/model/tla/internal/source"
 	"mc/model/tla/internal/syntax"

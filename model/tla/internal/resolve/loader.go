@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/base/sourcefs"
 	"mc/internal/core"
-	"mc/internal/sourcefs"
 	"mc/model/tla/internal/config"
 	"mc/model/tla/internal/ir"
 	"mc/model/tla/internal/source"

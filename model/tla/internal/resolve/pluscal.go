@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/pluscal"
+	"mc/internal/tla/pluscal"
 	"mc/model/tla/internal/config"
 	"mc/model/tla/internal/ir"
 	"mc/model/tla/internal/source"

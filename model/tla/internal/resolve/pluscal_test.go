@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/pluscal"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
+	"mc/internal/tla/pluscal"
 	"mc/model/tla/internal/ir"
 	"mc/model/tla/internal/source"
 )

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/pluscal"
+	"mc/internal/tla/pluscal"
 	"mc/model/tla/internal/source"
 	"mc/model/tla/internal/syntax"
 )

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/pluscal"
+	"mc/internal/tla/pluscal"
 	"mc/model/tla/internal/source"
 )
 
@@ -61,7 +61,7 @@ func TestStaleTranslations(t *testing.T) {
 		{"Endless.tla", "--fair algorithm", "--algorithm", "differ at Spec"},
 		{"Renamed.tla", `\* END TRANS`, "Extra == 1\n\\* END TRANS", "differ at Extra"},
 	} {
-		file, err := source.ReadFile(filepath.Join("../../../../internal/pluscal/testdata", c.module))
+		file, err := source.ReadFile(filepath.Join("../../../../internal/tla/pluscal/testdata", c.module))
 		if err != nil {
 			t.Fatal(err)
 		}

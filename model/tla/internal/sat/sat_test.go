@@ -7,7 +7,7 @@ import (
 	"slices"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 func newSolver(variables int) *Solver {

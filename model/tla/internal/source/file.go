@@ -10,7 +10,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"mc/internal/textenc"
+	"mc/internal/base/textenc"
 )
 
 // A File is a decoded source file.

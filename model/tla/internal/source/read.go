@@ -5,8 +5,8 @@ import (
 	"io"
 	"os"
 
-	"mc/internal/builtin"
-	"mc/internal/fileguard"
+	"mc/internal/base/builtin"
+	"mc/internal/base/fileguard"
 )
 
 // MaxFileSize is the size in bytes of the largest file that ReadFile accepts.

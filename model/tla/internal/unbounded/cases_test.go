@@ -7,8 +7,8 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"mc/internal/proof"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
+	"mc/internal/tla/proof"
 )
 
 // expect requires that a result is "proved" or "open", or that it stopped with a text.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"mc/internal/proof"
+	"mc/internal/tla/proof"
 	"mc/model/tla/internal/eval"
 	"mc/model/tla/internal/induction"
 	"mc/model/tla/internal/ir"

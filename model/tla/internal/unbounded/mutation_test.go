@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // Each mutation replaces the first occurrence of an expression within a line.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"mc/internal/proof"
+	"mc/internal/tla/proof"
 	"mc/model/tla/internal/logic"
 )
 

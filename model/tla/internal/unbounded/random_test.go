@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/proof"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
+	"mc/internal/tla/proof"
 	"mc/model/tla/internal/eval"
 	"mc/model/tla/internal/value"
 )

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 // symmetricValues generates values with few different parts, so that many permutations tie.

@@ -7,7 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"mc/internal/proptest"
+	"mc/internal/test/proptest"
 )
 
 // tree is a simple representation of explicit values, for comparison.

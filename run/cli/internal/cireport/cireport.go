@@ -11,9 +11,9 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/fileguard"
+	"mc/internal/base/fileguard"
 	"mc/report/pipeline"
-	"mc/run/internal/actions"
+	"mc/run/cli/internal/actions"
 	"mc/run/suite"
 )
 

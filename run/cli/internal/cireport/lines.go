@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/page"
+	"mc/internal/result/page"
 	"mc/model"
 	"mc/report"
 	"mc/run/specfile"

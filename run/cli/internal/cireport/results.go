@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/warning"
+	"mc/internal/base/filetree"
+	"mc/internal/result/warning"
 	"mc/model/tla"
 	"mc/report"
 	"mc/report/pipeline"
-	"mc/run/internal/filetree"
 	"mc/run/internal/load"
 	"mc/run/registry"
 	"mc/run/specfile"

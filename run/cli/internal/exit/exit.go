@@ -10,8 +10,8 @@ import (
 	"fmt"
 
 	"mc/explorer"
+	"mc/internal/base/fileguard"
 	"mc/internal/core"
-	"mc/internal/fileguard"
 	"mc/run/internal/load"
 	"mc/run/specfile"
 	"mc/run/verdict"

@@ -5,9 +5,9 @@ import (
 	"io"
 	"strings"
 
+	"mc/internal/base/jsonsplice"
 	"mc/internal/core"
-	"mc/internal/errorjson"
-	"mc/internal/jsonsplice"
+	"mc/internal/result/document"
 	"mc/model/tla"
 	"mc/run/registry"
 	"mc/run/specfile"
@@ -18,7 +18,7 @@ import (
 // The name of the spec is empty if the error ends the command.
 func WriteJSON(out io.Writer, spec string, code verdict.Code, err error, warnings []string) error {
 	var encoder jsonsplice.Encoder
-	d := errorjson.Document{Schema: errorjson.Schema, Spec: spec, ExitCode: int(code), Error: err.Error(), Causes: causesOf(err), Warnings: warnings}
+	d := document.Error{Schema: document.ErrorSchema, Spec: spec, ExitCode: int(code), Error: err.Error(), Causes: causesOf(err), Warnings: warnings}
 	if e, ok := errors.AsType[*registry.EvaluationError](err); ok && e.Trace != nil {
 		if write, err := e.Trace.Inline(); err == nil {
 			d.Trace = encoder.Placeholder(write)
@@ -31,19 +31,19 @@ func WriteJSON(out io.Writer, spec string, code verdict.Code, err error, warning
 }
 
 // causesOf lists the errors in err that have a place.
-func causesOf(err error) (causes []errorjson.Cause) {
+func causesOf(err error) (causes []document.Cause) {
 	switch e := err.(type) {
 	case *tla.Error:
-		causes = []errorjson.Cause{{Kind: e.Kind.String(), Message: e.Message, File: e.File, Line: e.Line, Column: e.Column}}
+		causes = []document.Cause{{Kind: e.Kind.String(), Message: e.Message, File: e.File, Line: e.Line, Column: e.Column}}
 		if details, ok := errors.AsType[*core.SourceError](e); ok {
 			for _, more := range details.More {
 				at := more.Range
-				causes = append(causes, errorjson.Cause{Kind: e.Kind.String(), Message: more.Message, File: at.File, Line: at.Line, Column: at.Column})
+				causes = append(causes, document.Cause{Kind: e.Kind.String(), Message: more.Message, File: at.File, Line: at.Line, Column: at.Column})
 			}
 		}
 	case *specfile.Problem:
 		at := e.Place
-		return []errorjson.Cause{{Kind: "spec", Message: e.Message, File: at.File, Line: at.Line, Column: at.Column, Flag: at.Flag}}
+		return []document.Cause{{Kind: "spec", Message: e.Message, File: at.File, Line: at.Line, Column: at.Column, Flag: at.Flag}}
 	case specfile.Problems:
 		for _, problem := range e {
 			causes = append(causes, causesOf(problem)...)

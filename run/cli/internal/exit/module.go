@@ -9,10 +9,10 @@ import (
 	"strings"
 
 	"mc/explorer"
+	"mc/internal/base/shell"
 	"mc/internal/core"
 	"mc/model/tla"
 	"mc/run/internal/load"
-	"mc/run/internal/shell"
 	"mc/run/registry"
 	"mc/traces"
 	"mc/traces/render/itf"

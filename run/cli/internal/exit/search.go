@@ -11,9 +11,9 @@ import (
 	"syscall"
 
 	"mc/explorer"
+	"mc/internal/base/shell"
 	"mc/internal/core"
 	"mc/run/internal/load"
-	"mc/run/internal/shell"
 	"mc/run/verdict"
 )
 

@@ -13,7 +13,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/fileguard"
+	"mc/internal/base/fileguard"
 )
 
 // Call is a command line of java.

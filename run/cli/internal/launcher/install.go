@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/fileguard"
+	"mc/internal/base/fileguard"
 )
 
 const markerName = fileguard.LauncherMarker

@@ -6,7 +6,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"mc/internal/fileguard"
+	"mc/internal/base/fileguard"
 )
 
 // Jar returns the placeholder for the jar of the TLA+ tools in the directory of a launcher.

@@ -15,7 +15,7 @@ import (
 	"testing"
 
 	"mc/explorer"
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 var selected = flag.String("cells", "", "run the cells whose name, failure/mode/modifiers, matches this regular expression")

@@ -12,8 +12,8 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/base/fileguard"
 	"mc/internal/core"
-	"mc/internal/fileguard"
 	"mc/report"
 	"mc/run/specfile"
 )

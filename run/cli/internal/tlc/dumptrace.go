@@ -11,10 +11,10 @@ import (
 	"strconv"
 	"strings"
 
+	"mc/internal/base/fileguard"
 	"mc/internal/core"
-	"mc/internal/fileguard"
-	"mc/internal/page"
-	"mc/internal/tlatext"
+	"mc/internal/result/page"
+	"mc/internal/tla/tlatext"
 	"mc/traces"
 )
 

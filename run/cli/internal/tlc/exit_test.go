@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 )
 
 const faultsModule = `---- MODULE Faults ----

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"mc/internal/sourcefs"
+	"mc/internal/base/sourcefs"
 )
 
 // jvmOptions are the options of java that matter to TLC.

@@ -11,9 +11,9 @@ import (
 	"strconv"
 	"strings"
 
+	"mc/internal/base/program"
+	"mc/internal/base/sourcefs"
 	"mc/internal/core"
-	"mc/internal/program"
-	"mc/internal/sourcefs"
 	"mc/model/tla"
 )
 

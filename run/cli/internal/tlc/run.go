@@ -13,10 +13,10 @@ import (
 	"strings"
 	"time"
 
-	"mc/internal/builtin"
+	"mc/internal/base/builtin"
+	"mc/internal/base/fileguard"
+	"mc/internal/base/program"
 	"mc/internal/core"
-	"mc/internal/fileguard"
-	"mc/internal/program"
 	"mc/model"
 	"mc/model/tla"
 	"mc/report"

@@ -10,11 +10,11 @@ import (
 	"time"
 
 	"mc/explorer"
+	"mc/internal/base/english"
+	"mc/internal/base/program"
 	"mc/internal/core"
-	"mc/internal/judge"
-	"mc/internal/program"
-	"mc/internal/temporal"
-	"mc/internal/wording"
+	"mc/internal/result/judge"
+	"mc/internal/tla/temporal"
 	"mc/model"
 	"mc/report"
 	"mc/run/internal/check"
@@ -237,9 +237,9 @@ func (r *run) printSuccess() {
 
 func (r *run) printProgress(depth int, generated, distinct, queued uint64) {
 	minutes := max(time.Since(r.began), time.Millisecond).Minutes()
-	rate := func(n uint64) string { return wording.Number(uint64(float64(n) / minutes)) }
+	rate := func(n uint64) string { return english.Number(uint64(float64(n) / minutes)) }
 	r.infof(codeProgress, "Progress(%d) at %s: %s states generated (%s s/min), %s distinct states found (%s ds/min), %s states left on queue.",
-		depth, now(), wording.Number(generated), rate(generated), wording.Number(distinct), rate(distinct), wording.Number(queued))
+		depth, now(), english.Number(generated), rate(generated), english.Number(distinct), rate(distinct), english.Number(queued))
 }
 
 func (r *run) printStatistics(out *report.Outcome) {

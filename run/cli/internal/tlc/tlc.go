@@ -9,7 +9,7 @@ import (
 	"context"
 	"io"
 
-	"mc/internal/pluscal/pcaltrans"
+	"mc/internal/tla/pluscal/pcaltrans"
 	"mc/run/suite"
 )
 

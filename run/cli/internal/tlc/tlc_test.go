@@ -11,8 +11,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"mc/internal/fileguard"
-	"mc/internal/testtier"
+	"mc/internal/base/fileguard"
+	"mc/internal/test/testtier"
 )
 
 // workspace changes to a copy of testdata, and writes Jobs.cfg with the given sections.

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"mc/internal/core"
-	"mc/internal/judge"
+	"mc/internal/result/judge"
 	"mc/model"
 	"mc/report"
 	"mc/traces"

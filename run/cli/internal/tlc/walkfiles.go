@@ -8,8 +8,8 @@ import (
 	"strings"
 	"sync"
 
+	"mc/internal/base/fileguard"
 	"mc/internal/core"
-	"mc/internal/fileguard"
 )
 
 // walkFile returns the file of a walk. TLC numbers the walks of each worker separately.

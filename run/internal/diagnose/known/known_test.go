@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/testtier"
+	"mc/internal/test/testtier"
 	"mc/invariants/kafka"
 	"mc/model/kafka/script"
 	"mc/run/registry"

@@ -1,0 +1,140 @@
+package repotest
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"io"
+	"os/exec"
+	"slices"
+	"strings"
+	"testing"
+
+	"mc/internal/test/testtier"
+)
+
+// pkg is one package as go list describes it.
+type pkg struct {
+	ImportPath   string
+	Standard     bool
+	Module       *struct{ Path string }
+	Imports      []string
+	TestImports  []string
+	XTestImports []string
+	Deps         []string
+}
+
+// homes are the packages that may import a third-party module, tests apart.
+// A home is a path with all below it.
+var homes = map[string][]string{
+	"github.com/alecthomas/kong":           {"mc/run/cli"},
+	"github.com/goccy/go-yaml":             {"mc/run/specfile", "mc/run/internal/names", "mc/run/matrix", "mc/run/assess", "mc/run/explain", "mc/run/lesson", "mc/cmd/mc", "mc/run/drive", "mc/internal/kafka/kafkaconfig", "mc/internal/base/yamllimit"},
+	"github.com/agnivade/levenshtein":      {"mc/run/search", "mc/internal/kafka/kafkaconfig"},
+	"github.com/kljensen/snowball":         {"mc/run/search"},
+	"github.com/google/go-cmp":             {"mc"},
+	"github.com/emirpasic/gods":            {"mc"},
+	"gonum.org/v1/gonum":                   {"mc"},
+	"github.com/magiconair/properties":     {"mc/run/assess", "mc/internal/kafka/kafkaconfig"},
+	"github.com/rogpeppe/go-internal":      {"mc/cmd/mc/internal/scripttest"},
+	"pgregory.net/rapid":                   {"mc/internal/test/proptest"},
+	"github.com/klauspost/compress":        {"mc/explorer/internal/runs", "mc/internal/kafka/logbundle"},
+	"golang.org/x/sys":                     {"mc/explorer/internal"},
+	"github.com/clipperhouse/displaywidth": {"mc/term"},
+	"golang.org/x/term":                    {"mc/term", "mc/run/cli/internal/repl", "mc/run/cli/internal/pager"},
+}
+
+// testOnly are the modules that only tests may import.
+var testOnly = []string{
+	"pgregory.net/rapid", "github.com/rogpeppe/go-internal",
+	"github.com/cockroachdb/datadriven", "github.com/google/jsonschema-go",
+}
+
+// TestThirdPartyImports checks that only the packages listed in homes import a third-party module.
+func TestThirdPartyImports(t *testing.T) {
+	testtier.Long(t)
+	all := list(t)
+	for _, p := range all {
+		if !ours(p.ImportPath) {
+			continue
+		}
+		for _, imported := range p.Imports {
+			if m := module(all, imported); m != "" && !atHome(p.ImportPath, homes[m]) {
+				t.Errorf("%s imports %s, whose home is %v", p.ImportPath, imported, homes[m])
+			}
+		}
+		for _, imported := range slices.Concat(p.TestImports, p.XTestImports) {
+			m := module(all, imported)
+			if m != "" && !slices.Contains(testOnly, m) && !atHome(p.ImportPath, homes[m]) {
+				t.Errorf("the tests of %s import %s, which is neither a test library nor at home there", p.ImportPath, imported)
+			}
+		}
+	}
+}
+
+// TestKafkaReaders checks that in the packages that serve every model, only the commands
+// that read Kafka's own files import the readers for them.
+func TestKafkaReaders(t *testing.T) {
+	testtier.Long(t)
+	for _, p := range list(t) {
+		path := p.ImportPath
+		isGeneric := slices.ContainsFunc(generic, func(dir string) bool { return within(path, "mc/"+dir) })
+		if !isGeneric || path == "mc/run/assess" || path == "mc/run/explain" {
+			continue
+		}
+		for _, imported := range p.Imports {
+			if within(imported, "mc/internal/kafka") {
+				t.Errorf("%s imports %s", path, imported)
+			}
+		}
+	}
+}
+
+func ours(path string) bool { return path == "mc" || strings.HasPrefix(path, "mc/") }
+
+// within reports whether path is dir or below it.
+func within(path, dir string) bool { return path == dir || strings.HasPrefix(path, dir+"/") }
+
+func atHome(path string, home []string) bool {
+	return slices.ContainsFunc(home, func(dir string) bool { return within(path, dir) })
+}
+
+// module is the third-party module that a package belongs to, or "".
+func module(all map[string]pkg, path string) string {
+	p, known := all[path]
+	if !known || p.Standard || p.Module == nil || ours(p.Module.Path) {
+		return ""
+	}
+	return p.Module.Path
+}
+
+// list asks go list for every package of the module and all they depend on.
+func list(t *testing.T) map[string]pkg {
+	t.Helper()
+	cmd := exec.Command("go", "list", "-pgo=off", "-e", "-deps", "-test", "-json=ImportPath,Standard,Module,Imports,TestImports,XTestImports,Deps", "./...")
+	var stderr bytes.Buffer
+	cmd.Stderr = &stderr
+	out, err := cmd.Output()
+	if err != nil {
+		t.Fatalf("go list: %v\n%s", err, stderr.String())
+	}
+	all := map[string]pkg{}
+	for d := json.NewDecoder(bytes.NewReader(out)); ; {
+		var p pkg
+		err := d.Decode(&p)
+		if errors.Is(err, io.EOF) {
+			break
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		// The variants that -test adds ("mc/model [mc/model.test]") repeat the
+		// package with its test files; the plain form says it all.
+		if !strings.ContainsAny(p.ImportPath, " ") && !strings.HasSuffix(p.ImportPath, ".test") {
+			all[p.ImportPath] = p
+		}
+	}
+	if len(all) < 20 || !slices.Contains(all["mc/cmd/mc"].Deps, "mc/model") {
+		t.Fatalf("go list gives %d packages, and mc/cmd/mc without mc/model; is this the module?", len(all))
+	}
+	return all
+}

@@ -1,0 +1,111 @@
+// Package expression evaluates typed TLA+ expressions in the states of a trace.
+package expression
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"mc/internal/base/budget"
+	"mc/internal/core"
+	"mc/internal/view/stateview"
+)
+
+// Origin is the file name that errors give a typed expression.
+const Origin = "<expression>"
+
+// Evaluator evaluates expressions about one model. It is not safe for concurrent use.
+type Evaluator struct {
+	sys   *core.System
+	scope core.Scope
+
+	// States are the states of a trace, if there is one. The first is the initial state.
+	States []core.State
+}
+
+// New returns an Evaluator for a model with a Source. See [core.Source.NewScope] for readFiles.
+func New(sys *core.System, readFiles bool) *Evaluator {
+	own := sys.ForWorker()
+	return &Evaluator{sys: own, scope: own.Source.NewScope(readFiles)}
+}
+
+// StatesOf lists the states of a path.
+func StatesOf(path core.Path) []core.State {
+	states := []core.State{path.Start}
+	for _, step := range path.Steps {
+		states = append(states, step.After)
+	}
+	return states
+}
+
+// Define is [core.Scope.Define].
+func (e *Evaluator) Define(text string) (bool, error) { return e.scope.Define(Origin, text) }
+
+// Compile is [core.Scope.Compile].
+func (e *Evaluator) Compile(text string) (*core.Expression, error) {
+	return e.scope.Compile(Origin, text)
+}
+
+// ErrNoState is the error of an expression that needs a state that the Evaluator lacks.
+var ErrNoState = errors.New("the expression needs a state")
+
+// Value returns the value of x after the given step. An expression with primes
+// is evaluated on that step, so its unprimed variables have their earlier values.
+func (e *Evaluator) Value(ctx context.Context, x *core.Expression, step int) (string, error) {
+	var states [2]core.Ptr
+	count, follows := x.States, x.Follow != nil && len(e.States) > 0
+	if follows {
+		count = max(count, 1)
+	}
+	for i := range count {
+		at := step + 1 - count + i
+		if at < 0 || at >= len(e.States) {
+			return "", ErrNoState
+		}
+		states[i] = e.States[at].Ptr()
+	}
+	if ctx.Err() != nil {
+		return "", budget.Err(ctx)
+	}
+	e.sys.StopWith(ctx)
+	if follows {
+		x.Follow(e.States[:step+2-count])
+	}
+	text, err := x.Value(states[0], states[1])
+	if err != nil && ctx.Err() != nil {
+		return "", budget.Err(ctx)
+	}
+	return text, err
+}
+
+// maxWatched limits the total size of the values of one watched expression, in bytes.
+const maxWatched = 32 << 20
+
+// Watch returns the value of an expression after each step, starting at step from. A failure in one
+// state takes the place of that value. The error is for an expression that does not compile.
+func (e *Evaluator) Watch(ctx context.Context, text string, from int) (stateview.Watch, error) {
+	w := stateview.Watch{Text: text, Values: make([]stateview.Value, max(len(e.States)-from, 0))}
+	x, err := e.Compile(text)
+	if err != nil {
+		return stateview.Watch{Text: text, Error: err.Error()}, err
+	}
+	size := 0
+	for i := range w.Values {
+		v := &w.Values[i]
+		if size > maxWatched {
+			v.Error = fmt.Sprintf("not evaluated, because the earlier values exceed %d MiB", maxWatched>>20)
+			continue
+		}
+		switch v.Text, err = e.Value(ctx, x, from+i); {
+		case errors.Is(err, ErrNoState):
+			v.Error = "no step leads to the initial state"
+		case err != nil && ctx.Err() != nil:
+			v.Error = "not evaluated, because the expression takes too long"
+		case err != nil:
+			v.Error, _, _ = strings.Cut(err.Error(), "\n")
+		}
+		size += len(v.Text)
+	}
+	return w, nil
+}
