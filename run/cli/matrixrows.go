@@ -3,6 +3,7 @@ package cli
 // This file gives the parts of a guarantee one row of a matrix.
 
 import (
+	"cmp"
 	"slices"
 
 	"mc/internal/profile"
@@ -23,7 +24,7 @@ func joinGuarantees(t *matrix.Table, specs []matrix.Row) *matrix.Table {
 	joined := *t
 	joined.Rows = nil
 	for _, row := range t.Rows {
-		facts := bySpec[row.Spec]
+		facts := bySpec[cmp.Or(row.Current, row.Spec)]
 		switch parts := guaranteeParts(t, row, facts.Conjuncts); {
 		case len(parts) < 2:
 			joined.Rows = append(joined.Rows, row)

@@ -47,8 +47,8 @@ func rebuildModels() kafkaTemplate {
 func rejectDefaults() kafkaTemplate {
 	own := forwardFields(kafka.Template)
 	own.New = func(v model.Values) (*model.Model[kafka.State], error) {
-		if v["lag_timeouts"] != 1 || v["records"] != 1 {
-			return nil, errors.New("this program needs one lag timeout and one record")
+		if v["lag_timeouts"] != 1 || v["records"] != 1 || v["elr"] == 0 {
+			return nil, errors.New("this program needs one lag timeout, one record and the ELR")
 		}
 		return kafka.Template.New(v)
 	}

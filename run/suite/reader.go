@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"mc/model"
+	"mc/run/internal/profiles"
 	"mc/run/registry"
 	"mc/run/specfile"
 )
@@ -52,6 +53,7 @@ func (r *Reader) Resolve(spec *specfile.Spec) (registry.Entry, error) {
 	if of.vocabulary, err = r.vocabulary(entry, len(spec.Questions) > 0); err != nil {
 		return nil, err
 	}
+	of.profile = profiles.Under(entry, spec.Constants())
 	of.check()
 	of.expect()
 	of.liveness()
