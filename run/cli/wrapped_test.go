@@ -100,7 +100,7 @@ func TestUnresolvedModelHasNoProfile(t *testing.T) {
 
 // The terms of run.Of are the fields of the state, which take the index of a broker.
 func TestFieldTermsRefuseSymmetry(t *testing.T) {
-	workspace(t, map[string]string{"own.yaml": "name: own\nmodel: kafka\nnever: {first: brokers_log_end(0) > 0}\n"})
+	workspace(t, map[string]string{"own.yaml": "name: own\nmodel: kafka\nset: {next_leader: any}\nnever: {first: brokers_log_end(0) > 0}\n"})
 	var out strings.Builder
 	program := suite.Suite{Models: registry.Models{registry.Of(*kafka.Template)}}
 	code := Main(program, strings.Fields("check -q --no-cache own.yaml --symmetry on"), &out, &out)
