@@ -113,17 +113,18 @@ func isrActions(p *protocol.Protocol, n *narrate.Narrator) []draft {
 func controllerActions(p *protocol.Protocol, n *narrate.Narrator) []draft {
 	b := brokerParam(p, "broker")
 	restarts := p.RestartInSteps && p.CanStop() // Unfencing a restarted broker is not bounded.
+	expires := p.Bounds().SessionExpirations.Enabled() || p.Bounds().StopIncludesExpiration && p.CanStop()
 	return []draft{
 		action("Fence", "", "A broker's session expires. The controller fences the broker and updates the ISR and the leader.",
 			p.FenceBroker,
 			narrate.ControllerEvent("%s's session expires", "The controller receives no heartbeats from %s and fences it."), b).elects(p).
-			fault().bounded(p.Bounds().SessionExpirations.Enabled()),
+			fault().bounded(expires),
 		action("FenceTogether", "KAFKA-13173", "The sessions of two brokers expire at the same time.",
 			p.FenceTwoBrokers, n.TwoFencings, b, brokerParam(p, "other")).elects(p).
 			fault().needs(p.Bounds().SessionExpirations.Limit >= 2 && !p.FenceOneAtATime),
 		action("Unfence", "", "A fenced broker resumes heartbeats, and the controller unfences it.",
 			p.UnfenceBroker, narrate.ControllerEvent("%s is unfenced", "The controller receives heartbeats from %s again and unfences it."), b).elects(p).
-			needs(p.Bounds().SessionExpirations.Enabled() || restarts).bounded(p.Bounds().SessionRecoveries.Enabled() || restarts),
+			needs(expires || restarts).bounded(p.Bounds().SessionRecoveries.Enabled() || restarts),
 		action("Elect", "", "The controller elects a new leader although no broker has failed.",
 			p.ElectLeader, narrate.ControllerEvent("%s is elected", "The controller moves leadership to %s."), b).
 			needs(p.Bounds().PlannedElections.Enabled() && p.Bounds().MaxLeaderEpoch > 0),

@@ -75,6 +75,14 @@ var Options = declare(model.OfScenario, []Entry{
 		Needs:   []string{withRestarts + " or out_of_range=halt"},
 	},
 	{
+		Name: "stop_includes_expiration",
+		Doc: "The session of a stopped broker expires without counting against `session_expirations`, so that bound cannot keep " +
+			"the broker from being replaced. The liveness check of a mode or a release turns this constant on.",
+		Field:   onOff(func(p *config) *bool { return &p.Bounds().StopIncludesExpiration }),
+		Default: "off",
+		Needs:   []string{withRestarts + " or out_of_range=halt"},
+	},
+	{
 		Name: "torn_writes",
 		Doc: "A power failure corrupts unflushed records. The broker detects the corruption only if it runs log recovery. When " +
 			"off, a power failure deletes unflushed records instead of corrupting them.",

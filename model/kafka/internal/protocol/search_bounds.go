@@ -15,6 +15,8 @@ type Bounds struct {
 	FirstAcks, LastAcks uint8 // the range of acks settings that producers use
 	StateReduction      bool  // a search can use the abstraction in package reduce
 
+	StopIncludesExpiration bool // SessionExpirations does not count the expiration of a stopped broker
+
 	Crashes, PowerFailures, ControlledShutdowns               Bound
 	SessionExpirations, SessionRecoveries, LagTimeouts        Bound
 	PlannedElections, UncleanElections, AdminUncleanElections Bound
