@@ -248,7 +248,14 @@ func (r *round) breaks(p *Property[raw]) (bool, string) {
 		return r.lacks(p.To, from, ", in every repetition of the cycle")
 	case EventuallyAlways:
 		for i := from; i <= last; i++ {
-			if s := r.lasso.state(i); !p.To(s) {
+			s := r.lasso.state(i)
+			switch {
+			case p.To(s):
+			case p.Tell != nil && from == last:
+				return true, fmt.Sprintf("nothing changes %s, and %v", AfterStep(i), p.Tell(s))
+			case p.Tell != nil:
+				return true, fmt.Sprintf("%s, in every repetition of the cycle, %v", AfterStep(i), p.Tell(s))
+			default:
 				return true, "the property fails " + AfterStep(i) + ", in every repetition of the cycle"
 			}
 		}

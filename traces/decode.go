@@ -252,6 +252,9 @@ func (f *File) complete() error {
 		return Missing("the end of the file", "steps")
 	case len(f.Start.State) == 0:
 		return Missing("the initial state", "state")
+	case f.Schema == schemaProgress || f.Schema == schemaProgressEdited:
+	case f.schema() == schemaProgress:
+		return &FileError{`key "asked"`, fmt.Sprintf("%s has no progress claims", f.Schema), WriteAgain}
 	case f.Schema == schemaStrings || f.Schema == schemaStringsEdited:
 	case f.schema() == schemaStrings:
 		return &FileError{`key "unknown_strings"`, fmt.Sprintf("%s has none", f.Schema), WriteAgain}

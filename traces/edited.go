@@ -81,6 +81,8 @@ func (f *File) sealEdited() (*editedFile, error) {
 		f.Schema = schemaModeEdited
 	} else if f.schema() == schemaStrings {
 		f.Schema = schemaStringsEdited
+	} else if f.schema() == schemaProgress {
+		f.Schema = schemaProgressEdited
 	}
 	out := &editedFile{File: *f, Start: editedFrame{Parts: f.Start.Parts, Edits: edits[0]}, Steps: make([]editedStep, len(f.Steps))}
 	for i := range f.Steps {

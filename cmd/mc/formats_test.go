@@ -85,6 +85,11 @@ var formats = []format{
 	{largeTraces[5], reflect.TypeFor[traces.File](), []string{
 		`printf -- '---- MODULE M ----\nEXTENDS Naturals\nCONSTANT C\nVARIABLES x, y\nI == x = 0 /\\ y = [i \\in 1..2000 |-> C]\nN == x'"'"' = x + 1 /\\ UNCHANGED y\nP == x < 120\n====' >M.tla; ` +
 			`echo CONSTANT C = {} INIT I NEXT N INVARIANT P >M.cfg; mc check -q M.tla --set 'C={"a"}' -o t.json >/dev/null; mc show t.json --format json`}},
+	{"mc.trace/17", reflect.TypeFor[traces.File](), []string{
+		"mc check -q --mode elr --replicas 2 --fairness gone --eventually-always 'isr = brokers' -o t.json >/dev/null; cat t.json"}},
+	{largeTraces[6], reflect.TypeFor[traces.File](), []string{
+		`printf -- '---- MODULE M ----\nEXTENDS Naturals\nVARIABLES x, y\nI == x = 0 /\\ y = [i \\in 1..2000 |-> i]\nN == x < 120 /\\ x'"'"' = x + 1 /\\ UNCHANGED y\n====' >M.tla; ` +
+			`echo INIT I NEXT N >M.cfg; mc check -q M.tla --eventually-always 'x < 120' -o t.json >/dev/null; mc show t.json --format json`}},
 	{report.ValidationSchema, report.Shapes()[report.ValidationSchema], []string{
 		"mc validate -q --json --topic orders.v1 --partition 1 brokers/recorded/testdata/stock/p01-unclean-election-stock-logs-4.1.1.tar.gz",
 		"mc validate -q --json brokers/recorded/testdata/d02-last-known-leader-fenced-4.0.0.tar.gz",
@@ -270,7 +275,7 @@ func strict(t *testing.T, name string, of reflect.Type) *jsonschema.Schema {
 	return s
 }
 
-var largeTraces = []string{"mc.trace/6", "mc.trace/8", "mc.trace/10", "mc.trace/12", "mc.trace/14", "mc.trace/16"}
+var largeTraces = []string{"mc.trace/6", "mc.trace/8", "mc.trace/10", "mc.trace/12", "mc.trace/14", "mc.trace/16", "mc.trace/18"}
 
 // allowEdits lets the states in the schema of a trace be edits, and returns their schemas.
 func allowEdits(trace *jsonschema.Schema) []*jsonschema.Schema {

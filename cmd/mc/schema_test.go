@@ -184,6 +184,8 @@ func specProperties(t *testing.T) map[string]*jsonschema.Schema {
 				"caveat": text("A sentence that says what the theorem does not cover."),
 			}},
 		"never": predicates("A condition that must never be true, written as a predicate. To check several conditions, use a map from names to predicates."),
+		"eventually_always": predicates("A condition that must become true and stay true once the faults stop, written as a predicate. " +
+			"To check several conditions, use a map from names to predicates."),
 		"goal": predicates("A condition that mc should try to reach, written as a predicate. mc finds a shortest trace that makes the condition true. " +
 			"For several goals, use a map from names to predicates."),
 		"symmetry": {Enum: []any{"on", "off", true, false}, Description: "Set to `on` to shrink the search by merging states that differ only in the names of interchangeable nodes (symmetry reduction)."},

@@ -134,8 +134,8 @@ func clockTemplate() model.Template[clock] {
 // TestMemoryConforms: a model whose states remember is a model, with the steps of the
 // one that it is made of.
 func TestMemoryConforms(t *testing.T) {
-	questions := []Question{{"back", true, "once fast = 3 and slow = 0 later fast = 0 and slow = 2"},
-		{"twice", false, "any x in 0..3: once slow = x later slow = x + 1"}}
+	questions := []Question{{Name: "back", Goal: true, Text: "once fast = 3 and slow = 0 later fast = 0 and slow = 2"},
+		{Name: "twice", Goal: false, Text: "any x in 0..3: once slow = x later slow = x + 1"}}
 	offer := func(m *model.Model[clock], v model.Values) (*Vocabulary, error) {
 		words, err := Fields(m, v)
 		words.Memory = func(s State) *Memory { return &(*clock)(s).Seen }

@@ -36,6 +36,8 @@ func (s *Spec) changes(other *Spec, part core.Part) (changed []core.ChangedDefin
 	var formulas []*ir.Expr
 	if p := s.predicate(part.Property); p != nil {
 		formulas = append(formulas, p.expr)
+	} else if _, claim := s.progressClaim(part.Property); claim != nil {
+		formulas = append(formulas, claim)
 	} else if e, err := s.scope.Definition(part.Property); part.Property != "" && err == nil {
 		formulas = append(formulas, e)
 	}

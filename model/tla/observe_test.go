@@ -56,8 +56,8 @@ func TestAttemptsAgreeWithNext(t *testing.T) {
 // TestPredicatesAndCoverageWhenCompiled compares a compiled search by several workers with an interpreted one.
 func TestPredicatesAndCoverageWhenCompiled(t *testing.T) {
 	predicates := []Predicate{
-		{"goal", true, `n[a] = 3 /\ n[b] = 2`}, {"none", true, `n[a] > 3`}, {"never", false, `n[b] = 3`},
-		{"step", false, `n'[a] = 2 /\ n[b] = 1 /\ n' # n`}, {"step-goal", true, `n'[a] < n[a]`},
+		{Name: "goal", Goal: true, Text: `n[a] = 3 /\ n[b] = 2`}, {Name: "none", Goal: true, Text: `n[a] > 3`}, {Name: "never", Goal: false, Text: `n[b] = 3`},
+		{Name: "step", Goal: false, Text: `n'[a] = 2 /\ n[b] = 1 /\ n' # n`}, {Name: "step-goal", Goal: true, Text: `n'[a] < n[a]`},
 	}
 	path := filepath.Join(t.TempDir(), "Test.tla")
 	module := `---- MODULE Test ----

@@ -21,6 +21,9 @@ type Predicate struct {
 	Name string // of the property
 	Goal bool
 	Text string
+
+	// EventuallyAlways makes the property <>[]P for a state predicate P, under the fairness of the specification.
+	EventuallyAlways bool
 }
 
 // predicate is a compiled Predicate.
@@ -37,11 +40,55 @@ func predicateFiles(list []Predicate) (files []*source.File) {
 	return files
 }
 
+func duplicateName(name string) error {
+	return source.Errorf(source.Configuration, source.Span{}, "two properties are named %s", name).WithRemedy("rename the predicate")
+}
+
+// addProgressClaims adds the PROPERTY <>[]P for each predicate P that must become true and stay true.
+func (s *Spec) addProgressClaims() error {
+	var claims []ir.Formula
+	for i, f := range s.resolved.Predicates {
+		p := s.options.Predicates[i]
+		if !p.EventuallyAlways {
+			continue
+		}
+		isNamed := func(other ir.Formula) bool { return other.Name == p.Name }
+		if p.Name == model.DeadlockName || slices.ContainsFunc(slices.Concat(claims, s.resolved.Properties, s.resolved.Invariants), isNamed) {
+			return duplicateName(p.Name)
+		}
+		if f.Expr.Level > ir.StateLevel {
+			return source.Errorf(source.Semantic, f.Span, "a progress claim must be a state predicate, but this is an action").WithRemedy("remove the primes")
+		}
+		if err := refuseEffects(f.Expr, true); err != nil {
+			return err
+		}
+		always := &ir.Expr{Op: ir.Always, Level: ir.TemporalLevel, Span: f.Span, Args: []*ir.Expr{f.Expr}}
+		eventually := &ir.Expr{Op: ir.Eventually, Level: ir.TemporalLevel, Span: f.Span, Args: []*ir.Expr{always}}
+		claims = append(claims, ir.Formula{Name: p.Name, Span: f.Span, Use: f.Span, Expr: eventually})
+	}
+	s.resolved.Properties = append(claims, s.resolved.Properties...)
+	return nil
+}
+
+// progressClaim returns the text and the formula of the named progress claim. The formula is nil for any other property.
+func (s *Spec) progressClaim(name string) (text string, formula *ir.Expr) {
+	for _, p := range s.options.Predicates {
+		if p.EventuallyAlways && p.Name == name {
+			i := slices.IndexFunc(s.resolved.Properties, func(f ir.Formula) bool { return f.Name == name })
+			return p.Text, s.resolved.Properties[i].Expr
+		}
+	}
+	return "", nil
+}
+
 func (s *Spec) compilePredicates() error {
 	for i, f := range s.resolved.Predicates {
 		p := predicate{Predicate: s.options.Predicates[i], expr: f.Expr}
+		if p.EventuallyAlways {
+			continue
+		}
 		if p.Name == model.DeadlockName || slices.Contains(s.Checks(), p.Name) {
-			return source.Errorf(source.Configuration, source.Span{}, "two properties are named %s", p.Name).WithRemedy("rename the predicate")
+			return duplicateName(p.Name)
 		}
 		err := refuseEffects(p.expr, true)
 		if err != nil {

@@ -75,7 +75,11 @@ func (s *Spec) compileProperties(m *eval.Machine) error {
 		add(core.LivenessPart, parts.Liveness != nil, nil)
 		add(core.InitialPart, len(s.parts) == first, trivial) // A quantifier over the empty set leaves no conjunct.
 		if parts.Liveness != nil {
-			formulas[core.PartName(f.Name, core.LivenessPart)] = describeConjuncts(m.Heap(), parts.Liveness)
+			conjuncts := describeConjuncts(m.Heap(), parts.Liveness)
+			if _, claim := s.progressClaim(f.Name); claim != nil && len(conjuncts) == 1 { // Its source has only the predicate.
+				conjuncts[0].Text = "<>[](" + conjuncts[0].Text + ")"
+			}
+			formulas[core.PartName(f.Name, core.LivenessPart)] = conjuncts
 		}
 	}
 	if len(formulas) == 0 {
@@ -120,6 +124,9 @@ func (w *worker) addProperties(sys *core.System) {
 func (w *worker) property(part *propertyPart) core.Property {
 	name := part.whole.Name
 	p := core.Property{Name: part.name(), Family: name, Kind: model.Always, Doc: "Every behavior satisfies " + name + ".", Ref: location(part.whole.Span)}
+	if text, formula := w.spec.progressClaim(name); formula != nil {
+		p.Asked, p.Doc, p.Ref = text, "This predicate becomes true and stays true: "+text, ""
+	}
 	violated := errors.New(name + " is false")
 	verdict := func(holds bool) error {
 		if holds {

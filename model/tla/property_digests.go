@@ -69,6 +69,8 @@ func (s *Spec) meaningWith(property string, actionsOfCopy map[*ir.Def]bool) *mea
 			text += fmt.Sprint(" of ", m.variables) // The view also omits a new variable.
 		}
 		m.add(property, text, true)
+	} else if _, claim := s.progressClaim(property); claim != nil {
+		m.split(claim, property, "")
 	} else if i := slices.IndexFunc(s.asked, func(p predicate) bool { return p.Name == property }); i < 0 {
 		for _, name := range definitionNames([]string{property}) {
 			if e, err := s.scope.Definition(name); err == nil {

@@ -10,6 +10,7 @@ import (
 	"mc/explorer"
 	"mc/internal/base/english"
 	"mc/internal/base/statelayout"
+	"mc/internal/core"
 	"mc/model"
 	"mc/model/ask"
 	"mc/report"
@@ -168,7 +169,7 @@ func Of(entry registry.Entry, s *specfile.Spec, job registry.Job, out *report.Ou
 		f.Cut.Reasons = append(f.Cut.Reasons, r.String())
 	}
 	for _, q := range s.Questions {
-		f.Asked = append(f.Asked, Question(q))
+		f.Asked = append(f.Asked, Question{Name: q.Name, Goal: q.Goal, Text: q.Text})
 	}
 	for _, c := range out.Constants {
 		f.Constants[c.Name] = c.Text
@@ -254,7 +255,8 @@ func (f *File) Adopt(file string) *specfile.Spec {
 		s.Symmetry = specfile.On
 	}
 	for _, q := range f.Asked {
-		s.Questions = append(s.Questions, ask.Question(q))
+		isProgress := func(p Property) bool { return p.Name == q.Name && core.IsProgressKind(p.Kind) }
+		s.Questions = append(s.Questions, ask.Question{Name: q.Name, Goal: q.Goal, Text: q.Text, EventuallyAlways: slices.ContainsFunc(f.Properties, isProgress)})
 	}
 	s.Limits.Depth = f.MaxDepth
 	return s

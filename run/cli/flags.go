@@ -48,6 +48,8 @@ type modelFlags struct {
 type predicateFlags struct {
 	Never []string `sep:"none" placeholder:"PREDICATE" help:"Fail if PREDICATE is ever true. To give the check a name in the output, write 'NAME: PREDICATE'. For the syntax, run mc help predicates. For a TLA+ module, PREDICATE is a TLA+ expression. Repeatable."`
 	Goal  []string `sep:"none" placeholder:"PREDICATE" help:"Find a shortest trace that makes PREDICATE true. Repeatable."`
+
+	EventuallyAlways []string `sep:"none" placeholder:"PREDICATE" help:"Fail unless PREDICATE becomes true and stays true once the faults stop. For a TLA+ module, this is <>[]PREDICATE under the module's fairness. Repeatable."`
 }
 
 // overrideFlags are all flags that change a spec.
@@ -73,7 +75,7 @@ func (f overrideFlags) request(model string, specs ...string) load.Request {
 	}
 	return load.Request{Names: specs, Model: model, Question: question, Overrides: load.Overrides{
 		Config: f.Config, Library: f.Library, Release: f.Release, Set: f.Set, Without: f.Without,
-		Check: f.Check, Never: f.Never, Goal: f.Goal, Expect: f.Expect,
+		Check: f.Check, Never: f.Never, Goal: f.Goal, EventuallyAlways: f.EventuallyAlways, Expect: f.Expect,
 		Deadlock: f.Deadlock, NoDeadlock: f.NoDeadlock, Fairness: f.Fairness, Symmetry: f.Symmetry}}
 }
 

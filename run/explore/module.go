@@ -8,8 +8,7 @@ import (
 	"mc/internal/core"
 	"mc/internal/view/stateview"
 	"mc/model"
-	"mc/model/ask"
-	"mc/run/registry"
+	"mc/run/internal/predicates"
 	"mc/run/specfile"
 	"mc/traces"
 )
@@ -30,10 +29,7 @@ func (e *Engine) moduleTrace(f *traces.File) (*Opening, error) {
 	if f.Property.Name != "" {
 		e.Own.Check = []string{f.Property.Name}
 	}
-	for _, q := range f.Asked {
-		isGoal := goal(registry.Property{Kind: q.Kind})
-		e.Own.Questions = append(e.Own.Questions, ask.Question{Name: q.Name, Goal: isGoal, Text: q.Text})
-	}
+	e.Own.Questions = predicates.Of(f)
 	p, err := e.at(Place{Spec: e.Own.Name})
 	if err != nil {
 		return nil, err

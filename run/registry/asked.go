@@ -1,6 +1,8 @@
 package registry
 
 import (
+	"errors"
+
 	"mc/internal/core"
 	"mc/model"
 	"mc/model/ask"
@@ -47,11 +49,16 @@ func (e *entry) CheckQuestion(set map[string]string, q ask.Question) (*ask.Probl
 	if e.plain != nil {
 		return e.plain.CheckQuestion(set, q)
 	}
-	v, err := e.vocabulary(set)
+	m, values, err := e.build(set, nil)
 	if err != nil {
 		return nil, err
 	}
-	_, wrong := ask.Compile(v, q.Text)
+	words, err := e.language.Ask(m, values)
+	if err != nil {
+		return nil, err
+	}
+	_, err = ask.AnswerSystem(m, words, []ask.Question{q})
+	wrong, _ := errors.AsType[*ask.Problem](err) // Building the model with all its questions reports any other error.
 	return wrong, nil
 }
 

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"mc/model/ask"
 	"mc/report"
 
 	"github.com/goccy/go-yaml/ast"
@@ -28,8 +29,8 @@ func keys(s *Spec) map[string]reader {
 		"without":  list(&s.Without),
 		"init":     given(&s.Init),
 		"check":    check(&s.Check),
-		"never":    questions(&s.Questions, false),
-		"goal":     questions(&s.Questions, true),
+		"never":    questions(&s.Questions, ask.Question{}),
+		"goal":     questions(&s.Questions, ask.Question{Goal: true}),
 		"expect":   expectations(s.Expect),
 		"controls": controls(&s.Controls),
 		"grid":     grid(&s.Grid),
@@ -41,6 +42,8 @@ func keys(s *Spec) map[string]reader {
 		"refs":     list(&s.Refs),
 		"steps":    steps(&s.Steps),
 		"clock":    clock(&s.Clock),
+
+		"eventually_always": questions(&s.Questions, ask.Question{EventuallyAlways: true}),
 	}
 }
 

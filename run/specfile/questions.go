@@ -11,11 +11,12 @@ import (
 	"mc/model/ask"
 )
 
-// questions reads what a spec asks for: one predicate, or several by name.
-func questions(to *[]ask.Question, goal bool) reader {
+// questions reads what a spec asks for: one predicate, or several by name. form has the kind of question.
+func questions(to *[]ask.Question, form ask.Question) reader {
 	return func(d *decoder, path string, n ast.Node) {
 		add := func(name string, value ast.Node) {
-			q := ask.Question{Name: name, Goal: goal}
+			q := form
+			q.Name = name
 			at := QuestionPath(name)
 			var ok bool
 			if q.Text, ok = d.want(path, value, "a predicate, as in hw(b1) > leo(leader)"); !ok {
@@ -33,7 +34,7 @@ func questions(to *[]ask.Question, goal bool) reader {
 			d.entries(path, n, func(_, key string, _, value ast.Node) { add(key, value) })
 			return
 		}
-		add(ask.Question{Goal: goal}.Verb(), n)
+		add(form.Verb(), n)
 	}
 }
 

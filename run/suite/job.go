@@ -56,7 +56,11 @@ func identity(s *specfile.Spec) string {
 		parts = append(parts, fmt.Sprintf("init %q %q %q", g.Key, g.Of, g.Values))
 	}
 	for _, q := range s.Questions {
-		parts = append(parts, fmt.Sprintf("predicate %q %t %q", q.Name, q.Goal, strings.Join(strings.Fields(q.Text), "")))
+		kind := "predicate"
+		if q.EventuallyAlways {
+			kind = "progress claim"
+		}
+		parts = append(parts, fmt.Sprintf("%s %q %t %q", kind, q.Name, q.Goal, strings.Join(strings.Fields(q.Text), "")))
 	}
 	slices.Sort(parts)
 	return strings.Join(parts, "; ")

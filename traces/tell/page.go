@@ -54,14 +54,15 @@ func Brief(w io.Writer, f *traces.File, o Options) error {
 	return Page(x, o).Print(w, o.Color, o.Width)
 }
 
-// opening prints what the trace demonstrates. The run of a script that violates nothing has no finding.
-func (t *teller) opening() {
+// opening prints what the trace demonstrates, and further paragraphs. The run of a script that violates nothing has no finding.
+func (t *teller) opening(more ...string) {
 	switch {
 	case t.o.Replayed != "":
 		t.Wrap("", t.x.Reproduced(t.o.Replayed)...)
 	case t.x.Commands == nil && (t.f.Verdict != "" || t.o.Short):
 		t.Paragraph("", t.x.Finding)
 	}
+	t.Wrap("", more...)
 	t.Wrap("", t.x.Remarks...)
 }
 

@@ -19,7 +19,8 @@ const (
 
 // short prints the finding, the state table, the cause and the fix.
 func (t *teller) short() {
-	t.opening()
+	before, after := t.x.SplitConclusion()
+	t.opening(before...)
 	if t.x.Commands != nil {
 		t.stateTable(t.x.Commands)
 	} else {
@@ -33,7 +34,7 @@ func (t *teller) short() {
 		t.line("")
 	}
 	t.Wrap("", t.x.Requirement)
-	t.Wrap("", t.x.Conclusion()...)
+	t.Wrap("", after...)
 }
 
 const scriptContinues = "The script continues:"

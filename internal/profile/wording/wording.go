@@ -25,12 +25,20 @@ type Vocabulary struct {
 	// behavior that it removes, the behavior that it requires, and the feature that it enables.
 	Behaviors, Causes, Fixes, Features map[string]string
 
+	Stalls map[string]Stall // by liveness property
+
 	Findings []Finding
 	Diagram  Diagram
 	Outage   string // a clause that describes a state in which the system is not available
 
 	// Setup, if set, summarizes a run's version and main constants in one line.
 	Setup func(values map[string]string) string
+}
+
+// Stall describes a liveness property in complete sentences.
+type Stall struct {
+	Fact      string // what is true of a counterexample
+	Exemption string // the runs that satisfy the property without making progress; may be empty
 }
 
 // None is the vocabulary of every model that declares none.

@@ -5,6 +5,9 @@ package cause
 import (
 	"fmt"
 	"slices"
+
+	"mc/internal/base/english"
+	"mc/traces"
 )
 
 // blockages returns the exchanges that never complete. Each one stops the protocol by itself.
@@ -27,8 +30,7 @@ func (t *trace) delays() (all []Cause) {
 	all = append(all, t.missingLeader(), t.stuckHW())
 	for _, name := range t.names {
 		// The fairness of a module need not make a broker return, so the others must do without it.
-		isAway := func(s state) bool { return s.replicas[name].down || s.fenced.has(name) }
-		if t.file.Source == nil || !t.forever(isAway) {
+		if t.file.Source == nil || !t.staysAway(name) {
 			all = append(all, t.outsideISR(name))
 		}
 	}
@@ -93,8 +95,54 @@ func (t *trace) missingLeader() Cause {
 		return Cause{}
 	}
 	s := t.end()
-	return Cause{t.since(isOffline), fmt.Sprintf("The partition loses its leader, and the controller never elects another. "+
-		"The ISR stays %s, the ELR %s, and the set of fenced brokers %s.", s.isr, s.elr, s.fenced)}
+	var waiting, others []string
+	for _, name := range t.names {
+		switch isEligible := s.isr.has(name) || s.elr.has(name); {
+		case t.staysAway(name):
+		case isEligible:
+			waiting = append(waiting, name)
+		default:
+			others = append(others, name)
+		}
+	}
+	sets := fmt.Sprintf("the ISR %s", s.isr)
+	if _, hasELR := s.fields["ELR"]; hasELR {
+		sets += fmt.Sprintf(" or the ELR %s", s.elr)
+	}
+	const opening = "The partition loses its leader, and the controller never elects another"
+	text := fmt.Sprintf("%s. No broker in %s is available.", opening, sets)
+	switch {
+	case waiting != nil:
+		text = fmt.Sprintf("%s, although %s has an available broker (%s).", opening, sets, english.List(waiting, "and"))
+	case others != nil:
+		text += fmt.Sprintf(" Electing %s would be an unclean election.", english.List(others, "or"))
+	}
+	return Cause{t.since(isOffline), text}
+}
+
+// staysAway reports whether a broker is down or fenced throughout the cycle.
+func (t *trace) staysAway(name string) bool {
+	return t.forever(func(s state) bool { return s.replicas[name].down || s.fenced.has(name) })
+}
+
+// Absent returns a sentence that names the brokers that stay away in the cycle of a trace, or "".
+func Absent(f *traces.File) string {
+	t := read(f)
+	if f.Loop == nil || !t.tracksISR() {
+		return ""
+	}
+	var clauses []string
+	for _, name := range t.names {
+		if t.forever(func(s state) bool { return s.replicas[name].down }) {
+			clauses = append(clauses, name+" stays down")
+		} else if t.staysAway(name) {
+			clauses = append(clauses, name+" stays fenced")
+		}
+	}
+	if clauses == nil {
+		return ""
+	}
+	return "Broker " + english.List(clauses, "and") + "."
 }
 
 // stuckHW describes a leader whose high watermark stays below its LEO.

@@ -5,10 +5,13 @@ package explanation
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"mc/internal/base/english"
+	"mc/internal/result/cause"
 	"mc/internal/result/contrast"
+	"mc/internal/result/tracewords"
 	"mc/internal/view/words"
 	"mc/model"
 	"mc/traces"
@@ -28,13 +31,22 @@ func finding(f *traces.File) string {
 	}
 	text := words.Sentence(cmp.Or(f.Property.Witness, Heading(f)))
 	if isLiveness(f) && f.Property.Witness != "" {
-		text = words.Sentence(FirstSentence(f.Property.Doc)) + " " + english.Capital(text)
+		text = stall(f)
 	}
 	if loses, _ := lossClause(f); f.Source != nil && loses != "" && f.Analysis().Missing != nil {
 		l := f.Analysis().Missing[0]
 		text += fmt.Sprintf(" Committed record %s at offset %d is missing from %s.", words.Record(l.Records[0]), l.Offset, l.From)
 	}
 	return label + ": " + text
+}
+
+// stall states what stays wrong in the cycle of a liveness counterexample, and which brokers stay away.
+func stall(f *traces.File) string {
+	opening := cmp.Or(tracewords.Of(f).Stalls[f.Property.Name].Fact, words.Sentence(FirstSentence(f.Property.Doc)))
+	if slices.ContainsFunc(f.Asked, func(q traces.Question) bool { return q.Name == f.Property.Name }) {
+		opening = "" // The witness quotes the false part of the predicate.
+	}
+	return sentences(opening, english.Capital(words.Sentence(f.Property.Witness)), cause.Absent(f))
 }
 
 // isLiveness reports whether f violates a liveness property that has a description.

@@ -174,6 +174,16 @@ func (t *Trace) Conclusion() []string {
 	return slices.DeleteFunc(paragraphs, func(text string) bool { return text == "" })
 }
 
+// SplitConclusion divides [Trace.Conclusion] for a layout that prints it after the steps.
+// The cause of a stall precedes them, because it describes the state in which the system is stuck.
+func (t *Trace) SplitConclusion() (before, after []string) {
+	after = t.Conclusion()
+	if isLiveness(t.File) && t.Cause.Text != "" && after[0] == t.Cause.String() {
+		return after[:1], after[1:]
+	}
+	return nil, after
+}
+
 // marks returns the roles of a step in the trace.
 func (t *Trace) marks(step int) (marks []string) {
 	f := t.File

@@ -26,7 +26,7 @@ func (c *Checker) checkMissingParts(ctx context.Context, q Request, out *report.
 			continue
 		}
 		for _, part := range q.Guarantees.Missing(p.Name) {
-			unchanged := controlCheck{load.Control{Name: part, Spec: q.Spec, Entry: q.Entry}}
+			unchanged := controlCheck{Control: load.Control{Name: part, Spec: q.Spec, Entry: q.Entry}}
 			found, _, err := c.outcome(ctx, unchanged.request(q, []report.Property{{Name: part}}))
 			if err != nil {
 				return err

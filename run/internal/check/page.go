@@ -90,7 +90,7 @@ func Labels(t load.Target, host load.Host, properties []report.Property) page.La
 		if s.Mode == nil {
 			l.Scope = []string{"Release: " + Setup(t)}
 		}
-		l.Scope = append(l.Scope, "Bounds: "+strings.Join(append(s.Sizes(), s.Faults()...), ", ")+" (-v lists all)")
+		l.Scope = append(l.Scope, scenarioScope(t, properties)...)
 	}
 	if mode := t.Job.Spec.Mode; mode != "" && t.Spec.Script() != nil {
 		l.Subject = t.Spec.Name + " in " + mode + " mode"
@@ -125,6 +125,28 @@ func Labels(t load.Target, host load.Host, properties []report.Property) page.La
 		}
 	}
 	return l
+}
+
+// scenarioScope describes the bounds of a mode or a release. A liveness property passes only in separate searches, so those are listed.
+func scenarioScope(t load.Target, properties []report.Property) []string {
+	s, searches := t.Scenario, ProgressScope(t)
+	bounds, label := append(s.Sizes(), s.Faults()...), "Separate liveness searches with "
+	if searches != nil && !checksSafety(properties) {
+		bounds, label = s.Cluster(), "Separate searches with "
+	}
+	lines := []string{"Bounds: " + strings.Join(bounds, ", ") + " (-v lists all)"}
+	restsOnSearches := func(p report.Property) bool { return p.Kind.Temporal() && p.Trace == nil }
+	if slices.ContainsFunc(properties, restsOnSearches) {
+		for _, line := range searches {
+			lines = append(lines, label+line)
+		}
+	}
+	return lines
+}
+
+// checksSafety reports whether the results are about anything but liveness.
+func checksSafety(properties []report.Property) bool {
+	return len(properties) == 0 || slices.ContainsFunc(properties, func(p report.Property) bool { return !p.Kind.Temporal() })
 }
 
 // mayPassForGuarantee reports whether a reader could mistake the result of one part for a pass of the whole guarantee.

@@ -33,6 +33,7 @@ const (
 	violationOnly                    // the search omits some traces, or stops early
 	theoremInDoubt                   // the model may violate the guarantees that its theorem states
 	violationBeyondBounds            // see Request.failsBeyondBounds
+	progressVerdict                  // the entry stands for all searches of a liveness check; see progress.go
 )
 
 // A search is one entry of a plan. It checks only the properties that have no counterexample yet.
@@ -53,6 +54,9 @@ func (s search) hasFewFaults() bool { return s.concludes == violationOnly && s.b
 // try to replace an answer to the fallback, which has smaller sizes, with one to the requested question.
 func (p *Plan) searches() (required, optional []search) {
 	requested, fallback := p.requested, p.fallback
+	if progressProperties(requested.Target) != nil {
+		return []search{{of: requested, concludes: progressVerdict, when: always}}, nil
+	}
 	s := requested.Scenario
 	if s == nil {
 		return []search{{of: requested, concludes: anyVerdict, when: always, maxStates: requested.limit}}, nil

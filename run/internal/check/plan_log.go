@@ -46,7 +46,11 @@ func (p *Plan) describe(s search, o explorer.Options, out *report.Outcome) strin
 	if bounds := p.boundsOf(s); len(bounds) > 0 {
 		name += " with " + assignments(bounds)
 	}
+	return p.describeResult(name, order, s.concludes == anyVerdict, out)
+}
 
+// describeResult completes the sentence about a search in some order. decides says that its pass is a verdict.
+func (p *Plan) describeResult(name, order string, decides bool, out *report.Outcome) string {
 	var violated []string
 	for _, property := range out.Properties {
 		if property.Verdict == model.Violated {
@@ -63,7 +67,7 @@ func (p *Plan) describe(s search, o explorer.Options, out *report.Outcome) strin
 		result = "ran out of time or memory"
 	case len(out.Cut.Reasons) > 0:
 		result = "stopped at " + out.Cut.Reasons[0].String()
-	case out.Verdict == model.Holds && s.concludes == anyVerdict:
+	case out.Verdict == model.Holds && decides:
 		result = "showed that the properties hold"
 	case order == core.CoarseSearch && p.doubts.Suspected != nil:
 		result = "could not rule out a violation of " + english.List(p.doubts.Suspected, "and")

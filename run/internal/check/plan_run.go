@@ -41,7 +41,7 @@ func (c *Checker) Plan(q Request) *Plan {
 	q.Job.Options.EagerFairness = q.Job.Options.EagerFairness || q.Strict
 	q.untestedFix = cmp.Or(q.untestedFix, new(atomic.Pointer[string]))
 	p := &Plan{checker: c, requested: &question{Request: q}}
-	if q.Fallback != nil {
+	if q.Fallback != nil && progressProperties(q.Target) == nil {
 		p.fallback = &question{Request: q}
 		p.fallback.Target = *q.Fallback
 		p.fallback.Job.Options.Progress, p.fallback.Job.Options.EagerFairness = q.Job.Options.Progress, q.Job.Options.EagerFairness
@@ -103,6 +103,8 @@ func (p *Plan) runAll(ctx context.Context, list []search) (err error) {
 			err = p.testTheorem(ctx, s)
 		case violationBeyondBounds:
 			err = p.findViolationBeyondBounds(ctx, s)
+		case progressVerdict:
+			err = p.decideProgress(ctx)
 		}
 		if err != nil {
 			return err
@@ -142,11 +144,29 @@ func (p *Plan) runLogged(ctx context.Context, s search, q Request) (*report.Outc
 	if s.hasFewFaults() { // The complete search keeps half of the time.
 		o.Timeout = (o.Timeout + 1) / 2
 	}
+	out, err := p.runTimed(q, func(q Request) (*report.Outcome, error) { return p.searchWithDoubts(ctx, s, q) })
+	if err != nil {
+		return nil, err
+	}
+	p.suspectUnfinished(s, out)
+	for i := range out.Properties {
+		if found := &out.Properties[i]; found.Trace != nil {
+			found.Caveat = s.caveat()
+		}
+	}
+	if q.Scenario != nil && out.States.Distinct > 0 {
+		p.log = append(p.log, p.describe(s, q.Job.Options, out))
+	}
+	return out, nil
+}
+
+// runTimed calls run with the time that is left, and adds the duration of that search to the time spent.
+func (p *Plan) runTimed(q Request, run func(Request) (*report.Outcome, error)) (*report.Outcome, error) {
 	if p.spent > 0 {
-		o.Timeout = remaining(o.Timeout, p.spent)
+		q.Job.Options.Timeout = remaining(q.Job.Options.Timeout, p.spent)
 	}
 	began := time.Now()
-	out, err := p.searchWithDoubts(ctx, s, q)
+	out, err := run(q)
 	if err != nil {
 		return nil, err
 	}
@@ -157,15 +177,6 @@ func (p *Plan) runLogged(ctx context.Context, s search, q Request) (*report.Outc
 		}
 	}
 	p.starved = p.starved || ranOutOfResources(out)
-	p.suspectUnfinished(s, out)
-	for i := range out.Properties {
-		if found := &out.Properties[i]; found.Trace != nil {
-			found.Caveat = s.caveat()
-		}
-	}
-	if q.Scenario != nil && out.States.Distinct > 0 {
-		p.log = append(p.log, p.describe(s, q.Job.Options, out))
-	}
 	return out, nil
 }
 

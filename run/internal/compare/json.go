@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"mc/internal/result/document"
+	"mc/run/internal/check"
 )
 
 // Document returns the JSON form of the table. The functions return the commands that show and prove a cell.
@@ -28,7 +29,12 @@ func (t Table) Document(command, proof func(*Cell) string) document.Comparison {
 			cell.States, cell.Trace, cell.Omissions = c.Report.Outcome.States.Distinct, c.Report.Saved, c.Report.Outcome.Omissions()
 		}
 		for _, b := range c.Catalog.Bounds {
-			cell.Bounds[b.Name] = b.Value(c.Values)
+			if !c.checksOnlyProgress() {
+				cell.Bounds[b.Name] = b.Value(c.Values)
+			}
+		}
+		for _, searches := range check.ProgressScope(c.Target) {
+			cell.Notes = append(cell.Notes, "Separate liveness searches with "+searches+".")
 		}
 		for _, g := range c.Guarantees() {
 			p := c.Result(g)

@@ -11,8 +11,8 @@ import (
 	"strings"
 
 	"mc/model"
-	"mc/model/ask"
 	"mc/run/internal/names"
+	"mc/run/internal/predicates"
 	"mc/run/internal/tlaload"
 	"mc/run/registry"
 	"mc/traces"
@@ -115,7 +115,7 @@ func Owner(models registry.Models, f *traces.File) (registry.Entry, error) {
 		return nil, fmt.Errorf("%w; replay it with mc %s", err, f.MC)
 	}
 	f.Constants = constants
-	entry = entry.Starting(f.Init).Asking(asked(f))
+	entry = entry.Starting(f.Init).Asking(predicates.Of(f))
 	restorePreset(entry, f)
 	words, err := entry.Vocabulary(f.Constants)
 	if err == nil && len(f.Without) > 0 {
@@ -141,15 +141,6 @@ func restorePreset(entry registry.Entry, f *traces.File) {
 	if _, err := entry.Replay(&former); err == nil || errors.As(err, &diverged) && diverged.Correction != "" {
 		f.Constants = former.Constants
 	}
-}
-
-// asked are the questions of the run that a trace is of.
-func asked(f *traces.File) (all []ask.Question) {
-	for _, q := range f.Asked {
-		goal := q.Kind == model.Reachable.String() || q.Kind == model.ReachableStep.String()
-		all = append(all, ask.Question{Name: q.Name, Goal: goal, Text: q.Text})
-	}
-	return all
 }
 
 // current replaces the aliases, former names and settings in r.Set by constants.

@@ -3,6 +3,7 @@ package load
 // This file applies the overrides of a request to a spec.
 
 import (
+	"cmp"
 	"fmt"
 	"path/filepath"
 	"regexp"
@@ -10,6 +11,7 @@ import (
 	"strings"
 
 	"mc/model"
+	"mc/model/ask"
 	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/run/suite"
@@ -29,13 +31,15 @@ type Overrides struct {
 	Never, Goal []string // predicates, each with an optional "NAME:" in front
 	Expect      []string // PROPERTY=VERDICT
 
+	EventuallyAlways []string // predicates, as in Never
+
 	Deadlock, NoDeadlock bool
 	Fairness             string
 	Symmetry             string // "on" or "off"
 }
 
 // HasPredicates reports whether the overrides add a predicate to check.
-func (o Overrides) HasPredicates() bool { return len(o.Never)+len(o.Goal) > 0 }
+func (o Overrides) HasPredicates() bool { return len(o.Never)+len(o.Goal)+len(o.EventuallyAlways) > 0 }
 
 // ChangesCheck reports whether the overrides can change the model or remove a property.
 func (o Overrides) ChangesCheck() bool {
@@ -152,17 +156,28 @@ func (l *Loader) applyProperties(o Overrides, s *specfile.Spec) {
 	} else if o.HasPredicates() {
 		s.Check = []string{}
 	}
-	add := func(option string, predicates []string) {
+	add := func(q ask.Question, predicates []string) {
 		for _, given := range predicates {
-			name, text := "", given
+			q.Name, q.Text = "", given
 			if parts := namedPredicate.FindStringSubmatch(given); parts != nil {
-				name, text = parts[1], parts[2]
+				q.Name, q.Text = parts[1], parts[2]
 			}
-			s.Ask(option == "goal", name, text, l.Option(option, given))
+			s.Ask(q.Goal, cmp.Or(q.Name, freeName(s, q.Verb())), q.Text, l.Option(q.Verb(), given))
+			s.Questions[len(s.Questions)-1].EventuallyAlways = q.EventuallyAlways
 		}
 	}
-	add("never", o.Never)
-	add("goal", o.Goal)
+	add(ask.Question{}, o.Never)
+	add(ask.Question{Goal: true}, o.Goal)
+	add(ask.Question{EventuallyAlways: true}, o.EventuallyAlways)
+}
+
+// freeName returns verb, with a number if a predicate of the spec already has that name.
+func freeName(s *specfile.Spec, verb string) string {
+	name := verb
+	for i := 2; slices.ContainsFunc(s.Questions, func(q ask.Question) bool { return q.Name == name }); i++ {
+		name = fmt.Sprint(verb, "-", i)
+	}
+	return name
 }
 
 func (l *Loader) applyExpectations(o Overrides, s *specfile.Spec) error {

@@ -92,4 +92,4 @@ func (r SurveyRow) Constants() map[string]string {
 }
 
 // Properties returns the invariants that can fail in the search, the main one first.
-func (r SurveyRow) Properties() []string { return r.Scenario.properties() }
+func (r SurveyRow) Properties() []string { return r.Scenario.Invariants() }

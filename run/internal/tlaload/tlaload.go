@@ -16,6 +16,7 @@ import (
 	"mc/internal/tla/tlatext"
 	"mc/model"
 	"mc/model/tla"
+	"mc/run/internal/predicates"
 	"mc/run/registry"
 	"mc/traces"
 )
@@ -71,8 +72,8 @@ func (r Replay) Load(ctx context.Context, source *traces.Source, f *traces.File)
 			o.Check = append(o.Check, name)
 		}
 	}
-	for _, q := range f.Asked {
-		o.Predicates = append(o.Predicates, tla.Predicate{Name: q.Name, Goal: IsGoal(q.Kind), Text: q.Text})
+	for _, q := range predicates.Of(f) {
+		o.Predicates = append(o.Predicates, tla.Predicate(q))
 	}
 	module, err := r.Modules.load(ctx, source.Module, o, r.Timeout)
 	if err != nil {

@@ -1,0 +1,281 @@
+package compare_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"mc/internal/test/testtier"
+	"mc/invariants/kafka"
+	"mc/model"
+	protocol "mc/model/kafka"
+	"mc/model/kafka/script"
+	"mc/run"
+	"mc/run/cli"
+	"mc/run/suite"
+	"mc/run/verdict"
+)
+
+const (
+	oneLostBroker = "leader != none or size(fenced) > 1"
+	everywhere    = "all x: log(x) contains committed"
+)
+
+// progress runs a command line with some claims, and checks its exit code and its output, in which each space may be a line break.
+func progress(t *testing.T, program suite.Suite, line string, claims []string, want verdict.Code, patterns ...string) string {
+	t.Helper()
+	code, out := executeWithClaims(program, line, claims)
+	if code != want {
+		t.Fatalf("%s %q: exit code %d, want %d\n%s", line, claims, code, want, out)
+	}
+	for _, pattern := range patterns {
+		if !regexp.MustCompile(pattern).MatchString(strings.Join(strings.Fields(out), " ")) {
+			t.Errorf("%s %q: the output does not match %q\n%s", line, claims, pattern, out)
+		}
+	}
+	return out
+}
+
+func executeWithClaims(program suite.Suite, line string, claims []string) (verdict.Code, string) {
+	args := strings.Fields(line)
+	for _, claim := range claims {
+		args = append(args, "--eventually-always", claim)
+	}
+	var out strings.Builder
+	return cli.Main(program, args, &out, &out), out.String()
+}
+
+func claim(text string) []string { return []string{text} }
+
+func TestProgressClaimIsACondition(t *testing.T) {
+	for text, remedy := range map[string]string{
+		"size(isr) = 3 and b in isr": `column 19 .* write all b in brokers:`,
+		"hw(b1) rises":               `cannot use a prime`,
+		"once hw(b1) > 0 later true": `cannot use once`,
+		"isr = brokrs":               `did you mean "brokers"`,
+	} {
+		progress(t, kafkaSuite(), "check --mode elr", claim(text), verdict.Usage, remedy)
+	}
+	mc(t, "compare --fairness gone", verdict.Usage, `add --eventually-always`)
+	progress(t, kafkaSuite(), "compare --release 3.9", claim("true"), verdict.Usage, `run mc check --release 3.9 .*--eventually-always true`)
+}
+
+func TestProgressPassStatesItsSearches(t *testing.T) {
+	testtier.Long(t)
+	t.Chdir(t.TempDir())
+	const small = "check -q --strict --mode elr --replicas 2 "
+	out := progress(t, kafkaSuite(), small, claim("isr = brokers"), verdict.OK, `Bounds: 2 replicas, min ISR 2 \(`,
+		`Separate searches with 1 record: [^:]*1 crash \+ 1 expired session`, `with no records: [^:]*3 expired sessions`)
+	if strings.Contains(out, "warning") || strings.Count(out, "Assuming") != 1 {
+		t.Errorf("a pass must state its assumption once, and no warning about safety:\n%s", out)
+	}
+	// The user's sizes and faults occur together, and no search exceeds a bound that the user sets.
+	out = progress(t, kafkaSuite(), small+"--records 2 --power-failures 1 --set lag_timeouts=0 --set session_expirations=2", claim("isr = brokers"), verdict.OK,
+		`with 2 records: 1 power failure \+ 2 expired sessions`)
+	if strings.Contains(out, "lag timeout") || strings.Contains(out, "3 expired") {
+		t.Errorf("a search exceeds the user's bounds:\n%s", out)
+	}
+	mc(t, small+"--check broker-recovers", verdict.OK, `holds +broker-recovers`)
+	mc(t, "check -q --release 4.1 --replicas 2 --check hw-advances --fairness gone", verdict.OK, `exempts an ISR that is smaller than min ISR`)
+	progress(t, kafkaSuite(), "check -q --mode elr --replicas 2 --never hw(b)>leo(b)", claim("isr = brokers"), verdict.OK,
+		`2 of 2 properties hold`, `2 records, 1 crash .* Separate liveness searches with 1 record`)
+	progress(t, kafkaSuite(), "check -q --mode elr --replicas 2 --never leo(b)=2", claim("isr = brokers"), verdict.Safety, `holds eventually-always`)
+	progress(t, kafkaSuite(), "check -q --mode elr --replicas 4 --crashes 0 --set session_expirations=1 --strict", claim("size(fenced) = 0"),
+		verdict.Inconclusive, `too few faults to empty the ISR`)
+}
+
+func TestBoundsThatStay(t *testing.T) {
+	testtier.Long(t)
+	t.Chdir(t.TempDir())
+	const small = "check -q --mode elr --replicas 2 --records 1 --crashes 0 "
+	for _, flags := range []string{"--set session_recoveries=0", "--dir run", "--expect eventually-always=holds-within-bounds"} {
+		progress(t, kafkaSuite(), small+flags, claim("size(fenced) = 0"), verdict.OK, `blocked by the bound session_recoveries|session_recoveries=0`, `bounds`)
+	}
+	progress(t, kafkaSuite(), small+"--strict --set session_recoveries=0", claim("size(fenced) = 0"), verdict.Inconclusive)
+	progress(t, kafkaSuite(), "cert new -q --mode elr --replicas 2 --records 1 --crashes 0 -o c.json", claim("all x: hw(x) <= leo(x)"), verdict.OK)
+	mc(t, "cert verify -q c.json", verdict.OK, `results match`)
+}
+
+func TestStoppedProgressCheckIsIncomplete(t *testing.T) {
+	testtier.Long(t)
+	// The first search has under 3,000 states, and a later one has more.
+	for _, limit := range []string{"--max-states 100", "--max-states 3000", "--max-depth 12"} {
+		progress(t, kafkaSuite(), "check -q --mode elr --replicas 2 "+limit, claim("isr = brokers"), verdict.Inconclusive, `incomplete`)
+	}
+	progress(t, kafkaSuite(), "compare -q --replicas 2 --max-states 3000", claim("isr = brokers"), verdict.Inconclusive, `incomplete`)
+}
+
+func TestProgressFailureShowsTheStuckState(t *testing.T) {
+	testtier.Long(t)
+	t.Chdir(t.TempDir())
+	const check = "check -q --mode epoch --replicas 2 --fairness gone "
+	progress(t, kafkaSuite(), check+"--crashes 0 -o t.json", claim("one-lost: size(isr) >= 0 and ("+oneLostBroker+")"), verdict.Liveness,
+		`Counterexample \(one-lost\): Nothing changes after step \d+, and '\(?leader != none or size\(fenced\) > 1\)?' is false: leader is none`,
+		`Broker b\d stays fenced\. Cause \(step \d+\): .* No broker in the ISR \{b\d\} is available\. Electing b\d would be an unclean election\..* initial state`,
+		`Fixed by KIP-966: .* In elr mode, the property holds in every search`)
+	mc(t, "replay t.json", verdict.OK, `one-lost is violated under fairness assumption "gone"`)
+	mc(t, "replay t.json --as elr", verdict.OK, `but not under elr mode`)
+	if out := progress(t, kafkaSuite(), check, claim(oneLostBroker), verdict.Liveness); strings.Contains(out, "Fixed by") {
+		t.Errorf("elr mode also fails with a crash, so it is no fix:\n%s", out)
+	}
+}
+
+func TestProgressClaimInASuite(t *testing.T) {
+	testtier.Long(t)
+	t.Chdir(t.TempDir())
+	const spec = "name: leader\nmodel: kafka\nmode: elr\nset: {replicas: 2, process_crashes: 0}\nfairness: gone\n" +
+		"eventually_always: {online: " + oneLostBroker + "}\ncontrols: {without-elr: {set: {elr: off}, violates: online}}\n"
+	if err := os.WriteFile("leader.yaml", []byte(spec), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	for range 2 {
+		mc(t, "check -q --strict leader.yaml --cache cache", verdict.OK, `holds +online: eventually always leader`, `control without-elr: the check fails as required`)
+	}
+	mc(t, "check -q leader.yaml --cache cache --set elr=off --report junit=junit.xml", verdict.Liveness)
+	if junit, err := os.ReadFile("junit.xml"); !strings.Contains(string(junit), "stays fenced") {
+		t.Errorf("the CI report lacks the stuck state (%v):\n%s", err, junit)
+	}
+}
+
+var cellVerdict = regexp.MustCompile(`FAILS|holds`)
+
+// cells returns the verdicts of a table, row by row.
+func cells(table string) string {
+	_, rows, _ := strings.Cut(table, "no crash")
+	return strings.Join(cellVerdict.FindAllString(rows, 12), " ")
+}
+
+func TestProgressAgreesWithTheLosses(t *testing.T) {
+	testtier.Long(t)
+	compare := "compare -q --replicas " + testtier.Pick("2", "3")
+	if got, want := cells(progress(t, kafkaSuite(), compare, claim(everywhere), verdict.OK)), cells(mc(t, compare, verdict.OK)); got != want {
+		t.Errorf("a committed record fails to reach every replica in the cells\n%s, but records are lost in\n%s", got, want)
+	}
+}
+
+func TestOneLostBroker(t *testing.T) {
+	testtier.Long(t)
+	table := progress(t, kafkaSuite(), "compare -q --fairness gone --replicas "+testtier.Pick("2", "3"), claim(oneLostBroker), verdict.OK,
+		`Assuming that unfenced followers keep fetching`)
+	if got, want := cells(table), "FAILS FAILS holds"+strings.Repeat(" FAILS", 9); got != want {
+		t.Errorf("the cells are %s, want %s", got, want)
+	}
+}
+
+// withStall returns a program whose Kafka model passes each step of some actions through change, which may also refuse the step.
+func withStall(change func(before, after *kafka.State) (occurs bool), actions ...string) suite.Suite {
+	template := *kafka.Template
+	template.New = func(v model.Values) (*model.Model[kafka.State], error) {
+		m, err := kafka.Template.New(v)
+		if err != nil {
+			return nil, err
+		}
+		original := *m
+		m.Rules = slices.Clone(m.Rules)
+		for _, name := range actions {
+			rule := m.Rule(name)
+			m.Rules[rule].Expand = func(s *kafka.State, out *model.Steps[kafka.State]) {
+				var steps *model.Gatherer[kafka.State]
+				steps = model.NewGatherer[kafka.State](1, func(actions []model.Action) {
+					if after := *steps.At(0); change(s, &after) {
+						*out.Step(actions[0].Args[:len(m.Rules[rule].Params)]...) = after
+					}
+				})
+				steps.WithArgs(true)
+				original.GatherRule(rule, s, steps)
+				steps.Flush()
+			}
+		}
+		return m, nil
+	}
+	program := kafkaSuite()
+	program.Models = run.Models{run.OfLanguage(template, script.Language())}
+	return program
+}
+
+func TestClaimsCatchDeliberateStalls(t *testing.T) {
+	testtier.Long(t)
+	neverElectsFromELR := func(before, after *kafka.State) bool {
+		was, is := &before.Controller, &after.Controller
+		if is.Leader != was.Leader && is.Isr&was.Elr != 0 {
+			fenced := is.Fenced
+			*is = *was
+			is.Fenced = fenced
+		}
+		return true
+	}
+	keepsFollowerHW := func(before, after *kafka.State) bool {
+		for b := range protocol.MaxBrokers {
+			after.Brokers[b].HW = min(after.Brokers[b].HW, before.Brokers[b].HW)
+		}
+		return true
+	}
+	losesResponses := func(_, _ *kafka.State) bool { return false }
+	ignoresExpansions := func(before, after *kafka.State) bool { return after.Controller.Isr&^before.Controller.Isr == 0 }
+	for _, c := range []struct {
+		program suite.Suite
+		claim   string
+	}{
+		{withStall(neverElectsFromELR, "Unfence"), "leader != none"},
+		{withStall(keepsFollowerHW, "Respond"), "all x: hw(x) = hw(leader)"},
+		{withStall(losesResponses, "Respond"), "hw(leader) = leo(leader)"},
+		{withStall(ignoresExpansions, "AlterPartition"), "isr = brokers"},
+	} {
+		const check = "check -q --strict --no-cache --mode elr --replicas 2 --crashes 0"
+		progress(t, kafkaSuite(), check, claim(c.claim), verdict.OK)
+		progress(t, c.program, check, claim(c.claim), verdict.Liveness)
+	}
+}
+
+// verdictsOfClaims returns the verdict of each named claim.
+func verdictsOfClaims(t *testing.T, line string, claims []string) map[string]string {
+	t.Helper()
+	_, out := executeWithClaims(kafkaSuite(), line+" --json", claims)
+	var result struct {
+		Properties []struct{ Name, Verdict string }
+	}
+	if err := json.Unmarshal([]byte(out), &result); err != nil || len(result.Properties) != len(claims) {
+		t.Fatalf("%s: %v\n%.2000s", line, err, out)
+	}
+	verdicts := map[string]string{}
+	for _, p := range result.Properties {
+		verdicts[p.Name] = p.Verdict
+	}
+	return verdicts
+}
+
+// TestProgressAgreesWithOneFullSearch compares the plan with a search that has all default faults
+// except the crash, and one record. Below the full tier, the cluster has two replicas.
+func TestProgressAgreesWithOneFullSearch(t *testing.T) {
+	testtier.Long(t)
+	text, err := os.ReadFile("testdata/claims.tsv")
+	if err != nil {
+		t.Fatal(err)
+	}
+	claims, expected := map[string][]string{}, map[string]string{}
+	for line := range strings.Lines(string(text)) {
+		if field := strings.Split(strings.TrimSpace(line), "\t"); line[0] != '#' {
+			claims[field[1]] = append(claims[field[1]], field[0]+": "+field[3])
+			expected[field[0]] = field[2]
+		}
+	}
+	replicas := testtier.Pick(2, 3)
+	for fairness, list := range claims {
+		for i, mode := range []string{"legacy", "epoch", "elr"} {
+			check := fmt.Sprintf("check -q --mode %s --replicas %d --crashes 0 --fairness %s", mode, replicas, fairness)
+			first, _, _ := strings.Cut(list[0], ":")
+			full := verdictsOfClaims(t, check+" --records 1 --set session_recoveries=2 --expect "+first+"=holds", list) // An expectation turns off the plan.
+			for name, got := range verdictsOfClaims(t, check, list) {
+				want := map[byte]string{'T': "holds", 'F': "violated"}[expected[name][i]]
+				isDecided := got == "holds" || got == "violated"
+				if !isDecided || full[name] == "violated" && got != "violated" || replicas == 3 && got != want {
+					t.Errorf("%s mode: %s is %s; the full search says %s, and three replicas should give %s", mode, name, got, full[name], want)
+				}
+			}
+		}
+	}
+}
