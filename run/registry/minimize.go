@@ -20,7 +20,7 @@ func (e *entry) Minimize(f *traces.File, o traces.MinimizeOptions) (_ *traces.Fi
 		return nil, 0, err
 	}
 	if f.Loop != nil {
-		return nil, 0, errors.New("a liveness counterexample cannot be minimized; its prefix is already as short as possible")
+		return nil, 0, errors.New("a liveness counterexample cannot be minimized")
 	}
 	meta := traces.Meta{
 		MC: f.MC, Spec: f.Spec, Constants: f.Constants, Without: f.Without, Symmetry: f.Symmetry,

@@ -7,11 +7,11 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"mc/explorer"
 	"mc/internal/core/restrict"
 	"mc/internal/result/judge"
-	"mc/model"
 	"mc/report"
 	"mc/run/internal/load"
 	"mc/run/internal/modes"
@@ -36,10 +36,10 @@ func progressProperties(t load.Target) (names []string) {
 	return names
 }
 
-// ProgressSearches returns the searches that check the liveness properties of a target, or nil if its own bounds apply.
-func ProgressSearches(t load.Target) []modes.Search {
+// progressSearches returns the searches that check the liveness properties of a target, or nil if its own bounds apply.
+func progressSearches(t load.Target) (list, skipped []modes.Search) {
 	if progressProperties(t) == nil {
-		return nil
+		return nil, nil
 	}
 	return t.Progress.Searches(modes.Values(t.Entry, t.Job.Set), func(set map[string]string) bool {
 		_, err := t.Entry.Vocabulary(withConstants(t, set))
@@ -100,74 +100,37 @@ func (p *Plan) decideSafety(ctx context.Context, properties []string) (*report.O
 }
 
 // searchProgress runs each search of the plan for the properties that have no counterexample yet.
-// The outcome has the constants and the statistics of the main search, or else of the last one.
 func (p *Plan) searchProgress(ctx context.Context, q Request, properties []string) (*report.Outcome, error) {
-	var (
-		shown   *report.Outcome
-		hasMain bool
-		states  explorer.States
-		limits  []explorer.Reason
-		results = map[string]report.Property{}
-	)
-	open := slices.Clone(properties)
-	for _, s := range ProgressSearches(q.Target) {
-		out, err := p.runProgressSearch(ctx, q, s, open)
+	searches, skipped := progressSearches(q.Target)
+	found := progressFindings{properties: properties, results: map[string]report.Property{}}
+	for _, s := range searches {
+		out, err := p.runProgressSearch(ctx, q, s, found.open())
 		if err != nil {
 			return nil, err
 		}
-		if !hasMain {
-			shown, hasMain = out, s.Main
-		}
-		states.Distinct, states.Generated = states.Distinct+out.States.Distinct, states.Generated+out.States.Generated
-		for _, found := range out.Properties {
-			if earlier, has := results[found.Name]; !has || progressRank(found.Verdict) > progressRank(earlier.Verdict) {
-				results[found.Name] = found
-			}
-		}
-		open = slices.DeleteFunc(open, func(name string) bool { return hasTrace(out, name) })
-		if limits == nil && len(open) > 0 {
-			limits = out.Cut.Reasons
-		}
-		if len(open) == 0 || out.Cut.By(explorer.Timeout) || out.Cut.By(explorer.Interrupted) {
+		found.addSearch(out, s.Main)
+		if found.open() == nil || out.Cut.By(explorer.Timeout) || out.Cut.By(explorer.Interrupted) {
 			break
 		}
 	}
-	if len(open) > 0 && limits == nil {
-		continued, err := p.continueLosses(ctx, q, open)
+	if found.open() != nil && found.limits == nil {
+		continued, err := p.continueLosses(ctx, q, found.open())
 		if err != nil {
 			return nil, err
 		}
-		for _, found := range continued.Properties {
-			results[found.Name] = found
-			open = slices.DeleteFunc(open, func(name string) bool { return name == found.Name })
-		}
-		limits = continued.Cut.Reasons
+		found.addResults(continued)
 	}
-	out := cloneOutcome(shown)
-	out.Properties = nil
-	for _, name := range properties {
-		out.Properties = append(out.Properties, results[name])
-	}
-	if out.Cut.Reasons, out.Exhaustive = limits, limits == nil && len(open) > 0; len(open) == 0 {
-		out.Cut.Reasons = nil
-	}
-	if !q.Job.Options.Sums {
-		out.States.Distinct, out.States.Generated = states.Distinct, states.Generated
-	}
-	for _, name := range open {
-		if limits != nil { // A search that a limit has stopped or prevented may have a counterexample.
-			resultOf(out, name).Verdict = model.Inconclusive
-		} else if w := q.Progress.Uncovered(modes.Values(q.Entry, q.Job.Set)); w != nil {
+	out := found.outcome(q.Job.Options.Sums)
+	for _, name := range found.open() {
+		if w := q.Progress.Uncovered(modes.Values(q.Entry, q.Job.Set)); w != nil {
 			out.Omitted = append(out.Omitted, judge.Omission{Kind: judge.SmallBounds, Property: name, Text: w.Text, Detail: w.Detail})
 		}
+		if skipped != nil {
+			detail := "A predicate or a setting needs more records, so mc skipped its searches with " + strings.Join(modes.Describe(skipped), ", and with ") + "."
+			out.Omitted = append(out.Omitted, judge.Omission{Kind: judge.SmallBounds, Property: name, Text: "some liveness searches were skipped", Detail: detail})
+		}
 	}
-	updateVerdict(out)
 	return out, nil
-}
-
-// progressRank orders the verdicts of one property in several searches. The highest one is the result.
-func progressRank(v model.Verdict) int {
-	return slices.Index([]model.Verdict{model.Vacuous, model.Holds, model.HoldsWithinBounds, model.Inconclusive, model.Violated}, v)
 }
 
 // runProgressSearch runs one search, unless the checker has its outcome from another cell of a table.
@@ -180,8 +143,11 @@ func (p *Plan) runProgressSearch(ctx context.Context, q Request, s modes.Search,
 	if s.AfterReplication {
 		o.Search = restrict.AfterReplication
 	}
+	if s.OmitsWrites {
+		q.Job.Without = append(slices.Clip(q.Job.Without), profiles.Of(q.Entry).Environment.Write)
+	}
 	q.Job.Set = withConstants(q.Target, s.Set)
-	key := fmt.Sprint(q.Job.Set, o.Search, o.Check, o.Fairness, q.Spec.Questions)
+	key := fmt.Sprint(q.Job.Set, q.Job.Without, o.Search, o.Check, o.Fairness, q.Spec.Questions)
 	out := p.checker.Passes[key]
 	if out == nil {
 		var err error
@@ -192,8 +158,18 @@ func (p *Plan) runProgressSearch(ctx context.Context, q Request, s modes.Search,
 	if p.checker.Passes != nil && firstViolated(out) == "" && len(out.Cut.Reasons) == 0 {
 		p.checker.Passes[key] = out
 	}
+	q.addTitles(out)
 	p.log = append(p.log, p.describeResult("A liveness search with "+s.String(), "", false, out))
 	return out, nil
+}
+
+// addTitles gives each counterexample of one search its title, which depends on the bounds of that search.
+func (q Request) addTitles(out *report.Outcome) {
+	for _, p := range out.Properties {
+		if p.Trace != nil && p.Trace.Spec.Title == "" && q.Scenario != nil && !q.undiagnosed {
+			p.Trace.Spec.Title = q.Title(out, p)
+		}
+	}
 }
 
 // limitsOf returns the options that apply to every liveness search of a check.
@@ -217,7 +193,10 @@ func withLiveness(safety, liveness *report.Outcome, order []string) *report.Outc
 }
 
 // ProgressScope describes the searches that check the liveness properties of a target, or returns nil.
-func ProgressScope(t load.Target) []string { return modes.Describe(ProgressSearches(t)) }
+func ProgressScope(t load.Target) []string {
+	searches, _ := progressSearches(t)
+	return modes.Describe(searches)
+}
 
 // missingRepairs returns a sentence for each repair that the bounds of a passing liveness check exclude, although they allow its fault.
 func (q Request) missingRepairs(out *report.Outcome) (sentences []string) {

@@ -35,6 +35,7 @@ func (p *Plan) continueLosses(ctx context.Context, q Request, properties []strin
 		if err != nil {
 			continue // The user's bounds on repairs may exclude the trace.
 		}
+		q.addTitles(out)
 		p.log = append(p.log, p.describeResult("A liveness search from the counterexample to "+loss.Name, "", false, out))
 		for _, found := range out.Properties {
 			if found.Trace != nil {
@@ -49,9 +50,9 @@ func (p *Plan) continueLosses(ctx context.Context, q Request, properties []strin
 	return violated, nil
 }
 
-// findLosses checks the guarantees of a request's scenario. It returns nil if there is no scenario, or if a theorem covers it.
+// findLosses checks the guarantees of a request's scenario. It returns nil if a theorem covers them.
 func (p *Plan) findLosses(ctx context.Context, q Request) (*report.Outcome, error) {
-	if q.Scenario == nil || q.Scenario.Proof() != nil {
+	if q.Scenario = q.Progress.Scenario; q.Scenario.Proof() != nil {
 		return nil, nil
 	}
 	o, spec := q.Job.Options, q.Spec.Clone()

@@ -69,8 +69,8 @@ func TestProgressPassStatesItsSearches(t *testing.T) {
 	t.Chdir(t.TempDir())
 	const small = "check -q --strict --mode elr --replicas 2 "
 	out := progress(t, kafkaSuite(), small, claim("isr = brokers"), verdict.OK, `Bounds: 2 replicas, min ISR 2 \(`,
-		`Separate searches with 1 record: [^:]*1 crash \+ 1 expired session`, `with no records: [^:]*3 expired sessions`)
-	if strings.Contains(out, "warning") || strings.Count(out, "Assuming") != 1 {
+		`Separate searches with 1 record: [^:]*1 crash \+ 1 expired session`, `with no records: [^:]*3 expired sessions`, `misses stalls that need three replicas`)
+	if strings.Contains(out, "data loss") || strings.Contains(out, "diverge") || strings.Count(out, "Assuming") != 1 {
 		t.Errorf("a pass must state its assumption once, and no warning about safety:\n%s", out)
 	}
 	// The user's sizes and faults occur together, and no search exceeds a bound that the user sets.
@@ -86,6 +86,42 @@ func TestProgressPassStatesItsSearches(t *testing.T) {
 	progress(t, kafkaSuite(), "check -q --mode elr --replicas 2 --never leo(b)=2", claim("isr = brokers"), verdict.Safety, `holds eventually-always`)
 	progress(t, kafkaSuite(), "check -q --mode elr --replicas 4 --crashes 0 --set session_expirations=1 --strict", claim("size(fenced) = 0"),
 		verdict.Inconclusive, `too few faults to empty the ISR`)
+}
+
+func TestResultImpliesNoOtherSearch(t *testing.T) {
+	testtier.Long(t)
+	const small = "check -q --mode elr --replicas 2 "
+	if out := progress(t, kafkaSuite(), small+"--json", claim("isr = brokers"), verdict.OK, `"searches":\["A liveness search with 1 record`); strings.Contains(out, "lagging followers") {
+		t.Errorf("some searches have a lag timeout, but JSON says that it was left out:\n%s", out)
+	}
+	progress(t, kafkaSuite(), small+"--strict", claim("r2 in committed implies leo(leader) = 2"), verdict.Inconclusive, `skipped its searches with 1 record`)
+}
+
+// Only the search with a crash and no records finds this stall.
+func TestClaimThatNamesARecordKeepsItsSearches(t *testing.T) {
+	testtier.Long(t)
+	const check = "check -q --mode elr --fairness gone --set lag_timeouts=0"
+	progress(t, kafkaSuite(), check, claim("("+oneLostBroker+") and (size(committed) = 0 or r1 in committed)"), verdict.Liveness)
+}
+
+func TestFixOfAReleaseMustPassEverySearch(t *testing.T) {
+	testtier.Long(t)
+	const check = "check -q --release 3.9 --replicas 2 --fairness gone"
+	if out := progress(t, kafkaSuite(), check, claim(oneLostBroker), verdict.Liveness); strings.Contains(out, "Fixed by") {
+		t.Errorf("the check with the ELR also fails, so it is no fix:\n%s", out)
+	}
+	progress(t, kafkaSuite(), check+" --crashes 0", claim(oneLostBroker), verdict.Liveness, `Fixed by KIP-966`)
+}
+
+func TestControlContinuesALoss(t *testing.T) {
+	testtier.Long(t)
+	t.Chdir(t.TempDir())
+	const spec = "name: all\nmodel: kafka\nmode: epoch\nset: {replicas: 2}\neventually_always: '" + everywhere + "'\n" +
+		"controls: {hw: {set: {truncation: high-watermark, unclean_restart_leaves_isr: off}}}\n"
+	if err := os.WriteFile("all.yaml", []byte(spec), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	mc(t, "check -q all.yaml", verdict.OK, `control hw: the check fails as required`)
 }
 
 func TestBoundsThatStay(t *testing.T) {

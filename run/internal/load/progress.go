@@ -42,7 +42,7 @@ func (l *Loader) progressOf(t *Target, entry registry.Entry, unresolved *specfil
 	if !l.plansProgress() || len(t.Spec.Expect) > 0 || s.Catalog.Liveness.Searches == nil {
 		return nil
 	}
-	p, written := &modes.Progress{Catalog: s.Catalog}, unresolved.Set
+	p, written := &modes.Progress{Scenario: s}, unresolved.Set
 	if t.IsQuestion() { // mc has written the other constants of this spec.
 		written, _ = ParseAssignments("", t.Overrides.Set) // The target has accepted them.
 		for _, parameter := range s.Catalog.Parameters {

@@ -24,6 +24,9 @@ type Liveness struct {
 	// Unless the conditions Covered hold, a pass has the omission Otherwise.
 	Covered   Conditions
 	Otherwise Warning
+
+	// Small qualifies the pass of a progress claim, unless the conditions of Catalog.OwnPass hold.
+	Small string
 }
 
 // LivenessSearch is one search of the plan. Its conditions and bounds are sums of the question's parameters.
@@ -39,13 +42,16 @@ type LivenessSearch struct {
 
 // Progress is a question whose liveness properties the plan checks.
 type Progress struct {
-	Catalog *Catalog
-	Fixed   []string // the constants that the user has set, under the names that users write
+	*Scenario
+	Fixed []string // the constants that the user has set, under the names that users write
 }
 
 // Search is a search of the plan for one question.
 type Search struct {
 	Main, AfterReplication bool
+
+	// OmitsWrites says that the search has no records, although its constants allow some: a predicate names one.
+	OmitsWrites bool
 
 	Bounds map[string]int    // of the plan, and of the repairs
 	Set    map[string]string // Bounds, and the settings of the plan that the user has not replaced
@@ -53,39 +59,36 @@ type Search struct {
 	plan *Liveness
 }
 
-// Searches returns the searches for a question whose constants have the given values, as in [Values].
-// It omits each search that accepts refuses, and each one whose runs another search has.
-func (p Progress) Searches(values map[string]string, accepts func(set map[string]string) bool) []Search {
+// Searches returns the searches for a question whose constants have the given values, as in [Values]. It omits
+// each search whose runs another one has. skipped has those that need more records before accepts allows them.
+func (p Progress) Searches(values map[string]string, accepts func(set map[string]string) bool) (list, skipped []Search) {
 	plan, parameters := &p.Catalog.Liveness, p.Catalog.parameters(values)
+	records := plan.Bounds[0].Constant
 	var all []Search
 	for _, declared := range plan.Searches {
 		if !declared.If.Hold(parameters) {
 			continue
 		}
 		s := p.search(declared, parameters, values)
-		if declared.Main && !accepts(s.Set) { // A predicate or a setting may need the default sizes.
-			s = p.withSizes().search(declared, parameters, values)
+		if (declared.Main || s.Bounds[records] == 0) && !accepts(s.Set) { // A predicate or a setting needs the question's records.
+			s.Set[records], s.OmitsWrites = values[records], !declared.Main
+			if declared.Main {
+				s.Bounds[records], _ = strconv.Atoi(values[records]) // Every bound is a number.
+			}
 		}
 		if declared.Main || accepts(s.Set) {
 			all = append(all, s)
+		} else {
+			skipped = append(skipped, s)
 		}
 	}
-	var list []Search
 	for i, s := range all {
 		isRedundant := slices.ContainsFunc(all[i+1:], s.isWithin) || slices.ContainsFunc(list, s.isWithin)
 		if s.Main || !isRedundant {
 			list = append(list, s)
 		}
 	}
-	return list
-}
-
-// withSizes returns the question with all its parameters fixed.
-func (p Progress) withSizes() Progress {
-	for _, parameter := range p.Catalog.Parameters {
-		p.Fixed = append(slices.Clip(p.Fixed), parameter.Constant)
-	}
-	return p
+	return list, slices.DeleteFunc(skipped, func(s Search) bool { return slices.ContainsFunc(list, s.isWithin) })
 }
 
 func (p Progress) search(declared LivenessSearch, parameters map[string]int, values map[string]string) Search {
@@ -214,4 +217,24 @@ func (s *Scenario) Cluster() (list []string) {
 		}
 	}
 	return list
+}
+
+// ClaimNotes is OwnNotes for a progress claim.
+func (s *Scenario) ClaimNotes() []string {
+	if s.OwnNotes() == nil {
+		return nil
+	}
+	return []string{s.Catalog.Liveness.Small}
+}
+
+// Changed returns the question with other values of its constants, as in [Values]. Each changed constant stays fixed, and no theorem applies.
+func (p Progress) Changed(before, after map[string]string) *Progress {
+	p.Scenario = new(*p.Scenario)
+	p.Values = p.Catalog.parameters(after)
+	for _, name := range slices.Sorted(maps.Keys(after)) {
+		if after[name] != before[name] {
+			p.Fixed, p.Changes = append(slices.Clip(p.Fixed), name), append(slices.Clip(p.Changes), name+"="+after[name])
+		}
+	}
+	return &p
 }
