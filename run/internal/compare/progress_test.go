@@ -94,7 +94,7 @@ func TestResultImpliesNoOtherSearch(t *testing.T) {
 	if out := progress(t, kafkaSuite(), small+"--json", claim("isr = brokers"), verdict.OK, `"searches":\["A liveness search with 1 record`); strings.Contains(out, "lagging followers") {
 		t.Errorf("some searches have a lag timeout, but JSON says that it was left out:\n%s", out)
 	}
-	progress(t, kafkaSuite(), small+"--strict", claim("r2 in committed implies leo(leader) = 2"), verdict.Inconclusive, `skipped its searches with 1 record`)
+	progress(t, kafkaSuite(), small+"--strict", claim("r2 in committed implies r2 in log(leader)"), verdict.Inconclusive, `skipped its searches with 1 record`)
 }
 
 // Only the search with a crash and no records finds this stall.

@@ -21,6 +21,10 @@ type Liveness struct {
 	Bounds   []Parameter       // the bounds that the searches choose: the number of records, and then the faults
 	Searches []LivenessSearch  // the smallest first; exactly one is the main search
 
+	// These phrases replace those of the first bound for a search without records, and for one after replication.
+	NoRecords  string `yaml:"no_records"`
+	Replicated Parameter
+
 	// Unless the conditions Covered hold, a pass has the omission Otherwise.
 	Covered   Conditions
 	Otherwise Warning
@@ -173,9 +177,9 @@ func (s Search) records() string {
 	b := s.plan.Bounds[0]
 	switch n := s.Bounds[b.Constant]; {
 	case n == 0:
-		return "no " + strings.TrimPrefix(b.Many, "%d ")
+		return s.plan.NoRecords
 	case s.AfterReplication:
-		return strings.Replace(b.Count(n), " ", " replicated ", 1)
+		return s.plan.Replicated.Count(n)
 	default:
 		return b.Count(n)
 	}
