@@ -12,6 +12,8 @@ import (
 	"mc/explorer"
 	"mc/internal/core/restrict"
 	"mc/internal/result/judge"
+	"mc/model"
+	"mc/model/ask"
 	"mc/report"
 	"mc/run/internal/load"
 	"mc/run/internal/modes"
@@ -113,6 +115,21 @@ func (p *Plan) searchProgress(ctx context.Context, q Request, properties []strin
 			break
 		}
 	}
+	untested := map[string]bool{}
+	for _, s := range skipped {
+		fitting, names := q.fitting(s, found.open())
+		for _, name := range found.open() {
+			untested[name] = untested[name] || !slices.Contains(names, name)
+		}
+		if names == nil || found.limits != nil {
+			continue
+		}
+		out, err := p.runProgressSearch(ctx, fitting, s, names)
+		if err != nil {
+			return nil, err
+		}
+		found.addSearch(out, false)
+	}
 	if found.open() != nil && found.limits == nil {
 		continued, err := p.continueLosses(ctx, q, found.open())
 		if err != nil {
@@ -121,16 +138,51 @@ func (p *Plan) searchProgress(ctx context.Context, q Request, properties []strin
 		found.addResults(continued)
 	}
 	out := found.outcome(q.Job.Options.Sums)
+	for i := range out.Properties {
+		out.Properties[i].Lacks = slices.DeleteFunc(slices.Clone(out.Properties[i].Lacks), q.meetsNeedOfFault)
+	}
 	for _, name := range found.open() {
 		if w := q.Progress.Uncovered(modes.Values(q.Entry, q.Job.Set)); w != nil {
 			out.Omitted = append(out.Omitted, judge.Omission{Kind: judge.SmallBounds, Property: name, Text: w.Text, Detail: w.Detail})
 		}
-		if skipped != nil {
+		if untested[name] {
 			detail := "A predicate or a setting needs more records, so mc skipped its searches with " + strings.Join(modes.Describe(skipped), ", and with ") + "."
 			out.Omitted = append(out.Omitted, judge.Omission{Kind: judge.SmallBounds, Property: name, Text: "some liveness searches were skipped", Detail: detail})
 		}
 	}
 	return out, nil
+}
+
+// fitting returns the request without the predicates that need more records than a skipped search has,
+// and those of the given properties that remain. It returns none if a setting needs the records.
+func (q Request) fitting(s modes.Search, properties []string) (Request, []string) {
+	set := withConstants(q.Target, s.Set)
+	var kept []ask.Question
+	for _, question := range q.Entry.Questions() {
+		if wrong, err := q.Entry.CheckQuestion(set, question); wrong == nil && err == nil {
+			kept = append(kept, question)
+		}
+	}
+	q.Entry = q.Entry.Asking(kept)
+	vocabulary, err := q.Entry.Vocabulary(set)
+	if err != nil {
+		return q, nil
+	}
+	isDropped := func(name string) bool {
+		_, exists := vocabulary.Property(name)
+		return !exists && name != model.DeadlockName
+	}
+	q.Job.Spec.Checked = slices.DeleteFunc(slices.Clone(q.Job.Spec.Checked), isDropped)
+	return q, append([]string(nil), slices.DeleteFunc(slices.Clone(properties), isDropped)...)
+}
+
+// meetsNeedOfFault reports whether a property needs a fault that the request allows. Only some of its searches lack that fault.
+func (q Request) meetsNeedOfFault(need string) bool {
+	numbers := q.numbers()
+	return slices.ContainsFunc(q.Progress.Catalog.Liveness.Bounds, func(b modes.Parameter) bool {
+		isNamed := func(name string) bool { return profiles.Words(q.Entry).Constant(name) == b.Constant }
+		return numbers[b.Constant] > 0 && slices.ContainsFunc(strings.Split(need, " or "), isNamed)
+	})
 }
 
 // runProgressSearch runs one search, unless the checker has its outcome from another cell of a table.
@@ -198,21 +250,25 @@ func ProgressScope(t load.Target) []string {
 	return modes.Describe(searches)
 }
 
-// missingRepairs returns a sentence for each repair that the bounds of a passing liveness check exclude, although they allow its fault.
-func (q Request) missingRepairs(out *report.Outcome) (sentences []string) {
+// noteMissingRepairs warns if the bounds of a mode's passing liveness check allow a fault, but not its repair.
+// That is an omission if mc has chosen those bounds for a spec with its own initial state, to which the plan does not apply.
+func (c *Checker) noteMissingRepairs(q Request, r *report.Report) {
 	passes := func(p report.Property) bool { return p.Kind.Temporal() && p.Trace == nil }
-	if !slices.ContainsFunc(out.Properties, passes) {
-		return nil
+	catalog, isMode := c.modesOf(q), q.Scenario != nil || q.Spec.Mode != ""
+	if catalog == nil || !isMode || !slices.ContainsFunc(r.Outcome.Properties, passes) {
+		return
 	}
-	numbers, repairs := q.numbers(), q.Scenario.Catalog.Liveness.Repairs
+	numbers, repairs := q.numbers(), catalog.Liveness.Repairs
 	for _, repair := range slices.Sorted(maps.Keys(repairs)) {
-		isChosenByPlan := q.Progress != nil && !slices.Contains(q.Progress.Fixed, repair)
-		if fault := repairs[repair]; numbers[repair] == 0 && numbers[fault] > 0 && !isChosenByPlan {
-			sentences = append(sentences, fmt.Sprintf("With %s=0, this liveness check has no run that recovers from its %s. Set %[1]s=%[3]d.",
-				repair, fault, numbers[fault]))
+		fault, isChosenByPlan := repairs[repair], q.Progress != nil && !slices.Contains(q.Progress.Fixed, repair)
+		if numbers[repair] > 0 || numbers[fault] == 0 || isChosenByPlan {
+			continue
+		}
+		text := fmt.Sprintf("With %s=0, this liveness check has no run that recovers from its %s. Set %[1]s=%[3]d.", repair, fault, numbers[fault])
+		if r.Notes = append(r.Notes, text); q.Spec.Init != nil && len(q.Spec.Expect) == 0 {
+			r.Outcome.Omitted = append(r.Outcome.Omitted, judge.Omission{Kind: judge.SmallBounds, Text: repair + "=0 prevents a recovery", Detail: text})
 		}
 	}
-	return sentences
 }
 
 // constantsOf returns an outcome that has only the constants of a target.

@@ -104,6 +104,29 @@ func TestClaimThatNamesARecordKeepsItsSearches(t *testing.T) {
 	progress(t, kafkaSuite(), check, claim("("+oneLostBroker+") and (size(committed) = 0 or r1 in committed)"), verdict.Liveness)
 }
 
+func TestOtherPredicateKeepsTheSearchesOfAClaim(t *testing.T) {
+	testtier.Long(t)
+	t.Chdir(t.TempDir())
+	// Only the search with one record and two expired sessions violates this claim.
+	claims := []string{"leo(b1) = 0 or leader_epoch < 2 or incarnation(b1) > 0 or incarnation(b2) > 0", "r2 in committed implies r2 in log(leader)"}
+	out := progress(t, kafkaSuite(), "check -q --mode elr --replicas 2 -o t.json", claims, verdict.Liveness)
+	if strings.Contains(out, "process_crashes") {
+		t.Errorf("the check has a crash, but a claim is said to need one:\n%s", out)
+	}
+	mc(t, "replay t.json", verdict.OK)
+}
+
+func TestOwnInitialStateLacksRecoveries(t *testing.T) {
+	testtier.Long(t)
+	t.Chdir(t.TempDir())
+	const spec = "name: own\nmodel: kafka\nmode: elr\nset: {replicas: 2, process_crashes: 0}\ninit: {leader: b1}\neventually_always: leader = b1 or size(fenced) > 0\n"
+	if err := os.WriteFile("own.yaml", []byte(spec), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	mc(t, "check -q --strict own.yaml", verdict.Inconclusive, `Set\s+session_recoveries=2`)
+	mc(t, "check -q --strict own.yaml --set session_recoveries=2", verdict.Liveness)
+}
+
 func TestFixOfAReleaseMustPassEverySearch(t *testing.T) {
 	testtier.Long(t)
 	const check = "check -q --release 3.9 --replicas 2 --fairness gone"
