@@ -142,6 +142,7 @@ func TestInvariants(t *testing.T) {
 		"premise":       {small(elr, kt.Invariants(untested)), fails, `vacuous`},
 		"routine event": {small(elr, kt.Invariants(staysFenced)), passes, `session_recoveries|shutdown`},
 		"step":          {small(elr, kt.Invariants(staysFenced), kt.Set("session_recoveries", "1")), fails, `a fenced broker returns`},
+		"writer":        {small(elr, never(func(s *kafka.State) bool { s.Controller.Fenced = 0; return false })), fails, `property mine modifies its input state: s.Controller.Fenced`},
 		"panic": {small(elr, never(func(s *kafka.State) bool { return []bool{false}[s.Ghosts.Committed.End] })), fails,
 			`"mine" panicked: .*index out of range.*kafkatest_test.go:\d+$`},
 	} {

@@ -2,6 +2,7 @@ package mctest
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -11,6 +12,8 @@ import (
 	"mc/internal/base/english"
 	"mc/internal/core"
 	"mc/internal/core/conclude"
+	"mc/internal/core/readonly"
+	"mc/internal/result/deadactions"
 	"mc/internal/result/judge"
 	"mc/model"
 	"mc/traces"
@@ -18,10 +21,11 @@ import (
 )
 
 // Check explores a model, and makes a subtest of each property. The subtest logs what its verdict
-// leaves out, such as a waiver.
+// leaves out, such as a waiver. The test logs the actions that were never possible. It fails
+// if an action or a property modifies its input in one of the first 1,000 states.
 func Check[S comparable](t *testing.T, m *model.Model[S], given ...Option) {
 	t.Helper()
-	check(t, core.Of(m), optionsOf(given))
+	check(t, withFieldNames(core.Of(m)), optionsOf(given))
 }
 
 func check(t *testing.T, m *core.System, o *options) {
@@ -33,10 +37,14 @@ func check(t *testing.T, m *core.System, o *options) {
 			t.Fatalf("mctest: an expectation names %q, which is not a property of the model", name)
 		}
 	}
+	ctx := beforeDeadline(t)
+	if err := readonly.Check(ctx, m, readonly.Search{Properties: names, MaxStates: o.explore.MaxStates, Timeout: o.explore.Timeout}); err != nil {
+		t.Fatalf("mctest: %v", err)
+	}
 	left := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return c.breaksAgain(t, name) })
 	var result *explorer.Result[core.State]
 	if len(c.known) == 0 || len(left) > 0 && !o.failFast {
-		result = c.search(t, left)
+		result = c.search(ctx, t, left)
 	}
 	for _, name := range names {
 		t.Run(name, func(t *testing.T) {
@@ -64,16 +72,22 @@ func check(t *testing.T, m *core.System, o *options) {
 }
 
 // search checks the named properties. An error ends the test.
-func (c *checking) search(t *testing.T, names []string) *explorer.Result[core.State] {
+func (c *checking) search(ctx context.Context, t *testing.T, names []string) *explorer.Result[core.State] {
 	t.Helper()
 	o := c.o.explore
 	o.Check, o.StopAtFirst = names, o.StopAtFirst || c.o.failFast
 	o.SupersededBy = nil // Each property has a subtest, which needs its verdict.
-	r, err := explorer.CheckSystem(t.Context(), c.m, o)
+	r, err := explorer.CheckSystem(ctx, c.m, o)
 	if err != nil {
 		t.Fatalf("mctest: %v", err)
 	}
+	if r.Cut.By(explorer.Interrupted) { // Neither -short nor an expected verdict excuses this limit.
+		t.Errorf("mctest: %v", deadlineError(searchCounts(r)))
+	}
 	t.Logf("%d states, %d generated, depth %d in %v", r.States.Distinct, r.States.Generated, r.States.Depth, r.Elapsed)
+	if dead := deadactions.Of(r.Actions); dead != nil && deadactions.Finished(c.m, r) {
+		warn(t, deadactions.Warning(deadactions.AnyState, strings.Join(dead, ", ")))
+	}
 	// Without properties, the search of a specification still checks its assertions.
 	if c.m.Source != nil && len(r.Properties) == 0 && !passes(r) {
 		reportUndecided(t, r.Verdict, r.Cut)

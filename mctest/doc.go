@@ -23,6 +23,8 @@
 // With -short, a search stops after 20,000 states, or after the number given to [Short].
 // A property that is still undecided then does not fail the test.
 //
+// A search that would outlast the -timeout of go test stops shortly before it, and fails with its counts.
+//
 // If the file testdata/mc/TestLock/counts.txt exists, a complete search must reproduce the
 // state count, action counts and verdicts in it. The flag -mc.update writes that file, as
 // does a flag -update that the test's package defines.

@@ -91,7 +91,7 @@ func Drive[S comparable, V any](t *testing.T, m *model.Model[S], apply func(Step
 	if reflect.TypeFor[V]() == reflect.TypeFor[S]() {
 		impl.whole = func(s core.State) any { return core.ValueOf[S](s) }
 	}
-	drive(t, core.Of(m), impl, optionsOf(given))
+	drive(t, withFieldNames(core.Of(m)), impl, optionsOf(given))
 }
 
 // implementation is the code under test.

@@ -4,6 +4,7 @@ package mctest
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"math"
@@ -27,6 +28,7 @@ import (
 type driver struct {
 	follower
 	t       *testing.T
+	ctx     context.Context // ends before the deadline of go test
 	options *options
 	graph   *testgen.Graph // nil for random walks
 	tests   int
@@ -47,7 +49,7 @@ type driver struct {
 }
 
 func newDriver(t *testing.T, o *options) *driver {
-	return &driver{t: t, options: o, goals: map[situation]*goal{}, classes: map[core.State]int{}, applied: map[string]bool{}, taken: map[transition]bool{},
+	return &driver{t: t, ctx: beforeDeadline(t), options: o, goals: map[situation]*goal{}, classes: map[core.State]int{}, applied: map[string]bool{}, taken: map[transition]bool{},
 		walked: map[*modelState]int{}}
 }
 
@@ -134,6 +136,7 @@ func (d *driver) search(sys *core.System, impl implementation) (failed *failure,
 
 // afterStep implements follower.passed.
 func (d *driver) afterStep(from, to []*position, done test) (refusals []string) {
+	abortOn(d.overdue())
 	d.record(from, to, done)
 	if from != nil {
 		d.noteGroup(to[0])
@@ -144,6 +147,14 @@ func (d *driver) afterStep(from, to []*position, done test) (refusals []string) 
 	return d.disabledIn(to)
 }
 
+// overdue returns an error if the deadline of go test is near.
+func (d *driver) overdue() error {
+	if d.ctx.Err() == nil {
+		return nil
+	}
+	return deadlineError(english.Count(d.tests, "test") + " with " + english.Count(d.steps, "step"))
+}
+
 // extraSteps is the number of random steps after each planned test. They can reveal that its
 // last step damaged state which read does not show.
 const extraSteps = 2
@@ -151,8 +162,8 @@ const extraSteps = 2
 // runCover runs the tests of every transition.
 func (d *driver) runCover() (failed *failure, err error) {
 	limits := testgen.Limits{MaxStates: int(min(cmp.Or(d.options.explore.MaxStates, testgen.DefaultMaxStates), math.MaxInt32)), Memory: explorer.DefaultMemory().Bytes}
-	d.graph, err = testgen.Explore(d.t.Context(), d.model, limits)
-	abortOn(err)
+	d.graph, err = testgen.Explore(d.ctx, d.model, limits)
+	abortOn(cmp.Or(d.overdue(), err))
 	for _, a := range d.graph.Actions() {
 		d.refusals.Add(a)
 	}

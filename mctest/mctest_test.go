@@ -54,6 +54,10 @@ func TestSound(t *testing.T) {
 const child = "MCTEST_CHILD"
 
 func TestChild(t *testing.T) {
+	if kind, isLedger := strings.CutPrefix(os.Getenv(child), "ledger "); isLedger {
+		checkLedger(t, kind)
+		return
+	}
 	switch os.Getenv(child) {
 	case "":
 		t.Skip("is run by the others")

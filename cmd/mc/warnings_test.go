@@ -24,6 +24,7 @@ Step == job' = [job EXCEPT ![IF N = 1 THEN "retrys" ELSE "retries"] = N, !.phase
 Next == Step
 Idle == job.phase = 7 /\ UNCHANGED job
 Either == Step \/ Idle
+Early == job.phase = 0
 Few == job.retries < 2
 Defined == 1 \div (1 - job.phase) > 0
 TypeOK == job \in [retries : 0..1, phase : 0..1]
@@ -37,6 +38,8 @@ var warningFiles = map[string]string{
 	"Job.cfg":      jobConfig,
 	"value.cfg":    jobConfig + " Unused = 1",
 	"idle.cfg":     "INIT Init NEXT Either INVARIANT Few CONSTANT N = 0",
+	"bound.cfg":    "INIT Init NEXT Either INVARIANT Few CONSTRAINT Early CONSTANT N = 0",
+	"bound.yaml":   "name: bound\nmodel: Job.tla\nconfig: bound.cfg\n",
 	"Bare.tla":     "---- MODULE Bare ----\nCONSTANT N\nVARIABLE x\nInit == x = N\nNext == x' = 1 /\\ UNCHANGED x\n====\n",
 	"Bad.tla":      "---- MODULE Bad ----\nInit == (\n====\n",
 	"clean.yaml":   "name: clean\nmodel: Job.tla\nset: {N: 0}\n",
@@ -86,6 +89,7 @@ func TestEveryWarningReachesEveryView(t *testing.T) {
 		"proof":             {args: "proof.yaml", want: valueWarning},
 		"search":            {args: "idle.yaml", want: "were never possible"},
 		"search in a suite": {args: "idle.yaml clean.yaml", want: "were never possible"},
+		"constraint":        {args: "bound.yaml clean.yaml", want: "were never possible in any explored state: Idle"},
 		"step":              {args: "crash.yaml", want: "power-failure"},
 		"key":               {args: "limits.yaml", want: "limits have no effect"},
 		"flag":              {args: "elr.yaml --max-depth 3", want: "has no effect because s is a script"},

@@ -186,13 +186,13 @@ func (c *conformity[S]) state(s S, add func(S)) string {
 	if where := c.stray(&kept); where != "" {
 		return fmt.Sprintf("Widest lacks a bit of %s; widen it", where)
 	}
-	first, changed := c.steps(s)
+	first, writer := c.steps(s)
 	if c.over != "" {
 		return c.over
 	}
 	second, _ := c.steps(s)
-	if changed {
-		return "Expand changed the state it was given"
+	if writer != "" {
+		return "Expand changed the state it was given, in rule " + writer
 	}
 	if !slices.Equal(first, second) {
 		return "Expand gave different successors the second time"
@@ -245,8 +245,8 @@ func (c *conformity[S]) step(s *S, step *model.Transition[S]) string {
 	return ""
 }
 
-// steps are the transitions out of a state.
-func (c *conformity[S]) steps(s S) (list []model.Transition[S], changed bool) {
+// steps are the transitions out of a state. The writer is the first rule that modifies that state, if any.
+func (c *conformity[S]) steps(s S) (list []model.Transition[S], writer string) {
 	before := s
 	sink := model.NewSteps(func(a model.Action, n *S) {
 		list = append(list, model.Transition[S]{Action: a, After: *n})
@@ -254,11 +254,14 @@ func (c *conformity[S]) steps(s S) (list []model.Transition[S], changed bool) {
 	for i := range c.single {
 		c.doing = "rule " + c.m.Rules[i].Name
 		c.single[i].Expand(&s, sink)
+		if writer == "" && s != before {
+			writer = c.m.Rules[i].Name
+		}
 	}
 	if rule, complaint := sink.Overflowed(); complaint != "" {
 		c.over = fmt.Sprintf("rule %s: %s", c.m.Rules[rule].Name, complaint)
 	}
-	return list, s != before
+	return list, writer
 }
 
 // judge asks every property once, for the panics that it may have.

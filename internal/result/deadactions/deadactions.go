@@ -1,0 +1,34 @@
+// Package deadactions names the actions that were never possible in a search.
+package deadactions
+
+import (
+	"mc/explorer"
+	"mc/internal/core"
+)
+
+// Finished reports whether a search of sys has expanded every state within the model's constraints.
+// Only such a search shows that an action is dead.
+func Finished(sys *core.System, r *explorer.Result[core.State]) bool {
+	hasStatesLeft := r.Cut.Frontier > 0 // The model has ended the search.
+	followsOneDraw := sys.Source != nil && sys.Source.Draws
+	return r.Exhaustive || r.Complete && r.Restriction == "" && !hasStatesLeft && !followsOneDraw
+}
+
+// Of returns the dead actions of a finished search, except those that its constants disable.
+// A step counts even if a constraint excludes it, so such an action is not dead.
+func Of(actions []explorer.ActionCount) (names []string) {
+	for _, a := range actions {
+		if a.Fired == 0 && !a.Absent {
+			names = append(names, a.Rule)
+		}
+	}
+	return names
+}
+
+// AnyState is the scope of a warning about one search.
+const AnyState = "in any explored state"
+
+// Warning returns the sentence for a list of dead actions.
+func Warning(scope, list string) string {
+	return "these actions were never possible " + scope + ": " + list
+}
