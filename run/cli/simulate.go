@@ -53,7 +53,7 @@ type simulateCommand struct {
 	ActionFirst bool        `help:"For a TLA+ module, choose an action first and evaluate only that action. This is faster, but a seed gives different walks. mc chooses by name, whereas TLC also distinguishes constant arguments, so the two can find different bugs."`
 	KeepGoing   bool        `help:"Run all the walks, to collect statistics. By default, mc stops as soon as it has a result for every property."`
 	Workers     int         `placeholder:"N" help:"Number of worker threads. Results are the same for any number. Default: one per CPU."`
-	Strict      bool        `help:"Fail if the result has an omission, such as a waived property or a stale PlusCal translation."`
+	Strict      bool        `help:"Fail if the result has an omission, such as a waived property or a stale PlusCal translation. An unknown string in a setting is only a warning."`
 
 	JSON    bool   `name:"json" help:"Print JSON (schema mc.simulation/1)."`
 	Output  string `short:"o" placeholder:"FILE" help:"Write the first counterexample to FILE. The extension selects the format."`
