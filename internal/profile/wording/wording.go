@@ -26,6 +26,7 @@ type Vocabulary struct {
 	Behaviors, Causes, Fixes, Features map[string]string
 
 	Stalls map[string]Stall // by liveness property
+	Rows   map[string]Row   // by property; a stored matrix has no model, so it cannot use the profile
 
 	Findings []Finding
 	Diagram  Diagram
@@ -33,6 +34,12 @@ type Vocabulary struct {
 
 	// Setup, if set, summarizes a run's version and main constants in one line.
 	Setup func(values map[string]string) string
+}
+
+// Row is the one row in which the text of a matrix shows several properties.
+type Row struct {
+	Title      string
+	Properties []string // the main one comes first
 }
 
 // Stall describes a liveness property in complete sentences.
