@@ -132,3 +132,62 @@ func TestFewFiles(t *testing.T) {
 		t.Errorf("%v:\n%s", err, out)
 	}
 }
+
+// writeFiles writes texts by name into a new directory.
+func writeFiles(t *testing.T, texts map[string]string) (dir string) {
+	t.Helper()
+	dir = t.TempDir()
+	for name, text := range texts {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o666); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return dir
+}
+
+// TestFinishedSearchesLeaveMemory runs searches that each fit the limit, and together need several times as much.
+func TestFinishedSearchesLeaveMemory(t *testing.T) {
+	testtier.Long(t)
+	const (
+		module = `---- MODULE Log ----
+EXTENDS Naturals, Sequences
+CONSTANTS Length, Most
+VARIABLE log
+Init == log = <<>>
+Next == Len(log) < Length /\ \E v \in 1..4 : log' = Append(log, [value |-> v, at |-> Len(log)])
+Short == \/ Len(log) <= Most
+         \/ \E i \in DOMAIN log : log[i].value < 4
+====`
+		config                 = "INIT Init NEXT Next INVARIANT Short CHECK_DEADLOCK FALSE CONSTANTS Length = %d Most = %d"
+		limit, moduleAllowance = 32 << 20, 26 << 20
+	)
+	suite := func(specs, length, most int) map[string]string {
+		files := map[string]string{"Log.tla": module}
+		for i := range specs {
+			files[fmt.Sprintf("Log%d.cfg", i)] = fmt.Sprintf(config, length, most)
+		}
+		return files
+	}
+	controlled := suite(1, 8, 8)
+	controlled["log.yaml"] = "model: Log.tla\nconfig: Log0.cfg\ncontrols:\n"
+	for i := range 12 {
+		controlled["log.yaml"] += fmt.Sprintf("  shorter-%d:\n    set: {Most: 7}\n", i)
+	}
+	for name, c := range map[string]struct {
+		files map[string]string
+		code  int
+	}{
+		"passing": {suite(12, 8, 8), 0}, "failing": {suite(12, 8, 7), 12}, "tiny": {suite(100, 1, 1), 0}, "controls": {controlled, 0},
+	} {
+		dir := writeFiles(t, c.files)
+		code, out, peak, mapped := peakOf(t, nil, "check", "-q", dir, "--cache", "off", "--workers", "1", "--jobs", "1", "--memory", "32MiB",
+			"--report", "junit="+filepath.Join(dir, "report.xml"))
+		if code != c.code {
+			t.Errorf("%s: exit code %d, want %d:\n%s", name, code, c.code, out)
+		}
+		t.Logf("%s: allocated %d MiB", name, (peak-mapped)>>20)
+		if most := allowed(limit) + moduleAllowance; peak-mapped > most {
+			t.Errorf("%s: %d MiB of memory, at most %d MiB are allowed", name, (peak-mapped)>>20, most>>20)
+		}
+	}
+}

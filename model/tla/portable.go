@@ -38,13 +38,7 @@ func (s *Spec) newCopy() (*core.System, error) {
 	resolved.Assumptions = nil
 	c := &Spec{path: s.path, options: s.options, resolved: &resolved}
 	var loaded atomic.Bool
-	if print := s.options.Print; print != nil {
-		c.options.Print = func(text string) {
-			if loaded.Load() {
-				print(text)
-			}
-		}
-	}
+	c.options.Print = printAfter(&loaded, s.options.Print)
 	if err := c.compile(func() bool { return false }); err != nil {
 		return nil, publicError(err)
 	}

@@ -78,11 +78,17 @@ func (q Request) readsProtocolOf(other Request) bool {
 	return true
 }
 
+// A failedSpec is a spec that has found an error in a reachable state.
+type failedSpec struct {
+	name, finding string
+	request       *Request
+}
+
 // runAfter checks a request, unless one of the failed specs has a trace of a protocol that the request reads.
-func (c *Checker) runAfter(ctx context.Context, q Request, failed []Result) Result {
+func (c *Checker) runAfter(ctx context.Context, q Request, failed []failedSpec) Result {
 	for _, earlier := range failed {
-		if finding := earlier.finding(); finding != "" && q.readsProtocolOf(*earlier.Request) {
-			return skip(q, fmt.Errorf("skipped, because %s has %s", earlier.Name, finding))
+		if q.readsProtocolOf(*earlier.request) {
+			return skip(q, fmt.Errorf("skipped, because %s has %s", earlier.name, earlier.finding))
 		}
 	}
 	if isSearch(q) {
@@ -122,6 +128,6 @@ func skip(q Request, reason error) Result {
 
 func (q Request) proofRequest() prove.Request {
 	p := *q.Proof
-	p.Strict = q.Strict
+	p.Strict, p.Module = q.Strict, registry.Module(q.Entry)
 	return p
 }

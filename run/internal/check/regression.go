@@ -138,7 +138,8 @@ func (q Request) provesPropertyOf(f *traces.File) bool {
 	if isSearch(q) || !q.recorded(f) || q.Proof.AcceptsBounds || len(q.Spec.Expect) > 0 {
 		return false
 	}
-	return slices.Contains(q.Proof.Module.Invariants(), f.Property.Name) && hasSourceOf(q.Proof.Module, f)
+	module := registry.Module(q.Entry)
+	return slices.Contains(module.Invariants(), f.Property.Name) && hasSourceOf(module, f)
 }
 
 // hasSourceOf reports whether a specification has the files and the constants of a trace, and no further settings.

@@ -31,11 +31,8 @@ func NewResults(targets []load.Target) *Results {
 	for _, t := range targets {
 		r := pipeline.Result{Name: t.Spec.Name, File: filetree.Existing(t.Spec.File()), Skipped: true, Failed: "not run: mc exited before it reached this spec"}
 		r.Line = linesOf(t.Spec, nil)
-		if module := registry.Module(t.Entry); module != nil {
-			r.Definition = func(property string) (string, int) {
-				at, _ := module.Position(property)
-				return at.File, at.Line
-			}
+		if specfile.IsModule(t.Spec.Model) {
+			r.Definition = definitionsOf(t.Entry)
 		}
 		r.Log = t.Warnings
 		if results.index[t.Spec] = len(results.list); t.Fallback != nil {
@@ -44,6 +41,17 @@ func NewResults(targets []load.Target) *Results {
 		results.list = append(results.list, r)
 	}
 	return results
+}
+
+// definitionsOf returns the function Definition of a result. It does not keep the module in memory.
+func definitionsOf(entry registry.Entry) func(property string) (file string, line int) {
+	return func(property string) (string, int) {
+		var at tla.Position
+		if module := registry.Module(entry); module != nil {
+			at, _ = module.Position(property)
+		}
+		return at.File, at.Line
+	}
 }
 
 // OfLoadError returns a failure for each invalid spec, at the line of its error.

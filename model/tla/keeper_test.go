@@ -1,0 +1,62 @@
+package tla_test
+
+import (
+	"os"
+	"runtime"
+	"testing"
+	"weak"
+
+	"mc/explorer"
+	"mc/internal/core"
+	"mc/model/tla"
+)
+
+func specOf(k core.Keeper) *tla.Spec { return must(k.Get()).(*tla.Spec) }
+
+func isInMemory(spec weak.Pointer[tla.Spec]) bool {
+	runtime.GC()
+	return spec.Value() != nil
+}
+
+func TestReleasedSpecificationLoadsAgain(t *testing.T) {
+	path := writeEffects(t, `VARIABLE x; ASSUME PrintT("loading"); Init == x = 0; Next == x' = (x + 1) % 5 /\ (x = 2 => PrintT("searching"))`, "")
+	var printed []string
+	template := must(tla.Load(path, tla.Options{Print: func(text string) { printed = append(printed, text) }})).Template()
+	first, digest := weak.Make(specOf(template.Keeper)), specOf(template.Keeper).Digest()
+	if template.Keeper.Release(); isInMemory(first) {
+		t.Error("the released specification is still in memory")
+	}
+	if err := os.WriteFile(path, []byte("not a module"), 0o666); err != nil {
+		t.Fatal(err)
+	}
+
+	template.Keeper.Hold()
+	second := weak.Make(specOf(template.Keeper))
+	if !isInMemory(second) {
+		t.Fatal("the held specification has left memory")
+	}
+	if spec := second.Value(); spec.Digest() != digest || spec.Assumptions() != 1 {
+		t.Errorf("the second load has another digest, or %d assumptions", spec.Assumptions())
+	}
+	if r := must(explorer.CheckSystem(t.Context(), must(template.New(nil)), explorer.Options{Workers: 1})); r.States.Distinct != 5 {
+		t.Errorf("got %d states, want 5", r.States.Distinct)
+	}
+	if len(printed) != 2 || printed[1] != `"searching"` {
+		t.Errorf("got the output %q, want one line from loading and one from the search", printed)
+	}
+}
+
+func TestSpecificationWithEffectsIsOnlyDiscarded(t *testing.T) {
+	path := writeEffects(t, `VARIABLE x; ASSUME TLCSet(1, 3); Init == x = TLCGet(1); Next == UNCHANGED x`, "")
+	keeper := must(tla.Load(path, tla.Options{})).Template().Keeper
+	first := weak.Make(specOf(keeper))
+	if keeper.Release(); !isInMemory(first) {
+		t.Error("a search would lack the register that the assumption sets")
+	}
+	if keeper.Discard(); isInMemory(first) {
+		t.Error("the discarded specification is still in memory")
+	}
+	if _, found := specOf(keeper).Position("Next"); !found {
+		t.Error("the discarded specification cannot be described")
+	}
+}

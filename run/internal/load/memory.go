@@ -1,0 +1,66 @@
+package load
+
+// This file keeps the TLA+ specifications of a command out of memory while no search uses them.
+
+import (
+	"context"
+
+	"mc/internal/base/budget"
+	"mc/internal/core"
+	"mc/run/registry"
+)
+
+// keeperOf returns the Keeper of a TLA+ specification, or one that does nothing.
+func keeperOf(entry registry.Entry) core.Keeper {
+	if e, ok := entry.(interface{ Keeper() core.Keeper }); ok && e.Keeper() != nil {
+		return e.Keeper()
+	}
+	return noKeeper{}
+}
+
+type noKeeper struct{}
+
+func (noKeeper) Get() (any, error) { return nil, nil }
+func (noKeeper) Hold()             {}
+func (noKeeper) Release()          {}
+func (noKeeper) Discard()          {}
+
+// Keeper controls when the target's specification is in memory. It does nothing unless the request has Releases.
+func (t *Target) Keeper() core.Keeper {
+	if !t.releases {
+		return noKeeper{}
+	}
+	return keeperOf(t.Entry)
+}
+
+// Keeper controls when the control's specification is in memory.
+func (c Control) Keeper() core.Keeper { return keeperOf(c.Entry) }
+
+// A waitingRoom is the memory for the specifications that are loaded before their search.
+// It saves a small suite from loading each of them twice.
+type waitingRoom struct{ bytes int64 }
+
+func newWaitingRoom(ctx context.Context) *waitingRoom {
+	const most, share = 64 << 20, 32
+	if memory := budget.Memory(ctx); memory > 0 {
+		return &waitingRoom{int64(min(most, memory/share))}
+	}
+	return &waitingRoom{most}
+}
+
+// admit releases the specification of an entry unless it fits. A nil waitingRoom admits every one.
+func (w *waitingRoom) admit(entry registry.Entry) {
+	const emptyModuleBytes = 4 << 20
+	if w == nil {
+		return
+	}
+	module := registry.Module(entry)
+	if module == nil {
+		return
+	}
+	if bytes := emptyModuleBytes + module.System().SideData.Bytes(); bytes <= w.bytes {
+		w.bytes -= bytes
+	} else {
+		keeperOf(entry).Release()
+	}
+}
