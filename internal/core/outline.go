@@ -27,7 +27,6 @@ type Subaction struct {
 	Name  string
 	Range Range
 	Args  []model.Field
-	After Ptr
 }
 
 // Outline holds the details of a TLA+ specification that TLC's output formats need.

@@ -90,12 +90,27 @@ func (s *Spec) falseConstant(e *ir.Expr) (name string) {
 func (w *worker) subactions(s core.Ptr) (steps []core.Subaction, err error) {
 	defer w.endExpansion()
 	w.mute()
-	err = w.beginExpansion().Describe(w.state(s), func(step eval.Step, successor eval.State) bool {
-		own := step.Subaction
-		steps = append(steps, core.Subaction{Name: own.Name, Range: rangeOf(own.Span), Args: w.labelOf(*own).Args, After: pointerTo(slices.Clone(successor))})
+	err = w.beginExpansion().Describe(w.state(s), func(step eval.Step, _ eval.State) bool {
+		steps = append(steps, w.subactionOf(step))
 		return true
 	})
 	return steps, publicError(err)
+}
+
+// subactionTo implements core.Source.SubactionTo.
+func (w *worker) subactionTo(s, next core.Ptr) (first core.Subaction, found bool) {
+	defer w.endExpansion()
+	w.mute()
+	_ = w.beginExpansion().DescribeTo(w.state(s), eval.AnyAction, w.state(next), func(step eval.Step) bool {
+		first, found = w.subactionOf(step), true
+		return false
+	})
+	return first, found
+}
+
+func (w *worker) subactionOf(step eval.Step) core.Subaction {
+	own := step.Subaction
+	return core.Subaction{Name: own.Name, Range: rangeOf(own.Span), Args: w.labelOf(*own).Args}
 }
 
 // As gives mc's own packages the details of the error. See [errors.As].

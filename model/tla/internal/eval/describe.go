@@ -74,7 +74,7 @@ func (g *generator) step(n *node, p position, next testCode) testCode {
 		return nestedStep(step, body)
 	}
 	return func(m *Machine) bool {
-		if m.wanted != nil && m.wanted.action != step.action {
+		if m.wanted != nil && !m.wanted.allows(step.action) {
 			return true
 		}
 		m.step = step
@@ -93,13 +93,18 @@ type wantedStep struct {
 	successor State
 }
 
+// AnyAction takes the place of the index of an action in DescribeTo.
+const AnyAction = -1
+
+func (w *wantedStep) allows(action int) bool { return w.action == AnyAction || w.action == action }
+
 // DescribeTo is like Describe for the steps of one action from s to t. It skips
 // the other actions, and tests x' \in S without listing S.
 func (m *Machine) DescribeTo(s State, action int, t State, yield func(Step) bool) error {
 	m.wanted = &wantedStep{action, t}
 	defer func() { m.wanted = nil }()
 	return m.nextPlain(s, func(taken int, successor State) bool {
-		return taken != action || !slices.Equal(successor, t) || yield(m.describe(m.step))
+		return !m.wanted.allows(taken) || !slices.Equal(successor, t) || yield(m.describe(m.step))
 	})
 }
 

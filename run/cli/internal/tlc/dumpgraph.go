@@ -67,9 +67,13 @@ func (r *run) dumpGraph(ctx context.Context, out *report.Outcome) error {
 	}
 	return fileguard.Write(r.graph.file, func(w io.Writer) error {
 		g := &graphWriter{run: r, w: bufio.NewWriter(w), sys: r.system.Labelled(), numbers: map[string]int{}, targets: map[int]bool{}}
+		g.sys.StopWith(ctx)
 		g.stepper = g.sys.NewStepper(core.ReductionFor(r.spec.Symmetry == specfile.On))
 		g.writeHeader()
 		err := g.visit(ctx, depth)
+		if err != nil && ctx.Err() != nil {
+			return ctx.Err()
+		}
 		if out.First != "" && errors.As(err, new(*core.Failure)) { // The search ended before this error.
 			err = nil
 		}

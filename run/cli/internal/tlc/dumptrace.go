@@ -46,6 +46,9 @@ func prepareOutput(file string) error {
 }
 
 func (r *run) dumpTrace(f *traces.File) error {
+	if r.cutTrace {
+		return nil
+	}
 	if f == nil { // A postcondition has no counterexample.
 		return nil
 	}

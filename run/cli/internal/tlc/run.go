@@ -30,6 +30,7 @@ import (
 type run struct {
 	*options
 	printer
+	ctx   context.Context // ends at an interrupt
 	host  Host
 	began time.Time
 
@@ -41,11 +42,12 @@ type run struct {
 	userOutput   bytes.Buffer // for -userFile
 	nextProgress time.Duration
 	progressed   bool
+	cutTrace     bool // an interrupt has ended the printing of a trace
 }
 
 func runChecker(ctx context.Context, h Host, args []string) int {
 	o, err := parseOptions(h, args)
-	r := &run{options: o, host: h, began: time.Now(), nextProgress: min(3*time.Second, o.progressInterval()),
+	r := &run{options: o, ctx: ctx, host: h, began: time.Now(), nextProgress: min(3*time.Second, o.progressInterval()),
 		printer: printer{out: h.Out, tool: o.tool || slices.Contains(args, "-tool"), noWarnings: o.noWarnings, suppressed: o.suppressed}}
 	switch {
 	case err != nil:
@@ -58,10 +60,13 @@ func runChecker(ctx context.Context, h Host, args []string) int {
 	r.printBanner()
 	code, err := r.execute(ctx)
 	if ctx.Err() != nil && (code == 0 || errors.Is(err, context.Canceled)) {
-		return 130 // Clients recognize an interrupted run by its missing last message.
+		return exitInterrupted
 	}
 	if err != nil {
 		code = r.printError(err)
+	}
+	if r.cutTrace {
+		return exitInterrupted
 	}
 	if o.userFile != "" && r.userOutput.Len() > 0 {
 		if err := fileguard.WriteBytes(o.userFile, r.userOutput.Bytes()); err != nil {

@@ -4,7 +4,6 @@ package tlc
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"mc/internal/core"
@@ -22,7 +21,7 @@ func (r *run) action(rule string) core.Definition {
 }
 
 // subactions returns the steps of a trace, followed by the step that closes its cycle, if any.
-// A step that cannot be evaluated again keeps the name that the trace gives it.
+// A step that cannot be evaluated again before an interrupt keeps the name that the trace gives it.
 func (r *run) subactions(f *traces.File) (steps []core.Subaction) {
 	var names []string
 	for _, e := range f.Steps {
@@ -43,10 +42,13 @@ func (r *run) subactions(f *traces.File) (steps []core.Subaction) {
 	if cycle {
 		states = append(states, states[f.Loop.To])
 	}
+	sys := r.system.ForWorker()
+	sys.StopWith(r.ctx)
 	for i := range min(len(steps), len(states)-1) {
-		candidates, _ := r.system.Source.Subactions(states[i].Ptr()) // The step may precede an error.
-		if k := slices.IndexFunc(candidates, func(s core.Subaction) bool { return r.system.State(s.After) == states[i+1] }); k >= 0 {
-			steps[i] = candidates[k]
+		if step, found := sys.Source.SubactionTo(states[i].Ptr(), states[i+1].Ptr()); found {
+			steps[i] = step
+		} else if r.ctx.Err() != nil {
+			break
 		}
 	}
 	return steps

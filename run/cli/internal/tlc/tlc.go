@@ -41,4 +41,6 @@ const (
 	exitUsage  = 1
 	exitSystem = 153
 	exitOther  = 255
+
+	exitInterrupted = 130 // Clients recognize an interrupted run by its missing last message.
 )

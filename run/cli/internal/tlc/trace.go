@@ -55,10 +55,15 @@ func (r *run) printBehavior(f *traces.File) {
 	r.printStates(f)
 }
 
+// printStates prints a trace until an interrupt arrives. An interrupt that has ended the search does not count.
 func (r *run) printStates(f *traces.File) {
 	var before []model.Field
+	wasInterrupted := r.ctx.Err() != nil
 	steps := r.subactions(f)
 	for i := range f.States() {
+		if r.cutTrace = r.cutTrace || !wasInterrupted && r.ctx.Err() != nil; r.cutTrace {
+			return
+		}
 		action, all := "<Initial predicate>", r.fields(f.Frame(i).View)
 		shown := all
 		if i > 0 {

@@ -4,7 +4,6 @@ package tlc
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"sync"
 
@@ -32,7 +31,9 @@ func (r *run) walkWriter() func(*core.System, uint64, *core.Path) error {
 					seconds.Delete(earlier)
 				}
 			}
-			second = sys.ForWorker()
+			worker := sys.ForWorker()
+			worker.StopWith(r.ctx)
+			second = worker
 			seconds.Store(sys, second)
 		}
 		return r.writeWalk(second.(*core.System), walk, path)
@@ -62,12 +63,10 @@ func (r *run) writeWalk(sys *core.System, walk uint64, path *core.Path) error {
 		}
 		rule := sys.Rules[step.Action.Rule].Name
 		action := core.Subaction{Name: rule, Range: r.action(rule).Body}
-		var candidates []core.Subaction
 		if r.canRepeatSteps() {
-			candidates, _ = sys.Source.Subactions(before.Ptr()) // The step may precede an error.
-		}
-		if k := slices.IndexFunc(candidates, func(s core.Subaction) bool { return sys.State(s.After) == step.After }); k >= 0 {
-			action = candidates[k]
+			if named, found := sys.Source.SubactionTo(before.Ptr(), step.After.Ptr()); found {
+				action = named
+			}
 		}
 		add(action, step.After)
 		before = step.After
