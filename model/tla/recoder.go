@@ -54,6 +54,8 @@ type history struct {
 	layouts int
 	refusal string // why the search uses the original System
 	final   bool   // the search will not compile again
+	dropped bool   // a review has dropped code that a larger sample may improve
+	handles int    // the number of variables that are not flat in the last layout
 
 	frontier uint64    // of the previous level
 	since    milestone // where the current measurement began
@@ -98,6 +100,11 @@ func (r *recoder) Recode(p core.Progress) *core.Recoding {
 	lostPerState := float64(now.work-r.metered.work) / float64(max(1, now.states-r.metered.states))
 	r.frontier, r.metered, r.lost = p.Frontier, now, r.lost+now.work-r.metered.work
 	switch {
+	case r.dropped:
+		if now.states >= r.reviewAt {
+			r.reviewAt = reviewGrowth * now.states
+			r.flatten(p, remaining)
+		}
 	case previous == nil:
 		if r.perState > 0 && r.perState < 2*conversionWork {
 			r.refusal = "the evaluator does too little work per state to gain from them."
@@ -198,6 +205,39 @@ func (r *recoder) compile(p core.Progress, budget, sampling int64) {
 	}
 }
 
+// flatten extends the sample, and compiles the model again if more variables are then flat.
+// A small sample often cannot tell that a set has few possible elements.
+func (r *recoder) flatten(p core.Progress, remaining int64) {
+	const samplingShare = 128 // of the work that the original System would have needed so far
+	if !r.mayFlatten(p) || remaining < 2*budgetShare*r.cost+2*conversionOf(p) {
+		return
+	}
+	var c *compilation
+	budget := remaining / budgetShare
+	err := eval.Catch(func() {
+		layout := r.sample(p, r.effortWithin(r.metered.states*r.perState/samplingShare, p), flat.Variation{})
+		if layout != nil && len(layout.WithHandles()) < r.handles {
+			c = r.newCompilation(layout, budget)
+		}
+	})
+	if errors.Is(err, eval.ErrCancelled) {
+		r.cost = budget // The next attempt must wait for a larger budget.
+	}
+	if err != nil || c == nil {
+		return
+	}
+	if p.Fits != nil && !p.Fits(c.system()) { // A conversion would end the search, and the states only become more.
+		r.handles = 0
+		return
+	}
+	r.cost = c.program.Cost() + r.sampler.cost
+	r.adopt(p, c)
+}
+
+// mayFlatten reports whether a larger sample could improve the last layout. A simulation
+// stores no states from which to take one.
+func (r *recoder) mayFlatten(p core.Progress) bool { return r.handles > 0 && p.Planned == 0 }
+
 // sample extends the sample of the states, and returns a layout for it or nil.
 func (r *recoder) sample(p core.Progress, e effort, v flat.Variation) *flat.Layout {
 	if r.sampler == nil {
@@ -222,13 +262,14 @@ func (r *recoder) adopt(p core.Progress, c *compilation) {
 	}
 	r.current, r.layouts, r.perState = c, r.layouts+1, cmp.Or(r.perState, t.work/max(1, t.states))
 	r.reviewAt = r.metered.states + r.warmUpStates()
+	r.dropped, r.handles = false, len(c.program.Layout().WithHandles())
 }
 
 // warmUpStates returns the number of states in which new code can fill its tables before a review.
 func (r *recoder) warmUpStates() int64 { return max(1, r.cost/max(1, r.perState)) }
 
-// review returns to the original System if the compiled code leaves much of
-// the work to the evaluator. It is given the work that the original System would still need.
+// review replaces the compiled code if it leaves much of the work to the evaluator. It tries a better
+// layout before it returns to the original System. It is given the work that the original System would still need.
 // It fails if the code, which the search has already used, gives other results than the evaluator.
 func (r *recoder) review(p core.Progress, remaining int64) error {
 	r.reviewAt = reviewGrowth * r.metered.states
@@ -236,24 +277,40 @@ func (r *recoder) review(p core.Progress, remaining int64) error {
 	if len(r.current.program.Layout().WithHandles()) > 0 {
 		share = maxResidueWithHandles
 	}
-	switch t := r.sampler.try(p, r.current, r.current, reviewStates); {
+	reviewed := r.current
+	switch t := r.sampler.try(p, reviewed, reviewed, reviewStates); {
 	case t.differs:
 		return core.ErrRecoding
 	case float64(t.residue) <= share*float64(t.work):
-	case remaining > conversionOf(p) && (p.Fits == nil || p.Fits(r.original)):
-		r.stop("the compiled code left too much work to the evaluator")
+		return nil
+	}
+	r.flatten(p, remaining)
+	const reason = "the compiled code left too much work to the evaluator"
+	canReturn := remaining > conversionOf(p) && (p.Fits == nil || p.Fits(r.original))
+	switch {
+	case r.current != reviewed || !canReturn:
+	case r.mayFlatten(p):
+		r.drop(reason)
+	default:
+		r.stop(reason)
 	}
 	return nil
 }
 
 // stop returns to the original System for the rest of the search.
 func (r *recoder) stop(reason string) {
+	r.drop(reason)
+	r.sampler, r.final = nil, true
+}
+
+// drop returns to the original System, and keeps the sample for a later attempt.
+func (r *recoder) drop(reason string) {
 	if r.refusal = reason + "."; r.current != nil {
 		for _, note := range r.current.program.Notes() {
 			r.refusal += " " + note + "."
 		}
 	}
-	r.current, r.sampler, r.final = nil, nil, true
+	r.current, r.dropped = nil, true
 }
 
 // symmetry returns the group by which the search reduces its states, or nil.
