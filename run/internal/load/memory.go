@@ -40,8 +40,14 @@ func (c Control) Keeper() core.Keeper { return keeperOf(c.Entry) }
 // It saves a small suite from loading each of them twice.
 type waitingRoom struct{ bytes int64 }
 
-func newWaitingRoom(ctx context.Context) *waitingRoom {
+// emptyModuleBytes estimates the memory of a loaded specification, apart from its values.
+const emptyModuleBytes = 4 << 20
+
+func newWaitingRoom(ctx context.Context, specs int) *waitingRoom {
 	const most, share = 64 << 20, 32
+	if specs > 4*most/emptyModuleBytes { // The room would save little.
+		return new(waitingRoom)
+	}
 	if memory := budget.Memory(ctx); memory > 0 {
 		return &waitingRoom{int64(min(most, memory/share))}
 	}
@@ -50,7 +56,6 @@ func newWaitingRoom(ctx context.Context) *waitingRoom {
 
 // admit releases the specification of an entry unless it fits. A nil waitingRoom admits every one.
 func (w *waitingRoom) admit(entry registry.Entry) {
-	const emptyModuleBytes = 4 << 20
 	if w == nil {
 		return
 	}
