@@ -169,7 +169,7 @@ Short == \/ Len(log) <= Most
 		return files
 	}
 	controlled := suite(1, 8, 8)
-	controlled["log.yaml"] = "model: Log.tla\nconfig: Log0.cfg\ncontrols:\n"
+	controlled["log.yaml"] = "name: log\nmodel: Log.tla\nconfig: Log0.cfg\ncontrols:\n"
 	for i := range 12 {
 		controlled["log.yaml"] += fmt.Sprintf("  shorter-%d:\n    set: {Most: 7}\n", i)
 	}
