@@ -324,6 +324,7 @@ func (d *depthFirst) result() (*Result[core.State], error) {
 		return nil, err
 	}
 	r.Encoding = s.m.EncodingNotes(nil, onlyBreadthFirst)
-	r.Values = s.sampleValues(s.m, d.set.Len(), func(number uint64) ([]uint64, error) { return d.state(number), nil })
+	read := func(number uint64) ([]uint64, error) { return d.state(number), nil }
+	r.Values, r.Bottlenecks = s.sampleValues(s.m, d.set.Len(), read), s.bottlenecks(r.States, read)
 	return s.conclude(r, nil), nil
 }

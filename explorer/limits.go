@@ -24,7 +24,7 @@ func (s *search) watch(ctx context.Context, measure func(*Progress)) (stop func(
 		p := s.progress.snapshot(before, now.Sub(last))
 		before, last = p.States, now
 		if s.opt.Progress != nil {
-			p.Elapsed = time.Since(s.started)
+			p.Elapsed, p.Slow = time.Since(s.started), s.isSlow(p)
 			measure(&p)
 			s.opt.Progress(p)
 			s.progress.reported.Store(&p)

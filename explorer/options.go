@@ -125,6 +125,7 @@ type Progress struct {
 	Elapsed   time.Duration // since the start
 	Doing     string        // what the search waits for, in a word or two; empty while it expands states
 	Violated  string        // the first safety property for which the search has a counterexample, or empty
+	Slow      bool          // one formula of a TLA+ specification makes the search slow; see Result.Bottlenecks
 }
 
 // Shortest tells whether traces will be as short as any.

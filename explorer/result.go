@@ -36,6 +36,10 @@ type Result[S comparable] struct {
 	Cut       Cut
 	Values    *VariableCounts // nil unless a limit stopped the search of a TLA+ specification
 
+	// Bottlenecks has at most two sentences on a TLA+ search that was stopped or had Options.Coverage.
+	// They name the values that keep growing, and the expression that takes most of the work.
+	Bottlenecks []string
+
 	Store                string
 	CollisionProbability float64
 	Workers              int

@@ -128,6 +128,7 @@ func (w *flatWorker) newViewKey() (viewKey func(key, state []uint64), words int)
 		}
 		evaluated := false
 		for i, at := range w.view.places {
+			w.account = otherAccount
 			v, ok := w.machine.Component(i, state)
 			if !ok {
 				if !evaluated {

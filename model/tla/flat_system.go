@@ -23,6 +23,7 @@ type compilation struct {
 	reduction core.Reduction
 	view      *flatView
 	program   *flat.Program
+	ledger    ledger
 
 	work atomic.Int64               // that the workers have reported
 	busy atomic.Pointer[flatWorker] // the first worker that expanded a state
@@ -54,6 +55,8 @@ type flatWorker struct {
 	listed   flat.Successors
 	decoded  [2]eval.State
 	stop     func() bool // may be nil
+	account  int         // of the code that is running
+	charged  int64       // the weighted work that the ledger has
 	reported int64       // the work that the compilation has counted
 	_        [16]uint64
 }
@@ -70,11 +73,15 @@ func (c *compilation) newWorker(base *core.System) *flatWorker {
 func (w *flatWorker) poll() bool {
 	work := w.machine.Work()
 	w.work.Add(work - w.reported)
-	w.reported = work
+	weighted := w.machine.WeightedWork()
+	w.ledger.charge(w.account, weighted-w.charged)
+	w.reported, w.charged = work, weighted
 	return w.stop != nil && w.stop()
 }
 
-func (w *flatWorker) markBusy() {
+// beginExpansion notes that w is about to run the next-state relation.
+func (w *flatWorker) beginExpansion() {
+	w.account = nextAccount
 	if w.busy.Load() == nil {
 		w.busy.Store(w)
 	}
@@ -111,7 +118,10 @@ func (w *flatWorker) system() *core.System {
 	}
 	sys.SetNext(func(s core.Ptr, emit func(model.Action, core.Ptr)) error { return w.next(allActions, s, emit) })
 	sys.NextOf = w.next
-	sys.Refute = func(s core.Ptr, refuted []bool) { w.machine.Refute(w.packed(s), refuted) }
+	sys.Refute = func(s core.Ptr, refuted []bool) {
+		w.account = nextAccount
+		w.machine.Refute(w.packed(s), refuted)
+	}
 	if !slices.ContainsFunc(sys.Rules, func(r core.Rule) bool { return r.Absent }) {
 		sys.ListNext = w.listNext
 	}
@@ -159,10 +169,13 @@ func (w *flatWorker) encode(words []uint64, s core.Ptr) core.Ptr {
 }
 
 // convert runs a conversion, which fails only if the table of values is full.
-func (w *flatWorker) convert(conversion func()) { failOn(catch(w.spec.resolved.Next.Span, conversion)) }
+func (w *flatWorker) convert(conversion func()) {
+	w.account = otherAccount
+	failOn(catch(w.spec.resolved.Next.Span, conversion))
+}
 
 func (w *flatWorker) next(action int, s core.Ptr, emit func(model.Action, core.Ptr)) error {
-	w.markBusy()
+	w.beginExpansion()
 	out := w.spare
 	if w.spare = nil; out == nil {
 		out = new(flat.Successors)
@@ -179,7 +192,7 @@ func (w *flatWorker) next(action int, s core.Ptr, emit func(model.Action, core.P
 }
 
 func (w *flatWorker) listNext(s core.Ptr) ([]uint64, []uint16, bool) {
-	w.markBusy()
+	w.beginExpansion()
 	ok := w.machine.Next(w.packed(s), &w.listed)
 	return w.listed.States, w.listed.Actions, ok
 }
@@ -197,8 +210,9 @@ func (w *flatWorker) originalNext(action int, s core.Ptr, emit func(model.Action
 }
 
 func (w *flatWorker) stateTest(formulas []*eval.Formula, original func(core.Ptr) bool) func(core.Ptr) bool {
-	predicate := w.program.Conjunction(formulas)
+	predicate, account := w.program.Conjunction(formulas), w.spec.accountOf(formulas)
 	return func(s core.Ptr) bool {
+		w.account = account
 		if holds, ok := w.machine.Holds(predicate, w.packed(s), nil); ok {
 			return holds
 		}
@@ -207,8 +221,9 @@ func (w *flatWorker) stateTest(formulas []*eval.Formula, original func(core.Ptr)
 }
 
 func (w *flatWorker) stepTest(formulas []*eval.Formula, original func(before, after core.Ptr) bool) func(before, after core.Ptr) bool {
-	predicate := w.program.Conjunction(formulas)
+	predicate, account := w.program.Conjunction(formulas), w.spec.accountOf(formulas)
 	return func(before, after core.Ptr) bool {
+		w.account = account
 		if holds, ok := w.machine.Holds(predicate, w.packed(before), w.packed(after)); ok {
 			return holds
 		}
@@ -220,9 +235,10 @@ func (w *flatWorker) stepTest(formulas []*eval.Formula, original func(before, af
 func (w *flatWorker) replaceProperty(p *core.Property) {
 	original := *p
 	formulas, known := w.spec.formulasOf(p.Name)
-	predicate := w.program.Conjunction(formulas)
+	predicate, account := w.program.Conjunction(formulas), w.spec.accountOf(formulas)
 	if original.State != nil {
 		p.State = func(s core.Ptr) error {
+			w.account = account
 			if holds, ok := w.machine.Holds(predicate, w.packed(s), nil); holds && ok && known {
 				return nil
 			}
@@ -231,12 +247,14 @@ func (w *flatWorker) replaceProperty(p *core.Property) {
 	}
 	if original.Goal != nil {
 		p.Goal = func(s core.Ptr) bool {
+			w.account = account
 			holds, ok := w.machine.Holds(predicate, w.packed(s), nil)
 			return !(holds && ok && known) && original.Goal(w.decode(0, s))
 		}
 	}
 	if original.Step != nil {
 		p.Step = func(before core.Ptr, a model.Action, after core.Ptr) error {
+			w.account = account
 			if holds, ok := w.machine.Holds(predicate, w.packed(before), w.packed(after)); holds && ok && known {
 				return nil
 			}

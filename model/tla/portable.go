@@ -31,15 +31,25 @@ func (s *Spec) unportable() string {
 	return ""
 }
 
-// newCopy compiles s again, with an empty table of values. The copy does not check the
-// assumptions, and repeats neither the output of loading nor a warning.
-func (s *Spec) newCopy() (*core.System, error) {
+// newCopy implements core.System.NewCopy. The copy repeats no warning.
+func (w *worker) newCopy() (*core.System, error) {
+	c, err := w.spec.copyWith(w.spec.options, func() bool { return false })
+	if err != nil {
+		return nil, err
+	}
+	c.program.ShareWarnings(w.spec.program)
+	return c.systemWith(w.ledger), nil
+}
+
+// copyWith compiles s again, with an empty table of values. The copy does not check the
+// assumptions, and does not repeat the output of loading.
+func (s *Spec) copyWith(o Options, cancelled func() bool) (*Spec, error) {
 	resolved := *s.resolved
 	resolved.Assumptions = nil
-	c := &Spec{path: s.path, options: s.options, resolved: &resolved}
+	c := &Spec{path: s.path, options: o, resolved: &resolved}
 	var loaded atomic.Bool
-	c.options.Print = printAfter(&loaded, s.options.Print)
-	if err := c.compile(func() bool { return false }); err != nil {
+	c.options.Print = printAfter(&loaded, o.Print)
+	if err := c.compile(func() bool { return !loaded.Load() && cancelled() }); err != nil {
 		return nil, publicError(err)
 	}
 	known := s.dataFiles()
@@ -49,9 +59,8 @@ func (s *Spec) newCopy() (*core.System, error) {
 		}
 	}
 	loaded.Store(true)
-	c.program.ShareWarnings(s.program)
 	c.runtime.EndLoading()
-	return c.System(), nil
+	return c, nil
 }
 
 // onlyOnce returns a function that passes each distinct text to report once.

@@ -46,6 +46,7 @@ type recoder struct {
 	sampler   *sampler      // nil until the first compilation
 	current   *compilation  // nil while the search uses the original System
 	meter     *atomic.Int64 // the work of the original System
+	ledger    ledger
 	history
 }
 
@@ -78,7 +79,7 @@ func (m milestone) perStateSince(start milestone) int64 {
 
 func (w *worker) newRecoder(original *core.System, r core.Reduction) core.Recoder {
 	start := milestone{work: w.meter.Load()}
-	return &recoder{spec: w.spec, original: original, reduction: r, meter: w.meter, history: history{since: start, metered: start}}
+	return &recoder{spec: w.spec, original: original, reduction: r, meter: w.meter, ledger: w.ledger, history: history{since: start, metered: start}}
 }
 
 // Recode implements core.Recoder.
@@ -250,7 +251,7 @@ func (r *recoder) sample(p core.Progress, e effort, v flat.Variation) *flat.Layo
 func (r *recoder) newCompilation(layout *flat.Layout, maxWork int64) *compilation {
 	view := r.spec.newFlatView()
 	o := flat.Options{Predicates: r.spec.predicates(), Functions: view.functions, Symmetry: r.symmetry(), TableBytes: tableBytes, MaxWork: maxWork}
-	return &compilation{spec: r.spec, original: r.original, reduction: r.reduction, view: view, program: flat.Compile(r.spec.program, layout, o)}
+	return &compilation{spec: r.spec, original: r.original, reduction: r.reduction, view: view, ledger: r.ledger, program: flat.Compile(r.spec.program, layout, o)}
 }
 
 // adopt makes c the current compilation, unless its results differ from those of the evaluator.

@@ -31,10 +31,11 @@ func (s *sampler) try(p core.Progress, c, candidate *compilation, states int64) 
 	if busy := candidate.busy.Load(); busy != nil { // Its tables are filled, and no worker runs.
 		w.machine = busy.machine
 		w.machine.Interrupt(w.poll)
-		defer func(before int64) {
-			busy.reported += w.machine.Work() - before // The search did not do this work.
+		defer func(before, weighted int64) { // The search did not do this work.
+			busy.reported += w.machine.Work() - before
+			busy.charged += w.machine.WeightedWork() - weighted
 			w.machine.Interrupt(busy.poll)
-		}(w.machine.Work())
+		}(w.machine.Work(), w.machine.WeightedWork())
 	}
 	t := &trial{sampler: s, worker: w, original: s.newVisitor(s.evaluator), compiled: s.newVisitor(w.system())}
 	t.original.walks, t.compiled.walks = p.Planned > 0, p.Planned > 0

@@ -26,6 +26,7 @@ type worker struct {
 	permuter *value.Permuter
 	effects  *effect.Worker // see context
 	meter    *atomic.Int64  // counts the work of a System and its workers; may be nil
+	ledger   ledger         // is like meter, by account
 	stop     func() bool    // may be nil
 	muted    bool
 	silent   bool // an evaluation fails where it would give a new warning, and a formula with effects counts as true
@@ -69,6 +70,9 @@ func (w *worker) addMachine() {
 	m.Interrupt(func() bool {
 		if w.meter != nil {
 			w.meter.Add(m.Work() - reported)
+			if e := m.Running(); e != nil {
+				w.ledger.charge(w.spec.accountIndex[e], m.Work()-reported)
+			}
 			reported = m.Work()
 		}
 		return w.stop != nil && w.stop()

@@ -60,12 +60,13 @@ func isEditable(path string) bool {
 }
 
 // during returns a progress function that calls show, which may be nil, and gives the hint once the search is long.
+// If one formula makes the search slow, its result has better advice.
 func (give symmetryHint) during(show func(explorer.Progress)) func(explorer.Progress) {
 	if give == nil {
 		return show
 	}
 	return func(p explorer.Progress) {
-		if p.States >= longStates || p.Elapsed >= longTime {
+		if isLong := p.States >= longStates || p.Elapsed >= longTime; isLong && !p.Slow {
 			give()
 		}
 		if show != nil {
@@ -74,9 +75,10 @@ func (give symmetryHint) during(show func(explorer.Progress)) func(explorer.Prog
 	}
 }
 
-// after gives the hint if a search without a violation was long, or stopped at a limit.
+// after gives the hint if a search without a violation was long, or stopped at a limit, and has no better advice.
 func (give symmetryHint) after(out *report.Outcome) {
-	if give != nil && out.Verdict != model.Violated && (out.States.Distinct >= longStates || len(out.Cut.Reasons) > 0) {
+	isLarge := out.States.Distinct >= longStates || len(out.Cut.Reasons) > 0
+	if give != nil && out.Verdict != model.Violated && isLarge && out.Run.Bottlenecks == "" {
 		give()
 	}
 }

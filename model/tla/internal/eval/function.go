@@ -37,7 +37,7 @@ func (g *generator) aggregate(n *node) valueCode {
 }
 
 func (g *generator) function(n *node) valueCode {
-	domain, body := g.value(n.args[0]), g.value(n.args[1])
+	domain, body := g.sized(n, g.value(n.args[0])), g.value(n.args[1])
 	slot, cost := n.slots[0].index, int64(n.args[1].cost)+2
 	return func(m *Machine) value.Value {
 		set := domain(m)

@@ -21,7 +21,7 @@ type loop struct {
 func (g *generator) loop(n *node, body testCode, stop bool) *loop {
 	return &loop{
 		node:  n,
-		set:   g.value(n.args[0]),
+		set:   g.sized(n, g.value(n.args[0])),
 		inner: transform(n.args[2:], g.value),
 		slot:  n.slots[0].index,
 		body:  body,

@@ -63,6 +63,12 @@ func (m *Machine) Interrupt(cancelled func() bool) {
 // Work returns the work of the loops and evaluations of m. It omits the lookups, so it does not predict time.
 func (m *Machine) Work() int64 { return int64(m.iterations) + m.evaluator.Work() }
 
+// WeightedWork is like Work, but it adds the lookups of a typical loop body to each iteration.
+func (m *Machine) WeightedWork() int64 {
+	const iterationWork = 16
+	return iterationWork*int64(m.iterations) + m.evaluator.Work()
+}
+
 // forget empties the tables.
 func (m *Machine) forget() {
 	m.tables, m.lists, m.specialized, m.tableBytes = nil, nil, []operation{constant(false)}, 0

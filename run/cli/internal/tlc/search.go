@@ -51,6 +51,9 @@ func (r *run) runSearch(ctx context.Context) (int, error) {
 	if err == nil && r.graph != nil && ctx.Err() == nil {
 		err = r.dumpGraph(ctx, out)
 	}
+	for sentence := range strings.Lines(out.Run.Bottlenecks) {
+		r.infof(codeGeneral, "Hint: %s.", strings.TrimSpace(sentence))
+	}
 	r.printStatistics(out)
 	return exit, err
 }
