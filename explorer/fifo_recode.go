@@ -90,7 +90,7 @@ func (b *breadthFirst) askRecoder() (*core.Recoding, error) {
 
 // recoderProgress describes a search with one worker whose frontier has the given depth.
 func (s *search) recoderProgress(states, frontier uint64, depth int) core.Progress {
-	p := core.Progress{States: states, Frontier: frontier, Workers: 1, MaxStates: s.limits.MaxStates}
+	p := core.Progress{States: states, Frontier: frontier, Workers: 1, MaxStates: s.limits.MaxStates, Halted: s.limits.Halted}
 	if s.limits.MaxDepth > 0 {
 		p.MaxLevels = max(1, s.limits.MaxDepth-depth)
 	}

@@ -90,7 +90,7 @@ func (t *visitTask) recode(workers []*visitor) error {
 	}
 	var next *core.Recoding
 	err := t.model.NewStepper(core.Exact).Guard(func() {
-		next = e.recoder.Recode(core.Progress{States: visited + frontier, Frontier: frontier, Workers: len(workers), State: state})
+		next = e.recoder.Recode(core.Progress{States: visited + frontier, Frontier: frontier, Workers: len(workers), State: state, Halted: t.aborted.Load})
 	})
 	switch {
 	case err != nil: // The table of values is full.

@@ -61,7 +61,13 @@ type Progress struct {
 
 	// State copies the state with the given rank, in the current encoding.
 	State func(rank uint64, to Ptr)
+
+	// Halted, if set, reports whether a limit or an interrupt is ending the search.
+	Halted func() bool
 }
+
+// IsHalted reports whether the Recoder should abandon its samples and trials.
+func (p Progress) IsHalted() bool { return p.Halted != nil && p.Halted() }
 
 // A Recoding is another encoding of the states of a model.
 type Recoding struct {

@@ -217,7 +217,7 @@ func (r *recoder) flatten(p core.Progress, remaining int64) {
 	budget := remaining / budgetShare
 	err := eval.Catch(func() {
 		layout := r.sample(p, r.effortWithin(r.metered.states*r.perState/samplingShare, p), flat.Variation{})
-		if layout != nil && len(layout.WithHandles()) < r.handles {
+		if layout != nil && len(layout.WithHandles()) < r.handles && !p.IsHalted() {
 			c = r.newCompilation(layout, budget)
 		}
 	})
@@ -261,6 +261,9 @@ func (r *recoder) adopt(p core.Progress, c *compilation) {
 		r.stop("the compiled model gave other successors than the evaluator; please report this")
 		return
 	}
+	if p.IsHalted() { // The trial is incomplete.
+		return
+	}
 	r.current, r.layouts, r.perState = c, r.layouts+1, cmp.Or(r.perState, t.work/max(1, t.states))
 	r.reviewAt = r.metered.states + r.warmUpStates()
 	r.dropped, r.handles = false, len(c.program.Layout().WithHandles())
@@ -282,14 +285,14 @@ func (r *recoder) review(p core.Progress, remaining int64) error {
 	switch t := r.sampler.try(p, reviewed, reviewed, reviewStates); {
 	case t.differs:
 		return core.ErrRecoding
-	case float64(t.residue) <= share*float64(t.work):
+	case float64(t.residue) <= share*float64(t.work), p.IsHalted():
 		return nil
 	}
 	r.flatten(p, remaining)
 	const reason = "the compiled code left too much work to the evaluator"
 	canReturn := remaining > conversionOf(p) && (p.Fits == nil || p.Fits(r.original))
 	switch {
-	case r.current != reviewed || !canReturn:
+	case r.current != reviewed || !canReturn || p.IsHalted():
 	case r.mayFlatten(p):
 		r.drop(reason)
 	default:

@@ -57,7 +57,7 @@ func (t *trial) run(p core.Progress, read func(rank uint64) eval.State, states i
 		for end := min(rank+batchStates, p.States); rank < end; rank++ {
 			batch = append(batch, read(rank))
 		}
-		if !t.turns(batch, first) {
+		if !t.turns(p, batch, first) {
 			return
 		}
 	}
@@ -65,7 +65,7 @@ func (t *trial) run(p core.Progress, read func(rank uint64) eval.State, states i
 
 // turns lets both sides visit a batch. The evaluator is side 0.
 // It reports whether all evaluations succeeded with equal results.
-func (t *trial) turns(batch []eval.State, first int) bool {
+func (t *trial) turns(p core.Progress, batch []eval.State, first int) bool {
 	s, w := t.sampler, t.worker
 	var states [2][]core.Ptr
 	words := make([]uint64, len(batch)*w.words)
@@ -77,7 +77,7 @@ func (t *trial) turns(batch []eval.State, first int) bool {
 	// An evaluation beyond the first violation may never end.
 	work := func() int64 { return w.machine.Work() + s.rival.work() }
 	limit := work() + 8*int64(len(batch))*s.recoder.perState + minBudget
-	t.compiled.system.SetInterrupt(func() bool { return work() > limit })
+	t.compiled.system.SetInterrupt(func() bool { return work() > limit || p.IsHalted() })
 	for _, side := range [2]int{first, 1 - first} {
 		v, before := [2]*visitor{t.original, t.compiled}[side], s.rival.work()
 		if !v.visitAll(states[side]) {

@@ -206,3 +206,15 @@ func TestReviewKeepsCodeIfOtherStatesDoNotFit(t *testing.T) {
 		t.Fatal(r, err)
 	}
 }
+
+func TestHaltEndsATrial(t *testing.T) {
+	sys := loadHistories(t, `\A s \in SUBSET (1..16) : Len(h) + 17 \notin s`, Options{})
+	r, p := sys.NewRecoder(sys, core.Exact).(*recoder), oneInitialState(sys)
+	if _, err := r.CompileNow(p, 1, 10, flat.Variation{}); err != nil {
+		t.Fatal(err)
+	}
+	p.Halted = func() bool { return true }
+	if trial := r.sampler.try(p, nil, r.current, 0); trial.states > 0 || trial.differs {
+		t.Errorf("the trial visited %d states, and found a difference: %v", trial.states, trial.differs)
+	}
+}
