@@ -31,10 +31,11 @@ func (s *sampler) try(p core.Progress, c, candidate *compilation, states int64) 
 	if busy := candidate.busy.Load(); busy != nil { // Its tables are filled, and no worker runs.
 		w.machine = busy.machine
 		w.machine.Interrupt(w.poll)
-		defer func(before int64) {
-			busy.reported += w.machine.Work() - before // The search did not do this work.
+		defer func(before, weighted int64) { // The search did not do this work.
+			busy.reported += w.machine.Work() - before
+			busy.charged += w.machine.WeightedWork() - weighted
 			w.machine.Interrupt(busy.poll)
-		}(w.machine.Work())
+		}(w.machine.Work(), w.machine.WeightedWork())
 	}
 	t := &trial{sampler: s, worker: w, original: s.newVisitor(s.evaluator), compiled: s.newVisitor(w.system())}
 	t.original.walks, t.compiled.walks = p.Planned > 0, p.Planned > 0
@@ -56,7 +57,7 @@ func (t *trial) run(p core.Progress, read func(rank uint64) eval.State, states i
 		for end := min(rank+batchStates, p.States); rank < end; rank++ {
 			batch = append(batch, read(rank))
 		}
-		if !t.turns(batch, first) {
+		if !t.turns(p, batch, first) {
 			return
 		}
 	}
@@ -64,7 +65,7 @@ func (t *trial) run(p core.Progress, read func(rank uint64) eval.State, states i
 
 // turns lets both sides visit a batch. The evaluator is side 0.
 // It reports whether all evaluations succeeded with equal results.
-func (t *trial) turns(batch []eval.State, first int) bool {
+func (t *trial) turns(p core.Progress, batch []eval.State, first int) bool {
 	s, w := t.sampler, t.worker
 	var states [2][]core.Ptr
 	words := make([]uint64, len(batch)*w.words)
@@ -76,7 +77,7 @@ func (t *trial) turns(batch []eval.State, first int) bool {
 	// An evaluation beyond the first violation may never end.
 	work := func() int64 { return w.machine.Work() + s.rival.work() }
 	limit := work() + 8*int64(len(batch))*s.recoder.perState + minBudget
-	t.compiled.system.SetInterrupt(func() bool { return work() > limit })
+	t.compiled.system.SetInterrupt(func() bool { return work() > limit || p.IsHalted() })
 	for _, side := range [2]int{first, 1 - first} {
 		v, before := [2]*visitor{t.original, t.compiled}[side], s.rival.work()
 		if !v.visitAll(states[side]) {
