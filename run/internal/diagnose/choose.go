@@ -114,6 +114,8 @@ func (d *Diagnosis) actsOnCause() bool {
 	steps := skipped(d.Replay)
 	if steps == nil {
 		return true
+	} else if d.isRedesign() {
+		return false
 	}
 	table := d.test.table()
 	cause := cmp.Or(table.Cause.Step, len(d.Replay.File.Steps))
