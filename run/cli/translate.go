@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"io/fs"
 	"path/filepath"
-	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -74,7 +73,7 @@ func (c *translateCommand) translate(env *environment, path string) error {
 		}
 	}
 	switch {
-	case sameLines(text, r.Text):
+	case r.IsCurrent(text):
 		fmt.Fprintf(env.out, "%s: the translation is up to date\n", path)
 		return nil
 	case c.Check:
@@ -99,11 +98,4 @@ func (c *translateCommand) translate(env *environment, path string) error {
 
 func notUpdated(path string, err error) error {
 	return exit.IO(fmt.Errorf("cannot update %s: %w", path, err))
-}
-
-// sameLines ignores spaces at the ends of lines, which the translator writes and many editors remove.
-func sameLines(a, b string) bool {
-	return slices.EqualFunc(strings.Split(a, "\n"), strings.Split(b, "\n"), func(a, b string) bool {
-		return strings.TrimRight(a, " \r") == strings.TrimRight(b, " \r")
-	})
 }

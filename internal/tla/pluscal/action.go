@@ -178,7 +178,9 @@ func (g *emitter) unchanged(left int, changed, want changes, padding string) {
 	if len(names) == 0 {
 		return
 	}
-	g.newline(left)
+	if g.col != left { // Otherwise this conjunct is the first one.
+		g.newline(left)
+	}
 	switch {
 	case len(names) > 1:
 		g.write(`/\ UNCHANGED <<` + padding)
@@ -270,7 +272,10 @@ func (g *emitter) branches(s *stmt, changed changes, padding string, introduce f
 		g.at = s.at.Pos
 		introduce(i)
 		left, inBranch := g.col, slices.Clone(before)
-		g.conjunction(b.stmts, inBranch)
+		isEmptyThen := s.kind == ifStmt && i == 0 && len(b.stmts) == 0
+		if hasUnchanged := !slices.Equal(before, changed); !isEmptyThen || !hasUnchanged || g.opts.fillsEmptyThen {
+			g.conjunction(b.stmts, inBranch)
+		}
 		g.at = s.at.Pos
 		g.unchanged(left, inBranch, changed, padding)
 	}

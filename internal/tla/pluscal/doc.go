@@ -25,8 +25,9 @@
 //
 //   - In "call P(); goto l", pcal.trans returns to a wrong label if l is missing or must be
 //     renamed. mc reports the missing label, or returns to the renamed one.
-//   - pcal.trans writes invalid TLA+ for an empty then clause, a recursive tail call without
-//     parameters, or a very long procedure name. mc's translation is valid.
+//   - pcal.trans writes invalid TLA+ for an empty then clause if the else clause assigns nothing
+//     and has no label, for a recursive tail call without parameters, and for a very long
+//     procedure name. mc's translation is valid.
 //   - pcal.trans writes invalid TLA+ for a stray ";" or another symbol in place of a name.
 //     mc reports an error.
 //   - pcal.trans continues after an unknown option in an options statement. mc stops.

@@ -32,6 +32,8 @@ type Options struct {
 	LineWidth      int    // 78 by default
 	Version        string // the version of PlusCal, such as "1.5"; the latest by default
 	NoConfig       bool   // pcal.trans should not write a .cfg file
+
+	fillsEmptyThen bool // start every empty then clause with TRUE, as mc did up to release 6a54cf37
 }
 
 // Set applies the option args[0], whose leading "-" is optional, and returns the arguments after it.

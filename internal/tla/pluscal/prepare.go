@@ -109,13 +109,16 @@ func Prepare(text string, compare Comparer) (*Prepared, error) {
 	} else if err != nil {
 		return nil, err
 	}
+	if former := r.formerTranslation(text, from); former != nil {
+		r = former
+	}
 	p := &Prepared{Text: r.Text, Termination: r.Options.Termination, Warnings: r.Warnings, start: r.start, shift: len(r.Text) - len(text)}
 	checked := r.translation()
 	if translated {
 		m := splitModule(text, from)
 		p.Text, p.start, p.shift, checked = text, len(m.before)+len(m.begin), 0, strings.Join(m.translation, "\n")
 		if p.Stale = compare(checked, r.translation()); strings.HasSuffix(p.Stale, " Spec") || strings.HasSuffix(p.Stale, " Next") {
-			p.Stale += missingOption(text, from, checked, compare)
+			p.Stale += r.missingOption(text, from, checked, compare)
 		}
 	}
 	p.end = p.start + len(checked)
@@ -137,11 +140,11 @@ func (r *Result) translation() string { return strings.Join(r.lines, "\n") }
 
 // missingOption names the option, if any, with which the algorithm has the stored
 // translation. The user either passed it to pcal.trans or has since edited the module.
-func missingOption(text string, from int, stored string, compare Comparer) string {
+func (r *Result) missingOption(text string, from int, stored string, compare Comparer) string {
 	for _, name := range []string{"wf", "sf", "wfNext", "nof", "noDoneDisjunct"} {
-		opts := Options{AddLabels: true}
+		opts := Options{AddLabels: true, fillsEmptyThen: r.Options.fillsEmptyThen}
 		_, _ = opts.Set([]string{name}) // The name is valid.
-		if r, err := translateFrom(text, from, opts); err == nil && compare(stored, r.translation()) == "" {
+		if other, err := translateFrom(text, from, opts); err == nil && compare(stored, other.translation()) == "" {
 			return fmt.Sprintf(" (to keep the translation, add the comment (* PlusCal options (%s) *))", name)
 		}
 	}

@@ -59,6 +59,9 @@ func TestStaleTranslations(t *testing.T) {
 		{"Sequential.tla", "termination, ", "", "add the comment (* PlusCal options (wf) *)"},
 		{"Endless.tla", "1 - n }", "n }", "differ at Counter"}, // a fair algorithm has a constant checksum
 		{"Endless.tla", "--fair algorithm", "--algorithm", "differ at Spec"},
+		{"Gate.tla", "", "", ""},
+		{"Gate.tla", `THEN /\ `, "THEN /\\ TRUE\n                    /\\ ", ""}, // as release 6a54cf37 wrote it
+		{"Gate.tla", `THEN /\ `, "THEN /\\ FALSE\n                    /\\ ", "differ at Write"},
 		{"Renamed.tla", `\* END TRANS`, "Extra == 1\n\\* END TRANS", "differ at Extra"},
 	} {
 		file, err := source.ReadFile(filepath.Join("../../../../internal/tla/pluscal/testdata", c.module))
