@@ -4,7 +4,6 @@ package tla
 
 import (
 	"fmt"
-	"strconv"
 	"strings"
 
 	"mc/internal/core"
@@ -65,26 +64,6 @@ func (w *worker) render(s core.Ptr) string {
 		conjuncts = append(conjuncts, f.Name+" = "+f.Value)
 	}
 	return strings.Join(conjuncts, ` /\ `)
-}
-
-// describeAlias shows the fields of the ALIAS record. A faulty alias must not hide a
-// counterexample, so the view then has the variables and the error.
-func (w *worker) describeAlias(s, next core.Ptr) model.View {
-	h, problem := w.heap(), ""
-	record, err := w.machine(0).Value(w.spec.alias, w.state(s), w.state(next))
-	switch {
-	case err != nil:
-		problem = firstLine(err)
-	case !h.IsRecord(record):
-		problem = "the ALIAS " + w.spec.resolved.Alias.Name + " is not a record"
-	default:
-		var fields []model.Field
-		for _, name := range h.Elements(h.Domain(record)) {
-			fields = append(fields, w.field(h.Text(name), h.Apply(record, name)))
-		}
-		return viewOf(fields)
-	}
-	return viewOf(append(w.variables(s), model.Field{Name: "ALIAS_error", Value: strconv.Quote(problem), Kind: model.TLAValue}))
 }
 
 func firstLine(err error) string {

@@ -110,16 +110,13 @@ func (s *Spec) findEffects() {
 		reason = cmp.Or(reason, "the validation of "+s.log.Path)
 	}
 	inPossible, _ := effectsOf(codeOf(s.possible)...)
-	inAlias, cause := effectsOf(s.alias)
+	inAlias, _ := effectsOf(s.alias)
 	history := &core.Effects{Reason: reason, Positional: (effects|inPossible|inAlias)&(effect.Position|effect.Progress) != 0,
 		ReadsLevel: effects&effect.Position != 0}
 	if reason != "" || history.Positional {
 		s.runtime.History = history
 	}
-	if inAlias&(effect.Write|effect.Run) != 0 {
-		s.resolved.Warnings = append(s.resolved.Warnings, ir.Warning{Span: s.resolved.Alias.Span,
-			Message: "an ALIAS does not write files or run commands (" + cause + "); use a POSTCONDITION with CounterExample instead"})
-	}
+	s.warnAboutAlias(inAlias)
 	if reason == "" {
 		return
 	}

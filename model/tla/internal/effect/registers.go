@@ -40,7 +40,11 @@ func (c *Call) status() core.Status {
 	case c.History == nil || len(c.State) == 0 || slices.Contains(c.State, value.None):
 		return core.Status{Action: -1}
 	}
-	return c.History.Locate(core.ArrayState(c.State))
+	status := c.History.Locate(core.ArrayState(c.State))
+	if c.Alias != nil && c.Alias.Level > 0 { // A state can occur twice in a trace.
+		status.Level = c.Alias.Level
+	}
+	return status
 }
 
 func get(c *Call) val {

@@ -104,8 +104,16 @@ type Worker struct {
 	Status core.Status
 	// Counterexample is the value of TLCExt!CounterExample, or value.None.
 	Counterexample value.Value
+	// Alias is set while the worker evaluates the ALIAS.
+	Alias *Alias
 
 	own *registers // nil until the first use
+}
+
+// Alias describes an evaluation of the ALIAS.
+type Alias struct {
+	Writes bool // otherwise each write is skipped, and reports a failure
+	Level  int  // of the state in its trace, or 0 if the Runtime's History must supply it
 }
 
 // Begin starts a search, with the registers that the assumptions have set.

@@ -66,8 +66,7 @@ func serialize(c *Call) val {
 	}
 	if format(h, options, "TXT", "NDJSON") == "NDJSON" {
 		read()
-		failOn(write(jsonLines(h, c.Args[0])), "write", path)
-		return value.True
+		return wasWritten(write(jsonLines(h, c.Args[0])), path)
 	}
 	var data []byte
 	if err := invalid(func() { read(); data = h.Append(nil, c.text(0)) }); err != nil {
@@ -101,7 +100,7 @@ func (c *Call) writeAs(names []string, path string, data []byte) error {
 		mode = replacing
 	}
 	switch _, err := sourcefs.Stat(path); {
-	case !c.acts() || !c.AllowWrite:
+	case !c.writes() || !c.AllowWrite:
 	case err == nil && has("CREATE_NEW"):
 		return &fs.PathError{Op: "create", Path: path, Err: fs.ErrExist}
 	case err != nil && len(names) > 0 && !has("CREATE") && !has("CREATE_NEW"):

@@ -36,10 +36,22 @@ func putWithDirectory(path string, data []byte) error {
 	return fileguard.WriteBytes(path, data)
 }
 
+var errSkipped = errors.New("this command does not write the files of an ALIAS")
+
+// writes reports whether the call is the evaluation that performs its writes.
+func (c *Call) writes() bool {
+	if c.Alias != nil {
+		return c.Alias.Writes && !c.Quiet
+	}
+	return c.acts()
+}
+
 // write is the only way in which an operator changes the file system. It fails for a file
 // that the specification must not write, and returns any other error.
 func (c *Call) write(path string, data []byte, mode writeMode) (err error) {
-	if !c.acts() {
+	if c.Alias != nil && !(c.Alias.Writes && c.AllowWrite) {
+		return errSkipped
+	} else if !c.writes() { // The first evaluation has written the file.
 		return nil
 	}
 	if c.perform(Write); !c.AllowWrite {
@@ -101,6 +113,14 @@ func (c *Call) checkOutput(path string, appends bool) error {
 
 // mustWrite is write for an operator that fails on every error.
 func (c *Call) mustWrite(path string, data []byte, mode writeMode) val {
-	failOn(c.write(path, data, mode), "write", path)
+	return wasWritten(c.write(path, data, mode), path)
+}
+
+// wasWritten returns TRUE after a write, and FALSE if an ALIAS has skipped it. It fails on any other error.
+func wasWritten(err error, path string) val {
+	if errors.Is(err, errSkipped) {
+		return value.False
+	}
+	failOn(err, "write", path)
 	return value.True
 }

@@ -74,7 +74,7 @@ func (r *run) traceJSON(f *traces.File) object {
 	steps := r.subactions(f)
 	for i := range f.States() {
 		variables := object{}
-		for _, lane := range f.Frame(i).View.Lanes {
+		for _, lane := range r.view(f, i).Lanes {
 			for _, field := range lane.Fields {
 				if variables[field.Name] = valueJSON(field.Value, 0); !listed[field.Name] {
 					names, listed[field.Name] = append(names, field.Name), true

@@ -48,6 +48,7 @@ func (r *run) printError(err error) int {
 		r.line("Before this error, the search found a violation of " + name + ".")
 	}
 	if evaluation.Trace != nil {
+		r.writeAlias(evaluation.Trace)
 		r.printBehavior(evaluation.Trace)
 	}
 	if code != codeInvariantError && (e.Kind == tla.EvaluationError || e.Kind == tla.AssertionFailed) {

@@ -37,6 +37,7 @@ type run struct {
 	entry   registry.Entry
 	system  *core.System
 	outline core.Outline
+	written writtenAlias
 
 	userOutput   bytes.Buffer // for -userFile
 	nextProgress time.Duration

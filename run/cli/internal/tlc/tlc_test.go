@@ -48,7 +48,9 @@ func read(t *testing.T, name string) string {
 func invoke(ctx context.Context, class string, args ...string) (exit int, output string) {
 	defer fileguard.Begin()()
 	var out strings.Builder
-	exit = Tools[class](ctx, Host{Out: &out, FindConfig: func(given, _ string) string { return given }}, args)
+	host := Host{Out: &out, FindConfig: func(given, _ string) string { return given }}
+	host.Suite.Runtime.AllowWrite = true // as in mc tlc
+	exit = Tools[class](ctx, host, args)
 	return exit, out.String()
 }
 

@@ -15,6 +15,7 @@ import (
 // printViolation prints a violation with its counterexample, and returns TLC's exit code for it.
 func (r *run) printViolation(p report.Property) int {
 	name, kind, part, f := strings.TrimSuffix(p.Name, " ("+p.Part+")"), p.Kind, p.Part, p.Trace
+	r.writeAlias(f)
 	switch {
 	case part == core.PostconditionPart:
 		r.errorf(codePostcondition, "Postcondition %s at %s is false.\n%s", name, location(r.outline.Postconditions[name]), p.Witness)
@@ -23,7 +24,7 @@ func (r *run) printViolation(p report.Property) int {
 		r.errorf(codeCounterexample, "The following behavior constitutes a counter-example:\n")
 		r.printStates(f)
 	case part == core.InitialPart:
-		r.errorf(codeInitialProperty, "Property %s is violated by the initial state:\n%s", name, formatState(r.fields(f.Start.View)))
+		r.errorf(codeInitialProperty, "Property %s is violated by the initial state:\n%s", name, formatState(r.fields(r.view(f, 0))))
 	case kind == model.Deadlock:
 		r.errorf(codeDeadlock, "Deadlock reached.")
 		r.printBehavior(f)
@@ -31,7 +32,7 @@ func (r *run) printViolation(p report.Property) int {
 		r.errorf(codeActionProperty, "Action property %s is violated.", name)
 		r.printBehavior(f)
 	case len(f.Steps) == 0:
-		r.errorf(codeInitialInvariant, "Invariant %s is violated by the initial state:\n%s", name, formatState(r.fields(f.Start.View)))
+		r.errorf(codeInitialInvariant, "Invariant %s is violated by the initial state:\n%s", name, formatState(r.fields(r.view(f, 0))))
 	default:
 		r.errorf(codeInvariant, "Invariant %s is violated.", name)
 		r.printBehavior(f)
@@ -59,7 +60,7 @@ func (r *run) printStates(f *traces.File) {
 	var before []model.Field
 	steps := r.subactions(f)
 	for i := range f.States() {
-		action, all := "<Initial predicate>", r.fields(f.Frame(i).View)
+		action, all := "<Initial predicate>", r.fields(r.view(f, i))
 		shown := all
 		if i > 0 {
 			action = label(steps[i-1])
