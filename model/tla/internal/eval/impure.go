@@ -102,6 +102,17 @@ func (p *Program) repeatedBody(call *ir.Expr) *ir.Expr {
 	return def.Body
 }
 
+// IsRedrawn reports whether e uses a constant that the configuration replaces by a random choice without TLCEval.
+func (p *Program) IsRedrawn(e *ir.Expr) bool {
+	if e.Op != ir.Call || !e.Def.Replaced || e.Def.Body.Op != ir.Call {
+		return false
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	u := p.usageOfCall(e.Def)
+	return u.all&effect.Random != 0 && !u.forces && p.repeatedBody(e) != nil
+}
+
 // IsConstant reports whether e has the level of a constant. Unlike Expr.Level, it follows
 // TLC in treating TLCGet and the other operators that observe or change the run as variables.
 func (p *Program) IsConstant(e *ir.Expr) bool {
