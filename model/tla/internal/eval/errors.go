@@ -58,6 +58,7 @@ func (m *Machine) failUnassigned(n *node) {
 	name := m.variableName(n.index)
 	failure := m.errorAt(n, source.Evaluation, "%s is used before it has a value", name)
 	failure.diagnostic.Remedy = fmt.Sprintf(`put a conjunct of the form %s = e or %[1]s \in S before this expression`, name)
+	m.suggestParentheses(failure.diagnostic, n.index)
 	panic(failure)
 }
 
@@ -74,6 +75,7 @@ func (m *Machine) failIncomplete() {
 	}
 	failure := m.errorAt(m.step.node, source.Evaluation, "%s gives no value to %s", subject, strings.Join(missing, ", "))
 	failure.diagnostic.Remedy, failure.diagnostic.Cause = remedy, core.IncompleteState
+	m.suggestParentheses(failure.diagnostic, m.program.width+slices.Index(m.next, value.None))
 	for i, v := range m.next {
 		if v == value.None && m.step.node.op == opStep {
 			own := m.program.actions[m.step.action].Name
