@@ -53,6 +53,9 @@ func (b Batch) replay(ctx context.Context, saved suite.Saved, log *warning.Log) 
 		return Result{Name: saved.File, Code: code, Err: fmt.Errorf("%s: the model still reaches an error: %w", saved.File, err)}
 	case errors.As(err, new(*Stopped)):
 		return Result{Name: saved.File, Code: verdict.Inconclusive, Err: fmt.Errorf("%s: the saved trace was not checked: %w", saved.File, err)}
+	case load.IsEvaluationError(err):
+		return Result{Name: saved.File, Code: verdict.Inconclusive,
+			Err: fmt.Errorf("%s: the saved trace is inconclusive until you repair this error in the module: %v", saved.File, err)}
 	case err != nil:
 		return Result{Name: saved.File, Code: verdict.Inconclusive,
 			Err: fmt.Errorf("%s: the saved trace is inconclusive: %v; record it again, or delete the file if the trace is obsolete", saved.File, err)}

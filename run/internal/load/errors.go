@@ -77,6 +77,12 @@ func IsLimit(err error) bool {
 	return errors.Is(err, core.ErrMemory) || errors.Is(err, context.DeadlineExceeded)
 }
 
+// IsEvaluationError reports whether a formula of a TLA+ specification has failed in some state.
+func IsEvaluationError(err error) bool {
+	code, _ := ModuleCode(err)
+	return slices.Contains([]verdict.Code{verdict.Fault, verdict.Assertion, verdict.InvariantFault, verdict.LivenessFault}, code)
+}
+
 // ModuleCode returns the exit code for an error in a TLA+ specification, which is TLC's code,
 // or for an evaluation that reached a limit. It reports false for any other error.
 func ModuleCode(err error) (verdict.Code, bool) {

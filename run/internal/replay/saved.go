@@ -84,6 +84,8 @@ func (s *SavedJudge) Judge(ctx context.Context, saved suite.Saved, isRepeated bo
 		return nil, &check.Stopped{Reason: c.Caveat + "; raise " + l.Option("max-states")}
 	case j.result.OutOfMemory:
 		err = budget.ErrMemory
+	case load.IsEvaluationError(j.result.SearchErr):
+		return nil, cmp.Or(stopped(ctx, l, nil), j.result.SearchErr)
 	}
 	return nil, cmp.Or(stopped(ctx, l, err), errors.New(cmp.Or(c.Caveat, "the trace is not a counterexample to a property")))
 }
