@@ -17,6 +17,7 @@ import (
 	"mc/run/internal/modes"
 	"mc/run/specfile"
 	"mc/run/verdict"
+	"mc/term"
 )
 
 // initCommand is mc init.
@@ -149,8 +150,27 @@ func (c *initCommand) writeWorkflow(env *environment) error {
 		}
 		fmt.Fprintf(env.out, "GitHub runs only the workflows at the repository's root. %s %s, where it must check %s.\n", action, starter.WorkflowPath(root), specs)
 	}
-	fmt.Fprintf(env.out, "Run the check: %s\n", suggest.Command("check", filepath.Join(c.Dir, starter.SpecDir)))
+	dir := filepath.Join(c.Dir, starter.SpecDir)
+	printRejectedFiles(env, dir)
+	fmt.Fprintf(env.out, "Run the check: %s\n", suggest.Command("check", dir))
 	return nil
+}
+
+// printRejectedFiles names the files that keep mc check from reading a directory, such as the YAML files of another tool.
+func printRejectedFiles(env *environment, dir string) {
+	_, _, err := env.loader(load.Request{}).Suite.ReadAll(dir)
+	var files []string
+	for _, problem := range specfile.ProblemsOf(err) {
+		files = append(files, problem.Place.File)
+	}
+	if files == nil {
+		return
+	}
+	fmt.Fprintf(env.out, "The check will fail, because it reads every YAML file in %s, and these are not valid specs:\n", dir)
+	for _, file := range slices.Compact(slices.Sorted(slices.Values(files))) {
+		fmt.Fprintf(env.out, "  %s\n", term.Visible(file))
+	}
+	fmt.Fprintf(env.out, "Repair or move them. To leave them in place, delete the new files and run %s with another directory.\n", suggest.Command("init", "DIR"))
 }
 
 // placeInRepository returns the root of the Git repository that contains the project, and the
