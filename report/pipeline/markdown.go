@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/base/english"
 	"mc/internal/base/markup"
 	"mc/internal/result/explanation"
 	"mc/term"
@@ -16,54 +15,60 @@ import (
 // markdown writes the answer, a table of the results and the counterexamples. Failures come first.
 // Only the counterexample that the terminal shows is unfolded.
 func markdown(w io.Writer, s *Suite) error {
-	var out strings.Builder
-	fmt.Fprintf(&out, "## %s\n\n%s; total checking time %.1f s.\n\n", markup.Markdown(s.Program), markup.Markdown(s.Summary()), s.Took())
+	heading := fmt.Sprintf("## %s\n\n%s; total checking time %.1f s.\n\n", markup.Markdown(s.Program), markup.Markdown(s.Summary()), s.Took())
+	var scope, omissions []string
 	if only := s.only(); only != nil {
-		paragraphs(&out, only.Summary.Scope)
+		scope, omissions = only.Summary.Scope, only.Summary.Omissions
 	}
 	all, _ := s.claims()
-	table(&out, failuresFirst(all))
-	var notes []string
+	rows := tableRows(failuresFirst(all))
+	needAttention := 0
+	for needAttention < len(all) && all[needAttention].state > skipped {
+		needAttention++
+	}
+
+	examples := slices.DeleteFunc(all, func(c claim) bool { return c.state == met || c.trace == nil && c.example+c.details == "" })
+	unfolded := ""
+	if shown := s.shown(examples); shown >= 0 {
+		c := examples[shown]
+		unfolded = fmt.Sprintf("### %s\n\n%s\n\n", markup.Markdown(clip(c.title(), maxAnnotation, bytesOf)), c.codeBlock())
+		examples = slices.Delete(examples, shown, shown+1)
+	}
+
+	// The parts claim their room in the order of their importance.
+	room := summaryRoom(maxSummary - len(heading) - len(unfolded))
+	bounds := room.fit(paragraphs(scope), "further line")
+	failingRows := room.fit(rows[:needAttention], "further unresolved result")
+	warnings := room.fit(paragraphs(slices.Concat(omissions, s.warnings(anyWarning))), "further warning")
+	folded := room.fitEach(len(examples), func(i int) string { return examples[i].folded() }, "further counterexample")
+	notes := room.fit(paragraphs(s.footnotes()), "further footnote")
+	otherRows := room.fit(rows[needAttention:], "further passed or skipped result")
+
+	text := heading + bounds.String() + tableHeader + failingRows.kept + otherRows.kept + "\n" + failingRows.rest + otherRows.rest +
+		notes.String() + unfolded + warnings.String() + folded.String()
+	_, err := io.WriteString(w, strings.TrimRight(text, "\n")+"\n")
+	return err
+}
+
+// footnotes returns the footnotes of all results, once each.
+func (s *Suite) footnotes() (notes []string) {
 	for i := range s.Results {
 		if r := &s.Results[i]; r.Explanation != nil {
 			isRepeated := func(note string) bool { return slices.Contains(notes, note) }
 			notes = append(notes, slices.DeleteFunc(slices.Clone(r.Explanation.Summary.Footnotes), isRepeated)...)
 		}
 	}
-	paragraphs(&out, notes)
-
-	all = slices.DeleteFunc(all, func(c claim) bool { return c.state == met || c.trace == nil && c.example+c.details == "" })
-	if shown := s.shown(all); shown >= 0 {
-		c := all[shown]
-		fmt.Fprintf(&out, "### %s\n\n", markup.Markdown(c.title()))
-		fmt.Fprintf(&out, "%s\n\n", c.codeBlock())
-		all = slices.Delete(all, shown, shown+1)
-	}
-	if only := s.only(); only != nil {
-		paragraphs(&out, only.Summary.Omissions)
-	}
-	paragraphs(&out, s.warnings(anyWarning))
-	for i, c := range all {
-		if out.Len() > maxSummary {
-			fmt.Fprintf(&out, "This summary has no room for %s.\n", english.Count(len(all)-i, "further counterexample"))
-			break
-		}
-		fmt.Fprintf(&out, "<details><summary>%s</summary>\n\n%s\n</details>\n\n", html.EscapeString(c.title()), c.codeBlock())
-	}
-	_, err := io.WriteString(w, strings.TrimRight(out.String(), "\n")+"\n")
-	return err
+	return notes
 }
 
-// maxSummary is the size in bytes after which a summary omits the remaining counterexamples.
-const maxSummary = 900 << 10
+const tableHeader = "| | spec | property | result | states | seconds |\n|---|---|---|---|--:|--:|\n"
 
-// table writes a row for each claim. The first row of a spec has its totals.
-func table(out *strings.Builder, all []claim) {
+// tableRows returns a row for each claim. The first row of a spec has its totals.
+func tableRows(all []claim) (rows []string) {
 	totals := map[*Result]explanation.Totals{}
 	for _, c := range all {
 		totals[c.of] = explanation.Totals{States: totals[c.of].States + c.states, Seconds: totals[c.of].Seconds + c.took}
 	}
-	out.WriteString("| | spec | property | result | states | seconds |\n|---|---|---|---|--:|--:|\n")
 	for _, c := range all {
 		states, took := "", ""
 		if t := totals[c.of]; t.States > 0 {
@@ -73,17 +78,24 @@ func table(out *strings.Builder, all []claim) {
 			took = fmt.Sprintf("%.1f", t.Seconds)
 		}
 		delete(totals, c.of)
-		fmt.Fprintf(out, "| %v | %s | %s | %s | %s | %s |\n", c.state, markup.Markdown(term.Visible(c.of.Name)), markup.Markdown(c.name), markup.Markdown(c.headline()), states, took)
+		rows = append(rows, fmt.Sprintf("| %v | %s | %s | %s | %s | %s |\n",
+			c.state, markup.Markdown(term.Visible(c.of.Name)), markup.Markdown(c.name), markup.Markdown(c.headline()), states, took))
 	}
-	out.WriteString("\n")
+	return rows
 }
 
-func paragraphs(out *strings.Builder, list []string) {
+func paragraphs(list []string) (formatted []string) {
 	for _, text := range list {
 		if text != "" {
-			out.WriteString(markup.Markdown(term.Visible(text)) + "\n\n")
+			formatted = append(formatted, markup.Markdown(term.Visible(text))+"\n\n")
 		}
 	}
+	return formatted
+}
+
+// folded returns the error or the counterexample of c in an element that opens on a click.
+func (c claim) folded() string {
+	return fmt.Sprintf("<details><summary>%s</summary>\n\n%s\n</details>\n\n", html.EscapeString(c.title()), c.codeBlock())
 }
 
 // shown returns the index of the claim whose counterexample the terminal prints, or else of the first one.
