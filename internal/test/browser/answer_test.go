@@ -172,8 +172,10 @@ func TestLookingKeepsTheAnswer(t *testing.T) {
 			edits = "type undo move finish reset"
 		}
 		for edit := range strings.FieldsSeq(edits) {
+			s.reread()
 			s.edit(edit)
 			s.wantAnswer(edit)
+			s.browseHistory()
 			s.lookAround()
 			want := map[bool]string{true: "Correct", false: "Incorrect"}[s.isDone()]
 			used.paste(s.link())

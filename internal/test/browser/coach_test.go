@@ -134,10 +134,7 @@ func TestAnswersSurviveAReload(t *testing.T) {
 
 	p.to(h, "lesson", url.Values{"lesson": {"kip-497"}})
 	p.openExercise(1)
-	value[bool](p, `() => [...document.querySelectorAll("[data-blank]")].every((field, i) => {
-		field.value = [1, 1, 3][i];
-		return field.dispatchEvent(new Event("input"));
-	})`)
+	p.fillBlanks("1", "1", "3")
 	p.reloadLesson()
 	p.wantCorrect()
 	p.quiet(h)

@@ -11,40 +11,65 @@ export function currentAnswer() {
   return answerIn(stateOf(location.hash));
 }
 
-// writeAnswer replaces the whole answer in the address.
-export function writeAnswer(app, answer) {
+// writeAnswer replaces the whole answer in the address, and remembers it.
+export function writeAnswer(app, exercise, answer) {
   app.state = { ...app.state, ...answerIn(answer) };
-  history.replaceState(null, '', addressOf(app.state));
+  history.replaceState(history.state, '', addressOf(app.state));
+  bookmarkExercise(exercise);
+  app.redrawBar();
+}
+
+// visitExercise remembers the answer of a newly opened link. An entry of the browser's history
+// that was shown before can have an older answer, which must not replace the student's later work.
+export function visitExercise(app, exercise) {
+  if (!history.state?.wasShown || !recall(exercise.name)) bookmarkExercise(exercise);
+  history.replaceState({ wasShown: true }, '');
+  app.state = { ...app.state, ...lastAnswerTo(exercise) }; // The bar links to this state.
   app.redrawBar();
 }
 
 // bookmarkExercise notes the address, so that the lesson's navigation can return to it, even after a reload.
-export function bookmarkExercise(exercise) {
-  exercise.bookmark = location.hash;
+function bookmarkExercise(exercise) {
+  remember(exercise.name, location.hash);
+}
+
+// lastAnswerTo returns the answer in an exercise's bookmark.
+export function lastAnswerTo(exercise) {
+  return answerIn(stateOf(recall(exercise.name)));
+}
+
+// acceptAnswer notes that the engine has found the current answer correct.
+export function acceptAnswer(exercise) {
+  remember(acceptanceKey(exercise, currentAnswer()), 'correct');
+}
+
+// isSolved reports whether the engine has found an answer correct.
+export function isSolved(exercise, answer = currentAnswer()) {
+  return Boolean(recall(acceptanceKey(exercise, answer)));
+}
+
+function acceptanceKey(exercise, answer) {
+  return `${exercise.name} ${answerText(exercise, answer)}`;
+}
+
+const remembered = new Map();
+
+// remember keeps a text until the browser's tab closes. Without storage, it keeps the text until a reload.
+function remember(key, text) {
+  remembered.set(key, text);
   try {
-    sessionStorage.setItem(`mc-${exercise.name}`, location.hash);
+    sessionStorage.setItem(`mc-${key}`, text);
   } catch {
     // A page from disk may have no storage.
   }
 }
 
-// lastAnswerTo returns the answer in an exercise's bookmark.
-export function lastAnswerTo(exercise) {
+function recall(key) {
   try {
-    return answerIn(stateOf(exercise.bookmark || sessionStorage.getItem(`mc-${exercise.name}`) || ''));
+    return sessionStorage.getItem(`mc-${key}`) || remembered.get(key) || '';
   } catch {
-    return answerIn({});
+    return remembered.get(key) || '';
   }
-}
-
-// acceptAnswer notes that the engine has found the last answer to an exercise correct.
-export function acceptAnswer(exercise) {
-  exercise.accepted = answerText(exercise, lastAnswerTo(exercise));
-}
-
-// isSolved reports whether the last answer to an exercise is the accepted one.
-export function isSolved(exercise) {
-  return exercise.accepted === answerText(exercise, lastAnswerTo(exercise));
 }
 
 // answerQuestion returns the fields that name the current answer in a request to the engine.
