@@ -73,11 +73,11 @@ func (s *student) edit(kind string) {
 	s.slide(givenSteps + s.length)
 	switch kind {
 	case "move":
-		s.move(lastReplicaSteps[s.length])
-		s.length++
+		s.tapRepeatedly()
 	case "finish":
-		s.move(lastReplicaSteps[s.length:]...)
-		s.length = len(lastReplicaSteps)
+		for !s.isDone() {
+			s.tapRepeatedly()
+		}
 	case "undo":
 		s.click(`[data-action="step-back"]`, "Undo")
 		s.length--

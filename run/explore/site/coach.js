@@ -35,7 +35,9 @@ export function coachOf(app, moves, advised) {
   }
 
   function buttonFor(advice, isRevealed) {
-    if (advice.back !== undefined) return action('go-back', { class: 'primary', onclick: () => moves.back(advice.back) }, `Go back to step ${advice.back}`);
+    // This button can appear where the student has just tapped a move, so it ignores the rest of a double tap.
+    const goBack = (e) => e.detail <= 1 && moves.back(advice.back);
+    if (advice.back !== undefined) return action('go-back', { class: 'primary', onclick: goBack }, `Go back to step ${advice.back}`);
     if (!advice.next && advice.status !== 'pending') return null;
     if (!isRevealed) return action('hint', { onclick: requestHint }, 'Hint');
     return action('hint', { class: 'primary', onclick: () => moves.take(advice.next) }, 'Take this step');
