@@ -117,7 +117,8 @@ function captionOf(t, at) {
   const moved = t.film.sides.findIndex((side) => ends(side.frames[at]) !== ends(side.frames[at - 1]));
   const marks = marksOfStep(t, at);
   const changed = moved >= 0 ? moved : Math.max(0, frames.findIndex((frame) => frame.picture.nodes.some((node) => node.changed)));
-  const i = marks.length > 0 && !marks.includes('the fix') ? 0 : changed;
+  const marked = marks.includes('the fix') ? frames.length - 1 : 0;
+  const i = marks.length > 0 ? marked : changed;
   const differ = frames.some((frame) => frame.title !== frames[i].title);
   const own = sentence(differ ? `${t.script.sides[i].title}: ${frames[i].title}` : frames[i].title);
   return (!isOwnStep(t, at) && t.options.captions?.[at]) || own;
