@@ -6,7 +6,7 @@ about: >-
   records. After a power failure, it can also leave two replicas with different records.
   KIP-101 uses the leader epoch cache to find the truncation offset instead. mc's legacy mode has the old rule, and its
   epoch mode has the new one.
-words: [high watermark, ISR, leader epoch, epoch cache, truncation]
+words: [high watermark, ISR, leader epoch, epoch cache, truncation, controller, session, fenced]
 legend: >-
   The brokers are named b1, b2 and so on. In the diagrams, a@e0 is record "a", written in leader epoch 0. The vertical bar in each log marks that replica's high watermark (HW). LEO is
   the log end offset. An epoch cache entry such as 1:5 means that leader epoch 1 starts at offset 5. The mark ▸ points to a replica that the last step changed, and × marks a record that the last step deleted. Each broker is labeled leader or follower according to its own metadata, which can be

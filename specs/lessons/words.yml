@@ -2,7 +2,7 @@ name: words
 place: 1
 title: Replication basics
 about: >-
-  This lesson defines five terms that the other lessons use. The lesson then follows one record through replication and
+  This lesson defines eight terms that the other lessons use. The lesson then follows one record through replication and
   a leader failover.
 legend: >-
   The brokers are named b1, b2 and so on. In the diagrams, a@e0 is record "a", written in leader epoch 0. The vertical bar in each log marks that replica's high watermark (HW). LEO is
@@ -11,8 +11,8 @@ legend: >-
 show:
   - {field: ISR, lane: controller}
 scenes:
-  - title: Five terms
-    words: [log, high watermark, ISR, leader epoch, min.insync.replicas]
+  - title: Eight terms
+    words: [log, high watermark, ISR, leader epoch, min.insync.replicas, controller, session, fenced]
   - title: The followers replicate a record
     text: The partition has three replicas and min.insync.replicas=2. The producer uses acks=all.
     run: lesson-happy-path

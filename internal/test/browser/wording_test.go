@@ -4,6 +4,7 @@ package browser
 
 import (
 	"net/url"
+	"slices"
 	"testing"
 )
 
@@ -16,6 +17,29 @@ func TestFixMarkDescribesTheFix(t *testing.T) {
 	} {
 		p.to(h, "lesson", url.Values{"lesson": {c.lesson}, "page": {c.page}, "step": {c.step}})
 		p.wantText("[data-caption]", c.version, "The fix acts here")
+	}
+	p.quiet(h)
+}
+
+func TestBeginnerFindsTheTerms(t *testing.T) {
+	h := explore(t)
+	p := laptop(t, h, "start", nil)
+	if shown := p.visible("[data-tab-note]"); len(shown) > 0 {
+		t.Errorf("the note is not folded: %q", shown)
+	}
+	p.picture("first-screen")
+	for _, lesson := range []string{"", "kip-101", "kip-966"} {
+		if lesson != "" {
+			p.to(h, "lesson", url.Values{"lesson": {lesson}})
+			p.wantText("[data-page]", "controller:", "session:", "fenced:")
+		}
+		p.click(`[data-action="basics"]`, "")
+		p.until("the basics are shown", `() => document.querySelector("h1")?.textContent === "Replication basics"`)
+	}
+	p.next()
+	p.wantText("[data-page]", "controller:", "session:", "fenced:")
+	if tooltips := p.names(`[data-badge="fenced"]`, "title"); len(tooltips) == 0 || slices.Contains(tooltips, "") {
+		t.Errorf("the mark of a fenced broker has the tooltips %q", tooltips)
 	}
 	p.quiet(h)
 }

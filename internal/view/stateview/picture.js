@@ -4,6 +4,11 @@
 const picTravel = 750; // milliseconds that a message or record is under way
 const picAbsent = ['truncated', 'deleted', 'lost'];
 const picSigns = { committed: '✓', deleted: '✕', truncated: '✕', lost: '✕' };
+const picTooltips = new Map([
+  ['ISR', 'in-sync replica: the leader waits for this replica before it commits a record'],
+  ['ELR', 'eligible leader replica: the controller may elect this replica although it is not in the ISR'],
+  ['fenced', 'the controller has taken this broker out of service, and does not elect it'],
+]);
 // The parser supplies the SVG namespace, so that an exported page contains no URL.
 const picNamespace = new DOMParser().parseFromString('<svg></svg>', 'text/html').body.firstChild.namespaceURI;
 
@@ -97,7 +102,7 @@ function picNode(node, options, clickable) {
   const shown = (f) => !f.detail || options.details === 'all' || (options.details === 'changed' && f.changed && !['LEO', 'HW'].includes(f.name));
   const wanted = (name) => !options.hide?.includes(name);
   const facts = (node.facts || []).filter((f) => wanted(f.name) && shown(f));
-  const tag = (text, kind) => picEl('span', { class: 'pic-tag', 'data-badge': kind }, text);
+  const tag = (text, kind) => picEl('span', { class: 'pic-tag', 'data-badge': kind, title: picTooltips.get(kind) }, text);
   const button = { type: 'button', 'data-action': 'node', 'data-name': node.name, 'aria-label': `${node.name}: choose what happens next` };
   const crowned = node.leader === 'acting' || node.leader === 'elected';
   return picEl(

@@ -2,6 +2,7 @@
 import { el, prose, show } from './dom.js';
 import { addressOf, emptyState } from './address.js';
 import { exampleOf } from './example.js';
+import { basicsLink } from './lesson.js';
 import { failingCell, modeTableOf } from './modes.js';
 import { theaterOf } from './theater.js';
 
@@ -24,8 +25,8 @@ export function showcaseOf(app, tabs) {
   function play(tab, state) {
     const more = el('a', { href: addressOf({ ...emptyState('lesson'), lesson: tab.lesson }) }, `Take the ${tab.lesson.toUpperCase()} lesson`);
     player = theaterOf(app, tab.film, { ...tab, page: { ...emptyState('start'), tab: tab.name } });
-    const note = tab.note && el('p', { class: 'dim source', 'data-tab-note': true }, prose(tab.note));
-    frame(tab, player.root, note, el('p', { class: 'dim source' }, "mc's model of Kafka computes every picture. ", more, '.'));
+    const note = tab.note && el('details', { class: 'dim source' }, el('summary', {}, 'What this example assumes'), el('p', { 'data-tab-note': true }, prose(tab.note)));
+    frame(tab, player.root, el('p', { class: 'dim source' }, "mc's model of Kafka computes every picture. ", more, '. ', basicsLink()), note);
     player.open(state);
   }
   function stop() {
