@@ -3,6 +3,7 @@ package explore
 // This file makes the films of a lesson's scenes and exercises.
 
 import (
+	"context"
 	"fmt"
 	"maps"
 	"slices"
@@ -10,6 +11,7 @@ import (
 	"mc/internal/result/explanation"
 	"mc/model"
 	"mc/model/schedule"
+	"mc/report"
 	"mc/run/internal/coach"
 	"mc/run/internal/load"
 	"mc/run/lesson"
@@ -70,7 +72,7 @@ func (e *Engine) exerciseFilm(l *lesson.Lesson, x *lessonExercise) error {
 	for i := range spec.Steps {
 		for _, want := range spec.Steps[i].Expect {
 			if slices.Contains(want.Values, "__") {
-				x.Blanks = append(x.Blanks, fmt.Sprintf("%s after step %d (%s)", want.Name(), i+1, spec.Steps[i].Command))
+				x.Blanks = append(x.Blanks, fmt.Sprintf("%s after step %d", want.Name(), i+1))
 			}
 		}
 		if spec.Steps[i].Expect = nil; firstBlank < 0 && x.Blanks != nil {
@@ -118,5 +120,35 @@ func (e *Engine) exerciseFilm(l *lesson.Lesson, x *lessonExercise) error {
 	if f, err = run(firstBlank); err == nil {
 		x.Shown = len(f.Steps)
 	}
+	return err
+}
+
+// settingFilm draws the counterexample that the answer to a setting exercise must prevent.
+// It keeps the picture of the initial state if the exercise starts without a counterexample.
+func (e *Engine) settingFilm(l *lesson.Lesson, x *lessonExercise) error {
+	spec, err := specfile.Parse("exercise.yaml", []byte(x.Start))
+	if err != nil {
+		return err
+	}
+	t, err := load.Resolve(e.suite, spec)
+	if err != nil {
+		return err
+	}
+	t.Job.Options.Workers, t.Job.Options.StopAtFirst = 1, true // Every export must have the same trace.
+	out, err := t.Entry.Check(context.Background(), t.Job)
+	if err != nil {
+		return err
+	}
+	i := slices.IndexFunc(out.Properties, func(p report.Property) bool { return p.Verdict == model.Violated && p.Trace != nil })
+	if i < 0 {
+		return nil
+	}
+	p, err := e.at(x.Film.Place)
+	if err != nil {
+		return err
+	}
+	f := out.Properties[i].Trace
+	x.Film.Labels, x.Film.Sides = f.Labels, sidesOf(f, nil, shownFields(l))
+	x.Film.Steps, err = p.course(f)
 	return err
 }

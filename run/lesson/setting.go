@@ -68,7 +68,7 @@ func (g *grader) changed() (names string, ok bool) {
 	case !slices.Equal(g.start.Without, g.spec.Without) || g.spec.Steps != nil || g.spec.Init != nil:
 		g.say(`Change only constants. Do not add or edit the keys "without", "steps" and "init" in your answer file.`)
 	case len(g.out.Says) == 0 && len(list) == 0:
-		g.say(`Your answer does not change any constant yet. Change or add a constant under the key "set" in your answer file.`)
+		g.say("Your answer does not change any constant yet. Give a constant another value.")
 	case g.exercise.Most > 0 && len(list) > g.exercise.Most:
 		g.say("You changed %d constants (%s), but the exercise allows you to change at most %d.", len(list), strings.Join(list, ", "), g.exercise.Most)
 	}

@@ -135,7 +135,7 @@ exercises:
     kind: numbers
     task: >-
       The steps of this exercise write three records and restart follower b2. The brokers use the protocol from
-      before KIP-101. Fill in each blank with the offset that you expect at that point. In the steps,
+      before KIP-101. Fill in each blank with the offset that you expect at that point. Here,
       "leo" is the log end offset, and "hw" is the high watermark.
     commands: [produce, fetch, replicate, kill, restart, learn]
     start: |
@@ -143,16 +143,16 @@ exercises:
       generation: hw-truncation
       set: {replicas: 2, min_insync_replicas: 2, restart_before_fence: on}
       steps:
-        - produce: {to: b1, values: a..b}
-        - replicate: {follower: b2, rounds: 2}
-        - produce: {to: b1, values: last}
-        - replicate: b2
-        - fetch: b2
+        - produce: {to: b1, values: a..b}  # Leader b1 appends records "a" and "b".
+        - replicate: {follower: b2, rounds: 2}  # b2 fetches twice, and receives both responses.
+        - produce: {to: b1, values: last}  # b1 appends record "last".
+        - replicate: b2  # b2 fetches, and receives the response.
+        - fetch: b2  # b2 fetches again. The response has not arrived yet.
           expect: {hw: {b1: __, b2: __}}
-        - kill: b2
-        - restart: b2
+        - kill: b2  # b2 crashes.
+        - restart: b2  # b2 restarts.
           expect: {leo: {b2: __}}
-        - learn: b2
+        - learn: b2  # b2 learns from the controller that b1 is the leader, and starts to follow b1.
           expect: {leo: {b2: __}}
     hints:
       5 hw b1: The leader's high watermark is the smallest log end offset in the ISR, as reported by fetch requests.

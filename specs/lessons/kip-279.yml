@@ -79,7 +79,7 @@ exercises:
     kind: setting
     most: 1
     task: >-
-      With the configuration in the exercise file, the leader can wrongly believe that a follower has the leader's records.
+      In this exercise, the leader can wrongly believe that a follower has the leader's records.
       The invariant remote-prefix-matches is then violated. Change one constant so that the invariant holds in every
       state.
     start: |
@@ -104,27 +104,27 @@ exercises:
   - title: Predict the truncation offset
     kind: numbers
     task: >-
-      In the exercise file, leadership moves from b1 to b2 and back to b1, with the KIP-279 fix enabled. Replace each
-      blank (__) in the file with the offset that you expect at that point. In the file, "leo" is the log end offset.
+      Leadership moves from b1 to b2 and back to b1, with the KIP-279 fix enabled. Fill in each
+      blank with the offset that you expect at that point. Here, "leo" is the log end offset.
     commands: [produce, replicate, elect, learn, lookup]
     start: |
       model: kafka
       generation: kip-279
       set: {replicas: 2, min_insync_replicas: 2}
       steps:
-        - produce: {to: b1, values: a}
-        - replicate: {follower: b2, rounds: 1}
-        - produce: {to: b1, values: b..d}
-        - elect: b2
-        - learn: b2
-        - produce: {to: b2, values: x..y}
+        - produce: {to: b1, values: a}  # Leader b1 appends record "a".
+        - replicate: {follower: b2, rounds: 1}  # b2 fetches, and receives the response.
+        - produce: {to: b1, values: b..d}  # b1 appends records "b", "c" and "d".
+        - elect: b2  # The controller elects b2.
+        - learn: b2  # b2 learns that it is the leader.
+        - produce: {to: b2, values: x..y}  # b2 appends records "x" and "y".
           expect: {leo: {b1: __, b2: __}}
-        - elect: b1
-        - learn: b1
-        - produce: {to: b1, values: e}
-        - learn: b2
+        - elect: b1  # The controller elects b1.
+        - learn: b1  # b1 learns of its new leader epoch.
+        - produce: {to: b1, values: e}  # b1 appends record "e".
+        - learn: b2  # b2 learns that b1 is the leader, and starts to follow b1.
           expect: {leo: {b2: __}}
-        - lookup: b2
+        - lookup: b2  # b2 sends OffsetsForLeaderEpoch, and acts on the response.
           expect: {leo: {b2: __}}
     hints:
       6 leo b1: Count the records written to b1. b1 has not yet learned that b2 is the leader.

@@ -78,8 +78,8 @@ exercises:
   - title: Predict the high watermark during a shrink
     kind: numbers
     task: >-
-      b2 replicates one of three records, and b1 then removes b2 from the ISR. Replace each blank (__) in the exercise
-      file with the high watermark (hw) that you expect b1 to have at that point.
+      b2 replicates one of three records, and b1 then removes b2 from the ISR. Fill in each blank
+      with the high watermark (hw) that you expect b1 to have at that point.
     commands: [produce, replicate, shrink, alter-partition, answer]
     start: |
       model: kafka
@@ -87,14 +87,14 @@ exercises:
       set: {replicas: 2, min_insync_replicas: 1,
             shrink_bumps_leader_epoch: off, hw_waits_for_caught_up: off}
       steps:
-        - produce: {to: b1, values: a}
-        - replicate: {follower: b2, rounds: 2}
-        - produce: {to: b1, values: b..c}
-        - shrink: b2
+        - produce: {to: b1, values: a}  # Leader b1 appends record "a".
+        - replicate: {follower: b2, rounds: 2}  # b2 fetches twice, and receives both responses.
+        - produce: {to: b1, values: b..c}  # b1 appends records "b" and "c".
+        - shrink: b2  # b1 sends an AlterPartition request to remove b2 from the ISR.
           expect: {hw: {b1: __}}
-        - alter-partition:
+        - alter-partition:  # The controller accepts the request.
           expect: {hw: {b1: __}}
-        - answer:
+        - answer:  # b1 receives the response.
           expect: {hw: {b1: __}}
     hints:
       4 hw b1: Which replicas are in the maximal ISR while the shrink is pending?

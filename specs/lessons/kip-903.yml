@@ -76,7 +76,7 @@ exercises:
     kind: setting
     most: 2
     task: >-
-      With the configuration in the exercise file, a follower can join the ISR with an empty log and become leader. The new
+      In this exercise, a follower can join the ISR with an empty log and become leader. The new
       leader then lacks a committed record, which violates the guarantee "Committed offsets are never lost". Change one or two
       constants so that the guarantee holds in every state.
     start: |

@@ -43,3 +43,23 @@ func TestBeginnerFindsTheTerms(t *testing.T) {
 	}
 	p.quiet(h)
 }
+
+func TestExercisesNeedNoFile(t *testing.T) {
+	h := explore(t)
+	p := blank(t)
+	p.size(1280, 800, "light")
+	for lesson, exercise := range map[string]int{"kip-101": 1, "kip-279": 2, "kip-497": 1} {
+		p.to(h, "lesson", url.Values{"lesson": {lesson}})
+		p.openExercise(exercise)
+		p.refuseText("[data-given-steps]", ":", "{")
+		p.refuseText("[data-goal]", "file", "__")
+		p.picture("prediction-" + lesson)
+	}
+	p.to(h, "lesson", url.Values{"lesson": {"kip-966"}})
+	p.openExercise(2)
+	p.wantText("[data-gone]", "LOST")
+	p.grade()
+	p.refuseText("[data-goal], [data-grade]", "committed-somewhere", "file", `"set"`)
+	p.picture("setting")
+	p.quiet(h)
+}

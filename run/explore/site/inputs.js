@@ -85,6 +85,11 @@ function filmUntil(film, last) {
   return { ...film, steps: film.steps.slice(0, last), sides };
 }
 
+// describedStep returns the comment of a step in an exercise file, or else its command.
+function describedStep(line) {
+  return line.match(/ # (.*)/)?.[1] ?? line.replace(/^ *- /, '');
+}
+
 // blanksInput has a field for each blank. The picture stops before the first blank, unless the answer is graded as correct.
 function blanksInput(app, exercise, write) {
   const shown = exercise.shown || 0;
@@ -92,8 +97,8 @@ function blanksInput(app, exercise, write) {
   const theater = theaterOf(app, opening, { locked: true });
   const oninput = () => write({ blanks: fields.map((field) => field.value) });
   const fields = exercise.blanks.map((_, i) => el('input', { type: 'number', min: 0, 'data-blank': i, value: currentAnswer().blanks[i], oninput }));
-  const steps = exercise.start.slice(exercise.start.indexOf('steps:')).match(/^ *- .*/gm).map((line) => line.replace(/^ *- /, ''));
-  const list = el('ol', { class: 'lesson-steps name' }, steps.map((text) => el('li', {}, text)));
+  const steps = exercise.start.slice(exercise.start.indexOf('steps:')).match(/^ *- .*/gm);
+  const list = el('ol', { class: 'lesson-steps', 'data-given-steps': true }, steps.map((line) => el('li', {}, describedStep(line))));
   const note = el('p', { class: 'dim' });
   let film = null;
 
@@ -109,8 +114,9 @@ function blanksInput(app, exercise, write) {
 }
 
 // constantsInput lists the constants of the model, each with a field for its value.
+// The picture shows the end of the counterexample that the answer must prevent.
 function constantsInput(app, exercise, write) {
-  const theater = theaterOf(app, exercise.film, { locked: true, guided: true });
+  const theater = theaterOf(app, exercise.film, { locked: true });
   const change = (c, value) => {
     const changes = { ...currentAnswer().place.set };
     const name = c.label || c.name;
@@ -118,7 +124,7 @@ function constantsInput(app, exercise, write) {
     else changes[name] = value;
     write({ place: { set: changes } });
   };
-  theater.show(0);
+  theater.show(exercise.film.steps.length);
   return { theater, form: constantFinder(app, exercise, currentAnswer().place.set || {}, change) };
 }
 
