@@ -58,7 +58,7 @@ var moduleEdits = map[string]moduleEdit{
 	"HarmlessShortcut": {edits: slices.Concat(hwUsesIsr, shortcut), constants: twoBrokers, actions: []string{"Restart", "Fetch"},
 		says: []string{"definition Restart", "definition NextHw"}},
 	"AddedField": {edits: slices.Concat(hwUsesIsr, []string{"lastLeader |-> {},", "lastLeader |-> {}, votes |-> 0,"}), constants: twoBrokers,
-		actions: []string{"Fetch"}, isCause: true, says: []string{"ignores votes"}},
+		actions: []string{"Fetch"}, says: []string{"ignores votes"}},
 	"RenamedVariable": {edits: slices.Concat(hwUsesIsr, []string{"followerLeo", "fetchOffset"}), constants: twoBrokers,
 		says: []string{"cannot test", "no variable followerLeo"}},
 	"RenamedField": {edits: slices.Concat(hwUsesIsr, []string{"fenced", "expired"}), constants: twoBrokers,
@@ -166,6 +166,29 @@ func TestEditsOfTheModule(t *testing.T) {
 				t.Errorf("the fix is step %d, and the cause is %+v", replay.Change.FixStep, want)
 			}
 		})
+	}
+}
+
+// The accepted revision has a guard that its new variable turns on. The latest edit only changes that variable,
+// so the one step that the original forbids is in an action that this edit has left alone.
+func TestEarlierEditIsNotTheCause(t *testing.T) {
+	testtier.Long(t)
+	t.Setenv("MC_CACHE", "off")
+	t.Chdir(t.TempDir())
+	revision := func(dir, isStrict string) {
+		writeCopy(t, dir, "tla", "lastLeader |-> {},", "lastLeader |-> {}, isStrict |-> "+isStrict+",",
+			hwUsesIsr[0], `f \in (IF controller.isStrict THEN maximalIsr' ELSE isr')[l] \ {l}`)
+	}
+	revision("DIR", "TRUE")
+	revision("new", "FALSE")
+	text := oneLine(viewOutput(t, "check -q --workers 1 -o t.json new/KafkaReplication.tla "+twoBrokers))
+	_, advice, _ := strings.Cut(text, "To compare with your previous revision, save it in another directory, and replay with ")
+	if strings.Contains(text, "<- cause") || !strings.Contains(text, "<- not in the original") || advice == "" {
+		t.Fatal(text)
+	}
+	flag := strings.Join(strings.Fields(advice)[:2], " ")
+	if text := oneLine(viewOutput(t, "replay t.json "+flag)); !strings.Contains(text, "The initial predicate uses the changed definition") {
+		t.Error(text)
 	}
 }
 

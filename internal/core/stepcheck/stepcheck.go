@@ -77,6 +77,12 @@ func (r *Result) Has(step int) bool {
 	return r != nil && slices.ContainsFunc(r.Disallowed, func(d Difference) bool { return d.Step == step })
 }
 
+// IsOneStepApart reports whether a single step is all that separates the trace from a counterexample of the other specification.
+// If the test has ignored a part of the state, the step may only pass on a wrong value that an earlier step has stored there.
+func (r *Result) IsOneStepApart() bool {
+	return len(r.Disallowed) == 1 && r.Violates && r.Redefined == nil && r.Ignored == nil
+}
+
 // OnOriginal tests a trace of own on the built-in module of which own is an edited copy.
 // It returns nil for any other specification.
 func OnOriginal(t Trace, own *core.System) *Result {

@@ -113,8 +113,8 @@ func (x *Comparison) mark() {
 
 // markDisallowed marks the steps that the second module does not allow. Only a single one can be the fix.
 func (x *Comparison) markDisallowed() {
-	d, r := x.Disallowed, x.Runs.OnSecond
-	isFix := x.Fixed && !x.Table.Loses && len(d.Steps) == 1 && r.Violates && r.Redefined == nil
+	d := x.Disallowed
+	isFix := x.Fixed && !x.Table.Loses && x.Runs.OnSecond.IsOneStepApart()
 	for _, step := range d.Steps {
 		if isFix && step == x.Table.Turn && step > 0 {
 			x.FixStep, x.Marks[step] = step, []string{MarkFix}

@@ -59,7 +59,7 @@ func (t *Trace) explainEdits(r *stepcheck.Result) {
 	if onlyLacksSteps := len(r.Disallowed) == 0 && len(r.Lacking) > 0; onlyLacksSteps && t.File.Loop != nil && stall != "" {
 		t.Disallowed.Paragraphs = slices.Insert(t.Disallowed.Paragraphs, 0, stall) // It says what never happens.
 	}
-	if len(r.Disallowed) != 1 || !r.Violates || r.Redefined != nil {
+	if !r.IsOneStepApart() {
 		return
 	}
 	d, w := r.Disallowed[0], &stepWriter{own: "your copy", other: original}
