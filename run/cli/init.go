@@ -166,7 +166,7 @@ func printRejectedFiles(env *environment, dir string) {
 	if files == nil {
 		return
 	}
-	fmt.Fprintf(env.out, "The check will fail, because it reads every YAML file in %s, and these are not valid specs:\n", dir)
+	fmt.Fprintf(env.out, "The check will fail, because these files in %s are not valid specs:\n", dir)
 	for _, file := range slices.Compact(slices.Sorted(slices.Values(files))) {
 		fmt.Fprintf(env.out, "  %s\n", term.Visible(file))
 	}

@@ -22,7 +22,7 @@ func TestInitNamesTheFilesThatTheCheckRejects(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		mc(t, "mc init "+flags, verdict.OK, `not valid specs: specs.list\.yml specs.orders.api\.yaml Repair or move them`, "mc init DIR")
+		mc(t, "mc init "+flags, verdict.OK, `not valid specs: specs.orders.api\.yaml Repair or move them`, "mc init DIR")
 		mc(t, "mc check -q specs", verdict.Usage, `api\.yaml`)
 		if out := mc(t, "mc init own "+flags, verdict.OK); strings.Contains(out, "will fail") {
 			t.Errorf("a new directory has no other files:\n%s", out)
