@@ -73,11 +73,11 @@ func (s *student) edit(kind string) {
 	s.slide(givenSteps + s.length)
 	switch kind {
 	case "move":
-		s.move(lastReplicaSteps[s.length])
-		s.length++
+		s.tapRepeatedly()
 	case "finish":
-		s.move(lastReplicaSteps[s.length:]...)
-		s.length = len(lastReplicaSteps)
+		for !s.isDone() {
+			s.tapRepeatedly()
+		}
 	case "undo":
 		s.click(`[data-action="step-back"]`, "Undo")
 		s.length--
@@ -172,8 +172,10 @@ func TestLookingKeepsTheAnswer(t *testing.T) {
 			edits = "type undo move finish reset"
 		}
 		for edit := range strings.FieldsSeq(edits) {
+			s.reread()
 			s.edit(edit)
 			s.wantAnswer(edit)
+			s.browseHistory()
 			s.lookAround()
 			want := map[bool]string{true: "Correct", false: "Incorrect"}[s.isDone()]
 			used.paste(s.link())
