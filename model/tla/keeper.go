@@ -4,6 +4,7 @@ package tla
 
 import (
 	"io/fs"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -11,6 +12,7 @@ import (
 	"weak"
 
 	"mc/internal/base/budget"
+	"mc/internal/base/sourcefs"
 	"mc/internal/core"
 	"mc/model/tla/internal/effect"
 	"mc/model/tla/internal/source"
@@ -57,7 +59,7 @@ func (k *keeper) Hold() {
 func (k *keeper) Release() { k.release((*Spec).dependsOnlyOnSources) }
 
 // Discard implements core.Keeper.
-func (k *keeper) Discard() { k.release(func(*Spec) bool { return true }) }
+func (k *keeper) Discard() { k.release((*Spec).canReadDataAgain) }
 
 func (k *keeper) release(isAllowed func(*Spec) bool) {
 	k.mutex.Lock()
@@ -75,6 +77,14 @@ func (k *keeper) release(isAllowed func(*Spec) bool) {
 func (s *Spec) dependsOnlyOnSources() bool {
 	effects, _ := s.program.Uses()
 	return effects&^effect.Print == 0
+}
+
+// canReadDataAgain reports whether every data file is a regular file. A second read of a pipe could block.
+func (s *Spec) canReadDataAgain() bool {
+	return !slices.ContainsFunc(s.dataFiles(), func(f core.SourceFile) bool {
+		info, err := sourcefs.Stat(f.Path)
+		return err != nil || !info.Mode().IsRegular()
+	})
 }
 
 // A recipe is what remains of a released Spec. It has the text of the files, so later edits have no effect.

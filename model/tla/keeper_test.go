@@ -2,7 +2,9 @@ package tla_test
 
 import (
 	"os"
+	"path/filepath"
 	"runtime"
+	"strconv"
 	"testing"
 	"weak"
 
@@ -59,4 +61,21 @@ func TestSpecificationWithEffectsIsOnlyDiscarded(t *testing.T) {
 	if _, found := specOf(keeper).Position("Next"); !found {
 		t.Error("the discarded specification cannot be described")
 	}
+}
+
+func TestSpecificationIsKeptIfItsDataCannotBeReadAgain(t *testing.T) {
+	data := filepath.Join(t.TempDir(), "data.json")
+	if err := os.WriteFile(data, []byte("3"), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	path := writeEffects(t, `VARIABLE x; Data == JsonDeserialize(`+strconv.Quote(data)+`); Init == x = Data; Next == UNCHANGED x`, "")
+	keeper := must(tla.Load(path, tla.Options{})).Template().Keeper
+	first := weak.Make(specOf(keeper))
+	if err := os.Remove(data); err != nil { // Like a pipe, the file has no text for a second read.
+		t.Fatal(err)
+	}
+	if keeper.Discard(); !isInMemory(first) {
+		t.Error("the specification was discarded")
+	}
+	runtime.KeepAlive(keeper)
 }

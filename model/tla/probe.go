@@ -34,7 +34,9 @@ type probe struct {
 
 // newProbe returns nil if another evaluation of the model could have effects or other results.
 func newProbe(s *Spec, e core.Ending) *probe {
-	if used, _ := s.program.Uses(); used&^(effect.Read|effect.Print) != 0 || s.effects != nil || len(s.resolved.Variables) == 0 {
+	used, _ := s.program.Uses()
+	isRepeatable := used&^(effect.Read|effect.Print) == 0 && s.effects == nil && s.canReadDataAgain()
+	if !isRepeatable || len(s.resolved.Variables) == 0 {
 		return nil
 	}
 	p := &probe{worker: &worker{muted: true}, ending: e, random: rand.New(rand.NewPCG(1, 2)), bytes: maxProbeBytes / 3}
@@ -118,7 +120,7 @@ func (p *probe) walkFromInitialStates() {
 func (p *probe) step(state eval.State, prefers func(eval.State) bool) (chosen eval.State) {
 	const maxSuccessors, afterPreferred = 1024, 16
 	remaining, candidates, hasPreferred := maxSuccessors, 0, false
-	_ = p.machine(1).Next(state, func(action int, next eval.State) bool {
+	err := p.machine(1).Next(state, func(action int, next eval.State) bool {
 		remaining--
 		if p.ending.Rules[action].Absent || slices.Equal(next, state) {
 			return remaining > 0
@@ -137,6 +139,9 @@ func (p *probe) step(state eval.State, prefers func(eval.State) bool) (chosen ev
 		}
 		return remaining > 0
 	})
+	if err != nil { // A value that exceeds a limit takes long to build, and counts as little work.
+		p.extra += phaseWork / 16
+	}
 	return chosen
 }
 
