@@ -30,16 +30,23 @@ func (c *Checker) noteRoutineEvents(ctx context.Context, q Request, r *report.Re
 	t.run(ctx)
 	for _, name := range open {
 		p := resultOf(out, name)
-		if events, isFound := t.found[name]; isFound {
+		events, isFound := t.found[name]
+		switch {
+		case isFound:
 			m := q.routineOmission(p, events)
 			out.Omitted = append(out.Omitted, m)
 			if m.Kind == judge.SmallBounds && m.Detail != "" { // The report warns only of the other kind by itself.
 				r.Notes = append(r.Notes, m.Detail)
 			}
-		} else if t.stopped && t.isOpen(name) && q.hasOwnRow(out, *p) {
+		case !t.isOpen(name) || !q.hasOwnRow(out, *p):
+		case t.stopped:
 			text := fmt.Sprintf("mc stopped before it had tried %q with routine events", name)
 			out.Omitted = append(out.Omitted, judge.Omission{Kind: q.routineKind(p), Property: name, Text: text})
-			r.WideningStopped = r.WideningStopped || ctx.Err() != nil // An interrupted check does not pass.
+			// A guarantee does not pass without the trial, and neither does an interrupted check.
+			r.WideningStopped = r.WideningStopped || q.isGuarantee(p) || ctx.Err() != nil
+		case t.cutWith != nil && q.isGuarantee(p):
+			text := "a limit stopped the search with " + assignments(t.cutWith)
+			out.Omitted = append(out.Omitted, judge.Omission{Kind: judge.SmallBounds, Property: name, Text: text})
 		}
 	}
 }

@@ -31,6 +31,7 @@ type routineTrial struct {
 
 	found   map[string]map[string]int // by property, the events with which it has a trace
 	stopped bool                      // time or memory has run out, or the user has interrupted the trial
+	cutWith map[string]int            // the session recoveries whose restricted search has reached its limit on states
 }
 
 // run takes random walks with all events together, and then runs the catalog's searches with each event alone.
@@ -58,7 +59,7 @@ func (t *routineTrial) run(ctx context.Context) {
 		for _, name := range t.catalog.Routine {
 			isListed := s.Events == nil || slices.Contains(s.Events, name)
 			if n, isOmitted := events[name]; isOmitted && isListed && ctx.Err() == nil {
-				t.search(ctx, s, map[string]int{name: n})
+				t.search(ctx, s, map[string]int{name: n}, t.properties)
 			}
 		}
 	}
@@ -127,9 +128,10 @@ func (t *routineTrial) fewestEvents(ctx context.Context, f *traces.File, events 
 	return events
 }
 
-// search runs one search with one event for the properties that need it.
-func (t *routineTrial) search(ctx context.Context, s modes.RoutineSearch, event map[string]int) {
-	open := slices.DeleteFunc(slices.Clone(t.properties), func(name string) bool { return !t.needsSearch(name) })
+// search runs one search with one event for those of the properties that need it.
+// The user's limit on states is for the check's own search, and does not apply.
+func (t *routineTrial) search(ctx context.Context, s modes.RoutineSearch, event map[string]int, properties []string) {
+	open := slices.DeleteFunc(slices.Clone(properties), func(name string) bool { return !t.needsSearch(name) })
 	if len(open) == 0 {
 		return
 	}
@@ -138,15 +140,23 @@ func (t *routineTrial) search(ctx context.Context, s modes.RoutineSearch, event 
 	q, o := t.Request, t.Job.Options
 	q.Hint = nil
 	q.Job = registry.Job{Set: t.with(lower, event), Without: t.Job.Without, Options: explorer.Options{Check: open, SupersededBy: o.SupersededBy,
-		Symmetry: o.Symmetry || t.gainsSymmetry(), Workers: o.Workers, Memory: o.Memory, MaxStates: t.atMost(s.States)()}}
+		Symmetry: o.Symmetry || t.gainsSymmetry(), Workers: o.Workers, Memory: o.Memory, MaxStates: s.States}}
 	if s.Restricted {
 		q.Job.Options.Search = restrict.Search
 	}
 	out, err := t.checker.searchOnce(ctx, q)
-	if err != nil { // As for a walk.
+	if err != nil { // A property need not be defined beyond the bounds of its check, but the others still need the search.
+		if len(open) > 1 {
+			for _, name := range open {
+				t.search(ctx, s, event, []string{name})
+			}
+		}
 		return
 	}
 	t.stopped = t.stopped || ranOutOfResources(out)
+	if _, hasRecovery := event[t.catalog.Retry.Name]; hasRecovery && s.Restricted && out.Cut.By(explorer.MaxStates) {
+		t.cutWith = event
+	}
 	for _, p := range out.Properties {
 		// A property can depend on a bound, so the trace must also decide it without the lower ones.
 		if p.Trace != nil && t.needsSearch(p.Name) && (len(lower) == 0 || t.violates(p.Trace, event)) {
