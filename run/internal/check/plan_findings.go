@@ -230,7 +230,7 @@ func (p *Plan) findViolationBeyondBounds(ctx context.Context, s search) error {
 		case found.Trace != nil:
 			q.omit(name, "the bounds hide a violation of "+name+": set "+assignments(s.bounds))
 		case endsCheck, ranOutOfResources(out) && q.failsBeyondBounds():
-			q.leaveUndecided(name, out.Cut.Reasons)
+			leaveUndecided(q.out, name, out.Cut.Reasons)
 		case !isFinished && !continues && q.hasOwnRow(out, *found):
 			q.omit(name, "a limit stopped the search with "+assignments(s.bounds))
 		}
@@ -258,10 +258,11 @@ func (q *question) omit(property, text string) {
 	}
 }
 
-func (q *question) leaveUndecided(property string, reasons []explorer.Reason) {
-	resultOf(q.out, property).Verdict = model.Inconclusive
-	q.out.Cut.Reasons, q.out.Exhaustive = reasons, false
-	if q.out.Verdict != model.Violated {
-		q.out.Verdict = model.Inconclusive
+// leaveUndecided makes a property inconclusive, because a limit has stopped a search that it needs.
+func leaveUndecided(out *report.Outcome, property string, reasons []explorer.Reason) {
+	resultOf(out, property).Verdict = model.Inconclusive
+	out.Cut.Reasons, out.Exhaustive = reasons, false
+	if out.Verdict != model.Violated {
+		out.Verdict = model.Inconclusive
 	}
 }

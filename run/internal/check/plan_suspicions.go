@@ -146,7 +146,7 @@ func (p *Plan) withSuspicions(q *question) *question {
 		if resultOf(out, x.property) == nil { // A fallback omits the invariants that it is too small to violate.
 			out.Properties = append(out.Properties, report.Property{Name: x.property, Kind: model.Always})
 		}
-		qualified.leaveUndecided(x.property, out.Cut.Reasons)
+		leaveUndecided(qualified.out, x.property, out.Cut.Reasons)
 	}
 	return qualified
 }

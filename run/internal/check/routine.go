@@ -39,11 +39,13 @@ func (c *Checker) noteRoutineEvents(ctx context.Context, q Request, r *report.Re
 				r.Notes = append(r.Notes, m.Detail)
 			}
 		case !t.isOpen(name) || !q.hasOwnRow(out, *p):
-		case t.stopped:
+		case t.stoppedBy != nil:
 			text := fmt.Sprintf("mc stopped before it had tried %q with routine events", name)
 			out.Omitted = append(out.Omitted, judge.Omission{Kind: q.routineKind(p), Property: name, Text: text})
-			// A guarantee does not pass without the trial, and neither does an interrupted check.
-			r.WideningStopped = r.WideningStopped || q.isGuarantee(p) || ctx.Err() != nil
+			r.WideningStopped = r.WideningStopped || ctx.Err() != nil // An interrupted check does not pass.
+			if q.isGuarantee(p) {
+				leaveUndecided(out, name, t.stoppedBy)
+			}
 		case t.cutWith != nil && q.isGuarantee(p):
 			text := "a limit stopped the search with " + assignments(t.cutWith)
 			out.Omitted = append(out.Omitted, judge.Omission{Kind: judge.SmallBounds, Property: name, Text: text})

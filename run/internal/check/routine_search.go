@@ -4,6 +4,7 @@ package check
 
 import (
 	"context"
+	"errors"
 	"maps"
 	"slices"
 
@@ -29,9 +30,9 @@ type routineTrial struct {
 	checker    *Checker
 	properties []string
 
-	found   map[string]map[string]int // by property, the events with which it has a trace
-	stopped bool                      // time or memory has run out, or the user has interrupted the trial
-	cutWith map[string]int            // the session recoveries whose restricted search has reached its limit on states
+	found     map[string]map[string]int // by property, the events with which it has a trace
+	stoppedBy []explorer.Reason         // the limit on time or memory, or the interrupt, that has stopped the trial
+	cutWith   map[string]int            // the session recoveries whose restricted search has reached its limit on states
 }
 
 // run takes random walks with all events together, and then runs the catalog's searches with each event alone.
@@ -63,7 +64,11 @@ func (t *routineTrial) run(ctx context.Context) {
 			}
 		}
 	}
-	t.stopped = t.stopped || ctx.Err() != nil
+	if timeout := t.Job.Options.Timeout; timeout > 0 && errors.Is(ctx.Err(), context.DeadlineExceeded) {
+		t.stoppedBy = []explorer.Reason{{Kind: explorer.Timeout, Limit: uint64(timeout)}}
+	} else if ctx.Err() != nil {
+		t.stoppedBy = []explorer.Reason{{Kind: explorer.Interrupted}}
+	}
 }
 
 // isOpen reports whether neither a property nor the main part of its guarantee has a trace.
@@ -102,10 +107,15 @@ func (t *routineTrial) walk(ctx context.Context, events map[string]int, properti
 	job := t.Job
 	job.Set = t.with(events)
 	walks, err := t.Entry.Walk(ctx, job, simulate.Options{Seed: 1, Walks: routineWalks, Swarm: true, Check: properties, Workers: job.Options.Workers})
-	if err != nil { // A property need not be defined beyond the bounds of its check.
-		return nil
-	}
 	found := map[string]*traces.File{}
+	if err != nil { // A property need not be defined beyond the bounds of its check, but the others still need the walks.
+		if len(properties) > 1 {
+			for _, name := range properties {
+				maps.Copy(found, t.walk(ctx, events, name))
+			}
+		}
+		return found
+	}
 	for _, walked := range walks.Properties {
 		found[walked.Name] = walked.Trace
 	}
@@ -145,7 +155,7 @@ func (t *routineTrial) search(ctx context.Context, s modes.RoutineSearch, event 
 		q.Job.Options.Search = restrict.Search
 	}
 	out, err := t.checker.searchOnce(ctx, q)
-	if err != nil { // A property need not be defined beyond the bounds of its check, but the others still need the search.
+	if err != nil { // As for a walk.
 		if len(open) > 1 {
 			for _, name := range open {
 				t.search(ctx, s, event, []string{name})
@@ -153,7 +163,9 @@ func (t *routineTrial) search(ctx context.Context, s modes.RoutineSearch, event 
 		}
 		return
 	}
-	t.stopped = t.stopped || ranOutOfResources(out)
+	if ranOutOfResources(out) {
+		t.stoppedBy = out.Cut.Reasons
+	}
 	if _, hasRecovery := event[t.catalog.Retry.Name]; hasRecovery && s.Restricted && out.Cut.By(explorer.MaxStates) {
 		t.cutWith = event
 	}
