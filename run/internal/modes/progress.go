@@ -19,7 +19,7 @@ type Liveness struct {
 	Set      []Setting         // of every search
 	Repairs  map[string]string // for each bound on a repair, the bound on the fault that it repairs
 	Bounds   []Parameter       // the bounds that the searches choose: the number of records, and then the faults
-	Searches []LivenessSearch  // the smallest first; exactly one is the main search
+	Searches []LivenessSearch  `yaml:"plan"` // the smallest first; exactly one is the main search
 
 	// These phrases replace those of the first bound for a search without records, and for one after replication.
 	NoRecords  string `yaml:"no_records"`
