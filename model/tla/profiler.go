@@ -49,7 +49,9 @@ func (p *profiler) findBurden(e core.Effort) *burden {
 	}
 	largest := slices.Index(work, slices.Max(work))
 	share := float64(work[largest]) / (float64(counted) + float64(perSuccessor)*float64(e.Generated))
-	if isSlow := counted >= longSearch && counted/states >= slowState; !isSlow || largest == otherAccount || share <= 0.5 {
+	isSlow := counted >= longSearch && counted/states >= slowState
+	hasMainCost := largest != otherAccount && share > 0.5
+	if !isSlow || !hasMainCost {
 		return nil
 	}
 	if largest == initAccount {

@@ -112,7 +112,8 @@ func (s *sampler) layout(p core.Progress, c *compilation, e effort, v flat.Varia
 	// depth and any constraint with effects, so they can also reach far larger values.
 	var state eval.State
 	hasMemory := s.recoder.spec.program.Table().Allowance()
-	for step := uint64(0); step < e.steps && (s.limit == 0 || s.work() < s.limit) && hasMemory() && !p.IsHalted(); step++ {
+	mayContinue := func() bool { return (s.limit == 0 || s.work() < s.limit) && hasMemory() && !p.IsHalted() }
+	for step := uint64(0); step < e.steps && mayContinue(); step++ {
 		if state == nil || step%walkLength == 0 {
 			if state = inFrontier(); len(starts) > 0 && s.random.IntN(2) == 0 {
 				state = starts[s.random.IntN(len(starts))]

@@ -29,7 +29,8 @@ type Search struct {
 // It returns a [core.Error] that names the first function that modifies its input.
 // It leaves every other defect, such as a panic, to the search.
 func Check(ctx context.Context, sys *core.System, search Search) error {
-	if sys.Source != nil || sys.HasNext() || sys.Init == nil || sys.CheckPlain() != nil {
+	hasGoActions := sys.Source == nil && !sys.HasNext() && sys.Init != nil
+	if !hasGoActions || sys.CheckPlain() != nil {
 		return nil
 	}
 	selected, err := sys.Select(search.Properties)
@@ -73,7 +74,8 @@ func (c *checker) explore(ctx context.Context) {
 	if err == core.ErrAbandoned {
 		err = nil
 	}
-	for i := 0; i < len(c.queue) && err == nil && c.found == nil && ctx.Err() == nil; i++ {
+	isOver := func() bool { return err != nil || c.found != nil || ctx.Err() != nil }
+	for i := 0; i < len(c.queue) && !isOver(); i++ {
 		from := c.queue[i].Ptr()
 		err = c.stepper.Successors(from, func(step *core.Step) {
 			c.checkStep(from, step)

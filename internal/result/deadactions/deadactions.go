@@ -11,7 +11,8 @@ import (
 func Finished(sys *core.System, r *explorer.Result[core.State]) bool {
 	hasStatesLeft := r.Cut.Frontier > 0 // The model has ended the search.
 	followsOneDraw := sys.Source != nil && sys.Source.Draws
-	return r.Exhaustive || r.Complete && r.Restriction == "" && !hasStatesLeft && !followsOneDraw
+	omitsStates := r.Restriction != "" || hasStatesLeft || followsOneDraw
+	return r.Exhaustive || r.Complete && !omitsStates
 }
 
 // Of returns the dead actions of a finished search, except those that its constants disable.

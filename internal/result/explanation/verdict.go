@@ -25,8 +25,9 @@ func failsOnlyAnother(c *traces.Comparison) bool {
 // property. It returns "" if the change is a fix, or if the run itself has the violation.
 func rejection(c *traces.Comparison) string {
 	b := Side(c, 1)
+	passesUnjudged := c.Verdict == "" && !c.Inconclusive() && !c.Remains
 	switch {
-	case c.Broken[1] || c.Verdict == Fixed || c.Verdict == "" && !c.Inconclusive() && !c.Remains:
+	case c.Broken[1] || c.Verdict == Fixed || passesUnjudged:
 		return ""
 	case c.Verdict == SwitchedOff:
 		return fmt.Sprintf("%s is no fix, because %s.", sentenceStart(b), c.Caveat)
