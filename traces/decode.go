@@ -252,7 +252,11 @@ func (f *File) complete() error {
 		return Missing("the end of the file", "steps")
 	case len(f.Start.State) == 0:
 		return Missing("the initial state", "state")
+	case f.hasFixVerdict() && !f.Closed.Check.IsValid():
+		return &FileError{`key "closed"`, "the verdict on the fix is unknown, or does not match its remaining violation", WriteAgain}
 	case f.Schema == schemaProgress || f.Schema == schemaProgressEdited:
+	case f.hasFixVerdict():
+		return &FileError{`key "closed"`, fmt.Sprintf("%s has no verdict on a fix", f.Schema), WriteAgain}
 	case f.schema() == schemaProgress:
 		return &FileError{`key "asked"`, fmt.Sprintf("%s has no progress claims", f.Schema), WriteAgain}
 	case f.Schema == schemaStrings || f.Schema == schemaStringsEdited:

@@ -129,6 +129,9 @@ func TestForeignFilesAreRefusedWithThePlace(t *testing.T) {
 	f.Without = []string{"Elect b1"}
 	text := written(t, f)
 	lines := strings.SplitAfter(text, "\n")
+	withFixVerdict := func(verdict string) string {
+		return strings.Replace(text, `"start":`, `"closed":{"rules":"a","step":1,"words":"b","check":{"verdict":"`+verdict+`"}},`+"\n"+`"start":`, 1)
+	}
 	for _, c := range []struct{ name, text, want string }{
 		{"empty", "", "empty"},
 		{"spaces", " \n\n", "empty"},
@@ -140,6 +143,9 @@ func TestForeignFilesAreRefusedWithThePlace(t *testing.T) {
 		{"question that is not there", strings.Replace(text, Schema, SchemaAsked, 1), `"asked" is missing`},
 		{"loop that is not there", strings.Replace(text, Schema, SchemaLoop, 1), `"loop" is missing`},
 		{"loop in a file of the first version", strings.Replace(text, `"start":`, `"loop":{"to":7},`+"\n"+`"start":`, 1), `key "loop": mc.trace/1 has none`},
+		{"verdict on a fix in the first version", withFixVerdict("passes"), `key "closed": mc.trace/1 has no verdict on a fix`},
+		{"unknown verdict on a fix", withFixVerdict("fine"), `the verdict on the fix is unknown`},
+		{"failing fix without a violation", withFixVerdict("still-fails"), `does not match its remaining violation`},
 		{"renamed key", strings.Replace(text, `"without"`, `"wanting"`, 1), `unknown field "wanting"`},
 		{"key of the future", strings.Replace(text, "{\n", "{\n\"colour\":1,\n", 1), `unknown field "colour"`},
 		{"repeated key", strings.Replace(text, "{\n", "{\n\"mc\":\"test\",\n", 1), `line 5, column 4: key "mc" occurs twice`},

@@ -169,7 +169,7 @@ func wantSameVerdict(t *testing.T, command, trace string) bool {
 	want, pattern := "fixed", confirmation
 	if strings.Contains(f.Closed.Words, "state limit") { // The replay has a higher limit.
 		return false
-	} else if strings.Contains(f.Closed.Words, "stops this trace, but") {
+	} else if failsWithSameFaults.MatchString(f.Closed.Words) {
 		want, pattern = "still-fails", regexp.MustCompile(`stops this trace, but still fails with these faults`)
 	}
 	if replay := successfulOutput(t, shellWords(command)...); !pattern.MatchString(unwrapped(replay)) {
@@ -248,7 +248,7 @@ func TestCheckCreditsOnlyTicketsThatTheFixAdds(t *testing.T) {
 		"kafka-13207-broken":                    "Fixed by KAFKA-13207: (?s).*--set fetcher_truncates_removed_partition=off",
 		"kafka-9338-search-broken":              "Fixed by KAFKA-9338: ",
 		"lesson-kip-279":                        "Fixed by KIP-279: (?s).*--as kip-279\n",
-		"lesson-kip-320":                        "Fixed by KIP-320: (?s).*--set fence_fetch=on\n",
+		"lesson-kip-320":                        "Only this trace is fixed by KIP-320: (?s).*--set fence_fetch=on\n",
 		"lesson-kip-903":                        "Fixed by KIP-903: (?s).*--as kip-903\n",
 		"strict-min-isr-alone":                  "Fixed by KIP-966: ",
 	} {
@@ -371,13 +371,16 @@ func TestFirstScreenListsCauses(t *testing.T) {
 }
 
 // The search with the same faults reaches its limit, so the check's remaining trace need not have other faults.
-func TestFailingCheckAdmitsAnUndecidedFix(t *testing.T) {
+func TestFailingCheckClaimsNothingAboutItsFaults(t *testing.T) {
 	testtier.Long(t)
 	const command = "mc check -q --release 0.10.2 --replicas 3 --min-isr 2 --crashes 0 --power-failures 1 --set checkpoints=1 --records 1 --max-states 300000"
 	text := strings.Join(strings.Fields(resultText(t, command, verdict.Safety)), " ")
-	for _, want := range []string{"The check still fails with the fix", "The same faults may suffice, because the state limit stopped their search."} {
+	for _, want := range []string{"Only this trace is fixed", "The check still fails with the fix", "Remaining violation: "} {
 		if !strings.Contains(text, want) {
 			t.Errorf("the result lacks %q:\n%s", want, text)
 		}
+	}
+	if strings.Contains(text, "same faults") || strings.Contains(text, "other faults violates") {
+		t.Errorf("the result says which faults the remaining trace needs:\n%s", text)
 	}
 }

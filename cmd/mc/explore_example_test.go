@@ -101,7 +101,7 @@ func wantResultOfCheck(t *testing.T, engine *explore.Engine, name string) {
 		}
 	}
 	if f.Verdict != model.Violated && f.Closed != nil { // A file does not store the violation of an unchecked guarantee.
-		if line := fmt.Sprintf("Cause (step %d): %s Fixed by", x.CauseStep, x.Cause); !strings.Contains(printed, line) {
+		if line := fmt.Sprintf("Cause (step %d): %s %s", x.CauseStep, x.Cause, f.Closed.Words); !strings.Contains(printed, line) {
 			t.Errorf("the browser shows %q, but mc check prints:\n%s", line, printed)
 		}
 	} else if want := cause.Of(f); x.CauseStep != want.Step || x.Cause != want.Text {
@@ -125,7 +125,7 @@ func wantResultOfCheck(t *testing.T, engine *explore.Engine, name string) {
 	}
 	q.Op = explore.AskWorlds
 	want := "fixed"
-	if slices.Contains(stopsOnlyTheTrace, name) && strings.Contains(f.Closed.Words, "stops this trace, but") {
+	if slices.Contains(stopsOnlyTheTrace, name) && failsWithSameFaults.MatchString(f.Closed.Words) {
 		want = "still-fails"
 	}
 	got := askExplorer[struct {

@@ -47,12 +47,12 @@ var formats = []format{
 		"mc check -q --json --model kafka --set generation=3.7 --set replicas=2 --check committed-on-leader --widen --max-states 2000",
 		"mc check -q --json --release 3.9 --check committed-on-leader --max-states 5000",
 	}},
-	{traces.Schema, reflect.TypeFor[traces.File](), []string{"mc show kip-101-data-loss --format json", "mc show die-hard --format json"}},
-	{traces.SchemaLoop, reflect.TypeFor[traces.File](), []string{"mc show kafka-14010-progress-broken --format json"}},
+	{traces.Schema, reflect.TypeFor[traces.File](), []string{"mc show die-hard --format json"}},
+	{traces.SchemaLoop, reflect.TypeFor[traces.File](), []string{"mc show kafka-20716-progress-broken --format json"}},
 	{traces.SchemaAsked, reflect.TypeFor[traces.File](), []string{
 		"mc check -q die-hard --goal 'big = 4' --check none -o t.json >/dev/null; cat t.json"}},
 	{traces.SchemaInit, reflect.TypeFor[traces.File](), []string{
-		"mc check -q kubernetes-kafka-98-search-broken -o t.json >/dev/null; cat t.json"}},
+		"mc check -q kafka-18723-fixed -o t.json >/dev/null; cat t.json"}},
 	{traces.SchemaSource, reflect.TypeFor[traces.File](), []string{ // The trace of an error in a proof has no digests.
 		failingModule + `mc prove -q M.tla --invariant 'x \in {0, 1}' -o t.json >/dev/null 2>&1; cat t.json`}},
 	{largeTraces[0], reflect.TypeFor[traces.File](), []string{
@@ -74,7 +74,7 @@ var formats = []format{
 	{largeTraces[3], reflect.TypeFor[traces.File](), []string{
 		`printf -- '---- MODULE M ----\nEXTENDS Naturals, TLC\nVARIABLES x, y\nI == x = 0 /\\ y = [i \\in 1..2000 |-> i]\nN == x'"'"' = x + RandomElement({1, 2}) /\\ UNCHANGED y\nP == x < 200\n====' >M.tla; ` +
 			"echo INIT I NEXT N INVARIANT P >M.cfg; mc simulate -q M.tla --depth 200 -o t.json >/dev/null; mc replay t.json >/dev/null && cat t.json"}},
-	{"mc.trace/13", reflect.TypeFor[traces.File](), []string{"mc check -q --mode legacy --records 1 -o t.json >/dev/null; cat t.json"}},
+	{"mc.trace/13", reflect.TypeFor[traces.File](), []string{"mc check -q --mode elr --records 1 --never 'leader = b2' -o t.json >/dev/null; cat t.json"}},
 	{largeTraces[4], reflect.TypeFor[traces.File](), []string{
 		`printf 'name: s\nmodel: kafka\nmode: elr\nset: {replicas: 5, fetch_records: 1}\nsteps:\n' >s.yaml; ` +
 			`for i in 1 2 3 4 5 6 7 8 9 10; do printf -- '- produce\n- settle\n- produce\n- settle\n' >>s.yaml; done; ` +
@@ -86,7 +86,10 @@ var formats = []format{
 		`printf -- '---- MODULE M ----\nEXTENDS Naturals\nCONSTANT C\nVARIABLES x, y\nI == x = 0 /\\ y = [i \\in 1..2000 |-> C]\nN == x'"'"' = x + 1 /\\ UNCHANGED y\nP == x < 120\n====' >M.tla; ` +
 			`echo CONSTANT C = {} INIT I NEXT N INVARIANT P >M.cfg; mc check -q M.tla --set 'C={"a"}' -o t.json >/dev/null; mc show t.json --format json`}},
 	{"mc.trace/17", reflect.TypeFor[traces.File](), []string{
-		"mc check -q --mode elr --replicas 2 --fairness gone --eventually-always 'isr = brokers' -o t.json >/dev/null; cat t.json"}},
+		"mc check -q --mode elr --replicas 2 --fairness gone --eventually-always 'isr = brokers' -o t.json >/dev/null; cat t.json",
+		"mc show kip-101-data-loss --format json", "mc show kafka-14010-progress-broken --format json", "mc show lesson-kip-320 --format json",
+		"mc check -q kubernetes-kafka-98-search-broken -o t.json >/dev/null; cat t.json",
+		"mc check -q --mode legacy --records 1 -o t.json >/dev/null; cat t.json"}},
 	{largeTraces[6], reflect.TypeFor[traces.File](), []string{
 		`printf -- '---- MODULE M ----\nEXTENDS Naturals\nVARIABLES x, y\nI == x = 0 /\\ y = [i \\in 1..2000 |-> i]\nN == x < 120 /\\ x'"'"' = x + 1 /\\ UNCHANGED y\n====' >M.tla; ` +
 			`echo INIT I NEXT N >M.cfg; mc check -q M.tla --eventually-always 'x < 120' -o t.json >/dev/null; mc show t.json --format json`}},
@@ -207,7 +210,7 @@ func strict(t *testing.T, name string, of reflect.Type) *jsonschema.Schema {
 	raw, words := &jsonschema.Schema{}, &jsonschema.Schema{Type: "string"}
 	types := map[reflect.Type]*jsonschema.Schema{reflect.TypeFor[json.RawMessage](): raw}
 	if of != reflect.TypeFor[traces.File]() {
-		trace := strict(t, "mc.trace/15", reflect.TypeFor[traces.File]())
+		trace := strict(t, "mc.trace/17", reflect.TypeFor[traces.File]())
 		trace.Schema, trace.Title = "", ""
 		trace.Properties["schema"] = words // any version
 		allowEdits(trace)
@@ -268,6 +271,9 @@ func strict(t *testing.T, name string, of reflect.Type) *jsonschema.Schema {
 	}
 	if slices.Contains(traces.Schemas[:14], name) {
 		delete(s.Properties["source"].Properties, "unknown_strings")
+	}
+	if slices.Contains(traces.Schemas[:16], name) {
+		delete(s.Properties["closed"].Properties, "check")
 	}
 	s.Schema, s.Title = "https://json-schema.org/draft/2020-12/schema", name
 	var constant any = name

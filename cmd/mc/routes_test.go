@@ -21,10 +21,13 @@ type routeAnswer struct{ Cause, Fix string }
 
 var (
 	causeOpening = regexp.MustCompile(`Cause \(step \d+\): ((?:\S+ ){4})`)
-	fixHeading   = regexp.MustCompile(`(?:Fixed by|Proposed fix|No later version fixes|Only this trace is avoided by) [^:]*`)
+	fixHeading   = regexp.MustCompile(`(?:[Ff]ixed by|Proposed fix|No later version fixes|Only this trace is avoided by) [^:]*`)
 	numberedName = regexp.MustCompile(`\b[bmr]\d+`)
 	lossVerdict  = regexp.MustCompile(`committed record is lost|loses committed record|Counterexample \(committed-`)
 )
+
+// failsWithSameFaults matches the verdict on a fix that does not suffice for the faults of its trace.
+var failsWithSameFaults = regexp.MustCompile(`Another trace (with the same faults )?still violates`)
 
 func answerOfRoute(t *testing.T, text string) routeAnswer {
 	t.Helper()

@@ -97,7 +97,7 @@ var (
 	cutNow      = regexp.MustCompile(`\. (b\d) lost the record in step (\d+), when (.*?)\. `)
 	cutBefore   = regexp.MustCompile(`(b\d) had already removed the record in step (\d+), when (.*?)\. The violation occurs in step (\d+), when (.*?)\. `)
 	neverThere  = regexp.MustCompile(`(b\d) never replicated the record\. The violation occurs in step (\d+), when (.*?)\. `)
-	closing     = regexp.MustCompile(`^(Fixed by (\S+?): |Fixed by the setting (\S+)=(\S+): |Proposed fix .*found by mc, no upstream ticket)`)
+	closing     = regexp.MustCompile(`^(?:Only this trace is )?([Ff]ixed by (\S+?): |[Ff]ixed by (?:the setting |\S+ \()([^\s=]+)=([^\s)]+)\)?: |Proposed fix .*found by mc, no upstream ticket)`)
 )
 
 // TestSummaryHasTheFour reads the summaries alone, as somebody does who has no more time:

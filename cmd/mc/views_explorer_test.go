@@ -129,8 +129,9 @@ func TestViewsOfARunByHandAgree(t *testing.T) {
 		}
 		// A script has no search that mc could repeat with the fix.
 		for _, subject := range []string{"the fix", "version kip-101"} {
-			a.Fix = []string{strings.Replace(strings.Join(a.Fix, " "), "With "+subject+", no run within these bounds violates committed-on-leader.",
-				"mc tested "+subject+" only with this trace's faults and requests, in the same order.", 1)}
+			undecided := "mc tested " + subject + " only with this trace's faults and requests, in the same order."
+			a.Fix = []string{strings.NewReplacer("With "+subject+", no run within these bounds violates committed-on-leader.", undecided,
+				"A theorem about mc's TLA+ module proves that "+subject+" suffices for these faults.", undecided).Replace(strings.Join(a.Fix, " "))}
 		}
 		factsOf(t, "check -q --json s.yaml").checkAccount(t, fmt.Sprint("the script of ", q.Steps), a)
 	}

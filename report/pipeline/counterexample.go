@@ -42,7 +42,7 @@ func (c claim) counterexample(limit int, size func(string) int) string {
 	whole := x.Trace
 	layout := func(steps int) string {
 		x.Trace = whole.Abridged(steps)
-		return term.Visible(tell.Page(x, tell.Options{Unicode: true, Short: true}).Steps)
+		return term.Visible(tell.Page(x, tell.Options{Unicode: true, Short: true}).Steps + whole.RemainingLine())
 	}
 	most := min(len(whole.Steps)+len(whole.Commands), limit) // Each step takes at least one unit.
 	if text := layout(most); size(text) <= limit {

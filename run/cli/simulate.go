@@ -296,7 +296,10 @@ func (c *simulateCommand) print(ctx context.Context, env *environment, t load.Ta
 	result := check.Layout(s.Explanation(style, check.Labels(t, loader.Host, properties)), style)
 	result.Exit = new(int(code))
 	next := explanation.Commands{Compare: replayWithFix(s)}
-	next.StillFails = next.Compare != "" && replay.FailsWithFix(ctx, loader, s.Trace().Trace)
+	if next.Compare != "" {
+		f := s.Trace().Trace
+		next.Remaining, next.StillFails = f.Closed.Check.Command(), replay.FailsWithFix(ctx, loader, f)
+	}
 	result.Next = next.Lines(style.Verbose) + result.Next
 	return env.print(result)
 }

@@ -28,6 +28,9 @@ func Page(x *explanation.Explanation, o Options) *page.Page {
 	next := explanation.Commands{Whole: o.Whole, Replay: o.Replay}
 	if x.Trace.Fix != nil {
 		next.Compare = o.Compare
+		if next != (explanation.Commands{}) { // A caller that passes no command prints all of them itself.
+			next.Remaining = x.Trace.Fix.Check.Command()
+		}
 	}
 	p.Next += next.Lines(!o.Short)
 	return &p

@@ -71,7 +71,7 @@ func OfComparison(name string, c *traces.Comparison, exitCode int) *Replay {
 	whole := cmp.Or(c.Script, c) // A script continues after the violation that c judges.
 	d, x := OfTrace(name, whole.File), explanation.Compare(c)
 	d.ExitCode = exitCode
-	d.Change = &Change{From: c.Label(0), To: c.Label(1), Answer: x.Answer, Verdict: c.Verdict, Violated: c.Broken[1],
+	d.Change = &Change{From: explanation.FullName(c, 0), To: explanation.FullName(c, 1), Answer: x.Answer, Verdict: c.Verdict, Violated: c.Broken[1],
 		FixStep: x.FixStep, Text: strings.Join(x.Paragraphs(), " "), Search: c.Search, Disallowed: x.Disallowed.JSON()}
 	for _, v := range c.Others {
 		d.Change.Others = append(d.Change.Others, v.Property)

@@ -20,6 +20,9 @@ import (
 // Side names one side of a comparison inside a sentence.
 func Side(c *traces.Comparison, i int) string { return Version(c.Label(i)) }
 
+// FullName names one side of a comparison by all of its settings, even if it has a title.
+func FullName(c *traces.Comparison, i int) string { return tracewords.Of(c.File).Rules(c.Names[i]) }
+
 // Version adds a noun to the name of a version. A setting such as replicas=3 needs none.
 func Version(name string) string {
 	if strings.ContainsAny(name, "= ") {

@@ -31,6 +31,7 @@ type Comparison struct {
 	Rest       *Continuation    // nil unless a script continues after the trace
 
 	Account  []string // paragraphs on the deciding steps, which begin with the cause
+	Change   string   // lists the settings that the title of the second run stands for
 	Evidence string   // what a search of the changed model adds to the steps
 	Details  []string // paragraphs that only a long form has
 }
@@ -70,6 +71,9 @@ func Compare(c *traces.Comparison) *Comparison {
 	x.Values = append(x.Values, witnesses(c, !isLoss)...)
 	x.mark()
 	x.Account = x.account()
+	if c.Titles[1] != "" {
+		x.Change = "The change is " + FullName(c, 1) + "."
+	}
 
 	skips := slices.ContainsFunc(c.Pairs, func(p traces.Pair) bool { return p.Kind == traces.NotTaken })
 	if !x.Fixed || skips || c.File.Source != nil {
@@ -187,7 +191,7 @@ func (x *Comparison) Paragraphs() []string {
 	if c.Recovery != nil && !c.Recovery.Broken {
 		account = append(slices.Clip(account), recoverySentences(c))
 	}
-	all := slices.Concat([]string{x.Answer}, x.Qualifications, x.Values, account, []string{x.Evidence, c.Scope})
+	all := slices.Concat([]string{x.Answer}, x.Qualifications, x.Values, account, []string{x.Change, x.Evidence, c.Scope})
 	return slices.DeleteFunc(all, func(text string) bool { return text == "" })
 }
 

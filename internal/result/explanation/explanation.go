@@ -134,19 +134,23 @@ func (x *Explanation) summarize(f *traces.File) {
 
 // Commands are the command lines that can follow a trace. Any of them may be empty.
 type Commands struct {
-	Compare string // replays the trace with its fix
-	Whole   string // prints the long layout
-	Replay  string // takes the steps again
+	Remaining string // shows the violation that remains after the fix
+	Compare   string // replays the trace with its fix
+	Whole     string // prints the long layout
+	Replay    string // takes the steps again
 
 	StillFails bool // the verdict of Compare is that the change is no fix
 }
 
 // Lines returns the commands that follow the short or the long layout.
 func (c Commands) Lines(isLong bool) (lines string) {
+	if c.Remaining != "" {
+		lines = "Remaining violation: " + c.Remaining + "\n"
+	}
 	if c.Compare != "" && c.StillFails {
-		lines = "Compare: " + c.Compare + "\n"
+		lines += "Compare: " + c.Compare + "\n"
 	} else if c.Compare != "" {
-		lines = "See the fix: " + c.Compare + "\n"
+		lines += "See the fix: " + c.Compare + "\n"
 	}
 	switch {
 	case !isLong && c.Whole != "":

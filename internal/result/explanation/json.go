@@ -5,6 +5,7 @@ package explanation
 import (
 	"strings"
 
+	"mc/internal/view/fixcheck"
 	"mc/traces"
 )
 
@@ -20,6 +21,10 @@ type FixJSON struct {
 	Ref    string `json:"ref,omitempty"`
 	Step   int    `json:"step,omitempty"` // the first step that the change affects
 	Text   string `json:"text"`
+
+	// A trace that an earlier release recorded has neither of these fields.
+	Check   fixcheck.Verdict `json:"check,omitempty"`
+	Command string           `json:"command,omitempty"` // shows the violation that remains
 }
 
 // TraceJSON explains a trace. Every document that has a trace embeds it.
@@ -39,7 +44,10 @@ func JSON(f *traces.File) (out TraceJSON) {
 		out.Cause = &CauseJSON{t.Cause.Step, t.Cause.Text}
 	}
 	if t.Fix != nil {
-		out.Fix = &FixJSON{t.Fix.Rules, t.Fix.Ref, t.Fix.Step, t.Fix.Words}
+		out.Fix = &FixJSON{Change: t.Fix.Rules, Ref: t.Fix.Ref, Step: t.Fix.Step, Text: t.Fix.Words, Command: t.Fix.Check.Command()}
+		if t.Fix.Check != nil {
+			out.Fix.Check = t.Fix.Check.Verdict
+		}
 	}
 	out.Disallowed = t.Disallowed.JSON()
 	return out

@@ -174,6 +174,14 @@ func (t *Trace) Conclusion() []string {
 	return slices.DeleteFunc(paragraphs, func(text string) bool { return text == "" })
 }
 
+// RemainingLine returns the line with the command that shows the violation that remains after the fix, or "".
+func (t *Trace) RemainingLine() string {
+	if t.Fix == nil {
+		return ""
+	}
+	return Commands{Remaining: t.Fix.Check.Command()}.Lines(false)
+}
+
 // SplitConclusion divides [Trace.Conclusion] for a layout that prints it after the steps.
 // The cause of a stall precedes them, because it describes the state in which the system is stuck.
 func (t *Trace) SplitConclusion() (before, after []string) {

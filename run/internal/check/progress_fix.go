@@ -9,6 +9,7 @@ import (
 	"maps"
 	"slices"
 
+	"mc/internal/view/fixcheck"
 	"mc/model"
 	"mc/report"
 	"mc/run/internal/diagnose"
@@ -46,7 +47,7 @@ func (p *Plan) nameFixingMode(ctx context.Context, q Request, failed *report.Pro
 			continue
 		}
 		if out := p.passWith(ctx, changed, failed.Name); out != nil {
-			failed.Trace.Closed = &traces.Cure{Rules: mode.Name, Ref: mode.Ref,
+			failed.Trace.Closed = &traces.Cure{Rules: mode.Name, Ref: mode.Ref, Check: &fixcheck.Result{Verdict: fixcheck.Passes},
 				Words: fmt.Sprintf("Fixed by %s: %s. In %s mode, the property holds in every search of this check.", mode.Ref, mode.Rule, mode.Name)}
 			failed.Diagnosis = &report.Diagnosis{Kind: string(diagnose.Released), Ticket: mode.Ref, Keys: modeKeys(q, changed, &mode),
 				States: out.States.Distinct, Exhaustive: true, Confirmed: true}

@@ -70,19 +70,30 @@ func TestFailingCellsKeepModeCauseAndFix(t *testing.T) {
 	}
 }
 
-var resultOfRepeatedCheck = regexp.MustCompile(`(With the fix, (no run|another trace)|The check still fails) [^.]*\.`)
+var (
+	verdictOnFix = regexp.MustCompile(`(With the fix, no run|Another trace violates|The check still fails|A theorem about|mc tested the fix) [^.]*\.`)
+	// A script has no search that mc could repeat with the fix.
+	verdictOfScript = regexp.MustCompile(`A theorem about|mc tested the fix only with this trace's faults|Another trace with the same faults`)
+)
+
+// withoutVerdict removes the words that depend on the repeated check from a cause and a fix.
+func withoutVerdict(text string) string {
+	text, _, _ = strings.Cut(text, " Remaining violation:")
+	return verdictOnFix.ReplaceAllString(strings.Replace(text, "Only this trace is fixed by", "Fixed by", 1), "")
+}
 
 // checkExport compares a failing check with its saved trace and with the script of that trace.
 func checkExport(t *testing.T, command, mode string) {
 	t.Helper()
 	want := causeAndFix(mc(t, command+" -q -o t.json", verdict.Safety, `\nCause `))
 	mc(t, "show t.json --format script -o s.yaml", verdict.OK)
-	// A script has no search that mc could repeat with the fix.
-	ofScript := resultOfRepeatedCheck.ReplaceAllString(want, "mc tested the fix only with this trace's faults and requests, in the same order.")
-	for line, want := range map[string]string{"replay t.json": want, "check -q s.yaml -o s.json": ofScript} {
-		if got := causeAndFix(mc(t, line, verdict.OK, mode+" mode")); got != want {
-			t.Errorf("%s; %s:\n got %s\nwant %s", command, line, got, want)
-		}
+	want, _, _ = strings.Cut(want, " Remaining violation:")
+	if got := causeAndFix(mc(t, "replay t.json", verdict.OK, mode+" mode")); got != want {
+		t.Errorf("the replay of %s:\n got %s\nwant %s", command, got, want)
+	}
+	got := causeAndFix(mc(t, "check -q s.yaml -o s.json", verdict.OK, mode+" mode"))
+	if withoutVerdict(got) != withoutVerdict(want) || !verdictOfScript.MatchString(got) {
+		t.Errorf("the script of %s:\n got %s\nwant %s", command, got, want)
 	}
 	spec, err := specfile.Read("s.yaml")
 	if err != nil || spec.Mode != mode || len(spec.Set) > 4 {

@@ -129,6 +129,22 @@ func (t *trial) search(ctx context.Context, names []string, lifted map[string]st
 	if t.Search != nil {
 		return t.Search(ctx, t.Entry, job)
 	}
+	if t.triesCoarseModel {
+		return t.searchCoarseFirst(ctx, job)
+	}
+	return t.Entry.Check(ctx, job)
+}
+
+// searchCoarseFirst runs a job on the coarse model, and then with the remaining states on the ordinary one, unless
+// the first search passes. A limit that stops the first search would stop the second one at no greater depth.
+func (t *trial) searchCoarseFirst(ctx context.Context, job registry.Job) (*report.Outcome, error) {
+	coarse := job
+	coarse.Options.Search, coarse.Options.MaxStates = core.CoarseSearch, max(job.Options.MaxStates/coarseCost, 1)
+	out, err := t.Entry.Check(ctx, coarse)
+	if err != nil || out.Verdict == model.Holds || len(out.Cut.Reasons) > 0 {
+		return out, err
+	}
+	job.Options.MaxStates -= min(coarseCost*out.States.Distinct, job.Options.MaxStates/2)
 	return t.Entry.Check(ctx, job)
 }
 

@@ -53,6 +53,7 @@ func ReplayWithFix(ctx context.Context, models registry.Models, own registry.Ent
 	} else if err != nil || c.Broken[1] {
 		return nil, nil
 	}
+	AddTitles(c, r, own)
 	Judge(ctx, c, Fix{Rules: r}.change(own, f, registry.Variant{Entry: entry, Set: set}), nil)
 	return c, nil
 }

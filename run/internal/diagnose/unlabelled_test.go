@@ -150,9 +150,9 @@ func TestCheckWithTheFixAgreesWithTheResult(t *testing.T) {
 		failures++
 		var stated model.Verdict
 		switch {
-		case strings.Contains(text, "no run within these bounds violates"):
+		case strings.Contains(text, "no run within these bounds violates"), strings.Contains(text, "A theorem"):
 			stated = model.Holds
-		case strings.Contains(text, "still violates "+r.Trace.Property.Name):
+		case strings.Contains(text, "still violates "+r.Trace.Property.Name), strings.Contains(text, "The check still fails"):
 			stated = model.Violated
 		case !regexp.MustCompile(`mc tested .* only|violates committed-`).MatchString(text):
 			t.Errorf("%v: %q does not say what mc tested", args, text)
@@ -175,7 +175,7 @@ func TestResultSaysWhatRemains(t *testing.T) {
 	testtier.Long(t)
 	for spec, want := range map[string]string{
 		"kafka-14139-broken":     `no run within these bounds violates committed-on-leader\..* See the fix: `,
-		"isr-shrink-unconfirmed": `The check still fails with the fix: .* See the fix: `,
+		"isr-shrink-unconfirmed": `Only this trace is fixed .* The check still fails with the fix, in 9 steps\..* See the fix: `,
 		"kafka-851-broken":       `same faults still violates .* disappears with \S+ \(KIP-101\)\..* Compare: `,
 	} {
 		file := filepath.Join(t.TempDir(), "trace.json")

@@ -76,9 +76,37 @@ func (c *Catalog) surveyValues(search SurveySearch, q Question) map[string]int {
 }
 
 // FailsByDesign reports whether the row has more faults than the protocol is meant to survive.
-func (r SurveyRow) FailsByDesign() bool {
-	limit := r.Scenario.Catalog.Survey.Limit.If
-	return limit != nil && limit.Hold(r.Scenario.Values)
+func (r SurveyRow) FailsByDesign() bool { return r.Scenario.failsByDesign() }
+
+func (s *Scenario) failsByDesign() bool {
+	limit := s.Catalog.Survey.Limit.If
+	return limit != nil && limit.Hold(s.Values)
+}
+
+// Strengthened raises the parameter that another one limits, until the protocol is meant to survive the faults.
+// A mode also becomes the first one that a theorem then covers. Strengthened returns the new scenario
+// and its changes in words, or nil if s needs no such change or allows none.
+func (s *Scenario) Strengthened() (_ *Scenario, change string) {
+	i := slices.IndexFunc(s.Catalog.Parameters, func(p Parameter) bool { return p.AtMost != "" })
+	if i < 0 || !s.failsByDesign() {
+		return nil, ""
+	}
+	p, raised := s.Catalog.Parameters[i], *s
+	for raised.Values = maps.Clone(s.Values); raised.failsByDesign(); raised.Values[p.Name]++ {
+		if raised.Values[p.Name] >= s.Values[p.AtMost] {
+			return nil, ""
+		}
+	}
+	change = p.Count(raised.Values[p.Name])
+	if s.Mode == nil || raised.Proof() != nil {
+		return &raised, change
+	}
+	for _, later := range s.Catalog.After(s.Mode.Name) {
+		if raised.Mode = &later; raised.Proof() != nil {
+			return &raised, change + " and " + raised.Subject()
+		}
+	}
+	return nil, ""
 }
 
 // Constants returns the constants of the search, except for the release.

@@ -95,7 +95,7 @@ var Bounds = declare(model.OfBounds, []Entry{
 		Values: map[string]Phrases{
 			"0": {
 				Cause: "An unclean election chooses a leader that lacks committed records",
-				Fix: "with unclean.leader.election.enable=false, the controller must leave the partition offline rather than elect an " +
+				Fix: "the controller must leave the partition offline rather than elect an " +
 					"out-of-sync replica",
 				Prevents: "A replica that lacks committed records cannot be elected; the partition stays offline instead " +
 					"(unclean.leader.election.enable=false).",

@@ -1,0 +1,86 @@
+package diagnose
+
+// This file decides whether the user's check passes after a fix, and words that verdict.
+
+import (
+	"cmp"
+	"fmt"
+
+	"mc/internal/base/english"
+	"mc/internal/view/fixcheck"
+	"mc/traces"
+)
+
+// remaining returns a counterexample of the fixed model, or nil if no search has found one.
+func (d *Diagnosis) remaining() *traces.File {
+	return cmp.Or(d.counterexample, d.test.check.counterexample, d.test.otherPart)
+}
+
+// verdict returns the strongest evidence about the fix. A counterexample overrides a theorem.
+func (d *Diagnosis) verdict() fixcheck.Verdict {
+	switch {
+	case d.remaining() != nil:
+		return fixcheck.Fails
+	case d.Exhaustive, d.test.check.Exhaustive:
+		return fixcheck.Passes
+	case d.test.hasTheorem:
+		return fixcheck.Proved
+	}
+	return fixcheck.Undecided
+}
+
+func (d *Diagnosis) result() *fixcheck.Result {
+	r := &fixcheck.Result{Verdict: d.verdict()}
+	if f := d.remaining(); f != nil {
+		r.Remaining = &fixcheck.Violation{Model: f.Model, Constants: f.Constants, Property: f.Property.Name}
+	}
+	return r
+}
+
+// coverage states the verdict.
+func (d *Diagnosis) coverage() string {
+	subject := "the fix"
+	if d.needed != nil && !d.isDesign() { // The version has further changes.
+		subject = d.label()
+	}
+	var text string
+	switch d.verdict() {
+	case fixcheck.Fails:
+		text = d.failure(subject)
+	case fixcheck.Passes:
+		text = "With " + subject + ", no run within these bounds violates " + invariantOf(d.Replay.File) + "."
+	case fixcheck.Proved:
+		text = "A theorem about mc's TLA+ module proves that " + subject + " suffices for these faults."
+	case fixcheck.Undecided:
+		text = "mc tested " + subject + " only with this trace's faults and requests, in the same order."
+		if d.limit != "" {
+			text = "mc tested " + subject + " only on this trace, because " + d.limit.stopped("the search of other runs") + "."
+		}
+	}
+	if d.unreduced != "" {
+		text += " " + english.Capital(d.unreduced.stopped("the search for a smaller change")) + "."
+	}
+	return text
+}
+
+// failure describes the counterexample that remains after the fix.
+func (d *Diagnosis) failure(subject string) string {
+	rest := d.remaining()
+	switch {
+	case rest == d.test.otherPart:
+		return "Another trace violates " + rest.Property.Name + ", part of the same guarantee."
+	case rest != d.counterexample:
+		return fmt.Sprintf("The check still fails with %s, in %s.", subject, english.Count(len(rest.Steps), "step"))
+	case rest.Explored == nil:
+		return "Another trace with the same faults still violates " + invariantOf(rest) + "."
+	}
+	return "Another trace still violates " + invariantOf(rest) + "."
+}
+
+// invariantOf names the property of a counterexample. An unnamed predicate has the name of its option, which is no noun.
+func invariantOf(f *traces.File) string {
+	if f.Property.Name == "never" {
+		return "your invariant"
+	}
+	return f.Property.Name
+}

@@ -1,0 +1,201 @@
+package diagnose_test
+
+// This file compares each verdict on a fix with the check of the fixed model, and runs the commands that a result prints.
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"mc/internal/result/explanation"
+	"mc/internal/test/testtier"
+	"mc/internal/view/fixcheck"
+	"mc/model"
+)
+
+const lostPredicate = "--never='b in isr and not (log(b) contains committed)'"
+
+var shellWord = regexp.MustCompile(`(?:'[^']*'|\S)+`)
+
+func arguments(line string) (args []string) {
+	for _, word := range shellWord.FindAllString(line, -1) {
+		args = append(args, strings.ReplaceAll(word, "'", ""))
+	}
+	return args
+}
+
+func fixOf(t *testing.T, line string) explanation.FixJSON {
+	t.Helper()
+	var result explanation.TraceJSON
+	if err := json.Unmarshal([]byte(output(arguments("check -q --json --workers=1 "+line)...)), &result); err != nil || result.Fix == nil {
+		t.Fatalf("check %s names no fix: %v", line, err)
+	}
+	return *result.Fix
+}
+
+// commandAfter returns the arguments of the command that follows a label, or nil.
+func commandAfter(text, label string) []string {
+	for line := range strings.Lines(text) {
+		if command, found := strings.CutPrefix(line, label+": "); found {
+			return arguments(command)[1:]
+		}
+	}
+	return nil
+}
+
+func TestVerdictOnTheFix(t *testing.T) {
+	testtier.Long(t)
+	t.Setenv("MC_CACHE", "off")
+	texts := map[fixcheck.Verdict]string{fixcheck.Passes: "no run within these bounds", fixcheck.Proved: "A theorem about mc's TLA+ module",
+		fixcheck.Fails: "nly this trace", fixcheck.Undecided: "mc tested the fix only"}
+	for line, want := range map[string]fixcheck.Verdict{
+		"--mode=legacy --crashes=0 --records=1":                    fixcheck.Passes,
+		"--mode=legacy":                                            fixcheck.Proved,
+		"--mode=epoch --power-failures=1":                          fixcheck.Proved,
+		"--mode=legacy --power-failures=1 --records=1":             fixcheck.Fails,
+		"--mode=elr --min-isr=1 --power-failures=1":                fixcheck.Undecided,
+		"--mode=legacy " + lostPredicate:                           fixcheck.Passes,
+		"--mode=legacy --power-failures=1 " + lostPredicate:        fixcheck.Fails,
+		"--release=2.4 --records=1 --power-failures=1":             fixcheck.Fails,
+		"--release=3.9 --records=1 --power-failures=1":             fixcheck.Fails,
+		"--mode=epoch --records=1 --power-failures=2 --replicas=2": fixcheck.Fails,
+		"isr-shrink-unconfirmed":                                   fixcheck.Fails,
+		"kafka-851-broken":                                         fixcheck.Fails,
+	} {
+		t.Run(line, func(t *testing.T) {
+			fix := fixOf(t, line)
+			if fix.Check != want {
+				t.Fatalf("the verdict is %q, want %q: %s", fix.Check, want, fix.Text)
+			}
+			for verdict, text := range texts {
+				if strings.Contains(fix.Text, text) != (verdict == want) {
+					t.Errorf("the text for %s is wrong about %q: %s", want, text, fix.Text)
+				}
+			}
+			if (fix.Command != "") != (want == fixcheck.Fails) {
+				t.Fatalf("the command for %s is %q", want, fix.Command)
+			}
+			if want != fixcheck.Fails {
+				return
+			}
+			command := commandAfter(output(arguments("check -q --workers=1 "+line)...), "Remaining violation")
+			if diff := cmp.Diff(arguments(fix.Command)[1:], command); diff != "" {
+				t.Fatalf("the commands differ (-JSON +text):\n%s", diff)
+			}
+			if rest := check(t, command[1:]...); rest.Trace.Property.Name == "" || rest.Trace.Closed.Rules == fix.Change {
+				t.Errorf("%s shows no other violation: %+v", fix.Command, rest)
+			}
+		})
+	}
+}
+
+// A search of the coarse model decides the fix of a predicate. The ordinary search is the reference.
+func TestFixOfAPredicateAgreesWithTheOrdinarySearch(t *testing.T) {
+	testtier.Long(t)
+	t.Setenv("MC_CACHE", "off")
+	const predicate = " --records=1 --never='true_leader != none and not (log(true_leader) contains committed)'"
+	verdicts := map[fixcheck.Verdict]model.Verdict{fixcheck.Passes: model.Holds, fixcheck.Fails: model.Violated}
+	for _, question := range [][2]string{{"legacy", "--crashes=1"}, {"legacy", "--power-failures=1"}, {"epoch", "--power-failures=1"}} {
+		fix := fixOf(t, "--mode="+question[0]+" "+question[1]+predicate)
+		got := check(t, arguments("--search=breadth-first --mode="+fix.Change+" "+question[1]+predicate)...).Properties[0].Verdict
+		if got != verdicts[fix.Check] {
+			t.Errorf("%v: the verdict on %s is %s, but its check says %s", question, fix.Change, fix.Check, got)
+		}
+	}
+}
+
+func TestCacheKeepsTheVerdictOnTheFix(t *testing.T) {
+	testtier.Long(t)
+	t.Setenv("MC_CACHE", t.TempDir())
+	for _, spec := range []string{"isr-shrink-unconfirmed", "kafka-851-broken"} {
+		first := fixOf(t, spec)
+		if diff := cmp.Diff(first, fixOf(t, spec)); diff != "" || first.Command == "" {
+			t.Errorf("%s: got %+v, and then (-first +cached):\n%s", spec, first, diff)
+		}
+	}
+}
+
+func TestSettingHasKafkasNameAndAnAlternative(t *testing.T) {
+	testtier.Long(t)
+	t.Setenv("MC_CACHE", "off")
+	for line, want := range map[string]string{
+		"--mode=elr --records=1 --min-isr=1 --power-failures=1":                "flush.messages=1",
+		"--mode=elr --records=1 --set=unclean.leader.election.enable=true":     "unclean.leader.election.enable=false",
+		"--mode=elr --records=1 --min-isr=1 --power-failures=1 --replicas=1":   "flush.messages=1",
+		"--mode=epoch --records=1 --min-isr=1 --power-failures=1 --replicas=2": "flush.messages=1",
+	} {
+		text := output(arguments("check -q " + line)...)
+		if !strings.Contains(text, "Fixed by "+want+" (") || strings.Contains(text, "logs cannot diverge") {
+			t.Errorf("check %s does not name %s, or qualifies a pass:\n%s", line, want, text)
+		}
+		isOldValue := func(arg string) bool { return strings.HasPrefix(arg, "--set=") }
+		if rest := check(t, append(slices.DeleteFunc(arguments(line), isOldValue), "--set="+want)...); rest.Trace.Property.Name != "" {
+			t.Errorf("check %s fails with %s", line, want)
+		}
+		mode := ""
+		if strings.Contains(line, "--mode=epoch") {
+			mode = " and elr mode"
+		}
+		stronger := commandAfter(text, "Without that setting, use at least min ISR 2"+mode)
+		if canRaise := strings.Contains(line, "--min-isr=1") && !strings.Contains(line, "--replicas=1"); canRaise != (stronger != nil) {
+			t.Errorf("check %s suggests %q", line, stronger)
+		} else if canRaise && !regexp.MustCompile(`\(exit 0\)\nBounds: .*min ISR 2`).MatchString(output(append(stronger, "-q")...)) {
+			t.Errorf("%q does not pass with min ISR 2", stronger)
+		}
+	}
+}
+
+func TestReplayListsSeveralConstantsOnce(t *testing.T) {
+	testtier.Long(t)
+	t.Setenv("MC_CACHE", "off")
+	file := filepath.Join(t.TempDir(), "trace.json")
+	fix := commandAfter(output("check", "-q", "--release=3.9", "--records=1", "--power-failures=1", "-o", file), "Compare")
+	for _, c := range []struct {
+		args          []string
+		side, setting string
+	}{
+		{fix, "Kafka 3.9 with KIP-966", "elr=on"},
+		{[]string{"replay", file, "--set=elr=on", "--set=fsync_each_write=on"}, "the changed model", "elr=on"},
+		{[]string{"replay", file, "--set=checkpoints=1", "--set=lag_timeouts=2"}, "the changed model", "lag_timeouts=2"},
+	} {
+		text, _, _ := strings.Cut(output(c.args...), "Save that counterexample")
+		listings := strings.Count(text, c.setting)
+		if !strings.HasPrefix(text, "Kafka 3.9 loses") || !strings.Contains(text, c.side) || listings != 1 {
+			t.Errorf("%q does not name %q, or lists the change %d times:\n%s", c.args, c.side, listings, text)
+		}
+	}
+}
+
+func TestChangedCheckIsNotNamedAfterItsRelease(t *testing.T) {
+	testtier.Long(t)
+	file := filepath.Join(t.TempDir(), "trace.json")
+	output("check", "-q", "--release=4.1", "--records=1", "--min-isr=1", "--set=unclean_elections=1", "-o", file)
+	if text := output("replay", file, "--set=unclean_elections=0", "--set=lag_timeouts=3"); !strings.HasPrefix(text, "The recorded model loses") {
+		t.Errorf("the replay begins otherwise:\n%s", text)
+	}
+}
+
+func TestPredicateGetsNoAdviceOnMinIsr(t *testing.T) {
+	testtier.Long(t)
+	text := output("check", "-q", "--mode=elr", "--min-isr=1", "--power-failures=1", "--records=1", "--never=leo(b)' < leo(b) and not up(b)'")
+	if text = strings.Join(strings.Fields(text), " "); !strings.Contains(text, "violates your invariant.") || strings.Contains(text, "min ISR 2") {
+		t.Errorf("got %s", text)
+	}
+}
+
+func TestReportsHaveTheRemainingViolation(t *testing.T) {
+	testtier.Long(t)
+	for _, format := range []string{"junit", "markdown"} {
+		file := filepath.Join(t.TempDir(), "report")
+		output("check", "-q", "--mode=legacy", "--power-failures=1", "--records=1", "--report", format+"="+file)
+		if text, err := os.ReadFile(file); err != nil || !strings.Contains(string(text), " check --mode epoch --records 1 --power-failures 1") {
+			t.Errorf("the %s report lacks the command (error: %v):\n%s", format, err, text)
+		}
+	}
+}
