@@ -244,7 +244,7 @@ func TestCheckCreditsOnlyTicketsThatTheFixAdds(t *testing.T) {
 	t.Parallel()
 	for name, want := range map[string]string{
 		"kafka-14372-search-broken":             "Fixed by KAFKA-14372: ",
-		"empty-replica-joins-isr-late-metadata": `Proposed fix \(reapply_same_partition_epoch=off\): `,
+		"empty-replica-joins-isr-late-metadata": `Proposed fix of only this trace \(reapply_same_partition_epoch=off\): `,
 		"kafka-13207-broken":                    "Fixed by KAFKA-13207: (?s).*--set fetcher_truncates_removed_partition=off",
 		"kafka-9338-search-broken":              "Fixed by KAFKA-9338: ",
 		"lesson-kip-279":                        "Fixed by KIP-279: (?s).*--as kip-279\n",

@@ -21,7 +21,7 @@ type routeAnswer struct{ Cause, Fix string }
 
 var (
 	causeOpening = regexp.MustCompile(`Cause \(step \d+\): ((?:\S+ ){4})`)
-	fixHeading   = regexp.MustCompile(`(?:[Ff]ixed by|Proposed fix|No later version fixes|Only this trace is avoided by) [^:]*`)
+	fixHeading   = regexp.MustCompile(`(?:Fixed by|Proposed fix|No later version fixes|Only this trace is avoided by) [^:]*`)
 	numberedName = regexp.MustCompile(`\b[bmr]\d+`)
 	lossVerdict  = regexp.MustCompile(`committed record is lost|loses committed record|Counterexample \(committed-`)
 )
@@ -35,6 +35,7 @@ func answerOfRoute(t *testing.T, text string) routeAnswer {
 	if cause == nil || !lossVerdict.MatchString(text) {
 		t.Fatalf("the result has no loss with a cause: %s", text)
 	}
+	text = strings.Replace(text, "Only this trace is fixed by", "Fixed by", 1) // One route may have further bugs.
 	return routeAnswer{numberedName.ReplaceAllString(cause[1], "_"), fixHeading.FindString(text)}
 }
 

@@ -127,13 +127,16 @@ func TestViewsOfARunByHandAgree(t *testing.T) {
 		if err := os.WriteFile("s.yaml", []byte(askExplorer[explore.Saved](t, e, q).Text), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		// A script has no search that mc could repeat with the fix.
+		// A script has no search that mc could repeat with the fix, so only a theorem can cover it.
+		script := factsOf(t, "check -q --json s.yaml")
 		for _, subject := range []string{"the fix", "version kip-101"} {
-			undecided := "mc tested " + subject + " only with this trace's faults and requests, in the same order."
-			a.Fix = []string{strings.NewReplacer("With "+subject+", no run within these bounds violates committed-on-leader.", undecided,
-				"A theorem about mc's TLA+ module proves that "+subject+" suffices for these faults.", undecided).Replace(strings.Join(a.Fix, " "))}
+			evidence := "mc tested " + subject + " only with this trace's faults and requests, in the same order."
+			if script.Fix != nil && script.Fix.Check == "theorem" {
+				evidence = "A theorem about mc's TLA+ module proves that " + subject + " suffices for these faults."
+			}
+			a.Fix = []string{strings.Replace(strings.Join(a.Fix, " "), "With "+subject+", no run within these bounds violates committed-on-leader.", evidence, 1)}
 		}
-		factsOf(t, "check -q --json s.yaml").checkAccount(t, fmt.Sprint("the script of ", q.Steps), a)
+		script.checkAccount(t, fmt.Sprint("the script of ", q.Steps), a)
 	}
 }
 

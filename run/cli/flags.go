@@ -133,10 +133,9 @@ type variablesFlag struct {
 	Variables bool `help:"List the variables of a TLA+ trace, even if its module defines a TraceDiagram."`
 }
 
-// prepareTrace prepares a trace for display. The trace may be nil.
+// prepareTrace prepares a TLA+ trace for display, and ignores other traces.
 // stored says that the trace comes from a file or from the cache.
 func (v variablesFlag) prepareTrace(ctx context.Context, l *load.Loader, f *traces.File, stored bool) {
-	replay.AddRemainingCommand(l, f)
 	if f == nil || f.Source == nil {
 		return
 	}

@@ -102,6 +102,7 @@ func (c *simulateCommand) Run(env *environment) error {
 	checker.DiagnoseSimulation(ctx, s, p)
 	for _, q := range s.Properties {
 		c.prepareTrace(ctx, loader, q.Trace, false)
+		replay.AddRemainingCommand(loader, q.Trace, "")
 	}
 	if err := c.save(ctx, loader, s, code == verdict.OK && !s.Cut); err != nil {
 		return err

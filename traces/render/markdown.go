@@ -22,7 +22,7 @@ func renderMarkdown(w io.Writer, f *traces.File, o Options) error {
 
 	x := explanation.Of(explanation.Run{Trace: f})
 	short, long := tell.Options{Unicode: true, Short: true}, tell.Options{Unicode: true, Unfolded: true}
-	out.WriteString(fenced(tell.Page(x, short).Steps))
+	out.WriteString(fenced(tell.Page(x, short).Steps + x.Trace.RemainingLine()))
 	x.Trace = x.Trace.WithoutSummary()
 	fmt.Fprintf(&out, "### Every step in detail\n\n%s", fenced(tell.Page(x, long).Steps))
 	if c := o.Comparison; c != nil {

@@ -31,8 +31,10 @@ type Violation struct {
 	Model     string            `json:"model"`
 	Constants map[string]string `json:"constants"`
 	Property  string            `json:"property"`
+	// SameFaults says that the counterexample has only the faults and requests of the trace, so a replay finds it.
+	SameFaults bool `json:"same_faults,omitempty"`
 
-	Command string `json:"-"` // runs that search; empty until a command line program has set it
+	Command string `json:"-"` // shows the counterexample; empty until a command line program has set it
 }
 
 // Command returns the command that shows the remaining violation, or "". The result may be nil.

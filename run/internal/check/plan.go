@@ -182,9 +182,9 @@ func (q Request) lowerBounds() (list []map[string]int) {
 // higherBounds returns the bounds that a guarantee without a theorem must also pass, or nil.
 // A changed mode has none, because noteRoutineEvents tries it with every routine event.
 func (q Request) higherBounds() map[string]int {
-	bound := q.Scenario.Catalog.Retry
-	if n := bound.Value(q.Scenario.Values); q.Scenario.Proof() == nil && !q.isChangedMode() && n > q.probe().number(bound.Name) {
-		return map[string]int{bound.Name: n}
+	name := q.Scenario.Catalog.Retry.Name
+	if n := q.Scenario.RetryValue(); !q.isChangedMode() && n > q.probe().number(name) {
+		return map[string]int{name: n}
 	}
 	return nil
 }

@@ -87,7 +87,6 @@ func checkExport(t *testing.T, command, mode string) {
 	t.Helper()
 	want := causeAndFix(mc(t, command+" -q -o t.json", verdict.Safety, `\nCause `))
 	mc(t, "show t.json --format script -o s.yaml", verdict.OK)
-	want, _, _ = strings.Cut(want, " Remaining violation:")
 	if got := causeAndFix(mc(t, "replay t.json", verdict.OK, mode+" mode")); got != want {
 		t.Errorf("the replay of %s:\n got %s\nwant %s", command, got, want)
 	}

@@ -21,7 +21,7 @@ func (d *Diagnosis) verdict() fixcheck.Verdict {
 	switch {
 	case d.remaining() != nil:
 		return fixcheck.Fails
-	case d.Exhaustive, d.test.check.Exhaustive:
+	case d.test.check.Exhaustive, d.Exhaustive && d.test.check.Verdict == "":
 		return fixcheck.Passes
 	case d.test.hasTheorem:
 		return fixcheck.Proved
@@ -32,7 +32,7 @@ func (d *Diagnosis) verdict() fixcheck.Verdict {
 func (d *Diagnosis) result() *fixcheck.Result {
 	r := &fixcheck.Result{Verdict: d.verdict()}
 	if f := d.remaining(); f != nil {
-		r.Remaining = &fixcheck.Violation{Model: f.Model, Constants: f.Constants, Property: f.Property.Name}
+		r.Remaining = &fixcheck.Violation{Model: f.Model, Constants: f.Constants, Property: f.Property.Name, SameFaults: f.Explored == nil}
 	}
 	return r
 }

@@ -19,7 +19,10 @@ import (
 	"mc/model"
 )
 
-const lostPredicate = "--never='b in isr and not (log(b) contains committed)'"
+const (
+	lostPredicate = "--never='b in isr and not (log(b) contains committed)'"
+	unclean       = "--replicas=2 --min-isr=1 --crashes=0 --records=1 --set=unclean.leader.election.enable=true"
+)
 
 var shellWord = regexp.MustCompile(`(?:'[^']*'|\S)+`)
 
@@ -65,8 +68,9 @@ func TestVerdictOnTheFix(t *testing.T) {
 		"--release=2.4 --records=1 --power-failures=1":             fixcheck.Fails,
 		"--release=3.9 --records=1 --power-failures=1":             fixcheck.Fails,
 		"--mode=epoch --records=1 --power-failures=2 --replicas=2": fixcheck.Fails,
+		"--release=4.3 " + unclean:                                 fixcheck.Fails, // Only the retry with a recovered session fails.
+		"--mode=elr " + unclean:                                    fixcheck.Passes,
 		"isr-shrink-unconfirmed":                                   fixcheck.Fails,
-		"kafka-851-broken":                                         fixcheck.Fails,
 	} {
 		t.Run(line, func(t *testing.T) {
 			fix := fixOf(t, line)
@@ -92,6 +96,21 @@ func TestVerdictOnTheFix(t *testing.T) {
 				t.Errorf("%s shows no other violation: %+v", fix.Command, rest)
 			}
 		})
+	}
+}
+
+// A search within the bounds of this script would visit millions of states.
+func TestScriptShowsItsRemainingViolationByAReplay(t *testing.T) {
+	testtier.Long(t)
+	t.Setenv("MC_CACHE", "off")
+	t.Chdir(t.TempDir())
+	save, show, _ := strings.Cut(fixOf(t, "kafka-9539-broken").Command, "; ")
+	if show == "" {
+		t.Fatalf("the command is %q", save)
+	}
+	output(arguments(save)[1:]...)
+	if text := output(arguments(show)[1:]...); !strings.Contains(text, "stop_replica_without_epoch=off") || !strings.Contains(text, "committed-on-leader") {
+		t.Errorf("%s shows no violation of the fixed model:\n%s", show, text)
 	}
 }
 
@@ -142,7 +161,7 @@ func TestSettingHasKafkasNameAndAnAlternative(t *testing.T) {
 		if strings.Contains(line, "--mode=epoch") {
 			mode = " and elr mode"
 		}
-		stronger := commandAfter(text, "Without that setting, use at least min ISR 2"+mode)
+		stronger := commandAfter(text, "Another fix is min ISR 2"+mode)
 		if canRaise := strings.Contains(line, "--min-isr=1") && !strings.Contains(line, "--replicas=1"); canRaise != (stronger != nil) {
 			t.Errorf("check %s suggests %q", line, stronger)
 		} else if canRaise && !regexp.MustCompile(`\(exit 0\)\nBounds: .*min ISR 2`).MatchString(output(append(stronger, "-q")...)) {
@@ -178,6 +197,27 @@ func TestChangedCheckIsNotNamedAfterItsRelease(t *testing.T) {
 	output("check", "-q", "--release=4.1", "--records=1", "--min-isr=1", "--set=unclean_elections=1", "-o", file)
 	if text := output("replay", file, "--set=unclean_elections=0", "--set=lag_timeouts=3"); !strings.HasPrefix(text, "The recorded model loses") {
 		t.Errorf("the replay begins otherwise:\n%s", text)
+	}
+}
+
+// A higher min ISR does not replace the setting in a release that lacks the ELR.
+func TestReleaseGetsNoAdviceOnMinIsr(t *testing.T) {
+	testtier.Long(t)
+	text := output("check", "-q", "--release=2.7", "--replicas=2", "--min-isr=1", "--power-failures=1", "--records=1")
+	if !strings.Contains(text, "flush.messages=1") || strings.Contains(text, "min ISR 2") {
+		t.Errorf("got %s", text)
+	}
+}
+
+func TestSavedTraceKeepsTheRemainingViolation(t *testing.T) {
+	testtier.Long(t)
+	file := filepath.Join(t.TempDir(), "trace.json")
+	want := commandAfter(output("check", "-q", "--mode=legacy", "--power-failures=1", "--records=1", "-o", file), "Remaining violation")
+	for _, view := range []string{"replay", "replay -v", "show", "show --format=markdown"} {
+		text := output(append(strings.Fields(view), file)...)
+		if got := commandAfter(text, "Remaining violation"); want == nil || !slices.Equal(got, want) || strings.Count(text, "Remaining violation") != 1 {
+			t.Errorf("mc %s does not have the command %q once:\n%s", view, want, text)
+		}
 	}
 }
 

@@ -84,11 +84,11 @@ func (s *Scenario) failsByDesign() bool {
 }
 
 // Strengthened raises the parameter that another one limits, until the protocol is meant to survive the faults.
-// A mode also becomes the first one that a theorem then covers. Strengthened returns the new scenario
-// and its changes in words, or nil if s needs no such change or allows none.
+// The mode becomes the first one that a theorem then covers. Strengthened returns the new scenario
+// and its changes in words, or nil if s needs no such change or allows none. No theorem covers a release.
 func (s *Scenario) Strengthened() (_ *Scenario, change string) {
 	i := slices.IndexFunc(s.Catalog.Parameters, func(p Parameter) bool { return p.AtMost != "" })
-	if i < 0 || !s.failsByDesign() {
+	if i < 0 || s.Mode == nil || !s.failsByDesign() {
 		return nil, ""
 	}
 	p, raised := s.Catalog.Parameters[i], *s
@@ -98,7 +98,7 @@ func (s *Scenario) Strengthened() (_ *Scenario, change string) {
 		}
 	}
 	change = p.Count(raised.Values[p.Name])
-	if s.Mode == nil || raised.Proof() != nil {
+	if raised.Proof() != nil {
 		return &raised, change
 	}
 	for _, later := range s.Catalog.After(s.Mode.Name) {
