@@ -99,6 +99,20 @@ func TestVerdictOnTheFix(t *testing.T) {
 	}
 }
 
+// The option --set overrides --mode, so a mode is no fix for a setting that turns one mode into another.
+func TestFixOfAnOverriddenModeNamesTheConstant(t *testing.T) {
+	testtier.Long(t)
+	t.Setenv("MC_CACHE", "off")
+	for line, want := range map[string]string{
+		"--mode=elr --replicas=2 --power-failures=1 --set=elr=off": "elr=on recovery=last-leader",
+		"--mode=epoch --set=truncation=fenced-high-watermark":      "truncation=on-fetch",
+	} {
+		if fix := fixOf(t, "--records=1 "+line); fix.Change != want || fix.Check != fixcheck.Passes {
+			t.Errorf("check %s names %+v, want %s", line, fix, want)
+		}
+	}
+}
+
 // A search within the bounds of this script would visit millions of states.
 func TestScriptShowsItsRemainingViolationByAReplay(t *testing.T) {
 	testtier.Long(t)
