@@ -127,6 +127,7 @@ func TestModeTable(t *testing.T) {
 	h := explore(t)
 	p := laptop(t, h, "start", nil)
 	p.wantText("[data-modes]", "Committed offsets are never lost", "holds", "fails in")
+	fatalToNextMode := map[string]string{"legacy": "power", "epoch": "crash"}
 	for _, name := range p.names("[data-result]", "data-result") {
 		p.click(`[data-result="`+name+`"]`, "")
 		p.until(name+" plays", `(name) => document.querySelector("[data-result][aria-current]")?.dataset.result === name && document.querySelector("[data-log]")`, name)
@@ -137,7 +138,14 @@ func TestModeTable(t *testing.T) {
 			return [...document.querySelectorAll("[data-world]")].map((side) => side.querySelectorAll("[data-cell]").length);
 		}`)
 		p.wantText("h1", "In "+strings.Split(name, "-")[0]+" mode, ")
-		p.wantExplanation("Cause (step", "Fixed by")
+		heading := "Fixed by"
+		mode, faults, _ := strings.Cut(name, "-")
+		if strings.HasSuffix(name, ".log-matching-below-hw") {
+			heading = "ixed by " // Both headings occur.
+		} else if fault := fatalToNextMode[mode]; fault != "" && strings.Contains(faults, fault) {
+			heading = "Only this trace is fixed by"
+		}
+		p.wantExplanation("Cause (step", heading)
 		if strings.HasSuffix(name, ".committed-on-leader") && !slices.Equal(copies, []int{0, 3}[:len(copies)]) {
 			t.Errorf("%s ends with %v copies", name, copies)
 		}
