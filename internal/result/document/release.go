@@ -13,6 +13,9 @@ type Survey struct {
 	Fixes    []Fix    `json:"fixes"`
 	Searches []Search `json:"searches"`
 
+	// Prerequisites has the other constants that the searches changed, because the fixes rely on them.
+	Prerequisites map[string]string `json:"prerequisites,omitempty"`
+
 	Subject string `json:"-"` // the product and the release
 	Checked string `json:"-"` // names the invariants in a sentence
 

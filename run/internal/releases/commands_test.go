@@ -117,6 +117,26 @@ func TestCompareListsFixes(t *testing.T) {
 	mc.run(t, "mc compare -q 3.9 4.3 --max-states 5000", verdict.Inconclusive, `needs \? KAFKA-18106`, `The list is incomplete`)
 }
 
+func TestListedFixesPassWithTheirPrerequisites(t *testing.T) {
+	testtier.Long(t)
+	const compare = "mc compare -q --release 2.7 --replicas 2"
+	shipped.run(t, compare, verdict.OK, `needs KIP-966`, `With these fixes and their prerequisites, a complete search`)
+	survey := decode[document.Comparison](t, shipped.run(t, compare+" --json", verdict.OK)).Releases[0]
+
+	check := "mc check -q --release 2.7 --replicas 2 --records 1 --power-failures 1"
+	add := func(set map[string]string) {
+		for name, value := range set {
+			check += " --set " + name + "=" + value
+		}
+	}
+	for _, fix := range survey.Fixes {
+		add(fix.Set)
+	}
+	shipped.run(t, check, verdict.Safety)
+	add(survey.Prerequisites)
+	shipped.run(t, check, verdict.OK)
+}
+
 func TestCellsDecideTheExitCodeOfAComparison(t *testing.T) {
 	testtier.Long(t)
 	const compare = "mc compare -q 3.5 --replicas 2 --records 1 --power-failures 1 --max-states 5000"

@@ -32,6 +32,9 @@ type Result struct {
 	Bugs     []*Bug    // in the order in which they were found; those without a fix come last
 	Searches []*Search // one for each row, with all fixes
 
+	// Prerequisites has the constants that the searches changed beside those of the fixes.
+	Prerequisites map[string]string
+
 	// Seen has every bug that had a fix, even if the other fixes made that one needless.
 	Seen []*Bug
 
@@ -65,7 +68,7 @@ func Survey(ctx context.Context, q Request) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	result := &Result{Bugs: slices.Clone(s.bugs), Seen: seen, Sufficient: failure == nil}
+	result := &Result{Bugs: slices.Clone(s.bugs), Prerequisites: s.prerequisites(), Seen: seen, Sufficient: failure == nil}
 	for _, row := range rows {
 		search, err := s.search(ctx, row, s.patch(s.bugs))
 		if err != nil {
@@ -124,6 +127,17 @@ func (s *surveyor) patch(bugs []*Bug) map[string]string {
 		}
 	}
 	return s.applicablePart(patch)
+}
+
+// prerequisites returns the part of the whole patch that belongs to no fix.
+func (s *surveyor) prerequisites() map[string]string {
+	own := map[string]string{}
+	for _, bug := range s.bugs {
+		maps.Copy(own, bug.Fix)
+	}
+	patch := s.patch(s.bugs)
+	maps.DeleteFunc(patch, func(name, value string) bool { return own[name] == value })
+	return patch
 }
 
 func (s *surveyor) applicablePart(patch map[string]string) map[string]string {
