@@ -5,11 +5,13 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/test/testtier"
 	"mc/run/lesson"
 )
 
 // TestLessonDiagrams checks that every format shows the state that explains each KIP.
 func TestLessonDiagrams(t *testing.T) {
+	testtier.Long(t)
 	t.Parallel()
 	book := lessons(t)
 	for name, wanted := range map[string][]string{

@@ -110,6 +110,7 @@ func command(action string) string {
 // TestSchedulesAreGradedAsSessionsGo judges random schedules a second time: step by step,
 // by asking a session. Most of them begin as a right one does, so that both kinds come up.
 func TestSchedulesAreGradedAsSessionsGo(t *testing.T) {
+	testtier.Long(t)
 	t.Parallel()
 	book, r := lessons(t), rand.New(rand.NewPCG(18, 4))
 	rounds := testtier.Pick(3, 25)

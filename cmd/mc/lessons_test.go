@@ -184,6 +184,7 @@ func TestExercises(t *testing.T) {
 // TestPredictionsAreSeen holds the answers to predictions to the runs: what is said to
 // be so after a step is so there, and not before.
 func TestPredictionsAreSeen(t *testing.T) {
+	testtier.Long(t)
 	t.Parallel()
 	book := lessons(t)
 	for i := range book.Lessons {
@@ -206,6 +207,7 @@ func TestPredictionsAreSeen(t *testing.T) {
 
 // TestLessonsShowEachOutcome checks that the lessons narrate the truncations that their texts promise.
 func TestLessonsShowEachOutcome(t *testing.T) {
+	testtier.Long(t)
 	for name, wants := range map[string][]string{
 		"kip-101": {"With KIP-101: b1 sends OffsetsForLeaderEpoch", "deleting record m2"},
 		"kip-966": {"b2 truncates its log", "b3 truncates its log", "no replica has the record",

@@ -6,11 +6,13 @@ import (
 	"testing"
 
 	"mc/internal/core"
+	"mc/internal/test/testtier"
 	"mc/model/tla/internal/flattest"
 )
 
 // After UNCHANGED of every variable, a choice is one action, and its evaluation stops at the first true alternative.
 func TestChoiceAfterTheLastAssignmentIsOneAction(t *testing.T) {
+	testtier.Long(t)
 	const module = `VARIABLES x, y
 vars == <<x, y>>
 Keep(v) == UNCHANGED v

@@ -4,11 +4,13 @@ import (
 	"testing"
 
 	"mc/explorer"
+	"mc/internal/test/testtier"
 	"mc/run/internal/load"
 	"mc/run/verdict"
 )
 
 func TestLimitIsTheNormalEndOfARequestedWidening(t *testing.T) {
+	testtier.Long(t)
 	request := load.Request{Model: "kafka", Search: explorer.Options{MaxStates: 300},
 		Overrides: load.Overrides{Set: []string{"replicas=1", "min_insync_replicas=1"}, Never: []string{"hw(b) > leo(b)"}}}
 	for _, c := range []struct {
