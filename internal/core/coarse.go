@@ -52,10 +52,11 @@ func (sys *System) AbstractedBy() *Abstraction { return sys.abstract }
 // MergesActions reports whether a [CoarseSearch] for the named properties uses a coarse model.
 func (sys *System) MergesActions(names []string) bool {
 	properties, err := sys.Select(names)
-	return err == nil && sys.smallestAbstraction(properties).isCoarse()
+	return err == nil && sys.smallestAbstraction(properties).IsCoarse()
 }
 
-func (a *Abstraction) isCoarse() bool { return a != nil && a.Preserves != nil }
+// IsCoarse reports whether a, which may be nil, merges some actions into others.
+func (a *Abstraction) IsCoarse() bool { return a != nil && a.Preserves != nil }
 
 // smallestAbstraction returns the abstraction of [System.Coarse], or nil.
 func (sys *System) smallestAbstraction(properties []*Property) *Abstraction {
@@ -70,7 +71,7 @@ func (sys *System) smallestAbstraction(properties []*Property) *Abstraction {
 		case p.Kind != model.Always && p.Kind != model.Step:
 			return nil
 		case r != nil:
-			all.add(*r)
+			all.Add(*r)
 			hasPredicates = true
 		case !IsReducible(p):
 			return nil
@@ -86,7 +87,7 @@ func (sys *System) smallestAbstraction(properties []*Property) *Abstraction {
 	if all.Undeclared || a.Fit == nil {
 		return nil
 	}
-	if fitted := a.Fit(all, coarser != nil); fitted.isCoarse() || sys.Abstract(properties) == nil {
+	if fitted := a.Fit(all, coarser != nil); fitted.IsCoarse() || sys.Abstract(properties) == nil {
 		return fitted
 	}
 	return nil

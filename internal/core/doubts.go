@@ -17,6 +17,9 @@ type Doubts struct {
 	// Abstract and Coarse are the first failed audits of the two models. A later search of the same
 	// rules then accepts no pass of that model, even if its own audit finds nothing.
 	Abstract, Coarse error
+
+	// Cycles is the first failed audit of the model's [Cycles].
+	Cycles error
 }
 
 // CoarseAuditError is a failed audit that concerns only the coarse model. Any

@@ -36,13 +36,14 @@ type Reading struct {
 
 // AddTerm adds one use of a term.
 func (r *Reading) AddTerm(t TermReading, primed bool) {
-	r.add(Reading{Details: t.Details, Undeclared: !t.Declared, Asymmetric: !t.Symmetric})
+	r.Add(Reading{Details: t.Details, Undeclared: !t.Declared, Asymmetric: !t.Symmetric})
 	if primed {
 		r.Details |= t.Primed
 	}
 }
 
-func (r *Reading) add(other Reading) {
+// Add adds what other predicates read.
+func (r *Reading) Add(other Reading) {
 	r.Details |= other.Details
 	r.Undeclared = r.Undeclared || other.Undeclared
 	r.NamesValue = r.NamesValue || other.NamesValue
@@ -61,11 +62,14 @@ func SetReading(p *Property, r Reading) {
 	*untyped.Reducible(p) = m
 }
 
+// ReadingOf returns the declaration of [SetReading], or nil.
+func ReadingOf(p *Property) *Reading { return markOf(p).reading }
+
 // A mark holds the declarations about a property.
 type mark struct {
 	predicates any // the functions for which the declarations are valid
 	reducible  bool
-	reading    *Reading // nil unless the property is a user's predicate
+	reading    *Reading // nil unless the property is a user's predicate or a liveness property
 }
 
 func markOf(p *Property) mark {

@@ -20,9 +20,6 @@ const (
 // maxReplicationStates ends a replication that never comes to rest.
 const maxReplicationStates = 10_000
 
-// HasPrefix reports whether a value of explorer.Options.Search selects a prefix.
-func HasPrefix(search string) bool { return search == AfterReplication || search == AfterActions }
-
 type actionsKey struct{}
 
 // WithActions returns a context for the search AfterActions. Each action is written as in a trace.
@@ -38,9 +35,16 @@ type Prefixed struct {
 	prefix core.Path
 }
 
+// After returns the model that starts at the end of a path of sys.
+func After(sys *core.System, prefix core.Path) *Prefixed {
+	p := &Prefixed{System: new(*sys), prefix: prefix}
+	p.Init = func(add func(core.Ptr)) { add(p.prefix.Last().Ptr()) }
+	return p
+}
+
 // NewPrefixed returns the model of a search that has a prefix. sys must have one initial state.
 func NewPrefixed(ctx context.Context, sys *core.System, search string) (*Prefixed, error) {
-	p := &Prefixed{System: new(*sys)}
+	p := After(sys, core.Path{})
 	err := sys.NewStepper(core.Exact).Initial(func(step *core.Step) { p.prefix.Start = sys.State(step.State) })
 	if err != nil {
 		return nil, err
@@ -51,7 +55,6 @@ func NewPrefixed(ctx context.Context, sys *core.System, search string) (*Prefixe
 		actions, _ := ctx.Value(actionsKey{}).([]string)
 		err = p.follow(actions)
 	}
-	p.Init = func(add func(core.Ptr)) { add(p.prefix.Last().Ptr()) }
 	return p, err
 }
 

@@ -4,11 +4,11 @@ import (
 	"fmt"
 
 	"mc/internal/core"
+	"mc/internal/profile/detail"
 	"mc/model"
 	"mc/model/ask"
 	"mc/model/kafka"
 	"mc/model/kafka/internal/protocol"
-	"mc/model/kafka/internal/reduce"
 )
 
 // asked are the terms in which predicates speak of a state, under the names that
@@ -107,35 +107,35 @@ func roleOf(b *kafka.Broker) int {
 
 func (a *asked) ofBrokers() {
 	a.of("log_start", aNumber, "The broker's log start offset.", func(b *kafka.Broker) int { return int(b.Start) }).
-		readsLog(reduce.OtherFields).needs(a.deletion())
+		readsLog(detail.OtherFields).needs(a.deletion())
 	a.of("local_start", aNumber, "The broker's local log start offset.", func(b *kafka.Broker) int { return int(b.LocalStart()) }).
-		readsLog(reduce.OtherFields).needs(a.deletion())
+		readsLog(detail.OtherFields).needs(a.deletion())
 	a.add("copied", a.brokers[:1], aNumber, "The offset up to which the broker believes that its log has been uploaded to remote storage.",
 		func(s *kafka.State, x ask.Args) int { return int(a.p.CopiedUpTo(s, x[0])) }).
 		needs("copies", "remote_storage=on", "hw_stays_above_start=on").constantIf(!a.config.StoresEpochCache())
 	a.of("leo", aNumber, "The broker's log end offset.", func(b *kafka.Broker) int { return int(b.Log.End) }).
-		readsLog(reduce.NoDetails)
+		readsLog(detail.None)
 	a.of("hw", aNumber, "The broker's high watermark.", func(b *kafka.Broker) int { return int(b.HW) }).
-		readsLog(reduce.NoDetails)
+		readsLog(detail.None)
 	a.of("flushed", aNumber, "The offset up to which the broker's log is flushed to disk.", func(b *kafka.Broker) int { return int(flushedOffset(a.p, b)) }).
-		readsLog(reduce.OtherFields).needs(a.flushing()...).untrackedIf(a.missesFlushes())
+		readsLog(detail.OtherFields).needs(a.flushing()...).untrackedIf(a.missesFlushes())
 	a.of("checkpoint", aNumber, "The high watermark in the broker's replication-offset-checkpoint file.",
 		func(b *kafka.Broker) int { return int(b.Checkpoint) }).
 		needs("checkpoints").untrackedIf(a.missesCheckpoints())
 	a.of("up", aTruth, "Whether the broker is running.", func(b *kafka.Broker) int { return bit(!b.Down()) }).
-		reads(reduce.NoDetails)
+		reads(detail.None)
 	a.of("role", a.thing(a.role), "The broker's own view of its role: leader, follower, idle (running, with neither role) or down.", roleOf).
-		reads(reduce.FollowerRoles)
+		reads(detail.FollowerRoles)
 	a.of("follows", a.thing(a.broker), "The partition's leader according to the broker's own metadata.", func(b *kafka.Broker) int { return b.Leader.Index() }).
-		reads(reduce.FollowerRoles)
+		reads(detail.FollowerRoles)
 	a.of("epoch", aNumber, "The leader epoch in the broker's metadata.", func(b *kafka.Broker) int { return int(b.Epoch) }).
-		reads(reduce.FollowerRoles | reduce.LeaderEpochs)
+		reads(detail.FollowerRoles | detail.LeaderEpochs)
 	a.of("truncating", aTruth, "Whether the broker must send OffsetsForLeaderEpoch before fetching.",
 		func(b *kafka.Broker) int { return bit(b.Truncating) }).
-		readsLog(reduce.OtherFields).constantIf(!a.config.SendsOffsetsForLeaderEpoch())
+		readsLog(detail.OtherFields).constantIf(!a.config.SendsOffsetsForLeaderEpoch())
 	a.add("incarnation", a.brokers[:1], aNumber, "The number of times the broker has re-registered.",
 		func(s *kafka.State, x ask.Args) int { return int(s.Controller.Incarnations[x[0]]) }).
-		reads(reduce.BrokerEpochs).needs(a.registration()...).untrackedIf(a.config.CanStop() && !a.config.Tracks().BrokerEpochs)
+		reads(detail.BrokerEpochs).needs(a.registration()...).untrackedIf(a.config.CanStop() && !a.config.Tracks().BrokerEpochs)
 }
 
 func (a *asked) ofLeaders() {
@@ -150,22 +150,22 @@ func (a *asked) ofLeaders() {
 	a.of("known_isr", a.set(a.broker), "The broker's copy of the ISR, without pending changes. For a broker that is not acting as leader, the value "+
 		"is `unknown`.",
 		leading(func(b *kafka.Broker) kafka.Set { return b.Isr })).
-		reads(reduce.PastEpochs)
+		reads(detail.PastEpochs)
 	a.of("maximal_isr", a.set(a.broker), "The broker's ISR plus the followers that it has asked to add. For a broker that is not acting as leader, the "+
 		"value is `unknown`.",
 		leading(a.p.MaximalIsr)).
-		reads(reduce.DeposedChanges)
+		reads(detail.DeposedChanges)
 	a.of("pending", a.thing(a.pending), "The broker's pending ISR change: none, expand, shrink, or decided (an expansion whose request the leader has "+
 		"not sent yet).", func(b *kafka.Broker) int { return int(b.Change.Kind) }).
-		reads(reduce.DeposedChanges | reduce.FailedShrinks).constantIf(a.p.IsrUpdate == protocol.ViaZooKeeper && !a.p.SplitExpand)
+		reads(detail.DeposedChanges | detail.FailedShrinks).constantIf(a.p.IsrUpdate == protocol.ViaZooKeeper && !a.p.SplitExpand)
 	start := a.of("epoch_start", aNumber, "The offset at which the current leader epoch starts, if the broker acts as leader.", func(b *kafka.Broker) int { return int(epochStart(a.p, b)) }).
-		reads(reduce.PastEpochs | reduce.OtherFields)
+		reads(detail.PastEpochs | detail.OtherFields)
 	if a.p.KeepsStarts && !a.p.KeepsEpochStart { // The first record of the epoch may be deleted.
 		start.needs("expand_needs_leso=on").untrackedIf(true)
 	}
 	a.add("waiting", a.brokers[:1], a.set(a.record), "The records that the broker received with acks=all and has not yet responded to.",
 		func(s *kafka.State, x ask.Args) int { return int(s.WaitingAt(x[0]) >> 1) }).
-		reads(reduce.Acknowledgments).needs(withAcks, withAcksAll).untrackedIf(a.p.TrackAcks == kafka.AcksOff)
+		reads(detail.Acknowledgments).needs(withAcks, withAcksAll).untrackedIf(a.p.TrackAcks == kafka.AcksOff)
 	known := func(s *kafka.State, f, l int) int {
 		if end := s.Brokers[l].Remotes[f].End; end.Known() && f != l {
 			return int(end.Value())
@@ -184,11 +184,11 @@ func (a *asked) ofLeaders() {
 		return bit(r.CaughtUp || a.p.IdleStuckStays && r.End.Is(lead.Log.End))
 	}
 	a.remote("known_leo", aNumber, "The follower's LEO as recorded by the leader, or unknown if the leader has no value", known).
-		reads(reduce.FetchOffsets)
+		reads(detail.FetchOffsets)
 	a.remote("lag", aNumber, "The number of records by which the follower is behind the leader, according to the leader", lag).
-		reads(reduce.FetchOffsets)
+		reads(detail.FetchOffsets)
 	a.remote("caught_up", aTruth, "Whether the leader counts the follower as caught up", caughtUp).
-		reads(reduce.FetchOffsets).needs("hw_waits_for_caught_up=on").untrackedIf(!a.p.HWWaitsForCaughtUp)
+		reads(detail.FetchOffsets).needs("hw_waits_for_caught_up=on").untrackedIf(!a.p.HWWaitsForCaughtUp)
 }
 
 // remote adds a term about a follower at a leader, by default the controller's.
@@ -212,19 +212,19 @@ func (a *asked) ofLogs() {
 		func(s *kafka.State, x ask.Args) ask.Items {
 			return valuesOf(records(&s.Brokers[x[0]], s.Brokers[x[0]].Log.End))
 		}).
-		readsLog(reduce.NoDetails)
+		readsLog(detail.None)
 	position := []ask.Type{a.brokers[0], aNumber}
 	a.add("log", position, a.thing(a.record), "The record at an offset of the broker's log, or none.",
 		atOffset(ask.None, func(r kafka.Record) int { return int(r.Value()) - 1 })).
-		readsLog(reduce.NoDetails)
+		readsLog(detail.None)
 	a.add("epochs", position, aNumber, "The leader epoch of the record at an offset of the broker's log, or unknown.",
 		atOffset(ask.Unknown, func(r kafka.Record) int { return int(r.Epoch()) })).
-		readsLog(reduce.LeaderEpochs)
+		readsLog(detail.LeaderEpochs)
 	a.list("sees", a.brokers[:1], a.record, "The records that a consumer would get by reading the broker's log from the beginning.",
 		func(s *kafka.State, x ask.Args) ask.Items {
 			return valuesOf(records(&s.Brokers[x[0]], s.Brokers[x[0]].HW))
 		}).
-		readsLog(reduce.NoDetails)
+		readsLog(detail.None)
 	a.list("epochs", a.brokers[:1], nil, "The leader epoch of each record in the broker's log.", func(s *kafka.State, x ask.Args) (l ask.Items) {
 		b := &s.Brokers[x[0]]
 		for _, r := range records(b, b.Log.End) {
@@ -232,7 +232,7 @@ func (a *asked) ofLogs() {
 		}
 		return l
 	}).
-		readsLog(reduce.LeaderEpochs)
+		readsLog(detail.LeaderEpochs)
 	// A derived cache has the epoch of a deposed leader.
 	a.list("cache", a.brokers[:1], a.entry, "The broker's leader epoch cache.", func(s *kafka.State, x ask.Args) (l ask.Items) {
 		c := a.p.CacheOf(&s.Brokers[x[0]])
@@ -243,7 +243,7 @@ func (a *asked) ofLogs() {
 		}
 		return l
 	}).
-		readsLog(reduce.LeaderEpochs | reduce.PastEpochs).constantIf(!a.config.StoresEpochCache() && !a.p.DerivedCache)
+		readsLog(detail.LeaderEpochs | detail.PastEpochs).constantIf(!a.config.StoresEpochCache() && !a.p.DerivedCache)
 	a.add("cache", []ask.Type{a.brokers[0], aNumber}, aNumber, "The start offset of an epoch in the broker's epoch cache, or none.",
 		func(s *kafka.State, x ask.Args) int {
 			c := a.p.CacheOf(&s.Brokers[x[0]])
@@ -255,7 +255,7 @@ func (a *asked) ofLogs() {
 			}
 			return ask.Unknown
 		}).
-		readsLog(reduce.LeaderEpochs | reduce.PastEpochs).constantIf(!a.config.StoresEpochCache() && !a.p.DerivedCache)
+		readsLog(detail.LeaderEpochs | detail.PastEpochs).constantIf(!a.config.StoresEpochCache() && !a.p.DerivedCache)
 }
 
 // valuesOf are records, but for those that were deleted before anybody saw them.
@@ -283,38 +283,38 @@ func (a *asked) ofController() {
 	bounds := a.config.Bounds()
 	brokers, one := a.set(a.broker), a.thing(a.broker)
 	a.at("leader", one, "The leader in the controller's metadata.", func(c *kafka.Controller) int { return c.Leader.Index() }).
-		reads(reduce.NoDetails)
+		reads(detail.None)
 	a.at("leader_epoch", aNumber, "The leader epoch in the controller's metadata.", func(c *kafka.Controller) int { return int(c.Epoch) }).
-		reads(reduce.LeaderEpochs)
+		reads(detail.LeaderEpochs)
 	a.at("partition_epoch", aNumber, "The partition epoch in the controller's metadata.", func(c *kafka.Controller) int { return c.Version.Int() }).
-		reads(reduce.PartitionEpochs)
+		reads(detail.PartitionEpochs)
 	a.at("isr", brokers, "The ISR in the controller's metadata.", func(c *kafka.Controller) int { return int(c.Isr) }).
-		reads(reduce.NoDetails)
+		reads(detail.None)
 	a.at("elr", brokers, "The eligible leader replicas.", func(c *kafka.Controller) int { return int(c.Elr) }).
-		reads(reduce.NoDetails).constantIf(!a.p.Elr)
+		reads(detail.None).constantIf(!a.p.Elr)
 	a.at("last_known", brokers, "The controller's fallback leaders for when the ISR and ELR are both empty (Kafka's LastKnownElr field).", func(c *kafka.Controller) int { return int(c.LastKnown) }).
-		reads(reduce.NoDetails).constantIf(a.p.Recovery == protocol.RecoverNone)
+		reads(detail.None).constantIf(a.p.Recovery == protocol.RecoverNone)
 	a.at("fenced", brokers, "The fenced brokers.", func(c *kafka.Controller) int { return int(c.Fenced) }).
-		reads(reduce.NoDetails)
+		reads(detail.None)
 	a.at("stopping", brokers, "The brokers in controlled shutdown.", func(c *kafka.Controller) int { return int(c.ShuttingDown) }).
-		reads(reduce.NoDetails).constantIf(!bounds.ControlledShutdowns.Enabled())
+		reads(detail.None).constantIf(!bounds.ControlledShutdowns.Enabled())
 	a.at("min_isr", aNumber, "The controller's value of min.insync.replicas.", func(c *kafka.Controller) int { return a.p.ControllerMinIsr(c) }).
-		reads(reduce.NoDetails).constantIf(!bounds.MinIsrChanges.Enabled() && !bounds.Reassignments.Enabled())
+		reads(detail.None).constantIf(!bounds.MinIsrChanges.Enabled() && !bounds.Reassignments.Enabled())
 	a.at("under_replicated", aTruth, "Whether some assigned replica is outside the ISR.",
 		func(c *kafka.Controller) int { return bit(a.p.UnderReplicated(c)) }).
-		reads(reduce.NoDetails)
+		reads(detail.None)
 	a.at("under_min_isr", aTruth, "Whether the ISR has fewer members than min.insync.replicas.",
 		func(c *kafka.Controller) int { return bit(c.Isr.Len() < a.p.ControllerMinIsr(c)) }).
-		reads(reduce.NoDetails)
+		reads(detail.None)
 	a.at("assigned", brokers, "The replicas in the assignment.",
 		func(c *kafka.Controller) int { return int(a.p.Replicas(c)) }).
-		reads(reduce.OtherFields).constantIf(!bounds.Reassignments.Enabled())
+		reads(detail.OtherFields).constantIf(!bounds.Reassignments.Enabled())
 	a.at("adding", brokers, "The replicas that the current reassignment adds.", func(c *kafka.Controller) int { return int(c.Adding) }).
-		reads(reduce.OtherFields).needs("reassignments", "reassignment=process", "initial_replicas or reassignments>1")
+		reads(detail.OtherFields).needs("reassignments", "reassignment=process", "initial_replicas or reassignments>1")
 	a.at("removing", brokers, "The replicas that the current reassignment removes.", func(c *kafka.Controller) int { return int(c.Removing) }).
-		reads(reduce.OtherFields).needs("reassignments", "reassignment=process")
+		reads(detail.OtherFields).needs("reassignments", "reassignment=process")
 	a.at("brokers", brokers, "All brokers.", func(*kafka.Controller) int { return 1<<a.p.Brokers - 1 }).
-		reads(reduce.NoDetails).constantIf(true)
+		reads(detail.None).constantIf(true)
 	inRole := func(role int) func(s *kafka.State, _ ask.Args) int {
 		return func(s *kafka.State, _ ask.Args) (set int) {
 			for b := range a.p.Brokers {
@@ -333,11 +333,11 @@ func (a *asked) ofController() {
 			}
 			return l
 		}).
-		reads(reduce.NoDetails)
+		reads(detail.None)
 	a.add("leaders", nil, brokers, "The brokers that are acting as leader.", inRole(2)).
-		reads(reduce.PastEpochs)
+		reads(detail.PastEpochs)
 	a.add("followers", nil, brokers, "The brokers that are acting as followers.", inRole(1)).
-		reads(reduce.FollowerRoles)
+		reads(detail.FollowerRoles)
 }
 
 func (a *asked) ofClients() {
@@ -348,7 +348,7 @@ func (a *asked) ofClients() {
 		func(s *kafka.State, _ ask.Args) ask.Items {
 			return valuesOf(s.Ghosts.Committed.Records[:s.Ghosts.Committed.End])
 		}).
-		readsCommits(reduce.CommitOrder)
+		readsCommits(detail.CommitOrder)
 	a.list("consumed", nil, a.record, "The records that consumers have received.",
 		func(s *kafka.State, _ ask.Args) ask.Items {
 			return valuesOf(s.Ghosts.Consumed.Records[:s.Ghosts.Consumed.End])
@@ -365,16 +365,16 @@ func (a *asked) ofClients() {
 		needs("reader=on", "fetch_from_follower=on")
 	a.add("conflict", nil, aTruth, "Whether two leaders have committed different records at one offset.",
 		func(s *kafka.State, _ ask.Args) int { return bit(s.Ghosts.Conflict) }).
-		readsCommits(reduce.NoDetails)
+		readsCommits(detail.None)
 	ghosts("acked", "The records acknowledged for acks=all.", func(g *kafka.Ghosts) kafka.Values { return g.AckedAll }).
-		reads(reduce.Acknowledgments).needs(withAcks, withAcksAll).untrackedIf(a.p.TrackAcks == kafka.AcksOff)
+		reads(detail.Acknowledgments).needs(withAcks, withAcksAll).untrackedIf(a.p.TrackAcks == kafka.AcksOff)
 	ghosts("acked_by_leader", "The records acknowledged for acks=1.", func(g *kafka.Ghosts) kafka.Values { return g.AckedOne }).
-		reads(reduce.Acknowledgments).needs(withAcks, "acks=1|any").untrackedIf(a.p.TrackAcks == kafka.AcksOff)
+		reads(detail.Acknowledgments).needs(withAcks, "acks=1|any").untrackedIf(a.p.TrackAcks == kafka.AcksOff)
 	ghosts("refused_after_append", "The records that the leader appended, and then rejected with NOT_ENOUGH_REPLICAS_AFTER_APPEND.", func(g *kafka.Ghosts) kafka.Values { return g.Nacked }).
-		reads(reduce.Acknowledgments).needs(a.refusals(), withAcksAll).untrackedIf(a.p.TrackAcks == kafka.AcksOff)
+		reads(detail.Acknowledgments).needs(a.refusals(), withAcksAll).untrackedIf(a.p.TrackAcks == kafka.AcksOff)
 	all := 1<<len(a.record.Names) - 1
 	a.add("all_records", nil, a.set(a.record), "Every record in the model, whether or not it has been produced yet.", func(*kafka.State, ask.Args) int { return all }).
-		reads(reduce.NoDetails).constantIf(true)
+		reads(detail.None).constantIf(true)
 }
 
 // kept are the terms that mean the same whatever offsets and partition epochs are

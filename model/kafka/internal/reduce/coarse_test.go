@@ -115,8 +115,13 @@ func missed[K comparable](got, want map[K]int) (n int) {
 
 // compareCoarse returns what a reference reaches within a limit on states, and how much of that the coarse model misses.
 func compareCoarse(t *testing.T, m *model.Model[kafka.State], reference *core.System, limit int) (want *reach, views, violations int) {
+	return compareWith(t, m, core.Of(m).Coarse(nil), reference, limit)
+}
+
+// compareWith is compareCoarse for a given coarse model.
+func compareWith(t *testing.T, m *model.Model[kafka.State], coarse, reference *core.System, limit int) (want *reach, views, violations int) {
 	want = reachOf(t, m, reference, func(_ *reach, states int) bool { return states < limit })
-	got := reachOf(t, m, core.Of(m).Coarse(nil), func(r *reach, _ int) bool {
+	got := reachOf(t, m, coarse, func(r *reach, _ int) bool {
 		return r.depth < want.depth && missed(r.views, want.views)+missed(r.violations, want.violations) > 0
 	})
 	return want, missed(got.views, want.views), missed(got.violations, want.violations)
@@ -152,6 +157,26 @@ func TestCoarseModelReachesEveryView(t *testing.T) {
 		total["violations"] += len(want.violations)
 	}
 	t.Log(total)
+}
+
+// Only a liveness check has a coarse model in which sessions recover.
+func TestCoarseModelReachesEveryViewWithRecoveries(t *testing.T) {
+	r := newRand()
+	for range cmp.Or(*configurations, testtier.Few(testtier.Pick(6, 60))) {
+		set, _ := randomCoarse(r)
+		set = merged(set, constants{"fences": "2", "unfences": "2", "stop_includes_expiration": "on", "replicas": []string{"2", "2", "3"}[r.IntN(3)]})
+		m, _, err := invariants.Template.Build(set)
+		if err != nil {
+			continue // Two replicas are too few for its min ISR.
+		}
+		coarse := core.Of(m).CycleModels(core.Reading{}, false)[0]
+		if !coarse.AbstractedBy().IsCoarse() {
+			t.Fatalf("%v has no coarse model", set)
+		}
+		if _, views, violations := compareWith(t, m, coarse, core.Of(m), testtier.Pick(5_000, 150_000)); views+violations > 0 {
+			t.Errorf("%v: the coarse model misses %d views and %d violations", set, views, violations)
+		}
+	}
 }
 
 func TestWrongCoarseModelsAreCaught(t *testing.T) {

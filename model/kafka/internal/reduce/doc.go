@@ -5,6 +5,7 @@
 //	abstraction.go     selects the reductions of state_reduction=on (erase.go, epochs.go and abstractactions.go)
 //	coarse.go          defines a smaller model for large passes, and coarse_audit.go tests its assumptions
 //	predicates.go      turns off the reductions that a user's predicates could notice
+//	cycles.go          declares which steps can lie on a cycle, and restore.go keeps stalls visible
 //	trial.go           runs the real actions for those reductions
 //	audit.go           tests their assumptions on the steps that sample.go chooses (with normalform.go)
 //	audit_searched.go  does the same from the states of a search (with situations.go)

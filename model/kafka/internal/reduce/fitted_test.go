@@ -10,11 +10,11 @@ import (
 	"testing"
 
 	"mc/internal/core"
+	"mc/internal/profile/detail"
 	"mc/internal/test/testtier"
 	invariants "mc/invariants/kafka"
 	"mc/model/ask"
 	"mc/model/kafka"
-	"mc/model/kafka/internal/reduce"
 	"mc/model/kafka/script"
 )
 
@@ -208,7 +208,7 @@ func (s *subject) missedSteps(t *testing.T, read, kept core.Details) (missed int
 }
 
 // freeDetails turn off no reduction.
-const freeDetails = reduce.CommitOrder | reduce.OtherFields
+const freeDetails = detail.CommitOrder | detail.OtherFields
 
 func TestFittedModelsHaveEveryValue(t *testing.T) {
 	testtier.Long(t)
@@ -221,7 +221,7 @@ func TestFittedModelsHaveEveryValue(t *testing.T) {
 			}
 		}
 		for range 3 {
-			all = append(all, core.Details(r.IntN(int(reduce.OtherFields)))|freeDetails)
+			all = append(all, core.Details(r.IntN(int(detail.OtherFields)))|freeDetails)
 		}
 		slices.Sort(all)
 		for _, details := range slices.Compact(all) {
@@ -238,9 +238,9 @@ func TestMissingDetailsAreCaught(t *testing.T) {
 	testtier.Long(t)
 	s := newSubject(t, merged(design, twoReplicas, constants{"records": "1", "kills": "1", "elections": "1"}), unlimited)
 	for _, c := range []struct{ missing, kept core.Details }{
-		{reduce.PastEpochs, 0}, {reduce.LeaderEpochs, 0}, {reduce.PartitionEpochs, 0}, {reduce.BrokerEpochs, 0},
-		{reduce.LateResponses, reduce.PastEpochs}, {reduce.FollowerRoles, reduce.PastEpochs},
-		{reduce.FetchOffsets, reduce.PastEpochs}, {reduce.FailedShrinks, reduce.DeposedChanges},
+		{detail.PastEpochs, 0}, {detail.LeaderEpochs, 0}, {detail.PartitionEpochs, 0}, {detail.BrokerEpochs, 0},
+		{detail.LateResponses, detail.PastEpochs}, {detail.FollowerRoles, detail.PastEpochs},
+		{detail.FetchOffsets, detail.PastEpochs}, {detail.FailedShrinks, detail.DeposedChanges},
 	} {
 		if s.missedSteps(t, c.missing|c.kept, c.kept) == 0 {
 			t.Errorf("no term notices the detail %b", c.missing)

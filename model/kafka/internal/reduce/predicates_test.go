@@ -11,10 +11,10 @@ import (
 
 	"mc/explorer"
 	"mc/internal/core"
+	"mc/internal/profile/detail"
 	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/model/ask"
-	"mc/model/kafka/internal/reduce"
 )
 
 // asking returns the model with a predicate as its first property.
@@ -89,7 +89,7 @@ func (s *subject) randomPredicate(r *rand.Rand, term *ask.Term, primed bool) str
 	if primed {
 		parts = append(parts, facts(term, after, "'")...)
 	}
-	for _, other := range s.termsWithin(readingOf(term, false).Details|reduce.CommitOrder, false) {
+	for _, other := range s.termsWithin(readingOf(term, false).Details|detail.CommitOrder, false) {
 		namesRecord := hasRecords(other) && other.List == nil
 		if !namesRecord && len(other.Params) < 2 && r.IntN(4) > 0 {
 			parts = append(parts, facts(other, before, "")...)
@@ -186,17 +186,17 @@ func TestRandomPredicatesKeepTheirVerdicts(t *testing.T) {
 func TestRandomPredicatesRefuteShortcuts(t *testing.T) {
 	testtier.Long(t)
 	ignoring := func(d core.Details) func(*core.Reading) {
-		return func(r *core.Reading) { r.Details = r.Details&^d | reduce.PastEpochs }
+		return func(r *core.Reading) { r.Details = r.Details&^d | detail.PastEpochs }
 	}
 	s := newSubject(t, merged(design, twoReplicas), unlimited)
 	for name, c := range map[string]struct {
 		term     string
 		shortcut func(*core.Reading)
 	}{
-		"each response is processed at once": {"hw", ignoring(reduce.LateResponses)},
-		"an orphaned follower is idle":       {"follows", ignoring(reduce.FollowerRoles)},
+		"each response is processed at once": {"hw", ignoring(detail.LateResponses)},
+		"an orphaned follower is idle":       {"follows", ignoring(detail.FollowerRoles)},
 		"a named record can be renamed":      {"log", func(r *core.Reading) { r.NamesValue = false }},
-		"every predicate is coarse":          {"leaders", func(r *core.Reading) { r.Details &^= reduce.PastEpochs }},
+		"every predicate is coarse":          {"leaders", func(r *core.Reading) { r.Details &^= detail.PastEpochs }},
 	} {
 		terms := slices.DeleteFunc(slices.Clone(s.words.Terms), func(term ask.Term) bool { return term.Name != c.term })
 		r, total := newRand(), tally{}

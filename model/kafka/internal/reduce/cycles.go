@@ -1,0 +1,106 @@
+package reduce
+
+// This file declares which steps of the model can lie on a cycle; see core.Cycles.
+
+import (
+	"hash/maphash"
+	"unsafe"
+
+	"mc/internal/core"
+	"mc/internal/profile/detail"
+	"mc/model/kafka/internal/protocol"
+)
+
+// cycles returns nil if lag timeouts are unlimited, because the partition epoch may then grow forever.
+func cycles(p *protocol.Protocol, rules []rule) *core.Cycles {
+	if lags := p.Bounds().LagTimeouts; lags.Enabled() && !lags.Counted {
+		return nil
+	}
+	// The controller's state and the brokers' metadata decide whether these rules are enabled and fair.
+	persistent := []string{"Learn", "Unfence", "Restart", "Fence"}
+	if p.SingleController { // Otherwise a deposed controller can reject a request again and again.
+		persistent = append([]string{"AlterPartition", "AlterPartitionAnswer", "LateAlterPartition"}, persistent...)
+	}
+	seed := maphash.MakeSeed()
+	return &core.Cycles{
+		Rank:       func(s core.Ptr) uint64 { return rank(p, core.As[protocol.State](s)) },
+		Persistent: persistent,
+		Phase:      func(s core.Ptr) uint64 { return maphash.Comparable(seed, phaseOf(p, core.As[protocol.State](s))) },
+		CatchUp:    "Learn",
+		Fit: func(r core.Reading, catchesUp bool) []*core.Abstraction {
+			// A halt lowers the rank, and only an exact search audits every step. An elected broker
+			// that has not registered yet cannot become leader, which restoreFollowers does not allow for.
+			if !covered(p) || p.HaltsOutOfRange() || p.RestartInSteps {
+				return nil
+			}
+			return newAbstractor(p, rules).fitCycles(r, catchesUp)
+		},
+	}
+}
+
+// rank orders states by the counted events, then by the partition epoch, then by
+// the recovery of stopped or fenced brokers, and then by the metadata that brokers have applied.
+func rank(p *protocol.Protocol, s *protocol.State) uint64 {
+	var events, recovery, metadata uint64
+	for _, n := range unsafe.Slice((*uint8)(unsafe.Pointer(&s.Used)), unsafe.Sizeof(s.Used)) {
+		events += uint64(n)
+	}
+	for b := range p.Brokers {
+		recovery += recoveryStage(s, b)
+		if x := &s.Brokers[b]; x.Role == protocol.Leader || x.Role == protocol.Follower {
+			metadata += (uint64(x.Epoch)+1)<<8 + uint64(x.Version)
+		}
+	}
+	return events<<48 | uint64(s.Controller.Version)<<32 | recovery<<24 | metadata
+}
+
+// recoveryStage numbers the stages from a fault of broker b to its return.
+func recoveryStage(s *protocol.State, b int) uint64 {
+	isDown, isFenced := s.Brokers[b].Down(), s.Controller.Fenced.Has(b)
+	switch {
+	case isDown && !isFenced:
+		return 1
+	case isDown:
+		return 2
+	case s.Controller.ShuttingDown.Has(b):
+		return 0
+	case isFenced:
+		return 3
+	}
+	return 4
+}
+
+// A phase is the part of a state that only faults, writes and the controller change.
+type phase struct {
+	controller protocol.Controller
+	used       protocol.EventCounts
+	down       protocol.BrokerSet
+}
+
+func phaseOf(p *protocol.Protocol, s *protocol.State) phase {
+	f := phase{controller: s.Controller, used: s.Used}
+	f.controller.Epoch, f.controller.Version, f.used.LagTimeouts = 0, 0, 0
+	clear(f.controller.Incarnations[:])
+	for b := range p.Brokers {
+		if s.Brokers[b].Down() {
+			f.down |= protocol.SetOf(b)
+		}
+	}
+	return f
+}
+
+// outdatedDetails exist only while some broker has not applied the latest metadata.
+const outdatedDetails = detail.PastEpochs | detail.FollowerRoles | detail.DeposedChanges | detail.FailedShrinks
+
+// fitCycles implements core.Cycles.Fit.
+func (a *abstractor) fitCycles(r core.Reading, catchesUp bool) []*core.Abstraction {
+	missesUpdates := a.IsrNewsLost || a.DeafWhileStopping // See HasMetadataUpdate.
+	if catchesUp && !missesUpdates {
+		r.Details &^= outdatedDetails
+	}
+	smallest := a.fit(r, a.allowsCoarseModel())
+	if !smallest.IsCoarse() {
+		return []*core.Abstraction{smallest}
+	}
+	return []*core.Abstraction{smallest, a.fit(r, false)}
+}

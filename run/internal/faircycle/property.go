@@ -1,0 +1,124 @@
+package faircycle
+
+// This file turns a liveness property into invariants.
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"sync"
+
+	"mc/internal/core"
+	"mc/model"
+)
+
+// A stall is the worst kind of cycle on which a property is false.
+type stall uint8
+
+const (
+	noStall      stall = iota
+	blockedStall       // the cycle is unfair only because a bound blocks a step
+	fairStall
+)
+
+// A property is a liveness property with its fairness assumption.
+type property struct {
+	*core.Property
+	instances []core.Property // one for each participant, or the property alone
+	reading   core.Reading
+
+	fairness   *core.Fairness
+	conditions *core.Obligations
+}
+
+// newProperty returns nil if this package cannot decide p. The search ignores p.Given, which only excludes cycles.
+func newProperty(m *core.System, p *core.Property, fairnessName string) *property {
+	kinds := []model.Kind{model.EventuallyAlways, model.AlwaysEventually, model.EventuallyNeverHas}
+	reading := core.ReadingOf(p)
+	if reading == nil || !slices.Contains(kinds, p.Kind) {
+		return nil
+	}
+	if fairnessName == "" && p.Fair != nil {
+		fairnessName = p.Fair.Name
+	}
+	fairness, known := m.FairnessNamed(fairnessName)
+	if !known || slices.ContainsFunc(fairness.Conditions, func(c core.Condition) bool { return c.Demand != model.WeakDemand }) {
+		return nil
+	}
+	conditions, err := m.Obligations(fairness.Conditions)
+	if err != nil {
+		return nil // The ordinary search reports the error.
+	}
+	return &property{Property: p, instances: p.Instances(), reading: *reading, fairness: fairness, conditions: conditions}
+}
+
+// falseIn returns the set of the instances whose predicate is false in s.
+func (p *property) falseIn(s core.Ptr) (set uint64) {
+	for i := range p.instances {
+		if holds := p.instances[i].To; holds != nil && !holds(s) {
+			set |= 1 << i
+		}
+	}
+	return set
+}
+
+// concernsSteps reports whether the property says that some steps must cease.
+func (p *property) concernsSteps() bool { return p.Kind == model.EventuallyNeverHas }
+
+// forbids reports whether the property says that a step must cease.
+func (p *property) forbids(before core.Ptr, a model.Action, after core.Ptr) bool {
+	if !p.concernsSteps() {
+		return false
+	}
+	for i := range p.instances {
+		if p.instances[i].Taken(before, a, after) {
+			return true
+		}
+	}
+	return false
+}
+
+// isAlwaysFair reports whether a rule, whose only parameter is a participant, is fair for each one in every state.
+func (p *property) isAlwaysFair(m *core.System, rule string) bool {
+	participant := m.Rules[m.Rule(rule)].Params[0]
+	for _, value := range participant.Values {
+		action := rule + " " + participant.Text(value)
+		obliges := func(c core.Condition) bool { return c.When == nil && slices.Equal(c.Steps, []string{action}) }
+		if !slices.ContainsFunc(p.fairness.Conditions, obliges) {
+			return false
+		}
+	}
+	return len(participant.Values) > 0
+}
+
+var errStall = errors.New("the state lies on a cycle that violates the property")
+
+// An examiner finds the stalls of a property in the states of one search. It is safe for concurrent use.
+type examiner struct{ graphs sync.Pool }
+
+func newExaminer(newGraph func() *graph) *examiner {
+	return &examiner{graphs: sync.Pool{New: func() any { return newGraph() }}}
+}
+
+// invariant returns the invariant that no state has a stall of at least the given kind.
+func (e *examiner) invariant(name string, least stall) core.Property {
+	return core.Property{Name: name, Kind: model.Always, State: func(s core.Ptr) error {
+		g := e.graphs.Get().(*graph)
+		found := g.examine(s)
+		e.graphs.Put(g)
+		if found < least {
+			return nil
+		}
+		return errStall
+	}}
+}
+
+// invariantName names an invariant after its property. A saved run is recognized by these names.
+func invariantName(property string, qualifiers ...string) string {
+	return property + " (" + strings.Join(qualifiers, ", ") + ")"
+}
+
+// IsSavedAs reports whether a saved run that lists some properties is the search for a liveness property.
+func IsSavedAs(property string, saved []string) bool {
+	return slices.ContainsFunc(saved, func(name string) bool { return name == property || strings.HasPrefix(name, property+" (") })
+}
