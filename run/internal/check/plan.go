@@ -23,6 +23,9 @@ const (
 	coarseFirst               // is exhaustive, unless a search of the coarse model shows that the properties hold
 	coarseOnly                // visits the states of the coarse model
 	restricted                // tries only some traces; see package restrict
+	fairCycles                // decides liveness properties; see package faircycle
+	afterLosses               // continues the counterexamples to the guarantees; see liveness_losses.go
+	inParts                   // stands for the plans of the request's parts; see plan_parts.go
 )
 
 // A conclusion is what a search can establish about its question.
@@ -33,7 +36,7 @@ const (
 	violationOnly                    // the search omits some traces, or stops early
 	theoremInDoubt                   // the model may violate the guarantees that its theorem states
 	violationBeyondBounds            // see Request.failsBeyondBounds
-	progressVerdict                  // the entry stands for all searches of a liveness check; see progress.go
+	smallerVerdict                   // the verdict of lower bounds, which stands with an omission unless a larger search is complete
 )
 
 // A search is one entry of a plan. It checks only the properties that have no counterexample yet.
@@ -41,6 +44,7 @@ type search struct {
 	of        *question
 	method    method
 	bounds    map[string]int // replaces some bounds of the question
+	within    modes.Search   // has the bounds of a liveness search
 	concludes conclusion
 
 	// These functions run when the search is due, because they depend on earlier results.
@@ -54,8 +58,11 @@ func (s search) hasFewFaults() bool { return s.concludes == violationOnly && s.b
 // try to replace an answer to the fallback, which has smaller sizes, with one to the requested question.
 func (p *Plan) searches() (required, optional []search) {
 	requested, fallback := p.requested, p.fallback
-	if progressProperties(requested.Target) != nil {
-		return []search{{of: requested, concludes: progressVerdict, when: always}}, nil
+	switch {
+	case p.parts != nil:
+		return []search{{of: requested, method: inParts, when: always}}, nil
+	case requested.PlansLiveness():
+		return p.livenessSearches(), nil
 	}
 	s := requested.Scenario
 	if s == nil {
@@ -101,6 +108,76 @@ func (p *Plan) searches() (required, optional []search) {
 	// A theorem excuses an attempt that cannot finish. The Go model may have been edited, so a short search tests that theorem.
 	optional = []search{{of: requested, method: coarseOnly, concludes: theoremInDoubt, when: p.isExcusedByTheorem, maxStates: shallow}}
 	return required, append(optional, decide(requested, p.isWorthAnAttempt, p.attemptStates)...)
+}
+
+// livenessSearches lists the searches of a request that has only liveness properties.
+func (p *Plan) livenessSearches() (list []search) {
+	q, m := p.requested, p.requested.Model()
+	p.liveness = &livenessFindings{smaller: q.Liveness.Smaller(m), whole: q.Liveness.Whole(m), growth: q.Liveness.Growth(m)}
+
+	plan := &q.Liveness.Catalog.Liveness
+
+	// The smaller searches find most violations quickly, and each predicts the size of the next.
+	for _, bounds := range p.liveness.smaller {
+		list = append(list, search{of: q, method: fairCycles, within: bounds, concludes: smallerVerdict,
+			when:      func() bool { return p.continuesLiveness() && p.expectsAtMost(plan.States) },
+			maxStates: func() uint64 { return p.livenessStates(plan.States) }})
+	}
+	var later []search
+	for _, bounds := range q.Liveness.Further(m) {
+		s := search{of: q, method: fairCycles, within: bounds, concludes: violationOnly,
+			when:      func() bool { return p.continuesLiveness() && !slices.ContainsFunc(p.liveness.complete, bounds.IsWithin) },
+			maxStates: q.limit}
+		if exceedsBounds := !bounds.HasOtherSettings && !bounds.IsWithin(p.liveness.whole); exceedsBounds && list != nil {
+			list = append(list, s) // A limit on time then stops the whole search, which a run directory saves.
+		} else {
+			later = append(later, s)
+		}
+	}
+	// A whole search that cannot finish still finds short counterexamples, and fills the run directory.
+	list = append(list, search{of: q, method: fairCycles, within: p.liveness.whole, concludes: anyVerdict,
+		when:      func() bool { return len(p.open()) > 0 },
+		maxStates: func() uint64 { return p.livenessStates(plan.WholeStates) }})
+	list = append(list, later...)
+	return append(list, search{of: q, method: afterLosses, concludes: violationOnly, when: p.needsLosses})
+}
+
+// continuesLiveness reports whether a liveness property is open, and no search has run out of time or memory.
+func (p *Plan) continuesLiveness() bool { return len(p.open()) > 0 && !p.starved }
+
+// expectsAtMost reports whether the next larger liveness search is likely to need at most some states, or as many as the user allows.
+func (p *Plan) expectsAtMost(states uint64) bool {
+	f, q := p.liveness, p.requested
+	if f.last == nil || f.last.out.Cut.By(explorer.MaxDepth) {
+		return true
+	}
+	return f.last == f.answer && (p.hasLowLimit() || f.last.out.States.Distinct*f.growth <= cmp.Or(q.MaxStates, states))
+}
+
+// hasLowLimit reports whether the request allows fewer states than mc would give a liveness search.
+// mc then attempts every search, and only the largest of the smaller ones can stand in for the whole one.
+func (p *Plan) hasLowLimit() bool {
+	q := p.requested
+	return p.affordableLiveness() < q.Liveness.Catalog.Liveness.States
+}
+
+// livenessStates returns the limit of the next larger liveness search, which mc tries to complete if it
+// expects at most the given states. A search that no smaller one can stand in for has the limit of the request.
+func (p *Plan) livenessStates(expected uint64) uint64 {
+	q := p.requested
+	switch {
+	case !p.expectsAtMost(expected):
+		return q.atMost(q.Liveness.Catalog.ShallowStates)()
+	case p.liveness.answer == nil:
+		return q.Job.Options.MaxStates
+	}
+	return p.affordableLiveness()
+}
+
+// needsLosses reports whether no complete liveness search contains the counterexamples to the guarantees.
+func (p *Plan) needsLosses() bool {
+	check := p.requested.Liveness
+	return p.continuesLiveness() && check.Scenario != nil && (check.LacksScenario || !p.liveness.isWhole())
 }
 
 func always() bool { return true }
@@ -197,7 +274,7 @@ func (q Request) atMost(states uint64) func() uint64 {
 // limit returns the limit of the complete search. The user should not wait long for the rest of a failure.
 func (q *question) limit() uint64 {
 	switch {
-	case q.Scenario == nil || !q.Scenario.IsLarge():
+	case q.Scenario == nil || !q.Scenario.IsLarge() || q.PlansLiveness():
 	case q.failsRestricted:
 		return cmp.Or(q.MaxStates, q.atMost(q.Scenario.Catalog.RestrictedStates)())
 	case q.isViolated() && q.Guarantees.Result(q.out.Properties, q.out.Properties[0]).Trace != nil:

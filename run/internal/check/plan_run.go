@@ -23,6 +23,10 @@ type Plan struct {
 	fallback           *question // nil if the request has none
 	required, optional []search  // those that have not run yet
 
+	parts        []Request         // if set, each has its own plan
+	violatedPart string            // a property that an earlier part of the same request violates
+	liveness     *livenessFindings // nil unless the request has only liveness properties
+
 	log                 []string // a sentence for each search that has run
 	spent               time.Duration
 	fewFaultsUnfinished bool // a search with few faults has reached a limit
@@ -40,8 +44,16 @@ func (c *Checker) Plan(q Request) *Plan {
 	}
 	q.Job.Options.EagerFairness = q.Job.Options.EagerFairness || q.Strict
 	q.untestedFix = cmp.Or(q.untestedFix, new(atomic.Pointer[string]))
-	p := &Plan{checker: c, requested: &question{Request: q}}
-	if q.Fallback != nil && progressProperties(q.Target) == nil {
+	return c.newPlan(q, q.parts())
+}
+
+// newPlan returns the plan of a request that has the given parts, or that is one.
+func (c *Checker) newPlan(q Request, parts []Request) *Plan {
+	p := &Plan{checker: c, requested: &question{Request: q}, parts: parts}
+	if parts == nil && q.Liveness != nil && q.LivenessProperties() == nil { // A control can have only safety properties.
+		p.requested.Liveness = nil
+	}
+	if q.Fallback != nil && parts == nil {
 		p.fallback = &question{Request: q}
 		p.fallback.Target = *q.Fallback
 		p.fallback.Job.Options.Progress, p.fallback.Job.Options.EagerFairness = q.Job.Options.Progress, q.Job.Options.EagerFairness
@@ -94,17 +106,21 @@ func (p *Plan) runAll(ctx context.Context, list []search) (err error) {
 		if !s.when() {
 			continue
 		}
-		switch s.concludes {
-		case anyVerdict:
+		switch {
+		case s.method == inParts:
+			err = p.decideParts(ctx)
+		case s.method == fairCycles:
+			err = p.searchLiveness(ctx, s)
+		case s.method == afterLosses:
+			err = p.continueLosses(ctx)
+		case s.concludes == anyVerdict:
 			err = p.decide(ctx, s)
-		case violationOnly:
+		case s.concludes == violationOnly:
 			err = p.findViolation(ctx, s)
-		case theoremInDoubt:
+		case s.concludes == theoremInDoubt:
 			err = p.testTheorem(ctx, s)
-		case violationBeyondBounds:
+		case s.concludes == violationBeyondBounds:
 			err = p.findViolationBeyondBounds(ctx, s)
-		case progressVerdict:
-			err = p.decideProgress(ctx)
 		}
 		if err != nil {
 			return err
@@ -125,7 +141,7 @@ func (p *Plan) run(ctx context.Context, s search, properties []string) (*report.
 		q.Job.Set = q.probe().with(s.bounds)
 	}
 	if p.fallback != nil && s.of != p.fallback { // The run directory belongs to the fallback.
-		o.Dir, o.Resume, o.Checkpoint, o.Note = "", false, 0, ""
+		*o = unsaved(*o)
 	}
 	switch s.method {
 	case restricted:
@@ -183,7 +199,7 @@ func (p *Plan) runTimed(q Request, run func(Request) (*report.Outcome, error)) (
 // progressOf returns the progress function of a search. It names the violation of an
 // earlier search, and hides a violation that would only be an omission.
 func (p *Plan) progressOf(s search, show func(explorer.Progress)) func(explorer.Progress) {
-	violated := cmp.Or(p.requested.firstViolated(), p.fallback.firstViolated())
+	violated := cmp.Or(p.violatedPart, p.requested.firstViolated(), p.fallback.firstViolated())
 	findsOnlyOmissions := s.concludes == violationBeyondBounds && !s.of.failsBeyondBounds()
 	if violated == "" && !findsOnlyOmissions {
 		return show

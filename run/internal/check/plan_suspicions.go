@@ -81,9 +81,14 @@ func (p *Plan) suspectViolation(s search, property string) {
 	if bounds := p.boundsOf(s); len(bounds) > 0 {
 		evidence += " with " + assignments(bounds)
 	}
-	omission := judge.Omission{Kind: judge.SuspectedViolation, Property: property, Text: "a suspected violation is unconfirmed",
-		Detail: evidence + ". No search has confirmed it or ruled it out."}
+	omission := unconfirmed(property, evidence)
 	p.suspicions = append(p.suspicions, suspicion{property: property, of: s.of, bounds: s.bounds, isBeyond: s.concludes == violationBeyondBounds, omission: omission})
+}
+
+// unconfirmed returns the omission of a property for which a sentence, without its period, gives evidence of a violation.
+func unconfirmed(property, evidence string) judge.Omission {
+	return judge.Omission{Kind: judge.SuspectedViolation, Property: property, Text: "a suspected violation is unconfirmed",
+		Detail: evidence + ". No search has confirmed it or ruled it out."}
 }
 
 // suspectAll suspects some properties because of a failed audit. That failure is about the

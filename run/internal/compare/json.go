@@ -4,7 +4,6 @@ import (
 	"strconv"
 
 	"mc/internal/result/document"
-	"mc/run/internal/check"
 )
 
 // Document returns the JSON form of the table. The functions return the commands that show and prove a cell.
@@ -29,12 +28,9 @@ func (t Table) Document(command, proof func(*Cell) string) document.Comparison {
 			cell.States, cell.Trace, cell.Omissions = c.Report.Outcome.States.Distinct, c.Report.Saved, c.Report.Outcome.Omissions()
 		}
 		for _, b := range c.Catalog.Bounds {
-			if !c.checksOnlyProgress() {
+			if !c.checksOnlyProgress() || !c.Target.Liveness.IsRepair(b.Name) {
 				cell.Bounds[b.Name] = b.Value(c.Values)
 			}
-		}
-		for _, searches := range check.ProgressScope(c.Target) {
-			cell.Notes = append(cell.Notes, "Separate liveness searches with "+searches+".")
 		}
 		for _, g := range c.Guarantees() {
 			p := c.Result(g)

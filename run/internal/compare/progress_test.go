@@ -64,37 +64,47 @@ func TestProgressClaimIsACondition(t *testing.T) {
 	progress(t, kafkaSuite(), "compare --release 3.9", claim("true"), verdict.Usage, `run mc check --release 3.9 .*--eventually-always true`)
 }
 
-func TestProgressPassStatesItsSearches(t *testing.T) {
+func TestProgressPassStatesItsBounds(t *testing.T) {
 	testtier.Long(t)
 	t.Chdir(t.TempDir())
 	const small = "check -q --strict --mode elr --replicas 2 "
-	out := progress(t, kafkaSuite(), small, claim("isr = brokers"), verdict.OK, `Bounds: 2 replicas, min ISR 2 \(`,
-		`Separate searches with 1 record: [^:]*1 crash \+ 1 expired session`, `with no records: [^:]*3 expired sessions`, `misses stalls that need three replicas`)
+	out := progress(t, kafkaSuite(), small, claim("isr = brokers"), verdict.OK,
+		`Bounds: 2 replicas, min ISR 2, 2 records, 1 crash, 2 expired sessions, 1 lag timeout Assuming`, `misses stalls that need three replicas`)
 	if strings.Contains(out, "data loss") || strings.Contains(out, "diverge") || strings.Count(out, "Assuming") != 1 {
 		t.Errorf("a pass must state its assumption once, and no warning about safety:\n%s", out)
 	}
 	// The user's sizes and faults occur together, and no search exceeds a bound that the user sets.
-	out = progress(t, kafkaSuite(), small+"--records 2 --power-failures 1 --set lag_timeouts=0 --set session_expirations=2", claim("isr = brokers"), verdict.OK,
-		`with 2 records: 1 power failure \+ 2 expired sessions`)
-	if strings.Contains(out, "lag timeout") || strings.Contains(out, "3 expired") {
+	out = progress(t, kafkaSuite(), small+"--json --records 2 --power-failures 1 --set lag_timeouts=0 --set session_expirations=2", claim("isr = brokers"), verdict.OK,
+		`"lossy_crashes":1,.*"records":2,.*"actions":\{"AlterPartition".*"graph":\{"edges":[1-9]`)
+	if strings.Contains(out, "1 lag timeout") || strings.Contains(out, "3 expired") {
 		t.Errorf("a search exceeds the user's bounds:\n%s", out)
 	}
 	mc(t, small+"--check broker-recovers", verdict.OK, `holds +broker-recovers`)
 	mc(t, "check -q --release 4.1 --replicas 2 --check hw-advances --fairness gone", verdict.OK, `exempts an ISR that is smaller than min ISR`)
 	progress(t, kafkaSuite(), "check -q --mode elr --replicas 2 --never hw(b)>leo(b)", claim("isr = brokers"), verdict.OK,
-		`2 of 2 properties hold`, `2 records, 1 crash .* Separate liveness searches with 1 record`)
+		`2 of 2 properties hold`, `2 records, 1 crash .* Bounds of eventually-always: 2 records, 1 crash, 2 expired sessions, 1 lag timeout`)
 	progress(t, kafkaSuite(), "check -q --mode elr --replicas 2 --never leo(b)=2", claim("isr = brokers"), verdict.Safety, `holds eventually-always`)
-	progress(t, kafkaSuite(), "check -q --mode elr --replicas 4 --crashes 0 --set session_expirations=1 --strict", claim("size(fenced) = 0"),
-		verdict.Inconclusive, `too few faults to empty the ISR`)
+	progress(t, kafkaSuite(), small, claim("r2 in committed implies r2 in log(leader)"), verdict.OK, `Bounds: 2 replicas, min ISR 2, 2 records`)
 }
 
-func TestResultImpliesNoOtherSearch(t *testing.T) {
+func TestDefaultSizePassesByOneSearch(t *testing.T) {
 	testtier.Long(t)
-	const small = "check -q --mode elr --replicas 2 "
-	if out := progress(t, kafkaSuite(), small+"--json", claim("isr = brokers"), verdict.OK, `"searches":\["A liveness search with 1 record`); strings.Contains(out, "lagging followers") {
-		t.Errorf("some searches have a lag timeout, but JSON says that it was left out:\n%s", out)
+	for _, mode := range testtier.Sample([]string{"epoch", "legacy", "elr"}, 1) {
+		progress(t, kafkaSuite(), "check -q --strict --mode "+mode, claim("isr = brokers"), verdict.OK,
+			`Bounds: 3 replicas, min ISR 2, 2 records, 1 crash, 2 expired sessions, 1 lag timeout Assuming`)
 	}
-	progress(t, kafkaSuite(), small+"--strict", claim("r2 in committed implies r2 in log(leader)"), verdict.Inconclusive, `skipped its searches with 1 record`)
+}
+
+func TestSmallerSearchIsAnOmission(t *testing.T) {
+	testtier.Long(t)
+	t.Chdir(t.TempDir())
+	const small = "check -q --mode elr --replicas 2 "
+	out := progress(t, kafkaSuite(), small+"--max-states 10000 --dir run", claim("isr = brokers"), verdict.OK,
+		`holds; searched with only 1 record`, `Bounds: 2 replicas, min ISR 2, 1 record, 1 crash, \d expired`,
+		`search with 2 records, 1 crash, 2 expired sessions, 1 lag timeout is too large`, `add --resume and raise the limit`)
+	progress(t, kafkaSuite(), small+"--max-states 10000 --strict", claim("isr = brokers"), verdict.Inconclusive)
+	advice := regexp.MustCompile(`use\s+(--max-states\s+\d+)`).FindStringSubmatch(out)[1]
+	progress(t, kafkaSuite(), small+"--strict --dir run --resume "+advice, claim("isr = brokers"), verdict.OK, `min ISR 2, 2 records`)
 }
 
 // Only the search with a crash and no records finds this stall.
@@ -116,15 +126,15 @@ func TestOtherPredicateKeepsTheSearchesOfAClaim(t *testing.T) {
 	mc(t, "replay t.json", verdict.OK)
 }
 
-func TestOwnInitialStateLacksRecoveries(t *testing.T) {
+func TestOwnInitialStateHasRecoveries(t *testing.T) {
 	testtier.Long(t)
 	t.Chdir(t.TempDir())
 	const spec = "name: own\nmodel: kafka\nmode: elr\nset: {replicas: 2, process_crashes: 0}\ninit: {leader: b1}\neventually_always: leader = b1 or size(fenced) > 0\n"
 	if err := os.WriteFile("own.yaml", []byte(spec), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	mc(t, "check -q --strict own.yaml", verdict.Inconclusive, `Set\s+session_recoveries=2`)
-	mc(t, "check -q --strict own.yaml --set session_recoveries=2", verdict.Liveness)
+	mc(t, "check -q --strict own.yaml", verdict.Liveness)
+	mc(t, "check -q --strict own.yaml --set session_recoveries=0", verdict.Inconclusive, `set\s+session_recoveries=2`)
 }
 
 func TestFixOfAReleaseMustPassEverySearch(t *testing.T) {
@@ -151,12 +161,65 @@ func TestBoundsThatStay(t *testing.T) {
 	testtier.Long(t)
 	t.Chdir(t.TempDir())
 	const small = "check -q --mode elr --replicas 2 --records 1 --crashes 0 "
-	for _, flags := range []string{"--set session_recoveries=0", "--dir run", "--expect eventually-always=holds-within-bounds"} {
-		progress(t, kafkaSuite(), small+flags, claim("size(fenced) = 0"), verdict.OK, `blocked by the bound session_recoveries|session_recoveries=0`, `bounds`)
-	}
+	progress(t, kafkaSuite(), small+"--set session_recoveries=0", claim("size(fenced) = 0"), verdict.OK, `blocked by the bound session_recoveries`, `set session_recoveries=2`)
 	progress(t, kafkaSuite(), small+"--strict --set session_recoveries=0", claim("size(fenced) = 0"), verdict.Inconclusive)
-	progress(t, kafkaSuite(), "cert new -q --mode elr --replicas 2 --records 1 --crashes 0 -o c.json", claim("all x: hw(x) <= leo(x)"), verdict.OK)
-	mc(t, "cert verify -q c.json", verdict.OK, `results match`)
+
+	const counted = "name: counted\nmodel: kafka\nmode: elr\nset: {replicas: 2, records: 1, process_crashes: 0}\n" +
+		"eventually_always: {empty: leo(b1) = 0, sane: 'all x: hw(x) <= leo(x)'}\nexpect: {empty: {violated: 7}}\n"
+	if err := os.WriteFile("counted.yaml", []byte(counted), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	mc(t, "check -q counted.yaml", verdict.OK, `the bounds limit the repair of faults`)
+	mc(t, "check -q --strict counted.yaml", verdict.Inconclusive)
+}
+
+// With one lost broker, this claim is false only after a session has recovered.
+func TestFormOfARequestChangesNoVerdict(t *testing.T) {
+	testtier.Long(t)
+	t.Chdir(t.TempDir())
+	const question = " -q --mode epoch --replicas 2 --records 1 --crashes 0 --set lag_timeouts=0 --fairness gone "
+	online := claim("online: " + oneLostBroker)
+	for _, flags := range []string{"", "--dir run", "--dir both --check committed-on-leader", "--expect online=holds", "--symmetry off",
+		"--check hw-advances,follower-catches-up", "--never leo(b1)>1", "--set state_reduction=off"} {
+		progress(t, kafkaSuite(), "check"+question+flags, online, verdict.Liveness, `FAILS \(\d+ steps\) online`)
+	}
+	progress(t, kafkaSuite(), "check"+question+"--expect online=violated", online, verdict.OK)
+	for _, flags := range []string{"", "--check committed-on-leader"} {
+		progress(t, kafkaSuite(), "cert new -o c.json"+question+flags, online, verdict.OK, `: violated\.`)
+		mc(t, "cert verify -q c.json", verdict.OK, `results match`)
+	}
+	progress(t, kafkaSuite(), "cert new -o c.json"+question, claim("all x: hw(x) <= leo(x)"), verdict.OK, `: holds\.`)
+	if out := mc(t, "cert verify -q c.json", verdict.OK, `results match`); strings.Contains(out, "omit") {
+		t.Errorf("a new certificate has every repair:\n%s", out)
+	}
+}
+
+func TestSavedRunWithBothKindsOfProperties(t *testing.T) {
+	testtier.Long(t)
+	t.Chdir(t.TempDir())
+	const check = "check -q --strict --mode elr --replicas 2 --records 2 --set session_expirations=2 --set lag_timeouts=1 --check committed-on-leader --dir run "
+	progress(t, kafkaSuite(), check+"--max-states 500", claim("isr = brokers"), verdict.Inconclusive, `incomplete committed-on-leader`, `progress saved`)
+	progress(t, kafkaSuite(), check+"--resume --max-states 15000", claim("isr = brokers"), verdict.Inconclusive, `holds committed-on-leader`, `progress saved`)
+	progress(t, kafkaSuite(), check+"--resume", claim("isr = brokers"), verdict.OK, `2 of 2 properties hold`)
+	mc(t, "run show run", verdict.Usage, `no saved run`)
+}
+
+func TestBareReleaseWidensEachKindOfProperty(t *testing.T) {
+	testtier.Long(t)
+	const check = "check -q --release 4.0 --set replicas=2 --check "
+	mc(t, check+"hw-advances", verdict.Liveness, `dir_failures=1`)
+	mc(t, check+"hw-advances --expect hw-advances=violated", verdict.OK)
+	mc(t, check+"offline-heals --set records=0", verdict.OK)
+	if testtier.Full() {
+		mc(t, check+"committed-on-leader,hw-advances", verdict.Safety, `FAILS \(\d+ steps\) +committed-on-leader`, `FAILS \(\d+ steps\) +hw-advances`)
+	}
+}
+
+func TestUncleanElectionsAreRepairs(t *testing.T) {
+	testtier.Long(t)
+	const check = "check -q --release 3.9 --replicas 2 --min-isr 1 --records 1 --crashes 0 --fairness gone --set unclean.leader.election.enable="
+	progress(t, kafkaSuite(), check+"true --strict", claim("leader != none or size(fenced) = 2"), verdict.OK)
+	progress(t, kafkaSuite(), check+"false", claim("leader != none or size(fenced) = 2"), verdict.Liveness)
 }
 
 func TestStoppedProgressCheckIsIncomplete(t *testing.T) {
@@ -175,7 +238,7 @@ func TestProgressFailureShowsTheStuckState(t *testing.T) {
 	progress(t, kafkaSuite(), check+"--crashes 0 -o t.json", claim("one-lost: size(isr) >= 0 and ("+oneLostBroker+")"), verdict.Liveness,
 		`Counterexample \(one-lost\): Nothing changes after step \d+, and '\(?leader != none or size\(fenced\) > 1\)?' is false: leader is none`,
 		`Broker b\d stays fenced\. Cause \(step \d+\): .* No broker in the ISR \{b\d\} is available\. Electing b\d would be an unclean election\..* initial state`,
-		`Fixed by KIP-966: .* In elr mode, the property holds in every search`)
+		`Fixed by KIP-966: .* In elr mode, the property holds within these bounds`)
 	mc(t, "replay t.json", verdict.OK, `one-lost is violated under fairness assumption "gone"`)
 	mc(t, "replay t.json --as elr", verdict.OK, `but not under elr mode`)
 	if out := progress(t, kafkaSuite(), check, claim(oneLostBroker), verdict.Liveness); strings.Contains(out, "Fixed by") {
@@ -307,7 +370,7 @@ func verdictsOfClaims(t *testing.T, line string, claims []string) map[string]str
 	return verdicts
 }
 
-// TestProgressAgreesWithOneFullSearch compares the plan with a search that has all default faults
+// TestProgressAgreesWithOneFullSearch compares the plan with an unreduced search that has all default faults
 // except the crash, and one record. Below the full tier, the cluster has two replicas.
 func TestProgressAgreesWithOneFullSearch(t *testing.T) {
 	testtier.Long(t)
@@ -326,8 +389,7 @@ func TestProgressAgreesWithOneFullSearch(t *testing.T) {
 	for fairness, list := range claims {
 		for i, mode := range []string{"legacy", "epoch", "elr"} {
 			check := fmt.Sprintf("check -q --mode %s --replicas %d --crashes 0 --fairness %s", mode, replicas, fairness)
-			first, _, _ := strings.Cut(list[0], ":")
-			full := verdictsOfClaims(t, check+" --records 1 --set session_recoveries=2 --expect "+first+"=holds", list) // An expectation turns off the plan.
+			full := verdictsOfClaims(t, check+" --records 1 --set session_expirations=2 --set lag_timeouts=1 --set state_reduction=off", list)
 			for name, got := range verdictsOfClaims(t, check, list) {
 				want := map[byte]string{'T': "holds", 'F': "violated"}[expected[name][i]]
 				isDecided := got == "holds" || got == "violated"

@@ -65,6 +65,8 @@ func (c Check) howToResume(out *report.Outcome) string {
 		return NoCheckpoints(c.Job.Options)
 	case dir == "", out.Cut.By(explorer.ValueTable): // A resumed search would fill the table again.
 		return ""
+	case len(out.Cut.Reasons) == 0: // A smaller search has answered in place of the saved one.
+		return fmt.Sprintf("progress saved in the directory %q; to continue, add --resume and raise the limit on states", dir)
 	}
 	for _, reason := range out.Cut.Reasons {
 		if reason.Kind == explorer.MaxDepth || reason.Kind == explorer.MaxStates {

@@ -1,7 +1,7 @@
 package check
 
-// This file decides the fix of a liveness violation of a mode or a release. A replay cannot show
-// progress, and one search can miss another stall, so every search of the plan must pass with the fix.
+// This file decides the fix of a liveness violation of a mode or a release. A replay cannot
+// show progress, and the fix can leave another stall, so the liveness check must pass with it.
 
 import (
 	"context"
@@ -18,10 +18,10 @@ import (
 	"mc/traces"
 )
 
-// decideProgressFixes removes each diagnosed fix that the plan refutes. The first
+// decideLivenessFixes removes each diagnosed fix that the plan refutes. The first
 // counterexample of an unchanged mode then gets the first later mode that the plan confirms.
-func (p *Plan) decideProgressFixes(ctx context.Context, q *question) {
-	if q.Progress == nil || q.undiagnosed {
+func (p *Plan) decideLivenessFixes(ctx context.Context, q *question) {
+	if !q.PlansLiveness() || q.undiagnosed {
 		return
 	}
 	isFirst := true
@@ -48,7 +48,7 @@ func (p *Plan) nameFixingMode(ctx context.Context, q Request, failed *report.Pro
 		}
 		if out := p.passWith(ctx, changed, failed.Name); out != nil {
 			failed.Trace.Closed = &traces.Cure{Rules: mode.Name, Ref: mode.Ref, Check: &fixcheck.Result{Verdict: fixcheck.Passes},
-				Words: fmt.Sprintf("Fixed by %s: %s. In %s mode, the property holds in every search of this check.", mode.Ref, mode.Rule, mode.Name)}
+				Words: fmt.Sprintf("Fixed by %s: %s. In %s mode, the property holds %s.", mode.Ref, mode.Rule, mode.Name, extentOf(out))}
 			failed.Diagnosis = &report.Diagnosis{Kind: string(diagnose.Released), Ticket: mode.Ref, Keys: modeKeys(q, changed, &mode),
 				States: out.States.Distinct, Exhaustive: true, Confirmed: true}
 			return
@@ -56,20 +56,30 @@ func (p *Plan) nameFixingMode(ctx context.Context, q Request, failed *report.Pro
 	}
 }
 
+// extentOf says for which bounds the only property of an outcome holds.
+func extentOf(out *report.Outcome) string {
+	if len(out.Omitted) == 0 {
+		return "within these bounds"
+	}
+	return "with " + out.Properties[0].Bounds
+}
+
 // passWith returns the outcome of the plan for a changed request if a property holds in it, and otherwise nil.
 func (p *Plan) passWith(ctx context.Context, changed Request, property string) *report.Outcome {
-	changed.Job.Options.Progress = namingViolation(changed.Job.Options.Progress, "")
-	changed = changed.Undiagnosed()
-	if !slices.Contains(progressProperties(changed.Target), property) {
+	if !slices.Contains(changed.LivenessProperties(), property) {
 		return nil // The model rejects the changed constants.
 	}
-	trial := &Plan{checker: p.checker, requested: &question{Request: changed}, spent: p.spent}
-	out, err := trial.searchProgress(ctx, changed, []string{property})
+	changed = changed.Undiagnosed().forLiveness([]string{property})
+	changed.Job.Options = limitsOf(changed.Job.Options)
+	changed.Job.Options.Progress = namingViolation(changed.Job.Options.Progress, "")
+	trial := p.checker.newPlan(changed, nil)
+	trial.spent = p.spent
+	err := trial.runAll(ctx, trial.required)
 	p.spent, p.starved = trial.spent, p.starved || trial.starved
-	if err != nil || out.Properties[0].Verdict != model.Holds {
+	if err != nil || trial.requested.out.Properties[0].Verdict != model.Holds || len(trial.liveness.suspected) > 0 {
 		return nil
 	}
-	return out
+	return trial.requested.out
 }
 
 // withFix returns the request with the version and the constants of a fix.
@@ -82,14 +92,14 @@ func (q Request) withFix(d *report.Diagnosis) Request {
 	for _, key := range d.Keys {
 		registry.Assign(q.Entry, q.Job.Set, key.Name, key.Value, nil)
 	}
-	q.Progress = q.Progress.Changed(before, modes.Values(q.Entry, q.Job.Set))
+	q.Liveness = q.Liveness.Changed(before, modes.Values(q.Entry, q.Job.Set))
 	return q
 }
 
 // inMode returns the request with the constants of another mode.
 func (q Request) inMode(mode *modes.Mode) (_ Request, err error) {
-	q.Scenario, q.Progress = new(*q.Scenario), new(*q.Progress)
-	q.Scenario.Mode, q.Progress.Scenario = mode, q.Scenario
+	q.Scenario, q.Liveness = new(*q.Liveness.Scenario), new(*q.Liveness)
+	q.Scenario.Mode, q.Liveness.Scenario = mode, q.Scenario
 	q.Job.Set, err = mode.Apply(q.Entry, q.Job.Set)
 	return q, err
 }
