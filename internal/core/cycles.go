@@ -18,6 +18,9 @@ type Cycles struct {
 	// Phase summarizes the faults and the repairs that have led to a state. It reads no detail that an abstraction erases.
 	Phase func(s Ptr) uint64
 
+	// Lifted names a bound that the abstractions can lift. They then follow the runs that would wait for it.
+	Lifted string
+
 	// CatchUp names the rule by which a participant learns what it has missed.
 	CatchUp string
 

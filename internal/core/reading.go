@@ -2,6 +2,8 @@ package core
 
 // This file records what a user's predicate reads, so that a model can choose its reductions.
 
+import "slices"
+
 // Details is a set of things that reductions remove from a model. The model defines the bits.
 type Details uint32
 
@@ -14,6 +16,9 @@ type TermReading struct {
 
 	// Symmetric says that the term treats all participants alike.
 	Symmetric bool
+
+	// Constant, if set, names the constant of the model whose value the term has in some form.
+	Constant string
 }
 
 // TermDeclaration holds a TermReading. An ask.Term embeds it, which adds nothing to the public API.
@@ -32,6 +37,8 @@ type Reading struct {
 	Undeclared bool // some term has no declaration
 	NamesValue bool // a predicate names a value that is no participant, such as a record
 	Asymmetric bool // some term may treat one participant differently
+
+	Constants []string // those of the model whose values the predicates read
 }
 
 // AddTerm adds one use of a term.
@@ -39,6 +46,9 @@ func (r *Reading) AddTerm(t TermReading, primed bool) {
 	r.Add(Reading{Details: t.Details, Undeclared: !t.Declared, Asymmetric: !t.Symmetric})
 	if primed {
 		r.Details |= t.Primed
+	}
+	if t.Constant != "" {
+		r.Add(Reading{Constants: []string{t.Constant}})
 	}
 }
 
@@ -48,6 +58,7 @@ func (r *Reading) Add(other Reading) {
 	r.Undeclared = r.Undeclared || other.Undeclared
 	r.NamesValue = r.NamesValue || other.NamesValue
 	r.Asymmetric = r.Asymmetric || other.Asymmetric
+	r.Constants = slices.Concat(r.Constants, other.Constants)
 }
 
 // Observes reports whether the abstract model preserves a state predicate with the given reading.

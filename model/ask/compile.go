@@ -298,6 +298,7 @@ func (c *compiler) plain(n *node, want *Type) (code, bool) {
 		return code{typ: *want, list: func(*frame) Items { return Items{} }}, true
 	}
 	if v, ok := c.v.Numbers[n.name]; ok {
+		c.reading.Constants = append(c.reading.Constants, n.name)
 		return constant(Type{Shape: Number}, v)
 	}
 	return code{}, false

@@ -93,6 +93,8 @@ func (c *compiler) ranged(n *node) (bound, each) {
 			v = kid.n
 		case kid.op != aName || !known:
 			c.fail(kid, "the limits of a range must be integers or model constants%s", model.Nearest(kid.name, c.numbers()))
+		default:
+			c.reading.Constants = append(c.reading.Constants, kid.name)
 		}
 		ends[i] = v
 	}

@@ -374,7 +374,7 @@ func (a *asked) ofClients() {
 		reads(detail.Acknowledgments).needs(a.refusals(), withAcksAll).untrackedIf(a.p.TrackAcks == kafka.AcksOff)
 	all := 1<<len(a.record.Names) - 1
 	a.add("all_records", nil, a.set(a.record), "Every record in the model, whether or not it has been produced yet.", func(*kafka.State, ask.Args) int { return all }).
-		reads(detail.None).constantIf(true)
+		reads(detail.None).dependsOn("records").constantIf(true)
 }
 
 // kept are the terms that mean the same whatever offsets and partition epochs are

@@ -22,6 +22,7 @@ func (p *Plan) continueLosses(ctx context.Context) error {
 		return err
 	}
 	if ranOutOfResources(losses) && f.limits == nil {
+		p.restoreTimeout(losses)
 		f.limits = losses.Cut.Reasons
 	}
 	for _, loss := range losses.Properties {

@@ -4,40 +4,81 @@ package check
 
 import (
 	"context"
+	"slices"
 
 	"mc/explorer"
-	"mc/model"
+	"mc/report"
 	"mc/run/internal/faircycle"
 	"mc/run/internal/load"
 )
 
-// AsOneSearch returns a target whose job is the whole search of its liveness check, if it has one. Beside safety
-// properties, that search has no reductions. If it is then too large and the liveness properties
-// hold, the target keeps its bounds, and [MissingRepairs] reports that.
-func AsOneSearch(ctx context.Context, t load.Target) (load.Target, error) {
+// OneSearch is a target whose job stands for its whole check.
+type OneSearch struct {
+	load.Target
+
+	liveness *report.Outcome // of the plan for the liveness properties; nil if the target has none
+}
+
+// AsOneSearch runs the liveness check of a target, and selects the search that has decided it. The target keeps
+// its own bounds if it also has safety properties, whose verdicts must not change, or if that search is too large to complete.
+func (c *Checker) AsOneSearch(ctx context.Context, t load.Target) (OneSearch, error) {
 	if !t.PlansLiveness() {
-		return t, nil
+		return OneSearch{Target: t}, nil
 	}
-	whole := t
-	whole.Job.Set = t.WithConstants(t.Liveness.Whole(t.Model()).Set)
-	if (Request{Target: t}).safetyProperties() == nil {
-		whole.Job.Options.Search = faircycle.Search
-		return whole, nil
+	request := Request{Target: t}.Undiagnosed()
+	hasSafety := request.safetyProperties() != nil
+	request = request.checking(t.LivenessProperties())
+	request.Job.Options = limitsOf(request.Job.Options)
+	out, _, err := c.outcome(ctx, request)
+	if err != nil {
+		return OneSearch{}, err
 	}
-	trial := whole.Job
+	own := OneSearch{Target: t, liveness: out}
+	own.Liveness = new(*t.Liveness)
+	own.Liveness.KeepsBounds = true
+	if hasSafety {
+		return own, nil
+	}
+	deciding := own
+	deciding.Job.Set, deciding.Job.Options.Search, deciding.Liveness = t.WithConstants(nil), faircycle.Search, t.Liveness
+	requested := valuesOf(constantsOf(t))
+	for name, value := range valuesOf(out) {
+		if value != requested[name] {
+			deciding.Job.Set[name] = value
+		}
+	}
+	if out.Exhaustive || len(out.Cut.Reasons) > 0 {
+		return deciding, nil
+	}
+	trial := deciding.Job
 	trial.Options = limitsOf(trial.Options)
-	trial.Options.Check, trial.Options.Search = t.LivenessProperties(), faircycle.Search
-	trial.Options.MaxStates = t.Liveness.Catalog.Liveness.States
-	reduced, err := t.Entry.Check(ctx, trial)
-	if err != nil || reduced.Verdict == model.Violated {
-		return whole, err
+	trial.Options.Search, trial.Options.KeepGoing, trial.Options.MaxStates = faircycle.Search, true, t.Liveness.Catalog.Liveness.States
+	completed, err := t.Entry.Check(ctx, trial)
+	if err != nil || completed.Cut.By(explorer.MaxStates) {
+		return own, err
 	}
-	trial.Options.Check, trial.Options.Search = []string{}, ""
-	unreduced, err := t.Entry.Check(ctx, trial)
-	if err != nil || !unreduced.Cut.By(explorer.MaxStates) {
-		return whole, err
+	return deciding, nil
+}
+
+// Missed returns a liveness property that the check violates, but not the outcome of the one search. It returns "" if there is none.
+func (s OneSearch) Missed(out *report.Outcome) string {
+	for _, p := range out.Properties {
+		if s.liveness != nil && p.Trace == nil && hasTrace(s.liveness, p.Name) {
+			return p.Name
+		}
 	}
-	t.Liveness = new(*t.Liveness)
-	t.Liveness.KeepsBounds = true
-	return t, nil
+	return ""
+}
+
+// Warnings returns a sentence for each omission of the liveness passes in the outcome of the one search.
+func (s OneSearch) Warnings(out *report.Outcome) (sentences []string) {
+	for _, m := range MissingRepairs(s.Target, out) {
+		sentences = append(sentences, m.Detail)
+	}
+	if s.PlansLiveness() {
+		for _, m := range s.liveness.Omitted {
+			sentences = append(sentences, "The certificate has smaller bounds than the request: mc "+m.Text+".")
+		}
+	}
+	return slices.Compact(sentences)
 }

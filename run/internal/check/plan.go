@@ -126,7 +126,9 @@ func (p *Plan) livenessSearches() (list []search) {
 	var later []search
 	for _, bounds := range q.Liveness.Further(m) {
 		s := search{of: q, method: fairCycles, within: bounds, concludes: violationOnly,
-			when:      func() bool { return p.continuesLiveness() && !slices.ContainsFunc(p.liveness.complete, bounds.IsWithin) },
+			when: func() bool {
+				return p.continuesLiveness() && !slices.ContainsFunc(p.liveness.complete, bounds.IsWithin)
+			},
 			maxStates: q.limit}
 		if exceedsBounds := !bounds.HasOtherSettings && !bounds.IsWithin(p.liveness.whole); exceedsBounds && list != nil {
 			list = append(list, s) // A limit on time then stops the whole search, which a run directory saves.
@@ -137,7 +139,11 @@ func (p *Plan) livenessSearches() (list []search) {
 	// A whole search that cannot finish still finds short counterexamples, and fills the run directory.
 	list = append(list, search{of: q, method: fairCycles, within: p.liveness.whole, concludes: anyVerdict,
 		when:      func() bool { return len(p.open()) > 0 },
-		maxStates: func() uint64 { return p.livenessStates(plan.WholeStates) }})
+		maxStates: p.wholeLivenessStates})
+	if q.Job.Options.Coverage { // That option turns off the reductions of the searches above.
+		list = append(list, search{of: q, method: fairCycles, within: p.liveness.whole, concludes: violationOnly,
+			when: func() bool { return p.continuesLiveness() && !p.liveness.isWhole() }, maxStates: p.affordableLiveness})
+	}
 	list = append(list, later...)
 	return append(list, search{of: q, method: afterLosses, concludes: violationOnly, when: p.needsLosses})
 }
@@ -172,6 +178,14 @@ func (p *Plan) livenessStates(expected uint64) uint64 {
 		return q.Job.Options.MaxStates
 	}
 	return p.affordableLiveness()
+}
+
+func (p *Plan) wholeLivenessStates() uint64 {
+	plan := &p.requested.Liveness.Catalog.Liveness
+	if last := p.liveness.last; last != nil && last.out.Coarse {
+		return p.livenessStates(plan.CoarseStates)
+	}
+	return p.livenessStates(plan.States)
 }
 
 // needsLosses reports whether no complete liveness search contains the counterexamples to the guarantees.

@@ -84,7 +84,9 @@ func (p *Plan) searchLiveness(ctx context.Context, s search) error {
 		if err := p.searchLiveness(ctx, refuted.again()); err != nil {
 			return err
 		}
-		f.last = last
+		if last != refuted { // It is larger, and has not finished.
+			f.last = last
+		}
 	}
 	p.concludeLiveness()
 	return nil
@@ -105,7 +107,8 @@ func (f *livenessFindings) addSearch(s *livenessSearch) {
 		f.complete = append(f.complete, s.within)
 	}
 	if s.concludes == violationOnly {
-		if !isComplete && f.limits == nil { // These searches are small, so no verdict stands without them.
+		isSmall := !f.whole.IsWithin(s.within)
+		if isSmall && !isComplete && f.limits == nil { // No verdict stands without it.
 			f.limits = s.out.Cut.Reasons
 		}
 		return
@@ -231,9 +234,9 @@ func (p *Plan) concludeLiveness() {
 func (p *Plan) livenessOmissions(property string) (list []judge.Omission) {
 	f := p.liveness
 	if f.answer != nil && f.limits == nil && !f.isWhole() && !f.last.out.Cut.By(explorer.MaxDepth) {
-		searched := "searched with only " + f.answer.within.Shortfall(f.whole)
+		searched := "searched with only " + f.answer.within.Difference(f.whole)
 		detail := fmt.Sprintf("A liveness search with %s is too large, so mc %s. To try the whole search, use %smax-states %d.",
-			f.whole, searched, p.requested.Liveness.OptionPrefix, p.advisedStates())
+			f.whole.Difference(f.answer.within), searched, p.requested.Liveness.OptionPrefix, p.advisedStates())
 		list = append(list, judge.Omission{Kind: judge.SmallBounds, Property: property, Text: searched, Detail: detail})
 	}
 	if slices.Contains(f.suspected, property) && !f.isWhole() {

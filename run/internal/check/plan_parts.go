@@ -10,12 +10,10 @@ import (
 	"slices"
 
 	"mc/explorer"
-	"mc/internal/core"
 	"mc/model"
 	"mc/model/ask"
 	"mc/report"
 	"mc/run/internal/faircycle"
-	"mc/run/registry"
 	"mc/run/specfile"
 )
 
@@ -83,7 +81,7 @@ func (q Request) forSafety(properties []string) Request {
 
 // allowsSymmetry reports whether the model of a request treats all participants alike.
 func (q Request) allowsSymmetry() bool {
-	m := q.system()
+	m := q.System()
 	return m != nil && m.Canonical != nil && m.Forgets == nil && m.AsymmetricPredicate == ""
 }
 
@@ -120,22 +118,10 @@ func (q Request) askingOnly(properties []string) Request {
 // classOf returns the class of a liveness property in the whole search.
 func (q Request) classOf(property string) string {
 	q.Job.Set = q.WithConstants(q.Liveness.Whole(q.Model()).Set)
-	if m := q.system(); m != nil {
+	if m := q.System(); m != nil {
 		return faircycle.Class(m, property, q.Job.Options.Fairness)
 	}
 	return ""
-}
-
-// system returns the model of a request, or nil. The search reports the error.
-func (q Request) system() *core.System {
-	builder, ok := q.Entry.(interface {
-		System(registry.Job) (*core.System, error)
-	})
-	if !ok {
-		return nil
-	}
-	m, _ := builder.System(q.Job)
-	return m
 }
 
 // decideParts runs the plan of each part. The request adopts the sizes for which its safety properties have an answer.

@@ -187,13 +187,18 @@ func (p *Plan) runTimed(q Request, run func(Request) (*report.Outcome, error)) (
 		return nil, err
 	}
 	p.spent += min(time.Since(began), elapsed(out)) // A resumed outcome includes earlier time.
-	for i, reason := range out.Cut.Reasons {
-		if timeout := p.requested.Job.Options.Timeout; reason.Kind == explorer.Timeout && timeout > 0 {
-			out.Cut.Reasons[i].Limit = uint64(timeout) // The searches have used it up together.
-		}
-	}
+	p.restoreTimeout(out)
 	p.starved = p.starved || ranOutOfResources(out)
 	return out, nil
+}
+
+// restoreTimeout makes an outcome name the request's limit on time, which the searches have used up together.
+func (p *Plan) restoreTimeout(out *report.Outcome) {
+	for i, reason := range out.Cut.Reasons {
+		if timeout := p.requested.Job.Options.Timeout; reason.Kind == explorer.Timeout && timeout > 0 {
+			out.Cut.Reasons[i].Limit = uint64(timeout)
+		}
+	}
 }
 
 // progressOf returns the progress function of a search. It names the violation of an

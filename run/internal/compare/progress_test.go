@@ -101,7 +101,7 @@ func TestSmallerSearchIsAnOmission(t *testing.T) {
 	const small = "check -q --mode elr --replicas 2 "
 	out := progress(t, kafkaSuite(), small+"--max-states 10000 --dir run", claim("isr = brokers"), verdict.OK,
 		`holds; searched with only 1 record`, `Bounds: 2 replicas, min ISR 2, 1 record, 1 crash, \d expired`,
-		`search with 2 records, 1 crash, 2 expired sessions, 1 lag timeout is too large`, `add --resume and raise the limit`)
+		`search with 2 records is too large`, `add --resume and raise the limit`)
 	progress(t, kafkaSuite(), small+"--max-states 10000 --strict", claim("isr = brokers"), verdict.Inconclusive)
 	advice := regexp.MustCompile(`use\s+(--max-states\s+\d+)`).FindStringSubmatch(out)[1]
 	progress(t, kafkaSuite(), small+"--strict --dir run --resume "+advice, claim("isr = brokers"), verdict.OK, `min ISR 2, 2 records`)
@@ -184,14 +184,34 @@ func TestFormOfARequestChangesNoVerdict(t *testing.T) {
 		progress(t, kafkaSuite(), "check"+question+flags, online, verdict.Liveness, `FAILS \(\d+ steps\) online`)
 	}
 	progress(t, kafkaSuite(), "check"+question+"--expect online=violated", online, verdict.OK)
-	for _, flags := range []string{"", "--check committed-on-leader"} {
-		progress(t, kafkaSuite(), "cert new -o c.json"+question+flags, online, verdict.OK, `: violated\.`)
-		mc(t, "cert verify -q c.json", verdict.OK, `results match`)
-	}
+	progress(t, kafkaSuite(), "cert new -o c.json"+question, online, verdict.OK, `: violated\.`)
+	mc(t, "cert verify -q c.json", verdict.OK, `results match`)
+	progress(t, kafkaSuite(), "cert new -o c.json --check committed-on-leader"+question, online, verdict.Liveness, `certify that property alone`)
+	progress(t, kafkaSuite(), "cert new -q -o c.json --mode epoch --crashes 0 --fairness gone", claim("size(fenced) < 3"), verdict.OK, `: violated\.`)
+	mc(t, "cert verify -q c.json", verdict.OK, `results match`)
+	// This predicate is true of a step only if a session recovers.
+	progress(t, kafkaSuite(), "cert new -o c.json --never size(fenced)'<size(fenced)"+question, claim("true"), verdict.OK, `set session_recoveries=2.*: holds\.`)
 	progress(t, kafkaSuite(), "cert new -o c.json"+question, claim("all x: hw(x) <= leo(x)"), verdict.OK, `: holds\.`)
 	if out := mc(t, "cert verify -q c.json", verdict.OK, `results match`); strings.Contains(out, "omit") {
 		t.Errorf("a new certificate has every repair:\n%s", out)
 	}
+}
+
+func TestSmallerSearchKeepsTheMeaningOfAClaim(t *testing.T) {
+	testtier.Long(t)
+	for _, text := range []string{"size(all_records) = 2", "records = 2", "any n in 2..records: n = 2"} {
+		progress(t, kafkaSuite(), "check -q --strict --mode epoch --replicas 2 --crashes 0", claim(text), verdict.OK)
+	}
+}
+
+// Only the whole search has the two records of this livelock (KAFKA-7897).
+func TestOptionsKeepADeepViolation(t *testing.T) {
+	testtier.Long(t)
+	for _, flag := range testtier.Sample([]string{"--continue", "", "--coverage", "--set state_reduction=off"}, 1) {
+		mc(t, "check -q --mode elr --replicas 2 --min-isr 1 --set cache_without_batch_epochs=on --check fetcher-joins-isr "+flag, verdict.Liveness)
+	}
+	progress(t, kafkaSuite(), "check -q --mode epoch --replicas 2 --records 1 --set max_leader_epoch=4",
+		claim("size(committed) = 0 or partition_epoch < 7"), verdict.Liveness)
 }
 
 func TestSavedRunWithBothKindsOfProperties(t *testing.T) {

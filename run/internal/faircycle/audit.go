@@ -176,8 +176,12 @@ func (u *auditor) checkCycle(n *node, kind stall) error {
 	if n.own == fairStall {
 		return errMissed
 	}
-	reached, want := reachedFrom(g.search()), u.restoredForm(n.state)
-	isWanted := func(other *node) bool { return bytes.Equal(u.restoredForm(other.state), want) }
+	if kind == blockedStall && u.waitsForLifted(n) {
+		return nil
+	}
+	start := g.search()
+	reached, want := reachedFrom(start), u.restoredForm(n.state)
+	isWanted := func(other *node) bool { return other == start || bytes.Equal(u.restoredForm(other.state), want) }
 	isSeen := false
 	forEachComponent(reached, func(component []*node) {
 		isSeen = isSeen || fairnessOf(component) >= kind && slices.ContainsFunc(component, isWanted)
@@ -186,6 +190,12 @@ func (u *auditor) checkCycle(n *node, kind stall) error {
 		return errHidesStall
 	}
 	return nil
+}
+
+// waitsForLifted reports whether a step from n is blocked by the bound that the level can lift.
+func (u *auditor) waitsForLifted(n *node) bool {
+	i := slices.IndexFunc(u.real.m.Budgets, func(b model.Budget) bool { return b.Constant == u.real.cycles.Lifted })
+	return u.abstraction() != nil && i >= 0 && n.blockedBy.Has(i)
 }
 
 // restoredForm returns bytes that are equal for the states of the model that the level cannot tell apart.

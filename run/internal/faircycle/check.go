@@ -71,7 +71,7 @@ type check struct {
 // propertiesOf returns the selected properties, or nil if the request needs the ordinary search.
 func propertiesOf(m *core.System, o explorer.Options) (properties []*property) {
 	selected, err := m.Select(o.Check) // The ordinary search reports the error.
-	countsEveryState := o.Coverage || o.Continue || o.Result != ""
+	countsEveryState := o.Coverage || o.Result != ""
 	changesCycles := m.Within != nil || m.ActionConstraint != nil || m.Forgets != nil || m.Key != nil
 	if err != nil || m.Cycles() == nil || countsEveryState || changesCycles {
 		return nil
@@ -92,12 +92,12 @@ func Class(m *core.System, property, fairness string) string {
 	if properties == nil {
 		return ordinaryLevel.name
 	}
-	first := levelsOf(m, properties, o)[0]
+	first, reading := levelsOf(m, properties, o)[0], properties[0].reading
 	var kept core.Details
 	if a := first.abstraction(); a != nil {
 		kept = a.Kept
 	}
-	return fmt.Sprint(first.name, kept, first.isSymmetric, properties[0].reading.NamesValue)
+	return fmt.Sprint(first.name, kept, first.isSymmetric, reading.NamesValue, reading.Constants)
 }
 
 // isRefuted reports whether a level rests on an assumption that has failed its audit.

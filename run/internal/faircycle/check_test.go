@@ -55,7 +55,7 @@ func TestVerdictsEqualTheOrdinarySearch(t *testing.T) {
 		}
 		names := s.livenessProperties()
 		r.Shuffle(len(names), func(i, k int) { names[i], names[k] = names[k], names[i] })
-		o := explorer.Options{Check: names[:testtier.Pick(4, 8)], Fairness: []string{"all", "silent", "gone"}[done%3], Workers: 1, MaxStates: testtier.Pick[uint64](8_000, 100_000)}
+		o := explorer.Options{Check: names[:testtier.Pick(4, 8)], Fairness: assumptions[done%len(assumptions)], Workers: 1, MaxStates: testtier.Pick[uint64](8_000, 100_000)}
 		want, err := explorer.CheckSystem(t.Context(), s.m, o)
 		if err != nil || !want.Exhaustive {
 			continue

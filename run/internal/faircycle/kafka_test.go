@@ -75,12 +75,15 @@ func mustBuild(t *testing.T, assignments string, predicates ...string) *subject 
 	return s
 }
 
+var assumptions = []string{"all", "gone", "silent", "gone", "none"}
+
 // stallSwitches cause stalls or livelocks.
 var stallSwitches = []string{"cache_without_batch_epochs=on", "skip_divergence_check=on", "hw_after_alter_commit=off", "isr_news_lost=on isr_update=zk-cas",
 	"deaf_while_stopping=on clean_stops=1", "fence_one_at_a_time=off fences=2", "out_of_range=retry", "out_of_range=halt",
 	"last_known_leader_must_be_alive=off", "hw_waits_for_caught_up=on", "idle_stuck_stays=off", "eligible_not_fenced=off",
 	"track_acks=with-hw", "track_acks=separate", "restart=in-steps kills=1", "restart_before_fence=on", "unclean_elections=7", "elections=1",
-	"min_isr_changes=1", "min_isr_changes=1 fence_min_isr_change=on", "single_controller=off", "lost_answers=1", "partial_loss=on"}
+	"min_isr_changes=1", "min_isr_changes=1 fence_min_isr_change=on", "single_controller=off", "lost_answers=1", "partial_loss=on",
+	"max_leader_epoch=1", "max_leader_epoch=2", "max_leader_epoch=3", "unfences=0", "stop_includes_expiration=off"}
 
 // randomSet draws small bounds, a mode or a release, and up to three switches.
 func randomSet(r *rand.Rand) map[string]string {

@@ -205,7 +205,7 @@ func TestLevelsSeeEveryStateOnAFairCycle(t *testing.T) {
 		if err != nil {
 			continue
 		}
-		fairness, details := []string{"all", "silent", "gone"}[done%3], randomDetails(r, s.words)
+		fairness, details := assumptions[done%len(assumptions)], randomDetails(r, s.words)
 		views, missed, ok := missedViews(t, s, fairness, details, testtier.Pick(4_000, 40_000))
 		if ok {
 			done, total = done+1, total+views

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 
+	"mc/internal/core"
 	"mc/run/internal/modes"
 	"mc/run/internal/names"
 	"mc/run/internal/profiles"
@@ -51,7 +52,13 @@ func (l *Loader) storedLiveness(t *Target) *modes.LivenessCheck {
 	if c.ModeOf(entry, t.Job.Set) == nil && t.namedRelease() == "" {
 		return nil
 	}
-	return &modes.LivenessCheck{Catalog: c, KeepsBounds: true}
+	check := &modes.LivenessCheck{Catalog: c, KeepsBounds: true}
+	if first := c.Liveness.Set[0]; modes.Values(t.Entry, t.Job.Set)[first.Name] == first.Value { // The catalog has planned that search.
+		for _, s := range c.Liveness.Set {
+			check.Fixed = append(check.Fixed, s.Name)
+		}
+	}
+	return check
 }
 
 // scenarioOfRelease returns the scenario of a release with the parameters that the user has set.
@@ -130,10 +137,31 @@ func (t *Target) PlansLiveness() bool { return t.Liveness != nil && !t.Liveness.
 
 // Model returns the constants of a resolved target, as the catalog's liveness check needs them.
 func (t *Target) Model() modes.Model {
-	return modes.Model{Values: modes.Values(t.Entry, t.Job.Set), Accepts: func(changes map[string]string) bool {
+	m := modes.Model{Values: modes.Values(t.Entry, t.Job.Set), Accepts: func(changes map[string]string) bool {
 		_, err := t.Entry.Vocabulary(t.WithConstants(changes))
 		return err == nil
 	}}
+	if sys := t.System(); sys != nil {
+		checked, _ := sys.Select(t.Job.Options.Check) // The search reports the error.
+		for _, p := range checked {
+			if r := core.ReadingOf(p); r != nil {
+				m.Read = append(m.Read, r.Constants...)
+			}
+		}
+	}
+	return m
+}
+
+// System returns the model of a resolved target, or nil. The search reports the error.
+func (t *Target) System() *core.System {
+	builder, ok := t.Entry.(interface {
+		System(registry.Job) (*core.System, error)
+	})
+	if !ok {
+		return nil
+	}
+	m, _ := builder.System(t.Job)
+	return m
 }
 
 // WithConstants returns the constants of a target with some changes, which have the names that users write.

@@ -25,9 +25,9 @@ type Liveness struct {
 	Further []LivenessSearch
 
 	// States limits a search for which a smaller one can stand in. mc attempts such a search
-	// if it expects no more states than that, or for the whole search no more than WholeStates.
-	States      uint64
-	WholeStates uint64 `yaml:"whole_states"`
+	// if it expects no more states than that, or for a whole search of the costly coarse model than CoarseStates.
+	States       uint64
+	CoarseStates uint64 `yaml:"coarse_states"`
 
 	// Small qualifies the pass of a user's property, unless the conditions of Catalog.OwnPass hold.
 	Small string
@@ -85,6 +85,7 @@ type Search struct {
 // A Model has the values of a request's constants, as in [Values].
 type Model struct {
 	Values map[string]string
+	Read   []string // the constants whose values the checked predicates read
 	// Accepts reports whether the model and its predicates allow some changes.
 	Accepts func(changes map[string]string) bool
 }
@@ -161,7 +162,7 @@ func (c *LivenessCheck) search(m Model, settings map[string]string, bounds map[s
 		s.Set[name] = strconv.Itoa(n)
 	}
 	records := described[0].Constant
-	if n, isLowered := bounds[records]; isLowered && !m.Accepts(s.Set) { // A predicate or a setting needs the records.
+	if n, isLowered := bounds[records]; isLowered && (slices.Contains(m.Read, records) || !m.Accepts(s.Set)) { // A predicate or a setting needs the records.
 		s.Set[records], s.OmitsWrites = m.Values[records], n == 0
 	}
 	s.Set = c.WithRepairs(m, s.Set)
@@ -300,11 +301,11 @@ func (s Search) String() string {
 	return strings.Join(counts, ", ")
 }
 
-// Shortfall describes the bounds of the search that are lower than those of another, as in "1 record and 0 lag timeouts".
-func (s Search) Shortfall(whole Search) string {
+// Difference describes the bounds of the search that differ from those of another, as in "1 record and 0 lag timeouts".
+func (s Search) Difference(other Search) string {
 	var counts []string
 	for _, b := range s.described {
-		if n := s.Bounds[b.Constant]; n < whole.Bounds[b.Constant] {
+		if n := s.Bounds[b.Constant]; n != other.Bounds[b.Constant] {
 			counts = append(counts, b.Count(n))
 		}
 	}

@@ -26,6 +26,7 @@ func cycles(p *protocol.Protocol, rules []rule) *core.Cycles {
 		Rank:       func(s core.Ptr) uint64 { return rank(p, core.As[protocol.State](s)) },
 		Persistent: persistent,
 		Phase:      func(s core.Ptr) uint64 { return maphash.Comparable(seed, phaseOf(p, core.As[protocol.State](s))) },
+		Lifted:     "max_leader_epoch",
 		CatchUp:    "Learn",
 		Fit: func(r core.Reading, catchesUp bool) []*core.Abstraction {
 			// A halt lowers the rank, and only an exact search audits every step. An elected broker

@@ -124,7 +124,7 @@ type tally struct {
 // comparePredicates tries n predicates for each term, and n more with a prime. shortcut may change what they read.
 func (s *subject) comparePredicates(t *testing.T, r *rand.Rand, terms []ask.Term, n int, shortcut func(*core.Reading), total *tally) {
 	var chosen core.Reading
-	graphs, a := map[core.Reading]*stateGraph{}, s.sys.Abstraction()
+	graphs, a := map[string]*stateGraph{}, s.sys.Abstraction()
 	fit := a.Fit
 	defer func() { a.Fit = fit }()
 	a.Fit = func(reading core.Reading, mayBeCoarse bool) *core.Abstraction {
@@ -147,12 +147,12 @@ func (s *subject) comparePredicates(t *testing.T, r *rand.Rand, terms []ask.Term
 		if reduced == nil {
 			continue
 		}
-		if graphs[chosen] == nil {
-			graphs[chosen] = graphOf(t, reduced, unlimited)
+		if graphs[fmt.Sprint(chosen)] == nil {
+			graphs[fmt.Sprint(chosen)] = graphOf(t, reduced, unlimited)
 		}
-		got := graphs[chosen].violates(&reduced.Properties[0])
+		got := graphs[fmt.Sprint(chosen)].violates(&reduced.Properties[0])
 		if stuttering, found := reduced.Property(core.StutteringName("own")); found {
-			got = got || graphs[chosen].violates(stuttering)
+			got = got || graphs[fmt.Sprint(chosen)].violates(stuttering)
 		}
 		switch want := s.real.violates(own[0]); {
 		case want && !got:
