@@ -11,7 +11,7 @@ import (
 )
 
 // maxNodes limits the states that a graph keeps from one inner search to the next.
-const maxNodes = 1 << 14
+const maxNodes = 1 << 12
 
 // A node is a state of an inner search.
 type node struct {
