@@ -80,5 +80,9 @@ func (s OneSearch) Warnings(out *report.Outcome) (sentences []string) {
 			sentences = append(sentences, "The certificate has smaller bounds than the request: mc "+m.Text+".")
 		}
 	}
+	if s.liveness != nil && (Request{Target: s.Target, Widen: BareModel}).widens(out, true) {
+		sentences = append(sentences, "The certificate covers only the default bounds of this release. "+
+			"mc check also searches with wider bounds, and may find a violation there.")
+	}
 	return slices.Compact(sentences)
 }

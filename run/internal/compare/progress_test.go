@@ -235,6 +235,16 @@ func TestBareReleaseWidensEachKindOfProperty(t *testing.T) {
 	}
 }
 
+func TestOtherPropertyKeepsTheWideningOfAClaim(t *testing.T) {
+	testtier.Long(t)
+	t.Chdir(t.TempDir())
+	const release = " -q --release 4.0 --set replicas=2 "
+	for _, other := range []string{"", "--goal up(b1)"} {
+		progress(t, kafkaSuite(), "check"+release+other, claim("leo(b1) < 2"), verdict.Liveness, `with records=2`)
+	}
+	mc(t, "cert new -o c.json --check hw-advances"+release, verdict.OK, `covers only the default bounds`)
+}
+
 func TestUncleanElectionsAreRepairs(t *testing.T) {
 	testtier.Long(t)
 	const check = "check -q --release 3.9 --replicas 2 --min-isr 1 --records 1 --crashes 0 --fairness gone --set unclean.leader.election.enable="
