@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"testing/synctest"
 
 	"mc/internal/test/testtier"
 	kt "mc/kafkatest"
@@ -239,4 +240,12 @@ func TestInvalidOptions(t *testing.T) {
 	} {
 		expect(t, list, fails, pattern)
 	}
+}
+
+func TestCheckInBubble(t *testing.T) {
+	testtier.Long(t)
+	synctest.Test(t, func(t *testing.T) {
+		expect(t, small(kt.Mode("epoch")), passes, "hold")
+		expect(t, options{kt.Mode("legacy"), kt.Records(1), kt.Crashes(0)}, fails, "violated")
+	})
 }

@@ -47,7 +47,7 @@ func check(t *testing.T, m *core.System, o *options) {
 		result = c.search(ctx, t, left)
 	}
 	for _, name := range names {
-		t.Run(name, func(t *testing.T) {
+		subtest(t, name, func(t testing.TB) {
 			switch f := c.known[name]; {
 			case f != nil:
 				c.fail(t, f, "the trace saved in "+saved(c.dir, name)+" still violates the property; the search was skipped")
@@ -63,11 +63,11 @@ func check(t *testing.T, m *core.System, o *options) {
 	}
 	for _, p := range result.Properties {
 		if p.Postcondition {
-			t.Run(p.Name, func(t *testing.T) { c.report(t, p.Name, result, &p) })
+			subtest(t, p.Name, func(t testing.TB) { c.report(t, p.Name, result, &p) })
 		}
 	}
 	if len(c.known) == 0 && !c.failedFast(result) {
-		t.Run("counts", func(t *testing.T) { golden(t, c.dir, result) })
+		subtest(t, "counts", func(t testing.TB) { golden(t, c.dir, result) })
 	}
 }
 
@@ -144,7 +144,7 @@ func passes(r *explorer.Result[core.State], properties ...judge.Property) bool {
 }
 
 // report passes or fails the subtest of a property.
-func (c *checking) report(t *testing.T, name string, r *explorer.Result[core.State], p *explorer.PropertyResult[core.State]) {
+func (c *checking) report(t testing.TB, name string, r *explorer.Result[core.State], p *explorer.PropertyResult[core.State]) {
 	t.Helper()
 	want, given := c.o.expect[p.Name]
 	if !given {
@@ -178,7 +178,7 @@ func (c *checking) omissions(name string, p *explorer.PropertyResult[core.State]
 }
 
 // reportUndecided reports a verdict that a limit left open. It is a failure except in a short test.
-func reportUndecided(t *testing.T, verdict model.Verdict, cut explorer.Cut) {
+func reportUndecided(t testing.TB, verdict model.Verdict, cut explorer.Cut) {
 	t.Helper()
 	if testing.Short() {
 		t.Logf("not decided within %v", cut.Reasons)
@@ -188,7 +188,7 @@ func reportUndecided(t *testing.T, verdict model.Verdict, cut explorer.Cut) {
 }
 
 // wrong fails with what was found.
-func (c *checking) wrong(t *testing.T, r *explorer.Result[core.State], p *explorer.PropertyResult[core.State], given bool, want model.Verdict) {
+func (c *checking) wrong(t testing.TB, r *explorer.Result[core.State], p *explorer.PropertyResult[core.State], given bool, want model.Verdict) {
 	t.Helper()
 	said := string(p.Verdict)
 	f, err := c.trace(r, p)
@@ -227,7 +227,7 @@ func (c *checking) trace(r *explorer.Result[core.State], p *explorer.PropertyRes
 }
 
 // fail tells a trace, and leaves its page.
-func (c *checking) fail(t *testing.T, f *traces.File, said string) {
+func (c *checking) fail(t testing.TB, f *traces.File, said string) {
 	t.Helper()
 	var story strings.Builder
 	if err := tell.Text(&story, f, tell.Options{Width: 100, Unicode: true}); err != nil {

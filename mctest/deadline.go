@@ -15,6 +15,9 @@ import (
 
 // beforeDeadline returns a context that ends early enough for the test to report its counts.
 func beforeDeadline(t *testing.T) context.Context {
+	if inBubble(t) { // The fake clock never reaches the deadline.
+		return t.Context()
+	}
 	deadline, isSet := t.Deadline()
 	if !isSet {
 		return t.Context()

@@ -33,7 +33,7 @@ func counts(r *explorer.Result[core.State]) string {
 }
 
 // golden holds the counts of a whole run to its file, if there is one.
-func golden(t *testing.T, dir string, r *explorer.Result[core.State]) {
+func golden(t testing.TB, dir string, r *explorer.Result[core.State]) {
 	t.Helper()
 	file := filepath.Join(dir, "counts.txt")
 	if len(r.Cut.Reasons) > 0 {

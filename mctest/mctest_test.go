@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"testing/synctest"
 
 	"mc/explorer"
 	"mc/internal/test/testtier"
@@ -69,6 +70,11 @@ func TestChild(t *testing.T) {
 		m := stairs(false, 8)
 		m.Properties[0].Waived = func(s *uint16) string { return map[uint16]string{4: "on the landing"}[*s] }
 		mctest.Check(t, m)
+	case "bubble":
+		synctest.Test(t, func(t *testing.T) {
+			mctest.Check(t, stairs(true, 8), mctest.With(explorer.Options{Check: []string{"within"}}))
+			t.Log("the test continues")
+		})
 	case "tla":
 		checkCounter(t)
 	case "typo":

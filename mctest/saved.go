@@ -77,7 +77,7 @@ func (c *checking) breaksAgain(t *testing.T, property string) bool {
 }
 
 // save keeps a trace for the next run.
-func save(t *testing.T, dir, property string, f *traces.File) {
+func save(t testing.TB, dir, property string, f *traces.File) {
 	t.Helper()
 	file := saved(dir, property)
 	if err := put(file, f, "json"); err != nil {
@@ -88,7 +88,7 @@ func save(t *testing.T, dir, property string, f *traces.File) {
 }
 
 // leave writes the page and the trace of a failure to where artifacts go.
-func leave(t *testing.T, f *traces.File) {
+func leave(t testing.TB, f *traces.File) {
 	t.Helper()
 	dir := filepath.Join(*artifacts, filepath.FromSlash(plain(t.Name())))
 	if *artifacts == "" {
