@@ -214,7 +214,7 @@ func (c *checking) wrong(t testing.TB, r *explorer.Result[core.State], p *explor
 
 // trace is that of a property; nil if it has none.
 func (c *checking) trace(r *explorer.Result[core.State], p *explorer.PropertyResult[core.State]) (*traces.File, error) {
-	meta := traces.Meta{MC: "mctest", Constants: c.o.constants, Symmetry: c.o.explore.Symmetry, Property: p.Name, Verdict: p.Verdict,
+	meta := traces.Meta{MC: "mctest", Constants: c.o.constantsOf(c.m), Symmetry: c.o.explore.Symmetry, Property: p.Name, Verdict: p.Verdict,
 		Explored: &traces.Explored{Distinct: r.States.Distinct, Depth: r.States.Depth}}
 	switch {
 	case p.Path != nil:
