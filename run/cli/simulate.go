@@ -294,7 +294,7 @@ func (c *simulateCommand) print(ctx context.Context, env *environment, t load.Ta
 		properties = append(properties, report.Property{Name: p.Name, Verdict: model.Verdict(p.Word())})
 	}
 	style := env.style(c.Verbose)
-	result := check.Layout(s.Explanation(style, check.Labels(t, loader.Host, properties)), style)
+	result := check.Layout(s.Explanation(style, check.Labels(t, properties)), style)
 	result.Exit = new(int(code))
 	next := explanation.Commands{Compare: replayWithFix(s)}
 	if next.Compare != "" {

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"sync"
 
-	"mc/internal/base/builtin"
 	"mc/model"
 	"mc/run/internal/load"
 	"mc/run/internal/modes"
@@ -77,15 +76,11 @@ func (e *Engine) build(asked Place) (*place, error) {
 	}
 	entry := t.Entry
 	for _, warning := range spec.Warnings {
-		if warning.Place.Line == 0 && !e.concernsPrerequisite(spec, warning.Place) { // caused by the request, not by the spec file
+		if warning.Place.Line == 0 && !concernsPrerequisite(modes.Of(entry), spec, warning.Place) { // caused by the request, not by the spec file
 			return nil, warning
 		}
 	}
-	p := &place{place: asked, spec: spec, entry: entry}
-	if c := e.modes(); c != nil && c.Model == spec.Model {
-		p.modes = c
-		builtin.Mount(e.suite.Specs.Files) // A diagnosis reads the modes there.
-	}
+	p := &place{place: asked, spec: spec, entry: entry, modes: modes.Of(entry)}
 	if p.words, err = entry.Vocabulary(spec.Constants()); err != nil {
 		return nil, err
 	}

@@ -14,6 +14,7 @@ import (
 	"mc/internal/view/stateview"
 	"mc/model"
 	"mc/run/internal/diagnose"
+	"mc/run/internal/modes"
 	"mc/run/registry"
 	"mc/traces"
 	"mc/traces/tell"
@@ -132,7 +133,7 @@ func (p *place) compare(f *traces.File, other registry.Entry, set map[string]str
 	}
 	own := p.spec.Constants()
 	names := [2]string{called(p.entry, own, other, set), called(other, set, p.entry, own)}
-	if from, to := p.modes.ModeOf(p.entry, own), p.modes.ModeOf(other, set); from != nil && to != nil && from != to {
+	if from, to := p.modes.ModeOf(p.entry, own), modes.Of(other).ModeOf(other, set); from != nil && to != nil && from != to {
 		names = [2]string{from.Name + " mode", to.Name + " mode"}
 		moved := Place{Set: own}.with(p.modes.Constants(other, to)).Set
 		if changes := differing(other, set, moved); changes != "" {

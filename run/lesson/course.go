@@ -60,7 +60,7 @@ func (b *Book) ending(f *traces.File) (all []string) {
 
 // propertyPhrase names a property inside a sentence. A guarantee has the words of a result of mc check.
 func (b *Book) propertyPhrase(modelName, property string) string {
-	if c, _, err := (load.Host{Suite: *b.suite}).Modes(); err == nil && c.Model == modelName {
+	if c, _ := (load.Host{Suite: *b.suite}).ModesOf(modelName); c != nil {
 		if g, ok := c.GuaranteeOf(property); ok {
 			return fmt.Sprintf("the guarantee %q (%s)", g.Text, property)
 		}

@@ -12,6 +12,7 @@ import (
 
 	"mc/model"
 	"mc/run/cure"
+	"mc/run/internal/datafiles"
 	"mc/run/specfile"
 	"mc/run/suite"
 	"mc/traces"
@@ -88,7 +89,9 @@ type Book struct {
 
 // Open reads the lessons of a suite. A suite without has none.
 func Open(s *suite.Suite) (*Book, error) {
-	b := &Book{suite: s, played: map[string]*traces.File{}}
+	joined := *s
+	joined.Models = datafiles.JoinAll(s.Models, s.Specs.Files)
+	b := &Book{suite: &joined, played: map[string]*traces.File{}}
 	if s.Specs.Files == nil {
 		return b, nil
 	}

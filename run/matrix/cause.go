@@ -10,7 +10,6 @@ import (
 	"mc/run/cache"
 	"mc/run/internal/diagnose"
 	"mc/run/internal/modes"
-	settings "mc/run/internal/names"
 )
 
 // credit finds the cause of each violated cell of a table. Cells that share their search
@@ -360,7 +359,7 @@ func (t *trials) proposed(later []*task) (keys []Turned) {
 
 // ofScenario are the policies of the scenario, as they are by themselves.
 func (t *trials) ofScenario() (keys []Turned) {
-	tracking := modes.TrackingOf(settings.ReadBuiltin, t.row.Entry.Name())
+	tracking := modes.TrackingOf(t.row.Entry)
 	for _, c := range t.constants {
 		if tracking != nil && tracking.Name == c.Display() { // Without it, the violation is only invisible.
 			continue

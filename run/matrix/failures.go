@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"mc/model"
+	"mc/run/internal/datafiles"
 	"mc/run/internal/diagnose/known"
 	"mc/run/internal/load"
 	"mc/run/registry"
@@ -122,11 +123,12 @@ func (f *failures) expected() error {
 		if err != nil {
 			return err
 		}
-		if spec.Model != f.entry.Name() || spec.Script() != nil {
+		if !datafiles.Describes(spec.Model, f.entry) || spec.Script() != nil {
 			continue
 		}
-		if _, err := load.Resolve(f.suite, spec); err != nil {
-			return err
+		spec.Model = f.entry.Name()
+		if _, err := load.Resolve(f.suite, spec); err != nil { // See known.Scenarios.
+			continue
 		}
 		there, err := registry.Protocol(f.entry, spec.Constants())
 		if err != nil {
@@ -169,7 +171,7 @@ func (f *failures) addAll(spec *specfile.Spec) error {
 
 // add adds a row under the variant.
 func (f *failures) add(r *Row, cell Cell) error {
-	if r.Entry.Name() != f.entry.Name() || r.Spec.Script() != nil || slices.Contains(f.refused, r.Spec.Name) {
+	if !datafiles.Describes(r.model, f.entry) || r.Spec.Script() != nil || slices.Contains(f.refused, r.Spec.Name) {
 		return nil
 	}
 	there, err := r.under(f.column)

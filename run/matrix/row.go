@@ -37,6 +37,8 @@ type Row struct {
 	// that do; nil: those in which a twin differs.
 	Own map[string]string
 
+	model string // see known.Scenario
+
 	former     string // the former name by which the user selected the spec, or ""
 	curated    bool   // the row is in CuratedFile
 	aboutBug   bool   // the row's cells say whether its bug affects each version

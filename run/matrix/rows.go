@@ -197,7 +197,7 @@ func rowIn(suite *suite.Suite, scenario known.Scenario) (Row, error) {
 	if scenario.Entry.Variants() == nil {
 		return Row{}, &unaskable{s.Complain("model", "%s has no protocol versions to compare; mc list variants shows the models that do", s.Model)}
 	}
-	row := Row{Spec: s, Entry: scenario.Entry, Models: suite.Models, Property: p.Name, Impact: p.Impact, States: DefaultStates}
+	row := Row{Spec: s, Entry: scenario.Entry, Models: suite.Models, Property: p.Name, Impact: p.Impact, States: DefaultStates, model: scenario.Model}
 	if p.Temporal {
 		row.Fairness = cmp.Or(s.Fairness, p.Fairness)
 	}

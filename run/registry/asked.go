@@ -29,7 +29,7 @@ func (e *entry) Asking(questions []ask.Question) Entry {
 		}
 		return ask.AnswerSystem(m, words, questions)
 	}
-	return &entry{template: t, language: e.language, plain: e, questions: questions}
+	return &entry{template: t, language: e.language, files: e.files, plain: e, questions: questions}
 }
 
 // Questions are those that the model answers besides.

@@ -31,7 +31,7 @@ func (e *entry) Starting(given []model.Given) Entry {
 		}
 		return there, nil
 	}
-	return &entry{template: t, language: e.language, origin: e, given: given}
+	return &entry{template: t, language: e.language, files: e.files, origin: e, given: given}
 }
 
 // Given is the state in which runs start; nil if that is the model's own.

@@ -84,7 +84,7 @@ func (s *Suite) parseAs(name, file string) (*specfile.Spec, error) {
 // currentFile returns the spec file that has taken the place of a missing file in the same directory.
 // That is its successor in a folder of mc init --module, or a renamed spec in a checkout or a release archive.
 func (s *Suite) currentFile(former string) (string, bool) {
-	if file := modes.Successor(s.Specs.Data, former, ".tla"); file != "" {
+	if file := modes.Successor(s.Specs.Files, former, ".tla"); file != "" {
 		if s.Warn != nil {
 			s.Warn(fmt.Sprintf("%s does not exist, so mc uses its successor %s, which has other bounds", former, file))
 		}

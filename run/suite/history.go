@@ -20,7 +20,7 @@ func (s *Suite) neededHistory(spec *specfile.Spec, entry registry.Entry) *modes.
 	if key == "" || len(spec.Check) == 0 || spec.KeepsHistory {
 		return nil
 	}
-	history := modes.TrackingOf(s.Specs.Data, entry.Name())
+	history := modes.TrackingOf(entry)
 	if history == nil || spec.Set[history.Name] != "" {
 		return nil
 	}

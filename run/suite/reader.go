@@ -30,7 +30,7 @@ func (r *Reader) Resolve(spec *specfile.Spec) (registry.Entry, error) {
 	if specfile.IsModule(spec.Model) {
 		return r.module(spec)
 	}
-	entry, ok := r.suite.Models.Find(spec.Model)
+	entry, ok := r.suite.model(spec.Model)
 	if !ok {
 		return nil, spec.Complain("model", "there is no model %q%s; see mc list models", spec.Model, model.Nearest(spec.Model, r.suite.Models.Names()))
 	}

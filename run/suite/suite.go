@@ -2,18 +2,15 @@ package suite
 
 import (
 	"bytes"
-	"compress/gzip"
-	"errors"
-	"fmt"
 	"io/fs"
 	"path"
 	"path/filepath"
 	"slices"
 	"strings"
 
-	"mc/internal/base/bounded"
 	"mc/internal/base/builtin"
 	"mc/model/tla"
+	"mc/run/internal/datafiles"
 	"mc/run/registry"
 	"mc/run/specfile"
 )
@@ -46,6 +43,12 @@ type Suite struct {
 	Runtime tla.Runtime
 	// Loaded, if set, receives the files of each TLA+ specification and may reject them.
 	Loaded func(files []string) error
+}
+
+// model returns the named model with its data files.
+func (s *Suite) model(name string) (registry.Entry, bool) {
+	entry, ok := s.Models.Find(name)
+	return datafiles.Join(entry, s.Specs.Files), ok
 }
 
 // listing is where all names of a kind are, as the end of a sentence.
@@ -184,28 +187,6 @@ func (s Specs) module(name string) (*specfile.Spec, bool) {
 
 // Data reads a file that is no spec, as recorded tables are; it is nil if the
 // program brings none. A large one may be there as file.gz alone.
-func (s Specs) Data(file string) ([]byte, error) {
-	builtin.MountDefault(s.Files) // A diagnosis reads the modes and the known bugs there.
-	if s.Files == nil {
-		return nil, fs.ErrNotExist
-	}
-	data, err := fs.ReadFile(s.Files, file)
-	if !errors.Is(err, fs.ErrNotExist) {
-		return data, err
-	}
-	packed, missing := s.Files.Open(file + ".gz")
-	if missing != nil {
-		return nil, err
-	}
-	defer func() { _ = packed.Close() }() // nothing is written to it
-	zip, err := gzip.NewReader(packed)
-	if err != nil {
-		return nil, fmt.Errorf("%s.gz: %w", file, err)
-	}
-	return bounded.ReadAll(zip, maxUnpacked)
-}
-
-// maxUnpacked is the size limit of a data file or cached result after decompression.
-const maxUnpacked = 64 * bounded.MiB
+func (s Specs) Data(file string) ([]byte, error) { return datafiles.Read(s.Files, file) }
 
 func nameOf(file string) string { return strings.TrimSuffix(path.Base(file), ".yaml") }

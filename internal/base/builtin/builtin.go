@@ -23,13 +23,6 @@ func Mount(files fs.FS) {
 	}
 }
 
-// MountDefault is Mount, unless the program already has embedded files.
-func MountDefault(files fs.FS) {
-	if files != nil && mounted.Load() == nil {
-		mounted.CompareAndSwap(nil, &files)
-	}
-}
-
 // Path returns the path of an embedded file.
 func Path(name string) string { return prefix + name }
 

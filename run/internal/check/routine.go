@@ -18,7 +18,7 @@ import (
 // noteRoutineEvents adds an omission for each passing property that a routine event violates, and for each
 // unreachable goal that such an event reaches. Its walks and searches can miss a trace, so a miss adds nothing.
 func (c *Checker) noteRoutineEvents(ctx context.Context, q Request, r *report.Report) {
-	out, catalog := r.Outcome, c.modesOf(q)
+	out, catalog := r.Outcome, modes.Of(q.Entry)
 	if catalog == nil || out.Script != nil {
 		return
 	}

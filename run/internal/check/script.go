@@ -19,7 +19,7 @@ import (
 
 // observeScript adds the guarantees that a script does not check to its judged report. They never change its exit code.
 func (c *Checker) observeScript(ctx context.Context, q Request, r *report.Report) error {
-	catalog, script := c.modesOf(q), r.Outcome.Script
+	catalog, script := modes.Of(q.Entry), r.Outcome.Script
 	if catalog == nil || script == nil {
 		return nil
 	}

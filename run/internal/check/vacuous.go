@@ -14,7 +14,7 @@ import (
 
 // markVacuous changes the verdict of each guarantee that cannot fail with the constants of a request.
 func (c *Checker) markVacuous(q Request, out *report.Outcome) {
-	catalog := c.modesOf(q)
+	catalog := modes.Of(q.Entry)
 	if catalog == nil {
 		return
 	}
@@ -33,7 +33,7 @@ func (c *Checker) markVacuous(q Request, out *report.Outcome) {
 
 // noteUntested warns about each guarantee that keeps its pass although it cannot fail, as a default property does.
 func (c *Checker) noteUntested(q Request, r *report.Report) {
-	catalog, hasOwnNotes := c.modesOf(q), q.Scenario != nil || r.Release != nil
+	catalog, hasOwnNotes := modes.Of(q.Entry), q.Scenario != nil || r.Release != nil
 	if catalog == nil || hasOwnNotes || !q.isUsersSearch() {
 		return
 	}

@@ -111,5 +111,5 @@ func (c *Cell) isProvedModule(host load.Host) bool {
 	if err != nil || !builtin.Is(c.Target.Spec.Model) || (&modes.Scenario{Catalog: catalog, Mode: c.Mode, Values: c.Values}).Proof() == nil {
 		return false
 	}
-	return catalog.Citation.Matches(host.Suite.Specs.Data)
+	return catalog.Citation.Matches(host.Suite.Specs.Files)
 }

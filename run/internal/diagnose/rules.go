@@ -150,7 +150,7 @@ func (r Rules) current(own registry.Entry, f *traces.File) (Rules, error) {
 		given[v.Name] = v.Text
 	}
 	variant := cmp.Or(r.As, f.Constants[key])
-	assignments, err := names.Constants(own, names.ReadBuiltin, variant, given)
+	assignments, err := names.Constants(own, variant, given)
 	if e, ok := errors.AsType[*names.SettingError](err); ok {
 		return r, &Refused{Rules{Set: []Value{{e.Name, e.Value}}}, e.Err.Error()}
 	} else if err != nil {

@@ -6,7 +6,6 @@ import (
 	"cmp"
 
 	"mc/run/internal/modes"
-	"mc/run/internal/names"
 	"mc/run/registry"
 	"mc/traces"
 )
@@ -30,7 +29,7 @@ func AddTitles(c *traces.Comparison, r Rules, own registry.Entry) {
 
 // baseName returns the mode or the release of a trace, or "" if its check changed anything but the sizes and the faults.
 func baseName(own registry.Entry, f *traces.File) string {
-	c, _ := modes.Read(names.ReadBuiltin, registry.Models{own}) // The commands that need the catalog report its errors.
+	c := modes.Of(own)
 	if s := cmp.Or(c.UnchangedMode(own, f.Constants), c.UnchangedRelease(own, f.Constants)); s != nil {
 		return s.Subject()
 	}

@@ -18,7 +18,7 @@ import (
 // livenessOf returns the liveness check of a resolved target, or nil if it has no liveness property
 // or names no mode or release. unresolved is its spec before that step.
 func (l *Loader) livenessOf(t *Target, c *modes.Catalog, entry registry.Entry, unresolved *specfile.Spec) *modes.LivenessCheck {
-	isSearch := c != nil && t.Spec.Model == c.Model && t.Spec.Script() == nil && t.Proof == nil
+	isSearch := c != nil && t.Spec.Script() == nil && t.Proof == nil
 	if !isSearch || c.Liveness.Bounds == nil {
 		return nil
 	}
@@ -45,8 +45,8 @@ func (l *Loader) livenessOf(t *Target, c *modes.Catalog, entry registry.Entry, u
 
 // storedLiveness is livenessOf for a spec that repeats a stored search, of which only the constants show a mode or a release.
 func (l *Loader) storedLiveness(t *Target) *modes.LivenessCheck {
-	c, entry, err := l.Modes()
-	if err != nil || t.Spec.Model != c.Model || c.Liveness.Bounds == nil {
+	c, entry := l.ModesOf(t.Spec.Model)
+	if c == nil || c.Liveness.Bounds == nil {
 		return nil
 	}
 	if c.ModeOf(entry, t.Job.Set) == nil && t.namedRelease() == "" {
@@ -123,7 +123,7 @@ func (l *Loader) fixedConstants(t *Target, entry registry.Entry, unresolved *spe
 		}
 	}
 	for name, value := range written {
-		assignments, _ := names.Constants(entry, l.Suite.Specs.Data, release, map[string]string{name: value}) // As above.
+		assignments, _ := names.Constants(entry, release, map[string]string{name: value}) // As above.
 		for _, a := range assignments {
 			fixed = append(fixed, profiles.Words(entry).Constant(a.Constant))
 		}

@@ -10,7 +10,6 @@ import (
 	"slices"
 
 	"mc/internal/base/filetree"
-	"mc/run/internal/names"
 )
 
 // FormerFiles returns the names of all files that the catalog's specs replace.
@@ -24,14 +23,14 @@ func (c *Catalog) FormerFiles() (files []string) {
 // Successor takes the path of a file that an earlier release wrote beside a copy of the program's module.
 // If that file is missing, Successor returns the spec file that replaces it in the same directory.
 // In every other case it returns "". As in TLC, the path may omit the given extension.
-func Successor(read names.ReadFile, path, extension string) string {
-	c, _ := ReadModule(read) // The commands that need the catalog report the error.
+func Successor(files fs.FS, path, extension string) string {
+	c, _ := ReadModule(files) // The commands that need the catalog report the error.
 	if c == nil || !isMissing(path) || !isMissing(path+extension) {
 		return ""
 	}
 	dir, name := filepath.Split(path)
-	for spec, files := range c.Superseded {
-		if slices.Contains(files, name) || slices.Contains(files, name+extension) {
+	for spec, former := range c.Superseded {
+		if slices.Contains(former, name) || slices.Contains(former, name+extension) {
 			return filetree.Existing(filepath.Join(dir, spec+".yaml"))
 		}
 	}

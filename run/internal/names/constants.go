@@ -28,7 +28,7 @@ func (a Assignment) IsReset() bool { return a.Value == "" && IsSetting(a.Given) 
 // Constants converts values under any accepted names to assignments, in which a later one
 // replaces an earlier one. variant is the model's variant unless values selects another; it is
 // empty for the default. Unknown constants and their values are left for the model to reject.
-func Constants(entry registry.Entry, read ReadFile, variant string, values map[string]string) ([]Assignment, error) {
+func Constants(entry registry.Entry, variant string, values map[string]string) ([]Assignment, error) {
 	if len(values) == 0 {
 		return nil, nil
 	}
@@ -43,7 +43,7 @@ func Constants(entry registry.Entry, read ReadFile, variant string, values map[s
 	given := slices.Sorted(maps.Keys(values))
 	t := translator{entry: entry, constants: constants, explicit: explicit, variant: cmp.Or(explicit[entry.Variants().Key()], variant)}
 	if slices.ContainsFunc(given, IsSetting) {
-		if t.settings, err = Settings(entry, read); err != nil {
+		if t.settings, err = Settings(entry); err != nil {
 			return nil, err
 		}
 	}

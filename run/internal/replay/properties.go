@@ -128,8 +128,8 @@ func propertiesOf(spec *specfile.Spec) []string {
 
 // guaranteesOf returns the properties of the question, such as a mode, whose check produced f. It returns nil for any other trace.
 func guaranteesOf(l *load.Loader, f *traces.File) []string {
-	catalog, entry, err := l.Modes()
-	if err != nil || f.Model != catalog.Model || f.Spec.Hash != "" {
+	catalog, entry := l.ModesOf(f.Model)
+	if catalog == nil || f.Spec.Hash != "" {
 		return nil
 	}
 	return catalog.PropertiesOf(entry, f.Spec.Name, f.Constants)

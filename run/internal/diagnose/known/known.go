@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"mc/model"
+	"mc/run/internal/datafiles"
 	"mc/run/internal/diagnose"
 	"mc/run/registry"
 	"mc/run/specfile"
@@ -56,6 +57,7 @@ func List(specs suite.Specs) (all []Listed, err error) {
 // Scenario is a spec with one of its properties.
 type Scenario struct {
 	Spec     *specfile.Spec // with the names that its model uses
+	Model    string         // as the spec file names it, which is the original if Entry is a renamed copy
 	Entry    registry.Entry
 	Property registry.Property
 	Fix      map[string]string // the constants that reverse the expected verdict; see FindFixes
@@ -71,10 +73,11 @@ func NewScenario(entry registry.Entry, s *specfile.Spec, property string) (Scena
 	if !ok {
 		return Scenario{}, fmt.Errorf("%s: %s has no property %q%s", s.Name, s.Model, property, model.Nearest(property, v.PropertyNames()))
 	}
-	return Scenario{Spec: s, Entry: entry, Property: p}, nil
+	return Scenario{Spec: s, Model: s.Model, Entry: entry, Property: p}, nil
 }
 
-// Scenarios returns the scenario of each entry of a list.
+// Scenarios returns the scenario of each entry of a list. It skips a spec that the program
+// cannot resolve, such as one with an initial state if the model lacks its script language.
 func Scenarios(s *suite.Suite, list []Listed) (all []Scenario, err error) {
 	reader, named := s.Reader(), s.Specs.Named()
 	for _, listed := range list {
@@ -87,15 +90,17 @@ func Scenarios(s *suite.Suite, list []Listed) (all []Scenario, err error) {
 		if err != nil {
 			return nil, err
 		}
+		written := spec.Model
+		spec.Model = datafiles.ModelFor(s.Models, written)
 		entry, err := reader.Resolve(spec)
 		if err != nil {
-			return nil, err
+			continue
 		}
 		one, err := NewScenario(entry, spec, listed.Property)
 		if err != nil {
-			return nil, err
+			continue
 		}
-		one.Fix = listed.Own
+		one.Model, one.Fix = written, listed.Own
 		all = append(all, one)
 	}
 	return all, nil
@@ -103,7 +108,7 @@ func Scenarios(s *suite.Suite, list []Listed) (all []Scenario, err error) {
 
 // Bugs returns the known safety bugs of a model. Smaller fixes come first.
 func Bugs(s *suite.Suite, of registry.Entry) ([]diagnose.Bug, error) {
-	if bugs := diagnose.RecordedBugs(s.Specs.Data, of.Name()); bugs != nil || of.Variants().Key() == "" {
+	if bugs := diagnose.RecordedBugs(of); bugs != nil || of.Variants().Key() == "" {
 		return bugs, nil
 	}
 	return derive(s, of)
@@ -118,7 +123,7 @@ func derive(s *suite.Suite, of registry.Entry) (bugs []diagnose.Bug, err error) 
 	if err != nil {
 		return nil, err
 	}
-	all = slices.DeleteFunc(all, func(one Scenario) bool { return one.Entry.Name() != of.Name() || one.Property.Temporal })
+	all = slices.DeleteFunc(all, func(one Scenario) bool { return !datafiles.Describes(one.Model, of) || one.Property.Temporal })
 	err = FindFixes(s, all)
 	for _, one := range all {
 		bugs = AddBug(bugs, one.Fix, one.Spec.Name, one.Spec.Refs)
@@ -161,11 +166,11 @@ func FindFixes(s *suite.Suite, all []Scenario) error {
 		if err != nil {
 			return err
 		}
+		spec.Model = datafiles.ModelFor(s.Models, spec.Model)
 		if slices.ContainsFunc(all, func(one Scenario) bool { return one.Spec.Model == spec.Model }) {
-			if _, err := reader.Resolve(spec); err != nil {
-				return err
+			if _, err := reader.Resolve(spec); err == nil {
+				candidates = append(candidates, spec)
 			}
-			candidates = append(candidates, spec)
 		}
 	}
 	values := map[*specfile.Spec]map[string]string{}

@@ -10,6 +10,7 @@ import (
 
 	"mc/invariants/kafka"
 	"mc/model/kafka/script"
+	"mc/run/internal/datafiles"
 	"mc/run/internal/diagnose"
 	"mc/run/registry"
 	"mc/run/suite"
@@ -30,7 +31,19 @@ func TestRecordedBugsAreFresh(t *testing.T) {
 		if err := os.WriteFile("../../../../specs/"+diagnose.BugFile, append(data, '\n'), 0o644); err != nil {
 			t.Fatal(err)
 		}
-	} else if diff := cmp.Diff(want, diagnose.RecordedBugs(s.Specs.Data, entry.Name())); diff != "" {
+	} else if diff := cmp.Diff(want, diagnose.RecordedBugs(datafiles.Join(entry, s.Specs.Files))); diff != "" {
 		t.Errorf("run go test ./run/internal/diagnose/known -run TestRecordedBugsAreFresh -update\n%s", diff)
+	}
+}
+
+func TestNoShippedScenarioIsSkipped(t *testing.T) {
+	models := registry.Models{registry.OfLanguage(*kafka.Template, script.Language())}
+	s := &suite.Suite{Models: models, Specs: suite.Specs{Files: specs.Files}}
+	list, err := List(s.Specs)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if all, err := Scenarios(s, list); err != nil || len(all) != len(list) {
+		t.Errorf("resolved %d of %d scenarios: %v", len(all), len(list), err)
 	}
 }

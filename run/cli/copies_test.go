@@ -1,0 +1,79 @@
+package cli
+
+import (
+	"strings"
+	"testing"
+
+	"mc/internal/test/testtier"
+	"mc/invariants/kafka"
+	"mc/model"
+	"mc/model/kafka/script"
+	"mc/run/registry"
+	"mc/run/suite"
+	"mc/run/verdict"
+	"mc/specs"
+)
+
+func renamedKafka() registry.Entry {
+	fork := *kafka.Template
+	fork.Name = "fork"
+	fork.New = func(v model.Values) (*model.Model[kafka.State], error) {
+		m, err := kafka.Template.New(v)
+		if err == nil {
+			m.Name = fork.Name
+		}
+		return m, err
+	}
+	return registry.OfLanguage(fork, script.Language())
+}
+
+func runWithSpecs(models registry.Models, line string) (verdict.Code, string) {
+	var out strings.Builder
+	code := Main(suite.Suite{Models: models, Specs: suite.Specs{Files: specs.Files}}, strings.Fields(line), &out, &out)
+	return code, out.String()
+}
+
+func TestCopiesKeepStrictChecks(t *testing.T) {
+	testtier.Long(t)
+	original := registry.OfLanguage(*kafka.Template, script.Language())
+	programs := map[string]registry.Models{
+		"original":      {original},
+		"renamed copy":  {renamedKafka(), original},
+		"only the copy": {renamedKafka()},
+		"wrapped copy":  {wrappedEntry{renamedKafka()}},
+	}
+	for _, c := range []struct {
+		spec, text string
+		code       verdict.Code
+	}{
+		{"generation: hw-truncation\nset: {replicas: 2, records: 1}\ncheck: [log-matching-below-hw]", "vacuous", 1},
+		{"generation: hw-truncation\nset: {replicas: 2, records: 1, power_failures: 1, session_expirations: 0}\ncheck: [committed-on-leader]", "the bounds hide", 3},
+		{"mode: legacy\nset: {replicas: 2, min.insync.replicas: 1}", "known violations", 3},
+	} {
+		for name, models := range programs {
+			workspace(t, map[string]string{"own.yaml": "name: own\nmodel: " + models[0].Name() + "\n" + c.spec})
+			if code, out := runWithSpecs(models, "check --strict --no-cache --workers 1 own.yaml"); code != c.code || !strings.Contains(out, c.text) {
+				t.Errorf("%s: exit code %d, want %d and %q:\n%s", name, code, c.code, c.text, out)
+			}
+		}
+	}
+}
+
+func TestModeFlagAppliesToTheNamedCopy(t *testing.T) {
+	testtier.Long(t)
+	workspace(t, nil)
+	models := registry.Models{registry.OfLanguage(*kafka.Template, script.Language()), renamedKafka()}
+	code, out := runWithSpecs(models, "check --no-cache --workers 1 --model fork --mode epoch --replicas 2 --records 1 --power-failures 1")
+	if code != verdict.Safety || !strings.Contains(out, "--as elr") || strings.Contains(out, "theorem") {
+		t.Errorf("want a violation that elr mode fixes, without a theorem; got exit code %d:\n%s", code, out)
+	}
+}
+
+// Some built-in specs have an initial state, which needs Kafka's script language.
+func TestUnresolvedBuiltinSpecsAreSkipped(t *testing.T) {
+	testtier.Long(t)
+	workspace(t, map[string]string{"own.yaml": "name: own\nmodel: kafka\ngeneration: kip-101\nset: {replicas: 2, records: 1}\ncheck: [committed-on-leader]"})
+	if code, out := runWithSpecs(registry.Models{registry.Of(*kafka.Template)}, "check --no-cache --workers 1 own.yaml"); code != verdict.OK {
+		t.Errorf("exit code %d:\n%s", code, out)
+	}
+}
