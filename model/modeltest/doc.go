@@ -8,6 +8,6 @@
 // states with different behavior, and a counter that overflows. [ConformWalks] does the
 // same on random walks, which reach deeper states.
 //
-// [Explore] is a simple, slow breadth-first search. Compare its counts with those of
-// explorer.Check. To check a model's properties in a test, use package mctest.
+// [Search] is the simplest search that returns a trace. [Explore] counts what it visits, for
+// comparison with explorer.Check. To check a model's properties in a test, use package mctest.
 package modeltest
