@@ -69,6 +69,16 @@ func TestModeFlagAppliesToTheNamedCopy(t *testing.T) {
 	}
 }
 
+func TestKnownScenariosAreReproducedOnTheCopy(t *testing.T) {
+	testtier.Long(t)
+	workspace(t, nil)
+	models := registry.Models{registry.OfLanguage(*kafka.Template, script.Language()), renamedKafka()}
+	_, out := runWithSpecs(models, "check --no-cache --workers 1 --model fork --release 0.10.2 --check committed-on-leader --max-states 20000")
+	if !strings.Contains(out, "kafka-1211-broken") || strings.Contains(out, "check kafka-1211-broken") {
+		t.Errorf("the scenario is missing, or its command checks the original:\n%s", out)
+	}
+}
+
 // Some built-in specs have an initial state, which needs Kafka's script language.
 func TestUnresolvedBuiltinSpecsAreSkipped(t *testing.T) {
 	testtier.Long(t)
