@@ -4,10 +4,8 @@
 package main
 
 import (
+	"mc/cmd/mc/internal/bundled"
 	"mc/run"
-	"mc/specs"
 )
 
-var shippedSpecs = run.Specs{Files: specs.Files, Dir: "specs"}
-
-func main() { run.Main(models(), shippedSpecs) }
+func main() { run.Main(bundled.Models(), bundled.Specs) }

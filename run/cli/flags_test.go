@@ -116,7 +116,7 @@ func kebab(name string) string {
 func stories(t *testing.T) string {
 	t.Helper()
 	var all strings.Builder
-	for _, pattern := range []string{"../../cmd/mc/testdata/*.txt", "../../cmd/mc/*_test.go", "../../docs/*.md", "../../docs/reference/*.md", "../../README.md"} {
+	for _, pattern := range []string{"../../cmd/mc/tests/testdata/*.txt", "../../cmd/mc/tests/*_test.go", "../../docs/*.md", "../../docs/reference/*.md", "../../README.md"} {
 		files, err := filepath.Glob(pattern)
 		if err != nil || len(files) == 0 {
 			t.Fatalf("%s: %d files, %v", pattern, len(files), err)

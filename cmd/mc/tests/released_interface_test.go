@@ -1,0 +1,80 @@
+package main
+
+import (
+	"bytes"
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"mc/cmd/mc/internal/scripttest"
+	"mc/internal/test/testtier"
+)
+
+// releasedMatches returns the fixtures of all releases that match pattern.
+func releasedMatches(t *testing.T, pattern string) []string {
+	t.Helper()
+	files, err := filepath.Glob("../../../internal/testdata/released/*/" + pattern)
+	if err != nil || len(files) == 0 {
+		t.Fatalf("no fixtures match %s: %v", pattern, err)
+	}
+	return files
+}
+
+// successfulOutput runs mc, requires exit code 0 and returns standard output.
+func successfulOutput(t *testing.T, args ...string) []byte {
+	t.Helper()
+	var stdout, stderr bytes.Buffer
+	if code := mc(args, &stdout, &stderr); code != 0 {
+		t.Fatalf("mc %q: exit code %d\n%s%s", args, code, &stdout, &stderr)
+	}
+	return stdout.Bytes()
+}
+
+func TestReleasedSpecsPass(t *testing.T) {
+	testtier.Long(t)
+	for _, file := range releasedMatches(t, "specs/*.yaml") {
+		t.Run(filepath.Base(file), func(t *testing.T) {
+			successfulOutput(t, "check", "-q", "--no-cache", "--timeout", "1h", "--workers", "1", file)
+		})
+	}
+}
+
+func TestReleasedJSONKeys(t *testing.T) {
+	for name, args := range map[string][]string{
+		"result.json":           {"check", "kip-101-data-loss", "--json", "--no-cache"},
+		"list-generations.json": {"list", "generations", "--json"},
+	} {
+		var current any
+		if err := json.Unmarshal(successfulOutput(t, args...), &current); err != nil {
+			t.Fatal(err)
+		}
+		for _, file := range releasedMatches(t, name) {
+			text, err := os.ReadFile(file)
+			if err != nil {
+				t.Fatal(err)
+			}
+			var old any
+			if err := json.Unmarshal(text, &old); err != nil {
+				t.Fatal(err)
+			}
+			for _, key := range scripttest.MissingKeys(old, current) {
+				t.Errorf("%s: the output no longer has %s", file, key)
+			}
+		}
+	}
+}
+
+// The trace in a result lists some constants under two names.
+func TestTraceWithFormerNamesReplays(t *testing.T) {
+	var result struct{ Trace json.RawMessage }
+	if err := json.Unmarshal(successfulOutput(t, "check", "kip-101-data-loss", "--json", "--no-cache"), &result); err != nil {
+		t.Fatal(err)
+	}
+	file := filepath.Join(t.TempDir(), "trace.json")
+	if err := os.WriteFile(file, result.Trace, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	successfulOutput(t, "replay", file)
+	successfulOutput(t, "replay", file, "--set", "drop_stale_responses=off")
+}

@@ -1,0 +1,116 @@
+package main
+
+import (
+	"bytes"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"mc/internal/test/testtier"
+	"mc/run/verdict"
+	"mc/term"
+)
+
+// resultText runs a command and checks its exit code and that its output matches the patterns.
+func resultText(t *testing.T, command string, code verdict.Code, patterns ...string) string {
+	t.Helper()
+	var out, errs bytes.Buffer
+	if got := mc(strings.Fields(command)[1:], &out, &errs); got != code {
+		t.Fatalf("%s: exit code %d, want %d\n%s", command, got, code, &errs)
+	}
+	for _, pattern := range patterns {
+		if !regexp.MustCompile(pattern).Match(out.Bytes()) {
+			t.Errorf("%s: no match for %s in\n%s", command, pattern, &out)
+		}
+	}
+	return out.String()
+}
+
+func TestResultTextFitsOneScreen(t *testing.T) {
+	t.Chdir(t.TempDir())
+	text := resultText(t, "mc check kip-101-data-loss", verdict.OK,
+		`^kip-101-data-loss: 2 of 2 invariants violated, as expected \(exit 0\)\n`, `FAILS \(9 steps\)  committed-on-leader`,
+		`\n  5  b2.*\n  6  b2 restarts`, `(?s)\n  7  .*<- cause.*\n  8  .*\n  9  .*<- violation`,
+		`Fixed by KIP-101: (?s:.*)\nSee the fix: mc replay kip-101-data-loss --as kip-101\n`)
+	resultText(t, "mc check kip-101-data-loss -v", verdict.OK, `r1@e0 is record r1, written in leader epoch 0`, `22,108 states generated, 8,442 distinct`)
+	if n := strings.Count(text, "\n"); n > 34 {
+		t.Errorf("%d lines, want at most 34:\n%s", n, text)
+	}
+	for line := range strings.SplitSeq(text, "\n") {
+		if term.Width(line) > 100 {
+			t.Errorf("wider than 100 columns: %s", line)
+		}
+	}
+	const cached = "mc check kip-101-data-loss --cache results"
+	first := resultText(t, cached, verdict.OK, `<- cause`)
+	before, after, _ := strings.Cut(regexp.QuoteMeta(first), "See the fix")
+	resultText(t, cached, verdict.OK, "^"+before+"Cached result.*\nSee the fix"+after)
+}
+
+func TestResultTextFixCommandRuns(t *testing.T) {
+	testtier.Long(t)
+	t.Chdir(t.TempDir())
+	for _, args := range []string{"kip-101-data-loss", "kip-101-data-loss -o saved.json", "kip-101-data-loss --set kills=1", "kip-279"} {
+		var out bytes.Buffer
+		code := mc(strings.Fields("check "+args), &out, &bytes.Buffer{})
+		fix := regexp.MustCompile(`Fixed by \S+: (?s:.*)\nSee the fix: (?:(mc check .*); )?(mc replay .*)`).FindStringSubmatch(out.String())
+		if fix == nil {
+			t.Fatalf("%s: no fix command in\n%s", args, &out)
+		}
+		if fix[1] != "" {
+			resultText(t, fix[1], code)
+		}
+		short := `^.* loses committed record r1\. With the same faults,\s.*\skeeps\sit`
+		if args == "kip-279" { // The fix disables the last step, so the replay must report the skip.
+			short = `(?s)11  [^\n]*\(skipped\).*No run with these faults violates StrongIsr`
+		}
+		resultText(t, fix[2], verdict.OK, short)
+		resultText(t, fix[2]+" -v", verdict.OK, short, `(?s)Steps:.*Final logs.*Final differences`)
+	}
+}
+
+func TestResultTextStatesLimits(t *testing.T) {
+	resultText(t, "mc check kip-101-data-loss --max-depth 4", verdict.Inconclusive,
+		`^\S+ incomplete, stopped by max-depth 4.*\(exit 3\)`, `Bounds: .* at most 1 record, `, `Not explored: `,
+		`Disabled actions: Elect`, `incomplete search`)
+}
+
+func TestTutorialSpecPassesBriefly(t *testing.T) {
+	testtier.Long(t)
+	page, err := os.ReadFile("../../../docs/ci.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("one-crash.yaml", regexp.MustCompile("(?s)name: one-crash\n[^`]*").Find(page), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	text := resultText(t, "mc check one-crash.yaml", verdict.OK, `^one-crash: 1 of 1 guarantee holds`, `1\sprocess\scrash`, `Not explored: power failures`,
+		`control without-kip-101: the check fails as required`, `\d known violations, such as ".*data loss`, `-v\slists\sthem`)
+	if n := strings.Count(text, "\n"); n > 20 {
+		t.Errorf("%d lines, want at most 20:\n%s", n, text)
+	}
+	resultText(t, "mc check one-crash.yaml -v", verdict.OK, `states hit this limit`, `\n    mc check --model kafka .*--check committed-on-leader\n`)
+}
+
+func TestPassNamesUncheckedLosses(t *testing.T) {
+	testtier.Long(t)
+	const (
+		check = "mc check -q --model kafka --set generation=kip-101 --set replicas=2 --set records=1 --set session_expirations=0 --check committed-on-leader"
+		one   = "the loss of acks=1 records before they are committed was not checked; to find it, check acked-one-lost"
+		zero  = "the loss of acks=0 records before they are committed was not checked"
+	)
+	for flags, want := range map[string][]string{
+		"":              nil,
+		" --set acks=1": {one + " with track_acks=with-hw"},
+		" --set acks=0": {zero},
+		" --set acks=any --set track_acks=with-hw": {one, zero},
+	} {
+		got := regexp.MustCompile(`the loss of acks.*`).FindAllString(resultText(t, check+flags, verdict.OK), -1)
+		if !slices.Equal(got, want) {
+			t.Errorf("%q: got the warnings %q, want %q", flags, got, want)
+		}
+	}
+}
