@@ -17,6 +17,7 @@ import (
 	"mc/explorer/internal/shards"
 	"mc/explorer/internal/sum"
 	"mc/internal/core"
+	"mc/internal/core/readonly"
 	"mc/model"
 )
 
@@ -207,7 +208,7 @@ func openSharded(s *search, dir string) *sharded {
 // NewShards makes a search of m in tasks, in a directory. Options.Dir and Resume have no
 // part in it; the store is the exact one.
 func NewShards[S comparable](m *model.Model[S], dir string, opt Options) (Shards, error) {
-	return NewShardsSystem(core.Of(m), dir, opt)
+	return NewShardsSystem(readonly.WatchUnlessBuiltIn(core.Of(m)), dir, opt)
 }
 
 // NewShardsSystem is NewShards for an untyped model. It is for mc's own packages.

@@ -22,7 +22,7 @@ import (
 
 // Check explores a model, and makes a subtest of each property. The subtest logs what its verdict
 // leaves out, such as a waiver. The test logs the actions that were never possible. It fails
-// if an action or a property modifies its input in one of the first 1,000 states.
+// if an action or a property modifies its input in one of its first 10,000 calls.
 func Check[S comparable](t *testing.T, m *model.Model[S], given ...Option) {
 	t.Helper()
 	check(t, withFieldNames(core.Of(m)), optionsOf(given))
@@ -38,9 +38,6 @@ func check(t *testing.T, m *core.System, o *options) {
 		}
 	}
 	ctx := beforeDeadline(t)
-	if err := readonly.Check(ctx, m, readonly.Search{Properties: names, MaxStates: o.explore.MaxStates, Timeout: o.explore.Timeout}); err != nil {
-		t.Fatalf("mctest: %v", err)
-	}
 	left := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return c.breaksAgain(t, name) })
 	var result *explorer.Result[core.State]
 	if len(c.known) == 0 || len(left) > 0 && !o.failFast {
@@ -77,7 +74,7 @@ func (c *checking) search(ctx context.Context, t *testing.T, names []string) *ex
 	o := c.o.explore
 	o.Check, o.StopAtFirst = names, o.StopAtFirst || c.o.failFast
 	o.SupersededBy = nil // Each property has a subtest, which needs its verdict.
-	r, err := explorer.CheckSystem(ctx, c.m, o)
+	r, err := explorer.CheckSystem(ctx, readonly.Watch(c.m), o)
 	if err != nil {
 		t.Fatalf("mctest: %v", err)
 	}

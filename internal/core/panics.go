@@ -64,11 +64,14 @@ func (g *Stepper) Guard(do func()) (err error) {
 	outer := g.activity
 	defer func() {
 		p := recover()
+		defect, isDefect := p.(*Error)
 		switch failure, failed := p.(*Failure); {
 		case p == nil:
 			return
 		case p == ErrAbandoned:
 			err = ErrAbandoned
+		case isDefect:
+			err = defect
 		case failed:
 			g.locate(failure)
 			err = failure

@@ -3,6 +3,7 @@ package main
 import (
 	"testing"
 
+	"mc/explorer"
 	"mc/internal/core"
 	"mc/internal/core/readonly"
 	"mc/run/registry"
@@ -17,11 +18,12 @@ func TestModelsDoNotModifyTheirInput(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		var search readonly.Search
+		sys.SetAbstraction(nil) // Watch leaves the actions of a model with reductions alone.
+		o := explorer.Options{Workers: 1, MaxStates: 1000, KeepGoing: true}
 		for _, p := range sys.Properties {
-			search.Properties = append(search.Properties, p.Name)
+			o.Check = append(o.Check, p.Name)
 		}
-		if err := readonly.Check(t.Context(), sys, search); err != nil {
+		if _, err := explorer.CheckSystem(t.Context(), readonly.Watch(sys), o); err != nil {
 			t.Error(err)
 		}
 	}

@@ -3,7 +3,6 @@ package readonly
 // This file exempts the built-in models, which their own tests examine.
 
 import (
-	"context"
 	"reflect"
 	"runtime"
 	"slices"
@@ -12,17 +11,21 @@ import (
 	"mc/internal/core"
 )
 
-// CheckUnlessBuiltIn is [Check], except that it skips a model to which no user has added Go code.
-func CheckUnlessBuiltIn(ctx context.Context, sys *core.System, search Search) error {
-	if sys == nil || sys.Source != nil || !hasUserCode(sys) {
-		return nil
+// WatchUnlessBuiltIn is [Watch], except that it returns a model unchanged if no user has added Go code to it.
+func WatchUnlessBuiltIn(sys *core.System) *core.System {
+	if sys == nil || sys.Source != nil || !hasUserSteps(sys) && !slices.ContainsFunc(sys.Properties, isUserProperty) {
+		return sys
 	}
-	return Check(ctx, sys, search)
+	return Watch(sys)
 }
 
-func hasUserCode(sys *core.System) bool {
-	isUserRule := func(r core.Rule) bool { return isForeign(r.Expand) }
-	return isForeign(sys.Within) || slices.ContainsFunc(sys.Rules, isUserRule) || slices.ContainsFunc(sys.Properties, isUserProperty)
+// hasBuiltInReductions reports whether sys has reductions that apply only while it keeps its own actions and constraint.
+func hasBuiltInReductions(sys *core.System) bool {
+	return (sys.Abstraction() != nil || sys.Cycles() != nil) && !hasUserSteps(sys)
+}
+
+func hasUserSteps(sys *core.System) bool {
+	return isForeign(sys.Within) || slices.ContainsFunc(sys.Rules, func(r core.Rule) bool { return isForeign(r.Expand) })
 }
 
 func isUserProperty(p core.Property) bool {

@@ -1,10 +1,14 @@
-package readonly
+package readonly_test
 
 import (
+	"errors"
+	"slices"
 	"strings"
 	"testing"
 
+	"mc/explorer"
 	"mc/internal/core"
+	"mc/internal/core/readonly"
 	"mc/model"
 )
 
@@ -23,15 +27,17 @@ func counter(writer string, at uint16) *core.System {
 	}
 	predicate := func(function string) func(*state) bool { return func(s *state) bool { return touch(function, s) } }
 	invariant := model.Invariant("safe", "", func(s *state) error { touch("State", s); return nil })
-	invariant.Premise = predicate("Premise")
+	invariant.Premise = func(s *state) bool { return touch("Premise", s) && s.Count > at }
+	fair := &model.Fairness[state]{Name: "fair", Conditions: []model.Condition[state]{model.Weak[state]("Count").While("on", predicate("When"))}}
 	invariant.Waived = func(s *state) string { touch("Waived", s); return "" }
 	return core.Of(&model.Model[state]{Name: "counter",
-		Init:   func(add func(state)) { add(state{}) },
-		Within: predicate("Within"),
+		Init:     func(add func(state)) { add(state{}) },
+		Within:   predicate("Within"),
+		Fairness: []*model.Fairness[state]{fair},
 		Rules: []model.Rule[state]{
 			{Name: "Stay", Expand: func(s *state, out *model.Steps[state]) { touch("guard", s) }},
 			{Name: "Count", Expand: func(s *state, out *model.Steps[state]) {
-				out.Step().Count++
+				out.Step().Count = (s.Count + 1) % (at + 2)
 				touch("effect", s)
 			}},
 		},
@@ -42,60 +48,110 @@ func counter(writer string, at uint16) *core.System {
 				touch("after", after)
 				return nil
 			}),
-			model.Goal("goal", "", predicate("Goal")),
+			model.Goal("goal", "", func(s *state) bool { return !touch("Goal", s) }),
 			model.ForEach("each", "", model.Response("one", "", predicate("From"), predicate("To"))).If(model.InfinitelyOften("often", predicate("At"))),
-			model.RecurringStep("again", "", func(before *state, _ model.Action, _ *state) bool { return touch("Taken", before) }),
+			model.RecurringStep("again", "", func(before *state, _ model.Action, _ *state) bool { return touch("Taken", before) }).Under(fair),
 		},
 	})
 }
 
-var everyProperty = Search{Properties: []string{"safe", "step", "goal", "each", "again"}}
+var everyProperty = []string{"safe", "step", "goal", "each", "again"}
+
+// search searches the watched model.
+func search(t *testing.T, sys *core.System, o explorer.Options) error {
+	o.Workers = max(1, o.Workers)
+	_, err := explorer.CheckSystem(t.Context(), readonly.Watch(sys), o)
+	return err
+}
+
+func wantWriter(t *testing.T, err error, name string) {
+	t.Helper()
+	want := name + " modifies its input state: s.Nodes[1].up changes from false to true; "
+	if defect, ok := errors.AsType[*explorer.ModelError](err); !ok || !strings.HasPrefix(defect.Detail, want) {
+		t.Errorf("got %v, want a ModelError that starts with %q", err, want)
+	}
+}
 
 func TestWriterIsNamed(t *testing.T) {
 	for writer, name := range map[string]string{
 		"guard": "action Stay", "effect": "action Count", "Within": "function Within",
 		"State": "property safe", "Premise": "property safe", "Waived": "property safe",
 		"before": "property step", "after": "property step", "Goal": "property goal",
-		"From": "property each", "To": "property each", "At": "property each", "Taken": "property again",
+		"From": "property each", "To": "property each", "At": "property each", "Taken": "property again", "When": "fairness fair",
 	} {
-		want := name + " modifies its input state: s.Nodes[1].up changes from false to true"
-		if err := Check(t.Context(), counter(writer, 900), everyProperty); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("%s: got %v, want %q", writer, err, want)
+		t.Run(writer, func(t *testing.T) {
+			wantWriter(t, search(t, counter(writer, 90), explorer.Options{Check: everyProperty, Workers: 2}), name)
+		})
+	}
+}
+
+func TestEverySearchNamesTheWriter(t *testing.T) {
+	for _, order := range explorer.Searches() {
+		t.Run(order.Name, func(t *testing.T) {
+			sys := counter("effect", 9)
+			sys.Promise = func(core.Ptr) int { return 0 }
+			wantWriter(t, search(t, sys, explorer.Options{Search: order.Name, Check: []string{"safe"}}), "action Count")
+		})
+	}
+}
+
+// Liveness properties are evaluated after the search has used up the watched calls of the actions.
+func TestEachFunctionHasItsWatchedCalls(t *testing.T) {
+	wantWriter(t, search(t, counter("effect", readonly.WatchedCalls-1), explorer.Options{}), "action Count")
+	large := counter("To", 5)
+	large.Rules[1].Expand = func(s core.Ptr, out *core.Steps) {
+		core.TypedSteps[state](out).Step().Count = (core.As[state](s).Count + 1) % (2 * readonly.WatchedCalls)
+	}
+	wantWriter(t, search(t, large, explorer.Options{Check: []string{"each"}}), "property each")
+}
+
+func TestWatchAddsNoCall(t *testing.T) {
+	for name, o := range map[string]explorer.Options{
+		"a violation": {Check: []string{"safe"}}, "a depth": {MaxDepth: 5}, "a number of states": {MaxStates: 10},
+		"a goal": {Check: []string{"goal"}}, "liveness": {Check: []string{"each"}}, "all states": {KeepGoing: true},
+	} {
+		var calls [2][]uint16
+		for i, wrap := range []func(*core.System) *core.System{func(sys *core.System) *core.System { return sys }, readonly.Watch} {
+			sys := counter("", 40)
+			sys.Rules[0].Expand = func(s core.Ptr, _ *core.Steps) { calls[i] = append(calls[i], core.As[state](s).Count) }
+			sys.Properties[0].State = func(s core.Ptr) error {
+				return map[uint16]error{20: errors.New("unsafe")}[core.As[state](s).Count]
+			}
+			o.Workers = 1
+			if _, err := explorer.CheckSystem(t.Context(), wrap(sys), o); err != nil {
+				t.Fatalf("%s: %v", name, err)
+			}
+		}
+		if len(calls[0]) == 0 || !slices.Equal(calls[0], calls[1]) {
+			t.Errorf("%s: the search expands %v, but the watched search expands %v", name, calls[0], calls[1])
 		}
 	}
 }
 
-func TestCheckKeepsToItsSearch(t *testing.T) {
-	endless, panics := counter("", 0), counter("", 0)
-	endless.Init = func(add func(core.Ptr)) {
-		for s := (state{}); ; s.Count++ {
-			add(core.PtrOf(&s))
-		}
+func TestWatchKeepsTheReductions(t *testing.T) {
+	sys := counter("", 0)
+	sys.SetAbstraction(&core.Abstraction{Rule: func(_ string, expand func(core.Ptr, *core.Steps)) func(core.Ptr, *core.Steps) { return expand }})
+	core.MarkReducible(&sys.Properties[0])
+	core.SetReading(&sys.Properties[1], core.Reading{Details: 4})
+	watched := readonly.Watch(sys)
+	if watched.Abstract([]*core.Property{&watched.Properties[0]}) == nil {
+		t.Error("the watched model has no abstraction")
 	}
-	panics.Rules[0].Expand = func(core.Ptr, *core.Steps) { panic("the search reports this") }
-	for name, err := range map[string]error{
-		"a correct model":        Check(t.Context(), counter("", 0), everyProperty),
-		"endless initial states": Check(t.Context(), endless, everyProperty),
-		"a panic":                Check(t.Context(), panics, everyProperty),
-		"an unselected property": Check(t.Context(), counter("Goal", 1), Search{}),
-		"a state beyond a limit": Check(t.Context(), counter("effect", 10), Search{MaxStates: 10}),
-	} {
-		if err != nil {
-			t.Errorf("%s: %v", name, err)
-		}
+	if r := core.ReadingOf(&watched.Properties[1]); r == nil || r.Details != 4 {
+		t.Errorf("the watched property has the reading %v", r)
 	}
 }
 
 func TestOnlyBuiltInModelsAreExempt(t *testing.T) {
 	sys := counter("effect", 1) // This test is a part of mc's module.
-	if err := CheckUnlessBuiltIn(t.Context(), sys, Search{}); err != nil {
-		t.Errorf("a built-in model was checked: %v", err)
+	if readonly.WatchUnlessBuiltIn(sys) != sys {
+		t.Error("a built-in model is watched")
 	}
 	sys.Properties[0].Family = core.UserFamily
-	if CheckUnlessBuiltIn(t.Context(), sys, Search{}) == nil {
-		t.Error("a model with a user's invariant was not checked")
+	if readonly.WatchUnlessBuiltIn(sys) == sys {
+		t.Error("a model with a user's invariant is not watched")
 	}
-	if !isForeign(strings.ToUpper) {
+	if !readonly.IsForeign(strings.ToUpper) {
 		t.Error("a function of another module counts as built in")
 	}
 }

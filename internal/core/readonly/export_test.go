@@ -1,0 +1,5 @@
+package readonly
+
+const WatchedCalls = watchedCalls
+
+var IsForeign = isForeign
