@@ -175,7 +175,9 @@ func TestLookingKeepsTheAnswer(t *testing.T) {
 			s.reread()
 			s.edit(edit)
 			s.wantAnswer(edit)
-			s.browseHistory()
+			if edit != "reset" { // Back would undo it; see TestBackUndoesAReset.
+				s.browseHistory()
+			}
 			s.lookAround()
 			want := map[bool]string{true: "Correct", false: "Incorrect"}[s.isDone()]
 			used.paste(s.link())

@@ -1,46 +1,97 @@
-// The answer to an exercise. The page's address holds it, as clicked steps, numbers, constants or a typed file.
-import { addressOf, stateOf } from './address.js';
+// The answer to an exercise: clicked steps, numbers, constants or a typed file.
+//
+// Each answer is stored once, as a draft. An entry of the browser's history names a draft, and so
+// does the lesson. The address only mirrors the draft on screen, so that a link can carry it.
+// A link with another answer, Reset, and an edit of a correct answer each start a new draft.
+import { addressOf, emptyState, stateOf } from './address.js';
+
+let shownDraft = ''; // the key of the draft on screen
 
 // answerIn returns the parts of a screen's state that hold an answer.
 function answerIn({ steps = [], blanks = [], place = {}, yaml = '' }) {
   return { steps, blanks, place, yaml };
 }
 
-// currentAnswer reads the address.
+function encode(answer) {
+  return addressOf({ ...emptyState('lesson'), ...answerIn(answer) });
+}
+
+function answerOf(draft) {
+  return answerIn(stateOf(recall(draft)));
+}
+
+function newDraft(answer) {
+  const draft = `draft ${crypto.getRandomValues(new Uint32Array(2)).join('-')}`;
+  remember(draft, encode(answer));
+  return draft;
+}
+
+function keptDraft(exercise) {
+  return recall(`kept ${exercise.name}`);
+}
+
+// currentAnswer returns the answer on screen.
 export function currentAnswer() {
-  return answerIn(stateOf(location.hash));
+  return answerOf(shownDraft);
 }
 
-// writeAnswer replaces the whole answer in the address, and remembers it.
-export function writeAnswer(app, exercise, answer) {
-  app.state = { ...app.state, ...answerIn(answer) };
-  history.replaceState(history.state, '', addressOf(app.state));
-  bookmarkExercise(exercise);
-  app.redrawBar();
-}
-
-// visitExercise remembers the answer of a newly opened link. An entry of the browser's history
-// that was shown before can have an older answer, which must not replace the student's later work.
-export function visitExercise(app, exercise) {
-  if (!history.state?.wasShown || !recall(exercise.name)) bookmarkExercise(exercise);
-  history.replaceState({ wasShown: true }, '');
-  app.state = { ...app.state, ...lastAnswerTo(exercise) }; // The bar links to this state.
-  app.redrawBar();
-}
-
-// bookmarkExercise notes the address, so that the lesson's navigation can return to it, even after a reload.
-function bookmarkExercise(exercise) {
-  remember(exercise.name, location.hash);
-}
-
-// lastAnswerTo returns the answer in an exercise's bookmark.
+// lastAnswerTo returns the answer that the lesson keeps.
 export function lastAnswerTo(exercise) {
-  return answerIn(stateOf(recall(exercise.name)));
+  return answerOf(keptDraft(exercise));
+}
+
+// keepAnswer makes the lesson keep the answer on screen.
+export function keepAnswer(app, exercise) {
+  remember(`kept ${exercise.name}`, shownDraft);
+  linkBar(app, exercise);
+}
+
+// linkBar makes the bar's link to the lesson lead to the kept answer.
+function linkBar(app, exercise) {
+  if (history.state?.draft !== shownDraft) return; // The next page is loading.
+  app.state = { ...app.state, ...lastAnswerTo(exercise) };
+  app.redrawBar();
+}
+
+// showDraft attaches a draft to the current entry of the history.
+function showDraft(app, draft) {
+  shownDraft = draft;
+  history.replaceState({ draft }, '', addressOf({ ...app.state, ...currentAnswer() }));
+}
+
+// visitExercise shows the draft of the current entry of the history, or else the answer in its link.
+// A student may only pass an older entry, so its draft replaces later work only if it is correct.
+export function visitExercise(app, exercise) {
+  const isOlderEntry = Boolean(history.state?.draft && recall(history.state.draft));
+  showDraft(app, isOlderEntry ? history.state.draft : draftOfLink(exercise));
+  const hasWork = answerText(exercise, lastAnswerTo(exercise)) !== exercise.start;
+  if (isOlderEntry && hasWork && !isSolved(exercise)) linkBar(app, exercise);
+  else keepAnswer(app, exercise);
+}
+
+function draftOfLink(exercise) {
+  const linked = stateOf(location.hash);
+  return recall(keptDraft(exercise)) === encode(linked) ? keptDraft(exercise) : newDraft(linked);
+}
+
+// writeAnswer replaces the whole answer on screen.
+export function writeAnswer(app, exercise, answer) {
+  const draft = isSolved(exercise) ? newDraft(answer) : shownDraft;
+  remember(draft, encode(answer));
+  showDraft(app, draft);
+  keepAnswer(app, exercise);
+}
+
+// resetAnswer starts an empty draft. The earlier entries of the history keep the former one.
+export function resetAnswer(app, exercise) {
+  showDraft(app, newDraft({}));
+  keepAnswer(app, exercise);
 }
 
 // acceptAnswer notes that the engine has found the current answer correct.
-export function acceptAnswer(exercise) {
+export function acceptAnswer(app, exercise) {
   remember(acceptanceKey(exercise, currentAnswer()), 'correct');
+  keepAnswer(app, exercise);
 }
 
 // isSolved reports whether the engine has found an answer correct.
@@ -52,23 +103,24 @@ function acceptanceKey(exercise, answer) {
   return `${exercise.name} ${answerText(exercise, answer)}`;
 }
 
-const remembered = new Map();
+// unstored has the texts that the browser has refused to store. A page from disk may have no storage.
+const unstored = new Map();
 
 // remember keeps a text until the browser's tab closes. Without storage, it keeps the text until a reload.
 function remember(key, text) {
-  remembered.set(key, text);
   try {
     sessionStorage.setItem(`mc-${key}`, text);
+    unstored.delete(key);
   } catch {
-    // A page from disk may have no storage.
+    unstored.set(key, text);
   }
 }
 
 function recall(key) {
   try {
-    return sessionStorage.getItem(`mc-${key}`) || remembered.get(key) || '';
+    return unstored.get(key) || sessionStorage.getItem(`mc-${key}`) || '';
   } catch {
-    return remembered.get(key) || '';
+    return '';
   }
 }
 

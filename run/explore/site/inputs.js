@@ -1,4 +1,4 @@
-// The picture and the form of each kind of exercise. An input reads the answer from the address,
+// The picture and the form of each kind of exercise. An input reads the answer on screen,
 // and passes a new answer to write. The page calls its optional update after each change.
 import { el, prose, show } from './dom.js';
 import { acceptAnswer, answerQuestion, currentAnswer, isSolved, startsWithSteps, stepsBlock, withTrace } from './answer.js';
@@ -27,7 +27,7 @@ function stepsInput(app, exercise, write) {
   }
 
   function advised(status) {
-    if (status === 'reached') acceptAnswer(exercise);
+    if (status === 'reached') acceptAnswer(app, exercise);
     drawControls();
   }
 
