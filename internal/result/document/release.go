@@ -19,7 +19,7 @@ type Survey struct {
 	Subject string `json:"-"` // the product and the release
 	Checked string `json:"-"` // names the invariants in a sentence
 
-	Caveats []string `json:"-"` // sentences on the guarantees that some searches do not check
+	Caveats []string `json:"-"` // sentences on the settings that the searches replace, and the guarantees that some omit
 	Seconds float64  `json:"-"`
 }
 

@@ -137,6 +137,13 @@ func TestListedFixesPassWithTheirPrerequisites(t *testing.T) {
 	shipped.run(t, check, verdict.OK)
 }
 
+func TestReplacedSettingIsNamed(t *testing.T) {
+	testtier.Long(t)
+	const check = "mc check -q --release 2.6 --check committed-on-leader --set isr_update=zk-cas"
+	mc := withSearches(t, `{faults: {power-failures: 1}, set: {session_expirations: "2"}}`)
+	mc.run(t, check, verdict.Safety, `finds no violation.* The fixes need isr_update=alter-partition, so these searches do not use your setting isr_update=zk-cas\.`)
+}
+
 func TestCellsDecideTheExitCodeOfAComparison(t *testing.T) {
 	testtier.Long(t)
 	const compare = "mc compare -q 3.5 --replicas 2 --records 1 --power-failures 1 --max-states 5000"
