@@ -52,6 +52,9 @@ func (s *Suite) resolveModule(spec *specfile.Spec) (registry.Entry, error) {
 	}
 	module, err := s.load(spec)
 	if err != nil {
+		return nil, explainTruncatedPredicate(spec, err)
+	}
+	if err := refuseTruncatedExpressions(spec, module); err != nil {
 		return nil, err
 	}
 	for _, warning := range module.Warnings() {
