@@ -24,6 +24,8 @@ type keeper struct {
 	held   *Spec              // nil after a release
 	recent weak.Pointer[Spec] // the latest copy, which its Systems keep alive
 	recipe *recipe            // nil until the first release
+
+	positions map[string]Position // set at the first release at the latest
 }
 
 // Get implements core.Keeper.
@@ -55,6 +57,16 @@ func (k *keeper) Hold() {
 	k.held, _ = k.current() // The next use reports the error.
 }
 
+// Definition implements core.Keeper.
+func (k *keeper) Definition(name string) (file string, line int) {
+	k.mutex.Lock()
+	defer k.mutex.Unlock()
+	if k.positions == nil {
+		k.positions = k.held.positions()
+	}
+	return k.positions[name].File, k.positions[name].Line
+}
+
 // Release implements core.Keeper.
 func (k *keeper) Release() { k.release((*Spec).dependsOnlyOnSources) }
 
@@ -68,7 +80,7 @@ func (k *keeper) release(isAllowed func(*Spec) bool) {
 		return
 	}
 	if k.recipe == nil {
-		k.recipe = k.held.newRecipe()
+		k.recipe, k.positions = k.held.newRecipe(), k.held.positions()
 	}
 	k.held, k.recent = nil, weak.Pointer[Spec]{}
 }
@@ -77,6 +89,13 @@ func (k *keeper) release(isAllowed func(*Spec) bool) {
 func (s *Spec) dependsOnlyOnSources() bool {
 	effects, _ := s.program.Uses()
 	return effects&^effect.Print == 0
+}
+
+// mustRepeatAssumptions reports whether another load has to evaluate the assumptions. They can set a register,
+// or evaluate a constant that would otherwise print during the search. No load repeats a command or a write.
+func (s *Spec) mustRepeatAssumptions() bool {
+	effects, _ := s.program.Uses()
+	return effects&(effect.Print|effect.Register) != 0 && effects&(effect.Write|effect.Run) == 0
 }
 
 // canReadDataAgain reports whether every data file is a regular file. A second read of a pipe could block.
@@ -95,21 +114,22 @@ type recipe struct {
 
 	loadTime           time.Duration
 	budget             *budget.Budget
+	repeatsAssumptions bool
 	skippedAssumptions []core.SourceWarning
 }
 
 func (s *Spec) newRecipe() *recipe {
 	r := &recipe{path: s.path, options: s.options, texts: map[string]unique.Handle[string]{},
-		loadTime: s.loadTime, budget: s.budget.Load(), skippedAssumptions: s.skippedAssumptions}
+		loadTime: s.loadTime, budget: s.budget.Load(), repeatsAssumptions: s.mustRepeatAssumptions(), skippedAssumptions: s.skippedAssumptions}
 	for path, file := range s.read {
 		r.texts[path] = unique.Make(file.Text)
 	}
 	return r
 }
 
-// load loads the specification again. It repeats neither the check of the assumptions nor any output or effect.
+// load loads the specification again. It prints nothing, writes no file and runs no command.
 func (r *recipe) load() (*Spec, error) {
-	s := &Spec{path: r.path, options: r.options, hasCheckedAssumptions: true, skippedAssumptions: r.skippedAssumptions}
+	s := &Spec{path: r.path, options: r.options, hasCheckedAssumptions: !r.repeatsAssumptions}
 	o := &s.options
 	o.Context, o.Runtime.AllowWrite, o.Runtime.AllowExec = nil, false, false
 	var loaded atomic.Bool
@@ -118,7 +138,7 @@ func (r *recipe) load() (*Spec, error) {
 	if err := s.load(r.readFile); err != nil {
 		return nil, err
 	}
-	s.loadTime = r.loadTime
+	s.loadTime, s.skippedAssumptions = r.loadTime, r.skippedAssumptions
 	s.budget.Store(r.budget)
 	return s, nil
 }

@@ -79,3 +79,46 @@ func TestSpecificationIsKeptIfItsDataCannotBeReadAgain(t *testing.T) {
 	}
 	runtime.KeepAlive(keeper)
 }
+
+func TestReloadedConstantPrintsOnce(t *testing.T) {
+	path := writeEffects(t, `VARIABLE x; N == Print("size", 3); ASSUME N > 0; Init == x = 0; Next == x' = (x + 1) % N`, "")
+	var printed []string
+	template := must(tla.Load(path, tla.Options{Print: func(text string) { printed = append(printed, text) }})).Template()
+	template.Keeper.Release()
+	if r := must(explorer.CheckSystem(t.Context(), must(template.New(nil)), explorer.Options{Workers: 1})); r.States.Distinct != 3 || len(printed) != 1 {
+		t.Errorf("got %d states and the output %q, want 3 states and one line", r.States.Distinct, printed)
+	}
+}
+
+const fairProcesses = `VARIABLE x; Init == x = 0; Step(p) == x < p /\ x' = x + 1; Next == \E p \in Procs : Step(p); ` +
+	`Spec == Init /\ [][Next]_x /\ \A p \in Procs : WF_x(Step(p)); Done == <>(x = 3)`
+
+func TestDiscardedSpecificationKeepsItsDefinitions(t *testing.T) {
+	for name, procs := range map[string]string{
+		"register": `ASSUME TLCSet(1, 3); Procs == 1..TLCGet(1); `,
+		"command":  `Procs == 1..(3 + IOExec(<<"go", "version">>).exitValue); `,
+	} {
+		path := writeEffects(t, procs+fairProcesses, "SPECIFICATION Spec PROPERTY Done")
+		spec := must(tla.Load(path, tla.Options{Runtime: tla.Runtime{AllowExec: true}}))
+		want, _ := spec.Position("Done")
+		keeper := spec.Template().Keeper
+		keeper.Discard()
+		if file, line := keeper.Definition("Done"); file != path || line != want.Line {
+			t.Errorf("%s: Done is at %s:%d, want %v", name, file, line, want)
+		}
+		if _, err := keeper.Get(); name == "register" && err != nil {
+			t.Errorf("the second load lacks the register: %v", err)
+		}
+	}
+}
+
+func TestPredicateHasNoPosition(t *testing.T) {
+	path := writeEffects(t, `Procs == 1..3; `+fairProcesses, "SPECIFICATION Spec PROPERTY Done")
+	spec := must(tla.Load(path, tla.Options{Invariants: []string{"x < 9"},
+		Predicates: []tla.Predicate{{Name: "never", Text: "x = 9"}, {Name: "settles", Text: "x = 3", EventuallyAlways: true}}}))
+	for name, want := range map[string]bool{"never": false, "settles": false, "x < 9": false, "Done": true, "Step": true, "deadlock": true} {
+		if at, found := spec.Position(name); found != want || found && at.File != path {
+			t.Errorf("%s: got %v, %t", name, at, found)
+		}
+	}
+}

@@ -25,6 +25,13 @@ func (noKeeper) Hold()             {}
 func (noKeeper) Release()          {}
 func (noKeeper) Discard()          {}
 
+func (noKeeper) Definition(string) (string, int) { return "", 0 }
+
+// Definitions returns [core.Keeper.Definition] of the target's specification.
+func (t *Target) Definitions() func(property string) (file string, line int) {
+	return keeperOf(t.Entry).Definition
+}
+
 // Keeper controls when the target's specification is in memory. It does nothing unless the request has Releases.
 func (t *Target) Keeper() core.Keeper {
 	if !t.releases {

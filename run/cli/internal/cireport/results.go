@@ -13,7 +13,6 @@ import (
 	"mc/report"
 	"mc/report/pipeline"
 	"mc/run/internal/load"
-	"mc/run/registry"
 	"mc/run/specfile"
 )
 
@@ -32,7 +31,7 @@ func NewResults(targets []load.Target) *Results {
 		r := pipeline.Result{Name: t.Spec.Name, File: filetree.Existing(t.Spec.File()), Skipped: true, Failed: "not run: mc exited before it reached this spec"}
 		r.Line = linesOf(t.Spec, nil)
 		if specfile.IsModule(t.Spec.Model) {
-			r.Definition = definitionsOf(t.Entry)
+			r.Definition = t.Definitions()
 		}
 		r.Log = t.Warnings
 		if results.index[t.Spec] = len(results.list); t.Fallback != nil {
@@ -41,17 +40,6 @@ func NewResults(targets []load.Target) *Results {
 		results.list = append(results.list, r)
 	}
 	return results
-}
-
-// definitionsOf returns the function Definition of a result. It does not keep the module in memory.
-func definitionsOf(entry registry.Entry) func(property string) (file string, line int) {
-	return func(property string) (string, int) {
-		var at tla.Position
-		if module := registry.Module(entry); module != nil {
-			at, _ = module.Position(property)
-		}
-		return at.File, at.Line
-	}
 }
 
 // OfLoadError returns a failure for each invalid spec, at the line of its error.
