@@ -7,10 +7,14 @@ package specs
 import (
 	"embed"
 	"io/fs"
+
+	"mc/internal/base/builtin"
 )
 
 // Files holds the specs and data files. A renamed spec can also be opened by its former path.
 var Files fs.FS = withFormerPaths{files}
+
+func init() { builtin.Shipped = Files }
 
 //go:embed *.yaml */*.yaml */*.yml help/*.json matrix/*.json tla/*.tla tla/*.cfg tla/*.json tla/*.ndjson released
 var files embed.FS

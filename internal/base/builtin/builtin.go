@@ -16,6 +16,9 @@ const prefix = "builtin:/"
 
 var mounted atomic.Pointer[fs.FS]
 
+// Shipped holds the files of package specs, if the program links that package. It never changes after initialization.
+var Shipped fs.FS
+
 // Mount makes files the program's embedded files.
 func Mount(files fs.FS) {
 	if files != nil {

@@ -11,6 +11,7 @@ import (
 	"slices"
 
 	"mc/internal/base/bounded"
+	"mc/internal/base/builtin"
 	"mc/run/internal/profiles"
 	"mc/run/registry"
 )
@@ -28,6 +29,9 @@ func Join(e registry.Entry, files fs.FS) registry.Entry {
 	}
 	return &wrapper{e, files}
 }
+
+// OrShipped joins mc's own files to an entry that has none. It serves package cure, whose functions receive no suite.
+func OrShipped(e registry.Entry) registry.Entry { return Join(e, builtin.Shipped) }
 
 // JoinAll is Join for every model of a program.
 func JoinAll(models registry.Models, files fs.FS) (joined registry.Models) {

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"mc/model"
+	"mc/run/internal/datafiles"
 	"mc/run/internal/names"
 	"mc/run/internal/predicates"
 	"mc/run/internal/tlaload"
@@ -72,7 +73,7 @@ func (r Rules) Compare(models registry.Models, f *traces.File) (*traces.Comparis
 
 // Model returns the name and the constants of the model that r makes of the model of f.
 func (r Rules) Model(models registry.Models, own registry.Entry, f *traces.File) (name string, set map[string]string, err error) {
-	changed, err := ChangeFor(r, models, own, f)
+	changed, err := ChangeFor(r, models, datafiles.OrShipped(own), f)
 	if err != nil {
 		return "", nil, err
 	}
@@ -115,7 +116,7 @@ func Owner(models registry.Models, f *traces.File) (registry.Entry, error) {
 		return nil, fmt.Errorf("%w; replay it with mc %s", err, f.MC)
 	}
 	f.Constants = constants
-	entry = entry.Starting(f.Init).Asking(predicates.Of(f))
+	entry = datafiles.OrShipped(entry).Starting(f.Init).Asking(predicates.Of(f))
 	restorePreset(entry, f)
 	words, err := entry.Vocabulary(f.Constants)
 	if err == nil && len(f.Without) > 0 {
