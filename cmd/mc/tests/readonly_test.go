@@ -19,7 +19,7 @@ func TestModelsDoNotModifyTheirInput(t *testing.T) {
 			t.Fatal(err)
 		}
 		sys.SetAbstraction(nil) // Watch leaves the actions of a model with reductions alone.
-		o := explorer.Options{Workers: 1, MaxStates: 1000, KeepGoing: true}
+		o := explorer.Options{Workers: 1, MaxStates: 1000, Continue: true}
 		for _, p := range sys.Properties {
 			o.Check = append(o.Check, p.Name)
 		}
