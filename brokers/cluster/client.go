@@ -140,12 +140,19 @@ func (x *clients) order(ctx context.Context, replicas []int) error {
 	return kerr.ErrorForCode(got.Topics[0].Partitions[0].ErrorCode)
 }
 
-// elect has the preferred leader elected. The request goes to the controller itself,
+// The election types of an ElectLeaders request.
+const (
+	preferredElection = 0
+	uncleanElection   = 1
+)
+
+// elect requests an election of the given type. The request goes to the controller itself,
 // which takes it, so that no broker has to pass it on.
-func (x *clients) elect(ctx context.Context) error {
+func (x *clients) elect(ctx context.Context, electionType int8) error {
 	ctx, stop := context.WithTimeout(ctx, 15*time.Second)
 	defer stop()
 	r := kmsg.NewPtrElectLeadersRequest()
+	r.ElectionType = electionType
 	t := kmsg.NewElectLeadersRequestTopic()
 	t.Topic, t.Partitions = topic, []int32{0}
 	r.Topics = append(r.Topics, t)
@@ -163,13 +170,16 @@ func (x *clients) elect(ctx context.Context) error {
 	return nil // it leads already
 }
 
-// minIsr changes the topic's min.insync.replicas.
-func (x *clients) minIsr(ctx context.Context, value string) error {
+// minIsr sets the topic's min.insync.replicas, or the cluster's default.
+func (x *clients) minIsr(ctx context.Context, value string, clusterWide bool) error {
 	ctx, stop := context.WithTimeout(ctx, 15*time.Second)
 	defer stop()
 	r := kmsg.NewPtrIncrementalAlterConfigsRequest()
 	t := kmsg.NewIncrementalAlterConfigsRequestResource()
 	t.ResourceType, t.ResourceName = kmsg.ConfigResourceTypeTopic, topic
+	if clusterWide {
+		t.ResourceType, t.ResourceName = kmsg.ConfigResourceTypeBroker, ""
+	}
 	setting := kmsg.NewIncrementalAlterConfigsRequestResourceConfig()
 	setting.Name, setting.Value = "min.insync.replicas", &value
 	t.Configs = append(t.Configs, setting)
@@ -179,6 +189,31 @@ func (x *clients) minIsr(ctx context.Context, value string) error {
 		return err
 	}
 	return kerr.ErrorForCode(answer.(*kmsg.IncrementalAlterConfigsResponse).Resources[0].ErrorCode)
+}
+
+// describe returns the partition's state in a broker's metadata, with the fields of kafka-topics.sh.
+func (x *clients) describe(ctx context.Context, n *node) (string, error) {
+	ctx, stop := context.WithTimeout(ctx, 15*time.Second)
+	defer stop()
+	r := kmsg.NewPtrDescribeTopicPartitionsRequest()
+	r.Topics = []kmsg.DescribeTopicPartitionsRequestTopic{{Topic: topic}}
+	answer, err := x.ask(ctx, n, r)
+	if err != nil { // A restart of the broker has closed the old connection.
+		answer, err = x.ask(ctx, n, r)
+	}
+	if err != nil {
+		return "", err
+	}
+	t := answer.(*kmsg.DescribeTopicPartitionsResponse).Topics[0]
+	if err := kerr.ErrorForCode(t.ErrorCode); err != nil {
+		return "", err
+	}
+	p, leader := t.Partitions[0], "none"
+	if p.LeaderID >= 0 {
+		leader = fmt.Sprint(p.LeaderID)
+	}
+	return fmt.Sprintf("Leader: %s Replicas: %s Isr: %s Elr: %s LastKnownElr: %s",
+		leader, bare(p.Replicas), bare(p.ISR), bare(p.EligibleLeaderReplicas), bare(p.LastKnownELR)), nil
 }
 
 // produce sends records to a broker in one batch, once, whether or not it leads, and

@@ -95,6 +95,20 @@ func TestSights(t *testing.T) {
 	}
 }
 
+func TestSightOfErasedELR(t *testing.T) {
+	for scope, want := range map[string]string{
+		"of topic t":    "leader=none isr=[] elr=[] lastKnownElr=[]",
+		"in all topics": "leader=none isr=[] elr=[] lastKnownElr=[]",
+		"of topic t2":   "leader=none isr=[] elr=[1,2] lastKnownElr=[1]",
+	} {
+		c := cold(t)
+		write(t, c.controller.log(), controllerLog+"23:17:09.000 INFO  ReplicationControlManager Removed ELRs from 1 partitions "+scope+". [x]\n")
+		if err := c.seen.look(); err != nil || c.seen.describe() != want {
+			t.Errorf("%s: got %s, %v; want %s", scope, c.seen.describe(), err, want)
+		}
+	}
+}
+
 // TestBatch holds what is sent to what the client library reads.
 func TestBatch(t *testing.T) {
 	raw := batch([]string{"one", "two", strings.Repeat("long", 100)})

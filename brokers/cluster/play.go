@@ -42,6 +42,9 @@ var operations = map[string]func(*course, context.Context, *driver.Step) (string
 	"await":   (*course).await,
 	"see":     (*course).see,
 	"pause":   (*course).pause,
+
+	"elect-unclean": (*course).electUnclean,
+	"describe":      (*course).describe,
 }
 
 // play takes the operations in turn.
@@ -247,7 +250,16 @@ func (x *course) prefer(ctx context.Context, s *driver.Step) (string, error) {
 	if err := x.clients.order(ctx, order); err != nil {
 		return "", err
 	}
-	return "", x.clients.elect(ctx)
+	return "", x.clients.elect(ctx, preferredElection)
+}
+
+// electUnclean requests an unclean election, which Kafka skips if the partition has a leader.
+func (x *course) electUnclean(ctx context.Context, _ *driver.Step) (string, error) {
+	return "", x.clients.elect(ctx, uncleanElection)
+}
+
+func (x *course) describe(ctx context.Context, s *driver.Step) (string, error) {
+	return x.clients.describe(ctx, x.brokers[s.Brokers[0]])
 }
 
 // remove takes a replica out of the assignment.
@@ -257,7 +269,7 @@ func (x *course) remove(ctx context.Context, s *driver.Step) (string, error) {
 }
 
 func (x *course) minIsr(ctx context.Context, s *driver.Step) (string, error) {
-	return "", x.clients.minIsr(ctx, s.Words[0])
+	return "", x.clients.minIsr(ctx, s.Words[0], s.Has("cluster"))
 }
 
 // consume reads what a broker gives to consumers; it was promised from then on.

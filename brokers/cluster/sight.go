@@ -69,7 +69,7 @@ func (s *sights) lines(path string, read func(line string)) error {
 	whole := strings.LastIndexByte(string(text), '\n') + 1
 	s.ends[path] += int64(whole)
 	for line := range strings.Lines(string(text[:whole])) {
-		if strings.Contains(line, "t-0") || strings.Contains(line, "Replayed") {
+		if strings.Contains(line, "t-0") || strings.Contains(line, "Replayed") || elrRemoved.MatchString(line) {
 			read(line)
 			if s.watch != nil {
 				s.watch()
@@ -84,6 +84,7 @@ var (
 	changed      = regexp.MustCompile(`Replayed partition change PartitionChangeRecord\(.* for topic t\b`)
 	fencing      = regexp.MustCompile(`Replayed BrokerRegistrationChangeRecord modifying the registration for broker (\d+):.*fenced=(-?1)`)
 	registering  = regexp.MustCompile(`Replayed .*RegisterBrokerRecord .*for broker (\d+): .*fenced=true`)
+	elrRemoved   = regexp.MustCompile(`Removed ELRs from [1-9]\d* partitions (of topic t\b|in all topics)`)
 	field        = regexp.MustCompile(`(isr|elr|eligibleLeaderReplicas|lastKnownElr|leader|leaderEpoch|partitionEpoch)=(\[[^]]*\]|-?\d+|null)`)
 )
 
@@ -96,6 +97,9 @@ func (s *sights) ofController(line string) {
 	case changed.MatchString(line):
 		s.version++
 		s.change(line)
+	case elrRemoved.MatchString(line):
+		s.version++
+		s.elr, s.lastKnown = nil, nil
 	}
 	if m := fencing.FindStringSubmatch(line); m != nil {
 		s.fenced[integer(m[1])] = m[2] == "1"
@@ -260,7 +264,7 @@ func (s *sights) describe() string {
 }
 
 // bare is [1,2].
-func bare(list []int) string { return strings.ReplaceAll(fmt.Sprint(list), " ", ",") }
+func bare[ID int | int32](list []ID) string { return strings.ReplaceAll(fmt.Sprint(list), " ", ",") }
 
 // now is what is seen of everybody, for whoever waits in vain.
 func (s *sights) now() string {

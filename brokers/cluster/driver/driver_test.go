@@ -19,6 +19,9 @@ await b1 hw=1 leo=1
 crash b1 keep=0
 order b3 b1 b2
 min-isr 1
+min-isr 2 cluster
+elect-unclean
+describe b2
 pause 1.2s
 see leader=none
 load stop
@@ -36,7 +39,7 @@ func TestRead(t *testing.T) {
 	}
 	want := []string{"produce b1 x async acks=all", "load rate=200 size=100 producers=8", "freeze b2 b3",
 		"await isr=b1 fenced=b2,b3 within=20s", "await b1 leo=1 hw=1", "crash b1 keep=0", "order b3 b1 b2", "min-isr 1",
-		"pause 1.2s", "see leader=none", "load stop"}
+		"min-isr 2 cluster", "elect-unclean", "describe b2", "pause 1.2s", "see leader=none", "load stop"}
 	if strings.Join(got, "\n") != strings.Join(want, "\n") {
 		t.Errorf("got\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
 	}
@@ -58,6 +61,8 @@ func TestReadRefuses(t *testing.T) {
 		"await b1 leader=b1":          "epoch, leo and hw are of a broker",
 		"await within=1s":             "await waits for nothing",
 		"await leader=c":              "is no broker",
+		"min-isr 2 topic":             "it is written min-isr 1 [cluster]",
+		"elect-unclean b1":            "it is written elect-unclean",
 		"pause long":                  "is no time",
 		"kill b1\nset min-isr=1":      "line 2: settings stand before the first operation",
 		"set min-isr=4\nset x=1":      "line 2: x=1: there is no such setting",

@@ -31,11 +31,14 @@ var verbs = map[string]verb{
 	"order":   {[2]int{1, 9}, [2]int{0, 0}, nil, "order b3 b1 b2"},
 	"prefer":  {[2]int{1, 1}, [2]int{0, 0}, nil, "prefer b3"},
 	"remove":  {[2]int{1, 1}, [2]int{0, 0}, nil, "remove b3"},
-	"min-isr": {[2]int{0, 0}, [2]int{1, 1}, nil, "min-isr 1"},
+	"min-isr": {[2]int{0, 0}, [2]int{1, 2}, nil, "min-isr 1 [cluster]"},
 	"consume": {[2]int{1, 1}, [2]int{0, 0}, nil, "consume b1"},
 	"await":   {[2]int{0, 1}, [2]int{0, 0}, append(sights[:], "within"), "await leader=b3 isr=b1,b2, or await b2 leo=1"},
 	"see":     {[2]int{0, 1}, [2]int{0, 0}, append(sights[:], "within"), "see leader=b1 fenced=b1"},
 	"pause":   {[2]int{0, 0}, [2]int{1, 1}, nil, "pause 1.2s"},
+
+	"elect-unclean": {[2]int{0, 0}, [2]int{0, 0}, nil, "elect-unclean"},
+	"describe":      {[2]int{1, 1}, [2]int{0, 0}, nil, "describe b3"},
 }
 
 // sights are what can be waited for: of the partition, and of a broker.
@@ -182,6 +185,9 @@ func (v verb) fits(s *Step) error {
 		_, err := duration(s.Words[0])
 		return err
 	case "min-isr":
+		if len(s.Words) == 2 && s.Words[1] != "cluster" {
+			return fmt.Errorf("it is written %s", v.doc)
+		}
 		_, err := number(s.Words[0], 1, 9)
 		return err
 	case "produce":
