@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # patch.sh NAME FIX[,FIX]: adds the release 4.4.0-NAME to the cache of the cluster and conform commands.
-# That release is Kafka 4.4.0 with a patched Partition class first on the class path.
+# That release is Kafka 4.4.0 with the patched classes first on the class path.
 set -euo pipefail
 if (($# != 2)) || [[ ! $1 =~ ^[a-z-]+$ ]]; then
 	echo "usage: bash patch.sh NAME FIX[,FIX], for example: bash patch.sh fixed stale-offsets,dropped-expansion" >&2

@@ -190,6 +190,8 @@ func grounds() (list []ground) {
 		{"generation": "kip-903", "records": "0", "fences": "1", "zk_mode_brokers": "on"},
 		// Logs slide.
 		{"generation": "kip-966", "records": "3", "max_leader_epoch": "0", "fences": "0"},
+		// Min ISR changes while the partition is offline.
+		{"generation": "4.1", "records": "0", "min_insync_replicas": "2", "fences": "2", "min_isr_changes": "1"},
 		// ISR and ELR are both empty.
 		{"generation": "kip-966", "records": "0", "max_leader_epoch": "5", "min_insync_replicas": "2", "fences": "2", "lossy_crashes": "2"},
 		{"generation": "kip-966", "records": "0", "max_leader_epoch": "5", "min_insync_replicas": "2", "fences": "2", "kills": "2",

@@ -142,7 +142,7 @@ func (k *Know) constantsOf(h *Harm, base map[string]string) map[string]string {
 
 // ruledOut says why a risk cannot occur under base with any faults, or returns an empty note.
 func (k *Know) ruledOut(h *Harm, base map[string]string) Note {
-	if h.Bug && !k.differs(base, h.Apart) {
+	if h.Bug && !k.differs(base, merged(h.Apart, h.Fix)) {
 		return Note{Why: "this release does not have the bug"}
 	}
 	return k.unmet(base, slices.DeleteFunc(slices.Clone(h.Needs), func(need string) bool {

@@ -128,7 +128,7 @@ func (s *search) newFinding(h *Harm) *Finding {
 	impact, impacts := cmp.Or(h.Impact, p.Impact), s.Entry.Impacts()
 	loss := impacts.Rank(impact) <= impacts.Rank(s.Lost)
 	return &Finding{Harm: h.Name, Title: h.Title, Impact: impact, Likely: h.Likely, Refs: h.Refs, Spec: h.Spec, Story: h.Story,
-		Shows: h.Shows, Runs: []Ran{}, Loss: loss, Bug: h.Bug, Origin: h.Origin, ByDesign: !loss && h.Likely == Always,
+		Shows: h.Shows, Runs: []Ran{}, Loss: loss, Bug: h.Bug, Origin: h.Origin, ByDesign: !loss && !h.Bug && h.Likely == Always,
 		Evidence: h.Evidence, EvidenceNote: h.EvidenceNote, harm: h, rank: impacts.Rank(impact)}
 }
 

@@ -89,8 +89,21 @@ unmodeled:
 recommended:
   - {set: {acks: all}, name: acks=all, says: the leader then responds only after every ISR member has the record}
   - {set: {unclean_elections: "0"}, name: unclean.leader.election.enable=false, says: the partition then stays offline until an ISR member returns}
-  - {set: {min_insync_replicas: "2"}, needs: [min_insync_replicas=1, "replicas>1"], name: min.insync.replicas=2, says: the leader then acknowledges a record only when two brokers have it}
-  - {set: {replicas: "3", min_insync_replicas: "2"}, needs: [replicas=1], name: replication.factor=3 with min.insync.replicas=2, says: existing topics need a partition reassignment to gain replicas}
+  - {set: {min_insync_replicas: "2"}, needs: [min_insync_replicas=1, "replicas>1", elr=off], name: min.insync.replicas=2, says: the leader then acknowledges a record only when two brokers have it}
+  - {set: {replicas: "3", min_insync_replicas: "2"}, needs: [replicas=1, elr=off], name: replication.factor=3 with min.insync.replicas=2, says: existing topics need a partition reassignment to gain replicas}
+  # With ELR, the change itself can cause min-isr-outage or min-isr-raised.
+  - set: {min_insync_replicas: "2"}
+    needs: [min_insync_replicas=1, "replicas>1", elr=on]
+    name: min.insync.replicas=2
+    says: >-
+      the leader then acknowledges a record only when two brokers have it. Make the change while all replicas are in sync,
+      because a partition that is offline during the change stays offline
+  - set: {replicas: "3", min_insync_replicas: "2"}
+    needs: [replicas=1, elr=on]
+    name: replication.factor=3 with min.insync.replicas=2
+    says: >-
+      existing topics need a partition reassignment to gain replicas. Change min.insync.replicas while all replicas are in
+      sync, because a partition that is offline during the change stays offline
   - {set: {elr: "on", recovery: last-leader}, within: ["4.0", 4.0-elr, "4.1", "4.3"], needs: [elr=off], name: eligible.leader.replicas.version=1, says: the controller can then elect a replica that left the ISR but has every committed record}
   - {set: {replicas: "3"}, needs: [replicas=2], name: replication.factor=3, says: existing topics need a partition reassignment to gain replicas}
 
@@ -108,6 +121,7 @@ conditions:
   acks=1: with acks=1
   acks=all: with acks=all
   unclean_elections: with unclean.leader.election.enable=true
+  unclean_elections=0: with unclean.leader.election.enable=false
   unclean_elections=1: with unclean.leader.election.enable=true
   unclean_setting_ignored=off: to clusters whose controller honors unclean.leader.election.enable
   elr=on: if eligible leader replicas (ELR) are enabled

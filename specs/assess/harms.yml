@@ -610,6 +610,31 @@
   shows:
     - "the leader logs 'Not increasing HWM because partition is under min ISR' (TRACE)"
 
+- name: min-isr-outage
+  title: Setting min.insync.replicas keeps an offline partition offline after every broker returns
+  goal: "leader = none and size(isr) = 0 and size(elr) = 0 and size(last_known) = 0"
+  impact: unavailable
+  bug: true
+  likely: always
+  needs: [elr=on, unclean_elections=0, min_isr_changes]
+  fix: {keep_last_known_leader: "on"}
+  set: {same_min_isr: "on"}
+  spec: min-isr-outage-progress-broken
+  evidence: cluster
+  evidence_note: Kafka 4.1.1 and 4.4.0
+  scenarios:
+    - isolate, drop b1, ChangeMinIsr 1
+  story: >-
+    Setting min.insync.replicas erases the eligible leader replicas (ELR) and the last known leader. An offline
+    partition then has no candidate, and only an unclean election ends the outage. That election chooses the first
+    running replica, so put a replica that has every record first in the assignment. To avoid the outage, set
+    min.insync.replicas only while every affected partition has a leader.
+  shows:
+    - "the controller logs 'Removed ELRs from N partitions' while OfflinePartitionsCount is above 0"
+    - "kafka-topics shows no leader and empty Isr, Elr and LastKnownElr fields"
+  remedies:
+    - {set: {keep_last_known_leader: "on"}, name: keep the last known leader, proposed: true, says: the controller should keep the last known leader of an offline partition}
+
 - name: offline
   title: "Partition offline: no eligible leader"
   property: partition-offline

@@ -15,7 +15,7 @@
           lesson-two-power-failures, producer-retry-broken, kafka-20716-broken]
 - name: findings
   title: Bugs found by mc
-  specs: [reelected-leader-stale-offsets, late-metadata-update, min-isr-raised, hw-stall]
+  specs: [reelected-leader-stale-offsets, late-metadata-update, min-isr-raised, min-isr-outage-progress-broken, hw-stall]
   series:
     - {suffix: -late-metadata, title: The bug of late-metadata-update in the scenario of another spec}
 - name: truncation

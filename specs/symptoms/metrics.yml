@@ -32,15 +32,20 @@ entries:
     by: the controller
     is: depends
     means: >-
-      A partition has no leader because none of the replicas that may safely lead it is available. The controller waits
-      until a replica that has every committed record comes back. Waiting does not lose records.
+      A partition has no leader because none of the replicas that may safely lead it is available. The controller
+      normally waits until a replica that has every committed record comes back. Waiting does not lose records. With
+      eligible leader replicas (ELR), setting min.insync.replicas during the outage erases every candidate, and waiting
+      then never ends the outage.
     releases: In all releases, a partition can stay offline if unclean leader election is disabled.
     next: >-
-      Run kafka-topics --describe and restart a broker that the output lists in the Isr or Elr field. If Isr and Elr are
-      both empty, restart a broker that is listed in the LastKnownElr field. Keep that broker's disk: if it returns empty
-      and is elected, the other replicas delete their records. An unclean election restores the partition
-      immediately but loses any records that the new leader lacks.
-    see: [offline-partition-waits-for-elr, last-leader-returns, jepsen-2013-fixed, unclean-election-by-default-fixed, kafka-19522-fixed]
+      Do not set min.insync.replicas now. Run kafka-topics --describe and restart a broker that the output lists in the
+      Isr or Elr field. If Isr and Elr are both empty, restart the broker in the LastKnownElr field. If the broker lost
+      power or its disk, first copy the other replicas' data, because they delete the records that the new leader lacks.
+      If all three fields are empty, only an unclean election ends the outage, and it also loses the records that the
+      new leader lacks. Find the replica with the highest last leader epoch and then the highest log end offset. Put it
+      first in the assignment with kafka-reassign-partitions.sh, because an unclean election takes the first running
+      replica. Then run kafka-leader-election.sh --election-type unclean.
+    see: [offline-partition-waits-for-elr, last-leader-returns, jepsen-2013-fixed, unclean-election-by-default-fixed, kafka-19522-fixed, min-isr-outage-progress-broken]
   - name: UnderMinIsrPartitionCount
     words: [UnderMinIsrPartitionCount, "UnderMinIsrPartitionCount > 0", under min ISR, below min ISR]
     by: a leader

@@ -81,9 +81,11 @@ entries:
       last leader, which may have lost unflushed records.
     releases: all
     next: >-
-      If all replicas lost power, first restart the broker that has the most records. To reduce the risk, spread
-      replicas across racks. If several racks can lose power together, also flush every write to disk with
-      flush.messages=1.
+      If all replicas lost power, copy their data first. The controller waits for the last leader, even if that broker
+      lost records, so the order of restarts does not protect them. To keep the most records, start only the replica
+      with the highest last leader epoch and then the highest log end offset. Elect it with kafka-leader-election.sh
+      --election-type unclean, and then start the others. To reduce the risk, spread replicas across racks. If several
+      racks can lose power together, also flush every write to disk with flush.messages=1.
     see: [LossyCrash, lossy_crashes, R24, two-power-failures, R36, fsync_each_write]
   - name: rolling restart
     words: [rolling restart, controlled shutdown, restart all brokers, clean restart]
@@ -241,5 +243,7 @@ entries:
       The partition can then be left without an ISR member that can lead. mc's model does not have this race.
     releases: The bug affects ZooKeeper mode, and was fixed in January 2019.
     left_out: the race of KAFKA-7837
-    next: Repair the leader's log directory. An unclean election of a follower can lose records.
+    next: >-
+      Repair the leader's log directory and keep its data. An empty directory, or an unclean election of a follower, can
+      lose records.
     see: [dir_failures]

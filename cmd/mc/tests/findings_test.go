@@ -19,6 +19,9 @@ func TestFindingsAndFixes(t *testing.T) {
 		{"late-metadata-update-in-3-5", "reapply_same_partition_epoch=off", "step 6 (learn b1)"},
 		{spec: "min-isr-raised-search"},
 		{spec: "min-isr-raised-fixed"},
+		{"min-isr-outage-remedy", "keep_last_known_leader=on", "step 13 (min-isr 1)"},
+		{spec: "min-isr-outage-progress-broken"},
+		{spec: "min-isr-outage-progress-fixed"},
 		{spec: "hw-stall"},
 	} {
 		t.Run(test.spec, func(t *testing.T) {

@@ -18,6 +18,17 @@ const (
 	causeLastKnownLeader = "Every replica in the ISR and the ELR crashed or lost its log, so the controller elected the last known leader. " +
 		"unclean.leader.election.enable=false does not prevent that election."
 	actionDisableUnclean = "Set unclean.leader.election.enable=false for the topic now. Otherwise the controller elects any running replica."
+
+	causeErasedELR = "min.insync.replicas was set while the partition was offline. That change erased the ELR and the last known leader, " +
+		"so only an unclean election can end the outage."
+	actionCopyBeforeRestart = "If a machine lost power, copy those data directories before any restart. " +
+		"The controller can elect a replica that lost unflushed records, and the others then delete their copies."
+	// A longer log of an earlier epoch can lack committed records.
+	bestLog         = "the highest last leader epoch and then the highest log end offset"
+	actionElectBest = "If the partition stays offline, choose the replica with " + bestLog + ". " + howToElect
+	// An unclean election takes no broker as an argument. It chooses the first running replica.
+	howToElect = "Put that broker first in the assignment with kafka-reassign-partitions.sh, and check that it is running. " +
+		"Then run kafka-leader-election.sh --election-type unclean."
 )
 
 // brokerName returns the subject of a sentence about a broker.
@@ -56,9 +67,21 @@ func actionPreserve(holders []int32) string {
 	return fmt.Sprintf("Preserve the disk of %s. Copy the data directory now, before a restart or an election truncates the logs in it.", brokerList(holders))
 }
 
-func actionElectHolder(short int32) string {
-	return fmt.Sprintf("Stop broker %d before you start another broker, so that the controller cannot elect it. Then start the replica with the longest log. "+
-		"If the partition stays offline, elect that replica with kafka-leader-election.sh --election-type unclean.", short)
+func actionStopShort(short []int32) string {
+	return fmt.Sprintf("Stop %s before you start another broker, so that the controller cannot elect a replica that lacks records. "+
+		"Then start the other replicas.", brokerList(short))
+}
+
+func actionElect(complete int32) string {
+	return fmt.Sprintf("Elect broker %d, which has every committed record. %s", complete, howToElect)
+}
+
+func actionElectIfComplete(likely int32) string {
+	return fmt.Sprintf("Elect the replica with %s, probably broker %d. %s", bestLog, likely, howToElect)
+}
+
+func actionRestartStranded(down []int32) string {
+	return fmt.Sprintf("Preserve the disk of %s, and restart with that data. The restart does not end the outage, so an election must follow.", brokerList(down))
 }
 
 func actionKeepOldDisk(o *opening) string {
@@ -94,4 +117,16 @@ func riskOfShortReplica(short int32, holders []int32) string {
 
 func riskOfUncleanElection(holders []int32) string {
 	return fmt.Sprintf("Only %s can have all committed records, and no such broker is running. An unclean election would discard the records that the new leader lacks.", brokerList(holders))
+}
+
+// riskOfStranding takes the replicas that lack committed records, and those that may lack some.
+func riskOfStranding(behind, doubtful []int32) string {
+	const election = "No replica is eligible, and an unclean election chooses the first running replica in the assignment."
+	switch {
+	case len(behind) > 0:
+		return fmt.Sprintf("%s Electing %s would discard committed records.", election, brokerList(behind))
+	case len(doubtful) > 0:
+		return fmt.Sprintf("%s Electing %s could discard committed records.", election, brokerList(doubtful))
+	}
+	return election
 }

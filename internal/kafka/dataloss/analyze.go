@@ -16,7 +16,8 @@
 // Logs that end during an incident show neither observation yet. If no leader
 // is serving at the end, survivors.go compares the replicas' logs with the
 // highest high watermark. Records that no replica has are Lost. Records that
-// only a stopped or ineligible replica has are AtRisk.
+// only a stopped or ineligible replica has are AtRisk. Every replica is
+// ineligible after the controller has erased the ELR (stranded.go).
 //
 // Only a logged deletion ends the custody of a topic (deletion.go). A topic that
 // disappears without one is never cleared (lostmetadata.go), nor is a partition
@@ -102,6 +103,7 @@ func (in *input) analyze(ctx context.Context, read func(context.Context, logbund
 	}
 	r.readSettings()
 	r.readSettingHistory()
+	r.findErasures()
 	r.findSilentNodes()
 	r.describeInput()
 

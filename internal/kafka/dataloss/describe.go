@@ -33,6 +33,12 @@ func describeChange(e *Event) string {
 	switch {
 	case e.Kind == kafkalog.MetadataEmpty:
 		return "The controller starts with an empty metadata log."
+	case e.Kind == kafkalog.ELRCleared && e.Topic == "":
+		return "The controller erases every ELR, because the cluster's min.insync.replicas was set."
+	case e.Kind == kafkalog.ELRCleared:
+		return "The controller erases the topic's ELRs, because its min.insync.replicas was set."
+	case e.Kind == kafkalog.ConfigReplaced:
+		return "The node applies a change of min.insync.replicas."
 	case e.Kind == kafkalog.PartitionCreated, e.Kind == kafkalog.PartitionState && e.ISR != nil:
 		return fmt.Sprintf("The controller lists the ISR as %s.", isrText(e.ISR))
 	case e.Kind != kafkalog.PartitionChanged && e.Kind != kafkalog.UncleanElection:
@@ -116,6 +122,9 @@ func describeReplica(e *Event) string {
 	case kafkalog.LogDirFailed:
 		return "stops serving the logs in the failed directory " + e.Dir
 	case kafkalog.StayFollower:
+		if e.Leader == kafkalog.NoLeader {
+			return "sees no leader, and the ELR is " + isrText(e.ELR)
+		}
 		return fmt.Sprintf("follows broker %d in epoch %d", e.Leader, e.LeaderEpoch)
 	case kafkalog.LogCreated:
 		return "starts with an empty log"

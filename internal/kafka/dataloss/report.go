@@ -52,6 +52,8 @@ type Report struct {
 	// minISRChanges lists the changes of min.insync.replicas, by topic. The empty
 	// name stands for the brokers' default.
 	minISRChanges map[string][]minISRChange
+	// erasures lists the signs of a request to set min.insync.replicas, by topic and then by time.
+	erasures map[string][]*Event
 	// replaced lists the earlier values of the compactionSettings, by time.
 	history map[scope][]settingMessage
 	// clusterStopped reports that the logs end with a shutdown of all nodes.

@@ -263,11 +263,14 @@ func (o *outage) assess() {
 	eligible := o.where(func(s survivor) bool { return s.eligible })
 	short := o.where(func(s survivor) bool { return s.eligible && o.lacks(s) })
 	intact := slices.ContainsFunc(o.copies, o.intact)
-	if len(short) == 0 && o.report.clusterStopped {
+	erasure := o.erasure()
+	if len(short) == 0 && erasure == nil && o.report.clusterStopped {
 		return
 	}
-	p.Offline = o.offline
+	p.Offline = o.offline || erasure != nil
 	switch {
+	case erasure != nil:
+		o.assessStranded(erasure)
 	case len(short) > 0 && (o.offline || !intact):
 		o.assessShortReplicas(short)
 	case intact:
@@ -334,7 +337,10 @@ func (o *outage) assessShortReplicas(short []survivor) {
 	p.Risk = risk
 	p.preserve(risk.Holders)
 	p.addAction(actionPreserve(risk.Holders))
-	p.addAction(actionElectHolder(shortest.id))
+	// The controller can elect any short replica, so only the longest log may run.
+	inferior := slices.DeleteFunc(slices.Clone(short), func(s survivor) bool { return s.id != shortest.id && s.end >= longest })
+	p.addAction(actionStopShort(idsOf(inferior)))
+	p.addAction(actionElectBest)
 	p.addAction(actionKeepOldDisk(cause))
 }
 
@@ -351,6 +357,9 @@ func (o *outage) assessAbsentReplicas(eligible []survivor) {
 	p.Offline = p.Offline || !slices.ContainsFunc(eligible, func(s survivor) bool { return s.running })
 	p.preserve(ids)
 	p.addAction(actionRestart(ids))
+	if len(eligible) > 1 && slices.ContainsFunc(eligible, func(s survivor) bool { return !s.exact }) {
+		p.addAction(actionCopyBeforeRestart)
+	}
 	others := o.where(func(s survivor) bool { return !s.eligible })
 	if len(others) == 0 {
 		p.addGap(gapDown(ids))

@@ -70,7 +70,11 @@ func (t internalTopic) problems(release Release, settings map[string]Value, inhe
 	case factor.number() == 1:
 		loss("has one replica", factor.From, t.factor+"=3, and reassign the partitions if the topic exists")
 	case minISR.number() == 1 && (inherited || t.minISR != ""):
-		loss("accepts writes that only one broker has", minISR.From, minISRName+"=2")
+		change := minISRName + "=2"
+		if minISRName == MinISR && !release.Before(4, 0) { // With ELR, the change strands offline partitions.
+			change += " while no partition is offline"
+		}
+		loss("accepts writes that only one broker has", minISR.From, change)
 	}
 	if unclean := settings[Unclean]; inherited && t.minISR == "" && unclean.Text == "true" && factor.number() > 1 {
 		loss("allows unclean leader election", unclean.From, Unclean+"=false")

@@ -31,6 +31,7 @@ func TestUnmodelledOperations(t *testing.T) {
 	)
 	for _, c := range []struct{ want, metadata, log string }{
 		{"", batch(minIsr+`"2"`, `CLEAR_ELR "topicName":"t"`), ""},
+		{"", batch(`PARTITION_CHANGE "isr":[2],"eligibleLeaderReplicas":[3]`) + batch(`CLEAR_ELR "topicName":""`), ""},
 		{"", batch(`PARTITION_CHANGE "replicas":[3,1,2]`, `PARTITION_CHANGE "leader":3`), ""},
 		{"", batch(`BROKER_REGISTRATION_CHANGE "brokerId":1,"fenced":1`), appends + restart + follows},
 		{"before its session expires", "", appends + restart + follows},

@@ -32,6 +32,7 @@ type metadata struct {
 
 	static     config
 	settings   map[setting]string
+	sameMinIsr bool    // the controller cleared the ELR although min ISR kept its value
 	unclean    bool    // unclean election was enabled when the partition was created
 	initial    []int32 // brokers, as the records list them
 	assignment []int32 // the current replicas
@@ -109,7 +110,8 @@ func (m *metadata) decide(batch []record, at int64) {
 				all[n-1].after = m.at
 				continue
 			}
-			m.unsupported(m.file, r.line, "the ELR is cleared although the topic's min ISR stays the same")
+			// The request left the topic's value as it was.
+			d.kind, m.at.MinIsr, m.sameMinIsr = reconfigured, uint8(m.currentMinIsr()), true
 		}
 		if d.kind != changed && d.kind != reconfigured {
 			if d.broker = m.index(d.broker); d.broker < 0 {

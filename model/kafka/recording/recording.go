@@ -236,6 +236,9 @@ func (d *folder) bounds(r *evidence.Recording[kafka.State]) error {
 	if times[reconfigured] > 0 {
 		r.Set["min_isr_changes"] = n(times[reconfigured])
 	}
+	if d.meta.sameMinIsr {
+		r.Set["same_min_isr"] = "on"
+	}
 	if d.meta.unclean {
 		r.Set["unclean_elections"] = n(d.meta.epochs)
 	}

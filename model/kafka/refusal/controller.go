@@ -41,7 +41,7 @@ var _ = explain(map[string]reason{
 	},
 	"RemoveReplica": of(noRemoval),
 	"ChangeMinIsr": func(v *view, a model.Args) string {
-		if int(a[0]) == v.p.ControllerMinIsr(&v.s.Controller) {
+		if int(a[0]) == v.p.ControllerMinIsr(&v.s.Controller) && !v.p.SameMinIsr {
 			return v.nobodyWould("min.insync.replicas is %d already", a[0])
 		}
 		return ""

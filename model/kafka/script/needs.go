@@ -41,6 +41,7 @@ func Defaults(sc schedule.Script) map[string]string {
 	enable("reply_hw", "either", actions["FetchEarly"] > 0)
 	enable("reader", "on", actions["Poll"] > 0)
 	enable("partial_loss", "on", actions["PartialCrash"] > 0)
+	enable("same_min_isr", "on", actions["ChangeMinIsr"] > 0)
 	enable("reassignment", "process", slices.ContainsFunc(sc.Steps, isProcess))
 	enable("reassignment_requests", "any", slices.ContainsFunc(sc.Steps, namesTarget))
 	enable("next_leader", "in-order", slices.ContainsFunc(sc.Steps, namesTarget))

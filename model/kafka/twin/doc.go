@@ -52,7 +52,7 @@
 //   - Request failures: lost_isr_responses, retry_empties_isr, controller_errors,
 //     alter_partition_on_error, single_controller
 //   - Controller: fence_one_at_a_time, fence_min_isr_change, controller_failovers,
-//     deposed_controller_writes
+//     deposed_controller_writes, keep_last_known_leader, same_min_isr
 //   - Multi-step reassignment: reassignments, reassignment_requests, reassigned_by,
 //     reassignment_cancellations, reassignment_raises_epoch
 //   - Fetches from unassigned brokers: unassigned_fetch, fetcher_failures

@@ -12,3 +12,15 @@ func TestFencedMinIsrChange(t *testing.T) {
 		t.Error("ChangeMinIsr was never compared")
 	}
 }
+
+// TestMinIsrChangeWhileOffline compares changes, also to the current value, that reach an offline partition.
+func TestMinIsrChangeWhileOffline(t *testing.T) {
+	for _, keep := range []string{"off", "on"} {
+		r := run{name: "offline min ISR change", depth: 5, set: map[string]string{"generation": "4.1", "replicas": "2",
+			"min_insync_replicas": "2", "records": "0", "fences": "2", "unfences": "1", "lag_timeouts": "0", "min_isr_changes": "2",
+			"same_min_isr": "on", "keep_last_known_leader": keep}}
+		if r.compare(t).fired["ChangeMinIsr"] == 0 {
+			t.Error("ChangeMinIsr was never compared")
+		}
+	}
+}

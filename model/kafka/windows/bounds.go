@@ -26,7 +26,7 @@ func searchBounds(v *interval) map[string]string {
 		"records": strconv.Itoa(kafka.Capacity), "max_leader_epoch": strconv.Itoa(kafka.MaxLeaderEpoch),
 		"reassignments": strconv.Itoa(kafka.MaxBrokers), "cancels": strconv.Itoa(kafka.MaxBrokers),
 		"reassignment": "process", "reassignment_requests": "any", "next_leader": "any",
-		"acks": "any", "track_acks": "with-hw", "restart": "in-steps", "partial_loss": "on",
+		"acks": "any", "track_acks": "with-hw", "restart": "in-steps", "partial_loss": "on", "same_min_isr": "on",
 	}
 	for _, name := range boundOf {
 		if set[name] == "" {
@@ -53,6 +53,9 @@ func (s *search) traceBounds(actions []model.Action, last *kafka.State) map[stri
 		delete(set, "reassignment")
 		delete(set, "reassignment_requests")
 		delete(set, "initial_replicas")
+	}
+	if !taken["ChangeMinIsr"] {
+		delete(set, "same_min_isr")
 	}
 	if !taken["Start"] {
 		delete(set, "restart")

@@ -24,6 +24,7 @@ type cluster struct {
 	latest    func(topic, name string) (string, bool)
 	starts    map[int32][]dataloss.Event // CleanStart and UncleanStart, by time
 	changes   map[scope][]change         // by time
+	erasures  map[string][]time.Time     // when the controller erased the ELRs of a topic or, without a topic, of all
 }
 
 // scope is a dynamic setting of a topic or, without a topic, of the cluster.
@@ -36,7 +37,10 @@ type change struct {
 
 func newCluster(r *dataloss.Report) *cluster {
 	c := &cluster{release: r.Release, zooKeeper: r.ZooKeeper, since: r.Since, latest: r.Setting,
-		starts: map[int32][]dataloss.Event{}, changes: map[scope][]change{}}
+		starts: map[int32][]dataloss.Event{}, changes: map[scope][]change{}, erasures: map[string][]time.Time{}}
+	for _, e := range r.ELRErasures() {
+		c.erasures[e.Topic] = append(c.erasures[e.Topic], e.Time)
+	}
 	for _, e := range r.NodeEvents() {
 		switch e.Kind {
 		case kafkalog.CleanStart, kafkalog.UncleanStart:
@@ -88,6 +92,25 @@ func (c *cluster) setting(topic, name string, at time.Time) (value string, later
 	}
 	slices.SortStableFunc(later, func(a, b change) int { return a.time.Compare(b.time) })
 	return value, later
+}
+
+// withRepeats adds the requests between two times that erased a topic's ELR but kept its
+// min.insync.replicas. The value at the first time is initial, and changes are the later ones.
+func (c *cluster) withRepeats(topic, initial string, changes []change, from, to time.Time) []change {
+	const sameRequest = time.Second // Several nodes log each request.
+	for _, at := range slices.Concat(c.erasures[topic], c.erasures[""]) {
+		isListed := func(x change) bool { return x.time.Sub(at).Abs() < sameRequest }
+		if !at.After(from) || at.After(to) || slices.ContainsFunc(changes, isListed) {
+			continue
+		}
+		i := sort.Search(len(changes), func(i int) bool { return changes[i].time.After(at) })
+		repeat := change{at, initial}
+		if i > 0 {
+			repeat.value = changes[i-1].value
+		}
+		changes = slices.Insert(changes, i, repeat)
+	}
+	return changes
 }
 
 // positive parses a setting. It returns 0 unless the value is a positive number.

@@ -1,6 +1,7 @@
 package windows
 
 import (
+	"cmp"
 	"slices"
 
 	"mc/internal/kafka/kafkalog"
@@ -124,7 +125,8 @@ func (s *search) minISRMoves(from *node) {
 	}
 	next := s.scenario.minISRs[done]
 	due := next.dueAt(s.upcoming(from))
-	s.try(from, due, func(n *node) bool { return s.do(n, "ChangeMinIsr", min(positive(next.value), len(s.brokers))) })
+	value := cmp.Or(positive(next.value), s.protocol.ControllerMinIsr(&from.state.Controller))
+	s.try(from, due, func(n *node) bool { return s.do(n, "ChangeMinIsr", min(value, len(s.brokers))) })
 }
 
 // electionMoves make the upcoming leader available and elect it.

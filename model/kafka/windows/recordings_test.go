@@ -263,3 +263,24 @@ func TestStockClusters(t *testing.T) {
 		t.Errorf("partitions not found: %v", uses)
 	}
 }
+
+// On this cluster, setting the default min ISR to its current value erased every ELR. No broker crashed.
+func TestUnchangedMinISR(t *testing.T) {
+	testtier.Long(t)
+	const logs = "../../../internal/kafka/dataloss/testdata/min-isr-same-value-4.4.0.tar.gz"
+	report, err := dataloss.Analyze(t.Context(), []string{logs}, dataloss.Options{})
+	if err != nil || len(report.Partitions) != 4 {
+		t.Fatalf("got %+v, %v", report, err)
+	}
+	c, err := NewChecker(Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, p := range report.Partitions {
+		r := c.Check(t.Context(), report, p)
+		verifyTraces(t, r)
+		if set := r.Best().Constants; r.Verdict != Explained || set["min_isr_changes"] != "1" || set["kills"] != "0" {
+			t.Errorf("%s: %s with %v", p.Name(), describe(r), set)
+		}
+	}
+}

@@ -63,7 +63,8 @@ func (x change) dueAt(m *metadata) bool { return !x.time.After(m.source.Time.Add
 func (c *Checker) minISR(topic string, v *interval) (int, []change) {
 	value, changes := c.cluster.setting(topic, minISRSetting, v.start())
 	changes = slices.DeleteFunc(changes, func(x change) bool { return x.time.After(v.end()) || positive(x.value) == 0 })
-	return positive(cmp.Or(c.options.Set["min_insync_replicas"], value)), changes
+	value = cmp.Or(c.options.Set["min_insync_replicas"], value)
+	return positive(value), c.cluster.withRepeats(topic, value, changes, v.start(), v.end().Add(settingsDelay))
 }
 
 // scenarios lists the scenarios of an interval, the most likely first.

@@ -37,6 +37,14 @@ var Options = declare(model.OfScenario, []Entry{
 		Default: "kept",
 	},
 	{
+		Name: "same_min_isr",
+		Doc: "An operator can set min.insync.replicas to its current value. Kafka treats that request as a change if it " +
+			"sets the cluster's default, or if it adds a topic override.",
+		Field:   onOff(func(p *config) *bool { return &p.SameMinIsr }),
+		Default: "off",
+		Needs:   []string{"min_isr_changes"},
+	},
+	{
 		Name: StateReduction,
 		Doc: "Lets a search merge states that differ only in details that its properties cannot observe. The verdicts and the " +
 			"lengths of counterexamples stay the same, and only the number of states falls. mc ignores this constant where " +

@@ -173,6 +173,15 @@ func (p *Narrator) RejectionByDeposedController(args model.Args, _, _ *protocol.
 }
 
 func (p *Narrator) MinIsrChange(args model.Args, before, after *protocol.State) model.Story {
-	return model.Story{Title: fmt.Sprintf("min.insync.replicas becomes %d", args[0]),
-		Words: fmt.Sprintf("An operator sets min.insync.replicas to %d.", args[0]) + partitionSentences(before, after)}
+	story := model.Story{Title: fmt.Sprintf("min.insync.replicas becomes %d", args[0]),
+		Words: fmt.Sprintf("An operator sets min.insync.replicas to %d.", args[0])}
+	if int(args[0]) == p.ControllerMinIsr(&before.Controller) {
+		story.Title = fmt.Sprintf("min.insync.replicas is set to %d again", args[0])
+		story.Words = fmt.Sprintf("An operator sets min.insync.replicas to its current value, %d.", args[0])
+	}
+	story.Words += partitionSentences(before, after)
+	if c := &after.Controller; before.Controller.LastKnown != 0 && c.LastKnown == 0 && c.Leader == protocol.NoBroker {
+		story.Words += " The controller also forgets which broker led last, so only an unclean election can end the outage."
+	}
+	return story
 }

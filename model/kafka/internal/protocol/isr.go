@@ -229,13 +229,16 @@ func (p *Protocol) ControllerMinIsr(c *Controller) int {
 	return p.MinIsr
 }
 
-// ChangeMinIsr has an operator change min.insync.replicas. The controller clears the ELR.
+// ChangeMinIsr has an operator change min.insync.replicas. The controller clears the ELR
+// and the last known leader, so an offline partition then needs an unclean election.
+//
+// Kafka: ReplicationControlManager.removeTopicElrs.
 func (p *Protocol) ChangeMinIsr(s *State, out *Steps) {
 	if p.bounds.MinIsrChanges.blocks(s.Used.MinIsrChanges, out) {
 		return
 	}
 	for minIsr := 1; minIsr <= p.Brokers; minIsr++ {
-		if minIsr == p.ControllerMinIsr(&s.Controller) {
+		if minIsr == p.ControllerMinIsr(&s.Controller) && !p.SameMinIsr {
 			continue
 		}
 		next := out.Step(uint8(minIsr))
@@ -244,7 +247,10 @@ func (p *Protocol) ChangeMinIsr(s *State, out *Steps) {
 		c.MinIsr = uint8(minIsr)
 		// FenceMinIsrChange is a proposed fix that always bumps the partition epoch.
 		if c.Elr|c.LastKnown != 0 || p.Elr && p.FenceMinIsrChange {
-			c.Elr, c.LastKnown = 0, 0
+			c.Elr = 0
+			if !p.KeepLastKnownLeader || c.Leader != NoBroker {
+				c.LastKnown = 0
+			}
 			p.bumpPartitionEpoch(next, s.Controller.metadata())
 		}
 	}

@@ -66,6 +66,8 @@ type Switches struct {
 	Recovery                   Recovery
 	LastKnownLeaderMustBeAlive bool // recovery does not elect a fenced broker (KAFKA-19522)
 	KeepLastKnownElr           bool // balanced recovery remembers its candidates until the ISR reaches min ISR
+	KeepLastKnownLeader        bool // proposed fix: a min ISR change keeps the last known leader of an offline partition
+	SameMinIsr                 bool // an operator can set min ISR to its current value
 	AggressiveAsksAll          bool // aggressive recovery does not wait for an empty ELR, and compares all active replicas
 	ReregRemovesIsr            bool // a restarted broker leaves the ISR and the ELR (KAFKA-18106)
 	CleanShutdownDetection     bool // but stays in the ELR after a clean shutdown (KAFKA-18635)

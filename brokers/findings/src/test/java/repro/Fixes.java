@@ -1,7 +1,9 @@
 package repro;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import javassist.CannotCompileException;
 import javassist.ClassPool;
 import javassist.CtClass;
@@ -10,38 +12,60 @@ import javassist.CtMethod;
 import javassist.expr.ExprEditor;
 import javassist.expr.MethodCall;
 import kafka.cluster.DelayedOperations;
+import org.apache.kafka.controller.ResultOrError;
+import org.apache.kafka.image.MetadataProvenance;
 
-/** Applies the proposed fixes to the bytecode of Kafka 4.4.0's published Partition class. */
+/** Applies the proposed fixes to the bytecode of Kafka 4.4.0's published classes. */
 public final class Fixes {
     private static boolean loaded;
 
     private Fixes() {}
 
-    /** Writes the class with the comma-separated fixes args[0] to the directory args[1]. */
+    /** Writes the classes with the comma-separated fixes args[0] to the directory args[1]. */
     public static void main(String[] args) throws Exception {
-        apply(args[0]).writeFile(args[1]);
+        for (CtClass patched : apply(args[0]).keySet()) {
+            patched.writeFile(args[1]);
+        }
     }
 
-    /** Loads the class with the fixes in the system property "fix", before any test uses Partition. */
+    /** Loads the classes with the fixes in the system property "fix", before any test uses them. */
     static void loadRequested() throws Exception {
         String names = System.getProperty("fix", "");
         if (!loaded && !names.isEmpty()) {
-            apply(names).toClass(DelayedOperations.class); // Any class of the same package will do.
+            for (var patched : apply(names).entrySet()) {
+                patched.getKey().toClass(patched.getValue());
+            }
             loaded = true;
         }
     }
 
-    private static CtClass apply(String names) throws Exception {
-        CtClass partition = ClassPool.getDefault().get("kafka.cluster.Partition");
+    /** Returns each patched class with another class of its package, which Javassist needs to load it. */
+    private static Map<CtClass, Class<?>> apply(String names) throws Exception {
+        ClassPool pool = ClassPool.getDefault();
+        CtClass partition = pool.get("kafka.cluster.Partition");
+        Map<CtClass, Class<?>> classes = new LinkedHashMap<>(Map.of(partition, DelayedOperations.class));
         for (String name : names.split(",", -1)) {
             switch (name) {
                 case "stale-offsets" -> resetFollowersInEveryEpoch(partition);
                 case "dropped-expansion" -> keepPendingIsrChange(partition);
+                case "min-isr-outage" -> {
+                    CtClass controller = pool.get("org.apache.kafka.controller.ReplicationControlManager");
+                    CtClass image = pool.get("org.apache.kafka.image.TopicDelta");
+                    keepLastKnownLeader(controller.getDeclaredMethod("removeTopicElrs"));
+                    keepLastKnownLeader(image.getDeclaredMethod("maybeClearElr"));
+                    classes.put(controller, ResultOrError.class);
+                    classes.put(image, MetadataProvenance.class);
+                }
                 default -> throw new IllegalArgumentException(
-                    "unknown fix \"" + name + "\"; the fixes are stale-offsets and dropped-expansion");
+                    "unknown fix \"" + name + "\"; the fixes are stale-offsets, dropped-expansion and min-isr-outage");
             }
         }
-        return partition;
+        return classes;
+    }
+
+    /** Makes a method that clears the ELR leave lastKnownElr unchanged if the partition has no leader. */
+    private static void keepLastKnownLeader(CtMethod clear) throws Exception {
+        replaceCall(clear, "merge", "{ if (!$0.hasLeader()) $1.setLastKnownElr(null); $_ = $proceed($$); }");
     }
 
     /** Makes makeLeader pass true as the argument isNewLeader of resetReplicaState. */
@@ -83,6 +107,7 @@ public final class Fixes {
             throw new IllegalStateException(
                 "found " + lines.size() + " calls of " + callee + ", not one; the fixes need Kafka 4.4.0");
         }
-        System.err.println("Patched the call of " + callee + " at Partition.scala:" + lines.get(0));
+        String file = method.getDeclaringClass().getClassFile2().getSourceFile();
+        System.err.println("Patched the call of " + callee + " at " + file + ":" + lines.get(0));
     }
 }

@@ -1,0 +1,93 @@
+package dataloss
+
+import (
+	"maps"
+	"regexp"
+	"strings"
+	"testing"
+	"testing/fstest"
+	"time"
+
+	"mc/internal/test/testtier"
+)
+
+func TestStrandedOnARealCluster(t *testing.T) {
+	testtier.Long(t)
+	all := unpack(t, "min-isr-outage-4.4.0.tar.gz")
+	maps.Copy(all, unpack(t, "min-isr-same-value-4.4.0.tar.gz"))
+	const stranded = "at risk, risk 1-1, preserve [1 2], offline"
+	for _, c := range []struct{ dir, topic, omitted, want, advice string }{
+		{"returned", "lowered", "", stranded, "Elect broker 1, which has every committed record"},
+		{"returned", "lowered", "Removed ELRs", stranded, "Elect broker 1"},
+		{"returned", "lowered", "Removed ELRs|Updating topic", stranded, "Elect broker 1"},
+		{"returned", "lowered", "Removed ELRs|Skipped the become", stranded, "Elect broker 1"},
+		{"returned", "control", "", "no loss seen", ""},
+		{"changed", "lowered", "", stranded, "The restart does not end the outage"},
+		{"changed", "control", "", stranded, "Do not replace the disk or force an unclean election"},
+		{"same-value", "overrides", "", "at risk, preserve [1 2], offline", "Elect broker 1"},
+		{"same-value", "single", "", "at risk, preserve [1], offline", "Elect broker 1"},
+		{"same-value", "online", "", "no loss seen", ""},
+	} {
+		files := maps.Clone(all)
+		if c.omitted != "" {
+			lines := regexp.MustCompile(`(?m)^.*(` + c.omitted + `).*\n`)
+			for name, f := range files {
+				if strings.HasPrefix(name, c.dir) {
+					files[name] = &fstest.MapFile{Data: lines.ReplaceAll(f.Data, nil)}
+				}
+			}
+		}
+		_, r := uncleared(t, files, c.dir)
+		for _, p := range r.Partitions {
+			if p.Topic != c.topic {
+				continue
+			}
+			isErased := c.topic != "control" && c.topic != "online"
+			if state(p) != c.want || !strings.Contains(strings.Join(p.Actions, " "), c.advice) || (p.Cause == causeErasedELR) != isErased {
+				t.Errorf("%+v: got %s; %q %q", c, state(p), p.Cause, p.Actions)
+			}
+		}
+	}
+}
+
+func TestOnlyAnErasureDuringTheOutageStrands(t *testing.T) {
+	const outage = "stop2 stop3 write stop1 "
+	for _, c := range []struct {
+		name, script string
+		stranded     bool
+	}{
+		{"during the outage", outage + "erase boot1", true},
+		{"for all topics", outage + "erase-all boot1", true},
+		{"before any broker returns", outage + "erase", true},
+		{"after crashes", "crash2 crash3 write crash1 erase", true},
+		{"after the leader lost its disk", outage + "erase wipe1 boot1", true},
+		{"before the outage", "erase " + outage + "boot1", false},
+		{"for another topic", outage + "erase-other boot1", false},
+		{"repeated by a starting controller", outage + "controller erase active boot1", false},
+		{"after the controller became active", outage + "controller active erase boot1", true},
+		{"logged by a standby controller", outage + "controller wait erase boot1", true},
+	} {
+		sim := newCluster(style{life: true}).run(replicated)
+		lines := map[string]string{
+			"erase":       "[QuorumController id=9] Removed ELRs from 1 partitions of topic t.",
+			"erase-other": "[QuorumController id=9] Removed ELRs from 1 partitions of topic u.",
+			"erase-all":   "[QuorumController id=9] Removed ELRs from 1 partitions in all topics.",
+			"controller":  "[ControllerServer id=9] Starting controller",
+			"active":      "[QuorumController id=9] Becoming the active controller at epoch 2, next write offset 9.",
+		}
+		for step := range strings.FieldsSeq(c.script) {
+			switch {
+			case lines[step] != "":
+				sim.log(simController, "controller", "%s", lines[step])
+			case step == "wait":
+				sim.now = sim.now.Add(2 * time.Minute)
+			default:
+				sim.run(step)
+			}
+		}
+		_, p := sim.analyze(t)
+		if strings.Contains(p.Cause, causeErasedELR) != c.stranded || c.stranded && (p.Risk == nil || !p.Offline) {
+			t.Errorf("%s: got %s; %q %q", c.name, state(p), p.Cause, p.Actions)
+		}
+	}
+}
