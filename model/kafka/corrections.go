@@ -1,6 +1,9 @@
 package kafka
 
-import "slices"
+import (
+	"slices"
+	"unsafe"
+)
 
 // A divergentStep is a step that release c89cdd8 recorded and the model no longer
 // takes. If the action is not enabled, actual equals recorded.
@@ -128,6 +131,18 @@ func (p *Protocol) correction(rule string, before, recorded, actual *State) stri
 	for _, c := range corrections {
 		if c.explains(d) {
 			return c.text
+		}
+	}
+	return ""
+}
+
+// laterCorrection implements profile.Profile.Correction for the traces of releases up to 6e0eee69.
+func laterCorrection(before, recorded, actual unsafe.Pointer) string {
+	for b := range MaxBrokers {
+		was := &(*State)(before).Brokers[b]
+		isNotLonger := was.Response.Kind == OutOfRange && was.Response.End >= was.Log.End
+		if isNotLonger && (*State)(recorded).Brokers[b] != (*State)(actual).Brokers[b] {
+			return "after OFFSET_OUT_OF_RANGE, a follower truncates or halts only if its log is longer than the leader's"
 		}
 	}
 	return ""

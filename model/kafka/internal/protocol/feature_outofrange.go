@@ -36,12 +36,19 @@ func (p *Protocol) respondOutOfRange(leader, follower *Broker) bool {
 }
 
 func (p *Protocol) handleOutOfRange(s *State, f int, r *Response) {
-	switch {
-	case p.tracks.ListOffsets: // The leader rejects ListOffsets, so the follower fetches again.
+	if !p.tracks.ListOffsets { // Otherwise the leader rejects ListOffsets, so the follower fetches again.
+		p.truncateLongerLog(s, f, r.End)
+	}
+}
+
+// truncateLongerLog applies the leader's LEO to an out-of-range follower. A log that is not longer keeps its epoch cache.
+func (p *Protocol) truncateLongerLog(s *State, f int, leaderLEO Offset) {
+	switch follower := &s.Brokers[f]; {
+	case leaderLEO >= follower.Log.End:
 	case p.HaltsOutOfRange():
 		p.stopProcess(s, f)
-	default:
-		p.truncateTo(&s.Brokers[f], r.End)
+	case p.OutOfRange != OutOfRangeRetries:
+		p.truncateTo(follower, leaderLEO)
 	}
 }
 
@@ -65,14 +72,11 @@ func (p *Protocol) ListLeaderEndOffset(s *State, out *Steps) {
 		next := out.Step(uint8(f))
 		follower := &next.Brokers[f]
 		follower.Response = Response{}
-		switch leaderLEO := s.Brokers[follower.Leader.Index()].Log.End; {
-		case leaderLEO >= follower.Log.End:
+		leaderLEO := s.Brokers[follower.Leader.Index()].Log.End
+		if leaderLEO >= follower.Log.End {
 			follower.Response.Kind = ListOffsetsPending
-		case p.HaltsOutOfRange():
-			p.stopProcess(next, f)
-		case p.OutOfRange != OutOfRangeRetries:
-			p.truncateTo(follower, leaderLEO)
 		}
+		p.truncateLongerLog(next, f, leaderLEO)
 	}
 }
 
