@@ -30,6 +30,10 @@ type Loop struct {
 	Evidence []model.Evidence `json:"evidence,omitempty"`
 	// Longer says that a run with a stem as short may have a shorter loop.
 	Longer bool `json:"longer,omitempty"`
+
+	// Wants is what the violated property waits for. A trace that was read from a file
+	// has it only after a replay. It is for mc's own packages.
+	Wants []core.Want `json:"-"`
 }
 
 // Stays reports that nothing is taken any more.
@@ -83,7 +87,7 @@ func recordLasso(m *executor, lasso *core.Lasso, meta Meta) (*File, error) {
 		return nil, err
 	}
 	about.Witness = got.Why
-	f.Property, f.Loop.Evidence = about, got.Evidence
+	f.Property, f.Loop.Evidence, f.Loop.Wants = about, got.Evidence, core.WantsOf(p, lasso)
 	findReasons(m, &lasso.Path, f)
 	return f, nil
 }

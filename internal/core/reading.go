@@ -70,8 +70,10 @@ func (a *Abstraction) Observes(r Reading) bool {
 func SetReading(p *Property, r Reading) {
 	m := markOf(p)
 	m.reading = &r
-	*untyped.Reducible(p) = m
+	setMark(p, m)
 }
+
+func setMark(p *Property, m mark) { *untyped.Reducible(p) = m }
 
 // ReadingOf returns the declaration of [SetReading], or nil.
 func ReadingOf(p *Property) *Reading { return markOf(p).reading }
@@ -81,6 +83,7 @@ type mark struct {
 	predicates any // the functions for which the declarations are valid
 	reducible  bool
 	reading    *Reading // nil unless the property is a user's predicate or a liveness property
+	wants      func(Ptr) []Want
 }
 
 func markOf(p *Property) mark {

@@ -62,7 +62,7 @@ func firstFreeUse(n *node, name string) *node {
 }
 
 // persistence returns the property of a progress claim. It assumes the model's first fairness, if there is one.
-func persistence(q Question, p *Predicate, fairness []*core.Fairness) core.Property {
+func persistence(q Question, p *Predicate, v *Vocabulary, fairness []*core.Fairness) core.Property {
 	out := core.Property{Name: q.Name, Family: core.UserFamily, Asked: q.Text, Kind: model.EventuallyAlways, Needs: p.needs,
 		Doc: fmt.Sprintf("This predicate becomes true and stays true: %s.", q.Text)}
 	out.To = func(s core.Ptr) bool { return p.In(State(s), 0) }
@@ -70,6 +70,7 @@ func persistence(q Question, p *Predicate, fairness []*core.Fairness) core.Prope
 	if len(fairness) > 0 {
 		out.Fair = fairness[0]
 	}
+	core.SetWants(&out, func(s core.Ptr) []core.Want { return p.wants(v, State(s)) })
 	return out
 }
 

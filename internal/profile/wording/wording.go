@@ -46,7 +46,23 @@ type Row struct {
 type Stall struct {
 	Fact      string // what is true of a counterexample
 	Exemption string // the runs that satisfy the property without making progress; may be empty
+
+	Awaits Progress // selects the causes that concern the property
 }
+
+// Progress is a kind of progress of a replicated log.
+type Progress string
+
+// The kinds of progress.
+const (
+	Election    Progress = "election"    // the partition gets a working leader
+	Metadata    Progress = "metadata"    // a broker applies the controller's last change
+	ISRChange   Progress = "ISR change"  // a leader's pending change ends
+	Expansion   Progress = "expansion"   // a replica joins the ISR
+	Replication Progress = "replication" // a replica gets the leader's records
+	Commit      Progress = "commit"      // a high watermark advances
+	Stability   Progress = "stability"   // a cycle of decisions ends
+)
 
 // None is the vocabulary of every model that declares none.
 var None = new(Vocabulary)

@@ -46,27 +46,32 @@ const (
 // decision describes what a participant decided in one step.
 type decision struct {
 	Cause
-	blame blame
+	blame   blame
+	replica string // whom the decision concerns; "" if the model reports it
 }
 
 // Of returns the cause of a recorded or replayed counterexample.
 //
-// The first defect is the cause, because later decisions rely on it. Without a defect, a liveness
-// violation is explained by what is stuck. A safety violation is explained by the first
-// hazard, by the last fault, or else by the last step. No cause follows the step that removes
-// the last copy of a committed record, because no later decision can save that record.
+// A liveness violation is explained only by what blocks the progress that its property waits for; see wants.go.
+// For a safety violation, the first defect is the cause, because later decisions rely on it. Without a defect,
+// the cause is the first hazard, the last fault, or else the last step. No such cause follows the step that
+// removes the last copy of a committed record, because no later decision can save that record.
 func Of(f *traces.File) Cause {
 	if f.Verdict != model.Violated {
 		return Cause{}
 	}
 	t := read(f)
+	var all []decision
 	byBlame := map[blame][]Cause{}
 	for i := 1; i < f.States(); i++ {
 		for _, d := range t.decisions(i) {
 			if !f.Steps[d.Step-1].Aside {
-				byBlame[d.blame] = append(byBlame[d.blame], d.Cause)
+				all, byBlame[d.blame] = append(all, d), append(byBlame[d.blame], d.Cause)
 			}
 		}
+	}
+	if f.Loop != nil && t.tracksISR() {
+		return t.stallCause(all)
 	}
 	slices.SortStableFunc(byBlame[defect], func(a, b Cause) int { return a.Step - b.Step })
 	slices.Reverse(byBlame[fault])
@@ -83,8 +88,6 @@ func Of(f *traces.File) Cause {
 	switch {
 	case !t.tracksISR():
 		candidates = slices.Concat(candidates, lostRecords, byBlame[ordinary])
-	case f.Loop != nil:
-		candidates = slices.Concat(candidates, t.blockages(), byBlame[hazard], t.delays())
 	case f.Property.Name == model.DeadlockName:
 	case t.onlyLastStepMatters() && t.lowersHW(t.length()): // A leader without committed records has a lower HW.
 		candidates = append(slices.Concat(candidates, byBlame[hazard]), t.lastDecision())
@@ -115,6 +118,7 @@ func (t *trace) decisions(i int) []decision {
 	for _, kind := range kinds {
 		for _, name := range t.names {
 			if d := kind(i, name); d.Text != "" {
+				d.replica = name
 				all = append(all, d)
 			}
 		}
@@ -177,5 +181,5 @@ func (t *trace) lastDecision() Cause {
 }
 
 func decide(step int, rank blame, sentences ...string) decision {
-	return decision{Cause{step, paragraph(sentences...)}, rank}
+	return decision{Cause: Cause{step, paragraph(sentences...)}, blame: rank}
 }

@@ -4,38 +4,15 @@ package cause
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 
 	"mc/internal/base/english"
 	"mc/traces"
 )
 
-// blockages returns the exchanges that never complete. Each one stops the protocol by itself.
-func (t *trace) blockages() (all []Cause) {
-	for _, kind := range []func(replica string) Cause{t.staleMetadata, t.stuckISRChange, t.truncationLoop} {
-		for _, name := range t.names {
-			all = append(all, kind(name))
-		}
-	}
-	return all
-}
-
-// delays returns the remaining reasons for a lack of progress, the most specific first.
-func (t *trace) delays() (all []Cause) {
-	for i := t.file.Loop.To + 1; i <= t.length(); i++ {
-		for _, d := range t.decisions(i) {
-			all = append(all, d.Cause)
-		}
-	}
-	all = append(all, t.missingLeader(), t.stuckHW())
-	for _, name := range t.names {
-		// The fairness of a module need not make a broker return, so the others must do without it.
-		if t.file.Source == nil || !t.staysAway(name) {
-			all = append(all, t.outsideISR(name))
-		}
-	}
-	return all
-}
+// silentFairness names the assumption under which followers outside the ISR may stop fetching.
+const silentFairness = "silent"
 
 // forever reports whether a condition is true in every state of the cycle.
 func (t *trace) forever(holds func(state) bool) bool {
@@ -117,7 +94,66 @@ func (t *trace) missingLeader() Cause {
 	case others != nil:
 		text += fmt.Sprintf(" Electing %s would be an unclean election.", english.List(others, "or"))
 	}
+	if step := t.lastStep(t.length(), erasesELR); step > t.since(isOffline) && waiting == nil {
+		before, after := t.states[step-1], t.states[step]
+		return Cause{step, fmt.Sprintf("The change of min ISR erases the %s of the offline partition. "+
+			"No broker in %s is available, so only an unclean election can end the outage.", erased(before, after), sets)}
+	}
 	return Cause{t.since(isOffline), text}
+}
+
+// erasesELR reports whether a step removes the candidates of the next election, although no broker restarts or is elected.
+func erasesELR(before, after state) bool {
+	isSameCluster := maps.EqualFunc(before.replicas, after.replicas, func(a, b replica) bool { return a.down == b.down && a.isRegistered() == b.isRegistered() })
+	return isSameCluster && before.leader == "" && after.leader == "" && erased(before, after) != ""
+}
+
+// erased names the controller's sets of candidates that a step empties, or returns "".
+func erased(before, after state) string {
+	var sets []string
+	if len(before.elr) > 0 && len(after.elr) == 0 {
+		sets = append(sets, "ELR "+before.elr.String())
+	}
+	if was := before.fields.set(lastKnownField); len(was) > 0 && len(after.fields.set(lastKnownField)) == 0 {
+		sets = append(sets, "last known ELR "+was.String())
+	}
+	return english.List(sets, "and the")
+}
+
+// electionWithout describes the election after which no leader has a record.
+func (t *trace) electionWithout(x record) Cause {
+	lacksRecord := func(s state) bool { return s.leader == "" || !s.replicas[s.leader].has(x) }
+	lost := t.since(lacksRecord)
+	for i := max(lost, 1); i <= t.length(); i++ {
+		before, after := t.states[i-1], t.states[i]
+		if after.leader != "" && after.leader != before.leader && lost > 0 {
+			return Cause{i, fmt.Sprintf("The controller elects %s, but %s.", after.leader, t.absenceClause(i, after.leader, x))}
+		}
+	}
+	return Cause{}
+}
+
+// absentLeader describes a leader that stays in office although it is down or fenced.
+func (t *trace) absentLeader() Cause {
+	name := t.end().leader
+	leads := func(s state) bool { return s.leader == name }
+	if name == "" || !t.forever(leads) || !t.staysAway(name) {
+		return Cause{}
+	}
+	isAbsent := func(s state) bool { return leads(s) && (s.replicas[name].down || s.fenced.has(name)) }
+	return Cause{t.since(isAbsent), fmt.Sprintf("%s stays the leader although it is down or fenced.", name)}
+}
+
+// silentFollower describes a follower that stops fetching, which one fairness assumption allows outside the ISR.
+func (t *trace) silentFollower(name string) Cause {
+	isOutside := func(s state) bool { return !s.isr.has(name) }
+	isIdle := func(s state) bool {
+		return isOutside(s) && s.replicas[name].fields[responseField] == t.end().replicas[name].fields[responseField]
+	}
+	if t.file.Source != nil || t.file.Loop.Fairness != silentFairness || !t.forever(isIdle) {
+		return Cause{}
+	}
+	return Cause{t.since(isOutside), fmt.Sprintf("%s leaves the ISR and then stops fetching, which this check's fairness assumption allows.", name)}
 }
 
 // staysAway reports whether a broker is down or fenced throughout the cycle.
@@ -179,11 +215,11 @@ func (t *trace) stuckHW() Cause {
 	}
 	for i := t.length(); i > step; i-- {
 		if reported := t.reported(i); reported != nil { // The model knows of a wait that the view does not show.
-			return Cause{i, paragraph(reported[0].Text, "No later event makes the leader recompute the HW.")}
+			return Cause{i, paragraph(reported[0].Text, "No later step of this trace makes the leader recompute the HW.")}
 		}
 	}
-	return Cause{step, fmt.Sprintf("%s, although every member of its maximal ISR %s has offset %d. %s does not advance the HW in this step, "+
-		"and no later event makes it do so.", stall, leader.maximalISR, leader.hw, leader.name)}
+	return Cause{step, fmt.Sprintf("%s, although every member of its maximal ISR %s has a LEO of at least %d. %s does not advance the HW in this step, "+
+		"and no later step of this trace makes it do so.", stall, leader.maximalISR, s.lowestLEO(leader.maximalISR), leader.name)}
 }
 
 // outsideISR describes a replica that never returns to the ISR.
@@ -211,7 +247,7 @@ func (t *trace) outsideISR(name string) Cause {
 		step = t.lastStepOf(leader.name, t.length(), func(before, after replica) bool { return after.hw > before.hw })
 	case recorded != unknown:
 		reason = fmt.Sprintf("although its fetch offset (%d) has reached %s's HW (%d)", recorded, leader.name, leader.hw)
-	case leader.showsRecordedLEO(name) && t.file.Source == nil && t.file.Loop.Stays():
+	case leader.showsRecordedLEO(name) && t.silentFollower(name).Text != "":
 		reason = "because it sends no fetch, which this check's fairness assumption allows"
 	case leader.showsRecordedLEO(name):
 		reason = "because it never completes a fetch from " + leader.name

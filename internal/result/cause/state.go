@@ -3,6 +3,7 @@ package cause
 // This file reads the state of a partition from a view.
 
 import (
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -16,6 +17,9 @@ const unknown = -1
 
 // responseField has the response that a follower has not handled yet.
 const responseField = "in flight"
+
+// lastKnownField has the brokers that the controller falls back on when the ISR and the ELR are empty.
+const lastKnownField = "last known"
 
 // fields has the values of a participant by name.
 type fields map[string]string
@@ -139,6 +143,15 @@ func (s state) reliesOn(name string) bool {
 func (s state) actingLeader() (replica, bool) {
 	leader := s.replicas[s.leader]
 	return leader, leader.leads && leader.epoch == s.epoch
+}
+
+// lowestLEO returns the lowest log end offset of some replicas.
+func (s state) lowestLEO(names set) int {
+	lowest := math.MaxInt
+	for _, name := range names {
+		lowest = min(lowest, s.replicas[name].leo())
+	}
+	return lowest
 }
 
 func (r replica) leo() int { return len(r.log) }
