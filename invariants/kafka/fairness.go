@@ -52,6 +52,9 @@ var (
 	gone      = while{"it is down or fenced", func(s *State, b int) bool {
 		return s.Brokers[b].Down() || s.Controller.Fenced.Has(b)
 	}}
+	unregistered = while{"it is down or has not registered", func(s *State, b int) bool {
+		return s.Brokers[b].Down() || s.Brokers[b].Boot == kafka.Starting
+	}}
 )
 
 // conditions are those of a set: who fetches, whether brokers return, and who is
@@ -62,7 +65,9 @@ func (f *fair) conditions(fetches while, returns bool, lags while) (list []condi
 			list = append(list, f.each(rule, w)...)
 		}
 	}
-	each(fetches, "Fetch", "FetchEarly", "Respond", "Lookup")
+	each(fetches, "Fetch", "FetchEarly")
+	list = append(list, f.responses(fetches)...)
+	each(fetches, "Lookup")
 	learns := always
 	if !returns {
 		learns = notFenced
@@ -72,7 +77,7 @@ func (f *fair) conditions(fetches while, returns bool, lags while) (list []condi
 	if returns {
 		each(always, "Unfence", "Restart", "Start", "Register")
 	}
-	each(always, "WriteMarker")
+	each(always, "WriteMarker", "EndMoves", "FinishRead")
 	if f.has("Poll") { // a reader fetches many times before it returns to the leader
 		each(always, "ReturnToLeader")
 		for b := range f.p.Brokers {
@@ -89,7 +94,11 @@ func (f *fair) conditions(fetches while, returns bool, lags while) (list []condi
 			list = append(list, model.Weak[State](rule))
 		}
 	}
-	each(down, "Fence")
+	if f.p.RestartInSteps {
+		each(unregistered, "Fence")
+	} else {
+		each(down, "Fence")
+	}
 	each(lags, "LagTimeout *")
 	return append(list, f.shrinks(lags)...)
 }
@@ -119,6 +128,20 @@ func (f *fair) each(rule string, w while) (list []condition) {
 			c = c.While(w.words, func(s *State) bool { return w.is(s, b) })
 		}
 		list = append(list, c)
+	}
+	return list
+}
+
+// responses are the conditions under which followers process responses. If a response leads to
+// a ListOffsets request, that request takes its place, so both steps serve one condition.
+func (f *fair) responses(w while) []condition {
+	list := f.each("Respond", w)
+	for b := range list {
+		for _, rule := range []string{"AskLatest", "AskEarliest", "AskEarliestLocal"} {
+			if f.has(rule) {
+				list[b].Steps = append(list[b].Steps, rule+" "+string(name(b)))
+			}
+		}
 	}
 	return list
 }

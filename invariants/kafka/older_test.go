@@ -117,6 +117,9 @@ func TestPremises(t *testing.T) {
 	}
 	for i := range m.Properties {
 		p := &m.Properties[i]
+		if p.Kind.Temporal() { // TestUntestedLivenessPropertyIsVacuous in specs tests those premises with searches.
+			continue
+		}
 		change := premises[p.Name]
 		if (change != nil) != (p.Premise != nil) {
 			t.Errorf("%s: has a premise: %v", p.Name, p.Premise != nil)

@@ -26,7 +26,7 @@ func asked(set, rule string, s *State, b int) bool {
 	case "Unfence", "Restart", "Start", "Register":
 		return set != "gone"
 	case "Fence":
-		return down
+		return down || s.Brokers[b].Boot == kafka.Starting
 	case "Shrink", "ProposeShrink", "LagTimeout":
 		return set == "silent" || down || fenced
 	case "SendExpand", "Stop", "AlterPartition", "AlterPartitionAnswer", "Resend", "AckCheck", "LateAlterPartition", "Poll", "ReturnToLeader", "WriteMarker":

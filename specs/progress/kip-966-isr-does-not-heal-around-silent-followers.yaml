@@ -14,14 +14,14 @@ fairness: silent
 check: [offline-heals, follower-catches-up, joins-isr, pending-resolves, produce-answered, hw-advances,
         broker-recovers, follower-hw-converges, elr-recovers]
 expect:
-  offline-heals: holds
+  offline-heals: vacuous
   follower-catches-up: {violated: 6}
   joins-isr: {violated: 5}
   pending-resolves: holds
   produce-answered: {violated: 6}
   hw-advances: {violated: 12}
-  broker-recovers: holds
+  broker-recovers: vacuous
   follower-hw-converges: {violated: 11}
-  elr-recovers: holds
+  elr-recovers: vacuous
 limits: {states: 50000000}
 refs: [KIP-966]

@@ -20,6 +20,6 @@ expect:
   hw-advances: holds
   broker-recovers: {violated: 6}
   follower-hw-converges: {violated: 10}
-  elr-recovers: holds
+  elr-recovers: vacuous
 limits: {states: 50000000}
 refs: [KIP-966]

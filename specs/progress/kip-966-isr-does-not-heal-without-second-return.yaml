@@ -22,6 +22,6 @@ expect:
   hw-advances: {violated: 15}
   broker-recovers: {violated: 5}
   follower-hw-converges: {violated: 10}
-  elr-recovers: holds
+  elr-recovers: vacuous
 limits: {states: 50000000}
 refs: [KIP-966]

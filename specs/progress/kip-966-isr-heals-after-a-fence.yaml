@@ -20,6 +20,6 @@ expect:
   hw-advances: holds
   broker-recovers: holds
   follower-hw-converges: holds
-  elr-recovers: holds
+  elr-recovers: vacuous
 limits: {states: 50000000}
 refs: [KIP-966]

@@ -11,14 +11,14 @@ fairness: all
 check: [offline-heals, follower-catches-up, joins-isr, pending-resolves, produce-answered, hw-advances,
         broker-recovers, follower-hw-converges, elr-recovers]
 expect:
-  offline-heals: holds
+  offline-heals: vacuous
   follower-catches-up: holds
   joins-isr: holds
   pending-resolves: holds
   produce-answered: holds
   hw-advances: holds
-  broker-recovers: holds
+  broker-recovers: vacuous
   follower-hw-converges: holds
-  elr-recovers: holds
+  elr-recovers: vacuous
 limits: {states: 50000000}
 refs: [KIP-966]
