@@ -3,8 +3,8 @@ formerly: [r22-kafka-14154-progress-all-broken]
 title: "KAFKA-14154: an ISR change never completes after a stale controller rejects it"
 about: >-
   A stale controller rejects AlterPartition with FENCED_LEADER_EPOCH. The leader waits for a newer leader epoch,
-  which does not exist. The ISR change stays pending forever. What operators see: the partition's ISR does not change
-  until the leader restarts.
+  which does not exist. The ISR change stays pending forever. No release of the model has a stale controller, so add
+  single_controller=off to check one. What operators see: the partition's ISR does not change until the leader restarts.
 model: kafka
 generation: kip-497
 set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1,

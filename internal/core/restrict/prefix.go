@@ -15,6 +15,7 @@ import (
 const (
 	AfterReplication = "after replication" // every record is written and replicated
 	AfterActions     = "after actions"     // the actions of [WithActions]
+	AfterLastFault   = "after last fault"  // the same actions, after which no fault occurs
 )
 
 // maxReplicationStates ends a replication that never comes to rest.
@@ -22,7 +23,7 @@ const maxReplicationStates = 10_000
 
 type actionsKey struct{}
 
-// WithActions returns a context for the search AfterActions. Each action is written as in a trace.
+// WithActions returns a context for the searches AfterActions and AfterLastFault. Each action is written as in a trace.
 func WithActions(ctx context.Context, actions []string) context.Context {
 	return context.WithValue(ctx, actionsKey{}, actions)
 }
@@ -55,7 +56,19 @@ func NewPrefixed(ctx context.Context, sys *core.System, search string) (*Prefixe
 		actions, _ := ctx.Value(actionsKey{}).([]string)
 		err = p.follow(actions)
 	}
+	if err == nil && search == AfterLastFault {
+		p.System, err = p.Without(p.faults()...)
+	}
 	return p, err
+}
+
+func (p *Prefixed) faults() (names []string) {
+	for _, rule := range p.Rules {
+		if rule.Fault && !rule.Absent {
+			names = append(names, rule.Name)
+		}
+	}
+	return names
 }
 
 // replicate takes the model's writes and the steps by which replicas catch up. Followers fetch

@@ -34,7 +34,9 @@ type Failure struct {
 // Violation is a known violation.
 type Violation struct {
 	report.KnownViolation
-	IsBug bool // no mere setting removes it, as one does for an unclean leader election
+	IsBug  bool         // no mere setting removes it, as one does for an unclean leader election
+	Ticket string       // or else the name of the spec
+	Job    registry.Job // the search that shows it
 }
 
 // addKnownViolations lists the recorded violations that a result could hide. These

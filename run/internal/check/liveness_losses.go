@@ -65,16 +65,11 @@ func (p *Plan) findLosses(ctx context.Context, q Request) (*report.Outcome, erro
 // continueLoss searches the runs that begin with the trace of a loss, and have no further faults.
 func (p *Plan) continueLoss(ctx context.Context, q Request, loss report.Property) (*report.Outcome, error) {
 	q.Job.Set = q.WithConstants(q.Liveness.WithRepairs(q.Model(), q.faultsOfPlan(loss)))
-
-	var actions []string
-	for _, step := range loss.Trace.Steps {
-		actions = append(actions, step.Action)
-	}
 	q.Job.Options = limitsOf(q.Job.Options)
 	q.Job.Options.Check, q.Job.Options.Search = p.open(), restrict.AfterActions
 	q.Job.Options.MaxStates = q.atMost(q.Liveness.Catalog.RestrictedStates)()
 	return p.runTimed(q, func(q Request) (*report.Outcome, error) {
-		return p.checker.search(restrict.WithActions(ctx, actions), q)
+		return p.checker.search(restrict.WithActions(ctx, actionsOf(loss.Trace)), q)
 	})
 }
 

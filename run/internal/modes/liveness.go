@@ -29,6 +29,9 @@ type Liveness struct {
 	States       uint64
 	CoarseStates uint64 `yaml:"coarse_states"`
 
+	// Endings are the events that no fairness assumption requires, but that a real cluster may have.
+	Endings []Ending
+
 	// Small qualifies the pass of a user's property, unless the conditions of Catalog.OwnPass hold.
 	Small string
 }
@@ -39,6 +42,14 @@ type Repair struct {
 
 	// Optional says that the value 0 disables the repair, and that any other value enables it.
 	Optional bool
+}
+
+// An Ending is an event that may end a stall.
+type Ending struct {
+	Actions []string          // its forms, as written in a trace
+	Raise   []string          // the bounds that it needs one more of
+	Set     map[string]string // the other constants that it needs
+	Text    string            // says that the event would end a stall
 }
 
 // A LivenessSearch changes some bounds of the whole search. Its conditions and bounds are sums of the parameters.
