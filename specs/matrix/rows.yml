@@ -90,6 +90,7 @@
 # What stops for ever, under the fairness of its spec. R27 has no leader epochs to
 # spend, since logs slide within one only: it is not asked where a shrink takes one.
 - {spec: kafka-6361-progress-broken, property: follower-catches-up, states: 500000}
+- {spec: min-isr-outage-progress-broken, property: has-leader, states: 100000, own: {keep_last_known_leader: "on"}}
 - {spec: kafka-7164-progress-broken, property: follower-catches-up, states: 800000}
 - {spec: kafka-2729-progress-broken, property: joins-isr, states: 100000, own: {isr_update: alter-partition}}
 - {spec: kafka-7152-progress-broken, property: isr-settles, states: 100000, set: {lag_timeouts: 15}}
