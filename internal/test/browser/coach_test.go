@@ -14,6 +14,9 @@ import (
 func (p *tab) wantCoach(status string, phrases ...string) {
 	p.t.Helper()
 	p.until("the coach has answered", `() => document.querySelector("body:not([data-busy]) [data-coach]:not([data-coach=pending])")`)
+	if got := p.names("[data-coach]", "data-coach"); !slices.Contains(got, status) {
+		p.t.Errorf("the coach has the status %q, want %q", got, status)
+	}
 	p.wantText(`[data-coach="`+status+`"]`, phrases...)
 }
 
