@@ -75,6 +75,7 @@ func TestUntestedLivenessPropertyIsVacuous(t *testing.T) {
 		wantLiveness(t, small+name, "", verdict.OK, "vacuous")
 		wantLiveness(t, small+name+" --strict", "", verdict.Unmet, "vacuous")
 	}
+	wantLiveness(t, "--mode elr --replicas 1 --min-isr 1 --check joins-isr,fetcher-joins-isr,follower-hw-converges", "", verdict.OK, "3 of 3 liveness properties vacuous")
 	tested := "offline-heals,follower-catches-up,joins-isr,pending-resolves,produce-answered,fetcher-joins-isr,hw-advances,broker-recovers,follower-hw-converges"
 	wantLiveness(t, small+tested+" --strict", "", verdict.OK, "9 of 9 liveness properties hold")
 	wantLiveness(t, small+"shutdown-completes --strict --set controlled_shutdowns=1", "", verdict.OK, "holds")
@@ -125,14 +126,14 @@ func TestShortcutsKeepLivenessVerdicts(t *testing.T) {
 func TestReleaseNamesItsKnownStalls(t *testing.T) {
 	testtier.Long(t)
 	const small = " --replicas 2 --records 1 --crashes 0"
-	out := wantLiveness(t, "--release 3.5"+small, "isr = brokers", verdict.OK, "other faults have known stalls.*KAFKA-15608 and KAFKA-15353")
-	command := regexp.MustCompile(`To see the first stall: \S+ check (.*? --check \S+)`).FindStringSubmatch(out)
+	out := wantLiveness(t, "--release 3.5 --strict"+small, "isr = brokers", verdict.OK, "omits the faults or settings of known stalls.*KAFKA-15353")
+	command := regexp.MustCompile(`To see \S+ \S+ check (.*? --check \S+)`).FindStringSubmatch(out)
 	if command == nil {
 		t.Fatalf("the result has no command:\n%s", out)
 	}
-	wantLiveness(t, command[1], "", verdict.Liveness, "OFFSET_OUT_OF_RANGE")
-	wantLiveness(t, "--release 3.5 --strict"+small, "isr = brokers", verdict.Inconclusive, "KAFKA-15353")
-	wantLiveness(t, "--release 3.5 --strict"+small, "all x: hw(x) <= leo(x)", verdict.OK, "omits the faults or settings of these known stalls.*KAFKA-15353")
+	wantLiveness(t, command[1], "", verdict.Liveness, "Counterexample")
+	wantLiveness(t, "--release 3.5 --strict --check pending-resolves"+small, "", verdict.Inconclusive, "violates pending-resolves: KAFKA-15353")
+	wantLiveness(t, "--release 4.4"+small, "leader != none", verdict.OK, "known stalls.*min-isr-outage-progress-broken")
 	for _, flags := range []string{"--release 4.4 --set log_dir_move_keeps_epoch=on", "--mode elr"} {
 		if out := wantLiveness(t, flags+small, "isr = brokers", verdict.OK, "holds"); strings.Contains(out, "KAFKA-15608") {
 			t.Errorf("%s does not have that bug:\n%s", flags, out)
@@ -155,6 +156,8 @@ func TestCauseConcernsTheClaim(t *testing.T) {
 		{gone, "size(isr) < 2", ""},
 		{gone, "cache(b1) = cache(b2)", ""},
 		{"--mode elr --replicas 2 --fairness silent", "all x: leo(x) = leo(leader)", "b2 leaves the ISR and then stops fetching"},
+		{"--release 4.4 --replicas 2 --fairness silent", "b1 in isr", "b1 never rejoins the ISR, because it sends no fetch"},
+		{"--release 3.5 --replicas 2 --crashes 0 --set reassignments=1", "isr = brokers", "it is no longer a replica"},
 		{"--mode epoch --replicas 2 --power-failures 1", "log(leader) contains committed", "The controller elects b1, whose LEO is 0"},
 		{"--release 3.5 --replicas 2 --set lost_isr_responses=1", "all x: pending(x) = none", "resends its AlterPartition request with an empty ISR"},
 		{"--release 4.4 --replicas 2 --set log_dir_moves=1", "not under_min_isr", "rebuilds its epoch cache"},

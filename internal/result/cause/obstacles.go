@@ -48,7 +48,7 @@ func (t *trace) expansionObstacles(name string, harms []decision) []Cause {
 		return nil
 	case t.staysAway(name) && t.file.Source != nil:
 		return nil // The fairness of a module need not make a broker return, so the others must do without it.
-	case t.staysAway(name):
+	case t.staysAway(name), !t.end().isAssigned(name):
 		return []Cause{t.outsideISR(name)}
 	}
 	return slices.Concat([]Cause{t.missingLeader()}, t.fetchObstacles(name, harms),
@@ -63,7 +63,7 @@ func (t *trace) replicationObstacles(name string, records []string, harms []deci
 		return []Cause{t.missingLeader()}
 	case isLost:
 		return t.lossCauses(x, harms)
-	case t.staysAway(name):
+	case t.staysAway(name), !s.isAssigned(name):
 		return nil
 	}
 	return slices.Concat(t.fetchObstacles(name, harms), blockage(harms, t.staleMetadata(name), t.absentLeader()), []Cause{t.silentFollower(name)})
@@ -94,7 +94,8 @@ func (t *trace) fetchObstacles(name string, harms []decision) (all []Cause) {
 		isUnheard := leader.showsRecordedLEO(name) && leader.recordedLEO(name) == unknown
 		return slices.Equal(own.log, leader.log) && own.hw >= leader.hw && !isUnheard
 	}
-	if name == t.end().leader || t.staysAway(name) || t.forever(matches) {
+	sendsNoFetch := name == t.end().leader || t.staysAway(name) || t.silentFollower(name).Text != ""
+	if sendsNoFetch || t.forever(matches) {
 		return nil
 	}
 	for _, d := range harms {

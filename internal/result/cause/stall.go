@@ -233,6 +233,9 @@ func (t *trace) outsideISR(name string) Cause {
 	recorded := leader.recordedLEO(name)
 	var reason string
 	switch {
+	case !s.isAssigned(name):
+		reason = "because it is no longer a replica of the partition"
+		step = t.since(func(s state) bool { return !s.isAssigned(name) })
 	case t.forever(func(s state) bool { return s.replicas[name].down }):
 		reason = "because it never restarts"
 	case t.forever(func(s state) bool { return s.fenced.has(name) }):

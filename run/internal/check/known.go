@@ -23,6 +23,8 @@ type History interface {
 	// Violations returns the known violations of some properties under the protocol of a request.
 	// The searches that confirm them visit at most the given number of states.
 	Violations(ctx context.Context, q Request, properties []string, states uint64) ([]Violation, error)
+	// Stalls is Violations for all liveness properties that the record has.
+	Stalls(ctx context.Context, q Request, states uint64) ([]Violation, error)
 }
 
 // Failure is a scenario that is known to fail.
@@ -34,9 +36,8 @@ type Failure struct {
 // Violation is a known violation.
 type Violation struct {
 	report.KnownViolation
-	IsBug  bool         // no mere setting removes it, as one does for an unclean leader election
-	Ticket string       // or else the name of the spec
-	Job    registry.Job // the search that shows it
+	IsBug bool   // no mere setting removes it, as one does for an unclean leader election
+	Name  string // its ticket, or else its spec
 }
 
 // addKnownViolations lists the recorded violations that a result could hide. These

@@ -16,7 +16,7 @@ import (
 	"mc/traces"
 )
 
-// continuationStates limits a search that only qualifies a result.
+// continuationStates limits a search that continues one trace without further faults.
 const continuationStates = 30_000
 
 // noteEnding names the first event after which the property of the printed liveness counterexample holds.

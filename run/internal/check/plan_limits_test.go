@@ -68,6 +68,8 @@ func (noHistory) Failures(registry.Entry, map[string]string) ([]Failure, error) 
 func (noHistory) Fixed(registry.Entry, map[string]string, []string) ([]string, error) {
 	return nil, nil
 }
+func (noHistory) Stalls(context.Context, Request, uint64) ([]Violation, error) { return nil, nil }
+
 func (noHistory) Violations(context.Context, Request, []string, uint64) ([]Violation, error) {
 	return nil, nil
 }
