@@ -13,6 +13,7 @@ import (
 	properties "mc/invariants/kafka"
 	"mc/model/kafka"
 	"mc/model/kafka/script"
+	"mc/run/internal/datafiles"
 	"mc/run/internal/diagnose"
 	"mc/run/registry"
 	"mc/run/suite"
@@ -95,7 +96,7 @@ func shippedTraces(t *testing.T, s *suite.Suite, names []string) (all []*traces.
 // Each switch is changed alone. Each seeded pair has one switch that stops the recorded steps, and any other.
 func TestReferenceRefutesNoConfirmedFix(t *testing.T) {
 	testtier.Long(t)
-	entry := registry.OfLanguage(*properties.Template, script.Language())
+	entry := datafiles.Join(registry.OfLanguage(*properties.Template, script.Language()), specs.Files)
 	s := &suite.Suite{Models: registry.Models{entry}, Specs: suite.Specs{Files: specs.Files}}
 	counts := map[string]int{}
 	try := func(f *traces.File, set ...diagnose.Value) *traces.Comparison {
