@@ -112,7 +112,7 @@ func TestKnownScenarios(t *testing.T) {
 		{"3.4", "1 power failure, 3 session expiries", "last ISR member; KIP-966; Partition offline; Fixed in 4.0 with eligible"},
 		{"0.10.2", "2 session expiries, 1 lag timeout", "(KIP-101; Fixed in 0.11; Unclean leader; !KAFKA-13141; !KAFKA-13207; !KAFKA-13790"},
 		{"4.3 min.insync.replicas=1" + withELR, "1 power failure, 3 fences", "1. With min.insync.replicas=1; Set min.insync.replicas=2; offline during the change; !in another way"},
-		{"4.3 replication.factor=2" + withELR, "2 controlled shutdowns, 1 min ISR change, nothing else", "keeps an offline partition offline"},
+		{"4.3 replication.factor=2" + withELR, "2 controlled shutdowns, 1 min ISR change, nothing else", "keeps an offline partition offline; change) (found by mc"},
 		{"3.9 controller=zookeeper", "1 lag timeout, 1 election, 1 power failure", "!joining ISR member; !KAFKA-18106"},
 		{"3.7 controller=kraft" + unclean, "3 fences, 1 returning session", "!Unclean leader election loses"},
 		{"4.3" + withELR, "1 min ISR change, 2 fences, 1 lag timeout", "stale replica become leader (found by mc, no upstream ticket); !KAFKA-16540"},
