@@ -23,6 +23,9 @@ func (c *Checker) noteKnownStalls(ctx context.Context, q Request, r *report.Repo
 	if err != nil {
 		return err
 	}
+	isListed := func(stall Violation) bool {
+		return slices.ContainsFunc(r.Beyond, func(v report.KnownViolation) bool { return v.Spec == stall.Spec })
+	}
 	for _, p := range r.Outcome.Properties {
 		isOwn := func(stall Violation) bool { return stall.Property == p.Name && !p.Own }
 		own := slices.DeleteFunc(slices.Clone(stalls), func(stall Violation) bool { return !isOwn(stall) })
@@ -33,7 +36,7 @@ func (c *Checker) noteKnownStalls(ctx context.Context, q Request, r *report.Repo
 			stalls = slices.DeleteFunc(stalls, isOwn)
 		}
 	}
-	if len(stalls) > 0 {
+	if stalls = slices.DeleteFunc(stalls, isListed); len(stalls) > 0 {
 		r.Notes = append(r.Notes, describeStalls("This check omits the faults or settings of known stalls of this release", stalls))
 	}
 	return nil

@@ -231,6 +231,7 @@ func TestBareReleaseWidensEachKindOfProperty(t *testing.T) {
 	mc(t, check+"hw-advances --expect hw-advances=violated", verdict.OK)
 	mc(t, check+"offline-heals --set records=0", verdict.OK)
 	if testtier.Full() {
+		mc(t, "check -q --release 3.5 --set replicas=2 --check joins-isr,pending-resolves", verdict.Liveness, `has not identified the fix`)
 		mc(t, check+"committed-on-leader,hw-advances", verdict.Safety, `FAILS \(\d+ steps\) +committed-on-leader`, `FAILS \(\d+ steps\) +hw-advances`)
 	}
 }
