@@ -55,7 +55,7 @@ func (b *modelBuilder) formulas(scope Scope) {
 	spec.ActionConstraints = b.section("ACTION_CONSTRAINT", ir.ActionLevel, cfg.ActionConstraints...)
 	spec.Symmetry = b.optional("SYMMETRY", ir.ConstantLevel, cfg.Symmetry)
 	spec.View = b.optional("VIEW", ir.ActionLevel, cfg.View)
-	spec.Alias = b.optional("ALIAS", ir.ActionLevel, cfg.Alias)
+	spec.Alias = b.alias()
 	b.behavior()
 	b.replaceInit(scope)
 	spec.Predicates = scope.predicates(l.Predicates)
@@ -63,6 +63,23 @@ func (b *modelBuilder) formulas(scope Scope) {
 	spec.Possible = b.section("_POSSIBLE", ir.ActionLevel, cfg.Possible...)
 	spec.Periodic = b.optional("_PERIODIC", ir.ActionLevel, cfg.Periodic)
 	b.dropUnsupported()
+}
+
+// alias returns the ALIAS, or nil. An alias cannot change a verdict, so one that names no usable definition is only a warning.
+func (b *modelBuilder) alias() *ir.Formula {
+	name := b.cfg.Alias
+	if name.Name == "" {
+		return nil
+	}
+	switch s := b.module.scope.lookup(syntax.Canonical(name.Name)); {
+	case s == nil:
+		b.loader.warn(name.Span, "ALIAS %s is ignored, because module %s does not define it; traces show the variables", name.Name, b.module.name)
+	case len(s.params) > 0:
+		b.loader.warn(name.Span, "ALIAS %s is ignored, because it takes %s; traces show the variables", name.Name, arguments(len(s.params)))
+	default:
+		return b.optional("ALIAS", ir.ActionLevel, name)
+	}
+	return nil
 }
 
 func (b *modelBuilder) declareVariables() {

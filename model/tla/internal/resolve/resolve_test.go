@@ -250,6 +250,8 @@ func TestWarnings(t *testing.T) {
 		"value for N":          fixture("", "CONSTANT N = 1 v = v"),
 		"imported name P":      fixture("EXTENDS A, B ## A; P == 1 ## B; P == 2", ""),
 		"ALIAS A is ignored":   fixture("EXTENDS Toolbox; "+machine+"A == _TETrace", machineCfg+"ALIAS A"),
+		"not define it":        fixture(machine, machineCfg+"ALIAS A"),
+		"because it takes":     fixture(machine+"A(p) == p", machineCfg+"ALIAS A"),
 		"omits the variable y": fixture(machine+`VARIABLE y; S == Init /\ [][Next]_x`, "SPECIFICATION S"),
 	} {
 		if got := load(t, options).Warnings; len(got) != 1 || !strings.Contains(got[0].Message, want) {
