@@ -39,17 +39,24 @@ const (
 
 func TestStoppedSearchNamesWhatKeepsGrowing(t *testing.T) {
 	for name, c := range map[string]struct{ body, config, want string }{
-		"counter":           {body: counters + `Next == StepA \/ StepB`, want: "a" + unbounded},
-		"deep search":       {body: counters + `Next == a' = a - 100 /\ b' = b`, want: "a" + unbounded},
-		"field":             {body: `VARIABLE n; Init == n = [p \in {1, 2} |-> [epoch |-> 0]]; Next == \E p \in {1, 2} : n' = [n EXCEPT ![p].epoch = @ + 1]`, want: `n\[_\]\.epoch` + unbounded},
-		"sequence":          {body: `VARIABLE q; Init == q = <<>>; Next == \E m \in {"a", "b"} : q' = Append(q, m)`, want: "the size of q" + unbounded},
-		"model that prints": {body: counters + `Next == PrintT(a) /\ (StepA \/ StepB)`, want: "a" + unbounded},
-		"guard":             {body: counters + `Next == (a < 90 /\ StepA) \/ StepB`},
-		"distant guard":     {body: counters + `Most == 10^5; Next == (a < Most - 1 /\ StepA) \/ StepB`},
-		"distant modulus":   {body: counters + `Next == (a' = (a + 1) % 50000 /\ b' = b) \/ StepB`},
-		"constraint":        {body: counters + `Next == StepA \/ StepB; Small == a < 90`, config: "CONSTRAINT Small"},
-		"view":              {body: counters + `Next == b' = (b + 1) % 3000 /\ a' = a + 1; OnlyB == b`, config: "VIEW OnlyB"},
-		"depth constraint":  {body: counters + `Next == StepA \/ StepB; Shallow == TLCGet("level") < 90`, config: "CONSTRAINT Shallow"},
+		"counter":             {body: counters + `Next == StepA \/ StepB`, want: "a" + unbounded},
+		"deep search":         {body: counters + `Next == a' = a - 100 /\ b' = b`, want: "a" + unbounded},
+		"field":               {body: `VARIABLE n; Init == n = [p \in {1, 2} |-> [epoch |-> 0]]; Next == \E p \in {1, 2} : n' = [n EXCEPT ![p].epoch = @ + 1]`, want: `n\[_\]\.epoch` + unbounded},
+		"sequence":            {body: `VARIABLE q; Init == q = <<>>; Next == \E m \in {"a", "b"} : q' = Append(q, m)`, want: "the size of q" + unbounded},
+		"model that prints":   {body: counters + `Next == PrintT(a) /\ (StepA \/ StepB)`, want: "a" + unbounded},
+		"guard":               {body: counters + `Next == (a < 90 /\ StepA) \/ StepB`},
+		"distant guard":       {body: counters + `Most == 10^5; Next == (a < Most - 1 /\ StepA) \/ StepB`},
+		"distant modulus":     {body: counters + `Next == (a' = (a + 1) % 50000 /\ b' = b) \/ StepB`},
+		"unrelated limit":     {body: counters + `Next == StepB \/ \E n \in {1, 10^6} : n <= 10^5 /\ StepA`, want: "a" + unbounded},
+		"unrelated interval":  {body: counters + `Fits(n) == n \in 0..10^5; Next == (Fits(7) /\ StepA) \/ StepB`, want: "a" + unbounded},
+		"limit of another":    {body: counters + `Below(n) == n < 10^5; Next == (Below(b) /\ StepA) \/ StepB`, want: "a" + unbounded},
+		"guard by parameter":  {body: counters + `Below(n, most) == n < most; Next == (Below(a, 10^5) /\ StepA) \/ StepB`},
+		"guard by quantifier": {body: counters + `Next == (\E n \in {a} : n < 10^5 /\ StepA) \/ StepB`},
+		"guard by interval":   {body: counters + `Range == 0..10^5; Next == (a \in Range /\ StepA) \/ StepB`},
+		"guard by lambda":     {body: counters + `Holds(P(_)) == P(a); Next == (Holds(LAMBDA n : n < 10^5) /\ StepA) \/ StepB`},
+		"constraint":          {body: counters + `Next == StepA \/ StepB; Small == a < 90`, config: "CONSTRAINT Small"},
+		"view":                {body: counters + `Next == b' = (b + 1) % 3000 /\ a' = a + 1; OnlyB == b`, config: "VIEW OnlyB"},
+		"depth constraint":    {body: counters + `Next == StepA \/ StepB; Shallow == TLCGet("level") < 90`, config: "CONSTRAINT Shallow"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			wantFindings(t, bottlenecksOf(t, c.body, c.config, explorer.Options{Workers: 1, MaxStates: 2500}), c.want)
@@ -102,4 +109,12 @@ func TestSlowSearchNamesItsCostlyExpression(t *testing.T) {
 			wantFindings(t, bottlenecksOf(t, model+c.body, c.config, c.options), c.want)
 		})
 	}
+}
+
+func TestDominantFormulaIsNamedAtALowerCost(t *testing.T) {
+	testtier.Long(t)
+	const model = `VARIABLE n; Init == n = 0; Step == n' = n + 1; Costly == \A k \in 1..400 : (n + k) % 7 < 7 + n; `
+	limited := explorer.Options{Workers: 1, MaxStates: 25_000}
+	wantFindings(t, bottlenecksOf(t, model+`Next == Step`, "INVARIANT Costly", limited), `(.*\n)?most of the work is in the invariant Costly .*`)
+	wantFindings(t, bottlenecksOf(t, model+`Slow == Costly /\ Step; Next == Slow`, "", limited), `(.*\n)?most of the work is in the action Slow .*`)
 }

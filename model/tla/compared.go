@@ -10,34 +10,78 @@ import (
 )
 
 // comparedConstants returns for each variable the largest magnitude of an integer constant with which an action
-// or a constraint compares it. A constant that is compared with an expression without variables counts for all of them.
+// or a constraint compares it. A comparison can reach both through parameters and bound identifiers.
 func (p *probe) comparedConstants() []int {
 	s := p.spec
-	limits := make([]int, len(s.resolved.Variables))
 	p.beginPhase(phaseWork / 32)
-	compare := func(operand, constant *ir.Expr) {
-		magnitude := p.magnitudeOf(constant)
-		if magnitude < minWalk/16 { // No walk accuses so small a value.
-			return
-		}
-		unused := s.unusedVariables([]formula{{Formula: ir.Formula{Expr: operand}}})
-		usesNone := !slices.Contains(unused, false)
-		for i := range limits {
-			if usesNone || !unused[i] {
-				limits[i] = max(limits[i], magnitude)
-			}
-		}
-	}
+	var roots []*ir.Expr
 	for _, f := range slices.Concat([]ir.Formula{*s.resolved.Next}, s.resolved.Constraints, s.resolved.ActionConstraints) {
-		ir.Walk(f.Expr, func(e *ir.Expr) bool {
+		roots = append(roots, f.Expr)
+	}
+	c := comparisons{p, ir.OriginsIn(roots...), map[*ir.Expr]int{}, make([]int, len(s.resolved.Variables))}
+	for _, root := range roots {
+		ir.Walk(root, func(e *ir.Expr) bool {
 			if canBound(e) {
-				compare(e.Args[0], e.Args[1])
-				compare(e.Args[1], e.Args[0])
+				c.limit(e.Args[0], c.constantIn(e.Args[1]))
+				c.limit(e.Args[1], c.constantIn(e.Args[0]))
+			}
+			if canBound(e) || slices.Contains([]ir.Op{ir.Eq, ir.In, ir.NotIn, ir.SubsetEq}, e.Op) {
+				c.limit(e, c.intervalsIn(e))
 			}
 			return true
 		})
 	}
-	return limits
+	return c.limits
+}
+
+// comparisons collects the result of comparedConstants.
+type comparisons struct {
+	probe      *probe
+	origins    ir.Origins
+	magnitudes map[*ir.Expr]int
+	limits     []int
+}
+
+// limit applies a magnitude to the variables that an operand reads. An identifier of unknown origin may read any variable.
+func (c *comparisons) limit(operand *ir.Expr, magnitude int) {
+	if magnitude < minWalk/16 { // No walk accuses so small a value.
+		return
+	}
+	c.origins.Walk(operand, func(e *ir.Expr) bool {
+		isUnknown := e.Op == ir.ParamRef && c.origins[e.Param] == nil
+		if !isUnknown && e.Op != ir.Var {
+			return true
+		}
+		for i := range c.limits {
+			if isUnknown || e.Var.Index == i {
+				c.limits[i] = max(c.limits[i], magnitude)
+			}
+		}
+		return true
+	})
+}
+
+// constantIn returns the magnitude of an integer constant, or the largest one that a parameter stands for.
+func (c *comparisons) constantIn(operand *ir.Expr) (largest int) {
+	c.origins.Walk(operand, func(e *ir.Expr) bool {
+		if _, known := c.magnitudes[e]; !known {
+			c.magnitudes[e] = c.probe.magnitudeOf(e)
+		}
+		largest = max(largest, c.magnitudes[e])
+		return e.Op == ir.ParamRef
+	})
+	return largest
+}
+
+// intervalsIn returns the largest magnitude of a constant end of the intervals that an expression uses.
+func (c *comparisons) intervalsIn(comparison *ir.Expr) (largest int) {
+	c.origins.Walk(comparison, func(e *ir.Expr) bool {
+		if e.Op == ir.Builtin && unqualified(e.Text) == ".." {
+			largest = max(largest, c.constantIn(e.Args[0]), c.constantIn(e.Args[1]))
+		}
+		return true
+	})
+	return largest
 }
 
 // canBound reports whether e is a comparison, an interval or a remainder.

@@ -66,6 +66,8 @@ func (p *probe) evaluateAll(profile *eval.Profile, a account, states []eval.Stat
 func describeBurden(name string, b *burden, hot eval.Hotspot) string {
 	const maxExcerpt, minExcerpt = 60, 20
 	switch {
+	case b.needsLargeSet && hot.Elements < eval.ManyElements:
+		return ""
 	case hot.Action != nil:
 		name = fmt.Sprintf("the action %s (%s)", hot.Action.Name, location(hot.Action.Span))
 	case b.account == nextAccount && hot.Elements < eval.ManyElements:

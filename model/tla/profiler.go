@@ -12,6 +12,8 @@ import (
 const (
 	// slowState is the work per state from which a search is slow.
 	slowState = 8000
+	// A search is also slow from the work dominatedState, if one formula has dominantShare of it.
+	dominatedState, dominantShare = 1000, 0.8
 	// longSearch is the work below which no search is slow. A shorter one has often not compiled its model yet.
 	longSearch = 1 << 25
 	// The ledger lacks the work of storing a successor, and that of applying one permutation to it.
@@ -34,6 +36,10 @@ type burden struct {
 	account  int
 	share    float64 // of all work
 	perState int64   // for initAccount, all of its work
+
+	// The next-state relation has most of the work of many sound models. Unless the
+	// search is very slow, it is a burden only if it enumerates a large set.
+	needsLargeSet bool
 }
 
 // findBurden returns nil if the search was fast, or if no account has most of its work.
@@ -49,19 +55,22 @@ func (p *profiler) findBurden(e core.Effort) *burden {
 	}
 	largest := slices.Index(work, slices.Max(work))
 	share := float64(work[largest]) / (float64(counted) + float64(perSuccessor)*float64(e.Generated))
-	isSlow := counted >= longSearch && counted/states >= slowState
-	hasMainCost := largest != otherAccount && share > 0.5
-	if !isSlow || !hasMainCost {
+	isSlow := counted/states >= slowState && share > 0.5
+	isDominated := counted/states >= dominatedState && share >= dominantShare
+	if counted < longSearch || largest == otherAccount || !isSlow && !isDominated {
 		return nil
 	}
 	if largest == initAccount {
 		states = 1
 	}
-	return &burden{largest, share, work[largest] / states}
+	return &burden{largest, share, work[largest] / states, !isSlow && largest == nextAccount}
 }
 
 // IsSlow implements core.Profiler.
-func (p *profiler) IsSlow(e core.Effort) bool { return p.findBurden(e) != nil }
+func (p *profiler) IsSlow(e core.Effort) bool {
+	b := p.findBurden(e)
+	return b != nil && !b.needsLargeSet
+}
 
 // Bottlenecks implements core.Profiler.
 func (p *profiler) Bottlenecks(e core.Ending) (sentences []string) {

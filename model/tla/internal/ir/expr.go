@@ -118,6 +118,8 @@ type Def struct {
 	Recursive bool
 	// Replaced is set if the configuration replaces the name by a definition, which Body calls.
 	Replaced bool
+	// DisabledAction is set if the configuration replaces an action by FALSE.
+	DisabledAction bool
 	// Library is set if the text belongs to a built-in module.
 	Library bool
 }
@@ -171,23 +173,4 @@ func (e *Expr) Children() iter.Seq[*Expr] {
 // Walk calls visit for e, its subexpressions and the body of every definition
 // that they call, once each. It skips what lies below an expression for which
 // visit returns false.
-func Walk(e *Expr, visit func(*Expr) bool) {
-	seen := map[*Def]bool{}
-	pending := []*Expr{e}
-	var walk func(*Expr)
-	walk = func(e *Expr) {
-		if !visit(e) {
-			return
-		}
-		if e.Op == Call && !seen[e.Def] {
-			seen[e.Def] = true
-			pending = append(pending, e.Def.Body)
-		}
-		for c := range e.Children() {
-			walk(c)
-		}
-	}
-	for i := 0; i < len(pending); i++ {
-		walk(pending[i])
-	}
-}
+func Walk(e *Expr, visit func(*Expr) bool) { Origins(nil).Walk(e, visit) }
