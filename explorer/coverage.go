@@ -105,6 +105,9 @@ func (s *search) coverConjuncts(c *Coverage) {
 		}
 	}
 	for _, one := range list {
+		if rule := s.m.Rule(one.Rule); rule >= 0 && s.m.Rules[rule].Absent {
+			continue
+		}
 		c.Conjuncts = append(c.Conjuncts, ConjunctCoverage{one.Rule, one.Text, one.Location, one.Depth, counts[1+one.Counter], counts[2+one.Counter]})
 	}
 }

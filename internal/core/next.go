@@ -59,6 +59,20 @@ func (sys *System) disableRulesExcept(kept *model.Model[Raw]) {
 	}
 }
 
+// AbsentRules reports for each rule whether it is absent. It returns nil if none is.
+func AbsentRules(rules []Rule) (absent []bool) {
+	for i := range rules {
+		if !rules[i].Absent {
+			continue
+		}
+		if absent == nil {
+			absent = make([]bool, len(rules))
+		}
+		absent[i] = true
+	}
+	return absent
+}
+
 // receiveWith sets the function that receives the wanted successors from a NextFunc.
 func (g *Stepper) receiveWith(receive func(model.Action, Ptr)) {
 	g.emit = func(a model.Action, s Ptr) {

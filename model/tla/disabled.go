@@ -41,7 +41,7 @@ func (w *worker) disabled(s core.Ptr) (list []core.Disabled, omitted int, err er
 
 // explainer returns a worker without output that makes the random choices of w.
 func (w *worker) explainer() *worker {
-	quiet := &worker{spec: w.spec, stop: w.stop, muted: true}
+	quiet := &worker{spec: w.spec, stop: w.stop, skipped: w.skipped, muted: true}
 	quiet.context().Status.Nonce = w.context().Status.Nonce
 	return quiet
 }

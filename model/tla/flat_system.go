@@ -117,7 +117,7 @@ func (w *flatWorker) system() *core.System {
 		base.Init(func(s core.Ptr) { add(w.encode(state, s)) })
 	}
 	sys.SetNext(func(s core.Ptr, emit func(model.Action, core.Ptr)) error { return w.next(allActions, s, emit) })
-	sys.NextOf = w.next
+	sys.NextOf, sys.SkipRules = w.next, nil // The Program already omits the absent rules.
 	sys.Refute = func(s core.Ptr, refuted []bool) {
 		w.account = nextAccount
 		w.machine.Refute(w.packed(s), refuted)

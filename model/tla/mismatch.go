@@ -113,7 +113,7 @@ func linesOf(selected, entries []value.Value, entryLines []int) (lines []int) {
 // does, or if the log has ended.
 func (w *worker) mismatch(s core.Ptr) *core.Mismatch {
 	const maxNearest, maxEntryBytes = 3, 2000
-	log, state, quiet := w.spec.log, w.state(s), &worker{spec: w.spec, stop: w.stop, muted: true}
+	log, state, quiet := w.spec.log, w.state(s), &worker{spec: w.spec, stop: w.stop, skipped: w.skipped, muted: true}
 	h, index := quiet.heap(), 0
 	for _, code := range log.indexes {
 		if v, err := quiet.machine(0).Value(code, state, nil); err == nil && v.IsSmallInt() {

@@ -39,7 +39,7 @@ func newProbe(s *Spec, e core.Ending) *probe {
 	if !isRepeatable || len(s.resolved.Variables) == 0 {
 		return nil
 	}
-	p := &probe{worker: &worker{muted: true}, ending: e, random: rand.New(rand.NewPCG(1, 2)), bytes: maxProbeBytes / 3}
+	p := &probe{worker: &worker{skipped: core.AbsentRules(e.Rules), muted: true}, ending: e, random: rand.New(rand.NewPCG(1, 2)), bytes: maxProbeBytes / 3}
 	if e.Memory > 0 {
 		p.bytes = int64(min(max(e.Memory/probeShare, minProbeBytes), maxProbeBytes)) / 3
 	}
@@ -120,9 +120,9 @@ func (p *probe) walkFromInitialStates() {
 func (p *probe) step(state eval.State, prefers func(eval.State) bool) (chosen eval.State) {
 	const maxSuccessors, afterPreferred = 1024, 16
 	remaining, candidates, hasPreferred := maxSuccessors, 0, false
-	err := p.machine(1).Next(state, func(action int, next eval.State) bool {
+	err := p.machine(1).Next(state, func(_ int, next eval.State) bool {
 		remaining--
-		if p.ending.Rules[action].Absent || slices.Equal(next, state) {
+		if slices.Equal(next, state) {
 			return remaining > 0
 		}
 		if !p.allows(p.spec.constraints, next, nil) || !p.allows(p.spec.actionConstraints, state, next) {

@@ -250,7 +250,8 @@ func (r *recoder) sample(p core.Progress, e effort, v flat.Variation) *flat.Layo
 // newCompilation compiles the model for a layout. It panics like flat.Compile, and maxWork may be 0.
 func (r *recoder) newCompilation(layout *flat.Layout, maxWork int64) *compilation {
 	view := r.spec.newFlatView()
-	o := flat.Options{Predicates: r.spec.predicates(), Functions: view.functions, Symmetry: r.symmetry(), TableBytes: tableBytes, MaxWork: maxWork}
+	o := flat.Options{Predicates: r.spec.predicates(), Functions: view.functions, Symmetry: r.symmetry(), TableBytes: tableBytes, MaxWork: maxWork,
+		Skipped: core.AbsentRules(r.original.Rules)}
 	return &compilation{spec: r.spec, original: r.original, reduction: r.reduction, view: view, ledger: r.ledger, program: flat.Compile(r.spec.program, layout, o)}
 }
 

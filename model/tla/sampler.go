@@ -26,8 +26,9 @@ type sampler struct {
 }
 
 func (r *recoder) newSampler() *sampler {
-	s := &sampler{recoder: r, worker: &worker{spec: r.spec, muted: true, silent: true}, random: rand.New(rand.NewPCG(1, 2))}
-	s.rival = &worker{spec: r.spec, muted: true, silent: true}
+	skipped := core.AbsentRules(r.original.Rules)
+	s := &sampler{recoder: r, worker: &worker{spec: r.spec, skipped: skipped, muted: true, silent: true}, random: rand.New(rand.NewPCG(1, 2))}
+	s.rival = &worker{spec: r.spec, skipped: skipped, muted: true, silent: true}
 	s.evaluator = s.rival.system()
 	if r.original.Key == nil {
 		s.evaluator.Key, s.evaluator.KeyWords = nil, 0

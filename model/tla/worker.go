@@ -28,6 +28,7 @@ type worker struct {
 	meter    *atomic.Int64  // counts the work of a System and its workers; may be nil
 	ledger   ledger         // is like meter, by account
 	stop     func() bool    // may be nil
+	skipped  []bool         // see core.System.SkipRules
 	muted    bool
 	silent   bool // an evaluation fails where it would give a new warning, and a formula with effects counts as true
 	keeps    bool // see core.Source.KeepArguments
@@ -78,6 +79,7 @@ func (w *worker) addMachine() {
 		return w.stop != nil && w.stop()
 	})
 	m.Use(w.context())
+	m.Skip(w.skipped)
 	if w.silent {
 		m.Silence()
 	}
@@ -97,6 +99,14 @@ func (w *worker) work() (sum int64) {
 func (w *worker) heap() *value.Heap { return w.machine(0).Heap() }
 
 func (w *worker) setInterrupt(stop func() bool) { w.stop = stop }
+
+// skipRules implements core.System.SkipRules.
+func (w *worker) skipRules(skipped []bool) {
+	w.skipped = skipped
+	for _, m := range w.machines {
+		m.Skip(skipped)
+	}
+}
 
 // mute discards the output of Print, which recording a trace would repeat.
 func (w *worker) mute() {

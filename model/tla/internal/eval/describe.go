@@ -74,7 +74,7 @@ func (g *generator) step(n *node, p position, next testCode) testCode {
 		return nestedStep(step, body)
 	}
 	return func(m *Machine) bool {
-		if m.wanted != nil && !m.wanted.allows(step.action) {
+		if m.skips(step.action) || m.wanted != nil && !m.wanted.allows(step.action) {
 			return true
 		}
 		m.step = step

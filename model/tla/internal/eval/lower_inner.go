@@ -124,7 +124,7 @@ func nestedStep(step *stepCode, body testCode) testCode {
 	return func(m *Machine) bool {
 		outer := m.step
 		m.step = step
-		more := body(m)
+		more := m.skips(step.action) || body(m)
 		m.step = outer
 		return more
 	}

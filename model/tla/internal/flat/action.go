@@ -72,6 +72,8 @@ func (p *Program) conjuncts(list []*eval.Term, sc *scope, at place, next continu
 		switch variable := p.assigned(t, at); {
 		case t.HasEffects() && !t.IsPrimed():
 			return sequence(append(ops, p.predicate(t, sc))...)
+		case t.Kind() == eval.NamedAction && p.skipped != nil && p.skipped[t.Action()]:
+			return sequence(append(ops, constant(false))...)
 		case t.Kind() == eval.NamedAction:
 			at.action, list = t.Action(), slices.Concat(t.Args(), list)
 		case t.Kind() == eval.Repeated && at.enabled:

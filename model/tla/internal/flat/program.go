@@ -16,6 +16,7 @@ type Program struct {
 	layout      *Layout
 	next        operation
 	byAction    func() *actionFilters
+	skipped     []bool // see Options
 	predicates  map[*eval.Formula]*Predicate
 	functions   []*lookup     // nil for one that is not compiled
 	decoders    []lookup      // by variable
@@ -53,6 +54,7 @@ type Options struct {
 	Predicates []*eval.Formula
 	Functions  []*ir.Expr   // state functions, for Machine.Component
 	Symmetry   *value.Group // may be nil
+	Skipped    []bool       // see eval.Machine.Skip
 	TableBytes int          // limits the tables of each Machine
 	// MaxWork ends a compilation with eval.ErrCancelled once its Cost is greater. Zero means no limit.
 	MaxWork int64
@@ -61,7 +63,7 @@ type Options struct {
 // Compile compiles the next-state relation of a model and some of its predicates.
 // It panics with errors that eval.Catch returns.
 func Compile(model *eval.Program, layout *Layout, o Options) *Program {
-	p := &Program{layout: layout, predicates: map[*eval.Formula]*Predicate{}, symmetry: o.Symmetry, tableBudget: o.TableBytes, maxWork: o.MaxWork,
+	p := &Program{layout: layout, skipped: o.Skipped, predicates: map[*eval.Formula]*Predicate{}, symmetry: o.Symmetry, tableBudget: o.TableBytes, maxWork: o.MaxWork,
 		steps: map[termKey]operation{}, sieves: map[sieveKey]*sieve{},
 		compiled: map[termKey]operation{}, regions: map[termKey]region{}, guards: map[operation]region{}, never: map[operation]bool{}}
 	p.terms = model.Specialize(layout.variables, len(layout.fields), func() bool { return p.maxWork > 0 && p.cost() > p.maxWork })
