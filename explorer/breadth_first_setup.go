@@ -122,7 +122,7 @@ func (b *breadthFirst) result() (r *Result[core.State], err error) {
 	if err != nil {
 		return nil, err
 	}
-	b.describe(r)
-	s.conclude(r, b.byDepth)
+	read := b.describe(r)
+	s.addInnerActions(s.conclude(r, b.byDepth), read)
 	return r, b.leaveDirectory(r)
 }

@@ -326,5 +326,6 @@ func (d *depthFirst) result() (*Result[core.State], error) {
 	r.Encoding = s.m.EncodingNotes(nil, onlyBreadthFirst)
 	read := func(number uint64) ([]uint64, error) { return d.state(number), nil }
 	r.Values, r.Bottlenecks = s.sampleValues(s.m, d.set.Len(), read), s.bottlenecks(r.States, read)
-	return s.conclude(r, nil), nil
+	s.addInnerActions(s.conclude(r, nil), read)
+	return r, nil
 }

@@ -40,6 +40,10 @@ type Result[S comparable] struct {
 	// They name the values that keep growing, and the expression that takes most of the work.
 	Bottlenecks []string
 
+	// InnerActions says which of the actions inside the steps of a TLA+ specification a finished search
+	// has taken. It is for mc's own packages.
+	InnerActions core.InnerActions
+
 	Store                string
 	CollisionProbability float64
 	Workers              int

@@ -435,6 +435,8 @@ func (q *strictSearch) result() (*Result[core.State], error) {
 		States: States{Distinct: states, Depth: len(sizes), Levels: sizes}}
 	r.Encoding = q.encodingNotes()
 	r.Values = s.sampleValues(q.m, states, func(n uint64) ([]uint64, error) { return q.m.WordsOf(q.set.At(int(n))), nil })
-	r.Bottlenecks = s.bottlenecks(r.States, func(n uint64) ([]uint64, error) { return q.original(q.set.At(int(n))).Words(), q.recoding.failure })
-	return s.conclude(r, nil), nil
+	read := func(n uint64) ([]uint64, error) { return q.original(q.set.At(int(n))).Words(), q.recoding.failure }
+	r.Bottlenecks = s.bottlenecks(r.States, read)
+	s.addInnerActions(s.conclude(r, nil), read)
+	return r, nil
 }

@@ -82,8 +82,11 @@ func (c *checking) search(ctx context.Context, t *testing.T, names []string) *ex
 		t.Errorf("mctest: %v", deadlineError(searchCounts(r)))
 	}
 	t.Logf("%d states, %d generated, depth %d in %v", r.States.Distinct, r.States.Generated, r.States.Depth, r.Elapsed)
-	if dead := deadactions.Of(r.Actions); dead != nil && deadactions.Finished(c.m, r) {
+	if dead := deadactions.Of(r.Actions, r.InnerActions); dead != nil && deadactions.Finished(c.m, r) {
 		warn(t, deadactions.Warning(deadactions.AnyState, strings.Join(dead, ", ")))
+	}
+	if undecided := r.InnerActions.Undecided; undecided != nil {
+		warn(t, deadactions.UndecidedWarning(strings.Join(undecided, ", ")))
 	}
 	// Without properties, the search of a specification still checks its assertions.
 	if c.m.Source != nil && len(r.Properties) == 0 && !passes(r) {

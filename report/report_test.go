@@ -116,6 +116,11 @@ func TestUnfired(t *testing.T) {
 	if got := strings.Join(r.Warnings(), "\n"); !strings.Contains(got, "these actions were never possible in any explored state: Read, A, B, C, D, E and 1 more actions (-v lists them)") {
 		t.Errorf("warnings: %s", got)
 	}
+	r.Outcome.InnerActions.Dead, r.Outcome.InnerActions.Undecided = []string{"Inner"}, []string{"Rare"}
+	got := strings.Join(r.Warnings(), "\n")
+	if !strings.Contains(got, "D, E, Inner and 1 more actions") || !strings.Contains(got, "could not examine every state for them: Rare") {
+		t.Errorf("warnings: %s", got)
+	}
 }
 
 // TestJSON holds the keys of mc.result/1 and the types of constants.

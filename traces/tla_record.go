@@ -11,6 +11,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"mc/internal/base/budget"
 	"mc/internal/core"
@@ -131,7 +132,7 @@ func (m *executor) alias(s, next core.Ptr) (view model.View) {
 }
 
 // explained is decided, but the witness of a TLA+ invariant names the conjunct that is
-// false. The location is that of the conjunct, or empty.
+// false, and any constraint that excludes the last state. The location is that of the conjunct, or empty.
 func explained(m *executor, p *core.Property, path *core.Path) (broken bool, why model.Witness, location string) {
 	if broken, why = decided(m, p, path); broken && m.Source != nil {
 		var before core.Ptr
@@ -142,10 +143,14 @@ func explained(m *executor, p *core.Property, path *core.Path) (broken bool, why
 		if stopped := m.optionally(func() { reason, location = m.Source.Explain(p.Name, before, path.Last().Ptr()) }); stopped != nil {
 			why.Text += "; the false conjunct is omitted, because " + budget.Omission(stopped)
 		} else if reason != "" {
-			return true, model.Witness{Text: reason}, location
+			why = model.Witness{Text: reason}
+		}
+		var excluded string
+		if m.optionally(func() { excluded = m.Source.Excluded(before, path.Last().Ptr()) }) == nil && excluded != "" {
+			why.Text = strings.TrimPrefix(why.Text+"; "+excluded, "; ")
 		}
 	}
-	return broken, why, ""
+	return broken, why, location
 }
 
 // closeSourceLoop records in f the step that closes a TLA+ lasso, unless the lasso stutters.

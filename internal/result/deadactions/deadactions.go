@@ -17,13 +17,13 @@ func Finished(sys *core.System, r *explorer.Result[core.State]) bool {
 
 // Of returns the dead actions of a finished search, except those that its constants disable.
 // A step counts even if a constraint excludes it, so such an action is not dead.
-func Of(actions []explorer.ActionCount) (names []string) {
+func Of(actions []explorer.ActionCount, inner core.InnerActions) (names []string) {
 	for _, a := range actions {
 		if a.Fired == 0 && !a.Absent {
 			names = append(names, a.Rule)
 		}
 	}
-	return names
+	return append(names, inner.Dead...)
 }
 
 // AnyState is the scope of a warning about one search.
@@ -32,4 +32,9 @@ const AnyState = "in any explored state"
 // Warning returns the sentence for a list of dead actions.
 func Warning(scope, list string) string {
 	return "these actions were never possible " + scope + ": " + list
+}
+
+// UndecidedWarning returns the sentence for a list of inner actions that may be dead.
+func UndecidedWarning(list string) string {
+	return "these actions may never have been possible, but mc could not examine every state for them: " + list
 }

@@ -30,6 +30,7 @@ type lowerer struct {
 	*splitting                 // nil unless the lowerer belongs to a Specializer
 	probes       *probes       // nil unless the unit is observed
 	single       *singleAction // nil unless the relation is lowered for one action
+	finder       *StepFinder   // nil unless the relation is restricted to its callee
 	inner        *innerActions // nil unless the steps report their inner actions
 
 	lastID     int

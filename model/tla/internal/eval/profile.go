@@ -45,7 +45,7 @@ func (m *Machine) NewProfile(formulas []*Formula) (*Profile, error) {
 	p := &Profile{machine: m, meterOf: map[any]*meter{}}
 	for _, f := range formulas {
 		p.initial = f.fast.role == initRole
-		u, err := m.program.compileFor(p, f.expr, f.role, f.bound, !m.program.options.Unoptimized)
+		u, err := m.program.compileFor(purpose{profile: p}, f.expr, f.role, f.bound, !m.program.options.Unoptimized)
 		if err != nil {
 			return nil, err
 		}

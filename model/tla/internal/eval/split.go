@@ -154,7 +154,7 @@ func (l *lowerer) relation(e *ir.Expr, s scope, name naming, params, bound []*en
 	l.descend(e)
 	defer func() { l.nesting-- }()
 	s.expr, s.use, s.entry = e, l.enter(s.use, e.Instance), nil
-	if !l.single.isIn(l.program, Part{e, name}) {
+	if !l.single.isIn(l.program, Part{e, name}) || l.finder.excludes(e) {
 		return l.constant(s, value.False)
 	}
 	outer := name
@@ -201,7 +201,11 @@ func (l *lowerer) relation(e *ir.Expr, s scope, name naming, params, bound []*en
 }
 
 func (l *lowerer) step(e *ir.Expr, s scope, name naming, args []*environment) *node {
-	body := l.conjunct(e, s)
+	lower := l.conjunct
+	if l.finder != nil {
+		lower = l.through
+	}
+	body := lower(e, s)
 	if body.is(value.False) {
 		return body
 	}

@@ -177,7 +177,7 @@ func (l *lowerer) lambda(s *symbol, f *frame) *ir.Expr {
 }
 
 func newDef(s *symbol) *ir.Def {
-	def := &ir.Def{Name: s.name, Span: s.extent, Function: s.function, Replaced: s.replaced}
+	def := &ir.Def{Name: s.name, Span: s.extent, Function: s.function, Replaced: s.replaced, DisabledAction: s.disabled}
 	if m := s.origin().module; m != nil {
 		def.Module, def.Library = m.name, m.library
 	}

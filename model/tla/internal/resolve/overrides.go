@@ -55,10 +55,39 @@ func (b *modelBuilder) assign() {
 		default:
 			def.body = literal(a.Value)
 		}
+		def.disabled = def.body.isFalse() && s.changesState(map[*symbol]bool{})
 		table[s] = def
 		b.recordConstant(a, s)
 	}
 	b.checkConstants()
+}
+
+// isFalse reports whether t is the literal FALSE.
+func (t *term) isFalse() bool {
+	if t.op == ir.Call && t.symbol.primitive {
+		t = t.symbol.body
+	}
+	return t.op == ir.Bool && t.number == 0
+}
+
+// changesState reports whether the definition of s has a prime or UNCHANGED outside ENABLED, directly or not.
+func (s *symbol) changesState(seen map[*symbol]bool) bool {
+	if s == nil || seen[s] {
+		return false
+	}
+	seen[s] = true
+	var changes func(t *term) bool
+	changes = func(t *term) bool {
+		if t == nil {
+			return false
+		}
+		op := t.op
+		if t.symbol != nil && t.symbol.primitive {
+			op = t.symbol.body.op
+		}
+		return op == ir.Prime || op == ir.Unchanged || op != ir.Enabled && (t.symbol.changesState(seen) || slices.ContainsFunc(t.args, changes))
+	}
+	return changes(s.body) || s.target.changesState(seen)
 }
 
 // redirect replaces the uses of one symbol in t, which may be nil, and in its local definitions.

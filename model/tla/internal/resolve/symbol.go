@@ -55,6 +55,7 @@ type symbol struct {
 	local     bool // LOCAL
 	function  bool // defined as f[x \in S]
 	replaced  bool // the body calls a replacement from the configuration
+	disabled  bool // the configuration has replaced an action by FALSE
 	recursive bool // declared RECURSIVE
 	theorem   bool
 	primitive bool // body is one node that takes the arguments as its own
