@@ -22,7 +22,7 @@ import (
 
 // listCommand is mc list.
 type listCommand struct {
-	What  string `arg:"" optional:"" help:"What to list, such as catalog (one spec for each bug or lesson), specs, models, versions, properties, actions or constants. Without an argument, mc lists the catalog and names all other lists."`
+	What  string `arg:"" optional:"" help:"What to list, such as catalog (one spec for each bug or lesson), specs, traces, models, versions, properties, actions or constants. Without an argument, mc lists the catalog and names all other lists."`
 	Model string `placeholder:"NAME" help:"List only entries for this model or TLA+ module."`
 
 	Kip     string `placeholder:"N" help:"List only entries that cite this KIP, such as 966 or KIP-966." generic:"-"`

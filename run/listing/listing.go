@@ -52,6 +52,7 @@ func Lists(models registry.Models) []List {
 		List{"terms", words, anywhere(listTerms)},
 		List{"fairness", words, anywhere(listFairness)},
 		List{"commands", words, anywhere(listCommands)},
+		List{"traces", refs, listTraces},
 		List{"catalog", claims, listCatalog},
 		List{"specs", claims, listSpecs})
 }

@@ -1,0 +1,77 @@
+package testgen
+
+// This file finds the variables in which a fix shows. A test that compares none of them passes code with the bug.
+
+import (
+	"fmt"
+	"slices"
+
+	"mc/internal/tla/tlatext"
+	"mc/model"
+)
+
+// Unfixed returns the variables of the model as they are without the fix, after the step with index i has led to p.
+// It returns nil if the trace's states do not fit the model.
+func (r *Replay) Unfixed(i int, p Pair) []model.Field {
+	if r.Model.Source == nil {
+		if r.Steps[i].Recorded == nil {
+			return nil
+		}
+		variables, _ := r.Model.Variables(*r.Steps[i].Recorded) // An error means that the state does not fit.
+		return variables
+	}
+	values, _ := r.Trace.Variables(r.Steps[i].Number) // The rerun has reported any error.
+	if own := r.choices.own; own != nil {
+		values = map[string]string{}
+		variables, _ := own.Variables(p.own) // Without them, no variable shows the fix.
+		for _, v := range variables {
+			values[v.Name] = v.Value
+		}
+	}
+	variables, _ := r.Model.Variables(p.State) // The caller has read them before.
+	variables = slices.Clone(variables)
+	for k, v := range variables {
+		if value, shared := values[v.Name]; shared && !r.incidental[v.Name] {
+			variables[k].Value = value
+		}
+	}
+	return variables
+}
+
+// variablesOfFix returns the variables in which the planned run differs from the trace, in the order of their first difference.
+func (r *Replay) variablesOfFix() (names []string) {
+	for i, step := range r.Steps {
+		if step.Inserted {
+			continue
+		}
+		fixed, _ := r.Model.Variables(step.After) // The test reports an error when it reaches the step.
+		for k, v := range r.Unfixed(i, r.planned(i)) {
+			if k < len(fixed) && !tlatext.Equal(v.Value, fixed[k].Value) && !slices.Contains(names, v.Name) {
+				names = append(names, v.Name)
+			}
+		}
+	}
+	return names
+}
+
+// Fix returns the variables that show the fix of a counterexample, or nil and a doubt if they are not known.
+// The error says why the test would pass code with the bug.
+func (r *Replay) Fix() (variables []string, _ error) {
+	name, property := r.Model.Name, r.Trace.Property.Name
+	if r.StillViolates() && r.Changed != "" {
+		return nil, fmt.Errorf("%s also violates %s on these steps, so code with the bug would pass; use a model that has the fix. "+
+			"A smaller constant is no fix, because it may be only a bound. %s", name, property, r.Changed)
+	}
+	if r.StillViolates() {
+		return nil, fmt.Errorf("%s also violates %s on these steps, so code with the bug would pass; use a model that has the fix", name, property)
+	}
+	if r.Unfixed(0, r.planned(0)) == nil {
+		r.Doubts = append(r.Doubts, "The trace's states do not fit the model's state type, so mc did not check that the compared variables show the fix.")
+		return nil, nil
+	}
+	if variables = r.variablesOfFix(); variables == nil {
+		return nil, fmt.Errorf("the steps of the trace lead to the same states in %s, so code with the bug would pass; "+
+			"a test cannot show a fix that changes only the property, the fairness or later steps", name)
+	}
+	return variables, nil
+}

@@ -1,0 +1,232 @@
+package mctest
+
+import (
+	"cmp"
+	"errors"
+	"maps"
+	"os"
+	"strings"
+	"testing"
+
+	"mc/explorer"
+	"mc/internal/core"
+	"mc/internal/test/testtier"
+	"mc/model"
+	"mc/model/tla"
+	"mc/traces"
+)
+
+// In the module Store, owner b loses the data when it recovers, unless Fixed or Guarded is set. An election has
+// three outcomes, of which b alone meets the bug. A write may also set a flag that nothing reads.
+const storeModule = `---- MODULE Store ----
+EXTENDS Integers
+CONSTANTS Fixed, Guarded, MaxWrites, MaxData
+VARIABLES data, writes, owner, flag, recovered
+vars == <<data, writes, owner, flag, recovered>>
+Init == data = 0 /\ writes = 0 /\ owner = "none" /\ flag = FALSE /\ recovered = FALSE
+Write == /\ writes < MaxWrites /\ data < MaxData /\ data' = data + 1 /\ writes' = writes + 1
+         /\ flag' \in {flag, TRUE} /\ UNCHANGED <<owner, recovered>>
+Elect == owner = "none" /\ writes = 2 /\ owner' \in {"a", "b", "c"} /\ UNCHANGED <<data, writes, flag, recovered>>
+Recover == /\ owner # "none" /\ ~recovered /\ ~Guarded /\ recovered' = TRUE
+           /\ data' = (IF owner = "b" /\ ~Fixed THEN 0 ELSE data) /\ UNCHANGED <<writes, owner, flag>>
+Next == Write \/ Elect \/ Recover
+Spec == Init /\ [][Next]_vars /\ WF_vars(Next)
+Kept == data = writes
+Refilled == <>[](data = writes)
+====
+`
+
+type store struct {
+	Data  int
+	Owner string
+	Flag  bool
+}
+
+// storeCode is an implementation of Store. Its zero value is correct for Fixed, and follows the trace's choices.
+type storeCode struct {
+	store
+	hasBug, hasGuard, isEager bool
+	winner                    string
+}
+
+func (c *storeCode) apply(step Step) error {
+	switch step.Action {
+	case "init":
+		c.store = store{Owner: "none"}
+	case "Write":
+		c.Data++
+		c.Flag = c.isEager || Arg[bool](step, "flag'")
+	case "Elect":
+		c.Owner = cmp.Or(c.winner, Arg[string](step, "owner'"))
+	case "Recover":
+		if c.hasGuard {
+			return errors.New("refused")
+		}
+		if c.hasBug && c.Owner == "b" {
+			c.Data = 0
+		}
+	}
+	return nil
+}
+
+func (c *storeCode) implementation() implementation {
+	return implementationOf(c.apply, func() store { return c.store })
+}
+
+type settings = map[string]string
+
+func loadStore(t *testing.T, o tla.Options) *core.System {
+	t.Helper()
+	config := "SPECIFICATION Spec CONSTANTS Fixed = FALSE Guarded = FALSE MaxWrites = 2 MaxData = 2 CHECK_DEADLOCK FALSE"
+	if err := errors.Join(os.WriteFile("Store.tla", []byte(storeModule), 0o666), os.WriteFile("Store.cfg", []byte(config), 0o666)); err != nil {
+		t.Fatal(err)
+	}
+	spec, err := tla.Load("Store.tla", o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return spec.System()
+}
+
+// saveTrace writes the trace of a property of sys to a file.
+func saveTrace(t *testing.T, sys *core.System, property, file string) {
+	t.Helper()
+	c := &checking{m: sys, o: optionsOf(nil)}
+	r, err := explorer.CheckSystem(t.Context(), sys, explorer.Options{Check: []string{sys.Parts(property)[0].Name}, Workers: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	var f *traces.File
+	if f, err = c.trace(r, c.resultOf(r, property)); f == nil {
+		t.Fatalf("%s has no trace: %v", property, err)
+	}
+	if err := put(file, f, "json"); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// traceOutcome returns the report, the error or the log of the test of a trace.
+func traceOutcome(t *testing.T, sys *core.System, impl implementation, file string, given ...Option) string {
+	tt := &traceTest{driver: newDriver(t, optionsOf(given)), name: file}
+	report, err := tt.run(sys, impl)
+	if err != nil {
+		return "error: " + err.Error()
+	} else if report != "" {
+		return report
+	}
+	return "ok: " + tt.success() + strings.Join(tt.Doubts, "\n")
+}
+
+func wantText(t *testing.T, name, got string, want ...string) {
+	t.Helper()
+	for i, text := range want {
+		if i == 0 && !strings.HasPrefix(got, text) || !strings.Contains(got, text) {
+			t.Errorf("%s: want %q in:\n%s", name, text, got)
+		}
+	}
+}
+
+func TestTrace(t *testing.T) {
+	testtier.Long(t)
+	t.Chdir(t.TempDir())
+	ask := func(p tla.Predicate, set settings) *core.System {
+		return loadStore(t, tla.Options{Predicates: []tla.Predicate{p}, Set: set})
+	}
+	saveTrace(t, loadStore(t, tla.Options{Check: []string{"Kept"}}), "Kept", "loss")
+	saveTrace(t, loadStore(t, tla.Options{Check: []string{"Refilled"}}), "Refilled", "liveness")
+	saveTrace(t, ask(tla.Predicate{Name: "p", Text: "data < writes"}, nil), "p", "never")
+	saveTrace(t, ask(tla.Predicate{Name: "p", Text: "data = 1 /\\ writes = 3"}, settings{"MaxWrites": "3"}), "p", "refill")
+	saveTrace(t, ask(tla.Predicate{Name: "p", Goal: true, Text: `recovered /\ owner # "c"`}, settings{"Fixed": "TRUE"}), "p", "goal")
+
+	fixed, guarded := settings{"Fixed": "TRUE"}, settings{"Guarded": "TRUE"}
+	with := func(name, value string) settings {
+		set := maps.Clone(fixed)
+		set[name] = value
+		return set
+	}
+	const passes, fails, invalid = "ok: ", "the implementation fails in step 4", "error: "
+	for name, c := range map[string]struct {
+		file    string
+		set     settings
+		code    storeCode
+		options []Option
+		want    []string
+	}{
+		"correct code":             {"loss", fixed, storeCode{}, nil, []string{passes, "4 steps"}},
+		"the bug":                  {"loss", fixed, storeCode{hasBug: true}, nil, []string{fails, "4  Recover", "does what the counterexample does", "mc show loss"}},
+		"a guard":                  {"loss", guarded, storeCode{hasBug: true, hasGuard: true}, nil, []string{passes, "disables step 4"}},
+		"a missing guard":          {"loss", guarded, storeCode{hasBug: true}, nil, []string{fails, "Recover   <- disabled"}},
+		"a harmless choice":        {"loss", fixed, storeCode{isEager: true}, nil, []string{passes}},
+		"that choice and the bug":  {"loss", fixed, storeCode{isEager: true, hasBug: true}, nil, []string{fails}},
+		"a choice avoids the bug":  {"loss", fixed, storeCode{winner: "a", hasBug: true}, nil, []string{invalid, "left the trace in step 3"}},
+		"a model with the bug":     {"loss", nil, storeCode{hasBug: true}, nil, []string{invalid, "also violates Kept"}},
+		"an expected bug":          {"loss", nil, storeCode{hasBug: true}, []Option{Expect("Kept", model.Violated)}, []string{passes}},
+		"a missing expected bug":   {"loss", nil, storeCode{}, []Option{Expect("Kept", model.Violated)}, []string{fails}},
+		"Expect with the fix":      {"loss", fixed, storeCode{}, []Option{Expect("Kept", model.Violated)}, []string{invalid, "does not violate"}},
+		"a small bound":            {"loss", with("MaxWrites", "1"), storeCode{}, nil, []string{passes, "MaxWrites = 2 (not 1)"}},
+		"a small bound is no fix":  {"loss", settings{"MaxWrites": "1"}, storeCode{}, nil, []string{invalid, "also violates", "only a bound"}},
+		"the fix meets a bound":    {"refill", fixed, storeCode{}, nil, []string{invalid, "step 5, Write, is disabled only because MaxData = 2"}},
+		"that bound is raised":     {"refill", with("MaxData", "3"), storeCode{}, nil, []string{passes}},
+		"a predicate":              {"never", fixed, storeCode{hasBug: true}, nil, []string{fails}},
+		"an unfixed predicate":     {"never", nil, storeCode{hasBug: true}, nil, []string{invalid, "also violates p"}},
+		"liveness":                 {"liveness", fixed, storeCode{}, nil, []string{passes}},
+		"liveness and the bug":     {"liveness", fixed, storeCode{hasBug: true}, nil, []string{fails}},
+		"unfixed liveness":         {"liveness", nil, storeCode{hasBug: true}, nil, []string{invalid, "also violates"}},
+		"another way to the goal":  {"goal", fixed, storeCode{winner: "b"}, nil, []string{passes}},
+		"a choice misses the goal": {"goal", fixed, storeCode{winner: "c"}, nil, []string{invalid, "no longer reaches its goal"}},
+		"a disabled goal":          {"goal", guarded, storeCode{hasGuard: true}, nil, []string{invalid, "miss the trace's goal"}},
+		"walks":                    {"refill", settings{"Fixed": "TRUE", "MaxWrites": "5", "MaxData": "5"}, storeCode{}, []Option{Walks(2, 9, 1)}, []string{passes, "2 random walks with 4 steps"}},
+		"walks without room":       {"loss", fixed, storeCode{}, []Option{Walks(2, 9, 1)}, []string{invalid, "no random walk takes a step"}},
+		"refusals":                 {"loss", fixed, storeCode{}, []Option{Refusals()}, []string{invalid, "remove Refusals"}},
+		"no file":                  {"", fixed, storeCode{}, nil, []string{invalid, "mc list traces"}},
+		"no trace":                 {"Store.cfg", fixed, storeCode{}, nil, []string{invalid}},
+	} {
+		wantText(t, name, traceOutcome(t, loadStore(t, tla.Options{Set: c.set}), c.code.implementation(), c.file, c.options...), c.want...)
+	}
+
+	sys, code := loadStore(t, tla.Options{Set: fixed}), storeCode{hasBug: true}
+	blind := implementationOf(code.apply, func() struct{ Owner string } { return struct{ Owner string }{code.Owner} })
+	wantText(t, "read hides the fix", traceOutcome(t, sys, blind, "loss"), invalid, "the fix shows in data")
+
+	// Without the trace's own model, only the steps of the fix are pinned.
+	if err := os.Remove("Store.tla"); err != nil {
+		t.Fatal(err)
+	}
+	wantText(t, "no own model", traceOutcome(t, sys, new(storeCode).implementation(), "loss"), passes)
+	wantText(t, "no own model, and the bug", traceOutcome(t, sys, code.implementation(), "loss"), fails)
+	code.winner = "a"
+	wantText(t, "no own model, and a choice", traceOutcome(t, sys, code.implementation(), "loss"), invalid, "left the trace in step 3")
+}
+
+func TestTraceOfGoModel(t *testing.T) {
+	t.Chdir(t.TempDir())
+	saveTrace(t, buildAdder(t, nil), "small", "overflow")
+	upTo := func(limit int) implementation {
+		var s sum
+		return implementationOf(func(step Step) error {
+			if s.Value = min(s.Value+1, limit); step.Action == "init" {
+				s.Value = 0
+			}
+			return nil
+		}, func() sum { return s })
+	}
+	guarded := buildAdder(t, settings{"guarded": "on"})
+	wantText(t, "a guard", traceOutcome(t, guarded, upTo(2), "overflow"), "ok: ", "disables step 3")
+	wantText(t, "no guard", traceOutcome(t, guarded, upTo(9), "overflow"), "the implementation fails in step 3")
+	wantText(t, "a small bound", traceOutcome(t, buildAdder(t, settings{"last": "2"}), upTo(9), "overflow"), "error: ", "set last=5")
+	wantText(t, "another model", traceOutcome(t, loadStore(t, tla.Options{}), upTo(9), "overflow"), "error: ", "of the model adder")
+}
+
+func TestPrimedArgumentsVary(t *testing.T) {
+	t.Chdir(t.TempDir())
+	var code storeCode
+	winners := map[string]bool{}
+	impl := implementationOf(code.apply, func() store {
+		winners[code.Owner] = true
+		return code.store
+	})
+	got := outcomeOf(t, loadStore(t, tla.Options{Set: settings{"Fixed": "TRUE"}}), impl, Walks(30, 5, 1))
+	if got != "passed" || len(winners) != 4 {
+		t.Errorf("%s with the owners %v, want all", got, winners)
+	}
+}
