@@ -2,6 +2,9 @@
 // tables of mc matrix and the data files of mc assess, mc why and mc learn.
 //
 // The name of a spec is its file name without .yaml. Directories only group specs.
+//
+// A program that imports this package can load the embedded modules, such as builtin:/tla/KafkaReplication.tla,
+// with tla.Load. It can also pass the name of a file in the directory traces, without .json, to mctest.Trace.
 package specs
 
 import (
@@ -14,7 +17,10 @@ import (
 // Files holds the specs and data files. A renamed spec can also be opened by its former path.
 var Files fs.FS = withFormerPaths{files}
 
-func init() { builtin.Shipped = Files }
+func init() {
+	builtin.Shipped = Files
+	builtin.Mount(Files)
+}
 
-//go:embed *.yaml */*.yaml */*.yml help/*.json matrix/*.json tla/*.tla tla/*.cfg tla/*.json tla/*.ndjson released
+//go:embed *.yaml */*.yaml */*.yml help/*.json matrix/*.json tla/*.tla tla/*.cfg tla/*.json tla/*.ndjson traces/*.json released
 var files embed.FS
