@@ -79,6 +79,7 @@ var computedArguments = strings.NewReplacer(
 	`test_matching "$tlc_tests"`, `MC_TLC= MC_TLA_CORPUS= go test ./... -run "$tlc_tests"`,
 	`test_matching "$corpus_tests"`, `MC_TLA_CORPUS= go test ./... -run "$corpus_tests"`,
 	`"$scratch/lock"`, "examples/lock",
+	`"$example"`, "examples/replica",
 	"\\\n", " ",
 )
 
@@ -149,7 +150,7 @@ func readSource(t *testing.T, file string) string {
 func TestScriptsSelectEveryTest(t *testing.T) {
 	tests, full := declaredTests(t), readSource(t, ".ci/lib.sh")+readSource(t, ".ci/full")
 	unselected := func(full string) (names []string) {
-		commands := append(testCommands(full, true), testCommands(readSource(t, ".ci/run"), false)...)
+		commands := append(testCommands(full, true), testCommands(readSource(t, ".ci/run")+readSource(t, ".ci/lab"), false)...)
 		for _, test := range tests {
 			if !slices.ContainsFunc(commands, func(c testCommand) bool { return c.selects(test) }) {
 				names = append(names, test.dir+" "+test.name)
