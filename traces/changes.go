@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"mc/internal/profile/wording"
 	"mc/internal/tla/tlatext"
 	"mc/internal/view/views"
 	"mc/model"
@@ -135,15 +136,30 @@ func (d *laneDiff) logs(was, is model.Log) {
 // DiffShared lists what differs between two views of different models, as far
 // as both show it: a field that only one has is no difference.
 func DiffShared(before, after model.View) []Change {
-	return slices.DeleteFunc(Diff(before, after), func(c Change) bool {
-		was, is := views.Lane(before, c.Lane), views.Lane(after, c.Lane)
-		if was.Name == "" || is.Name == "" || c.OfReplica() {
-			return false
-		}
-		if c.What == ValueChanged {
-			return c.Before == ""
-		}
-		return !views.HasField(was, c.Field) || !views.HasField(is, c.Field)
+	return slices.DeleteFunc(Diff(before, after), func(c Change) bool { return isOneSided(c, before, after) })
+}
+
+// isOneSided reports whether only one of two views has the field of a change.
+func isOneSided(c Change, before, after model.View) bool {
+	was, is := views.Lane(before, c.Lane), views.Lane(after, c.Lane)
+	if was.Name == "" || is.Name == "" || c.OfReplica() {
+		return false
+	}
+	if c.What == ValueChanged {
+		return c.Before == ""
+	}
+	return !views.HasField(was, c.Field) || !views.HasField(is, c.Field)
+}
+
+// diffRuns is DiffShared for two runs of the trace's model. A view omits an empty or unused set of
+// replicas, and a request that is not pending, so these differ even if only one run has them.
+func (f *File) diffRuns(first, second model.View) []Change {
+	diagram := f.words().Diagram
+	return slices.DeleteFunc(Diff(first, second), func(c Change) bool {
+		isSet := c.Lane == diagram.Authority && slices.ContainsFunc(diagram.Sets, func(s wording.Set) bool { return s.Field == c.Field })
+		hasValue := strings.Trim(c.Before+c.After, "{}") != ""
+		isProtocolState := hasValue && (isSet || c.Field == diagram.Pending)
+		return !isProtocolState && isOneSided(c, first, second)
 	})
 }
 

@@ -1,6 +1,6 @@
 package core
 
-// Scope compiles the expressions that a user types about a model with a [Source]. It belongs to
+// Scope compiles the expressions that a user types about a model. It belongs to
 // the System that created it, and follows that System's SetInterrupt. No expression can run a
 // command or write a file.
 type Scope interface {
@@ -22,7 +22,7 @@ type Expression struct {
 	// It gives the states up to the first argument of the next Value, which is then needed even if States is 0.
 	Follow func(trace []State)
 
-	// Value returns the value in TLA+ syntax. A state that the expression does not need may be nil.
+	// Value returns the value in the syntax of the expression. A state that the expression does not need may be nil.
 	Value func(s, next Ptr) (string, error)
 }
 

@@ -10,6 +10,8 @@ type Details uint32
 // TermReading declares the details on which a term of predicates depends.
 // The zero value declares nothing, and allows no reduction.
 type TermReading struct {
+	Untracked string // if the state omits the value, the settings that add it
+
 	Declared bool
 	Details  Details
 	Primed   Details // the further details that the term needs under a prime

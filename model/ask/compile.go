@@ -50,6 +50,7 @@ type compiler struct {
 	choices int // how many the quantifiers around a part go through
 	noting  int // how many names are bound around the parts that a witness tells of
 	noted   []shown
+	scope   *scope // nil unless the code runs on a trace
 
 	reading          core.Reading // of the terms in the predicate
 	needs            []string     // the distinct Needs of those terms
@@ -246,11 +247,17 @@ func (c *compiler) named(n *node, want *Type) code {
 		if k, ok := c.thing(n.name); ok && !n.called {
 			return k
 		}
+		if k, ok := c.thing(c.scope.unlabeled(n.name)); ok && !n.called {
+			return k
+		}
 		err.At = n.from
 		panic(complaint{err})
 	}
 	if t.Forgotten {
 		c.fail(n, "%s is not available: this run merges states that differ only in that value; use a run that keeps exact numbers", t.Name)
+	}
+	if settings := core.ReadingOfTerm(t).Untracked; settings != "" && c.scope != nil {
+		c.fail(n, "this trace does not record %s; repeat its check with %s", t.Name, settings)
 	}
 	c.reading.AddTerm(*core.ReadingOfTerm(t), c.primed)
 	for _, need := range t.Needs {

@@ -20,6 +20,9 @@ type Domain struct {
 	// Part is what a thing is in a witness, for pictures to point at; nil if it is
 	// nothing there.
 	Part func(name string) any
+
+	// Format returns the text of value i in a domain without Names. If it is nil, the text is the number.
+	Format func(i int) string
 }
 
 // None is the number of no thing, and Unknown the number that is not known.
@@ -30,8 +33,11 @@ const (
 
 // name is the thing i as people write it.
 func (d *Domain) name(i int) string {
+	if i >= 0 && d.Format != nil {
+		return d.Format(i)
+	}
 	if i >= 0 && len(d.Names) == 0 {
-		return "some " + d.One
+		return itoa(i)
 	}
 	if i < 0 || i >= len(d.Names) {
 		return "none"

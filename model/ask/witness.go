@@ -76,6 +76,11 @@ func (p *Predicate) Parts(s State, seen uint64) (parts []model.Part) {
 
 // words are the value of a part, and what of it a picture can point at.
 func (k code) words(x *frame) (string, []any) {
+	return k.labeledWords(x, func(name string) string { return name })
+}
+
+// labeledWords is words with a label in place of each name.
+func (k code) labeledWords(x *frame, label func(name string) string) (string, []any) {
 	switch {
 	case k.yes != nil:
 		return map[bool]string{true: "true", false: "false"}[k.yes(x)], nil
@@ -86,19 +91,19 @@ func (k code) words(x *frame) (string, []any) {
 		}
 		names := make([]string, items.Len)
 		for i, item := range items.all() {
-			names[i] = Type{Thing, k.typ.Of}.words(int(item))
+			names[i] = label(Type{Thing, k.typ.Of}.words(int(item)))
 		}
 		return "[" + strings.Join(names, ", ") + "]", nil
 	case k.typ.Shape == Set && k.num(x) != Unknown:
 		var names []string
 		for i, name := range k.typ.Of.Names {
 			if k.num(x)>>i&1 != 0 {
-				names = append(names, name)
+				names = append(names, label(name))
 			}
 		}
 		return "{" + strings.Join(names, ", ") + "}", nil
 	}
-	return k.typ.words(k.num(x)), k.typ.parts(k.num(x))
+	return label(k.typ.words(k.num(x))), k.typ.parts(k.num(x))
 }
 
 // words are a number or a thing as people write it.

@@ -116,6 +116,10 @@ type Language[S comparable] struct {
 	// the same way. What stands in the way is an *Undriven; nil: the model has no drivers.
 	Drive func(m *model.Model[S], v model.Values, run *model.Path[S], about Course) (string, error)
 
+	// Spell returns a command for each action of a run, for a script that repeats the run.
+	// If it is nil, the script names the actions with do.
+	Spell func(m *model.Model[S], v model.Values, run *model.Path[S]) ([]Command, error)
+
 	// Ask offers the vocabulary of predicates about the model; nil: the fields of its
 	// state.
 	Ask ask.Offer[S]

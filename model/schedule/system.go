@@ -15,6 +15,7 @@ type SystemLanguage struct {
 	Start    func(*core.System, model.Values, []model.Given) (*core.System, []Problem)
 	WhyNot   func(*core.System, model.Values) (Refuses[core.Raw], error)
 	Drive    func(*core.System, model.Values, *core.Path, Course) (string, error)
+	Spell    func(*core.System, model.Values, *core.Path) ([]Command, error)
 	Ask      func(*core.System, model.Values) (*ask.Vocabulary, error)
 
 	Commands, Sights, Starts []Word
@@ -51,6 +52,11 @@ func SystemLanguageOf[S comparable](l Language[S]) SystemLanguage {
 	if l.Drive != nil {
 		out.Drive = func(sys *core.System, v model.Values, path *core.Path, about Course) (string, error) {
 			return l.Drive(core.ModelOf[S](sys), v, core.TypedPath[S](path), about)
+		}
+	}
+	if l.Spell != nil {
+		out.Spell = func(sys *core.System, v model.Values, path *core.Path) ([]Command, error) {
+			return l.Spell(core.ModelOf[S](sys), v, core.TypedPath[S](path))
 		}
 	}
 	if l.Ask != nil {

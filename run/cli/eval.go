@@ -21,22 +21,22 @@ import (
 	"mc/report"
 	"mc/run/cli/internal/exit"
 	"mc/run/cli/internal/repl"
+	"mc/run/cli/internal/suggest"
 	"mc/run/internal/load"
 	"mc/run/internal/replay"
 	"mc/run/specfile"
 	"mc/run/verdict"
-	"mc/traces"
 )
 
 // evalCommand is mc eval.
 type evalCommand struct {
-	Expression *string `arg:"" optional:"" help:"A TLA+ expression. Put -- before one that starts with a minus sign. If you omit this argument, mc reads expressions and definitions from standard input."`
+	Expression *string `arg:"" optional:"" help:"A TLA+ expression, or a term or predicate for the trace of a Go model (see mc list terms). Put -- before one that starts with a minus sign. If you omit this argument, mc reads expressions and definitions from standard input."`
 
 	Module string `placeholder:"FILE" help:"Use the definitions of this TLA+ module, and the constants of its configuration if it has one."`
 	moduleFlags
 	execFlag
 	Set     []string      `sep:"none" placeholder:"NAME=VALUE" help:"Set a constant of the module. Write VALUE as you would in a TLC .cfg file. Repeatable."`
-	Trace   string        `placeholder:"FILE" help:"Evaluate in a state of this trace (from mc check -o), with the module that the trace names."`
+	Trace   string        `placeholder:"FILE" help:"Evaluate in a state of this trace (from mc check -o), with the model that the trace names."`
 	Step    string        `placeholder:"N|all" help:"Evaluate in the state after step N of the trace, or in all of its states. Step 0 is the initial state. An expression with primes is evaluated on step N itself. Default: the last step."`
 	Timeout time.Duration `placeholder:"DURATION" help:"Time limit for each expression, such as 10s."`
 	Memory  report.Size   `placeholder:"SIZE" help:"Memory limit for values, such as 4GiB."`
@@ -67,11 +67,10 @@ func (c *evalCommand) Run(env *environment) error {
 		defer stop()
 		e.startBudget = func(l budget.Limits) (context.Context, context.CancelFunc) { return budget.Start(ctx, l) }
 	}
-	sys, err := c.load(e)
-	if err != nil {
+	if err := c.load(e); err != nil {
 		return err
 	}
-	sys.LimitValues(int64(cmp.Or(uint64(c.Memory), explorer.DefaultMemory().Bytes)))
+	e.LimitValues(cmp.Or(uint64(c.Memory), explorer.DefaultMemory().Bytes))
 	if c.Step != "" {
 		if err := e.selectStep(c.Step); err != nil {
 			return err
@@ -106,8 +105,8 @@ func (c *evalCommand) contradictions() error {
 	return nil
 }
 
-// load gives e its Evaluator, and returns the model.
-func (c *evalCommand) load(e *evaluation) (*core.System, error) {
+// load gives e its Evaluator.
+func (c *evalCommand) load(e *evaluation) error {
 	ctx, stop := e.startBudget(budget.Limits{Time: c.Timeout, Memory: uint64(c.Memory), Metered: c.Trace == ""})
 	defer stop()
 	req := load.Request{Model: c.Module, Overrides: c.overrides(), Runtime: c.runtime(), Print: e.env.printToStdout()}
@@ -116,28 +115,18 @@ func (c *evalCommand) load(e *evaluation) (*core.System, error) {
 	if c.Trace != "" {
 		f, err := loader.Trace(ctx, c.Trace)
 		if err != nil {
-			return nil, exit.Trace(c.Trace, err)
+			return exit.Trace(c.Trace, err)
 		}
-		sys, evaluator, err := evaluatorOf(ctx, loader, c.Trace, f)
-		e.Evaluator, e.step = evaluator, len(f.Steps)
-		return sys, err
+		e.step = len(f.Steps)
+		e.Evaluator, err = replay.Evaluator(ctx, loader, f)
+		return exit.Trace(c.Trace, err)
 	}
 	module, err := loader.Definitions(ctx)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	sys := module.System()
-	e.Evaluator = expression.New(sys, true)
-	return sys, nil
-}
-
-// evaluatorOf replays a TLA+ trace.
-func evaluatorOf(ctx context.Context, loader *load.Loader, file string, f *traces.File) (*core.System, *expression.Evaluator, error) {
-	if f.Source == nil {
-		return nil, nil, usage("%s is a trace of the Go model %s; TLA+ expressions need the trace of a TLA+ module", file, f.Model)
-	}
-	sys, e, err := replay.Evaluator(ctx, loader, f)
-	return sys, e, exit.Trace(file, err)
+	e.Evaluator = expression.New(module.System(), true)
+	return nil
 }
 
 func (e *evaluation) selectStep(text string) error {
@@ -158,7 +147,7 @@ func (e *evaluation) selectStep(text string) error {
 func (e *evaluation) print(text string) error {
 	x, err := e.Compile(text)
 	if err != nil {
-		return err
+		return withTermsHint(err)
 	}
 	ctx, stop := e.startBudget(budget.Limits{Time: e.timeout, Metered: true})
 	defer stop()
@@ -191,17 +180,25 @@ func (e *evaluation) printValue(ctx context.Context, x *core.Expression, step in
 	return exit.IO(err)
 }
 
-const replHelp = `Type a TLA+ expression, or a definition such as Double(n) == 2 * n.
-An incomplete line continues on the next one. The up arrow recalls earlier lines,
-and Ctrl-C discards a line or stops an evaluation.
+// language returns the sentences of the help that say what the user can type.
+func (e *evaluation) language() string {
+	if e.IsTLA() {
+		return "Type a TLA+ expression, or a definition such as Double(n) == 2 * n.\nAn incomplete line continues on the next one.\n"
+	}
+	return "Type a term or a predicate. " + suggest.Command("list", "terms") + " lists the terms.\n"
+}
+
+const replHelp = `The up arrow recalls earlier lines, and Ctrl-C discards a line or stops an evaluation.
   :step N     evaluate after step N of the trace; :step all evaluates in every state
   :quit       exit, as does Ctrl-D
 `
 
 // loop evaluates each entry of the input. Unless a person types them, the first error decides the exit code.
 func (e *evaluation) loop(in *repl.Reader) error {
-	if in.Interactive() {
+	if in.Interactive() && e.IsTLA() {
 		fmt.Fprintln(e.env.out, "Type a TLA+ expression or definition, or :help.")
+	} else if in.Interactive() {
+		fmt.Fprintln(e.env.out, "Type a term or a predicate, or :help.")
 	}
 	var entry string
 	var failure error
@@ -256,7 +253,7 @@ func (e *evaluation) enter(entry string) error {
 	case len(words) == 0, strings.HasPrefix(words[0], `\*`) && !strings.Contains(entry, "\n"):
 		return nil
 	case words[0] == ":help":
-		_, err := io.WriteString(e.env.out, replHelp)
+		_, err := io.WriteString(e.env.out, e.language()+replHelp)
 		return exit.IO(err)
 	case words[0] == ":step":
 		return e.selectStep(strings.Join(words[1:], " "))

@@ -13,7 +13,7 @@ import (
 // printSource prints a built-in file. It ignores files on disk, so that the output
 // can be redirected to a file of the same name.
 func (c *showCommand) printSource(env *environment) error {
-	if c.Format != "" || c.Minimize || c.limitFlags != (limitFlags{}) || c.Alone || c.compares() {
+	if c.Format != "" || c.Minimize || c.limitFlags != (limitFlags{}) || c.Alone || c.selectsSteps() || len(c.Watch) > 0 || c.compares() {
 		return usage("--source prints a file unchanged; remove every other flag except -o")
 	}
 	file, ok := env.Path(c.Trace)

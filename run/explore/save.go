@@ -8,6 +8,7 @@ import (
 
 	"mc/internal/base/program"
 	"mc/run/internal/diagnose"
+	"mc/run/internal/replay"
 	"mc/traces/render"
 )
 
@@ -35,6 +36,9 @@ func (e *Engine) save(ctx context.Context, p *place, q Question) (*Saved, error)
 		if o.Comparison, err = diagnose.ReplayWithFix(ctx, e.suite.Models, p.entry, f); err != nil {
 			return nil, err
 		}
+	}
+	if format.Name == "script" && f.Source == nil {
+		o.Commands = replay.Commands(p.entry, f)
 	}
 	for _, text := range q.Watch {
 		watch, err := p.watch(ctx, Question{Steps: q.Steps, Text: text})

@@ -45,7 +45,7 @@ func (e *Engine) worlds(ctx context.Context, p *place, q Question) (*Worlds, err
 	change.IsNamed = isVersion || p.place.Mode != there.place.Mode && maps.Equal(p.place.Set, there.place.Set)
 	diagnose.Judge(ctx, c, change, nil)
 	x := explanation.Compare(c)
-	w := &Worlds{Names: c.Names, Parting: c.Parting, Paragraphs: x.Paragraphs(), Marks: x.Marks, Marked: x.Marked(),
+	w := &Worlds{Names: c.Names, Parting: x.Table.Parting, Paragraphs: x.Paragraphs(), Marks: x.Marks, Marked: x.Marked(),
 		Verdict: c.Verdict, Switches: []Switch{}, Differ: []Switch{}}
 	for _, text := range x.Details {
 		if !slices.Contains(w.Paragraphs, text) {
@@ -64,6 +64,7 @@ func (e *Engine) worlds(ctx context.Context, p *place, q Question) (*Worlds, err
 			left.Name = names[i-1]
 		}
 		w.Left, w.Right = append(w.Left, left), append(w.Right, twin(&c.Pairs[i]))
+		w.Right[i].Kind = x.Table.Steps[i].Kind
 		w.Left[i].Picture, w.Right[i].Picture = own[i], other[i]
 	}
 	return w, p.switches(w, c, there)
@@ -175,7 +176,7 @@ func differing(e registry.Entry, set, theirs map[string]string) string {
 
 // twin is a step as the other rules take it.
 func twin(p *traces.Pair) Twin {
-	t := Twin{Kind: p.Kind, Differ: p.Changes}
+	t := Twin{Differ: p.Changes}
 	if p.Other != nil {
 		t.Event = told(p.Other)
 	}

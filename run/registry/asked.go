@@ -35,6 +35,19 @@ func (e *entry) Asking(questions []ask.Question) Entry {
 // Questions are those that the model answers besides.
 func (e *entry) Questions() []ask.Question { return e.questions }
 
+// withTerms returns a copy of m on whose traces users can evaluate terms.
+func (e *entry) withTerms(m *core.System, values model.Values) *core.System {
+	return m.Edit(func(sys *core.System) {
+		sys.NewTerms = func(labels map[string]string) (core.Scope, error) {
+			words, err := e.language.Ask(m, values)
+			if err != nil {
+				return nil, err
+			}
+			return ask.NewScope(words, labels), nil
+		}
+	})
+}
+
 // vocabulary is the model's own under set.
 func (e *entry) vocabulary(set map[string]string) (*ask.Vocabulary, error) {
 	m, values, err := e.build(set, nil)

@@ -133,6 +133,9 @@ type Replayed struct {
 	// Named is the state after step i with the names that its types give.
 	Named func(i int) (*traces.Named, error)
 
+	// Commands returns the steps in the model's script language. It is nil if that language only names actions.
+	Commands func() ([]schedule.Command, error)
+
 	// Drive makes a driver of the trace for a real system; nil: the model has none.
 	Drive func(about schedule.Course) (string, error)
 }

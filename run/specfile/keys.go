@@ -42,6 +42,7 @@ func keys(s *Spec) map[string]reader {
 		"refs":     list(&s.Refs),
 		"steps":    steps(&s.Steps),
 		"clock":    clock(&s.Clock),
+		"exported": boolean(&s.Exported),
 
 		"eventually_always": questions(&s.Questions, ask.Question{EventuallyAlways: true}),
 	}
@@ -144,6 +145,15 @@ func (d *decoder) expectation(path string, n ast.Node) (e Expectation, ok bool) 
 		d.complain(n, "%s: %v", path, err)
 	}
 	return e, err == nil
+}
+
+func boolean(to *bool) reader {
+	return func(d *decoder, path string, n ast.Node) {
+		s, ok := d.want(path, n, "true or false")
+		if *to = s == "true"; ok && s != "true" && s != "false" {
+			d.complain(n, "%s must be true or false, got %q", path, s)
+		}
+	}
 }
 
 func toggle(to *Toggle) reader {

@@ -89,6 +89,10 @@ type Spec struct {
 	Steps []schedule.Step
 	Clock map[string]time.Duration
 
+	// Exported marks the script of a trace. It keeps the bounds of its mode or version if its
+	// steps allow that, and a failed step makes it inconclusive.
+	Exported bool
+
 	// Asked is the name of a variant that was given and stands for another, "3.9";
 	// Taken is what it was taken for, in words: "as 3.7". Both are empty for a
 	// name that is a variant's own.

@@ -120,7 +120,7 @@ func (r *resolver) refuseGoFeatures() {
 		name, remedy string
 		given        bool
 	}{
-		{"steps", "replay a saved trace instead", spec.Steps != nil || spec.Clock != nil},
+		{"steps", "replay a saved trace instead", spec.Steps != nil || spec.Clock != nil || spec.Exported},
 		{"init", "edit the initial predicate instead", spec.Init != nil},
 		{"fairness", "put the fairness conditions in the SPECIFICATION, or write fair before a PlusCal process", spec.Fairness != ""},
 		{"liveness", "list the property under PROPERTY in the configuration", spec.Liveness != nil},

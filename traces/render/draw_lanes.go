@@ -33,7 +33,7 @@ func (d *drawing) draw(i int) []byte {
 func (d *drawing) band(p *pen, b band, c column) {
 	before, after := d.views(c)
 	was, is := views.Lane(before, b.name), views.Lane(after, b.name)
-	class := laneClass(is, c.to == 0 || len(traces.DiffLane(was, is)) > 0)
+	class := laneClass(is, c.to == 0 || d.changes(before, after, b.name))
 	d.ground(p, b, class, c)
 	inner := &pen{}
 	switch {
@@ -89,6 +89,12 @@ func (d *drawing) group(p *pen, class string, inner *pen) {
 	d.quiet[key] = fmt.Sprintf("mc-%d", len(d.quiet))
 	// What is referred to is styled by its own ancestors, hence the second mc.
 	fmt.Fprintf(p, `<g id="%s" class="mc"><g class="%s">%s</g></g>`, d.quiet[key], class, text)
+}
+
+// changes reports whether a step changes a lane, or the sets that it belongs to.
+func (d *drawing) changes(before, after model.View, lane string) bool {
+	sameSets := slices.Equal(d.notes.Membership(before, lane), d.notes.Membership(after, lane))
+	return !sameSets || len(traces.DiffLane(views.Lane(before, lane), views.Lane(after, lane))) > 0
 }
 
 // laneClass sets back what the step did not touch, and what is not running.
@@ -170,7 +176,7 @@ func (d *drawing) arrow(p *pen, class string, x, y int, from, to band) {
 func (d *drawing) other(p *pen, c column) {
 	p.line("rule", d.edge(), d.otherAt, d.width-d.edge(), d.otherAt)
 	t := d.otherTag(c)
-	for n, line := range d.fitted(t.text, 2) {
+	for n, line := range d.fitted(t.text) {
 		p.text(t.class, columnMargin, d.otherAt+15+n*textHeight, line)
 	}
 	if d.same(c) && !d.timeline {
@@ -179,7 +185,7 @@ func (d *drawing) other(p *pen, c column) {
 	before, after := d.otherViews(c)
 	for _, b := range d.others {
 		was, is := views.Lane(before, b.name), views.Lane(after, b.name)
-		class := laneClass(is, c.to == 0 || len(traces.DiffLane(was, is)) > 0)
+		class := laneClass(is, c.to == 0 || d.changes(before, after, b.name))
 		if d.same(c) && class == "" {
 			class = "q"
 		}
@@ -206,7 +212,7 @@ func (d *drawing) edge() int {
 
 // otherTag is the line above the other rules' replicas.
 func (d *drawing) otherTag(c column) tag {
-	kind := d.c.Pairs[c.to].Kind
+	kind := d.table.Steps[c.to].Kind
 	under := "under " + d.c.Label(1)
 	switch {
 	case d.showsOutcome(c):
@@ -223,7 +229,7 @@ func (d *drawing) otherTag(c column) tag {
 		return tag{"nt", "not enabled"}
 	case c.to == d.turn && d.isFix:
 		return tag{"gd", explanation.MarkFix}
-	case c.to == d.turn:
+	case c.to == d.turn, d.table.Steps[c.to].Differs():
 		return tag{"nt", "the runs differ"}
 	case d.timeline && kind == traces.Same && c.to == 0:
 		return tag{"no", d.alike()}

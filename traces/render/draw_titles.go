@@ -9,6 +9,9 @@ import (
 	"mc/traces"
 )
 
+// maxTitleLines limits the title of an action with very large arguments.
+const maxTitleLines = 10
+
 // titleAt is where the title's lines are set.
 func titleAt(line int) int { return 30 + 14*line }
 
@@ -20,9 +23,9 @@ func (d *drawing) titleLines(c column) []string {
 		return nil
 	case c.from < c.to:
 		n := d.chars(11.2)
-		return append(breakText(d.f.Title(c.from)+" …", n, 2), breakText("… "+d.f.Title(c.to), n, 2)...)
+		return append(breakText(d.f.Title(c.from)+" …", n, maxTitleLines), breakText("… "+d.f.Title(c.to), n, maxTitleLines)...)
 	}
-	return breakText(d.f.Title(c.to), d.chars(11.2), 3)
+	return breakText(d.f.Title(c.to), d.chars(11.2), maxTitleLines)
 }
 
 // headHeight is the room for number, title and what was committed or cut.
@@ -40,6 +43,17 @@ func (d *drawing) headHeight(columns []column) int {
 
 // titles writes the step's number and title, and what was committed or cut.
 func (d *drawing) titles(p *pen, c column) {
+	p.text("no", columnMargin, 15, d.number(c))
+	lines := d.titleLines(c)
+	for n, line := range lines {
+		p.text("ti", columnMargin, titleAt(n), line)
+	}
+	t := d.tag(c)
+	p.text(t.class, columnMargin, titleAt(len(lines)), t.text)
+}
+
+// number returns the number of a step with its marks.
+func (d *drawing) number(c column) string {
 	number := fmt.Sprintf("step %d", c.to)
 	switch {
 	case c.to == 0:
@@ -57,13 +71,7 @@ func (d *drawing) titles(p *pen, c column) {
 			break
 		}
 	}
-	p.text("no", columnMargin, 15, number)
-	lines := d.titleLines(c)
-	for n, line := range lines {
-		p.text("ti", columnMargin, titleAt(n), line)
-	}
-	t := d.tag(c)
-	p.text(t.class, columnMargin, titleAt(len(lines)), t.text)
+	return number
 }
 
 // tag is a line in a colour: what the step committed or lost, or that it is
@@ -121,7 +129,7 @@ func (d *drawing) clipped(text string) string {
 
 // markSteps takes the marked steps from the explanation of a trace, or of its comparison if that is not nil.
 func (d *drawing) markSteps(f *traces.File, c *traces.Comparison) {
-	if d.blame = explanation.OfTrace(f).Blame; c != nil && c.Parting >= 0 {
+	if d.blame = explanation.OfTrace(f).Blame; c != nil && d.table.Parting >= 0 {
 		x := explanation.Compare(c)
 		d.turn, d.isFix = x.Table.Turn, x.FixStep > 0
 	}

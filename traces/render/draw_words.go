@@ -34,17 +34,8 @@ func whole(text string, n int) (out []string) {
 	return out
 }
 
-// fitted is text in the lines that a column has room for: all of it on a
-// timeline, which makes room, and at most so many in rows.
-func (d *drawing) fitted(text string, most int) []string {
-	if d.timeline {
-		return whole(text, d.chars(10.5))
-	}
-	if most == 1 || text == "" {
-		return []string{term.Clip(text, d.chars(10.5))}
-	}
-	return breakText(text, d.chars(10.5), most)
-}
+// fitted divides text into lines that fit a column.
+func (d *drawing) fitted(text string) []string { return whole(text, d.chars(10.5)) }
 
 // message is an arrow with its words, and the line of its sender's band at
 // which they begin.

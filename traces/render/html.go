@@ -51,6 +51,7 @@ type page struct {
 	Lanes                                                template.HTML // their names, beside the steps
 	Bands                                                template.HTML // the lanes where steps are folded
 	Chapters                                             []pageChapter
+	Watched                                              *pageWatched
 	Data                                                 pageData
 	Script, Style                                        string // the only ones that a browser runs and follows
 	CSS                                                  template.CSS
@@ -219,7 +220,7 @@ func renderHTML(w io.Writer, f *traces.File, o Options) error {
 			p.Recovery = append(p.Recovery, tell.Account(&c.Recovery.Steps[i]))
 		}
 	}
-	p.Chapters = chapters(f, d)
+	p.Chapters, p.Watched = chapters(f, d), newPageWatched(f, o.Comparison, o.Text.Watched)
 	p.Script, p.Style = digest(string(p.JS)), digest(string(p.CSS))
 	return pageTemplate.Execute(w, p)
 }
@@ -306,18 +307,18 @@ func newPageData(trace *traces.File, comparison *traces.Comparison, drawn *drawi
 			s.Words, s.Action, s.Ref, s.Aside = e.Words, e.Action, e.Ref, e.Aside
 		}
 		if c != nil {
-			s.Other = newPageOther(c, i)
+			s.Other = newPageOther(&c.Pairs[i], drawn.table.Steps[i].Kind)
 		}
 		d.Steps = append(d.Steps, s)
 	}
 	d.addDisallowed(explanation.OfTrace(trace))
 	if c != nil {
-		d.Parting, d.Names = c.Parting, [2]string{c.Label(0), c.Label(1)}
+		d.Parting, d.Names = drawn.table.Parting, [2]string{c.Label(0), c.Label(1)}
 	}
 	for _, chapter := range trace.Chapters() {
 		d.Steps[begin(chapter)].Begins = tell.Chapter(chapter)
 	}
-	d.Timeline = pageTimeline(trace, comparison)
+	d.Timeline = pageTimeline(trace, comparison, d.Parting)
 	return d
 }
 
@@ -339,16 +340,15 @@ func pageLanes(f *traces.File, i int) []pageLane {
 	return out
 }
 
-func newPageOther(c *traces.Comparison, i int) *pageOther {
-	p := &c.Pairs[i]
+func newPageOther(p *traces.Pair, kind string) *pageOther {
 	o := &pageOther{Changes: p.Changes}
 	for _, e := range p.Extra {
 		o.Extra = append(o.Extra, tell.Account(&e))
 	}
 	switch {
-	case p.Kind == traces.Same:
+	case kind == traces.Same:
 		o.Words = "No difference."
-	case p.Kind == traces.NotTaken:
+	case kind == traces.NotTaken:
 		o.Words = "This step is not enabled in this version and is skipped."
 	case p.Other != nil:
 		o.Title, o.Words = p.Other.Title, tell.Account(p.Other)
@@ -358,12 +358,8 @@ func newPageOther(c *traces.Comparison, i int) *pageOther {
 
 // pageTimeline lists what was committed and cut, where the two part, and what
 // was violated.
-func pageTimeline(f *traces.File, c *traces.Comparison) []pageMoment {
+func pageTimeline(f *traces.File, c *traces.Comparison, parting int) []pageMoment {
 	out := []pageMoment{}
-	parting := -1
-	if c != nil {
-		parting = c.Parting
-	}
 	for i, moments := range byStep(f) {
 		for _, m := range moments {
 			class := "good"

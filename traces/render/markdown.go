@@ -21,7 +21,7 @@ func renderMarkdown(w io.Writer, f *traces.File, o Options) error {
 	fmt.Fprintf(&out, "%s\n\n", markup.Markdown(tell.Origin(f)))
 
 	x := explanation.Of(explanation.Run{Trace: f})
-	short, long := tell.Options{Unicode: true, Short: true}, tell.Options{Unicode: true, Unfolded: true}
+	short, long := tell.Options{Unicode: true, Short: true, Watched: o.Text.Watched}, tell.Options{Unicode: true, Unfolded: true}
 	out.WriteString(fenced(tell.Page(x, short).Steps + x.Trace.RemainingLine()))
 	x.Trace = x.Trace.WithoutSummary()
 	fmt.Fprintf(&out, "### Every step in detail\n\n%s", fenced(tell.Page(x, long).Steps))

@@ -44,17 +44,17 @@ func (c rgb) luminance() float64 {
 	return sum
 }
 
-func contrast(a, b rgb) float64 {
+func contrastRatio(a, b rgb) float64 {
 	x, y := a.luminance(), b.luminance()
 	return (max(x, y) + 0.05) / (min(x, y) + 0.05)
 }
 
 func TestContrastItself(t *testing.T) {
 	white, black, grey := rgb{1, 1, 1}, rgb{}, parseColor(t, "#767676")
-	if got := contrast(white, black); math.Abs(got-21) > 0.01 {
+	if got := contrastRatio(white, black); math.Abs(got-21) > 0.01 {
 		t.Errorf("black on white has %.2f, not 21", got)
 	}
-	if got := contrast(grey, white); math.Abs(got-4.54) > 0.01 { // the palest grey that WCAG allows
+	if got := contrastRatio(grey, white); math.Abs(got-4.54) > 0.01 { // the palest grey that WCAG allows
 		t.Errorf("#767676 on white has %.2f, not 4.54", got)
 	}
 }
@@ -80,7 +80,7 @@ func TestWordsCanBeRead(t *testing.T) {
 			of[c.name] = parseColor(t, text)
 		}
 		least := func(words, on string, ground rgb) {
-			if got := contrast(of[words], ground); got < 4.5 {
+			if got := contrastRatio(of[words], ground); got < 4.5 {
 				t.Errorf("dark %v: %s on %s has a contrast of %.2f, less than 4.5", dark, words, on, got)
 			}
 		}

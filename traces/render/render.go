@@ -6,8 +6,10 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/result/explanation"
 	"mc/internal/view/stateview"
 	"mc/model"
+	"mc/model/schedule"
 	"mc/term"
 	"mc/traces"
 	"mc/traces/render/itf"
@@ -35,12 +37,21 @@ type Options struct {
 	// Nil: that is not known.
 	Choices func(i int) []traces.Choice
 
-	// Watches are expressions that the HTML page of a TLA+ trace shows at every step.
+	// Watches are expressions that the formats text, markdown and html show at every step.
 	// They are for mc's own packages.
 	Watches []stateview.Watch
 
+	// Commands, if set, replace the names of the actions in the format script. They are for mc's own packages.
+	Commands []schedule.Command
+
+	// Steps, if set, selects the steps that the format svg draws. A single step becomes a 16:9 slide.
+	Steps *Range
+
 	frame func(i int) *traces.Frame // of the original file, because a rewritten one may lack states
 }
+
+// Range is the steps from From to Until, inclusive. Step 0 is the initial state.
+type Range struct{ From, Until int }
 
 // Format is one way to write a trace.
 type Format struct {
@@ -125,10 +136,10 @@ func Render(w io.Writer, f *traces.File, name string, o Options) error {
 	}
 	if o.Comparison != nil && f.Source != nil {
 		f = o.Comparison.File
-	} else if !format.ReadsBack && len(o.Watches) == 0 {
+	} else if listsVariables := format.Name == "html" && len(o.Watches) > 0; !format.ReadsBack && !listsVariables {
 		f, _ = f.Diagram() // The text and the page report the error.
 	}
-	o.frame = f.Frame
+	o.frame, o.Text.Watched = f.Frame, explanation.Watch(o.Watches, o.Comparison)
 	if !format.ReadsBack { // for people, not for programs
 		f, o.Comparison = f.Rewritten(oneLine), o.Comparison.Rewritten(oneLine)
 		o.Replay, o.Text.Replay = oneLine(o.Replay), oneLine(o.Text.Replay)

@@ -8,7 +8,6 @@ import (
 
 	"mc/internal/view/words"
 	"mc/model"
-	"mc/term"
 	"mc/traces"
 	"mc/traces/tell"
 )
@@ -20,10 +19,23 @@ const pictureWidth = 1200
 // what the signs mean.
 func renderSVG(w io.Writer, f *traces.File, o Options) error {
 	played, c := playedOut(f, o.Comparison)
-	d := newDrawing(played, c, false)
+	d := newDrawingOf(played, c, false, o.Steps == nil && !lacksValues(f))
 	d.markSteps(f, o.Comparison)
+	sentences := explanationOf(f, o.Comparison)
+	if r := o.Steps; r != nil {
+		if r.From < 0 || r.From > r.Until || r.Until > len(played.Steps) {
+			return fmt.Errorf("traces: cannot draw steps %d to %d; the trace has steps 0 to %d", r.From, r.Until, len(played.Steps))
+		}
+		if r.From == r.Until {
+			return renderSlide(w, f, d, r.From)
+		}
+		d.columns, sentences = d.columns[r.From:r.Until+1], nil
+	}
+	if d.columns[len(d.columns)-1].to > d.end {
+		sentences = append(sentences, d.endingNote())
+	}
 	p := &pen{}
-	y := pictureHead(p, f, o.Comparison, d.endingNote())
+	y := pictureHead(p, f, sentences)
 	perRow := max((pictureWidth-16)/(d.width+4), 1)
 	d.width = max(d.width, (pictureWidth-16)/perRow-4)
 	for first := 0; first < len(d.columns); first += perRow {
@@ -37,13 +49,20 @@ func renderSVG(w io.Writer, f *traces.File, o Options) error {
 		}
 		y += d.height + 10
 	}
-	d.legend(p, y+14)
-	return writeSVG(w, f, p, max(pictureWidth, d.width+16), y+28)
+	for _, line := range slices.Concat(whole(d.legend(), 200), whole(d.comparisonLegend(), 200)) {
+		y += textHeight
+		p.text("dm", 12, y, line)
+	}
+	size := [2]int{max(pictureWidth, d.width+16), y + textHeight}
+	return writeSVG(w, tell.Heading(f), p, size, size)
 }
 
-func pictureHead(p *pen, f *traces.File, c *traces.Comparison, ending string) int {
-	y := 28
-	p.text("h1", 12, y, term.Clip(tell.Heading(f), 110))
+func pictureHead(p *pen, f *traces.File, sentences []string) int {
+	y := 4
+	for _, line := range breakText(tell.Heading(f), 98, 3) {
+		y += 24
+		p.text("h1", 12, y, line)
+	}
 	y += 20
 	if f.Property.Name != "" {
 		class := "gd"
@@ -53,16 +72,8 @@ func pictureHead(p *pen, f *traces.File, c *traces.Comparison, ending string) in
 		p.text(class, 12, y, string(f.Verdict)+": "+f.Property.Name)
 		y += 18
 	}
-	cause := tell.Why(f)
-	if c != nil {
-		cause = []string{tell.Lesson(c)} // It has the cause.
-	}
-	sentences := slices.Concat(tell.Finding(f), tell.Losses(f), tell.Evidence(f), cause, tell.Closed(f))
-	if ending != "" {
-		sentences = append(sentences, ending)
-	}
 	for _, s := range sentences {
-		for _, line := range breakText(s, 185, 6) {
+		for _, line := range breakText(s, 178, 12) {
 			p.text("p", 12, y, line)
 			y += 16
 		}
@@ -70,25 +81,37 @@ func pictureHead(p *pen, f *traces.File, c *traces.Comparison, ending string) in
 	return y + 2
 }
 
+// explanationOf returns the paragraphs above the picture of a whole trace. The comparison may be nil.
+func explanationOf(f *traces.File, c *traces.Comparison) []string {
+	cause := tell.Why(f)
+	if c != nil {
+		cause = []string{tell.Lesson(c)} // It has the cause.
+	}
+	return slices.Concat(tell.Finding(f), tell.Losses(f), tell.Evidence(f), cause, tell.Closed(f))
+}
+
 // legend says what the signs mean.
-func (d *drawing) legend(p *pen, y int) {
-	c := d.c
+func (d *drawing) legend() string {
 	text := "Faded: unchanged."
 	if d.logs {
 		text = "Boxes are records, from offset 0, colored by leader epoch. Thick bar: high watermark. Outlined: " +
 			"appended in this step. Struck through: removed in this step. Hatched red: committed but missing. " + text
 	}
-	p.text("dm", 12, y, text)
-	if c != nil {
-		p.text("dm", 12, y+13, fmt.Sprintf("Upper lanes: %s. Below the line: the same steps under %s.", c.Label(0),
-			c.Label(1)))
+	return text
+}
+
+func (d *drawing) comparisonLegend() string {
+	if d.c == nil {
+		return ""
 	}
+	return fmt.Sprintf("Upper lanes: %s. Below the line: the same steps under %s.", d.c.Label(0), d.c.Label(1))
 }
 
 const pictureExtra = `.mc .h1{font-size:19px;font-weight:650}.mc .p{font-size:12px}` +
 	`.mc .bg{fill:var(--bg)}.mc .card{fill:var(--card);stroke:var(--line)}`
 
-func writeSVG(w io.Writer, f *traces.File, p *pen, width, height int) error {
+// writeSVG writes an image of a given size in pixels. The pen has drawn on a canvas, which is scaled to that size.
+func writeSVG(w io.Writer, label string, p *pen, size, canvas [2]int) error {
 	css := pictureCSS + pictureExtra
 	_, err := fmt.Fprintf(w, `<svg xmlns="http://www.w3.org/2000/svg" class="mc" `+
 		`width="%d" height="%d" viewBox="0 0 %d %d" role="img" aria-label="%s">
@@ -101,7 +124,7 @@ func writeSVG(w io.Writer, f *traces.File, p *pen, width, height int) error {
 %s
 <rect class="bg" width="100%%" height="100%%"/>
 %s</svg>
-`, width, height+8, width, height+8, escapeXML(tell.Heading(f)), fixed(css, false), fixed(css, true), hatch, p.String())
+`, size[0], size[1], canvas[0], canvas[1], escapeXML(label), fixed(css, false), fixed(css, true), hatch, p.String())
 	return err
 }
 

@@ -58,7 +58,7 @@ func TestModelsWithoutLogsAreNotToldOfLogs(t *testing.T) {
 // about what goes on for ever.
 func TestScriptExpects(t *testing.T) {
 	f, _ := commits(t)
-	const expected = "check: [agreement]\nexpect:\n  agreement: {violated: 5}\n"
+	const expected = "check: [agreement]\nexpect:\n  agreement: violated\n"
 	if text := rendered(t, f, "script", Options{}); !bytes.Contains(text, []byte(expected)) {
 		t.Errorf("lacks %q:\n%s", expected, text)
 	}

@@ -21,15 +21,16 @@ const (
 func (t *teller) short() {
 	before, after := t.x.SplitConclusion()
 	t.opening(before...)
+	steps := t.x.Steps
 	if t.x.Commands != nil {
-		t.stateTable(t.x.Commands)
-	} else {
-		t.stateTable(t.x.Steps)
+		steps = t.x.Commands
 	}
+	t.stateTable(steps)
 	t.closingStep()
 	t.Wrap("  ", t.x.Cycle...)
 	t.restOfScript()
 	t.reasons("  ")
+	t.watchNotes(steps)
 	if t.x.Columns != nil {
 		t.line("")
 	}
@@ -51,9 +52,12 @@ func (t *teller) restOfScript() {
 	t.WriteString(rest.String())
 }
 
-// stateTable prints some steps. A row has the values that its step changes. The first and the last row have all values.
-func (t *teller) stateTable(steps []explanation.Step) {
-	if len(steps) > 0 && steps[0].State == 0 && (t.x.Columns == nil || len(steps) == 1) { // The initial state looks like a step here.
+// stateTable prints some steps with the state of the replicas and the watched values.
+func (t *teller) stateTable(steps []explanation.Step) { t.columnTable(steps, t.stateColumns()) }
+
+// columnTable prints some steps. A row has the values that its step changes. The first and the last row have all values.
+func (t *teller) columnTable(steps []explanation.Step, columns []explanation.Column) {
+	if len(steps) > 0 && steps[0].State == 0 && (columns == nil || len(steps) == 1) { // The initial state looks like a step here.
 		steps = slices.Clone(steps)
 		steps[0].Number = "0"
 	}
@@ -61,12 +65,9 @@ func (t *teller) stateTable(steps []explanation.Step) {
 	for _, step := range steps {
 		numbers = max(numbers, len(step.Number))
 	}
-	room := t.Width - numbers - len(columnGap)
-	for _, c := range t.x.Columns {
-		room -= len(columnGap) + columnWidth(c)
-	}
-	if t.x.Columns == nil || room < minTitleWidth {
-		t.stateList(steps, numbers)
+	room := t.titleRoom(numbers, columns)
+	if columns == nil || room < t.leastTitleRoom() {
+		t.stateList(steps, numbers, columns)
 		return
 	}
 	lines, width := make([][]string, len(steps)), 0
@@ -78,12 +79,14 @@ func (t *teller) stateTable(steps []explanation.Step) {
 	}
 	row := func(number, title string, cell func(explanation.Column) string) string {
 		line := fmt.Sprintf("%*s  %s", numbers, number, term.Pad(title, width))
-		for _, c := range t.x.Columns {
+		for _, c := range columns {
 			line += columnGap + term.Pad(cell(c), columnWidth(c))
 		}
 		return strings.TrimRight(line, " ")
 	}
-	t.Line(t.Paint(term.Dim, row("", "", func(c explanation.Column) string { return c.Name })))
+	if names := row("", "", func(c explanation.Column) string { return c.Name }); names != "" {
+		t.Line(t.Paint(term.Dim, names))
+	}
 	t.Line(t.Paint(term.Dim, row("", "", func(c explanation.Column) string { return c.Heading })))
 	for i, step := range steps {
 		number := step.Number
@@ -98,6 +101,15 @@ func (t *teller) stateTable(steps []explanation.Step) {
 			number = ""
 		}
 	}
+}
+
+// titleRoom returns the width that remains for the titles of a table.
+func (t *teller) titleRoom(numbers int, columns []explanation.Column) int {
+	room := t.Width - numbers - len(columnGap)
+	for _, c := range columns {
+		room -= len(columnGap) + columnWidth(c)
+	}
+	return room
 }
 
 func columnWidth(c explanation.Column) int {
@@ -116,12 +128,12 @@ func isNews(c explanation.Column, steps []explanation.Step, i int) bool {
 	return i == 0 || steps[i-1].State == explanation.Gap || c.Cells[steps[i].State] != c.Cells[steps[i-1].State]
 }
 
-// stateList is the form of stateTable for a narrow terminal, and for a model whose state has no columns.
-func (t *teller) stateList(steps []explanation.Step, numbers int) {
+// stateList is the form of columnTable for a narrow terminal, and for a model whose state has no columns.
+func (t *teller) stateList(steps []explanation.Step, numbers int, columns []explanation.Column) {
 	const leastWidth = 20
 	indent := numbers + len(columnGap)
 	for i, step := range steps {
-		if t.x.Columns == nil && t.f.Source != nil && step.State > 0 {
+		if columns == nil && t.f.Source != nil && step.State > 0 {
 			t.action(step.Number, &t.f.Steps[step.State-1], step.Title, step.Marks)
 			continue
 		}
@@ -131,7 +143,7 @@ func (t *teller) stateList(steps []explanation.Step, numbers int) {
 			number = ""
 		}
 		var values []string
-		for _, c := range t.x.Columns {
+		for _, c := range columns {
 			if isNews(c, steps, i) {
 				values = append(values, c.Labeled[step.State])
 			}
@@ -139,7 +151,7 @@ func (t *teller) stateList(steps []explanation.Step, numbers int) {
 		for _, line := range fill(values, "; ", t.Width-indent-len(columnGap)) {
 			t.line("%*s%s", indent+len(columnGap), "", t.Paint(term.Dim, line))
 		}
-		if t.x.Columns == nil && step.State != explanation.Gap {
+		if columns == nil && step.State != explanation.Gap {
 			t.stateBelow(steps[:i], step.State)
 		}
 	}

@@ -16,7 +16,7 @@ func Step(f *traces.File, i int, o Options) string {
 	} else {
 		t.step(i)
 	}
-	if i == len(f.Steps) {
+	if t.watchLines(i); i == len(f.Steps) {
 		t.end()
 	}
 	return t.String()
@@ -26,7 +26,8 @@ func Step(f *traces.File, i int, o Options) string {
 func Pair(c *traces.Comparison, i int, o Options) string {
 	x := explanation.Compare(c)
 	t := pairTeller(c, o)
-	if t.pair(x, i, true); i == len(c.Pairs)-1 {
+	t.pair(x, i, true)
+	if t.watchLines(i); i == len(c.Pairs)-1 {
 		t.line("")
 		t.answer(x)
 	}

@@ -40,6 +40,8 @@ type Options struct {
 	Replayed string
 	// Script, if set, is a longer run that begins with the trace. Brief and Text list its remaining steps.
 	Script *traces.File
+	// Watched, if set, adds columns to the table of steps. It is for mc's own packages.
+	Watched *explanation.Watched
 }
 
 // long prints the sentences of the short layout, and then each step with its changes and a diagram of the logs.
@@ -58,6 +60,10 @@ func (t *teller) long() {
 		t.lastState()
 		t.end()
 		t.restOfScript()
+	}
+	if t.o.Watched != nil {
+		t.watchTable(t.selected(t.x.Steps))
+		t.Gap()
 	}
 }
 

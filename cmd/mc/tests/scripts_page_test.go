@@ -140,6 +140,7 @@ Write an epoch cache as pairs of epoch and start offset. For example, ` + "`\"0 
 
 Most commands are specific to Kafka, but ` + "`do:`" + ` (run an action) and ` + "`look:`" + ` (check the state) work with any model. In every model, ` + "`expect:`" + ` can check the state variables that appear in the model's traces.
 To convert a trace to a script, run ` + "`mc show TRACE --format script`" + `.
+If a command elects a leader, ` + "`elects=b3`" + ` chooses another candidate than the first. This needs a mode, or ` + "`next_leader: any`" + `.
 
 ## Time
 

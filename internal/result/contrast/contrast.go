@@ -38,6 +38,9 @@ type Step struct {
 	Avoided []string // clauses on the effects that only the first run has
 	Instead string   // a clause that is true of the second run and not of the first, or ""
 
+	// Kind is the decision of every view on whether the step differs; see kindOf.
+	Kind string
+
 	skipped  bool // by the second run
 	decisive bool // the runs differ in an election, a commit or a deletion
 	minor    bool // the runs have the same effects, and differ at most in other values
@@ -53,6 +56,8 @@ type Table struct {
 	First int         // the first step in which the runs differ, or 0
 	Turn  int         // the step in which the second run averts the cause; First if no cause is known
 	Steps []Step      // by number
+
+	Parting int // like First, but a difference in the states also counts; -1 if there is none
 
 	Ending string // a clause on the acting leader at the end of the second run, or ""
 	Keeps  bool   // the second run commits the records that the first loses, and loses none
@@ -87,7 +92,12 @@ func After(c *traces.Comparison, n notes.Notes, found cause.Cause, step int) (t 
 		t.Steps[i].isDisallowed = c.OnSecond.Has(i)
 		t.Rows = append(t.Rows, t.Steps[i].Row)
 	}
-	t.First = t.find(1, Step.Differs)
+	for i := range t.Steps {
+		t.Steps[i].Kind = kindOf(&c.Pairs[i], t.Steps[i].Row)
+	}
+	if t.First, t.Parting = t.find(1, Step.Differs), c.Parting; t.First > 0 && (t.Parting < 0 || t.First < t.Parting) {
+		t.Parting = t.First
+	}
 	if t.Turn = t.turn(); c.OnSecond != nil { // Only a step that the second module does not allow can avert anything.
 		t.Turn = t.find(1, func(s Step) bool { return s.isDisallowed })
 	}
@@ -113,6 +123,14 @@ func After(c *traces.Comparison, n notes.Notes, found cause.Cause, step int) (t 
 		t.Keeps = elected == "" || slices.Contains(second.holders(lost), elected)
 	}
 	return t
+}
+
+// kindOf returns traces.Same only if a step has the same outcome and the same resulting state in both runs.
+func kindOf(p *traces.Pair, row Row) string {
+	if p.Kind == traces.Same && row.Differs() {
+		return traces.Differs
+	}
+	return p.Kind
 }
 
 // describe summarizes one step of both runs.

@@ -10,6 +10,7 @@ import (
 
 	"mc/internal/result/cause"
 	"mc/internal/result/contrast"
+	"mc/internal/view/views"
 	"mc/model"
 	"mc/traces"
 )
@@ -80,8 +81,8 @@ func Compare(c *traces.Comparison) *Comparison {
 		x.Evidence = c.Evidence
 	}
 	all := slices.Concat(survivors(c), witnesses(c, true), choices(c), []string{skippedSteps(c), recoverySentences(c), c.Evidence})
-	if c.Parting > 0 && x.Marks[c.Parting] == nil && x.Disallowed == nil {
-		all = append(all, fmt.Sprintf("The two versions first behave differently in step %d.", c.Parting))
+	if parting := x.Table.Parting; parting > 0 && x.Marks[parting] == nil && x.Disallowed == nil {
+		all = append(all, fmt.Sprintf("The two versions first behave differently in step %d.", parting))
 	}
 	stated := slices.Concat(x.Values, x.Account, []string{x.Evidence, ""})
 	x.Details = slices.DeleteFunc(all, func(text string) bool { return slices.Contains(stated, text) })
@@ -172,6 +173,22 @@ func (x *Comparison) account() (paragraphs []string) {
 func (x *Comparison) isDescribed() bool {
 	f := x.Runs.File
 	return x.Trace.Cause.Text != "" || f.Source == nil && f.Steps[x.Marked()-1].Words != ""
+}
+
+// Title returns the heading of a step. The title of the first run would describe the bug,
+// so the heading of the fix has the outcome in the second run.
+func (x *Comparison) Title(step int) string {
+	if step == 0 || step != x.FixStep {
+		return x.Trace.Steps[step].Title
+	}
+	s, under := x.Table.Steps[step], "under "+Side(x.Runs, 1)
+	switch {
+	case x.Runs.Pairs[step].Other == nil:
+		return s.Event + "; " + under + ", this step is not enabled"
+	case !s.Differs() || !views.HasLogs(x.Runs.File.Start.View):
+		return s.Event
+	}
+	return s.Event + "; " + under + ", " + s.Outcomes[1]
 }
 
 // Marked returns the step to look at first. That is the cause if one is known, and otherwise the first difference.

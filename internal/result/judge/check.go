@@ -2,6 +2,7 @@ package judge
 
 import (
 	"fmt"
+	"slices"
 
 	"mc/model"
 )
@@ -21,6 +22,9 @@ type Options struct {
 	// TemporalAsSafety gives a temporal formula the code Safety. TLC does that if it can check
 	// the formula without a search for cycles.
 	TemporalAsSafety bool
+
+	// FailedStepIsInconclusive leaves the unmet expectations of a script undecided if it stops at a failed step.
+	FailedStepIsInconclusive bool
 }
 
 // Result describes a finished search or script.
@@ -78,8 +82,12 @@ func Check(r Result, o Options) (j Judgement) {
 	for _, code := range r.Controls {
 		j.Code = Worse(j.Code, code)
 	}
+	hasStopped := slices.ContainsFunc(r.Properties, func(p Property) bool { return p.Script && p.Verdict == model.Violated })
 	for _, p := range r.Properties {
 		f := r.Omissions.Qualify(r.compare(p, o), p.Name, o)
+		if hasStopped && o.FailedStepIsInconclusive && f.Code == Unmet {
+			f.Code = Inconclusive
+		}
 		j.Findings, j.Code = append(j.Findings, f), Worse(j.Code, f.Code)
 	}
 	if len(r.Properties) == 0 {

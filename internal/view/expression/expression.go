@@ -1,4 +1,4 @@
-// Package expression evaluates typed TLA+ expressions in the states of a trace.
+// Package expression evaluates TLA+ expressions, or the terms of a Go model, in the states of a trace.
 package expression
 
 import (
@@ -20,6 +20,8 @@ type Evaluator struct {
 	sys   *core.System
 	scope core.Scope
 
+	limitValues func(bytes int64) // may be nil
+
 	// States are the states of a trace, if there is one. The first is the initial state.
 	States []core.State
 }
@@ -27,7 +29,32 @@ type Evaluator struct {
 // New returns an Evaluator for a model with a Source. See [core.Source.NewScope] for readFiles.
 func New(sys *core.System, readFiles bool) *Evaluator {
 	own := sys.ForWorker()
-	return &Evaluator{sys: own, scope: own.Source.NewScope(readFiles)}
+	return &Evaluator{sys: own, scope: own.Source.NewScope(readFiles), limitValues: sys.LimitValues}
+}
+
+// OfTrace returns an Evaluator for the states of a trace of any model. The labels are those of the trace.
+func OfTrace(sys *core.System, states []core.State, labels map[string]string) (e *Evaluator, err error) {
+	switch {
+	case sys.Source != nil:
+		e = New(sys, true)
+	case sys.NewTerms == nil:
+		return nil, fmt.Errorf("model %s has no terms", sys.Name)
+	default:
+		e = &Evaluator{sys: sys}
+		e.scope, err = sys.NewTerms(labels)
+	}
+	e.States = states
+	return e, err
+}
+
+// IsTLA reports whether the expressions are those of TLA+.
+func (e *Evaluator) IsTLA() bool { return e.sys.Source != nil }
+
+// LimitValues limits the memory for the values of TLA+ expressions, in bytes.
+func (e *Evaluator) LimitValues(bytes uint64) {
+	if e.limitValues != nil {
+		e.limitValues(int64(bytes))
+	}
 }
 
 // StatesOf lists the states of a path.
@@ -99,7 +126,7 @@ func (e *Evaluator) Watch(ctx context.Context, text string, from int) (stateview
 		}
 		switch v.Text, err = e.Value(ctx, x, from+i); {
 		case errors.Is(err, ErrNoState):
-			v.Error = "no step leads to the initial state"
+			v.Error = stateview.NoStep
 		case err != nil && ctx.Err() != nil:
 			v.Error = "not evaluated, because the expression takes too long"
 		case err != nil:

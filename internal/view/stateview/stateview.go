@@ -21,9 +21,13 @@ type Watch struct {
 	Text   string  `json:"text"`
 	Error  string  `json:"error,omitempty"` // why the expression has no values
 	Values []Value `json:"values,omitempty"`
+	Other  []Value `json:"-"` // the values in the second run of a comparison
 }
 
-// Value is a value in TLA+ syntax, or the reason why there is none.
+// NoStep is the Error of an expression with primes in the initial state.
+const NoStep = "no step leads to the initial state"
+
+// Value is the text of a value, or the reason why there is none.
 type Value struct {
 	Text  string `json:"text,omitempty"`
 	Error string `json:"error,omitempty"`

@@ -25,16 +25,19 @@ type asked struct {
 }
 
 // Ask offers the vocabulary of predicates about the model.
-func Ask(_ *model.Model[kafka.State], v model.Values) (*ask.Vocabulary, error) {
+func Ask(m *model.Model[kafka.State], v model.Values) (*ask.Vocabulary, error) {
 	p, err := kafka.NewProtocol(v)
 	if err != nil {
 		return nil, err
 	}
-	a := newAsked(p, false)
+	a := newAsked(p, m != nil && m.Start != nil)
 	terms := make([]ask.Term, len(a.terms))
 	for i, t := range a.terms {
 		terms[i] = t.Term
 		core.ReadingOfTerm(&terms[i]).Symmetric = true // Each term takes its brokers as arguments.
+		if t.untracked && m != nil {
+			core.ReadingOfTerm(&terms[i]).Untracked = t.missingSettings(m, v)
+		}
 	}
 	return &ask.Vocabulary{Terms: terms, Default: a.broker, Domains: []*ask.Domain{a.broker, a.record},
 		Numbers: map[string]int{"max_leader_epoch": v["max_leader_epoch"], "replicas": p.Brokers, "records": v["records"]},
@@ -53,7 +56,7 @@ func newAsked(p *kafka.Protocol, hasStart bool) *asked {
 			Part: func(name string) any { return model.RecordName(name) }},
 		role:    &ask.Domain{One: "role", Many: "roles", Names: []string{"idle", "follower", "leader", "down"}},
 		pending: &ask.Domain{One: "kind of change", Many: "kinds of change", Names: []string{"none", "expand", "shrink", "decided"}},
-		entry:   &ask.Domain{One: "entry of an epoch cache", Many: "entries of an epoch cache"},
+		entry:   &ask.Domain{One: "entry of an epoch cache", Many: "entries of an epoch cache", Format: formatCacheEntry},
 	}
 	a.brokers = []ask.Type{{Shape: ask.Thing, Of: a.broker}, {Shape: ask.Thing, Of: a.broker}}
 	a.ofBrokers()
@@ -238,7 +241,7 @@ func (a *asked) ofLogs() {
 		c := a.p.CacheOf(&s.Brokers[x[0]])
 		for e := range kafka.Epoch(kafka.MaxLeaderEpoch + 1) {
 			if start, there := c.Start(e); there {
-				l.Add(uint8(e)<<5 | uint8(start))
+				l.Add(uint8(e)<<offsetBits | uint8(start))
 			}
 		}
 		return l
@@ -256,6 +259,13 @@ func (a *asked) ofLogs() {
 			return ask.Unknown
 		}).
 		readsLog(detail.LeaderEpochs | detail.PastEpochs).constantIf(!a.config.StoresEpochCache() && !a.p.DerivedCache)
+}
+
+// offsetBits is the number of low bits in which an entry of an epoch cache has its start offset.
+const offsetBits = 5
+
+func formatCacheEntry(entry int) string {
+	return fmt.Sprintf("%d:%d", entry>>offsetBits, entry&(1<<offsetBits-1))
 }
 
 // valuesOf are records, but for those that were deleted before anybody saw them.

@@ -121,7 +121,8 @@ func (c *command) read(given schedule.Command) (args, error) {
 			key = keys[min(bare, len(keys)-1)]
 			bare++
 		}
-		if !slices.Contains(keys, key) && !slices.Contains(keys, "...") {
+		namesLeader := key == electsKey && c.action != ""
+		if !slices.Contains(keys, key) && !slices.Contains(keys, "...") && !namesLeader {
 			return nil, fmt.Errorf("%s has no argument %q%s; it takes %s", c.name, key, model.DidYouMean(key, keys), or(strings.Join(keys, ", "), "none"))
 		}
 		out[key] = append(out[key], a.Values...)

@@ -56,6 +56,10 @@ func (x *Player) mistakes(step schedule.Step) (all []error) {
 			add(x.fits(c, a, key))
 		}
 	}
+	if len(a[electsKey]) > 0 {
+		_, err := x.brokers(a, electsKey)
+		add(err)
+	}
 	wants := step.Expect
 	if c.name == "await" {
 		wants = slices.Concat(wants, wantsOf(a))

@@ -15,7 +15,7 @@ import (
 // Language is how the Kafka model plays scripts.
 func Language() schedule.Language[kafka.State] {
 	l := schedule.Language[kafka.State]{Validate: Validate, Fits: Fits, Defaults: Defaults, Play: Play, Start: Start, Ask: Ask,
-		WhyNot: WhyNot, Drive: driver.Drive}
+		WhyNot: WhyNot, Drive: driver.Drive, Spell: spell}
 	l.Starts = starts()
 	for _, c := range commands {
 		l.Commands = append(l.Commands, schedule.Word{Name: c.name, Usage: c.usage, Doc: c.description()})
@@ -38,6 +38,8 @@ type Player struct {
 	implied []string // see impliedActions
 	isTrial bool     // refusals need no reason, which is slow to find
 	acks    string   // the producer's setting, if the spec fixes it
+
+	elects kafka.Node // the leader that the current command asks for, if any
 
 	frozen kafka.Set // processes that are stopped, sockets and all
 	held   kafka.Set // followers that fetch only when the script says so
@@ -208,6 +210,9 @@ func (x *Player) Do(c schedule.Command) error {
 	if err != nil {
 		return err
 	}
+	if len(a[electsKey]) > 0 {
+		return x.runElecting(command, a)
+	}
 	return command.run(x, a)
 }
 
@@ -236,6 +241,9 @@ func (x *Player) action(rule string, args []uint8) (a model.Action, ok bool) {
 	a.Rule = uint16(i)
 	n := copy(a.Args[:], args)
 	if rest := x.Model.Rules[i].Params[n:]; len(rest) == 1 && rest[0].Name == kafka.Elected {
+		if a.Args[n] = uint8(x.elects); x.elects != 0 && x.Could(a) {
+			return a, true
+		}
 		for _, a.Args[n] = range rest[0].Values {
 			if _, enabled := x.Model.Successor(x.Now(), a); enabled {
 				break

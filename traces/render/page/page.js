@@ -6,6 +6,8 @@ const $ = id => document.getElementById(id);
 const root = document.documentElement, body = document.body, names = document.querySelector('.names');
 const wide = e => e.getBoundingClientRect().width;
 const steps = [...document.querySelectorAll('.step')], buttons = steps.map(s => s.querySelector('.col'));
+const watched = [...document.querySelectorAll('#watched tbody tr')];
+watched.forEach((row, i) => { row.onclick = () => show(i, true); });
 const last = data.steps.length - 1;
 let now = -1, showAll = false, ready = false;
 let playing = 0; // the timer
@@ -51,6 +53,7 @@ function show(i, scroll) {
     n === i ? buttons[n].setAttribute('aria-current', 'step') : buttons[n].removeAttribute('aria-current');
     s.classList.toggle('here', n === i);
   });
+  watched.forEach((row, n) => row.classList.toggle('here', n === i));
   if (scroll) reach();
   $('range').value = i;
   $('range').setAttribute('aria-valuetext', i ? 'Step ' + i + ': ' + data.steps[i].title : 'Start');

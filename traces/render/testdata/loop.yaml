@@ -3,10 +3,11 @@ model: toy/commit
 set:
 check: [agreement]
 expect:
-  agreement: {violated: 5}
-steps:
-  - do: Vote p1   # p1 is ready
-  - do: Decide   # Decide
-  - do: Hear p1   # Hear p1
+  agreement: violated
+exported: true
+steps:   # The comments describe the original run.
+  - do: Vote p1     # p1 is ready
+  - do: Decide      # Decide
+  - do: Hear p1     # Hear p1
   - do: Refuse p2   # Refuse p2
   # The next step (Again) returns to the initial state. This cycle repeats forever.

@@ -1,5 +1,4 @@
 name: toy-loss-run
-title: "A committed record is lost when a restarted follower cuts its log at a stale high watermark"
 model: toy/replicated-log
 set:
   brokers: "2"
@@ -8,12 +7,13 @@ set:
   records: "1"
 check: [committed-on-leader]
 expect:
-  committed-on-leader: {violated: 8}
-steps:
-  - do: Produce   # b1 appends m0
-  - do: Fetch b2   # b2 fetches at 0
-  - do: Fetch b2   # b2 fetches at 1
-  - do: Kill b1   # b1 is killed
-  - do: Kill b2   # b2 is killed
+  committed-on-leader: violated
+exported: true
+steps:   # The comments describe the original run.
+  - do: Produce      # b1 appends m0
+  - do: Fetch b2     # b2 fetches at 0
+  - do: Fetch b2     # b2 fetches at 1
+  - do: Kill b1      # b1 is killed
+  - do: Kill b2      # b2 is killed
   - do: Restart b2   # b2 restarts
-  - do: Elect b2   # b2 is elected
+  - do: Elect b2     # b2 is elected

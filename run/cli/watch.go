@@ -1,0 +1,59 @@
+package cli
+
+// This file has the flags that select what mc show and mc replay print of a trace.
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"mc/internal/view/stateview"
+	"mc/model/ask"
+	"mc/model/tla"
+	"mc/run/cli/internal/exit"
+	"mc/run/cli/internal/suggest"
+	"mc/run/internal/load"
+	"mc/run/internal/replay"
+	"mc/traces"
+)
+
+// watchFlag adds columns to the table of a trace.
+type watchFlag struct {
+	Watch []string `sep:"none" placeholder:"EXPRESSION" help:"Add a column with the value of this expression after each step. Write a term or a predicate (see mc list terms), or a TLA+ expression for a TLA+ trace. Repeatable."`
+}
+
+// watches evaluates the expressions on the named trace, and on its comparison if that is not nil.
+func (w watchFlag) watches(ctx context.Context, loader *load.Loader, name string, f *traces.File, c *traces.Comparison) ([]stateview.Watch, error) {
+	watches, err := replay.Watch(ctx, loader, f, c, w.Watch)
+	switch {
+	case errors.As(err, new(*ask.Problem)):
+		return nil, withTermsHint(fmt.Errorf("--watch: %w", err))
+	case errors.As(err, new(*tla.Error)):
+		return nil, err
+	}
+	return watches, exit.Trace(name, err)
+}
+
+// withTermsHint makes a mistake in a term a usage error. It returns any other error unchanged.
+func withTermsHint(err error) error {
+	switch problem, ok := errors.AsType[*ask.Problem](err); {
+	case !ok:
+		return err
+	case problem.Unknown:
+		return usage("%v\nList the terms: %s", err, suggest.Command("list", "terms"))
+	}
+	return usage("%v", err)
+}
+
+// checkWindow validates --from and --until for a trace that ends with step last. An until of 0 is always valid.
+func checkWindow(from, until, last int) error {
+	switch {
+	case from < 0 || from > last:
+		return usage("--from %d: the trace has steps 1 to %d", from, last)
+	case until < 0 || until > last:
+		return usage("--until %d: the trace has steps 1 to %d", until, last)
+	case until > 0 && from > until:
+		return usage("--from %d is after --until %d; swap them", from, until)
+	}
+	return nil
+}

@@ -1,0 +1,246 @@
+package render
+
+// This file draws one step as a 16:9 slide with two panels: the states before and
+// after the step, or the results of the step in both runs of a comparison.
+
+import (
+	"fmt"
+	"io"
+	"slices"
+
+	"mc/internal/result/explanation"
+	"mc/internal/view/stateview"
+	"mc/internal/view/views"
+	"mc/internal/view/words"
+	"mc/model"
+	"mc/term"
+	"mc/traces"
+)
+
+// The measures of a slide. Its canvas grows in steps of 16 by 9 units until the content fits.
+const (
+	slideWidth, slideHeight = 1280, 720
+	leastSlideUnits         = 40
+	slideMargin             = 14
+	maxCaptionLines         = 8
+)
+
+// panel is one state on a slide.
+type panel struct {
+	heading string
+	tag     tag
+	side    int // the run, in a comparison
+	was, is model.View
+	grid    stateview.Grid
+	arrows  []model.Arrow
+	caption string
+}
+
+// slide has the content of one step.
+type slide struct {
+	*drawing
+	title, caption string
+	panels         []panel
+}
+
+// renderSlide draws one step of d, whose columns are the steps of f and any that continue it.
+func renderSlide(w io.Writer, f *traces.File, d *drawing, step int) error {
+	s := newSlide(f, d, step)
+	logWidth := d.width
+	if !d.logs {
+		logWidth = 0 // Formulas wrap.
+	}
+	for units := leastSlideUnits; ; units += 1 + units/50 {
+		p, canvas := &pen{}, [2]int{16 * units, 9 * units}
+		d.width = (canvas[0] - (len(s.panels)+1)*slideMargin) / len(s.panels)
+		d.beside = d.beside || d.width >= logWidth+markWidth
+		if d.width >= logWidth && s.draw(p, canvas[0]) <= canvas[1] {
+			return writeSVG(w, s.title, p, [2]int{slideWidth, slideHeight}, canvas)
+		}
+	}
+}
+
+func newSlide(f *traces.File, d *drawing, step int) *slide {
+	c, cause := d.columns[step], explanation.OfTrace(f).Cause
+	s := &slide{drawing: d, title: "Initial state"}
+	own := panel{tag: d.tag(c), grid: d.grids[0][c]}
+	own.was, own.is = d.views(c)
+	if step > 0 {
+		e := &d.f.Steps[step-1]
+		s.title, own.arrows, own.caption = e.Title, e.Arrows, e.Words
+		if step == cause.Step && cause.Text != "" {
+			own.caption = "Cause: " + cause.Text
+		}
+	}
+	switch {
+	case d.c != nil:
+		own.heading = "Under " + d.c.Label(0)
+		s.panels = []panel{own, s.otherPanel(c)}
+		if row := d.table.Steps[step]; step > d.end {
+			s.title = "the runs continue after the trace"
+		} else if row.Differs() {
+			s.title = row.Event
+		}
+		if own.caption == s.panels[1].caption {
+			s.caption, s.panels[0].caption, s.panels[1].caption = own.caption, "", ""
+		}
+	case step > 0:
+		own.heading, s.caption, own.caption = "After", own.caption, ""
+		s.panels = []panel{s.earlierPanel(step), own}
+	default:
+		s.panels = []panel{own}
+	}
+	if step > 0 {
+		s.title = fmt.Sprintf("Step %d: %s", step, s.title)
+	}
+	return s
+}
+
+// earlierPanel returns the state before a step, without the changes of the previous step.
+func (s *slide) earlierPanel(step int) panel {
+	view, ledger := s.f.Frame(step-1).View, &stateview.Ledger{}
+	for i := 0; i < step && s.logs; i++ {
+		ledger.Add(s.f.Frame(i).View)
+	}
+	return panel{heading: "Before", was: view, is: view, grid: ledger.Grid(view, view)}
+}
+
+// otherPanel returns the result of a step in the second run.
+func (s *slide) otherPanel(c column) panel {
+	pair := &s.c.Pairs[c.to]
+	other := panel{heading: "Under " + s.c.Label(1), side: 1, grid: s.grids[1][c]}
+	other.was, other.is = s.otherViews(c)
+	if t := s.otherTag(c); t.class != "no" { // A plain tag repeats the heading or the caption.
+		other.tag = t
+	} else if s.table.Steps[c.to].Kind == traces.Same {
+		other.tag = tag{"no", "no difference"}
+	}
+	for i := range pair.Extra {
+		other.caption += "First, " + pair.Extra[i].Title + ". "
+	}
+	if pair.Other != nil {
+		other.arrows, other.caption = pair.Other.Arrows, other.caption+pair.Other.Words
+	}
+	if avoided := s.table.Steps[c.to].Avoided; avoided != nil && c.to <= s.end {
+		other.caption += " " + words.Sentence(words.List(avoided))
+	}
+	return other
+}
+
+// draw draws the slide on a canvas of the given width, and returns the height that it needs.
+func (s *slide) draw(p *pen, width int) int {
+	y := 4
+	for _, line := range breakText(s.title, (width-2*slideMargin)/12, 3) {
+		y += 24
+		p.text("h1", slideMargin, y, line)
+	}
+	y += 10
+	bands := s.slideBands()
+	height := bands[len(bands)-1].bottom() + 4
+	bottom := y + height
+	for i, x := range s.panels {
+		fmt.Fprintf(p, `<g transform="translate(%d %d)">`, slideMargin+i*(s.width+slideMargin), y)
+		p.rect("card", 0, 0, s.width, height, 8)
+		s.drawPanel(p, x, bands)
+		bottom = max(bottom, y+paragraph(p, x.caption, 0, height, s.width))
+		p.WriteString("</g>\n")
+	}
+	return paragraph(p, s.caption, slideMargin, bottom, width-2*slideMargin) + slideMargin
+}
+
+// paragraph draws text below y, and returns its last baseline.
+func paragraph(p *pen, text string, x, y, width int) int {
+	const letterWidth = 6.7 // of the class p
+	for _, line := range breakText(text, int(float64(width)/letterWidth), maxCaptionLines) {
+		y += 16
+		p.text("p", x, y, line)
+	}
+	return y
+}
+
+// slideBands lays out the lanes that have any content, at the same height in all panels.
+func (s *slide) slideBands() (bands []band) {
+	y := 22
+	for _, name := range s.lanes {
+		b := band{name: name, y: y}
+		for _, x := range s.panels {
+			b.log, b.lines = b.log || x.grid[name] != nil, max(b.lines, s.linesIn(x.grid, name))
+			b.texts = max(b.texts, len(s.stateLines(x, name))+len(s.sentLines(x, name)))
+		}
+		if b.close(false); b.log || b.texts > 0 || len(bands) == 0 {
+			bands, y = append(bands, b), b.bottom()+3
+		}
+	}
+	return bands
+}
+
+func (s *slide) drawPanel(p *pen, x panel, bands []band) {
+	heading := term.Clip(x.heading, s.chars(12))
+	p.text("ti", columnMargin, 15, heading)
+	p.text(x.tag.class+" en", s.width-columnMargin, 15, term.Clip(x.tag.text, max(s.chars(10.5)-term.Width(heading), 16)))
+	for _, b := range bands {
+		was, is := views.Lane(x.was, b.name), views.Lane(x.is, b.name)
+		p.rect("band", 3, b.y, s.width-6, b.height, 6)
+		if b.log {
+			s.replica(p, b, was, is, x.grid, -1)
+		} else {
+			p.text("ln", columnMargin, b.y+13, b.name)
+		}
+		s.lines(p, b.textAt(), slices.Concat(s.stateLines(x, b.name), s.sentLines(x, b.name)))
+	}
+	for n, a := range x.arrows {
+		from := slices.IndexFunc(bands, func(b band) bool { return b.name == a.From })
+		to := slices.IndexFunc(bands, func(b band) bool { return b.name == a.To })
+		if from >= 0 && to >= 0 {
+			s.arrow(p, "", s.arrowAt(n), bands[from].bottom()-10, bands[from], bands[to])
+		}
+	}
+}
+
+// stateLines returns the notes of a replica, or the fields of any other lane. A slide has no
+// earlier step, so it includes the unchanged values. They are faded.
+func (s *slide) stateLines(x panel, name string) (lines []tag) {
+	items := func(v model.View) (items []string) {
+		lane := views.Lane(v, name)
+		if lane.Log != nil {
+			items = s.notes.Replica(v, name)
+		}
+		for _, f := range lane.Fields {
+			if f.Kind == model.TLAValue && lane.Log == nil {
+				items = append(items, term.Clip(f.Name+" = "+f.Value, maxFormula))
+			} else if lane.Log == nil && f.Value != "" {
+				items = append(items, term.Clip(f.Name+" "+f.Value, maxFormula))
+			}
+		}
+		for _, t := range s.durabilityLines(x.side, lane) {
+			items = append(items, t.text)
+		}
+		return items
+	}
+	var changed, unchanged []string
+	before := items(x.was)
+	for _, item := range items(x.is) {
+		if slices.Contains(before, item) {
+			unchanged = append(unchanged, item)
+		} else {
+			changed = append(changed, item)
+		}
+	}
+	for _, line := range s.packed(changed) {
+		lines = append(lines, s.tags("nt", line)...)
+	}
+	for _, line := range s.packed(unchanged) {
+		lines = append(lines, s.tags("dm", line)...)
+	}
+	return lines
+}
+
+// sentLines returns the messages that a lane sends.
+func (s *slide) sentLines(x panel, name string) (lines []tag) {
+	for _, a := range x.arrows {
+		if a.From == name {
+			lines = append(lines, s.tags("ms", "to "+a.To+": "+a.Text)...)
+		}
+	}
+	return lines
+}
