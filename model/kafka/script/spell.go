@@ -20,6 +20,7 @@ var spellings = map[string][]string{
 	"Shrink":        {"shrink $2", "shrink $2 leader=$1"},
 	"ProposeShrink": {"shrink $2", "shrink $2 leader=$1"},
 	"LagTimeout":    {"lag-out $2", "lag-out $2 leader=$1"},
+	"Retry":         {"retry $3", "retry $3 to=$1 acks=$2"},
 	"Fence":         {"expire $1"},
 	"Unfence":       {"reconnect $1"},
 	"Reassign":      {"reassign to=$1"},
