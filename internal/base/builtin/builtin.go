@@ -26,6 +26,9 @@ func Mount(files fs.FS) {
 	}
 }
 
+// IsMounted reports whether the program has embedded files.
+func IsMounted() bool { return mounted.Load() != nil }
+
 // Path returns the path of an embedded file.
 func Path(name string) string { return prefix + name }
 

@@ -1,6 +1,7 @@
 package source
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -37,6 +38,9 @@ func ReadFile(path string) (*File, error) {
 }
 
 func open(path string) (io.ReadCloser, error) {
+	if builtin.Is(path) && !builtin.IsMounted() {
+		return nil, errors.New(`the program has no built-in files; import _ "mc/specs"`)
+	}
 	if builtin.Is(path) {
 		return builtin.Open(path)
 	}
