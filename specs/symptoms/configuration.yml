@@ -97,7 +97,7 @@ entries:
     next: >-
       Combine acks=all with replication factor 3 and min.insync.replicas=2. With eligible leader replicas (ELR), do not
       set min.insync.replicas while a partition of the topic is offline. That partition then stays offline until an
-      unclean election, even after every broker returns.
+      unclean election, even after every broker returns. Setting the cluster's default has that effect on every topic.
     see: [acks, acked-all-never-lost, acks-one-lost-acks-all-kept, acks-all-not-acknowledged]
   - name: acks=1
     words: [acks=1, "acks = 1", acks=0, acks one]

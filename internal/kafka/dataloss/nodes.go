@@ -32,6 +32,8 @@ type node struct {
 	// lifecycle holds the node's Starting, Stopping and Stopped events.
 	lifecycle []*Event
 	fencings  []*Event // the controller's messages that it fenced or unfenced the node
+	// startedAt is the last time in the period at which the node completed a start, or 0.
+	startedAt int64
 	// silent reports that the node seems to have crashed after its last line.
 	silent bool
 	// suspected is the last time at which another node missed this node.
@@ -209,6 +211,10 @@ func (r *Report) readNodeEvents() {
 		case kafkalog.Starting, kafkalog.Stopping, kafkalog.Stopped:
 			if n != nil {
 				n.stopped, n.lifecycle = e.Kind != kafkalog.Starting, append(n.lifecycle, e)
+			}
+		case kafkalog.Started:
+			if n != nil && r.overlaps(e.at, 0) {
+				n.startedAt = e.at
 			}
 		case kafkalog.Version:
 			if len(e.stream.source.streams) == 0 {

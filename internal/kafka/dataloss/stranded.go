@@ -87,6 +87,46 @@ func (o *outage) erasure() *Event {
 	return nil
 }
 
+// mayHideErasure reports whether the ELR may have been erased although no line shows it.
+// A broker that is down during the request never logs it.
+func (o *outage) mayHideErasure() bool {
+	if !o.offline || !o.canUseELR() {
+		return false
+	}
+	hasControllerLog := o.leaderFencing() != nil
+	return !hasControllerLog || slices.ContainsFunc(o.copies, o.isPassedOver)
+}
+
+// leaderFencing returns the controller's first fencing of the last leader in its epoch or later, or nil.
+func (o *outage) leaderFencing() *Event {
+	if o.led == nil || o.report.in.nodes[o.led.leader] == nil {
+		return nil
+	}
+	for _, e := range during(o.report.in.nodes[o.led.leader].fencings, o.led.at, o.report.endOfPeriod()) {
+		if e.Kind == kafkalog.BrokerFenced {
+			return e
+		}
+	}
+	return nil
+}
+
+// isPassedOver reports whether s seems eligible, but completed its restart without an election.
+// A start is complete only after the controller has unfenced the broker.
+func (o *outage) isPassedOver(s survivor) bool {
+	n := o.report.in.nodes[s.id]
+	return s.eligible && o.intact(s) && s.reopened != nil && n != nil && n.startedAt >= s.reopened.at && n.startedAt != 0
+}
+
+// canUseELR reports whether the logs leave it possible that the cluster tracks eligible leader replicas.
+func (o *outage) canUseELR() bool {
+	if _, isKnown := o.report.Setting("", elrFeature); isKnown {
+		return o.usesELR()
+	}
+	return o.usesELR() || slices.ContainsFunc(o.copies, func(s survivor) bool {
+		return slices.Compare(o.report.versionAt(s.id, o.report.endOfPeriod()), []int{4}) >= 0
+	})
+}
+
 // usesELR reports whether the logs show that the cluster tracks eligible leader replicas.
 func (o *outage) usesELR() bool {
 	if level, isKnown := o.report.Setting("", elrFeature); isKnown {
@@ -104,6 +144,10 @@ func (o *outage) leaderlessSince() int64 {
 	}
 	if o.led == nil {
 		return logged
+	}
+	// If no other epoch came between, the fencing of the leader began the outage, whoever has returned since.
+	if e := o.leaderFencing(); e != nil && o.led.at != 0 && o.offline && o.lastEpoch().number == o.led.number+1 {
+		logged = min(logged, e.at)
 	}
 	var lastDeparture int64
 	for _, s := range o.where(func(s survivor) bool { return s.eligible }) {

@@ -3,6 +3,7 @@ package dataloss
 import (
 	"maps"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -27,6 +28,10 @@ func TestStrandedOnARealCluster(t *testing.T) {
 		{"same-value", "overrides", "", "at risk, preserve [1 2], offline", "Elect broker 1"},
 		{"same-value", "single", "", "at risk, preserve [1], offline", "Elect broker 1"},
 		{"same-value", "online", "", "no loss seen", ""},
+		{"same-value", "overrides", "Removed ELRs", "unknown, offline", ""},
+		{"same-value", "overrides", "QuorumController|Kafka Server started", "unknown, offline", ""},
+		{"same-value", "overrides", "QuorumController|Skipped the become", "unknown, offline", ""},
+		{"same-value", "online", "QuorumController", "no loss seen", ""},
 	} {
 		files := maps.Clone(all)
 		if c.omitted != "" {
@@ -42,7 +47,11 @@ func TestStrandedOnARealCluster(t *testing.T) {
 			if p.Topic != c.topic {
 				continue
 			}
-			isErased := c.topic != "control" && c.topic != "online"
+			isHidden := strings.HasPrefix(c.want, "unknown")
+			if slices.Contains(p.Gaps, gapErasure) != isHidden {
+				t.Errorf("%+v: got the gaps %q", c, p.Gaps)
+			}
+			isErased := c.topic != "control" && c.topic != "online" && !isHidden
 			if state(p) != c.want || !strings.Contains(strings.Join(p.Actions, " "), c.advice) || (p.Cause == causeErasedELR) != isErased {
 				t.Errorf("%+v: got %s; %q %q", c, state(p), p.Cause, p.Actions)
 			}
@@ -60,9 +69,11 @@ func TestOnlyAnErasureDuringTheOutageStrands(t *testing.T) {
 		{"for all topics", outage + "erase-all boot1", true},
 		{"before any broker returns", outage + "erase", true},
 		{"after crashes", "crash2 crash3 write crash1 erase", true},
+		{"before a crashed leader returns", "stop2 stop3 write crash1 erase boot1", true},
 		{"after the leader lost its disk", outage + "erase wipe1 boot1", true},
 		{"before the outage", "erase " + outage + "boot1", false},
 		{"for another topic", outage + "erase-other boot1", false},
+		{"of no partition", outage + "erase-none boot1", false},
 		{"repeated by a starting controller", outage + "controller erase active boot1", false},
 		{"after the controller became active", outage + "controller active erase boot1", true},
 		{"logged by a standby controller", outage + "controller wait erase boot1", true},
@@ -71,6 +82,7 @@ func TestOnlyAnErasureDuringTheOutageStrands(t *testing.T) {
 		lines := map[string]string{
 			"erase":       "[QuorumController id=9] Removed ELRs from 1 partitions of topic t.",
 			"erase-other": "[QuorumController id=9] Removed ELRs from 1 partitions of topic u.",
+			"erase-none":  "[QuorumController id=9] Removed ELRs from 0 partitions of topic t.",
 			"erase-all":   "[QuorumController id=9] Removed ELRs from 1 partitions in all topics.",
 			"controller":  "[ControllerServer id=9] Starting controller",
 			"active":      "[QuorumController id=9] Becoming the active controller at epoch 2, next write offset 9.",

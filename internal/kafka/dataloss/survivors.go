@@ -273,6 +273,8 @@ func (o *outage) assess() {
 		o.assessStranded(erasure)
 	case len(short) > 0 && (o.offline || !intact):
 		o.assessShortReplicas(short)
+	case intact && o.mayHideErasure():
+		p.addGap(gapErasure)
 	case intact:
 		return
 	case len(eligible) == 0:

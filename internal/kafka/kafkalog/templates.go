@@ -153,6 +153,7 @@ var kraftTemplates = []Template{
 	{"reassignment", Notice, "ReplicationControlManager", "3.0-4.3", "Successfully altered {number} out of {number} partition reassignment"},
 	{"reassignment-completed", Notice, "ReplicationControlManager", "3.0-4.3", "Alter{word} request from node {broker} for {partition} completed the ongoing partition reassignment"},
 	{"isr-update-rejected", Notice, "ReplicationControlManager", "3.0-4.3", "Rejecting Alter{*} from node {broker} for {partition} because"},
+	{"elr-cleared", Notice, "ReplicationControlManager", "4.0-4.3", "Removed ELRs from 0 partitions"},
 	{"elr-cleared", ELRCleared, "ReplicationControlManager", "4.0-4.3", "Removed ELRs from {number} partitions of topic {topicSentence}"},
 	{"elr-cleared", ELRCleared, "ReplicationControlManager", "4.0-4.3", "Removed ELRs from {number} partitions in all topics"},
 	{"session-expired", BrokerFenced, "ReplicationControlManager", "4.0-4.3", "Fencing broker {broker} at epoch {brokerEpoch} because its session has timed out"},
