@@ -151,6 +151,7 @@ func TestCauseConcernsTheClaim(t *testing.T) {
 		{gone, "leader = none or hw(leader) = leo(leader)", "b1's HW stays at 0"},
 		{gone, "up(leader)", "The partition loses its leader"},
 		{gone, "size(fenced) = 0", ""},
+		{gone, "size(fenced) = 0 and isr = brokers", ""},
 		{gone, "size(leaders) <= 1", ""},
 		{gone, "leader_epoch = 0", ""},
 		{gone, "size(isr) < 2", ""},

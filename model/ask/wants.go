@@ -15,11 +15,16 @@ type wantFinder struct {
 	wants []core.Want
 }
 
-// wants returns the changes that the false parts of a compiled state predicate wait for.
+// wants returns the changes that the first false conjunct of a state predicate waits for. The witness quotes that conjunct.
 func (p *Predicate) wants(v *Vocabulary, s State) []core.Want {
 	t, _ := parse(p.Text) // Compile has accepted the text.
 	f := &wantFinder{compiler: compiler{v: v, tree: t, slots: map[*node]*slot{}, noting: -1, choices: 1}, frame: frame{now: s}}
-	f.condition(t.root, true)
+	for _, n := range conjuncts(t.root) {
+		if !f.truth(n)(&f.frame) {
+			f.condition(n, true)
+			break
+		}
+	}
 	return f.wants
 }
 
