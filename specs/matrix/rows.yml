@@ -100,7 +100,7 @@
 - {spec: kafka-7414-power-failure-progress-broken, property: broker-recovers, states: 100000}
 - {spec: kafka-14372-progress-broken, property: reader-advances, states: 100000, needs: [preferred_may_lag]}
 - {spec: kafka-14296-progress-slow-shutdown-broken, property: produce-answered, states: 100000}
-- {spec: kafka-5758-progress-broken, property: follower-catches-up, states: 100000}
+- {spec: kafka-5758-progress-broken, property: follower-catches-up, states: 100000, own: {unassigned_fetch: answered}}
 - {spec: kafka-8346-progress-broken, property: follower-catches-up, states: 100000}
 - {spec: kafka-14010-progress-broken, property: pending-resolves, states: 100000}
 - {spec: kafka-15353-progress-partial, property: pending-resolves, states: 100000}

@@ -3,9 +3,9 @@ formerly: [r28-kafka-15608-progress-all-broken]
 title: "KAFKA-15608: a follower retries an out-of-range fetch forever after a log directory move"
 about: >-
   The leader loses its current epoch cache entry in a move between log directories, and rejects every fetch as out of
-  range. In this spec, the follower only retries the fetch. With the constant out_of_range=truncate, the follower
-  truncates its log and recovers. A follower with an extra record never matches the leader's log. A follower that was
-  fenced never rejoins the ISR. What operators see: one partition repeatedly gets OFFSET_OUT_OF_RANGE after a move between
+  range. In this spec, the follower only retries the fetch. With the constant out_of_range=truncate, a follower with a
+  longer log truncates it, but any other follower still retries. A follower that was fenced never rejoins the ISR, until
+  the leader appends a record. What operators see: one partition repeatedly gets OFFSET_OUT_OF_RANGE after a move between
   log directories.
 model: kafka
 generation: kip-497

@@ -36,12 +36,12 @@ const affectedColumns = `0.10.2 0.10.2 kafka-1211-broken hw-truncation-min-isr-2
 0.10.2 2.0 kafka-6082-search-broken
 0.11 2.0 kafka-7415-broken
 0.10.2 2.1 kafka-2729-broken kafka-2729-progress-broken kafka-10706-epoch-request-broken kafka-10706-epoch-request-progress-broken
-0.10.2 2.1 latest-offset-goes-back-broken kafka-8346-search-broken kafka-10101-search-broken kafka-10471-search-broken kafka-9539-search-broken
+0.10.2 2.1 latest-offset-goes-back-broken kafka-8346-search-broken kafka-8346-progress-broken kafka-10101-search-broken kafka-10471-search-broken kafka-9539-search-broken
 2.0 2.1 kafka-9807-broken kafka-10778-search-broken
 2.1 2.1 kafka-9338-search-broken
-0.10.2 0.11 kafka-5634-search-broken kafka-3978-search-broken kafka-5758-search-broken
+0.10.2 0.11 kafka-5634-search-broken kafka-3978-search-broken kafka-5758-search-broken kafka-5758-progress-broken
 2.8 2.8 kafka-13141-broken kafka-13091-broken kafka-13091-progress-idle-follower-broken kafka-13207-search-broken kafka-12996-search-broken
-2.8 3.1 kafka-13773-search-broken kafka-14010-search-broken
+2.8 3.1 kafka-13773-search-broken kafka-14010-search-broken kafka-14010-progress-broken
 2.8 3.3 kafka-14704-broken kafka-14372-search-broken kafka-14372-progress-broken
 0.10.2 3.1 kafka-13916-broken
 3.1 3.3 kafka-14296-progress-slow-shutdown-broken
@@ -53,7 +53,9 @@ const affectedColumns = `0.10.2 0.10.2 kafka-1211-broken hw-truncation-min-isr-2
 4.0 4.0-elr kafka-19522-broken
 2.8 4.0-elr kafka-18991-search-broken
 0.10.2 4.0-elr kafka-18723-search-broken
-3.6 3.6 kafka-15241-search-broken
+3.5 3.5 kafka-15353-progress-partial
+2.1 4.3 kafka-15608-progress-broken
+3.6 3.6 kafka-15241-search-broken kafka-15510-progress-broken
 3.6 3.7 kafka-16452-search-broken kafka-16146-search-broken
 3.7 3.7 kafka-16234-search-broken
 - - kafka-10432-broken kafka-13173-broken kafka-1382-search-broken kafka-15109-search-broken kafka-16540-broken
