@@ -27,7 +27,15 @@ func Mount(files fs.FS) {
 }
 
 // IsMounted reports whether the program has embedded files.
-func IsMounted() bool { return mounted.Load() != nil }
+func IsMounted() bool { return embedded() != nil }
+
+// embedded returns the mounted files, or else the shipped ones. The result may be nil.
+func embedded() fs.FS {
+	if files := mounted.Load(); files != nil {
+		return *files
+	}
+	return Shipped
+}
 
 // Path returns the path of an embedded file.
 func Path(name string) string { return prefix + name }
@@ -40,12 +48,12 @@ func Name(path string) (name string, ok bool) { return strings.CutPrefix(path, p
 
 // Open opens the embedded file with the given path.
 func Open(file string) (fs.File, error) {
-	name, embedded := Name(file)
-	files := mounted.Load()
-	if name = path.Clean(name); files == nil || !embedded || !fs.ValidPath(name) {
+	name, isEmbedded := Name(file)
+	files := embedded()
+	if name = path.Clean(name); files == nil || !isEmbedded || !fs.ValidPath(name) {
 		return nil, &fs.PathError{Op: "open", Path: file, Err: fs.ErrNotExist}
 	}
-	return (*files).Open(name)
+	return files.Open(name)
 }
 
 // Exists reports whether path refers to an embedded file that exists.
@@ -56,8 +64,8 @@ func Exists(path string) bool {
 
 // Modules returns the paths of the embedded TLA+ modules, without those of earlier releases.
 func Modules() (paths []string) {
-	if files := mounted.Load(); files != nil {
-		names, _ := fs.Glob(*files, "*/*.tla") // The pattern is valid.
+	if files := embedded(); files != nil {
+		names, _ := fs.Glob(files, "*/*.tla") // The pattern is valid.
 		for _, name := range names {
 			paths = append(paths, Path(name))
 		}

@@ -41,7 +41,7 @@ func ReleaseWith(digests []string) (best string) {
 	most := 0
 	for _, release := range releases() {
 		then, now := 0, 0
-		_ = fs.WalkDir(*mounted.Load(), releasedDir+"/"+release, func(name string, _ fs.DirEntry, _ error) error { // The callback never fails.
+		_ = fs.WalkDir(embedded(), releasedDir+"/"+release, func(name string, _ fs.DirEntry, _ error) error { // The callback never fails.
 			_, current, _ := Release(Path(name))
 			if hasDigest(Path(name), digests) {
 				then++
@@ -65,8 +65,8 @@ func hasDigest(path string, digests []string) bool {
 
 // releases returns the names of the earlier releases.
 func releases() (names []string) {
-	if files := mounted.Load(); files != nil {
-		entries, _ := fs.ReadDir(*files, releasedDir) // A program need not keep any.
+	if files := embedded(); files != nil {
+		entries, _ := fs.ReadDir(files, releasedDir) // A program need not keep any.
 		for _, release := range entries {
 			names = append(names, release.Name())
 		}
@@ -77,7 +77,7 @@ func releases() (names []string) {
 // InRelease returns the path of a current embedded file in an earlier release.
 // It leaves other paths unchanged, and all paths if release is "".
 func InRelease(release, path string) string {
-	if name, embedded := Name(path); embedded && release != "" && !strings.HasPrefix(name, releasedDir+"/") {
+	if name, isEmbedded := Name(path); isEmbedded && release != "" && !strings.HasPrefix(name, releasedDir+"/") {
 		return Path(releasedDir + "/" + release + "/" + name)
 	}
 	return path
