@@ -142,6 +142,56 @@ func TestWatchKeepsTheReductions(t *testing.T) {
 	}
 }
 
+// The actions of a model with built-in reductions are not watched, so they use up no calls.
+func TestWatchOfAPredicateEnds(t *testing.T) {
+	sys := counter("State", 1)
+	sys.SetAbstraction(&core.Abstraction{Rule: func(_ string, expand func(core.Ptr, *core.Steps)) func(core.Ptr, *core.Steps) { return expand }})
+	predicate, s := readonly.Watch(sys).Properties[0].State, sys.New()
+	for range readonly.WatchedCalls {
+		_ = predicate(s)
+	}
+	defer func() {
+		if p := recover(); p != nil {
+			t.Errorf("the predicate is still watched: %v", p)
+		}
+	}()
+	core.As[state](s).Count = 1
+	_ = predicate(s)
+}
+
+// The write must not count as a way to the goal.
+func TestWriterThatReachesAGoalIsNamed(t *testing.T) {
+	for _, order := range explorer.Searches() {
+		sys := counter("", 9)
+		sys.Promise = func(core.Ptr) int { return 0 }
+		sys.Rules[1].Expand = func(s core.Ptr, out *core.Steps) {
+			core.As[state](s).Nodes[1].up = true
+			for count := range uint16(1000) {
+				core.TypedSteps[state](out).Step().Count = count
+			}
+		}
+		sys.Properties[2].Goal = func(s core.Ptr) bool { return core.As[state](s).Nodes[1].up }
+		wantWriter(t, search(t, sys, explorer.Options{Search: order.Name, Check: []string{"goal"}}), "action Count")
+	}
+}
+
+func TestShardedSearchNamesTheWriter(t *testing.T) {
+	m := &model.Model[state]{Name: "counter", Init: func(add func(state)) { add(state{}) },
+		Rules:      []model.Rule[state]{{Name: "Stay", Expand: func(s *state, _ *model.Steps[state]) { s.Nodes[1].up = true }}},
+		Properties: []model.Property[state]{model.Invariant("safe", "", func(*state) error { return nil })}}
+	m.Properties[0].Family = core.UserFamily // The functions of this test count as built in.
+	run, err := explorer.NewShards(m, t.TempDir(), explorer.Options{Workers: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer run.Close()
+	if err := run.Init(); err != nil {
+		t.Fatal(err)
+	}
+	_, err = run.Next(t.Context(), explorer.Inline{States: 10})
+	wantWriter(t, err, "action Stay")
+}
+
 func TestOnlyBuiltInModelsAreExempt(t *testing.T) {
 	sys := counter("effect", 1) // This test is a part of mc's module.
 	if readonly.WatchUnlessBuiltIn(sys) != sys {

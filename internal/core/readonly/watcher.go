@@ -25,13 +25,7 @@ type watcher struct {
 }
 
 func newWatcher(sys *core.System) *watcher {
-	w := &watcher{sys: sys, copies: sync.Pool{New: func() any { return sys.New() }}}
-	for _, rule := range sys.Rules {
-		if !rule.Absent {
-			w.actionCalls.Add(watchedCalls)
-		}
-	}
-	return w
+	return &watcher{sys: sys, copies: sync.Pool{New: func() any { return sys.New() }}}
 }
 
 // A function is a watched function of the model.
@@ -56,9 +50,10 @@ func (f *function) watchesPredicate() bool { return take(&f.calls) || f.actionCa
 
 func (w *watcher) rule(r core.Rule) core.Rule {
 	expand, f := r.Expand, w.function("action", r.Name)
-	if expand == nil {
+	if expand == nil || r.Absent {
 		return r
 	}
+	w.actionCalls.Add(watchedCalls)
 	r.Expand = func(s core.Ptr, out *core.Steps) {
 		if !take(&w.actionCalls) {
 			expand(s, out)
