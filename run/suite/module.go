@@ -54,7 +54,7 @@ func (s *Suite) resolveModule(spec *specfile.Spec) (registry.Entry, error) {
 	if err != nil {
 		return nil, explainTruncatedPredicate(spec, err)
 	}
-	if err := refuseTruncatedExpressions(spec, module); err != nil {
+	if err := s.refuseTruncatedExpressions(spec, module); err != nil {
 		return nil, err
 	}
 	for _, warning := range module.Warnings() {

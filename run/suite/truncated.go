@@ -30,16 +30,20 @@ func expressionsOf(spec *specfile.Spec) (list []expression) {
 }
 
 // refuseTruncatedExpressions refuses each expression that forms a longer one with its comment.
-func refuseTruncatedExpressions(spec *specfile.Spec, module *tla.Spec) error {
+// It warns if only a misspelled name prevents that.
+func (s *Suite) refuseTruncatedExpressions(spec *specfile.Spec, module *tla.Spec) error {
 	var problems specfile.Problems
 	for _, e := range expressionsOf(spec) {
-		comment := e.comment(spec)
+		comment, hasTypo := e.comment(spec), false
 		resolves := func(rest string) bool {
 			_, err := module.System().Source.NewScope(true).Compile(e.path, e.text+" "+rest)
+			hasTypo = hasTypo || err != nil && strings.Contains(err.Error(), "hint: did you mean")
 			return err == nil
 		}
 		if slices.ContainsFunc(continuations(comment), resolves) {
 			problems = append(problems, e.truncated(spec, comment))
+		} else if hasTypo && s.Warn != nil {
+			s.Warn(e.truncated(spec, comment).Error())
 		}
 	}
 	return problems.Err()
@@ -63,7 +67,7 @@ func explainTruncatedPredicate(spec *specfile.Spec, err error) error {
 }
 
 func (e expression) truncated(spec *specfile.Spec, comment string) *specfile.Problem {
-	return spec.Complain(e.path, "YAML reads %q as a comment, but # is also TLA+'s inequality; put the whole expression in quotes, or write /= for #", comment)
+	return spec.Complain(e.path, "YAML reads %q as a comment, but # is also TLA+'s inequality; put the expression in quotes, and leave a real comment outside them", comment)
 }
 
 // comment returns the YAML comment that ends e, with its #. It returns "" if e has none, or is in quotes.

@@ -18,13 +18,30 @@ Spec == Init /\ [][Next]_<<a, b>>
 Inv == b => a
 ====`
 
-func TestHashInAnUnquotedExpression(t *testing.T) {
+// resolveValves resolves a spec of the module with the given keys.
+func resolveValves(t *testing.T, keys string) (warnings string, err error) {
 	dir := t.TempDir()
 	for name, text := range map[string]string{"Valves.tla": valves, "Valves.cfg": "SPECIFICATION Spec INVARIANT Inv"} {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o666); err != nil {
 			t.Fatal(err)
 		}
 	}
+	spec, err := specfile.Parse(filepath.Join(dir, "valves.yaml"), []byte("name: valves\nmodel: Valves.tla\n"+keys+"\n"))
+	if err == nil {
+		_, err = (&suite.Suite{Warn: func(message string) { warnings += message }}).Resolve(spec)
+	}
+	return warnings, err
+}
+
+func TestMisspelledOperandAfterAHash(t *testing.T) {
+	for keys, warns := range map[string]bool{"never: a # bb": true, "never: a # b \\/ Innv": true, "never: a # TODO": false, "never: a # an open valve": false} {
+		if warnings, err := resolveValves(t, keys); err != nil || strings.Contains(warnings, "as a comment") != warns {
+			t.Errorf("%q: got the error %v and the warnings %q", keys, err, warnings)
+		}
+	}
+}
+
+func TestHashInAnUnquotedExpression(t *testing.T) {
 	for keys, comment := range map[string]string{
 		"never: a # b":                              "# b",
 		"goal: a\t#b":                               "#b",
@@ -49,10 +66,7 @@ func TestHashInAnUnquotedExpression(t *testing.T) {
 		"never: > # b\n  a # b":      "",
 		"never: a#b":                 "",
 	} {
-		spec, err := specfile.Parse(filepath.Join(dir, "valves.yaml"), []byte("name: valves\nmodel: Valves.tla\n"+keys+"\n"))
-		if err == nil {
-			_, err = new(suite.Suite).Resolve(spec)
-		}
+		_, err := resolveValves(t, keys)
 		switch want := `YAML reads "` + comment + `" as a comment`; {
 		case comment == "" && err != nil:
 			t.Errorf("%q is refused: %v", keys, err)
