@@ -127,8 +127,10 @@ func (f *failures) expected() error {
 			continue
 		}
 		spec.Model = f.entry.Name()
-		if _, err := load.Resolve(f.suite, spec); err != nil { // See known.Scenarios.
+		if _, err := load.Resolve(f.suite, spec); err != nil && known.IsOptional(file) {
 			continue
+		} else if err != nil {
+			return err
 		}
 		there, err := registry.Protocol(f.entry, spec.Constants())
 		if err != nil {

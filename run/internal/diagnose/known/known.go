@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/base/builtin"
 	"mc/model"
 	"mc/run/internal/datafiles"
 	"mc/run/internal/diagnose"
@@ -76,8 +77,14 @@ func NewScenario(entry registry.Entry, s *specfile.Spec, property string) (Scena
 	return Scenario{Spec: s, Model: s.Model, Entry: entry, Property: p}, nil
 }
 
-// Scenarios returns the scenario of each entry of a list. It skips a spec that the program
-// cannot resolve, such as one with an initial state if the model lacks its script language.
+// IsOptional reports whether a program may skip a spec file that it cannot resolve. That holds for mc's
+// own specs, which may need what the program's model lacks, such as the script language.
+func IsOptional(file string) bool {
+	_, err := datafiles.Read(builtin.Shipped, file)
+	return err == nil
+}
+
+// Scenarios returns the scenario of each entry of a list, except for optional specs that do not resolve.
 func Scenarios(s *suite.Suite, list []Listed) (all []Scenario, err error) {
 	reader, named := s.Reader(), s.Specs.Named()
 	for _, listed := range list {
@@ -92,16 +99,17 @@ func Scenarios(s *suite.Suite, list []Listed) (all []Scenario, err error) {
 		}
 		written := spec.Model
 		spec.Model = datafiles.ModelFor(s.Models, written)
+		var one Scenario
 		entry, err := reader.Resolve(spec)
-		if err != nil {
-			continue
+		if err == nil {
+			one, err = NewScenario(entry, spec, listed.Property)
 		}
-		one, err := NewScenario(entry, spec, listed.Property)
-		if err != nil {
-			continue
+		if err == nil {
+			one.Model, one.Fix = written, listed.Own
+			all = append(all, one)
+		} else if !IsOptional(file) {
+			return nil, err
 		}
-		one.Model, one.Fix = written, listed.Own
-		all = append(all, one)
 	}
 	return all, nil
 }
@@ -170,6 +178,8 @@ func FindFixes(s *suite.Suite, all []Scenario) error {
 		if slices.ContainsFunc(all, func(one Scenario) bool { return one.Spec.Model == spec.Model }) {
 			if _, err := reader.Resolve(spec); err == nil {
 				candidates = append(candidates, spec)
+			} else if !IsOptional(file) {
+				return err
 			}
 		}
 	}

@@ -4,7 +4,9 @@ import (
 	"encoding/json"
 	"flag"
 	"os"
+	"strings"
 	"testing"
+	"testing/fstest"
 
 	"github.com/google/go-cmp/cmp"
 
@@ -45,5 +47,15 @@ func TestNoShippedScenarioIsSkipped(t *testing.T) {
 	}
 	if all, err := Scenarios(s, list); err != nil || len(all) != len(list) {
 		t.Errorf("resolved %d of %d scenarios: %v", len(all), len(list), err)
+	}
+}
+
+func TestInvalidScenarioOfAProgramIsAnError(t *testing.T) {
+	for _, c := range []struct{ keys, property string }{{"check: [comitted-on-leader]", "committed-on-leader"}, {"", "comitted-on-leader"}} {
+		files := fstest.MapFS{"own.yaml": {Data: []byte("name: own\nmodel: kafka\n" + c.keys)}}
+		s := &suite.Suite{Models: registry.Models{registry.Of(*kafka.Template)}, Specs: suite.Specs{Files: files}}
+		if _, err := Scenarios(s, []Listed{{Spec: "own", Property: c.property}}); err == nil || !strings.Contains(err.Error(), "comitted-on-leader") {
+			t.Errorf("%+v: got %v, want an error for the misspelled property", c, err)
+		}
 	}
 }
