@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"reflect"
 	"strings"
 	"testing"
 
@@ -85,5 +86,27 @@ func TestUnresolvedBuiltinSpecsAreSkipped(t *testing.T) {
 	workspace(t, map[string]string{"own.yaml": "name: own\nmodel: kafka\ngeneration: kip-101\nset: {replicas: 2, records: 1}\ncheck: [committed-on-leader]"})
 	if code, out := runWithSpecs(registry.Models{registry.Of(*kafka.Template)}, "check --no-cache --workers 1 own.yaml"); code != verdict.OK {
 		t.Errorf("exit code %d:\n%s", code, out)
+	}
+}
+
+func TestEditedCopyWithTheSameNameCitesNoTheorem(t *testing.T) {
+	testtier.Long(t)
+	workspace(t, nil)
+	edited := *kafka.Template
+	edited.New = func(v model.Values) (*model.Model[kafka.State], error) {
+		m, err := kafka.Template.New(v)
+		if err == nil {
+			// A function literal of this test would count as mc's own code.
+			own := model.Rule[kafka.State]{Name: "Own"}
+			expand := reflect.ValueOf(&own.Expand).Elem()
+			expand.Set(reflect.MakeFunc(expand.Type(), func([]reflect.Value) []reflect.Value { return nil }))
+			m.Rules = append(m.Rules, own)
+		}
+		return m, err
+	}
+	models := registry.Models{registry.OfLanguage(edited, script.Language())}
+	code, out := runWithSpecs(models, "compare --no-cache --workers 1 --mode elr --replicas 5 --crashes 0 --power-failures 0")
+	if code == verdict.OK || !strings.Contains(out, "this program defines") || strings.Contains(out, "proved") {
+		t.Errorf("want an incomplete result without a theorem; got exit code %d:\n%s", code, out)
 	}
 }

@@ -19,6 +19,16 @@ func WatchUnlessBuiltIn(sys *core.System) *core.System {
 	return Watch(sys)
 }
 
+// IsEdited reports whether a user's Go code defines an action, the constraint or one of the named properties.
+// It reports false for a nil model.
+func IsEdited(sys *core.System, properties []string) bool {
+	if sys == nil {
+		return false
+	}
+	selected, _ := sys.Select(properties) // The search reports the error.
+	return hasUserSteps(sys) || slices.ContainsFunc(selected, func(p *core.Property) bool { return isUserProperty(*p) })
+}
+
 // hasBuiltInReductions reports whether sys has reductions that apply only while it keeps its own actions and constraint.
 func hasBuiltInReductions(sys *core.System) bool {
 	return (sys.Abstraction() != nil || sys.Cycles() != nil) && !hasUserSteps(sys)
