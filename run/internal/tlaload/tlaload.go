@@ -96,8 +96,3 @@ func dropMergedActions(f *traces.File, sys *core.System) {
 		f.Without = slices.DeleteFunc(slices.Clone(f.Without), isMerged)
 	}
 }
-
-// IsGoal reports whether a kind of property, as a trace names it, is that of a goal.
-func IsGoal(kind string) bool {
-	return kind == model.Reachable.String() || kind == model.ReachableStep.String()
-}
