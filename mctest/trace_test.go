@@ -188,6 +188,12 @@ func TestTrace(t *testing.T) {
 	blind := implementationOf(code.apply, func() struct{ Owner string } { return struct{ Owner string }{code.Owner} })
 	wantText(t, "read hides the fix", traceOutcome(t, sys, blind, "loss"), invalid, "the fix shows in data")
 
+	unprimed := implementationOf(func(step Step) error {
+		Arg[string](step, "owner")
+		return code.apply(step)
+	}, func() store { return code.store })
+	wantText(t, "a variable without its prime", traceOutcome(t, sys, unprimed, "loss"), invalid, `write "owner'"`)
+
 	// Without the trace's own model, only the steps of the fix are pinned.
 	if err := os.Remove("Store.tla"); err != nil {
 		t.Fatal(err)
@@ -196,6 +202,25 @@ func TestTrace(t *testing.T) {
 	wantText(t, "no own model, and the bug", traceOutcome(t, sys, code.implementation(), "loss"), fails)
 	code.winner = "a"
 	wantText(t, "no own model, and a choice", traceOutcome(t, sys, code.implementation(), "loss"), invalid, "left the trace in step 3")
+}
+
+// TestTraceWithHiddenChoice checks that a step whose guard read does not show still reports a possible bug.
+func TestTraceWithHiddenChoice(t *testing.T) {
+	t.Chdir(t.TempDir())
+	loadStore(t, tla.Options{})
+	onlyB := strings.Replace(storeModule, `Recover == /\ owner # "none"`, `Recover == /\ owner = "b"`, 1)
+	if err := os.WriteFile("Store.tla", []byte(onlyB), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	spec, err := tla.Load("Store.tla", tla.Options{Predicates: []tla.Predicate{{Name: "p", Goal: true, Text: "recovered"}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	saveTrace(t, spec.System(), "p", "goal")
+	var code storeCode // It keeps the data that this model deletes.
+	impl := implementationOf(code.apply, func() struct{ Data int } { return struct{ Data int }{code.Data} })
+	wantText(t, "a hidden owner", traceOutcome(t, spec.System(), impl, "goal"),
+		"error: ", "disagrees with the model in step 4, Recover", "has a bug in this step", "compare more variables")
 }
 
 func TestTraceOfGoModel(t *testing.T) {

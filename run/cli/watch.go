@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 
+	"mc/internal/view/expression"
 	"mc/internal/view/stateview"
 	"mc/model/ask"
 	"mc/model/tla"
@@ -29,9 +30,19 @@ func (w watchFlag) watches(ctx context.Context, loader *load.Loader, name string
 	case errors.As(err, new(*ask.Problem)):
 		return nil, withTermsHint(fmt.Errorf("--watch: %w", err))
 	case errors.As(err, new(*tla.Error)):
-		return nil, err
+		return nil, withVariablesHint(err, name)
 	}
 	return watches, exit.Trace(name, err)
+}
+
+// withVariablesHint adds a hint to a semantic error in a watched expression, such as a term of a Go model.
+// It returns any other error unchanged.
+func withVariablesHint(err error, trace string) error {
+	if e, ok := errors.AsType[*tla.Error](err); !ok || e.Kind != tla.SemanticError || e.File != expression.Origin {
+		return err
+	}
+	return fmt.Errorf("%w\nA TLA+ trace takes TLA+ expressions, not terms. List its variables: %s",
+		err, suggest.Command("show", trace, "--variables"))
 }
 
 // withTermsHint makes a mistake in a term a usage error. It returns any other error unchanged.
