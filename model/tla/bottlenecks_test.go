@@ -53,6 +53,8 @@ func TestStoppedSearchNamesWhatKeepsGrowing(t *testing.T) {
 		"guard by parameter":  {body: counters + `Below(n, most) == n < most; Next == (Below(a, 10^5) /\ StepA) \/ StepB`},
 		"guard by quantifier": {body: counters + `Next == (\E n \in {a} : n < 10^5 /\ StepA) \/ StepB`},
 		"guard by interval":   {body: counters + `Range == 0..10^5; Next == (a \in Range /\ StepA) \/ StepB`},
+		"guard by filter":     {body: counters + `Next == (a \in {n \in Nat : n < 10^5} /\ StepA) \/ StepB`},
+		"guard by function":   {body: counters + `Up[n \in Int] == IF n < 10^5 THEN n + 1 ELSE n; Next == (a' = Up[a] /\ b' = b) \/ StepB`},
 		"guard by lambda":     {body: counters + `Holds(P(_)) == P(a); Next == (Holds(LAMBDA n : n < 10^5) /\ StepA) \/ StepB`},
 		"constraint":          {body: counters + `Next == StepA \/ StepB; Small == a < 90`, config: "CONSTRAINT Small"},
 		"view":                {body: counters + `Next == b' = (b + 1) % 3000 /\ a' = a + 1; OnlyB == b`, config: "VIEW OnlyB"},

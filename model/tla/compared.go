@@ -42,13 +42,14 @@ type comparisons struct {
 	limits     []int
 }
 
-// limit applies a magnitude to the variables that an operand reads. An identifier of unknown origin may read any variable.
+// limit applies a magnitude to the variables that an operand reads. An identifier of unknown origin may read
+// any variable. So may one from an infinite set, which gets its value from a function application or a membership test.
 func (c *comparisons) limit(operand *ir.Expr, magnitude int) {
 	if magnitude < minWalk/16 { // No walk accuses so small a value.
 		return
 	}
 	c.origins.Walk(operand, func(e *ir.Expr) bool {
-		isUnknown := e.Op == ir.ParamRef && c.origins[e.Param] == nil
+		isUnknown := e.Op == ir.ParamRef && c.origins[e.Param] == nil || isInfiniteSet(e)
 		if !isUnknown && e.Op != ir.Var {
 			return true
 		}
@@ -59,6 +60,10 @@ func (c *comparisons) limit(operand *ir.Expr, magnitude int) {
 		}
 		return true
 	})
+}
+
+func isInfiniteSet(e *ir.Expr) bool {
+	return e.Op == ir.Builtin && slices.Contains([]string{"Nat", "Int", "Seq"}, unqualified(e.Text))
 }
 
 // constantIn returns the magnitude of an integer constant, or the largest one that a parameter stands for.
