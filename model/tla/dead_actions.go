@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"iter"
+	"math"
 	"slices"
 
 	"mc/internal/core"
@@ -27,7 +28,9 @@ func (w *worker) innerActions(search core.FinishedSearch) core.InnerActions {
 	if search.States == nil {
 		return s.innerActionsOnWalks(search)
 	}
-	quiet := &worker{spec: s, stop: search.Stop, skipped: w.skipped, muted: true, silent: true}
+	c.workLeft = w.censusWork(search)
+	quiet := &worker{spec: s, skipped: w.skipped, muted: true, silent: true}
+	quiet.setInterrupt(func() bool { return quiet.work() > c.abandonAt || search.Stop() })
 	c.run(quiet.machine(0), func(yield func(eval.State, error) bool) {
 		for state, err := range search.States {
 			if err != nil {
@@ -39,6 +42,20 @@ func (w *worker) innerActions(search core.FinishedSearch) core.InnerActions {
 		}
 	})
 	return c.result()
+}
+
+// censusWork limits the work of a census. The search may have used a compiled model, which is
+// much faster than a StepFinder, and may have skipped a disjunct whose evaluation never ends.
+func (w *worker) censusWork(search core.FinishedSearch) int64 {
+	var searched int64
+	if w.meter != nil {
+		searched = w.meter.Load()
+	}
+	for _, steps := range search.Fired {
+		searched += storingWork * int64(steps)
+	}
+	const least, factor = 1 << 28, 3
+	return least + factor*searched
 }
 
 // errWalksEnded ends the states of random walks, which can only show that an action is possible.
@@ -73,10 +90,16 @@ type census struct {
 	called   []*eval.Callee // by a possible action
 	possible map[*eval.Callee]bool
 	dead     map[*eval.Callee]bool
+
+	// A callee stays undecided once it has taken more work than is left, so that the cheaper ones are still decided.
+	workLeft  int64
+	abandonAt int64 // the work of the Machine at which that happens to the current callee
+	abandoned map[*eval.Callee]bool
 }
 
 func newCensus(graph *eval.CallGraph, search core.FinishedSearch) *census {
-	c := &census{graph: graph, possible: map[*eval.Callee]bool{}, dead: map[*eval.Callee]bool{}}
+	c := &census{graph: graph, possible: map[*eval.Callee]bool{}, dead: map[*eval.Callee]bool{},
+		workLeft: math.MaxInt64, abandoned: map[*eval.Callee]bool{}}
 	for action, fired := range search.Fired {
 		switch {
 		case fired > 0:
@@ -107,10 +130,15 @@ func (c *census) markPossible(callee *eval.Callee) {
 	}
 }
 
-// unknown returns the callees that are known neither to be possible nor to be dead.
+// isSettled reports whether the examination of a callee has ended.
+func (c *census) isSettled(callee *eval.Callee) bool {
+	return c.possible[callee] || c.dead[callee] || c.abandoned[callee]
+}
+
+// unknown returns the callees that are not settled.
 func (c *census) unknown() (callees []*eval.Callee) {
 	for _, callee := range c.called {
-		if !c.possible[callee] && !c.dead[callee] {
+		if !c.isSettled(callee) {
 			callees = append(callees, callee)
 		}
 	}
@@ -139,15 +167,20 @@ func (c *census) visit(m *eval.Machine, states iter.Seq2[eval.State, error], cal
 			if finders[callee] == nil {
 				finders[callee] = c.graph.StepFinder(callee)
 			}
-			found, err := finders[callee].HasStep(m, state)
-			if errors.Is(err, eval.ErrCancelled) || errors.Is(publicError(err), core.ErrMemory) {
+			finder, before := finders[callee], m.Work()
+			c.abandonAt = before + (c.workLeft-finder.Work())/2
+			found, err := finder.HasStep(m, state)
+			c.workLeft -= m.Work() - before
+			switch {
+			case !found && m.Work() > c.abandonAt:
+				c.abandoned[callee] = true
+			case errors.Is(err, eval.ErrCancelled), errors.Is(publicError(err), core.ErrMemory):
 				return
-			}
-			if found || err != nil { // Only an action that is false in every state is accused.
+			case found, err != nil: // Only an action that is false in every state is accused.
 				c.markPossible(callee)
 			}
 		}
-		if callees = slices.DeleteFunc(callees, func(callee *eval.Callee) bool { return c.possible[callee] }); len(callees) == 0 {
+		if callees = slices.DeleteFunc(callees, c.isSettled); len(callees) == 0 {
 			return
 		}
 	}

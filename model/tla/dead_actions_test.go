@@ -56,6 +56,8 @@ func TestDeadInnerActions(t *testing.T) {
 		"beside a named one": {body: `Go == Up /\ Tick; Next == Go \/ (Dead /\ Tick)`, want: "Next Dead"},
 		"later conjunct":     {body: `Next == (Up \/ Reset) /\ x' > 0 /\ Tick`, want: "Reset"},
 		"replaced by FALSE":  {body: `Debug == x > 0; Next == (Up \/ Reset \/ (Debug /\ x' = 1)) /\ Tick`, config: "CONSTANT Reset = FALSE Debug = FALSE", want: "Reset"},
+		"also as a value":    {body: `Next == (Up \/ Dead) /\ h' = IF Dead THEN 1 ELSE 0`, want: "Dead"},
+		"also negated":       {body: `Next == (Up \/ Dead) /\ Tick /\ (x = 1 => ~Dead)`, want: "Dead"},
 		"prints":             {body: `Next == PrintT(x) /\ (Up \/ Dead) /\ Tick`, want: "Dead"},
 		"level constraint":   {body: `Next == (Up \/ Dead) /\ Tick; Shallow == TLCGet("level") < 3`, config: "CONSTRAINT Shallow", want: "Dead"},
 
@@ -95,6 +97,17 @@ func TestInnerActionsWithoutAllStatesAreUndecided(t *testing.T) {
 	search.States = func(yield func(core.Ptr, error) bool) { yield(nil, core.ErrMemory) }
 	if got := sys.Source.InnerActions(search); got.Dead != nil || len(got.Undecided) != 3 {
 		t.Errorf("unreadable states give %+v", got)
+	}
+}
+
+// The search never evaluates Endless, because the disjunct before it is true.
+func TestCostlyInnerActionIsUndecided(t *testing.T) {
+	testtier.Long(t)
+	const body = `Same == x' >= x; Endless == x' >= x /\ \A a, b, c \in 1..5000 : a + b + c + x > 0; Never == x = 9 /\ x' > x; ` +
+		`Next == UNCHANGED <<x, h>> /\ (Same \/ Endless \/ Never)`
+	got := searchWithout(t, upAndDead+body, "", explorer.Options{}).InnerActions
+	if !slices.Equal(got.Undecided, []string{"Endless"}) || !slices.Equal(got.Dead, []string{"Never"}) {
+		t.Errorf("got %+v, want that Endless is undecided and Never is dead", got)
 	}
 }
 

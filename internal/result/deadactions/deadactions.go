@@ -2,6 +2,8 @@
 package deadactions
 
 import (
+	"slices"
+
 	"mc/explorer"
 	"mc/internal/core"
 )
@@ -24,6 +26,26 @@ func Of(actions []explorer.ActionCount, inner core.InnerActions) (names []string
 		}
 	}
 	return append(names, inner.Dead...)
+}
+
+// StillDead returns the dead inner actions of one finished search that another has not taken either.
+func StillDead(first, other core.InnerActions) []string {
+	return slices.DeleteFunc(slices.Clone(first.Dead), func(name string) bool {
+		return slices.Contains(other.Possible, name) || slices.Contains(other.Undecided, name)
+	})
+}
+
+// Undecided returns the inner actions that one of several searches has left undecided, and that none has taken.
+func Undecided(searches []core.InnerActions) (names []string) {
+	for _, search := range searches {
+		for _, name := range search.Undecided {
+			takes := func(other core.InnerActions) bool { return slices.Contains(other.Possible, name) }
+			if !slices.Contains(names, name) && !slices.ContainsFunc(searches, takes) {
+				names = append(names, name)
+			}
+		}
+	}
+	return names
 }
 
 // AnyState is the scope of a warning about one search.

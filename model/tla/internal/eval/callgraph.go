@@ -47,7 +47,8 @@ func (p *Program) CallGraph() *CallGraph {
 		if c := g.calleeOf(e); c != nil {
 			maps.DeleteFunc(g.callees, func(_ *ir.Def, other *Callee) bool { return other == c })
 		}
-		return e.Op != ir.Enabled
+		onlyTests := e.Op == ir.Enabled || e.Op == ir.Not || e.Op == ir.Eq // No step passes through their operands.
+		return !onlyTests
 	})
 	return g
 }

@@ -50,6 +50,9 @@ func (f *StepFinder) HasStep(m *Machine, s State) (found bool, err error) {
 	return err == nil && !more, err
 }
 
+// Work returns the work of all calls of HasStep.
+func (f *StepFinder) Work() int64 { return f.work }
+
 // excludes reports whether no step of e passes through the callee. A nil StepFinder excludes nothing.
 func (f *StepFinder) excludes(e *ir.Expr) bool { return f != nil && !f.reaches[e] }
 
