@@ -14,6 +14,7 @@ import (
 
 	"mc/internal/base/builtin"
 	"mc/internal/test/testtier"
+	"mc/model"
 	"mc/model/tla"
 	"mc/run/cli"
 	"mc/run/suite"
@@ -82,7 +83,7 @@ func generate(t *testing.T, spec string) *traces.File {
 	f := readTrace(t, file)
 	o := tla.Options{Set: f.Source.Set, Check: []string{f.Property.Name}}
 	for _, q := range f.Asked {
-		o.Predicates = append(o.Predicates, tla.Predicate{Name: q.Name, Goal: true, Text: q.Text})
+		o.Predicates = append(o.Predicates, tla.Predicate{Name: q.Name, Goal: f.Verdict == model.Reached, Text: q.Text})
 	}
 	module, err := tla.Load(f.Source.Module, o)
 	if err != nil {
