@@ -150,7 +150,7 @@ func (d *decoder) expectation(path string, n ast.Node) (e Expectation, ok bool) 
 func boolean(to *bool) reader {
 	return func(d *decoder, path string, n ast.Node) {
 		s, ok := d.want(path, n, "true or false")
-		if *to = s == "true"; ok && s != "true" && s != "false" {
+		if *to = strings.EqualFold(s, "true"); ok && !*to && !strings.EqualFold(s, "false") {
 			d.complain(n, "%s must be true or false, got %q", path, s)
 		}
 	}

@@ -45,13 +45,11 @@ type Options struct {
 	Commands []schedule.Command
 
 	// Steps, if set, selects the steps that the format svg draws. A single step becomes a 16:9 slide.
-	Steps *Range
+	// It is for mc's own packages.
+	Steps *stateview.Range
 
 	frame func(i int) *traces.Frame // of the original file, because a rewritten one may lack states
 }
-
-// Range is the steps from From to Until, inclusive. Step 0 is the initial state.
-type Range struct{ From, Until int }
 
 // Format is one way to write a trace.
 type Format struct {

@@ -24,6 +24,9 @@ type Watch struct {
 	Other  []Value `json:"-"` // the values in the second run of a comparison
 }
 
+// Range is the steps of a trace from From to Until, inclusive. Step 0 is the initial state.
+type Range struct{ From, Until int }
+
 // NoStep is the Error of an expression with primes in the initial state.
 const NoStep = "no step leads to the initial state"
 

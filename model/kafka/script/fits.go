@@ -57,7 +57,10 @@ func (x *Player) mistakes(step schedule.Step) (all []error) {
 		}
 	}
 	if len(a[electsKey]) > 0 {
-		_, err := x.brokers(a, electsKey)
+		winners, err := x.brokers(a, electsKey)
+		if len(winners) > 1 {
+			err = fmt.Errorf("%s names %d brokers; name only the new leader", electsKey, len(winners))
+		}
 		add(err)
 	}
 	wants := step.Expect
