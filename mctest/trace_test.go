@@ -12,6 +12,7 @@ import (
 	"mc/internal/core"
 	"mc/internal/test/testtier"
 	"mc/model"
+	"mc/model/ask"
 	"mc/model/tla"
 	"mc/traces"
 )
@@ -114,7 +115,7 @@ func traceOutcome(t *testing.T, sys *core.System, impl implementation, file stri
 	} else if report != "" {
 		return report
 	}
-	return "ok: " + tt.success() + strings.Join(tt.Doubts, "\n")
+	return "ok: " + tt.success()
 }
 
 func wantText(t *testing.T, name, got string, want ...string) {
@@ -137,6 +138,7 @@ func TestTrace(t *testing.T) {
 	saveTrace(t, ask(tla.Predicate{Name: "p", Text: "data < writes"}, nil), "p", "never")
 	saveTrace(t, ask(tla.Predicate{Name: "p", Text: "data = 1 /\\ writes = 3"}, settings{"MaxWrites": "3"}), "p", "refill")
 	saveTrace(t, ask(tla.Predicate{Name: "p", Goal: true, Text: `recovered /\ owner # "c"`}, settings{"Fixed": "TRUE"}), "p", "goal")
+	saveTrace(t, ask(tla.Predicate{Name: "p", Goal: true, Text: `recovered /\ owner = "b" /\ data = 2`}, settings{"Fixed": "TRUE"}), "p", "kept")
 
 	fixed, guarded := settings{"Fixed": "TRUE"}, settings{"Guarded": "TRUE"}
 	with := func(name, value string) settings {
@@ -152,34 +154,36 @@ func TestTrace(t *testing.T) {
 		options []Option
 		want    []string
 	}{
-		"correct code":             {"loss", fixed, storeCode{}, nil, []string{passes, "4 steps"}},
-		"the bug":                  {"loss", fixed, storeCode{hasBug: true}, nil, []string{fails, "4  Recover", "does what the counterexample does", "mc show loss"}},
-		"a guard":                  {"loss", guarded, storeCode{hasBug: true, hasGuard: true}, nil, []string{passes, "disables step 4"}},
-		"a missing guard":          {"loss", guarded, storeCode{hasBug: true}, nil, []string{fails, "Recover   <- disabled"}},
-		"a harmless choice":        {"loss", fixed, storeCode{isEager: true}, nil, []string{passes}},
-		"that choice and the bug":  {"loss", fixed, storeCode{isEager: true, hasBug: true}, nil, []string{fails}},
-		"a choice avoids the bug":  {"loss", fixed, storeCode{winner: "a", hasBug: true}, nil, []string{invalid, "left the trace in step 3"}},
-		"a model with the bug":     {"loss", nil, storeCode{hasBug: true}, nil, []string{invalid, "also violates Kept"}},
-		"an expected bug":          {"loss", nil, storeCode{hasBug: true}, []Option{Expect("Kept", model.Violated)}, []string{passes}},
-		"a missing expected bug":   {"loss", nil, storeCode{}, []Option{Expect("Kept", model.Violated)}, []string{fails}},
-		"Expect with the fix":      {"loss", fixed, storeCode{}, []Option{Expect("Kept", model.Violated)}, []string{invalid, "does not violate"}},
-		"a small bound":            {"loss", with("MaxWrites", "1"), storeCode{}, nil, []string{passes, "MaxWrites = 2 (not 1)"}},
-		"a small bound is no fix":  {"loss", settings{"MaxWrites": "1"}, storeCode{}, nil, []string{invalid, "also violates", "only a bound"}},
-		"the fix meets a bound":    {"refill", fixed, storeCode{}, nil, []string{invalid, "step 5, Write, is disabled only because MaxData = 2"}},
-		"that bound is raised":     {"refill", with("MaxData", "3"), storeCode{}, nil, []string{passes}},
-		"a predicate":              {"never", fixed, storeCode{hasBug: true}, nil, []string{fails}},
-		"an unfixed predicate":     {"never", nil, storeCode{hasBug: true}, nil, []string{invalid, "also violates p"}},
-		"liveness":                 {"liveness", fixed, storeCode{}, nil, []string{passes}},
-		"liveness and the bug":     {"liveness", fixed, storeCode{hasBug: true}, nil, []string{fails}},
-		"unfixed liveness":         {"liveness", nil, storeCode{hasBug: true}, nil, []string{invalid, "also violates"}},
-		"another way to the goal":  {"goal", fixed, storeCode{winner: "b"}, nil, []string{passes}},
-		"a choice misses the goal": {"goal", fixed, storeCode{winner: "c"}, nil, []string{invalid, "no longer reaches its goal"}},
-		"a disabled goal":          {"goal", guarded, storeCode{hasGuard: true}, nil, []string{invalid, "miss the trace's goal"}},
-		"walks":                    {"refill", settings{"Fixed": "TRUE", "MaxWrites": "5", "MaxData": "5"}, storeCode{}, []Option{Walks(2, 9, 1)}, []string{passes, "2 random walks with 4 steps"}},
-		"walks without room":       {"loss", fixed, storeCode{}, []Option{Walks(2, 9, 1)}, []string{invalid, "no random walk takes a step"}},
-		"refusals":                 {"loss", fixed, storeCode{}, []Option{Refusals()}, []string{invalid, "remove Refusals"}},
-		"no file":                  {"", fixed, storeCode{}, nil, []string{invalid, "mc list traces"}},
-		"no trace":                 {"Store.cfg", fixed, storeCode{}, nil, []string{invalid}},
+		"correct code":              {"loss", fixed, storeCode{}, nil, []string{passes, "4 steps"}},
+		"the bug":                   {"loss", fixed, storeCode{hasBug: true}, nil, []string{fails, "4  Recover", "does what the counterexample does", "mc show loss"}},
+		"a guard":                   {"loss", guarded, storeCode{hasBug: true, hasGuard: true}, nil, []string{passes, "disables step 4"}},
+		"a missing guard":           {"loss", guarded, storeCode{hasBug: true}, nil, []string{fails, "Recover   <- disabled"}},
+		"a harmless choice":         {"loss", fixed, storeCode{isEager: true}, nil, []string{passes}},
+		"that choice and the bug":   {"loss", fixed, storeCode{isEager: true, hasBug: true}, nil, []string{fails}},
+		"a choice avoids the bug":   {"loss", fixed, storeCode{winner: "a", hasBug: true}, nil, []string{invalid, "left the trace in step 3"}},
+		"a model with the bug":      {"loss", nil, storeCode{hasBug: true}, nil, []string{invalid, "also violates Kept"}},
+		"an expected bug":           {"loss", nil, storeCode{hasBug: true}, []Option{Expect("Kept", model.Violated)}, []string{passes}},
+		"a missing expected bug":    {"loss", nil, storeCode{}, []Option{Expect("Kept", model.Violated)}, []string{fails}},
+		"Expect with the fix":       {"loss", fixed, storeCode{}, []Option{Expect("Kept", model.Violated)}, []string{invalid, "does not violate"}},
+		"a small bound":             {"loss", with("MaxWrites", "1"), storeCode{}, nil, []string{passes, "MaxWrites = 2 (not 1)"}},
+		"a small bound is no fix":   {"loss", settings{"MaxWrites": "1"}, storeCode{}, nil, []string{invalid, "also violates", "only a bound"}},
+		"the fix meets a bound":     {"refill", fixed, storeCode{}, nil, []string{invalid, "step 5, Write, is disabled only because MaxData = 2"}},
+		"that bound is raised":      {"refill", with("MaxData", "3"), storeCode{}, nil, []string{passes}},
+		"a predicate":               {"never", fixed, storeCode{hasBug: true}, nil, []string{fails}},
+		"an unfixed predicate":      {"never", nil, storeCode{hasBug: true}, nil, []string{invalid, "also violates p"}},
+		"liveness":                  {"liveness", fixed, storeCode{}, nil, []string{passes}},
+		"liveness and the bug":      {"liveness", fixed, storeCode{hasBug: true}, nil, []string{fails}},
+		"unfixed liveness":          {"liveness", nil, storeCode{hasBug: true}, nil, []string{invalid, "also violates"}},
+		"another way to the goal":   {"goal", fixed, storeCode{winner: "b"}, nil, []string{passes}},
+		"a choice misses the goal":  {"goal", fixed, storeCode{winner: "c"}, nil, []string{invalid, "no longer reaches its goal"}},
+		"a disabled goal":           {"goal", guarded, storeCode{hasGuard: true}, nil, []string{invalid, "miss the trace's goal"}},
+		"the model misses the goal": {"kept", nil, storeCode{hasBug: true}, nil, []string{invalid, "does not reach p"}},
+		"a goal in other states":    {"goal", nil, storeCode{hasBug: true, winner: "b"}, nil, []string{passes}},
+		"walks":                     {"refill", settings{"Fixed": "TRUE", "MaxWrites": "5", "MaxData": "5"}, storeCode{}, []Option{Walks(2, 9, 1)}, []string{passes, "2 random walks with 4 steps"}},
+		"walks without room":        {"loss", fixed, storeCode{}, []Option{Walks(2, 9, 1)}, []string{invalid, "no random walk takes a step"}},
+		"refusals":                  {"loss", fixed, storeCode{}, []Option{Refusals()}, []string{invalid, "remove Refusals"}},
+		"no file":                   {"", fixed, storeCode{}, nil, []string{invalid, "mc list traces"}},
+		"no trace":                  {"Store.cfg", fixed, storeCode{}, nil, []string{invalid}},
 	} {
 		wantText(t, name, traceOutcome(t, loadStore(t, tla.Options{Set: c.set}), c.code.implementation(), c.file, c.options...), c.want...)
 	}
@@ -240,6 +244,53 @@ func TestTraceOfGoModel(t *testing.T) {
 	wantText(t, "no guard", traceOutcome(t, guarded, upTo(9), "overflow"), "the implementation fails in step 3")
 	wantText(t, "a small bound", traceOutcome(t, buildAdder(t, settings{"last": "2"}), upTo(9), "overflow"), "error: ", "set last=5")
 	wantText(t, "another model", traceOutcome(t, loadStore(t, tla.Options{}), upTo(9), "overflow"), "error: ", "of the model adder")
+}
+
+// countingModel counts up to last in a state of type S.
+func countingModel[S comparable](last int, stateOf func(count int) S) *core.System {
+	return core.Of(&model.Model[S]{
+		Name: "counter",
+		Init: func(add func(S)) { add(stateOf(0)) },
+		Rules: []model.Rule[S]{{Name: "Add", Expand: func(s *S, out *model.Steps[S]) {
+			for count := range last {
+				if *s == stateOf(count) {
+					*out.Step() = stateOf(count + 1)
+				}
+			}
+		}}},
+	})
+}
+
+func TestTraceNeedsItsPredicateAndStateType(t *testing.T) {
+	t.Chdir(t.TempDir())
+	type current struct{ Value uint8 }
+	type former struct{ Value, Half uint8 }
+	currentOf := func(count int) current { return current{uint8(count)} }
+	record := func(sys *core.System, predicate, file string) {
+		words, _ := ask.FieldsSystem(sys, nil) // It never fails.
+		asking, err := ask.AnswerSystem(sys, words, []ask.Question{{Name: "p", Text: predicate}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		saveTrace(t, asking, "p", file)
+	}
+	record(countingModel(3, currentOf), "value = 3", "three")
+	withHalf := countingModel(3, func(count int) former { return former{uint8(count), uint8(count / 2)} })
+	record(withHalf, "value = 3", "former type")
+	record(withHalf, "value = 3 and half = 1", "former term")
+
+	var s sum
+	unguarded := implementationOf(func(step Step) error {
+		if s.Value++; step.Action == "init" {
+			s.Value = 0
+		}
+		return nil
+	}, func() sum { return s })
+	unfixed, fixed := countingModel(3, currentOf), countingModel(2, currentOf)
+	wantText(t, "no fix", traceOutcome(t, unfixed, unguarded, "three"), "error: ", "also violates p")
+	wantText(t, "a fix", traceOutcome(t, fixed, unguarded, "three"), "the implementation fails in step 3")
+	wantText(t, "a former type", traceOutcome(t, fixed, unguarded, "former type"), "error: ", "after step 2 does not fit")
+	wantText(t, "a former term", traceOutcome(t, unfixed, unguarded, "former term"), "error: ", "cannot evaluate p")
 }
 
 func TestPrimedArgumentsVary(t *testing.T) {

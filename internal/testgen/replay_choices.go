@@ -59,7 +59,7 @@ type stage struct {
 func (r *Replay) prepareChoices() {
 	c := &r.choices
 	c.next, c.survives, c.pinned = map[stage][]Choice{}, map[stage]bool{}, map[int]bool{}
-	if c.own, c.ownRun = r.ownModel(); c.own != nil || r.Trace.Property.Name == "" {
+	if c.own, c.ownRun = r.ownModel(); c.own != nil || r.Trace.Property.Name == "" && !r.ShowsBug() {
 		return
 	}
 	differences := r.Differences

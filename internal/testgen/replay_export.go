@@ -32,7 +32,7 @@ func (o *ExportOptions) SelectTrace(sys *core.System, f *traces.File) (*Model, e
 	if err != nil {
 		return nil, err
 	}
-	if o.replay = r; r.IsCounterexample() {
+	if o.replay = r; r.ShowsBug() {
 		o.fix, err = r.Fix()
 	}
 	return r.Model, err
@@ -58,9 +58,7 @@ func (e *Export) prepareReplay() error {
 	if !e.options.Quint { // Its readers accept only strings in #meta.
 		path.alternatives, err = r.alternatives()
 	}
-	if errors.Is(err, ErrTooManyChoices) {
-		r.Doubts = append(r.Doubts, "The test lists only some of the other outcomes that the model allows, so it may reject correct code.")
-	} else if err != nil {
+	if r.omitsAlternatives = errors.Is(err, ErrTooManyChoices); err != nil && !r.omitsAlternatives {
 		return err
 	}
 	e.generate = func(accept func(*Behavior) bool) error {
@@ -114,7 +112,10 @@ func (e *Export) replayNotes() []string {
 	if fix := e.options.fix; fix != nil {
 		notes = append(notes, fmt.Sprintf("The fix shows only in %s. A driver that compares only other variables passes code with the bug.", english.List(fix, "and")))
 	}
-	return append(notes, r.Doubts...)
+	if r.omitsAlternatives {
+		notes = append(notes, "The test lists only some of the other outcomes that the model allows, so it may reject correct code.")
+	}
+	return notes
 }
 
 // observeExtras observes the values that only the test of a trace has.

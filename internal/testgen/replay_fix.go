@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"slices"
 
+	"mc/internal/core"
+	"mc/internal/result/errortrace"
 	"mc/internal/tla/tlatext"
 	"mc/model"
 )
@@ -54,7 +56,7 @@ func (r *Replay) variablesOfFix() (names []string) {
 	return names
 }
 
-// Fix returns the variables that show the fix of a counterexample, or nil and a doubt if they are not known.
+// Fix returns the variables that show the fix of a bug.
 // The error says why the test would pass code with the bug.
 func (r *Replay) Fix() (variables []string, _ error) {
 	name, property := r.Model.Name, r.Trace.Property.Name
@@ -65,9 +67,17 @@ func (r *Replay) Fix() (variables []string, _ error) {
 	if r.StillViolates() {
 		return nil, fmt.Errorf("%s also violates %s on these steps, so code with the bug would pass; use a model that has the fix", name, property)
 	}
-	if r.Unfixed(0, r.planned(0)) == nil {
-		r.Doubts = append(r.Doubts, "The trace's states do not fit the model's state type, so mc did not check that the compared variables show the fix.")
-		return nil, nil
+	if errortrace.Is(r.Trace) {
+		last := r.Steps[len(r.Steps)-1].After
+		if err := r.Model.Successors(last, func(core.Transition, bool) {}); err != nil {
+			return nil, fmt.Errorf("%s also ends in an error after these steps, so code with the bug would pass; use a model that has the fix: %w", name, err)
+		}
+	}
+	for i, step := range r.Steps {
+		if r.Unfixed(i, r.planned(i)) == nil {
+			return nil, fmt.Errorf("the trace's state after step %d does not fit the state type of %s, so mc cannot tell whether the test shows the fix; "+
+				"record the trace again with that type and without the fix", step.Number, name)
+		}
 	}
 	if variables = r.variablesOfFix(); variables == nil {
 		return nil, fmt.Errorf("the steps of the trace lead to the same states in %s, so code with the bug would pass; "+
