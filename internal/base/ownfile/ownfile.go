@@ -45,7 +45,7 @@ var isTrace = startsWith(
 	`(VIOLATED|REACHABLE)  \S+\n(  .*\n|\n)*  .*, model \S+`,
 	`## .*\n\n(\*\*[a-z-]+\*\* `+"`.+`"+` · |.*This trace comes from )`,
 	// Users edit scripts. In an exported one, each step has a comment.
-	`name: (\S+-)?run\n(title: ".*\n)?model: \S+\nset:\n(  \w+: ".*"\n)*([a-z#].*\n(  .*\n)*)*steps:\n(  - do: .*   # .*\n)*(  # .*\n)*\z`,
+	`name: (\S+-)?run\n(title: ".*\n)?model: \S+\nset:\n(  \w+: ".*"\n)*([a-z#].*\n(  .*\n)*)*steps:(   # .*)?\n(  - .*   # .*\n)*(  # .*\n)*\z`,
 )
 
 // hasNotes reports whether text follows the last line of a trace in text or Markdown.
