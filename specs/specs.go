@@ -17,10 +17,8 @@ import (
 // Files holds the specs and data files. A renamed spec can also be opened by its former path.
 var Files fs.FS = withFormerPaths{files}
 
-func init() {
-	builtin.Shipped = Files
-	builtin.Mount(Files)
-}
+// Importing this package is how a program that has no suite, such as a test, asks for the built-in modules and traces.
+func init() { builtin.Shipped = Files }
 
 //go:embed *.yaml */*.yaml */*.yml help/*.json matrix/*.json tla/*.tla tla/*.cfg tla/*.json tla/*.ndjson traces/*.json released
 var files embed.FS

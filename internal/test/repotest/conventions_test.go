@@ -179,6 +179,7 @@ func TestFilesGoThroughTheGuard(t *testing.T) {
 // TestInitStaysInItsPackage forbids init functions that assign to another package's
 // variables or register with it. Such a program depends on which packages are linked.
 // Only the display text of stored files may do so, and TestStoredWords limits its use.
+// Package specs may also offer its files, because programs import it for that purpose.
 func TestInitStaysInItsPackage(t *testing.T) {
 	testtier.Long(t)
 	each(t, ".", func(path string, file *ast.File) {
@@ -204,7 +205,8 @@ func TestInitStaysInItsPackage(t *testing.T) {
 					}
 				}
 				for _, target := range targets {
-					if pkg, _, qualified := strings.Cut(types.ExprString(target), "."); qualified && imported[pkg] {
+					offersFiles := filepath.ToSlash(path) == "specs/specs.go" && types.ExprString(target) == "builtin.Shipped"
+					if pkg, _, qualified := strings.Cut(types.ExprString(target), "."); qualified && imported[pkg] && !offersFiles {
 						t.Errorf("%s: init writes to %s", path, types.ExprString(target))
 					}
 				}
