@@ -76,6 +76,8 @@ type SourceError struct {
 	Notes   []string // values, callers and the remedy
 	Related []Range  // the locations that the notes refer to
 
+	IsMisspelling bool // a similar name exists
+
 	More []*SourceError // the further semantic errors of the same modules
 }
 

@@ -126,6 +126,7 @@ func (e *Error) As(target any) bool {
 
 func detailsOf(cause *source.Diagnostic) *core.SourceError {
 	d := &core.SourceError{Range: rangeOf(cause.Span), Message: source.Escape(cause.Message), Cause: cause.Cause, Name: source.Escape(cause.Name), Needs: cause.Needs}
+	d.IsMisspelling = cause.Misspelling && cause.Remedy != ""
 	for _, n := range cause.Notes {
 		if d.Notes = append(d.Notes, warning(n.Span, n.Message)); n.Span.IsValid() {
 			d.Related = append(d.Related, rangeOf(n.Span))

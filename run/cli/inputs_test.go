@@ -64,6 +64,7 @@ Next == mark5' = (mark5 + 1) % 4
 TypeOK == mark5 \in 0..3
 Inv == mark5 < 3
 Mark == "mark5"
+steps == Mark
 ====
 `
 
@@ -122,7 +123,7 @@ var loadingCommands = []struct{ line, loads string }{
 	{"matrix INPUT --columns v1", "built-in edited"},
 	{"prove INPUT --invariant TypeOK", "module"},
 	{"eval Mark --module INPUT", "module"},
-	{"eval Mark --trace INPUT", "tla-trace"},
+	{"eval steps --trace INPUT", "built-in edited tla-trace go-trace"},
 	{"explore INPUT --text", "release version built-in edited module tla-trace go-trace"},
 	{"replay INPUT", "built-in edited tla-trace go-trace"},
 	{"show INPUT", "built-in edited tla-trace go-trace"},

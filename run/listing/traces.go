@@ -51,7 +51,7 @@ func listTraces(s *suite.Suite, _ registry.Models, f *Filter) (out Listing, _ er
 	section("Correct behavior", false)
 	if len(rows) > 0 {
 		out.Page.heading("\nShow a trace: " + program.Hint("mc show NAME"))
-		out.Page.heading("Run it on your code: mctest.Trace(\"NAME\") in Go, or " + program.Hint("mc tests MODULE --trace NAME"))
+		out.Page.heading("Run it on your code: mctest.Trace(\"NAME\") in Go. For other languages, see " + program.Hint("mc help tests"))
 	}
 	out.Rows, out.Left = rows, len(rows)
 	return out, nil

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"mc/internal/base/lazyregexp"
+	"mc/internal/core"
 	"mc/model/tla"
 	"mc/run/specfile"
 )
@@ -37,7 +38,9 @@ func (s *Suite) refuseTruncatedExpressions(spec *specfile.Spec, module *tla.Spec
 		comment, hasTypo := e.comment(spec), false
 		resolves := func(rest string) bool {
 			_, err := module.System().Source.NewScope(true).Compile(e.path, e.text+" "+rest)
-			hasTypo = hasTypo || err != nil && strings.Contains(err.Error(), "hint: did you mean")
+			if details, ok := errors.AsType[*core.SourceError](err); ok && details.IsMisspelling {
+				hasTypo = true
+			}
 			return err == nil
 		}
 		if slices.ContainsFunc(continuations(comment), resolves) {
