@@ -62,7 +62,7 @@ func Watch(ctx context.Context, l *load.Loader, f *traces.File, c *traces.Compar
 		c = cmp.Or(c.Script, c)
 		l = l.Logging(l.Warnings)
 		l.Overrides, l.Notify = load.Overrides{Library: l.Library}, func(string) {} // The change applies only to the second run.
-		if f.Source == nil && len(c.File.Steps) > len(f.Steps) { // The script continues after the trace.
+		if f.Source == nil && len(c.File.Steps) > len(f.Steps) {                    // The script continues after the trace.
 			f = c.File
 		}
 	}
