@@ -197,6 +197,21 @@ func TestFormOfARequestChangesNoVerdict(t *testing.T) {
 	}
 }
 
+func TestLivenessCertificateMatchesItsSpec(t *testing.T) {
+	testtier.Long(t)
+	t.Chdir(t.TempDir())
+	const spec = "name: own\nmodel: kafka\nmode: epoch\nset: {replicas: 2, records: 1, lag_timeouts: 0}\neventually_always: isr = brokers\n"
+	if err := os.WriteFile("own.yaml", []byte(spec), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	mc(t, "cert new -q own.yaml -o c.json", verdict.OK, `: holds\.`)
+	for _, sides := range []string{"c.json own.yaml", "own.yaml c.json", "own.yaml own.yaml"} {
+		if out := mc(t, "cert diff -q --max-states 500 "+sides, verdict.OK); strings.Count(out, "None found") != 2 {
+			t.Errorf("mc cert diff %s finds a difference in behavior:\n%s", sides, out)
+		}
+	}
+}
+
 func TestSmallerSearchKeepsTheMeaningOfAClaim(t *testing.T) {
 	testtier.Long(t)
 	for _, text := range []string{"size(all_records) = 2", "records = 2", "any n in 2..records: n = 2"} {
