@@ -19,7 +19,7 @@ type OneSearch struct {
 	liveness *report.Outcome // of the plan for the liveness properties; nil if the target has none
 }
 
-// AsOneSearch runs the liveness check of a target, and selects the search that has decided it. The target keeps
+// AsOneSearch runs the liveness check of a target, and selects the whole search or else the one that decides it. The target keeps
 // its own bounds if it also has safety properties, whose verdicts must not change, or if that search is too large to complete.
 func (c *Checker) AsOneSearch(ctx context.Context, t load.Target) (OneSearch, error) {
 	if !t.PlansLiveness() {
@@ -41,6 +41,15 @@ func (c *Checker) AsOneSearch(ctx context.Context, t load.Target) (OneSearch, er
 	}
 	deciding := own
 	deciding.Job.Set, deciding.Job.Options.Search, deciding.Liveness = t.WithConstants(nil), faircycle.Search, t.Liveness
+	if firstViolated(out) != "" && len(out.Omitted) == 0 {
+		// The bounds of a passing check keep the certificates of a bug and its fix comparable.
+		whole := deciding
+		whole.Job.Set = t.WithConstants(t.Liveness.Whole(t.Model()).Set)
+		completed, err := whole.try(ctx)
+		if err != nil || len(completed.Cut.Reasons) == 0 && whole.Missed(completed) == "" {
+			return whole, err
+		}
+	}
 	requested := valuesOf(constantsOf(t))
 	for name, value := range valuesOf(out) {
 		if value != requested[name] {
@@ -50,14 +59,19 @@ func (c *Checker) AsOneSearch(ctx context.Context, t load.Target) (OneSearch, er
 	if out.Exhaustive || len(out.Cut.Reasons) > 0 {
 		return deciding, nil
 	}
-	trial := deciding.Job
-	trial.Options = limitsOf(trial.Options)
-	trial.Options.Search, trial.Options.KeepGoing, trial.Options.MaxStates = faircycle.Search, true, t.Liveness.Catalog.Liveness.States
-	completed, err := t.Entry.Check(ctx, trial)
+	completed, err := deciding.try(ctx)
 	if err != nil || completed.Cut.By(explorer.MaxStates) {
 		return own, err
 	}
 	return deciding, nil
+}
+
+// try runs the search with the limit on states of a liveness check.
+func (s OneSearch) try(ctx context.Context) (*report.Outcome, error) {
+	trial := s.Job
+	trial.Options = limitsOf(trial.Options)
+	trial.Options.Search, trial.Options.KeepGoing, trial.Options.MaxStates = faircycle.Search, true, s.Liveness.Catalog.Liveness.States
+	return s.Entry.Check(ctx, trial)
 }
 
 // Missed returns a liveness property that the check violates, but not the outcome of the one search. It returns "" if there is none.

@@ -210,6 +210,13 @@ func TestLivenessCertificateMatchesItsSpec(t *testing.T) {
 			t.Errorf("mc cert diff %s finds a difference in behavior:\n%s", sides, out)
 		}
 	}
+	// A smaller search finds this violation first.
+	if err := os.WriteFile("gone.yaml", []byte(spec+"fairness: gone\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if out := mc(t, "cert diff -q --max-states 0 gone.yaml c.json", verdict.OK, `violated after 2 steps`); strings.Contains(out, "Constants that differ") {
+		t.Errorf("the specs differ only in their fairness:\n%s", out)
+	}
 }
 
 func TestSmallerSearchKeepsTheMeaningOfAClaim(t *testing.T) {
