@@ -68,7 +68,10 @@ func (t *trace) awaited() wording.Progress {
 func (t *trace) goals() (goals []goal) {
 	f := t.file
 	awaited := []wording.Progress{t.awaited()}
-	if f.Source != nil && slices.Contains(serviceProperties, core.PartName(f.Property.Name, core.LivenessPart)) {
+	isViolated := func(name string) bool {
+		return f.Property.Name == name || f.Property.Name == core.PartName(name, core.LivenessPart)
+	}
+	if f.Source != nil && slices.ContainsFunc(serviceProperties, isViolated) {
 		awaited = []wording.Progress{wording.Commit, wording.Expansion, wording.ISRChange, wording.Metadata}
 	}
 	replica := ""
