@@ -28,7 +28,7 @@ const updateTraces = "run: go test ./specs -run TestTracesAreFresh -update"
 
 // TestTracesAreFresh generates the built-in traces from their specs. Below the full tier, it repeats only the short searches.
 func TestTracesAreFresh(t *testing.T) {
-	sources, _ := filepath.Glob("testdata/traces/*.yaml") // The pattern is valid.
+	sources, _ := filepath.Glob("../internal/testdata/traces/*.yaml") // The pattern is valid.
 	if stored := builtin.Traces(specs.Files); len(stored) != len(sources) && !*update {
 		t.Errorf("there are %d traces and %d specs; %s", len(stored), len(sources), updateTraces)
 	}
