@@ -293,6 +293,109 @@ func TestTraceNeedsItsPredicateAndStateType(t *testing.T) {
 	wantText(t, "a former term", traceOutcome(t, unfixed, unguarded, "former term"), "error: ", "cannot evaluate p")
 }
 
+// TestTraceWithHarmlessChoice checks that a choice of the implementation does not count as the effect of the fix.
+func TestTraceWithHarmlessChoice(t *testing.T) {
+	t.Chdir(t.TempDir())
+	type state struct{ Steps, Noise, Lost uint8 }
+	build := func(lost uint8) *core.System {
+		next := [][]state{{{Steps: 1}, {Steps: 1, Noise: 1}}, {{Steps: 2}}, {{Steps: 3, Lost: lost}}, nil}
+		return core.Of(&model.Model[state]{
+			Name: "noisy",
+			Init: func(add func(state)) { add(state{}) },
+			Rules: []model.Rule[state]{{Name: "Next", Expand: func(s *state, out *model.Steps[state]) {
+				for _, after := range next[s.Steps] {
+					*out.Step() = after
+				}
+			}}},
+			Properties: []model.Property[state]{model.Invariant("kept", "Nothing is lost.", func(s *state) error {
+				if s.Lost > 0 {
+					return os.ErrNotExist
+				}
+				return nil
+			})},
+		})
+	}
+	saveTrace(t, build(1), "kept", "loss")
+	type view struct{ Noise uint8 }
+	for _, choice := range []uint8{0, 1} {
+		var noise []uint8 // for this step and the later ones
+		blind := implementationOf(func(step Step) error {
+			if step.Action == "init" {
+				noise = []uint8{0, choice, 0, 0}
+			} else {
+				noise = noise[1:]
+			}
+			return nil
+		}, func() view { return view{noise[0]} })
+		wantText(t, "read hides the fix", traceOutcome(t, build(0), blind, "loss"), "error: ", "the fix shows in Lost")
+	}
+}
+
+// TestTraceWithUnknownArgument checks that a disabled step is never sent with another argument.
+func TestTraceWithUnknownArgument(t *testing.T) {
+	t.Chdir(t.TempDir())
+	build := func(last int) *core.System {
+		values := model.Range(0, last)
+		return core.Of(&model.Model[uint8]{
+			Name: "setter",
+			Init: func(add func(uint8)) { add(0) },
+			Rules: []model.Rule[uint8]{{Name: "Set", Params: []model.Param{{Name: "v", Values: values}}, Expand: func(_ *uint8, out *model.Steps[uint8]) {
+				for _, v := range values {
+					*out.Step(v) = v
+				}
+			}}},
+			Properties: []model.Property[uint8]{model.Invariant("small", "The value is at most 2.", func(s *uint8) error {
+				if *s > 2 {
+					return os.ErrInvalid
+				}
+				return nil
+			})},
+		})
+	}
+	saveTrace(t, build(3), "small", "overflow")
+	var s sum
+	unguarded := implementationOf(func(step Step) error {
+		if s.Value = 0; step.Action == "Set" {
+			s.Value = Arg[int](step, "v")
+		}
+		return nil
+	}, func() sum { return s })
+	wantText(t, "fewer values", traceOutcome(t, build(2), unguarded, "overflow"), "error: ", "the parameter v lacks the value 3")
+}
+
+// TestTraceWithGoalOfStep checks a model that ends in the trace's last state, but misses the goal on its way there.
+func TestTraceWithGoalOfStep(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const module = `---- MODULE Peak ----
+EXTENDS Integers
+CONSTANT High
+VARIABLES value, steps
+Init == value = 0 /\ steps = 0
+Next == steps < 2 /\ steps' = steps + 1 /\ value' = IF steps = 1 THEN 0 ELSE IF High THEN 2 ELSE 1
+====
+`
+	const config = "INIT Init NEXT Next CONSTANT High = TRUE CHECK_DEADLOCK FALSE"
+	if err := errors.Join(os.WriteFile("Peak.tla", []byte(module), 0o666), os.WriteFile("Peak.cfg", []byte(config), 0o666)); err != nil {
+		t.Fatal(err)
+	}
+	load := func(o tla.Options) *core.System {
+		spec, err := tla.Load("Peak.tla", o)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return spec.System()
+	}
+	saveTrace(t, load(tla.Options{Predicates: []tla.Predicate{{Name: "p", Goal: true, Text: "value' = value - 2"}}}), "p", "goal")
+	var s sum
+	low := implementationOf(func(step Step) error {
+		if s.Value = 1 - s.Value; step.Action == "init" {
+			s.Value = 0
+		}
+		return nil
+	}, func() sum { return s })
+	wantText(t, "a low peak", traceOutcome(t, load(tla.Options{Set: settings{"High": "FALSE"}}), low, "goal"), "error: ", "does not reach p")
+}
+
 func TestPrimedArgumentsVary(t *testing.T) {
 	t.Chdir(t.TempDir())
 	var code storeCode

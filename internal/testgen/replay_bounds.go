@@ -108,6 +108,12 @@ func (r *Replay) checkDisabledSteps(sys *core.System) error {
 		if step.Bounded {
 			return fmt.Errorf("a bound of the model disables step %d, %s; raise the bounds", step.Number, r.Event(i).Action)
 		}
+		if step.Disabled && sys.Source == nil {
+			if _, err := r.Model.actionOf(r.Event(i)); err != nil {
+				return fmt.Errorf("the test cannot send step %d, %s, because %w; add that value, and disable the step with a guard",
+					step.Number, r.Event(i).Action, err)
+			}
+		}
 		if step.Disabled && r.hasGoal() {
 			return fmt.Errorf("the model disables step %d, %s%s, so the test would miss the trace's goal; use the trace's model",
 				step.Number, r.Event(i).Action, r.Why(i))
