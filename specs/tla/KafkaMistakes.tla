@@ -14,7 +14,12 @@ KeptIgnoringOwnEpochs(f, l) == Min({Leo(f), EndOfEpoch(l, LastEpoch(f)).end})
 DivergesByOffset(f, l) == epochCache[f] # {} /\ EndOfEpoch(l, LastEpoch(f)).end < Leo(f)
 DivergesByEpoch(f, l)  == epochCache[f] # {} /\ EndOfEpoch(l, LastEpoch(f)).epoch < LastEpoch(f)
 
+TruncateWithoutHw(r, offset) == log' = [log EXCEPT ![r] = SubSeq(@, 1, offset)] /\ UNCHANGED hw
+
 (* The leader                                                               *)
+
+\* A broker does not check that it is the leader.
+KnowsAnyLeader(r) == metadata[r].leader # None
 
 \* Before KIP-320, a fetch has no leader epoch.
 CanFetchInAnyEpoch(f, l) == f # l /\ IsLeader(l) /\ metadata[f].leader = l
@@ -30,6 +35,13 @@ HwCountingExpansion(l) == HwIf(l, maximalIsr'[l], maximalIsr'[l])
 IsOutside(f, l) == f \notin isr[l] \cup controller.fenced
 JoinsAtHw(f, l)         == IsOutside(f, l) /\ Leo(f) >= hw[l]
 JoinsAtEpochStart(f, l) == IsOutside(f, l) /\ Leo(f) >= Len(SelectSeq(log[l], LAMBDA e : e < metadata[l].leaderEpoch))
+
+ProposeWhilePending(l, newIsr) ==
+  /\ alterPartition' = [alterPartition EXCEPT ![l] =
+       [status |-> "sent", isr |-> newIsr, joining |-> newIsr \ isr[l],
+        partitionEpoch |-> metadata[l].partitionEpoch]]
+  /\ maximalIsr' = [maximalIsr EXCEPT ![l] = isr[l] \cup newIsr]
+  /\ UNCHANGED isr
 
 BecomeLeaderWithOldOffsets(l) ==
   /\ epochCache' = [epochCache EXCEPT ![l] = CacheWith(l, controller.leaderEpoch)]
@@ -51,6 +63,11 @@ WithOldElr(c, newIsr, unclean) ==
 \* The partition epoch never changes, so the controller cannot recognize an outdated request.
 UpdateWithoutEpoch(c, newIsr, unclean) ==
   {[d EXCEPT !.leaderEpoch = IF d.leader = c.leader THEN @ ELSE @ + 1] : d \in Elections(WithIsr(c, newIsr, unclean))}
+
+\* Before KIP-841, fencing does not stop a request to add that broker to the ISR.
+FencedUnlessJoining(c, r, unclean) ==
+  IF \E l \in Replicas : InFlight(l) /\ r \in alterPartition[l].joining THEN {c}
+  ELSE UpdatePartition([c EXCEPT !.fenced = @ \cup {r}], c.isr \ {r}, unclean)
 
 \* Before KIP-903, a restart does not invalidate a request to add that broker to the ISR.
 InFlightUnlessStopped(l) ==
@@ -83,4 +100,7 @@ Eager == \A l \in {r \in Replicas : IsLeader(r)'} :
 
 \* No mistake needs a rejected request, and the searches are much smaller without one.
 NoRejection == \A l \in Replicas : alterPartition[l] # None => alterPartition[l].status # "rejected"
+
+\* No fault occurs before a record is committed.
+CommitsFirst == committed = <<>> => controller.fenced = {} /\ \A r \in Replicas : running[r]
 =============================================================================
