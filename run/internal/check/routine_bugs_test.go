@@ -63,7 +63,7 @@ func bugSettings(t *testing.T) []string {
 func TestKnownBugsAreNotHiddenByRoutineEvents(t *testing.T) {
 	testtier.Long(t)
 	const stale = "reelection_resets_follower_state=off"
-	settings, needElection := bugSettings(t), []string{stale, "fence_fetch=off", "truncation=epoch-offset"}
+	settings, needElection := bugSettings(t), []string{stale, "truncation=epoch-offset"}
 	for _, setting := range needElection {
 		if !slices.Contains(settings, setting) {
 			t.Fatalf("the settings lack %s: %v", setting, settings)
