@@ -48,7 +48,7 @@ var stalls = map[string]wording.Stall{
 	},
 	"broker-recovers": {
 		Fact:   "A broker never returns to service for good.",
-		Awaits: wording.Stability,
+		Awaits: wording.Service,
 	},
 	"follower-hw-converges": {
 		Fact:      "A follower's HW never reaches the leader's.",
@@ -57,7 +57,7 @@ var stalls = map[string]wording.Stall{
 	},
 	"shutdown-completes": {
 		Fact:   "A controlled shutdown never completes.",
-		Awaits: wording.Stability,
+		Awaits: wording.Service,
 	},
 	"reader-advances": {
 		Fact:      "The consumer never reads up to the leader's HW.",

@@ -61,6 +61,7 @@ const (
 	Expansion   Progress = "expansion"   // a replica joins the ISR
 	Replication Progress = "replication" // a replica gets the leader's records
 	Commit      Progress = "commit"      // a high watermark advances
+	Service     Progress = "service"     // a broker returns, or completes its shutdown
 	Stability   Progress = "stability"   // a cycle of decisions ends
 )
 

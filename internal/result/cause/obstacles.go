@@ -23,6 +23,8 @@ func (t *trace) obstacles(g goal, harms []decision) (all []Cause) {
 		switch g.progress {
 		case wording.Election:
 			all = slices.Concat(all, []Cause{t.missingLeader()}, blockage(harms, t.staleMetadata(leader), t.absentLeader()))
+		case wording.Service:
+			all = append(append(all, t.outOfService(name)), t.instabilities(harms)...)
 		case wording.Metadata:
 			all = append(all, blockage(harms, t.staleMetadata(name))...)
 		case wording.ISRChange:
@@ -63,6 +65,8 @@ func (t *trace) replicationObstacles(name string, records []string, harms []deci
 		return []Cause{t.missingLeader()}
 	case isLost:
 		return t.lossCauses(x, harms)
+	case t.staysAway(name) && t.file.Source == nil:
+		return []Cause{t.outOfService(name)}
 	case t.staysAway(name), !s.isAssigned(name):
 		return nil
 	}

@@ -144,6 +144,20 @@ func (t *trace) absentLeader() Cause {
 	return Cause{t.since(isAbsent), fmt.Sprintf("%s stays the leader although it is down or fenced.", name)}
 }
 
+// outOfService describes a broker that never ends its controlled shutdown, or never returns.
+func (t *trace) outOfService(name string) Cause {
+	isStopping := func(s state) bool { return s.fields.set("shutting down").has(name) && !s.replicas[name].down }
+	isAway := func(s state) bool { return s.replicas[name].down || s.fenced.has(name) }
+	isCrashLoop := !t.forever(func(s state) bool { return s.replicas[name].down == t.end().replicas[name].down })
+	switch {
+	case t.forever(isStopping):
+		return Cause{t.since(isStopping), name + " starts a controlled shutdown, but never exits."}
+	case t.forever(isAway) && !isCrashLoop:
+		return Cause{t.since(isAway), name + " stops or is fenced in this step, and never returns."}
+	}
+	return Cause{}
+}
+
 // silentFollower describes a follower that stops fetching, which one fairness assumption allows outside the ISR.
 func (t *trace) silentFollower(name string) Cause {
 	isOutside := func(s state) bool { return !s.isr.has(name) }
