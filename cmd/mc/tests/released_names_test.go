@@ -22,11 +22,15 @@ import (
 
 // TestReleasedSpecNames checks that every spec of every release is still found by its name and by its path.
 func TestReleasedSpecNames(t *testing.T) {
-	list, err := os.ReadFile("../../../internal/testdata/released/spec-paths.txt")
-	if err != nil {
-		t.Fatal(err)
+	var files []string
+	for _, name := range []string{"spec-paths.txt", "6e0eee69/spec-paths.txt"} { // The second list has the paths that the first lacks.
+		list, err := os.ReadFile("../../../internal/testdata/released/" + name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		files = append(files, strings.Fields(string(list))...)
 	}
-	for _, file := range strings.Fields(string(list)) {
+	for _, file := range files {
 		data, err := fs.ReadFile(specs.Files, file)
 		if err != nil {
 			t.Error(err)
