@@ -136,7 +136,7 @@ func (f *fair) each(rule string, w while) (list []condition) {
 // a ListOffsets request, that request takes its place, so both steps serve one condition.
 func (f *fair) responses(w while) []condition {
 	list := f.each("Respond", w)
-	for b := range list {
+	for b := range f.p.Brokers {
 		for _, rule := range []string{"AskLatest", "AskEarliest", "AskEarliestLocal"} {
 			if f.has(rule) {
 				list[b].Steps = append(list[b].Steps, rule+" "+string(name(b)))

@@ -117,7 +117,7 @@ func TestPremises(t *testing.T) {
 	}
 	for i := range m.Properties {
 		p := &m.Properties[i]
-		if p.Kind.Temporal() { // TestUntestedLivenessPropertyIsVacuous in specs tests those premises with searches.
+		if p.Kind.Temporal() { // See premises_test.go.
 			continue
 		}
 		change := premises[p.Name]
