@@ -38,7 +38,10 @@ func (f *wantFinder) condition(n *node, wanted bool) {
 		f.condition(n.kids[0], !wanted)
 	case "and", "or", "implies":
 		f.condition(n.kids[0], wanted != (n.op == "implies"))
-		f.condition(n.kids[1], wanted)
+		// The left side may guard a term that is undefined in this state.
+		if leftDecides := f.truth(n.kids[0])(&f.frame) == (n.op == "or"); !leftDecides {
+			f.condition(n.kids[1], wanted)
+		}
 	case "any", "all":
 		f.quantifier(n, wanted)
 	case "=", "!=":
