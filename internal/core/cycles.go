@@ -11,6 +11,9 @@ type Cycles struct {
 	// Rank is a bounded number that no step lowers. A step that raises it therefore lies on no cycle.
 	Rank func(s Ptr) uint64
 
+	// Fairness names the assumptions for which the declarations hold. Each treats all participants alike.
+	Fairness []string
+
 	// Persistent names rules. If a step of one raises the rank and serves a fairness condition, then until
 	// the rank changes, that condition stays enabled and only steps that raise the rank serve it.
 	Persistent []string

@@ -147,6 +147,50 @@ func TestSavedSearchResumes(t *testing.T) {
 	}
 }
 
+// The conditions of a user need not treat all brokers alike.
+func TestUsersFairnessGetsTheOrdinarySearch(t *testing.T) {
+	m := mustBuild(t, repairs+elr+pair).m
+	all, _ := m.FairnessNamed("all")
+	isFetchOfB1 := func(c core.Condition) bool { return slices.Equal(c.Steps, []string{"Fetch b1"}) }
+	m.Fairness = append(slices.Clip(m.Fairness), &core.Fairness{Name: "own", Conditions: slices.DeleteFunc(slices.Clone(all.Conditions), isFetchOfB1)})
+	o := explorer.Options{Check: []string{"hw-advances"}, Fairness: "own", Workers: 1}
+	want, err := explorer.CheckSystem(t.Context(), m, o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := mustCheck(t, t.Context(), m, o); got.Verdict != want.Verdict || got.States.Distinct != want.States.Distinct {
+		t.Errorf("got %s with %d states, want %s with %d", got.Verdict, got.States.Distinct, want.Verdict, want.States.Distinct)
+	}
+}
+
+func TestRedefinedFairnessIsAnError(t *testing.T) {
+	m := mustBuild(t, repairs+elr+pair).m
+	p, _ := m.Property("hw-advances")
+	p.Fair = &core.Fairness{Name: "all"}
+	_, err := Check(t.Context(), m, explorer.Options{Check: []string{p.Name}, Workers: 1})
+	if _, ok := errors.AsType[*explorer.ModelError](err); !ok {
+		t.Errorf("got %v, want a ModelError", err)
+	}
+}
+
+func TestModelMayLackTheRuleThatCatchesUp(t *testing.T) {
+	m := mustBuild(t, repairs+elr+pair).m
+	m.Rules = slices.DeleteFunc(slices.Clone(m.Rules), func(r core.Rule) bool { return r.Name == m.Cycles().CatchUp })
+	m.Fairness = nil
+	if got := mustCheck(t, t.Context(), m, explorer.Options{Check: []string{"offline-heals"}, Fairness: model.NoFairness}); got.Verdict != model.Violated {
+		t.Errorf("got %s, want a violation", got.Verdict)
+	}
+}
+
+func TestEveryBuiltinFairnessHasAReduction(t *testing.T) {
+	m := mustBuild(t, repairs+elr+pair).m
+	for _, name := range m.FairnessNames() {
+		if propertiesOf(m, explorer.Options{Check: []string{"offline-heals"}, Fairness: name}) == nil {
+			t.Errorf("the fairness assumption %s gets the ordinary search", name)
+		}
+	}
+}
+
 func TestEveryBuiltinPropertyHasAReduction(t *testing.T) {
 	s := mustBuild(t, repairs+elr+pair)
 	for _, name := range s.livenessProperties() {

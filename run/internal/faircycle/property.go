@@ -38,11 +38,8 @@ func newProperty(m *core.System, p *core.Property, fairnessName string) *propert
 	if reading == nil || !slices.Contains(kinds, p.Kind) {
 		return nil
 	}
-	if fairnessName == "" && p.Fair != nil {
-		fairnessName = p.Fair.Name
-	}
-	fairness, known := m.FairnessNamed(fairnessName)
-	if !known || slices.ContainsFunc(fairness.Conditions, func(c core.Condition) bool { return c.Demand != model.WeakDemand }) {
+	fairness := declaredFairness(m, p, fairnessName)
+	if fairness == nil || slices.ContainsFunc(fairness.Conditions, func(c core.Condition) bool { return c.Demand != model.WeakDemand }) {
 		return nil
 	}
 	conditions, err := m.Obligations(fairness.Conditions)
@@ -50,6 +47,21 @@ func newProperty(m *core.System, p *core.Property, fairnessName string) *propert
 		return nil // The ordinary search reports the error.
 	}
 	return &property{Property: p, instances: p.Instances(), reading: *reading, fairness: fairness, conditions: conditions}
+}
+
+// declaredFairness returns the named assumption, or else that of p. It returns nil unless core.Cycles
+// covers that assumption, because a user's conditions may favor one participant or need an erased detail.
+func declaredFairness(m *core.System, p *core.Property, name string) *core.Fairness {
+	isOfProperty := name == "" && p.Fair != nil
+	if isOfProperty {
+		name = p.Fair.Name
+	}
+	fairness, known := m.FairnessNamed(name)
+	isDeclared := known && slices.Contains(m.Cycles().Fairness, name)
+	if !isDeclared || isOfProperty && !p.Fair.Says(fairness) {
+		return nil
+	}
+	return fairness
 }
 
 // falseIn returns the set of the instances whose predicate is false in s.
@@ -80,7 +92,11 @@ func (p *property) forbids(before core.Ptr, a model.Action, after core.Ptr) bool
 
 // isAlwaysFair reports whether a rule, whose only parameter is a participant, is fair for each one in every state.
 func (p *property) isAlwaysFair(m *core.System, rule string) bool {
-	participant := m.Rules[m.Rule(rule)].Params[0]
+	i := m.Rule(rule)
+	if i < 0 { // A user has removed the rule.
+		return false
+	}
+	participant := m.Rules[i].Params[0]
 	for _, value := range participant.Values {
 		action := rule + " " + participant.Text(value)
 		obliges := func(c core.Condition) bool { return c.When == nil && slices.Equal(c.Steps, []string{action}) }
