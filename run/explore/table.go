@@ -4,11 +4,10 @@ package explore
 
 import (
 	"encoding/json"
-	"errors"
 	"fmt"
-	"io/fs"
 
 	"mc/model"
+	"mc/run/internal/datafiles"
 )
 
 // tableFile stores the results of mc compare. TestStoredTable repeats its searches.
@@ -41,11 +40,7 @@ type modeCell struct {
 // table returns the stored table, which is empty if the suite has none.
 func (e *Engine) table() (*modeTable, error) {
 	t := &modeTable{}
-	data, err := e.suite.Specs.Data(tableFile)
-	if err == nil {
-		err = json.Unmarshal(data, t)
-	}
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err := datafiles.Decode(e.suite.Specs.Files, tableFile, json.Unmarshal, t); err != nil {
 		return nil, fmt.Errorf("%s: %w", e.suite.Specs.Shown(tableFile), err)
 	}
 	return t, nil

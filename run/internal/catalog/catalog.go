@@ -3,12 +3,11 @@
 package catalog
 
 import (
-	"errors"
 	"fmt"
-	"io/fs"
 	"slices"
 	"strings"
 
+	"mc/run/internal/datafiles"
 	"mc/run/specfile"
 	"mc/run/suite"
 )
@@ -36,14 +35,7 @@ type Catalog []Section
 
 // Read returns the catalog of a program's specs, or nil if the program has none.
 func Read(specs suite.Specs) (c Catalog, err error) {
-	data, err := specs.Data(File)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil, nil
-	}
-	if err == nil {
-		err = specfile.Beside(data, &c)
-	}
-	if err != nil {
+	if err := datafiles.Decode(specs.Files, File, specfile.Beside, &c); err != nil {
 		return nil, fmt.Errorf("%s: %w", specs.Shown(File), err)
 	}
 	return c, nil

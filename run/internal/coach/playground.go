@@ -1,13 +1,12 @@
 package coach
 
 import (
-	"errors"
 	"fmt"
-	"io/fs"
 	"maps"
 	"strconv"
 
 	"mc/model"
+	"mc/run/internal/datafiles"
 	"mc/run/registry"
 	"mc/run/specfile"
 	"mc/run/suite"
@@ -72,14 +71,7 @@ type Hint struct {
 // are empty if the suite has none.
 func Read(s *suite.Suite, model string) (*Rules, error) {
 	g := &Rules{}
-	data, err := s.Specs.Data(File)
-	if errors.Is(err, fs.ErrNotExist) {
-		return g, nil
-	}
-	if err == nil {
-		err = specfile.Beside(data, g)
-	}
-	if err != nil {
+	if err := datafiles.Decode(s.Specs.Files, File, specfile.Beside, g); err != nil {
 		return nil, fmt.Errorf("%s: %w", s.Specs.Shown(File), err)
 	}
 	if _, known := s.Models.Find(g.Model); !known || model != "" && model != g.Model {

@@ -86,3 +86,15 @@ func Read(files fs.FS, name string) ([]byte, error) {
 	}
 	return bounded.ReadAll(zip, MaxUnpacked)
 }
+
+// Decode reads an optional file and decodes it into a value. A missing file leaves the value unchanged.
+func Decode(files fs.FS, name string, decode func(data []byte, into any) error, into any) error {
+	data, err := Read(files, name)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	return decode(data, into)
+}

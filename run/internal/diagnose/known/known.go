@@ -4,9 +4,7 @@ package known
 import (
 	"bytes"
 	"cmp"
-	"errors"
 	"fmt"
-	"io/fs"
 	"maps"
 	"slices"
 	"strings"
@@ -36,14 +34,7 @@ type Listed struct {
 
 // List reads the ScenarioFile, which is optional.
 func List(specs suite.Specs) (all []Listed, err error) {
-	text, err := specs.Data(ScenarioFile)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil, nil
-	}
-	if err == nil {
-		err = specfile.Beside(text, &all)
-	}
-	if err != nil {
+	if err := datafiles.Decode(specs.Files, ScenarioFile, specfile.Beside, &all); err != nil {
 		return nil, fmt.Errorf("matrix: %s: %w", ScenarioFile, err)
 	}
 	named := specs.Named()
