@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"mc/internal/base/collect"
 	"mc/internal/result/page"
 )
 
@@ -184,7 +185,7 @@ func (u *Upgrade) addOtherSettings(sides []*search) error {
 		var others []*search
 		for _, s := range sides {
 			other, f := *s, s.newFinding(h)
-			other.base, other.risks, other.answer = merged(s.base, h.Otherwise), []*Finding{f}, &Answer{}
+			other.base, other.risks, other.answer = collect.Merged(s.base, h.Otherwise), []*Finding{f}, &Answer{}
 			if other.ruledOut(h, other.base).Why == "" {
 				if err := other.look(f); err != nil {
 					return err

@@ -5,23 +5,15 @@ import (
 	"slices"
 	"strconv"
 
+	"mc/internal/base/collect"
 	"mc/model"
 )
 
 func itoa(n int) string { return strconv.Itoa(n) }
 
-// merged combines sets of constants. Later sets take precedence.
-func merged(sets ...map[string]string) map[string]string {
-	out := map[string]string{}
-	for _, set := range sets {
-		maps.Copy(out, set)
-	}
-	return out
-}
-
 // limited returns set with the given bounds, and with no other faults.
 func (k *Know) limited(set map[string]string, within Budgets) map[string]string {
-	out := merged(set)
+	out := collect.Merged(set)
 	for _, e := range k.Events {
 		out[e.Budget] = "0"
 	}
@@ -33,7 +25,7 @@ func (k *Know) limited(set map[string]string, within Budgets) map[string]string 
 
 // derive adds the constants that follow from the user's, and lifts the internal bounds.
 func (s *search) derive(set map[string]string) (out map[string]string, notes []string) {
-	out = merged(set)
+	out = collect.Merged(set)
 	for _, name := range s.Internal {
 		c, _ := s.constant(nil, name)
 		out[name] = itoa(c.Max)
@@ -103,7 +95,7 @@ func (k *Know) changed(set, change map[string]string) map[string]string {
 	if !k.differs(set, change) {
 		return nil
 	}
-	out := merged(set)
+	out := collect.Merged(set)
 	for name, value := range change {
 		if value == "" {
 			delete(out, name)
@@ -135,14 +127,14 @@ func (k *Know) guaranteeOf(h *Harm) *Guarantee {
 // A loss under the first, strongest guarantee also affects a cluster with a weaker one.
 func (k *Know) constantsOf(h *Harm, base map[string]string) map[string]string {
 	if len(k.Guarantees) > 0 && k.Guarantees[0].Property == h.Property {
-		return merged(base, k.Guarantees[0].Set, h.Set)
+		return collect.Merged(base, k.Guarantees[0].Set, h.Set)
 	}
-	return merged(base, h.Set)
+	return collect.Merged(base, h.Set)
 }
 
 // ruledOut says why a risk cannot occur under base with any faults, or returns an empty note.
 func (k *Know) ruledOut(h *Harm, base map[string]string) Note {
-	if h.Bug && !k.differs(base, merged(h.Apart, h.Fix)) {
+	if h.Bug && !k.differs(base, collect.Merged(h.Apart, h.Fix)) {
 		return Note{Why: "this release does not have the bug"}
 	}
 	return k.unmet(base, slices.DeleteFunc(slices.Clone(h.Needs), func(need string) bool {
@@ -152,7 +144,7 @@ func (k *Know) ruledOut(h *Harm, base map[string]string) Note {
 
 // plain omits the constants that have their default value or no effect.
 func (k *Know) plain(set map[string]string) map[string]string {
-	out := merged(set)
+	out := collect.Merged(set)
 	for _, name := range slices.Sorted(maps.Keys(set)) {
 		delete(out, name)
 		if _, value := k.constant(out, name); value != set[name] || name == k.Entry.Variants().Key() {

@@ -3,6 +3,7 @@ package assess
 import (
 	"slices"
 
+	"mc/internal/base/collect"
 	"mc/run/matrix"
 )
 
@@ -20,7 +21,7 @@ func (s *search) lookByProbes(f *Finding) error {
 		return nil
 	}
 	for _, r := range s.remedies(f.harm) {
-		again, err := s.probeAgain(f, merged(s.base, r.Set))
+		again, err := s.probeAgain(f, collect.Merged(s.base, r.Set))
 		if err != nil {
 			return err
 		}
@@ -37,7 +38,7 @@ func (s *search) probe(f *Finding, base map[string]string, fits func(Budgets) bo
 		if f.trace != nil || !fits(within) {
 			continue
 		}
-		set := merged(base, h.Set)
+		set := collect.Merged(base, h.Set)
 		for budget, n := range within {
 			set[budget] = itoa(n)
 		}
@@ -68,7 +69,7 @@ func (s *search) probeAgain(f *Finding, base map[string]string) (*Finding, error
 func (s *search) probeLater(f *Finding) error {
 	f.Closed = &Closing{Ported: f.harm.Ported}
 	for _, later := range s.later() {
-		base := merged(s.base, map[string]string{s.Entry.Variants().Key(): later.Name})
+		base := collect.Merged(s.base, map[string]string{s.Entry.Variants().Key(): later.Name})
 		for name := range s.setup.own {
 			delete(base, name)
 		}

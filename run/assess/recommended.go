@@ -6,13 +6,15 @@ import (
 	"math"
 	"slices"
 	"strings"
+
+	"mc/internal/base/collect"
 )
 
 // combined returns several remedies as one.
 func combined(remedies []Remedy) (all Remedy) {
 	var names, effects []string
 	for _, r := range remedies {
-		all.Set = merged(all.Set, r.Set)
+		all.Set = collect.Merged(all.Set, r.Set)
 		names, effects = append(names, r.Name), append(effects, r.Says)
 	}
 	all.Name, all.Says = strings.Join(names, " with "), strings.Join(effects, "; ")

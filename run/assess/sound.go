@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/base/collect"
 	"mc/model"
 	"mc/model/ask"
 )
@@ -119,7 +120,7 @@ func (c *complaints) harm(h *Harm) {
 	if h.Evidence != "" && evidenceTexts[h.Evidence] == "" {
 		c.say("%s: %s: evidence must be cluster, classes or model, not %q", harmsFile, h.Name, h.Evidence)
 	}
-	fix := merged(h.Fix)
+	fix := collect.Merged(h.Fix)
 	maps.DeleteFunc(fix, func(_, value string) bool { return value == "" })
 	for _, set := range []map[string]string{h.Set, h.Apart, fix, h.Otherwise} {
 		c.set(h.Name, set)

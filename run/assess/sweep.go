@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"mc/internal/base/collect"
 	"mc/internal/base/english"
 	"mc/report"
 	"mc/run/internal/releases"
@@ -94,7 +95,7 @@ func (s *search) sweepWorkloads(allowance uint64) error {
 		}
 		h := &Harm{Property: s.Guarantees[g].Property, Set: w.Set}
 		one := sweeper{search: s, harm: h, optional: i > 0, result: Sweep{Workload: w.Name, Property: h.Property,
-			Set: merged(s.base, w.Set), Searched: -1}}
+			Set: collect.Merged(s.base, w.Set), Searched: -1}}
 		if err := one.run(allowance >> i); err != nil {
 			return err
 		}

@@ -6,8 +6,8 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"maps"
 
+	"mc/internal/base/collect"
 	"mc/internal/base/english"
 	"mc/run/internal/load"
 	"mc/run/internal/modes"
@@ -25,9 +25,7 @@ func (e *Engine) modes() *modes.Catalog {
 
 // with returns a copy of a place with further constants.
 func (at Place) with(constants map[string]string) Place {
-	set := map[string]string{}
-	maps.Copy(set, at.Set)
-	maps.Copy(set, constants)
+	set := collect.Merged(at.Set, constants)
 	if at.Set = set; at.Mode != "" {
 		at.Mode = cmp.Or(set[modeKey], at.Mode)
 		delete(set, modeKey)

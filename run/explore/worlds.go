@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/base/collect"
 	"mc/internal/result/explanation"
 	"mc/internal/result/storyboard"
 	"mc/internal/view/stateview"
@@ -99,8 +100,7 @@ func (e *Engine) withOwnRules(p, there *place, f *traces.File) *place {
 	}
 	values, _ := registry.Values(change.Entry, change.Set) // e.at reports the error.
 	asked := there.place
-	asked.Set = map[string]string{}
-	maps.Copy(asked.Set, there.place.Set)
+	asked.Set = collect.Merged(there.place.Set)
 	for _, k := range constants {
 		if k.Role == model.OfVariant && has[k.Name] != "" && asked.Set[k.Name] == "" && has[k.Name] != values[k.Name] {
 			asked.Set[k.Name] = values[k.Name]

@@ -7,6 +7,7 @@ import (
 	"maps"
 	"sync"
 
+	"mc/internal/base/collect"
 	"mc/run/internal/diagnose/known"
 	"mc/run/registry"
 )
@@ -39,9 +40,7 @@ func (m *mixer) with(changes map[string]string) *mixture {
 	key := fmt.Sprintf("%q", changes)
 	found, ok := m.found[key]
 	if !ok {
-		want := maps.Clone(m.values)
-		maps.Copy(want, changes)
-		found = m.find(want)
+		found = m.find(collect.Merged(m.values, changes))
 		m.found[key] = found
 	}
 	return found

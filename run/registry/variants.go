@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/base/collect"
 	"mc/model"
 )
 
@@ -40,8 +41,7 @@ func (m Models) As(own Entry, name string, set map[string]string) (Variant, erro
 // Without variants, another model with the same kind of state is
 // meant, by its whole name or its last word.
 func (m Models) Under(own Entry, name string, set map[string]string) (v Variant, err error) {
-	v = Variant{own, map[string]string{}}
-	maps.Copy(v.Set, set)
+	v = Variant{own, collect.Merged(set)}
 	if key := own.Variants().Key(); key != "" {
 		v.Set[key] = name // whether there is such a variant, the model says best
 		delete(v.Set, own.Variants().VersionKey())
@@ -91,9 +91,7 @@ func hasOtherMode(e Entry, set map[string]string, c model.Constant) bool {
 		if mode == c.Default {
 			return false
 		}
-		other := map[string]string{}
-		maps.Copy(other, set)
-		other[c.Name] = mode
+		other := collect.Merged(set, map[string]string{c.Name: mode})
 		DropImpossible(e, other, c.Name)
 		return other[c.Name] != ""
 	})

@@ -10,6 +10,7 @@ import (
 
 	"github.com/goccy/go-yaml/ast"
 
+	"mc/internal/base/collect"
 	"mc/model"
 	"mc/model/ask"
 	"mc/model/schedule"
@@ -254,10 +255,7 @@ func (s *Spec) Line(paths ...string) int {
 // Constants are the values that the spec gives to the constants of its model,
 // the variant included.
 func (s *Spec) Constants() map[string]string {
-	set := make(map[string]string, len(s.Set)+1)
-	for k, v := range s.Set {
-		set[k] = v
-	}
+	set := collect.Merged(s.Set)
 	if s.Variant.Constant != "" {
 		set[s.Variant.Constant] = s.Variant.Value
 	}

@@ -6,10 +6,10 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
+	"mc/internal/base/collect"
 	"mc/internal/result/explanation"
 	"mc/internal/result/page"
 	"mc/report"
@@ -83,8 +83,7 @@ func hiddenLoss(q Request, catalog *modes.Catalog) (notes []string) {
 	}
 	off, main, job := mode.Safeguard, catalog.Guarantees[0], q.Job
 	change, _ := q.Entry.Current(map[string]string{off.Name: off.Value}) // One name cannot conflict.
-	job.Set, job.Options.Check = maps.Clone(job.Set), []string{main.Property}
-	maps.Copy(job.Set, change)
+	job.Set, job.Options.Check = collect.Merged(job.Set, change), []string{main.Property}
 	out, err := q.Entry.Play(job, *q.Spec.Script())
 	if err != nil || !slices.ContainsFunc(out.Properties, func(p report.Property) bool { return diagnose.Applies(&p) }) {
 		return nil

@@ -4,9 +4,9 @@ package diagnose
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 
+	"mc/internal/base/collect"
 	"mc/run/registry"
 	"mc/traces"
 )
@@ -42,9 +42,7 @@ func (m *catalog) valueAfter(change Value, name string) string {
 	if !m.constant(name).NotThere {
 		return m.values[name]
 	}
-	set := map[string]string{}
-	maps.Copy(set, m.Trace.Constants)
-	set[change.Name] = change.Text
+	set := collect.Merged(m.Trace.Constants, map[string]string{change.Name: change.Text})
 	values, _ := registry.Values(m.Entry, set) // The model may refuse the change alone.
 	return cmp.Or(values[name], m.values[name])
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 
+	"mc/internal/base/collect"
 	"mc/internal/core"
 	"mc/run/internal/modes"
 	"mc/run/internal/names"
@@ -166,9 +167,6 @@ func (t *Target) System() *core.System {
 
 // WithConstants returns the constants of a target with some changes, which have the names that users write.
 func (t *Target) WithConstants(changes map[string]string) map[string]string {
-	set := map[string]string{}
-	maps.Copy(set, t.Job.Set)
 	own, _ := t.Entry.Current(changes) // A catalog has one name for each constant.
-	maps.Copy(set, own)
-	return set
+	return collect.Merged(t.Job.Set, own)
 }

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"mc/internal/base/collect"
 	"mc/internal/base/english"
 )
 
@@ -167,8 +168,7 @@ func (s LivenessSearch) evaluate(parameters map[string]int) map[string]int {
 // search returns the search with some settings and bounds, and with repairs.
 func (c *LivenessCheck) search(m Model, settings map[string]string, bounds map[string]int) Search {
 	described := c.Catalog.Liveness.Bounds
-	s := Search{Bounds: map[string]int{}, Set: map[string]string{}, HasOtherSettings: len(settings) > 0, described: described}
-	maps.Copy(s.Set, settings)
+	s := Search{Bounds: map[string]int{}, Set: collect.Merged(settings), HasOtherSettings: len(settings) > 0, described: described}
 	for name, n := range bounds {
 		s.Set[name] = strconv.Itoa(n)
 	}
@@ -187,9 +187,7 @@ func (c *LivenessCheck) search(m Model, settings map[string]string, bounds map[s
 }
 
 func (m Model) with(changes map[string]string) map[string]string {
-	values := maps.Clone(m.Values)
-	maps.Copy(values, changes)
-	return values
+	return collect.Merged(m.Values, changes)
 }
 
 // WithRepairs adds to some changes the settings under which every fault can be repaired. A constant
@@ -203,8 +201,7 @@ func (c *LivenessCheck) WithRepairs(m Model, changes map[string]string) map[stri
 }
 
 func (c *LivenessCheck) addRepairs(m Model, changes map[string]string, accepts func(map[string]string) bool) map[string]string {
-	set := map[string]string{}
-	maps.Copy(set, changes)
+	set := collect.Merged(changes)
 	add := func(name, value string) {
 		changed := maps.Clone(set)
 		if changed[name] = value; accepts(changed) {

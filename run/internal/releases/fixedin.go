@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"mc/internal/base/collect"
 	"mc/model"
 	"mc/run/internal/diagnose"
 	"mc/run/registry"
@@ -64,7 +65,7 @@ func onRelease(e registry.Entry, set map[string]string, release string) map[stri
 	// The caller's next use of the result reports invalid constants.
 	protocol, _ := registry.Protocol(e, set)
 	values, _ := registry.Values(e, set)
-	set = merged(set)
+	set = collect.Merged(set)
 	for name := range protocol {
 		delete(set, name)
 	}

@@ -11,6 +11,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/base/budget"
+	"mc/internal/base/collect"
 	"mc/internal/core/restrict"
 	"mc/model"
 	"mc/report"
@@ -41,7 +42,7 @@ type Search struct {
 }
 
 // Constants returns the constants with which the search ran.
-func (s *Search) Constants() map[string]string { return merged(s.Row.Base, s.Patch) }
+func (s *Search) Constants() map[string]string { return collect.Merged(s.Row.Base, s.Patch) }
 
 // rows returns the rows that apply to the release and to the selected invariants.
 func (q Request) rows() (rows []*Row, err error) {
@@ -57,7 +58,7 @@ func (q Request) rows() (rows []*Row, err error) {
 			applies = applies && values[name] == value
 		}
 		if applies {
-			rows = append(rows, &Row{declared, merged(set, q.Job.Set), check, map[string]*Search{}, map[string]*Search{}})
+			rows = append(rows, &Row{declared, collect.Merged(set, q.Job.Set), check, map[string]*Search{}, map[string]*Search{}})
 		}
 	}
 	return rows, nil

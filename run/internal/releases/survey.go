@@ -7,6 +7,7 @@ import (
 	"maps"
 	"slices"
 
+	"mc/internal/base/collect"
 	"mc/model"
 	"mc/run/internal/diagnose"
 	"mc/run/internal/modes"
@@ -115,14 +116,14 @@ func (s *surveyor) addFixes(ctx context.Context) error {
 // failsWithout reports whether the latest counterexample of a bug is possible with all other fixes.
 func (s *surveyor) failsWithout(i int) bool {
 	witness := s.bugs[i].witness
-	return Transfer(s.Entry, witness.Violation.Trace, merged(witness.Row.Base, s.patchWithout(i))) != nil
+	return Transfer(s.Entry, witness.Violation.Trace, collect.Merged(witness.Row.Base, s.patchWithout(i))) != nil
 }
 
 // patch returns the constants of some fixes and of their prerequisites.
 func (s *surveyor) patch(bugs []*Bug) map[string]string {
 	patch := map[string]string{}
 	for _, bug := range bugs {
-		for _, v := range diagnose.WithPrerequisites(s.Entry, applicable(s.Entry, merged(s.Job.Set, patch)), bug.changes) {
+		for _, v := range diagnose.WithPrerequisites(s.Entry, applicable(s.Entry, collect.Merged(s.Job.Set, patch)), bug.changes) {
 			patch[v.Name] = v.Text
 		}
 	}
@@ -141,7 +142,7 @@ func (s *surveyor) prerequisites() map[string]string {
 }
 
 func (s *surveyor) applicablePart(patch map[string]string) map[string]string {
-	accepted := applicable(s.Entry, merged(s.Job.Set, patch))
+	accepted := applicable(s.Entry, collect.Merged(s.Job.Set, patch))
 	maps.DeleteFunc(patch, func(name, _ string) bool { return accepted[name] == "" })
 	return patch
 }
@@ -179,7 +180,7 @@ func (s *surveyor) isNeeded(ctx context.Context, i int) (bool, error) {
 	if s.failsWithout(i) {
 		return true, nil
 	}
-	if _, err := s.Entry.Vocabulary(merged(row.Base, patch)); err != nil {
+	if _, err := s.Entry.Vocabulary(collect.Merged(row.Base, patch)); err != nil {
 		return true, nil // The model refuses the other fixes without this one.
 	}
 	failure, err := s.firstFailure(ctx, append([]*Row{row}, s.rows...), patch)

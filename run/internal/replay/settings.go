@@ -10,6 +10,7 @@ import (
 	"maps"
 	"slices"
 
+	"mc/internal/base/collect"
 	"mc/internal/base/english"
 	"mc/run/internal/load"
 	"mc/run/internal/regression"
@@ -191,9 +192,7 @@ func replacesDefinition(ctx context.Context, l *load.Loader, f *traces.File, nam
 // withSettings returns a copy of f without the setting gone, and with further or other settings.
 func withSettings(f *traces.File, gone string, added map[string]string) *traces.File {
 	update := func(recorded map[string]string) map[string]string {
-		values := map[string]string{}
-		maps.Copy(values, recorded)
-		maps.Copy(values, added)
+		values := collect.Merged(recorded, added)
 		delete(values, gone)
 		return values
 	}

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"mc/internal/base/builtin"
+	"mc/internal/base/collect"
 	"mc/model"
 	"mc/run/internal/datafiles"
 	"mc/run/internal/diagnose"
@@ -220,9 +221,7 @@ func (s Scenario) counterpart(candidates []*specfile.Spec, values map[*specfile.
 			continue
 		}
 		a, b, differences := s.Spec.Constants(), other.Constants(), 0
-		either := maps.Clone(a)
-		maps.Copy(either, b)
-		for name := range either {
+		for name := range collect.Merged(a, b) {
 			isVersion := name == s.Entry.Variants().Key() || s.Entry.Variants().Selects(name)
 			if isVersion && a[name] != b[name] || valuesOf(s.Spec)[name] != valuesOf(other)[name] {
 				differences++
