@@ -145,15 +145,11 @@ func (c *LivenessCheck) Further(m Model) (list []Search) {
 
 // ScenarioSettings returns the constants that turn the request into its scenario. It is empty unless LacksScenario is set.
 func (c *LivenessCheck) ScenarioSettings() map[string]string {
-	settings := map[string]string{}
 	if !c.LacksScenario {
-		return settings
+		return map[string]string{}
 	}
-	for _, s := range slices.Concat(c.Scenario.chosen(), c.Scenario.derived()) {
-		if !c.isFixed(s.Name) {
-			settings[s.Name] = s.Value
-		}
-	}
+	settings := c.Scenario.settings()
+	maps.DeleteFunc(settings, func(name, _ string) bool { return c.isFixed(name) })
 	return settings
 }
 

@@ -5,6 +5,8 @@ package modes
 import (
 	"maps"
 	"slices"
+
+	"mc/internal/base/collect"
 )
 
 // Survey declares the searches that find the bugs of a release.
@@ -111,12 +113,7 @@ func (s *Scenario) Strengthened() (_ *Scenario, change string) {
 
 // Constants returns the constants of the search, except for the release.
 func (r SurveyRow) Constants() map[string]string {
-	set := map[string]string{}
-	for _, setting := range slices.Concat(r.Scenario.chosen(), r.Scenario.derived()) {
-		set[setting.Name] = setting.Value
-	}
-	maps.Copy(set, r.Set)
-	return set
+	return collect.Merged(r.Scenario.settings(), r.Set)
 }
 
 // Properties returns the invariants that can fail in the search, the main one first.
