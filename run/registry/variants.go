@@ -175,9 +175,7 @@ func (m Models) Families() (names []string) {
 			continue
 		}
 		for _, f := range e.Variants().Families {
-			if !slices.Contains(names, f.Name) {
-				names = append(names, f.Name)
-			}
+			names = collect.AppendNew(names, f.Name)
 		}
 	}
 	return names

@@ -2,6 +2,7 @@ package collect
 
 import (
 	"maps"
+	"slices"
 	"testing"
 )
 
@@ -13,5 +14,11 @@ func TestMerged(t *testing.T) {
 	}
 	if Merged[string, int](nil) == nil {
 		t.Error("the result is nil")
+	}
+}
+
+func TestAppendNew(t *testing.T) {
+	if got := AppendNew([]int{2, 2}, 3, 2, 1, 3); !slices.Equal(got, []int{2, 2, 3, 1}) {
+		t.Errorf("the result is %v", got)
 	}
 }

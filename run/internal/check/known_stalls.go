@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 
+	"mc/internal/base/collect"
 	"mc/internal/base/english"
 	"mc/internal/result/judge"
 	"mc/report"
@@ -46,9 +47,7 @@ func (c *Checker) noteKnownStalls(ctx context.Context, q Request, r *report.Repo
 func describeStalls(opening string, stalls []Violation) string {
 	var names []string
 	for _, stall := range stalls {
-		if !slices.Contains(names, stall.Name) {
-			names = append(names, stall.Name)
-		}
+		names = collect.AppendNew(names, stall.Name)
 	}
 	text := fmt.Sprintf("%s: %s.", opening, english.List(names, "and"))
 	if command := stalls[0].Command; command != "" {

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"mc/explorer"
+	"mc/internal/base/collect"
 	"mc/internal/base/program"
 	"mc/internal/result/judge"
 	"mc/model"
@@ -253,9 +254,7 @@ func (q *question) openGuarantees() []string {
 }
 
 func (q *question) omit(property, text string) {
-	if m := (judge.Omission{Kind: judge.SmallBounds, Property: property, Text: text}); !slices.Contains(q.out.Omitted, m) {
-		q.out.Omitted = append(q.out.Omitted, m)
-	}
+	q.out.Omitted = collect.AppendNew(q.out.Omitted, judge.Omission{Kind: judge.SmallBounds, Property: property, Text: text})
 }
 
 // leaveUndecided makes a property inconclusive, because a limit has stopped a search that it needs.

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/base/collect"
 	"mc/internal/core"
 	"mc/model/tla"
 	"mc/run/specfile"
@@ -29,9 +30,7 @@ type ModuleError struct {
 func (e *Error) Error() string {
 	var messages []string
 	for _, cause := range e.Unwrap() {
-		if message := cause.Error(); !slices.Contains(messages, message) { // Several specs can read the same file.
-			messages = append(messages, message)
-		}
+		messages = collect.AppendNew(messages, cause.Error()) // Several specs can read the same file.
 	}
 	text := strings.Join(messages, "\n")
 	if len(e.Valid) > 0 {

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/base/collect"
 	"mc/model"
 	"mc/model/ask"
 	"mc/run/registry"
@@ -217,9 +218,7 @@ func (l *Loader) resolveSpec(models *suite.Suite, s *specfile.Spec) (registry.En
 	if s.Check, err = checkedProperties(entry, s); err != nil {
 		return nil, s.Complain("model", "%v", err)
 	}
-	if !slices.Contains(s.Check, model.DeadlockName) {
-		s.Check = append(s.Check, model.DeadlockName)
-	}
+	s.Check = collect.AppendNew(s.Check, model.DeadlockName)
 	return entry, nil
 }
 

@@ -12,6 +12,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/base/budget"
+	"mc/internal/base/collect"
 	"mc/internal/core"
 	"mc/internal/tla/tlatext"
 	"mc/model"
@@ -67,11 +68,7 @@ func (r Replay) Load(ctx context.Context, source *traces.Source, f *traces.File)
 	if f.Property.Name != "" {
 		o.Check = []string{f.Property.Name}
 	}
-	for _, name := range r.Others {
-		if !slices.Contains(o.Check, name) {
-			o.Check = append(o.Check, name)
-		}
-	}
+	o.Check = collect.AppendNew(o.Check, r.Others...)
 	for _, q := range predicates.Of(f) {
 		o.Predicates = append(o.Predicates, tla.Predicate(q))
 	}
