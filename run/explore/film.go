@@ -4,7 +4,6 @@ package explore
 
 import (
 	"cmp"
-	"fmt"
 	"reflect"
 	"slices"
 	"strings"
@@ -83,12 +82,8 @@ func (e *Engine) film(p *place, q Question, ending bool) (*film, error) {
 func (e *Engine) continued(p *place, q Question, out *film) ([]string, error) {
 	p.Lock()
 	defer p.Unlock()
-	halt, err := p.follow(q.Steps)
-	switch {
-	case err != nil:
+	if err := p.followAll(q.Steps); err != nil {
 		return nil, err
-	case halt != nil:
-		return nil, fmt.Errorf("step %d of the trace (%s) is not enabled; go back to the previous step", halt.Step, halt.Name)
 	}
 	out.Possible = p.possible(p.session.View())
 	if !q.Settle {

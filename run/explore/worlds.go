@@ -116,12 +116,8 @@ func (e *Engine) withOwnRules(p, there *place, f *traces.File) *place {
 func (p *place) record(e *Engine, steps []string) (*traces.File, []string, error) {
 	p.Lock()
 	defer p.Unlock()
-	halt, err := p.follow(steps)
-	switch {
-	case err != nil:
+	if err := p.followAll(steps); err != nil {
 		return nil, nil, err
-	case halt != nil:
-		return nil, nil, fmt.Errorf("step %d of the trace (%s) is not enabled; go back to the previous step", halt.Step, halt.Name)
 	}
 	f, err := p.trace(e)
 	return f, p.session.Names(), err
