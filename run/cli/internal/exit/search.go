@@ -77,27 +77,15 @@ func RunDir(dir string, err error) error {
 // classify gives text the exit code for err. A wrong directory is a usage error, a failure
 // of the machine is an I/O error, and any other error is a fault of the model.
 func classify(err, text error) error {
-	var (
-		foreign  *explorer.Foreign
-		nothing  *explorer.NothingToResume
-		occupied *explorer.Occupied
-		busy     *explorer.Busy
-		taken    *explorer.Taken
-		stray    *explorer.Stray
-		none     *explorer.NoDirectory
-		place    *explorer.NoPlace
-		damaged  *explorer.Damaged
-		disk     *fs.PathError
-		system   syscall.Errno // the disk is full, there is no memory to map
-	)
 	switch {
-	case errors.As(err, &foreign), errors.As(err, &nothing), errors.As(err, &occupied), errors.As(err, &busy),
-		errors.As(err, &taken), errors.As(err, &stray), errors.As(err, &none), errors.As(err, new(*explorer.Unsupported)),
-		errors.As(err, &place) && errors.Is(err, syscall.ENOTDIR):
+	case errors.As(err, new(*explorer.Foreign)), errors.As(err, new(*explorer.NothingToResume)), errors.As(err, new(*explorer.Occupied)),
+		errors.As(err, new(*explorer.Busy)), errors.As(err, new(*explorer.Taken)), errors.As(err, new(*explorer.Stray)),
+		errors.As(err, new(*explorer.NoDirectory)), errors.As(err, new(*explorer.Unsupported)),
+		errors.As(err, new(*explorer.NoPlace)) && errors.Is(err, syscall.ENOTDIR):
 		return text
 	case errors.Is(err, context.Canceled):
 		return &codedError{text, verdict.Interrupted}
-	case errors.As(err, &damaged), errors.As(err, &disk), errors.As(err, &system):
+	case errors.As(err, new(*explorer.Damaged)), errors.As(err, new(*fs.PathError)), errors.As(err, new(syscall.Errno)): // An Errno means a full disk, or no memory to map.
 		return IO(text)
 	}
 	return Fault(text)
