@@ -74,12 +74,13 @@ func (o *outage) erasure() *Event {
 	var first *Event
 	for _, topic := range []string{o.partition.Topic, ""} {
 		requests := during(o.report.erasures[topic], since, math.MaxInt64)
-		if len(requests) > 0 && (first == nil || requests[0].at < first.at) {
+		if isEarliest := len(requests) > 0 && (first == nil || requests[0].at < first.at); isEarliest {
 			first = requests[0]
 		}
 	}
+	isErased := first != nil && (first.Kind == kafkalog.ELRCleared || o.usesELR())
 	switch {
-	case first != nil && (first.Kind == kafkalog.ELRCleared || o.usesELR()):
+	case isErased:
 		return first
 	case isStated && !hasCandidate:
 		return state
@@ -114,7 +115,9 @@ func (o *outage) leaderFencing() *Event {
 // A start is complete only after the controller has unfenced the broker.
 func (o *outage) isPassedOver(s survivor) bool {
 	n := o.report.in.nodes[s.id]
-	return s.eligible && o.intact(s) && s.reopened != nil && n != nil && n.startedAt >= s.reopened.at && n.startedAt != 0
+	hasStarted := n != nil && n.startedAt != 0
+	hasRestarted := hasStarted && s.reopened != nil && n.startedAt >= s.reopened.at
+	return s.eligible && o.intact(s) && hasRestarted
 }
 
 // canUseELR reports whether the logs leave it possible that the cluster tracks eligible leader replicas.
@@ -146,7 +149,8 @@ func (o *outage) leaderlessSince() int64 {
 		return logged
 	}
 	// If no other epoch came between, the fencing of the leader began the outage, whoever has returned since.
-	if e := o.leaderFencing(); e != nil && o.led.at != 0 && o.offline && o.lastEpoch().number == o.led.number+1 {
+	isOfflineInNextEpoch := o.offline && o.lastEpoch().number == o.led.number+1
+	if e := o.leaderFencing(); e != nil && o.led.at != 0 && isOfflineInNextEpoch {
 		logged = min(logged, e.at)
 	}
 	var lastDeparture int64

@@ -77,7 +77,8 @@ func (t *trace) replicationObstacles(name string, records []string, harms []deci
 func (t *trace) commitObstacles(name string, records []string, harms []decision) []Cause {
 	s := t.end()
 	own, leader := s.replicas[name], s.replicas[s.leader]
-	if _, isLost := t.missingFromLeader(records); isLost || s.leader == "" || own.hw < leader.hw {
+	_, isLost := t.missingFromLeader(records)
+	if awaitsReplication := isLost || s.leader == "" || own.hw < leader.hw; awaitsReplication {
 		return t.replicationObstacles(name, records, harms)
 	}
 	all := blockage(harms, t.staleMetadata(name), t.absentLeader())
@@ -103,7 +104,7 @@ func (t *trace) fetchObstacles(name string, harms []decision) (all []Cause) {
 		return nil
 	}
 	for _, d := range harms {
-		if d.blame == defect && (d.replica == name || d.replica == "") && t.hasConflict(name, d) {
+		if d.blame == defect && d.mayConcern(name) && t.hasConflict(name, d) {
 			all = append(all, d.Cause)
 		}
 	}
@@ -114,8 +115,12 @@ func (t *trace) fetchObstacles(name string, harms []decision) (all []Cause) {
 // or the follower ends with a record that its leader lacks. A follower fetches a deleted record again.
 func (t *trace) hasConflict(name string, d decision) bool {
 	s := t.end()
-	return d.replica == "" || d.Step > t.file.Loop.To || s.replicas[s.leader].lacks(s.replicas[name].records()) != nil
+	isReported, isInCycle := d.replica == "", d.Step > t.file.Loop.To
+	return isReported || isInCycle || s.replicas[s.leader].lacks(s.replicas[name].records()) != nil
 }
+
+// mayConcern reports whether a decision concerns a replica, or names none.
+func (d decision) mayConcern(name string) bool { return d.replica == name || d.replica == "" }
 
 // instabilities returns the wrong decisions of the trace, and then those that its cycle repeats.
 func (t *trace) instabilities(harms []decision) (all []Cause) {
@@ -129,7 +134,7 @@ func (t *trace) instabilities(harms []decision) (all []Cause) {
 func (t *trace) repeatedDecisions(name string) (all []Cause) {
 	for i := t.file.Loop.To + 1; i <= t.length(); i++ {
 		for _, d := range t.decisions(i) {
-			if name == "" || d.replica == name || d.replica == "" {
+			if name == "" || d.mayConcern(name) {
 				all = append(all, d.Cause)
 			}
 		}

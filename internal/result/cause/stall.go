@@ -105,7 +105,8 @@ func (t *trace) missingLeader() Cause {
 // erasesELR reports whether a step removes the candidates of the next election, although no broker restarts or is elected.
 func erasesELR(before, after state) bool {
 	isSameCluster := maps.EqualFunc(before.replicas, after.replicas, func(a, b replica) bool { return a.down == b.down && a.isRegistered() == b.isRegistered() })
-	return isSameCluster && before.leader == "" && after.leader == "" && erased(before, after) != ""
+	staysOffline := before.leader == "" && after.leader == ""
+	return isSameCluster && staysOffline && erased(before, after) != ""
 }
 
 // erased names the controller's sets of candidates that a step empties, or returns "".
@@ -126,7 +127,8 @@ func (t *trace) electionWithout(x record) Cause {
 	lost := t.since(lacksRecord)
 	for i := max(lost, 1); i <= t.length(); i++ {
 		before, after := t.states[i-1], t.states[i]
-		if after.leader != "" && after.leader != before.leader && lost > 0 {
+		isElection := after.leader != "" && after.leader != before.leader
+		if isElection && lost > 0 {
 			return Cause{i, fmt.Sprintf("The controller elects %s, but %s.", after.leader, t.absenceClause(i, after.leader, x))}
 		}
 	}
@@ -137,7 +139,8 @@ func (t *trace) electionWithout(x record) Cause {
 func (t *trace) absentLeader() Cause {
 	name := t.end().leader
 	leads := func(s state) bool { return s.leader == name }
-	if name == "" || !t.forever(leads) || !t.staysAway(name) {
+	staysLeader := name != "" && t.forever(leads)
+	if !staysLeader || !t.staysAway(name) {
 		return Cause{}
 	}
 	isAbsent := func(s state) bool { return leads(s) && (s.replicas[name].down || s.fenced.has(name)) }
@@ -164,7 +167,8 @@ func (t *trace) silentFollower(name string) Cause {
 	isIdle := func(s state) bool {
 		return isOutside(s) && s.replicas[name].fields[responseField] == t.end().replicas[name].fields[responseField]
 	}
-	if t.file.Source != nil || t.file.Loop.Fairness != silentFairness || !t.forever(isIdle) {
+	allowsSilence := t.file.Source == nil && t.file.Loop.Fairness == silentFairness
+	if !allowsSilence || !t.forever(isIdle) {
 		return Cause{}
 	}
 	return Cause{t.since(isOutside), fmt.Sprintf("%s leaves the ISR and then stops fetching, which this check's fairness assumption allows.", name)}

@@ -95,7 +95,8 @@ func After(c *traces.Comparison, n notes.Notes, found cause.Cause, step int) (t 
 	for i := range t.Steps {
 		t.Steps[i].Kind = kindOf(&c.Pairs[i], t.Steps[i].Row)
 	}
-	if t.First, t.Parting = t.find(1, Step.Differs), c.Parting; t.First > 0 && (t.Parting < 0 || t.First < t.Parting) {
+	t.First, t.Parting = t.find(1, Step.Differs), c.Parting
+	if outcomesDifferFirst := t.First > 0 && (t.Parting < 0 || t.First < t.Parting); outcomesDifferFirst {
 		t.Parting = t.First
 	}
 	if t.Turn = t.turn(); c.OnSecond != nil { // Only a step that the second module does not allow can avert anything.

@@ -28,7 +28,8 @@ func (l *Loader) livenessOf(t *Target, c *modes.Catalog, entry registry.Entry, u
 		return nil
 	}
 	release := t.namedRelease()
-	if t.Scenario == nil && (t.Origin.IsBuiltin() || t.Spec.Mode == "" && release == "") {
+	namesVersion := t.Spec.Mode != "" || release != ""
+	if t.Scenario == nil && (t.Origin.IsBuiltin() || !namesVersion) {
 		return nil
 	}
 	run := l.continuedRun()
@@ -37,7 +38,8 @@ func (l *Loader) livenessOf(t *Target, c *modes.Catalog, entry registry.Entry, u
 		OptionPrefix: l.OptionPrefix,
 		KeepsBounds:  expectsCount || run != nil && !run.Repairs,
 		AsksSymmetry: unresolved.Symmetry == specfile.On}
-	if t.Scenario == nil && t.Origin == FromModel && l.Model == "" && release != "" {
+	namesOnlyRelease := t.Origin == FromModel && l.Model == "" && release != ""
+	if t.Scenario == nil && namesOnlyRelease {
 		check.Scenario = l.scenarioOfRelease(t, c, release, check.Fixed)
 		check.LacksScenario = check.Scenario != nil
 	}

@@ -107,7 +107,8 @@ func (g *CallGraph) calleeName(e *ir.Expr, within string) string {
 	if isAction := e.Def.DisabledAction || isNamedAction(e) && !onlyKeepsVariables(e); !isAction {
 		return ""
 	}
-	if e.Def.Local && within != "" && !strings.Contains(e.Def.Name, "!") {
+	lacksOwner := e.Def.Local && !strings.Contains(e.Def.Name, "!")
+	if lacksOwner && within != "" {
 		return within + "!" + e.Def.Name
 	}
 	return e.Def.Name
@@ -159,11 +160,14 @@ func (g *CallGraph) IsWholeRelation(action int) bool {
 func (g *CallGraph) callsIn(alternatives []*ir.Expr) Calls {
 	calls := Calls{All: g.outermost(alternatives, func(*ir.Expr) bool { return true })}
 	if len(alternatives) == 1 {
-		calls.Always = g.outermost(alternatives, func(e *ir.Expr) bool {
-			return e.Op == ir.And || e.Op == ir.Exists || e.Op == ir.Let || e.Op == ir.Call
-		})
+		calls.Always = g.outermost(alternatives, needsEveryOperand)
 	}
 	return calls
+}
+
+// needsEveryOperand reports whether each step of e passes through all of its operands.
+func needsEveryOperand(e *ir.Expr) bool {
+	return e.Op == ir.And || e.Op == ir.Exists || e.Op == ir.Let || e.Op == ir.Call
 }
 
 // outermost returns the first callee on each path from the roots that passes only accepted expressions.

@@ -85,7 +85,10 @@ func (s *symbol) changesState(seen map[*symbol]bool) bool {
 		if t.symbol != nil && t.symbol.primitive {
 			op = t.symbol.body.op
 		}
-		return op == ir.Prime || op == ir.Unchanged || op != ir.Enabled && (t.symbol.changesState(seen) || slices.ContainsFunc(t.args, changes))
+		if op == ir.Prime || op == ir.Unchanged {
+			return true
+		}
+		return op != ir.Enabled && (t.symbol.changesState(seen) || slices.ContainsFunc(t.args, changes))
 	}
 	return changes(s.body) || s.target.changesState(seen)
 }
