@@ -73,6 +73,18 @@ func TestWideningWithoutTheCommandLine(t *testing.T) {
 	}
 }
 
+// A follower that may stop fetching lags only after a fault, which these bounds exclude.
+func TestWiderStallMeetsNoExpectation(t *testing.T) {
+	testtier.Long(t)
+	const property = "follower-catches-up"
+	q := request(t, map[string]string{"replicas": "2", "min_insync_replicas": "1", "records": "1", "fences": "0", "lag_timeouts": "0"}, 20_000, property)
+	q.Spec.Expect = map[string]specfile.Expectation{property: {Verdict: model.Violated}}
+	q.Job.Options.Fairness, q.Widen = "silent", check.Always
+	if r, code := run(t, q); code != verdict.Liveness || r.Met || r.Outcome.Properties[0].Wider == nil {
+		t.Errorf("exit code %d, property %+v", code, r.Outcome.Properties[0])
+	}
+}
+
 // A script ignores the time limit, so the limit stops only its diagnosis.
 func TestStoppedDiagnosisIsNotCached(t *testing.T) {
 	testtier.Long(t)
