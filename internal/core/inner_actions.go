@@ -8,6 +8,8 @@ type InnerActions struct {
 	Possible  []string
 	Dead      []string // no step of the search passes through them
 	Undecided []string // no step was found, but some states were not examined
+
+	Stopped bool // the examination ended early, so more time or memory may decide more actions
 }
 
 // FinishedSearch describes a search that has expanded every state within the model's constraints.

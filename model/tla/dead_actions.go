@@ -95,6 +95,8 @@ type census struct {
 	workLeft  int64
 	abandonAt int64 // the work of the Machine at which that happens to the current callee
 	abandoned map[*eval.Callee]bool
+
+	isStopped bool // see core.InnerActions.Stopped
 }
 
 func newCensus(graph *eval.CallGraph, search core.FinishedSearch) *census {
@@ -158,6 +160,7 @@ func (c *census) visit(m *eval.Machine, states iter.Seq2[eval.State, error], cal
 	finders := map[*eval.Callee]*eval.StepFinder{}
 	for state, err := range states {
 		if err != nil {
+			c.isStopped = true
 			return
 		}
 		for _, callee := range callees {
@@ -175,6 +178,7 @@ func (c *census) visit(m *eval.Machine, states iter.Seq2[eval.State, error], cal
 			case !found && m.Work() > c.abandonAt:
 				c.abandoned[callee] = true
 			case errors.Is(err, eval.ErrCancelled), errors.Is(publicError(err), core.ErrMemory):
+				c.isStopped = true
 				return
 			case found, err != nil: // Only an action that is false in every state is accused.
 				c.markPossible(callee)
@@ -190,6 +194,7 @@ func (c *census) visit(m *eval.Machine, states iter.Seq2[eval.State, error], cal
 }
 
 func (c *census) result() (r core.InnerActions) {
+	r.Stopped = c.isStopped
 	for _, callee := range c.called {
 		switch {
 		case c.possible[callee]:

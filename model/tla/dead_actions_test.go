@@ -95,7 +95,7 @@ func TestInnerActionsWithoutAllStatesAreUndecided(t *testing.T) {
 		t.Errorf("random walks give %+v", got)
 	}
 	search.States = func(yield func(core.Ptr, error) bool) { yield(nil, core.ErrMemory) }
-	if got := sys.Source.InnerActions(search); got.Dead != nil || len(got.Undecided) != 3 {
+	if got := sys.Source.InnerActions(search); got.Dead != nil || len(got.Undecided) != 3 || !got.Stopped {
 		t.Errorf("unreadable states give %+v", got)
 	}
 }
@@ -108,6 +108,9 @@ func TestCostlyInnerActionIsUndecided(t *testing.T) {
 	got := searchWithout(t, upAndDead+body, "", explorer.Options{}).InnerActions
 	if !slices.Equal(got.Undecided, []string{"Endless"}) || !slices.Equal(got.Dead, []string{"Never"}) {
 		t.Errorf("got %+v, want that Endless is undecided and Never is dead", got)
+	}
+	if got.Stopped {
+		t.Error("the examination counts as stopped, although no limit of the search has ended it")
 	}
 }
 
