@@ -130,6 +130,9 @@ func (p *Plan) livenessSearches() (list []search) {
 				return p.continuesLiveness() && !slices.ContainsFunc(p.liveness.complete, bounds.IsWithin)
 			},
 			maxStates: q.limit}
+		if bounds.States > 0 {
+			s.maxStates = q.atMost(bounds.States)
+		}
 		if exceedsBounds := !bounds.HasOtherSettings && !bounds.IsWithin(p.liveness.whole); exceedsBounds && list != nil {
 			list = append(list, s) // A limit on time then stops the whole search, which a run directory saves.
 		} else {

@@ -107,8 +107,8 @@ func (f *livenessFindings) addSearch(s *livenessSearch) {
 		f.complete = append(f.complete, s.within)
 	}
 	if s.concludes == violationOnly {
-		isSmall := !f.whole.IsWithin(s.within)
-		if isSmall && !isComplete && f.limits == nil { // No verdict stands without it.
+		mustFinish := !f.whole.IsWithin(s.within) && s.within.States == 0
+		if mustFinish && !isComplete && f.limits == nil { // No verdict stands without it.
 			f.limits = s.out.Cut.Reasons
 		}
 		return

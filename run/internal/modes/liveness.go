@@ -60,6 +60,8 @@ type LivenessSearch struct {
 
 	// AfterReplication starts the faults of a further search only after the records are replicated.
 	AfterReplication bool `yaml:"after_replication"`
+	// States limits a further search that looks only for short counterexamples. The verdict does not depend on its end.
+	States uint64
 }
 
 // A LivenessCheck is the liveness check of one request.
@@ -90,6 +92,7 @@ type Search struct {
 	// HasOtherSettings says that the whole search does not contain this one, whatever its bounds are.
 	HasOtherSettings bool
 	AfterReplication bool
+	States           uint64 // see LivenessSearch; 0 means no limit
 
 	described []Parameter
 }
@@ -136,7 +139,7 @@ func (c *LivenessCheck) Further(m Model) (list []Search) {
 		maps.Copy(bounds, declared.evaluate(c.Scenario.Values))
 		maps.DeleteFunc(bounds, func(name string, n int) bool { return c.isFixed(name) && n >= number(m.Values[name]) })
 		if s := c.search(m, settings, bounds); m.Accepts(s.Set) {
-			s.AfterReplication = declared.AfterReplication
+			s.AfterReplication, s.States = declared.AfterReplication, declared.States
 			list = append(list, s)
 		}
 	}
