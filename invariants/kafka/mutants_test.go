@@ -57,8 +57,9 @@ func compile(t *testing.T, dir, overlay, command string, args ...string) string 
 }
 
 // others are the tests that no mutant is shown to: those of mutants, and of what
-// states stand for, which are not about what a claim says.
-const others = "Mutants|Forgetting"
+// states stand for, which are not about what a claim says. Example_search takes
+// seconds, and an example runs even after a test has failed.
+const others = "Mutants|Forgetting|Example_search"
 
 // with runs a program in which a mutant lives, or none.
 func with(id int, program string, args ...string) *exec.Cmd {
