@@ -3,16 +3,18 @@ package core
 // This file holds what a model declares about its cycles, so that a search for invariants
 // can decide its liveness properties. docs/internals/liveness.md has the argument.
 
-import "unsafe"
+import (
+	"slices"
+	"unsafe"
+
+	"mc/model"
+)
 
 // Cycles describes the steps that can lie on a cycle of a model. Package faircycle audits every
 // declaration but Phase, on which no verdict depends.
 type Cycles struct {
 	// Rank is a bounded number that no step lowers. A step that raises it therefore lies on no cycle.
 	Rank func(s Ptr) uint64
-
-	// Fairness names the assumptions for which the declarations hold. Each treats all participants alike.
-	Fairness []string
 
 	// Persistent names rules. If a step of one raises the rank and serves a fairness condition, then until
 	// the rank changes, that condition stays enabled and only steps that raise the rank serve it.
@@ -30,6 +32,24 @@ type Cycles struct {
 	// Fit returns the abstractions that preserve a reading on fair cycles, the smallest first. Each has
 	// Restore and Image. catchesUp says that CatchUp is fair for every participant in every state.
 	Fit func(r Reading, catchesUp bool) []*Abstraction
+
+	fairness []Fairness // see CoverFairness
+}
+
+// CoverFairness declares that the cycles of a model hold for its current fairness assumptions, each of which
+// treats all participants alike. It copies them, so the declaration does not cover a later addition or edit.
+func CoverFairness[S comparable](m *model.Model[S]) {
+	sys := Of(m)
+	if c := sys.Cycles(); c != nil {
+		for _, f := range sys.Fairness {
+			c.fairness = append(c.fairness, Fairness{Name: f.Name, Conditions: slices.Clone(f.Conditions)})
+		}
+	}
+}
+
+// Covers reports whether the declarations hold under a fairness assumption.
+func (c *Cycles) Covers(f *Fairness) bool {
+	return len(f.Conditions) == 0 || slices.ContainsFunc(c.fairness, func(declared Fairness) bool { return declared.Says(f) })
 }
 
 // Cycles returns the declarations of the model, or nil.

@@ -163,6 +163,15 @@ func TestUsersFairnessGetsTheOrdinarySearch(t *testing.T) {
 	}
 }
 
+func TestEditedFairnessGetsTheOrdinarySearch(t *testing.T) {
+	m := mustBuild(t, repairs+elr+pair).m
+	all, _ := m.FairnessNamed("all")
+	all.Conditions = slices.Delete(all.Conditions, 0, 1)
+	if propertiesOf(m, explorer.Options{Check: []string{"hw-advances"}, Fairness: "all"}) != nil {
+		t.Error("an assumption that omits the fetches of one broker gets the reduction")
+	}
+}
+
 func TestRedefinedFairnessIsAnError(t *testing.T) {
 	m := mustBuild(t, repairs+elr+pair).m
 	p, _ := m.Property("hw-advances")

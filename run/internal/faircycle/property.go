@@ -57,7 +57,7 @@ func declaredFairness(m *core.System, p *core.Property, name string) *core.Fairn
 		name = p.Fair.Name
 	}
 	fairness, known := m.FairnessNamed(name)
-	isDeclared := known && slices.Contains(m.Cycles().Fairness, name)
+	isDeclared := known && m.Cycles().Covers(fairness)
 	if !isDeclared || isOfProperty && !p.Fair.Says(fairness) {
 		return nil
 	}

@@ -8,7 +8,6 @@ import (
 
 	"mc/internal/core"
 	"mc/internal/profile/detail"
-	"mc/model"
 	"mc/model/kafka/internal/protocol"
 )
 
@@ -25,7 +24,6 @@ func cycles(p *protocol.Protocol, rules []rule) *core.Cycles {
 	seed := maphash.MakeSeed()
 	return &core.Cycles{
 		Rank:       func(s core.Ptr) uint64 { return rank(p, core.As[protocol.State](s)) },
-		Fairness:   []string{"all", "silent", "gone", model.NoFairness},
 		Persistent: persistent,
 		Phase:      func(s core.Ptr) uint64 { return maphash.Comparable(seed, phaseOf(p, core.As[protocol.State](s))) },
 		Lifted:     "max_leader_epoch",
