@@ -56,8 +56,9 @@ func (l *Loader) storedLiveness(t *Target) *modes.LivenessCheck {
 		return nil
 	}
 	check := &modes.LivenessCheck{Catalog: c, KeepsBounds: true}
-	if first := c.Liveness.Set[0]; modes.Values(t.Entry, t.Job.Set)[first.Name] == first.Value { // The catalog has planned that search.
-		for _, s := range c.Liveness.Set {
+	own := c.Liveness.Set
+	if isPlanned := len(own) > 0 && modes.Values(t.Entry, t.Job.Set)[own[0].Name] == own[0].Value; isPlanned { // The catalog has planned that search.
+		for _, s := range own {
 			check.Fixed = append(check.Fixed, s.Name)
 		}
 	}
