@@ -123,6 +123,13 @@ func TestShortcutsKeepLivenessVerdicts(t *testing.T) {
 	}
 }
 
+// No smaller search has two expired sessions and a lag timeout, and this stall needs them before replication.
+func TestShortStallIsFoundWithoutTheWholeSearch(t *testing.T) {
+	testtier.FullOnly(t)
+	wantLiveness(t, "--mode epoch --set min_isr_changes=1 --fairness gone", "all x: x in fenced or log(x) contains committed",
+		verdict.Liveness, `FAILS \(9 steps\)`)
+}
+
 func TestReleaseNamesItsKnownStalls(t *testing.T) {
 	testtier.Long(t)
 	const small = " --replicas 2 --records 1 --crashes 0"
@@ -146,6 +153,7 @@ func TestCauseConcernsTheClaim(t *testing.T) {
 	testtier.Long(t)
 	t.Chdir(t.TempDir())
 	const gone = "--mode elr --replicas 2 --fairness gone"
+	const failedDirectory = "--release 3.9 --replicas 2 --crashes 0 --set dir_failures=1"
 	for _, c := range []struct{ flags, claim, cause string }{
 		{gone, "size(isr) = 2", "b2 never rejoins the ISR"},
 		{gone, "leader = none or hw(leader) = leo(leader)", "b1's HW stays at 0"},
@@ -163,6 +171,9 @@ func TestCauseConcernsTheClaim(t *testing.T) {
 		{"--release 3.5 --replicas 2 --set lost_isr_responses=1", "all x: pending(x) = none", "resends its AlterPartition request with an empty ISR"},
 		{"--release 4.4 --replicas 2 --set log_dir_moves=1", "not under_min_isr", "rebuilds its epoch cache"},
 		{"--release 4.4 --replicas 2 --set min_isr_changes=1", "leader != none", "The change of min ISR erases the ELR"},
+		{failedDirectory, "leader != none", `the controller never elects another\. No broker in the ISR \{b1\} is available\..* b1's replica stays offline`},
+		{failedDirectory, "isr = brokers", "replica stays offline after its log directory fails"},
+		{failedDirectory, "leader = none or log(b2) = log(leader)", "b2's replica stays offline after its log directory fails"},
 	} {
 		pattern := `Cause \(step \d+\): [^.]*` + c.cause
 		_, checked := checkLiveness(c.flags+" -o t.json", c.claim)

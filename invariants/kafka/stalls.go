@@ -5,7 +5,7 @@ import "mc/internal/profile/wording"
 // stalls describes the failure and the exemptions of each liveness property.
 var stalls = map[string]wording.Stall{
 	"offline-heals": {
-		Fact:      "The partition stays without a working leader, although a replica could be elected.",
+		Fact:      "The partition stays without a working leader, although an ISR or ELR member is running and unfenced.",
 		Exemption: "offline-heals requires no leader while every ISR and ELR member is down or fenced.",
 		Awaits:    wording.Election,
 	},

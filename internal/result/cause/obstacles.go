@@ -24,7 +24,7 @@ func (t *trace) obstacles(g goal, harms []decision) (all []Cause) {
 		case wording.Election:
 			all = slices.Concat(all, []Cause{t.missingLeader()}, blockage(harms, t.staleMetadata(leader), t.absentLeader()))
 		case wording.Service:
-			all = append(append(all, t.outOfService(name)), t.instabilities(harms)...)
+			all = append(append(all, t.outOfService(name), t.failedDirectory(name)), t.instabilities(harms)...)
 		case wording.Metadata:
 			all = append(all, blockage(harms, t.staleMetadata(name))...)
 		case wording.ISRChange:
@@ -52,6 +52,8 @@ func (t *trace) expansionObstacles(name string, harms []decision) []Cause {
 		return nil // The fairness of a module need not make a broker return, so the others must do without it.
 	case t.staysAway(name), !t.end().isAssigned(name):
 		return []Cause{t.outsideISR(name)}
+	case t.staysOffline(name):
+		return []Cause{t.failedDirectory(name)}
 	}
 	return slices.Concat([]Cause{t.missingLeader()}, t.fetchObstacles(name, harms),
 		blockage(harms, t.staleMetadata(leader), t.stuckISRChange(leader), t.absentLeader()), t.repeatedDecisions(name), []Cause{t.outsideISR(name)})
@@ -69,6 +71,8 @@ func (t *trace) replicationObstacles(name string, records []string, harms []deci
 		return []Cause{t.outOfService(name)}
 	case t.staysAway(name), !s.isAssigned(name):
 		return nil
+	case t.staysOffline(name) && s.replicas[name].follows == "":
+		return []Cause{t.failedDirectory(name)}
 	}
 	return slices.Concat(t.fetchObstacles(name, harms), blockage(harms, t.staleMetadata(name), t.absentLeader()), []Cause{t.silentFollower(name)})
 }

@@ -72,10 +72,12 @@ func (t *trace) missingLeader() Cause {
 		return Cause{}
 	}
 	s := t.end()
-	var waiting, others []string
+	var waiting, others, failed []string
 	for _, name := range t.names {
 		switch isEligible := s.isr.has(name) || s.elr.has(name); {
-		case t.staysAway(name):
+		case isEligible && t.staysOffline(name):
+			failed = append(failed, t.failedDirectory(name).Text)
+		case t.staysAway(name), t.staysOffline(name):
 		case isEligible:
 			waiting = append(waiting, name)
 		default:
@@ -99,7 +101,7 @@ func (t *trace) missingLeader() Cause {
 		return Cause{step, fmt.Sprintf("The change of min ISR erases the %s of the offline partition. "+
 			"No broker in %s is available, so only an unclean election can end the outage.", erased(before, after), sets)}
 	}
-	return Cause{t.since(isOffline), text}
+	return Cause{t.since(isOffline), paragraph(append([]string{text}, failed...)...)}
 }
 
 // erasesELR reports whether a step removes the candidates of the next election, although no broker restarts or is elected.
@@ -179,6 +181,20 @@ func (t *trace) staysAway(name string) bool {
 	return t.forever(func(s state) bool { return s.replicas[name].down || s.fenced.has(name) })
 }
 
+// staysOffline reports whether the controller treats the log directory of a replica as failed throughout the cycle.
+func (t *trace) staysOffline(name string) bool {
+	return t.forever(func(s state) bool { return s.fields.set("offline replicas").has(name) })
+}
+
+// failedDirectory describes a replica that never recovers from the failure of its log directory.
+func (t *trace) failedDirectory(name string) Cause {
+	if !t.staysOffline(name) {
+		return Cause{}
+	}
+	step := t.since(func(s state) bool { return s.replicas[name].fields["log directory"] != "" })
+	return Cause{step, fmt.Sprintf("%s's replica stays offline after its log directory fails. No fairness assumption requires a repair.", name)}
+}
+
 // Absent returns a sentence that names the brokers that stay away in the cycle of a trace, or "".
 func Absent(f *traces.File) string {
 	t := read(f)
@@ -226,7 +242,7 @@ func (t *trace) stuckHW() Cause {
 		}
 		waits := fmt.Sprintf("%s, because %s is in its maximal ISR %s and %s.", stall, name, leader.maximalISR, progressClause(leader, s.replicas[name]))
 		if leader.isr.has(name) {
-			return Cause{step, paragraph(waits, fmt.Sprintf("%s never removes %s from the ISR.", leader.name, name))}
+			return Cause{step, paragraph(waits, fmt.Sprintf("%s never removes %s from the ISR.", leader.name, name), t.failedDirectory(name).Text)}
 		}
 		ended := t.since(func(s state) bool { return s.replicas[leader.name].fields["pending"] == "" })
 		return Cause{ended, paragraph(waits, fmt.Sprintf("But the ISR is %s, and the request to add %s has ended.", leader.isr, name))}
