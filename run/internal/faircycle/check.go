@@ -41,7 +41,7 @@ func Check(ctx context.Context, m *core.System, o explorer.Options) (Result, err
 		return Result{Result: r}, err
 	}
 	levels := append(levelsOf(m, properties, o), ordinaryLevel)
-	c.open, c.savedLevel = properties, savedLevel(levels, properties, o)
+	c.all, c.open, c.savedLevel = properties, properties, savedLevel(levels, properties, o)
 	for _, l := range levels {
 		if len(c.open) == 0 || c.isRefuted(l) {
 			continue
@@ -50,7 +50,7 @@ func Check(ctx context.Context, m *core.System, o explorer.Options) (Result, err
 			return Result{}, err
 		}
 	}
-	return c.result(properties), nil
+	return c.result(), nil
 }
 
 // A check holds what the levels have established so far.
@@ -60,7 +60,7 @@ type check struct {
 	doubts *core.Doubts
 	began  time.Time
 
-	open      []*property
+	all, open []*property
 	decided   map[string]propertyResult
 	suspected []string
 
@@ -150,11 +150,11 @@ func (c *check) timeLeft() time.Duration {
 }
 
 // result combines the verdicts of all levels.
-func (c *check) result(properties []*property) Result {
+func (c *check) result() Result {
 	r := c.last
 	r.Properties, r.FirstViolated = nil, ""
 	var verdicts []model.Verdict
-	for _, p := range properties {
+	for _, p := range c.all {
 		result := c.decided[p.Name]
 		r.Properties, verdicts = append(r.Properties, result), append(verdicts, result.Verdict)
 		if result.Verdict == model.Inconclusive && slices.Contains(c.suspected, p.Name) {

@@ -105,6 +105,23 @@ func TestCrashLoopFailsTheAuditOfTheRank(t *testing.T) {
 	}
 }
 
+func TestFailedAuditDiscardsThePassesOfEarlierLevels(t *testing.T) {
+	m := mustBuild(t, repairs+elr+pair).m
+	o := explorer.Options{Check: []string{"offline-heals", "joins-isr"}, Workers: 1}
+	properties := propertiesOf(m, o)
+	levels := levelsOf(m, properties, o)
+	c := &check{m: m, o: o, doubts: new(core.Doubts), all: properties, open: properties, decided: map[string]propertyResult{}}
+	if err := c.searchLevel(t.Context(), levels[0]); err != nil || len(c.open) > 0 {
+		t.Fatalf("the first level leaves %d properties open, with the error %v", len(c.open), err)
+	}
+	rank := m.Cycles().Rank
+	m.Cycles().Rank = func(s core.Ptr) uint64 { return ^rank(s) }
+	c.open = properties[1:]
+	if err := c.searchLevel(t.Context(), levels[len(levels)-1]); err != nil || len(c.open) != len(properties) {
+		t.Errorf("the failed audit leaves %d properties open, with the error %v; want all", len(c.open), err)
+	}
+}
+
 func TestBlockedRunHoldsOnlyWithinBounds(t *testing.T) {
 	s := mustBuild(t, repairs+elr+pair+"records=0 lag_timeouts=0 unfences=0", "size(fenced) = 0")
 	got := mustCheck(t, t.Context(), s.m, explorer.Options{Check: []string{"size(fenced) = 0"}}).Properties[0]

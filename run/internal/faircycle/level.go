@@ -116,8 +116,16 @@ func (c *check) searchLevel(ctx context.Context, l level) error {
 		}
 		// A limit that stops one level would stop the next one at no greater depth.
 		isUndecided := result.Verdict == model.Inconclusive && len(r.Cut.Reasons) == 0
-		if c.decided[p.Name] = result; isUndecided || failure != nil && result.Run == nil {
+		if c.decided[p.Name] = result; isUndecided {
 			open = append(open, p)
+		}
+	}
+	if failure != nil { // The passes of earlier levels rest on the same assumption.
+		open = nil
+		for _, p := range c.all {
+			if c.decided[p.Name].Run == nil {
+				open = append(open, p)
+			}
 		}
 	}
 	if a := l.abstraction(); a != nil {
