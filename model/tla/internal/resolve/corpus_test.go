@@ -48,7 +48,7 @@ func filesUnder(t *testing.T, dir, suffix string) (paths []string) {
 
 // analyze does what SANY does: it resolves a module without a configuration.
 func analyze(options Options) (m *module, err error) {
-	defer catch(&err)
+	defer source.Catch(&err)
 	l := newLoader(options)
 	m = l.loadRoot()
 	checkLevels(l.bound, nil)

@@ -12,18 +12,7 @@ import (
 	"mc/model/tla/internal/syntax"
 )
 
-// catch, when deferred, stores a Diagnostic from a panic in *err.
-func catch(err *error) {
-	switch r := recover().(type) {
-	case nil:
-	case *source.Diagnostic:
-		*err = r
-	default:
-		panic(r)
-	}
-}
-
-// must passes the Diagnostic of a parser on to catch.
+// must passes the Diagnostic of a parser on to source.Catch.
 func must[T any](result T, err error) T {
 	if err != nil {
 		panic(err)

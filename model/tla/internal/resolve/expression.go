@@ -48,7 +48,7 @@ func (o Options) WithEmptyModule() Options {
 func (s Scope) Expression(f *source.File) (_ *ir.Expr, err error) {
 	s.model.Lock()
 	defer s.model.Unlock()
-	defer catch(&err)
+	defer source.Catch(&err)
 	return s.expression(f), nil
 }
 
@@ -56,7 +56,7 @@ func (s Scope) Expression(f *source.File) (_ *ir.Expr, err error) {
 func (s Scope) Definition(name string) (_ *ir.Expr, err error) {
 	s.model.Lock()
 	defer s.model.Unlock()
-	defer catch(&err)
+	defer source.Catch(&err)
 	defer s.model.discardPending(s.model.size)
 	return s.model.applied(s.model.lookup(s.model.module, syntax.Ident{Name: name}), s.model.root), nil
 }
@@ -72,7 +72,7 @@ func (s Scope) Defines(name string) bool {
 func (s Scope) Define(f *source.File) (_ Scope, err error) {
 	s.model.Lock()
 	defer s.model.Unlock()
-	defer catch(&err)
+	defer source.Catch(&err)
 	b := s.binder()
 	b.units(must(syntax.ParseDefinitions(f)))
 	checkLevels([]*module{b.module}, nil)

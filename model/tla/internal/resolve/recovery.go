@@ -62,7 +62,7 @@ func (l *loader) checkedRoot(extend func(root *module)) (root *module) {
 	list := &errorList{repeats: map[*source.Diagnostic][]source.Span{}}
 	var err error
 	func() {
-		defer catch(&err)
+		defer source.Catch(&err)
 		l.errors = list
 		root = l.loadRoot()
 		extend(root)

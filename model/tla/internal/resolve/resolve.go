@@ -78,7 +78,7 @@ func Load(options Options) (*ir.Spec, error) {
 func LoadWithScope(options Options) (spec *ir.Spec, scope Scope, err error) {
 	l := newLoader(options)
 	defer l.noteTranslations(&err)
-	defer catch(&err)
+	defer source.Catch(&err)
 	var invariants, postconditions []syntax.Ident
 	root := l.checkedRoot(func(root *module) {
 		invariants, postconditions = l.defineExpressions(root, options.Invariants), l.defineExpressions(root, options.Postconditions)
@@ -100,7 +100,7 @@ func LoadWithScope(options Options) (spec *ir.Spec, scope Scope, err error) {
 func Parse(options Options) (sources []ir.Source, warnings []ir.Warning, err error) {
 	l := newLoader(options)
 	defer func() { sources, warnings = l.sources, l.warnings }()
-	defer catch(&err)
+	defer source.Catch(&err)
 	l.checkedRoot(func(*module) {})
 	return
 }

@@ -285,7 +285,7 @@ func TestSearchPathAndDigests(t *testing.T) {
 func TestBuiltInModulesResolve(t *testing.T) {
 	for _, name := range Modules() {
 		err := func() (err error) {
-			defer catch(&err)
+			defer source.Catch(&err)
 			checkLevels([]*module{newLoader(Options{}).loadLibrary(name)}, nil)
 			return nil
 		}()

@@ -127,3 +127,14 @@ func located(at Span, message string) string {
 	}
 	return at.String() + ": " + Escape(message)
 }
+
+// Catch, when deferred, stores a Diagnostic from a panic in *err.
+func Catch(err *error) {
+	switch r := recover().(type) {
+	case nil:
+	case *Diagnostic:
+		*err = r
+	default:
+		panic(r)
+	}
+}

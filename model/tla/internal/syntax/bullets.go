@@ -111,6 +111,6 @@ func (p *parser) regroups(u Unit, start int, strays []stray) bool {
 }
 
 func (p *parser) tryUnit() (_ Unit, err error) {
-	defer recoverDiagnostic(&err)
+	defer source.Catch(&err)
 	return p.unit(), nil
 }

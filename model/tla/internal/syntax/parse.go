@@ -49,7 +49,7 @@ func ParseEmbedded(f *source.File, name string) (*Module, error) {
 
 // ParseExpr parses all of f as one expression.
 func ParseExpr(f *source.File) (_ Expr, err error) {
-	defer recoverDiagnostic(&err)
+	defer source.Catch(&err)
 	p := newParser(f, 0, tabWidth)
 	e := p.expr()
 	if p.peek().Kind != EndOfInput {
@@ -66,7 +66,7 @@ func StartsWithDefinition(f *source.File) bool {
 
 // ParseDefinitions parses all of f as definitions, RECURSIVE declarations and instances.
 func ParseDefinitions(f *source.File) (units []Unit, err error) {
-	defer recoverDiagnostic(&err)
+	defer source.Catch(&err)
 	for p := newParser(f, 0, tabWidth); p.peek().Kind != EndOfInput; units = append(units, p.unit()) {
 		if !p.atDefinition() && !p.at("RECURSIVE") && !p.at("INSTANCE") {
 			panic(p.unexpected("a definition"))
@@ -76,7 +76,7 @@ func ParseDefinitions(f *source.File) (units []Unit, err error) {
 }
 
 func parseModule(f *source.File, start int, tabWidth int32) (_ *Module, err error) {
-	defer recoverDiagnostic(&err)
+	defer source.Catch(&err)
 	p := newParser(f, start, tabWidth)
 	m := p.module()
 	m.Words, m.Strings = vocabulary(p.tokens[:p.pos])

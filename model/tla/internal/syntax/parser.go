@@ -33,16 +33,6 @@ func newParser(f *source.File, start int, tabWidth int32) *parser {
 	return &parser{tokens: tokens, lexicalError: problem, notBound: make(map[int]bool)}
 }
 
-func recoverDiagnostic(err *error) {
-	switch r := recover().(type) {
-	case nil:
-	case *source.Diagnostic:
-		*err = r
-	default:
-		panic(r)
-	}
-}
-
 // ahead returns the token n places after the cursor, regardless of layout.
 func (p *parser) ahead(n int) Token { return p.tokens[min(p.pos+n, len(p.tokens)-1)] }
 
