@@ -4,10 +4,10 @@ package cli
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"mc/model"
+	"mc/run/internal/releases"
 	"mc/run/matrix"
 )
 
@@ -36,16 +36,6 @@ func matrixColumns(v *model.Variants, text string) (columns []matrix.Column, fam
 		branch[0].Said = "" // The user did not type this name, so the legend is enough.
 		columns = append(columns, branch...)
 	}
-	slices.SortStableFunc(columns, func(a, b matrix.Column) int { return slices.Compare(versionNumbers(a.Name), versionNumbers(b.Name)) })
+	slices.SortStableFunc(columns, func(a, b matrix.Column) int { return releases.CompareNames(a.Name, b.Name) })
 	return columns, f.Name, nil
-}
-
-// versionNumbers returns the numbers of a name such as "4.0" or "4.0-elr".
-func versionNumbers(name string) (numbers []int) {
-	name, _, _ = strings.Cut(name, "-")
-	for part := range strings.SplitSeq(name, ".") {
-		n, _ := strconv.Atoi(part)
-		numbers = append(numbers, n)
-	}
-	return numbers
 }

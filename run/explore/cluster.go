@@ -5,12 +5,11 @@ import (
 	"errors"
 	"maps"
 	"slices"
-	"strconv"
-	"strings"
 	"time"
 
 	"mc/model"
 	"mc/run/assess"
+	"mc/run/internal/releases"
 	"mc/traces"
 )
 
@@ -143,18 +142,7 @@ func (e *Engine) releases() []string {
 		for _, v := range last.Also {
 			names = append(names, v.Name)
 		}
-		slices.SortStableFunc(names, func(a, b string) int { return slices.Compare(versionNumbers(a), versionNumbers(b)) })
+		slices.SortStableFunc(names, releases.CompareNames)
 	}
 	return names
-}
-
-// versionNumbers returns 4 and 0 for both "4.0" and "4.0-elr".
-func versionNumbers(release string) (numbers []int) {
-	version, _, _ := strings.Cut(release, "-")
-	for part := range strings.SplitSeq(version, ".") {
-		if n, err := strconv.Atoi(part); err == nil {
-			numbers = append(numbers, n)
-		}
-	}
-	return numbers
 }

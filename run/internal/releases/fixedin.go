@@ -22,7 +22,7 @@ func FixedIn(e registry.Entry, f *traces.File, fix map[string]string) (releases 
 		if len(first) == 0 {
 			return nil
 		}
-		if releases == nil || slices.CompareFunc(first, releases, compareVersions) > 0 {
+		if releases == nil || slices.CompareFunc(first, releases, CompareNames) > 0 {
 			releases = first
 		}
 	}
@@ -76,10 +76,14 @@ func onRelease(e registry.Entry, set map[string]string, release string) map[stri
 	return applicable(e, moved.Set)
 }
 
-func compareVersions(a, b string) int {
-	return slices.CompareFunc(strings.Split(a, "."), strings.Split(b, "."), func(a, b string) int {
-		x, _ := strconv.Atoi(a) // A table of releases has only numbers.
-		y, _ := strconv.Atoi(b)
-		return x - y
-	})
+// CompareNames orders two releases by their numbers. It ignores a suffix, as in 4.0-elr.
+func CompareNames(a, b string) int { return slices.Compare(numbers(a), numbers(b)) }
+
+func numbers(release string) (list []int) {
+	release, _, _ = strings.Cut(release, "-")
+	for part := range strings.SplitSeq(release, ".") {
+		n, _ := strconv.Atoi(part) // A table of releases has only numbers.
+		list = append(list, n)
+	}
+	return list
 }
