@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"mc/internal/base/collect"
 	"mc/internal/tla/tlatext"
 	"mc/model"
 )
@@ -30,9 +31,7 @@ func (d *decoder) note(t reflect.Type, names []string) {
 		if d.names[t] == nil {
 			d.structs = append(d.structs, t)
 		}
-		if !slices.Contains(d.names[t], name) {
-			d.names[t] = append(d.names[t], name)
-		}
+		d.names[t] = collect.AppendNew(d.names[t], name)
 	}
 }
 

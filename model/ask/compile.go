@@ -5,6 +5,7 @@ import (
 	"math/bits"
 	"slices"
 
+	"mc/internal/base/collect"
 	"mc/internal/core"
 )
 
@@ -261,9 +262,7 @@ func (c *compiler) named(n *node, want *Type) code {
 	}
 	c.reading.AddTerm(*core.ReadingOfTerm(t), c.primed)
 	for _, need := range t.Needs {
-		if !slices.Contains(c.needs, need) {
-			c.needs = append(c.needs, need)
-		}
+		c.needs = collect.AppendNew(c.needs, need)
 	}
 	args := make([]func(*frame) int, len(n.kids))
 	things := make([]bool, len(n.kids))

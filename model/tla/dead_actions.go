@@ -10,6 +10,7 @@ import (
 	"math"
 	"slices"
 
+	"mc/internal/base/collect"
 	"mc/internal/core"
 	"mc/model/tla/internal/effect"
 	"mc/model/tla/internal/eval"
@@ -116,9 +117,7 @@ func newCensus(graph *eval.CallGraph, search core.FinishedSearch) *census {
 // add records the calls in a possible action.
 func (c *census) add(calls eval.Calls) {
 	for _, callee := range calls.All {
-		if !slices.Contains(c.called, callee) {
-			c.called = append(c.called, callee)
-		}
+		c.called = collect.AppendNew(c.called, callee)
 	}
 	for _, callee := range calls.Always {
 		c.markPossible(callee)

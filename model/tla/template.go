@@ -7,6 +7,7 @@ import (
 	"strings"
 	"sync"
 
+	"mc/internal/base/collect"
 	"mc/internal/core"
 	"mc/model"
 )
@@ -61,9 +62,7 @@ func (t *template) constants(set map[string]string) (list []model.Constant, err 
 }
 
 func (t *template) addChoice(name, text string) {
-	if !slices.Contains(t.choices[name], text) {
-		t.choices[name] = append(t.choices[name], text)
-	}
+	t.choices[name] = collect.AppendNew(t.choices[name], text)
 }
 
 func (t *template) build(values model.Values) (*core.System, error) {

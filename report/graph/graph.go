@@ -16,6 +16,7 @@ import (
 	"strings"
 
 	"mc/internal/base/english"
+	"mc/internal/view/words"
 	"mc/model"
 	"mc/term"
 	"mc/traces"
@@ -79,7 +80,7 @@ func Label(number int, v model.View, from *model.View) []string {
 		if len(v.Lanes) == 1 && c.Lane == "state" { // The variables belong to no participant.
 			name = c.Field
 		}
-		lines = append(lines, term.Clip(name+": "+orNothing(oneLine(c.After)), widest))
+		lines = append(lines, term.Clip(name+": "+words.OrNothing(oneLine(c.After)), widest))
 	}
 	if over := len(lines) - mostLines; over > 0 {
 		lines = append(lines[:mostLines-1], fmt.Sprintf("and %d more changes", over+1))
@@ -114,14 +115,14 @@ func laneText(l model.Lane) string {
 	}
 	for _, f := range l.Fields {
 		if l.Log == nil || f.Name != "HW" { // logText includes the high watermark.
-			said = append(said, f.Name+" "+orNothing(f.Value))
+			said = append(said, f.Name+" "+words.OrNothing(f.Value))
 		}
 	}
 	text := strings.Join(said, ", ")
 	if l.Name == "state" {
 		return text
 	}
-	return l.Name + ": " + orNothing(text)
+	return l.Name + ": " + words.OrNothing(text)
 }
 
 func logText(l *model.Log) string {
@@ -130,13 +131,6 @@ func logText(l *model.Log) string {
 		cells[i] = fmt.Sprintf("%s@e%d", c.Text, c.Epoch)
 	}
 	return fmt.Sprintf("log [%s], HW %d", strings.Join(cells, " "), l.HighWatermark)
-}
-
-func orNothing(text string) string {
-	if text == "" {
-		return "nothing"
-	}
-	return text
 }
 
 var spaced = strings.NewReplacer("\n", " ", "\t", " ")

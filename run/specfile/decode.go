@@ -2,6 +2,7 @@ package specfile
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -110,7 +111,7 @@ func (d *decoder) syntax(err error) *Problem {
 		return &Problem{Place{File: d.file}, err.Error()}
 	}
 	at := d.placeOf(located.GetToken())
-	return &Problem{at, "invalid YAML: " + or(d.stepSyntax(at.Line), or(d.predicateSyntax(at.Line), located.GetMessage()))}
+	return &Problem{at, "invalid YAML: " + cmp.Or(d.stepSyntax(at.Line), d.predicateSyntax(at.Line), located.GetMessage())}
 }
 
 // unquotedQuantifier matches a line with a quantifier outside double quotes and comments.
@@ -195,14 +196,14 @@ func unknownKey(key string, known []string) string {
 	if i := slices.IndexFunc(known, sameLetters); i >= 0 { // By edit distance, "modle" is nearer to "mode" than to "model".
 		return fmt.Sprintf("unknown key %q, did you mean %q?", key, known[i])
 	}
-	return fmt.Sprintf("unknown key %q%s", key, or(model.DidYouMean(key, known), "; valid keys are "+strings.Join(known, ", ")))
+	return fmt.Sprintf("unknown key %q%s", key, cmp.Or(model.DidYouMean(key, known), "; valid keys are "+strings.Join(known, ", ")))
 }
 
 // entries calls each for the pairs of a mapping, and notes their places.
 func (d *decoder) entries(path string, n ast.Node, each func(path, key string, at, value ast.Node)) {
 	pairs, ok := n.(ast.MapNode)
 	if !ok {
-		d.complain(n, "%s must be a mapping (key: value), got %s", or(path, "a spec"), kind(n))
+		d.complain(n, "%s must be a mapping (key: value), got %s", cmp.Or(path, "a spec"), kind(n))
 		return
 	}
 	seen := map[string]bool{}
@@ -225,13 +226,6 @@ func (d *decoder) entries(path string, n ast.Node, each func(path, key string, a
 		d.spec.places[inner] = d.place(pair.Value)
 		each(inner, key, pair.Key, pair.Value)
 	}
-}
-
-func or(s, fallback string) string {
-	if s == "" {
-		return fallback
-	}
-	return s
 }
 
 // text is the text of a scalar node.

@@ -83,7 +83,7 @@ func (p Problems) Error() string {
 			lines = append(lines, problem.Error())
 		}
 		if last := i+1 == len(p) || p[i+1].Place.File != file; last && of[file] > told {
-			lines = append(lines, fmt.Sprintf("%s: %d more errors are not shown; fix the errors above first", or(file, "the command line"), of[file]-told))
+			lines = append(lines, fmt.Sprintf("%s: %d more errors are not shown; fix the errors above first", cmp.Or(file, "the command line"), of[file]-told))
 		}
 	}
 	return strings.Join(lines, "\n")

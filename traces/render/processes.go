@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 
+	"mc/internal/base/collect"
 	"mc/internal/tla/tlatext"
 	"mc/internal/view/views"
 	"mc/traces"
@@ -52,9 +53,7 @@ func processLanes(f *traces.File) (lanes []string, steps []processStep) {
 		if len(lanes) >= maxProcesses && !slices.Contains(lanes, name) {
 			name = systemLane
 		}
-		if !slices.Contains(lanes, name) {
-			lanes = append(lanes, name)
-		}
+		lanes = collect.AppendNew(lanes, name)
 		return name
 	}
 	for i := range events {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"mc/internal/base/collect"
 	"mc/internal/base/english"
 )
 
@@ -43,9 +44,7 @@ func (r *reader) merge(change, format string, args ...any) (previous, text strin
 	}
 	for i, arg := range args {
 		if at, ok := arg.(location); ok {
-			if !slices.Contains(m.locations[i], string(at)) {
-				m.locations[i] = append(m.locations[i], string(at))
-			}
+			m.locations[i] = collect.AppendNew(m.locations[i], string(at))
 			merged[i] = english.Few(m.locations[i], maxLocations)
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"container/heap"
 	"slices"
 
+	"mc/internal/base/collect"
 	"mc/internal/core"
 	"mc/model"
 	"mc/model/kafka"
@@ -176,9 +177,7 @@ func (p *plan) take(open *queue, n *node, who, step int) {
 		if !enabled || !r.runs(n, s, t.Action) {
 			return
 		}
-		if !slices.Contains(after, next) {
-			after = append(after, next)
-		}
+		after = collect.AppendNew(after, next)
 	}
 	p.follows(c, p.name(t.Action), int(t.Action.Args[0]), &after[0])
 	p.push(open, c, after)

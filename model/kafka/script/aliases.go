@@ -3,6 +3,7 @@ package script
 // This file maps the verbs that results print to commands.
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -42,7 +43,7 @@ func unknownCommand(name string) string {
 	for _, c := range commands {
 		known = append(known, aliases[c.name]...)
 	}
-	return fmt.Sprintf("unknown command %q%s The commands are %s", name, or(model.DidYouMean(name, known), "."),
+	return fmt.Sprintf("unknown command %q%s The commands are %s", name, cmp.Or(model.DidYouMean(name, known), "."),
 		strings.Join(slices.Sorted(slices.Values(commandNames())), ", "))
 }
 

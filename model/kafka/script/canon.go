@@ -1,6 +1,7 @@
 package script
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -22,7 +23,7 @@ func words(values []string) (list []string) {
 	return list
 }
 
-func listed(list []string) string { return or(strings.Join(list, ", "), "none") }
+func listed(list []string) string { return cmp.Or(strings.Join(list, ", "), "none") }
 
 // asWord takes a number or a word as it is.
 func asWord(_ *Player, values []string) (string, error) { return strings.Join(values, ", "), nil }

@@ -1,6 +1,7 @@
 package script
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -33,13 +34,13 @@ func produce(x *Player, a args) error {
 	if err != nil {
 		return err
 	}
-	word, err := a.one("acks", or(x.acks, "all"))
+	word, err := a.one("acks", cmp.Or(x.acks, "all"))
 	acks, known := acksValues[word]
 	if err != nil || !known || count < 1 {
 		return fmt.Errorf("acks must be all, 1 or 0, and count at least 1; got acks=%s count=%d", word, count)
 	}
 	if x.outcome.errored = x.refusesProduce(int(l), acks, x.Now().Used.Values()+1); x.outcome.errored != "" {
-		x.remark(fmt.Sprintf("A producer then sends %s with acks=%s to %s, which rejects the request with %s. Nothing is written.", or(strings.Join(given, ", "), "a record"), word, name(l), x.outcome.errored))
+		x.remark(fmt.Sprintf("A producer then sends %s with acks=%s to %s, which rejects the request with %s. Nothing is written.", cmp.Or(strings.Join(given, ", "), "a record"), word, name(l), x.outcome.errored))
 		return nil
 	}
 	from := x.Now().Brokers[l].Log.End
@@ -59,11 +60,11 @@ func retry(x *Player, a args) error {
 	if err != nil {
 		return err
 	}
-	word, err := a.one("acks", or(x.acks, "all"))
+	word, err := a.one("acks", cmp.Or(x.acks, "all"))
 	acks, known := acksValues[word]
 	names := spread(a["value"])
 	if err != nil || !known || acks == kafka.AcksNone || len(names) == 0 {
-		return fmt.Errorf("retry takes the names of records, and acks must be all or 1; got value=%s acks=%s", or(strings.Join(names, ", "), "none"), word)
+		return fmt.Errorf("retry takes the names of records, and acks must be all or 1; got value=%s acks=%s", cmp.Or(strings.Join(names, ", "), "none"), word)
 	}
 	for _, label := range names {
 		v, ok := x.labels.value(label)

@@ -1,6 +1,7 @@
 package script
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -123,7 +124,7 @@ func (c *command) read(given schedule.Command) (args, error) {
 		}
 		namesLeader := key == electsKey && c.action != ""
 		if !slices.Contains(keys, key) && !slices.Contains(keys, "...") && !namesLeader {
-			return nil, fmt.Errorf("%s has no argument %q%s; it takes %s", c.name, key, model.DidYouMean(key, keys), or(strings.Join(keys, ", "), "none"))
+			return nil, fmt.Errorf("%s has no argument %q%s; it takes %s", c.name, key, model.DidYouMean(key, keys), cmp.Or(strings.Join(keys, ", "), "none"))
 		}
 		out[key] = append(out[key], a.Values...)
 	}
@@ -133,13 +134,6 @@ func (c *command) read(given schedule.Command) (args, error) {
 // continuesBrokers reports whether a second argument without a key is another broker, as in "replicate b2 b3".
 func continuesBrokers(keys []string, a schedule.Arg) bool {
 	return len(keys) > 1 && slices.Contains([]string{"early", "rounds", "keeps"}, keys[1]) && slices.ContainsFunc(a.Values, isBroker)
-}
-
-func or(text, fallback string) string {
-	if text == "" {
-		return fallback
-	}
-	return text
 }
 
 // one is the only value of a key, or the fallback.

@@ -1,6 +1,7 @@
 package script
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
@@ -18,7 +19,7 @@ type labels struct {
 // begin takes over the names of the records that a run starts with.
 func (l *labels) begin(start *model.Start, records uint8) {
 	for v := kafka.Value(1); start != nil && int(v) <= int(records); v++ {
-		l.names = append(l.names, or(start.Labels[v.String()], v.String()))
+		l.names = append(l.names, cmp.Or(start.Labels[v.String()], v.String()))
 	}
 }
 

@@ -1,6 +1,7 @@
 package script
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -76,7 +77,7 @@ func (x *Player) arguments(r *model.Rule[kafka.State], a args) ([]uint8, error) 
 		}
 		v, ok := x.argument(p, text)
 		if !ok {
-			return nil, fmt.Errorf("%s is not a valid %s", or(text, "nothing"), p.Name)
+			return nil, fmt.Errorf("%s is not a valid %s", cmp.Or(text, "nothing"), p.Name)
 		}
 		values = append(values, v)
 	}

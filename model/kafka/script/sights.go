@@ -1,6 +1,7 @@
 package script
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -141,7 +142,7 @@ var clientSights = []sight{
 	}},
 	{"position", nobody, "The consumer's next fetch offset.", asWord, func(x *Player, _ int) string { return fmt.Sprint(x.Now().Reader.Position) }},
 	{"reads_from", nobody, "The consumer's preferred read replica. The value is `nobody` if the consumer fetches from the leader.", asBroker, func(x *Player, _ int) string { return x.Now().Reader.From.String() }},
-	{"error", nobody, "The error that the client received in this step. The value `none` means that there was no error.", asWord, func(x *Player, _ int) string { return or(x.outcome.errored, "none") }},
+	{"error", nobody, "The error that the client received in this step. The value `none` means that there was no error.", asWord, func(x *Player, _ int) string { return cmp.Or(x.outcome.errored, "none") }},
 	{"offsets", nobody, "The offsets returned to the client in this step.", asRecords, func(x *Player, _ int) string { return listed(x.outcome.offsets) }},
 	{"actions", nobody, "The model actions that this script step ran, in order.", asActions, func(x *Player, _ int) string { return listed(x.texts(x.outcome.taken)) }},
 	{"now", nobody, "The simulated time since the script started.", asWord, func(x *Player, _ int) string { return x.time.now.String() }},
