@@ -33,7 +33,7 @@ type Cycles struct {
 	// Restore and Image. catchesUp says that CatchUp is fair for every participant in every state.
 	Fit func(r Reading, catchesUp bool) []*Abstraction
 
-	fairness []Fairness // see CoverFairness
+	fairness [][]Condition // see CoverFairness
 }
 
 // CoverFairness declares that the cycles of a model hold for its current fairness assumptions, each of which
@@ -42,14 +42,25 @@ func CoverFairness[S comparable](m *model.Model[S]) {
 	sys := Of(m)
 	if c := sys.Cycles(); c != nil {
 		for _, f := range sys.Fairness {
-			c.fairness = append(c.fairness, Fairness{Name: f.Name, Conditions: slices.Clone(f.Conditions)})
+			conditions := slices.Clone(f.Conditions)
+			for i := range conditions {
+				conditions[i].Steps = slices.Clone(conditions[i].Steps)
+			}
+			c.fairness = append(c.fairness, conditions)
 		}
 	}
 }
 
 // Covers reports whether the declarations hold under a fairness assumption.
 func (c *Cycles) Covers(f *Fairness) bool {
-	return len(f.Conditions) == 0 || slices.ContainsFunc(c.fairness, func(declared Fairness) bool { return declared.Says(f) })
+	return len(f.Conditions) == 0 || slices.ContainsFunc(c.fairness, func(declared []Condition) bool {
+		return slices.EqualFunc(declared, f.Conditions, isSameCondition)
+	})
+}
+
+// isSameCondition compares two conditions, except for the code of their guards, which package readonly wraps.
+func isSameCondition(a, b Condition) bool {
+	return a.String() == b.String() && slices.Equal(a.Steps, b.Steps) && (a.When == nil) == (b.When == nil)
 }
 
 // Cycles returns the declarations of the model, or nil.

@@ -11,6 +11,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/core"
+	"mc/internal/core/readonly"
 	"mc/internal/test/testtier"
 	"mc/model"
 )
@@ -186,6 +187,23 @@ func TestEditedFairnessGetsTheOrdinarySearch(t *testing.T) {
 	all.Conditions = slices.Delete(all.Conditions, 0, 1)
 	if propertiesOf(m, explorer.Options{Check: []string{"hw-advances"}, Fairness: "all"}) != nil {
 		t.Error("an assumption that omits the fetches of one broker gets the reduction")
+	}
+}
+
+// Each edit keeps the text under which reports list the condition.
+func TestEditedConditionGetsTheOrdinarySearch(t *testing.T) {
+	for part, edit := range map[string]func(*core.Condition){
+		"guard": func(c *core.Condition) { c.When = nil },
+		"steps": func(c *core.Condition) { c.Steps[0] = "Fetch b2" },
+	} {
+		m, o := mustBuild(t, repairs+elr+pair).m, explorer.Options{Check: []string{"hw-advances"}, Fairness: "gone"}
+		if propertiesOf(m, o) == nil || propertiesOf(readonly.Watch(m), o) == nil {
+			t.Fatal("the model's own assumption gets no reduction")
+		}
+		gone, _ := m.FairnessNamed("gone")
+		if edit(&gone.Conditions[0]); propertiesOf(m, o) != nil {
+			t.Errorf("an assumption gets the reduction after an edit of the %s of a condition", part)
+		}
 	}
 }
 
