@@ -85,6 +85,19 @@ func TestWiderStallMeetsNoExpectation(t *testing.T) {
 	}
 }
 
+// Without fetches, an unclean election leaves the record on the old leader. Only a further fault removes that copy.
+func TestWiderPartKeepsTheExpectationOfItsGuarantee(t *testing.T) {
+	testtier.Long(t)
+	set := map[string]string{"generation": "hw-truncation", "replicas": "2", "min_insync_replicas": "1", "records": "1", "unclean_elections": "1"}
+	q := request(t, set, 20_000, "committed-on-leader", "committed-somewhere")
+	lost := specfile.Expectation{Verdict: model.Violated, AnyPart: true}
+	q.Spec.Expect = map[string]specfile.Expectation{"committed-on-leader": lost, "committed-somewhere": lost}
+	q.Job.Without, q.Widen = []string{"Fetch"}, check.Always
+	if r, code := run(t, q); code != verdict.OK || r.Outcome.Properties[1].Wider == nil {
+		t.Errorf("exit code %d, property %+v", code, r.Outcome.Properties[1])
+	}
+}
+
 // A script ignores the time limit, so the limit stops only its diagnosis.
 func TestStoppedDiagnosisIsNotCached(t *testing.T) {
 	testtier.Long(t)
