@@ -58,9 +58,9 @@ func (c *Cycles) Covers(f *Fairness) bool {
 	})
 }
 
-// isSameCondition compares two conditions, except for the code of their guards, which package readonly wraps.
 func isSameCondition(a, b Condition) bool {
-	return a.String() == b.String() && slices.Equal(a.Steps, b.Steps) && (a.When == nil) == (b.When == nil)
+	hasSameGuards := closureOf(a.When) == closureOf(b.When) && closureOf(a.At) == closureOf(b.At)
+	return hasSameGuards && a.Demand == b.Demand && slices.Equal(a.Steps, b.Steps)
 }
 
 // Cycles returns the declarations of the model, or nil.

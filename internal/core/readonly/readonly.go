@@ -47,10 +47,10 @@ func (w *watcher) property(name string, original core.Property) core.Property {
 	return p
 }
 
-// fairness watches the conditions of f, which may be nil.
+// fairness watches the conditions of f, which may be nil. A built-in assumption stays as it is, so that it keeps its reduction.
 func (w *watcher) fairness(f *core.Fairness) *core.Fairness {
-	if f == nil {
-		return nil
+	if cycles := w.sys.Cycles(); f == nil || cycles != nil && cycles.Covers(f) {
+		return f
 	}
 	watched := *f
 	watched.Conditions = w.conditions("fairness", f.Name, f.Conditions)

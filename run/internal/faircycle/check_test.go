@@ -195,6 +195,7 @@ func TestEditedConditionGetsTheOrdinarySearch(t *testing.T) {
 	for part, edit := range map[string]func(*core.Condition){
 		"guard": func(c *core.Condition) { c.When = nil },
 		"steps": func(c *core.Condition) { c.Steps[0] = "Fetch b2" },
+		"code":  func(c *core.Condition) { c.When = func(core.Ptr, model.Action, core.Ptr) bool { return false } },
 	} {
 		m, o := mustBuild(t, repairs+elr+pair).m, explorer.Options{Check: []string{"hw-advances"}, Fairness: "gone"}
 		if propertiesOf(m, o) == nil || propertiesOf(readonly.Watch(m), o) == nil {
