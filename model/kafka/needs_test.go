@@ -83,6 +83,8 @@ func TestConstantWithUnmetNeedHasNoEffect(t *testing.T) {
 		{"generation": "2.1", "replicas": "2", "records": "2", "kills": "1", "torn_writes": "on"},
 		{"generation": "4.3", "replicas": "2", "records": "2", "elections": "2", "out_of_range": "halt", "skip_divergence_check": "on"},
 		{"generation": "4.3", "replicas": "2", "records": "1", "lossy_crashes": "1", "dir_failures": "1", "load_error_stops_cleanly": "on"},
+		{"generation": "kip-497", "replicas": "2", "min_insync_replicas": "1", "records": "3", "retentions": "2", "reply_start": "after"},
+		{"generation": "kip-966", "replicas": "2", "records": "1", "fences": "3", "min_isr_changes": "1", "keep_last_known_leader": "on"},
 	}
 	random := rand.New(rand.NewPCG(131, 1))
 	for range testtier.Pick(4, 200) {
