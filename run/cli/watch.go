@@ -58,11 +58,15 @@ func withTermsHint(err error) error {
 
 // checkWindow validates --from and --until for a trace that ends with step last. An until of 0 is always valid.
 func checkWindow(from, until, last int) error {
+	steps := fmt.Sprintf("steps 1 to %d", last)
+	if last == 0 {
+		steps = "only its initial state"
+	}
 	switch {
 	case from < 0 || from > last:
-		return usage("--from %d: the trace has steps 1 to %d", from, last)
+		return usage("--from %d: the trace has %s", from, steps)
 	case until < 0 || until > last:
-		return usage("--until %d: the trace has steps 1 to %d", until, last)
+		return usage("--until %d: the trace has %s", until, steps)
 	case until > 0 && from > until:
 		return usage("--from %d is after --until %d; swap them", from, until)
 	}
