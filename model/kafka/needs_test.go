@@ -3,6 +3,7 @@ package kafka
 import (
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 
 	"mc/internal/core"
@@ -112,5 +113,37 @@ func TestConstantWithUnmetNeedHasNoEffect(t *testing.T) {
 				}
 			}
 		}
+	}
+}
+
+// In these configurations, a rule acts only after a long sequence of steps, which a random walk rarely takes.
+func TestRuleThatChangesASearchHasItsNeedsMet(t *testing.T) {
+	testtier.Long(t)
+	const small = "replicas=2 min_insync_replicas=1 "
+	for _, c := range []struct{ rule, first, second, settings string }{
+		{"hw_position_must_be_local", "off", "on", small + "generation=3.7 records=1 copies=1 retentions=1 elections=2 fences=0 lag_timeouts=0"},
+		{"out_of_range_empties_log", "off", "on", small + "generation=kip-903 records=2 copies=1 elections=2 fences=0 lag_timeouts=0 fence_fetch=off"},
+		{"lag_clock_of_isr_only", "off", "on", small + "generation=kip-497 records=2 max_leader_epoch=1"},
+		{"reassignment", "at-once", "process", "generation=kip-966 replicas=3 initial_replicas=2 records=1 fences=0"},
+	} {
+		t.Run(c.rule, func(t *testing.T) {
+			set := map[string]string{}
+			for setting := range strings.FieldsSeq(c.settings) {
+				name, text, _ := strings.Cut(setting, "=")
+				set[name] = text
+			}
+			const limit = 100_000
+			first := reach(build(t, with(set, c.rule, c.first)), limit)
+			second := reach(build(t, with(set, c.rule, c.second)), limit)
+			if slices.Equal(first, second) {
+				t.Fatalf("both values give the same %d states", len(first))
+			}
+			constants, _, _ := Template.Under(set)
+			resolved, _ := model.Resolve(constants, set)
+			rule := constants[slices.IndexFunc(constants, func(k model.Constant) bool { return k.Name == c.rule })]
+			if unmet := model.Unmet(constants, resolved, rule.Needs); unmet != nil {
+				t.Errorf("the rule changes the states, but it needs %q", unmet)
+			}
+		})
 	}
 }

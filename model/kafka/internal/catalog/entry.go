@@ -73,6 +73,7 @@ const (
 	withLeaderEpochs         = "truncation=epoch-offset|epoch-pair|on-fetch"
 	withStepwiseReassignment = "reassignment=process"
 	withRestarts             = "kills or lossy_crashes or clean_stops or half_appends or dir_failures or disk_replacements"
+	withRestartsOrHalts      = withRestarts + " or out_of_range=halt"
 	withDeletion             = "deletes or retentions"
 )
 

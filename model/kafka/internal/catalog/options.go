@@ -80,7 +80,7 @@ var Options = declare(model.OfScenario, []Entry{
 		Doc:     "A broker may restart before its session expires.",
 		Field:   onOff(func(p *config) *bool { return &p.RestartBeforeFence }),
 		Default: "off",
-		Needs:   []string{withRestarts + " or out_of_range=halt"},
+		Needs:   []string{withRestartsOrHalts},
 	},
 	{
 		Name: "stop_includes_expiration",
@@ -88,7 +88,7 @@ var Options = declare(model.OfScenario, []Entry{
 			"the broker from being replaced. The liveness check of a mode or a release turns this constant on.",
 		Field:   onOff(func(p *config) *bool { return &p.Bounds().StopIncludesExpiration }),
 		Default: "off",
-		Needs:   []string{withRestarts + " or out_of_range=halt"},
+		Needs:   []string{withRestartsOrHalts},
 	},
 	{
 		Name: "torn_writes",
