@@ -1,7 +1,9 @@
 package registry
 
 import (
-	"fmt"
+	"errors"
+	"slices"
+	"strings"
 
 	"mc/internal/core"
 	"mc/model"
@@ -27,11 +29,25 @@ func (e *entry) Starting(given []model.Given) Entry {
 		}
 		there, problems := e.started(m, v, given)
 		for _, p := range problems {
-			return nil, fmt.Errorf("init: %s", p.Message)
+			return nil, errors.New("init: " + strings.TrimPrefix(p.Message, "init: "))
 		}
 		return there, nil
 	}
+	t.Constants = func(set map[string]string) ([]model.Constant, error) {
+		constants, err := e.template.Constants(set)
+		return withoutNeeds(constants), err
+	}
 	return &entry{template: t, language: e.language, files: e.files, origin: e, given: given}
+}
+
+// withoutNeeds returns a copy of constants in which every constant may have an effect. Needs hold only
+// from the model's own initial state: another one can contain a fault that the bounds do not allow.
+func withoutNeeds(constants []model.Constant) []model.Constant {
+	constants = slices.Clone(constants)
+	for i := range constants {
+		constants[i].Needs = nil
+	}
+	return constants
 }
 
 // Given is the state in which runs start; nil if that is the model's own.
