@@ -118,7 +118,7 @@ func (e *Engine) activeConstants(f *traces.File) map[string]string {
 	if !ok {
 		return f.Constants
 	}
-	constants, _ := entry.Constants(f.Constants) // building the place reports the error
+	constants, _ := entry.Starting(f.Init).Constants(f.Constants) // building the place reports the error
 	values, err := model.Resolve(constants, f.Constants)
 	if err != nil || model.Idle(constants, values, f.Constants) == nil {
 		return f.Constants
