@@ -1,3 +1,0 @@
-// Package verdict holds what a run found against what was expected of it, and
-// turns the difference into an exit code.
-package verdict
