@@ -72,7 +72,8 @@ func applyTo(b *bag, choose func([]int) int, fault func(Step) error) func(Step) 
 
 // outcomeOf returns the report of a failure, or the error of an incomplete test.
 func outcomeOf(t *testing.T, sys *core.System, impl implementation, given ...Option) string {
-	d, failed, err := searchByName(t, sys, impl, optionsOf(given))
+	d := newDriver(t, optionsOf(given))
+	failed, err := d.search(sys, impl)
 	if failed != nil {
 		return d.describe(failed)
 	} else if err != nil {

@@ -1,50 +1,8 @@
 package mctest
 
 import (
-	"strings"
 	"testing"
 )
-
-// A driver for release caf6cdcf may end the test when it receives a name that the release never sent.
-func TestReleasedDriverReceivesOnlyOuterNames(t *testing.T) {
-	for name, next := range map[string]string{
-		"one inner action": `Next == (Up \/ Down \/ Reset) /\ Keep`,
-		"invisible group":  `Mark == h' = 1  Clear == h' = 0  Tick == Up /\ h' = 0 /\ n < 3  Next == Tick \/ ((Mark \/ Clear) /\ UNCHANGED n)`,
-	} {
-		t.Run(name, func(t *testing.T) {
-			sys := systemOf(t, counterModule+next, "")
-			var c counter
-			impl := implementationOf(func(step Step) error {
-				switch {
-				case step.Action == "init":
-					c.N = 0
-				case step.Action == "Next" && name == "invisible group":
-				case step.Action == "Next" || step.Action == "Tick":
-					c.N = (c.N + 1) % 4
-				default:
-					t.Fatalf("unknown action %s", step.Action)
-				}
-				return nil
-			}, func() counter { return c })
-			for _, mode := range []Option{Short(100), Walks(5, 10, 1)} {
-				d, failed, err := searchByName(t, sys, impl, optionsOf([]Option{mode}))
-				if failed != nil || err != nil {
-					t.Fatal(failed, err)
-				}
-				if note := d.grouped(); !strings.Contains(note, "Next stands for") {
-					t.Errorf("the log does not name the group: %q", note)
-				}
-			}
-		})
-	}
-}
-
-func TestReleasedDriverMayIgnoreTheName(t *testing.T) {
-	sys := systemOf(t, counterModule+`Next == (Up \/ Down) /\ Keep`, "")
-	alwaysUp := func(c *counter, _ Step) { c.N = (c.N + 1) % 4 }
-	wantOutcome(t, sys, "passed", alwaysUp)
-	wantOutcome(t, sys, "the model disables Down", alwaysUp, Refusals())
-}
 
 func TestWalksRefuseArgumentsThatTheImplementationChose(t *testing.T) {
 	sys := systemOf(t, `VARIABLES id, n

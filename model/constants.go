@@ -30,7 +30,7 @@ type Constant struct {
 	Alias string
 
 	// Formerly are names that it had before. They are still understood where
-	// values are given. JSON results repeat the value under the first of them.
+	// values are given.
 	Formerly []string
 
 	// SplitFrom names a former switch that was split into this one and others.
@@ -210,14 +210,6 @@ func SplitInto(constants []Constant, former string) (names []string) {
 		}
 	}
 	return names
-}
-
-// FormerName returns the name that earlier releases used for c, or "".
-func (c Constant) FormerName() string {
-	if len(c.Formerly) > 0 {
-		return c.Formerly[0]
-	}
-	return c.SplitFrom
 }
 
 // Fixed makes a template's Constants of a list whose defaults depend on

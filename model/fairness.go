@@ -291,9 +291,6 @@ func (o *Obligations[S]) Len() int { return len(o.table.list) }
 // Text is condition i as reports have it.
 func (o *Obligations[S]) Text(i int) string { return o.table.list[i].text }
 
-// Of are the conditions that make a demand.
-func (o *Obligations[S]) Of(d Demand) uint64 { return o.table.masks[d] }
-
 // Expand is the model's, and has rules whose budget is 0 tell as well what that
 // stops, if a condition is about them.
 func (o *Obligations[S]) Expand(s *S, out *Gatherer[S]) {

@@ -12,9 +12,6 @@ func CheckPlain[S comparable]() error {
 	return plain(t, t.Name())
 }
 
-// CheckPlain is that of the model's states.
-func (m *Model[S]) CheckPlain() error { return plain(m.Layout(), m.Layout().Name()) }
-
 func plain(t reflect.Type, path string) error {
 	switch t.Kind() {
 	case reflect.Bool, reflect.Int8, reflect.Int16, reflect.Int32, reflect.Int64,

@@ -48,7 +48,6 @@ type Variant struct {
 	Name string // "kip-101"
 	Doc  string // what is new in it
 	Ref  string // where that comes from
-	Kip  string // the former name of Ref, filled only by the Kafka model
 
 	Of  string            // the variant that it varies; empty in the first family
 	Set map[string]string // what differs from Of; without it, the values that make the variant

@@ -9,8 +9,7 @@
 // show and explore, with the same flags, output formats and exit codes. The directory
 // examples/lock contains a complete program.
 //
-// The packages below run implement these commands. They keep working for programs that
-// import them, but DEVELOPING.md does not list them as supported. To check a model without
+// The packages below run implement these commands. They are not supported. To check a model without
 // a command line, use package explorer or mctest.
 //
 // # Lessons, risks, logs and symptoms

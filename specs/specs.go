@@ -14,8 +14,8 @@ import (
 	"mc/internal/base/builtin"
 )
 
-// Files holds the specs and data files. A renamed spec can also be opened by its former path.
-var Files fs.FS = withFormerPaths{files}
+// Files holds the specs and data files.
+var Files fs.FS = files
 
 // Importing this package is how a program that has no suite, such as a test, asks for the built-in modules and traces.
 func init() { builtin.Shipped = Files }

@@ -32,16 +32,3 @@ func (m Moment) Words() string {
 	}
 	return fmt.Sprintf("%s committed when %s's high watermark advances", records, m.Lane)
 }
-
-// Wrong returns the step to look at first: the first truncation of a committed
-// record, else the step at which c diverges, else the last step. c may be nil.
-func Wrong(f *File, c *Comparison) int {
-	f, _ = f.Diagram() // Without a diagram, no record is known to be lost.
-	if cuts := f.Analysis().Cuts; len(cuts) > 0 {
-		return cuts[0].Cut
-	}
-	if c != nil && c.Parting > 0 {
-		return c.Parting
-	}
-	return len(f.Steps)
-}

@@ -19,8 +19,6 @@ jobs:
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v5
-        with:
-          fetch-depth: 0 # The API comparison reads the released commits.
           persist-credentials: false
       - uses: actions/setup-go@v6
         with:

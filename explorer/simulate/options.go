@@ -78,7 +78,7 @@ func refused(m *core.System, o *Options) error {
 	}
 	for _, name := range slices.Sorted(maps.Keys(o.Weights)) {
 		switch w := o.Weights[name]; {
-		case m.Rule(name) < 0 && m.ActionsNamed(name) == nil:
+		case m.Rule(name) < 0:
 			return fmt.Errorf("simulate: %s has no action %q%s", m.Name, name, model.DidYouMean(name, ruleNames(m)))
 		case w < 0 || w > MaxWeight:
 			return fmt.Errorf("simulate: weights must be 0 to %d, but %s has weight %d", MaxWeight, name, w)

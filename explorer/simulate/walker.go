@@ -127,8 +127,6 @@ func newWalker(m *core.System, o *Options, starts *starts, decisions []*expand.D
 		w.weights[i] = 1
 		if given, named := o.Weights[r.Name]; named {
 			w.weights[i] = uint64(given)
-		} else if given, named := o.Weights[m.FormerName(r.Name)]; named {
-			w.weights[i] = uint64(given)
 		}
 		if r.Absent {
 			w.weights[i] = 0

@@ -1,7 +1,7 @@
 package core
 
 // Until release a67898eb, every step of Old in Next == (Old /\ UNCHANGED v) \/ New was named Next.
-// This file keeps that name working in stored traces, saved runs, options and test drivers.
+// This file keeps that name working in stored traces and saved runs.
 
 import (
 	"cmp"

@@ -19,27 +19,13 @@ func (m *Model) Outer(a model.Action) model.Action {
 	return m.source.Calls[a].Outer
 }
 
-// named returns the action whose name and arguments a driver receives.
-func (m *Model) named(a model.Action) model.Action {
-	if m.OuterNames {
-		return m.Outer(a)
-	}
-	return a
-}
-
-// InnerName is ActionName without regard to OuterNames.
-func (m *Model) InnerName(a model.Action) string {
+// ActionName returns the name of an action, without its arguments.
+func (m *Model) ActionName(a model.Action) string {
 	if m.source == nil {
 		return m.Rules[a.Rule].Name
 	}
 	return m.source.Calls[a].Name
 }
-
-// ActionName returns the name of an action, without its arguments.
-func (m *Model) ActionName(a model.Action) string { return m.InnerName(m.named(a)) }
-
-// Text returns the name of an action with the values of its arguments.
-func (m *Model) Text(a model.Action) string { return m.System.Text(m.named(a)) }
 
 // Signature returns the same text for two actions only if a driver cannot tell them apart.
 func (m *Model) Signature(a model.Action) string {
@@ -61,22 +47,11 @@ func (m *Model) InnerNames(rule int) []string {
 	return m.source.Names[rule]
 }
 
-// Groups returns a clause that lists the inner actions of the rules, or "" if there are none.
-func (m *Model) Groups() string {
-	var groups []string
-	for i, rule := range m.Rules {
-		if inner := m.InnerNames(i); inner != nil {
-			groups = append(groups, rule.Name+" stands for "+strings.Join(inner, ", "))
-		}
-	}
-	return strings.Join(groups, "; ")
-}
-
 // ActionNames returns the distinct names of the actions.
 func (m *Model) ActionNames() (names []string) {
 	for i, rule := range m.Rules {
 		own := m.InnerNames(i)
-		if own == nil || m.OuterNames {
+		if own == nil {
 			own = []string{rule.Name}
 		}
 		for _, name := range own {

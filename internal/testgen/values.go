@@ -20,7 +20,7 @@ import (
 // its parameter has a Show function, and otherwise an integer.
 func (m *Model) Arguments(a model.Action) (arguments []model.Field) {
 	if m.Source != nil {
-		return m.Source.Arguments(m.named(a))
+		return m.Source.Arguments(a)
 	}
 	for i, p := range m.Rules[a.Rule].Params {
 		value := p.Text(a.Args[i])

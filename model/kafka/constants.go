@@ -51,22 +51,11 @@ var Columns = func() []Column {
 	return columns
 }()
 
-// Switches selects among the designs and bugs in Kafka's history.
-type Switches = protocol.Switches
-
-// Truncation is a value of the constant truncation.
-type Truncation = protocol.Truncation
-
 // The values of Truncation.
 const (
 	HighWatermark = protocol.TruncateToHighWatermark
-	EpochOffset   = protocol.TruncateToEpochEnd
-	EpochPair     = protocol.TruncateToCommonEpoch
 	OnFetch       = protocol.TruncateOnFetch
 )
-
-// IsrUpdate is a value of the constant isr_update.
-type IsrUpdate = protocol.IsrUpdate
 
 // The values of IsrUpdate.
 const (
@@ -74,110 +63,50 @@ const (
 	AlterPartition = protocol.ViaAlterPartition
 )
 
-// Recovery is a value of the constant recovery.
-type Recovery = protocol.Recovery
-
 // The values of Recovery.
 const (
-	RecoverNone       = protocol.RecoverNone
-	RecoverLastLeader = protocol.RecoverLastLeader
-	RecoverBalanced   = protocol.RecoverBalanced
-	RecoverAggressive = protocol.RecoverAggressive
+	RecoverNone = protocol.RecoverNone
 )
-
-// ReplyHW is a value of the constant fetch_response_hw.
-type ReplyHW = protocol.ResponseHW
 
 // The values of ReplyHW.
 const (
-	ReplyAfter  = protocol.HWAfterFetch
-	ReplyBefore = protocol.HWBeforeFetch
 	ReplyEither = protocol.HWEither
 )
 
-// ReplyStart is a value of the constant fetch_response_log_start.
-type ReplyStart = protocol.ResponseLogStart
-
-// The values of ReplyStart.
-const (
-	StartWithRecords = protocol.LogStartWithRecords
-	StartAfter       = protocol.LogStartAfterRecords
-)
-
-// CommitBy is a value of the constant commit_by.
-type CommitBy = protocol.CommitBy
-
 // The values of CommitBy.
 const (
-	AnyLeader  = protocol.CommitByAnyLeader
-	TrueLeader = protocol.CommitByCurrentLeader
+	AnyLeader = protocol.CommitByAnyLeader
 )
-
-// RangeAnswer is a value of the constant out_of_range.
-type RangeAnswer = protocol.OutOfRangePolicy
 
 // The values of RangeAnswer.
 const (
-	RangeTruncate = protocol.OutOfRangeTruncates
-	RangeRetry    = protocol.OutOfRangeRetries
-	RangeHalt     = protocol.OutOfRangeHalts
+	RangeRetry = protocol.OutOfRangeRetries
 )
-
-// AfterError is a value of the constant alter_partition_on_error.
-type AfterError = protocol.RetriableErrorPolicy
 
 // The values of AfterError.
 const (
 	ErrorRetries = protocol.ErrorRetries
-	ErrorDrops   = protocol.ErrorDrops
-	ErrorSticks  = protocol.ErrorSticks
 )
-
-// Mover is a value of the constant reassigned_by.
-type Mover = protocol.ControllerKind
 
 // The values of Mover.
 const (
-	ByZooKeeper = protocol.ZooKeeperController
-	ByKRaft     = protocol.KRaftController
+	ByKRaft = protocol.KRaftController
 )
-
-// EpochRises is a value of the constant reassignment_raises_epoch.
-type EpochRises = protocol.ReassignmentEpochBump
-
-// The values of EpochRises.
-const (
-	EpochRisesAlways       = protocol.BumpOnEveryChange
-	EpochRisesWithRemovals = protocol.BumpOnRemoval
-	EpochRisesNever        = protocol.BumpNever
-)
-
-// StrangerFetch is a value of the constant unassigned_fetch.
-type StrangerFetch = protocol.UnassignedFetch
 
 // The values of StrangerFetch.
 const (
 	StrangersFail     = protocol.UnassignedFetchFailsRequest
 	StrangersAnswered = protocol.UnassignedFetchServed
-	StrangersRefused  = protocol.UnassignedFetchRejected
 )
-
-// TrackAcks is a value of the constant track_acks.
-type TrackAcks = protocol.AckTracking
 
 // The values of TrackAcks.
 const (
 	AcksOff      = protocol.AcksOff
-	AcksWithHW   = protocol.AcksWithHW
 	AcksSeparate = protocol.AcksSeparate
 )
-
-// Numbers is a value of the constant counter_normalization.
-type Numbers = protocol.Normalization
 
 // The values of Numbers.
 const (
 	NumbersKept = protocol.KeepNumbers
-	Renumbered  = protocol.RenumberEpochs
 	Sliding     = protocol.SlideLogs
 )

@@ -18,7 +18,7 @@
 //	kafka.go         Template, and the model that it builds
 //	actions.go       each action's name, function and description (with actionparams.go)
 //	validate.go      the unsupported combinations of constants
-//	state.go         the public names of the state's types (with deprecated.go)
+//	state.go         the public names of the state's types
 //	constants.go     the public names of versions and switches
 //	protocol.go      the conditions that properties can evaluate
 //	glossary.go      the terms that mc explain defines

@@ -149,7 +149,7 @@ var glossary = []model.Term{
 		Picture:  picture("leader-epochs", "When the controller fenced the old leader b1, it elected b2 from the ISR. The new leader b2 has the committed record \"a\".", "leader", "leader epoch", "ISR", "committed"),
 	},
 	{Names: []string{"unclean leader election", "unclean election"},
-		See:      []string{"unclean_elections", "R33", "R40"},
+		See:      []string{"unclean_elections", "jepsen-2013-broken", "unclean-election-by-default-broken"},
 		Sentence: "An unclean leader election restores availability by choosing a leader that may lack committed records.",
 		Picture:  picture("an-unclean-election", "The new leader b3 was outside the ISR and has only record \"a\". When b1 and b2 become followers of b3, they will delete the committed record \"b\".", "committed", "leader", "ISR"),
 	},

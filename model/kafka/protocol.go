@@ -112,11 +112,6 @@ func (p *Protocol) Sequence(log *Log, v Value) Sequence { return p.impl().CheckS
 // LastStable returns broker b's last stable offset.
 func (p *Protocol) LastStable(s *State, b int) Offset { return p.impl().LastStableOffset(s, b) }
 
-// PreferredReplica returns the follower in the consumer's rack, and whether leader l redirects to it.
-func (p *Protocol) PreferredReplica(s *State, l int) (f int, sent bool) {
-	return p.impl().PreferredReadReplica(s, l)
-}
-
 // UncleanAllowed reports whether unclean.leader.election.enable is in effect.
 func (p *Protocol) UncleanAllowed() bool { return p.impl().UncleanElectionEnabled() }
 

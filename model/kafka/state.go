@@ -145,8 +145,6 @@ const (
 
 // The values of Sequence.
 const (
-	InSequence = protocol.InSequence
-	Duplicate  = protocol.Duplicate
 	OutOfOrder = protocol.OutOfOrder
 )
 

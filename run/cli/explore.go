@@ -154,7 +154,7 @@ func (c *exploreCommand) openSpec(loader *load.Loader, e *explore.Engine) error 
 	}
 	t := selection.Targets[0]
 	e.Opening = &explore.Opening{Place: explore.Place{Spec: t.Spec.Name}}
-	isUserFile := t.Origin == load.FromEarlierBuiltin || t.Origin == load.FromFile
+	isUserFile := t.Origin == load.FromFile
 	dependsOnFlags := t.Overrides.ChangesCheck() || t.IsQuestion()
 	switch {
 	case t.IsQuestion() && t.Scenario.Mode != nil:

@@ -3,7 +3,6 @@
 //
 //	owner, err := cure.Owner(models, trace)
 //	comparison, err := cure.Rules{As: "kip-101"}.Compare(models, trace)
-//	trace.Closed, err = cure.ClosedBy(models, owner, trace)
 //
 // This package forwards to the diagnosis that mc's commands use, which
 // docs/reference/checking.md describes.

@@ -72,7 +72,7 @@ func (t *Table) Differences(recorded *Recorded) (differ []Difference, missing []
 	for _, r := range t.Rows {
 		for j, c := range r.Cells {
 			name := t.Columns[j].Name
-			old, ok := recorded.Cell(r.currentName(), r.Property, name)
+			old, ok := recorded.Cell(r.Spec, r.Property, name)
 			switch {
 			case !ok:
 				missing = append(missing, fmt.Sprintf("%s (%s) under %s", r.Spec, r.Property, name))

@@ -56,10 +56,6 @@ func NamedRows(s *suite.Suite, names []string) (rows []Row, leftOut specfile.Pro
 				leftOut = append(leftOut, spec.Complain("model", "a TLA+ specification has no protocol versions to compare; check it with mc check"))
 				continue
 			}
-			var former string
-			if current := s.Specs.Current(spec.Name); current != spec.Name {
-				former, spec.Name = spec.Name, current
-			}
 			these, err := rowsOf(s, spec)
 			if err == nil && len(rows) > 0 && these[0].Entry.Variants() != rows[0].Entry.Variants() {
 				err = &unaskable{spec.Complain("model", "the models %s and %s have different protocol versions; run a separate matrix for each", spec.Model, rows[0].Spec.Model)}
@@ -73,7 +69,6 @@ func NamedRows(s *suite.Suite, names []string) (rows []Row, leftOut specfile.Pro
 			}
 			file, _ := s.Specs.Path(spec.Name)
 			for _, row := range these {
-				row.former = former
 				rows = append(rows, row.asCurated(choices, spec.File() == s.Specs.Shown(file)))
 			}
 		}

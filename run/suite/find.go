@@ -9,17 +9,13 @@ import (
 	"mc/internal/base/builtin"
 	"mc/internal/base/sourcefs"
 	"mc/model"
-	"mc/run/internal/modes"
 	"mc/run/specfile"
 )
 
 // Find reads what a name stands for: a file, a directory with all specs below
-// it, a spec that comes with the program, or all of those that are about a case
-// (R05), a ticket (KAFKA-7128) or a proposal (KIP-101). Of a directory in which
+// it, a spec that comes with the program, or all of those that are about
+// a ticket (KAFKA-7128) or a proposal (KIP-101). Of a directory in which
 // some specs are wrong it gives the others beside the error.
-//
-// A spec that is found by a former name or path has that name, so that all output uses
-// it. [Specs.Current] returns the name under which tables and catalogs list the spec.
 func (s *Suite) Find(name string) ([]*specfile.Spec, error) {
 	info, err := sourcefs.Stat(name)
 	switch {
@@ -35,7 +31,7 @@ func (s *Suite) Find(name string) ([]*specfile.Spec, error) {
 		return one(specfile.Read(name))
 	}
 	if file, ok := s.Path(name); ok {
-		return one(s.parseAs(name, file))
+		return one(s.Specs.Parse(file))
 	}
 	if found, err := s.about(name); err != nil || len(found) > 0 {
 		return found, err
@@ -45,13 +41,6 @@ func (s *Suite) Find(name string) ([]*specfile.Spec, error) {
 	}
 	if spec, ok := s.Specs.module(name); ok {
 		return one(spec, nil)
-	}
-	if file, ok := s.currentFile(name); ok {
-		spec, err := specfile.Read(file)
-		if err == nil {
-			spec.Name = trimExtension(sourcefs.Base(name))
-		}
-		return one(spec, err)
 	}
 	if strings.ContainsAny(name, "/\\.") {
 		return nil, specfile.Unreadable(name, err)
@@ -71,40 +60,6 @@ func (s *Suite) Path(name string) (string, bool) {
 	return file, ok
 }
 
-// parseAs reads the embedded file that Path returned for name. If name is a former
-// name of the spec, the spec gets that name.
-func (s *Suite) parseAs(name, file string) (*specfile.Spec, error) {
-	spec, err := s.Specs.Parse(file)
-	if err == nil && slices.Contains(spec.Formerly, name) {
-		spec.Name = name
-	}
-	return spec, err
-}
-
-// currentFile returns the spec file that has taken the place of a missing file in the same directory.
-// That is its successor in a folder of mc init --module, or a renamed spec in a checkout or a release archive.
-func (s *Suite) currentFile(former string) (string, bool) {
-	if file := modes.Successor(s.Specs.Files, former, ".tla"); file != "" {
-		if s.Warn != nil {
-			s.Warn(fmt.Sprintf("%s does not exist, so mc uses its successor %s, which has other bounds", former, file))
-		}
-		return file, true
-	}
-	name, isSpec := strings.CutSuffix(sourcefs.Base(former), ".yaml")
-	if !isSpec {
-		return "", false
-	}
-	current := s.Specs.Current(name)
-	file := sourcefs.Resolve(sourcefs.Dir(former), current+".yaml")
-	if !isFile(file) {
-		return "", false
-	}
-	if s.Renamed != nil {
-		s.Renamed(name, current)
-	}
-	return file, true
-}
-
 func one(spec *specfile.Spec, err error) ([]*specfile.Spec, error) {
 	if err != nil {
 		return nil, err
@@ -112,43 +67,24 @@ func one(spec *specfile.Spec, err error) ([]*specfile.Spec, error) {
 	return []*specfile.Spec{spec}, nil
 }
 
-// A topic is either a lookup code, which begins the current or former names of its
-// specs, or a ticket or proposal, which specs list in their refs.
-var (
-	caseNumber = regexp.MustCompile(`^(?i)([a-z])0*(\d+)$`)
-	reference  = regexp.MustCompile(`^(?i)([a-z]+-)?\d{2,5}$`)
-)
+// reference matches a ticket or proposal, which specs list in their refs.
+var reference = regexp.MustCompile(`^(?i)([a-z]+-)?\d{2,5}$`)
 
 // about reads the embedded specs that a topic stands for.
 func (s *Suite) about(topic string) (found []*specfile.Spec, err error) {
-	prefix := CasePrefix(topic)
-	if prefix == "" && !reference.MatchString(topic) {
+	if !reference.MatchString(topic) {
 		return nil, nil
 	}
 	for _, file := range s.Specs.Paths() {
-		if prefix != "" && s.speaking(file, prefix) == nil {
-			continue
-		}
 		spec, err := s.Specs.Parse(file)
 		if err != nil {
 			return nil, err
 		}
-		coded := prefix != "" && slices.ContainsFunc(append([]string{spec.Name}, spec.Formerly...), func(name string) bool { return strings.HasPrefix(name, prefix) })
-		if coded || prefix == "" && slices.ContainsFunc(spec.Refs, func(ref string) bool { return isAbout(ref, topic) }) {
+		if slices.ContainsFunc(spec.Refs, func(ref string) bool { return isAbout(ref, topic) }) {
 			found = append(found, spec)
 		}
 	}
 	return found, nil
-}
-
-// CasePrefix returns the prefix of the current or former spec names that a lookup code
-// selects, such as "r05-" for R5. It returns "" if the topic is not a lookup code.
-func CasePrefix(topic string) string {
-	m := caseNumber.FindStringSubmatch(topic)
-	if m == nil {
-		return ""
-	}
-	return fmt.Sprintf("%s%02s-", strings.ToLower(m[1]), m[2])
 }
 
 // isAbout reports whether a reference is the topic, with or without the name of
@@ -171,5 +107,5 @@ func (s *Suite) Embedded(name string) (*specfile.Spec, error) {
 	if !ok {
 		return nil, fmt.Errorf("there is no built-in spec %q%s", name, model.Nearest(name, s.Specs.Names()))
 	}
-	return s.parseAs(name, file)
+	return s.Specs.Parse(file)
 }

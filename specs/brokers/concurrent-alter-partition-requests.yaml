@@ -1,5 +1,4 @@
 name: concurrent-alter-partition-requests
-formerly: [two-requests-at-once]
 title: "KIP-497: when the old and new leaders both send AlterPartition, the controller rejects the old leader's request"
 about: >-
   Each broker can have one AlterPartition request in flight. Leader b1 requests an ISR shrink, and then its

@@ -1,5 +1,4 @@
 name: diverging-fetch-ignored-late-metadata
-formerly: [v08-diverging-fetch-ignored-with-equal-epoch-news]
 title: Data loss when the high watermark does not wait for a new ISR member (the KAFKA-13141 fix does not help)
 about: >-
   This spec repeats diverging-fetch-ignored and also models a bug of real brokers that the other spec leaves out.

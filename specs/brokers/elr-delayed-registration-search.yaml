@@ -1,5 +1,4 @@
 name: elr-delayed-registration-search
-formerly: [restart-in-steps-by-search]
 title: "KIP-966: a broker that lost its log is briefly listed as an eligible leader replica, but is never elected"
 about: >-
   A broker loses its log and restarts before its old session expires. When the session expires, the broker leaves the

@@ -1,5 +1,4 @@
 name: elr-immediate-registration-search
-formerly: [restart-at-once-by-search]
 title: "KIP-966: eligible leader replicas have every committed record if brokers register as soon as they restart"
 about: >-
   This spec repeats elr-delayed-registration-search with one change: a broker starts and registers with the controller in a

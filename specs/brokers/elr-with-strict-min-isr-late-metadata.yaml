@@ -1,5 +1,4 @@
 name: elr-with-strict-min-isr-late-metadata
-formerly: [v16-elr-with-strict-min-isr-with-equal-epoch-news]
 title: Data loss when the high watermark does not wait for a new ISR member, even with eligible leader replicas
 about: >-
   This spec repeats elr-with-strict-min-isr and also models a bug of real brokers that the other spec leaves out.

@@ -1,5 +1,4 @@
 name: empty-replica-joins-isr-late-metadata
-formerly: [v11-lost-disk-joins-with-equal-epoch-news]
 title: Data loss when the high watermark does not wait for a new ISR member (not the bug that KIP-903 fixed)
 about: >-
   This spec repeats empty-replica-joins-isr and also models a bug of real brokers that the other spec leaves out. The

@@ -1,5 +1,4 @@
 name: empty-replica-rejected-late-metadata
-formerly: [v11-lost-disk-refused-with-equal-epoch-news]
 title: Data loss when the high watermark does not wait for a new ISR member (the KIP-903 fix does not help)
 about: >-
   This spec repeats empty-replica-rejected and also models a bug of real brokers that the other spec leaves out. The

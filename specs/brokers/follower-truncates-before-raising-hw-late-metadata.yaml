@@ -1,5 +1,4 @@
 name: follower-truncates-before-raising-hw-late-metadata
-formerly: [v09-diverging-answer-hides-with-equal-epoch-news]
 title: Consumers can read uncommitted records when the high watermark does not wait for a new ISR member
 about: >-
   This spec repeats follower-truncates-before-raising-hw and also models a bug of real brokers that the other spec leaves out.

@@ -1,5 +1,4 @@
 name: hw-ignores-follower-that-has-not-fetched
-formerly: [stranger-does-not-hold-the-high-watermark-back]
 title: "KIP-903: the high watermark does not wait for a follower that is outside the ISR and has not fetched yet"
 about: >-
   A follower may join the ISR only if its last fetch carried its current broker epoch. A follower that has not

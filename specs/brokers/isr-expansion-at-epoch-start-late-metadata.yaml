@@ -1,5 +1,4 @@
 name: isr-expansion-at-epoch-start-late-metadata
-formerly: [v18-expand-at-epoch-start-with-equal-epoch-news]
 title: Data loss when the high watermark does not wait for a new ISR member (the KAFKA-7128 fix does not help)
 about: >-
   This spec repeats isr-expansion-at-epoch-start and also models a bug of real brokers that the other spec leaves out.

@@ -1,5 +1,4 @@
 name: isr-expansion-below-epoch-start-late-metadata
-formerly: [v18-expand-below-epoch-start-with-equal-epoch-news]
 title: Data loss when the high watermark does not wait for a new ISR member (a separate bug from KAFKA-7128)
 about: >-
   This spec repeats isr-expansion-below-epoch-start and also models a bug of real brokers that the other spec leaves out.

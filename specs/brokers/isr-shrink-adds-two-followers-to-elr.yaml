@@ -1,5 +1,4 @@
 name: isr-shrink-adds-two-followers-to-elr
-formerly: [two-laggards-in-one-shrink]
 title: "KIP-966: two followers that leave the ISR in the same ISR shrink both become eligible leader replicas"
 about: >-
   The leader removes all lagging followers in one AlterPartition request, so both become eligible leader

@@ -1,5 +1,4 @@
 name: isr-shrink-confirmed-late-metadata
-formerly: [v07-shrink-confirmed-with-equal-epoch-news]
 title: Data loss when the high watermark does not wait for a new ISR member (2 replicas, no broker restarts)
 about: >-
   This spec repeats isr-shrink-confirmed and also models a bug of real brokers that the other spec leaves out. The

@@ -1,5 +1,4 @@
 name: jepsen-2022-control-late-metadata
-formerly: [r35-jepsen-2022-control-with-equal-epoch-news]
 title: Consumers read different records at one offset when the high watermark does not wait for a new ISR member
 about: >-
   This spec repeats jepsen-2022-control and also models a bug of real brokers that the other spec leaves out. The

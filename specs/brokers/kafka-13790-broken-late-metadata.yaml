@@ -1,5 +1,4 @@
 name: kafka-13790-broken-late-metadata
-formerly: [r23-kafka-13790-broken-with-equal-epoch-news]
 title: Data loss when the high watermark does not wait for a new ISR member (a separate bug from KAFKA-13790)
 about: >-
   This spec runs the same scenario as kafka-13790-broken and also models a bug of real brokers that the other spec

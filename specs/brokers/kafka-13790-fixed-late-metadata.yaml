@@ -1,5 +1,4 @@
 name: kafka-13790-fixed-late-metadata
-formerly: [r23-kafka-13790-fixed-with-equal-epoch-news]
 title: Data loss when the high watermark does not wait for a new ISR member (the KAFKA-13790 fix does not help)
 about: >-
   This spec repeats kafka-13790-fixed and also models a bug of real brokers that the other spec leaves out. The

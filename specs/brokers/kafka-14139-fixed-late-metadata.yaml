@@ -1,5 +1,4 @@
 name: kafka-14139-fixed-late-metadata
-formerly: [r19-kafka-14139-fixed-with-equal-epoch-news]
 title: Data loss when the high watermark does not wait for a new ISR member (the KAFKA-14139 fix does not help)
 about: >-
   This spec repeats kafka-14139-fixed and also models a bug of real brokers that the other spec leaves out. The

@@ -1,5 +1,4 @@
 name: kafka-14154-fixed-late-metadata
-formerly: [r22-kafka-14154-fixed-with-equal-epoch-news]
 title: Data loss when the high watermark does not wait for a new ISR member (the KAFKA-14154 fix does not help)
 about: >-
   This spec repeats kafka-14154-fixed and also models a bug of real brokers that the other spec leaves out. The

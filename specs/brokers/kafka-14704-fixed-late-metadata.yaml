@@ -1,5 +1,4 @@
 name: kafka-14704-fixed-late-metadata
-formerly: [r15-kafka-14704-fixed-with-equal-epoch-news]
 title: Consumers read uncommitted records when the high watermark does not wait for a new ISR member (separate from KAFKA-14704)
 about: >-
   This spec repeats kafka-14704-fixed and also models a bug of real brokers that the other spec leaves out. The

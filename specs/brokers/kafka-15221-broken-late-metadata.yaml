@@ -1,5 +1,4 @@
 name: kafka-15221-broken-late-metadata
-formerly: [r20-kafka-15221-broken-with-equal-epoch-news]
 title: Data loss when the high watermark does not wait for a new ISR member (a separate bug from KAFKA-15221)
 about: >-
   This spec runs the same scenario as kafka-15221-broken and also models a bug of real brokers that the other spec

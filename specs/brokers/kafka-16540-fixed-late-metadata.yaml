@@ -1,5 +1,4 @@
 name: kafka-16540-fixed-late-metadata
-formerly: [r32-kafka-16540-fixed-with-equal-epoch-news]
 title: Data loss when the high watermark does not wait for a new ISR member (the KAFKA-16540 fix does not help)
 about: >-
   This spec repeats kafka-16540-fixed and also models a bug of real brokers that the other spec leaves out. The

@@ -1,5 +1,4 @@
 name: kafka-18991-broken
-formerly: [stale-answer-cuts-what-is-committed]
 title: "KAFKA-18991: data loss when a stale Fetch response truncates a committed record (scripted example)"
 about: >-
   Follower b1 fetches from b2 at offset 1, and the response tells b1 to truncate to offset 0. The response is delayed.

@@ -1,5 +1,4 @@
 name: kafka-18991-fixed
-formerly: [stale-answer-is-dropped]
 title: "KAFKA-18991: the record survives when the follower discards a stale Fetch response (scripted example)"
 about: >-
   Since 3.9.1, 4.0.1 and 4.1, a follower discards a Fetch response if the leader epoch has changed since it sent the
@@ -31,6 +30,6 @@ steps:
   - learn: b1
     note: b1 has the same leader and fetch offset as when it sent the request.
   - respond: b1
-    expect: {refused: nothing is on its way to b1, leo: {b1: 1}}
+    expect: {refused: is in flight to b1, leo: {b1: 1}}
   - settle:
     expect: {committed: m, leo: {b1: 1, b2: 1}}

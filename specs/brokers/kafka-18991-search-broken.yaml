@@ -1,5 +1,4 @@
 name: kafka-18991-search-broken
-formerly: [stale-answers-by-search]
 title: "KAFKA-18991: data loss when a follower applies a Fetch response from an earlier epoch"
 about: >-
   This spec searches for the shortest sequence of steps that triggers the bug. The spec

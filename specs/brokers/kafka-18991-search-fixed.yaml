@@ -1,5 +1,4 @@
 name: kafka-18991-search-fixed
-formerly: [stale-answers-dropped-by-search]
 title: "KAFKA-18991: records survive when followers discard Fetch responses from earlier epochs"
 about: >-
   This spec repeats kafka-18991-search-broken with the fix from 3.9.1, 4.0.1 and 4.1. In both specs, a re-elected leader

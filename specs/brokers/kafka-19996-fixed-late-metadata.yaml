@@ -1,5 +1,4 @@
 name: kafka-19996-fixed-late-metadata
-formerly: [r27-kafka-19996-fixed-with-equal-epoch-news]
 title: A follower falls behind while it joins the ISR, because the leader stops waiting for it
 about: >-
   This spec repeats kafka-19996-fixed and also models a bug of real brokers that the other spec leaves out. The

@@ -1,5 +1,4 @@
 name: kafka-7128-with-alter-partition-broken-late-metadata
-formerly: [r05-kafka-7128-proposed-broken-with-equal-epoch-news]
 title: Data loss when the high watermark does not wait for a returning ISR member (a separate bug from KAFKA-7128)
 about: >-
   This spec runs the same scenario as kafka-7128-with-alter-partition-broken and also models a bug of real brokers that the

@@ -1,5 +1,4 @@
 name: kafka-7128-with-alter-partition-fixed-late-metadata
-formerly: [r05-kafka-7128-proposed-fixed-with-equal-epoch-news]
 title: Data loss when the high watermark does not wait for a returning ISR member (the KAFKA-7128 fix does not help)
 about: >-
   This spec repeats kafka-7128-with-alter-partition-fixed and also models a bug of real brokers that the other spec leaves

@@ -1,5 +1,4 @@
 name: kip-497-holds-late-metadata
-formerly: [v04-kip-497-holds-with-equal-epoch-news]
 title: Data loss when the high watermark does not wait for a new ISR member (2 replicas, one restart allowed)
 about: >-
   This spec repeats kip-497-holds and also models a bug of real brokers that the other spec leaves out. The leader

@@ -1,5 +1,4 @@
 name: late-metadata-update-clean-election-search
-formerly: [clean-election-by-search-with-equal-epoch-news]
 title: Data loss when the high watermark does not wait for a new ISR member, even without unclean elections
 about: >-
   This spec repeats clean-election-search and also models a bug of real brokers that the other spec leaves out. The

@@ -1,5 +1,4 @@
 name: late-metadata-update-script
-formerly: [equal-epoch-news]
 title: Data loss when the high watermark does not wait for a new ISR member (scripted example)
 about: >-
   The leader receives the AlterPartition response for an ISR shrink, and then requests that the follower be added

@@ -1,5 +1,4 @@
 name: leader-broker-epoch-not-checked-late-metadata
-formerly: [v05-sender-epoch-not-checked-with-equal-epoch-news]
 title: Data loss when the high watermark does not wait for a new ISR member (leader's broker epoch not checked)
 about: >-
   This spec repeats leader-broker-epoch-not-checked and also models a bug of real brokers that the other spec leaves out.

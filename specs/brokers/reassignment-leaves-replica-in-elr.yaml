@@ -1,5 +1,4 @@
 name: reassignment-leaves-replica-in-elr
-formerly: [min-isr-is-capped-by-the-replicas]
 title: "KIP-966: a replica that a reassignment removed is still listed as eligible to lead until the next election"
 about: >-
   The controller caps min.insync.replicas at the number of replicas. With min.insync.replicas=3, a reassignment from

@@ -1,5 +1,4 @@
 name: registration-waits-for-session-expiry
-formerly: [restart-in-steps]
 title: "KIP-966: a restarted broker can fetch immediately, but cannot register until its old session expires"
 about: >-
   Broker b3 loses its log in a power failure and restarts immediately. The controller rejects its registration

@@ -1,5 +1,4 @@
 name: restart-removes-empty-epochs
-formerly: [load-drops-epochs-without-records]
 title: "KAFKA-16541: a restart removes epochs without records from the end of the epoch cache"
 about: >-
   Loading a log truncates its epoch cache to the log end offset, after a crash or a controlled shutdown. A

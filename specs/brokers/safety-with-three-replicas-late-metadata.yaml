@@ -1,5 +1,4 @@
 name: safety-with-three-replicas-late-metadata
-formerly: [what-always-holds-of-three-with-equal-epoch-news]
 title: Data loss when the high watermark does not wait for a new ISR member, even with min.insync.replicas=2
 about: >-
   This spec repeats safety-with-three-replicas and also models a bug of real brokers that the other spec leaves out.

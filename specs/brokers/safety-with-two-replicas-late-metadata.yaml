@@ -1,5 +1,4 @@
 name: safety-with-two-replicas-late-metadata
-formerly: [what-always-holds-with-equal-epoch-news]
 title: The controller adds a follower to the ISR after the leader has stopped waiting for that follower
 about: >-
   This spec repeats safety-with-two-replicas and also models a bug of real brokers that the other spec leaves out. The leader

@@ -14,7 +14,7 @@ steps:
   - fence: b3
     expect: {fenced: b3}
   - unfence: b3
-    expect: {refused: it is stopping, fenced: b3}
+    expect: {refused: controlled shutdown, fenced: b3}
   - stop: b3
   - restart: b3
     expect: {fenced: none, stopping: none}

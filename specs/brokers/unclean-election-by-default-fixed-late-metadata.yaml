@@ -1,5 +1,4 @@
 name: unclean-election-by-default-fixed-late-metadata
-formerly: [r40-unclean-by-default-fixed-with-equal-epoch-news]
 title: Data loss when the high watermark does not wait for a new ISR member (3 replicas, no unclean elections)
 about: >-
   This spec repeats unclean-election-by-default-fixed and also models a bug of real brokers that the other spec leaves out.

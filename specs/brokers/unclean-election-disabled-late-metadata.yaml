@@ -1,5 +1,4 @@
 name: unclean-election-disabled-late-metadata
-formerly: [v10-clean-election-with-equal-epoch-news]
 title: Data loss when the high watermark does not wait for a new ISR member (2 replicas, no unclean elections)
 about: >-
   This spec repeats unclean-election-disabled and also models a bug of real brokers that the other spec leaves out. The

@@ -1,7 +1,6 @@
 # This spec is a script because only the final state shows the effect of the fix. An ISR member that loses a
 # record in a power failure temporarily violates most invariants, with or without the fix.
 name: divergence-after-power-failure-broken
-formerly: [r02-fork-after-power-failure-broken, r02-kip-101-fork-broken]
 title: "KIP-101: permanent log divergence after a power failure, without leader epochs"
 about: >-
   Both replicas go down. One replica loses its last record in a power failure. That replica restarts first, becomes

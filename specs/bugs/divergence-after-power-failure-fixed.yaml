@@ -1,5 +1,4 @@
 name: divergence-after-power-failure-fixed
-formerly: [r02-fork-after-power-failure-fixed, r02-kip-101-fork-fixed]
 title: "KIP-101: logs converge after a power failure, although the unflushed record is lost"
 about: >-
   With KIP-101, leader epochs reveal that the two records differ. The follower truncates the original record, so the

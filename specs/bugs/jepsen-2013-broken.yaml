@@ -1,5 +1,4 @@
 name: jepsen-2013-broken
-formerly: [r33-jepsen-2013-broken]
 title: "KIP-106: data loss from unclean leader election after a leader is isolated (Jepsen 2013)"
 about: >-
   An isolated leader shrinks the ISR to itself and keeps acknowledging acks=all writes. When the leader fails, an

@@ -1,5 +1,4 @@
 name: jepsen-2013-fixed
-formerly: [r33-jepsen-2013-fixed]
 title: "KIP-106: acknowledged records survive with unclean leader election off (Jepsen 2013)"
 about: >-
   With unclean leader election disabled (the default since 0.11), the partition stays offline until the last ISR

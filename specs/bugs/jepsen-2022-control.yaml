@@ -1,6 +1,5 @@
 # This spec is a control: it reproduces no bug and has no fixed counterpart.
 name: jepsen-2022-control
-formerly: [r35-jepsen-2022-control]
 title: "Jepsen 2022: without producer retries, records that consumers have read never change or move"
 about: >-
   In a Kafka-compatible system, Jepsen found duplicate records and records that moved to other offsets. The cause was

@@ -1,7 +1,6 @@
 # With fsync_each_write, the power failure affects only the epoch cache. The record is then lost in the same
 # steps as in KAFKA-1211.
 name: kafka-10432-broken
-formerly: [r13-kafka-10432-broken]
 title: "KAFKA-10432: data loss because log recovery omits epoch 0 from the leader epoch cache"
 about: >-
   After an unclean shutdown, the broker rebuilds its epoch cache from the log but skips epoch 0. If all records in the

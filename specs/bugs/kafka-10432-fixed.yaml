@@ -1,5 +1,4 @@
 name: kafka-10432-fixed
-formerly: [r13-kafka-10432-fixed]
 title: "KAFKA-10432: committed records survive when log recovery restores every epoch"
 about: >-
   With the fix, the rebuilt epoch cache has an entry for every epoch in the log, including epoch 0. What operators

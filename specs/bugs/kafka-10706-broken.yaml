@@ -1,5 +1,4 @@
 name: kafka-10706-broken
-formerly: [r12-kafka-10706-broken]
 title: "KAFKA-10706: a follower is stuck in a truncation loop on an epoch that has no records"
 about: >-
   After several elections with no writes, a follower's epoch cache ends with epochs that contain no records. The

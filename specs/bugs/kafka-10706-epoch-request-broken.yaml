@@ -1,5 +1,4 @@
 name: kafka-10706-epoch-request-broken
-formerly: [r12-kafka-10706-lookup-broken]
 title: "KAFKA-10706: a follower repeats OffsetsForLeaderEpoch forever for an epoch with no records"
 about: >-
   After several elections with no writes, a follower's epoch cache ends with epochs that contain no records. The

@@ -1,5 +1,4 @@
 name: kafka-10706-epoch-request-fixed
-formerly: [r12-kafka-10706-lookup-fixed]
 title: "KAFKA-10706: the OffsetsForLeaderEpoch loop ends when the epoch cache is truncated"
 about: >-
   With the backported fix, each OffsetsForLeaderEpoch response lowers the follower's latest epoch until it

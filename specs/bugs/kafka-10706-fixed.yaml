@@ -1,5 +1,4 @@
 name: kafka-10706-fixed
-formerly: [r12-kafka-10706-fixed]
 title: "KAFKA-10706: the truncation loop ends when empty epochs are removed from the epoch cache"
 about: >-
   With the fix, a follower truncates its epoch cache even when it has no records to remove. Each truncation then

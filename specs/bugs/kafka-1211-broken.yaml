@@ -2,7 +2,6 @@
 # leader can truncate a committed record after only 6 steps, but it is outside the ISR and must fetch the record
 # again to rejoin. never-truncates-committed covers only electable replicas.
 name: kafka-1211-broken
-formerly: [r01-kafka-1211-broken]
 title: "KAFKA-1211: data loss when a follower truncates to a stale high watermark and is elected"
 about: >-
   A follower has a committed record, but its own high watermark has not passed the record yet. On restart, the

@@ -1,5 +1,4 @@
 name: kafka-1211-fixed
-formerly: [r01-kafka-1211-fixed]
 title: "KAFKA-1211: truncation by leader epoch keeps committed records after a restart"
 about: >-
   With KIP-101, the follower sends OffsetsForLeaderEpoch to learn where its last epoch ends in the leader's log. The

@@ -1,5 +1,4 @@
 name: kafka-13091-broken
-formerly: [r16-kafka-13091-broken]
 title: "KAFKA-13091: the high watermark does not advance after an ISR shrink"
 about: >-
   The controller confirms that a lagging follower has left the ISR. A record can now be committed because all

@@ -1,5 +1,4 @@
 name: kafka-13091-fixed
-formerly: [r16-kafka-13091-fixed]
 title: "KAFKA-13091: the high watermark advances as soon as an ISR shrink is confirmed"
 about: >-
   With the fix, the leader also recomputes the high watermark when the ISR changes. What operators see: waiting

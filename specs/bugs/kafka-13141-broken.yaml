@@ -1,6 +1,5 @@
 # The counterexamples are as long as those of diverging-fetch-counted, and need only one session expiry.
 name: kafka-13141-broken
-formerly: [r14-kafka-13141-broken]
 title: "KAFKA-13141: data loss when the leader mistakes a follower's divergent records for copies of its own"
 about: >-
   The leader tells a follower with a divergent log to truncate. However, the leader also counts all records below that

@@ -1,5 +1,4 @@
 name: kafka-13141-fixed
-formerly: [r14-kafka-13141-fixed]
 title: "KAFKA-13141: committed records survive on 2 replicas if the leader ignores a diverged follower's fetch offset"
 about: >-
   With the fix, the leader does not record the fetch offset of a follower whose log has diverged. The leader resumes

@@ -1,5 +1,4 @@
 name: kafka-13141-three-replicas-broken
-formerly: [r14-kafka-13141-three-broken]
 title: "KAFKA-13141: even with the fix, a re-elected leader can lose data by trusting outdated follower offsets"
 about: >-
   A broker loses and regains leadership before it receives any metadata update. The broker still trusts the last

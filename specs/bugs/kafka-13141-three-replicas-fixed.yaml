@@ -1,5 +1,4 @@
 name: kafka-13141-three-replicas-fixed
-formerly: [r14-kafka-13141-three-fixed]
 title: "KAFKA-13141: with the fix, 3 replicas lose no data if a re-elected leader discards cached follower offsets"
 about: >-
   With the fix for KAFKA-13141, the leader does not record the offset of a diverging fetch. This spec adds a proposed

@@ -1,5 +1,4 @@
 name: kafka-13173-broken
-formerly: [r17-kafka-13173-broken]
 title: "KAFKA-13173: a fenced broker stays in the ISR when two sessions expire together"
 about: >-
   The controller fences two brokers at once, and computes both ISR changes from the same old state. The first change

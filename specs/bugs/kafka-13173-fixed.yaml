@@ -1,5 +1,4 @@
 name: kafka-13173-fixed
-formerly: [r17-kafka-13173-fixed]
 title: "KAFKA-13173: fenced brokers leave the ISR when the controller fences one at a time"
 about: >-
   With the fix, the controller fences one broker at a time, and computes each ISR change from the result of the

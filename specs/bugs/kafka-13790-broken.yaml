@@ -1,5 +1,4 @@
 name: kafka-13790-broken
-formerly: [r23-kafka-13790-broken]
 title: "KAFKA-13790: a metadata update wrongly moves the leader's epoch start offset, which keeps followers out of the ISR"
 about: >-
   A metadata update changes the ISR or the replica assignment, but not the leader epoch. The leader wrongly discards

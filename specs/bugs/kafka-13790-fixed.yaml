@@ -1,5 +1,4 @@
 name: kafka-13790-fixed
-formerly: [r23-kafka-13790-fixed]
 title: "KAFKA-13790: the epoch start offset changes only with a new leader epoch"
 about: >-
   With the fix, the leader resets its followers' progress and its epoch start offset only when the leader epoch

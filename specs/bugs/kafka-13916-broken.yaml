@@ -1,5 +1,4 @@
 name: kafka-13916-broken
-formerly: [r18-kafka-13916-broken]
 title: "KAFKA-13916: a late fetch triggers an ISR expansion that adds a fenced broker"
 about: >-
   The leader does not know that the controller has fenced a follower. A delayed fetch from that follower arrives, so the

@@ -1,5 +1,4 @@
 name: kafka-13916-fixed
-formerly: [r18-kafka-13916-fixed]
 title: "KAFKA-13916: fenced and shutting-down brokers cannot join the ISR (KIP-841)"
 about: >-
   With KIP-841, the leader does not add a broker to the ISR if it knows that the broker is fenced or shutting down. If

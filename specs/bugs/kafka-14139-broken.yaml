@@ -1,6 +1,5 @@
 # The counterexample is as long as that of empty-replica-joins-isr.
 name: kafka-14139-broken
-formerly: [r19-kafka-14139-broken]
 title: "KAFKA-14139: data loss when a follower loses its disk while joining the ISR"
 about: >-
   The leader sends AlterPartition to add a caught-up follower to the ISR. While the request is in flight, the

@@ -1,5 +1,4 @@
 name: kafka-14139-fixed
-formerly: [r19-kafka-14139-fixed]
 title: "KAFKA-14139: broker epochs keep a replica that lost its disk out of the ISR (KIP-903)"
 about: >-
   With KIP-903, each follower sends its broker epoch in its Fetch requests. The leader includes these epochs in

@@ -1,5 +1,4 @@
 name: kafka-14154-broken
-formerly: [r22-kafka-14154-broken]
 title: "KAFKA-14154: an ISR change is stuck after a stale controller returns FENCED_LEADER_EPOCH"
 about: >-
   The leader sends AlterPartition to a controller that has been replaced or is lagging, and gets FENCED_LEADER_EPOCH.

@@ -1,5 +1,4 @@
 name: kafka-14154-fixed
-formerly: [r22-kafka-14154-fixed]
 title: "KAFKA-14154: the leader retries an ISR change after a stale controller returns NOT_CONTROLLER"
 about: >-
   With the fix, a controller recognizes that it is out of date when a request carries newer epochs than it knows. The

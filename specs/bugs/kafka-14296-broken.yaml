@@ -1,5 +1,4 @@
 name: kafka-14296-broken
-formerly: [r37-kafka-14296-broken]
 title: "KAFKA-14296: a broker in controlled shutdown keeps acting as leader and loses acks=1 writes"
 about: >-
   A broker in controlled shutdown stops reading metadata before it stops serving clients, so it never learns that

@@ -1,5 +1,4 @@
 name: kafka-14296-fixed
-formerly: [r37-kafka-14296-fixed]
 title: "KAFKA-14296: with the fix, a broker in controlled shutdown learns that it is no longer the leader"
 about: >-
   With the fix, the broker keeps reading metadata until it no longer leads any partition. The broker therefore learns

@@ -1,6 +1,5 @@
 # The counterexample is as long as that of follower-raises-hw-before-truncating.
 name: kafka-14704-broken
-formerly: [r15-kafka-14704-broken]
 title: "KAFKA-14704: consumers that fetch from a follower can read records that it is about to truncate"
 about: >-
   A Fetch response that tells a follower to truncate also carries the leader's high watermark. The follower adopts that

@@ -1,5 +1,4 @@
 name: kafka-14704-fixed
-formerly: [r15-kafka-14704-fixed]
 title: "KAFKA-14704: uncommitted records stay hidden when a diverging follower truncates first"
 about: >-
   With the fix, a follower ignores the high watermark in a Fetch response that reports divergence. The follower

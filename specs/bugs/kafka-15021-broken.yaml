@@ -1,5 +1,4 @@
 name: kafka-15021-broken
-formerly: [r21-kafka-15021-broken]
 title: "KAFKA-15021: a follower's controlled shutdown delays commits, and also bumps the leader epoch needlessly"
 about: >-
   A follower that is shutting down has left the ISR, but the leader still considers it caught up. The leader does not

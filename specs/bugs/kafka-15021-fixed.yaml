@@ -1,5 +1,4 @@
 name: kafka-15021-fixed
-formerly: [r21-kafka-15021-fixed]
 title: "KAFKA-15021: controlled shutdown causes no high watermark stall and no extra leader epoch"
 about: >-
   With the fix, the high watermark no longer waits for a follower that is not allowed to rejoin the ISR, such as one

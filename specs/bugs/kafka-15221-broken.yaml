@@ -1,5 +1,4 @@
 name: kafka-15221-broken
-formerly: [r20-kafka-15221-broken]
 title: "KAFKA-15221: data loss when a follower restarts with an empty log just as the leader adds it to the ISR"
 about: >-
   The leader sees that a follower has caught up, and a moment later builds the AlterPartition request to add it to the

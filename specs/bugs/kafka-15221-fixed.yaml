@@ -1,5 +1,4 @@
 name: kafka-15221-fixed
-formerly: [r20-kafka-15221-fixed]
 title: "KAFKA-15221: ISR expansion is safe if the leader takes a follower's offset and broker epoch from the same fetch"
 about: >-
   With the fix, the leader reads the follower's offset and broker epoch under one lock, so both come from the same

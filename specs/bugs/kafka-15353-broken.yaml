@@ -1,5 +1,4 @@
 name: kafka-15353-broken
-formerly: [r29-kafka-15353-broken]
 title: "KAFKA-15353: a retried AlterPartition request has an empty ISR, which the controller stores"
 about: >-
   When the leader rebuilds an AlterPartition request to retry it, a bug empties the ISR list in the request. The

@@ -1,5 +1,4 @@
 name: kafka-15353-fixed
-formerly: [r29-kafka-15353-fixed]
 title: "KAFKA-15353: the ISR stays valid when an AlterPartition retry repeats the original request"
 about: >-
   With the fix, a retried AlterPartition request carries the same ISR as the original. What operators see: no sign of

@@ -1,5 +1,4 @@
 name: kafka-15353-partial
-formerly: [r29-kafka-15353-half]
 title: "KAFKA-15353: an ISR change is stuck after the controller rejects a retry with an empty ISR"
 about: >-
   The controller rejects a retried AlterPartition request because its ISR lacks the leader. The stored ISR stays

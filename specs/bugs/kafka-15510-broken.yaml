@@ -1,5 +1,4 @@
 name: kafka-15510-broken
-formerly: [r30-kafka-15510-broken]
 title: "KAFKA-15510: undetected log divergence when a fetch omits the last fetched epoch"
 about: >-
   A Fetch request carries the epoch of the follower's last record, which lets the leader detect log divergence. With

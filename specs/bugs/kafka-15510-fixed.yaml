@@ -1,5 +1,4 @@
 name: kafka-15510-fixed
-formerly: [r30-kafka-15510-fixed]
 title: "KAFKA-15510: logs match when every fetch carries the last fetched epoch"
 about: >-
   With the fix, every Fetch request carries the last epoch in the follower's log, even after an empty response.

@@ -1,5 +1,4 @@
 name: kafka-15608-broken
-formerly: [r28-kafka-15608-broken]
 title: "KAFKA-15608: followers cannot fetch after the leader moves its log to another disk and loses an epoch entry"
 about: >-
   A leader's log moves to another directory before any record is written in the current epoch. The epoch cache in the

@@ -1,5 +1,4 @@
 name: kafka-15608-fixed
-formerly: [r28-kafka-15608-fixed]
 title: "KAFKA-15608: with the fix, the epoch cache stays complete when a replica moves to another log directory"
 about: >-
   With the fix, the moved log keeps its whole epoch cache, including an epoch that has no records yet. What operators

@@ -1,5 +1,4 @@
 name: kafka-16540-broken
-formerly: [r32-kafka-16540-broken]
 title: "KAFKA-16540: data loss when leader and controller disagree on min.insync.replicas"
 about: >-
   The leader uses min.insync.replicas=1 and commits a record alone. The controller uses min.insync.replicas=2, so it

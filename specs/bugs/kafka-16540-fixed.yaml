@@ -1,5 +1,4 @@
 name: kafka-16540-fixed
-formerly: [r32-kafka-16540-fixed]
 title: "KAFKA-16540: records survive when leader and controller agree on min.insync.replicas"
 about: >-
   With the fix, min.insync.replicas must be a topic or cluster-wide config when eligible leader replicas (ELR) are

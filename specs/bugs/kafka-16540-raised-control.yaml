@@ -1,7 +1,6 @@
 # mc found this bug, and the KAFKA-16540 fix does not cover it. The leader and the controller disagree on
 # min.insync.replicas only until the leader applies the change. min-isr-raised-fixed checks the proposed fix.
 name: kafka-16540-raised-control
-formerly: [r32-kafka-16540-raised-control]
 title: Data loss when min.insync.replicas is raised just before an ISR shrink
 about: >-
   An operator raises min.insync.replicas. A follower then leaves the ISR, and the controller lists it as an eligible

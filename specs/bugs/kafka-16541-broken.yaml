@@ -1,5 +1,4 @@
 name: kafka-16541-broken
-formerly: [r31-kafka-16541-broken]
 title: "KAFKA-16541: after a power failure, the epoch cache has entries beyond the end of the log"
 about: >-
   A broker writes its log and its leader epoch checkpoint file separately. After a power failure, the file can

@@ -1,5 +1,4 @@
 name: kafka-16541-fixed
-formerly: [r31-kafka-16541-fixed]
 title: "KAFKA-16541: the epoch cache matches the log when recovery truncates the cache"
 about: >-
   With the fix, a starting broker drops epoch cache entries at or beyond the recovered log end offset. Leftover

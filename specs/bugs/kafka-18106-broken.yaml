@@ -1,5 +1,4 @@
 name: kafka-18106-broken
-formerly: [r25-kafka-18106-broken]
 title: "KAFKA-18106: data loss when a broker loses its log and re-registers before it is fenced"
 about: >-
   A broker crashes and loses its log. The broker's session expires, but the controller does not fence the broker immediately. Before it is fenced, the broker restarts and registers again. The controller records the new broker epoch and leaves the partition

@@ -1,5 +1,4 @@
 name: kafka-18106-fixed
-formerly: [r25-kafka-18106-fixed]
 title: "KAFKA-18106: records survive if the controller treats a broker as out of sync after an unclean shutdown"
 about: >-
   With the fix, the controller removes the restarted broker from the ISR as soon as the broker registers. The broker

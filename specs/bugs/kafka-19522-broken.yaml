@@ -1,5 +1,4 @@
 name: kafka-19522-broken
-formerly: [r26-kafka-19522-broken]
 title: "KAFKA-19522: the controller elects the last known leader while that broker is fenced"
 about: >-
   The ISR and the eligible leader replicas (ELR) are both empty, because every replica had an unclean shutdown. The

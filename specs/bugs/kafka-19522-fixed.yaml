@@ -1,5 +1,4 @@
 name: kafka-19522-fixed
-formerly: [r26-kafka-19522-fixed]
 title: "KAFKA-19522: the controller elects the last known leader only when that broker is active"
 about: >-
   With the fix, the controller elects only an active broker. The partition has no leader until an electable broker is

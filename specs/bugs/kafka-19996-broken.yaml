@@ -1,6 +1,5 @@
 # No released fix is modeled. The -fixed spec uses the high watermark behavior from before 3.7.
 name: kafka-19996-broken
-formerly: [r27-kafka-19996-broken]
 title: "KAFKA-19996: when the high watermark stalls, a lagging follower can reach it and join the ISR"
 about: >-
   Since Kafka 3.7, the high watermark stops advancing while the ISR is smaller than min.insync.replicas. A follower

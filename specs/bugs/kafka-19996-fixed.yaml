@@ -1,5 +1,4 @@
 name: kafka-19996-fixed
-formerly: [r27-kafka-19996-fixed]
 title: "KAFKA-19996: before Kafka 3.7, the high watermark keeps advancing, so a lagging follower cannot join the ISR"
 about: >-
   Releases before Kafka 3.7 do not have this problem, because their high watermark keeps advancing while the ISR is

@@ -1,6 +1,5 @@
 # No record is lost. This spec searches for the state in which the leader is stuck.
 name: kafka-2729-broken
-formerly: [r09-kafka-2729-broken]
 title: "KAFKA-2729: a leader with a stale zkVersion can never change the ISR again"
 about: >-
   A broker briefly loses its ZooKeeper session. The controller updates the partition state in ZooKeeper, but the

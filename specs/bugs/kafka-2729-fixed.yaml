@@ -1,5 +1,4 @@
 name: kafka-2729-fixed
-formerly: [r09-kafka-2729-fixed]
 title: "KAFKA-2729: a leader with stale partition state always gets a metadata update (KIP-497)"
 about: >-
   With KIP-497, only the controller changes the ISR. A leader with stale metadata receives the current partition state

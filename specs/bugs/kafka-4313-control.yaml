@@ -1,7 +1,6 @@
 # The violation needs a third, slow replica. With two replicas, a follower at the high watermark of a leader
 # that is alone in the ISR has every record.
 name: kafka-4313-control
-formerly: [r27-kafka-4313-control]
 title: "KAFKA-4313: a lagging follower can join the ISR if a slow ISR member keeps the high watermark low"
 about: >-
   A follower joins the ISR when it reaches the high watermark. If a slow ISR member holds the high watermark

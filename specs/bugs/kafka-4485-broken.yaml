@@ -1,6 +1,5 @@
 # This script shows five rounds of an endless cycle. After each round, the follower lags as much as before.
 name: kafka-4485-broken
-formerly: [r10-kafka-4485-broken]
 title: "KAFKA-4485: under steady small writes, a follower never rejoins the ISR"
 about: >-
   The leader is the only ISR member, so each write moves the high watermark to the log end offset. A follower must

@@ -1,5 +1,4 @@
 name: kafka-4485-fixed
-formerly: [r10-kafka-4485-fixed]
 title: "KAFKA-4485: a follower that keeps up with steady writes rejoins the ISR"
 about: >-
   With the fix, a follower counts as caught up if it has every record that the leader had at the time of the

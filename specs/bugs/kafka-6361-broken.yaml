@@ -1,6 +1,5 @@
 # The counterexample is as long as that of end-offset-without-epoch, and needs only three leader epochs.
 name: kafka-6361-broken
-formerly: [r03-kafka-6361-broken]
 title: "KAFKA-6361: after two quick leader changes, a follower truncates too little and its log diverges"
 about: >-
   A follower sends OffsetsForLeaderEpoch for an epoch that the leader never saw. The leader responds with the offset

@@ -1,5 +1,4 @@
 name: kafka-6361-fixed
-formerly: [r03-kafka-6361-fixed]
 title: "KAFKA-6361: with the fix, the logs of two replicas no longer diverge"
 about: >-
   With KIP-279, a leader that lacks the requested epoch falls back to the closest earlier epoch in its log. The

@@ -1,5 +1,4 @@
 name: kafka-6361-three-replicas-broken
-formerly: [r03-kafka-6361-three-broken]
 title: "KAFKA-6361: with the fix and 3 replicas, a re-elected leader can still trust an outdated follower offset"
 about: >-
   A broker loses and regains leadership before it receives any metadata update. The broker still trusts the last

@@ -1,5 +1,4 @@
 name: kafka-6361-three-replicas-fixed
-formerly: [r03-kafka-6361-three-fixed]
 title: "KAFKA-6361: with three replicas, the fix works only if a re-elected leader forgets old follower offsets"
 about: >-
   With KIP-279, followers find the offset where the logs diverge. This spec adds a proposed fix that no release has: a

@@ -1,6 +1,5 @@
 # The counterexample is as long as that of zombie-follower-accepted.
 name: kafka-6880-broken
-formerly: [r04-kafka-6880-broken]
 title: "KAFKA-6880: log divergence when a zombie follower misses two leader changes"
 about: >-
   A broker loses leadership, truncates its uncommitted records, and becomes leader again. A follower that missed both

@@ -1,5 +1,4 @@
 name: kafka-6880-fixed
-formerly: [r04-kafka-6880-fixed]
 title: "KAFKA-6880: logs match when the leader rejects fetches with an old leader epoch (KIP-320)"
 about: >-
   With KIP-320, Fetch and OffsetsForLeaderEpoch requests carry the follower's current leader epoch. The leader rejects

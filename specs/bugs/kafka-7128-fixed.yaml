@@ -1,5 +1,4 @@
 name: kafka-7128-fixed
-formerly: [r05-kafka-7128-fixed]
 title: "KAFKA-7128: ISR expansion is safe if the follower must first reach the start of the leader's epoch"
 about: >-
   With the fix, a follower must also reach the start offset of the leader's epoch to join the ISR. A follower that has

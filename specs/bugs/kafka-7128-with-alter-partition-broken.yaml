@@ -1,6 +1,5 @@
 # The counterexample is as long as that of isr-expansion-below-epoch-start.
 name: kafka-7128-with-alter-partition-broken
-formerly: [r05-kafka-7128-proposed-broken]
 title: "KAFKA-7128: data loss when a follower joins the ISR through AlterPartition while missing committed records"
 about: >-
   A new leader's high watermark can be below the previous leader's high watermark until the followers fetch. A

@@ -1,5 +1,4 @@
 name: kafka-7128-with-alter-partition-fixed
-formerly: [r05-kafka-7128-proposed-fixed]
 title: "KAFKA-7128: ISR expansion by AlterPartition is safe if the follower must first reach the start of the leader's epoch"
 about: >-
   The controller does not know the followers' offsets, so only the leader can check them. With the fix, the

@@ -1,5 +1,4 @@
 name: kafka-7152-broken
-formerly: [r11-kafka-7152-broken]
 title: "KAFKA-7152: an ISR shrink removes a follower that has every record but fetches slowly"
 about: >-
   The leader treats a follower as lagging if the follower has not fetched recently, without comparing their offsets.

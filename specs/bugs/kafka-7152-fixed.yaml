@@ -1,5 +1,4 @@
 name: kafka-7152-fixed
-formerly: [r11-kafka-7152-fixed]
 title: "KAFKA-7152: a follower at the leader's log end offset stays in the ISR"
 about: >-
   With the fix, a follower at the leader's log end offset stays in the ISR, however rarely it fetches. Such a follower

@@ -1,7 +1,6 @@
 # reelection_resets_remotes is on to disable a different bug (see reelected-leader-stale-offsets), which
 # violates remote-prefix-matches with or without this fix.
 name: kafka-7164-broken
-formerly: [r06-kafka-7164-broken]
 title: "KAFKA-7164: logs diverge because a follower does not truncate when the same leader is re-elected"
 about: >-
   Leadership moves to another broker and back. A follower misses the first change, so it sees the same leader as

@@ -1,7 +1,6 @@
 # reelection_resets_remotes is on to disable a different bug (see reelected-leader-stale-offsets), which
 # violates remote-prefix-matches with or without this fix.
 name: kafka-7164-fixed
-formerly: [r06-kafka-7164-fixed]
 title: "KAFKA-7164: logs match when followers check for truncation in every new leader epoch"
 about: >-
   With the fix, a follower pauses fetching whenever the leader epoch changes, even if the same broker is still leader.

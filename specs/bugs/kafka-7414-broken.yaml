@@ -1,5 +1,4 @@
 name: kafka-7414-broken
-formerly: [r36-kafka-7414-broken]
 title: "KAFKA-7414: a broker halts when its log is longer than the leader's"
 about: >-
   A broker shuts itself down if it finds, as a follower, that its log is longer than the leader's. This check is meant

@@ -1,5 +1,4 @@
 name: kafka-7414-fixed
-formerly: [r36-kafka-7414-fixed]
 title: "KAFKA-7414: a follower with a longer log than the leader's truncates and keeps running"
 about: >-
   With the fix, the follower truncates to the leader's log end offset and resumes fetching. What operators see: the

@@ -1,6 +1,5 @@
 # A power failure causes the halt here. In kafka-7414-broken, elections cause it.
 name: kafka-7414-power-failure-broken
-formerly: [r36-kafka-7414-power-broken]
 title: "KAFKA-7414: a follower halts after its leader loses records in a power failure"
 about: >-
   The only ISR member loses an unflushed record in a power failure, restarts and becomes leader. A follower that

@@ -1,5 +1,4 @@
 name: kafka-7414-power-failure-fixed
-formerly: [r36-kafka-7414-power-fixed]
 title: "KAFKA-7414: a follower truncates and keeps running after its leader's power failure"
 about: >-
   Since 2.1, a follower with a longer log truncates instead of halting. All brokers keep running, but the record

@@ -1,5 +1,4 @@
 name: kafka-7414-script-fixed
-formerly: [r36-kafka-7414-schedule-fixed]
 title: "KAFKA-7414: a restarted follower truncates the record that its leader lost (scripted example)"
 about: >-
   Leader b1 has lost a record in a power failure. With the fix, follower b2 truncates to b1's log end offset and

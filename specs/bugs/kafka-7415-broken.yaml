@@ -1,5 +1,4 @@
 name: kafka-7415-broken
-formerly: [r07-kafka-7415-broken]
 title: "KAFKA-7415: a follower truncates committed records when the new leader has written nothing"
 about: >-
   A new leader does not add its epoch to the leader epoch cache until it appends a record. Until then, a follower's

@@ -1,5 +1,4 @@
 name: kafka-7415-fixed
-formerly: [r07-kafka-7415-fixed]
 title: "KAFKA-7415: two replicas truncate safely if a new leader adds its epoch to the epoch cache immediately"
 about: >-
   With the fix, a new leader immediately records in its epoch cache that its epoch starts at the current log end

@@ -1,5 +1,4 @@
 name: kafka-7415-three-replicas-broken
-formerly: [r07-kafka-7415-three-broken]
 title: "KAFKA-7415: with the fix and 3 replicas, a committed record can still be truncated after a leader is re-elected"
 about: >-
   A broker loses and regains leadership before it receives any metadata update. The broker still trusts the last

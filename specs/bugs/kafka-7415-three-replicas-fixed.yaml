@@ -1,5 +1,4 @@
 name: kafka-7415-three-replicas-fixed
-formerly: [r07-kafka-7415-three-fixed]
 title: "KAFKA-7415: with the fix, 3 replicas truncate safely if a re-elected leader discards cached follower offsets"
 about: >-
   With the fix for KAFKA-7415, the leader can answer every OffsetsForLeaderEpoch request. This spec adds a proposed

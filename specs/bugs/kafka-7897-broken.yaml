@@ -1,5 +1,4 @@
 name: kafka-7897-broken
-formerly: [r08-kafka-7897-broken]
 title: "KAFKA-7897: followers truncate committed records when the message format has no epochs"
 about: >-
   Records in an old message format carry no leader epoch, so they add nothing to the epoch cache. Since the fix for

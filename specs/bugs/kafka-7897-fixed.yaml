@@ -1,5 +1,4 @@
 name: kafka-7897-fixed
-formerly: [r08-kafka-7897-fixed]
 title: "KAFKA-7897: truncation is safe with 2 replicas when every record carries its leader epoch"
 about: >-
   Upgrading to message format 0.11 or later avoids the bug, because each record then carries its leader epoch. The

@@ -1,5 +1,4 @@
 name: kafka-7897-partial
-formerly: [r08-kafka-7897-half]
 title: "KAFKA-7897: followers still truncate committed records if an old message format disables the epoch cache"
 about: >-
   The released fix disables the epoch cache for old message formats, so followers truncate to their high

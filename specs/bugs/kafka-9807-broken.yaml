@@ -1,5 +1,4 @@
 name: kafka-9807-broken
-formerly: [r39-kafka-9807-broken]
 title: "KAFKA-9807: a consumer reads an uncommitted record when a fetch races with an append"
 about: >-
   A consumer fetches while every record in the log is committed, so the broker decides to read to the end of the

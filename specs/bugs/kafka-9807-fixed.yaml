@@ -1,5 +1,4 @@
 name: kafka-9807-fixed
-formerly: [r39-kafka-9807-fixed]
 title: "KAFKA-9807: consumers see only committed records if the broker decides in advance where a read ends"
 about: >-
   With the fix, the broker decides at the start of a read where the read will end, and ignores records appended later.

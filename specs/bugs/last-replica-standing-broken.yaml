@@ -1,6 +1,5 @@
 # The counterexample is as long as that of last-replica-standing-without-elr.
 name: last-replica-standing-broken
-formerly: [r24-last-replica-standing-broken, r24-kip-966-broken]
 title: "KIP-966: data loss when the only ISR member commits records and then loses power"
 about: >-
   The followers leave the ISR, and the leader keeps committing records as the last replica standing. The leader then

@@ -1,5 +1,4 @@
 name: last-replica-standing-fixed
-formerly: [r24-last-replica-standing-fixed, r24-kip-966-fixed]
 title: "KIP-966: eligible leader replicas keep records safe when the last ISR member loses power"
 about: >-
   With KIP-966, the leader commits no records while the ISR is smaller than min.insync.replicas. A replica that leaves such a small ISR therefore keeps having every committed record. The controller tracks such

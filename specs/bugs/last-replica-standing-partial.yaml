@@ -1,6 +1,5 @@
 # The counterexample is as long as that of strict-min-isr-alone.
 name: last-replica-standing-partial
-formerly: [r24-last-replica-standing-half, r24-kip-966-half]
 title: "KIP-966: pausing commits while the ISR is too small does not by itself prevent data loss"
 about: >-
   In Kafka 3.7, the high watermark stops advancing while the ISR is smaller than min.insync.replicas, so the last ISR

@@ -1,6 +1,5 @@
 # "commit_by: true-leader" ignores offsets reported by a former leader, which KIP-207 cannot fix.
 name: latest-offset-goes-back-broken
-formerly: [r38-latest-offset-goes-back-broken, r38-kip-207-broken]
 title: "KIP-207: without the fix, the latest offset goes backward after a leader change"
 about: >-
   A follower's high watermark lags behind the leader's, so a follower that becomes leader can start with an outdated

@@ -1,6 +1,5 @@
 # "commit_by: true-leader" ignores offsets reported by a former leader, which KIP-207 cannot fix.
 name: latest-offset-goes-back-fixed
-formerly: [r38-latest-offset-goes-back-fixed, r38-kip-207-fixed]
 title: "KIP-207: the latest offset never goes backward, because a new leader delays reporting it"
 about: >-
   With KIP-207, a new leader responds with OFFSET_NOT_AVAILABLE until its high watermark reaches its epoch start

@@ -1,7 +1,6 @@
 # The counterexample is longer than that of unclean-election-enabled, which has two brokers. Here the third broker
 # must leave the ISR first, and two sessions expire.
 name: unclean-election-by-default-broken
-formerly: [r40-unclean-by-default-broken]
 title: "KIP-106: data loss from unclean leader election, despite min.insync.replicas=2"
 about: >-
   Both in-sync brokers become unreachable. Unclean leader election, the default before 0.11, makes the out-of-sync

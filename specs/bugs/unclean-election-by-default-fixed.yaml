@@ -1,5 +1,4 @@
 name: unclean-election-by-default-fixed
-formerly: [r40-unclean-by-default-fixed]
 title: "KIP-106: with unclean leader election off, the partition goes offline and keeps its records"
 about: >-
   With unclean.leader.election.enable=false, the partition stays offline until an in-sync broker returns. No

@@ -1,5 +1,4 @@
 name: unflushed-writes-broken
-formerly: [r34-fsync-broken]
 title: "KIP-966: with min.insync.replicas=1, one power failure causes data loss despite eligible leader replicas"
 about: >-
   With min.insync.replicas=1, the leader can commit records as the only ISR member. The leader then loses its

@@ -1,5 +1,4 @@
 name: unflushed-writes-fixed
-formerly: [r34-fsync-fixed]
 title: "KIP-966: with an fsync on every write, committed records survive a power failure"
 about: >-
   With log.flush.interval.messages=1, acknowledged records survive a power failure, at the cost of one flush per

@@ -1,5 +1,4 @@
 name: producer-retry-broken
-formerly: [retry-broken]
 title: "KIP-98: without idempotence, a retry after a lost response duplicates a record"
 about: >-
   A record is committed, but the Produce response does not reach the producer. After a leader change, the producer

@@ -1,5 +1,4 @@
 name: producer-retry-fixed
-formerly: [retry-fixed]
 title: "KIP-98: the new leader recognizes an idempotent producer's retry and appends no duplicate"
 about: >-
   This script runs the same scenario as producer-retry-broken with enable.idempotence=true, available since Kafka 0.11. The new

@@ -1,5 +1,4 @@
 name: producer-retry-search-broken
-formerly: [retry-search-broken]
 title: "KIP-98: without idempotence, a producer retry can duplicate a record but loses none"
 about: >-
   This spec searches for the shortest trace with a duplicate like the one in producer-retry-broken. Kafka prevents duplicates

@@ -1,5 +1,4 @@
 name: producer-retry-search-fixed
-formerly: [retry-search-fixed]
 title: "KIP-98: with idempotence, a producer retry never duplicates a record"
 about: This spec runs the same scenario as producer-retry-search-broken with enable.idempotence=true, available since Kafka 0.11.
 model: kafka

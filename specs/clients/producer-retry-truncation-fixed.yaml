@@ -1,5 +1,4 @@
 name: producer-retry-truncation-fixed
-formerly: [retry-cut-fixed]
 title: "KIP-98: an idempotent producer resends records that a leader change removed, and their order is preserved"
 about: >-
   The leader appends two records and loses leadership before they are replicated. The new leader rejects the later

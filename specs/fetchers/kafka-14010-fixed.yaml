@@ -17,6 +17,6 @@ steps:
   - shrink: b2
     expect: {pending: {b1: shrink}, proposal: requested}
   - retriable-error: b1
-    expect: {refused: it is tried again at once, proposal: requested}
+    expect: {refused: retried immediately, proposal: requested}
   - settle:
     expect: {isr: b1, committed: a}

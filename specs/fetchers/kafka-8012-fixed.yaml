@@ -22,7 +22,7 @@ steps:
   - learn: b2
     expect: {role: {b2: leader}}
   - respond: b2
-    expect: {refused: nothing is on its way}
+    expect: {refused: is in flight}
   - elect: b1
   - learn: [b1, b2]
     expect: {fetcher: {b2: running}}

@@ -16,7 +16,7 @@ steps:
   - replicate: {follower: b2, rounds: 2}
     expect: {committed: a}
   - other-fails: b2
-    expect: {refused: the thread survives it, fetcher: {b2: running}}
+    expect: {refused: the fetcher thread survives, fetcher: {b2: running}}
   - produce: {to: b1, values: b}
   - replicate: {follower: b2, rounds: 2}
     expect: {committed: "a, b", isr: "b1, b2"}

@@ -1,5 +1,4 @@
 name: kafka-16234-failure-reported
-formerly: [kafka-16234-told]
 title: "KIP-112: a replica leaves the ISR when its broker reports a failed log directory"
 about: >-
   b2 reports the failed directory to the controller and keeps running. The controller removes b2 from the ISR, and b1

@@ -19,7 +19,7 @@ steps:
   - kill: b2
   - restart: b2
   - checkpoint-early: b2
-    expect: {refused: stay in the file, checkpoint: {b2: 1}}
+    expect: {refused: the checkpoint file keeps the entries, checkpoint: {b2: 1}}
   - elect: b2
   - learn: b2
     expect: {leo: {b2: 1}, hw: {b2: 1}}

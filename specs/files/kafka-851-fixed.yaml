@@ -18,7 +18,7 @@ steps:
   - kill: b2
   - restart: b2
   - checkpoint-early: b2
-    expect: {refused: stay in the file, checkpoint: {b2: 1}}
+    expect: {refused: the checkpoint file keeps the entries, checkpoint: {b2: 1}}
   - learn: b2
     expect: {leo: {b2: 1}, isr: [b1, b2], committed: m}
   - fence: b1

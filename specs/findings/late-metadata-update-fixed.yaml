@@ -1,6 +1,5 @@
 # The proposed fix for late-metadata-update.
 name: late-metadata-update-fixed
-formerly: [news-drop-nothing]
 title: ISR expansion is safe if the leader ignores metadata updates that repeat an ISR change it has already applied
 model: kafka
 generation: "4.3"

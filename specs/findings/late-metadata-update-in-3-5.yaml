@@ -1,6 +1,5 @@
 # The bug of late-metadata-update in a release whose ISR shrinks raise the leader epoch; see docs/findings.md.
 name: late-metadata-update-in-3-5
-formerly: [expansion-dropped-in-3-5]
 title: Data loss in Kafka 3.5 when a leader adds two followers to the ISR and commits without the second
 model: kafka
 generation: "3.5"

@@ -2,7 +2,6 @@
 # arrives before the metadata update for that shrink. The update makes the leader drop an ISR expansion that it
 # requested in between.
 name: late-metadata-update
-formerly: [news-drop-an-expansion]
 title: Data loss when a late metadata update makes the leader commit without a follower that it is adding to the ISR
 model: kafka
 generation: "4.3"

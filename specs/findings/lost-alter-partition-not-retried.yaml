@@ -1,6 +1,5 @@
 # This spec models KAFKA-14010 by disabling the Resend action, so the leader never retries a lost request.
 name: lost-alter-partition-not-retried
-formerly: [lost-request-is-not-sent-again]
 title: "KAFKA-14010: an ISR change is stuck when a lost AlterPartition request is not retried"
 model: kafka
 generation: "3.1"

@@ -1,6 +1,5 @@
 # The same as lost-alter-partition-not-retried, but the leader retries the request.
 name: lost-alter-partition-retried
-formerly: [lost-request-is-sent-again]
 title: "KAFKA-14010: an ISR change is never stuck when a lost AlterPartition request is retried"
 model: kafka
 generation: "3.1"

@@ -1,6 +1,5 @@
 # The script version of lost-alter-partition-not-retried.
 name: lost-alter-partition-script
-formerly: [lost-request-schedule]
 title: "KAFKA-14010: an ISR change stays pending after its AlterPartition request is lost (scripted example)"
 model: kafka
 generation: "3.1"

@@ -1,7 +1,6 @@
 # mc found this bug; see docs/findings.md. The bounds cover both ways in which the leader learns of the smaller
 # ISR: a metadata update and an AlterPartition response. The spec disables the bug of late-metadata-update.
 name: min-isr-raised-search
-formerly: [min-isr-raised-by-search]
 title: Data loss when min.insync.replicas is raised with eligible leader replicas enabled
 model: kafka
 generation: "4.3"

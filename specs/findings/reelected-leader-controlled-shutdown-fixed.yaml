@@ -1,6 +1,5 @@
 # The proposed fix for reelected-leader-stale-offsets also covers controlled shutdown.
 name: reelected-leader-controlled-shutdown-fixed
-formerly: [reelected-leader-after-a-clean-stop-fixed]
 title: Records survive if a leader that is re-elected after a controlled shutdown discards its old follower offsets
 model: kafka
 generation: "4.3"

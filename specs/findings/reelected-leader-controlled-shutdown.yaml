@@ -2,7 +2,6 @@
 # which removes it from the ISR. b1 misses that epoch, relies on its stale offset for b3, and acknowledges a
 # record that only b1 has. docs/findings.md describes the reproduction on real clusters.
 name: reelected-leader-controlled-shutdown
-formerly: [reelected-leader-after-a-clean-stop]
 title: Data loss when a leader is re-elected after a controlled shutdown and trusts outdated follower offsets
 model: kafka
 generation: "4.3"

@@ -2,7 +2,6 @@
 # election onward. isr-recorded-sound detects this at once; remote-leo-sound skips b2 while b2 is in the
 # previous epoch.
 name: reelected-leader-script
-formerly: [reelected-leader-schedule]
 title: Data loss when a re-elected leader trusts follower offsets from its earlier epoch (scripted example)
 model: kafka
 generation: kip-966

@@ -1,6 +1,5 @@
 # The same as reelected-leader-controlled-shutdown, but the interim leader's session expires.
 name: reelected-leader-session-expiry
-formerly: [reelected-leader-after-a-fence]
 title: Data loss when a leader is re-elected after its session expires and trusts outdated follower offsets
 model: kafka
 generation: "4.3"

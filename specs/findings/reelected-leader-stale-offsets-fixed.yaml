@@ -1,7 +1,6 @@
 # The proposed fix: in every new epoch, the leader counts a follower only after that follower fetches. This spec
 # checks all properties that the protocol version is expected to satisfy.
 name: reelected-leader-stale-offsets-fixed
-formerly: [reelected-leader-resets-remotes]
 title: Committed records survive if a re-elected leader discards the follower offsets from its earlier epoch
 model: kafka
 generation: kip-966

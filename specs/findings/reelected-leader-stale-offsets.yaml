@@ -2,7 +2,6 @@
 # update. Meanwhile b2 truncates an uncommitted record. b1 relies on its stale offset for b2 and commits that
 # record. b2 is still in the ISR and is elected next.
 name: reelected-leader-stale-offsets
-formerly: [reelected-leader-keeps-remotes]
 title: Data loss without a crash when a re-elected leader trusts follower offsets from its earlier epoch
 model: kafka
 generation: kip-966

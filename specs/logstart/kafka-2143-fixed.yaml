@@ -32,7 +32,7 @@ steps:
   - produce: {to: b2, values: [x, y, z], acks: 1}
     expect: {leo: {b2: 4}}
   - respond: b1
-    expect: {refused: has to ask its leader}
+    expect: {refused: must first request}
   - ask-latest: b1
     note: b2's log end offset has reached 4 by now.
     expect: {leo: {b1: 3}, in_flight: {b1: "asks where the leader's log begins"}}

@@ -1,5 +1,4 @@
 name: kafka-10706-epoch-request-progress-broken
-formerly: [r12-kafka-10706-lookup-progress-all-broken]
 title: "KAFKA-10706: an endless OffsetsForLeaderEpoch loop blocks replication and writes"
 about: >-
   The OffsetsForLeaderEpoch response removes no record and no epoch cache entry, so the follower repeats the request.

@@ -1,5 +1,4 @@
 name: kafka-10706-epoch-request-progress-fixed
-formerly: [r12-kafka-10706-lookup-progress-all-fixed]
 title: "KAFKA-10706: the follower eventually leaves the OffsetsForLeaderEpoch loop and catches up"
 about: >-
   With the backported fix, each OffsetsForLeaderEpoch response lowers the follower's latest epoch until it

@@ -1,5 +1,4 @@
 name: kafka-10706-progress-broken
-formerly: [r12-kafka-10706-progress-all-broken]
 title: "KAFKA-10706: an endless loop of diverging fetches blocks replication and writes"
 about: >-
   Each Fetch response reports divergence in an epoch that has no records. The follower has nothing to truncate,

@@ -1,5 +1,4 @@
 name: kafka-10706-progress-fixed
-formerly: [r12-kafka-10706-progress-all-fixed]
 title: "KAFKA-10706: the follower eventually leaves the truncation loop and catches up"
 about: >-
   With the fix, the follower truncates its epoch cache even if it removes no record. Each response from the leader

@@ -1,5 +1,4 @@
 name: kafka-13091-progress-broken
-formerly: [r16-kafka-13091-progress-all-broken]
 title: "KAFKA-13091: even with the bug, writes complete if a follower that left the ISR fetches again"
 about: >-
   This spec assumes that every follower eventually fetches. That hides the bug, because the removed follower's next

@@ -1,5 +1,4 @@
 name: kafka-13091-progress-fixed
-formerly: [r16-kafka-13091-progress-all-fixed]
 title: "KAFKA-13091: with the fix, writes complete when every follower keeps fetching"
 about: >-
   The liveness properties of this spec hold with or without the fix. What operators see: an ISR shrink does not delay

@@ -1,5 +1,4 @@
 name: kafka-13091-progress-idle-follower-broken
-formerly: [r16-kafka-13091-progress-silent-broken]
 title: "KAFKA-13091: writes hang after an ISR shrink if the removed follower never fetches again"
 about: >-
   After an ISR shrink, all remaining members have the record. The leader recomputes the high watermark only when

@@ -1,5 +1,4 @@
 name: kafka-13091-progress-idle-follower-fixed
-formerly: [r16-kafka-13091-progress-silent-fixed]
 title: "KAFKA-13091: writes complete after an ISR shrink, even if the removed follower never fetches"
 about: >-
   With the fix, the leader recomputes the high watermark when the controller confirms the ISR shrink. What operators

@@ -1,5 +1,4 @@
 name: kafka-13173-progress-brokers-down-broken
-formerly: [r17-kafka-13173-progress-gone-broken]
 title: "KAFKA-13173: a fenced broker stays leader forever after two sessions expire together"
 about: >-
   The second ISR change undoes the first, so a fenced broker is leader although another ISR member is running.

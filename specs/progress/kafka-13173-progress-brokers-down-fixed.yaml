@@ -1,5 +1,4 @@
 name: kafka-13173-progress-brokers-down-fixed
-formerly: [r17-kafka-13173-progress-gone-fixed]
 title: "KAFKA-13173: a running broker eventually becomes leader after two sessions expire together"
 about: >-
   With the fix, the controller fences one broker at a time. If the ISR has an unfenced member, the partition

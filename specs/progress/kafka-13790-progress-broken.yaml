@@ -1,5 +1,4 @@
 name: kafka-13790-progress-broken
-formerly: [r23-kafka-13790-progress-all-broken]
 title: "KAFKA-13790: even with the bug, a follower rejoins the ISR once writes stop"
 about: >-
   The liveness properties of this spec hold with or without the fix. Each metadata update moves the epoch start offset

@@ -1,5 +1,4 @@
 name: kafka-13790-progress-fixed
-formerly: [r23-kafka-13790-progress-all-fixed]
 title: "KAFKA-13790: with the fix, a follower that keeps fetching rejoins the ISR"
 about: >-
   With the fix, only a new leader epoch moves the epoch start offset. This spec bounds the number of writes, so

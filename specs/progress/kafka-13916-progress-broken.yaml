@@ -1,5 +1,4 @@
 name: kafka-13916-progress-broken
-formerly: [r18-kafka-13916-progress-all-broken]
 title: "KAFKA-13916: even with a fenced broker in the ISR, writes complete if all brokers return"
 about: >-
   The liveness properties of this spec hold with or without the fix. A fenced broker can join the ISR and be elected,

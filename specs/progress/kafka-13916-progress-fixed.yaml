@@ -1,5 +1,4 @@
 name: kafka-13916-progress-fixed
-formerly: [r18-kafka-13916-progress-all-fixed]
 title: "KAFKA-13916: with the fix, the partition recovers and writes complete if all brokers return"
 about: >-
   The liveness properties of this spec hold with or without the fix. The fix changes only how soon the partition

@@ -1,5 +1,4 @@
 name: kafka-13916-progress-idle-follower-broken
-formerly: [r18-kafka-13916-progress-silent-broken]
 title: "KAFKA-13916: without the fix, a write hangs if a follower outside the ISR stops fetching"
 about: >-
   The high watermark waits for a recently caught-up follower outside the ISR that has stopped fetching. When the

@@ -1,5 +1,4 @@
 name: kafka-14154-progress-broken
-formerly: [r22-kafka-14154-progress-all-broken]
 title: "KAFKA-14154: an ISR change never completes after a stale controller rejects it"
 about: >-
   A stale controller rejects AlterPartition with FENCED_LEADER_EPOCH. The leader waits for a newer leader epoch,

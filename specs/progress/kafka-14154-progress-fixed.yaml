@@ -1,5 +1,4 @@
 name: kafka-14154-progress-fixed
-formerly: [r22-kafka-14154-progress-all-fixed]
 title: "KAFKA-14154: an ISR change completes when the leader retries with the active controller"
 about: >-
   With the fix, a stale controller returns NOT_CONTROLLER, and the leader sends AlterPartition to the active

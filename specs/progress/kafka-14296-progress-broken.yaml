@@ -1,5 +1,4 @@
 name: kafka-14296-progress-broken
-formerly: [r37-kafka-14296-progress-all-broken]
 title: "KAFKA-14296: even with the bug, producers stop waiting when the old leader's process exits"
 about: >-
   This spec assumes that a broker in controlled shutdown eventually exits. The liveness properties of this spec hold

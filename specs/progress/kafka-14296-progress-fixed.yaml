@@ -1,5 +1,4 @@
 name: kafka-14296-progress-fixed
-formerly: [r37-kafka-14296-progress-all-fixed]
 title: "KAFKA-14296: with the fix, controlled shutdown completes and producers get responses"
 about: >-
   The liveness properties of this spec hold with or without the fix. What operators see: no sign of this in logs or

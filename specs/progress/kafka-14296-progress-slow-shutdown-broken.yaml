@@ -1,5 +1,4 @@
 name: kafka-14296-progress-slow-shutdown-broken
-formerly: [r37-kafka-14296-progress-lingers-broken]
 title: "KAFKA-14296: writes hang on the old leader for as long as its shutdown takes"
 about: >-
   A broker in controlled shutdown does not know that leadership has moved. It accepts an acks=all write and waits for

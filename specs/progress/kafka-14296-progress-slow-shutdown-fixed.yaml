@@ -1,5 +1,4 @@
 name: kafka-14296-progress-slow-shutdown-fixed
-formerly: [r37-kafka-14296-progress-lingers-fixed]
 title: "KAFKA-14296: with the fix, producers get responses even if the shutdown never completes"
 about: >-
   With the fix, the broker learns that it is no longer the leader, and responds with NOT_LEADER_OR_FOLLOWER. In this

@@ -1,5 +1,4 @@
 name: kafka-15021-progress-broken
-formerly: [r21-kafka-15021-progress-all-broken]
 title: "KAFKA-15021: even with the bug, writes eventually complete during a controlled shutdown"
 about: >-
   The liveness properties of this spec hold with or without the fix. The bug causes only a delay, and liveness

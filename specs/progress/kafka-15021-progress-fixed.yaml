@@ -1,5 +1,4 @@
 name: kafka-15021-progress-fixed
-formerly: [r21-kafka-15021-progress-all-fixed]
 title: "KAFKA-15021: with the fix, writes eventually complete during a controlled shutdown"
 about: >-
   The liveness properties of this spec hold with or without the fix. The fix only removes a delay. What operators see:

@@ -1,5 +1,4 @@
 name: kafka-15021-progress-idle-follower-broken
-formerly: [r21-kafka-15021-progress-silent-broken]
 title: "KAFKA-15021: without the fix, the high watermark stalls if a follower leaves the ISR and stops fetching"
 about: >-
   The high watermark waits for a recently caught-up follower outside the ISR that has stopped fetching. When the

@@ -1,5 +1,4 @@
 name: kafka-15021-progress-idle-follower-fixed
-formerly: [r21-kafka-15021-progress-silent-fixed]
 title: "KAFKA-15021: despite the fix, the high watermark stalls if a follower leaves the ISR and stops fetching"
 about: >-
   A follower is unfenced and eligible to join the ISR, so the high watermark waits for it. The follower never

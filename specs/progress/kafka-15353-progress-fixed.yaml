@@ -1,5 +1,4 @@
 name: kafka-15353-progress-fixed
-formerly: [r29-kafka-15353-progress-all-fixed]
 title: "KAFKA-15353: an ISR change completes when the AlterPartition retry is unchanged"
 about: >-
   With the fix, a retried AlterPartition request carries the same ISR as the original. What operators see: no sign of

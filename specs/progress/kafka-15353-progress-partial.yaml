@@ -1,5 +1,4 @@
 name: kafka-15353-progress-partial
-formerly: [r29-kafka-15353-progress-all-half]
 title: "KAFKA-15353: the leader waits forever after the controller rejects an empty ISR"
 about: >-
   The controller rejects a retried AlterPartition request because its ISR lacks the leader. The stored ISR stays

@@ -1,5 +1,4 @@
 name: kafka-15510-progress-broken
-formerly: [r30-kafka-15510-progress-all-broken]
 title: "KAFKA-15510: log divergence is permanent when fetches omit the last fetched epoch"
 about: >-
   After a delayed empty response from an earlier leader epoch (KAFKA-18991), the follower's fetches carry no last

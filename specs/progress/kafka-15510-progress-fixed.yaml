@@ -1,5 +1,4 @@
 name: kafka-15510-progress-fixed
-formerly: [r30-kafka-15510-progress-all-fixed]
 title: "KAFKA-15510: a follower that always sends its last epoch eventually matches the leader"
 about: >-
   With the fix, the leader checks every fetch for divergence, and the follower truncates where the logs differ.

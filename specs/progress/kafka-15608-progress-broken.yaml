@@ -1,5 +1,4 @@
 name: kafka-15608-progress-broken
-formerly: [r28-kafka-15608-progress-all-broken]
 title: "KAFKA-15608: a follower retries an out-of-range fetch forever after a log directory move"
 about: >-
   The leader loses its current epoch cache entry in a move between log directories, and rejects every fetch as out of

@@ -1,5 +1,4 @@
 name: kafka-15608-progress-fixed
-formerly: [r28-kafka-15608-progress-all-fixed]
 title: "KAFKA-15608: followers catch up and rejoin the ISR after a log directory move"
 about: >-
   With the fix, the leader keeps its epoch cache entry and can report where the logs diverge. The follower

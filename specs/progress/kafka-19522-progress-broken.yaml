@@ -1,5 +1,4 @@
 name: kafka-19522-progress-broken
-formerly: [r26-kafka-19522-progress-all-broken]
 title: "KAFKA-19522: even with the bug, the partition recovers when its fenced leader returns"
 about: >-
   The controller elects the last known leader while it is down. This spec assumes that every broker returns, so the

@@ -1,5 +1,4 @@
 name: kafka-19522-progress-fixed
-formerly: [r26-kafka-19522-progress-all-fixed]
 title: "KAFKA-19522: with the fix, the partition recovers when the last known leader returns"
 about: >-
   The partition waits for the last known leader with or without the fix, so the verdicts are the same. What operators

@@ -1,6 +1,5 @@
 # No released fix is modeled. The -fixed spec uses the high watermark behavior from before 3.7.
 name: kafka-19996-progress-broken
-formerly: [r27-kafka-19996-progress-all-broken]
 title: "KAFKA-19996: endless ISR flapping when acks=1 writes outpace a follower and the ISR is below min.insync.replicas"
 about: >-
   The high watermark stops while the ISR is smaller than min.insync.replicas, but acks=1 writes keep extending the

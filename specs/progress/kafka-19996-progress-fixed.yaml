@@ -1,5 +1,4 @@
 name: kafka-19996-progress-fixed
-formerly: [r27-kafka-19996-progress-all-fixed]
 title: "KAFKA-19996: the ISR flapping that began in Kafka 3.7 does not occur in earlier releases"
 about: >-
   Releases before Kafka 3.7 do not have this problem, because their high watermark keeps advancing while the ISR is

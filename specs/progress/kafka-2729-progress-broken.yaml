@@ -1,5 +1,4 @@
 name: kafka-2729-progress-broken
-formerly: [r09-kafka-2729-progress-all-broken]
 title: "KAFKA-2729: a follower never rejoins the ISR if the leader does not learn that the follower was removed"
 about: >-
   The controller fences a follower and removes it from the ISR, but the leader is never notified. The follower returns

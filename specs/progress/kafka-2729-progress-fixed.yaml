@@ -1,5 +1,4 @@
 name: kafka-2729-progress-fixed
-formerly: [r09-kafka-2729-progress-all-fixed]
 title: "KAFKA-2729: a caught-up follower rejoins the ISR if the leader gets every metadata update"
 about: >-
   With the fix, the leader receives every ISR change as a metadata update. A follower that returns and fetches

@@ -1,5 +1,4 @@
 name: kafka-2729-progress-idle-follower-broken
-formerly: [r09-kafka-2729-progress-silent-broken]
 title: "KAFKA-2729: with a stale zkVersion, writes wait forever for a follower that stopped fetching"
 about: >-
   The controller removes a follower from the ISR without notifying the leader. The follower renews its session but

@@ -1,5 +1,4 @@
 name: kafka-2729-progress-idle-follower-fixed
-formerly: [r09-kafka-2729-progress-silent-fixed]
 title: "KAFKA-2729: with the fix, writes complete even if a follower leaves the ISR and stops fetching"
 about: >-
   A follower may stop fetching after it leaves the ISR. The leader always learns of the removal, so the high

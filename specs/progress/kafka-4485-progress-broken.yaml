@@ -1,5 +1,4 @@
 name: kafka-4485-progress-broken
-formerly: [r10-kafka-4485-progress-all-broken]
 title: "KAFKA-4485: a follower never rejoins the ISR if a new record always arrives before its next fetch"
 about: >-
   The leader is the only ISR member, and appends one record between any two fetches. The follower keeps fetching but

@@ -1,5 +1,4 @@
 name: kafka-4485-progress-fixed
-formerly: [r10-kafka-4485-progress-all-fixed]
 title: "KAFKA-4485: a follower that keeps up eventually rejoins the ISR, even if writes never stop"
 about: >-
   With the fix, a follower is caught up if it has every record that the leader had at the previous fetch. The

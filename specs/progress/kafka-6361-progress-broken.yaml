@@ -1,5 +1,4 @@
 name: kafka-6361-progress-broken
-formerly: [r03-kafka-6361-progress-all-broken]
 title: "KAFKA-6361: log divergence is permanent, although the follower keeps fetching"
 about: >-
   After truncation, the follower still has a record that the leader never had. Both logs have the same length,

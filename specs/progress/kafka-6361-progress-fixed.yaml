@@ -1,5 +1,4 @@
 name: kafka-6361-progress-fixed
-formerly: [r03-kafka-6361-progress-all-fixed]
 title: "KAFKA-6361: every follower eventually matches the leader's log (KIP-279)"
 about: >-
   With KIP-279, the OffsetsForLeaderEpoch response includes the epoch, so the follower truncates where the logs

@@ -1,5 +1,4 @@
 name: kafka-7152-progress-broken
-formerly: [r11-kafka-7152-progress-all-broken]
 title: "KAFKA-7152: endless ISR flapping on an idle partition with a slow follower"
 about: >-
   A follower of an idle partition fetches slowly. Each lag timeout removes it from the ISR, and its next fetch adds it

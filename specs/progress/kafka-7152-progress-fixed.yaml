@@ -1,5 +1,4 @@
 name: kafka-7152-progress-fixed
-formerly: [r11-kafka-7152-progress-all-fixed]
 title: "KAFKA-7152: the ISR eventually stops changing on an idle partition"
 about: >-
   With the fix, a follower at the leader's log end offset stays in sync, however rarely it fetches. A follower

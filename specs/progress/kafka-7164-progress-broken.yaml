@@ -1,5 +1,4 @@
 name: kafka-7164-progress-broken
-formerly: [r06-kafka-7164-progress-all-broken]
 title: "KAFKA-7164: log divergence is permanent after a follower skips truncation"
 about: >-
   The follower skips truncation when the same leader gets a new epoch, and keeps a diverging record. Both logs

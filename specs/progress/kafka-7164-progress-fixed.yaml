@@ -1,5 +1,4 @@
 name: kafka-7164-progress-fixed
-formerly: [r06-kafka-7164-progress-all-fixed]
 title: "KAFKA-7164: a follower that checks for truncation in every epoch eventually catches up"
 about: >-
   With the fix, the follower finds its truncation offset in every new leader epoch before it fetches. What operators

@@ -1,5 +1,4 @@
 name: kafka-7414-power-failure-progress-broken
-formerly: [r36-kafka-7414-power-progress-all-broken]
 title: "KAFKA-7414: a follower halts after every restart once its leader has lost records"
 about: >-
   The leader loses a record in a power failure. The follower keeps the record, fetches beyond the leader's log end

@@ -1,5 +1,4 @@
 name: kafka-7414-power-failure-progress-fixed
-formerly: [r36-kafka-7414-power-progress-all-fixed]
 title: "KAFKA-7414: a follower truncates and stays up after its leader has lost records"
 about: >-
   Since 2.1, a follower with a longer log truncates, so both brokers eventually stay up. The record is lost, which

@@ -1,5 +1,4 @@
 name: kafka-7414-progress-broken
-formerly: [r36-kafka-7414-progress-all-broken]
 title: "KAFKA-7414: before KIP-101, a follower whose high watermark is beyond the leader's log halts after every restart"
 about: >-
   A new leader has truncated a committed record. The former leader keeps that record, because it is below its high

@@ -1,5 +1,4 @@
 name: kafka-7414-progress-fixed
-formerly: [r36-kafka-7414-progress-all-fixed]
 title: "KAFKA-7414: a follower with a longer log truncates and catches up without a restart"
 about: >-
   With the fix, the follower truncates instead of halting. The property follower-catches-up holds only because this

@@ -1,5 +1,4 @@
 name: kafka-15324-assignment-not-checked
-formerly: [kafka-15324-unchecked]
 title: "KAFKA-15324: a removed replica rejoins the ISR if the controller does not check the assignment"
 about: >-
   This spec repeats kafka-15324-search with a controller that checks the partition epoch but not the replica assignment.

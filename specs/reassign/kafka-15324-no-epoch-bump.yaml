@@ -1,5 +1,4 @@
 name: kafka-15324-no-epoch-bump
-formerly: [kafka-15324-never-raised]
 title: "KAFKA-15324: a removed replica stays out of the ISR even if the reassignment does not raise the leader epoch"
 about: >-
   KAFKA-15324 proposed keeping the leader epoch when a reassignment removes a replica; the change was never merged. The

@@ -16,7 +16,7 @@ steps:
   - reassign: {to: [b1, b3]}
     expect: {replicas: "b1, b2, b3", adding: b3, leader_epoch: 0}
   - learn: b1
-    expect: {refused: knows everything already}
+    expect: {refused: already has the latest metadata}
   - settle:
     expect: {log: {b3: a}, known_replicas: "b1, b2", known_leo: {b3: unknown}, isr: "b1, b2", adding: b3}
   - elect: b2

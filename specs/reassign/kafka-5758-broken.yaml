@@ -21,7 +21,7 @@ steps:
     expect: {fetcher: {b2: starved}}
   - produce: {to: b1, values: b}
   - fetch: b2
-    expect: {refused: the whole request fails}
+    expect: {refused: the whole Fetch request fails}
   - shrink: b2
     expect: {isr: b1, log: {b2: a}}
   - other-stopped: {follower: b2, leader: b1}

@@ -15,7 +15,7 @@ steps:
   - produce: {to: b1, values: a}
   - replicate: {follower: b2, rounds: 2}
   - other-leaves: b2
-    expect: {refused: the rest of the request is answered, fetcher: {b2: running}}
+    expect: {refused: the rest of the request succeeds, fetcher: {b2: running}}
   - produce: {to: b1, values: b}
   - replicate: {follower: b2, rounds: 2}
     expect: {committed: "a, b", isr: "b1, b2"}

@@ -1,6 +1,5 @@
 # "lag_timeouts: 15" means unlimited.
 name: diverging-fetch-counted
-formerly: [v08-diverging-fetch-counted]
 title: "KAFKA-13141: data loss when a deposed leader mistakes a follower's divergent records for copies of its own"
 model: kafka
 generation: kip-497

@@ -1,6 +1,5 @@
 # "lag_timeouts: 15" means unlimited.
 name: diverging-fetch-ignored
-formerly: [v08-diverging-fetch-ignored]
 title: "KAFKA-13141: committed records survive when the leader ignores a diverged follower's fetch offset"
 model: kafka
 generation: kip-497

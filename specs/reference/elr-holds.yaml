@@ -1,5 +1,4 @@
 name: elr-holds
-formerly: [v15-elr-holds]
 title: "KIP-966: with eligible leader replicas, committed records survive when the last ISR member loses its log"
 model: kafka
 generation: kip-966

@@ -1,5 +1,4 @@
 name: elr-with-strict-min-isr
-formerly: [v16-elr-with-strict-min-isr]
 title: "KIP-966: electing an eligible leader replica is safe if commits stop while the ISR is below min.insync.replicas"
 model: kafka
 generation: kip-966

@@ -1,5 +1,4 @@
 name: elr-without-strict-min-isr
-formerly: [v16-elr-without-strict-min-isr]
 title: "KIP-966: eligible leader replicas can lose data if the leader keeps committing below min.insync.replicas"
 model: kafka
 generation: kip-966

@@ -1,6 +1,5 @@
 # "lag_timeouts: 15" means unlimited.
 name: empty-replica-joins-isr
-formerly: [v11-lost-disk-joins]
 title: "KIP-903: without the fix, data loss when a follower loses its disk during ISR expansion"
 model: kafka
 generation: kip-497

@@ -1,6 +1,5 @@
 # "lag_timeouts: 15" means unlimited.
 name: empty-replica-rejected
-formerly: [v11-lost-disk-refused]
 title: "KIP-903: records survive when the controller rejects ISR expansion with a stale broker epoch"
 model: kafka
 generation: kip-903

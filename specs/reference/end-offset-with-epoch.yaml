@@ -1,5 +1,4 @@
 name: end-offset-with-epoch
-formerly: [v21-pair-lookup]
 title: "KIP-279: logs match when OffsetsForLeaderEpoch returns an epoch and its end offset"
 model: kafka
 generation: kip-320

@@ -1,5 +1,4 @@
 name: end-offset-without-epoch
-formerly: [v21-offset-only-lookup]
 title: "KIP-279: log divergence when the OffsetsForLeaderEpoch response gives an offset but no epoch"
 model: kafka
 generation: kip-320

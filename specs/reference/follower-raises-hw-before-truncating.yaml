@@ -1,6 +1,5 @@
 # "lag_timeouts: 15" means unlimited.
 name: follower-raises-hw-before-truncating
-formerly: [v09-diverging-answer-shows]
 title: "KAFKA-14704: consumers can read uncommitted records if a follower raises its high watermark before it truncates"
 model: kafka
 generation: kip-497

@@ -1,6 +1,5 @@
 # "lag_timeouts: 15" means unlimited.
 name: follower-truncates-before-raising-hw
-formerly: [v09-diverging-answer-hides]
 title: "KAFKA-14704: uncommitted records stay hidden if a follower truncates before it raises its high watermark"
 model: kafka
 generation: kip-497

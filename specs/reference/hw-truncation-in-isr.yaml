@@ -1,7 +1,6 @@
 # "lag_timeouts: 15" means unlimited. "idle_stuck_stays: on" keeps a follower in the ISR while it is at the
 # leader's log end offset.
 name: hw-truncation-in-isr
-formerly: [v02-hw-truncation-isr]
 title: "KIP-101: without leader epochs, an ISR member truncates below the leader's high watermark"
 model: kafka
 generation: hw-truncation

@@ -1,7 +1,6 @@
 # "lag_timeouts: 15" means unlimited. "idle_stuck_stays: on" keeps a follower in the ISR while it is at the
 # leader's log end offset.
 name: hw-truncation-late-hw
-formerly: [v01-hw-truncation-reply-before]
 title: "KIP-101: data loss when a follower learns the high watermark one fetch late and truncates to the old value"
 model: kafka
 generation: hw-truncation

@@ -1,7 +1,6 @@
 # "lag_timeouts: 15" means unlimited. "idle_stuck_stays: on" keeps a follower in the ISR while it is at the
 # leader's log end offset.
 name: hw-truncation-min-isr-2
-formerly: [v01-hw-truncation-min-isr-2]
 title: "KIP-101: data loss from truncation to a stale high watermark, with min.insync.replicas=2"
 model: kafka
 generation: hw-truncation

@@ -1,7 +1,6 @@
 # "lag_timeouts: 15" means unlimited. "idle_stuck_stays: on" keeps a follower in the ISR while it is at the
 # leader's log end offset.
 name: isr-expansion-at-epoch-start-zookeeper
-formerly: [v18-expand-at-epoch-start-lookup]
 title: "KAFKA-7128: with ZooKeeper, ISR expansion is safe if the follower has every record from earlier epochs"
 model: kafka
 generation: kip-279

@@ -1,6 +1,5 @@
 # "lag_timeouts: 15" means unlimited.
 name: isr-expansion-at-epoch-start
-formerly: [v18-expand-at-epoch-start]
 title: "KAFKA-7128: with AlterPartition, ISR expansion is safe if the follower has every record from earlier epochs"
 model: kafka
 generation: kip-497

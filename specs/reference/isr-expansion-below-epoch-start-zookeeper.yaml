@@ -1,7 +1,6 @@
 # "lag_timeouts: 15" means unlimited. "idle_stuck_stays: on" keeps a follower in the ISR while it is at the
 # leader's log end offset.
 name: isr-expansion-below-epoch-start-zookeeper
-formerly: [v18-expand-below-epoch-start-lookup]
 title: "KAFKA-7128: with ZooKeeper, data loss occurs if an ISR expansion adds a follower that lacks committed records"
 model: kafka
 generation: kip-279

@@ -1,6 +1,5 @@
 # "lag_timeouts: 15" means unlimited.
 name: isr-expansion-below-epoch-start
-formerly: [v18-expand-below-epoch-start]
 title: "KAFKA-7128: with AlterPartition, data loss occurs if an ISR expansion adds a follower that lacks committed records"
 model: kafka
 generation: kip-497

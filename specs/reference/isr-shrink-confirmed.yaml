@@ -1,6 +1,5 @@
 # "lag_timeouts: 15" means unlimited.
 name: isr-shrink-confirmed
-formerly: [v07-shrink-confirmed]
 title: "KIP-497: an ISR shrink is safe when the leader waits for the controller to confirm it"
 model: kafka
 generation: kip-497

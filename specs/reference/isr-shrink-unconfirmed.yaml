@@ -1,6 +1,5 @@
 # "lag_timeouts: 15" means unlimited.
 name: isr-shrink-unconfirmed
-formerly: [v06-shrink-eagerly]
 title: "KIP-497: data loss if the leader applies an ISR shrink before the controller confirms it"
 model: kafka
 generation: kip-497

@@ -1,7 +1,6 @@
 # "lag_timeouts: 15" means unlimited. "idle_stuck_stays: on" keeps a follower in the ISR while it is at the
 # leader's log end offset.
 name: kip-101-holds
-formerly: [v03-kip-101-holds]
 title: "KIP-101: committed records survive a restart when followers truncate by leader epoch"
 model: kafka
 generation: kip-101

@@ -1,7 +1,6 @@
 # "lag_timeouts: 15" means unlimited. "idle_stuck_stays: on" keeps a follower in the ISR while it is at the
 # leader's log end offset.
 name: kip-279-holds
-formerly: [v03-kip-279-holds]
 title: "KIP-279: committed records survive a restart when followers truncate to the last epoch shared with the leader"
 model: kafka
 generation: kip-279

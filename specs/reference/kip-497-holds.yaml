@@ -1,6 +1,5 @@
 # "lag_timeouts: 15" means unlimited.
 name: kip-497-holds
-formerly: [v04-kip-497-holds]
 title: "KIP-497: AlterPartition is safe when a broker restarts before its session expires"
 model: kafka
 generation: kip-497

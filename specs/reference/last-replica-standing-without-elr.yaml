@@ -1,5 +1,4 @@
 name: last-replica-standing-without-elr
-formerly: [v13-last-replica-standing]
 title: "KIP-966: without eligible leader replicas, data loss occurs when the only ISR member loses its log"
 model: kafka
 generation: kip-903

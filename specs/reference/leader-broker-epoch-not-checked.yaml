@@ -1,6 +1,5 @@
 # "lag_timeouts: 15" means unlimited.
 name: leader-broker-epoch-not-checked
-formerly: [v05-sender-epoch-not-checked]
 title: "KIP-497: data loss if the controller accepts an AlterPartition request that a leader sent before it restarted"
 model: kafka
 generation: kip-497

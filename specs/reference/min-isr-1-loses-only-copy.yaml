@@ -1,6 +1,5 @@
 # "lag_timeouts: 15" means unlimited.
 name: min-isr-1-loses-only-copy
-formerly: [v12-min-isr-1-tolerates-nothing]
 title: KIP-903 does not prevent data loss when min.insync.replicas=1 and the only copy of a record is lost
 model: kafka
 generation: kip-903

@@ -1,5 +1,4 @@
 name: strict-min-isr-alone
-formerly: [v14-strict-min-isr-alone]
 title: "KAFKA-15583: pausing commits while the ISR is too small is not enough to prevent data loss"
 model: kafka
 generation: kip-903

@@ -1,5 +1,4 @@
 name: two-power-failures
-formerly: [v17-two-lossy-crashes]
 title: "KIP-966: with min.insync.replicas=2, two power failures can destroy both copies of a record and cause data loss"
 model: kafka
 generation: kip-966

@@ -1,6 +1,5 @@
 # "lag_timeouts: 15" means unlimited.
 name: unclean-election-disabled
-formerly: [v10-clean-election]
 title: Committed records survive when unclean leader election is disabled
 model: kafka
 generation: kip-497

@@ -1,6 +1,5 @@
 # "lag_timeouts: 15" means unlimited.
 name: unclean-election-enabled
-formerly: [v10-unclean-election]
 title: "Unclean leader election causes data loss: the new leader lacks a committed record"
 model: kafka
 generation: kip-497

@@ -1,5 +1,4 @@
 name: unclean-election-with-kip-101
-formerly: [v20-unclean-kip-101]
 title: KIP-101 does not prevent undetected log divergence after an unclean leader election
 model: kafka
 generation: kip-101

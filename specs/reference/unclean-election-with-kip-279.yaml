@@ -1,5 +1,4 @@
 name: unclean-election-with-kip-279
-formerly: [v20-unclean-kip-279]
 title: KIP-279 does not prevent undetected log divergence after an unclean leader election
 model: kafka
 generation: kip-279

@@ -1,5 +1,4 @@
 name: unclean-election-with-kip-320
-formerly: [v20-unclean-kip-320]
 title: "KIP-320: a leader never counts divergent records as replicated, even after an unclean leader election"
 model: kafka
 generation: kip-320

@@ -1,5 +1,4 @@
 name: unclean-election-with-kip-497
-formerly: [v20-unclean-kip-497]
 title: "KIP-497: a leader never counts divergent records as replicated, even after an unclean leader election"
 model: kafka
 generation: kip-497

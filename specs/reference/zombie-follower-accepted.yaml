@@ -1,5 +1,4 @@
 name: zombie-follower-accepted
-formerly: [v19-zombie-follower]
 title: "KAFKA-6880: log divergence when the leader accepts a zombie follower's fetches"
 model: kafka
 generation: kip-279

@@ -1,5 +1,4 @@
 name: zombie-follower-fenced
-formerly: [v19-zombie-follower-fenced]
 title: "KAFKA-6880: logs match when the leader rejects a zombie follower's fetches"
 model: kafka
 generation: kip-320

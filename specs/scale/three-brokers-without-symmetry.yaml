@@ -1,6 +1,5 @@
 # three-brokers-any-leader without symmetry reduction. The verdicts are the same.
 name: three-brokers-without-symmetry
-formerly: [three-brokers-each-somebody]
 title: "KIP-966: 3 brokers lose no committed records when up to 2 sessions expire (without symmetry reduction)"
 model: kafka
 generation: "4.3"

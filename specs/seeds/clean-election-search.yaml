@@ -1,5 +1,4 @@
 name: clean-election-search
-formerly: [clean-election-by-search]
 title: No data loss after a process crash when unclean leader election is disabled
 model: kafka
 generation: kip-903

@@ -1,5 +1,4 @@
 name: commit-takes-two-fetches
-formerly: [round-trips]
 title: The leader commits a record after two fetches from every follower
 about: >-
   All replicas have ten records, and the leader appends ten more. Each follower's first fetch copies the records, and

@@ -1,5 +1,4 @@
 name: controlled-shutdown-shrinks-isr
-formerly: [controlled-shutdown-leaves-at-once]
 title: Controlled shutdown removes a broker from the ISR immediately
 about: The controller shrinks the ISR without waiting for a session timeout or for replica.lag.time.max.ms.
 model: kafka

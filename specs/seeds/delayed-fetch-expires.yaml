@@ -1,5 +1,4 @@
 name: delayed-fetch-expires
-formerly: [parked-fetch-runs-out]
 title: A paused follower misses the leader's last record if its waiting Fetch request has already expired
 about: >-
   This script repeats delayed-fetch-reaches-paused-follower, but the leader appends the acks=1 record one second after the
@@ -17,7 +16,7 @@ steps:
   - advance: 1s
   - produce: {values: lost, count: 1, acks: 1}
   - fetch: {follower: b2, parked: yes}
-    expect: {refused: nothing of it is parked any more}
+    expect: {refused: no longer parked}
   - kill: b1
   - thaw: [b2, b3]
   - await: {role: {b2: leader}, within: 9s}

@@ -1,5 +1,4 @@
 name: delayed-fetch-reaches-paused-follower
-formerly: [parked-fetch-survives-the-freeze]
 title: A waiting Fetch request delivers a record to a paused follower before the leader crashes
 about: >-
   Follower b2 is paused while its Fetch request waits at the leader. The leader appends a record within the 500 ms wait,

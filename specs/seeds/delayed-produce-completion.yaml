@@ -1,5 +1,4 @@
 name: delayed-produce-completion
-formerly: [what-wakes-a-waiting-request]
 title: A follower fetch, an ISR shrink or a leader append can each complete an acks=all request
 model: kafka
 generation: kip-966

@@ -1,5 +1,4 @@
 name: diverging-epoch-repairs-log
-formerly: [unknown-epoch-is-fetched-again]
 title: "KIP-595: the diverging epoch in a Fetch response repairs log divergence"
 about: >-
   This script repeats offsets-for-leader-epoch-is-repeated, but the follower detects divergence through Fetch instead of

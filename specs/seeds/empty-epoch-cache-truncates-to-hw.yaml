@@ -1,5 +1,4 @@
 name: empty-epoch-cache-truncates-to-hw
-formerly: [log-without-epochs-is-cut-at-the-high-watermark]
 title: A follower with an empty leader epoch cache truncates to its high watermark
 about: >-
   Records in the old message format carry no leader epoch, so the epoch cache stays empty. The follower fetches the

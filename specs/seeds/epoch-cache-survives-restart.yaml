@@ -1,5 +1,4 @@
 name: epoch-cache-survives-restart
-formerly: [epochs-on-disk]
 title: "KIP-101: the leader epoch cache lets a restarted broker keep its matching records"
 doc: Each entry in the leader-epoch-checkpoint file is a leader epoch followed by its start offset.
 about: >-

@@ -1,5 +1,4 @@
 name: fetch-response-carries-previous-hw
-formerly: [round-trips-answer-from-before]
 title: A follower learns the high watermark one fetch later if the Fetch response carries the previous value
 about: >-
   Unlike in the spec commit-takes-two-fetches, the leader builds the Fetch response before it records the follower's new fetch

@@ -1,5 +1,4 @@
 name: follower-joins-isr-under-load
-formerly: [chasing-follower-joins]
 title: "KAFKA-4485: with the fix, ISR expansion starts even under continuous writes"
 about: >-
   The leader appends one record between consecutive fetches. The high watermark waits for a caught-up follower outside

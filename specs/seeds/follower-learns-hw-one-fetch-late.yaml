@@ -1,5 +1,4 @@
 name: follower-learns-hw-one-fetch-late
-formerly: [idle-follower-learns-late]
 title: A follower learns the new high watermark only from a later Fetch response
 doc: >-
   Under load, a follower's high watermark is one round trip behind the leader's. On an idle partition, a Fetch request
@@ -15,7 +14,7 @@ check: [committed-never-lost]
 refs: [A10, A11, A20, B05, C03, C04, D01]
 steps:
   - respond: b2
-    expect: {refused: nothing is on its way to b2}
+    expect: {refused: is in flight to b2}
     note: The leader sends data only in response to a Fetch request.
   - hold: b2
   - produce: {values: r, count: 1}

@@ -1,5 +1,4 @@
 name: follower-never-joins-isr-under-load
-formerly: [chasing-follower-never-joins]
 title: "KAFKA-4485: under continuous writes, ISR expansion never starts because the follower is always one record behind"
 about: >-
   Unlike in follower-joins-isr-under-load, the high watermark does not wait for caught-up followers outside the ISR. The leader

@@ -1,5 +1,4 @@
 name: former-leader-alter-partition-rejected
-formerly: [deposed-leader-is-not-listened-to]
 title: The controller rejects an AlterPartition request from a former leader
 model: kafka
 generation: kip-966

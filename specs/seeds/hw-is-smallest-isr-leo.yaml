@@ -1,5 +1,4 @@
 name: hw-is-smallest-isr-leo
-formerly: [slowest-of-those-that-count]
 title: The high watermark is the smallest log end offset in the ISR
 about: >-
   The log end offsets are 15, 12 and 10. The high watermark advances from 10 to 12 when the slowest follower leaves the

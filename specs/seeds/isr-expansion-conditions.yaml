@@ -1,5 +1,4 @@
 name: isr-expansion-conditions
-formerly: [who-may-join-the-isr]
 title: ISR expansion requires an unfenced follower that has reached the high watermark
 doc: >-
   To join the ISR, a follower must also reach the leader epoch start offset, must not be shutting down, and must not

@@ -1,5 +1,4 @@
 name: isr-expansion-ignores-epoch-start
-formerly: [below-the-leaders-epoch-start-admitted]
 title: "KAFKA-7128: data loss when an ISR expansion adds a follower that lacks a committed record"
 about: >-
   This script repeats isr-expansion-waits-for-epoch-start without the fix for KAFKA-7128. b3 joins the ISR without a committed

@@ -1,5 +1,4 @@
 name: isr-expansion-waits-for-epoch-start
-formerly: [below-the-leaders-epoch-start]
 title: "KAFKA-7128: ISR expansion waits until the follower reaches the leader epoch start offset"
 about: >-
   b3 is outside the ISR and has an empty log. A record is committed on b1 and b2. Then b2 becomes leader with a stale

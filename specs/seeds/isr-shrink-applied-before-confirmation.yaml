@@ -1,5 +1,4 @@
 name: isr-shrink-applied-before-confirmation
-formerly: [shrink-counted-before-it-is-confirmed]
 title: A leader can commit a record that an ISR member lacks if it shrinks the ISR without the controller's approval
 about: >-
   Kafka prevents this with the maximal ISR, which includes a leaving follower until the controller confirms the shrink.

@@ -1,5 +1,4 @@
 name: joining-follower-fetch-commits
-formerly: [one-fetch-joins-commits-and-answers]
 title: During ISR expansion, the joining follower's fetch commits and acknowledges a record
 about: >-
   On each fetch, the leader first checks whether the follower can join the ISR. The leader then updates the high

@@ -1,5 +1,4 @@
 name: last-isr-member-stays-in-elr
-formerly: [last-replica-is-remembered]
 title: "KIP-966: eligible leader replicas (ELR) prevent data loss when the last ISR member loses power"
 doc: >-
   ELR members have every committed record, so electing one is a clean election. ELR requires Kafka 4.0 or later with

@@ -1,5 +1,4 @@
 name: leader-election-order
-formerly: [elected-in-this-order]
 title: The controller prefers an ISR member as leader, then an eligible leader replica, then the last known leader
 model: kafka
 generation: kip-966

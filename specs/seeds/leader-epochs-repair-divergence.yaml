@@ -1,5 +1,4 @@
 name: leader-epochs-repair-divergence
-formerly: [different-records-are-told-apart-by-epoch]
 title: "KIP-101: after a power failure, the logs match again, but the lost record stays lost"
 about: >-
   This script repeats different-records-at-one-offset with KIP-101. b2 truncates its diverging record, so the logs match

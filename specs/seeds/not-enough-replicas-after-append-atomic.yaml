@@ -1,5 +1,4 @@
 name: not-enough-replicas-after-append-atomic
-formerly: [never-refused-after-the-append]
 title: NOT_ENOUGH_REPLICAS_AFTER_APPEND is unreachable if the leader commits and responds atomically
 model: kafka
 generation: kip-966

@@ -1,5 +1,4 @@
 name: not-enough-replicas-after-append-search
-formerly: [refused-after-the-append-by-search]
 title: NOT_ENOUGH_REPLICAS_AFTER_APPEND is reachable if the leader commits first and responds later
 model: kafka
 generation: kip-966

@@ -1,5 +1,4 @@
 name: not-enough-replicas-after-append
-formerly: [refused-after-the-append]
 title: An ISR shrink between commit and response causes NOT_ENOUGH_REPLICAS_AFTER_APPEND
 about: >-
   Since Kafka 3.7, the high watermark stops while the ISR is below min.insync.replicas, so a waiting Produce request

@@ -1,5 +1,4 @@
 name: not-enough-replicas
-formerly: [min-isr-refuses-before-the-append]
 title: While the ISR is smaller than min.insync.replicas, acks=all writes fail and consumers cannot see new acks=1 records
 doc: >-
   Since Kafka 3.7, the high watermark stops while the ISR is below min.insync.replicas, with or without ELR. Producers

@@ -1,5 +1,4 @@
 name: offline-partition-unclean-election
-formerly: [lose-the-data-to-be-available]
 title: Unclean leader election restores an offline partition but causes data loss
 about: >-
   This script repeats offline-partition-waits-for-elr with unclean leader election enabled. b3 returns first and is elected

@@ -1,5 +1,4 @@
 name: offline-partition-waits-for-elr
-formerly: [lose-the-data-or-wait-for-it]
 title: Waiting for an eligible leader replica restores an offline partition without data loss
 about: >-
   The ISR is empty, and b2 is an eligible leader replica (ELR). The partition comes back online when b2 returns. Check

@@ -1,5 +1,4 @@
 name: offsets-for-leader-epoch-finds-divergence
-formerly: [fork-at-one-offset]
 title: OffsetsForLeaderEpoch returns the offset at which two logs diverge
 about: >-
   At offset 2, b2 has a record from epoch 5 and the new leader b1 has a record from epoch 6. b1 reports that epoch 5

@@ -1,5 +1,4 @@
 name: offsets-for-leader-epoch-is-repeated
-formerly: [unknown-epoch-is-asked-again]
 title: "KIP-279: a follower repeats OffsetsForLeaderEpoch until it finds an epoch that both logs share"
 model: kafka
 generation: kip-320

@@ -1,5 +1,4 @@
 name: process-crash-keeps-page-cache
-formerly: [killed-is-not-lossy]
 title: A process crash keeps unflushed records, but a power failure loses them
 about: Unflushed records are in the operating system's page cache, which survives a crash of the broker process.
 model: kafka

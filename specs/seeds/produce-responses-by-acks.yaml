@@ -1,5 +1,4 @@
 name: produce-responses-by-acks
-formerly: [acks-one-and-zero-are-answered-at-once]
 title: The leader acknowledges acks=1 writes on append and acks=all writes on commit, and never responds to acks=0
 model: kafka
 generation: kip-966

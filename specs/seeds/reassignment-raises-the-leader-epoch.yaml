@@ -17,6 +17,6 @@ steps:
   - settle:
     expect: {log: {b2: "a, b", b3: a}, acked: "a, b", isr: "1,2", epochs: {b1: "0, 1"}}
   - shrink: b2
-    expect: {refused: in sync however long it is silent}
+    expect: {refused: stays in sync even without fetching}
   - fence: b2
     expect: {isr: b1, leader_epoch: 1, partition_epoch: 2}

@@ -1,5 +1,4 @@
 name: restarted-follower-truncates-by-epoch
-formerly: [restarted-follower-asks]
 title: "KIP-101: epoch-based truncation prevents data loss after a follower restart"
 about: >-
   This script repeats restarted-follower-truncates-to-hw with KIP-101. The restarted follower sends an OffsetsForLeaderEpoch

@@ -1,5 +1,4 @@
 name: restarted-follower-truncates-to-hw
-formerly: [restarted-follower-forgets]
 title: "KIP-101: before the fix, truncation to a stale high watermark causes data loss"
 about: >-
   Both replicas have an acknowledged record, but the follower's high watermark does not cover the record yet. The

@@ -1,5 +1,4 @@
 name: safety-with-three-replicas
-formerly: [what-always-holds-of-three]
 title: The safety checks pass with three replicas, eligible leader replicas enabled and one power failure
 model: kafka
 generation: kip-966

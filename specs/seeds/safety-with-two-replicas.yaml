@@ -1,5 +1,4 @@
 name: safety-with-two-replicas
-formerly: [what-always-holds]
 title: The safety checks pass with two replicas and one process crash
 about: >-
   Each epoch has at most one leader, and the leader is in the ISR. Logs match below the high watermark. The leader never

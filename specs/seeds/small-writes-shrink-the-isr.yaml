@@ -1,5 +1,4 @@
 name: small-writes-shrink-the-isr
-formerly: [small-writes-without-the-previous-fetch]
 title: "KAFKA-4485: a follower that is always one record behind is removed from the ISR"
 about: >-
   This script repeats small-writes-keep-a-follower-in-sync with the behavior before Kafka 0.10.2. A follower counts as

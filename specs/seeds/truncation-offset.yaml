@@ -1,5 +1,4 @@
 name: truncation-offset
-formerly: [where-a-follower-cuts]
 title: If an epoch ends at different offsets on leader and follower, the follower truncates to the lower offset
 about: >-
   Epoch 0 is longer in the leader's log than in the follower's. The follower also has records from epoch 1, which the

@@ -1,5 +1,4 @@
 name: unclean-election-lowers-latest-offset
-formerly: [unclean-election-takes-the-consumer-back]
 title: Unclean leader election causes data loss and moves the latest offset backward
 about: >-
   The leader is the only ISR member when it crashes. The controller elects a follower that never received the second

@@ -1,5 +1,4 @@
 name: unclean-election-search
-formerly: [unclean-election-by-search]
 title: Unclean leader election causes data loss, including records that a consumer has read
 model: kafka
 generation: kip-903

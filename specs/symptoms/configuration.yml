@@ -20,7 +20,7 @@ entries:
       partition then stays offline until an unclean election, even after every broker returns. Setting the cluster's
       default has that effect on every topic, even if the value is unchanged. Raise the value only while all replicas
       are in sync, because a stale replica can otherwise join the ELR.
-    see: [min_insync_replicas, broker_min_insync_replicas, ChangeMinIsr, R24, R32, R34, min-isr-outage-progress-broken]
+    see: [min_insync_replicas, broker_min_insync_replicas, ChangeMinIsr, last-replica-standing-broken, kafka-16540-broken, unflushed-writes-broken, min-isr-outage-progress-broken]
   - name: unclean.leader.election.enable
     words: [unclean.leader.election.enable, unclean leader election, unclean election]
     by: brokers and topics
@@ -36,7 +36,7 @@ entries:
       epoch and then the highest log end offset. A longer log of an earlier epoch can lack committed records. The
       election takes the first running replica in the assignment, so put your choice first with
       kafka-reassign-partitions.sh.
-    see: [unclean_elections, recovery, R33, R40, unclean-election-lowers-latest-offset]
+    see: [unclean_elections, recovery, jepsen-2013-broken, unclean-election-by-default-broken, unclean-election-lowers-latest-offset]
   - name: replica.lag.time.max.ms
     words: [replica.lag.time.max.ms, lag window]
     by: brokers
@@ -51,7 +51,7 @@ entries:
     next: >-
       A low value makes followers leave and rejoin the ISR repeatedly. A high value makes acks=all requests wait longer
       for a failed follower.
-    see: [lag_timeouts, LagTimeout, caught_up_by_previous_fetch, R11, R27]
+    see: [lag_timeouts, LagTimeout, caught_up_by_previous_fetch, kafka-7152-broken, kafka-19996-broken]
   - name: flush.messages
     words: [log.flush.interval.messages, flush.messages, log.flush.interval.messages=1, flush.messages=1, log.flush.interval.ms, flush.ms, fsync every write, does flushing every write help]
     by: brokers and topics
@@ -66,7 +66,7 @@ entries:
       flushed records by truncating its log too far (KAFKA-1211).
     next: >-
       To reduce the risk of data loss without flushing every write, spread replicas across racks and enable eligible leader replicas.
-    see: [fsync_each_write, R34, R13, flushes]
+    see: [fsync_each_write, unflushed-writes-broken, kafka-10432-broken, flushes]
   - name: eligible.leader.replicas.version
     words: [eligible.leader.replicas.version, eligible leader replicas, am I protected by ELR, "feature level eligible.leader.replicas.version 1"]
     by: the whole cluster
@@ -84,7 +84,7 @@ entries:
       To see whether ELR is enabled, run kafka-features.sh describe and check that this feature is at version 1.
       Upgrading to Kafka 4.1 or later does not enable ELR automatically. With ELR, set min.insync.replicas only while no
       affected partition is offline.
-    see: [elr, kip-966, "4.0", "4.1", R24, KAFKA-19522, two-power-failures]
+    see: [elr, kip-966, "4.0", "4.1", last-replica-standing-broken, KAFKA-19522, two-power-failures]
   - name: acks=all
     words: [acks=all, acks=-1, "acks = all", "acks = -1", request.required.acks=-1, acks all]
     by: producers
@@ -124,7 +124,7 @@ entries:
       Upgrade to Kafka 4.0 or later to avoid KAFKA-18106. With that bug, a crashed broker stays in the ISR if it
       restarts before the controller has fenced it. The broker can then be elected leader even if a power failure
       destroyed some of its records.
-    see: [fences, Fence, restart_before_fence, R25, session-fence-by-the-controller]
+    see: [fences, Fence, restart_before_fence, kafka-18106-broken, session-fence-by-the-controller]
   - name: replication.factor
     words: [replication.factor, default.replication.factor, RF]
     by: topics
@@ -169,7 +169,7 @@ entries:
       consumers to a follower that had stopped replicating (KAFKA-14372).
     releases: since 2.4 (KIP-392)
     next: If consumers read records that later disappear, see KAFKA-14704. If consumers stall, see KAFKA-14372.
-    see: [fetch_from_follower, R15, KAFKA-14704, KAFKA-14372, preferred-in-sync]
+    see: [fetch_from_follower, kafka-14704-broken, KAFKA-14704, KAFKA-14372, preferred-in-sync]
   - name: message.format.version
     words: [message.format.version, log.message.format.version, old message format]
     by: brokers and topics
@@ -182,7 +182,7 @@ entries:
       The incomplete leader epoch cache can cause data loss in 2.0.1 and 2.1.0. Since 3.0, brokers write only the
       current message format.
     next: Upgrade the message format to 0.11 or later.
-    see: [R08, KAFKA-7897, cache_without_batch_epochs]
+    see: [kafka-7897-broken, KAFKA-7897, cache_without_batch_epochs]
   - name: enable.idempotence
     words: [enable.idempotence, idempotent producer, duplicate records, duplicates]
     by: producers
@@ -209,4 +209,4 @@ entries:
     next: >-
       Compare the broker's replication-offset-checkpoint file before and after a restart. If a partition's entry has
       disappeared, the broker has lost that partition's saved high watermark.
-    see: [checkpoints, Checkpoint, R01, KAFKA-851, KAFKA-6604]
+    see: [checkpoints, Checkpoint, kafka-1211-broken, KAFKA-851, KAFKA-6604]

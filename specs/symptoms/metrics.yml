@@ -14,7 +14,7 @@ entries:
       Identify the partition, and back up its data on the previous leader. If ELR is enabled, check whether every
       replica had an unclean shutdown. In that case, the controller had no replica that was certain to have all
       committed records.
-    see: [R33, R40, unclean_elections, recovery, offline-partition-unclean-election]
+    see: [jepsen-2013-broken, unclean-election-by-default-broken, unclean_elections, recovery, offline-partition-unclean-election]
   - name: ElectionFromEligibleLeaderReplicasPerSec
     words: [ElectionFromEligibleLeaderReplicasPerSec, election from eligible leader replicas]
     templates: [elr-election]
@@ -25,7 +25,7 @@ entries:
       committed record.
     releases: Such elections occur since 4.0, and only if ELR is enabled (eligible.leader.replicas.version=1). The metric exists since 4.1.
     next: Find out why the ISR fell below min.insync.replicas.
-    see: [elr, R24, hw-within-eligible, elr-complete]
+    see: [elr, last-replica-standing-broken, hw-within-eligible, elr-complete]
   - name: OfflinePartitionsCount
     words: [OfflinePartitionsCount, "OfflinePartitionsCount > 0", partition is offline, no leader for the partition, recover a partition without a leader, leader none]
     templates: [partition-offline]
@@ -57,7 +57,7 @@ entries:
     next: >-
       If only one broker is left in the ISR, do not restart it until other replicas have rejoined. If you must stop that
       broker, use a controlled shutdown so that it flushes its log.
-    see: [R24, R27, append-needs-min-isr, strict_min_isr_hw]
+    see: [last-replica-standing-broken, kafka-19996-broken, append-needs-min-isr, strict_min_isr_hw]
   - name: AtMinIsrPartitionCount
     words: [AtMinIsrPartitionCount, "AtMinIsrPartitionCount > 0", at min ISR]
     by: a leader
@@ -82,7 +82,7 @@ entries:
       error in one partition can kill the follower's fetcher thread. Up to 2.6, an outdated zkVersion can block the
       leader's ISR updates.
     next: Search the leader's server log for rejected ISR changes, and the follower's server log for fetcher errors.
-    see: [R09, R10, KAFKA-4485, R23, R28, KAFKA-8346]
+    see: [kafka-2729-broken, kafka-4485-progress-broken, KAFKA-4485, kafka-13790-broken, kafka-15608-broken, KAFKA-8346]
   - name: isr-shrinks-and-expands
     words:
       - IsrShrinksPerSec and IsrExpandsPerSec rise together
@@ -108,7 +108,7 @@ entries:
     next: >-
       Check whether the partition has traffic, whether its ISR is below min.insync.replicas, and how far the follower
       lags.
-    see: [R11, R27, KAFKA-19996, KAFKA-4313, newcomer-caught-up]
+    see: [kafka-7152-broken, kafka-19996-broken, KAFKA-19996, KAFKA-4313, newcomer-caught-up]
   - name: FailedIsrUpdatesPerSec
     words: [FailedIsrUpdatesPerSec, "FailedIsrUpdatesPerSec > 0", ISR update failed]
     by: a leader
@@ -122,7 +122,7 @@ entries:
       The zkVersion bug (KAFKA-2729) affects releases up to 2.6. The controller failover bug (KAFKA-14154) is fixed in
       3.3.
     next: Search the leader's server log for "Cached zkVersion". Also look for FENCED_LEADER_EPOCH errors around the time of a controller failover.
-    see: [R09, R22, LoseAnswer, Resend, pending-change-under-way]
+    see: [kafka-2729-broken, kafka-14154-broken, LoseAnswer, Resend, pending-change-under-way]
   - name: ActiveControllerCount
     words: [ActiveControllerCount, two active controllers]
     by: the controllers

@@ -23,7 +23,7 @@ entries:
       the broker deleted committed records. This manual check can miss lost records, because a follower's high watermark
       can lag behind the leader's, especially after a restart. Do not rely on Kafka to warn you, because some releases
       truncate committed records without logging a warning (KAFKA-19474).
-    see: [R24, R25, R34, R40, R33, R19, R05, R01, R14, reelected-leader-stale-offsets, acked-one-lost, committed-on-leader]
+    see: [last-replica-standing-broken, kafka-18106-broken, unflushed-writes-broken, unclean-election-by-default-broken, jepsen-2013-broken, kafka-14139-broken, kafka-7128-broken, kafka-1211-broken, kafka-13141-broken, reelected-leader-stale-offsets, acked-one-lost, committed-on-leader]
   - name: two leaders
     words: [two leaders, split brain, zombie, zombie leader, two brokers lead, two brokers think that they are the leader, stale leader]
     by: brokers
@@ -38,7 +38,7 @@ entries:
       each in its own leader epoch.
       Up to 2.0, a former controller could also create two leaders in the same epoch (KAFKA-6082).
     next: Compare the leader epochs of the two brokers. The broker with the lower epoch is the former leader.
-    see: [one-leader-per-epoch, R04, R14, R33, R37, commit_by, former-leader-alter-partition-rejected]
+    see: [one-leader-per-epoch, kafka-6880-broken, kafka-13141-broken, jepsen-2013-broken, kafka-14296-broken, commit_by, former-leader-alter-partition-rejected]
   - name: consumer goes back
     words: [latest offset decreases, consumer goes back, consumer read a record that later does not exist, record that was read and is gone, negative consumer lag, consumer lag is negative, latest offset went back, latest offset goes back, latest offset, offset lookup goes back, log end offset went back, offsets go backwards, offsets going backwards after a leader election, offset went backwards after a leader change, non-monotonic offsets, KAFKA-2334]
     by: consumers
@@ -53,7 +53,7 @@ entries:
       Since 2.2 (KIP-207, KAFKA-2334), a new leader returns an error instead of an outdated latest offset. A former leader can still
       report an outdated offset.
     next: If records are missing from the log, look for an unclean leader election or a power failure.
-    see: [R38, KIP-207, latest-offset-monotone, consumer-repeatable, R15, R39]
+    see: [latest-offset-goes-back-broken, KIP-207, latest-offset-monotone, consumer-repeatable, kafka-14704-broken, kafka-9807-broken]
   - name: lost broker
     words: [lost broker, broker is lost for good, broker never comes back, dead broker, machine is gone, lost disk, disk replaced, broker came back with an empty disk]
     by: operators
@@ -69,7 +69,7 @@ entries:
     next: >-
       Pass --without "Restart b1" to `mc check` to check a scenario in which a broker never returns. With that flag, mc
       never restarts the broker named b1 after it stops.
-    see: [Restart, two-failures-make-it-unavailable, last-leader-returns, R19, reassignments]
+    see: [Restart, two-failures-make-it-unavailable, last-leader-returns, kafka-14139-broken, reassignments]
   - name: power failure
     words: [power failure, power outage, all replicas restart uncleanly, rack power, power loss, page cache lost, all machines lost power]
     by: operators
@@ -86,7 +86,7 @@ entries:
       with the highest last leader epoch and then the highest log end offset. Elect it with kafka-leader-election.sh
       --election-type unclean, and then start the others. To reduce the risk, spread replicas across racks. If several
       racks can lose power together, also flush every write to disk with flush.messages=1.
-    see: [LossyCrash, lossy_crashes, R24, two-power-failures, R36, fsync_each_write]
+    see: [LossyCrash, lossy_crashes, last-replica-standing-broken, two-power-failures, kafka-7414-broken, fsync_each_write]
   - name: rolling restart
     words: [rolling restart, controlled shutdown, restart all brokers, clean restart]
     by: operators
@@ -100,7 +100,7 @@ entries:
       Rolling restarts carry these risks in all releases. Before 3.6, acks=all requests can also time out during a
       rolling restart (KAFKA-15021).
     next: Wait until UnderReplicatedPartitions is 0 before you restart the next broker.
-    see: [rolling-restart, clean_stops, ShutDown, acked-one-lost, R21, reelected-leader-controlled-shutdown]
+    see: [rolling-restart, clean_stops, ShutDown, acked-one-lost, kafka-15021-broken, reelected-leader-controlled-shutdown]
   - name: leaders move
     words: [leaders move without a failure, leadership moves back and forth, nobody fails, leader election storm]
     by: operators
@@ -128,7 +128,7 @@ entries:
     next: >-
       To check for lost records, pass the logs of all brokers and controllers to `mc validate`. Do not rely on Kafka to
       warn you, because some releases truncate committed records without logging a warning (KAFKA-19474).
-    see: [committed-on-leader, R40, R01, R05, R24, R25, reelected-leader-stale-offsets]
+    see: [committed-on-leader, unclean-election-by-default-broken, kafka-1211-broken, kafka-7128-broken, last-replica-standing-broken, kafka-18106-broken, reelected-leader-stale-offsets]
   - name: replicas differ
     words: [replicas differ, logs diverge, divergent logs, replica verification fails, different records at one offset, same offset twice]
     by: differences that consumers or the kafka-replica-verification tool detect
@@ -141,7 +141,7 @@ entries:
       before 2.0.0 (fixed by KIP-279), KAFKA-7164 before 2.0.1, KAFKA-6880 before 2.1.0 (fixed by KIP-320), and
       KAFKA-13141 in 2.8.0. An unclean election can make logs differ in any release.
     next: Compare the leader-epoch-checkpoint files of the replicas.
-    see: [log-matching-below-hw, committed-stable, R14, R03, R04, R02, KAFKA-18723]
+    see: [log-matching-below-hw, committed-stable, kafka-13141-broken, kafka-6361-broken, kafka-6880-broken, KAFKA-18723]
   - name: acks=all hangs
     words: [acks=all hangs, producer hangs, high watermark stuck, high watermark does not advance, high watermark stands still, produce latency after a leader change]
     by: producers
@@ -157,7 +157,7 @@ entries:
       watermark may not advance after the ISR shrinks (KAFKA-13091). Before 3.3, a controller failover can block ISR
       changes (KAFKA-14154). Before 3.6, a follower's controlled shutdown can stall the high watermark (KAFKA-15021).
     next: To find a slow follower, compare the log end offsets of the ISR members. Also look for rejected ISR changes in the leader's server log.
-    see: [hw-advances, produce-answered, R16, R21, R09, R22, strict_min_isr_hw]
+    see: [hw-advances, produce-answered, kafka-13091-broken, kafka-15021-broken, kafka-2729-broken, kafka-14154-broken, strict_min_isr_hw]
   - name: leader epoch not raised
     words: [leader epoch is not raised when a replica is removed, safe not to raise the leader epoch, reassignment without a new leader epoch, KAFKA-15324]
     by: developers of Kafka
@@ -201,7 +201,7 @@ entries:
       controller cannot overwrite partition state, because it cannot commit to the metadata log.
     releases: Up to 2.0, a former controller can overwrite partition state (KAFKA-6082). Before 3.3, a former controller can block ISR changes (KAFKA-14154).
     next: Look for partitions whose ISR has stopped changing since the failover.
-    see: [controller_failovers, KAFKA-6082, R22, single_controller]
+    see: [controller_failovers, KAFKA-6082, kafka-14154-broken, single_controller]
   - name: upgrade
     words: [upgrade from ZooKeeper, migration from ZooKeeper, KRaft migration, ZooKeeper migration]
     by: operators

@@ -34,7 +34,7 @@ steps:
   - produce: {to: b2, values: [x, y]}
     expect: {log: {b2: "a, x, y"}, hw: {b2: 3}}
   - copy: {leader: b2, to: 3}
-    expect: {refused: it takes its log for copied up to 3 already, cache: {b2: "0 0, 2 1"}, copied: {b2: 3}}
+    expect: {refused: already considers its log uploaded up to offset 3, cache: {b2: "0 0, 2 1"}, copied: {b2: 3}}
   - retain-local: {broker: b2, to: 3}
     expect: {local_start: {b2: 3}, log_start: {b2: 0}, reads_remote: {b2: a}}
   - learn: b1

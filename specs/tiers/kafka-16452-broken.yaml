@@ -31,6 +31,6 @@ steps:
   - learn: b1
     expect: {role: {b2: leader, b1: follower}, hw: {b2: 0}}
   - fetch: b1
-    expect: {refused: "is not on its own disks, which begin at 3: every fetch fails"}
+    expect: {refused: is below its local log start offset 3}
   - settle:
     expect: {hw: {b2: 0}, known_leo: {b1: unknown}}

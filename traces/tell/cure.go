@@ -2,47 +2,11 @@ package tell
 
 import (
 	"fmt"
-	"slices"
 
-	"mc/internal/result/explanation"
 	"mc/internal/view/views"
 	"mc/internal/view/words"
 	"mc/traces"
 )
-
-// Cure says what the other rules make of the schedule, or nil if it breaks
-// the property under them as well. refs are what the other rules go back to: if
-// the spec is about one of them, that is what closed the hole.
-//
-// A schedule that the other rules do not allow has not been put to the test;
-// it counts as cured only where the spec is about them.
-func Cure(c *traces.Comparison, refs ...string) *traces.Cure {
-	out := Control(c)
-	if out == nil {
-		return nil
-	}
-	for _, ref := range refs {
-		if slices.Contains(c.File.Spec.Refs, ref) {
-			out.Ref = ref
-			out.Words = fmt.Sprintf("Fixed by %s: under %s, the same steps %s", ref, explanation.Version(c.Label(1)), Effect(c))
-			return out
-		}
-	}
-	if c.Pairs[c.Parting].Kind == traces.NotTaken {
-		return nil
-	}
-	return out
-}
-
-// Control says the same of rules that nobody has put to the test: who asks has searched
-// for other schedules.
-func Control(c *traces.Comparison) *traces.Cure {
-	if c.Parting < 1 || !c.Broken[0] || c.Broken[1] {
-		return nil
-	}
-	return &traces.Cure{Rules: c.Names[1], Step: c.Pairs[c.Parting].Step,
-		Words: fmt.Sprintf("Under %s, the same steps %s", explanation.Version(c.Label(1)), Effect(c))}
-}
 
 // Effect completes the sentence "Under the second version, the same steps ...", for a
 // comparison in which only the first version violates the property.

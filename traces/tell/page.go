@@ -4,7 +4,6 @@ package tell
 
 import (
 	"io"
-	"slices"
 
 	"mc/internal/result/explanation"
 	"mc/internal/result/page"
@@ -67,9 +66,4 @@ func (t *teller) opening(more ...string) {
 	}
 	t.Wrap("", more...)
 	t.Wrap("", t.x.Remarks...)
-}
-
-// Deciding returns the step that causes the violation of f, if it is known, and the last step.
-func Deciding(f *traces.File) []int {
-	return slices.Compact([]int{explanation.OfTrace(f).Marked(), len(f.Steps)})
 }

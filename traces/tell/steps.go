@@ -61,15 +61,6 @@ func Wrap(sentences []string, o Options) string {
 // titles of their own.
 func Details(f *traces.File, i int, o Options) string { return newTeller(f, o).details(i) }
 
-// AllDetails returns the Details of every state, in linear time.
-func AllDetails(f *traces.File, o Options) []string {
-	t, all := newTeller(f, o), make([]string, f.States())
-	for i := range all {
-		all[i] = t.details(i)
-	}
-	return all
-}
-
 func (t *teller) details(i int) string {
 	f := t.f
 	t.Reset()

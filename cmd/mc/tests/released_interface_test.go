@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 	"testing"
 
-	"mc/cmd/mc/internal/scripttest"
 	"mc/internal/test/testtier"
 )
 
@@ -37,31 +36,6 @@ func TestReleasedSpecsPass(t *testing.T) {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			successfulOutput(t, "check", "-q", "--no-cache", "--timeout", "1h", "--workers", "1", file)
 		})
-	}
-}
-
-func TestReleasedJSONKeys(t *testing.T) {
-	for name, args := range map[string][]string{
-		"result.json":           {"check", "kip-101-data-loss", "--json", "--no-cache"},
-		"list-generations.json": {"list", "generations", "--json"},
-	} {
-		var current any
-		if err := json.Unmarshal(successfulOutput(t, args...), &current); err != nil {
-			t.Fatal(err)
-		}
-		for _, file := range releasedMatches(t, name) {
-			text, err := os.ReadFile(file)
-			if err != nil {
-				t.Fatal(err)
-			}
-			var old any
-			if err := json.Unmarshal(text, &old); err != nil {
-				t.Fatal(err)
-			}
-			for _, key := range scripttest.MissingKeys(old, current) {
-				t.Errorf("%s: the output no longer has %s", file, key)
-			}
-		}
 	}
 }
 

@@ -62,10 +62,13 @@ func few(list []string, n int) string {
 // refusedAs is what is wrong with a refusal that was expected.
 func (x *Player) refusedAs(w *schedule.Want, err error) string {
 	want := strings.Join(w.Values, ", ")
+	if current, ok := storedRefusals[want]; ok {
+		want = current
+	}
 	switch {
 	case err == nil:
 		return "the command succeeded, but the step expects it to be refused: " + want
-	case !strings.Contains(err.Error(), want) && !strings.Contains(formerWording(err.Error()), want):
+	case !strings.Contains(err.Error(), want):
 		return fmt.Sprintf("refused with %q, which does not contain %q", err, want)
 	}
 	return ""

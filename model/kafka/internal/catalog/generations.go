@@ -7,7 +7,7 @@ import (
 )
 
 // Generations are the protocol versions, oldest first.
-var Generations = withKips([]model.Variant{
+var Generations = []model.Variant{
 	{Name: "hw-truncation", Doc: "A follower truncates to its own high watermark before it fetches from a new leader (Kafka " +
 		"0.10.2 and earlier)."},
 	{Name: "kip-101", Ref: "KIP-101", Doc: "A follower sends OffsetsForLeaderEpoch and truncates to the end offset that the " +
@@ -22,7 +22,7 @@ var Generations = withKips([]model.Variant{
 		" KIP-903; Kafka 3.6)."},
 	{Name: "kip-966", Ref: "KIP-966", Doc: "The high watermark does not advance while the ISR is smaller than min.insync.replicas. Eligible leader replicas " +
 		"(ELR) can be elected when the ISR is empty (Kafka 4.1)."},
-})
+}
 
 // truncationModes are the names under which the Go model and the TLA+ module both offer the two ways to truncate.
 var truncationModes = []model.Variant{
@@ -52,12 +52,4 @@ func withDefaults(generations []model.Variant) []model.Variant {
 		}
 	}
 	return out
-}
-
-// withKips fills the deprecated Kip field of each variant.
-func withKips(variants []model.Variant) []model.Variant {
-	for i := range variants {
-		variants[i].Kip = variants[i].Ref
-	}
-	return variants
 }

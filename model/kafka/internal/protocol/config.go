@@ -12,12 +12,6 @@ type Protocol struct {
 
 	Switches
 
-	// DropStaleResponses combines two switches. Model applies a changed value to both.
-	//
-	// Deprecated: Use DropStaleFetches and DropStaleLookups.
-	DropStaleResponses bool
-	derivedDropStale   bool // the value before any assignment by the caller
-
 	TrackAcks          AckTracking
 	Numbers            Normalization
 	RestartBeforeFence bool // a broker can restart before its session expires
@@ -70,7 +64,6 @@ func (p *Protocol) AllBrokers() BrokerSet { return p.all }
 // Derive applies the switches that others imply, and finds the state that the configuration needs.
 func (p *Protocol) Derive() {
 	p.all = SetOf(p.Brokers) - 1
-	p.deriveDropStale()
 	if p.IsrUpdate == ViaZooKeeper { // That controller handles one event at a time.
 		p.FenceOneAtATime = true
 	}
@@ -148,18 +141,4 @@ func (p *Protocol) CanLosePower() bool {
 // SendsOffsetsForLeaderEpoch reports whether followers truncate through that request.
 func (p *Protocol) SendsOffsetsForLeaderEpoch() bool {
 	return p.Truncation == TruncateToEpochEnd || p.Truncation == TruncateToCommonEpoch
-}
-
-func (p *Protocol) deriveDropStale() {
-	p.DropStaleResponses = p.DropStaleFetches && (p.DropStaleLookups || !p.SendsOffsetsForLeaderEpoch())
-	p.derivedDropStale = p.DropStaleResponses
-}
-
-// ApplyDeprecatedFields forwards a caller's assignment to DropStaleResponses.
-func (p *Protocol) ApplyDeprecatedFields() {
-	if p.DropStaleResponses != p.derivedDropStale {
-		p.DropStaleFetches = p.DropStaleResponses
-		p.DropStaleLookups = p.DropStaleResponses && p.SendsOffsetsForLeaderEpoch()
-		p.deriveDropStale()
-	}
 }

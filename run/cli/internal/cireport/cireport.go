@@ -130,7 +130,7 @@ func (w Writer) nominalPath(r *pipeline.Result) string {
 	if r.File != "" {
 		return filepath.Base(r.File)
 	}
-	if file, ok := w.Builtin.Path(w.Builtin.Current(r.Name)); ok {
+	if file, ok := w.Builtin.Path(r.Name); ok {
 		return w.Builtin.Shown(file)
 	}
 	return ""
