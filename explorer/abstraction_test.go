@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"mc/explorer"
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // The abstraction erases a detail that the invariant reads, and its audit notices nothing.
@@ -14,10 +14,12 @@ func TestFirstLevelsCheckASmallAbstraction(t *testing.T) {
 		m := &model.Model[pair]{Name: "counter", Init: func(add func(pair)) { add(pair{}) },
 			Rules:      []model.Rule[pair]{{Name: "Count", Expand: func(s *pair, out *model.Steps[pair]) { out.Step().Detail = min(s.Detail+1, 5) }}},
 			Properties: []model.Property[pair]{model.Invariant("low", "", func(s *pair) error { return failIf(s.Detail == bad, "bad") })}}
-		core.MarkReducible(&core.Of(m).Properties[0])
-		core.SetAbstraction(m, &core.Abstraction{Doc: "without the detail",
-			Rule:  func(_ string, expand func(core.Ptr, *core.Steps)) func(core.Ptr, *core.Steps) { return expand },
-			Erase: func(s core.Ptr) { pairAt(s).Detail = 0 }, Audit: func(uint64) error { return nil }})
+		transition.MarkReducible(&transition.Of(m).Properties[0])
+		transition.SetAbstraction(m, &transition.Abstraction{Doc: "without the detail",
+			Rule: func(_ string, expand func(transition.Ptr, *transition.Steps)) func(transition.Ptr, *transition.Steps) {
+				return expand
+			},
+			Erase: func(s transition.Ptr) { pairAt(s).Detail = 0 }, Audit: func(uint64) error { return nil }})
 		r, err := explorer.Check(t.Context(), m, explorer.Options{})
 		if err != nil || r.Verdict != want || want == model.Holds && r.States.Distinct != 1 {
 			t.Errorf("with the bad value %d, got %+v and %v", bad, r, err)
@@ -41,14 +43,14 @@ func counterWithDetail(stride, refuted uint8) *model.Model[pair] {
 			model.Invariant("near", "", func(s *pair) error { return failIf(s.Detail == 20, "bad") }),
 			model.Invariant("far", "", func(*pair) error { return nil })}}
 	for i := range m.Properties {
-		core.MarkReducible(&core.Of(m).Properties[i])
+		transition.MarkReducible(&transition.Of(m).Properties[i])
 	}
-	core.SetAbstraction(m, &core.Abstraction{Doc: "without skips", Erase: func(core.Ptr) {}, Audit: func(uint64) error { return nil },
-		AuditState: func(s core.Ptr) error { return failIf(pairAt(s).Detail == refuted, "refuted") },
-		Rule: func(name string, _ func(core.Ptr, *core.Steps)) func(core.Ptr, *core.Steps) {
-			return func(s core.Ptr, out *core.Steps) {
+	transition.SetAbstraction(m, &transition.Abstraction{Doc: "without skips", Erase: func(transition.Ptr) {}, Audit: func(uint64) error { return nil },
+		AuditState: func(s transition.Ptr) error { return failIf(pairAt(s).Detail == refuted, "refuted") },
+		Rule: func(name string, _ func(transition.Ptr, *transition.Steps)) func(transition.Ptr, *transition.Steps) {
+			return func(s transition.Ptr, out *transition.Steps) {
 				if name == "Count" {
-					count(stride)(pairAt(s), core.TypedSteps[pair](out))
+					count(stride)(pairAt(s), transition.TypedSteps[pair](out))
 				}
 			}
 		}})
@@ -66,8 +68,8 @@ func TestLimitedSearchKeepsTheEvidenceOfItsAbstraction(t *testing.T) {
 		"a spurious counterexample is a suspicion":           {10, never, model.HoldsWithinBounds, true, false},
 		"a failed audit is recorded":                         {7, 14, model.HoldsWithinBounds, false, true},
 	} {
-		var doubts core.Doubts
-		r, err := explorer.Check(core.WithDoubts(t.Context(), &doubts), counterWithDetail(c.stride, c.refuted), explorer.Options{MaxStates: 25, Workers: 1})
+		var doubts transition.Doubts
+		r, err := explorer.Check(transition.WithDoubts(t.Context(), &doubts), counterWithDetail(c.stride, c.refuted), explorer.Options{MaxStates: 25, Workers: 1})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -79,7 +81,7 @@ func TestLimitedSearchKeepsTheEvidenceOfItsAbstraction(t *testing.T) {
 
 // The abstraction misses the violation, and only the audit of the first search fails.
 func TestFailedAuditOutlastsItsSearch(t *testing.T) {
-	ctx := core.WithDoubts(t.Context(), new(core.Doubts))
+	ctx := transition.WithDoubts(t.Context(), new(transition.Doubts))
 	for _, refuted := range []uint8{14, 255} {
 		r, err := explorer.Check(ctx, counterWithDetail(7, refuted), explorer.Options{Check: []string{"far"}})
 		if err != nil || r.Verdict != model.Holds || r.Forgets != "" {

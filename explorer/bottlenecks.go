@@ -7,13 +7,13 @@ import (
 	"slices"
 	"time"
 
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // isSlow reports whether one formula has made a running search slow.
 func (s *search) isSlow(p Progress) bool {
 	expanded := p.States - min(p.States, p.Frontier)
-	return s.profiler != nil && s.profiler.IsSlow(core.Effort{Expanded: expanded, Generated: p.Generated, Symmetric: s.opt.Symmetry})
+	return s.profiler != nil && s.profiler.IsSlow(transition.Effort{Expanded: expanded, Generated: p.Generated, Symmetric: s.opt.Symmetry})
 }
 
 // bottlenecks returns Result.Bottlenecks. The function read returns a state by its number, in the
@@ -24,7 +24,7 @@ func (s *search) bottlenecks(states States, read func(number uint64) ([]uint64, 
 	if s.profiler == nil || !stopped && !s.opt.Coverage {
 		return nil
 	}
-	e := core.Ending{Effort: core.Effort{Expanded: s.total.Expanded, Generated: s.total.Generated, Symmetric: s.opt.Symmetry},
+	e := transition.Ending{Effort: transition.Effort{Expanded: s.total.Expanded, Generated: s.total.Generated, Symmetric: s.opt.Symmetry},
 		Stopped: stopped, Rules: s.m.Rules, Depth: states.Depth, Context: s.m.Budget.Context(), Memory: s.limits.Memory}
 	switch {
 	case s.cut.By(Interrupted):

@@ -13,7 +13,7 @@ import (
 
 	"mc/explorer/internal/graph"
 	"mc/explorer/internal/store"
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // breadthFirst is the engine that searches level by level.
@@ -23,8 +23,8 @@ type breadthFirst struct {
 	files  *stateFiles   // see disk.go
 	record *graph.Record // nil unless the search has temporal formulas
 
-	encoding              // see fifo_recode.go
-	recoder  core.Recoder // may be nil
+	encoding                    // see fifo_recode.go
+	recoder  transition.Recoder // may be nil
 
 	workers     []*worker // created on demand, because each may need its own evaluator
 	running     sync.WaitGroup
@@ -75,7 +75,7 @@ func (b *breadthFirst) explore(ctx context.Context) error {
 	}
 	defer b.s.watch(ctx, b.measure)()
 	err := b.visitLevels()
-	if errors.Is(err, core.ErrRecoding) && b.dir != nil {
+	if errors.Is(err, transition.ErrRecoding) && b.dir != nil {
 		b.dir.everSaved = false // The saved levels may lack states, so no search may resume from them.
 	}
 	if err == nil {
@@ -106,9 +106,9 @@ func (b *breadthFirst) measure(p *Progress) {
 	}
 }
 
-func (b *breadthFirst) result() (r *Result[core.State], err error) {
+func (b *breadthFirst) result() (r *Result[transition.State], err error) {
 	s := b.s
-	r = &Result[core.State]{Store: s.opt.Store, Workers: s.opt.Workers, Beyond: b.beyond, StoreBytes: b.bytes(),
+	r = &Result[transition.State]{Store: s.opt.Store, Workers: s.opt.Workers, Beyond: b.beyond, StoreBytes: b.bytes(),
 		States: States{Distinct: b.distinct(), Depth: len(b.sizes), Levels: b.sizes}}
 	if b.ended == nil || !b.ended.Rebuilt {
 		err = b.trace()

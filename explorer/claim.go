@@ -7,8 +7,8 @@ import (
 
 	"mc/explorer/internal/fair"
 	"mc/explorer/internal/graph"
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // claim is a claim about runs while it is decided on a labelled graph.
@@ -114,7 +114,7 @@ func (c *claim) excuse(v graph.View, cores *fair.Cores, way *fair.Approach) erro
 	if err != nil {
 		return err
 	}
-	e := &Excuse[core.State]{Sets: cores.Count, RunResult: *run}
+	e := &Excuse[transition.State]{Sets: cores.Count, RunResult: *run}
 	var by model.Budgets
 	for s := range v.Len() {
 		if _, is := cores.Of(s); is {
@@ -180,7 +180,7 @@ func (g *group) someFair(of *graph.Graph, supposed fair.Demands) bool {
 
 // run finds a lasso with a shortest stem, as states of the model, and looks at it
 // again by the definitions.
-func (c *claim) run(v graph.View, cores *fair.Cores, way *fair.Approach, breaks bool) (*RunResult[core.State], error) {
+func (c *claim) run(v graph.View, cores *fair.Cores, way *fair.Approach, breaks bool) (*RunResult[transition.State], error) {
 	found := cores.Shortest(v, c.asked, way)
 	if c.g.Stopped() {
 		return nil, graph.ErrStopped
@@ -200,11 +200,11 @@ func (c *claim) run(v graph.View, cores *fair.Cores, way *fair.Approach, breaks 
 		return nil, c.contrary(got.Why)
 	}
 	c.fate.witness = got.Why
-	return &RunResult[core.State]{Lasso: lasso, Evidence: got.Evidence, Shortest: found.Shortest}, nil
+	return &RunResult[transition.State]{Lasso: lasso, Evidence: got.Evidence, Shortest: found.Shortest}, nil
 }
 
 // lasso takes the steps of a lasso in the model.
-func (c *claim) lasso(found *fair.Lasso) (*core.Lasso, error) {
+func (c *claim) lasso(found *fair.Lasso) (*transition.Lasso, error) {
 	var states [][]uint64
 	for _, number := range slices.Concat(found.Stem, found.Loop) {
 		states = append(states, c.s.m.WordsOf(c.g.State(number)))
@@ -213,7 +213,7 @@ func (c *claim) lasso(found *fair.Lasso) (*core.Lasso, error) {
 	switch {
 	case overflowed(err): // The search normalizes counters, but the counterexample does not.
 		return nil, &ModelError{c.s.m.Name, fmt.Sprintf("%s is violated, but its counterexample overflows the state encoding: %s",
-			c.fate.p.Name, err.(*core.Error).Detail)}
+			c.fate.p.Name, err.(*transition.Error).Detail)}
 	case err == errNoStep:
 		return nil, c.contrary("one of its steps is not enabled")
 	case err != nil:
@@ -222,7 +222,7 @@ func (c *claim) lasso(found *fair.Lasso) (*core.Lasso, error) {
 	if len(found.Loop) > 0 { // the last step is the one that closes it
 		path.Steps = path.Steps[:len(path.Steps)-1]
 	}
-	return &core.Lasso{Path: *path, Loop: len(found.Stem) - 1}, nil
+	return &transition.Lasso{Path: *path, Loop: len(found.Stem) - 1}, nil
 }
 
 func (c *claim) contrary(why string) error {

@@ -1,26 +1,26 @@
 package explorer
 
-// This file searches the coarse model, which can show only that invariants hold; see core.CoarseSearch.
+// This file searches the coarse model, which can show only that invariants hold; see transition.CoarseSearch.
 
 import (
 	"context"
 	"slices"
 	"time"
 
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
-func searchCoarseModel(ctx context.Context, m *core.System, opt Options) (*Result[core.State], error) {
+func searchCoarseModel(ctx context.Context, m *transition.System, opt Options) (*Result[transition.State], error) {
 	properties, err := m.Select(opt.Check)
 	if err != nil {
 		return nil, err
 	}
-	undecided := &Result[core.State]{Verdict: model.Inconclusive}
+	undecided := &Result[transition.State]{Verdict: model.Inconclusive}
 	for _, p := range properties {
-		undecided.Properties = append(undecided.Properties, PropertyResult[core.State]{Name: p.Name, Kind: p.Kind, Verdict: model.Inconclusive})
+		undecided.Properties = append(undecided.Properties, PropertyResult[transition.State]{Name: p.Name, Kind: p.Kind, Verdict: model.Inconclusive})
 	}
-	coarse, doubts := m.Coarse(properties), core.DoubtsOf(ctx)
+	coarse, doubts := m.Coarse(properties), transition.DoubtsOf(ctx)
 	isSaved := opt.Dir != "" || opt.Resume
 	asksForVerdicts := len(properties) > 0 && !opt.needsEveryState() && !isSaved
 	if coarse == nil || !asksForVerdicts || doubts.Coarse != nil {
@@ -32,7 +32,7 @@ func searchCoarseModel(ctx context.Context, m *core.System, opt Options) (*Resul
 	defer func() { undecided.Elapsed = time.Since(began) }()
 	r, err := runAudited(ctx, coarse, opt, true)
 	if err != nil { // The search of m reports an error of the model itself.
-		doubts.FailAudit(&core.CoarseAuditError{Err: err})
+		doubts.FailAudit(&transition.CoarseAuditError{Err: err})
 		return undecided, nil
 	}
 	undecided.States = r.States
@@ -40,7 +40,7 @@ func searchCoarseModel(ctx context.Context, m *core.System, opt Options) (*Resul
 		doubts.Suspected = append(doubts.Suspected, suspects(properties, r)...)
 		return undecided, nil
 	}
-	r.Properties = slices.DeleteFunc(r.Properties, func(result PropertyResult[core.State]) bool {
+	r.Properties = slices.DeleteFunc(r.Properties, func(result PropertyResult[transition.State]) bool {
 		return slices.Contains(opt.Check[len(properties):], result.Name)
 	})
 	abstraction := coarse.AbstractedBy()
@@ -55,22 +55,22 @@ func searchCoarseModel(ctx context.Context, m *core.System, opt Options) (*Resul
 }
 
 // withStuttering returns the names of the properties, followed by those of their invariants for stuttering.
-func withStuttering(properties []*core.Property) []string {
+func withStuttering(properties []*transition.Property) []string {
 	var names, stuttering []string
 	for _, p := range properties {
 		names = append(names, p.Name)
 		if p.Step != nil {
-			stuttering = append(stuttering, core.StutteringName(p.Name))
+			stuttering = append(stuttering, transition.StutteringName(p.Name))
 		}
 	}
 	return append(names, stuttering...)
 }
 
 // suspects names the properties that a result of violationsOnly concerns.
-func suspects(properties []*core.Property, r *Result[core.State]) (names []string) {
+func suspects(properties []*transition.Property, r *Result[transition.State]) (names []string) {
 	for _, p := range properties {
-		concerns := func(found PropertyResult[core.State]) bool {
-			return found.Name == p.Name || found.Name == core.StutteringName(p.Name)
+		concerns := func(found PropertyResult[transition.State]) bool {
+			return found.Name == p.Name || found.Name == transition.StutteringName(p.Name)
 		}
 		if slices.ContainsFunc(r.Properties, concerns) {
 			names = append(names, p.Name)
@@ -80,10 +80,10 @@ func suspects(properties []*core.Property, r *Result[core.State]) (names []strin
 }
 
 // violationsOnly returns the result of a search that has found a violation and needs no trace.
-func (s *search) violationsOnly() *Result[core.State] {
-	r := &Result[core.State]{Verdict: model.Violated, States: States{Distinct: s.progress.states.Load()}}
+func (s *search) violationsOnly() *Result[transition.State] {
+	r := &Result[transition.State]{Verdict: model.Violated, States: States{Distinct: s.progress.states.Load()}}
 	for _, d := range s.violated() {
-		r.Properties = append(r.Properties, PropertyResult[core.State]{Name: d.Property.Name, Kind: d.Property.Kind, Verdict: model.Violated})
+		r.Properties = append(r.Properties, PropertyResult[transition.State]{Name: d.Property.Name, Kind: d.Property.Kind, Verdict: model.Violated})
 	}
 	return r
 }

@@ -9,9 +9,9 @@ import (
 
 	"mc/explorer/internal/expand"
 	"mc/explorer/internal/mem"
-	"mc/internal/core"
-	"mc/internal/core/conclude"
 	"mc/model"
+	"mc/model/transition"
+	"mc/model/transition/conclude"
 )
 
 // StoppedAtFirst is the witness of a property that is open because of Options.StopAtFirst.
@@ -19,7 +19,7 @@ const StoppedAtFirst = conclude.StoppedAtFirst
 
 // conclude adds the verdicts and the counts of steps to r, in which the engine has described
 // its states. The counterexamples must be complete. An engine without levels has no byDepth.
-func (s *search) conclude(r *Result[core.State], byDepth []atDepth) *Result[core.State] {
+func (s *search) conclude(r *Result[transition.State], byDepth []atDepth) *Result[transition.State] {
 	s.record.States, s.record.Excluded, s.record.StoppedAtFirst = r.States.Distinct, s.total.Outside > 0, s.stoppedAtFirst()
 	s.record.Drawn = s.m.Source != nil && s.m.Source.Draws
 	r.Complete, r.Exhaustive, r.Restriction = s.record.Complete, s.record.Exhaustive(), s.record.Restriction
@@ -49,9 +49,9 @@ func (s *search) conclude(r *Result[core.State], byDepth []atDepth) *Result[core
 }
 
 // result returns the verdict on the property.
-func (d *decision) result(record conclude.Record) PropertyResult[core.State] {
+func (d *decision) result(record conclude.Record) PropertyResult[transition.State] {
 	p := d.Property
-	r := PropertyResult[core.State]{Name: p.Name, Kind: p.Kind, Witness: d.witness, Path: d.path}
+	r := PropertyResult[transition.State]{Name: p.Name, Kind: p.Kind, Witness: d.witness, Path: d.path}
 	untested := p.Premise != nil && !d.Premise.Load()
 	switch {
 	case d.fates != nil:
@@ -74,7 +74,7 @@ func (d *decision) result(record conclude.Record) PropertyResult[core.State] {
 var severity = []model.Verdict{model.Vacuous, model.Holds, model.HoldsWithinBounds, model.Inconclusive, model.Violated}
 
 // addLiveness sets the verdict of a liveness property, which is that of its worst instance.
-func (d *decision) addLiveness(r *PropertyResult[core.State], record conclude.Record, untested bool) {
+func (d *decision) addLiveness(r *PropertyResult[transition.State], record conclude.Record, untested bool) {
 	if d.Property.Kind != model.TemporalFormula { // The fairness of a specification has no name.
 		r.Fairness = d.fates[0].fairness.Name
 	}
@@ -92,7 +92,7 @@ func (d *decision) addLiveness(r *PropertyResult[core.State], record conclude.Re
 }
 
 // shorter reports whether a counterexample is shorter than another one. Either may be nil.
-func shorter(r, than *RunResult[core.State]) bool {
+func shorter(r, than *RunResult[transition.State]) bool {
 	if r == nil || than == nil {
 		return false
 	}

@@ -9,14 +9,14 @@ import (
 	"slices"
 
 	"mc/explorer/internal/expand"
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // errNoStep reports that the model does not reproduce a step that the search took.
 var errNoStep = errors.New("explorer: no matching step")
 
 // A replayFunc returns a behavior through the given stored states.
-type replayFunc func(states [][]uint64) (*core.Path, error)
+type replayFunc func(states [][]uint64) (*transition.Path, error)
 
 // replayTraces sets the path of every decision that has states.
 func (s *search) replayTraces(replay replayFunc) error {
@@ -35,11 +35,11 @@ func (s *search) replayTraces(replay replayFunc) error {
 }
 
 // confirm makes path the trace of d. For an action property, it first appends the violating step.
-func (s *search) confirm(d *decision, path *core.Path) error {
+func (s *search) confirm(d *decision, path *transition.Path) error {
 	g := s.m.NewStepper(s.reduction())
 	if d.Find.At == expand.AtStep {
 		before := path.Last().Ptr()
-		err := s.appendStep(g, path, func(st *core.Step) bool {
+		err := s.appendStep(g, path, func(st *transition.Step) bool {
 			decided, _ := g.DecidedBy(d.Property, before, st.Action, st.State)
 			return decided
 		})
@@ -81,21 +81,21 @@ func (s *search) reductionRemedy(states string) string {
 // search may have used another encoding of the model, that is a likelier cause than the given one.
 func (s *search) disagreement(problem, cause string) error {
 	if s.m.NewRecoder != nil {
-		return fmt.Errorf("%w: %w", s.fault(problem), core.ErrRecoding)
+		return fmt.Errorf("%w: %w", s.fault(problem), transition.ErrRecoding)
 	}
 	return s.fault(problem + ": " + cause)
 }
 
 // replayNormal is the replayFunc for states in normal form. It takes the first matching
 // initial state, and the first matching action at each step.
-func (s *search) replayNormal(states [][]uint64) (*core.Path, error) {
-	g, path := s.m.NewStepper(s.reduction()), new(core.Path)
-	err := g.Initial(func(st *core.Step) {
+func (s *search) replayNormal(states [][]uint64) (*transition.Path, error) {
+	g, path := s.m.NewStepper(s.reduction()), new(transition.Path)
+	err := g.Initial(func(st *transition.Step) {
 		if path.Start.IsZero() && slices.Equal(s.m.WordsOf(st.Normal()), states[0]) {
 			path.Start = s.m.State(st.State)
 		}
 	})
-	switch _, failed := err.(*core.Failure); {
+	switch _, failed := err.(*transition.Failure); {
 	case err == nil && path.Start.IsZero():
 		return path, errNoStep
 	case err != nil && (!failed || path.Start.IsZero()): // A later initial state may fail to evaluate.
@@ -105,14 +105,14 @@ func (s *search) replayNormal(states [][]uint64) (*core.Path, error) {
 }
 
 // replayReal is the replayFunc for states that are stored as the model produced them.
-func (s *search) replayReal(states [][]uint64) (*core.Path, error) {
-	path := &core.Path{Start: s.m.State(core.PtrOf(&states[0][0]))}
-	return path, s.appendStates(s.m.NewStepper(core.Exact), path, states[1:])
+func (s *search) replayReal(states [][]uint64) (*transition.Path, error) {
+	path := &transition.Path{Start: s.m.State(transition.PtrOf(&states[0][0]))}
+	return path, s.appendStates(s.m.NewStepper(transition.Exact), path, states[1:])
 }
 
-func (s *search) appendStates(g *core.Stepper, path *core.Path, states [][]uint64) error {
+func (s *search) appendStates(g *transition.Stepper, path *transition.Path, states [][]uint64) error {
 	for _, target := range states {
-		if err := s.appendStep(g, path, func(st *core.Step) bool { return slices.Equal(s.m.WordsOf(st.Normal()), target) }); err != nil {
+		if err := s.appendStep(g, path, func(st *transition.Step) bool { return slices.Equal(s.m.WordsOf(st.Normal()), target) }); err != nil {
 			return err
 		}
 	}
@@ -121,18 +121,18 @@ func (s *search) appendStates(g *core.Stepper, path *core.Path, states [][]uint6
 
 // appendStep extends a path by the first wanted step. If there is such a step, an
 // overflow in another step is not an error.
-func (s *search) appendStep(g *core.Stepper, path *core.Path, wanted func(*core.Step) bool) error {
+func (s *search) appendStep(g *transition.Stepper, path *transition.Path, wanted func(*transition.Step) bool) error {
 	found := false
-	err := g.Successors(path.Last().Ptr(), func(st *core.Step) {
+	err := g.Successors(path.Last().Ptr(), func(st *transition.Step) {
 		if !found && wanted(st) {
-			path.Steps, found = append(path.Steps, core.Transition{Action: st.Action, After: s.m.State(st.State)}), true
+			path.Steps, found = append(path.Steps, transition.Transition{Action: st.Action, After: s.m.State(st.State)}), true
 			if s.m.HasNext() {
 				g.Abandon() // A later successor may fail to evaluate.
 			}
 		}
 	})
 	switch {
-	case found && (overflowed(err) || err == core.ErrAbandoned):
+	case found && (overflowed(err) || err == transition.ErrAbandoned):
 		return nil
 	case !found && err == nil:
 		return errNoStep
@@ -142,14 +142,14 @@ func (s *search) appendStep(g *core.Stepper, path *core.Path, wanted func(*core.
 
 // overflowed reports whether a rule could not encode a successor.
 func overflowed(err error) bool {
-	defect, ok := err.(*core.Error)
+	defect, ok := err.(*transition.Error)
 	return ok && defect.Overflow
 }
 
-// traceFailure completes a core.Failure, given the states up to the one being checked or
+// traceFailure completes a transition.Failure, given the states up to the one being checked or
 // expanded. It returns other errors unchanged.
 func (s *search) traceFailure(err error, states [][]uint64, replay replayFunc) error {
-	failure, ok := err.(*core.Failure)
+	failure, ok := err.(*transition.Failure)
 	if !ok {
 		return err
 	}
@@ -166,7 +166,7 @@ func (s *search) traceFailure(err error, states [][]uint64, replay replayFunc) e
 }
 
 // addViolations lists the violations that precede an evaluation error.
-func (s *search) addViolations(failure *core.Failure) {
+func (s *search) addViolations(failure *transition.Failure) {
 	for _, d := range s.violated() {
 		failure.Violated = append(failure.Violated, s.m.WholeName(d.Property))
 	}

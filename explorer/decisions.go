@@ -7,15 +7,15 @@ import (
 	"slices"
 
 	"mc/explorer/internal/expand"
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // decision holds the findings about one property.
 type decision struct {
 	expand.Decision
 	states  [][]uint64 // of the trace, as the engine stores them
-	path    *core.Path
+	path    *transition.Path
 	witness string
 	fates   []*fate // of a liveness property: one for each of its instances
 }

@@ -19,7 +19,7 @@ import (
 	"mc/explorer/internal/limit"
 	"mc/explorer/internal/pack"
 	"mc/explorer/internal/store"
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // depthFirst is the engine for depth-first and guided search over packed normal forms.
@@ -29,7 +29,7 @@ type depthFirst struct {
 	x        *expand.Expander
 	set      *store.Numbered
 	frontier frontier.Frontier
-	score    func(core.Ptr) int
+	score    func(transition.Ptr) int
 	ends     []uint64 // by property: the last state of its trace that the set holds
 	shown    atomic.Uint64
 
@@ -81,14 +81,14 @@ func (s *search) checkDepthFirstSupport(order *Search) error {
 
 // scoring returns the heuristic score of a state for the given order. Unless the model has
 // its own, the score is the number of false conditions in the open properties.
-func (s *search) scoring(order *Search) func(core.Ptr) int {
+func (s *search) scoring(order *Search) func(transition.Ptr) int {
 	switch {
 	case !order.promising:
-		return func(core.Ptr) int { return 0 }
+		return func(transition.Ptr) int { return 0 }
 	case s.m.Promise != nil:
 		return s.m.Promise
 	}
-	return func(state core.Ptr) (score int) {
+	return func(state transition.Ptr) (score int) {
 		for _, d := range s.decisions {
 			if d.Length == 0 && d.Property.Parts != nil {
 				for _, part := range d.Property.Parts(state) {
@@ -131,13 +131,13 @@ func (d *depthFirst) explore(ctx context.Context) error {
 		err = d.x.Guard(d.visitStates)
 	}
 	s.abortIfFull(err)
-	switch _, failed := err.(*core.Failure); {
+	switch _, failed := err.(*transition.Failure); {
 	case failed && !s.limits.Aborted.Load() && !s.settled():
 		return s.traceFailure(err, d.pathTo(d.current), s.replayNormal)
 	case failed:
 		d.abandon()
 		err = nil
-	case err == core.ErrAbandoned:
+	case err == transition.ErrAbandoned:
 		d.abandon()
 		err = errors.Join(d.x.Err(), d.err)
 	default:
@@ -302,9 +302,9 @@ func (d *depthFirst) state(number uint64) []uint64 {
 	return d.s.m.WordsOf(state)
 }
 
-func (d *depthFirst) result() (*Result[core.State], error) {
+func (d *depthFirst) result() (*Result[transition.State], error) {
 	s := d.s
-	r := &Result[core.State]{Store: s.opt.Store, StoreBytes: d.bytes(), Workers: 1, PackedBytes: 8 * d.packer.Words(), PackedBits: d.packer.Bits(),
+	r := &Result[transition.State]{Store: s.opt.Store, StoreBytes: d.bytes(), Workers: 1, PackedBytes: 8 * d.packer.Words(), PackedBits: d.packer.Bits(),
 		States: States{Distinct: d.set.Len(), Depth: int(d.deepest)}}
 	s.unlimitValues()
 	for i, c := range s.decisions {

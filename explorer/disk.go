@@ -23,7 +23,7 @@ import (
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/shards"
 	"mc/explorer/internal/store"
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // errOutgrown ends the work on a level, which the search then repeats from files.
@@ -159,7 +159,7 @@ func (b *breadthFirst) continueOnDisk(saved *savedTasks) error {
 		err = t.resumeAt(saved)
 	} else if len(b.sizes) == 0 {
 		err = t.restart()
-	} else if err = t.convert(); errors.Is(err, core.ErrMemory) {
+	} else if err = t.convert(); errors.Is(err, transition.ErrMemory) {
 		b.s.opt.warn("the values of the states in memory do not fit in the memory limit, so the search on disk starts from the beginning")
 		err = t.restart()
 	}
@@ -305,7 +305,7 @@ func (t *taskRun) step() error {
 	made, err := t.perform(p, len(t.Done))
 	s.progress.generated.Add(t.visitors.generated.Swap(0))
 	switch {
-	case errors.Is(err, core.ErrMemory):
+	case errors.Is(err, transition.ErrMemory):
 		s.haltForValues(err)
 	case err == nil:
 		t.Done = append(t.Done, made)

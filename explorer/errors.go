@@ -6,7 +6,7 @@ import (
 
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/store"
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // ModelError says that the model, not the run, is at fault: a state does not
@@ -22,7 +22,7 @@ func (e *ModelError) Error() string {
 
 // modelError converts a defect that the core reports to a ModelError.
 func modelError(err error) error {
-	if defect, ok := err.(*core.Error); ok {
+	if defect, ok := err.(*transition.Error); ok {
 		return &ModelError{defect.Model, defect.Detail}
 	}
 	return err
@@ -33,7 +33,7 @@ type Unsupported struct{ Detail string }
 
 func (e *Unsupported) Error() string { return "explorer: " + e.Detail }
 
-func unsupported(m *core.System, feature, remedy string) error {
+func unsupported(m *transition.System, feature, remedy string) error {
 	name := m.Name
 	if m.Source != nil {
 		name = "the TLA+ module " + name
@@ -41,7 +41,7 @@ func unsupported(m *core.System, feature, remedy string) error {
 	return &Unsupported{fmt.Sprintf("%s does not support %s; %s", feature, name, remedy)}
 }
 
-func unshardable(m *core.System) error {
+func unshardable(m *transition.System) error {
 	if m.Unportable != "" {
 		return unsupported(m, "a sharded run", "it uses "+m.Unportable+", so check it in one process")
 	}

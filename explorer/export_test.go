@@ -10,8 +10,8 @@ import (
 	"mc/explorer/internal/mem"
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/store"
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // OnDisk returns o with another disk under it, and the given number of states from
@@ -61,7 +61,7 @@ func RunOutOfMemory[S comparable](m *model.Model[S], opt Options, at int) (stopp
 		}
 		m.Rules[0].Expand(state, out)
 	}
-	s, err := newSearch(core.Of(&failing), opt)
+	s, err := newSearch(transition.Of(&failing), opt)
 	if err == nil {
 		b, err = newBreadthFirst(s)
 	}
@@ -86,7 +86,7 @@ func (in *Injector) Refuse() { in.b.workers[0].writer.Fail(&mem.Refused{}) }
 func (in *Injector) OnDisk() bool { return in.b.s.onDisk.Load() }
 
 // Check runs the search.
-func (in *Injector) Check(ctx context.Context, m *core.System, opt Options) (*Result[core.State], error) {
+func (in *Injector) Check(ctx context.Context, m *transition.System, opt Options) (*Result[transition.State], error) {
 	s, err := newSearch(m, opt)
 	if err != nil {
 		return nil, err

@@ -10,7 +10,7 @@ import (
 	"mc/explorer/internal/shards"
 	"mc/explorer/internal/store"
 	"mc/explorer/internal/sum"
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // convertToFingerprints writes the levels, frees the set, and begins the first plan. It replaces the
@@ -47,7 +47,7 @@ func (t *taskRun) convertToFingerprints(c *checkpoint) (*plan, error) {
 
 // writeLevels writes the keys of all complete levels, and the states of the last one.
 // It returns the sums of the levels, if the options ask for them.
-func (t *taskRun) writeLevels(out *shards.FrontierWriter, codec core.Codec) (sums []sum.Sum, err error) {
+func (t *taskRun) writeLevels(out *shards.FrontierWriter, codec transition.Codec) (sums []sum.Sum, err error) {
 	b, s := t.outer, t.outer.s
 	states, parents := b.newCursor(), b.newCursor()
 	rank, lastParent, parentKey := uint64(0), store.Root, uint64(0)
@@ -71,7 +71,7 @@ func (t *taskRun) writeLevels(out *shards.FrontierWriter, codec core.Codec) (sum
 			} else {
 				out.AddExpanded(codec.Fingerprint(key), parentKey)
 			}
-			digest = s.m.Digest(core.PtrOf(&state[0]), digest[:0])
+			digest = s.m.Digest(transition.PtrOf(&state[0]), digest[:0])
 			if t.state.Values.Add(digest, nil); s.opt.Sums {
 				total.Add(sum.OfBytes(digest))
 			}
@@ -84,7 +84,7 @@ func (t *taskRun) writeLevels(out *shards.FrontierWriter, codec core.Codec) (sum
 }
 
 // hashedFind returns the find of a decision with a trail in place of its state.
-func hashedFind(states *store.Cursor, codec core.Codec, d *decision) (expand.Find, error) {
+func hashedFind(states *store.Cursor, codec transition.Codec, d *decision) (expand.Find, error) {
 	f, to := d.Find, trail{0, uint64(d.Length), 0}
 	if f.At != expand.AtState {
 		to[1]--

@@ -9,7 +9,7 @@ import (
 	"mc/explorer/internal/expand"
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/shards"
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // A trail takes the place of the state in a find. It names a stored state by the first word of
@@ -51,9 +51,9 @@ func (s *search) unhash(f *failure) (err error) {
 func (s *search) replayKeys(keys, excluded []uint64) (states [][]uint64, err error) {
 	m := s.m.ForWorker()
 	g, codec := m.NewStepper(s.reduction()), m.NewCodec()
-	step := func(wanted func(core.Ptr) bool) error {
+	step := func(wanted func(transition.Ptr) bool) error {
 		before := len(states)
-		visit := func(st *core.Step) {
+		visit := func(st *transition.Step) {
 			if wanted(st.State) {
 				states = append(states, slices.Clone(m.WordsOf(st.State)))
 				g.Abandon()
@@ -63,7 +63,7 @@ func (s *search) replayKeys(keys, excluded []uint64) (states [][]uint64, err err
 		if before == 0 {
 			err = g.Initial(visit)
 		} else {
-			err = g.Successors(core.PtrOf(&states[before-1][0]), visit)
+			err = g.Successors(transition.PtrOf(&states[before-1][0]), visit)
 		}
 		switch {
 		case len(states) > before:
@@ -74,12 +74,12 @@ func (s *search) replayKeys(keys, excluded []uint64) (states [][]uint64, err err
 		return modelError(err)
 	}
 	for i := 0; i < len(keys) && err == nil; i++ {
-		err = step(func(to core.Ptr) bool {
+		err = step(func(to transition.Ptr) bool {
 			return g.Within(to) && (i == 0 || g.Allows(to)) && codec.Fingerprint(g.Identity(to))[0] == keys[i]
 		})
 	}
 	if len(excluded) > 0 && err == nil {
-		err = step(func(to core.Ptr) bool { return codec.Fingerprint(m.WordsOf(to)) == [2]uint64(excluded) })
+		err = step(func(to transition.Ptr) bool { return codec.Fingerprint(m.WordsOf(to)) == [2]uint64(excluded) })
 	}
 	return states, err
 }

@@ -1,7 +1,7 @@
 package explorer
 
 // This file lets a search in FIFO order change the encoding of its states
-// (see core.Recoder).
+// (see transition.Recoder).
 //
 // Invariants:
 //   - The set, the workers and the state graph use the current encoding.
@@ -21,21 +21,21 @@ import (
 	"mc/explorer/internal/limit"
 	"mc/explorer/internal/pack"
 	"mc/explorer/internal/store"
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // encoding is the form in which a breadth-first search holds its states.
 type encoding struct {
-	system    *core.System // search.m or an equivalent of it
+	system    *transition.System // search.m or an equivalent of it
 	packer    *pack.Packer
-	restoring *core.Recoding // nil if states need no conversion
-	restorer  *converter     // for the goroutine of the search; created on first use
+	restoring *transition.Recoding // nil if states need no conversion
+	restorer  *converter           // for the goroutine of the search; created on first use
 }
 
-func newEncoding(m *core.System) encoding { return encoding{system: m, packer: unpacked(m)} }
+func newEncoding(m *transition.System) encoding { return encoding{system: m, packer: unpacked(m)} }
 
 // keyWords returns the size of the keys of m, or 0 if a state is its own key.
-func (s *search) keyWords(m *core.System) int {
+func (s *search) keyWords(m *transition.System) int {
 	if m.Key == nil && (s.opt.Symmetry && m.Canonical != nil || m.Forgets != nil) {
 		return m.Words()
 	}
@@ -43,7 +43,7 @@ func (s *search) keyWords(m *core.System) int {
 }
 
 // unpacked returns the packer of a search in FIFO order, which stores states as they are.
-func unpacked(m *core.System) *pack.Packer {
+func unpacked(m *transition.System) *pack.Packer {
 	return pack.ForMask(bytes.Repeat([]byte{0xff}, 8*m.Words()))
 }
 
@@ -67,7 +67,7 @@ func (b *breadthFirst) encodingNotes() []string {
 }
 
 // askRecoder returns the encoding that the Recoder wants, or nil.
-func (b *breadthFirst) askRecoder() (*core.Recoding, error) {
+func (b *breadthFirst) askRecoder() (*transition.Recoding, error) {
 	var last []uint64 // replaces a state that cannot be read
 	var failure error
 	if b.set.External() {
@@ -76,21 +76,21 @@ func (b *breadthFirst) askRecoder() (*core.Recoding, error) {
 		}
 	}
 	p := b.s.recoderProgress(b.set.Len(), b.lastSize(), len(b.sizes))
-	p.Workers, p.State = b.s.opt.Workers, func(rank uint64, to core.Ptr) {
+	p.Workers, p.State = b.s.opt.Workers, func(rank uint64, to transition.Ptr) {
 		state, _, err := b.set.State(rank)
 		if err != nil {
 			state, failure = last, err
 		}
-		b.system.Copy(to, core.PtrOf(&state[0]))
+		b.system.Copy(to, transition.PtrOf(&state[0]))
 	}
-	p.Fits = func(m *core.System) bool { return b.set.Fits(m.Words(), b.s.keyWords(m)) }
+	p.Fits = func(m *transition.System) bool { return b.set.Fits(m.Words(), b.s.keyWords(m)) }
 	next := b.recoder.Recode(p)
 	return next, failure
 }
 
 // recoderProgress describes a search with one worker whose frontier has the given depth.
-func (s *search) recoderProgress(states, frontier uint64, depth int) core.Progress {
-	p := core.Progress{States: states, Frontier: frontier, Workers: 1, MaxStates: s.limits.MaxStates, Halted: s.limits.Halted}
+func (s *search) recoderProgress(states, frontier uint64, depth int) transition.Progress {
+	p := transition.Progress{States: states, Frontier: frontier, Workers: 1, MaxStates: s.limits.MaxStates, Halted: s.limits.Halted}
 	if s.limits.MaxDepth > 0 {
 		p.MaxLevels = max(1, s.limits.MaxDepth-depth)
 	}
@@ -107,7 +107,7 @@ func (b *breadthFirst) newDecoder(saved *store.SavedEncoding) (store.Converter, 
 	if err != nil {
 		return nil, b.dir.damaged(err.Error())
 	}
-	return s.newConverter(&core.Recoding{System: s.m, NewConverter: func() func(from, to core.Ptr) { return decode }}, saved.Words).withKeys, nil
+	return s.newConverter(&transition.Recoding{System: s.m, NewConverter: func() func(from, to transition.Ptr) { return decode }}, saved.Words).withKeys, nil
 }
 
 // limitConversion limits the values that a conversion to the original encoding may create, until
@@ -171,22 +171,22 @@ func (b *breadthFirst) recode() error {
 	return nil
 }
 
-// wrongEncoding returns the error of a search for core.Recoding.Err.
+// wrongEncoding returns the error of a search for transition.Recoding.Err.
 func (s *search) wrongEncoding(err error) error {
 	return fmt.Errorf("%w: %w", s.fault("the search may have missed states"), err)
 }
 
 // converter converts states to another encoding on behalf of one goroutine.
 type converter struct {
-	m            *core.System
-	stepper      *core.Stepper
-	convert      func(from, to core.Ptr)
+	m            *transition.System
+	stepper      *transition.Stepper
+	convert      func(from, to transition.Ptr)
 	from         int // words of a state before the conversion
 	keyed        bool
 	states, keys []uint64
 }
 
-func (s *search) newConverter(to *core.Recoding, from int) *converter {
+func (s *search) newConverter(to *transition.Recoding, from int) *converter {
 	m := to.System.ForWorker()
 	return &converter{m: m, stepper: m.NewStepper(s.reduction()), convert: to.NewConverter(), from: from, keyed: s.keyWords(m) > 0}
 }
@@ -198,7 +198,7 @@ func (c *converter) apply(old []uint64) ([]uint64, error) {
 	clear(c.states)
 	return c.states, c.stepper.Guard(func() {
 		for i := range n {
-			c.convert(core.PtrOf(&old[i*c.from]), core.PtrOf(&c.states[i*words]))
+			c.convert(transition.PtrOf(&old[i*c.from]), transition.PtrOf(&c.states[i*words]))
 		}
 	})
 }
@@ -211,7 +211,7 @@ func (c *converter) withKeys(old []uint64) (keys, states []uint64, err error) {
 	c.keys = c.keys[:0]
 	err = c.stepper.Guard(func() {
 		for state := range slices.Chunk(states, c.m.Words()) {
-			c.keys = append(c.keys, c.stepper.Identity(core.PtrOf(&state[0]))...)
+			c.keys = append(c.keys, c.stepper.Identity(transition.PtrOf(&state[0]))...)
 		}
 	})
 	return c.keys, states, err
@@ -222,7 +222,7 @@ func (b *breadthFirst) newRestorer() *converter {
 	if b.restoring == nil {
 		return nil
 	}
-	return b.s.newConverter(&core.Recoding{System: b.s.m, NewConverter: b.restoring.NewConverter}, b.system.Words())
+	return b.s.newConverter(&transition.Recoding{System: b.s.m, NewConverter: b.restoring.NewConverter}, b.system.Words())
 }
 
 // original returns a state of the current encoding in the original one.

@@ -22,7 +22,7 @@ import (
 	"mc/explorer/internal/shards"
 	"mc/explorer/internal/store"
 	"mc/explorer/internal/sum"
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // errAborted is the error of a task that was given up.
@@ -35,10 +35,10 @@ type visitors struct {
 	workers []*visitor
 	first   firstEvent
 
-	model     *core.System  // the current copy, or nil
-	encoding  *taskEncoding // of that copy
-	threshold atomic.Int64  // the bytes of values at which the copy is replaced; 0 until a state was visited
-	paused    atomic.Bool   // the workers must return
+	model     *transition.System // the current copy, or nil
+	encoding  *taskEncoding      // of that copy
+	threshold atomic.Int64       // the bytes of values at which the copy is replaced; 0 until a state was visited
+	paused    atomic.Bool        // the workers must return
 
 	bytes, generated atomic.Uint64 // for progress reports
 }
@@ -54,9 +54,9 @@ func (v *visitors) taskStates() uint64  { return min(max(v.memory/200, 1<<14), 1
 // visitor visits states on behalf of one goroutine.
 type visitor struct {
 	_     [16]uint64 // avoids false sharing between workers
-	m     *core.System
-	codec core.Codec
-	keys  *core.Stepper // of m
+	m     *transition.System
+	codec transition.Codec
+	keys  *transition.Stepper // of m
 
 	recoded *recodedVisitor // nil for the original encoding
 	samples visitSamples
@@ -145,11 +145,11 @@ func (r *sharded) visitInOrder(p *plan, i int) (*report, error) {
 	err = t.run(workers)
 	made, unwritten := t.report(a, workers)
 	switch {
-	case !errors.Is(err, core.ErrMemory), errors.As(err, new(*core.TableFull)):
+	case !errors.Is(err, transition.ErrMemory), errors.As(err, new(*transition.TableFull)):
 	case uint64(v.valueLimit()) == mostValueBytes():
-		err = &core.TableFull{Bytes: mostValueBytes()}
+		err = &transition.TableFull{Bytes: mostValueBytes()}
 	default:
-		err = fmt.Errorf("explorer: the values of one step need more than the %d MiB that the memory limit leaves them: %w", v.valueLimit()>>20, core.ErrMemory)
+		err = fmt.Errorf("explorer: the values of one step need more than the %d MiB that the memory limit leaves them: %w", v.valueLimit()>>20, transition.ErrMemory)
 	}
 	return made, cmp.Or(err, unwritten)
 }
@@ -306,7 +306,7 @@ func (w *visitor) visitStates() bool {
 		if state, w.link, w.err = w.in.State(w.codec, w.at.rank); w.err != nil {
 			return false
 		}
-		w.digest = w.m.Digest(core.PtrOf(&state[0]), w.digest[:0])
+		w.digest = w.m.Digest(transition.PtrOf(&state[0]), w.digest[:0])
 		if w.values.Add(w.digest, &w.added); t.s.opt.Sums {
 			w.sum.Add(sum.OfBytes(w.digest))
 		}
@@ -350,9 +350,9 @@ func (w *visitor) noteError(err error) {
 	case err == nil:
 	case w.task.aborted.Load():
 		w.err = errAborted
-	case errors.Is(err, core.ErrMemory):
+	case errors.Is(err, transition.ErrMemory):
 		w.err = err
-	case err != core.ErrAbandoned:
+	case err != transition.ErrAbandoned:
 		w.endSearch(true)
 	}
 }

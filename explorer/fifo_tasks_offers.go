@@ -10,7 +10,7 @@ import (
 	"math/bits"
 
 	"mc/explorer/internal/store"
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // offers holds successors in the current encoding, in the order of their generation.
@@ -81,7 +81,7 @@ func (w *visitor) writeFresh() {
 		state, fingerprint, step := states[i*words:][:words], hashes[i], &o.steps[i]
 		if w.recoded != nil {
 			state = w.decoded(state)
-			fingerprint = w.codec.Fingerprint(w.keys.Identity(core.PtrOf(&state[0])))
+			fingerprint = w.codec.Fingerprint(w.keys.Identity(transition.PtrOf(&state[0])))
 		}
 		credited := int(step.rule)
 		if w.task.level == 0 {

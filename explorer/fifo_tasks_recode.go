@@ -1,6 +1,6 @@
 package explorer
 
-// This file lets tasks expand states in another encoding (see core.Recoder). The files keep
+// This file lets tasks expand states in another encoding (see transition.Recoder). The files keep
 // the original encoding, so each process chooses its own. A worker encodes each state that it
 // visits, and decodes only the successors that it has not just written.
 
@@ -9,7 +9,7 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 const (
@@ -22,10 +22,10 @@ const (
 
 // taskEncoding is the encoding of one copy of the model.
 type taskEncoding struct {
-	recoder   core.Recoder   // may be nil
-	system    *core.System   // nil for the original encoding
-	restoring *core.Recoding // from that of system
-	seed      uint64         // for the hashes of its keys
+	recoder   transition.Recoder   // may be nil
+	system    *transition.System   // nil for the original encoding
+	restoring *transition.Recoding // from that of system
+	seed      uint64               // for the hashes of its keys
 
 	visited  atomic.Uint64
 	roundEnd uint64 // a value of visited
@@ -54,7 +54,7 @@ func busier(a, b *savedNotes) *savedNotes {
 }
 
 // notes describes the encoding of a search in files. The receiver may be nil.
-func (n *savedNotes) notes(m *core.System) []string {
+func (n *savedNotes) notes(m *transition.System) []string {
 	if n == nil {
 		return m.EncodingNotes(nil, "no task has reported a compilation")
 	}
@@ -74,23 +74,23 @@ func (t *visitTask) recode(workers []*visitor) error {
 	if e.recoder == nil || len(samples) == 0 || frontier == 0 || !t.expands {
 		return nil
 	}
-	encode := func(from, to core.Ptr) { t.model.Copy(to, from) }
+	encode := func(from, to transition.Ptr) { t.model.Copy(to, from) }
 	if e.system != nil {
 		encode = e.restoring.NewInverse()
 	}
 	ahead := sync.OnceValue(func() [][]uint64 {
 		return workers[0].sampleAhead(t.positions[len(t.positions)-min(len(t.positions), int(frontier)):])
 	})
-	state := func(rank uint64, to core.Ptr) {
+	state := func(rank uint64, to transition.Ptr) {
 		from := samples
 		if rank >= visited && len(ahead()) > 0 {
 			from = ahead()
 		}
-		encode(core.PtrOf(&from[rank%uint64(len(from))][0]), to)
+		encode(transition.PtrOf(&from[rank%uint64(len(from))][0]), to)
 	}
-	var next *core.Recoding
-	err := t.model.NewStepper(core.Exact).Guard(func() {
-		next = e.recoder.Recode(core.Progress{States: visited + frontier, Frontier: frontier, Workers: len(workers), State: state, Halted: t.aborted.Load})
+	var next *transition.Recoding
+	err := t.model.NewStepper(transition.Exact).Guard(func() {
+		next = e.recoder.Recode(transition.Progress{States: visited + frontier, Frontier: frontier, Workers: len(workers), State: state, Halted: t.aborted.Load})
 	})
 	switch {
 	case err != nil: // The table of values is full.
@@ -143,15 +143,15 @@ func (s *visitSamples) add(state []uint64, visits int) {
 
 // recodedVisitor is the part of a visitor that depends on the encoding.
 type recodedVisitor struct {
-	of             *core.System // the taskEncoding.system that the other fields belong to
-	system         *core.System
-	encode, decode func(from, to core.Ptr)
+	of             *transition.System // the taskEncoding.system that the other fields belong to
+	system         *transition.System
+	encode, decode func(from, to transition.Ptr)
 	state          []uint64 // encoded
 	successor      []uint64 // decoded
 }
 
 // adoptEncoding returns the worker's System for the current encoding.
-func (w *visitor) adoptEncoding() *core.System {
+func (w *visitor) adoptEncoding() *transition.System {
 	switch e := w.task.encoding; {
 	case e.system == nil:
 		w.recoded = nil
@@ -173,7 +173,7 @@ func (w *visitor) encoded(state []uint64) []uint64 {
 		return state
 	}
 	clear(w.recoded.state)
-	w.recoded.encode(core.PtrOf(&state[0]), core.PtrOf(&w.recoded.state[0]))
+	w.recoded.encode(transition.PtrOf(&state[0]), transition.PtrOf(&w.recoded.state[0]))
 	return w.recoded.state
 }
 
@@ -183,6 +183,6 @@ func (w *visitor) decoded(state []uint64) []uint64 {
 		return state
 	}
 	clear(w.recoded.successor)
-	w.recoded.decode(core.PtrOf(&state[0]), core.PtrOf(&w.recoded.successor[0]))
+	w.recoded.decode(transition.PtrOf(&state[0]), transition.PtrOf(&w.recoded.successor[0]))
 	return w.recoded.successor
 }

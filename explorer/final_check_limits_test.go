@@ -10,16 +10,16 @@ import (
 
 	"mc/explorer"
 	"mc/explorer/internal/limit"
-	"mc/internal/core"
 	"mc/internal/test/testtier"
 	"mc/model"
+	"mc/model/transition"
 	"mc/traces"
 )
 
 // A wide fan has levels of 1, 300 and 18,000 states. Each property but the first fails in one state of level 3.
 const wideFanViolations = 12
 
-func wideTLAFan(t *testing.T) *core.System {
+func wideTLAFan(t *testing.T) *transition.System {
 	module, names := strings.NewReplacer("..3 ", "..60 ", "..3\n", "..60\n", "====", "").Replace(fanModule), "Typed"
 	for i := 1; i <= wideFanViolations; i++ {
 		module += fmt.Sprintf("P%d == x # %d \\/ y # %d\n", i, 25*i, 5*i)
@@ -28,7 +28,7 @@ func wideTLAFan(t *testing.T) *core.System {
 	return loadFan(t, module+"====", names)
 }
 
-func wideGoFan(*testing.T) *core.System {
+func wideGoFan(*testing.T) *transition.System {
 	var properties []model.Property[fanPoint]
 	for i := uint16(1); i <= wideFanViolations; i++ {
 		properties = append(properties, forbidInFan(fmt.Sprint("P", i), func(s fanPoint) bool { return s == fanPoint{25 * i, 5 * i} }))
@@ -38,7 +38,7 @@ func wideGoFan(*testing.T) *core.System {
 
 func TestFinalCheckMergesSeveralRanges(t *testing.T) {
 	testtier.Long(t)
-	for language, fan := range map[string]func(*testing.T) *core.System{"Go": wideGoFan, "TLA+": wideTLAFan} {
+	for language, fan := range map[string]func(*testing.T) *transition.System{"Go": wideGoFan, "TLA+": wideTLAFan} {
 		t.Run(language, func(t *testing.T) {
 			var in explorer.Injector
 			opt := limitedFan{language: language, place: "disk", workers: 2}.options().WithPortions(3000)
@@ -92,10 +92,10 @@ func TestFinalCheckKeepsTheGracePeriod(t *testing.T) {
 	const timeout, perCheck = 20 * time.Second, 100 * time.Millisecond
 	for place, grace := range map[string]time.Duration{"memory": time.Second / 2, "directory": 5 * time.Second, "disk": 5 * time.Second} {
 		synctest.Test(t, func(t *testing.T) {
-			slow := injecting(tlaFan(t), func() {}).Edit(func(m *core.System) {
+			slow := injecting(tlaFan(t), func() {}).Edit(func(m *transition.System) {
 				m.Properties = slices.Clone(m.Properties[:1])
 				typed := m.Properties[0].State
-				m.Properties[0].State = func(s core.Ptr) error {
+				m.Properties[0].State = func(s transition.Ptr) error {
 					time.Sleep(perCheck)
 					return typed(s)
 				}

@@ -10,7 +10,7 @@ import (
 
 	"mc/explorer/internal/shards"
 	"mc/explorer/internal/sum"
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // checkStoredStates returns the finds of a halted search. It adds the states that their traces need to next.
@@ -65,7 +65,7 @@ func (t *taskRun) checkRest(p *plan, done []*report) (_ []*report, complete bool
 	check.Work = shards.Judge
 	for len(done) < len(check.Tasks) {
 		made, err := t.perform(&check, len(done))
-		if err == errAborted || errors.Is(err, core.ErrMemory) {
+		if err == errAborted || errors.Is(err, transition.ErrMemory) {
 			return append(done, withoutCounts(made)...), false, nil
 		} else if err != nil {
 			return nil, false, err

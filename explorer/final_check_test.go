@@ -12,10 +12,10 @@ import (
 	"mc/explorer"
 	"mc/explorer/internal/limit"
 	"mc/explorer/internal/runs/runstest"
-	"mc/internal/core"
 	"mc/internal/test/testtier"
+	"mc/internal/tla"
 	"mc/model"
-	"mc/model/tla"
+	"mc/model/transition"
 	"mc/traces"
 )
 
@@ -30,9 +30,9 @@ Typed == y \in 0..3
 Safe == y # 3
 ====`
 
-func tlaFan(t *testing.T) *core.System { return loadFan(t, fanModule, "Typed Safe") }
+func tlaFan(t *testing.T) *transition.System { return loadFan(t, fanModule, "Typed Safe") }
 
-func loadFan(t *testing.T, module, invariants string) *core.System {
+func loadFan(t *testing.T, module, invariants string) *transition.System {
 	base := filepath.Join(t.TempDir(), "Fan")
 	for extension, text := range map[string]string{".tla": module, ".cfg": "INIT Init NEXT Next INVARIANTS " + invariants} {
 		if err := os.WriteFile(base+extension, []byte(text), 0o666); err != nil {
@@ -48,12 +48,12 @@ func loadFan(t *testing.T, module, invariants string) *core.System {
 
 type fanPoint struct{ X, Y uint16 }
 
-func goFan(*testing.T) *core.System {
+func goFan(*testing.T) *transition.System {
 	return goFanOf(3, forbidInFan("Safe", func(s fanPoint) bool { return s.Y == 3 }))
 }
 
 // goFanOf returns a fan in which each state of level 2 has some number of successors. Its first property holds.
-func goFanOf(successors uint8, properties ...model.Property[fanPoint]) *core.System {
+func goFanOf(successors uint8, properties ...model.Property[fanPoint]) *transition.System {
 	next := func(s *fanPoint, out *model.Steps[fanPoint]) {
 		for x := uint16(1); x <= 300 && s.X == 0; x++ {
 			out.Step(uint8(x>>8), uint8(x)).X = x
@@ -62,7 +62,7 @@ func goFanOf(successors uint8, properties ...model.Property[fanPoint]) *core.Sys
 			out.Step(0, y).Y = uint16(y)
 		}
 	}
-	return core.Of(&model.Model[fanPoint]{Name: "fan", Init: func(add func(fanPoint)) { add(fanPoint{}) },
+	return transition.Of(&model.Model[fanPoint]{Name: "fan", Init: func(add func(fanPoint)) { add(fanPoint{}) },
 		Rules:      []model.Rule[fanPoint]{{Name: "Next", Params: []model.Param{{Name: "high"}, {Name: "low"}}, Expand: next}},
 		Properties: slices.Insert(properties, 0, forbidInFan("Typed", func(fanPoint) bool { return false }))})
 }
@@ -78,22 +78,22 @@ func forbidInFan(name string, isForbidden func(fanPoint) bool) model.Property[fa
 
 // swollenValues take half of 64 MiB once the search has checked a state. With that limit, the search moves to disk.
 type swollenValues struct {
-	core.SideData
+	transition.SideData
 	checks *atomic.Int64
 }
 
 func (v swollenValues) Bytes() int64 { return min(v.checks.Load(), 1) * 32 << 20 }
 
 // injecting returns a fan that calls inject when it checks a state early in level 2.
-func injecting(fan *core.System, inject func()) *core.System {
+func injecting(fan *transition.System, inject func()) *transition.System {
 	var checks atomic.Int64
-	return fan.Edit(func(m *core.System) {
+	return fan.Edit(func(m *transition.System) {
 		m.NewRecoder, m.Properties = nil, slices.Clone(m.Properties)
 		if m.SideData != nil && m.SideData == fan.SideData {
 			m.SideData = swollenValues{m.SideData, &checks}
 		}
 		typed := m.Properties[0].State
-		m.Properties[0].State = func(s core.Ptr) error {
+		m.Properties[0].State = func(s transition.Ptr) error {
 			if checks.Add(1) == 60 {
 				inject()
 			}
@@ -135,7 +135,7 @@ func (c limitedFan) options() explorer.Options {
 	return opt
 }
 
-func (c limitedFan) system(t *testing.T) *core.System {
+func (c limitedFan) system(t *testing.T) *transition.System {
 	if c.language == "Go" {
 		return goFan(t)
 	}
@@ -143,7 +143,7 @@ func (c limitedFan) system(t *testing.T) *core.System {
 }
 
 // search checks that the search fails, and that its trace replays.
-func (c limitedFan) search(t *testing.T, opt explorer.Options) *explorer.Result[core.State] {
+func (c limitedFan) search(t *testing.T, opt explorer.Options) *explorer.Result[transition.State] {
 	var in explorer.Injector
 	m := injecting(c.system(t), func() {
 		switch c.limit {

@@ -11,8 +11,8 @@ import (
 
 	"mc/explorer/internal/fair"
 	"mc/explorer/internal/graph"
-	"mc/internal/core"
-	"mc/internal/tla/temporal"
+	"mc/model/temporal"
+	"mc/model/transition"
 )
 
 // formulaCheck decides temporal formulas on the graph of a search.
@@ -20,7 +20,7 @@ type formulaCheck struct {
 	s      *search
 	g      *graph.Graph
 	source behaviorSource
-	m      *core.System // see behaviorSource.evaluator
+	m      *transition.System // see behaviorSource.evaluator
 	starts []uint32
 }
 
@@ -106,7 +106,7 @@ func (c *formulaCheck) counterexample(f *fate, p *graph.Problem, cores *fair.Cor
 				return err
 			}
 			if why = got.Why; got.Broken {
-				f.broken = &RunResult[core.State]{Lasso: lasso, Evidence: got.Evidence, Shortest: found.Shortest || lasso.Loop == len(lasso.Steps)}
+				f.broken = &RunResult[transition.State]{Lasso: lasso, Evidence: got.Evidence, Shortest: found.Shortest || lasso.Loop == len(lasso.Steps)}
 				f.witness, f.unconfirmed = why, !repeats
 				return nil
 			}
@@ -168,7 +168,7 @@ func (s *search) livenessCaveat() string {
 	if s.record.Exited {
 		caveats = append(caveats, "the specification ended the search, and an unexplored behavior could violate the property")
 	}
-	if slices.ContainsFunc(s.m.Rules, func(r core.Rule) bool { return r.Absent }) {
+	if slices.ContainsFunc(s.m.Rules, func(r transition.Rule) bool { return r.Absent }) {
 		caveats = append(caveats, "fairness treats the disabled actions as enabled, which can hide a violation")
 	}
 	return strings.Join(caveats, "; ")

@@ -10,7 +10,7 @@ import (
 	"math/bits"
 	"slices"
 
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 const (
@@ -88,7 +88,7 @@ func (s *search) decideUnreduced(ctx context.Context, depth int, bytes uint64) e
 			o.Check = append(o.Check, d.Property.Name)
 		}
 	}
-	exact, err := newSearch(s.m.Edit(func(m *core.System) { m.Key, m.KeyWords = nil, 0 }), o)
+	exact, err := newSearch(s.m.Edit(func(m *transition.System) { m.Key, m.KeyWords = nil, 0 }), o)
 	if err != nil {
 		return err
 	}
@@ -97,7 +97,7 @@ func (s *search) decideUnreduced(ctx context.Context, depth int, bytes uint64) e
 		return err
 	}
 	defer e.close()
-	var failure *core.Failure
+	var failure *transition.Failure
 	if err := e.explore(ctx); err != nil && !errors.As(err, &failure) {
 		return err
 	}

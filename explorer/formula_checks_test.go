@@ -10,9 +10,9 @@ import (
 	"testing"
 
 	"mc/explorer"
-	"mc/internal/core"
 	"mc/internal/test/testtier"
-	"mc/model/tla"
+	"mc/internal/tla"
+	"mc/model/transition"
 )
 
 // checkModule returns the verdicts and witnesses of a module with the variables x and y, and its number of states.
@@ -35,7 +35,7 @@ func checkModule(t *testing.T, body, config string, o explorer.Options) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	recoded, err := explorer.CheckSystem(t.Context(), sys.Edit(func(m *core.System) { m.NewRecoder = newToyRecoder }), inNewDirectory(t, o))
+	recoded, err := explorer.CheckSystem(t.Context(), sys.Edit(func(m *transition.System) { m.NewRecoder = newToyRecoder }), inNewDirectory(t, o))
 	if err != nil || !reflect.DeepEqual(r.Properties, recoded.Properties) || !reflect.DeepEqual(r.States, recoded.States) {
 		t.Errorf("%s: recoding changes the result from %+v to %+v, %v", config, r, recoded, err)
 	}

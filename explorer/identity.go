@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"mc/explorer/internal/build"
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // origin records what a saved run checks and which build computed it.
@@ -43,7 +43,7 @@ func (s *search) origin() *origin {
 }
 
 // enabledRules returns the sorted names of the rules that can fire.
-func enabledRules(m *core.System) (names []string) {
+func enabledRules(m *transition.System) (names []string) {
 	for _, r := range m.Rules {
 		if !r.Absent {
 			names = append(names, r.Name)
@@ -62,16 +62,16 @@ func (s *search) hasFormerRules(saved *origin) bool {
 	return err == nil && slices.Equal(saved.Rules, enabledRules(former))
 }
 
-func (s *search) sources() []core.SourceFile {
+func (s *search) sources() []transition.SourceFile {
 	if s.m.Source == nil {
 		return nil
 	}
 	files, environment := s.m.Source.AllFiles()
 	for _, name := range slices.Sorted(maps.Keys(environment)) {
-		files = append(files, core.SourceFile{Path: "$" + name, Digest: name + "=" + environment[name]})
+		files = append(files, transition.SourceFile{Path: "$" + name, Digest: name + "=" + environment[name]})
 	}
 	if seed := s.m.Source.Seed; seed != nil {
-		files = append(files, core.SourceFile{Path: "random seed", Digest: fmt.Sprint(*seed)})
+		files = append(files, transition.SourceFile{Path: "random seed", Digest: fmt.Sprint(*seed)})
 	}
 	return files
 }

@@ -6,26 +6,26 @@ import (
 	"errors"
 	"iter"
 
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 var errExaminationStopped = errors.New("a limit has stopped the examination of the states")
 
 // addInnerActions sets r.InnerActions after conclude. The function read is that of search.bottlenecks.
-func (s *search) addInnerActions(r *Result[core.State], read func(number uint64) ([]uint64, error)) {
+func (s *search) addInnerActions(r *Result[transition.State], read func(number uint64) ([]uint64, error)) {
 	isFinished := r.Complete && r.Restriction == "" && r.Cut.Frontier == 0
 	if s.examination == nil || !isFinished || r.States.Distinct == 0 {
 		return
 	}
 	const slack = 8 << 20
 	maxValueBytes := s.valueBytes() + memoryBeside(s.limits.Memory, r.StoreBytes) + slack
-	finished := core.FinishedSearch{Rules: s.m.Rules, Fired: s.total.Fired, Depth: r.States.Depth, Stop: func() bool {
+	finished := transition.FinishedSearch{Rules: s.m.Rules, Fired: s.total.Fired, Depth: r.States.Depth, Stop: func() bool {
 		isLate := s.limits.Timeout > 0 && s.limits.TimeLeft() < 0
 		isFull := s.limits.Memory > 0 && s.valueBytes() > maxValueBytes // Reading a compiled state creates its values.
 		return isLate || isFull || s.examination.Err() != nil
 	}}
 	if read != nil {
-		finished.States = func(yield func(core.Ptr, error) bool) {
+		finished.States = func(yield func(transition.Ptr, error) bool) {
 			const pollInterval = 1024
 			visited := 0
 			for number := range samplesFirst(r.States.Distinct) {
@@ -37,7 +37,7 @@ func (s *search) addInnerActions(r *Result[core.State], read func(number uint64)
 					state = []uint64{0}
 				}
 				s.unlimitValues() // Reading a state restores the limit.
-				if !yield(core.PtrOf(&state[0]), err) || err != nil {
+				if !yield(transition.PtrOf(&state[0]), err) || err != nil {
 					return
 				}
 			}

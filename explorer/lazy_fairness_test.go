@@ -12,10 +12,10 @@ import (
 	"testing"
 
 	"mc/explorer"
-	"mc/internal/core"
 	"mc/internal/test/testtier"
+	"mc/internal/tla"
 	"mc/model"
-	"mc/model/tla"
+	"mc/model/transition"
 )
 
 func loadText(t *testing.T, body, config string) *tla.Spec {
@@ -72,7 +72,7 @@ func TestLazyFairnessChangesNoResult(t *testing.T) {
 		for i, eager := range []uint64{1, math.MaxUint64} {
 			o, sys := explorer.Options{Check: spec.Checks(), Workers: 1 + int(seed%2)}.WithEagerStates(eager), spec.System()
 			if seed%3 == 0 {
-				o, sys = o.WithNarrowLevels().WithLivenessBounds(16, 1), sys.Edit(func(m *core.System) { m.NewRecoder = newToyRecoder })
+				o, sys = o.WithNarrowLevels().WithLivenessBounds(16, 1), sys.Edit(func(m *transition.System) { m.NewRecoder = newToyRecoder })
 			}
 			r, err := explorer.CheckSystem(t.Context(), sys, o)
 			if err != nil {
@@ -106,10 +106,13 @@ B == x %% 2 = 1 /\ x < %[1]d /\ x' = x + 1
 Spec == x = 0 /\ [][A \/ B]_x /\ WF_x(A) /\ WF_x(B)
 Ends == <>(x = %[1]d)`, states-1), "SPECIFICATION Spec PROPERTY Ends CHECK_DEADLOCK FALSE")
 	var expansions, steps atomic.Int64
-	sys := spec.System().Edit(func(m *core.System) {
+	sys := spec.System().Edit(func(m *transition.System) {
 		next, atoms, step := m.Next(), *m.Temporal, m.Temporal.Step
-		m.SetNext(func(s core.Ptr, emit func(model.Action, core.Ptr)) error { expansions.Add(1); return next(s, emit) })
-		atoms.Step = func(atom int, before, after core.Ptr) bool { steps.Add(1); return step(atom, before, after) }
+		m.SetNext(func(s transition.Ptr, emit func(model.Action, transition.Ptr)) error {
+			expansions.Add(1)
+			return next(s, emit)
+		})
+		atoms.Step = func(atom int, before, after transition.Ptr) bool { steps.Add(1); return step(atom, before, after) }
 		m.Temporal, m.NewRecoder = &atoms, nil
 	})
 	r, err := explorer.CheckSystem(t.Context(), sys, explorer.Options{Check: spec.Checks()}.WithEagerStates(1))
@@ -125,7 +128,7 @@ Next == x' = IF x = 1600 THEN 1400 ELSE x + 1
 Spec == x = 0 /\ [][Next]_x /\ WF_x(Next) /\ WF_x(1 \div (x - %d) > 5 /\ Next)
 Ends == []<>(x = 1600)`, bad), "SPECIFICATION Spec PROPERTY Ends")
 		_, err := explorer.CheckSystem(t.Context(), spec.System(), explorer.Options{Check: spec.Checks()})
-		if failure, ok := errors.AsType[*core.Failure](err); !ok || len(failure.Path.Steps) != bad {
+		if failure, ok := errors.AsType[*transition.Failure](err); !ok || len(failure.Path.Steps) != bad {
 			t.Errorf("got %v, want an error at x = %d", err, bad)
 		}
 	}

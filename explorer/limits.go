@@ -11,7 +11,7 @@ import (
 	"mc/explorer/internal/limit"
 	"mc/explorer/internal/mem"
 	"mc/explorer/internal/store"
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 func reasonOf(why limit.Reason) Reason { return Reason{ReasonKind(why.Kind), why.Limit} }
@@ -85,15 +85,15 @@ func (s *search) haltIfNoRoom(err error, bytes uint64) bool {
 
 // abortIfFull ends the search at once if an evaluation exceeded the memory limit.
 func (s *search) abortIfFull(err error) {
-	if errors.Is(err, core.ErrMemory) {
+	if errors.Is(err, transition.ErrMemory) {
 		s.haltForValues(err)
 		s.limits.Abort()
 	}
 }
 
-// haltForValues halts the search at the limit that caused err, which wraps core.ErrMemory.
+// haltForValues halts the search at the limit that caused err, which wraps transition.ErrMemory.
 func (s *search) haltForValues(err error) {
-	if table, ok := errors.AsType[*core.TableFull](err); ok {
+	if table, ok := errors.AsType[*transition.TableFull](err); ok {
 		s.limits.Halt(limit.Reason{Kind: limit.ValueTable, Limit: table.Bytes})
 	} else {
 		s.limits.HaltAt(limit.Memory)
@@ -101,7 +101,7 @@ func (s *search) haltForValues(err error) {
 }
 
 // mostValueBytes returns the size of the values at which a search with files stops using their table.
-func mostValueBytes() uint64 { return core.ValueTableBytes / 15 * 8 }
+func mostValueBytes() uint64 { return transition.ValueTableBytes / 15 * 8 }
 
 // refused reports whether the operating system refused an allocation.
 func refused(err error) bool {

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"mc/explorer/internal/runs"
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // manifestSummary is what run.json holds in every version.
@@ -136,7 +136,7 @@ func (b *breadthFirst) recompute(ctx context.Context) error {
 	stop := s.watch(ctx, b.measure)
 	err := b.visitLevels()
 	stop()
-	if _, failed := err.(*core.Failure); failed && m.staged != nil && !m.saved.finished {
+	if _, failed := err.(*transition.Failure); failed && m.staged != nil && !m.saved.finished {
 		err = nil // The resumed search checks the last level again, and may end before this error.
 	}
 	switch {

@@ -10,9 +10,9 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/core"
+	"mc/internal/tla"
 	"mc/model"
-	"mc/model/tla"
+	"mc/model/transition"
 )
 
 // testGraph is a model whose states are the nodes of a graph, with a bit that every step flips.
@@ -64,9 +64,9 @@ const (
 
 type nodeState struct{ Node, Bit uint8 }
 
-func (g testGraph) goModel() *core.System {
+func (g testGraph) goModel() *transition.System {
 	failIf := func(bad bool) error { return map[bool]error{true: errors.New("bad")}[bad] }
-	return core.Of(&model.Model[nodeState]{
+	return transition.Of(&model.Model[nodeState]{
 		Name: "graph",
 		Init: func(add func(nodeState)) {
 			for _, n := range g.initial {
@@ -94,7 +94,7 @@ func (g testGraph) goModel() *core.System {
 
 // tlaModel returns the testGraph as a TLA+ specification, with two more properties. Live is a liveness
 // property, and Defined cannot be evaluated in the states that violate Inv.
-func (g testGraph) tlaModel(t *testing.T, key keying, effect bool) *core.System {
+func (g testGraph) tlaModel(t *testing.T, key keying, effect bool) *transition.System {
 	set := func(elements any) string {
 		return strings.NewReplacer("[[", "{<<", "]]", ">>}", "] [", ">>, <<", "[", "{", "]", "}", " ", ", ").Replace(fmt.Sprint(elements))
 	}

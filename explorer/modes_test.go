@@ -16,9 +16,9 @@ import (
 
 	"mc/explorer"
 	"mc/explorer/internal/runs/runstest"
-	"mc/internal/core"
 	"mc/internal/test/testtier"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // A mode is one way to search a testGraph.
@@ -28,7 +28,7 @@ type mode struct {
 	search      string
 	store       string
 	liveness    bool // the mode checks liveness
-	run         func(t *testing.T, load func() *core.System, o explorer.Options) (*explorer.Result[core.State], error)
+	run         func(t *testing.T, load func() *transition.System, o explorer.Options) (*explorer.Result[transition.State], error)
 }
 
 func modes() []mode {
@@ -57,7 +57,7 @@ func modes() []mode {
 
 // swollen is side data that takes over a third of a memory limit of 1 GiB, once the search has begun.
 type swollen struct {
-	core.SideData
+	transition.SideData
 	begun bool
 }
 
@@ -69,21 +69,21 @@ func (s *swollen) Bytes() int64 {
 }
 
 // spillAtOnce returns a model and options with which the states move to disk at once.
-func spillAtOnce(m *core.System, o explorer.Options, disk *runstest.Memory) (*core.System, explorer.Options) {
+func spillAtOnce(m *transition.System, o explorer.Options, disk *runstest.Memory) (*transition.System, explorer.Options) {
 	o.Dir, o.Memory = "run", 1
 	if m.SideData == nil {
 		return m, o.OnDisk(disk, 1)
 	}
 	o.Memory = 1 << 30
 	table, side := m.SideData, &swollen{SideData: m.SideData}
-	return m.Edit(func(m *core.System) {
+	return m.Edit(func(m *transition.System) {
 		if initial := m.Init; m.SideData == table {
-			m.SideData, m.Init = side, func(add func(core.Ptr)) { side.begun = true; initial(add) }
+			m.SideData, m.Init = side, func(add func(transition.Ptr)) { side.begun = true; initial(add) }
 		}
 	}), o.OnDisk(disk, 0)
 }
 
-func checkOnDisk(t *testing.T, load func() *core.System, o explorer.Options) (*explorer.Result[core.State], error) {
+func checkOnDisk(t *testing.T, load func() *transition.System, o explorer.Options) (*explorer.Result[transition.State], error) {
 	m, o := spillAtOnce(load(), o, runstest.NewMemory())
 	r, err := explorer.CheckSystem(t.Context(), m, o)
 	if err == nil && m.SideData != nil && r.Complete && r.Store != explorer.StoreFP128 {
@@ -93,7 +93,7 @@ func checkOnDisk(t *testing.T, load func() *core.System, o explorer.Options) (*e
 }
 
 // checkResumed stops a search on disk at depth 2, and resumes it.
-func checkResumed(t *testing.T, load func() *core.System, o explorer.Options) (*explorer.Result[core.State], error) {
+func checkResumed(t *testing.T, load func() *transition.System, o explorer.Options) (*explorer.Result[transition.State], error) {
 	disk := runstest.NewMemory()
 	m, first := spillAtOnce(load(), o, disk)
 	first.MaxDepth, first.Keep = min(2, cmp.Or(o.MaxDepth, 2)), true
@@ -105,7 +105,7 @@ func checkResumed(t *testing.T, load func() *core.System, o explorer.Options) (*
 	return explorer.CheckSystem(t.Context(), m, o)
 }
 
-func checkInShards(t *testing.T, load func() *core.System, o explorer.Options) (*explorer.Result[core.State], error) {
+func checkInShards(t *testing.T, load func() *transition.System, o explorer.Options) (*explorer.Result[transition.State], error) {
 	o = o.OnDisk(runstest.NewMemory(), 1)
 	run, err := explorer.NewShardsSystem(load(), filepath.Join("shards", "run"), o)
 	if err != nil {
@@ -135,7 +135,7 @@ type trial struct {
 	key   keying
 }
 
-func (t trial) load() *core.System {
+func (t trial) load() *transition.System {
 	if t.tla {
 		return t.graph.tlaModel(t.T, t.key, t.effect)
 	}
@@ -150,14 +150,14 @@ func (t trial) options(o explorer.Options) explorer.Options {
 	return o
 }
 
-func (t trial) try(o explorer.Options) (*explorer.Result[core.State], error) {
+func (t trial) try(o explorer.Options) (*explorer.Result[transition.State], error) {
 	if t.run == nil {
 		return explorer.CheckSystem(t.Context(), t.load(), t.options(o))
 	}
 	return t.run(t.T, t.load, t.options(o))
 }
 
-func (t trial) check(o explorer.Options) *explorer.Result[core.State] {
+func (t trial) check(o explorer.Options) *explorer.Result[transition.State] {
 	r, err := t.try(o)
 	if err != nil {
 		t.Fatalf("%+v with key %d: %v", t.graph, t.key, err)
@@ -205,7 +205,7 @@ func (t trial) checkDepth(maxDepth int) {
 }
 
 // wantIncomplete checks the result of a search that a limit of the given kind must have stopped.
-func (t trial) wantIncomplete(r *explorer.Result[core.State], kind explorer.ReasonKind) {
+func (t trial) wantIncomplete(r *explorer.Result[transition.State], kind explorer.ReasonKind) {
 	want := t.graph.simpleSearch(t.key, 0)
 	if !r.Cut.By(kind) || r.Complete || r.Exhaustive {
 		t.failf("the search reports %+v, want limit %d", r.Cut, kind)
@@ -252,7 +252,7 @@ func (t trial) checkFirstViolation() {
 func (t trial) checkEvaluationError() {
 	_, err := t.try(explorer.Options{Check: []string{"Defined"}})
 	length := t.graph.simpleSearch(t.key, 0).lengths["Inv"]
-	failure, failed := errors.AsType[*core.Failure](err)
+	failure, failed := errors.AsType[*transition.Failure](err)
 	if length == 0 && err == nil {
 		return
 	}
@@ -334,10 +334,10 @@ func TestInterruptOnDisk(t *testing.T) {
 	defer cancel()
 	m, o := spillAtOnce(endless(t, mode{tla: true}), explorer.Options{Workers: 1}, disk)
 	var checked atomic.Int64
-	m = m.Edit(func(m *core.System) {
+	m = m.Edit(func(m *transition.System) {
 		m.Properties = slices.Clone(m.Properties)
 		holds := m.Properties[0].State
-		m.Properties[0].State = func(s core.Ptr) error {
+		m.Properties[0].State = func(s transition.Ptr) error {
 			if checked.Add(1) == 20 {
 				cancel()
 			}
@@ -356,13 +356,13 @@ func TestInterruptOnDisk(t *testing.T) {
 }
 
 // endless returns a grid that no test can finish, with an invariant that holds.
-func endless(t *testing.T, m mode) *core.System {
+func endless(t *testing.T, m mode) *transition.System {
 	if m.tla {
 		return loadModule(t, `VARIABLES x, y Init == x = 0 /\ y = 0 Next == (x' = x + 1 /\ y' = y) \/ (y' = y + 1 /\ x' = x) V == <<x, y>>
 Inv == `+map[bool]string{true: `TLCSet(1, x) /\ `}[m.effect]+"x >= 0", "INIT Init NEXT Next INVARIANT Inv VIEW V").System()
 	}
 	type pair struct{ X, Y uint32 }
-	return core.Of(&model.Model[pair]{Name: "endless", Init: func(add func(pair)) { add(pair{}) },
+	return transition.Of(&model.Model[pair]{Name: "endless", Init: func(add func(pair)) { add(pair{}) },
 		Rules: []model.Rule[pair]{
 			{Name: "X", Expand: func(_ *pair, out *model.Steps[pair]) { out.Step().X++ }},
 			{Name: "Y", Expand: func(_ *pair, out *model.Steps[pair]) { out.Step().Y++ }}},

@@ -7,8 +7,8 @@ import (
 
 	"mc/explorer"
 	"mc/explorer/internal/runs/runstest"
-	"mc/internal/core"
 	"mc/internal/test/testtier"
+	"mc/model/transition"
 )
 
 func TestNarrowLevelsChangeNothing(t *testing.T) {
@@ -34,7 +34,7 @@ func TestNarrowLevelsChangeNothing(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				results[i] = []any{end, explorer.Result[core.State]{Verdict: r.Verdict, States: r.States, Actions: r.Actions, Cut: r.Cut, OutDegree: r.OutDegree}}
+				results[i] = []any{end, explorer.Result[transition.State]{Verdict: r.Verdict, States: r.States, Actions: r.Actions, Cut: r.Cut, OutDegree: r.OutDegree}}
 			}
 			if diff := cmp.Diff(results[0], results[1]); diff != "" {
 				t.Fatalf("%+v, variant %d: %s", m, variant, diff)

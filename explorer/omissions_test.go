@@ -6,9 +6,9 @@ import (
 	"unsafe"
 
 	"mc/explorer"
-	"mc/internal/core"
 	"mc/internal/test/testtier"
 	"mc/model"
+	"mc/model/transition"
 )
 
 func TestStateLimitChecksStoredStates(t *testing.T) {
@@ -36,7 +36,7 @@ func TestStateLimitChecksStoredStates(t *testing.T) {
 			}
 			if m.tla {
 				_, err := one.try(explorer.Options{Check: []string{"Defined"}, MaxStates: 6})
-				if failure, ok := errors.AsType[*core.Failure](err); !ok || len(failure.Path.Steps) != 3 {
+				if failure, ok := errors.AsType[*transition.Failure](err); !ok || len(failure.Path.Steps) != 3 {
 					t.Errorf("got the error %v, want one after 3 steps", err)
 				}
 			}
@@ -79,9 +79,9 @@ func TestWaiverInEveryMode(t *testing.T) {
 			continue
 		}
 		for node, want := range map[uint8]string{0: "here", 7: "here", 50: ""} {
-			load := func() *core.System {
+			load := func() *transition.System {
 				sys := g.goModel()
-				sys.Properties[0].Waived = func(s core.Ptr) string {
+				sys.Properties[0].Waived = func(s transition.Ptr) string {
 					return map[uint8]string{node: "here"}[(*nodeState)(unsafe.Pointer(s)).Node]
 				}
 				return sys

@@ -8,16 +8,16 @@ import (
 
 	"mc/explorer/internal/limit"
 	"mc/internal/base/budget"
-	"mc/internal/core"
-	"mc/internal/core/conclude"
 	"mc/model"
+	"mc/model/transition"
+	"mc/model/transition/conclude"
 )
 
 // addPostconditions appends a result for each postcondition, and updates the verdict.
 //
 // A postcondition describes a complete search, and a violation that ends the check takes
 // precedence over its failure. TLC also treats a search that its time limit stopped as complete.
-func addPostconditions(ctx context.Context, m *core.System, opt Options, r *Result[core.State], spent time.Duration) error {
+func addPostconditions(ctx context.Context, m *transition.System, opt Options, r *Result[transition.State], spent time.Duration) error {
 	if m.Source == nil || m.Source.Conclude == nil {
 		return nil
 	}
@@ -25,7 +25,7 @@ func addPostconditions(ctx context.Context, m *core.System, opt Options, r *Resu
 	preceded := !opt.KeepGoing && !opt.Continue && r.Verdict == model.Violated
 	mayFail := !preceded && (r.Complete || m.Source.LikeTLC && r.Cut.By(Timeout))
 	for _, result := range results {
-		p := PropertyResult[core.State]{Name: result.Name, Kind: model.Always, Postcondition: true}
+		p := PropertyResult[transition.State]{Name: result.Name, Kind: model.Always, Postcondition: true}
 		failed, aborted := result.Err != nil || result.Failure != "", mayFail && result.Err != nil && stopped != nil
 		switch {
 		case !failed || !mayFail || aborted:
@@ -51,8 +51,8 @@ func addPostconditions(ctx context.Context, m *core.System, opt Options, r *Resu
 }
 
 // summarize returns the counters and the first counterexample of a search.
-func summarize(m *core.System, r *Result[core.State]) (s core.Summary) {
-	s.Status = core.Status{Generated: r.States.Generated, Distinct: r.States.Distinct, Queue: r.Cut.Frontier, Diameter: uint64(r.States.Depth)}
+func summarize(m *transition.System, r *Result[transition.State]) (s transition.Summary) {
+	s.Status = transition.Status{Generated: r.States.Generated, Distinct: r.States.Distinct, Queue: r.Cut.Frontier, Diameter: uint64(r.States.Depth)}
 	if len(r.States.Levels) > 0 {
 		s.Initial = r.States.Levels[0]
 	}
@@ -62,7 +62,7 @@ func summarize(m *core.System, r *Result[core.State]) (s core.Summary) {
 	for _, p := range r.Properties {
 		switch {
 		case p.Path != nil && p.Name == r.FirstViolated:
-			s.Counterexample, s.Closing = &core.Lasso{Path: *p.Path}, nil
+			s.Counterexample, s.Closing = &transition.Lasso{Path: *p.Path}, nil
 		case p.Run != nil && s.Counterexample == nil:
 			if s.Counterexample = p.Run.Lasso; p.Run.Lasso.Loop < len(p.Run.Lasso.Steps) {
 				if step, found, _ := m.Labelled().ClosingStep(p.Run.Lasso); found {

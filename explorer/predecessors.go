@@ -13,7 +13,7 @@ import (
 	"mc/explorer/internal/expand"
 	"mc/explorer/internal/pack"
 	"mc/explorer/internal/store"
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // partialTrace is a trace under construction.
@@ -94,11 +94,11 @@ func (s *search) findPredecessors(packer *pack.Packer, states store.Level, trace
 }
 
 // run is one worker's part of the search. It expands only the states that could improve the result.
-func (p *predecessorSearch) run(m *core.System, reduction core.Reduction, packer *pack.Packer) error {
+func (p *predecessorSearch) run(m *transition.System, reduction transition.Reduction, packer *pack.Packer) error {
 	least, words := make([][]uint64, len(p.traces)), packer.Words()
 	g, in, buf := m.NewStepper(reduction), m.New(), make([]uint64, min(maxPortion, p.work.level.Size())*uint64(words))
 	improves := func(best []uint64) bool { return best == nil || slices.Compare(m.WordsOf(in), best) < 0 }
-	visit := func(st *core.Step) {
+	visit := func(st *transition.Step) {
 		g.Normalize(st.State)
 		for i, t := range p.traces {
 			if slices.Equal(m.WordsOf(st.State), t.back[len(t.back)-1]) && improves(least[i]) {

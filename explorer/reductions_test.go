@@ -16,10 +16,10 @@ import (
 	"mc/explorer"
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/store"
-	"mc/internal/core"
 	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/model/modeltest"
+	"mc/model/transition"
 )
 
 // pair is the state of two interchangeable processes. Detail is what the abstraction erases.
@@ -62,7 +62,7 @@ func drawPairs(r *rand.Rand) (*pairs, explorer.Options) {
 	return g, opt
 }
 
-func pairAt(s core.Ptr) *pair { return (*pair)(unsafe.Pointer(s)) }
+func pairAt(s transition.Ptr) *pair { return (*pair)(unsafe.Pointer(s)) }
 
 func (s *pair) is(t pair) bool {
 	return s.Round == t.Round && (s.At == t.At || s.At == [2]uint8{t.At[1], t.At[0]})
@@ -110,27 +110,29 @@ func (g *pairs) model() *model.Model[pair] {
 	if g.abstract {
 		for _, name := range []string{"state", "goal"} {
 			p, _ := m.Property(name)
-			core.MarkReducible(core.PropertyOf(p))
+			transition.MarkReducible(transition.PropertyOf(p))
 		}
-		core.SetAbstraction(m, &core.Abstraction{Doc: "without details",
-			Rule:    func(_ string, expand func(core.Ptr, *core.Steps)) func(core.Ptr, *core.Steps) { return expand },
-			Erase:   func(s core.Ptr) { pairAt(s).Detail = 0 },
-			Secured: map[string]func(core.Ptr) bool{"state": func(s core.Ptr) bool { return pairAt(s).Round > g.bad.Round }}})
+		transition.SetAbstraction(m, &transition.Abstraction{Doc: "without details",
+			Rule: func(_ string, expand func(transition.Ptr, *transition.Steps)) func(transition.Ptr, *transition.Steps) {
+				return expand
+			},
+			Erase:   func(s transition.Ptr) { pairAt(s).Detail = 0 },
+			Secured: map[string]func(transition.Ptr) bool{"state": func(s transition.Ptr) bool { return pairAt(s).Round > g.bad.Round }}})
 	}
 	return m
 }
 
 // system returns the model, with a view that tells all its states apart if g asks for one.
-func (g *pairs) system() *core.System {
-	return core.Of(g.model()).Edit(func(m *core.System) {
+func (g *pairs) system() *transition.System {
+	return transition.Of(g.model()).Edit(func(m *transition.System) {
 		if g.viewed {
-			m.KeyWords, m.Key = 1, func(s core.Ptr, key []uint64) { key[0] = m.WordsOf(s)[0] }
+			m.KeyWords, m.Key = 1, func(s transition.Ptr, key []uint64) { key[0] = m.WordsOf(s)[0] }
 		}
 	})
 }
 
 // summarize returns all that must not depend on the workers, the store and the stops.
-func summarize(m *core.System, r *explorer.Result[core.State]) string {
+func summarize(m *transition.System, r *explorer.Result[transition.State]) string {
 	text := fmt.Sprintf("%+v %v %d %d %v %v %d %v %+v\n", r.States, r.Actions, r.Cut.Frontier, r.Cut.Constraint, r.Complete, r.Exhaustive,
 		r.Deadlocks, r.Sums, r.Coverage)
 	for _, p := range r.Properties {
@@ -148,7 +150,7 @@ func summarize(m *core.System, r *explorer.Result[core.State]) string {
 }
 
 // requireSound fails if a result contradicts the reference search.
-func requireSound(t *testing.T, want modeltest.Counts, whole, r *explorer.Result[core.State]) {
+func requireSound(t *testing.T, want modeltest.Counts, whole, r *explorer.Result[transition.State]) {
 	t.Helper()
 	for i, p := range r.Properties {
 		length, decided := want.Violated[p.Name], whole.Properties[i].Verdict
@@ -178,7 +180,7 @@ func TestReductionsWithEveryStoreAndStop(t *testing.T) {
 			r := rand.New(rand.NewPCG(seed, 4))
 			g, opt := drawPairs(r)
 			m, reference := g.system(), modeltest.Explore(g.model(), opt.Symmetry)
-			check := func(ctx context.Context, o explorer.Options) *explorer.Result[core.State] {
+			check := func(ctx context.Context, o explorer.Options) *explorer.Result[transition.State] {
 				got, err := explorer.CheckSystem(ctx, m, o)
 				if err != nil {
 					t.Fatalf("%+v: %v", o, err)
@@ -194,7 +196,7 @@ func TestReductionsWithEveryStoreAndStop(t *testing.T) {
 				opt.MaxStates = whole.States.Levels[0] + r.Uint64N(whole.States.Distinct)
 			}
 			want := summarize(m, check(t.Context(), opt))
-			requireSame := func(o explorer.Options, got *explorer.Result[core.State]) {
+			requireSame := func(o explorer.Options, got *explorer.Result[transition.State]) {
 				requireSound(t, reference, whole, got)
 				if summarize(m, got) != want {
 					t.Fatalf("%+v\n%+v: got\n%swant\n%s", g, o, summarize(m, got), want)

@@ -5,8 +5,8 @@ import (
 	"time"
 	"unsafe"
 
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // Result is what Check found. A violated property is a result, not an error.
@@ -42,7 +42,7 @@ type Result[S comparable] struct {
 
 	// InnerActions says which of the actions inside the steps of a TLA+ specification a finished search
 	// has taken. It is for mc's own packages.
-	InnerActions core.InnerActions
+	InnerActions transition.InnerActions
 
 	Store                string
 	CollisionProbability float64
@@ -63,19 +63,19 @@ type Result[S comparable] struct {
 
 // typedResult converts a result to the state type S in place. The result types
 // refer to states only through pointers, so their layout does not depend on S.
-func typedResult[S comparable](r *Result[core.State]) *Result[S] {
+func typedResult[S comparable](r *Result[transition.State]) *Result[S] {
 	if r == nil {
 		return nil
 	}
 	typed := (*Result[S])(unsafe.Pointer(r))
 	for i, p := range r.Properties {
 		out := &typed.Properties[i]
-		out.Path = core.TypedPath[S](p.Path)
+		out.Path = transition.TypedPath[S](p.Path)
 		if p.Run != nil {
-			out.Run.Lasso = core.TypedLasso[S](p.Run.Lasso)
+			out.Run.Lasso = transition.TypedLasso[S](p.Run.Lasso)
 		}
 		if p.Excuse != nil {
-			out.Excuse.Lasso = core.TypedLasso[S](p.Excuse.Lasso)
+			out.Excuse.Lasso = transition.TypedLasso[S](p.Excuse.Lasso)
 		}
 	}
 	return typed

@@ -9,7 +9,7 @@ import (
 	"mc/explorer/internal/expand"
 	"mc/explorer/internal/limit"
 	"mc/explorer/internal/runs"
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // startOrResume restores a saved search, or else adds the initial states as the first level.
@@ -81,7 +81,7 @@ func (b *breadthFirst) saveLevelsIfNeeded() {
 
 // leaveDirectory decides what remains in the directory. A run that can continue leaves its
 // checkpoint, and a finished run leaves its result if Options.Keep is set.
-func (b *breadthFirst) leaveDirectory(r *Result[core.State]) error {
+func (b *breadthFirst) leaveDirectory(r *Result[transition.State]) error {
 	s := b.s
 	if b.dir == nil {
 		return nil

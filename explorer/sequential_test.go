@@ -22,9 +22,9 @@ import (
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/runs/runstest"
 	"mc/explorer/simulate"
-	"mc/internal/core"
 	"mc/internal/test/testtier"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // nodeTable is side data that numbers nodes in the order of first use, which depends on scheduling.
@@ -34,7 +34,7 @@ type nodeTable struct {
 	ids   map[uint32]uint32
 }
 
-func (t *nodeTable) intern(node uint32) core.Ptr {
+func (t *nodeTable) intern(node uint32) transition.Ptr {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	id, known := t.ids[node]
@@ -42,10 +42,10 @@ func (t *nodeTable) intern(node uint32) core.Ptr {
 		id = uint32(len(t.nodes))
 		t.ids[node], t.nodes = id, append(t.nodes, node)
 	}
-	return core.PtrOf(&id)
+	return transition.PtrOf(&id)
 }
 
-func (t *nodeTable) node(s core.Ptr) uint32 {
+func (t *nodeTable) node(s transition.Ptr) uint32 {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	return t.nodes[nodeOf(s)]
@@ -113,19 +113,19 @@ func (m interpreted) next(n uint32) (nodes []uint32, err error) {
 	return nodes, nil
 }
 
-func (m interpreted) system() *core.System {
-	sys, table := core.NewSystem(reflect.TypeFor[uint32]()), &nodeTable{ids: map[uint32]uint32{}}
+func (m interpreted) system() *transition.System {
+	sys, table := transition.NewSystem(reflect.TypeFor[uint32]()), &nodeTable{ids: map[uint32]uint32{}}
 	sys.Name, sys.SideData = "interpreted", table
-	sys.Digest = func(s core.Ptr, buf []byte) []byte { return binary.BigEndian.AppendUint32(buf, table.node(s)) }
-	sys.Init = func(add func(core.Ptr)) {
+	sys.Digest = func(s transition.Ptr, buf []byte) []byte { return binary.BigEndian.AppendUint32(buf, table.node(s)) }
+	sys.Init = func(add func(transition.Ptr)) {
 		for n := range uint32(5) {
 			add(table.intern(n))
 		}
 	}
 	for i := range interpretedRules {
-		sys.Rules = append(sys.Rules, core.Rule{Name: fmt.Sprint("Rule", i)})
+		sys.Rules = append(sys.Rules, transition.Rule{Name: fmt.Sprint("Rule", i)})
 	}
-	sys.SetNext(func(s core.Ptr, emit func(model.Action, core.Ptr)) error {
+	sys.SetNext(func(s transition.Ptr, emit func(model.Action, transition.Ptr)) error {
 		if nodeOf(s)%16 == 0 {
 			runtime.Gosched() // lets later portions overtake this one
 		}
@@ -137,25 +137,25 @@ func (m interpreted) system() *core.System {
 	})
 	check := func(name string, n uint32) error {
 		if m.has("error in "+name, n) {
-			core.Fail(errors.New("error in " + name))
+			transition.Fail(errors.New("error in " + name))
 		}
 		if m.has(name, n) {
 			return errors.New(name)
 		}
 		return nil
 	}
-	sys.Properties = []core.Property{
-		model.Invariant("A", "", func(s core.Ptr) error { return check("A", table.node(s)) }),
-		model.Invariant("B", "", func(s core.Ptr) error { return check("B", table.node(s)) }),
-		model.ActionProperty("Step", "", func(_ core.Ptr, _ model.Action, s core.Ptr) error { return check("Step", table.node(s)) }),
+	sys.Properties = []transition.Property{
+		model.Invariant("A", "", func(s transition.Ptr) error { return check("A", table.node(s)) }),
+		model.Invariant("B", "", func(s transition.Ptr) error { return check("B", table.node(s)) }),
+		model.ActionProperty("Step", "", func(_ transition.Ptr, _ model.Action, s transition.Ptr) error { return check("Step", table.node(s)) }),
 	}
 	if m.constraint {
-		sys.Within = func(s core.Ptr) bool { return m.within(table.node(s)) }
-		sys.ActionConstraint = func(a, b core.Ptr) bool { return m.allows(table.node(a), table.node(b)) }
+		sys.Within = func(s transition.Ptr) bool { return m.within(table.node(s)) }
+		sys.ActionConstraint = func(a, b transition.Ptr) bool { return m.allows(table.node(a), table.node(b)) }
 	}
-	sys.Canonical = func(s core.Ptr) { sys.Copy(s, table.intern(table.node(s)&^1)) }
+	sys.Canonical = func(s transition.Ptr) { sys.Copy(s, table.intern(table.node(s)&^1)) }
 	if m.view {
-		sys.KeyWords, sys.Key = 2, func(s core.Ptr, key []uint64) { key[1] = uint64(table.node(s) / 3) }
+		sys.KeyWords, sys.Key = 2, func(s transition.Ptr, key []uint64) { key[1] = uint64(table.node(s) / 3) }
 	}
 	if m.recodes {
 		sys.NewRecoder = newToyRecoder
@@ -244,19 +244,19 @@ func (m interpreted) options(workers int) explorer.Options {
 		Check: []string{"A", "B", "Step", model.DeadlockName}}
 }
 
-func nodesOf(sys *core.System, path *core.Path) (nodes []uint32) {
-	for _, step := range append([]core.Transition{{After: path.Start}}, path.Steps...) {
+func nodesOf(sys *transition.System, path *transition.Path) (nodes []uint32) {
+	for _, step := range append([]transition.Transition{{After: path.Start}}, path.Steps...) {
 		nodes = append(nodes, sys.SideData.(*nodeTable).node(step.After.Ptr()))
 	}
 	return nodes
 }
 
 // search checks the model with an empty table, as a new process would.
-func (m interpreted) search(opt explorer.Options) (end searchEnd, _ *explorer.Result[core.State], _ error) {
+func (m interpreted) search(opt explorer.Options) (end searchEnd, _ *explorer.Result[transition.State], _ error) {
 	sys := m.system()
 	r, err := explorer.CheckSystem(context.Background(), sys, opt)
-	if failure, ok := errors.AsType[*core.Failure](err); ok {
-		return searchEnd{Cause: strings.Join(failure.Violated, "") + failure.Error(), Trace: nodesOf(sys, failure.Path)}, new(explorer.Result[core.State]), nil
+	if failure, ok := errors.AsType[*transition.Failure](err); ok {
+		return searchEnd{Cause: strings.Join(failure.Violated, "") + failure.Error(), Trace: nodesOf(sys, failure.Path)}, new(explorer.Result[transition.State]), nil
 	} else if err != nil {
 		return end, nil, err
 	}
@@ -278,7 +278,7 @@ func (m interpreted) search(opt explorer.Options) (end searchEnd, _ *explorer.Re
 	return end, r, nil
 }
 
-func (m interpreted) expect(t *testing.T, opt explorer.Options, want searchEnd) *explorer.Result[core.State] {
+func (m interpreted) expect(t *testing.T, opt explorer.Options, want searchEnd) *explorer.Result[transition.State] {
 	t.Helper()
 	got, r, err := m.search(opt)
 	if err != nil || !reflect.DeepEqual(got, want) {
@@ -438,7 +438,7 @@ func TestResumeRefusesChangedSource(t *testing.T) {
 	opt := m.inDirectory(runstest.NewMemory(), 1, false)
 	for _, digest := range []string{"old", "new"} {
 		sys := m.system()
-		sys.Source = &core.Source{Files: []core.SourceFile{{Path: "Spec.tla", Digest: digest}}}
+		sys.Source = &transition.Source{Files: []transition.SourceFile{{Path: "Spec.tla", Digest: digest}}}
 		opt.MaxDepth, opt.Resume = 2, digest == "new"
 		if _, err := explorer.CheckSystem(t.Context(), sys, opt); strings.Contains(fmt.Sprint(err), `"Spec.tla" has changed`) != opt.Resume {
 			t.Errorf("%s: got %v", digest, err)
@@ -447,18 +447,18 @@ func TestResumeRefusesChangedSource(t *testing.T) {
 }
 
 // wideTree has the initial states 1 to initial, each of which has its own successors. Those have none.
-func wideTree(initial, successors uint32) *core.System {
-	sys := core.NewSystem(reflect.TypeFor[[2]uint32]())
-	sys.Rules = []core.Rule{{Name: "Fan"}}
-	sys.Properties = []core.Property{model.Invariant("True", "", func(core.Ptr) error { return nil })}
-	sys.Init = func(add func(core.Ptr)) {
+func wideTree(initial, successors uint32) *transition.System {
+	sys := transition.NewSystem(reflect.TypeFor[[2]uint32]())
+	sys.Rules = []transition.Rule{{Name: "Fan"}}
+	sys.Properties = []transition.Property{model.Invariant("True", "", func(transition.Ptr) error { return nil })}
+	sys.Init = func(add func(transition.Ptr)) {
 		for n := range initial {
-			add(core.PtrOf(&[2]uint32{n + 1}))
+			add(transition.PtrOf(&[2]uint32{n + 1}))
 		}
 	}
-	sys.SetNext(func(s core.Ptr, emit func(model.Action, core.Ptr)) error {
-		for i := uint32(1); i <= successors && core.As[[2]uint32](s)[1] == 0; i++ {
-			emit(model.Action{}, core.PtrOf(&[2]uint32{nodeOf(s), i}))
+	sys.SetNext(func(s transition.Ptr, emit func(model.Action, transition.Ptr)) error {
+		for i := uint32(1); i <= successors && transition.As[[2]uint32](s)[1] == 0; i++ {
+			emit(model.Action{}, transition.PtrOf(&[2]uint32{nodeOf(s), i}))
 		}
 		return nil
 	})
@@ -468,7 +468,7 @@ func wideTree(initial, successors uint32) *core.System {
 func TestSequentialExtremes(t *testing.T) {
 	const endless = 1 << 31
 	for name, c := range map[string]struct {
-		sys     *core.System
+		sys     *transition.System
 		opt     explorer.Options
 		verdict model.Verdict
 		states  uint64 // 0 if the number is arbitrary
@@ -494,10 +494,10 @@ func TestTimeoutEndsLongEvaluation(t *testing.T) {
 			sys := wideTree(1, 1)
 			var stop func() bool
 			sys.SetInterrupt = func(f func() bool) { stop = f }
-			sys.Properties[0].State = func(s core.Ptr) error {
-				for ; core.As[[2]uint32](s)[1] == uint32(level); time.Sleep(time.Second) {
+			sys.Properties[0].State = func(s transition.Ptr) error {
+				for ; transition.As[[2]uint32](s)[1] == uint32(level); time.Sleep(time.Second) {
 					if stop() {
-						core.Fail(context.Canceled)
+						transition.Fail(context.Canceled)
 					}
 				}
 				return nil
@@ -517,8 +517,8 @@ func TestTimeoutEndsLongEvaluation(t *testing.T) {
 func TestOtherSearchesTraceFailures(t *testing.T) {
 	for seed := range uint64(12) {
 		m := interpreted{seed: seed, nodes: 1000, rarity: 60, constraint: true}
-		verify := func(sys *core.System, cause string, path *core.Path, err error) string {
-			if failure, ok := errors.AsType[*core.Failure](err); ok {
+		verify := func(sys *transition.System, cause string, path *transition.Path, err error) string {
+			if failure, ok := errors.AsType[*transition.Failure](err); ok {
 				cause, path = failure.Error(), failure.Path
 			} else if err != nil {
 				t.Fatal(err)
@@ -535,7 +535,7 @@ func TestOtherSearchesTraceFailures(t *testing.T) {
 			return fmt.Sprint(cause, nodes)
 		}
 		walk := func(workers int) string {
-			sys, cause, path := m.system(), "", (*core.Path)(nil)
+			sys, cause, path := m.system(), "", (*transition.Path)(nil)
 			r, err := simulate.WalkSystem(t.Context(), sys, simulate.Options{Workers: workers, StopAtFirst: true})
 			for i := 0; err == nil && i < len(r.Properties); i++ {
 				if p := r.Properties[i]; p.Found {
@@ -549,7 +549,7 @@ func TestOtherSearchesTraceFailures(t *testing.T) {
 		}
 		sys := m.system()
 		sys.Rules = sys.Rules[:1]
-		sys.SetNext(func(s core.Ptr, emit func(model.Action, core.Ptr)) error {
+		sys.SetNext(func(s transition.Ptr, emit func(model.Action, transition.Ptr)) error {
 			table := sys.SideData.(*nodeTable)
 			nodes, err := m.next(table.node(s))
 			for _, n := range nodes {
@@ -563,15 +563,15 @@ func TestOtherSearchesTraceFailures(t *testing.T) {
 }
 
 // sequentialCongruential is the model congruential in sequential order, with states of the given words.
-func sequentialCongruential(bits, words int) *core.System {
-	sys, after := core.NewSystem(reflect.ArrayOf(words, reflect.TypeFor[uint64]())), make([]uint64, words+32)[16:]
-	sys.Rules, sys.Init = []core.Rule{{Name: "Next"}}, func(add func(core.Ptr)) { add(sys.New()) }
-	sys.NewWorker = func() *core.System { return sequentialCongruential(bits, words) }
-	sys.SetNext(func(s core.Ptr, emit func(model.Action, core.Ptr)) error {
+func sequentialCongruential(bits, words int) *transition.System {
+	sys, after := transition.NewSystem(reflect.ArrayOf(words, reflect.TypeFor[uint64]())), make([]uint64, words+32)[16:]
+	sys.Rules, sys.Init = []transition.Rule{{Name: "Next"}}, func(add func(transition.Ptr)) { add(sys.New()) }
+	sys.NewWorker = func() *transition.System { return sequentialCongruential(bits, words) }
+	sys.SetNext(func(s transition.Ptr, emit func(model.Action, transition.Ptr)) error {
 		for _, c := range [4]uint64{0x2545f1, 0x1b3, 0x3c6ef3, 0x5851f5} {
-			x := (*core.As[uint64](s)*0x19660d + c) & (1<<bits - 1)
+			x := (*transition.As[uint64](s)*0x19660d + c) & (1<<bits - 1)
 			after[words-1], after[0] = x*0x9e3779b97f4a7c15, x
-			emit(model.Action{}, core.PtrOf(&after[0]))
+			emit(model.Action{}, transition.PtrOf(&after[0]))
 		}
 		return nil
 	})
@@ -598,9 +598,9 @@ func BenchmarkSequential(b *testing.B) {
 func BenchmarkSequentialLevels(b *testing.B) {
 	const levels = 500_000
 	sys, after := wideTree(1, 0), new([2]uint32)
-	sys.SetNext(func(s core.Ptr, emit func(model.Action, core.Ptr)) error {
+	sys.SetNext(func(s transition.Ptr, emit func(model.Action, transition.Ptr)) error {
 		if after[0] = nodeOf(s) + 1; after[0] <= levels {
-			emit(model.Action{}, core.PtrOf(after))
+			emit(model.Action{}, transition.PtrOf(after))
 		}
 		return nil
 	})

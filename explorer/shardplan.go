@@ -16,7 +16,7 @@ import (
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/shards"
 	"mc/explorer/internal/sum"
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // planning is how long Next works on what is little before it writes down how far it is.
@@ -58,7 +58,7 @@ func (r *sharded) Next(ctx context.Context, o Inline) (*Stand, error) {
 			if err := ctx.Err(); err != nil {
 				return nil, err
 			}
-			if done[i], err = r.performUntil(ctx, p, i); errors.Is(err, core.ErrRecoding) {
+			if done[i], err = r.performUntil(ctx, p, i); errors.Is(err, transition.ErrRecoding) {
 				return nil, r.condemn(err)
 			} else if err != nil {
 				return nil, err

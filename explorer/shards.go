@@ -16,9 +16,9 @@ import (
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/shards"
 	"mc/explorer/internal/sum"
-	"mc/internal/core"
-	"mc/internal/core/readonly"
 	"mc/model"
+	"mc/model/transition"
+	"mc/model/transition/readonly"
 )
 
 // Shards is a breadth-first search in a directory that many processes carry out. Who
@@ -98,7 +98,7 @@ const resultFile = "result.json"
 type about struct {
 	Note    string
 	Limits  shardLimits `json:",omitzero"`
-	Sources []string    `json:",omitempty"` // the files in core.SourceDir
+	Sources []string    `json:",omitempty"` // the files in transition.SourceDir
 }
 
 // ReadShards is the note of the run in tasks that a directory holds. If it holds none the
@@ -208,11 +208,11 @@ func openSharded(s *search, dir string) *sharded {
 // NewShards makes a search of m in tasks, in a directory. Options.Dir and Resume have no
 // part in it; the store is the exact one.
 func NewShards[S comparable](m *model.Model[S], dir string, opt Options) (Shards, error) {
-	return NewShardsSystem(readonly.WatchUnlessBuiltIn(core.Of(m)), dir, opt)
+	return NewShardsSystem(readonly.WatchUnlessBuiltIn(transition.Of(m)), dir, opt)
 }
 
 // NewShardsSystem is NewShards for an untyped model. It is for mc's own packages.
-func NewShardsSystem(m *core.System, dir string, opt Options) (Shards, error) {
+func NewShardsSystem(m *transition.System, dir string, opt Options) (Shards, error) {
 	if m.Sequential() && !m.Portable() {
 		return nil, unshardable(m)
 	}
@@ -372,7 +372,7 @@ func (r *sharded) latest() (*plan, error) {
 	if failure, err := r.folder.Refused(wholeRun); err != nil {
 		return nil, err
 	} else if failure != nil {
-		return nil, r.s.wrongEncoding(core.ErrRecoding)
+		return nil, r.s.wrongEncoding(transition.ErrRecoding)
 	}
 	return p, r.restore(p)
 }

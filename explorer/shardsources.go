@@ -16,10 +16,10 @@ import (
 	"mc/explorer/internal/runs"
 	"mc/internal/base/bounded"
 	"mc/internal/base/sourcefs"
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
-func copyName(f core.SourceFile) string { return cmp.Or(f.Copy, sourcefs.Base(f.Path)) }
+func copyName(f transition.SourceFile) string { return cmp.Or(f.Copy, sourcefs.Base(f.Path)) }
 
 // sourceNames returns the names of the copies of the source files.
 func (s *search) sourceNames() (names []string, err error) {
@@ -37,7 +37,7 @@ func (s *search) sourceNames() (names []string, err error) {
 
 // copySources writes the source files to stable storage.
 func (r *sharded) copySources() error {
-	disk, dir := r.folder.Disk, filepath.Join(r.dir, core.SourceDir)
+	disk, dir := r.folder.Disk, filepath.Join(r.dir, transition.SourceDir)
 	if len(r.s.sources()) == 0 {
 		return nil
 	}
@@ -57,18 +57,18 @@ func (r *sharded) copySources() error {
 }
 
 // writeSource writes the content that the model has read.
-func writeSource(w io.Writer, source core.SourceFile) error {
+func writeSource(w io.Writer, source transition.SourceFile) error {
 	if source.Copy == "" {
 		_, err := io.WriteString(w, source.Text)
 		return err
 	}
-	f, err := bounded.OpenRegular(source.Path, core.MaxDataFile)
+	f, err := bounded.OpenRegular(source.Path, transition.MaxDataFile)
 	if err != nil {
 		return err
 	}
 	defer f.Close()
 	digest := sha256.New()
-	_, err = io.Copy(io.MultiWriter(w, digest), io.LimitReader(f, core.MaxDataFile))
+	_, err = io.Copy(io.MultiWriter(w, digest), io.LimitReader(f, transition.MaxDataFile))
 	if err == nil && fmt.Sprintf("%x", digest.Sum(nil)) != source.Digest {
 		err = fmt.Errorf("%q changed while mc read it; try again", source.Path)
 	}
@@ -79,7 +79,7 @@ func writeSource(w io.Writer, source core.SourceFile) error {
 // holds other files. It returns the paths of the removed files within dir.
 func removeSources(disk runs.Disk, dir string, names []string) (removed []string, err error) {
 	for _, name := range names {
-		name = filepath.Join(core.SourceDir, filepath.Base(name))
+		name = filepath.Join(transition.SourceDir, filepath.Base(name))
 		if err := disk.Remove(filepath.Join(dir, name)); err == nil {
 			removed = append(removed, name)
 		} else if !errors.Is(err, fs.ErrNotExist) {
@@ -87,16 +87,16 @@ func removeSources(disk runs.Disk, dir string, names []string) (removed []string
 		}
 	}
 	if len(names) > 0 {
-		_ = disk.Remove(filepath.Join(dir, core.SourceDir)) // This fails if the directory is not empty.
+		_ = disk.Remove(filepath.Join(dir, transition.SourceDir)) // This fails if the directory is not empty.
 	}
 	return removed, nil
 }
 
 // withoutSources removes the directory of the copies from a list of unrelated files, if it holds only copies.
 func withoutSources(disk runs.Disk, dir string, copies, unrelated []string) []string {
-	names, err := disk.ReadDir(filepath.Join(dir, core.SourceDir))
+	names, err := disk.ReadDir(filepath.Join(dir, transition.SourceDir))
 	if err != nil || len(copies) == 0 || slices.ContainsFunc(names, func(name string) bool { return !slices.Contains(copies, name) }) {
 		return unrelated
 	}
-	return slices.DeleteFunc(unrelated, func(name string) bool { return name == core.SourceDir })
+	return slices.DeleteFunc(unrelated, func(name string) bool { return name == transition.SourceDir })
 }

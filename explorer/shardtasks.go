@@ -11,7 +11,7 @@ import (
 
 	"mc/explorer/internal/expand"
 	"mc/explorer/internal/shards"
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // Do implements Shards.
@@ -51,7 +51,7 @@ func (r *sharded) Do(ctx context.Context, task string) error {
 		return err
 	}
 	made, err := r.performUntil(ctx, p, a.Task)
-	if errors.Is(err, core.ErrRecoding) {
+	if errors.Is(err, transition.ErrRecoding) {
 		return r.condemn(err)
 	}
 	if err == nil {

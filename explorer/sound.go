@@ -5,13 +5,13 @@ import (
 	"slices"
 
 	"mc/explorer/internal/store"
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // sound refuses models that cannot be explored or whose results nobody could
 // read. What depends on states is found on the way.
-func sound(m *core.System) error {
+func sound(m *transition.System) error {
 	fault := func(format string, args ...any) error { return &ModelError{m.Name, fmt.Sprintf(format, args...)} }
 	if err := m.CheckPlain(); err != nil {
 		return fault("%v", err)
@@ -70,7 +70,7 @@ func sound(m *core.System) error {
 
 // soundFairness refuses sets of fairness that could not be told apart, or that
 // name steps which the model does not have.
-func soundFairness(m *core.System, fault func(string, ...any) error) error {
+func soundFairness(m *transition.System, fault func(string, ...any) error) error {
 	names := map[string]bool{model.NoFairness: true}
 	for _, f := range m.Fairness {
 		if names[f.Name] {
@@ -88,7 +88,7 @@ func soundFairness(m *core.System, fault func(string, ...any) error) error {
 }
 
 // missing is the function that a property of its kind needs and has not.
-func missing(p *core.Property) string {
+func missing(p *transition.Property) string {
 	for i := range p.Each {
 		switch part := &p.Each[i]; {
 		case !p.Kind.Temporal() || part.Kind != p.Kind || len(part.Each) > 0:

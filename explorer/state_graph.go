@@ -10,8 +10,8 @@ import (
 
 	"mc/explorer/internal/graph"
 	"mc/explorer/internal/store"
-	"mc/internal/core"
-	"mc/internal/tla/temporal"
+	"mc/model/temporal"
+	"mc/model/transition"
 )
 
 // A graphSource holds the states from which a state graph is built.
@@ -38,13 +38,13 @@ type stateCopy interface {
 // A behaviorSource turns the numbers of a state graph into states and steps of the model.
 type behaviorSource interface {
 	// evaluator returns the worker that confirms counterexamples.
-	evaluator() *core.System
+	evaluator() *transition.System
 	// initialStates returns the number of initial states, which have the lowest numbers.
 	initialStates() uint64
-	storedState(number uint32) (core.State, error)
+	storedState(number uint32) (transition.State, error)
 	// appendEdge extends a path that ends in a state with the key of from. It returns
 	// errNoStep if no step changes that state to one with the key of to.
-	appendEdge(g *core.Stepper, path *core.Path, from, to uint32) error
+	appendEdge(g *transition.Stepper, path *transition.Path, from, to uint32) error
 	// traceFailure adds the path to a state to an evaluation error.
 	traceFailure(err error, number uint64) error
 }
@@ -77,12 +77,12 @@ func (s *search) decideOnGraph(source graphSource, states uint64, fates []*fate,
 	defer s.progress.does("checking liveness")()
 	err := s.buildAndDecide(source, states, fates, stop)
 	why := ""
-	switch table, full := errors.AsType[*core.TableFull](err); {
+	switch table, full := errors.AsType[*transition.TableFull](err); {
 	case full:
 		why = table.Error()
 	case errors.Is(err, temporal.ErrTooComplex):
 		why = err.Error()
-	case errors.Is(err, graph.ErrMemory), errors.Is(err, store.ErrFull), errors.Is(err, core.ErrMemory), refused(err):
+	case errors.Is(err, graph.ErrMemory), errors.Is(err, store.ErrFull), errors.Is(err, transition.ErrMemory), refused(err):
 		why = "not enough memory for the state graph; raise the memory limit to check this property"
 	case errors.Is(err, graph.ErrStopped), err != nil && s.limits.Aborted.Load(): // An abort makes evaluations fail.
 		why = "the search stopped before the liveness check"

@@ -12,7 +12,7 @@ import (
 
 	"mc/explorer/internal/expand"
 	"mc/explorer/internal/limit"
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // stopsAtLimit reports whether the level after a depth is unfinished, or exceeds the state limit.
@@ -89,7 +89,7 @@ func (b *breadthFirst) precedesStateLimit(i int, find expand.Find) (bool, error)
 	}})
 	x.Begin(s.open)
 	x.Load(&state[0], parent)
-	repeated := x.Guard(x.Expand) == core.ErrAbandoned && !s.limits.Aborted.Load()
+	repeated := x.Guard(x.Expand) == transition.ErrAbandoned && !s.limits.Aborted.Load()
 	return !repeated || x.Finds[i].At != expand.Nowhere, nil
 }
 

@@ -16,8 +16,8 @@ import (
 	"mc/explorer/internal/expand"
 	"mc/explorer/internal/frontier"
 	"mc/explorer/internal/limit"
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // As in TLC, System.Periodic is first called after three seconds, and then once a minute.
@@ -31,18 +31,18 @@ const cannotExpandTwice = "the search found a shorter path to a state, but it ca
 // strictSearch is the engine for strict order. It keeps its states in memory.
 type strictSearch struct {
 	s        *search
-	m        *core.System // search.m, or an equivalent of it in the encoding of the set
-	stepper  *core.Stepper
+	m        *transition.System // search.m, or an equivalent of it in the encoding of the set
+	stepper  *transition.Stepper
 	checker  *expand.Checker
-	status   *core.Status
+	status   *transition.Status
 	frontier frontier.Frontier
-	score    func(core.Ptr) int
+	score    func(transition.Ptr) int
 	graph    *recordedGraph // nil without a liveness property
 	shown    atomic.Uint64  // the memory in progress reports
 
 	recoding strictRecoding
 
-	set     *core.Set
+	set     *transition.Set
 	depths  []int32  // by state
 	marks   []uint8  // by state; see the marks of depthFirst
 	sizes   []uint64 // by depth
@@ -51,10 +51,10 @@ type strictSearch struct {
 	tooDeep, abandoned uint64 // states that left the frontier without a complete expansion
 	ignoredPath        bool   // see cannotExpandTwice
 
-	current   int        // the state being expanded, or -1 during Init
-	step      *core.Step // the successor being checked, or nil
-	offered   uint64     // successors so far, including those of repeated expansions
-	enabledIn []int      // by rule, the last state in which it had a step, plus one
+	current   int              // the state being expanded, or -1 during Init
+	step      *transition.Step // the successor being checked, or nil
+	offered   uint64           // successors so far, including those of repeated expansions
+	enabledIn []int            // by rule, the last state in which it had a step, plus one
 }
 
 func newStrictSearch(s *search, order *Search) (*strictSearch, error) {
@@ -62,7 +62,7 @@ func newStrictSearch(s *search, order *Search) (*strictSearch, error) {
 		return nil, err
 	}
 	s.limitCaches()
-	q := &strictSearch{s: s, status: new(core.Status), score: s.scoring(order),
+	q := &strictSearch{s: s, status: new(transition.Status), score: s.scoring(order),
 		frontier: frontier.NewPromising(), // With equal scores, this frontier is a FIFO queue.
 		current:  -1, enabledIn: make([]int, len(s.m.Rules))}
 	if order.frontier != nil {
@@ -78,7 +78,7 @@ func newStrictSearch(s *search, order *Search) (*strictSearch, error) {
 }
 
 // use prepares to search with m, and empties the set.
-func (q *strictSearch) use(m *core.System) {
+func (q *strictSearch) use(m *transition.System) {
 	s, keyed := q.s, *m
 	if m.SetInterrupt != nil {
 		m.SetInterrupt(s.limits.Aborted.Load)
@@ -86,7 +86,7 @@ func (q *strictSearch) use(m *core.System) {
 	q.m, q.stepper = m, m.NewStepper(s.reduction())
 	q.checker = expand.NewChecker(m, q.stepper, s.shared(), s.counts(), expand.KeepFirst, q.decided)
 	if q.stepper.Reduces() {
-		keyed.Key = func(state core.Ptr, key []uint64) { copy(key, q.stepper.Identity(state)) }
+		keyed.Key = func(state transition.Ptr, key []uint64) { copy(key, q.stepper.Identity(state)) }
 		keyed.KeyWords = s.keyWords(m)
 	}
 	q.set = keyed.NewSet()
@@ -134,7 +134,7 @@ func (q *strictSearch) explore(ctx context.Context) error {
 	q.status.Live = false
 	s.total.Set(&q.checker.Tally)
 	s.abortIfFull(err)
-	if err != nil && !errors.Is(err, core.ErrAbandoned) && !s.limits.Aborted.Load() {
+	if err != nil && !errors.Is(err, transition.ErrAbandoned) && !s.limits.Aborted.Load() {
 		err = q.traceFailure(err)
 		return cmp.Or(q.recoding.failure, err)
 	}
@@ -149,7 +149,7 @@ func (q *strictSearch) explore(ctx context.Context) error {
 		s.record.Restriction = cannotExpandTwice
 	}
 	if !s.opt.rehearsal {
-		var deepest *core.Path
+		var deepest *transition.Path
 		if q.set.Len() > 0 {
 			deepest = q.path(q.deepest)
 		}
@@ -195,7 +195,7 @@ func (q *strictSearch) visitStates() error {
 
 // withinLimits reports whether the search may continue, and updates its progress.
 func (q *strictSearch) withinLimits() bool {
-	const maxStates = 1<<30 - 1 // half of what a core.Set can number, so that the current state's successors fit
+	const maxStates = 1<<30 - 1 // half of what a transition.Set can number, so that the current state's successors fit
 	s, states, bytes := q.s, uint64(q.set.Len()), q.bytes()
 	s.progress.states.Store(states)
 	s.progress.generated.Store(q.checker.Tally.Generated)
@@ -249,7 +249,7 @@ func (q *strictSearch) focus(n int) {
 }
 
 // predecessors returns the states before the one in focus, which is the current state or its successor.
-func (q *strictSearch) predecessors() (states []core.State) {
+func (q *strictSearch) predecessors() (states []transition.State) {
 	for _, n := range q.set.Chain(q.current)[:max(0, q.status.Level-1)] {
 		states = append(states, q.original(q.set.At(n)))
 	}
@@ -258,7 +258,7 @@ func (q *strictSearch) predecessors() (states []core.State) {
 
 // offer receives an initial state or a successor. It checks the constraints, the invariants
 // if the state is new, and then the action properties.
-func (q *strictSearch) offer(st *core.Step) {
+func (q *strictSearch) offer(st *transition.Step) {
 	status, initial := q.status, q.current < 0
 	q.step = st
 	q.count(st.Action)
@@ -313,7 +313,7 @@ func (q *strictSearch) count(a model.Action) {
 
 // add stores a state and checks it, if it is new. It returns the number of the state, and
 // whether the state must enter the frontier.
-func (q *strictSearch) add(st *core.Step, depth int) (n int, waits bool) {
+func (q *strictSearch) add(st *transition.Step, depth int) (n int, waits bool) {
 	n, fresh := q.set.Add(st.State, q.current, st.Action)
 	if q.current >= 0 && !q.checker.Again {
 		q.graph.addEdge(n, st)
@@ -336,7 +336,7 @@ func (q *strictSearch) add(st *core.Step, depth int) (n int, waits bool) {
 
 // shortenPath moves state n to the lesser depth at which a step has reached it. It reports
 // whether the state must return to the frontier.
-func (q *strictSearch) shortenPath(n int, st *core.Step, depth int) (waits bool) {
+func (q *strictSearch) shortenPath(n int, st *transition.Step, depth int) (waits bool) {
 	e, same := q.s.m.Effects, q.m.Equal(st.State, q.set.At(n))
 	if e != nil && e.ReadsLevel { // The constraints and the invariants have seen the greater depth.
 		q.ignoredPath = true
@@ -379,7 +379,7 @@ func (q *strictSearch) push(n int) {
 // decided records the trace of a find. It abandons the expansion if the search is settled.
 func (q *strictSearch) decided(i int, _ expand.Where) {
 	s, d := q.s, q.s.decisions[i]
-	var successor core.Ptr
+	var successor transition.Ptr
 	if q.step != nil {
 		successor = q.step.State
 	}
@@ -396,20 +396,20 @@ func (q *strictSearch) decided(i int, _ expand.Where) {
 }
 
 // pathTo returns the path to the current state, and on to its successor unless that is nil.
-func (q *strictSearch) pathTo(successor core.Ptr) *core.Path {
+func (q *strictSearch) pathTo(successor transition.Ptr) *transition.Path {
 	if q.current < 0 {
-		return &core.Path{Start: q.original(successor)}
+		return &transition.Path{Start: q.original(successor)}
 	}
 	path := q.path(q.current)
 	if successor != nil {
-		path.Steps = append(path.Steps, core.Transition{Action: q.step.Action, After: q.original(successor)})
+		path.Steps = append(path.Steps, transition.Transition{Action: q.step.Action, After: q.original(successor)})
 	}
 	return path
 }
 
 // traceFailure adds the path and the earlier violations to an evaluation error.
 func (q *strictSearch) traceFailure(err error) error {
-	failure, ok := err.(*core.Failure)
+	failure, ok := err.(*transition.Failure)
 	if !ok {
 		return modelError(err)
 	}
@@ -426,12 +426,12 @@ func (q *strictSearch) traceFailure(err error) error {
 	return failure
 }
 
-func (q *strictSearch) result() (*Result[core.State], error) {
+func (q *strictSearch) result() (*Result[transition.State], error) {
 	s, sizes, states := q.s, q.sizes, uint64(q.set.Len())
 	for len(sizes) > 0 && sizes[len(sizes)-1] == 0 { // Shorter paths have emptied these depths.
 		sizes = sizes[:len(sizes)-1]
 	}
-	r := &Result[core.State]{Store: s.opt.Store, StoreBytes: q.bytes(), Workers: 1, PackedBytes: 8 * q.m.Words(), PackedBits: 8 * q.m.Size(),
+	r := &Result[transition.State]{Store: s.opt.Store, StoreBytes: q.bytes(), Workers: 1, PackedBytes: 8 * q.m.Words(), PackedBits: 8 * q.m.Size(),
 		States: States{Distinct: states, Depth: len(sizes), Levels: sizes}}
 	r.Encoding = q.encodingNotes()
 	r.Values = s.sampleValues(q.m, states, func(n uint64) ([]uint64, error) { return q.m.WordsOf(q.set.At(int(n))), nil })

@@ -14,8 +14,8 @@ import (
 
 	"mc/explorer/internal/graph"
 	"mc/explorer/internal/store"
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // recordedGraph holds the steps of the expanded states. The methods that record accept a nil receiver.
@@ -23,14 +23,14 @@ type recordedGraph struct {
 	q     *strictSearch
 	rows  []row // by state, up to the last one that was expanded
 	edges []edge
-	ended int          // the number of edges in complete rows
-	reals []core.State // the successors that differ from the stored state with the same key
+	ended int                // the number of edges in complete rows
+	reals []transition.State // the successors that differ from the stored state with the same key
 
 	// The atoms with effects are evaluated once, after each expansion, as in TLC.
 	stateAtoms, stepAtoms   []int
 	stateValues, stepValues []bool // for each state and each edge, the value of each of those atoms
 
-	m *core.System // repeats the steps of a counterexample, in the original encoding and without effects
+	m *transition.System // repeats the steps of a counterexample, in the original encoding and without effects
 }
 
 type row struct {
@@ -49,7 +49,7 @@ type node uint64
 
 func (n node) number() int { return int(uint32(n)) }
 
-func nodeOf(s core.Ptr) node { return *core.As[node](s) }
+func nodeOf(s transition.Ptr) node { return *transition.As[node](s) }
 
 func newRecordedGraph(q *strictSearch) *recordedGraph {
 	g := &recordedGraph{q: q, m: q.s.newWorker(q.s.m)}
@@ -64,10 +64,10 @@ func (g *recordedGraph) recordBytes() uint64 {
 		return 0
 	}
 	return uint64(cap(g.rows)*int(unsafe.Sizeof(row{})) + cap(g.edges)*int(unsafe.Sizeof(edge{})) +
-		cap(g.reals)*(int(unsafe.Sizeof(core.State{}))+g.q.m.Size()) + cap(g.stateValues) + cap(g.stepValues))
+		cap(g.reals)*(int(unsafe.Sizeof(transition.State{}))+g.q.m.Size()) + cap(g.stateValues) + cap(g.stepValues))
 }
 
-func (g *recordedGraph) state(n node) core.Ptr {
+func (g *recordedGraph) state(n node) transition.Ptr {
 	if real := n >> 32; real > 0 {
 		return g.reals[real-1].Ptr()
 	}
@@ -75,7 +75,7 @@ func (g *recordedGraph) state(n node) core.Ptr {
 }
 
 // addEdge records a step from the current state, unless it stutters or repeats an earlier step.
-func (g *recordedGraph) addEdge(target int, st *core.Step) {
+func (g *recordedGraph) addEdge(target int, st *transition.Step) {
 	if g == nil || g.q.m.Equal(st.State, g.q.set.At(g.q.current)) {
 		return
 	}
@@ -127,33 +127,33 @@ func (g *recordedGraph) bytes() uint64 { return g.q.bytes() }
 func (g *recordedGraph) expandedStates(_, _ uint64) (*expandedStates, error) {
 	sys, rows := g.system(), &expandedRows{rows: g.rows}
 	return &expandedStates{behaviors: g, Options: graph.Options{Model: sys, Packer: unpacked(sys), States: rows, Level: rows,
-		Steps: uint64(len(g.edges)), Workers: 1, Reduction: core.Forget}}, nil
+		Steps: uint64(len(g.edges)), Workers: 1, Reduction: transition.Forget}}, nil
 }
 
 // system returns the model whose states are nodes.
-func (g *recordedGraph) system() *core.System {
-	sys, atoms := core.NewSystem(reflect.TypeFor[node]()), g.q.m.Temporal
+func (g *recordedGraph) system() *transition.System {
+	sys, atoms := transition.NewSystem(reflect.TypeFor[node]()), g.q.m.Temporal
 	sys.Name, sys.Rules = g.m.Name, g.m.Rules
 	if g.q.s.reductions() != nil {
-		sys.Key, sys.KeyWords = func(s core.Ptr, key []uint64) { key[0] = uint64(nodeOf(s).number()) }, 1
+		sys.Key, sys.KeyWords = func(s transition.Ptr, key []uint64) { key[0] = uint64(nodeOf(s).number()) }, 1
 	}
 	to := new(uint64)
-	sys.SetNext(func(s core.Ptr, emit func(model.Action, core.Ptr)) error {
+	sys.SetNext(func(s transition.Ptr, emit func(model.Action, transition.Ptr)) error {
 		r := g.rows[nodeOf(s).number()]
 		for _, e := range g.edges[r.from:r.to] {
 			*to = uint64(e.to)
-			emit(model.Action{Rule: e.rule}, core.PtrOf(to))
+			emit(model.Action{Rule: e.rule}, transition.PtrOf(to))
 		}
 		return nil
 	})
-	sys.Temporal = &core.Temporal{
-		State: func(atom int, s core.Ptr) bool {
+	sys.Temporal = &transition.Temporal{
+		State: func(atom int, s transition.Ptr) bool {
 			if i := slices.Index(g.stateAtoms, atom); i >= 0 {
 				return g.stateValues[nodeOf(s).number()*len(g.stateAtoms)+i]
 			}
 			return atoms.State(atom, g.state(nodeOf(s)))
 		},
-		Step: func(atom int, before, after core.Ptr) bool {
+		Step: func(atom int, before, after transition.Ptr) bool {
 			if i := slices.Index(g.stepAtoms, atom); i >= 0 {
 				k := g.findEdge(nodeOf(before).number(), func(to node) bool { return to == nodeOf(after) })
 				return g.stepValues[k*len(g.stepAtoms)+i]
@@ -209,32 +209,32 @@ func (x *expandedRows) Read(p store.Portion, buf []uint64) ([]uint64, error) {
 }
 
 // The remaining methods implement behaviorSource. A repeated evaluation of a model with
-// effects can give another result, so they pass the recorded results to core.Effects.
+// effects can give another result, so they pass the recorded results to transition.Effects.
 
-func (g *recordedGraph) evaluator() *core.System { return g.m }
-func (g *recordedGraph) initialStates() uint64   { return g.q.sizes[0] }
+func (g *recordedGraph) evaluator() *transition.System { return g.m }
+func (g *recordedGraph) initialStates() uint64         { return g.q.sizes[0] }
 
-func (g *recordedGraph) storedState(number uint32) (core.State, error) {
+func (g *recordedGraph) storedState(number uint32) (transition.State, error) {
 	state := g.q.original(g.q.set.At(int(number)))
 	g.confirmState(int(number), state)
 	return state, nil
 }
 
-func (g *recordedGraph) confirmState(number int, state core.State) {
+func (g *recordedGraph) confirmState(number int, state transition.State) {
 	for i, atom := range g.stateAtoms {
-		g.m.Effects.ConfirmAtom(atom, core.State{}, state, g.stateValues[number*len(g.stateAtoms)+i])
+		g.m.Effects.ConfirmAtom(atom, transition.State{}, state, g.stateValues[number*len(g.stateAtoms)+i])
 	}
 }
 
 // appendEdge takes a recorded step if the path has reached the stored state.
-func (g *recordedGraph) appendEdge(stepper *core.Stepper, path *core.Path, from, to uint32) error {
+func (g *recordedGraph) appendEdge(stepper *transition.Stepper, path *transition.Path, from, to uint32) error {
 	before, k := path.Last(), g.findEdge(int(from), func(n node) bool { return n.number() == int(to) })
 	source, target := g.q.original(g.q.set.At(int(from))), g.q.original(g.q.set.At(int(to)))
 	switch {
 	case k < 0:
 		return errNoStep
 	case before == source:
-		path.Steps = append(path.Steps, core.Transition{Action: model.Action{Rule: g.edges[k].rule}, After: g.q.original(g.state(g.edges[k].to))})
+		path.Steps = append(path.Steps, transition.Transition{Action: model.Action{Rule: g.edges[k].rule}, After: g.q.original(g.state(g.edges[k].to))})
 		for i, atom := range g.stepAtoms {
 			g.m.Effects.ConfirmAtom(atom, before, path.Last(), g.stepValues[k*len(g.stepAtoms)+i])
 		}
@@ -250,11 +250,11 @@ func (g *recordedGraph) appendEdge(stepper *core.Stepper, path *core.Path, from,
 }
 
 func (g *recordedGraph) traceFailure(err error, number uint64) error {
-	failure, ok := err.(*core.Failure)
+	failure, ok := err.(*transition.Failure)
 	if !ok {
 		return err
 	}
-	failure.Path, failure.Successor = g.q.path(int(number)), core.State{}
+	failure.Path, failure.Successor = g.q.path(int(number)), transition.State{}
 	g.m.Effects.Confirm(failure.Path, "")
 	return failure
 }

@@ -10,10 +10,10 @@ import (
 	"time"
 
 	"mc/explorer"
-	"mc/internal/core"
 	"mc/internal/test/testtier"
+	"mc/internal/tla"
 	"mc/model"
-	"mc/model/tla"
+	"mc/model/transition"
 )
 
 // loadModule loads a module with the given body and configuration.
@@ -31,7 +31,7 @@ func loadModule(t *testing.T, body, config string, predicates ...tla.Predicate) 
 	return spec
 }
 
-func checkSpec(t *testing.T, spec *tla.Spec, search string) *explorer.Result[core.State] {
+func checkSpec(t *testing.T, spec *tla.Spec, search string) *explorer.Result[transition.State] {
 	t.Helper()
 	r, err := explorer.CheckSystem(t.Context(), spec.System(), explorer.Options{Check: spec.Checks(), Symmetry: spec.Symmetry() != "", Search: search, Workers: 1})
 	if err != nil {
@@ -149,10 +149,10 @@ func TestInterruptDuringTheLivenessCheck(t *testing.T) {
 		spec := loadModule(t, `VARIABLE x Next == x < 5 /\ x' = x + 1 Spec == x = 0 /\ [][Next]_x /\ WF_x(Next) Live == <>(x = 5)`,
 			"SPECIFICATION Spec PROPERTY Live CHECK_DEADLOCK FALSE")
 		ctx, cancel := context.WithCancel(t.Context())
-		m := spec.System().Edit(func(m *core.System) {
+		m := spec.System().Edit(func(m *transition.System) {
 			atoms := *m.Temporal
 			state := atoms.State
-			atoms.State = func(atom int, s core.Ptr) bool { cancel(); return state(atom, s) }
+			atoms.State = func(atom int, s transition.Ptr) bool { cancel(); return state(atom, s) }
 			m.Temporal = &atoms
 		})
 		r, err := explorer.CheckSystem(ctx, m, explorer.Options{Check: spec.Checks(), Search: search, Workers: 1})

@@ -10,7 +10,7 @@ import (
 
 	"mc/explorer/internal/pack"
 	"mc/explorer/internal/sum"
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // digests returns the digest of each level, if the options ask for them.
@@ -79,9 +79,9 @@ func sumPortions(work *portions, buf []uint64, restorer *converter, a *adder) er
 // adder adds up states on behalf of one goroutine.
 type adder struct {
 	*sum.Summer
-	m      *core.System
+	m      *transition.System
 	packer *pack.Packer
-	state  core.Ptr
+	state  transition.Ptr
 	digest []byte
 }
 

@@ -11,8 +11,8 @@ import (
 	"testing"
 
 	"mc/explorer"
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // digraph lists the successors of each node. Node 0 is initial.
@@ -26,25 +26,25 @@ func randomDigraph(seed uint64, nodes uint32) digraph {
 	return g
 }
 
-func nodeOf(s core.Ptr) uint32 { return *core.As[uint32](s) }
+func nodeOf(s transition.Ptr) uint32 { return *transition.As[uint32](s) }
 
 // system returns g as an untyped model whose functions all read states with read.
-func (g digraph) system(read func(core.Ptr) uint32, goal func(uint32) bool) *core.System {
-	sys := core.NewSystem(reflect.TypeFor[uint32]())
-	sys.Name, sys.Init = "digraph", func(add func(core.Ptr)) { add(sys.New()) }
+func (g digraph) system(read func(transition.Ptr) uint32, goal func(uint32) bool) *transition.System {
+	sys := transition.NewSystem(reflect.TypeFor[uint32]())
+	sys.Name, sys.Init = "digraph", func(add func(transition.Ptr)) { add(sys.New()) }
 	for i := range 3 {
-		sys.Rules = append(sys.Rules, core.Rule{Name: fmt.Sprint("Edge", i), Expand: func(s core.Ptr, out *core.Steps) {
-			*core.As[uint32](out.Step()) = g[read(s)][i]
+		sys.Rules = append(sys.Rules, transition.Rule{Name: fmt.Sprint("Edge", i), Expand: func(s transition.Ptr, out *transition.Steps) {
+			*transition.As[uint32](out.Step()) = g[read(s)][i]
 		}})
 	}
-	reached := func(s core.Ptr) bool { return goal(read(s)) }
-	sys.Properties = []core.Property{model.Goal("goal", "", reached), model.Recurrence("recurs", "", reached)}
+	reached := func(s transition.Ptr) bool { return goal(read(s)) }
+	sys.Properties = []transition.Property{model.Goal("goal", "", reached), model.Recurrence("recurs", "", reached)}
 	return sys
 }
 
 func TestKeyRefusalsAndLimits(t *testing.T) {
 	sys := randomDigraph(1, 50_000).system(nodeOf, func(uint32) bool { return false })
-	sys.KeyWords, sys.Key = 1, func(s core.Ptr, k []uint64) { k[0] = uint64(nodeOf(s)) }
+	sys.KeyWords, sys.Key = 1, func(s transition.Ptr, k []uint64) { k[0] = uint64(nodeOf(s)) }
 	goal := []string{"goal"}
 	for want, opt := range map[string]explorer.Options{
 		"depth-first search": {Check: goal, Search: explorer.DepthFirst},
@@ -71,18 +71,18 @@ func TestKeyRefusalsAndLimits(t *testing.T) {
 func TestWorkersHavePrivateContexts(t *testing.T) {
 	g, goal := randomDigraph(2, 4000), func(n uint32) bool { return n == 3999 }
 	for _, check := range [][]string{{"goal"}, {"goal", "recurs"}} {
-		build := func(read func(core.Ptr) uint32) *core.System {
+		build := func(read func(transition.Ptr) uint32) *transition.System {
 			sys := g.system(read, goal)
-			sys.Within = func(s core.Ptr) bool { return read(s) != 7 }
+			sys.Within = func(s transition.Ptr) bool { return read(s) != 7 }
 			if len(check) == 1 {
-				sys.KeyWords, sys.Key = 1, func(s core.Ptr, k []uint64) { k[0] = uint64(read(s)) }
+				sys.KeyWords, sys.Key = 1, func(s transition.Ptr, k []uint64) { k[0] = uint64(read(s)) }
 			}
 			return sys
 		}
-		sys := build(func(core.Ptr) uint32 { panic("the search uses the caller's context") })
-		sys.NewWorker = func() *core.System {
+		sys := build(func(transition.Ptr) uint32 { panic("the search uses the caller's context") })
+		sys.NewWorker = func() *transition.System {
 			var busy atomic.Bool
-			return build(func(s core.Ptr) uint32 {
+			return build(func(s transition.Ptr) uint32 {
 				if busy.Swap(true) {
 					panic("two goroutines share a context")
 				}
@@ -103,20 +103,22 @@ func TestWorkersHavePrivateContexts(t *testing.T) {
 }
 
 func TestPanicsShowRenderedStates(t *testing.T) {
-	for want, edit := range map[string]func(*core.System){
-		"action Edge1 in state node 0": func(sys *core.System) { sys.Rules[1].Expand = func(core.Ptr, *core.Steps) { panic("boom") } },
-		"property goal in state node 1": func(sys *core.System) {
-			sys.Properties[0].OnRequest, sys.Properties[0].Tell = false, func(core.Ptr) error { panic("boom") }
+	for want, edit := range map[string]func(*transition.System){
+		"action Edge1 in state node 0": func(sys *transition.System) {
+			sys.Rules[1].Expand = func(transition.Ptr, *transition.Steps) { panic("boom") }
 		},
-		"a liveness property or fairness condition in state node 0": func(sys *core.System) {
-			sys.Properties[1].To = func(core.Ptr) bool { panic("boom") }
+		"property goal in state node 1": func(sys *transition.System) {
+			sys.Properties[0].OnRequest, sys.Properties[0].Tell = false, func(transition.Ptr) error { panic("boom") }
 		},
-		"Key in the initial state node 0": func(sys *core.System) {
-			sys.Properties, sys.KeyWords, sys.Key = nil, 1, func(core.Ptr, []uint64) { panic("boom") }
+		"a liveness property or fairness condition in state node 0": func(sys *transition.System) {
+			sys.Properties[1].To = func(transition.Ptr) bool { panic("boom") }
+		},
+		"Key in the initial state node 0": func(sys *transition.System) {
+			sys.Properties, sys.KeyWords, sys.Key = nil, 1, func(transition.Ptr, []uint64) { panic("boom") }
 		},
 	} {
 		sys := digraph{{1, 1, 1}, {}}.system(nodeOf, func(n uint32) bool { return n == 1 })
-		sys.Render = func(s core.Ptr) string { return fmt.Sprint("node ", nodeOf(s)) }
+		sys.Render = func(s transition.Ptr) string { return fmt.Sprint("node ", nodeOf(s)) }
 		edit(sys)
 		var defect *explorer.ModelError
 		if _, err := explorer.CheckSystem(t.Context(), sys, explorer.Options{}); !errors.As(err, &defect) ||

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"mc/explorer/internal/distinct"
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // VariableCounts tells how many distinct values the variables of a TLA+ specification took.
@@ -48,7 +48,7 @@ func (s *search) countValues(values distinct.Sketches, sample uint64) *VariableC
 
 // sampleValues is countValues for evenly spaced states of m, which read returns by number.
 // A state that cannot be read ends the sample, because the result matters more than this hint.
-func (s *search) sampleValues(m *core.System, states uint64, read func(number uint64) ([]uint64, error)) *VariableCounts {
+func (s *search) sampleValues(m *transition.System, states uint64, read func(number uint64) ([]uint64, error)) *VariableCounts {
 	if !s.wantsValues() {
 		return nil
 	}
@@ -65,7 +65,7 @@ func (s *search) sampleValues(m *core.System, states uint64, read func(number ui
 		if err != nil {
 			break
 		}
-		digest = m.Digest(core.PtrOf(&state[0]), digest[:0])
+		digest = m.Digest(transition.PtrOf(&state[0]), digest[:0])
 		values.Add(digest, &added)
 	}
 	if sample == states {

@@ -10,7 +10,7 @@ import (
 	"mc/explorer/internal/graph"
 	"mc/explorer/internal/limit"
 	"mc/explorer/internal/store"
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // worker checks and expands portions of a level on behalf of one goroutine.
@@ -164,7 +164,7 @@ func (w *worker) Decided(i int, at expand.Where) {
 // noteError ends the search at an error of the model, unless the search caused the error.
 func (w *worker) noteError(err error) {
 	switch w.s.abortIfFull(err); {
-	case err == nil || err == core.ErrAbandoned || w.s.limits.Aborted.Load():
+	case err == nil || err == transition.ErrAbandoned || w.s.limits.Aborted.Load():
 	case w.s.inFIFOOrder():
 		w.endSearch(err)
 	default:

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/core"
 	"mc/invariants/kafka"
 	"mc/model"
+	"mc/model/transition"
 )
 
 var validName = regexp.MustCompile(`^[\pL\pN][\pL\pN_.-]*$`)
@@ -36,7 +36,7 @@ func prepare(invariants []property) error {
 		if err != nil {
 			return fmt.Errorf("invariant %q: %w", p.Name, err)
 		}
-		p.Family, p.Asked, p.Aliases = core.UserFamily, "", nil
+		p.Family, p.Asked, p.Aliases = transition.UserFamily, "", nil
 		p.OnRequest = true // The scenarios of known bugs keep their own properties.
 		taken = append(taken, p.Name)
 	}

@@ -4,21 +4,21 @@ import (
 	"testing"
 
 	"mc/explorer"
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // Bench explores a model again and again, and reports states a second and bytes a
 // state.
 func Bench[S comparable](b *testing.B, m *model.Model[S], given ...Option) {
 	b.Helper()
-	bench(b, core.Of(m), optionsOf(given))
+	bench(b, transition.Of(m), optionsOf(given))
 }
 
-func bench(b *testing.B, m *core.System, o *options) {
+func bench(b *testing.B, m *transition.System, o *options) {
 	b.Helper()
 	var states uint64
-	var last *explorer.Result[core.State]
+	var last *explorer.Result[transition.State]
 	for b.Loop() {
 		r, err := explorer.CheckSystem(b.Context(), m, o.explore)
 		if err != nil {

@@ -10,12 +10,12 @@ import (
 
 	"mc/explorer"
 	"mc/internal/base/english"
-	"mc/internal/core"
-	"mc/internal/core/conclude"
-	"mc/internal/core/readonly"
-	"mc/internal/result/deadactions"
-	"mc/internal/result/judge"
+	"mc/internal/report/deadactions"
+	"mc/internal/report/judge"
 	"mc/model"
+	"mc/model/transition"
+	"mc/model/transition/conclude"
+	"mc/model/transition/readonly"
 	"mc/traces"
 	"mc/traces/tell"
 )
@@ -25,10 +25,10 @@ import (
 // if an action or a property modifies its input in one of its first 10,000 calls.
 func Check[S comparable](t *testing.T, m *model.Model[S], given ...Option) {
 	t.Helper()
-	check(t, withFieldNames(core.Of(m)), optionsOf(given))
+	check(t, withFieldNames(transition.Of(m)), optionsOf(given))
 }
 
-func check(t *testing.T, m *core.System, o *options) {
+func check(t *testing.T, m *transition.System, o *options) {
 	t.Helper()
 	c := &checking{m: m, o: o, dir: home(t), known: map[string]*traces.File{}}
 	names := c.asked()
@@ -39,7 +39,7 @@ func check(t *testing.T, m *core.System, o *options) {
 	}
 	ctx := beforeDeadline(t)
 	left := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return c.breaksAgain(t, name) })
-	var result *explorer.Result[core.State]
+	var result *explorer.Result[transition.State]
 	if len(c.known) == 0 || len(left) > 0 && !o.failFast {
 		result = c.search(ctx, t, left)
 	}
@@ -69,7 +69,7 @@ func check(t *testing.T, m *core.System, o *options) {
 }
 
 // search checks the named properties. An error ends the test.
-func (c *checking) search(ctx context.Context, t *testing.T, names []string) *explorer.Result[core.State] {
+func (c *checking) search(ctx context.Context, t *testing.T, names []string) *explorer.Result[transition.State] {
 	t.Helper()
 	o := c.o.explore
 	o.Check, o.StopAtFirst = names, o.StopAtFirst || c.o.failFast
@@ -96,14 +96,14 @@ func (c *checking) search(ctx context.Context, t *testing.T, names []string) *ex
 }
 
 // failedFast reports whether an unexpected violation ended the search.
-func (c *checking) failedFast(r *explorer.Result[core.State]) bool {
+func (c *checking) failedFast(r *explorer.Result[transition.State]) bool {
 	return c.o.failFast && r.Verdict == model.Violated
 }
 
 // resultOf returns the result of a property. For a TLA+ PROPERTY, it is that of the worst part.
-func (c *checking) resultOf(r *explorer.Result[core.State], name string) (worst *explorer.PropertyResult[core.State]) {
+func (c *checking) resultOf(r *explorer.Result[transition.State], name string) (worst *explorer.PropertyResult[transition.State]) {
 	for _, part := range c.m.Parts(name) {
-		i := slices.IndexFunc(r.Properties, func(p explorer.PropertyResult[core.State]) bool { return p.Name == part.Name })
+		i := slices.IndexFunc(r.Properties, func(p explorer.PropertyResult[transition.State]) bool { return p.Name == part.Name })
 		if p := &r.Properties[i]; worst == nil || p.Name == r.FirstViolated || conclude.PartReplaces(p.Verdict, worst.Verdict) {
 			worst = p
 		}
@@ -113,7 +113,7 @@ func (c *checking) resultOf(r *explorer.Result[core.State], name string) (worst 
 
 // checking is the check of one model.
 type checking struct {
-	m     *core.System
+	m     *transition.System
 	o     *options
 	dir   string
 	known map[string]*traces.File // traces of before that still break the property
@@ -138,13 +138,13 @@ func (c *checking) asked() []string {
 }
 
 // passes reports whether the judge accepts the given properties of a search.
-func passes(r *explorer.Result[core.State], properties ...judge.Property) bool {
+func passes(r *explorer.Result[transition.State], properties ...judge.Property) bool {
 	result := judge.Result{Properties: properties, Verdict: r.Verdict, Exhaustive: r.Exhaustive, Limited: len(r.Cut.Reasons) > 0}
 	return judge.Check(result, judge.Options{ExactVerdict: true}).Code == judge.OK
 }
 
 // report passes or fails the subtest of a property.
-func (c *checking) report(t testing.TB, name string, r *explorer.Result[core.State], p *explorer.PropertyResult[core.State]) {
+func (c *checking) report(t testing.TB, name string, r *explorer.Result[transition.State], p *explorer.PropertyResult[transition.State]) {
 	t.Helper()
 	want, given := c.o.expect[p.Name]
 	if !given {
@@ -169,7 +169,7 @@ func (c *checking) report(t testing.TB, name string, r *explorer.Result[core.Sta
 }
 
 // omissions returns what the verdict on a property leaves out.
-func (c *checking) omissions(name string, p *explorer.PropertyResult[core.State]) judge.Omissions {
+func (c *checking) omissions(name string, p *explorer.PropertyResult[transition.State]) judge.Omissions {
 	list := slices.Concat(judge.OfWaiver(name, p.Waived), judge.OfFairness(name, p.SkippedFairness), judge.OfConfiguration(c.m.Source), judge.OfConflicts(c.m.Source), judge.OfSettings(c.m.Source))
 	if s := c.m.Source; s != nil {
 		list = append(list, judge.OfTranslations(s.Stale, s.TranslationWarnings)...)
@@ -188,7 +188,7 @@ func reportUndecided(t testing.TB, verdict model.Verdict, cut explorer.Cut) {
 }
 
 // wrong fails with what was found.
-func (c *checking) wrong(t testing.TB, r *explorer.Result[core.State], p *explorer.PropertyResult[core.State], given bool, want model.Verdict) {
+func (c *checking) wrong(t testing.TB, r *explorer.Result[transition.State], p *explorer.PropertyResult[transition.State], given bool, want model.Verdict) {
 	t.Helper()
 	said := string(p.Verdict)
 	f, err := c.trace(r, p)
@@ -213,7 +213,7 @@ func (c *checking) wrong(t testing.TB, r *explorer.Result[core.State], p *explor
 }
 
 // trace is that of a property; nil if it has none.
-func (c *checking) trace(r *explorer.Result[core.State], p *explorer.PropertyResult[core.State]) (*traces.File, error) {
+func (c *checking) trace(r *explorer.Result[transition.State], p *explorer.PropertyResult[transition.State]) (*traces.File, error) {
 	meta := traces.Meta{MC: "mctest", Constants: c.o.constantsOf(c.m), Symmetry: c.o.explore.Symmetry, Property: p.Name, Verdict: p.Verdict,
 		Explored: &traces.Explored{Distinct: r.States.Distinct, Depth: r.States.Depth}}
 	switch {

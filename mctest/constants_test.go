@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 	"mc/traces"
 )
 
@@ -38,13 +38,13 @@ var adder = model.Template[uint8]{
 
 type sum struct{ Value int }
 
-func buildAdder(t *testing.T, set map[string]string) *core.System {
+func buildAdder(t *testing.T, set map[string]string) *transition.System {
 	t.Helper()
 	m, _, err := adder.Build(set)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return core.Of(m)
+	return transition.Of(m)
 }
 
 func TestSavedBehaviorHasTheConstantsOfTheModel(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/base/english"
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // beforeDeadline returns a context that ends early enough for the test to report its counts.
@@ -39,6 +39,6 @@ func deadlineError(counts string) error {
 }
 
 // searchCounts describes a search that has stopped early.
-func searchCounts(r *explorer.Result[core.State]) string {
+func searchCounts(r *explorer.Result[transition.State]) string {
 	return fmt.Sprintf("%s at depth %d, with %d not yet explored", english.Count(r.States.Distinct+r.Beyond, "state"), r.States.Depth, r.Cut.Frontier+r.Beyond)
 }

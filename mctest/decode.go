@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"mc/internal/base/collect"
-	"mc/internal/tla/tlatext"
+	"mc/internal/base/tlatext"
 	"mc/model"
 )
 

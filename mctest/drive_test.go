@@ -12,10 +12,10 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mc/explorer"
-	"mc/internal/core"
 	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/model/tla"
+	"mc/model/transition"
 	"mc/traces"
 )
 
@@ -71,7 +71,7 @@ func applyTo(b *bag, choose func([]int) int, fault func(Step) error) func(Step) 
 }
 
 // outcomeOf returns the report of a failure, or the error of an incomplete test.
-func outcomeOf(t *testing.T, sys *core.System, impl implementation, given ...Option) string {
+func outcomeOf(t *testing.T, sys *transition.System, impl implementation, given ...Option) string {
 	d := newDriver(t, optionsOf(given))
 	failed, err := d.search(sys, impl)
 	if failed != nil {
@@ -219,7 +219,7 @@ func TestDriveGoModel(t *testing.T) {
 	Drive(t, coinModel(), apply, func() coin { return c })
 
 	type tossed struct{ Tossed bool }
-	got := outcomeOf(t, core.Of(coinModel()), implementationOf(apply, func() tossed { return tossed{c.Tossed} }))
+	got := outcomeOf(t, transition.Of(coinModel()), implementationOf(apply, func() tossed { return tossed{c.Tossed} }))
 	if !strings.Contains(got, "Cash was not tested after init, Toss") || !strings.Contains(got, "compare more variables") {
 		t.Errorf("with a hidden outcome: %s", got)
 	}
@@ -252,7 +252,7 @@ func TestDriveRepeatsStepsFromUncertainStates(t *testing.T) {
 	for broken, want := range map[bool]string{false: "passed", true: "3  Fire\n"} {
 		t.Chdir(t.TempDir())
 		var l latch
-		got := outcomeOf(t, core.Of(latchModel()), implementationOf(func(step Step) error {
+		got := outcomeOf(t, transition.Of(latchModel()), implementationOf(func(step Step) error {
 			if broken && l.Armed && step.Action == "Fire" {
 				return errors.New("jammed")
 			}
@@ -269,7 +269,7 @@ func TestDriveNamesUntestedActions(t *testing.T) {
 	for _, given := range [][]Option{nil, {Walks(50, 5, 1)}} {
 		var l latch
 		d := newDriver(t, optionsOf(given))
-		failed, err := d.search(core.Of(latchModel()), implementationOf(func(step Step) error {
+		failed, err := d.search(transition.Of(latchModel()), implementationOf(func(step Step) error {
 			l = map[string]latch{"Toss": {1, false}, "Lift": {At: 2}, "Arm": {1, true}, "Fire": {At: 3}}[step.Action]
 			return nil
 		}, func() latch { return l }))
@@ -290,7 +290,7 @@ func TestDriveSeparatesArgumentsWithOneName(t *testing.T) {
 	}}}
 	for most, want := range map[uint8]string{2: "passed", 1: "after 1 step:"} {
 		var l latch
-		got := outcomeOf(t, core.Of(m), implementationOf(func(step Step) error {
+		got := outcomeOf(t, transition.Of(m), implementationOf(func(step Step) error {
 			if l = (latch{}); step.Action == "Move" {
 				l.At = int8(min(most, Arg[uint8](step, "to")))
 			}
@@ -304,12 +304,12 @@ func TestDriveSeparatesArgumentsWithOneName(t *testing.T) {
 
 func TestDriveRefusesWhatItCannotTest(t *testing.T) {
 	impl := implementationOf(func(Step) error { return nil }, func() coin { return coin{} })
-	if got := outcomeOf(t, core.Of(coinModel()), impl, Expect("Fair", model.Violated)); !strings.Contains(got, "checks no properties") {
+	if got := outcomeOf(t, transition.Of(coinModel()), impl, Expect("Fair", model.Violated)); !strings.Contains(got, "checks no properties") {
 		t.Errorf("with Expect: %s", got)
 	}
 	m := coinModel()
 	m.Rules[1].Name = "init"
-	if got := outcomeOf(t, core.Of(m), impl); !strings.Contains(got, "rename the action") {
+	if got := outcomeOf(t, transition.Of(m), impl); !strings.Contains(got, "rename the action") {
 		t.Errorf("with an action named init: %s", got)
 	}
 }
@@ -350,7 +350,7 @@ func TestDriveTestsEachWayIntoUncertainStates(t *testing.T) {
 	for _, broken := range []bool{false, true} {
 		var l latch
 		d := newDriver(t, optionsOf(nil))
-		failed, err := d.search(core.Of(m), implementationOf(func(step Step) error {
+		failed, err := d.search(transition.Of(m), implementationOf(func(step Step) error {
 			if broken && l.Armed && step.Action == "Fire" {
 				return errors.New("jammed")
 			}

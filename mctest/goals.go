@@ -8,9 +8,9 @@ import (
 	"slices"
 
 	"mc/internal/base/english"
-	"mc/internal/core"
 	"mc/internal/testgen"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // maxAttempts limits the tries to bring an implementation with random outcomes back to a state.
@@ -33,8 +33,8 @@ type goal struct {
 	refused bool // the disabled actions were tried
 }
 
-// transition is a step between two classes.
-type transition struct {
+// edge is a step between two classes.
+type edge struct {
 	from, to int
 	label    string
 }
@@ -59,7 +59,7 @@ func (d *driver) record(from, to []*position, done test) {
 		s.before, s.label = before, label
 	}
 	if d.current != nil && from != nil && len(d.current.classes) == 1 && len(classes) == 1 {
-		d.taken[transition{d.current.classes[0], classes[0], label}] = true
+		d.taken[edge{d.current.classes[0], classes[0], label}] = true
 	}
 	g := d.goals[s]
 	if g == nil {
@@ -182,10 +182,10 @@ func (d *driver) unidentified() string {
 func (d *driver) untaken() string {
 	var count int
 	var first string
-	d.graph.Edges(func(from core.State, a model.Action, to core.State) {
+	d.graph.Edges(func(from transition.State, a model.Action, to transition.State) {
 		source, left := d.classes[from]
 		target, reached := d.classes[to]
-		if !left || !reached || !d.taken[transition{source, target, d.label(a)}] {
+		if !left || !reached || !d.taken[edge{source, target, d.label(a)}] {
 			count, first = count+1, cmp.Or(first, d.label(a))
 		}
 	})

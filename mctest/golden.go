@@ -12,11 +12,11 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mc/explorer"
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // counts are what must not change unnoticed, a line each.
-func counts(r *explorer.Result[core.State]) string {
+func counts(r *explorer.Result[transition.State]) string {
 	var out strings.Builder
 	fmt.Fprintf(&out, "states %d\ngenerated %d\ndepth %d\n", r.States.Distinct, r.States.Generated, r.States.Depth)
 	for _, a := range r.Actions {
@@ -33,7 +33,7 @@ func counts(r *explorer.Result[core.State]) string {
 }
 
 // golden holds the counts of a whole run to its file, if there is one.
-func golden(t testing.TB, dir string, r *explorer.Result[core.State]) {
+func golden(t testing.TB, dir string, r *explorer.Result[transition.State]) {
 	t.Helper()
 	file := filepath.Join(dir, "counts.txt")
 	if len(r.Cut.Reasons) > 0 {

@@ -11,8 +11,8 @@ import (
 	"testing"
 
 	"mc/internal/base/statelayout"
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 	"mc/traces"
 	"mc/traces/render"
 	"mc/traces/tell"
@@ -63,7 +63,7 @@ func (c *checking) breaksAgain(t *testing.T, property string) bool {
 	switch {
 	case errors.As(err, &parted) && parted.Kind == traces.NotBroken:
 		t.Logf("%s: the saved trace no longer violates the property", file)
-	case errors.As(err, new(*core.Error)):
+	case errors.As(err, new(*transition.Error)):
 		t.Errorf("%s: %v", file, err)
 	case err != nil:
 		t.Logf("%s: the model no longer allows the saved trace: %v", file, err)

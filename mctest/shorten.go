@@ -5,8 +5,8 @@ package mctest
 import (
 	"slices"
 
-	"mc/internal/core"
 	"mc/internal/testgen"
+	"mc/model/transition"
 )
 
 // maxShorteningSteps limits the search for a failure that depends on state which the model lacks.
@@ -25,7 +25,7 @@ func (d *driver) shorten(first *failure) *failure {
 	d.passed = nil
 	s := &shortening{follower: &d.follower, best: first}
 	s.removeRefusals()
-	starts := []core.State{first.start}
+	starts := []transition.State{first.start}
 	if d.graph != nil {
 		starts = d.graph.Initial()
 		d.graph.Cover(d.t.Context(), 0).Visit(func(path *testgen.Behavior) bool {

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/core"
 	"mc/model/tla"
+	"mc/model/transition"
 )
 
 // CheckTLA is [Check] for a TLA+ specification. It checks the invariants, properties and postconditions
@@ -21,7 +21,7 @@ func CheckTLA(t *testing.T, spec *tla.Spec, given ...Option) {
 		o.explore.Check = spec.Checks()
 	}
 	o.explore.Symmetry = o.explore.Symmetry || spec.Symmetry() != ""
-	hasGoal := slices.ContainsFunc(m.Properties, func(p core.Property) bool { return p.Kind.IsGoal() })
+	hasGoal := slices.ContainsFunc(m.Properties, func(p transition.Property) bool { return p.Kind.IsGoal() })
 	o.failFast = len(o.expect) == 0 && !hasGoal && !o.explore.KeepGoing && !o.explore.Continue
 	for _, warning := range spec.Warnings() {
 		t.Log(warning)
@@ -34,6 +34,6 @@ func CheckTLA(t *testing.T, spec *tla.Spec, given ...Option) {
 }
 
 // isPostcondition reports whether every search of m appends a result with the given name.
-func isPostcondition(m *core.System, name string) bool {
+func isPostcondition(m *transition.System, name string) bool {
 	return m.Source != nil && slices.Contains(slices.Concat(m.Source.Possible, m.Source.Postconditions), name)
 }

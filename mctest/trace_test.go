@@ -9,11 +9,11 @@ import (
 	"testing"
 
 	"mc/explorer"
-	"mc/internal/core"
 	"mc/internal/test/testtier"
 	"mc/model"
-	"mc/model/ask"
+	"mc/model/predicate"
 	"mc/model/tla"
+	"mc/model/transition"
 	"mc/traces"
 )
 
@@ -76,7 +76,7 @@ func (c *storeCode) implementation() implementation {
 
 type settings = map[string]string
 
-func loadStore(t *testing.T, o tla.Options) *core.System {
+func loadStore(t *testing.T, o tla.Options) *transition.System {
 	t.Helper()
 	config := "SPECIFICATION Spec CONSTANTS Fixed = FALSE Guarded = FALSE MaxWrites = 2 MaxData = 2 CHECK_DEADLOCK FALSE"
 	if err := errors.Join(os.WriteFile("Store.tla", []byte(storeModule), 0o666), os.WriteFile("Store.cfg", []byte(config), 0o666)); err != nil {
@@ -90,7 +90,7 @@ func loadStore(t *testing.T, o tla.Options) *core.System {
 }
 
 // saveTrace writes the trace of a property of sys to a file.
-func saveTrace(t *testing.T, sys *core.System, property, file string) {
+func saveTrace(t *testing.T, sys *transition.System, property, file string) {
 	t.Helper()
 	c := &checking{m: sys, o: optionsOf(nil)}
 	r, err := explorer.CheckSystem(t.Context(), sys, explorer.Options{Check: []string{sys.Parts(property)[0].Name}, Workers: 1})
@@ -107,7 +107,7 @@ func saveTrace(t *testing.T, sys *core.System, property, file string) {
 }
 
 // traceOutcome returns the report, the error or the log of the test of a trace.
-func traceOutcome(t *testing.T, sys *core.System, impl implementation, file string, given ...Option) string {
+func traceOutcome(t *testing.T, sys *transition.System, impl implementation, file string, given ...Option) string {
 	tt := &traceTest{driver: newDriver(t, optionsOf(given)), name: file}
 	report, err := tt.run(sys, impl)
 	if err != nil {
@@ -130,7 +130,7 @@ func wantText(t *testing.T, name, got string, want ...string) {
 func TestTrace(t *testing.T) {
 	testtier.Long(t)
 	t.Chdir(t.TempDir())
-	ask := func(p tla.Predicate, set settings) *core.System {
+	ask := func(p tla.Predicate, set settings) *transition.System {
 		return loadStore(t, tla.Options{Predicates: []tla.Predicate{p}, Set: set})
 	}
 	saveTrace(t, loadStore(t, tla.Options{Check: []string{"Kept"}}), "Kept", "loss")
@@ -247,8 +247,8 @@ func TestTraceOfGoModel(t *testing.T) {
 }
 
 // countingModel counts up to last in a state of type S.
-func countingModel[S comparable](last int, stateOf func(count int) S) *core.System {
-	return core.Of(&model.Model[S]{
+func countingModel[S comparable](last int, stateOf func(count int) S) *transition.System {
+	return transition.Of(&model.Model[S]{
 		Name: "counter",
 		Init: func(add func(S)) { add(stateOf(0)) },
 		Rules: []model.Rule[S]{{Name: "Add", Expand: func(s *S, out *model.Steps[S]) {
@@ -266,9 +266,9 @@ func TestTraceNeedsItsPredicateAndStateType(t *testing.T) {
 	type current struct{ Value uint8 }
 	type former struct{ Value, Half uint8 }
 	currentOf := func(count int) current { return current{uint8(count)} }
-	record := func(sys *core.System, predicate, file string) {
-		words, _ := ask.FieldsSystem(sys, nil) // It never fails.
-		asking, err := ask.AnswerSystem(sys, words, []ask.Question{{Name: "p", Text: predicate}})
+	record := func(sys *transition.System, condition, file string) {
+		words, _ := predicate.FieldsSystem(sys, nil) // It never fails.
+		asking, err := predicate.AnswerSystem(sys, words, []predicate.Question{{Name: "p", Text: condition}})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -297,9 +297,9 @@ func TestTraceNeedsItsPredicateAndStateType(t *testing.T) {
 func TestTraceWithHarmlessChoice(t *testing.T) {
 	t.Chdir(t.TempDir())
 	type state struct{ Steps, Noise, Lost uint8 }
-	build := func(lost uint8) *core.System {
+	build := func(lost uint8) *transition.System {
 		next := [][]state{{{Steps: 1}, {Steps: 1, Noise: 1}}, {{Steps: 2}}, {{Steps: 3, Lost: lost}}, nil}
-		return core.Of(&model.Model[state]{
+		return transition.Of(&model.Model[state]{
 			Name: "noisy",
 			Init: func(add func(state)) { add(state{}) },
 			Rules: []model.Rule[state]{{Name: "Next", Expand: func(s *state, out *model.Steps[state]) {
@@ -334,9 +334,9 @@ func TestTraceWithHarmlessChoice(t *testing.T) {
 // TestTraceWithUnknownArgument checks that a disabled step is never sent with another argument.
 func TestTraceWithUnknownArgument(t *testing.T) {
 	t.Chdir(t.TempDir())
-	build := func(last int) *core.System {
+	build := func(last int) *transition.System {
 		values := model.Range(0, last)
-		return core.Of(&model.Model[uint8]{
+		return transition.Of(&model.Model[uint8]{
 			Name: "setter",
 			Init: func(add func(uint8)) { add(0) },
 			Rules: []model.Rule[uint8]{{Name: "Set", Params: []model.Param{{Name: "v", Values: values}}, Expand: func(_ *uint8, out *model.Steps[uint8]) {
@@ -378,7 +378,7 @@ Next == steps < 2 /\ steps' = steps + 1 /\ value' = IF steps = 1 THEN 0 ELSE IF 
 	if err := errors.Join(os.WriteFile("Peak.tla", []byte(module), 0o666), os.WriteFile("Peak.cfg", []byte(config), 0o666)); err != nil {
 		t.Fatal(err)
 	}
-	load := func(o tla.Options) *core.System {
+	load := func(o tla.Options) *transition.System {
 		spec, err := tla.Load("Peak.tla", o)
 		if err != nil {
 			t.Fatal(err)

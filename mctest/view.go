@@ -4,18 +4,18 @@ import (
 	"fmt"
 	"reflect"
 
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // withFieldNames returns a model whose default view also names the fields of nested structs.
 // The default view of package model cannot do so, because scripts compare its text.
-func withFieldNames(sys *core.System) *core.System {
+func withFieldNames(sys *transition.System) *transition.System {
 	if sys.Source != nil || sys.Render != nil {
 		return sys
 	}
-	return sys.Edit(func(named *core.System) {
-		named.View = func(s core.Ptr) (view model.View) {
+	return sys.Edit(func(named *transition.System) {
+		named.View = func(s transition.Ptr) (view model.View) {
 			if sys.View != nil {
 				view = sys.View(s)
 			}

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"mc/internal/profile/wording"
+	"mc/model/profile/wording"
 )
 
 // Idle complains of every constant in set that has another value than its

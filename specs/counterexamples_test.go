@@ -13,12 +13,12 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/result/cause"
+	"mc/internal/base/tlatext"
 	"mc/internal/test/testtier"
-	"mc/internal/tla/tlatext"
 	"mc/model"
 	"mc/model/kafka"
 	"mc/traces"
+	"mc/traces/explanation/cause"
 )
 
 // counterexample checks a built-in spec, and returns the printed result and the saved trace.

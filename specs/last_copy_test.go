@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/base/tlatext"
 	"mc/internal/test/testtier"
-	"mc/internal/tla/tlatext"
 	"mc/model/kafka"
 	"mc/traces"
 )

@@ -13,11 +13,11 @@ import (
 	"testing"
 
 	"mc/internal/base/builtin"
+	"mc/internal/check/suite"
+	"mc/internal/cli"
 	"mc/internal/test/testtier"
+	"mc/internal/tla"
 	"mc/model"
-	"mc/model/tla"
-	"mc/run/cli"
-	"mc/run/suite"
 	"mc/specs"
 	"mc/traces"
 )

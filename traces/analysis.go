@@ -1,8 +1,8 @@
 package traces
 
 import (
-	"mc/internal/view/stateview"
-	"mc/internal/view/views"
+	"mc/model/view"
+	"mc/model/view/stateview"
 )
 
 // Analysis is what became of the records of a trace. It reads the pictures of
@@ -62,14 +62,14 @@ func analyze(f *File) *Analysis {
 		}
 	}
 	for i := range f.States() {
-		view := f.Frame(i).View
+		shown := f.Frame(i).View
 		var cuts []Loss
-		for k := 0; i > 0 && k < len(view.Lanes); k++ {
-			cuts = append(cuts, f.cutFrom(view.Lanes[k], i, ledger)...)
+		for k := 0; i > 0 && k < len(shown.Lanes); k++ {
+			cuts = append(cuts, f.cutFrom(shown.Lanes[k], i, ledger)...)
 		}
-		news := ledger.Add(view)
+		news := ledger.Add(shown)
 		for _, c := range news.Committed {
-			note(i, MomentCommitted, c.By, views.Record(c.Cell))
+			note(i, MomentCommitted, c.By, view.Record(c.Cell))
 		}
 		if m, any := f.acked(i); any {
 			a.Timeline = append(a.Timeline, m)

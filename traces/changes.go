@@ -6,10 +6,10 @@ import (
 	"strconv"
 	"strings"
 
-	"mc/internal/profile/wording"
-	"mc/internal/tla/tlatext"
-	"mc/internal/view/views"
+	"mc/internal/base/tlatext"
 	"mc/model"
+	"mc/model/profile/wording"
+	"mc/model/view"
 )
 
 // Change is one thing that a step changed, as the view names it: a field of a
@@ -57,10 +57,10 @@ const (
 func Diff(before, after model.View) []Change {
 	var out []Change
 	for _, lane := range after.Lanes {
-		out = append(out, DiffLane(views.Lane(before, lane.Name), lane)...)
+		out = append(out, DiffLane(view.Lane(before, lane.Name), lane)...)
 	}
 	for _, lane := range before.Lanes {
-		if views.Lane(after, lane.Name).Name == "" {
+		if view.Lane(after, lane.Name).Name == "" {
 			out = append(out, Change{Lane: lane.Name, Field: "lane", Before: "there", What: LaneChanged})
 		}
 	}
@@ -70,17 +70,17 @@ func Diff(before, after model.View) []Change {
 // DiffLane lists what differs between two states of a lane.
 func DiffLane(was, is model.Lane) []Change {
 	d := laneDiff{lane: is.Name}
-	d.note(RoleChanged, wordRole, views.Role(was), views.Role(is))
-	d.logs(views.Log(was), views.Log(is))
+	d.note(RoleChanged, wordRole, view.Role(was), view.Role(is))
+	d.logs(view.Log(was), view.Log(is))
 	for _, f := range is.Fields {
 		if f.Kind == model.TLAValue {
-			d.changes = append(d.changes, diffValues(is.Name, f.Name, views.Field(was, f.Name), f.Value)...)
+			d.changes = append(d.changes, diffValues(is.Name, f.Name, view.Field(was, f.Name), f.Value)...)
 			continue
 		}
-		d.note(FieldChanged, f.Name, views.Field(was, f.Name), f.Value)
+		d.note(FieldChanged, f.Name, view.Field(was, f.Name), f.Value)
 	}
 	for _, f := range was.Fields {
-		if views.Field(is, f.Name) == "" {
+		if view.Field(is, f.Name) == "" {
 			d.note(FieldChanged, f.Name, f.Value, "")
 		}
 	}
@@ -125,7 +125,7 @@ func (c Change) saysTheSame(d Change) bool {
 func (d *laneDiff) logs(was, is model.Log) {
 	for i := range max(len(was.Cells), len(is.Cells)) {
 		n := len(d.changes)
-		d.note(RecordChanged, fmt.Sprintf("offset %d", i), views.At(was, i), views.At(is, i))
+		d.note(RecordChanged, fmt.Sprintf("offset %d", i), view.At(was, i), view.At(is, i))
 		if len(d.changes) > n {
 			d.changes[n].Offset = i
 		}
@@ -141,14 +141,14 @@ func DiffShared(before, after model.View) []Change {
 
 // isOneSided reports whether only one of two views has the field of a change.
 func isOneSided(c Change, before, after model.View) bool {
-	was, is := views.Lane(before, c.Lane), views.Lane(after, c.Lane)
+	was, is := view.Lane(before, c.Lane), view.Lane(after, c.Lane)
 	if was.Name == "" || is.Name == "" || c.OfReplica() {
 		return false
 	}
 	if c.What == ValueChanged {
 		return c.Before == ""
 	}
-	return !views.HasField(was, c.Field) || !views.HasField(is, c.Field)
+	return !view.HasField(was, c.Field) || !view.HasField(is, c.Field)
 }
 
 // diffRuns is DiffShared for two runs of the trace's model. A view omits an empty or unused set of
@@ -168,7 +168,7 @@ func (f *File) diffRuns(first, second model.View) []Change {
 func recognise(changes []Change, before, after model.View) {
 	var told []Change
 	for i := range changes {
-		if changes[i].After != "" && isVariables(views.Lane(after, changes[i].Lane)) {
+		if changes[i].After != "" && isVariables(view.Lane(after, changes[i].Lane)) {
 			changes[i].What = ValueChanged // Versions of mc divide a value in different ways.
 			continue
 		}

@@ -3,8 +3,8 @@ package traces
 import (
 	"slices"
 
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // Choice is a step that a model can take in a state of a trace.
@@ -20,7 +20,7 @@ type Choice struct {
 // Choices lists what m can do after step i of f, which it was seen to replay:
 // each action once, in the model's order. It panics if the model does.
 func (r *Replayed[S]) Choices(m *model.Model[S], f *File, i int) (out []Choice) {
-	out, err := ChoicesSystem(core.Of(m), &Replayed[core.State]{Path: *core.PathOf(&r.Path)}, f, i)
+	out, err := ChoicesSystem(transition.Of(m), &Replayed[transition.State]{Path: *transition.PathOf(&r.Path)}, f, i)
 	if err != nil {
 		panic(err)
 	}
@@ -28,12 +28,12 @@ func (r *Replayed[S]) Choices(m *model.Model[S], f *File, i int) (out []Choice) 
 }
 
 // ChoicesSystem is Replayed.Choices for an untyped model. It is for mc's own packages.
-func ChoicesSystem(sys *core.System, r *Replayed[core.State], f *File, i int) ([]Choice, error) {
+func ChoicesSystem(sys *transition.System, r *Replayed[transition.State], f *File, i int) ([]Choice, error) {
 	m := newExecutor(sys)
 	return execute(m, func() ([]Choice, error) { return choices(m, &r.Path, f, i), nil })
 }
 
-func choices(m *executor, path *core.Path, f *File, i int) (out []Choice) {
+func choices(m *executor, path *transition.Path, f *File, i int) (out []Choice) {
 	at := stateAt(path, i)
 	p, known := m.Property(partOf(m, f.Property.Name, path, f.Loop != nil))
 	known = known && !p.Kind.Temporal()
@@ -45,9 +45,11 @@ func choices(m *executor, path *core.Path, f *File, i int) (out []Choice) {
 		c := Choice{Action: m.Text(step.Action), Title: f.Labelled(title), Leads: stateIndex(path, step.After)}
 		if known && m.Source != nil {
 			// A step after which the property cannot be evaluated is listed as an ordinary step.
-			_ = m.guard.Guard(func() { c.Breaks, _ = m.decidedAt(p, &core.Path{Start: at, Steps: []core.Transition{step}}) })
+			_ = m.guard.Guard(func() {
+				c.Breaks, _ = m.decidedAt(p, &transition.Path{Start: at, Steps: []transition.Transition{step}})
+			})
 		} else if known {
-			c.Breaks, _ = m.decidedAt(p, &core.Path{Start: at, Steps: []core.Transition{step}})
+			c.Breaks, _ = m.decidedAt(p, &transition.Path{Start: at, Steps: []transition.Transition{step}})
 		}
 		c.Taken = i < len(f.Steps) && f.Steps[i].Action == c.Action
 		if n := len(out); n == 0 || out[n-1].Action != c.Action {
@@ -58,12 +60,12 @@ func choices(m *executor, path *core.Path, f *File, i int) (out []Choice) {
 }
 
 // alternatives is successors, but it tolerates the evaluation error in which a TLA+ trace may end.
-func (m *executor) alternatives(s core.Ptr) []core.Transition {
+func (m *executor) alternatives(s transition.Ptr) []transition.Transition {
 	if m.Source == nil {
 		return m.successors(s)
 	}
-	var steps []core.Transition
-	_ = m.eachSuccessor(m.State(s), func(t core.Transition) bool {
+	var steps []transition.Transition
+	_ = m.eachSuccessor(m.State(s), func(t transition.Transition) bool {
 		steps = append(steps, t)
 		return true
 	})
@@ -71,11 +73,11 @@ func (m *executor) alternatives(s core.Ptr) []core.Transition {
 }
 
 // stateIndex returns the number of steps after which path first reaches s, or -1.
-func stateIndex(path *core.Path, s core.State) int {
+func stateIndex(path *transition.Path, s transition.State) int {
 	if s == path.Start {
 		return 0
 	}
-	if i := slices.IndexFunc(path.Steps, func(t core.Transition) bool { return t.After == s }); i >= 0 {
+	if i := slices.IndexFunc(path.Steps, func(t transition.Transition) bool { return t.After == s }); i >= 0 {
 		return i + 1
 	}
 	return -1

@@ -9,10 +9,10 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/core"
-	"mc/internal/view/stateview"
-	"mc/internal/view/words"
 	"mc/model"
+	"mc/model/transition"
+	"mc/model/view"
+	"mc/model/view/stateview"
 )
 
 // Violation is a property, other than that of the trace, that the second run of a comparison violates.
@@ -25,10 +25,10 @@ type Violation struct {
 // replayedRun keeps the states of one side of a comparison.
 type replayedRun struct {
 	m       *executor
-	visits  []visit     // in the order of the steps, with every outcome that the replay tried
-	dropped bool        // a limit kept some outcomes out of visits
-	end     *attempt    // the last state of the run that the comparison shows
-	cycle   *core.Lasso // nil unless the trace has a cycle that this run closes
+	visits  []visit           // in the order of the steps, with every outcome that the replay tried
+	dropped bool              // a limit kept some outcomes out of visits
+	end     *attempt          // the last state of the run that the comparison shows
+	cycle   *transition.Lasso // nil unless the trace has a cycle that this run closes
 }
 
 // visit is a state that a run reaches in a step of the trace.
@@ -38,9 +38,9 @@ type visit struct {
 }
 
 // runOf returns the run of a path that takes the steps of the trace.
-func runOf(m *executor, path *core.Path) *replayedRun {
+func runOf(m *executor, path *transition.Path) *replayedRun {
 	r := &replayedRun{m: m}
-	for i, step := range append([]core.Transition{{After: path.Start}}, path.Steps...) {
+	for i, step := range append([]transition.Transition{{After: path.Start}}, path.Steps...) {
 		r.end = &attempt{parent: r.end, step: step}
 		r.visits = append(r.visits, visit{r.end, i})
 	}
@@ -192,7 +192,7 @@ func (c *Comparison) Unreached() string {
 	for _, l := range c.File.Analysis().Losses {
 		for _, name := range l.Names {
 			if !slices.ContainsFunc(ledger.Commits, func(x *stateview.Commit) bool { return x.Cell.Text == name }) {
-				return "the steps never commit record " + words.Name(name)
+				return "the steps never commit record " + view.Name(name)
 			}
 		}
 	}
@@ -204,6 +204,6 @@ func (c *Comparison) Unreached() string {
 
 // FollowSystem takes the actions of f on a model that may no longer reproduce its states.
 // The first run of the comparison is the recorded one. FollowSystem is for mc's own packages.
-func FollowSystem(sys *core.System, f *File) (*Comparison, error) {
+func FollowSystem(sys *transition.System, f *File) (*Comparison, error) {
 	return compareWithRecording(f, sys, [2]string{"the recorded model", "the current model"})
 }

@@ -8,8 +8,8 @@ import (
 	"io"
 	"slices"
 
-	"mc/internal/base/jsonlimit"
-	"mc/internal/view/words"
+	"mc/internal/base/bounded"
+	"mc/model/view"
 )
 
 // Size limits of a file. The lower one applies unless the file begins like a trace,
@@ -112,7 +112,7 @@ func checkSchema(text []byte) (schema string, err error) {
 		by = " (mc " + head.MC + " wrote it)"
 	}
 	return "", &FileError{`key "schema"`, fmt.Sprintf("%q is not a format that this mc reads%s", head.Schema, by),
-		"read it with the mc that wrote it; this one reads " + Remedy(words.List(Schemas))}
+		"read it with the mc that wrote it; this one reads " + Remedy(view.List(Schemas))}
 }
 
 func decodeStrict(text []byte, into any) error {
@@ -149,7 +149,7 @@ func Decode(text []byte, into any) error {
 
 // checkSize refuses text that would decode to far more memory than its own size.
 func checkSize(text []byte, into any) error {
-	if err := jsonlimit.Check(text, into); err != nil {
+	if err := bounded.CheckJSON(text, into); err != nil {
 		return &FileError{place(text, err.Offset), err.Error(), WriteAgain}
 	}
 	return nil

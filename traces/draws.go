@@ -5,7 +5,7 @@ package traces
 import (
 	"slices"
 
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // nonce returns the nonce of state i, or zero if the trace has none.
@@ -17,7 +17,7 @@ func (f *File) nonce(i int) uint64 {
 }
 
 // drawsOf returns the nonces of the steps of a path, followed by last. It returns nil if all are zero.
-func drawsOf(m *executor, path *core.Path, last uint64) (draws []uint64) {
+func drawsOf(m *executor, path *transition.Path, last uint64) (draws []uint64) {
 	for i, step := range path.Steps {
 		draws = append(draws, m.Effects.StepNonce(stateAt(path, i), step))
 	}
@@ -28,7 +28,7 @@ func drawsOf(m *executor, path *core.Path, last uint64) (draws []uint64) {
 }
 
 // recordDraws stores the nonces of a path that decides p or, if p is nil, ends in an error.
-func recordDraws(m *executor, p *core.Property, path *core.Path, f *File) {
+func recordDraws(m *executor, p *transition.Property, path *transition.Path, f *File) {
 	if m.Effects == nil || m.Source == nil {
 		return
 	}
@@ -40,7 +40,7 @@ func recordDraws(m *executor, p *core.Property, path *core.Path, f *File) {
 }
 
 // recordCycleDraws stores the nonces of a lasso.
-func recordCycleDraws(m *executor, lasso *core.Lasso, f *File) error {
+func recordCycleDraws(m *executor, lasso *transition.Lasso, f *File) error {
 	if m.Effects == nil || !m.Source.Draws || f.Loop.Stays() {
 		return nil
 	}
@@ -51,7 +51,7 @@ func recordCycleDraws(m *executor, lasso *core.Lasso, f *File) error {
 
 // drawEnd prepares m to judge the end of f in the state last. The evaluation of a cycle visits
 // several states, so it relies on the noted steps and not on one nonce.
-func (m *executor) drawEnd(f *File, last core.State) {
+func (m *executor) drawEnd(f *File, last transition.State) {
 	nonce := f.nonce(len(f.Steps))
 	if m.SetNonce(nonce); f.Loop == nil || nonce == 0 {
 		return

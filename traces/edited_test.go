@@ -12,10 +12,10 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/core"
 	"mc/internal/test/testtier"
+	"mc/internal/tla"
 	"mc/model"
-	"mc/model/tla"
+	"mc/model/transition"
 	"mc/traces"
 	"mc/traces/internal/toy"
 	"mc/traces/render"
@@ -50,7 +50,7 @@ func resorted(t *testing.T, text []byte) []byte {
 }
 
 // moduleTrace records the first 12 steps of a specification.
-func moduleTrace(t *testing.T, config string) (*core.System, *traces.File) {
+func moduleTrace(t *testing.T, config string) (*transition.System, *traces.File) {
 	t.Helper()
 	t.Chdir(t.TempDir())
 	const module = `---- MODULE M ----
@@ -70,12 +70,12 @@ Shown == IF n % 2 = 0 THEN [queue |-> queue, next |-> n'] ELSE [n |-> n]
 	if err != nil {
 		t.Fatal(err)
 	}
-	sys, path := spec.System(), &core.Path{}
-	stepper := sys.NewStepper(core.Exact)
-	err = stepper.Initial(func(s *core.Step) { path.Start = sys.State(s.State) })
+	sys, path := spec.System(), &transition.Path{}
+	stepper := sys.NewStepper(transition.Exact)
+	err = stepper.Initial(func(s *transition.Step) { path.Start = sys.State(s.State) })
 	for i := 0; i < 12 && err == nil; i++ {
-		err = stepper.Successors(path.Last().Ptr(), func(s *core.Step) {
-			path.Steps = append(path.Steps, core.Transition{Action: s.Action, After: sys.State(s.State)})
+		err = stepper.Successors(path.Last().Ptr(), func(s *transition.Step) {
+			path.Steps = append(path.Steps, transition.Transition{Action: s.Action, After: sys.State(s.State)})
 		})
 	}
 	if err != nil {
@@ -93,7 +93,7 @@ func TestEditsLoseNothing(t *testing.T) {
 	testtier.Long(t)
 	for _, name := range []string{"", "ALIAS Shown", "Go"} {
 		t.Run(name, func(t *testing.T) {
-			record := func() (*core.System, *traces.File) {
+			record := func() (*transition.System, *traces.File) {
 				if name != "Go" {
 					return moduleTrace(t, name)
 				}
@@ -104,7 +104,7 @@ func TestEditsLoseNothing(t *testing.T) {
 					t.Fatal(err)
 				}
 				f.Steps[3].Changes, f.Steps[4].Title = nil, "invalid \xff"
-				return core.Of(m), f
+				return transition.Of(m), f
 			}
 			_, full := record()
 			want := read(t, rendered(t, full, "json"))

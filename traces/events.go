@@ -7,7 +7,7 @@ package traces
 
 import (
 	"mc/internal/base/lazyregexp"
-	"mc/internal/tla/tlatext"
+	"mc/internal/base/tlatext"
 	"mc/model"
 )
 

@@ -17,31 +17,31 @@ import (
 	"errors"
 
 	"mc/internal/base/budget"
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // executor runs a model's code for one operation, in one goroutine.
 type executor struct {
-	*core.System
-	rules *core.Stepper // generates successors
-	guard *core.Stepper // recovers panics in all other code of the model
+	*transition.System
+	rules *transition.Stepper // generates successors
+	guard *transition.Stepper // recovers panics in all other code of the model
 	err   error
 
 	ctx          context.Context // ends the operation
 	aliasStopped error           // why the remaining states lack their ALIAS
 }
 
-func newExecutor(sys *core.System) *executor {
+func newExecutor(sys *transition.System) *executor {
 	sys = sys.ForWorker().Labelled()
-	m := &executor{System: sys, rules: sys.NewStepper(core.Exact), guard: sys.NewStepper(core.Exact), ctx: sys.Budget.Context()}
+	m := &executor{System: sys, rules: sys.NewStepper(transition.Exact), guard: sys.NewStepper(transition.Exact), ctx: sys.Budget.Context()}
 	m.pollBudget()
 	return m
 }
 
 // newRecorder returns an executor whose budget limits only explanations. The steps of a
 // counterexample belong to the verdict, and a search has already evaluated them.
-func newRecorder(sys *core.System) *executor {
+func newRecorder(sys *transition.System) *executor {
 	m := newExecutor(sys)
 	m.ctx = context.Background()
 	return m
@@ -61,7 +61,7 @@ func (m *executor) overBudget() bool {
 	return err != nil
 }
 
-// optionally is core.System.Optionally within an operation.
+// optionally is transition.System.Optionally within an operation.
 func (m *executor) optionally(explain func()) (stopped error) {
 	defer m.pollBudget()
 	var failure error
@@ -91,7 +91,7 @@ func (m *executor) fail(err error) { m.err = cmp.Or(m.err, err) }
 
 // overflow returns err if it reports an overflow. Any other error fails the operation.
 func (m *executor) overflow(err error) error {
-	if e, ok := errors.AsType[*core.Error](err); ok && e.Overflow {
+	if e, ok := errors.AsType[*transition.Error](err); ok && e.Overflow {
 		return err
 	}
 	m.fail(err)
@@ -101,11 +101,11 @@ func (m *executor) overflow(err error) error {
 // eachSuccessor visits the steps from s until visit returns false or an evaluation fails.
 // A search reports a violation among the steps that precede an error, so they are valid in a trace.
 // Only an evaluation error in TLA+ leaves the operation intact.
-func (m *executor) eachSuccessor(s core.State, visit func(core.Transition) bool) error {
+func (m *executor) eachSuccessor(s transition.State, visit func(transition.Transition) bool) error {
 	if m.err != nil {
 		return m.err
 	}
-	err := ignoreAbandoned(m.rules.Successors(s.Ptr(), func(step *core.Step) {
+	err := ignoreAbandoned(m.rules.Successors(s.Ptr(), func(step *transition.Step) {
 		if !visit(m.transition(step)) {
 			m.rules.Abandon()
 		}
@@ -118,8 +118,8 @@ func (m *executor) eachSuccessor(s core.State, visit func(core.Transition) bool)
 }
 
 // eachInitial visits the initial states until visit returns false. An error fails the operation.
-func (m *executor) eachInitial(visit func(core.State) bool) {
-	m.fail(ignoreAbandoned(m.rules.Initial(func(step *core.Step) {
+func (m *executor) eachInitial(visit func(transition.State) bool) {
+	m.fail(ignoreAbandoned(m.rules.Initial(func(step *transition.Step) {
 		if !visit(m.State(step.State)) {
 			m.rules.Abandon()
 		}
@@ -127,7 +127,7 @@ func (m *executor) eachInitial(visit func(core.State) bool) {
 }
 
 func ignoreAbandoned(err error) error {
-	if err == core.ErrAbandoned {
+	if err == transition.ErrAbandoned {
 		return nil
 	}
 	return err
@@ -135,29 +135,29 @@ func ignoreAbandoned(err error) error {
 
 // visitSuccessors calls visit for each step from s that fits the state's encoding.
 // The visitor must not generate successors itself.
-func (m *executor) visitSuccessors(s core.Ptr, visit func(*core.Step)) {
+func (m *executor) visitSuccessors(s transition.Ptr, visit func(*transition.Step)) {
 	if m.err == nil {
 		_ = m.overflow(m.rules.Successors(s, visit))
 	}
 }
 
 // successors returns the steps from s that fit the state's encoding.
-func (m *executor) successors(s core.Ptr) (steps []core.Transition) {
-	m.visitSuccessors(s, func(step *core.Step) { steps = append(steps, m.transition(step)) })
+func (m *executor) successors(s transition.Ptr) (steps []transition.Transition) {
+	m.visitSuccessors(s, func(step *transition.Step) { steps = append(steps, m.transition(step)) })
 	return steps
 }
 
 // ruleSuccessors is successors for one rule. It also returns the rule's overflow, if any.
-func (m *executor) ruleSuccessors(rule int, s core.Ptr) (steps []core.Transition, overflow error) {
+func (m *executor) ruleSuccessors(rule int, s transition.Ptr) (steps []transition.Transition, overflow error) {
 	if m.err != nil || rule < 0 || rule >= len(m.Rules) || m.Rules[rule].Absent {
 		return nil, nil
 	}
-	err := m.rules.RuleSuccessors(rule, s, func(step *core.Step) { steps = append(steps, m.transition(step)) })
+	err := m.rules.RuleSuccessors(rule, s, func(step *transition.Step) { steps = append(steps, m.transition(step)) })
 	return steps, m.overflow(err)
 }
 
 // apply returns the first state to which a leads from s.
-func (m *executor) apply(s core.State, a model.Action) (after core.State, enabled bool) {
+func (m *executor) apply(s transition.State, a model.Action) (after transition.State, enabled bool) {
 	steps, _ := m.ruleSuccessors(int(a.Rule), s.Ptr())
 	for _, step := range steps {
 		if step.Action == a {
@@ -167,12 +167,12 @@ func (m *executor) apply(s core.State, a model.Action) (after core.State, enable
 	return after, false
 }
 
-func (m *executor) transition(step *core.Step) core.Transition {
-	return core.Transition{Action: step.Action, After: m.State(step.State)}
+func (m *executor) transition(step *transition.Step) transition.Transition {
+	return transition.Transition{Action: step.Action, After: m.State(step.State)}
 }
 
 // decidedAt is DecidedAt, but a panic in the property names the property and the state.
-func (m *executor) decidedAt(p *core.Property, path *core.Path) (bool, error) {
+func (m *executor) decidedAt(p *transition.Property, path *transition.Path) (bool, error) {
 	switch n := len(path.Steps); {
 	case p.Kind.Subject() == model.OfStates:
 		return m.guard.DecidedIn(p, path.Last().Ptr())

@@ -5,8 +5,8 @@ import (
 	"regexp"
 	"testing"
 
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 type count struct{ N uint8 }
@@ -37,20 +37,20 @@ func noHook(string, *count, *model.Steps[count]) bool { return false }
 
 // checkOperations runs every operation on the counter's trace with m. Each must return
 // a model error that matches want, or succeed if want is empty.
-func checkOperations(t *testing.T, m *core.System, want string) {
+func checkOperations(t *testing.T, m *transition.System, want string) {
 	t.Helper()
 	typed := &model.Path[count]{}
 	for n := range uint8(3) {
 		typed.Steps = append(typed.Steps, model.Transition[count]{Action: model.Action{Rule: 1}, After: count{n + 1}})
 	}
-	sound, path, meta := core.Of(counterModel(noHook)), core.PathOf(typed), Meta{Property: "small", Verdict: model.Violated}
+	sound, path, meta := transition.Of(counterModel(noHook)), transition.PathOf(typed), Meta{Property: "small", Verdict: model.Violated}
 	f, err := RecordSystem(sound, path, meta)
 	if err != nil {
 		t.Fatal(err)
 	}
 	errs := map[string]error{}
 	_, errs["Record"] = RecordSystem(m, path, meta)
-	_, errs["RecordLasso"] = RecordLassoSystem(m, &core.Lasso{Path: *path, Loop: 3}, meta)
+	_, errs["RecordLasso"] = RecordLassoSystem(m, &transition.Lasso{Path: *path, Loop: 3}, meta)
 	_, errs["Replay"] = ReplaySystem(m, f)
 	_, errs["Compare, first model"] = CompareSystem(m, f, sound, [2]string{})
 	_, errs["Compare, second model"] = CompareSystem(sound, f, m, [2]string{})
@@ -60,7 +60,7 @@ func checkOperations(t *testing.T, m *core.System, want string) {
 		if want == "" && err == nil {
 			continue
 		}
-		if want == "" || !errors.As(err, new(*core.Error)) || !regexp.MustCompile(want).MatchString(err.Error()) {
+		if want == "" || !errors.As(err, new(*transition.Error)) || !regexp.MustCompile(want).MatchString(err.Error()) {
 			t.Errorf("%s: error %v, want %q", name, err, want)
 		}
 	}
@@ -73,7 +73,7 @@ func TestPanicNamesRuleStateAndLine(t *testing.T) {
 		}
 		return false
 	})
-	checkOperations(t, core.Of(m), `action Add in state \{N:2\}: panic: boom .*line \d+`)
+	checkOperations(t, transition.Of(m), `action Add in state \{N:2\}: panic: boom .*line \d+`)
 }
 
 func TestPanicOutsideRules(t *testing.T) {
@@ -84,7 +84,7 @@ func TestPanicOutsideRules(t *testing.T) {
 		}
 		return nil
 	}
-	checkOperations(t, core.Of(m), `small in state \{N:3\}: panic: boom`)
+	checkOperations(t, transition.Of(m), `small in state \{N:3\}: panic: boom`)
 }
 
 func TestOverflowFailsOnlyTheStepThatNeedsIt(t *testing.T) {
@@ -96,12 +96,12 @@ func TestOverflowFailsOnlyTheStepThatNeedsIt(t *testing.T) {
 			}
 			return full
 		})
-		checkOperations(t, core.Of(m), want)
+		checkOperations(t, transition.Of(m), want)
 	}
 }
 
 func TestOperationsUseWorkerContext(t *testing.T) {
-	shared := core.Of(counterModel(func(string, *count, *model.Steps[count]) bool { panic("shared rules were used") }))
-	shared.NewWorker = func() *core.System { return core.Of(counterModel(noHook)) }
+	shared := transition.Of(counterModel(func(string, *count, *model.Steps[count]) bool { panic("shared rules were used") }))
+	shared.NewWorker = func() *transition.System { return transition.Of(counterModel(noHook)) }
 	checkOperations(t, shared, "")
 }

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/view/words"
 	"mc/model"
+	"mc/model/view"
 )
 
 // modelName is a name that a model may give a thing: a letter and a number.
@@ -43,7 +43,7 @@ func (f *File) speakOf(why model.Witness) {
 }
 
 // Labelled puts the labels into a sentence. It quotes a label that could be read as a word.
-func (f *File) Labelled(text string) string { return f.relabel(text, words.Name) }
+func (f *File) Labelled(text string) string { return f.relabel(text, view.Name) }
 
 // labelledValue puts the labels into a value of a view, without quotes.
 func (f *File) labelledValue(text string) string {

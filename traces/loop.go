@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // Loop is how a run goes on for ever: its last state leads back to one that it
@@ -33,7 +33,7 @@ type Loop struct {
 
 	// Wants is what the violated property waits for. A trace that was read from a file
 	// has it only after a replay. It is for mc's own packages.
-	Wants []core.Want `json:"-"`
+	Wants []transition.Want `json:"-"`
 }
 
 // Stays reports that nothing is taken any more.
@@ -43,11 +43,11 @@ func (l *Loop) Stays() bool { return l.Action == "" }
 // does not close: whose last state has no step to the state where the loop
 // begins, and is not that state.
 func RecordLasso[S comparable](m *model.Model[S], lasso *model.Lasso[S], meta Meta) (*File, error) {
-	return RecordLassoSystem(core.Of(m), core.LassoOf(lasso), meta)
+	return RecordLassoSystem(transition.Of(m), transition.LassoOf(lasso), meta)
 }
 
 // RecordLassoSystem is RecordLasso for an untyped model. It is for mc's own packages.
-func RecordLassoSystem(sys *core.System, lasso *core.Lasso, meta Meta) (*File, error) {
+func RecordLassoSystem(sys *transition.System, lasso *transition.Lasso, meta Meta) (*File, error) {
 	m := newRecorder(sys)
 	f, err := execute(m, func() (*File, error) { return recordLasso(m, lasso, meta) })
 	if err == nil {
@@ -56,7 +56,7 @@ func RecordLassoSystem(sys *core.System, lasso *core.Lasso, meta Meta) (*File, e
 	return f, err
 }
 
-func recordLasso(m *executor, lasso *core.Lasso, meta Meta) (*File, error) {
+func recordLasso(m *executor, lasso *transition.Lasso, meta Meta) (*File, error) {
 	meta.Property = partOf(m, meta.Property, &lasso.Path, true)
 	f, err := unlabelled(m, &lasso.Path, meta)
 	if err != nil {
@@ -87,13 +87,13 @@ func recordLasso(m *executor, lasso *core.Lasso, meta Meta) (*File, error) {
 		return nil, err
 	}
 	about.Witness = got.Why
-	f.Property, f.Loop.Evidence, f.Loop.Wants = about, got.Evidence, core.WantsOf(p, lasso)
+	f.Property, f.Loop.Evidence, f.Loop.Wants = about, got.Evidence, transition.WantsOf(p, lasso)
 	findReasons(m, &lasso.Path, f)
 	return f, nil
 }
 
 // assess asks what a run that goes on for ever is to a claim about such runs.
-func assess(m *executor, p *core.Property, l *Loop, lasso *core.Lasso) (*model.Assessment, error) {
+func assess(m *executor, p *transition.Property, l *Loop, lasso *transition.Lasso) (*model.Assessment, error) {
 	name := l.Fairness
 	if name == "" {
 		name = model.NoFairness
@@ -108,7 +108,7 @@ func assess(m *executor, p *core.Property, l *Loop, lasso *core.Lasso) (*model.A
 }
 
 // closing finds the step that closes the lasso, the first of the model's.
-func closing(m *executor, lasso *core.Lasso) (*Loop, error) {
+func closing(m *executor, lasso *transition.Lasso) (*Loop, error) {
 	if lasso.Loop < 0 || lasso.Loop > len(lasso.Steps) {
 		return nil, fmt.Errorf("traces: the cycle begins at state %d, but the trace has states 0 to %d", lasso.Loop,
 			len(lasso.Steps))
@@ -132,8 +132,8 @@ func closing(m *executor, lasso *core.Lasso) (*Loop, error) {
 }
 
 // stateAt is the state after step i of a path.
-func stateAt(path *core.Path, i int) core.State {
-	return core.Path{Start: path.Start, Steps: path.Steps[:i]}.Last()
+func stateAt(path *transition.Path, i int) transition.State {
+	return transition.Path{Start: path.Start, Steps: path.Steps[:i]}.Last()
 }
 
 // sound asks of the loop of a file that it begins in the run, and ends.
@@ -150,7 +150,7 @@ func (l *Loop) sound(steps int) error {
 }
 
 // closes takes the step that closes the loop of f.
-func closes(m *executor, path *core.Path, f *File) error {
+func closes(m *executor, path *transition.Path, f *File) error {
 	if f.Loop == nil {
 		return nil
 	}

@@ -3,9 +3,9 @@ package traces
 import (
 	"slices"
 
-	"mc/internal/view/stateview"
-	"mc/internal/view/views"
 	"mc/model"
+	"mc/model/view"
+	"mc/model/view/stateview"
 )
 
 // Loss is a run of records that were below some replica's high watermark and
@@ -64,8 +64,8 @@ func absent(f *File, ledger *stateview.Ledger) (out []Loss) {
 			continue
 		}
 		for _, c := range ledger.Commits {
-			record, told := views.Record(c.Cell), slices.Contains(about.Records, c.Cell.Text) || slices.Contains(about.Offsets, c.Offset)
-			if told && c.By != lane.Name && !views.Deleted(*lane.Log, c.Offset) && views.At(*lane.Log, c.Offset) != record {
+			record, told := view.Record(c.Cell), slices.Contains(about.Records, c.Cell.Text) || slices.Contains(about.Offsets, c.Offset)
+			if told && c.By != lane.Name && !view.Deleted(*lane.Log, c.Offset) && view.At(*lane.Log, c.Offset) != record {
 				l := f.lossOf(c, lane.Name)
 				l.Early = f.lastCut(lane.Name, c.Offset, record)
 				out = append(out, l)
@@ -76,14 +76,14 @@ func absent(f *File, ledger *stateview.Ledger) (out []Loss) {
 }
 
 func (f *File) lossOf(c *stateview.Commit, from string) Loss {
-	record := views.Record(c.Cell)
+	record := view.Record(c.Cell)
 	return Loss{Records: []string{record}, Names: []string{c.Cell.Text}, Offset: c.Offset, Committed: c.Step, By: c.By,
 		From: from, Holders: f.holders(c.Offset, record)}
 }
 
 // lastCut is the last step that took a record from a replica; 0 if none did.
 func (f *File) lastCut(lane string, offset int, record string) int {
-	has := func(i int) bool { return views.At(views.Log(views.Lane(f.Frame(i).View, lane)), offset) == record }
+	has := func(i int) bool { return view.At(view.Log(view.Lane(f.Frame(i).View, lane)), offset) == record }
 	for i := len(f.Steps); i > 0; i-- {
 		if has(i-1) && !has(i) {
 			return i
@@ -95,10 +95,10 @@ func (f *File) lastCut(lane string, offset int, record string) int {
 // cutFrom returns the committed records that a step removes from a replica for good.
 // The ledger has the states before the step.
 func (f *File) cutFrom(is model.Lane, step int, ledger *stateview.Ledger) (out []Loss) {
-	for o, cell := range views.Log(views.Lane(f.Frame(step-1).View, is.Name)).Cells {
-		c, record := ledger.Find(o, cell), views.Record(cell)
-		if c == nil || views.Deleted(views.Log(is), o) || views.At(views.Log(is), o) == record ||
-			views.At(views.Log(views.Lane(f.Last().View, is.Name)), o) == record {
+	for o, cell := range view.Log(view.Lane(f.Frame(step-1).View, is.Name)).Cells {
+		c, record := ledger.Find(o, cell), view.Record(cell)
+		if c == nil || view.Deleted(view.Log(is), o) || view.At(view.Log(is), o) == record ||
+			view.At(view.Log(view.Lane(f.Last().View, is.Name)), o) == record {
 			continue
 		}
 		if n := len(out); n > 0 && out[n-1].Committed == c.Step && out[n-1].Offset+len(out[n-1].Records) == o {
@@ -115,10 +115,10 @@ func (f *File) cutFrom(is model.Lane, step int, ledger *stateview.Ledger) (out [
 // holders are the replicas that have the record at the end.
 func (f *File) holders(o int, record string) (out []string) {
 	for _, lane := range f.Last().View.Lanes {
-		if views.At(views.Log(lane), o) == record {
+		if view.At(view.Log(lane), o) == record {
 			name := lane.Name
 			if lane.Off {
-				name += " (" + views.Role(lane) + ")"
+				name += " (" + view.Role(lane) + ")"
 			}
 			out = append(out, name)
 		}

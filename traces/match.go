@@ -12,11 +12,11 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/core"
-	"mc/internal/tla/tlatext"
-	"mc/internal/view/words"
+	"mc/internal/base/term"
+	"mc/internal/base/tlatext"
 	"mc/model"
-	"mc/term"
+	"mc/model/transition"
+	"mc/model/view"
 )
 
 // hasLabel reports whether a is the action that e records. Arguments are compared
@@ -30,12 +30,12 @@ func (m *executor) hasLabel(a model.Action, e *Event) bool {
 		return true
 	}
 	equal := func(arg model.Field, value string) bool { return tlatext.Equal(arg.Value, value) }
-	return sameRule && (slices.EqualFunc(m.Source.Label(a).Args, e.Args, equal) || core.SameAction(m.Text(a), e.Action))
+	return sameRule && (slices.EqualFunc(m.Source.Label(a).Args, e.Args, equal) || transition.SameAction(m.Text(a), e.Action))
 }
 
 // eachOutcome visits the steps from s that have the label of e, until visit returns false.
-func (m *executor) eachOutcome(s core.State, e *Event, visit func(core.Transition) bool) error {
-	return m.eachSuccessor(s, func(t core.Transition) bool { return !m.hasLabel(t.Action, e) || visit(t) })
+func (m *executor) eachOutcome(s transition.State, e *Event, visit func(transition.Transition) bool) error {
+	return m.eachSuccessor(s, func(t transition.Transition) bool { return !m.hasLabel(t.Action, e) || visit(t) })
 }
 
 // recordedState is a state of a trace, prepared for comparison with the states of a model.
@@ -61,16 +61,16 @@ func (r recordedState) unique() bool {
 }
 
 // variablesOf returns the variables of s in the form in which the trace records them.
-func (r recordedState) variablesOf(s core.State) []model.Field {
+func (r recordedState) variablesOf(s transition.State) []model.Field {
 	for _, value := range r.variables {
-		if len(value) > core.MaxShown {
+		if len(value) > transition.MaxShown {
 			return r.m.Source.Unabbreviated(s.Ptr())
 		}
 	}
 	return r.m.Source.Variables(s.Ptr())
 }
 
-func (r recordedState) matches(s core.State) bool {
+func (r recordedState) matches(s transition.State) bool {
 	if r.frame != nil {
 		same, err := matches(r.m, r.frame, s.Ptr())
 		r.m.fail(err)
@@ -93,7 +93,7 @@ func (r recordedState) checkDeclared() error {
 }
 
 // distance counts the displayed values that differ in s, which may be a state of another model.
-func (r recordedState) distance(s core.State) int {
+func (r recordedState) distance(s transition.State) int {
 	switch {
 	case r.m.overBudget():
 		return 0
@@ -104,7 +104,7 @@ func (r recordedState) distance(s core.State) int {
 }
 
 // differences lists the displayed values that differ in s, or else the differences of the exact states.
-func (r recordedState) differences(s core.State) (changes []Change) {
+func (r recordedState) differences(s transition.State) (changes []Change) {
 	if r.frame == nil {
 		for _, v := range r.variablesOf(s) {
 			if value, known := r.variables[v.Name]; known {
@@ -127,9 +127,9 @@ func (r recordedState) differences(s core.State) (changes []Change) {
 }
 
 // describe adds the differences between the recorded state and s to d.
-func (r recordedState) describe(d *Divergence, s core.State) {
+func (r recordedState) describe(d *Divergence, s transition.State) {
 	const maxListed, maxWidth = 4, 200
-	show := func(value string) string { return words.OrNothing(term.Clip(value, maxWidth)) }
+	show := func(value string) string { return view.OrNothing(term.Clip(value, maxWidth)) }
 	d.Changes = r.differences(s)
 	var listed []string
 	for _, c := range d.Changes[:min(len(d.Changes), maxListed)] {
@@ -152,7 +152,7 @@ func (m *executor) noun() string {
 
 // partOf returns the name by which m knows a property that path violates. A TLA+
 // PROPERTY has several parts, of which the last is the one about cycles.
-func partOf(m *executor, name string, path *core.Path, hasCycle bool) string {
+func partOf(m *executor, name string, path *transition.Path, hasCycle bool) string {
 	switch parts := m.Parts(name); {
 	case m.Source == nil || len(parts) == 0:
 		return name

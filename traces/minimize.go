@@ -9,9 +9,9 @@ import (
 	"slices"
 
 	"mc/internal/base/budget"
-	"mc/internal/core"
-	"mc/internal/view/views"
 	"mc/model"
+	"mc/model/transition"
+	"mc/model/view"
 )
 
 // MinimizeOptions say what counts as less.
@@ -78,38 +78,38 @@ func (c Cost) compare(d Cost) int {
 // as seen by taking it again; it is never worse than path.
 func Minimize[S comparable](m *model.Model[S], property string, path *model.Path[S],
 	opt MinimizeOptions) (*Minimized[S], error) {
-	out, err := MinimizeSystem(core.Of(m), property, core.PathOf(path), opt)
+	out, err := MinimizeSystem(transition.Of(m), property, transition.PathOf(path), opt)
 	if err != nil {
 		return nil, err
 	}
-	return &Minimized[S]{Path: *core.TypedPath[S](&out.Path), Exhaustive: out.Exhaustive, Short: out.Short, Cost: out.Cost}, nil
+	return &Minimized[S]{Path: *transition.TypedPath[S](&out.Path), Exhaustive: out.Exhaustive, Short: out.Short, Cost: out.Cost}, nil
 }
 
 // MinimizeSystem is Minimize for an untyped model. It is for mc's own packages.
-func MinimizeSystem(sys *core.System, property string, path *core.Path, opt MinimizeOptions) (*Minimized[core.State], error) {
+func MinimizeSystem(sys *transition.System, property string, path *transition.Path, opt MinimizeOptions) (*Minimized[transition.State], error) {
 	// The search counts its states, but not the values and labels of an interpreted model.
 	ctx, stop := budget.Start(cmp.Or(opt.Context, sys.Budget.Context()), budget.Limits{Memory: opt.Memory, Metered: sys.Source == nil})
 	defer stop()
 	m := newExecutor(sys.WithBudget(ctx))
-	out, err := execute(m, func() (*Minimized[core.State], error) { return minimize(m, property, path, opt) })
+	out, err := execute(m, func() (*Minimized[transition.State], error) { return minimize(m, property, path, opt) })
 	if err == nil || err != budget.Err(ctx) {
 		return out, err
 	}
-	out = &Minimized[core.State]{Path: *path, Short: ShortOfTime}
-	if errors.Is(err, core.ErrMemory) {
+	out = &Minimized[transition.State]{Path: *path, Short: ShortOfTime}
+	if errors.Is(err, transition.ErrMemory) {
 		out.Short = ShortOfMemory
 	}
 	return out, m.guard.Guard(func() { out.Cost = newWeigher(m).path(path) })
 }
 
-func minimize(m *executor, property string, path *core.Path, opt MinimizeOptions) (*Minimized[core.State], error) {
+func minimize(m *executor, property string, path *transition.Path, opt MinimizeOptions) (*Minimized[transition.State], error) {
 	a, path := newAim(m, partOf(m, property, path, false)), withArguments(m, path)
 	if !a.met(path) {
 		return nil, fmt.Errorf("traces: the trace does not end in a violation of %s, so it cannot be minimized", property)
 	}
 	w := newWeigher(m)
 	best := a.reorder(a.only(path, slice(a, path)))
-	out := &Minimized[core.State]{Path: *best, Cost: w.path(best)}
+	out := &Minimized[transition.State]{Path: *best, Cost: w.path(best)}
 	other, short := a.search(w, best.Start, len(best.Steps), newAllowance(opt))
 	out.Short, out.Exhaustive = short, short == Complete && other != nil
 	if other != nil {
@@ -121,7 +121,7 @@ func minimize(m *executor, property string, path *core.Path, opt MinimizeOptions
 }
 
 // verify takes every step again.
-func (a aim) verify(path *core.Path) error {
+func (a aim) verify(path *transition.Path) error {
 	before := path.Start
 	for i := range path.Steps {
 		if !canStep(a.m, before.Ptr(), &path.Steps[i]) {
@@ -138,8 +138,8 @@ func (a aim) verify(path *core.Path) error {
 
 // reorder puts neighbours that do not depend on each other into the model's
 // order: a pair is swapped if both orders lead to the same state.
-func (a aim) reorder(path *core.Path) *core.Path {
-	out := &core.Path{Start: path.Start, Steps: slices.Clone(path.Steps)}
+func (a aim) reorder(path *transition.Path) *transition.Path {
+	out := &transition.Path{Start: path.Start, Steps: slices.Clone(path.Steps)}
 	for swapped := true; swapped; {
 		swapped = false
 		for i := 0; i+1 < len(out.Steps); i++ {
@@ -149,7 +149,7 @@ func (a aim) reorder(path *core.Path) *core.Path {
 	return out
 }
 
-func (a aim) swap(path *core.Path, i int) bool {
+func (a aim) swap(path *transition.Path, i int) bool {
 	first, second := path.Steps[i], path.Steps[i+1]
 	if compareActions(second.Action, first.Action) >= 0 {
 		return false
@@ -164,8 +164,8 @@ func (a aim) swap(path *core.Path, i int) bool {
 	}
 	old := path.Steps
 	path.Steps = slices.Clone(old)
-	path.Steps[i], path.Steps[i+1] = core.Transition{Action: second.Action, After: middle},
-		core.Transition{Action: first.Action, After: after}
+	path.Steps[i], path.Steps[i+1] = transition.Transition{Action: second.Action, After: middle},
+		transition.Transition{Action: first.Action, After: after}
 	if !a.met(path) { // a property of the last step may mind
 		path.Steps = old
 		return false
@@ -199,7 +199,7 @@ func (l load) cost(steps int) Cost {
 	return Cost{steps, bits.OnesCount64(l.lanes), l.faults, bits.OnesCount64(l.records)}
 }
 
-func (w *weigher) path(path *core.Path) Cost {
+func (w *weigher) path(path *transition.Path) Cost {
 	var l load
 	before := path.Start
 	for i := range path.Steps {
@@ -210,16 +210,16 @@ func (w *weigher) path(path *core.Path) Cost {
 }
 
 // add takes one more step into account.
-func (w *weigher) add(l load, before core.Ptr, step *core.Transition) load {
-	view := w.m.Describe(step.After.Ptr())
-	replicas := views.HasLogs(view)
-	for _, c := range Diff(w.m.Describe(before), view) {
-		if !replicas || views.Lane(view, c.Lane).Log != nil {
+func (w *weigher) add(l load, before transition.Ptr, step *transition.Transition) load {
+	shown := w.m.Describe(step.After.Ptr())
+	replicas := view.HasLogs(shown)
+	for _, c := range Diff(w.m.Describe(before), shown) {
+		if !replicas || view.Lane(shown, c.Lane).Log != nil {
 			l.lanes |= bit(w.lanes, c.Lane)
 		}
 	}
-	for _, lane := range view.Lanes {
-		for _, cell := range views.Log(lane).Cells {
+	for _, lane := range shown.Lanes {
+		for _, cell := range view.Log(lane).Cells {
 			l.records |= bit(w.records, cell.Text)
 		}
 	}

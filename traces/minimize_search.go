@@ -3,15 +3,15 @@ package traces
 import (
 	"slices"
 
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // search considers every shortest trace from start, of at most limit steps,
 // that breaks the property, and returns the one that costs least of those that
 // it came to, if any. It says what kept it from considering all.
-func (a aim) search(w *weigher, start core.State, limit int, left *allowance) (*core.Path, Shortfall) {
-	g := &shortestGraph{aim: a, states: core.NewSet(a.m.Size()), last: map[int][]core.Transition{}, left: left}
+func (a aim) search(w *weigher, start transition.State, limit int, left *allowance) (*transition.Path, Shortfall) {
+	g := &shortestGraph{aim: a, states: transition.NewSet(a.m.Size()), last: map[int][]transition.Transition{}, left: left}
 	if !g.grow(start, limit) {
 		return nil, left.short
 	}
@@ -21,7 +21,7 @@ func (a aim) search(w *weigher, start core.State, limit int, left *allowance) (*
 	if d.best == nil {
 		return nil, left.short
 	}
-	return &core.Path{Start: start, Steps: d.best}, left.short
+	return &transition.Path{Start: start, Steps: d.best}, left.short
 }
 
 // allowance is what a search may still take.
@@ -61,11 +61,11 @@ func (l *allowance) take(states int, bytes uint64) bool {
 // the level in which the property is first broken.
 type shortestGraph struct {
 	aim
-	states *core.Set
+	states *transition.Set
 	level  []int32 // by state
 	levels [][]int
-	last   map[int][]core.Transition // from the last level but one: the steps that break it
-	useful []bool                    // by state: such a step can be reached in time
+	last   map[int][]transition.Transition // from the last level but one: the steps that break it
+	useful []bool                          // by state: such a step can be reached in time
 	left   *allowance
 }
 
@@ -76,7 +76,7 @@ const entryBytes = 64
 func (g *shortestGraph) stateBytes() uint64 { return uint64(g.m.Size()) + 2*entryBytes }
 
 // grow explores level by level until the property is broken.
-func (g *shortestGraph) grow(start core.State, limit int) bool {
+func (g *shortestGraph) grow(start transition.State, limit int) bool {
 	g.states.Add(start.Ptr(), -1, model.Action{})
 	g.level = append(g.level, 0)
 	g.levels = [][]int{{0}}
@@ -104,7 +104,7 @@ func (g *shortestGraph) expand(depth int) (next []int) {
 			if g.m.overBudget() {
 				return nil
 			}
-			if g.met(&core.Path{Start: before, Steps: steps[i : i+1]}) && g.left.take(0, g.stateBytes()) {
+			if g.met(&transition.Path{Start: before, Steps: steps[i : i+1]}) && g.left.take(0, g.stateBytes()) {
 				g.last[from] = append(g.last[from], step)
 			}
 			if number, added := g.states.Add(step.After.Ptr(), from, step.Action); added {
@@ -134,13 +134,13 @@ func (g *shortestGraph) prune() {
 
 // next are the steps from a state that stay on shortest traces, in the order of
 // their actions.
-func (g *shortestGraph) next(from int) (steps []core.Transition) {
-	g.m.visitSuccessors(g.states.At(from), func(step *core.Step) {
+func (g *shortestGraph) next(from int) (steps []transition.Transition) {
+	g.m.visitSuccessors(g.states.At(from), func(step *transition.Step) {
 		if n, known := g.states.Find(step.State); known && g.useful[n] && g.level[n] == g.level[from]+1 {
 			steps = append(steps, g.m.transition(step))
 		}
 	})
-	slices.SortStableFunc(steps, func(x, y core.Transition) int { return compareActions(x.Action, y.Action) })
+	slices.SortStableFunc(steps, func(x, y transition.Transition) int { return compareActions(x.Action, y.Action) })
 	return steps
 }
 
@@ -156,8 +156,8 @@ type descent struct {
 	g    *shortestGraph
 	w    *weigher
 	seen map[stop]bool
-	path []core.Transition
-	best []core.Transition
+	path []transition.Transition
+	best []transition.Transition
 	cost Cost
 }
 
@@ -182,7 +182,7 @@ func (d *descent) down(at int, l load) {
 	}
 }
 
-func (d *descent) keep(step core.Transition, l load) {
+func (d *descent) keep(step transition.Transition, l load) {
 	cost := l.cost(len(d.path) + 1)
 	if d.best == nil || cost.compare(d.cost) < 0 {
 		d.best, d.cost = append(slices.Clone(d.path), step), cost

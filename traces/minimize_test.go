@@ -6,9 +6,9 @@ import (
 
 	"pgregory.net/rapid"
 
-	"mc/internal/core"
 	"mc/internal/test/proptest"
 	"mc/model"
+	"mc/model/transition"
 	"mc/traces/internal/toy"
 )
 
@@ -23,7 +23,7 @@ func names[S comparable](m *model.Model[S], path *model.Path[S]) string {
 // The twin: every path of that many steps, one by one.
 func cheapest(m *model.Model[toy.State], c aim, w *weigher, path *model.Path[toy.State], steps int, l load, best *Cost) {
 	if n := len(path.Steps); n == steps {
-		if cost := l.cost(n); c.met(core.PathOf(path)) && (best.Steps == 0 || cost.compare(*best) < 0) {
+		if cost := l.cost(n); c.met(transition.PathOf(path)) && (best.Steps == 0 || cost.compare(*best) < 0) {
 			*best = cost
 		}
 		return
@@ -31,13 +31,13 @@ func cheapest(m *model.Model[toy.State], c aim, w *weigher, path *model.Path[toy
 	last := path.Last()
 	for _, step := range toy.Next(m, last) {
 		more := &model.Path[toy.State]{Start: path.Start, Steps: append(path.Steps[:len(path.Steps):len(path.Steps)], step)}
-		cheapest(m, c, w, more, steps, w.add(l, core.PtrOf(&last), &core.Transition{Action: step.Action, After: core.StateOf(&step.After)}), best)
+		cheapest(m, c, w, more, steps, w.add(l, transition.PtrOf(&last), &transition.Transition{Action: step.Action, After: transition.StateOf(&step.After)}), best)
 	}
 }
 
 func TestMinimizeFindsTheCheapestOfAllShortestTraces(t *testing.T) {
 	m := toy.Model(toy.Config{Brokers: 2, Records: 3, Kills: 2})
-	c := newAim(newExecutor(core.Of(m)), "committed-on-leader")
+	c := newAim(newExecutor(transition.Of(m)), "committed-on-leader")
 	w := &weigher{m: c.m, lanes: map[string]int{}, records: map[string]int{}}
 	long := toy.Run(t, m, "Produce", "Fetch b2", "Fetch b2", "Produce", "Produce", "Kill b2", "Restart b2", "Kill b1", "Elect b2")
 	got, err := Minimize(m, "committed-on-leader", long, MinimizeOptions{})
@@ -75,7 +75,7 @@ func TestMinimizePutsIndependentStepsIntoOrder(t *testing.T) {
 
 func TestMinimizeNeverMakesItWorse(t *testing.T) {
 	m := toy.Model(toy.Config{Brokers: 3, Records: 3, Kills: 3})
-	c := newAim(newExecutor(core.Of(m)), "committed-on-leader")
+	c := newAim(newExecutor(transition.Of(m)), "committed-on-leader")
 	w := &weigher{m: c.m, lanes: map[string]int{}, records: map[string]int{}}
 	found := 0
 	proptest.CheckUntil(t, 50, func() bool { return found > 0 }, func(t *rapid.T) {
@@ -88,7 +88,7 @@ func TestMinimizeNeverMakesItWorse(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if was := w.path(core.PathOf(path)); w.path(core.PathOf(&got.Path)).compare(was) > 0 {
+		if was := w.path(transition.PathOf(path)); w.path(transition.PathOf(&got.Path)).compare(was) > 0 {
 			t.Fatalf("%+v became %+v", was, got.Cost)
 		}
 	})
@@ -116,7 +116,7 @@ func detouredLoss(t *rapid.T, m *model.Model[toy.State], c aim) *model.Path[toy.
 				continue
 			}
 			path.Steps = append(path.Steps, rapid.SampledFrom(next).Draw(t, "step"))
-			if c.met(core.PathOf(path)) {
+			if c.met(transition.PathOf(path)) {
 				return path
 			}
 		}

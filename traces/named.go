@@ -9,8 +9,8 @@ import (
 	"strconv"
 	"strings"
 
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // Named is a state as programs of others know such things, with sets, maps, lists and
@@ -27,11 +27,11 @@ type Pick struct{ Name, Value string }
 
 // Named is the state after step i of f, which r is a replay of.
 func (r *Replayed[S]) Named(m *model.Model[S], f *File, i int) (*Named, error) {
-	return NamedSystem(core.Of(m), &Replayed[core.State]{Path: *core.PathOf(&r.Path)}, f, i)
+	return NamedSystem(transition.Of(m), &Replayed[transition.State]{Path: *transition.PathOf(&r.Path)}, f, i)
 }
 
 // NamedSystem is Replayed.Named for an untyped model. It is for mc's own packages.
-func NamedSystem(m *core.System, r *Replayed[core.State], f *File, i int) (*Named, error) {
+func NamedSystem(m *transition.System, r *Replayed[transition.State], f *File, i int) (*Named, error) {
 	if f.Source != nil {
 		return f.NamedVariables(i)
 	}
@@ -56,7 +56,7 @@ func NamedSystem(m *core.System, r *Replayed[core.State], f *File, i int) (*Name
 // naming writes parts of a state by what their types say of them.
 type naming struct {
 	lanes       []string
-	collections bool // see core.System.OpenCollections
+	collections bool // see transition.System.OpenCollections
 }
 
 // value goes by, in this order, what a type says itself (model.Namer), the String of a

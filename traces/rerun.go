@@ -6,15 +6,15 @@ import (
 	"fmt"
 	"slices"
 
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // RerunSystem takes the actions of f on sys, which may have a fix that the trace's own model lacks. Each step has
 // the outcome that is nearest to the recorded one, so a fault does the same damage. It is for mc's own packages.
-func RerunSystem(sys *core.System, f *File) (*core.Rerun, error) {
+func RerunSystem(sys *transition.System, f *File) (*transition.Rerun, error) {
 	m := newExecutor(sys)
-	return execute(m, func() (*core.Rerun, error) {
+	return execute(m, func() (*transition.Rerun, error) {
 		r := &follower{m: m, f: f, staysNear: true}
 		if m.Source == nil {
 			r.outcome, r.mayInsert = m.Profile().Outcome, newSteps(sys, f)
@@ -23,7 +23,7 @@ func RerunSystem(sys *core.System, f *File) (*core.Rerun, error) {
 			return nil, err
 		}
 		run := r.attempts[0].history()
-		out := &core.Rerun{Start: run[0].step.After, Differences: run[0].distance, Decided: r.decided}
+		out := &transition.Rerun{Start: run[0].step.After, Differences: run[0].distance, Decided: r.decided}
 		if f.Property.Name == model.DeadlockName {
 			out.Decided = len(m.successors(run[len(run)-1].step.After.Ptr())) == 0
 		}
@@ -43,8 +43,8 @@ func RerunSystem(sys *core.System, f *File) (*core.Rerun, error) {
 }
 
 // rerunStep describes an attempt that belongs to the step of f with the given number.
-func rerunStep(m *executor, f *File, a *attempt, number int) (core.RerunStep, error) {
-	step := core.RerunStep{Transition: a.step, Number: number, Inserted: a.inserted, Disabled: a.skipped}
+func rerunStep(m *executor, f *File, a *attempt, number int) (transition.RerunStep, error) {
+	step := transition.RerunStep{Transition: a.step, Number: number, Inserted: a.inserted, Disabled: a.skipped}
 	recorded, err := recordedAt(m, f, number)
 	if err != nil {
 		return step, err
@@ -74,7 +74,7 @@ func rerunStep(m *executor, f *File, a *attempt, number int) (core.RerunStep, er
 }
 
 // isBounded reports whether a bound of a Go model stops the step of e in s.
-func isBounded(m *executor, s core.State, rule int, e *Event) bool {
+func isBounded(m *executor, s transition.State, rule int, e *Event) bool {
 	m.rules.NoteStops(true)
 	defer m.rules.NoteStops(false)
 	m.successors(s.Ptr())
@@ -85,7 +85,7 @@ func isBounded(m *executor, s core.State, rule int, e *Event) bool {
 
 // newSteps accepts the actions of a Go model that no recorded state enables, such as a request that only the fix sends.
 // It returns nil if the states do not fit sys.
-func newSteps(sys *core.System, f *File) insertable {
+func newSteps(sys *transition.System, f *File) insertable {
 	m := newExecutor(sys)
 	isNew, err := execute(m, func() ([]bool, error) {
 		var enabled []map[string][]model.Args
@@ -94,7 +94,7 @@ func newSteps(sys *core.System, f *File) insertable {
 			if !fits {
 				return nil, nil
 			}
-			enabled = append(enabled, enabledAlong(m, &core.Path{Start: m.State(s)})...)
+			enabled = append(enabled, enabledAlong(m, &transition.Path{Start: m.State(s)})...)
 		}
 		return aidsOf(m, enabled), nil
 	})

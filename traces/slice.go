@@ -2,8 +2,8 @@ package traces
 
 import (
 	"mc/internal/base/budget"
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // MarkAside marks the steps of f that the violation does not depend on: it
@@ -12,11 +12,11 @@ import (
 // trace has none, nor has one with a loop, which every step is a part of or
 // leads to. f must be a trace of m.
 func MarkAside[S comparable](m *model.Model[S], f *File) (int, error) {
-	return MarkAsideSystem(core.Of(m), f)
+	return MarkAsideSystem(transition.Of(m), f)
 }
 
 // MarkAsideSystem is MarkAside for an untyped model. It is for mc's own packages.
-func MarkAsideSystem(sys *core.System, f *File) (int, error) {
+func MarkAsideSystem(sys *transition.System, f *File) (int, error) {
 	if sys.Source == nil {
 		return markAside(sys, f)
 	}
@@ -30,7 +30,7 @@ func MarkAsideSystem(sys *core.System, f *File) (int, error) {
 	return aside, err
 }
 
-func markAside(sys *core.System, f *File) (int, error) {
+func markAside(sys *transition.System, f *File) (int, error) {
 	r, err := ReplaySystem(sys, f)
 	if err != nil {
 		return 0, err
@@ -59,7 +59,7 @@ func markAside(sys *core.System, f *File) (int, error) {
 // their end.
 type aim struct {
 	m *executor
-	p *core.Property // nil: nothing does
+	p *transition.Property // nil: nothing does
 }
 
 func newAim(m *executor, name string) aim {
@@ -67,14 +67,14 @@ func newAim(m *executor, name string) aim {
 	return aim{m, p}
 }
 
-func (a aim) met(path *core.Path) bool {
+func (a aim) met(path *transition.Path) bool {
 	met, _ := decided(a.m, a.p, path)
 	return met
 }
 
 // slice finds a subset of steps that breaks the property by itself: from the last
 // step to the first, each is left out for good if the rest still breaks it.
-func slice(a aim, path *core.Path) []bool {
+func slice(a aim, path *transition.Path) []bool {
 	kept := make([]bool, len(path.Steps))
 	for i := range kept {
 		kept[i] = true
@@ -98,9 +98,9 @@ func slice(a aim, path *core.Path) []bool {
 
 // retake runs the chosen steps of path, passing over those that are not
 // enabled, until the property is. It returns the steps that it took.
-func (a aim) retake(path *core.Path, chosen []bool) (taken []bool, broken bool) {
+func (a aim) retake(path *transition.Path, chosen []bool) (taken []bool, broken bool) {
 	taken = make([]bool, len(chosen))
-	again := &core.Path{Start: path.Start}
+	again := &transition.Path{Start: path.Start}
 	for i := range path.Steps {
 		if !chosen[i] {
 			continue
@@ -110,7 +110,7 @@ func (a aim) retake(path *core.Path, chosen []bool) (taken []bool, broken bool) 
 			continue
 		}
 		taken[i] = true
-		again.Steps = append(again.Steps, core.Transition{Action: path.Steps[i].Action, After: after})
+		again.Steps = append(again.Steps, transition.Transition{Action: path.Steps[i].Action, After: after})
 		if a.met(again) {
 			return taken, true
 		}
@@ -119,15 +119,15 @@ func (a aim) retake(path *core.Path, chosen []bool) (taken []bool, broken bool) 
 }
 
 // only is the path of the chosen steps. It returns path itself if one of them is not enabled.
-func (a aim) only(path *core.Path, chosen []bool) *core.Path {
-	out := &core.Path{Start: path.Start}
+func (a aim) only(path *transition.Path, chosen []bool) *transition.Path {
+	out := &transition.Path{Start: path.Start}
 	for i := range path.Steps {
 		if chosen[i] {
 			after, enabled := a.m.apply(out.Last(), path.Steps[i].Action)
 			if !enabled {
 				return path
 			}
-			out.Steps = append(out.Steps, core.Transition{Action: path.Steps[i].Action, After: after})
+			out.Steps = append(out.Steps, transition.Transition{Action: path.Steps[i].Action, After: after})
 		}
 	}
 	return out

@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"sync"
 
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // stateJSON is a state exactly, as JSON: structs are objects, arrays arrays,
@@ -17,7 +17,7 @@ import (
 // states. It walks the type
 // itself because encoding/json passes over unexported fields, which a state
 // may have.
-func stateJSON(m *core.System, s core.Ptr) (json.RawMessage, error) {
+func stateJSON(m *transition.System, s transition.Ptr) (json.RawMessage, error) {
 	if m.Source != nil {
 		return encodeVariables(m.Source.Variables(s))
 	}

@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"mc/term"
+	"mc/internal/base/term"
 	"mc/traces/internal/jsontext"
 )
 

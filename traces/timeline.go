@@ -3,12 +3,12 @@ package traces
 import (
 	"fmt"
 
-	"mc/internal/view/words"
+	"mc/model/view"
 )
 
 // Words describes the moment in one line.
 func (m Moment) Words() string {
-	names := words.Records(m.Records)
+	names := view.Records(m.Records)
 	records := "records " + names + " are"
 	switch n := len(m.Records); {
 	case n == 1:

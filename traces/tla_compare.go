@@ -9,15 +9,15 @@ import (
 	"strings"
 
 	"mc/internal/base/budget"
-	"mc/internal/core"
-	"mc/internal/view/views"
 	"mc/model"
+	"mc/model/transition"
+	"mc/model/view"
 )
 
 // pairVariables sets c.Pairs and c.Parting from the second run of a TLA+ specification.
 // Both runs show diagrams if both have them, and otherwise their variables.
 func (c *Comparison) pairVariables(b *executor, run []*attempt) error {
-	states := &core.Path{Start: run[0].step.After}
+	states := &transition.Path{Start: run[0].step.After}
 	for _, a := range run[1:] {
 		states.Steps = append(states.Steps, a.step) // A skipped step repeats its state.
 	}
@@ -47,7 +47,7 @@ func (c *Comparison) pairVariables(b *executor, run []*attempt) error {
 }
 
 // chooseViews sets c.File, and returns the corresponding views of the second run.
-func (c *Comparison) chooseViews(f *File, b *executor, states *core.Path) (other []model.View, _ error) {
+func (c *Comparison) chooseViews(f *File, b *executor, states *transition.Path) (other []model.View, _ error) {
 	own, problem := f.Diagram()
 	if own != f {
 		second := draw(b, states)
@@ -97,7 +97,7 @@ func firstDifference(pairs []Pair) int {
 
 // whyDisabled returns a clause that says why the action of e has no step in s.
 // It also reports whether the specification has that action with those arguments.
-func whyDisabled(m *executor, s core.Ptr, e *Event) (reason string, exists bool) {
+func whyDisabled(m *executor, s transition.Ptr, e *Event) (reason string, exists bool) {
 	if m.Rule(e.Rule) < 0 {
 		if m.ActionsNamed(e.Rule) != nil {
 			return "none of its actions is enabled", true
@@ -111,4 +111,4 @@ func whyDisabled(m *executor, s core.Ptr, e *Event) (reason string, exists bool)
 }
 
 // listsVariables reports whether the views of f are the variables of a TLA+ specification.
-func (f *File) listsVariables() bool { return f.Source != nil && !views.HasLogs(f.Start.View) }
+func (f *File) listsVariables() bool { return f.Source != nil && !view.HasLogs(f.Start.View) }

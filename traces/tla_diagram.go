@@ -12,10 +12,10 @@ import (
 	"strings"
 
 	"mc/internal/base/budget"
-	"mc/internal/core"
-	"mc/internal/view/diagram"
-	"mc/internal/view/views"
 	"mc/model"
+	"mc/model/transition"
+	"mc/model/view"
+	"mc/model/view/diagram"
 )
 
 // Limits on the diagram of one trace.
@@ -32,7 +32,7 @@ type drawing struct {
 }
 
 // redraw returns today's views and titles of a Go model's trace, or nil if the trace has them.
-func redraw(m *executor, f *File, path *core.Path) *drawing {
+func redraw(m *executor, f *File, path *transition.Path) *drawing {
 	current := refreshed(m, f, path)
 	if current == f {
 		return nil
@@ -45,7 +45,7 @@ func redraw(m *executor, f *File, path *core.Path) *drawing {
 }
 
 // draw evaluates the diagram operator along a path. An ALIAS takes precedence over it.
-func draw(m *executor, path *core.Path) *drawing {
+func draw(m *executor, path *transition.Path) *drawing {
 	if m.Source == nil || m.Source.LikeTLC || m.Source.Alias != nil || !m.Source.Defines(diagram.Operator) {
 		return &drawing{}
 	}
@@ -62,7 +62,7 @@ func draw(m *executor, path *core.Path) *drawing {
 	return &drawing{views: all}
 }
 
-func evaluateDiagram(sys *core.System, path *core.Path) (all []model.View, err error) {
+func evaluateDiagram(sys *transition.System, path *transition.Path) (all []model.View, err error) {
 	if len(path.Steps) >= maxDiagramStates {
 		return nil, fmt.Errorf("the trace has more than %d states", maxDiagramStates)
 	}
@@ -116,7 +116,7 @@ func (f *File) Diagram() (*File, error) {
 	if leader := diagram.LeaderIn(out.Last().View); leader != "" && f.Source != nil {
 		about := model.Witness{Lanes: []string{leader}}
 		for _, lane := range slices.Concat(out.lanes()...) {
-			for len(about.Offsets) < views.Log(lane).HighWatermark {
+			for len(about.Offsets) < view.Log(lane).HighWatermark {
 				about.Offsets = append(about.Offsets, len(about.Offsets))
 			}
 		}

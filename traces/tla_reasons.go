@@ -10,9 +10,9 @@ import (
 	"slices"
 
 	"mc/internal/base/budget"
-	"mc/internal/core"
-	"mc/internal/tla/temporal"
 	"mc/model"
+	"mc/model/temporal"
+	"mc/model/transition"
 )
 
 const (
@@ -27,17 +27,17 @@ const (
 func (f *File) Reasons() [][]string { return f.reasons }
 
 // findReasons sets the reasons of f, whose states are those of path.
-func findReasons(m *executor, path *core.Path, f *File) {
+func findReasons(m *executor, path *transition.Path, f *File) {
 	if m.Source == nil || m.Source.LikeTLC || f.Verdict != model.Violated {
 		return
 	}
 	var stopped error
-	switch property := core.PartName(f.Property.Name, core.LivenessPart); {
+	switch property := transition.PartName(f.Property.Name, transition.LivenessPart); {
 	case f.Property.Name == model.DeadlockName:
 		stopped = m.optionally(func() { f.reasons = disabledActions(m, path.Last()) })
 	case f.Loop == nil || m.Temporal == nil || len(path.Steps)-f.Loop.To >= maxCycleStates:
 	case !temporal.All(m.Temporal.Properties[property]).IsSafety(): // Fairness cannot prevent a finite violation.
-		stopped = m.optionally(func() { f.reasons = unfairActions(m, &core.Lasso{Path: *path, Loop: f.Loop.To}) })
+		stopped = m.optionally(func() { f.reasons = unfairActions(m, &transition.Lasso{Path: *path, Loop: f.Loop.To}) })
 	}
 	if stopped != nil {
 		f.reasons = [][]string{{"The reasons why the actions make no progress are omitted, because " + budget.Omission(stopped) + "."}}
@@ -45,12 +45,12 @@ func findReasons(m *executor, path *core.Path, f *File) {
 }
 
 // disabledActions lists the first false conjunct of each action, the nearest misses first.
-func disabledActions(m *executor, s core.State) [][]string {
+func disabledActions(m *executor, s transition.State) [][]string {
 	list, omitted, err := m.Source.Disabled(s.Ptr())
 	if err != nil {
 		return nil
 	}
-	slices.SortStableFunc(list, func(a, b core.Disabled) int { return b.Passed - a.Passed })
+	slices.SortStableFunc(list, func(a, b transition.Disabled) int { return b.Passed - a.Passed })
 	group, shown := []string{"Each action stops at a false conjunct (nearest misses first):"}, map[string]int{}
 	for _, d := range list {
 		if rule := m.Rule(d.Rule); rule >= 0 && m.Rules[rule].Absent {
@@ -76,7 +76,7 @@ func disabledActions(m *executor, s core.State) [][]string {
 
 // offer records the steps that one instance of an action has in the states of a cycle.
 type offer struct {
-	label  core.Label
+	label  transition.Label
 	states int  // in which it can change the state
 	last   int  // the latest of these states, plus one
 	taken  bool // it allows a step of the cycle
@@ -84,9 +84,9 @@ type offer struct {
 }
 
 // offersIn returns the actions that can change a state of a cycle, and the length of the cycle.
-func offersIn(m *executor, lasso *core.Lasso) (offers []*offer, length int) {
-	var states []core.State
-	inCycle := map[core.State]bool{}
+func offersIn(m *executor, lasso *transition.Lasso) (offers []*offer, length int) {
+	var states []transition.State
+	inCycle := map[transition.State]bool{}
 	for i := lasso.Loop; i <= len(lasso.Steps); i++ {
 		s := stateAt(&lasso.Path, i)
 		states, inCycle[s] = append(states, s), true
@@ -101,7 +101,7 @@ func offersIn(m *executor, lasso *core.Lasso) (offers []*offer, length int) {
 	}
 	next, byLabel := append(slices.Clone(states[1:]), end), map[string]*offer{}
 	for i, s := range states {
-		err := m.eachSuccessor(s, func(step core.Transition) bool {
+		err := m.eachSuccessor(s, func(step transition.Transition) bool {
 			if step.After == s {
 				return true
 			}
@@ -127,7 +127,7 @@ func offersIn(m *executor, lasso *core.Lasso) (offers []*offer, length int) {
 
 // unfairActions lists the actions that a lasso enables but never takes. The lasso is fair, so
 // no fairness condition requires them.
-func unfairActions(m *executor, lasso *core.Lasso) (groups [][]string) {
+func unfairActions(m *executor, lasso *transition.Lasso) (groups [][]string) {
 	offers, length := offersIn(m, lasso)
 	add := func(heading string, belongs func(*offer) bool) {
 		var items []string

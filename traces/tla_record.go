@@ -14,10 +14,9 @@ import (
 	"strings"
 
 	"mc/internal/base/budget"
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 	"mc/traces/internal/jsontext"
-	"mc/traces/internal/tlaitf"
 )
 
 func encodeVariables(variables []model.Field) (json.RawMessage, error) {
@@ -68,7 +67,7 @@ func (f *File) NamedVariables(i int) (*Named, error) {
 	}
 	state := jsontext.Tree{Object: []jsontext.Member{}}
 	for _, name := range slices.Sorted(maps.Keys(values)) {
-		state.Object = append(state.Object, jsontext.Member{Key: name, Value: tlaitf.Value(values[name])})
+		state.Object = append(state.Object, jsontext.Member{Key: name, Value: itfValue(values[name])})
 	}
 	out := &Named{State: state.Text(nil)}
 	if i > 0 {
@@ -83,11 +82,11 @@ func (f *File) NamedVariables(i int) (*Named, error) {
 
 // withArguments returns path with the arguments of its actions, which a search of a
 // TLA+ model omits. It leaves steps unchanged that the model cannot take.
-func withArguments(m *executor, path *core.Path) *core.Path {
+func withArguments(m *executor, path *transition.Path) *transition.Path {
 	if m.Source == nil {
 		return path
 	}
-	out := &core.Path{Start: path.Start, Steps: slices.Clone(path.Steps)}
+	out := &transition.Path{Start: path.Start, Steps: slices.Clone(path.Steps)}
 	for i, step := range path.Steps {
 		before := stateAt(path, i).Ptr()
 		labelled, found, _ := m.rules.FindStep(before, step) // canStep reports an error that matters.
@@ -103,7 +102,7 @@ func withArguments(m *executor, path *core.Path) *core.Path {
 }
 
 // setLabel describes a step by its action in the specification.
-func (e *Event) setLabel(label core.Label) {
+func (e *Event) setLabel(label transition.Label) {
 	e.Action, e.Title, e.Words, e.Ref = label.Text, label.Text, "", label.Location
 	for _, arg := range label.Args {
 		e.Params, e.Args = append(e.Params, arg.Name), append(e.Args, arg.Value)
@@ -112,14 +111,14 @@ func (e *Event) setLabel(label core.Label) {
 
 // applyAlias replaces the view of state i by the model's ALIAS. As in TLC, primed variables
 // refer to the next state, and the last state is its own successor unless a cycle follows.
-func applyAlias(m *executor, frame *Frame, path *core.Path, i int) {
+func applyAlias(m *executor, frame *Frame, path *transition.Path, i int) {
 	if m.Source != nil && m.Source.Alias != nil {
 		frame.View = m.alias(stateAt(path, i).Ptr(), stateAt(path, min(i+1, len(path.Steps))).Ptr())
 	}
 }
 
 // alias returns the ALIAS of s. Once an ALIAS has exceeded the budget, it returns the variables and the reason.
-func (m *executor) alias(s, next core.Ptr) (view model.View) {
+func (m *executor) alias(s, next transition.Ptr) (view model.View) {
 	if m.aliasStopped == nil {
 		m.aliasStopped = m.optionally(func() { view = m.Source.Alias(s, next) })
 	}
@@ -133,9 +132,9 @@ func (m *executor) alias(s, next core.Ptr) (view model.View) {
 
 // explained is decided, but the witness of a TLA+ invariant names the conjunct that is
 // false, and any constraint that excludes the last state. The location is that of the conjunct, or empty.
-func explained(m *executor, p *core.Property, path *core.Path) (broken bool, why model.Witness, location string) {
+func explained(m *executor, p *transition.Property, path *transition.Path) (broken bool, why model.Witness, location string) {
 	if broken, why = decided(m, p, path); broken && m.Source != nil {
-		var before core.Ptr
+		var before transition.Ptr
 		if n := len(path.Steps); n > 0 {
 			before = stateAt(path, n-1).Ptr()
 		}
@@ -154,7 +153,7 @@ func explained(m *executor, p *core.Property, path *core.Path) (broken bool, why
 }
 
 // closeSourceLoop records in f the step that closes a TLA+ lasso, unless the lasso stutters.
-func closeSourceLoop(m *executor, lasso *core.Lasso, f *File) error {
+func closeSourceLoop(m *executor, lasso *transition.Lasso, f *File) error {
 	if lasso.Loop == len(lasso.Steps) {
 		return nil
 	}

@@ -9,10 +9,10 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/core"
-	"mc/internal/core/stepcheck"
-	"mc/internal/tla/tlatext"
+	"mc/internal/base/tlatext"
 	"mc/model"
+	"mc/model/transition"
+	"mc/model/transition/stepcheck"
 )
 
 // testOnOriginal sets f.OnOriginal if m is an edited copy of a built-in module.
@@ -23,7 +23,7 @@ func testOnOriginal(m *executor, f *File) {
 }
 
 func (f *File) forStepCheck() stepcheck.Trace {
-	t := stepcheck.Trace{States: f.Variables, Property: f.Property.Name, Loop: -1, OwnsStart: core.HasOwnStart(f.Source.Set)}
+	t := stepcheck.Trace{States: f.Variables, Property: f.Property.Name, Loop: -1, OwnsStart: transition.HasOwnStart(f.Source.Set)}
 	for _, e := range f.Steps {
 		t.Steps = append(t.Steps, stepcheck.Action{Rule: e.Rule, Args: e.Args, Text: e.Action})
 	}
@@ -72,7 +72,7 @@ func showsVariables(f *File, i int, values map[string]string) bool {
 // The search for a verdict prefers any outcome that enables later steps, and so may even change a fault.
 // ShowRecorded replaces Pairs by the run that stays nearest to the recorded states in each step, if that run has the same result.
 // If the modules differ, it also sets OnSecond. Then own is the specification of the trace, or nil if that is gone.
-func (c *Comparison) ShowRecorded(own *core.System, modulesDiffer bool) {
+func (c *Comparison) ShowRecorded(own *transition.System, modulesDiffer bool) {
 	second, f := c.runs[1], c.recorded
 	if second == nil || f == nil {
 		return

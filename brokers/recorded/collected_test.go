@@ -5,11 +5,11 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/kafka/dataloss"
+	"mc/internal/forensics/dataloss"
+	"mc/internal/forensics/recording"
+	"mc/internal/forensics/windows"
 	"mc/internal/test/testtier"
 	"mc/model/evidence"
-	"mc/model/kafka/recording"
-	"mc/model/kafka/windows"
 )
 
 // quickVariations are the variations of the default test tier.

@@ -10,9 +10,9 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 
+	"mc/internal/forensics/recording"
 	"mc/internal/test/testtier"
 	"mc/model/evidence"
-	"mc/model/kafka/recording"
 )
 
 // TestFormsOfARecording checks that archives and container prefixes change

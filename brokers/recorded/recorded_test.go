@@ -12,13 +12,13 @@ import (
 	"strings"
 	"testing"
 
-	"mc/explorer/retrace"
+	"mc/internal/forensics/recording"
+	"mc/internal/forensics/tracecheck"
 	"mc/internal/test/testtier"
 	invariants "mc/invariants/kafka"
 	"mc/model"
 	"mc/model/evidence"
 	"mc/model/kafka"
-	"mc/model/kafka/recording"
 )
 
 // folders unpacks the recordings; each is a folder of its own.
@@ -78,7 +78,7 @@ func unpack(file, dir string) error {
 }
 
 // validate holds a folder to the model, with some constants taken otherwise.
-func validate(t testing.TB, dir string, set map[string]string, nodes int) (*evidence.Recording[kafka.State], *model.Model[kafka.State], *retrace.Outcome[kafka.State], error) {
+func validate(t testing.TB, dir string, set map[string]string, nodes int) (*evidence.Recording[kafka.State], *model.Model[kafka.State], *tracecheck.Outcome[kafka.State], error) {
 	t.Helper()
 	r, err := recording.Open(dir, evidence.Options{Set: set})
 	if err != nil {
@@ -88,7 +88,7 @@ func validate(t testing.TB, dir string, set map[string]string, nodes int) (*evid
 	if err != nil {
 		return r, nil, nil, err
 	}
-	out, err := retrace.Find(t.Context(), m, r, retrace.Options{Nodes: nodes})
+	out, err := tracecheck.Find(t.Context(), m, r, tracecheck.Options{Nodes: nodes})
 	return r, m, out, err
 }
 
@@ -152,7 +152,7 @@ func TestAccepted(t *testing.T) {
 }
 
 // broken are the claims that the course breaks somewhere.
-func broken(m *model.Model[kafka.State], out *retrace.Outcome[kafka.State]) (names []string) {
+func broken(m *model.Model[kafka.State], out *tracecheck.Outcome[kafka.State]) (names []string) {
 	for _, name := range claims {
 		p, _ := m.Property(name)
 		for n := range out.Path.Steps {
@@ -222,7 +222,7 @@ func TestInfoOnly(t *testing.T) {
 	}
 }
 
-func told(r *evidence.Recording[kafka.State], out *retrace.Outcome[kafka.State]) string {
+func told(r *evidence.Recording[kafka.State], out *tracecheck.Outcome[kafka.State]) string {
 	if out == nil || out.Stuck < 0 {
 		return "nothing"
 	}

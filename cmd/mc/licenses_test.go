@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"mc/run/licenses"
+	"mc/internal/cli/licenses"
 )
 
 // The toolchain stamps the dependencies only into the test binary of the command's own package.

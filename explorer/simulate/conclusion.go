@@ -10,25 +10,25 @@ import (
 
 	"mc/internal/base/budget"
 	"mc/internal/base/english"
-	"mc/internal/core"
-	"mc/internal/core/conclude"
 	"mc/model"
+	"mc/model/transition"
+	"mc/model/transition/conclude"
 )
 
-func isViolation(p Property[core.State]) bool { return p.Found && !p.Kind.IsGoal() }
+func isViolation(p Property[transition.State]) bool { return p.Found && !p.Kind.IsGoal() }
 
 // addPostconditions appends a result for each postcondition. After a violation that ends
 // the simulation, they are evaluated only for their effects.
-func addPostconditions(ctx context.Context, m *core.System, o Options, r *Result[core.State]) error {
+func addPostconditions(ctx context.Context, m *transition.System, o Options, r *Result[transition.State]) error {
 	if m.Source == nil || m.Source.Conclude == nil || r.Interrupted {
 		return nil
 	}
-	summary := core.Summary{Status: core.Status{Generated: r.Walks + r.Steps, Traces: r.Walks}}
+	summary := transition.Summary{Status: transition.Status{Generated: r.Walks + r.Steps, Traces: r.Walks}}
 	if m.Effects != nil {
 		summary.Status, _ = m.Effects.Ended()
 	}
 	if i := slices.IndexFunc(r.Properties, isViolation); i >= 0 {
-		summary.Counterexample = &core.Lasso{Path: *r.Properties[i].Short}
+		summary.Counterexample = &transition.Lasso{Path: *r.Properties[i].Short}
 	}
 	results, _ := m.Conclude(ctx, budget.Limits{Time: o.Timeout, Spent: r.Elapsed, Memory: cmp.Or(o.Memory, budget.Memory(m.Budget.Context()))}, summary)
 	for _, result := range results {
@@ -39,7 +39,7 @@ func addPostconditions(ctx context.Context, m *core.System, o Options, r *Result
 		case result.Err != nil:
 			return result.Err
 		default:
-			r.Properties = append(r.Properties, Property[core.State]{Name: result.Name, Kind: model.Always, Postcondition: true,
+			r.Properties = append(r.Properties, Property[transition.State]{Name: result.Name, Kind: model.Always, Postcondition: true,
 				Found: result.Failure != "", Witness: result.Failure, Premise: true})
 		}
 	}
@@ -48,7 +48,7 @@ func addPostconditions(ctx context.Context, m *core.System, o Options, r *Result
 
 // resultAtLimit returns the result of the walks that ended before an overflow, and the overflow.
 // The result is nil if it would be empty.
-func (s *simulation) resultAtLimit(overflow error) (*Result[core.State], error) {
+func (s *simulation) resultAtLimit(overflow error) (*Result[transition.State], error) {
 	walks, _ := s.totals()
 	if walks == 0 && !slices.ContainsFunc(s.finds, func(f find) bool { return f.met }) {
 		return nil, overflow
@@ -58,7 +58,7 @@ func (s *simulation) resultAtLimit(overflow error) (*Result[core.State], error) 
 		return nil, err
 	}
 	reason := "the memory limit was reached"
-	if errors.As(overflow, new(*core.TableFull)) {
+	if errors.As(overflow, new(*transition.TableFull)) {
 		reason = "the table of values was full"
 	}
 	r.Inconclusive = reason + " after " + english.Count(walks, "complete walk")
@@ -66,8 +66,8 @@ func (s *simulation) resultAtLimit(overflow error) (*Result[core.State], error) 
 }
 
 // whyInconclusive says why the walks tested too little to count as a pass, or returns "".
-func whyInconclusive(r *Result[core.State]) string {
-	open := r.Properties == nil || slices.ContainsFunc(r.Properties, func(p Property[core.State]) bool { return !p.Found })
+func whyInconclusive(r *Result[transition.State]) string {
+	open := r.Properties == nil || slices.ContainsFunc(r.Properties, func(p Property[transition.State]) bool { return !p.Found })
 	record := conclude.Record{Sampled: true, Steps: r.Steps, Unchecked: r.Checked == 0, Restriction: r.Inconclusive}
 	verdict, why := record.Verdict(conclude.Property{Kind: model.Always})
 	if verdict != model.Inconclusive || !open || slices.ContainsFunc(r.Properties, isViolation) {

@@ -1,12 +1,12 @@
 package simulate
 
-// This file supports models with effects; see core.Effects. One walker takes all walks of
+// This file supports models with effects; see transition.Effects. One walker takes all walks of
 // such a model. It records each walk, because it cannot take one again.
 
 import (
 	"time"
 
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // As in TLC, System.Periodic is called once a minute.
@@ -21,7 +21,7 @@ func (s *simulation) begin() {
 }
 
 // exited reports whether the model has asked the simulation to end.
-func exited(status *core.Status) bool { return status != nil && status.Exit }
+func exited(status *transition.Status) bool { return status != nil && status.Exit }
 
 // callPeriodic calls System.Periodic if it is due.
 func (s *simulation) callPeriodic() error {
@@ -60,7 +60,7 @@ func (w *walker) nonce() uint64 {
 }
 
 // confirm lets later evaluations repeat a walk, which decided a property with the nonce last.
-func (s *simulation) confirm(path *core.Path, property string, walk, last uint64) {
+func (s *simulation) confirm(path *transition.Path, property string, walk, last uint64) {
 	effects := s.m.Effects
 	if effects.Confirm(path, property); s.m.Source == nil || !s.m.Source.Draws {
 		return
@@ -74,7 +74,7 @@ func (s *simulation) confirm(path *core.Path, property string, walk, last uint64
 }
 
 // recorded returns a state in the encoding of walker.behavior.
-func (w *walker) recorded(state core.Ptr) core.State {
+func (w *walker) recorded(state transition.Ptr) transition.State {
 	if w.decode == nil {
 		return w.m.State(state)
 	}
@@ -84,8 +84,8 @@ func (w *walker) recorded(state core.Ptr) core.State {
 }
 
 // predecessors returns the states before the one in focus.
-func (w *walker) predecessors() []core.State {
-	states := []core.State{w.behavior.Start}
+func (w *walker) predecessors() []transition.State {
+	states := []transition.State{w.behavior.Start}
 	for _, step := range w.behavior.Steps {
 		states = append(states, step.After)
 	}
@@ -93,7 +93,7 @@ func (w *walker) predecessors() []core.State {
 }
 
 // within reports whether the constraints allow a step from the current state of g.
-func (w *walker) within(g *core.Stepper, rule uint16, after core.Ptr) bool {
+func (w *walker) within(g *transition.Stepper, rule uint16, after transition.Ptr) bool {
 	if w.status == nil {
 		return g.Within(after) && g.Allows(after)
 	}

@@ -6,12 +6,12 @@ import (
 	"fmt"
 	"slices"
 
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // starts holds the initial states that satisfy the constraint.
 type starts struct {
-	states []core.State
+	states []transition.State
 
 	// For a TLA+ model, the first choice of a walk is among all initial states. The walks of
 	// a seed that start within the constraint therefore do not depend on the constraint.
@@ -20,10 +20,12 @@ type starts struct {
 }
 
 // with returns the same initial states in another encoding or table.
-func (s *starts) with(states []core.State) *starts { return &starts{states, s.positions, s.total} }
+func (s *starts) with(states []transition.State) *starts {
+	return &starts{states, s.positions, s.total}
+}
 
 // choose returns each state with the same probability.
-func (s *starts) choose(below func(uint64) uint64) core.State {
+func (s *starts) choose(below func(uint64) uint64) transition.State {
 	if i, within := slices.BinarySearch(s.positions, below(s.total)); within {
 		return s.states[i]
 	}
@@ -34,8 +36,8 @@ func (s *starts) choose(below func(uint64) uint64) core.State {
 // TLC does. It skips those of a Go model that the constraint excludes.
 func (s *simulation) checkInitialStates(memory uint64) error {
 	w, list := s.walkers[0], s.starts
-	initial := w.m.NewStepper(core.Exact)
-	err := initial.Initial(func(st *core.Step) {
+	initial := w.m.NewStepper(transition.Exact)
+	err := initial.Initial(func(st *transition.Step) {
 		if s.status != nil {
 			s.status.Generated++
 			s.status.Level = 1
@@ -56,7 +58,7 @@ func (s *simulation) checkInitialStates(memory uint64) error {
 		// The list and its garbage take about 100 bytes for each state.
 		if size := uint64(len(list.states)) * uint64(8*s.m.Words()+100); memory > 0 && size > 0 {
 			if size > memory {
-				core.Fail(fmt.Errorf("%s has too many initial states: %w", s.m.Name, core.ErrMemory))
+				transition.Fail(fmt.Errorf("%s has too many initial states: %w", s.m.Name, transition.ErrMemory))
 			}
 			s.memory = int64(max(1, memory-size))
 			s.m.LimitValues(s.memory)
@@ -69,7 +71,7 @@ func (s *simulation) checkInitialStates(memory uint64) error {
 		w.err = nil
 	case w.err != nil:
 		return s.explain(w)
-	case err == core.ErrAbandoned:
+	case err == transition.ErrAbandoned:
 	case err != nil:
 		return fmt.Errorf("simulate: %w", err)
 	case list.total == 0 && s.m.Source != nil:
@@ -82,7 +84,7 @@ func (s *simulation) checkInitialStates(memory uint64) error {
 
 // checkInitial checks an initial state as step 0 of the given walk. It reports false if a
 // violation or an error ends the simulation.
-func (w *walker) checkInitial(walk uint64, state core.State, within bool) bool {
-	w.walk, w.behavior = walk, core.Path{Start: state}
+func (w *walker) checkInitial(walk uint64, state transition.State, within bool) bool {
+	w.walk, w.behavior = walk, transition.Path{Start: state}
 	return w.guard(func() { w.checkState(state.Ptr(), within) })
 }

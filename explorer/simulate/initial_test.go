@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"mc/explorer/simulate"
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // manyStarts returns a model whose 200 initial places each have one step, to themselves.
@@ -44,8 +44,8 @@ func TestStartsWithinTheConstraint(t *testing.T) {
 			n = before.N
 			return nil
 		}
-		sys := core.Of(m)
-		sys.Source = new(core.Source)
+		sys := transition.Of(m)
+		sys.Source = new(transition.Source)
 		r, err := simulate.WalkSystem(t.Context(), sys, simulate.Options{Only: &walk, Depth: 1, Workers: 1, Check: []string{"forth"}})
 		if err != nil || r.Steps != 1 {
 			t.Fatalf("got %+v, %v; want one step", r, err)
@@ -67,12 +67,12 @@ func TestAnErrorInAnInitialStateHasATrace(t *testing.T) {
 	m := manyStarts(nil, nil)
 	m.Properties[0].State = func(s *place) error {
 		if s.N == 77 {
-			core.Fail(errors.New("no value"))
+			transition.Fail(errors.New("no value"))
 		}
 		return nil
 	}
 	_, err := simulate.Walk(t.Context(), m, simulate.Options{Walks: 1})
-	if f, ok := err.(*core.Failure); !ok || f.Property != "good" || !strings.Contains(core.Of(m).Format(f.Path.Last().Ptr()), "77") {
+	if f, ok := err.(*transition.Failure); !ok || f.Property != "good" || !strings.Contains(transition.Of(m).Format(f.Path.Last().Ptr()), "77") {
 		t.Errorf("got %#v, want a failure of good in place 77", err)
 	}
 }

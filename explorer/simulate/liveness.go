@@ -12,19 +12,19 @@ import (
 
 	"mc/explorer"
 	"mc/explorer/internal/expand"
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // beginBehavior starts to record a walk if a temporal formula is still to be checked.
-func (w *walker) beginBehavior(start core.State) {
+func (w *walker) beginBehavior(start transition.State) {
 	w.liveness = w.liveness[:0]
 	for i, d := range w.decisions {
 		if d.Property.Kind == model.TemporalFormula && w.open(i) {
 			w.liveness = append(w.liveness, d.Property.Name)
 		}
 	}
-	w.behavior = core.Path{Start: start, Steps: w.behavior.Steps[:0]}
+	w.behavior = transition.Path{Start: start, Steps: w.behavior.Steps[:0]}
 }
 
 // checkLiveness checks the walk that has just ended.
@@ -50,7 +50,7 @@ func (w *walker) checkLiveness() {
 }
 
 // addLasso adds the counterexample that a walk contains to p.
-func (s *simulation) addLasso(p *Property[core.State], walk *core.Path) error {
+func (s *simulation) addLasso(p *Property[transition.State], walk *transition.Path) error {
 	violated, _, err := counterexamples(s.m, walk, []string{p.Name})
 	if err != nil {
 		return err
@@ -66,8 +66,8 @@ func (s *simulation) addLasso(p *Property[core.State], walk *core.Path) error {
 // counterexamples returns those of the named properties that a cycle of the walk violates.
 // It also reports whether the check of every property finished. The caller must not
 // use the worker m concurrently.
-func counterexamples(m *core.System, walk *core.Path, names []string) (violated map[string]*explorer.PropertyResult[core.State], finished bool, err error) {
-	steps, before := map[core.State][]core.Transition{}, walk.Start
+func counterexamples(m *transition.System, walk *transition.Path, names []string) (violated map[string]*explorer.PropertyResult[transition.State], finished bool, err error) {
+	steps, before := map[transition.State][]transition.Transition{}, walk.Start
 	for _, step := range walk.Steps {
 		steps[before], before = append(steps[before], step), step.After
 	}
@@ -77,8 +77,8 @@ func counterexamples(m *core.System, walk *core.Path, names []string) (violated 
 	graph.NewWorker, graph.NewRecoder, graph.SideData = nil, nil, nil
 	graph.SetInterrupt, graph.LimitValues, graph.LimitCaches = nil, nil, nil
 	graph.Key, graph.KeyWords, graph.Within, graph.ActionConstraint = nil, 0, nil, nil
-	graph.Init = func(add func(core.Ptr)) { add(walk.Start.Ptr()) }
-	graph.SetNext(func(s core.Ptr, emit func(model.Action, core.Ptr)) error {
+	graph.Init = func(add func(transition.Ptr)) { add(walk.Start.Ptr()) }
+	graph.SetNext(func(s transition.Ptr, emit func(model.Action, transition.Ptr)) error {
 		for _, step := range steps[m.State(s)] {
 			emit(step.Action, step.After.Ptr())
 		}
@@ -90,7 +90,7 @@ func counterexamples(m *core.System, walk *core.Path, names []string) (violated 
 	if err = cmp.Or(overflow, err); err != nil {
 		return nil, false, err
 	}
-	violated, finished = map[string]*explorer.PropertyResult[core.State]{}, true
+	violated, finished = map[string]*explorer.PropertyResult[transition.State]{}, true
 	for i, p := range r.Properties {
 		finished = finished && p.Verdict != model.Inconclusive
 		if p.Verdict == model.Violated && p.Run != nil {
@@ -102,10 +102,10 @@ func counterexamples(m *core.System, walk *core.Path, names []string) (violated 
 
 // notingOverflow returns formulas that record an evaluation that exceeds the memory limit.
 // A search only calls such a property inconclusive, but a walk must not pass unchecked.
-func notingOverflow(t *core.Temporal, overflow *error) *core.Temporal {
+func notingOverflow(t *transition.Temporal, overflow *error) *transition.Temporal {
 	note := func() {
 		cause := recover()
-		if failure, ok := cause.(*core.Failure); ok && isOverflow(failure) {
+		if failure, ok := cause.(*transition.Failure); ok && isOverflow(failure) {
 			*overflow = failure
 		}
 		if cause != nil {
@@ -113,11 +113,11 @@ func notingOverflow(t *core.Temporal, overflow *error) *core.Temporal {
 		}
 	}
 	noting := *t
-	noting.State = func(atom int, s core.Ptr) bool {
+	noting.State = func(atom int, s transition.Ptr) bool {
 		defer note()
 		return t.State(atom, s)
 	}
-	noting.Step = func(atom int, before, after core.Ptr) bool {
+	noting.Step = func(atom int, before, after transition.Ptr) bool {
 		defer note()
 		return t.Step(atom, before, after)
 	}

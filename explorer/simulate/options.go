@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // Options say how to walk. The zero value takes one round of walks of
@@ -48,7 +48,7 @@ type Options struct {
 	Progress func(walks, steps uint64)
 
 	// Visit, if set, receives the walks. It is for mc's own packages.
-	Visit core.WalkVisitor
+	Visit transition.WalkVisitor
 
 	_ struct{}
 }
@@ -66,7 +66,7 @@ const LastWalk = math.MaxInt64
 const Round = 64
 
 // refused says what of the options cannot be meant.
-func refused(m *core.System, o *Options) error {
+func refused(m *transition.System, o *Options) error {
 	if o.Depth < 0 || o.Workers < 0 || o.Timeout < 0 {
 		return fmt.Errorf("simulate: depth, workers and timeout cannot be negative")
 	}
@@ -87,7 +87,7 @@ func refused(m *core.System, o *Options) error {
 	return nil
 }
 
-func ruleNames(m *core.System) []string {
+func ruleNames(m *transition.System) []string {
 	names := make([]string, len(m.Rules))
 	for i := range m.Rules {
 		names[i] = m.Rules[i].Name

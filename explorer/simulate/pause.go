@@ -10,10 +10,10 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
-func isOverflow(err error) bool { return errors.Is(err, core.ErrMemory) }
+func isOverflow(err error) bool { return errors.Is(err, transition.ErrMemory) }
 
 // walkUntil takes the walks before the given one. It returns early if a walk fails or the simulation ends.
 func (s *simulation) walkUntil(end uint64) error {

@@ -5,8 +5,8 @@ import (
 	"runtime"
 	"testing"
 
-	"mc/explorer/region"
 	"mc/explorer/simulate"
+	"mc/explorer/subgraph"
 	"mc/model"
 )
 
@@ -35,7 +35,7 @@ func TestStatesWithStrings(t *testing.T) {
 		t.Errorf("got %+v, %v; want a counterexample that ends in bba", r, err)
 	}
 	// The words are b...ba...a with up to 3 letters. Several paths lead to most of them.
-	if graph, err := region.Explore(t.Context(), m, region.Options[word]{MaxStates: 100}); err != nil || len(graph.States) != 10 {
+	if graph, err := subgraph.Explore(t.Context(), m, subgraph.Options[word]{MaxStates: 100}); err != nil || len(graph.States) != 10 {
 		t.Errorf("got %+v, %v; want 10 states", graph, err)
 	}
 }

@@ -6,7 +6,7 @@ package simulate
 import (
 	"slices"
 
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // A walker keeps one in sampleInterval of the states between two calls of the recoder, up to maxSamples.
@@ -29,7 +29,7 @@ func (s *simulation) recode() error {
 		return nil
 	}
 	s.sampledWalks = s.next
-	var samples []core.State
+	var samples []transition.State
 	for _, w := range s.walkers {
 		samples, w.samples = append(samples, w.samples...), w.samples[:0]
 		w.tally.sampled = w.tally.steps
@@ -44,13 +44,13 @@ func (s *simulation) recode() error {
 	}
 	current, recent := s.walkers[0], steps-s.sampled
 	s.sampled = steps
-	next := s.recoder.Recode(core.Progress{States: steps, Frontier: recent, Workers: s.o.Workers, Planned: 1 + uint64(planned),
-		State: func(rank uint64, to core.Ptr) { current.m.Copy(to, samples[rank%uint64(len(samples))].Ptr()) }})
+	next := s.recoder.Recode(transition.Progress{States: steps, Frontier: recent, Workers: s.o.Workers, Planned: 1 + uint64(planned),
+		State: func(rank uint64, to transition.Ptr) { current.m.Copy(to, samples[rank%uint64(len(samples))].Ptr()) }})
 	return s.changeEncoding(next)
 }
 
 // changeEncoding starts walkers in the encoding that the recoder has chosen, unless that is nil.
-func (s *simulation) changeEncoding(next *core.Recoding) error {
+func (s *simulation) changeEncoding(next *transition.Recoding) error {
 	if next == nil {
 		return nil
 	} else if next.Err != nil {
@@ -68,9 +68,9 @@ func (s *simulation) changeEncoding(next *core.Recoding) error {
 	return nil
 }
 
-func convert(r *core.Recoding, states ...core.State) (converted []core.State, err error) {
+func convert(r *transition.Recoding, states ...transition.State) (converted []transition.State, err error) {
 	converter := r.NewConverter()
-	err = r.System.ForWorker().NewStepper(core.Exact).Guard(func() {
+	err = r.System.ForWorker().NewStepper(transition.Exact).Guard(func() {
 		for _, state := range states {
 			to := r.System.New()
 			converter(state.Ptr(), to)
@@ -81,7 +81,7 @@ func convert(r *core.Recoding, states ...core.State) (converted []core.State, er
 }
 
 // newDecoder returns the conversion from the encoding of the walkers to that of the model, or nil.
-func (s *simulation) newDecoder() func(from, to core.Ptr) {
+func (s *simulation) newDecoder() func(from, to transition.Ptr) {
 	if s.restore == nil {
 		return nil
 	}
@@ -90,9 +90,9 @@ func (s *simulation) newDecoder() func(from, to core.Ptr) {
 
 // original returns a state of the walkers in the encoding and the table of the model.
 // If a table has no room for the values of the state, it sets s.failure.
-func (s *simulation) original(state core.State) core.State {
+func (s *simulation) original(state transition.State) transition.State {
 	var err error
-	converted := []core.State{state}
+	converted := []transition.State{state}
 	if s.restore != nil {
 		converted, err = convert(s.restore, state)
 	}
@@ -107,9 +107,9 @@ func (s *simulation) original(state core.State) core.State {
 }
 
 // originalStep is original for a step, which may be nil.
-func (s *simulation) originalStep(step *core.Transition) *core.Transition {
+func (s *simulation) originalStep(step *transition.Transition) *transition.Transition {
 	if step == nil {
 		return nil
 	}
-	return &core.Transition{Action: step.Action, After: s.original(step.After)}
+	return &transition.Transition{Action: step.Action, After: s.original(step.After)}
 }

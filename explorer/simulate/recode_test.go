@@ -4,32 +4,32 @@ import (
 	"testing"
 
 	"mc/explorer/simulate"
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // roundTrip changes to another System after the first round, and back after the second.
 type roundTrip struct {
 	t        *testing.T
-	original *core.System
+	original *transition.System
 	rounds   int
 }
 
-func (r *roundTrip) recoding(to *core.System) *core.Recoding {
-	return &core.Recoding{System: to, NewConverter: func() func(from, to core.Ptr) {
-		return func(from, to core.Ptr) { r.original.Copy(to, from) }
+func (r *roundTrip) recoding(to *transition.System) *transition.Recoding {
+	return &transition.Recoding{System: to, NewConverter: func() func(from, to transition.Ptr) {
+		return func(from, to transition.Ptr) { r.original.Copy(to, from) }
 	}}
 }
 
-func (r *roundTrip) Recode(core.Progress) *core.Recoding {
+func (r *roundTrip) Recode(transition.Progress) *transition.Recoding {
 	if r.rounds++; r.rounds == 1 {
-		return r.recoding(r.original.Edit(func(*core.System) {}))
+		return r.recoding(r.original.Edit(func(*transition.System) {}))
 	} else if r.rounds == 2 {
 		return r.recoding(r.original)
 	}
 	return nil
 }
 
-func (r *roundTrip) Restore() *core.Recoding {
+func (r *roundTrip) Restore() *transition.Recoding {
 	if r.rounds != 1 {
 		r.t.Error("the simulation asked for a conversion from the original encoding to itself")
 	}
@@ -39,8 +39,8 @@ func (r *roundTrip) Restore() *core.Recoding {
 func (r *roundTrip) Notes() []string { return nil }
 
 func TestReturnToTheOriginalEncoding(t *testing.T) {
-	sys, recoder := core.Of(manyStarts(nil, nil)), &roundTrip{t: t}
-	sys.NewRecoder = func(original *core.System, _ core.Reduction) core.Recoder {
+	sys, recoder := transition.Of(manyStarts(nil, nil)), &roundTrip{t: t}
+	sys.NewRecoder = func(original *transition.System, _ transition.Reduction) transition.Recoder {
 		recoder.original = original
 		return recoder
 	}

@@ -4,34 +4,34 @@ import (
 	"errors"
 	"slices"
 
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // shortener removes steps from a walk. Every path that it returns is a run of the
 // model that satisfies the state constraint and decides the property.
 type shortener struct {
-	sys      *core.System
-	stepper  *core.Stepper
-	property *core.Property
+	sys      *transition.System
+	stepper  *transition.Stepper
+	property *transition.Property
 	over     func() bool // reports that no time is left for shortening
 	err      error       // the first panic of the model
 }
 
 // newShortener returns a shortener for a property of any worker of sys.
-func newShortener(sys *core.System, p *core.Property, over func() bool) *shortener {
+func newShortener(sys *transition.System, p *transition.Property, over func() bool) *shortener {
 	if sys = sys.Labelled(); sys.NewWorker != nil {
 		p, _ = sys.Property(p.Name)
 	}
-	return &shortener{sys: sys, stepper: sys.NewStepper(core.Exact), property: p, over: over}
+	return &shortener{sys: sys, stepper: sys.NewStepper(transition.Exact), property: p, over: over}
 }
 
 // labelled returns path with actions that identify their arguments, so that follow
 // can take the same actions in other states.
-func (s *shortener) labelled(path *core.Path) *core.Path {
+func (s *shortener) labelled(path *transition.Path) *transition.Path {
 	if s.sys.Source == nil {
 		return path
 	}
-	out := &core.Path{Start: path.Start}
+	out := &transition.Path{Start: path.Start}
 	for _, step := range path.Steps {
 		labelled, found, err := s.stepper.FindStep(out.Last().Ptr(), step)
 		if s.note(err); found {
@@ -44,7 +44,7 @@ func (s *shortener) labelled(path *core.Path) *core.Path {
 
 // shorten removes ever shorter ranges of steps, starting with halves and from the
 // end, until every step is needed. It also removes steps that become disabled.
-func (s *shortener) shorten(path *core.Path) *core.Path {
+func (s *shortener) shorten(path *transition.Path) *transition.Path {
 	if s.sys.SetInterrupt != nil {
 		s.sys.SetInterrupt(s.over)
 		defer s.sys.SetInterrupt(nil)
@@ -67,7 +67,7 @@ func (s *shortener) shorten(path *core.Path) *core.Path {
 
 // removeRange returns path without one range of size steps, or nil if every such
 // range is needed.
-func (s *shortener) removeRange(path *core.Path, size int) *core.Path {
+func (s *shortener) removeRange(path *transition.Path, size int) *transition.Path {
 	for to := len(path.Steps); to > 0 && s.err == nil && !s.over(); to -= size {
 		from := max(0, to-size)
 		rest := slices.Concat(path.Steps[:from], path.Steps[to:])
@@ -80,8 +80,8 @@ func (s *shortener) removeRange(path *core.Path, size int) *core.Path {
 
 // follow takes the steps that are enabled until the property is decided. It
 // returns nil if the property remains undecided.
-func (s *shortener) follow(start core.State, steps []core.Transition) *core.Path {
-	path := &core.Path{Start: start}
+func (s *shortener) follow(start transition.State, steps []transition.Transition) *transition.Path {
+	path := &transition.Path{Start: start}
 	for i := 0; ; i++ {
 		if decided, _ := s.decidedAt(path); decided {
 			return path
@@ -90,13 +90,13 @@ func (s *shortener) follow(start core.State, steps []core.Transition) *core.Path
 			return nil
 		}
 		a, found, excluded := steps[i].Action, false, false
-		s.note(s.stepper.RuleSuccessors(int(a.Rule), path.Last().Ptr(), func(st *core.Step) {
+		s.note(s.stepper.RuleSuccessors(int(a.Rule), path.Last().Ptr(), func(st *transition.Step) {
 			if found || st.Action != a {
 				return
 			}
 			found, excluded = true, !st.Within()
 			if !excluded || s.sys.Source != nil {
-				path.Steps = append(path.Steps, core.Transition{Action: a, After: s.sys.State(st.State)})
+				path.Steps = append(path.Steps, transition.Transition{Action: a, After: s.sys.State(st.State)})
 			}
 		}))
 		if excluded && s.sys.Source != nil { // Such a step can only be the last one.
@@ -109,7 +109,7 @@ func (s *shortener) follow(start core.State, steps []core.Transition) *core.Path
 }
 
 // decidedAt reports whether the end of path decides the property, and why.
-func (s *shortener) decidedAt(path *core.Path) (decided bool, why error) {
+func (s *shortener) decidedAt(path *transition.Path) (decided bool, why error) {
 	last := path.Last().Ptr()
 	if isDeadlock(s.property) {
 		n, err := countSuccessors(s.stepper, last)
@@ -125,9 +125,9 @@ func (s *shortener) decidedAt(path *core.Path) (decided bool, why error) {
 	return decided, why
 }
 
-// note records a panic. An overflow or a core.Failure only rules out one candidate path.
+// note records a panic. An overflow or a transition.Failure only rules out one candidate path.
 func (s *shortener) note(err error) {
-	if fault, ok := errors.AsType[*core.Error](err); ok && !fault.Overflow && s.err == nil {
+	if fault, ok := errors.AsType[*transition.Error](err); ok && !fault.Overflow && s.err == nil {
 		s.err = err
 	}
 }

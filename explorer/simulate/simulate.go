@@ -12,8 +12,8 @@ import (
 	"mc/explorer/internal/expand"
 	"mc/explorer/internal/limit"
 	"mc/explorer/internal/machine"
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // Result says what was walked and found.
@@ -68,15 +68,15 @@ type Rule struct {
 
 // simulation is the state of a run.
 type simulation struct {
-	m         *core.System
+	m         *transition.System
 	o         Options
 	decisions []*expand.Decision
 	finds     []find  // by decision
 	starts    *starts // in the encoding of m
 	walkers   []*walker
-	recoder   core.Recoder   // nil if the model has only one encoding
-	restore   *core.Recoding // nil while the walkers use the encoding of table.owner
-	failure   error          // of a conversion to the encoding of m
+	recoder   transition.Recoder   // nil if the model has only one encoding
+	restore   *transition.Recoding // nil while the walkers use the encoding of table.owner
+	failure   error                // of a conversion to the encoding of m
 	began     time.Time
 	sampled   uint64 // the number of steps at the last call of the recoder
 	next      uint64 // the first walk that is not taken yet
@@ -90,21 +90,21 @@ type simulation struct {
 	copyFailure  error // why m could not be copied
 
 	// These fields are set only for a model with effects.
-	live   *core.System
-	status *core.Status
+	live   *transition.System
+	status *transition.Status
 	due    time.Time
 }
 
 // Walk takes random walks of m. An error is the model's or the options' fault.
 func Walk[S comparable](ctx context.Context, m *model.Model[S], o Options) (*Result[S], error) {
-	r, err := WalkSystem(ctx, core.Of(m), o)
+	r, err := WalkSystem(ctx, transition.Of(m), o)
 	if err != nil {
 		return nil, err
 	}
 	var properties []Property[S]
 	for _, p := range r.Properties {
 		properties = append(properties, Property[S]{p.Name, p.Kind, p.Found, p.Walk, p.Step, p.Witness,
-			core.TypedPath[S](p.Path), core.TypedPath[S](p.Short), p.Premise, p.Loop, p.Postcondition, p.Waived})
+			transition.TypedPath[S](p.Path), transition.TypedPath[S](p.Short), p.Premise, p.Loop, p.Postcondition, p.Waived})
 	}
 	return &Result[S]{properties, r.Rules, r.Walks, r.Steps, r.Ended, r.Elapsed, r.Workers, r.Cut, r.Interrupted, r.Checked, r.Encoding, r.Inconclusive, r.Unfinished}, nil
 }
@@ -114,7 +114,7 @@ func Walk[S comparable](ctx context.Context, m *model.Model[S], o Options) (*Res
 //
 // If the values of a specification exceed the memory limit after a walk has ended or has decided a
 // property, WalkSystem returns an inconclusive result for the completed walks together with the error.
-func WalkSystem(ctx context.Context, m *core.System, o Options) (*Result[core.State], error) {
+func WalkSystem(ctx context.Context, m *transition.System, o Options) (*Result[transition.State], error) {
 	r, err := runWalks(ctx, m, o)
 	if err != nil {
 		return r, err
@@ -126,7 +126,7 @@ func WalkSystem(ctx context.Context, m *core.System, o Options) (*Result[core.St
 	return r, nil
 }
 
-func runWalks(ctx context.Context, m *core.System, o Options) (*Result[core.State], error) {
+func runWalks(ctx context.Context, m *transition.System, o Options) (*Result[transition.State], error) {
 	s := &simulation{m: m.ForWorker(), o: o, starts: new(starts), began: time.Now()}
 	s.table.owner = s.m
 	s.control.Timeout = o.Timeout
@@ -202,7 +202,7 @@ func (s *simulation) prepare() error {
 	s.table = newTable(s.m, s.memory, s.m.LoadTime)
 	s.table.setThresholds(originalShare, s.o.Workers)
 	if s.canRecode() {
-		s.recoder = s.m.NewRecoder(cmp.Or(s.live, s.m), core.Exact)
+		s.recoder = s.m.NewRecoder(cmp.Or(s.live, s.m), transition.Exact)
 	}
 	return nil
 }
@@ -211,7 +211,7 @@ func (s *simulation) likeTLC() bool { return s.m.Source != nil && s.m.Source.Lik
 
 // startWalkers replaces the walkers by walkers of m, which keep their counts and finds.
 // Their evaluations end when the simulation does.
-func (s *simulation) startWalkers(m *core.System, starts *starts) {
+func (s *simulation) startWalkers(m *transition.System, starts *starts) {
 	previous := s.walkers
 	s.walkers = nil
 	for i := range s.o.Workers {
@@ -239,7 +239,7 @@ func (s *simulation) over() bool { return s.control.Aborted.Load() }
 
 // interrupted reports whether the end of the simulation may have caused err.
 func (s *simulation) interrupted(err error) bool {
-	_, failed := err.(*core.Failure)
+	_, failed := err.(*transition.Failure)
 	return failed && s.over()
 }
 
@@ -314,12 +314,12 @@ func (s *simulation) round() error {
 
 // explain returns the error that ended a walk. To a failed evaluation, it adds the path.
 func (s *simulation) explain(w *walker) error {
-	failure, ok := w.err.(*core.Failure)
+	failure, ok := w.err.(*transition.Failure)
 	if !ok || isOverflow(failure) {
 		return w.err
 	}
 	defer s.liftLimits()()
-	if failure.Successor != (core.State{}) {
+	if failure.Successor != (transition.State{}) {
 		failure.Successor = s.original(failure.Successor)
 	}
 	for i, f := range s.finds { // Whether later walks were taken depends on the workers.
@@ -343,7 +343,7 @@ func (s *simulation) explain(w *walker) error {
 // repeat takes the first steps of a walk again and records them.
 func (s *simulation) repeat(walk uint64, steps int) *walker {
 	again := newWalker(s.m, &s.o, s.starts, nil)
-	again.record, again.until = &core.Path{}, steps
+	again.record, again.until = &transition.Path{}, steps
 	again.run(walk)
 	return again
 }
@@ -386,9 +386,9 @@ func (s *simulation) totals() (walks, steps uint64) {
 const shorteningTime = time.Second
 
 // result sums up, and takes the walks again that decide a property.
-func (s *simulation) result() (*Result[core.State], error) {
+func (s *simulation) result() (*Result[transition.State], error) {
 	defer s.liftLimits()()
-	r := &Result[core.State]{Workers: s.o.Workers, Encoding: s.m.EncodingNotes(s.recoder, "the walks are saved")}
+	r := &Result[transition.State]{Workers: s.o.Workers, Encoding: s.m.EncodingNotes(s.recoder, "the walks are saved")}
 	r.Encoding = append(r.Encoding, s.tableNotes()...)
 	if why, _ := s.control.Reason(); s.over() {
 		r.Cut, r.Interrupted = why.Kind == limit.Time, why.Kind == limit.Interrupt
@@ -418,9 +418,9 @@ func (s *simulation) result() (*Result[core.State], error) {
 	return r, nil
 }
 
-func (s *simulation) property(i int, f find, isLate func() bool) (Property[core.State], error) {
+func (s *simulation) property(i int, f find, isLate func() bool) (Property[transition.State], error) {
 	c := s.decisions[i].Property
-	p := Property[core.State]{Name: c.Name, Kind: c.Kind, Found: f.met, Walk: f.walk, Step: f.step, Path: f.path,
+	p := Property[transition.State]{Name: c.Name, Kind: c.Kind, Found: f.met, Walk: f.walk, Step: f.step, Path: f.path,
 		Premise: c.Premise == nil || s.decisions[i].Premise.Load()}
 	if !f.met {
 		p.Waived = s.decisions[i].Waiver()

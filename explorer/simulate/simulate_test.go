@@ -19,10 +19,10 @@ import (
 	"pgregory.net/rapid"
 
 	"mc/explorer/simulate"
-	"mc/internal/core"
 	"mc/internal/test/proptest"
 	"mc/internal/test/testtier"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // place is a state of a random graph, whose edges have a rule each.
@@ -321,7 +321,7 @@ func TestCheckedSteps(t *testing.T) {
 			m.Properties[0].State = func(s *place) error {
 				if s.N > finished {
 					time.Sleep(time.Hour)
-					core.Fail(errors.New("aborted"))
+					transition.Fail(errors.New("aborted"))
 				}
 				return nil
 			}
@@ -416,8 +416,10 @@ func TestOverflow(t *testing.T) {
 func TestWorkerContext(t *testing.T) {
 	shared := graph(nil, 1, nil, nil)
 	shared.Properties[0].State = func(*place) error { panic("a worker used the shared property") }
-	sys := core.Of(shared)
-	sys.NewWorker = func() *core.System { return core.Of(graph([]edge{{0, 0, 2}, {1, 0, 2}}, 1, []uint8{2}, nil)) }
+	sys := transition.Of(shared)
+	sys.NewWorker = func() *transition.System {
+		return transition.Of(graph([]edge{{0, 0, 2}, {1, 0, 2}}, 1, []uint8{2}, nil))
+	}
 	r, err := simulate.WalkSystem(t.Context(), sys, simulate.Options{Workers: 3})
 	if err != nil || r.Properties[0].Witness != "place 2 is bad" {
 		t.Errorf("%+v, %v", r, err)

@@ -7,8 +7,8 @@ package simulate
 import (
 	"slices"
 
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // maxPending limits the memory for the successors that wait for the choice of a rule.
@@ -39,7 +39,7 @@ type choice struct {
 	generated uint64 // also counts the steps that a constraint excludes
 	seen      uint64
 	action    model.Action
-	state     core.Ptr
+	state     transition.Ptr
 	pending   int // its index among the pending successors, or -1
 
 	kept   successors // all those of the rule, if it has stuttered in the stay with the number keptIn
@@ -53,7 +53,7 @@ func (w *walker) drawForAllRules() {
 	}
 	w.generated = 0
 	w.dropPending()
-	w.stopOn(w.single.Successors(w.state, func(st *core.Step) {
+	w.stopOn(w.single.Successors(w.state, func(st *transition.Step) {
 		if w.offer(st.Action, st.State); len(w.pending.steps) == maxPending {
 			w.stopOn(w.steps.Guard(w.checkAllPending))
 		}
@@ -61,7 +61,7 @@ func (w *walker) drawForAllRules() {
 }
 
 // offer adds a successor from drawForAllRules to the choice for its rule, and to the pending ones.
-func (w *walker) offer(a model.Action, after core.Ptr) {
+func (w *walker) offer(a model.Action, after transition.Ptr) {
 	w.generated++
 	c, within := &w.byRule[a.Rule], w.within(w.single, a.Rule, after)
 	if c.generated++; within {
@@ -90,7 +90,7 @@ func (w *walker) drawForRule(rule int) bool {
 }
 
 // receive takes a successor from drawForRule.
-func (w *walker) receive(a model.Action, s core.Ptr) {
+func (w *walker) receive(a model.Action, s transition.Ptr) {
 	w.generated++
 	w.m.Copy(w.arrived, s)
 	w.steps.Select(w.arrived)
@@ -118,7 +118,7 @@ func (w *walker) drawFrom(list *successors) int {
 		}
 	}
 	w.action = list.steps[i].action
-	w.m.Copy(w.chosen, core.PtrOf(&list.words[i*w.m.Words()]))
+	w.m.Copy(w.chosen, transition.PtrOf(&list.words[i*w.m.Words()]))
 	return i
 }
 
@@ -127,7 +127,7 @@ func (w *walker) countUndrawn() {
 	defer w.steps.Receive(w.receive)
 	for rule := 0; rule < len(w.m.Rules) && w.generated == 0; rule++ {
 		if !w.m.Rules[rule].Absent && !slices.ContainsFunc(w.own, func(d draw) bool { return d.rule == rule }) {
-			w.steps.Receive(func(model.Action, core.Ptr) { w.generated++ })
+			w.steps.Receive(func(model.Action, transition.Ptr) { w.generated++ })
 			w.steps.NextOf(rule)
 		}
 	}
@@ -158,7 +158,7 @@ func (w *walker) checkPending(wanted func(int, successor) bool) {
 		if !wanted(i, s) {
 			continue
 		}
-		w.alternative, w.other = &w.pending.steps[i], core.PtrOf(&w.pending.words[i*w.m.Words()])
+		w.alternative, w.other = &w.pending.steps[i], transition.PtrOf(&w.pending.words[i*w.m.Words()])
 		w.checker.CheckStep(w.state, s.action, w.other)
 		if w.focus(w.at, s.action.Rule); !w.m.Pure || !w.m.Equal(w.other, w.state) && !w.m.Equal(w.other, checked) {
 			checked = w.other
@@ -170,22 +170,22 @@ func (w *walker) checkPending(wanted func(int, successor) bool) {
 }
 
 // untaken returns the step that is being checked if the walk does not take it, and otherwise nil.
-func (w *walker) untaken() *core.Transition {
+func (w *walker) untaken() *transition.Transition {
 	if w.alternative == nil {
 		return nil
 	}
-	return &core.Transition{Action: w.alternative.action, After: w.m.State(w.other)}
+	return &transition.Transition{Action: w.alternative.action, After: w.m.State(w.other)}
 }
 
 // taken returns the walk so far with any untaken step. It returns nil if the walk can be
 // repeated, which is impossible before the first walk and for a model with effects.
-func (w *walker) taken() *core.Path {
+func (w *walker) taken() *transition.Path {
 	if w.status == nil && w.tally.walks > 0 {
 		return nil
 	}
-	path := &core.Path{Start: w.behavior.Start, Steps: slices.Clone(w.behavior.Steps)}
+	path := &transition.Path{Start: w.behavior.Start, Steps: slices.Clone(w.behavior.Steps)}
 	if step := w.untaken(); step != nil {
-		path.Steps = append(path.Steps, core.Transition{Action: step.Action, After: w.recorded(step.After.Ptr())})
+		path.Steps = append(path.Steps, transition.Transition{Action: step.Action, After: w.recorded(step.After.Ptr())})
 	}
 	return path
 }

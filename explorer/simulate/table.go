@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"mc/internal/base/english"
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 const (
@@ -28,9 +28,9 @@ const (
 
 // table describes the table of values that the walkers use.
 type table struct {
-	owner *core.System // the model or a copy
-	limit int64        // in bytes; 0 if there is none
-	final bool         // it will not be replaced
+	owner *transition.System // the model or a copy
+	limit int64              // in bytes; 0 if there is none
+	final bool               // it will not be replaced
 
 	// The sizes at which it may and must be replaced. In a copy, they are 0 until the first
 	// walks have ended, because those also add the values that every walk needs.
@@ -38,7 +38,7 @@ type table struct {
 	repaid      time.Time // see usePerSetup
 }
 
-func newTable(owner *core.System, limit int64, setup time.Duration) table {
+func newTable(owner *transition.System, limit int64, setup time.Duration) table {
 	return table{owner: owner, limit: limit, final: !owner.Portable(), repaid: time.Now().Add(usePerSetup * setup)}
 }
 
@@ -47,7 +47,7 @@ func (t *table) setThresholds(share int64, workers int) {
 	if t.final {
 		return
 	}
-	size, capacity := t.owner.SideData.Bytes(), int64(core.ValueTableBytes)
+	size, capacity := t.owner.SideData.Bytes(), int64(transition.ValueTableBytes)
 	if t.limit > 0 {
 		capacity = min(capacity, t.limit)
 	}
@@ -120,17 +120,17 @@ func (s *simulation) keepOriginal() error {
 // An heir is a Recoder that can take over the decisions of one for another copy of the model, after
 // a number of steps. The function compile returns the conversion to the encoding that was in use, or nil.
 type heir interface {
-	Inherit(previous core.Recoder, steps uint64) (compile func() *core.Recoding)
+	Inherit(previous transition.Recoder, steps uint64) (compile func() *transition.Recoding)
 }
 
 // enterTable starts walkers in s.table, which holds the given initial states.
-func (s *simulation) enterTable(states []core.State) error {
+func (s *simulation) enterTable(states []transition.State) error {
 	m := s.table.owner
 	s.restore = nil
 	s.startWalkers(m, s.starts.with(states))
-	compile := func() *core.Recoding { return nil }
+	compile := func() *transition.Recoding { return nil }
 	if previous := s.recoder; previous != nil {
-		s.recoder = m.NewRecoder(m, core.Exact)
+		s.recoder = m.NewRecoder(m, transition.Exact)
 		if recoder, ok := s.recoder.(heir); ok {
 			_, steps := s.totals()
 			compile = recoder.Inherit(previous, steps)
@@ -141,7 +141,7 @@ func (s *simulation) enterTable(states []core.State) error {
 }
 
 // move returns states of one copy of a model as states of another.
-func move(from, to *core.System, states ...core.State) (moved []core.State, err error) {
+func move(from, to *transition.System, states ...transition.State) (moved []transition.State, err error) {
 	const blockStates = 1024
 	encoder, decoder := from.NewCodec(), to.NewCodec()
 	for batch := range slices.Chunk(states, blockStates) {
@@ -154,13 +154,13 @@ func move(from, to *core.System, states ...core.State) (moved []core.State, err 
 			return nil, err
 		}
 		for i := range batch {
-			moved = append(moved, to.State(core.PtrOf(&words[i*to.Words()])))
+			moved = append(moved, to.State(transition.PtrOf(&words[i*to.Words()])))
 		}
 	}
 	return moved, nil
 }
 
-func limitValues(m *core.System, bytes int64) {
+func limitValues(m *transition.System, bytes int64) {
 	if m.LimitValues != nil {
 		m.LimitValues(bytes)
 	}
@@ -177,7 +177,7 @@ func (s *simulation) liftLimits() (restore func()) {
 }
 
 // shorten shortens a path within the memory that the walks have left. The limits must have been lifted.
-func (s *simulation) shorten(trim *shortener, path *core.Path) *core.Path {
+func (s *simulation) shorten(trim *shortener, path *transition.Path) *transition.Path {
 	if limit := s.memory; limit > 0 {
 		if s.usesCopy() {
 			limit -= s.table.owner.SideData.Bytes()

@@ -9,7 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // coarseClock counts ticks. Reading it costs much less than reading the system's clock.
@@ -50,12 +50,12 @@ func (s *simulation) noteUnfinished(w *walker) {
 	if w.inLiveness {
 		formula = "a temporal formula"
 	}
-	w.tally.unfinished, w.tally.stuck = cmp.Or(w.err.(*core.Failure).Property, formula), took >= now/2
+	w.tally.unfinished, w.tally.stuck = cmp.Or(w.err.(*transition.Failure).Property, formula), took >= now/2
 }
 
 // addUnfinished adds the long evaluations to r. It makes r inconclusive if one of them took
 // most of the time, or if none of a requested number of walks finished.
-func (s *simulation) addUnfinished(r *Result[core.State]) {
+func (s *simulation) addUnfinished(r *Result[transition.State]) {
 	finished, stuck := uint64(0), false
 	for _, w := range s.walkers {
 		finished, stuck = finished+w.tally.finished, stuck || w.tally.stuck

@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"mc/explorer/internal/expand"
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // find is the place at which a walk decides a property.
@@ -21,10 +21,10 @@ type find struct {
 	step int
 	met  bool
 	// untaken is the last step if the walk only checked it.
-	untaken *core.Transition
+	untaken *transition.Transition
 
-	path  *core.Path // see walker.taken
-	nonce uint64     // of the evaluation that decided the property
+	path  *transition.Path // see walker.taken
+	nonce uint64           // of the evaluation that decided the property
 }
 
 // before tells whether a find is to be preferred to another.
@@ -34,7 +34,7 @@ func (f find) before(o find) bool {
 
 // walker takes walks on behalf of one goroutine.
 type walker struct {
-	m       *core.System
+	m       *transition.System
 	o       *Options
 	starts  *starts
 	weights []uint64 // by rule
@@ -43,38 +43,38 @@ type walker struct {
 	checker   *expand.Checker
 
 	source *rand.PCG
-	steps  *core.BatchStepper
-	single *core.Stepper // for expanding all rules
-	walk   uint64        // its number
-	at     int           // the number of the current step; 0 in the initial state
-	state  core.Ptr
-	chosen core.Ptr     // the step drawn so far, among those of the rule
-	action model.Action // of it
-	seen   uint64       // steps of the rule so far
-	drawn  []draw       // the rules that are still to be tried in this state
-	own    []draw       // those of this walk
-	err    error        // the defect of the model that ended the walk
+	steps  *transition.BatchStepper
+	single *transition.Stepper // for expanding all rules
+	walk   uint64              // its number
+	at     int                 // the number of the current step; 0 in the initial state
+	state  transition.Ptr
+	chosen transition.Ptr // the step drawn so far, among those of the rule
+	action model.Action   // of it
+	seen   uint64         // steps of the rule so far
+	drawn  []draw         // the rules that are still to be tried in this state
+	own    []draw         // those of this walk
+	err    error          // the defect of the model that ended the walk
 
 	// These fields serve a model that expands all rules at once.
 	byRule      []choice
 	actionFirst bool // it expands one rule at a time instead
 	generated   int  // the number of successors of the current state so far
 	pending     successors
-	alternative *successor // the pending successor that is being checked
-	other       core.Ptr   // its state
-	arrived     core.Ptr   // the successor that has just been generated
-	refuted     []bool     // by rule; see core.System.Refute
+	alternative *successor     // the pending successor that is being checked
+	other       transition.Ptr // its state
+	arrived     transition.Ptr // the successor that has just been generated
+	refuted     []bool         // by rule; see transition.System.Refute
 	stay        stay
 
-	sampling bool         // keep some states for the recoder
-	samples  []core.State // since the last call of the recoder
-	liveness []string     // the temporal formulas that this walk is checked for
-	behavior core.Path    // of this walk, if it is checked for any or the model has effects
-	status   *core.Status // nil unless the model has effects
+	sampling bool               // keep some states for the recoder
+	samples  []transition.State // since the last call of the recoder
+	liveness []string           // the temporal formulas that this walk is checked for
+	behavior transition.Path    // of this walk, if it is checked for any or the model has effects
+	status   *transition.Status // nil unless the model has effects
 
 	// A walker of a model with effects records its behavior in the encoding of live.
-	live   *core.System
-	decode func(from, to core.Ptr) // nil if m has that encoding
+	live   *transition.System
+	decode func(from, to transition.Ptr) // nil if m has that encoding
 
 	clock      *coarseClock // set together with over
 	stepBegan  time.Duration
@@ -83,8 +83,8 @@ type walker struct {
 	over   *atomic.Bool // ends a walk early; nil if the walk is to be written down
 	tally  tally
 	finds  []find
-	record *core.Path // if the walk is to be written down
-	until  int        // steps of it that are wanted
+	record *transition.Path // if the walk is to be written down
+	until  int              // steps of it that are wanted
 
 	beforeWalk tally // kept only for a model with a table of values
 }
@@ -120,7 +120,7 @@ func (t *tally) set(other *tally) {
 	t.last = append(last, other.last...)
 }
 
-func newWalker(m *core.System, o *Options, starts *starts, decisions []*expand.Decision) *walker {
+func newWalker(m *transition.System, o *Options, starts *starts, decisions []*expand.Decision) *walker {
 	w := &walker{m: m, o: o, starts: starts, decisions: decisions, source: rand.NewPCG(0, 0), finds: make([]find, len(decisions))}
 	w.weights = make([]uint64, len(m.Rules))
 	for i, r := range m.Rules {
@@ -135,7 +135,7 @@ func newWalker(m *core.System, o *Options, starts *starts, decisions []*expand.D
 	w.tally = tally{fired: make([]uint64, len(m.Rules)), within: make([]uint64, len(m.Rules)),
 		last: make([]uint64, len(m.Rules))}
 	const batch = 64 // Another size would change the walks of a seed.
-	w.steps, w.single = m.NewBatchStepper(core.Exact, batch, w.gathered), m.NewStepper(core.Exact)
+	w.steps, w.single = m.NewBatchStepper(transition.Exact, batch, w.gathered), m.NewStepper(transition.Exact)
 	w.state, w.chosen = w.steps.Current(), m.New()
 	w.checker = expand.NewChecker(m, &w.steps.Stepper, decisions, expand.Counts{}, expand.KeepFirst, w.decided)
 	w.checker.Begin(expand.Open(decisions, expand.Counts{}))
@@ -173,10 +173,10 @@ func (w *walker) run(number uint64) { w.guard(func() { w.take(number) }) }
 // sets w.err, and the walker must not be used again.
 func (w *walker) guard(do func()) bool {
 	err := w.steps.Guard(do)
-	if fault, ok := errors.AsType[*core.Error](cmp.Or(w.err, err)); ok {
+	if fault, ok := errors.AsType[*transition.Error](cmp.Or(w.err, err)); ok {
 		fault.Detail += fmt.Sprintf(", in walk %d of seed %d, step %d", w.walk, w.o.Seed, w.at)
 		w.err = fmt.Errorf("simulate: %w", fault)
-	} else if failure, ok := err.(*core.Failure); ok {
+	} else if failure, ok := err.(*transition.Failure); ok {
 		w.err = failure
 	}
 	return err == nil
@@ -187,7 +187,7 @@ func (w *walker) stopOn(err error) {
 	if err == nil {
 		return
 	}
-	if err != core.ErrAbandoned {
+	if err != transition.ErrAbandoned {
 		w.err = err
 	}
 	w.steps.Abandon()
@@ -368,10 +368,10 @@ func (w *walker) arrive(checked bool) {
 		w.tally.within[r]++
 	}
 	if w.record != nil {
-		w.record.Steps = append(w.record.Steps, core.Transition{Action: w.action, After: w.m.State(w.chosen)})
+		w.record.Steps = append(w.record.Steps, transition.Transition{Action: w.action, After: w.m.State(w.chosen)})
 	}
 	if len(w.liveness) > 0 || w.status != nil || w.o.Visit != nil {
-		w.behavior.Steps = append(w.behavior.Steps, core.Transition{Action: w.action, After: w.recorded(w.chosen)})
+		w.behavior.Steps = append(w.behavior.Steps, transition.Transition{Action: w.action, After: w.recorded(w.chosen)})
 	}
 	if w.sampling && w.tally.steps%sampleInterval == 1 && len(w.samples) < maxSamples {
 		w.samples = append(w.samples, w.m.State(w.chosen))
@@ -385,7 +385,7 @@ func (w *walker) arrive(checked bool) {
 	}
 }
 
-func (w *walker) checkState(state core.Ptr, within bool) {
+func (w *walker) checkState(state transition.Ptr, within bool) {
 	if within {
 		w.checker.CheckState(state)
 	} else {
@@ -436,9 +436,9 @@ func (w *walker) decided(i int, _ expand.Where) {
 	}
 }
 
-func isDeadlock(p *core.Property) bool { return p.Kind.Subject() == model.OfSuccessors }
+func isDeadlock(p *transition.Property) bool { return p.Kind.Subject() == model.OfSuccessors }
 
-func countSuccessors(g *core.Stepper, s core.Ptr) (n int, err error) {
-	err = g.Successors(s, func(*core.Step) { n++ })
+func countSuccessors(g *transition.Stepper, s transition.Ptr) (n int, err error) {
+	err = g.Successors(s, func(*transition.Step) { n++ })
 	return n, err
 }

@@ -7,7 +7,7 @@ import (
 	"context"
 	"slices"
 
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // Cover is a list of behaviors that together take every edge of a Graph and start in every initial state.
@@ -101,7 +101,7 @@ func (g *Graph) edgeLike(ctx context.Context, e, from int32) (like int32, found 
 		return 0, false
 	}
 	// After an error, the behavior ends here, and another one takes the original edge.
-	_ = stepper.RuleSuccessors(int(original.action.Rule), g.nodes[from].state.Ptr(), func(step *core.Step) {
+	_ = stepper.RuleSuccessors(int(original.action.Rule), g.nodes[from].state.Ptr(), func(step *transition.Step) {
 		if found || step.Action != original.action || !step.Within() {
 			return
 		}
@@ -130,7 +130,7 @@ func (c *Cover) Visit(visit func(*Behavior) (accepted bool)) (taken int) {
 		edges = append(edges, p.tail...)
 		path.Start, path.Steps, path.nodes = g.nodes[root].state, path.Steps[:0], append(path.nodes[:0], root)
 		for _, e := range edges {
-			path.Steps = append(path.Steps, core.Transition{Action: g.edges[e].action, After: g.nodes[g.edges[e].to].state})
+			path.Steps = append(path.Steps, transition.Transition{Action: g.edges[e].action, After: g.nodes[g.edges[e].to].state})
 			path.nodes = append(path.nodes, g.edges[e].to)
 		}
 		if !visit(&path) {

@@ -11,8 +11,8 @@ import (
 	"errors"
 	"math"
 
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // ErrMaxStates reports that Limits.MaxStates ended an exploration.
@@ -32,7 +32,7 @@ type Graph struct {
 	// States counts the classes of states, and Explored those whose transitions are all known.
 	States, Explored int
 
-	// Stopped is nil if the graph is complete. Otherwise it is ErrMaxStates, core.ErrMemory or the context's error.
+	// Stopped is nil if the graph is complete. Otherwise it is ErrMaxStates, transition.ErrMemory or the context's error.
 	Stopped error
 
 	model     *Model
@@ -40,12 +40,12 @@ type Graph struct {
 	nodes     []node  // in breadth-first order
 	edges     []edge  // grouped by their source, and followed by the copies
 	originals []int32 // for each copy that a Cover has made, the edge that it stands for
-	numbers   map[core.State]int32
+	numbers   map[transition.State]int32
 	classes   map[string]int32 // the first node of each class; nil if every state is its own class
 }
 
 type node struct {
-	state      core.State
+	state      transition.State
 	first, end int32 // its edges
 	via        int32 // the last edge of a shortest path, or -1 for an initial state
 	depth      int32
@@ -63,17 +63,17 @@ const edgeBytes = 64
 // Explore builds the state graph of m. A limit is not an error; it sets Graph.Stopped.
 func Explore(ctx context.Context, m *Model, limits Limits) (*Graph, error) {
 	defer m.limitEvaluation(ctx, limits.Memory)()
-	g := &Graph{model: m, memory: limits.Memory, numbers: map[core.State]int32{}}
+	g := &Graph{model: m, memory: limits.Memory, numbers: map[transition.State]int32{}}
 	if m.Key != nil || m.stepper.Reduces() {
 		g.classes = map[string]int32{}
 	}
-	within := func(step *core.Step) bool {
+	within := func(step *transition.Step) bool {
 		if g.full() || ctx.Err() != nil {
 			m.stepper.Abandon()
 		}
 		return step.Within()
 	}
-	err := m.stepper.Initial(func(step *core.Step) {
+	err := m.stepper.Initial(func(step *transition.Step) {
 		if within(step) {
 			g.add(step.State, -1, 0)
 		}
@@ -105,9 +105,9 @@ func (g *Graph) full() bool {
 }
 
 // expand adds the distinct edges from node n.
-func (g *Graph) expand(n int32, within func(*core.Step) bool) error {
+func (g *Graph) expand(n int32, within func(*transition.Step) bool) error {
 	first, seen := int32(len(g.edges)), map[edge]bool{}
-	err := g.model.stepper.Successors(g.nodes[n].state.Ptr(), func(step *core.Step) {
+	err := g.model.stepper.Successors(g.nodes[n].state.Ptr(), func(step *transition.Step) {
 		if !within(step) {
 			return
 		}
@@ -123,7 +123,7 @@ func (g *Graph) expand(n int32, within func(*core.Step) bool) error {
 }
 
 // add returns the number of a state. It uses via and depth only if the state is new.
-func (g *Graph) add(s core.Ptr, via, depth int32) int32 {
+func (g *Graph) add(s transition.Ptr, via, depth int32) int32 {
 	state := g.model.State(s)
 	n, known := g.numbers[state]
 	if known {
@@ -144,7 +144,7 @@ func (g *Graph) add(s core.Ptr, via, depth int32) int32 {
 	return n
 }
 
-func (g *Graph) key(s core.Ptr) string {
+func (g *Graph) key(s transition.Ptr) string {
 	var key []byte
 	for _, word := range g.model.stepper.Identity(s) {
 		key = binary.LittleEndian.AppendUint64(key, word)
@@ -153,19 +153,19 @@ func (g *Graph) key(s core.Ptr) string {
 }
 
 // Class returns the state that stands for s in the graph, if there is one.
-func (g *Graph) Class(s core.State) (first core.State, found bool, err error) {
+func (g *Graph) Class(s transition.State) (first transition.State, found bool, err error) {
 	n, found := g.numbers[s]
 	if g.classes != nil {
 		err = g.model.stepper.Guard(func() { n, found = g.classes[g.key(s.Ptr())] })
 	}
 	if !found {
-		return core.State{}, false, err
+		return transition.State{}, false, err
 	}
 	return g.nodes[n].state, true, err
 }
 
 // Initial returns the initial states.
-func (g *Graph) Initial() (states []core.State) {
+func (g *Graph) Initial() (states []transition.State) {
 	for _, n := range g.nodes {
 		if n.via < 0 {
 			states = append(states, n.state)
@@ -192,7 +192,7 @@ func (g *Graph) Actions() (actions []model.Action) {
 }
 
 // Edges visits the transitions, each with the first states of the classes that it connects.
-func (g *Graph) Edges(visit func(from core.State, a model.Action, to core.State)) {
+func (g *Graph) Edges(visit func(from transition.State, a model.Action, to transition.State)) {
 	for _, e := range g.edges[:g.Transitions()] {
 		visit(g.nodes[e.from].state, e.action, g.nodes[g.nodes[e.to].class].state)
 	}

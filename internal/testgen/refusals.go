@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"mc/internal/base/english"
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // Refusals finds the actions that an implementation must refuse in a state: those that the model
@@ -42,10 +42,10 @@ func (r *Refusals) Add(a model.Action) {
 }
 
 // In returns the added actions that all the given states disable.
-func (r *Refusals) In(states ...core.State) (disabled []model.Action, _ error) {
+func (r *Refusals) In(states ...transition.State) (disabled []model.Action, _ error) {
 	enabled := make([]bool, len(r.actions))
 	for _, s := range states {
-		if err := r.model.Successors(s, func(step core.Transition, _ bool) {
+		if err := r.model.Successors(s, func(step transition.Transition, _ bool) {
 			if i, known := r.signatures[r.model.Signature(step.Action)]; known {
 				enabled[i] = true
 			}

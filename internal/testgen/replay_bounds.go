@@ -10,15 +10,15 @@ import (
 	"strconv"
 
 	"mc/internal/base/english"
-	"mc/internal/core"
-	"mc/internal/tla/tlatext"
+	"mc/internal/base/tlatext"
 	"mc/model"
+	"mc/model/transition"
 	"mc/traces"
 )
 
 // withTraceBounds returns a model whose bounds are at least the trace's. A TLA+ specification takes them from
 // the trace. A Go model cannot be built again, so a smaller bound is an error.
-func (r *Replay) withTraceBounds(sys *core.System, values map[string]string) (*core.System, error) {
+func (r *Replay) withTraceBounds(sys *transition.System, values map[string]string) (*transition.System, error) {
 	if sys.Source == nil {
 		return sys, r.checkGoBounds(sys, values)
 	}
@@ -41,14 +41,14 @@ func (r *Replay) withTraceBounds(sys *core.System, values map[string]string) (*c
 		return sys, nil
 	}
 	r.Changed = "The test uses the trace's " + english.List(changes, "and") + "."
-	sys, err := sys.Source.Reload(core.Reload{Set: set})
+	sys, err := sys.Source.Reload(transition.Reload{Set: set})
 	if err != nil {
 		return nil, fmt.Errorf("the model does not load with the trace's bounds: %w", err)
 	}
 	return sys, nil
 }
 
-func (r *Replay) checkGoBounds(sys *core.System, values map[string]string) error {
+func (r *Replay) checkGoBounds(sys *transition.System, values map[string]string) error {
 	constants, _ := sys.BuiltWith()
 	declaresBounds := slices.ContainsFunc(constants, func(c model.Constant) bool { return c.Role == model.OfBounds })
 	for _, name := range slices.Sorted(maps.Keys(values)) {
@@ -103,7 +103,7 @@ func participants(text string) []string {
 }
 
 // checkDisabledSteps fails if the test would demand a refusal that is no effect of the fix.
-func (r *Replay) checkDisabledSteps(sys *core.System) error {
+func (r *Replay) checkDisabledSteps(sys *transition.System) error {
 	for i, step := range r.Steps {
 		if step.Bounded {
 			return fmt.Errorf("a bound of the model disables step %d, %s; raise the bounds", step.Number, r.Event(i).Action)
@@ -120,8 +120,8 @@ func (r *Replay) checkDisabledSteps(sys *core.System) error {
 		}
 	}
 	// After the fix has changed the run, the trace's own bounds may no longer suffice.
-	changed := slices.IndexFunc(r.Steps, func(s core.RerunStep) bool { return s.Disabled || s.Differences != r.Differences })
-	if sys.Source == nil || changed < 0 || !slices.ContainsFunc(r.Steps[changed+1:], func(s core.RerunStep) bool { return s.Disabled }) {
+	changed := slices.IndexFunc(r.Steps, func(s transition.RerunStep) bool { return s.Disabled || s.Differences != r.Differences })
+	if sys.Source == nil || changed < 0 || !slices.ContainsFunc(r.Steps[changed+1:], func(s transition.RerunStep) bool { return s.Disabled }) {
 		return nil
 	}
 	constants := sys.Source.Constants()
@@ -134,12 +134,12 @@ func (r *Replay) checkDisabledSteps(sys *core.System) error {
 }
 
 // firstEnabledByRaising returns the index of a disabled step if enabling it is the first effect of a higher constant, and otherwise -1.
-func (r *Replay) firstEnabledByRaising(sys *core.System, name, value string) int {
+func (r *Replay) firstEnabledByRaising(sys *transition.System, name, value string) int {
 	n, err := strconv.Atoi(value)
 	if err != nil {
 		return -1
 	}
-	raised, err := sys.Source.Reload(core.Reload{Set: map[string]string{name: strconv.Itoa(n + 1)}})
+	raised, err := sys.Source.Reload(transition.Reload{Set: map[string]string{name: strconv.Itoa(n + 1)}})
 	if err != nil { // An assumption forbids the value, so the constant is no bound.
 		return -1
 	}

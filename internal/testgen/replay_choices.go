@@ -14,9 +14,9 @@ import (
 	"errors"
 	"slices"
 
-	"mc/internal/core"
+	"mc/internal/tla"
 	"mc/model"
-	"mc/model/tla"
+	"mc/model/transition"
 	"mc/traces"
 )
 
@@ -28,8 +28,8 @@ var ErrTooManyChoices = errors.New("the trace allows too many runs to search; us
 
 // Pair is a state of the model with the state that the trace's own model has after the same choices.
 type Pair struct {
-	State core.State
-	own   core.State // zero without that model
+	State transition.State
+	own   transition.State // zero without that model
 }
 
 // Choice is an outcome of a step.
@@ -43,7 +43,7 @@ type Choice struct {
 
 type choices struct {
 	own    *Model // may be nil
-	ownRun core.Rerun
+	ownRun transition.Rerun
 	pinned map[int]bool // without own: the steps after which the state must be the planned one
 
 	next     map[stage][]Choice
@@ -75,17 +75,17 @@ func (r *Replay) prepareChoices() {
 }
 
 // ownModel returns the model that recorded the trace, if it is available and its last step decides the property.
-func (r *Replay) ownModel() (*Model, core.Rerun) {
+func (r *Replay) ownModel() (*Model, transition.Rerun) {
 	f := r.Trace
 	if f.Source == nil || f.Loop != nil || f.Property.Name == "" || f.Property.Name == model.DeadlockName {
-		return nil, core.Rerun{}
+		return nil, transition.Rerun{}
 	}
 	if reproduces(r.Rerun) {
 		return r.Model, r.Rerun
 	}
 	source, err := f.Source.Find()
 	if err != nil {
-		return nil, core.Rerun{}
+		return nil, transition.Rerun{}
 	}
 	property := propertyOf(f)
 	o := tla.Options{Config: source.Config, Library: source.Library, Set: source.Set, Check: property.Check, Context: r.Model.Budget.Context()}
@@ -94,17 +94,17 @@ func (r *Replay) ownModel() (*Model, core.Rerun) {
 	}
 	spec, err := tla.Load(source.Module, o)
 	if err != nil {
-		return nil, core.Rerun{}
+		return nil, transition.Rerun{}
 	}
 	m, run, err := rerun(spec.System(), f)
 	if err != nil || !reproduces(run) {
-		return nil, core.Rerun{}
+		return nil, transition.Rerun{}
 	}
 	return m, run
 }
 
-func reproduces(run core.Rerun) bool {
-	return run.Decided && !slices.ContainsFunc(run.Steps, func(s core.RerunStep) bool { return s.Disabled })
+func reproduces(run transition.Rerun) bool {
+	return run.Decided && !slices.ContainsFunc(run.Steps, func(s transition.RerunStep) bool { return s.Disabled })
 }
 
 // HasOwnModel reports whether the trace's own model decides which choices survive.
@@ -154,7 +154,7 @@ func (r *Replay) Choices(i int, from Pair) (list []Choice, err error) {
 
 // outcomesIn returns the outcomes that the step with index i has in m, nearest to the planned one first.
 // A disabled step has one outcome.
-func (r *Replay) outcomesIn(m *Model, planned core.RerunStep, i int, from core.State) (list []Choice, _ error) {
+func (r *Replay) outcomesIn(m *Model, planned transition.RerunStep, i int, from transition.State) (list []Choice, _ error) {
 	action := r.Event(i).Action
 	if !planned.Disabled {
 		action = m.System.Text(m.Outer(planned.Action))
@@ -163,7 +163,7 @@ func (r *Replay) outcomesIn(m *Model, planned core.RerunStep, i int, from core.S
 	if len(steps) == 0 {
 		return []Choice{{Pair: Pair{State: from}, Disabled: true}}, err
 	}
-	view, distances := m.Describe(planned.After.Ptr()), map[core.State]int{}
+	view, distances := m.Describe(planned.After.Ptr()), map[transition.State]int{}
 	for _, t := range steps {
 		if _, seen := distances[t.After]; !seen {
 			distances[t.After] = distance(view, m.Describe(t.After.Ptr()))
@@ -214,10 +214,10 @@ func (r *Replay) pairUp(i int, from Pair, fixed []Choice) (list []Choice, _ erro
 }
 
 // decides reports whether a step of the trace's own model violates the property or reaches the goal.
-func (r *Replay) decides(from core.State, step Choice) (decided bool) {
-	m, path := r.choices.own, core.Path{Start: from}
+func (r *Replay) decides(from transition.State, step Choice) (decided bool) {
+	m, path := r.choices.own, transition.Path{Start: from}
 	if !step.Disabled {
-		path.Steps = []core.Transition{{Action: m.Outer(step.Action), After: step.State}}
+		path.Steps = []transition.Transition{{Action: m.Outer(step.Action), After: step.State}}
 	}
 	err := m.stepper.Guard(func() {
 		for _, p := range m.Parts(r.Trace.Property.Name) {

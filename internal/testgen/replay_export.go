@@ -9,9 +9,9 @@ import (
 	"strings"
 
 	"mc/internal/base/english"
-	"mc/internal/core"
-	"mc/internal/tla/itfvalue"
+	"mc/internal/base/itfvalue"
 	"mc/model"
+	"mc/model/transition"
 	"mc/traces"
 )
 
@@ -20,13 +20,13 @@ const maxAlternatives = 100
 
 // traceExtras is what the test of a trace adds to a Behavior. Its maps have the number of a state as the key.
 type traceExtras struct {
-	refused      map[int][]Call       // the disabled steps after the state
-	alternatives map[int][]core.State // the other states that an implementation may have
-	fix          []string             // the variables that show the fix
+	refused      map[int][]Call             // the disabled steps after the state
+	alternatives map[int][]transition.State // the other states that an implementation may have
+	fix          []string                   // the variables that show the fix
 }
 
 // SelectTrace makes a trace the only test, and returns the model of that test.
-func (o *ExportOptions) SelectTrace(sys *core.System, f *traces.File) (*Model, error) {
+func (o *ExportOptions) SelectTrace(sys *transition.System, f *traces.File) (*Model, error) {
 	_, values := sys.BuiltWith()
 	r, err := NewReplay(sys, values, f)
 	if err != nil {
@@ -41,7 +41,7 @@ func (o *ExportOptions) SelectTrace(sys *core.System, f *traces.File) (*Model, e
 // prepareReplay keeps the steps that the model disables, because a fix is often a guard.
 func (e *Export) prepareReplay() error {
 	r := e.options.replay
-	path := &Behavior{Path: core.Path{Start: r.Start}}
+	path := &Behavior{Path: transition.Path{Start: r.Start}}
 	path.refused, path.fix = map[int][]Call{}, e.options.fix
 	for i, step := range r.Steps {
 		if n := len(path.Steps); step.Disabled {
@@ -69,8 +69,8 @@ func (e *Export) prepareReplay() error {
 }
 
 // alternatives returns the other states of the surviving runs that have the planned calls, by the number of the state.
-func (r *Replay) alternatives() (map[int][]core.State, error) {
-	states, number := map[int][]core.State{}, 0
+func (r *Replay) alternatives() (map[int][]transition.State, error) {
+	states, number := map[int][]transition.State{}, 0
 	pairs := []Pair{r.First()}
 	for i, step := range r.Steps {
 		if !step.Disabled {
@@ -148,7 +148,7 @@ func fixMember(variables []string) string {
 
 // alternativesMember returns the member of the #meta of s that lists the other states, or "".
 // Each has only the variables in which it differs from s.
-func (w *Writer) alternativesMember(s core.State, others []core.State) (string, error) {
+func (w *Writer) alternativesMember(s transition.State, others []transition.State) (string, error) {
 	if others == nil {
 		return "", nil
 	}

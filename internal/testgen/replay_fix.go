@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"slices"
 
-	"mc/internal/core"
-	"mc/internal/result/errortrace"
-	"mc/internal/tla/tlatext"
+	"mc/internal/base/tlatext"
 	"mc/model"
+	"mc/model/transition"
+	"mc/traces"
 )
 
 // Unfixed returns the variables of the model as they are without the fix, after the step with index i has led to p.
@@ -67,9 +67,9 @@ func (r *Replay) Fix() (variables []string, _ error) {
 	if r.StillViolates() {
 		return nil, fmt.Errorf("%s also violates %s on these steps, so code with the bug would pass; use a model that has the fix", name, property)
 	}
-	if errortrace.Is(r.Trace) {
+	if traces.EndsInError(r.Trace) {
 		last := r.Steps[len(r.Steps)-1].After
-		if err := r.Model.Successors(last, func(core.Transition, bool) {}); err != nil {
+		if err := r.Model.Successors(last, func(transition.Transition, bool) {}); err != nil {
 			return nil, fmt.Errorf("%s also ends in an error after these steps, so code with the bug would pass; use a model that has the fix: %w", name, err)
 		}
 	}

@@ -10,9 +10,9 @@ import (
 
 	"pgregory.net/rapid"
 
-	"mc/internal/core"
 	"mc/internal/test/proptest"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // arc is a transition of a random model. Two arcs may differ only in their targets, or not at all.
@@ -63,7 +63,7 @@ func (r randomModel) class(s place) place {
 	return s
 }
 
-func (r randomModel) system() *core.System {
+func (r randomModel) system() *transition.System {
 	m := &model.Model[place]{Name: "random", Within: func(s *place) bool { return s.At != r.excluded }}
 	m.Init = func(add func(place)) {
 		for _, at := range r.initial {
@@ -85,12 +85,12 @@ func (r randomModel) system() *core.System {
 	case "symmetry":
 		m.Canonical = func(s *place) { s.At = 0 } // Tests must ignore it.
 	}
-	sys := core.Of(m)
-	sys.ActionConstraint = func(from, to core.Ptr) bool {
-		return r.forbidden != [2]uint8{core.As[place](from).At, core.As[place](to).At}
+	sys := transition.Of(m)
+	sys.ActionConstraint = func(from, to transition.Ptr) bool {
+		return r.forbidden != [2]uint8{transition.As[place](from).At, transition.As[place](to).At}
 	}
 	if r.reduction == "view" {
-		sys.Key, sys.KeyWords = func(s core.Ptr, key []uint64) { key[0] = uint64(core.As[place](s).At) }, 1
+		sys.Key, sys.KeyWords = func(s transition.Ptr, key []uint64) { key[0] = uint64(transition.As[place](s).At) }, 1
 	}
 	return sys
 }
@@ -130,12 +130,12 @@ func (r randomModel) stateGraph() (starts map[place]bool, edges map[classArc]boo
 
 // edgesOf fails unless the path is a behavior within the constraints.
 func (r randomModel) edgesOf(t *rapid.T, path *Behavior) (edges []classArc) {
-	s := core.ValueOf[place](path.Start)
+	s := transition.ValueOf[place](path.Start)
 	if s.Steps != 0 || s.At == r.excluded || !slices.Contains(r.initial, s.At) {
 		t.Fatalf("%v is not an initial state", s)
 	}
 	for _, step := range path.Steps {
-		next := core.ValueOf[place](step.After)
+		next := transition.ValueOf[place](step.After)
 		a := arc{s.At, uint8(step.Action.Rule), step.Action.Args[0], next.At}
 		if !slices.Contains(r.arcs, a) || !r.allowed(s, a) || next != after(s, a) {
 			t.Fatalf("the model has no step %v from %v to %v", a, s, next)
@@ -159,7 +159,7 @@ func TestCoverTakesEveryEdge(t *testing.T) {
 		cover := g.Cover(context.Background(), depth)
 		starts, edges, length := map[place]bool{}, map[classArc]bool{}, 0
 		var taken []int // after each test
-		var earlier []core.Path
+		var earlier []transition.Path
 		total := cover.Visit(func(path *Behavior) bool {
 			if len(path.Steps) < length || len(path.Steps) > max(depth, g.States) {
 				t.Fatalf("a test of %d steps follows one of %d", len(path.Steps), length)
@@ -169,8 +169,8 @@ func TestCoverTakesEveryEdge(t *testing.T) {
 					t.Fatalf("a test of %d steps is a prefix of another", len(p.Steps))
 				}
 			}
-			earlier = append(earlier, core.Path{Start: path.Start, Steps: slices.Clone(path.Steps)})
-			starts[core.ValueOf[place](path.Start)], length = true, len(path.Steps)
+			earlier = append(earlier, transition.Path{Start: path.Start, Steps: slices.Clone(path.Steps)})
+			starts[transition.ValueOf[place](path.Start)], length = true, len(path.Steps)
 			for _, e := range r.edgesOf(t, path) {
 				edges[e] = true
 			}
@@ -196,7 +196,7 @@ func TestWalksAreBehaviors(t *testing.T) {
 		var runs [2][][]classArc
 		for i := range runs {
 			err := walks.Run(context.Background(), must(NewModel(r.system())), func(path *Behavior) bool {
-				last := core.ValueOf[place](path.Last())
+				last := transition.ValueOf[place](path.Last())
 				if n := len(path.Steps); n != 7 && slices.ContainsFunc(r.arcs, func(a arc) bool { return r.allowed(last, a) }) {
 					t.Fatalf("a walk ends after %d steps", n)
 				}
@@ -215,7 +215,7 @@ func TestWalksAreBehaviors(t *testing.T) {
 
 // scatter has the given number of states, with four pseudorandom edges from each.
 func scatter(states uint32) *Model {
-	return must(NewModel(core.Of(&model.Model[uint32]{
+	return must(NewModel(transition.Of(&model.Model[uint32]{
 		Name: "scatter", Init: func(add func(uint32)) { add(0) },
 		Rules: []model.Rule[uint32]{{Name: "Jump", Params: []model.Param{{Name: "k"}}, Expand: func(s *uint32, out *model.Steps[uint32]) {
 			for k := range uint8(4) {
@@ -235,7 +235,7 @@ func TestLimitsStopExploration(t *testing.T) {
 	}{
 		{t.Context(), Limits{MaxStates: 1001}, nil},
 		{t.Context(), Limits{MaxStates: 1000}, ErrMaxStates},
-		{t.Context(), Limits{Memory: 10_000}, core.ErrMemory},
+		{t.Context(), Limits{Memory: 10_000}, transition.ErrMemory},
 		{canceled, Limits{}, context.Canceled},
 	} {
 		g := must(Explore(c.ctx, scatter(1001), c.limits))

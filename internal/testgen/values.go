@@ -11,8 +11,8 @@ import (
 	"strconv"
 	"strings"
 
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 	"mc/traces"
 )
 
@@ -34,14 +34,14 @@ func (m *Model) Arguments(a model.Action) (arguments []model.Field) {
 
 // Variables returns the variables of a state. Those of a Go model are the fields of its state, as
 // traces.Named has them. A state that is not a struct is the variable "value".
-func (m *Model) Variables(s core.State) (variables []model.Field, err error) {
+func (m *Model) Variables(s transition.State) (variables []model.Field, err error) {
 	if m.Source != nil {
 		return m.Source.Whole(s.Ptr())
 	}
 	var named *traces.Named
 	if panicked := m.stepper.Guard(func() {
 		f := &traces.File{Start: traces.Frame{View: m.Describe(s.Ptr())}}
-		named, err = traces.NamedSystem(m.System, &traces.Replayed[core.State]{Path: core.Path{Start: s}}, f, 0)
+		named, err = traces.NamedSystem(m.System, &traces.Replayed[transition.State]{Path: transition.Path{Start: s}}, f, 0)
 	}); panicked != nil {
 		return nil, panicked
 	}

@@ -5,7 +5,7 @@ import (
 	"context"
 	"math/rand/v2"
 
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // Walks describes random behaviors. A step chooses one of the enabled actions, and then one of its
@@ -17,18 +17,18 @@ type Walks struct {
 }
 
 // Run visits the behaviors until visit returns false. If a limit ends it, the error is
-// core.ErrMemory or that of the context.
+// transition.ErrMemory or that of the context.
 func (w Walks) Run(ctx context.Context, m *Model, visit func(*Behavior) bool) error {
 	defer m.limitEvaluation(ctx, w.Memory)()
-	var initial []core.State
+	var initial []transition.State
 	var path Behavior
-	within := func(step *core.Step) bool {
+	within := func(step *transition.Step) bool {
 		if ctx.Err() != nil || m.exceeds((len(initial)+len(path.Steps))*m.stateBytes(), w.Memory) {
 			m.stepper.Abandon()
 		}
 		return step.Within()
 	}
-	err := m.stepper.Initial(func(step *core.Step) {
+	err := m.stepper.Initial(func(step *transition.Step) {
 		if within(step) {
 			initial = append(initial, m.State(step.State))
 		}
@@ -40,7 +40,7 @@ func (w Walks) Run(ctx context.Context, m *Model, visit func(*Behavior) bool) er
 	for i := 0; i < w.Count && err == nil; i++ {
 		path.Start, path.Steps = initial[random.IntN(len(initial))], path.Steps[:0]
 		for enabled := true; enabled && err == nil && len(path.Steps) < w.Depth; {
-			var step core.Transition
+			var step transition.Transition
 			if step, enabled, err = m.randomStep(path.Last(), random, within); enabled {
 				path.Steps = append(path.Steps, step)
 			}
@@ -53,14 +53,14 @@ func (w Walks) Run(ctx context.Context, m *Model, visit func(*Behavior) bool) er
 }
 
 // randomStep keeps one random transition of each action name, and returns one of these.
-func (m *Model) randomStep(from core.State, random *rand.Rand, within func(*core.Step) bool) (_ core.Transition, enabled bool, _ error) {
+func (m *Model) randomStep(from transition.State, random *rand.Rand, within func(*transition.Step) bool) (_ transition.Transition, enabled bool, _ error) {
 	type sample struct {
-		step core.Transition
+		step transition.Transition
 		of   int
 	}
 	var samples []*sample
 	byName := map[string]*sample{}
-	err := m.stepper.Successors(from.Ptr(), func(step *core.Step) {
+	err := m.stepper.Successors(from.Ptr(), func(step *transition.Step) {
 		if !within(step) {
 			return
 		}
@@ -72,11 +72,11 @@ func (m *Model) randomStep(from core.State, random *rand.Rand, within func(*core
 		s := byName[name]
 		s.of++
 		if random.IntN(s.of) == 0 {
-			s.step = core.Transition{Action: step.Action, After: m.State(step.State)}
+			s.step = transition.Transition{Action: step.Action, After: m.State(step.State)}
 		}
 	})
 	if err != nil || len(samples) == 0 {
-		return core.Transition{}, false, err
+		return transition.Transition{}, false, err
 	}
 	return samples[random.IntN(len(samples))].step, true, nil
 }

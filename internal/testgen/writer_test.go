@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/core"
 	"mc/model"
 	"mc/model/small"
+	"mc/model/transition"
 	"mc/traces"
 )
 
@@ -21,7 +21,7 @@ type club struct {
 }
 
 func TestWriterFormatsGoModel(t *testing.T) {
-	m := must(NewModel(core.Of(&model.Model[club]{
+	m := must(NewModel(transition.Of(&model.Model[club]{
 		Name: "club", Init: func(add func(club)) { add(club{}) },
 		Rules: []model.Rule[club]{{
 			Name:   "Join",
@@ -68,7 +68,7 @@ func TestVariablesShowSetsAndQueues(t *testing.T) {
 	s := state{Colors: small.Of[uint8, color](0, 1), Numbers: small.Of[uint64, uint8](0, 63), private: small.Of[uint8, color](1)}
 	s.Waiting.Push(1)
 	s.Waiting.Push(0)
-	m := must(NewModel(core.Of(&model.Model[state]{Name: "small", Init: func(add func(state)) { add(s) }})))
+	m := must(NewModel(transition.Of(&model.Model[state]{Name: "small", Init: func(add func(state)) { add(s) }})))
 	var got []string
 	for _, v := range must(m.Variables(must(Explore(t.Context(), m, Limits{})).Initial()[0])) {
 		got = append(got, v.Value)
@@ -78,8 +78,8 @@ func TestVariablesShowSetsAndQueues(t *testing.T) {
 	}
 
 	// The export of a trace keeps the form that releases wrote.
-	sys := core.Of(&model.Model[state]{Name: "small"})
-	named := must(traces.NamedSystem(sys, &traces.Replayed[core.State]{Path: core.Path{Start: must(Explore(t.Context(), m, Limits{})).Initial()[0]}}, &traces.File{}, 0))
+	sys := transition.Of(&model.Model[state]{Name: "small"})
+	named := must(traces.NamedSystem(sys, &traces.Replayed[transition.State]{Path: transition.Path{Start: must(Explore(t.Context(), m, Limits{})).Initial()[0]}}, &traces.File{}, 0))
 	for _, want := range []string{`"Colors":{"bits":3}`, `"Waiting":{"items":[1],"n":2}`} {
 		if !strings.Contains(string(named.State), want) {
 			t.Errorf("a trace has %s, without %s", named.State, want)

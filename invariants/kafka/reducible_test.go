@@ -4,9 +4,9 @@ import (
 	"slices"
 	"testing"
 
-	"mc/internal/core"
 	"mc/model"
 	"mc/model/kafka"
+	"mc/model/transition"
 )
 
 // The state reduction is valid only for the model and the predicates that it was declared for.
@@ -32,7 +32,7 @@ func TestEditedModelIsNotReduced(t *testing.T) {
 		m := p.Model()
 		m.Properties = Properties(p, func(string) bool { return true })
 		edit(m)
-		sys := core.Of(m)
+		sys := transition.Of(m)
 		if reduced := sys.Abstract(sys.Parts("committed-on-leader")) != nil; reduced != (name == "nothing") {
 			t.Errorf("%s: reduced is %v", name, reduced)
 		}

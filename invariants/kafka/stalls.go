@@ -1,6 +1,6 @@
 package kafka
 
-import "mc/internal/profile/wording"
+import "mc/model/profile/wording"
 
 // stalls describes the failure and the exemptions of each liveness property.
 var stalls = map[string]wording.Stall{

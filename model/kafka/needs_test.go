@@ -6,11 +6,11 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/core"
 	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/model/kafka/internal/catalog"
 	"mc/model/kafka/internal/protocol"
+	"mc/model/transition"
 )
 
 // visible is an action with the main fields of its successor.
@@ -30,10 +30,10 @@ func walk(t *testing.T, set map[string]string) (steps []visible) {
 	if err != nil {
 		return nil
 	}
-	random, stepper := rand.New(rand.NewPCG(1, 2)), core.Of(m).NewStepper(core.Exact)
+	random, stepper := rand.New(rand.NewPCG(1, 2)), transition.Of(m).NewStepper(transition.Exact)
 	var next []State
-	visit := func(step *core.Step) {
-		s := core.As[State](step.State)
+	visit := func(step *transition.Step) {
+		s := transition.As[State](step.State)
 		v := visible{action: step.Action, isr: s.Controller.Isr, elr: s.Controller.Elr, leader: s.Controller.Leader}
 		for i, b := range s.Brokers[:len(v.logs)] {
 			v.logs[i], v.caches[i], v.watermarks[i], v.knownIsrs[i] = b.Log, b.Cache, b.HW, b.Isr
@@ -46,7 +46,7 @@ func walk(t *testing.T, set map[string]string) (steps []visible) {
 		}
 		s := next[random.IntN(len(next))]
 		next = next[:0]
-		if err := stepper.Successors(core.PtrOf(&s), visit); err != nil {
+		if err := stepper.Successors(transition.PtrOf(&s), visit); err != nil {
 			t.Fatalf("%v: %v", set, err)
 		}
 	}

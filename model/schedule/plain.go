@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"strings"
 
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // Plain is the language of any model: its actions by their own names, and the
@@ -19,10 +19,10 @@ func Plain[S comparable]() Language[S] {
 	l := PlainSystem()
 	return Language[S]{
 		Validate: l.Validate, Defaults: l.Defaults, Commands: l.Commands, Sights: l.Sights,
-		Fits: func(m *model.Model[S], v model.Values, sc Script) []Problem { return l.Fits(core.Of(m), v, sc) },
+		Fits: func(m *model.Model[S], v model.Values, sc Script) []Problem { return l.Fits(transition.Of(m), v, sc) },
 		Play: func(m *model.Model[S], v model.Values, sc Script) (*Run[S], error) {
-			run, err := l.Play(core.Of(m), v, sc)
-			return convertRun(run, core.ValueOf[S]), err
+			run, err := l.Play(transition.Of(m), v, sc)
+			return convertRun(run, transition.ValueOf[S]), err
 		},
 	}
 }
@@ -55,7 +55,7 @@ func validatePlain(sc Script) (problems []Problem) {
 	return problems
 }
 
-func fitsPlain(m *core.System, _ model.Values, sc Script) (problems []Problem) {
+func fitsPlain(m *transition.System, _ model.Values, sc Script) (problems []Problem) {
 	for i, step := range sc.Steps {
 		if step.Command.Name != "do" {
 			continue
@@ -69,10 +69,10 @@ func fitsPlain(m *core.System, _ model.Values, sc Script) (problems []Problem) {
 
 // FitsAction complains of the text of an action that names no rule of m.
 func FitsAction[S comparable](m *model.Model[S], text string) error {
-	return fitsAction(core.Of(m), text)
+	return fitsAction(transition.Of(m), text)
 }
 
-func fitsAction(m *core.System, text string) error {
+func fitsAction(m *transition.System, text string) error {
 	name, _, _ := strings.Cut(text, " ")
 	if name == "" {
 		return fmt.Errorf("do needs an action name")
@@ -89,15 +89,15 @@ func fitsAction(m *core.System, text string) error {
 
 // plainPlayer runs a script of the plain language.
 type plainPlayer struct {
-	sys     *core.System
-	stepper *core.Stepper
-	now     core.State
-	run     Run[core.State]
+	sys     *transition.System
+	stepper *transition.Stepper
+	now     transition.State
+	run     Run[transition.State]
 }
 
-func playPlain(sys *core.System, _ model.Values, sc Script) (*Run[core.State], error) {
-	p, starts := &plainPlayer{sys: sys, stepper: sys.NewStepper(core.Exact)}, 0
-	err := p.stepper.Initial(func(st *core.Step) { p.now = sys.State(st.State); starts++ })
+func playPlain(sys *transition.System, _ model.Values, sc Script) (*Run[transition.State], error) {
+	p, starts := &plainPlayer{sys: sys, stepper: sys.NewStepper(transition.Exact)}, 0
+	err := p.stepper.Initial(func(st *transition.Step) { p.now = sys.State(st.State); starts++ })
 	if err = cmp.Or(err, requireOneStart(sys.Name, starts)); err != nil {
 		return nil, err
 	}
@@ -123,20 +123,20 @@ func playPlain(sys *core.System, _ model.Values, sc Script) (*Run[core.State], e
 // do takes the action of step n, or explains why it is not enabled.
 func (p *plainPlayer) do(n int, step Step) (refusal string, err error) {
 	var enabled []model.Action
-	var states []core.State
-	err = p.stepper.Successors(p.now.Ptr(), func(st *core.Step) {
+	var states []transition.State
+	err = p.stepper.Successors(p.now.Ptr(), func(st *transition.Step) {
 		enabled, states = append(enabled, st.Action), append(states, p.sys.State(st.State))
 	})
 	text := step.Command.words()
 	i := findAction(p.sys, enabled, text)
 	// An overflow in another action does not affect the script.
-	if fault, failed := errors.AsType[*core.Error](err); failed && (i < 0 || !fault.Overflow) {
+	if fault, failed := errors.AsType[*transition.Error](err); failed && (i < 0 || !fault.Overflow) {
 		return "", err
 	}
 	if i < 0 {
 		return notEnabled(p.sys, enabled, text), nil
 	}
-	taken := Taken[core.State]{Action: enabled[i], After: states[i], Step: n}
+	taken := Taken[transition.State]{Action: enabled[i], After: states[i], Step: n}
 	if step.Note != "" {
 		taken.Words = []string{step.Note}
 	}

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"mc/model"
-	"mc/model/ask"
+	"mc/model/predicate"
 )
 
 // Arg is one argument of a command, with a key or in a place.
@@ -122,7 +122,7 @@ type Language[S comparable] struct {
 
 	// Ask offers the vocabulary of predicates about the model; nil: the fields of its
 	// state.
-	Ask ask.Offer[S]
+	Ask predicate.Offer[S]
 
 	// Commands, Sights and Starts are the words, for documentation.
 	Commands, Sights, Starts []Word

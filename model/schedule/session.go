@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // Session is a run under way: the actions taken so far and the state they led
@@ -76,14 +76,14 @@ func (s *Session[S]) Enabled() (texts []string) {
 // text that an action had in an earlier version, if only one enabled action had it.
 func (s *Session[S]) Named(text string) (model.Action, bool) {
 	enabled := s.actions()
-	if i := findAction(core.Of(s.Model), enabled, text); i >= 0 {
+	if i := findAction(transition.Of(s.Model), enabled, text); i >= 0 {
 		return enabled[i], true
 	}
 	return model.Action{}, false
 }
 
 // findAction returns the index of the action that Named selects, or -1.
-func findAction(sys *core.System, enabled []model.Action, text string) int {
+func findAction(sys *transition.System, enabled []model.Action, text string) int {
 	var former []int
 	for i, a := range enabled {
 		switch current := sys.Text(a); {
@@ -103,13 +103,13 @@ func findAction(sys *core.System, enabled []model.Action, text string) int {
 func (s *Session[S]) Do(text string) (refusal string) {
 	a, ok := s.Named(text)
 	if !ok {
-		return notEnabled(core.Of(s.Model), s.actions(), text)
+		return notEnabled(transition.Of(s.Model), s.actions(), text)
 	}
 	s.Take(a)
 	return ""
 }
 
-func notEnabled(sys *core.System, enabled []model.Action, text string) string {
+func notEnabled(sys *transition.System, enabled []model.Action, text string) string {
 	texts := make([]string, len(enabled))
 	for i, a := range enabled {
 		texts[i] = sys.Text(a)

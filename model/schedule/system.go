@@ -1,22 +1,22 @@
 package schedule
 
 import (
-	"mc/internal/core"
 	"mc/model"
-	"mc/model/ask"
+	"mc/model/predicate"
+	"mc/model/transition"
 )
 
 // SystemLanguage is [Language] for an untyped model. It is for mc's own packages.
 type SystemLanguage struct {
 	Validate func(Script) []Problem
-	Fits     func(*core.System, model.Values, Script) []Problem
+	Fits     func(*transition.System, model.Values, Script) []Problem
 	Defaults func(Script) map[string]string
-	Play     func(*core.System, model.Values, Script) (*Run[core.State], error)
-	Start    func(*core.System, model.Values, []model.Given) (*core.System, []Problem)
-	WhyNot   func(*core.System, model.Values) (Refuses[core.Raw], error)
-	Drive    func(*core.System, model.Values, *core.Path, Course) (string, error)
-	Spell    func(*core.System, model.Values, *core.Path) ([]Command, error)
-	Ask      func(*core.System, model.Values) (*ask.Vocabulary, error)
+	Play     func(*transition.System, model.Values, Script) (*Run[transition.State], error)
+	Start    func(*transition.System, model.Values, []model.Given) (*transition.System, []Problem)
+	WhyNot   func(*transition.System, model.Values) (Refuses[transition.Raw], error)
+	Drive    func(*transition.System, model.Values, *transition.Path, Course) (string, error)
+	Spell    func(*transition.System, model.Values, *transition.Path) ([]Command, error)
+	Ask      func(*transition.System, model.Values) (*predicate.Vocabulary, error)
 
 	Commands, Sights, Starts []Word
 }
@@ -25,43 +25,43 @@ type SystemLanguage struct {
 // functions are nil. It is for mc's own packages.
 func SystemLanguageOf[S comparable](l Language[S]) SystemLanguage {
 	out := SystemLanguage{Validate: l.Validate, Defaults: l.Defaults, Commands: l.Commands, Sights: l.Sights, Starts: l.Starts}
-	out.Play = func(sys *core.System, v model.Values, sc Script) (*Run[core.State], error) {
-		run, err := l.Play(core.ModelOf[S](sys), v, sc)
-		return convertRun(run, func(s S) core.State { return core.StateOf(&s) }), err
+	out.Play = func(sys *transition.System, v model.Values, sc Script) (*Run[transition.State], error) {
+		run, err := l.Play(transition.ModelOf[S](sys), v, sc)
+		return convertRun(run, func(s S) transition.State { return transition.StateOf(&s) }), err
 	}
 	if l.Fits != nil {
-		out.Fits = func(sys *core.System, v model.Values, sc Script) []Problem {
-			return l.Fits(core.ModelOf[S](sys), v, sc)
+		out.Fits = func(sys *transition.System, v model.Values, sc Script) []Problem {
+			return l.Fits(transition.ModelOf[S](sys), v, sc)
 		}
 	}
 	if l.Start != nil {
-		out.Start = func(sys *core.System, v model.Values, given []model.Given) (*core.System, []Problem) {
-			m, problems := l.Start(core.ModelOf[S](sys), v, given)
-			return core.Of(m), problems
+		out.Start = func(sys *transition.System, v model.Values, given []model.Given) (*transition.System, []Problem) {
+			m, problems := l.Start(transition.ModelOf[S](sys), v, given)
+			return transition.Of(m), problems
 		}
 	}
 	if l.WhyNot != nil {
-		out.WhyNot = func(sys *core.System, v model.Values) (Refuses[core.Raw], error) {
-			refuses, err := l.WhyNot(core.ModelOf[S](sys), v)
+		out.WhyNot = func(sys *transition.System, v model.Values) (Refuses[transition.Raw], error) {
+			refuses, err := l.WhyNot(transition.ModelOf[S](sys), v)
 			if refuses == nil {
 				return nil, err
 			}
-			return func(s core.Ptr, a model.Action) Refusal { return refuses(core.As[S](s), a) }, err
+			return func(s transition.Ptr, a model.Action) Refusal { return refuses(transition.As[S](s), a) }, err
 		}
 	}
 	if l.Drive != nil {
-		out.Drive = func(sys *core.System, v model.Values, path *core.Path, about Course) (string, error) {
-			return l.Drive(core.ModelOf[S](sys), v, core.TypedPath[S](path), about)
+		out.Drive = func(sys *transition.System, v model.Values, path *transition.Path, about Course) (string, error) {
+			return l.Drive(transition.ModelOf[S](sys), v, transition.TypedPath[S](path), about)
 		}
 	}
 	if l.Spell != nil {
-		out.Spell = func(sys *core.System, v model.Values, path *core.Path) ([]Command, error) {
-			return l.Spell(core.ModelOf[S](sys), v, core.TypedPath[S](path))
+		out.Spell = func(sys *transition.System, v model.Values, path *transition.Path) ([]Command, error) {
+			return l.Spell(transition.ModelOf[S](sys), v, transition.TypedPath[S](path))
 		}
 	}
 	if l.Ask != nil {
-		out.Ask = func(sys *core.System, v model.Values) (*ask.Vocabulary, error) {
-			return l.Ask(core.ModelOf[S](sys), v)
+		out.Ask = func(sys *transition.System, v model.Values) (*predicate.Vocabulary, error) {
+			return l.Ask(transition.ModelOf[S](sys), v)
 		}
 	}
 	return out

@@ -8,10 +8,10 @@ import (
 	"strings"
 
 	"mc/internal/base/markup"
-	"mc/internal/result/explanation"
-	"mc/internal/tla/tlatext"
-	"mc/internal/view/words"
+	"mc/internal/base/tlatext"
+	"mc/model/view"
 	"mc/traces"
+	"mc/traces/explanation"
 )
 
 // renderDOT writes the state graph around the run: a node per state, labelled with what
@@ -157,7 +157,7 @@ func stateLabel(f *traces.File, i int) string {
 func changeLines(changes []traces.Change) string {
 	lines := make([]string, len(changes))
 	for i, c := range changes {
-		lines[i] = fmt.Sprintf("%s %s: %s → %s", c.Lane, c.Field, words.OrNothing(c.Before), words.OrNothing(c.After))
+		lines[i] = fmt.Sprintf("%s %s: %s → %s", c.Lane, c.Field, view.OrNothing(c.Before), view.OrNothing(c.After))
 		if c.What == traces.ValueChanged {
 			lines[i] = strings.Join(tlatext.Lines(c.Formula(), 80), "\n")
 		}

@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"strings"
 
-	"mc/internal/view/views"
 	"mc/model"
+	"mc/model/view"
 	"mc/traces"
 )
 
@@ -48,7 +48,7 @@ func (d *drawing) outcome(v model.View) tag {
 		if lane.Log != nil {
 			replicas++
 		}
-		if cells := views.Log(lane).Cells; loss.Offset < len(cells) && cells[loss.Offset].Text == loss.Names[0] {
+		if cells := view.Log(lane).Cells; loss.Offset < len(cells) && cells[loss.Offset].Text == loss.Names[0] {
 			copies++
 		}
 	}
@@ -65,7 +65,7 @@ func (d *drawing) durabilityLines(side int, lane model.Lane) (out []tag) {
 		out = append(out, d.tags("dm", f.Name+" "+f.Value)...)
 	}
 	unflushed := 0
-	for offset := range views.Log(lane).Cells {
+	for offset := range view.Log(lane).Cells {
 		if d.durability[side].Unflushed(lane, offset) {
 			unflushed++
 		}

@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/result/explanation"
-	"mc/internal/view/views"
+	"mc/internal/base/term"
 	"mc/model"
-	"mc/term"
+	"mc/model/view"
 	"mc/traces"
+	"mc/traces/explanation"
 )
 
 // draw draws column i, at the origin.
@@ -32,7 +32,7 @@ func (d *drawing) draw(i int) []byte {
 // band draws one lane.
 func (d *drawing) band(p *pen, b band, c column) {
 	before, after := d.views(c)
-	was, is := views.Lane(before, b.name), views.Lane(after, b.name)
+	was, is := view.Lane(before, b.name), view.Lane(after, b.name)
 	class := laneClass(is, c.to == 0 || d.changes(before, after, b.name))
 	d.ground(p, b, class, c)
 	inner := &pen{}
@@ -94,7 +94,7 @@ func (d *drawing) group(p *pen, class string, inner *pen) {
 // changes reports whether a step changes a lane, or the sets that it belongs to.
 func (d *drawing) changes(before, after model.View, lane string) bool {
 	sameSets := slices.Equal(d.notes.Membership(before, lane), d.notes.Membership(after, lane))
-	return !sameSets || len(traces.DiffLane(views.Lane(before, lane), views.Lane(after, lane))) > 0
+	return !sameSets || len(traces.DiffLane(view.Lane(before, lane), view.Lane(after, lane))) > 0
 }
 
 // laneClass sets back what the step did not touch, and what is not running.
@@ -184,7 +184,7 @@ func (d *drawing) other(p *pen, c column) {
 	}
 	before, after := d.otherViews(c)
 	for _, b := range d.others {
-		was, is := views.Lane(before, b.name), views.Lane(after, b.name)
+		was, is := view.Lane(before, b.name), view.Lane(after, b.name)
 		class := laneClass(is, c.to == 0 || d.changes(before, after, b.name))
 		if d.same(c) && class == "" {
 			class = "q"

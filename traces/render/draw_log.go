@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"fmt"
 
-	"mc/internal/view/stateview"
-	"mc/internal/view/views"
+	"mc/internal/base/term"
 	"mc/model"
-	"mc/term"
+	"mc/model/view"
+	"mc/model/view/stateview"
 )
 
 // slot is where a run is drawn in a band: line, position in the line, and
@@ -77,7 +77,7 @@ func (d *drawing) corner(b band, s slot) (x, y int) {
 func (d *drawing) replica(p *pen, b band, was, is model.Lane, grid stateview.Grid, i int) {
 	log, slots := cmp.Or(grid[b.name], &stateview.Log{}), d.slots(grid)
 	class, hw, y := "mo en", fmt.Sprintf("HW %d", log.HW), b.y+13
-	if views.Log(was).HighWatermark != log.HW {
+	if view.Log(was).HighWatermark != log.HW {
 		class += " ch"
 	}
 	room := d.chars(10.5)
@@ -91,10 +91,10 @@ func (d *drawing) replica(p *pen, b band, was, is model.Lane, grid stateview.Gri
 	}
 	p.text(class, d.width-d.strip-2, y, hw)
 	roleClass := "dm"
-	if views.Role(was) != views.Role(is) {
+	if view.Role(was) != view.Role(is) {
 		roleClass = "ch"
 	}
-	role := term.Clip(views.Role(is), room)
+	role := term.Clip(view.Role(is), room)
 	if d.timeline {
 		p.text(roleClass, columnMargin, b.y+13, role)
 	} else {
@@ -183,11 +183,11 @@ func (d *drawing) mark(p *pen, b band, hw int, slots []slot) {
 
 // survives reports that after step i a slot has a record that is lost elsewhere.
 func (d *drawing) survives(lane string, i int, s slot) bool {
-	log := views.Log(views.Lane(d.f.Frame(i).View, lane))
+	log := view.Log(view.Lane(d.f.Frame(i).View, lane))
 	for _, l := range d.f.Analysis().Losses {
 		for n, record := range l.Records {
 			at := l.Offset + n
-			if i >= max(l.Committed, l.Cut) && s.From <= at && at < s.Past && views.At(log, at) == record {
+			if i >= max(l.Committed, l.Cut) && s.From <= at && at < s.Past && view.At(log, at) == record {
 				return true
 			}
 		}

@@ -3,10 +3,10 @@ package render
 import (
 	"fmt"
 
-	"mc/internal/result/explanation"
+	"mc/internal/base/term"
 	"mc/model"
-	"mc/term"
 	"mc/traces"
+	"mc/traces/explanation"
 )
 
 // maxTitleLines limits the title of an action with very large arguments.

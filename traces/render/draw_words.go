@@ -7,10 +7,9 @@ import (
 	"strconv"
 	"strings"
 
-	"mc/internal/view/views"
-	"mc/internal/view/words"
+	"mc/internal/base/term"
 	"mc/model"
-	"mc/term"
+	"mc/model/view"
 	"mc/traces"
 )
 
@@ -85,11 +84,11 @@ func (d *drawing) fieldLines(b band, c column) (out []tag) {
 		for _, m := range d.moments[i] {
 			if m.What == traces.MomentAcked && m.Lane == b.name {
 				out = append(out, d.tags("gd", "✓ "+strings.Join(m.Records, ", ")+" acknowledged")...)
-				told = acknowledged(views.Lane(after, b.name))
+				told = acknowledged(view.Lane(after, b.name))
 			}
 		}
 	}
-	return slices.Concat(out, d.changed(b, before, after, c, told), d.durabilityLines(0, views.Lane(after, b.name)))
+	return slices.Concat(out, d.changed(b, before, after, c, told), d.durabilityLines(0, view.Lane(after, b.name)))
 }
 
 // otherLines are those under the other rules.
@@ -98,12 +97,12 @@ func (d *drawing) otherLines(b band, c column) []tag {
 	if d.same(c) && b.log {
 		before = after
 	}
-	return append(d.changed(b, before, after, c, ""), d.durabilityLines(1, views.Lane(after, b.name))...)
+	return append(d.changed(b, before, after, c, ""), d.durabilityLines(1, view.Lane(after, b.name))...)
 }
 
 // changed words the changes of fields in a lane, but for one that is told already.
 func (d *drawing) changed(b band, before, after model.View, c column, told string) (out []tag) {
-	was, is := views.Lane(before, b.name), views.Lane(after, b.name)
+	was, is := view.Lane(before, b.name), view.Lane(after, b.name)
 	if c.to == 0 && !b.log {
 		was = model.Lane{Name: b.name}
 	}
@@ -113,7 +112,7 @@ func (d *drawing) changed(b band, before, after model.View, c column, told strin
 		}
 	}
 	var changes []traces.Change
-	if d.f.Source != nil && !views.HasLogs(after) && d.c == nil && c.from == c.to && c.to > 0 {
+	if d.f.Source != nil && !view.HasLogs(after) && d.c == nil && c.from == c.to && c.to > 0 {
 		changes = d.f.Steps[c.to-1].Changes
 	} else {
 		changes = traces.DiffLane(was, is)
@@ -157,7 +156,7 @@ func drawn(x traces.Change, was, is model.Lane) bool {
 	if x.What != traces.FieldChanged {
 		return true
 	}
-	a, b := views.Log(was), views.Log(is)
+	a, b := view.Log(was), view.Log(is)
 	says := func(was, is int) bool { return x.Before == strconv.Itoa(was) && x.After == strconv.Itoa(is) }
 	return says(len(a.Cells), len(b.Cells)) || says(a.HighWatermark, b.HighWatermark)
 }
@@ -221,7 +220,7 @@ func fieldLine(c traces.Change) string {
 		return line
 	}
 	if c.After == "" {
-		return fmt.Sprintf("%s: %s", c.Field, words.OrNothing(c.After))
+		return fmt.Sprintf("%s: %s", c.Field, view.OrNothing(c.After))
 	}
 	return c.Field + " " + c.After
 }

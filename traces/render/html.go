@@ -12,13 +12,12 @@ import (
 	"strconv"
 	"strings"
 
-	"mc/internal/profile/wording"
-	"mc/internal/result/explanation"
-	"mc/internal/result/storyboard"
-	"mc/internal/view/views"
-	"mc/internal/view/words"
 	"mc/model"
+	"mc/model/profile/wording"
+	"mc/model/view"
 	"mc/traces"
+	"mc/traces/explanation"
+	"mc/traces/explanation/storyboard"
 	"mc/traces/tell"
 )
 
@@ -177,7 +176,7 @@ func (d *drawing) perPrintedRow() int {
 
 // renderHTML writes one page that needs nothing but itself.
 func renderHTML(w io.Writer, f *traces.File, o Options) error {
-	if f.Source != nil && o.Comparison == nil && !views.HasLogs(f.Start.View) {
+	if f.Source != nil && o.Comparison == nil && !view.HasLogs(f.Start.View) {
 		return renderModuleHTML(w, f, o)
 	}
 	played, compared := playedOut(f, o.Comparison)
@@ -198,7 +197,7 @@ func renderHTML(w io.Writer, f *traces.File, o Options) error {
 		p.Lead = p.Losses[0] // It says more than the false conjunct.
 		p.Losses = p.Losses[1:]
 	} else if f.Verdict == model.Violated && f.Property.Witness != "" {
-		p.Lead = words.Sentence(f.Property.Witness)
+		p.Lead = view.Sentence(f.Property.Witness)
 		p.Summary = slices.DeleteFunc(p.Summary, func(s string) bool { return strings.HasSuffix(s, p.Lead) })
 	}
 	if p.Name == "" {
@@ -327,7 +326,7 @@ func pageLanes(f *traces.File, i int) []pageLane {
 	before := f.Frame(max(i-1, 0)).View
 	out := []pageLane{}
 	for _, is := range f.Frame(i).View.Lanes {
-		was := views.Lane(before, is.Name)
+		was := view.Lane(before, is.Name)
 		if i == 0 {
 			was = model.Lane{} // so that the start shows everything
 		}

@@ -12,9 +12,9 @@ import (
 	"unicode/utf16"
 	"unicode/utf8"
 
-	"mc/internal/profile/wording"
-	"mc/internal/view/stateview"
 	"mc/model"
+	"mc/model/profile/wording"
+	"mc/model/view/stateview"
 	"mc/traces"
 	"mc/traces/internal/delta"
 	"mc/traces/tell"

@@ -6,9 +6,9 @@ import (
 	"encoding/json"
 	"strings"
 
-	"mc/internal/result/storyboard"
-	"mc/internal/view/stateview"
+	"mc/model/view/stateview"
 	"mc/traces"
+	"mc/traces/explanation/storyboard"
 )
 
 // sharedView returns the script and the style sheet of a view that the page shares with the explorer.

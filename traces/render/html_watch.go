@@ -5,8 +5,8 @@ package render
 import (
 	"slices"
 
-	"mc/internal/result/explanation"
 	"mc/traces"
+	"mc/traces/explanation"
 )
 
 type pageWatched struct {

@@ -8,7 +8,7 @@ import (
 	"mc/explorer"
 	"mc/internal/test/testtier"
 	"mc/model"
-	"mc/model/kafkaspec"
+	"mc/model/examples/kafka2018"
 	"mc/traces"
 	"mc/traces/render"
 	"mc/traces/render/itf"
@@ -16,9 +16,9 @@ import (
 )
 
 // ladder builds one of the published models.
-func ladder(t testing.TB, name string, set map[string]string) (*model.Model[kafkaspec.State], map[string]string) {
+func ladder(t testing.TB, name string, set map[string]string) (*model.Model[kafka2018.State], map[string]string) {
 	t.Helper()
-	templates := kafkaspec.Templates()
+	templates := kafka2018.Templates()
 	for i := range templates {
 		if templates[i].Name == "kafkaspec/"+name {
 			m, _, err := templates[i].Build(set)
@@ -37,7 +37,7 @@ func constants(replicas, logSize, records, epoch string) map[string]string {
 }
 
 // counterexample checks one property and records its trace.
-func counterexample(t testing.TB, name string, set map[string]string, property string, symmetry bool) (*model.Model[kafkaspec.State], *traces.File) {
+func counterexample(t testing.TB, name string, set map[string]string, property string, symmetry bool) (*model.Model[kafka2018.State], *traces.File) {
 	t.Helper()
 	m, set := ladder(t, name, set)
 	r, err := explorer.Check(context.Background(), m, explorer.Options{Check: []string{property}, Symmetry: symmetry})

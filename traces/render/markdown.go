@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"mc/internal/base/markup"
-	"mc/internal/result/explanation"
 	"mc/traces"
+	"mc/traces/explanation"
 	"mc/traces/tell"
 )
 

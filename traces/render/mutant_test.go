@@ -7,16 +7,16 @@ import (
 
 	"mc/internal/test/testtier"
 	"mc/model"
-	"mc/model/kafkaspec"
+	"mc/model/examples/kafka2018"
 	"mc/traces"
+	"mc/traces/internal/tracetest"
 	"mc/traces/render"
-	"mc/traces/tracetest"
 )
 
 // mutated is a small trace of the ladder, its model, and the one that mends it.
 type mutated struct {
 	file      *traces.File
-	m, mended *model.Model[kafkaspec.State]
+	m, mended *model.Model[kafka2018.State]
 }
 
 func toMutate(t testing.TB) *mutated {

@@ -9,13 +9,13 @@ import (
 
 	"pgregory.net/rapid"
 
+	"mc/internal/test/itfcheck"
 	"mc/internal/test/proptest"
 	"mc/internal/test/testtier"
 	"mc/model"
-	"mc/model/kafkaspec"
+	"mc/model/examples/kafka2018"
 	"mc/traces"
 	"mc/traces/render/itf"
-	"mc/traces/render/itf/itfcheck"
 )
 
 // TestNamesInITFReadBack: what is written with names is a trace of the format, and reads
@@ -24,13 +24,13 @@ func TestNamesInITFReadBack(t *testing.T) {
 	testtier.Long(t)
 	m, set := ladder(t, "kip-320", constants("3", "2", "2", "2"))
 	proptest.CheckN(t, 30, func(t *rapid.T) {
-		path := &model.Path[kafkaspec.State]{}
-		m.Init(func(s kafkaspec.State) { path.Start = s })
+		path := &model.Path[kafka2018.State]{}
+		m.Init(func(s kafka2018.State) { path.Start = s })
 		for range rapid.IntRange(0, 20).Draw(t, "steps") {
 			now := path.Last()
-			var next []model.Transition[kafkaspec.State]
-			m.Expand(&now, model.NewSteps(func(a model.Action, s *kafkaspec.State) {
-				next = append(next, model.Transition[kafkaspec.State]{Action: a, After: *s})
+			var next []model.Transition[kafka2018.State]
+			m.Expand(&now, model.NewSteps(func(a model.Action, s *kafka2018.State) {
+				next = append(next, model.Transition[kafka2018.State]{Action: a, After: *s})
 			}))
 			if len(next) == 0 {
 				break

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"mc/term"
+	"mc/internal/base/term"
 )
 
 // pen collects SVG elements.

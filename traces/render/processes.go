@@ -11,8 +11,8 @@ import (
 	"strings"
 
 	"mc/internal/base/collect"
-	"mc/internal/tla/tlatext"
-	"mc/internal/view/views"
+	"mc/internal/base/tlatext"
+	"mc/model/view"
 	"mc/traces"
 )
 
@@ -34,7 +34,7 @@ type processStep struct {
 }
 
 // hasProcesses reports whether the lanes of f are processes instead of those of its views.
-func hasProcesses(f *traces.File) bool { return f.Source != nil && !views.HasLogs(f.Start.View) }
+func hasProcesses(f *traces.File) bool { return f.Source != nil && !view.HasLogs(f.Start.View) }
 
 // processLanes returns the lanes of a TLA+ trace and its steps, including one that closes a cycle.
 func processLanes(f *traces.File) (lanes []string, steps []processStep) {

@@ -6,12 +6,12 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/result/explanation"
-	"mc/internal/view/stateview"
+	"mc/internal/base/term"
 	"mc/model"
 	"mc/model/schedule"
-	"mc/term"
+	"mc/model/view/stateview"
 	"mc/traces"
+	"mc/traces/explanation"
 	"mc/traces/render/itf"
 	"mc/traces/tell"
 )

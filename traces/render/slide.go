@@ -8,13 +8,12 @@ import (
 	"io"
 	"slices"
 
-	"mc/internal/result/explanation"
-	"mc/internal/view/stateview"
-	"mc/internal/view/views"
-	"mc/internal/view/words"
+	"mc/internal/base/term"
 	"mc/model"
-	"mc/term"
+	"mc/model/view"
+	"mc/model/view/stateview"
 	"mc/traces"
+	"mc/traces/explanation"
 )
 
 // The measures of a slide. Its canvas grows in steps of 16 by 9 units until the content fits.
@@ -122,7 +121,7 @@ func (s *slide) otherPanel(c column) panel {
 		other.arrows, other.caption = pair.Other.Arrows, other.caption+pair.Other.Words
 	}
 	if avoided := s.table.Steps[c.to].Avoided; avoided != nil && c.to <= s.end {
-		other.caption += " " + words.Sentence(words.List(avoided))
+		other.caption += " " + view.Sentence(view.List(avoided))
 	}
 	return other
 }
@@ -179,7 +178,7 @@ func (s *slide) drawPanel(p *pen, x panel, bands []band) {
 	p.text("ti", columnMargin, 15, heading)
 	p.text(x.tag.class+" en", s.width-columnMargin, 15, term.Clip(x.tag.text, max(s.chars(10.5)-term.Width(heading), 16)))
 	for _, b := range bands {
-		was, is := views.Lane(x.was, b.name), views.Lane(x.is, b.name)
+		was, is := view.Lane(x.was, b.name), view.Lane(x.is, b.name)
 		p.rect("band", 3, b.y, s.width-6, b.height, 6)
 		if b.log {
 			s.replica(p, b, was, is, x.grid, -1)
@@ -201,7 +200,7 @@ func (s *slide) drawPanel(p *pen, x panel, bands []band) {
 // earlier step, so it includes the unchanged values. They are faded.
 func (s *slide) stateLines(x panel, name string) (lines []tag) {
 	items := func(v model.View) (items []string) {
-		lane := views.Lane(v, name)
+		lane := view.Lane(v, name)
 		if lane.Log != nil {
 			items = s.notes.Replica(v, name)
 		}

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/view/words"
 	"mc/model"
+	"mc/model/view"
 	"mc/traces"
 	"mc/traces/tell"
 )
@@ -148,7 +148,7 @@ func changesLabel(f *traces.File, i int) string {
 			all = append(all, c.Formula()+".")
 			continue
 		}
-		all = append(all, fmt.Sprintf("%s %s: %s, was %s.", c.Lane, c.Field, words.OrNothing(c.After), words.OrNothing(c.Before)))
+		all = append(all, fmt.Sprintf("%s %s: %s, was %s.", c.Lane, c.Field, view.OrNothing(c.After), view.OrNothing(c.Before)))
 	}
 	return strings.Join(all, " ")
 }

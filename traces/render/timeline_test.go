@@ -8,9 +8,9 @@ import (
 
 	"pgregory.net/rapid"
 
+	"mc/internal/base/term"
 	"mc/internal/test/proptest"
 	"mc/model"
-	"mc/term"
 	"mc/traces"
 )
 

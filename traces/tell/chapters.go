@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
-	"mc/internal/result/explanation"
 	"mc/traces"
+	"mc/traces/explanation"
 )
 
 // Chapter is the heading of a chapter: its steps and what happens in them.

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/result/explanation"
 	"mc/traces"
+	"mc/traces/explanation"
 	"mc/traces/internal/toy"
 )
 

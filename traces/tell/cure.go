@@ -3,8 +3,7 @@ package tell
 import (
 	"fmt"
 
-	"mc/internal/view/views"
-	"mc/internal/view/words"
+	"mc/model/view"
 	"mc/traces"
 )
 
@@ -13,9 +12,9 @@ import (
 func Effect(c *traces.Comparison) string {
 	for _, l := range c.File.Analysis().Losses {
 		if l.Cut > 0 && keeps(c, l) {
-			what := fmt.Sprintf("record %s", words.Name(l.Names[0]))
+			what := fmt.Sprintf("record %s", view.Name(l.Names[0]))
 			if len(l.Records) > 1 {
-				what = "records " + words.Records(l.Names)
+				what = "records " + view.Records(l.Names)
 			}
 			return fmt.Sprintf("no longer remove %s from %s in step %d.", what, l.From, l.Cut)
 		}
@@ -35,7 +34,7 @@ func Effect(c *traces.Comparison) string {
 func keeps(c *traces.Comparison, l traces.Loss) bool {
 	for i, record := range l.Records {
 		for _, step := range []int{l.Cut, len(c.Pairs) - 1} {
-			if views.At(views.Log(views.Lane(c.Pairs[step].Frame.View, l.From)), l.Offset+i) != record {
+			if view.At(view.Log(view.Lane(c.Pairs[step].Frame.View, l.From)), l.Offset+i) != record {
 				return false
 			}
 		}

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/view/words"
 	"mc/model"
+	"mc/model/view"
 	"mc/traces"
 )
 
@@ -37,7 +37,7 @@ func Evidence(f *traces.File) (out []string) {
 		met[e.Words] = e.Met
 	}
 	for _, reason := range reasons {
-		out = append(out, words.Sentence(verdictOn(strings.Join(brief(Folded(of[reason])), "; "), reason, met[reason])))
+		out = append(out, view.Sentence(verdictOn(strings.Join(brief(Folded(of[reason])), "; "), reason, met[reason])))
 	}
 	if f.Loop.Longer {
 		out = append(out, "The steps before the cycle are as few as possible, but a shorter cycle may exist.")

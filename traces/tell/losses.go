@@ -3,9 +3,9 @@ package tell
 import (
 	"fmt"
 
-	"mc/internal/result/explanation"
-	"mc/internal/view/words"
+	"mc/model/view"
 	"mc/traces"
+	"mc/traces/explanation"
 )
 
 // Losses tells each loss of f in a few sentences.
@@ -24,9 +24,9 @@ type loss struct {
 }
 
 func (l loss) text() string {
-	what, they, them := fmt.Sprintf("Record %s at offset %d was", words.Record(l.Records[0]), l.Offset), "the record was", "the record"
+	what, they, them := fmt.Sprintf("Record %s at offset %d was", view.RecordName(l.Records[0]), l.Offset), "the record was", "the record"
 	if n := len(l.Records); n > 1 {
-		what = fmt.Sprintf("The %d records at offsets %d to %d, %s, were", n, l.Offset, l.Offset+n-1, words.Records(l.Records))
+		what = fmt.Sprintf("The %d records at offsets %d to %d, %s, were", n, l.Offset, l.Offset+n-1, view.Records(l.Records))
 		they, them = "the records were", "the records"
 	}
 	told := fmt.Sprintf("%s committed in step %d, when %s's high watermark advanced.", what, l.Committed, l.By)
@@ -51,7 +51,7 @@ func (l loss) text() string {
 		for i, c := range l.Also {
 			also[i] = fmt.Sprintf("%s in step %d", c.From, c.Step)
 		}
-		told += fmt.Sprintf(" Later, %s also removed from %s.", they, words.List(also))
+		told += fmt.Sprintf(" Later, %s also removed from %s.", they, view.List(also))
 	}
 	return told + l.whoHas(them)
 }
@@ -81,7 +81,7 @@ func (l loss) whoHas(them string) string {
 	case 1:
 		return fmt.Sprintf(" At the end of the trace, only %s still has %s.", l.Holders[0], them)
 	}
-	return fmt.Sprintf(" At the end of the trace, only %s still have %s.", words.List(l.Holders), them)
+	return fmt.Sprintf(" At the end of the trace, only %s still have %s.", view.List(l.Holders), them)
 }
 
 // title names a step inside a sentence.

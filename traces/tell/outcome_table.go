@@ -7,9 +7,9 @@ import (
 	"strconv"
 	"strings"
 
-	"mc/internal/result/contrast"
-	"mc/term"
+	"mc/internal/base/term"
 	"mc/traces"
+	"mc/traces/explanation/contrast"
 )
 
 // events prints the rows of a table. An outcome that both runs have spans their columns.

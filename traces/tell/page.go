@@ -5,9 +5,9 @@ package tell
 import (
 	"io"
 
-	"mc/internal/result/explanation"
-	"mc/internal/result/page"
 	"mc/traces"
+	"mc/traces/explanation"
+	"mc/traces/explanation/page"
 )
 
 // Page lays out an explanation. With o.Short, its trace is a state table. Otherwise each step has its

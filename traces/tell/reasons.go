@@ -3,7 +3,7 @@ package tell
 import (
 	"strings"
 
-	"mc/term"
+	"mc/internal/base/term"
 )
 
 // reasons prints why a TLA+ counterexample makes no progress.

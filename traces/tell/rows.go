@@ -4,8 +4,8 @@ import (
 	"strconv"
 	"strings"
 
-	"mc/internal/view/views"
 	"mc/model"
+	"mc/model/view"
 )
 
 // Row is one thing that a lane shows, before and after.
@@ -16,13 +16,13 @@ func Rows(was, is model.Lane) (rows []Row) {
 	add := func(name string, value func(l model.Lane) string) {
 		rows = append(rows, Row{name, value(was), value(is)})
 	}
-	if views.Role(is)+views.Role(was) != "" {
-		add("role", views.Role)
+	if view.Role(is)+view.Role(was) != "" {
+		add("role", view.Role)
 	}
 	if is.Log != nil {
 		add("log", ofLog(records))
 		add(rowHW, ofLog(func(l *model.Log) string { return strconv.Itoa(l.HighWatermark) }))
-		if !views.HasField(is, rowLEO) {
+		if !view.HasField(is, rowLEO) {
 			add(rowLEO, ofLog(func(l *model.Log) string { return strconv.Itoa(len(l.Cells)) }))
 		}
 	}
@@ -30,7 +30,7 @@ func Rows(was, is model.Lane) (rows []Row) {
 		if f.Name == rowHW && is.Log != nil {
 			continue
 		}
-		add(f.Name, func(l model.Lane) string { return views.Field(l, f.Name) })
+		add(f.Name, func(l model.Lane) string { return view.Field(l, f.Name) })
 	}
 	return rows
 }
@@ -54,7 +54,7 @@ func ofLog(value func(l *model.Log) string) func(model.Lane) string {
 func records(l *model.Log) string {
 	cells := make([]string, len(l.Cells))
 	for i, c := range l.Cells {
-		cells[i] = views.Record(c)
+		cells[i] = view.Record(c)
 	}
 	return strings.Join(cells, " ")
 }

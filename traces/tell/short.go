@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/result/explanation"
-	"mc/term"
+	"mc/internal/base/term"
 	"mc/traces"
+	"mc/traces/explanation"
 )
 
 const (

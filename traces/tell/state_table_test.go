@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/base/term"
 	"mc/model"
-	"mc/term"
 	"mc/traces"
 )
 

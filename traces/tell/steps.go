@@ -3,8 +3,8 @@ package tell
 import (
 	"strings"
 
-	"mc/internal/result/explanation"
 	"mc/traces"
+	"mc/traces/explanation"
 )
 
 // Step tells step i of f alone, the start if it is 0; after the last the

@@ -5,13 +5,13 @@ import (
 	"fmt"
 	"strings"
 
-	"mc/internal/result/explanation"
-	"mc/internal/result/page"
-	"mc/internal/view/notes"
-	"mc/internal/view/views"
+	"mc/internal/base/term"
 	"mc/model"
-	"mc/term"
+	"mc/model/view"
+	"mc/model/view/notes"
 	"mc/traces"
+	"mc/traces/explanation"
+	"mc/traces/explanation/page"
 )
 
 // Options choose how Text writes.
@@ -144,10 +144,10 @@ func (t *teller) measure(lane model.Lane) {
 		return
 	}
 	t.name = max(t.name, term.Width(lane.Name))
-	t.role = max(t.role, term.Width(views.Role(lane)))
+	t.role = max(t.role, term.Width(view.Role(lane)))
 	t.cols = max(t.cols, len(lane.Log.Cells), lane.Log.HighWatermark)
 	for _, c := range lane.Log.Cells {
-		t.cell = max(t.cell, term.Width(views.Record(c))+1)
+		t.cell = max(t.cell, term.Width(view.Record(c))+1)
 	}
 }
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/term"
+	"mc/internal/base/term"
 	"mc/traces"
 	"mc/traces/internal/toy"
 )

@@ -6,16 +6,16 @@ import (
 	"strconv"
 	"strings"
 
-	"mc/internal/result/explanation"
-	"mc/internal/tla/tlatext"
-	"mc/internal/view/views"
+	"mc/internal/base/term"
+	"mc/internal/base/tlatext"
 	"mc/model"
-	"mc/term"
+	"mc/model/view"
 	"mc/traces"
+	"mc/traces/explanation"
 )
 
 // listsVariables reports whether f is a TLA+ trace that shows its variables instead of a diagram.
-func listsVariables(f *traces.File) bool { return f.Source != nil && !views.HasLogs(f.Start.View) }
+func listsVariables(f *traces.File) bool { return f.Source != nil && !view.HasLogs(f.Start.View) }
 
 // drawn returns f with the views of its diagram, if it has one.
 func drawn(f *traces.File) *traces.File {

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strconv"
 
-	"mc/internal/result/explanation"
+	"mc/traces/explanation"
 )
 
 // minWatchedTitleWidth replaces minTitleWidth if the user has asked for columns.

@@ -15,10 +15,10 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"mc/internal/profile/wording"
+	"mc/internal/check/suite"
+	"mc/internal/forensics/assess"
 	"mc/internal/test/testtier"
-	"mc/run/assess"
-	"mc/run/suite"
+	"mc/model/profile/wording"
 )
 
 func knowledge(t *testing.T) *assess.Know {

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/view/stateview"
-	"mc/run/explore"
+	"mc/internal/teaching/web"
+	"mc/model/view/stateview"
 	"mc/traces"
 )
 
@@ -36,7 +36,7 @@ func startTabs(t *testing.T) []startTab {
 		Answer []startTab
 		Error  string
 	}
-	explore.New(shipped, "").Serve(t.Context(), []byte(`{"op":"start"}`), func(line []byte) {
+	web.New(shipped, "").Serve(t.Context(), []byte(`{"op":"start"}`), func(line []byte) {
 		if err := json.Unmarshal(line, &reply); err != nil || reply.Error != "" {
 			t.Fatal(err, reply.Error)
 		}

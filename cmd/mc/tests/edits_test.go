@@ -9,9 +9,9 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/result/explanation"
 	"mc/internal/test/testtier"
 	"mc/specs"
+	"mc/traces/explanation"
 )
 
 // Constants for which the original module satisfies its invariants.

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"mc/internal/test/testtier"
-	"mc/internal/view/stateview"
+	"mc/model/view/stateview"
 )
 
 // TestStartPageEndings checks that each animation ends with no copy on one side, and a copy on every broker on the other.

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"unicode/utf8"
 
+	"mc/internal/teaching/listing"
 	"mc/internal/test/testtier"
-	"mc/run/listing"
 )
 
 func requireOneScreen(t *testing.T, name, text string) {

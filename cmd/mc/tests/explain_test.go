@@ -8,8 +8,8 @@ import (
 	"testing"
 	"unicode/utf8"
 
+	"mc/internal/teaching/explain"
 	"mc/internal/test/testtier"
-	"mc/run/explain"
 )
 
 // TestEveryNameIsExplained holds that there is an article on every name that

@@ -11,18 +11,18 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/result/cause"
+	"mc/internal/check/diagnose"
+	"mc/internal/teaching/web"
 	"mc/internal/test/testtier"
 	"mc/model"
-	"mc/run/cure"
-	"mc/run/explore"
 	"mc/traces"
+	"mc/traces/explanation/cause"
 )
 
 // askExplorer returns the engine's answer as the page receives it.
-func askExplorer[A any](t *testing.T, e *explore.Engine, q explore.Question) (answer A) {
+func askExplorer[A any](t *testing.T, e *web.Engine, q web.Question) (answer A) {
 	t.Helper()
-	got, err := e.Answer(t.Context(), q, func(explore.Progress) {})
+	got, err := e.Answer(t.Context(), q, func(web.Progress) {})
 	if err != nil {
 		t.Fatalf("%s: %v", q.Op, err)
 	}
@@ -51,10 +51,10 @@ type playedExample struct {
 func TestCatalogPlaysResultOfCheck(t *testing.T) {
 	testtier.Long(t)
 	t.Parallel()
-	engine := explore.New(shipped, "test")
+	engine := web.New(shipped, "test")
 	engine.Workers = 1
 	var names []string
-	for _, s := range askExplorer[explore.Home](t, engine, explore.Question{Op: explore.AskHome}).Specs {
+	for _, s := range askExplorer[web.Home](t, engine, web.Question{Op: web.AskHome}).Specs {
 		if s.Section != "" && s.Plays {
 			names = append(names, s.Name)
 		} else if strings.HasPrefix(s.Section, "Bugs") {
@@ -72,7 +72,7 @@ func TestCatalogPlaysResultOfCheck(t *testing.T) {
 	}
 }
 
-func wantResultOfCheck(t *testing.T, engine *explore.Engine, name string) {
+func wantResultOfCheck(t *testing.T, engine *web.Engine, name string) {
 	path := filepath.Join(t.TempDir(), "trace.json")
 	printed := strings.Join(strings.Fields(string(successfulOutput(t, "check", name, "-o", path))), " ")
 	data, err := os.ReadFile(path)
@@ -83,15 +83,15 @@ func wantResultOfCheck(t *testing.T, engine *explore.Engine, name string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	own, err := cure.Owner(shipped.Models, f)
+	own, err := diagnose.Owner(shipped.Models, f)
 	if err != nil {
 		t.Fatal(err)
 	}
 	if _, err := own.Replay(f); err != nil { // The replay restores the cause, which a file does not store.
 		t.Fatal(err)
 	}
-	place := explore.Place{Spec: name}
-	x := askExplorer[playedExample](t, engine, explore.Question{Op: "example", Place: place})
+	place := web.Place{Spec: name}
+	x := askExplorer[playedExample](t, engine, web.Question{Op: "example", Place: place})
 	if len(x.Film.Steps) != len(f.Steps) {
 		t.Fatalf("the browser plays %d steps, want %d", len(x.Film.Steps), len(f.Steps))
 	}
@@ -119,18 +119,18 @@ func wantResultOfCheck(t *testing.T, engine *explore.Engine, name string) {
 	if f.Model != "kafka" { // The fix of a port is another model, which "Compare versions" cannot select.
 		return
 	}
-	q := explore.Question{Op: "fix", Place: place, Steps: x.Film.Steps, Other: explore.Place{Spec: name, Set: x.Other}}
+	q := web.Question{Op: "fix", Place: place, Steps: x.Film.Steps, Other: web.Place{Spec: name, Set: x.Other}}
 	if got := askExplorer[map[string]string](t, engine, q); !maps.Equal(got, x.Other) {
 		t.Errorf("Compare versions opens %v, want %v", got, x.Other)
 	}
-	q.Op = explore.AskWorlds
+	q.Op = web.AskWorlds
 	want := "fixed"
 	if slices.Contains(stopsOnlyTheTrace, name) && failsWithSameFaults.MatchString(f.Closed.Words) {
 		want = "still-fails"
 	}
 	got := askExplorer[struct {
 		Verdict string
-		Ends    [2]explore.End
+		Ends    [2]web.End
 	}](t, engine, q)
 	if f.Verdict == model.Violated && got.Ends[0].Claim != f.Property.Name {
 		t.Errorf("Compare versions tests %q, want %s", got.Ends[0].Claim, f.Property.Name)
@@ -141,10 +141,10 @@ func wantResultOfCheck(t *testing.T, engine *explore.Engine, name string) {
 }
 
 func TestPlaceNamesFixOfCheck(t *testing.T) {
-	engine := explore.New(shipped, "test")
+	engine := web.New(shipped, "test")
 	for name, want := range map[string]string{"kafka-13173-broken": "fence_one_at_a_time=on", "kip-101-fixed": ""} {
-		q := explore.Question{Op: explore.AskPlace, Place: explore.Place{Spec: name}}
-		if got := askExplorer[explore.Setting](t, engine, q).Against; got != want {
+		q := web.Question{Op: web.AskPlace, Place: web.Place{Spec: name}}
+		if got := askExplorer[web.Setting](t, engine, q).Against; got != want {
 			t.Errorf("%s is compared with %q, want %q", name, got, want)
 		}
 	}
@@ -152,10 +152,10 @@ func TestPlaceNamesFixOfCheck(t *testing.T) {
 
 func TestExplorerExportsReportWithFix(t *testing.T) {
 	testtier.Long(t)
-	engine := explore.New(shipped, "test")
-	place := explore.Place{Spec: "kip-101-data-loss"}
-	x := askExplorer[playedExample](t, engine, explore.Question{Op: "example", Place: place})
-	saved := askExplorer[explore.Saved](t, engine, explore.Question{Op: explore.AskSave, Format: "html", Place: place, Steps: x.Film.Steps})
+	engine := web.New(shipped, "test")
+	place := web.Place{Spec: "kip-101-data-loss"}
+	x := askExplorer[playedExample](t, engine, web.Question{Op: "example", Place: place})
+	saved := askExplorer[web.Saved](t, engine, web.Question{Op: web.AskSave, Format: "html", Place: place, Steps: x.Film.Steps})
 	for _, want := range []string{"Fixed by KIP-101", "not violated under"} {
 		if !strings.Contains(saved.Text, want) {
 			t.Errorf("the report lacks %q", want)

@@ -7,13 +7,13 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/profile/wording"
-	"mc/run/explore"
+	"mc/internal/teaching/web"
+	"mc/model/profile/wording"
 )
 
 // TestExploreImpactLabels checks that the browser and the CLI use the same impact labels.
 func TestExploreImpactLabels(t *testing.T) {
-	source, err := fs.ReadFile(explore.Site(), "labels.js")
+	source, err := fs.ReadFile(web.Site(), "labels.js")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -4,22 +4,22 @@ import (
 	"context"
 	"testing"
 
-	"mc/run/explore"
-	"mc/run/suite"
+	"mc/internal/check/suite"
+	"mc/internal/teaching/web"
 )
 
 // BenchmarkClick is a click of the explorer on the flagship with five brokers, some
 // steps in: what happened, what can be done next, what cannot and why, and all claims.
 func BenchmarkClick(b *testing.B) {
-	e := explore.New(&suite.Suite{Models: models(), Specs: shippedSpecs}, "test")
-	place := explore.Place{Model: "kafka", Set: map[string]string{"replicas": "5"}}
+	e := web.New(&suite.Suite{Models: models(), Specs: shippedSpecs}, "test")
+	place := web.Place{Model: "kafka", Set: map[string]string{"replicas": "5"}}
 	var steps []string
-	ask := func(from int) *explore.At {
-		got, err := e.Answer(context.Background(), explore.Question{Op: explore.AskAt, Place: place, Steps: steps, From: from}, func(explore.Progress) {})
+	ask := func(from int) *web.At {
+		got, err := e.Answer(context.Background(), web.Question{Op: web.AskAt, Place: place, Steps: steps, From: from}, func(web.Progress) {})
 		if err != nil {
 			b.Fatal(err)
 		}
-		return got.(*explore.At)
+		return got.(*web.At)
 	}
 	for i := range 20 {
 		here := ask(i)

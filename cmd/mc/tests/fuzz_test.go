@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/check/specfile"
+	"mc/internal/check/suite"
 	"mc/internal/test/testtier"
-	"mc/run/specfile"
-	"mc/run/suite"
 )
 
 // nastyValues are what one key or another may not expect.

@@ -8,10 +8,10 @@ import (
 	"sync"
 	"testing"
 
-	"mc/internal/profile/wording"
+	"mc/internal/teaching/explain"
 	"mc/internal/test/testtier"
 	"mc/model"
-	"mc/run/explain"
+	"mc/model/profile/wording"
 )
 
 const glossaryFile = "../../../docs/reference/glossary.md"

@@ -3,15 +3,15 @@ package main
 import (
 	"testing"
 
-	"mc/internal/core"
 	"mc/internal/test/testtier"
 	"mc/invariants/kafka"
+	"mc/model/transition"
 )
 
 func TestExplainGuarantees(t *testing.T) {
 	testtier.Long(t)
 	for _, property := range []string{"committed-on-leader", "every-hw-within-isr", "log-matching-below-hw"} {
-		sentences := core.DeclaredProfile(kafka.Template).Guarantees[property]
+		sentences := transition.DeclaredProfile(kafka.Template).Guarantees[property]
 		if sentences == nil {
 			t.Errorf("%s has no sentence", property)
 		}

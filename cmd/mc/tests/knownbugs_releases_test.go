@@ -10,10 +10,10 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/core"
-	"mc/internal/profile/wording"
+	"mc/internal/matrix"
 	"mc/model/kafka"
-	"mc/run/matrix"
+	"mc/model/profile/wording"
+	"mc/model/transition"
 )
 
 // releaseFacts assigns the rows of the release history and of the matrix to the page's entries.
@@ -48,7 +48,7 @@ var unrecordedReleases = map[string]string{
 
 // takeHistory returns list items with the releases that have a bug, and the evidence for them.
 func (r *releaseFacts) takeHistory(t *testing.T, f failure) (items []string) {
-	spec, history := f.specs[0], core.DeclaredProfile(kafka.Template).History
+	spec, history := f.specs[0], transition.DeclaredProfile(kafka.Template).History
 	ticket, values := titleTicket(spec), effective(t, spec)
 	if releases, ok := unrecordedReleases[ticket]; ok {
 		return []string{"Releases: " + releases}

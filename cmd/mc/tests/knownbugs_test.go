@@ -8,10 +8,10 @@ import (
 	"testing"
 	"text/template"
 
+	"mc/internal/check/specfile"
 	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/model/kafka"
-	"mc/run/specfile"
 )
 
 const knownBugsPage = "../../../docs/reference/known-bugs.md"

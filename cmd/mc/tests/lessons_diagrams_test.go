@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/teaching/lesson"
 	"mc/internal/test/testtier"
-	"mc/run/lesson"
 )
 
 // TestLessonDiagrams checks that every format shows the state that explains each KIP.

@@ -8,13 +8,13 @@ import (
 	"testing"
 	"unicode"
 
+	"mc/internal/check/registry"
+	"mc/internal/check/specfile"
+	"mc/internal/check/suite"
+	"mc/internal/teaching/lesson"
 	"mc/internal/test/testtier"
 	"mc/model"
-	"mc/model/ask"
-	"mc/run/lesson"
-	"mc/run/registry"
-	"mc/run/specfile"
-	"mc/run/suite"
+	"mc/model/predicate"
 )
 
 // handed is the file of an exercise as a reader hands it in, and its grade.
@@ -54,10 +54,10 @@ func driven(t *testing.T, e *lesson.Exercise, name, text string) (*registry.Sess
 	if err != nil {
 		t.Fatal(err)
 	}
-	var questions []ask.Question
+	var questions []predicate.Question
 	for i, m := range e.Musts {
 		if m.Ask != "" {
-			questions = append(questions, ask.Question{Name: fmt.Sprint("asked-", i), Goal: true, Text: m.Ask})
+			questions = append(questions, predicate.Question{Name: fmt.Sprint("asked-", i), Goal: true, Text: m.Ask})
 		}
 	}
 	session, err := entry.Asking(questions).Begin(spec.Constants(), spec.Without)

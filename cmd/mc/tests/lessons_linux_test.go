@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/term"
+	"mc/internal/base/term"
 )
 
 // learnOnTerminal returns what the lesson kip-101 prints on a terminal in response to input.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"mc/run/matrix"
+	"mc/internal/matrix"
 )
 
 // answered returns a saved table with the answers that today's release history gives. It runs no search.

@@ -12,10 +12,10 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/check/cache"
+	"mc/internal/matrix"
 	"mc/internal/test/testtier"
 	"mc/model/kafka"
-	"mc/run/cache"
-	"mc/run/matrix"
 )
 
 // quick are the rows whose recorded cells took few states under some releases.
@@ -72,7 +72,7 @@ func TestMatrixSampleIsFresh(t *testing.T) {
 		for i, got := range table.Rows[0].Cells {
 			want, _ := recorded.Cell(row.Spec.Name, row.Property, names[i])
 			if got.Verdict != want.Verdict || got.Length != want.Length || got.States != want.States || got.Depth != want.Depth {
-				t.Errorf("%[1]s under %s: %s with %d states, but %s with %d is recorded; run MC_TEST_TIER=full go test -timeout 4h ./run/matrix -run TestMatrixIsFresh -update -rows %[1]s",
+				t.Errorf("%[1]s under %s: %s with %d states, but %s with %d is recorded; run MC_TEST_TIER=full go test -timeout 4h ./internal/matrix -run TestMatrixIsFresh -update -rows %[1]s",
 					row.Spec.Name, names[i], got.Text(), got.States, want.Text(), want.States)
 			}
 		}
@@ -245,7 +245,7 @@ func TestEveryBranchIsRecorded(t *testing.T) {
 		return r.Spec.Name == l.Spec && r.Property == l.Property && r.States == l.Limit
 	}
 	if !slices.EqualFunc(rows, branches.Rows, same) {
-		t.Fatal("the branches were recorded for other rows; run MC_TEST_TIER=full go test -timeout 4h ./run/matrix -run TestMatrixIsFresh -update")
+		t.Fatal("the branches were recorded for other rows; run MC_TEST_TIER=full go test -timeout 4h ./internal/matrix -run TestMatrixIsFresh -update")
 	}
 	table, err := matrix.Read(successfulOutput(t, "matrix", "-q", "--no-cache", "--recorded", "--json", "--columns", "releases"))
 	if err != nil {

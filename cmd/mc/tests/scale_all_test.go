@@ -7,9 +7,9 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mc/internal/check/suite"
 	"mc/internal/test/testtier"
 	"mc/model"
-	"mc/run/suite"
 )
 
 // TestFiveBrokersBySymmetry takes the search of specs/scale that does not end without

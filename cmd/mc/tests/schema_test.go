@@ -15,10 +15,10 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/jsonschema-go/jsonschema"
 
+	"mc/internal/check/specfile"
+	"mc/internal/check/suite"
+	"mc/internal/forensics/assess"
 	"mc/model"
-	"mc/run/assess"
-	"mc/run/specfile"
-	"mc/run/suite"
 )
 
 var update = flag.Bool("update", false, "rewrite the files that tests generate")

@@ -13,7 +13,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"mc/internal/result/document"
+	"mc/internal/report/document"
 )
 
 // stressDisks are sizes in KiB.

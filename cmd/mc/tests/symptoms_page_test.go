@@ -13,9 +13,9 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"mc/internal/base/lazyregexp"
-	"mc/internal/profile/wording"
+	"mc/internal/teaching/explain"
 	"mc/internal/test/testtier"
-	"mc/run/explain"
+	"mc/model/profile/wording"
 )
 
 const symptomsPage = "../../../docs/reference/symptoms.md"

@@ -10,9 +10,9 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"mc/internal/check/specfile"
+	"mc/internal/teaching/explain"
 	"mc/internal/test/testtier"
-	"mc/run/explain"
-	"mc/run/specfile"
 )
 
 // symptoms are symptoms as people type them, each with the topic that has to be

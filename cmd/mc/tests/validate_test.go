@@ -93,7 +93,7 @@ func TestValidateExitCodes(t *testing.T) {
 	testtier.Long(t)
 	const (
 		replacedDisk = recordings + "stock/p05-replaced-disk-3.8.1.tar.gz"
-		operators    = recordings + "../../../internal/kafka/dataloss/testdata/"
+		operators    = recordings + "../../../internal/forensics/dataloss/testdata/"
 		healthy      = recordings + "e03-lag-shrink.tar.gz"
 		fenced       = recordings + "e08-last-known-leader-fenced-4.0.0.tar.gz"
 		lossy        = recordings + "e11-reelected-leader-keeps-remotes-4.4.0.tar.gz"

@@ -10,12 +10,12 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/profile/wording"
+	"mc/internal/forensics/assess"
+	"mc/internal/matrix"
+	"mc/internal/report"
 	"mc/internal/test/testtier"
 	"mc/model"
-	"mc/report"
-	"mc/run/assess"
-	"mc/run/matrix"
+	"mc/model/profile/wording"
 )
 
 var comparedReleases = []string{"2.8", "3.9", "4.3"}

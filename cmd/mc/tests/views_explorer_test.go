@@ -12,10 +12,10 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/result/explanation"
+	"mc/internal/teaching/web"
 	"mc/internal/test/testtier"
-	"mc/run/explore"
 	"mc/traces"
+	"mc/traces/explanation"
 )
 
 // pageAccount is the explanation that the browser receives.
@@ -28,13 +28,13 @@ type pageAccount struct {
 }
 
 // newExplorer returns an engine with its own suite, because a TLA+ trace sets the suite's seed.
-func newExplorer() *explore.Engine {
-	e := explore.New(new(*shipped), "test")
+func newExplorer() *web.Engine {
+	e := web.New(new(*shipped), "test")
 	e.Workers = 1
 	return e
 }
 
-func openInExplorer(t *testing.T, e *explore.Engine, file string) *explore.Opening {
+func openInExplorer(t *testing.T, e *web.Engine, file string) *web.Opening {
 	t.Helper()
 	data, err := os.ReadFile(file)
 	if err != nil {
@@ -56,7 +56,7 @@ func (f viewFacts) checkExplorer(t *testing.T, file string) {
 	t.Helper()
 	e := newExplorer()
 	o := openInExplorer(t, e, file)
-	q := explore.Question{Op: "explain", Place: o.Place, Steps: o.Steps}
+	q := web.Question{Op: "explain", Place: o.Place, Steps: o.Steps}
 	f.checkAccount(t, "the explorer", askExplorer[pageAccount](t, e, q))
 	if q.Op = "example"; o.Plays {
 		f.checkAccount(t, "the player", askExplorer[pageAccount](t, e, q))
@@ -92,16 +92,16 @@ func (f viewFacts) checkAccount(t *testing.T, view string, a pageAccount) {
 func TestViewsOfARunByHandAgree(t *testing.T) {
 	testtier.Long(t)
 	t.Chdir(t.TempDir())
-	places := []explore.Place{
+	places := []web.Place{
 		{Mode: "legacy", Set: map[string]string{"records": "1"}},
 		{Mode: "epoch", Set: map[string]string{"records": "1", "replicas": "2", "power_failures": "1"}},
 		{Spec: "kip-101-data-loss"},
 	}
 	e, random := newExplorer(), rand.New(rand.NewPCG(3, 4))
 	for i := range testtier.Pick(3, 18) {
-		q := explore.Question{Op: explore.AskAt, Place: places[i%len(places)]}
+		q := web.Question{Op: web.AskAt, Place: places[i%len(places)]}
 		for range 1 + random.IntN(3) {
-			choices := slices.DeleteFunc(askExplorer[explore.At](t, e, q).Possible, func(c explore.Choice) bool {
+			choices := slices.DeleteFunc(askExplorer[web.At](t, e, q).Possible, func(c web.Choice) bool {
 				return !slices.Contains([]string{"Produce", "Fetch", "Respond"}, c.Rule)
 			})
 			q.Steps = append(q.Steps, choices[random.IntN(len(choices))].Name)
@@ -109,14 +109,14 @@ func TestViewsOfARunByHandAgree(t *testing.T) {
 		if q.Op = "explain"; askExplorer[pageAccount](t, e, q).Violated != "" {
 			t.Errorf("the explorer explains the harmless steps %q", q.Steps)
 		}
-		seek := explore.Question{Op: explore.AskSeek, Place: q.Place, Steps: q.Steps, Properties: []string{"committed-on-leader"}}
-		q.Steps = append(q.Steps, askExplorer[explore.Sought](t, e, seek).Steps...)
+		seek := web.Question{Op: web.AskSeek, Place: q.Place, Steps: q.Steps, Properties: []string{"committed-on-leader"}}
+		q.Steps = append(q.Steps, askExplorer[web.Sought](t, e, seek).Steps...)
 		a := askExplorer[pageAccount](t, e, q)
 		if a.Violated != "committed-on-leader" || a.Length != len(q.Steps) || a.Cause == "" || a.Fix == nil {
 			t.Fatalf("the steps %q have the explanation %+v", q.Steps, a)
 		}
-		q.Op, q.Format = explore.AskSave, "json"
-		if err := os.WriteFile("t.json", []byte(askExplorer[explore.Saved](t, e, q).Text), 0o600); err != nil {
+		q.Op, q.Format = web.AskSave, "json"
+		if err := os.WriteFile("t.json", []byte(askExplorer[web.Saved](t, e, q).Text), 0o600); err != nil {
 			t.Fatal(err)
 		}
 		facts := factsOf(t, "replay --json t.json")
@@ -124,7 +124,7 @@ func TestViewsOfARunByHandAgree(t *testing.T) {
 		facts.checkTrace(t, "t.json")
 
 		q.Format = "script"
-		if err := os.WriteFile("s.yaml", []byte(askExplorer[explore.Saved](t, e, q).Text), 0o600); err != nil {
+		if err := os.WriteFile("s.yaml", []byte(askExplorer[web.Saved](t, e, q).Text), 0o600); err != nil {
 			t.Fatal(err)
 		}
 		// A script has no search that mc could repeat with the fix, so only a theorem can cover it.
@@ -146,21 +146,21 @@ func TestViewsOfATableCellAgree(t *testing.T) {
 	type table struct {
 		Cells []struct {
 			Mode    string
-			Place   explore.Place
+			Place   web.Place
 			Results []struct {
 				Property string
 				Steps    []string
-				Place    *explore.Place
+				Place    *web.Place
 			}
 		}
 	}
-	e, questions := newExplorer(), map[string]explore.Question{}
-	for _, cell := range askExplorer[table](t, e, explore.Question{Op: "table"}).Cells {
+	e, questions := newExplorer(), map[string]web.Question{}
+	for _, cell := range askExplorer[table](t, e, web.Question{Op: "table"}).Cells {
 		for _, r := range cell.Results {
 			command := fmt.Sprintf("check --mode %s --crashes %s --power-failures %s --check %s", cell.Mode, cell.Place.Set["kills"], cell.Place.Set["lossy_crashes"], r.Property)
 			place := *cmp.Or(r.Place, &cell.Place)
 			if place.Property = r.Property; r.Steps != nil {
-				questions[command] = explore.Question{Op: "example", Place: place, Steps: r.Steps}
+				questions[command] = web.Question{Op: "example", Place: place, Steps: r.Steps}
 			}
 		}
 	}
@@ -170,7 +170,7 @@ func TestViewsOfATableCellAgree(t *testing.T) {
 	for _, command := range testtier.Sample(slices.Sorted(maps.Keys(questions)), 3) {
 		x := askExplorer[struct {
 			pageAccount
-			Place  explore.Place
+			Place  web.Place
 			Locked bool
 		}](t, e, questions[command])
 		factsOf(t, command+" -q --workers 1 --json").checkAccount(t, "the cell of "+command, x.pageAccount)
@@ -191,13 +191,13 @@ func TestAddressOfATraceHasItsMode(t *testing.T) {
 	} {
 		facts := factsOf(t, "check -q --workers 1 --records 1 --json -o t.json --mode "+flags)
 		o, other := openInExplorer(t, newExplorer(), "t.json"), newExplorer()
-		setting := askExplorer[explore.Setting](t, other, explore.Question{Op: explore.AskPlace, Place: o.Place, Brief: true})
+		setting := askExplorer[web.Setting](t, other, web.Question{Op: web.AskPlace, Place: o.Place, Brief: true})
 		want = strings.Fields(flags)[0] + want
 		if address, heading := fmt.Sprint(o.Place.Mode, o.Place.Set), fmt.Sprint(setting.Mode, setting.Changed); address != want || heading != want {
 			t.Errorf("--mode %s has the address %s and the heading %s, want %s", flags, address, heading, want)
 		}
 		if !strings.Contains(flags, "--set") { // The check of a changed mode first tries to undo the change.
-			facts.checkAccount(t, "the link of --mode "+flags, askExplorer[pageAccount](t, other, explore.Question{Op: "example", Place: o.Place, Steps: o.Steps}))
+			facts.checkAccount(t, "the link of --mode "+flags, askExplorer[pageAccount](t, other, web.Question{Op: "example", Place: o.Place, Steps: o.Steps}))
 		}
 	}
 }

@@ -13,8 +13,8 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/result/explanation"
 	"mc/internal/test/testtier"
+	"mc/traces/explanation"
 )
 
 // viewFacts are the parts of a JSON result on which every view must agree.

@@ -11,8 +11,8 @@ import (
 	"testing"
 	"unsafe"
 
+	"mc/internal/base/term"
 	"mc/internal/test/testtier"
-	"mc/term"
 )
 
 // openTerminal is a terminal of so many columns, and what is shown on it.

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/teaching/lesson"
 	"mc/internal/test/testtier"
-	"mc/run/lesson"
 )
 
 // The README, the first guide, the first lesson and the start page's table have the same names.

@@ -25,7 +25,7 @@ func TestGuideWorkflow(t *testing.T) {
 		Env  map[string]string
 		Jobs map[string]struct{ Steps []struct{ Run string } }
 	}
-	if err := yaml.Unmarshal([]byte(contents("../../../run/cli/internal/starter/workflow.yml")), &workflow); err != nil {
+	if err := yaml.Unmarshal([]byte(contents("../../../internal/cli/starter/workflow.yml")), &workflow); err != nil {
 		t.Fatal(err)
 	}
 	var commands []string

@@ -11,8 +11,6 @@ import (
 	"runtime/debug"
 	"strings"
 	"sync"
-
-	"mc/explorer/internal/filesum"
 )
 
 // Info identifies a build.
@@ -62,7 +60,7 @@ func executableHash() string {
 	name, _ := os.Executable() // An empty name fails to open.
 	// The first path is the running program even after an upgrade has replaced its file.
 	for _, path := range []string{"/proc/self/exe", name} {
-		if sum, err := filesum.Of(path); err == nil {
+		if sum, err := sumOf(path); err == nil {
 			return hex.EncodeToString(sum)
 		}
 	}

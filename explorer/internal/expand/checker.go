@@ -6,8 +6,8 @@ package expand
 import (
 	"errors"
 
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // Keep selects the find that a Checker keeps for each property.
@@ -34,11 +34,11 @@ type Checker struct {
 	// Again says that the current state was expanded before, so its steps are not counted.
 	Again bool
 
-	m          *core.System
-	stepper    *core.Stepper
+	m          *transition.System
+	stepper    *transition.Stepper
 	keep       Keep
 	decided    func(property int, at Where)
-	properties []*core.Property // of m, by decision
+	properties []*transition.Property // of m, by decision
 	roster     *Roster
 	checks     []stateCheck // one for each entry of roster.states
 	checksAll  bool         // a property is evaluated even where it cannot give a better find
@@ -47,21 +47,21 @@ type Checker struct {
 
 // stateCheck holds what checkState needs to evaluate one property.
 type stateCheck struct {
-	test     func(core.Ptr) error // returns an error if the state decides the property
-	property *core.Property
+	test     func(transition.Ptr) error // returns an error if the state decides the property
+	property *transition.Property
 	find     *Find
 	decision int
 }
 
 // NewChecker returns a Checker that evaluates the properties of the worker m with one of its
 // Steppers. It calls decided after it has recorded a find. Call Begin before the first check.
-func NewChecker(m *core.System, stepper *core.Stepper, decisions []*Decision, counts Counts, keep Keep, decided func(property int, at Where)) *Checker {
+func NewChecker(m *transition.System, stepper *transition.Stepper, decisions []*Decision, counts Counts, keep Keep, decided func(property int, at Where)) *Checker {
 	c := new(Checker)
 	c.init(m, stepper, decisions, counts, keep, decided)
 	return c
 }
 
-func (c *Checker) init(m *core.System, stepper *core.Stepper, decisions []*Decision, counts Counts, keep Keep, decided func(int, Where)) {
+func (c *Checker) init(m *transition.System, stepper *transition.Stepper, decisions []*Decision, counts Counts, keep Keep, decided func(int, Where)) {
 	*c = Checker{m: m, stepper: stepper, keep: keep, decided: decided, Finds: make([]Find, len(decisions))}
 	for _, d := range decisions {
 		p := d.Property
@@ -95,7 +95,7 @@ func (c *Checker) newStateCheck(decision int) stateCheck {
 	p := c.properties[decision]
 	check := stateCheck{test: p.State, property: p, find: &c.Finds[decision], decision: decision}
 	if p.Kind.IsGoal() {
-		check.test = func(s core.Ptr) error {
+		check.test = func(s transition.Ptr) error {
 			if p.Goal(s) {
 				return errGoalReached
 			}
@@ -106,7 +106,7 @@ func (c *Checker) newStateCheck(decision int) stateCheck {
 }
 
 // CheckState checks an initial state or a successor that satisfies the constraints.
-func (c *Checker) CheckState(state core.Ptr) {
+func (c *Checker) CheckState(state transition.Ptr) {
 	r := c.roster
 	for _, i := range r.premises {
 		d := r.decisions[i]
@@ -123,14 +123,14 @@ func (c *Checker) CheckState(state core.Ptr) {
 }
 
 // CheckExcluded counts and checks an initial state or a successor that a constraint excludes.
-func (c *Checker) CheckExcluded(state core.Ptr) {
+func (c *Checker) CheckExcluded(state transition.Ptr) {
 	if !c.Again {
 		c.Tally.Outside++
 	}
 	c.checkState(Outside, state)
 }
 
-func (c *Checker) checkState(at Where, state core.Ptr) {
+func (c *Checker) checkState(at Where, state transition.Ptr) {
 	for _, i := range c.roster.waivers {
 		c.roster.decisions[i].Waive(c.stepper.Waived(c.properties[i], state))
 	}
@@ -152,7 +152,7 @@ func (c *Checker) checkState(at Where, state core.Ptr) {
 }
 
 // CheckStep checks the action properties on a step, whether or not the constraints allow it.
-func (c *Checker) CheckStep(before core.Ptr, a model.Action, after core.Ptr) {
+func (c *Checker) CheckStep(before transition.Ptr, a model.Action, after transition.Ptr) {
 	for _, i := range c.roster.steps {
 		if !c.checksAll && !c.wants(&c.Finds[i], AtStep, before) {
 			continue
@@ -165,7 +165,7 @@ func (c *Checker) CheckStep(before core.Ptr, a model.Action, after core.Ptr) {
 
 // CheckExpanded counts the successors of a state, including those that a constraint
 // excludes, and checks the state for deadlock.
-func (c *Checker) CheckExpanded(state core.Ptr, successors int) {
+func (c *Checker) CheckExpanded(state transition.Ptr, successors int) {
 	if !c.Again {
 		c.Tally.expanded(successors)
 	}
@@ -174,14 +174,14 @@ func (c *Checker) CheckExpanded(state core.Ptr, successors int) {
 	}
 }
 
-func (c *Checker) deadlock(state core.Ptr) {
+func (c *Checker) deadlock(state transition.Ptr) {
 	for _, i := range c.roster.successors {
 		c.offer(i, AtState, state, nil)
 	}
 }
 
 // record counts a state or a step that decides property i, and offers it as the find.
-func (c *Checker) record(i int, at Where, state core.Ptr, why error) {
+func (c *Checker) record(i int, at Where, state transition.Ptr, why error) {
 	switch {
 	case !c.roster.counts.Breaks, c.Again && at != AtState:
 	case at == Outside:
@@ -192,7 +192,7 @@ func (c *Checker) record(i int, at Where, state core.Ptr, why error) {
 	c.offer(i, at, state, why)
 }
 
-func (c *Checker) offer(i int, at Where, state core.Ptr, why error) {
+func (c *Checker) offer(i int, at Where, state transition.Ptr, why error) {
 	if f := &c.Finds[i]; c.roster.open(i) && c.wants(f, at, state) {
 		f.Set(at, c.m.WordsOf(state))
 		f.Rank, c.Why = c.rank, why
@@ -201,7 +201,7 @@ func (c *Checker) offer(i int, at Where, state core.Ptr, why error) {
 }
 
 // wants reports whether a state would be a better find than f.
-func (c *Checker) wants(f *Find, at Where, state core.Ptr) bool {
+func (c *Checker) wants(f *Find, at Where, state transition.Ptr) bool {
 	switch {
 	case f.At == Nowhere:
 		return true

@@ -9,8 +9,8 @@ import (
 
 	"mc/explorer/internal/pack"
 	"mc/explorer/internal/store"
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // Sink receives the results of an Expander.
@@ -35,7 +35,7 @@ type Expander struct {
 	starting bool // the initial states are being added
 	between  bool // no rule is running
 
-	secured func(core.Ptr) bool // see core.System.Secured
+	secured func(transition.Ptr) bool // see transition.System.Secured
 	_       [16]uint64
 }
 
@@ -64,7 +64,7 @@ func (x *Expander) Begin(open *Roster) {
 }
 
 // Found returns the successor that the sink is receiving. It requires Options.Each.
-func (x *Expander) Found() core.Ptr { return x.steps.Selected() }
+func (x *Expander) Found() transition.Ptr { return x.steps.Selected() }
 
 // Load makes a packed state the current state. The least find does not depend on its rank.
 func (x *Expander) Load(packed *uint64, _ uint64) { x.packer.Unpack(unsafe.Pointer(x.in), packed) }
@@ -72,7 +72,7 @@ func (x *Expander) Load(packed *uint64, _ uint64) { x.packer.Unpack(unsafe.Point
 // Start passes the initial states to the sink. Its errors are those of Guard and Err.
 func (x *Expander) Start() error {
 	x.starting = true
-	x.fail(x.modelError(x.steps.Initial(func(st *core.Step) {
+	x.fail(x.modelError(x.steps.Initial(func(st *transition.Step) {
 		x.Tally.Generated++
 		if x.err == nil {
 			x.steps.Normalize(st.State)
@@ -176,7 +176,7 @@ func (x *Expander) passAll(actions []model.Action) {
 }
 
 // pass gives a normalized state to the sink, unless the state constraint excludes it.
-func (x *Expander) pass(rule uint16, n core.Ptr) {
+func (x *Expander) pass(rule uint16, n transition.Ptr) {
 	if stray := x.packer.Pack(x.batch.Slot(), unsafe.Pointer(n), 1); stray != 0 {
 		x.fail(x.fault(fmt.Sprintf("%s: a state does not fit the encoding: %s; widen the field or lower the bound", x.origin(rule),
 			pack.Stray(x.m.Value(n), x.m.Value(x.m.Widest)))))

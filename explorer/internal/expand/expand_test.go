@@ -11,9 +11,9 @@ import (
 
 	"mc/explorer/internal/pack"
 	"mc/explorer/internal/store"
-	"mc/internal/core"
 	"mc/internal/test/proptest"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // pair is a state of two numbers that may change places.
@@ -67,11 +67,11 @@ type collector struct {
 
 func (c *collector) Add(b *store.Batch) {
 	for i := range b.N {
-		s := core.As[pair](c.x.m.New())
+		s := transition.As[pair](c.x.m.New())
 		c.packer.Unpack(unsafe.Pointer(s), &b.State(i)[0])
 		c.kept[fmt.Sprint(b.Rules[i], *s)]++
-		if c.x.size == 1 && *core.As[pair](c.x.Found()) != *s {
-			c.t.Fatalf("found is %v, and packed %v", *core.As[pair](c.x.Found()), *s)
+		if c.x.size == 1 && *transition.As[pair](c.x.Found()) != *s {
+			c.t.Fatalf("found is %v, and packed %v", *transition.As[pair](c.x.Found()), *s)
 		}
 	}
 	b.N = 0
@@ -92,19 +92,19 @@ func TestExpanderAgreesWithTheModel(t *testing.T) {
 		var decisions []*Decision
 		for i := range m.Properties {
 			if steps || m.Properties[i].Kind != model.Step {
-				decisions = append(decisions, &Decision{Property: core.PropertyOf(&m.Properties[i])})
+				decisions = append(decisions, &Decision{Property: transition.PropertyOf(&m.Properties[i])})
 			}
 		}
-		c := &collector{packer: pack.ForMask(core.Of(m).Mask()), kept: map[string]int{}, decided: map[int]Where{}, t: t}
-		o := Options{Model: core.Of(m), Packer: c.packer, Decisions: decisions, Each: each,
+		c := &collector{packer: pack.ForMask(transition.Of(m).Mask()), kept: map[string]int{}, decided: map[int]Where{}, t: t}
+		o := Options{Model: transition.Of(m), Packer: c.packer, Decisions: decisions, Each: each,
 			Fault: func(detail string) error { return errors.New(detail) }}
 		if symmetry {
-			o.Reduction = core.Symmetry
+			o.Reduction = transition.Symmetry
 		}
 		c.x = New(o, c)
 		c.x.Begin(Open(decisions, Counts{}))
 		for _, s := range from {
-			in := o.Model.Clone(core.PtrOf(&s))
+			in := o.Model.Clone(transition.PtrOf(&s))
 			packed := make([]uint64, c.packer.Words())
 			c.packer.Pack(&packed[0], unsafe.Pointer(in), 1)
 			c.x.Load(&packed[0], 0)
@@ -134,7 +134,7 @@ func twin(m *model.Model[pair], from []pair, symmetry bool, decisions []*Decisio
 	for _, s := range from {
 		judge := func(n *pair) {
 			for i, d := range decisions {
-				if is, _ := core.TypedProperty[pair](d.Property).DecidedIn(n); is {
+				if is, _ := transition.TypedProperty[pair](d.Property).DecidedIn(n); is {
 					decided[i] = true
 				}
 			}
@@ -144,7 +144,7 @@ func twin(m *model.Model[pair], from []pair, symmetry bool, decisions []*Decisio
 		m.Expand(&s, model.NewSteps(func(a model.Action, n *pair) {
 			generated++
 			for i, d := range decisions {
-				if is, _ := core.TypedProperty[pair](d.Property).DecidedBy(&before, a, n); is {
+				if is, _ := transition.TypedProperty[pair](d.Property).DecidedBy(&before, a, n); is {
 					decided[i] = true
 				}
 			}

@@ -15,8 +15,8 @@ import (
 	"unsafe"
 
 	"mc/explorer/internal/store"
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // Output says where a FIFOExpander sends its results.
@@ -77,10 +77,10 @@ func (x *FIFOExpander) Begin(open *Roster) {
 	x.plain = x.out.Step == nil && !x.keyed && x.padded == nil && x.m.Within == nil && x.m.ActionConstraint == nil &&
 		len(open.steps) == 0 && !open.counts.Coverage
 	if !x.plain || x.out.Offer != nil {
-		x.steps.Receive(func(a model.Action, s core.Ptr) { x.receive(&a, s) })
+		x.steps.Receive(func(a model.Action, s transition.Ptr) { x.receive(&a, s) })
 		return
 	}
-	x.steps.Receive(func(a model.Action, s core.Ptr) {
+	x.steps.Receive(func(a model.Action, s transition.Ptr) {
 		x.out.Writer.Add(unsafe.Pointer(s), nil, x.link|uint64(a.Rule))
 		x.countSuccessor(a.Rule)
 	})
@@ -91,14 +91,14 @@ func (x *FIFOExpander) Keyed() bool { return x.keyed }
 
 // Load sets the current state. The expander does not copy it.
 func (x *FIFOExpander) Load(state *uint64, rank uint64) {
-	x.in, x.rank = core.PtrOf(state), rank
+	x.in, x.rank = transition.PtrOf(state), rank
 	x.steps.SetCurrent(x.in)
 }
 
 // Start offers the initial states. Its errors are those of Guard.
 func (x *FIFOExpander) Start() error {
 	x.rank, x.link = store.Root, store.Link(store.Root, 0)
-	return x.modelError(x.steps.Initial(func(st *core.Step) {
+	return x.modelError(x.steps.Initial(func(st *transition.Step) {
 		if x.stop.Load() {
 			x.Abandon()
 		}
@@ -135,7 +135,7 @@ func (x *FIFOExpander) offerList() bool {
 	}
 	if !x.plain {
 		for i, rule := range rules {
-			x.receive(&model.Action{Rule: rule}, core.PtrOf(&states[i*x.m.Words()]))
+			x.receive(&model.Action{Rule: rule}, transition.PtrOf(&states[i*x.m.Words()]))
 		}
 		return true
 	}
@@ -169,10 +169,10 @@ func (x *FIFOExpander) gathered(actions []model.Action) {
 }
 
 // receive takes a successor from a NextFunc.
-func (x *FIFOExpander) receive(a *model.Action, s core.Ptr) {
+func (x *FIFOExpander) receive(a *model.Action, s transition.Ptr) {
 	if x.padded != nil {
-		x.m.Copy(core.PtrOf(&x.padded[0]), s)
-		s = core.PtrOf(&x.padded[0])
+		x.m.Copy(transition.PtrOf(&x.padded[0]), s)
+		s = transition.PtrOf(&x.padded[0])
 	}
 	if x.roster.counts.Coverage {
 		x.cover(a.Rule)
@@ -190,7 +190,7 @@ func (x *FIFOExpander) countSuccessor(rule uint16) {
 	}
 }
 
-func (x *FIFOExpander) offerStep(a *model.Action, after core.Ptr) {
+func (x *FIFOExpander) offerStep(a *model.Action, after transition.Ptr) {
 	x.steps.Select(after)
 	if x.m.ActionConstraint != nil || !x.m.Equal(after, x.in) { // The search already has the current state.
 		x.offerState(a.Rule, after)
@@ -201,7 +201,7 @@ func (x *FIFOExpander) offerStep(a *model.Action, after core.Ptr) {
 	x.steps.Select(nil)
 }
 
-func (x *FIFOExpander) offerState(rule uint16, s core.Ptr) {
+func (x *FIFOExpander) offerState(rule uint16, s transition.Ptr) {
 	var entry, state []uint64
 	var hash uint64
 	repeated := false

@@ -6,14 +6,14 @@ import (
 	"sync/atomic"
 
 	"mc/explorer/internal/pack"
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // Options configure an expander.
 type Options struct {
-	Model     *core.System // for the use of the expander's goroutine
-	Reduction core.Reduction
+	Model     *transition.System // for the use of the expander's goroutine
+	Reduction transition.Reduction
 	Decisions []*Decision
 	Counts    Counts
 
@@ -26,7 +26,7 @@ type Options struct {
 	// Fault converts the description of a defect of the model to an error.
 	Fault func(detail string) error
 
-	// Stop, if it becomes true during an expansion, makes Guard return core.ErrAbandoned.
+	// Stop, if it becomes true during an expansion, makes Guard return transition.ErrAbandoned.
 	Stop *atomic.Bool
 }
 
@@ -47,17 +47,17 @@ type Visitor interface {
 // generator generates, counts and checks successors.
 type generator struct {
 	Checker
-	steps     *core.BatchStepper
-	in        core.Ptr // the current state
-	visits    uint64   // the number of expansions
-	enabledAt []uint64 // by rule, the last expansion in which it was enabled
+	steps     *transition.BatchStepper
+	in        transition.Ptr // the current state
+	visits    uint64         // the number of expansions
+	enabledAt []uint64       // by rule, the last expansion in which it was enabled
 
 	err   error
 	fault func(detail string) error
 	stop  *atomic.Bool
 }
 
-func (x *generator) init(o Options, steps *core.BatchStepper, keep Keep, decided func(int, Where)) {
+func (x *generator) init(o Options, steps *transition.BatchStepper, keep Keep, decided func(int, Where)) {
 	x.Checker.init(o.Model, &steps.Stepper, o.Decisions, o.Counts, keep, decided)
 	x.steps, x.in, x.fault, x.stop = steps, steps.Current(), o.Fault, o.Stop
 	if x.stop == nil {
@@ -82,14 +82,14 @@ func (x *generator) fail(err error) {
 }
 
 // Guard runs do and returns a panic of the model as an error. It returns
-// core.ErrAbandoned if Options.Stop or Abandon ended the work on a state.
+// transition.ErrAbandoned if Options.Stop or Abandon ended the work on a state.
 func (x *generator) Guard(do func()) error { return x.modelError(x.steps.Guard(do)) }
 
 // Abandon ends the work on the current state. It does not return.
 func (x *generator) Abandon() { x.steps.Abandon() }
 
 func (x *generator) modelError(err error) error {
-	if defect, ok := err.(*core.Error); ok {
+	if defect, ok := err.(*transition.Error); ok {
 		return x.fault(defect.Detail)
 	}
 	return err

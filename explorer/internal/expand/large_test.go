@@ -10,8 +10,8 @@ import (
 
 	"mc/explorer/internal/pack"
 	"mc/explorer/internal/store"
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // large is big enough for prefix copies, small batches and packing by difference.
@@ -19,7 +19,7 @@ type large [1001]uint8
 
 // recorder is a sink that records successors in order.
 type recorder struct {
-	sys    *core.System
+	sys    *transition.System
 	packer *pack.Packer
 	states []large
 }
@@ -28,7 +28,7 @@ func (r *recorder) Add(b *store.Batch) {
 	for i := range b.N {
 		s := r.sys.New()
 		r.packer.Unpack(unsafe.Pointer(s), &b.State(i)[0])
-		r.states = append(r.states, *core.As[large](s))
+		r.states = append(r.states, *transition.As[large](s))
 	}
 	b.N = 0
 }
@@ -47,12 +47,12 @@ func expandLarge(from []large, indexes []int) ([]large, error) {
 	for i := 0; i <= 300; i += 3 {
 		m.Widest[i] = 3
 	}
-	r := &recorder{sys: core.Of(m), packer: pack.ForMask(m.Widest[:])}
+	r := &recorder{sys: transition.Of(m), packer: pack.ForMask(m.Widest[:])}
 	x := New(Options{Model: r.sys, Packer: r.packer, Fault: errors.New}, r)
 	x.Begin(Open(nil, Counts{}))
 	packed := make([]uint64, r.packer.Words())
 	for _, s := range from {
-		r.packer.Pack(&packed[0], unsafe.Pointer(r.sys.Clone(core.PtrOf(&s))), 1)
+		r.packer.Pack(&packed[0], unsafe.Pointer(r.sys.Clone(transition.PtrOf(&s))), 1)
 		x.Load(&packed[0], 0)
 		x.Expand()
 	}

@@ -4,14 +4,14 @@ import (
 	"slices"
 	"sync/atomic"
 
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // Decision is a property on its way to a verdict. All expanders of a search
 // share it.
 type Decision struct {
-	Property *core.Property
+	Property *transition.Property
 	Length   int         // states in the trace that decides it; 0 = open
 	Find     Find        // what decided it
 	Premise  atomic.Bool // was true somewhere
@@ -90,7 +90,7 @@ func (r *Roster) open(i int) bool {
 	return d.Length == 0 && (d.Preferred == nil || d.Preferred.Length == 0)
 }
 
-func (r *Roster) add(i int, p *core.Property) {
+func (r *Roster) add(i int, p *transition.Property) {
 	switch p.Kind.Subject() {
 	case model.OfSuccessors:
 		r.successors = append(r.successors, i)

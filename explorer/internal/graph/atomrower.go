@@ -12,14 +12,14 @@ import (
 	"slices"
 
 	"mc/explorer/internal/store"
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // atomRower is the part of a rower that evaluates atoms.
 type atomRower struct {
 	*rower
-	m      *core.System
+	m      *transition.System
 	merges bool
 	rank   uint64 // of the state in progress
 
@@ -33,7 +33,7 @@ type atomRower struct {
 }
 
 // Merges reports whether a state of the graph stands for several real states.
-func (g *Graph) Merges() bool { return g.Model.Key != nil || g.Reduction != core.Forget }
+func (g *Graph) Merges() bool { return g.Model.Key != nil || g.Reduction != transition.Forget }
 
 func newAtomRower(w *rower) *atomRower {
 	g := w.g
@@ -123,13 +123,13 @@ func (w *atomRower) findSuccessors(from, limit uint64) int {
 
 // receive keeps a successor that the constraints allow. Without merging, the set of
 // states has already applied the state constraint.
-func (w *atomRower) receive(_ model.Action, s core.Ptr) {
+func (w *atomRower) receive(_ model.Action, s transition.Ptr) {
 	if w.m.Equal(s, w.in) {
 		return
 	}
 	n := len(w.successors)
 	w.successors = append(w.successors, make([]uint64, w.m.Words())...)
-	after := core.PtrOf(&w.successors[n])
+	after := transition.PtrOf(&w.successors[n])
 	switch w.m.Copy(after, s); {
 	case w.merges && !w.steps.Within(after), !w.steps.Allows(after):
 		w.successors = w.successors[:n]
@@ -155,7 +155,7 @@ func (w *atomRower) labelSteps(i int) {
 	for ; k < w.ends[i]; k++ {
 		if number := w.numbers[k]; number != store.Nobody && (w.merges || !slices.Contains(w.targets, uint32(number))) {
 			w.targets = append(w.targets, uint32(number))
-			w.sets = append(w.sets, w.labelStep(core.PtrOf(&w.successors[k*w.m.Words()])))
+			w.sets = append(w.sets, w.labelStep(transition.PtrOf(&w.successors[k*w.m.Words()])))
 		}
 	}
 }
@@ -176,7 +176,7 @@ func (w *atomRower) labelState(states, steps []int) {
 	}
 }
 
-func (w *atomRower) labelStep(after core.Ptr) uint64 {
+func (w *atomRower) labelStep(after transition.Ptr) uint64 {
 	if len(w.possible) == 0 {
 		return 0
 	}
@@ -204,7 +204,7 @@ func (e *AtomError) Error() string { return e.Err.Error() }
 func (g *Graph) firstFailure(workers []*rower, errs []error) error {
 	var first *AtomError
 	for i, err := range errs {
-		if err != nil && !errors.Is(err, core.ErrAbandoned) && (first == nil || workers[i].atoms.rank < first.Rank) {
+		if err != nil && !errors.Is(err, transition.ErrAbandoned) && (first == nil || workers[i].atoms.rank < first.Rank) {
 			first = &AtomError{workers[i].atoms.rank, err}
 		}
 	}

@@ -5,7 +5,7 @@ import (
 	"sync"
 	"unsafe"
 
-	"mc/internal/tla/temporal"
+	"mc/model/temporal"
 )
 
 // stutterLabel is the label of a step for which every atom is false.

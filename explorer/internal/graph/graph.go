@@ -10,12 +10,12 @@ import (
 	"mc/explorer/internal/mem"
 	"mc/explorer/internal/pack"
 	"mc/explorer/internal/store"
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // Options say of what run a graph is.
 type Options struct {
-	Model   *core.System
+	Model   *transition.System
 	Packer  *pack.Packer
 	States  States
 	Level   store.Level // of States, those that were expanded
@@ -26,7 +26,7 @@ type Options struct {
 	Fault   func(detail string) error
 
 	// Reduction is that of a search in sequential order.
-	Reduction core.Reduction
+	Reduction transition.Reduction
 	// Record, if set, may have the steps of such a search. The states with ranks below Eager
 	// are labelled without it, so that every atom is evaluated in them.
 	Record *Record
@@ -163,7 +163,7 @@ func (g *Graph) Len() uint32 { return g.n }
 func (g *Graph) Expanded(s uint32) bool { return g.kind[s] != 0 }
 
 // State returns a copy of the state with the given number.
-func (g *Graph) State(s uint32) core.Ptr {
+func (g *Graph) State(s uint32) transition.Ptr {
 	state := g.Model.New()
 	g.Packer.Unpack(unsafe.Pointer(state), &g.States.State(uint64(s))[0])
 	return state
@@ -172,7 +172,7 @@ func (g *Graph) State(s uint32) core.Ptr {
 // Starts are the initial states that were expanded, in the order of Init.
 func (g *Graph) Starts() (starts []uint32, err error) {
 	packed := make([]uint64, g.Packer.Words())
-	err = g.Model.NewStepper(core.Forget).Initial(func(st *core.Step) {
+	err = g.Model.NewStepper(transition.Forget).Initial(func(st *transition.Step) {
 		g.Packer.Pack(&packed[0], unsafe.Pointer(st.Normal()), 1)
 		if n := g.States.Find(packed, nil)[0]; n != store.Nobody && g.kind[n] != 0 {
 			starts = append(starts, uint32(n))

@@ -4,16 +4,16 @@ import (
 	"math"
 	"sync"
 
-	"mc/internal/core"
-	"mc/internal/tla/temporal"
 	"mc/model"
+	"mc/model/temporal"
+	"mc/model/transition"
 )
 
 // Questions are what a graph is labelled for: conditions, of which the first are
 // fairness and the others belong to claims, and the claims themselves.
 type Questions struct {
-	Conditions *core.Obligations
-	Claims     []*core.Property // at most MostClaims
+	Conditions *transition.Obligations
+	Claims     []*transition.Property // at most MostClaims
 
 	// Atoms, if set, replaces the other questions by the atoms of temporal formulas.
 	Atoms *temporal.Atoms
@@ -121,7 +121,7 @@ func (c class) hash() uint64 {
 }
 
 // claims are the bits of what the claims say of a state.
-func (q *Questions) claims(s core.Ptr) (bits uint64) {
+func (q *Questions) claims(s transition.Ptr) (bits uint64) {
 	for i, p := range q.Claims {
 		if p.From != nil && p.From(s) {
 			bits |= 1 << (2 * i)

@@ -14,7 +14,7 @@ import (
 	"slices"
 
 	"mc/explorer/internal/fair"
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // laziness is what the rowers of a graph share.
@@ -80,7 +80,7 @@ func (w *atomRower) labelRecorded(rank uint64) {
 		set := uint64(0)
 		if len(w.possible) > 0 && (len(l.steps) > 0 || l.together(uint32(rank), t)) {
 			w.successors = append(w.successors[:0], g.States.State(uint64(t))...)
-			set = w.labelStep(core.PtrOf(&w.successors[0]))
+			set = w.labelStep(transition.PtrOf(&w.successors[0]))
 		} else if len(w.possible) > 0 {
 			g.noteSkipped()
 		}

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"mc/explorer/internal/fair"
-	"mc/internal/tla/temporal"
+	"mc/model/temporal"
 )
 
 // Problem asks for a behavior that satisfies a case.

@@ -4,7 +4,7 @@ import (
 	"math"
 	"slices"
 
-	"mc/internal/tla/temporal"
+	"mc/model/temporal"
 )
 
 // product is the product of a graph with a tableau. The pair of state s and tableau

@@ -7,8 +7,8 @@ import (
 	"unsafe"
 
 	"mc/explorer/internal/store"
-	"mc/internal/core"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // portionStates is how many states a worker takes at a time, and portionSlots
@@ -22,16 +22,16 @@ const (
 type rower struct {
 	_       [16]uint64 // no cache line in common with another rower
 	g       *Graph
-	in      core.Ptr
+	in      transition.Ptr
 	self    []uint64 // packed
-	steps   *core.BatchStepper
+	steps   *transition.BatchStepper
 	first   bool // where rows lie is not known yet
 	resolve bool // where steps lead is wanted
 
-	packed []uint64   // successors, as they come
-	found  []uint64   // those of the state, packed, each once
-	sets   []uint64   // and what the steps to them are of
-	truths []core.Ptr // and what they are, where the model forgets
+	packed []uint64         // successors, as they come
+	found  []uint64         // those of the state, packed, each once
+	sets   []uint64         // and what the steps to them are of
+	truths []transition.Ptr // and what they are, where the model forgets
 	state  class
 	places [2]uint64 // of rows: the next, and the end of those set aside
 
@@ -57,7 +57,7 @@ func newRower(g *Graph) *rower {
 		w.atoms = newAtomRower(w)
 		return w
 	}
-	w.steps = g.Model.NewBatchStepper(core.Forget, store.BatchSize, w.gathered)
+	w.steps = g.Model.NewBatchStepper(transition.Forget, store.BatchSize, w.gathered)
 	w.in = w.steps.Current()
 	w.steps.WithArgs(true)
 	w.steps.NoteStops(true)
@@ -138,7 +138,7 @@ func (w *rower) gathered(actions []model.Action) {
 }
 
 // nextTruth returns the buffer for the next successor as it is before normalization.
-func (w *rower) nextTruth() core.Ptr {
+func (w *rower) nextTruth() transition.Ptr {
 	if len(w.truths) == len(w.sets) {
 		w.truths = append(w.truths, w.g.Model.New())
 	}
@@ -162,7 +162,7 @@ func (w *rower) add(packed []uint64, set uint64) (i int, fresh bool) {
 // addAnew notes a step to a state of which something is forgotten. Two that go to
 // different states must not become one, of which nobody could say what it is a step
 // of; nor may a step become none.
-func (w *rower) addAnew(packed []uint64, set uint64, after core.Ptr) {
+func (w *rower) addAnew(packed []uint64, set uint64, after transition.Ptr) {
 	m, truth := w.g.Model, w.nextTruth()
 	w.g.Packer.Pack(&packed[0], unsafe.Pointer(after), 1)
 	if slices.Equal(packed, w.self) {
@@ -256,7 +256,7 @@ func (w *rower) label(set uint64) uint16 {
 // guard turns a panic of the model's code into an error.
 func (w *rower) guard(do func()) error {
 	err := w.steps.Guard(do)
-	if defect, ok := err.(*core.Error); ok {
+	if defect, ok := err.(*transition.Error); ok {
 		return w.g.Fault(defect.Detail)
 	}
 	return cmp.Or(err, w.err)

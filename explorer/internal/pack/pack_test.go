@@ -11,8 +11,8 @@ import (
 
 	"pgregory.net/rapid"
 
-	"mc/internal/core"
 	"mc/internal/test/proptest"
+	"mc/model/transition"
 )
 
 // instructionSets returns every combination of instructions that this processor can execute.
@@ -202,7 +202,7 @@ type sample struct {
 }
 
 func TestDefaultMaskAndFieldNames(t *testing.T) {
-	if got, want := ForMask(core.NewSystem(reflect.TypeFor[sample]()).Mask()).Bits(), 1+8+48; got != want {
+	if got, want := ForMask(transition.NewSystem(reflect.TypeFor[sample]()).Mask()).Bits(), 1+8+48; got != want {
 		t.Errorf("bits %d, want %d: one for a boolean, all for the rest", got, want)
 	}
 	got := Stray(reflect.ValueOf(sample{Log: [3]uint16{0, 5, 0}}), reflect.ValueOf(sample{On: true, Log: [3]uint16{3, 3, 3}}))

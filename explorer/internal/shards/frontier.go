@@ -17,7 +17,7 @@ package shards
 //	levels  fingerprint (2), first word of the parent's fingerprint
 //
 // A block consists of its number of states and of 32-bit units (32 bits each), a Link for each
-// state, and the units that core.Codec wrote.
+// state, and the units that transition.Codec wrote.
 
 import (
 	"cmp"
@@ -28,7 +28,7 @@ import (
 
 	"mc/explorer/internal/parts"
 	"mc/explorer/internal/runs"
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // RankedFormat is the version of the records and blocks.
@@ -110,7 +110,7 @@ func (w *FrontierWriter) Next() uint64 { return w.next }
 
 // Add writes a successor of the state at position from, whose key starts with parentKey.
 // The rule is -1 for a state that no rule is credited with.
-func (w *FrontierWriter) Add(c core.Codec, state []uint64, key [2]uint64, from, parentKey uint64, rule int) {
+func (w *FrontierWriter) Add(c transition.Codec, state []uint64, key [2]uint64, from, parentKey uint64, rule int) {
 	w.keys.add([]uint64{key[0], key[1], w.next, parentKey, uint64(rule + 1)}, 0)
 	w.links, w.units = append(w.links, key[0], from), c.Append(w.units, state)
 	if w.next++; len(w.links) == 2<<indexBits || len(w.units) >= blockUnits {
@@ -224,7 +224,7 @@ func (r *FrontierReader) Close() {
 }
 
 // State returns the state at a position. It is valid until the next call.
-func (r *FrontierReader) State(c core.Codec, position uint64) ([]uint64, Link, error) {
+func (r *FrontierReader) State(c transition.Codec, position uint64) ([]uint64, Link, error) {
 	i := int(position % (1 << indexBits))
 	if block := position - uint64(i); block != r.block {
 		r.block = 0
@@ -239,7 +239,7 @@ func (r *FrontierReader) State(c core.Codec, position uint64) ([]uint64, Link, e
 	return r.states[i*r.words:][:r.words], Link{r.data[1+2*i], r.data[2+2*i]}, nil
 }
 
-func (r *FrontierReader) load(c core.Codec, block uint64) (err error) {
+func (r *FrontierReader) load(c transition.Codec, block uint64) (err error) {
 	slice := uint32(block >> (blockBits + indexBits))
 	if r.part == nil || !slices.Contains(r.part.Slices, slice) {
 		r.Close()
@@ -266,7 +266,7 @@ func (r *FrontierReader) load(c core.Codec, block uint64) (err error) {
 		r.units = append(r.units, uint32(word), uint32(word>>32))
 	}
 	r.states, err = c.Decode(r.units[:units], r.states[:0])
-	if !errors.Is(err, core.ErrMemory) && (err != nil || len(r.states) != states*r.words) {
+	if !errors.Is(err, transition.ErrMemory) && (err != nil || len(r.states) != states*r.words) {
 		return r.damaged(block)
 	}
 	return err

@@ -22,7 +22,7 @@ import (
 	"mc/explorer/internal/mem"
 	"mc/explorer/internal/parts"
 	"mc/explorer/internal/runs"
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // A link holds the rule that produced a state, and above it the parent's rank plus one.
@@ -43,7 +43,7 @@ type RankedOptions struct {
 	Words    int
 	KeyWords int // 0 if a state is its own key
 	Rules    int
-	Side     core.SideData // may be nil
+	Side     transition.SideData // may be nil
 
 	// LeastRule credits a state to the least rule that reaches it in its level, and not to the
 	// first. Writers must then use AddBatch, and the caller must watch Outgrown.

@@ -19,7 +19,7 @@ import (
 
 	"mc/explorer/internal/parts"
 	"mc/explorer/internal/runs"
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // Saved is what a checkpoint holds of a Ranked set.
@@ -232,7 +232,7 @@ func (r *Ranked) Restore(saved *Saved, last Portion) (frontier RankRange, err er
 	}
 	r.opened, r.savedLevels = last.To, last.To
 	switch err = r.log.scan(1, r.reload); {
-	case err == ErrFull || errors.Is(err, core.ErrMemory):
+	case err == ErrFull || errors.Is(err, transition.ErrMemory):
 		err = r.dropBuffer()
 	case err == nil:
 		r.external.Store(false)

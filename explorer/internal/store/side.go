@@ -10,7 +10,7 @@ import (
 
 	"mc/explorer/internal/parts"
 	"mc/explorer/internal/runs"
-	"mc/internal/core"
+	"mc/model/transition"
 )
 
 // SavedSide is what a checkpoint holds of the side data.
@@ -26,7 +26,7 @@ type SideFile struct {
 }
 
 type sideFiles struct {
-	data   core.SideData // may be nil
+	data   transition.SideData // may be nil
 	files  *parts.Folder
 	parts  []*parts.Part
 	saved  SavedSide

@@ -91,7 +91,7 @@ func TestModuleDiagram(t *testing.T) {
 // TestModuleCycle opens a liveness counterexample, whose cycle consists of steps 7 to 10.
 func TestModuleCycle(t *testing.T) {
 	trace := filepath.Join(t.TempDir(), "trace.json")
-	module, err := filepath.Abs("../../../run/cli/testdata/authors/cycle/Outbox.tla")
+	module, err := filepath.Abs("../../cli/testdata/authors/cycle/Outbox.tla")
 	if err != nil {
 		t.Fatal(err)
 	}

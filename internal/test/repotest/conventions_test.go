@@ -19,7 +19,10 @@ import (
 )
 
 // generic are the folders that know no concrete model.
-var generic = []string{"run", "report", "traces", "explorer"}
+var generic = []string{
+	"run", "traces", "explorer", "internal/report", "internal/check", "internal/matrix", "internal/teaching", "internal/cli",
+	"internal/forensics/assess", "internal/forensics/validate",
+}
 
 // kafkaWords are what only a concrete model may be asked for by name.
 var kafkaWords = []string{"generation", "max_epoch", "max_leader_epoch", "lag_timeouts", "kafka"}
@@ -29,7 +32,7 @@ var kafkaWords = []string{"generation", "max_epoch", "max_leader_epoch", "lag_ti
 func TestNoModelIsKnownByName(t *testing.T) {
 	for _, dir := range generic {
 		each(t, dir, func(path string, file *ast.File) {
-			if strings.HasPrefix(filepath.ToSlash(path), "run/bench/") {
+			if strings.HasPrefix(filepath.ToSlash(path), "internal/cli/bench/") {
 				return // what it measures by default is the ladder and the flagship
 			}
 			ast.Inspect(file, func(n ast.Node) bool {
@@ -52,14 +55,18 @@ func TestNoModelIsKnownByName(t *testing.T) {
 // flag is what a flag of the command line looks like in a text.
 var flag = regexp.MustCompile("(^|[ \"`])(--[a-z]|-[a-z][ \"])")
 
+// flagUsers may contain the text of a flag. Apart from the command line, they run git,
+// read PlusCal's --algorithm, or say which flag changes an exit code.
+var flagUsers = []string{"internal/cli", "internal/check/suite/changed.go", "internal/tla/pluscal", "internal/report/judge"}
+
 // TestNoLibraryNamesAFlag holds that only the command line speaks of its flags:
 // whoever uses a package from elsewhere has none.
 func TestNoLibraryNamesAFlag(t *testing.T) {
 	testtier.Long(t)
-	for _, dir := range []string{"run", "report", "traces", "explorer", "model", "invariants"} {
+	for _, dir := range slices.Concat(generic, []string{"model", "invariants", "internal/tla", "internal/prover"}) {
 		each(t, dir, func(path string, file *ast.File) {
-			if strings.HasPrefix(filepath.ToSlash(path), "run/cli/") || filepath.ToSlash(path) == "run/suite/changed.go" {
-				return // the latter types those of git
+			if atHome(filepath.ToSlash(path), flagUsers) {
+				return
 			}
 			ast.Inspect(file, func(n ast.Node) bool {
 				if _, tag := n.(*ast.Field); tag {
@@ -150,8 +157,8 @@ func TestVectorCode(t *testing.T) {
 // ownFiles lists the code that may open files without package fileguard, because it
 // handles only files that mc created, files of the system or a test's own files.
 var ownFiles = []string{
-	"internal/base/fileguard/", "explorer/internal/filesum/", "explorer/internal/runs/", "run/cache/", "run/bench/machine.go",
-	"run/cli/outfile/plan.go", "traces/internal/toy/", "model/tla/internal/corpustest/",
+	"internal/base/fileguard/", "explorer/internal/build/", "explorer/internal/runs/", "internal/check/cache/", "internal/cli/bench/machine.go",
+	"internal/cli/outfile/plan.go", "traces/internal/toy/", "internal/tla/corpustest/",
 	"internal/base/ownfile/", // It inspects outputs, which must not become inputs.
 }
 
@@ -160,7 +167,7 @@ var ownFiles = []string{
 func TestFilesGoThroughTheGuard(t *testing.T) {
 	testtier.Long(t)
 	unguarded := regexp.MustCompile(`^(Open|OpenFile|OpenRoot|ReadFile|Create|WriteFile|Rename|Truncate)$`)
-	for _, dir := range []string{"run", "report", "traces", "explorer", "model", "invariants", "internal"} {
+	for _, dir := range []string{"run", "traces", "explorer", "model", "invariants", "internal"} {
 		each(t, dir, func(path string, file *ast.File) {
 			path = filepath.ToSlash(path)
 			if slices.ContainsFunc(ownFiles, func(own string) bool { return strings.HasPrefix(path, own) }) {

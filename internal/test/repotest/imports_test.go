@@ -27,20 +27,20 @@ type pkg struct {
 // homes are the packages that may import a third-party module, tests apart.
 // A home is a path with all below it.
 var homes = map[string][]string{
-	"github.com/alecthomas/kong":           {"mc/run/cli"},
-	"github.com/goccy/go-yaml":             {"mc/run/specfile", "mc/run/internal/names", "mc/run/matrix", "mc/run/assess", "mc/run/explain", "mc/run/lesson", "mc/cmd/mc", "mc/run/drive", "mc/internal/kafka/kafkaconfig", "mc/internal/base/yamllimit"},
-	"github.com/agnivade/levenshtein":      {"mc/run/search", "mc/internal/kafka/kafkaconfig"},
-	"github.com/kljensen/snowball":         {"mc/run/search"},
+	"github.com/alecthomas/kong":           {"mc/internal/cli"},
+	"github.com/goccy/go-yaml":             {"mc/internal/check/specfile", "mc/internal/check/names", "mc/internal/matrix", "mc/internal/forensics/assess", "mc/internal/teaching/explain", "mc/internal/teaching/lesson", "mc/cmd/mc", "mc/internal/cli/scheduler", "mc/internal/forensics/kafkaconfig", "mc/internal/base/yamllimit"},
+	"github.com/agnivade/levenshtein":      {"mc/internal/base/textsearch", "mc/internal/forensics/kafkaconfig"},
+	"github.com/kljensen/snowball":         {"mc/internal/base/textsearch"},
 	"github.com/google/go-cmp":             {"mc"},
 	"github.com/emirpasic/gods":            {"mc"},
 	"gonum.org/v1/gonum":                   {"mc"},
-	"github.com/magiconair/properties":     {"mc/run/assess", "mc/internal/kafka/kafkaconfig"},
+	"github.com/magiconair/properties":     {"mc/internal/forensics/assess", "mc/internal/forensics/kafkaconfig"},
 	"github.com/rogpeppe/go-internal":      {"mc/cmd/mc/internal/scripttest"},
 	"pgregory.net/rapid":                   {"mc/internal/test/proptest"},
-	"github.com/klauspost/compress":        {"mc/explorer/internal/runs", "mc/internal/kafka/logbundle"},
+	"github.com/klauspost/compress":        {"mc/explorer/internal/runs", "mc/internal/forensics/logbundle"},
 	"golang.org/x/sys":                     {"mc/explorer/internal"},
-	"github.com/clipperhouse/displaywidth": {"mc/term"},
-	"golang.org/x/term":                    {"mc/term", "mc/run/cli/internal/repl", "mc/run/cli/internal/pager"},
+	"github.com/clipperhouse/displaywidth": {"mc/internal/base/term"},
+	"golang.org/x/term":                    {"mc/internal/base/term", "mc/internal/cli/repl", "mc/internal/cli/pager"},
 }
 
 // testOnly are the modules that only tests may import.
@@ -71,18 +71,16 @@ func TestThirdPartyImports(t *testing.T) {
 	}
 }
 
-// TestKafkaReaders checks that in the packages that serve every model, only the commands
-// that read Kafka's own files import the readers for them.
+// TestKafkaReaders checks that the packages that serve every model import no reader of Kafka's own files.
 func TestKafkaReaders(t *testing.T) {
 	testtier.Long(t)
-	for _, p := range list(t) {
-		path := p.ImportPath
-		isGeneric := slices.ContainsFunc(generic, func(dir string) bool { return within(path, "mc/"+dir) })
-		if !isGeneric || path == "mc/run/assess" || path == "mc/run/explain" {
+	commands := []string{"mc/internal/forensics/assess", "mc/internal/forensics/validate"}
+	for path, p := range list(t) {
+		if !atHome(path, []string{"mc/internal/cli", "mc/internal/teaching"}) || path == "mc/internal/teaching/explain" {
 			continue
 		}
 		for _, imported := range p.Imports {
-			if within(imported, "mc/internal/kafka") {
+			if within(imported, "mc/internal/forensics") && !slices.Contains(commands, imported) {
 				t.Errorf("%s imports %s", path, imported)
 			}
 		}

@@ -10,19 +10,22 @@ import (
 	"mc/internal/test/testtier"
 )
 
-// layerMap has the row of each directory in the map of DEVELOPING.md. Row 0 is the top.
+// layersPage has the table of directories.
+const layersPage = "internal/README.md"
+
+// layerMap has the row of each directory in the table. Row 0 is the top.
 type layerMap map[string]int
 
 func readMap(t *testing.T) layerMap {
 	t.Helper()
-	_, table, _ := strings.Cut(readSource(t, "DEVELOPING.md"), "| Directories | Contents |\n|---|---|\n")
+	_, table, _ := strings.Cut(readSource(t, layersPage), "| Directories | Contents |\n|---|---|\n")
 	table, _, _ = strings.Cut(table, "\n\n")
 	m := layerMap{}
 	for row, line := range strings.Split(table, "\n") {
 		directories, _, _ := strings.Cut(strings.TrimPrefix(line, "|"), "|")
 		for _, match := range regexp.MustCompile("`([^`]+)`").FindAllStringSubmatch(directories, -1) {
-			if _, err := os.Stat(strings.TrimSuffix(match[1], "/...")); err != nil {
-				t.Errorf("the map lists a directory that does not exist: %v", err)
+			if _, err := os.Stat(match[1]); err != nil {
+				t.Errorf("the table lists a directory that does not exist: %v", err)
 			}
 			m["mc/"+match[1]] = row
 		}
@@ -32,45 +35,44 @@ func readMap(t *testing.T) layerMap {
 
 // directory returns the entry to which a package belongs, or "".
 func (m layerMap) directory(path string) (longest string) {
-	if _, isListed := m[path]; isListed {
-		return path
-	}
 	for entry := range m {
-		if dir, isTree := strings.CutSuffix(entry, "/..."); isTree && within(path, dir) && len(entry) > len(longest) {
+		if within(path, entry) && len(entry) > len(longest) {
 			longest = entry
 		}
 	}
 	return longest
 }
 
-// refusal says why the map does not let from import to. It returns "" if the import is allowed.
+// refusal says why the table does not let from import to. It returns "" if the import is allowed.
 func (m layerMap) refusal(from, to string) string {
 	importer, imported := m.directory(from), m.directory(to)
 	switch {
 	case importer == "":
-		return "the map in DEVELOPING.md has no row for the importer"
+		return "the table in " + layersPage + " has no row for the importer"
 	case !ours(to) || importer == imported || m[imported] > m[importer]:
 		return ""
 	}
-	return imported + " is not below " + importer + " in the map of DEVELOPING.md"
+	return imported + " is not below " + importer + " in " + layersPage
 }
 
-// modelRefusal says why a model, or a package that serves every model, must not depend on to.
+// concreteModels are the packages that define a particular model.
+var concreteModels = []string{"mc/model/kafka", "mc/model/examples", "mc/invariants", "mc/specs"}
+
+// modelUsers are the packages that may name a particular model.
+var modelUsers = []string{"mc/cmd", "mc/kafkatest", "mc/brokers", "mc/internal/forensics/postmortem",
+	"mc/internal/forensics/recording", "mc/internal/forensics/windows"}
+
+// modelRefusal says why a package that serves every model must not depend on to.
 func modelRefusal(from, to string) string {
-	isConcrete := atHome(from, []string{"mc/model/kafka", "mc/model/kafkaspec", "mc/model/examples", "mc/invariants", "mc/specs"})
-	readsLogs := atHome(from, []string{"mc/model/kafka/recording", "mc/model/kafka/windows"})
 	isThirdParty := strings.Contains(strings.Split(to, "/")[0], ".")
+	isModelAPI := within(from, "mc/model") && !atHome(from, []string{"mc/model/tla", "mc/model/view"})
 	switch {
-	case within(from, "mc/model") && !isConcrete && isThirdParty:
-		return "the model API needs no third-party module"
-	case !isConcrete || !ours(to):
+	case atHome(from, concreteModels) || atHome(from, modelUsers):
 		return ""
-	case within(from, "mc/model") && within(to, "mc/invariants"):
-		return "a model does not know the properties that are declared apart from it"
-	case atHome(to, []string{"mc/explorer", "mc/traces", "mc/report", "mc/run", "mc/mctest", "mc/term"}):
-		return "a model imports no search, trace or command"
-	case within(to, "mc/internal/kafka") && !readsLogs:
-		return "a model does not read a cluster's files"
+	case isModelAPI && isThirdParty:
+		return "the model API needs no third-party module"
+	case atHome(to, concreteModels):
+		return "the importer serves every model"
 	}
 	return ""
 }
@@ -103,66 +105,47 @@ func TestWrongImportsAreRefused(t *testing.T) {
 	forbidden := func(from, to string) string { return cmp.Or(m.refusal(from, to), modelRefusal(from, to)) }
 	for _, arrow := range [][2]string{
 		{"mc/model", "mc/traces"},
-		{"mc/model", "mc/internal/core"},
-		{"mc/internal/core", "mc/explorer"},
 		{"mc/model", "github.com/google/go-cmp/cmp"},
+		{"mc/model/transition", "mc/explorer"},
+		{"mc/model/transition", "mc/model/tla"},
 		{"mc/model/modeltest", "mc/model/kafka"},
 		{"mc/model/small", "mc/model/examples/paxos"},
 		{"mc/model/kafka", "mc/explorer"},
-		{"mc/model/kafka/internal/protocol", "mc/model/kafka/internal/narrate"},
-		{"mc/model/kafka", "mc/traces"},
 		{"mc/model/kafka", "mc/invariants/kafka"},
-		{"mc/explorer", "mc/model/kafkaspec"},
-		{"mc/explorer/internal/store", "mc/model/examples/diehard"},
+		{"mc/model/kafka/internal/protocol", "mc/internal/forensics/kafkaconfig"},
+		{"mc/explorer", "mc/model/examples/kafka2018"},
 		{"mc/explorer", "mc/traces"},
-		{"mc/explorer", "mc/report"},
-		{"mc/explorer", "mc/run/registry"},
+		{"mc/explorer", "mc/internal/report"},
+		{"mc/explorer", "mc/internal/tla"},
 		{"mc/traces", "mc/explorer"},
-		{"mc/traces", "mc/model/kafka"},
-		{"mc/report", "mc/run/specfile"},
-		{"mc/report", "mc/model/kafka"},
-		{"mc/run/matrix", "mc/model/kafka"},
-		{"mc/run/matrix", "mc/specs"},
-		{"mc/run/suite", "mc/run/cli"},
-		{"mc/run", "mc/cmd/mc"},
-		{"mc/run/suite", "mc/brokers/conform"},
-		{"mc/cmd/mc", "mc/brokers/conform"},
-		{"mc/brokers/conform", "mc/cmd/mc"},
-		{"mc/traces", "mc/traces/tell"},
-		{"mc/traces", "mc/traces/render"},
-		{"mc/traces/tell", "mc/traces/render"},
-		{"mc/traces/tell", "mc/traces/render/itf"},
-		{"mc/internal/view/views", "mc/traces"},
 		{"mc/traces/render", "mc/model/kafka"},
-		{"mc/term", "mc/traces"},
-		{"mc/mctest", "mc/run/suite"},
+		{"mc/invariants/kafka", "mc/explorer"},
+		{"mc/internal/tla", "mc/internal/prover"},
+		{"mc/internal/report", "mc/internal/check/specfile"},
+		{"mc/internal/check", "mc/internal/matrix"},
+		{"mc/internal/check/suite", "mc/mctest"},
+		{"mc/internal/matrix", "mc/specs"},
+		{"mc/internal/forensics/assess", "mc/internal/cli"},
+		{"mc/internal/cli", "mc/model/kafka"},
+		{"mc/internal/base/term", "mc/model"},
+		{"mc/run", "mc/cmd/mc"},
 		{"mc/mctest", "mc/kafkatest"},
 		{"mc/mctest", "mc/model/kafka"},
-		{"mc/run/suite", "mc/mctest"},
-		{"mc/invariants/kafka", "mc/explorer"},
-		{"mc/model/tla", "mc/internal/kafka/kafkalog"},
-		{"mc/run/internal/check", "mc/run/assess"},
-		{"mc/model/kafka/internal/protocol", "mc/internal/kafka/kafkaconfig"},
-		{"mc/invariants/kafka", "mc/model/kafka/windows"},
-		{"mc/run/assess", "mc/run/cli"},
-		{"mc/run/cli", "mc/model/kafka"},
-		{"mc/internal/base/shell", "mc/model"},
-		{"mc/internal/result/judge", "mc/report"},
-		{"mc/internal/unlisted", "mc/internal/base/shell"},
+		{"mc/brokers/conform", "mc/cmd/mc"},
+		{"mc/internal/unlisted", "mc/internal/base/term"},
 	} {
 		if forbidden(arrow[0], arrow[1]) == "" {
 			t.Errorf("%s may depend on %s", arrow[0], arrow[1])
 		}
 	}
 	for _, arrow := range [][2]string{
-		{"mc/traces/tell", "mc/traces"}, {"mc/traces/render", "mc/traces/tell"}, {"mc/traces/render", "mc/traces"},
-		{"mc/traces/render", "mc/traces/internal/fold"}, {"mc/traces", "mc/internal/view/views"},
+		{"mc/traces/tell", "mc/traces"},
+		{"mc/traces", "mc/model/view"},
+		{"mc/invariants/kafka", "mc/model/kafka"},
+		{"mc/model/tla", "mc/internal/tla"},
 	} {
 		if why := forbidden(arrow[0], arrow[1]); why != "" {
 			t.Errorf("%s may not depend on %s: %s", arrow[0], arrow[1], why)
 		}
-	}
-	if why := forbidden("mc/invariants/kafka", "mc/model/kafka"); why != "" {
-		t.Errorf("properties must know their model: %s", why)
 	}
 }

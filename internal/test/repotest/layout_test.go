@@ -2,26 +2,29 @@ package repotest
 
 import (
 	"os"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
 )
 
-// TestMapsAreComplete checks that the tables in DEVELOPING.md and specs/README.md name
-// every directory beside them.
+// TestMapsAreComplete checks that the tables of directories omit none.
 func TestMapsAreComplete(t *testing.T) {
-	for _, page := range []string{"DEVELOPING.md", "specs/README.md"} {
+	for _, c := range []struct{ page, dir, prefix string }{
+		{layersPage, ".", ""},
+		{layersPage, "internal", "internal/"},
+		{"specs/README.md", "specs", ""},
+	} {
+		page := c.page
 		text, err := os.ReadFile(page)
 		if err != nil {
 			t.Fatal(err)
 		}
-		entries, err := os.ReadDir(filepath.Dir(page))
+		entries, err := os.ReadDir(c.dir)
 		if err != nil {
 			t.Fatal(err)
 		}
 		for _, entry := range entries {
-			name := entry.Name()
+			name := c.prefix + entry.Name()
 			if !entry.IsDir() || strings.HasPrefix(name, ".") {
 				continue
 			}

@@ -161,7 +161,7 @@ func TestScriptsSelectEveryTest(t *testing.T) {
 	for _, name := range unselected(full) {
 		t.Errorf("no step of .ci/run and no area of .ci/full selects %s", name)
 	}
-	for _, argument := range []string{"-tags stress", "MC_Z3=z3", "./run/internal/compare"} {
+	for _, argument := range []string{"-tags stress", "MC_Z3=z3", "./internal/check/compare"} {
 		if unselected(strings.ReplaceAll(full, argument, "")) == nil {
 			t.Errorf("this test does not notice that .ci/full lacks %q", argument)
 		}

@@ -11,8 +11,8 @@ import (
 
 // withoutModel lists the files that display a stored file, or a released type that has no model.
 var withoutModel = []string{
-	"report/known.go", "report/outcome.go", "run/cert/compare.go", "run/cert/told.go", "run/explain/protocol.go",
-	"run/matrix/blame.go", "run/matrix/view.go", "run/suite/kept.go",
+	"internal/report/known.go", "internal/report/outcome.go", "internal/check/certificate/compare.go", "internal/check/certificate/told.go", "internal/teaching/explain/protocol.go",
+	"internal/matrix/blame.go", "internal/matrix/view.go", "internal/check/suite/kept.go",
 }
 
 // TestStoredWords checks that only init functions register a vocabulary, and that few files look one up.
@@ -44,7 +44,7 @@ func nameInWording(node ast.Node) string {
 
 // TestNoTableOfProfiles checks that package profile has no variable but None.
 func TestNoTableOfProfiles(t *testing.T) {
-	each(t, "internal/profile", func(path string, file *ast.File) {
+	each(t, "model/profile", func(path string, file *ast.File) {
 		for _, declaration := range file.Decls {
 			group, _ := declaration.(*ast.GenDecl)
 			if file.Name.Name != "profile" || group == nil || group.Tok != token.VAR {

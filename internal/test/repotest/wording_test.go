@@ -6,7 +6,6 @@ import (
 	"go/types"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -16,14 +15,14 @@ import (
 
 // phraseReaders lists the code that may search a text for a phrase, and what it reads.
 var phraseReaders = map[string]string{
-	"internal/kafka/":               "Kafka's logs and configurations",
-	"internal/tla/pluscal/":         "TLA+ that pcal.trans wrote",
-	"model/tla/effects.go":          "the identifier of an operator",
-	"run/assess/survive.go":         "the user's list of faults",
-	"run/cli/list.go":               "an error of package regexp",
-	"run/cli/main.go":               "an error of the flag parser",
-	"run/explore/onefile.go":        "JavaScript",
-	"traces/render/html_picture.go": "JavaScript",
+	"internal/forensics/":                  "Kafka's logs and configurations",
+	"internal/tla/pluscal/":                "TLA+ that pcal.trans wrote",
+	"internal/tla/effects.go":              "the identifier of an operator",
+	"internal/forensics/assess/survive.go": "the user's list of faults",
+	"internal/cli/list.go":                 "an error of package regexp",
+	"internal/cli/main.go":                 "an error of the flag parser",
+	"internal/teaching/web/onefile.go":     "JavaScript",
+	"traces/render/html_picture.go":        "JavaScript",
 }
 
 // TestMessagesAreNotParsed forbids code that searches for a phrase or replaces one. Such
@@ -35,7 +34,7 @@ func TestMessagesAreNotParsed(t *testing.T) {
 		`Replace|ReplaceAll|Split|SplitSeq|TrimPrefix|TrimSuffix)|regexp\.MustCompile|lazyregexp\.New)$`)
 	phrase := regexp.MustCompile(`(^|[ ^(])[a-z]{3,} | [a-z]{3,}($|[ )])`)
 	used := map[string]bool{}
-	for _, dir := range slices.Concat(generic, []string{"model", "invariants", "internal", "cmd"}) {
+	for _, dir := range []string{"run", "traces", "explorer", "model", "invariants", "internal", "cmd"} {
 		each(t, dir, func(path string, file *ast.File) {
 			path = filepath.ToSlash(path)
 			ast.Inspect(file, func(n ast.Node) bool {

@@ -3,7 +3,7 @@ package alternating
 import (
 	"testing"
 
-	"mc/explorer/figures"
+	"mc/internal/test/published"
 	"mc/model"
 	"mc/model/modeltest"
 )
@@ -11,7 +11,7 @@ import (
 func TestConform(t *testing.T) { modeltest.Conform(t, protocol(), 1000) }
 
 func TestFigures(t *testing.T) {
-	figures.Hold(t, protocol(), figures.Figures{
+	published.Hold(t, protocol(), published.Figures{
 		Distinct: 240, Generated: 1392, Depth: 10,
 		Levels:  []int{8, 16, 36, 36, 40, 24, 28, 24, 20, 8},
 		Repeats: -1,
@@ -31,11 +31,11 @@ func TestRuns(t *testing.T) {
 		fair  *model.Fairness[State]
 	}{
 		{true, fair},
-		{false, figures.Under("weak", again, ack, weak("Receive"), weak("ReceiveAck"))},
+		{false, published.Under("weak", again, ack, weak("Receive"), weak("ReceiveAck"))},
 		{false, nil},
-		{true, figures.Under("the receiver", again, ack, strong("Receive"), weak("ReceiveAck"))},
-		{false, figures.Under("the sender", again, ack, weak("Receive"), strong("ReceiveAck"))},
+		{true, published.Under("the receiver", again, ack, strong("Receive"), weak("ReceiveAck"))},
+		{false, published.Under("the sender", again, ack, weak("Receive"), strong("ReceiveAck"))},
 	} {
-		figures.Runs(t, protocol(), row.holds, arrives(0).Under(row.fair), arrives(1).Under(row.fair))
+		published.Runs(t, protocol(), row.holds, arrives(0).Under(row.fair), arrives(1).Under(row.fair))
 	}
 }

@@ -3,7 +3,7 @@ package commit
 import (
 	"testing"
 
-	"mc/explorer/figures"
+	"mc/internal/test/published"
 	"mc/model"
 	"mc/model/modeltest"
 )
@@ -11,15 +11,15 @@ import (
 func TestConform(t *testing.T) { modeltest.Conform(t, Model(3), 1000) }
 
 func TestFigures(t *testing.T) {
-	figures.Hold(t, Model(3), figures.Figures{
+	published.Hold(t, Model(3), published.Figures{
 		Distinct: 34, Generated: 94, Depth: 7,
 		Levels:    []int{1, 6, 12, 8, 3, 3, 1},
 		Deadlocks: 2,
 		Fired:     map[string]int{"Prepare": 27, "DecideAbort": 54, "DecideCommit": 12},
 		Lengths:   map[string]int{"all-commit": 7, "all-abort": 4},
 	})
-	figures.Length(t, Model(3), "deadlock", 4)
-	figures.Orbits(t, Model(3), 13, 37, 7)
+	published.Length(t, Model(3), "deadlock", 4)
+	published.Orbits(t, Model(3), 13, 37, 7)
 }
 
 // TestFollows holds the relation between two states to the steps of the model.
@@ -41,6 +41,6 @@ func TestFollows(t *testing.T) {
 
 // TestRuns: without fairness a run may stop at its start.
 func TestRuns(t *testing.T) {
-	figures.Runs(t, Model(3), false, model.Guarantee("ends", "",
+	published.Runs(t, Model(3), false, model.Guarantee("ends", "",
 		func(m *Managers) bool { return m.All(3, Committed) || m.All(3, Aborted) }))
 }

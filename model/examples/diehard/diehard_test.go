@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"mc/explorer"
-	"mc/explorer/figures"
+	"mc/internal/test/published"
 	"mc/model"
 	"mc/model/modeltest"
 )
@@ -13,7 +13,7 @@ import (
 func TestConform(t *testing.T) { modeltest.Conform(t, puzzle(), 100) }
 
 func TestFigures(t *testing.T) {
-	figures.Hold(t, puzzle(), figures.Figures{
+	published.Hold(t, puzzle(), published.Figures{
 		Distinct: 16, Generated: 97, Depth: 8,
 		Levels:  []int{1, 2, 3, 2, 2, 2, 2, 2},
 		Repeats: 38,
@@ -43,5 +43,5 @@ func TestAnswer(t *testing.T) {
 
 // TestRuns: without fairness a run may stop at its start.
 func TestRuns(t *testing.T) {
-	figures.Runs(t, puzzle(), false, model.Guarantee("four", "", func(j *Jugs) bool { return j.Big == wanted }))
+	published.Runs(t, puzzle(), false, model.Guarantee("four", "", func(j *Jugs) bool { return j.Big == wanted }))
 }

@@ -5,11 +5,11 @@ package messages
 import (
 	"testing"
 
-	"mc/explorer/figures"
+	"mc/internal/test/published"
 )
 
 // TestLarge has the rows that take more than a moment.
 func TestLarge(t *testing.T) {
-	figures.Size(t, pool{8}.model(), 1745408, 18507778, 26)
-	figures.Size(t, pool{9}.model(), 10340352, 123558402, 29)
+	published.Size(t, pool{8}.model(), 1745408, 18507778, 26)
+	published.Size(t, pool{9}.model(), 10340352, 123558402, 29)
 }

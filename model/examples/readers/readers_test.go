@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"mc/explorer/figures"
+	"mc/internal/test/published"
 	"mc/model"
 	"mc/model/modeltest"
 )
@@ -12,25 +12,25 @@ import (
 func TestConform(t *testing.T) { modeltest.Conform(t, lock{3}.model(), 300) }
 
 func TestFigures(t *testing.T) {
-	figures.Hold(t, lock{3}.model(), figures.Figures{
+	published.Hold(t, lock{3}.model(), published.Figures{
 		Distinct: 21527, Generated: 59674, Depth: 13,
 		Levels:  []int{1, 6, 36, 156, 543, 1458, 2971, 4686, 5430, 2280, 2520, 720, 720},
 		Repeats: -1,
 		Fired:   map[string]int{"TryRead": 10758, "TryWrite": 10758, "Admit": 8802, "Stop": 29355},
 		Lengths: map[string]int{"somebody-writes": 3, "all-read": 7, "all-wait": 7},
 	})
-	figures.Size(t, lock{2}.model(), 390, 935, 9)
-	figures.Orbits(t, lock{3}.model(), 3601, 10034, 13)
+	published.Size(t, lock{2}.model(), 390, 935, 9)
+	published.Orbits(t, lock{3}.model(), 3601, 10034, 13)
 }
 
 func TestRuns(t *testing.T) {
 	two := lock{2}
-	figures.Runs(t, two.model(), true, figures.Each(two.patient(), two.served()...)...)
-	figures.Runs(t, two.model(), false, two.served()...)
+	published.Runs(t, two.model(), true, published.Each(two.patient(), two.served()...)...)
+	published.Runs(t, two.model(), false, two.served()...)
 	nobodyLeaves := *two.patient()
 	nobodyLeaves.Name = "nobody-leaves"
 	nobodyLeaves.Conditions = slices.Delete(slices.Clone(nobodyLeaves.Conditions), 1, 2)
-	figures.Runs(t, two.model(), false, figures.Each(&nobodyLeaves, two.served()...)...)
+	published.Runs(t, two.model(), false, published.Each(&nobodyLeaves, two.served()...)...)
 }
 
 // TestOneComponent: every state leads back to the start, so that the states are one

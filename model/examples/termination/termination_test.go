@@ -3,14 +3,14 @@ package termination
 import (
 	"testing"
 
-	"mc/explorer/figures"
+	"mc/internal/test/published"
 	"mc/model/modeltest"
 )
 
 func TestConform(t *testing.T) { modeltest.Conform(t, group{4}.model(), 300) }
 
 func TestFigures(t *testing.T) {
-	figures.Hold(t, group{4}.model(), figures.Figures{
+	published.Hold(t, group{4}.model(), published.Figures{
 		Distinct: 4097, Generated: 53271, Depth: 14,
 		Levels:  []int{17, 60, 154, 310, 485, 631, 700, 644, 505, 331, 170, 70, 19, 1},
 		Repeats: -1,
@@ -19,6 +19,6 @@ func TestFigures(t *testing.T) {
 }
 
 func TestRuns(t *testing.T) {
-	figures.Runs(t, group{4}.model(), true, notices.Under(looks))
-	figures.Runs(t, group{4}.model(), false, notices)
+	published.Runs(t, group{4}.model(), true, notices.Under(looks))
+	published.Runs(t, group{4}.model(), false, notices)
 }

@@ -3,12 +3,12 @@ package script
 import (
 	"fmt"
 
-	"mc/internal/core"
-	"mc/internal/profile/detail"
 	"mc/model"
-	"mc/model/ask"
 	"mc/model/kafka"
+	"mc/model/kafka/detail"
 	"mc/model/kafka/internal/protocol"
+	"mc/model/predicate"
+	"mc/model/transition"
 )
 
 // asked are the terms in which predicates speak of a state, under the names that
@@ -17,32 +17,32 @@ type asked struct {
 	p              *kafka.Protocol
 	config         *protocol.Protocol // p with its internal methods
 	hasStart       bool               // a script gives the initial state
-	broker, record *ask.Domain
-	role, pending  *ask.Domain
-	entry          *ask.Domain
-	brokers        []ask.Type // parameters
+	broker, record *predicate.Domain
+	role, pending  *predicate.Domain
+	entry          *predicate.Domain
+	brokers        []predicate.Type // parameters
 	terms          []*term
 }
 
 // Ask offers the vocabulary of predicates about the model.
-func Ask(m *model.Model[kafka.State], v model.Values) (*ask.Vocabulary, error) {
+func Ask(m *model.Model[kafka.State], v model.Values) (*predicate.Vocabulary, error) {
 	p, err := kafka.NewProtocol(v)
 	if err != nil {
 		return nil, err
 	}
 	a := newAsked(p, m != nil && m.Start != nil)
-	terms := make([]ask.Term, len(a.terms))
+	terms := make([]predicate.Term, len(a.terms))
 	for i, t := range a.terms {
 		terms[i] = t.Term
-		core.ReadingOfTerm(&terms[i]).Symmetric = true // Each term takes its brokers as arguments.
+		transition.ReadingOfTerm(&terms[i]).Symmetric = true // Each term takes its brokers as arguments.
 		if t.untracked && m != nil {
-			core.ReadingOfTerm(&terms[i]).Untracked = t.missingSettings(m, v)
+			transition.ReadingOfTerm(&terms[i]).Untracked = t.missingSettings(m, v)
 		}
 	}
-	return &ask.Vocabulary{Terms: terms, Default: a.broker, Domains: []*ask.Domain{a.broker, a.record},
+	return &predicate.Vocabulary{Terms: terms, Default: a.broker, Domains: []*predicate.Domain{a.broker, a.record},
 		Numbers: map[string]int{"max_leader_epoch": v["max_leader_epoch"], "replicas": p.Brokers, "records": v["records"]},
-		Memory:  func(s ask.State) *ask.Memory { return (*ask.Memory)(&(*kafka.State)(s).Asked) },
-		Roles: []ask.Role{{Name: "b", Among: "brokers"}, {Name: "f", Among: "followers"}, {Name: "l", Among: "leaders"},
+		Memory:  func(s predicate.State) *predicate.Memory { return (*predicate.Memory)(&(*kafka.State)(s).Asked) },
+		Roles: []predicate.Role{{Name: "b", Among: "brokers"}, {Name: "f", Among: "followers"}, {Name: "l", Among: "leaders"},
 			{Name: "v", Among: "all_records"}, {Name: "e", Among: "0..max_leader_epoch"}}}, nil
 }
 
@@ -50,15 +50,15 @@ func Ask(m *model.Model[kafka.State], v model.Values) (*ask.Vocabulary, error) {
 func newAsked(p *kafka.Protocol, hasStart bool) *asked {
 	config := (*protocol.Protocol)(p)
 	a := &asked{p: p, config: config, hasStart: hasStart,
-		broker: &ask.Domain{One: "broker", Many: "brokers", None: []string{"nobody"},
+		broker: &predicate.Domain{One: "broker", Many: "brokers", None: []string{"nobody"},
 			Names: names("b", p.Brokers), Part: func(name string) any { return model.LaneName(name) }},
-		record: &ask.Domain{One: "record", Many: "records", Names: names("r", config.MaxRecordID()),
+		record: &predicate.Domain{One: "record", Many: "records", Names: names("r", config.MaxRecordID()),
 			Part: func(name string) any { return model.RecordName(name) }},
-		role:    &ask.Domain{One: "role", Many: "roles", Names: []string{"idle", "follower", "leader", "down"}},
-		pending: &ask.Domain{One: "kind of change", Many: "kinds of change", Names: []string{"none", "expand", "shrink", "decided"}},
-		entry:   &ask.Domain{One: "entry of an epoch cache", Many: "entries of an epoch cache", Format: formatCacheEntry},
+		role:    &predicate.Domain{One: "role", Many: "roles", Names: []string{"idle", "follower", "leader", "down"}},
+		pending: &predicate.Domain{One: "kind of change", Many: "kinds of change", Names: []string{"none", "expand", "shrink", "decided"}},
+		entry:   &predicate.Domain{One: "entry of an epoch cache", Many: "entries of an epoch cache", Format: formatCacheEntry},
 	}
-	a.brokers = []ask.Type{{Shape: ask.Thing, Of: a.broker}, {Shape: ask.Thing, Of: a.broker}}
+	a.brokers = []predicate.Type{{Shape: predicate.Thing, Of: a.broker}, {Shape: predicate.Thing, Of: a.broker}}
 	a.ofBrokers()
 	a.ofLeaders()
 	a.ofLogs()
@@ -76,31 +76,35 @@ func names(letter string, n int) (all []string) {
 	return all
 }
 
-func (a *asked) thing(d *ask.Domain) ask.Type { return ask.Type{Shape: ask.Thing, Of: d} }
-func (a *asked) set(d *ask.Domain) ask.Type   { return ask.Type{Shape: ask.Set, Of: d} }
+func (a *asked) thing(d *predicate.Domain) predicate.Type {
+	return predicate.Type{Shape: predicate.Thing, Of: d}
+}
+func (a *asked) set(d *predicate.Domain) predicate.Type {
+	return predicate.Type{Shape: predicate.Set, Of: d}
+}
 
-func (a *asked) add(name string, params []ask.Type, typ ask.Type, doc string, see func(s *kafka.State, x ask.Args) int) declaration {
-	return a.define(ask.Term{Name: name, Doc: doc, Params: params, Type: typ,
-		Num: func(s ask.State, x ask.Args) int { return see((*kafka.State)(s), x) }})
+func (a *asked) add(name string, params []predicate.Type, typ predicate.Type, doc string, see func(s *kafka.State, x predicate.Args) int) declaration {
+	return a.define(predicate.Term{Name: name, Doc: doc, Params: params, Type: typ,
+		Num: func(s predicate.State, x predicate.Args) int { return see((*kafka.State)(s), x) }})
 }
 
 // of adds a term about a broker.
-func (a *asked) of(name string, typ ask.Type, doc string, see func(b *kafka.Broker) int) declaration {
-	return a.add(name, a.brokers[:1], typ, doc, func(s *kafka.State, x ask.Args) int { return see(&s.Brokers[x[0]]) })
+func (a *asked) of(name string, typ predicate.Type, doc string, see func(b *kafka.Broker) int) declaration {
+	return a.add(name, a.brokers[:1], typ, doc, func(s *kafka.State, x predicate.Args) int { return see(&s.Brokers[x[0]]) })
 }
 
 // at adds a term about the controller.
-func (a *asked) at(name string, typ ask.Type, doc string, see func(c *kafka.Controller) int) declaration {
-	return a.add(name, nil, typ, doc, func(s *kafka.State, _ ask.Args) int { return see(&s.Controller) })
+func (a *asked) at(name string, typ predicate.Type, doc string, see func(c *kafka.Controller) int) declaration {
+	return a.add(name, nil, typ, doc, func(s *kafka.State, _ predicate.Args) int { return see(&s.Controller) })
 }
 
-func (a *asked) list(name string, params []ask.Type, of *ask.Domain, doc string, see func(s *kafka.State, x ask.Args) ask.Items) declaration {
-	return a.define(ask.Term{Name: name, Doc: doc, Params: params,
-		Type: ask.Type{Shape: ask.List, Of: of},
-		List: func(s ask.State, x ask.Args) ask.Items { return see((*kafka.State)(s), x) }})
+func (a *asked) list(name string, params []predicate.Type, of *predicate.Domain, doc string, see func(s *kafka.State, x predicate.Args) predicate.Items) declaration {
+	return a.define(predicate.Term{Name: name, Doc: doc, Params: params,
+		Type: predicate.Type{Shape: predicate.List, Of: of},
+		List: func(s predicate.State, x predicate.Args) predicate.Items { return see((*kafka.State)(s), x) }})
 }
 
-var aNumber, aTruth = ask.Type{Shape: ask.Number}, ask.Type{Shape: ask.Truth}
+var aNumber, aTruth = predicate.Type{Shape: predicate.Number}, predicate.Type{Shape: predicate.Truth}
 
 func bit(is bool) int { return int(protocol.Bit(is)) }
 
@@ -114,7 +118,7 @@ func (a *asked) ofBrokers() {
 	a.of("local_start", aNumber, "The broker's local log start offset.", func(b *kafka.Broker) int { return int(b.LocalStart()) }).
 		readsLog(detail.OtherFields).needs(a.deletion())
 	a.add("copied", a.brokers[:1], aNumber, "The offset up to which the broker believes that its log has been uploaded to remote storage.",
-		func(s *kafka.State, x ask.Args) int { return int(a.p.CopiedUpTo(s, x[0])) }).
+		func(s *kafka.State, x predicate.Args) int { return int(a.p.CopiedUpTo(s, x[0])) }).
 		needs("copies", "remote_storage=on", "hw_stays_above_start=on").constantIf(!a.config.StoresEpochCache())
 	a.of("leo", aNumber, "The broker's log end offset.", func(b *kafka.Broker) int { return int(b.Log.End) }).
 		readsLog(detail.None)
@@ -137,7 +141,7 @@ func (a *asked) ofBrokers() {
 		func(b *kafka.Broker) int { return bit(b.Truncating) }).
 		readsLog(detail.OtherFields).constantIf(!a.config.SendsOffsetsForLeaderEpoch())
 	a.add("incarnation", a.brokers[:1], aNumber, "The number of times the broker has re-registered.",
-		func(s *kafka.State, x ask.Args) int { return int(s.Controller.Incarnations[x[0]]) }).
+		func(s *kafka.State, x predicate.Args) int { return int(s.Controller.Incarnations[x[0]]) }).
 		reads(detail.BrokerEpochs).needs(a.registration()...).untrackedIf(a.config.CanStop() && !a.config.Tracks().BrokerEpochs)
 }
 
@@ -145,7 +149,7 @@ func (a *asked) ofLeaders() {
 	leading := func(see func(b *kafka.Broker) kafka.Set) func(b *kafka.Broker) int {
 		return func(b *kafka.Broker) int {
 			if b.Role != kafka.Leader {
-				return ask.Unknown
+				return predicate.Unknown
 			}
 			return int(see(b))
 		}
@@ -167,19 +171,19 @@ func (a *asked) ofLeaders() {
 		start.needs("expand_needs_leso=on").untrackedIf(true)
 	}
 	a.add("waiting", a.brokers[:1], a.set(a.record), "The records that the broker received with acks=all and has not yet responded to.",
-		func(s *kafka.State, x ask.Args) int { return int(s.WaitingAt(x[0]) >> 1) }).
+		func(s *kafka.State, x predicate.Args) int { return int(s.WaitingAt(x[0]) >> 1) }).
 		reads(detail.Acknowledgments).needs(withAcks, withAcksAll).untrackedIf(a.p.TrackAcks == kafka.AcksOff)
 	known := func(s *kafka.State, f, l int) int {
 		if end := s.Brokers[l].Remotes[f].End; end.Known() && f != l {
 			return int(end.Value())
 		}
-		return ask.Unknown
+		return predicate.Unknown
 	}
 	lag := func(s *kafka.State, f, l int) int {
-		if end := known(s, f, l); end != ask.Unknown {
+		if end := known(s, f, l); end != predicate.Unknown {
 			return int(s.Brokers[l].Log.End) - end
 		}
-		return ask.Unknown
+		return predicate.Unknown
 	}
 	caughtUp := func(s *kafka.State, f, l int) int {
 		lead := &s.Brokers[l]
@@ -195,9 +199,9 @@ func (a *asked) ofLeaders() {
 }
 
 // remote adds a term about a follower at a leader, by default the controller's.
-func (a *asked) remote(name string, typ ask.Type, doc string, see func(s *kafka.State, f, l int) int) declaration {
-	both := a.add(name, a.brokers, typ, doc+". The first argument is the follower, and the second is the leader.", func(s *kafka.State, x ask.Args) int { return see(s, x[0], x[1]) })
-	one := a.add(name, a.brokers[:1], typ, doc+". If you name only the follower, mc uses the leader that the controller has elected.", func(s *kafka.State, x ask.Args) int {
+func (a *asked) remote(name string, typ predicate.Type, doc string, see func(s *kafka.State, f, l int) int) declaration {
+	both := a.add(name, a.brokers, typ, doc+". The first argument is the follower, and the second is the leader.", func(s *kafka.State, x predicate.Args) int { return see(s, x[0], x[1]) })
+	one := a.add(name, a.brokers[:1], typ, doc+". If you name only the follower, mc uses the leader that the controller has elected.", func(s *kafka.State, x predicate.Args) int {
 		l := s.Controller.Leader.Index()
 		switch {
 		case l >= 0:
@@ -205,30 +209,30 @@ func (a *asked) remote(name string, typ ask.Type, doc string, see func(s *kafka.
 		case typ == aTruth:
 			return 0
 		}
-		return ask.Unknown
+		return predicate.Unknown
 	})
 	return append(both, one...)
 }
 
 func (a *asked) ofLogs() {
 	a.list("log", a.brokers[:1], a.record, "The records in the broker's log, including unflushed records.",
-		func(s *kafka.State, x ask.Args) ask.Items {
+		func(s *kafka.State, x predicate.Args) predicate.Items {
 			return valuesOf(records(&s.Brokers[x[0]], s.Brokers[x[0]].Log.End))
 		}).
 		readsLog(detail.None)
-	position := []ask.Type{a.brokers[0], aNumber}
+	position := []predicate.Type{a.brokers[0], aNumber}
 	a.add("log", position, a.thing(a.record), "The record at an offset of the broker's log, or none.",
-		atOffset(ask.None, func(r kafka.Record) int { return int(r.Value()) - 1 })).
+		atOffset(predicate.None, func(r kafka.Record) int { return int(r.Value()) - 1 })).
 		readsLog(detail.None)
 	a.add("epochs", position, aNumber, "The leader epoch of the record at an offset of the broker's log, or unknown.",
-		atOffset(ask.Unknown, func(r kafka.Record) int { return int(r.Epoch()) })).
+		atOffset(predicate.Unknown, func(r kafka.Record) int { return int(r.Epoch()) })).
 		readsLog(detail.LeaderEpochs)
 	a.list("sees", a.brokers[:1], a.record, "The records that a consumer would get by reading the broker's log from the beginning.",
-		func(s *kafka.State, x ask.Args) ask.Items {
+		func(s *kafka.State, x predicate.Args) predicate.Items {
 			return valuesOf(records(&s.Brokers[x[0]], s.Brokers[x[0]].HW))
 		}).
 		readsLog(detail.None)
-	a.list("epochs", a.brokers[:1], nil, "The leader epoch of each record in the broker's log.", func(s *kafka.State, x ask.Args) (l ask.Items) {
+	a.list("epochs", a.brokers[:1], nil, "The leader epoch of each record in the broker's log.", func(s *kafka.State, x predicate.Args) (l predicate.Items) {
 		b := &s.Brokers[x[0]]
 		for _, r := range records(b, b.Log.End) {
 			l.Add(uint8(r.Epoch()))
@@ -237,7 +241,7 @@ func (a *asked) ofLogs() {
 	}).
 		readsLog(detail.LeaderEpochs)
 	// A derived cache has the epoch of a deposed leader.
-	a.list("cache", a.brokers[:1], a.entry, "The broker's leader epoch cache.", func(s *kafka.State, x ask.Args) (l ask.Items) {
+	a.list("cache", a.brokers[:1], a.entry, "The broker's leader epoch cache.", func(s *kafka.State, x predicate.Args) (l predicate.Items) {
 		c := a.p.CacheOf(&s.Brokers[x[0]])
 		for e := range kafka.Epoch(kafka.MaxLeaderEpoch + 1) {
 			if start, there := c.Start(e); there {
@@ -247,16 +251,16 @@ func (a *asked) ofLogs() {
 		return l
 	}).
 		readsLog(detail.LeaderEpochs | detail.PastEpochs).constantIf(!a.config.StoresEpochCache() && !a.p.DerivedCache)
-	a.add("cache", []ask.Type{a.brokers[0], aNumber}, aNumber, "The start offset of an epoch in the broker's epoch cache, or none.",
-		func(s *kafka.State, x ask.Args) int {
+	a.add("cache", []predicate.Type{a.brokers[0], aNumber}, aNumber, "The start offset of an epoch in the broker's epoch cache, or none.",
+		func(s *kafka.State, x predicate.Args) int {
 			c := a.p.CacheOf(&s.Brokers[x[0]])
 			if x[1] < 0 || x[1] > kafka.MaxLeaderEpoch {
-				return ask.Unknown
+				return predicate.Unknown
 			}
 			if start, there := c.Start(kafka.Epoch(x[1])); there {
 				return int(start)
 			}
-			return ask.Unknown
+			return predicate.Unknown
 		}).
 		readsLog(detail.LeaderEpochs | detail.PastEpochs).constantIf(!a.config.StoresEpochCache() && !a.p.DerivedCache)
 }
@@ -269,7 +273,7 @@ func formatCacheEntry(entry int) string {
 }
 
 // valuesOf are records, but for those that were deleted before anybody saw them.
-func valuesOf(records []kafka.Record) (l ask.Items) {
+func valuesOf(records []kafka.Record) (l predicate.Items) {
 	for _, r := range records {
 		if r != 0 {
 			l.Add(uint8(r.Value()) - 1)
@@ -279,8 +283,8 @@ func valuesOf(records []kafka.Record) (l ask.Items) {
 }
 
 // atOffset returns a term that reads one record of a broker's local log.
-func atOffset(missing int, read func(kafka.Record) int) func(*kafka.State, ask.Args) int {
-	return func(s *kafka.State, x ask.Args) int {
+func atOffset(missing int, read func(kafka.Record) int) func(*kafka.State, predicate.Args) int {
+	return func(s *kafka.State, x predicate.Args) int {
 		b, offset := &s.Brokers[x[0]], x[1]
 		if offset < int(b.LocalStart()) || offset >= int(b.Log.End) || b.Log.Records[offset] == 0 {
 			return missing
@@ -325,8 +329,8 @@ func (a *asked) ofController() {
 		reads(detail.OtherFields).needs("reassignments", "reassignment=process")
 	a.at("brokers", brokers, "All brokers.", func(*kafka.Controller) int { return 1<<a.p.Brokers - 1 }).
 		reads(detail.None).constantIf(true)
-	inRole := func(role int) func(s *kafka.State, _ ask.Args) int {
-		return func(s *kafka.State, _ ask.Args) (set int) {
+	inRole := func(role int) func(s *kafka.State, _ predicate.Args) int {
+		return func(s *kafka.State, _ predicate.Args) (set int) {
 			for b := range a.p.Brokers {
 				if roleOf(&s.Brokers[b]) == role {
 					set |= 1 << b
@@ -336,10 +340,10 @@ func (a *asked) ofController() {
 		}
 	}
 	a.add("true_leader", nil, one, "The leader that the controller has elected. The value is `none` until the elected broker learns that it is the leader.",
-		func(s *kafka.State, _ ask.Args) int {
+		func(s *kafka.State, _ predicate.Args) int {
 			l := s.Controller.Leader.Index()
 			if l < 0 || s.Brokers[l].Role != kafka.Leader || s.Brokers[l].Epoch != s.Controller.Epoch {
-				return ask.None
+				return predicate.None
 			}
 			return l
 		}).
@@ -352,29 +356,29 @@ func (a *asked) ofController() {
 
 func (a *asked) ofClients() {
 	ghosts := func(name string, doc string, see func(g *kafka.Ghosts) kafka.Values) declaration {
-		return a.add(name, nil, a.set(a.record), doc, func(s *kafka.State, _ ask.Args) int { return int(see(&s.Ghosts) >> 1) })
+		return a.add(name, nil, a.set(a.record), doc, func(s *kafka.State, _ predicate.Args) int { return int(see(&s.Ghosts) >> 1) })
 	}
 	a.list("committed", nil, a.record, "The committed records: those that the high watermark of some leader has passed.",
-		func(s *kafka.State, _ ask.Args) ask.Items {
+		func(s *kafka.State, _ predicate.Args) predicate.Items {
 			return valuesOf(s.Ghosts.Committed.Records[:s.Ghosts.Committed.End])
 		}).
 		readsCommits(detail.CommitOrder)
 	a.list("consumed", nil, a.record, "The records that consumers have received.",
-		func(s *kafka.State, _ ask.Args) ask.Items {
+		func(s *kafka.State, _ predicate.Args) predicate.Items {
 			return valuesOf(s.Ghosts.Consumed.Records[:s.Ghosts.Consumed.End])
 		}).
 		needs("reads or reader=on")
 	a.add("lso", a.brokers[:1], aNumber, "The broker's last stable offset.",
-		func(s *kafka.State, x ask.Args) int { return int(a.p.LastStable(s, x[0])) }).
+		func(s *kafka.State, x predicate.Args) int { return int(a.p.LastStable(s, x[0])) }).
 		needs("markers", withAcks)
 	a.add("position", nil, aNumber, "The consumer's next fetch offset.",
-		func(s *kafka.State, _ ask.Args) int { return int(s.Reader.Position) }).
+		func(s *kafka.State, _ predicate.Args) int { return int(s.Reader.Position) }).
 		needs("reader=on")
 	a.add("reads_from", nil, a.thing(a.broker), "The consumer's preferred read replica. The value is `nobody` if the consumer fetches from the leader.",
-		func(s *kafka.State, _ ask.Args) int { return s.Reader.From.Index() }).
+		func(s *kafka.State, _ predicate.Args) int { return s.Reader.From.Index() }).
 		needs("reader=on", "fetch_from_follower=on")
 	a.add("conflict", nil, aTruth, "Whether two leaders have committed different records at one offset.",
-		func(s *kafka.State, _ ask.Args) int { return bit(s.Ghosts.Conflict) }).
+		func(s *kafka.State, _ predicate.Args) int { return bit(s.Ghosts.Conflict) }).
 		readsCommits(detail.None)
 	ghosts("acked", "The records acknowledged for acks=all.", func(g *kafka.Ghosts) kafka.Values { return g.AckedAll }).
 		reads(detail.Acknowledgments).needs(withAcks, withAcksAll).untrackedIf(a.p.TrackAcks == kafka.AcksOff)
@@ -383,7 +387,7 @@ func (a *asked) ofClients() {
 	ghosts("refused_after_append", "The records that the leader appended, and then rejected with NOT_ENOUGH_REPLICAS_AFTER_APPEND.", func(g *kafka.Ghosts) kafka.Values { return g.Nacked }).
 		reads(detail.Acknowledgments).needs(a.refusals(), withAcksAll).untrackedIf(a.p.TrackAcks == kafka.AcksOff)
 	all := 1<<len(a.record.Names) - 1
-	a.add("all_records", nil, a.set(a.record), "Every record in the model, whether or not it has been produced yet.", func(*kafka.State, ask.Args) int { return all }).
+	a.add("all_records", nil, a.set(a.record), "Every record in the model, whether or not it has been produced yet.", func(*kafka.State, predicate.Args) int { return all }).
 		reads(detail.None).dependsOn("records").constantIf(true)
 }
 

@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"mc/model"
-	"mc/model/ask"
 	"mc/model/kafka"
+	"mc/model/predicate"
 	"mc/model/schedule"
 )
 
@@ -53,7 +53,7 @@ func TestTermsAreSights(t *testing.T) {
 }
 
 // compareTerms compares all terms that scripts see, too, in the present state.
-func compareTerms(t *testing.T, x *Player, words *ask.Vocabulary, compared map[string]int) {
+func compareTerms(t *testing.T, x *Player, words *predicate.Vocabulary, compared map[string]int) {
 	t.Helper()
 	s := x.Now()
 	for _, sight := range sights {
@@ -81,7 +81,7 @@ func compareTerms(t *testing.T, x *Player, words *ask.Vocabulary, compared map[s
 				if (term.Name == "known_isr" || term.Name == "maximal_isr") && s.Brokers[b].Role != kafka.Leader {
 					continue // unknown of who does not lead, which scripts have no word for
 				}
-				if got := spelled(term, s, ask.Args{b}); got != seen {
+				if got := spelled(term, s, predicate.Args{b}); got != seen {
 					t.Fatalf("%s of %v is %s, and a script sees %s", term.Name, want.Of, got, seen)
 				}
 				compared[term.Name]++
@@ -91,7 +91,7 @@ func compareTerms(t *testing.T, x *Player, words *ask.Vocabulary, compared map[s
 }
 
 // spelled is a value as scripts spell it.
-func spelled(term *ask.Term, s *kafka.State, a ask.Args) string {
+func spelled(term *predicate.Term, s *kafka.State, a predicate.Args) string {
 	name := func(i int) string {
 		switch {
 		case term.Type.Of == nil:
@@ -102,27 +102,27 @@ func spelled(term *ask.Term, s *kafka.State, a ask.Args) string {
 		return term.Type.Of.Names[i]
 	}
 	var list []string
-	if term.Type.Shape == ask.List {
-		items := term.List(ask.State(s), a)
+	if term.Type.Shape == predicate.List {
+		items := term.List(predicate.State(s), a)
 		for _, item := range items.At[:items.Len] {
 			list = append(list, name(int(item)))
 		}
 		return listed(list)
 	}
-	v := term.Num(ask.State(s), a)
+	v := term.Num(predicate.State(s), a)
 	switch {
-	case term.Type.Shape == ask.Truth:
+	case term.Type.Shape == predicate.Truth:
 		return yes(v != 0)
-	case term.Type.Shape == ask.Set && term.Type.Of.One == "broker":
+	case term.Type.Shape == predicate.Set && term.Type.Of.One == "broker":
 		return kafka.Set(v).String()
-	case term.Type.Shape == ask.Set:
+	case term.Type.Shape == predicate.Set:
 		for i, n := range term.Type.Of.Names {
 			if v>>i&1 == 1 {
 				list = append(list, n)
 			}
 		}
 		return listed(list)
-	case v == ask.Unknown:
+	case v == predicate.Unknown:
 		return "unknown"
 	}
 	return strings.ReplaceAll(name(v), "decided", "expand decided")
@@ -132,7 +132,7 @@ func spelled(term *ask.Term, s *kafka.State, a ask.Args) string {
 // does, as many as it needs.
 func TestMemoryIsFree(t *testing.T) {
 	bits := func(text string) int {
-		tmpl := ask.Template(*kafka.Template, Ask, []ask.Question{{Name: "never", Text: text}})
+		tmpl := predicate.Template(*kafka.Template, Ask, []predicate.Question{{Name: "never", Text: text}})
 		m, _, err := tmpl.Build(map[string]string{"replicas": "2"})
 		if err != nil {
 			t.Fatal(err)

@@ -13,14 +13,14 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"mc/internal/core"
+	"mc/internal/check/specfile"
 	"mc/internal/test/testtier"
 	"mc/model"
-	"mc/model/ask"
 	"mc/model/kafka"
 	"mc/model/kafka/internal/catalog"
+	"mc/model/predicate"
 	"mc/model/schedule"
-	"mc/run/specfile"
+	"mc/model/transition"
 )
 
 type settings = map[string]string
@@ -51,7 +51,7 @@ func configure(t *testing.T, sets ...settings) configured {
 func (c configured) walk(t *testing.T, walks int, visit func(*kafka.State) bool) {
 	t.Helper()
 	random := rand.New(rand.NewPCG(1, 2))
-	stepper := core.Of(c.model).NewStepper(core.Exact)
+	stepper := transition.Of(c.model).NewStepper(transition.Exact)
 	weights := make([]int, len(c.model.Rules))
 	for range walks {
 		for i := range weights {
@@ -63,10 +63,10 @@ func (c configured) walk(t *testing.T, walks int, visit func(*kafka.State) bool)
 			if !visit(&s) {
 				return
 			}
-			err := stepper.Successors(core.PtrOf(&s), func(step *core.Step) {
+			err := stepper.Successors(transition.PtrOf(&s), func(step *transition.Step) {
 				weight := weights[step.Action.Rule]
 				if total += weight; random.IntN(total) < weight {
-					next = *core.As[kafka.State](step.State)
+					next = *transition.As[kafka.State](step.State)
 				}
 			})
 			if err != nil {
@@ -82,17 +82,17 @@ func (c configured) unchanged(t *testing.T, walks int, terms ...*term) []*term {
 	initial := c.config.Initial()
 	terms = slices.Clone(terms)
 	c.walk(t, walks, func(s *kafka.State) bool {
-		terms = slices.DeleteFunc(terms, func(x *term) bool { return c.differs(x, ask.State(&initial), ask.State(s)) })
+		terms = slices.DeleteFunc(terms, func(x *term) bool { return c.differs(x, predicate.State(&initial), predicate.State(s)) })
 		return len(terms) > 0
 	})
 	return terms
 }
 
 // differs reports whether a term tells two states apart, with any arguments.
-func (c configured) differs(x *term, a, b ask.State) bool {
+func (c configured) differs(x *term, a, b predicate.State) bool {
 	n := c.p.Brokers
 	for i := range []int{1, n, n * n}[len(x.Params)] {
-		args := ask.Args{i % n, i / n}
+		args := predicate.Args{i % n, i / n}
 		if x.List != nil && x.List(a, args) != x.List(b, args) || x.Num != nil && x.Num(a, args) != x.Num(b, args) {
 			return true
 		}
@@ -265,7 +265,7 @@ func TestPredicateInheritsNeeds(t *testing.T) {
 		"once checkpoint(b1) > 0 later up(b1)":   {"checkpoints"},
 		"any x in stopping: checkpoint(x) rises": {"checkpoints"},
 	} {
-		template := ask.Template(*kafka.Template, Ask, []ask.Question{{Name: "own", Text: text}})
+		template := predicate.Template(*kafka.Template, Ask, []predicate.Question{{Name: "own", Text: text}})
 		m, _, err := template.Build(nil)
 		if err != nil {
 			t.Fatal(err)

@@ -7,8 +7,8 @@ import (
 
 	"mc/model"
 	"mc/model/kafka"
-	"mc/model/kafka/driver"
 	"mc/model/kafka/internal/catalog"
+	"mc/model/kafka/internal/driver"
 	"mc/model/schedule"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"mc/model"
 	"mc/model/kafka"
-	"mc/model/kafka/refusal"
+	"mc/model/kafka/internal/refusal"
 	"mc/model/schedule"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/tla/itfvalue"
+	"mc/internal/base/itfvalue"
 	"mc/traces/internal/jsontext"
 )
 

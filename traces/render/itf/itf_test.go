@@ -9,12 +9,12 @@ import (
 
 	"pgregory.net/rapid"
 
+	"mc/internal/test/itfcheck"
 	"mc/internal/test/proptest"
 	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/traces"
 	"mc/traces/internal/toy"
-	"mc/traces/render/itf/itfcheck"
 )
 
 func itfText(t fataler, f *traces.File) string {

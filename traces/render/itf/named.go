@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/tla/itfvalue"
+	"mc/internal/base/itfvalue"
 	"mc/traces"
 	"mc/traces/internal/jsontext"
 )

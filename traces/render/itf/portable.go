@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/tla/itfvalue"
+	"mc/internal/base/itfvalue"
 	"mc/traces/internal/jsontext"
 )
 

@@ -6,7 +6,7 @@ import (
 	"maps"
 	"slices"
 
-	"mc/internal/tla/itfvalue"
+	"mc/internal/base/itfvalue"
 	"mc/traces"
 	"mc/traces/internal/jsontext"
 )

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/test/itfcheck"
 	"mc/model"
 	"mc/traces"
-	"mc/traces/render/itf/itfcheck"
 )
 
 // valuesTrace returns a TLA+ trace in which the variable v has the values in turn.

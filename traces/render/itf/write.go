@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/view/words"
+	"mc/model/view"
 	"mc/traces"
 	"mc/traces/internal/jsontext"
 	"mc/traces/tell"
@@ -141,7 +141,7 @@ func encode(f *traces.File, states stateSource) (*document, error) {
 
 func description(f *traces.File) string {
 	if f.Loop != nil && f.Loop.Adds != "" { // ITF has no place for counters that grow in a cycle.
-		return strings.Join(append([]string{words.Sentence(tell.Heading(f))}, tell.Loop(f)...), " ")
+		return strings.Join(append([]string{view.Sentence(tell.Heading(f))}, tell.Loop(f)...), " ")
 	}
 	return tell.Heading(f)
 }

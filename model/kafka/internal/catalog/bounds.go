@@ -3,9 +3,9 @@ package catalog
 import (
 	"strconv"
 
-	"mc/internal/profile/wording"
 	"mc/model"
 	"mc/model/kafka/internal/protocol"
+	"mc/model/profile/wording"
 )
 
 // Unbounded is the value of lag_timeouts that means no limit.

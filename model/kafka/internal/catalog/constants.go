@@ -8,8 +8,8 @@ import (
 	"strings"
 	"sync"
 
-	"mc/internal/profile/wording"
 	"mc/model"
+	"mc/model/profile/wording"
 )
 
 // Constants lists every constant with the default that applies under set.

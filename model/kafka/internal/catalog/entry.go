@@ -9,9 +9,9 @@ package catalog
 import (
 	"strings"
 
-	"mc/internal/profile/wording"
 	"mc/model"
 	"mc/model/kafka/internal/protocol"
+	"mc/model/profile/wording"
 )
 
 // Entry declares one constant. Fields without a comment are those of model.Constant.

@@ -3,9 +3,9 @@ package catalog
 import (
 	"strconv"
 
-	"mc/internal/profile/wording"
 	"mc/model"
 	"mc/model/kafka/internal/protocol"
+	"mc/model/profile/wording"
 )
 
 // Sizes are the constants that size the cluster and its logs.

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/view/effects"
 	"mc/model/kafka/internal/protocol"
+	"mc/model/view/effects"
 )
 
 // titleNamesIsr lists the actions whose own titles state their change of the controller's ISR.

@@ -4,13 +4,13 @@ import (
 	"testing"
 
 	"mc/explorer"
-	"mc/internal/core"
 	"mc/internal/test/testtier"
 	invariants "mc/invariants/kafka"
 	"mc/model"
-	"mc/model/ask"
 	"mc/model/kafka"
 	"mc/model/kafka/script"
+	"mc/model/predicate"
+	"mc/model/transition"
 )
 
 const ackedIsLost = "true_leader != none and not (log(true_leader) contains acked)"
@@ -20,7 +20,7 @@ var legacyMode = constants{"truncation": "fenced-high-watermark", "elr": "off"}
 // withPredicate builds the design with one record and an invariant named "own".
 func withPredicate(t *testing.T, never string, sets ...constants) *model.Model[kafka.State] {
 	t.Helper()
-	template := ask.Template(*invariants.Template, script.Ask, []ask.Question{{Name: "own", Text: never}})
+	template := predicate.Template(*invariants.Template, script.Ask, []predicate.Question{{Name: "own", Text: never}})
 	m, _, err := template.Build(merged(design, constants{"records": "1", "track_acks": "with-hw"}, merged(sets...)))
 	if err != nil {
 		t.Fatal(err)
@@ -43,7 +43,7 @@ func TestAbstractionReachesEveryAcknowledgment(t *testing.T) {
 			if problem := unsimulated(t, m, testtier.Pick(8_000, 200_000)); problem != "" {
 				t.Errorf("%v, %s: %s", set, tracking, problem)
 			}
-			if err := core.Of(m).Abstraction().Audit(0); err != nil && isReduced(m) {
+			if err := transition.Of(m).Abstraction().Audit(0); err != nil && isReduced(m) {
 				t.Errorf("%v, %s: %v", set, tracking, err)
 			}
 		}
@@ -51,17 +51,17 @@ func TestAbstractionReachesEveryAcknowledgment(t *testing.T) {
 }
 
 func isReduced(m *model.Model[kafka.State]) bool {
-	sys := core.Of(m)
+	sys := transition.Of(m)
 	return sys.Abstract(sys.Parts("own")) != nil
 }
 
 func TestErasedAcknowledgmentsAreCaught(t *testing.T) {
 	m := withPredicate(t, ackedIsLost, constants{"replicas": "2"})
-	abstraction := core.Of(m).Abstraction()
+	abstraction := transition.Of(m).Abstraction()
 	erase := abstraction.Erase
-	abstraction.Erase = func(s core.Ptr) {
+	abstraction.Erase = func(s transition.Ptr) {
 		erase(s)
-		core.As[kafka.State](s).Ghosts.AckedAll = 0
+		transition.As[kafka.State](s).Ghosts.AckedAll = 0
 	}
 	if unsimulated(t, m, 1_000) == "" {
 		t.Error("the comparison accepts an abstraction that forgets acknowledgments")

@@ -4,11 +4,11 @@ import (
 	"testing"
 
 	"mc/explorer"
-	"mc/internal/core"
 	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/model/kafka"
 	"mc/model/kafka/internal/protocol"
+	"mc/model/transition"
 )
 
 // copies returns the number of ISR members that have a leader's whole log, as far as the leader knows.
@@ -73,10 +73,10 @@ var hiddenSteps = map[string]struct {
 }
 
 // searchAudit returns the first error of the audit of searched states. The search checks no guarantee that could end it.
-func searchAudit(t *testing.T, abstract *core.System) (failure error) {
+func searchAudit(t *testing.T, abstract *transition.System) (failure error) {
 	t.Helper()
 	abstract.OnFailedAudit(func(err error) { failure = err })
-	abstract.Properties = []core.Property{{Name: "audited", Kind: model.Always, State: func(core.Ptr) error { return failure }}}
+	abstract.Properties = []transition.Property{{Name: "audited", Kind: model.Always, State: func(transition.Ptr) error { return failure }}}
 	if _, err := explorer.CheckSystem(t.Context(), abstract, explorer.Options{Symmetry: true, Workers: 1}); err != nil {
 		t.Fatal(err)
 	}
@@ -93,7 +93,7 @@ func TestSearchedStatesShowHiddenSteps(t *testing.T) {
 					next.Brokers[b].HW = s.Brokers[b].Log.End
 				}
 			})
-			sys := core.Of(m)
+			sys := transition.Of(m)
 			if searchAudit(t, sys.Coarse(nil)) == nil || sys.Abstraction().Coarser.Audit(0) == nil {
 				t.Error("the coarse model passes its audit")
 			}
@@ -114,7 +114,7 @@ func TestAuditRejectsAFetchThatKeepsAStaleOffset(t *testing.T) {
 			next.Brokers[l].Remotes[f].End = recorded
 		}
 	})
-	if searchAudit(t, core.Of(m).Abstract(nil)) == nil {
+	if searchAudit(t, transition.Of(m).Abstract(nil)) == nil {
 		t.Error("the reduced model passes its audit although a recorded offset never falls")
 	}
 }
@@ -128,7 +128,7 @@ func TestAuditAcceptsSearchedStates(t *testing.T) {
 			draw = randomCoarse
 		}
 		set, m := draw(r)
-		for _, abstract := range []*core.System{core.Of(m).Abstract(nil), core.Of(m).Coarse(nil)} {
+		for _, abstract := range []*transition.System{transition.Of(m).Abstract(nil), transition.Of(m).Coarse(nil)} {
 			if abstract == nil {
 				continue
 			}

@@ -4,11 +4,11 @@ import (
 	"testing"
 
 	"mc/explorer"
-	"mc/internal/core"
 	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/model/kafka"
 	"mc/model/kafka/internal/protocol"
+	"mc/model/transition"
 )
 
 func isDeposed(s *kafka.State, b int) bool {
@@ -83,7 +83,7 @@ func TestCoarseModelCatchesHarmfulEdits(t *testing.T) {
 	options := explorer.Options{Check: guarantees, Symmetry: true, Workers: 1, StopAtFirst: true}
 	for name, e := range harmfulEdits {
 		plain := editedWith(t, nil, e.rule, e.change)
-		core.SetAbstraction(plain, nil)
+		transition.SetAbstraction(plain, nil)
 		if r, err := explorer.Check(t.Context(), plain, options); err != nil || r.Verdict != model.Violated {
 			t.Errorf("%s: the edit is harmless (%v)", name, err)
 		}
@@ -99,8 +99,8 @@ func TestCoarseModelCatchesHarmfulEdits(t *testing.T) {
 // passesCoarsely reports whether the guarantees hold in the coarse model, and both of its audits accept it.
 func passesCoarsely(t *testing.T, m *model.Model[kafka.State]) bool {
 	t.Helper()
-	r, err := explorer.CheckSystem(t.Context(), core.Of(m).Coarse(nil), explorer.Options{Check: guarantees, Symmetry: true, Workers: 1, StopAtFirst: true})
-	return err == nil && r.Verdict == model.Holds && core.Of(m).Abstraction().Coarser.Audit(r.States.Distinct) == nil
+	r, err := explorer.CheckSystem(t.Context(), transition.Of(m).Coarse(nil), explorer.Options{Check: guarantees, Symmetry: true, Workers: 1, StopAtFirst: true})
+	return err == nil && r.Verdict == model.Holds && transition.Of(m).Abstraction().Coarser.Audit(r.States.Distinct) == nil
 }
 
 // The sample of the audit seldom has a partial commit of four replicas.
@@ -132,7 +132,7 @@ func TestCoarseAuditSeesTheResponseThatEndsAnEpoch(t *testing.T) {
 				change(&next.Brokers[b], b)
 			}
 		})
-		if err := core.Of(m).Abstraction().Coarser.Audit(5_000); (err == nil) != (name == "no edit") {
+		if err := transition.Of(m).Abstraction().Coarser.Audit(5_000); (err == nil) != (name == "no edit") {
 			t.Errorf("%s: the audit returns %v", name, err)
 		}
 	}
@@ -152,7 +152,7 @@ func TestCoarseAuditSeesEditedElections(t *testing.T) {
 		"no edit":                                    func(_, _ *kafka.State) {},
 	} {
 		m := editedWith(t, constants{"elections": "1"}, "Elect", func(s, next *kafka.State, _ int) { change(s, next) })
-		if err := core.Of(m).Abstraction().Coarser.Audit(5_000); (err == nil) != (name == "no edit") {
+		if err := transition.Of(m).Abstraction().Coarser.Audit(5_000); (err == nil) != (name == "no edit") {
 			t.Errorf("%s: the audit returns %v", name, err)
 		}
 	}

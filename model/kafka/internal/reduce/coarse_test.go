@@ -8,12 +8,12 @@ import (
 	"testing"
 
 	"mc/explorer"
-	"mc/internal/core"
 	"mc/internal/test/testtier"
 	invariants "mc/invariants/kafka"
 	"mc/model"
 	"mc/model/kafka"
 	"mc/model/kafka/internal/protocol"
+	"mc/model/transition"
 )
 
 var guarantees = []string{"committed-on-leader", "committed-somewhere", "every-hw-within-isr", "every-hw-within-running-isr", "log-matching-below-hw"}
@@ -27,7 +27,7 @@ func randomCoarse(r *rand.Rand) (constants, *model.Model[kafka.State]) {
 		}
 		m, _, err := invariants.Template.Build(set)
 		elects := set["fences"] != "0" || set["elections"] != "0"
-		if err == nil && elects && core.Of(m).Coarse(nil) != nil {
+		if err == nil && elects && transition.Of(m).Coarse(nil) != nil {
 			return set, m
 		}
 	}
@@ -69,18 +69,18 @@ type reach struct {
 }
 
 // reachOf searches sys level by level while more returns true.
-func reachOf(t *testing.T, m *model.Model[kafka.State], sys *core.System, more func(r *reach, states int) bool) *reach {
+func reachOf(t *testing.T, m *model.Model[kafka.State], sys *transition.System, more func(r *reach, states int) bool) *reach {
 	r := &reach{views: map[kafka.State]int{}, violations: map[string]int{}}
 	properties, err := sys.Select(guarantees)
 	if err != nil {
 		t.Fatal(err)
 	}
-	seen, stepper := sys.NewSet(), sys.NewStepper(core.ReductionFor(m.Canonical != nil))
-	visit := func(st *core.Step) {
+	seen, stepper := sys.NewSet(), sys.NewStepper(transition.ReductionFor(m.Canonical != nil))
+	visit := func(st *transition.Step) {
 		if _, added := seen.Add(st.Normal(), -1, st.Action); !added {
 			return
 		}
-		view := viewOf(m, *core.As[kafka.State](st.State))
+		view := viewOf(m, *transition.As[kafka.State](st.State))
 		if _, known := r.views[view]; !known {
 			r.views[view] = r.depth
 		}
@@ -114,12 +114,12 @@ func missed[K comparable](got, want map[K]int) (n int) {
 }
 
 // compareCoarse returns what a reference reaches within a limit on states, and how much of that the coarse model misses.
-func compareCoarse(t *testing.T, m *model.Model[kafka.State], reference *core.System, limit int) (want *reach, views, violations int) {
-	return compareWith(t, m, core.Of(m).Coarse(nil), reference, limit)
+func compareCoarse(t *testing.T, m *model.Model[kafka.State], reference *transition.System, limit int) (want *reach, views, violations int) {
+	return compareWith(t, m, transition.Of(m).Coarse(nil), reference, limit)
 }
 
 // compareWith is compareCoarse for a given coarse model.
-func compareWith(t *testing.T, m *model.Model[kafka.State], coarse, reference *core.System, limit int) (want *reach, views, violations int) {
+func compareWith(t *testing.T, m *model.Model[kafka.State], coarse, reference *transition.System, limit int) (want *reach, views, violations int) {
 	want = reachOf(t, m, reference, func(_ *reach, states int) bool { return states < limit })
 	got := reachOf(t, m, coarse, func(r *reach, _ int) bool {
 		return r.depth < want.depth && missed(r.views, want.views)+missed(r.violations, want.violations) > 0
@@ -134,7 +134,7 @@ func TestCoarseModelReachesEveryView(t *testing.T) {
 	limit := testtier.Pick(5_000, 60_000)
 	for range cmp.Or(*configurations, testtier.Few(testtier.Pick(20, 100))) {
 		set, m := randomCoarse(r)
-		reference := core.Of(m)
+		reference := transition.Of(m)
 		if set["replicas"] == "4" {
 			reference = reference.Abstract(nil)
 		}
@@ -142,7 +142,7 @@ func TestCoarseModelReachesEveryView(t *testing.T) {
 		mayBeSpurious := set["replicas"] == "4" && views > 0 && violations == 0
 		if mayBeSpurious {
 			var unreduced *reach
-			unreduced, views, violations = compareCoarse(t, m, core.Of(m), 3_000_000)
+			unreduced, views, violations = compareCoarse(t, m, transition.Of(m), 3_000_000)
 			t.Logf("%v: the unreduced search has depth %d; complete: %t", set, unreduced.depth, unreduced.whole)
 			if !unreduced.whole && unreduced.depth < want.depth {
 				t.Errorf("%v: the unreduced search ends before depth %d", set, want.depth)
@@ -169,11 +169,11 @@ func TestCoarseModelReachesEveryViewWithRecoveries(t *testing.T) {
 		if err != nil {
 			continue // Two replicas are too few for its min ISR.
 		}
-		coarse := core.Of(m).CycleModels(core.Reading{}, false)[0]
+		coarse := transition.Of(m).CycleModels(transition.Reading{}, false)[0]
 		if !coarse.AbstractedBy().IsCoarse() {
 			t.Fatalf("%v has no coarse model", set)
 		}
-		if _, views, violations := compareWith(t, m, coarse, core.Of(m), testtier.Pick(5_000, 150_000)); views+violations > 0 {
+		if _, views, violations := compareWith(t, m, coarse, transition.Of(m), testtier.Pick(5_000, 150_000)); views+violations > 0 {
 			t.Errorf("%v: the coarse model misses %d views and %d violations", set, views, violations)
 		}
 	}
@@ -202,16 +202,16 @@ func TestWrongCoarseModelsAreCaught(t *testing.T) {
 		caught := false
 		for r, drawn := newRand(), 0; drawn < 100 && !caught; drawn++ {
 			_, m := randomCoarse(r)
-			coarse := core.Of(m).Abstraction().Coarser
+			coarse := transition.Of(m).Abstraction().Coarser
 			erase := coarse.Erase
-			coarse.Erase = func(ptr core.Ptr) {
-				s := core.As[kafka.State](ptr)
+			coarse.Erase = func(ptr transition.Ptr) {
+				s := transition.As[kafka.State](ptr)
 				for b := range s.Brokers {
 					mistake(s, &s.Brokers[b])
 				}
 				erase(ptr)
 			}
-			_, views, _ := compareCoarse(t, m, core.Of(m), 3_000)
+			_, views, _ := compareCoarse(t, m, transition.Of(m), 3_000)
 			caught = views > 0
 		}
 		if !caught {
@@ -225,7 +225,7 @@ func TestCoarseAuditAcceptsTheModel(t *testing.T) {
 	r := newRand()
 	for range max(*configurations, testtier.Few(testtier.Pick(40, 1000))) {
 		set, m := randomCoarse(r)
-		if err := core.Of(m).Abstraction().Coarser.Audit(2_500); err != nil {
+		if err := transition.Of(m).Abstraction().Coarser.Audit(2_500); err != nil {
 			t.Errorf("%v: %v", err, set)
 		}
 	}
@@ -233,7 +233,7 @@ func TestCoarseAuditAcceptsTheModel(t *testing.T) {
 
 func searchCoarsely(t *testing.T, m *model.Model[kafka.State], check ...string) *explorer.Result[kafka.State] {
 	t.Helper()
-	r, err := explorer.Check(t.Context(), m, explorer.Options{Search: core.CoarseSearch, Check: check, Symmetry: true, Workers: 1})
+	r, err := explorer.Check(t.Context(), m, explorer.Options{Search: transition.CoarseSearch, Check: check, Symmetry: true, Workers: 1})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -279,8 +279,8 @@ func TestConflictingCommitsLeaveTheFirstGuaranteeOpen(t *testing.T) {
 	var s kafka.State
 	s.Ghosts.Conflict = true
 	for i, name := range guarantees {
-		p, _ := core.Of(m).Coarse(nil).Property(name)
-		if fails := p.State(core.PtrOf(&s)) != nil; fails != (i < 2) {
+		p, _ := transition.Of(m).Coarse(nil).Property(name)
+		if fails := p.State(transition.PtrOf(&s)) != nil; fails != (i < 2) {
 			t.Errorf("%s: a conflict counts as a violation: %v", name, fails)
 		}
 	}

@@ -1,18 +1,18 @@
 package reduce
 
-// This file declares which steps of the model can lie on a cycle; see core.Cycles.
+// This file declares which steps of the model can lie on a cycle; see transition.Cycles.
 
 import (
 	"hash/maphash"
 	"unsafe"
 
-	"mc/internal/core"
-	"mc/internal/profile/detail"
+	"mc/model/kafka/detail"
 	"mc/model/kafka/internal/protocol"
+	"mc/model/transition"
 )
 
 // cycles returns nil if lag timeouts are unlimited, because the partition epoch may then grow forever.
-func cycles(p *protocol.Protocol, rules []rule) *core.Cycles {
+func cycles(p *protocol.Protocol, rules []rule) *transition.Cycles {
 	if lags := p.Bounds().LagTimeouts; lags.Enabled() && !lags.Counted {
 		return nil
 	}
@@ -22,13 +22,15 @@ func cycles(p *protocol.Protocol, rules []rule) *core.Cycles {
 		persistent = append([]string{"AlterPartition", "AlterPartitionAnswer", "LateAlterPartition"}, persistent...)
 	}
 	seed := maphash.MakeSeed()
-	return &core.Cycles{
-		Rank:       func(s core.Ptr) uint64 { return rank(p, core.As[protocol.State](s)) },
+	return &transition.Cycles{
+		Rank:       func(s transition.Ptr) uint64 { return rank(p, transition.As[protocol.State](s)) },
 		Persistent: persistent,
-		Phase:      func(s core.Ptr) uint64 { return maphash.Comparable(seed, phaseOf(p, core.As[protocol.State](s))) },
-		Lifted:     "max_leader_epoch",
-		CatchUp:    "Learn",
-		Fit: func(r core.Reading, catchesUp bool) []*core.Abstraction {
+		Phase: func(s transition.Ptr) uint64 {
+			return maphash.Comparable(seed, phaseOf(p, transition.As[protocol.State](s)))
+		},
+		Lifted:  "max_leader_epoch",
+		CatchUp: "Learn",
+		Fit: func(r transition.Reading, catchesUp bool) []*transition.Abstraction {
 			// A halt lowers the rank, and only an exact search audits every step. An elected broker
 			// that has not registered yet cannot become leader, which restoreFollowers does not allow for.
 			if !covered(p) || p.HaltsOutOfRange() || p.RestartInSteps {
@@ -93,15 +95,15 @@ func phaseOf(p *protocol.Protocol, s *protocol.State) phase {
 // outdatedDetails exist only while some broker has not applied the latest metadata.
 const outdatedDetails = detail.PastEpochs | detail.FollowerRoles | detail.DeposedChanges | detail.FailedShrinks
 
-// fitCycles implements core.Cycles.Fit.
-func (a *abstractor) fitCycles(r core.Reading, catchesUp bool) []*core.Abstraction {
+// fitCycles implements transition.Cycles.Fit.
+func (a *abstractor) fitCycles(r transition.Reading, catchesUp bool) []*transition.Abstraction {
 	missesUpdates := a.IsrNewsLost || a.DeafWhileStopping // See HasMetadataUpdate.
 	if catchesUp && !missesUpdates {
 		r.Details &^= outdatedDetails
 	}
 	smallest := a.fit(r, a.allowsCoarseModel())
 	if !smallest.IsCoarse() {
-		return []*core.Abstraction{smallest}
+		return []*transition.Abstraction{smallest}
 	}
-	return []*core.Abstraction{smallest, a.fit(r, false)}
+	return []*transition.Abstraction{smallest, a.fit(r, false)}
 }

@@ -1,17 +1,17 @@
 package reduce
 
 import (
-	"mc/internal/core"
 	"mc/model/kafka/internal/protocol"
+	"mc/model/transition"
 )
 
 // WrongAbstractions returns abstractions that each have one mistake, by name.
-func WrongAbstractions(p *protocol.Protocol, rules []rule) map[string]*core.Abstraction {
-	alsoErasing := func(mistake func(s *protocol.State, b *protocol.Broker)) *core.Abstraction {
+func WrongAbstractions(p *protocol.Protocol, rules []rule) map[string]*transition.Abstraction {
+	alsoErasing := func(mistake func(s *protocol.State, b *protocol.Broker)) *transition.Abstraction {
 		a := newAbstractor(p, rules).abstraction()
 		erase := a.Erase
-		a.Erase = func(s core.Ptr) {
-			state := core.As[protocol.State](s)
+		a.Erase = func(s transition.Ptr) {
+			state := transition.As[protocol.State](s)
 			for b := range p.Brokers {
 				mistake(state, &state.Brokers[b])
 			}
@@ -22,8 +22,8 @@ func WrongAbstractions(p *protocol.Protocol, rules []rule) map[string]*core.Abst
 	unguarded := newAbstractor(p, rules)
 	unguarded.requests, unguarded.refunds, unguarded.followers, unguarded.offsets = true, true, true, true
 	early := newAbstractor(p, rules).abstraction()
-	early.Secured[logMatching] = func(s core.Ptr) bool { return core.As[protocol.State](s).Used.Records > 0 }
-	return map[string]*core.Abstraction{
+	early.Secured[logMatching] = func(s transition.Ptr) bool { return transition.As[protocol.State](s).Used.Records > 0 }
+	return map[string]*transition.Abstraction{
 		"every reduction applies to every configuration": unguarded.abstraction(),
 		"logs with one record cannot diverge":            early,
 		"a follower ignores the high watermark": alsoErasing(func(_ *protocol.State, b *protocol.Broker) {

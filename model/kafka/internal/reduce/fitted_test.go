@@ -9,31 +9,31 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/core"
-	"mc/internal/profile/detail"
 	"mc/internal/test/testtier"
 	invariants "mc/invariants/kafka"
-	"mc/model/ask"
 	"mc/model/kafka"
+	"mc/model/kafka/detail"
 	"mc/model/kafka/script"
+	"mc/model/predicate"
+	"mc/model/transition"
 )
 
 // A stateGraph has every state and step of a model, without symmetry reduction.
 type stateGraph struct {
-	states []core.Ptr
+	states []transition.Ptr
 	steps  [][2]int
 }
 
 // graphOf returns nil if sys has more states than the limit.
-func graphOf(t *testing.T, sys *core.System, limit int) *stateGraph {
+func graphOf(t *testing.T, sys *transition.System, limit int) *stateGraph {
 	t.Helper()
-	g, seen, stepper := new(stateGraph), sys.NewSet(), sys.NewStepper(core.Exact)
-	err := stepper.Initial(func(st *core.Step) { seen.Add(st.State, -1, st.Action) })
+	g, seen, stepper := new(stateGraph), sys.NewSet(), sys.NewStepper(transition.Exact)
+	err := stepper.Initial(func(st *transition.Step) { seen.Add(st.State, -1, st.Action) })
 	for from := 0; err == nil && from < seen.Len(); from++ {
 		if seen.Len() > limit {
 			return nil
 		}
-		err = stepper.Successors(seen.At(from), func(st *core.Step) {
+		err = stepper.Successors(seen.At(from), func(st *transition.Step) {
 			to, _ := seen.Add(st.State, -1, st.Action)
 			g.steps = append(g.steps, [2]int{from, int(to)})
 		})
@@ -50,8 +50,8 @@ func graphOf(t *testing.T, sys *core.System, limit int) *stateGraph {
 // A subject is a configuration whose unreduced search is complete.
 type subject struct {
 	set   constants
-	sys   *core.System
-	words *ask.Vocabulary
+	sys   *transition.System
+	words *predicate.Vocabulary
 	real  *stateGraph
 }
 
@@ -64,7 +64,7 @@ func newSubject(t *testing.T, set constants, limit int) *subject {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := &subject{set: set, sys: core.Of(m)}
+	s := &subject{set: set, sys: transition.Of(m)}
 	if s.words, err = script.Ask(m, values); err != nil {
 		t.Fatal(err)
 	}
@@ -104,7 +104,7 @@ func forEachSubject(t *testing.T, r *rand.Rand, visit func(*subject)) {
 }
 
 // arguments lists the arguments of a term. Offsets and epochs range from 0 to 2.
-func arguments(term *ask.Term) (all []ask.Args) {
+func arguments(term *predicate.Term) (all []predicate.Args) {
 	sizes := [2]int{1, 1}
 	for i, p := range term.Params {
 		if sizes[i] = 3; p.Of != nil {
@@ -112,20 +112,22 @@ func arguments(term *ask.Term) (all []ask.Args) {
 		}
 	}
 	for i := range sizes[0] * sizes[1] {
-		all = append(all, ask.Args{i % sizes[0], i / sizes[0]})
+		all = append(all, predicate.Args{i % sizes[0], i / sizes[0]})
 	}
 	return all
 }
 
-func hasRecords(term *ask.Term) bool { return term.Type.Of != nil && term.Type.Of.One == "record" }
+func hasRecords(term *predicate.Term) bool {
+	return term.Type.Of != nil && term.Type.Of.One == "record"
+}
 
-func readingOf(term *ask.Term, primed bool) (r core.Reading) {
-	r.AddTerm(*core.ReadingOfTerm(term), primed)
+func readingOf(term *predicate.Term, primed bool) (r transition.Reading) {
+	r.AddTerm(*transition.ReadingOfTerm(term), primed)
 	return r
 }
 
 // termsWithin returns the terms that need no other details than the given ones.
-func (s *subject) termsWithin(details core.Details, primed bool) (terms []*ask.Term) {
+func (s *subject) termsWithin(details transition.Details, primed bool) (terms []*predicate.Term) {
 	for i := range s.words.Terms {
 		term := &s.words.Terms[i]
 		if r := readingOf(term, primed); !r.Undeclared && r.Details&^details == 0 {
@@ -136,15 +138,15 @@ func (s *subject) termsWithin(details core.Details, primed bool) (terms []*ask.T
 }
 
 // hashes returns a hash of the values of some terms for each state. A swap of 1 exchanges the two records.
-func (g *stateGraph) hashes(terms []*ask.Term, swap int) []uint64 {
+func (g *stateGraph) hashes(terms []*predicate.Term, swap int) []uint64 {
 	hashes := make([]uint64, len(g.states))
-	var allArgs [][]ask.Args
+	var allArgs [][]predicate.Args
 	for _, term := range terms {
 		allArgs = append(allArgs, arguments(term))
 	}
 	for i, s := range g.states {
 		add := func(v int, isRecord bool) {
-			if isRecord && v != ask.None {
+			if isRecord && v != predicate.None {
 				v ^= swap
 			}
 			hashes[i] = (hashes[i]^uint64(v)^hashes[i]>>29)*0xd6e8feb86659fd93 + 1
@@ -152,10 +154,10 @@ func (g *stateGraph) hashes(terms []*ask.Term, swap int) []uint64 {
 		for k, term := range terms {
 			for _, args := range allArgs[k] {
 				if term.List == nil {
-					add(term.Num(ask.State(s), args), hasRecords(term) && term.Type.Shape == ask.Thing)
+					add(term.Num(predicate.State(s), args), hasRecords(term) && term.Type.Shape == predicate.Thing)
 					continue
 				}
-				items := term.List(ask.State(s), args)
+				items := term.List(predicate.State(s), args)
 				add(items.Len, false)
 				for _, item := range items.At[:items.Len] {
 					add(int(item), hasRecords(term))
@@ -168,17 +170,17 @@ func (g *stateGraph) hashes(terms []*ask.Term, swap int) []uint64 {
 
 // missedSteps counts the real steps whose values are missing in the model that keeps some details.
 // Those values decide every predicate that reads no other details than read.
-func (s *subject) missedSteps(t *testing.T, read, kept core.Details) (missed int) {
+func (s *subject) missedSteps(t *testing.T, read, kept transition.Details) (missed int) {
 	p := s.asking(t, "true'").Properties[0]
-	core.SetReading(&p, core.Reading{Details: kept})
-	fitted := s.sys.Coarse([]*core.Property{&p})
+	transition.SetReading(&p, transition.Reading{Details: kept})
+	fitted := s.sys.Coarse([]*transition.Property{&p})
 	isCoarse := fitted.AbstractedBy().Preserves != nil
 	now, next := s.termsWithin(read, false), s.termsWithin(read, true)
 	values := func(g *stateGraph, swap int) (all [][2]uint64) {
 		before, after := g.hashes(now, swap), g.hashes(next, swap)
 		for _, step := range g.steps {
 			value := [2]uint64{before[step[0]], after[step[1]]}
-			if isCoarse && core.As[kafka.State](g.states[step[0]]).Ghosts.Conflict {
+			if isCoarse && transition.As[kafka.State](g.states[step[0]]).Ghosts.Conflict {
 				value = [2]uint64{} // The coarse model only has to reach some conflict.
 			}
 			all = append(all, value)
@@ -214,14 +216,14 @@ func TestFittedModelsHaveEveryValue(t *testing.T) {
 	testtier.Long(t)
 	r, compared := newRand(), 0
 	forEachSubject(t, r, func(s *subject) {
-		var all []core.Details
+		var all []transition.Details
 		for i := range s.words.Terms {
 			for _, primed := range []bool{false, true} {
 				all = append(all, readingOf(&s.words.Terms[i], primed).Details|freeDetails)
 			}
 		}
 		for range 3 {
-			all = append(all, core.Details(r.IntN(int(detail.OtherFields)))|freeDetails)
+			all = append(all, transition.Details(r.IntN(int(detail.OtherFields)))|freeDetails)
 		}
 		slices.Sort(all)
 		for _, details := range slices.Compact(all) {
@@ -237,7 +239,7 @@ func TestFittedModelsHaveEveryValue(t *testing.T) {
 func TestMissingDetailsAreCaught(t *testing.T) {
 	testtier.Long(t)
 	s := newSubject(t, merged(design, twoReplicas, constants{"records": "1", "kills": "1", "elections": "1"}), unlimited)
-	for _, c := range []struct{ missing, kept core.Details }{
+	for _, c := range []struct{ missing, kept transition.Details }{
 		{detail.PastEpochs, 0}, {detail.LeaderEpochs, 0}, {detail.PartitionEpochs, 0}, {detail.BrokerEpochs, 0},
 		{detail.LateResponses, detail.PastEpochs}, {detail.FollowerRoles, detail.PastEpochs},
 		{detail.FetchOffsets, detail.PastEpochs}, {detail.FailedShrinks, detail.DeposedChanges},

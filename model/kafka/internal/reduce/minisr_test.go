@@ -3,11 +3,11 @@ package reduce_test
 import (
 	"testing"
 
-	"mc/internal/core"
 	"mc/internal/test/testtier"
 	invariants "mc/invariants/kafka"
 	"mc/model/kafka/internal/catalog"
 	"mc/model/kafka/internal/reduce"
+	"mc/model/transition"
 )
 
 var changingMinIsr = constants{"elr": "on", "min_isr_changes": "1", "fence_min_isr_change": "on"}
@@ -17,7 +17,7 @@ func TestMinIsrReductionAgreesWithTheModel(t *testing.T) {
 	r, limit := newRand(), testtier.Pick(5_000, 60_000)
 	for i := range testtier.Pick(12, 60) {
 		set, m := randomReducibleWith(r, changingMinIsr, constants{"min_isr_changes": []string{"1", "1", "2"}[i%3]})
-		if err := core.Of(m).Abstraction().Audit(uint64(limit)); err != nil {
+		if err := transition.Of(m).Abstraction().Audit(uint64(limit)); err != nil {
 			t.Errorf("%v: %v", set, err)
 		}
 		if problem := unsimulated(t, m, limit); problem != "" {
@@ -35,7 +35,7 @@ func TestLeaderKeepsItsOwnMinIsr(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	core.SetAbstraction(m, reduce.WrongAbstractions(catalog.Configure(values), m.Rules)["a leader forgets a new min ISR"])
+	transition.SetAbstraction(m, reduce.WrongAbstractions(catalog.Configure(values), m.Rules)["a leader forgets a new min ISR"])
 	if unsimulated(t, m, 20_000) == "" {
 		t.Error("no comparison shows the mistake")
 	}
@@ -46,7 +46,7 @@ func TestUnfencedMinIsrChangeHasNoReduction(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if core.Of(m).Abstraction() != nil {
+	if transition.Of(m).Abstraction() != nil {
 		t.Error("the model has an abstraction, although a new leader can use an outdated min ISR")
 	}
 }

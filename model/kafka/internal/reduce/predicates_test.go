@@ -10,34 +10,34 @@ import (
 	"testing"
 
 	"mc/explorer"
-	"mc/internal/core"
-	"mc/internal/profile/detail"
 	"mc/internal/test/testtier"
 	"mc/model"
-	"mc/model/ask"
+	"mc/model/kafka/detail"
+	"mc/model/predicate"
+	"mc/model/transition"
 )
 
 // asking returns the model with a predicate as its first property.
-func (s *subject) asking(t *testing.T, text string) *core.System {
+func (s *subject) asking(t *testing.T, text string) *transition.System {
 	t.Helper()
-	sys, err := ask.AnswerSystem(s.sys, s.words, []ask.Question{{Name: "own", Text: text}})
+	sys, err := predicate.AnswerSystem(s.sys, s.words, []predicate.Question{{Name: "own", Text: text}})
 	if err != nil {
 		t.Fatal(err)
 	}
 	return sys
 }
 
-func literal(typ ask.Type, v int) string {
+func literal(typ predicate.Type, v int) string {
 	switch {
-	case v == ask.Unknown:
+	case v == predicate.Unknown:
 		return "unknown"
-	case typ.Shape == ask.Truth:
+	case typ.Shape == predicate.Truth:
 		return fmt.Sprint(v != 0)
-	case typ.Shape == ask.Number:
+	case typ.Shape == predicate.Number:
 		return fmt.Sprintf("%d - %d", max(v, 0), max(-v, 0))
-	case typ.Shape == ask.Thing && v == ask.None:
+	case typ.Shape == predicate.Thing && v == predicate.None:
 		return "none"
-	case typ.Shape == ask.Thing:
+	case typ.Shape == predicate.Thing:
 		return typ.Of.Names[v]
 	}
 	var members []string
@@ -50,7 +50,7 @@ func literal(typ ask.Type, v int) string {
 }
 
 // facts returns a true condition for each argument of a term in a state.
-func facts(term *ask.Term, s core.Ptr, prime string) (all []string) {
+func facts(term *predicate.Term, s transition.Ptr, prime string) (all []string) {
 	for _, args := range arguments(term) {
 		var names []string
 		for i, p := range term.Params {
@@ -61,16 +61,16 @@ func facts(term *ask.Term, s core.Ptr, prime string) (all []string) {
 			call += "(" + strings.Join(names, ", ") + ")"
 		}
 		if term.List != nil {
-			all = append(all, fmt.Sprintf("size(%s%s) = %d", call, prime, term.List(ask.State(s), args).Len))
+			all = append(all, fmt.Sprintf("size(%s%s) = %d", call, prime, term.List(predicate.State(s), args).Len))
 		} else {
-			all = append(all, call+prime+" = "+literal(term.Type, term.Num(ask.State(s), args)))
+			all = append(all, call+prime+" = "+literal(term.Type, term.Num(predicate.State(s), args)))
 		}
 	}
 	return all
 }
 
 // randomStep draws a step. Half of the draws prefer one that changes the term.
-func (g *stateGraph) randomStep(r *rand.Rand, term *ask.Term) (before, after core.Ptr) {
+func (g *stateGraph) randomStep(r *rand.Rand, term *predicate.Term) (before, after transition.Ptr) {
 	for range 1 + 100*r.IntN(2) {
 		step := g.steps[r.IntN(len(g.steps))]
 		before, after = g.states[step[0]], g.states[step[1]]
@@ -83,7 +83,7 @@ func (g *stateGraph) randomStep(r *rand.Rand, term *ask.Term) (before, after cor
 
 // randomPredicate describes a random real step with one term and some others. Few steps fit such
 // a description. Half of the predicates negate one condition, which usually leaves no step.
-func (s *subject) randomPredicate(r *rand.Rand, term *ask.Term, primed bool) string {
+func (s *subject) randomPredicate(r *rand.Rand, term *predicate.Term, primed bool) string {
 	before, after := s.real.randomStep(r, term)
 	parts := facts(term, before, "")
 	if primed {
@@ -101,7 +101,7 @@ func (s *subject) randomPredicate(r *rand.Rand, term *ask.Term, primed bool) str
 	return strings.Join(parts, " and ")
 }
 
-func (g *stateGraph) violates(p *core.Property) bool {
+func (g *stateGraph) violates(p *transition.Property) bool {
 	for i := 0; p.State != nil && i < len(g.states); i++ {
 		if p.State(g.states[i]) != nil {
 			return true
@@ -122,12 +122,12 @@ type tally struct {
 }
 
 // comparePredicates tries n predicates for each term, and n more with a prime. shortcut may change what they read.
-func (s *subject) comparePredicates(t *testing.T, r *rand.Rand, terms []ask.Term, n int, shortcut func(*core.Reading), total *tally) {
-	var chosen core.Reading
+func (s *subject) comparePredicates(t *testing.T, r *rand.Rand, terms []predicate.Term, n int, shortcut func(*transition.Reading), total *tally) {
+	var chosen transition.Reading
 	graphs, a := map[string]*stateGraph{}, s.sys.Abstraction()
 	fit := a.Fit
 	defer func() { a.Fit = fit }()
-	a.Fit = func(reading core.Reading, mayBeCoarse bool) *core.Abstraction {
+	a.Fit = func(reading transition.Reading, mayBeCoarse bool) *transition.Abstraction {
 		shortcut(&reading)
 		chosen = reading
 		return fit(reading, mayBeCoarse)
@@ -136,12 +136,12 @@ func (s *subject) comparePredicates(t *testing.T, r *rand.Rand, terms []ask.Term
 		term := &terms[i/2/n]
 		text := s.randomPredicate(r, term, i%2 == 1)
 		sys := s.asking(t, text)
-		own := []*core.Property{&sys.Properties[0]}
+		own := []*transition.Property{&sys.Properties[0]}
 		reduced := sys.Coarse(own)
 		if reduced == nil {
 			reduced = sys.Abstract(own)
 		}
-		if isReduced := reduced != nil; isReduced != core.ReadingOfTerm(term).Declared {
+		if isReduced := reduced != nil; isReduced != transition.ReadingOfTerm(term).Declared {
 			t.Fatalf("%s is reduced: %v", text, isReduced)
 		}
 		if reduced == nil {
@@ -151,7 +151,7 @@ func (s *subject) comparePredicates(t *testing.T, r *rand.Rand, terms []ask.Term
 			graphs[fmt.Sprint(chosen)] = graphOf(t, reduced, unlimited)
 		}
 		got := graphs[fmt.Sprint(chosen)].violates(&reduced.Properties[0])
-		if stuttering, found := reduced.Property(core.StutteringName("own")); found {
+		if stuttering, found := reduced.Property(transition.StutteringName("own")); found {
 			got = got || graphs[fmt.Sprint(chosen)].violates(stuttering)
 		}
 		switch want := s.real.violates(own[0]); {
@@ -172,7 +172,7 @@ func TestRandomPredicatesKeepTheirVerdicts(t *testing.T) {
 	r, total := newRand(), tally{}
 	forEachSubject(t, r, func(s *subject) {
 		total.wrongPasses = nil
-		s.comparePredicates(t, r, s.words.Terms, testtier.Pick(1, 3), func(*core.Reading) {}, &total)
+		s.comparePredicates(t, r, s.words.Terms, testtier.Pick(1, 3), func(*transition.Reading) {}, &total)
 		for _, text := range total.wrongPasses {
 			t.Errorf("%v: a wrong pass for %s", s.set, text)
 		}
@@ -185,20 +185,20 @@ func TestRandomPredicatesKeepTheirVerdicts(t *testing.T) {
 
 func TestRandomPredicatesRefuteShortcuts(t *testing.T) {
 	testtier.Long(t)
-	ignoring := func(d core.Details) func(*core.Reading) {
-		return func(r *core.Reading) { r.Details = r.Details&^d | detail.PastEpochs }
+	ignoring := func(d transition.Details) func(*transition.Reading) {
+		return func(r *transition.Reading) { r.Details = r.Details&^d | detail.PastEpochs }
 	}
 	s := newSubject(t, merged(design, twoReplicas), unlimited)
 	for name, c := range map[string]struct {
 		term     string
-		shortcut func(*core.Reading)
+		shortcut func(*transition.Reading)
 	}{
 		"each response is processed at once": {"hw", ignoring(detail.LateResponses)},
 		"an orphaned follower is idle":       {"follows", ignoring(detail.FollowerRoles)},
-		"a named record can be renamed":      {"log", func(r *core.Reading) { r.NamesValue = false }},
-		"every predicate is coarse":          {"leaders", func(r *core.Reading) { r.Details &^= detail.PastEpochs }},
+		"a named record can be renamed":      {"log", func(r *transition.Reading) { r.NamesValue = false }},
+		"every predicate is coarse":          {"leaders", func(r *transition.Reading) { r.Details &^= detail.PastEpochs }},
 	} {
-		terms := slices.DeleteFunc(slices.Clone(s.words.Terms), func(term ask.Term) bool { return term.Name != c.term })
+		terms := slices.DeleteFunc(slices.Clone(s.words.Terms), func(term predicate.Term) bool { return term.Name != c.term })
 		r, total := newRand(), tally{}
 		for round := 0; round < 200 && total.wrongPasses == nil; round++ {
 			s.comparePredicates(t, r, terms[len(terms)-1:], 20, c.shortcut, &total)
@@ -222,14 +222,14 @@ func TestCoarseSearchSuspectsWhatItOmits(t *testing.T) {
 		s := newSubject(t, merged(design, twoReplicas, set), unlimited)
 		a := s.sys.Abstraction()
 		fit := a.Fit
-		a.Fit = func(r core.Reading, mayBeCoarse bool) *core.Abstraction {
+		a.Fit = func(r transition.Reading, mayBeCoarse bool) *transition.Abstraction {
 			fitted := fit(r, mayBeCoarse)
 			fitted.Audit = nil
 			return fitted
 		}
-		var doubts core.Doubts
-		o := explorer.Options{Check: []string{"own"}, Search: core.CoarseSearch, Workers: 1}
-		if _, err := explorer.CheckSystem(core.WithDoubts(t.Context(), &doubts), s.asking(t, text), o); err != nil || doubts.Suspected == nil {
+		var doubts transition.Doubts
+		o := explorer.Options{Check: []string{"own"}, Search: transition.CoarseSearch, Workers: 1}
+		if _, err := explorer.CheckSystem(transition.WithDoubts(t.Context(), &doubts), s.asking(t, text), o); err != nil || doubts.Suspected == nil {
 			t.Errorf("%s is no suspect (error: %v)", text, err)
 		}
 	}

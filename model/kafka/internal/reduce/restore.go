@@ -7,7 +7,7 @@ package reduce
 // returned the least favorable ones. docs/internals/liveness.md goes through the reductions.
 
 import (
-	"mc/internal/profile/detail"
+	"mc/model/kafka/detail"
 	"mc/model/kafka/internal/protocol"
 )
 

@@ -12,10 +12,10 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/check/specfile"
 	"mc/internal/test/testtier"
+	"mc/internal/tla"
 	"mc/model"
-	"mc/model/tla"
-	"mc/run/specfile"
 )
 
 var (
@@ -93,7 +93,7 @@ func TestDeletedRuleFailsShippedSpec(t *testing.T) {
 				path = edited(t, path, dir, edit.Old, edit.New)
 			}
 			if d.CaughtBy == "proof" {
-				t.Skip("TestDeletedRuleBreaksALemma in run/internal/prove checks this rule")
+				t.Skip("TestDeletedRuleBreaksALemma in internal/check/prove checks this rule")
 			}
 			if d.Slow {
 				testtier.FullOnly(t)

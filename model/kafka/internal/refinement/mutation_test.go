@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"mc/internal/test/testtier"
+	"mc/internal/tla"
 	"mc/model"
-	"mc/model/tla"
 )
 
 // edited copies a file to dir with one piece of text replaced, and returns the copy's path.

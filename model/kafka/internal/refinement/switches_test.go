@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"mc/internal/test/testtier"
+	"mc/internal/tla"
 	"mc/model"
-	"mc/model/tla"
 )
 
 // bugSpecs has the switch that each spec of an unfixed Kafka bug turns on.

@@ -6,9 +6,9 @@ import (
 
 	"mc/explorer"
 	"mc/internal/test/testtier"
+	"mc/internal/tla"
 	invariants "mc/invariants/kafka"
 	"mc/model"
-	"mc/model/tla"
 )
 
 // cluster has the settings that a grid keeps fixed. Every search has one record and no unfences.

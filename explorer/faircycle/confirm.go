@@ -1,0 +1,145 @@
+package faircycle
+
+// This file draws the verdict on a property from the search of a level.
+// Every counterexample is one of the model itself, which the ordinary liveness search has confirmed.
+
+import (
+	"context"
+
+	"mc/explorer"
+	"mc/model"
+	"mc/model/transition"
+	"mc/model/transition/conclude"
+	"mc/model/transition/restrict"
+)
+
+// These limits apply to the searches of the model itself that follow a suspected violation.
+const (
+	confirmingStates = 2_000_000
+	shorteningStates = 50_000
+)
+
+// conclude returns the verdict of a level on a property. It is inconclusive if the level cannot tell.
+func (c *check) conclude(ctx context.Context, l level, p *property, r *searchResult) (result propertyResult, err error) {
+	fair, blocked := resultOf(r, l.fairName(p)), resultOf(r, l.blockedName(p))
+	result = propertyResult{Name: p.Name, Kind: p.Kind, Fairness: p.fairness.Name}
+	record := conclude.Record{States: r.States.Distinct, Complete: r.Exhaustive}
+	found := conclude.Property{Kind: p.Kind, Untested: fair.Verdict == model.Vacuous}
+	switch {
+	case fair.Path != nil:
+		if result.Run, err = c.counterexample(ctx, l, p, fair.Path); result.Run != nil || err != nil {
+			result.Verdict = model.Violated // The recorded trace supplies the witness.
+			return result, err
+		}
+		c.suspected = append(c.suspected, p.Name)
+		found.Undecided = "a reduced model suggests a violation, which no search has confirmed"
+	case !r.Exhaustive:
+	case resultOf(r, l.inexactName(p)).Path != nil:
+		found.Undecided = errInexact.Error()
+	case blocked.Path != nil:
+		if result.Excuse, err = c.excuse(ctx, l, p, blocked.Path); result.Excuse != nil {
+			found.Bounded = c.describe(result.Excuse)
+		} else {
+			found.Undecided = "a reduced model suggests that a bound blocks progress, which no search has confirmed"
+		}
+	}
+	result.Verdict, result.Witness = record.Verdict(found)
+	return result, err
+}
+
+// counterexample returns a counterexample that resembles a path of a level, or nil.
+func (c *check) counterexample(ctx context.Context, l level, p *property, suspect *transition.Path) (*explorer.RunResult[transition.State], error) {
+	path, err := c.realPath(ctx, l, p, suspect, fairStall)
+	if path == nil {
+		return nil, err
+	}
+	if steps := len(path.Steps); l.abstraction() != nil && steps > 1 {
+		o := explorer.Options{MaxDepth: steps - 1, MaxStates: shorteningStates, Symmetry: l.isSymmetric}
+		shorter, err := c.findStall(ctx, new(*c.m), p, fairStall, o)
+		if err != nil {
+			return nil, err
+		}
+		if shorter != nil {
+			path = shorter
+		}
+	}
+	cycles, prefixed := c.m.Cycles(), restrict.After(c.m, *path)
+	rank := cycles.Rank(path.Last().Ptr())
+	prefixed.Within = func(s transition.Ptr) bool { return cycles.Rank(s) == rank }
+	o := explorer.Options{Check: []string{p.Name}, Fairness: c.o.Fairness, Workers: 1, Memory: c.o.Memory}
+	r, err := explorer.CheckSystem(context.WithoutCancel(ctx), prefixed.System, o)
+	if err != nil || r.Properties[0].Run == nil {
+		return nil, err
+	}
+	run := r.Properties[0].Run
+	run.Lasso = prefixed.Unfold(run.Lasso)
+	return run, nil
+}
+
+// realPath returns a path of the model itself to a stall, or nil. An abstract path need not be one,
+// but it shows the faults and repairs, so the search keeps to the phases through which it passes.
+func (c *check) realPath(ctx context.Context, l level, p *property, suspect *transition.Path, least stall) (*transition.Path, error) {
+	if l.abstraction() == nil {
+		return suspect, nil
+	}
+	phaseOf := c.m.Cycles().Phase
+	phases := map[uint64]bool{phaseOf(suspect.Start.Ptr()): true}
+	for _, step := range suspect.Steps {
+		phases[phaseOf(step.After.Ptr())] = true
+	}
+	guided := new(*c.m)
+	guided.Within = func(s transition.Ptr) bool { return phases[phaseOf(s)] }
+	return c.findStall(ctx, guided, p, least, explorer.Options{MaxStates: confirmingStates})
+}
+
+// findStall searches a copy of the model for a shortest path to a stall of at least the given kind. It returns nil if it finds none.
+func (c *check) findStall(ctx context.Context, m *transition.System, p *property, least stall, o explorer.Options) (*transition.Path, error) {
+	e := newExaminer(func() *graph { return newGraph(c.m, nil, p, ignoreFailure) })
+	m.SetAbstraction(nil)
+	m.Properties, m.Claims = []transition.Property{e.invariant(p.Name, least)}, nil
+	o.Check, o.Workers, o.Memory, o.Timeout = []string{p.Name}, c.o.Workers, c.o.Memory, c.timeLeft()
+	r, err := explorer.CheckSystem(ctx, m, o)
+	if err != nil {
+		return nil, err
+	}
+	return r.Properties[0].Path, nil
+}
+
+// ignoreFailure is for the searches on which no pass rests.
+func ignoreFailure(error) {}
+
+// excuse returns the bounds that block progress near a path of a level, or nil if it finds no such state in the model itself.
+func (c *check) excuse(ctx context.Context, l level, p *property, suspect *transition.Path) (*explorer.Excuse[transition.State], error) {
+	path, err := c.realPath(ctx, l, p, suspect, blockedStall)
+	if path == nil {
+		return nil, err
+	}
+	g := newGraph(c.m, nil, p, ignoreFailure)
+	g.load(path.Last().Ptr())
+	start := g.search()
+	if start.own != blockedStall {
+		return nil, nil
+	}
+	var bounds model.Budgets
+	for _, n := range reachedFrom(start) {
+		if n.own == blockedStall {
+			bounds |= n.blockedBy
+		}
+	}
+	excuse := new(explorer.Excuse[transition.State])
+	for i, b := range c.m.Budgets {
+		if bounds.Has(i) {
+			excuse.Budgets = append(excuse.Budgets, b.Constant)
+		}
+	}
+	return excuse, nil
+}
+
+// describe returns the sentence of an excuse, with the names of the bounds that users write.
+func (c *check) describe(excuse *explorer.Excuse[transition.State]) string {
+	var shown explorer.Excuse[transition.State]
+	for _, name := range excuse.Budgets {
+		shown.Budgets = append(shown.Budgets, c.m.Profile().Words.Constant(name))
+	}
+	return shown.String()
+}

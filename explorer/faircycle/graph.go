@@ -1,0 +1,220 @@
+package faircycle
+
+// This file is the inner search, which builds the graph of the states that one state reaches at its own rank.
+
+import (
+	"bytes"
+	"fmt"
+
+	"mc/model"
+	"mc/model/transition"
+)
+
+// maxNodes limits the states that a graph keeps from one inner search to the next.
+const maxNodes = 1 << 12
+
+// A node is a state of an inner search.
+type node struct {
+	state []byte
+	edges []edge
+	next  *node // has the same hash
+
+	// These sets of fairness conditions have an enabled step, and a step that only the bounds in blockedBy prevent.
+	enabled, blocked uint64
+	blockedBy        model.Budgets
+
+	falseIn uint64 // the instances of the property that are false here
+	own     stall  // the worst cycle that violates the property in this state
+	reached stall  // the worst cycle among the nodes that this one reaches
+
+	visit visit
+}
+
+type edge struct {
+	to        *node
+	served    uint64 // fairness conditions
+	forbidden bool
+}
+
+// A graph holds the inner searches of one goroutine for one property.
+type graph struct {
+	*property
+	m          *transition.System // the model itself
+	cycles     *transition.Cycles
+	persistent []int                // rules
+	restore    func(transition.Ptr) // nil if the examined states are those of m
+	fail       func(error)          // receives a failed audit
+
+	steps   *transition.BatchStepper
+	current []byte // the part of the stepper's state that the configuration uses
+	receive func(a model.Action, after transition.Ptr)
+	addDebt func(a model.Action, after transition.Ptr) // a receiver that updates debts
+	debts   uint64
+
+	nodes nodeSet
+	fresh []*node // those that the current inner search has added
+
+	examined    []byte // the last argument of examine
+	found       stall  // its result
+	sinceSample int
+}
+
+// newGraph returns a graph for the states of an abstract model of m, or of m itself if a is nil.
+func newGraph(m *transition.System, a *transition.Abstraction, p *property, fail func(error)) *graph {
+	g := &graph{property: p, m: new(*m), cycles: m.Cycles(), fail: fail, nodes: newNodeSet()}
+	if a != nil {
+		g.restore, g.m.Widest = a.Restore, a.Widest
+	}
+	for _, name := range g.cycles.Persistent {
+		if i := m.Rule(name); i >= 0 && !m.Rules[i].Absent {
+			g.persistent = append(g.persistent, i)
+		}
+	}
+	const batch = 32
+	g.steps = g.m.NewBatchStepper(transition.Exact, batch, func(actions []model.Action) {
+		for i, action := range actions {
+			g.receive(action, g.steps.At(i))
+		}
+	})
+	g.steps.WithArgs(true)
+	g.addDebt = func(a model.Action, after transition.Ptr) {
+		s := g.steps.Current()
+		if served := g.conditions.Served(s, a, after); served&^g.debts != 0 && g.cycles.Rank(after) > g.cycles.Rank(s) {
+			g.debts |= served
+		}
+	}
+	g.current = m.Bytes(g.steps.Current())
+	if g.m.Widest != nil {
+		g.current = g.current[:len(bytes.TrimRight(m.Bytes(g.m.Widest), "\x00"))]
+	}
+	return g
+}
+
+// used returns the part of a state that the configuration uses.
+func (g *graph) used(s transition.Ptr) []byte { return g.m.Bytes(s)[:len(g.current)] }
+
+// load makes s the current state. An abstract state gets its details back.
+func (g *graph) load(s transition.Ptr) {
+	copy(g.current, g.used(s))
+	if g.restore != nil {
+		g.restore(g.steps.Current())
+	}
+}
+
+// examine returns the worst cycle through s. For an abstract state, which may stand
+// for a state on a cycle without lying on it, any cycle counts that it reaches at its rank.
+func (g *graph) examine(s transition.Ptr) stall {
+	if bytes.Equal(g.used(s), g.examined) { // Each property has two invariants.
+		return g.found
+	}
+	g.examined, g.found = append(g.examined[:0], g.used(s)...), noStall
+	g.load(s)
+	g.auditSample()
+	isCandidate := g.concernsSteps() || g.falseIn(g.steps.Current()) != 0
+	if !isCandidate || g.owed() != 0 {
+		return noStall
+	}
+	start := g.search()
+	if g.found = start.own; g.restore != nil {
+		g.found = start.reached
+	}
+	return g.found
+}
+
+// owed returns some of the fairness conditions that force a persistent step from the current state,
+// or 0 if none does. Such a state lies on no fair cycle.
+func (g *graph) owed() uint64 {
+	g.beginOwed()
+	for i := 0; i < len(g.persistent) && g.debts == 0; i++ {
+		g.steps.GatherRule(g.persistent[i])
+		g.steps.Flush()
+	}
+	return g.debts
+}
+
+// allOwed is owed for all such conditions.
+func (g *graph) allOwed() uint64 {
+	g.beginOwed()
+	for _, rule := range g.persistent {
+		g.steps.GatherRule(rule)
+	}
+	g.steps.Flush()
+	return g.debts
+}
+
+func (g *graph) beginOwed() {
+	g.steps.NoteStops(false)
+	g.receive, g.debts = g.addDebt, 0
+}
+
+// search returns the node of the current state, after it has classified every node
+// that this one reaches. It does not continue from the other states that owe a persistent step.
+func (g *graph) search() *node {
+	if g.nodes.len > maxNodes {
+		g.nodes.clear()
+	}
+	g.fresh = g.fresh[:0]
+	start := g.nodeOf(g.steps.Current())
+	for i := 0; i < len(g.fresh); i++ {
+		n := g.fresh[i]
+		if copy(g.current, n.state); n != start {
+			n.enabled = g.owed()
+		}
+		if n.enabled == 0 {
+			g.expand(n)
+		}
+	}
+	forEachComponent(g.fresh, g.classify)
+	return start
+}
+
+func (g *graph) nodeOf(s transition.Ptr) *node {
+	n, isNew := g.nodes.add(g.used(s))
+	if isNew {
+		g.fresh = append(g.fresh, n)
+	}
+	return n
+}
+
+// expand adds the steps from the current state, which is that of n, that keep its rank.
+// The outer search finds the cycles beyond the other steps.
+func (g *graph) expand(n *node) {
+	s := g.steps.Current()
+	n.falseIn = g.falseIn(s)
+	rank := g.cycles.Rank(s)
+	g.forEachStep(func(a model.Action, after transition.Ptr) {
+		served := g.conditions.Served(s, a, after)
+		n.enabled |= served
+		if g.keepsRank(rank, a, after) {
+			n.edges = append(n.edges, edge{to: g.nodeOf(after), served: served, forbidden: g.forbids(s, a, after)})
+		}
+	})
+	for _, stop := range g.steps.Stops() {
+		if served := g.conditions.ServedBy(s, stop); served != 0 {
+			n.blocked, n.blockedBy = n.blocked|served, n.blockedBy|stop.By
+		}
+	}
+}
+
+// forEachStep visits the steps that change the current state, and records those that a bound blocks.
+func (g *graph) forEachStep(visit func(a model.Action, after transition.Ptr)) {
+	g.receive = func(a model.Action, after transition.Ptr) {
+		if !bytes.Equal(g.used(after), g.current) {
+			visit(a, after)
+		}
+	}
+	g.steps.NoteStops(true)
+	g.steps.GatherFair(g.conditions)
+	if err := g.steps.Overflow(); err != nil {
+		g.fail(err)
+	}
+}
+
+// keepsRank reports whether a step from a state with the given rank can lie on a cycle.
+func (g *graph) keepsRank(rank uint64, a model.Action, after transition.Ptr) bool {
+	next := g.cycles.Rank(after)
+	if next < rank {
+		g.fail(fmt.Errorf("%s: %w", g.m.Text(a), errLowersRank))
+	}
+	return next == rank
+}

@@ -1,0 +1,99 @@
+// Package subgraph collects a part of the state graph of a model, small enough to
+// be drawn: the first states in breadth-first order, or those around a run.
+//
+//	r, err := region.Explore(ctx, m, region.Options{MaxStates: 200, Check: claims})
+//	r, err := region.Around(ctx, m, run, region.Options{MaxStates: 200, Steps: 1})
+//
+// A region stores every state unpacked, so it suits only small graphs. It merges
+// states as the model's Forgets says, but does not use symmetry. [Region.Directed]
+// passes a region to gonum's graph algorithms.
+package subgraph
+
+import (
+	"context"
+
+	"gonum.org/v1/gonum/graph"
+
+	"mc/internal/base/digraph"
+	"mc/model"
+	"mc/model/transition"
+)
+
+// Options say how much is collected.
+type Options[S comparable] struct {
+	MaxStates int                  // at least one state is collected, and a run whole
+	Steps     int                  // of Around: how far from the run a state may be
+	Check     []*model.Property[S] // what states and steps are judged by
+}
+
+// Region is a part of a state graph.
+type Region[S comparable] struct {
+	States []State[S] // by number, in the order in which they were found
+	Edges  []Edge     // by From, then in the order of the model's rules
+	Beyond int        // states one step away that there was no room for
+	Cut    bool       // the room, not the distance, ended it
+}
+
+// State is one state and what is said of it.
+type State[S comparable] struct {
+	State    S
+	Level    int      // steps from an initial state; around a run, its column
+	Parent   int      // the state that it was found from; -1 for none
+	Initial  bool     // the model can start here
+	OnRun    bool     // the run goes through it
+	Deadlock bool     // no rule is enabled
+	Beyond   int      // steps that lead out of the region
+	Outside  int      // steps that lead out of the model's constraint
+	Decided  []string // properties that it decides: broken or, of a goal, reached
+}
+
+// Edge is all steps from one state to another.
+type Edge struct {
+	From, To int
+	Actions  []model.Action // each once
+	Decided  []string       // properties that one of them decides
+	OnRun    bool           // the run takes one of them
+}
+
+// Directed returns the region as a gonum graph. The ID of a node is its index in
+// States. A step that leaves the state unchanged is a self-loop.
+func (r *Region[S]) Directed() graph.Directed { return directed(len(r.States), r.Edges) }
+
+func directed(states int, edges []Edge) graph.Directed {
+	successors := make([][]int, states)
+	for _, e := range edges {
+		successors[e.From] = append(successors[e.From], e.To)
+	}
+	return digraph.New(successors)
+}
+
+// Explore collects the first states of m.
+func Explore[S comparable](ctx context.Context, m *model.Model[S], o Options[S]) (*Region[S], error) {
+	return typed[S](ExploreSystem(ctx, transition.Of(m), untyped(o)))
+}
+
+// Around collects the states of a run of m, in its order, and then those that
+// are at most so many steps from one of them, the nearest first.
+func Around[S comparable](ctx context.Context, m *model.Model[S], run *model.Lasso[S], o Options[S]) (*Region[S], error) {
+	return typed[S](AroundSystem(ctx, transition.Of(m), transition.LassoOf(run), untyped(o)))
+}
+
+func untyped[S comparable](o Options[S]) Options[transition.Raw] {
+	check := make([]*transition.Property, len(o.Check))
+	for i, p := range o.Check {
+		check[i] = transition.PropertyOf(p)
+	}
+	return Options[transition.Raw]{o.MaxStates, o.Steps, check}
+}
+
+func typed[S comparable](r *Region[transition.State], err error) (*Region[S], error) {
+	if err != nil {
+		return nil, err
+	}
+	var states []State[S]
+	for _, s := range r.States {
+		states = append(states, State[S]{transition.ValueOf[S](s.State), s.Level, s.Parent, s.Initial, s.OnRun,
+			s.Deadlock, s.Beyond, s.Outside, s.Decided})
+	}
+	return &Region[S]{states, r.Edges, r.Beyond, r.Cut}, nil
+}

@@ -1,0 +1,98 @@
+package certificate
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"regexp"
+
+	"mc/internal/base/statelayout"
+)
+
+// MaxFile bounds what is read, in bytes: far above any certificate.
+const MaxFile = 64 << 20
+
+// Wrong says why a file is no certificate that this program can use.
+type Wrong struct{ Problem string }
+
+func (e *Wrong) Error() string { return e.Problem }
+
+const again = "restore the file or create a new certificate"
+
+// Is reports whether a text means to be a certificate.
+func Is(text []byte) bool { return bytes.HasPrefix(bytes.TrimSpace(toUTF8(text)), []byte(`{`)) }
+
+// Parse reads a certificate. The checksum covers its content, so any JSON formatting
+// is accepted. The error is *Wrong.
+func Parse(text []byte) (*File, error) {
+	wrong := func(format string, args ...any) (*File, error) { return nil, &Wrong{fmt.Sprintf(format, args...)} }
+	if len(text) > MaxFile {
+		return wrong("the file is larger than %d MiB, the limit for a certificate", MaxFile>>20)
+	}
+	text = toUTF8(text)
+	if len(bytes.TrimSpace(text)) == 0 {
+		return wrong("the file is empty; %s", again)
+	}
+	var head struct {
+		Schema string `json:"schema"`
+	}
+	err := json.Unmarshal(text, &head)
+	switch {
+	case !Is(text):
+		return wrong("the file is not a certificate")
+	case err != nil:
+		return wrong("the file is damaged or truncated: %v; %s", err, again)
+	case head.Schema == "":
+		return wrong("the file is not a certificate: it has no schema field")
+	case head.Schema != Schema:
+		return wrong("the file has schema %.60q, but this version of mc reads %s", head.Schema, Schema)
+	}
+	if err := checkStructure(text); err != nil {
+		return wrong("%v; %s", err, again)
+	}
+	f := &File{}
+	decoder := json.NewDecoder(bytes.NewReader(text))
+	decoder.DisallowUnknownFields()
+	if err := decoder.Decode(f); err != nil {
+		return wrong("the file is damaged: %.200v; %s", err, again)
+	}
+	checksum := f.Checksum
+	if f.seal(); f.Checksum != checksum {
+		return wrong("checksum mismatch: the file was changed or damaged; %s", again)
+	}
+	if problem := f.contradiction(); problem != "" {
+		return wrong("the certificate contradicts itself: %s; %s", problem, again)
+	}
+	if f.Layout != "" {
+		if _, err := statelayout.Parse(f.Layout); err != nil {
+			return wrong("%v; %s", err, again)
+		}
+	}
+	return f, nil
+}
+
+// sums is how a sum of states is written.
+var sums = regexp.MustCompile(`^[0-9a-f]{32}$`)
+
+// contradiction is what no run has.
+func (f *File) contradiction() string {
+	var states, fired uint64
+	for i, l := range f.Levels {
+		if !sums.MatchString(l.Sum) {
+			return fmt.Sprintf("depth %d has the invalid checksum %q", i+1, l.Sum)
+		}
+		states += l.States
+	}
+	for _, r := range f.Rules {
+		fired += r.Fired
+	}
+	switch {
+	case len(f.Levels) != f.States.Depth:
+		return fmt.Sprintf("it lists %d search levels but records a depth of %d", len(f.Levels), f.States.Depth)
+	case states != f.States.Distinct:
+		return fmt.Sprintf("its search levels add up to %d states, but the recorded total is %d", states, f.States.Distinct)
+	case fired > f.States.Generated:
+		return fmt.Sprintf("actions were taken %d times but generated only %d states", fired, f.States.Generated)
+	}
+	return ""
+}

@@ -1,0 +1,322 @@
+// Package compare checks the modes of a protocol against faults, and prints the results.
+//
+// [Plan] lists the cells of the table, and [Table.Run] searches them.
+package compare
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"mc/explorer"
+	"mc/internal/base/collect"
+	"mc/internal/check"
+	"mc/internal/check/load"
+	"mc/internal/check/modes"
+	"mc/internal/report"
+	"mc/model"
+)
+
+// Cell is one mode or release under one set of faults.
+type Cell struct {
+	*modes.Scenario
+
+	// Report is nil until the cell has run. Report.Trace is then the counterexample, if there is one.
+	Report *report.Report
+	Target load.Target // set by Table.Load
+
+	// Explain makes Table.Run give each counterexample its title and its fix, as mc check does.
+	Explain bool
+	// VerdictsOnly lets Table.Run use any counterexample, and the verdicts of other rows.
+	VerdictsOnly bool
+	// Commands builds the commands that the omissions of a predicate name. It may be nil.
+	Commands check.Commands
+
+	// Objection, if set, says why the model failed the guard of Table.Cite.
+	Objection string
+
+	guarded bool           // the model has passed the guard of the theorem about the cell
+	request *check.Request // that produced Report
+	cited   *modes.Proof   // set if a theorem answers the cell in place of a search
+	proved  bool           // Table.Prove has checked that theorem
+	uncited string         // if set, the sentence that says why the theorem about the cell does not apply
+
+	// Predicates has the predicates and the fairness of Table.SetPredicates, as the user wrote them.
+	Predicates load.Overrides
+
+	// Table.LoadModule sets these fields.
+	Module   string
+	Settings map[string]string // the constants that differ from the module's configuration
+	Original *Cell             // the same cell of the module that Module is a copy of; may be nil
+
+	stalled    string // if set, the sentence that says why the guarantees of Module are vacuous
+	unfinished bool   // a limit or an interrupt ended the search for progress
+}
+
+// Table has a row for each set of faults, and a column for each mode or release.
+type Table [][]*Cell
+
+// Plan returns a table whose cells have not run. Without columns, the table has every mode.
+// If values names a fault, the table has only that row.
+func Plan(host load.Host, columns []modes.Question, values map[string]int) (Table, error) {
+	catalog, _, err := host.Modes()
+	if err != nil {
+		return nil, err
+	}
+	return PlanWith(catalog, host.OptionPrefix, columns, values)
+}
+
+// PlanWith is Plan for a given catalog. In errors, prefix precedes the name of an option.
+func PlanWith(catalog *modes.Catalog, prefix string, columns []modes.Question, values map[string]int) (Table, error) {
+	if len(columns) == 0 {
+		for _, name := range catalog.Names() {
+			columns = append(columns, modes.Question{Mode: name})
+		}
+	}
+	sizes, err := catalog.Scenario(modes.Question{Values: values}, prefix)
+	if err != nil {
+		return nil, err
+	}
+	rows := sizes.Rows()
+	if len(rows) == 0 || catalog.NamesFault(modes.Question{Values: values}) {
+		rows = []map[string]int{{}}
+	}
+	table := make(Table, len(rows))
+	for i, faults := range rows {
+		for _, q := range columns {
+			q.Values = collect.Merged(faults, values)
+			s, err := catalog.Scenario(q, prefix)
+			if err != nil {
+				return nil, err
+			}
+			if !slices.ContainsFunc(table[i], func(c *Cell) bool { return c.Name() == s.Name() }) {
+				table[i] = append(table[i], &Cell{Scenario: s})
+			}
+		}
+	}
+	return table, nil
+}
+
+// Cells returns the cells row by row.
+func (t Table) Cells() []*Cell { return slices.Concat(t...) }
+
+// Targets returns the loaded specs of the cells.
+func (t Table) Targets() (targets []load.Target) {
+	for _, c := range t.Cells() {
+		targets = append(targets, c.Target)
+	}
+	return targets
+}
+
+// Searches returns the cells, each followed by its original if it has one.
+func (t Table) Searches() (cells []*Cell) {
+	for _, c := range t.Cells() {
+		if cells = append(cells, c); c.Original != nil {
+			cells = append(cells, c.Original)
+		}
+	}
+	return cells
+}
+
+// Load resolves the spec of every cell.
+func (t Table) Load(ctx context.Context, host load.Host, search explorer.Options) (err error) {
+	loader := load.New(host, load.Request{Search: search})
+	for _, c := range t.Cells() {
+		loader.Question, loader.Overrides = &modes.Question{Release: c.Release, Values: c.Given}, c.Predicates
+		if c.Mode != nil {
+			loader.Question.Mode = c.Mode.Name
+		}
+		if c.Target, err = loader.One(ctx, "compare"); err != nil {
+			return err
+		}
+		c.Scenario = cmp.Or(c.Target.Scenario, c.Scenario)
+	}
+	return nil
+}
+
+// Run searches the loaded cells until ctx ends. It searches every fallback first, so that
+// the larger searches cannot use up a time limit. maxStates is the user's limit, or 0.
+// begin, if set, returns the progress function of each search.
+func (t Table) Run(ctx context.Context, host load.Host, maxStates uint64, begin func(i int, c *Cell) func(explorer.Progress)) error {
+	checker, cells := check.Checker{Suite: &host.Suite, History: host.History, Cache: host.Cache}, t.inOrderOfSearch(ctx)
+	checker.Passes = map[string]*report.Outcome{}
+	plans, theorems := make([]*check.Plan, len(cells)), citer{host, &checker, map[*modes.Proof]string{}}
+	for i, c := range cells {
+		if ctx.Err() != nil && c != t[0][0] && c.decidedBy(cells[:i]) == nil { // The first cell supplies the bounds.
+			continue
+		}
+		q := check.Request{Target: c.Target, MaxStates: maxStates, Commands: c.Commands, AnyTrace: c.sharesVerdicts()}
+		if !c.Explain {
+			q = q.Undiagnosed()
+		}
+		if begin != nil {
+			q.Job.Options.Progress = begin(i, c)
+		}
+		var err error
+		switch earlier := c.decidedBy(cells[:i]); {
+		case earlier != nil:
+			c.Report, c.request = earlier.Report, earlier.request
+		case c.IsLarge() && c.Scenario.Proof() != nil && !c.HasPredicates():
+			err = theorems.answer(ctx, c, q)
+		default:
+			plans[i] = checker.Plan(q)
+			err = c.accept(plans[i].RunRequired(ctx))
+		}
+		if err != nil {
+			return &SearchError{c.Name(), err}
+		}
+	}
+	for i, c := range cells {
+		if plans[i] == nil { // After ctx has ended, a plan still decides whether its fallback may answer.
+			continue
+		}
+		if err := c.accept(plans[i].Run(ctx)); err != nil {
+			return &SearchError{c.Name(), err}
+		}
+	}
+	for _, c := range t.Cells() {
+		if c.Module != "" && c.Catalog.Retry.Name != "" {
+			if err := c.retryModule(ctx, host, &checker); err != nil {
+				return &SearchError{c.Name(), err}
+			}
+		}
+		if c.Original != nil && c.count(model.Holds) > 0 {
+			c.checkProgress(ctx, host, &checker)
+		}
+	}
+	return nil
+}
+
+// accept stores the result of the cell's check, or returns its error.
+func (c *Cell) accept(r check.Result) error {
+	if r.Err == nil {
+		c.Scenario, c.Report, c.request = cmp.Or(r.Request.Scenario, c.Scenario), r.Report, r.Request
+	}
+	return r.Err
+}
+
+// SearchError is the failure of the search of a cell.
+type SearchError struct {
+	Cell string
+	Err  error
+}
+
+func (e *SearchError) Error() string { return e.Cell + ": " + e.Err.Error() }
+
+// Result returns the result for a guarantee. Its verdict is holds, violated or inconclusive,
+// or vacuous for an edited module that makes no progress and for a predicate that the search cannot test.
+func (c *Cell) Result(g modes.Guarantee) report.Property {
+	if c.Report != nil {
+		for _, p := range c.Report.Outcome.Properties {
+			if p.Name != c.Property(g) {
+				continue
+			}
+			if c.HasPredicates() && (p.Verdict == model.Vacuous || p.Kind.Temporal() && p.Verdict == model.HoldsWithinBounds) {
+				return p
+			}
+			if p = c.decide(p); p.Verdict == model.Holds || p.Verdict == model.Violated {
+				if c.stalled != "" && p.Verdict == model.Holds {
+					p.Verdict = model.Vacuous
+				}
+				return p
+			}
+		}
+	}
+	return report.Property{Name: c.Property(g), Verdict: model.Inconclusive}
+}
+
+// decide returns the result that decides the guarantee of a property, in a cell that has run.
+func (c *Cell) decide(p report.Property) report.Property {
+	return modes.DecideGuarantee(c.Catalog.Profile.Conjuncts, c.Report.Outcome.Properties, p)
+}
+
+// count returns the number of guarantees with a verdict.
+func (c *Cell) count(v model.Verdict) (n int) {
+	for _, g := range c.Guarantees() {
+		if c.Result(g).Verdict == v {
+			n++
+		}
+	}
+	return n
+}
+
+// Complete reports whether every cell has a verdict on every property.
+func (t Table) Complete() bool { return !slices.ContainsFunc(t.Searches(), (*Cell).isIncomplete) }
+
+// Stopped reports whether a cell is incomplete because of a limit, and not because its theorem does not apply.
+func (t Table) Stopped() bool {
+	return slices.ContainsFunc(t.Searches(), func(c *Cell) bool { return c.uncited == "" && c.isIncomplete() })
+}
+
+func (c *Cell) isIncomplete() bool {
+	isOpen := func(p report.Property) bool { return c.isOpen(c.decide(p)) }
+	return c.Report == nil || c.unfinished || slices.ContainsFunc(c.Report.Outcome.Properties, isOpen)
+}
+
+// HasOmissions reports whether a cell leaves something out, or is vacuous.
+func (t Table) HasOmissions() bool {
+	return slices.ContainsFunc(t.Cells(), func(c *Cell) bool {
+		isVacuous := c.stalled != "" || c.count(model.Vacuous)+c.count(model.HoldsWithinBounds) > 0
+		return isVacuous || c.Report != nil && len(c.Report.Outcome.Omissions().Rejected()) > 0
+	})
+}
+
+// isOpen reports whether a limit left a property without a verdict. A module's constraint is such a limit.
+func (c *Cell) isOpen(p report.Property) bool {
+	return p.Verdict == model.Inconclusive || c.Module != "" && p.Verdict == model.HoldsWithinBounds ||
+		p.Trace == nil && len(c.Report.Outcome.Cut.Reasons) > 0
+}
+
+// IsCovered reports whether the cell meets the conditions of a theorem. No theorem covers a cell that
+// has a violation, or that checks a property other than the guarantees.
+func (c *Cell) IsCovered() bool {
+	foundNoViolation := c.Report != nil && c.Report.Trace() == nil
+	if !foundNoViolation || c.uncited != "" {
+		return false
+	}
+	var checked []string
+	for _, p := range c.Report.Outcome.Properties {
+		checked = append(checked, p.Name)
+	}
+	return c.Proves(checked)
+}
+
+// Example returns a cell with a counterexample, and the cell to its right. It prefers
+// a cell that has a fault and whose neighbor passes. Either result may be nil.
+func (t Table) Example() (cell, next *Cell) {
+	best := 0
+	for _, row := range t {
+		for i, c := range row {
+			var right *Cell
+			score := 1 + min(1, len(c.Faults()))
+			if i+1 < len(row) {
+				right = row[i+1]
+				score += 2 * c.contrast(right)
+			}
+			if c.count(model.Violated) > 0 && score > best {
+				best, cell, next = score, c, right
+			}
+		}
+	}
+	return cell, next
+}
+
+// contrast counts the properties that hold in the cell to the right of c.
+// The user's predicates are independent, so only the one whose trace is shown counts.
+func (c *Cell) contrast(right *Cell) int {
+	if !c.HasPredicates() || c.Report == nil || c.Report.Trace() == nil {
+		return right.count(model.Holds)
+	}
+	if right.Result(modes.Guarantee{Property: c.Report.Trace().Property.Name}).Verdict == model.Holds {
+		return 1
+	}
+	return 0
+}
+
+// Column returns the name of the cell's mode or release.
+func (c *Cell) Column() string {
+	if c.Mode == nil {
+		return c.Release
+	}
+	return c.Mode.Name
+}

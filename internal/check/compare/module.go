@@ -1,0 +1,157 @@
+package compare
+
+// This file compares an edited TLA+ module with its original.
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"mc/explorer"
+	"mc/internal/base/budget"
+	"mc/internal/base/english"
+	"mc/internal/check"
+	"mc/internal/check/load"
+	"mc/internal/check/modes"
+	"mc/internal/check/specfile"
+	"mc/internal/report"
+	"mc/internal/report/warning"
+	"mc/model"
+)
+
+// LoadModule is Load for a table that was planned with the catalog of a module. If original
+// is not "", each cell also gets the same cell of that module.
+func (t Table) LoadModule(ctx context.Context, host load.Host, search explorer.Options, module, original string) error {
+	loader := load.New(host, load.Request{Search: search})
+	configured, err := loader.Spec(ctx, specfile.ForModule(module))
+	if err != nil {
+		return err
+	}
+	defaults := configured.Entry.Module().Constants()
+	resolve := func(c *Cell, file string) (err error) {
+		c.Target, err = loader.Spec(ctx, c.ModuleSpec(file))
+		c.Module, c.Target.Job.Options.StopAtFirst = file, false
+		return err
+	}
+	for _, c := range t.Cells() {
+		if err := resolve(c, module); err != nil {
+			return err
+		}
+		c.Settings = maps.Clone(c.Target.Spec.Set)
+		maps.DeleteFunc(c.Settings, func(name, value string) bool { return defaults[name] == value })
+		if original != "" {
+			c.Original = &Cell{Scenario: c.Scenario}
+			if err := resolve(c.Original, original); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// loadVariant loads a further spec of the cell's module, with the limits of the cell.
+func (c *Cell) loadVariant(ctx context.Context, host load.Host, spec *specfile.Spec) (load.Target, error) {
+	host.Warnings = new(warning.Log) // The cell's own search has warned.
+	o := c.Target.Job.Options
+	return load.New(host, load.Request{Search: explorer.Options{Workers: o.Workers, MaxStates: o.MaxStates, Memory: o.Memory}}).Spec(ctx, spec)
+}
+
+// checkProgress searches an edited module for the catalog's Progress. Unless it finds
+// such a state, the guarantees that hold count as vacuous.
+func (c *Cell) checkProgress(ctx context.Context, host load.Host, checker *check.Checker) {
+	goal, spec := c.Catalog.Progress, c.ModuleSpec(c.Module)
+	spec.Check, spec.Symmetry = []string{}, c.Target.Spec.Symmetry
+	spec.Ask(true, "", goal, "")
+	target, err := c.loadVariant(ctx, host, spec)
+	found := model.Inconclusive
+	if err == nil {
+		if r := checker.Plan(check.Request{Target: target}.Undiagnosed()).Run(ctx); r.Err == nil {
+			i := slices.IndexFunc(r.Report.Outcome.Properties, func(p report.Property) bool { return p.Name == spec.Questions[0].Name })
+			found = r.Report.Outcome.Properties[i].Verdict
+		}
+	}
+	const doubt = ", so the guarantees may hold only because it makes no progress."
+	if found == model.Unreachable {
+		c.stalled = "The edit never reaches " + goal + doubt
+	} else if found != model.Reached {
+		c.stalled, c.unfinished = "mc could not decide whether the edit reaches "+goal+doubt, budget.Err(ctx) != nil
+	}
+}
+
+// Changed reports whether the module and its original have opposite verdicts on a guarantee.
+func (c *Cell) Changed(g modes.Guarantee) bool {
+	if c.Original == nil {
+		return false
+	}
+	now, before := c.Result(g).Verdict, c.Original.Result(g).Verdict
+	return now == model.Holds && before == model.Violated || now == model.Violated && before == model.Holds
+}
+
+// Breaks reports whether the module violates a guarantee that its original keeps.
+func (t Table) Breaks() bool {
+	return slices.ContainsFunc(t.Cells(), func(c *Cell) bool {
+		return slices.ContainsFunc(c.Guarantees(), func(g modes.Guarantee) bool { return c.Changed(g) && c.Result(g).Verdict == model.Violated })
+	})
+}
+
+// withOriginal adds the result of the original module to an entry, unless the two are the same.
+func (p *printer) withOriginal(e entry, c *Cell, g modes.Guarantee) entry {
+	if c.Original == nil {
+		return e
+	}
+	was, now := c.Original.Result(g), c.Result(g)
+	switch before := p.result(c.Original, was); {
+	case before.text == e.text:
+	case was.Trace != nil && now.Trace != nil:
+		e.text = strings.Replace(e.text, "(", fmt.Sprintf("(%d => ", len(was.Trace.Steps)), 1)
+	default:
+		e.text = before.text + " => " + e.text
+	}
+	if now.Verdict == model.Vacuous {
+		e.text += p.note(c.stalled)
+	}
+	if lost := c.lostActions(); len(lost) > 0 && (now.Verdict == model.Holds || now.Verdict == model.Vacuous) {
+		e.text += p.note("The original takes these actions here, but the edit never can: " + strings.Join(lost, ", ") + ".")
+	}
+	return e
+}
+
+// lostActions returns the actions that the search of the original took, and that the edit has disabled.
+func (c *Cell) lostActions() (names []string) {
+	if c.Report == nil || c.Original.Report == nil {
+		return nil
+	}
+	unfired := c.Report.Unfired()
+	for _, a := range c.Original.Report.Outcome.Actions {
+		if a.Fired > 0 && slices.Contains(unfired, a.Rule) {
+			names = append(names, a.Rule)
+		}
+	}
+	return names
+}
+
+// changes summarizes the differences from the original module.
+func (t Table) changes() string {
+	counts := map[model.Verdict]int{}
+	for _, c := range t.Cells() {
+		for _, g := range c.Guarantees() {
+			if c.Changed(g) || c.Result(g).Verdict == model.Vacuous {
+				counts[c.Result(g).Verdict]++
+			}
+		}
+	}
+	first := t[0][0]
+	subject := "Compared with the original, " + first.Module
+	switch broken, fixed := counts[model.Violated], counts[model.Holds]; {
+	case counts[model.Vacuous] > 0:
+		return fmt.Sprintf("%s breaks %s, fixes %d and makes %d vacuous. The table shows a change as original => edit.",
+			subject, english.Count(broken, "cell"), fixed, counts[model.Vacuous])
+	case broken+fixed > 0:
+		return fmt.Sprintf("%s breaks %s and fixes %d. The table shows a change as original => edit.", subject, english.Count(broken, "cell"), fixed)
+	case !t.Complete():
+		return subject + " changes the verdict of no complete cell."
+	}
+	return subject + " changes no verdict in this table."
+}

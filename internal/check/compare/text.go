@@ -1,0 +1,287 @@
+package compare
+
+// This file prints a table as text.
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"mc/internal/base/collect"
+	"mc/internal/base/english"
+	"mc/internal/base/term"
+	"mc/internal/check"
+	"mc/internal/check/modes"
+	"mc/internal/report"
+	"mc/internal/report/judge"
+	"mc/model"
+	"mc/traces/explanation/page"
+)
+
+// printer accumulates text.
+type printer struct {
+	page.Writer
+	details bool // a failure has its length and its raised bounds
+
+	notes []string // the footnotes with numbers
+
+	omissions map[string]string // for predicates, the footnote of each omission by its text
+}
+
+// entry is the text at one position of a grid. The verdict, if any, selects its color.
+type entry struct {
+	text    string
+	verdict model.Verdict
+}
+
+// grid prints aligned columns. A row with one entry is a heading.
+func (p *printer) grid(rows [][]entry) {
+	table := make(page.Table, len(rows))
+	for i, row := range rows {
+		for _, e := range row {
+			table[i] = append(table[i], term.Paint(p.Color && e.verdict != "").Text(page.Of(e.verdict).Color(), e.text))
+		}
+	}
+	p.Table("", table, 0)
+}
+
+// result returns the entry for the verdict on a property, with a footnote for each omission.
+func (p *printer) result(c *Cell, r report.Property) entry {
+	e := entry{string(page.Of(r.Verdict)), r.Verdict}
+	switch {
+	case c.uncited != "" && r.Trace == nil:
+		return entry{string(page.Incomplete) + p.note(c.uncited), model.Inconclusive}
+	case c.Report == nil || c.isOpen(r):
+		return entry{string(page.Incomplete), model.Inconclusive}
+	case c.cited != nil:
+		e.text = string(page.Proved)
+	}
+	if r.Trace != nil && p.details {
+		if e.text += fmt.Sprintf(" (%s)", english.Count(len(r.Trace.Steps), "step")); r.Wider != nil {
+			e.text += p.note("mc found this failure with " + r.Wider.Changed[0].Name + "=" + r.Wider.Changed[0].Value + ".")
+		}
+	}
+	if note := c.predicateNote(r); note != "" {
+		e.text += p.note(note)
+	}
+	if r.Verdict == model.Violated && c.Module == "" {
+		return e
+	}
+	parts := c.Catalog.Profile.Conjuncts.Of(r.Name)
+	for _, m := range c.Report.Outcome.Omissions().Except(judge.SkippedControl) {
+		if m.Property == "" || slices.Contains(parts, m.Property) {
+			e.text += p.note(p.omission(c, m))
+		}
+	}
+	return e
+}
+
+// omission returns the footnote of an omission. For predicates, the details differ in their
+// commands, so the first cell with the omission serves as the example.
+func (p *printer) omission(c *Cell, m judge.Omission) string {
+	if !c.HasPredicates() {
+		return cmp.Or(m.Detail, m.Text)
+	}
+	if p.omissions == nil {
+		p.omissions = map[string]string{}
+	}
+	p.omissions[m.Text] = cmp.Or(p.omissions[m.Text], m.Detail, m.Text)
+	return english.Capital(p.omissions[m.Text])
+}
+
+// note adds a footnote, and returns the reference to it.
+func (p *printer) note(text string) string {
+	p.notes = collect.AppendNew(p.notes, text)
+	return fmt.Sprintf(" [%d]", slices.Index(p.notes, text)+1)
+}
+
+// footnotes prints the note of each weakened guarantee, and then the numbered ones.
+func (p *printer) footnotes(weakened ...modes.Guarantee) {
+	for _, g := range weakened {
+		p.Wrap("", "* "+g.Weaker.Note)
+	}
+	for i, text := range p.notes {
+		p.Wrap("", fmt.Sprintf("[%d] %s", i+1, text))
+	}
+}
+
+// chosenBounds describes the bounds that the user did not choose.
+func (c *Cell) chosenBounds() string {
+	var limits []string
+	for _, chosen := range c.Catalog.Bounds {
+		if n := chosen.Value(c.Values); n > 0 && c.Module != "" {
+			limits = append(limits, modes.Parameter{One: chosen.One, Many: chosen.Many}.Count(n))
+		}
+		for _, b := range c.Report.Outcome.Budgets {
+			if b.Limit > 0 && c.Catalog.Profile.Words.Constant(b.Constant) == chosen.Name {
+				limits = append(limits, fmt.Sprintf("%s <= %d", b.Constant, b.Limit))
+			}
+		}
+	}
+	if counts := c.Catalog.Profile.Words.Counts(limits); counts != nil {
+		limits = counts
+	}
+	return strings.Join(limits, ", ")
+}
+
+// Row describes the faults of the cell.
+func (c *Cell) Row() string { return cmp.Or(strings.Join(c.Faults(), " + "), "no crash") }
+
+// section has the rows of the guarantees that have the same verdicts.
+type section struct {
+	titles [][]entry
+	rows   [][]entry
+}
+
+// Text returns the table. Guarantees with the same verdicts share their rows. The first cell must have run.
+func (t Table) Text(style report.Style) string {
+	first := t[0][0]
+	p, largest := &printer{Writer: page.Writer{Color: style.Color, Width: cmp.Or(style.Width, 100)}, details: style.Verbose || first.Original != nil}, first
+	if i := slices.IndexFunc(t.Cells(), func(c *Cell) bool { return c.Report != nil && !c.FellBack }); i >= 0 {
+		largest = t.Cells()[i]
+	}
+	usual := largest
+	if first.Module != "" {
+		usual = t[len(t)-1][0]
+	}
+	if first.Original != nil {
+		p.Wrap("", t.changes())
+	}
+	p.Wrap("", first.question()+" with "+english.List(usual.Sizes(), "and")+"?")
+	var sections []section
+	var weakened []modes.Guarantee
+	for _, g := range largest.Guarantees() {
+		title, rows := term.Visible(g.Text), p.rows(t, g, usual)
+		if slices.ContainsFunc(t.Cells(), func(c *Cell) bool { return c.Property(g) != g.Property }) {
+			title, weakened = title+" *", append(weakened, g)
+		}
+		i := slices.IndexFunc(sections, func(s section) bool { return slices.EqualFunc(s.rows, rows, slices.Equal) })
+		if i < 0 {
+			i, sections = len(sections), append(sections, section{rows: rows})
+		}
+		sections[i].titles = append(sections[i].titles, []entry{{text: title}})
+	}
+	blank := [][]entry{{{}}}
+	rows := slices.Concat(blank, t.headings())
+	for _, s := range sections {
+		if len(sections) > 1 {
+			rows = slices.Concat(rows, s.titles, s.rows)
+			continue
+		}
+		for _, title := range s.titles {
+			fmt.Fprintln(p, " ", title[0].text)
+		}
+		rows = append(rows, s.rows...)
+	}
+	p.grid(append(rows, blank...))
+	p.footnotes(weakened...)
+	p.scenarioNotes(usual)
+	p.progressScope(t)
+	p.evidence(t)
+	return p.String()
+}
+
+// question returns the start of the table's first sentence.
+func (c *Cell) question() string {
+	invariants, claims := len(c.Predicates.Never), len(c.Predicates.EventuallyAlways)
+	switch {
+	case invariants+claims == 0:
+		return "Do these guarantees hold"
+	case invariants == 0 && claims == 1:
+		return "Does this liveness property hold"
+	case claims > 0:
+		return "Do these properties hold"
+	case invariants == 1:
+		return "Does this invariant hold"
+	}
+	return "Do these invariants hold"
+}
+
+// headings returns the rows that name the columns.
+func (t Table) headings() [][]entry {
+	names, details := []entry{{}}, []entry{{}}
+	for i, c := range t[0] {
+		if names = append(names, entry{text: c.Column()}); c.Mode != nil && c.Mode.Heading != "" {
+			details = append(append(details, make([]entry, i+1-len(details))...), entry{text: c.Mode.Heading})
+		}
+	}
+	if len(details) == 1 {
+		return [][]entry{names}
+	}
+	return [][]entry{names, details}
+}
+
+// rows returns the verdicts on one guarantee. A row of a module names its sizes if they differ from the usual ones.
+func (p *printer) rows(t Table, g modes.Guarantee, usual *Cell) (rows [][]entry) {
+	for _, cells := range t {
+		first := cells[0]
+		if first.Module != "" && !g.If.Hold(first.Values) {
+			continue
+		}
+		row := []entry{{text: "  " + first.Row()}}
+		for _, size := range first.Sizes() {
+			if first.Module != "" && !slices.Contains(usual.Sizes(), size) {
+				row[0].text += ", " + size
+			}
+		}
+		for _, c := range cells {
+			if g.If.Hold(c.Values) {
+				row = append(row, p.withOriginal(p.result(c, c.Result(g)), c, g))
+			} else {
+				row = append(row, entry{"not checked" + p.note(c.Fallbacks()[0].Detail), model.Inconclusive})
+			}
+		}
+		rows = append(rows, row)
+	}
+	return rows
+}
+
+// scenarioNotes prints the notes of a cell that no footnote has.
+func (p *printer) scenarioNotes(c *Cell) {
+	for _, note := range c.Notes() {
+		if !slices.Contains(p.notes, note) {
+			p.Wrap("", note)
+		}
+	}
+}
+
+// progressScope prints the assumption of the liveness properties.
+func (p *printer) progressScope(t Table) {
+	first := t[0][0]
+	if len(first.Predicates.EventuallyAlways) == 0 {
+		return
+	}
+	results := first.Report.Outcome.Properties
+	last := results[len(results)-1] // The claims follow the invariants.
+	p.Wrap("", english.Capital(first.Catalog.Profile.Words.Assuming(last.Fairness))+".")
+}
+
+// evidence says what the word "proved" rests on, and with details what the searches covered.
+func (p *printer) evidence(t Table) {
+	switch cells := t.Cells(); {
+	case slices.ContainsFunc(cells, func(c *Cell) bool { return c.proved }):
+		p.Wrap("", "proved: mc has proved the theorem about its TLA+ module, and has not searched this size.")
+	case slices.ContainsFunc(cells, func(c *Cell) bool { return c.cited != nil }):
+		p.Wrap("", "proved: mc cites the theorem about its TLA+ module, and has not searched this size.")
+	}
+	first := t[0][0]
+	if !p.details {
+		return
+	}
+	p.Wrap("", "Every row also allows "+first.chosenBounds())
+	for _, row := range t {
+		if c := row[0]; c.Report != nil && c.chosenBounds() != first.chosenBounds() {
+			p.Wrap("", "With "+c.Row()+": "+c.chosenBounds())
+		}
+	}
+	var results []report.Property
+	for _, c := range t.Cells() {
+		if c.Report != nil {
+			results = append(results, c.Report.Outcome.Properties...)
+		}
+	}
+	for _, caveat := range check.Caveats(results) {
+		p.Wrap("", caveat)
+	}
+}

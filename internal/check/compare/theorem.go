@@ -1,0 +1,226 @@
+package compare
+
+// This file decides whether a result may cite a theorem, and answers the large cells that one covers.
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"mc/explorer"
+	"mc/explorer/simulate"
+	"mc/internal/base/program"
+	"mc/internal/check"
+	"mc/internal/check/load"
+	"mc/internal/check/modes"
+	"mc/internal/check/prove"
+	"mc/internal/report"
+	"mc/internal/report/judge"
+	"mc/model"
+	"mc/model/transition/readonly"
+)
+
+// citedStates limits the restricted search that must pass at the size of a cell before a theorem answers it.
+const citedStates = 3000
+
+// walkStates is the size of a search that takes at least as long as the walks of the guard.
+const walkStates = 1_000_000
+
+// citer decides whether a result may cite each theorem.
+type citer struct {
+	host    load.Host
+	checker *check.Checker
+	samples map[*modes.Proof]string // the results of searchSample
+}
+
+// guard returns a sentence that says why a cell may not cite its theorem, or "". The theorem is about
+// a TLA+ module, so the Go model must pass an exhaustive search and random walks with higher bounds.
+func (k citer) guard(ctx context.Context, c *Cell, q check.Request, searched bool) (objection string, err error) {
+	if !c.Catalog.Citation.Matches(k.host.Suite.Specs.Files) {
+		return "mc cites no theorem, because the built-in module differs from the one that was proved.", nil
+	}
+	if readonly.IsEdited(q.System(), q.Job.Options.Check) {
+		return "mc cites no theorem, because this program defines an action, the constraint or a checked property of the model.", nil
+	}
+	if proof := c.Scenario.Proof(); !searched {
+		if _, known := k.samples[proof]; !known {
+			k.samples[proof], err = k.searchSample(ctx, c, proof, q)
+		}
+		if objection = k.samples[proof]; objection != "" || err != nil {
+			return objection, err
+		}
+	}
+	return k.walk(ctx, c, q)
+}
+
+// Cite applies the guard to each searched cell that a theorem covers. It changes no verdict.
+func (t Table) Cite(ctx context.Context, host load.Host) (err error) {
+	cells := t.Cells()
+	for i, c := range slices.Backward(cells) { // Later rows have more faults.
+		if c.guarded || !c.IsCovered() || c.isIncomplete() || ctx.Err() != nil {
+			continue
+		}
+		includes := func(other *Cell) bool { return other.guarded && other.Column() == c.Column() && c.isWithin(other) }
+		if !slices.ContainsFunc(cells[i+1:], includes) {
+			if c.Objection, err = (citer{host: host}).guard(ctx, c, *c.request, true); err != nil {
+				return &SearchError{c.Name(), err}
+			}
+		}
+		c.guarded = c.Objection == ""
+	}
+	return nil
+}
+
+// CellOf returns the result of mc check as a cell. The cell cites no theorem if the guard would cost more than the check.
+func CellOf(ctx context.Context, host load.Host, q *check.Request, r *report.Report) *Cell {
+	c := &Cell{Scenario: q.Scenario, Report: r, request: q}
+	if r.Cached || r.Outcome.States.Distinct < walkStates {
+		return c
+	}
+	if err := (Table{{c}}).Cite(ctx, host); err != nil {
+		c.Objection = fmt.Sprintf("mc cites no theorem, because its random walks of the model failed: %v", err)
+	}
+	return c
+}
+
+// Proof returns the theorem that the cell may cite, or nil.
+func (c *Cell) Proof() *modes.Proof {
+	if !c.guarded || !c.IsCovered() {
+		return nil
+	}
+	return c.Scenario.Proof()
+}
+
+// answer gives a cell the verdicts of its theorem. If the model or the module may have left
+// the theorem, the cell gets only the violations that a restricted search finds.
+func (k citer) answer(ctx context.Context, c *Cell, q check.Request) (err error) {
+	if c.uncited, err = k.guard(ctx, c, q, false); err != nil {
+		return err
+	}
+	out, err := q.SearchRestricted(ctx, citedStates)
+	if err != nil {
+		return err
+	}
+	c.Report, c.guarded = &report.Report{Subject: report.Subject{Name: c.Name()}, Outcome: out}, c.uncited == ""
+	if c.guarded && out.Verdict != model.Violated && (len(out.Cut.Reasons) == 0 || out.Cut.By(explorer.MaxStates)) {
+		c.cited, out.Cut, c.Report.Met = c.Scenario.Proof(), explorer.Cut{}, true
+		c.setVerdicts(model.Holds)
+	}
+	return nil
+}
+
+// The number of seeded walks that must pass at the size of a cell, and their bound on each event that no theorem limits.
+const citedWalks, walkedEvents = 20_000, "7"
+
+// walk returns a sentence that says why random walks of the model contradict the theorem of a cell, or "".
+func (k citer) walk(ctx context.Context, c *Cell, q check.Request) (string, error) {
+	job, args := q.Job, c.Scenario.Args(k.host.OptionPrefix)
+	job.Set = maps.Clone(job.Set)
+	for _, b := range c.Catalog.Bounds {
+		args = append(args, k.host.OptionPrefix+"set", b.Name+"="+walkedEvents)
+		raised, _ := q.Entry.Current(map[string]string{b.Name: walkedEvents}) // One name cannot conflict.
+		maps.Copy(job.Set, raised)
+	}
+	walks, err := q.Entry.Walk(ctx, job, simulate.Options{Seed: 1, Walks: citedWalks, Swarm: true, StopAtFirst: true, Check: job.Options.Check, Workers: job.Options.Workers})
+	switch {
+	case err != nil:
+		return "", err
+	case walks.Broken():
+		return fmt.Sprintf("mc cites no theorem, because a random walk of the model with more session expirations violates %s. Search those bounds:\n  %s check %s",
+			walks.Trace().Name, program.Name(), strings.Join(args, " ")), nil
+	case walks.Walks < citedWalks:
+		return "mc cites no theorem, because its random walks of the model did not finish.", nil
+	}
+	return "", nil
+}
+
+func (c *Cell) setVerdicts(v model.Verdict) {
+	out := c.Report.Outcome
+	for i := range out.Properties {
+		out.Verdict, out.Properties[i].Verdict = v, v
+	}
+}
+
+// searchSample returns a sentence that says why the search of a theorem's sample does not pass, or "".
+func (k citer) searchSample(ctx context.Context, c *Cell, proof *modes.Proof, q check.Request) (string, error) {
+	values := maps.Clone(proof.Sample)
+	for _, p := range c.Catalog.Parameters {
+		if p.Fallback > 0 {
+			values[p.Name] = p.Default
+		}
+	}
+	o := q.Job.Options
+	// The named order rules out the coarse model, so that the audit sees every state of the reduced one.
+	search := explorer.Options{Search: explorer.BreadthFirst, Workers: o.Workers, MaxStates: q.MaxStates, Memory: o.Memory}
+	target, err := load.New(k.host, load.Request{Question: &modes.Question{Mode: proof.Mode, Values: values}, Search: search}).One(ctx, "compare")
+	if err != nil {
+		return "", err
+	}
+	target.Job.Options.Progress, target.Job.Options.StopAtFirst = o.Progress, true
+	plan := k.checker.Plan(check.Request{Target: target, Strict: true}.Undiagnosed())
+	var result string
+	switch r := plan.Run(ctx); {
+	case r.Err != nil:
+		return "", r.Err
+	case r.Code == judge.Safety:
+		result = "fails"
+	case r.Code != judge.OK:
+		result = "is incomplete"
+	case plan.FailedAudit():
+		result = "passes only without a state reduction, which suggests an edited action"
+	default:
+		return "", nil
+	}
+	return fmt.Sprintf("mc cites no theorem, because this smaller search of the model %s:\n  %s check %s",
+		result, program.Name(), strings.Join(target.Scenario.Args(k.host.OptionPrefix), " ")), nil
+}
+
+// Prove runs the proof of each theorem that the table cites. A cell whose proof does not pass loses its verdicts.
+func (t Table) Prove(ctx context.Context, host load.Host, workers int, progress func(line string)) error {
+	passed := map[*modes.Proof]bool{}
+	for _, c := range t.Cells() {
+		if c.cited == nil {
+			continue
+		}
+		if _, ran := passed[c.cited]; !ran && ctx.Err() == nil {
+			spec, err := host.Suite.Embedded(c.cited.Spec)
+			if err != nil {
+				return err
+			}
+			request := load.Request{Overrides: load.Overrides{Set: c.cited.Set}, Search: explorer.Options{Workers: workers}, WithProofs: true}
+			target, err := load.New(host, request).Spec(ctx, spec)
+			if err != nil {
+				return err
+			}
+			q := *target.Proof
+			q.Any, q.Strict, q.Progress, q.Cache = c.Catalog.Citation.Any, true, progress, host.Cache
+			r, err := prove.Run(ctx, q)
+			if err != nil {
+				return err
+			}
+			passed[c.cited] = r.Code == judge.OK
+		}
+		if c.proved = passed[c.cited]; !c.proved {
+			c.cited, c.uncited = nil, "The proof did not pass:\n  "+c.Catalog.ProofCommand(c.cited, host.OptionPrefix)
+			c.setVerdicts(model.Inconclusive)
+		}
+	}
+	return nil
+}
+
+// evidence returns the kind of evidence for a verdict, as JSON names it, or "" if there is no verdict.
+func (c *Cell) evidence(p report.Property) string {
+	switch {
+	case c.proved:
+		return "proof"
+	case c.cited != nil:
+		return "cited-theorem"
+	case p.Verdict == model.Inconclusive:
+		return ""
+	case c.request == nil || p.Caveat != "":
+		return "restricted-search"
+	}
+	return "exhaustive-search"
+}

@@ -1,0 +1,281 @@
+package diagnose
+
+// This file replays and judges the candidates of one diagnosis within its budget.
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"strconv"
+	"sync"
+
+	"mc/internal/base/budget"
+	"mc/internal/check/modes"
+	"mc/internal/check/registry"
+	"mc/model/transition/readonly"
+	"mc/traces"
+	"mc/traces/explanation"
+	"mc/traces/explanation/contrast"
+)
+
+const (
+	// totalStates is the budget of a diagnosis. That of a cycle is maxStates, because it needs a complete search.
+	totalStates = 300_000
+	// replayCost is the number of searched states that count as one replayed state, which needs a description.
+	replayCost = 10
+	// The user's check may visit checkGrowth times as many states with a change as without it, within these limits.
+	minCheckStates, maxCheckStates, checkGrowth = 20_000, 200_000, 4
+	// predicateStates limits a check with predicates to about a third of the time of mc compare.
+	// A state of the coarse model, with its share of the audit, takes as long as coarseCost ordinary ones.
+	predicateStates, coarseCost = 135_000, 3
+)
+
+// limit is the reason why some work has stopped, or "".
+type limit string
+
+const (
+	byStates    limit = "the state limit"
+	byTime      limit = "the time limit"
+	byMemory    limit = "the memory limit"
+	byInterrupt limit = "an interrupt"
+)
+
+// limitOf returns the reason why ctx has ended.
+func limitOf(ctx context.Context) limit {
+	switch err := budget.Err(ctx); {
+	case err == nil:
+		return ""
+	case errors.Is(err, budget.ErrMemory):
+		return byMemory
+	case errors.Is(err, context.DeadlineExceeded):
+		return byTime
+	}
+	return byInterrupt
+}
+
+// stopped returns the clause that says that l has stopped some work.
+func (l limit) stopped(work string) string { return string(l) + " stopped " + work }
+
+var errStopped = errors.New("a limit has stopped the diagnosis")
+
+// tester runs all replays and searches of one diagnosis.
+type tester struct {
+	Counterexample
+	ctx   context.Context
+	model *catalog
+
+	remaining int   // states
+	ended     limit // once it is set, the tester refuses all work
+	undecided bool  // some search has stopped at its share of the states
+
+	replays  map[string]*replayed // by the change
+	failures []*traces.File       // the counterexamples of the user's check after some changes
+}
+
+// replayed is a change with its test on the counterexample.
+type replayed struct {
+	changed    registry.Variant
+	comparison *traces.Comparison
+	stops      bool
+	table      func() contrast.Table
+	judgement  *Judgement   // nil until a search has run
+	check      Judgement    // of the user's check; it has no verdict until that has run
+	otherPart  *traces.File // a counterexample of that check to another part of the property's guarantee
+	hasTheorem bool         // a theorem covers that check
+}
+
+func newTester(ctx context.Context, c Counterexample) (t *tester, err error) {
+	t = &tester{Counterexample: c, ctx: ctx, remaining: totalStates, replays: map[string]*replayed{}}
+	t.model, err = newCatalog(c)
+	if c.states > 0 {
+		t.remaining = c.states
+	} else if c.Trace.Loop != nil {
+		t.remaining = maxStates
+	}
+	return t, err
+}
+
+// compare replays f on a changed model, if the budget allows that.
+func (t *tester) compare(f *traces.File, changed registry.Variant, names [2]string) (*traces.Comparison, error) {
+	if t.ended == "" {
+		t.ended = limitOf(t.ctx)
+	}
+	if t.ended == "" && t.remaining <= 0 {
+		t.ended = byStates
+	}
+	if t.ended != "" {
+		return nil, errStopped
+	}
+	t.remaining -= replayCost * f.States()
+	return t.Entry.Compare(f, changed.Entry, changed.Set, names)
+}
+
+// replay takes the steps of the counterexample with a fix. It returns a diagnosis without a verdict.
+func (t *tester) replay(f Fix) (_ *Diagnosis, err error) {
+	r := t.replays[f.Rules.String()]
+	if r == nil || f.Constants != nil {
+		r = &replayed{changed: registry.Variant{Entry: t.Entry, Set: maps.Clone(f.Constants)}}
+		if f.Constants == nil {
+			if r.changed.Entry, r.changed.Set, err = f.Rules.target(t.Models, t.Entry, t.Trace); err != nil {
+				return nil, err
+			}
+		}
+		if r.comparison, err = t.compare(t.Trace, r.changed, f.Rules.names(t.Entry, t.Trace)); err != nil {
+			return nil, err
+		}
+		r.table = sync.OnceValue(func() contrast.Table { return explanation.Compare(r.comparison).Table })
+		r.stops = explanation.Stops(r.comparison) || f.Mitigation && !r.comparison.Broken[1] // A mitigation may leave another loss.
+		if !r.stops {
+			r.comparison = nil // The replay of a long trace is large.
+		}
+		if f.Constants == nil {
+			t.replays[f.Rules.String()] = r
+		}
+	}
+	return &Diagnosis{Fix: f, Replay: r.comparison, model: t.model, test: r}, nil
+}
+
+// stops reports whether the model accepts a change, and whether the change stops the counterexample.
+func (t *tester) stops(r Rules) bool {
+	d, err := t.replay(Fix{Rules: r})
+	return err == nil && d.test.stops
+}
+
+// stopsOn reports whether the steps of f do not violate their property on a changed model.
+func (t *tester) stopsOn(f *traces.File, changed registry.Variant) bool {
+	replay, err := t.compare(f, changed, [2]string{})
+	return err == nil && !replay.Broken[1]
+}
+
+// judge sets the verdict of a change that stops the counterexample.
+func (t *tester) judge(d *Diagnosis) {
+	if d.test.judgement != nil {
+		d.Judgement = *d.test.judgement
+		return
+	}
+	// A search leaves half of the budget to other candidates, unless it is the only evidence for this one.
+	states := t.remaining / 2
+	if d.Mitigation || t.Trace.Loop != nil {
+		states = t.remaining
+	}
+	change := d.change(t.Entry, t.Trace, d.test.changed)
+	change.maxStates, change.sharesLimit = uint64(max(states, 1)), true
+	j := Judge(t.ctx, d.Replay, change, nil)
+	d.Judgement, d.test.judgement = j, &j
+	t.remaining -= j.visited
+	if j.limit == byStates {
+		t.undecided = true
+	} else if j.limit != "" {
+		t.ended = j.limit
+	}
+}
+
+// withRetryBound returns the constants of a changed model, with a value for the bound that a check may raise itself.
+func (t *tester) withRetryBound(own *trial, n int) map[string]string {
+	bound, _ := t.Entry.Current(map[string]string{t.model.modes.Retry.Name: strconv.Itoa(n)})
+	return own.with(bound)
+}
+
+// modeOf returns the scenario of a changed model that is an unchanged mode, or nil.
+func (t *tester) modeOf(own *trial) *modes.Scenario {
+	return t.model.modes.UnchangedMode(t.Entry, t.withRetryBound(own, 0))
+}
+
+// retryConstants returns the constants of the further search that the user's check has after a change, or nil.
+// Only the check of an unchanged mode or release fails because of that search.
+func (t *tester) retryConstants(own *trial) map[string]string {
+	c, f := t.model.modes, t.Trace
+	s := cmp.Or(t.modeOf(own), c.UnchangedRelease(t.Entry, t.withRetryBound(own, 0)))
+	if s == nil || f.Spec.Hash != "" || c.PropertiesOf(t.Entry, f.Spec.Name, f.Constants) == nil {
+		return nil
+	}
+	current, _ := strconv.Atoi(modes.Values(t.Entry, own.with())[c.Retry.Name])
+	if s.RetryValue() <= current {
+		return nil
+	}
+	return t.withRetryBound(own, s.RetryValue())
+}
+
+// hasTheorem reports whether a theorem covers the user's check after a change. Every theorem assumes the model's own initial state.
+func (t *tester) hasTheorem(own *trial) bool {
+	s := t.modeOf(own)
+	if s == nil || t.Trace.Init != nil || !s.Proves(own.properties()) {
+		return false
+	}
+	sys, _ := own.system(own.with()) // The search reports the error.
+	return !readonly.IsEdited(sys, own.properties()) && s.Catalog.Citation.Matches(t.Entry.Files())
+}
+
+// checkBudget returns the states that the user's check may visit after a change, or 0.
+// If the result decides between rivals, the budget does not depend on the caller.
+func (t *tester) checkBudget(own *trial, hasTheorem, decides bool) uint64 {
+	f, s := t.Trace, t.modeOf(own)
+	switch {
+	case f.Explored == nil && !t.HasCheck, !decides && t.checkStates == 0:
+		return 0
+	case decides:
+		return maxCheckStates
+	case hasTheorem && s.IsCostly():
+		return 0 // A theorem rules out a counterexample, and a pass would cost more than the check itself.
+	case f.Asked != nil:
+		return min(predicateStates, t.checkStates)
+	case s != nil:
+		return maxCheckStates
+	case f.Explored == nil: // No search has measured the model.
+		return 2 * minCheckStates
+	}
+	return min(minCheckStates+checkGrowth*f.Explored.Distinct, t.checkStates)
+}
+
+// repeatCheck searches the changed model within the bounds of the trace, at most once.
+// Unless the result only decides between rivals, a pass must also survive the retry that the user's check would make.
+func (t *tester) repeatCheck(d *Diagnosis, decides bool) {
+	own := &trial{Change: d.change(t.Entry, t.Trace, d.test.changed), replay: d.Replay, trace: t.Trace}
+	d.test.hasTheorem = t.hasTheorem(own)
+	own.maxStates = t.checkBudget(own, d.test.hasTheorem, decides)
+	isSafetyPredicate := t.Trace.Asked != nil && t.Trace.Loop == nil
+	own.triesCoarseModel = !decides && isSafetyPredicate && t.Trace.Init == nil
+	if isDue := own.maxStates > 0 && !d.Exhaustive && d.test.check.Verdict == ""; isDue {
+		t.searchForRemaining(d, own)
+	}
+	if decides || d.verdict() != traces.FixPasses {
+		return
+	}
+	if higher := t.retryConstants(own); higher != nil {
+		own.Set, own.maxStates = higher, cmp.Or(own.maxStates, minCheckStates)
+		t.searchForRemaining(d, own)
+	}
+}
+
+// searchForRemaining searches a changed model for a violation of the trace's guarantee, and records the result in d.
+func (t *tester) searchForRemaining(d *Diagnosis, own *trial) {
+	name, spec := t.Trace.Property.Name, t.Trace.Spec
+	isUnchecked := func(part string) bool { return part != name && spec.Hash != "" && !slices.Contains(spec.Checked, part) }
+	own.repeated = nil // The result of properties depends on this field.
+	own.repeated = slices.DeleteFunc(slices.Clone(own.properties()), isUnchecked)
+	d.test.check = own.searchWholeModel(t.ctx)
+	if f := d.test.check.counterexample; f != nil && f.Property.Name != name {
+		own.repeated, d.test.otherPart = []string{name}, f
+		d.test.check = own.searchWholeModel(t.ctx)
+	}
+	if f := d.test.check.counterexample; f != nil {
+		t.failures = append(t.failures, f)
+	}
+	t.ended = cmp.Or(limitOf(t.ctx), t.ended)
+}
+
+// warn reports the limit that has stopped the diagnosis, unless its result d says so and is reproducible.
+func (t *tester) warn(d *Diagnosis) {
+	const work = "the search for a fix"
+	switch {
+	case t.Warn == nil:
+	case t.ended == byTime, t.ended == byMemory:
+		t.Warn(t.ended.stopped(work) + "; raise the limit to complete it")
+	case t.ended == byInterrupt:
+		t.Warn(t.ended.stopped(work))
+	case d == nil && (t.ended == byStates || t.undecided):
+		t.Warn(byStates.stopped(work) + "; a shorter trace or a smaller model needs fewer states")
+	}
+}

@@ -1,0 +1,98 @@
+package check
+
+// This file continues the counterexamples to the guarantees, to see whether the system recovers from them. A loss can
+// need more faults and records than a complete liveness search can afford, but a safety search finds it quickly.
+
+import (
+	"context"
+	"strconv"
+
+	"mc/explorer"
+	"mc/internal/report"
+	"mc/model"
+	"mc/model/transition/restrict"
+)
+
+// continueLosses records the liveness properties that such a continuation violates. A pass adds nothing to a result.
+func (p *Plan) continueLosses(ctx context.Context) error {
+	q, f := p.requested.Request, p.liveness
+	q.Job.Set = q.WithConstants(q.Liveness.ScenarioSettings())
+	losses, err := p.findLosses(ctx, q)
+	if err != nil || losses == nil {
+		return err
+	}
+	if ranOutOfResources(losses) && f.limits == nil {
+		p.restoreTimeout(losses)
+		f.limits = losses.Cut.Reasons
+	}
+	for _, loss := range losses.Properties {
+		if loss.Trace == nil || !p.continuesLiveness() {
+			continue
+		}
+		out, err := p.continueLoss(ctx, q, loss)
+		if err != nil {
+			continue // The user's bounds on repairs may exclude the trace.
+		}
+		q.addTitles(out)
+		p.log = append(p.log, p.describeResult("A liveness search from the counterexample to "+loss.Name, "", false, out))
+		for i := range out.Properties {
+			out.Properties[i].Caveat = "This counterexample continues one to " + loss.Name + ", so it may not be the shortest."
+		}
+		f.add(f.whole, out)
+	}
+	p.concludeLiveness()
+	return nil
+}
+
+// findLosses checks the guarantees of a request's scenario. It returns nil if a theorem covers them.
+func (p *Plan) findLosses(ctx context.Context, q Request) (*report.Outcome, error) {
+	if q.Scenario = q.Liveness.Scenario; q.Scenario.Proof() != nil {
+		return nil, nil
+	}
+	o, spec := q.Job.Options, q.Spec.Clone()
+	spec.Questions, spec.Fairness, spec.Expect, spec.Check = nil, "", nil, q.Scenario.Invariants()
+	q.Spec, q.Entry, q.Liveness, q.AnyTrace = spec, q.Entry.Asking(nil), nil, true
+	q.Job.Minimize = false
+	q.Job.Options = explorer.Options{Check: spec.Check, Workers: o.Workers, Memory: o.Memory, Timeout: remaining(o.Timeout, p.spent),
+		MaxStates: q.atMost(q.Scenario.Catalog.AffordableStates)(), Progress: namingViolation(o.Progress, "")}
+	q.Job.Options.Symmetry = q.allowsSymmetry()
+	own := p.checker.Plan(q)
+	err := own.runAll(ctx, own.required)
+	p.spent, p.starved = p.spent+own.spent, p.starved || own.starved
+	return own.requested.out, err
+}
+
+// continueLoss searches the runs that begin with the trace of a loss, and have no further faults.
+func (p *Plan) continueLoss(ctx context.Context, q Request, loss report.Property) (*report.Outcome, error) {
+	q.Job.Set = q.WithConstants(q.Liveness.WithRepairs(q.Model(), q.faultsOfPlan(loss)))
+	q.Job.Options = limitsOf(q.Job.Options)
+	q.Job.Options.Check, q.Job.Options.Search = p.open(), restrict.AfterActions
+	q.Job.Options.MaxStates = q.atMost(q.Liveness.Catalog.RestrictedStates)()
+	return p.runTimed(q, func(q Request) (*report.Outcome, error) {
+		return p.checker.search(restrict.WithActions(ctx, actionsOf(loss.Trace)), q)
+	})
+}
+
+// faultsOfPlan returns the lowest bounds on the plan's faults that allow a counterexample to a guarantee.
+func (q Request) faultsOfPlan(loss report.Property) map[string]string {
+	bounds := map[string]string{}
+	for _, b := range q.Liveness.Catalog.Liveness.Bounds {
+		if !q.Liveness.Catalog.Profile.IsSize(b.Constant) {
+			bounds[b.Constant] = "0"
+		}
+	}
+	bounds, _ = q.Entry.Current(bounds) // A catalog has one name for each constant.
+	v := violation{Property: loss}
+	for name := range bounds {
+		v.budgets = append(v.budgets, explorer.BudgetUse{Budget: model.Budget{Constant: name}})
+	}
+	q.Entry = q.Entry.Asking(nil)
+	for name, n := range q.faults(v) {
+		bounds[name] = strconv.Itoa(n)
+	}
+	shown := map[string]string{}
+	for name, value := range bounds {
+		shown[q.Liveness.Catalog.Profile.Words.Constant(name)] = value
+	}
+	return shown
+}

@@ -1,0 +1,209 @@
+package load
+
+// This file finds the specs that a request names.
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"slices"
+
+	"mc/internal/base/builtin"
+	"mc/internal/base/filetree"
+	"mc/internal/base/sourcefs"
+	"mc/internal/check/modes"
+	"mc/internal/check/specfile"
+	"mc/internal/check/suite"
+)
+
+// Find reads the specs of the request and applies the overrides. It builds no model, so the targets
+// have no Entry or Job. If some spec files are invalid, Find returns the others with the error.
+func (l *Loader) Find() (*Selection, error) {
+	found := &foundSpecs{overrides: l.Overrides}
+	read := l.read
+	if l.Question != nil {
+		read = l.readQuestion
+	}
+	err := read(found)
+	if err == nil && len(found.problems) == 0 && l.Select != nil {
+		found.specs, err = l.Select(found.specs)
+	}
+	if err != nil {
+		return nil, err
+	}
+	selection := &Selection{Unmatched: found.unmatched}
+	for _, spec := range found.specs {
+		t, err := l.Logging(l.Warnings.Part()).continuedTarget(spec, found.overrides)
+		if err != nil {
+			return nil, err
+		}
+		t.Scenario = found.scenario
+		selection.Targets = append(selection.Targets, t)
+	}
+	return selection, found.problems.Err()
+}
+
+type foundSpecs struct {
+	specs     []*specfile.Spec
+	problems  specfile.Problems // of the invalid spec files
+	unmatched []string
+	scenario  *modes.Scenario
+	overrides Overrides // those of the request, and a protocol version that was given as a name
+}
+
+func (l *Loader) read(found *foundSpecs) (err error) {
+	var spec *specfile.Spec
+	switch saved := l.Saved; {
+	case saved != nil && saved.Text != "":
+		spec, err = specfile.Parse(saved.File, []byte(saved.Text))
+	case saved != nil && saved.Module != "":
+		spec = specfile.ForModule(saved.copyOf(saved.Module))
+	case specfile.IsModule(l.Model):
+		return l.readName(found, l.Model)
+	case l.Model != "":
+		spec = specfile.New(l.Model, specfile.Place{Flag: l.Option("model", l.Model)})
+	case len(l.Names) == 0:
+		spec, err = l.specOfRelease()
+	default:
+		for _, name := range l.Names {
+			if err := l.readName(found, name); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+	found.specs = []*specfile.Spec{spec}
+	return err
+}
+
+// readName adds the specs that a name selects. It reads a file only once, because it may be a pipe.
+func (l *Loader) readName(found *foundSpecs, name string) (err error) {
+	var specs []*specfile.Spec
+	var unmatched []string
+	if l.WithConfigs && filetree.IsDir(name) {
+		specs, unmatched, err = l.Suite.ReadAll(name)
+	} else {
+		specs, err = l.Suite.Find(name)
+	}
+	found.specs, found.unmatched = append(found.specs, specs...), append(found.unmatched, unmatched...)
+	if err == nil {
+		return nil
+	}
+	model, assignment, isVersion := l.ProtocolVersion(name)
+	catalog, _, _ := l.Modes() // Most programs have none.
+	_, isModel := l.Suite.Models.Find(name)
+	isMode := catalog.Mode(name) != nil && filetree.Existing(name) == ""
+	switch problems := specfile.ProblemsOf(err); {
+	case isVersion && len(l.Names) == 1:
+		found.specs = []*specfile.Spec{specfile.New(model, specfile.Place{Flag: name})}
+		found.overrides.Set = slices.Concat([]string{assignment}, l.Set)
+	case isVersion:
+		return fmt.Errorf("%s is a protocol version, not a spec; check it separately, or apply it to a spec with %s", name, l.Option("set", assignment))
+	case isMode && len(l.Names) == 1 && l.Question == nil:
+		asked := *l
+		asked.Names, asked.Question = nil, &modes.Question{Mode: name, Release: l.Release}
+		return asked.readQuestion(found)
+	case isMode:
+		return fmt.Errorf("%q is a mode, not a spec; run mc check %s", name, l.Option("mode", name))
+	case isModel:
+		return fmt.Errorf("%q is a model, not a spec; run mc check %s", name, l.Option("model", name))
+	case problems != nil:
+		found.problems = append(found.problems, problems...)
+	default:
+		return err
+	}
+	return nil
+}
+
+// ProtocolVersion returns the model that has a version with the given name, and the
+// assignment that selects that version. A file of the same name hides the version.
+func (h Host) ProtocolVersion(name string) (model, assignment string, ok bool) {
+	if filetree.Existing(name) != "" {
+		return "", "", false
+	}
+	model, key, err := h.modelWithVersion(name)
+	return model, key + "=" + name, err == nil
+}
+
+// modelWithVersion returns the first model that has the version, and the constant that selects its versions.
+func (h Host) modelWithVersion(version string) (model, key string, err error) {
+	for _, e := range h.Suite.Models {
+		if key := e.Variants().Key(); key != "" {
+			_, unknown := e.Variants().Resolve(version)
+			if unknown == nil {
+				return e.Name(), key, nil
+			}
+			err = cmp.Or(err, unknown)
+		}
+	}
+	return "", "", cmp.Or(err, errors.New("no model in this program has releases"))
+}
+
+func (l *Loader) specOfRelease() (*specfile.Spec, error) {
+	option := l.Option("release", l.Release)
+	model, _, err := l.modelWithVersion(l.Release)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %v", option, err)
+	}
+	return specfile.New(model, specfile.Place{Flag: option}), nil
+}
+
+func (l *Loader) newTarget(spec *specfile.Spec, o Overrides) (Target, error) {
+	t := Target{Spec: spec, Origin: OriginOf(l.Suite.Specs, spec), Overrides: o, Warnings: l.Warnings, written: spec.Clone()}
+	if err := l.selectModuleParameters(spec, &t.Overrides); err != nil {
+		return t, err
+	}
+	err := l.makePortable(&t)
+	if o.Mode != "" && specfile.IsModule(spec.Model) {
+		err = l.selectModuleMode(&t.Overrides)
+	}
+	if err != nil {
+		return t, err
+	}
+	return t, l.apply(t.Overrides, spec)
+}
+
+// OriginOf classifies a spec. An edited copy of a built-in spec is a user's file, whatever its name.
+func OriginOf(builtin suite.Specs, spec *specfile.Spec) Origin {
+	if spec.Text == "" {
+		if specfile.IsModule(spec.Model) {
+			return FromFile
+		}
+		return FromModel
+	}
+	if file, ok := builtin.Path(spec.Name); ok {
+		if text, err := fs.ReadFile(builtin.Files, file); err == nil && string(text) == spec.Text {
+			return FromBuiltin
+		}
+	}
+	return FromFile
+}
+
+// FindConfig finds a configuration as TLC does: the extension is optional, and the path may
+// be relative to the module. If there is no such file, FindConfig returns given.
+func FindConfig(given, module string) string {
+	if given == "" {
+		return ""
+	}
+	dir := sourcefs.Dir(module)
+	if builtin.Is(dir) {
+		dir = "." // A built-in file must not take the place of a missing one.
+	}
+	for _, path := range []string{given, given + ".cfg"} {
+		for _, candidate := range []string{path, sourcefs.Resolve(dir, path)} {
+			if info, err := sourcefs.Stat(candidate); err == nil && !info.IsDir() {
+				return candidate
+			}
+		}
+	}
+	return given
+}
+
+// RequireGoModel returns an error if a feature that needs a Go model is applied to a TLA+ specification.
+func RequireGoModel(spec *specfile.Spec, feature, remedy string) error {
+	if !specfile.IsModule(spec.Model) {
+		return nil
+	}
+	return fmt.Errorf("%s: TLA+ specifications do not support %s; %s", spec.Model, feature, remedy)
+}

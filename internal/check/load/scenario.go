@@ -1,0 +1,128 @@
+package load
+
+// This file resolves the specs of modes: those of questions, and the files that name one.
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strings"
+
+	"mc/internal/base/collect"
+	"mc/internal/check/modes"
+	"mc/internal/check/registry"
+	"mc/internal/check/specfile"
+	"mc/model/transition"
+)
+
+// hasScenario reports whether a spec is the search of a mode or a release. Without the mode key, it must have the
+// name that mc init uses, because that command omits the key for a release, and omitted it for a mode up to release 4b598cd3.
+func hasScenario(c *modes.Catalog, s *specfile.Spec) bool {
+	return (s.Mode != "" || s.Name == c.SpecName) && s.Script() == nil && s.Init == nil
+}
+
+// resolveWithModes is resolve. For the spec of a mode, it also sets Scenario and Fallback.
+// The catalog is nil if the model has no modes.
+func (l *Loader) resolveWithModes(ctx context.Context, t *Target, c *modes.Catalog, entry *registry.Entry) error {
+	if c == nil || t.Scenario == nil && !hasScenario(c, t.Spec) {
+		return l.resolve(ctx, t)
+	}
+	if err := l.resolveScenario(ctx, t, c, entry); err != nil || !t.IsQuestion() {
+		return err
+	}
+	smaller, run := t.Scenario.Fallback(), l.continuedRun()
+	if smaller == nil || run == nil && (l.isAffordable(t) || needsDefaults(t, smaller)) || run != nil && !maps.Equal(run.Parameters, smaller.Values) {
+		return nil
+	}
+	fallback, err := l.Logging(t.Warnings).newTarget(l.questionSpec(smaller, entry), t.Overrides)
+	if fallback.Scenario = smaller; err == nil && l.resolveScenario(ctx, &fallback, c, entry) == nil { // An override may need the default.
+		t.Fallback = &fallback
+	}
+	return nil
+}
+
+// needsDefaults reports whether the user asks for a property that the fallback may be too small to violate.
+func needsDefaults(t *Target, fallback *modes.Scenario) bool {
+	vocabulary, err := t.Entry.Vocabulary(t.Job.Set) // The search reports the error.
+	return err == nil && slices.ContainsFunc(t.Spec.Check, func(property string) bool {
+		p, _ := vocabulary.Property(property)
+		g, _ := fallback.Catalog.GuaranteeOf(property)
+		return p.Family == transition.UserFamily && !p.Temporal || len(t.Overrides.Check) > 0 && !g.If.Hold(fallback.Values)
+	})
+}
+
+// isAffordable reports whether the search of a question is known to be small, and has no limit of the user's.
+func (l *Loader) isAffordable(t *Target) bool {
+	o, s := l.Search, t.Scenario
+	limited := o.MaxDepth > 0 || o.MaxStates > 0 || o.Timeout > 0 || o.Memory > 0
+	unreduced := o.Continue || o.Coverage || o.Sums || t.Overrides.ChangesCheck() || t.Overrides.Deadlock || t.Overrides.Symmetry == "off"
+	return s.Mode != nil && s.Catalog.Affordable.Hold(s.Values) && !limited && !unreduced && o.Search == ""
+}
+
+// resolveScenario resolves a spec for which mc chose symmetry reduction. It turns that
+// reduction off if a property or a constant forbids it, unless the user asked for it.
+func (l *Loader) resolveScenario(ctx context.Context, t *Target, c *modes.Catalog, entry *registry.Entry) error {
+	plain, unresolved := *t, t.Spec.Clone()
+	plain.Spec = t.Spec.Clone()
+	plain.Spec.Symmetry = specfile.Off
+	err := l.resolve(ctx, t)
+	if err != nil && t.Overrides.Symmetry != "" {
+		return err
+	}
+	disablesOneInstance := slices.ContainsFunc(t.Job.Without, func(action string) bool { return len(strings.Fields(action)) > 1 })
+	if err != nil || disablesOneInstance && t.Overrides.Symmetry == "" {
+		if err := l.resolve(ctx, &plain); err != nil {
+			return err
+		}
+		*t = plain
+	}
+	if t.Scenario == nil {
+		t.Scenario = c.ScenarioOf(entry, t.Job.Set, t.Spec.Asked, l.OptionPrefix)
+	}
+	if t.Scenario == nil && t.Spec.Mode != "" {
+		t.Scenario = c.ScenarioIn(t.Spec.Mode, entry, t.Job.Set, l.OptionPrefix)
+	}
+	if t.Scenario == nil {
+		return nil
+	}
+	standard := l.specOf(t.Scenario, entry)
+	standard.Uncorrected = t.Spec.Uncorrected
+	if _, err := l.Suite.Resolve(standard); err != nil { // The file has another version, which the modes do not support.
+		t.Scenario = nil
+		return nil
+	}
+	if m := t.Scenario.Mode; m != nil {
+		t.Job.Spec.Mode = m.Name
+	}
+	t.selectGuarantees(unresolved) // The scenario of a starter spec is known only now.
+	t.Scenario.Changes = changes(c, entry, standard.Constants(), t.Job.Set)
+	for _, action := range t.Job.Without {
+		t.Scenario.Changes = append(t.Scenario.Changes, "no "+action)
+	}
+	return nil
+}
+
+// changes lists the constants that either set names, and whose value in the second one differs.
+// It omits corrections that have no effect, and history.
+func changes(c *modes.Catalog, entry *registry.Entry, standard, set map[string]string) (list []string) {
+	before, after := modes.Values(entry, standard), modes.Values(entry, set)
+	named := collect.Merged(standard, set)
+	for _, name := range entry.Profile(nil).ImpliedSwitches(set) {
+		before[name] = "on"
+	}
+	for _, fix := range c.Corrections {
+		if after[fix.Affects.Name] != fix.Affects.Value {
+			delete(named, fix.Name)
+		}
+	}
+	if history := c.Tracking; history != nil && after[history.Name] == history.Value {
+		delete(named, history.Name)
+	}
+	for name := range named {
+		if shown := entry.Words().Constant(name); before[shown] != after[shown] && !entry.Profile(nil).IsTuning(name) {
+			list = append(list, shown+"="+after[shown])
+		}
+	}
+	slices.Sort(list)
+	return list
+}

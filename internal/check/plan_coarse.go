@@ -1,0 +1,98 @@
+package check
+
+// This file runs a search whose method is coarseFirst.
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"mc/explorer"
+	"mc/internal/report"
+	"mc/model"
+	"mc/model/transition"
+)
+
+// runSuspectsFirst searches the coarse model. If that model violates some of the properties, it
+// searches for those alone, and starts again with the others. A search for one invariant
+// ends at its counterexample, and can skip the states from which that invariant is safe.
+func (p *Plan) runSuspectsFirst(ctx context.Context, s search, q Request) (*report.Outcome, error) {
+	coarse := q
+	coarse.Job.Options.Search = transition.CoarseSearch
+	out, err := p.runLogged(ctx, s, coarse)
+	// A limit that stops the coarse search would stop the larger one at no greater depth.
+	if err != nil || showsPass(out) || len(out.Cut.Reasons) > 0 {
+		return out, err
+	}
+	o, suspects := q.Job.Options, p.doubts.Suspected
+	o.Check = namesOf(out) // The request may use aliases.
+	if len(suspects) == 0 || len(suspects) == len(o.Check) {
+		return p.runLogged(ctx, s, q)
+	}
+	q.Job.Options.Check = suspects
+	first, err := p.runLogged(ctx, s, q)
+	if err != nil {
+		return nil, err
+	}
+	others := slices.DeleteFunc(slices.Clone(o.Check), func(name string) bool {
+		return slices.Contains(suspects, name) || hasTrace(first, o.SupersededBy[name])
+	})
+	if len(others) == 0 {
+		return first, nil
+	}
+	if violated := firstViolated(first); violated != "" {
+		q.Job.Options.Progress = namingViolation(o.Progress, violated)
+	}
+	if o.StopAtFirst && first.Verdict == model.Violated || ranOutOfResources(first) {
+		return joinOutcomes(o, first, unsearched(out, first, others)), nil
+	}
+	q.Job.Options.Check = others
+	rest, err := p.runSuspectsFirst(ctx, s, q)
+	if err != nil {
+		return nil, err
+	}
+	return joinOutcomes(o, first, rest), nil
+}
+
+// showsPass reports whether a coarse search has decided every property.
+// A predicate that lacks a setting is vacuous in any search that does not violate it.
+func showsPass(out *report.Outcome) bool {
+	return out.Verdict == model.Holds || out.Exhaustive && !slices.ContainsFunc(out.Properties, func(p report.Property) bool {
+		lacksSetting := p.Verdict == model.Vacuous && p.Asked != ""
+		return p.Verdict != model.Holds && !lacksSetting
+	})
+}
+
+func namesOf(out *report.Outcome) (names []string) {
+	for _, p := range out.Properties {
+		names = append(names, p.Name)
+	}
+	return names
+}
+
+// unsearched returns the counts of the last search, with the inconclusive results that a coarse search has for some properties.
+func unsearched(coarse, last *report.Outcome, properties []string) *report.Outcome {
+	out := *last
+	out.Properties = slices.DeleteFunc(slices.Clone(coarse.Properties), func(p report.Property) bool { return !slices.Contains(properties, p.Name) })
+	return &out
+}
+
+// joinOutcomes combines two searches for different properties of o. The counts are those of
+// the second search, unless a limit has stopped only the first.
+func joinOutcomes(o explorer.Options, first, second *report.Outcome) *report.Outcome {
+	out := *second
+	if len(first.Cut.Reasons) > 0 && len(second.Cut.Reasons) == 0 {
+		out = *first
+	}
+	out.Properties, out.First = nil, cmp.Or(first.First, second.First)
+	var verdicts []model.Verdict
+	for _, name := range o.Check {
+		result := cmp.Or(resultOf(first, name), resultOf(second, name))
+		isSuperseded := hasTrace(first, o.SupersededBy[name]) || hasTrace(second, o.SupersededBy[name])
+		if result != nil && !isSuperseded {
+			out.Properties, verdicts = append(out.Properties, *result), append(verdicts, result.Verdict)
+		}
+	}
+	out.Verdict = model.Overall(verdicts, out.Exhaustive)
+	return &out
+}

@@ -1,0 +1,117 @@
+package check
+
+// This file describes the searches that a plan has run.
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"mc/explorer"
+	"mc/internal/base/english"
+	"mc/internal/report"
+	"mc/model"
+	"mc/model/transition"
+)
+
+// caveat returns the sentence that says why a counterexample of the search may not be the shortest, or "".
+func (s search) caveat() string {
+	switch {
+	case s.method == restricted:
+		return "A restricted search found a counterexample, which may not be the shortest."
+	case s.hasFewFaults():
+		return "A search with few faults and records found a counterexample, which may not be the shortest."
+	}
+	return ""
+}
+
+// describe returns a sentence about a search that has just run with the options o.
+func (p *Plan) describe(s search, o explorer.Options, out *report.Outcome) string {
+	name, order := "A breadth-first search", o.Search
+	switch {
+	case out.Coarse:
+		name = "A search of the coarse model"
+	case order == transition.CoarseSearch:
+		name = "A search with the state reductions that the predicates allow"
+	case s.method == restricted:
+		name = "A restricted search"
+	case order != "":
+		name = "A " + order + " search"
+	}
+	if s.method == coarseFirst && len(o.Check) < len(s.of.Job.Options.Check) {
+		name += " for " + english.List(o.Check, "and")
+	}
+	if bounds := p.boundsOf(s); len(bounds) > 0 {
+		name += " with " + assignments(bounds)
+	}
+	return p.describeResult(name, order, s.concludes == anyVerdict, out)
+}
+
+// describeResult completes the sentence about a search in some order. decides says that its pass is a verdict.
+func (p *Plan) describeResult(name, order string, decides bool, out *report.Outcome) string {
+	var violated []string
+	for _, property := range out.Properties {
+		if property.Verdict == model.Violated {
+			violated = append(violated, property.Name)
+		}
+	}
+	result := "found no violation"
+	switch {
+	case violated != nil:
+		result = "found a violation of " + strings.Join(violated, " and ")
+	case out.Cut.By(explorer.Interrupted):
+		result = "was interrupted"
+	case ranOutOfResources(out):
+		result = "ran out of time or memory"
+	case len(out.Cut.Reasons) > 0:
+		result = "stopped at " + out.Cut.Reasons[0].String()
+	case out.Verdict == model.Holds && decides:
+		result = "showed that the properties hold"
+	case order == transition.CoarseSearch && p.doubts.Suspected != nil:
+		result = "could not rule out a violation of " + english.List(p.doubts.Suspected, "and")
+	case order == transition.CoarseSearch && p.FailedAudit():
+		result = "failed its audit"
+	}
+	return fmt.Sprintf("%s %s (%s).", name, result, english.Quantity(int64(out.States.Distinct), "state"))
+}
+
+// boundsOf returns the bounds that distinguish a search from the others of its plan.
+func (p *Plan) boundsOf(s search) map[string]int {
+	bounds := map[string]int{}
+	if p.fallback != nil {
+		for _, parameter := range s.of.Scenario.Catalog.Parameters {
+			if parameter.Fallback > 0 {
+				bounds[parameter.Constant] = s.of.Scenario.Values[parameter.Name]
+			}
+		}
+	}
+	maps.Copy(bounds, s.bounds)
+	return bounds
+}
+
+// Caveats returns the distinct caveats of the counterexamples to some properties.
+func Caveats(properties []report.Property) (sentences []string) {
+	for _, p := range properties {
+		if p.Caveat != "" && !slices.Contains(sentences, p.Caveat) {
+			sentences = append(sentences, p.Caveat)
+		}
+	}
+	return sentences
+}
+
+func keysOf(bounds map[string]int) (keys []report.Key) {
+	for _, name := range slices.Sorted(maps.Keys(bounds)) {
+		keys = append(keys, report.Key{Name: name, Value: strconv.Itoa(bounds[name])})
+	}
+	return keys
+}
+
+func assignments(bounds map[string]int) string {
+	var list []string
+	for _, key := range keysOf(bounds) {
+		list = append(list, key.Name+"="+key.Value)
+	}
+	return strings.Join(list, ", ")
+}

@@ -1,0 +1,240 @@
+package check
+
+// This file splits a request with liveness properties into parts, so that no property changes the
+// searches of another. Each part has its own plan, and the outcome of the request joins theirs.
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+
+	"mc/explorer"
+	"mc/explorer/faircycle"
+	"mc/internal/check/specfile"
+	"mc/internal/report"
+	"mc/model"
+	"mc/model/predicate"
+)
+
+// parts returns a request for the safety properties, if there are any, and one for each class of
+// liveness properties; see faircycle.Class. It returns nil unless the catalog plans the liveness check.
+func (q Request) parts() (parts []Request) {
+	if !q.PlansLiveness() {
+		return nil
+	}
+	liveness := q.LivenessProperties()
+	if liveness == nil {
+		return nil
+	}
+	if safety := q.safetyProperties(); safety != nil {
+		parts = append(parts, q.forSafety(safety))
+	}
+	var order []string
+	classes := map[string][]string{}
+	for _, name := range liveness {
+		class := q.askingOnly([]string{name}).classOf(name)
+		if classes[class] == nil {
+			order = append(order, class)
+		}
+		classes[class] = append(classes[class], name)
+	}
+	for _, class := range order {
+		parts = append(parts, q.forLiveness(classes[class]))
+	}
+	return parts
+}
+
+// safetyProperties returns the other properties of a request with liveness properties, as the request names them.
+func (q Request) safetyProperties() (list []string) {
+	liveness := q.LivenessProperties()
+	for i, name := range q.properties() {
+		if !slices.Contains(liveness, name) {
+			list = append(list, q.Job.Options.Check[i])
+		}
+	}
+	return list
+}
+
+// checking returns the request with only some of its properties, and their expectations.
+func (q Request) checking(properties []string) Request {
+	q.Job.Options.Check, q.Spec = properties, q.Spec.Clone()
+	q.Spec.Check = properties
+	checked := q.properties()
+	maps.DeleteFunc(q.Spec.Expect, func(name string, _ specfile.Expectation) bool { return !slices.Contains(checked, name) })
+	return q
+}
+
+// forSafety returns the request that the user would have made without the liveness properties.
+func (q Request) forSafety(properties []string) Request {
+	symmetry := q.Job.Options.Symmetry || q.Liveness.AsksSymmetry && q.allowsSymmetry()
+	q = q.checking(properties)
+	q.Spec.Questions = slices.DeleteFunc(slices.Clone(q.Spec.Questions), func(question predicate.Question) bool { return question.EventuallyAlways })
+	q.Liveness, q.Job.Options.Symmetry = nil, symmetry
+	if q.Fallback != nil {
+		q.Fallback = new(*q.Fallback)
+		q.Fallback.Liveness, q.Fallback.Spec = nil, q.Spec
+		q.Fallback.Job.Options.Check, q.Fallback.Job.Options.Symmetry = properties, symmetry
+	}
+	return q
+}
+
+// allowsSymmetry reports whether the model of a request treats all participants alike.
+func (q Request) allowsSymmetry() bool {
+	m := q.System()
+	return m != nil && m.Canonical != nil && m.Forgets == nil && m.AsymmetricPredicate == ""
+}
+
+// forLiveness returns the request for some liveness properties. Its traces record
+// the other predicates too, unless one of those rules out a reduction or a smaller search.
+func (q Request) forLiveness(properties []string) Request {
+	q = q.checking(properties)
+	q.Fallback = nil
+	alone := q.askingOnly(properties)
+	if len(alone.Entry.Questions()) == len(q.Entry.Questions()) {
+		return q
+	}
+	noRecords := map[string]string{q.Liveness.Catalog.Liveness.Bounds[0].Constant: "0"}
+	if q.classOf(properties[0]) != alone.classOf(properties[0]) || !q.Model().Accepts(noRecords) {
+		return alone
+	}
+	return q
+}
+
+// askingOnly returns the request without the user's predicates that are not among some properties.
+func (q Request) askingOnly(properties []string) Request {
+	var kept []predicate.Question
+	for _, question := range q.Entry.Questions() {
+		if slices.Contains(properties, question.Name) {
+			kept = append(kept, question)
+		} else {
+			q.Job.Spec.Checked = slices.DeleteFunc(slices.Clone(q.Job.Spec.Checked), func(name string) bool { return name == question.Name })
+		}
+	}
+	q.Entry = q.Entry.Asking(kept)
+	return q
+}
+
+// classOf returns the class of a liveness property in the whole search.
+func (q Request) classOf(property string) string {
+	q.Job.Set = q.WithConstants(q.Liveness.Whole(q.Model()).Set)
+	if m := q.System(); m != nil {
+		return faircycle.Class(m, property, q.Job.Options.Fairness)
+	}
+	return ""
+}
+
+// decideParts runs the plan of each part. The request adopts the sizes for which its safety properties have an answer.
+func (p *Plan) decideParts(ctx context.Context) error {
+	q, directory := p.requested, newRunDirectory(p.requested.Job.Options, p.parts)
+	var outcomes []*report.Outcome
+	for i, part := range p.parts {
+		if err := directory.lend(i, &part); err != nil {
+			return err
+		}
+		own := p.checker.newPlan(part, nil)
+		own.spent, own.violatedPart = p.spent, firstViolatedOf(outcomes)
+		if err := own.runAll(ctx, slices.Concat(own.required, own.optional)); err != nil {
+			return err
+		}
+		answered := own.answered()
+		if part.Liveness == nil {
+			q.Scenario, q.Job.Set, p.doubts = answered.Scenario, answered.Job.Set, own.doubts
+		}
+		isFinal := answered == own.requested && len(own.openSuspicions(answered.out)) == 0 && !own.FailedAudit()
+		p.log, p.spent, p.starved = append(p.log, own.log...), own.spent, p.starved || own.starved || !isFinal
+		answered.explained = answered.out
+		outcomes = append(outcomes, own.withSuspicions(answered).out)
+		directory.takeBack(own)
+	}
+	q.out, q.searched = joinParts(outcomes, q.properties()), true
+	q.out.Run.Kept, q.out.Run.Checkpoint = directory.kept, directory.checkpoint
+	return nil
+}
+
+func firstViolatedOf(outcomes []*report.Outcome) (name string) {
+	for _, out := range outcomes {
+		name = cmp.Or(name, firstViolated(out))
+	}
+	return name
+}
+
+// joinParts returns the outcome of the first part, with the results and the states of all.
+func joinParts(outcomes []*report.Outcome, order []string) *report.Outcome {
+	out := cloneOutcome(outcomes[0])
+	for _, other := range outcomes[1:] {
+		out.Properties, out.Omitted = append(out.Properties, other.Properties...), append(out.Omitted, other.Omitted...)
+		out.States.Distinct, out.States.Generated = out.States.Distinct+other.States.Distinct, out.States.Generated+other.States.Generated
+		out.Graph = cmp.Or(out.Graph, other.Graph)
+		if len(other.Cut.Reasons) > 0 {
+			out.Cut.Reasons, out.Exhaustive = other.Cut.Reasons, false
+		}
+	}
+	slices.SortStableFunc(out.Properties, func(a, b report.Property) int { return slices.Index(order, a.Name) - slices.Index(order, b.Name) })
+	updateVerdict(out)
+	return out
+}
+
+// A runDirectory lends the directory of a request to one part after the other. A part that a limit
+// stops keeps it. When the run resumes, the parts before that one are searched again in memory.
+type runDirectory struct {
+	savedPart  int // the part that resumes, or -1
+	kept       *explorer.Kept
+	checkpoint string
+}
+
+func newRunDirectory(o explorer.Options, parts []Request) *runDirectory {
+	if !o.Resume {
+		return &runDirectory{savedPart: -1}
+	}
+	d := new(runDirectory) // The first part reports a run that no part recognizes.
+	if saved, err := explorer.ReadRun(o.Dir); err == nil {
+		d.savedPart = max(0, slices.IndexFunc(parts, func(part Request) bool {
+			isSaved := func(name string) bool { return faircycle.IsSavedAs(name, saved.Properties()) }
+			return slices.ContainsFunc(part.properties(), isSaved)
+		}))
+	}
+	return d
+}
+
+// lend sets the options of part i.
+func (d *runDirectory) lend(i int, part *Request) error {
+	isFree := i >= d.savedPart && d.checkpoint == ""
+	set := func(o *explorer.Options) {
+		if o.Resume = i == d.savedPart; !isFree {
+			*o = unsaved(*o)
+		}
+	}
+	if set(&part.Job.Options); part.Fallback != nil {
+		set(&part.Fallback.Job.Options)
+	}
+	if !isFree {
+		return nil
+	}
+	kept := d.kept
+	d.kept = nil
+	return kept.Release()
+}
+
+// takeBack records what the plan of a part has left in the directory.
+func (d *runDirectory) takeBack(p *Plan) {
+	for _, q := range []*question{p.requested, p.fallback} {
+		if q != nil && q.out != nil {
+			d.kept, d.checkpoint = cmp.Or(q.out.Run.Kept, d.kept), cmp.Or(q.out.Run.Checkpoint, d.checkpoint)
+		}
+	}
+}
+
+// unsaved returns the options of a search without a run directory.
+func unsaved(o explorer.Options) explorer.Options {
+	o.Dir, o.Resume, o.Checkpoint, o.Note = "", false, 0, ""
+	return o
+}
+
+// isLiveness reports whether a result is that of a liveness property.
+func isLiveness(p report.Property) bool { return p.Kind.Temporal() }
+
+// passesLiveness reports whether a liveness property has a verdict, and no counterexample.
+func passesLiveness(p report.Property) bool {
+	return isLiveness(p) && p.Trace == nil && p.Verdict != model.Inconclusive
+}

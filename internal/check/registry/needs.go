@@ -1,0 +1,78 @@
+package registry
+
+// This file applies the needs of a property to its result.
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"mc/internal/report"
+	"mc/internal/report/judge"
+	"mc/model"
+	"mc/model/transition"
+)
+
+// unmetNeeds returns the needs of a property that the values do not meet, and whether a user added that property.
+func unmetNeeds(m *transition.System, property string, constants []model.Constant, values model.Values) (unmet []string, own bool) {
+	i := slices.IndexFunc(m.Properties, func(p transition.Property) bool { return p.Name == property })
+	if i < 0 {
+		return nil, false
+	}
+	return model.Unmet(constants, values, m.Properties[i].Needs), m.Properties[i].Family == transition.UserFamily
+}
+
+// newlyUnmet returns the unmet needs that a change has added. A trace has violated its property
+// despite the earlier ones. A need stays the same if a release only adds or removes an alternative.
+func newlyUnmet(earlier, unmet []string) []string {
+	return slices.DeleteFunc(slices.Clone(unmet), func(need string) bool {
+		return slices.ContainsFunc(earlier, func(old string) bool { return hasAlternatives(need, old) || hasAlternatives(old, need) })
+	})
+}
+
+// hasAlternatives reports whether a need has every alternative of another.
+func hasAlternatives(need, other string) bool {
+	alternatives := strings.Split(need, " or ")
+	for alternative := range strings.SplitSeq(other, " or ") {
+		if !slices.Contains(alternatives, alternative) {
+			return false
+		}
+	}
+	return true
+}
+
+// applyNeeds records the unmet needs of a result. They make the pass of a user's property vacuous,
+// because that property has read a value that the model does not track. A model's own property has a premise for this.
+func applyNeeds(p *report.Property, m *transition.System, constants []model.Constant, values model.Values) {
+	p.Lacks, p.Own = unmetNeeds(m, p.Name, constants, values)
+	passes := p.Verdict == model.Holds || p.Verdict == model.HoldsWithinBounds
+	if passes && p.Own && p.Lacks != nil {
+		p.Verdict = model.Vacuous
+	}
+}
+
+// reviseVerdict updates the verdict of a passing search after applyNeeds.
+func reviseVerdict(out *report.Outcome) {
+	if out.Verdict != model.Holds {
+		return
+	}
+	var verdicts []model.Verdict
+	for _, p := range out.Properties {
+		verdicts = append(verdicts, p.Verdict)
+	}
+	if slices.Contains(verdicts, model.Vacuous) {
+		out.Verdict = model.Overall(verdicts, out.Exhaustive)
+	}
+}
+
+// applyNeedsToWalks is applyNeeds for a simulation.
+func applyNeedsToWalks(s *report.Simulation, m *transition.System, constants []model.Constant, values model.Values) {
+	for i := range s.Properties {
+		p := &s.Properties[i]
+		if unmet, own := unmetNeeds(m, p.Name, constants, values); own && unmet != nil {
+			text := fmt.Sprintf("%q reads a value that the model does not update without %s", p.Name, strings.Join(s.Profile.Words.Conditions(unmet), " and "))
+			s.Omitted = append(s.Omitted, judge.Omission{Kind: judge.UnmetNeed, Property: p.Name, Text: text})
+			p.Premise = false
+		}
+	}
+}

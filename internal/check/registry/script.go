@@ -1,0 +1,227 @@
+package registry
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"mc/internal/base/collect"
+	"mc/internal/base/english"
+	"mc/internal/report"
+	"mc/internal/report/judge"
+	"mc/model"
+	"mc/model/schedule"
+	"mc/model/transition"
+	"mc/traces"
+	"mc/traces/explanation/page"
+)
+
+// Language are the words in which scripts of the model are written, and states in
+// which runs start.
+func (e *Entry) Language() (commands, sights, starts []schedule.Word) {
+	return e.language.Commands, e.language.Sights, e.language.Starts
+}
+
+// CheckScript complains of words of a script that the model does not have.
+func (e *Entry) CheckScript(sc schedule.Script) []schedule.Problem {
+	return e.language.Validate(sc)
+}
+
+// FitScript complains of what a script says that no run with these constants has.
+func (e *Entry) FitScript(set map[string]string, without []string, sc schedule.Script) (_ []schedule.Problem, err error) {
+	defer e.guard(&err)
+	m, values, err := e.build(set, without)
+	if err != nil || e.language.Fits == nil {
+		return nil, err
+	}
+	return e.language.Fits(m, values, sc), nil
+}
+
+// ScriptDefaults are the values of constants that a script needs and its
+// spec leaves alone.
+func (e *Entry) ScriptDefaults(sc schedule.Script) map[string]string {
+	return e.language.Defaults(sc)
+}
+
+// Play carries a script out and evaluates the properties along its run.
+func (e *Entry) Play(job Job, sc schedule.Script) (_ *report.Outcome, err error) {
+	defer e.guard(&err)
+	in, err := e.Instantiate(job.Set, job.Without)
+	if err != nil {
+		return nil, err
+	}
+	m := in.System
+	run, err := e.language.Play(m, in.values, sc)
+	if err != nil {
+		return nil, err
+	}
+	p := &played{m: m, run: run, job: job}
+	p.out = report.Outcome{Model: e.template.Name, Profile: e.Profile(nil), Impacts: e.template.Impacts, Constants: in.Settings, Verdict: model.Holds,
+		Script: &report.Script{Steps: len(sc.Steps), Actions: len(run.Taken), Outline: &page.Outline{Steps: outline(e.Words(), sc, run)}}}
+	p.path.Start = run.Start
+	for _, t := range run.Taken {
+		p.path.Steps = append(p.path.Steps, transition.Transition{Action: t.Action, After: t.After})
+	}
+	if e.language.WhyNot == nil { // A language that knows the reasons gives them itself.
+		e.explainRefusal(job, sc, p.path, run)
+	}
+	if err := p.script(); err != nil {
+		return nil, err
+	}
+	err = p.properties()
+	for i := range p.out.Properties {
+		applyNeeds(&p.out.Properties[i], m, in.constants, in.values)
+	}
+	if run.Skipped != nil && p.out.Verdict != model.Violated { // A counterexample needs none of those steps.
+		p.out.Omitted = append(p.out.Omitted, skippedSteps(run.Skipped))
+	}
+	return &p.out, err
+}
+
+// deviation says in what way an optional step failed.
+func deviation(f schedule.Failure) string {
+	if f.Misses != nil {
+		return "different"
+	}
+	return "impossible"
+}
+
+// skippedSteps counts the optional steps that failed. Its detail names them, and explains
+// the first, from which the others usually follow.
+func skippedSteps(skipped []schedule.Failure) judge.Omission {
+	var commands, deviations []string
+	for _, f := range skipped {
+		commands = append(commands, f.Command)
+		deviations = collect.AppendNew(deviations, deviation(f))
+	}
+	text := english.Count(len(skipped), "step") + " " + english.List(deviations, "or") + " in this configuration"
+	return judge.Omission{Kind: judge.SkippedStep, Text: text,
+		Detail: fmt.Sprintf("%s (%s), beginning with the script's %s", text, strings.Join(commands, "; "), skipped[0].Error())}
+}
+
+// played is a script that was carried out.
+type played struct {
+	m    *transition.System
+	run  *schedule.Run[transition.State]
+	job  Job
+	path transition.Path
+	out  report.Outcome
+}
+
+// script reports the script's own expectations.
+func (p *played) script() (err error) {
+	v := report.Property{Name: report.ScriptClaim, Script: true, Verdict: model.Holds}
+	if p.run.Failure != nil {
+		v.Verdict, v.Witness = model.Violated, p.run.Failure.Error()
+		p.out.Verdict = model.Violated
+	}
+	p.out.Properties = append(p.out.Properties, v)
+	if p.out.Script.Trace, err = p.record(&p.path, "", v.Verdict); err != nil {
+		return err
+	}
+	p.out.Script.Trace.Property.Witness = v.Witness // what the story is to begin with
+	return nil
+}
+
+// properties evaluates what the spec checks along the run. A script is
+// checked by what it expects, unless it names properties.
+func (p *played) properties() error {
+	for i := range p.m.Properties {
+		property := &p.m.Properties[i]
+		if !slices.Contains(p.job.Options.Check, property.Name) {
+			continue
+		}
+		v, err := p.judge(property)
+		if err != nil {
+			return err
+		}
+		p.out.Properties = append(p.out.Properties, v)
+	}
+	return nil
+}
+
+func (p *played) judge(property *transition.Property) (v report.Property, err error) {
+	v = report.Property{Name: property.Name, Kind: property.Kind, Verdict: model.Holds, Impact: property.Impact, Asked: property.Asked}
+	if property.Kind.Temporal() {
+		v.Verdict, v.Witness = model.Inconclusive, "a finite script cannot check a liveness property"
+		return v, nil
+	}
+	n := p.first(property)
+	goal := property.Kind.IsGoal()
+	switch {
+	case n < 0 && goal:
+		v.Verdict = model.Inconclusive // this course does not reach it
+	case goal:
+		v.Verdict = model.Reached
+	case n >= 0:
+		v.Verdict = model.Violated
+		p.out.Verdict = model.Violated
+	case !p.meetsPremise(property):
+		v.Verdict = model.Vacuous
+	}
+	if n < 0 {
+		v.Waived = p.waiver(property)
+		return v, nil
+	}
+	prefix := p.prefix(n)
+	if v.Trace, err = p.record(&prefix, property.Name, v.Verdict); err != nil {
+		return v, err
+	}
+	v.Witness = v.Trace.Property.Witness // in the script's names
+	if n <= asideSteps {
+		_, err = traces.MarkAsideSystem(p.m, v.Trace)
+	}
+	return v, err
+}
+
+// first is the number of actions after which the property is decided for the
+// first time, or -1: it fails there or, if it is a goal, is reached.
+func (p *played) first(property *transition.Property) int {
+	for n := range len(p.path.Steps) + 1 {
+		if decided, _ := p.m.DecidedAt(property, p.prefix(n)); decided {
+			return n
+		}
+	}
+	return -1
+}
+
+// meetsPremise reports whether the property has no premise, or some state of the run satisfies it.
+func (p *played) meetsPremise(property *transition.Property) bool {
+	return property.Premise == nil || property.Premise(p.path.Start.Ptr()) ||
+		slices.ContainsFunc(p.path.Steps, func(t transition.Transition) bool { return property.Premise(t.After.Ptr()) })
+}
+
+// waiver returns why the property does not apply in the last state of the run that waives it, or "".
+func (p *played) waiver(property *transition.Property) (reason string) {
+	for n := len(p.path.Steps); n >= 0 && reason == "" && property.Waived != nil; n-- {
+		prefix := p.prefix(n)
+		reason = property.Waived(prefix.Last().Ptr())
+	}
+	return reason
+}
+
+// prefix is the run up to its n-th action.
+func (p *played) prefix(n int) transition.Path {
+	return transition.Path{Start: p.path.Start, Steps: p.path.Steps[:n]}
+}
+
+// record keeps a path with the script's own words and names.
+func (p *played) record(path *transition.Path, property string, verdict model.Verdict) (*traces.File, error) {
+	meta := meta(&p.out, p.job, property, verdict)
+	meta.Explored = nil // a script explores nothing
+	f, err := traces.RecordSystem(p.m, path, meta)
+	if err != nil {
+		return nil, err
+	}
+	for i := range f.Steps {
+		t, e := &p.run.Taken[i], &f.Steps[i]
+		if p.run.Clocked {
+			e.Words = "At " + t.At.String() + ": " + e.Words
+		}
+		for _, words := range t.Words {
+			e.Words += " " + words
+		}
+	}
+	f.Label(p.run.Labels)
+	return f, nil
+}

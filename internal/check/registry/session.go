@@ -1,0 +1,164 @@
+package registry
+
+import (
+	"fmt"
+
+	"mc/model"
+	"mc/model/schedule"
+	"mc/model/transition"
+	"mc/traces"
+)
+
+// Session is one course through a model, taken action by action by whoever
+// drives it, forward and back. It touches no files and no terminal.
+//
+// A panic in a rule becomes an *explorer.ModelError. The methods that return no
+// error panic with it.
+type Session struct {
+	// Starts is the number of initial states; the course is at the first.
+	Starts int
+
+	c *course
+}
+
+// Enabled is an action that can be taken now.
+type Enabled struct {
+	Action string // "Fetch b2"
+	Title  string // what it would do, in a few words
+
+	Name  string   // Action, with a number where several are called the same
+	Rule  string   // its rule
+	Fault bool     // nobody asked for it
+	Args  []string // its arguments, as Action has them
+}
+
+// Judged is what the end of a course says of a property.
+type Judged struct {
+	Decided bool         // it is broken or, if it is a goal, reached
+	Witness string       // what is wrong
+	Parts   []model.Part // the conditions of the claim in the present state
+}
+
+// Steps is the number of actions taken.
+func (s *Session) Steps() int { return len(s.c.path.Steps) }
+
+// View is the present state as people see it.
+func (s *Session) View() model.View { return s.c.m.Describe(s.c.path.Last().Ptr()) }
+
+// Enabled lists the actions that can be taken now, in the model's order.
+func (s *Session) Enabled() []Enabled { return s.c.enabled() }
+
+// Take takes the i-th of the enabled actions.
+func (s *Session) Take(i int) (err error) {
+	defer s.c.entry.guard(&err)
+	if n := len(s.c.next()); i < 0 || i >= n {
+		return fmt.Errorf("registry: there is no action %d; %d are enabled", i, n)
+	}
+	s.c.take(i)
+	return nil
+}
+
+// Back takes the last action back; at the start there is none.
+func (s *Session) Back() error {
+	if s.Steps() == 0 {
+		return fmt.Errorf("registry: there is no step to undo in the initial state")
+	}
+	s.c.back()
+	return nil
+}
+
+// Restart goes to one of the initial states, from 0.
+func (s *Session) Restart(start int) error {
+	if start < 0 || start >= s.Starts {
+		return fmt.Errorf("registry: there is no initial state %d; the model has %d", start, s.Starts)
+	}
+	s.c.restart(start)
+	return nil
+}
+
+// Judge asks a property of the course as it ends now.
+func (s *Session) Judge(property string) (*Judged, error) { return s.JudgeAt(property, s.Steps()) }
+
+// Begin starts a course through the model under set, without the named rules.
+func (e *Entry) Begin(set map[string]string, without []string) (_ *Session, err error) {
+	defer e.guard(&err)
+	m, values, err := e.build(set, without)
+	if err != nil {
+		return nil, err
+	}
+	current, err := e.Current(set)
+	if err != nil {
+		return nil, err
+	}
+	c := &course{entry: e, without: without, m: m.Labelled(), set: current, can: map[model.Action]bool{}, more: map[model.Budgets]*transition.System{}}
+	if e.language.WhyNot != nil {
+		if c.whyNot, err = e.language.WhyNot(m, values); err != nil {
+			return nil, err
+		}
+	}
+	err = m.NewStepper(transition.Exact).Initial(func(st *transition.Step) { c.starts = append(c.starts, m.State(st.State)) })
+	if err != nil {
+		return nil, err
+	}
+	if len(c.starts) == 0 {
+		return nil, fmt.Errorf("registry: %s has no initial state", m.Name)
+	}
+	c.path.Start = c.starts[0]
+	return &Session{Starts: len(c.starts), c: c}, nil
+}
+
+// course is the path of a session.
+type course struct {
+	entry  *Entry
+	m      *transition.System
+	starts []transition.State
+	path   transition.Path
+	taken  []string // the names of its steps
+
+	// The steps of the longest path that follow has taken from this start, and their names.
+	known      []transition.Transition
+	knownNames []string
+
+	tooWide map[transition.State]error // the latest state whose steps exceeded the budget
+
+	replayed     *traces.File // the latest trace that was opened
+	replayedPath transition.Path
+
+	whyNot  schedule.Refuses[transition.Raw] // nil: the model's language knows no reasons
+	can     map[model.Action]bool
+	set     map[string]string
+	without []string
+	more    map[model.Budgets]*transition.System // with more of these budgets; nil if there is none
+}
+
+// next are the transitions out of the present state.
+func (c *course) next() []transition.Transition { return c.from(c.path.Last()) }
+
+func (c *course) enabled() (all []Enabled) {
+	now, next := c.path.Last(), c.next()
+	names := c.named(next)
+	for i, t := range next {
+		rule := &c.m.Rules[t.Action.Rule]
+		one := Enabled{Action: c.m.Text(t.Action), Title: c.worded(c.m.Story(t.Action, now.Ptr(), t.After.Ptr()).Title),
+			Name: names[i], Rule: rule.Name, Fault: rule.Fault}
+		for n, param := range rule.Params {
+			one.Args = append(one.Args, param.Text(t.Action.Args[n]))
+		}
+		all = append(all, one)
+	}
+	return all
+}
+
+func (c *course) take(i int) {
+	next := c.next()
+	c.path.Steps, c.taken = append(c.path.Steps, next[i]), append(c.taken, c.named(next)[i])
+}
+
+func (c *course) back() {
+	n := len(c.path.Steps) - 1
+	c.path.Steps, c.taken = c.path.Steps[:n], c.taken[:n]
+}
+
+func (c *course) restart(start int) {
+	c.path, c.taken, c.known, c.knownNames = transition.Path{Start: c.starts[start]}, nil, nil, nil
+}

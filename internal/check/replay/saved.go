@@ -1,0 +1,119 @@
+package replay
+
+// This file judges the current model by a trace that a suite keeps.
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+
+	"mc/internal/base/budget"
+	"mc/internal/check"
+	"mc/internal/check/diagnose"
+	"mc/internal/check/load"
+	"mc/internal/check/regression"
+	"mc/internal/check/suite"
+	"mc/internal/check/tlaload"
+	"mc/internal/report"
+	"mc/internal/report/judge"
+	"mc/internal/report/warning"
+	"mc/model"
+	"mc/traces"
+)
+
+// repeatedStates limits a search that a spec of the suite repeats in full.
+const repeatedStates = 100_000
+
+// SavedJudge judges the saved traces of a command, one at a time. They share loaded modules and searches.
+type SavedJudge struct {
+	loader  *load.Loader
+	modules tlaload.Modules
+	results *suite.Results
+}
+
+// NewSavedJudge returns a judge with the limits and the result cache of a loader.
+func NewSavedJudge(l *load.Loader) *SavedJudge {
+	return &SavedJudge{loader: l, results: suite.NewResults(l.Cache)}
+}
+
+// Judge returns a violation if the current model still has the bug of a trace, and a pass if the bug is fixed.
+// The omissions of a pass are the reasons to doubt it. isRepeated says that the trace's spec decides the
+// same question in this command. The log receives the warnings, also those of shared modules and searches.
+//
+// A *registry.EvaluationError is the bug of a trace that ends in an error. A *check.Stopped names the
+// interrupt or the limit that ended the work. Any other error says why the trace cannot be judged.
+func (s *SavedJudge) Judge(ctx context.Context, saved suite.Saved, isRepeated bool, log *warning.Log) (*report.Outcome, error) {
+	f, search := saved.Trace, s.loader.Search
+	l := load.New(s.loader.Host, load.Request{Search: search, Runtime: s.loader.Runtime}).Logging(log)
+	l.Notify, l.Modules = func(string) {}, &s.modules // Edits since the recording are normal in a suite.
+	ctx, stop := budget.Start(ctx, budget.Limits{Time: search.Timeout, Memory: search.Memory})
+	defer stop()
+
+	current := currentSettings(ctx, l, f, withOwnNames(l, specOf(l, f, saved.File)))
+	if out := violation(ctx, l, current.trace); out != nil {
+		current.noteKept(s.loader, saved.File)
+		return out, nil
+	}
+	j := &judging{isSaved: true, maxStates: cmp.Or(search.MaxStates, diagnose.MaxCheckedStates), results: s.results}
+	if isRepeated {
+		j.maxStates = min(j.maxStates, repeatedStates)
+	}
+	c, err := j.compare(ctx, l, f, saved.File, "", &current)
+	passed := func(evidence string) (*report.Outcome, error) {
+		out := regression.Passed(f, evidence)
+		out.Omitted = judge.OfDoubts(j.doubts)
+		return out, nil
+	}
+	switch {
+	case err != nil:
+		return nil, cmp.Or(stopped(ctx, l, err), err)
+	case j.result.Err != nil:
+		return nil, j.result.Err
+	case c.Broken[1]:
+		counterexample, err := c.Counterexample()
+		return failed(ctx, l, f, cmp.Or(counterexample, f)), err
+	case c.Remaining != nil:
+		return failed(ctx, l, f, c.Remaining), nil
+	case c.Confirmed:
+		return passed(c.Evidence)
+	case j.result.Limited && isRepeated && !j.isAlternative:
+		return passed(fmt.Sprintf("The spec %s has the constants of this trace, so its result decides.", f.Spec.Name))
+	case j.result.Limited:
+		return nil, &check.Stopped{Reason: c.Caveat + "; raise " + l.Option("max-states")}
+	case j.result.OutOfMemory:
+		err = budget.ErrMemory
+	case load.IsEvaluationError(j.result.SearchErr):
+		return nil, cmp.Or(stopped(ctx, l, nil), j.result.SearchErr)
+	}
+	return nil, cmp.Or(stopped(ctx, l, err), errors.New(cmp.Or(c.Caveat, "the trace is not a counterexample to a property")))
+}
+
+// stopped returns a *check.Stopped if an interrupt or a limit has ended ctx or caused err, which may be nil.
+func stopped(ctx context.Context, l *load.Loader, err error) error {
+	switch err = errors.Join(budget.Err(ctx), err); {
+	case errors.Is(err, context.DeadlineExceeded):
+		return &check.Stopped{Reason: fmt.Sprintf("the time limit of %v was reached; raise %s", l.Search.Timeout, l.Option("timeout"))}
+	case errors.Is(err, budget.ErrMemory):
+		return &check.Stopped{Reason: "the memory limit was reached; raise " + l.Option("memory")}
+	case ctx.Err() != nil:
+		return check.ErrInterrupted
+	}
+	return nil
+}
+
+// failed returns the outcome of f, given a counterexample of the current model.
+func failed(ctx context.Context, l *load.Loader, f, counterexample *traces.File) *report.Outcome {
+	entry, _ := l.ModelOf(ctx, counterexample) // The outcome is a violation even without the model.
+	return regression.Failed(entry, f, counterexample)
+}
+
+// violation returns the outcome of the recorded states if they violate the property of f in the current model, or nil.
+func violation(ctx context.Context, l *load.Loader, f *traces.File) *report.Outcome {
+	if entry, err := l.ModelOf(ctx, f); err == nil && f.Property.Name != "" { // The comparison reports any error.
+		if out, err := regression.ByStates(entry, f); err == nil && out.Verdict == model.Violated {
+			return out
+		}
+	}
+	return nil
+}

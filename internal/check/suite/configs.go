@@ -1,0 +1,123 @@
+package suite
+
+// This file finds the TLC configurations in a directory of specs.
+
+import (
+	"cmp"
+	"errors"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"mc/internal/base/bounded"
+	"mc/internal/base/filetree"
+	"mc/internal/base/sourcefs"
+	"mc/internal/base/textenc"
+	"mc/internal/check/specfile"
+)
+
+// unusedConfig is a configuration that no YAML spec names.
+type unusedConfig struct {
+	path   string
+	module string // empty if the configuration fits none of the modules beside it
+}
+
+// unusedConfigs returns the configurations beside TLA+ modules that none of the specs uses.
+func unusedConfigs(dir string, specs []*specfile.Spec) (configs []unusedConfig) {
+	var used []os.FileInfo
+	for _, spec := range specs {
+		if info, err := sourcefs.Stat(cmp.Or(spec.Config, trimExtension(spec.Model)+".cfg")); err == nil && specfile.IsModule(spec.Model) {
+			used = append(used, info)
+		}
+	}
+	modules := map[string][]string{} // by directory
+	entries := slices.DeleteFunc(filetree.List(dir, ".tla", ".cfg"), func(e filetree.Entry) bool {
+		if isRunCopy(dir, e.Path) {
+			return true
+		}
+		if specfile.IsModule(e.Path) {
+			modules[filepath.Dir(e.Path)] = append(modules[filepath.Dir(e.Path)], e.Path)
+		}
+		return !strings.EqualFold(filepath.Ext(e.Path), ".cfg")
+	})
+	for _, entry := range entries {
+		beside := modules[filepath.Dir(entry.Path)]
+		info, _ := os.Stat(entry.Path)
+		if len(beside) == 0 || slices.ContainsFunc(used, func(u os.FileInfo) bool { return os.SameFile(u, info) }) {
+			continue
+		}
+		config := unusedConfig{entry.Path, moduleFor(entry.Path, beside)}
+		if entry.Err != nil {
+			config.module = "" // Opening a pipe would block.
+		}
+		if trimExtension(config.module) == trimExtension(entry.Path) || mayBeConfig(entry.Path) {
+			configs = append(configs, config)
+		}
+	}
+	return configs
+}
+
+func trimExtension(path string) string { return strings.TrimSuffix(path, sourcefs.Ext(path)) }
+
+// moduleFor returns the module with the longest name that begins the name of config.
+// If there is none, it returns the only module, or else "".
+func moduleFor(config string, modules []string) (best string) {
+	for _, module := range modules {
+		rest, isPrefix := strings.CutPrefix(trimExtension(config), trimExtension(module))
+		// MCPaxos.cfg and MC_small.cfg may belong to MC.tla, but Locker.cfg not to Lock.tla.
+		if splitsWord := rest != "" && 'a' <= rest[0] && rest[0] <= 'z'; isPrefix && !splitsWord && len(module) > len(best) {
+			best = module
+		}
+	}
+	if best == "" && len(modules) == 1 {
+		return modules[0]
+	}
+	return best
+}
+
+var configKeyword = regexp.MustCompile(`\b(SPECIFICATION|INIT|NEXT|CONSTANTS?|INVARIANTS?|PROPERTY|PROPERTIES)\b`)
+
+// mayBeConfig reports false only for a file that clearly belongs to another tool, such as setup.cfg.
+func mayBeConfig(path string) bool {
+	data, err := bounded.ReadRegular(path, 16*bounded.MiB)
+	return err != nil || configKeyword.MatchString(textenc.Decode(data))
+}
+
+// ReadAll returns the YAML specs below dir, followed by a spec for each TLC configuration
+// that none of them names. It also returns the configurations for which it found no
+// module. If some specs are invalid, it returns the others together with the error.
+func (s *Suite) ReadAll(dir string) (specs []*specfile.Spec, unmatched []string, err error) {
+	specs, err = s.readYAML(dir)
+	if err != nil { // An invalid spec may name any configuration.
+		return specs, nil, err
+	}
+	for _, config := range unusedConfigs(dir, specs) {
+		if config.module == "" {
+			unmatched = append(unmatched, config.path)
+			continue
+		}
+		spec := specfile.ForModule(config.module)
+		spec.Config, spec.Name = config.path, configName(dir, config.path, specs)
+		specs = append(specs, spec)
+	}
+	if len(specs)+len(unmatched) == 0 {
+		err = errors.New(dir + " contains no specs; a spec is a .yaml or .yml file, or a .cfg file beside its TLA+ module")
+	}
+	return specs, unmatched, err
+}
+
+// configName names a configuration by its path below dir, because many directories have
+// an MC.cfg. The name keeps the extension only if another spec has the name without it.
+func configName(dir, config string, others []*specfile.Spec) string {
+	path, err := filepath.Rel(filetree.RealPath(dir), filepath.Join(filetree.RealPath(filepath.Dir(config)), filepath.Base(config)))
+	if err != nil || !filepath.IsLocal(path) {
+		path = filepath.Join(filepath.Base(filepath.Dir(config)), filepath.Base(config))
+	}
+	name := filepath.ToSlash(trimExtension(path))
+	if slices.ContainsFunc(others, func(s *specfile.Spec) bool { return s.Name == name }) {
+		return filepath.ToSlash(path)
+	}
+	return name
+}

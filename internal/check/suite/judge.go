@@ -1,0 +1,64 @@
+package suite
+
+import (
+	"slices"
+
+	"mc/explorer"
+	"mc/internal/check/modes"
+	"mc/internal/check/specfile"
+	"mc/internal/report"
+	"mc/internal/report/judge"
+	"mc/model"
+	"mc/model/profile"
+)
+
+// Judge compares an outcome with the verdicts that a spec expects. controls has the code of each control that ran.
+func Judge(out *report.Outcome, spec *specfile.Spec, strict bool, controls ...judge.Code) judge.Judgement {
+	var conjuncts profile.Conjuncts
+	if out.Profile != nil {
+		conjuncts = out.Profile.Conjuncts
+	}
+	o := judge.Options{Strict: strict, FailedStepIsInconclusive: spec.Exported}
+	return judge.Check(resultOf(out, conjuncts, spec.Expect, controls), o)
+}
+
+func resultOf(out *report.Outcome, conjuncts profile.Conjuncts, expect map[string]specfile.Expectation, controls []judge.Code) judge.Result {
+	r := judge.Result{Verdict: out.Verdict, Exhaustive: out.Exhaustive, Limited: len(out.Cut.Reasons) > 0, Scripted: out.Script != nil,
+		Omissions: out.Omissions(), Controls: controls}
+	dependsOnMachine := slices.ContainsFunc([]explorer.ReasonKind{explorer.Timeout, explorer.Memory, explorer.SystemMemory, explorer.ValueTable}, out.Cut.By)
+	for _, p := range out.Properties {
+		name, e := p.Name, expect[p.Name]
+		if e.AnyPart {
+			p = modes.DecideGuarantee(conjuncts, out.Properties, p)
+		}
+		one := judge.Property{Name: name, Kind: p.Kind, Part: p.Part, Script: p.Script, Verdict: p.Verdict, Length: p.States()}
+		if p.Verdict == model.HoldsWithinBounds && dependsOnMachine { // No expectation accepts such bounds.
+			one.Verdict = model.Inconclusive
+		}
+		if e.AnyPart && conjuncts == nil { // The other parts of the guarantee are unknown.
+			one.Verdict = model.Inconclusive
+		}
+		if p.Wider == nil || p.Kind.Temporal() { // An expectation about safety concerns the spec's own bounds.
+			one.Expect = judge.Expectation{Verdict: e.Verdict, Length: e.Length}
+		}
+		r.Properties = append(r.Properties, one)
+	}
+	return r
+}
+
+// Record stores a judgement in the report of its outcome.
+func Record(r *report.Report, j judge.Judgement) {
+	r.Met, r.Findings = j.Code == judge.OK, nil
+	for _, f := range j.Findings {
+		r.Findings = append(r.Findings, report.Finding{Met: f.Code == judge.OK, Open: f.Code == judge.Inconclusive, Note: f.Note})
+	}
+}
+
+// JudgeSimulation returns the code for the unexpected violations of a simulation, by their kinds.
+func JudgeSimulation(s *report.Simulation) judge.Code {
+	var walks judge.Walks
+	for _, p := range s.Properties {
+		walks.Properties = append(walks.Properties, judge.Sampled{Kind: p.Kind, Part: p.Part, Found: p.Found, Expected: p.Expected, Forbidden: p.Forbidden})
+	}
+	return judge.Simulation(walks, judge.Options{})
+}

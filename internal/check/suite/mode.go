@@ -1,0 +1,74 @@
+package suite
+
+// This file resolves the mode key of a spec.
+
+import (
+	"slices"
+	"strings"
+
+	"mc/internal/check/modes"
+	"mc/internal/check/registry"
+	"mc/internal/check/specfile"
+	"mc/model"
+	"mc/model/schedule"
+)
+
+// mode adds the constants of the spec's mode, and its guarantees if a search names no property.
+// If an override has selected a version, the spec keeps only the sizes and bounds of its mode.
+func (r *resolver) mode(entry *registry.Entry) {
+	spec, key := r.spec, entry.Variants().Key()
+	if spec.Mode == "" {
+		return
+	}
+	c, err := modes.Read(entry)
+	m := c.Mode(spec.Mode)
+	switch {
+	case err != nil:
+		r.complain("mode", "%v", err)
+	case c == nil:
+		r.complain("mode", "model %s has no modes; remove mode", entry.Name())
+	case m == nil:
+		r.complain("mode", "there is no mode %q%s; use one of %s, or name a version with the key release",
+			spec.Mode, model.Nearest(spec.Mode, c.Names()), strings.Join(c.Names(), ", "))
+	case spec.Variant.Constant != "" || spec.Line("set."+key) > 0:
+		r.complain("mode", "the spec selects both a mode and a version; remove one of them")
+	default:
+		spec.Mode = m.Name
+		// A spec that was resolved before also has the version of the modes, but no place for it.
+		hasOwnPlace := spec.Complain("set."+key, "").Place != spec.Complain("set", "").Place
+		if version := spec.Set[key]; version != "" && (version != c.Version || hasOwnPlace) {
+			spec.Mode, m = "", nil
+		}
+		spec.Set = c.Expand(entry, m, spec.Set)
+		if spec.Check == nil && spec.Script() == nil {
+			spec.Check = c.Properties(entry, spec.Set)
+		}
+	}
+}
+
+// renameCommands gives the commands of a script the meaning that they have with the mode key.
+// Without that key, it warns at the first use of each such command.
+func (r *resolver) renameCommands(entry *registry.Entry) {
+	c := modes.Of(entry)
+	if c == nil {
+		return
+	}
+	r.spec.Steps = slices.Clone(r.spec.Steps) // Clones of the spec share them.
+	for _, renamed := range c.Renamed {
+		for i, step := range r.spec.Steps {
+			if step.Command.Name != renamed.Command {
+				continue
+			}
+			if r.spec.Mode == "" {
+				r.warn(specfile.StepPath(i+1), "%s", renamed.Warning)
+				break
+			}
+			step.Command.Name = renamed.InMode
+			if entry.CheckScript(schedule.Script{Steps: []schedule.Step{{Command: step.Command}}}) != nil {
+				r.complain(specfile.StepPath(i+1), "%s", renamed.Misuse)
+			} else {
+				r.spec.Steps[i] = step
+			}
+		}
+	}
+}

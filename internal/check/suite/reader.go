@@ -1,0 +1,107 @@
+package suite
+
+import (
+	"slices"
+
+	"mc/internal/check/registry"
+	"mc/internal/check/specfile"
+	"mc/model"
+)
+
+// Reader resolves specs that are only spoken of. It gives what they name its
+// own name, as Resolve does, and tries nothing: no model is built with their
+// constants, and no script is begun. For hundreds of specs that is what takes time.
+type Reader struct {
+	suite *Suite
+	words map[string]*registry.Vocabulary // of each model as it is by default
+	names map[string][]string             // of its constants, which do not depend on their values
+
+	modules map[[2]string]*registry.Entry // by module and configuration
+}
+
+// Reader makes one that resolves against the suite's models.
+func (s *Suite) Reader() *Reader {
+	return &Reader{s, map[string]*registry.Vocabulary{}, map[string][]string{}, map[[2]string]*registry.Entry{}}
+}
+
+// Resolve gives the names in a spec.
+func (r *Reader) Resolve(spec *specfile.Spec) (*registry.Entry, error) {
+	if specfile.IsModule(spec.Model) {
+		return r.module(spec)
+	}
+	entry, ok := r.suite.model(spec.Model)
+	if !ok {
+		return nil, spec.Complain("model", "there is no model %q%s; see mc list models", spec.Model, model.Nearest(spec.Model, r.suite.Models.Names()))
+	}
+	of := &resolver{suite: r.suite, spec: spec}
+	if !r.current(entry, spec.Set) {
+		of.current(entry)
+	}
+	of.problems = append(of.problems, spec.Adopt(entry.Variants().Key())...)
+	of.variant(entry)
+	if spec.Script() != nil {
+		of.scriptDefaults(entry)
+	}
+	if spec.Init != nil {
+		entry = entry.Starting(spec.Init)
+	}
+	if len(spec.Questions) > 0 {
+		entry = entry.Asking(spec.Questions)
+	}
+	var err error
+	if of.vocabulary, err = r.vocabulary(entry, len(spec.Questions) > 0); err != nil {
+		return nil, err
+	}
+	of.profile = entry.Profile(spec.Constants())
+	of.check()
+	of.expect()
+	of.liveness()
+	return entry, of.problems.Err()
+}
+
+// vocabulary is that of a model as it is by default; its names do not depend on
+// constants.
+func (r *Reader) vocabulary(entry *registry.Entry, own bool) (*registry.Vocabulary, error) {
+	if v := r.words[entry.Name()]; v != nil && !own {
+		return v, nil
+	}
+	v, err := entry.Vocabulary(nil)
+	if err == nil && !own {
+		r.words[entry.Name()] = v
+	}
+	return v, err
+}
+
+// current reports whether constants are called by the names that they have now.
+func (r *Reader) current(entry *registry.Entry, set map[string]string) bool {
+	names, known := r.names[entry.Name()]
+	if !known {
+		list, err := entry.Constants(nil)
+		if err != nil {
+			return false
+		}
+		for i := range list {
+			names = append(names, list[i].Name)
+		}
+		r.names[entry.Name()] = names
+	}
+	for name := range set {
+		if !slices.Contains(names, name) {
+			return false
+		}
+	}
+	return true
+}
+
+// module loads a TLA+ module once for all specs that name it, with the constants of its configuration.
+func (r *Reader) module(spec *specfile.Spec) (entry *registry.Entry, err error) {
+	key := [2]string{spec.Model, spec.Config}
+	if r.modules[key] == nil {
+		plain := specfile.ForModule(spec.Model)
+		plain.Config, plain.Library = spec.Config, spec.Library
+		if r.modules[key], err = r.suite.resolveModule(plain); err != nil {
+			delete(r.modules, key)
+		}
+	}
+	return r.modules[key], err
+}

@@ -1,0 +1,77 @@
+package suite_test
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"mc/internal/check/specfile"
+	"mc/internal/check/suite"
+)
+
+const valves = `---- MODULE Valves ----
+VARIABLES a, b
+Init == a = FALSE /\ b = FALSE
+Next == a' = TRUE /\ b' = a
+Spec == Init /\ [][Next]_<<a, b>>
+Inv == b => a
+====`
+
+// resolveValves resolves a spec of the module with the given keys.
+func resolveValves(t *testing.T, keys string) (warnings string, err error) {
+	dir := t.TempDir()
+	for name, text := range map[string]string{"Valves.tla": valves, "Valves.cfg": "SPECIFICATION Spec INVARIANT Inv"} {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o666); err != nil {
+			t.Fatal(err)
+		}
+	}
+	spec, err := specfile.Parse(filepath.Join(dir, "valves.yaml"), []byte("name: valves\nmodel: Valves.tla\n"+keys+"\n"))
+	if err == nil {
+		_, err = (&suite.Suite{Warn: func(message string) { warnings += message }}).Resolve(spec)
+	}
+	return warnings, err
+}
+
+func TestMisspelledOperandAfterAHash(t *testing.T) {
+	for keys, warns := range map[string]bool{"never: a # bb": true, "never: a # b \\/ Innv": true, "never: a # TODO": false, "never: a # an open valve": false} {
+		if warnings, err := resolveValves(t, keys); err != nil || strings.Contains(warnings, "as a comment") != warns {
+			t.Errorf("%q: got the error %v and the warnings %q", keys, err, warnings)
+		}
+	}
+}
+
+func TestHashInAnUnquotedExpression(t *testing.T) {
+	for keys, comment := range map[string]string{
+		"never: a # b":                              "# b",
+		"goal: a\t#b":                               "#b",
+		"eventually_always: a # b\r":                "# b",
+		"never: a' # a":                             "# a",
+		"never: a \\/ 1 # 7":                        "# 7",
+		"never: a # b # they differ":                "# b # they differ",
+		"never:\n  a # b":                           "# b",
+		"never:\n  one: a /\\\n    b # a\n  two: b": "# a",
+		"never: {one: b, two: a # b\n  }":           "# b",
+		"never: (a # b)":                            "# b)",
+		"prove:\n  inductive:\n    - Inv /\\ a # b": "# b",
+
+		"never: a # the first valve": "",
+		"never: a # TODO":            "",
+		"never: a #161":              "",
+		"never: a #":                 "",
+		"never: a = b # a":           "",
+		"never: a\n# b":              "",
+		"never: 'a # b' # a":         "",
+		"never: \"a\" # b":           "",
+		"never: > # b\n  a # b":      "",
+		"never: a#b":                 "",
+	} {
+		_, err := resolveValves(t, keys)
+		switch want := `YAML reads "` + comment + `" as a comment`; {
+		case comment == "" && err != nil:
+			t.Errorf("%q is refused: %v", keys, err)
+		case comment != "" && (err == nil || !strings.Contains(err.Error(), want)):
+			t.Errorf("%q: got %v, want %s", keys, err, want)
+		}
+	}
+}

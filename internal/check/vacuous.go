@@ -1,0 +1,95 @@
+package check
+
+// This file withdraws the pass of a guarantee that no search could have violated.
+
+import (
+	"slices"
+	"strconv"
+
+	"mc/internal/check/modes"
+	"mc/internal/check/widen"
+	"mc/internal/report"
+	"mc/model"
+)
+
+// markVacuous changes the verdict of each guarantee that cannot fail with the constants of a request.
+func (c *Checker) markVacuous(q Request, out *report.Outcome) {
+	catalog := modes.Of(q.Entry)
+	if catalog == nil {
+		return
+	}
+	for i := range out.Properties {
+		p := &out.Properties[i]
+		g, _ := catalog.GuaranteeOf(p.Name)
+		if p.Verdict == model.Holds && g.If != nil && !g.If.Hold(q.numbers()) {
+			p.Verdict = model.Vacuous
+			if q.Scenario == nil { // A scenario has this sentence among its notes.
+				p.Witness = g.Otherwise
+			}
+			updateVerdict(out)
+		}
+	}
+}
+
+// noteUntested warns about each guarantee that keeps its pass although it cannot fail, as a default property does.
+func (c *Checker) noteUntested(q Request, r *report.Report) {
+	catalog, hasOwnNotes := modes.Of(q.Entry), q.Scenario != nil || r.Release != nil
+	if catalog == nil || hasOwnNotes || !q.isUsersSearch() {
+		return
+	}
+	numbers := q.numbers()
+	if told, isWidened := r.Widened.(*widen.Told); isWidened {
+		raiseToTested(numbers, told)
+	}
+	for _, p := range r.Outcome.Properties {
+		g, _ := catalog.GuaranteeOf(p.Name)
+		if p.Verdict == model.Holds && !g.If.Hold(numbers) && !slices.Contains(r.Notes, g.Otherwise) {
+			r.Notes = append(r.Notes, g.Otherwise)
+		}
+	}
+}
+
+// raiseToTested raises each number to its highest value in a complete search of a widening.
+func raiseToTested(numbers map[string]int, told *widen.Told) {
+	for _, run := range told.Runs {
+		for _, raised := range run.Raised {
+			if run.Whole {
+				numbers[raised.Constant] = max(numbers[raised.Constant], raised.To)
+			}
+		}
+	}
+}
+
+// numbers returns the numeric constants of a request. Any other value counts as 0.
+func (q Request) numbers() map[string]int {
+	numbers := map[string]int{}
+	for name, value := range modes.Values(q.Entry, q.Job.Set) {
+		numbers[name], _ = strconv.Atoi(value)
+	}
+	return numbers
+}
+
+// restsOnFirstSearch reports whether the guarantees that the user asks for have passed only with the request's own constants.
+// A survey with bugs has searched a patched release, so it supports no pass.
+func (q Request) restsOnFirstSearch(r *report.Report) bool {
+	if r.Release != nil {
+		return ListsBugs(r)
+	}
+	isAsked := q.Spec.Check != nil || q.Overrides.Release != ""
+	return q.isUsersSearch() && isAsked && !q.widens(r.Outcome, q.passes(r.Outcome))
+}
+
+// isUsersSearch reports whether a search starts with empty logs, and no built-in spec has chosen its properties.
+func (q Request) isUsersSearch() bool {
+	startsEmpty := q.Spec.Script() == nil && q.Spec.Init == nil
+	return startsEmpty && (!q.Origin.IsBuiltin() || len(q.Overrides.Check) > 0)
+}
+
+// updateVerdict derives the verdict of an outcome from those of its properties.
+func updateVerdict(out *report.Outcome) {
+	var verdicts []model.Verdict
+	for _, p := range out.Properties {
+		verdicts = append(verdicts, p.Verdict)
+	}
+	out.Verdict = model.Overall(verdicts, out.Exhaustive)
+}

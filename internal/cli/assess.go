@@ -1,0 +1,218 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+	"time"
+
+	"mc/explorer"
+	"mc/internal/base/budget"
+	"mc/internal/base/program"
+	"mc/internal/cli/exit"
+	"mc/internal/cli/progress"
+	"mc/internal/forensics/assess"
+	"mc/internal/report"
+	"mc/internal/report/judge"
+)
+
+// assessCommand is mc assess.
+type assessCommand struct {
+	Settings []string `arg:"" optional:"" help:"Kafka settings, such as min.insync.replicas=2, or files that contain them. mc reads properties files, Docker Compose files, Kubernetes manifests, Helm values, Terraform files and the output of Kafka's admin tools."`
+
+	Release    string   `placeholder:"R" help:"Release to assess. Default: the release specified in your files, or else 4.3 (3.9 with ZooKeeper)."`
+	Controller string   `placeholder:"MODE" help:"Controller mode, zookeeper or kraft. Default: the mode specified in your files, or else the mode that is most likely for the release."`
+	Factor     int      `name:"replication-factor" placeholder:"N" help:"The same as replication.factor=N."`
+	Survive    string   `placeholder:"EVENTS" help:"Faults that the cluster must survive, such as \"2 power failures, 1 session expiry\". Each kind of fault that you do not list can still occur a default number of times. To exclude one kind, add a phrase such as \"no process crashes\". To exclude all unlisted kinds, add \"nothing else\"."`
+	Compare    []string `sep:"none" placeholder:"R" help:"Show which risks an upgrade fixes, introduces or leaves unchanged, as in --compare 3.9 4.1."`
+	Brief      bool     `help:"List the risks only; omit fixes and mitigations."`
+	Risk       int      `placeholder:"N" help:"Show the symptoms, mitigations and counterexample of one risk. N is the risk's number in the list that mc assess prints."`
+	FailOn     string   `placeholder:"KIND" help:"Exit with code 12 if data can be lost. Use --fail-on loss to fail on every data-loss risk. Use --fail-on avoidable-loss to fail only on risks that a recommended setting would remove. Both also fail if the settings let no write succeed."`
+	JSON       bool     `name:"json" help:"Print one line of JSON for each distinct topic configuration. The schema is mc.assess/1, or mc.upgrade/1 with --compare."`
+	Quiet      bool     `short:"q" help:"Do not print progress on standard error."`
+
+	Workers   int           `placeholder:"N" help:"Number of worker threads. Default: one per CPU."`
+	Timeout   time.Duration `placeholder:"D" help:"Time limit, such as 5m. Without one, the assessment stops after 60,000,000 states in total. If you set --max-states above 10,000,000, the total limit is six times your value."`
+	MaxStates uint64        `placeholder:"N" help:"Maximum number of distinct states per search. Default: 10,000,000."`
+	Memory    report.Size   `placeholder:"SIZE" help:"Memory limit per search, such as 4GiB."`
+}
+
+// Run assesses each distinct configuration in the input.
+func (c *assessCommand) Run(env *environment) error {
+	if err := exit.Options(explorer.Options{Workers: c.Workers}); err != nil {
+		return err
+	}
+	switch {
+	case !slices.Contains([]string{"", "avoidable-loss", "loss"}, c.FailOn):
+		return usage("--fail-on must be avoidable-loss or loss, not %q", c.FailOn)
+	case c.Risk < 0:
+		return usage("--risk must be a number from the report, not %d", c.Risk)
+	}
+	know, err := assess.Read(&env.Suite)
+	if err != nil {
+		return usage("%v", err)
+	}
+	setups, target, err := c.setups(know)
+	if err != nil {
+		return err
+	}
+	survive, err := know.Survives(c.Survive)
+	if err != nil {
+		return usage("--survive: %v", err)
+	}
+	ctx, stop := startBudget(budget.Limits{Memory: uint64(c.Memory), Metered: true})
+	defer stop()
+	line := &progress.Line{Out: env.status, Terminal: env.errTTY}
+	o := assess.Options{Survive: survive, Workers: c.Workers, Timeout: c.Timeout, States: c.MaxStates, Memory: uint64(c.Memory), Brief: c.Brief,
+		Command: shown}
+	if !c.Quiet {
+		o.Progress = func(text string) { line.Say(text) }
+	}
+	// The text report starts with one verdict for all setups, so it waits for the last answer.
+	var answers []*assess.Answer
+	var reports []func() (judge.Code, error)
+	one := func(setup *assess.Setup) error {
+		defer line.Clear()
+		if target != "" {
+			upgrade, err := assess.CompareSetup(ctx, know, setup, target, o)
+			if err != nil {
+				return usageUnless(err)
+			}
+			reports = append(reports, func() (judge.Code, error) { return c.compare(env, know, upgrade) })
+			return nil
+		}
+		answer, err := assess.Run(ctx, know, setup, o)
+		if err != nil {
+			return err
+		}
+		answers = append(answers, answer)
+		reports = append(reports, func() (judge.Code, error) { return c.assess(env, know, answer, len(setups) > 1) })
+		return nil
+	}
+	var failure error
+	began := time.Now()
+	for i := 0; i < len(setups) && failure == nil; i++ {
+		if c.Timeout != 0 { // the remaining setups share the remaining time
+			o.Timeout = max(1, (c.Timeout-time.Since(began))/time.Duration(len(setups)-i))
+		}
+		failure = one(setups[i])
+	}
+	if len(answers) > 1 && failure == nil && !c.JSON {
+		if err := exit.IO(know.SummaryText(env.guide, answers, env.colors, env.columns)); err != nil {
+			return err
+		}
+	}
+	worst := judge.OK
+	for i, report := range reports {
+		if len(setups) > 1 && !c.JSON && (i > 0 || target == "") {
+			fmt.Fprintf(env.guide, "\n=== Configuration %d of %d ===\n", i+1, len(setups))
+		}
+		code, err := report()
+		if err != nil {
+			return err
+		}
+		worst = judge.Worse(worst, code)
+	}
+	if errors.Is(failure, context.Canceled) {
+		return exit.Status(judge.Interrupted)
+	} else if failure != nil {
+		return failure
+	}
+	if worst == judge.Inconclusive && !c.JSON {
+		fmt.Fprintln(env.guide, "To let the search finish, allow fewer faults with --survive, or raise --timeout, --max-states or --memory.")
+	}
+	if worst != judge.OK {
+		return exit.Status(worst)
+	}
+	return nil
+}
+
+// setups reads the clusters to assess. target is the second release of --compare.
+func (c *assessCommand) setups(know *assess.Know) (setups []*assess.Setup, target string, err error) {
+	release, releases, args := c.Release, slices.Clone(c.Compare), slices.Clone(c.Settings)
+	i := slices.IndexFunc(args, func(arg string) bool {
+		info, err := os.Stat(arg)
+		return !strings.Contains(arg, "=") && arg != "-" && (err != nil || info.IsDir())
+	})
+	if len(releases) == 1 && i >= 0 {
+		releases = append(releases, args[i])
+		args = slices.Delete(args, i, i+1)
+	}
+	switch n := len(releases); {
+	case n == 0:
+	case n != 2:
+		return nil, "", usage("--compare needs two releases, as in --compare 3.9 4.1, but you gave %d", n)
+	case c.Release != "":
+		return nil, "", usage("--compare already selects the releases; remove --release %s", c.Release)
+	case c.Risk != 0 || c.FailOn != "":
+		return nil, "", usage("--risk and --fail-on apply to one release; use --release instead of --compare")
+	default:
+		release, target = releases[0], releases[1]
+	}
+	inputs, err := assessInputs(args, c.Factor, release, c.Controller)
+	if err != nil {
+		return nil, "", err
+	}
+	if setups, err = know.Setups(inputs); err != nil {
+		return nil, "", usage("%v", err)
+	}
+	return setups, target, nil
+}
+
+// assess reports the risks of one setup. several says that the input has other setups.
+func (c *assessCommand) assess(env *environment, know *assess.Know, answer *assess.Answer, several bool) (code judge.Code, err error) {
+	if loss, avoidable := answer.Loses(); loss && c.FailOn == "loss" || avoidable && c.FailOn != "" {
+		code = judge.Safety
+	} else if answer.Expired {
+		code = judge.Inconclusive
+	}
+	risks := len(answer.Found) + len(answer.Beyond)
+	switch {
+	case c.JSON:
+		return code, exit.IO(answer.JSON(env.out))
+	case c.Risk > risks && !several && !answer.Expired:
+		return code, usage("--risk %d: the report has no such number; omit --risk to list the risks", c.Risk)
+	case c.Risk > 0 && c.Risk <= risks:
+		return code, exit.IO(know.RiskText(env.guide, answer, c.Risk, env.colors, env.columns))
+	}
+	err = know.Text(env.guide, answer, env.colors, env.columns)
+	if err == nil && risks > 0 {
+		_, err = fmt.Fprintln(env.guide, "\nTo see the symptoms and a counterexample of risk number N, add --risk N to the command.")
+	}
+	return code, exit.IO(err)
+}
+
+// compare reports what an upgrade changes.
+func (c *assessCommand) compare(env *environment, know *assess.Know, upgrade *assess.Upgrade) (code judge.Code, err error) {
+	if upgrade.Expired {
+		code = judge.Inconclusive
+	}
+	if c.JSON {
+		return code, exit.IO(upgrade.JSON(env.out))
+	}
+	return code, exit.IO(know.UpgradeText(env.guide, upgrade, env.colors, env.columns))
+}
+
+// usageUnless is a mistake of whoever asked, unless it was interrupted.
+func usageUnless(err error) error {
+	if errors.Is(err, context.Canceled) {
+		return err
+	}
+	return usage("%v", err)
+}
+
+// shown is the command that shows a run.
+func shown(set map[string]string, model, property, goal string) string {
+	words := []string{program.Hint("mc check --model"), program.Quote(model)}
+	for _, name := range slices.Sorted(maps.Keys(set)) {
+		words = append(words, "--set", program.Quote(name+"="+set[name]))
+	}
+	if goal != "" {
+		return strings.Join(append(words, "--check", "none", "--goal", program.Quote(goal)), " ")
+	}
+	return strings.Join(append(words, "--check", program.Quote(property)), " ")
+}

@@ -1,0 +1,76 @@
+package cli
+
+// This file starts the budget of a command, and reports its end.
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"os"
+	"os/signal"
+	"syscall"
+	"time"
+
+	"mc/explorer"
+	"mc/internal/base/budget"
+	"mc/internal/cli/exit"
+	"mc/internal/cli/flagtype"
+	"mc/internal/report"
+	"mc/internal/report/judge"
+)
+
+// startBudget returns a context that ends at the limits, or on SIGINT or SIGTERM.
+// A second signal ends the process at once.
+func startBudget(l budget.Limits) (context.Context, context.CancelFunc) {
+	signaled, stopSignals := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	context.AfterFunc(signaled, stopSignals)
+	ctx, stop := budget.Start(signaled, withDefaultMemory(l))
+	return ctx, func() {
+		stop()
+		stopSignals()
+	}
+}
+
+// startTestBudget is like startBudget, but lets a signal end the whole test binary.
+func startTestBudget(l budget.Limits) (context.Context, context.CancelFunc) {
+	return budget.Start(context.Background(), withDefaultMemory(l))
+}
+
+func withDefaultMemory(l budget.Limits) budget.Limits {
+	l.Memory = cmp.Or(l.Memory, explorer.DefaultMemory().Bytes)
+	return l
+}
+
+// interruptible is startBudget for a command that has no memory limit of its own.
+func interruptible() (context.Context, context.CancelFunc) {
+	return startBudget(budget.Limits{Metered: true})
+}
+
+// limitFlags are limits that apply to a command as a whole.
+type limitFlags struct {
+	Timeout flagtype.Span `placeholder:"D" help:"Time limit, such as 60s."`
+	Memory  report.Size   `placeholder:"SIZE" help:"Memory limit, such as 4GiB. Default: up to 75% of the available memory."`
+}
+
+// search returns the limits for a load.Request.
+func (f limitFlags) search() explorer.Options {
+	return explorer.Options{Timeout: time.Duration(f.Timeout), Memory: uint64(f.Memory)}
+}
+
+// withinLimits calls work under a budget. If work fails after the budget has ended, the error names the limit.
+func (f limitFlags) withinLimits(work func(context.Context) error) error {
+	if f.Timeout < 0 {
+		return usage("--timeout must not be negative")
+	}
+	ctx, stop := startBudget(budget.Limits{Time: time.Duration(f.Timeout), Memory: uint64(f.Memory)})
+	defer stop()
+	err := work(ctx)
+	switch stopped := budget.Err(ctx); {
+	case err == nil, stopped == nil, exit.IsIO(err), errors.As(err, new(exit.Status)):
+		return err
+	case stopped == context.Canceled:
+		return exit.WithCode(errors.New("interrupted"), judge.Interrupted)
+	default:
+		return exit.AddHint(stopped)
+	}
+}

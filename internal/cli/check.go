@@ -1,0 +1,230 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"mc/explorer"
+	"mc/internal/base/budget"
+	"mc/internal/base/filetree"
+	"mc/internal/check"
+	"mc/internal/check/load"
+	"mc/internal/check/replay"
+	"mc/internal/check/suite"
+	"mc/internal/cli/exit"
+	"mc/internal/cli/flagtype"
+	"mc/internal/cli/outfile"
+	"mc/internal/cli/suggest"
+	"mc/internal/matrix"
+	"mc/internal/report"
+)
+
+// checkCommand holds the flags of mc check.
+type checkCommand struct {
+	Specs []string `arg:"" optional:"" name:"spec" help:"A spec file, a TLA+ module (Spec.tla), a directory of spec files and TLC configurations, or the name of a built-in spec (see mc list specs). To write a spec, see mc help spec-format."`
+	Model string   `placeholder:"NAME" help:"Check a built-in model with its default settings instead of a spec file (see mc list models)."`
+
+	overrideFlags
+
+	Workers   int           `placeholder:"N" help:"Number of worker threads. Results are the same for any number. Default: one per CPU."`
+	Memory    report.Size   `placeholder:"SIZE" help:"Memory limit, such as 4GiB. Default: up to 75% of the available memory."`
+	MaxDepth  int           `placeholder:"N" help:"Stop the search at depth N."`
+	MaxStates uint64        `placeholder:"N" help:"Stop once the search has found more than N distinct states. mc then reports how many steps deep it searched completely."`
+	Timeout   flagtype.Span `placeholder:"D" help:"Time limit, such as 60s. Built-in specs have a default limit on the number of states, which this flag removes."`
+	Continue  bool          `help:"Keep searching after a violation, and count all states or steps that violate each property."`
+	Coverage  bool          `help:"Report how often each action was possible, how often it ran, and how often a bound blocked it. For each property with a precondition, also report how often the precondition was true. For a TLA+ module, also count each conjunct of each action."`
+	Digests   bool          `help:"Compute one checksum per search depth, for comparing two searches. Add -v or --json to print the checksums."`
+	Minimize  bool          `help:"If several counterexamples are equally short, show the one with the fewest brokers and faults." generic:"Among the shortest counterexamples, show the one that involves the fewest nodes and faults."`
+	Search    string        `placeholder:"ORDER" help:"Search order: ${searches}."`
+	Store     string        `placeholder:"NAME" help:"How to store visited states. ${stores}."`
+	Dir       string        `placeholder:"DIR" help:"Save the search's progress in DIR so that you can resume it. mc also moves states to DIR when they no longer fit in --memory. A search that uses --store fp64 or fp128 cannot be resumed."`
+	Resume    bool          `help:"Resume from the checkpoint in --dir."`
+	Interval  flagtype.Span `name:"checkpoint" placeholder:"D" help:"Time between checkpoints, such as 5m. Default: 1m."`
+
+	compileFlag
+	effectFlags
+	Seed uint64 `placeholder:"N" help:"Seed for the random operators of a TLA+ module, such as RandomElement. Default: 0."`
+
+	checkFlags
+}
+
+// checkFlags are the flags of mc check that the loader does not need.
+type checkFlags struct {
+	Widen  bool `help:"Look for violations that need more faults than the spec allows. mc first tries the scenarios of known bugs, then repeats the search with more faults each time. mc stops when it has found a violation of every property, or at --timeout or --max-states. With this flag, --max-states defaults to 30,000,000."`
+	Strict bool `help:"Fail if a property was checked only in part (verdict holds-within-bounds). Also fail if a property was never tested, because its precondition was never true, or if the result has an omission, such as a waived property or a stale PlusCal translation. Two omissions are only warnings: a routine event that affects a property other than a guarantee, and an unknown string in a setting. Evaluate every TLA+ fairness condition in every state."`
+
+	Jobs         int            `placeholder:"N" help:"Number of specs to check in parallel. Parallel specs share the CPUs and the memory limit. A spec that runs out of memory is retried with no other spec running. Default: one per CPU."`
+	Shard        flagtype.Shard `placeholder:"I/N" help:"Split the specs into N groups and check group I (1 to N), for parallel CI jobs."`
+	ChangedSince string         `placeholder:"REV" help:"Check only the specs changed since this Git revision. A change to Go code other than tests selects all specs."`
+
+	cacheFlags
+
+	Report []string `sep:"none" placeholder:"FORMAT[=FILE]" help:"Also write a CI report, such as junit=FILE. Repeatable. ${reports}."`
+	Quiet  bool     `short:"q" help:"Do not print progress on standard error."`
+	resultFlags
+}
+
+// resultFlags select the form of a result.
+type resultFlags struct {
+	variablesFlag
+	JSON    bool   `name:"json" help:"Print one JSON object per spec (schema mc.result/1)."`
+	Output  string `short:"o" placeholder:"FILE" help:"Write the first counterexample to FILE; the extension (.json, .html, ...) selects the format. If FILE is a directory or ends in a slash, mc writes a trace and an HTML report there for each failing spec, or for each bug of a release."`
+	Full    bool   `help:"Print every step of the counterexample in detail."`
+	Verbose bool   `short:"v" help:"Also print action statistics, states per depth, memory use and the full counterexample."`
+}
+
+// Run checks the specs.
+func (c *checkCommand) Run(env *environment) error {
+	run := c.newRun(env.args)
+	if run.request.Question != nil { // Otherwise the last --release wins, as in earlier releases of mc.
+		if err := requireOneRelease(env.args, c.Release); err != nil {
+			return err
+		}
+	}
+	return run.run(env)
+}
+
+func (c *checkCommand) files() outfile.Plan { return c.newRun(nil).files() }
+
+// newRun converts the flags of the command line args to a run.
+func (c *checkCommand) newRun(args []string) *checkRun {
+	req := c.request(c.Model, c.Specs...)
+	req.Search = explorer.Options{Workers: c.Workers, Search: c.Search, Store: c.Store,
+		Memory: uint64(c.Memory), MaxDepth: c.MaxDepth, MaxStates: c.MaxStates, Timeout: time.Duration(c.Timeout),
+		Continue: c.Continue, Coverage: c.Coverage, Sums: c.Digests,
+		Dir: c.Dir, Resume: c.Resume, Checkpoint: time.Duration(c.Interval), Keep: true}
+	req.Runtime, req.NoCompile = c.runtime(c.Seed, c.NoDeadlock), c.NoCompile
+	req.Minimize, req.Args = c.Minimize, args
+	return &checkRun{checkFlags: c.checkFlags, request: req, namesModel: c.Model != ""}
+}
+
+// checkRun is one run of mc check. The commands that show a saved run also use it.
+type checkRun struct {
+	checkFlags
+	request    load.Request
+	namesModel bool   // the user gave --model
+	resumeHint string // if set, replaces the advice on how to continue the search
+	withheld   string // if set, a warning about the flags of a saved run that do not apply
+}
+
+// run loads the specs, checks them and prints the results.
+func (c *checkRun) run(env *environment) error {
+	if err := c.validate(env); err != nil {
+		return err
+	}
+	start := startBudget
+	if env.test != nil {
+		c.adaptToTest(env.test)
+		start = startTestBudget
+	}
+	ctx, stop := start(budget.Limits{Memory: c.request.Search.Memory, Metered: true})
+	defer stop()
+
+	c.request.WithConfigs, c.request.WithControls, c.request.WithProofs, c.request.Print = true, true, true, env.printToStdout()
+	c.request.Releases = true
+	c.request.WarnsLater = func(t load.Target) bool {
+		return check.Request{Target: t, ListsBugs: c.listsBugs()}.SurveyedRelease() != ""
+	}
+	loader := env.loader(c.request)
+	selection, err := loader.Specs(ctx)
+	if err != nil {
+		return env.reportLoadError(c.Report, err)
+	}
+	subset, err := c.narrow(ctx, loader, selection)
+	if err != nil {
+		return err
+	}
+	targets := selection.Targets
+	if len(targets) > 1 && c.Output != "" && c.Output != "-" && filepath.Ext(c.Output) == "" && filetree.Existing(c.Output) == "" && !isDirectory(c.Output) {
+		c.Output += "/" // A new name without an extension can only mean a directory here.
+	}
+	if err := c.validateTargets(ctx, env, targets); err != nil {
+		return err
+	}
+	if env.warnIfBuiltin("check", targets); !c.Quiet {
+		env.announceNames(loader, targets)
+	}
+	if err := c.outputs().prepare(targets); err != nil {
+		return err
+	}
+	regressions, err := loader.RegressionTraces()
+	if err != nil {
+		return env.reportLoadError(c.Report, err)
+	}
+
+	batch := check.Batch{Traces: flagtype.Of(regressions, c.Shard), Unmatched: selection.Unmatched, Strict: c.Strict}
+	for _, t := range targets {
+		batch.Requests = append(batch.Requests, check.Request{Target: t, Strict: c.Strict, Widen: c.widening(),
+			Confirm: len(targets) == 1, Timeout: c.request.Search.Timeout,
+			MaxStates: c.request.Search.MaxStates, ListsBugs: c.listsBugs(), AllFixes: c.JSON || len(c.Report) > 0})
+	}
+	printer := newCheckPrinter(env, c, loader, &batch)
+	checker := &check.Checker{Suite: &loader.Suite, History: matrix.NewHistory(&loader.Suite, func(s matrix.Story) string { return suggest.Cell(env.Specs, s) }),
+		Crew: suite.NewCrew(c.Jobs, len(targets)-batch.Proofs(), c.request.Search.Memory), Warn: printer.notify}
+	// A single spec is searched every time, unless the user names a cache.
+	if c.request.Search.Dir == "" && !c.Widen && (c.Cache != "" || len(targets)+len(batch.Traces) > 1) {
+		if loader.Cache, err = c.openCache(env); err != nil {
+			return err
+		}
+	}
+	checker.Cache, batch.JudgeTrace = loader.Cache, replay.NewSavedJudge(loader).Judge
+	summary, err := checker.RunAll(ctx, batch, func(r check.Result) error { return printer.result(ctx, r) })
+	summary.Totals.Part = subset
+	if err := printer.finish(ctx, summary, err); err != nil {
+		return err
+	}
+	return exit.Status(summary.Code)
+}
+
+// narrow applies --changed-since and --shard. It describes the subset, or returns "" if no flag narrowed the selection.
+func (c *checkRun) narrow(ctx context.Context, loader *load.Loader, s *load.Selection) (string, error) {
+	var filters []string
+	if c.ChangedSince != "" {
+		changed, filtered, err := loader.ChangedSince(ctx, c.ChangedSince, s.Targets)
+		if err != nil {
+			return "", usage("--changed-since: %w", err)
+		}
+		if s.Targets = changed; filtered {
+			filters = append(filters, "changed since "+c.ChangedSince)
+		}
+	}
+	if !c.Shard.Whole() {
+		s.Targets, s.Unmatched = flagtype.Of(s.Targets, c.Shard), flagtype.Of(s.Unmatched, c.Shard)
+		filters = append(filters, fmt.Sprintf("shard %v", c.Shard))
+	}
+	return strings.Join(filters, ", "), nil
+}
+
+// widening returns when the check repeats its search with wider bounds.
+func (c *checkRun) widening() check.Widening {
+	switch o := c.request.Search; {
+	case c.Widen:
+		return check.Always
+	case c.request.Saved != nil:
+		return check.Never
+	case o.MaxDepth > 0, o.MaxStates > 0, o.Timeout > 0, o.Memory > 0, o.Dir != "", o.Search != "", o.Store != "", o.Continue, o.Coverage:
+		return check.BareModelIfPassed // The user has chosen how to search.
+	}
+	return check.BareModel
+}
+
+// listsBugs reports whether the flags leave the searches of a release to mc. They may limit those searches.
+func (c *checkRun) listsBugs() bool {
+	o := c.request.Search
+	choosesSearch := o.MaxDepth > 0 || o.Search != "" || o.Store != "" || c.request.Symmetry != ""
+	needsOneSearch := o.Dir != "" || o.Continue || o.Coverage || o.Sums || c.request.Saved != nil
+	return !c.Widen && !c.namesModel && !choosesSearch && !needsOneSearch
+}
+
+func (c *checkRun) outputs() suiteOutputs {
+	return suiteOutputs{request: c.request, traces: traceOutput(c.Output), reports: c.Report}
+}
+
+func (c *checkRun) files() outfile.Plan {
+	plan := c.outputs().plan(nil)
+	plan.Inputs = append(plan.Inputs, c.outputs().regressionTraces()...)
+	return plan
+}

@@ -1,0 +1,100 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"mc/explorer"
+	"mc/internal/check/load"
+	"mc/internal/cli/cireport"
+	"mc/internal/cli/suggest"
+)
+
+// This file validates the flags of mc check.
+
+// validate refuses flags that contradict each other, after it has applied the default mode.
+func (c *checkRun) validate(env *environment) error {
+	c.request = env.withDefaultMode(c.request)
+	o := &c.request.Search
+	if o.Workers < 0 || c.Jobs < 0 || o.MaxDepth < 0 || o.Timeout < 0 || o.Checkpoint < 0 {
+		return usage("--workers, --jobs, --max-depth, --timeout and --checkpoint cannot be negative; omit them to use the defaults")
+	}
+	if o.Checkpoint > 0 && suggest.NoCheckpoints(*o) != "" {
+		env.Warn("--checkpoint has no effect because --store " + o.Store + " does not support checkpoints")
+		o.Checkpoint = 0
+	}
+	if selectsNothing(c.request) && env.modes() != nil {
+		return usage("%w, or start with one of these:%s", validateRequest("check", c.request), suggest.Start(env.modes()))
+	}
+	return cmp.Or(validateRequest("check", c.request), cireport.Validate(c.Report, c.JSON), c.validateCache())
+}
+
+// validateTargets refuses flags that do not apply to the selected specs.
+func (c *checkRun) validateTargets(ctx context.Context, env *environment, targets []load.Target) error {
+	scripts := 0
+	for _, t := range targets {
+		if err := load.RequireGoModel(t.Spec, "--widen", "raise their constants with --set"); err != nil && c.Widen {
+			return err
+		}
+		if o := c.request.Search; t.Proof != nil && len(targets) == 1 && (o.Dir != "" || o.Coverage) {
+			return usage("--dir and --coverage apply only to searches, but %s is a proof; remove the flag", t.Spec.Name)
+		}
+		if t.IsQuestion() && c.Widen {
+			return usage("--widen needs a spec; write one with mc init, or allow more faults")
+		}
+		if t.Spec.Script() != nil {
+			scripts++
+		}
+	}
+	if scripts > 0 && scripts == len(targets) {
+		if err := c.dropSearchFlags(env, targets); err != nil {
+			return err
+		}
+	}
+	switch o, n := c.request.Search, len(targets); {
+	case n > 1 && c.Output != "" && !traceOutput(c.Output).isDir():
+		return usage("-o FILE stores one trace, but %d specs are selected; check one spec, or name a directory (-o traces/) to save the trace of each failing spec", n)
+	case n > 1 && o.Coverage && !c.JSON && !c.Verbose:
+		return usage("the summary of %d specs cannot show --coverage; check one spec, or add -v or --json", n)
+	case n > 1 && o.Dir != "":
+		return usage("--dir stores one run, but %d specs are selected; check one spec", n)
+	case n == 1 && o.Resume && c.request.Saved == nil:
+		return env.matchOldRun(ctx, o.Dir, targets[0])
+	case suggest.NoCheckpoints(o) != "":
+		env.notify(suggest.NoCheckpoints(o))
+	}
+	return nil
+}
+
+// dropSearchFlags handles the search flags when every spec is a script. A flag that only tunes a search
+// gets a warning. A flag that asks for more results is an error, unless a filter removed the searches.
+func (c *checkRun) dropSearchFlags(env *environment, scripts []load.Target) error {
+	o, script := &c.request.Search, scripts[0].Spec.Name
+	for _, flag := range []struct {
+		name  string
+		given bool
+	}{
+		{"--continue", o.Continue}, {"--coverage", o.Coverage}, {"--widen", c.Widen},
+		{"--workers", o.Workers != 0}, {"--memory", o.Memory != 0}, {"--max-depth", o.MaxDepth != 0},
+		{"--max-states", o.MaxStates != 0}, {"--timeout", o.Timeout != 0}, {"--minimize", c.request.Minimize},
+		{"--search", o.Search != ""}, {"--store", o.Store != ""}, {"--dir", o.Dir != ""},
+	} {
+		switch {
+		case !flag.given:
+		case slices.Contains([]string{"--continue", "--coverage", "--widen"}, flag.name) && c.ChangedSince == "" && c.Shard.Whole():
+			return usage("%s applies only to searches, but %s is a script with fixed steps; remove the flag", flag.name, script)
+		case flag.name == "--timeout" || flag.name == "--memory":
+			env.Warn(flag.name + " limits only the explanation of a failure because " + script + " is a script")
+		default:
+			env.Warn(flag.name + " has no effect because " + script + " is a script")
+		}
+	}
+	reset := func(o *explorer.Options) { o.Search, o.Store, o.Dir, o.Resume, o.Checkpoint = "", "", "", false, 0 }
+	reset(o)
+	for i := range scripts {
+		reset(&scripts[i].Job.Options)
+		scripts[i].Job.Minimize = false
+	}
+	return nil
+}

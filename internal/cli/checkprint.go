@@ -1,0 +1,349 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"mc/internal/base/program"
+	"mc/internal/base/term"
+	"mc/internal/check"
+	"mc/internal/check/compare"
+	"mc/internal/check/load"
+	"mc/internal/check/replay"
+	"mc/internal/check/specfile"
+	"mc/internal/check/suite"
+	"mc/internal/cli/cireport"
+	"mc/internal/cli/exit"
+	"mc/internal/cli/progress"
+	"mc/internal/cli/suggest"
+	"mc/internal/report"
+	"mc/internal/report/document"
+	"mc/internal/report/judge"
+	"mc/internal/tla"
+	"mc/model"
+	"mc/traces/explanation/page"
+)
+
+// checkPrinter prints the results of mc check, and writes its traces and CI reports.
+type checkPrinter struct {
+	*checkRun
+	env    *environment
+	loader *load.Loader
+	batch  *check.Batch
+
+	progress  *progress.Line
+	nameWidth int // of the longest name of a spec
+	ci        *cireport.Results
+	saved     []*report.Report // the printed reports that a run directory keeps
+	targets   []load.Target
+	copies    []*moduleCopy
+	results   map[*specfile.Spec]check.Result // empty unless there are copies
+
+	cell *compare.Cell // of the latest result that has a scenario and gets a page of its own
+
+	firstWithError map[string]string // the spec for which each error in a module was printed in full
+
+	proofTraces proofTraces
+	failure     suiteFailure
+	rows        []page.Row // of a suite
+	only        *page.Page // of a suite with one spec
+	onlyRow     page.Row   // replaces that page if a saved trace has the counterexample
+}
+
+// newCheckPrinter returns the printer of a batch, and connects the batch's requests to it.
+func newCheckPrinter(env *environment, c *checkRun, loader *load.Loader, batch *check.Batch) *checkPrinter {
+	p := &checkPrinter{checkRun: c, env: env, loader: loader, batch: batch, progress: &progress.Line{Out: env.status, Terminal: env.errTTY}}
+	for i := range batch.Requests {
+		q := &batch.Requests[i]
+		p.connect(q)
+		p.targets, p.nameWidth = append(p.targets, q.Target), max(p.nameWidth, len(q.Spec.Name))
+	}
+	p.ci, p.results = cireport.NewResults(p.targets), map[*specfile.Spec]check.Result{}
+	p.firstWithError = map[string]string{}
+	p.proofTraces = proofTraces{traceOutput: traceOutput(c.Output), loader: loader}
+	p.copies = env.warnOfEdits(p.targets)
+	batch.Omitted = untakenActions(p.copies)
+	return p
+}
+
+func (p *checkPrinter) suggestions(t load.Target) suggest.Check {
+	if p.env.test.HasInvariants() {
+		t.Overrides.Check = nil // No flag accepts these names.
+	}
+	return suggest.Check{Loader: p.loader, Target: t, TraceDir: traceOutput(p.Output).isDir()}
+}
+
+// connect sets the callbacks through which a request reports its progress.
+func (p *checkPrinter) connect(q *check.Request) {
+	if q.Proof != nil {
+		if q.Proof.Flags = proofFlags("max_int", "max_length"); !p.Quiet {
+			q.Proof.Progress = func(line string) { p.progress.Say(term.Visible(q.Spec.Name) + ": " + line) }
+		}
+		return
+	}
+	if !p.env.test.HasInvariants() {
+		q.Commands = p.suggestions(q.Target)
+	}
+	if !p.Quiet {
+		show := p.progress.Say
+		if p.Widen || p.Verbose {
+			show = (&progress.Line{Out: p.env.err, Terminal: p.env.errTTY}).Step
+		}
+		q.Step = func(line string) { show(program.Name() + ": " + line) }
+		q.Job.Options.Progress = p.progress.Of(term.Visible(q.Spec.Name))
+		q.Found = func(bug string) { p.notify("found in " + bug) }
+		q.Hint = func(text string) { p.notify("hint: " + text) }
+	}
+}
+
+// notify prints a notice without garbling the progress line.
+func (p *checkPrinter) notify(message string) {
+	_ = p.progress.Apart(func() error { p.env.notify(message); return nil })
+}
+
+// result prints one result. An error ends the check.
+func (p *checkPrinter) result(ctx context.Context, result check.Result) error {
+	if result.Request != nil && p.copies != nil {
+		p.results[result.Request.Spec] = result
+		for _, c := range p.copies {
+			c.warnOfIdleActions(result.Request.Target, p.results)
+		}
+	}
+	switch {
+	case result.Skipped && result.Request == nil: // The summary counts these traces.
+		p.ci.Add(result.Name, nil, result.Err).Skipped = true
+		p.env.printErrorJSON(result.Name, result.Code, result.Err, nil)
+		return nil
+	case result.Skipped && result.Proof == nil:
+		return p.skippedSearch(result)
+	case result.Request != nil && result.Err != nil:
+		return p.specError(result)
+	case result.Proof != nil:
+		p.failure.add(result)
+		return p.proofResult(result)
+	case result.Request != nil:
+		p.failure.add(result)
+		return p.specReport(ctx, result)
+	}
+	log := p.env.warnings.Part()
+	log.Add(result.TraceWarnings...)
+	if len(p.Report) > 0 {
+		p.ci.Add(result.Name, result.Report, result.Err).Log = log
+	}
+	if result.Err != nil {
+		p.notify(result.Err.Error())
+		status := page.Fails // A saved trace can end in an error.
+		if result.Code == judge.Inconclusive {
+			status = page.NotChecked
+		}
+		p.rows = append(p.rows, p.reasonRow(status, result.Name, strings.TrimPrefix(result.Err.Error(), result.Name+": ")))
+		p.env.printErrorJSON(result.Name, result.Code, result.Err, log)
+		return nil
+	}
+	result.Report.Advice, result.Report.Log = suggest.Advice, log
+	p.prepareTrace(ctx, p.loader.Logging(log), result.Report.Wrong(), true)
+	replay.AddRemainingCommand(p.loader, result.Report.Wrong(), "")
+	p.failure.add(result)
+	return p.print(result.Report, nil)
+}
+
+func (p *checkPrinter) skippedSearch(result check.Result) error {
+	entry := p.ci.Set(result.Request.Spec, nil, nil)
+	entry.Skipped = true
+	entry.Proof = []document.Obligation{{Verdict: model.Inconclusive, Text: string(page.NotChecked) + ": " + result.Err.Error()}}
+	if p.JSON {
+		p.env.printErrorJSON(result.Name, result.Code, result.Err, result.Request.Warnings)
+		return nil
+	}
+	p.addRow(p.reasonRow(page.NotChecked, result.Name, result.Err.Error()))
+	return nil
+}
+
+func (p *checkPrinter) specError(result check.Result) error {
+	err := errors.Join(exit.Search(result.Name, result.Err), traceOutput(p.Output).saveError(result.Name, result.Err))
+	p.ci.Set(result.Request.Spec, nil, err)
+	if result.Fatal {
+		return err
+	}
+	text := err.Error()
+	if e, ok := errors.AsType[*tla.Error](err); ok {
+		key := fmt.Sprintf("%s:%d: %s", e.File, e.Line, e.Message)
+		if first, repeated := p.firstWithError[key]; repeated {
+			text = key + ", as in " + first
+		} else {
+			p.firstWithError[key] = result.Name
+		}
+	}
+	p.notify(result.Name + ": " + text)
+	p.rows = append(p.rows, p.reasonRow(page.Fails, result.Name, result.Err.Error()))
+	p.env.printErrorJSON(result.Name, result.Code, err, result.Request.Warnings)
+	return nil
+}
+
+// specReport saves the trace of a spec and prints its report, even if the trace cannot be saved.
+func (p *checkPrinter) specReport(ctx context.Context, result check.Result) error {
+	r, target := result.Report, &result.Request.Target
+	for _, property := range r.Outcome.Properties {
+		p.prepareTrace(ctx, p.loader.Logging(r.Log), property.Trace, r.Cached)
+	}
+	p.suggestions(*target).Advise(r)
+	r.GoOn = cmp.Or(p.resumeHint, r.GoOn)
+	if target.Scenario != nil && len(p.batch.Requests) == 1 {
+		r.Again = p.suggestions(*target).Repeat(r) // No command accepts the name of a mode's spec.
+	}
+	for _, f := range suite.TracesOf(r.Outcome) {
+		replay.AddRemainingCommand(p.loader, f, "")
+	}
+	if f := r.Trace(); f != nil && f.Closed != nil { // The option -o saves only this trace.
+		replay.AddRemainingCommand(p.loader, f, suggest.RemainingOf(r.Advice.Compare(r, f)))
+	}
+	fellBack := target.Scenario != nil && target.Scenario.FellBack // The earlier counterexample may need the larger search.
+	unsaved := traceOutput(p.Output).saveReport(ctx, p.loader, r, result.Code == judge.OK && !fellBack)
+	if unsaved == nil {
+		unsaved = traceOutput(p.Output).saveBugs(ctx, p.loader, r)
+	}
+	if p.batch.Size() == 1 && len(p.Report) == 0 && unsaved == nil && ctx.Err() == nil {
+		r.Exit = new(int(result.Code)) // Nothing else can change the exit code.
+	}
+	if hasPage := !p.JSON && (p.Verbose || len(p.batch.Requests) == 1); hasPage && target.Scenario != nil {
+		p.cell = compare.CellOf(ctx, p.loader.Host, result.Request, r)
+	}
+	if len(p.Report) > 0 {
+		entry := p.ci.Set(target.Spec, r, unsaved)
+		entry.Explanation = check.Explain(*target, r, report.Style{})
+		if p.isSuite() {
+			entry.Explanation.Summary.Warnings = p.warningsInSuite(*target, r)
+		}
+	}
+	if err := cmp.Or(p.print(r, target), unsaved); err != nil {
+		return mentionSavedResult(r, err)
+	}
+	if r.Outcome.Run.Kept != nil {
+		p.saved = append(p.saved, r)
+	}
+	return nil
+}
+
+// print prints a report. The target is nil for a regression trace.
+func (p *checkPrinter) print(r *report.Report, target *load.Target) error {
+	if !p.JSON && !p.Verbose && p.isSuite() {
+		var labels page.Labels
+		if target != nil {
+			labels = check.Labels(*target, r.Outcome.Properties)
+		}
+		row := r.Row(labels, p.nameWidth)
+		if target != nil && target.Origin != load.FromBuiltin { // The bounds of a built-in spec are not the user's to correct.
+			for _, text := range p.warningsInSuite(*target, r) {
+				row.Below = append(row.Below, "warning: "+text)
+			}
+		}
+		switch {
+		case target != nil && len(p.batch.Requests) == 1:
+			p.only, p.onlyRow = p.page(r, *target), row
+		case target != nil && target.Kept != nil:
+			row.Below = append(row.Below, "Changed: "+strings.Join(target.Switches, ", "))
+			fallthrough
+		default:
+			p.addRow(row)
+		}
+		return nil
+	}
+	return exit.IO(p.progress.Apart(func() error {
+		switch {
+		case p.JSON:
+			return r.JSON(p.env.out)
+		case target == nil:
+			return r.Text(p.env.prose, p.style())
+		}
+		return p.env.print(p.page(r, *target))
+	}))
+}
+
+func (p *checkPrinter) style() report.Style {
+	style := p.env.style(p.Verbose)
+	style.Whole = p.Full
+	return style
+}
+
+// page returns the result of a spec, with the commands that can follow it.
+func (p *checkPrinter) page(r *report.Report, target load.Target) *page.Page {
+	commands := p.suggestions(target)
+	if r.Again = commands.Alone(); len(p.batch.Requests) == 1 || r.ViolatedBeyond {
+		r.Again = commands.Repeat(r)
+	}
+	shown := *r
+	if r.Grouped() && p.request.Saved == nil && r.Widened != nil {
+		shown.Again = r.Causes[0].Command
+	}
+	if r.Grouped() && !p.Widen && !p.Verbose {
+		shown.Widened = nil // The causes summarize its tables.
+	}
+	result := check.Page(target, &shown, p.style())
+	if p.env.test.HasInvariants() {
+		result.Next = ""
+		return result
+	}
+	if target.Scenario != nil && r.Widened == nil {
+		cell := p.cell
+		if cell == nil || cell.Report != r {
+			cell = &compare.Cell{Scenario: target.Scenario, Report: r}
+		}
+		result.Next += suggest.AfterCell(cell, r.Interrupted())
+	}
+	if check.ListsBugs(r) {
+		result.Next = commands.AfterBugs(r)
+	}
+	result.Next += commands.OnOriginal(r) + commands.OnPreviousRevision(r)
+	return result
+}
+
+// finish prints the summary of a check that ended without an error, and writes the CI reports in
+// any case. It deletes a result from its run directory only after every output is complete.
+func (p *checkPrinter) finish(ctx context.Context, s check.Summary, err error) error {
+	p.progress.Clear()
+	if err == nil && s.Interrupted != nil && s.Interrupted.Release == nil { // The survey of a release cannot be resumed.
+		p.env.notify("interrupted, " + suggest.AfterInterrupt(s.Interrupted, s.NotRun))
+	} else if err == nil && s.Code == judge.Interrupted {
+		p.env.notify("interrupted")
+	}
+	if (err == nil || p.rows != nil) && !p.JSON && p.isSuite() {
+		err = cmp.Or(err, exit.IO(p.env.print(p.suitePage(s, err))))
+	}
+	if err == nil && !p.JSON {
+		for _, name := range p.request.Names {
+			fmt.Fprint(p.env.prose, p.env.pointerToLoss(name))
+		}
+	}
+	if p.isSuite() {
+		p.ci.Answer = p.suiteAnswer(s, err, s.Totals.Answer())
+	}
+	if shown := cmp.Or(p.failure.search, p.failure.proof); shown != nil {
+		p.ci.Shown = shown.Name
+	}
+	if err := p.env.writeReports(p.Report, p.ci); err != nil {
+		for _, r := range p.saved {
+			err = mentionSavedResult(r, err)
+		}
+		return err
+	}
+	if err != nil || p.request.Saved != nil || p.env.stdout.err != nil || ctx.Err() != nil {
+		return err
+	}
+	for _, r := range p.saved {
+		if err := r.Outcome.Run.Kept.Release(); err != nil {
+			return exit.IO(err)
+		}
+	}
+	return nil
+}
+
+// mentionSavedResult adds to the failure of an output that the run directory still has the result, if it does.
+func mentionSavedResult(r *report.Report, err error) error {
+	if hint := suggest.SavedResult(r); hint != "" {
+		return exit.IO(fmt.Errorf("%w; %s", err, hint))
+	}
+	return err
+}

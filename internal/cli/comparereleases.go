@@ -1,0 +1,65 @@
+package cli
+
+// This file has the part of mc compare that lists the fixes of releases.
+
+import (
+	"context"
+	"errors"
+	"io"
+
+	"mc/internal/base/budget"
+	"mc/internal/check"
+	"mc/internal/check/compare"
+	"mc/internal/check/load"
+	"mc/internal/cli/exit"
+	"mc/internal/cli/progress"
+	"mc/internal/cli/suggest"
+	"mc/internal/report/judge"
+)
+
+// search runs the cells of a table and the surveys of its releases. It skips the cells if the surveys replace them.
+// Cells that a flag asks for come first, so that the surveys cannot use up their time.
+func (c *compareCommand) search(ctx context.Context, env *environment, l *load.Loader, table compare.Table) (_ compare.Releases, hasCells bool, _ error) {
+	needsCells := c.JSON || c.Verbose || c.Strict || c.Output != "" || len(c.values()) > 0
+	if needsCells {
+		if err := c.fill(ctx, env, l, table); err != nil {
+			return nil, false, err
+		}
+	}
+	releases, err := c.survey(ctx, env, l, table)
+	if err != nil || needsCells || releases.Replace(table) {
+		return releases, needsCells, err
+	}
+	return releases, true, c.fill(ctx, env, l, table)
+}
+
+func (c *compareCommand) survey(ctx context.Context, env *environment, l *load.Loader, table compare.Table) (compare.Releases, error) {
+	line := &progress.Line{Out: env.status, Terminal: env.errTTY}
+	defer line.Clear()
+	releases, err := table.Survey(ctx, l.Host, c.values(), func(cell *compare.Cell, q *check.Request) {
+		if q.Commands = (suggest.Check{}); !c.Quiet {
+			q.Job.Options.Progress = line.Of(cell.Subject())
+			q.Found = func(bug string) { line.Step("found in " + bug) }
+		}
+	})
+	if failed, ok := errors.AsType[*compare.SearchError](err); ok {
+		return nil, exit.Search(failed.Cell, failed.Err)
+	}
+	return releases, err
+}
+
+// printOnlyReleases prints a comparison that has no cells, and returns its exit status.
+func (c *compareCommand) printOnlyReleases(ctx context.Context, env *environment, releases compare.Releases) error {
+	text := releases.Text(env.style(c.Verbose))
+	if !releases.Complete() {
+		text += suggest.RaiseLimit
+	}
+	text += "Show the faults and the fixed releases of each bug: " + suggest.Command("check", "--release", releases[0].Release) + "\n"
+	switch _, err := io.WriteString(env.out, text); {
+	case err != nil || releases.Complete():
+		return exit.IO(err)
+	case budget.Err(ctx) == context.Canceled:
+		return exit.Status(judge.Interrupted)
+	}
+	return exit.Status(judge.Inconclusive)
+}

@@ -1,0 +1,149 @@
+package cli
+
+import (
+	"bufio"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+
+	"mc/internal/base/program"
+	"mc/internal/base/term"
+	"mc/internal/check/specfile"
+	"mc/internal/cli/exit"
+	"mc/internal/cli/pager"
+	"mc/internal/report/judge"
+	"mc/internal/teaching/lesson"
+	"mc/model"
+	"mc/traces/explanation/page"
+)
+
+// learnCommand is mc learn.
+type learnCommand struct {
+	Lesson learnLessonCommand `cmd:"" default:"withargs" help:"List the lessons, or start one."`
+	Check  learnCheckCommand  `cmd:"" help:"Grade an exercise file, and print a hint if the answer is incorrect."`
+}
+
+// learnLessonCommand is mc learn without another word, or with the name of a lesson.
+type learnLessonCommand struct {
+	Name     string `arg:"" optional:"" help:"Lesson name. Omit it to list all lessons."`
+	All      bool   `help:"Print the whole lesson without pausing."`
+	Exercise int    `placeholder:"N" help:"Write the starting file for exercise N."`
+	Print    bool   `help:"Write the lesson as printable HTML, with the answers on the last page."`
+	Output   string `short:"o" placeholder:"FILE" help:"Write the exercise or the HTML to FILE instead of standard output."`
+}
+
+// Run lists the lessons, or tells one.
+func (c *learnLessonCommand) Run(env *environment) error {
+	book, err := lesson.Open(&env.Suite)
+	if err != nil {
+		return err
+	}
+	if c.Name == "" {
+		return c.list(env, book)
+	}
+	l, found := book.Find(c.Name)
+	switch {
+	case !found:
+		return usage("unknown lesson %q%s; run mc learn to list the lessons", c.Name, model.Nearest(c.Name, book.Names()))
+	case c.Exercise != 0 && c.Print:
+		return usage("--exercise and --print cannot be used together")
+	case c.Exercise != 0:
+		return c.exercise(env, l)
+	case c.Output != "" && !c.Print:
+		return usage("--output requires --exercise or --print")
+	}
+	told, err := book.Tell(l, env.columns)
+	if err != nil {
+		return exit.Fault(err)
+	}
+	if c.Print {
+		return c.write(env, func(out io.Writer) error { return lesson.Print(out, told) })
+	}
+	t := &lesson.Teller{Out: env.guide, Color: env.colors, Width: env.columns, Commands: exerciseCommands}
+	if env.columns > 0 && term.IsTerminal(os.Stdin) && !c.All {
+		p := &pager.Pager{Out: env.out, In: bufio.NewReader(os.Stdin), Size: func() (int, int) { return pager.Size(env.streams[0]) }}
+		t.Out = term.Fold(p, env.columns)
+		t.Pause = func() error { return p.Wait("Press Enter to see the answer, or type q to quit: ") }
+	}
+	if err := t.Tell(told); !errors.Is(err, io.EOF) {
+		return exit.IO(err)
+	}
+	return nil // the reader has had enough
+}
+
+// exerciseCommands are what a reader types to do an exercise.
+func exerciseCommands(name string, n int) []string {
+	return []string{fmt.Sprintf(program.Hint("mc learn %s --exercise %d -o answer.yaml"), name, n), program.Hint("mc learn check answer.yaml")}
+}
+
+// list names the lessons; what is of one makes no sense without one.
+func (c *learnLessonCommand) list(env *environment, book *lesson.Book) error {
+	if c.Print || c.Exercise != 0 || c.Output != "" || c.All {
+		return usage("missing lesson name; run mc learn to list the lessons")
+	}
+	if len(book.Lessons) == 0 {
+		_, err := fmt.Fprintln(env.guide, "There are no lessons.")
+		return exit.IO(err)
+	}
+	for _, l := range book.Lessons {
+		if _, err := fmt.Fprintf(env.guide, "%-8s  %s\n", l.Name, l.Title); err != nil {
+			return exit.IO(err)
+		}
+	}
+	_, err := fmt.Fprintf(env.guide, program.Hint("\nStart the first lesson: mc learn %s\n"), book.Lessons[0].Name)
+	return exit.IO(err)
+}
+
+// exercise writes the file of an exercise.
+func (c *learnLessonCommand) exercise(env *environment, l *lesson.Lesson) error {
+	if c.Exercise < 1 || c.Exercise > len(l.Exercises) {
+		return usage("lesson %s has no exercise %d (number of exercises: %d)", l.Name, c.Exercise, len(l.Exercises))
+	}
+	if _, err := os.Stat(c.Output); c.Output != "" && err == nil {
+		return usage("%s already exists and was not overwritten; choose another file name", c.Output)
+	}
+	return c.write(env, func(out io.Writer) error {
+		_, err := io.WriteString(out, l.File(c.Exercise, 0))
+		return err
+	})
+}
+
+// write writes to the file that was named, or to standard output.
+func (c *learnLessonCommand) write(env *environment, to func(io.Writer) error) error {
+	if c.Output == "" {
+		return exit.IO(to(env.out))
+	}
+	return create(c.Output, to)
+}
+
+// learnCheckCommand is mc learn check.
+type learnCheckCommand struct {
+	File string `arg:"" help:"Your completed exercise file. Create it with mc learn LESSON --exercise N -o FILE."`
+	JSON bool   `name:"json" help:"Print the result as JSON (schema mc.grade/1)."`
+}
+
+// Run grades the file: exit code 1 if it is not right.
+func (c *learnCheckCommand) Run(env *environment) error {
+	book, err := lesson.Open(&env.Suite)
+	if err != nil {
+		return err
+	}
+	spec, err := specfile.Read(c.File)
+	if err != nil {
+		return err
+	}
+	grade, err := book.Grade(spec)
+	if err != nil {
+		return err
+	}
+	if c.JSON {
+		err = page.JSON(env.out, grade, "  ")
+	} else {
+		err = grade.Text(env.guide)
+	}
+	if err == nil && !grade.Right {
+		return exit.Status(judge.Unmet)
+	}
+	return exit.IO(err)
+}

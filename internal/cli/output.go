@@ -1,0 +1,137 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"mc/internal/base/fileguard"
+	"mc/internal/base/filetree"
+	"mc/internal/base/term"
+	"mc/internal/check/load"
+	"mc/internal/check/specfile"
+	"mc/internal/check/suite"
+	"mc/internal/cli/cireport"
+	"mc/internal/cli/exit"
+	"mc/internal/cli/outfile"
+)
+
+// This file prepares output files, and writes CI reports.
+
+// writable verifies that an output file can be written, before a run that may take hours.
+func writable(file string) error {
+	if err := fileguard.Check(file); err != nil {
+		return err
+	}
+	if err := fileguard.Writable(file); err != nil {
+		return exit.IO(fmt.Errorf("%w; nothing was checked: choose another output file", err))
+	}
+	return nil
+}
+
+// create writes an output file.
+func create(file string, write func(io.Writer) error) error {
+	return exit.IO(fileguard.Write(file, write))
+}
+
+// isDirectory reports whether a name ends in a separator or is that of an existing directory.
+func isDirectory(name string) bool {
+	return name != "" && os.IsPathSeparator(name[len(name)-1]) || filetree.IsDir(name)
+}
+
+// suiteOutputs are the outputs of a command that takes several specs.
+type suiteOutputs struct {
+	request load.Request
+	traces  traceOutput
+	reports []string // the arguments of --report
+}
+
+// plan lists the files of the command, including those that -o DIR/ writes for the targets.
+// It omits the regression traces, which -o DIR/ may update.
+func (o suiteOutputs) plan(targets []load.Target) outfile.Plan {
+	files := withRunDir(singleOutput(string(o.traces), o.request.Names...), o.request.Search.Dir)
+	if o.traces.isDir() {
+		files.Outputs, files.Dirs = nil, []string{string(o.traces)}
+		for _, t := range targets {
+			files.Outputs = append(files.Outputs, o.traces.file(t.Spec.Name, "json"), o.traces.file(t.Spec.Name, "html"))
+		}
+	}
+	files.Outputs = append(files.Outputs, cireport.Files(o.reports)...)
+	if slices.Contains(o.reports, "github") {
+		files.Outputs = append(files.Outputs, os.Getenv(cireport.StepSummary))
+	}
+	if saved := o.request.Saved; saved != nil {
+		files.Inputs = append(files.Inputs, saved.File)
+	}
+	return files
+}
+
+// regressionTraces lists the trace files that the named directories keep.
+func (o suiteOutputs) regressionTraces() (files []string) {
+	for _, name := range o.request.Names {
+		if filetree.IsDir(name) {
+			files = append(files, entryPaths(filetree.List(filepath.Join(name, suite.SavedIn), ".json"))...)
+		}
+	}
+	return files
+}
+
+// prepare verifies that every output for the targets can be written.
+func (o suiteOutputs) prepare(targets []load.Target) error {
+	files, isDir := cireport.Files(o.reports), o.traces.isDir()
+	if isDir {
+		for _, file := range o.regressionTraces() {
+			if strings.EqualFold(filepath.Ext(filetree.RealPath(file)), ".json") { // It is not a link to a spec.
+				fileguard.AllowUpdate(file)
+			}
+		}
+		seen := map[string]*specfile.Spec{}
+		for _, t := range targets {
+			if other := seen[t.Spec.Name]; other != nil {
+				return usage("two specs are named %s (%s, %s), so their trace files would overwrite each other; rename one spec",
+					t.Spec.Name, other.File(), t.Spec.File())
+			}
+			seen[t.Spec.Name], files = t.Spec, append(files, o.traces.file(t.Spec.Name, "json"))
+		}
+	} else if o.traces != "" {
+		files = append(files, string(o.traces))
+	}
+	if err := o.plan(targets).Check(); err != nil {
+		return err
+	}
+	if isDir {
+		if err := os.MkdirAll(string(o.traces), 0o777); err != nil {
+			return exit.IO(fmt.Errorf("%w; nothing was checked: choose another directory for -o", err))
+		}
+	}
+	for _, file := range files {
+		if err := writable(file); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// writeReports writes the CI reports that the arguments of --report name.
+func (env *environment) writeReports(reports []string, results *cireport.Results) error {
+	// These are the only intended workflow commands, so they bypass the escaping of env.out.
+	writer := cireport.Writer{Program: "mc " + version(), Builtin: env.Specs, Stdout: term.Filter(env.stdout, false)}
+	return exit.IO(writer.Write(reports, results))
+}
+
+// reportLoadError writes the CI reports of a command whose specs did not load, and returns the error.
+func (env *environment) reportLoadError(reports []string, err error) error {
+	results := cireport.OfLoadError(err)
+	if results == nil || len(reports) == 0 {
+		return err
+	}
+	if conflict := env.checkOutputsAfterError(); conflict != nil {
+		return errors.Join(err, conflict)
+	}
+	results.KeepWarnings(env.warnings)
+	return errors.Join(err, env.writeReports(reports, results))
+}

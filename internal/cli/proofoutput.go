@@ -1,0 +1,84 @@
+package cli
+
+import (
+	"fmt"
+	"io"
+
+	"mc/internal/base/ownfile"
+	"mc/internal/check/load"
+	"mc/internal/check/prove"
+	"mc/internal/cli/exit"
+	"mc/internal/report/judge"
+)
+
+// This file has the outputs of a proof that mc check and mc prove share.
+
+// proofFlags returns the names by which the messages of a proof refer to its options.
+func proofFlags(maxInt, maxLength string) prove.Flags {
+	return prove.Flags{MaxInt: maxInt, MaxLength: maxLength, Strict: "--strict", Timeout: "--timeout", Memory: "--memory", Full: "--full"}
+}
+
+// proofTraces writes the failures of proofs as traces.
+type proofTraces struct {
+	traceOutput
+	loader *load.Loader
+	saved  bool // a trace has been written
+}
+
+// save writes the traces of a report. In a directory, it numbers them as the text
+// numbers the failures, adds the counterexample, and removes an earlier run's traces if the proof passes or has new ones.
+func (t *proofTraces) save(r *prove.Report) error {
+	if !t.isDir() {
+		for i := 0; t.traceOutput != "" && !t.saved && i < len(r.Failures); i++ {
+			if err := t.write(r, i, string(t.traceOutput), create); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+	path := func(number int) string { return t.file(r.Spec, fmt.Sprint(number, ".json")) }
+	series, err := ownfile.Trace.NewSeries(path)
+	if err != nil {
+		return exit.IO(err)
+	}
+	defer series.Discard()
+	for i := range r.Failures {
+		if err := t.write(r, i, path(i+1), series.Write); err != nil {
+			return exit.IO(err)
+		}
+	}
+	if file := path(len(r.Failures) + 1); r.Counterexample != nil {
+		if err := series.Write(file, traceWriter(file, r.Counterexample, "", formatOf(file).Name, renderOptions(""))); err != nil {
+			return exit.IO(err)
+		}
+		r.Search.Trace = file
+	}
+	if r.Code != judge.OK && series.Len() == 0 {
+		notifyKept(t.loader, series.Earlier()...)
+		return nil
+	}
+	return exit.IO(series.Commit())
+}
+
+func (t *proofTraces) write(r *prove.Report, i int, file string, write func(string, func(io.Writer) error) error) error {
+	f, err := r.Trace(i)
+	if err != nil { // The result stands without its trace.
+		t.loader.Warnings.Warnf("%v", err)
+	}
+	if f == nil {
+		return nil
+	}
+	if err := write(file, traceWriter(file, f, "", formatOf(file).Name, renderOptions(""))); err != nil {
+		return err
+	}
+	r.Failures[i].Trace, t.saved = file, true
+	return nil
+}
+
+// finish handles the trace of an earlier run in an output file that received none.
+func (t *proofTraces) finish(passed bool) error {
+	if t.traceOutput == "" || t.isDir() || t.saved {
+		return nil
+	}
+	return t.removeStale(t.loader, passed)
+}

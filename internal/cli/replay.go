@@ -1,0 +1,314 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+
+	"mc/internal/base/filetree"
+	"mc/internal/base/program"
+	"mc/internal/check/diagnose"
+	"mc/internal/check/load"
+	"mc/internal/check/replay"
+	"mc/internal/cli/exit"
+	"mc/internal/cli/suggest"
+	"mc/internal/report/document"
+	"mc/internal/report/judge"
+	"mc/model"
+	"mc/traces"
+	"mc/traces/explanation"
+	"mc/traces/explanation/page"
+	"mc/traces/tell"
+)
+
+// replayCommand is mc replay.
+type replayCommand struct {
+	Trace string `arg:"" help:"A trace file written by mc check -o, or a spec that produces a counterexample. Use - to read the trace from standard input."`
+
+	compareFlags
+	moduleFlags
+	variablesFlag
+	watchFlag
+	execFlag
+	limitFlags
+
+	From  int `placeholder:"N" help:"Print the trace from step N."`
+	Until int `placeholder:"N" help:"Print the trace up to step N."`
+
+	Verbose     bool `short:"v" aliases:"full" help:"Print every step in detail. A comparison also prints the final states and the evidence of its search."`
+	Interactive bool `short:"i" help:"Step through the trace interactively."`
+	JSON        bool `name:"json" help:"Print the result as one JSON object (schema mc.replay/1)."`
+
+	Strict bool   `help:"Fail unless the current model, or the change given with --as, --set or --config, fixes the trace. A mode, a changed constant or an edited module must also pass its ordinary check. By default, every comparison exits with code 0."`
+	Output string `short:"o" placeholder:"FILE" help:"If the changed model still fails, write its counterexample to FILE."`
+}
+
+// Run replays the trace. With a change, it compares the recorded run with the new one.
+func (c *replayCommand) Run(env *environment) error {
+	var prompt *walk
+	err := c.withinLimits(func(ctx context.Context) (err error) {
+		prompt, err = c.replay(ctx, env)
+		return err
+	})
+	if prompt == nil {
+		return err
+	}
+	return prompt.stroll() // The prompt has no limits, and Ctrl-C ends the process.
+}
+
+// replay prints the result, or returns the prompt of an interactive replay.
+func (c *replayCommand) replay(ctx context.Context, env *environment) (*walk, error) {
+	if c.JSON && c.Interactive {
+		return nil, usage("cannot use both --json and --interactive; remove one of them")
+	}
+	if c.JSON && len(c.Watch) > 0 {
+		return nil, usage("cannot use both --json and --watch; to print only the values, run: %s", suggest.Command("eval", "--trace", c.Trace, "--step", "all", c.Watch[0]))
+	}
+	req := load.Request{Overrides: c.overrides(), Runtime: c.runtime(), Search: c.search()}
+	req.Set = c.Set
+	loader, changed := env.loader(req), c.compares() || req.ChangesCheck() || c.Strict
+	f, err := loader.Trace(ctx, c.Trace)
+	if err != nil {
+		return nil, exit.Trace(c.Trace, err)
+	}
+	if f.Source == nil && c.overrides().ChangesCheck() {
+		flag, _, _ := strings.Cut(suggest.Flags(c.overrides()), " ")
+		return nil, usage("%s applies only to the trace of a TLA+ specification; remove the flag", flag)
+	}
+	if err := cmp.Or(checkWindow(c.From, c.Until, len(f.Steps)), c.checkStrict(cmp.Or(f.Violation, f), changed)); err != nil {
+		return nil, err
+	}
+	c.prepareTrace(ctx, loader, f, changed) // Any other replay adds the diagram itself.
+	replay.AddRemainingCommand(loader, f, suggest.RemainingOf(suggest.CompareSaved(c.Trace, f)))
+	var comparison *traces.Comparison
+	if changed {
+		if comparison, err = replay.Compare(ctx, loader, f, c.Trace, c.As, c.Strict); err != nil {
+			return nil, exit.Trace(c.Trace, err)
+		}
+	}
+	o := c.text(env)
+	if changed {
+		if o.Watched, err = c.watched(ctx, loader, f, comparison); err != nil {
+			return nil, err
+		}
+	}
+	if changed && !c.Interactive {
+		return nil, c.printComparison(env, loader, comparison, o)
+	}
+	if changed && f.Violation != nil { // The prompt needs a comparison of every step.
+		comparison = cmp.Or(comparison.Script, comparison)
+	}
+	replayed, err := replay.Run(ctx, loader, f)
+	if err != nil {
+		return nil, exit.Trace(c.Trace, c.suggestComparison(f, err))
+	}
+	if c.JSON {
+		return nil, exit.IO(env.printReplayJSON(document.OfTrace(c.Trace, f)))
+	}
+	if !changed {
+		o.Script = replay.Script(loader, f, c.Trace)
+		if o.Watched, err = c.watched(ctx, loader, cmp.Or(o.Script, f), nil); err != nil {
+			return nil, err
+		}
+	}
+	if !c.Interactive {
+		return nil, c.printSuccess(ctx, env, loader, f, o)
+	}
+	k := &walk{env: env, suite: &loader.Suite, f: f, r: replayed, other: comparison, text: o, from: c.From, until: cmp.Or(c.Until, len(f.Steps))}
+	return k, nil
+}
+
+// watched returns the columns of --watch, or nil. The comparison may be nil.
+func (c *replayCommand) watched(ctx context.Context, loader *load.Loader, f *traces.File, comparison *traces.Comparison) (*explanation.Watched, error) {
+	watches, err := c.watches(ctx, loader, c.Trace, f, comparison)
+	return explanation.Watch(watches, comparison), err
+}
+
+// printComparison prints the result of a replay with a change, and returns its exit status.
+func (c *replayCommand) printComparison(env *environment, loader *load.Loader, comparison *traces.Comparison, o tell.Options) (err error) {
+	code, advice := judge.OK, env.prose
+	if c.Strict {
+		code = strictCode(comparison)
+	}
+	if c.JSON {
+		advice = io.Discard
+	} else if err := tell.Comparison(env.prose, comparison, o); err != nil {
+		return exit.IO(err)
+	}
+	if err := c.offerCounterexample(advice, loader, comparison); err != nil {
+		return err
+	}
+	if c.JSON {
+		err = env.printReplayJSON(document.OfComparison(c.Trace, comparison, int(code)))
+	}
+	if err != nil || code == judge.OK {
+		return exit.IO(err)
+	}
+	return exit.Status(code)
+}
+
+func (env *environment) printReplayJSON(d *document.Replay) error {
+	d.Warnings = env.warnings.Texts()
+	return page.JSON(env.out, d, "")
+}
+
+// offerCounterexample saves the counterexample of a change that still fails, or prints the command that does.
+func (c *replayCommand) offerCounterexample(advice io.Writer, loader *load.Loader, comparison *traces.Comparison) (err error) {
+	f := comparison.Remaining
+	if c.Output != "" && comparison.Broken[1] {
+		if f, err = comparison.Counterexample(); err != nil {
+			return exit.Trace(c.Trace, err)
+		}
+	}
+	switch format := formatOf(c.Output); {
+	case f == nil && c.Output != "":
+		loader.Notifyf("mc did not write %s, because it has no counterexample to save", program.Quote(c.Output))
+	case f == nil:
+	case c.Output == "":
+		_, err = fmt.Fprintf(advice, "Save that counterexample: %s\n", suggest.Command(append(c.arguments(), "-o", unusedName("remaining", ".json"))...))
+	default:
+		if err := saveTrace(c.Output, f, c.Trace, format.Name, renderOptions(suggest.Command("replay", c.Output))); err != nil || !format.ReadsBack {
+			return err
+		}
+		_, err = fmt.Fprintf(advice, "Open the counterexample: %s\n", suggest.Command("show", c.Output))
+	}
+	return exit.IO(err)
+}
+
+// unusedName returns the name of a file that does not exist in the current directory.
+func unusedName(stem, extension string) string {
+	name := stem + extension
+	for i := 2; filetree.Existing(name) != ""; i++ {
+		name = fmt.Sprint(stem, "-", i, extension)
+	}
+	return name
+}
+
+// arguments returns the arguments that repeat the comparison.
+func (c *replayCommand) arguments() []string {
+	args := []string{"replay", c.Trace}
+	add := func(flag string, values ...string) {
+		for _, value := range values {
+			if value != "" {
+				args = append(args, flag, value)
+			}
+		}
+	}
+	add("--as", c.As)
+	add("--set", c.Set...)
+	add("--config", c.overrides().Config)
+	add("--library", c.overrides().Library...)
+	if c.runtime().AllowExec {
+		args = append(args, "--allow-exec")
+	}
+	if c.Strict {
+		args = append(args, "--strict")
+	}
+	return args
+}
+
+// suggestComparison adds to the divergence of a trace the command that tests the edited model as a fix.
+func (c *replayCommand) suggestComparison(f *traces.File, err error) error {
+	divergence, diverged := errors.AsType[*traces.Divergence](err)
+	switch {
+	case !diverged || divergence.Correction != "":
+		return err
+	case f.Verdict == model.Violated && f.Property.Name != "", diagnose.EndsInError(f):
+		return fmt.Errorf("%w\nTo test whether the current model fixes the trace, run: %s", err, suggest.Command(append(c.arguments(), "--strict")...))
+	case f.Source == nil:
+		return err
+	}
+	source, missing := f.Source.Find()
+	if missing != nil {
+		return err
+	}
+	args := []string{"replay", c.Trace, "--as", source.Module}
+	if source.Config != "" && source.Config != strings.TrimSuffix(source.Module, ".tla")+".cfg" {
+		args = append(args, "--config", source.Config)
+	}
+	return fmt.Errorf("%w\nTo take the same actions on the edited module, run: %s", err, suggest.Command(args...))
+}
+
+// checkStrict refuses --strict and -o if the replay has no verdict for them to report.
+func (c *replayCommand) checkStrict(f *traces.File, changed bool) error {
+	switch {
+	case c.Output != "" && (!changed || c.Interactive):
+		return usage("-o saves the counterexample of a comparison with --strict, --as, --set or --config; to export this trace, use %s", suggest.Command("show", c.Trace, "-o", c.Output))
+	case !c.Strict:
+	case c.Interactive:
+		return usage("cannot use both --strict and --interactive; remove one of them")
+	case diagnose.EndsInError(f):
+	case f.Verdict != model.Violated || f.Property.Name == "":
+		return usage("--strict needs a counterexample to a property, and %s is not one; remove the flag", c.Trace)
+	}
+	return nil
+}
+
+// strictCode returns the exit code of a comparison under --strict.
+func strictCode(c *traces.Comparison) judge.Code {
+	switch {
+	case c.Broken[1], explanation.ViolatesAnother(c):
+		return judge.Unmet
+	case c.Inconclusive(), c.Verdict != "" && c.Verdict != explanation.Fixed:
+		return judge.Inconclusive
+	}
+	return judge.OK
+}
+
+func (c *replayCommand) text(env *environment) tell.Options {
+	o := tell.Options{Color: bool(env.colors), Width: env.columns, Unicode: true, From: c.From, Until: c.Until,
+		Unfolded: true, Replay: program.Hint("mc replay ") + program.Quote(c.Trace)}
+	o.Short, o.Width = !c.Verbose && !c.Interactive && c.From == 0 && c.Until == 0, cmp.Or(o.Width, 100)
+	return o
+}
+
+func (c *replayCommand) printSuccess(ctx context.Context, env *environment, loader *load.Loader, f *traces.File, o tell.Options) error {
+	write := tell.Text
+	if o.Short {
+		write, o.Replayed = tell.Brief, replay.Subject(loader, f)
+	}
+	var next explanation.Commands
+	if o.Short && c.Trace != "-" {
+		if next.Whole = suggest.Command("show", c.Trace); f.Closed != nil {
+			next.Compare = suggest.CompareSaved(c.Trace, f)
+			next.StillFails = replay.FailsWithFix(ctx, loader, f)
+		}
+	}
+	if err := write(env.prose, f, o); err != nil {
+		return exit.IO(err)
+	}
+	end := "the trace names no property"
+	if v := f.Violation; v != nil {
+		end = fmt.Sprintf("%s is violated in step %d", v.Property.Name, len(v.Steps))
+	} else if f.Property.Name != "" {
+		end = fmt.Sprintf("%s is %s in the last state, as in the saved trace", f.Property.Name, f.Verdict)
+		if o.Script != nil {
+			end = fmt.Sprintf("%s is %s in step %d, as in the saved trace", f.Property.Name, f.Verdict, len(f.Steps))
+		} else if f.Loop != nil && f.Source != nil {
+			end = fmt.Sprintf("the trace meets the fairness assumptions and still violates %s", f.Property.Name)
+		} else if f.Loop != nil && f.Loop.Fairness != "" {
+			end = fmt.Sprintf("%s is %s under fairness assumption %q, as in the saved trace", f.Property.Name, f.Verdict, f.Loop.Fairness)
+		}
+	}
+	matched := fmt.Sprintf("all %d states", f.States())
+	if f.States() == 1 {
+		matched = "the trace's only state"
+	}
+	age := "current"
+	if replay.UsesEarlierModule(f) {
+		age = "earlier"
+	}
+	_, err := fmt.Fprintf(env.prose, "%s\nReplay succeeded: the %s %s model reproduces %s. Result: %s.\n", next.Lines(false), age, f.Model, matched, end)
+	return exit.IO(err)
+}
+
+// compareFlags select a changed model on which to take the steps of a trace.
+type compareFlags struct {
+	As  string   `aliases:"mode" placeholder:"VERSION" help:"Run the trace's steps on another version and compare the results. The version can be a mode (legacy, epoch or elr), a Kafka release, a protocol version such as kip-101, another model or a TLA+ module." generic:"Run the same steps on another protocol version, compatible model or TLA+ module, and compare the results."`
+	Set []string `sep:"none" placeholder:"NAME=VALUE" help:"Run the same steps with a constant changed, and compare the results. Repeatable."`
+}
+
+func (f compareFlags) compares() bool { return f.As != "" || len(f.Set) > 0 }

@@ -1,0 +1,227 @@
+package suggest
+
+// This file builds the commands that follow the results of modes.
+
+import (
+	"fmt"
+	"maps"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"mc/explorer"
+	"mc/internal/check/compare"
+	"mc/internal/check/diagnose"
+	"mc/internal/check/modes"
+	"mc/internal/cli/starter"
+	"mc/internal/report"
+)
+
+// CheckScenario returns the command that checks a scenario.
+func CheckScenario(s *modes.Scenario, flags ...string) string {
+	return Command(slices.Concat([]string{"check"}, s.Args("--"), flags)...)
+}
+
+// CheckCell returns the command that repeats the search of a cell.
+func CheckCell(c *compare.Cell, flags ...string) string {
+	if c.Module == "" {
+		return CheckScenario(c.Scenario, append(overrideArgs(c.Predicates), flags...)...)
+	}
+	args := []string{"check", c.Module}
+	for _, name := range slices.Sorted(maps.Keys(c.Settings)) {
+		args = append(args, "--set", name+"="+c.Settings[name])
+	}
+	if !slices.Contains(flags, "--check") {
+		args = append(args, "--check", strings.Join(c.Target.Spec.Check, ","))
+	}
+	return Command(append(args, flags...)...)
+}
+
+// changedCell returns the lines that show the first guarantee that an edit breaks, or else the last cell that it fixes.
+func changedCell(t compare.Table) (text string) {
+	for _, g := range t[0][0].Catalog.Guarantees {
+		for _, c := range t.Cells() {
+			if p := c.Result(g); c.Changed(g) && p.Trace != nil {
+				name := strings.TrimSuffix(c.Catalog.Model, ".tla")
+				return "Show a new failure: " + CheckCell(c, "--check", p.Name, "-o", "trace.json") +
+					"\nThen replay it on the original: " + Command("replay", "trace.json", "--as", name) + "\n"
+			} else if c.Changed(g) {
+				text = "Check a fixed cell: " + CheckCell(c) + "\nTo check it in CI, write its constants into a spec: " + Command("help", "spec-format") + "\n"
+			}
+		}
+	}
+	return text
+}
+
+// Example returns the lines that show a failing cell and replay it under the next mode.
+func Example(t compare.Table) string {
+	if t[0][0].Module != "" {
+		return changedCell(t)
+	}
+	cell, next := t.Example()
+	if cell == nil {
+		return ""
+	}
+	file := cell.Report.Saved
+	show := Command("show", file)
+	if file == "" {
+		file = "trace.json"
+		show = CheckCell(cell, "-o", file)
+	}
+	text := "Show a failure: " + show + "\n"
+	if cell.Mode == nil && next != nil && next.Mode == nil {
+		text += "Then replay it: " + Command("replay", file, "--as", next.Release) + "\n"
+	} else if later := cell.Catalog.After(cell.Column()); cell.Mode != nil && len(later) > 0 {
+		text += "Then replay it: " + Command("replay", file, "--as", later[0].Name) + "\n"
+	}
+	return text
+}
+
+// Prove returns the command that checks the theorem about a cell, or "".
+func Prove(c *compare.Cell) string {
+	if p := c.Proof(); p != nil {
+		return c.Catalog.ProofCommand(p, "--")
+	}
+	return ""
+}
+
+// proofs returns a line for each theorem that a cell of the table may cite, and for each objection.
+func proofs(t compare.Table) (text string) {
+	var cited []string
+	for _, c := range t.Cells() {
+		if p := c.Proof(); p != nil && !slices.Contains(cited, p.Text) {
+			cited = append(cited, p.Text)
+			text += fmt.Sprintf("Proved in TLA+ at any size, for %s:\n  %s\n", p.Text, Prove(c))
+		} else if c.Objection != "" && !slices.Contains(cited, c.Objection) {
+			cited = append(cited, c.Objection)
+			text += c.Objection + "\n"
+		}
+	}
+	return text
+}
+
+// AfterTable returns the last lines of mc compare.
+func AfterTable(t compare.Table, interrupted, verbose bool) string {
+	first, text := t[0][0], incomplete(t, interrupted)
+	if first.Module != "" {
+		return Example(t) + text + first.Catalog.Caveat + ".\n" + fullCheck(first)
+	}
+	if first.HasPredicates() {
+		return text + afterPredicates(t, verbose)
+	}
+	if verbose {
+		text += proofs(t)
+	} else {
+		text += "Add -v for the other bounds and the proofs.\n"
+	}
+	return text + releases(first) + Example(t)
+}
+
+// afterPredicates returns the last lines of a table of the user's predicates.
+func afterPredicates(t compare.Table, verbose bool) (text string) {
+	cells := t.Cells()
+	if text = cells[0].Catalog.Caveat + ".\n"; !verbose {
+		text += "Add -v for the other bounds.\n"
+	}
+	if i := slices.IndexFunc(cells, (*compare.Cell).LacksSetting); i >= 0 {
+		text += "To change a setting, add --set to the check of a cell: " + CheckCell(cells[i]) + "\n"
+	}
+	return text + Example(t)
+}
+
+// AfterCell returns the last lines of the check of a mode or a release.
+func AfterCell(c *compare.Cell, interrupted bool) string {
+	t := compare.Table{{c}}
+	text := strongerCluster(c) + incomplete(t, interrupted) + proofs(t)
+	if c.Mode != nil && c.Report.Trace() != nil {
+		return text
+	}
+	if next := c.Unproved(); c.IsCovered() && next != nil && t.Complete() {
+		text += "Other faults lose a record: " + CheckScenario(next) + "\n"
+	}
+	return text + releases(c)
+}
+
+// strongerCluster returns a line with the check of a stronger cluster, if a setting fixes a guarantee that fails by design.
+// A result whose fix leaves a violation has the command for that violation instead.
+func strongerCluster(c *compare.Cell) string {
+	f := c.Report.Trace()
+	isFixedBySetting := func(p report.Property) bool {
+		_, isGuarantee := c.Catalog.GuaranteeOf(p.Name)
+		fixIsSetting := p.Diagnosis != nil && p.Diagnosis.Kind == string(diagnose.Setting)
+		return p.Trace == f && isGuarantee && fixIsSetting
+	}
+	if f == nil || f.Closed == nil || !slices.ContainsFunc(c.Report.Outcome.Properties, isFixedBySetting) {
+		return ""
+	}
+	isStandard := len(c.Changes)+len(f.Without)+len(f.Init)+len(f.Asked) == 0
+	stronger, change := c.Strengthened()
+	if stronger == nil || !isStandard || f.Closed.Check.Command() != "" {
+		return ""
+	}
+	return "Another fix is " + change + ": " + CheckScenario(stronger) + "\n"
+}
+
+// releases returns the line that points to the bugs of a release.
+func releases(c *compare.Cell) string {
+	if c.Mode != nil {
+		return c.Catalog.Caveat + ": " + Command("check", "--release", c.Catalog.ExampleRelease) + "\n"
+	}
+	return "For this release's bugs under other faults, run " + Command("check", "--release", c.Release) + "\n"
+}
+
+// incomplete returns the advice on a search that has no verdict, or "".
+func incomplete(t compare.Table, interrupted bool) (text string) {
+	first := t[0][0]
+	if !t.Complete() && interrupted {
+		text = "A search was interrupted. Repeat the command for a verdict.\n"
+	} else if constraints := constraintsOf(first); !t.Complete() && constraints != nil {
+		text = "A search left out states. Remove " + strings.Join(constraints, " and ") + " from the configuration, and raise any limit that you gave.\n"
+	} else if t.Stopped() {
+		var flags []string
+		for _, p := range first.Catalog.Parameters {
+			if p.AtMost == "" && first.Values[p.Name] > p.Min {
+				flags = append(flags, "--"+p.Name)
+			}
+		}
+		text = "A search stopped early. Raise its limit: --max-states, --memory or --timeout.\n"
+		atDepth := func(r explorer.Reason) bool { return r.Kind == explorer.MaxDepth }
+		if first.Report != nil && slices.ContainsFunc(first.Report.Outcome.Cut.Reasons, atDepth) {
+			text = "A search stopped early. Raise or remove --max-depth.\n"
+		} else if flags != nil {
+			text += "For a smaller search, lower " + strings.Join(flags, " or ") + ".\n"
+		}
+	}
+	return text
+}
+
+// constraintsOf returns the constraints in the configuration of a cell's module.
+func constraintsOf(c *compare.Cell) []string {
+	if c.Module == "" {
+		return nil
+	}
+	module := c.Target.Entry.Module()
+	return slices.Concat(module.Constraints(), module.ActionConstraints())
+}
+
+// fullCheck returns the line that points from the table of a module to its suite.
+func fullCheck(c *compare.Cell) string {
+	dir := filepath.Dir(c.Module)
+	if len(starter.SpecsBeside(c.Module, c.Catalog)) == 0 {
+		return "To get the specs that check these too, run: " + Command("init", "--module") + "\n"
+	}
+	return "To check these too, run: " + Command("check", dir) + "\n"
+}
+
+// Start lists the commands with which a new user can begin, one on each line.
+func Start(c *modes.Catalog) string {
+	var text strings.Builder
+	row := func(purpose string, args ...string) { fmt.Fprintf(&text, "\n  %-24s %s", Command(args...), purpose) }
+	row("compare the modes under several faults", "compare")
+	for _, m := range c.Modes {
+		row(m.Summary, "check", "--mode", m.Name)
+	}
+	row("write a spec and a CI workflow", "init")
+	row("check your own change to the protocol", "init", "--module")
+	return text.String()
+}

@@ -1,0 +1,136 @@
+package suggest
+
+// This file has the advice about saved and distributed runs.
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"mc/explorer"
+	"mc/internal/check/load"
+	"mc/internal/report"
+)
+
+// Resume returns the command that resumes the run of a command line.
+func Resume(args []string) string {
+	if slices.Contains(args, "--resume") {
+		return Command(args...)
+	}
+	return Command(args...) + " --resume"
+}
+
+// SavedArgs returns the command line of a saved run, with the directory in which the run is now.
+func SavedArgs(run *load.SavedRun) []string {
+	args := slices.Clone(run.Args)
+	for i, arg := range args {
+		switch {
+		case arg == "--dir" && i+1 < len(args):
+			args[i+1] = run.Dir
+		case strings.HasPrefix(arg, "--dir="):
+			args[i] = "--dir=" + run.Dir
+		}
+	}
+	return args
+}
+
+// Repeat returns the command that finds the trace of a report again.
+func (c Check) Repeat(r *report.Report) string {
+	for _, p := range r.Outcome.Properties {
+		if p.Wider != nil && p.Trace == r.Trace() {
+			return p.Wider.Command
+		}
+	}
+	switch saved := c.Loader.Saved; {
+	case saved != nil && c.Job.Options.Result != "":
+		return Command("shard", "show", "--run", saved.Dir)
+	case saved != nil:
+		return Command("run", "show", saved.Dir)
+	}
+	// A finished run deletes its files, so only a run with a checkpoint can be resumed.
+	args := slices.DeleteFunc(slices.Clone(c.Loader.Args), func(arg string) bool { return arg == "--resume" })
+	if r.Outcome.Run.Checkpoint != "" {
+		args = append(args, "--resume")
+	}
+	return Repeat(args)
+}
+
+// howToResume says how to continue a search that stopped early, or returns "".
+func (c Check) howToResume(out *report.Outcome) string {
+	dir := out.Run.Checkpoint
+	switch {
+	case dir == "" && len(out.Cut.Reasons) > 0:
+		return NoCheckpoints(c.Job.Options)
+	case dir == "", out.Cut.By(explorer.ValueTable): // A resumed search would fill the table again.
+		return ""
+	case len(out.Cut.Reasons) == 0: // A smaller search has answered in place of the saved one.
+		return fmt.Sprintf("progress saved in the directory %q; to continue, add --resume and raise the limit on states", dir)
+	}
+	for _, reason := range out.Cut.Reasons {
+		if reason.Kind == explorer.MaxDepth || reason.Kind == explorer.MaxStates {
+			return fmt.Sprintf("progress saved in the directory %q; to continue, add --resume and raise the limit (now %s)", dir, reason)
+		}
+	}
+	return fmt.Sprintf("progress saved in the directory %q; to continue, use %s", dir, Resume(c.Loader.Args))
+}
+
+// NoCheckpoints returns a notice if a search has a directory that its store cannot resume from, and otherwise "".
+func NoCheckpoints(o explorer.Options) string {
+	if o.Dir == "" || !slices.ContainsFunc(explorer.Stores(), func(s explorer.Store) bool { return s.Name == o.Store && !s.Resumes }) {
+		return ""
+	}
+	return fmt.Sprintf("no checkpoints will be written to %s because --store %s does not support them; use %s to make the run resumable",
+		o.Dir, o.Store, diskFlags(o.Search, o.Store))
+}
+
+// diskFlags returns the flags that let a search write checkpoints and move states to disk.
+func diskFlags(search, store string) (flags string) {
+	for _, s := range explorer.Searches() {
+		if s.Name == search && !(s.Spills && s.Resumes) {
+			flags += "--search " + explorer.BreadthFirst + " "
+		}
+	}
+	for _, s := range explorer.Stores() {
+		if s.Name == store && !(s.Spills && s.Resumes) {
+			flags += "--store " + explorer.StoreExact + " "
+		}
+	}
+	return flags + "--dir DIR"
+}
+
+// SavedResult says how to use a result that a run directory still holds, or returns "".
+func SavedResult(r *report.Report) string {
+	kept := r.Outcome.Run.Kept
+	if kept == nil || !kept.Whole {
+		return ""
+	}
+	return fmt.Sprintf("the result is saved: %s prints it, %s deletes it", Command("run", "show", kept.Dir), Command("run", "discard", kept.Dir))
+}
+
+// AfterInterrupt says what an interrupted check has saved. r is the report of the last spec that started.
+func AfterInterrupt(r *report.Report, notRun int) string {
+	text := cmp.Or(SavedResult(r), r.GoOn, fmt.Sprintf("progress not saved; use %s to make a run resumable", diskFlags(r.Search, r.Outcome.Run.Store)))
+	if notRun > 0 {
+		text += fmt.Sprintf("; %d more specs were not run", notRun)
+	}
+	return text
+}
+
+// RaiseShardLimit says how to continue a distributed run that a limit stopped. It returns "" for other runs.
+func RaiseShardLimit(dir string, s *explorer.Stand) string {
+	var limit string
+	switch twice := 2 * max(s.Used, s.Stopped.Limit); s.Stopped.Kind {
+	case explorer.MaxDepth:
+		limit = fmt.Sprintf("--max-depth %d", twice)
+	case explorer.MaxStates:
+		limit = fmt.Sprintf("--max-states %d", twice)
+	case explorer.Timeout:
+		limit = fmt.Sprintf("--timeout %v", time.Duration(twice).Truncate(time.Minute)+time.Minute)
+	default:
+		return ""
+	}
+	return fmt.Sprintf("the run stopped at %s and its progress is saved; continue with a higher limit: %s %s",
+		s.Stopped, Command("shard", "next", "--run", dir), limit)
+}

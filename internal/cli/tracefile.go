@@ -1,0 +1,215 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"io"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"mc/internal/base/fileguard"
+	"mc/internal/base/filetree"
+	"mc/internal/base/ownfile"
+	"mc/internal/check/load"
+	"mc/internal/check/registry"
+	"mc/internal/check/regression"
+	"mc/internal/check/replay"
+	"mc/internal/cli/exit"
+	"mc/internal/cli/suggest"
+	"mc/internal/report"
+	"mc/traces"
+	"mc/traces/render"
+	"mc/traces/tell"
+)
+
+// This file writes traces to files.
+
+// traceOutput is the argument of -o: a file, a directory, or "" for no output.
+type traceOutput string
+
+func (o traceOutput) isDir() bool { return isDirectory(string(o)) }
+
+// file returns the file for the trace of a spec. The extension applies only in a directory.
+func (o traceOutput) file(spec, extension string) string {
+	if !o.isDir() {
+		return string(o)
+	}
+	return filepath.Join(string(o), strings.ReplaceAll(spec, "/", "-")+"."+extension)
+}
+
+// saveReport writes the trace of a report, and records the file in r.Saved if mc can replay it.
+// A directory receives the trace and the HTML report of a failure only.
+func (o traceOutput) saveReport(ctx context.Context, l *load.Loader, r *report.Report, passed bool) error {
+	switch {
+	case o == "":
+		return nil
+	case o.isDir():
+		file, err := o.saveFailure(ctx, l, r.Subject.Name, r.Wrong(), passed)
+		r.Saved = cmp.Or(file, r.Saved)
+		return err
+	case r.Trace() == nil:
+		return o.removeStale(l, passed)
+	}
+	f, format := r.Trace(), formatOf(string(o))
+	if format.ReadsBack {
+		r.Saved = string(o)
+	}
+	options := renderOptions(suggest.Replay(r, f))
+	if err := addModelDetails(ctx, l, format, f, &options); err != nil {
+		return err
+	}
+	if format.Compares {
+		options.Comparison = replay.WithFix(ctx, l, f)
+	}
+	return saveTrace(string(o), f, "", format.Name, options)
+}
+
+// saveFailure writes f to a directory, and returns the name of its file. Without a trace, a pass removes the earlier files.
+func (o traceOutput) saveFailure(ctx context.Context, l *load.Loader, name string, f *traces.File, passed bool) (string, error) {
+	trace := regression.FileFor(o.file(name, "json"), f)
+	if f == nil && regression.IsKept(trace) {
+		return "", nil
+	}
+	paths := []string{strings.TrimSuffix(trace, ".json") + ".html", trace}
+	if f == nil && !passed {
+		notifyKept(l, paths...)
+		return "", nil
+	}
+	var files fileguard.Set
+	defer files.Discard()
+	for _, file := range paths {
+		if f == nil {
+			if _, err := ownfile.Trace.Remove(file); err != nil {
+				return "", exit.IO(err)
+			}
+			continue
+		}
+		if err := ownfile.Trace.CheckReplace(file); err != nil {
+			return "", exit.IO(err)
+		}
+		format, options := formatOf(file), renderOptions(suggest.Command("replay", trace))
+		if format.Compares {
+			options.Comparison = replay.WithFix(ctx, l, f)
+		}
+		if err := files.Write(file, traceWriter(file, f, "", format.Name, options)); err != nil {
+			return "", exit.IO(err)
+		}
+	}
+	if err := files.Commit(); err != nil || f == nil {
+		return "", exit.IO(err)
+	}
+	return trace, nil
+}
+
+// saveError writes the trace that leads to an evaluation error, if err has one.
+func (o traceOutput) saveError(spec string, err error) error {
+	e, ok := errors.AsType[*registry.EvaluationError](err)
+	if !ok || e.Trace == nil || o == "" {
+		return nil
+	}
+	file := o.file(spec, "json")
+	if o.isDir() {
+		file = regression.FileFor(file, e.Trace)
+		if err := ownfile.Trace.CheckReplace(file); err != nil {
+			return exit.IO(err)
+		}
+	}
+	return saveTrace(file, e.Trace, "", formatOf(file).Name, renderOptions(suggest.Command("replay", file)))
+}
+
+// removeStale reports that there is no trace. After a pass, it removes the trace of an earlier run,
+// which could be mistaken for a new one.
+func (o traceOutput) removeStale(l *load.Loader, passed bool) error {
+	if !passed && notifyKept(l, string(o)) {
+		return nil
+	}
+	if regression.IsKept(string(o)) && filetree.Existing(string(o)) != "" {
+		l.Notifyf("the check produced no trace; %s is kept as a regression test", o)
+		return nil
+	}
+	removed, err := ownfile.Trace.Remove(string(o))
+	switch {
+	case err != nil:
+		return exit.IO(err)
+	case removed:
+		l.Notifyf("the check produced no trace; removed %s, left by an earlier run", o)
+	case ownfile.Trace.IsForeign(string(o)):
+		l.Notifyf("the check produced no trace; %s is unchanged, because mc does not recognize it as its own", o)
+	default:
+		l.Notifyf("the check produced no trace, so %s was not written", o)
+	}
+	return nil
+}
+
+// notifyKept names those of the files that hold an earlier run's trace, and reports whether there are any.
+func notifyKept(l *load.Loader, files ...string) bool {
+	kept := slices.DeleteFunc(slices.Clone(files), func(file string) bool { return !ownfile.Trace.Matches(file) })
+	if len(kept) > 0 {
+		l.Notifyf("the check produced no trace, but did not pass in full; kept %s, left by an earlier run", strings.Join(kept, " and "))
+	}
+	return len(kept) > 0
+}
+
+// formatOf returns the format that the extension of a file selects. The default is JSON.
+func formatOf(file string) render.Format {
+	format, known := render.For(file)
+	if !known {
+		format, _ = render.Find("json")
+	}
+	return format
+}
+
+// imageExtensions name the picture formats that mc cannot write.
+var imageExtensions = []string{".png", ".jpg", ".jpeg", ".gif", ".webp", ".avif", ".bmp", ".tif", ".tiff", ".eps", ".pdf"}
+
+// warnOfImageNames warns of each output file whose name promises such a format.
+func (env *environment) warnOfImageNames() {
+	for _, file := range env.files.Outputs {
+		if extension := strings.ToLower(filepath.Ext(file)); slices.Contains(imageExtensions, extension) && !isDirectory(file) {
+			env.Warn("mc cannot write " + extension + " files, so the output for " + file + " is text; for a picture of a trace, use the extension .svg")
+		}
+	}
+}
+
+func renderOptions(replayCommand string) render.Options {
+	return render.Options{Replay: replayCommand, Text: tell.Options{Unicode: true}}
+}
+
+// addModelDetails replays a trace if its format shows details that only the model knows.
+func addModelDetails(ctx context.Context, l *load.Loader, format render.Format, f *traces.File, o *render.Options) error {
+	if (format.Names || format.Name == "script") && f.Source == nil || format.Branches || format.Drives {
+		return replay.AddDetails(ctx, l, f, cmp.Or(f.Spec.Name, "the trace"), format, o)
+	}
+	return nil
+}
+
+// saveTrace writes f to a file. from is the file that f was read from, or "".
+func saveTrace(file string, f *traces.File, from, format string, o render.Options) error {
+	return create(file, traceWriter(file, f, from, format, o))
+}
+
+// traceWriter returns the function that writes the content of the file for saveTrace.
+func traceWriter(file string, f *traces.File, from, format string, o render.Options) func(io.Writer) error {
+	if s := f.Source; s != nil && s.Dir != "" {
+		trace, source := *f, *s
+		dir := filepath.FromSlash(s.Dir)
+		if !filepath.IsAbs(dir) {
+			dir = filepath.Join(filetree.RealPath(filepath.Dir(from)), dir)
+		}
+		source.Dir = relativeDir(filetree.RealPath(filepath.Dir(file)), filetree.RealPath(dir))
+		trace.Source, f = &source, &trace
+	}
+	return func(out io.Writer) error { return render.Render(out, f, format, o) }
+}
+
+// relativeDir returns the path from base to dir. It returns "" if that path would spell
+// out all of dir, because a trace must not depend on where a project is checked out.
+func relativeDir(base, dir string) string {
+	relative, err := filepath.Rel(base, dir)
+	if err != nil || strings.HasSuffix(relative, ".."+dir[len(filepath.VolumeName(dir)):]) || base == filepath.Dir(base) && base != dir {
+		return ""
+	}
+	return filepath.ToSlash(relative)
+}

@@ -1,0 +1,85 @@
+package report
+
+// This file lists what a result leaves out.
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"mc/internal/base/program"
+	"mc/internal/report/judge"
+	"mc/model"
+	"mc/model/profile/wording"
+	"mc/model/transition"
+)
+
+// Omissions returns everything that the result leaves out. It is for mc's own packages.
+func (o *Outcome) Omissions() (list judge.Omissions) {
+	if m := o.Module; m != nil {
+		list = translationOmissions(m.Stale, m.TranslationWarnings)
+	}
+	for _, p := range o.Properties {
+		list = append(list, judge.OfWaiver(p.Name, p.Waived)...)
+		list = append(list, judge.OfFairness(p.Name, p.SkippedFairness)...)
+		if p.Own && len(p.Lacks) > 0 && p.Verdict != model.Vacuous { // That verdict says so itself.
+			list = append(list, judge.Omission{Kind: judge.UnmetNeed, Property: p.Name, Text: p.unmetNeed(o.words())})
+		}
+	}
+	return append(list, o.Omitted...)
+}
+
+// Omissions returns everything that the walks leave out. It is for mc's own packages.
+func (s *Simulation) Omissions() judge.Omissions {
+	var stale []string
+	if s.Stale {
+		stale = []string{""}
+	}
+	var list judge.Omissions
+	for _, p := range s.Properties {
+		if p.Undecided() {
+			list = append(list, judge.Omission{Kind: judge.UncheckedProperty, Property: p.Name, Text: "liveness was not checked"})
+		}
+	}
+	return slices.Concat(list, translationOmissions(stale, s.TranslationWarnings), s.Omitted)
+}
+
+func translationOmissions(stale []string, warnings []TranslationWarning) judge.Omissions {
+	var places []transition.SourceWarning
+	for _, w := range warnings {
+		places = append(places, transition.SourceWarning(w))
+	}
+	return judge.OfTranslations(stale, places)
+}
+
+// remedies returns the details of the omissions that no other line of the text explains.
+func (o *Outcome) remedies() (lines []string) {
+	for _, m := range o.Omissions() {
+		hasRemedy := m.Kind == judge.SkippedFairness || m.Kind == judge.DisabledAction || m.Kind == judge.RoutineEvent
+		if hasRemedy && m.Detail != "" && !slices.Contains(lines, m.Detail) {
+			lines = append(lines, m.Detail)
+		}
+	}
+	return lines
+}
+
+// unmetNeed says which settings a user's property lacks.
+func (p *Property) unmetNeed(vocab *wording.Vocabulary) string {
+	return fmt.Sprintf("%q reads a value that the model does not update without %s", p.Name, p.needs(vocab))
+}
+
+// waiver qualifies the verdict of a property that did not apply in some state.
+func (p *Property) waiver() string {
+	if p.Waived == "" {
+		return ""
+	}
+	return " but is waived " + p.Waived
+}
+
+// qualifiedWitness returns the witness of a JSON result, which also mentions skipped fairness conditions.
+func (p *Property) qualifiedWitness() string {
+	if !p.SkippedFairness {
+		return p.Witness
+	}
+	return strings.TrimPrefix(p.Witness+"; "+program.Hint(judge.FairnessNote), "; ")
+}

@@ -1,0 +1,414 @@
+package lesson
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+
+	"mc/internal/base/english"
+	"mc/internal/check/load"
+	"mc/internal/check/registry"
+	"mc/internal/check/specfile"
+	"mc/internal/check/suite"
+	"mc/internal/report"
+	"mc/internal/teaching/coach"
+	"mc/model"
+	"mc/model/predicate"
+	"mc/model/schedule"
+	"mc/traces/explanation"
+)
+
+// Grade is what a run says of a reader's file.
+type Grade struct {
+	Schema   string   `json:"schema"`
+	Exercise string   `json:"exercise"`
+	Title    string   `json:"title"`
+	Right    bool     `json:"right"`
+	Says     []string `json:"says"` // what was found, and, where it is not right, what to look at
+
+	// Progress says how far the goal is. Only an exercise with steps has it, and only if the steps are valid.
+	Progress *coach.Advice `json:"progress,omitempty"`
+}
+
+// Schema names the JSON form of a grade.
+const Schema = "mc.grade/1"
+
+// Text writes the grade, a sentence to a line.
+func (g *Grade) Text(w io.Writer) error {
+	word := "incorrect"
+	if g.Right {
+		word = "correct"
+	}
+	_, err := fmt.Fprintf(w, "%s: %s\n%s\n", g.Exercise, word, strings.TrimSpace(strings.Join(g.Says, "\n")))
+	return err
+}
+
+// grader looks at one file.
+type grader struct {
+	book      *Book
+	lesson    *Lesson
+	exercise  *Exercise
+	start     *specfile.Spec
+	spec      *specfile.Spec
+	given     map[string]string // constants that the reader's file itself has
+	constants []model.Constant
+	entry     *registry.Entry
+	out       Grade
+
+	written     *specfile.Spec  // the answer before it was resolved
+	omitted     []string        // the settings of Exercise.Added that the answer lacks
+	played      *report.Outcome // nil unless the answer consists of valid steps
+	reachesGoal bool            // even if the answer is too long
+}
+
+// Grade runs the spec of a reader. The error is of a file that cannot be run at all.
+func (b *Book) Grade(spec *specfile.Spec) (*Grade, error) {
+	return b.GradeContext(context.Background(), spec)
+}
+
+// GradeContext is like Grade, but stops searching when ctx is canceled.
+func (b *Book) GradeContext(ctx context.Context, spec *specfile.Spec) (*Grade, error) {
+	g, err := b.grade(ctx, spec)
+	if err != nil {
+		return nil, err
+	}
+	if g.played != nil {
+		err = g.advise(ctx)
+	}
+	if g.out.Right && g.omitted != nil {
+		g.say("The file is an earlier version of the exercise, without %s.", english.List(g.omitted, "and"))
+	}
+	return &g.out, err
+}
+
+// grade decides whether an answer is correct.
+func (b *Book) grade(ctx context.Context, spec *specfile.Spec) (*grader, error) {
+	l, n, err := b.Exercise(spec.Name)
+	if err != nil {
+		return nil, spec.Complain("name", "%v", err)
+	}
+	g := &grader{book: b, lesson: l, exercise: &l.Exercises[n-1], spec: spec, written: spec.Clone()}
+	g.out = Grade{Schema: Schema, Exercise: spec.Name, Title: g.exercise.Title, Says: []string{}}
+	if g.start, err = l.start(n); err != nil {
+		return nil, err
+	}
+	if g.unfilled() {
+		return g, nil
+	}
+	g.ask()
+	g.given = maps.Clone(spec.Set) // a script is given more
+	t, err := load.Resolve(b.suite, spec)
+	if err != nil {
+		return nil, err
+	}
+	g.entry = t.Entry
+	if err := warningsOnSettings(spec).Err(); err != nil { // an answer must not contain settings without effect
+		return nil, err
+	}
+	if v := spec.Variant; v.Constant != "" {
+		g.given[v.Constant] = v.Value
+	}
+	if err := g.adopt(); err != nil {
+		return nil, err
+	}
+	setting := func() error { return g.setting(ctx) }
+	err = map[Kind]func() error{Schedule: g.schedule, Setting: setting, Numbers: g.numbers}[g.exercise.Kind]()
+	return g, err
+}
+
+// warningsOnSettings omits the warnings on steps, such as an ambiguous verb, which leave an answer valid.
+func warningsOnSettings(spec *specfile.Spec) specfile.Problems {
+	warnings := slices.Clone(spec.Warnings)
+	for i := range spec.Steps {
+		step := spec.Complain(specfile.StepPath(i+1), "").Place
+		warnings = slices.DeleteFunc(warnings, func(w *specfile.Problem) bool { return w.Place == step })
+	}
+	return warnings
+}
+
+// adopt gives the start the model's own key for variants. It also replaces aliases, so
+// that the start and the answer use the same name for each constant.
+func (g *grader) adopt() (err error) {
+	if err := g.start.Adopt(g.entry.Variants().Key()).Err(); err != nil {
+		return err
+	}
+	if g.constants, err = g.entry.Constants(g.spec.Constants()); err != nil {
+		return err
+	}
+	if g.start.Set, err = model.Current(g.constants, g.start.Set); err != nil {
+		return err
+	}
+	g.given, err = model.Current(g.constants, g.given)
+	for _, c := range g.constants {
+		if _, isGiven := g.given[c.Name]; !isGiven && slices.Contains(g.exercise.Added, c.Display()) {
+			g.omitted = append(g.omitted, c.Display()+"="+g.start.Set[c.Name])
+			delete(g.start.Set, c.Name)
+		}
+	}
+	return err
+}
+
+// display returns the name of a constant that users see.
+func (g *grader) display(name string) string {
+	for _, c := range g.constants {
+		if c.Name == name {
+			return c.Display()
+		}
+	}
+	return name
+}
+
+func (g *grader) say(format string, args ...any) {
+	g.out.Says = append(g.out.Says, fmt.Sprintf(format, args...))
+}
+
+// ask has the spec check what the exercise is about, and nothing else.
+func (g *grader) ask() {
+	g.spec.Check, g.spec.Questions, g.spec.Expect = []string{}, nil, map[string]specfile.Expectation{}
+	for i, m := range g.exercise.Musts {
+		if m.Ask != "" {
+			name := fmt.Sprint("must-", i+1)
+			g.spec.Questions = append(g.spec.Questions, predicate.Question{Name: name, Goal: true, Text: m.Ask})
+			g.spec.Check = append(g.spec.Check, name)
+		} else if !slices.Contains(g.spec.Check, m.Claim) {
+			g.spec.Check = append(g.spec.Check, m.Claim)
+		}
+	}
+}
+
+// unfilled says what the reader has left open.
+func (g *grader) unfilled() bool {
+	for i, s := range g.spec.Steps {
+		for _, w := range s.Expect {
+			if slices.Contains(w.Values, blank) {
+				g.say("The value for %s is still blank (__). Replace the blank with a number.", seen(i+1, w))
+			}
+		}
+	}
+	return len(g.out.Says) > 0
+}
+
+// seen names what is expected of a step.
+func seen(step int, w schedule.Want) string {
+	return strings.TrimPrefix(fmt.Sprintf("%s's %q after step %d", w.Of, w.Key, step), "'s ")
+}
+
+// otherSystem says that the file is of another system than the task: of other
+// constants, without other rules, or with another start.
+func (g *grader) otherSystem() bool {
+	was, is := g.start.Constants(), g.given
+	for _, name := range slices.Sorted(maps.Keys(was)) {
+		if was[name] != is[name] {
+			g.say("The exercise requires %s=%s. Restore that value in your answer file.", g.display(name), was[name])
+		}
+	}
+	policies := g.policies()
+	for _, name := range slices.Sorted(maps.Keys(is)) {
+		if _, given := was[name]; !given && policies[name] {
+			g.say("Remove the constant %s from your answer file. This exercise does not allow changes to the protocol.", g.display(name))
+		}
+	}
+	if !slices.Equal(g.start.Without, g.spec.Without) || (g.start.Init == nil) != (g.spec.Init == nil) {
+		g.say(`This exercise does not allow changes to the disabled actions (key "without") or the initial state (key "init").`)
+	}
+	return len(g.out.Says) > 0
+}
+
+// policies are the constants that say how the protocol works, rather than how much
+// happens.
+func (g *grader) policies() map[string]bool {
+	out := map[string]bool{}
+	for _, c := range g.constants {
+		out[c.Name] = c.Switch || c.Choices != nil
+	}
+	return out
+}
+
+// otherSteps says that steps which the task gives are not there any more.
+func (g *grader) otherSteps() bool {
+	for i, s := range g.start.Steps {
+		if i >= len(g.spec.Steps) || g.spec.Steps[i].Command.String() != s.Command.String() {
+			g.say("Step %d must be \"%s\". Do not change the steps that came with the exercise.", i+1, s.Command)
+			return true
+		}
+	}
+	return false
+}
+
+func (g *grader) job() registry.Job { return suite.Job(g.spec, suite.Options(g.spec), "") }
+
+// numbers plays the schedule with each of the numbers alone, so that one which is not
+// right hides no other.
+func (g *grader) numbers() error {
+	if g.otherSystem() || g.otherSteps() {
+		return nil
+	}
+	right := 0
+	for i, s := range g.start.Steps {
+		for _, w := range s.Expect {
+			if !slices.Contains(w.Values, blank) {
+				continue
+			}
+			ok, err := g.number(i, w)
+			if err != nil {
+				return err
+			}
+			if ok {
+				right++
+			}
+		}
+	}
+	if g.out.Right = len(g.out.Says) == 0; g.out.Right {
+		g.say("All %d values that you filled in are correct.", right)
+	}
+	return nil
+}
+
+// number reports whether the run shows after a step what the reader says.
+func (g *grader) number(step int, of schedule.Want) (bool, error) {
+	i := slices.IndexFunc(g.spec.Steps[step].Expect, func(w schedule.Want) bool { return w.Key == of.Key && w.Of == of.Of })
+	if i < 0 {
+		g.say("The value for %s is missing from your answer.", seen(step+1, of))
+		return false, nil
+	}
+	alone := schedule.Script{Clock: g.spec.Clock, Init: g.spec.Init}
+	for _, s := range g.spec.Steps {
+		alone.Steps = append(alone.Steps, schedule.Step{Command: s.Command})
+	}
+	alone.Steps[step].Expect = []schedule.Want{g.spec.Steps[step].Expect[i]}
+	out, err := g.entry.Play(g.job(), alone)
+	if err != nil || out.Properties[0].Verdict == model.Holds {
+		return err == nil, err
+	}
+	g.say("The value for %s is wrong. %s", seen(step+1, of), g.exercise.Hints[strings.TrimSpace(fmt.Sprintf("%d %s %s", step+1, of.Key, of.Of))])
+	return false, nil
+}
+
+// schedule plays the reader's steps.
+func (g *grader) schedule() error {
+	if g.otherSystem() || g.otherSteps() {
+		return nil
+	}
+	out, err := g.entry.Play(g.job(), g.script())
+	if err != nil {
+		return err
+	}
+	if script := out.Properties[0]; script.Verdict != model.Holds {
+		g.say("Your answer contains a step that is impossible at that point in the trace. See %s.", strings.TrimSuffix(script.Witness, "."))
+		return nil
+	}
+	g.played = out
+	for _, i := range g.conditions(out) {
+		ok, err := g.must(out, i)
+		if err != nil || !ok {
+			return err
+		}
+	}
+	g.reachesGoal = true
+	if n := out.Script.Actions; g.exercise.Most > 0 && n > g.exercise.Most {
+		g.say("%s", g.tooLong())
+		return nil
+	}
+	g.out.Right = true
+	g.say("Your answer reaches the goal of the exercise in %d steps.%s", out.Script.Actions, g.witnesses(out))
+	return nil
+}
+
+// tooLong describes an answer that reaches the goal with too many steps.
+func (g *grader) tooLong() string {
+	return fmt.Sprintf("Your answer reaches the goal in %d steps, but the exercise allows at most %d steps.", g.played.Script.Actions, g.exercise.Most)
+}
+
+// script returns the steps of the answer, with the constants that it cannot change.
+func (g *grader) script() schedule.Script {
+	names := slices.AppendSeq([]string{}, maps.Keys(g.start.Constants()))
+	for name, isPolicy := range g.policies() {
+		if isPolicy {
+			names = append(names, name)
+		}
+	}
+	return schedule.Script{Steps: g.spec.Steps, Clock: g.spec.Clock, Init: g.spec.Init, Fixed: names}
+}
+
+// conditions returns the indexes of the conditions to check. The optional ones apply only if a required one is unmet.
+func (g *grader) conditions(out *report.Outcome) []int {
+	var all, required []int
+	isSolved := true
+	for i, m := range g.exercise.Musts {
+		all = append(all, i)
+		if !m.Optional {
+			required = append(required, i)
+			isSolved = isSolved && (m.Under != nil || m.isMetBy(g.property(out, i)))
+		}
+	}
+	if isSolved {
+		return required
+	}
+	return all
+}
+
+func (m *Must) isMetBy(p *report.Property) bool {
+	return p.Verdict == m.Is || p.Verdict == model.Vacuous && m.Is == model.Holds
+}
+
+// must holds the outcome of a schedule to one of the conditions.
+func (g *grader) must(out *report.Outcome, i int) (bool, error) {
+	m := &g.exercise.Musts[i]
+	p := g.property(out, i)
+	if m.Under != nil {
+		if p.Trace == nil {
+			return true, nil // an earlier one is about that
+		}
+		c, err := m.Under.cure().Compare(g.book.suite.Models, p.Trace)
+		if err != nil || !c.Broken[1] {
+			return err == nil, err
+		}
+		g.say("Your steps still violate %s when they are replayed with %s. The exercise requires a violation that this protocol version prevents. %s", g.phrase(p), c.Names[1], m.Hint)
+		return false, nil
+	}
+	if m.isMetBy(p) {
+		return true, nil
+	}
+	if p.Verdict == model.Violated {
+		g.say("Your steps are valid, but they violate %s.%s %s", g.phrase(p), witness(p.Witness), m.Hint)
+	} else {
+		g.say("Your steps are valid, but they do not reach the goal of the exercise. %s", m.Hint)
+	}
+	return false, nil
+}
+
+// phrase names a property by its guarantee, if it has one.
+func (g *grader) phrase(p *report.Property) string {
+	return g.book.propertyPhrase(g.entry.Name(), p.Name)
+}
+
+// property is the outcome of what one of the conditions is about.
+func (g *grader) property(out *report.Outcome, i int) *report.Property {
+	name := g.exercise.Musts[i].Claim
+	if name == "" {
+		name = fmt.Sprint("must-", i+1)
+	}
+	for j := range out.Properties {
+		if out.Properties[j].Name == name {
+			return &out.Properties[j]
+		}
+	}
+	return &report.Property{Name: name, Verdict: model.Inconclusive}
+}
+
+// witnesses returns a sentence for each violated property, and the cause of the first violation.
+func (g *grader) witnesses(out *report.Outcome) string {
+	var text, cause string
+	for _, p := range out.Properties {
+		if p.Verdict == model.Violated && p.Witness != "" {
+			text += fmt.Sprintf(" %s is violated: %s.", capitalize(g.phrase(&p)), p.Witness)
+		}
+		if p.Verdict == model.Violated && p.Trace != nil && cause == "" {
+			cause = explanation.OfTrace(p.Trace).Cause.String()
+		}
+	}
+	return strings.TrimRight(text+" "+cause, " ")
+}

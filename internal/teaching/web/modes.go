@@ -1,0 +1,117 @@
+package web
+
+// This file builds the place of a mode, and describes a place by its difference from a mode.
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+
+	"mc/internal/base/collect"
+	"mc/internal/base/english"
+	"mc/internal/check/load"
+	"mc/internal/check/modes"
+	"mc/internal/check/specfile"
+)
+
+// modeKey selects another mode in the Set of a place that has a Mode.
+const modeKey = "mode"
+
+// modes returns the program's modes, or nil.
+func (e *Engine) modes() *modes.Catalog {
+	c, _, _ := load.Host{Suite: *e.suite}.Modes()
+	return c
+}
+
+// with returns a copy of a place with further constants.
+func (at Place) with(constants map[string]string) Place {
+	set := collect.Merged(at.Set, constants)
+	if at.Set = set; at.Mode != "" {
+		at.Mode = cmp.Or(set[modeKey], at.Mode)
+		delete(set, modeKey)
+	}
+	return at
+}
+
+// modeSpec returns the spec that mc check uses for the mode of a place. The caller applies the place's constants.
+func (e *Engine) modeSpec(asked Place) (*specfile.Spec, error) {
+	c := e.modes()
+	if c == nil {
+		return nil, errors.New("no model in this program has modes; choose a spec on the home page")
+	}
+	m := c.Mode(asked.Mode)
+	if m == nil {
+		return nil, fmt.Errorf("the address names the unknown mode %q; use %s", asked.Mode, english.List(c.Names(), "or"))
+	}
+	spec := specfile.New(c.Model, specfile.Place{Flag: "mode " + m.Name})
+	spec.Name, spec.Mode, spec.Limits.States = m.Name+"-mode", m.Name, c.MaxStates
+	spec.Title = english.Capital(m.Name) + " mode: " + m.Summary
+
+	reduced := spec.Clone() // A constant or a disabled action can rule out symmetry reduction.
+	reduced.Symmetry, reduced.Set, reduced.Without, reduced.Init = specfile.On, asked.with(nil).Set, asked.Without, asked.Init
+	if _, err := e.suite.Resolve(reduced); err == nil {
+		spec.Symmetry = specfile.On
+	}
+	return spec, nil
+}
+
+// mode returns the mode of a place, or nil. The constants decide for a place that names none.
+func (p *place) mode() *modes.Mode {
+	if m := p.modes.Mode(p.spec.Mode); m != nil {
+		return m
+	}
+	return p.modes.ModeOf(p.entry, p.spec.Constants())
+}
+
+// byMode returns the same model as p, named by a mode and the constants that differ from it.
+// It returns p if m is nil, or if the mode cannot express it.
+func (e *Engine) byMode(p *place, m *modes.Mode) *place {
+	if m == nil {
+		return p
+	}
+	changes := p.modes.Differences(p.entry, m, p.spec.Constants())
+	if changes == nil {
+		return p
+	}
+	short, err := e.at(Place{Mode: m.Name, Set: changes, Without: p.spec.Without, Init: p.spec.Init, Start: p.place.Start, Property: p.place.Property})
+	if err != nil {
+		return p
+	}
+	return short
+}
+
+// describeMode adds the mode of a place to its description. If the address names the mode,
+// the reader chooses among modes instead of versions.
+func (p *place) describeMode(s *Setting) {
+	m := p.mode()
+	if m == nil {
+		return
+	}
+	if s.Mode = m.Name; p.place.Spec == "" {
+		s.Changed = p.modes.Differences(p.entry, m, p.spec.Constants())
+	}
+	if p.place.Mode == "" {
+		return
+	}
+	defaults := p.modes.Expand(p.entry, m, nil)
+	for i, c := range s.Settings {
+		if s.Settings[i].Default = cmp.Or(defaults[c.Name], c.Default); c.Name == s.Variant {
+			s.Settings[i] = Constant{Name: modeKey, Value: m.Name, Default: m.Name, Doc: p.modes.Caveat + ".", Kind: "choice", Choices: p.modes.Names()}
+		}
+	}
+	s.Variant, s.Variants = modeKey, p.modes.Names()
+}
+
+// guaranteeOf returns the guarantee that a property checks, or the zero value.
+func (p *place) guaranteeOf(property string) (g modes.Guarantee) {
+	if p.modes != nil {
+		g, _ = p.modes.GuaranteeOf(property)
+	}
+	return g
+}
+
+// checksMainGuarantee reports whether a property is a part of the first guarantee of the modes.
+func (p *place) checksMainGuarantee(property string) bool {
+	g := p.guaranteeOf(property)
+	return g.Property != "" && g.Property == p.modes.Guarantees[0].Property
+}

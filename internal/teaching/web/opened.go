@@ -1,0 +1,141 @@
+package web
+
+// This file opens a saved trace, and shows its cycle if it has one.
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"mc/internal/check/specfile"
+	"mc/model"
+	"mc/traces"
+	"mc/traces/tell"
+)
+
+// openedTrace is the trace that the explorer was started with.
+type openedTrace struct {
+	file          *traces.File
+	steps         []string // including the step that closes a cycle
+	key, revision string   // of its place
+}
+
+// cycle describes a lasso to the page.
+type cycle struct {
+	Property  string   `json:"property,omitempty"` // that the lasso violates
+	Start     int      `json:"start,omitempty"`    // the first step of the cycle; 0 if the last state stutters
+	Sentences []string `json:"sentences"`
+}
+
+// atCycle is the answer about the last state of a lasso.
+type atCycle struct {
+	*At
+	Cycle *cycle `json:"cycle"`
+}
+
+// Trace is the place and the course of a trace.
+func (e *Engine) Trace(f *traces.File) (*Opening, error) {
+	o, err := e.openSteps(f)
+	if err != nil {
+		return o, err
+	}
+	p, err := e.at(o.Place)
+	if err != nil {
+		return o, err
+	}
+	if f.Loop != nil && !f.Loop.Stays() {
+		name, err := p.closingStep(o.Steps, f)
+		if err != nil {
+			return o, err
+		}
+		o.Steps = append(o.Steps, name)
+	}
+	o.At, e.opened = len(o.Steps), &openedTrace{f, slices.Clone(o.Steps), p.key, p.revision}
+	o.Plays = f.Verdict == model.Violated && f.Source == nil && len(f.Steps) > 0
+	return o, nil
+}
+
+// openSteps is Trace without the step that closes a cycle.
+func (e *Engine) openSteps(f *traces.File) (*Opening, error) {
+	if f.Source != nil {
+		return e.moduleTrace(f)
+	}
+	if spec, err := e.suite.Embedded(f.Spec.Name); err == nil && isSpecOf(f, spec) {
+		if p, err := e.at(Place{Spec: f.Spec.Name, Property: f.Property.Name}); err == nil && p.hasSettingsOf(f) {
+			if o, err := p.opening(f); err == nil {
+				return o, nil
+			}
+		}
+	}
+	p, err := e.at(Place{Model: f.Model, Set: e.activeConstants(f), Without: f.Without, Init: f.Init, Property: f.Property.Name})
+	if err != nil {
+		return nil, err
+	}
+	return e.byMode(p, p.modes.ModeOfTrace(p.entry, f)).opening(f)
+}
+
+func isSpecOf(f *traces.File, spec *specfile.Spec) bool {
+	return spec.Hash == f.Spec.Hash && spec.Model == f.Model && len(spec.Questions) == 0
+}
+
+// opening returns the place with the initial state and the steps of a trace.
+func (p *place) opening(f *traces.File) (o *Opening, err error) {
+	o = &Opening{Place: p.place}
+	o.Place.Start, o.Steps, err = p.locate(f)
+	o.At = len(o.Steps)
+	return o, err
+}
+
+// closingStep returns the name of the step that follows steps and closes the cycle of f. Under
+// a reduction, no step may lead to the very state in which the cycle starts.
+func (p *place) closingStep(steps []string, f *traces.File) (name string, err error) {
+	p.Lock()
+	defer p.Unlock()
+	if err := p.session.Follow(steps); err != nil {
+		return "", err
+	}
+	target, err := p.session.Between(f.Loop.To, f.Loop.To, traces.Meta{})
+	if err != nil {
+		return "", err
+	}
+	for _, step := range p.session.Enabled() {
+		if step.Name != f.Loop.Action && !strings.HasPrefix(step.Name, f.Loop.Action+" #") {
+			continue
+		}
+		if err := p.session.Follow(append(slices.Clip(steps), step.Name)); err != nil {
+			return "", err
+		}
+		end, err := p.session.Between(len(steps)+1, len(steps)+1, traces.Meta{})
+		if err != nil || bytes.Equal(end.Start.State, target.Start.State) {
+			return step.Name, err
+		}
+		name = cmp.Or(name, step.Name)
+	}
+	if name == "" {
+		return "", fmt.Errorf("the step %s, which closes the cycle, is not enabled; check the model again", f.Loop.Action)
+	}
+	return name, nil
+}
+
+// openedAt returns a copy of the opened trace if steps are all of its steps and the model has not changed, or else nil.
+func (e *Engine) openedAt(p *place, steps []string) *traces.File {
+	if l := e.opened; l != nil && l.key == p.key && l.revision == p.revision && slices.Equal(l.steps, steps) {
+		return new(*l.file)
+	}
+	return nil
+}
+
+// cycleAt describes the cycle of the result of openedAt, or returns nil.
+func (e *Engine) cycleAt(p *place, steps []string) *cycle {
+	f := e.openedAt(p, steps)
+	if f == nil || f.Loop == nil {
+		return nil
+	}
+	c := &cycle{Property: f.Property.Name, Sentences: tell.Finding(f)}
+	if !f.Loop.Stays() {
+		c.Start = f.Loop.To + 1
+	}
+	return c
+}

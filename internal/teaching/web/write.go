@@ -1,0 +1,91 @@
+package web
+
+import (
+	"encoding/json"
+	"fmt"
+	"html"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"mc/internal/base/fileguard"
+)
+
+// Write writes the page with its engine: the program built for browsers, and the loader
+// of its Go. The path is a directory, or a file whose name ends in .html and that holds
+// everything.
+func Write(path string, engine, loader []byte) error { return write(path, engine, loader, "") }
+
+// Export is like [Write], but also stores the pictures of the start page and the lessons, which then
+// play before the engine has loaded.
+func (e *Engine) Export(path string, engine, loader []byte) error {
+	tabs, err := e.startTabs()
+	if err != nil {
+		return err
+	}
+	table, err := e.table()
+	if err != nil {
+		return err
+	}
+	stored := map[string]any{"mc-start": map[string]any{"tabs": tabs, "table": table}}
+	for _, l := range e.lessons() {
+		if page, err := e.lesson(l.Name); err == nil { // The engine reports an invalid lesson when a reader opens it.
+			stored["mc-lesson-"+strings.ToLower(l.Name)] = page
+		}
+	}
+	var elements strings.Builder
+	for _, id := range slices.Sorted(maps.Keys(stored)) {
+		text, err := json.Marshal(stored[id]) // The encoder escapes "<", so the text cannot end its element.
+		if err != nil {
+			return err
+		}
+		fmt.Fprintf(&elements, `<script type="application/json" id="%s">%s</script>`+"\n", html.EscapeString(id), text)
+	}
+	return write(path, engine, loader, elements.String())
+}
+
+// withStart adds an element to the end of the page.
+func withStart(page, element string) string {
+	return strings.Replace(page, "</body>", element+"</body>", 1)
+}
+
+func write(path string, engine, loader []byte, start string) error {
+	if strings.EqualFold(filepath.Ext(path), ".html") {
+		page, err := oneFile(Site(), engine, loader, start)
+		if err != nil {
+			return err
+		}
+		return fileguard.WriteBytes(path, page)
+	}
+	if err := os.MkdirAll(path, 0o777); err != nil {
+		return err
+	}
+	var files fileguard.Set
+	defer files.Discard()
+	err := fs.WalkDir(Site(), ".", func(name string, d fs.DirEntry, err error) error {
+		if err != nil || d.IsDir() {
+			return err
+		}
+		text, err := fs.ReadFile(Site(), name)
+		if err != nil {
+			return err
+		}
+		if name == "index.html" {
+			text = []byte(withStart(string(text), start))
+		}
+		return files.WriteBytes(filepath.Join(path, filepath.FromSlash(name)), text)
+	})
+	if err != nil {
+		return err
+	}
+	if err := files.WriteBytes(filepath.Join(path, "wasm_exec.js"), loader); err != nil {
+		return err
+	}
+	if err := files.WriteBytes(filepath.Join(path, "mc.wasm"), engine); err != nil {
+		return err
+	}
+	return files.Commit()
+}

@@ -1,0 +1,214 @@
+package tla
+
+// This file finds the constants that a permutation of SYMMETRY changes.
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"mc/internal/tla/eval"
+	"mc/internal/tla/flow"
+	"mc/internal/tla/ir"
+	"mc/internal/tla/value"
+)
+
+// These limits apply to the evaluation of constants. The parts of a constant that exceeds them are examined instead.
+const (
+	asymmetryMemory = 64 << 20
+	asymmetryPolls  = 16
+)
+
+// restrictSymmetry removes the permutations that change a constant of the steps or the properties,
+// because they would merge states with different futures. The initial states need not be symmetric.
+func (s *Spec) restrictSymmetry() error {
+	r := s.resolved
+	if s.symmetry == nil || r.Next == nil || s.options.ForProof {
+		return nil
+	}
+	a, err := newAsymmetry(s)
+	if err != nil {
+		return err
+	}
+	var changed []*changedConstant
+	var formulas []*ir.Expr
+	chooses, unevaluated := false, false
+	for _, f := range slices.Concat([]ir.Formula{*r.Next}, r.Invariants, r.Predicates, r.Properties, r.Constraints, r.ActionConstraints) {
+		d := a.examine(f.Expr)
+		changed, formulas, chooses = union(changed, d.changed), append(formulas, f.Expr), chooses || d.chooses
+		unevaluated = unevaluated || d.unevaluated
+	}
+	if ordered := a.orderedValues(r, formulas, chooses); unevaluated || s.options.LikeTLC {
+		changed = append(changed, ordered...)
+	} else { // Such a choice is usually unique, and then the symmetry is sound.
+		s.assumesSymmetry = ordered != nil
+	}
+	if changed = union(changed, a.recursive); len(changed) == 0 {
+		return nil
+	}
+	effect := "so the search can miss violations, as in TLC; remove SYMMETRY"
+	if !s.options.LikeTLC {
+		effect = "so mc uses only the permutations that change no constant; TLC can miss violations with this configuration"
+		s.symmetry = s.symmetry.Subgroup(func(permutation int) bool {
+			return !slices.ContainsFunc(changed, func(c *changedConstant) bool { return a.changes(permutation, c.value) })
+		})
+	}
+	r.Warnings = append(r.Warnings, ir.Warning{Span: r.Symmetry.Use, Message: fmt.Sprintf("a permutation of SYMMETRY %s changes %s, %s", r.Symmetry.Name, changed[0].name, effect)})
+	return nil
+}
+
+// orderedValues returns the permuted model values whose order or names can matter outside the
+// evaluated constants. The argument chooses decides if the formulas are too large to analyze.
+func (a *asymmetry) orderedValues(r *ir.Spec, formulas []*ir.Expr, chooses bool) (changed []*changedConstant) {
+	if r.Init != nil {
+		formulas, a.exempt[r.Init.Expr] = append(formulas, r.Init.Expr), true
+	}
+	names, ok := flow.Ordered(formulas, a.exempt)
+	if !ok && chooses {
+		names = r.ModelValues
+	}
+	for _, name := range names {
+		if v := a.machine.Heap().Model(name); a.isPermuted(v) {
+			changed = append(changed, &changedConstant{name: name + ", which CHOOSE, ToString or a fold may single out", value: v})
+		}
+	}
+	return changed
+}
+
+func (a *asymmetry) isPermuted(v value.Value) bool {
+	return slices.ContainsFunc(a.group.Generators(), func(permutation int) bool { return a.changes(permutation, v) })
+}
+
+type changedConstant struct {
+	name    string
+	value   value.Value
+	defined bool // name is that of a definition
+}
+
+// A dependence says how an expression can tell the permuted values apart.
+type dependence struct {
+	changed []*changedConstant
+	chooses bool  // a part that has not been evaluated may depend on the order of values
+	free    []any // the parameters and local definitions that the expression needs from its context
+
+	unevaluated bool // such a part is a constant, for example one that uses local definitions
+}
+
+// asymmetry evaluates constants in its own table, because a saved run depends on the table of the search.
+type asymmetry struct {
+	scratch  *Spec
+	machine  *eval.Machine
+	group    *value.Group
+	permuter *value.Permuter
+	polls    int
+	defs     map[*ir.Def]dependence
+	exempt   map[*ir.Expr]bool // the evaluated constants and the initial predicate
+
+	recursive []*changedConstant // of recursive definitions, which defs may lack for the other members of a cycle
+}
+
+func newAsymmetry(s *Spec) (*asymmetry, error) {
+	a, constants := &asymmetry{defs: map[*ir.Def]dependence{}, exempt: map[*ir.Expr]bool{}}, *s.resolved
+	constants.Init, constants.Next = nil, nil
+	program, err := eval.Compile(&constants, eval.Options{Memory: asymmetryMemory, Cancelled: func() bool { a.polls++; return a.polls > asymmetryPolls }})
+	if err != nil {
+		return nil, err
+	}
+	a.scratch, a.machine = &Spec{program: program}, program.NewMachine()
+	a.group = a.machine.Heap().CopyGroup(s.symmetry, s.program.Table().NewHeap())
+	a.permuter = a.machine.Heap().NewPermuter(a.group)
+	return a, nil
+}
+
+// changes reports whether a permutation changes a value, or may do so.
+func (a *asymmetry) changes(permutation int, v value.Value) (differs bool) {
+	return value.Catch(func() { differs = a.permuter.Image(permutation, v) != v }) != nil || differs
+}
+
+// examine evaluates a constant expression only if its parts are not symmetric, as in {a, b}.
+func (a *asymmetry) examine(e *ir.Expr) dependence {
+	d := a.examineParts(e)
+	isParam := func(x any) bool { _, ok := x.(*ir.Param); return ok }
+	if d.chooses && e.Level == ir.ConstantLevel && e.Op != ir.Lambda && !slices.ContainsFunc(d.free, isParam) {
+		d.unevaluated = true
+	}
+	if e.Level != ir.ConstantLevel || e.Op == ir.Lambda || len(d.free) > 0 || len(d.changed) == 0 && !d.chooses && e.Op != ir.ModelValue {
+		return d
+	}
+	a.polls = 0
+	h := a.machine.Heap()
+	v, ok := a.scratch.constantValue(a.machine, e)
+	if e.Op == ir.ModelValue {
+		v, ok = h.Model(e.Text), true
+	}
+	if !ok || value.Catch(func() { v = h.Intern(v) }) != nil {
+		return d
+	}
+	if a.exempt[e] = true; !a.isPermuted(v) {
+		return dependence{}
+	}
+	c := &changedConstant{name: "the value " + h.Brief(v), value: v}
+	if len(d.changed) > 0 && d.changed[0].defined {
+		c.name, c.defined = d.changed[0].name, true
+	} else if e.Op == ir.Call {
+		c.name, c.defined = e.Def.Name, true
+	}
+	return dependence{changed: []*changedConstant{c}}
+}
+
+func (a *asymmetry) examineParts(e *ir.Expr) dependence {
+	d := dependence{chooses: e.Op == ir.Choose || e.Op == ir.Builtin && !ignoresOrder(e.Text)}
+	add := func(part dependence) {
+		d = dependence{union(d.changed, part.changed), d.chooses || part.chooses, union(d.free, part.free), d.unevaluated || part.unevaluated}
+	}
+	for child := range e.Children() {
+		add(a.examine(child))
+	}
+	switch e.Op {
+	case ir.ParamRef, ir.InLambda:
+		add(dependence{free: []any{e.Param}})
+	case ir.Call:
+		add(a.examineDefinition(e.Def))
+	case ir.Lambda:
+		d.free = unbound(d.free, e.Def.Params...)
+	case ir.Let:
+		d.free = unbound(d.free, e.Defs...)
+	}
+	for _, b := range e.Bounds {
+		d.free = unbound(d.free, b.Params...)
+	}
+	for _, u := range e.Updates {
+		d.free = unbound(d.free, u.At)
+	}
+	return d
+}
+
+func (a *asymmetry) examineDefinition(def *ir.Def) dependence {
+	d, seen := a.defs[def]
+	if !seen {
+		if def.Local {
+			d.free = []any{def}
+		}
+		a.defs[def] = d // for recursive calls
+		body := a.examine(def.Body)
+		d = dependence{body.changed, body.chooses, union(d.free, unbound(body.free, def.Params...)), body.unevaluated}
+		if a.defs[def] = d; def.Recursive {
+			a.recursive = union(a.recursive, d.changed)
+		}
+	}
+	return d
+}
+
+// ignoresOrder reports whether a native operator is known not to depend on the order of a set's elements.
+func ignoresOrder(native string) bool {
+	module, _, _ := strings.Cut(native, "!")
+	return native != "TLC!ToString" && slices.Contains([]string{"Naturals", "Integers", "Sequences", "FiniteSets", "Bags", "TLC"}, module)
+}
+
+func union[T comparable](a, b []T) []T {
+	return append(slices.Clip(a), slices.DeleteFunc(slices.Clone(b), func(x T) bool { return slices.Contains(a, x) })...)
+}
+
+func unbound[T comparable](free []any, bound ...T) []any {
+	return slices.DeleteFunc(slices.Clone(free), func(x any) bool { name, ok := x.(T); return ok && slices.Contains(bound, name) })
+}

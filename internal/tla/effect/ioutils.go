@@ -1,0 +1,75 @@
+package effect
+
+// This file implements the operators of IOUtils for the environment and for numbers.
+
+import (
+	"os"
+	"slices"
+	"strconv"
+	"strings"
+
+	"mc/internal/tla/value"
+)
+
+// WholeEnvironment is the name under which Runtime.Inputs lists a use of all variables.
+const WholeEnvironment = "*"
+
+func (c *Call) noteVariable(name, content string) {
+	defer c.lock()()
+	c.variables[name] = digest([]byte(content))
+}
+
+func environment(c *Call) val {
+	entries := slices.Sorted(slices.Values(os.Environ()))
+	c.noteVariable(WholeEnvironment, strings.Join(entries, "\x00"))
+	var fields []any
+	seen := map[string]bool{"": true}
+	for _, entry := range entries {
+		if name, _, _ := strings.Cut(entry, "="); !seen[name] {
+			seen[name], fields = true, append(fields, name, os.Getenv(name))
+		}
+	}
+	return Record(c.Heap, fields...)
+}
+
+// variable returns the environment variable that the argument names.
+func (c *Call) variable() (text string, set bool) {
+	text, set = os.LookupEnv(c.text(0))
+	c.noteVariable(c.text(0), strconv.FormatBool(set)+text)
+	return text, set
+}
+
+func environmentHas(c *Call) val {
+	if c.Heap.IsUntypedModel(c.Args[0]) {
+		return value.False
+	}
+	_, set := c.variable()
+	return value.Bool(set)
+}
+
+func environmentAt(c *Call) val {
+	text, set := c.variable()
+	if !set {
+		value.Fail("the environment variable %s is not set", c.text(0))
+	}
+	return c.Heap.String(text)
+}
+
+func atoi(c *Call) val {
+	n, err := strconv.ParseInt(c.text(0), 10, 32)
+	if err != nil {
+		c.Heap.Mismatch("the digits of a 32-bit integer", c.Args[0])
+	}
+	return c.Heap.Int(int(n))
+}
+
+func zeroPad(c *Call) val {
+	text, width := c.Heap.ToString(c.Args[0]), min(c.Heap.AsInt(c.Args[1]), value.MaxElements+1)
+	c.Heap.Borrow(2 * max(width, len(text)))
+	return c.Heap.String(strings.Repeat("0", max(0, width-len(text))) + text)
+}
+
+// outcome returns the record with which IOUtils reports a result.
+func outcome(h *heap, exitValue int, stdout, stderr string) val {
+	return Record(h, "exitValue", exitValue, "stdout", strings.ToValidUTF8(stdout, "\ufffd"), "stderr", strings.ToValidUTF8(stderr, "\ufffd"))
+}

@@ -1,0 +1,35 @@
+package tla
+
+import (
+	"maps"
+
+	"mc/internal/tla/source"
+	"mc/model/transition"
+)
+
+// reloadWith implements [transition.Source.Reload]. It uses the text that s was loaded from, and prints nothing.
+func (s *Spec) reloadWith(change transition.Reload) (*transition.System, error) {
+	o := s.options
+	o.Print, o.Warn, o.Context = nil, nil, s.budget.Load().Context()
+	o.Set = map[string]string{}
+	maps.Copy(o.Set, s.options.Set)
+	maps.Copy(o.Set, change.Set)
+	if change.Check != nil {
+		o.Check, o.Predicates = change.Check, nil
+	}
+	for _, p := range change.Predicates {
+		o.Predicates = append(o.Predicates, Predicate(p))
+	}
+	changed := &Spec{path: s.path, options: o}
+	changed.budget.Store(s.budget.Load())
+	err := changed.load(func(path string) (*source.File, error) {
+		if file := s.read[path]; file != nil {
+			return file, nil
+		}
+		return source.ReadFile(path)
+	})
+	if err != nil {
+		return nil, err
+	}
+	return changed.System(), nil
+}

@@ -1,0 +1,173 @@
+package tla
+
+// This file runs compiled code and the evaluator on the same states, and compares their results
+// and their counted work.
+
+import (
+	"slices"
+
+	"mc/internal/tla/eval"
+	"mc/model/transition"
+)
+
+const batchStates, comparedStates = 8, 64
+
+// A trial compares a compilation with the original System.
+type trial struct {
+	sampler            *sampler
+	worker             *flatWorker
+	original, compiled *visitor
+
+	differs      bool
+	states, work int64 // of the evaluator alone
+	residue      int64 // the work that is counted under the compiled code
+}
+
+// try visits about the given number of recent states with a candidate and with the original
+// System. The search holds its states in the encoding of c, which may be nil.
+func (s *sampler) try(p transition.Progress, c, candidate *compilation, states int64) *trial {
+	// The copy keeps the trial out of the candidate's counts.
+	w := (&compilation{spec: candidate.spec, reduction: candidate.reduction, view: candidate.view, program: candidate.program}).newWorker(s.evaluator)
+	if busy := candidate.busy.Load(); busy != nil { // Its tables are filled, and no worker runs.
+		w.machine = busy.machine
+		w.machine.Interrupt(w.poll)
+		defer func(before, weighted int64) { // The search did not do this work.
+			busy.reported += w.machine.Work() - before
+			busy.charged += w.machine.WeightedWork() - weighted
+			w.machine.Interrupt(busy.poll)
+		}(w.machine.Work(), w.machine.WeightedWork())
+	}
+	t := &trial{sampler: s, worker: w, original: s.newVisitor(s.evaluator), compiled: s.newVisitor(w.system())}
+	t.original.walks, t.compiled.walks = p.Planned > 0, p.Planned > 0
+	before := w.machine.Work()
+	// An error ends the trial. The search reports that error if it reaches it.
+	_ = eval.Catch(func() { t.run(p, s.reader(p, c), states) })
+	t.residue = w.machine.Work() - before
+	return t
+}
+
+// run visits adjacent states of the frontier, as the search is about to do. It visits at least two batches.
+func (t *trial) run(p transition.Progress, read func(rank uint64) eval.State, states int64) {
+	const minSpan = 512
+	hasMemory := t.worker.spec.program.Table().Allowance()
+	rank := p.States - min(p.States, max((p.Frontier+1)/2, minSpan))
+	// The side that goes first also creates the new values, so the sides alternate.
+	for first := 0; rank < p.States && hasMemory() && t.states < max(states, 2*batchStates); first = 1 - first {
+		var batch []eval.State
+		for end := min(rank+batchStates, p.States); rank < end; rank++ {
+			batch = append(batch, read(rank))
+		}
+		if !t.turns(p, batch, first) {
+			return
+		}
+	}
+}
+
+// turns lets both sides visit a batch. The evaluator is side 0.
+// It reports whether all evaluations succeeded with equal results.
+func (t *trial) turns(p transition.Progress, batch []eval.State, first int) bool {
+	s, w := t.sampler, t.worker
+	var states [2][]transition.Ptr
+	words := make([]uint64, len(batch)*w.words)
+	for i, state := range batch {
+		packed := transition.PtrOf(&words[i*w.words])
+		w.machine.Encode(w.packed(packed), state)
+		states[0], states[1] = append(states[0], pointerTo(state)), append(states[1], packed)
+	}
+	// An evaluation beyond the first violation may never end.
+	work := func() int64 { return w.machine.Work() + s.rival.work() }
+	limit := work() + 8*int64(len(batch))*s.recoder.perState + minBudget
+	t.compiled.system.SetInterrupt(func() bool { return work() > limit || p.IsHalted() })
+	for _, side := range [2]int{first, 1 - first} {
+		v, before := [2]*visitor{t.original, t.compiled}[side], s.rival.work()
+		if !v.visitAll(states[side]) {
+			return false
+		}
+		if side == 0 {
+			t.states, t.work = t.states+int64(len(batch)), t.work+s.rival.work()-before
+		}
+	}
+	// Decoding is slow, so only the successors of the first states are compared.
+	t.differs = !slices.Equal(t.compiled.verdicts, t.original.verdicts) ||
+		t.states <= comparedStates && !w.areEqual(t.compiled.successors, t.original.successors)
+	return !t.differs
+}
+
+// areEqual reports whether adjacent packed states are the given states of the original System.
+func (w *flatWorker) areEqual(packed, original []uint64) bool {
+	n := w.base.Words()
+	if len(packed)/w.words != len(original)/n {
+		return false
+	}
+	for i := range len(packed) / w.words {
+		if w.machine.Decode(w.decoded[0], packed[i*w.words:][:w.words]); !slices.Equal(w.decoded[0], w.spec.state(transition.PtrOf(&original[i*n]))) {
+			return false
+		}
+	}
+	return true
+}
+
+// A visitor does with one state what a search does, apart from storing the successors.
+type visitor struct {
+	system       *transition.System
+	stepper      *transition.Stepper
+	states, step int  // the numbers of temporal atoms
+	walks        bool // see visitAll
+
+	successors []uint64
+	verdicts   []bool
+	within     []int // where successors has those of the last state that satisfy the constraints
+}
+
+func (s *sampler) newVisitor(sys *transition.System) *visitor {
+	v := &visitor{system: sys, stepper: sys.NewStepper(s.recoder.reduction)}
+	if l := s.recoder.spec.liveness; l != nil {
+		v.states, v.step = len(l.states), len(l.steps)
+	}
+	return v
+}
+
+// visitAll reports whether every evaluation succeeded. A simulation has only states that it has
+// already visited, and that are therefore in the caches. In their place, v walks on from the first.
+func (v *visitor) visitAll(states []transition.Ptr) bool {
+	const walkLength = 32
+	v.successors, v.verdicts = v.successors[:0], v.verdicts[:0]
+	for i, state := range states {
+		if v.walks && i%walkLength > 0 && len(v.within) > 0 {
+			state = transition.PtrOf(&v.successors[v.within[len(v.verdicts)%len(v.within)]])
+		}
+		if !v.visit(state) {
+			return false
+		}
+	}
+	return true
+}
+
+func (v *visitor) visit(state transition.Ptr) bool {
+	sys := v.system
+	v.within = v.within[:0]
+	note := func(holds bool) { v.verdicts = append(v.verdicts, holds) }
+	return v.stepper.Guard(func() {
+		for _, p := range sys.Properties {
+			note(p.State == nil || p.State(state) == nil)
+		}
+		for atom := range v.states {
+			note(sys.Temporal.State(atom, state))
+		}
+	}) == nil && v.stepper.Successors(state, func(st *transition.Step) {
+		v.successors = append(v.successors, sys.WordsOf(st.State)...)
+		for i := range sys.Properties {
+			if p := &sys.Properties[i]; p.Step != nil {
+				note(p.Step(state, st.Action, st.State) == nil)
+			}
+		}
+		within := v.stepper.Within(st.State) && v.stepper.Allows(st.State)
+		if note(within); within {
+			v.stepper.Identity(st.State)
+			v.within = append(v.within, len(v.successors)-sys.Words())
+		}
+		for atom := 0; atom < v.step && within && !sys.Equal(state, st.State); atom++ {
+			note(sys.Temporal.Step(atom, state, st.State))
+		}
+	}) == nil
+}

@@ -1,8 +1,0 @@
-// Package tracemode describes the constants of a trace by their difference from a mode.
-package tracemode
-
-// Setup is what a spec must say to get the constants of a trace.
-type Setup struct {
-	Name string            // the mode
-	Set  map[string]string // the constants that differ from it, under the model's own names
-}

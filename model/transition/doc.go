@@ -1,0 +1,17 @@
+// Package transition is the untyped form of a model, on which all searches run. A
+// search that uses it is compiled once, whatever the number of state types.
+//
+// A [System] is a model whose state size is known at run time. A [Stepper] is its
+// successor function. A [Set] numbers states and links each to its parent. The
+// generic functions convert to and from the types of package model.
+//
+// Invariants:
+//   - A state is plain bytes (see [System.CheckPlain]), or its pointers are pinned (see pointers.go).
+//   - A [Ptr] points to [System.Size] bytes. Code never dereferences it.
+//   - Every state that this package allocates is aligned to 8 bytes and padded
+//     with zeros to a whole number of words.
+//   - A System does not change after its first Stepper is created.
+//
+// The packages in this directory work on such a System alone. They may import model, model/profile,
+// internal/tla and internal/base. DEVELOPING.md has the order of all directories.
+package transition

@@ -1,0 +1,262 @@
+package transition
+
+// This file supports models whose functions have effects or observe the search.
+//
+// A search calls each function of such a model once, in a fixed order, with Status.Live set.
+// Every other call, such as one that records a trace, is a repetition: it changes nothing
+// outside the worker, and it may not give the search's result. Effects therefore remembers
+// the results that a counterexample depends on.
+
+import (
+	"errors"
+	"slices"
+	"sync"
+
+	"mc/model"
+)
+
+// Status is what one worker of a model can observe of a search.
+type Status struct {
+	Live      bool // a search is calling, and has set the other fields
+	Rehearsal bool // that search repeats another one, so it must change nothing outside the worker
+
+	// These fields describe the state that the model evaluates. For a step, that is its first state.
+	Level        int            // 1 for an initial state, and 0 before there is a state
+	Action       int            // the rule that led to the state, or -1
+	Predecessors func() []State // the states before it, starting with an initial state
+
+	Generated, Initial, Distinct, Queue, Diameter, Traces uint64
+
+	Nonce uint64 // varies the random choices that the model makes in one state
+	Exit  bool   // the model asks the search to end
+}
+
+// Effects is shared by all Systems of a model with effects.
+type Effects struct {
+	// Reason names an effect and its location.
+	Reason string
+	// Positional is set if the model observes the level or the predecessors of a state.
+	Positional bool
+	// ReadsLevel is set if a formula that the search evaluates depends on the path to a state.
+	ReadsLevel bool
+	// StateAtoms and StepAtoms list the atoms of System.Temporal that have effects.
+	StateAtoms, StepAtoms []int
+
+	mutex   sync.Mutex
+	links   map[State]link
+	steps   map[State][]Transition
+	facts   map[fact]bool
+	draws   draws
+	final   Status
+	deepest *Path
+}
+
+// A link places a state in a behavior.
+type link struct {
+	parent        State
+	level, action int
+}
+
+// A fact is the violation of a property, or the value of an atom. For a state, before is zero.
+type fact struct {
+	property      string
+	atom          int
+	before, state State
+}
+
+func (e *Effects) lock() (unlock func()) {
+	if e.mutex.Lock(); e.links == nil {
+		e.links, e.steps, e.facts = map[State]link{}, map[State][]Transition{}, map[fact]bool{}
+		e.draws = newDraws()
+	}
+	return e.mutex.Unlock
+}
+
+// Confirm records that a search took a path, at whose end it found the named property
+// violated. The name may be empty. Like the other methods that record, it accepts a nil receiver.
+func (e *Effects) Confirm(path *Path, property string) {
+	if e == nil {
+		return
+	}
+	e.Place(path)
+	defer e.lock()()
+	var before State
+	state := path.Start
+	for _, step := range path.Steps {
+		if before, state = state, step.After; !slices.Contains(e.steps[before], step) {
+			e.steps[before] = append(e.steps[before], step)
+		}
+	}
+	e.facts[fact{property: property, atom: -1, state: state}] = true
+	e.facts[fact{property, -1, before, state}] = true
+}
+
+// Place gives each state of a path the level and predecessors of its first occurrence there.
+func (e *Effects) Place(path *Path) {
+	if e == nil {
+		return
+	}
+	defer e.lock()()
+	before, placed := path.Start, map[State]bool{path.Start: true}
+	e.links[before] = link{level: 1, action: -1}
+	for i, step := range path.Steps {
+		if !placed[step.After] {
+			placed[step.After], e.links[step.After] = true, link{before, i + 2, int(step.Action.Rule)}
+		}
+		before = step.After
+	}
+}
+
+// ConfirmAtom records the value of a step atom, or of a state atom if before is zero.
+func (e *Effects) ConfirmAtom(atom int, before, state State, holds bool) {
+	if e != nil {
+		defer e.lock()()
+		e.facts[fact{"", atom, before, state}] = holds
+	}
+}
+
+// End records the final Status of a search, and the path to the first state of its deepest
+// level. The path is nil if there is no state.
+func (e *Effects) End(status Status, deepest *Path) {
+	if e != nil {
+		defer e.lock()()
+		status.Predecessors = nil // It would keep the search in memory.
+		e.final, e.deepest = status, deepest
+	}
+}
+
+// Ended returns the arguments of the last call of End.
+func (e *Effects) Ended() (status Status, deepest *Path) {
+	defer e.lock()()
+	return e.final, e.deepest
+}
+
+// Locate returns the Status for a repeated evaluation in a state. It describes a search
+// that has visited only the confirmed path to the state, or else the first path seen.
+func (e *Effects) Locate(s State) Status {
+	defer e.lock()()
+	at, known := e.links[s]
+	if !known {
+		at = link{level: 1, action: -1}
+	}
+	n := uint64(at.level)
+	return Status{Level: at.level, Action: at.action, Generated: n, Initial: 1, Distinct: n, Diameter: n, Traces: 1,
+		Predecessors: func() (states []State) {
+			defer e.lock()()
+			for s := at.parent; !s.IsZero(); s = e.links[s].parent {
+				states = append(states, s)
+			}
+			slices.Reverse(states)
+			return states
+		}}
+}
+
+// place links a state to its parent, which is zero for an initial state, unless it has a link.
+func (e *Effects) place(s, parent State, action int) {
+	defer e.lock()()
+	if _, known := e.links[parent]; !known && !parent.IsZero() {
+		e.links[parent] = link{level: 1, action: -1}
+	}
+	if _, known := e.links[s]; !known {
+		e.links[s] = link{parent, e.links[parent].level + 1, action}
+	}
+}
+
+func (e *Effects) recall(f fact) (holds, known bool) {
+	defer e.lock()()
+	holds, known = e.facts[f]
+	return holds, known
+}
+
+// SetEffects makes repeated calls of the functions of sys agree with what e has recorded.
+// The functions must already be set, and status must be the one that they observe.
+func (sys *System) SetEffects(e *Effects, status *Status) {
+	sys.Effects, sys.status = e, status
+	initial := sys.Init
+	sys.Init = func(add func(Ptr)) {
+		initial(func(s Ptr) {
+			if !status.Live && e.Positional {
+				e.place(sys.State(s), State{}, -1)
+			}
+			add(s)
+		})
+	}
+	sys.SetNext(sys.next)
+	sys.Properties = slices.Clone(sys.Properties)
+	for i := range sys.Properties {
+		sys.recallViolations(&sys.Properties[i])
+	}
+	if sys.Temporal != nil {
+		sys.Temporal = sys.recallAtoms(*sys.Temporal)
+	}
+}
+
+// recallSteps adds the confirmed steps that a repeated call of next does not generate.
+func (sys *System) recallSteps(next NextFunc) NextFunc {
+	e := sys.Effects
+	return func(s Ptr, emit func(model.Action, Ptr)) error {
+		if sys.status.Live {
+			return next(s, emit)
+		}
+		from, unlock := sys.State(s), e.lock()
+		missing, nonces := slices.Clone(e.steps[from]), e.draws.ofState[from]
+		if unlock(); sys.status.Nonce != 0 { // The caller repeats one visit of the state.
+			missing, nonces = nil, nil
+		}
+		err := sys.redraw(next, nonces, s, func(a model.Action, after Ptr) {
+			missing = slices.DeleteFunc(missing, func(t Transition) bool { return t.Action.Rule == a.Rule && sys.Equal(t.After.Ptr(), after) })
+			if e.Positional {
+				e.place(sys.State(after), from, int(a.Rule))
+			}
+			emit(a, after)
+		})
+		for _, step := range missing {
+			emit(step.Action, step.After.Ptr())
+		}
+		return err
+	}
+}
+
+func (sys *System) recallViolations(p *Property) {
+	original, violated := *p, errors.New(sys.WholeName(p)+" is false")
+	confirmed := func(before State, s Ptr) bool {
+		_, known := sys.Effects.recall(fact{original.Name, -1, before, sys.State(s)})
+		return known
+	}
+	if original.State != nil {
+		p.State = func(s Ptr) error {
+			if !sys.status.Live && confirmed(State{}, s) {
+				return violated
+			}
+			return original.State(s)
+		}
+	}
+	if original.Goal != nil {
+		p.Goal = func(s Ptr) bool { return !sys.status.Live && confirmed(State{}, s) || original.Goal(s) }
+	}
+	if original.Step != nil {
+		p.Step = func(before Ptr, a model.Action, after Ptr) error {
+			if !sys.status.Live && confirmed(sys.State(before), after) {
+				return violated
+			}
+			return original.Step(before, a, after)
+		}
+	}
+}
+
+func (sys *System) recallAtoms(t Temporal) *Temporal {
+	original := t
+	t.State = func(atom int, s Ptr) bool {
+		if holds, known := sys.Effects.recall(fact{"", atom, State{}, sys.State(s)}); known && !sys.status.Live {
+			return holds
+		}
+		return original.State(atom, s)
+	}
+	t.Step = func(atom int, before, after Ptr) bool {
+		if holds, known := sys.Effects.recall(fact{"", atom, sys.State(before), sys.State(after)}); known && !sys.status.Live {
+			return holds
+		}
+		return original.Step(atom, before, after)
+	}
+	return &t
+}

@@ -1,0 +1,185 @@
+package transition
+
+// This file turns a panic in model code into an error that names the function,
+// the state and the source line.
+//
+// Invariant: a Stepper records its activity before it calls model code and clears
+// it afterward, without defer. The record therefore survives a panic.
+
+import (
+	"errors"
+	"fmt"
+	"runtime"
+	"strings"
+
+	"mc/model"
+)
+
+// Error reports a defect of the model.
+type Error struct {
+	Model    string
+	Detail   string
+	Overflow bool // a rule could not encode a successor; otherwise model code panicked
+}
+
+func (e *Error) Error() string { return "model " + e.Model + ": " + e.Detail }
+
+// ErrAbandoned reports that the caller stopped an expansion with Abandon.
+var ErrAbandoned = errors.New("core: the expansion of a state was abandoned")
+
+// activity records which model code is running.
+type activity struct {
+	phase     phase
+	successor Ptr // the successor or initial state being visited, or nil
+	function  function
+	argument  Ptr       // the state that function received
+	property  *Property // set if function is predicate
+}
+
+type phase uint8
+
+const (
+	idle phase = iota
+	initializing
+	expanding
+)
+
+// function identifies a function of the model other than Init and the rules.
+type function uint8
+
+const (
+	noFunction function = iota
+	normalizer
+	constraint
+	keyFunction
+	predicate
+	temporalPredicate
+)
+
+// Abandon stops the expansion in progress. It does not return.
+func (g *Stepper) Abandon() { panic(ErrAbandoned) }
+
+// Guard runs do and returns a panic as an [Error], a [Failure] or [ErrAbandoned].
+func (g *Stepper) Guard(do func()) (err error) {
+	outer := g.activity
+	defer func() {
+		p := recover()
+		defect, isDefect := p.(*Error)
+		switch failure, failed := p.(*Failure); {
+		case p == nil:
+			return
+		case p == ErrAbandoned:
+			err = ErrAbandoned
+		case isDefect:
+			err = defect
+		case failed:
+			g.locate(failure)
+			err = failure
+		default:
+			err = &Error{Model: g.sys.Name, Detail: fmt.Sprintf("%spanic: %v (%s)", g.location(), p, panicSite())}
+		}
+		g.activity = outer
+	}()
+	do()
+	return nil
+}
+
+// Evaluating attributes panics to property p in state s, until Evaluated is called.
+func (g *Stepper) Evaluating(p *Property, s Ptr) {
+	g.function, g.property, g.argument = predicate, p, s
+}
+
+// EvaluatingTemporal is Evaluating for a group of liveness properties and fairness conditions.
+func (g *Stepper) EvaluatingTemporal(s Ptr) { g.function, g.argument = temporalPredicate, s }
+
+// Evaluated ends the effect of Evaluating.
+func (g *Stepper) Evaluated() { g.function = noFunction }
+
+// DecidedIn is [model.Property.DecidedIn], with panics attributed to p.
+func (g *Stepper) DecidedIn(p *Property, s Ptr) (decided bool, why error) {
+	g.Evaluating(p, s)
+	decided, why = p.DecidedIn(s)
+	g.Evaluated()
+	return decided, why
+}
+
+// DecidedBy is [model.Property.DecidedBy], with panics attributed to p.
+func (g *Stepper) DecidedBy(p *Property, before Ptr, a model.Action, after Ptr) (decided bool, why error) {
+	visited := g.successor
+	g.successor = after
+	g.Evaluating(p, after)
+	decided, why = p.DecidedBy(before, a, after)
+	g.Evaluated()
+	g.successor = visited
+	return decided, why
+}
+
+// Premise reports whether p has no premise or s satisfies it.
+func (g *Stepper) Premise(p *Property, s Ptr) bool {
+	g.Evaluating(p, s)
+	holds := p.Premise == nil || p.Premise(s)
+	g.Evaluated()
+	return holds
+}
+
+// Waived calls p.Waived, with panics attributed to p.
+func (g *Stepper) Waived(p *Property, s Ptr) string {
+	g.Evaluating(p, s)
+	reason := p.Waived(s)
+	g.Evaluated()
+	return reason
+}
+
+// location describes the activity as the prefix of an error message.
+func (g *Stepper) location() string {
+	name, state := "", g.successor
+	if g.function != noFunction {
+		name, state = g.functionName()+" in ", g.argument
+	}
+	visited := g.successor != nil && (state == g.successor || state == g.normal)
+	switch {
+	case visited && g.phase == initializing:
+		name += "the initial "
+	case visited:
+		name += "a step to "
+	case name != "":
+	case g.phase == expanding && g.sys.next != nil:
+		name, state = "the next-state relation in ", g.current
+	case g.phase == expanding:
+		name, state = "action "+g.sys.Rules[g.gatherer.Rule()].Name+" in ", g.current
+	case g.phase == initializing:
+		return "Init: "
+	default:
+		return ""
+	}
+	return name + "state " + g.sys.Format(state) + ": "
+}
+
+func (g *Stepper) functionName() string {
+	switch {
+	case g.function == predicate:
+		return "property " + g.property.Name
+	case g.function == temporalPredicate:
+		return "a liveness property or fairness condition"
+	case g.function == constraint:
+		return "Within"
+	case g.function == keyFunction:
+		return "Key"
+	case g.reduction == Symmetry:
+		return "Canonical"
+	}
+	return "Forgets"
+}
+
+// panicSite returns the innermost function outside the runtime that led to the
+// current panic. A deferred function must call it directly.
+func panicSite() string {
+	pcs := make([]uintptr, 16)
+	frames := runtime.CallersFrames(pcs[:runtime.Callers(4, pcs)])
+	for {
+		f, more := frames.Next()
+		if !more || !strings.HasPrefix(f.Function, "runtime.") && !strings.HasPrefix(f.Function, "internal/runtime/") {
+			return fmt.Sprintf("%s, line %d", f.Function, f.Line)
+		}
+	}
+}

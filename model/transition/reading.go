@@ -1,0 +1,96 @@
+package transition
+
+// This file records what a user's predicate reads, so that a model can choose its reductions.
+
+import "slices"
+
+// Details is a set of things that reductions remove from a model. The model defines the bits.
+type Details uint32
+
+// TermReading declares the details on which a term of predicates depends.
+// The zero value declares nothing, and allows no reduction.
+type TermReading struct {
+	Untracked string // if the state omits the value, the settings that add it
+
+	Declared bool
+	Details  Details
+	Primed   Details // the further details that the term needs under a prime
+
+	// Symmetric says that the term treats all participants alike.
+	Symmetric bool
+
+	// Constant, if set, names the constant of the model whose value the term has in some form.
+	Constant string
+}
+
+// TermDeclaration holds a TermReading. An ask.Term embeds it, which adds nothing to the public API.
+type TermDeclaration struct{ reading TermReading }
+
+func (d *TermDeclaration) termReading() *TermReading { return &d.reading }
+
+// ReadingOfTerm returns the declaration in an *ask.Term.
+func ReadingOfTerm(term interface{ termReading() *TermReading }) *TermReading {
+	return term.termReading()
+}
+
+// Reading is what some predicates read.
+type Reading struct {
+	Details    Details
+	Undeclared bool // some term has no declaration
+	NamesValue bool // a predicate names a value that is no participant, such as a record
+	Asymmetric bool // some term may treat one participant differently
+
+	Constants []string // those of the model whose values the predicates read
+}
+
+// AddTerm adds one use of a term.
+func (r *Reading) AddTerm(t TermReading, primed bool) {
+	r.Add(Reading{Details: t.Details, Undeclared: !t.Declared, Asymmetric: !t.Symmetric})
+	if primed {
+		r.Details |= t.Primed
+	}
+	if t.Constant != "" {
+		r.Add(Reading{Constants: []string{t.Constant}})
+	}
+}
+
+// Add adds what other predicates read.
+func (r *Reading) Add(other Reading) {
+	r.Details |= other.Details
+	r.Undeclared = r.Undeclared || other.Undeclared
+	r.NamesValue = r.NamesValue || other.NamesValue
+	r.Asymmetric = r.Asymmetric || other.Asymmetric
+	r.Constants = slices.Concat(r.Constants, other.Constants)
+}
+
+// Observes reports whether the abstract model preserves a state predicate with the given reading.
+func (a *Abstraction) Observes(r Reading) bool {
+	return !r.Undeclared && r.Details&^a.Observable == 0
+}
+
+// SetReading declares what p reads. Replacing the predicate of p removes the declaration.
+func SetReading(p *Property, r Reading) {
+	m := markOf(p)
+	m.reading = &r
+	setMark(p, m)
+}
+
+func setMark(p *Property, m mark) { *untyped.Reducible(p) = m }
+
+// ReadingOf returns the declaration of [SetReading], or nil.
+func ReadingOf(p *Property) *Reading { return markOf(p).reading }
+
+// A mark holds the declarations about a property.
+type mark struct {
+	predicates any // the functions for which the declarations are valid
+	reducible  bool
+	reading    *Reading // nil unless the property is a user's predicate or a liveness property
+	wants      func(Ptr) []Want
+}
+
+func markOf(p *Property) mark {
+	if m, _ := (*untyped.Reducible(p)).(mark); m.predicates == predicatesOf(p) {
+		return m
+	}
+	return mark{predicates: predicatesOf(p)}
+}

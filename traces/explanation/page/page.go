@@ -1,0 +1,101 @@
+// Package page prints results. A command fills a [Page], and this package decides the layout
+// and the spelling of the verdicts.
+package page
+
+import (
+	"fmt"
+	"io"
+	"strings"
+
+	"mc/internal/base/term"
+)
+
+// Page is the result of a command. Its fields are in the order in which they are printed.
+type Page struct {
+	Subject, Answer string
+	Status          Verdict // OK, Fails or Incomplete; empty if the command judges nothing
+	Exit            *int    // nil if this result does not determine the exit code
+
+	Scope     []string // paragraphs on what was modeled, changed and searched
+	Rows      []Row
+	Footnotes []string
+
+	Explanation string   // formatted sentences on the trace
+	Steps       string   // a formatted trace
+	Omissions   []string // paragraphs on what the result does not cover
+	Warnings    []string // these may contain commands, so they are not wrapped
+	Details     string   // formatted counts and tables
+	Next        string   // lines with commands
+}
+
+// Labels replace the names in a result with the words of the model's documentation.
+type Labels struct {
+	Subject    string
+	Scope      []string          // replaces the title, the model and the bounds
+	Changes    []string          // the protocol constants that differ from the selected version
+	Guarantees map[string]string // the sentence for a property
+	Footnotes  []string          // to which the sentences refer
+
+	// CountedWith maps a part of a guarantee to the part whose row has the verdict on that guarantee.
+	CountedWith map[string]string
+}
+
+// Outline has the steps of a script.
+type Outline struct{ Steps []ScriptStep }
+
+// ScriptStep describes a step of a script, which takes any number of the model's actions.
+type ScriptStep struct {
+	Actions  int      // the length of the trace after this step
+	Event    string   // what the actions do not show, such as the passage of time
+	Observed []string // expectations that the step meets
+	Note     string
+}
+
+// Print writes the page. A width of 0 selects the default.
+func (p *Page) Print(out io.Writer, color bool, width int) error {
+	w := &Writer{Color: color, Width: width}
+	if p.Answer != "" {
+		w.Line(p.headline(w))
+	}
+	w.Wrap("", p.Scope...)
+	w.Gap()
+	w.rows(p.Rows, p.Status)
+	w.Wrap("", p.Footnotes...)
+	w.Gap()
+	w.WriteString(p.Explanation + p.Steps)
+	w.Wrap("", p.Omissions...)
+	for _, text := range p.Warnings {
+		w.Line(w.Paint(term.Amber, "warning:") + " " + term.Visible(text))
+	}
+	w.WriteString(p.Details + p.Next)
+	_, err := io.WriteString(out, strings.TrimRight(w.String(), "\n")+"\n")
+	return err
+}
+
+func (p *Page) headline(w *Writer) string {
+	text := w.Paint(p.Status.Color(), term.Visible(p.Answer))
+	if p.Subject != "" {
+		text = w.Paint(term.Bold, term.Visible(p.Subject)) + ": " + text
+	}
+	if p.Exit != nil {
+		text += fmt.Sprintf(" (exit %d)", *p.Exit)
+	}
+	return text
+}
+
+// Row summarizes the page as a row of a suite, with the subject padded to a width.
+func (p *Page) Row(width int) Row {
+	row := Row{Verdict: p.Status, Text: term.Pad(p.Subject, width) + "  " + p.Answer, Unwrapped: true}
+	for _, r := range p.Rows {
+		if r.Verdict != p.Status || r.Noun == Deadlock {
+			r.Text = string(r.Verdict) + ": " + r.Text
+		}
+		if r.Length != "" {
+			r.Text += " (" + r.Length + ")"
+		}
+		if r.Notable {
+			row.Below = append(append(row.Below, r.Text), r.Below...)
+		}
+	}
+	return row
+}
