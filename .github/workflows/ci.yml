@@ -19,6 +19,7 @@ jobs:
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v5
+        with:
           persist-credentials: false
       - uses: actions/setup-go@v6
         with:
