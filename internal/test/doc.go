@@ -1,5 +1,5 @@
 // Package test groups the helpers of tests, and the tests of the repository as a whole.
 //
 // Its packages may import internal/base. Their tests may import anything, and no command imports them.
-// DEVELOPING.md has the order of all directories.
+// internal/README.md has the order of all directories.
 package test

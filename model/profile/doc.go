@@ -5,5 +5,5 @@
 // Nothing finds a profile by the name of a model.
 //
 // The profile includes the display text of package wording. Both packages may import only
-// internal/base. DEVELOPING.md has the order of all directories.
+// internal/base. internal/README.md has the order of all directories.
 package profile

@@ -12,6 +12,6 @@
 //     with zeros to a whole number of words.
 //   - A System does not change after its first Stepper is created.
 //
-// The packages in this directory work on such a System alone. They may import model, model/profile,
-// internal/tla and internal/base. DEVELOPING.md has the order of all directories.
+// The packages in this directory work on such a System alone.
+// internal/README.md says which directories they may import.
 package transition

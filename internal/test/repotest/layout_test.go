@@ -9,11 +9,14 @@ import (
 
 // TestMapsAreComplete checks that the tables of directories omit none.
 func TestMapsAreComplete(t *testing.T) {
-	for _, c := range []struct{ page, dir, prefix string }{
-		{layersPage, ".", ""},
-		{layersPage, "internal", "internal/"},
-		{"specs/README.md", "specs", ""},
-	} {
+	type table struct{ page, dir, prefix string }
+	tables := []table{{layersPage, ".", ""}, {layersPage, "internal", "internal/"}}
+	for _, dir := range strings.Fields(`model explorer traces specs internal/base internal/check internal/cli
+		internal/forensics internal/matrix internal/prover internal/report internal/teaching internal/test
+		internal/testgen internal/tla`) {
+		tables = append(tables, table{dir + "/README.md", dir, ""})
+	}
+	for _, c := range tables {
 		page := c.page
 		text, err := os.ReadFile(page)
 		if err != nil {
@@ -25,7 +28,7 @@ func TestMapsAreComplete(t *testing.T) {
 		}
 		for _, entry := range entries {
 			name := c.prefix + entry.Name()
-			if !entry.IsDir() || strings.HasPrefix(name, ".") {
+			if !entry.IsDir() || strings.HasPrefix(name, ".") || name == "testdata" {
 				continue
 			}
 			if !regexp.MustCompile("(?m)^\\| [^|]*`" + regexp.QuoteMeta(name) + "[`/]").Match(text) {
