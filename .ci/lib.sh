@@ -15,8 +15,7 @@ large_specs=(
 	specs/reference/isr-expansion-at-epoch-start.yaml
 	specs/scale/five-brokers-any-leader.yaml
 	specs/seeds/{clean-election-search,safety-with-three-replicas,safety-with-two-replicas}.yaml
-	specs/tla/tla-grid-serving.yaml
-	specs/tla/tla-{epoch-fencing,progress,recovery,safety-rules}.yaml
+	specs/tla/tla-{epoch-fencing,progress}.yaml
 )
 
 # These packages have most of the code that shares memory between goroutines.

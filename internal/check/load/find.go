@@ -90,6 +90,10 @@ func (l *Loader) readName(found *foundSpecs, name string) (err error) {
 	if err == nil {
 		return nil
 	}
+	if spec := l.retiredSpec(name); spec != nil && errors.As(err, new(*suite.Unknown)) {
+		found.specs = append(found.specs, spec)
+		return nil
+	}
 	model, assignment, isVersion := l.ProtocolVersion(name)
 	catalog, _, _ := l.Modes() // Most programs have none.
 	_, isModel := l.Suite.Models.Find(name)

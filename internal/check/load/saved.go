@@ -203,6 +203,24 @@ func (l *Loader) savedBuiltinSpec(run *SavedRun, spec *specfile.Spec) *specfile.
 	return saved
 }
 
+// retiredSpec returns the built-in spec or module of the continued run, for a name that mc no longer ships.
+// It returns nil if the run has no such spec.
+func (l *Loader) retiredSpec(name string) *specfile.Spec {
+	run := l.continuedRun()
+	if run == nil || !slices.Contains(run.Args, name) {
+		return nil
+	}
+	const moduleDir = "tla/"
+	if run.File == name {
+		spec, _ := l.Suite.Specs.ParseText(moduleDir+name+".yaml", []byte(run.Text)) // The caller reports the unknown name instead.
+		return spec
+	}
+	if module := builtin.Path(moduleDir + name + ".tla"); builtin.Exists(builtin.InRelease(run.builtinRelease, module)) {
+		return specfile.ForModule(module)
+	}
+	return nil
+}
+
 // Shards opens the distributed search of a target in dir.
 func (l *Loader) Shards(t Target, dir string) (explorer.Shards, error) {
 	o := t.Job.Options

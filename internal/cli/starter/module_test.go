@@ -231,7 +231,7 @@ func TestMisplacedCopyIsNotOverlooked(t *testing.T) {
 	earlierProject(t, "maximal ISR")
 	mc(t, "simulate -q KafkaReplication --walks 1", judge.OK, "not for your edited .* run mc simulate specs.KafkaReplication.tla")
 	t.Chdir("specs")
-	mc(t, "check -q tla-safety-rules --set MaxRecords=0", judge.OK, `not for your edited KafkaReplication.tla; for that, run mc check \.`)
+	mc(t, "check -q tla-kip-101-fixed --set MaxRecords=0", judge.OK, `not for your edited KafkaReplication.tla; for that, run mc check \.`)
 	t.Chdir("..")
 	const check, missing = "check -q specs/tla-safety-rules.yaml", "KafkaReplication.tla is not beside this spec; add your file"
 	if err := os.Rename(module, "KafkaReplication.tla"); err != nil {
@@ -262,11 +262,8 @@ func TestBuiltinSearchesKeepTheirProperties(t *testing.T) {
 	testtier.Long(t)
 	smallProject(t)
 	edit(t, "specs/KafkaReplication.cfg", "INVARIANTS", `\*`)
-	edit(t, "specs/KafkaRecovery.cfg", "PROPERTY", `\*`)
 	const small = " --set Replicas={b1} --set MaxRecords=0 --set MaxFences=0 --config specs/"
-	mc(t, "check -q tla-safety-rules"+small+"KafkaReplication.cfg", judge.OK, "3 invariants hold")
-	mc(t, "check -q tla-preferred-elections"+small+"KafkaReplication.cfg", judge.OK, "3 invariants hold")
-	mc(t, "check -q tla-recovery"+small+"KafkaRecovery.cfg", judge.OK, "1 liveness property holds")
+	mc(t, "check -q tla-hw-within-isr"+small+"KafkaReplication.cfg", judge.OK, "3 invariants hold")
 	mc(t, smallSuite+" -o -", judge.Usage, "stores one trace")
 }
 

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/base/collect"
 	"mc/internal/check/specfile"
 	"mc/internal/test/testtier"
 	"mc/internal/tla"
@@ -32,22 +33,29 @@ type deletion struct {
 	Edits    []struct{ Old, New string }
 }
 
+func shippedSpec(t *testing.T, name string) *specfile.Spec {
+	t.Helper()
+	path := filepath.Join(moduleDir, name+".yaml")
+	spec, err := specfile.Parse(path, []byte(readText(t, path)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return spec
+}
+
 // shippedCheck returns the root module and the options of a shipped spec, or of the default configuration.
 func shippedCheck(t *testing.T, name string) (module string, o tla.Options) {
 	t.Helper()
 	if name == "KafkaReplication" {
 		return modulePath, tla.Options{Config: configPath}
 	}
-	path := filepath.Join(moduleDir, name+".yaml")
-	spec, err := specfile.Parse(path, []byte(readText(t, path)))
-	if err != nil {
-		t.Fatal(err)
-	}
+	spec := shippedSpec(t, name)
 	module = filepath.Join(moduleDir, filepath.Base(spec.Model))
 	return module, tla.Options{Config: strings.TrimSuffix(module, ".tla") + ".cfg", Set: spec.Set, Check: spec.Check}
 }
 
 // verdictsWith runs a shipped check on the copy of KafkaReplication in dir.
+// For a grid, it returns the verdicts of the first point that fails, or else of the last point.
 func verdictsWith(t *testing.T, dir, name string) map[string]model.Verdict {
 	t.Helper()
 	module, o := shippedCheck(t, name)
@@ -55,7 +63,21 @@ func verdictsWith(t *testing.T, dir, name string) map[string]model.Verdict {
 	if module != modulePath {
 		writeText(t, root, readText(t, module))
 	}
-	return verdictsOf(t, root, o)
+	if name == "KafkaReplication" {
+		return verdictsOf(t, root, o)
+	}
+	verdicts, base := verdictsOf(t, root, o), o.Set
+	for _, point := range shippedSpec(t, name).Grid {
+		if anyViolated(verdicts) {
+			break
+		}
+		o.Set = collect.Merged(base)
+		for _, key := range point {
+			o.Set[key.Name] = key.Value
+		}
+		verdicts = verdictsOf(t, root, o)
+	}
+	return verdicts
 }
 
 func writeText(t *testing.T, path, text string) {
@@ -79,7 +101,7 @@ func anyViolated(verdicts map[string]model.Verdict) bool {
 }
 
 // TestDeletedRuleFailsShippedSpec deletes each rule in turn. TestPassingChecks shows
-// that the same specs pass on the intact module.
+// that the same specs pass on the intact module, and .ci/run and .ci/full check the grids.
 func TestDeletedRuleFailsShippedSpec(t *testing.T) {
 	testtier.Long(t)
 	var deletions []deletion
@@ -99,7 +121,7 @@ func TestDeletedRuleFailsShippedSpec(t *testing.T) {
 				testtier.FullOnly(t)
 			}
 			if d.CaughtBy != "" {
-				if _, passes := passingChecks[d.CaughtBy]; !passes {
+				if _, passes := passingChecks[d.CaughtBy]; !passes && shippedSpec(t, d.CaughtBy).Grid == nil {
 					t.Errorf("passingChecks lacks %s", d.CaughtBy)
 				}
 				if verdicts := verdictsWith(t, dir, d.CaughtBy); !anyViolated(verdicts) {
@@ -132,16 +154,12 @@ func TestDefaultNeedsBothFixes(t *testing.T) {
 
 // passingChecks has the number of distinct states of each shipped check that passes.
 var passingChecks = map[string]uint64{
-	"KafkaReplication":           396551,
-	"tla-safety-rules":           1650153,
-	"tla-epoch-fencing":          1488183,
-	"tla-reelected-leader":       106988,
-	"tla-hw-within-isr":          308531,
-	"tla-kip-101-fixed":          97492,
-	"tla-kip-966-fixed":          774083,
-	"tla-preferred-elections":    83161,
-	"tla-recovery":               403820,
-	"tla-recovery-three-brokers": 119034,
+	"KafkaReplication":     396551,
+	"tla-epoch-fencing":    1488183,
+	"tla-reelected-leader": 106988,
+	"tla-hw-within-isr":    308531,
+	"tla-kip-101-fixed":    97492,
+	"tla-kip-966-fixed":    774083,
 }
 
 // TestPassingChecks leaves the large searches to the full tier; .ci/run also checks them.
