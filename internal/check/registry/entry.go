@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"io/fs"
+	"reflect"
 	"strings"
 	"sync"
 
@@ -21,7 +22,6 @@ import (
 	"mc/model/transition"
 	"mc/model/transition/readonly"
 	"mc/traces"
-	"reflect"
 )
 
 // Entry is a model that the command line can name.
@@ -146,7 +146,7 @@ func (e *Entry) WithFiles(files fs.FS) *Entry {
 	if base := cmp.Or(e.plain, e.origin); base != nil {
 		return base.WithFiles(files).Starting(e.Given()).Asking(e.questions)
 	}
-	return &Entry{template: e.template, language: e.language, Logs: e.Logs, files: files}
+	return &Entry{template: e.template, language: e.language, Logs: e.Logs, files: files, intercept: e.intercept}
 }
 
 // buildFor makes the model of a trace. A TLA+ specification keeps the constants that it was loaded with.
