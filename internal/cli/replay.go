@@ -38,7 +38,7 @@ type replayCommand struct {
 	From  int `placeholder:"N" help:"Print the trace from step N."`
 	Until int `placeholder:"N" help:"Print the trace up to step N."`
 
-	Verbose     bool `short:"v" aliases:"full" help:"Print every step in detail. A comparison also prints the final states and the evidence of its search."`
+	Verbose     bool `short:"v" help:"Print every step in detail. A comparison also prints the final states and the evidence of its search."`
 	Interactive bool `short:"i" help:"Step through the trace interactively."`
 	JSON        bool `name:"json" help:"Print the result as one JSON object (schema mc.replay/1)."`
 

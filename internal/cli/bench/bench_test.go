@@ -38,7 +38,7 @@ func TestTargets(t *testing.T) {
 	}
 	want := map[string]float64{ // by the beginning of what is measured
 		"speedup from 1 to 2 workers": 2, "throughput relative to a handwritten": 100, "throughput at 65 M": 100, "bytes per state, exact, 65 M": 40,
-		"engine overhead": 2 / 4e3 * 1e9, "kip-320-e3: configurations": 9, "kip-320-e3-r3: configurations": 9, "kafka model, v15-elr-holds-e4, 2": 0.0005, "kafka model, v15-elr-holds+news, 1": 0.0005,
+		"engine overhead": 2 / 4e3 * 1e9, "kip-320-e3: configurations": 9, "kip-320-e3-r3: configurations": 9, "kafka model, elr-holds-e4, 2": 0.0005, "kafka model, elr-holds+news, 1": 0.0005,
 	}
 	for what, figure := range want {
 		found := false

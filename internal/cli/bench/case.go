@@ -63,10 +63,7 @@ func ladder(s size, check []string, store string, workers int) Case {
 		Model: "kafkaspec/kip-320", Set: s.set(), Check: check, Store: store, Workers: workers}
 }
 
-const (
-	flagshipSpec = "elr-holds"
-	kafkaCase    = "v15-elr-holds" // Saved results and filters use this prefix, so it keeps the spec's former name.
-)
+const flagshipSpec = "elr-holds"
 
 // variant is the flagship with other bounds.
 type variant struct {
@@ -77,24 +74,24 @@ type variant struct {
 // variants are the spec as it is, with one more epoch (which its other bounds
 // leave unused), and with more of everything.
 var variants = []variant{
-	{kafkaCase, nil},
-	{kafkaCase + "-e4", map[string]string{"max_leader_epoch": "4"}},
-	{kafkaCase + "-e4-f4-r2", map[string]string{"max_leader_epoch": "4", "fences": "4", "records": "2"}},
+	{flagshipSpec, nil},
+	{flagshipSpec + "-e4", map[string]string{"max_leader_epoch": "4"}},
+	{flagshipSpec + "-e4-f4-r2", map[string]string{"max_leader_epoch": "4", "fences": "4", "records": "2"}},
 }
 
 // extensions are the flagship with what it leaves out, one kind at a time: what a run does
 // not ask for is free, and what it asks for is to be fast.
 var extensions = []variant{
-	{kafkaCase + "+fetchers", map[string]string{"fetcher_failures": "1"}},
-	{kafkaCase + "+log-starts", map[string]string{"deletes": "1", "retentions": "1"}},
-	{kafkaCase + "+reassignment", map[string]string{"reassignment": "process", "reassignments": "1", "fences": "2", "unfences": "2"}},
-	{kafkaCase + "+news", map[string]string{"metadata": "any-newer"}},
-	{kafkaCase + "+files", map[string]string{"torn_writes": "on", "restart": "in-steps", "loading_crashes": "1"}},
-	{kafkaCase + "+directories", map[string]string{"dir_failures": "1"}},
-	{kafkaCase + "+half-appends", map[string]string{"half_appends": "1"}},
-	{kafkaCase + "+retries", map[string]string{"track_acks": "with-hw", "retries": "1", "idempotence": "on"}},
-	{kafkaCase + "+transactions", map[string]string{"track_acks": "with-hw", "markers": "1"}},
-	{kafkaCase + "+reader", map[string]string{"reader": "on", "fetch_from_follower": "on"}},
+	{flagshipSpec + "+fetchers", map[string]string{"fetcher_failures": "1"}},
+	{flagshipSpec + "+log-starts", map[string]string{"deletes": "1", "retentions": "1"}},
+	{flagshipSpec + "+reassignment", map[string]string{"reassignment": "process", "reassignments": "1", "fences": "2", "unfences": "2"}},
+	{flagshipSpec + "+news", map[string]string{"metadata": "any-newer"}},
+	{flagshipSpec + "+files", map[string]string{"torn_writes": "on", "restart": "in-steps", "loading_crashes": "1"}},
+	{flagshipSpec + "+directories", map[string]string{"dir_failures": "1"}},
+	{flagshipSpec + "+half-appends", map[string]string{"half_appends": "1"}},
+	{flagshipSpec + "+retries", map[string]string{"track_acks": "with-hw", "retries": "1", "idempotence": "on"}},
+	{flagshipSpec + "+transactions", map[string]string{"track_acks": "with-hw", "markers": "1"}},
+	{flagshipSpec + "+reader", map[string]string{"reader": "on", "fetch_from_follower": "on"}},
 }
 
 func flagship(v variant, workers int) Case {

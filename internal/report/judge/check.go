@@ -16,8 +16,6 @@ type Options struct {
 	// satisfies "holds-within-bounds", and "vacuous" in an exhaustive search satisfies "holds".
 	ExactVerdict bool
 
-	// AlwaysSafety gives every violation the code Safety, as the simulation of a Go model does.
-	AlwaysSafety bool
 
 	// TemporalAsSafety gives a temporal formula the code Safety. TLC does that if it can check
 	// the formula without a search for cycles.

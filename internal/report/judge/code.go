@@ -51,7 +51,7 @@ func Worse(a, b Code) Code {
 // Violation returns the exit code for an unexpected violation of p.
 func Violation(p Property, o Options) Code {
 	switch {
-	case o.AlwaysSafety, p.Kind.Temporal() && o.TemporalAsSafety:
+	case p.Kind.Temporal() && o.TemporalAsSafety:
 		return Safety
 	case p.Script:
 		return Unmet

@@ -17,7 +17,6 @@ func TestOptions(t *testing.T) {
 		{Property{Verdict: model.Holds, Expect: Expectation{Verdict: model.HoldsWithinBounds}}, Options{ExactVerdict: true}, OK, Unmet},
 		{Property{Verdict: model.Vacuous, Expect: Expectation{Verdict: model.Holds}}, Options{ExactVerdict: true}, OK, Unmet},
 		{Property{Verdict: model.HoldsWithinBounds}, Options{Strict: true}, OK, Inconclusive},
-		{Property{Verdict: model.Violated, Kind: model.Deadlock}, Options{AlwaysSafety: true}, Deadlock, Safety},
 		{Property{Verdict: model.Violated, Kind: model.TemporalFormula}, Options{TemporalAsSafety: true}, Liveness, Safety},
 		{Property{Verdict: model.Violated, Kind: model.Step, Part: transition.ActionPart}, Options{TemporalAsSafety: true}, Liveness, Liveness},
 	} {
