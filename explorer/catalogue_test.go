@@ -115,6 +115,9 @@ func TestNoFlags(t *testing.T) {
 	flag := regexp.MustCompile(`(^|[ (])--[a-z]`)
 	for _, root := range []string{".", "../model"} {
 		err := filepath.WalkDir(root, func(path string, d os.DirEntry, err error) error {
+			if err == nil && d.Name() == "wording" { // That package has the text of the commands' results.
+				return filepath.SkipDir
+			}
 			if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
 				return err
 			}

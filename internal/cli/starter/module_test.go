@@ -263,7 +263,7 @@ func TestBuiltinSearchesKeepTheirProperties(t *testing.T) {
 	smallProject(t)
 	edit(t, "specs/KafkaReplication.cfg", "INVARIANTS", `\*`)
 	const small = " --set Replicas={b1} --set MaxRecords=0 --set MaxFences=0 --config specs/"
-	mc(t, "check -q tla-hw-within-isr"+small+"KafkaReplication.cfg", judge.OK, "3 invariants hold")
+	mc(t, "check -q tla-epoch-fencing"+small+"KafkaReplication.cfg", judge.OK, "3 invariants hold")
 	mc(t, smallSuite+" -o -", judge.Usage, "stores one trace")
 }
 
