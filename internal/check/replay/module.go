@@ -411,7 +411,7 @@ func (m *moduleChange) source() (*traces.Source, error) {
 
 // addVersion adds the constants of the named version to m.set.
 func (m *moduleChange) addVersion(ctx context.Context, source *traces.Source) error {
-	if _, current, released := builtin.Release(source.Module); released { // Earlier releases named no versions.
+	if _, current, released := builtin.Release(source.Module); released && builtin.Exists(current) { // Earlier releases named no versions.
 		source = &traces.Source{Module: current}
 	}
 	entry, err := m.loader.ModuleFor(ctx, source, m.trace)
