@@ -29,9 +29,9 @@ func modelError(err error) error {
 }
 
 // Unsupported reports an option that cannot be used with the model.
-type Unsupported struct{ Detail string }
+type Unsupported struct{ detail string }
 
-func (e *Unsupported) Error() string { return "explorer: " + e.Detail }
+func (e *Unsupported) Error() string { return "explorer: " + e.detail }
 
 func unsupported(m *transition.System, feature, remedy string) error {
 	name := m.Name

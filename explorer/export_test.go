@@ -12,6 +12,7 @@ import (
 	"mc/explorer/internal/store"
 	"mc/model"
 	"mc/model/transition"
+	"mc/model/transition/readonly"
 )
 
 // OnDisk returns o with another disk under it, and the given number of states from
@@ -124,4 +125,9 @@ func (o Options) WithPortions(states uint64) Options {
 func (o Options) WithEagerStates(states uint64) Options {
 	o.eagerStates = states
 	return o
+}
+
+// NewShards calls NewShardsSystem with a typed model.
+func NewShards[S comparable](m *model.Model[S], dir string, opt Options) (Shards, error) {
+	return NewShardsSystem(readonly.WatchUnlessBuiltIn(transition.Of(m)), dir, opt)
 }

@@ -41,7 +41,7 @@ type Result[S comparable] struct {
 	Bottlenecks []string
 
 	// InnerActions says which of the actions inside the steps of a TLA+ specification a finished search
-	// has taken. It is for mc's own packages.
+	// has taken.
 	InnerActions transition.InnerActions
 
 	Store                string

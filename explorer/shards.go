@@ -16,9 +16,7 @@ import (
 	"mc/explorer/internal/runs"
 	"mc/explorer/internal/shards"
 	"mc/explorer/internal/sum"
-	"mc/model"
 	"mc/model/transition"
-	"mc/model/transition/readonly"
 )
 
 // Shards is a breadth-first search in a directory that many processes carry out. Who
@@ -71,22 +69,22 @@ type Stand struct {
 }
 
 // TooEarly says that a task is not known yet: shared storage may show names late.
-type TooEarly struct{ Dir, Task string }
+type TooEarly struct{ dir, task string }
 
 func (e *TooEarly) Error() string {
 	return fmt.Sprintf("explorer: the plan for task %s is not in %s; if it does not appear, "+
-		"check that this machine shares that directory with the planner", e.Task, e.Dir)
+		"check that this machine shares that directory with the planner", e.task, e.dir)
 }
 
 // Refused says that a task will never be done.
 type Refused struct {
 	Task, File string
 	Code       int
-	Text       string
+	text       string
 }
 
 func (e *Refused) Error() string {
-	return fmt.Sprintf("task %s: %s; fix the problem, then remove %s", e.Task, e.Text, e.File)
+	return fmt.Sprintf("task %s: %s; fix the problem, then remove %s", e.Task, e.text, e.File)
 }
 
 // aboutFile says what is searched, for who has only the directory.
@@ -205,13 +203,8 @@ func openSharded(s *search, dir string) *sharded {
 	return r
 }
 
-// NewShards makes a search of m in tasks, in a directory. Options.Dir and Resume have no
+// NewShardsSystem makes a search of m in tasks, in a directory. Options.Dir and Resume have no
 // part in it; the store is the exact one.
-func NewShards[S comparable](m *model.Model[S], dir string, opt Options) (Shards, error) {
-	return NewShardsSystem(readonly.WatchUnlessBuiltIn(transition.Of(m)), dir, opt)
-}
-
-// NewShardsSystem is NewShards for an untyped model. It is for mc's own packages.
 func NewShardsSystem(m *transition.System, dir string, opt Options) (Shards, error) {
 	if m.Sequential() && !m.Portable() {
 		return nil, unshardable(m)

@@ -10,9 +10,9 @@ import (
 
 	"mc/explorer"
 	"mc/internal/test/testtier"
+	"mc/internal/tla"
 	"mc/model"
 	"mc/model/predicate"
-	"mc/model/tla"
 	"mc/model/transition"
 	"mc/traces"
 )

@@ -46,11 +46,3 @@ func alike(m *untypedModel, size uintptr, a, b *raw) bool {
 	m.Forgets.Apply(b)
 	return equalStates(a, b, size)
 }
-
-// Adds says what has been added from one state to another that is alike.
-func (m *Model[S]) Adds(before, after *S) string {
-	if m.Forgets == nil || *before == *after {
-		return ""
-	}
-	return m.Forgets.Adds(before, after)
-}

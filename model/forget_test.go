@@ -104,11 +104,11 @@ func TestConformKnowsForgetting(t *testing.T) {
 func TestAlike(t *testing.T) {
 	m := metered()
 	a, b, c := meter{1, 3}, meter{1, 5}, meter{0, 3}
-	if !m.Alike(&a, &b) || m.Alike(&a, &c) || m.Adds(&a, &b) != "2 throws" || m.Adds(&a, &a) != "" {
-		t.Errorf("%v %v %q", m.Alike(&a, &b), m.Alike(&a, &c), m.Adds(&a, &b))
+	if !m.Alike(&a, &b) || m.Alike(&a, &c) || m.Forgets.Adds(&a, &b) != "2 throws" {
+		t.Errorf("%v %v %q", m.Alike(&a, &b), m.Alike(&a, &c), m.Forgets.Adds(&a, &b))
 	}
 	m.Forgets = nil
-	if m.Alike(&a, &b) || !m.Alike(&a, &a) || m.Adds(&a, &b) != "" {
+	if m.Alike(&a, &b) || !m.Alike(&a, &a) || m.Forgets.Adds(&a, &b) != "" {
 		t.Error("a model that forgets nothing makes states alike")
 	}
 }

@@ -80,10 +80,6 @@ func (l Impacts) Worst(names ...string) (worst string) {
 	return worst
 }
 
-// Inside reports whether an impact is the last of them, which nobody outside
-// notices.
-func (l Impacts) Inside(name string) bool { return len(l) > 0 && l.Rank(name) == len(l)-1 }
-
 // Names are the names of the impacts, the worst first.
 func (l Impacts) Names() []string {
 	names := make([]string, len(l))

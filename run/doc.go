@@ -9,8 +9,7 @@
 // show and explore, with the same flags, output formats and exit codes. The directory
 // examples/lock contains a complete program.
 //
-// The packages below run implement these commands. They are not supported. To check a model without
-// a command line, use package explorer or mctest.
+// To check a model without a command line, use package explorer or mctest.
 //
 // # Lessons, risks, logs and symptoms
 //

@@ -3,7 +3,6 @@ package traces
 import (
 	"slices"
 
-	"mc/model"
 	"mc/model/transition"
 )
 
@@ -17,17 +16,8 @@ type Choice struct {
 	Breaks bool // the property of the trace is decided by it, as the trace decides it
 }
 
-// Choices lists what m can do after step i of f, which it was seen to replay:
+// ChoicesSystem lists what m can do after step i of f, which it was seen to replay:
 // each action once, in the model's order. It panics if the model does.
-func (r *Replayed[S]) Choices(m *model.Model[S], f *File, i int) (out []Choice) {
-	out, err := ChoicesSystem(transition.Of(m), &Replayed[transition.State]{Path: *transition.PathOf(&r.Path)}, f, i)
-	if err != nil {
-		panic(err)
-	}
-	return out
-}
-
-// ChoicesSystem is Replayed.Choices for an untyped model. It is for mc's own packages.
 func ChoicesSystem(sys *transition.System, r *Replayed[transition.State], f *File, i int) ([]Choice, error) {
 	m := newExecutor(sys)
 	return execute(m, func() ([]Choice, error) { return choices(m, &r.Path, f, i), nil })

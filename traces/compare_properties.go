@@ -203,7 +203,7 @@ func (c *Comparison) Unreached() string {
 }
 
 // FollowSystem takes the actions of f on a model that may no longer reproduce its states.
-// The first run of the comparison is the recorded one. FollowSystem is for mc's own packages.
+// The first run of the comparison is the recorded one.
 func FollowSystem(sys *transition.System, f *File) (*Comparison, error) {
 	return compareWithRecording(f, sys, [2]string{"the recorded model", "the current model"})
 }

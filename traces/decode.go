@@ -252,7 +252,7 @@ func (f *File) complete() error {
 		return Missing("the end of the file", "steps")
 	case len(f.Start.State) == 0:
 		return Missing("the initial state", "state")
-	case f.hasFixVerdict() && !f.Closed.Check.IsValid():
+	case f.hasFixVerdict() && !f.Closed.Check.isValid():
 		return &FileError{`key "closed"`, "the verdict on the fix is unknown, or does not match its remaining violation", WriteAgain}
 	case f.Schema == schemaProgress || f.Schema == schemaProgressEdited:
 	case f.hasFixVerdict():

@@ -21,8 +21,8 @@ type FixResult struct {
 	Remaining *RemainingViolation `json:"remaining,omitempty"` // nil unless the verdict is FixFails
 }
 
-// IsValid reports whether r has a known verdict, and a violation exactly if that verdict is FixFails.
-func (r *FixResult) IsValid() bool {
+// isValid reports whether r has a known verdict, and a violation exactly if that verdict is FixFails.
+func (r *FixResult) isValid() bool {
 	isKnown := slices.Contains([]FixVerdict{FixPasses, FixProved, FixFails, FixUndecided}, r.Verdict)
 	return isKnown && (r.Verdict == FixFails) == (r.Remaining != nil)
 }

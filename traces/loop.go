@@ -32,7 +32,7 @@ type Loop struct {
 	Longer bool `json:"longer,omitempty"`
 
 	// Wants is what the violated property waits for. A trace that was read from a file
-	// has it only after a replay. It is for mc's own packages.
+	// has it only after a replay.
 	Wants []transition.Want `json:"-"`
 }
 
@@ -46,7 +46,7 @@ func RecordLasso[S comparable](m *model.Model[S], lasso *model.Lasso[S], meta Me
 	return RecordLassoSystem(transition.Of(m), transition.LassoOf(lasso), meta)
 }
 
-// RecordLassoSystem is RecordLasso for an untyped model. It is for mc's own packages.
+// RecordLassoSystem is RecordLasso for an untyped model.
 func RecordLassoSystem(sys *transition.System, lasso *transition.Lasso, meta Meta) (*File, error) {
 	m := newRecorder(sys)
 	f, err := execute(m, func() (*File, error) { return recordLasso(m, lasso, meta) })
@@ -166,7 +166,7 @@ func closes(m *executor, path *transition.Path, f *File) error {
 		}
 	}
 	return &Divergence{
-		Step: len(f.Steps) + 1, Action: f.Loop.Action, Kind: NotClosed,
-		Detail: fmt.Sprintf("the model has no such step from the last state back to the state after step %d", f.Loop.To),
+		Step: len(f.Steps) + 1, action: f.Loop.Action, Kind: NotClosed,
+		detail: fmt.Sprintf("the model has no such step from the last state back to the state after step %d", f.Loop.To),
 	}
 }

@@ -11,6 +11,7 @@ import (
 
 	"mc/internal/test/proptest"
 	"mc/model"
+	"mc/model/transition"
 	"mc/traces/internal/toy"
 )
 
@@ -66,7 +67,7 @@ func TestLassosReadBackAndReplay(t *testing.T) {
 		if _, err := Replay(m, back); err != nil {
 			t.Fatal(err)
 		}
-		if n, err := MarkAside(m, back); n != 0 || err != nil {
+		if n, err := MarkAsideSystem(transition.Of(m), back); n != 0 || err != nil {
 			t.Fatalf("%d steps of a lasso are aside, %v", n, err)
 		}
 	})

@@ -86,7 +86,7 @@ func (r recordedState) matches(s transition.State) bool {
 func (r recordedState) checkDeclared() error {
 	for _, name := range slices.Sorted(maps.Keys(r.variables)) {
 		if !slices.Contains(r.m.Source.Names, name) {
-			return &Divergence{Kind: StartDiffers, Detail: fmt.Sprintf("the specification does not declare the trace's variable %q", name)}
+			return &Divergence{Kind: StartDiffers, detail: fmt.Sprintf("the specification does not declare the trace's variable %q", name)}
 		}
 	}
 	return nil
@@ -130,16 +130,16 @@ func (r recordedState) differences(s transition.State) (changes []Change) {
 func (r recordedState) describe(d *Divergence, s transition.State) {
 	const maxListed, maxWidth = 4, 200
 	show := func(value string) string { return view.OrNothing(term.Clip(value, maxWidth)) }
-	d.Changes = r.differences(s)
+	d.changes = r.differences(s)
 	var listed []string
-	for _, c := range d.Changes[:min(len(d.Changes), maxListed)] {
+	for _, c := range d.changes[:min(len(d.changes), maxListed)] {
 		name := c.Field
 		if r.frame != nil {
 			name = c.Lane + " " + name
 		}
 		listed = append(listed, fmt.Sprintf("%s is %s in the %s but %s in the trace", name, show(c.After), r.m.noun(), show(c.Before)))
 	}
-	d.Detail += ", in which " + strings.Join(listed, "; ")
+	d.detail += ", in which " + strings.Join(listed, "; ")
 }
 
 // noun is the word for the model in messages.

@@ -54,22 +54,22 @@ func (s Shortfall) String() string {
 // Minimized is a trace that says the same with less.
 type Minimized[S comparable] struct {
 	Path       model.Path[S]
-	Exhaustive bool // every trace of this length was considered, and none shorter exists
+	exhaustive bool // every trace of this length was considered, and none shorter exists
 	Short      Shortfall
-	Cost       Cost
+	cost       traceCost
 }
 
-// Cost is what makes a trace harder to follow, the worst first.
-type Cost struct {
-	Steps   int
-	Lanes   int // replicas (or other participants) that take part
-	Faults  int // steps that nobody asked for
-	Records int
+// traceCost is what makes a trace harder to follow, the worst first.
+type traceCost struct {
+	steps   int
+	lanes   int // replicas (or other participants) that take part
+	faults  int // steps that nobody asked for
+	records int
 }
 
-func (c Cost) compare(d Cost) int {
-	return cmp.Or(cmp.Compare(c.Steps, d.Steps), cmp.Compare(c.Lanes, d.Lanes), cmp.Compare(c.Faults, d.Faults),
-		cmp.Compare(c.Records, d.Records))
+func (c traceCost) compare(d traceCost) int {
+	return cmp.Or(cmp.Compare(c.steps, d.steps), cmp.Compare(c.lanes, d.lanes), cmp.Compare(c.faults, d.faults),
+		cmp.Compare(c.records, d.records))
 }
 
 // Minimize looks for the trace that is easiest to follow: first the fewest
@@ -82,10 +82,10 @@ func Minimize[S comparable](m *model.Model[S], property string, path *model.Path
 	if err != nil {
 		return nil, err
 	}
-	return &Minimized[S]{Path: *transition.TypedPath[S](&out.Path), Exhaustive: out.Exhaustive, Short: out.Short, Cost: out.Cost}, nil
+	return &Minimized[S]{Path: *transition.TypedPath[S](&out.Path), exhaustive: out.exhaustive, Short: out.Short, cost: out.cost}, nil
 }
 
-// MinimizeSystem is Minimize for an untyped model. It is for mc's own packages.
+// MinimizeSystem is Minimize for an untyped model.
 func MinimizeSystem(sys *transition.System, property string, path *transition.Path, opt MinimizeOptions) (*Minimized[transition.State], error) {
 	// The search counts its states, but not the values and labels of an interpreted model.
 	ctx, stop := budget.Start(cmp.Or(opt.Context, sys.Budget.Context()), budget.Limits{Memory: opt.Memory, Metered: sys.Source == nil})
@@ -99,7 +99,7 @@ func MinimizeSystem(sys *transition.System, property string, path *transition.Pa
 	if errors.Is(err, transition.ErrMemory) {
 		out.Short = ShortOfMemory
 	}
-	return out, m.guard.Guard(func() { out.Cost = newWeigher(m).path(path) })
+	return out, m.guard.Guard(func() { out.cost = newWeigher(m).path(path) })
 }
 
 func minimize(m *executor, property string, path *transition.Path, opt MinimizeOptions) (*Minimized[transition.State], error) {
@@ -109,12 +109,12 @@ func minimize(m *executor, property string, path *transition.Path, opt MinimizeO
 	}
 	w := newWeigher(m)
 	best := a.reorder(a.only(path, slice(a, path)))
-	out := &Minimized[transition.State]{Path: *best, Cost: w.path(best)}
+	out := &Minimized[transition.State]{Path: *best, cost: w.path(best)}
 	other, short := a.search(w, best.Start, len(best.Steps), newAllowance(opt))
-	out.Short, out.Exhaustive = short, short == Complete && other != nil
+	out.Short, out.exhaustive = short, short == Complete && other != nil
 	if other != nil {
-		if cost := w.path(other); cost.compare(out.Cost) <= 0 {
-			out.Path, out.Cost = *other, cost
+		if cost := w.path(other); cost.compare(out.cost) <= 0 {
+			out.Path, out.cost = *other, cost
 		}
 	}
 	return out, a.verify(&out.Path)
@@ -195,11 +195,11 @@ type load struct {
 	faults         int
 }
 
-func (l load) cost(steps int) Cost {
-	return Cost{steps, bits.OnesCount64(l.lanes), l.faults, bits.OnesCount64(l.records)}
+func (l load) cost(steps int) traceCost {
+	return traceCost{steps, bits.OnesCount64(l.lanes), l.faults, bits.OnesCount64(l.records)}
 }
 
-func (w *weigher) path(path *transition.Path) Cost {
+func (w *weigher) path(path *transition.Path) traceCost {
 	var l load
 	before := path.Start
 	for i := range path.Steps {

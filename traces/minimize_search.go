@@ -158,7 +158,7 @@ type descent struct {
 	seen map[stop]bool
 	path []transition.Transition
 	best []transition.Transition
-	cost Cost
+	cost traceCost
 }
 
 func (d *descent) down(at int, l load) {

@@ -21,9 +21,9 @@ func names[S comparable](m *model.Model[S], path *model.Path[S]) string {
 }
 
 // The twin: every path of that many steps, one by one.
-func cheapest(m *model.Model[toy.State], c aim, w *weigher, path *model.Path[toy.State], steps int, l load, best *Cost) {
+func cheapest(m *model.Model[toy.State], c aim, w *weigher, path *model.Path[toy.State], steps int, l load, best *traceCost) {
 	if n := len(path.Steps); n == steps {
-		if cost := l.cost(n); c.met(transition.PathOf(path)) && (best.Steps == 0 || cost.compare(*best) < 0) {
+		if cost := l.cost(n); c.met(transition.PathOf(path)) && (best.steps == 0 || cost.compare(*best) < 0) {
 			*best = cost
 		}
 		return
@@ -44,10 +44,10 @@ func TestMinimizeFindsTheCheapestOfAllShortestTraces(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	var want Cost
+	var want traceCost
 	cheapest(m, c, w, &model.Path[toy.State]{Start: long.Start}, 7, load{}, &want)
-	if !got.Exhaustive || got.Cost != want || want.Records != 1 {
-		t.Errorf("exhaustive %v, cost %+v, want %+v: %s", got.Exhaustive, got.Cost, want, names(m, &got.Path))
+	if !got.exhaustive || got.cost != want || want.records != 1 {
+		t.Errorf("exhaustive %v, cost %+v, want %+v: %s", got.exhaustive, got.cost, want, names(m, &got.Path))
 	}
 }
 
@@ -67,8 +67,8 @@ func TestMinimizePutsIndependentStepsIntoOrder(t *testing.T) {
 		if names(m, &a.Path) != names(m, &b.Path) {
 			t.Errorf("with %d states: %s is not %s", states, names(m, &a.Path), names(m, &b.Path))
 		}
-		if a.Exhaustive != (states == 0) {
-			t.Errorf("with %d states: exhaustive %v", states, a.Exhaustive)
+		if a.exhaustive != (states == 0) {
+			t.Errorf("with %d states: exhaustive %v", states, a.exhaustive)
 		}
 	}
 }
@@ -89,7 +89,7 @@ func TestMinimizeNeverMakesItWorse(t *testing.T) {
 			t.Fatal(err)
 		}
 		if was := w.path(transition.PathOf(path)); w.path(transition.PathOf(&got.Path)).compare(was) > 0 {
-			t.Fatalf("%+v became %+v", was, got.Cost)
+			t.Fatalf("%+v became %+v", was, got.cost)
 		}
 	})
 	if found == 0 {
@@ -138,8 +138,8 @@ func TestMinimizeWithin(t *testing.T) {
 		if memory == 1<<30 {
 			want = Complete
 		}
-		if got.Short != want || got.Exhaustive != (want == Complete) {
-			t.Errorf("with %d bytes: %v, exhaustive %v", memory, got.Short, got.Exhaustive)
+		if got.Short != want || got.exhaustive != (want == Complete) {
+			t.Errorf("with %d bytes: %v, exhaustive %v", memory, got.Short, got.exhaustive)
 		}
 	}
 }
@@ -155,7 +155,7 @@ func TestMarkAsideFindsWhatTheViolationDoesNotNeed(t *testing.T) {
 	c := toy.Config{Brokers: 3, Records: 2, Kills: 2}
 	m := toy.Model(c)
 	f := record(t, m, toy.Run(t, m, "Produce", "Fetch b3", "Fetch b2", "Fetch b3", "Fetch b2", "Produce", "Kill b2", "Restart b2", "Kill b1", "Elect b2"), c)
-	n, err := MarkAside(m, f)
+	n, err := MarkAsideSystem(transition.Of(m), f)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -163,7 +163,7 @@ func TestMarkAsideFindsWhatTheViolationDoesNotNeed(t *testing.T) {
 		t.Errorf("%d steps aside, want only the second Produce: %v", n, f.Steps)
 	}
 	small, short := lossFile(t)
-	if n, err := MarkAside(small, short); n != 0 || err != nil {
+	if n, err := MarkAsideSystem(transition.Of(small), short); n != 0 || err != nil {
 		t.Errorf("%d steps of a shortest trace are aside, %v", n, err)
 	}
 }

@@ -30,10 +30,10 @@ func (r *Replayed[S]) Named(m *model.Model[S], f *File, i int) (*Named, error) {
 	return NamedSystem(transition.Of(m), &Replayed[transition.State]{Path: *transition.PathOf(&r.Path)}, f, i)
 }
 
-// NamedSystem is Replayed.Named for an untyped model. It is for mc's own packages.
+// NamedSystem is Replayed.Named for an untyped model.
 func NamedSystem(m *transition.System, r *Replayed[transition.State], f *File, i int) (*Named, error) {
 	if f.Source != nil {
-		return f.NamedVariables(i)
+		return f.namedVariables(i)
 	}
 	s := stateAt(&r.Path, i)
 	n := naming{collections: m.OpenCollections}

@@ -11,7 +11,7 @@ import (
 )
 
 // RerunSystem takes the actions of f on sys, which may have a fix that the trace's own model lacks. Each step has
-// the outcome that is nearest to the recorded one, so a fault does the same damage. It is for mc's own packages.
+// the outcome that is nearest to the recorded one, so a fault does the same damage.
 func RerunSystem(sys *transition.System, f *File) (*transition.Rerun, error) {
 	m := newExecutor(sys)
 	return execute(m, func() (*transition.Rerun, error) {

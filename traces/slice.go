@@ -2,20 +2,14 @@ package traces
 
 import (
 	"mc/internal/base/budget"
-	"mc/model"
 	"mc/model/transition"
 )
 
-// MarkAside marks the steps of f that the violation does not depend on: it
+// MarkAsideSystem marks the steps of f that the violation does not depend on: it
 // still comes about when they are left out, together with the later steps
 // that only they made possible. It returns how many there are; a shortest
 // trace has none, nor has one with a loop, which every step is a part of or
 // leads to. f must be a trace of m.
-func MarkAside[S comparable](m *model.Model[S], f *File) (int, error) {
-	return MarkAsideSystem(transition.Of(m), f)
-}
-
-// MarkAsideSystem is MarkAside for an untyped model. It is for mc's own packages.
 func MarkAsideSystem(sys *transition.System, f *File) (int, error) {
 	if sys.Source == nil {
 		return markAside(sys, f)

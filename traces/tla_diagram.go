@@ -101,7 +101,7 @@ func whichState(i int) string {
 // Diagram returns a copy of a TLA+ trace whose views are those of the module's TraceDiagram
 // operator. It returns f if the trace has no diagram, with an error if the operator is at fault.
 // For a stored trace of a Go model with logs, the copy has the views and titles of today's model.
-// A trace that was read from a file has a diagram only after a replay. It is for mc's own packages.
+// A trace that was read from a file has a diagram only after a replay.
 func (f *File) Diagram() (*File, error) {
 	switch d := f.drawing; {
 	case d == nil:
@@ -125,7 +125,7 @@ func (f *File) Diagram() (*File, error) {
 	return out, nil
 }
 
-// DropDiagram makes a TLA+ trace show its variables instead of a diagram. It is for mc's own packages.
+// DropDiagram makes a TLA+ trace show its variables instead of a diagram.
 func (f *File) DropDiagram() { f.drawing = &drawing{} }
 
 func (f *File) lanes() (all [][]model.Lane) {

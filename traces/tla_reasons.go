@@ -23,7 +23,7 @@ const (
 
 // Reasons explains a TLA+ counterexample that ends in a deadlock, in stuttering or in a cycle. Each
 // group is a sentence followed by the items that it introduces. A trace that was read from
-// a file has reasons only after a replay. It is for mc's own packages.
+// a file has reasons only after a replay.
 func (f *File) Reasons() [][]string { return f.reasons }
 
 // findReasons sets the reasons of f, whose states are those of path.

@@ -58,9 +58,9 @@ func (f *File) normalizeVariables() error {
 	return nil
 }
 
-// NamedVariables returns the state after step i of a TLA+ trace in the notation of ITF.
+// namedVariables returns the state after step i of a TLA+ trace in the notation of ITF.
 // It does not need the model. The values of the picks are in TLA+ syntax.
-func (f *File) NamedVariables(i int) (*Named, error) {
+func (f *File) namedVariables(i int) (*Named, error) {
 	values, err := f.Variables(i)
 	if err != nil {
 		return nil, err

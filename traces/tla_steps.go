@@ -67,7 +67,7 @@ func showsVariables(f *File, i int, values map[string]string) bool {
 	return len(lanes) == 1 && !slices.ContainsFunc(lanes[0].Fields, func(field model.Field) bool { return values[field.Name] != field.Value })
 }
 
-// ShowRecorded prepares a judged comparison of TLA+ specifications for display. It is for mc's own packages.
+// ShowRecorded prepares a judged comparison of TLA+ specifications for display.
 //
 // The search for a verdict prefers any outcome that enables later steps, and so may even change a fault.
 // ShowRecorded replaces Pairs by the run that stays nearest to the recorded states in each step, if that run has the same result.

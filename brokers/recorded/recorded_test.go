@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"unsafe"
 
 	"mc/internal/forensics/recording"
 	"mc/internal/forensics/tracecheck"
@@ -19,6 +20,7 @@ import (
 	"mc/model"
 	"mc/model/evidence"
 	"mc/model/kafka"
+	"mc/model/transition"
 )
 
 // folders unpacks the recordings; each is a folder of its own.
@@ -78,7 +80,7 @@ func unpack(file, dir string) error {
 }
 
 // validate holds a folder to the model, with some constants taken otherwise.
-func validate(t testing.TB, dir string, set map[string]string, nodes int) (*evidence.Recording[kafka.State], *model.Model[kafka.State], *tracecheck.Outcome[kafka.State], error) {
+func validate(t testing.TB, dir string, set map[string]string, nodes int) (*evidence.Recording[kafka.State], *model.Model[kafka.State], *tracecheck.Outcome[transition.State], error) {
 	t.Helper()
 	r, err := recording.Open(dir, evidence.Options{Set: set})
 	if err != nil {
@@ -88,7 +90,12 @@ func validate(t testing.TB, dir string, set map[string]string, nodes int) (*evid
 	if err != nil {
 		return r, nil, nil, err
 	}
-	out, err := tracecheck.Find(t.Context(), m, r, tracecheck.Options{Nodes: nodes})
+	start, err := r.Start(m)
+	if err != nil {
+		return r, m, nil, err
+	}
+	untyped := (*evidence.Recording[transition.Raw])(unsafe.Pointer(r))
+	out, err := tracecheck.FindSystem(t.Context(), transition.Of(m), transition.PtrOf(&start), untyped, tracecheck.Options{Nodes: nodes})
 	return r, m, out, err
 }
 
@@ -152,11 +159,12 @@ func TestAccepted(t *testing.T) {
 }
 
 // broken are the claims that the course breaks somewhere.
-func broken(m *model.Model[kafka.State], out *tracecheck.Outcome[kafka.State]) (names []string) {
+func broken(m *model.Model[kafka.State], out *tracecheck.Outcome[transition.State]) (names []string) {
 	for _, name := range claims {
 		p, _ := m.Property(name)
-		for n := range out.Path.Steps {
-			if decided, _ := m.DecidedAt(p, model.Path[kafka.State]{Start: out.Path.Start, Steps: out.Path.Steps[:n+1]}); decided {
+		path := transition.TypedPath[kafka.State](&out.Path)
+		for n := range path.Steps {
+			if decided, _ := m.DecidedAt(p, model.Path[kafka.State]{Start: path.Start, Steps: path.Steps[:n+1]}); decided {
 				names = append(names, name)
 				break
 			}
@@ -222,7 +230,7 @@ func TestInfoOnly(t *testing.T) {
 	}
 }
 
-func told(r *evidence.Recording[kafka.State], out *tracecheck.Outcome[kafka.State]) string {
+func told(r *evidence.Recording[kafka.State], out *tracecheck.Outcome[transition.State]) string {
 	if out == nil || out.Stuck < 0 {
 		return "nothing"
 	}

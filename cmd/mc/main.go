@@ -5,7 +5,8 @@ package main
 
 import (
 	"mc/cmd/mc/internal/bundled"
-	"mc/run"
+	"mc/internal/check/suite"
+	"mc/internal/cli"
 )
 
-func main() { run.Main(bundled.Models(), bundled.Specs) }
+func main() { cli.RunProcess(suite.Suite{Models: bundled.Models(), Specs: bundled.Specs}) }

@@ -37,17 +37,7 @@ func (t *tree) find(st *transition.Step, from int, next *[]int) {
 	}
 }
 
-// Part compares the two level by level, until one differs.
-func Part[S comparable](ctx context.Context, a, b *model.Model[S], o Options) (*Parting[S], error) {
-	p, err := PartSystem(ctx, transition.Of(a), transition.Of(b), o)
-	if p == nil {
-		return nil, err
-	}
-	first := [2]*model.Path[S]{transition.TypedPath[S](p.First[0]), transition.TypedPath[S](p.First[1])}
-	return &Parting[S]{p.Level, p.Same, p.States, p.Only, first, p.Cut}, err
-}
-
-// PartSystem is Part for untyped models. It is for mc's own packages.
+// PartSystem compares the two level by level, until one differs.
 func PartSystem(ctx context.Context, a, b *transition.System, o Options) (*Parting[transition.State], error) {
 	both, err := spaces(a, b, o)
 	if err != nil {

@@ -54,25 +54,10 @@ type walker struct {
 	most  int
 }
 
-// Refusals follows the schedules that both models take, breadth first, and reports
+// RefusalsSystem follows the schedules that both models take, breadth first, and reports
 // for each rule the first of its actions that only one of them can take next. Rules
 // are the same if their names and those of their parameters are. A step beyond a
 // constraint can be taken, and is not followed.
-func Refusals[S comparable](ctx context.Context, a, b *model.Model[S], o Options) (*Difference[S], error) {
-	d, err := RefusalsSystem(ctx, transition.Of(a), transition.Of(b), o)
-	if err != nil {
-		return nil, err
-	}
-	var refusals [2][]Refusal[S]
-	for i, list := range d.Refusals {
-		for _, r := range list {
-			refusals[i] = append(refusals[i], Refusal[S]{r.Rule, *transition.TypedPath[S](&r.Run), transition.ValueOf[S](r.Other), r.Lacks})
-		}
-	}
-	return &Difference[S]{refusals, d.Pairs, d.Deepest, d.Cut}, nil
-}
-
-// RefusalsSystem is Refusals for untyped models. It is for mc's own packages.
 func RefusalsSystem(ctx context.Context, a, b *transition.System, o Options) (*Difference[transition.State], error) {
 	both, err := spaces(a, b, Options{})
 	if err != nil {

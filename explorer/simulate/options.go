@@ -47,7 +47,7 @@ type Options struct {
 	// Progress, if set, is called after each round.
 	Progress func(walks, steps uint64)
 
-	// Visit, if set, receives the walks. It is for mc's own packages.
+	// Visit, if set, receives the walks.
 	Visit transition.WalkVisitor
 
 	_ struct{}

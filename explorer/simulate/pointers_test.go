@@ -8,6 +8,7 @@ import (
 	"mc/explorer/simulate"
 	"mc/explorer/subgraph"
 	"mc/model"
+	"mc/model/transition"
 )
 
 // Release f4025b4 accepted such states everywhere but in an exhaustive search.
@@ -35,7 +36,7 @@ func TestStatesWithStrings(t *testing.T) {
 		t.Errorf("got %+v, %v; want a counterexample that ends in bba", r, err)
 	}
 	// The words are b...ba...a with up to 3 letters. Several paths lead to most of them.
-	if graph, err := subgraph.Explore(t.Context(), m, subgraph.Options[word]{MaxStates: 100}); err != nil || len(graph.States) != 10 {
+	if graph, err := subgraph.ExploreSystem(t.Context(), transition.Of(m), subgraph.Options[transition.Raw]{MaxStates: 100}); err != nil || len(graph.States) != 10 {
 		t.Errorf("got %+v, %v; want 10 states", graph, err)
 	}
 }

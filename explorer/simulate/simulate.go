@@ -95,21 +95,8 @@ type simulation struct {
 	due    time.Time
 }
 
-// Walk takes random walks of m. An error is the model's or the options' fault.
-func Walk[S comparable](ctx context.Context, m *model.Model[S], o Options) (*Result[S], error) {
-	r, err := WalkSystem(ctx, transition.Of(m), o)
-	if err != nil {
-		return nil, err
-	}
-	var properties []Property[S]
-	for _, p := range r.Properties {
-		properties = append(properties, Property[S]{p.Name, p.Kind, p.Found, p.Walk, p.Step, p.Witness,
-			transition.TypedPath[S](p.Path), transition.TypedPath[S](p.Short), p.Premise, p.Loop, p.Postcondition, p.Waived})
-	}
-	return &Result[S]{properties, r.Rules, r.Walks, r.Steps, r.Ended, r.Elapsed, r.Workers, r.Cut, r.Interrupted, r.Checked, r.Encoding, r.Inconclusive, r.Unfinished}, nil
-}
-
-// WalkSystem is Walk for an untyped model, such as a TLA+ specification. After the walks, it
+// WalkSystem takes random walks of m. An error is the model's or the options' fault.
+// After the walks, it
 // evaluates each postcondition of a specification once, and appends the results to the properties.
 //
 // If the values of a specification exceed the memory limit after a walk has ended or has decided a

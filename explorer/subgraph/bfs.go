@@ -37,7 +37,7 @@ func newCollector(ctx context.Context, sys *transition.System, o Options[transit
 	return &collector{sys: sys, stepper: sys.NewStepper(transition.Forget), options: o, seen: sys.NewSet(), beyond: sys.NewSet()}
 }
 
-// ExploreSystem is Explore for an untyped model. It is for mc's own packages.
+// ExploreSystem collects the first states of m.
 func ExploreSystem(ctx context.Context, sys *transition.System, o Options[transition.Raw]) (*Region[transition.State], error) {
 	c := newCollector(ctx, sys, o)
 	err := c.stepper.Initial(func(st *transition.Step) {
@@ -51,7 +51,8 @@ func ExploreSystem(ctx context.Context, sys *transition.System, o Options[transi
 	return c.collect(ctx)
 }
 
-// AroundSystem is Around for an untyped model. It is for mc's own packages.
+// AroundSystem collects the states of a run of m, in its order, and then those that
+// are at most so many steps from one of them, the nearest first.
 func AroundSystem(ctx context.Context, sys *transition.System, run *transition.Lasso, o Options[transition.Raw]) (*Region[transition.State], error) {
 	o.MaxStates = max(o.MaxStates, run.States())
 	c := newCollector(ctx, sys, o)

@@ -10,13 +10,7 @@
 package subgraph
 
 import (
-	"context"
-
-	"gonum.org/v1/gonum/graph"
-
-	"mc/internal/base/digraph"
 	"mc/model"
-	"mc/model/transition"
 )
 
 // Options say how much is collected.
@@ -53,47 +47,4 @@ type Edge struct {
 	Actions  []model.Action // each once
 	Decided  []string       // properties that one of them decides
 	OnRun    bool           // the run takes one of them
-}
-
-// Directed returns the region as a gonum graph. The ID of a node is its index in
-// States. A step that leaves the state unchanged is a self-loop.
-func (r *Region[S]) Directed() graph.Directed { return directed(len(r.States), r.Edges) }
-
-func directed(states int, edges []Edge) graph.Directed {
-	successors := make([][]int, states)
-	for _, e := range edges {
-		successors[e.From] = append(successors[e.From], e.To)
-	}
-	return digraph.New(successors)
-}
-
-// Explore collects the first states of m.
-func Explore[S comparable](ctx context.Context, m *model.Model[S], o Options[S]) (*Region[S], error) {
-	return typed[S](ExploreSystem(ctx, transition.Of(m), untyped(o)))
-}
-
-// Around collects the states of a run of m, in its order, and then those that
-// are at most so many steps from one of them, the nearest first.
-func Around[S comparable](ctx context.Context, m *model.Model[S], run *model.Lasso[S], o Options[S]) (*Region[S], error) {
-	return typed[S](AroundSystem(ctx, transition.Of(m), transition.LassoOf(run), untyped(o)))
-}
-
-func untyped[S comparable](o Options[S]) Options[transition.Raw] {
-	check := make([]*transition.Property, len(o.Check))
-	for i, p := range o.Check {
-		check[i] = transition.PropertyOf(p)
-	}
-	return Options[transition.Raw]{o.MaxStates, o.Steps, check}
-}
-
-func typed[S comparable](r *Region[transition.State], err error) (*Region[S], error) {
-	if err != nil {
-		return nil, err
-	}
-	var states []State[S]
-	for _, s := range r.States {
-		states = append(states, State[S]{transition.ValueOf[S](s.State), s.Level, s.Parent, s.Initial, s.OnRun,
-			s.Deadlock, s.Beyond, s.Outside, s.Decided})
-	}
-	return &Region[S]{states, r.Edges, r.Beyond, r.Cut}, nil
 }

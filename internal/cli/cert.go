@@ -66,7 +66,7 @@ func (c *certRun) establish(ctx context.Context, env *environment, target *load.
 		asked.Resume = err == nil && saved.Note == asked.Note
 	}
 	public := asked
-	public.Search = "" // Only mc's own packages can name the search of a certificate.
+	public.Search = "" // The search of a certificate is not among explorer.Searches.
 	if err := exit.Options(public); err != nil {
 		return nil, err
 	}

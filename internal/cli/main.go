@@ -1,10 +1,13 @@
+// Package cli implements the command line of mc. It parses flags, calls the tools and prints their results.
 package cli
 
 import (
 	"cmp"
 	"errors"
 	"io"
+	"os"
 	"reflect"
+	"runtime/debug"
 	"slices"
 	"strings"
 
@@ -52,6 +55,14 @@ type commands struct {
 	Complete   completeCommand   `cmd:"" hidden:"" help:"Print completions for the last argument. Used by shell completion scripts."`
 
 	Version versionFlag `help:"Print the version and exit."`
+}
+
+// RunProcess runs the command line of the process under the name of its executable, and exits.
+func RunProcess(s suite.Suite) {
+	if info, ok := debug.ReadBuildInfo(); ok {
+		program.SetName(program.NameOf(os.Args[0], info.Path))
+	}
+	os.Exit(int(Main(s, os.Args[1:], os.Stdout, os.Stderr)))
 }
 
 // Main runs one command line with the models and specs of a suite, and returns the exit code.

@@ -10,10 +10,10 @@ import (
 	"mc/model/view/display"
 )
 
-// String is a key as it was turned, with what it goes back to and whose it is.
-func (k Turned) String() string { return withoutModel.setting(k) }
+// Describe returns the setting with its tickets and scenarios, in the words of a model.
+func (k Turned) Describe(vocab *wording.Vocabulary) string { return footnote{vocab}.setting(k) }
 
-// setting is Turned.String for the footnote's model.
+// setting is Turned.Describe for the footnote's model.
 func (f footnote) setting(k Turned) string {
 	words := display.Refs(k.Refs)
 	if _, ok := f.finding(k); ok {
@@ -43,17 +43,10 @@ func (f footnote) setting(k Turned) string {
 
 // finding returns the bug found by mc that the key fixes.
 func (f footnote) finding(k Turned) (wording.Finding, bool) {
-	setting := k.Key + "=" + k.Value
-	if f == withoutModel {
-		return wording.StoredWithFix(setting).FindingFixedBy(setting)
-	}
-	return f.vocab.FindingFixedBy(setting)
+	return f.vocab.FindingFixedBy(k.Key + "=" + k.Value)
 }
 
-// String says what closes a violation.
-func (c *Closed) String() string { return withoutModel.closed(c) }
-
-// closed is Closed.String for the footnote's model.
+// closed says which settings remove a violation.
 func (f footnote) closed(c *Closed) string {
 	text := "the violation disappears if you set " + f.listed(c.Keys, "together with")
 	if len(c.Or) > 0 {
@@ -78,14 +71,16 @@ func (f footnote) listed(keys []Turned, last string) string {
 
 // Blame names, in a few words, whose a violation is that is not wholly the
 // row's: the tickets of what closes it, or the keys that have none.
-func (c Cell) Blame() string {
+func (t *Table) Blame(c Cell) string {
+	f := footnote{t.words()}
+	c.Closed = c.Closed.shown(f.vocab)
 	var others []string
 	for _, k := range c.Closed.keys() {
 		if k.Own {
 			continue
 		}
 		names := display.Refs(k.Refs)
-		if _, ok := withoutModel.finding(k); ok {
+		if _, ok := f.finding(k); ok {
 			names = []string{k.Key + " [" + wording.FoundByMC + "]"}
 		} else if len(names) == 0 {
 			names = []string{k.Key}

@@ -8,6 +8,7 @@ import (
 	"mc/internal/check/registry"
 	"mc/internal/check/specfile"
 	"mc/model"
+	"mc/model/profile/wording"
 )
 
 // hole is a way to break the claim of the test's model, and the switches of
@@ -121,7 +122,7 @@ func TestCause(t *testing.T) {
 			cell := table.Rows[0].Cells[0]
 			got := ""
 			if cell.Closed != nil {
-				got = cell.Closed.String()
+				got = footnote{wording.None}.closed(cell.Closed)
 			}
 			if cell.Credit != test.credit || got != test.closed {
 				t.Errorf("%q: %s, want %q: %s", cell.Credit, got, test.credit, test.closed)
@@ -180,7 +181,10 @@ func TestCauseAlone(t *testing.T) {
 			t.Fatal(err)
 		}
 		cell := table.Rows[len(others)].Cells[0]
-		return fmt.Sprintf("%s: %v", cell.Credit, cell.Closed)
+		if cell.Closed == nil {
+			return fmt.Sprintf("%s: <nil>", cell.Credit)
+		}
+		return fmt.Sprintf("%s: %s", cell.Credit, footnote{wording.None}.closed(cell.Closed))
 	}
 	if alone, beside := closed(), closed("more"); alone != beside {
 		t.Errorf("alone %q, beside another row %q", alone, beside)

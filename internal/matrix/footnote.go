@@ -19,12 +19,9 @@ type footnote struct {
 	vocab *wording.Vocabulary // selects the descriptions of causes, fixes and features
 }
 
-// withoutModel serves the released methods of a cell and its parts, which do not know their table.
-var withoutModel = footnote{new(wording.Vocabulary)}
-
-// note returns the cell's footnote, or "" if it needs none. The footnote of a
-// violation gives the cause, then the fix, then any caveat.
-func (c Cell) note() string { return oneLine(withoutModel.text(c)) }
+// note returns the cell's footnote on one line, without a model's descriptions, or "" if it needs none.
+// It serves to compare cells.
+func (c Cell) note() string { return oneLine(footnote{wording.None}.text(c)) }
 
 // listItem matches the start of a line that describes one of several changes.
 var listItem = regexp.MustCompile(`\n(\d+)\. `)

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"mc/explorer"
+	"mc/internal/check/diagnose"
 	"mc/internal/check/registry"
 	"mc/model"
 )
@@ -47,7 +48,9 @@ func TestKnown(t *testing.T) {
 			if err != nil || out.Verdict != model.Violated {
 				t.Fatalf("%v, %v", out, err)
 			}
-			owners.Tell(t.Context(), entry, job, out)
+			if err := diagnose.Explain(t.Context(), nil, entry, out, owners.bugs(entry.Name()), job.Options); err != nil {
+				t.Fatal(err)
+			}
 			var got []string
 			for _, k := range out.Properties[0].Known {
 				got = append(got, strings.Join(k.Specs, "+"))

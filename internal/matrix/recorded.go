@@ -10,6 +10,7 @@ import (
 	"mc/internal/base/bounded"
 	"mc/internal/check/suite"
 	"mc/model"
+	"mc/model/profile/wording"
 )
 
 // ReadRecorded reads the tables of the named sets of columns that a suite comes
@@ -38,10 +39,13 @@ func ReadRecorded(specs suite.Specs, sets ...string) (*Recorded, error) {
 // is for the curious: it moves whenever the model's state does.
 func (c Cell) same(d Cell) bool {
 	credits := c.Credit == "" || d.Credit == "" || c.Credit == d.Credit && c.note() == d.note() &&
-		(c.note() == "" || fmt.Sprint(c.Closed.keys()) == fmt.Sprint(d.Closed.keys()))
+		(c.note() == "" || slices.EqualFunc(c.Closed.keys(), d.Closed.keys(), Turned.same))
 	runs := c.Stem == d.Stem && c.Turn == d.Turn && slices.Equal(c.Waits, d.Waits)
 	return c.Verdict == d.Verdict && c.Length == d.Length && c.Reason == d.Reason && runs && credits
 }
+
+// same reports whether two settings have the same description.
+func (k Turned) same(l Turned) bool { return k.Describe(wording.None) == l.Describe(wording.None) }
 
 // Difference is a cell that is not as recorded.
 type Difference struct {

@@ -15,6 +15,7 @@ import (
 	"mc/internal/report"
 	"mc/internal/test/testtier"
 	"mc/model"
+	"mc/model/profile/wording"
 	"mc/traces"
 )
 
@@ -108,7 +109,7 @@ func TestCauseOfRuns(t *testing.T) {
 			cell := runsIn(t, pitted(test.holes...), test.own, test.set)
 			got := ""
 			if cell.Closed != nil {
-				got = cell.Closed.String()
+				got = footnote{wording.None}.closed(cell.Closed)
 			}
 			if cell.Text() != test.text || cell.Credit != test.credit || got != test.closed {
 				t.Errorf("%s, %q: %s, want %s, %q: %s", cell.Text(), cell.Credit, got, test.text, test.credit, test.closed)

@@ -61,9 +61,6 @@ func (t *Table) divided() (differ, same []Line) {
 	return differ, same
 }
 
-// OnlyDiffering leaves out the rows whose cells are all alike.
-func (t *Table) OnlyDiffering() { t.only(Line.differs) }
-
 // only keeps the rows that differ according to a predicate, and counts the others.
 func (t *Table) only(differs func(Line) bool) {
 	kept := slices.DeleteFunc(append([]Line{}, t.Rows...), func(l Line) bool { return !differs(l) })

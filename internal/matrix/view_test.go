@@ -249,7 +249,7 @@ func TestRenderersSayTheCells(t *testing.T) {
 			for _, r := range table.Rows {
 				labels[r.Spec+"/"+table.claim(r)] = table.Label(r)
 			}
-			table.OnlyDiffering()
+			table.only(Line.differs)
 			maps.DeleteFunc(wantClaims, func(claim string, _ map[string]string) bool { return !slices.Contains(differ, labels[claim]) })
 			want = meant(table) // a label is shorter where there is nothing to tell apart
 			if len(want) != len(differ) || table.Alike != all-len(differ) {

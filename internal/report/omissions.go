@@ -14,7 +14,7 @@ import (
 	"mc/model/transition"
 )
 
-// Omissions returns everything that the result leaves out. It is for mc's own packages.
+// Omissions returns everything that the result leaves out.
 func (o *Outcome) Omissions() (list judge.Omissions) {
 	if m := o.Module; m != nil {
 		list = translationOmissions(m.Stale, m.TranslationWarnings)
@@ -29,7 +29,7 @@ func (o *Outcome) Omissions() (list judge.Omissions) {
 	return append(list, o.Omitted...)
 }
 
-// Omissions returns everything that the walks leave out. It is for mc's own packages.
+// Omissions returns everything that the walks leave out.
 func (s *Simulation) Omissions() judge.Omissions {
 	var stale []string
 	if s.Stale {

@@ -47,9 +47,9 @@ type Report struct {
 	Includes     []string // the proposals that this version includes and the oldest one lacks
 	TracePrinted bool     // the causes replace the properties, however few are violated
 
-	Release *document.Survey // the fixes that a release needs; for mc's own packages
+	Release *document.Survey // the fixes that a release needs
 
-	// Log has the warnings about the inputs and the command. It may be nil, and is for mc's own packages.
+	// Log has the warnings about the inputs and the command. It may be nil.
 	Log *warning.Log
 
 	Beyond []KnownViolation // violations that the bounds or the shown counterexample may hide

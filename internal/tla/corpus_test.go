@@ -197,7 +197,7 @@ TypeOkIntended == /\ controllerState \in ControllerState /\ requests \cup update
                   /\ [leaderState EXCEPT !.pendingVersion = @ + 1] \in LeaderState`
 )
 
-// TestCorpusPublishedCounts checks the TLA+ originals of package kafkaspec against its oracle.
+// TestCorpusPublishedCounts checks the TLA+ originals of package kafka2018 against its oracle.
 func TestCorpusPublishedCounts(t *testing.T) {
 	library := filepath.Join(corpusDir(t), "hachikuji/kafka-specification")
 	modules := map[string]string{"async-isr": "AsyncIsr", "truncate-to-hw": "KafkaTruncateToHighWatermark",

@@ -113,7 +113,7 @@ func (w *worker) subactionOf(step eval.Step) transition.Subaction {
 	return transition.Subaction{Name: own.Name, Range: rangeOf(own.Span), Args: w.labelOf(*own).Args}
 }
 
-// As gives mc's own packages the details of the error. See [errors.As].
+// As returns the details of the error. See [errors.As].
 func (e *Error) As(target any) bool {
 	details, ok := target.(**transition.SourceError)
 	if !ok || e.cause == nil {

@@ -18,7 +18,7 @@ import (
 // propertyPart holds the conjuncts of one kind of one PROPERTY.
 type propertyPart struct {
 	whole     ir.Formula
-	kind      string // one of the parts of package core
+	kind      string // one of the parts of package transition
 	conjuncts []*eval.Formula
 
 	// An initial predicate applies only to initial states, which the engine does not

@@ -13,7 +13,7 @@ import (
 )
 
 // Template returns the model with constants that can be overridden. Other values than
-// those of s cause the files to be loaded again. It is for mc's own packages.
+// those of s cause the files to be loaded again.
 func (s *Spec) Template() transition.Template {
 	t := &template{base: &keeper{held: s}, name: s.Name(), defaults: s.Constants(), choices: map[string][]string{}}
 	for _, c := range s.resolved.Constants {

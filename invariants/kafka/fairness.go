@@ -12,10 +12,10 @@ type (
 	fairness  = model.Fairness[State]
 )
 
-// Fairness are the sets of conditions that a cluster justifies, for a run with
+// fairnessOf are the sets of conditions that a cluster justifies, for a run with
 // the rules of m. What is left out (kills, lost answers, elections, ...) happens
 // finitely often, and budgets say how often.
-func Fairness(p *kafka.Protocol, m *model.Model[State]) []*fairness {
+func fairnessOf(p *kafka.Protocol, m *model.Model[State]) []*fairness {
 	f := &fair{p: p, m: m}
 	return []*fairness{
 		{Name: "all", Doc: "mc assumes that every stopped or fenced broker eventually rejoins the cluster, and that every follower keeps " +

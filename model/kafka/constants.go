@@ -1,7 +1,6 @@
 package kafka
 
 import (
-	"mc/model"
 	"mc/model/kafka/internal/catalog"
 	"mc/model/kafka/internal/protocol"
 )
@@ -34,22 +33,6 @@ func Controllers(release string) []string { return catalog.Controllers(release) 
 
 // Unbounded is the value of lag_timeouts that means no limit.
 const Unbounded = catalog.Unbounded
-
-// Column is a switch with its default in every generation.
-type Column struct {
-	model.Constant
-	Cells []string // one per generation; model.NotThere where the switch does not apply
-}
-
-// Columns lists the constants that set a field of Switches.
-var Columns = func() []Column {
-	columns := make([]Column, len(catalog.Switches))
-	for i := range catalog.Switches {
-		e := &catalog.Switches[i]
-		columns[i] = Column{e.Constant(), e.Defaults()}
-	}
-	return columns
-}()
 
 // The values of Truncation.
 const (

@@ -107,7 +107,7 @@ func (p *Protocol) Waiting(s *State, b int, end Offset) iter.Seq[Value] {
 }
 
 // Sequence checks record v's sequence number against a log.
-func (p *Protocol) Sequence(log *Log, v Value) Sequence { return p.impl().CheckSequence(log, v) }
+func (p *Protocol) Sequence(log *Log, v Value) sequence { return p.impl().CheckSequence(log, v) }
 
 // LastStable returns broker b's last stable offset.
 func (p *Protocol) LastStable(s *State, b int) Offset { return p.impl().LastStableOffset(s, b) }

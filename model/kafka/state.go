@@ -38,7 +38,7 @@ type (
 	Directory      = protocol.LogDirState           // the health of a log directory
 	Decided        = protocol.PendingElection       // a deposed controller's unwritten election
 	Wait           = protocol.DelayedProduce        // a Produce request on a former leader
-	Sequence       = protocol.SequenceCheck         // the result of a sequence number check
+	sequence       = protocol.SequenceCheck         // the result of a sequence number check
 	Reader         = protocol.Consumer              // the polling consumer
 	Txn            = protocol.TransactionState      // the transaction coordinator's state
 	Tier           = protocol.RemoteLog             // remote storage

@@ -12,14 +12,9 @@ import (
 	"mc/model/transition"
 )
 
-// Fields is the vocabulary of any model: the fields of its state, in lower case, those
+// FieldsSystem is the vocabulary of any model: the fields of its state, in lower case, those
 // of a struct in it behind its name and an underscore, and the elements of an array by
 // number, from 0: big, queue_len, at(1). An element beyond the end is unknown.
-func Fields[S comparable](m *model.Model[S], v model.Values) (*Vocabulary, error) {
-	return FieldsSystem(transition.Of(m), v)
-}
-
-// FieldsSystem is Fields for an untyped model. It is for mc's own packages.
 func FieldsSystem(sys *transition.System, _ model.Values) (*Vocabulary, error) {
 	v := &Vocabulary{}
 	fields{v}.walk(sys.Layout(), "", "", nil, 0)

@@ -105,7 +105,7 @@ func Template[S comparable](t model.Template[S], offer Offer[S], questions []Que
 }
 
 // AnswerSystem returns a copy of sys with a property for each question, as Template
-// does for a typed model. It is for mc's own packages.
+// does for a typed model.
 func AnswerSystem(sys *transition.System, words *Vocabulary, questions []Question) (*transition.System, error) {
 	all := &memory{room: words.Memory}
 	var asked []transition.Property

@@ -17,7 +17,7 @@ type scope struct {
 }
 
 // NewScope returns the scope in which users evaluate the terms of v. The labels map
-// names of the model to those that a script has chosen. It is for mc's own packages.
+// names of the model to those that a script has chosen.
 func NewScope(v *Vocabulary, labels map[string]string) transition.Scope {
 	s := &scope{words: *v, labels: labels}
 	s.words.Memory = func(State) *Memory { return nil } // The trace supplies the history.

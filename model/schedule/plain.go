@@ -10,24 +10,11 @@ import (
 	"mc/model/transition"
 )
 
-// Plain is the language of any model: its actions by their own names, and the
+// PlainSystem is the language of any model: its actions by their own names, and the
 // fields of its view.
 //
 //   - do: Fetch b2
 //     expect: {LEO: {b2: 1}, log: {b2: "r1"}}
-func Plain[S comparable]() Language[S] {
-	l := PlainSystem()
-	return Language[S]{
-		Validate: l.Validate, Defaults: l.Defaults, Commands: l.Commands, Sights: l.Sights,
-		Fits: func(m *model.Model[S], v model.Values, sc Script) []Problem { return l.Fits(transition.Of(m), v, sc) },
-		Play: func(m *model.Model[S], v model.Values, sc Script) (*Run[S], error) {
-			run, err := l.Play(transition.Of(m), v, sc)
-			return convertRun(run, transition.ValueOf[S]), err
-		},
-	}
-}
-
-// PlainSystem is Plain for an untyped model. It is for mc's own packages.
 func PlainSystem() SystemLanguage {
 	return SystemLanguage{
 		Validate: validatePlain,

@@ -6,7 +6,7 @@ import (
 	"mc/model/transition"
 )
 
-// SystemLanguage is [Language] for an untyped model. It is for mc's own packages.
+// SystemLanguage is [Language] for an untyped model.
 type SystemLanguage struct {
 	Validate func(Script) []Problem
 	Fits     func(*transition.System, model.Values, Script) []Problem
@@ -22,7 +22,7 @@ type SystemLanguage struct {
 }
 
 // SystemLanguageOf returns the untyped form of l, in which the same optional
-// functions are nil. It is for mc's own packages.
+// functions are nil.
 func SystemLanguageOf[S comparable](l Language[S]) SystemLanguage {
 	out := SystemLanguage{Validate: l.Validate, Defaults: l.Defaults, Commands: l.Commands, Sights: l.Sights, Starts: l.Starts}
 	out.Play = func(sys *transition.System, v model.Values, sc Script) (*Run[transition.State], error) {

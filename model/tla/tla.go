@@ -8,10 +8,7 @@ type (
 	Spec = tla.Spec
 	// Options select the configuration, the constants and the properties.
 	Options = tla.Options
-	// Runtime has the permissions and the seed of a specification.
-	Runtime = tla.Runtime
-	// Predicate is a property that is not part of the configuration.
-	Predicate = tla.Predicate
+
 	// Error is a problem in a module or a configuration.
 	Error = tla.Error
 )

@@ -79,11 +79,6 @@ func ValueOf[S any](s State) (value S) {
 // PropertyOf returns p as an untyped property, without copying it.
 func PropertyOf[S comparable](p *model.Property[S]) *Property { return (*Property)(unsafe.Pointer(p)) }
 
-// TypedProperty is the inverse of [PropertyOf].
-func TypedProperty[S comparable](p *Property) *model.Property[S] {
-	return (*model.Property[S])(unsafe.Pointer(p))
-}
-
 // PathOf returns an untyped copy of p, or nil if p is nil.
 func PathOf[S comparable](p *model.Path[S]) *Path {
 	if p == nil {

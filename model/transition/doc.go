@@ -5,6 +5,10 @@
 // successor function. A [Set] numbers states and links each to its parent. The
 // generic functions convert to and from the types of package model.
 //
+// Programs outside mc may use the names [System] and [State], to pass the result of tla.Spec.System
+// to explorer.CheckSystem and its paths to traces.RecordSystem. Treat both types as opaque: their
+// fields and methods, and the rest of this package, can change in any release.
+//
 // Invariants:
 //   - A state is plain bytes (see [System.CheckPlain]), or its pointers are pinned (see pointers.go).
 //   - A [Ptr] points to [System.Size] bytes. Code never dereferences it.

@@ -42,11 +42,6 @@ type Keeper interface {
 	Discard()
 }
 
-// Under is [model.Template.Under].
-func (t *Template) Under(set map[string]string) (list []model.Constant, current map[string]string, err error) {
-	return (&model.Template[Raw]{Constants: t.Constants}).Under(set)
-}
-
 // Build is [model.Template.Build].
 func (t *Template) Build(set map[string]string) (*System, model.Values, error) {
 	var sys *System

@@ -1,6 +1,4 @@
-// Package view reads what a model's views hold: lanes by name, what a lane
-// is, the records of its log. All that traces, their telling and their
-// rendering ask of a view in common is here.
+// Package view reads the lanes and records of a model's views, and names them for display.
 package view
 
 import (

@@ -8,6 +8,7 @@ import (
 	"gonum.org/v1/gonum/graph/simple"
 
 	"mc/model"
+	"mc/model/transition"
 	"mc/traces"
 	"mc/traces/internal/toy"
 )
@@ -45,7 +46,14 @@ func TestDOTShowsWhatElse(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	text := string(rendered(t, loss, "dot", Options{Choices: func(i int) []traces.Choice { return replayed.Choices(m, loss, i) }}))
+	untyped := &traces.Replayed[transition.State]{Path: *transition.PathOf(&replayed.Path)}
+	text := string(rendered(t, loss, "dot", Options{Choices: func(i int) []traces.Choice {
+		choices, err := traces.ChoicesSystem(transition.Of(m), untyped, loss, i)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return choices
+	}}))
 	g := simple.NewDirectedGraph()
 	if err := dot.Unmarshal([]byte(text), g); err != nil {
 		t.Fatal(err)

@@ -9,6 +9,7 @@ import (
 	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/model/examples/kafka2018"
+	"mc/model/transition"
 	"mc/traces"
 	"mc/traces/render"
 	"mc/traces/render/itf"
@@ -85,7 +86,7 @@ func TestLadderTracesReplayAndPart(t *testing.T) {
 			if r, err := traces.Replay(m, f); err != nil || !r.Broken {
 				t.Errorf("replay: %v", err)
 			}
-			if n, err := traces.MarkAside(m, f); n != 0 || err != nil {
+			if n, err := traces.MarkAsideSystem(transition.Of(m), f); n != 0 || err != nil {
 				t.Errorf("%d steps of a shortest trace are aside, %v", n, err)
 			}
 			other, _ := ladder(t, c.mended, c.set)
@@ -110,7 +111,7 @@ func throughFile(t *testing.T, f *traces.File) *traces.File {
 	t.Helper()
 	for _, write := range []func(*traces.File, *bytes.Buffer) error{
 		func(f *traces.File, out *bytes.Buffer) error { return f.Write(out) },
-		func(f *traces.File, out *bytes.Buffer) error { return itf.Write(out, f) },
+		func(f *traces.File, out *bytes.Buffer) error { return itf.WriteNamed(out, f, nil) },
 	} {
 		var out bytes.Buffer
 		if err := write(f, &out); err != nil {

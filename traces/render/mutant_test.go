@@ -8,6 +8,7 @@ import (
 	"mc/internal/test/testtier"
 	"mc/model"
 	"mc/model/examples/kafka2018"
+	"mc/model/transition"
 	"mc/traces"
 	"mc/traces/internal/tracetest"
 	"mc/traces/render"
@@ -123,7 +124,10 @@ func (x *mutated) replays(t *testing.T, f *traces.File, formats []render.Format)
 		return
 	}
 	for i := range f.States() {
-		r.Choices(x.m, f, i)
+		untyped := &traces.Replayed[transition.State]{Path: *transition.PathOf(&r.Path)}
+		if _, err := traces.ChoicesSystem(transition.Of(x.m), untyped, f, i); err != nil {
+			t.Fatal(err)
+		}
 	}
 	if c, err := traces.Compare(x.m, f, x.mended, [2]string{"here", "there"}); err == nil {
 		for _, format := range formats {

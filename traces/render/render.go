@@ -38,14 +38,12 @@ type Options struct {
 	Choices func(i int) []traces.Choice
 
 	// Watches are expressions that the formats text, markdown and html show at every step.
-	// They are for mc's own packages.
 	Watches []stateview.Watch
 
-	// Commands, if set, replace the names of the actions in the format script. They are for mc's own packages.
+	// Commands, if set, replace the names of the actions in the format script.
 	Commands []schedule.Command
 
 	// Steps, if set, selects the steps that the format svg draws. A single step becomes a 16:9 slide.
-	// It is for mc's own packages.
 	Steps *stateview.Range
 
 	frame func(i int) *traces.Frame // of the original file, because a rewritten one may lack states

@@ -18,7 +18,7 @@ import (
 // briefly is a brief account.
 func briefly(t testing.TB, f *traces.File) string {
 	var out bytes.Buffer
-	if err := Brief(&out, f, Options{Unicode: true, Whole: "mc show t.json"}); err != nil {
+	if err := Brief(&out, f, Options{Unicode: true}); err != nil {
 		t.Fatal(err)
 	}
 	return out.String()

@@ -10,8 +10,8 @@ import (
 	"mc/traces"
 )
 
-// Supposed names the fairness under which a run that goes on for ever counts.
-func Supposed(f *traces.File) []string {
+// supposed names the fairness under which a run that goes on for ever counts.
+func supposed(f *traces.File) []string {
 	if f.Loop == nil || f.Loop.Fairness == "" {
 		return nil
 	}

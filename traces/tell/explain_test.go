@@ -7,7 +7,7 @@ import (
 
 func TestExplainEvaluatesThePartsInTheLastTwoStates(t *testing.T) {
 	_, f := lossFile(t)
-	x := Explain(f)
+	x := explain(f)
 	if len(x.Parts) != 2 || x.Parts[0].Before || !x.Parts[0].After || !x.Parts[1].Before || x.Parts[1].After {
 		t.Errorf("got %+v, want a leader only after the last step, and its log short of a record", x.Parts)
 	}

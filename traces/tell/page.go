@@ -11,7 +11,7 @@ import (
 )
 
 // Page lays out an explanation. With o.Short, its trace is a state table. Otherwise each step has its
-// changes and a diagram of the logs. Page is for mc's own packages.
+// changes and a diagram of the logs.
 func Page(x *explanation.Explanation, o Options) *page.Page {
 	p := x.Summary
 	if x.Trace == nil {
@@ -24,12 +24,9 @@ func Page(x *explanation.Explanation, o Options) *page.Page {
 		t.long()
 	}
 	p.Steps = t.String() + p.Steps
-	next := explanation.Commands{Whole: o.Whole, Replay: o.Replay}
-	if x.Trace.Fix != nil {
-		next.Compare = o.Compare
-		if next != (explanation.Commands{}) { // A caller that passes no command prints all of them itself.
-			next.Remaining = x.Trace.Fix.Check.Command()
-		}
+	next := explanation.Commands{Replay: o.Replay}
+	if x.Trace.Fix != nil && o.Replay != "" { // A caller that passes no command prints all of them itself.
+		next.Remaining = x.Trace.Fix.Check.Command()
 	}
 	p.Next += next.Lines(!o.Short)
 	return &p
@@ -38,9 +35,6 @@ func Page(x *explanation.Explanation, o Options) *page.Page {
 // Text prints the verdict of f and its explanation, then each step with its changes and a diagram of the logs.
 func Text(w io.Writer, f *traces.File, o Options) error {
 	x := explanation.Of(explanation.Run{Trace: f, Script: o.Script})
-	if o.Expected && f.Verdict.HasTrace() {
-		x.Summary.Status = page.OK
-	}
 	if all := Settings(f); all != "" {
 		x.Summary.Omissions = []string{"Constants: " + all + "."}
 	}

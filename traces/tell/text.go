@@ -21,18 +21,11 @@ type Options struct {
 	From    int  // first step to tell; 0 is the start
 	Until   int  // last step to tell; 0 is all
 	Width   int  // columns to wrap sentences at; 0 is 96
-	// Expected says that somebody expected this: it is no alarm, and not
-	// coloured as one.
-	Expected bool
 
 	// Unfolded tells also those steps of a long trace that have no news.
 	Unfolded bool
 
 	Replay string // how to take the steps again, in the words of the program; "" says nothing of it
-	Whole  string // to Brief: how to see all steps; "" says nothing of it
-
-	// Compare is the command that Brief prints for replaying the trace with its fix, or "".
-	Compare string
 
 	// Short makes Comparison print only its answer and one table of events and outcomes.
 	Short bool
@@ -40,7 +33,7 @@ type Options struct {
 	Replayed string
 	// Script, if set, is a longer run that begins with the trace. Brief and Text list its remaining steps.
 	Script *traces.File
-	// Watched, if set, adds columns to the table of steps. It is for mc's own packages.
+	// Watched, if set, adds columns to the table of steps.
 	Watched *explanation.Watched
 }
 

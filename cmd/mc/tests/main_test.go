@@ -8,8 +8,9 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"mc/cmd/mc/internal/scripttest"
+	"mc/internal/check/suite"
+	"mc/internal/cli"
 	"mc/internal/test/testtier"
-	"mc/run"
 )
 
 // childProcs is GOMAXPROCS for child processes. It is fixed because the default
@@ -22,7 +23,7 @@ func TestMain(m *testing.M) {
 	}
 	os.Setenv("GOMAXPROCS", childProcs)
 	testscript.Main(rareCollections{m}, map[string]func(){
-		"mcheck":        func() { run.Main(models(), shippedSpecs) },
+		"mcheck":        func() { cli.RunProcess(suite.Suite{Models: models(), Specs: shippedSpecs}) },
 		"mc-announcing": announcingMain,
 		"mc": func() {
 			code := mc(os.Args[1:], os.Stdout, os.Stderr)

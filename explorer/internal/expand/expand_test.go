@@ -134,7 +134,7 @@ func twin(m *model.Model[pair], from []pair, symmetry bool, decisions []*Decisio
 	for _, s := range from {
 		judge := func(n *pair) {
 			for i, d := range decisions {
-				if is, _ := transition.TypedProperty[pair](d.Property).DecidedIn(n); is {
+				if is, _ := (*model.Property[pair])(unsafe.Pointer(d.Property)).DecidedIn(n); is {
 					decided[i] = true
 				}
 			}
@@ -144,7 +144,7 @@ func twin(m *model.Model[pair], from []pair, symmetry bool, decisions []*Decisio
 		m.Expand(&s, model.NewSteps(func(a model.Action, n *pair) {
 			generated++
 			for i, d := range decisions {
-				if is, _ := transition.TypedProperty[pair](d.Property).DecidedBy(&before, a, n); is {
+				if is, _ := (*model.Property[pair])(unsafe.Pointer(d.Property)).DecidedBy(&before, a, n); is {
 					decided[i] = true
 				}
 			}

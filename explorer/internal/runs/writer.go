@@ -82,9 +82,6 @@ func (w *Writer) Append(state []uint64, rule byte) error {
 // and takes more room, or compressed, as they are unless it is called.
 func (w *Writer) Plain(plain bool) { w.plain = plain }
 
-// Records is the number of records so far.
-func (w *Writer) Records() uint64 { return w.written + uint64(w.count) }
-
 // flush makes a block of the records at hand.
 func (w *Writer) flush() error {
 	if w.count == 0 {

@@ -19,7 +19,6 @@ import (
 	"encoding/hex"
 	"fmt"
 	"math/bits"
-	"reflect"
 	"unsafe"
 )
 
@@ -63,11 +62,6 @@ type piece struct {
 	bytes  uintptr // that it has in memory
 	number bool    // it is one number, else so many bytes
 	signed bool    // an int, whose sign fills the eight bytes
-}
-
-// New returns a Summer for states of the given type, which must contain only numbers.
-func New(layout reflect.Type) (*Summer, error) {
-	return WithLayout(layout, "")
 }
 
 // Add adds a state.

@@ -1,4 +1,5 @@
-// Package bounded reads input up to a size limit. A file may be built in; see package sourcefs.
+// Package bounded reads input up to a size limit, and limits the memory that decoding JSON may take.
+// A file may be built in; see package sourcefs.
 package bounded
 
 import (

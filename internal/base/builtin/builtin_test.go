@@ -6,7 +6,7 @@ import (
 	"testing/fstest"
 )
 
-// A program that only calls package cure mounts nothing, but may replay the trace of a built-in module.
+// A program without a suite mounts nothing, but may replay the trace of a built-in module.
 func TestShippedFilesNeedNoMount(t *testing.T) {
 	shipped, files := Shipped, mounted.Swap(nil)
 	t.Cleanup(func() { Shipped = shipped; mounted.Store(files) })

@@ -1,4 +1,4 @@
-// Package program adapts printed commands to the name of the running program.
+// Package program adapts printed commands to the name of the running program, and quotes them for a shell.
 //
 // The source spells every command as "mc check ...". A renamed mc, or a program with
 // its own models, must print its own name instead, because "mc" is then another program.

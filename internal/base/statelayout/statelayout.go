@@ -1,9 +1,10 @@
-// Package statelayout lists the state types of the models in this program.
+package statelayout
+
+// This file lists the state types of the models in this program.
 //
 // The checksums of a trace cover state fields in declaration order. A formatter
 // that sorts JSON keys destroys that order, and the trace reader restores it from
 // these types.
-package statelayout
 
 import (
 	_ "embed"

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/check/registry"
 	"mc/internal/check/suite"
 	"mc/internal/cli"
 	"mc/internal/report/document"
@@ -15,12 +16,11 @@ import (
 	"mc/internal/test/testtier"
 	"mc/invariants/kafka"
 	"mc/model/kafka/script"
-	"mc/run"
 	"mc/specs"
 )
 
 func kafkaSuite() suite.Suite {
-	return suite.Suite{Models: run.Models{run.OfLanguage(*kafka.Template, script.Language())}, Specs: suite.Specs{Files: specs.Files}}
+	return suite.Suite{Models: registry.Models{registry.OfLanguage(*kafka.Template, script.Language())}, Specs: suite.Specs{Files: specs.Files}}
 }
 
 func execute(line string, out io.Writer) judge.Code {

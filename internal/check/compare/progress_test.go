@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/check/registry"
 	"mc/internal/check/suite"
 	"mc/internal/cli"
 	"mc/internal/report/judge"
@@ -17,7 +18,6 @@ import (
 	"mc/model"
 	protocol "mc/model/kafka"
 	"mc/model/kafka/script"
-	"mc/run"
 )
 
 const (
@@ -368,7 +368,7 @@ func withStall(change func(before, after *kafka.State) (occurs bool), actions ..
 		return m, nil
 	}
 	program := kafkaSuite()
-	program.Models = run.Models{run.OfLanguage(template, script.Language())}
+	program.Models = registry.Models{registry.OfLanguage(template, script.Language())}
 	return program
 }
 

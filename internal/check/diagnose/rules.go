@@ -69,16 +69,7 @@ func (r Rules) Compare(models registry.Models, f *traces.File) (*traces.Comparis
 	return own.Compare(f, other, set, r.names(own, f))
 }
 
-// Model returns the name and the constants of the model that r makes of the model of f.
-func (r Rules) Model(models registry.Models, own *registry.Entry, f *traces.File) (name string, set map[string]string, err error) {
-	changed, err := ChangeFor(r, models, registry.OrShipped(own), f)
-	if err != nil {
-		return "", nil, err
-	}
-	return changed.Entry.Name(), changed.Set, nil
-}
-
-// ChangeFor returns the change that r makes to the model of f. It is not a method because package cure exports Rules.
+// ChangeFor returns the change that r makes to the model of f.
 func ChangeFor(r Rules, models registry.Models, own *registry.Entry, f *traces.File) (c Change, err error) {
 	if r, err = r.current(own, f); err == nil {
 		c.Entry, c.Set, err = r.target(models, own, f)
@@ -114,7 +105,7 @@ func Owner(models registry.Models, f *traces.File) (*registry.Entry, error) {
 		return nil, fmt.Errorf("%w; replay it with mc %s", err, f.MC)
 	}
 	f.Constants = constants
-	entry = registry.OrShipped(entry).Starting(f.Init).Asking(registry.PredicatesOf(f))
+	entry = entry.Starting(f.Init).Asking(registry.PredicatesOf(f))
 	restorePreset(entry, f)
 	words, err := entry.Vocabulary(f.Constants)
 	if err == nil && len(f.Without) > 0 {

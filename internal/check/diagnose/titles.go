@@ -11,7 +11,6 @@ import (
 )
 
 // AddTitles sets the titles of c, which replays a trace of own with r, if r assigns several constants.
-// It is not a method because package cure exports Rules.
 func AddTitles(c *traces.Comparison, r Rules, own *registry.Entry) {
 	f := c.File
 	if r, _ = r.current(own, f); len(r.Set) < 2 { // The replay has accepted the rules.

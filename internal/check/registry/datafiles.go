@@ -10,16 +10,12 @@ import (
 	"slices"
 
 	"mc/internal/base/bounded"
-	"mc/internal/base/builtin"
 )
 
 // MaxUnpacked is the size limit of a data file or cached result after decompression.
 const MaxUnpacked = 64 * bounded.MiB
 
-// OrShipped joins mc's own files to an entry that has none. It serves package cure, whose functions receive no suite.
-func OrShipped(e *Entry) *Entry { return e.WithFiles(builtin.Shipped) }
-
-// WithFiles is Join for every model of a program.
+// WithFiles calls [Entry.WithFiles] for every model of a program.
 func WithFiles(models Models, files fs.FS) (joined Models) {
 	for _, e := range models {
 		joined = append(joined, e.WithFiles(files))

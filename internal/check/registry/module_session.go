@@ -15,14 +15,12 @@ import (
 )
 
 // Between returns the part of the trace from state first to state last.
-// It is for mc's own packages.
 func (s *Session) Between(first, last int, meta traces.Meta) (_ *traces.File, err error) {
 	defer s.c.entry.guard(&err)
 	return traces.RecordSystem(s.c.m, &transition.Path{Start: s.c.prefix(first).Last(), Steps: s.c.path.Steps[first:last]}, meta)
 }
 
 // Watch evaluates a TLA+ expression after each step of the trace, starting at step from.
-// It is for mc's own packages.
 func (s *Session) Watch(ctx context.Context, text string, from int) stateview.Watch {
 	if s.c.m.Source == nil {
 		return stateview.Watch{Text: text, Error: "only a TLA+ module has expressions"}

@@ -4,8 +4,6 @@ package registry
 // each state type, so they only convert their arguments to the untyped forms.
 
 import (
-	"unsafe"
-
 	"mc/internal/base/statelayout"
 	"mc/model"
 	"mc/model/predicate"
@@ -33,8 +31,3 @@ func newEntry(t transition.Template, l schedule.SystemLanguage) *Entry {
 	statelayout.Register(t.Layout)
 	return &Entry{template: t, language: l}
 }
-
-// OfSmall is Of for t, which must be a *model.Template[S].
-//
-// Deprecated: Use [Of]. All models share one compiled engine.
-func OfSmall[S comparable](t unsafe.Pointer) *Entry { return Of(*(*model.Template[S])(t)) }

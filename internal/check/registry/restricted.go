@@ -13,7 +13,7 @@ import (
 	"mc/traces"
 )
 
-// search is explorer.CheckSystem, unless the options select a search that only mc's own packages can name.
+// search is explorer.CheckSystem, unless the options select a search that explorer.Searches does not list.
 // isCoarse says that the search has merged some actions into others.
 func search(ctx context.Context, m *transition.System, o explorer.Options) (r *explorer.Result[transition.State], isCoarse bool, err error) {
 	switch o.Search {

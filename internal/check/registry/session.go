@@ -58,15 +58,6 @@ func (s *Session) Take(i int) (err error) {
 	return nil
 }
 
-// Back takes the last action back; at the start there is none.
-func (s *Session) Back() error {
-	if s.Steps() == 0 {
-		return fmt.Errorf("registry: there is no step to undo in the initial state")
-	}
-	s.c.back()
-	return nil
-}
-
 // Restart goes to one of the initial states, from 0.
 func (s *Session) Restart(start int) error {
 	if start < 0 || start >= s.Starts {
@@ -152,11 +143,6 @@ func (c *course) enabled() (all []Enabled) {
 func (c *course) take(i int) {
 	next := c.next()
 	c.path.Steps, c.taken = append(c.path.Steps, next[i]), append(c.taken, c.named(next)[i])
-}
-
-func (c *course) back() {
-	n := len(c.path.Steps) - 1
-	c.path.Steps, c.taken = c.path.Steps[:n], c.taken[:n]
 }
 
 func (c *course) restart(start int) {

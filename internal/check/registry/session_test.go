@@ -69,12 +69,6 @@ func TestSession(t *testing.T) {
 					taken = append(taken, i+1)
 				}
 			},
-			"back": func(t *rapid.T) {
-				if err := s.Back(); (err == nil) != (len(taken) > 0) {
-					t.Fatal(err)
-				}
-				taken = taken[:max(0, len(taken)-1)]
-			},
 			"restart": func(t *rapid.T) {
 				i := rapid.IntRange(-1, 2).Draw(t, "start")
 				if err := s.Restart(i); (err == nil) != (i == 0 || i == 1) {

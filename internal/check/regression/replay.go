@@ -2,24 +2,13 @@
 package regression
 
 import (
-	"context"
 	"errors"
 
-	"mc/internal/check/diagnose"
 	"mc/internal/check/registry"
-	"mc/internal/check/tlaload"
 	"mc/internal/report"
 	"mc/model"
 	"mc/traces"
 )
-
-// Model loads the current form of the model of a trace.
-func Model(ctx context.Context, models registry.Models, allowExec bool, f *traces.File) (*registry.Entry, error) {
-	if f.Source == nil {
-		return diagnose.Owner(models, f)
-	}
-	return tlaload.Replay{AllowExec: allowExec}.Load(ctx, nil, f)
-}
 
 // ByStates reports whether the recorded states still end in the violation.
 // The error is a *traces.Divergence if the model no longer produces them.

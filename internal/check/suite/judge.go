@@ -53,12 +53,3 @@ func Record(r *report.Report, j judge.Judgement) {
 		r.Findings = append(r.Findings, report.Finding{Met: f.Code == judge.OK, Open: f.Code == judge.Inconclusive, Note: f.Note})
 	}
 }
-
-// JudgeSimulation returns the code for the unexpected violations of a simulation, by their kinds.
-func JudgeSimulation(s *report.Simulation) judge.Code {
-	var walks judge.Walks
-	for _, p := range s.Properties {
-		walks.Properties = append(walks.Properties, judge.Sampled{Kind: p.Kind, Part: p.Part, Found: p.Found, Expected: p.Expected, Forbidden: p.Forbidden})
-	}
-	return judge.Simulation(walks, judge.Options{})
-}

@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"maps"
 	"reflect"
 	"slices"
 
@@ -262,6 +261,3 @@ func Get(c *cache.Cache, key string) (*report.Outcome, error) {
 	}
 	return &k.Outcome, nil
 }
-
-// Apart are the options of a search that decide no result that is kept, and why not.
-func Apart() map[string]string { return maps.Clone(apart) }

@@ -7,7 +7,9 @@ import (
 	"path/filepath"
 	"testing"
 
+	"mc/internal/check/diagnose"
 	"mc/internal/check/registry"
+	"mc/internal/check/regression"
 	"mc/internal/check/suite"
 	"mc/model"
 	"mc/traces"
@@ -41,7 +43,8 @@ func TestSaved(t *testing.T) {
 		t.Fatal(err)
 	}
 	dir := t.TempDir()
-	if all, err := broken.Saved(dir); len(all) > 0 || err != nil {
+	isViolation := func(f *traces.File) bool { return f.Verdict == model.Violated }
+	if all, err := regression.Read(dir, isViolation, broken.Skipped); len(all) > 0 || err != nil {
 		t.Errorf("%v are kept in an empty directory, %v", all, err)
 	}
 	file := filepath.Join(dir, suite.SavedIn, "deep", "x.json")
@@ -54,12 +57,16 @@ func TestSaved(t *testing.T) {
 		t.Fatal(err)
 	}
 	to.Close()
-	all, err := broken.Saved(dir)
+	all, err := regression.Read(dir, isViolation, broken.Skipped)
 	if err != nil || len(all) != 1 || all[0].File != file {
 		t.Fatalf("%v, %v", all, err)
 	}
 	again := func(s suite.Suite) (model.Verdict, error) {
-		out, err := s.Again(all[0])
+		entry, err := diagnose.Owner(s.Models, all[0].Trace)
+		if err != nil {
+			return "", err
+		}
+		out, err := regression.ByStates(entry, all[0].Trace)
 		if err != nil {
 			return "", err
 		}
@@ -79,7 +86,7 @@ func TestSaved(t *testing.T) {
 		t.Error("without the model it is taken again")
 	}
 	write(t, file, "{")
-	if _, err := broken.Saved(dir); err == nil {
+	if _, err := regression.Read(dir, isViolation, broken.Skipped); err == nil {
 		t.Error("a file that is no trace is kept")
 	}
 }

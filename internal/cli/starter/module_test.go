@@ -10,13 +10,13 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/check/registry"
 	"mc/internal/check/suite"
 	"mc/internal/cli"
 	"mc/internal/report/document"
 	"mc/internal/report/judge"
 	"mc/internal/test/testtier"
 	"mc/invariants/kafka"
-	"mc/run"
 	"mc/specs"
 )
 
@@ -24,7 +24,7 @@ const module, builtinModule = "specs/KafkaReplication.tla", "../../../specs/tla/
 
 func execute(line string) (judge.Code, string) {
 	var out strings.Builder
-	s := suite.Suite{Models: run.Models{run.Of(*kafka.Template)}, Specs: suite.Specs{Files: specs.Files}}
+	s := suite.Suite{Models: registry.Models{registry.Of(*kafka.Template)}, Specs: suite.Specs{Files: specs.Files}}
 	return cli.Main(s, strings.Fields(strings.TrimPrefix(line, "mc ")), &out, &out), out.String()
 }
 

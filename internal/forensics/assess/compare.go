@@ -61,15 +61,6 @@ type Seen struct {
 	RuledOut string `json:"ruled_out,omitempty"` // why the setup cannot have the risk
 }
 
-// Compare assesses two releases with the same settings and faults.
-func Compare(ctx context.Context, k *Know, from, to string, given []Given, o Options) (*Upgrade, error) {
-	before, err := k.Setup(from, given)
-	if err != nil {
-		return nil, err
-	}
-	return CompareSetup(ctx, k, before, to, o)
-}
-
 // CompareSetup assesses a cluster before and after a move to another release.
 func CompareSetup(ctx context.Context, k *Know, before *Setup, to string, o Options) (*Upgrade, error) {
 	after, err := k.with(before, to)

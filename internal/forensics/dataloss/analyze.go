@@ -31,7 +31,6 @@ package dataloss
 import (
 	"cmp"
 	"context"
-	"io/fs"
 	"slices"
 
 	"mc/internal/forensics/logbundle"
@@ -61,13 +60,6 @@ func (o Options) selects(k partitionKey) bool {
 func Analyze(ctx context.Context, paths []string, o Options) (*Report, error) {
 	return newInput(o).analyze(ctx, func(ctx context.Context, h logbundle.Handler) ([]*logbundle.File, error) {
 		return logbundle.Read(ctx, paths, h)
-	})
-}
-
-// AnalyzeFS is like Analyze for all files of fsys.
-func AnalyzeFS(ctx context.Context, fsys fs.FS, o Options) (*Report, error) {
-	return newInput(o).analyze(ctx, func(ctx context.Context, h logbundle.Handler) ([]*logbundle.File, error) {
-		return logbundle.ReadFS(ctx, fsys, h)
 	})
 }
 

@@ -85,25 +85,10 @@ func (o *Outcome[S]) Unseen() (n int) {
 	return n
 }
 
-// Find looks for a run of a model that shows what was recorded: every line, in the order of
+// FindSystem looks for a run of a model that shows what was recorded: every line, in the order of
 // its stream, and nothing that is not there. An error says that the model or the recording
 // is at fault.
-func Find[S comparable](ctx context.Context, m *model.Model[S], r *evidence.Recording[S], o Options) (*Outcome[S], error) {
-	start, err := r.Start(m)
-	if err != nil {
-		return nil, err
-	}
-	// A Recording holds no state by value, so its layout does not depend on S.
-	start = transition.ValueOf[S](transition.StateOf(&start)) // This pins any pointers.
-	out, err := FindSystem(ctx, transition.Of(m), transition.PtrOf(&start), (*evidence.Recording[transition.Raw])(unsafe.Pointer(r)), o)
-	if err != nil {
-		return nil, err
-	}
-	return &Outcome[S]{out.Found, out.Cut, *transition.TypedPath[S](&out.Path), out.Lines, out.Stale,
-		out.Stuck, out.Could, out.Nodes, out.Memory, out.Full}, nil
-}
-
-// FindSystem is Find for an untyped model. It is for mc's own packages. It begins
+// It begins
 // in the given state and does not call r.Start.
 func FindSystem(ctx context.Context, m *transition.System, start transition.Ptr, r *evidence.Recording[transition.Raw], o Options) (*Outcome[transition.State], error) {
 	o.fill()

@@ -108,8 +108,6 @@ type Partition struct {
 	Actions []string `json:"actions,omitempty"`
 	// Preserve lists the brokers whose disks may hold the only copy of records.
 	Preserve []int32 `json:"preserve_brokers,omitempty"`
-	// Condition qualifies NoLossSeen in the table. mc itself no longer sets it.
-	Condition string `json:"-"`
 
 	Conformance Conformance `json:"conformance"`
 	Reason      string      `json:"reason,omitempty"`   // why the partition is not explained, or what the explanation assumes

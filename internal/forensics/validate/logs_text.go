@@ -299,9 +299,6 @@ func (t *validated) table() {
 		if p.AtRisk != nil && p.Data != DataLost {
 			note = p.AtRisk.summary(false)
 		}
-		if p.Data == NoLossSeen && p.Condition != "" {
-			note = p.Condition
-		}
 		if p.Offline {
 			note = strings.TrimSuffix("no leader; "+note, "; ")
 		}

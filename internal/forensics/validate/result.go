@@ -5,6 +5,8 @@ import (
 	"io"
 	"strings"
 
+	"reflect"
+
 	"mc/internal/base/english"
 	"mc/internal/base/term"
 	"mc/internal/report"
@@ -12,7 +14,6 @@ import (
 	"mc/model/profile/wording"
 	"mc/traces"
 	"mc/traces/explanation/page"
-	"reflect"
 )
 
 // ValidationSchema names the format of what was found of a recording.
@@ -52,7 +53,7 @@ type Validation struct {
 	// partition has a trace.
 	Logs *Logs
 
-	// Profile is that of the model, or nil if only its name is known. It is for mc's own packages.
+	// Profile is that of the model, or nil if only its name is known.
 	Profile *profile.Profile `json:"-"`
 }
 

@@ -76,9 +76,6 @@ func NewChecker(o Options) (*Checker, error) {
 	return &Checker{options: o, machines: map[string]*machine{}}, nil
 }
 
-// States returns the number of states that count toward Options.MaxStates so far.
-func (c *Checker) States() int { return c.states }
-
 // Check returns the conformance of a partition. After the state limit is
 // reached, it only looks for contradictions.
 func (c *Checker) Check(ctx context.Context, r *dataloss.Report, p *dataloss.Partition) *Result {

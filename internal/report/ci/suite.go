@@ -25,7 +25,7 @@ type Suite struct {
 	Results []Result
 
 	// Answer is the first line that the terminal prints for a suite, without its time, and
-	// Shown names the result whose counterexample it prints. Both are for mc's own packages.
+	// Shown names the result whose counterexample it prints.
 	Answer, Shown string
 
 	// Path, if set, converts the path of a TLA+ module to the form that the report needs.
@@ -55,22 +55,22 @@ type Result struct {
 	Report *report.Report            // nil if there is none: then Failed says why
 	Failed string                    // what kept the spec from being checked, or from being told in full
 
-	// FailedAssertion says that Failed describes a false assertion, which is a bug that the check found. It is for mc's own packages.
+	// FailedAssertion says that Failed describes a false assertion, which is a bug that the check found.
 	FailedAssertion bool
 
-	// Explanation, if set, explains Report in the words of the terminal. It is for mc's own packages.
+	// Explanation, if set, explains Report in the words of the terminal.
 	Explanation *explanation.Explanation
 
-	// Skipped says that the spec did not run, usually because another one failed. It is for mc's own packages.
+	// Skipped says that the spec did not run, usually because another one failed.
 	Skipped bool
 
-	// Proof takes the place of Report for the check of an inductive invariant. It is for mc's own packages.
+	// Proof takes the place of Report for the check of an inductive invariant.
 	Proof []document.Obligation
 
-	// Omissions lists what the proof leaves out. It is for mc's own packages.
+	// Omissions lists what the proof leaves out.
 	Omissions judge.Omissions
 
-	// Log has the warnings about the inputs and the command. It may be nil, and is for mc's own packages.
+	// Log has the warnings about the inputs and the command. It may be nil.
 	Log *warning.Log
 
 	// Definition, if set, returns where a TLA+ property is defined. The file is empty if that is not known.

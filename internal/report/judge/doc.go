@@ -10,5 +10,5 @@
 //
 // [Omissions] lists what a result leaves out.
 //
-// Where released callers differ, a field of [Options] or a [Preference] names the difference.
+// Where callers differ, a field of [Options] or a [Preference] names the difference.
 package judge

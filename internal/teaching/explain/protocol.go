@@ -138,7 +138,7 @@ func (l *Library) hits(column, family string, fixed func(matrix.Cell) bool) (hit
 			switch c.Verdict {
 			case matrix.Violated:
 				one := Hit{Scenario: t.Label(r), Title: wording.StoredWithImpacts(t.Impacts).Title(r.Spec, r.Title), Length: c.Length, Fairness: r.Fairness, Credit: c.Credit,
-					Blame: blame(t, c), affected: c.Affected == "yes"}
+					Blame: t.Blame(c), affected: c.Affected == "yes"}
 				if c.Closed != nil {
 					one.By = c.Closed.Keys
 				}
@@ -180,7 +180,7 @@ func columnsOf(t *matrix.Table, r matrix.Line, verdict string) (names []string) 
 		case c.Verdict != verdict:
 		case c.Length > 0:
 			words := fmt.Sprintf("%s (%d steps", t.Columns[j].Name, c.Length-1)
-			if blame := blame(t, c); c.Credit == matrix.Part {
+			if blame := t.Blame(c); c.Credit == matrix.Part {
 				words += "; the fix needs " + blame + " too"
 			} else if blame != "" {
 				if c.Credit != matrix.Open {
@@ -194,16 +194,4 @@ func columnsOf(t *matrix.Table, r matrix.Line, verdict string) (names []string) 
 		}
 	}
 	return names
-}
-
-// blame is c.Blame with the display names of constants.
-func blame(t *matrix.Table, c matrix.Cell) string {
-	if c.Closed != nil {
-		closed := *c.Closed
-		closed.Keys, c.Closed = slices.Clone(closed.Keys), &closed
-		for i := range closed.Keys {
-			closed.Keys[i].Key = wording.StoredWithImpacts(t.Impacts).Constant(closed.Keys[i].Key)
-		}
-	}
-	return c.Blame()
 }

@@ -324,7 +324,7 @@ func (h *Hit) otherFixes(vocab *wording.Vocabulary) (text string) {
 			continue
 		}
 		k.Key = vocab.Constant(k.Key)
-		settings = append(settings, k.String())
+		settings = append(settings, k.Describe(vocab))
 		if fix := vocab.Fix(k.Key, k.Value); fix != "" && k.Undoes == nil {
 			lead := " In addition, "
 			if text == "" && h.Credit == matrix.Other {

@@ -1,8 +1,8 @@
-// Package web answers what an explorer asks of a model: where a course
+// Package web serves the page of mc explore. It answers what the page asks of a model: where a course
 // stands, what can be done next and what cannot and why, which claims are broken,
 // how near trouble is, and what becomes of the same course under other rules.
 //
-//	engine := explore.New(suite, "v1.2.3")
+//	engine := web.New(suite, "v1.2.3")
 //	engine.Serve(ctx, []byte(`{"op":"at","place":{"spec":"kip-101-data-loss"}}`), reply)
 //
 // An engine remembers nothing that matters: each question says the whole place and

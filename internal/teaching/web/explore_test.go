@@ -64,10 +64,8 @@ func TestCourse(t *testing.T) {
 				steps = steps[:rapid.IntRange(0, len(steps)-1).Draw(t, "to")]
 			}
 			here := at(t, e, place, steps)
-			for twin.Steps() > 0 {
-				if err := twin.Back(); err != nil {
-					t.Fatal(err)
-				}
+			if err := twin.Restart(0); err != nil {
+				t.Fatal(err)
 			}
 			for _, name := range steps {
 				i := slices.IndexFunc(twin.Enabled(), func(e registry.Enabled) bool { return e.Name == name })

@@ -14,13 +14,9 @@ import (
 	"mc/internal/base/fileguard"
 )
 
-// Write writes the page with its engine: the program built for browsers, and the loader
-// of its Go. The path is a directory, or a file whose name ends in .html and that holds
-// everything.
-func Write(path string, engine, loader []byte) error { return write(path, engine, loader, "") }
-
-// Export is like [Write], but also stores the pictures of the start page and the lessons, which then
-// play before the engine has loaded.
+// Export writes the page with its engine: the program built for browsers, and its loader. The path is a
+// directory, or one file whose name ends in .html. The page includes the pictures of the start page and
+// the lessons, which then play before the engine has loaded.
 func (e *Engine) Export(path string, engine, loader []byte) error {
 	tabs, err := e.startTabs()
 	if err != nil {

@@ -9,10 +9,10 @@ import (
 	"testing"
 )
 
-// withoutModel lists the files that display a stored file, or a released type that has no model.
-var withoutModel = []string{
-	"internal/report/known.go", "internal/report/outcome.go", "internal/check/certificate/compare.go", "internal/check/certificate/told.go", "internal/teaching/explain/protocol.go",
-	"internal/matrix/blame.go", "internal/matrix/view.go", "internal/check/suite/kept.go",
+// storedFilePrinters lists the files that display a stored file, which has only the name of its model.
+var storedFilePrinters = []string{
+	"internal/report/outcome.go", "internal/check/certificate/compare.go", "internal/check/certificate/told.go",
+	"internal/matrix/view.go", "internal/check/suite/kept.go",
 }
 
 // TestStoredWords checks that only init functions register a vocabulary, and that few files look one up.
@@ -24,7 +24,7 @@ func TestStoredWords(t *testing.T) {
 				switch name := nameInWording(node); {
 				case name == "Register" && (function == nil || function.Name.Name != "init"):
 					t.Errorf("%s calls wording.Register outside an init function", path)
-				case strings.HasPrefix(name, "Stored") && !slices.Contains(withoutModel, filepath.ToSlash(path)):
+				case strings.HasPrefix(name, "Stored") && !slices.Contains(storedFilePrinters, filepath.ToSlash(path)):
 					t.Errorf("%s calls wording.%s; use the vocabulary that came with the model", path, name)
 				}
 			}

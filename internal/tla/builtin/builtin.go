@@ -19,7 +19,6 @@
 package builtin
 
 import (
-	"slices"
 	"strings"
 
 	"mc/internal/tla/value"
@@ -54,18 +53,6 @@ func Lookup(name string) (Op, bool) {
 	module, name, _ := strings.Cut(name, "!")
 	op, ok := modules()[module][name]
 	return op, ok
-}
-
-// Names returns the sorted names of all operators.
-func Names() []string {
-	var names []string
-	for module, ops := range modules() {
-		for name := range ops {
-			names = append(names, module+"!"+name)
-		}
-	}
-	slices.Sort(names)
-	return names
 }
 
 func constant(v val) Op {

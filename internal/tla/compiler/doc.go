@@ -61,7 +61,7 @@
 //
 // # Testing
 //
-// Package flattest has two test modes. Its audit compares each state's successors, property
+// Package compilertest has two test modes. Its audit compares each state's successors, property
 // values and errors with those of package eval, under every [Form] of layout. Its fault
 // injection makes lookups, writes and dictionaries give up at random (see [Faults]), and
 // switches a search or simulation between compiled code and package eval at random.

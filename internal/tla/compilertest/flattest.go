@@ -1,4 +1,4 @@
-// Package compilertest has the two test modes of the compiler in package flat. [Audit] compares
+// Package compilertest has the two test modes of package compiler. [Audit] compares
 // compiled code with the evaluator state by state. [WithFaults] makes a whole search or
 // simulation give up and change its encoding at random points.
 //

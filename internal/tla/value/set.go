@@ -73,9 +73,6 @@ func (h *Heap) FuncSet(s, t Value) Value { return h.symbolic(kindFuncSet, None, 
 // SeqSet returns Seq(s).
 func (h *Heap) SeqSet(s Value) Value { return h.build(kindSeqSet, None, s) }
 
-// Product returns the Cartesian product of the sets.
-func (h *Heap) Product(sets ...Value) Value { return h.symbolic(kindProduct, None, sets...) }
-
 // RecordSet returns [a: S, b: T] for the record [a |-> S, b |-> T].
 func (h *Heap) RecordSet(record Value) Value {
 	n := h.function(record)

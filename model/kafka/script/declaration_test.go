@@ -302,7 +302,7 @@ func TestScriptNamesTheSettingOfAnUntrackedKey(t *testing.T) {
 			t.Fatal(err)
 		}
 		got := ""
-		if _, _, err := x.Look(schedule.Want{Key: c.key, Of: c.of}); err != nil {
+		if _, _, err := x.look(schedule.Want{Key: c.key, Of: c.of}); err != nil {
 			got = strings.TrimPrefix(err.Error(), "this configuration does not track "+c.key+"; set ")
 		}
 		if got != c.want {

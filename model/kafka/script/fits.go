@@ -12,10 +12,10 @@ import (
 	"mc/model/schedule"
 )
 
-// Fits complains of brokers, numbers, times and choices that no run of m has:
+// fits complains of brokers, numbers, times and choices that no run of m has:
 // mistakes of the script, told before it is played. A step that is expected to be
 // refused may ask for anything.
-func Fits(m *model.Model[kafka.State], v model.Values, sc schedule.Script) (problems []schedule.Problem) {
+func fits(m *model.Model[kafka.State], v model.Values, sc schedule.Script) (problems []schedule.Problem) {
 	p, err := kafka.NewProtocol(v)
 	if err != nil {
 		return nil // the constants have their own complaint

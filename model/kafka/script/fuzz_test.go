@@ -66,8 +66,8 @@ func FuzzScript(f *testing.F) {
 		if kind%2 == 1 {
 			sc.Clock = map[string]time.Duration{}
 		}
-		set := Defaults(sc)
-		if len(Validate(sc)) > 0 {
+		set := defaults(sc)
+		if len(validate(sc)) > 0 {
 			return
 		}
 		set["generation"], set["replicas"], set["min_insync_replicas"] = generations[int(kind)%len(generations)].Name, "2", "1"
@@ -75,13 +75,13 @@ func FuzzScript(f *testing.F) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		played, err := Play(m, values, sc)
+		played, err := play(m, values, sc)
 		if err != nil {
 			t.Fatal(err)
 		}
 		// What is told before is what playing would fail for, but for a flag that is
 		// neither yes nor no, which playing takes for no.
-		told := slices.DeleteFunc(Fits(m, values, sc), func(p schedule.Problem) bool {
+		told := slices.DeleteFunc(fits(m, values, sc), func(p schedule.Problem) bool {
 			return strings.Contains(p.Message, "must be yes or no")
 		})
 		switch f := played.Failure; {

@@ -14,10 +14,10 @@ import (
 	"mc/model/schedule"
 )
 
-// Defaults returns the constants that a script needs, so that its spec can omit them. Each bound
+// defaults returns the constants that a script needs, so that its spec can omit them. Each bound
 // counts the actions that the steps request. No bound is higher than that, because a positive
 // bound also switches on a part of the model, such as checkpoint files, and some parts exclude others.
-func Defaults(sc schedule.Script) map[string]string {
+func defaults(sc schedule.Script) map[string]string {
 	if !slices.ContainsFunc(sc.Steps, ownCommand) {
 		return map[string]string{} // An exported trace keeps the constants of its check.
 	}

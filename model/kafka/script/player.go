@@ -14,8 +14,8 @@ import (
 
 // Language is how the Kafka model plays scripts.
 func Language() schedule.Language[kafka.State] {
-	l := schedule.Language[kafka.State]{Validate: Validate, Fits: Fits, Defaults: Defaults, Play: Play, Start: Start, Ask: Ask,
-		WhyNot: WhyNot, Drive: driver.Drive, Spell: spell}
+	l := schedule.Language[kafka.State]{Validate: validate, Fits: fits, Defaults: defaults, Play: play, Start: Start, Ask: Ask,
+		WhyNot: whyNot, Drive: driver.Drive, Spell: spell}
 	l.Starts = starts()
 	for _, c := range commands {
 		l.Commands = append(l.Commands, schedule.Word{Name: c.name, Usage: c.usage, Doc: c.description()})
@@ -75,8 +75,8 @@ func New(p *kafka.Protocol, m *model.Model[kafka.State], clock map[string]time.D
 	return x, x.startClock(clock)
 }
 
-// Play carries the script out, up to the first step that fails.
-func Play(m *model.Model[kafka.State], v model.Values, sc schedule.Script) (*schedule.Run[kafka.State], error) {
+// play carries the script out, up to the first step that fails.
+func play(m *model.Model[kafka.State], v model.Values, sc schedule.Script) (*schedule.Run[kafka.State], error) {
 	// A script may depend on a second half that never happens, so both readings are
 	// tried. An exported trace lists all its actions, so the literal one comes first.
 	readings := [][]string{impliedActions(v, sc), nil}
@@ -148,7 +148,7 @@ func (x *Player) play(step schedule.Step) *schedule.Failure {
 		if w.Key == "refused" {
 			continue // carryOut has seen to it
 		}
-		want, seen, err := x.Look(w)
+		want, seen, err := x.look(w)
 		switch {
 		case err != nil:
 			f.Reason = err.Error()

@@ -74,8 +74,8 @@ func (x *Player) refusedAs(w *schedule.Want, err error) string {
 	return ""
 }
 
-// WhyNot offers the reasons why actions are not enabled.
-func WhyNot(m *model.Model[kafka.State], v model.Values) (schedule.Refuses[kafka.State], error) {
+// whyNot offers the reasons why actions are not enabled.
+func whyNot(m *model.Model[kafka.State], v model.Values) (schedule.Refuses[kafka.State], error) {
 	p, err := kafka.NewProtocol(v)
 	if err != nil {
 		return nil, err

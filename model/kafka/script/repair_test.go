@@ -73,13 +73,13 @@ func TestRandomScriptsGetWhatTheyNeed(t *testing.T) {
 			"next_leader": rapid.SampledFrom([]string{"in-order", "any"}).Draw(t, "next_leader")}
 		refusal := func(lines []string) string {
 			sc := steps(lines...)
-			all := Defaults(sc)
+			all := defaults(sc)
 			maps.Copy(all, set)
 			m, values, err := kafka.Template.Build(all)
 			if err != nil {
 				t.Fatal(err)
 			}
-			r, err := Play(m, values, sc)
+			r, err := play(m, values, sc)
 			if err != nil {
 				t.Fatal(err)
 			}

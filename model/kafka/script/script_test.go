@@ -33,7 +33,7 @@ func steps(lines ...string) (sc schedule.Script) {
 
 func run(t testing.TB, sc schedule.Script, set map[string]string) *schedule.Run[kafka.State] {
 	t.Helper()
-	full := Defaults(sc)
+	full := defaults(sc)
 	full["replicas"], full["min_insync_replicas"] = "2", "1"
 	for k, v := range set {
 		full[k] = v
@@ -42,7 +42,7 @@ func run(t testing.TB, sc schedule.Script, set map[string]string) *schedule.Run[
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := Play(m, values, sc)
+	r, err := play(m, values, sc)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -66,7 +66,7 @@ func TestPowerFailure(t *testing.T) {
 		}
 	}
 	for _, guess := range []string{"power_failure", "power_failures", "PowerFailure"} {
-		if got := Validate(steps(guess + " b1")); len(got) != 1 || !strings.Contains(got[0].Message, `did you mean "power-failure"`) {
+		if got := validate(steps(guess + " b1")); len(got) != 1 || !strings.Contains(got[0].Message, `did you mean "power-failure"`) {
 			t.Errorf("%s: got %v, want a hint", guess, got)
 		}
 	}
@@ -140,7 +140,7 @@ func TestSpellings(t *testing.T) {
 func TestValidate(t *testing.T) {
 	sc := steps("fetsh b2", "fetch b2 folower=b1", "settle => hv of b1 = 2", "learn-older b2", "look => waited of a = 1s")
 	var got []string
-	for _, p := range Validate(sc) {
+	for _, p := range validate(sc) {
 		got = append(got, p.Message)
 	}
 	want := []string{
@@ -164,7 +164,7 @@ func TestFits(t *testing.T) {
 		t.Fatal(err)
 	}
 	var got []string
-	for _, p := range Fits(m, v, sc) {
+	for _, p := range fits(m, v, sc) {
 		got = append(got, fmt.Sprintf("%d %s", p.Step, p.Message))
 	}
 	want := []string{
@@ -188,7 +188,7 @@ func TestFits(t *testing.T) {
 // TestDefaults: the bounds are those that the script needs.
 func TestDefaults(t *testing.T) {
 	sc := steps("produce b1 count=3", "produce values=x..y", "kill b1,b2", "elect b2", "read", "ack", "fetch b2 early=yes")
-	got := Defaults(sc)
+	got := defaults(sc)
 	for key, want := range map[string]string{"records": "5", "fetch_records": "5", "kills": "2", "elections": "1", "reads": "1", "fences": "0",
 		"track_acks": "separate", "reply_hw": "either", "unclean_elections": "", "reassignments": ""} {
 		if got[key] != want {
@@ -196,7 +196,7 @@ func TestDefaults(t *testing.T) {
 		}
 	}
 	sc.Clock = map[string]time.Duration{"checkpoint": time.Second}
-	if got := Defaults(sc); got["fences"] != "15" || got["checkpoints"] != "15" {
+	if got := defaults(sc); got["fences"] != "15" || got["checkpoints"] != "15" {
 		t.Errorf("with a clock: fences %s, checkpoints %s", got["fences"], got["checkpoints"])
 	}
 }
@@ -204,13 +204,13 @@ func TestDefaults(t *testing.T) {
 // TestDefaultsOfActions: beside commands an action by its own name needs what its rule's
 // command needs; a script of actions alone says everything itself.
 func TestDefaultsOfActions(t *testing.T) {
-	got := Defaults(steps("produce b1", "do LossyCrash b1", "do Fence b2", "do Elect b2", "do Nothing b2", "do"))
+	got := defaults(steps("produce b1", "do LossyCrash b1", "do Fence b2", "do Elect b2", "do Nothing b2", "do"))
 	for key, want := range map[string]string{"records": "1", "lossy_crashes": "1", "fences": "1", "elections": "1", "kills": "0"} {
 		if got[key] != want {
 			t.Errorf("%s is %q, want %q", key, got[key], want)
 		}
 	}
-	if got := Defaults(steps("do LossyCrash b1", "do Fence b2")); len(got) > 0 {
+	if got := defaults(steps("do LossyCrash b1", "do Fence b2")); len(got) > 0 {
 		t.Errorf("actions alone need %v", got)
 	}
 }
@@ -218,11 +218,11 @@ func TestDefaultsOfActions(t *testing.T) {
 func TestUnknownTimeOfTheClock(t *testing.T) {
 	sc := steps("settle")
 	sc.Clock = map[string]time.Duration{"lagg": time.Second}
-	m, values, err := kafka.Template.Build(Defaults(sc))
+	m, values, err := kafka.Template.Build(defaults(sc))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := Play(m, values, sc); err == nil || !strings.Contains(err.Error(), `unknown timer "lagg", did you mean "lag"; the timers are check, checkpoint, fetch_wait`) {
+	if _, err := play(m, values, sc); err == nil || !strings.Contains(err.Error(), `unknown timer "lagg", did you mean "lag"; the timers are check, checkpoint, fetch_wait`) {
 		t.Error(err)
 	}
 }
@@ -240,17 +240,17 @@ func TestAnyCourse(t *testing.T) {
 			sc.Clock = map[string]time.Duration{}
 		}
 		generation := rapid.SampledFrom([]string{"hw-truncation", "kip-101", "kip-320", "kip-497", "kip-966"}).Draw(t, "generation")
-		set := Defaults(sc)
+		set := defaults(sc)
 		set["generation"], set["replicas"], set["min_insync_replicas"] = generation, "2", "1"
 		m, values, err := kafka.Template.Build(set)
 		if err != nil {
 			t.Fatal(err)
 		}
-		one, err := Play(m, values, sc)
+		one, err := play(m, values, sc)
 		if err != nil {
 			t.Fatal(err)
 		}
-		two, err := Play(m, values, sc)
+		two, err := play(m, values, sc)
 		if err != nil {
 			t.Fatal(err)
 		}

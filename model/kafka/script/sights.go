@@ -151,9 +151,9 @@ var clientSights = []sight{
 
 func asActions(_ *Player, values []string) (string, error) { return listed(values), nil }
 
-// Look compares what is wanted with what is seen, both in one spelling.
+// look compares what is wanted with what is seen, both in one spelling.
 // It returns an error if the configuration does not track the value.
-func (x *Player) Look(w schedule.Want) (want, seen string, err error) {
+func (x *Player) look(w schedule.Want) (want, seen string, err error) {
 	if err := x.checkTracked(w.Key); err != nil {
 		return "", "", err
 	}

@@ -45,7 +45,7 @@ func await(x *Player, a args) error {
 	}
 	wants := wantsOf(a)
 	for _, w := range wants {
-		if _, _, err := x.Look(w); err != nil {
+		if _, _, err := x.look(w); err != nil {
 			return err
 		}
 	}
@@ -74,7 +74,7 @@ func wantsOf(a args) (wants []schedule.Want) {
 
 func (x *Player) missing(wants []schedule.Want) (misses []schedule.Miss) {
 	for _, w := range wants {
-		if want, seen, err := x.Look(w); err != nil || want != seen {
+		if want, seen, err := x.look(w); err != nil || want != seen {
 			misses = append(misses, schedule.Miss{Name: w.Name(), Want: want, Seen: seen})
 		}
 	}

@@ -92,7 +92,7 @@ func seen(x *Player, input string) string {
 	var out strings.Builder
 	for _, line := range strings.Split(input, "\n") {
 		key, of, _ := strings.Cut(line, " ")
-		_, text, err := x.Look(schedule.Want{Key: key, Of: of})
+		_, text, err := x.look(schedule.Want{Key: key, Of: of})
 		if err != nil {
 			text = err.Error()
 		}

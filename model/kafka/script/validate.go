@@ -9,8 +9,8 @@ import (
 	"mc/model/schedule"
 )
 
-// Validate complains of times of the clock, commands, arguments and sights that do not exist.
-func Validate(sc schedule.Script) (problems []schedule.Problem) {
+// validate complains of times of the clock, commands, arguments and sights that do not exist.
+func validate(sc schedule.Script) (problems []schedule.Problem) {
 	complain := func(step int, format string, args ...any) {
 		problems = append(problems, schedule.Problem{Step: step + 1, Message: fmt.Sprintf(format, args...)})
 	}

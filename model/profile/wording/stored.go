@@ -9,7 +9,7 @@ var stored = map[string]*Vocabulary{}
 // A package that extends the model of a package that it imports replaces that package's vocabulary.
 func Register(model string, v *Vocabulary) { stored[model] = v }
 
-// Stored returns the vocabulary for a file or a released function that has only the name of a model.
+// Stored returns the vocabulary for a file that has only the name of a model.
 // Code that has the model, or anything made from it, must use the vocabulary that came with it.
 func Stored(model string) *Vocabulary {
 	if v := stored[model]; v != nil {
@@ -22,16 +22,6 @@ func Stored(model string) *Vocabulary {
 func StoredWithImpacts(impacts []string) *Vocabulary {
 	for _, v := range stored {
 		if len(impacts) > 0 && len(v.Impacts) == len(impacts) && !slices.ContainsFunc(impacts, func(name string) bool { return v.Impacts[name] == "" }) {
-			return v
-		}
-	}
-	return None
-}
-
-// StoredWithFix is Stored for the released types that have only a setting.
-func StoredWithFix(setting string) *Vocabulary {
-	for _, v := range stored {
-		if _, ok := v.FindingFixedBy(setting); ok {
 			return v
 		}
 	}

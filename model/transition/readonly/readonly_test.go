@@ -186,7 +186,7 @@ func TestShardedSearchNamesTheWriter(t *testing.T) {
 		Rules:      []model.Rule[state]{{Name: "Stay", Expand: func(s *state, _ *model.Steps[state]) { s.Nodes[1].up = true }}},
 		Properties: []model.Property[state]{model.Invariant("safe", "", func(*state) error { return nil })}}
 	m.Properties[0].Family = transition.UserFamily // The functions of this test count as built in.
-	run, err := explorer.NewShards(m, t.TempDir(), explorer.Options{Workers: 1})
+	run, err := explorer.NewShardsSystem(readonly.WatchUnlessBuiltIn(transition.Of(m)), t.TempDir(), explorer.Options{Workers: 1})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -19,7 +19,7 @@ import (
 
 func itfText(t fataler, f *traces.File) string {
 	var out bytes.Buffer
-	if err := Write(&out, f); err != nil {
+	if err := WriteNamed(&out, f, nil); err != nil {
 		t.Fatal(err)
 	}
 	return out.String()

@@ -63,10 +63,6 @@ type state struct {
 // stateSource returns state i of a trace.
 type stateSource func(i int) (state, error)
 
-// Write writes f in the Informal Trace Format. States are their numbers, except in a
-// TLA+ trace, which has sets, maps and records.
-func Write(w io.Writer, f *traces.File) error { return WriteNamed(w, f, nil) }
-
 // WriteNamed is Write with sets, maps, lists and names in the states, as named gives them
 // for each step, and with the action that led to a state where Quint has it.
 // A TLA+ trace does not need named.

@@ -56,9 +56,6 @@ func electsOthers(p *kafka.Protocol, s *kafka.State, rule string, args model.Arg
 	return "the controller would elect " + strings.Join(whom, " or ")
 }
 
-// Explains reports whether anything is said of the refusals of a rule.
-func Explains(rule string) bool { return reasons[rule] != nil }
-
 // reason explains a refusal of one rule; "" if no condition of it fails.
 type reason func(v *view, a model.Args) string
 
