@@ -1,7 +1,7 @@
 package explorer
 
 // This file estimates the cost of a state for a breadth-first search. It counts work in the unit
-// of core.System.Work. The estimate decides how a search divides its levels, and affects no result.
+// of transition.System.Work. The estimate decides how a search divides its levels, and affects no result.
 
 const (
 	// guessedStateWork is the cost of a state until one is known.

@@ -2,8 +2,8 @@
 // in what they differ: the first level at which they reach different states, and for
 // each rule a shortest schedule that the one takes and the other refuses.
 //
-//	p, err := between.Part(ctx, a, b, between.Options{Most: 100_000})
-//	g, err := between.Refusals(ctx, a, b, between.Options{Most: 100_000})
+//	p, err := diff.PartSystem(ctx, a, b, diff.Options{Most: 100_000})
+//	g, err := diff.RefusalsSystem(ctx, a, b, diff.Options{Most: 100_000})
 //
 // It works alone and keeps every state that it finds, packed, with what led to it:
 // it is for the beginning of a space, or for small ones, and says where it was cut.

@@ -3,7 +3,7 @@
 //
 // # Usage
 //
-//	result, err := simulate.Walk(ctx, m, simulate.Options{Seed: 1, Walks: 10_000, Depth: 100})
+//	result, err := simulate.WalkSystem(ctx, m, simulate.Options{Seed: 1, Walks: 10_000, Depth: 100})
 //	for _, p := range result.Properties {
 //		fmt.Println(p.Name, p.Found, p.Witness) // p.Path leads there, p.Short by fewer steps
 //	}

@@ -1,8 +1,8 @@
 // Package subgraph collects a part of the state graph of a model, small enough to
 // be drawn: the first states in breadth-first order, or those around a run.
 //
-//	r, err := region.Explore(ctx, m, region.Options{MaxStates: 200, Check: claims})
-//	r, err := region.Around(ctx, m, run, region.Options{MaxStates: 200, Steps: 1})
+//	r, err := subgraph.ExploreSystem(ctx, m, subgraph.Options{MaxStates: 200, Check: claims})
+//	r, err := subgraph.AroundSystem(ctx, m, run, subgraph.Options{MaxStates: 200, Steps: 1})
 //
 // A region stores every state unpacked, so it suits only small graphs. It merges
 // states as the model's Forgets says, but does not use symmetry. [Region.Directed]

@@ -2,7 +2,7 @@ package tla
 
 import "mc/internal/tla/ir"
 
-// sizes implements [core.Source.Sizes].
+// sizes implements [transition.Source.Sizes].
 func (s *Spec) sizes() (all map[string]int) {
 	constants := s.Constants()
 	for d := range s.meaningOf("").behavior {

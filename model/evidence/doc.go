@@ -2,7 +2,7 @@
 // against a model:
 //
 //	r := &evidence.Recording[State]{Streams: []string{"controller", "b1"}, Lines: lines, Ways: ways, ...}
-//	outcome, err := retrace.Find(ctx, m, r, retrace.Options{})
+//	outcome, err := tracecheck.FindSystem(ctx, m, start, r, tracecheck.Options{})
 //
 // A recording is lines, each in a stream. Within a stream the order of the lines is the order
 // of what happened; between streams only times are known, and a line may be written some time

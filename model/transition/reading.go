@@ -23,12 +23,12 @@ type TermReading struct {
 	Constant string
 }
 
-// TermDeclaration holds a TermReading. An ask.Term embeds it, which adds nothing to the public API.
+// TermDeclaration holds a TermReading. A predicate.Term embeds it, which adds nothing to the public API.
 type TermDeclaration struct{ reading TermReading }
 
 func (d *TermDeclaration) termReading() *TermReading { return &d.reading }
 
-// ReadingOfTerm returns the declaration in an *ask.Term.
+// ReadingOfTerm returns the declaration in a *predicate.Term.
 func ReadingOfTerm(term interface{ termReading() *TermReading }) *TermReading {
 	return term.termReading()
 }

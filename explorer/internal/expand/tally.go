@@ -38,7 +38,7 @@ type Tally struct {
 	Held     []uint64
 
 	// Conjuncts has the number of states whose conjuncts were counted, and then the counters
-	// of core.System.CountConjuncts. It is empty until the first such state.
+	// of transition.System.CountConjuncts. It is empty until the first such state.
 	Conjuncts []uint64 `json:",omitempty"`
 }
 

@@ -2,7 +2,7 @@
 // it a step of the model shows:
 //
 //	r, err := recording.Open("e01", evidence.Options{})
-//	outcome, err := retrace.Find(ctx, m, r, retrace.Options{})
+//	outcome, err := tracecheck.FindSystem(ctx, m, start, r, tracecheck.Options{})
 //
 // A recording is a directory or a tar or zip archive with these files:
 //

@@ -1,6 +1,6 @@
 // Package tracecheck finds a run of a model that explains what was recorded of a real system.
 //
-//	outcome, err := retrace.Find(ctx, m, recording, retrace.Options{})
+//	outcome, err := tracecheck.FindSystem(ctx, m, start, recording, tracecheck.Options{})
 //	switch {
 //	case outcome.Found: // outcome.Path is such a run, outcome.Lines what each step of it shows
 //	case outcome.Cut:   // the bounds ended the search: nothing is known

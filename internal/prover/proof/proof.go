@@ -2,7 +2,7 @@
 //
 // An inductive invariant is a state predicate that holds in every initial state and that
 // every step preserves. Each invariant that it implies then holds in executions of any
-// length. Package mc/internal/prover/induction does the check, and core.Source offers it.
+// length. Package mc/internal/prover/induction does the check, and transition.Source offers it.
 package proof
 
 import (

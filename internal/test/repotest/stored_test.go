@@ -12,7 +12,7 @@ import (
 // storedFilePrinters lists the files that display a stored file, which has only the name of its model.
 var storedFilePrinters = []string{
 	"internal/report/outcome.go", "internal/check/certificate/compare.go", "internal/check/certificate/told.go",
-	"internal/matrix/view.go", "internal/check/suite/kept.go",
+	"internal/matrix/view.go", "internal/teaching/explain/protocol.go", "internal/check/suite/kept.go",
 }
 
 // TestStoredWords checks that only init functions register a vocabulary, and that few files look one up.

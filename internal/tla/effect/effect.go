@@ -3,7 +3,7 @@
 //
 // A [Runtime] holds what all evaluations of one model share. A [Worker] holds the registers
 // of one goroutine, and its view of the search. Files are written and commands are run only
-// while the model is loaded, or while a search calls the worker (see core.Status.Live).
+// while the model is loaded, or while a search calls the worker (see transition.Status.Live).
 // The ALIAS may also write files, if [Alias] says so.
 //
 // Operators report errors like package value, by a panic with a *value.Error.

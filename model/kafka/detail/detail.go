@@ -2,7 +2,7 @@
 // A term of predicates or a liveness property declares the details that it reads, and the search keeps them.
 package detail
 
-// These are the bits of a core.Details. Each comment names the reduction that the detail turns off.
+// These are the bits of a transition.Details. Each comment names the reduction that the detail turns off.
 const (
 	PastEpochs      = 1 << iota // the coarse model, which ends deposed leaders and moves their steps
 	LateResponses               // the urgent responses of selectResponses

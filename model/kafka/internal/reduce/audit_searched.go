@@ -32,7 +32,7 @@ type searchAudit struct {
 	audited  *situationSet
 }
 
-// auditSearchedState implements core.Abstraction.AuditState.
+// auditSearchedState implements transition.Abstraction.AuditState.
 func (a *abstractor) auditSearchedState(s *protocol.State) error {
 	shared := &a.searched
 	if failure := shared.failure.Load(); failure != nil {

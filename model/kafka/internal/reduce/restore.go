@@ -11,7 +11,7 @@ import (
 	"mc/model/kafka/internal/protocol"
 )
 
-// restore implements core.Abstraction.Restore.
+// restore implements transition.Abstraction.Restore.
 func (a *abstractor) restore(s *protocol.State) {
 	if a.followers && a.erases(detail.FollowerRoles) && !isServing(s) {
 		a.restoreFollowers(s)
@@ -73,7 +73,7 @@ func (a *abstractor) restoreOffsets(s *protocol.State, l int) {
 	}
 }
 
-// image implements core.Abstraction.Image. The abstract model stands for a pending response with an empty one, or with none.
+// image implements transition.Abstraction.Image. The abstract model stands for a pending response with an empty one, or with none.
 func (a *abstractor) image(s *protocol.State) {
 	pending := a.responses(s)
 	for f := range a.Brokers {
