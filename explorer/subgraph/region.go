@@ -5,8 +5,7 @@
 //	r, err := subgraph.AroundSystem(ctx, m, run, subgraph.Options{MaxStates: 200, Steps: 1})
 //
 // A region stores every state unpacked, so it suits only small graphs. It merges
-// states as the model's Forgets says, but does not use symmetry. [Region.Directed]
-// passes a region to gonum's graph algorithms.
+// states as the model's Forgets says, but does not use symmetry.
 package subgraph
 
 import (
