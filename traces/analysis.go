@@ -13,7 +13,7 @@ type Analysis struct {
 	// it cuts none, those that the violation finds missing.
 	Losses []Loss
 
-	Cuts     []Loss   // every step at which a replica cuts committed records for good
+	cuts     []Loss   // every step at which a replica cuts committed records for good
 	Missing  []Loss   // the committed records that the violation finds missing
 	Timeline []Moment // what was committed, acknowledged, cut and lost, in the order of steps
 
@@ -75,14 +75,14 @@ func analyze(f *File) *Analysis {
 			a.Timeline = append(a.Timeline, m)
 		}
 		for _, l := range cuts {
-			a.Cuts, a.Timeline = append(a.Cuts, l), append(a.Timeline, Moment{i, MomentCut, l.Records, l.From})
+			a.cuts, a.Timeline = append(a.cuts, l), append(a.Timeline, Moment{i, MomentCut, l.Records, l.From})
 		}
 		for _, c := range news.Lost {
 			note(i, MomentLost, news.Leader, c.Cell.Text)
 		}
 	}
 	a.Missing, a.endsInLoss = absent(f, ledger), ledger.HasLoss()
-	if a.Losses = once(a.Cuts); a.Cuts == nil {
+	if a.Losses = once(a.cuts); a.cuts == nil {
 		a.Losses = a.Missing
 	}
 	return a

@@ -17,7 +17,7 @@ func TestAnalysisIsKept(t *testing.T) {
 
 // A model without logs has an analysis of nothing.
 func TestAnalysisWithoutLogs(t *testing.T) {
-	if a := loopFile(t).Analysis(); len(a.Losses)+len(a.Cuts)+len(a.Missing)+len(a.Timeline) > 0 {
+	if a := loopFile(t).Analysis(); len(a.Losses)+len(a.cuts)+len(a.Missing)+len(a.Timeline) > 0 {
 		t.Errorf("got %+v", a)
 	}
 }
