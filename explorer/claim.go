@@ -127,7 +127,7 @@ func (c *claim) excuse(v graph.View, cores *fair.Cores, way *fair.Approach) erro
 			e.Budgets = append(e.Budgets, b.Constant)
 		}
 	}
-	c.fate.excused, c.fate.excuse = e, e.textFor(c.s.m.Profile().Words)
+	c.fate.excused, c.fate.excuse = e, e.String()
 	return nil
 }
 

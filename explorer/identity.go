@@ -1,6 +1,7 @@
 package explorer
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
@@ -8,6 +9,7 @@ import (
 	"slices"
 
 	"mc/explorer/internal/build"
+	"mc/model/former"
 	"mc/model/transition"
 )
 
@@ -58,8 +60,8 @@ func (s *search) hasFormerRules(saved *origin) bool {
 	if saved.Build.ID == s.build().ID {
 		return false
 	}
-	former, err := s.m.WithFormerNames()
-	return err == nil && slices.Equal(saved.Rules, enabledRules(former))
+	earlier, err := s.m.WithFormerNames()
+	return err == nil && slices.Equal(saved.Rules, enabledRules(earlier))
 }
 
 func (s *search) sources() []transition.SourceFile {
@@ -138,9 +140,10 @@ func (s *search) originMismatch(saved *origin) string {
 	case saved.Identity != now.Identity:
 		return "the saved run has a different initial state, predicate or identity"
 	}
-	for _, name := range slices.Sorted(maps.Keys(saved.Constants)) {
-		if value, known := now.Constants[name]; known && value != saved.Constants[name] {
-			return fmt.Sprintf("the saved run has %s=%s, not %s", name, saved.Constants[name], value)
+	constants := former.Of(cmp.Or(s.m.Profile().Model, saved.Model)).Converted(saved.Constants)
+	for _, name := range slices.Sorted(maps.Keys(constants)) {
+		if value, known := now.Constants[name]; known && value != constants[name] {
+			return fmt.Sprintf("the saved run has %s=%s, not %s", name, constants[name], value)
 		}
 	}
 	if s.hasFormerRules(saved) {

@@ -52,6 +52,15 @@ type SavedRun struct {
 	BuiltinRelease string
 
 	properties string // one name on each line; a slice would make the type incomparable
+	constants  *map[string]string
+}
+
+// Constants returns the constants of the run under the names that its manifest has, or nil if it records none.
+func (r *SavedRun) Constants() map[string]string {
+	if r.constants == nil {
+		return nil
+	}
+	return *r.constants
 }
 
 // Properties returns the properties that the run checks, if its manifest records them.
@@ -78,6 +87,9 @@ func ReadRun(dir string) (*SavedRun, error) {
 	if c.Origin != nil {
 		r.Model, r.BuiltinRelease = c.Origin.Model, builtin.ReleaseWith(c.Origin.Sources)
 		r.properties = strings.Join(c.Origin.Properties, "\n")
+		if c.Origin.Constants != nil {
+			r.constants = &c.Origin.Constants
+		}
 	}
 	return r, nil
 }

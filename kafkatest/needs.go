@@ -38,7 +38,7 @@ func resolveNeeds(needs []string, constants []model.Constant) (resolved []string
 }
 
 func findConstant(constants []model.Constant, name string) (model.Constant, error) {
-	i := slices.IndexFunc(constants, func(c model.Constant) bool { return c.Name == name || c.Display() == name })
+	i := slices.IndexFunc(constants, func(c model.Constant) bool { return c.Name == name })
 	if i < 0 {
 		return model.Constant{}, fmt.Errorf("the model has no constant %q; see mc list constants", name)
 	}

@@ -25,18 +25,6 @@ type Constant struct {
 	// Spelled are other spellings of choices: "-1" for "all".
 	Spelled map[string]string
 
-	// Alias is a clearer name to display. It is accepted wherever Name is.
-	// JSON output and stored files keep Name.
-	Alias string
-
-	// Formerly are names that it had before. They are still understood where
-	// values are given.
-	Formerly []string
-
-	// SplitFrom names a former switch that was split into this one and others.
-	// Its value applies to each of them that has a meaning and no value of its own.
-	SplitFrom string
-
 	// Role says whose the constant is where variants are compared.
 	Role Role
 
@@ -77,25 +65,6 @@ type Compared struct {
 	Use string
 }
 
-// Display returns the name to show to users: the alias, if there is one.
-func (c Constant) Display() string { return cmp.Or(c.Alias, c.Name) }
-
-// otherNames returns the names accepted besides Name: former names and the alias.
-func (c Constant) otherNames() []string {
-	if c.Alias == "" {
-		return c.Formerly
-	}
-	return append(slices.Clip(c.Formerly), c.Alias)
-}
-
-// label identifies the constant in an error, whichever name the user wrote.
-func (c Constant) label() string {
-	if c.Alias == "" {
-		return c.Name
-	}
-	return c.Alias + " (" + c.Name + ")"
-}
-
 // Range is the constant's domain in words.
 func (c Constant) Range() string {
 	switch {
@@ -122,13 +91,13 @@ func (c Constant) Parse(text string) (int, error) {
 		if i := slices.Index(c.Choices, cmp.Or(c.Spelled[text], text)); i >= 0 {
 			return i, nil
 		}
-		return 0, fmt.Errorf("%s: %q is not one of %s%s", c.label(), text, c.Range(), DidYouMean(text, c.Choices))
+		return 0, fmt.Errorf("%s: %q is not one of %s%s", c.Name, text, c.Range(), DidYouMean(text, c.Choices))
 	default:
 		if n, err := strconv.Atoi(text); err == nil && n >= c.Min && n <= c.Max {
 			return n, nil
 		}
 	}
-	return 0, fmt.Errorf("%s: must be %s, got %q", c.label(), c.Range(), text)
+	return 0, fmt.Errorf("%s: must be %s, got %q", c.Name, c.Range(), text)
 }
 
 // Text is the inverse of Parse.
@@ -148,43 +117,15 @@ type Values map[string]int
 // On reports a switch.
 func (v Values) On(name string) bool { return v[name] != 0 }
 
-// Current gives the keys of set the names that constants have now. It refuses
-// a constant that is given different values under two names.
-func Current(constants []Constant, set map[string]string) (map[string]string, error) {
-	var problems []error
-	out := maps.Clone(set)
-	for _, c := range constants {
-		for _, old := range c.otherNames() {
-			value, given := out[old]
-			if !given {
-				continue
-			}
-			delete(out, old)
-			if other, twice := out[c.Name]; twice && other != value {
-				problems = append(problems, fmt.Errorf("%s is given twice: %s is another name for the same constant; keep only one", c.Name, old))
-			}
-			out[c.Name] = value
-		}
-	}
-	return out, errors.Join(problems...)
-}
-
 // Resolve gives every constant its value in set, or its default, and
 // complains of every unknown key and every bad value at once.
 func Resolve(constants []Constant, set map[string]string) (Values, error) {
-	set, err := Current(constants, set)
-	problems := []error{err}
+	var problems []error
 	values := make(Values, len(constants))
-	names := make([]string, len(constants), 2*len(constants))
+	names := make([]string, len(constants))
 	for i, c := range constants {
 		names[i] = c.Name
-		if c.Alias != "" {
-			names = append(names, c.Alias)
-		}
 		text, given := set[c.Name]
-		if !given && c.SplitFrom != "" && !c.NotThere {
-			text, given = set[c.SplitFrom]
-		}
 		if !given {
 			text = c.Default
 		}
@@ -195,21 +136,11 @@ func Resolve(constants []Constant, set map[string]string) (Values, error) {
 		values[c.Name] = v
 	}
 	for _, k := range slices.Sorted(maps.Keys(set)) {
-		if !slices.Contains(names, k) && SplitInto(constants, k) == nil {
+		if !slices.Contains(names, k) {
 			problems = append(problems, fmt.Errorf("%s: no such constant%s", k, DidYouMean(k, names)))
 		}
 	}
 	return values, errors.Join(problems...)
-}
-
-// SplitInto returns the names of the constants that replaced a former switch.
-func SplitInto(constants []Constant, former string) (names []string) {
-	for _, c := range constants {
-		if former != "" && c.SplitFrom == former {
-			names = append(names, c.Name)
-		}
-	}
-	return names
 }
 
 // Fixed makes a template's Constants of a list whose defaults depend on

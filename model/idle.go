@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-
-	"mc/model/profile/wording"
 )
 
 // Idle complains of every constant in set that has another value than its
@@ -18,15 +16,9 @@ import (
 // A condition in a constant's Needs is the name of a constant that is to be on,
 // more than 0, or another than its first choice ("reads"); or such a name with
 // the values that will do ("recovery=last-leader|balanced"); or several of
-// these, of which one is enough ("kills or clean_stops"). A bound may be asked
-// for more ("fences>1").
+// these, of which one is enough ("process_crashes or controlled_shutdowns"). A bound may be asked
+// for more ("session_expirations>1").
 func Idle(constants []Constant, values Values, set map[string]string) error {
-	display := func(name string) string {
-		if i := slices.IndexFunc(constants, func(c Constant) bool { return c.Name == name }); i >= 0 {
-			return constants[i].Display()
-		}
-		return name
-	}
 	var problems []error
 	for _, c := range constants {
 		if _, given := set[c.Name]; !given || c.Text(values[c.Name]) == c.Default {
@@ -34,7 +26,7 @@ func Idle(constants []Constant, values Values, set map[string]string) error {
 		}
 		for _, need := range c.Needs {
 			if !met(constants, values, set, need) {
-				problems = append(problems, fmt.Errorf("%s=%s has no effect without %s", c.Display(), set[c.Name], wording.Condition(need, display)))
+				problems = append(problems, fmt.Errorf("%s=%s has no effect without %s", c.Name, set[c.Name], need))
 				break
 			}
 		}

@@ -27,7 +27,7 @@ func lamps() *model.Variants {
 func template(v *model.Variants) *model.Template[counter] {
 	return &model.Template[counter]{Name: "count", Variants: v,
 		Constants: v.Over(
-			model.Constant{Name: "size", Default: "5", Min: 1, Max: 9, Formerly: []string{"most"}},
+			model.Constant{Name: "size", Default: "5", Min: 1, Max: 9},
 			model.Constant{Name: "red", Default: "off", Switch: true, Role: model.OfVariant},
 			model.Constant{Name: "green", Default: "off", Switch: true, Role: model.OfVariant}),
 		New: func(model.Values) (*model.Model[counter], error) { return count(), nil },
@@ -95,23 +95,6 @@ func TestOver(t *testing.T) {
 	}
 	if _, _, err := m.Build(map[string]string{"era": "neww"}); err == nil || !strings.Contains(err.Error(), `there is no era "neww", did you mean "new"?`) {
 		t.Errorf("a variant that is none: %v", err)
-	}
-}
-
-// TestFormerNames gives a constant by the name that it had.
-func TestFormerNames(t *testing.T) {
-	m := template(lamps())
-	given := map[string]string{"most": "7"}
-	_, values, err := m.Build(given)
-	if err != nil || values["size"] != 7 || given["most"] != "7" {
-		t.Errorf("most: 7 is %v, %v; given was %v", values, err, given)
-	}
-	if _, _, err := m.Build(map[string]string{"most": "7", "size": "6"}); err == nil || !strings.Contains(err.Error(), "size is given twice") {
-		t.Errorf("both names: %v", err)
-	}
-	list, _ := m.Constants(nil)
-	if values, err := model.Resolve(list, given); err != nil || values["size"] != 7 {
-		t.Errorf("Resolve: %v, %v", values, err)
 	}
 }
 

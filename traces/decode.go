@@ -198,7 +198,7 @@ func place(text []byte, offset int64) string {
 
 // Verify asks of a file that was read that nothing is missing or damaged; then
 // it finds again what the file has in words only. Read has done so; it is for
-// readers of other formats.
+// readers of other formats. It converts a verified file that has former names.
 func (f *File) Verify() error {
 	if err := f.complete(); err != nil {
 		return err
@@ -212,7 +212,7 @@ func (f *File) Verify() error {
 	for i := range f.Steps {
 		recognise(f.Steps[i].Changes, f.Frame(i).View, f.Steps[i].View)
 	}
-	return nil
+	return f.convertFormat()
 }
 
 // intact holds the checksums against the contents.
@@ -254,25 +254,26 @@ func (f *File) complete() error {
 		return Missing("the initial state", "state")
 	case f.hasFixVerdict() && !f.Closed.Check.isValid():
 		return &FileError{`key "closed"`, "the verdict on the fix is unknown, or does not match its remaining violation", WriteAgain}
+	case f.Schema == schemaRenamed || f.Schema == schemaRenamedEdited:
 	case f.Schema == schemaProgress || f.Schema == schemaProgressEdited:
 	case f.hasFixVerdict():
 		return &FileError{`key "closed"`, fmt.Sprintf("%s has no verdict on a fix", f.Schema), WriteAgain}
-	case f.schema() == schemaProgress:
+	case f.schemaOfKeys() == schemaProgress:
 		return &FileError{`key "asked"`, fmt.Sprintf("%s has no progress claims", f.Schema), WriteAgain}
 	case f.Schema == schemaStrings || f.Schema == schemaStringsEdited:
-	case f.schema() == schemaStrings:
+	case f.schemaOfKeys() == schemaStrings:
 		return &FileError{`key "unknown_strings"`, fmt.Sprintf("%s has none", f.Schema), WriteAgain}
 	case f.Schema == schemaMode || f.Schema == schemaModeEdited:
-	case f.schema() == schemaMode:
+	case f.schemaOfKeys() == schemaMode:
 		return &FileError{`key "mode"`, fmt.Sprintf("%s has none", f.Schema), WriteAgain}
 	case f.Schema == schemaDraws || f.Schema == schemaDrawsEdited:
-	case f.schema() == schemaDraws:
+	case f.schemaOfKeys() == schemaDraws:
 		return &FileError{`key "draws" or "sizes"`, fmt.Sprintf("%s has none", f.Schema), WriteAgain}
 	case f.Schema == schemaDigests || f.Schema == schemaDigestsEdited:
-	case f.schema() == schemaDigests:
+	case f.schemaOfKeys() == schemaDigests:
 		return &FileError{`key "properties"`, fmt.Sprintf("%s has none", f.Schema), WriteAgain}
 	case f.Schema == schemaChecked || f.Schema == schemaCheckedEdited:
-	case f.schema() == schemaChecked:
+	case f.schemaOfKeys() == schemaChecked:
 		return &FileError{`key "checked"`, fmt.Sprintf("%s has none", f.Schema), WriteAgain}
 	case f.Schema == schemaEdited: // It can have the keys of every earlier format.
 	case f.Schema == SchemaLoop && f.Loop == nil:
@@ -289,7 +290,7 @@ func (f *File) complete() error {
 		return &FileError{`key "init"`, fmt.Sprintf("%s has none", f.Schema), WriteAgain}
 	case f.Schema != SchemaAsked && f.Schema != SchemaInit && len(f.Asked) > 0:
 		return &FileError{`key "asked"`, fmt.Sprintf("%s has none", f.Schema), WriteAgain}
-	case f.Schema != f.schema():
+	case f.Schema != f.schemaOfKeys():
 		return &FileError{`key "loop"`, fmt.Sprintf("%s has none", f.Schema), WriteAgain}
 	}
 	if f.Loop != nil {

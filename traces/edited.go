@@ -83,6 +83,8 @@ func (f *File) sealEdited() (*editedFile, error) {
 		f.Schema = schemaStringsEdited
 	} else if f.schema() == schemaProgress {
 		f.Schema = schemaProgressEdited
+	} else if f.schema() == schemaRenamed {
+		f.Schema = schemaRenamedEdited
 	}
 	out := &editedFile{File: *f, Start: editedFrame{Parts: f.Start.Parts, Edits: edits[0]}, Steps: make([]editedStep, len(f.Steps))}
 	for i := range f.Steps {
@@ -150,7 +152,10 @@ func parseEdited(text []byte) (*File, error) {
 	if err := f.verifyInlineFields(inline); err != nil {
 		return nil, err
 	}
-	return f, f.complete()
+	if err := f.complete(); err != nil {
+		return nil, err
+	}
+	return f, f.convertFormat()
 }
 
 // verifyEdited is Verify for a file that Parse or Seal has given the checksums of mc.trace/6.

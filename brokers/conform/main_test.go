@@ -16,7 +16,7 @@ func TestUsage(t *testing.T) {
 	t.Setenv("XDG_CACHE_HOME", t.TempDir()) // where nothing is built
 	for want, args := range map[string]string{
 		"brokers/build.sh 4.4.0":   "",
-		"key=value":                "--set kills",
+		"key=value":                "--set process_crashes",
 		"there are usual":          "--profile none",
 		"none of Kafka 4":          "--set generation=kip-320",
 		"no arguments besides":     "t.json",

@@ -24,19 +24,19 @@ var profiles = []profile{
 	{"usual", nil},
 	{"four-brokers", map[string]string{"replicas": "4", "min_insync_replicas": "3"}},
 	{"unclean", map[string]string{"unclean_elections": "7", "checkpoints": "0"}},
-	{"power", map[string]string{"lossy_crashes": "4", "kills": "0", "partial_loss": "on"}},
-	{"older-news", map[string]string{"metadata": "any-newer", "fences": "2", "lag_timeouts": "1", "kills": "1",
-		"elections": "2", "unfences": "1", "clean_stops": "0", "lossy_crashes": "0", "min_isr_changes": "0",
+	{"power", map[string]string{"power_failures": "4", "process_crashes": "0", "partial_loss": "on"}},
+	{"older-news", map[string]string{"metadata": "any-newer", "session_expirations": "2", "lag_timeouts": "1", "process_crashes": "1",
+		"planned_elections": "2", "session_recoveries": "1", "controlled_shutdowns": "0", "power_failures": "0", "min_isr_changes": "0",
 		"reassignments": "1", "flushes": "0"}},
-	{"restarts", map[string]string{"restart": "in-steps", "lossy_crashes": "3"}},
-	{"log-starts", map[string]string{"deletes": "14", "lossy_crashes": "0", "flushes": "0", "clean_stops": "1", "kills": "2",
-		"min_insync_replicas": "1", "lag_timeouts": "14", "fences": "8", "fetch_records": "1"}},
-	{"quiet", map[string]string{"kills": "0", "lossy_crashes": "0", "clean_stops": "0", "flushes": "0", "fences": "2",
-		"unfences": "2", "lag_timeouts": "14", "fetch_records": "1", "records": "20", "lost_answers": "4"}},
-	{"operator", map[string]string{"admin_unclean_elections": "3", "disk_replacements": "3", "fences": "8", "kills": "1",
-		"elections": "1", "reassignments": "0"}},
-	{"reassign", withReassignments(map[string]string{"kills": "0", "lossy_crashes": "0", "clean_stops": "0", "flushes": "0",
-		"fences": "1", "elections": "1", "cancels": "1", "reassignments": "3", "reads": "1"})},
+	{"restarts", map[string]string{"restart": "in-steps", "power_failures": "3"}},
+	{"log-starts", map[string]string{"deletes": "14", "power_failures": "0", "flushes": "0", "controlled_shutdowns": "1", "process_crashes": "2",
+		"min_insync_replicas": "1", "lag_timeouts": "14", "session_expirations": "8", "fetch_records": "1"}},
+	{"quiet", map[string]string{"process_crashes": "0", "power_failures": "0", "controlled_shutdowns": "0", "flushes": "0", "session_expirations": "2",
+		"session_recoveries": "2", "lag_timeouts": "14", "fetch_records": "1", "records": "20", "lost_isr_responses": "4"}},
+	{"operator", map[string]string{"admin_unclean_elections": "3", "disk_replacements": "3", "session_expirations": "8", "process_crashes": "1",
+		"planned_elections": "1", "reassignments": "0"}},
+	{"reassign", withReassignments(map[string]string{"process_crashes": "0", "power_failures": "0", "controlled_shutdowns": "0", "flushes": "0",
+		"session_expirations": "1", "planned_elections": "1", "reassignment_cancellations": "1", "reassignments": "3", "reads": "1"})},
 	{"reassign-faults", withReassignments(map[string]string{"admin_unclean_elections": "2", "disk_replacements": "1"})},
 	{"reassign-unclean", withReassignments(map[string]string{"unclean_elections": "7", "replicas": "3", "initial_replicas": "2",
 		"min_insync_replicas": "1"})},
@@ -44,8 +44,8 @@ var profiles = []profile{
 
 // withReassignments adds ordered, replaced and canceled reassignments to a profile's constants.
 func withReassignments(set map[string]string) map[string]string {
-	all := map[string]string{"reassignment": "process", "reassignment_requests": "any", "reassignments": "5", "cancels": "2",
-		"replicas": "4", "initial_replicas": "3", "kills": "1", "clean_stops": "1", "elections": "2", "fences": "3"}
+	all := map[string]string{"reassignment": "process", "reassignment_requests": "any", "reassignments": "5", "reassignment_cancellations": "2",
+		"replicas": "4", "initial_replicas": "3", "process_crashes": "1", "controlled_shutdowns": "1", "planned_elections": "2", "session_expirations": "3"}
 	maps.Copy(all, set)
 	return all
 }
@@ -53,9 +53,9 @@ func withReassignments(set map[string]string) map[string]string {
 // budgets are what walks may spend unless told otherwise: some of everything
 // that the harness can do.
 var budgets = map[string]string{
-	"replicas": "3", "records": "20", "max_leader_epoch": "7", "fetch_records": "2", "kills": "3", "fences": "5",
-	"unfences": "4", "elections": "4", "lag_timeouts": "8", "clean_stops": "2", "lossy_crashes": "1", "flushes": "3",
-	"checkpoints": "6", "min_isr_changes": "2", "reassignments": "1", "lost_answers": "2", "reads": "6",
+	"replicas": "3", "records": "20", "max_leader_epoch": "7", "fetch_records": "2", "process_crashes": "3", "session_expirations": "5",
+	"session_recoveries": "4", "planned_elections": "4", "lag_timeouts": "8", "controlled_shutdowns": "2", "power_failures": "1", "flushes": "3",
+	"checkpoints": "6", "min_isr_changes": "2", "reassignments": "1", "lost_isr_responses": "2", "reads": "6",
 	"produce_timeouts": "2", "track_acks": "separate", "acks": "any", "fetch_waits": "on",
 }
 

@@ -176,14 +176,14 @@ func broken(m *model.Model[kafka.State], out *tracecheck.Outcome[transition.Stat
 // TestWrongRules: a true recording is no run of rules that its brokers did not have.
 func TestWrongRules(t *testing.T) {
 	wrong := map[string][]map[string]string{
-		"d05": {{"reelection_resets_remotes": "on"}},
-		"d07": {{"reelection_resets_remotes": "on"}, {"fetch_waits": "off"}},
-		"e02": {{"generation": "kip-497"}, {"diverge_skips_hw": "off"}},
-		"e04": {{"generation": "kip-903", "elr": "off", "recovery": "none"}, {"rereg_removes_isr": "off"}},
+		"d05": {{"reelection_resets_follower_state": "on"}},
+		"d07": {{"reelection_resets_follower_state": "on"}, {"fetch_waits": "off"}},
+		"e02": {{"generation": "kip-497"}, {"ignore_hw_on_divergence": "off"}},
+		"e04": {{"generation": "kip-903", "elr": "off", "recovery": "none"}, {"unclean_restart_leaves_isr": "off"}},
 		"e05": {{"clean_shutdown_detection": "off"}},
 		"e07": {{"generation": "kip-966"}},
 		"e08": {{"last_known_leader_must_be_alive": "on"}},
-		"e11": {{"reelection_resets_remotes": "on"}},
+		"e11": {{"reelection_resets_follower_state": "on"}},
 	}
 	for _, dir := range tierFolders(t, "e07", "e08", "e11") {
 		for _, set := range wrong[filepath.Base(dir)[:3]] {

@@ -105,7 +105,7 @@ func TestCommands(t *testing.T) {
 		{"check -q peterson --set order=no-turn", 12, []string{"1 of 1 invariant violated", "FAILS"}},
 		{"check -q peterson --set order=no-trun", 2, []string{`did you mean "no-turn"`}},
 		{"check -q specs", 0, []string{"3 specs, all as expected"}},
-		{"check -q --json peterson", 0, []string{`"schema":"mc.result/1"`, `"exhaustive":true`}},
+		{"check -q --json peterson", 0, []string{`"schema":"mc.result/2"`, `"exhaustive":true`}},
 		{"list models", 0, []string{"lock", "order", "no-turn | turn-first | flag-first"}},
 		{"list rules", 0, []string{"GiveWay process"}},
 		{"list properties", 0, []string{"exclusive", "both-inside"}},

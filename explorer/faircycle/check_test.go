@@ -82,7 +82,7 @@ func TestVerdictsEqualTheOrdinarySearch(t *testing.T) {
 }
 
 // A follower that truncates forever is in sync in no state, and has the leader's LEO in some.
-const truncationLoop = repairs + elr + pair + "records=2 kills=1 lag_timeouts=0 cache_without_batch_epochs=on"
+const truncationLoop = repairs + elr + pair + "records=2 process_crashes=1 lag_timeouts=0 cache_without_batch_epochs=on"
 
 func TestLivelockIsAViolation(t *testing.T) {
 	testtier.Long(t)
@@ -98,7 +98,7 @@ func TestLivelockIsAViolation(t *testing.T) {
 // No bound counts a halt, so a crash loop is a cycle that stops and restarts a broker (KAFKA-7414).
 func TestCrashLoopFailsTheAuditOfTheRank(t *testing.T) {
 	testtier.Long(t)
-	s := mustBuild(t, repairs+"generation=0.10.2 "+pair+"lossy_crashes=1 fences=0 out_of_range=halt", "all x: up(x)")
+	s := mustBuild(t, repairs+"generation=0.10.2 "+pair+"power_failures=1 session_expirations=0 out_of_range=halt", "all x: up(x)")
 	doubts := new(transition.Doubts)
 	got := mustCheck(t, transition.WithDoubts(t.Context(), doubts), s.m, explorer.Options{Check: []string{"all x: up(x)"}})
 	if got.Verdict != model.Violated || !errors.Is(doubts.Cycles, errLowersRank) {
@@ -124,7 +124,7 @@ func TestFailedAuditDiscardsThePassesOfEarlierLevels(t *testing.T) {
 }
 
 func TestBlockedRunHoldsOnlyWithinBounds(t *testing.T) {
-	s := mustBuild(t, repairs+elr+pair+"records=0 lag_timeouts=0 unfences=0", "size(fenced) = 0")
+	s := mustBuild(t, repairs+elr+pair+"records=0 lag_timeouts=0 session_recoveries=0", "size(fenced) = 0")
 	got := mustCheck(t, t.Context(), s.m, explorer.Options{Check: []string{"size(fenced) = 0"}}).Properties[0]
 	if got.Verdict != model.HoldsWithinBounds || got.Witness != "progress stops only where it is blocked by the bound session_recoveries" {
 		t.Errorf("got %s: %s", got.Verdict, got.Witness)
@@ -148,8 +148,8 @@ func TestSavedSearchResumes(t *testing.T) {
 		assignments string
 		stopAt      uint64
 	}{
-		{repairs + elr + pair + "kills=1", 300},
-		{repairs + "generation=0.10.2 " + pair + "lossy_crashes=1 fences=0 out_of_range=halt", 500},
+		{repairs + elr + pair + "process_crashes=1", 300},
+		{repairs + "generation=0.10.2 " + pair + "power_failures=1 session_expirations=0 out_of_range=halt", 500},
 	} {
 		s := mustBuild(t, c.assignments, "size(isr) > 0")
 		o := explorer.Options{Check: []string{"size(isr) > 0"}, Workers: 2}

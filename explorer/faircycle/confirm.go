@@ -137,9 +137,6 @@ func (c *check) excuse(ctx context.Context, l level, p *property, suspect *trans
 
 // describe returns the sentence of an excuse, with the names of the bounds that users write.
 func (c *check) describe(excuse *explorer.Excuse[transition.State]) string {
-	var shown explorer.Excuse[transition.State]
-	for _, name := range excuse.Budgets {
-		shown.Budgets = append(shown.Budgets, c.m.Profile().Words.Constant(name))
-	}
+	shown := explorer.Excuse[transition.State]{Budgets: excuse.Budgets}
 	return shown.String()
 }

@@ -28,11 +28,11 @@ func newRand() *rand.Rand {
 
 const (
 	// repairs has the settings of a liveness check.
-	repairs = "state_reduction=on stop_includes_expiration=on max_leader_epoch=7 reply_hw=after next_leader=any unfences=3 "
+	repairs = "state_reduction=on stop_includes_expiration=on max_leader_epoch=7 fetch_response_hw=after next_leader=any session_recoveries=3 "
 	// elr is the design of elr mode, under which every reduction applies.
-	elr = "generation=kip-966 equal_epoch_news=off reelection_resets_remotes=on hw_waits_for_caught_up=off "
+	elr = "generation=kip-966 reapply_same_partition_epoch=off reelection_resets_follower_state=on hw_waits_for_caught_up=off "
 	// pair is a small cluster.
-	pair = "replicas=2 min_insync_replicas=1 records=1 fences=1 lag_timeouts=1 "
+	pair = "replicas=2 min_insync_replicas=1 records=1 session_expirations=1 lag_timeouts=1 "
 )
 
 // constants parses assignments, of which the last one for each constant counts.
@@ -78,12 +78,12 @@ func mustBuild(t *testing.T, assignments string, predicates ...string) *subject 
 var assumptions = []string{"all", "gone", "silent", "gone", "none"}
 
 // stallSwitches cause stalls or livelocks.
-var stallSwitches = []string{"cache_without_batch_epochs=on", "skip_divergence_check=on", "hw_after_alter_commit=off", "isr_news_lost=on isr_update=zk-cas",
-	"deaf_while_stopping=on clean_stops=1", "fence_one_at_a_time=off fences=2", "out_of_range=retry", "out_of_range=halt",
-	"last_known_leader_must_be_alive=off", "hw_waits_for_caught_up=on", "idle_stuck_stays=off", "eligible_not_fenced=off",
-	"track_acks=with-hw", "track_acks=separate", "restart=in-steps kills=1", "restart_before_fence=on", "unclean_elections=7", "elections=1",
-	"min_isr_changes=1", "min_isr_changes=1 fence_min_isr_change=on", "single_controller=off", "lost_answers=1", "partial_loss=on",
-	"max_leader_epoch=1", "max_leader_epoch=2", "max_leader_epoch=3", "unfences=0", "stop_includes_expiration=off"}
+var stallSwitches = []string{"cache_without_batch_epochs=on", "skip_divergence_check=on", "update_hw_after_isr_change=off", "leader_misses_isr_updates=on isr_update=zk-cas",
+	"ignore_metadata_during_shutdown=on controlled_shutdowns=1", "fence_one_at_a_time=off session_expirations=2", "out_of_range=retry", "out_of_range=halt",
+	"last_known_leader_must_be_alive=off", "hw_waits_for_caught_up=on", "idle_follower_stays_in_isr=off", "isr_join_needs_unfenced_broker=off",
+	"track_acks=with-hw", "track_acks=separate", "restart=in-steps process_crashes=1", "restart_before_fence=on", "unclean_elections=7", "planned_elections=1",
+	"min_isr_changes=1", "min_isr_changes=1 fence_min_isr_change=on", "single_controller=off", "lost_isr_responses=1", "partial_loss=on",
+	"max_leader_epoch=1", "max_leader_epoch=2", "max_leader_epoch=3", "session_recoveries=0", "stop_includes_expiration=off"}
 
 // randomSet draws small bounds, a mode or a release, and up to three switches.
 func randomSet(r *rand.Rand) map[string]string {
@@ -94,7 +94,7 @@ func randomSet(r *rand.Rand) map[string]string {
 	}
 	set := constants(repairs + version)
 	maps.Copy(set, map[string]string{"replicas": pick("2", "2", "2", "3"), "min_insync_replicas": pick("1", "2"), "records": pick("1", "1", "2"),
-		"fences": pick("0", "1", "1", "2"), "lag_timeouts": pick("0", "1", "1", "2"), "kills": pick("0", "0", "1"), "lossy_crashes": pick("0", "0", "1")})
+		"session_expirations": pick("0", "1", "1", "2"), "lag_timeouts": pick("0", "1", "1", "2"), "process_crashes": pick("0", "0", "1"), "power_failures": pick("0", "0", "1")})
 	for range r.IntN(3) {
 		maps.Copy(set, constants(pick(stallSwitches...)))
 	}

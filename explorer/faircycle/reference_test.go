@@ -247,7 +247,7 @@ var unsoundReductions = map[string]struct {
 	verdict                          model.Verdict
 	plant                            func(*transition.Cycles)
 }{
-	"a failed shrink is forgotten": {repairs + elr + pair + "fences=2", "gone", "size(leaders) <= 2", model.Holds,
+	"a failed shrink is forgotten": {repairs + elr + pair + "session_expirations=2", "gone", "size(leaders) <= 2", model.Holds,
 		keeping(func(restored, erased *kafka.Broker) { restored.Change = erased.Change })},
 	"an orphaned follower stays idle": {repairs + elr + pair + "elr=off recovery=none", "gone", "leader != none or size(fenced) > 1", model.Violated,
 		keeping(func(restored, erased *kafka.Broker) {

@@ -81,7 +81,6 @@ func (q Request) faultsOfPlan(loss report.Property) map[string]string {
 			bounds[b.Constant] = "0"
 		}
 	}
-	bounds, _ = q.Entry.Current(bounds) // A catalog has one name for each constant.
 	v := violation{Property: loss}
 	for name := range bounds {
 		v.budgets = append(v.budgets, explorer.BudgetUse{Budget: model.Budget{Constant: name}})
@@ -90,9 +89,5 @@ func (q Request) faultsOfPlan(loss report.Property) map[string]string {
 	for name, n := range q.faults(v) {
 		bounds[name] = strconv.Itoa(n)
 	}
-	shown := map[string]string{}
-	for name, value := range bounds {
-		shown[q.Liveness.Catalog.Profile.Words.Constant(name)] = value
-	}
-	return shown
+	return bounds
 }

@@ -135,7 +135,7 @@ func describeKeys(c *modes.Catalog, keys []report.Key) string {
 // describeFaults lists the counts of some faults in the order of the catalog.
 func describeFaults(c *modes.Catalog, counts map[string]int) string {
 	rank := func(name string) int {
-		return slices.IndexFunc(c.Survey.Faults, func(p modes.Parameter) bool { return p.Constant == c.Profile.Words.Constant(name) })
+		return slices.IndexFunc(c.Survey.Faults, func(p modes.Parameter) bool { return p.Constant == name })
 	}
 	var list []string
 	for _, name := range slices.SortedFunc(maps.Keys(counts), func(a, b string) int { return cmp.Or(rank(a)-rank(b), strings.Compare(a, b)) }) {

@@ -106,10 +106,7 @@ func (q Request) routineOmission(p *report.Property, events map[string]int) judg
 	omission := judge.Omission{Kind: q.routineKind(p), Property: p.Name, Text: "a trace with " + assignments(events) + " " + effect}
 	var raised []widen.Raise
 	for _, name := range slices.Sorted(maps.Keys(events)) {
-		own, _ := q.Entry.Current(map[string]string{name: "1"}) // One name cannot conflict.
-		for constant := range own {
-			raised = append(raised, widen.Raise{Constant: constant, To: events[name]})
-		}
+		raised = append(raised, widen.Raise{Constant: name, To: events[name]})
 	}
 	isGoFunction := p.Own && p.Asked == "" // No command knows that property.
 	if command := q.Commands.Raised(raised, p.Name); command != "" && !isGoFunction {

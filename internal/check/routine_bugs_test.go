@@ -43,7 +43,7 @@ func bugSettings(t *testing.T) []string {
 	}
 	values, settings := q.probe().values, map[string]bool{}
 	for _, c := range constants {
-		name, choices := q.Scenario.Catalog.Profile.Words.Constant(c.Name), c.Choices
+		name, choices := c.Name, c.Choices
 		if c.Switch {
 			choices = []string{"on", "off"}
 		}

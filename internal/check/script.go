@@ -82,7 +82,7 @@ func hiddenLoss(q Request, catalog *modes.Catalog) (notes []string) {
 		return nil
 	}
 	off, main, job := mode.Safeguard, catalog.Guarantees[0], q.Job
-	change, _ := q.Entry.Current(map[string]string{off.Name: off.Value}) // One name cannot conflict.
+	change := map[string]string{off.Name: off.Value}
 	job.Set, job.Options.Check = collect.Merged(job.Set, change), []string{main.Property}
 	out, err := q.Entry.Play(job, *q.Spec.Script())
 	if err != nil || !slices.ContainsFunc(out.Properties, func(p report.Property) bool { return diagnose.Applies(&p) }) {

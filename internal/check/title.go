@@ -25,7 +25,7 @@ func (q Request) Title(out *report.Outcome, p report.Property) string {
 		n := needed[b.Constant]
 		counts := out.Profile.Words.Counts([]string{fmt.Sprintf("%s <= %d", b.Constant, n)})
 		for _, parameter := range s.Catalog.Parameters {
-			if parameter.Fault && parameter.Constant == out.Profile.Words.Constant(b.Constant) && b.Limit > 0 {
+			if parameter.Fault && parameter.Constant == b.Constant && b.Limit > 0 {
 				if counts = []string{parameter.Count(n)}; n == 0 {
 					unused = append(unused, parameter.Count(b.Limit))
 				}

@@ -32,7 +32,7 @@ type assessCommand struct {
 	Brief      bool     `help:"List the risks only; omit fixes and mitigations."`
 	Risk       int      `placeholder:"N" help:"Show the symptoms, mitigations and counterexample of one risk. N is the risk's number in the list that mc assess prints."`
 	FailOn     string   `placeholder:"KIND" help:"Exit with code 12 if data can be lost. Use --fail-on loss to fail on every data-loss risk. Use --fail-on avoidable-loss to fail only on risks that a recommended setting would remove. Both also fail if the settings let no write succeed."`
-	JSON       bool     `name:"json" help:"Print one line of JSON for each distinct topic configuration. The schema is mc.assess/1, or mc.upgrade/1 with --compare."`
+	JSON       bool     `name:"json" help:"Print one line of JSON for each distinct topic configuration. The schema is mc.assess/2, or mc.upgrade/2 with --compare."`
 	Quiet      bool     `short:"q" help:"Do not print progress on standard error."`
 
 	Workers   int           `placeholder:"N" help:"Number of worker threads. Default: one per CPU."`

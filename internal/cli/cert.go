@@ -261,7 +261,7 @@ type certDiffCommand struct {
 	certRun
 
 	Format string `placeholder:"FORMAT" help:"Output format: text, markdown or json. Default: text."`
-	JSON   bool   `name:"json" help:"Same as --format json (schema mc.certdiff/1)."`
+	JSON   bool   `name:"json" help:"Same as --format json (schema mc.certdiff/2)."`
 	Output string `short:"o" placeholder:"FILE" help:"Write to this file instead of standard output."`
 }
 

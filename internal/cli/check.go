@@ -70,7 +70,7 @@ type checkFlags struct {
 // resultFlags select the form of a result.
 type resultFlags struct {
 	variablesFlag
-	JSON    bool   `name:"json" help:"Print one JSON object per spec (schema mc.result/1)."`
+	JSON    bool   `name:"json" help:"Print one JSON object per spec (schema mc.result/2)."`
 	Output  string `short:"o" placeholder:"FILE" help:"Write the first counterexample to FILE; the extension (.json, .html, ...) selects the format. If FILE is a directory or ends in a slash, mc writes a trace and an HTML report there for each failing spec, or for each bug of a release."`
 	Full    bool   `help:"Print every step of the counterexample in detail."`
 	Verbose bool   `short:"v" help:"Also print action statistics, states per depth, memory use and the full counterexample."`

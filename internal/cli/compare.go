@@ -46,7 +46,7 @@ type compareCommand struct {
 	cacheFlags
 
 	Output  string `short:"o" placeholder:"DIR" help:"Write a trace and an HTML report to DIR for each cell that fails."`
-	JSON    bool   `name:"json" help:"Print the table as JSON (schema mc.compare/1)."`
+	JSON    bool   `name:"json" help:"Print the table as JSON (schema mc.compare/2)."`
 	Strict  bool   `help:"Run the proof of each theorem that the table cites, and exit with code 3 if a cell is vacuous or has an omission. A routine event that affects a predicate is only a warning."`
 	Verbose bool   `short:"v" help:"Also print the length of each counterexample, all bounds and the commands of the proofs."`
 	Quiet   bool   `short:"q" help:"Do not print progress on standard error."`

@@ -76,7 +76,7 @@ func TestModuleErrorsAsJSON(t *testing.T) {
 	}
 	stdout, _ := runLine(t, judge.Fault, "check d --json")
 	lines := strings.Split(strings.TrimSpace(stdout), "\n")
-	if len(lines) != 2 || errorDocument(t, lines[0]).Spec != "Fails" || !strings.Contains(lines[1], `"mc.result/1"`) {
+	if len(lines) != 2 || errorDocument(t, lines[0]).Spec != "Fails" || !strings.Contains(lines[1], `"mc.result/2"`) {
 		t.Errorf("want an error and a result:\n%s", stdout)
 	}
 }

@@ -31,7 +31,7 @@ type whyCommand struct {
 
 // article is how the two tell what they find.
 type article struct {
-	JSON bool `name:"json" help:"Print the full explanation as JSON (schema mc.explain/1)."`
+	JSON bool `name:"json" help:"Print the full explanation as JSON (schema mc.explain/2)."`
 
 	cacheFlags
 }

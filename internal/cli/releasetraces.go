@@ -21,7 +21,7 @@ func (o traceOutput) saveBugs(ctx context.Context, l *load.Loader, r *report.Rep
 		c := &r.Causes[i]
 		var fix []string
 		for _, k := range c.Keys {
-			fix = append(fix, r.Outcome.Profile.Words.Constant(k.Name), k.Value)
+			fix = append(fix, k.Name, k.Value)
 		}
 		name := fmt.Sprintf("%s-%s-%s", r.Subject.Name, r.Release.Release, cmp.Or(strings.Join(fix, "-"), fmt.Sprint("unknown-", i+1)))
 		if c.File, err = o.saveFailure(ctx, l, name, c.Trace, false); err != nil {

@@ -40,7 +40,7 @@ type replayCommand struct {
 
 	Verbose     bool `short:"v" help:"Print every step in detail. A comparison also prints the final states and the evidence of its search."`
 	Interactive bool `short:"i" help:"Step through the trace interactively."`
-	JSON        bool `name:"json" help:"Print the result as one JSON object (schema mc.replay/1)."`
+	JSON        bool `name:"json" help:"Print the result as one JSON object (schema mc.replay/2)."`
 
 	Strict bool   `help:"Fail unless the current model, or the change given with --as, --set or --config, fixes the trace. A mode, a changed constant or an edited module must also pass its ordinary check. By default, every comparison exits with code 0."`
 	Output string `short:"o" placeholder:"FILE" help:"If the changed model still fails, write its counterexample to FILE."`

@@ -54,7 +54,7 @@ type simulateCommand struct {
 	Workers     int           `placeholder:"N" help:"Number of worker threads. Results are the same for any number. Default: one per CPU."`
 	Strict      bool          `help:"Fail if the result has an omission, such as a waived property or a stale PlusCal translation. An unknown string in a setting is only a warning."`
 
-	JSON    bool   `name:"json" help:"Print JSON (schema mc.simulation/1)."`
+	JSON    bool   `name:"json" help:"Print JSON (schema mc.simulation/2)."`
 	Output  string `short:"o" placeholder:"FILE" help:"Write the first counterexample to FILE. The extension selects the format."`
 	Quiet   bool   `short:"q" help:"Do not print progress on standard error."`
 	Verbose bool   `short:"v" help:"Also print the full trace, how often each action was taken, and whether a TLA+ module was compiled."`

@@ -224,7 +224,7 @@ func (m *mistake) settingChoices() (choices []guess.Choice) {
 		add(s.Names[0], s.Sets)
 	}
 	for _, c := range constants {
-		add(c.Display(), c.Display())
+		add(c.Name, c.Name)
 	}
 	return choices
 }

@@ -38,7 +38,7 @@ type validateCommand struct {
 	Verbose bool   `short:"v" help:"Print every partition, every log line used as evidence and every input file."`
 	Steps   bool   `help:"Print each step of the reconstructed trace with the log lines that match it."`
 	Output  string `short:"o" placeholder:"FILE" help:"Save the reconstructed history of the worst-affected partition as a trace file. You can open the file with mc show or mc replay."`
-	JSON    bool   `name:"json" help:"Print JSON (schema mc.validate/1)."`
+	JSON    bool   `name:"json" help:"Print JSON (schema mc.validate/2)."`
 	Quiet   bool   `short:"q" help:"Do not print progress on standard error."`
 }
 

@@ -62,7 +62,7 @@ func TestUnconfirmedFixRemovesNoViolation(t *testing.T) {
 
 func TestReadRejectsInvalidAnswers(t *testing.T) {
 	for _, cells := range []string{`{"affected":"maybe"},{"affected":"no"}`, `{"affected":"yes"},{}`, `{},{"affected":"no"}`} {
-		_, err := Read([]byte(`{"schema":"mc.matrix/1","columns":[{"name":"a"},{"name":"b"}],"rows":[{"spec":"s","cells":[` + cells + `]}]}`))
+		_, err := Read([]byte(`{"schema":"mc.matrix/2","columns":[{"name":"a"},{"name":"b"}],"rows":[{"spec":"s","cells":[` + cells + `]}]}`))
 		if err == nil || !strings.Contains(err.Error(), `"affected"`) {
 			t.Errorf("%s: got the error %v", cells, err)
 		}

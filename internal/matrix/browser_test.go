@@ -94,7 +94,7 @@ addEventListener("load", () => {
     set("text", "KAFKA-7128")
     is(shown().length == 1, "the filter leaves " + shown().length + " rows")
     shown()[0].querySelector("td > a").click()
-    is(/not affected.*not caused by the bug.*(equal_epoch_news|same_partition_epoch)=off/s.test(d.querySelector("dialog[open]")?.textContent), "the details do not name the other bug")
+    is(/not affected.*not caused by the bug.*(reapply_same_partition_epoch|same_partition_epoch)=off/s.test(d.querySelector("dialog[open]")?.textContent), "the details do not name the other bug")
     set("version", "0")
     is(shown().length == 0, "KAFKA-7128 affects the newest release")
   }

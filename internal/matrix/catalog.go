@@ -32,7 +32,7 @@ func (v Violation) Description() string {
 	}
 	var fixes, present []string
 	for _, k := range v.Cell.Closed.Keys {
-		shown := Turned{Key: v.Entry.Words().Constant(k.Key), Value: k.Value, Refs: k.Refs}
+		shown := Turned{Key: k.Key, Value: k.Value, Refs: k.Refs}
 		if v.checked[k.Key] == k.Value {
 			present = append(present, shown.Key+"="+shown.Value)
 		} else {

@@ -361,7 +361,7 @@ func (t *trials) proposed(later []*task) (keys []Turned) {
 func (t *trials) ofScenario() (keys []Turned) {
 	tracking := modes.TrackingOf(t.row.Entry)
 	for _, c := range t.constants {
-		if tracking != nil && tracking.Name == c.Display() { // Without it, the violation is only invisible.
+		if tracking != nil && tracking.Name == c.Name { // Without it, the violation is only invisible.
 			continue
 		}
 		policy := c.Role == model.OfScenario && (c.Switch || c.Choices != nil) && c.Name != t.row.Entry.Variants().Key()

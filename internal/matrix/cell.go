@@ -43,7 +43,7 @@ type Cell struct {
 	States uint64 `json:"states,omitempty"` // visited
 	Depth  int    `json:"depth,omitempty"`  // levels that are complete
 
-	// Within are the budgets that stopped a step, as "fences <= 2", where nothing
+	// Within are the budgets that stopped a step, as "session_expirations <= 2", where nothing
 	// was found.
 	Within []string `json:"within,omitempty"`
 

@@ -33,7 +33,6 @@ func oneLine(text string) string {
 
 // text returns the footnote of a cell. If the fix takes several changes, each has its own numbered line.
 func (f footnote) text(c Cell) string {
-	c.Closed = c.Closed.shown(f.vocab)
 	switch {
 	case c.Reason != "":
 		return c.Reason
@@ -54,7 +53,7 @@ func (f footnote) waiting(bounds []string) string {
 	if counts := f.vocab.Counts(bounds); counts != nil {
 		return "the system gets stuck only because the scenario allows no more than " + english.List(counts, "and")
 	}
-	return "the system gets stuck only because the model reaches its bound " + strings.Join(shownBounds(f.vocab, bounds), " or ")
+	return "the system gets stuck only because the model reaches its bound " + strings.Join(bounds, " or ")
 }
 
 // unmetReason says why a scenario does not apply to a version of e. The scenario needs a
@@ -199,26 +198,3 @@ func nounSeries(noun string, names []string) string {
 	return noun + " " + english.List(names, "and")
 }
 
-// shown returns a copy of c, which may be nil, with the display names of a model's constants.
-func (c *Closed) shown(vocab *wording.Vocabulary) *Closed {
-	if c == nil {
-		return nil
-	}
-	out := *c
-	out.Keys, out.Or = slices.Clone(c.Keys), slices.Clone(c.Or)
-	for _, keys := range [][]Turned{out.Keys, out.Or} {
-		for i := range keys {
-			keys[i].Key = vocab.Constant(keys[i].Key)
-		}
-	}
-	return &out
-}
-
-// shownBounds gives stored bounds such as "kills <= 1" the display names of a model's constants.
-func shownBounds(vocab *wording.Vocabulary, bounds []string) (shown []string) {
-	for _, bound := range bounds {
-		name, _, _ := strings.Cut(bound, " ")
-		shown = append(shown, vocab.Constant(name)+bound[len(name):])
-	}
-	return shown
-}

@@ -155,7 +155,7 @@ func (v *view) why(c Cell) string {
 	if note := v.note(c); note != "" || c.Closed == nil {
 		return oneLine(note)
 	}
-	return footnote{v.words()}.closed(c.Closed.shown(v.words()))
+	return footnote{v.words()}.closed(c.Closed)
 }
 
 // digest names a text in a page's security policy.
@@ -189,7 +189,7 @@ func (v *view) hover(r Line, c Column, cell Cell) string {
 		text += "; " + footnote{v.words()}.waiting(cell.Waits)
 	}
 	if cell.Closed != nil {
-		return text + "; " + footnote{v.words()}.closed(cell.Closed.shown(v.words()))
+		return text + "; " + footnote{v.words()}.closed(cell.Closed)
 	}
 	return text
 }

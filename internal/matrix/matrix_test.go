@@ -22,10 +22,10 @@ var update = flag.Bool("update", false, "rewrite the golden files")
 
 // example has a cell of every kind.
 func example() *Table {
-	why := "isr_news_lost has no meaning here"
+	why := "leader_misses_isr_updates has no meaning here"
 	cut := Turned{Key: "truncation", Value: "epoch-offset", Was: "high-watermark", Own: true, Refs: []string{"KIP-101"}}
 	fence := Turned{Key: "fence_fetch", Value: "on", Was: "off", Refs: []string{"KIP-320"}, Whose: []string{"r04"}}
-	plain := Turned{Key: "isr_news_lost", Value: "off", Was: "on"}
+	plain := Turned{Key: "leader_misses_isr_updates", Value: "off", Was: "on"}
 	by := func(keys ...Turned) *Closed { return &Closed{Keys: keys} }
 	return &Table{Schema: Schema, Set: "generations", Impacts: []string{"record lost", "slow", "internal only"},
 		Columns: []Column{{Name: "hw-truncation", Doc: "cuts at its own high watermark"}, {Name: "kip-101", Doc: "asks <the> leader"}},
@@ -33,9 +33,9 @@ func example() *Table {
 			{Spec: "r01", Title: "A record is lost.", Property: "committed-on-leader", Impact: "record lost", Refs: []string{"KIP-101"},
 				Limit: 2_000_000,
 				Cells: []Cell{{Verdict: Violated, Length: 10, States: 8089, Depth: 10, Credit: Own, Closed: by(cut)},
-					{Verdict: Holds, States: 27618, Depth: 27, Within: []string{"fences <= 2", "kills <= 1"}}}},
+					{Verdict: Holds, States: 27618, Depth: 27, Within: []string{"session_expirations <= 2", "process_crashes <= 1"}}}},
 			{Spec: "r01", Title: "A record is lost.", Property: "hw-within-isr", Impact: "internal only", Limit: 1_500,
-				Cells: []Cell{{Verdict: Bound, States: 1411, Depth: 9, Within: []string{"fences <= 2"}}, {Verdict: NotApplicable, Reason: why}}},
+				Cells: []Cell{{Verdict: Bound, States: 1411, Depth: 9, Within: []string{"session_expirations <= 2"}}, {Verdict: NotApplicable, Reason: why}}},
 			{Spec: "r02", Title: "A record is lost <twice>.", Property: "committed-on-leader", Limit: 1_500,
 				Further: map[string]uint64{"kip-101": 3_000},
 				Cells: []Cell{{Verdict: Violated, Length: 4, Depth: 4, Credit: Part, Closed: by(cut, fence)},
@@ -51,8 +51,8 @@ func example() *Table {
 				Cells: []Cell{{Verdict: Bound, States: 12}, {Verdict: "reachable", Length: 4, States: 30, Depth: 4}}},
 			{Spec: "r05", Title: "Nobody is answered.", Property: "answered", Impact: "slow", Limit: 1_500, Fairness: "silent",
 				Cells: []Cell{{Verdict: Violated, Length: 6, Stem: 4, Turn: 3, States: 40, Depth: 7, Credit: Own,
-					Closed: &Closed{Keys: []Turned{cut}, Waits: []string{"fences <= 0"}}},
-					{Verdict: Waits, States: 44, Depth: 7, Waits: []string{"fences <= 0", "kills <= 1"}, Within: []string{"kills <= 1"}}}},
+					Closed: &Closed{Keys: []Turned{cut}, Waits: []string{"session_expirations <= 0"}}},
+					{Verdict: Waits, States: 44, Depth: 7, Waits: []string{"session_expirations <= 0", "process_crashes <= 1"}, Within: []string{"process_crashes <= 1"}}}},
 			{Spec: "r06", Title: "Somebody is waited for.", Property: "answered", Impact: "slow", Limit: 1_500, Fairness: "all",
 				Cells: []Cell{{Verdict: Violated, Length: 4, Stem: 4, States: 40, Depth: 7, Credit: Own, Closed: by(cut)},
 					{Verdict: Holds, States: 44, Depth: 7}}},

@@ -16,7 +16,7 @@ import (
 )
 
 // Schema names the JSON form of a table.
-const Schema = "mc.matrix/1"
+const Schema = "mc.matrix/2"
 
 // Table is a filled matrix.
 type Table struct {
@@ -147,7 +147,7 @@ func familyOf(rows []Row, columns []Column) string {
 	return ""
 }
 
-// JSON writes the table as mc.matrix/1.
+// JSON writes the table as mc.matrix/2.
 func (t *Table) JSON(w io.Writer) error {
 	return page.JSON(w, t, " ")
 }
@@ -210,12 +210,12 @@ func (t *Table) within(l Line) string {
 	return t.bounds(all)
 }
 
-// bounds describes bounds such as "kills <= 1", in words if the model has them.
+// bounds describes bounds such as "process_crashes <= 1", in words if the model has them.
 func (t *Table) bounds(list []string) string {
 	if counts := t.words().Counts(list); counts != nil {
 		return "each trace has at most " + english.List(counts, "and")
 	}
-	return strings.Join(shownBounds(t.words(), list), ", ")
+	return strings.Join(list, ", ")
 }
 
 // claim is the property, with the fairness that it is asked under.

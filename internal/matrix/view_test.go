@@ -362,8 +362,8 @@ func FuzzRead(f *testing.F) {
 		f.Fatal(err)
 	}
 	f.Add(out.Bytes())
-	f.Add([]byte(`{"schema":"mc.matrix/1","set":"s","impacts":["a"],"columns":[{"name":"c"}],"rows":[{"spec":"s","impact":"a","cells":[{"credit":"part"}]}]}`))
-	f.Add([]byte(`{"schema":"mc.matrix/1","columns":[{"name":"c"}],"rows":[{"cells":[{"verdict":"violated","credit":"scenario","closed":{}}]}]}`))
+	f.Add([]byte(`{"schema":"mc.matrix/2","set":"s","impacts":["a"],"columns":[{"name":"c"}],"rows":[{"spec":"s","impact":"a","cells":[{"credit":"part"}]}]}`))
+	f.Add([]byte(`{"schema":"mc.matrix/2","columns":[{"name":"c"}],"rows":[{"cells":[{"verdict":"violated","credit":"scenario","closed":{}}]}]}`))
 	f.Fuzz(func(t *testing.T, data []byte) {
 		table, err := Read(data)
 		if err != nil {

@@ -20,12 +20,6 @@ func (o *Outcome) bounded() bool {
 // limited words a budget with its limit.
 func limited(b explorer.BudgetUse) string { return fmt.Sprintf("%s <= %d", b.Constant, b.Limit) }
 
-// shownLimit is limited with the constant's display name.
-func shownLimit(vocab *wording.Vocabulary, b explorer.BudgetUse) string {
-	b.Constant = vocab.Constant(b.Constant)
-	return limited(b)
-}
-
 // Binding are the budgets of the run that stopped a step, with their limits:
 // what holds is known to hold within them.
 func (o *Outcome) Binding() (words []string) {
@@ -55,7 +49,7 @@ func (o *Outcome) bounds() string {
 	}
 	var binding, silent []string
 	for _, b := range o.Budgets {
-		limit := shownLimit(o.words(), b)
+		limit := limited(b)
 		counts := o.words().Counts([]string{limited(b)})
 		switch {
 		case b.Limit == 0:
@@ -65,9 +59,9 @@ func (o *Outcome) bounds() string {
 			binding = append(binding, fmt.Sprintf("the limit %s blocked a step in %d of the explored states", limit, b.Stopped))
 		case b.Jointly > 0:
 			binding = append(binding, fmt.Sprintf("the limit %s has no effect unless you also raise %s", limit,
-				strings.Join(o.words().Conditions(b.With), " or ")))
+				strings.Join(b.With, " or ")))
 		default:
-			silent = append(silent, o.words().Constant(b.Constant))
+			silent = append(silent, b.Constant)
 		}
 	}
 	if len(binding) == 0 {

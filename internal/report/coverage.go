@@ -91,7 +91,7 @@ func (o *Outcome) covered() (lines []string) {
 	}
 	for _, b := range o.Budgets {
 		if b.Limit > 0 && b.Stopped+b.Jointly == 0 {
-			silent = append(silent, shownLimit(o.words(), b))
+			silent = append(silent, limited(b))
 		}
 	}
 	if len(held) > 0 {

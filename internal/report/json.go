@@ -18,7 +18,7 @@ import (
 
 // Schema names the format of a result. Fields may be added to it; a change of
 // those it has makes a new version.
-const Schema = "mc.result/1"
+const Schema = "mc.result/2"
 
 type result struct {
 	Schema     string            `json:"schema"`

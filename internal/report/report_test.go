@@ -123,7 +123,7 @@ func TestUnfired(t *testing.T) {
 	}
 }
 
-// TestJSON holds the keys of mc.result/1 and the types of constants.
+// TestJSON holds the keys of mc.result/2 and the types of constants.
 func TestJSON(t *testing.T) {
 	var out strings.Builder
 	if err := cutRun().JSON(&out); err != nil {
@@ -134,7 +134,7 @@ func TestJSON(t *testing.T) {
 		t.Fatal(err)
 	}
 	for key, want := range map[string]string{
-		"schema":          `"mc.result/1"`,
+		"schema":          `"mc.result/2"`,
 		"constants":       `{"brokers":3,"fast":true}`,
 		"verdict":         `"holds-within-bounds"`,
 		"expected":        `true`,

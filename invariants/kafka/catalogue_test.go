@@ -10,8 +10,8 @@ import (
 
 // everything is a run in which every ghost is kept.
 var everything = map[string]string{
-	"generation": "kip-966", "replicas": "3", "min_insync_replicas": "2", "records": "3", "kills": "1", "lossy_crashes": "1",
-	"reads": "2", "track_acks": "separate", "track_restarts": "on", "acks": "any", "markers": "1", "reader": "on", "deaf_while_stopping": "on", "hw_ignores_ineligible": "off", "hw_position_must_be_local": "on",
+	"generation": "kip-966", "replicas": "3", "min_insync_replicas": "2", "records": "3", "process_crashes": "1", "power_failures": "1",
+	"reads": "2", "track_acks": "separate", "track_restarts": "on", "acks": "any", "transaction_markers": "1", "consumer": "on", "ignore_metadata_during_shutdown": "on", "hw_ignores_ineligible": "off", "hw_position_must_be_local": "on",
 }
 
 // start is the initial state of the run, with one record committed by

@@ -15,11 +15,11 @@ var update = flag.Bool("update", false, "rewrite the listing of the conditions o
 // fairRuns are runs that between them have every rule that a condition is of;
 // most are absent from one of them.
 var fairRuns = []map[string]string{
-	{"generation": "hw-truncation", "fences": "2", "unfences": "2", "lag_timeouts": "2", "replicas": "2"},
-	{"generation": "kip-101", "fences": "1", "elections": "2", "track_acks": "separate", "lag_timeouts": "0"},
-	{"generation": "kip-966", "kills": "1", "clean_stops": "1", "fences": "1", "lost_answers": "1", "split_expand": "on"},
-	{"generation": "kip-966", "kills": "1", "fences": "1", "unfences": "0", "restart": "in-steps", "replicas": "2"},
-	{"generation": "kip-903", "track_acks": "with-hw", "markers": "2", "reader": "on", "fetch_from_follower": "on", "replicas": "2"},
+	{"generation": "hw-truncation", "session_expirations": "2", "session_recoveries": "2", "lag_timeouts": "2", "replicas": "2"},
+	{"generation": "kip-101", "session_expirations": "1", "planned_elections": "2", "track_acks": "separate", "lag_timeouts": "0"},
+	{"generation": "kip-966", "process_crashes": "1", "controlled_shutdowns": "1", "session_expirations": "1", "lost_isr_responses": "1", "two_step_isr_expansion": "on"},
+	{"generation": "kip-966", "process_crashes": "1", "session_expirations": "1", "session_recoveries": "0", "restart": "in-steps", "replicas": "2"},
+	{"generation": "kip-903", "track_acks": "with-hw", "transaction_markers": "2", "consumer": "on", "fetch_from_follower": "on", "replicas": "2"},
 }
 
 // fairListing is where the conditions of these runs are listed.

@@ -52,7 +52,7 @@ func TestLivenessPremiseHoldsWithoutWaiting(t *testing.T) {
 	controller := func(leader kafka.Node, elr kafka.Set) func(*State) {
 		return func(s *State) { s.Controller.Leader, s.Controller.Elr, s.Controller.Fenced = leader, elr, 6 }
 	}
-	kept, renumbered := map[string]string{"numbers": "kept"}, map[string]string{"numbers": "renumbered"}
+	kept, renumbered := map[string]string{"counter_normalization": "kept"}, map[string]string{"counter_normalization": "renumbered"}
 	for i, test := range []struct {
 		property string
 		set      map[string]string

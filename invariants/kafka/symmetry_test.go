@@ -12,17 +12,17 @@ import (
 
 // alike are runs in which brokers are interchangeable, with most of what claims speak of.
 var alike = []map[string]string{
-	{"kills": "2", "fences": "2", "elections": "1", "records": "2"},
-	{"generation": "kip-903", "lossy_crashes": "2", "fences": "2", "unclean_elections": "1", "track_acks": "with-hw"},
-	{"generation": "kip-101", "kills": "1", "fences": "2", "unclean_elections": "1", "checkpoints": "1", "reads": "2"},
-	{"generation": "hw-truncation", "fences": "2", "records": "2", "unclean_elections": "1", "track_acks": "separate", "acks": "any"},
-	{"clean_stops": "2", "fences": "2", "restart": "in-steps", "min_isr_changes": "1", "replicas": "4"},
-	{"reassignment": "process", "reassignments": "2", "fences": "1", "initial_replicas": "2"},
-	{"reader": "on", "records": "2", "fences": "2", "unclean_elections": "1"},
-	{"deletes": "1", "retentions": "1", "records": "2", "fences": "2"},
-	{"copies": "1", "retentions": "1", "records": "2", "fences": "2", "generation": "kip-903"},
-	{"markers": "2", "records": "2", "track_acks": "with-hw", "fences": "1", "acks": "all"},
-	{"track_restarts": "on", "lossy_crashes": "2", "fences": "2", "recovery": "balanced", "replicas": "5"},
+	{"process_crashes": "2", "session_expirations": "2", "planned_elections": "1", "records": "2"},
+	{"generation": "kip-903", "power_failures": "2", "session_expirations": "2", "unclean_elections": "1", "track_acks": "with-hw"},
+	{"generation": "kip-101", "process_crashes": "1", "session_expirations": "2", "unclean_elections": "1", "checkpoints": "1", "reads": "2"},
+	{"generation": "hw-truncation", "session_expirations": "2", "records": "2", "unclean_elections": "1", "track_acks": "separate", "acks": "any"},
+	{"controlled_shutdowns": "2", "session_expirations": "2", "restart": "in-steps", "min_isr_changes": "1", "replicas": "4"},
+	{"reassignment": "process", "reassignments": "2", "session_expirations": "1", "initial_replicas": "2"},
+	{"consumer": "on", "records": "2", "session_expirations": "2", "unclean_elections": "1"},
+	{"deletes": "1", "retentions": "1", "records": "2", "session_expirations": "2"},
+	{"remote_segment_copies": "1", "retentions": "1", "records": "2", "session_expirations": "2", "generation": "kip-903"},
+	{"transaction_markers": "2", "records": "2", "track_acks": "with-hw", "session_expirations": "1", "acks": "all"},
+	{"track_restarts": "on", "power_failures": "2", "session_expirations": "2", "recovery": "balanced", "replicas": "5"},
 }
 
 // TestNoClaimTellsBrokersApart holds that with next_leader: any no claim, about states or

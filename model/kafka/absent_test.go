@@ -14,9 +14,9 @@ import (
 // settings draws a generation and bounds, most of them small or nothing.
 func settings(t *rapid.T) map[string]string {
 	set := map[string]string{
-		"generation": rapid.SampledFrom(Variants.Names()).Draw(t, "generation"),
-		"replicas":   fmt.Sprint(rapid.IntRange(2, 3).Draw(t, "replicas")),
-		"reply_hw":   rapid.SampledFrom([]string{"after", "before", "either"}).Draw(t, "reply_hw"),
+		"generation":        rapid.SampledFrom(Variants.Names()).Draw(t, "generation"),
+		"replicas":          fmt.Sprint(rapid.IntRange(2, 3).Draw(t, "replicas")),
+		"fetch_response_hw": rapid.SampledFrom([]string{"after", "before", "either"}).Draw(t, "fetch_response_hw"),
 	}
 	bounds := []string{"records", "max_leader_epoch"}
 	for _, a := range catalog.Bounds {
@@ -26,12 +26,12 @@ func settings(t *rapid.T) map[string]string {
 		set[name] = fmt.Sprint(max(0, rapid.IntRange(-2, 2).Draw(t, name)))
 	}
 	if set["retries"] != "0" {
-		set["markers"] = "0" // they do not go together
+		set["transaction_markers"] = "0" // they do not go together
 	}
 	apart(set, rapid.Bool().Draw(t, "starts"))
 	set["track_acks"] = rapid.SampledFrom([]string{"with-hw", "separate"}).Draw(t, "track_acks")
 	optional(t, set, "metadata", "newest", "any-newer")
-	for _, name := range []string{"consumer_read_atomic", "swap_keeps_epoch", "single_controller", "split_expand", "split_lookup",
+	for _, name := range []string{"consumer_read_atomic", "log_dir_move_keeps_epoch", "single_controller", "two_step_isr_expansion", "delayed_epoch_responses",
 		"fence_one_at_a_time", "hw_waits_for_caught_up", "partial_loss"} {
 		optional(t, set, name, "on", "off")
 	}
@@ -41,11 +41,11 @@ func settings(t *rapid.T) map[string]string {
 // apart leaves out of a mixture what does not go together: with starts, what logs that
 // begin elsewhere do not go with, else these.
 func apart(set map[string]string, starts bool) {
-	off := []string{"deletes", "retentions", "copies"}
+	off := []string{"deletes", "retentions", "remote_segment_copies"}
 	if starts {
-		off = []string{"retries", "markers", "half_appends", "dir_failures"}
-		if set["copies"] != "0" {
-			off = append(off, "deletes", "lossy_crashes", "loading_crashes", "reads", "log_swaps", "disk_replacements")
+		off = []string{"retries", "transaction_markers", "failed_appends", "dir_failures"}
+		if set["remote_segment_copies"] != "0" {
+			off = append(off, "deletes", "power_failures", "power_failures_during_load", "reads", "log_dir_moves", "disk_replacements")
 		}
 		delete(set, "reassignment")
 	}

@@ -56,24 +56,24 @@ func (w *widening) draw() bool {
 	w.set["min_insync_replicas"] = strconv.Itoa(1 + w.r.IntN(2))
 	w.set["max_leader_epoch"] = strconv.Itoa(1 + w.r.IntN(4))
 	for _, a := range catalog.Bounds {
-		if a.Name == "copies" {
+		if a.Name == "remote_segment_copies" {
 			w.set[a.Name] = "0" // it goes with few of the others
 			continue
 		}
 		w.set[a.Name] = strconv.Itoa(max(0, w.r.IntN(5)-2))
 	}
-	w.set[[]string{"retries", "markers"}[w.r.IntN(2)]] = "0" // they do not go together
-	w.set["fences"] = strconv.Itoa(w.r.IntN(4))
+	w.set[[]string{"retries", "transaction_markers"}[w.r.IntN(2)]] = "0" // they do not go together
+	w.set["session_expirations"] = strconv.Itoa(w.r.IntN(4))
 	w.set["unclean_elections"] = strconv.Itoa(w.r.IntN(3))
 	w.set["lag_timeouts"] = strconv.Itoa(w.r.IntN(3))
 	w.set["records"] = strconv.Itoa(1 + w.r.IntN(2))
 	w.set["produce_timeouts"] = strconv.Itoa(w.r.IntN(3))
 	w.set["controller_errors"] = "1"
 	w.set["reassignment"] = []string{"at-once", "process"}[w.r.IntN(2)]
-	w.set["cancels"] = strconv.Itoa(w.r.IntN(2))
+	w.set["reassignment_cancellations"] = strconv.Itoa(w.r.IntN(2))
 	w.set["reassignments"] = strconv.Itoa(w.r.IntN(3))
 	if w.r.IntN(4) == 0 { // else the bound of epochs nearly always comes first
-		w.set["unclean_elections"], w.set["max_leader_epoch"], w.set["fences"] = "1", "6", "5"
+		w.set["unclean_elections"], w.set["max_leader_epoch"], w.set["session_expirations"] = "1", "6", "5"
 		w.set["lag_timeouts"], w.set["replicas"] = "0", "2"
 	}
 	if w.r.IntN(4) == 0 { // else there is nothing left to delete
@@ -82,17 +82,17 @@ func (w *widening) draw() bool {
 	}
 	apart(w.set, w.set["deletes"] != "0" && w.r.IntN(2) == 0)
 	w.set["restart_before_fence"] = []string{"on", "off"}[w.r.IntN(2)]
-	w.set["swap_keeps_epoch"] = []string{"on", "off"}[w.r.IntN(2)]
+	w.set["log_dir_move_keeps_epoch"] = []string{"on", "off"}[w.r.IntN(2)]
 	w.set["partial_loss"] = []string{"on", "off"}[w.r.IntN(2)]
 	w.set["track_acks"] = []string{"with-hw", "separate"}[w.r.IntN(2)]
 	if w.set["checkpoints"] == "2" { // else nobody writes, restarts and writes too early in so few steps
-		w.set["early_checkpoints"], w.set["kills"], w.set["replicas"] = "1", "3", "2"
-		w.set["restart_before_fence"], w.set["generation"], w.set["reply_hw"] = "on", "kip-279", "after"
+		w.set["early_checkpoints"], w.set["process_crashes"], w.set["replicas"] = "1", "3", "2"
+		w.set["restart_before_fence"], w.set["generation"], w.set["fetch_response_hw"] = "on", "kip-279", "after"
 		w.path = []string{"Produce b1 all", "Fetch b2", "Respond b2", "Fetch b2", "Respond b2", "Checkpoint b1", "Checkpoint b2",
 			"Kill b1", "Kill b2", "Restart b1", "Restart b2"}
 	}
-	if w.set["kills"] == "2" && w.path == nil {
-		w.set["copies"], w.set["generation"], w.set["records"], w.set["replicas"] = "1", "3.6", "2", "2"
+	if w.set["process_crashes"] == "2" && w.path == nil {
+		w.set["remote_segment_copies"], w.set["generation"], w.set["records"], w.set["replicas"] = "1", "3.6", "2", "2"
 		w.set["retentions"] = "1"
 		apart(w.set, true)
 		w.path = []string{"Produce b1 all", "Fetch b2", "Respond b2", "Fetch b2", "Respond b2", "Copy b1 1", "Produce b1 all",

@@ -64,7 +64,7 @@ func protocols(t *testing.T, base map[string]string, name, value string) map[str
 func TestEveryConstantIsRead(t *testing.T) {
 	testtier.Long(t)
 	bases := []map[string]string{
-		{"kills": "1", "reads": "1", "records": "2", "track_acks": "separate"},
+		{"process_crashes": "1", "reads": "1", "records": "2", "track_acks": "separate"},
 		{"max_leader_epoch": "0"}, // logs that slide
 		{"zk_mode_brokers": "on"},
 	}
@@ -153,50 +153,50 @@ func grounds() (list []ground) {
 	for _, set := range variants {
 		list = append(list, ground{set, 700})
 	}
-	quiet := map[string]string{"lag_timeouts": "0", "reply_hw": "after", "hw_waits_for_caught_up": "off"}
+	quiet := map[string]string{"lag_timeouts": "0", "fetch_response_hw": "after", "hw_waits_for_caught_up": "off"}
 	for _, extra := range []map[string]string{
 		{"generation": "kip-966", "min_insync_replicas": "2"},
 		// A broker stops cleanly and comes back.
-		{"generation": "kip-966", "records": "0", "clean_stops": "1"},
+		{"generation": "kip-966", "records": "0", "controlled_shutdowns": "1"},
 		// A request outlives a restart of its sender.
-		{"generation": "kip-497", "records": "0", "fences": "1", "kills": "1", "restart_before_fence": "on", "lag_timeouts": "1"},
+		{"generation": "kip-497", "records": "0", "session_expirations": "1", "process_crashes": "1", "restart_before_fence": "on", "lag_timeouts": "1"},
 		// A leader without an epoch that a follower has.
-		{"generation": "kip-320", "records": "2", "max_leader_epoch": "4", "fences": "2", "unfences": "1", "unclean_elections": "2"},
+		{"generation": "kip-320", "records": "2", "max_leader_epoch": "4", "session_expirations": "2", "session_recoveries": "1", "unclean_elections": "2"},
 		// A reader is sent to a follower that has fallen out of the ISR.
-		{"generation": "3.3", "reader": "on", "fetch_from_follower": "on", "lag_timeouts": "1", "max_leader_epoch": "0", "fences": "0"},
+		{"generation": "3.3", "consumer": "on", "fetch_from_follower": "on", "lag_timeouts": "1", "max_leader_epoch": "0", "session_expirations": "0"},
 		// A reader is above the high watermark of a new leader.
-		{"generation": "hw-truncation", "reader": "on", "read_above_hw_is_error": "on", "records": "2", "elections": "1", "max_leader_epoch": "1",
-			"fences": "0"},
+		{"generation": "hw-truncation", "consumer": "on", "read_above_hw_is_error": "on", "records": "2", "planned_elections": "1", "max_leader_epoch": "1",
+			"session_expirations": "0"},
 		// A replica leaves in the leader's epoch, and fetches once more.
 		{"generation": "kip-903", "replicas": "3", "initial_replicas": "2", "records": "0", "reassignment": "process", "reassignments": "1",
-			"fences": "0", "reassignment_raises_epoch": "never"},
+			"session_expirations": "0", "reassignment_raises_epoch": "never"},
 		// A reassignment ends while one who stays lags; a StopReplica request arrives late.
 		{"generation": "kip-497", "replicas": "3", "records": "0", "reassignment": "process", "reassignments": "1", "initial_replicas": "2",
-			"fences": "0", "lag_timeouts": "1", "max_leader_epoch": "3"},
-		{"generation": "kip-320", "records": "0", "reassignment": "process", "reassignments": "2", "fences": "0", "max_leader_epoch": "5"},
+			"session_expirations": "0", "lag_timeouts": "1", "max_leader_epoch": "3"},
+		{"generation": "kip-320", "records": "0", "reassignment": "process", "reassignments": "2", "session_expirations": "0", "max_leader_epoch": "5"},
 		// A new replica joins the ISR while a replica that stays is fenced.
 		{"generation": "kip-966", "replicas": "3", "records": "0", "reassignment": "process", "reassignments": "1", "initial_replicas": "2",
-			"unfences": "0", "completes_with_lagging_replica": "off"},
+			"session_recoveries": "0", "completes_with_lagging_replica": "off"},
 		// A follower's log ends before its leader's begins.
-		{"generation": "2.8", "records": "3", "max_leader_epoch": "2", "fences": "1", "unfences": "0", "elections": "1", "deletes": "1"},
+		{"generation": "2.8", "records": "3", "max_leader_epoch": "2", "session_expirations": "1", "session_recoveries": "0", "planned_elections": "1", "deletes": "1"},
 		// A broker comes back with a high watermark below what its own disks have.
-		{"generation": "3.6", "records": "1", "max_leader_epoch": "0", "fences": "0", "copies": "1", "retentions": "1", "kills": "1",
+		{"generation": "3.6", "records": "1", "max_leader_epoch": "0", "session_expirations": "0", "remote_segment_copies": "1", "retentions": "1", "process_crashes": "1",
 			"checkpoints": "1", "restart_before_fence": "on"},
 		// A follower that has missed an epoch is served by a leader that has not.
-		{"generation": "kip-279", "records": "1", "max_leader_epoch": "2", "fences": "0", "elections": "2"},
+		{"generation": "kip-279", "records": "1", "max_leader_epoch": "2", "session_expirations": "0", "planned_elections": "2"},
 		// A controller is deposed; a write to ZooKeeper is not answered; a migration.
-		{"generation": "kip-279", "records": "0", "fences": "0", "elections": "1", "controller_failovers": "1"},
-		{"generation": "kip-279", "records": "0", "fences": "0", "lag_timeouts": "1", "lost_answers": "1"},
-		{"generation": "kip-903", "records": "0", "fences": "1", "zk_mode_brokers": "on"},
+		{"generation": "kip-279", "records": "0", "session_expirations": "0", "planned_elections": "1", "controller_failovers": "1"},
+		{"generation": "kip-279", "records": "0", "session_expirations": "0", "lag_timeouts": "1", "lost_isr_responses": "1"},
+		{"generation": "kip-903", "records": "0", "session_expirations": "1", "zk_mode_brokers": "on"},
 		// Logs slide.
-		{"generation": "kip-966", "records": "3", "max_leader_epoch": "0", "fences": "0"},
+		{"generation": "kip-966", "records": "3", "max_leader_epoch": "0", "session_expirations": "0"},
 		// Min ISR changes while the partition is offline.
-		{"generation": "4.1", "records": "0", "min_insync_replicas": "2", "fences": "2", "min_isr_changes": "1"},
+		{"generation": "4.1", "records": "0", "min_insync_replicas": "2", "session_expirations": "2", "min_isr_changes": "1"},
 		// ISR and ELR are both empty.
-		{"generation": "kip-966", "records": "0", "max_leader_epoch": "5", "min_insync_replicas": "2", "fences": "2", "lossy_crashes": "2"},
-		{"generation": "kip-966", "records": "0", "max_leader_epoch": "5", "min_insync_replicas": "2", "fences": "2", "kills": "2",
+		{"generation": "kip-966", "records": "0", "max_leader_epoch": "5", "min_insync_replicas": "2", "session_expirations": "2", "power_failures": "2"},
+		{"generation": "kip-966", "records": "0", "max_leader_epoch": "5", "min_insync_replicas": "2", "session_expirations": "2", "process_crashes": "2",
 			"recovery": "balanced", "keep_last_known_elr": "on"},
-		{"generation": "kip-966", "records": "1", "max_leader_epoch": "3", "min_insync_replicas": "1", "fences": "1", "lag_timeouts": "1",
+		{"generation": "kip-966", "records": "1", "max_leader_epoch": "3", "min_insync_replicas": "1", "session_expirations": "1", "lag_timeouts": "1",
 			"recovery": "aggressive", "aggressive_asks_all": "on"},
 	} {
 		set := maps.Clone(quiet)
@@ -205,12 +205,12 @@ func grounds() (list []ground) {
 	}
 	// A follower's log is longer than its leader's.
 	longer := maps.Clone(quiet)
-	maps.Copy(longer, map[string]string{"generation": "hw-truncation", "records": "3", "max_leader_epoch": "2", "fences": "2",
-		"unfences": "1", "unclean_elections": "1", "range_questions": "in-steps"})
+	maps.Copy(longer, map[string]string{"generation": "hw-truncation", "records": "3", "max_leader_epoch": "2", "session_expirations": "2",
+		"session_recoveries": "1", "unclean_elections": "1", "out_of_range_list_offsets": "in-steps"})
 	// A leader that was elected uncleanly finds copies of its predecessor's records.
 	copies := maps.Clone(quiet)
-	maps.Copy(copies, map[string]string{"generation": "3.6", "controller": "zookeeper", "records": "3", "max_leader_epoch": "2", "fences": "2",
-		"unfences": "1", "unclean_elections": "1", "copies": "2", "fetch_records": "1"})
+	maps.Copy(copies, map[string]string{"generation": "3.6", "controller": "zookeeper", "records": "3", "max_leader_epoch": "2", "session_expirations": "2",
+		"session_recoveries": "1", "unclean_elections": "1", "remote_segment_copies": "2", "fetch_records": "1"})
 	return append(list, ground{longer, 60000}, ground{copies, 60000})
 }
 
@@ -221,7 +221,7 @@ func TestEveryConstantActs(t *testing.T) {
 	all, known := grounds(), runs{}
 	for k, c := range parameters() {
 		// The sample includes numbers because no other test in this package slides logs.
-		if !testtier.Full() && k%12 != 0 && c.Name != "numbers" {
+		if !testtier.Full() && k%12 != 0 && c.Name != "counter_normalization" {
 			continue
 		}
 		if c.Name == catalog.StateReduction { // It must not change the model. Package reduce tests it.
@@ -278,7 +278,7 @@ func TestEveryBudgetIsSpent(t *testing.T) {
 			}
 			set := with(g.set, a.Name, "1")
 			if a.Implied != nil { // counted only if no other bound is as tight
-				set = with(set, "fences", "2")
+				set = with(set, "session_expirations", "2")
 			}
 			r := known.of(set, g.limit)
 			if r != nil {

@@ -33,7 +33,7 @@ var glossary = []model.Term{
 		Doc: "Each broker has its own LEO, and the leader also records an LEO for each follower.",
 	},
 	{Names: []string{"HW", "high watermark"},
-		See:      []string{"hw_after_alter_commit", "strict_min_isr_hw", "hw-within-maximal-isr"},
+		See:      []string{"update_hw_after_isr_change", "strict_min_isr_hw", "hw-within-maximal-isr"},
 		Sentence: "The high watermark (HW) is the offset below which records are committed and visible to consumers.",
 		Picture: picture("the-high-watermark", "Leader b1's high watermark is 1 because the slowest follower, b3, has only one record. Record \"b\" is in "+
 			"only two logs and is not committed.", "LEO of"),
@@ -80,7 +80,7 @@ var glossary = []model.Term{
 			"partition epoch", "leader epoch"),
 		Doc: "The partition epoch is named `Version` in mc's Go source code.",
 	},
-	{Names: []string{"broker epoch", "incarnation"}, See: []string{"eligible_broker_epoch", "KIP-903"},
+	{Names: []string{"broker epoch", "incarnation"}, See: []string{"isr_join_checks_broker_epoch", "KIP-903"},
 		Sentence: "The broker epoch is a number that changes each time a broker registers, so that the controller can detect restarts.",
 		Picture:  picture("broker-epochs", "Broker b3 has restarted and registered with a new broker epoch. It stays out of the ISR until it catches up.", "broker epoch of", "ISR"),
 		Doc:      "The broker epoch is named `Incarnation` in mc's Go source code.",
@@ -136,7 +136,7 @@ var glossary = []model.Term{
 			"and cannot be elected.", "fenced", "ISR", "partition epoch"),
 	},
 	{Names: []string{"session", "broker session"},
-		See:      []string{"fences", "session-fence-by-the-controller"},
+		See:      []string{"session_expirations", "session-fence-by-the-controller"},
 		Sentence: "A session is a lease that a broker keeps alive by sending heartbeats to the controller.",
 		Picture:  picture("fencing", "In this example, the session timeout is 9 seconds. Broker b3 stopped sending heartbeats, so its session expired and the controller fenced it.", "fenced"),
 		Doc: "Any session may expire at any step, because the model does not measure time. The constant session_expirations " +
@@ -166,17 +166,17 @@ var glossary = []model.Term{
 			"when it restarted. The ISR and ELR are now empty, so the controller elects b1 although its log is now empty.", "leader", "ISR", "ELR", "last known"),
 	},
 	{Names: []string{"clean shutdown", "unclean shutdown", "controlled shutdown"},
-		See:      []string{"clean_shutdown_detection", "clean_stops"},
+		See:      []string{"clean_shutdown_detection", "controlled_shutdowns"},
 		Sentence: "A clean shutdown flushes the log and writes a marker file, whereas an unclean shutdown may lose the end of the log.",
 		Picture:  picture("shutdowns", "b2 shut down cleanly and still has record \"a\". b3 lost power before flushing and lost the record.", "flushed"),
 	},
-	{Names: []string{"page cache", "flush", "fsync"}, See: []string{"fsync_each_write", "lossy_crashes"},
+	{Names: []string{"page cache", "flush", "fsync"}, See: []string{"fsync_each_write", "power_failures"},
 		Sentence: "The page cache is the memory in which the operating system holds writes until they are flushed to disk.",
 		Picture: picture("the-page-cache", "The page cache survives a process crash but not a power failure. b2's process crashed, but b2 kept records \"a\" and \"b\". b3 lost power and lost the "+
 			"unflushed record \"b\".", "flushed"),
 	},
 	{Names: []string{"replica.lag.time.max.ms", "lag window", "replica lag time"},
-		See:      []string{"lag_timeouts", "idle_stuck_stays"},
+		See:      []string{"lag_timeouts", "idle_follower_stays_in_isr"},
 		Sentence: "The replica.lag.time.max.ms setting limits how long a follower may lag before the leader removes it from the ISR.",
 		Picture:  picture("the-lag-window", "In this example, replica.lag.time.max.ms is 30 seconds, and the leader checks for lag every 15 seconds. Follower b3 stopped fetching at second 1 and exceeded the limit at second 31. The leader removed b3 from the ISR at the next check, at second 45.", "ISR"),
 		Doc: "Any follower may time out at any step, because the model does not measure time. The constant lag_timeouts " +
@@ -188,7 +188,7 @@ var glossary = []model.Term{
 		Picture:  picture("a-reassignment", "The reassignment replaces b2 with b3 and keeps b1. During the move, all three brokers have a replica, and b2 stays in the ISR.", "replicas", "adding", "removing", "ISR"),
 	},
 	{Names: []string{"preferred leader", "preferred leader election"},
-		See:      []string{"elections", "reelected-leader-stale-offsets"},
+		See:      []string{"planned_elections", "reelected-leader-stale-offsets"},
 		Sentence: "The preferred leader is the first broker in a partition's replica list, and Kafka tries to keep that broker as leader.",
 		Picture: picture("a-preferred-leader", "b1 is first in the replica list. Leadership moved to b2 in epoch 1 and "+
 			"returned to b1 in epoch 2. No broker has learned of epoch 2 yet, so the diagram still labels b2 as leader.", "leader", "leader epoch", "ISR"),
@@ -238,18 +238,18 @@ var terms = append(glossary, []model.Term{
 		See: []string{"retentions", "deletes", "log-start-within-hw"},
 		Doc: "The constant `retentions` limits how often retention deletes old records. The constant `deletes` limits " +
 			"DeleteRecords requests."},
-	{Names: []string{"auto.offset.reset", "consumer position", "client.rack", "preferred read replica", "KIP-392"}, See: []string{"reader", "preferred_may_lag"},
+	{Names: []string{"auto.offset.reset", "consumer position", "client.rack", "preferred read replica", "KIP-392"}, See: []string{"consumer", "read_replica_may_lag"},
 		Doc: "Set consumer=on to add one consumer that tracks its position. With fetch_from_follower=on, it shares a rack " +
 			"with the last broker."},
 	{Names: []string{"idempotent producer", "enable.idempotence", "producer id", "sequence number", "KIP-98"}, See: []string{"idempotence", "retries"},
 		Doc: "Set idempotence=on to model one producer with sequence numbers. Each broker derives the producer state from its log."},
 	{Names: []string{"transactions", "transaction", "transaction marker", "last stable offset", "LSO", "read_committed", "isolation.level"},
-		See: []string{"markers", "open-has-owner", "lso-advances"},
+		See: []string{"transaction_markers", "open-has-owner", "lso-advances"},
 		Doc: "Set transaction_markers above 0 to model one transactional producer. The model does not distinguish commit " +
 			"markers from abort markers."},
 	{Names: []string{"exactly once", "producer epoch", "KIP-890"},
 		LeftOut: true, Doc: "The model has no producer epoch fencing and no retries within a transaction."},
-	{Names: []string{"tiered storage", "remote storage", "KIP-405"}, See: []string{"remote_storage", "copies", "history-has-no-hole"},
+	{Names: []string{"tiered storage", "remote storage", "KIP-405"}, See: []string{"remote_storage", "remote_segment_copies", "history-has-no-hole"},
 		Doc: "Set remote_segment_copies above 0 to let leaders copy closed segments to remote storage. Brokers may then " +
 			"delete their local copies."},
 	{Names: []string{"compaction", "log compaction", "cleanup.policy"}, LeftOut: true, Doc: "The model never compacts a log."},

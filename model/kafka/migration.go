@@ -2,11 +2,16 @@ package kafka
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"strings"
 
 	"mc/model"
+	"mc/model/former"
+	"mc/model/kafka/internal/formernames"
 )
+
+func init() { former.Register(Template.Name, formernames.Table) }
 
 // migration reads the traces and scripts of release c89cdd8.
 func (p *Protocol) migration() *model.Migration[State] {
@@ -35,11 +40,6 @@ func (p *Protocol) align(recorded, actual *State) {
 
 // formerAction drops the leader argument that the AlterPartition actions gained.
 func formerAction(action string) string {
-	switch rule, _, _ := strings.Cut(action, " "); rule {
-	case "AlterPartition", "AlterPartitionAnswer", "LoseAnswer", "Resend", "StaleController":
-		return rule
-	case "LateAlterPartition":
-		return "AlterPartition"
-	}
-	return action
+	rule, _, _ := strings.Cut(action, " ")
+	return cmp.Or(formernames.Table.Actions[rule], action)
 }

@@ -56,7 +56,7 @@ func walk(t *testing.T, set map[string]string) (steps []visible) {
 // randomSettings returns valid constants with a few random faults and a few changed rules.
 func randomSettings(random *rand.Rand) map[string]string {
 	set := map[string]string{"generation": Generations[random.IntN(len(Generations))].Name,
-		"replicas": []string{"2", "3"}[random.IntN(2)], "min_insync_replicas": "1", "records": "3", "fences": "3"}
+		"replicas": []string{"2", "3"}[random.IntN(2)], "min_insync_replicas": "1", "records": "3", "session_expirations": "3"}
 	for _, entries := range [][]catalog.Entry{catalog.Bounds, catalog.Options, catalog.Switches} {
 		for range 5 {
 			c := entries[random.IntN(len(entries))].Constant()
@@ -81,11 +81,11 @@ func actsWithoutItsNeeds(c model.Constant) bool {
 func TestConstantWithUnmetNeedHasNoEffect(t *testing.T) {
 	testtier.Long(t)
 	configurations := []map[string]string{
-		{"generation": "2.1", "replicas": "2", "records": "2", "kills": "1", "torn_writes": "on"},
-		{"generation": "4.3", "replicas": "2", "records": "2", "elections": "2", "out_of_range": "halt", "skip_divergence_check": "on"},
-		{"generation": "4.3", "replicas": "2", "records": "1", "lossy_crashes": "1", "dir_failures": "1", "load_error_stops_cleanly": "on"},
-		{"generation": "kip-497", "replicas": "2", "min_insync_replicas": "1", "records": "3", "retentions": "2", "reply_start": "after"},
-		{"generation": "kip-966", "replicas": "2", "records": "1", "fences": "3", "min_isr_changes": "1", "keep_last_known_leader": "on"},
+		{"generation": "2.1", "replicas": "2", "records": "2", "process_crashes": "1", "torn_writes": "on"},
+		{"generation": "4.3", "replicas": "2", "records": "2", "planned_elections": "2", "out_of_range": "halt", "skip_divergence_check": "on"},
+		{"generation": "4.3", "replicas": "2", "records": "1", "power_failures": "1", "dir_failures": "1", "load_error_stops_cleanly": "on"},
+		{"generation": "kip-497", "replicas": "2", "min_insync_replicas": "1", "records": "3", "retentions": "2", "fetch_response_log_start": "after"},
+		{"generation": "kip-966", "replicas": "2", "records": "1", "session_expirations": "3", "min_isr_changes": "1", "keep_last_known_leader": "on"},
 	}
 	random := rand.New(rand.NewPCG(131, 1))
 	for range testtier.Pick(4, 200) {
@@ -93,7 +93,7 @@ func TestConstantWithUnmetNeedHasNoEffect(t *testing.T) {
 	}
 	reported := map[string]bool{}
 	for _, set := range configurations {
-		constants, _, _ := Template.Under(set)
+		constants, _ := Template.Constants(set)
 		resolved, _ := model.Resolve(constants, set)
 		want := walk(t, set)
 		if want == nil {
@@ -121,10 +121,10 @@ func TestRuleThatChangesASearchHasItsNeedsMet(t *testing.T) {
 	testtier.Long(t)
 	const small = "replicas=2 min_insync_replicas=1 "
 	for _, c := range []struct{ rule, first, second, settings string }{
-		{"hw_position_must_be_local", "off", "on", small + "generation=3.7 records=1 copies=1 retentions=1 elections=2 fences=0 lag_timeouts=0"},
-		{"out_of_range_empties_log", "off", "on", small + "generation=kip-903 records=2 copies=1 elections=2 fences=0 lag_timeouts=0 fence_fetch=off"},
-		{"lag_clock_of_isr_only", "off", "on", small + "generation=kip-497 records=2 max_leader_epoch=1"},
-		{"reassignment", "at-once", "process", "generation=kip-966 replicas=3 initial_replicas=2 records=1 fences=0"},
+		{"hw_position_must_be_local", "off", "on", small + "generation=3.7 records=1 remote_segment_copies=1 retentions=1 planned_elections=2 session_expirations=0 lag_timeouts=0"},
+		{"out_of_range_empties_log", "off", "on", small + "generation=kip-903 records=2 remote_segment_copies=1 planned_elections=2 session_expirations=0 lag_timeouts=0 fence_fetch=off"},
+		{"reset_lag_timer_for_isr_only", "off", "on", small + "generation=kip-497 records=2 max_leader_epoch=1"},
+		{"reassignment", "at-once", "process", "generation=kip-966 replicas=3 initial_replicas=2 records=1 session_expirations=0"},
 	} {
 		t.Run(c.rule, func(t *testing.T) {
 			set := map[string]string{}
@@ -138,7 +138,7 @@ func TestRuleThatChangesASearchHasItsNeedsMet(t *testing.T) {
 			if slices.Equal(first, second) {
 				t.Fatalf("both values give the same %d states", len(first))
 			}
-			constants, _, _ := Template.Under(set)
+			constants, _ := Template.Constants(set)
 			resolved, _ := model.Resolve(constants, set)
 			rule := constants[slices.IndexFunc(constants, func(k model.Constant) bool { return k.Name == c.rule })]
 			if unmet := model.Unmet(constants, resolved, rule.Needs); unmet != nil {

@@ -47,28 +47,28 @@ func some(c model.Constant) (texts []string) {
 // later are settings that act beyond the first states of a small run, each with
 // what it takes.
 var later = map[string]string{
-	"state_reduction":          "a search, whose results it must not change",
-	"skip_divergence_check":    "two records at one offset",
-	"keep_last_known_elr":      "a balanced recovery",
-	"aggressive_asks_all":      "an aggressive recovery",
-	"cache_trunc_on_noop":      "an epoch without records that is deposed",
-	"out_of_range":             "a follower whose log is longer than its leader's",
-	"range_questions":          "a follower whose log is longer than its leader's",
-	"truncation":               "two epochs that a follower does not know",
-	"hw_after_alter_commit":    "a proposal that is confirmed while a record waits",
-	"hw_ignores_ineligible":    "three replicas",
-	"eligible_broker_epoch":    "three replicas",
-	"next_leader":              "three replicas",
-	"cache_repaired_on_load":   "a broker that stops itself",
-	"restart":                  "a broker that stops itself",
-	"restart_before_fence":     "a broker that stops itself",
-	"stop_includes_expiration": "a broker that stops itself",
-	"loading_crashes":          "a broker that stops itself",
-	"torn_writes":              "a broker that stops itself",
-	"same_epoch_keeps_state":   "a change within an epoch",
+	"state_reduction":              "a search, whose results it must not change",
+	"skip_divergence_check":        "two records at one offset",
+	"keep_last_known_elr":          "a balanced recovery",
+	"aggressive_asks_all":          "an aggressive recovery",
+	"always_truncate_epoch_cache":  "an epoch without records that is deposed",
+	"out_of_range":                 "a follower whose log is longer than its leader's",
+	"out_of_range_list_offsets":    "a follower whose log is longer than its leader's",
+	"truncation":                   "two epochs that a follower does not know",
+	"update_hw_after_isr_change":   "a proposal that is confirmed while a record waits",
+	"hw_ignores_ineligible":        "three replicas",
+	"isr_join_checks_broker_epoch": "three replicas",
+	"next_leader":                  "three replicas",
+	"cache_repaired_on_load":       "a broker that stops itself",
+	"restart":                      "a broker that stops itself",
+	"restart_before_fence":         "a broker that stops itself",
+	"stop_includes_expiration":     "a broker that stops itself",
+	"power_failures_during_load":   "a broker that stops itself",
+	"torn_writes":                  "a broker that stops itself",
+	"same_epoch_keeps_state":       "a change within an epoch",
 
-	"fence_fetch": "two elections", "truncate_every_epoch_bump": "two elections", "reelection_resets_remotes": "two elections",
-	"lag_clock_of_isr_only": "two elections", "append_checks_leader_epoch": "two elections", "truncation_of_removed_kills_thread": "two elections",
+	"fence_fetch": "two elections", "truncate_every_epoch_bump": "two elections", "reelection_resets_follower_state": "two elections",
+	"reset_lag_timer_for_isr_only": "two elections", "append_checks_leader_epoch": "two elections", "truncation_of_removed_kills_thread": "two elections",
 	"recovery": "ISR and ELR empty", "unclean_elections": "ISR and ELR empty", "admin_unclean_elections": "an offline partition",
 }
 
@@ -122,7 +122,7 @@ func refusedWith(t *testing.T, set map[string]string, c model.Constant) bool {
 		p, err := NewProtocol(values)
 		return err == nil && p.endless() != ""
 	}
-	if !strings.Contains(err.Error(), c.Display()) {
+	if !strings.Contains(err.Error(), c.Name) {
 		t.Errorf("%v: refused with %q, which does not name it", set, err)
 	}
 	return true
@@ -196,7 +196,7 @@ func TestTornWritesActAfterAHalt(t *testing.T) {
 	testtier.Long(t)
 	const limit = 100_000
 	set := map[string]string{"generation": "hw-truncation", "replicas": "2", "min_insync_replicas": "1",
-		"records": "2", "fences": "3", "max_leader_epoch": "3"}
+		"records": "2", "session_expirations": "3", "max_leader_epoch": "3"}
 	if look(t, set, limit).sum == look(t, with(set, "torn_writes", "on"), limit).sum {
 		t.Error("torn_writes=on changes no state")
 	}

@@ -17,54 +17,54 @@ import (
 // variants are small runs that together fire every rule and use every part
 // of the state.
 var variants = []map[string]string{
-	{"generation": "hw-truncation", "kills": "1", "restart_before_fence": "on"},
-	{"generation": "kip-101", "kills": "1", "elections": "1"},
-	{"generation": "kip-101", "records": "0", "elections": "1", "controller_failovers": "1"},
-	{"generation": "kip-101", "records": "0", "cas_retry_sees_own_write": "on", "lag_timeouts": "2", "lost_answers": "1"},
-	{"generation": "kip-279", "split_lookup": "on", "unclean_elections": "1", "lossy_crashes": "1"},
-	{"generation": "kip-320", "elections": "2", "records": "2", "fetch_records": "2", "clean_stops": "1"},
-	{"generation": "2.8", "elections": "2", "lost_answers": "1"},
-	{"generation": "kip-497", "split_expand": "on", "controller_errors": "1", "single_controller": "off", "fence_one_at_a_time": "off", "fences": "2"},
-	{"generation": "3.5", "epoch_cache": "derived", "elections": "1", "kills": "1"},
-	{"generation": "kip-903", "lossy_crashes": "1", "flushes": "1", "partial_loss": "on", "records": "3", "track_restarts": "on"},
-	{"generation": "kip-966", "replicas": "3", "lossy_crashes": "1", "kills": "1", "track_acks": "separate", "produce_timeouts": "1"},
-	{"generation": "kip-966", "min_isr_changes": "1", "acks": "any", "track_acks": "with-hw", "reads": "2", "checkpoints": "1", "kills": "1"},
-	{"generation": "kip-966", "clean_stops": "2", "recovery": "balanced", "kills": "1", "retry_empties_isr": "on", "lost_answers": "1"},
-	{"generation": "kip-903", "metadata": "any-newer", "elections": "1", "fences": "1", "lag_timeouts": "1", "same_epoch_keeps_state": "off"},
+	{"generation": "hw-truncation", "process_crashes": "1", "restart_before_fence": "on"},
+	{"generation": "kip-101", "process_crashes": "1", "planned_elections": "1"},
+	{"generation": "kip-101", "records": "0", "planned_elections": "1", "controller_failovers": "1"},
+	{"generation": "kip-101", "records": "0", "zk_retry_conflicts_with_own_write": "on", "lag_timeouts": "2", "lost_isr_responses": "1"},
+	{"generation": "kip-279", "delayed_epoch_responses": "on", "unclean_elections": "1", "power_failures": "1"},
+	{"generation": "kip-320", "planned_elections": "2", "records": "2", "fetch_records": "2", "controlled_shutdowns": "1"},
+	{"generation": "2.8", "planned_elections": "2", "lost_isr_responses": "1"},
+	{"generation": "kip-497", "two_step_isr_expansion": "on", "controller_errors": "1", "single_controller": "off", "fence_one_at_a_time": "off", "session_expirations": "2"},
+	{"generation": "3.5", "epoch_cache": "derived", "planned_elections": "1", "process_crashes": "1"},
+	{"generation": "kip-903", "power_failures": "1", "flushes": "1", "partial_loss": "on", "records": "3", "track_restarts": "on"},
+	{"generation": "kip-966", "replicas": "3", "power_failures": "1", "process_crashes": "1", "track_acks": "separate", "produce_timeouts": "1"},
+	{"generation": "kip-966", "min_isr_changes": "1", "acks": "any", "track_acks": "with-hw", "reads": "2", "checkpoints": "1", "process_crashes": "1"},
+	{"generation": "kip-966", "controlled_shutdowns": "2", "recovery": "balanced", "process_crashes": "1", "retry_empties_isr": "on", "lost_isr_responses": "1"},
+	{"generation": "kip-903", "metadata": "any-newer", "planned_elections": "1", "session_expirations": "1", "lag_timeouts": "1", "same_epoch_keeps_state": "off"},
 	{"generation": "kip-903", "reassignments": "1", "replicas": "3"},
-	{"generation": "kip-903", "fetch_waits": "on", "elections": "1"},
-	{"generation": "kip-497", "reassignment": "process", "reassignments": "1", "cancels": "1", "replicas": "3", "initial_replicas": "2", "records": "0"},
-	{"generation": "kip-320", "reassignment": "process", "reassignments": "2", "replicas": "3", "initial_replicas": "1", "fences": "0"},
+	{"generation": "kip-903", "fetch_waits": "on", "planned_elections": "1"},
+	{"generation": "kip-497", "reassignment": "process", "reassignments": "1", "reassignment_cancellations": "1", "replicas": "3", "initial_replicas": "2", "records": "0"},
+	{"generation": "kip-320", "reassignment": "process", "reassignments": "2", "replicas": "3", "initial_replicas": "1", "session_expirations": "0"},
 	{"generation": "kip-966", "reassignment": "process", "reassignment_requests": "any", "reassignments": "2", "replicas": "3", "records": "0"},
-	{"generation": "kip-966", "admin_unclean_elections": "1", "disk_replacements": "1", "fences": "2", "max_leader_epoch": "3"},
-	{"generation": "kip-966", "replicas": "1", "lossy_crashes": "1"},
-	{"generation": "kip-101", "reassignment": "process", "fetcher_failures": "1", "elections": "1"},
-	{"generation": "kip-966", "restart": "in-steps", "kills": "1", "clean_stops": "1"},
-	{"generation": "kip-966", "reassignments": "1", "replicas": "3", "kills": "1"},
-	{"generation": "kip-497", "drop_stale_fetches": "off", "elections": "2", "log_swaps": "1", "swap_keeps_epoch": "off"},
-	{"generation": "kip-320", "drop_stale_lookups": "off", "split_lookup": "on", "elections": "1", "reads": "1", "consumer_read_atomic": "off"},
-	{"generation": "2.1", "fetcher_failures": "2", "elections": "1"},
-	{"generation": "kip-903", "acks": "any", "track_acks": "with-hw", "records": "2", "retries": "1", "idempotence": "on", "elections": "1"},
-	{"generation": "2.1", "checkpoints": "1", "early_checkpoints": "1", "kills": "1", "restart_before_fence": "on",
-		"fences": "0", "lag_timeouts": "0", "reply_hw": "after", "max_leader_epoch": "0"},
-	{"generation": "2.1", "torn_writes": "on", "lossy_crashes": "1", "kills": "1", "restart_before_fence": "on"},
-	{"generation": "kip-966", "torn_writes": "on", "loading_crashes": "1", "clean_stops": "1", "dir_failures": "1", "records": "2"},
-	{"generation": "kip-320", "half_appends": "1", "kills": "1", "records": "2", "restart_before_fence": "on"},
-	{"generation": "3.7", "dir_failures": "1", "elections": "1"},
-	{"generation": "kip-903", "fetcher_failures": "1", "elections": "2", "truncation_of_removed_kills_thread": "on", "removed_partition_is_cut": "on"},
-	{"generation": "kip-320", "track_acks": "with-hw", "markers": "2", "unclean_elections": "1", "fences": "1"},
-	{"generation": "3.3", "reader": "on", "fetch_from_follower": "on"},
-	{"generation": "0.11", "records": "2", "retentions": "1", "elections": "1", "hw_waits_for_caught_up": "off"},
-	{"generation": "2.1", "records": "2", "deletes": "1", "kills": "1", "checkpoints": "2", "fences": "1", "reply_start": "after"},
-	{"generation": "2.8", "records": "2", "retentions": "1", "elections": "2", "hw_waits_for_caught_up": "off", "lag_timeouts": "0"},
-	{"generation": "3.6", "records": "2", "copies": "1", "retentions": "2", "fences": "0", "hw_waits_for_caught_up": "off", "reply_hw": "after",
+	{"generation": "kip-966", "admin_unclean_elections": "1", "disk_replacements": "1", "session_expirations": "2", "max_leader_epoch": "3"},
+	{"generation": "kip-966", "replicas": "1", "power_failures": "1"},
+	{"generation": "kip-101", "reassignment": "process", "fetcher_failures": "1", "planned_elections": "1"},
+	{"generation": "kip-966", "restart": "in-steps", "process_crashes": "1", "controlled_shutdowns": "1"},
+	{"generation": "kip-966", "reassignments": "1", "replicas": "3", "process_crashes": "1"},
+	{"generation": "kip-497", "drop_stale_fetches": "off", "planned_elections": "2", "log_dir_moves": "1", "log_dir_move_keeps_epoch": "off"},
+	{"generation": "kip-320", "drop_stale_epoch_responses": "off", "delayed_epoch_responses": "on", "planned_elections": "1", "reads": "1", "consumer_read_atomic": "off"},
+	{"generation": "2.1", "fetcher_failures": "2", "planned_elections": "1"},
+	{"generation": "kip-903", "acks": "any", "track_acks": "with-hw", "records": "2", "retries": "1", "idempotence": "on", "planned_elections": "1"},
+	{"generation": "2.1", "checkpoints": "1", "early_checkpoints": "1", "process_crashes": "1", "restart_before_fence": "on",
+		"session_expirations": "0", "lag_timeouts": "0", "fetch_response_hw": "after", "max_leader_epoch": "0"},
+	{"generation": "2.1", "torn_writes": "on", "power_failures": "1", "process_crashes": "1", "restart_before_fence": "on"},
+	{"generation": "kip-966", "torn_writes": "on", "power_failures_during_load": "1", "controlled_shutdowns": "1", "dir_failures": "1", "records": "2"},
+	{"generation": "kip-320", "failed_appends": "1", "process_crashes": "1", "records": "2", "restart_before_fence": "on"},
+	{"generation": "3.7", "dir_failures": "1", "planned_elections": "1"},
+	{"generation": "kip-903", "fetcher_failures": "1", "planned_elections": "2", "truncation_of_removed_kills_thread": "on", "fetcher_truncates_removed_partition": "on"},
+	{"generation": "kip-320", "track_acks": "with-hw", "transaction_markers": "2", "unclean_elections": "1", "session_expirations": "1"},
+	{"generation": "3.3", "consumer": "on", "fetch_from_follower": "on"},
+	{"generation": "0.11", "records": "2", "retentions": "1", "planned_elections": "1", "hw_waits_for_caught_up": "off"},
+	{"generation": "2.1", "records": "2", "deletes": "1", "process_crashes": "1", "checkpoints": "2", "session_expirations": "1", "fetch_response_log_start": "after"},
+	{"generation": "2.8", "records": "2", "retentions": "1", "planned_elections": "2", "hw_waits_for_caught_up": "off", "lag_timeouts": "0"},
+	{"generation": "3.6", "records": "2", "remote_segment_copies": "1", "retentions": "2", "session_expirations": "0", "hw_waits_for_caught_up": "off", "fetch_response_hw": "after",
 		"max_leader_epoch": "0"},
-	{"generation": "3.6", "records": "1", "copies": "1", "retentions": "2", "fences": "0", "lag_timeouts": "0", "reply_hw": "after", "elections": "1",
-		"kills": "1", "restart_before_fence": "on", "checkpoints": "1"},
-	{"generation": "kip-101", "records": "2", "reads_beyond_end": "on", "kills": "1", "acks": "any", "track_acks": "with-hw"},
-	{"generation": "2.1", "records": "2", "range_questions": "in-steps", "out_of_range_empties_log": "on", "unclean_elections": "1",
+	{"generation": "3.6", "records": "1", "remote_segment_copies": "1", "retentions": "2", "session_expirations": "0", "lag_timeouts": "0", "fetch_response_hw": "after", "planned_elections": "1",
+		"process_crashes": "1", "restart_before_fence": "on", "checkpoints": "1"},
+	{"generation": "kip-101", "records": "2", "reads_beyond_end": "on", "process_crashes": "1", "acks": "any", "track_acks": "with-hw"},
+	{"generation": "2.1", "records": "2", "out_of_range_list_offsets": "in-steps", "out_of_range_empties_log": "on", "unclean_elections": "1",
 		"hw_waits_for_caught_up": "off"},
-	{"generation": "kip-966", "last_fetched_epoch_kept": "off", "shrink_eagerly": "on", "elections": "1", "cache_repaired_on_load": "off", "lossy_crashes": "1"},
+	{"generation": "kip-966", "last_fetched_epoch_kept": "off", "shrink_isr_before_confirmation": "on", "planned_elections": "1", "cache_repaired_on_load": "off", "power_failures": "1"},
 }
 
 func build(t testing.TB, set map[string]string) *model.Model[State] {
@@ -238,8 +238,8 @@ func TestExpandDoesNotAllocate(t *testing.T) {
 func TestPackedWidth(t *testing.T) {
 	for requests, words := range map[string]int{"per-leader": 4, "one": 3} {
 		m := build(t, map[string]string{"generation": "kip-966", "replicas": "3", "min_insync_replicas": "2",
-			"lossy_crashes": "1", "fences": "3", "unfences": "3", "lag_timeouts": "0", "max_leader_epoch": "3",
-			"reply_hw": "after", "hw_waits_for_caught_up": "off", "alter_requests": requests})
+			"power_failures": "1", "session_expirations": "3", "session_recoveries": "3", "lag_timeouts": "0", "max_leader_epoch": "3",
+			"fetch_response_hw": "after", "hw_waits_for_caught_up": "off", "alter_requests": requests})
 		if bits := popcount(*m.Widest); bits > words*64 {
 			t.Errorf("%s: a state takes %d bits", requests, bits)
 		}
@@ -258,7 +258,7 @@ func popcount(s State) (n int) {
 // every run uses shares them. When these fields lay between others the flagship used 38.
 func TestUsedWords(t *testing.T) {
 	m := build(t, map[string]string{"generation": "kip-966", "replicas": "3", "min_insync_replicas": "2",
-		"fences": "2", "unfences": "2", "track_acks": "with-hw"})
+		"session_expirations": "2", "session_recoveries": "2", "track_acks": "with-hw"})
 	used := 0
 	for _, word := range (*[unsafe.Sizeof(State{}) / 8]uint64)(unsafe.Pointer(m.Widest)) {
 		if word != 0 {

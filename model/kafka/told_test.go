@@ -36,7 +36,7 @@ func walked(t *testing.T, quick int, visit func(toldStep)) {
 		set := catalogtest.Random(r)
 		if i%2 == 0 {
 			set = map[string]string{"generation": Variants.Names()[r.IntN(len(Variants.Names()))], "max_leader_epoch": "7",
-				"fences": "3", "unfences": "3", "elections": "2", "lossy_crashes": "2", "clean_stops": "1", "lag_timeouts": "3",
+				"session_expirations": "3", "session_recoveries": "3", "planned_elections": "2", "power_failures": "2", "controlled_shutdowns": "1", "lag_timeouts": "3",
 				"unclean_elections": strconv.Itoa(r.IntN(2) * 2)}
 		}
 		if i%10 == 0 { // Elections of the last known leader are rare in other mixtures.

@@ -104,10 +104,10 @@ func TestMessagesHaveNothingUnread(t *testing.T) {
 // its meaning once.
 func unread() []map[string]string {
 	return append(slices.Clone(variants),
-		map[string]string{"generation": "kip-497", "diverge_skips_hw": "on", "unclean_elections": "2", "fences": "2", "max_leader_epoch": "4",
+		map[string]string{"generation": "kip-497", "ignore_hw_on_divergence": "on", "unclean_elections": "2", "session_expirations": "2", "max_leader_epoch": "4",
 			"hw_waits_for_caught_up": "off"},
-		map[string]string{"generation": "kip-497", "ap_carries_sender_broker_epoch": "off", "kills": "1", "records": "0"},
-		map[string]string{"generation": "hw-truncation", "out_of_range": "truncate", "records": "2", "kills": "1", "elections": "1"})
+		map[string]string{"generation": "kip-497", "alter_partition_checks_broker_epoch": "off", "process_crashes": "1", "records": "0"},
+		map[string]string{"generation": "hw-truncation", "out_of_range": "truncate", "records": "2", "process_crashes": "1", "planned_elections": "1"})
 }
 
 // each numbers the fields of a message, and gives those that are not zero.

@@ -41,7 +41,7 @@ func conformVariant[S comparable](t TB, template *model.Template[S], one model.V
 		t.Errorf("%s: variant %s: %v", template.Name, one.Name, err)
 		return
 	}
-	list, _, err := template.Under(set)
+	list, err := template.Constants(set)
 	if err != nil {
 		t.Errorf("%s: variant %s: %v", template.Name, one.Name, err)
 	}

@@ -9,7 +9,7 @@
 # events:   faults that --survive accepts, with the bounding constant and default count
 model: kafka
 lost: acks=1 record lost
-base: {track_acks: with-hw, lag_timeouts: "0", fences: "0", unfences: "0"}
+base: {track_acks: with-hw, lag_timeouts: "0", session_expirations: "0", session_recoveries: "0"}
 
 settings:
   - names: [replication.factor, default.replication.factor]
@@ -65,12 +65,12 @@ idle:
     why: mc triggers controlled shutdowns and leader changes itself. Use --survive to choose how many can occur.
 
 events:
-  - {name: power failure, budget: lossy_crashes, usual: 1, weight: 2}
-  - {name: process crash, plural: process crashes, also: [kill, process kill, crash, crashes], budget: kills, usual: 2}
-  - {name: session expiry, plural: session expiries, also: [fence], budget: fences, usual: 3}
-  - {name: late heartbeat, also: [returning session], budget: unfences, usual: 1, means: unfences a fenced broker}
-  - {name: leader move, also: [preferred election, election], budget: elections, usual: 3, means: "is a planned leader election"}
-  - {name: controlled shutdown, also: [clean stop, restart, shutdown], budget: clean_stops, usual: 3, all: rolling restart}
+  - {name: power failure, budget: power_failures, usual: 1, weight: 2}
+  - {name: process crash, plural: process crashes, also: [kill, process kill, crash, crashes], budget: process_crashes, usual: 2}
+  - {name: session expiry, plural: session expiries, also: [fence], budget: session_expirations, usual: 3}
+  - {name: late heartbeat, also: [returning session], budget: session_recoveries, usual: 1, means: unfences a fenced broker}
+  - {name: leader move, also: [preferred election, election], budget: planned_elections, usual: 3, means: "is a planned leader election"}
+  - {name: controlled shutdown, also: [clean stop, restart, shutdown], budget: controlled_shutdowns, usual: 3, all: rolling restart}
   - {name: lag timeout, also: [slow follower, lagging follower], budget: lag_timeouts, usual: 2, means: removes a slow follower from the ISR}
   - {name: disk replacement, also: [replaced disk, lost disk], budget: disk_replacements, weight: 2}
   - {name: log directory failure, also: [disk failure, disk error], budget: dir_failures}
@@ -136,7 +136,7 @@ internal: [max_leader_epoch]
 derived:
   - {needs: [unclean_elections], set: {unclean_elections: "7"}}
   - {needs: [isr_update=alter-partition], set: {restart_before_fence: "on"}}
-  - needs: [isr_update=zk-cas, kills or lossy_crashes or disk_replacements]
+  - needs: [isr_update=zk-cas, process_crashes or power_failures or disk_replacements]
     note: In this release, a crashed broker can rejoin only after its ZooKeeper session expires. mc therefore counts each restart as a crash plus a session expiry.
   # A harmful setting qualifies the verdict even if the user's faults are too few to show the loss.
   - {needs: [replicas=1], harmful: true, note: "With one replica, the partition has no redundancy."}

@@ -24,9 +24,9 @@
 - name: no-redundancy
   title: With replication.factor=1, a power failure or a lost disk loses acknowledged records
   property: acked-all-never-lost
-  needs: [replicas=1, lossy_crashes or disk_replacements]
+  needs: [replicas=1, power_failures or disk_replacements]
   likely: always
-  fix: {lossy_crashes: "0", disk_replacements: "0"}
+  fix: {power_failures: "0", disk_replacements: "0"}
   scenarios:
     - write, LossyCrash b1 | ReplaceDisk b1, reboot b1
   story: >-
@@ -75,7 +75,7 @@
   refs: [R25, KAFKA-18106, KAFKA-18635]
   spec: kafka-18106-broken
   bug: true
-  needs: [lossy_crashes or disk_replacements, "replicas>1"]
+  needs: [power_failures or disk_replacements, "replicas>1"]
   scenarios:
     - write, LossyCrash b1 | ReplaceDisk b1, Restart b1, Learn b1
   story: >-
@@ -83,7 +83,7 @@
     lacks an acknowledged record.
   shows:
     - "the controller accepts a restarted broker's registration without fencing the broker first. If the controller instead rejects the registration (DUPLICATE_BROKER_REGISTRATION), the bug did not occur"
-  apart: {rereg_removes_isr: "on"}
+  apart: {unclean_restart_leaves_isr: "on"}
   remedies:
     - {set: {fsync_each_write: "on"}, optional: true, name: log.flush.interval.messages=1, says: "flushing every batch lowers throughput"}
 
@@ -108,7 +108,7 @@
   title: The leader counts a follower as caught up although their logs have diverged
   property: acked-all-never-lost
   set: {records: "2"}
-  apart: {diverge_skips_state_update: "on"}
+  apart: {ignore_diverging_fetch_offset: "on"}
   refs: [R14, KAFKA-13141]
   spec: kafka-13141-broken
   bug: true
@@ -127,7 +127,7 @@
   set: {records: "2"}
   property: acked-all-never-lost
   likely: rare
-  apart: {removed_partition_is_cut: "off"}
+  apart: {fetcher_truncates_removed_partition: "off"}
   spec: kafka-13207-search-broken
   bug: true
   scenarios:
@@ -146,7 +146,7 @@
   refs: [R13, KAFKA-10432]
   spec: kafka-10432-broken
   bug: true
-  needs: [lossy_crashes]
+  needs: [power_failures]
   scenarios:
     - Produce b1 all, fetch b2, Fence b2, Learn b1, sync b3, sync-rest, Fetch b2, LossyCrash b2,
       Restart b2, Learn b2, Respond b2, Fence b1 | Elect b2, Learn b2
@@ -161,7 +161,7 @@
   title: A re-elected leader relies on outdated follower offsets
   property: acked-all-never-lost
   likely: rare
-  apart: {reelection_resets_remotes: "on"}
+  apart: {reelection_resets_follower_state: "on"}
   spec: reelected-leader-stale-offsets
   evidence: cluster
   evidence_note: Kafka 4.0.0, 4.3.1 and 4.4.0
@@ -178,13 +178,13 @@
     - "broker N logs 'starts at leader epoch E ... Previous leader Some(N) and previous leader epoch was E-2'"
     - "a follower then logs 'Truncating to offset N' with N below its high watermark. Some releases do not warn about this truncation (KAFKA-19474)"
   remedies:
-    - {set: {reelection_resets_remotes: "on"}, name: a broker that forgets, proposed: true, says: "a re-elected leader should discard the follower offsets that it remembers. Until Kafka does so, avoid moving leadership back to an unresponsive broker"}
+    - {set: {reelection_resets_follower_state: "on"}, name: a broker that forgets, proposed: true, says: "a re-elected leader should discard the follower offsets that it remembers. Until Kafka does so, avoid moving leadership back to an unresponsive broker"}
 
 - name: expansion-forgotten
   title: The leader stops waiting for a follower that joins the ISR
   property: acked-all-never-lost
   likely: rare
-  apart: {equal_epoch_news: "off"}
+  apart: {reapply_same_partition_epoch: "off"}
   spec: late-metadata-update
   evidence: classes
   evidence_note: 4.0.0 to 4.4.0; clusters hit the race but lost no data
@@ -202,7 +202,7 @@
   shows:
     - "the leader logs 'Ignoring failed ISR update' although the ISR changed. This race has been seen in real clusters, but data loss from it has not"
   remedies:
-    - {set: {equal_epoch_news: "off"}, name: keep the pending ISR change, proposed: true, says: the leader should ignore a metadata update that it has already applied}
+    - {set: {reapply_same_partition_epoch: "off"}, name: keep the pending ISR change, proposed: true, says: the leader should ignore a metadata update that it has already applied}
 
 - name: min-isr-raised
   title: Raising min.insync.replicas lets a stale replica become leader
@@ -230,7 +230,7 @@
   property: acked-all-never-lost
   bug: true
   likely: rare
-  apart: {expand_needs_leso: "on"}
+  apart: {isr_join_needs_epoch_start: "on"}
   spec: kafka-7128-broken
   scenarios:
     - lag b2, Produce b1 all, fetch b3, FetchEarly b3 | Fetch b3, sync-rest, Elect b3, Learn b3, Learn b2, Lookup b2,
@@ -259,10 +259,10 @@
   property: acked-all-never-lost
   bug: true
   likely: rare
-  apart: {eligible_broker_epoch: "on"}
+  apart: {isr_join_checks_broker_epoch: "on"}
   refs: [KAFKA-14139, KIP-903]
   spec: kafka-14139-broken
-  needs: [lossy_crashes or disk_replacements]
+  needs: [power_failures or disk_replacements]
   scenarios:
     - lag b2, write-without-b2, Learn b2, fetch b2, Fetch b2, LossyCrash b2 | ReplaceDisk b2, Fence b2, Restart b2,
       AlterPartition b1, Elect b2 | Fence b1, Learn b2
@@ -277,9 +277,9 @@
   property: acked-all-never-lost
   bug: true
   likely: rare
-  apart: {split_expand: "off"}
+  apart: {two_step_isr_expansion: "off"}
   spec: kafka-15221-broken
-  needs: [lossy_crashes or disk_replacements]
+  needs: [power_failures or disk_replacements]
   story: >-
     The leader sees that a follower has caught up. The follower then restarts and loses its records. The leader's
     AlterPartition request carries the follower's new broker epoch, so the controller adds the follower to the ISR.
@@ -314,7 +314,7 @@
   property: acked-all-never-lost
   bug: true
   likely: rare
-  apart: {session_forgets_epoch: "off"}
+  apart: {fetch_session_omits_epoch: "off"}
   spec: kafka-9338-search-broken
   story: >-
     The leader checks the epoch only on the first request of a fetch session. A follower that missed a leader change
@@ -349,7 +349,7 @@
   likely: rare
   apart: {fence_one_at_a_time: "on"}
   spec: kafka-13173-broken
-  needs: ["fences>1"]
+  needs: ["session_expirations>1"]
   story: >-
     The controller computes both ISR changes from the same old state. The second change adds back the broker that the
     first change removed.
@@ -414,7 +414,7 @@
   property: acked-all-never-lost
   bug: true
   likely: rare
-  apart: {copied_ignores_lineage: "off"}
+  apart: {remote_offset_ignores_epoch_end: "off"}
   spec: kafka-15241-search-broken
   needs: [remote_storage=on]
   story: >-
@@ -425,7 +425,7 @@
   title: With min.insync.replicas=1, the only copy of a record can be lost
   property: acked-all-never-lost
   spec: unflushed-writes-broken
-  needs: [min_insync_replicas=1, "replicas>1", lossy_crashes or disk_replacements]
+  needs: [min_insync_replicas=1, "replicas>1", power_failures or disk_replacements]
   otherwise: {min_insync_replicas: "1"}
   fix: {min_insync_replicas: "2"}
   refs: [R34]
@@ -445,7 +445,7 @@
 - name: min-isr-lowered
   title: After you change min.insync.replicas, one broker failure can lose an acknowledged record
   property: acked-all-never-lost
-  needs: [min_isr_changes, "min_insync_replicas>1", lossy_crashes or disk_replacements]
+  needs: [min_isr_changes, "min_insync_replicas>1", power_failures or disk_replacements]
   behind: [min-isr-of-one, last-replica-loses-its-tail]
   apart: {min_isr_changes: "0"}
   story: >-
@@ -461,10 +461,10 @@
   spec: last-replica-standing-broken
   evidence: cluster
   evidence_note: Kafka 4.0.0 and 4.3.1
-  needs: [elr=off, "replicas>1", lossy_crashes]
+  needs: [elr=off, "replicas>1", power_failures]
   behind: [min-isr-of-one]
   switch: elr
-  fix: {controller: "", elr: "on", isr_update: alter-partition, min_insync_replicas: "2", recovery: last-leader, rereg_removes_isr: "on",
+  fix: {controller: "", elr: "on", isr_update: alter-partition, min_insync_replicas: "2", recovery: last-leader, unclean_restart_leaves_isr: "on",
         strict_min_isr_hw: "on", clean_shutdown_detection: "on", last_known_leader_must_be_alive: "on", unclean_elections: "0"}
   scenarios:
     - write, isolate, LossyCrash b1, reboot b1
@@ -495,7 +495,7 @@
 - name: unclean-shutdowns-empty-the-elr
   title: After every eligible leader replica crashed, the controller elects a broker that lost records
   property: acked-all-never-lost
-  needs: [elr=on, lossy_crashes, kills or dir_failures]
+  needs: [elr=on, power_failures, process_crashes or dir_failures]
   behind: [min-isr-of-one, last-replica-loses-its-tail]
   fix: {fsync_each_write: "on"}
   scenarios:
@@ -512,7 +512,7 @@
 - name: crashes-leave-one-isr-member
   title: The ISR shrinks to one broker after crashes, and that broker then loses records in a power failure
   property: acked-all-never-lost
-  needs: [elr=off, lossy_crashes, kills or dir_failures]
+  needs: [elr=off, power_failures, process_crashes or dir_failures]
   behind: [min-isr-of-one, last-replica-loses-its-tail]
   fix: {fsync_each_write: "on", recovery_keeps_epoch_zero: "on"}
   story: >-
@@ -526,7 +526,7 @@
   property: acked-all-never-lost
   behind: [last-replica-loses-its-tail]
   spec: two-power-failures
-  needs: ["lossy_crashes>1"]
+  needs: ["power_failures>1"]
   fix: {fsync_each_write: "on", recovery_keeps_epoch_zero: "on"}
   refs: [V17]
   scenarios:
@@ -563,7 +563,7 @@
   property: committed-somewhere
   refs: [R24, R34, V17]
   spec: two-power-failures
-  needs: [acks=all, lossy_crashes]
+  needs: [acks=all, power_failures]
   behind: [last-replica-loses-its-tail, min-isr-of-one, no-redundancy, back-before-it-was-fenced,
            unclean-shutdowns-empty-the-elr, more-power-failures-than-elr-carries]
   scenarios:
@@ -583,7 +583,7 @@
   property: consumer-repeatable
   refs: [R24, R40]
   set: {reads: "1", acks: all}
-  needs: [lossy_crashes or unclean_elections]
+  needs: [power_failures or unclean_elections]
   scenarios:
     - write, Read b1, isolate, LossyCrash b1, reboot b1
     - bounce b2, write-without-b2, Read b1, leave-b2
@@ -683,7 +683,7 @@
   property: hw-raised-when-possible
   refs: [R16, KAFKA-13091]
   spec: kafka-13091-broken
-  apart: {hw_after_alter_commit: "on"}
+  apart: {update_hw_after_isr_change: "on"}
   bug: true
   set: {acks: all}
   scenarios:

@@ -7,8 +7,8 @@ about: >-
   no record is lost.
 model: kafka
 generation: kip-966
-set: {replicas: 3, min_insync_replicas: 2, records: 1, restart: in-steps, lossy_crashes: 1, fences: 2, unfences: 0,
-      lag_timeouts: 0, max_leader_epoch: 2, reply_hw: after, hw_waits_for_caught_up: off, equal_epoch_news: off,
+set: {replicas: 3, min_insync_replicas: 2, records: 1, restart: in-steps, power_failures: 1, session_expirations: 2, session_recoveries: 0,
+      lag_timeouts: 0, max_leader_epoch: 2, fetch_response_hw: after, hw_waits_for_caught_up: off, reapply_same_partition_epoch: off,
       alter_requests: one}
 check: [committed-on-leader, committed-somewhere, hw-within-maximal-isr, elr-complete]
 expect:

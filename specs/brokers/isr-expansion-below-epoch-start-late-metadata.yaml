@@ -7,9 +7,9 @@ about: >-
   leader commits records without waiting for that follower. See docs/findings.md.
 model: kafka
 generation: kip-497
-set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 15,
-      max_leader_epoch: 2, reply_hw: after, hw_waits_for_caught_up: off, elections: 2,
-      shrink_bumps_leader_epoch: off, diverge_skips_hw: on, expand_needs_leso: off}
+set: {replicas: 3, min_insync_replicas: 1, records: 1, session_expirations: 0, session_recoveries: 0, lag_timeouts: 15,
+      max_leader_epoch: 2, fetch_response_hw: after, hw_waits_for_caught_up: off, planned_elections: 2,
+      shrink_bumps_leader_epoch: off, ignore_hw_on_divergence: on, isr_join_needs_epoch_start: off}
 without: [Fence, "ProposeShrink b2 b1", "ProposeShrink b2 b3", "ProposeShrink b2 b1+b3",
           "ProposeShrink b3 b1", "ProposeShrink b3 b2", "ProposeShrink b3 b1+b2"]
 check: [committed-on-leader]

@@ -7,8 +7,8 @@ about: >-
   commits records without waiting for that follower. See docs/findings.md.
 model: kafka
 generation: kip-966
-set: {replicas: 2, min_insync_replicas: 1, records: 2, reads: 1, fences: 1, unfences: 1, lag_timeouts: 1,
-      max_leader_epoch: 2, elections: 1, reply_hw: after, hw_waits_for_caught_up: off}
+set: {replicas: 2, min_insync_replicas: 1, records: 2, reads: 1, session_expirations: 1, session_recoveries: 1, lag_timeouts: 1,
+      max_leader_epoch: 2, planned_elections: 1, fetch_response_hw: after, hw_waits_for_caught_up: off}
 check: [log-matching-below-hw, consumer-repeatable, committed-stable]
 expect:
   log-matching-below-hw: {violated: 11}

@@ -7,9 +7,9 @@ about: >-
   but the leader commits records without waiting for that follower. See docs/findings.md.
 model: kafka
 generation: kip-497
-set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 2,
-      max_leader_epoch: 2, reply_hw: after, hw_waits_for_caught_up: off, shrink_bumps_leader_epoch: off,
-      hw_after_alter_commit: off}
+set: {replicas: 3, min_insync_replicas: 1, records: 1, session_expirations: 1, session_recoveries: 1, lag_timeouts: 2,
+      max_leader_epoch: 2, fetch_response_hw: after, hw_waits_for_caught_up: off, shrink_bumps_leader_epoch: off,
+      update_hw_after_isr_change: off}
 check: [committed-on-leader, hw-raised-when-possible]
 expect:
   committed-on-leader: {violated: 10}

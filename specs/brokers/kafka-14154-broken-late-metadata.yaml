@@ -7,8 +7,8 @@ about: >-
   but the leader commits records without waiting for that follower. See docs/findings.md.
 model: kafka
 generation: kip-497
-set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1,
-      max_leader_epoch: 2, reply_hw: after, hw_waits_for_caught_up: off, shrink_bumps_leader_epoch: off,
+set: {replicas: 2, min_insync_replicas: 1, records: 1, session_expirations: 1, session_recoveries: 1, lag_timeouts: 1,
+      max_leader_epoch: 2, fetch_response_hw: after, hw_waits_for_caught_up: off, shrink_bumps_leader_epoch: off,
       single_controller: off}
 check: [committed-on-leader, pending-change-under-way]
 expect:

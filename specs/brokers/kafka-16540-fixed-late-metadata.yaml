@@ -7,8 +7,8 @@ about: >-
   commits records without waiting for that follower. See docs/findings.md.
 model: kafka
 generation: kip-966
-set: {replicas: 3, min_insync_replicas: 2, records: 1, acks: "1", fences: 3, unfences: 2, lag_timeouts: 0,
-      max_leader_epoch: 3, reply_hw: after, hw_waits_for_caught_up: off}
+set: {replicas: 3, min_insync_replicas: 2, records: 1, acks: "1", session_expirations: 3, session_recoveries: 2, lag_timeouts: 0,
+      max_leader_epoch: 3, fetch_response_hw: after, hw_waits_for_caught_up: off}
 check: [committed-on-leader]
 expect:
   committed-on-leader: {violated: 17}

@@ -5,8 +5,8 @@ about: >-
   kafka-18991-broken describes the bug and replays one example.
 model: kafka
 generation: "4.0"
-set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 0, elections: 4, lag_timeouts: 0,
-      max_leader_epoch: 4, reply_hw: after, hw_waits_for_caught_up: off, reelection_resets_remotes: on}
+set: {replicas: 2, min_insync_replicas: 1, records: 1, session_expirations: 1, session_recoveries: 0, planned_elections: 4, lag_timeouts: 0,
+      max_leader_epoch: 4, fetch_response_hw: after, hw_waits_for_caught_up: off, reelection_resets_follower_state: on}
 check: [committed-on-leader, never-truncates-committed, hw-within-maximal-isr]
 expect:
   committed-on-leader: {violated: 17}

@@ -7,7 +7,7 @@ about: >-
   commits records without waiting for that follower. See docs/findings.md.
 model: kafka
 generation: kip-903
-set: {replicas: 2, min_insync_replicas: 1, records: 2, kills: 1, fences: 2, unfences: 1, lag_timeouts: 1, max_leader_epoch: 2, unclean_elections: 0, reads: 2, reply_hw: after}
+set: {replicas: 2, min_insync_replicas: 1, records: 2, process_crashes: 1, session_expirations: 2, session_recoveries: 1, lag_timeouts: 1, max_leader_epoch: 2, unclean_elections: 0, reads: 2, fetch_response_hw: after}
 check: [committed-on-leader, consumer-repeatable, committed-somewhere]
 expect:
   committed-on-leader: {violated: 12}

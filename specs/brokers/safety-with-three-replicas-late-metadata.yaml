@@ -7,7 +7,7 @@ about: >-
   leader commits records without waiting for that follower. See docs/findings.md.
 model: kafka
 generation: kip-966
-set: {replicas: 3, min_insync_replicas: 2, records: 1, lossy_crashes: 1, fences: 2, unfences: 1, lag_timeouts: 1, max_leader_epoch: 1, reply_hw: after}
+set: {replicas: 3, min_insync_replicas: 2, records: 1, power_failures: 1, session_expirations: 2, session_recoveries: 1, lag_timeouts: 1, max_leader_epoch: 1, fetch_response_hw: after}
 check: [isr-within-maximal, elr-complete, committed-on-leader, committed-somewhere]
 expect:
   isr-within-maximal: {violated: 7}

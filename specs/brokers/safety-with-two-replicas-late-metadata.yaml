@@ -7,7 +7,7 @@ about: >-
   records without waiting for that follower. See docs/findings.md.
 model: kafka
 generation: kip-966
-set: {replicas: 2, min_insync_replicas: 2, records: 2, kills: 1, fences: 2, unfences: 2, lag_timeouts: 2, max_leader_epoch: 2, reply_hw: after}
+set: {replicas: 2, min_insync_replicas: 2, records: 2, process_crashes: 1, session_expirations: 2, session_recoveries: 2, lag_timeouts: 2, max_leader_epoch: 2, fetch_response_hw: after}
 check: [isr-within-maximal]
 expect:
   isr-within-maximal: {violated: 7}

@@ -7,9 +7,9 @@ about: >-
   leader commits records without waiting for that follower. See docs/findings.md.
 model: kafka
 generation: kip-497
-set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 3, unfences: 1, lag_timeouts: 0,
-      max_leader_epoch: 2, reply_hw: after, hw_waits_for_caught_up: off, shrink_bumps_leader_epoch: off,
-      diverge_skips_hw: on, unclean_elections: 0, drop_stale_fetches: on}
+set: {replicas: 3, min_insync_replicas: 2, records: 1, session_expirations: 3, session_recoveries: 1, lag_timeouts: 0,
+      max_leader_epoch: 2, fetch_response_hw: after, hw_waits_for_caught_up: off, shrink_bumps_leader_epoch: off,
+      ignore_hw_on_divergence: on, unclean_elections: 0, drop_stale_fetches: on}
 check: [committed-on-leader]
 expect:
   committed-on-leader: {violated: 18}

@@ -7,8 +7,8 @@ about: >-
   above zero.
 model: kafka
 generation: hw-truncation
-set: {replicas: 3, min_insync_replicas: 1, records: 1, kills: 1, fences: 1, unfences: 0, lag_timeouts: 2,
-      max_leader_epoch: 1, reply_hw: after, track_acks: with-hw, unclean_elections: 1}
+set: {replicas: 3, min_insync_replicas: 1, records: 1, process_crashes: 1, session_expirations: 1, session_recoveries: 0, lag_timeouts: 2,
+      max_leader_epoch: 1, fetch_response_hw: after, track_acks: with-hw, unclean_elections: 1}
 check: [acked-all-never-lost, committed-on-leader]
 expect:
   acked-all-never-lost: {violated: 5}

@@ -5,8 +5,8 @@ about: >-
   see: leader-epoch-checkpoint includes the epoch of the first batch of the first segment.
 model: kafka
 generation: kip-320
-set: {replicas: 2, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences: 1, unfences: 0,
-      lag_timeouts: 0, max_leader_epoch: 1, restart_before_fence: on, fsync_each_write: on, reply_hw: after,
+set: {replicas: 2, min_insync_replicas: 1, records: 1, power_failures: 1, session_expirations: 1, session_recoveries: 0,
+      lag_timeouts: 0, max_leader_epoch: 1, restart_before_fence: on, fsync_each_write: on, fetch_response_hw: after,
       hw_waits_for_caught_up: off, recovery_keeps_epoch_zero: on}
 check: [epoch-cache-matches-log, committed-on-leader]
 expect:

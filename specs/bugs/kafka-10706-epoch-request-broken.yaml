@@ -8,8 +8,8 @@ about: >-
   effect" for one partition many times a second, and the fetcher's MaxLag grows.
 model: kafka
 generation: kip-320
-set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 0,
-      max_leader_epoch: 3, elections: 3, reply_hw: after, hw_waits_for_caught_up: off}
+set: {replicas: 2, min_insync_replicas: 1, records: 2, session_expirations: 0, session_recoveries: 0, lag_timeouts: 0,
+      max_leader_epoch: 3, planned_elections: 3, fetch_response_hw: after, hw_waits_for_caught_up: off}
 check: [divergence-shrinks]
 expect:
   divergence-shrinks: {violated: 11}

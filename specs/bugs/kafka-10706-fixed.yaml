@@ -6,9 +6,9 @@ about: >-
   a few truncations after a leader change.
 model: kafka
 generation: kip-497
-set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 0,
-      max_leader_epoch: 3, elections: 3, reply_hw: after, hw_waits_for_caught_up: off, diverge_skips_hw: on,
-      cache_trunc_on_noop: on}
+set: {replicas: 2, min_insync_replicas: 1, records: 1, session_expirations: 0, session_recoveries: 0, lag_timeouts: 0,
+      max_leader_epoch: 3, planned_elections: 3, fetch_response_hw: after, hw_waits_for_caught_up: off, ignore_hw_on_divergence: on,
+      always_truncate_epoch_cache: on}
 check: [divergence-shrinks]
 expect:
   divergence-shrinks: holds

@@ -11,8 +11,8 @@ about: >-
   at the same offset.
 model: kafka
 generation: hw-truncation
-set: {replicas: 2, min_insync_replicas: 1, records: 1, kills: 1, fences: 2, unfences: 0, lag_timeouts: 0,
-      max_leader_epoch: 2, restart_before_fence: on, reply_hw: after, hw_waits_for_caught_up: off}
+set: {replicas: 2, min_insync_replicas: 1, records: 1, process_crashes: 1, session_expirations: 2, session_recoveries: 0, lag_timeouts: 0,
+      max_leader_epoch: 2, restart_before_fence: on, fetch_response_hw: after, hw_waits_for_caught_up: off}
 check: [committed-on-leader, hw-within-maximal-isr, never-truncates-committed]
 expect:
   committed-on-leader: {violated: 10}

@@ -8,9 +8,9 @@ about: >-
   only): the leader's high watermark advances at the moment a follower logs a truncation.
 model: kafka
 generation: kip-497
-set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 1, unfences: 1, lag_timeouts: 0,
-      max_leader_epoch: 3, elections: 3, reply_hw: after, hw_waits_for_caught_up: off,
-      shrink_bumps_leader_epoch: off, diverge_skips_hw: on, diverge_skips_state_update: off}
+set: {replicas: 2, min_insync_replicas: 1, records: 2, session_expirations: 1, session_recoveries: 1, lag_timeouts: 0,
+      max_leader_epoch: 3, planned_elections: 3, fetch_response_hw: after, hw_waits_for_caught_up: off,
+      shrink_bumps_leader_epoch: off, ignore_hw_on_divergence: on, ignore_diverging_fetch_offset: off}
 check: [committed-on-leader, committed-stable]
 expect:
   committed-on-leader: {violated: 9}

@@ -6,10 +6,10 @@ about: >-
   operators see: no sign of this in logs or metrics.
 model: kafka
 generation: kip-497
-set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 1, unfences: 0, lag_timeouts: 0,
-      max_leader_epoch: 3, elections: 3, reply_hw: after, hw_waits_for_caught_up: off,
-      shrink_bumps_leader_epoch: off, diverge_skips_hw: on, diverge_skips_state_update: on,
-      reelection_resets_remotes: on, drop_stale_fetches: on}
+set: {replicas: 3, min_insync_replicas: 1, records: 1, session_expirations: 1, session_recoveries: 0, lag_timeouts: 0,
+      max_leader_epoch: 3, planned_elections: 3, fetch_response_hw: after, hw_waits_for_caught_up: off,
+      shrink_bumps_leader_epoch: off, ignore_hw_on_divergence: on, ignore_diverging_fetch_offset: on,
+      reelection_resets_follower_state: on, drop_stale_fetches: on}
 check: [committed-on-leader]
 expect:
   committed-on-leader: holds

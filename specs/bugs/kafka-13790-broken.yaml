@@ -8,9 +8,9 @@ about: >-
   out of the ISR until the next write or leader change.
 model: kafka
 generation: kip-497
-set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1,
-      max_leader_epoch: 2, reply_hw: after, hw_waits_for_caught_up: off, shrink_bumps_leader_epoch: off,
-      same_epoch_keeps_state: off, equal_epoch_news: off}
+set: {replicas: 2, min_insync_replicas: 1, records: 1, session_expirations: 1, session_recoveries: 1, lag_timeouts: 1,
+      max_leader_epoch: 2, fetch_response_hw: after, hw_waits_for_caught_up: off, shrink_bumps_leader_epoch: off,
+      same_epoch_keeps_state: off, reapply_same_partition_epoch: off}
 check: [epoch-start-fixed, committed-on-leader]
 expect:
   epoch-start-fixed: {violated: 4}

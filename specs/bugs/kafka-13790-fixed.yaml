@@ -6,9 +6,9 @@ about: >-
   operators see: no sign of this in logs or metrics.
 model: kafka
 generation: kip-497
-set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1,
-      max_leader_epoch: 2, reply_hw: after, hw_waits_for_caught_up: off, shrink_bumps_leader_epoch: off,
-      same_epoch_keeps_state: on, equal_epoch_news: off}
+set: {replicas: 2, min_insync_replicas: 1, records: 1, session_expirations: 1, session_recoveries: 1, lag_timeouts: 1,
+      max_leader_epoch: 2, fetch_response_hw: after, hw_waits_for_caught_up: off, shrink_bumps_leader_epoch: off,
+      same_epoch_keeps_state: on, reapply_same_partition_epoch: off}
 check: [epoch-start-fixed, committed-on-leader]
 expect:
   epoch-start-fixed: holds

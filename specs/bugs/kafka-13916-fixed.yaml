@@ -6,8 +6,8 @@ about: >-
   may log INELIGIBLE_REPLICA, which is expected.
 model: kafka
 generation: kip-903
-set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 2, unfences: 1, lag_timeouts: 0,
-      max_leader_epoch: 2, eligible_not_fenced: on}
+set: {replicas: 2, min_insync_replicas: 1, records: 1, session_expirations: 2, session_recoveries: 1, lag_timeouts: 0,
+      max_leader_epoch: 2, isr_join_needs_unfenced_broker: on}
 check: [fenced-not-in-isr]
 expect:
   fenced-not-in-isr: holds

@@ -6,9 +6,9 @@ about: >-
   switch to the new leader within one metadata refresh.
 model: kafka
 generation: kip-497
-set: {replicas: 2, min_insync_replicas: 1, records: 1, acks: "1", track_acks: with-hw, clean_stops: 1,
-      fences: 0, unfences: 0, lag_timeouts: 0, max_leader_epoch: 1, reply_hw: after, hw_waits_for_caught_up: off,
-      shrink_bumps_leader_epoch: off, deaf_while_stopping: off}
+set: {replicas: 2, min_insync_replicas: 1, records: 1, acks: "1", track_acks: with-hw, controlled_shutdowns: 1,
+      session_expirations: 0, session_recoveries: 0, lag_timeouts: 0, max_leader_epoch: 1, fetch_response_hw: after, hw_waits_for_caught_up: off,
+      shrink_bumps_leader_epoch: off, ignore_metadata_during_shutdown: off}
 check: [stale-leader-has-news, committed-on-leader]
 expect:
   stale-leader-has-news: holds

@@ -6,9 +6,9 @@ about: >-
   rolling restarts cause no timeouts, and the leader epoch rises only when leadership moves.
 model: kafka
 generation: kip-497
-set: {replicas: 2, min_insync_replicas: 1, records: 1, clean_stops: 1, fences: 1, unfences: 1,
-      lag_timeouts: 1, max_leader_epoch: 2, reply_hw: after, eligible_not_fenced: on, hw_ignores_ineligible: on,
-      shrink_bumps_leader_epoch: off, equal_epoch_news: off}
+set: {replicas: 2, min_insync_replicas: 1, records: 1, controlled_shutdowns: 1, session_expirations: 1, session_recoveries: 1,
+      lag_timeouts: 1, max_leader_epoch: 2, fetch_response_hw: after, isr_join_needs_unfenced_broker: on, hw_ignores_ineligible: on,
+      shrink_bumps_leader_epoch: off, reapply_same_partition_epoch: off}
 check: [hw-waits-only-for-eligible, epoch-bumped-only-when-needed, committed-on-leader]
 expect:
   hw-waits-only-for-eligible: holds

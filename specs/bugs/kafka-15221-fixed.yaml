@@ -6,9 +6,9 @@ about: >-
   operators see: no sign of this in logs or metrics.
 model: kafka
 generation: kip-903
-set: {replicas: 2, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences: 3, unfences: 1,
-      lag_timeouts: 1, max_leader_epoch: 1, reply_hw: after, hw_waits_for_caught_up: off, track_restarts: on,
-      split_expand: off, equal_epoch_news: off}
+set: {replicas: 2, min_insync_replicas: 1, records: 1, power_failures: 1, session_expirations: 3, session_recoveries: 1,
+      lag_timeouts: 1, max_leader_epoch: 1, fetch_response_hw: after, hw_waits_for_caught_up: off, track_restarts: on,
+      two_step_isr_expansion: off, reapply_same_partition_epoch: off}
 without: ["LossyCrash b1"]
 check: [committed-on-leader, unclean-restart-excluded]
 expect:

@@ -10,9 +10,9 @@ about: >-
   follower logs no truncation after two quick leader changes, although the leader lacks its last records.
 model: kafka
 generation: kip-497
-set: {replicas: 3, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 0,
-      max_leader_epoch: 2, elections: 2, reply_hw: after, hw_waits_for_caught_up: off, reelection_resets_remotes: on,
-      shrink_bumps_leader_epoch: off, diverge_skips_hw: on, last_fetched_epoch_kept: off}
+set: {replicas: 3, min_insync_replicas: 1, records: 2, session_expirations: 0, session_recoveries: 0, lag_timeouts: 0,
+      max_leader_epoch: 2, planned_elections: 2, fetch_response_hw: after, hw_waits_for_caught_up: off, reelection_resets_follower_state: on,
+      shrink_bumps_leader_epoch: off, ignore_hw_on_divergence: on, last_fetched_epoch_kept: off}
 without: [Produce b2 all, Produce b3 all]
 check: [remote-prefix-matches, log-matching-below-hw]
 expect:

@@ -8,9 +8,9 @@ about: >-
   (alterReplicaLogDirs), a follower gets OFFSET_OUT_OF_RANGE or unknown-epoch errors on an idle partition.
 model: kafka
 generation: kip-497
-set: {replicas: 2, min_insync_replicas: 1, records: 1, log_swaps: 1, fences: 0, unfences: 0,
-      lag_timeouts: 0, max_leader_epoch: 2, elections: 2, reply_hw: after, hw_waits_for_caught_up: off,
-      shrink_bumps_leader_epoch: off, swap_keeps_epoch: off}
+set: {replicas: 2, min_insync_replicas: 1, records: 1, log_dir_moves: 1, session_expirations: 0, session_recoveries: 0,
+      lag_timeouts: 0, max_leader_epoch: 2, planned_elections: 2, fetch_response_hw: after, hw_waits_for_caught_up: off,
+      shrink_bumps_leader_epoch: off, log_dir_move_keeps_epoch: off}
 check: [epoch-cache-matches-log]
 expect:
   epoch-cache-matches-log: {violated: 2}

@@ -5,9 +5,9 @@ about: >-
   see: leader-epoch-checkpoint in the new directory ends with the current epoch.
 model: kafka
 generation: kip-497
-set: {replicas: 2, min_insync_replicas: 1, records: 1, log_swaps: 1, fences: 0, unfences: 0,
-      lag_timeouts: 0, max_leader_epoch: 2, elections: 2, reply_hw: after, hw_waits_for_caught_up: off,
-      shrink_bumps_leader_epoch: off, swap_keeps_epoch: on}
+set: {replicas: 2, min_insync_replicas: 1, records: 1, log_dir_moves: 1, session_expirations: 0, session_recoveries: 0,
+      lag_timeouts: 0, max_leader_epoch: 2, planned_elections: 2, fetch_response_hw: after, hw_waits_for_caught_up: off,
+      shrink_bumps_leader_epoch: off, log_dir_move_keeps_epoch: on}
 check: [epoch-cache-matches-log]
 expect:
   epoch-cache-matches-log: holds

@@ -6,8 +6,8 @@ about: >-
   min.insync.replicas changes. What operators see: kafka-configs --describe --all shows a single source for the setting.
 model: kafka
 generation: kip-966
-set: {replicas: 3, min_insync_replicas: 2, records: 1, acks: "1", fences: 3, unfences: 2, lag_timeouts: 0,
-      max_leader_epoch: 3, reply_hw: after, hw_waits_for_caught_up: off, equal_epoch_news: off}
+set: {replicas: 3, min_insync_replicas: 2, records: 1, acks: "1", session_expirations: 3, session_recoveries: 2, lag_timeouts: 0,
+      max_leader_epoch: 3, fetch_response_hw: after, hw_waits_for_caught_up: off, reapply_same_partition_epoch: off}
 check: [elr-complete, committed-on-leader]
 expect:
   elr-complete: holds

@@ -10,8 +10,8 @@ about: >-
   min.insync.replicas with kafka-configs --alter. Make that change only while the cluster is quiet.
 model: kafka
 generation: kip-966
-set: {replicas: 3, min_insync_replicas: 1, records: 1, min_isr_changes: 1, fences: 3, unfences: 1,
-      lag_timeouts: 0, max_leader_epoch: 3, reply_hw: after, hw_waits_for_caught_up: off}
+set: {replicas: 3, min_insync_replicas: 1, records: 1, min_isr_changes: 1, session_expirations: 3, session_recoveries: 1,
+      lag_timeouts: 0, max_leader_epoch: 3, fetch_response_hw: after, hw_waits_for_caught_up: off}
 check: [elr-complete, committed-on-leader]
 expect:
   elr-complete: {violated: 6}

@@ -6,8 +6,8 @@ about: >-
   leader-epoch-checkpoint.
 model: kafka
 generation: kip-320
-set: {replicas: 2, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences: 2, unfences: 0,
-      lag_timeouts: 0, max_leader_epoch: 2, reply_hw: after, hw_waits_for_caught_up: off,
+set: {replicas: 2, min_insync_replicas: 1, records: 1, power_failures: 1, session_expirations: 2, session_recoveries: 0,
+      lag_timeouts: 0, max_leader_epoch: 2, fetch_response_hw: after, hw_waits_for_caught_up: off,
       cache_repaired_on_load: on}
 check: [epoch-cache-matches-log]
 expect:

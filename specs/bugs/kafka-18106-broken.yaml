@@ -6,9 +6,9 @@ about: >-
   broker restarts abruptly before the controller fences it, and the ISR never shrinks.
 model: kafka
 generation: kip-966
-set: {replicas: 3, min_insync_replicas: 2, records: 1, lossy_crashes: 1, fences: 2, unfences: 0,
-      lag_timeouts: 0, max_leader_epoch: 2, reply_hw: after, hw_waits_for_caught_up: off, restart_before_fence: on,
-      track_restarts: on, rereg_removes_isr: off}
+set: {replicas: 3, min_insync_replicas: 2, records: 1, power_failures: 1, session_expirations: 2, session_recoveries: 0,
+      lag_timeouts: 0, max_leader_epoch: 2, fetch_response_hw: after, hw_waits_for_caught_up: off, restart_before_fence: on,
+      track_restarts: on, unclean_restart_leaves_isr: off}
 check: [unclean-restart-excluded, committed-on-leader]
 expect:
   unclean-restart-excluded: {violated: 3}

@@ -7,7 +7,7 @@ about: >-
   LastKnownElr fields until that broker returns.
 model: kafka
 generation: kip-966
-set: {replicas: 2, min_insync_replicas: 2, records: 0, kills: 3, fences: 3, unfences: 0, lag_timeouts: 0,
+set: {replicas: 2, min_insync_replicas: 2, records: 0, process_crashes: 3, session_expirations: 3, session_recoveries: 0, lag_timeouts: 0,
       max_leader_epoch: 4, last_known_leader_must_be_alive: off}
 check: [fenced-not-in-isr]
 expect:

@@ -8,8 +8,8 @@ about: >-
   (KIP-966). What operators see: as in releases before 3.7, the high watermark advances below min.insync.replicas.
 model: kafka
 generation: kip-966
-set: {replicas: 3, min_insync_replicas: 2, records: 2, acks: "1", fences: 0, unfences: 0, lag_timeouts: 2,
-      max_leader_epoch: 0, reply_hw: after, strict_min_isr_hw: off, equal_epoch_news: off}
+set: {replicas: 3, min_insync_replicas: 2, records: 2, acks: "1", session_expirations: 0, session_recoveries: 0, lag_timeouts: 2,
+      max_leader_epoch: 0, fetch_response_hw: after, strict_min_isr_hw: off, reapply_same_partition_epoch: off}
 check: [newcomer-not-alone-behind]
 expect:
   newcomer-not-alone-behind: holds

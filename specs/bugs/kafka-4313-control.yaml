@@ -9,8 +9,8 @@ about: >-
   records counts as in sync while another follower is slow.
 model: kafka
 generation: kip-966
-set: {replicas: 3, min_insync_replicas: 2, records: 2, acks: "1", fences: 0, unfences: 0, lag_timeouts: 2,
-      max_leader_epoch: 0, reply_hw: after, strict_min_isr_hw: off}
+set: {replicas: 3, min_insync_replicas: 2, records: 2, acks: "1", session_expirations: 0, session_recoveries: 0, lag_timeouts: 2,
+      max_leader_epoch: 0, fetch_response_hw: after, strict_min_isr_hw: off}
 check: [newcomer-caught-up]
 expect:
   newcomer-caught-up: {violated: 6}

@@ -8,7 +8,7 @@ about: >-
   although the follower lags by only a few records. The partition recovers when the producer pauses.
 model: kafka
 generation: hw-truncation
-set: {replicas: 2, min_insync_replicas: 1, idle_stuck_stays: on, reply_hw: after,
+set: {replicas: 2, min_insync_replicas: 1, idle_follower_stays_in_isr: on, fetch_response_hw: after,
       caught_up_by_previous_fetch: off}
 liveness: [joins-isr]
 refs: [R10, KAFKA-4485]

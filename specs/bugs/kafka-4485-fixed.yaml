@@ -7,7 +7,7 @@ about: >-
   after two fetches. What operators see: the ISR expands while writes continue.
 model: kafka
 generation: hw-truncation
-set: {replicas: 2, min_insync_replicas: 1, idle_stuck_stays: on, reply_hw: after}
+set: {replicas: 2, min_insync_replicas: 1, idle_follower_stays_in_isr: on, fetch_response_hw: after}
 liveness: [joins-isr]
 refs: [R10, KAFKA-4485]
 steps:

@@ -9,9 +9,9 @@ about: >-
   replicas' leader-epoch-checkpoint files differ.
 model: kafka
 generation: kip-320
-set: {replicas: 2, min_insync_replicas: 1, records: 3, fences: 3, unfences: 3, lag_timeouts: 0,
-      max_leader_epoch: 3, unclean_elections: 3, reply_hw: after, hw_waits_for_caught_up: off,
-      cache_trunc_on_noop: on, truncation: epoch-offset}
+set: {replicas: 2, min_insync_replicas: 1, records: 3, session_expirations: 3, session_recoveries: 3, lag_timeouts: 0,
+      max_leader_epoch: 3, unclean_elections: 3, fetch_response_hw: after, hw_waits_for_caught_up: off,
+      always_truncate_epoch_cache: on, truncation: epoch-offset}
 without: [Shrink]
 check: [remote-prefix-matches]
 expect:

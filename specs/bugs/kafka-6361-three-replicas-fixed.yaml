@@ -6,10 +6,10 @@ about: >-
   this in logs or metrics.
 model: kafka
 generation: kip-320
-set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 3, unfences: 3, lag_timeouts: 0,
-      max_leader_epoch: 3, unclean_elections: 3, reply_hw: after, hw_waits_for_caught_up: off,
-      cache_trunc_on_noop: on, truncation: epoch-pair,
-      reelection_resets_remotes: on}
+set: {replicas: 3, min_insync_replicas: 1, records: 1, session_expirations: 3, session_recoveries: 3, lag_timeouts: 0,
+      max_leader_epoch: 3, unclean_elections: 3, fetch_response_hw: after, hw_waits_for_caught_up: off,
+      always_truncate_epoch_cache: on, truncation: epoch-pair,
+      reelection_resets_follower_state: on}
 without: [Shrink]
 check: [remote-prefix-matches]
 expect:

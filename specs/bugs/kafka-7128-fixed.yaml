@@ -6,10 +6,10 @@ about: >-
   follower rejoins the ISR only when it has every record that the leader had when elected.
 model: kafka
 generation: kip-279
-set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 1,
-      max_leader_epoch: 2, elections: 2, reply_hw: after, hw_waits_for_caught_up: off, cache_trunc_on_noop: on,
-      idle_stuck_stays: on, truncate_every_epoch_bump: on, register_epoch_on_election: on,
-      expand_needs_leso: on}
+set: {replicas: 3, min_insync_replicas: 1, records: 1, session_expirations: 0, session_recoveries: 0, lag_timeouts: 1,
+      max_leader_epoch: 2, planned_elections: 2, fetch_response_hw: after, hw_waits_for_caught_up: off, always_truncate_epoch_cache: on,
+      idle_follower_stays_in_isr: on, truncate_every_epoch_bump: on, register_epoch_on_election: on,
+      isr_join_needs_epoch_start: on}
 without: [Fence]
 check: [committed-on-leader]
 expect:

@@ -6,9 +6,9 @@ about: >-
   after a leader change, "ISR updated" adds only brokers that have caught up.
 model: kafka
 generation: kip-497
-set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 1,
-      max_leader_epoch: 2, elections: 2, reply_hw: after, hw_waits_for_caught_up: off,
-      shrink_bumps_leader_epoch: off, diverge_skips_hw: on, expand_needs_leso: on, equal_epoch_news: off,
+set: {replicas: 3, min_insync_replicas: 1, records: 1, session_expirations: 0, session_recoveries: 0, lag_timeouts: 1,
+      max_leader_epoch: 2, planned_elections: 2, fetch_response_hw: after, hw_waits_for_caught_up: off,
+      shrink_bumps_leader_epoch: off, ignore_hw_on_divergence: on, isr_join_needs_epoch_start: on, reapply_same_partition_epoch: off,
       drop_stale_fetches: on}
 without: [Fence]
 check: [committed-on-leader]

@@ -7,8 +7,8 @@ about: >-
   traffic.
 model: kafka
 generation: kip-279
-set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 2,
-      max_leader_epoch: 1, reply_hw: after, hw_waits_for_caught_up: off, idle_stuck_stays: off}
+set: {replicas: 2, min_insync_replicas: 1, records: 1, session_expirations: 1, session_recoveries: 1, lag_timeouts: 2,
+      max_leader_epoch: 1, fetch_response_hw: after, hw_waits_for_caught_up: off, idle_follower_stays_in_isr: off}
 check: [removes-only-laggards]
 expect:
   removes-only-laggards: {violated: 3}

@@ -6,8 +6,8 @@ about: >-
   broker is down.
 model: kafka
 generation: kip-279
-set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 2,
-      max_leader_epoch: 1, reply_hw: after, hw_waits_for_caught_up: off, idle_stuck_stays: on}
+set: {replicas: 2, min_insync_replicas: 1, records: 1, session_expirations: 1, session_recoveries: 1, lag_timeouts: 2,
+      max_leader_epoch: 1, fetch_response_hw: after, hw_waits_for_caught_up: off, idle_follower_stays_in_isr: on}
 check: [removes-only-laggards]
 expect:
   removes-only-laggards: holds

@@ -1,4 +1,4 @@
-# reelection_resets_remotes is on to disable a different bug (see reelected-leader-stale-offsets), which
+# reelection_resets_follower_state is on to disable a different bug (see reelected-leader-stale-offsets), which
 # violates remote-prefix-matches with or without this fix.
 name: kafka-7164-fixed
 title: "KAFKA-7164: logs match when followers check for truncation in every new leader epoch"
@@ -8,9 +8,9 @@ about: >-
   leader epoch.
 model: kafka
 generation: kip-320
-set: {replicas: 3, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 0,
-      max_leader_epoch: 2, elections: 2, reply_hw: after, hw_waits_for_caught_up: off,
-      reelection_resets_remotes: on, truncate_every_epoch_bump: on}
+set: {replicas: 3, min_insync_replicas: 1, records: 2, session_expirations: 0, session_recoveries: 0, lag_timeouts: 0,
+      max_leader_epoch: 2, planned_elections: 2, fetch_response_hw: after, hw_waits_for_caught_up: off,
+      reelection_resets_follower_state: on, truncate_every_epoch_bump: on}
 check: [log-matching-below-hw, remote-prefix-matches]
 expect:
   log-matching-below-hw: holds

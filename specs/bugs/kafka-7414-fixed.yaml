@@ -5,8 +5,8 @@ about: >-
   follower logs an out-of-range offset and a truncation.
 model: kafka
 generation: hw-truncation
-set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1,
-      max_leader_epoch: 2, elections: 2, reply_hw: after, hw_waits_for_caught_up: off, out_of_range: truncate}
+set: {replicas: 2, min_insync_replicas: 1, records: 1, session_expirations: 1, session_recoveries: 1, lag_timeouts: 1,
+      max_leader_epoch: 2, planned_elections: 2, fetch_response_hw: after, hw_waits_for_caught_up: off, out_of_range: truncate}
 check: [nobody-halts]
 expect:
   nobody-halts: holds

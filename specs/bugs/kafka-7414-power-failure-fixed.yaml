@@ -5,7 +5,7 @@ about: >-
   is lost, which min.insync.replicas=1 allows. What operators see: the broker that lost no data logs a truncation.
 model: kafka
 generation: kip-101
-set: {replicas: 2, min_insync_replicas: 1, records: 1, kills: 1, lossy_crashes: 1, fences: 2, unfences: 0,
+set: {replicas: 2, min_insync_replicas: 1, records: 1, process_crashes: 1, power_failures: 1, session_expirations: 2, session_recoveries: 0,
       lag_timeouts: 0, max_leader_epoch: 3, out_of_range: truncate}
 check: [nobody-halts]
 expect:

@@ -8,8 +8,8 @@ about: >-
   operators see: the leader-epoch-checkpoint file changes at every election, even on an idle partition.
 model: kafka
 generation: kip-320
-set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 2, unfences: 1, lag_timeouts: 0,
-      max_leader_epoch: 2, elections: 2, reply_hw: after, hw_waits_for_caught_up: off,
+set: {replicas: 2, min_insync_replicas: 1, records: 2, session_expirations: 2, session_recoveries: 1, lag_timeouts: 0,
+      max_leader_epoch: 2, planned_elections: 2, fetch_response_hw: after, hw_waits_for_caught_up: off,
       register_epoch_on_election: on}
 check: [never-truncates-committed, remote-prefix-matches]
 expect:

@@ -6,10 +6,10 @@ about: >-
   operators see: no sign of this in logs or metrics.
 model: kafka
 generation: kip-320
-set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 1, unfences: 0, lag_timeouts: 0,
-      max_leader_epoch: 2, elections: 2, reply_hw: after, hw_waits_for_caught_up: off,
+set: {replicas: 3, min_insync_replicas: 1, records: 1, session_expirations: 1, session_recoveries: 0, lag_timeouts: 0,
+      max_leader_epoch: 2, planned_elections: 2, fetch_response_hw: after, hw_waits_for_caught_up: off,
       register_epoch_on_election: on,
-      reelection_resets_remotes: on}
+      reelection_resets_follower_state: on}
 check: [never-truncates-committed, remote-prefix-matches]
 expect:
   never-truncates-committed: holds

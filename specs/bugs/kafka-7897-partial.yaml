@@ -7,8 +7,8 @@ about: >-
   leader's high watermark.
 model: kafka
 generation: kip-320
-set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 1, unfences: 1, lag_timeouts: 0,
-      max_leader_epoch: 2, elections: 2, reply_hw: after, hw_waits_for_caught_up: off,
+set: {replicas: 2, min_insync_replicas: 1, records: 2, session_expirations: 1, session_recoveries: 1, lag_timeouts: 0,
+      max_leader_epoch: 2, planned_elections: 2, fetch_response_hw: after, hw_waits_for_caught_up: off,
       cache_without_batch_epochs: on, register_epoch_on_election: off}
 check: [never-truncates-committed, remote-prefix-matches]
 expect:

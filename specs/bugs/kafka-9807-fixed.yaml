@@ -5,8 +5,8 @@ about: >-
   What operators see: no sign of this in logs or metrics.
 model: kafka
 generation: kip-966
-set: {replicas: 2, min_insync_replicas: 1, records: 2, reads: 2, fences: 1, unfences: 1, lag_timeouts: 0,
-      max_leader_epoch: 2, elections: 1, reply_hw: after, hw_waits_for_caught_up: off,
+set: {replicas: 2, min_insync_replicas: 1, records: 2, reads: 2, session_expirations: 1, session_recoveries: 1, lag_timeouts: 0,
+      max_leader_epoch: 2, planned_elections: 1, fetch_response_hw: after, hw_waits_for_caught_up: off,
       shrink_bumps_leader_epoch: off, consumer_read_atomic: on}
 check: [no-uncommitted-exposure, consumer-repeatable]
 expect:

@@ -7,8 +7,8 @@ about: >-
   lost. What operators see: as before 3.7, healthy brokers truncate after the last ISR member restarts.
 model: kafka
 generation: kip-903
-set: {replicas: 3, min_insync_replicas: 2, records: 1, lossy_crashes: 1, fences: 3, unfences: 0,
-      lag_timeouts: 0, max_leader_epoch: 3, reply_hw: after, hw_waits_for_caught_up: off,
+set: {replicas: 3, min_insync_replicas: 2, records: 1, power_failures: 1, session_expirations: 3, session_recoveries: 0,
+      lag_timeouts: 0, max_leader_epoch: 3, fetch_response_hw: after, hw_waits_for_caught_up: off,
       shrink_bumps_leader_epoch: off, strict_min_isr_hw: on}
 without: [Elect, ProposeShrink, Unfence]
 check: [committed-on-leader]

@@ -8,8 +8,8 @@ about: >-
   offset lookups (GetOffsetShell, seekToEnd) return a lower offset than before.
 model: kafka
 generation: kip-320
-set: {replicas: 2, min_insync_replicas: 1, records: 1, reads: 3, fences: 1, unfences: 0, lag_timeouts: 0,
-      max_leader_epoch: 2, elections: 2, reply_hw: after, hw_waits_for_caught_up: off,
+set: {replicas: 2, min_insync_replicas: 1, records: 1, reads: 3, session_expirations: 1, session_recoveries: 0, lag_timeouts: 0,
+      max_leader_epoch: 2, planned_elections: 2, fetch_response_hw: after, hw_waits_for_caught_up: off,
       shrink_bumps_leader_epoch: off, commit_by: true-leader, offset_not_available: off}
 check: [latest-offset-monotone]
 expect:

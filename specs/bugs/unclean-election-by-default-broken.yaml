@@ -9,9 +9,9 @@ about: >-
   operators see: UncleanLeaderElectionsPerSec is above zero, and returning brokers truncate thousands of records.
 model: kafka
 generation: kip-497
-set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 3, unfences: 1, lag_timeouts: 0,
-      max_leader_epoch: 2, reply_hw: after, hw_waits_for_caught_up: off, shrink_bumps_leader_epoch: off,
-      diverge_skips_hw: on, unclean_elections: 1, equal_epoch_news: off, drop_stale_fetches: on}
+set: {replicas: 3, min_insync_replicas: 2, records: 1, session_expirations: 3, session_recoveries: 1, lag_timeouts: 0,
+      max_leader_epoch: 2, fetch_response_hw: after, hw_waits_for_caught_up: off, shrink_bumps_leader_epoch: off,
+      ignore_hw_on_divergence: on, unclean_elections: 1, reapply_same_partition_epoch: off, drop_stale_fetches: on}
 check: [committed-on-leader]
 expect:
   committed-on-leader: {violated: 8}

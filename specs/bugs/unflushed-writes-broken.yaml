@@ -8,8 +8,8 @@ about: >-
   machine loses power.
 model: kafka
 generation: kip-966
-set: {replicas: 3, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences: 3, unfences: 0,
-      lag_timeouts: 0, max_leader_epoch: 3, reply_hw: after, hw_waits_for_caught_up: off, fsync_each_write: off}
+set: {replicas: 3, min_insync_replicas: 1, records: 1, power_failures: 1, session_expirations: 3, session_recoveries: 0,
+      lag_timeouts: 0, max_leader_epoch: 3, fetch_response_hw: after, hw_waits_for_caught_up: off, fsync_each_write: off}
 check: [committed-on-leader]
 expect:
   committed-on-leader: {violated: 9}

@@ -6,7 +6,7 @@ about: >-
   producers stall for request.timeout.ms although the new leader is available.
 model: kafka
 generation: "0.10.2"
-set: {replicas: 2, min_insync_replicas: 1, wait_checked_on_demotion: off}
+set: {replicas: 2, min_insync_replicas: 1, fail_produce_on_leader_change: off}
 check: [wait-belongs-to-leader, acked-all-never-lost]
 expect:
   wait-belongs-to-leader: violated

@@ -5,8 +5,8 @@ about: >-
   replays one example. Producers never time out in this spec.
 model: kafka
 generation: "0.10.2"
-set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, elections: 1, lag_timeouts: 0,
-      max_leader_epoch: 1, reply_hw: after, hw_waits_for_caught_up: off, track_acks: with-hw, wait_checked_on_demotion: off}
+set: {replicas: 2, min_insync_replicas: 1, records: 1, session_expirations: 0, session_recoveries: 0, planned_elections: 1, lag_timeouts: 0,
+      max_leader_epoch: 1, fetch_response_hw: after, hw_waits_for_caught_up: off, track_acks: with-hw, fail_produce_on_leader_change: off}
 fairness: all
 check: [produce-answered]
 expect:

@@ -5,8 +5,8 @@ about: >-
   replays one example. A follower outside the ISR may stop fetching permanently.
 model: kafka
 generation: "3.3"
-set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, elections: 0, lag_timeouts: 1,
-      max_leader_epoch: 0, reply_hw: after, hw_waits_for_caught_up: off, shrink_bumps_leader_epoch: off, reader: on, fetch_from_follower: on}
+set: {replicas: 2, min_insync_replicas: 1, records: 1, session_expirations: 0, session_recoveries: 0, planned_elections: 0, lag_timeouts: 1,
+      max_leader_epoch: 0, fetch_response_hw: after, hw_waits_for_caught_up: off, shrink_bumps_leader_epoch: off, consumer: on, fetch_from_follower: on}
 fairness: silent
 check: [reader-advances]
 expect:

@@ -4,9 +4,9 @@ about: This spec runs the same scenario as kafka-20716-progress-broken with uncl
 model: kafka
 generation: "3.6"
 set: {controller: zookeeper,
-      replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, elections: 0, unclean_elections: 0,
-      lag_timeouts: 1, max_leader_epoch: 2, reply_hw: after, hw_waits_for_caught_up: off, equal_epoch_news: off,
-      track_acks: with-hw, markers: 2}
+      replicas: 2, min_insync_replicas: 1, records: 1, session_expirations: 1, session_recoveries: 1, planned_elections: 0, unclean_elections: 0,
+      lag_timeouts: 1, max_leader_epoch: 2, fetch_response_hw: after, hw_waits_for_caught_up: off, reapply_same_partition_epoch: off,
+      track_acks: with-hw, transaction_markers: 2}
 without: [AbortHanging]
 fairness: all
 check: [lso-advances]

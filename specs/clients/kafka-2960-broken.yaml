@@ -8,7 +8,7 @@ about: >-
   timeout. Afterward, a record that was acknowledged with acks=all is missing from every broker.
 model: kafka
 generation: "0.10.2"
-set: {replicas: 2, min_insync_replicas: 1, wait_checked_on_demotion: off}
+set: {replicas: 2, min_insync_replicas: 1, fail_produce_on_leader_change: off}
 check: [ack-is-own-record, acked-all-never-lost, wait-belongs-to-leader]
 expect:
   ack-is-own-record: violated

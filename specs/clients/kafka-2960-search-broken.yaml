@@ -5,8 +5,8 @@ about: >-
   the bug and replays one example.
 model: kafka
 generation: "0.10.2"
-set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, elections: 2, lag_timeouts: 0,
-      max_leader_epoch: 2, reply_hw: after, hw_waits_for_caught_up: off, track_acks: with-hw, wait_checked_on_demotion: off}
+set: {replicas: 2, min_insync_replicas: 1, records: 2, session_expirations: 0, session_recoveries: 0, planned_elections: 2, lag_timeouts: 0,
+      max_leader_epoch: 2, fetch_response_hw: after, hw_waits_for_caught_up: off, track_acks: with-hw, fail_produce_on_leader_change: off}
 check: [ack-is-own-record, acked-all-never-lost, wait-belongs-to-leader]
 expect:
   ack-is-own-record: {violated: 10}

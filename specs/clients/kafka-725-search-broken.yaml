@@ -5,8 +5,8 @@ about: >-
   bug and replays one example.
 model: kafka
 generation: "0.10.2"
-set: {replicas: 2, min_insync_replicas: 2, records: 2, fences: 0, unfences: 0, elections: 2, lag_timeouts: 0,
-      max_leader_epoch: 2, reply_hw: after, hw_waits_for_caught_up: off, reader: on, read_above_hw_is_error: on}
+set: {replicas: 2, min_insync_replicas: 2, records: 2, session_expirations: 0, session_recoveries: 0, planned_elections: 2, lag_timeouts: 0,
+      max_leader_epoch: 2, fetch_response_hw: after, hw_waits_for_caught_up: off, consumer: on, read_above_hw_is_error: on}
 check: [reader-not-reset, reader-misses-nothing]
 expect:
   reader-not-reset: {violated: 9}

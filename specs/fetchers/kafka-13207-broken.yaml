@@ -7,7 +7,7 @@ about: >-
   followers' logs.
 model: kafka
 generation: "2.8"
-set: {replicas: 2, min_insync_replicas: 1, diverge_skips_state_update: on}
+set: {replicas: 2, min_insync_replicas: 1, ignore_diverging_fetch_offset: on}
 check: [never-truncates-committed, committed-on-leader]
 expect:
   never-truncates-committed: violated

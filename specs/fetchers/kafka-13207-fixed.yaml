@@ -6,7 +6,7 @@ about: >-
   logs a truncation.
 model: kafka
 generation: "2.8"
-set: {replicas: 2, min_insync_replicas: 1, diverge_skips_state_update: on, removed_partition_is_cut: off}
+set: {replicas: 2, min_insync_replicas: 1, ignore_diverging_fetch_offset: on, fetcher_truncates_removed_partition: off}
 check: [never-truncates-committed, committed-on-leader]
 expect:
   never-truncates-committed: holds

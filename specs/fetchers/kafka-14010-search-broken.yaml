@@ -5,8 +5,8 @@ about: >-
   the bug and replays one example.
 model: kafka
 generation: "2.8"
-set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 1, elections: 0,
-      max_leader_epoch: 0, reply_hw: after, controller_errors: 1}
+set: {replicas: 2, min_insync_replicas: 1, records: 1, session_expirations: 0, session_recoveries: 0, lag_timeouts: 1, planned_elections: 0,
+      max_leader_epoch: 0, fetch_response_hw: after, controller_errors: 1}
 check: [pending-change-under-way]
 expect:
   pending-change-under-way: {violated: 3}

@@ -6,7 +6,7 @@ about: >-
   partitions stay in sync.
 model: kafka
 generation: "2.1"
-set: {replicas: 2, min_insync_replicas: 1, thread_dies_with_partition: off}
+set: {replicas: 2, min_insync_replicas: 1, partition_error_kills_fetcher: off}
 check: [fetcher-alive]
 expect:
   fetcher-alive: holds

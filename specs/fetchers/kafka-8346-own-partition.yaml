@@ -5,7 +5,7 @@ about: >-
   epoch does not resume fetching. What operators see (2.3): FailedPartitionsCount is 1 until a leader election.
 model: kafka
 generation: "2.1"
-set: {replicas: 3, min_insync_replicas: 1, thread_dies_with_partition: off}
+set: {replicas: 3, min_insync_replicas: 1, partition_error_kills_fetcher: off}
 check: [fetcher-alive]
 expect:
   fetcher-alive: violated

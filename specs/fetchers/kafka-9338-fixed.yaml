@@ -6,7 +6,7 @@ about: >-
   fetcher logs FENCED_LEADER_EPOCH after a leader change.
 model: kafka
 generation: "2.1"
-set: {replicas: 3, min_insync_replicas: 1, session_forgets_epoch: off}
+set: {replicas: 3, min_insync_replicas: 1, fetch_session_omits_epoch: off}
 check: [log-matching-below-hw]
 expect:
   log-matching-below-hw: holds

@@ -6,7 +6,7 @@ about: >-
   had shut down cleanly.
 model: kafka
 generation: "4.1"
-set: {replicas: 2, min_insync_replicas: 2, track_restarts: on, lossy_crashes: 1, marker_removed_after_loading: on}
+set: {replicas: 2, min_insync_replicas: 2, track_restarts: on, power_failures: 1, clean_shutdown_file_removed_late: on}
 check: [unclean-restart-excluded]
 expect:
   unclean-restart-excluded: violated

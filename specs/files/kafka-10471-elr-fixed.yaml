@@ -6,7 +6,7 @@ about: >-
   know that.
 model: kafka
 generation: "4.1"
-set: {replicas: 2, min_insync_replicas: 2, track_restarts: on, lossy_crashes: 1}
+set: {replicas: 2, min_insync_replicas: 2, track_restarts: on, power_failures: 1}
 check: [unclean-restart-excluded]
 expect:
   unclean-restart-excluded: holds

@@ -5,7 +5,7 @@ about: >-
   the clean shutdown file before it loads its logs.
 model: kafka
 generation: "2.1"
-set: {replicas: 2, min_insync_replicas: 1, marker_removed_after_loading: off}
+set: {replicas: 2, min_insync_replicas: 1, clean_shutdown_file_removed_late: off}
 check: [recovered-is-durable]
 expect:
   recovered-is-durable: holds

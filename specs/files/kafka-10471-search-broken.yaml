@@ -5,8 +5,8 @@ about: >-
   the bug and replays one example.
 model: kafka
 generation: "2.1"
-set: {replicas: 2, min_insync_replicas: 1, records: 1, clean_stops: 1, loading_crashes: 1, fences: 0, unfences: 0,
-      lag_timeouts: 0, max_leader_epoch: 2, reply_hw: after}
+set: {replicas: 2, min_insync_replicas: 1, records: 1, controlled_shutdowns: 1, power_failures_during_load: 1, session_expirations: 0, session_recoveries: 0,
+      lag_timeouts: 0, max_leader_epoch: 2, fetch_response_hw: after}
 check: [recovered-is-durable]
 expect:
   recovered-is-durable: {violated: 5}

@@ -5,8 +5,8 @@ about: >-
   the bug and replays one example.
 model: kafka
 generation: "2.1"
-set: {replicas: 2, min_insync_replicas: 1, records: 2, half_appends: 1, kills: 1, fences: 1, unfences: 0, lag_timeouts: 0,
-      max_leader_epoch: 2, reply_hw: after, restart_before_fence: on, track_acks: with-hw}
+set: {replicas: 2, min_insync_replicas: 1, records: 2, failed_appends: 1, process_crashes: 1, session_expirations: 1, session_recoveries: 0, lag_timeouts: 0,
+      max_leader_epoch: 2, fetch_response_hw: after, restart_before_fence: on, track_acks: with-hw}
 check: [acked-all-never-lost]
 expect:
   acked-all-never-lost: {violated: 8}

@@ -5,8 +5,8 @@ about: >-
   the bug and replays one example.
 model: kafka
 generation: "3.1"
-set: {replicas: 2, min_insync_replicas: 1, records: 1, torn_writes: on, lossy_crashes: 1, dir_failures: 1, fences: 0, unfences: 0,
-      lag_timeouts: 0, max_leader_epoch: 1, reply_hw: after, restart_before_fence: on}
+set: {replicas: 2, min_insync_replicas: 1, records: 1, torn_writes: on, power_failures: 1, dir_failures: 1, session_expirations: 0, session_recoveries: 0,
+      lag_timeouts: 0, max_leader_epoch: 1, fetch_response_hw: after, restart_before_fence: on}
 without: [DirFails]
 check: [recovered-is-durable]
 expect:

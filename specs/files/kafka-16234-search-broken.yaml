@@ -5,8 +5,8 @@ about: >-
   the bug and replays one example.
 model: kafka
 generation: "3.7"
-set: {replicas: 2, min_insync_replicas: 1, records: 1, dir_failures: 1, fences: 1, unfences: 0, lag_timeouts: 0,
-      max_leader_epoch: 2, reply_hw: after, drop_stale_fetches: on}
+set: {replicas: 2, min_insync_replicas: 1, records: 1, dir_failures: 1, session_expirations: 1, session_recoveries: 0, lag_timeouts: 0,
+      max_leader_epoch: 2, fetch_response_hw: after, drop_stale_fetches: on}
 check: [committed-on-leader]
 expect:
   committed-on-leader: {violated: 6}

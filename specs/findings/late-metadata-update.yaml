@@ -5,7 +5,7 @@ name: late-metadata-update
 title: Data loss when a late metadata update makes the leader commit without a follower that it is adding to the ISR
 model: kafka
 generation: "4.3"
-set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 0, unfences: 0, lag_timeouts: 1, elections: 1,
+set: {replicas: 3, min_insync_replicas: 2, records: 1, session_expirations: 0, session_recoveries: 0, lag_timeouts: 1, planned_elections: 1,
       track_acks: with-hw}
 check: [acked-all-never-lost, committed-on-leader, hw-within-controller-isr, hw-within-maximal-isr]
 expect:

@@ -3,7 +3,7 @@ name: lost-alter-partition-not-retried
 title: "KAFKA-14010: an ISR change is stuck when a lost AlterPartition request is not retried"
 model: kafka
 generation: "3.1"
-set: {replicas: 2, min_insync_replicas: 1, fences: 0, unfences: 0, lost_answers: 1}
+set: {replicas: 2, min_insync_replicas: 1, session_expirations: 0, session_recoveries: 0, lost_isr_responses: 1}
 without: [Resend]
 check: [pending-change-under-way]
 expect:

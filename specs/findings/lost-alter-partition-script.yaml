@@ -3,7 +3,7 @@ name: lost-alter-partition-script
 title: "KAFKA-14010: an ISR change stays pending after its AlterPartition request is lost (scripted example)"
 model: kafka
 generation: "3.1"
-set: {replicas: 2, min_insync_replicas: 1, lost_answers: 1}
+set: {replicas: 2, min_insync_replicas: 1, lost_isr_responses: 1}
 without: [Resend]
 check: [pending-change-under-way]
 expect:

@@ -6,8 +6,8 @@ about: >-
   the last known leader when that broker returns.
 model: kafka
 generation: "4.3"
-set: {replicas: 2, min_insync_replicas: 2, records: 0, min_isr_changes: 1, fences: 2, unfences: 2, lag_timeouts: 0,
-      max_leader_epoch: 4, elections: 0, keep_last_known_leader: on}
+set: {replicas: 2, min_insync_replicas: 2, records: 0, min_isr_changes: 1, session_expirations: 2, session_recoveries: 2, lag_timeouts: 0,
+      max_leader_epoch: 4, planned_elections: 0, keep_last_known_leader: on}
 fairness: all
 eventually_always: {has-leader: leader != none}
 expect:

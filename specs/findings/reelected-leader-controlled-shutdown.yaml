@@ -5,8 +5,8 @@ name: reelected-leader-controlled-shutdown
 title: Data loss when a leader is re-elected after a controlled shutdown and trusts outdated follower offsets
 model: kafka
 generation: "4.3"
-set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 0, lag_timeouts: 0, clean_stops: 1,
-      elections: 2, max_leader_epoch: 3, track_acks: with-hw}
+set: {replicas: 3, min_insync_replicas: 2, records: 1, session_expirations: 0, lag_timeouts: 0, controlled_shutdowns: 1,
+      planned_elections: 2, max_leader_epoch: 3, track_acks: with-hw}
 check: [acked-all-never-lost, committed-on-leader, hw-within-maximal-isr, isr-recorded-sound]
 expect:
   acked-all-never-lost: {violated: 14}

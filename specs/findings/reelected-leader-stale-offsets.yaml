@@ -5,8 +5,8 @@ name: reelected-leader-stale-offsets
 title: Data loss without a crash when a re-elected leader trusts follower offsets from its earlier epoch
 model: kafka
 generation: kip-966
-set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 0, lag_timeouts: 0,
-      elections: 3, max_leader_epoch: 3, reply_hw: after, hw_waits_for_caught_up: off}
+set: {replicas: 3, min_insync_replicas: 2, records: 1, session_expirations: 0, lag_timeouts: 0,
+      planned_elections: 3, max_leader_epoch: 3, fetch_response_hw: after, hw_waits_for_caught_up: off}
 check: [committed-on-leader, hw-within-maximal-isr, isr-recorded-sound, remote-leo-sound]
 expect:
   committed-on-leader: {violated: 20}

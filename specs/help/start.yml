@@ -2,7 +2,7 @@
 model: kafka
 
 # The limits under which a reader injects faults. An exercise keeps the limits that it sets itself.
-limits: {records: 2, kills: 15, lossy_crashes: 15, fences: 15, unfences: 15, elections: 15}
+limits: {records: 2, process_crashes: 15, power_failures: 15, session_expirations: 15, session_recoveries: 15, planned_elections: 15}
 
 # In an answer file, one fetch returns every record, so an exercise needs the same in the explorer.
 exercise: {fetch_records: 2}
@@ -36,7 +36,7 @@ tabs:
       of steps after step 4 loses r1 with KIP-101.
     challenge: To lose r1, make b2 delete it and then become the leader.
     challenge_from: 4
-    faults: {kills: "2", fences: "1", unfences: "1", lag_timeouts: "0"}
+    faults: {process_crashes: "2", session_expirations: "1", session_recoveries: "1", lag_timeouts: "0"}
     hints:
       - {do: Kill b2, button: Crash b2, text: b2 does not know yet that r1 is committed. Crash it now.}
       - {do: Restart b2, button: Restart b2, text: "Restart b2 before its session expires, so that it stays in the ISR."}
@@ -125,7 +125,7 @@ tabs:
       after step 7 loses r1 with ELR.
     challenge: To lose r1, leave one broker alone in the ISR and cut its power.
     challenge_from: 7
-    faults: {fences: "3", unfences: "1", lag_timeouts: "0"}
+    faults: {session_expirations: "3", session_recoveries: "1", lag_timeouts: "0"}
     hints:
       - {do: Fence b2, button: Expire b2's session, text: "Expire b2's session, so that b2 leaves the ISR."}
       - {do: Fence b3, button: Expire b3's session, text: "Expire b3's session too, so that the ISR falls below min ISR."}

@@ -6,7 +6,7 @@ about: >-
   last epoch and log end offset match b3's, so b2 never detects the divergence.
 model: kafka
 generation: "4.0"
-set: {replicas: 3, min_insync_replicas: 1, reply_hw: after}
+set: {replicas: 3, min_insync_replicas: 1, fetch_response_hw: after}
 init:
   leader_epoch: 1
   log: {b1: "a, x", b2: a, b3: a}

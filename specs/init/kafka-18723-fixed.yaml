@@ -5,7 +5,7 @@ about: >-
   later copies the record that b3 appends in epoch 2.
 model: kafka
 generation: "4.1"
-set: {replicas: 3, min_insync_replicas: 1, reply_hw: after}
+set: {replicas: 3, min_insync_replicas: 1, fetch_response_hw: after}
 init:
   leader_epoch: 1
   log: {b1: "a, x", b2: a, b3: a}

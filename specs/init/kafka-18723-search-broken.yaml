@@ -5,8 +5,8 @@ about: >-
   the bug and replays one example.
 model: kafka
 generation: "4.0"
-set: {replicas: 3, min_insync_replicas: 1, records: 3, fetch_records: 1, fences: 0, unfences: 0, elections: 1, lag_timeouts: 0,
-      max_leader_epoch: 2, reply_hw: after, hw_waits_for_caught_up: off, drop_stale_fetches: on, reelection_resets_remotes: on}
+set: {replicas: 3, min_insync_replicas: 1, records: 3, fetch_records: 1, session_expirations: 0, session_recoveries: 0, planned_elections: 1, lag_timeouts: 0,
+      max_leader_epoch: 2, fetch_response_hw: after, hw_waits_for_caught_up: off, drop_stale_fetches: on, reelection_resets_follower_state: on}
 init:
   leader_epoch: 1
   log: {b1: "a, x", b2: a, b3: a}

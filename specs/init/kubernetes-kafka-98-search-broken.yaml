@@ -5,7 +5,7 @@ about: >-
   describes the bug and replays one example. The search starts just after the power failure.
 model: kafka
 generation: "2.0"
-set: {replicas: 2, min_insync_replicas: 1, records: 2, kills: 2, fences: 3, unfences: 0, lag_timeouts: 0,
+set: {replicas: 2, min_insync_replicas: 1, records: 2, process_crashes: 2, session_expirations: 3, session_recoveries: 0, lag_timeouts: 0,
       max_leader_epoch: 4}
 init:
   leader: nobody

@@ -3,7 +3,7 @@ title: "KAFKA-7414: with the fix, no broker exits after a cluster-wide power fai
 about: This spec runs the same scenario as kubernetes-kafka-98-search-broken with the fix from Kafka 2.1.
 model: kafka
 generation: "2.1"
-set: {replicas: 2, min_insync_replicas: 1, records: 2, kills: 2, fences: 3, unfences: 0, lag_timeouts: 0,
+set: {replicas: 2, min_insync_replicas: 1, records: 2, process_crashes: 2, session_expirations: 3, session_recoveries: 0, lag_timeouts: 0,
       max_leader_epoch: 4}
 init:
   leader: nobody

@@ -92,7 +92,7 @@ exercises:
       check: [committed-on-leader]
       limits: {states: 3000000}
     offers: [min_insync_replicas, isr_join_needs_unfenced_broker, isr_join_checks_broker_epoch, fsync_each_write]
-    keep: [reply_hw, hw_waits_for_caught_up]
+    keep: [fetch_response_hw, hw_waits_for_caught_up]
     free: [min_insync_replicas]
     musts:
       - claim: committed-on-leader

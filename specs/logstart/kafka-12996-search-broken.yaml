@@ -5,9 +5,9 @@ about: >-
   the bug and replays one example.
 model: kafka
 generation: "2.8"
-set: {replicas: 2, min_insync_replicas: 1, records: 4, acks: "1", fences: 1, unfences: 1, elections: 1, lag_timeouts: 0,
-      max_leader_epoch: 2, reply_hw: after, hw_waits_for_caught_up: off, drop_stale_fetches: on,
-      removed_partition_is_cut: off, deletes: 1}
+set: {replicas: 2, min_insync_replicas: 1, records: 4, acks: "1", session_expirations: 1, session_recoveries: 1, planned_elections: 1, lag_timeouts: 0,
+      max_leader_epoch: 2, fetch_response_hw: after, hw_waits_for_caught_up: off, drop_stale_fetches: on,
+      fetcher_truncates_removed_partition: off, deletes: 1}
 check: [fetcher-alive]
 expect:
   fetcher-alive: {violated: 11}

@@ -9,7 +9,7 @@ about: >-
   again.
 model: kafka
 generation: "0.10.2"
-set: {replicas: 2, min_insync_replicas: 1, unclean_elections: 1, out_of_range: truncate, range_questions: in-steps,
+set: {replicas: 2, min_insync_replicas: 1, unclean_elections: 1, out_of_range: truncate, out_of_range_list_offsets: in-steps,
       out_of_range_empties_log: on}
 check: [full-truncation-needed]
 expect:

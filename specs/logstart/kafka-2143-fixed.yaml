@@ -6,7 +6,7 @@ about: >-
   different records below offset 3. Kafka could not detect such divergence before KIP-101.
 model: kafka
 generation: "0.10.2"
-set: {replicas: 2, min_insync_replicas: 1, unclean_elections: 1, out_of_range: truncate, range_questions: in-steps,
+set: {replicas: 2, min_insync_replicas: 1, unclean_elections: 1, out_of_range: truncate, out_of_range_list_offsets: in-steps,
       out_of_range_empties_log: off}
 check: [full-truncation-needed]
 expect:

@@ -5,8 +5,8 @@ about: >-
   the bug and replays one example.
 model: kafka
 generation: "0.10.2"
-set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 2, unfences: 1, unclean_elections: 1, elections: 0,
-      lag_timeouts: 0, max_leader_epoch: 2, reply_hw: after, hw_waits_for_caught_up: off, range_questions: in-steps,
+set: {replicas: 2, min_insync_replicas: 1, records: 2, session_expirations: 2, session_recoveries: 1, unclean_elections: 1, planned_elections: 0,
+      lag_timeouts: 0, max_leader_epoch: 2, fetch_response_hw: after, hw_waits_for_caught_up: off, out_of_range_list_offsets: in-steps,
       out_of_range_empties_log: on}
 check: [full-truncation-needed]
 expect:

@@ -8,7 +8,7 @@ about: >-
   the partition.
 model: kafka
 generation: "0.10.2"
-set: {replicas: 2, min_insync_replicas: 1, reads_beyond_end: on, range_questions: in-steps, out_of_range_empties_log: on}
+set: {replicas: 2, min_insync_replicas: 1, reads_beyond_end: on, out_of_range_list_offsets: in-steps, out_of_range_empties_log: on}
 check: [full-truncation-needed, hw-within-controller-isr]
 expect:
   full-truncation-needed: violated

@@ -5,7 +5,7 @@ about: >-
   at the leader's log end offset, so the follower's next fetch offset stays in range.
 model: kafka
 generation: "0.10.2"
-set: {replicas: 2, min_insync_replicas: 1, range_questions: in-steps, out_of_range_empties_log: on}
+set: {replicas: 2, min_insync_replicas: 1, out_of_range_list_offsets: in-steps, out_of_range_empties_log: on}
 check: [full-truncation-needed, hw-within-controller-isr]
 expect:
   full-truncation-needed: holds

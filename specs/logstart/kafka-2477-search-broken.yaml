@@ -5,8 +5,8 @@ about: >-
   the bug and replays one example.
 model: kafka
 generation: "0.10.2"
-set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, elections: 0, lag_timeouts: 0,
-      max_leader_epoch: 0, reply_hw: after, reads_beyond_end: on, range_questions: in-steps, out_of_range: truncate,
+set: {replicas: 2, min_insync_replicas: 1, records: 2, session_expirations: 0, session_recoveries: 0, planned_elections: 0, lag_timeouts: 0,
+      max_leader_epoch: 0, fetch_response_hw: after, reads_beyond_end: on, out_of_range_list_offsets: in-steps, out_of_range: truncate,
       out_of_range_empties_log: on}
 check: [full-truncation-needed, hw-within-controller-isr]
 expect:

@@ -5,7 +5,7 @@ about: >-
   the bug and replays one example.
 model: kafka
 generation: "0.11"
-set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, elections: 0, lag_timeouts: 0,
+set: {replicas: 2, min_insync_replicas: 1, records: 2, session_expirations: 0, session_recoveries: 0, planned_elections: 0, lag_timeouts: 0,
       max_leader_epoch: 0, retentions: 1}
 check: [log-start-within-hw, hw-not-below-log-start, fetcher-alive]
 expect:

@@ -7,7 +7,7 @@ about: >-
   offset.
 model: kafka
 generation: "1.1"
-set: {replicas: 2, min_insync_replicas: 1, fetch_records: 1, reply_start: with-records}
+set: {replicas: 2, min_insync_replicas: 1, fetch_records: 1, fetch_response_log_start: with-records}
 check: [fetcher-alive, log-start-within-log]
 expect:
   fetcher-alive: holds

@@ -5,8 +5,8 @@ about: >-
   the bug and replays one example.
 model: kafka
 generation: "1.1"
-set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 1, unfences: 1, elections: 0, lag_timeouts: 0,
-      max_leader_epoch: 0, reply_hw: after, hw_waits_for_caught_up: off, deletes: 1}
+set: {replicas: 2, min_insync_replicas: 1, records: 2, session_expirations: 1, session_recoveries: 1, planned_elections: 0, lag_timeouts: 0,
+      max_leader_epoch: 0, fetch_response_hw: after, hw_waits_for_caught_up: off, deletes: 1}
 check: [fetcher-alive]
 expect:
   fetcher-alive: {violated: 7}

@@ -27,15 +27,15 @@
 - {spec: kafka-10432-broken, property: epoch-cache-matches-log, needs: [recovery_keeps_epoch_zero]}
 - {spec: kafka-13141-broken, property: committed-on-leader}
 - {spec: kafka-14704-broken, property: no-uncommitted-exposure}
-- {spec: kafka-13091-broken, property: hw-raised-when-possible, set: {fences: 0, unfences: 0}}
+- {spec: kafka-13091-broken, property: hw-raised-when-possible, set: {session_expirations: 0, session_recoveries: 0}}
 - {spec: kafka-13173-broken, property: fenced-not-in-isr, needs: [fence_one_at_a_time]}
-- {spec: kafka-13916-broken, property: fenced-not-in-isr, needs: [eligible_not_fenced]}
+- {spec: kafka-13916-broken, property: fenced-not-in-isr, needs: [isr_join_needs_unfenced_broker]}
 - {spec: kafka-14139-broken, property: committed-on-leader, set: {max_leader_epoch: 2}}
 - {spec: kafka-15021-broken, property: hw-waits-only-for-eligible, needs: [hw_ignores_ineligible], own: {hw_ignores_ineligible: "on"}}
 - {spec: kafka-15021-broken, property: epoch-bumped-only-when-needed, own: {shrink_bumps_leader_epoch: "off"}}
-- {spec: last-replica-standing-broken, property: committed-on-leader, own: {elr: "on", rereg_removes_isr: "on"},
+- {spec: last-replica-standing-broken, property: committed-on-leader, own: {elr: "on", unclean_restart_leaves_isr: "on"},
    further: {"0.10.2": 4000000, "3.1": 3000000, "3.2": 3000000, "3.6": 3000000, kip-497: 3000000}}
-- {spec: last-replica-standing-broken, property: acked-all-never-lost, set: {track_acks: with-hw}, own: {elr: "on", rereg_removes_isr: "on"},
+- {spec: last-replica-standing-broken, property: acked-all-never-lost, set: {track_acks: with-hw}, own: {elr: "on", unclean_restart_leaves_isr: "on"},
    further: {"0.10.2": 4000000, "3.1": 3000000, "3.2": 3000000, kip-497: 3000000}}
 - {spec: kafka-18106-broken, property: committed-on-leader, further: {"3.5": 3000000}}
 - {spec: kafka-19522-broken, property: fenced-not-in-isr, needs: [last_known_leader_must_be_alive]}
@@ -60,26 +60,26 @@
 - {spec: late-metadata-update, property: acked-all-never-lost, set: {lag_timeouts: 2}}
 - {spec: min-isr-raised-search, property: acked-all-never-lost, needs: [elr=on], own: {fence_min_isr_change: "on"}}
 - {spec: min-isr-raised-search, property: committed-on-leader, needs: [elr=on], own: {fence_min_isr_change: "on"}}
-- {spec: kafka-13207-search-broken, property: committed-on-leader, needs: [removed_partition_is_cut]}
-- {spec: kafka-9338-search-broken, property: log-matching-below-hw, needs: [session_forgets_epoch]}
+- {spec: kafka-13207-search-broken, property: committed-on-leader, needs: [fetcher_truncates_removed_partition]}
+- {spec: kafka-9338-search-broken, property: log-matching-below-hw, needs: [fetch_session_omits_epoch]}
 - {spec: kafka-8346-search-broken, property: fetcher-alive}
 - {spec: kafka-5634-search-broken, property: log-start-within-hw}
 - {spec: kafka-12996-search-broken, property: fetcher-alive, needs: [divergence_before_range]}
 - {spec: kafka-3978-search-broken, property: hw-not-below-log-start, own: {hw_stays_above_start: "on"}}
-- {spec: kafka-15241-search-broken, property: history-has-no-hole, needs: [copied_ignores_lineage], own: {copied_ignores_lineage: "off"}}
+- {spec: kafka-15241-search-broken, property: history-has-no-hole, needs: [remote_offset_ignores_epoch_end], own: {remote_offset_ignores_epoch_end: "off"}}
 - {spec: kafka-16452-search-broken, property: hw-position-known, needs: [hw_position_must_be_local], own: {hw_position_must_be_local: "off"}}
 - {spec: kafka-16146-search-broken, property: log-start-monotone, needs: [start_checkpoint_skips_aligned], own: {start_checkpoint_skips_aligned: "off"}}
-- {spec: kafka-14010-search-broken, property: pending-change-under-way, needs: [proposal_after_error]}
+- {spec: kafka-14010-search-broken, property: pending-change-under-way, needs: [alter_partition_on_error]}
 - {spec: producer-retry-search-broken, property: no-duplicate-committed, own: {idempotence: "on"}}
 - {spec: producer-retry-search-fixed, property: no-duplicate-committed, needs: [idempotence]}
-- {spec: kafka-14372-search-broken, property: preferred-in-sync, needs: [preferred_may_lag]}
+- {spec: kafka-14372-search-broken, property: preferred-in-sync, needs: [read_replica_may_lag]}
 - {spec: kafka-10101-search-broken, property: recovered-is-durable}
 - {spec: kafka-10471-search-broken, property: recovered-is-durable}
 - {spec: kafka-13773-search-broken, property: recovered-is-durable}
 - {spec: kafka-10778-search-broken, property: acked-all-never-lost}
 - {spec: kafka-16234-search-broken, property: committed-on-leader}
 - {spec: kafka-6082-search-broken, property: one-leader-per-epoch, needs: [deposed_controller_writes]}
-- {spec: kafka-1382-search-broken, property: stale-leader-has-news, needs: [cas_retry_sees_own_write]}
+- {spec: kafka-1382-search-broken, property: stale-leader-has-news, needs: [zk_retry_conflicts_with_own_write]}
 - {spec: kafka-15109-search-broken, property: pending-change-under-way, needs: [zk_mode_brokers]}
 # What starts in a given state.
 - {spec: kubernetes-kafka-98-search-broken, property: nobody-halts}
@@ -98,11 +98,11 @@
 - {spec: kafka-13091-progress-idle-follower-broken, property: hw-advances, states: 100000}
 - {spec: kafka-19996-progress-broken, property: isr-stabilises, states: 100000, set: {max_leader_epoch: 0, lag_timeouts: 15}, needs: [shrink_bumps_leader_epoch=off]}
 - {spec: kafka-7414-power-failure-progress-broken, property: broker-recovers, states: 100000}
-- {spec: kafka-14372-progress-broken, property: reader-advances, states: 100000, needs: [preferred_may_lag]}
+- {spec: kafka-14372-progress-broken, property: reader-advances, states: 100000, needs: [read_replica_may_lag]}
 - {spec: kafka-14296-progress-slow-shutdown-broken, property: produce-answered, states: 100000}
 - {spec: kafka-5758-progress-broken, property: follower-catches-up, states: 100000, own: {unassigned_fetch: answered}}
 - {spec: kafka-8346-progress-broken, property: follower-catches-up, states: 100000}
 - {spec: kafka-14010-progress-broken, property: pending-resolves, states: 100000}
 - {spec: kafka-15353-progress-partial, property: pending-resolves, states: 100000}
 - {spec: kafka-15510-progress-broken, property: follower-catches-up, states: 800000}
-- {spec: kafka-15608-progress-broken, property: joins-isr, states: 100000, own: {swap_keeps_epoch: "on"}}
+- {spec: kafka-15608-progress-broken, property: joins-isr, states: 100000, own: {log_dir_move_keeps_epoch: "on"}}

@@ -8,7 +8,7 @@ about: >-
   updating ISR", although no other node changed the partition state.
 model: kafka
 generation: "0.10.2"
-set: {replicas: 2, min_insync_replicas: 1, isr_news_lost: on, cas_retry_sees_own_write: on}
+set: {replicas: 2, min_insync_replicas: 1, leader_misses_isr_updates: on, zk_retry_conflicts_with_own_write: on}
 check: [stale-leader-has-news]
 expect:
   stale-leader-has-news: {violated: 9}

@@ -6,7 +6,7 @@ about: >-
   controller has changed the partition state in the meantime (KAFKA-2729).
 model: kafka
 generation: "0.10.2"
-set: {replicas: 2, min_insync_replicas: 1, isr_news_lost: on}
+set: {replicas: 2, min_insync_replicas: 1, leader_misses_isr_updates: on}
 check: [stale-leader-has-news]
 expect:
   stale-leader-has-news: holds

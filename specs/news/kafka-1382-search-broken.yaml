@@ -5,8 +5,8 @@ about: >-
   the bug and replays one example.
 model: kafka
 generation: "0.10.2"
-set: {replicas: 3, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 2, max_leader_epoch: 1,
-      reply_hw: after, hw_waits_for_caught_up: off, isr_news_lost: on, cas_retry_sees_own_write: on, lost_answers: 1}
+set: {replicas: 3, min_insync_replicas: 1, records: 2, session_expirations: 0, session_recoveries: 0, lag_timeouts: 2, max_leader_epoch: 1,
+      fetch_response_hw: after, hw_waits_for_caught_up: off, leader_misses_isr_updates: on, zk_retry_conflicts_with_own_write: on, lost_isr_responses: 1}
 check: [stale-leader-has-news]
 expect:
   stale-leader-has-news: {violated: 2}

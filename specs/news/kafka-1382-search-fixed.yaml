@@ -4,8 +4,8 @@ about: >-
   This spec repeats kafka-1382-search-broken with the fix from 0.8.2.
 model: kafka
 generation: "0.10.2"
-set: {replicas: 3, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 2, max_leader_epoch: 1,
-      reply_hw: after, hw_waits_for_caught_up: off, isr_news_lost: on}
+set: {replicas: 3, min_insync_replicas: 1, records: 2, session_expirations: 0, session_recoveries: 0, lag_timeouts: 2, max_leader_epoch: 1,
+      fetch_response_hw: after, hw_waits_for_caught_up: off, leader_misses_isr_updates: on}
 check: [stale-leader-has-news]
 expect:
   stale-leader-has-news: holds

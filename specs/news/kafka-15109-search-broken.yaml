@@ -5,8 +5,8 @@ about: >-
   the bug and replays one example.
 model: kafka
 generation: "3.6"
-set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1, max_leader_epoch: 3,
-      reply_hw: after, hw_waits_for_caught_up: off, zk_mode_brokers: on, migration_shrink_keeps_leader_epoch: on}
+set: {replicas: 3, min_insync_replicas: 1, records: 1, session_expirations: 1, session_recoveries: 1, lag_timeouts: 1, max_leader_epoch: 3,
+      fetch_response_hw: after, hw_waits_for_caught_up: off, zk_mode_brokers: on, migration_shrink_keeps_leader_epoch: on}
 check: [pending-change-under-way]
 expect:
   pending-change-under-way: {violated: 5}

@@ -5,9 +5,9 @@ about: >-
   reaches an epoch that the leader also has. What operators see: the partition leaves the truncating state.
 model: kafka
 generation: kip-320
-set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 0,
-      max_leader_epoch: 3, elections: 3, reply_hw: after, hw_waits_for_caught_up: off, track_acks: with-hw,
-      cache_trunc_on_noop: on}
+set: {replicas: 2, min_insync_replicas: 1, records: 2, session_expirations: 0, session_recoveries: 0, lag_timeouts: 0,
+      max_leader_epoch: 3, planned_elections: 3, fetch_response_hw: after, hw_waits_for_caught_up: off, track_acks: with-hw,
+      always_truncate_epoch_cache: on}
 fairness: all
 check: [follower-catches-up, produce-answered, hw-advances, follower-hw-converges]
 expect:

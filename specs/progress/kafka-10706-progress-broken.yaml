@@ -7,9 +7,9 @@ about: >-
   fetcher's MaxLag grows.
 model: kafka
 generation: kip-497
-set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 0,
-      max_leader_epoch: 3, elections: 3, reply_hw: after, hw_waits_for_caught_up: off, diverge_skips_hw: on,
-      track_acks: with-hw, cache_trunc_on_noop: off}
+set: {replicas: 2, min_insync_replicas: 1, records: 2, session_expirations: 0, session_recoveries: 0, lag_timeouts: 0,
+      max_leader_epoch: 3, planned_elections: 3, fetch_response_hw: after, hw_waits_for_caught_up: off, ignore_hw_on_divergence: on,
+      track_acks: with-hw, always_truncate_epoch_cache: off}
 fairness: all
 check: [follower-catches-up, produce-answered, hw-advances, follower-hw-converges]
 expect:

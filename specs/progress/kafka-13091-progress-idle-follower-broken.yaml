@@ -7,9 +7,9 @@ about: >-
   "ISR updated".
 model: kafka
 generation: kip-497
-set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 2,
-      max_leader_epoch: 0, reply_hw: after, hw_waits_for_caught_up: off, shrink_bumps_leader_epoch: off,
-      equal_epoch_news: off, track_acks: with-hw, hw_after_alter_commit: off}
+set: {replicas: 3, min_insync_replicas: 1, records: 1, session_expirations: 0, session_recoveries: 0, lag_timeouts: 2,
+      max_leader_epoch: 0, fetch_response_hw: after, hw_waits_for_caught_up: off, shrink_bumps_leader_epoch: off,
+      reapply_same_partition_epoch: off, track_acks: with-hw, update_hw_after_isr_change: off}
 fairness: silent
 check: [produce-answered, hw-advances]
 expect:

@@ -7,7 +7,7 @@ about: >-
   OfflinePartitionsCount is 0.
 model: kafka
 generation: kip-903
-set: {replicas: 3, min_insync_replicas: 1, records: 0, fences: 2, unfences: 1, lag_timeouts: 0,
+set: {replicas: 3, min_insync_replicas: 1, records: 0, session_expirations: 2, session_recoveries: 1, lag_timeouts: 0,
       max_leader_epoch: 3, fence_one_at_a_time: off}
 fairness: gone
 check: [offline-heals, joins-isr]

@@ -6,9 +6,9 @@ about: >-
   epoch start offset.
 model: kafka
 generation: kip-497
-set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 15,
-      max_leader_epoch: 2, reply_hw: after, hw_waits_for_caught_up: off, shrink_bumps_leader_epoch: off,
-      equal_epoch_news: off, same_epoch_keeps_state: on}
+set: {replicas: 2, min_insync_replicas: 1, records: 1, session_expirations: 1, session_recoveries: 1, lag_timeouts: 15,
+      max_leader_epoch: 2, fetch_response_hw: after, hw_waits_for_caught_up: off, shrink_bumps_leader_epoch: off,
+      reapply_same_partition_epoch: off, same_epoch_keeps_state: on}
 fairness: all
 check: [joins-isr, pending-resolves]
 expect:

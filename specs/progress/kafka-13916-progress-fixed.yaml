@@ -5,8 +5,8 @@ about: >-
   has a working leader. What operators see: no partition has a fenced leader.
 model: kafka
 generation: kip-903
-set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 2, unfences: 1, lag_timeouts: 0,
-      max_leader_epoch: 2, track_acks: with-hw, eligible_not_fenced: on}
+set: {replicas: 2, min_insync_replicas: 1, records: 1, session_expirations: 2, session_recoveries: 1, lag_timeouts: 0,
+      max_leader_epoch: 2, track_acks: with-hw, isr_join_needs_unfenced_broker: on}
 fairness: all
 check: [offline-heals, produce-answered]
 expect:

@@ -7,8 +7,8 @@ about: >-
   append commits its record.
 model: kafka
 generation: kip-903
-set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 2, unfences: 1, lag_timeouts: 1,
-      max_leader_epoch: 2, track_acks: with-hw, eligible_not_fenced: off}
+set: {replicas: 2, min_insync_replicas: 1, records: 1, session_expirations: 2, session_recoveries: 1, lag_timeouts: 1,
+      max_leader_epoch: 2, track_acks: with-hw, isr_join_needs_unfenced_broker: off}
 fairness: silent
 check: [produce-answered]
 expect:

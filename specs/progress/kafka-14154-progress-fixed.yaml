@@ -5,9 +5,9 @@ about: >-
   controller. What operators see: the leader logs one retry and then "ISR updated".
 model: kafka
 generation: kip-497
-set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1,
-      max_leader_epoch: 2, reply_hw: after, hw_waits_for_caught_up: off, shrink_bumps_leader_epoch: off,
-      equal_epoch_news: off, single_controller: on}
+set: {replicas: 2, min_insync_replicas: 1, records: 1, session_expirations: 1, session_recoveries: 1, lag_timeouts: 1,
+      max_leader_epoch: 2, fetch_response_hw: after, hw_waits_for_caught_up: off, shrink_bumps_leader_epoch: off,
+      reapply_same_partition_epoch: off, single_controller: on}
 fairness: all
 check: [pending-resolves, joins-isr]
 expect:

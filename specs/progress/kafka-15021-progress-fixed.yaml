@@ -5,8 +5,8 @@ about: >-
   latency stays normal during a rolling restart.
 model: kafka
 generation: kip-497
-set: {replicas: 2, min_insync_replicas: 1, records: 1, clean_stops: 1, fences: 1, unfences: 1, lag_timeouts:
-      1, max_leader_epoch: 2, reply_hw: after, eligible_not_fenced: on, equal_epoch_news: off, track_acks:
+set: {replicas: 2, min_insync_replicas: 1, records: 1, controlled_shutdowns: 1, session_expirations: 1, session_recoveries: 1, lag_timeouts:
+      1, max_leader_epoch: 2, fetch_response_hw: after, isr_join_needs_unfenced_broker: on, reapply_same_partition_epoch: off, track_acks:
       with-hw, hw_ignores_ineligible: on, shrink_bumps_leader_epoch: off}
 fairness: all
 check: [produce-answered, hw-advances]

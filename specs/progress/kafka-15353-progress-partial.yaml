@@ -6,8 +6,8 @@ about: >-
   operators see: the leader logs INVALID_REQUEST once, and that partition's ISR never changes again.
 model: kafka
 generation: kip-903
-set: {replicas: 2, min_insync_replicas: 1, records: 1, lost_answers: 1, fences: 1, unfences: 1, lag_timeouts:
-      1, max_leader_epoch: 1, reply_hw: after, hw_waits_for_caught_up: off, retry_empties_isr: on}
+set: {replicas: 2, min_insync_replicas: 1, records: 1, lost_isr_responses: 1, session_expirations: 1, session_recoveries: 1, lag_timeouts:
+      1, max_leader_epoch: 1, fetch_response_hw: after, hw_waits_for_caught_up: off, retry_empties_isr: on}
 fairness: all
 check: [pending-resolves]
 expect:

@@ -5,9 +5,9 @@ about: >-
   truncates if necessary and joins the ISR. What operators see: the follower logs one truncation after the move.
 model: kafka
 generation: kip-497
-set: {replicas: 2, min_insync_replicas: 1, records: 1, log_swaps: 1, fences: 1, unfences: 1, lag_timeouts: 0,
-      max_leader_epoch: 1, elections: 1, reply_hw: after, hw_waits_for_caught_up: off,
-      shrink_bumps_leader_epoch: off, out_of_range: retry, swap_keeps_epoch: on}
+set: {replicas: 2, min_insync_replicas: 1, records: 1, log_dir_moves: 1, session_expirations: 1, session_recoveries: 1, lag_timeouts: 0,
+      max_leader_epoch: 1, planned_elections: 1, fetch_response_hw: after, hw_waits_for_caught_up: off,
+      shrink_bumps_leader_epoch: off, out_of_range: retry, log_dir_move_keeps_epoch: on}
 fairness: all
 check: [follower-catches-up, joins-isr]
 expect:

@@ -8,7 +8,7 @@ about: >-
   broker serves the partition.
 model: kafka
 generation: kip-966
-set: {replicas: 2, min_insync_replicas: 2, records: 0, kills: 2, fences: 3, unfences: 3, lag_timeouts: 0,
+set: {replicas: 2, min_insync_replicas: 2, records: 0, process_crashes: 2, session_expirations: 3, session_recoveries: 3, lag_timeouts: 0,
       max_leader_epoch: 3, last_known_leader_must_be_alive: off}
 fairness: all
 check: [offline-heals, elr-recovers]

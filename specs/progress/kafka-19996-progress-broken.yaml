@@ -10,8 +10,8 @@ about: >-
   traffic and a slow follower.
 model: kafka
 generation: kip-966
-set: {replicas: 2, min_insync_replicas: 2, records: 2, acks: "1", fences: 0, unfences: 0, lag_timeouts:
-      15, max_leader_epoch: 0, numbers: sliding, reply_hw: after, equal_epoch_news: off,
+set: {replicas: 2, min_insync_replicas: 2, records: 2, acks: "1", session_expirations: 0, session_recoveries: 0, lag_timeouts:
+      15, max_leader_epoch: 0, counter_normalization: sliding, fetch_response_hw: after, reapply_same_partition_epoch: off,
       strict_min_isr_hw: on}
 fairness: all
 check: [isr-stabilises]

@@ -6,8 +6,8 @@ about: >-
   see: UnderReplicatedPartitions stays above zero with no follower lag, until the leader restarts.
 model: kafka
 generation: hw-truncation
-set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1,
-      max_leader_epoch: 1, reply_hw: after, hw_waits_for_caught_up: off, isr_news_lost: on}
+set: {replicas: 2, min_insync_replicas: 1, records: 1, session_expirations: 1, session_recoveries: 1, lag_timeouts: 1,
+      max_leader_epoch: 1, fetch_response_hw: after, hw_waits_for_caught_up: off, leader_misses_isr_updates: on}
 fairness: all
 check: [joins-isr]
 expect:

@@ -7,8 +7,8 @@ about: >-
   ... skip updating ISR", and acks=all producers time out.
 model: kafka
 generation: hw-truncation
-set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1,
-      max_leader_epoch: 1, reply_hw: after, hw_waits_for_caught_up: off, isr_news_lost: on, track_acks:
+set: {replicas: 2, min_insync_replicas: 1, records: 1, session_expirations: 1, session_recoveries: 1, lag_timeouts: 1,
+      max_leader_epoch: 1, fetch_response_hw: after, hw_waits_for_caught_up: off, leader_misses_isr_updates: on, track_acks:
       with-hw}
 fairness: silent
 check: [produce-answered, hw-advances]

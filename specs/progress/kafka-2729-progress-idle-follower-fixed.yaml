@@ -6,8 +6,8 @@ about: >-
   responses.
 model: kafka
 generation: kip-497
-set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 1, unfences: 1, lag_timeouts: 1,
-      max_leader_epoch: 1, reply_hw: after, hw_waits_for_caught_up: off, track_acks: with-hw}
+set: {replicas: 2, min_insync_replicas: 1, records: 1, session_expirations: 1, session_recoveries: 1, lag_timeouts: 1,
+      max_leader_epoch: 1, fetch_response_hw: after, hw_waits_for_caught_up: off, track_acks: with-hw}
 fairness: silent
 check: [produce-answered, hw-advances]
 expect:

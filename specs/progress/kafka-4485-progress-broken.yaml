@@ -8,8 +8,8 @@ about: >-
   UnderReplicatedPartitions until the producer pauses.
 model: kafka
 generation: hw-truncation
-set: {replicas: 2, min_insync_replicas: 1, records: 2, fetch_records: 2, fences: 0, unfences: 0,
-      lag_timeouts: 15, max_leader_epoch: 0, numbers: sliding, idle_stuck_stays: on, reply_hw: after,
+set: {replicas: 2, min_insync_replicas: 1, records: 2, fetch_records: 2, session_expirations: 0, session_recoveries: 0,
+      lag_timeouts: 15, max_leader_epoch: 0, counter_normalization: sliding, idle_follower_stays_in_isr: on, fetch_response_hw: after,
       caught_up_by_previous_fetch: off}
 fairness: all
 check: [fetcher-joins-isr, joins-isr]

@@ -6,9 +6,9 @@ about: >-
   after each unclean leader election, and the replicas agree.
 model: kafka
 generation: kip-320
-set: {replicas: 2, min_insync_replicas: 1, records: 2, fences: 2, unfences: 2, lag_timeouts: 0,
-      max_leader_epoch: 3, unclean_elections: 1, reply_hw: after, hw_waits_for_caught_up: off,
-      cache_trunc_on_noop: on, truncation: epoch-pair}
+set: {replicas: 2, min_insync_replicas: 1, records: 2, session_expirations: 2, session_recoveries: 2, lag_timeouts: 0,
+      max_leader_epoch: 3, unclean_elections: 1, fetch_response_hw: after, hw_waits_for_caught_up: off,
+      always_truncate_epoch_cache: on, truncation: epoch-pair}
 without: [Shrink]
 fairness: all
 check: [follower-catches-up]

@@ -6,9 +6,9 @@ about: >-
   partition shrinks only when a broker is down.
 model: kafka
 generation: kip-279
-set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 15,
-      max_leader_epoch: 0, numbers: renumbered, reply_hw: after, hw_waits_for_caught_up: off,
-      idle_stuck_stays: on}
+set: {replicas: 2, min_insync_replicas: 1, records: 1, session_expirations: 0, session_recoveries: 0, lag_timeouts: 15,
+      max_leader_epoch: 0, counter_normalization: renumbered, fetch_response_hw: after, hw_waits_for_caught_up: off,
+      idle_follower_stays_in_isr: on}
 fairness: all
 check: [isr-settles]
 expect:

@@ -6,9 +6,9 @@ about: >-
   have different segments, although lag and UnderReplicatedPartitions are 0.
 model: kafka
 generation: kip-320
-set: {replicas: 3, min_insync_replicas: 1, records: 2, fences: 0, unfences: 0, lag_timeouts: 0,
-      max_leader_epoch: 2, elections: 2, reply_hw: after, hw_waits_for_caught_up: off,
-      reelection_resets_remotes: on, truncate_every_epoch_bump: off}
+set: {replicas: 3, min_insync_replicas: 1, records: 2, session_expirations: 0, session_recoveries: 0, lag_timeouts: 0,
+      max_leader_epoch: 2, planned_elections: 2, fetch_response_hw: after, hw_waits_for_caught_up: off,
+      reelection_resets_follower_state: on, truncate_every_epoch_bump: off}
 fairness: all
 check: [follower-catches-up]
 expect:

@@ -8,7 +8,7 @@ about: >-
   "log truncation is not allowed" before each exit.
 model: kafka
 generation: kip-101
-set: {replicas: 2, min_insync_replicas: 1, records: 1, lossy_crashes: 1, fences: 1, unfences: 1, lag_timeouts:
+set: {replicas: 2, min_insync_replicas: 1, records: 1, power_failures: 1, session_expirations: 1, session_recoveries: 1, lag_timeouts:
       0, max_leader_epoch: 3, restart_before_fence: on, out_of_range: halt}
 fairness: all
 check: [broker-recovers, follower-catches-up]

@@ -8,8 +8,8 @@ about: >-
   can diverge permanently, with or without the fix. What operators see: the broker exits again after each restart.
 model: kafka
 generation: hw-truncation
-set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 2, unfences: 2, lag_timeouts: 1,
-      max_leader_epoch: 4, elections: 2, reply_hw: after, hw_waits_for_caught_up: off,
+set: {replicas: 2, min_insync_replicas: 1, records: 1, session_expirations: 2, session_recoveries: 2, lag_timeouts: 1,
+      max_leader_epoch: 4, planned_elections: 2, fetch_response_hw: after, hw_waits_for_caught_up: off,
       stop_includes_expiration: on, out_of_range: halt}
 fairness: all
 check: [offline-heals, follower-catches-up, broker-recovers]

@@ -6,8 +6,8 @@ about: >-
   the follower logs a truncation and does not restart.
 model: kafka
 generation: hw-truncation
-set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 2, unfences: 2, lag_timeouts: 1,
-      max_leader_epoch: 4, elections: 2, reply_hw: after, hw_waits_for_caught_up: off,
+set: {replicas: 2, min_insync_replicas: 1, records: 1, session_expirations: 2, session_recoveries: 2, lag_timeouts: 1,
+      max_leader_epoch: 4, planned_elections: 2, fetch_response_hw: after, hw_waits_for_caught_up: off,
       stop_includes_expiration: on, out_of_range: truncate}
 fairness: all
 check: [offline-heals, follower-catches-up, broker-recovers]

@@ -8,7 +8,7 @@ about: >-
   fetcher thread has died while the broker still sends heartbeats.
 model: kafka
 generation: kip-966
-set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 0, unfences: 0, lag_timeouts: 2,
+set: {replicas: 3, min_insync_replicas: 2, records: 1, session_expirations: 0, session_recoveries: 0, lag_timeouts: 2,
       max_leader_epoch: 0, track_acks: with-hw}
 fairness: silent
 check: [offline-heals, follower-catches-up, joins-isr, pending-resolves, produce-answered, hw-advances,

@@ -8,7 +8,7 @@ about: >-
   operators see: a broker repeatedly loses its session, and Produce requests time out on an idle partition.
 model: kafka
 generation: kip-966
-set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 2, unfences: 1, lag_timeouts: 0,
+set: {replicas: 3, min_insync_replicas: 2, records: 1, session_expirations: 2, session_recoveries: 1, lag_timeouts: 0,
       max_leader_epoch: 1, track_acks: with-hw}
 fairness: gone
 check: [offline-heals, follower-catches-up, joins-isr, pending-resolves, produce-answered, hw-advances,

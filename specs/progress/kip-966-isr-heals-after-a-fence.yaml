@@ -6,7 +6,7 @@ about: >-
   expands once.
 model: kafka
 generation: kip-966
-set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 1, unfences: 1, lag_timeouts: 0,
+set: {replicas: 3, min_insync_replicas: 2, records: 1, session_expirations: 1, session_recoveries: 1, lag_timeouts: 0,
       max_leader_epoch: 1, track_acks: with-hw}
 fairness: all
 check: [offline-heals, follower-catches-up, joins-isr, pending-resolves, produce-answered, hw-advances,

@@ -5,7 +5,7 @@ about: >-
   operators see (4.1 with ELR): the ISR shrinks once and expands once.
 model: kafka
 generation: kip-966
-set: {replicas: 3, min_insync_replicas: 2, records: 1, fences: 0, unfences: 0, lag_timeouts: 1,
+set: {replicas: 3, min_insync_replicas: 2, records: 1, session_expirations: 0, session_recoveries: 0, lag_timeouts: 1,
       max_leader_epoch: 0, track_acks: with-hw}
 fairness: all
 check: [offline-heals, follower-catches-up, joins-isr, pending-resolves, produce-answered, hw-advances,

@@ -5,8 +5,8 @@ about: >-
   the bug and replays one example.
 model: kafka
 generation: "0.10.2"
-set: {replicas: 3, min_insync_replicas: 1, records: 0, fences: 0, unfences: 0, lag_timeouts: 1, elections: 0,
-      max_leader_epoch: 3, reply_hw: after, reassignment: process, reassignments: 1,
+set: {replicas: 3, min_insync_replicas: 1, records: 0, session_expirations: 0, session_recoveries: 0, lag_timeouts: 1, planned_elections: 0,
+      max_leader_epoch: 3, fetch_response_hw: after, reassignment: process, reassignments: 1,
       reassignment_raises_epoch: never, leader_keeps_old_assignment: on}
 check: [leader-in-isr]
 expect:

@@ -5,8 +5,8 @@ about: >-
   epoch would not be enough, because Fetch requests did not yet carry the epoch.
 model: kafka
 generation: "0.10.2"
-set: {replicas: 3, min_insync_replicas: 1, records: 0, fences: 0, unfences: 0, lag_timeouts: 1, elections: 0,
-      max_leader_epoch: 3, reply_hw: after, reassignment: process, reassignments: 1,
+set: {replicas: 3, min_insync_replicas: 1, records: 0, session_expirations: 0, session_recoveries: 0, lag_timeouts: 1, planned_elections: 0,
+      max_leader_epoch: 3, fetch_response_hw: after, reassignment: process, reassignments: 1,
       reassignment_raises_epoch: never}
 check: [leader-in-isr]
 expect:

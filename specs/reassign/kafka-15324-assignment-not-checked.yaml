@@ -6,9 +6,9 @@ about: >-
   also omits the check, but avoids the problem by incrementing the leader epoch.
 model: kafka
 generation: "3.6"
-set: {replicas: 3, initial_replicas: 2, min_insync_replicas: 1, records: 0, fences: 0, unfences: 0, lag_timeouts: 1,
-      elections: 0, max_leader_epoch: 1, reply_hw: after, reassignment: process, reassignments: 1,
-      reassignment_raises_epoch: never, equal_epoch_news: off, reelection_resets_remotes: on,
+set: {replicas: 3, initial_replicas: 2, min_insync_replicas: 1, records: 0, session_expirations: 0, session_recoveries: 0, lag_timeouts: 1,
+      planned_elections: 0, max_leader_epoch: 1, fetch_response_hw: after, reassignment: process, reassignments: 1,
+      reassignment_raises_epoch: never, reapply_same_partition_epoch: off, reelection_resets_follower_state: on,
       controller_checks_replicas: off}
 check: [leader-in-isr]
 expect:

@@ -7,9 +7,9 @@ about: >-
   re-elected leader.
 model: kafka
 generation: "3.6"
-set: {replicas: 3, initial_replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 1,
-      elections: 0, max_leader_epoch: 1, reply_hw: after, reassignment: process, reassignments: 1,
-      reassignment_raises_epoch: never, equal_epoch_news: off, reelection_resets_remotes: on}
+set: {replicas: 3, initial_replicas: 2, min_insync_replicas: 1, records: 1, session_expirations: 0, session_recoveries: 0, lag_timeouts: 1,
+      planned_elections: 0, max_leader_epoch: 1, fetch_response_hw: after, reassignment: process, reassignments: 1,
+      reassignment_raises_epoch: never, reapply_same_partition_epoch: off, reelection_resets_follower_state: on}
 check: [committed-on-leader, hw-within-controller-isr, leader-in-isr]
 expect:
   committed-on-leader: holds

@@ -6,7 +6,7 @@ about: >-
   while any target replica lags.
 model: kafka
 generation: "3.7"
-set: {replicas: 4, initial_replicas: 3, min_insync_replicas: 2, completes_when_added_joined: off}
+set: {replicas: 4, initial_replicas: 3, min_insync_replicas: 2, reassignment_waits_for_added_only: off}
 check: [reassignment-ends-in-sync]
 expect:
   reassignment-ends-in-sync: holds

@@ -5,8 +5,8 @@ about: >-
   the bug and replays one example.
 model: kafka
 generation: "3.7"
-set: {replicas: 4, initial_replicas: 3, min_insync_replicas: 2, records: 0, fences: 0, unfences: 0, lag_timeouts: 1,
-      elections: 0, max_leader_epoch: 2, reply_hw: after, reassignment: process, reassignments: 1}
+set: {replicas: 4, initial_replicas: 3, min_insync_replicas: 2, records: 0, session_expirations: 0, session_recoveries: 0, lag_timeouts: 1,
+      planned_elections: 0, max_leader_epoch: 2, fetch_response_hw: after, reassignment: process, reassignments: 1}
 check: [reassignment-ends-in-sync]
 expect:
   reassignment-ends-in-sync: {violated: 4}

@@ -8,7 +8,7 @@ about: >-
 model: kafka
 generation: "2.1"
 set: {replicas: 3, initial_replicas: 2, min_insync_replicas: 1, reassigned_by: kraft,
-      reassignment_raises_epoch: removals, isr_news_lost: on}
+      reassignment_raises_epoch: removals, leader_misses_isr_updates: on}
 refs: [KAFKA-16121]
 steps:
   - produce: {to: b1, values: a}

@@ -5,9 +5,9 @@ about: >-
   the ZooKeeper controller.
 model: kafka
 generation: "2.1"
-set: {replicas: 3, initial_replicas: 2, min_insync_replicas: 1, records: 0, fences: 0, unfences: 0, lag_timeouts: 0,
-      elections: 0, max_leader_epoch: 2, reply_hw: after, reassignment: process, reassignments: 1,
-      reassigned_by: kraft, isr_news_lost: on}
+set: {replicas: 3, initial_replicas: 2, min_insync_replicas: 1, records: 0, session_expirations: 0, session_recoveries: 0, lag_timeouts: 0,
+      planned_elections: 0, max_leader_epoch: 2, fetch_response_hw: after, reassignment: process, reassignments: 1,
+      reassigned_by: kraft, leader_misses_isr_updates: on}
 fairness: all
 check: [joins-isr]
 expect:

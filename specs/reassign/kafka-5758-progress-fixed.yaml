@@ -5,8 +5,8 @@ about: >-
   1.0, b2 does not have to wait for that request.
 model: kafka
 generation: "0.11"
-set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 1, elections: 0,
-      max_leader_epoch: 0, reply_hw: after, reassignment: process, fetcher_failures: 1}
+set: {replicas: 2, min_insync_replicas: 1, records: 1, session_expirations: 0, session_recoveries: 0, lag_timeouts: 1, planned_elections: 0,
+      max_leader_epoch: 0, fetch_response_hw: after, reassignment: process, fetcher_failures: 1}
 without: [PartitionFails, OtherFails]
 fairness: all
 check: [follower-catches-up, joins-isr]

@@ -3,8 +3,8 @@ title: "KAFKA-5758: with the fix, reassigning one partition never blocks the rep
 about: This spec runs the same scenario as kafka-5758-search-broken with the fix from Kafka 1.0.
 model: kafka
 generation: "0.11"
-set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 1, elections: 0,
-      max_leader_epoch: 0, reply_hw: after, reassignment: process, fetcher_failures: 1, unassigned_fetch: answered}
+set: {replicas: 2, min_insync_replicas: 1, records: 1, session_expirations: 0, session_recoveries: 0, lag_timeouts: 1, planned_elections: 0,
+      max_leader_epoch: 0, fetch_response_hw: after, reassignment: process, fetcher_failures: 1, unassigned_fetch: answered}
 without: [PartitionFails, OtherFails]
 check: [fetcher-alive]
 expect:

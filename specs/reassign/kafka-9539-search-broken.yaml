@@ -6,8 +6,8 @@ about: >-
   same violation.
 model: kafka
 generation: "2.1"
-set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 0, elections: 0,
-      max_leader_epoch: 3, reply_hw: after, reassignment: process, reassignments: 2, fetch_session_omits_epoch: off}
+set: {replicas: 2, min_insync_replicas: 1, records: 1, session_expirations: 0, session_recoveries: 0, lag_timeouts: 0, planned_elections: 0,
+      max_leader_epoch: 3, fetch_response_hw: after, reassignment: process, reassignments: 2, fetch_session_omits_epoch: off}
 check: [hw-within-controller-isr]
 expect:
   hw-within-controller-isr: {violated: 11}

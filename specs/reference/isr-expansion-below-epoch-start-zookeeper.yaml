@@ -1,13 +1,13 @@
-# "lag_timeouts: 15" means unlimited. "idle_stuck_stays: on" keeps a follower in the ISR while it is at the
+# "lag_timeouts: 15" means unlimited. "idle_follower_stays_in_isr: on" keeps a follower in the ISR while it is at the
 # leader's log end offset.
 name: isr-expansion-below-epoch-start-zookeeper
 title: "KAFKA-7128: with ZooKeeper, data loss occurs if an ISR expansion adds a follower that lacks committed records"
 model: kafka
 generation: kip-279
-set: {replicas: 3, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, lag_timeouts: 15,
-      max_leader_epoch: 2, reply_hw: after, hw_waits_for_caught_up: off, elections: 2,
-      shrink_bumps_leader_epoch: off, cache_trunc_on_noop: on, idle_stuck_stays: on,
-      truncate_every_epoch_bump: on, register_epoch_on_election: on, expand_needs_leso: off}
+set: {replicas: 3, min_insync_replicas: 1, records: 1, session_expirations: 0, session_recoveries: 0, lag_timeouts: 15,
+      max_leader_epoch: 2, fetch_response_hw: after, hw_waits_for_caught_up: off, planned_elections: 2,
+      shrink_bumps_leader_epoch: off, always_truncate_epoch_cache: on, idle_follower_stays_in_isr: on,
+      truncate_every_epoch_bump: on, register_epoch_on_election: on, isr_join_needs_epoch_start: off}
 without: [Fence, "Shrink b2 b1", "Shrink b2 b3", "Shrink b2 b1+b3",
           "Shrink b3 b1", "Shrink b3 b2", "Shrink b3 b1+b2"]
 check: [committed-on-leader]

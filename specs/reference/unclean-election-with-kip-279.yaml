@@ -2,10 +2,10 @@ name: unclean-election-with-kip-279
 title: KIP-279 does not prevent undetected log divergence after an unclean leader election
 model: kafka
 generation: kip-279
-set: {replicas: 2, min_insync_replicas: 1, records: 3, fences: 3, unfences: 3, lag_timeouts: 0,
-      max_leader_epoch: 3, reply_hw: after, hw_waits_for_caught_up: off, unclean_elections: 3,
-      shrink_bumps_leader_epoch: off, cache_trunc_on_noop: on, idle_stuck_stays: on,
-      truncate_every_epoch_bump: on, register_epoch_on_election: on, expand_needs_leso: on}
+set: {replicas: 2, min_insync_replicas: 1, records: 3, session_expirations: 3, session_recoveries: 3, lag_timeouts: 0,
+      max_leader_epoch: 3, fetch_response_hw: after, hw_waits_for_caught_up: off, unclean_elections: 3,
+      shrink_bumps_leader_epoch: off, always_truncate_epoch_cache: on, idle_follower_stays_in_isr: on,
+      truncate_every_epoch_bump: on, register_epoch_on_election: on, isr_join_needs_epoch_start: on}
 without: [Shrink, ProposeShrink, Elect]
 check: [remote-prefix-matches]
 expect:

@@ -5,7 +5,7 @@ about: >-
   record and is then elected leader.
 model: kafka
 generation: kip-966
-set: {replicas: 3, min_insync_replicas: 1, expand_needs_leso: off}
+set: {replicas: 3, min_insync_replicas: 1, isr_join_needs_epoch_start: off}
 check: [committed-never-lost]
 expect:
   committed-never-lost: violated

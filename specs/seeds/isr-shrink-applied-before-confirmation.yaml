@@ -5,7 +5,7 @@ about: >-
   The spec isr-shrink-unconfirmed finds the same bug by model checking.
 model: kafka
 generation: kip-497
-set: {replicas: 2, min_insync_replicas: 1, shrink_eagerly: on}
+set: {replicas: 2, min_insync_replicas: 1, shrink_isr_before_confirmation: on}
 check: [hw-within-controller-isr]
 expect:
   hw-within-controller-isr: violated

@@ -2,7 +2,7 @@ name: not-enough-replicas-after-append-atomic
 title: NOT_ENOUGH_REPLICAS_AFTER_APPEND is unreachable if the leader commits and responds atomically
 model: kafka
 generation: kip-966
-set: {replicas: 2, min_insync_replicas: 2, records: 1, fences: 1, unfences: 1, lag_timeouts: 1, max_leader_epoch: 1, track_acks: with-hw, reply_hw: after}
+set: {replicas: 2, min_insync_replicas: 2, records: 1, session_expirations: 1, session_recoveries: 1, lag_timeouts: 1, max_leader_epoch: 1, track_acks: with-hw, fetch_response_hw: after}
 check: [after-append-reachable]
 expect:
   after-append-reachable: unreachable

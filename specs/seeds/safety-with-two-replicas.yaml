@@ -6,8 +6,8 @@ about: >-
   ISR is below min.insync.replicas. At most one ISR change is pending, and the maximal ISR contains the ISR.
 model: kafka
 generation: kip-966
-set: {replicas: 2, min_insync_replicas: 2, records: 2, kills: 1, fences: 2, unfences: 2, lag_timeouts: 2, max_leader_epoch: 2, reply_hw: after,
-      equal_epoch_news: off}
+set: {replicas: 2, min_insync_replicas: 2, records: 2, process_crashes: 1, session_expirations: 2, session_recoveries: 2, lag_timeouts: 2, max_leader_epoch: 2, fetch_response_hw: after,
+      reapply_same_partition_epoch: off}
 check: [leader-in-isr, isr-non-empty, one-leader-per-epoch, log-matching-below-hw, remote-leo-sound, leader-hw-monotone,
         follower-hw-within-log, hw-within-maximal-isr, hw-needs-min-isr, single-pending, isr-within-maximal, epochs-monotone,
         elr-well-formed, elr-complete, committed-on-leader]

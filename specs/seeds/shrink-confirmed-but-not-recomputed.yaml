@@ -5,7 +5,7 @@ about: >-
   the producer waits unnecessarily.
 model: kafka
 generation: kip-966
-set: {replicas: 3, min_insync_replicas: 1, hw_after_alter_commit: off}
+set: {replicas: 3, min_insync_replicas: 1, update_hw_after_isr_change: off}
 check: [committed-never-lost]
 refs: [A36, KAFKA-13091]
 steps:

@@ -124,7 +124,7 @@ entries:
       Upgrade to Kafka 4.0 or later to avoid KAFKA-18106. With that bug, a crashed broker stays in the ISR if it
       restarts before the controller has fenced it. The broker can then be elected leader even if a power failure
       destroyed some of its records.
-    see: [fences, Fence, restart_before_fence, kafka-18106-broken, session-fence-by-the-controller]
+    see: [session_expirations, Fence, restart_before_fence, kafka-18106-broken, session-fence-by-the-controller]
   - name: replication.factor
     words: [replication.factor, default.replication.factor, RF]
     by: topics
@@ -147,7 +147,7 @@ entries:
       producer.
     releases: all
     next: Wait until all replicas have learned of a leader change before you move leadership again.
-    see: [elections, Elect, reelected-leader-stale-offsets, reelection_resets_remotes]
+    see: [planned_elections, Elect, reelected-leader-stale-offsets, reelection_resets_follower_state]
   - name: auto.offset.reset
     words: [auto.offset.reset, consumer was reset, consumer starts from the beginning]
     by: consumers
@@ -158,7 +158,7 @@ entries:
       decides how the consumer recovers from an OFFSET_OUT_OF_RANGE error, so changing it does not prevent the error.
     releases: all
     next: Find out why the consumer's offset was out of range.
-    see: [auto_offset_reset, reader, reader-not-reset, KAFKA-725, KAFKA-6604]
+    see: [auto_offset_reset, consumer, reader-not-reset, KAFKA-725, KAFKA-6604]
   - name: client.rack
     words: [client.rack, replica.selector.class, fetch from follower, preferred read replica, KIP-392]
     by: consumers and brokers

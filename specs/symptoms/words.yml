@@ -86,7 +86,7 @@ entries:
       with the highest last leader epoch and then the highest log end offset. Elect it with kafka-leader-election.sh
       --election-type unclean, and then start the others. To reduce the risk, spread replicas across racks. If several
       racks can lose power together, also flush every write to disk with flush.messages=1.
-    see: [LossyCrash, lossy_crashes, last-replica-standing-broken, two-power-failures, kafka-7414-broken, fsync_each_write]
+    see: [LossyCrash, power_failures, last-replica-standing-broken, two-power-failures, kafka-7414-broken, fsync_each_write]
   - name: rolling restart
     words: [rolling restart, controlled shutdown, restart all brokers, clean restart]
     by: operators
@@ -100,7 +100,7 @@ entries:
       Rolling restarts carry these risks in all releases. Before 3.6, acks=all requests can also time out during a
       rolling restart (KAFKA-15021).
     next: Wait until UnderReplicatedPartitions is 0 before you restart the next broker.
-    see: [rolling-restart, clean_stops, ShutDown, acked-one-lost, kafka-15021-broken, reelected-leader-controlled-shutdown]
+    see: [rolling-restart, controlled_shutdowns, ShutDown, acked-one-lost, kafka-15021-broken, reelected-leader-controlled-shutdown]
   - name: leaders move
     words: [leaders move without a failure, leadership moves back and forth, nobody fails, leader election storm]
     by: operators
@@ -112,7 +112,7 @@ entries:
       acknowledges it to the producer. This race is rare, but no Kafka setting or release prevents it.
     releases: This race affects releases 2.1 to 4.4. Before 2.1, other bugs can lose records during leader changes.
     next: Wait until all replicas have learned of a leader change before you move leadership again.
-    see: [reelected-leader-stale-offsets, elections, isr-recorded-sound, reelection_resets_remotes]
+    see: [reelected-leader-stale-offsets, planned_elections, isr-recorded-sound, reelection_resets_follower_state]
   - name: follower ahead of its leader
     words: [follower's high watermark is above the leader's log end, follower ahead of the leader, high watermark above the new leader's end, follower has more records than the leader]
     by: brokers

@@ -4,8 +4,8 @@ about: This spec runs the same scenario as kafka-15241-search-broken with the fi
 model: kafka
 generation: "3.7"
 set: {controller: zookeeper,
-      replicas: 2, min_insync_replicas: 1, records: 4, fences: 2, unfences: 1, unclean_elections: 1, elections: 0, lag_timeouts: 0,
-      max_leader_epoch: 2, reply_hw: after, hw_waits_for_caught_up: off, fetch_records: 2, copies: 1, retentions: 1}
+      replicas: 2, min_insync_replicas: 1, records: 4, session_expirations: 2, session_recoveries: 1, unclean_elections: 1, planned_elections: 0, lag_timeouts: 0,
+      max_leader_epoch: 2, fetch_response_hw: after, hw_waits_for_caught_up: off, fetch_records: 2, remote_segment_copies: 1, retentions: 1}
 check: [history-has-no-hole]
 expect:
   history-has-no-hole: holds

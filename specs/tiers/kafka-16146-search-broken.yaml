@@ -5,8 +5,8 @@ about: >-
   the bug and replays one example.
 model: kafka
 generation: "3.7"
-set: {replicas: 2, min_insync_replicas: 1, records: 1, fences: 0, unfences: 0, elections: 1, lag_timeouts: 0, max_leader_epoch: 2,
-      reply_hw: after, hw_waits_for_caught_up: off, copies: 1, retentions: 2, checkpoints: 1, clean_stops: 1}
+set: {replicas: 2, min_insync_replicas: 1, records: 1, session_expirations: 0, session_recoveries: 0, planned_elections: 1, lag_timeouts: 0, max_leader_epoch: 2,
+      fetch_response_hw: after, hw_waits_for_caught_up: off, remote_segment_copies: 1, retentions: 2, checkpoints: 1, controlled_shutdowns: 1}
 check: [log-start-monotone]
 expect:
   log-start-monotone: {violated: 10}

@@ -19,7 +19,7 @@ import (
 func Side(c *traces.Comparison, i int) string { return Version(c.Label(i)) }
 
 // FullName names one side of a comparison by all of its settings, even if it has a title.
-func FullName(c *traces.Comparison, i int) string { return traces.WordsOf(c.File).Rules(c.Names[i]) }
+func FullName(c *traces.Comparison, i int) string { return c.Names[i] }
 
 // Version adds a noun to the name of a version. A setting such as replicas=3 needs none.
 func Version(name string) string {

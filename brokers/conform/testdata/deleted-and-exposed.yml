@@ -8,8 +8,8 @@ model: kafka
 set:
   acks: "1"
   deletes: "1"
-  elections: "1"
-  fences: "1"
+  planned_elections: "1"
+  session_expirations: "1"
   fetch_records: "1"
   generation: "4.4"
   lag_timeouts: "0"
@@ -17,7 +17,7 @@ set:
   min_insync_replicas: "1"
   records: "2"
   replicas: "3"
-  unfences: "1"
+  session_recoveries: "1"
 check: [no-uncommitted-exposure]
 expect:
   no-uncommitted-exposure: {violated: 26}

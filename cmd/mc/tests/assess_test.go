@@ -203,11 +203,11 @@ func TestSurvives(t *testing.T) {
 	usual, _ := know.Survives("")
 	for words, want := range map[string]string{
 		"":                                   "",
-		"2 power failures, 1 session expiry": "lossy_crashes=2 fences=1",
-		"Two Power Failures and no kill":     "lossy_crashes=2 kills=0",
-		"a rolling restart":                  "clean_stops=3",
-		"no power failure":                   "lossy_crashes=0",
-		"1 kill, nothing else":               "kills=1 lossy_crashes=0 fences=0 unfences=0 elections=0 clean_stops=0 lag_timeouts=0",
+		"2 power failures, 1 session expiry": "power_failures=2 session_expirations=1",
+		"Two Power Failures and no kill":     "power_failures=2 process_crashes=0",
+		"a rolling restart":                  "controlled_shutdowns=3",
+		"no power failure":                   "power_failures=0",
+		"1 kill, nothing else":               "process_crashes=1 power_failures=0 session_expirations=0 session_recoveries=0 planned_elections=0 controlled_shutdowns=0 lag_timeouts=0",
 	} {
 		wanted := assess.Survive{}
 		for budget, n := range usual {

@@ -13,17 +13,17 @@ func TestClosed(t *testing.T) {
 		"kip-101-data-loss":                    {"KIP-101", "kip-101"},
 		"kip-101":                              {"KIP-279", "kip-279"},
 		"kip-279":                              {"KIP-320", "kip-320"},
-		"leader-broker-epoch-not-checked":      {"KIP-497", "ap_carries_sender_broker_epoch=on"},
-		"diverging-fetch-counted":              {"KAFKA-13141", "diverge_skips_state_update=on"},
-		"follower-raises-hw-before-truncating": {"KAFKA-14704", "diverge_skips_hw=on"},
+		"leader-broker-epoch-not-checked":      {"KIP-497", "alter_partition_checks_broker_epoch=on"},
+		"diverging-fetch-counted":              {"KAFKA-13141", "ignore_diverging_fetch_offset=on"},
+		"follower-raises-hw-before-truncating": {"KAFKA-14704", "ignore_hw_on_divergence=on"},
 		"empty-replica-joins-isr":              {"KIP-903", "kip-903"},
 		"last-replica-standing-without-elr":    {"KIP-966", "kip-966"},
-		"isr-expansion-below-epoch-start":      {"KAFKA-7128", "expand_needs_leso=on"},
+		"isr-expansion-below-epoch-start":      {"KAFKA-7128", "isr_join_needs_epoch_start=on"},
 		"end-offset-without-epoch":             {"KIP-279", "truncation=epoch-pair"},
 		"restarted-follower-truncates-to-hw":   {"KIP-101", "kip-101"},
 		"unclean-election-enabled":             {"", "unclean_elections=0"}, // a dropped ISR expansion still loses a record there
 		"unclean-election-by-default-broken":   {"", "unclean_elections=0"},
-		"reelected-leader-stale-offsets":       {"", "reelection_resets_remotes=on"},
+		"reelected-leader-stale-offsets":       {"", "reelection_resets_follower_state=on"},
 		"two-power-failures":                   {"", "fsync_each_write=on"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -98,7 +98,7 @@ func TestWordsLead(t *testing.T) {
 	for topic, says := range map[string]string{
 		"KAFKA-14704":                      `^The value depends on the version: .*; "off"\sfor\skip-497;\s(.*\n)*kafka-14704-broken: `,
 		"14704":                            `^kafka-14704-broken: `,
-		"diverge_skips_hw":                 `^Specs whose result depends on this constant:\n(.*\n)*    Spec: kafka-14704-broken$`,
+		"ignore_hw_on_divergence":          `^Specs whose result depends on this constant:\n(.*\n)*    Spec: kafka-14704-broken$`,
 		"2.8":                              `^mc models 2\.8 by applying these changes to kip-497:\n(.*\n)*In this version, \d+ of the known bug scenarios show no violation `,
 		"on-fetch":                         `^truncation: a constant of the kafka model`,
 		"alterpartition":                   `^AlterPartition leader: an action of the kafka model$`,

@@ -87,7 +87,7 @@ func FuzzSpec(f *testing.F) {
 // obeys nothing of it. The topics that take searches have stories of their own.
 func FuzzExplain(f *testing.F) {
 	testtier.Long(f)
-	for _, topic := range testtier.Sample([]string{"\x1b[31m", "elections", "Truncating to offset", "--", "", "..", "2.4-x"}, 1) {
+	for _, topic := range testtier.Sample([]string{"\x1b[31m", "planned_elections", "Truncating to offset", "--", "", "..", "2.4-x"}, 1) {
 		f.Add(topic)
 	}
 	f.Fuzz(func(t *testing.T, topic string) {

@@ -217,15 +217,15 @@ func bugMarkdown(text string) string {
 }
 
 // protocolChanges lists the differences between two specs, except for bounds and for
-// reply_hw, which only narrows the search and is never part of a fix.
+// fetch_response_hw, which only narrows the search and is never part of a fix.
 func protocolChanges(t *testing.T, a, b *specfile.Spec) []string {
 	changes := differences(t, a, b)
 	for _, c := range constantsOf(t, a) {
-		if c.Name == "reply_hw" || c.Choices == nil && !c.Switch && !slices.Contains(policies, c.Name) {
+		if c.Name == "fetch_response_hw" || c.Choices == nil && !c.Switch && !slices.Contains(policies, c.Name) {
 			changes = slices.DeleteFunc(changes, func(change string) bool { return strings.HasPrefix(change, "`"+c.Name+"`") })
 		}
 		for i := range changes {
-			changes[i] = strings.Replace(changes[i], "`"+c.Name+"`", "`"+c.Display()+"`", 1)
+			changes[i] = strings.Replace(changes[i], "`"+c.Name+"`", "`"+c.Name+"`", 1)
 		}
 	}
 	return changes

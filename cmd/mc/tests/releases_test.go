@@ -44,10 +44,10 @@ func TestPatchReleasesOmitFixedBugs(t *testing.T) {
 func TestControllerMode(t *testing.T) {
 	testtier.Long(t)
 	t.Chdir(t.TempDir())
-	const loss = "check -q --model kafka --release 3.9.1 --set replicas=2 --set records=1 --set fences=2 --set lossy_crashes=1 " +
+	const loss = "check -q --model kafka --release 3.9.1 --set replicas=2 --set records=1 --set session_expirations=2 --set power_failures=1 " +
 		"--set lag_timeouts=0 --check committed-on-leader"
 	expectOutput(t, 12, loss, "Kafka 3.9.1 in KRaft mode")
-	const tiny = "check -q --model kafka --set records=0 --set fences=0 --set lag_timeouts=0 --check none"
+	const tiny = "check -q --model kafka --set records=0 --set session_expirations=0 --set lag_timeouts=0 --check none"
 	expectOutput(t, 0, tiny+" --release 3.7 -v", "controller=kraft")
 	expectOutput(t, 0, tiny+" --release 3.7 --set unclean_elections=1", "unclean_elections=1 has no effect")
 	expectOutput(t, 2, tiny+" --release 4.1 --set controller=zookeeper", "Kafka 4.1 has only controller=kraft")

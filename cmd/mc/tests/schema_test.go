@@ -8,7 +8,6 @@ import (
 	"os"
 	"regexp"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/goccy/go-yaml"
@@ -254,23 +253,6 @@ func constantsSchema(constants []model.Constant) *jsonschema.Schema {
 		}
 		s.Properties[c.Name] = p
 		s.PropertyOrder = append(s.PropertyOrder, c.Name)
-		if c.Alias != "" {
-			alias := *p
-			s.Properties[c.Alias] = &alias
-			s.PropertyOrder = append(s.PropertyOrder, c.Alias)
-		}
-		if c.SplitFrom != "" {
-			former := *p
-			former.Deprecated = true
-			former.Description = "Sets " + strings.Join(model.SplitInto(constants, c.SplitFrom), " and ") + "."
-			s.Properties[c.SplitFrom] = &former
-		}
-		for _, old := range c.Formerly {
-			former := *p
-			former.Deprecated, former.Description = true, "The former name of "+c.Name+"."
-			s.Properties[old] = &former
-			s.PropertyOrder = append(s.PropertyOrder, old)
-		}
 	}
 	return s
 }

@@ -43,15 +43,15 @@ var victims = []victim{
 	{"breaks, symmetry", "--model kafkaspec/kip-320-first-try --check WeakIsr,StrongIsr,TypeOk --symmetry on --minimize -o OUT",
 		"log_size=1 max_records=1 max_leader_epoch=2", "log_size=2 max_records=2 max_leader_epoch=2"},
 	{"several properties", "kip-101-data-loss --check committed-on-leader,hw-within-maximal-isr,committed-somewhere --minimize -o OUT",
-		"records=1", "records=2 kills=2"},
-	{"elr", "elr-holds", "fences=2 unfences=2", "fences=3"},
-	{"unclean", "unclean-election-with-kip-497", "records=2 fences=2", "records=3"},
+		"records=1", "records=2 process_crashes=2"},
+	{"elr", "elr-holds", "session_expirations=2 session_recoveries=2", "session_expirations=3"},
+	{"unclean", "unclean-election-with-kip-497", "records=2 session_expirations=2", "records=3"},
 	{"progress holds", "kip-966-isr-heals-after-a-fence", "records=1", "lag_timeouts=1"},
-	{"progress breaks", "kafka-13091-progress-idle-follower-broken -o OUT", "records=1", "fences=1 unfences=1"},
-	{"deep", "--model kafka --set replicas=2 --set records=0 --set fences=0 --set unfences=0 --set lag_timeouts=0", // levels share files
-		"max_leader_epoch=1 clean_stops=6", "max_leader_epoch=1 clean_stops=12"},
+	{"progress breaks", "kafka-13091-progress-idle-follower-broken -o OUT", "records=1", "session_expirations=1 session_recoveries=1"},
+	{"deep", "--model kafka --set replicas=2 --set records=0 --set session_expirations=0 --set session_recoveries=0 --set lag_timeouts=0", // levels share files
+		"max_leader_epoch=1 controlled_shutdowns=6", "max_leader_epoch=1 controlled_shutdowns=12"},
 	{"constraint", "async-isr", "max_offset=2", "max_offset=3 max_version=4"},
-	{"counts", "kip-101-data-loss --continue --coverage -o OUT", "records=1", "records=2 kills=2"},
+	{"counts", "kip-101-data-loss --continue --coverage -o OUT", "records=1", "records=2 process_crashes=2"},
 	{"counts, symmetry", "--model kafkaspec/kip-320-first-try --check WeakIsr,StrongIsr,TypeOk --symmetry on --continue --coverage",
 		"log_size=1 max_records=1 max_leader_epoch=2", "log_size=2 max_records=2 max_leader_epoch=2"},
 }

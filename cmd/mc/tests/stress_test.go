@@ -37,7 +37,7 @@ var (
 	stressMemory = flag.String("memory", "5MiB", "the memory of the runs that spill; with less, a diagnosis is cut short")
 	stressEvery  = flag.String("every", "40ms", "the time between checkpoints")
 	stressDelay  = flag.Duration("delay", 0, "the minimum time until a kill")
-	stressKills  = flag.Int("kills", 24, "how often to kill")
+	stressKills  = flag.Int("process_crashes", 24, "how often to kill")
 	stressHarm   = flag.Int("harm", 60, "how many damaged copies to try")
 	stressSeed   = flag.Uint64("seed", 0, "random seed; 0 selects RAPID_SEED or a fixed default")
 )

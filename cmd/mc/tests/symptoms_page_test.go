@@ -15,7 +15,6 @@ import (
 	"mc/internal/base/lazyregexp"
 	"mc/internal/teaching/explain"
 	"mc/internal/test/testtier"
-	"mc/model/profile/wording"
 )
 
 const symptomsPage = "../../../docs/reference/symptoms.md"
@@ -205,7 +204,7 @@ func explainAdvice(related map[string][]string) string {
 		}
 		for _, name := range names {
 			if kind == "model constants" {
-				name = wording.Stored("kafka").Constant(name)
+				name = name
 			}
 			item := "`" + name + "`"
 			if noun := singularKinds[kind]; noun != "" {

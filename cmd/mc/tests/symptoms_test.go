@@ -61,7 +61,7 @@ var symptoms = []struct {
 	{"fsync_each_write", []string{"log.flush.interval.messages, flush.messages", "log.flush.interval.messages", "flush.messages", "log.flush.interval.messages=1"}},
 	{"elr", []string{"eligible.leader.replicas.version"}},
 	{"acks=all", []string{"acks=-1", "acks = -1"}},
-	{"fences", []string{"broker.session.timeout.ms, zookeeper.session.timeout.ms", "broker.session.timeout.ms", "zookeeper.session.timeout.ms", "session timeout"}},
+	{"session_expirations", []string{"broker.session.timeout.ms, zookeeper.session.timeout.ms", "broker.session.timeout.ms", "zookeeper.session.timeout.ms", "session timeout"}},
 	{"checkpoints", []string{"replica.high.watermark.checkpoint.interval.ms, `replication-offset-checkpoint`", "replica.high.watermark.checkpoint.interval.ms", "replication-offset-checkpoint"}},
 	{"kafka-10432-broken", []string{"leader-epoch-checkpoint", "leader-epoch-checkpoint (lacks epoch 0 / start above the log's end / ends before the current epoch)"}},
 	{"last-replica-standing-broken", []string{"data loss", "lost messages", "missing records", `"data loss", "lost messages", "missing records"`}},

@@ -11,8 +11,8 @@ import (
 // TestModuleMatchesStarterSpecs checks that each starter spec and its TLA+ counterpart have
 // the same bounds and expect the same verdicts. mc check verifies the expectations.
 func TestModuleMatchesStarterSpecs(t *testing.T) {
-	bounds := map[string]string{"records": "MaxRecords", "lag_timeouts": "MaxLagTimeouts", "fences": "MaxFences",
-		"unfences": "MaxUnfences", "kills": "MaxCrashes", "lossy_crashes": "MaxPowerFailures", "min_insync_replicas": "MinIsr"}
+	bounds := map[string]string{"records": "MaxRecords", "lag_timeouts": "MaxLagTimeouts", "session_expirations": "MaxFences",
+		"session_recoveries": "MaxUnfences", "process_crashes": "MaxCrashes", "power_failures": "MaxPowerFailures", "min_insync_replicas": "MinIsr"}
 	invariants := map[string]string{"committed-on-leader": "CommittedNeverLost", "hw-within-maximal-isr": "HwWithinIsr"}
 	for _, name := range []string{"kip-101-data-loss", "kip-101-fixed", "kip-966-data-loss", "kip-966-fixed"} {
 		starter, err := shipped.Embedded(name)

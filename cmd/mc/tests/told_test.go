@@ -189,7 +189,7 @@ func constantDisplayedAs(t *testing.T, f *traces.File, display string) string {
 		t.Fatal(err)
 	}
 	for _, c := range constants {
-		if c.Display() == display {
+		if c.Name == display {
 			return c.Name
 		}
 	}

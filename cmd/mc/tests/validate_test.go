@@ -116,7 +116,7 @@ func TestValidateExitCodes(t *testing.T) {
 		{healthy + " --places 1", 3, `raise --places`},
 		{healthy + " --memory 1KiB", 3, `raise --memory`},
 		{lossy, 12, `violated invariant: acked-all-never-lost, at step \d+ \(n2\.log:173\)`},
-		{lossy + " --set reelection_resets_remotes=on", 12, `DATA LOST in t-0; the logs CONTRADICT(?s:.*)^  n1\.log:168 `},
+		{lossy + " --set reelection_resets_follower_state=on", 12, `DATA LOST in t-0; the logs CONTRADICT(?s:.*)^  n1\.log:168 `},
 		{fenced, 12, `no data loss seen in t-0; an invariant is VIOLATED`},
 		{fenced + " --set last_known_leader_must_be_alive=on", 1, `CONTRADICT(?s:.*)^  metadata\.dump\.txt:\d+ .*\n  The line says: `},
 	} {

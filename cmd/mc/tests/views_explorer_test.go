@@ -157,7 +157,7 @@ func TestViewsOfATableCellAgree(t *testing.T) {
 	e, questions := newExplorer(), map[string]web.Question{}
 	for _, cell := range askExplorer[table](t, e, web.Question{Op: "table"}).Cells {
 		for _, r := range cell.Results {
-			command := fmt.Sprintf("check --mode %s --crashes %s --power-failures %s --check %s", cell.Mode, cell.Place.Set["kills"], cell.Place.Set["lossy_crashes"], r.Property)
+			command := fmt.Sprintf("check --mode %s --crashes %s --power-failures %s --check %s", cell.Mode, cell.Place.Set["process_crashes"], cell.Place.Set["power_failures"], r.Property)
 			place := *cmp.Or(r.Place, &cell.Place)
 			if place.Property = r.Property; r.Steps != nil {
 				questions[command] = web.Question{Op: "example", Place: place, Steps: r.Steps}
@@ -187,7 +187,7 @@ func TestAddressOfATraceHasItsMode(t *testing.T) {
 	for flags, want := range map[string]string{
 		"legacy":                                 "map[records:1]",
 		"legacy --set hw_waits_for_caught_up=on": "map[hw_waits_for_caught_up:on records:1]",
-		"epoch --power-failures 1":               "map[lossy_crashes:1 records:1]",
+		"epoch --power-failures 1":               "map[power_failures:1 records:1]",
 	} {
 		facts := factsOf(t, "check -q --workers 1 --records 1 --json -o t.json --mode "+flags)
 		o, other := openInExplorer(t, newExplorer(), "t.json"), newExplorer()

@@ -7,7 +7,6 @@ import (
 
 	"mc/internal/base/collect"
 	"mc/internal/base/english"
-	"mc/model/profile/wording"
 )
 
 // Compare says in what a run differs from its certificate, each in a sentence; the
@@ -23,7 +22,7 @@ func Compare(f, again *File, depth int) (differences []string) {
 	value("model", f.Model.Name, again.Model.Name)
 	for _, name := range names(f.Constants, again.Constants) {
 		if !addedOrRemoved(f, again, name) {
-			value("constant "+wording.Stored(f.Model.Name).Constant(name), either(f.Constants[name]), either(again.Constants[name]))
+			value("constant "+name, either(f.Constants[name]), either(again.Constants[name]))
 		}
 	}
 	if (f.Forgets == "") != (again.Forgets == "") {

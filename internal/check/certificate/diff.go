@@ -11,7 +11,7 @@ import (
 )
 
 // DiffSchema is the format of a difference.
-const DiffSchema = "mc.certdiff/1"
+const DiffSchema = "mc.certdiff/2"
 
 // Diff is what a change did to the states of a model: two certificates, and what
 // their models do that the other does not.

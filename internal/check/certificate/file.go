@@ -21,7 +21,7 @@ import (
 )
 
 // Schema is the format of a certificate.
-const Schema = "mc.cert/1"
+const Schema = "mc.cert/2"
 
 // File is a certificate: what a run established, and what decided it.
 type File struct {

@@ -28,7 +28,7 @@ func FuzzParse(f *testing.F) {
 	text := sealed().Text()
 	f.Add(text)
 	f.Add(text[:len(text)/2])
-	f.Add([]byte(`{"schema":"mc.cert/1"}`))
+	f.Add([]byte(`{"schema":"mc.cert/2"}`))
 	f.Add(bytes.Replace(text, []byte(`"states": 1`), []byte(`"states": -1`), 1))
 	f.Fuzz(func(t *testing.T, text []byte) {
 		parsed, err := Parse(text)
@@ -97,7 +97,7 @@ func TestCompare(t *testing.T) {
 		"length": func(f *File) { f.Properties[0].Length++ }, "rule": func(f *File) { f.Rules[0].New++ },
 		"rules": func(f *File) { f.Rules = nil }, "constant": func(f *File) { f.Constants["replicas"] = "4" },
 		"model": func(f *File) { f.Model.Name = "g" }, "deadlocks": func(f *File) { f.States.Deadlocks++ },
-		"bound": func(f *File) { f.Bounds = []Bound{{"fences", 1, 2, 3}} }, "whole": func(f *File) { f.Whole = false },
+		"bound": func(f *File) { f.Bounds = []Bound{{"session_expirations", 1, 2, 3}} }, "whole": func(f *File) { f.Whole = false },
 		"cut": func(f *File) { f.Cut.Frontier++ }, "forgets": func(f *File) { f.Forgets = "up to" },
 		"overall": func(f *File) { f.Verdict = "holds" },
 	} {

@@ -7,6 +7,7 @@ import (
 	"regexp"
 
 	"mc/internal/base/statelayout"
+	"mc/model/former"
 )
 
 // MaxFile bounds what is read, in bytes: far above any certificate.
@@ -44,7 +45,7 @@ func Parse(text []byte) (*File, error) {
 		return wrong("the file is damaged or truncated: %v; %s", err, again)
 	case head.Schema == "":
 		return wrong("the file is not a certificate: it has no schema field")
-	case head.Schema != Schema:
+	case head.Schema != Schema && head.Schema != firstSchema:
 		return wrong("the file has schema %.60q, but this version of mc reads %s", head.Schema, Schema)
 	}
 	if err := checkStructure(text); err != nil {
@@ -68,7 +69,23 @@ func Parse(text []byte) (*File, error) {
 			return wrong("%v; %s", err, again)
 		}
 	}
+	if f.Schema == firstSchema {
+		f.convertNames(f.Model.Name)
+	}
 	return f, nil
+}
+
+// firstSchema is the format in which constants have their former names.
+const firstSchema = "mc.cert/1"
+
+// convertNames gives the constants of a certificate the names that they have now in a model.
+func (f *File) convertNames(model string) {
+	table := former.Of(model)
+	f.Schema, f.Set, f.Constants = Schema, table.Converted(f.Set), table.Converted(f.Constants)
+	for i := range f.Bounds {
+		f.Bounds[i].Name = table.Constant(f.Bounds[i].Name)
+	}
+	f.seal()
 }
 
 // sums is how a sum of states is written.

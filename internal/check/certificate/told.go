@@ -8,7 +8,6 @@ import (
 
 	"mc/internal/base/english"
 	"mc/internal/check/registry"
-	"mc/model/profile/wording"
 )
 
 // section is a part of what is said of a difference, in whatever format.
@@ -53,7 +52,7 @@ func (d *Diff) sections() (all []section) {
 	}
 	s := section{title: "Constants that differ"}
 	for _, c := range d.Constants {
-		s.rows = append(s.rows, row{name: wording.Stored(d.Models[0]).Constant(c.Name), words: cmp.Or(c.Values[0], "undefined") + " → " + cmp.Or(c.Values[1], "undefined")})
+		s.rows = append(s.rows, row{name: c.Name, words: cmp.Or(c.Values[0], "undefined") + " → " + cmp.Or(c.Values[1], "undefined")})
 	}
 	add(s)
 	s = section{title: "Verdicts that differ"}

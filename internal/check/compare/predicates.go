@@ -72,8 +72,7 @@ func (c *Cell) predicateNote(p report.Property) string {
 	case !c.HasPredicates():
 		return ""
 	case len(p.Lacks) > 0:
-		needs := c.Catalog.Profile.Words.Conditions(p.Lacks)
-		return "The predicate reads a value that is untracked without " + strings.Join(needs, ", and also without ") + "."
+		return "The predicate reads a value that is untracked without " + strings.Join(p.Lacks, ", and also without ") + "."
 	case p.Verdict == model.HoldsWithinBounds:
 		return english.Capital(p.Witness) + "."
 	case p.Verdict == model.Vacuous && p.Kind.Temporal():

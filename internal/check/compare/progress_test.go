@@ -75,7 +75,7 @@ func TestProgressPassStatesItsBounds(t *testing.T) {
 	}
 	// The user's sizes and faults occur together, and no search exceeds a bound that the user sets.
 	out = progress(t, kafkaSuite(), small+"--json --records 2 --power-failures 1 --set lag_timeouts=0 --set session_expirations=2", claim("isr = brokers"), judge.OK,
-		`"lossy_crashes":1,.*"records":2,.*"actions":\{"AlterPartition".*"graph":\{"edges":[1-9]`)
+		`"power_failures":1,.*"records":2,.*"actions":\{"AlterPartition".*"graph":\{"edges":[1-9]`)
 	if strings.Contains(out, "1 lag timeout") || strings.Contains(out, "3 expired") {
 		t.Errorf("a search exceeds the user's bounds:\n%s", out)
 	}

@@ -68,7 +68,7 @@ func TestRestrictedSearchFindsTheSameFailures(t *testing.T) {
 	for _, c := range cells {
 		q := check.Request{Target: c.Target}
 		if c.Values["replicas"] < 3 && !testtier.Quick() {
-			maps.Copy(q.Job.Set, must(q.Entry.Current(map[string]string{"session_recoveries": "1"})))
+			maps.Copy(q.Job.Set, map[string]string{"session_recoveries": "1"})
 		}
 		got, want := must(q.SearchRestricted(t.Context(), c.Catalog.RestrictedStates)), must(q.Entry.Check(t.Context(), q.Job))
 		for i, p := range got.Properties {
@@ -118,7 +118,7 @@ func TestEditedModuleIsNotCited(t *testing.T) {
 func TestBrokenModelIsNotCited(t *testing.T) {
 	testtier.Long(t)
 	host, template := testHost(t), *kafka.Template
-	skip := slices.Collect(maps.Keys(must(host.Suite.Models[0].Current(map[string]string{"skip_divergence_check": "on"}))))[0]
+	skip := slices.Collect(maps.Keys(map[string]string{"skip_divergence_check": "on"}))[0]
 	template.New = func(v model.Values) (*model.Model[cluster.State], error) {
 		v = maps.Clone(v)
 		v[skip] = 1
@@ -168,7 +168,7 @@ func TestSearchedCellIsGuarded(t *testing.T) {
 	for _, edited := range []bool{false, true} {
 		host, template := testHost(t), *kafka.Template
 		template.New = func(v model.Values) (*model.Model[cluster.State], error) {
-			if v = maps.Clone(v); edited && v["fences"] > 5 {
+			if v = maps.Clone(v); edited && v["session_expirations"] > 5 {
 				v["broker_min_insync_replicas"] = 1
 			}
 			return kafka.Template.New(v)

@@ -55,9 +55,7 @@ func TestStoredTable(t *testing.T) {
 				result["note"] = g.Weaker.Note
 			}
 			if r.Wider != nil { // The other traces of the cell also play with the higher bound.
-				raised, err := entry.Current(map[string]string{r.Wider.Changed[0].Name: r.Wider.Changed[0].Value})
-				must(err)
-				maps.Copy(set, raised)
+				set[r.Wider.Changed[0].Name] = r.Wider.Changed[0].Value
 			} else {
 				unraised = append(unraised, result)
 			}

@@ -114,7 +114,7 @@ func (c *Cell) chosenBounds() string {
 			limits = append(limits, modes.Parameter{One: chosen.One, Many: chosen.Many}.Count(n))
 		}
 		for _, b := range c.Report.Outcome.Budgets {
-			if b.Limit > 0 && c.Catalog.Profile.Words.Constant(b.Constant) == chosen.Name {
+			if b.Limit > 0 && b.Constant == chosen.Name {
 				limits = append(limits, fmt.Sprintf("%s <= %d", b.Constant, b.Limit))
 			}
 		}

@@ -120,8 +120,7 @@ func (k citer) walk(ctx context.Context, c *Cell, q check.Request) (string, erro
 	job.Set = maps.Clone(job.Set)
 	for _, b := range c.Catalog.Bounds {
 		args = append(args, k.host.OptionPrefix+"set", b.Name+"="+walkedEvents)
-		raised, _ := q.Entry.Current(map[string]string{b.Name: walkedEvents}) // One name cannot conflict.
-		maps.Copy(job.Set, raised)
+		job.Set[b.Name] = walkedEvents
 	}
 	walks, err := q.Entry.Walk(ctx, job, simulate.Options{Seed: 1, Walks: citedWalks, Swarm: true, StopAtFirst: true, Check: job.Options.Check, Workers: job.Options.Workers})
 	switch {

@@ -174,8 +174,7 @@ func (t *tester) judge(d *Diagnosis) {
 
 // withRetryBound returns the constants of a changed model, with a value for the bound that a check may raise itself.
 func (t *tester) withRetryBound(own *trial, n int) map[string]string {
-	bound, _ := t.Entry.Current(map[string]string{t.model.modes.Retry.Name: strconv.Itoa(n)})
-	return own.with(bound)
+	return own.with(map[string]string{t.model.modes.Retry.Name: strconv.Itoa(n)})
 }
 
 // modeOf returns the scenario of a changed model that is an unchanged mode, or nil.

@@ -77,7 +77,7 @@ func ChangeOf(own *registry.Entry, f *traces.File, changed registry.Variant) Cha
 			continue
 		}
 		c.isVersion = false
-		c.note(k.Name, k.Display(), was, is, k.Role == model.OfBounds && isLower(is, was))
+		c.note(k.Name, k.Name, was, is, k.Role == model.OfBounds && isLower(is, was))
 	}
 	return c
 }

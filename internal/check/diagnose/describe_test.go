@@ -75,9 +75,9 @@ func TestShippedFixesAreSmallestAndStateTheirRules(t *testing.T) {
 		"kafka-851-broken":     "checkpoint_drops_unhosted=off",
 		"kafka-10101-broken":   "recovery_point_at_end_after_recovery=off",
 		"lesson-kip-320":       "fence_fetch=on",
-		"strict-min-isr-alone": "clean_shutdown_detection=on elr=on recovery=last-leader rereg_removes_isr=on",
-		"kafka-14010-broken":   "proposal_after_error=again",
-		"kafka-7128-broken":    "expand_needs_leso=on",
+		"strict-min-isr-alone": "clean_shutdown_detection=on elr=on recovery=last-leader unclean_restart_leaves_isr=on",
+		"kafka-14010-broken":   "alter_partition_on_error=again",
+		"kafka-7128-broken":    "isr_join_needs_epoch_start=on",
 		"kafka-7415-broken":    "register_epoch_on_election=on",
 		"two-power-failures":   "fsync_each_write=on",
 	}

@@ -104,5 +104,5 @@ func (m *catalog) restoresMode(f Fix) bool {
 		return false
 	}
 	c := m.constant(f.Rules.Set[0].Name)
-	return m.isSwitched(c) && (m.mode.Safeguard == nil || m.mode.Safeguard.Name != c.Display())
+	return m.isSwitched(c) && (m.mode.Safeguard == nil || m.mode.Safeguard.Name != c.Name)
 }

@@ -89,7 +89,7 @@ func replayNamedFix(t *testing.T, models registry.Models, f *traces.File) (chang
 			t.Errorf("%s turns off the safeguard %s", r, k.Name)
 		}
 	}
-	if slices.Contains(changed, "elr") && (after["strict_min_isr_hw"] != "on" || after["rereg_removes_isr"] != "on") {
+	if slices.Contains(changed, "elr") && (after["strict_min_isr_hw"] != "on" || after["unclean_restart_leaves_isr"] != "on") {
 		t.Errorf("%s lacks the prerequisites of the ELR", r)
 	}
 	return changed
@@ -135,8 +135,8 @@ var ticketIsNoFix = []string{
 var changeOfTicket = map[string]diagnose.Value{
 	"jepsen-2013-broken":                 {Name: "unclean_elections", Text: "0"},
 	"unclean-election-by-default-broken": {Name: "unclean_elections", Text: "0"},
-	"lesson-kip-497-eager-shrink":        {Name: "shrink_eagerly", Text: "off"},
-	"isr-shrink-unconfirmed":             {Name: "shrink_eagerly", Text: "off"},
+	"lesson-kip-497-eager-shrink":        {Name: "shrink_isr_before_confirmation", Text: "off"},
+	"isr-shrink-unconfirmed":             {Name: "shrink_isr_before_confirmation", Text: "off"},
 	"elr-without-strict-min-isr":         {Name: "strict_min_isr_hw", Text: "on"},
 }
 
@@ -174,7 +174,7 @@ func TestShippedFixesStopTheirTraces(t *testing.T) {
 				}
 			}
 			shown := (&report.Report{Outcome: out}).Trace()
-			if strings.HasSuffix(spec.Name, "-late-metadata") && shown.Closed.Rules != "equal_epoch_news=off" {
+			if strings.HasSuffix(spec.Name, "-late-metadata") && shown.Closed.Rules != "reapply_same_partition_epoch=off" {
 				t.Errorf("the spec shows another bug: %s", shown.Closed.Words)
 			}
 		})
@@ -221,8 +221,8 @@ func randomConstants(entry *registry.Entry, random *rand.Rand) map[string]string
 	between := func(least, most int) string { return fmt.Sprint(least + random.IntN(most-least+1)) }
 	set := map[string]string{
 		"generation": versions[random.IntN(len(versions))].Name, "replicas": fmt.Sprint(replicas), "min_insync_replicas": between(1, 2),
-		"records": between(1, 2), "kills": between(0, 1), "lossy_crashes": between(0, 1), "fences": between(1, 3), "unfences": between(0, 1),
-		"elections": between(0, 1), "lag_timeouts": between(0, 1), "max_leader_epoch": "4",
+		"records": between(1, 2), "process_crashes": between(0, 1), "power_failures": between(0, 1), "session_expirations": between(1, 3), "session_recoveries": between(0, 1),
+		"planned_elections": between(0, 1), "lag_timeouts": between(0, 1), "max_leader_epoch": "4",
 	}
 	constants, _ := entry.Constants(set)
 	switches := slices.DeleteFunc(slices.Clone(constants), func(k model.Constant) bool {

@@ -50,11 +50,11 @@ func (m *catalog) valueAfter(change Value, name string) string {
 // reliesOn returns the values without which v is unsafe, although the model accepts it.
 func (m *catalog) reliesOn(v Value) (values []Value) {
 	for _, p := range m.modes.Prerequisites {
-		if p.Name != m.constant(v.Name).Display() || p.Value != v.Text {
+		if p.Name != m.constant(v.Name).Name || p.Value != v.Text {
 			continue
 		}
 		for _, c := range m.constants {
-			if text, isNeeded := p.Needs[c.Display()]; isNeeded {
+			if text, isNeeded := p.Needs[c.Name]; isNeeded {
 				values = append(values, Value{c.Name, text})
 			}
 		}

@@ -100,11 +100,7 @@ func Owner(models registry.Models, f *traces.File) (*registry.Entry, error) {
 		return nil, fmt.Errorf("the trace needs model %q, which this build does not include%s; replay it with mc %s",
 			f.Model, model.Nearest(f.Model, models.Names()), f.MC)
 	}
-	constants, err := entry.Current(f.Constants)
-	if err != nil {
-		return nil, fmt.Errorf("%w; replay it with mc %s", err, f.MC)
-	}
-	f.Constants = constants
+	traces.ConvertNames(f, entry.Original()) // The reader does not know a renamed copy of a model.
 	entry = entry.Starting(f.Init).Asking(registry.PredicatesOf(f))
 	restorePreset(entry, f)
 	words, err := entry.Vocabulary(f.Constants)
@@ -133,7 +129,7 @@ func restorePreset(entry *registry.Entry, f *traces.File) {
 	}
 }
 
-// current replaces the aliases, former names and settings in r.Set by constants.
+// current replaces the settings in r.Set by constants.
 func (r Rules) current(own *registry.Entry, f *traces.File) (Rules, error) {
 	given, key := map[string]string{}, own.Variants().Key()
 	for _, v := range r.Set {

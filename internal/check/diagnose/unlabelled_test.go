@@ -74,8 +74,8 @@ var bugSpec = regexp.MustCompile(`^(kafka-.*-broken|kip-\d+-data-loss|last-repli
 
 // fixWithoutLabels has the specs for which another change passes at least the same tests as the fix of their ticket.
 var fixWithoutLabels = map[string]string{
-	"kafka-12996-broken":            "diverge_skips_hw=on",
-	"kafka-12996-search-broken":     "diverge_skips_hw=on",
+	"kafka-12996-broken":            "ignore_hw_on_divergence=on",
+	"kafka-12996-search-broken":     "ignore_hw_on_divergence=on",
 	"kafka-2477-broken":             "out_of_range_empties_log=off",
 	"kafka-2477-search-broken":      "out_of_range_empties_log=off",
 	"kafka-6604-broken":             "offset_not_available=on",

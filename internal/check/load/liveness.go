@@ -128,7 +128,7 @@ func (l *Loader) fixedConstants(t *Target, entry *registry.Entry, unresolved *sp
 	for name, value := range written {
 		assignments, _ := names.Constants(entry, release, map[string]string{name: value}) // As above.
 		for _, a := range assignments {
-			fixed = append(fixed, entry.Words().Constant(a.Constant))
+			fixed = append(fixed, a.Constant)
 		}
 	}
 	slices.Sort(fixed)
@@ -164,8 +164,7 @@ func (t *Target) System() *transition.System {
 	return m
 }
 
-// WithConstants returns the constants of a target with some changes, which have the names that users write.
+// WithConstants returns the constants of a target with some changes.
 func (t *Target) WithConstants(changes map[string]string) map[string]string {
-	own, _ := t.Entry.Current(changes) // A catalog has one name for each constant.
-	return collect.Merged(t.Job.Set, own)
+	return collect.Merged(t.Job.Set, changes)
 }

@@ -172,7 +172,7 @@ func (l *Loader) parameters(c *modes.Catalog, entry *registry.Entry) (map[string
 	for _, a := range assignments {
 		for _, p := range c.Parameters {
 			n, err := strconv.Atoi(a.Value)
-			if err != nil || p.Constant != c.Profile.Words.Constant(a.Constant) {
+			if err != nil || p.Constant != a.Constant {
 				continue
 			}
 			if other, given := values[p.Name]; given && other != n {

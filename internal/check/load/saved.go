@@ -63,10 +63,7 @@ type SavedRun struct {
 func ParseSavedRun(specs suite.Specs, dir, note string) (*SavedRun, bool) {
 	run := &SavedRun{Dir: dir}
 	err := json.Unmarshal([]byte(note), run)
-	if i := slices.Index(run.Args, run.File); i >= 0 {
-		run.File = currentSpecName(specs, run.File)
-		run.Args[i] = run.File
-	}
+	run.convertNames(specs)
 	return run, err == nil && len(run.Args) > 0
 }
 

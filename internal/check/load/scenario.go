@@ -119,8 +119,8 @@ func changes(c *modes.Catalog, entry *registry.Entry, standard, set map[string]s
 		delete(named, history.Name)
 	}
 	for name := range named {
-		if shown := entry.Words().Constant(name); before[shown] != after[shown] && !entry.Profile(nil).IsTuning(name) {
-			list = append(list, shown+"="+after[shown])
+		if before[name] != after[name] && !entry.Profile(nil).IsTuning(name) {
+			list = append(list, name+"="+after[name])
 		}
 	}
 	slices.Sort(list)

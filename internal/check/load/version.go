@@ -127,7 +127,7 @@ func (l *Loader) dropInapplicable(entry *registry.Entry, s *specfile.Spec, o Ove
 		v, _ := l.Suite.Models.Under(entry, version, map[string]string{name: s.Set[name]})
 		maps.Copy(v.Set, flags)
 		_, err := entry.Constants(v.Set)
-		if e, ok := errors.AsType[*wording.Inapplicable](err); ok && e.Name == entry.Words().Constant(name) {
+		if e, ok := errors.AsType[*wording.Inapplicable](err); ok && e.Name == name {
 			l.Notifyf("%s runs without %s, which requires %s", s.Name, e.Name, e.Need)
 			delete(s.Set, name)
 		}
@@ -161,7 +161,7 @@ func (l *Loader) applyMode(name string, s *specfile.Spec) error {
 	set := map[string]string{}
 	if s.Mode != "" {
 		s.Mode = mode.Name
-	} else if own, _ := entry.Current(s.Constants()); c.ModeOf(entry, own) == nil { // Resolving the spec reports the error.
+	} else if own := s.Constants(); c.ModeOf(entry, own) == nil {
 		set = c.Constants(entry, mode)
 		maps.DeleteFunc(set, func(name, _ string) bool { return own[name] != "" })
 	}
@@ -199,12 +199,12 @@ func (l *Loader) applyRelease(release string, set map[string]string, s *specfile
 func (l *Loader) keptSwitches(t *Target) (kept, switches []string) {
 	o, e := t.Overrides, t.Entry
 	flags, _ := ParseAssignments("", o.Set) // The target has accepted these names.
-	flags, _ = e.Current(flags)
+	flags, _ = names.Explicit(e, flags)
 	key := e.Variants().Key()
 	if key == "" || t.Origin == FromModel {
 		return nil, nil
 	}
-	written, _ := e.Current(t.written.Set)
+	written := t.written.Set
 	protocol, _ := registry.Protocol(e, t.Job.Set)
 	standard := maps.Clone(t.Job.Set)
 	maps.DeleteFunc(standard, func(name, _ string) bool { return protocol[name] != "" && written[name] != "" && flags[name] == "" })
@@ -215,7 +215,7 @@ func (l *Loader) keptSwitches(t *Target) (kept, switches []string) {
 	defaults, _ := registry.Protocol(e, standard)
 	for name, value := range protocol {
 		if written[name] != "" && flags[name] == "" && value != defaults[name] {
-			kept = append(kept, e.Words().Constant(name)+"="+value)
+			kept = append(kept, name+"="+value)
 		}
 	}
 	slices.Sort(kept)
@@ -223,7 +223,7 @@ func (l *Loader) keptSwitches(t *Target) (kept, switches []string) {
 	constants, _ := e.Constants(t.Job.Set)
 	for _, c := range constants {
 		if value := t.Job.Set[c.Name]; protocol[c.Name] == "" && c.Prevents.By != "" && value == written[c.Name] && value != "" && value != c.Default {
-			switches = append(switches, c.Display()+"="+value)
+			switches = append(switches, c.Name+"="+value)
 		}
 	}
 	if t.portable || o.Mode+o.Release+flags[key] == "" {

@@ -13,17 +13,9 @@ import (
 	"mc/model"
 )
 
-// Values returns the value of every constant, under the name that users and catalogs write.
-// It returns nil if the constants are invalid.
+// Values returns the value of every constant. It returns nil if the constants are invalid.
 func Values(e *registry.Entry, set map[string]string) map[string]string {
-	own, err := registry.Values(e, set)
-	if err != nil {
-		return nil
-	}
-	values, words := map[string]string{}, e.Words()
-	for name, value := range own {
-		values[words.Constant(name)] = value
-	}
+	values, _ := registry.Values(e, set)
 	return values
 }
 
@@ -96,7 +88,7 @@ func (m *Mode) Apply(e *registry.Entry, set map[string]string) (map[string]strin
 		if c.Name != e.Variants().Key() && changed[c.Name] == c.Default {
 			delete(changed, c.Name)
 		}
-		if i := slices.IndexFunc(m.Set, func(s Setting) bool { return s.Name == c.Display() }); i >= 0 {
+		if i := slices.IndexFunc(m.Set, func(s Setting) bool { return s.Name == c.Name }); i >= 0 {
 			changed[c.Name] = m.Set[i].Value
 		}
 	}
@@ -109,7 +101,6 @@ func (c *Catalog) Constants(e *registry.Entry, m *Mode) map[string]string {
 	for _, s := range slices.Concat(c.design(), m.Set) {
 		set[s.Name] = s.Value
 	}
-	set, _ = e.Current(set) // A catalog has one name for each constant.
 	return set
 }
 
@@ -127,7 +118,7 @@ func (c *Catalog) Without(m *Mode, e *registry.Entry, set map[string]string) (ma
 	rest, settings := maps.Clone(set), slices.Concat(c.design(), m.Set)
 	for _, constant := range constants {
 		implied := constant.Role == model.OfVariant && constant.Name != e.Variants().Key() && set[constant.Name] == constant.Default
-		if implied || slices.ContainsFunc(settings, func(s Setting) bool { return s.Name == constant.Display() && s.Value == set[constant.Name] }) {
+		if implied || slices.ContainsFunc(settings, func(s Setting) bool { return s.Name == constant.Name && s.Value == set[constant.Name] }) {
 			delete(rest, constant.Name)
 		}
 	}

@@ -17,10 +17,8 @@ import (
 // The parameters may exceed the limits of a question.
 func (c *Catalog) scenarioFor(e *registry.Entry, m *Mode, set map[string]string) *Scenario {
 	s := &Scenario{Catalog: c, Mode: m, Values: map[string]int{}, Given: map[string]int{}}
-	words := e.Words()
 	for name, value := range set {
-		shown := words.Constant(name)
-		i := slices.IndexFunc(c.Parameters, func(p Parameter) bool { return p.Constant == shown })
+		i := slices.IndexFunc(c.Parameters, func(p Parameter) bool { return p.Constant == name })
 		if n, err := strconv.Atoi(value); i >= 0 && err == nil {
 			s.Given[c.Parameters[i].Name] = n
 		}
@@ -43,16 +41,15 @@ func (s *Scenario) valueOf(p Parameter) int {
 }
 
 // Expand completes set with the constants that the check of mode m has. If m is nil, it adds only
-// the sizes, the bounds and the settings of the search. Both maps use the model's own names.
+// the sizes, the bounds and the settings of the search.
 func (c *Catalog) Expand(e *registry.Entry, m *Mode, set map[string]string) map[string]string {
 	return collect.Merged(c.scenarioFor(e, m, set).constants(e), set)
 }
 
-// constants returns the settings of a mode's scenario under the model's own names.
+// constants returns the settings of a mode's scenario.
 func (s *Scenario) constants(e *registry.Entry) map[string]string {
 	version := map[string]string{e.Variants().Key(): s.Catalog.Version}
-	all, _ := e.Current(collect.Merged(version, s.settings())) // A catalog has one name for each constant.
-	return all
+	return collect.Merged(version, s.settings())
 }
 
 // Differences returns the fewest constants that Expand turns into the model of set. It returns nil if set is invalid.
@@ -161,8 +158,7 @@ func (c *Catalog) Annotate(e *registry.Entry, f *traces.File) {
 	if m == nil {
 		return
 	}
-	own, _ := e.Current(f.Constants) // ModeOfTrace has accepted them.
-	if set := c.Differences(e, m, own); set != nil {
+	if set := c.Differences(e, m, f.Constants); set != nil {
 		f.Mode = &traces.ModeSetup{Name: m.Name, Set: set}
 	}
 }

@@ -1,13 +1,14 @@
 // Package names resolves the names that users give to constants and properties.
 //
 // Flags, spec files, controls and replays all use this package, so a name that works in
-// one of them works in all. [Constants] accepts a constant's own name, its alias, its former
-// names and the configuration settings of the modeled system. [Properties] accepts a
+// one of them works in all. [Constants] accepts a constant's name
+// and the configuration settings of the modeled system. [Properties] accepts a
 // property's own name, its aliases and the English name of a guarantee.
 package names
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 
@@ -36,7 +37,7 @@ func Constants(entry *registry.Entry, variant string, values map[string]string) 
 	if err != nil {
 		return nil, err
 	}
-	explicit, err := model.Current(constants, values)
+	explicit, err := Explicit(entry, values)
 	if err != nil {
 		return nil, err
 	}
@@ -50,7 +51,7 @@ func Constants(entry *registry.Entry, variant string, values map[string]string) 
 	var direct, derived []Assignment
 	for _, name := range given {
 		if t.settings == nil || !IsSetting(name) {
-			direct = append(direct, Assignment{name, ownName(constants, name), values[name]})
+			direct = append(direct, Assignment{name, Constant(entry, name), values[name]})
 			continue
 		}
 		set, err := t.translate(name, values[name])
@@ -64,19 +65,39 @@ func Constants(entry *registry.Entry, variant string, values map[string]string) 
 	return append(direct, derived...), nil
 }
 
-// ownName returns the name under which the model declares a constant.
-func ownName(constants []model.Constant, name string) string {
-	for i := range constants {
-		if c := &constants[i]; c.Display() == name || slices.Contains(c.Formerly, name) {
-			return c.Name
-		}
-	}
-	return name
-}
+// releaseSpelling selects the variant of a model in an assignment, as the flag --release does.
+const releaseSpelling = "release"
 
 // IsVariantKey reports whether name refers to the constant that selects the model's variant.
 func IsVariantKey(entry *registry.Entry, name string) bool {
 	key := entry.Variants().Key()
+	return key != "" && Constant(entry, name) == key
+}
+
+// Constant returns the constant that a name in an assignment refers to, unless the name is a setting.
+func Constant(entry *registry.Entry, name string) string {
+	if name != releaseSpelling {
+		return name
+	}
 	constants, _ := entry.Constants(nil) // Building the model reports the error.
-	return key != "" && ownName(constants, name) == key
+	if slices.ContainsFunc(constants, func(c model.Constant) bool { return c.Name == name }) {
+		return name
+	}
+	return cmp.Or(entry.Variants().Key(), name)
+}
+
+// Explicit returns values with the variant under the name of its constant. It refuses two different variants.
+func Explicit(entry *registry.Entry, values map[string]string) (map[string]string, error) {
+	release, isGiven := values[releaseSpelling]
+	key := Constant(entry, releaseSpelling)
+	if !isGiven || key == releaseSpelling {
+		return values, nil
+	}
+	if other, isTwice := values[key]; isTwice && other != release {
+		return nil, fmt.Errorf("%s is given twice: %s is another name for the same constant; keep only one", key, releaseSpelling)
+	}
+	explicit := maps.Clone(values)
+	delete(explicit, releaseSpelling)
+	explicit[key] = release
+	return explicit, nil
 }

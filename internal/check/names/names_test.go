@@ -74,8 +74,7 @@ func resolve(text string, flags map[string]string) (*specfile.Spec, error) {
 	return spec, err
 }
 
-// TestEveryConstantInEveryPlace compares each other name of a constant, and each value of
-// each setting, with the constants that it stands for.
+// TestEveryConstantInEveryPlace compares each value of each setting, with the constants that it stands for.
 func TestEveryConstantInEveryPlace(t *testing.T) {
 	testtier.Long(t)
 	type synonym struct {
@@ -83,16 +82,6 @@ func TestEveryConstantInEveryPlace(t *testing.T) {
 		means       map[string]string
 	}
 	var synonyms []synonym
-	for _, c := range must(entry.Constants(nil)) {
-		for _, name := range append([]string{c.Alias}, c.Formerly...) {
-			for _, n := range []int{1, 2, 0} {
-				if name != "" && c.Name != "generation" && (c.Choices == nil || n < len(c.Choices)) && c.Text(n) != c.Default {
-					synonyms = append(synonyms, synonym{name, c.Text(n), map[string]string{c.Name: c.Text(n)}})
-					break
-				}
-			}
-		}
-	}
 	for _, s := range must(names.Settings(entry.WithFiles(shipped.Specs.Files))) {
 		for _, name := range slices.DeleteFunc(append(s.Names, strings.ToUpper(s.Names[0])), func(n string) bool { return !names.IsSetting(n) }) {
 			if s.Sets != "" {
@@ -273,10 +262,8 @@ func TestKafkaNamesInReplay(t *testing.T) {
 
 func TestScriptUsesCurrentNames(t *testing.T) {
 	text := mc(t, 0, "show", "kip-101-data-loss", "--format", "script")
-	for _, c := range must(entry.Constants(nil)) {
-		if c.Alias != "" && strings.Contains(text, " "+c.Name+":") {
-			t.Errorf("the script says %s for %s", c.Name, c.Alias)
-		}
+	if !strings.Contains(text, " process_crashes:") {
+		t.Errorf("the script does not set process_crashes:\n%s", text)
 	}
 	mc(t, 0, "check", writeSpec(t, text))
 }

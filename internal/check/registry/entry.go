@@ -52,11 +52,15 @@ func (e *Entry) Doc() string  { return e.template.Doc }
 
 // Constants lists the parameters, with the defaults that apply under set.
 func (e *Entry) Constants(set map[string]string) ([]model.Constant, error) {
-	current, err := e.Current(set)
-	if err != nil {
-		return nil, err
+	return e.template.Constants(set)
+}
+
+// Original returns the name of the model of which e is a renamed copy, or else the name of e.
+func (e *Entry) Original() string {
+	if e.Variants().Key() == "" { // Only a model with versions has copies. The profile of another model may cost a build.
+		return e.Name()
 	}
-	return e.template.Constants(current)
+	return cmp.Or(e.Profile(nil).Model, e.Name())
 }
 
 // declaredConstants returns the constants with their own defaults. The caller must not modify them.
@@ -64,16 +68,6 @@ func (e *Entry) declaredConstants() ([]model.Constant, error) {
 	d := &e.declared
 	d.once.Do(func() { d.list, d.err = e.template.Constants(nil) })
 	return d.list, d.err
-}
-
-// Current gives the keys of set the names that constants have now; it
-// refuses a constant that is given under two names.
-func (e *Entry) Current(set map[string]string) (map[string]string, error) {
-	list, err := e.declaredConstants() // names do not depend on values
-	if err != nil {
-		return nil, err
-	}
-	return model.Current(list, set)
 }
 
 // StateType returns the Go type of the states.
@@ -486,7 +480,7 @@ func (e *Entry) Compare(f *traces.File, other *Entry, set map[string]string, nam
 		}
 		earlier, _ := unmetNeeds(a, p.Name, original, recorded)
 		if lacks := newlyUnmet(earlier, model.Unmet(constants, values, p.Needs)); len(lacks) > 0 {
-			c.Caveat = "the property is vacuous without " + strings.Join(other.Words().Conditions(lacks), " and ")
+			c.Caveat = "the property is vacuous without " + strings.Join(lacks, " and ")
 		}
 	}
 	traces.RecoverSystem(c, func(constants map[string]string) (*transition.System, error) {

@@ -193,7 +193,7 @@ func (c *course) usedUp(spent model.Budgets) string {
 	var words []string
 	for i, b := range c.m.Budgets {
 		if spent.Has(i) {
-			words = append(words, fmt.Sprintf("%s=%d", c.m.Profile().Words.Constant(b.Constant), b.Limit))
+			words = append(words, fmt.Sprintf("%s=%d", b.Constant, b.Limit))
 		}
 	}
 	switch n := len(words) - 1; {

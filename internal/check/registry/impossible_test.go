@@ -93,8 +93,8 @@ func TestImpossible(t *testing.T) {
 
 // spending are settings under which bounds come into the way.
 var spending = map[string]string{
-	"kills": "1", "fences": "1", "unfences": "1", "elections": "1", "records": "2", "max_leader_epoch": "2", "unclean_elections": "1",
-	"lag_timeouts": "1", "checkpoints": "1", "reads": "1", "clean_stops": "1", "min_isr_changes": "1",
+	"process_crashes": "1", "session_expirations": "1", "session_recoveries": "1", "planned_elections": "1", "records": "2", "max_leader_epoch": "2", "unclean_elections": "1",
+	"lag_timeouts": "1", "checkpoints": "1", "reads": "1", "controlled_shutdowns": "1", "min_isr_changes": "1",
 }
 
 // TestImpossibleInKafka drives the flagship at random: what is impossible is not
@@ -163,7 +163,7 @@ func possibleWithMore(t *rapid.T, entry *registry.Entry, set map[string]string, 
 		more[name] = value
 	}
 	for _, name := range what.Spent {
-		_, limit, _ := strings.Cut(what.Why[strings.Index(what.Why, entry.Words().Constant(name)+"="):], "=")
+		_, limit, _ := strings.Cut(what.Why[strings.Index(what.Why, name+"="):], "=")
 		var n int
 		fmt.Sscan(limit, &n)
 		more[name] = fmt.Sprint(n + 1)
@@ -183,7 +183,7 @@ func possibleWithMore(t *rapid.T, entry *registry.Entry, set map[string]string, 
 
 // BenchmarkImpossible is what a click costs, with five brokers.
 func BenchmarkImpossible(b *testing.B) {
-	s, err := registry.OfLanguage(*kafka.Template, script.Language()).Begin(map[string]string{"replicas": "5", "kills": "1", "reads": "1"}, nil)
+	s, err := registry.OfLanguage(*kafka.Template, script.Language()).Begin(map[string]string{"replicas": "5", "process_crashes": "1", "reads": "1"}, nil)
 	if err != nil {
 		b.Fatal(err)
 	}

@@ -70,7 +70,7 @@ func applyNeedsToWalks(s *report.Simulation, m *transition.System, constants []m
 	for i := range s.Properties {
 		p := &s.Properties[i]
 		if unmet, own := unmetNeeds(m, p.Name, constants, values); own && unmet != nil {
-			text := fmt.Sprintf("%q reads a value that the model does not update without %s", p.Name, strings.Join(s.Profile.Words.Conditions(unmet), " and "))
+			text := fmt.Sprintf("%q reads a value that the model does not update without %s", p.Name, strings.Join(unmet, " and "))
 			s.Omitted = append(s.Omitted, judge.Omission{Kind: judge.UnmetNeed, Property: p.Name, Text: text})
 			p.Premise = false
 		}

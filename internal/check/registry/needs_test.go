@@ -13,7 +13,7 @@ func TestOnlyNewlyUnmetNeedsCount(t *testing.T) {
 		{needs{"checkpoints"}, needs{"reads"}, needs{"reads"}},
 		{needs{"retentions"}, needs{"retentions or deletes", "reads"}, needs{"reads"}},
 		{needs{"retentions or deletes"}, needs{"retentions"}, nil},
-		{needs{"flushes or clean_stops"}, needs{"kills or clean_stops"}, needs{"kills or clean_stops"}},
+		{needs{"flushes or controlled_shutdowns"}, needs{"process_crashes or controlled_shutdowns"}, needs{"process_crashes or controlled_shutdowns"}},
 	} {
 		if got := newlyUnmet(c.earlier, c.unmet); !slices.Equal(got, c.want) {
 			t.Errorf("newlyUnmet(%q, %q) = %q, want %q", c.earlier, c.unmet, got, c.want)

@@ -2,6 +2,7 @@ package registry
 
 import (
 	"fmt"
+	"maps"
 
 	"mc/model"
 	"mc/model/schedule"
@@ -77,11 +78,7 @@ func (e *Entry) Begin(set map[string]string, without []string) (_ *Session, err 
 	if err != nil {
 		return nil, err
 	}
-	current, err := e.Current(set)
-	if err != nil {
-		return nil, err
-	}
-	c := &course{entry: e, without: without, m: m.Labelled(), set: current, can: map[model.Action]bool{}, more: map[model.Budgets]*transition.System{}}
+	c := &course{entry: e, without: without, m: m.Labelled(), set: maps.Clone(set), can: map[model.Action]bool{}, more: map[model.Budgets]*transition.System{}}
 	if e.language.WhyNot != nil {
 		if c.whyNot, err = e.language.WhyNot(m, values); err != nil {
 			return nil, err

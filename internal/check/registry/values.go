@@ -35,9 +35,7 @@ func valuesOf(e *Entry, set map[string]string, wanted func(model.Constant) bool)
 	return out, nil
 }
 
-// Assign sets a constant in set. If name is a former switch that was split, its
-// value also replaces the values that set has for the parts, except for those in keep.
-// The switches that a value implies come and go with it.
+// Assign sets a constant in set. The switches that a value implies come and go with it, except for those in keep.
 func Assign(e *Entry, set map[string]string, name, value string, keep map[string]string) {
 	for _, implied := range e.Profile(nil).ImpliedSwitches(map[string]string{name: set[name]}) {
 		if set[name] != value && keep[implied] == "" {
@@ -46,10 +44,4 @@ func Assign(e *Entry, set map[string]string, name, value string, keep map[string
 	}
 	set[name] = value
 	e.Profile(nil).AddImplied(map[string]string{name: value}, set, "on")
-	constants, _ := e.Constants(nil) // building the model reports the error
-	for _, part := range model.SplitInto(constants, name) {
-		if _, kept := keep[part]; !kept {
-			delete(set, part)
-		}
-	}
 }

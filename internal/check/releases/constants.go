@@ -20,7 +20,7 @@ func applicable(e *registry.Entry, set map[string]string) map[string]string {
 		if !ok {
 			break
 		}
-		maps.DeleteFunc(set, func(name, _ string) bool { return e.Words().Constant(name) == refused.Name })
+		maps.DeleteFunc(set, func(name, _ string) bool { return name == refused.Name })
 	}
 	return set
 }

@@ -48,10 +48,7 @@ func (s *Search) Constants() map[string]string { return collect.Merged(s.Row.Bas
 func (q Request) rows() (rows []*Row, err error) {
 	values := modes.Values(q.Entry, q.Job.Set)
 	for _, declared := range q.Rows {
-		set, err := q.Entry.Current(declared.Constants())
-		if err != nil {
-			return nil, err
-		}
+		set := declared.Constants()
 		check := slices.DeleteFunc(declared.Properties(), func(name string) bool { return q.Only != nil && !slices.Contains(q.Only, name) })
 		applies := len(check) > 0
 		for name, value := range declared.Requires {

@@ -80,9 +80,9 @@ func counterexample(t *testing.T, set map[string]string, properties ...string) *
 
 // dependents lists the constants that the model refuses without a fix.
 var dependents = map[string][]string{
-	"elr":               {"recovery", "last_known_leader_must_be_alive", "fence_min_isr_change"},
-	"rereg_removes_isr": {"clean_shutdown_detection"},
-	"truncation":        {"fence_fetch", "fence_lookup", "register_epoch_on_election", "truncate_every_epoch_bump"},
+	"elr":                        {"recovery", "last_known_leader_must_be_alive", "fence_min_isr_change"},
+	"unclean_restart_leaves_isr": {"clean_shutdown_detection"},
+	"truncation":                 {"fence_fetch", "fence_epoch_requests", "register_epoch_on_election", "truncate_every_epoch_bump"},
 }
 
 // verifyFixes confirms with plain searches that every row passes with all fixes, and that some row fails without any one.
@@ -152,7 +152,7 @@ func TestInterruptedSurvey(t *testing.T) {
 
 func TestFixedInReplaysTheTrace(t *testing.T) {
 	testtier.Long(t)
-	loneCommit := counterexample(t, map[string]string{"generation": "3.5", "replicas": "2", "lossy_crashes": "1"}, "committed-somewhere")
+	loneCommit := counterexample(t, map[string]string{"generation": "3.5", "replicas": "2", "power_failures": "1"}, "committed-somewhere")
 	if got := releases.FixedIn(entry, loneCommit, map[string]string{"strict_min_isr_hw": "on"}); !slices.Equal(got, []string{"3.7.0"}) {
 		t.Errorf("KAFKA-15583 is fixed in %v", got)
 	}

@@ -17,7 +17,7 @@ import (
 
 func TestSweepOfReleases(t *testing.T) {
 	testtier.FullOnly(t)
-	const expansion, offsets, minIsr = "equal_epoch_news", "reelection_resets_remotes", "fence_min_isr_change"
+	const expansion, offsets, minIsr = "reapply_same_partition_epoch", "reelection_resets_follower_state", "fence_min_isr_change"
 	for release, want := range map[string][]string{
 		"2.1":   {"KAFKA-15583", "KAFKA-9338", "KIP-966", offsets},
 		"2.1.1": {"KAFKA-15583", "KAFKA-9338", "KIP-966", offsets}, // KIP-497 also stops the counterexample of KAFKA-9338.

@@ -10,7 +10,7 @@ import (
 
 // Both traces come from Kafka 3.5 with fixes. Without those, an ISR expansion takes two steps, and a stale response must be processed.
 func TestEditsReproduceATraceOnTheRelease(t *testing.T) {
-	set := map[string]string{"generation": "3.5", "lossy_crashes": "1", "fences": "2", "max_leader_epoch": "7", "reply_hw": "after", "next_leader": "any"}
+	set := map[string]string{"generation": "3.5", "power_failures": "1", "session_expirations": "2", "max_leader_epoch": "7", "fetch_response_hw": "after", "next_leader": "any"}
 	for _, trace := range []string{
 		"Produce b1 all, Fetch b2, Respond b2, ProposeShrink b1 b2, Fetch b2, Fetch b3, Respond b3, Fetch b3, AlterPartition b1 nobody, " +
 			"Learn b1, Learn b2, Fetch b2, AlterPartitionAnswer b1, Fence b2 nobody, LossyCrash b2, Restart b2 nobody, Learn b2, Fetch b2, " +

@@ -98,10 +98,8 @@ func AddRemainingCommand(l *load.Loader, f *traces.File, byReplay string) {
 	if !isKnown {
 		return
 	}
-	if set, err := entry.Current(rest.Constants); err == nil { // A saved trace can have the former name of a constant.
-		fixed := registry.Variant{Entry: entry.Asking(registry.PredicatesOf(f)), Set: set}
-		rest.Command = modelCommand(l, f, rest.Property, diagnose.Finite(fixed))
-	}
+	fixed := registry.Variant{Entry: entry.Asking(registry.PredicatesOf(f)), Set: rest.Constants}
+	rest.Command = modelCommand(l, f, rest.Property, diagnose.Finite(fixed))
 }
 
 // modelCommand is searchCommand for a Go model. It names a mode or a release if the check of the trace did.
@@ -130,7 +128,7 @@ func searchCommand(l *load.Loader, f *traces.File, property string, set map[stri
 	}
 	args := append([]string{"check"}, target...)
 	for _, name := range slices.Sorted(maps.Keys(set)) {
-		args = append(args, l.Option("set"), traces.WordsOf(f).Constant(name)+"="+set[name])
+		args = append(args, l.Option("set"), name+"="+set[name])
 	}
 	for _, action := range f.Without {
 		args = append(args, l.Option("without"), action)

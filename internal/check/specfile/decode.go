@@ -45,6 +45,9 @@ func Parse(file string, data []byte) (*Spec, error) {
 	if err := d.problems.Err(); err != nil {
 		return nil, err
 	}
+	if err := spec.ConvertNames(spec.Model); err != nil {
+		return nil, err
+	}
 	spec.resolveModulePaths()
 	return spec, nil
 }

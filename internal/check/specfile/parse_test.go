@@ -21,7 +21,7 @@ about: |
   What to look for.
 model: kafka
 generation: kip-101
-set: {replicas: 2, restart_before_fence: true, reply_hw: after, truncation: "high-watermark"}
+set: {replicas: 2, restart_before_fence: true, fetch_response_hw: after, truncation: "high-watermark"}
 without: [Elect, LossyCrash b1]
 check: [committed-on-leader, hw-within-maximal-isr]
 expect:
@@ -43,7 +43,7 @@ func TestParse(t *testing.T) {
 	want := &Spec{
 		Name: "all-keys", Title: "A title", Doc: "Some sentences.", About: "What to look for.",
 		Model:   "kafka",
-		Set:     map[string]string{"replicas": "2", "restart_before_fence": "true", "reply_hw": "after", "truncation": "high-watermark"},
+		Set:     map[string]string{"replicas": "2", "restart_before_fence": "true", "fetch_response_hw": "after", "truncation": "high-watermark"},
 		Without: []string{"Elect", "LossyCrash b1"},
 		Check:   []string{"committed-on-leader", "hw-within-maximal-isr"},
 		Expect: map[string]Expectation{

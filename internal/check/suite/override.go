@@ -14,7 +14,7 @@ import (
 	"mc/internal/check/specfile"
 )
 
-// Override replaces the values of a spec's constants. A key of values is any name of a constant,
+// Override replaces the values of a spec's constants. A key of values is the name of a constant,
 // or a configuration setting of the modeled system. place returns the origin of a key, for errors.
 func (s *Suite) Override(spec *specfile.Spec, values map[string]string, place func(name string) string) error {
 	if specfile.IsModule(spec.Model) { // Loading the module validates the values.
@@ -25,8 +25,11 @@ func (s *Suite) Override(spec *specfile.Spec, values map[string]string, place fu
 	if !ok {
 		return nil // Resolve reports the unknown model.
 	}
-	explicit, err := entry.Current(values)
+	explicit, err := names.Explicit(entry, values)
 	if err != nil {
+		return err
+	}
+	if err := refuseFormerNames(entry, explicit, place); err != nil {
 		return err
 	}
 	key := entry.Variants().Key()
@@ -52,14 +55,16 @@ func (s *Suite) Override(spec *specfile.Spec, values map[string]string, place fu
 	return nil
 }
 
-// useOwnNames replaces the aliases, former names and settings in spec.Set by constants.
+// useOwnNames replaces the settings in spec.Set by constants.
 // The meaning of a setting depends on the variant. If newVariant is not empty, it therefore
 // replaces the spec's variant first, and the settings that it does not have are dropped with a warning.
 func (s *Suite) useOwnNames(entry *registry.Entry, spec *specfile.Spec, newVariant string) error {
+	if err := spec.ConvertNames(entry.Original()); err != nil { // The parser does not know a renamed copy of a model.
+		return err
+	}
 	key := entry.Variants().Key()
 	if newVariant != "" {
 		spec.Drop(key)
-		maps.DeleteFunc(spec.Set, func(name, _ string) bool { return names.IsVariantKey(entry, name) })
 		s.dropSelectors(entry, spec, newVariant)
 		spec.Set[key] = newVariant
 	}

@@ -286,6 +286,7 @@ func (r *resolver) formerVariant(entry *registry.Entry) bool {
 // constants checks every value against the model's constants. It returns the resolved values,
 // or nil if a value is invalid.
 func (r *resolver) constants(entry *registry.Entry) model.Values {
+	r.spec.ConvertSplits(entry.Original())
 	set := r.spec.Constants()
 	constants, err := entry.Constants(set)
 	if err != nil {
@@ -293,23 +294,17 @@ func (r *resolver) constants(entry *registry.Entry) model.Values {
 		return nil
 	}
 	names := make([]string, len(constants))
-	var shown []string
 	for i := range constants {
 		names[i] = constants[i].Name
-		shown = append(shown, constants[i].Display())
 	}
 	for _, name := range slices.Sorted(maps.Keys(set)) {
 		i := slices.Index(names, name)
-		if i < 0 && model.SplitInto(constants, name) != nil {
-			if _, err := (model.Constant{Name: name, Switch: true}).Parse(set[name]); err != nil {
-				r.complain(r.spec.ConstantPath(name), "%v", err)
-			}
-		} else if len(names) == 0 {
+		if len(names) == 0 {
 			r.complain(r.spec.ConstantPath(name), "%s has no constants; remove %q", entry.Name(), name)
 		} else if i < 0 {
 			r.complain(r.spec.ConstantPath(name), "%s has no constant %q%s; %s", entry.Name(), name,
-				r.nearestConstant(name, slices.Concat(shown, names)),
-				r.suite.listing(shown, "constants", entry.Name()))
+				r.nearestConstant(name, names),
+				r.suite.listing(names, "constants", entry.Name()))
 		} else if _, err := constants[i].Parse(set[name]); err != nil {
 			r.complain(r.spec.ConstantPath(name), "%v", err)
 		}
@@ -318,7 +313,6 @@ func (r *resolver) constants(entry *registry.Entry) model.Values {
 	if err != nil {
 		return nil
 	}
-	r.expandSplit(constants)
 	return values
 }
 
@@ -342,21 +336,6 @@ func (r *resolver) nearestConstant(name string, known []string) string {
 	return model.Nearest(name, known)
 }
 
-// expandSplit replaces each former switch in the spec with the switches it was split into.
-func (r *resolver) expandSplit(constants []model.Constant) {
-	given := maps.Clone(r.spec.Set)
-	for _, c := range constants {
-		value, split := given[c.SplitFrom]
-		if !split {
-			continue
-		}
-		delete(r.spec.Set, c.SplitFrom)
-		if _, own := given[c.Name]; !own && !c.NotThere {
-			r.spec.Set[c.Name] = value
-		}
-	}
-}
-
 // refused places what a model says against a mixture of constants: each line
 // begins with the constant that it is about, if it is about one.
 func (r *resolver) refused(entry *registry.Entry, err error) { r.place(entry, err, r.complain) }
@@ -368,7 +347,7 @@ func (r *resolver) place(entry *registry.Entry, err error, report func(path, for
 		subject, _, _ := strings.Cut(strings.ReplaceAll(line, "=", " "), " ")
 		name := entry.Variants().Key()
 		for given := range r.spec.Set {
-			if subject == given || subject == entry.Words().Constant(given) {
+			if subject == given {
 				name = given
 			}
 		}

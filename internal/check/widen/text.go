@@ -37,7 +37,7 @@ func words(vocab *wording.Vocabulary, raised []Raise) string {
 	}
 	text := make([]string, len(raised))
 	for i, r := range raised {
-		text[i] = fmt.Sprintf("%s=%d", vocab.Constant(r.Constant), r.To)
+		text[i] = fmt.Sprintf("%s=%d", r.Constant, r.To)
 	}
 	return strings.Join(text, " ")
 }
@@ -214,5 +214,5 @@ func (t *Told) ended() (budgets []Raise) {
 	return budgets
 }
 
-// bounds lists raised bounds under their displayed names.
+// bounds lists raised bounds.
 func (t *Told) bounds(raised []Raise) string { return words(wording.Of(t, t.Model), raised) }

@@ -76,7 +76,7 @@ type variant struct {
 var variants = []variant{
 	{flagshipSpec, nil},
 	{flagshipSpec + "-e4", map[string]string{"max_leader_epoch": "4"}},
-	{flagshipSpec + "-e4-f4-r2", map[string]string{"max_leader_epoch": "4", "fences": "4", "records": "2"}},
+	{flagshipSpec + "-e4-f4-r2", map[string]string{"max_leader_epoch": "4", "session_expirations": "4", "records": "2"}},
 }
 
 // extensions are the flagship with what it leaves out, one kind at a time: what a run does
@@ -84,14 +84,14 @@ var variants = []variant{
 var extensions = []variant{
 	{flagshipSpec + "+fetchers", map[string]string{"fetcher_failures": "1"}},
 	{flagshipSpec + "+log-starts", map[string]string{"deletes": "1", "retentions": "1"}},
-	{flagshipSpec + "+reassignment", map[string]string{"reassignment": "process", "reassignments": "1", "fences": "2", "unfences": "2"}},
+	{flagshipSpec + "+reassignment", map[string]string{"reassignment": "process", "reassignments": "1", "session_expirations": "2", "session_recoveries": "2"}},
 	{flagshipSpec + "+news", map[string]string{"metadata": "any-newer"}},
-	{flagshipSpec + "+files", map[string]string{"torn_writes": "on", "restart": "in-steps", "loading_crashes": "1"}},
+	{flagshipSpec + "+files", map[string]string{"torn_writes": "on", "restart": "in-steps", "power_failures_during_load": "1"}},
 	{flagshipSpec + "+directories", map[string]string{"dir_failures": "1"}},
-	{flagshipSpec + "+half-appends", map[string]string{"half_appends": "1"}},
+	{flagshipSpec + "+half-appends", map[string]string{"failed_appends": "1"}},
 	{flagshipSpec + "+retries", map[string]string{"track_acks": "with-hw", "retries": "1", "idempotence": "on"}},
-	{flagshipSpec + "+transactions", map[string]string{"track_acks": "with-hw", "markers": "1"}},
-	{flagshipSpec + "+reader", map[string]string{"reader": "on", "fetch_from_follower": "on"}},
+	{flagshipSpec + "+transactions", map[string]string{"track_acks": "with-hw", "transaction_markers": "1"}},
+	{flagshipSpec + "+reader", map[string]string{"consumer": "on", "fetch_from_follower": "on"}},
 }
 
 func flagship(v variant, workers int) Case {

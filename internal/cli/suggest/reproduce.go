@@ -13,6 +13,7 @@ import (
 	"mc/explorer"
 	"mc/internal/base/filetree"
 	"mc/internal/check/load"
+	constantnames "mc/internal/check/names"
 	"mc/internal/check/registry"
 	"mc/internal/check/suite"
 	"mc/internal/check/widen"
@@ -58,9 +59,8 @@ func (c Check) checkProperty(subject, names []string, set map[string]string, wit
 		args = slices.Concat(args, flag("--mode", c.Overrides.Mode), flag("--release", c.Overrides.Release))
 	}
 	for _, assignment := range c.Overrides.Set {
-		alias, value, _ := strings.Cut(assignment, "=")
-		current, _ := c.Entry.Current(map[string]string{alias: value}) // The loader has accepted the name.
-		if !slices.ContainsFunc(names, func(name string) bool { return current[name] != "" }) {
+		name, _, _ := strings.Cut(assignment, "=")
+		if !slices.Contains(names, constantnames.Constant(c.Entry, name)) {
 			args = append(args, "--set", assignment)
 		}
 	}
@@ -75,7 +75,7 @@ func (c Check) checkProperty(subject, names []string, set map[string]string, wit
 
 func setArgs(e *registry.Entry, names []string, set map[string]string) (args []string) {
 	for _, name := range names {
-		args = append(args, "--set", e.Words().Constant(name)+"="+set[name])
+		args = append(args, "--set", name+"="+set[name])
 	}
 	return args
 }

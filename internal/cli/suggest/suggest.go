@@ -164,7 +164,7 @@ func RemainingOf(compare string) string {
 func Fix(f *traces.File) (change []string) {
 	for word := range strings.FieldsSeq(f.Closed.Rules) {
 		if strings.Contains(word, "=") {
-			change = append(change, "--set", traces.WordsOf(f).Rules(word))
+			change = append(change, "--set", word)
 		} else {
 			change = append(change, "--as", word)
 		}

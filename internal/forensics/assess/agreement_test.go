@@ -22,8 +22,8 @@ func TestAgreesWithCheck(t *testing.T) {
 	k := shippedRisks(t)
 	releases := []string{"0.10.2", "0.11", "1.1.1", "2.0", "2.1.1", "2.6", "2.7", "2.8.0", "2.8.2", "3.0", "3.2", "3.3.2", "3.4",
 		"3.5.1", "3.6", "3.7", "3.9", "3.9.1", "4.0", "4.1", "4.3"}
-	kinds := []string{"fences", "fences", "fences", "lossy_crashes", "lossy_crashes", "lag_timeouts", "lag_timeouts", "elections",
-		"unfences", "kills", "clean_stops", "disk_replacements", "admin_unclean_elections"}
+	kinds := []string{"session_expirations", "session_expirations", "session_expirations", "power_failures", "power_failures", "lag_timeouts", "lag_timeouts", "planned_elections",
+		"session_recoveries", "process_crashes", "controlled_shutdowns", "disk_replacements", "admin_unclean_elections"}
 	for seed := range testtier.Pick(4, 200) {
 		r := rand.New(rand.NewPCG(uint64(seed), 1))
 		release := releases[r.IntN(len(releases))]

@@ -7,7 +7,7 @@ import (
 )
 
 // Schema names the JSON form of an answer.
-const Schema = "mc.assess/1"
+const Schema = "mc.assess/2"
 
 // Answer is what can happen to a cluster.
 type Answer struct {

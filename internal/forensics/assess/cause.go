@@ -193,10 +193,6 @@ func (s *search) record(f *Finding, h *Harm, c *counterexample) error {
 func (s *search) setTrace(f *Finding, file *traces.File, set map[string]string, takes Budgets) {
 	f.Takes, f.Events, f.Length, f.trace = takes, s.said(takes), file.States(), file
 	if s.Command != nil {
-		aliased := map[string]string{}
-		for name, value := range set {
-			aliased[s.Entry.Words().Constant(name)] = value
-		}
-		f.Command = s.Command(aliased, s.Model, f.harm.Property, f.harm.Goal)
+		f.Command = s.Command(maps.Clone(set), s.Model, f.harm.Property, f.harm.Goal)
 	}
 }

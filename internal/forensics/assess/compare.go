@@ -12,7 +12,7 @@ import (
 )
 
 // UpgradeSchema names the JSON form of an upgrade.
-const UpgradeSchema = "mc.upgrade/1"
+const UpgradeSchema = "mc.upgrade/2"
 
 // Upgrade is what going from one release to another changes.
 type Upgrade struct {

@@ -64,7 +64,7 @@ func (k *Know) UpgradeText(w io.Writer, u *Upgrade, paint term.Paint, width int)
 func (t *writer) change(u *Upgrade, c Change) {
 	t.line(" * %s%s", c.Title, citation(c.Refs, c.Origin))
 	for _, name := range slices.Sorted(maps.Keys(c.Under)) {
-		condition := cmp.Or(t.know.Conditions[name+"="+c.Under[name]], "with "+t.know.Entry.Words().Constant(name)+"="+c.Under[name])
+		condition := cmp.Or(t.know.Conditions[name+"="+c.Under[name]], "with "+name+"="+c.Under[name])
 		t.line("     Your settings avoid this risk. The results below apply only %s.", condition)
 	}
 	if f := (Finding{Evidence: c.Evidence, EvidenceNote: c.EvidenceNote, Origin: c.Origin, Refs: c.Refs}); c.Evidence != "" {

@@ -227,9 +227,9 @@ func (d *folder) bounds(r *evidence.Recording[kafka.State]) error {
 	n := func(v int) string { return strconv.Itoa(v) }
 	for name, value := range map[string]string{
 		"replicas": n(len(d.meta.brokers)), "min_insync_replicas": n(d.meta.minIsr), "records": n(records), "fetch_records": n(max(1, records)),
-		"max_leader_epoch": n(d.meta.epochs), "kills": n(stops), "fences": n(times[fenced] + times[stopping]), "unfences": n(times[unfenced]),
-		"clean_stops": n(times[fenced] + times[stopping]), "elections": n(d.meta.epochs), "lag_timeouts": "15", "checkpoints": n(d.checkpoints(r, stops)),
-		"acks": "any", "track_acks": "with-hw", "restart": "in-steps", "reply_hw": "either", "fetch_waits": "on",
+		"max_leader_epoch": n(d.meta.epochs), "process_crashes": n(stops), "session_expirations": n(times[fenced] + times[stopping]), "session_recoveries": n(times[unfenced]),
+		"controlled_shutdowns": n(times[fenced] + times[stopping]), "planned_elections": n(d.meta.epochs), "lag_timeouts": "15", "checkpoints": n(d.checkpoints(r, stops)),
+		"acks": "any", "track_acks": "with-hw", "restart": "in-steps", "fetch_response_hw": "either", "fetch_waits": "on",
 	} {
 		r.Set[name] = value
 	}
@@ -243,7 +243,7 @@ func (d *folder) bounds(r *evidence.Recording[kafka.State]) error {
 		r.Set["unclean_elections"] = n(d.meta.epochs)
 	}
 	if d.lost > 0 {
-		r.Set["lossy_crashes"], r.Set["partial_loss"] = n(d.lost), "on"
+		r.Set["power_failures"], r.Set["partial_loss"] = n(d.lost), "on"
 	}
 	return nil
 }

@@ -17,7 +17,7 @@ import (
 )
 
 // ValidationSchema names the format of what was found of a recording.
-const ValidationSchema = "mc.validate/1"
+const ValidationSchema = "mc.validate/2"
 
 // Validation is what was found when a recording of a real system was held against a model.
 type Validation struct {

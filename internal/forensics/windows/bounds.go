@@ -10,10 +10,10 @@ import (
 
 // boundOf gives the constant that limits each action of the search.
 var boundOf = map[string]string{
-	"Produce": "records", "Kill": "kills", "LossyCrash": "lossy_crashes", "PartialCrash": "lossy_crashes",
-	"ShutDown": "clean_stops", "Fence": "fences", "Unfence": "unfences", "Elect": "elections",
+	"Produce": "records", "Kill": "process_crashes", "LossyCrash": "power_failures", "PartialCrash": "power_failures",
+	"ShutDown": "controlled_shutdowns", "Fence": "session_expirations", "Unfence": "session_recoveries", "Elect": "planned_elections",
 	"ElectUnclean": "admin_unclean_elections", "ReplaceDisk": "disk_replacements", "ChangeMinIsr": "min_isr_changes",
-	"Reassign": "reassignments", "CancelReassignment": "cancels", "ProposeShrink": "lag_timeouts", "LagTimeout": "lag_timeouts",
+	"Reassign": "reassignments", "CancelReassignment": "reassignment_cancellations", "ProposeShrink": "lag_timeouts", "LagTimeout": "lag_timeouts",
 }
 
 // maxFaults is the highest bound that the model counts for every kind of fault.
@@ -24,7 +24,7 @@ func searchBounds(v *interval) map[string]string {
 	set := map[string]string{
 		"replicas": strconv.Itoa(len(v.brokers)), "initial_replicas": strconv.Itoa(len(v.initialReplicas())),
 		"records": strconv.Itoa(kafka.Capacity), "max_leader_epoch": strconv.Itoa(kafka.MaxLeaderEpoch),
-		"reassignments": strconv.Itoa(kafka.MaxBrokers), "cancels": strconv.Itoa(kafka.MaxBrokers),
+		"reassignments": strconv.Itoa(kafka.MaxBrokers), "reassignment_cancellations": strconv.Itoa(kafka.MaxBrokers),
 		"reassignment": "process", "reassignment_requests": "any", "next_leader": "any",
 		"acks": "any", "track_acks": "with-hw", "restart": "in-steps", "partial_loss": "on", "same_min_isr": "on",
 	}

@@ -63,10 +63,11 @@ func NewChecker(o Options) (*Checker, error) {
 		}
 	}
 	if len(o.Set) > 0 {
-		if _, o.Set, err = kafka.Template.Under(base.with(o.Set).constants); err != nil {
+		o.Set = base.with(o.Set).constants
+		constants, err := kafka.Template.Constants(o.Set)
+		if err != nil {
 			return nil, err
 		}
-		constants, _, _ := kafka.Template.Under(o.Set)
 		if _, err = model.Resolve(constants, o.Set); err != nil {
 			return nil, err
 		}

@@ -64,14 +64,14 @@ func TestOperations(t *testing.T) {
 			events: created(0, 1, 2).update(0, 1, 0, 1).update(0, 2, 0).elect(1, 3, 10, 2).follow(0, 2, 1, 3, 50).add(kafkalog.Truncated, 0, 10)},
 		{name: "replaced disk", uses: "disk_replacements",
 			events: created(0, 1).elect(1, 1, 10, 1, 0).update(1, 2, 1).add(kafkalog.LogCreated, 0, 0).follow(0, 1, 1, 2, 0).update(1, 3, 1, 0)},
-		{name: "shortened log before the session expires", uses: "lossy_crashes",
+		{name: "shortened log before the session expires", uses: "power_failures",
 			events: created(0, 1).elect(1, 1, 10, 1, 0).add(kafkalog.LogLoaded, 0, 7).follow(0, 1, 1, 1, 7).update(1, 2, 1).update(1, 3, 1, 0)},
 		{name: "reassignment", uses: "reassignments",
 			events: created(0, 1).update(0, 1, 0, 1).reassign(2, 1).add(kafkalog.LogCreated, 2, 0).follow(2, 0, 0, 1, 0).elect(1, 2, 90, 0, 2)},
-		{name: "single replica", uses: "clean_stops",
+		{name: "single replica", uses: "controlled_shutdowns",
 			events: created(0).add(kafkalog.LogLoaded, 0, 7).follow(0, -1, 1, 1, 7).elect(2, 2, 7, 0)},
-		{name: "many epochs without one replica", uses: "elections", events: degraded},
-		{name: "ZooKeeper rolling restart", zooKeeper: true, uses: "clean_stops",
+		{name: "many epochs without one replica", uses: "planned_elections", events: degraded},
+		{name: "ZooKeeper rolling restart", zooKeeper: true, uses: "controlled_shutdowns",
 			events: created(0, 1, 2).elect(1, 1, 20, 0, 1).add(kafkalog.LogLoaded, 2, 15).follow(2, 0, 1, 1, 15).update(1, 2, 0, 1, 2).
 				elect(2, 3, 40, 1, 2).add(kafkalog.LogLoaded, 0, 40).follow(0, 1, 2, 3, 40).update(2, 4, 1, 2, 0)},
 	} {

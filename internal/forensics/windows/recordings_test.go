@@ -127,8 +127,8 @@ func TestTraceOfTheUncleanElection(t *testing.T) {
 	if got := fmt.Sprint(w.Legend); got != legend {
 		t.Errorf("legend = %s, want %s", got, legend)
 	}
-	for name, want := range map[string]string{"kills": "3", "admin_unclean_elections": "1", "unclean_elections": "0",
-		"lossy_crashes": "0", "min_insync_replicas": "2", "generation": "4.1", "elr": "", "next_leader": ""} {
+	for name, want := range map[string]string{"process_crashes": "3", "admin_unclean_elections": "1", "unclean_elections": "0",
+		"power_failures": "0", "min_insync_replicas": "2", "generation": "4.1", "elr": "", "next_leader": ""} {
 		if got := w.Constants[name]; got != want {
 			t.Errorf("%s = %q, want %q", name, got, want)
 		}
@@ -213,13 +213,13 @@ func TestLimits(t *testing.T) {
 }
 
 func TestOptions(t *testing.T) {
-	for _, o := range []Options{{Release: "banana"}, {Set: map[string]string{"banana": "1"}}, {Set: map[string]string{"kills": "many"}}} {
+	for _, o := range []Options{{Release: "banana"}, {Set: map[string]string{"banana": "1"}}, {Set: map[string]string{"process_crashes": "many"}}} {
 		if _, err := NewChecker(o); err == nil {
 			t.Errorf("NewChecker accepts %v", o)
 		}
 	}
-	c, report, p := stock(t, Options{Release: "8.3.0-ccs", Set: map[string]string{"kills": "9"}})
-	if got := c.Check(t.Context(), report, p).Best().Constants; got["generation"] != "4.3" || got["kills"] != "9" {
+	c, report, p := stock(t, Options{Release: "8.3.0-ccs", Set: map[string]string{"process_crashes": "9"}})
+	if got := c.Check(t.Context(), report, p).Best().Constants; got["generation"] != "4.3" || got["process_crashes"] != "9" {
 		t.Errorf("constants = %v", got)
 	}
 	// The logs come from 4.1.1, which is not a patch release of generation 4.3.
@@ -236,7 +236,7 @@ func TestStockClusters(t *testing.T) {
 		"auto-unclean-0":  {"unclean_elections": "1"},
 		"admin-unclean-0": {"admin_unclean_elections": "1"},
 		"moved-0":         {"reassignments": "1"},
-		"ledger-0":        {"lossy_crashes": "1", "unclean_elections": "0"},
+		"ledger-0":        {"power_failures": "1", "unclean_elections": "0"},
 	}
 	paths, _ := filepath.Glob(recordings + "stock/p0[2-4]*.tar.gz")
 	for _, path := range paths {
@@ -279,7 +279,7 @@ func TestUnchangedMinISR(t *testing.T) {
 	for _, p := range report.Partitions {
 		r := c.Check(t.Context(), report, p)
 		verifyTraces(t, r)
-		if set := r.Best().Constants; r.Verdict != Explained || set["min_isr_changes"] != "1" || set["kills"] != "0" {
+		if set := r.Best().Constants; r.Verdict != Explained || set["min_isr_changes"] != "1" || set["process_crashes"] != "0" {
 			t.Errorf("%s: %s with %v", p.Name(), describe(r), set)
 		}
 	}

@@ -147,9 +147,9 @@ func TestRandomRuns(t *testing.T) {
 	for _, cluster := range [][2]string{{"4.1", kafka.KRaft}, {"3.7", kafka.KRaft}, {"3.5", kafka.KRaft}, {"3.7", kafka.ZooKeeper}, {"3.1", kafka.ZooKeeper}} {
 		c := checkerFor(t, cluster[0], cluster[1] == kafka.ZooKeeper)
 		constants := map[string]string{"generation": cluster[0], "controller": cluster[1], "replicas": "4", "initial_replicas": "3",
-			"records": "12", "max_leader_epoch": "7", "kills": "2", "clean_stops": "3", "fences": "6", "unfences": "6", "elections": "3",
+			"records": "12", "max_leader_epoch": "7", "process_crashes": "2", "controlled_shutdowns": "3", "session_expirations": "6", "session_recoveries": "6", "planned_elections": "3",
 			"lag_timeouts": "2", "admin_unclean_elections": "1", "restart": "in-steps", "reassignment": "process", "reassignments": "1",
-			"lossy_crashes": "1", "partial_loss": "on"}
+			"power_failures": "1", "partial_loss": "on"}
 		if c.cluster.zooKeeper { // The real controller increments the leader epoch more often than the model's.
 			constants["shrink_bumps_leader_epoch"] = "on"
 		}

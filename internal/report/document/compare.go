@@ -5,7 +5,7 @@ import (
 )
 
 // CompareSchema identifies the format of a Comparison.
-const CompareSchema = "mc.compare/1"
+const CompareSchema = "mc.compare/2"
 
 // Comparison is the JSON form of a table.
 type Comparison struct {

@@ -10,7 +10,7 @@ import (
 )
 
 // ReplaySchema names the format. A version may gain fields.
-const ReplaySchema = "mc.replay/1"
+const ReplaySchema = "mc.replay/2"
 
 // Replay is the result of a replay.
 type Replay struct {

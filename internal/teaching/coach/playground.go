@@ -8,7 +8,6 @@ import (
 	"mc/internal/check/registry"
 	"mc/internal/check/specfile"
 	"mc/internal/check/suite"
-	"mc/model"
 )
 
 // File is the path of the rules among the specs of a suite.
@@ -109,13 +108,6 @@ func ExerciseConstants(s *suite.Suite, entry *registry.Entry, spec *specfile.Spe
 		return nil, err
 	}
 	set := maps.Clone(spec.Constants())
-	constants, err := entry.Constants(set)
-	if err != nil {
-		return nil, err
-	}
-	if given, err = model.Current(constants, given); err != nil {
-		return nil, err
-	}
 	for _, bounds := range []map[string]string{g.Raised(spec), raised(g.Exercise, spec), g.Finite()} {
 		for name, value := range bounds {
 			if _, isFixed := given[name]; !isFixed {

@@ -15,7 +15,7 @@ import (
 )
 
 // Schema names the JSON form of an article.
-const Schema = "mc.explain/1"
+const Schema = "mc.explain/2"
 
 // Article is everything that there is to say on a topic. A topic may be
 // several things at once: kip-320 is a generation and a proposal.

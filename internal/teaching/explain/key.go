@@ -64,7 +64,7 @@ func (l *Library) keys(topic string) (out []Key) {
 	for _, e := range l.Models {
 		for _, c := range constants(e) {
 			value := c.Name != e.Variants().Key() && slices.Contains(c.Choices, topic)
-			if strings.EqualFold(c.Name, topic) || strings.EqualFold(c.Display(), topic) || c.SplitFrom != "" && strings.EqualFold(c.SplitFrom, topic) || value || covers(c.Ref, topic) {
+			if strings.EqualFold(c.Name, topic) || value || covers(c.Ref, topic) {
 				out = append(out, l.key(e, c))
 			}
 		}

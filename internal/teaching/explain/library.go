@@ -179,7 +179,7 @@ func (l *Library) Names() (names []string) {
 	for _, e := range l.Models {
 		names = append(append(names, e.Name()), e.Variants().Names()...)
 		for _, c := range constants(e) {
-			names = append(names, append([]string{c.Display(), c.Name}, c.Choices...)...)
+			names = append(names, append([]string{c.Name}, c.Choices...)...)
 		}
 		if v, err := e.Vocabulary(nil); err == nil {
 			names = slices.Concat(names, v.RuleNames(), v.PropertyNames(), v.FairnessNames())

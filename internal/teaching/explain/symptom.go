@@ -178,8 +178,8 @@ func (l *Library) classify(topic string) (kind, name string) {
 		return "example specs", topic
 	}
 	for _, k := range l.keys(topic) {
-		if shown := k.words.Constant(k.Name); topic == k.Name || topic == shown {
-			return "model constants", shown
+		if topic == k.Name {
+			return "model constants", topic
 		}
 	}
 	for _, e := range l.Models {
@@ -194,11 +194,11 @@ func (l *Library) classify(topic string) (kind, name string) {
 	return "other names", topic
 }
 
-// shownName returns the displayed name of a search result: a constant's alias, or a
+// shownName returns the displayed name of a search result: a
 // spec's name instead of a lookup code.
 func (l *Library) shownName(f Found) string {
 	if f.of.kind == "constant" {
-		return f.of.words.Constant(f.Topic)
+		return f.Topic
 	}
 	if l == nil || len(display.Refs([]string{f.Topic})) > 0 {
 		return f.Topic

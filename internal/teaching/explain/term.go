@@ -105,12 +105,8 @@ func (t *writer) term(one Term) {
 	}
 	t.scene(one.Scene)
 	t.Paragraph("", one.Doc)
-	var see []string
-	for _, topic := range one.See {
-		see = append(see, one.words.Constant(topic))
-	}
-	if len(see) > 0 {
-		t.Paragraph("", program.Hint("Related topics for mc explain: ")+strings.Join(see, ", "))
+	if len(one.See) > 0 {
+		t.Paragraph("", program.Hint("Related topics for mc explain: ")+strings.Join(one.See, ", "))
 	}
 	if t.short {
 		return

@@ -20,7 +20,7 @@ import (
 	"mc/traces/explanation/page"
 )
 
-// JSON writes the article as mc.explain/1.
+// JSON writes the article as mc.explain/2.
 func (a *Article) JSON(w io.Writer) error {
 	return page.JSON(w, a, "  ")
 }
@@ -77,7 +77,7 @@ func (t *writer) article(a *Article) {
 	for _, m := range a.Models {
 		t.head(m.Name, "a model")
 		t.Paragraph("", m.Doc)
-		t.names("Constants: ", m.words.Conditions(m.Constants))
+		t.names("Constants: ", m.Constants)
 		t.names("Actions: ", m.Rules)
 		t.names("Properties: ", m.Properties)
 	}
@@ -212,7 +212,7 @@ var verdictLabels = map[model.Verdict]string{
 
 func (t *writer) values(vocab *wording.Vocabulary, list []Value) {
 	for _, v := range list {
-		t.Paragraph("  * ", strings.TrimSpace(fmt.Sprintf("%s: %s in that spec, %s in this one. %s", vocab.Constant(v.Key), v.Value, v.Was, v.conditional())))
+		t.Paragraph("  * ", strings.TrimSpace(fmt.Sprintf("%s: %s in that spec, %s in this one. %s", v.Key, v.Value, v.Was, v.conditional())))
 	}
 }
 
@@ -272,7 +272,7 @@ func (t *writer) protocol(p *Protocol) {
 	}
 	for _, v := range p.Changes {
 		doc := v.described(p.words)
-		t.Paragraph("  * ", fmt.Sprintf("%s: %s (was %s). %s", p.words.Constant(v.Key), v.Value, v.Was, doc))
+		t.Paragraph("  * ", fmt.Sprintf("%s: %s (was %s). %s", v.Key, v.Value, v.Was, doc))
 	}
 	if len(p.Hit) > 0 {
 		t.Paragraph("", fmt.Sprintf(program.Hint("In this version, %d of the known bug scenarios show no violation (see mc matrix). The following scenarios do show one:"), p.Spared))
@@ -323,7 +323,6 @@ func (h *Hit) otherFixes(vocab *wording.Vocabulary) (text string) {
 		if k.Own {
 			continue
 		}
-		k.Key = vocab.Constant(k.Key)
 		settings = append(settings, k.Describe(vocab))
 		if fix := vocab.Fix(k.Key, k.Value); fix != "" && k.Undoes == nil {
 			lead := " In addition, "
@@ -352,7 +351,7 @@ func (h *Hit) whose() string {
 }
 
 func (t *writer) key(k *Key) {
-	name := k.words.Constant(k.Name)
+	name := k.Name
 	t.head(name, "a constant of the "+k.Model+" model")
 	doc := k.Doc
 	if k.Range == (model.Constant{Switch: true}).Range() {
@@ -411,7 +410,7 @@ func inEach(title string, list []Value) string {
 func changedConstants(vocab *wording.Vocabulary, list []Value) string {
 	text, separator := "", ", but with these constants changed: "
 	for _, v := range list {
-		text, separator = text+separator+vocab.Constant(v.Key)+"="+v.Value, ", "
+		text, separator = text+separator+v.Key+"="+v.Value, ", "
 	}
 	return text + "."
 }

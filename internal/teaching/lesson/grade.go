@@ -138,27 +138,13 @@ func (g *grader) adopt() (err error) {
 	if g.constants, err = g.entry.Constants(g.spec.Constants()); err != nil {
 		return err
 	}
-	if g.start.Set, err = model.Current(g.constants, g.start.Set); err != nil {
-		return err
-	}
-	g.given, err = model.Current(g.constants, g.given)
 	for _, c := range g.constants {
-		if _, isGiven := g.given[c.Name]; !isGiven && slices.Contains(g.exercise.Added, c.Display()) {
-			g.omitted = append(g.omitted, c.Display()+"="+g.start.Set[c.Name])
+		if _, isGiven := g.given[c.Name]; !isGiven && slices.Contains(g.exercise.Added, c.Name) {
+			g.omitted = append(g.omitted, c.Name+"="+g.start.Set[c.Name])
 			delete(g.start.Set, c.Name)
 		}
 	}
 	return err
-}
-
-// display returns the name of a constant that users see.
-func (g *grader) display(name string) string {
-	for _, c := range g.constants {
-		if c.Name == name {
-			return c.Display()
-		}
-	}
-	return name
 }
 
 func (g *grader) say(format string, args ...any) {
@@ -202,13 +188,13 @@ func (g *grader) otherSystem() bool {
 	was, is := g.start.Constants(), g.given
 	for _, name := range slices.Sorted(maps.Keys(was)) {
 		if was[name] != is[name] {
-			g.say("The exercise requires %s=%s. Restore that value in your answer file.", g.display(name), was[name])
+			g.say("The exercise requires %s=%s. Restore that value in your answer file.", name, was[name])
 		}
 	}
 	policies := g.policies()
 	for _, name := range slices.Sorted(maps.Keys(is)) {
 		if _, given := was[name]; !given && policies[name] {
-			g.say("Remove the constant %s from your answer file. This exercise does not allow changes to the protocol.", g.display(name))
+			g.say("Remove the constant %s from your answer file. This exercise does not allow changes to the protocol.", name)
 		}
 	}
 	if !slices.Equal(g.start.Without, g.spec.Without) || (g.start.Init == nil) != (g.spec.Init == nil) {

@@ -54,14 +54,14 @@ func (g *grader) changed() (names string, ok bool) {
 		case given && old == is[name]:
 			continue
 		case slices.Contains(g.exercise.Keep, name) || !policies[name] && !slices.Contains(g.exercise.Free, name):
-			g.say("Do not change %s, which defines the scenario that the protocol must survive. Instead, change a constant that controls how the brokers or the controller behave.", g.display(name))
+			g.say("Do not change %s, which defines the scenario that the protocol must survive. Instead, change a constant that controls how the brokers or the controller behave.", name)
 		default:
-			list = append(list, g.display(name)+"="+is[name])
+			list = append(list, name+"="+is[name])
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(was)) {
 		if _, there := is[name]; !there {
-			g.say("The exercise requires %s=%s. Restore that value in your answer file.", g.display(name), was[name])
+			g.say("The exercise requires %s=%s. Restore that value in your answer file.", name, was[name])
 		}
 	}
 	switch {

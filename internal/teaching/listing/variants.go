@@ -88,7 +88,7 @@ func (t table) show(p *Page, f *Filter) (rows []variantRow) {
 	for i, family := range t.Families {
 		var kept []variantRow
 		for _, one := range family.List {
-			if row := t.row(one); f.keeps([]string{row.Ref}, slices.Concat(lines(row.Changes), t.changes(row), []string{row.Name, row.Of, row.Doc})...) {
+			if row := t.row(one); f.keeps([]string{row.Ref}, slices.Concat(lines(row.Changes), lines(row.Changes), []string{row.Name, row.Of, row.Doc})...) {
 				kept = append(kept, row)
 			}
 		}
@@ -201,7 +201,7 @@ func listColumns(models registry.Models, f *Filter, wanted func(model.Constant) 
 		under, known := of(named, t.Variants)
 		t.constants = slices.DeleteFunc(slices.Clone(t.constants), func(c model.Constant) bool {
 			acts := f.Variant == "" || known && !slices.Contains([]string{model.NotThere, "off", ""}, under.cell(c.Name))
-			return !wanted(c) || !acts || !f.keeps([]string{c.Ref}, c.Name, c.Display(), c.Range(), c.Doc)
+			return !wanted(c) || !acts || !f.keeps([]string{c.Ref}, c.Name, c.Range(), c.Doc)
 		})
 		these := t.axes()
 		if len(these) > 0 && len(rows) > 0 {
@@ -236,7 +236,7 @@ func (t table) showAxes(p *Page, rows []axisRow) {
 		grid[0] = append(grid[0], one.Name)
 	}
 	for _, r := range rows {
-		cells := []string{t.display(r.Name)}
+		cells := []string{r.Name}
 		for _, one := range t.Families[0].List {
 			cells = append(cells, r.cells[one.Name])
 		}
@@ -245,25 +245,7 @@ func (t table) showAxes(p *Page, rows []axisRow) {
 	p.grid(grid)
 	p.heading("")
 	for _, r := range rows {
-		p.row(t.display(r.Name), r.Range+". "+withRef(r.described(), r.Ref))
+		p.row(r.Name, r.Range+". "+withRef(r.described(), r.Ref))
 	}
 }
 
-// display returns the displayed name of a constant.
-func (t table) display(name string) string {
-	for _, c := range t.constants {
-		if c.Name == name {
-			return c.Display()
-		}
-	}
-	return name
-}
-
-// changes lists the changed constants of a variant under their displayed names.
-func (t table) changes(row variantRow) []string {
-	shown := map[string]string{}
-	for name, value := range row.Changes {
-		shown[t.display(name)] = value
-	}
-	return lines(shown)
-}

@@ -84,7 +84,7 @@ func listModels(models registry.Models, f *Filter) (out Listing, err error) {
 		out.Page.row("  " + r.Doc)
 		for _, c := range r.Constants {
 			values, doc := c.cells()
-			out.Page.row("    "+r.words.Constant(c.Name), values, "default "+c.Default, doc)
+			out.Page.row("    "+c.Name, values, "default "+c.Default, doc)
 		}
 	}
 	out.Rows, out.Left = rows, len(rows)
@@ -293,8 +293,6 @@ func listGlossary(models registry.Models, f *Filter) (Listing, error) {
 type modelConstant struct {
 	Model string `json:"model"`
 	constantRow
-
-	shown string
 }
 
 func listConstants(models registry.Models, f *Filter) (Listing, error) {
@@ -305,13 +303,13 @@ func listConstants(models registry.Models, f *Filter) (Listing, error) {
 			return Listing{}, err
 		}
 		for _, c := range constants {
-			if f.keeps([]string{c.Ref}, c.Name, c.Display(), c.Range(), c.Doc) {
-				rows = append(rows, modelConstant{e.Name(), constantRow{c.Name, c.Range(), c.Default, c.Doc, c.Ref}, c.Display()})
+			if f.keeps([]string{c.Ref}, c.Name, c.Range(), c.Doc) {
+				rows = append(rows, modelConstant{e.Name(), constantRow{c.Name, c.Range(), c.Default, c.Doc, c.Ref}})
 			}
 		}
 	}
 	return headed(rows, func(r *modelConstant) (heading string, cells []string) {
 		values, doc := r.cells()
-		return r.Model, []string{"  " + r.shown, values, "default " + r.Default, withRef(doc, r.Ref)}
+		return r.Model, []string{"  " + r.Name, values, "default " + r.Default, withRef(doc, r.Ref)}
 	}), nil
 }

@@ -1,7 +1,6 @@
 package web
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -9,7 +8,7 @@ import (
 )
 
 // conditionText turns a condition in the notation of [model.Unmet], such as
-// "kills or mode=a|b", into a clause. It uses the displayed names, in backticks.
+// "crashes or mode=a|b", into a clause. The names are in backticks.
 func conditionText(constants []model.Constant, condition string) string {
 	var clauses []string
 	for one := range strings.SplitSeq(condition, " or ") {
@@ -19,7 +18,7 @@ func conditionText(constants []model.Constant, condition string) string {
 		if i := slices.IndexFunc(constants, func(c model.Constant) bool { return c.Name == name }); i >= 0 {
 			c = constants[i]
 		}
-		name = "`" + cmp.Or(c.Alias, name) + "`"
+		name = "`" + name + "`"
 		clause := "you set " + name + " above 0"
 		switch {
 		case hasLeast:

@@ -46,7 +46,7 @@ func concernsPrerequisite(c *modes.Catalog, spec *specfile.Spec, at specfile.Pla
 	}
 	for name, value := range spec.Set {
 		for _, p := range c.Prerequisites {
-			if p.Needs[c.Profile.Words.Constant(name)] == value && spec.Complain(spec.ConstantPath(name), "").Place == at {
+			if p.Needs[name] == value && spec.Complain(spec.ConstantPath(name), "").Place == at {
 				return true
 			}
 		}

@@ -12,6 +12,7 @@ import (
 	"mc/internal/check/registry"
 	"mc/internal/check/specfile"
 	"mc/model"
+	"mc/model/former"
 	"mc/traces"
 )
 
@@ -55,6 +56,7 @@ func (e *Engine) build(asked Place) (*place, error) {
 	if err := e.suite.Override(spec, nil, nil); err != nil {
 		return nil, err
 	}
+	asked.Set = former.Of(spec.Model).Renamed(asked.Set) // A stored link can have former names.
 	set, original := maps.Clone(asked.Set), maps.Clone(spec.Constants())
 	if entry, ok := e.suite.Models.Find(spec.Model); ok {
 		dropStaleSelectors(entry, set)

@@ -364,7 +364,7 @@ func (x *prompt) other(words []string) error {
 	}
 	text := w.Paragraphs
 	for _, s := range w.Switches {
-		text = append(text, fmt.Sprintf("Setting %s=%s (instead of %s) is enough to cause this difference. %s", cmp.Or(s.Label, s.Name), s.Other, s.Value, s.Prevents))
+		text = append(text, fmt.Sprintf("Setting %s=%s (instead of %s) is enough to cause this difference. %s", s.Name, s.Other, s.Value, s.Prevents))
 	}
 	return x.say("%s\n", tell.Wrap(text, x.options()))
 }

@@ -180,7 +180,6 @@ type Impact struct {
 // Constant is a constant of a model with its value.
 type Constant struct {
 	Name     string   `json:"name"`
-	Label    string   `json:"label,omitempty"` // the alias to display instead of Name
 	Value    string   `json:"value"`
 	Doc      string   `json:"doc"`
 	Default  string   `json:"default"` // in this variant
@@ -393,7 +392,7 @@ type Cluster struct {
 
 // Assessed is what can happen to a cluster.
 type Assessed struct {
-	Answer any       `json:"answer"` // mc.assess/1
+	Answer any       `json:"answer"` // mc.assess/2
 	Opens  []Opening `json:"opens"`  // of each of its findings, in their order; without a place where there is no story
 }
 

@@ -162,7 +162,7 @@ func (p *place) constants() ([]Constant, error) {
 }
 
 func constant(c model.Constant, value string) Constant {
-	one := Constant{Name: c.Name, Label: c.Alias, Value: value, Doc: c.Doc, Default: c.Default, Kind: "number", Choices: c.Choices, Min: c.Min, Max: c.Max,
+	one := Constant{Name: c.Name, Value: value, Doc: c.Doc, Default: c.Default, Kind: "number", Choices: c.Choices, Min: c.Min, Max: c.Max,
 		Ref: c.Ref, Prevents: c.Prevents.Words, By: c.Prevents.By}
 	switch {
 	case c.Switch:

@@ -157,14 +157,9 @@ func called(e *registry.Entry, set map[string]string, other *registry.Entry, the
 // differing lists the constants of set that have other values in theirs, apart from the version.
 func differing(e *registry.Entry, set, theirs map[string]string) string {
 	var apart []string
-	aliases := map[string]string{}
-	constants, _ := e.Constants(set) // the place was built with these values
-	for _, c := range constants {
-		aliases[c.Name] = c.Alias
-	}
 	for _, key := range slices.Sorted(maps.Keys(set)) {
 		if theirs[key] != set[key] && key != e.Variants().Key() {
-			apart = append(apart, cmp.Or(aliases[key], key)+"="+set[key])
+			apart = append(apart, key+"="+set[key])
 		}
 	}
 	return strings.Join(apart, ", ")

@@ -32,7 +32,7 @@ func TestComparePlayer(t *testing.T) {
 	p.click(`[data-action="run"]`, "")
 	p.stands(4)
 
-	query.Set("other.kills", "0")
+	query.Set("other.process_crashes", "0")
 	p.to(h, "worlds", query)
 	p.onStep(5)
 	p.wantText(`[data-world="1"] [data-note]`, "cannot take the step")

@@ -119,7 +119,7 @@ func (a *asked) ofBrokers() {
 		readsLog(detail.OtherFields).needs(a.deletion())
 	a.add("copied", a.brokers[:1], aNumber, "The offset up to which the broker believes that its log has been uploaded to remote storage.",
 		func(s *kafka.State, x predicate.Args) int { return int(a.p.CopiedUpTo(s, x[0])) }).
-		needs("copies", "remote_storage=on", "hw_stays_above_start=on").constantIf(!a.config.StoresEpochCache())
+		needs("remote_segment_copies", "remote_storage=on", "hw_stays_above_start=on").constantIf(!a.config.StoresEpochCache())
 	a.of("leo", aNumber, "The broker's log end offset.", func(b *kafka.Broker) int { return int(b.Log.End) }).
 		readsLog(detail.None)
 	a.of("hw", aNumber, "The broker's high watermark.", func(b *kafka.Broker) int { return int(b.HW) }).
@@ -168,7 +168,7 @@ func (a *asked) ofLeaders() {
 	start := a.of("epoch_start", aNumber, "The offset at which the current leader epoch starts, if the broker acts as leader.", func(b *kafka.Broker) int { return int(epochStart(a.p, b)) }).
 		reads(detail.PastEpochs | detail.OtherFields)
 	if a.p.KeepsStarts && !a.p.KeepsEpochStart { // The first record of the epoch may be deleted.
-		start.needs("expand_needs_leso=on").untrackedIf(true)
+		start.needs("isr_join_needs_epoch_start=on").untrackedIf(true)
 	}
 	a.add("waiting", a.brokers[:1], a.set(a.record), "The records that the broker received with acks=all and has not yet responded to.",
 		func(s *kafka.State, x predicate.Args) int { return int(s.WaitingAt(x[0]) >> 1) }).
@@ -367,16 +367,16 @@ func (a *asked) ofClients() {
 		func(s *kafka.State, _ predicate.Args) predicate.Items {
 			return valuesOf(s.Ghosts.Consumed.Records[:s.Ghosts.Consumed.End])
 		}).
-		needs("reads or reader=on")
+		needs("reads or consumer=on")
 	a.add("lso", a.brokers[:1], aNumber, "The broker's last stable offset.",
 		func(s *kafka.State, x predicate.Args) int { return int(a.p.LastStable(s, x[0])) }).
-		needs("markers", withAcks)
+		needs("transaction_markers", withAcks)
 	a.add("position", nil, aNumber, "The consumer's next fetch offset.",
 		func(s *kafka.State, _ predicate.Args) int { return int(s.Reader.Position) }).
-		needs("reader=on")
+		needs("consumer=on")
 	a.add("reads_from", nil, a.thing(a.broker), "The consumer's preferred read replica. The value is `nobody` if the consumer fetches from the leader.",
 		func(s *kafka.State, _ predicate.Args) int { return s.Reader.From.Index() }).
-		needs("reader=on", "fetch_from_follower=on")
+		needs("consumer=on", "fetch_from_follower=on")
 	a.add("conflict", nil, aTruth, "Whether two leaders have committed different records at one offset.",
 		func(s *kafka.State, _ predicate.Args) int { return bit(s.Ghosts.Conflict) }).
 		readsCommits(detail.None)

@@ -17,7 +17,7 @@ import (
 func TestTermsAreSights(t *testing.T) {
 	compared := map[string]int{}
 	for _, generation := range []string{"0.10.2", "2.1", "4.1"} {
-		set := map[string]string{"generation": generation, "records": "3", "kills": "2", "elections": "2", "fences": "2", "track_acks": "with-hw"}
+		set := map[string]string{"generation": generation, "records": "3", "process_crashes": "2", "planned_elections": "2", "session_expirations": "2", "track_acks": "with-hw"}
 		m, values, err := kafka.Template.Build(set)
 		if err != nil {
 			t.Fatal(err)

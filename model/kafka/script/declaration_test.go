@@ -36,7 +36,7 @@ type configured struct {
 // configure builds a model with the events of a mode's default check.
 func configure(t *testing.T, sets ...settings) configured {
 	t.Helper()
-	set := settings{"records": "2", "kills": "1", "fences": "3", "unfences": "0", "lag_timeouts": "2", "max_leader_epoch": "7"}
+	set := settings{"records": "2", "process_crashes": "1", "session_expirations": "3", "session_recoveries": "0", "lag_timeouts": "2", "max_leader_epoch": "7"}
 	for _, s := range sets {
 		maps.Copy(set, s)
 	}
@@ -143,7 +143,7 @@ func (c configured) wrongDeclarations(t *testing.T, walks int) (wrong []string) 
 		case x.untracked:
 			wrong = append(wrong, x.Name+" is untracked, but has no unmet need")
 		case x.Name == "conflict": // It records a violation, so a safe protocol keeps it false.
-			unsafe := configure(t, c.set, settings{"replicas": "2", "min_insync_replicas": "1", "admin_unclean_elections": "1", "unfences": "1"})
+			unsafe := configure(t, c.set, settings{"replicas": "2", "min_insync_replicas": "1", "admin_unclean_elections": "1", "session_recoveries": "1"})
 			if len(unsafe.unchanged(t, walks, unsafe.terms[i])) > 0 {
 				wrong = append(wrong, "conflict misses an unclean election")
 			}
@@ -244,8 +244,8 @@ func TestWrongDeclarationsAreCaught(t *testing.T) {
 }
 
 func TestDerivedValuesMatchStoredOnes(t *testing.T) {
-	stored := configure(t, settings{"generation": "kip-966", "fsync_each_write": "on", "lossy_crashes": "1", "elections": "2"})
-	derived := configure(t, stored.set, settings{"lossy_crashes": "0", "expand_needs_leso": "off"}).p
+	stored := configure(t, settings{"generation": "kip-966", "fsync_each_write": "on", "power_failures": "1", "planned_elections": "2"})
+	derived := configure(t, stored.set, settings{"power_failures": "0", "isr_join_needs_epoch_start": "off"}).p
 	stored.walk(t, 200, func(s *kafka.State) bool {
 		for _, want := range s.Brokers {
 			b := want
@@ -287,12 +287,12 @@ func TestScriptNamesTheSettingOfAnUntrackedKey(t *testing.T) {
 		{"caught_up", "b2", settings{"hw_waits_for_caught_up": "off"}, "hw_waits_for_caught_up=on"},
 		{"incarnation", "b2", settings{"generation": "2.1"}, "isr_update=alter-partition"},
 		{"checkpoint", "b2", nil, ""},
-		{"checkpoint", "b2", settings{"clean_stops": "1"}, "checkpoints"},
-		{"flushed", "b2", settings{"lossy_crashes": "1"}, ""},
-		{"flushed", "b2", settings{"clean_stops": "1"}, "power_failures or power_failures_during_load"},
+		{"checkpoint", "b2", settings{"controlled_shutdowns": "1"}, "checkpoints"},
+		{"flushed", "b2", settings{"power_failures": "1"}, ""},
+		{"flushed", "b2", settings{"controlled_shutdowns": "1"}, "power_failures or power_failures_during_load"},
 		{"epoch_start", "b1", settings{"generation": "0.11", "retentions": "1"}, "isr_join_needs_epoch_start=on"},
-		{"recovery_point", "b2", settings{"generation": "2.1", "lossy_crashes": "1"}, "torn_writes=on"},
-		{"recovery_point", "b2", settings{"generation": "2.1", "lossy_crashes": "1", "torn_writes": "on"}, ""},
+		{"recovery_point", "b2", settings{"generation": "2.1", "power_failures": "1"}, "torn_writes=on"},
+		{"recovery_point", "b2", settings{"generation": "2.1", "power_failures": "1", "torn_writes": "on"}, ""},
 		{"sessions", "b2", nil, "fetch_session_omits_epoch=on"},
 		{"sessions", "b2", settings{"generation": "2.1"}, ""},
 	} {

@@ -10,7 +10,7 @@ import (
 
 // secondHalves lists the races that split one action into two in some releases.
 var secondHalves = []struct{ constant, value, rule string }{
-	{"split_expand", "on", "SendExpand"},
+	{"two_step_isr_expansion", "on", "SendExpand"},
 	{"consumer_read_atomic", "off", "FinishRead"},
 }
 

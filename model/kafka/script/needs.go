@@ -22,13 +22,13 @@ func defaults(sc schedule.Script) map[string]string {
 		return map[string]string{} // An exported trace keeps the constants of its check.
 	}
 	actions := requestedActions(sc)
-	counts := map[string]int{"records": 0, "kills": 0, "lossy_crashes": 0, "fences": 0, "unfences": 0} // The model or a mode has other defaults.
+	counts := map[string]int{"records": 0, "process_crashes": 0, "power_failures": 0, "session_expirations": 0, "session_recoveries": 0} // The model or a mode has other defaults.
 	maps.Copy(counts, boundsOf(actions))
 	ofStart(sc.Init, counts)
 	counts["fetch_records"] = max(counts["records"], 1)
 	counts["max_leader_epoch"], counts["lag_timeouts"] = kafka.MaxLeaderEpoch, kafka.Unbounded
 
-	out := map[string]string{"acks": "any", "track_acks": "with-hw", "reply_hw": "after"}
+	out := map[string]string{"acks": "any", "track_acks": "with-hw", "fetch_response_hw": "after"}
 	for name, count := range counts {
 		out[name] = strconv.Itoa(min(count, catalog.Named(name).Constant().Max))
 	}
@@ -38,8 +38,8 @@ func defaults(sc schedule.Script) map[string]string {
 		}
 	}
 	enable("track_acks", "separate", actions["AckCheck"] > 0)
-	enable("reply_hw", "either", actions["FetchEarly"] > 0)
-	enable("reader", "on", actions["Poll"] > 0)
+	enable("fetch_response_hw", "either", actions["FetchEarly"] > 0)
+	enable("consumer", "on", actions["Poll"] > 0)
 	enable("partial_loss", "on", actions["PartialCrash"] > 0)
 	enable("same_min_isr", "on", actions["ChangeMinIsr"] > 0)
 	enable("reassignment", "process", slices.ContainsFunc(sc.Steps, isProcess))
@@ -144,13 +144,13 @@ func ofStart(given []model.Given, n map[string]int) {
 		}
 		switch values := words(at.Values); {
 		case at.Key == "role" && slices.Contains(values, "down"):
-			n["kills"]++
+			n["process_crashes"]++
 		case at.Key == "fenced":
-			n["fences"] += len(values)
+			n["session_expirations"] += len(values)
 		case at.Key == "stopping":
-			n["clean_stops"] += len(values)
+			n["controlled_shutdowns"] += len(values)
 		case at.Key == "clean":
-			n["clean_stops"]++
+			n["controlled_shutdowns"]++
 		}
 	}
 	slices.Sort(names)
@@ -167,7 +167,7 @@ func ofStart(given []model.Given, n map[string]int) {
 }
 
 // keptBy are the budgets without which a run does not keep what is given.
-var keptBy = map[string][]string{"checkpoint": {"checkpoints"}, "flushed": {"lossy_crashes", "flushes"}, "consumed": {"reads"}, "log_start": {"retentions"},
+var keptBy = map[string][]string{"checkpoint": {"checkpoints"}, "flushed": {"power_failures", "flushes"}, "consumed": {"reads"}, "log_start": {"retentions"},
 	"min_isr": {"min_isr_changes"}, "fetcher": {"fetcher_failures"}}
 
 // many is how often the command does what it does: once for every broker.

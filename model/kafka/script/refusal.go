@@ -7,6 +7,7 @@ import (
 
 	"mc/model"
 	"mc/model/kafka"
+	"mc/model/kafka/internal/formernames"
 	"mc/model/kafka/internal/refusal"
 	"mc/model/schedule"
 )
@@ -62,7 +63,7 @@ func few(list []string, n int) string {
 // refusedAs is what is wrong with a refusal that was expected.
 func (x *Player) refusedAs(w *schedule.Want, err error) string {
 	want := strings.Join(w.Values, ", ")
-	if current, ok := storedRefusals[want]; ok {
+	if current, ok := formernames.Table.Refusals[want]; ok {
 		want = current
 	}
 	switch {

@@ -132,9 +132,9 @@ func (r *repair) missingSetting(d *disabledAction) string {
 				reason = "this action would exceed the limit set by %s=%s"
 			}
 			if slices.Contains(r.script.Fixed, c.Name) {
-				return fmt.Sprintf(reason, c.Display(), c.Text(now)) + forbidden
+				return fmt.Sprintf(reason, c.Name, c.Text(now)) + forbidden
 			}
-			return fmt.Sprintf(reason+". Write \"%[1]s: %[3]s\" under set", c.Display(), c.Text(now), c.Text(value))
+			return fmt.Sprintf(reason+". Write \"%[1]s: %[3]s\" under set", c.Name, c.Text(now), c.Text(value))
 		}
 	}
 	return ""

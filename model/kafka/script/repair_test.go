@@ -50,7 +50,7 @@ func TestRefusalNamesMissingSetting(t *testing.T) {
 		set    map[string]string
 		want   string
 	}{
-		{"kill b1 b2", map[string]string{"kills": "1"}, `"process_crashes: 2"`},
+		{"kill b1 b2", map[string]string{"process_crashes": "1"}, `"process_crashes: 2"`},
 		{"produce count=2; power-failure b1 keeps=1", map[string]string{"partial_loss": "off"}, `"partial_loss: on"`},
 		{"produce; produce acks=all", map[string]string{"acks": "1"}, `step 2 (produce acks=all): Produce b1 all is not enabled: the setting acks=1`},
 		{"produce; flush b1", nil, `"power_failures: 1"`},

@@ -189,15 +189,15 @@ func TestFits(t *testing.T) {
 func TestDefaults(t *testing.T) {
 	sc := steps("produce b1 count=3", "produce values=x..y", "kill b1,b2", "elect b2", "read", "ack", "fetch b2 early=yes")
 	got := defaults(sc)
-	for key, want := range map[string]string{"records": "5", "fetch_records": "5", "kills": "2", "elections": "1", "reads": "1", "fences": "0",
-		"track_acks": "separate", "reply_hw": "either", "unclean_elections": "", "reassignments": ""} {
+	for key, want := range map[string]string{"records": "5", "fetch_records": "5", "process_crashes": "2", "planned_elections": "1", "reads": "1", "session_expirations": "0",
+		"track_acks": "separate", "fetch_response_hw": "either", "unclean_elections": "", "reassignments": ""} {
 		if got[key] != want {
 			t.Errorf("%s is %q, want %q", key, got[key], want)
 		}
 	}
 	sc.Clock = map[string]time.Duration{"checkpoint": time.Second}
-	if got := defaults(sc); got["fences"] != "15" || got["checkpoints"] != "15" {
-		t.Errorf("with a clock: fences %s, checkpoints %s", got["fences"], got["checkpoints"])
+	if got := defaults(sc); got["session_expirations"] != "15" || got["checkpoints"] != "15" {
+		t.Errorf("with a clock: fences %s, checkpoints %s", got["session_expirations"], got["checkpoints"])
 	}
 }
 
@@ -205,7 +205,7 @@ func TestDefaults(t *testing.T) {
 // command needs; a script of actions alone says everything itself.
 func TestDefaultsOfActions(t *testing.T) {
 	got := defaults(steps("produce b1", "do LossyCrash b1", "do Fence b2", "do Elect b2", "do Nothing b2", "do"))
-	for key, want := range map[string]string{"records": "1", "lossy_crashes": "1", "fences": "1", "elections": "1", "kills": "0"} {
+	for key, want := range map[string]string{"records": "1", "power_failures": "1", "session_expirations": "1", "planned_elections": "1", "process_crashes": "0"} {
 		if got[key] != want {
 			t.Errorf("%s is %q, want %q", key, got[key], want)
 		}

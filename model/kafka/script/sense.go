@@ -99,9 +99,9 @@ func (g *beginning) spent(v model.Values) {
 			g.complain(model.Given{Key: key}, "init: %s %s in the initial state, which exceeds the fault bound %s: %d; raise it to at least %d", who, is, budget, v[budget], who.Len())
 		}
 	}
-	count(&u.Kills, "kills", "role", killed, "down")
-	count(&u.CleanStops, "clean_stops", "clean", stopped|c.ShuttingDown, "stopped or stopping")
-	count(&u.Fences, "fences", "fenced", c.Fenced&^stopped, "fenced")
+	count(&u.Kills, "process_crashes", "role", killed, "down")
+	count(&u.CleanStops, "controlled_shutdowns", "clean", stopped|c.ShuttingDown, "stopped or stopping")
+	count(&u.Fences, "session_expirations", "fenced", c.Fenced&^stopped, "fenced")
 }
 
 // sense complains of states that no cluster comes to, unless they are meant.

@@ -99,16 +99,16 @@ func written(p *kafka.Protocol, s *kafka.State) (given []model.Given) {
 
 var startSets = []map[string]string{
 	{"generation": "0.10.2", "unclean_elections": "1", "checkpoints": "1"},
-	{"generation": "0.11", "kills": "2", "fences": "2", "elections": "1"},
-	{"generation": "2.1", "lossy_crashes": "1", "flushes": "2", "elections": "2"},
-	{"generation": "2.8", "clean_stops": "1", "reads": "2", "elections": "1"},
-	{"generation": "3.3", "track_acks": "separate", "acks": "any", "fences": "2", "kills": "1"},
-	{"generation": "4.1", "min_isr_changes": "1", "fences": "3", "kills": "2", "min_insync_replicas": "2", "elections": "1"},
-	{"generation": "0.10.2", "reads_beyond_end": "on", "elections": "1"},
-	{"generation": "0.11", "retentions": "2", "checkpoints": "2", "kills": "1", "elections": "2"},
-	{"generation": "2.1", "deletes": "2", "elections": "2", "unclean_elections": "1", "reads": "2"},
-	{"generation": "2.8", "retentions": "2", "deletes": "1", "lossy_crashes": "1", "flushes": "1", "checkpoints": "1", "elections": "2"},
-	{"generation": "4.3", "min_insync_replicas": "3", "fences": "3", "elections": "2", "unclean_elections": "1"},
+	{"generation": "0.11", "process_crashes": "2", "session_expirations": "2", "planned_elections": "1"},
+	{"generation": "2.1", "power_failures": "1", "flushes": "2", "planned_elections": "2"},
+	{"generation": "2.8", "controlled_shutdowns": "1", "reads": "2", "planned_elections": "1"},
+	{"generation": "3.3", "track_acks": "separate", "acks": "any", "session_expirations": "2", "process_crashes": "1"},
+	{"generation": "4.1", "min_isr_changes": "1", "session_expirations": "3", "process_crashes": "2", "min_insync_replicas": "2", "planned_elections": "1"},
+	{"generation": "0.10.2", "reads_beyond_end": "on", "planned_elections": "1"},
+	{"generation": "0.11", "retentions": "2", "checkpoints": "2", "process_crashes": "1", "planned_elections": "2"},
+	{"generation": "2.1", "deletes": "2", "planned_elections": "2", "unclean_elections": "1", "reads": "2"},
+	{"generation": "2.8", "retentions": "2", "deletes": "1", "power_failures": "1", "flushes": "1", "checkpoints": "1", "planned_elections": "2"},
+	{"generation": "4.3", "min_insync_replicas": "3", "session_expirations": "3", "planned_elections": "2", "unclean_elections": "1"},
 }
 
 // TestStartReadsBack: what runs come to, written down as a start, is read as what it was.
@@ -230,7 +230,7 @@ func TestStartMakesSense(t *testing.T) {
 		{"although = weather", "although", `unknown although value "weather"`},
 		{"role of b2 = king", "role of b2", "must be leader, follower, idle or down"},
 		{"role of b2 = leader", "role of b2", "the controller's leader is b1"},
-		{"role of b1 = down; role of b2 = down", "role", "exceeds the fault bound kills: 1"},
+		{"role of b1 = down; role of b2 = down", "role", "exceeds the fault bound process_crashes: 1"},
 		{"epoch of b2 = 1", "epoch of b2", "the controller's is 0"},
 		{"follows of b2 = b2", "role of b2", "leader b2"},
 		{"known_isr of b2 = b1", "known_isr of b2", "is not a leader"},
@@ -246,8 +246,8 @@ func TestStartMakesSense(t *testing.T) {
 		{"min_isr = 1", "min_isr", "does not track the value"},
 		{"partition_epoch = 201", "partition_epoch", "outside the range 0 to 200"},
 	} {
-		set := map[string]string{"generation": "2.1", "records": "4", "max_leader_epoch": "4", "kills": "1", "fences": "2", "checkpoints": "1",
-			"track_acks": "with-hw", "clean_stops": "1", "lossy_crashes": "1", "flushes": "1"}
+		set := map[string]string{"generation": "2.1", "records": "4", "max_leader_epoch": "4", "process_crashes": "1", "session_expirations": "2", "checkpoints": "1",
+			"track_acks": "with-hw", "controlled_shutdowns": "1", "power_failures": "1", "flushes": "1"}
 		m, values, err := kafka.Template.Build(set)
 		if err != nil {
 			t.Fatal(err)

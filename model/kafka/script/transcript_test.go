@@ -44,8 +44,8 @@ func TestTranscripts(t *testing.T) {
 
 // start makes a player with room for whatever a session does.
 func start(args []datadriven.CmdArg) (*Player, error) {
-	set := map[string]string{"records": "6", "fetch_records": "6", "max_leader_epoch": "7", "acks": "any", "track_acks": "with-hw", "reply_hw": "after",
-		"lag_timeouts": "15", "fences": "15", "unfences": "15", "kills": "15", "elections": "15"}
+	set := map[string]string{"records": "6", "fetch_records": "6", "max_leader_epoch": "7", "acks": "any", "track_acks": "with-hw", "fetch_response_hw": "after",
+		"lag_timeouts": "15", "session_expirations": "15", "session_recoveries": "15", "process_crashes": "15", "planned_elections": "15"}
 	var clock map[string]time.Duration
 	for _, a := range args {
 		if a.Key != "clock" {

@@ -3,7 +3,6 @@ package wording
 import "fmt"
 
 // Inapplicable is the error for a constant that has no meaning with the values of the others.
-// All names are display names.
 type Inapplicable struct {
 	Model, Name     string
 	Need            string // the condition of the constant, such as "truncation=on-fetch"

@@ -13,15 +13,14 @@ import (
 
 // Vocabulary is the display text of a model. Maps are keyed by stable names.
 type Vocabulary struct {
-	Constants   map[string]string // aliases
-	Events      map[string]Noun   // what each bound counts
+	Events      map[string]Noun // what each bound counts
 	Impacts     map[string]string
 	Families    map[string]string // headings of property families
 	Fields      map[string]string // abbreviated fields of a view
 	Kinds       map[string]string // values of model.Family.One
 	Assumptions map[string]string // a clause for each fairness assumption
 
-	// These phrases are keyed by "alias=value": what the system does with a setting, the faulty
+	// These phrases are keyed by "name=value": what the system does with a setting, the faulty
 	// behavior that it removes, the behavior that it requires, and the feature that it enables.
 	Behaviors, Causes, Fixes, Features map[string]string
 
@@ -68,9 +67,6 @@ const (
 // None is the vocabulary of every model that declares none.
 var None = new(Vocabulary)
 
-// Constant returns the alias of a constant, or its name if it has none.
-func (v *Vocabulary) Constant(name string) string { return cmp.Or(v.Constants[name], name) }
-
 // Impact returns the display text of an impact.
 func (v *Vocabulary) Impact(name string) string { return cmp.Or(v.Impacts[name], name) }
 
@@ -83,38 +79,8 @@ func (v *Vocabulary) Field(name string) string { return cmp.Or(v.Fields[name], n
 // Kind returns the display text for a kind of variant.
 func (v *Vocabulary) Kind(kind string) string { return cmp.Or(v.Kinds[kind], kind) }
 
-// Setting returns "alias=value".
-func (v *Vocabulary) Setting(name, value string) string { return v.Constant(name) + "=" + value }
-
-// Rules displays the name of a protocol variant: a version, settings, or both, separated by spaces.
-func (v *Vocabulary) Rules(rules string) string {
-	words := strings.Split(rules, " ")
-	for i, word := range words {
-		if name, value, ok := strings.Cut(word, "="); ok {
-			words[i] = v.Setting(name, value)
-		}
-	}
-	return strings.Join(words, " ")
-}
-
-// Conditions displays conditions in the syntax of model.Constant.Needs.
-func (v *Vocabulary) Conditions(needs []string) []string {
-	shown := make([]string, len(needs))
-	for i, need := range needs {
-		shown[i] = Condition(need, v.Constant)
-	}
-	return shown
-}
-
-// Condition returns a condition such as "kills or fences>1" with each constant's display name.
-func Condition(need string, display func(name string) string) string {
-	alternatives := strings.Split(need, " or ")
-	for i, one := range alternatives {
-		end := strings.IndexAny(one+"=", "=>")
-		alternatives[i] = display(one[:end]) + one[end:]
-	}
-	return strings.Join(alternatives, " or ")
-}
+// Setting returns "name=value".
+func (v *Vocabulary) Setting(name, value string) string { return name + "=" + value }
 
 var lookupCode = regexp.MustCompile(`^[RVAKBCD]\d+[a-z]?$`)
 

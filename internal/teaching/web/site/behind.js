@@ -141,7 +141,7 @@ function oneMore(setting, list, set) {
       choices.flatMap((c) =>
         c.choices
           .filter((v) => v !== c.value)
-          .map((v) => el('option', { value: `${c.name}=${v}` }, `${c.label || c.name}=${v}`)),
+          .map((v) => el('option', { value: `${c.name}=${v}` }, `${c.name}=${v}`)),
       ),
     ),
   );

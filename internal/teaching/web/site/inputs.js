@@ -119,7 +119,7 @@ function constantsInput(app, exercise, write) {
   const theater = theaterOf(app, exercise.film, { locked: true });
   const change = (c, value) => {
     const changes = { ...currentAnswer().place.set };
-    const name = c.label || c.name;
+    const name = c.name;
     if (value === c.value) delete changes[name];
     else changes[name] = value;
     write({ place: { set: changes } });
@@ -141,7 +141,7 @@ function constantFinder(app, { constants: place, offers }, changes, change) {
     },
   });
   const field = (c) => {
-    const value = changes[c.label || c.name] ?? c.value;
+    const value = changes[c.name] ?? c.value;
     const common = { 'data-constant': c.name, onchange: (e) => change(c, e.target.value) };
     if (c.kind === 'number') return el('input', { ...common, type: 'number', min: c.min, max: c.max, value });
     return el('select', common, (c.choices || ['off', 'on']).map((v) => el('option', { selected: v === value }, v)));
@@ -150,11 +150,11 @@ function constantFinder(app, { constants: place, offers }, changes, change) {
     el(
       'div',
       { class: 'constant' },
-      el('label', { class: 'blank' }, el('strong', { class: 'name' }, c.label || c.name), field(c)),
+      el('label', { class: 'blank' }, el('strong', { class: 'name' }, c.name), field(c)),
       el('p', {}, prose(constantText({ doc: c.doc }))),
     );
   app.ask({ op: 'place', brief: true, place }).then(
-    (setting) => show(list, setting.constants.filter((c) => (offers ? offers.includes(c.label || c.name) : !c.idle)).map(row)),
+    (setting) => show(list, setting.constants.filter((c) => (offers ? offers.includes(c.name) : !c.idle)).map(row)),
     (e) => show(list, [el('p', { class: 'error', 'data-error': true }, e.message)]),
   );
   return [!offers && filter, list];

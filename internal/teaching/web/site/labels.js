@@ -71,7 +71,7 @@ export function constantText(c) {
   return [
     c.doc.replace(/\bWith `([\w-]+)`,/g, 'With the value "$1",').replace(/\bWhen off\b/g, 'When this constant is off'),
     c.idle && `This constant ${c.idle}.`,
-    benefit && !c.idle && `With \`${c.label || c.name}=${c.by}\`, ${benefit}`,
+    benefit && !c.idle && `With \`${c.name}=${c.by}\`, ${benefit}`,
     refs && `See ${refs}.`,
   ]
     .filter(Boolean)

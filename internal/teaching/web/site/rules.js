@@ -53,7 +53,7 @@ export function modelFacts(setting) {
     el('span', {}, kind, el('span', { class: 'name' }, (!setting.module && spec) || setting.model)),
     version && el('span', {}, setting.mode ? `Mode: ${setting.mode}` : `Version: ${version.value}`),
     ...publicRefs(setting.refs).map((ref) => el('span', {}, ref)),
-    ...Object.entries(setting.changed || {}).map(([name, value]) => chip(`${constant(name)?.label || name}=${value}`, 'quiet')),
+    ...Object.entries(setting.changed || {}).map(([name, value]) => chip(`${name}=${value}`, 'quiet')),
   ];
 }
 
@@ -113,7 +113,7 @@ function ruleOf(c, change) {
   return el(
     'div',
     { class: `rule${c.idle ? ' idle' : ''}` },
-    el('label', { for: id }, c.label || c.name, ' ', c.value !== c.default && chip(`default: ${c.default}`, 'quiet')),
+    el('label', { for: id }, c.name, ' ', c.value !== c.default && chip(`default: ${c.default}`, 'quiet')),
     inputOf(c, id, change),
     el('p', { class: 'dim', id: `${id}-doc` }, prose(constantText(c))),
   );

@@ -42,7 +42,7 @@ func TestUndoes(t *testing.T) {
 		"strict_min_isr_hw off on":               "",
 		"truncation high-watermark epoch-offset": "",
 		"truncation on-fetch high-watermark":     "KIP-101",
-		"equal_epoch_news on off":                "",
+		"reapply_same_partition_epoch on off":    "",
 		"fsync_each_write off on":                "",
 		"no_such_constant a b":                   "",
 	} {

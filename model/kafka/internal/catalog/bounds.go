@@ -14,7 +14,7 @@ const Unbounded = 15
 // Bounds are the constants that limit faults and other events.
 var Bounds = declare(model.OfBounds, []Entry{
 	{
-		Name: "kills", Alias: "process_crashes",
+		Name:    "process_crashes",
 		Doc:     "Maximum number of process crashes. A process crash loses no records, because unflushed records survive in the page cache.",
 		Field:   bound(func(p *config) *protocol.Bound { return &p.Bounds().Crashes }, 15),
 		Actions: []string{"Kill"},
@@ -24,7 +24,7 @@ var Bounds = declare(model.OfBounds, []Entry{
 		Without: "process crashes",
 	},
 	{
-		Name: "lossy_crashes", Alias: "power_failures",
+		Name:    "power_failures",
 		Doc:     "Maximum number of power failures. A power failure loses unflushed records.",
 		Field:   bound(func(p *config) *protocol.Bound { return &p.Bounds().PowerFailures }, 15),
 		Actions: []string{"LossyCrash", "PartialCrash"},
@@ -34,7 +34,7 @@ var Bounds = declare(model.OfBounds, []Entry{
 		Without: "power failures",
 	},
 	{
-		Name: "clean_stops", Alias: "controlled_shutdowns",
+		Name: "controlled_shutdowns",
 		Doc: "Maximum number of controlled shutdowns. In a controlled shutdown, the controller moves leadership away from a " +
 			"broker before the broker stops.",
 		Field:   bound(func(p *config) *protocol.Bound { return &p.Bounds().ControlledShutdowns }, 15),
@@ -45,7 +45,7 @@ var Bounds = declare(model.OfBounds, []Entry{
 		Without: "controlled shutdowns",
 	},
 	{
-		Name: "fences", Alias: "session_expirations",
+		Name:    "session_expirations",
 		Doc:     "Maximum number of times that a broker's session expires, which makes the controller fence the broker.",
 		Field:   bound(func(p *config) *protocol.Bound { return &p.Bounds().SessionExpirations }, 15),
 		Actions: []string{"Fence", "FenceTogether"},
@@ -55,7 +55,7 @@ var Bounds = declare(model.OfBounds, []Entry{
 		Without: "expired sessions",
 	},
 	{
-		Name: "unfences", Alias: "session_recoveries",
+		Name:    "session_recoveries",
 		Doc:     "Maximum number of times that a fenced broker resumes heartbeats without restarting.",
 		Field:   bound(func(p *config) *protocol.Bound { return &p.Bounds().SessionRecoveries }, 15),
 		Actions: []string{"Unfence"},
@@ -70,7 +70,7 @@ var Bounds = declare(model.OfBounds, []Entry{
 		Moot: func(p *config) bool { return !p.Bounds().SessionExpirations.Enabled() },
 	},
 	{
-		Name: "elections", Alias: "planned_elections",
+		Name:    "planned_elections",
 		Doc:     "Maximum number of leader elections that no failure causes, such as preferred leader elections.",
 		Field:   bound(func(p *config) *protocol.Bound { return &p.Bounds().PlannedElections }, 15),
 		Actions: []string{"Elect"},
@@ -124,7 +124,7 @@ var Bounds = declare(model.OfBounds, []Entry{
 		Without: "reassignments",
 	},
 	{
-		Name: "cancels", Alias: "reassignment_cancellations",
+		Name:    "reassignment_cancellations",
 		Doc:     "Maximum number of reassignments canceled while in progress.",
 		Field:   bound(func(p *config) *protocol.Bound { return &p.Bounds().Cancellations }, protocol.MaxBrokers),
 		Actions: []string{"CancelReassignment"},
@@ -180,13 +180,13 @@ var Bounds = declare(model.OfBounds, []Entry{
 		Actions: []string{"Flush"},
 		Counter: func(c *protocol.EventCounts) *uint8 { return &c.Flushes },
 		Default: "0",
-		Needs:   []string{"lossy_crashes or loading_crashes"},
+		Needs:   []string{"power_failures or power_failures_during_load"},
 		Noun:    wording.Noun{"log flush", "log flushes"},
 		Without: "flushes",
 		Moot:    func(p *config) bool { return !p.CanLosePower() },
 	},
 	{
-		Name: "loading_crashes", Alias: "power_failures_during_load",
+		Name:    "power_failures_during_load",
 		Doc:     "Maximum number of power failures that hit a broker while it loads its logs at startup.",
 		Field:   bound(func(p *config) *protocol.Bound { return &p.Bounds().PowerFailuresDuringLoad }, 15),
 		Actions: []string{"LoadingCrash"},
@@ -208,7 +208,7 @@ var Bounds = declare(model.OfBounds, []Entry{
 		Without: "log directory failures",
 	},
 	{
-		Name: "half_appends", Alias: "failed_appends",
+		Name:    "failed_appends",
 		Doc:     "Maximum number of appends that fail after the record is written to the segment file.",
 		Field:   bound(func(p *config) *protocol.Bound { return &p.Bounds().FailedAppends }, 15),
 		Actions: []string{"HalfAppend"},
@@ -218,14 +218,14 @@ var Bounds = declare(model.OfBounds, []Entry{
 		Without: "failed appends",
 	},
 	{
-		Name: "lost_answers", Alias: "lost_isr_responses",
+		Name: "lost_isr_responses",
 		Doc: "Maximum number of lost AlterPartition requests or responses. If `zk_retry_conflicts_with_own_write` is on, " +
 			"ZooKeeper's response to an ISR write can also be lost, and counts toward this limit.",
 		Field:   bound(func(p *config) *protocol.Bound { return &p.Bounds().LostIsrResponses }, 15),
 		Actions: []string{"LoseAnswer", "ShrinkUnheard"},
 		Counter: func(c *protocol.EventCounts) *uint8 { return &c.LostAnswers },
 		Default: "0",
-		Needs:   []string{withAlterPartition + " or cas_retry_sees_own_write=on"},
+		Needs:   []string{withAlterPartition + " or zk_retry_conflicts_with_own_write=on"},
 		Noun:    wording.Noun{"lost ISR update message", "lost ISR update messages"},
 		Without: "lost AlterPartition responses",
 		Moot:    func(p *config) bool { return p.IsrUpdate == protocol.ViaZooKeeper && !p.CasRetrySeesOwnWrite },
@@ -245,13 +245,13 @@ var Bounds = declare(model.OfBounds, []Entry{
 		Unlisted: func(p *config) bool { return bothInterventions(p) && p.IsrUpdate != protocol.ViaZooKeeper },
 	},
 	{
-		Name: "log_swaps", Alias: "log_dir_moves",
+		Name:    "log_dir_moves",
 		Doc:     "Maximum number of times that a broker moves its replica to another of its log directories.",
 		Field:   bound(func(p *config) *protocol.Bound { return &p.Bounds().LogDirMoves }, 15),
 		Actions: []string{"SwapLog"},
 		Counter: func(c *protocol.EventCounts) *uint8 { return &c.LogSwaps },
 		Default: "0",
-		Needs:   []string{"swap_keeps_epoch=off"},
+		Needs:   []string{"log_dir_move_keeps_epoch=off"},
 		Noun:    wording.Noun{"log directory move", "log directory moves"},
 		Without: "moves between log directories",
 		Moot:    func(p *config) bool { return p.SwapKeepsEpoch },
@@ -289,7 +289,7 @@ var Bounds = declare(model.OfBounds, []Entry{
 		Without: "producer retries",
 	},
 	{
-		Name: "markers", Alias: "transaction_markers",
+		Name: "transaction_markers",
 		Doc: "Maximum number of markers that the transaction coordinator writes to end transactions. A value above 0 makes the " +
 			"producer transactional and adds the coordinator to the model.",
 		Field:   bound(func(p *config) *protocol.Bound { return &p.Bounds().TransactionMarkers }, 15),
@@ -334,7 +334,7 @@ var Bounds = declare(model.OfBounds, []Entry{
 		Without: "retention",
 	},
 	{
-		Name: "copies", Alias: "remote_segment_copies",
+		Name: "remote_segment_copies",
 		Doc: "Maximum number of segments copied to remote storage. If this limit is above 0, retention deletes local segments " +
 			"and remote segments separately.",
 		Field:   bound(func(p *config) *protocol.Bound { return &p.Bounds().RemoteCopies }, protocol.MaxRemoteSegments),
@@ -353,7 +353,7 @@ var Bounds = declare(model.OfBounds, []Entry{
 		Actions: []string{"RetriableError"},
 		Counter: func(c *protocol.EventCounts) *uint8 { return &c.ControllerErrors },
 		Default: "0",
-		Needs:   []string{withAlterPartition, "proposal_after_error=dropped|stuck"},
+		Needs:   []string{withAlterPartition, "alter_partition_on_error=dropped|stuck"},
 		Noun:    wording.Noun{"AlterPartition error", "AlterPartition errors"},
 		Without: "controller errors",
 		Moot: func(p *config) bool {

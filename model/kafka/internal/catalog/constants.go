@@ -37,7 +37,7 @@ func constantsUnder(set map[string]string) ([]model.Constant, error) {
 	}
 	list := make([]model.Constant, 0, 3+len(Sizes)+len(Bounds)+len(Options)+len(Switches))
 	list = append(list, model.Constant{Name: "generation", Doc: "The protocol version or Kafka release to model.",
-		Formerly: []string{"release"}, Default: name, Choices: Variants.Names()})
+		Default: name, Choices: Variants.Names()})
 	for _, entries := range [][]Entry{Sizes, Bounds, Options} {
 		for i := range entries {
 			list = append(list, entries[i].constant)
@@ -60,16 +60,14 @@ func constantsUnder(set map[string]string) ([]model.Constant, error) {
 				c.NotThere = false
 			}
 			if key, ok := e.applies(effective); c.NotThere && !ok {
-				problems = append(problems, &wording.Inapplicable{Model: "kafka", Name: c.Display(),
-					Need: wording.Condition(e.OnlyIf, display), Constant: display(key), Value: effective[key]})
+				problems = append(problems, &wording.Inapplicable{Model: "kafka", Name: c.Name,
+					Need: e.OnlyIf, Constant: key, Value: effective[key]})
 			}
 		}
 		list = append(list, c)
 	}
 	return append(list, preset.selectors()...), errors.Join(problems...)
 }
-
-func display(name string) string { return Named(name).constant.Display() }
 
 // notAPreset explains why the template does not accept a name.
 func notAPreset(name string) error {

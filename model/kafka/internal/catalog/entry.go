@@ -1,5 +1,5 @@
 // Package catalog declares each constant of the Kafka model once. An [Entry] holds the
-// constant's names, its field in package protocol, its default in each protocol version,
+// constant's name, its field in package protocol, its default in each protocol version,
 // the Kafka releases that have each value, and the phrases that describe it.
 //
 // The entries are in sizes.go, bounds.go, options.go and switches.go. The other files
@@ -16,13 +16,11 @@ import (
 
 // Entry declares one constant. Fields without a comment are those of model.Constant.
 type Entry struct {
-	Name, Alias string
-	Formerly    []string
-	SplitFrom   string
-	Ref, Doc    string
-	Spelled     map[string]string
-	Needs       []string
-	Compared    model.Compared
+	Name     string
+	Ref, Doc string
+	Spelled  map[string]string
+	Needs    []string
+	Compared model.Compared
 
 	Field  field              // the constant's type and its place in a Protocol
 	Values map[string]Phrases // by value
@@ -72,7 +70,7 @@ const (
 	withEpochRequests        = "truncation=epoch-offset|epoch-pair"
 	withLeaderEpochs         = "truncation=epoch-offset|epoch-pair|on-fetch"
 	withStepwiseReassignment = "reassignment=process"
-	withRestarts             = "kills or lossy_crashes or clean_stops or half_appends or dir_failures or disk_replacements"
+	withRestarts             = "process_crashes or power_failures or controlled_shutdowns or failed_appends or dir_failures or disk_replacements"
 	withRestartsOrHalts      = withRestarts + " or out_of_range=halt"
 	withDeletion             = "deletes or retentions"
 )
@@ -118,7 +116,7 @@ func bound(at func(*config) *protocol.Bound, most int) field {
 func declare(role model.Role, entries []Entry) []Entry {
 	for i := range entries {
 		e := &entries[i]
-		e.constant = model.Constant{Name: e.Name, Alias: e.Alias, Formerly: e.Formerly, SplitFrom: e.SplitFrom,
+		e.constant = model.Constant{Name: e.Name,
 			Ref: e.Ref, Doc: e.Doc, Spelled: e.Spelled, Needs: e.Needs, Compared: e.Compared, Role: role,
 			Switch: e.Field.onOff, Choices: e.Field.choices, Min: e.Field.min, Max: e.Field.max}
 		if e.Scenario {

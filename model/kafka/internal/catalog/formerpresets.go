@@ -12,30 +12,30 @@ import (
 const uncorrected = "mc-f4025b4"
 
 const (
-	former10 = "generation=0.11 unassigned_fetch=answered directory_fails_alone=on load_error_stops_cleanly=on " +
-		"append_after_failed_append=on retention_stops_at_hw=on reply_start=after"
+	former10 = "generation=0.11 unassigned_fetch=answered broker_survives_dir_failure=on load_error_stops_cleanly=on " +
+		"append_after_failed_append=on retention_stops_at_hw=on fetch_response_log_start=after"
 	former22 = "generation=2.1 offset_not_available=on"
-	former23 = former22 + " thread_dies_with_partition=off"
-	former25 = former23 + " session_forgets_epoch=off"
-	former30 = "generation=2.8 diverge_skips_state_update=on removed_partition_is_cut=off divergence_before_range=off"
-	former33 = "eligible_not_fenced=on lag_clock_of_isr_only=on proposal_after_error=again unassigned_fetch=refused " +
+	former23 = former22 + " partition_error_kills_fetcher=off"
+	former25 = former23 + " fetch_session_omits_epoch=off"
+	former30 = "generation=2.8 ignore_diverging_fetch_offset=on fetcher_truncates_removed_partition=off divergence_before_range=off"
+	former33 = "isr_join_needs_unfenced_broker=on reset_lag_timer_for_isr_only=on alter_partition_on_error=again unassigned_fetch=refused " +
 		"load_error_stops_cleanly=off"
-	former38 = "generation=3.7 completes_when_added_joined=off replica_recreated_in_other_dir=off " +
+	former38 = "generation=3.7 reassignment_waits_for_added_only=off replica_recreated_in_other_dir=off " +
 		"hw_position_must_be_local=off start_checkpoint_skips_aligned=off"
-	former40 = "strict_min_isr_hw=on rereg_removes_isr=on completes_when_added_joined=off directory_fails_alone=on " +
-		"copied_ignores_lineage=off hw_position_must_be_local=off start_checkpoint_skips_aligned=off"
+	former40 = "strict_min_isr_hw=on unclean_restart_leaves_isr=on reassignment_waits_for_added_only=off broker_survives_dir_failure=on " +
+		"remote_offset_ignores_epoch_end=off hw_position_must_be_local=off start_checkpoint_skips_aligned=off"
 )
 
 // formerPresets lists how each preset differed from its generation.
 var formerPresets = map[string]string{
-	"2.1": "session_forgets_epoch=on",
-	"2.8": "hw_after_alter_commit=off diverge_skips_state_update=off shrink_bumps_leader_epoch=off equal_epoch_news=off " +
-		"removed_partition_is_cut=on proposal_after_error=stuck reassigned_by=zookeeper reassignment_raises_epoch=always " +
+	"2.1": "fetch_session_omits_epoch=on",
+	"2.8": "update_hw_after_isr_change=off ignore_diverging_fetch_offset=off shrink_bumps_leader_epoch=off reapply_same_partition_epoch=off " +
+		"fetcher_truncates_removed_partition=on alter_partition_on_error=stuck reassigned_by=zookeeper reassignment_raises_epoch=always " +
 		"stop_replica_without_epoch=off controller_checks_replicas=off checkpoint_drops_unhosted=on " +
-		"directory_fails_alone=on divergence_before_range=on",
+		"broker_survives_dir_failure=on divergence_before_range=on",
 	"3.3":     former33,
-	"3.5":     former33 + " eligible_broker_epoch=on diverge_skips_hw=on preferred_may_lag=off",
-	"3.7":     "strict_min_isr_hw=on directory_fails_alone=on replica_recreated_in_other_dir=on copied_ignores_lineage=off",
+	"3.5":     former33 + " isr_join_checks_broker_epoch=on ignore_hw_on_divergence=on read_replica_may_lag=off",
+	"3.7":     "strict_min_isr_hw=on broker_survives_dir_failure=on replica_recreated_in_other_dir=on remote_offset_ignores_epoch_end=off",
 	"4.0":     former40,
 	elrPreset: former40 + " elr=on recovery=last-leader last_known_leader_must_be_alive=off clean_shutdown_detection=on",
 }
@@ -50,11 +50,11 @@ var formerAliases = map[string]string{
 	"2.4":   former23,
 	"2.5":   former25,
 	"2.6":   former25 + " stop_replica_without_epoch=off",
-	"2.7":   "generation=2.8 marker_removed_after_loading=on recovery_point_at_end_after_recovery=on append_after_failed_append=on",
+	"2.7":   "generation=2.8 clean_shutdown_file_removed_late=on recovery_point_at_end_after_recovery=on append_after_failed_append=on",
 	"2.8.1": former30,
 	"3.0":   former30,
 	"3.2":   "generation=3.1",
-	"3.4":   "generation=3.3 preferred_may_lag=off",
+	"3.4":   "generation=3.3 read_replica_may_lag=off",
 	"3.8":   former38,
 	"3.9":   former38,
 	"4.0.1": "generation=4.0 drop_stale_fetches=on",

@@ -26,7 +26,7 @@ var Options = declare(model.OfScenario, []Entry{
 		Default: "off",
 	},
 	{
-		Name: "numbers", Alias: "counter_normalization",
+		Name: "counter_normalization",
 		Doc: "Selects whether the model renumbers partition epochs and offsets to keep them small. Without renumbering, " +
 			"endless writes or ISR changes produce infinitely many states, and a liveness check cannot finish. With `kept`, " +
 			"the model does not renumber epochs or offsets. With `renumbered`, the model maps partition epochs to small " +
@@ -53,7 +53,7 @@ var Options = declare(model.OfScenario, []Entry{
 		Default: "off",
 	},
 	{
-		Name: "reader", Alias: "consumer",
+		Name: "consumer",
 		Doc: "Adds one consumer to the model, which polls the partition and tracks its own offset. The consumer is in the same " +
 			"rack as the last broker (b3 in a cluster of three). If fetching from followers is enabled, the consumer prefers " +
 			"to read from the broker in its rack.",
@@ -65,7 +65,7 @@ var Options = declare(model.OfScenario, []Entry{
 		Doc:     "Selects where the consumer resumes reading after an out-of-range error.",
 		Field:   either(func(p *config) *bool { return &p.ResetToLatest }, "earliest", "latest"),
 		Default: "earliest",
-		Needs:   []string{"reader=on"},
+		Needs:   []string{"consumer=on"},
 	},
 	{
 		Name: "track_restarts",
@@ -73,7 +73,7 @@ var Options = declare(model.OfScenario, []Entry{
 			"`unclean-restart-excluded` needs this tracking.",
 		Field:   onOff(func(p *config) *bool { return &p.TrackRestarts }),
 		Default: "off",
-		Needs:   []string{"lossy_crashes or loading_crashes or disk_replacements"},
+		Needs:   []string{"power_failures or power_failures_during_load or disk_replacements"},
 	},
 	{
 		Name:    "restart_before_fence",
@@ -96,14 +96,14 @@ var Options = declare(model.OfScenario, []Entry{
 			"off, a power failure deletes unflushed records instead of corrupting them.",
 		Field:   onOff(func(p *config) *bool { return &p.TornWrites }),
 		Default: "off",
-		Needs:   []string{"lossy_crashes or loading_crashes or kills or half_appends or dir_failures or out_of_range=halt"},
+		Needs:   []string{"power_failures or power_failures_during_load or process_crashes or failed_appends or dir_failures or out_of_range=halt"},
 	},
 	{
 		Name:    "partial_loss",
 		Doc:     "Some unflushed records may survive a power failure.",
 		Field:   onOff(func(p *config) *bool { return &p.PartialLoss }),
 		Default: "off",
-		Needs:   []string{"lossy_crashes"},
+		Needs:   []string{"power_failures"},
 	},
 })
 

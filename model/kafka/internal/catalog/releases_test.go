@@ -46,26 +46,26 @@ func resolvedValues(t *testing.T, set map[string]string) map[string]string {
 // independently of History.
 func TestReleaseFacts(t *testing.T) {
 	for _, c := range []struct{ values, mode, in, notIn string }{
-		{"swap_keeps_epoch=off", "", "4.3.1 4.4.0", ""},
-		{"deaf_while_stopping=on", KRaft, "3.1 3.3 3.3.1", "3.3.2 3.4"},
-		{"deaf_while_stopping=on", ZooKeeper, "", "3.1 3.3.1"},
+		{"log_dir_move_keeps_epoch=off", "", "4.3.1 4.4.0", ""},
+		{"ignore_metadata_during_shutdown=on", KRaft, "3.1 3.3 3.3.1", "3.3.2 3.4"},
+		{"ignore_metadata_during_shutdown=on", ZooKeeper, "", "3.1 3.3.1"},
 		{"consumer_read_atomic=off", "", "2.0.0 2.4 2.5.0", "2.5.1 2.6"},
 		{"retry_empties_isr=on", "", "3.5.0 3.5.1", "3.4.1 3.5.2 3.6"},
-		{"preferred_may_lag=on", "", "2.4.0 2.7 3.3.1", "2.3.1 3.3.2 3.4"},
+		{"read_replica_may_lag=on", "", "2.4.0 2.7 3.3.1", "2.3.1 3.3.2 3.4"},
 		{"retention_stops_at_hw=on", "", "0.11.0.1 0.11.0.3 1.0", "0.11.0.0"},
 		{"hw_stays_above_start=on", "", "1.0.2 1.1.0", "1.0.1"},
-		{"reply_start=with-records", "", "1.0.2 1.1.1", "1.0.1 1.1.0"},
-		{"expand_needs_leso=on truncate_every_epoch_bump=on out_of_range=truncate register_epoch_on_election=on", "", "2.0.1 2.1", "2.0.0"},
-		{"cache_trunc_on_noop=on", "", "2.6.1 2.6.3", "2.6.0"},
-		{"proposal_after_error=again", "", "3.2.1 3.2.3", "3.2.0"},
-		{"diverge_skips_hw=on", "", "3.4.1 3.5", "3.4.0"},
+		{"fetch_response_log_start=with-records", "", "1.0.2 1.1.1", "1.0.1 1.1.0"},
+		{"isr_join_needs_epoch_start=on truncate_every_epoch_bump=on out_of_range=truncate register_epoch_on_election=on", "", "2.0.1 2.1", "2.0.0"},
+		{"always_truncate_epoch_cache=on", "", "2.6.1 2.6.3", "2.6.0"},
+		{"alter_partition_on_error=again", "", "3.2.1 3.2.3", "3.2.0"},
+		{"ignore_hw_on_divergence=on", "", "3.4.1 3.5", "3.4.0"},
 		{"append_checks_leader_epoch=on", "", "3.9.1 3.9.2 4.0.1 4.0.2", "3.9.0 4.0.0"},
-		{"removed_partition_is_cut=off", "", "2.7.2 2.8.1 2.8.2 2.8.9", "2.8.0"},
+		{"fetcher_truncates_removed_partition=off", "", "2.7.2 2.8.1 2.8.2 2.8.9", "2.8.0"},
 		{"drop_stale_fetches=on", "", "4.0.1 4.0.2", "4.0.0"},
 		{"truncation=on-fetch", "", "2.8.0", "2.7 2.7.2"},
 		{"last_fetched_epoch_kept=off", "", "3.5.1 3.6.2", "3.7"},
-		{"equal_epoch_news=on eligible_broker_epoch=on", KRaft, "3.5 3.9", ""},
-		{"equal_epoch_news=on eligible_broker_epoch=on", ZooKeeper, "", "3.5 3.9"},
+		{"reapply_same_partition_epoch=on isr_join_checks_broker_epoch=on", KRaft, "3.5 3.9", ""},
+		{"reapply_same_partition_epoch=on isr_join_checks_broker_epoch=on", ZooKeeper, "", "3.5 3.9"},
 		{"unclean_setting_ignored=on", KRaft, "3.3 3.7 3.8.1", "3.9.0 4.0"},
 		{"unclean_setting_ignored=on", ZooKeeper, "", "2.1 3.7"},
 		{"elr=on recovery=last-leader clean_shutdown_detection=on", "", "4.0-elr 4.1 4.4", "3.9"},
@@ -87,7 +87,7 @@ func TestReleaseFacts(t *testing.T) {
 		}
 	}
 	// The 2.7.2 leader has these fixes, although its followers do not use that code.
-	for name, want := range assignments("divergence_before_range=off diverge_skips_state_update=on") {
+	for name, want := range assignments("divergence_before_range=off ignore_diverging_fetch_offset=on") {
 		if got, _ := Named(name).valueIn(numberOf("2.7.2"), ZooKeeper); got != want {
 			t.Errorf("2.7.2 has %s=%s", name, got)
 		}
@@ -185,14 +185,14 @@ func TestElrOff(t *testing.T) {
 
 func TestFixedIn(t *testing.T) {
 	for _, c := range []struct{ release, constant, value, want string }{
-		{"3.4", "diverge_skips_hw", "off", "3.4.1 3.5.0"},
-		{"kip-497", "diverge_skips_hw", "off", "3.4.1 3.5.0"},
-		{"3.4.1", "diverge_skips_hw", "off", ""},
+		{"3.4", "ignore_hw_on_divergence", "off", "3.4.1 3.5.0"},
+		{"kip-497", "ignore_hw_on_divergence", "off", "3.4.1 3.5.0"},
+		{"3.4.1", "ignore_hw_on_divergence", "off", ""},
 		{"3.9 controller=zookeeper", "append_checks_leader_epoch", "off", "3.9.1 4.0.1 4.1.0"},
 		{"4.0", "append_checks_leader_epoch", "off", "4.0.1 4.1.0"},
-		{"3.3", "eligible_broker_epoch", "off", "3.5.0"},
-		{"3.3 controller=zookeeper", "eligible_broker_epoch", "off", "4.0.0"},
-		{"4.3", "swap_keeps_epoch", "off", ""},
+		{"3.3", "isr_join_checks_broker_epoch", "off", "3.5.0"},
+		{"3.3 controller=zookeeper", "isr_join_checks_broker_epoch", "off", "4.0.0"},
+		{"4.3", "log_dir_move_keeps_epoch", "off", ""},
 	} {
 		if got := strings.Join(Variants.FixedIn(c.constant, c.value, releaseSet(t, c.release)), " "); got != c.want {
 			t.Errorf("%+v: got %q", c, got)

@@ -173,7 +173,7 @@ func (s selection) defaultOf(c *Entry, effective, own map[string]string) (value 
 	}
 	// The generations introduce read replicas together with truncation on fetch,
 	// but Kafka 2.4 to 2.7 have only the former.
-	if c.Name == "preferred_may_lag" && affected {
+	if c.Name == "read_replica_may_lag" && affected {
 		absent = false
 	}
 	// History says nothing about a mechanism that the user adds to a release.

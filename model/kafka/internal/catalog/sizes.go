@@ -54,7 +54,7 @@ var Sizes = declare(model.OfBounds, []Entry{
 		Default: "1",
 	},
 	{
-		Name: "max_leader_epoch", Formerly: []string{"max_epoch"},
+		Name:    "max_leader_epoch",
 		Doc:     "Highest leader epoch that the search explores. This bound limits the number of leader changes.",
 		Field:   number(func(p *config) *protocol.LeaderEpoch { return &p.Bounds().MaxLeaderEpoch }, 0, protocol.MaxLeaderEpoch),
 		Default: "2",

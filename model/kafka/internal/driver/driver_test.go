@@ -83,7 +83,7 @@ func unaware(s *kafka.State) error {
 	return nil
 }
 
-var quiet = map[string]string{"fences": "0", "lag_timeouts": "0", "elections": "1", "track_acks": "with-hw"}
+var quiet = map[string]string{"session_expirations": "0", "lag_timeouts": "0", "planned_elections": "1", "track_acks": "with-hw"}
 
 func TestDrive(t *testing.T) {
 	for name, c := range map[string]struct {
@@ -118,7 +118,7 @@ func TestUndriven(t *testing.T) {
 		"step 4 (Produce b1 all): b1 must communicate with its producers while its metadata updates are delayed": {
 			quiet, all(ends(0, 1), ends(2, 1), unaware), []string{"Elect b3", "Learn b3", "Produce b3 all", "Produce b1 all"}},
 		"step 2 (Flush b1): no cluster operation can trigger Flush": {
-			map[string]string{"flushes": "1", "lossy_crashes": "1"}, ends(0, 1), []string{"Produce b1 all", "Flush b1"}},
+			map[string]string{"flushes": "1", "power_failures": "1"}, ends(0, 1), []string{"Produce b1 all", "Flush b1"}},
 		"the violation is transient": {quiet, all(ends(0, 1), func(s *kafka.State) error {
 			if s.Brokers[1].Response.Kind == kafka.Fetched && s.Brokers[1].Response.Records[0] != 0 && s.Brokers[1].Log.End == 0 &&
 				s.Brokers[0].Role == kafka.Follower {

@@ -34,9 +34,9 @@ func TestAbstractionReachesEveryAcknowledgment(t *testing.T) {
 		{"acks": "any"},
 		legacyMode,
 		{"min_insync_replicas": "3"},
-		{"replicas": "2", "records": "2", "lossy_crashes": "1"},
+		{"replicas": "2", "records": "2", "power_failures": "1"},
 		{"replicas": "2", "records": "2", "generation": "kip-903"},
-		{"replicas": "2", "records": "2", "elections": "2", "wait_checked_on_demotion": "off"},
+		{"replicas": "2", "records": "2", "planned_elections": "2", "fail_produce_on_leader_change": "off"},
 	} {
 		for _, tracking := range []string{"with-hw", "separate"} {
 			m := withPredicate(t, ackedIsLost, set, constants{"track_acks": tracking})
@@ -74,7 +74,7 @@ func TestAcknowledgmentPredicatesKeepVerdicts(t *testing.T) {
 		never string
 		set   constants
 	}{
-		{ackedIsLost, constants{"replicas": "2", "kills": "1"}},
+		{ackedIsLost, constants{"replicas": "2", "process_crashes": "1"}},
 		{ackedIsLost, merged(legacyMode, constants{"lag_timeouts": "0"})},
 		{"true_leader != none and not (log(true_leader) contains acked_by_leader)", constants{"acks": "1"}},
 		{"v in refused_after_append and v in committed", constants{"replicas": "2", "track_acks": "separate"}},
@@ -94,7 +94,7 @@ func TestAcknowledgmentPredicatesKeepVerdicts(t *testing.T) {
 func TestAckedTakesAtMostTwiceTheStates(t *testing.T) {
 	testtier.Long(t)
 	states := func(property, tracking string) uint64 {
-		m := withPredicate(t, ackedIsLost, constants{"track_acks": tracking, "kills": "1"})
+		m := withPredicate(t, ackedIsLost, constants{"track_acks": tracking, "process_crashes": "1"})
 		r, err := explorer.Check(t.Context(), m, explorer.Options{Check: []string{property}, Symmetry: true, Workers: 1})
 		if err != nil {
 			t.Fatal(err)

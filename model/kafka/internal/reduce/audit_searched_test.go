@@ -88,7 +88,7 @@ func TestSearchedStatesShowHiddenSteps(t *testing.T) {
 	for name, e := range hiddenSteps {
 		t.Run(name, func(t *testing.T) {
 			testtier.Long(t)
-			m := editedWith(t, constants{"replicas": "4", "fences": "1"}, e.rule, func(s, next *kafka.State, b int) {
+			m := editedWith(t, constants{"replicas": "4", "session_expirations": "1"}, e.rule, func(s, next *kafka.State, b int) {
 				if e.commits(s, b) {
 					next.Brokers[b].HW = s.Brokers[b].Log.End
 				}
@@ -107,7 +107,7 @@ func TestSearchedStatesShowHiddenSteps(t *testing.T) {
 // The reduced model erases the offset when the follower leaves the ISR, several steps before its next fetch.
 func TestAuditRejectsAFetchThatKeepsAStaleOffset(t *testing.T) {
 	testtier.Long(t)
-	set := constants{"replicas": "3", "records": "1", "kills": "0", "lossy_crashes": "1"}
+	set := constants{"replicas": "3", "records": "1", "process_crashes": "0", "power_failures": "1"}
 	m := editedWith(t, set, "Fetch", func(s, next *kafka.State, f int) {
 		l := s.Brokers[f].Leader.Index()
 		if recorded := s.Brokers[l].Remotes[f].End; !s.Brokers[l].Isr.Has(f) && recorded.AtLeast(s.Brokers[f].Log.End+1) {

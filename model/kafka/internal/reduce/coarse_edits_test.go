@@ -107,7 +107,7 @@ func passesCoarsely(t *testing.T, m *model.Model[kafka.State]) bool {
 func TestCoarseSearchAuditsItsOwnStates(t *testing.T) {
 	testtier.Long(t)
 	for _, harmful := range []bool{false, true} {
-		m := editedWith(t, constants{"replicas": "4", "records": "2", "kills": "0"}, "Fetch", func(s, next *kafka.State, b int) {
+		m := editedWith(t, constants{"replicas": "4", "records": "2", "process_crashes": "0"}, "Fetch", func(s, next *kafka.State, b int) {
 			l := s.Brokers[b].Leader.Index()
 			if x := &next.Brokers[l]; harmful && isDeposed(s, l) && x.HW > s.Brokers[l].HW {
 				x.HW = x.Log.End
@@ -151,7 +151,7 @@ func TestCoarseAuditSeesEditedElections(t *testing.T) {
 		"the election unfences every broker":         func(_, next *kafka.State) { next.Controller.Fenced = 0 },
 		"no edit":                                    func(_, _ *kafka.State) {},
 	} {
-		m := editedWith(t, constants{"elections": "1"}, "Elect", func(s, next *kafka.State, _ int) { change(s, next) })
+		m := editedWith(t, constants{"planned_elections": "1"}, "Elect", func(s, next *kafka.State, _ int) { change(s, next) })
 		if err := transition.Of(m).Abstraction().Coarser.Audit(5_000); (err == nil) != (name == "no edit") {
 			t.Errorf("%s: the audit returns %v", name, err)
 		}

@@ -26,7 +26,7 @@ func randomCoarse(r *rand.Rand) (constants, *model.Model[kafka.State]) {
 			maps.Copy(set, constants{"replicas": "4", "records": "1", "min_insync_replicas": []string{"1", "2", "3"}[r.IntN(3)]})
 		}
 		m, _, err := invariants.Template.Build(set)
-		elects := set["fences"] != "0" || set["elections"] != "0"
+		elects := set["session_expirations"] != "0" || set["planned_elections"] != "0"
 		if err == nil && elects && transition.Of(m).Coarse(nil) != nil {
 			return set, m
 		}
@@ -164,7 +164,7 @@ func TestCoarseModelReachesEveryViewWithRecoveries(t *testing.T) {
 	r := newRand()
 	for range cmp.Or(*configurations, testtier.Few(testtier.Pick(6, 60))) {
 		set, _ := randomCoarse(r)
-		set = merged(set, constants{"fences": "2", "unfences": "2", "stop_includes_expiration": "on", "replicas": []string{"2", "2", "3"}[r.IntN(3)]})
+		set = merged(set, constants{"session_expirations": "2", "session_recoveries": "2", "stop_includes_expiration": "on", "replicas": []string{"2", "2", "3"}[r.IntN(3)]})
 		m, _, err := invariants.Template.Build(set)
 		if err != nil {
 			continue // Two replicas are too few for its min ISR.
@@ -241,7 +241,7 @@ func searchCoarsely(t *testing.T, m *model.Model[kafka.State], check ...string) 
 }
 
 func TestCoarseSearchOnlyShowsThatGuaranteesHold(t *testing.T) {
-	small := merged(design, constants{"replicas": "2", "records": "1", "kills": "0", "lossy_crashes": "0"})
+	small := merged(design, constants{"replicas": "2", "records": "1", "process_crashes": "0", "power_failures": "0"})
 	for name, c := range map[string]struct {
 		set      constants
 		check    []string
@@ -249,10 +249,10 @@ func TestCoarseSearchOnlyShowsThatGuaranteesHold(t *testing.T) {
 		searches bool
 	}{
 		"a pass":             {nil, guarantees, model.Holds, true},
-		"a violation":        {constants{"lossy_crashes": "1"}, guarantees, model.Inconclusive, true},
+		"a violation":        {constants{"power_failures": "1"}, guarantees, model.Inconclusive, true},
 		"another property":   {nil, []string{guarantees[0], model.DeadlockName}, model.Inconclusive, false},
 		"no reduction":       {constants{"state_reduction": "off"}, guarantees, model.Inconclusive, false},
-		"session recoveries": {constants{"unfences": "1"}, guarantees, model.Inconclusive, false},
+		"session recoveries": {constants{"session_recoveries": "1"}, guarantees, model.Inconclusive, false},
 		"balanced recovery":  {constants{"recovery": "balanced"}, guarantees, model.Inconclusive, false},
 	} {
 		m, _, err := invariants.Template.Build(merged(small, c.set))

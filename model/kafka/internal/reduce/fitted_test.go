@@ -75,13 +75,13 @@ func newSubject(t *testing.T, set constants, limit int) *subject {
 }
 
 // twoReplicas has deposed leaders that can commit.
-var twoReplicas = constants{"replicas": "2", "min_insync_replicas": "1", "records": "2", "fences": "1", "unfences": "0",
-	"lag_timeouts": "1", "kills": "0", "lossy_crashes": "0", "reply_hw": "after", "next_leader": "any", "state_reduction": "on"}
+var twoReplicas = constants{"replicas": "2", "min_insync_replicas": "1", "records": "2", "session_expirations": "1", "session_recoveries": "0",
+	"lag_timeouts": "1", "process_crashes": "0", "power_failures": "0", "fetch_response_hw": "after", "next_leader": "any", "state_reduction": "on"}
 
 // forEachSubject visits the three modes, two releases and some random configurations with an election.
 // Below the full tier, it visits only the modes and one release.
 func forEachSubject(t *testing.T, r *rand.Rand, visit func(*subject)) {
-	crash := constants{"records": "1", "kills": "1"}
+	crash := constants{"records": "1", "process_crashes": "1"}
 	for _, set := range testtier.Sample([]constants{
 		merged(design, twoReplicas),
 		merged(design, twoReplicas, crash, constants{"elr": "off"}),
@@ -95,7 +95,7 @@ func forEachSubject(t *testing.T, r *rand.Rand, visit func(*subject)) {
 		var s *subject
 		for s == nil {
 			set, _ := randomReducibleWith(r, constants{"replicas": []string{"2", "3"}[i%2]})
-			if set["fences"] != "0" || set["elections"] != "0" {
+			if set["session_expirations"] != "0" || set["planned_elections"] != "0" {
 				s = newSubject(t, set, 30_000)
 			}
 		}
@@ -238,7 +238,7 @@ func TestFittedModelsHaveEveryValue(t *testing.T) {
 
 func TestMissingDetailsAreCaught(t *testing.T) {
 	testtier.Long(t)
-	s := newSubject(t, merged(design, twoReplicas, constants{"records": "1", "kills": "1", "elections": "1"}), unlimited)
+	s := newSubject(t, merged(design, twoReplicas, constants{"records": "1", "process_crashes": "1", "planned_elections": "1"}), unlimited)
 	for _, c := range []struct{ missing, kept transition.Details }{
 		{detail.PastEpochs, 0}, {detail.LeaderEpochs, 0}, {detail.PartitionEpochs, 0}, {detail.BrokerEpochs, 0},
 		{detail.LateResponses, detail.PastEpochs}, {detail.FollowerRoles, detail.PastEpochs},

@@ -213,11 +213,11 @@ func TestRandomPredicatesRefuteShortcuts(t *testing.T) {
 // The first predicate needs the stuttering step, and the others meet conflicting commits. The audit would hide a mistake.
 func TestCoarseSearchSuspectsWhatItOmits(t *testing.T) {
 	testtier.Long(t)
-	quiet := constants{"fences": "0", "lag_timeouts": "0", "records": "1"}
+	quiet := constants{"session_expirations": "0", "lag_timeouts": "0", "records": "1"}
 	for text, set := range map[string]constants{
 		"not (isr changes) and all x: hw(x) = 1": quiet,
-		"size(committed) > 2":                    {"unclean_elections": "1", "unfences": "0", "kills": "1", "fences": "2"},
-		"size(committed) > 2 and isr changes":    {"unclean_elections": "1", "unfences": "0", "kills": "1", "fences": "2"},
+		"size(committed) > 2":                    {"unclean_elections": "1", "session_recoveries": "0", "process_crashes": "1", "session_expirations": "2"},
+		"size(committed) > 2 and isr changes":    {"unclean_elections": "1", "session_recoveries": "0", "process_crashes": "1", "session_expirations": "2"},
 	} {
 		s := newSubject(t, merged(design, twoReplicas, set), unlimited)
 		a := s.sys.Abstraction()

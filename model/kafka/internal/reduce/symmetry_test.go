@@ -82,7 +82,7 @@ func interchangeable(r *rand.Rand) (m *model.Model[State], p *Protocol, set map[
 		return nil, nil, nil
 	}
 	if r.IntN(5) == 0 { // where a proposal ends a leadership, and its leader may be elected again
-		set = map[string]string{"generation": "kip-497", "elr": "on", "retry_empties_isr": "on", "lost_answers": "2",
+		set = map[string]string{"generation": "kip-497", "elr": "on", "retry_empties_isr": "on", "lost_isr_responses": "2",
 			"controller_checks_leader_in_isr": "off", "lag_timeouts": "3", "max_leader_epoch": "3"}
 	}
 	if r.IntN(15) == 0 { // Other mixtures rarely reach the elections of these actions.
@@ -90,10 +90,10 @@ func interchangeable(r *rand.Rand) (m *model.Model[State], p *Protocol, set map[
 			"disk_replacements": "1", "max_leader_epoch": "5"}
 	}
 	if r.IntN(25) == 0 { // Here a reassignment or a controlled shutdown often replaces the leader.
-		set = map[string]string{"generation": "kip-966", "reassignment": "process", "reassignments": "3", "clean_stops": "2", "max_leader_epoch": "5"}
+		set = map[string]string{"generation": "kip-966", "reassignment": "process", "reassignments": "3", "controlled_shutdowns": "2", "max_leader_epoch": "5"}
 	}
 	set["next_leader"] = "any"
-	for _, key := range []string{"fences", "unfences", "kills", "max_leader_epoch"} { // so that there are elections
+	for _, key := range []string{"session_expirations", "session_recoveries", "process_crashes", "max_leader_epoch"} { // so that there are elections
 		if set[key] == "" && r.IntN(2) == 0 {
 			set[key] = fmt.Sprint(2 + r.IntN(3))
 		}
@@ -282,7 +282,7 @@ func TestCanonicalOfAnything(t *testing.T) {
 			s.Brokers[b].Isr = Of((b + n/4%5) % MaxBrokers)
 		}
 		if n%3 == 0 { // a run that keeps everything
-			set["metadata"], set["track_acks"], set["wait_checked_on_demotion"] = "any-newer", "separate", "off"
+			set["metadata"], set["track_acks"], set["fail_produce_on_leader_change"] = "any-newer", "separate", "off"
 			s = anything(r)
 		}
 		m, _, err := Template.Build(set)
@@ -307,8 +307,8 @@ func TestAsymmetry(t *testing.T) {
 		says string
 	}{
 		{map[string]string{}, "set next_leader=any"},
-		{map[string]string{"next_leader": "any", "reader": "on", "fetch_from_follower": "on"}, "set fetch_from_follower=off"},
-		{map[string]string{"next_leader": "any", "reader": "on"}, ""},
+		{map[string]string{"next_leader": "any", "consumer": "on", "fetch_from_follower": "on"}, "set fetch_from_follower=off"},
+		{map[string]string{"next_leader": "any", "consumer": "on"}, ""},
 		{map[string]string{"next_leader": "any"}, ""},
 	} {
 		m, _, err := Template.Build(c.set)
@@ -324,7 +324,7 @@ func TestAsymmetry(t *testing.T) {
 // BenchmarkCanonical is the cost of a representative: of states that are reached.
 func BenchmarkCanonical(b *testing.B) {
 	for _, n := range []int{3, 4, 5} {
-		m, _, err := Template.Build(map[string]string{"next_leader": "any", "replicas": fmt.Sprint(n), "kills": "2", "fences": "2"})
+		m, _, err := Template.Build(map[string]string{"next_leader": "any", "replicas": fmt.Sprint(n), "process_crashes": "2", "session_expirations": "2"})
 		if err != nil {
 			b.Fatal(err)
 		}

@@ -40,10 +40,12 @@ func (t *twin) numbered(s *state, l int, value int8) int {
 }
 
 // newest is the value of the newest record.
-func newest(s *state) int8 { return s.used[counter("records")] + s.used[counter("markers")] }
+func newest(s *state) int8 {
+	return s.used[counter("records")] + s.used[counter("transaction_markers")]
+}
 
 func (t *twin) marker(to *state, l int) bool {
-	if !leads(to, l) || to.brokers[l].isr.size() < t.minISR(to, l) || !t.spend(to, "markers") {
+	if !leads(to, l) || to.brokers[l].isr.size() < t.minISR(to, l) || !t.spend(to, "transaction_markers") {
 		return false
 	}
 	to.markers |= bit(newest(to))
@@ -71,7 +73,7 @@ func (t *twin) abortHanging(s state) []step {
 func (t *twin) stable(s *state, b int) int8 {
 	x := &s.brokers[b]
 	at := x.hw
-	for o := x.hw - 1; o >= 0 && t.number("markers") > 0 && s.markers&bit(x.log.recs[o].value) == 0; o-- {
+	for o := x.hw - 1; o >= 0 && t.number("transaction_markers") > 0 && s.markers&bit(x.log.recs[o].value) == 0; o-- {
 		at = o
 	}
 	return at
@@ -133,7 +135,7 @@ func (t *twin) answerCovered(s *state, l int) {
 // keepsOn moves what waits at a leader that becomes a follower to where nothing
 // reaches it but its end.
 func (t *twin) keepsOn(s *state, b int) {
-	if t.on("wait_checked_on_demotion") {
+	if t.on("fail_produce_on_leader_change") {
 		return
 	}
 	for value := int8(1); value <= room; value++ {
@@ -235,12 +237,12 @@ func (t *twin) poll(s state) []step {
 		x, r := &to.brokers[b], &to.reader
 		asksLeader := r.from == 0
 		mayAsk := asksLeader && x.role == leader || r.from == b && (x.role == leader || x.role == follower)
-		if !t.on("reader") || !mayAsk {
+		if !t.on("consumer") || !mayAsk {
 			return false
 		}
 		if asksLeader && t.on("fetch_from_follower") && b != t.n {
 			inRack := x.fellows[t.n].end != none && x.fellows[t.n].end >= r.at && !to.ctl.fenced.has(t.n)
-			if inRack && (t.on("preferred_may_lag") || x.isr.has(t.n)) {
+			if inRack && (t.on("read_replica_may_lag") || x.isr.has(t.n)) {
 				r.from = t.n
 				return true
 			}

@@ -33,7 +33,7 @@ func (r run) build() (*twin, *model.Model[kafka.State], error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	constants, _, err := kafka.Template.Under(r.set)
+	constants, err := kafka.Template.Constants(r.set)
 	if err != nil {
 		return nil, nil, err
 	}

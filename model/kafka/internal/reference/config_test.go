@@ -47,23 +47,27 @@ func (t *twin) zookeeper() bool    { return t.is("reassigned_by", "zookeeper") }
 // What is kept of a state: "Unused fields" in docs/internals/protocol.md.
 
 func (t *twin) someStop() bool {
-	halts := t.number("half_appends") > 0 && !t.on("append_after_failed_append") ||
-		t.number("dir_failures") > 0 && !t.on("directory_fails_alone")
-	return halts || t.number("kills")+t.number("lossy_crashes")+t.number("clean_stops")+t.number("disk_replacements") > 0
+	halts := t.number("failed_appends") > 0 && !t.on("append_after_failed_append") ||
+		t.number("dir_failures") > 0 && !t.on("broker_survives_dir_failure")
+	return halts || t.number("process_crashes")+t.number("power_failures")+t.number("controlled_shutdowns")+t.number("disk_replacements") > 0
 }
-func (t *twin) countsIncarnations() bool  { return t.byController() && t.someStop() }
-func (t *twin) recordsIncarnations() bool { return t.on("eligible_broker_epoch") && t.someStop() }
-func (t *twin) keepsLagBit() bool         { return t.on("hw_waits_for_caught_up") }
-func (t *twin) keepsLeaderEnd() bool      { return t.keepsLagBit() && t.on("caught_up_by_previous_fetch") }
-func (t *twin) keepsCheckpoint() bool     { return t.number("checkpoints") > 0 }
-func (t *twin) keepsSessions() bool       { return t.on("fence_fetch") && t.on("session_forgets_epoch") }
+func (t *twin) countsIncarnations() bool { return t.byController() && t.someStop() }
+func (t *twin) recordsIncarnations() bool {
+	return t.on("isr_join_checks_broker_epoch") && t.someStop()
+}
+func (t *twin) keepsLagBit() bool     { return t.on("hw_waits_for_caught_up") }
+func (t *twin) keepsLeaderEnd() bool  { return t.keepsLagBit() && t.on("caught_up_by_previous_fetch") }
+func (t *twin) keepsCheckpoint() bool { return t.number("checkpoints") > 0 }
+func (t *twin) keepsSessions() bool   { return t.on("fence_fetch") && t.on("fetch_session_omits_epoch") }
 func (t *twin) keepsLogStart() bool {
 	return t.number("retentions") > 0 || t.number("deletes") > 0 && t.on("log_start_replicated") || t.tiered()
 }
-func (t *twin) tiered() bool                  { return t.number("copies") > 0 && t.on("remote_storage") }
-func (t *twin) tellsLogStart() bool           { return t.keepsLogStart() && t.on("log_start_replicated") }
-func (t *twin) keepsStartOnDisk() bool        { return t.tellsLogStart() && t.keepsCheckpoint() }
-func (t *twin) asksForRange() bool            { return t.keepsLogStart() || t.is("range_questions", "in-steps") }
+func (t *twin) tiered() bool           { return t.number("remote_segment_copies") > 0 && t.on("remote_storage") }
+func (t *twin) tellsLogStart() bool    { return t.keepsLogStart() && t.on("log_start_replicated") }
+func (t *twin) keepsStartOnDisk() bool { return t.tellsLogStart() && t.keepsCheckpoint() }
+func (t *twin) asksForRange() bool {
+	return t.keepsLogStart() || t.is("out_of_range_list_offsets", "in-steps")
+}
 func (t *twin) derived() bool                 { return t.is("epoch_cache", "derived") }
 func (t *twin) keepsCache() bool              { return !t.derived() && !t.truncatesToHW() }
 func (t *twin) registersAcks(how string) bool { return t.is("track_acks", how) }
@@ -73,20 +77,20 @@ func (t *twin) keepsRecoveryPoint() bool {
 }
 
 func (t *twin) keepsFlushed() bool {
-	return t.number("lossy_crashes")+t.number("loading_crashes") > 0 &&
-		(t.number("flushes") > 0 || t.number("clean_stops") > 0 || t.on("fsync_each_write"))
+	return t.number("power_failures")+t.number("power_failures_during_load") > 0 &&
+		(t.number("flushes") > 0 || t.number("controlled_shutdowns") > 0 || t.on("fsync_each_write"))
 }
 
 func (t *twin) keepsStart() bool {
-	return t.on("expand_needs_leso") || t.derived() || t.on("offset_not_available") && t.number("reads") > 0
+	return t.on("isr_join_needs_epoch_start") || t.derived() || t.on("offset_not_available") && t.number("reads") > 0
 }
 
 // budgets are the counters of a state, in the order of its field used.
-var budgets = [...]string{"records", "kills", "lossy_crashes", "fences", "unfences", "elections", "unclean_elections",
-	"clean_stops", "min_isr_changes", "lag_timeouts", "checkpoints", "flushes", "lost_answers", "reads",
-	"produce_timeouts", "log_swaps", "reassignments", "fetcher_failures", "controller_errors", "retries",
-	"cancels", "markers", "early_checkpoints", "loading_crashes", "half_appends", "dir_failures",
-	"controller_failovers", "deletes", "retentions", "copies", "admin_unclean_elections", "disk_replacements"}
+var budgets = [...]string{"records", "process_crashes", "power_failures", "session_expirations", "session_recoveries", "planned_elections", "unclean_elections",
+	"controlled_shutdowns", "min_isr_changes", "lag_timeouts", "checkpoints", "flushes", "lost_isr_responses", "reads",
+	"produce_timeouts", "log_dir_moves", "reassignments", "fetcher_failures", "controller_errors", "retries",
+	"reassignment_cancellations", "transaction_markers", "early_checkpoints", "power_failures_during_load", "failed_appends", "dir_failures",
+	"controller_failovers", "deletes", "retentions", "remote_segment_copies", "admin_unclean_elections", "disk_replacements"}
 
 func counter(key string) int {
 	for i, b := range budgets {
@@ -99,10 +103,10 @@ func counter(key string) int {
 
 func (t *twin) counted(key string) bool {
 	switch key {
-	case "elections", "unclean_elections":
+	case "planned_elections", "unclean_elections":
 		return t.number(key) < t.number("max_leader_epoch")
-	case "unfences":
-		return t.number(key) < t.number("fences") || t.number("clean_stops") > 0
+	case "session_recoveries":
+		return t.number(key) < t.number("session_expirations") || t.number("controlled_shutdowns") > 0
 	case "lag_timeouts":
 		return t.number(key) != 15
 	}
@@ -115,7 +119,7 @@ func (t *twin) spend(s *state, key string) bool {
 	if !t.counted(key) {
 		return limit > 0
 	}
-	if key == "records" && t.is("numbers", "sliding") {
+	if key == "records" && t.is("counter_normalization", "sliding") {
 		limit += int(t.settled(s))
 	}
 	used := &s.used[counter(key)]

@@ -13,62 +13,62 @@ import (
 )
 
 // bounded are how often what may happen in a random run, most of them rarely.
-var bounded = map[string]int{"kills": 2, "lossy_crashes": 2, "clean_stops": 2, "fences": 4, "unfences": 3,
-	"elections": 3, "unclean_elections": 2, "min_isr_changes": 2, "reassignments": 2, "lag_timeouts": 3,
-	"checkpoints": 3, "flushes": 3, "lost_answers": 3, "log_swaps": 3, "reads": 3, "fetcher_failures": 3, "controller_errors": 2,
-	"retries": 1, "cancels": 2, "early_checkpoints": 2, "loading_crashes": 2, "half_appends": 2, "dir_failures": 2,
-	"controller_failovers": 2, "deletes": 3, "retentions": 3, "copies": 2, "admin_unclean_elections": 2, "disk_replacements": 2}
+var bounded = map[string]int{"process_crashes": 2, "power_failures": 2, "controlled_shutdowns": 2, "session_expirations": 4, "session_recoveries": 3,
+	"planned_elections": 3, "unclean_elections": 2, "min_isr_changes": 2, "reassignments": 2, "lag_timeouts": 3,
+	"checkpoints": 3, "flushes": 3, "lost_isr_responses": 3, "log_dir_moves": 3, "reads": 3, "fetcher_failures": 3, "controller_errors": 2,
+	"retries": 1, "reassignment_cancellations": 2, "early_checkpoints": 2, "power_failures_during_load": 2, "failed_appends": 2, "dir_failures": 2,
+	"controller_failovers": 2, "deletes": 3, "retentions": 3, "remote_segment_copies": 2, "admin_unclean_elections": 2, "disk_replacements": 2}
 
 // wanted are keys without which budgets are spent to little purpose.
-var wanted = map[string][2]string{"lossy_crashes": {"partial_loss", "on"}, "log_swaps": {"swap_keeps_epoch", "off"},
-	"reads": {"consumer_read_atomic", "off"}, "fences": {"fence_one_at_a_time", "off"},
-	"lost_answers": {"split_expand", "on"}, "reassignments": {"reassignment", "process"}, "clean_stops": {"clean_shutdown_detection", "on"},
-	"loading_crashes": {"torn_writes", "on"}, "dir_failures": {"directory_fails_alone", "on"}}
+var wanted = map[string][2]string{"power_failures": {"partial_loss", "on"}, "log_dir_moves": {"log_dir_move_keeps_epoch", "off"},
+	"reads": {"consumer_read_atomic", "off"}, "session_expirations": {"fence_one_at_a_time", "off"},
+	"lost_isr_responses": {"two_step_isr_expansion", "on"}, "reassignments": {"reassignment", "process"}, "controlled_shutdowns": {"clean_shutdown_detection", "on"},
+	"power_failures_during_load": {"torn_writes", "on"}, "dir_failures": {"broker_survives_dir_failure", "on"}}
 
 // rare are mixtures that chance seldom makes; each seed has one of them, if the
 // rest of its configuration allows it.
 var rare = []map[string]string{
 	{},
-	{"records": "3", "lossy_crashes": "1", "partial_loss": "on"},
-	{"isr_update": "alter-partition", "elr": "on", "recovery": "last-leader", "kills": "2", "fences": "3"},
-	{"isr_update": "alter-partition", "elr": "on", "recovery": "balanced", "lossy_crashes": "2", "unclean_elections": "1"},
-	{"isr_update": "alter-partition", "elr": "on", "recovery": "aggressive", "lossy_crashes": "2", "fences": "3"},
-	{"truncation": "epoch-pair", "split_lookup": "on", "elections": "2"},
+	{"records": "3", "power_failures": "1", "partial_loss": "on"},
+	{"isr_update": "alter-partition", "elr": "on", "recovery": "last-leader", "process_crashes": "2", "session_expirations": "3"},
+	{"isr_update": "alter-partition", "elr": "on", "recovery": "balanced", "power_failures": "2", "unclean_elections": "1"},
+	{"isr_update": "alter-partition", "elr": "on", "recovery": "aggressive", "power_failures": "2", "session_expirations": "3"},
+	{"truncation": "epoch-pair", "delayed_epoch_responses": "on", "planned_elections": "2"},
 	{"track_acks": "separate", "produce_timeouts": "1"},
-	{"removed_partition_is_cut": "on", "elections": "3"},
-	{"fence_fetch": "on", "session_forgets_epoch": "on", "elections": "2"},
-	{"thread_dies_with_partition": "on", "fetcher_failures": "2", "elections": "2"},
-	{"truncation_of_removed_kills_thread": "on", "elections": "3"},
+	{"fetcher_truncates_removed_partition": "on", "planned_elections": "3"},
+	{"fence_fetch": "on", "fetch_session_omits_epoch": "on", "planned_elections": "2"},
+	{"partition_error_kills_fetcher": "on", "fetcher_failures": "2", "planned_elections": "2"},
+	{"truncation_of_removed_kills_thread": "on", "planned_elections": "3"},
 	{"records": "2", "retries": "2", "track_acks": "separate", "acks": "any"},
-	{"wait_checked_on_demotion": "off", "track_acks": "separate", "produce_timeouts": "1", "elections": "3"},
-	{"wait_checked_on_demotion": "off", "track_acks": "with-hw", "records": "2", "elections": "3"},
-	{"records": "2", "markers": "2", "track_acks": "with-hw", "unclean_elections": "1", "reader": "on", "elections": "1"},
-	{"records": "2", "markers": "1", "track_acks": "separate", "elections": "2"},
-	{"fetch_waits": "on", "records": "3", "elections": "2"},
-	{"fetch_waits": "on", "drop_stale_fetches": "off", "records": "2", "elections": "3"},
-	{"reader": "on", "fetch_from_follower": "on", "preferred_may_lag": "on", "records": "3"},
-	{"reader": "on", "fetch_from_follower": "on", "elections": "2", "records": "2"},
-	{"reader": "on", "unclean_elections": "2", "auto_offset_reset": "latest", "records": "3", "elections": "2", "read_above_hw_is_error": "on"},
-	{"records": "3", "retries": "1", "idempotence": "on", "elections": "3"},
-	{"reassignment": "process", "reassignments": "2", "initial_replicas": "2", "cancels": "1"},
+	{"fail_produce_on_leader_change": "off", "track_acks": "separate", "produce_timeouts": "1", "planned_elections": "3"},
+	{"fail_produce_on_leader_change": "off", "track_acks": "with-hw", "records": "2", "planned_elections": "3"},
+	{"records": "2", "transaction_markers": "2", "track_acks": "with-hw", "unclean_elections": "1", "consumer": "on", "planned_elections": "1"},
+	{"records": "2", "transaction_markers": "1", "track_acks": "separate", "planned_elections": "2"},
+	{"fetch_waits": "on", "records": "3", "planned_elections": "2"},
+	{"fetch_waits": "on", "drop_stale_fetches": "off", "records": "2", "planned_elections": "3"},
+	{"consumer": "on", "fetch_from_follower": "on", "read_replica_may_lag": "on", "records": "3"},
+	{"consumer": "on", "fetch_from_follower": "on", "planned_elections": "2", "records": "2"},
+	{"consumer": "on", "unclean_elections": "2", "auto_offset_reset": "latest", "records": "3", "planned_elections": "2", "read_above_hw_is_error": "on"},
+	{"records": "3", "retries": "1", "idempotence": "on", "planned_elections": "3"},
+	{"reassignment": "process", "reassignments": "2", "initial_replicas": "2", "reassignment_cancellations": "1"},
 	{"reassignment": "process", "reassigned_by": "zookeeper", "reassignments": "3", "initial_replicas": "1"},
 	{"reassignment": "process", "unassigned_fetch": "fails", "fetcher_failures": "2"},
-	{"checkpoints": "2", "early_checkpoints": "2", "kills": "2", "checkpoint_drops_unhosted": "on"},
-	{"torn_writes": "on", "lossy_crashes": "2", "kills": "1", "recovery_point_at_end_after_recovery": "on", "records": "2"},
-	{"torn_writes": "on", "lossy_crashes": "1", "loading_crashes": "2", "clean_stops": "1", "marker_removed_after_loading": "on"},
-	{"torn_writes": "on", "lossy_crashes": "2", "dir_failures": "2", "load_error_stops_cleanly": "on", "partial_loss": "on", "records": "3"},
-	{"half_appends": "2", "append_after_failed_append": "on", "kills": "2", "records": "4", "restart_before_fence": "on"},
-	{"dir_failures": "2", "directory_fails_alone": "on", "replica_recreated_in_other_dir": "on", "records": "2"},
-	{"log_start_replicated": "on", "deletes": "2", "records": "3", "fetch_records": "1", "kills": "1", "checkpoints": "2"},
-	{"retentions": "2", "records": "2", "hw_stays_above_start": "off", "kills": "1", "checkpoints": "1", "elections": "3", "restart_before_fence": "on"},
-	{"retentions": "2", "records": "3", "elections": "2", "unclean_elections": "1", "out_of_range": "truncate"},
-	{"reads_beyond_end": "on", "range_questions": "in-steps", "out_of_range_empties_log": "on", "records": "3", "elections": "1"},
-	{"range_questions": "in-steps", "unclean_elections": "2", "records": "3", "out_of_range": "truncate"},
-	{"remote_storage": "on", "copies": "2", "retentions": "2", "records": "3", "elections": "2", "unclean_elections": "1"},
-	{"remote_storage": "on", "copies": "1", "retentions": "2", "records": "2", "kills": "2", "checkpoints": "2", "elections": "2"},
-	{"isr_update": "zk-cas", "controller_failovers": "2", "elections": "2", "deposed_controller_writes": "on"},
-	{"isr_update": "zk-cas", "cas_retry_sees_own_write": "on", "lost_answers": "2", "isr_news_lost": "on"},
-	{"isr_update": "alter-partition", "zk_mode_brokers": "on", "migration_shrink_keeps_leader_epoch": "on", "fences": "2"},
+	{"checkpoints": "2", "early_checkpoints": "2", "process_crashes": "2", "checkpoint_drops_unhosted": "on"},
+	{"torn_writes": "on", "power_failures": "2", "process_crashes": "1", "recovery_point_at_end_after_recovery": "on", "records": "2"},
+	{"torn_writes": "on", "power_failures": "1", "power_failures_during_load": "2", "controlled_shutdowns": "1", "clean_shutdown_file_removed_late": "on"},
+	{"torn_writes": "on", "power_failures": "2", "dir_failures": "2", "load_error_stops_cleanly": "on", "partial_loss": "on", "records": "3"},
+	{"failed_appends": "2", "append_after_failed_append": "on", "process_crashes": "2", "records": "4", "restart_before_fence": "on"},
+	{"dir_failures": "2", "broker_survives_dir_failure": "on", "replica_recreated_in_other_dir": "on", "records": "2"},
+	{"log_start_replicated": "on", "deletes": "2", "records": "3", "fetch_records": "1", "process_crashes": "1", "checkpoints": "2"},
+	{"retentions": "2", "records": "2", "hw_stays_above_start": "off", "process_crashes": "1", "checkpoints": "1", "planned_elections": "3", "restart_before_fence": "on"},
+	{"retentions": "2", "records": "3", "planned_elections": "2", "unclean_elections": "1", "out_of_range": "truncate"},
+	{"reads_beyond_end": "on", "out_of_range_list_offsets": "in-steps", "out_of_range_empties_log": "on", "records": "3", "planned_elections": "1"},
+	{"out_of_range_list_offsets": "in-steps", "unclean_elections": "2", "records": "3", "out_of_range": "truncate"},
+	{"remote_storage": "on", "remote_segment_copies": "2", "retentions": "2", "records": "3", "planned_elections": "2", "unclean_elections": "1"},
+	{"remote_storage": "on", "remote_segment_copies": "1", "retentions": "2", "records": "2", "process_crashes": "2", "checkpoints": "2", "planned_elections": "2"},
+	{"isr_update": "zk-cas", "controller_failovers": "2", "planned_elections": "2", "deposed_controller_writes": "on"},
+	{"isr_update": "zk-cas", "zk_retry_conflicts_with_own_write": "on", "lost_isr_responses": "2", "leader_misses_isr_updates": "on"},
+	{"isr_update": "alter-partition", "zk_mode_brokers": "on", "migration_shrink_keeps_leader_epoch": "on", "session_expirations": "2"},
 }
 
 // draw is a configuration by seed: a generation or release, small bounds, and
@@ -92,7 +92,7 @@ func draw(seed uint64) run {
 	if random.IntN(2) == 0 {
 		r.tryAll(map[string]string{"track_acks": pick("with-hw", "separate")})
 	}
-	r.tryAll(map[string]string{"retries": "0", "markers": "0"}) // the twin's logs have room for few
+	r.tryAll(map[string]string{"retries": "0", "transaction_markers": "0"}) // the twin's logs have room for few
 	constants, _ := kafka.Template.Constants(r.set)
 	constants = slices.DeleteFunc(constants, func(c model.Constant) bool { return c.Name == "next_leader" })
 	random.Shuffle(len(constants), func(i, j int) { constants[i], constants[j] = constants[j], constants[i] })
@@ -155,8 +155,8 @@ func TestOperations(t *testing.T) {
 		{"generation": "kip-966", "initial_replicas": "1", "unclean_elections": "1"},
 	} {
 		r := run{name: fmt.Sprint("case ", i), set: set, width: testtier.Pick(25, 500), depth: 25}
-		r.tryAll(map[string]string{"reassignment": "process", "reassignment_requests": "any", "reassignments": "3", "cancels": "1",
-			"initial_replicas": "2", "fences": "3", "max_leader_epoch": "7", "admin_unclean_elections": "1", "disk_replacements": "1"})
+		r.tryAll(map[string]string{"reassignment": "process", "reassignment_requests": "any", "reassignments": "3", "reassignment_cancellations": "1",
+			"initial_replicas": "2", "session_expirations": "3", "max_leader_epoch": "7", "admin_unclean_elections": "1", "disk_replacements": "1"})
 		fired := r.compare(t).fired
 		if fired["ElectUnclean"] == 0 || fired["ReplaceDisk"] == 0 || (fired["ReassignOrdered"] == 0) != (set["next_leader"] == "any") {
 			t.Errorf("%s: an operation was not compared: %v", r, fired)
@@ -204,12 +204,12 @@ func sample(t *testing.T, from, count uint64, width int) {
 
 // undrawn returns a run for each value that needs other constants than draw gives.
 func undrawn() []run {
-	runs := []run{{name: "sliding", set: map[string]string{"generation": "kip-966", "numbers": "sliding", "max_leader_epoch": "0", "records": "2"}}}
+	runs := []run{{name: "sliding", set: map[string]string{"generation": "kip-966", "counter_normalization": "sliding", "max_leader_epoch": "0", "records": "2"}}}
 	constants, _ := kafka.Template.Constants(nil)
 	for _, c := range constants {
 		for _, version := range c.Choices {
 			if meant, err := kafka.Variants.Resolve(version); c.Name == "kafka_version" && err == nil {
-				runs = append(runs, run{name: version, set: map[string]string{"generation": meant.Name, c.Name: version, "kills": "1"}})
+				runs = append(runs, run{name: version, set: map[string]string{"generation": meant.Name, c.Name: version, "process_crashes": "1"}})
 			}
 		}
 	}
@@ -237,8 +237,8 @@ func (r run) noteValues(values map[string]int) {
 // the next record of an idempotent producer.
 func TestIdempotentTransactions(t *testing.T) {
 	r := run{name: "idempotent transactions", width: 50, depth: 25, set: map[string]string{
-		"generation": "3.6", "replicas": "2", "min_insync_replicas": "1", "fences": "0", "lag_timeouts": "0",
-		"records": "2", "markers": "1", "idempotence": "on", "track_acks": "with-hw"}}
+		"generation": "3.6", "replicas": "2", "min_insync_replicas": "1", "session_expirations": "0", "lag_timeouts": "0",
+		"records": "2", "transaction_markers": "1", "idempotence": "on", "track_acks": "with-hw"}}
 	if fired := r.compare(t).fired; fired["WriteMarker"] == 0 {
 		t.Errorf("no marker was written: %v", fired)
 	}

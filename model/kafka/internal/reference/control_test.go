@@ -233,7 +233,7 @@ func (g *log) last() int8 {
 func (t *twin) fence(s state) []step {
 	return t.each(s, "Fence", func(to *state, b int) bool {
 		isFree := t.on("stop_includes_expiration") && to.brokers[b].role == down
-		if to.ctl.fenced.has(b) || !isFree && !t.spend(to, "fences") {
+		if to.ctl.fenced.has(b) || !isFree && !t.spend(to, "session_expirations") {
 			return false
 		}
 		to.ctl.fenced = to.ctl.fenced.with(b)
@@ -247,7 +247,7 @@ func (t *twin) fenceTogether(s state) []step {
 			return false
 		}
 		for range 2 {
-			if !t.spend(to, "fences") {
+			if !t.spend(to, "session_expirations") {
 				return false
 			}
 		}
@@ -266,7 +266,7 @@ func (t *twin) unfence(s state) []step {
 		}
 		if x.boot == registered {
 			x.boot = inService
-		} else if !t.spend(to, "unfences") {
+		} else if !t.spend(to, "session_recoveries") {
 			return false
 		}
 		to.ctl.fenced = to.ctl.fenced.without(b)
@@ -276,7 +276,7 @@ func (t *twin) unfence(s state) []step {
 
 func (t *twin) elect(s state) []step {
 	return t.each(s, "Elect", func(to *state, b int) bool {
-		if !(t.active(to) & to.ctl.isr).has(b) || to.ctl.leader == b || !t.spend(to, "elections") {
+		if !(t.active(to) & to.ctl.isr).has(b) || to.ctl.leader == b || !t.spend(to, "planned_elections") {
 			return false
 		}
 		was := to.ctl
@@ -301,7 +301,7 @@ func (t *twin) electUnclean(s state) []step {
 func (t *twin) shutDown(s state) []step {
 	return t.each(s, "ShutDown", func(to *state, b int) bool {
 		if to.ctl.stopping.has(b) || to.brokers[b].role == down || to.brokers[b].boot == starting ||
-			!t.spend(to, "clean_stops") {
+			!t.spend(to, "controlled_shutdowns") {
 			return false
 		}
 		to.ctl.stopping = to.ctl.stopping.with(b)

@@ -13,32 +13,32 @@ import (
 // seldom come to.
 var small = []run{
 	{name: "a request is lost, and its change dropped", set: map[string]string{"generation": "kip-966", "replicas": "2",
-		"min_insync_replicas": "1", "records": "0", "max_leader_epoch": "0", "split_expand": "on", "lost_answers": "1",
-		"idle_stuck_stays": "off", "shrink_eagerly": "on"}},
+		"min_insync_replicas": "1", "records": "0", "max_leader_epoch": "0", "two_step_isr_expansion": "on", "lost_isr_responses": "1",
+		"idle_follower_stays_in_isr": "off", "shrink_isr_before_confirmation": "on"}},
 	{name: "two lookups for one leader", set: map[string]string{"generation": "kip-279", "replicas": "2",
-		"min_insync_replicas": "1", "records": "2", "elections": "2", "fences": "0", "lag_timeouts": "0",
-		"split_lookup": "on", "drop_stale_lookups": "off"}},
+		"min_insync_replicas": "1", "records": "2", "planned_elections": "2", "session_expirations": "0", "lag_timeouts": "0",
+		"delayed_epoch_responses": "on", "drop_stale_epoch_responses": "off"}},
 	{name: "a request times out", set: map[string]string{"generation": "kip-903", "replicas": "2", "records": "1",
 		"acks": "any", "track_acks": "separate", "produce_timeouts": "1", "reads": "1", "consumer_read_atomic": "off",
-		"fences": "0", "lag_timeouts": "0"}},
+		"session_expirations": "0", "lag_timeouts": "0"}},
 	{name: "a log that is longer than the leader's", set: map[string]string{"generation": "kip-101", "replicas": "2",
-		"min_insync_replicas": "1", "records": "1", "kills": "1", "checkpoints": "1", "lag_timeouts": "0"}},
+		"min_insync_replicas": "1", "records": "1", "process_crashes": "1", "checkpoints": "1", "lag_timeouts": "0"}},
 	{name: "everybody stops", set: map[string]string{"generation": "4.1", "replicas": "2", "records": "1",
-		"clean_stops": "2", "fences": "0", "lag_timeouts": "0", "max_leader_epoch": "4"}},
+		"controlled_shutdowns": "2", "session_expirations": "0", "lag_timeouts": "0", "max_leader_epoch": "4"}},
 }
 
 // deep are runs that come, by a path, to where random ones do not.
 var deep = []run{
 	{name: "an append below the entries of the cache", set: map[string]string{"generation": "kip-101", "replicas": "2",
-		"min_insync_replicas": "1", "records": "3", "elections": "2", "lossy_crashes": "1", "max_leader_epoch": "3",
+		"min_insync_replicas": "1", "records": "3", "planned_elections": "2", "power_failures": "1", "max_leader_epoch": "3",
 		"cache_repaired_on_load": "off"}, depth: 4,
 		path: []string{"Produce b1 all", "Elect b2", "Elect b1", "Learn b1", "Produce b1 all", "LossyCrash b1", "Fence b1",
 			"Restart b1", "Learn b2", "Learn b1", "Lookup b1", "Produce b2 all", "Fetch b1"}},
 	{name: "a waiting fetch beyond the leader's log", set: map[string]string{"generation": "hw-truncation", "replicas": "2",
 		"min_insync_replicas": "1", "records": "1", "fetch_waits": "on", "out_of_range": "retry", "dir_failures": "1",
-		"directory_fails_alone": "on", "replica_recreated_in_other_dir": "on", "elections": "0", "fences": "0", "lag_timeouts": "0"}, depth: 9},
+		"broker_survives_dir_failure": "on", "replica_recreated_in_other_dir": "on", "planned_elections": "0", "session_expirations": "0", "lag_timeouts": "0"}, depth: 9},
 	{name: "a lookup with an empty cache", set: map[string]string{"generation": "kip-320", "replicas": "2",
-		"min_insync_replicas": "1", "elections": "2", "log_swaps": "1", "swap_keeps_epoch": "off"}, depth: 4,
+		"min_insync_replicas": "1", "planned_elections": "2", "log_dir_moves": "1", "log_dir_move_keeps_epoch": "off"}, depth: 4,
 		path: []string{"Elect b2", "Learn b2", "Learn b1", "SwapLog b1"}},
 }
 

@@ -37,7 +37,7 @@ func (t *twin) append(b *broker, r rec) {
 
 // cut cuts the log of b to an offset.
 func (t *twin) cut(b *broker, to int8) {
-	if t.keepsCache() && (to < b.log.end || t.on("cache_trunc_on_noop")) {
+	if t.keepsCache() && (to < b.log.end || t.on("always_truncate_epoch_cache")) {
 		b.cache.dropFrom(min(to, b.log.end))
 	}
 	if to < b.log.end && b.halfAt >= to {
@@ -70,17 +70,17 @@ func (t *twin) cutAsTold(b *broker, epoch, end int8) (agreed bool) {
 
 func (t *twin) fetch(s state) (all []step) {
 	for f := 1; f <= t.n; f++ {
-		if t.is("reply_hw", "either") {
+		if t.is("fetch_response_hw", "either") {
 			all = append(all, t.fetchOf(s, f, "Fetch b%d", "after")...)
 		} else {
-			all = append(all, t.fetchOf(s, f, "Fetch b%d", t.text["reply_hw"])...)
+			all = append(all, t.fetchOf(s, f, "Fetch b%d", t.text["fetch_response_hw"])...)
 		}
 	}
 	return all
 }
 
 func (t *twin) fetchEarly(s state) (all []step) {
-	for f := 1; f <= t.n && t.is("reply_hw", "either"); f++ {
+	for f := 1; f <= t.n && t.is("fetch_response_hw", "either"); f++ {
 		early, late := t.fetchOf(s, f, "FetchEarly b%d", "before"), t.fetchOf(s, f, "Fetch b%d", "after")
 		if len(early) > 0 && early[0].to != late[0].to {
 			all = append(all, early[0])
@@ -121,7 +121,7 @@ func (t *twin) filled(a answer, lead *broker) answer {
 	if a.kind == outOfRange && t.asksForRange() {
 		a.end = 0
 	}
-	if a.kind == records || a.kind == diverging && !t.on("diverge_skips_hw") {
+	if a.kind == records || a.kind == diverging && !t.on("ignore_hw_on_divergence") {
 		a.hw, a.start = lead.told(), t.toldStart(lead)
 	}
 	if a.kind == records && t.on("fetch_waits") {
@@ -151,7 +151,7 @@ func (t *twin) fenced(b, lead *broker, l int) bool {
 	switch {
 	case !t.on("fence_fetch") || b.epoch == lead.epoch:
 		return false
-	case !t.on("session_forgets_epoch"):
+	case !t.on("fetch_session_omits_epoch"):
 		return true
 	}
 	return b.epoch < lead.epoch && !b.sessions.has(l)
@@ -176,11 +176,11 @@ func (t *twin) fetchOf(s state, f int, action, replyHW string) []step {
 		return nil
 	}
 	before := s.brokers[l].told()
-	if a.kind == records || a.kind == diverging && !t.on("diverge_skips_state_update") {
+	if a.kind == records || a.kind == diverging && !t.on("ignore_diverging_fetch_offset") {
 		t.progress(&s, l, f)
 	}
 	a = t.filled(a, &s.brokers[l])
-	if replyHW == "before" && (a.kind == records || a.kind == diverging && !t.on("diverge_skips_hw")) {
+	if replyHW == "before" && (a.kind == records || a.kind == diverging && !t.on("ignore_hw_on_divergence")) {
 		a.hw = before
 	}
 	b.answer = a
@@ -196,9 +196,9 @@ func (t *twin) outlives(a answer) bool {
 	case hwCut:
 		return true
 	case epochEnd:
-		return !t.on("drop_stale_lookups")
+		return !t.on("drop_stale_epoch_responses")
 	case diverging, hwTaken:
-		return !t.on("drop_stale_fetches") || t.on("removed_partition_is_cut")
+		return !t.on("drop_stale_fetches") || t.on("fetcher_truncates_removed_partition")
 	}
 	return !t.on("drop_stale_fetches")
 }
@@ -206,7 +206,7 @@ func (t *twin) outlives(a answer) bool {
 // cutsAnyway reports a diverging answer that the fetcher has read and whose cut
 // nothing stops any more.
 func (t *twin) cutsAnyway(b *broker, a answer) bool {
-	if !t.on("removed_partition_is_cut") {
+	if !t.on("fetcher_truncates_removed_partition") {
 		return false
 	}
 	inFetcher := b.role == follower && b.leader == a.from
@@ -307,7 +307,7 @@ func (t *twin) progress(s *state, l, f int) {
 func (t *twin) expand(s *state, l, f int) {
 	lead := &s.brokers[l]
 	end := lead.fellows[f].end
-	if lead.isr.has(f) || lead.change.who != 0 || end < lead.hw || t.on("expand_needs_leso") && end < lead.start ||
+	if lead.isr.has(f) || lead.change.who != 0 || end < lead.hw || t.on("isr_join_needs_epoch_start") && end < lead.start ||
 		!t.mayJoin(s, l, f) {
 		return
 	}
@@ -316,7 +316,7 @@ func (t *twin) expand(s *state, l, f int) {
 		return
 	}
 	switch {
-	case t.on("split_expand"):
+	case t.on("two_step_isr_expansion"):
 		lead.change = change{who: of(f)}
 	case t.request(s, l).stage == noRequest:
 		lead.change = change{who: of(f), sent: true}

@@ -100,10 +100,10 @@ func (t *twin) checkpointEarly(s state) []step {
 func (t *twin) loadingCrash(s state) []step {
 	return t.each(s, "LoadingCrash", func(to *state, b int) bool {
 		x := &to.brokers[b]
-		if x.role != down || !t.spend(to, "loading_crashes") {
+		if x.role != down || !t.spend(to, "power_failures_during_load") {
 			return false
 		}
-		x.indexTorn = x.clean && t.on("marker_removed_after_loading")
+		x.indexTorn = x.clean && t.on("clean_shutdown_file_removed_late")
 		x.clean = x.indexTorn
 		t.powerGoes(to, b, x.flushed)
 		return true
@@ -116,7 +116,7 @@ func (t *twin) loadFails(s state) []step {
 		if x.role != down || !t.spend(to, "dir_failures") {
 			return false
 		}
-		if !t.on("marker_removed_after_loading") {
+		if !t.on("clean_shutdown_file_removed_late") {
 			x.clean = false
 		}
 		if t.on("load_error_stops_cleanly") {
@@ -129,7 +129,7 @@ func (t *twin) loadFails(s state) []step {
 func (t *twin) halfAppend(s state) []step {
 	return t.each(s, "HalfAppend", func(to *state, l int) bool {
 		x := &to.brokers[l]
-		if x.role != leader || x.halfAt != none || !t.spend(to, "half_appends") || !t.spend(to, "records") {
+		if x.role != leader || x.halfAt != none || !t.spend(to, "failed_appends") || !t.spend(to, "records") {
 			return false
 		}
 		x.halfAt, x.halfRec = x.log.end, rec{x.epoch, to.used[counter("records")]}
@@ -148,7 +148,7 @@ func (t *twin) dirFails(s state) []step {
 		}
 		boot := x.boot
 		t.end(to, b)
-		if !t.on("directory_fails_alone") {
+		if !t.on("broker_survives_dir_failure") {
 			return true
 		}
 		if t.on("replica_recreated_in_other_dir") {

@@ -26,7 +26,7 @@ func (t *twin) send(s *state, l int) {
 	if b.change.shrink {
 		r.isr = b.isr &^ b.change.who
 	}
-	if t.on("ap_carries_sender_broker_epoch") {
+	if t.on("alter_partition_checks_broker_epoch") {
 		r.sender = s.ctl.incarnations[l]
 	}
 	r.claims = noClaims()
@@ -69,7 +69,7 @@ func noRequestAtAll() request { return request{version: none, claims: noClaims()
 // mayLag reports whether l may take f for lagging, f being in the ISR.
 func (t *twin) mayLag(s *state, l, f int) bool {
 	b := &s.brokers[l]
-	return b.role == leader && b.isr.has(f) && !(t.on("idle_stuck_stays") && b.fellows[f].end == b.log.end)
+	return b.role == leader && b.isr.has(f) && !(t.on("idle_follower_stays_in_isr") && b.fellows[f].end == b.log.end)
 }
 
 // pairs calls try for every two brokers and gathers the steps that it allows.
@@ -148,7 +148,7 @@ func (t *twin) shrink(s state) []step {
 func (t *twin) shrinkUnheard(s state) []step {
 	return t.lagging(s, "ShrinkUnheard", func(to *state, l int, lag set) bool {
 		before := to.brokers[l]
-		if t.byController() || !t.on("cas_retry_sees_own_write") || !t.spend(to, "lost_answers") || !t.compareAndSet(to, l, before.isr&^lag) {
+		if t.byController() || !t.on("zk_retry_conflicts_with_own_write") || !t.spend(to, "lost_isr_responses") || !t.compareAndSet(to, l, before.isr&^lag) {
 			return false
 		}
 		to.brokers[l].isr, to.brokers[l].version = before.isr, before.version
@@ -164,7 +164,7 @@ func (t *twin) proposeShrink(s state) []step {
 		}
 		b.change = change{sent: true, shrink: true, who: lag}
 		t.send(to, l)
-		if t.on("shrink_eagerly") {
+		if t.on("shrink_isr_before_confirmation") {
 			t.raise(to, l)
 		}
 		return true
@@ -207,7 +207,7 @@ func (t *twin) alterPartition(s state) []step {
 		case accepted:
 			done.isr, done.version = to.ctl.isr, to.ctl.version
 		case ineligible:
-			if t.number("lost_answers") > 0 {
+			if t.number("lost_isr_responses") > 0 {
 				done = asked
 			}
 		}
@@ -258,13 +258,13 @@ func (t *twin) accept(s *state, isr set) bool {
 func (t *twin) judge(s *state, r request, l int) verdict {
 	c := s.ctl
 	if r.epoch != c.epoch || r.version != c.version || l != c.leader ||
-		t.on("ap_carries_sender_broker_epoch") && r.sender != c.incarnations[l] ||
+		t.on("alter_partition_checks_broker_epoch") && r.sender != c.incarnations[l] ||
 		t.on("controller_checks_leader_in_isr") && !r.isr.has(l) {
 		return stale
 	}
 	for _, f := range r.isr.members() {
-		if c.removed.has(f) && (!t.reassigns() || t.on("controller_checks_replicas")) || t.on("eligible_not_fenced") && (c.fenced|c.stopping).has(f) ||
-			t.on("eligible_broker_epoch") && r.claims[f] != none && r.claims[f] != c.incarnations[f] {
+		if c.removed.has(f) && (!t.reassigns() || t.on("controller_checks_replicas")) || t.on("isr_join_needs_unfenced_broker") && (c.fenced|c.stopping).has(f) ||
+			t.on("isr_join_checks_broker_epoch") && r.claims[f] != none && r.claims[f] != c.incarnations[f] {
 			return ineligible
 		}
 	}
@@ -288,11 +288,11 @@ func (t *twin) alterPartitionAnswer(s state) []step {
 		case r.verdict == ineligible:
 			b.change = change{}
 		case r.verdict == accepted && r.version >= b.version:
-			if t.on("equal_epoch_news") && r.version != b.version {
+			if t.on("reapply_same_partition_epoch") && r.version != b.version {
 				b.newsDue = true
 			}
 			b.isr, b.version, b.change = r.isr, r.version, change{}
-			if t.on("hw_after_alter_commit") {
+			if t.on("update_hw_after_isr_change") {
 				t.raise(to, l)
 			}
 		}
@@ -302,7 +302,7 @@ func (t *twin) alterPartitionAnswer(s state) []step {
 
 func (t *twin) loseAnswer(s state) []step {
 	return t.each(s, "LoseAnswer", func(to *state, l int) bool {
-		if how := t.underWay(to, l); how != requested && how != answered || !t.spend(to, "lost_answers") {
+		if how := t.underWay(to, l); how != requested && how != answered || !t.spend(to, "lost_isr_responses") {
 			return false
 		}
 		r := t.request(to, l)
@@ -335,12 +335,12 @@ func (t *twin) resend(s state) []step {
 
 func (t *twin) retriableError(s state) []step {
 	return t.each(s, "RetriableError", func(to *state, l int) bool {
-		if t.is("proposal_after_error", "again") || t.underWay(to, l) != requested || !t.spend(to, "controller_errors") {
+		if t.is("alter_partition_on_error", "again") || t.underWay(to, l) != requested || !t.spend(to, "controller_errors") {
 			return false
 		}
 		was := *t.request(to, l)
 		*t.request(to, l) = noRequestAtAll()
-		if b := &to.brokers[l]; t.is("proposal_after_error", "dropped") && waitsForAnswer(b, was) {
+		if b := &to.brokers[l]; t.is("alter_partition_on_error", "dropped") && waitsForAnswer(b, was) {
 			b.change = change{}
 		}
 		return true

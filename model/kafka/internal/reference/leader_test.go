@@ -34,7 +34,7 @@ func (t *twin) maximal(b *broker) set {
 	case b.change.who == 0:
 	case !b.change.shrink:
 		return b.isr | b.change.who
-	case t.on("shrink_eagerly"):
+	case t.on("shrink_isr_before_confirmation"):
 		return b.isr &^ b.change.who
 	}
 	return b.isr
@@ -43,7 +43,7 @@ func (t *twin) maximal(b *broker) set {
 // caughtUp reports whether l counts f as within the lag window.
 func (t *twin) caughtUp(s *state, l, f int) bool {
 	b := &s.brokers[l]
-	return b.fellows[f].inWindow || t.on("idle_stuck_stays") && b.fellows[f].end == b.log.end
+	return b.fellows[f].inWindow || t.on("idle_follower_stays_in_isr") && b.fellows[f].end == b.log.end
 }
 
 // mayJoin reports whether f may join the ISR as far as registrations tell.
@@ -51,9 +51,9 @@ func (t *twin) mayJoin(s *state, l, f int) bool {
 	switch {
 	case s.brokers[l].gone.has(f):
 		return false
-	case t.on("eligible_not_fenced") && (s.ctl.fenced | s.ctl.stopping).has(f):
+	case t.on("isr_join_needs_unfenced_broker") && (s.ctl.fenced | s.ctl.stopping).has(f):
 		return false
-	case t.on("eligible_broker_epoch"):
+	case t.on("isr_join_checks_broker_epoch"):
 		known := s.brokers[l].fellows[f]
 		same := known.incarnation == s.ctl.incarnations[f] || known.incarnation == unregistered
 		return known.end != none && (!t.recordsIncarnations() || same)
@@ -135,8 +135,8 @@ func (t *twin) newClocks(s *state, l int, ledBefore bool) {
 		known := &b.fellows[f]
 		known.inWindow = t.keepsLagBit() && b.isr.has(f)
 		known.leaderEnd = none
-		leadsOn := ledBefore && !t.on("reelection_resets_remotes")
-		if t.keepsLeaderEnd() && leadsOn && (b.isr.has(f) || !t.on("lag_clock_of_isr_only")) {
+		leadsOn := ledBefore && !t.on("reelection_resets_follower_state")
+		if t.keepsLeaderEnd() && leadsOn && (b.isr.has(f) || !t.on("reset_lag_timer_for_isr_only")) {
 			known.leaderEnd = b.log.end
 		}
 	}

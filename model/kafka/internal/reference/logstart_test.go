@@ -55,7 +55,7 @@ func (t *twin) startLeaves(s *state, l int) {
 	for f := 1; f <= t.n; f++ {
 		y := &s.brokers[f]
 		waits := y.role == follower && y.leader == l && y.answer.kind == records && t.waits(y)
-		if waits && x.role == leader && t.is("reply_start", "after") {
+		if waits && x.role == leader && t.is("fetch_response_log_start", "after") {
 			y.answer.start = t.toldStart(x)
 		}
 	}
@@ -128,7 +128,7 @@ func (t *twin) toldStart(lead *broker) int8 {
 // fetcher fails of that.
 func (t *twin) followStart(b *broker, start int8) bool {
 	if start > b.logStart && start > b.hw {
-		if t.on("thread_dies_with_partition") {
+		if t.on("partition_error_kills_fetcher") {
 			b.deadThreads = b.deadThreads.with(b.leader)
 		} else {
 			b.failed = true
@@ -169,7 +169,7 @@ func (t *twin) cutAtHW(b *broker) {
 	switch {
 	case !b.noHW:
 		t.cut(b, b.hw)
-	case t.on("thread_dies_with_partition"):
+	case t.on("partition_error_kills_fetcher"):
 		b.deadThreads = b.deadThreads.with(b.leader)
 	default:
 		b.failed = true

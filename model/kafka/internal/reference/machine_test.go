@@ -44,7 +44,7 @@ func asFresh(b broker) broker {
 
 func (t *twin) kill(s state) []step {
 	return t.each(s, "Kill", func(to *state, b int) bool {
-		if to.brokers[b].role == down || !t.spend(to, "kills") {
+		if to.brokers[b].role == down || !t.spend(to, "process_crashes") {
 			return false
 		}
 		t.end(to, b)
@@ -54,7 +54,7 @@ func (t *twin) kill(s state) []step {
 
 // crash is a power failure that leaves b some of its records.
 func (t *twin) crash(s *state, b int, keeps int8) bool {
-	if !t.spend(s, "lossy_crashes") {
+	if !t.spend(s, "power_failures") {
 		return false
 	}
 	t.end(s, b)
@@ -135,7 +135,7 @@ func (t *twin) registered(s *state, b int) bool {
 	}
 	c.stopping = c.stopping.without(b)
 	c.offline = c.offline.without(b)
-	if !t.on("rereg_removes_isr") || !(c.isr | c.elr).has(b) {
+	if !t.on("unclean_restart_leaves_isr") || !(c.isr | c.elr).has(b) {
 		return true
 	}
 	c.fenced = c.fenced.with(b)
@@ -171,7 +171,7 @@ func (t *twin) register(s state) []step {
 func (t *twin) swapLog(s state) []step {
 	return t.each(s, "SwapLog", func(to *state, b int) bool {
 		x := &to.brokers[b]
-		if t.on("swap_keeps_epoch") || x.half != 0 || x.role == down || t.isOffline(x) || !t.spend(to, "log_swaps") {
+		if t.on("log_dir_move_keeps_epoch") || x.half != 0 || x.role == down || t.isOffline(x) || !t.spend(to, "log_dir_moves") {
 			return false
 		}
 		x.cache.dropFrom(x.log.end)

@@ -17,7 +17,7 @@ func (t *twin) produce(s state) (all []step) {
 				if t.numbered(&s, l, value) == refused || s.txn == 2 {
 					continue
 				}
-				if t.number("markers") > 0 {
+				if t.number("transaction_markers") > 0 {
 					to.txn = 1
 				}
 				t.produced(&to, l, acks, value)
@@ -74,7 +74,7 @@ func (t *twin) hasNews(s *state, b int, n news) bool {
 	switch {
 	case x.role == down, x.half != 0, x.boot == starting && n.leader == b, t.isOffline(x):
 		return false
-	case x.role != started && t.on("deaf_while_stopping") && s.ctl.stopping.has(b):
+	case x.role != started && t.on("ignore_metadata_during_shutdown") && s.ctl.stopping.has(b):
 		return false
 	case t.reassigns() && n.removed.has(b):
 		onDisk := x.log.end > 0 || x.cache != noCache()
@@ -85,7 +85,7 @@ func (t *twin) hasNews(s *state, b int, n news) bool {
 		return true
 	}
 	ofLeader := x.role == leader && x.epoch == n.epoch && n.leader == b && (x.version != n.version || x.newsDue)
-	return !t.on("isr_news_lost") && !t.on("zk_mode_brokers") && (ofLeader || x.minISR != n.minISR)
+	return !t.on("leader_misses_isr_updates") && !t.on("zk_mode_brokers") && (ofLeader || x.minISR != n.minISR)
 }
 
 func (t *twin) learn(s state) (all []step) {
@@ -162,7 +162,7 @@ func (t *twin) becomeLeader(s *state, l int, n news) {
 
 // forget is what a leader forgets of the others in a new epoch.
 func (t *twin) forget(s *state, l int, led bool) {
-	if !led || t.on("reelection_resets_remotes") {
+	if !led || t.on("reelection_resets_follower_state") {
 		for _, f := range t.others(l) {
 			s.brokers[l].fellows[f] = fellow{end: none, leaderEnd: none}
 		}

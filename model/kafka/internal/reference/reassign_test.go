@@ -24,7 +24,7 @@ func (t *twin) ended(c *controller, isr set) set {
 			waitsFor |= t.targets(c)
 		}
 	}
-	if t.on("completes_when_added_joined") {
+	if t.on("reassignment_waits_for_added_only") {
 		waitsFor = c.adding
 	}
 	if !c.reassigned() || left == 0 || waitsFor&^left != 0 {
@@ -155,7 +155,7 @@ func (t *twin) cancelReassignment(s state) []step {
 	return t.once(s, "CancelReassignment", func(to *state) bool {
 		was, c := to.ctl, &to.ctl
 		left := was.isr &^ was.adding
-		if !was.reassigned() || left == 0 || !t.spend(to, "cancels") {
+		if !was.reassigned() || left == 0 || !t.spend(to, "reassignment_cancellations") {
 			return false
 		}
 		c.removed |= was.adding

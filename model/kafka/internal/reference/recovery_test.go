@@ -11,8 +11,8 @@ func TestKeepLastKnownElr(t *testing.T) {
 	testtier.Long(t)
 	for replicas, depth := range map[string]int{"2": 9, "3": 5} {
 		r := run{name: "balanced recovery", depth: depth, set: map[string]string{"generation": "kip-966", "replicas": replicas,
-			"min_insync_replicas": replicas, "records": "0", "fences": "2", "unfences": "0", "lag_timeouts": "0", "kills": "2",
-			"elections": "1", "max_leader_epoch": "4", "next_leader": "any", "recovery": "balanced", "keep_last_known_elr": "on"}}
+			"min_insync_replicas": replicas, "records": "0", "session_expirations": "2", "session_recoveries": "0", "lag_timeouts": "0", "process_crashes": "2",
+			"planned_elections": "1", "max_leader_epoch": "4", "next_leader": "any", "recovery": "balanced", "keep_last_known_elr": "on"}}
 		if r.compare(t).fired["Elect"] == 0 {
 			t.Error("Elect was never compared")
 		}
@@ -24,8 +24,8 @@ func TestAggressiveRecovery(t *testing.T) {
 	testtier.Long(t)
 	for _, minIsr := range []string{"1", "2"} {
 		r := run{name: "aggressive recovery", depth: testtier.Pick(6, 7), set: map[string]string{"generation": "kip-966", "replicas": "3",
-			"min_insync_replicas": minIsr, "records": "1", "fences": "2", "unfences": "1", "lag_timeouts": "2", "kills": "0",
-			"elections": "0", "max_leader_epoch": "3", "next_leader": "any", "recovery": "aggressive", "aggressive_asks_all": "on"}}
+			"min_insync_replicas": minIsr, "records": "1", "session_expirations": "2", "session_recoveries": "1", "lag_timeouts": "2", "process_crashes": "0",
+			"planned_elections": "0", "max_leader_epoch": "3", "next_leader": "any", "recovery": "aggressive", "aggressive_asks_all": "on"}}
 		if r.compare(t).fired["Fence"] == 0 {
 			t.Error("Fence was never compared")
 		}

@@ -31,18 +31,18 @@ func (t *twin) process(s *state, f int) {
 		t.followStart(b, a.start)
 		b.unnamed = a.recs.end == 0 && t.onFetch() && !t.on("last_fetched_epoch_kept")
 	case diverging:
-		inTwo := !t.on("diverge_skips_hw") || t.on("removed_partition_is_cut")
+		inTwo := !t.on("ignore_hw_on_divergence") || t.on("fetcher_truncates_removed_partition")
 		if !inTwo || t.cutsAnyway(b, a) {
 			t.cutAsTold(b, a.epoch, a.end)
 			return
 		}
-		if !t.on("diverge_skips_hw") {
+		if !t.on("ignore_hw_on_divergence") {
 			t.takeHW(b, a.hw)
 			if !t.followStart(b, a.start) {
 				return
 			}
 		}
-		if t.on("removed_partition_is_cut") {
+		if t.on("fetcher_truncates_removed_partition") {
 			a.asked = 0
 		}
 		a.kind, a.hw, a.start = hwTaken, 0, 0
@@ -72,13 +72,13 @@ func (t *twin) process(s *state, f int) {
 
 func (t *twin) partitionFails(s state) []step {
 	return t.each(s, "PartitionFails", func(to *state, f int) bool {
-		return t.fail(to, f, !t.on("thread_dies_with_partition"))
+		return t.fail(to, f, !t.on("partition_error_kills_fetcher"))
 	})
 }
 
 func (t *twin) otherFails(s state) []step {
 	return t.each(s, "OtherFails", func(to *state, f int) bool {
-		return t.on("thread_dies_with_partition") && t.fail(to, f, false)
+		return t.on("partition_error_kills_fetcher") && t.fail(to, f, false)
 	})
 }
 
@@ -104,7 +104,7 @@ func (t *twin) lookup(s state) (all []step) {
 			continue
 		}
 		lead := &s.brokers[b.leader]
-		if t.on("fence_lookup") && lead.epoch != b.epoch {
+		if t.on("fence_epoch_requests") && lead.epoch != b.epoch {
 			continue
 		}
 		epoch, end := int8(none), int8(none)
@@ -112,7 +112,7 @@ func (t *twin) lookup(s state) (all []step) {
 			epoch, end = t.cacheOf(lead).lookup(latest, lead.log.end)
 		}
 		to := s
-		if t.on("split_lookup") {
+		if t.on("delayed_epoch_responses") {
 			to.brokers[f].answer = answer{kind: epochEnd, epoch: epoch, end: end}
 			t.noteAsked(&to.brokers[f])
 		} else {

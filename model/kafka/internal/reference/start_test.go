@@ -36,17 +36,17 @@ func TestStartAnywhere(t *testing.T) {
 		set   map[string]string
 		given []model.Given
 	}{
-		{map[string]string{"generation": "0.11", "replicas": "2", "min_insync_replicas": "1", "records": "2", "kills": "2", "fences": "3", "max_leader_epoch": "4"}, morning},
-		{map[string]string{"generation": "2.1", "replicas": "2", "min_insync_replicas": "1", "records": "2", "kills": "3", "fences": "3", "max_leader_epoch": "4"}, morning},
-		{map[string]string{"generation": "4.1", "replicas": "2", "min_insync_replicas": "2", "records": "2", "kills": "3", "fences": "3", "max_leader_epoch": "4"}, morning},
-		{map[string]string{"generation": "2.1", "records": "4", "elections": "1", "max_leader_epoch": "5"}, forked},
-		{map[string]string{"generation": "3.1", "records": "4", "elections": "1", "max_leader_epoch": "5"}, forked},
-		{map[string]string{"generation": "2.8", "records": "3", "elections": "1", "max_leader_epoch": "4"}, deposed},
-		{map[string]string{"generation": "4.3", "records": "3", "elections": "1", "max_leader_epoch": "4"}, deposed},
-		{map[string]string{"generation": "4.0", "records": "3", "elections": "1", "max_leader_epoch": "3", "fetch_records": "2"}, ahead},
-		{map[string]string{"generation": "4.1", "records": "3", "elections": "1", "max_leader_epoch": "3", "fetch_records": "2"}, ahead},
-		{map[string]string{"generation": "0.11", "records": "4", "elections": "1", "kills": "1", "retentions": "1", "checkpoints": "1", "max_leader_epoch": "4"}, deleted},
-		{map[string]string{"generation": "2.8", "records": "4", "elections": "1", "deletes": "1", "max_leader_epoch": "4"}, deleted},
+		{map[string]string{"generation": "0.11", "replicas": "2", "min_insync_replicas": "1", "records": "2", "process_crashes": "2", "session_expirations": "3", "max_leader_epoch": "4"}, morning},
+		{map[string]string{"generation": "2.1", "replicas": "2", "min_insync_replicas": "1", "records": "2", "process_crashes": "3", "session_expirations": "3", "max_leader_epoch": "4"}, morning},
+		{map[string]string{"generation": "4.1", "replicas": "2", "min_insync_replicas": "2", "records": "2", "process_crashes": "3", "session_expirations": "3", "max_leader_epoch": "4"}, morning},
+		{map[string]string{"generation": "2.1", "records": "4", "planned_elections": "1", "max_leader_epoch": "5"}, forked},
+		{map[string]string{"generation": "3.1", "records": "4", "planned_elections": "1", "max_leader_epoch": "5"}, forked},
+		{map[string]string{"generation": "2.8", "records": "3", "planned_elections": "1", "max_leader_epoch": "4"}, deposed},
+		{map[string]string{"generation": "4.3", "records": "3", "planned_elections": "1", "max_leader_epoch": "4"}, deposed},
+		{map[string]string{"generation": "4.0", "records": "3", "planned_elections": "1", "max_leader_epoch": "3", "fetch_records": "2"}, ahead},
+		{map[string]string{"generation": "4.1", "records": "3", "planned_elections": "1", "max_leader_epoch": "3", "fetch_records": "2"}, ahead},
+		{map[string]string{"generation": "0.11", "records": "4", "planned_elections": "1", "process_crashes": "1", "retentions": "1", "checkpoints": "1", "max_leader_epoch": "4"}, deleted},
+		{map[string]string{"generation": "2.8", "records": "4", "planned_elections": "1", "deletes": "1", "max_leader_epoch": "4"}, deleted},
 	} {
 		n := run{name: "from a given state", set: r.set, given: r.given, width: testtier.Pick(15, 300), depth: 10, seed: 1}.compare(t)
 		if len(n.levels) < 8 {

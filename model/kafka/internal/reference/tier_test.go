@@ -28,7 +28,7 @@ func (t *twin) copied(s *state, b int) int8 {
 				own = x.cache[above]
 			}
 		}
-		if t.on("copied_ignores_lineage") {
+		if t.on("remote_offset_ignores_epoch_end") {
 			return far
 		}
 		return min(far, own)
@@ -71,7 +71,7 @@ func (t *twin) copySegment(s state) []step {
 	from := func(b int) int8 {
 		return max(t.copied(&s, b), s.brokers[b].local, s.brokers[b].logStart)
 	}
-	return t.upTo(s, "Copy", "copies", func(b int) (int8, int8) {
+	return t.upTo(s, "Copy", "remote_segment_copies", func(b int) (int8, int8) {
 		if s.brokers[b].role != leader {
 			return 1, 0
 		}

@@ -57,7 +57,7 @@ func (c cell) moduleLoses(t *testing.T) bool {
 
 func (c cell) goModelLoses(t *testing.T) bool {
 	p := covered(t, c.version, fmt.Sprintf("restart_before_fence=%t replicas=%d min_insync_replicas=%d records=1 lag_timeouts=%d "+
-		"fences=%d unfences=0 process_crashes=%d power_failures=%d planned_elections=0 partial_loss=on max_leader_epoch=7",
+		"session_expirations=%d session_recoveries=0 process_crashes=%d power_failures=%d planned_elections=0 partial_loss=on max_leader_epoch=7",
 		c.restartWithinSession, c.brokers, c.minIsr, c.lagTimeouts, c.fences, c.crashes, c.powerFailures))
 	m := p.Model()
 	m.Properties = invariants.Properties(p, func(string) bool { return true })

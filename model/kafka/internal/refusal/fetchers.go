@@ -138,7 +138,7 @@ func noFetch(v *view, f int) string {
 func noEarlyFetch(v *view, f int) string {
 	switch why := noFetch(v, f); {
 	case v.p.ReplyHW != kafka.ReplyEither:
-		return "the constant reply_hw allows only one choice of high watermark in a Fetch response"
+		return "the constant fetch_response_hw allows only one choice of high watermark in a Fetch response"
 	case why != "the Fetch request would not change the state":
 		return why
 	}
@@ -227,7 +227,7 @@ func noQuestion(after kafka.ResponseKind) func(v *view, f int) string {
 		kind := v.broker(f).Response.Kind
 		switch {
 		case !v.p.AsksRange():
-			return "the response already includes the leader's log end offset; set range_questions: in-steps"
+			return "the response already includes the leader's log end offset; set out_of_range_list_offsets: in-steps"
 		case kind != kafka.OutOfRange && kind != kafka.AskedLatest:
 			return name(f) + " has not received OFFSET_OUT_OF_RANGE"
 		case kind != after && kind == kafka.AskedLatest:
@@ -269,7 +269,7 @@ func noNews(v *view, b int) string {
 	case x.Boot == kafka.Starting && c.Leader == kafka.NodeOf(b):
 		return "the broker must register before it can become leader"
 	case v.p.DeafWhileStopping && c.ShuttingDown.Has(b) && x.Role != kafka.Idle:
-		return "the broker is shutting down and gets no metadata updates (deaf_while_stopping)"
+		return "the broker is shutting down and gets no metadata updates (ignore_metadata_during_shutdown)"
 	case v.p.Reassigns && c.Removed.Has(b):
 		return "the broker is outside the assignment and gets no metadata updates"
 	}

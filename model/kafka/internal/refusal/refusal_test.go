@@ -17,16 +17,16 @@ import (
 
 // rare are mixtures for rules that chance alone seldom brings about.
 var rare = []map[string]string{
-	{"generation": "3.6", "copies": "2", "retentions": "2", "checkpoints": "2", "records": "3", "numbers": "kept"},
-	{"generation": "0.8", "cas_retry_sees_own_write": "on", "lost_answers": "2"},
+	{"generation": "3.6", "remote_segment_copies": "2", "retentions": "2", "checkpoints": "2", "records": "3", "counter_normalization": "kept"},
+	{"generation": "0.8", "zk_retry_conflicts_with_own_write": "on", "lost_isr_responses": "2"},
 	{"generation": "0.11", "reassignment": "process", "fetcher_failures": "3", "reassignments": "2"},
-	{"generation": "kip-320", "swap_keeps_epoch": "off", "log_swaps": "2", "kills": "2"},
+	{"generation": "kip-320", "log_dir_move_keeps_epoch": "off", "log_dir_moves": "2", "process_crashes": "2"},
 }
 
 // always lists the first configurations of every walk, which random mixtures can miss.
 var always = []map[string]string{
-	{"track_acks": "separate", "records": "3", "fences": "0"},
-	{"generation": "kip-903", "copies": "2", "retentions": "2", "records": "3"},
+	{"track_acks": "separate", "records": "3", "session_expirations": "0"},
+	{"generation": "kip-903", "remote_segment_copies": "2", "retentions": "2", "records": "3"},
 	{"reassignment": "process", "reassignment_requests": "any", "reassignments": "4", "max_leader_epoch": "7"},
 	{"generation": "kip-101", "reassignment": "process", "reassignment_requests": "any", "reassignments": "4", "fetcher_failures": "2"},
 }
@@ -283,7 +283,7 @@ func TestReasonsAreTrue(t *testing.T) {
 // nearStart visits every state within two steps of the start of a model with the common faults.
 // Unlike those of the walks, these states do not change when the model gains a constant.
 func nearStart(t *testing.T, visit func(*model.Model[kafka.State], *kafka.Protocol, *kafka.State)) {
-	m, values, err := kafka.Template.Build(map[string]string{"kills": "2", "fences": "2", "unfences": "1", "planned_elections": "1"})
+	m, values, err := kafka.Template.Build(map[string]string{"process_crashes": "2", "session_expirations": "2", "session_recoveries": "1", "planned_elections": "1"})
 	if err != nil {
 		t.Fatal(err)
 	}

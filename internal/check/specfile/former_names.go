@@ -1,0 +1,40 @@
+package specfile
+
+import (
+	"maps"
+	"slices"
+
+	"mc/internal/base/collect"
+	"mc/model/former"
+)
+
+// ConvertNames gives the constants of the spec and of its controls the names that they have now in a model.
+// Spec files have no version, so any of them may use a former name.
+func (s *Spec) ConvertNames(model string) error {
+	table := former.Of(model)
+	for _, name := range slices.Sorted(maps.Keys(s.Set)) {
+		current := table.Constant(name)
+		if current == name {
+			continue
+		}
+		if value, isGiven := s.Set[current]; isGiven && value != s.Set[name] {
+			return s.Complain(s.ConstantPath(name), "%s is given twice: %s is its former name; keep only one", current, name)
+		}
+		s.Rename(name, current)
+	}
+	s.Controls = slices.Clone(s.Controls)
+	for i := range s.Controls {
+		s.Controls[i].Set = table.Renamed(s.Controls[i].Set)
+	}
+	return nil
+}
+
+// ConvertSplits replaces the former switches of a model by their successors. These
+// depend on the model's variant, so the spec must have its final one.
+func (s *Spec) ConvertSplits(model string) {
+	table := former.Of(model)
+	table.Split(s.Set, s.Constants())
+	for _, control := range s.Controls {
+		table.Split(control.Set, collect.Merged(s.Constants(), control.Set))
+	}
+}
