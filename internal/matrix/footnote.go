@@ -197,4 +197,3 @@ func nounSeries(noun string, names []string) string {
 	}
 	return noun + " " + english.List(names, "and")
 }
-

@@ -7,7 +7,6 @@ import (
 
 	"mc/explorer"
 	"mc/internal/base/english"
-	"mc/model/profile/wording"
 )
 
 // bounded reports that a bound may have decided: some property came out as it

@@ -248,4 +248,3 @@ func (t table) showAxes(p *Page, rows []axisRow) {
 		p.row(r.Name, r.Range+". "+withRef(r.described(), r.Ref))
 	}
 }
-
