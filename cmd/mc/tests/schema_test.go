@@ -8,6 +8,7 @@ import (
 	"os"
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/goccy/go-yaml"
@@ -18,6 +19,7 @@ import (
 	"mc/internal/check/suite"
 	"mc/internal/forensics/assess"
 	"mc/model"
+	"mc/model/former"
 )
 
 var update = flag.Bool("update", false, "rewrite the files that tests generate")
@@ -119,6 +121,7 @@ func specSchema(t *testing.T) *jsonschema.Schema {
 		}
 		names.Enum = append(names.Enum, entry.Name())
 		set := constantsSchema(constants)
+		addFormerNames(set, former.Of(entry.Name()))
 		if entry.Name() == know.Model {
 			addSettings(set, know.Settings)
 			for _, key := range []string{entry.Variants().Key(), "release"} { // Releases have too many names to list.
@@ -255,6 +258,21 @@ func constantsSchema(constants []model.Constant) *jsonschema.Schema {
 		s.PropertyOrder = append(s.PropertyOrder, c.Name)
 	}
 	return s
+}
+
+// addFormerNames lets an editor accept the specs that mc still loads.
+func addFormerNames(s *jsonschema.Schema, table former.Table) {
+	successors := map[string][]string{}
+	maps.Copy(successors, table.Splits)
+	for name, current := range table.Constants {
+		successors[name] = []string{current}
+	}
+	for _, name := range slices.Sorted(maps.Keys(successors)) {
+		p := *s.Properties[successors[name][0]]
+		p.Deprecated, p.Description = true, "The former name of "+strings.Join(successors[name], " and ")+"."
+		s.Properties[name] = &p
+		s.PropertyOrder = append(s.PropertyOrder, name)
+	}
 }
 
 // addSettings adds the configuration settings to the schema of a model's constants.

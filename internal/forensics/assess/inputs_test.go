@@ -59,17 +59,17 @@ func TestSetups(t *testing.T) {
 		{"4.3", "", three, "min_insync_replicas:1|min.insync.replicas:{from:Kafka default,assumed:true}|{from:f:2,assumed:false}"},
 		{"", "min.insync.replicas=2", three + "min.insync.replicas=1", "min_insync_replicas:2|min.insync.replicas:{from:command line"},
 		{"", "offsets.topic.replication.factor=1 replication.factor=2", "", ",replicas:2|__consumer_offsets has one replica"},
-		{"3.2.3", "", "", "controller:zookeeper,fences|not ready for production"},
+		{"3.2.3", "", "", "controller:zookeeper,|not ready for production"},
 		{"3.3", "", "", "controller:kraft|controller:{from:assumed,assumed:true}"},
-		{"3.8", "unclean.leader.election.enable=true", "", "controller:zookeeper,fences|KRaft would ignore"},
+		{"3.8", "unclean.leader.election.enable=true", "", "controller:zookeeper,|KRaft would ignore"},
 		{"", "replication.factor=1", "", ",replicas:1|min_insync_replicas:1"},
 		{"", "", "node.id=1 min.insync.replicas=2", ",replicas:1|f:2, lowered from 2|exceeds the replication factor"},
 		{"", "", "default.replication.factor=6", ",replicas:5|did not search replication factor 6"},
 		{"7.6.1-ccs", "", "", "release:3.6,|Confluent Platform 7.6.1"},
 		{"2.8.2.tiered", "", "", "release:2.8.2,|Amazon MSK"},
-		{"3.7.x", "", "", "controller:zookeeper,fences|without the suffix .kraft,assumed:true}"},
-		{"3.9", "", three + "zookeeper.connect=zk", "controller:zookeeper,fences|controller:{from:f:4"},
-		{"3.9", "controller=KRaft", three + "zookeeper.connect=zk", "controller:kraft,fences"},
+		{"3.7.x", "", "", "controller:zookeeper,|without the suffix .kraft,assumed:true}"},
+		{"3.9", "", three + "zookeeper.connect=zk", "controller:zookeeper,|controller:{from:f:4"},
+		{"3.9", "controller=KRaft", three + "zookeeper.connect=zk", "controller:kraft,"},
 		{"", "controller=zookeeper", "", "release:3.9,"},
 		{"3.7", "", three + "process.roles=broker unclean.leader.election.enable=true", "KAFKA-12670"},
 		{"4.1", "", three + "zookeeper.connect=zk", "controller:kraft|no zookeeper mode (f:4)"},
@@ -94,12 +94,12 @@ func TestDerivedSetups(t *testing.T) {
 	s, err := assess.SetupWith(k, setups[0], "", assess.Given{Name: "min.insync.replicas", Value: "2"})
 	checkSetup(t, s, err, "min_insync_replicas:2|unclean_elections:1|replication.factor:{from:f:2")
 	s, err = assess.SetupWith(k, setups[0], "3.9")
-	checkSetup(t, s, err, "controller:zookeeper,fences|enable,value:false|min.insync.replicas:{from:Kafka default,assumed:true}")
+	checkSetup(t, s, err, "controller:zookeeper,|enable,value:false|min.insync.replicas:{from:Kafka default,assumed:true}")
 	s, err = assess.SetupWith(k, setups[0], "4.1")
 	checkSetup(t, s, err, "controller:kraft|no zookeeper mode")
 	old, _ := k.Setup("3.2", nil)
 	upgraded, err := assess.SetupWith(k, old, "3.5")
-	checkSetup(t, upgraded, err, "controller:zookeeper,fences|not ready for production before 3.3,assumed:true")
+	checkSetup(t, upgraded, err, "controller:zookeeper,|not ready for production before 3.3,assumed:true")
 	both, err := assess.EitherSetup(k, s)
 	checkSetup(t, both, err, "version,value:1|version,value:0|no zookeeper mode")
 }

@@ -25,9 +25,9 @@ var readersOfStoredFiles = []string{
 }
 
 func TestOnlyReadersKnowFormerNames(t *testing.T) {
-	const root = "../../.."
+
 	var importers []string
-	err := filepath.WalkDir(root, func(path string, entry fs.DirEntry, err error) error {
+	err := filepath.WalkDir(".", func(path string, entry fs.DirEntry, err error) error {
 		if err != nil {
 			return err
 		}
@@ -43,7 +43,7 @@ func TestOnlyReadersKnowFormerNames(t *testing.T) {
 		}
 		for _, imported := range file.Imports {
 			if name := imported.Path.Value; name == `"mc/model/former"` || strings.HasSuffix(name, `/formernames"`) {
-				importers = append(importers, strings.TrimPrefix(filepath.ToSlash(path), root+"/"))
+				importers = append(importers, filepath.ToSlash(path))
 				break
 			}
 		}
