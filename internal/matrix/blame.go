@@ -73,7 +73,6 @@ func (f footnote) listed(keys []Turned, last string) string {
 // row's: the tickets of what closes it, or the keys that have none.
 func (t *Table) Blame(c Cell) string {
 	f := footnote{t.words()}
-	c.Closed = c.Closed.shown(f.vocab)
 	var others []string
 	for _, k := range c.Closed.keys() {
 		if k.Own {
