@@ -20,6 +20,10 @@ func TestParseIgnoresFormatting(t *testing.T) {
 			t.Fatal(err)
 		}
 		text := string(data)
+		want, err := Parse(data)
+		if err != nil {
+			t.Fatal(err)
+		}
 		sorted, _ := json.Marshal(content)
 		wide, _ := binary.Append(nil, binary.LittleEndian, utf16.Encode([]rune("\ufeff"+text)))
 		for form, variant := range map[string]string{
@@ -27,7 +31,7 @@ func TestParseIgnoresFormatting(t *testing.T) {
 			"tabs": strings.ReplaceAll(text, "  ", "\t"), "sorted": string(sorted), "UTF-16": string(wide),
 			"escaped": strings.ReplaceAll(text, "/", `\/`),
 		} {
-			if f, err := Parse([]byte(variant)); err != nil || string(f.Text()) != text {
+			if f, err := Parse([]byte(variant)); err != nil || string(f.Text()) != string(want.Text()) {
 				t.Errorf("%s, %s: content differs or error %v", name, form, err)
 			}
 		}

@@ -68,7 +68,7 @@ func TestRestrictedSearchFindsTheSameFailures(t *testing.T) {
 	for _, c := range cells {
 		q := check.Request{Target: c.Target}
 		if c.Values["replicas"] < 3 && !testtier.Quick() {
-			maps.Copy(q.Job.Set, map[string]string{"session_recoveries": "1"})
+			q.Job.Set["session_recoveries"] = "1"
 		}
 		got, want := must(q.SearchRestricted(t.Context(), c.Catalog.RestrictedStates)), must(q.Entry.Check(t.Context(), q.Job))
 		for i, p := range got.Properties {
@@ -118,7 +118,7 @@ func TestEditedModuleIsNotCited(t *testing.T) {
 func TestBrokenModelIsNotCited(t *testing.T) {
 	testtier.Long(t)
 	host, template := testHost(t), *kafka.Template
-	skip := slices.Collect(maps.Keys(map[string]string{"skip_divergence_check": "on"}))[0]
+	skip := "skip_divergence_check"
 	template.New = func(v model.Values) (*model.Model[cluster.State], error) {
 		v = maps.Clone(v)
 		v[skip] = 1

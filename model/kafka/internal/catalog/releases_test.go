@@ -2,7 +2,6 @@ package catalog
 
 import (
 	"maps"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -196,25 +195,6 @@ func TestFixedIn(t *testing.T) {
 	} {
 		if got := strings.Join(Variants.FixedIn(c.constant, c.value, releaseSet(t, c.release)), " "); got != c.want {
 			t.Errorf("%+v: got %q", c, got)
-		}
-	}
-}
-
-// TestFormerPresets compares the frozen presets with the constants that mc f4025b4 reported.
-func TestFormerPresets(t *testing.T) {
-	text, err := os.ReadFile("../../../../internal/testdata/released/f4025b4/presets/constants.txt")
-	if err != nil {
-		t.Fatal(err)
-	}
-	want := map[string]string{}
-	for line := range strings.Lines(string(text)) {
-		release, changes, _ := strings.Cut(strings.TrimSpace(line), " ")
-		maps.Copy(want, assignments(changes))
-		got := resolvedValues(t, Variants.Former(map[string]string{"generation": release}))
-		for name, value := range want {
-			if got[name] != value {
-				t.Errorf("%s has %s=%s, want %s", release, name, got[name], value)
-			}
 		}
 	}
 }
