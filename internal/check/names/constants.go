@@ -86,12 +86,12 @@ func Constant(entry *registry.Entry, name string) string {
 	return cmp.Or(entry.Variants().Key(), name)
 }
 
-// Explicit returns values with the variant under the name of its constant. It refuses two different variants.
+// Explicit returns a copy of values with the variant under the name of its constant. It refuses two different variants.
 func Explicit(entry *registry.Entry, values map[string]string) (map[string]string, error) {
 	release, isGiven := values[releaseSpelling]
 	key := Constant(entry, releaseSpelling)
 	if !isGiven || key == releaseSpelling {
-		return values, nil
+		return maps.Clone(values), nil
 	}
 	if other, isTwice := values[key]; isTwice && other != release {
 		return nil, fmt.Errorf("%s is given twice: %s is another name for the same constant; keep only one", key, releaseSpelling)

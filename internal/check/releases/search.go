@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 
 	"mc/explorer"
@@ -48,7 +49,7 @@ func (s *Search) Constants() map[string]string { return collect.Merged(s.Row.Bas
 func (q Request) rows() (rows []*Row, err error) {
 	values := modes.Values(q.Entry, q.Job.Set)
 	for _, declared := range q.Rows {
-		set := declared.Constants()
+		set := maps.Clone(declared.Constants())
 		check := slices.DeleteFunc(declared.Properties(), func(name string) bool { return q.Only != nil && !slices.Contains(q.Only, name) })
 		applies := len(check) > 0
 		for name, value := range declared.Requires {

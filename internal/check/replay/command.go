@@ -98,7 +98,7 @@ func AddRemainingCommand(l *load.Loader, f *traces.File, byReplay string) {
 	if !isKnown {
 		return
 	}
-	fixed := registry.Variant{Entry: entry.Asking(registry.PredicatesOf(f)), Set: rest.Constants}
+	fixed := registry.Variant{Entry: entry.Asking(registry.PredicatesOf(f)), Set: maps.Clone(rest.Constants)}
 	rest.Command = modelCommand(l, f, rest.Property, diagnose.Finite(fixed))
 }
 
