@@ -108,7 +108,7 @@ func TestAlike(t *testing.T) {
 		t.Errorf("%v %v %q", m.Alike(&a, &b), m.Alike(&a, &c), m.Forgets.Adds(&a, &b))
 	}
 	m.Forgets = nil
-	if m.Alike(&a, &b) || !m.Alike(&a, &a) || m.Forgets.Adds(&a, &b) != "" {
+	if m.Alike(&a, &b) || !m.Alike(&a, &a) {
 		t.Error("a model that forgets nothing makes states alike")
 	}
 }

@@ -19,7 +19,7 @@ func (f *File) convertFormat() error {
 }
 
 // ConvertNames gives the constants in f the names that they have now in a model. [Read] has
-// done so, unless the trace is of a renamed copy of that model. It is for mc's own packages.
+// done so, unless the trace is of a renamed copy of that model.
 func ConvertNames(f *File, model string) {
 	table := former.Of(model)
 	f.Constants = table.Converted(f.Constants)

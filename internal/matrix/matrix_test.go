@@ -169,3 +169,16 @@ func TestCuratedRows(t *testing.T) {
 		}
 	}
 }
+
+// A program can ship a table that an earlier release recorded.
+func TestReadReleasedTables(t *testing.T) {
+	for _, release := range []string{"7e01eacc", "caf6cdcf"} {
+		data, err := os.ReadFile("../testdata/released/" + release + "/matrix.json")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if table, err := Read(data); err != nil || len(table.Rows) == 0 {
+			t.Errorf("%s: got %v, %v", release, table, err)
+		}
+	}
+}

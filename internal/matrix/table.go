@@ -18,6 +18,9 @@ import (
 // Schema names the JSON form of a table.
 const Schema = "mc.matrix/2"
 
+// firstSchema has the same structure. It differs only in the names of Kafka's constants.
+const firstSchema = "mc.matrix/1"
+
 // Table is a filled matrix.
 type Table struct {
 	Schema string `json:"schema"`
@@ -171,7 +174,7 @@ func decodeTable(data []byte) (*Table, error) {
 	if err := json.Unmarshal(data, t); err != nil {
 		return nil, fmt.Errorf("matrix: %w", err)
 	}
-	if t.Schema != Schema {
+	if t.Schema != Schema && t.Schema != firstSchema {
 		return nil, fmt.Errorf("matrix: the table's schema is %q, and this mc reads %s", t.Schema, Schema)
 	}
 	for _, r := range t.Rows {
