@@ -42,7 +42,7 @@ func Explain(t load.Target, r *report.Report, style report.Style) *explanation.E
 	}
 	x := shown.Explanation(style, labels)
 	p := &x.Summary
-	for _, m := range r.Outcome.Omissions().Except(judge.SkippedControl) {
+	for _, m := range r.Outcome.Omissions().Notable().Except(judge.SkippedControl) {
 		if m.Detail != "" && !slices.Contains(p.Warnings, m.Detail) && !slices.Contains(p.Omissions, m.Detail) {
 			p.Omissions = append(p.Omissions, m.Detail)
 		}

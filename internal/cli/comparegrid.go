@@ -75,13 +75,13 @@ func (c *compareCommand) searchGrids(ctx context.Context, env *environment, tabl
 		omissions = slices.Concat(omissions, r.Outcome.Omissions(), untaken(check.Result{Request: &q, Report: r}))
 	}
 	var texts []string
-	for _, m := range omissions {
-		if (c.Strict || !m.Kind.IsMinor()) && !slices.Contains(texts, m.Text) {
+	for _, m := range omissions.Notable() {
+		if !slices.Contains(texts, m.Text) {
 			texts = append(texts, m.Text)
 			say("The grids outside this table have an omission: %s.", m.Text)
 		}
 	}
-	if c.Strict && len(omissions.Rejected()) > 0 {
+	if len(omissions.Gaps(judge.Options{Strict: c.Strict})) > 0 {
 		return exit.Status(judge.Inconclusive)
 	}
 	return nil

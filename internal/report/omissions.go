@@ -38,7 +38,7 @@ func (s *Simulation) Omissions() judge.Omissions {
 	var list judge.Omissions
 	for _, p := range s.Properties {
 		if p.Undecided() {
-			list = append(list, judge.Omission{Kind: judge.UncheckedProperty, Property: p.Name, Text: "liveness was not checked"})
+			list = append(list, judge.Omission{Kind: judge.UncheckedProperty, Scope: judge.UnlessStrict, Property: p.Name, Text: "liveness was not checked"})
 		}
 	}
 	return slices.Concat(list, translationOmissions(stale, s.TranslationWarnings), s.Omitted)
@@ -50,17 +50,6 @@ func translationOmissions(stale []string, warnings []TranslationWarning) judge.O
 		places = append(places, transition.SourceWarning(w))
 	}
 	return judge.OfTranslations(stale, places)
-}
-
-// remedies returns the details of the omissions that no other line of the text explains.
-func (o *Outcome) remedies() (lines []string) {
-	for _, m := range o.Omissions() {
-		hasRemedy := m.Kind == judge.SkippedFairness || m.Kind == judge.DisabledAction || m.Kind == judge.RoutineEvent
-		if hasRemedy && m.Detail != "" && !slices.Contains(lines, m.Detail) {
-			lines = append(lines, m.Detail)
-		}
-	}
-	return lines
 }
 
 // unmetNeed says which settings a user's property lacks.

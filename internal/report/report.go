@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"mc/explorer"
+	"mc/internal/base/collect"
 	"mc/internal/base/english"
 	"mc/internal/report/deadactions"
 	"mc/internal/report/document"
@@ -25,6 +26,8 @@ type Report struct {
 	Met      bool        // everything was as expected, including the controls
 	Controls []Control   // one per control of the spec
 	Grid     []GridPoint // the points of the spec's grid that were searched
+
+	Remedies []string // the causes of the gaps that keep the result from passing, and how to accept them
 
 	Search string   // the order of the search
 	Notes  []string // on what the run did not promise
@@ -87,6 +90,8 @@ type Finding struct {
 	Met  bool
 	Open bool   // not met, but only because nothing can be said
 	Note string // "as expected", "expected violated: 10"; may be empty
+
+	HasGap bool // an omission leaves the verdict open, unless the expected verdict accepts it
 }
 
 // Advice is what a reader may do next, in the words of what they have at hand:
@@ -220,7 +225,7 @@ func (r *Report) Warnings() (lines []string) {
 	if m := r.Outcome.Module; m != nil && len(m.Skipped) > 0 {
 		lines = append(lines, "properties of the configuration that were not checked: "+strings.Join(m.Skipped, ", "))
 	}
-	return slices.Concat(lines, r.Outcome.remedies(), r.Notes)
+	return collect.AppendNew(lines, slices.Concat(r.Remedies, r.Notes)...)
 }
 
 // premised ends the sentence about a premise with what it lacks.

@@ -49,7 +49,7 @@ func (r *Report) judgedRow(i int) judge.Row {
 	run := judge.Run{Met: r.Met, Limited: len(o.Cut.Reasons) > 0, Scripted: o.Script != nil,
 		Saved: o.Script != nil && !o.Properties[0].Script, Random: o.Module != nil && o.Module.Seed != nil}
 	return run.Row(judge.Checked{Kind: p.Kind, Verdict: p.Verdict, Script: p.Script, HasTrace: p.Trace != nil,
-		Preempted: p.undecided(), Counted: p.counted() != "", Met: f.Met, Open: f.Open, Note: f.Note})
+		Preempted: p.undecided(), Counted: p.counted() != "", Met: f.Met, Open: f.Open, Note: f.Note, HasGap: f.HasGap})
 }
 
 // clauses returns the text that follows the name of a property in its row.

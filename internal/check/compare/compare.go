@@ -14,6 +14,7 @@ import (
 	"mc/internal/check/load"
 	"mc/internal/check/modes"
 	"mc/internal/report"
+	"mc/internal/report/judge"
 	"mc/model"
 )
 
@@ -257,7 +258,7 @@ func (c *Cell) isIncomplete() bool {
 func (t Table) HasOmissions() bool {
 	return slices.ContainsFunc(t.Cells(), func(c *Cell) bool {
 		isVacuous := c.stalled != "" || c.count(model.Vacuous)+c.count(model.HoldsWithinBounds) > 0
-		return isVacuous || c.Report != nil && len(c.Report.Outcome.Omissions().Rejected()) > 0
+		return isVacuous || c.Report != nil && len(c.Report.Outcome.Omissions().Gaps(judge.Options{Strict: true})) > 0
 	})
 }
 

@@ -159,7 +159,7 @@ func objectionTo(out *report.Outcome, verdict string) (Judgement, bool) {
 		}
 	}
 	stopped := len(out.Cut.Reasons) > 0
-	switch omitted := out.Omissions().Rejected().Except(judge.SkippedFairness); {
+	switch omitted := out.Omissions().Gaps(judge.Options{Strict: true}); {
 	case stopped && !out.Cut.By(explorer.MaxStates):
 		return atLimit(out), true
 	case len(omitted) > 0:

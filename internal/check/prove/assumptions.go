@@ -13,7 +13,7 @@ import (
 func (r *Report) skippedAssumptions() (list judge.Omissions) {
 	for _, e := range r.source.SkippedAssumptions {
 		text := fmt.Sprintf("the assumption at %s:%d was not checked", sourcefs.Base(e.File), e.Line)
-		list = append(list, judge.Omission{Kind: judge.UncheckedAssumption, File: e.File, Line: e.Line, Text: text, Detail: text + ": " + e.Message})
+		list = append(list, judge.Omission{Kind: judge.UncheckedAssumption, Scope: judge.UnlessStrict, File: e.File, Line: e.Line, Text: text, Detail: text + ": " + e.Message})
 	}
 	return list
 }

@@ -26,7 +26,7 @@ func (r *Report) omissions(result *proof.Result[transition.State]) (list judge.O
 	}
 	if n := len(r.request.Spec.Grid); n > 0 {
 		text := "the proof skipped " + english.Count(n, "grid point")
-		list = append(list, judge.Omission{Kind: judge.SkippedGridPoint, Text: text,
+		list = append(list, judge.Omission{Kind: judge.SkippedGridPoint, Scope: judge.UnlessStrict, Text: text,
 			Detail: text + program.Hint(", because it uses only the spec's own constants; search the grid with mc check")})
 	}
 	unchecked := r.uncheckable()
@@ -36,14 +36,14 @@ func (r *Report) omissions(result *proof.Result[transition.State]) (list judge.O
 		}
 	}
 	for _, name := range unchecked {
-		list = append(list, judge.Omission{Kind: judge.UncheckedProperty, Text: name + " was not checked"})
+		list = append(list, judge.Omission{Kind: judge.UncheckedProperty, Scope: judge.UnlessStrict, Text: name + " was not checked"})
 	}
 	return slices.Concat(list, judge.OfTranslations(r.source.Stale, r.source.TranslationWarnings), judge.OfConflicts(r.source), judge.OfSettings(r.source))
 }
 
 // exceededBound returns one omission for all the ways to leave the bounds.
 func (r *Report) exceededBound(excesses []proof.Excess) judge.Omission {
-	m := judge.Omission{Kind: judge.ExceededBound, Text: "an execution may leave the bounds"}
+	m := judge.Omission{Kind: judge.ExceededBound, Scope: judge.UnlessStrict, Text: "an execution may leave the bounds"}
 	if len(excesses) == 0 {
 		return m
 	}

@@ -339,7 +339,7 @@ func (r *Report) unmet() string {
 	if r.bounded() && r.atLimit {
 		return "A limit stopped the check of values beyond the bounds"
 	}
-	if r.Omissions.Code(judge.Options{Strict: r.request.Strict}) != judge.OK {
+	if len(r.Omissions.Gaps(judge.Options{Strict: r.request.Strict})) > 0 {
 		return r.request.Flags.Strict + " does not accept a result that leaves something out"
 	}
 	expect := r.request.Spec.Expect

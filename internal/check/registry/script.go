@@ -95,7 +95,7 @@ func skippedSteps(skipped []schedule.Failure) judge.Omission {
 		deviations = collect.AppendNew(deviations, deviation(f))
 	}
 	text := english.Count(len(skipped), "step") + " " + english.List(deviations, "or") + " in this configuration"
-	return judge.Omission{Kind: judge.SkippedStep, Text: text,
+	return judge.Omission{Kind: judge.SkippedStep, Scope: judge.UnlessStrict, Text: text,
 		Detail: fmt.Sprintf("%s (%s), beginning with the script's %s", text, strings.Join(commands, "; "), skipped[0].Error())}
 }
 

@@ -2,6 +2,7 @@ package suite
 
 import (
 	"slices"
+	"strings"
 
 	"mc/explorer"
 	"mc/internal/check/modes"
@@ -10,6 +11,7 @@ import (
 	"mc/internal/report/judge"
 	"mc/model"
 	"mc/model/profile"
+	"mc/model/transition"
 )
 
 // Judge compares an outcome with the verdicts that a spec expects. controls has the code of each control that ran.
@@ -49,7 +51,27 @@ func resultOf(out *report.Outcome, conjuncts profile.Conjuncts, expect map[strin
 // Record stores a judgement in the report of its outcome.
 func Record(r *report.Report, j judge.Judgement) {
 	r.Met, r.Findings = j.Code == judge.OK, nil
-	for _, f := range j.Findings {
-		r.Findings = append(r.Findings, report.Finding{Met: f.Code == judge.OK, Open: f.Code == judge.Inconclusive, Note: f.Note})
+	var names []string
+	for i, f := range j.Findings {
+		r.Findings = append(r.Findings, report.Finding{Met: f.Code == judge.OK, Open: f.Code == judge.Inconclusive, Note: f.Note, HasGap: f.HasGap})
+		p := r.Outcome.Properties[i]
+		names = append(names, strings.TrimSuffix(p.Name, transition.PartName("", p.Part)))
+		if f.HasGap && !p.Script {
+			r.Outcome = withVerdict(r.Outcome, i, f.Verdict)
+		}
 	}
+	r.Remedies = j.Remedies(names)
+}
+
+// withVerdict returns a copy of an outcome in which property i has another verdict. The cache may share the original.
+func withVerdict(out *report.Outcome, i int, verdict model.Verdict) *report.Outcome {
+	changed := *out
+	changed.Properties = slices.Clone(out.Properties)
+	changed.Properties[i].Verdict = verdict
+	var verdicts []model.Verdict
+	for _, p := range changed.Properties {
+		verdicts = append(verdicts, p.Verdict)
+	}
+	changed.Verdict = model.Overall(verdicts, changed.Exhaustive)
+	return &changed
 }

@@ -100,7 +100,7 @@ func TestWorse(t *testing.T) {
 // a code of its own kind.
 func TestEveryKindHasACode(t *testing.T) {
 	for _, kind := range model.Kinds() {
-		has := judge.Simulation(judge.Walks{Properties: []judge.Sampled{{Kind: kind, Found: true}}}, judge.Options{}) != judge.OK
+		has := judge.Simulation(judge.Walks{Properties: []judge.Sampled{{Kind: kind, Found: true}}}, judge.Options{}).Code != judge.OK
 		if has == kind.IsGoal() {
 			t.Errorf("%s: a code for its violation: %v; a goal cannot be violated, all else can", kind, has)
 		}

@@ -16,7 +16,7 @@ const maxAnnotation = 4096
 func annotations(w io.Writer, s *Suite) error {
 	for _, c := range oncePerFailure(s.findings()) {
 		level, place := "error", ""
-		if c.omission.IsMinor() {
+		if c.isHarmless {
 			level = "notice"
 		} else if c.state == open || c.state == observed {
 			level = "warning"

@@ -178,7 +178,7 @@ func (c claim) rule() (id, doc string) {
 
 func (c claim) sarif(rule string, index int) sarifResult {
 	level := "error"
-	if c.omission.IsMinor() {
+	if c.isHarmless {
 		level = "note"
 	} else if c.state == open || c.state == observed {
 		level = "warning"

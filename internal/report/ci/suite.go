@@ -124,7 +124,8 @@ type claim struct {
 	isAssertion bool
 	testCase    testCaseID // set only for JUnit
 
-	omission judge.OmissionKind // set if the claim stands for an omission
+	omission   judge.OmissionKind // set if the claim stands for an omission
+	isHarmless bool               // the omission can hide no violation
 
 	isWarning bool // the claim stands for an entry of the result's Log
 }
@@ -292,7 +293,7 @@ func failuresFirst(all []claim) []claim {
 // omitted returns a warning for each omission of the result.
 func (r *Result) omitted(s *Suite) (all []claim) {
 	for _, m := range r.omissions() {
-		c := claim{of: r, suite: s, name: string(m.Kind), omission: m.Kind, file: r.File, line: r.line(m.Property), state: open, said: term.Visible(cmp.Or(m.Detail, m.Text))}
+		c := claim{of: r, suite: s, name: string(m.Kind), omission: m.Kind, isHarmless: m.Scope == judge.Harmless, file: r.File, line: r.line(m.Property), state: open, said: term.Visible(cmp.Or(m.Detail, m.Text))}
 		if m.Kind == judge.StaleTranslation || m.Kind == judge.AlteredTranslation {
 			c.name = translationRule
 		}

@@ -4,18 +4,18 @@ import (
 	"fmt"
 	"slices"
 
+	"mc/internal/base/collect"
 	"mc/model"
 )
 
 // Options select the rules of a caller. The zero value has those of mc check.
 type Options struct {
-	// Strict rejects a result with omissions, and an unexpected vacuous or bounded verdict.
+	// Strict also rejects an unexpected bounded verdict, and the omissions with the scope [UnlessStrict].
 	Strict bool
 
 	// ExactVerdict accepts only the expected verdict, as mctest does. Otherwise "holds" also
-	// satisfies "holds-within-bounds", and "vacuous" in an exhaustive search satisfies "holds".
+	// satisfies "holds-within-bounds".
 	ExactVerdict bool
-
 
 	// TemporalAsSafety gives a temporal formula the code Safety. TLC does that if it can check
 	// the formula without a search for cycles.
@@ -40,7 +40,7 @@ type Result struct {
 type Property struct {
 	Name    string
 	Kind    model.Kind
-	Part    string // the kind of conjunct of a TLA+ PROPERTY, or core.PostconditionPart
+	Part    string // the kind of conjunct of a TLA+ PROPERTY, or transition.PostconditionPart
 	Script  bool   // the property stands for the assertions of a script
 	Verdict model.Verdict
 	Length  int // the number of states in the trace
@@ -57,36 +57,43 @@ type Expectation struct {
 type Judgement struct {
 	Code     Code
 	Findings []Finding // one for each property, in order
+	Gaps     Omissions // the omissions that keep the result from passing
 }
 
 // Finding is the decision on one property.
 type Finding struct {
-	Code Code
-	Note string // such as "as expected"; may be empty
+	Code    Code
+	Note    string        // such as "as expected"; may be empty
+	Verdict model.Verdict // the verdict that remains after the property's gaps
+	HasGap  bool
 }
 
 // asExpected is the note of a property that has exactly the expected verdict.
 const asExpected = "as expected"
 
-// expectedHolds is the note of a vacuous property that should hold.
-const expectedHolds = "expected holds"
-
-// IsTolerated reports whether the property passes only because the check is not strict.
-func (p Checked) IsTolerated() bool { return p.Met && p.Note == expectedHolds }
-
-// Check compares the verdicts of a search or a script with the expected ones.
+// Check decides whether a result passes. It gives the code OK only if mc has decided every property,
+// on the model that the user wrote and within the stated bounds, and each verdict is as expected.
 func Check(r Result, o Options) (j Judgement) {
-	j.Code = r.Omissions.Code(o)
+	gaps := r.Omissions.Gaps(o)
 	for _, code := range r.Controls {
 		j.Code = Worse(j.Code, code)
 	}
 	hasStopped := slices.ContainsFunc(r.Properties, func(p Property) bool { return p.Script && p.Verdict == model.Violated })
 	for _, p := range r.Properties {
-		f := r.Omissions.Qualify(r.compare(p, o), p.Name, o)
+		own := gaps.affecting(p)
+		f := r.decide(p, len(own) > 0, o)
 		if hasStopped && o.FailedStepIsInconclusive && f.Code == Unmet {
 			f.Code = Inconclusive
 		}
+		if f.Code == Inconclusive {
+			j.Gaps = collect.AppendNew(j.Gaps, own...)
+		}
 		j.Findings, j.Code = append(j.Findings, f), Worse(j.Code, f.Code)
+	}
+	for _, m := range gaps {
+		if !r.leavesToProperties(m) {
+			j.Gaps, j.Code = collect.AppendNew(j.Gaps, m), Worse(j.Code, Inconclusive)
+		}
 	}
 	if len(r.Properties) == 0 {
 		incomplete := r.Limited || r.Verdict == model.Inconclusive || o.Strict && r.Verdict != model.Holds
@@ -95,24 +102,53 @@ func Check(r Result, o Options) (j Judgement) {
 	return j
 }
 
+// affecting returns the gaps that could change the verdict on p. A trace decides a property whatever else was left out.
+func (list Omissions) affecting(p Property) Omissions {
+	if p.Verdict.HasTrace() {
+		return nil
+	}
+	return slices.DeleteFunc(list.Of(p.Name), func(m Omission) bool { return m.Scope != Gap })
+}
+
+// leavesToProperties reports whether the findings on the properties account for a gap.
+// No expectation accepts an omission that only a strict check rejects.
+func (r Result) leavesToProperties(m Omission) bool {
+	concerns := func(p Property) bool { return m.Property == "" || m.Property == p.Name }
+	return m.Scope == Gap && slices.ContainsFunc(r.Properties, concerns)
+}
+
+// decide returns the finding on a property. A gap counts as a limit that has stopped its search.
+func (r Result) decide(p Property, hasGap bool, o Options) Finding {
+	if hasGap {
+		r.Limited, r.Exhaustive, r.Scripted = true, false, false
+		switch p.Verdict {
+		case model.Holds:
+			p.Verdict = model.HoldsWithinBounds
+		case model.Unreachable:
+			p.Verdict = model.Inconclusive
+		}
+	}
+	f := r.compare(p, o)
+	f.Verdict, f.HasGap = p.Verdict, hasGap
+	return f
+}
+
 func (r Result) compare(p Property, o Options) Finding {
 	got, want := p.Verdict, p.Expect.Verdict
 	switch {
 	case want == "":
 		return Finding{Code: r.defaultCode(p, o)}
 	case got == want && got == model.Vacuous && r.Limited: // An unexplored state could violate the property.
-		return Finding{Inconclusive, "as expected so far, but a limit stopped the search"}
+		return Finding{Code: Inconclusive, Note: "as expected so far, but a limit stopped the search"}
 	case got == want && (p.Expect.Length == 0 || p.Expect.Length == p.Length):
-		return Finding{OK, asExpected}
+		return Finding{Code: OK, Note: asExpected}
 	case got == want:
-		return Finding{Unmet, p.Expect.note()}
+		return Finding{Code: Unmet, Note: p.Expect.note()}
 	case o.ExactVerdict:
 	case want == model.HoldsWithinBounds && got == model.Holds:
-		return Finding{OK, "as expected, and the search was exhaustive"}
-	case want == model.Holds && got == model.Vacuous && (r.Exhaustive || r.Scripted): // No other state can satisfy the premise.
-		return Finding{codeIf(o.Strict, Unmet), expectedHolds}
+		return Finding{Code: OK, Note: "as expected, and the search was exhaustive"}
 	}
-	return Finding{r.mismatchCode(p, o), p.Expect.note()}
+	return Finding{Code: r.mismatchCode(p, o), Note: p.Expect.note()}
 }
 
 // defaultCode returns the code for a property without an expectation.
@@ -126,7 +162,7 @@ func (r Result) defaultCode(p Property, o Options) Code {
 		if r.Limited {
 			return Inconclusive
 		}
-		return codeIf(o.Strict, Unmet)
+		return Unmet
 	case model.Violated:
 		return Violation(p, o)
 	case model.Unreachable:
@@ -140,7 +176,9 @@ func (r Result) mismatchCode(p Property, o Options) Code {
 	switch {
 	case p.Verdict == model.Violated:
 		return Violation(p, o)
-	case p.Verdict == model.Reached, p.Verdict == model.Holds && r.Scripted: // A script has no larger search.
+	case p.Verdict == model.Reached:
+		return Unmet
+	case r.Scripted && (p.Verdict == model.Holds || p.Verdict == model.Vacuous): // A script has no larger search.
 		return Unmet
 	case p.Verdict == model.HoldsWithinBounds, p.Verdict == model.Inconclusive, !r.Exhaustive:
 		return Inconclusive // A larger search could give the expected verdict.

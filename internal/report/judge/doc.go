@@ -8,7 +8,5 @@
 //   - [Run.Row] and [Sampled.Status] give the status that a result shows for each property.
 //   - [Trace] selects the trace to show.
 //
-// [Omissions] lists what a result leaves out.
-//
-// Where callers differ, a field of [Options] or a [Preference] names the difference.
+// [Check] has the one rule for exit code 0. A result's [Omissions] take part in it by their [Scope].
 package judge

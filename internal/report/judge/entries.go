@@ -29,7 +29,7 @@ func OfFairness(property string, skipped bool) Omissions {
 	if !skipped {
 		return nil
 	}
-	return Omissions{{Kind: SkippedFairness, Property: property, Text: "unneeded fairness conditions were skipped", Detail: FairnessNote}}
+	return Omissions{{Kind: SkippedFairness, Scope: Harmless, Property: property, Text: "unneeded fairness conditions were skipped", Detail: FairnessNote}}
 }
 
 // OfTranslations returns the omissions for PlusCal translations that may differ from their algorithms.
@@ -67,7 +67,7 @@ func OfSettings(s *transition.Source) (list Omissions) {
 	}
 	for _, setting := range slices.Sorted(maps.Keys(literals)) {
 		text := fmt.Sprintf("the setting of %s has %s, which the specification does not contain", setting, english.List(literals[setting], "and"))
-		list = append(list, Omission{Kind: UnknownString, Text: "warning: " + text,
+		list = append(list, Omission{Kind: UnknownString, Scope: Chosen, Text: "warning: " + text,
 			Detail: text + "; correct the setting, or list the valid strings in an ASSUME"})
 	}
 	return list

@@ -7,7 +7,7 @@ import (
 	"mc/model/transition"
 )
 
-// The tests of package verdict cover the rules of mc check. Each case here shows what one option changes.
+// Each case here shows what one option changes.
 func TestOptions(t *testing.T) {
 	for _, c := range []struct {
 		p             Property
@@ -15,7 +15,6 @@ func TestOptions(t *testing.T) {
 		without, with Code
 	}{
 		{Property{Verdict: model.Holds, Expect: Expectation{Verdict: model.HoldsWithinBounds}}, Options{ExactVerdict: true}, OK, Unmet},
-		{Property{Verdict: model.Vacuous, Expect: Expectation{Verdict: model.Holds}}, Options{ExactVerdict: true}, OK, Unmet},
 		{Property{Verdict: model.HoldsWithinBounds}, Options{Strict: true}, OK, Inconclusive},
 		{Property{Verdict: model.Violated, Kind: model.TemporalFormula}, Options{TemporalAsSafety: true}, Liveness, Safety},
 		{Property{Verdict: model.Violated, Kind: model.Step, Part: transition.ActionPart}, Options{TemporalAsSafety: true}, Liveness, Liveness},
@@ -36,9 +35,9 @@ func TestSimulation(t *testing.T) {
 		{Walks{Properties: []Sampled{{Kind: model.Deadlock, Found: true}, {Kind: model.Always, Found: true}}, Interrupted: true}, Safety},
 		{Walks{Interrupted: true, Inconclusive: true}, Interrupted},
 		{Walks{Inconclusive: true}, Inconclusive},
-		{Walks{Omissions: Omissions{{Kind: StaleTranslation}}}, Inconclusive},
+		{Walks{Omissions: Omissions{{Kind: AlteredTranslation}}}, Inconclusive},
 	} {
-		if got := Simulation(c.walks, Options{Strict: true}); got != c.want {
+		if got := Simulation(c.walks, Options{}).Code; got != c.want {
 			t.Errorf("%+v: got %d", c, got)
 		}
 	}

@@ -6,11 +6,13 @@ import (
 	"strings"
 )
 
-// Omission is something that a result leaves out. Every report shows it beside the verdict,
-// and [Options.Strict] rejects most kinds. The bounds that a spec sets are not omissions, and neither
-// are the states beyond a limit, which the verdict itself describes.
+// Omission is something that a result leaves out. The bounds in a result's header are not
+// omissions, and neither are the states beyond a limit, which the verdict itself describes.
 type Omission struct {
 	Kind OmissionKind `json:"kind"`
+
+	// Scope decides whether the result can pass. It is empty for a gap.
+	Scope Scope `json:"scope,omitempty"`
 
 	// Property names the only property whose verdict is affected. If it is empty, all are.
 	Property string `json:"property,omitempty"`
@@ -27,9 +29,24 @@ type Omission struct {
 
 	// Reason says when a waiver applies, such as "after a crash".
 	Reason string `json:"reason,omitempty"`
+
+	// Accept is a sentence with the flag or spec line that accepts a gap. If it is empty,
+	// the expected verdict holds-within-bounds does so.
+	Accept string `json:"accept,omitempty"`
 }
 
-// OmissionKind classifies an omission. JSON results and SARIF rules contain the values, so they must not change.
+// Scope says who chose an omission. The origin of an omission decides its effect, and its kind does not.
+type Scope string
+
+// The scopes. The zero value is a gap, so that an omission passes only if its source says why.
+const (
+	Gap          Scope = ""              // mc's own choice, or an input that defeats itself
+	Chosen       Scope = "chosen"        // the user's bounds or settings, or the default sizes and faults
+	UnlessStrict Scope = "unless-strict" // the user's choice, which [Options.Strict] rejects
+	Harmless     Scope = "harmless"      // it can hide an evaluation error, but no violation
+)
+
+// OmissionKind labels an omission, and decides nothing. JSON results and SARIF rules contain the values, so they must not change.
 type OmissionKind string
 
 // The kinds of omissions.
@@ -62,10 +79,6 @@ const (
 // has such an omission, because the edit may be intended.
 const EditedModule OmissionKind = "edited-module"
 
-// IsMinor reports whether omissions of this kind can hide only an evaluation error, never a
-// violation. Reports show them beside the verdict, but do not count them or warn about them.
-func (k OmissionKind) IsMinor() bool { return k == SkippedFairness }
-
 // Omissions lists what a result leaves out.
 type Omissions []Omission
 
@@ -93,7 +106,7 @@ func (list Omissions) Except(kind OmissionKind) Omissions {
 // Similar omissions share one clause.
 func (list Omissions) Suffix() string {
 	var text strings.Builder
-	for rest := slices.Clone(list); len(rest) > 0; {
+	for rest := list.Notable(); len(rest) > 0; {
 		first, before := rest[0], len(rest)
 		rest = slices.DeleteFunc(rest, first.resembles)
 		text.WriteString("; " + first.clause(before-len(rest)))
@@ -121,29 +134,14 @@ func (m Omission) clause(n int) string {
 	return m.Text
 }
 
-// Rejected returns the omissions that fail a strict check. An unknown string is only a
-// warning, because it may be meant to select an ELSE branch. So is a routine event, because the
-// verdict is right within its bounds.
-func (list Omissions) Rejected() Omissions { return list.Except(UnknownString).Except(RoutineEvent) }
-
-// Code returns the exit code of a result that has these omissions and passes otherwise.
-func (list Omissions) Code(o Options) Code {
-	return codeIf(o.Strict && len(list.Rejected()) > 0, Inconclusive)
+// Gaps returns the omissions that keep a property from passing, unless an expectation accepts them.
+func (list Omissions) Gaps(o Options) Omissions {
+	return slices.DeleteFunc(slices.Clone(list), func(m Omission) bool {
+		return m.Scope != Gap && (m.Scope != UnlessStrict || !o.Strict)
+	})
 }
 
-// Qualify returns the finding on a property after the omissions are taken into account.
-func (list Omissions) Qualify(f Finding, property string, o Options) Finding {
-	own := list.Of(property).Except(SkippedControl) // A control has its own result.
-	has := func(kind OmissionKind) bool {
-		return slices.ContainsFunc(own, func(m Omission) bool { return m.Kind == kind })
-	}
-	switch {
-	case f.Code != OK || own.Code(o) == OK:
-		return f
-	case has(StaleTranslation):
-		return Finding{Inconclusive, "in the stale translation"}
-	case has(AlteredTranslation):
-		return Finding{Inconclusive, "in a translation that changes the algorithm's meaning"}
-	}
-	return Finding{Code: Inconclusive}
+// Notable returns the omissions that a brief result shows.
+func (list Omissions) Notable() Omissions {
+	return slices.DeleteFunc(slices.Clone(list), func(m Omission) bool { return m.Scope == Harmless })
 }

@@ -47,6 +47,8 @@ type Checked struct {
 	Met  bool
 	Open bool // the expectation is unmet only because the run is inconclusive
 	Note string
+
+	HasGap bool // as in Finding
 }
 
 // Row is the decision on how a result presents a property.
@@ -71,7 +73,7 @@ func (r Run) status(p Checked) Status {
 		return Preempted
 	case p.Script && passes:
 		return ScriptRuns
-	case p.Open && r.Limited && !found:
+	case p.Open && (r.Limited || p.HasGap) && !found:
 		return Incomplete
 	case sampled && passes, r.Scripted && p.Kind.IsGoal() && !found:
 		return NotSeen
@@ -80,11 +82,10 @@ func (r Run) status(p Checked) Status {
 }
 
 func (r Run) note(p Checked, status Status) string {
-	weakPass := status == Vacuous || status == HoldsInBounds
 	switch {
 	case r.Met && p.Note == asExpected: // The answer says so for all properties.
 		return ""
-	case weakPass && !p.Met && p.Note == "":
+	case status == HoldsInBounds && !p.Met && p.Note == "":
 		return "which a strict check rejects"
 	}
 	return p.Note

@@ -1,6 +1,10 @@
 package judge
 
-import "mc/model"
+import (
+	"slices"
+
+	"mc/model"
+)
 
 // Walks describes a finished simulation.
 type Walks struct {
@@ -12,11 +16,13 @@ type Walks struct {
 
 // Sampled is the result of a simulation for one property.
 type Sampled struct {
+	Name      string
 	Kind      model.Kind
 	Part      string // as in Property
 	Found     bool   // a walk violated the property, or reached the goal
 	Expected  bool   // see Sampled.Meets
 	Forbidden bool   // the goal must be unreachable
+	Bounded   bool   // the expected verdict is holds-within-bounds, which accepts a gap
 }
 
 // Meets reports whether the walks confirm the expected verdict. They can confirm only a violation or a reached goal.
@@ -36,21 +42,40 @@ func (p Sampled) Fails() bool {
 	return p.Found && !p.Expected
 }
 
-// Simulation returns the exit code of a simulation. A violation takes precedence over an
-// interrupt, which is a normal way to end the walks.
-func Simulation(w Walks, o Options) (code Code) {
+// Simulation judges the walks by the rule of [Check]. The choice to simulate is scope, so a property passes
+// if no walk fails it. A violation takes precedence over an interrupt, which is a normal way to end the walks.
+func Simulation(w Walks, o Options) Judgement {
+	r := Result{Verdict: model.Holds, Exhaustive: true, Omissions: w.Omissions}
 	for _, p := range w.Properties {
-		if p.Fails() && p.Kind.IsGoal() {
-			code = Worse(code, Unmet)
-		} else if p.Fails() {
-			code = Worse(code, Violation(Property{Kind: p.Kind, Part: p.Part}, o))
-		}
+		r.Properties = append(r.Properties, p.property())
 	}
+	j := Check(r, o)
 	switch {
-	case code != OK:
-		return code
+	case slices.ContainsFunc(w.Properties, Sampled.Fails):
 	case w.Interrupted:
-		return Interrupted
+		j.Code = Interrupted
+	case w.Inconclusive:
+		j.Code = Worse(j.Code, Inconclusive)
 	}
-	return Worse(w.Omissions.Code(o), codeIf(w.Inconclusive, Inconclusive))
+	return j
+}
+
+// property returns what the walks have established about p.
+func (p Sampled) property() Property {
+	judged := Property{Name: p.Name, Kind: p.Kind, Part: p.Part, Verdict: model.Holds}
+	switch {
+	case p.Found && p.Kind.IsGoal():
+		judged.Verdict = model.Reached
+		if p.Forbidden {
+			judged.Expect.Verdict = model.Unreachable
+		}
+	case p.Found:
+		judged.Verdict = model.Violated
+		if p.Expected {
+			judged.Expect.Verdict = model.Violated
+		}
+	case p.Bounded:
+		judged.Expect.Verdict = model.HoldsWithinBounds
+	}
+	return judged
 }

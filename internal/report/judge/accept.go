@@ -1,0 +1,37 @@
+package judge
+
+import (
+	"fmt"
+	"strings"
+
+	"mc/internal/base/collect"
+	"mc/internal/base/program"
+	"mc/model"
+)
+
+// Remedies returns the cause of each gap that keeps a result from passing, and the ways to accept those gaps.
+// names has the name by which the user expects a verdict for each finding.
+func (j Judgement) Remedies(names []string) (lines []string) {
+	needsExpectation := false
+	for _, m := range j.Gaps {
+		if m.Detail != "" {
+			lines = collect.AppendNew(lines, m.Detail)
+		}
+		if m.Accept != "" {
+			lines = collect.AppendNew(lines, m.Accept)
+		}
+		needsExpectation = needsExpectation || m.Accept == "" && m.Scope == Gap
+	}
+	var flags, keys []string
+	for i, f := range j.Findings {
+		isBounded := needsExpectation && f.HasGap && f.Code == Inconclusive && f.Verdict == model.HoldsWithinBounds
+		if isBounded || f.Code == Unmet && f.Verdict == model.Vacuous {
+			flags = collect.AppendNew(flags, "--expect "+program.Quote(fmt.Sprintf("%s=%s", names[i], f.Verdict)))
+			keys = collect.AppendNew(keys, fmt.Sprintf("%s: %s", names[i], f.Verdict))
+		}
+	}
+	if flags != nil {
+		lines = append(lines, fmt.Sprintf(`To accept this result, add %s, or "expect: {%s}" in a spec.`, strings.Join(flags, " "), strings.Join(keys, ", ")))
+	}
+	return lines
+}
