@@ -229,9 +229,13 @@ func noCert(file string, err error) error {
 
 // load loads the search that a certificate records.
 func (c *certRun) load(ctx context.Context, env *environment, file string, f *certificate.File) (load.Target, error) {
+	entry, isKnown := env.Models.Find(f.Model.Name)
+	if isKnown {
+		f.ConvertNames(entry.Original())
+	}
 	s := f.Adopt(file)
 	s.KeepsHistory = true
-	if entry, ok := env.Models.Find(s.Model); ok {
+	if isKnown {
 		s.Uncorrected = f.Constants[entry.Variants().VersionKey()] == ""
 		entry.Profile(f.Constants).AddImplied(f.Set, s.Set, "off") // A newer certificate has these switches.
 	}

@@ -1,10 +1,14 @@
 package cli
 
 import (
+	"crypto/sha256"
+	"fmt"
+	"os"
 	"reflect"
 	"strings"
 	"testing"
 
+	"mc/internal/check/certificate"
 	"mc/internal/check/registry"
 	"mc/internal/check/suite"
 	"mc/internal/report/judge"
@@ -56,6 +60,34 @@ func TestCopiesKeepStrictChecks(t *testing.T) {
 				t.Errorf("%s: exit code %d, want %d and %q:\n%s", name, code, c.code, c.text, out)
 			}
 		}
+	}
+}
+
+func TestCertificateOfACopyHasCurrentNames(t *testing.T) {
+	models := registry.Models{renamedKafka()}
+	workspace(t, map[string]string{"own.yaml": "name: own\nmodel: fork\nset: {replicas: 2, records: 1, max_leader_epoch: 1, process_crashes: 1}"})
+	if code, out := runWithSpecs(models, "cert new -q own.yaml --max-depth 3 -o new.json"); code != judge.OK {
+		t.Fatalf("exit code %d:\n%s", code, out)
+	}
+	text, err := os.ReadFile("new.json")
+	if err != nil {
+		t.Fatal(err)
+	}
+	old, err := certificate.Parse(text)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, set := range []map[string]string{old.Set, old.Constants} {
+		set["kills"] = set["process_crashes"]
+		delete(set, "process_crashes")
+	}
+	old.Schema, old.Checksum = "mc.cert/1", ""
+	old.Checksum = fmt.Sprintf("%x", sha256.Sum256(old.Text()))
+	if err := os.WriteFile("old.json", old.Text(), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if code, out := runWithSpecs(models, "cert diff -q old.json new.json"); code != judge.OK || strings.Contains(out, "kills") {
+		t.Errorf("want no difference; got exit code %d:\n%s", code, out)
 	}
 }
 

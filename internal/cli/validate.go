@@ -11,6 +11,7 @@ import (
 	"mc/explorer"
 	"mc/internal/base/budget"
 	"mc/internal/base/program"
+	"mc/internal/check/names"
 	"mc/internal/check/registry"
 	"mc/internal/cli/exit"
 	"mc/internal/cli/progress"
@@ -51,6 +52,9 @@ func (c *validateCommand) Run(env *environment) error {
 	q, err := c.query()
 	if err != nil {
 		return err
+	}
+	if q.Set, err = names.Explicit(entry, q.Set); err != nil {
+		return usage("%v", err)
 	}
 	o := validate.Options{Version: version(), Memory: cmp.Or(uint64(c.Memory), explorer.DefaultMemory().Bytes)}
 	ctx, stop := startBudget(budget.Limits{Memory: uint64(c.Memory), Metered: true})

@@ -70,7 +70,7 @@ func Parse(text []byte) (*File, error) {
 		}
 	}
 	if f.Schema == firstSchema {
-		f.convertNames(f.Model.Name)
+		f.ConvertNames(f.Model.Name)
 	}
 	return f, nil
 }
@@ -78,8 +78,9 @@ func Parse(text []byte) (*File, error) {
 // firstSchema is the format in which constants have their former names.
 const firstSchema = "mc.cert/1"
 
-// convertNames gives the constants of a certificate the names that they have now in a model.
-func (f *File) convertNames(model string) {
+// ConvertNames gives the constants of a certificate the names that they have now in a model. [Parse] has
+// done so, unless the certificate is of a renamed copy of that model.
+func (f *File) ConvertNames(model string) {
 	table := former.Of(model)
 	f.Schema, f.Set, f.Constants = Schema, table.Converted(f.Set), table.Converted(f.Constants)
 	for i := range f.Bounds {

@@ -10,8 +10,8 @@ import (
 	"mc/model/former"
 )
 
-// currentSpecName converts the name of a built-in spec in a stored file. It keeps other names.
-func currentSpecName(specs suite.Specs, name string) string {
+// CurrentSpecName converts the name of a built-in spec in a stored file. It keeps other names.
+func CurrentSpecName(specs suite.Specs, name string) string {
 	for _, model := range former.Models() {
 		if current, isFormer := former.Of(model).Specs[name]; isFormer {
 			if _, isBuiltin := specs.Path(current); isBuiltin { // A program can have other built-in specs.
@@ -25,7 +25,7 @@ func currentSpecName(specs suite.Specs, name string) string {
 // convertNames gives the spec and the constants in the note of a run their current names.
 func (r *SavedRun) convertNames(specs suite.Specs) {
 	if i := slices.Index(r.Args, r.File); i >= 0 {
-		r.File = currentSpecName(specs, r.File)
+		r.File = CurrentSpecName(specs, r.File)
 		r.Args[i] = r.File
 	}
 	manifest, err := explorer.ReadRun(r.Dir)

@@ -128,7 +128,7 @@ func (l *Loader) readTrace(name string, in io.Reader) (*traces.File, error) {
 	if dir, isKept := regression.SuiteOf(name); isKept {
 		regression.NewFolder(dir).Adopt(f, name)
 	} else {
-		f.Spec.Name = currentSpecName(l.Suite.Specs, f.Spec.Name)
+		f.Spec.Name = CurrentSpecName(l.Suite.Specs, f.Spec.Name)
 	}
 	return f, l.protectSources(f)
 }

@@ -8,6 +8,8 @@ import (
 	"mc/model/former"
 )
 
+const givenTwice = "%s is given twice: %s is its former name; keep only one"
+
 // ConvertNames gives the constants of the spec and of its controls the names that they have now in a model.
 // Spec files have no version, so any of them may use a former name.
 func (s *Spec) ConvertNames(model string) error {
@@ -18,13 +20,19 @@ func (s *Spec) ConvertNames(model string) error {
 			continue
 		}
 		if value, isGiven := s.Set[current]; isGiven && value != s.Set[name] {
-			return s.Complain(s.ConstantPath(name), "%s is given twice: %s is its former name; keep only one", current, name)
+			return s.Complain(s.ConstantPath(name), givenTwice, current, name)
 		}
 		s.Rename(name, current)
 	}
 	s.Controls = slices.Clone(s.Controls)
-	for i := range s.Controls {
-		s.Controls[i].Set = table.Renamed(s.Controls[i].Set)
+	for i, control := range s.Controls {
+		renamed := table.Renamed(control.Set)
+		for _, name := range slices.Sorted(maps.Keys(control.Set)) {
+			if current := table.Constant(name); renamed[current] != control.Set[name] {
+				return s.Complain("controls."+control.Name, "control %s: "+givenTwice, control.Name, current, name)
+			}
+		}
+		s.Controls[i].Set = renamed
 	}
 	return nil
 }

@@ -43,6 +43,22 @@ func dropStaleSelectors(entry *registry.Entry, set map[string]string) {
 	}
 }
 
+// moveSplits moves each former switch from set to the spec, where it replaces the values of its successors.
+// Resolving the spec splits the switch, because the successors depend on the final variant.
+func moveSplits(table former.Table, set map[string]string, spec *specfile.Spec) {
+	for name, successors := range table.Splits {
+		value, isGiven := set[name]
+		if !isGiven {
+			continue
+		}
+		for _, successor := range successors {
+			delete(spec.Set, successor)
+		}
+		delete(set, name)
+		spec.Set[name] = value
+	}
+}
+
 // build makes the model of a place.
 func (e *Engine) build(asked Place) (*place, error) {
 	if asked.Mode != "" {
@@ -52,13 +68,15 @@ func (e *Engine) build(asked Place) (*place, error) {
 	if err != nil {
 		return nil, err
 	}
-	// Override replaces the aliases of constants by their names, which is not a change of settings.
+	// Override replaces configuration settings by constants, which does not change the spec.
 	if err := e.suite.Override(spec, nil, nil); err != nil {
 		return nil, err
 	}
-	asked.Set = former.Of(spec.Model).Renamed(asked.Set) // A stored link can have former names.
 	set, original := maps.Clone(asked.Set), maps.Clone(spec.Constants())
 	if entry, ok := e.suite.Models.Find(spec.Model); ok {
+		table := former.Of(entry.Original()) // A stored link can have former names.
+		asked.Set, set = table.Renamed(asked.Set), table.Renamed(set)
+		moveSplits(table, set, spec)
 		dropStaleSelectors(entry, set)
 	}
 	if err := e.suite.Override(spec, set, func(name string) string { return name + "=" + set[name] }); err != nil {
@@ -118,7 +136,7 @@ func (e *Engine) specOf(asked Place) (*specfile.Spec, error) {
 		if e.Own != nil && e.Own.Name == asked.Spec {
 			return e.Own.Clone(), nil
 		}
-		return e.suite.Embedded(asked.Spec)
+		return e.suite.Embedded(load.CurrentSpecName(e.suite.Specs, asked.Spec))
 	case asked.Model != "":
 		spec := specfile.New(asked.Model, specfile.Place{Flag: asked.Model})
 		spec.Name = ""
