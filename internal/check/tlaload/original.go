@@ -13,13 +13,16 @@ import (
 )
 
 // Original returns the path of the embedded file that has the same name as a file, or "".
+// A folder that an earlier mc init wrote can have the copy of a retired module.
 func Original(embedded fs.FS, file string) string {
-	name, ok := builtin.Find(embedded, sourcefs.Base(file))
-	if !ok {
-		return ""
-	}
 	builtin.Mount(embedded)
-	return builtin.Path(name)
+	if name, ok := builtin.Find(embedded, sourcefs.Base(file)); ok {
+		return builtin.Path(name)
+	}
+	if retired := builtin.InAllReleases(builtin.Path("tla/" + sourcefs.Base(file))); embedded != nil && len(retired) > 0 {
+		return retired[0]
+	}
+	return ""
 }
 
 // EditedModule returns the name of the first of some files that is an edited copy of an embedded module, or "".
