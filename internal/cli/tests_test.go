@@ -117,7 +117,6 @@ func TestTestsResults(t *testing.T) {
 		{"Own.tla --config broken.cfg", judge.Fault, "Own.tla:10"},
 		{"Own.tla --config level.cfg", judge.Usage, "TLCGet"},
 		{"Label.tla", judge.Usage, "an action named init"},
-		{"Ghost.tla", judge.OK, "The action Next stands for Up, Down."},
 		{"Ghost.tla", judge.OK, `"n":{"#bigint":"1"},"h":{"a":{"from_":true}},"mbt::actionTaken":"Up"`},
 		{"Ghost.tla --format quint", judge.OK, `"mc.test":"1"`},
 		{"Ghost.tla --format quint", judge.OK, `"h":{"#map":[["a",{"from":true}]]},"mbt::actionTaken":"Up","mbt::nondetPicks":{"from":{"tag":"Some","value":{"#bigint":"0"}}}`},

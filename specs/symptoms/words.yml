@@ -86,7 +86,7 @@ entries:
       with the highest last leader epoch and then the highest log end offset. Elect it with kafka-leader-election.sh
       --election-type unclean, and then start the others. To reduce the risk, spread replicas across racks. If several
       racks can lose power together, also flush every write to disk with flush.messages=1.
-    see: [LossyCrash, power_failures, last-replica-standing-broken, two-power-failures, kafka-7414-broken, fsync_each_write]
+    see: [LossyCrash, power_failures, last-replica-standing-broken, two-power-failures, kafka-7414-power-failure-broken, fsync_each_write]
   - name: rolling restart
     words: [rolling restart, controlled shutdown, restart all brokers, clean restart]
     by: operators

@@ -66,7 +66,7 @@ var symptoms = []struct {
 	{"kafka-10432-broken", []string{"leader-epoch-checkpoint", "leader-epoch-checkpoint (lacks epoch 0 / start above the log's end / ends before the current epoch)"}},
 	{"last-replica-standing-broken", []string{"data loss", "lost messages", "missing records", `"data loss", "lost messages", "missing records"`}},
 	{"one-leader-per-epoch", []string{"two leaders", "split brain", "zombie", `"two leaders", "split brain", "zombie"`}},
-	{"markers", []string{"transactions", "transaction", "LSO"}},
+	{"transaction_markers", []string{"transactions", "transaction", "LSO"}},
 	{"exactly once", []string{"exactly once", "producer epoch"}},
 	{"idempotence", []string{"idempotent producer", "PID", "OUT_OF_ORDER_SEQUENCE_NUMBER",
 		"transactions, exactly once, idempotent producer, PID, LSO, OUT_OF_ORDER_SEQUENCE_NUMBER"}},

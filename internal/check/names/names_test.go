@@ -124,7 +124,7 @@ func TestEveryConstantInEveryPlace(t *testing.T) {
 			for name, value := range set {
 				rules.Set = append(rules.Set, diagnose.Value{Name: name, Text: value})
 			}
-			c, err := rules.Compare(shipped.Models, trace)
+			c, err := rules.Compare(registry.WithFiles(shipped.Models, specs.Files), trace)
 			if err != nil {
 				return "", err
 			}
@@ -144,7 +144,7 @@ func TestEveryConstantInEveryPlace(t *testing.T) {
 				accepted++
 			}
 		}
-		if t.Logf("%s accepts %d of %d", place, accepted, len(synonyms)); accepted < 40 {
+		if t.Logf("%s accepts %d of %d", place, accepted, len(synonyms)); accepted < len(synonyms)*3/4 {
 			t.Errorf("%s: too few values are valid to test the names", place)
 		}
 	}

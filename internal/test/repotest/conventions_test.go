@@ -56,8 +56,9 @@ func TestNoModelIsKnownByName(t *testing.T) {
 var flag = regexp.MustCompile("(^|[ \"`])(--[a-z]|-[a-z][ \"])")
 
 // flagUsers may contain the text of a flag. Apart from the command line, they run git,
-// read PlusCal's --algorithm, or say which flag changes an exit code.
-var flagUsers = []string{"internal/cli", "internal/check/suite/changed.go", "internal/tla/pluscal", "internal/report/judge"}
+// read PlusCal's --algorithm or the command line of a stored run, or say which flag changes an exit code.
+var flagUsers = []string{"internal/cli", "internal/check/suite/changed.go", "internal/check/load/stored_names.go",
+	"internal/tla/pluscal", "internal/report/judge"}
 
 // TestNoLibraryNamesAFlag holds that only the command line speaks of its flags:
 // whoever uses a package from elsewhere has none.
@@ -183,9 +184,13 @@ func TestFilesGoThroughTheGuard(t *testing.T) {
 	}
 }
 
+// storedFileTables register what a reader of stored files needs before it has a model.
+// TestStoredWords and TestOnlyReadersKnowFormerNames limit their use.
+var storedFileTables = []string{"wording.Register", "former.Register"}
+
 // TestInitStaysInItsPackage forbids init functions that assign to another package's
 // variables or register with it. Such a program depends on which packages are linked.
-// Only the display text of stored files may do so, and TestStoredWords limits its use.
+// Only storedFileTables may do so.
 // Package specs may also offer its files, because programs import it for that purpose.
 func TestInitStaysInItsPackage(t *testing.T) {
 	testtier.Long(t)
@@ -207,7 +212,7 @@ func TestInitStaysInItsPackage(t *testing.T) {
 				case *ast.AssignStmt:
 					targets = n.Lhs
 				case *ast.CallExpr:
-					if name := types.ExprString(n.Fun); strings.Contains(name, ".Register") && name != "wording.Register" {
+					if name := types.ExprString(n.Fun); strings.Contains(name, ".Register") && !slices.Contains(storedFileTables, name) {
 						targets = []ast.Expr{n.Fun}
 					}
 				}
