@@ -24,16 +24,16 @@ import (
 type assessCommand struct {
 	Settings []string `arg:"" optional:"" help:"Kafka settings, such as min.insync.replicas=2, or files that contain them. mc reads properties files, Docker Compose files, Kubernetes manifests, Helm values, Terraform files and the output of Kafka's admin tools."`
 
-	Release    string   `placeholder:"R" help:"Release to assess. Default: the release specified in your files, or else 4.3 (3.9 with ZooKeeper)."`
-	Controller string   `placeholder:"MODE" help:"Controller mode, zookeeper or kraft. Default: the mode specified in your files, or else the mode that is most likely for the release."`
-	Factor     int      `name:"replication-factor" placeholder:"N" help:"The same as replication.factor=N."`
-	Survive    string   `placeholder:"EVENTS" help:"Faults that the cluster must survive, such as \"2 power failures, 1 session expiry\". Each kind of fault that you do not list can still occur a default number of times. To exclude one kind, add a phrase such as \"no process crashes\". To exclude all unlisted kinds, add \"nothing else\"."`
-	Compare    []string `sep:"none" placeholder:"R" help:"Show which risks an upgrade fixes, introduces or leaves unchanged, as in --compare 3.9 4.1."`
-	Brief      bool     `help:"List the risks only; omit fixes and mitigations."`
-	Risk       int      `placeholder:"N" help:"Show the symptoms, mitigations and counterexample of one risk. N is the risk's number in the list that mc assess prints."`
-	FailOn     string   `placeholder:"KIND" help:"Exit with code 12 if data can be lost. Use --fail-on loss to fail on every data-loss risk. Use --fail-on avoidable-loss to fail only on risks that a recommended setting would remove. Both also fail if the settings let no write succeed."`
-	JSON       bool     `name:"json" help:"Print one line of JSON for each distinct topic configuration. The schema is mc.assess/2, or mc.upgrade/2 with --compare."`
-	Quiet      bool     `short:"q" help:"Do not print progress on standard error."`
+	Release    string        `placeholder:"R" help:"Release to assess. Default: the release specified in your files, or else 4.3 (3.9 with ZooKeeper)."`
+	Controller string        `placeholder:"MODE" help:"Controller mode, zookeeper or kraft. Default: the mode specified in your files, or else the mode that is most likely for the release."`
+	Factor     int           `name:"replication-factor" placeholder:"N" help:"The same as replication.factor=N."`
+	Survive    string        `placeholder:"EVENTS" help:"Faults that the cluster must survive, such as \"2 power failures, 1 session expiry\". Each kind of fault that you do not list can still occur a default number of times. To exclude one kind, add a phrase such as \"no process crashes\". To exclude all unlisted kinds, add \"nothing else\"."`
+	Compare    []string      `sep:"none" placeholder:"R" help:"Show which risks an upgrade fixes, introduces or leaves unchanged, as in --compare 3.9 4.1."`
+	Brief      bool          `help:"List the risks only; omit fixes and mitigations."`
+	Risk       int           `placeholder:"N" help:"Show the symptoms, mitigations and counterexample of one risk. N is the risk's number in the list that mc assess prints."`
+	FailOn     assess.FailOn `placeholder:"KIND" help:"The risks that give exit code 12: loss (every data-loss risk), avoidable-loss (those that a recommended setting would remove) or none. The first two also fail if the settings let no write succeed. Default: avoidable-loss, or loss with --survive."`
+	JSON       bool          `name:"json" help:"Print one line of JSON for each distinct topic configuration. The schema is mc.assess/2, or mc.upgrade/2 with --compare."`
+	Quiet      bool          `short:"q" help:"Do not print progress on standard error."`
 
 	Workers   int           `placeholder:"N" help:"Number of worker threads. Default: one per CPU."`
 	Timeout   time.Duration `placeholder:"D" help:"Time limit, such as 5m. Without one, the assessment stops after 60,000,000 states in total. If you set --max-states above 10,000,000, the total limit is six times your value."`
@@ -47,8 +47,8 @@ func (c *assessCommand) Run(env *environment) error {
 		return err
 	}
 	switch {
-	case !slices.Contains([]string{"", "avoidable-loss", "loss"}, c.FailOn):
-		return usage("--fail-on must be avoidable-loss or loss, not %q", c.FailOn)
+	case !slices.Contains([]assess.FailOn{"", assess.FailOnAvoidableLoss, assess.FailOnLoss, assess.FailOnNone}, c.FailOn):
+		return usage("--fail-on must be avoidable-loss, loss or none, not %q", c.FailOn)
 	case c.Risk < 0:
 		return usage("--risk must be a number from the report, not %d", c.Risk)
 	}
@@ -125,10 +125,21 @@ func (c *assessCommand) Run(env *environment) error {
 	if worst == judge.Inconclusive && !c.JSON {
 		fmt.Fprintln(env.guide, "To let the search finish, allow fewer faults with --survive, or raise --timeout, --max-states or --memory.")
 	}
-	if worst != judge.OK {
-		return exit.Status(worst)
+	if worst == judge.Safety && c.FailOn == "" && !c.JSON {
+		fmt.Fprintf(env.guide, "The assessment fails, because the default is --fail-on %s. To accept the risks, add --fail-on none.\n", c.failOn())
 	}
-	return nil
+	return exit.Status(worst)
+}
+
+// failOn returns the losses that fail the assessment. The faults of --survive must cause none.
+func (c *assessCommand) failOn() assess.FailOn {
+	switch {
+	case c.FailOn != "":
+		return c.FailOn
+	case c.Survive != "":
+		return assess.FailOnLoss
+	}
+	return assess.FailOnAvoidableLoss
 }
 
 // setups reads the clusters to assess. target is the second release of --compare.
@@ -148,7 +159,7 @@ func (c *assessCommand) setups(know *assess.Know) (setups []*assess.Setup, targe
 		return nil, "", usage("--compare needs two releases, as in --compare 3.9 4.1, but you gave %d", n)
 	case c.Release != "":
 		return nil, "", usage("--compare already selects the releases; remove --release %s", c.Release)
-	case c.Risk != 0 || c.FailOn != "":
+	case c.Risk != 0 || c.FailOn != "" && c.FailOn != assess.FailOnNone:
 		return nil, "", usage("--risk and --fail-on apply to one release; use --release instead of --compare")
 	default:
 		release, target = releases[0], releases[1]
@@ -165,11 +176,7 @@ func (c *assessCommand) setups(know *assess.Know) (setups []*assess.Setup, targe
 
 // assess reports the risks of one setup. several says that the input has other setups.
 func (c *assessCommand) assess(env *environment, know *assess.Know, answer *assess.Answer, several bool) (code judge.Code, err error) {
-	if loss, avoidable := answer.Loses(); loss && c.FailOn == "loss" || avoidable && c.FailOn != "" {
-		code = judge.Safety
-	} else if answer.Expired {
-		code = judge.Inconclusive
-	}
+	code = answer.Judge(c.failOn())
 	risks := len(answer.Found) + len(answer.Beyond)
 	switch {
 	case c.JSON:
@@ -188,9 +195,7 @@ func (c *assessCommand) assess(env *environment, know *assess.Know, answer *asse
 
 // compare reports what an upgrade changes.
 func (c *assessCommand) compare(env *environment, know *assess.Know, upgrade *assess.Upgrade) (code judge.Code, err error) {
-	if upgrade.Expired {
-		code = judge.Inconclusive
-	}
+	code = upgrade.Judge()
 	if c.JSON {
 		return code, exit.IO(upgrade.JSON(env.out))
 	}

@@ -133,11 +133,12 @@ func (c *checkRun) run(env *environment) error {
 	if err != nil {
 		return env.reportLoadError(c.Report, err)
 	}
+	named := len(selection.Targets)
 	subset, err := c.narrow(ctx, loader, selection)
 	if err != nil {
 		return err
 	}
-	targets := selection.Targets
+	targets, isPart := selection.Targets, len(selection.Targets) < named
 	if len(targets) > 1 && c.Output != "" && c.Output != "-" && filepath.Ext(c.Output) == "" && filetree.Existing(c.Output) == "" && !isDirectory(c.Output) {
 		c.Output += "/" // A new name without an extension can only mean a directory here.
 	}
@@ -155,7 +156,7 @@ func (c *checkRun) run(env *environment) error {
 		return env.reportLoadError(c.Report, err)
 	}
 
-	batch := check.Batch{Traces: flagtype.Of(regressions, c.Shard), Unmatched: selection.Unmatched, Strict: c.Strict}
+	batch := check.Batch{Traces: flagtype.Of(regressions, c.Shard), Unmatched: selection.Unmatched, Strict: c.Strict, IsPart: isPart}
 	for _, t := range targets {
 		batch.Requests = append(batch.Requests, check.Request{Target: t, Strict: c.Strict, Widen: c.widening(),
 			Confirm: len(targets) == 1, Timeout: c.request.Search.Timeout,

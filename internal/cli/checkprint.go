@@ -39,8 +39,7 @@ type checkPrinter struct {
 	ci        *cireport.Results
 	saved     []*report.Report // the printed reports that a run directory keeps
 	targets   []load.Target
-	copies    []*moduleCopy
-	results   map[*specfile.Spec]check.Result // empty unless there are copies
+	readsCopy map[*specfile.Spec]bool // see check.ReadsCopy
 
 	cell *compare.Cell // of the latest result that has a scenario and gets a page of its own
 
@@ -56,16 +55,16 @@ type checkPrinter struct {
 // newCheckPrinter returns the printer of a batch, and connects the batch's requests to it.
 func newCheckPrinter(env *environment, c *checkRun, loader *load.Loader, batch *check.Batch) *checkPrinter {
 	p := &checkPrinter{checkRun: c, env: env, loader: loader, batch: batch, progress: &progress.Line{Out: env.status, Terminal: env.errTTY}}
+	p.readsCopy = map[*specfile.Spec]bool{}
 	for i := range batch.Requests {
 		q := &batch.Requests[i]
+		p.readsCopy[q.Spec] = check.ReadsCopy(&env.Suite, q.Target)
 		p.connect(q)
 		p.targets, p.nameWidth = append(p.targets, q.Target), max(p.nameWidth, len(q.Spec.Name))
 	}
-	p.ci, p.results = cireport.NewResults(p.targets), map[*specfile.Spec]check.Result{}
+	p.ci = cireport.NewResults(p.targets)
 	p.firstWithError = map[string]string{}
 	p.proofTraces = proofTraces{traceOutput: traceOutput(c.Output), loader: loader}
-	p.copies = env.warnOfEdits(p.targets)
-	batch.Omitted = untakenActions(p.copies)
 	return p
 }
 
@@ -106,12 +105,6 @@ func (p *checkPrinter) notify(message string) {
 
 // result prints one result. An error ends the check.
 func (p *checkPrinter) result(ctx context.Context, result check.Result) error {
-	if result.Request != nil && p.copies != nil {
-		p.results[result.Request.Spec] = result
-		for _, c := range p.copies {
-			c.warnOfIdleActions(result.Request.Target, p.results)
-		}
-	}
 	switch {
 	case result.Skipped && result.Request == nil: // The summary counts these traces.
 		p.ci.Add(result.Name, nil, result.Err).Skipped = true

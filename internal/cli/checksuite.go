@@ -111,7 +111,7 @@ func (p *checkPrinter) warningsInSuite(t load.Target, r *report.Report) []string
 		out.Module = new(*out.Module)
 		out.Module.Skipped = nil
 	}
-	if slices.ContainsFunc(p.copies, func(c *moduleCopy) bool { return copyIn(t, c.catalog) == c.file }) {
+	if p.readsCopy[t.Spec] {
 		out.Actions = nil
 	}
 	return slices.DeleteFunc(check.Warnings(t, &rest), func(text string) bool {

@@ -16,6 +16,7 @@ import (
 	"mc/internal/base/budget"
 	"mc/internal/base/builtin"
 	"mc/internal/base/filetree"
+	"mc/internal/check"
 	"mc/internal/check/compare"
 	"mc/internal/check/load"
 	"mc/internal/check/modes"
@@ -89,14 +90,12 @@ func (c *compareCommand) Run(env *environment) error {
 		if !hasCells {
 			return c.printOnlyReleases(ctx, env, releases)
 		}
-		gridErr := c.searchGrids(ctx, env, table, loader.Cache)
-		env.warnOfEdits(table.Targets())
+		gridErr := c.judgeEdit(ctx, env, table, loader.Cache)
+		check.WarnOfEdits(&env.Suite, table.Targets())
 		interrupted := budget.Err(ctx) == context.Canceled
-		// The cells are the verdicts, so an incomplete list of fixes is only an omission.
-		failsStrict := c.Strict && (table.HasOmissions() || !releases.Complete())
-		abandonsFixes := interrupted && !releases.Complete()
+		failsStrict := c.Strict && table.HasOmissions()
 		switch err := c.print(env, table, releases, interrupted); {
-		case err != nil || table.Complete() && !failsStrict && !abandonsFixes:
+		case err != nil || table.Complete() && !failsStrict && releases.Complete():
 			return cmp.Or(exit.IO(err), gridErr)
 		case interrupted:
 			return exit.Status(judge.Interrupted)

@@ -19,14 +19,17 @@ import (
 	"mc/internal/cli/suggest"
 	"mc/internal/report"
 	"mc/internal/report/judge"
+	"mc/internal/report/warning"
 )
 
-// searchGrids checks the grids beside a module whose table shows no new failure, or with --strict beside any.
-// It prints a line unless they pass. An incomplete search is an error.
-// With --strict, so is a counterexample, a control that passes or an omission.
-func (c *compareCommand) searchGrids(ctx context.Context, env *environment, table compare.Table, results *cache.Cache) error {
+// judgeEdit returns the exit status of an edited module. If its table is complete and shows no new failure,
+// judgeEdit checks the grids beside the module, and prints a line unless they pass.
+func (c *compareCommand) judgeEdit(ctx context.Context, env *environment, table compare.Table, results *cache.Cache) error {
 	cell := table[0][0]
-	if cell.Original == nil || !table.Complete() || table.Breaks() && !c.Strict {
+	if code := table.JudgeEdit(); code != judge.OK {
+		return exit.Status(code)
+	}
+	if cell.Original == nil || !table.Complete() {
 		return nil
 	}
 	say := func(format string, args ...any) {
@@ -44,47 +47,52 @@ func (c *compareCommand) searchGrids(ctx context.Context, env *environment, tabl
 	if len(grids) == 0 {
 		say("This table alone does not show that the edit is safe, and no grid of searches checks %s.", cell.Module)
 	}
-	var omissions judge.Omissions
-	untaken := untakenActions(env.moduleCopies(grids))
+	var batch check.Batch
 	for _, t := range grids {
-		q := check.Request{Target: t}.Undiagnosed()
-		r, code, err := (&check.Checker{Suite: &loader.Suite, Cache: results}).Run(ctx, q)
-		switch command := suggest.Command("check", t.Spec.File()); {
-		case err != nil:
-			say("A search outside this table has an error. To see it, run: %s", command)
-			return exit.Search(t.Spec.Name, err)
-		case r.Wrong() != nil:
-			say("The edit FAILS outside this table: it violates %s.", r.Wrong().Property.Name)
-			say("Show the counterexample: %s", command)
-			if c.Strict {
-				return exit.Status(code)
-			}
-			return nil
-		case code == judge.Code(judge.Unmet) && onlyControlsPass(r):
-			say("The edit fixes or hides a known bug, so a control of %s passes. To see what to do, run: %s", t.Spec.Name, command)
-			if c.Strict {
-				return exit.Status(code)
-			}
-		case code == judge.Code(judge.Unmet):
-			say("A search outside this table has an unexpected result. To see it, run: %s", command)
-			return exit.Status(code)
-		case code != judge.OK:
-			say("The searches outside this table are incomplete. To finish them, run: %s", command)
-			return exit.Status(code)
-		}
-		omissions = slices.Concat(omissions, r.Outcome.Omissions(), untaken(check.Result{Request: &q, Report: r}))
+		t.Warnings = new(warning.Log) // The cells have the warnings about the edit.
+		batch.Requests = append(batch.Requests, check.Request{Target: t, Strict: c.Strict}.Undiagnosed())
 	}
-	var texts []string
-	for _, m := range omissions.Notable() {
-		if !slices.Contains(texts, m.Text) {
-			texts = append(texts, m.Text)
-			say("The grids outside this table have an omission: %s.", m.Text)
+	var omitted []string
+	summary, err := (&check.Checker{Suite: &loader.Suite, Cache: results}).RunAll(ctx, batch, func(r check.Result) error {
+		if r.Report != nil && r.Report.Wrong() == nil {
+			for _, m := range r.Report.Outcome.Omissions().Notable() {
+				if !slices.Contains(omitted, m.Text) {
+					omitted = append(omitted, m.Text)
+					say("The grids outside this table have an omission: %s.", m.Text)
+				}
+			}
 		}
-	}
-	if len(omissions.Gaps(judge.Options{Strict: c.Strict})) > 0 {
+		return c.reportGrid(r, say)
+	})
+	if err == nil && summary.NotRun > 0 { // The time ran out between two grids.
+		say("The searches outside this table are incomplete. To finish them, raise --timeout.")
 		return exit.Status(judge.Inconclusive)
 	}
-	return nil
+	return err
+}
+
+// reportGrid prints a line for a grid that does not pass, and returns its exit status.
+func (c *compareCommand) reportGrid(r check.Result, say func(format string, args ...any)) error {
+	switch command := suggest.Command("check", r.Request.Spec.File()); {
+	case r.Err != nil:
+		say("A search outside this table has an error. To see it, run: %s", command)
+		return exit.Search(r.Name, r.Err)
+	case r.Report.Wrong() != nil:
+		say("The edit FAILS outside this table: it violates %s.", r.Report.Wrong().Property.Name)
+		say("Show the counterexample: %s", command)
+	case r.Code == judge.Unmet && onlyControlsPass(r.Report):
+		say("The edit fixes or hides a known bug, so a control of %s passes. To see what to do, run: %s", r.Name, command)
+		if !c.Strict { // A fix is no failure of the edit.
+			return nil
+		}
+	case r.Code == judge.Unmet:
+		say("A search outside this table has an unexpected result. To see it, run: %s", command)
+	case r.Code == judge.OK:
+		return nil
+	default:
+		say("The searches outside this table are incomplete. To finish them, run: %s", command)
+	}
+	return exit.Status(r.Code)
 }
 
 // onlyControlsPass reports whether a control passes, and everything else has its expected result.

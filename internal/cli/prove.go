@@ -130,7 +130,7 @@ func (c *proveCommand) Run(env *environment) error {
 	}
 	env.warnIfBuiltin("prove", p.Targets)
 	p.ci = cireport.NewResults(p.Targets)
-	env.warnOfEdits(p.Targets)
+	check.WarnOfEdits(&env.Suite, p.Targets)
 	err = p.run(ctx)
 	return cmp.Or(env.writeReports(c.Report, p.ci), err)
 }
@@ -241,7 +241,7 @@ func (p *proving) prove(ctx context.Context, one load.Target) (*prove.Report, er
 	q := *one.Proof
 	q.MaxInt, q.MaxLength, q.ExplicitBounds = *cmp.Or(p.MaxInt, &q.MaxInt), *cmp.Or(p.MaxLength, &q.MaxLength), p.MaxInt != nil || p.MaxLength != nil
 	q.Strict, q.Flags = p.Strict, proofFlags("--max-int", "--max-length")
-	q.NoBounds = q.NoBounds && !q.ExplicitBounds && !builtin.Is(one.Spec.Model) // For these, only --strict rejects a bound.
+	q.Flags.SetsBounds = true
 	if p.Any != nil {
 		q.Any = p.Any
 	}

@@ -16,7 +16,6 @@ import (
 	"mc/internal/cli/exit"
 	"mc/internal/cli/suggest"
 	"mc/internal/report/document"
-	"mc/internal/report/judge"
 	"mc/model"
 	"mc/traces"
 	"mc/traces/explanation"
@@ -42,8 +41,9 @@ type replayCommand struct {
 	Interactive bool `short:"i" help:"Step through the trace interactively."`
 	JSON        bool `name:"json" help:"Print the result as one JSON object (schema mc.replay/2)."`
 
-	Strict bool   `help:"Fail unless the current model, or the change given with --as, --set or --config, fixes the trace. A mode, a changed constant or an edited module must also pass its ordinary check. By default, every comparison exits with code 0."`
-	Output string `short:"o" placeholder:"FILE" help:"If the changed model still fails, write its counterexample to FILE."`
+	Strict bool          `help:"Also require that a mode, a changed constant or an edited module passes its ordinary check. Without --as, --set or --config, test whether the current model fixes the trace."`
+	Expect model.Verdict `placeholder:"VERDICT" help:"With violated, fail unless the violation remains. With holds-within-bounds, also accept a change that stops the steps, but that mc cannot confirm as a fix. By default, a change must fix the trace."`
+	Output string        `short:"o" placeholder:"FILE" help:"If the changed model still fails, write its counterexample to FILE."`
 }
 
 // Run replays the trace. With a change, it compares the recorded run with the new one.
@@ -67,9 +67,12 @@ func (c *replayCommand) replay(ctx context.Context, env *environment) (*walk, er
 	if c.JSON && len(c.Watch) > 0 {
 		return nil, usage("cannot use both --json and --watch; to print only the values, run: %s", suggest.Command("eval", "--trace", c.Trace, "--step", "all", c.Watch[0]))
 	}
+	if err := c.checkExpect(); err != nil {
+		return nil, err
+	}
 	req := load.Request{Overrides: c.overrides(), Runtime: c.runtime(), Search: c.search()}
 	req.Set = c.Set
-	loader, changed := env.loader(req), c.compares() || req.ChangesCheck() || c.Strict
+	loader, changed := env.loader(req), c.compares() || req.ChangesCheck() || c.Strict || c.Expect != ""
 	f, err := loader.Trace(ctx, c.Trace)
 	if err != nil {
 		return nil, exit.Trace(c.Trace, err)
@@ -129,10 +132,7 @@ func (c *replayCommand) watched(ctx context.Context, loader *load.Loader, f *tra
 
 // printComparison prints the result of a replay with a change, and returns its exit status.
 func (c *replayCommand) printComparison(env *environment, loader *load.Loader, comparison *traces.Comparison, o tell.Options) (err error) {
-	code, advice := judge.OK, env.prose
-	if c.Strict {
-		code = strictCode(comparison)
-	}
+	j, advice := replay.Judge(comparison, c.Expect), env.prose
 	if c.JSON {
 		advice = io.Discard
 	} else if err := tell.Comparison(env.prose, comparison, o); err != nil {
@@ -142,12 +142,11 @@ func (c *replayCommand) printComparison(env *environment, loader *load.Loader, c
 		return err
 	}
 	if c.JSON {
-		err = env.printReplayJSON(document.OfComparison(c.Trace, comparison, int(code)))
+		err = env.printReplayJSON(document.OfComparison(c.Trace, comparison, int(j.Code)))
+	} else if remedies := j.Remedies(nil); remedies != nil && c.Expect == "" {
+		_, err = fmt.Fprintln(advice, strings.Join(remedies, "\n"))
 	}
-	if err != nil || code == judge.OK {
-		return exit.IO(err)
-	}
-	return exit.Status(code)
+	return cmp.Or[error](exit.IO(err), exit.Status(j.Code))
 }
 
 func (env *environment) printReplayJSON(d *document.Replay) error {
@@ -200,6 +199,7 @@ func (c *replayCommand) arguments() []string {
 	add("--as", c.As)
 	add("--set", c.Set...)
 	add("--config", c.overrides().Config)
+	add("--expect", string(c.Expect))
 	add("--library", c.overrides().Library...)
 	if c.runtime().AllowExec {
 		args = append(args, "--allow-exec")
@@ -232,6 +232,18 @@ func (c *replayCommand) suggestComparison(f *traces.File, err error) error {
 	return fmt.Errorf("%w\nTo take the same actions on the edited module, run: %s", err, suggest.Command(args...))
 }
 
+// checkExpect refuses an expectation that the replay cannot test.
+func (c *replayCommand) checkExpect() error {
+	switch {
+	case c.Expect == "":
+	case c.Expect != model.Violated && c.Expect != model.HoldsWithinBounds:
+		return usage("--expect must be violated or holds-within-bounds, not %q; to require a fix, omit the flag", c.Expect)
+	case c.Interactive:
+		return usage("cannot use both --expect and --interactive; remove one of them")
+	}
+	return nil
+}
+
 // checkStrict refuses --strict and -o if the replay has no verdict for them to report.
 func (c *replayCommand) checkStrict(f *traces.File, changed bool) error {
 	switch {
@@ -245,17 +257,6 @@ func (c *replayCommand) checkStrict(f *traces.File, changed bool) error {
 		return usage("--strict needs a counterexample to a property, and %s is not one; remove the flag", c.Trace)
 	}
 	return nil
-}
-
-// strictCode returns the exit code of a comparison under --strict.
-func strictCode(c *traces.Comparison) judge.Code {
-	switch {
-	case c.Broken[1], explanation.ViolatesAnother(c):
-		return judge.Unmet
-	case c.Inconclusive(), c.Verdict != "" && c.Verdict != explanation.Fixed:
-		return judge.Inconclusive
-	}
-	return judge.OK
 }
 
 func (c *replayCommand) text(env *environment) tell.Options {

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"path/filepath"
@@ -36,7 +37,7 @@ func (c *runShowCommand) Run(env *environment) error {
 	}
 	output := c.resultFlags
 	if manifest.Sharded {
-		return showShards(env, c.Dir, output, judge.OK)
+		return showShards(env, c.Dir, output)
 	}
 	if manifest.Note == "" && !manifest.Ended { // Older manifests do not record the command.
 		return c.printProgress(env, manifest, []string{"check", "SPEC", "--dir", c.Dir})
@@ -73,7 +74,7 @@ func (c *runShowCommand) printProgress(env *environment, manifest *explorer.Save
 	}
 	_, err := fmt.Fprintf(env.prose, "The directory %q contains an unfinished run: %s.\n"+
 		"If a limit stopped the run, first raise that limit in the command below.\nTo resume, run: %s\n", c.Dir, progress, suggest.Resume(args))
-	return exit.IO(err)
+	return cmp.Or[error](exit.IO(err), exit.Status(judge.Inconclusive))
 }
 
 // parseSavedCommand converts the command line of a saved or distributed run to the check that it describes.

@@ -289,11 +289,11 @@ type shardShowCommand struct {
 
 // Run prints the result, or how far the run is.
 func (c *shardShowCommand) Run(env *environment) error {
-	return showShards(env, c.Dir, c.resultFlags, judge.Inconclusive)
+	return showShards(env, c.Dir, c.resultFlags)
 }
 
-// showShards prints the result of a distributed run. For a run in progress, it prints the progress and exits with unfinished.
-func showShards(env *environment, dir string, output resultFlags, unfinished judge.Code) error {
+// showShards prints the result of a distributed run. For a run in progress, it prints the progress, and the result is inconclusive.
+func showShards(env *environment, dir string, output resultFlags) error {
 	ctx, stop := interruptible()
 	defer stop()
 	run, err := reopenShards(ctx, env, dir, 0, 0)
@@ -312,7 +312,7 @@ func showShards(env *environment, dir string, output resultFlags, unfinished jud
 		if _, err := fmt.Fprintln(env.prose, howFar(dir, stand)); err != nil {
 			return exit.IO(err)
 		}
-		return exit.Status(unfinished)
+		return exit.Status(judge.Inconclusive)
 	}
 	check := run.check
 	check.resultFlags, check.resumeHint = output, suggest.RaiseShardLimit(dir, stand)

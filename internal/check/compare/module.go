@@ -10,13 +10,13 @@ import (
 	"strings"
 
 	"mc/explorer"
-	"mc/internal/base/budget"
 	"mc/internal/base/english"
 	"mc/internal/check"
 	"mc/internal/check/load"
 	"mc/internal/check/modes"
 	"mc/internal/check/specfile"
 	"mc/internal/report"
+	"mc/internal/report/judge"
 	"mc/internal/report/warning"
 	"mc/model"
 )
@@ -76,7 +76,7 @@ func (c *Cell) checkProgress(ctx context.Context, host load.Host, checker *check
 	if found == model.Unreachable {
 		c.stalled = "The edit never reaches " + goal + doubt
 	} else if found != model.Reached {
-		c.stalled, c.unfinished = "mc could not decide whether the edit reaches "+goal+doubt, budget.Err(ctx) != nil
+		c.stalled, c.unfinished = "mc could not decide whether the edit reaches "+goal+doubt, true
 	}
 }
 
@@ -89,11 +89,20 @@ func (c *Cell) Changed(g modes.Guarantee) bool {
 	return now == model.Holds && before == model.Violated || now == model.Violated && before == model.Holds
 }
 
-// Breaks reports whether the module violates a guarantee that its original keeps.
-func (t Table) Breaks() bool {
-	return slices.ContainsFunc(t.Cells(), func(c *Cell) bool {
-		return slices.ContainsFunc(c.Guarantees(), func(g modes.Guarantee) bool { return c.Changed(g) && c.Result(g).Verdict == model.Violated })
-	})
+// JudgeEdit returns the code for the guarantees that the module breaks or makes vacuous.
+// A violation that the original has too is what the user expects.
+func (t Table) JudgeEdit() judge.Code {
+	code := judge.OK
+	for _, c := range t.Cells() {
+		result := judge.Result{Verdict: model.Holds, Limited: c.unfinished}
+		for _, g := range c.Guarantees() {
+			if p := c.Result(g); c.Changed(g) || c.stalled != "" && p.Verdict == model.Vacuous {
+				result.Properties = append(result.Properties, judge.Property{Name: p.Name, Kind: p.Kind, Part: p.Part, Verdict: p.Verdict})
+			}
+		}
+		code = judge.Worse(code, judge.Check(result, judge.Options{}).Code)
+	}
+	return code
 }
 
 // withOriginal adds the result of the original module to an entry, unless the two are the same.

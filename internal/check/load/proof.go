@@ -48,8 +48,8 @@ func (l *Loader) resolveProof(ctx context.Context, t *Target) (err error) {
 	accepts := acceptsBounds(s) || acceptsBounds(t.written)
 	t.Proof = &prove.Request{Spec: s, Module: module, Inductive: p.Inductive, Asked: asked, Any: p.Any,
 		MaxInt: cmp.Or(p.MaxInt, prove.DefaultBound), MaxLength: cmp.Or(p.MaxLength, prove.DefaultBound),
-		NoBounds: s.Line("prove") > 0 && !accepts, AcceptsBounds: accepts,
-		Parameters: p.Parameters, Caveat: p.Caveat, Workers: l.Search.Workers, Version: l.Version, Warnings: t.Warnings}
+		AcceptsBounds: accepts,
+		Parameters:    p.Parameters, Caveat: p.Caveat, Workers: l.Search.Workers, Version: l.Version, Warnings: t.Warnings}
 	if t.releases {
 		t.Proof.Module = nil
 	}

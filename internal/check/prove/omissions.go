@@ -29,21 +29,30 @@ func (r *Report) omissions(result *proof.Result[transition.State]) (list judge.O
 		list = append(list, judge.Omission{Kind: judge.SkippedGridPoint, Scope: judge.UnlessStrict, Text: text,
 			Detail: text + program.Hint(", because it uses only the spec's own constants; search the grid with mc check")})
 	}
-	unchecked := r.uncheckable()
-	for _, name := range r.unanswered() {
-		if !slices.Contains(r.request.Module.Properties(), name) {
-			unchecked = append(unchecked, name)
+	unanswered := r.unanswered()
+	for _, name := range r.uncheckable() {
+		if !slices.Contains(unanswered, strings.TrimPrefix(name, "PROPERTY ")) {
+			list = append(list, judge.Omission{Kind: judge.UncheckedProperty, Scope: judge.UnlessStrict, Text: name + " was not checked"})
 		}
 	}
-	for _, name := range unchecked {
-		list = append(list, judge.Omission{Kind: judge.UncheckedProperty, Scope: judge.UnlessStrict, Text: name + " was not checked"})
+	for _, name := range unanswered {
+		list = append(list, judge.Omission{Kind: judge.UncheckedProperty, Separate: true, Text: name + " was not checked",
+			Accept: "A proof checks only the listed invariants, so it has no result for " + english.List(unanswered, "and") + program.Hint("; use mc check for that.")})
 	}
 	return slices.Concat(list, judge.OfTranslations(r.source.Stale, r.source.TranslationWarnings), judge.OfConflicts(r.source), judge.OfSettings(r.source))
 }
 
 // exceededBound returns one omission for all the ways to leave the bounds.
 func (r *Report) exceededBound(excesses []proof.Excess) judge.Omission {
-	m := judge.Omission{Kind: judge.ExceededBound, Scope: judge.UnlessStrict, Text: "an execution may leave the bounds"}
+	m := judge.Omission{Kind: judge.ExceededBound, Text: "an execution may leave the bounds"}
+	switch q := r.request; {
+	case r.atLimit: // The result depends on the machine.
+		m.Separate, m.Accept = true, "A limit stopped the check of values beyond the bounds."
+	case q.ExplicitBounds, q.AcceptsBounds:
+		m.Scope = judge.UnlessStrict
+	case q.Flags.SetsBounds:
+		m.Accept = "To accept a result within bounds, choose them with " + q.Flags.MaxInt + " or " + q.Flags.MaxLength + "."
+	}
 	if len(excesses) == 0 {
 		return m
 	}

@@ -66,11 +66,13 @@ func (r *Report) Row(width int) page.Row {
 	case r.Stopped != "":
 		p.Answer += ": " + firstLine(r.Stopped)
 	case r.proved():
-		clauses := []string{page.Count(p.Rows) + r.forConstants(), labeled("not checked here", r.request.Module.Skipped()), labeled("ignored", r.Ignored), r.unmet()}
+		clauses := []string{page.Count(p.Rows) + r.forConstants(), labeled("not checked here", r.request.Module.Skipped()), labeled("ignored", r.Ignored)}
 		p.Answer = strings.Join(slices.DeleteFunc(clauses, func(s string) bool { return s == "" }), "; ") + r.Omissions.Suffix()
 	}
 	p.Answer += fmt.Sprintf("  (proof, %s)", r.duration())
-	return p.Row(width)
+	row := p.Row(width)
+	row.Below = append(row.Below, r.remedies...)
+	return row
 }
 
 func (r *Report) duration() string {

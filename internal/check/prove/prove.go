@@ -1,7 +1,7 @@
 // Package prove checks an inductive invariant of a spec, and reports the result.
 //
 // The prover is in package mc/model/tla. This package limits its time and memory, decides
-// the verdict and the exit code, and turns failed obligations into text and traces.
+// the verdict, and turns failed obligations into text and traces.
 package prove
 
 import (
@@ -16,8 +16,6 @@ import (
 
 	"mc/explorer"
 	"mc/internal/base/budget"
-	"mc/internal/base/english"
-	"mc/internal/base/program"
 	"mc/internal/check/cache"
 	"mc/internal/check/specfile"
 	"mc/internal/prover/proof"
@@ -50,8 +48,7 @@ type Request struct {
 
 	MaxInt, MaxLength int
 	ExplicitBounds    bool // the user chose MaxInt or MaxLength, so the proof keeps its bounds
-	NoBounds          bool // a result that depends on a bound does not pass
-	AcceptsBounds     bool // the spec expects such a result
+	AcceptsBounds     bool // the spec expects a result that depends on a bound
 	Workers           int  // 0 means one for each CPU
 	Strict            bool
 	Version           string
@@ -62,7 +59,11 @@ type Request struct {
 }
 
 // Flags has the names by which messages refer to the options of a proof.
-type Flags struct{ MaxInt, MaxLength, Strict, Timeout, Memory, Full string }
+type Flags struct {
+	MaxInt, MaxLength, Strict, Timeout, Memory, Full string
+
+	SetsBounds bool // MaxInt and MaxLength are flags that set [Request.ExplicitBounds]
+}
 
 // Report is the result of a Request.
 type Report struct {
@@ -74,6 +75,7 @@ type Report struct {
 	request  Request
 	source   *transition.Source
 	examples []example // for each of Document.Failures
+	remedies []string  // say why a complete proof does not pass, and how to accept it
 
 	skipped       bool // the proof was not attempted
 	interrupted   bool // a signal ended the proof without bounds
@@ -289,79 +291,11 @@ func (r *Report) uncheckable() (list []string) {
 	return list
 }
 
-// judge sets the verdict and the exit code. A failure outranks an incomplete check.
-func (r *Report) judge(result *proof.Result[transition.State]) {
-	if result.Stopped != nil {
-		r.Stopped = result.Stopped.Error()
-	}
-	switch {
-	case len(result.Failures) > 0:
-		r.Verdict, r.Code = document.NotProved, judge.Safety
-	case result.Stopped == errInterrupted:
-		r.Verdict, r.Code = document.Inconclusive, judge.Interrupted
-	case result.Stopped != nil:
-		r.Verdict, r.Code = document.Inconclusive, judge.Inconclusive
-		// With a higher limit, the prover without bounds may accept what the bounded one refuses.
-		if e, ok := errors.AsType[*tla.Error](result.Stopped); ok && e.Kind == tla.Unsupported && !r.atLimit {
-			r.Code, r.unsupported = judge.Code(e.ExitCode()), true
-		}
-	case result.Vacuous:
-		r.Verdict, r.Code = document.Vacuous, judge.Inconclusive
-	default:
-		r.Verdict = document.Holds
-		if r.bounded() || r.lacksAny() {
-			r.Verdict = document.HoldsWithinBounds
-		}
-		if r.unmet() != "" {
-			r.Code = judge.Inconclusive
-		}
-	}
-	if r.interrupted {
-		r.Code = judge.Interrupted
-	}
-}
-
 // bounded reports whether the result depends on a bound.
 func (r *Report) bounded() bool { return (r.MaxInt != nil || r.MaxLength != nil) && !r.isUnbounded() }
 
 func (r *Report) proved() bool {
 	return r.Verdict == document.Holds || r.Verdict == document.HoldsWithinBounds
-}
-
-// unmet says why a complete proof is less than what was asked for, or returns "".
-func (r *Report) unmet() string {
-	if names := r.unanswered(); len(names) > 0 {
-		return "A proof checks only the listed invariants, so it has no result for " + english.List(names, "and") + program.Hint("; use mc check for that")
-	}
-	if r.lacksAny() {
-		return "Nothing is proved for other values of " + english.List(r.request.Any, "and")
-	}
-	if r.bounded() && r.atLimit {
-		return "A limit stopped the check of values beyond the bounds"
-	}
-	if len(r.Omissions.Gaps(judge.Options{Strict: r.request.Strict})) > 0 {
-		return r.request.Flags.Strict + " does not accept a result that leaves something out"
-	}
-	expect := r.request.Spec.Expect
-	for _, name := range slices.Sorted(maps.Keys(expect)) {
-		if r.bounded() && expect[name].Verdict == model.Holds {
-			return "The spec expects " + name + " to hold without bounds"
-		}
-	}
-	if r.bounded() && r.request.NoBounds {
-		return "The spec needs a proof without bounds, unless it expects holds-within-bounds"
-	}
-	if r.bounded() && r.searched > 0 && !r.request.AcceptsBounds {
-		return "The check of values beyond the bounds ran out of work; to accept a result within bounds, choose them with " + r.request.Flags.MaxInt + " or " + r.request.Flags.MaxLength
-	}
-	return ""
-}
-
-// unanswered lists the properties that were asked for or have an expectation, and are not among the invariants.
-func (r *Report) unanswered() []string {
-	names := slices.AppendSeq(slices.Clone(r.request.Asked), maps.Keys(r.request.Spec.Expect))
-	slices.Sort(names)
-	return slices.DeleteFunc(slices.Compact(names), func(name string) bool { return slices.Contains(r.request.Module.Invariants(), name) })
 }
 
 // Incomplete reports whether the check stopped before it found a failure or a proof.

@@ -87,8 +87,5 @@ func (r *Report) conclusion() string {
 		text += ". It holds"
 	}
 	text += " in " + r.scope() + "."
-	if unmet := r.unmet(); unmet != "" {
-		text += " " + unmet + "."
-	}
-	return text
+	return strings.Join(append([]string{text}, r.remedies...), " ")
 }

@@ -69,7 +69,14 @@ func (r *Report) isUnbounded() bool { return succeeded(r.Any) || succeeded(r.Unb
 func (r *Report) lacksAny() bool { return len(r.request.Any) > 0 && !succeeded(r.Any) }
 
 func (r *Report) fixedConstants() judge.Omission {
-	return judge.Omission{Kind: judge.FixedConstant, Text: "proved only for the configured " + english.List(r.request.Any, "and")}
+	names := english.List(r.request.Any, "and")
+	m := judge.Omission{Kind: judge.FixedConstant, Text: "proved only for the configured " + names}
+	if r.request.ExplicitBounds { // The user's bounds rule out the proof for other values.
+		m.Scope = judge.UnlessStrict
+	} else {
+		m.Separate, m.Accept = true, "Nothing is proved for other values of "+names+". To accept that, omit --any, or the key any of the spec."
+	}
+	return m
 }
 
 // generality continues a sentence about the executions that a proof covers.

@@ -37,6 +37,7 @@ type judging struct {
 	// doubts has a clause for each changed property or constraint, and for each assumption about the settings.
 	// They are objections to a fix, except that a suite reports them as omissions.
 	doubts        []string
+	isWeakened    bool // only the property has changed, as the first of the doubts says
 	result        diagnose.Judgement
 	isAlternative bool // the result is for other settings than those of the trace
 }
@@ -44,7 +45,7 @@ type judging struct {
 // judge gives c its verdict. Unless j is strict, the objection of the check is only a warning.
 func (j *judging) judge(ctx context.Context, l *load.Loader, c *traces.Comparison, change diagnose.Change, ordinary diagnose.Check) {
 	var required *diagnose.Check
-	if j.strict || j.isSaved && diagnose.EndsInError(c.File) {
+	if j.strict || diagnose.EndsInError(c.File) {
 		required = &ordinary
 	}
 	if j.results != nil {

@@ -84,7 +84,8 @@ type moduleChange struct {
 	set     map[string]string
 	judging *judging
 
-	redefined []string // the other properties that the change redefines
+	redefined         []string // the other properties that the change redefines
+	redefinesViolated bool     // the change redefines the property of the trace
 }
 
 func (m *moduleChange) compare(ctx context.Context, current settings) (*traces.Comparison, error) {
@@ -144,11 +145,13 @@ func (m *moduleChange) compare(ctx context.Context, current settings) (*traces.C
 	if m.isCurrent() {
 		change = change.Current()
 	}
-	m.judging.doubts = nil
+	m.judging.doubts, m.judging.isWeakened = nil, false
 	if !c.Broken[1] && f.Verdict == model.Violated || diagnose.EndsInError(f) {
 		change.Objection = moduleObjection(module.System(), c)
 		if redefinition := cmp.Or(changedMeaning(module.System().Source, c), m.weakened(ctx, c, checked, source)); redefinition != "" {
 			m.judging.doubts = []string{redefinition}
+			// A cycle can also become unfair, so its property must have a new definition.
+			m.judging.isWeakened = reachesSameStates(module.System().Source, c) && (f.Loop == nil || m.redefinesViolated)
 		}
 		m.judging.doubts = append(m.judging.doubts, current.assumptions...)
 	}

@@ -9,6 +9,7 @@ import (
 	"fmt"
 
 	"mc/internal/base/budget"
+	"mc/internal/base/program"
 	"mc/internal/check"
 	"mc/internal/check/diagnose"
 	"mc/internal/check/load"
@@ -63,6 +64,10 @@ func (s *SavedJudge) Judge(ctx context.Context, saved suite.Saved, isRepeated bo
 	passed := func(evidence string) (*report.Outcome, error) {
 		out := regression.Passed(f, evidence)
 		out.Omitted = judge.OfDoubts(j.doubts)
+		if j.isWeakened {
+			out.Omitted[0] = judge.Omission{Kind: judge.DoubtedTrace, Text: j.doubts[0],
+				Accept: "If the new property is right, delete " + program.Quote(saved.File) + ", which no longer detects its bug."}
+		}
 		return out, nil
 	}
 	switch {

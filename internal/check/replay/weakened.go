@@ -40,13 +40,23 @@ func moduleObjection(sys *transition.System, c *traces.Comparison) string {
 
 // changedMeaning returns an objection if the recorded states remain and no longer violate the property, or "".
 func changedMeaning(changed *transition.Source, c *traces.Comparison) string {
-	f := c.File
-	// A constant of the property can be a capacity, and a new action can make ENABLED true in the same states.
-	if c.Parting >= 0 || f.Loop != nil || f.Property.Name == model.DeadlockName || f.Property.Name == "" || startsAnywhere(f) || !maps.Equal(changed.Set, f.Source.Set) ||
-		slices.ContainsFunc(changed.EnabledUses(), func(u transition.EnabledUse) bool { return u.Property == "" || u.Property == f.Property.Name }) {
+	if c.File.Loop != nil || !reachesSameStates(changed, c) {
 		return ""
 	}
 	return "the steps reach the same states, and only the meaning of the property has changed"
+}
+
+// reachesSameStates reports whether the change leaves everything that the property of the trace reads as it was.
+func reachesSameStates(changed *transition.Source, c *traces.Comparison) bool {
+	f := c.File
+	if c.Parting >= 0 || f.Property.Name == model.DeadlockName || f.Property.Name == "" || startsAnywhere(f) {
+		return false
+	}
+	// A constant of the property can be a capacity, and a new action can make ENABLED true in the same states.
+	readsActions := func(u transition.EnabledUse) bool {
+		return u.Property == f.Property.Name || u.Property == "" && !u.Fairness
+	}
+	return maps.Equal(changed.Set, f.Source.Set) && !slices.ContainsFunc(changed.EnabledUses(), readsActions)
 }
 
 // weakened returns an objection if the violated property or a limit of the search may require less in the
@@ -85,6 +95,7 @@ func (m *moduleChange) weakened(ctx context.Context, c *traces.Comparison, check
 			text += ", which " + property + " uses"
 		}
 		if property == f.Property.Name || !slices.Contains(checked.names, property) {
+			m.redefinesViolated = property == f.Property.Name
 			return text
 		}
 		m.loader.Warnings.Warnf("%s", text)

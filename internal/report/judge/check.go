@@ -107,14 +107,14 @@ func (list Omissions) affecting(p Property) Omissions {
 	if p.Verdict.HasTrace() {
 		return nil
 	}
-	return slices.DeleteFunc(list.Of(p.Name), func(m Omission) bool { return m.Scope != Gap })
+	return slices.DeleteFunc(list.Of(p.Name), func(m Omission) bool { return m.Scope != Gap || m.Separate })
 }
 
 // leavesToProperties reports whether the findings on the properties account for a gap.
 // No expectation accepts an omission that only a strict check rejects.
 func (r Result) leavesToProperties(m Omission) bool {
 	concerns := func(p Property) bool { return m.Property == "" || m.Property == p.Name }
-	return m.Scope == Gap && slices.ContainsFunc(r.Properties, concerns)
+	return m.Scope == Gap && !m.Separate && slices.ContainsFunc(r.Properties, concerns)
 }
 
 // decide returns the finding on a property. A gap counts as a limit that has stopped its search.

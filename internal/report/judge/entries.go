@@ -73,10 +73,10 @@ func OfSettings(s *transition.Source) (list Omissions) {
 	return list
 }
 
-// OfDoubts returns an omission for each clause that puts the pass of a saved trace in doubt.
+// OfDoubts returns an omission for each clause that puts the pass of a saved trace in doubt. A doubt is no gap.
 func OfDoubts(clauses []string) (list Omissions) {
 	for _, clause := range clauses {
-		list = append(list, Omission{Kind: DoubtedTrace, Text: "warning: " + clause,
+		list = append(list, Omission{Kind: DoubtedTrace, Scope: UnlessStrict, Text: "warning: " + clause,
 			Detail: "the saved trace may no longer detect its bug: " + clause})
 	}
 	return list

@@ -33,6 +33,9 @@ type Omission struct {
 	// Accept is a sentence with the flag or spec line that accepts a gap. If it is empty,
 	// the expected verdict holds-within-bounds does so.
 	Accept string `json:"accept,omitempty"`
+
+	// Separate marks a gap that changes no verdict, so that no expected verdict accepts it.
+	Separate bool `json:"-"`
 }
 
 // Scope says who chose an omission. The origin of an omission decides its effect, and its kind does not.
