@@ -129,7 +129,7 @@ Ind == a \in Nat /\ b \in Nat /\ Fits
 ====
 `})
 	stdout, _ := runLine(t, judge.Inconclusive, "prove Pool.tla --invariant Ind")
-	wantText(t, flat(stdout), "ran out of work")
+	wantText(t, flat(stdout), "choose them with --max-int")
 	runLine(t, judge.OK, "prove Pool.tla --invariant Ind --max-int 3")
 	runLine(t, judge.OK, "prove accepts.yaml --invariant Ind")
 }

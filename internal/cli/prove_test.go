@@ -59,7 +59,7 @@ func TestProveVerdicts(t *testing.T) {
 		code judge.Code
 		want []string
 	}{
-		{proveEven, judge.Inconclusive, []string{"proved within bounds", "ran out of work"}},
+		{proveEven, judge.Inconclusive, []string{"proved within bounds", "choose them with --max-int"}},
 		{proveEven + " --max-int 3", judge.OK, []string{"Even: 1 of 1 invariant proved within bounds; Add may take x beyond the bounds (exit 0)", "implies NotThree", "up to 3 in magnitude (--max-int)", "never enabled: Stuck"}},
 		{proveEven + " --max-int 9 --workers 1 -v", judge.OK, []string{"up to 9 in magnitude", "ok lemma IsEven, for Init and every action", "solver call"}},
 		{proveEven + " --max-int 3 --strict", judge.Inconclusive, []string{"proved within bounds; Add may take x beyond the bounds (exit 3)", "--strict does not accept"}},

@@ -28,7 +28,7 @@ func TestDoubtsOfASavedTrace(t *testing.T) {
 		"renamed string":    {gateMode + `|Max = 1|Max = 1 Mode = "safe"`, "--set Mode=optimistic", "optimistic|fast", "the specification does not contain"},
 		"string in a set":   {strings.Replace(gateMode, `Mode = "optimistic"`, `"optimistic" \in Mode`, 1) + `|Max = 1|Max = 1 Mode = {"safe"}`, "--set Mode={safe,optimistic}", "optimistic|fast", "the specification does not contain"},
 		"nested comment":    {gateMode + `|Max = 1|Max = 1 Mode = "safe"`, "--set Mode=optimistic", `optimistic|fast|Alone ==|(* (* *) "optimistic" *) Alone ==`, "the specification does not contain"},
-		"weakened property": {"Alone|Alone ", "", "< 2|< 3", "the meaning of the property has changed"},
+		"property and protocol": {"Alone|Alone ", "", "< 2|< 3" + fix, "the change redefines Alone"},
 		"renamed constant":  {"Alone|Alone ", "", "Max|Limit" + fix, "assumes that Limit is the new name of Max"},
 		"omitted setting":   {"Alone|Alone ", "", "VARIABLE|Cap == 2 VARIABLE|Max: 1|Max: 1, Cap: 1" + fix, "setting Cap=1"},
 	} {

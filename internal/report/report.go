@@ -161,7 +161,8 @@ func (r *Report) selectTrace(otherwise judge.Preference) *traces.File {
 
 // isFixedTrace reports whether the script of o is a saved trace whose failure no longer occurs.
 func (o *Outcome) isFixedTrace() bool {
-	if o.Verdict != model.Holds || o.Script == nil || o.Script.Trace == nil {
+	passes := o.Verdict == model.Holds || o.Verdict == model.HoldsWithinBounds // A gap gives the second verdict.
+	if !passes || o.Script == nil || o.Script.Trace == nil {
 		return false
 	}
 	saved := o.Script.Trace.Verdict

@@ -130,7 +130,7 @@ func ranked(a *assess.Answer) string {
 func TestAssessCommands(t *testing.T) {
 	testtier.FullOnly(t)
 	for _, flags := range []string{"--release 3.9", "--release 4.1 acks=1 --survive '2 fences, nothing else'"} {
-		out, err := exec.Command("sh", "-c", "mc assess -q --json --brief --timeout 24h "+flags).Output()
+		out, err := exec.Command("sh", "-c", "mc assess -q --json --brief --fail-on none --timeout 24h "+flags).Output()
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -80,7 +80,7 @@ func TestReleaseCheckNamesLossesOfAssess(t *testing.T) {
 		t.Run(release, func(t *testing.T) {
 			var assessed struct{ Found []assess.Finding }
 			var checked struct{ Causes []report.Cause }
-			decodeResult(t, &assessed, "assess", "--release", release)
+			decodeResult(t, &assessed, "assess", "--fail-on", "none", "--release", release)
 			decodeResult(t, &checked, "check", "--model", "kafka", "--release", release)
 			losses := slices.DeleteFunc(assessed.Found, func(f assess.Finding) bool { return !f.Loss || f.Spec == "" })
 			if len(losses) == 0 {

@@ -144,11 +144,11 @@ func TestReplacedSettingIsNamed(t *testing.T) {
 	mc.run(t, check, judge.Safety, `finds no violation.* The fixes need isr_update=alter-partition, so these searches do not use your setting isr_update=zk-cas\.`)
 }
 
-func TestCellsDecideTheExitCodeOfAComparison(t *testing.T) {
+func TestIncompleteListOfFixesDoesNotPass(t *testing.T) {
 	testtier.Long(t)
 	const compare = "mc compare -q 3.5 --replicas 2 --records 1 --power-failures 1 --max-states 5000"
 	mc := withSearches(t, `{faults: {power-failures: 1}, set: {session_expirations: "4", session_recoveries: "4", lag_timeouts: "3"}}`)
-	mc.run(t, compare, judge.OK, `The list is incomplete`, `FAILS`)
+	mc.run(t, compare, judge.Inconclusive, `The list is incomplete`, `FAILS`)
 	mc.run(t, compare+" --strict", judge.Inconclusive)
 }
 

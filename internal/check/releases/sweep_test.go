@@ -74,7 +74,7 @@ func TestFoundBugStaysAtALimit(t *testing.T) {
 // verifyOtherCommands compares the fixed releases of each bug with those of mc assess, and with the history that mc explain and mc matrix print.
 func verifyOtherCommands(t *testing.T, release string, causes []report.Cause) {
 	entry, _ := shipped.Models.Find("kafka")
-	assessed := decode[struct{ Found []assess.Finding }](t, shipped.run(t, "mc assess -q --json --release "+release, judge.OK))
+	assessed := decode[struct{ Found []assess.Finding }](t, shipped.run(t, "mc assess -q --json --fail-on none --release "+release, judge.OK))
 	for _, c := range causes {
 		if c.Ticket == "" {
 			continue

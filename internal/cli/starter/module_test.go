@@ -410,7 +410,7 @@ func TestEditThatCommitsNothingFixesNothing(t *testing.T) {
 	testtier.Long(t)
 	smallProject(t)
 	edit(t, module, "ELSE hw[l]..Max({hw[l], replicated})", "ELSE {hw[l]}")
-	mc(t, smallTable, judge.OK, `fixes 0 and makes 2 vacuous.* FAILS \(8 steps\) => vacuous \[1\].* never reaches Len\(committed\)`)
+	mc(t, smallTable, judge.Unmet, `fixes 0 and makes 2 vacuous.* FAILS \(8 steps\) => vacuous \[1\].* never reaches Len\(committed\)`)
 	mc(t, smallTable+" --json", judge.OK, `"verdict":"vacuous","original":"violated"`)
 	write(t, module, strings.ReplaceAll(read(t, module), "committed", "history"))
 	mc(t, smallTable, judge.OK, "fixes 0 .* could not decide whether the edit reaches")
@@ -461,10 +461,10 @@ func TestCompareMarksChangedCells(t *testing.T) {
 	testtier.Long(t)
 	project(t, "maximal ISR")
 	const flags = " -q --mode epoch --crashes 0"
-	out := mc(t, "compare "+module+flags, judge.OK, `breaks 2 cells and fixes 0.* no crash holds => FAILS \(10 steps\).* cannot see .* run: mc check specs$`)
+	out := mc(t, "compare "+module+flags, judge.Safety, `breaks 2 cells and fixes 0.* no crash holds => FAILS \(10 steps\).* cannot see .* run: mc check specs$`)
 	mc(t, after(out, "Show a new failure: "), judge.Safety, "FAILS .10 steps. CommittedNeverLost")
 	var d document.Comparison
-	if err := json.Unmarshal([]byte(mc(t, "compare specs --json"+flags, judge.OK)), &d); err != nil {
+	if err := json.Unmarshal([]byte(mc(t, "compare specs --json"+flags, judge.Safety)), &d); err != nil {
 		t.Fatal(err)
 	}
 	if g := d.Cells[0].Guarantees[0]; g.Verdict != "violated" || g.Original != "holds" {
@@ -502,10 +502,9 @@ func TestSuiteSeesEveryHarmfulChange(t *testing.T) {
 func TestCompareReportsTheGrid(t *testing.T) {
 	testtier.Long(t)
 	project(t, "the first broker to return is the last resort")
-	out := mc(t, smallTable, judge.OK, "^The edit FAILS outside this table.* changes no verdict")
+	out := mc(t, smallTable, judge.Safety, "^The edit FAILS outside this table.* changes no verdict")
 	out = mc(t, after(out, "Show the counterexample: "), judge.Safety, "at the grid point .* MaxCrashes=3")
 	mc(t, after(out, "on the original module: "), judge.OK, "the original")
-	mc(t, smallTable+" --strict", judge.Safety, "^The edit FAILS")
 	write(t, "specs/tla-safety.yaml", "name: large\nmodel: KafkaReplication.tla\nlimits: {states: 1}\ngrid: [{MinIsr: [1,2,3,4], MaxRecords: [1,2,3,4]}]")
 	mc(t, smallTable, judge.Inconclusive, "^The searches outside this table are incomplete")
 }
@@ -529,4 +528,27 @@ func TestUntakenActionIsAnOmission(t *testing.T) {
 	}
 	mc(t, smallTable, judge.OK, "omission: no search takes these actions: Wait, Next")
 	mc(t, smallTable+" --strict", judge.Inconclusive, "actions: Wait, Next")
+}
+
+func TestUntakenActionFailsTheWholeSuite(t *testing.T) {
+	testtier.Long(t)
+	project(t, "")
+	edit(t, module, "Init ==", "Wait(r) == ~running[r] /\\ UNCHANGED vars\nInit ==", `\/ Produce(r)`, `\/ Produce(r) \/ Wait(r)`)
+	if err := os.Mkdir("own", 0o777); err != nil {
+		t.Fatal(err)
+	}
+	add := func(name, rest string) {
+		write(t, "own/"+name+".yaml", "name: "+name+"\nmodel: ../"+module+"\nset: {Replicas: '{b1, b2}', MaxRecords: 0, MaxFences: 0, MaxPowerFailures: 0, "+rest)
+	}
+	add("a", "MaxCrashes: 0}\ngrid: [{MinIsr: 1}]")
+	add("b", "MaxCrashes: 0}")
+	add("c", "MaxCrashes: 0}")
+	mc(t, "check -q own --jobs 3", judge.Inconclusive, "no search takes these actions: Wait", `without: \[Wait\]`)
+	for _, part := range []string{"own/a.yaml", "own/b.yaml", "own --shard 1/2", "own --shard 2/2", "own --set MaxRecords=1"} {
+		mc(t, "check -q "+part, judge.OK)
+	}
+	add("b", "MaxCrashes: 0}\nwithout: [Wait]")
+	mc(t, "check -q own", judge.OK)
+	add("b", "MaxCrashes: 1}")
+	mc(t, "check -q own --jobs 3", judge.OK)
 }
