@@ -202,7 +202,7 @@ Inv == x # N
 ====
 `})
 	runLine(t, judge.Safety, "check Exec.tla --allow-exec -o trace.json")
-	for _, line := range []string{"replay trace.json", "replay trace.json --as Exec.tla", "graph --around trace.json"} {
+	for _, line := range []string{"replay trace.json", "replay trace.json --as Exec.tla --expect violated", "graph --around trace.json"} {
 		_, stderr := runLine(t, judge.BadConfig, line)
 		wantText(t, stderr, "--allow-exec")
 		runLine(t, judge.OK, line+" --allow-exec")

@@ -113,10 +113,11 @@ Moves == ENABLED Up`)
 	runLine(t, judge.Safety, "check -q M.tla --check Moves -o moves.json")
 	runLine(t, judge.Safety, "check -q M.tla --check Moves --without Jump -o without.json")
 	runLine(t, judge.OK, "replay --strict t.json --set Top=0")
+	remaining, _ := runLine(t, judge.Unmet, "replay --strict t.json --set Top=0 --set Wide=TRUE")
+	wantText(t, flat(remaining), "still fails with other steps")
 	for args, text := range map[string]string{
-		"t.json --set Top=0 --set Wide=TRUE": "still fails with other steps",
-		"t.json --as Weak.tla":               "only the meaning of the property",
-		"without.json --set Top=0":           "ENABLED treats the disabled actions",
+		"t.json --as Weak.tla":     "only the meaning of the property",
+		"without.json --set Top=0": "ENABLED treats the disabled actions",
 	} {
 		out, _ := runLine(t, judge.Inconclusive, "replay --strict "+args)
 		wantText(t, strings.Join(strings.Fields(out), " "), text)

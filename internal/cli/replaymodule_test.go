@@ -64,11 +64,15 @@ func TestReplayOfChangedModule(t *testing.T) {
 		{"starts.json --set Enabled=FALSE", "the action Step can never occur", judge.Inconclusive},
 		{"s/two.yaml --set Big=2", "violate Inv under Big=3, but not under Big=2", judge.OK},
 		{"s/two.yaml --set Max=9", "redefines Max, which Inv uses", judge.Inconclusive},
-		{"assertion.json --set Max=8", "assertion failed", judge.Inconclusive},
-		{"assertion.json --set Asserted=9", "The same steps under", judge.OK},
+		{"assertion.json --set Max=8", "assertion failed", judge.Unmet},
+		{"assertion.json --set Asserted=9", "finds no error", judge.OK},
 		{"starts.json", "Replay succeeded", judge.Unmet},
 	} {
-		out, _ := runLine(t, judge.OK, "replay "+c.args)
+		code := c.strict
+		if c.text == "Replay succeeded" {
+			code = judge.OK
+		}
+		out, _ := runLine(t, code, "replay "+c.args)
 		wantText(t, strings.Join(strings.Fields(out), " "), c.text)
 		runLine(t, c.strict, "replay --strict "+c.args)
 	}

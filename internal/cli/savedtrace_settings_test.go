@@ -130,14 +130,14 @@ func TestSavedTraceOfAFailedAssertion(t *testing.T) {
 		editFiles(t, counterSuite, edit)
 		out, _ := runLine(t, failedAssertion, checkSuite)
 		wantText(t, out, "1 of 1 saved trace still failing")
-		out, _ = runLine(t, judge.Inconclusive, replaySaved)
+		out, _ = runLine(t, judge.Unmet, replaySaved)
 		wantText(t, flat(out), "still fails, because it reaches an error")
 	}
 	editFiles(t, counterSuite, "Right ==|Small == done < 2  Right ==|SPECIFICATION|CONSTRAINT Small SPECIFICATION")
 	runLine(t, judge.Inconclusive, replaySaved)
 
 	editFiles(t, counterSuite, "CONSTRAINT Small||tmp + 1|count + 1; await tmp = done")
-	runLine(t, judge.Inconclusive, replaySaved) // The fix has a deadlock.
+	runLine(t, judge.Unmet, replaySaved) // The fix has a deadlock.
 
 	editFiles(t, counterSuite, "; await tmp = done|")
 	out, _ := runLine(t, judge.OK, checkSuite+" --strict")

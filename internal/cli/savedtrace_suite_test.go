@@ -25,12 +25,12 @@ func TestDoubtsOfASavedTrace(t *testing.T) {
 	testtier.Long(t)
 	const fix = `|== At("in") = {}|== At("idle") = Clients`
 	for name, c := range map[string]struct{ before, flags, edit, doubt string }{
-		"renamed string":    {gateMode + `|Max = 1|Max = 1 Mode = "safe"`, "--set Mode=optimistic", "optimistic|fast", "the specification does not contain"},
-		"string in a set":   {strings.Replace(gateMode, `Mode = "optimistic"`, `"optimistic" \in Mode`, 1) + `|Max = 1|Max = 1 Mode = {"safe"}`, "--set Mode={safe,optimistic}", "optimistic|fast", "the specification does not contain"},
-		"nested comment":    {gateMode + `|Max = 1|Max = 1 Mode = "safe"`, "--set Mode=optimistic", `optimistic|fast|Alone ==|(* (* *) "optimistic" *) Alone ==`, "the specification does not contain"},
+		"renamed string":        {gateMode + `|Max = 1|Max = 1 Mode = "safe"`, "--set Mode=optimistic", "optimistic|fast", "the specification does not contain"},
+		"string in a set":       {strings.Replace(gateMode, `Mode = "optimistic"`, `"optimistic" \in Mode`, 1) + `|Max = 1|Max = 1 Mode = {"safe"}`, "--set Mode={safe,optimistic}", "optimistic|fast", "the specification does not contain"},
+		"nested comment":        {gateMode + `|Max = 1|Max = 1 Mode = "safe"`, "--set Mode=optimistic", `optimistic|fast|Alone ==|(* (* *) "optimistic" *) Alone ==`, "the specification does not contain"},
 		"property and protocol": {"Alone|Alone ", "", "< 2|< 3" + fix, "the change redefines Alone"},
-		"renamed constant":  {"Alone|Alone ", "", "Max|Limit" + fix, "assumes that Limit is the new name of Max"},
-		"omitted setting":   {"Alone|Alone ", "", "VARIABLE|Cap == 2 VARIABLE|Max: 1|Max: 1, Cap: 1" + fix, "setting Cap=1"},
+		"renamed constant":      {"Alone|Alone ", "", "Max|Limit" + fix, "assumes that Limit is the new name of Max"},
+		"omitted setting":       {"Alone|Alone ", "", "VARIABLE|Cap == 2 VARIABLE|Max: 1|Max: 1, Cap: 1" + fix, "setting Cap=1"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			workspace(t, gateSuite)

@@ -343,7 +343,7 @@ func TestSavedTraceOfEditedGoModel(t *testing.T) {
 	}{
 		{"Crash", early, check + " -o s/testdata/mc/", "durable", judge.Safety},
 		{"Crash", early, replay, "under both", judge.Unmet},
-		{"Reboot", early, replay, "still fails with other steps", judge.Inconclusive},
+		{"Reboot", early, replay, "still fails with other steps", judge.Unmet},
 		{"Reboot", early, check, "saved trace still failing", judge.Safety},
 		{"Reboot", late, check, "the action Crash is gone", judge.OK},
 		{"Crash", late, replay + " -v", "passes its check", judge.OK},

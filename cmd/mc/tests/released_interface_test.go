@@ -50,5 +50,5 @@ func TestTraceWithFormerNamesReplays(t *testing.T) {
 		t.Fatal(err)
 	}
 	successfulOutput(t, "replay", file)
-	successfulOutput(t, "replay", file, "--set", "drop_stale_fetches=off")
+	successfulOutput(t, "replay", file, "--set", "drop_stale_fetches=off", "--expect", "violated")
 }

@@ -59,7 +59,7 @@ func TestValidateStockLogs(t *testing.T) {
 	out = matchOutput(t, append(suggested(out), "--topic", "orders.v1", "--partition", "1", "--steps"), 12, `for broker 101`, `\(inferred\)$`)
 	matchOutput(t, suggested(out), 0, `acked-all-never-lost`, `broker\s+101`)
 	matchOutput(t, []string{"replay", "trace.json"}, 0, `acked-all-never-lost`)
-	matchOutput(t, []string{"replay", "trace.json", "--as", "3.9"}, 0, `3\.9`)
+	matchOutput(t, []string{"replay", "trace.json", "--as", "3.9"}, 1, `3\.9`)
 }
 
 // No release prevents the loss in an unclean election. Only ELR prevents the
@@ -76,7 +76,7 @@ func TestValidatedLossesOnOtherReleases(t *testing.T) {
 		matchOutput(t, []string{"validate", logs, "-o", trace}, 12)
 		for release, want := range map[string]string{"0.11": lost, "2.6": lost, "3.2": lost,
 			"3.3": lost, "3.5": lost, "3.9": lost, "4.3": withELR} {
-			matchOutput(t, []string{"replay", trace, "--as", release}, 0, `(?s)^Version \S+ loses committed record.*`+want)
+			matchOutput(t, []string{"replay", trace, "--as", release}, 1, `(?s)^Version \S+ loses committed record.*`+want)
 		}
 	}
 }

@@ -118,7 +118,7 @@ func TestLegacyLossAndItsFix(t *testing.T) {
 	mc(t, after(text, "See the fix: ")+" --strict", judge.OK, `^Legacy mode loses .* epoch mode keeps it`)
 	// A release or a version replaces the mode's truncation rule.
 	mc(t, "replay t.json --as 3.9", judge.OK, `Legacy mode loses .* 3.9 keeps it`)
-	mc(t, "replay t.json --as hw-truncation", judge.OK, `Legacy mode loses .* loses\sdata\stoo`)
+	mc(t, "replay t.json --as hw-truncation", judge.Unmet, `Legacy mode loses .* loses\sdata\stoo`)
 }
 
 func TestResultsAndErrors(t *testing.T) {

@@ -50,8 +50,9 @@ type Cell struct {
 	Settings map[string]string // the constants that differ from the module's configuration
 	Original *Cell             // the same cell of the module that Module is a copy of; may be nil
 
-	stalled    string // if set, the sentence that says why the guarantees of Module are vacuous
-	unfinished bool   // a limit or an interrupt ended the search for progress
+	stalled     string // if set, the sentence that says why the guarantees of Module are vacuous
+	mayProgress bool   // the search for progress has no verdict
+	unfinished  bool   // a limit or an interrupt ended the search for progress
 }
 
 // Table has a row for each set of faults, and a column for each mode or release.

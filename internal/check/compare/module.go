@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"mc/explorer"
+	"mc/internal/base/budget"
 	"mc/internal/base/english"
 	"mc/internal/check"
 	"mc/internal/check/load"
@@ -76,7 +77,8 @@ func (c *Cell) checkProgress(ctx context.Context, host load.Host, checker *check
 	if found == model.Unreachable {
 		c.stalled = "The edit never reaches " + goal + doubt
 	} else if found != model.Reached {
-		c.stalled, c.unfinished = "mc could not decide whether the edit reaches "+goal+doubt, true
+		c.stalled, c.unfinished = "mc could not decide whether the edit reaches "+goal+doubt, budget.Err(ctx) != nil
+		c.mayProgress = true
 	}
 }
 
@@ -94,7 +96,7 @@ func (c *Cell) Changed(g modes.Guarantee) bool {
 func (t Table) JudgeEdit() judge.Code {
 	code := judge.OK
 	for _, c := range t.Cells() {
-		result := judge.Result{Verdict: model.Holds, Limited: c.unfinished}
+		result := judge.Result{Verdict: model.Holds, Limited: c.mayProgress}
 		for _, g := range c.Guarantees() {
 			if p := c.Result(g); c.Changed(g) || c.stalled != "" && p.Verdict == model.Vacuous {
 				result.Properties = append(result.Properties, judge.Property{Name: p.Name, Kind: p.Kind, Part: p.Part, Verdict: p.Verdict})

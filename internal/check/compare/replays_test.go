@@ -157,5 +157,5 @@ func TestLossOfEveryCopyHasNoFix(t *testing.T) {
 	mc(t, "check -q --mode epoch --replicas 2 --min-isr 1 --records 1 --power-failures 1 -o t.json", judge.Safety)
 	mc(t, "replay t.json", judge.OK, `loses committed record r1`)
 	mc(t, "replay t.json --strict --as 4.1", judge.Unmet)
-	mc(t, "replay t.json --strict --as elr --set recovery=none", judge.Inconclusive, `still\s+fails\s+with\s+these\s+faults(?s:.*)committed-somewhere`)
+	mc(t, "replay t.json --strict --as elr --set recovery=none", judge.Unmet, `still\s+fails\s+with\s+these\s+faults(?s:.*)committed-somewhere`)
 }

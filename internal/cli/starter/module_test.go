@@ -161,7 +161,7 @@ func TestReplayOnTheOriginalDropsAddedSettings(t *testing.T) {
 	for _, local := range []string{"PreferredElections", "PreferredElections[KafkaReplication]"} {
 		mc(t, "check "+module+" --never controller.leaderEpoch>0/\\controller.fenced={} -o t.json --set MaxFences=1 --set MaxCrashes=0 --set MaxPowerFailures=0"+
 			" --set Added=1 --set Hidden=1 --set ForgetsExpansion=<-Off --set "+local+"=TRUE", judge.Safety, "ElectPreferred")
-		out := mc(t, "replay t.json --as KafkaReplication", judge.OK, "violate never under both", "Added=1.* only to your copy.*ForgetsExpansion.*Hidden=1")
+		out := mc(t, "replay t.json --as KafkaReplication", judge.Unmet, "violate never under both", "Added=1.* only to your copy.*ForgetsExpansion.*Hidden=1")
 		if strings.Count(out, "ignoring") != 3 {
 			t.Errorf("want three ignored settings:\n%s", out)
 		}
@@ -313,7 +313,11 @@ func TestEditThatHidesViolationsGetsAWarning(t *testing.T) {
 			smallProject(t)
 			edit(t, module, c.edits...)
 			for line, pattern := range map[string]string{smallSuite: c.suite, smallTable: c.table} {
-				if out := mc(t, line, judge.OK, pattern); pattern == "" && strings.Contains(out, "warning") {
+				code := judge.OK
+				if c.name == "history" && line == smallTable { // The edit commits nothing, so its cells are vacuous.
+					code = judge.Unmet
+				}
+				if out := mc(t, line, code, pattern); pattern == "" && strings.Contains(out, "warning") {
 					t.Errorf("%s: unexpected warning\n%s", line, out)
 				}
 			}
@@ -411,9 +415,9 @@ func TestEditThatCommitsNothingFixesNothing(t *testing.T) {
 	smallProject(t)
 	edit(t, module, "ELSE hw[l]..Max({hw[l], replicated})", "ELSE {hw[l]}")
 	mc(t, smallTable, judge.Unmet, `fixes 0 and makes 2 vacuous.* FAILS \(8 steps\) => vacuous \[1\].* never reaches Len\(committed\)`)
-	mc(t, smallTable+" --json", judge.OK, `"verdict":"vacuous","original":"violated"`)
+	mc(t, smallTable+" --json", judge.Unmet, `"verdict":"vacuous","original":"violated"`)
 	write(t, module, strings.ReplaceAll(read(t, module), "committed", "history"))
-	mc(t, smallTable, judge.OK, "fixes 0 .* could not decide whether the edit reaches")
+	mc(t, smallTable, judge.Inconclusive, "fixes 0 .* could not decide whether the edit reaches")
 }
 
 func TestCompareLeadsFromAFixToASpec(t *testing.T) {

@@ -90,7 +90,7 @@ func TestFixMayRenameAnEvent(t *testing.T) {
 	mc(t, "check -q "+module+" --set Replicas={b1,b2} --set MaxFences=1 --set MaxPowerFailures=0 -o t.json", judge.Safety)
 	for _, event := range []string{"Produce", "ProposeShrink", "Fence"} {
 		write(t, module, strings.ReplaceAll(broken, event+"(", "Renamed("))
-		mc(t, replay, judge.Inconclusive, "still fails")
+		mc(t, replay, judge.Unmet, "still fails")
 		renamed := strings.ReplaceAll(original, event+"(", "Renamed(")
 		write(t, module, renamed)
 		mc(t, replay, judge.OK, "the action "+event+" is gone")
