@@ -47,6 +47,8 @@ func (s *Spec) newRuntime(warn func(source.Span, string)) *effect.Runtime {
 	o := effect.Options{Seed: r.Seed, AllowWrite: r.AllowWrite, AllowExec: r.AllowExec, Deadlock: s.resolved.CheckDeadlock && !r.NoDeadlock,
 		Simulate: r.Simulate, Depth: r.Depth, Traces: r.Traces, Properties: r.Properties, ModelValues: s.resolved.ModelValues,
 		Spec: s.specRecord, Action: s.actionRecord}
+	s.mentions = &mentions{spec: s.resolved}
+	o.CanName = s.mentions.canName
 	for _, f := range s.resolved.Sources {
 		o.Sources = append(o.Sources, f.Path)
 	}

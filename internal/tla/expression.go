@@ -52,6 +52,9 @@ func (s *scope) Compile(origin, text string) (*transition.Expression, error) {
 	if err := refuseUnsetConstants(e); err != nil {
 		return nil, publicError(err)
 	}
+	if s.w.spec.options.DefinitionsOnly { // Otherwise the expression could change the states.
+		s.w.spec.mentions.include(e)
+	}
 	code, err := s.w.spec.program.Formula(e)
 	if err != nil {
 		return nil, publicError(err)

@@ -60,8 +60,9 @@ type Spec struct {
 	accounts     []account
 	accountIndex map[*ir.Expr]int // by formula
 
-	runtime *effect.Runtime
-	effects *transition.Effects // nil unless a search has effects
+	runtime  *effect.Runtime
+	mentions *mentions
+	effects  *transition.Effects // nil unless a search has effects
 
 	fields struct { // the result of fieldNames
 		once  sync.Once

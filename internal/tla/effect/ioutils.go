@@ -11,7 +11,7 @@ import (
 	"mc/internal/tla/value"
 )
 
-// WholeEnvironment is the name under which Runtime.Inputs lists a use of all variables.
+// WholeEnvironment is the name under which Runtime.Inputs lists a use of IOEnv as a whole.
 const WholeEnvironment = "*"
 
 func (c *Call) noteVariable(name, content string) {
@@ -21,6 +21,10 @@ func (c *Call) noteVariable(name, content string) {
 
 func environment(c *Call) val {
 	entries := slices.Sorted(slices.Values(os.Environ()))
+	entries = slices.DeleteFunc(entries, func(entry string) bool {
+		name, _, _ := strings.Cut(entry, "=")
+		return c.CanName == nil || !c.CanName(name)
+	})
 	c.noteVariable(WholeEnvironment, strings.Join(entries, "\x00"))
 	var fields []any
 	seen := map[string]bool{"": true}

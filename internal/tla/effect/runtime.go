@@ -23,6 +23,9 @@ type Options struct {
 	ModelValues []string     // in the order of the configuration
 	Warn        func(string) // may be nil
 
+	// CanName selects the environment variables that the value of IOEnv has. If it is nil, IOEnv has none.
+	CanName func(variable string) bool
+
 	// Spec and Action return the values of TLCGet("spec"), and of TLCGet("action") for the
 	// action with an index. The index is -1 in an initial state.
 	Spec   func(*value.Heap) value.Value
