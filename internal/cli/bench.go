@@ -53,6 +53,9 @@ func (c *benchCommand) Run(env *environment) error {
 	case c.One != "":
 		return c.measure(ctx, env, cases)
 	case c.Profile != "":
+		if err := writable(c.Profile); err != nil {
+			return err
+		}
 		return c.profile(ctx, env)
 	}
 	line := &progress.Line{Out: env.err, Terminal: env.errTTY}

@@ -15,6 +15,7 @@ import (
 	"mc/explorer"
 	"mc/internal/base/bounded"
 	"mc/internal/base/budget"
+	"mc/internal/base/ownfile"
 	"mc/internal/base/sourcefs"
 	"mc/internal/base/term"
 	"mc/internal/check/load"
@@ -205,6 +206,9 @@ func (c *exploreCommand) write(e *web.Engine) error {
 	engine, err := bounded.ReadFile(c.Engine, 256*bounded.MiB)
 	if err != nil {
 		return usage("--engine: %v", err)
+	}
+	if !ownfile.IsWebAssembly(engine) {
+		return usage("--engine: %s is not a WebAssembly module; build one with GOOS=js GOARCH=wasm go build -o mc.wasm ./cmd/mc", c.Engine)
 	}
 	loader, err := bounded.ReadFile(filepath.Join(filepath.Dir(c.Engine), "wasm_exec.js"), bounded.MiB)
 	if err != nil {

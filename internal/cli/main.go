@@ -118,6 +118,9 @@ func (env *environment) runCommand(args []string) (err error) {
 	if err := env.protect(command.Addr().Interface()); err != nil {
 		return err
 	}
+	if env.files.HasReports { // Otherwise the report of an earlier run would remain.
+		defer surviveClosedPipe()()
+	}
 	env.warnOfImageNames()
 	if err = parsed.Run(); err != nil && !errors.As(err, new(exit.Status)) && slices.Contains([]judge.Code{judge.Usage, judge.BadConfig}, exit.Code(err)) {
 		return env.explainMisplaced(parsed, err)

@@ -14,6 +14,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/base/fileguard"
+	"mc/internal/base/ownfile"
 	"mc/internal/check/specfile"
 	"mc/internal/cli/exit"
 	"mc/internal/cli/progress"
@@ -77,7 +78,10 @@ func (c *matrixCommand) Run(env *environment) error {
 	if c.Changed && len(columns) < 2 {
 		return usage("--changed needs at least two columns, but got only %s; use --columns A,B", c.Columns)
 	}
-	c.pages = new(fileguard.Set)
+	if err := c.checkOutput(); err != nil {
+		return err
+	}
+	c.pages = &fileguard.Set{Kind: ownfile.MatrixPage}
 	defer c.pages.Discard()
 	table, err := c.fill(env, rows, columns)
 	if err != nil {
@@ -94,6 +98,17 @@ func (c *matrixCommand) Run(env *environment) error {
 		return c.compare(env, table)
 	}
 	return nil
+}
+
+// checkOutput verifies that the table can be written, before the searches start.
+func (c *matrixCommand) checkOutput() error {
+	switch {
+	case c.Output == "":
+		return nil
+	case isDirectory(c.Output):
+		return exit.IO(fileguard.Permit(filepath.Join(c.Output, "index.html"), fileguard.Change{Kind: ownfile.MatrixPage}))
+	}
+	return fileguard.Permit(c.Output, fileguard.Change{})
 }
 
 func (c *matrixCommand) contradictions() error {

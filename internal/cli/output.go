@@ -24,7 +24,7 @@ import (
 
 // writable verifies that an output file can be written, before a run that may take hours.
 func writable(file string) error {
-	if err := fileguard.Check(file); err != nil {
+	if err := fileguard.Permit(file, fileguard.Change{}); err != nil {
 		return err
 	}
 	if err := fileguard.Writable(file); err != nil {
@@ -61,6 +61,7 @@ func (o suiteOutputs) plan(targets []load.Target) outfile.Plan {
 		}
 	}
 	files.Outputs = append(files.Outputs, cireport.Files(o.reports)...)
+	files.HasReports = len(o.reports) > 0
 	if slices.Contains(o.reports, "github") {
 		files.Outputs = append(files.Outputs, os.Getenv(cireport.StepSummary))
 	}
@@ -129,7 +130,7 @@ func (env *environment) reportLoadError(reports []string, err error) error {
 	if results == nil || len(reports) == 0 {
 		return err
 	}
-	if conflict := env.checkOutputsAfterError(); conflict != nil {
+	if conflict := env.checkOutputs(); conflict != nil {
 		return errors.Join(err, conflict)
 	}
 	results.KeepWarnings(env.warnings)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 
+	"mc/internal/base/fileguard"
 	"mc/internal/base/ownfile"
 	"mc/internal/check/load"
 	"mc/internal/check/prove"
@@ -37,7 +38,7 @@ func (t *proofTraces) save(r *prove.Report) error {
 		return nil
 	}
 	path := func(number int) string { return t.file(r.Spec, fmt.Sprint(number, ".json")) }
-	series, err := ownfile.Trace.NewSeries(path)
+	series, err := fileguard.NewSeries(ownfile.Trace, path)
 	if err != nil {
 		return exit.IO(err)
 	}
@@ -57,7 +58,11 @@ func (t *proofTraces) save(r *prove.Report) error {
 		notifyKept(t.loader, series.Earlier()...)
 		return nil
 	}
-	return exit.IO(series.Commit())
+	if err := series.Commit(); err != nil {
+		return exit.IO(err)
+	}
+	notifyRemoved(t.loader.Notify, series.Earlier())
+	return nil
 }
 
 func (t *proofTraces) write(r *prove.Report, i int, file string, write func(string, func(io.Writer) error) error) error {

@@ -9,7 +9,6 @@ import (
 
 	"mc/internal/base/fileguard"
 	"mc/internal/base/filetree"
-	"mc/internal/base/sourcefs"
 	"mc/internal/cli/exit"
 	"mc/internal/cli/outfile"
 	"mc/internal/report/judge"
@@ -43,19 +42,6 @@ func (env *environment) checkOutputs() error {
 		return exit.WithCode(err, judge.Usage)
 	}
 	return nil
-}
-
-// checkOutputsAfterError is checkOutputs for a command whose specs did not load. Such a
-// spec may name files that mc has not opened, so every file that could be one is an input.
-func (env *environment) checkOutputsAfterError() error {
-	for _, output := range env.files.Outputs {
-		for _, name := range []string{output, filetree.RealPath(output)} {
-			if slices.Contains([]string{".tla", ".cfg", ".yaml", ".yml"}, strings.ToLower(sourcefs.Ext(name))) {
-				fileguard.Protect(output)
-			}
-		}
-	}
-	return env.checkOutputs()
 }
 
 // singleOutput returns the plan of a command with one output. An input that is a

@@ -64,7 +64,7 @@ func TestErrorReportsReplaceNoInput(t *testing.T) {
 		workspace(t, files)
 		for output := range files {
 			_, stderr := runLine(t, judge.Usage, "check s.yaml --report junit="+output)
-			wantText(t, stderr, "would replace the input")
+			wantText(t, stderr, "would replace")
 		}
 		wantUnchanged(t, files)
 		for range 2 { // The second report replaces the first.

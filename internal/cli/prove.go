@@ -269,6 +269,7 @@ func (p *proving) proveWithScripts(ctx context.Context, q prove.Request) (r *pro
 	if err != nil {
 		return nil, exit.IO(err)
 	}
+	notifyRemoved(p.loader.Notify, q.Scripts.Removed())
 	if queries == 0 {
 		q.Warnings.Warnf("%s has no SMT-LIB scripts, because no proof without bounds reached the solver", q.Spec.Name)
 	}

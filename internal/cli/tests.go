@@ -47,7 +47,7 @@ type testsCommand struct {
 	Timeout   flagtype.Span `placeholder:"D" help:"Time limit, such as 60s. mc explores for at most half of it, and then writes tests."`
 	Memory    report.Size   `placeholder:"SIZE" help:"Memory limit for the state graph, such as 4GiB. Default: up to 75% of the available memory."`
 
-	Output string `short:"o" placeholder:"FILE" help:"Write to FILE instead of standard output. If FILE is a directory or ends in a slash, mc replaces the files test-N.itf.json there, with one file for each test."`
+	Output string `short:"o" placeholder:"FILE" help:"Write to FILE instead of standard output. If FILE is a directory or ends in a slash, mc replaces the files test-N.itf.json there, with one file for each test. With --trace, it adds test-TRACE.itf.json instead."`
 }
 
 // Help describes the output.
@@ -180,8 +180,16 @@ func (c *testsCommand) write(ctx context.Context, env *environment, e *testgen.E
 	switch {
 	case c.Output == "":
 		return testfiles.WriteLines(ctx, e, env.out)
+	case isDirectory(c.Output) && c.Trace != "":
+		replaced, err := testfiles.WriteTraceTest(ctx, e, c.Output, c.Trace)
+		if replaced != "" {
+			env.notify("replaced the earlier test " + replaced)
+		}
+		return err
 	case isDirectory(c.Output):
-		return testfiles.WriteDirectory(ctx, e, c.Output)
+		removed, err := testfiles.WriteDirectory(ctx, e, c.Output)
+		notifyRemoved(env.notify, removed)
+		return err
 	}
 	return testfiles.WriteFile(ctx, e, c.Output)
 }

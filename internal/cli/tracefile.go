@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"path/filepath"
 	"slices"
@@ -77,18 +78,12 @@ func (o traceOutput) saveFailure(ctx context.Context, l *load.Loader, name strin
 		notifyKept(l, paths...)
 		return "", nil
 	}
-	var files fileguard.Set
+	if f == nil {
+		return "", removeTraces(l, paths)
+	}
+	files := fileguard.Set{Kind: ownfile.Trace}
 	defer files.Discard()
 	for _, file := range paths {
-		if f == nil {
-			if _, err := ownfile.Trace.Remove(file); err != nil {
-				return "", exit.IO(err)
-			}
-			continue
-		}
-		if err := ownfile.Trace.CheckReplace(file); err != nil {
-			return "", exit.IO(err)
-		}
 		format, options := formatOf(file), renderOptions(suggest.Command("replay", trace))
 		if format.Compares {
 			options.Comparison = replay.WithFix(ctx, l, f)
@@ -97,10 +92,34 @@ func (o traceOutput) saveFailure(ctx context.Context, l *load.Loader, name strin
 			return "", exit.IO(err)
 		}
 	}
-	if err := files.Commit(); err != nil || f == nil {
+	if err := files.Commit(); err != nil {
 		return "", exit.IO(err)
 	}
 	return trace, nil
+}
+
+// removeTraces removes those of the files that hold an earlier run's trace.
+func removeTraces(l *load.Loader, files []string) error {
+	var removed []string
+	defer func() { notifyRemoved(l.Notify, removed) }()
+	for _, file := range files {
+		if gone, err := fileguard.Remove(file, ownfile.Trace); err != nil {
+			return exit.IO(err)
+		} else if gone {
+			removed = append(removed, file)
+		}
+	}
+	return nil
+}
+
+// notifyRemoved names the files of an earlier run that mc has removed.
+func notifyRemoved(notify func(string), files []string) {
+	switch n := len(files); {
+	case n > 2:
+		notify(fmt.Sprintf("removed %d files from %s to %s, left by an earlier run", n, files[0], files[n-1]))
+	case n > 0:
+		notify("removed " + strings.Join(files, " and ") + ", left by an earlier run")
+	}
 }
 
 // saveError writes the trace that leads to an evaluation error, if err has one.
@@ -112,7 +131,7 @@ func (o traceOutput) saveError(spec string, err error) error {
 	file := o.file(spec, "json")
 	if o.isDir() {
 		file = regression.FileFor(file, e.Trace)
-		if err := ownfile.Trace.CheckReplace(file); err != nil {
+		if err := fileguard.Permit(file, fileguard.Change{Kind: ownfile.Trace}); err != nil {
 			return exit.IO(err)
 		}
 	}
@@ -129,13 +148,15 @@ func (o traceOutput) removeStale(l *load.Loader, passed bool) error {
 		l.Notifyf("the check produced no trace; %s is kept as a regression test", o)
 		return nil
 	}
-	removed, err := ownfile.Trace.Remove(string(o))
+	removed, err := fileguard.Remove(string(o), ownfile.Trace)
 	switch {
 	case err != nil:
 		return exit.IO(err)
 	case removed:
 		l.Notifyf("the check produced no trace; removed %s, left by an earlier run", o)
-	case ownfile.Trace.IsForeign(string(o)):
+	case ownfile.Sealed.Matches(string(o)):
+		l.Notifyf("the check produced no trace; %s is unchanged, because mc never deletes a script", o)
+	case fileguard.Permit(string(o), fileguard.Change{Kind: ownfile.Trace}) != nil:
 		l.Notifyf("the check produced no trace; %s is unchanged, because mc does not recognize it as its own", o)
 	default:
 		l.Notifyf("the check produced no trace, so %s was not written", o)

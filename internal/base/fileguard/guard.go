@@ -1,7 +1,7 @@
-// Package fileguard keeps a command from replacing or removing a file that it reads.
+// Package fileguard keeps a command from replacing or removing a user's file. [Permit] decides
+// each case, and [Write], [Append], [Update], [Remove], [Set] and [Series] obey it.
 //
 // Code that reads a user's file calls [Open], which records the file as an input.
-// Code that writes one calls [Write], [Append] or [Remove], which refuse every input.
 // The comparison is between files, so it does not depend on the spelling of a path
 // or on symbolic and hard links. Devices and pipes are never protected.
 //
@@ -25,9 +25,9 @@ import (
 // begun at the time of the entry.
 var record = struct {
 	sync.Mutex
-	begun, running    int
-	inputs, updatable map[string]int
-}{inputs: map[string]int{}, updatable: map[string]int{}}
+	begun, running             int
+	inputs, updatable, written map[string]int
+}{inputs: map[string]int{}, updatable: map[string]int{}, written: map[string]int{}}
 
 // Begin starts to record the inputs of a command, until end is called.
 func Begin() (end func()) {
@@ -43,6 +43,7 @@ func Begin() (end func()) {
 		released := func(_ string, begun int) bool { return begun >= own || record.running == 0 }
 		maps.DeleteFunc(record.inputs, released)
 		maps.DeleteFunc(record.updatable, released)
+		maps.DeleteFunc(record.written, released)
 	}
 }
 
@@ -71,6 +72,19 @@ func Protect(names ...string) { add(record.inputs, names) }
 // AllowUpdate exempts files that the command is meant to read and then change.
 // A file that the command has written is exempt from then on.
 func AllowUpdate(names ...string) { add(record.updatable, names) }
+
+// noteWritten records that the content of a file is an output of the running command.
+func noteWritten(name string) {
+	AllowUpdate(name)
+	add(record.written, []string{name})
+}
+
+func wasWritten(info os.FileInfo) bool {
+	record.Lock()
+	defer record.Unlock()
+	_, written := find(record.written, info)
+	return written
+}
 
 // ConflictError reports an output that is also an input.
 type ConflictError struct{ Output, Input string }

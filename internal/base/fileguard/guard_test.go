@@ -2,6 +2,7 @@ package fileguard
 
 import (
 	"errors"
+	"mc/internal/base/ownfile"
 	"os"
 	"testing"
 )
@@ -23,8 +24,8 @@ func TestInputsAreNeverChanged(t *testing.T) {
 	end := Begin()
 	read(t, "soft")
 	for _, name := range []string{"in", "./in", "hard", "soft"} {
-		_, removeErr := Remove(name)
-		for i, err := range []error{WriteBytes(name, nil), Append(name, []byte("x")), Writable(name), removeErr} {
+		_, removeErr := Remove(name, ownfile.Trace)
+		for i, err := range []error{WriteBytes(name, nil), Append(name, []byte("x")), Permit(name, Change{}), removeErr} {
 			if !errors.As(err, new(*ConflictError)) {
 				t.Errorf("%s, operation %d: %v", name, i, err)
 			}

@@ -4,14 +4,18 @@ import (
 	"bytes"
 	"errors"
 	"io"
+	"mc/internal/base/ownfile"
 	"os"
 	"sync"
 )
 
 // Set replaces files that belong together. No file changes before [Set.Commit], so a failure
-// to produce one of them leaves the earlier set whole. The zero value is an empty set.
+// to produce one of them leaves the earlier set whole.
 // Its methods may be called concurrently.
 type Set struct {
+	// Kind is the kind of file that the set may replace, because mc chooses the names of its files.
+	Kind *ownfile.Kind
+
 	mu     sync.Mutex
 	staged []stagedFile
 }
@@ -23,7 +27,7 @@ type stagedFile struct {
 	content    []byte
 }
 
-// Write prepares the new content of a file that is not an input.
+// Write prepares the new content of a file.
 // Unlike the function [Write], it does not wait for the disk, because a set may have thousands of files.
 func (s *Set) Write(file string, write func(io.Writer) error) error {
 	var content bytes.Buffer
@@ -35,7 +39,7 @@ func (s *Set) Write(file string, write func(io.Writer) error) error {
 
 // WriteBytes is [Set.Write] for content that is in memory.
 func (s *Set) WriteBytes(file string, content []byte) error {
-	if err := Check(file); err != nil {
+	if err := Permit(file, Change{Kind: s.Kind, Content: content}); err != nil {
 		return err
 	}
 	path, err := followed(file)
@@ -67,7 +71,7 @@ func (s *Set) Commit() error {
 	defer s.mu.Unlock()
 	for _, f := range s.staged {
 		if f.temporary == "" {
-			if err := WriteBytes(f.name, f.content); err != nil {
+			if err := replaceAndNote(f.name, writerOf(f.content)); err != nil {
 				return err
 			}
 		}

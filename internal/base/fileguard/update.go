@@ -11,7 +11,7 @@ import (
 // Update changes the content of a file that the user maintains. Unlike [Write], it keeps the
 // file's owner and hard links. It is atomic wherever a renamed file can meet these conditions.
 func Update(file string, content []byte) error {
-	if err := Check(file); err != nil {
+	if err := Permit(file, Change{edits: true}); err != nil {
 		return err
 	}
 	path, err := followed(file)

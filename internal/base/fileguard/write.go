@@ -6,31 +6,50 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"mc/internal/base/ownfile"
 	"os"
 	"path/filepath"
 	"regexp"
 )
 
-// Write replaces a file that is not an input. It writes a temporary file in the same
+// Write replaces a file that the user named. It writes a temporary file in the same
 // directory and renames it, so the result is either the old or the new file. It follows
 // symbolic links. It writes in place to a device, a pipe or a file in a read-only directory.
 func Write(file string, write func(io.Writer) error) error {
-	if err := Check(file); err != nil {
+	switch err := Permit(file, Change{}); {
+	case errors.As(err, new(*SourceError)): // The text may stay the same.
+		var content bytes.Buffer
+		if err := write(&content); err != nil {
+			return err
+		}
+		return WriteBytes(file, content.Bytes())
+	case err != nil:
 		return err
 	}
-	err := replace(file, write)
-	if err == nil {
-		AllowUpdate(file)
-	}
-	return err
+	return replaceAndNote(file, write)
 }
 
 // WriteBytes is Write for content that is in memory.
 func WriteBytes(file string, content []byte) error {
-	return Write(file, func(w io.Writer) error {
+	if err := Permit(file, Change{Content: content}); err != nil {
+		return err
+	}
+	return replaceAndNote(file, writerOf(content))
+}
+
+func writerOf(content []byte) func(io.Writer) error {
+	return func(w io.Writer) error {
 		_, err := w.Write(content)
 		return err
-	})
+	}
+}
+
+func replaceAndNote(file string, write func(io.Writer) error) error {
+	err := replace(file, write)
+	if err == nil {
+		noteWritten(file)
+	}
+	return err
 }
 
 func replace(file string, write func(io.Writer) error) error {
@@ -123,9 +142,9 @@ func beside(path string) (*os.File, error) {
 
 var temporaryName = regexp.MustCompile(`^\.(.+)\.\d+\.tmp$`)
 
-// Destination returns the name that a temporary file of this package was to receive.
+// destination returns the name that a temporary file of this package was to receive.
 // It returns any other name unchanged.
-func Destination(name string) (destination string, isTemporary bool) {
+func destination(name string) (final string, isTemporary bool) {
 	if match := temporaryName.FindStringSubmatch(name); match != nil {
 		return match[1], true
 	}
@@ -157,11 +176,8 @@ func followed(file string) (string, error) {
 	return "", &fs.PathError{Op: "open", Path: file, Err: errors.New("too many symbolic links")}
 }
 
-// Writable returns the error that Write would return on opening the file. It changes nothing.
+// Writable returns the error that the system would report on opening the file for [Write]. It changes nothing.
 func Writable(file string) error {
-	if err := Check(file); err != nil {
-		return err
-	}
 	path, err := followed(file)
 	if err == nil {
 		var f *os.File
@@ -176,10 +192,12 @@ func Writable(file string) error {
 	return err
 }
 
-// Remove removes a regular file that is not an input. It follows a symbolic link and
-// leaves the link itself.
-func Remove(file string) (removed bool, err error) {
-	if err := Check(file); err != nil {
+// Remove removes a regular file if it is of the given kind, and fails for an input. It follows a
+// symbolic link and leaves the link itself.
+func Remove(file string, kind *ownfile.Kind) (removed bool, err error) {
+	if err := Permit(file, Change{Kind: kind, removes: true}); errors.As(err, new(*ForeignError)) {
+		return false, nil
+	} else if err != nil {
 		return false, err
 	}
 	file, err = filepath.EvalSymlinks(file)
@@ -193,21 +211,25 @@ func Remove(file string) (removed bool, err error) {
 	return true, os.Remove(file)
 }
 
-// Append adds text to a file that is not an input. It creates the file if necessary.
+// Append adds text to a file that the user named. It creates the file if necessary.
 func Append(file string, text []byte) error { return update(file, os.O_APPEND, text) }
 
 // Overwrite is like Append, but text replaces as many bytes at the start of the file.
 func Overwrite(file string, text []byte) error { return update(file, 0, text) }
 
 func update(file string, flag int, text []byte) error {
-	if err := Check(file); err != nil {
+	var change Change
+	if flag != os.O_APPEND {
+		change.Content = text
+	}
+	if err := Permit(file, change); err != nil {
 		return err
 	}
 	f, err := os.OpenFile(file, flag|os.O_CREATE|os.O_WRONLY, 0o644)
 	if err != nil {
 		return err
 	}
-	AllowUpdate(file)
+	noteWritten(file)
 	_, err = f.Write(text)
 	return errors.Join(err, f.Close())
 }

@@ -1,18 +1,17 @@
 // Package ownfile recognizes the files that mc wrote by their content.
 //
-// A file's name says nothing about its author. mc therefore removes a file, or replaces
-// one whose name the user did not choose, only if this package recognizes it.
+// A file's name says nothing about its author. Package fileguard therefore asks this
+// package before it removes a file, or replaces one that may be the user's.
 package ownfile
 
 import (
-	"fmt"
+	"bytes"
 	"io"
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"sync"
-
-	"mc/internal/base/fileguard"
 )
 
 // Kind is a kind of file that mc writes.
@@ -22,15 +21,62 @@ type Kind struct {
 	matches func(start []byte) bool
 }
 
+// String returns the name of the kind, with its article.
+func (k Kind) String() string { return k.name }
+
 // The kinds include the files of earlier releases.
 var (
-	Trace      = Kind{"trace", 1 << 20, func(start []byte) bool { return isTrace(start) && !hasNotes(start) }}
-	Test       = Kind{"test", 512, startsWith(`\{\s*"#meta":\s*\{[^{}]*"mc\.test":`)}
-	Script     = Kind{"script", 64, startsWith(`; mc prove: `)}
-	CacheEntry = Kind{"cache entry", 256, startsWith(`\{"key":"[^"]*","sum":"[0-9a-f]*","body":`)}
+	Trace      = &Kind{"a trace", 1 << 20, isPlainTrace}
+	Test       = &Kind{"a test", 512, isTest}
+	Script     = &Kind{"a script", 64, startsWith(`; mc prove: `)} // in SMT-LIB
+	CacheEntry = &Kind{"a cache entry", 256, startsWith(`\{"key":"[^"]*","sum":"[0-9a-f]*","body":`)}
+	MatrixPage = &Kind{"a page", 4096, anyOf(isTrace, startsWith(pageTitled(`.* · mc`)))}
+
+	// Sealed is a text that has not been edited since [Seal] returned it.
+	Sealed = &Kind{"an unedited file", maxSealed, isUnedited}
+	// Output is what another output may replace even if it has the name of a source file.
+	Output = &Kind{"an output", maxSealed, anyOf(isUnedited, isPlainTrace, isTest, isReport)}
 )
 
-// isTrace has a pattern for each format of package render.
+const maxSealed = 16 << 20
+
+// SiteFile returns the kind of the files of an exported explorer with the given start page.
+// Earlier releases wrote no checksums, so the start page vouches for the other files of their exports.
+func SiteFile(startPage string) *Kind {
+	isStartPage := startsWith(pageTitled(`mc explore`))
+	earlier := Kind{limit: maxSealed, matches: func(page []byte) bool {
+		_, sum := unseal(page)
+		return sum == "" && isStartPage(page)
+	}}
+	if earlier.Matches(startPage) {
+		return &Kind{Sealed.name, 0, func([]byte) bool { return true }}
+	}
+	return &Kind{Sealed.name, maxSealed, anyOf(isUnedited, IsWebAssembly)}
+}
+
+// IsWebAssembly reports whether content starts like a WebAssembly module.
+func IsWebAssembly(content []byte) bool {
+	return bytes.HasPrefix(content, []byte("\x00asm\x01\x00\x00\x00"))
+}
+
+func pageTitled(title string) string {
+	return `<!doctype html>\s*<html[^>]*>\s*<head>\s*(<meta [^>]*>\s*)*<title>` + title + `</title>`
+}
+
+func anyOf(tests ...func([]byte) bool) func([]byte) bool {
+	return func(start []byte) bool {
+		return slices.ContainsFunc(tests, func(matches func([]byte) bool) bool { return matches(start) })
+	}
+}
+
+var (
+	isTest   = startsWith(`\{\s*"#meta":\s*\{[^{}]*"mc\.test":`)
+	isReport = startsWith(`\{\s*"schema":\s*"mc[.-]`)
+)
+
+func isPlainTrace(start []byte) bool { return isTrace(start) && !hasNotes(start) }
+
+// isTrace has a pattern for each format of package render, except for a script, which is source text.
 var isTrace = startsWith(
 	`\{\s*"schema":\s*"mc\.trace/`,
 	`\{\s*"#meta":\s*\{(\s*"[\w-]+":\s*"(\\.|[^"\\])*",)*\s*"mc\.(trace|file)":`,
@@ -44,8 +90,6 @@ var isTrace = startsWith(
 	`[A-Z-]+(  .+)?\n(  .*\n|\n)*  This trace comes from `,
 	`(VIOLATED|REACHABLE)  \S+\n(  .*\n|\n)*  .*, model \S+`,
 	`## .*\n\n(\*\*[a-z-]+\*\* `+"`.+`"+` · |.*This trace comes from )`,
-	// Users edit scripts. In an exported one, each step has a comment.
-	`name: (\S+-)?run\n(title: ".*\n)?model: \S+\nset:\n(  \w+: ".*"\n)*([a-z#].*\n(  .*\n)*)*steps:(   # .*)?\n(  - .*   # .*\n)*(  # .*\n)*\z`,
 )
 
 // hasNotes reports whether text follows the last line of a trace in text or Markdown.
@@ -72,26 +116,4 @@ func (k Kind) Matches(file string) bool {
 	defer f.Close()
 	start, err := io.ReadAll(io.LimitReader(f, k.limit))
 	return err == nil && k.matches(start)
-}
-
-// IsForeign reports whether file has content that is not of this kind.
-func (k Kind) IsForeign(file string) bool {
-	info, err := os.Stat(file)
-	return err == nil && info.Mode().IsRegular() && info.Size() > 0 && !k.Matches(file)
-}
-
-// CheckReplace returns an error if writing file would destroy content that is not of this kind.
-func (k Kind) CheckReplace(file string) error {
-	if err := fileguard.Check(file); err != nil || !k.IsForeign(file) {
-		return err
-	}
-	return fmt.Errorf("%s is not a %s that mc wrote; move it, or choose another directory", file, k.name)
-}
-
-// Remove removes file if it is of this kind. Like [fileguard.Remove], it refuses an input.
-func (k Kind) Remove(file string) (removed bool, err error) {
-	if !k.Matches(file) {
-		return false, fileguard.Check(file)
-	}
-	return fileguard.Remove(file)
 }

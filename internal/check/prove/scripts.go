@@ -7,8 +7,10 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
+	"slices"
 	"strings"
 
+	"mc/internal/base/fileguard"
 	"mc/internal/base/ownfile"
 	"mc/internal/prover/proof"
 )
@@ -16,7 +18,7 @@ import (
 // Scripts collects the scripts of one spec. They replace those of an earlier run.
 type Scripts struct {
 	prefix                   string
-	obligations, refutations *ownfile.Series
+	obligations, refutations *fileguard.Series
 	queries                  int
 	err                      error
 }
@@ -24,8 +26,8 @@ type Scripts struct {
 // NewScripts creates a directory for scripts. The caller must call Discard, whether or not it calls Commit.
 func NewScripts(dir, spec string) (s *Scripts, err error) {
 	s = &Scripts{prefix: filepath.Join(dir, strings.NewReplacer("/", "-", `\`, "-").Replace(spec))}
-	if s.obligations, err = ownfile.Script.NewSeries(s.obligationFile); err == nil {
-		s.refutations, err = ownfile.Script.NewSeries(s.refutationFile)
+	if s.obligations, err = fileguard.NewSeries(ownfile.Script, s.obligationFile); err == nil {
+		s.refutations, err = fileguard.NewSeries(ownfile.Script, s.refutationFile)
 	}
 	return s, err
 }
@@ -44,7 +46,7 @@ func (s *Scripts) add(c proof.Cell, obligation, refutation string) {
 	if refutation == "" {
 		status = "open"
 	}
-	write := func(series *ownfile.Series, file, script string) {
+	write := func(series *fileguard.Series, file, script string) {
 		if script != "" && s.err == nil {
 			s.err = series.Write(file, func(w io.Writer) error {
 				_, err := fmt.Fprintf(w, "; mc prove: %s: %+q\n%s", status, claimOf(cellOf(c)), script)
@@ -62,6 +64,11 @@ func (s *Scripts) Commit() (int, error) {
 		return 0, s.err
 	}
 	return s.queries, cmp.Or(s.obligations.Commit(), s.refutations.Commit())
+}
+
+// Removed returns the scripts of an earlier run that Commit has removed.
+func (s *Scripts) Removed() []string {
+	return slices.Sorted(slices.Values(append(s.obligations.Earlier(), s.refutations.Earlier()...)))
 }
 
 // Discard drops the scripts that were not committed.

@@ -68,7 +68,8 @@ type Writer struct {
 }
 
 // Write writes the results in each format that the arguments of --report name.
-func (w Writer) Write(reports []string, results *Results) error {
+// It continues after an error, so that no other file keeps the report of an earlier run.
+func (w Writer) Write(reports []string, results *Results) (first error) {
 	for _, given := range reports {
 		format, file, _ := strings.Cut(given, "=")
 		s := &ci.Suite{Program: w.Program, Answer: results.Answer, Shown: results.Shown, Results: slices.Clone(results.list)}
@@ -79,11 +80,9 @@ func (w Writer) Write(reports []string, results *Results) error {
 		} else if err = ci.Write(w.Stdout, format, s); err == nil {
 			err = appendStepSummary(s)
 		}
-		if err != nil {
-			return err
-		}
+		first = cmp.Or(first, err)
 	}
-	return nil
+	return first
 }
 
 func appendStepSummary(s *ci.Suite) error {

@@ -59,7 +59,7 @@ func Code(err error) judge.Code {
 		return e.code
 	}
 	switch code, inModule := load.ModuleCode(err); {
-	case errors.As(err, new(*fileguard.ConflictError)), errors.As(err, new(*fileguard.RedirectError)):
+	case errors.As(err, new(*fileguard.ConflictError)), errors.As(err, new(*fileguard.RedirectError)), errors.As(err, new(*fileguard.SourceError)):
 		return judge.Usage
 	case errors.Is(err, context.Canceled):
 		return judge.Interrupted

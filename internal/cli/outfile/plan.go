@@ -25,6 +25,8 @@ type Plan struct {
 	Dirs     []string    // Directories that the command creates or writes to.
 	RunDir   string      // The run or shard directory, which need not exist yet.
 	Streams  []io.Writer // Standard output and standard error.
+
+	HasReports bool // The command writes CI reports after it has printed its results.
 }
 
 // Check returns an error if an output would replace an input, another output, or

@@ -10,6 +10,8 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 
 	"mc/internal/base/fileguard"
 	"mc/internal/base/ownfile"
@@ -35,18 +37,19 @@ func WriteFile(ctx context.Context, e *testgen.Export, file string) error {
 	return fileguard.Write(file, func(out io.Writer) error { return cmp.Or(WriteLines(ctx, e, out), checkFinished(e, replaces)) })
 }
 
-// WriteDirectory writes a file for each test. It removes the earlier tests, which a driver would otherwise still run.
-func WriteDirectory(ctx context.Context, e *testgen.Export, dir string) error {
-	path := func(number int) string { return filepath.Join(dir, fmt.Sprintf("test-%06d.itf.json", number)) }
-	series, err := ownfile.Test.NewSeries(path)
+// WriteDirectory writes a numbered file for each test. It removes the other numbered tests, which
+// a driver would otherwise still run, and returns their names.
+func WriteDirectory(ctx context.Context, e *testgen.Export, dir string) (removed []string, err error) {
+	path := func(number int) string { return testFile(dir, fmt.Sprintf("%06d", number)) }
+	series, err := fileguard.NewSeries(ownfile.Test, path)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	defer series.Discard()
 	err = e.Emit(ctx, func(test []byte) error {
 		file := path(e.Tests + 1)
-		if info, err := os.Lstat(file); err == nil && !info.Mode().IsRegular() {
-			return fmt.Errorf("%s is not a regular file; remove it, or choose another directory", file)
+		if err := checkRegular(file); err != nil {
+			return err
 		}
 		return series.Write(file, func(out io.Writer) error {
 			_, err := out.Write(test)
@@ -54,9 +57,61 @@ func WriteDirectory(ctx context.Context, e *testgen.Export, dir string) error {
 		})
 	})
 	if err = cmp.Or(err, checkFinished(e, series.Replaces)); err != nil {
-		return err
+		return nil, err
 	}
-	return series.Commit()
+	if err := series.Commit(); err != nil {
+		return nil, err
+	}
+	return series.Earlier(), nil
+}
+
+// WriteTraceTest adds the test of a trace to a directory, in a file that is named after the trace.
+// It returns the name of that file if the file held a different test.
+func WriteTraceTest(ctx context.Context, e *testgen.Export, dir, trace string) (replaced string, err error) {
+	file := testFile(dir, nameOf(trace))
+	if err := cmp.Or(os.MkdirAll(dir, 0o777), checkRegular(file)); err != nil {
+		return "", err
+	}
+	files := fileguard.Set{Kind: ownfile.Test}
+	defer files.Discard()
+	exists := ownfile.Test.Matches(file)
+	err = e.Emit(ctx, func(test []byte) error {
+		if exists && !ownfile.HasText(file, test) {
+			replaced = file
+		}
+		return files.WriteBytes(file, test)
+	})
+	if err = cmp.Or(err, checkFinished(e, exists)); err != nil {
+		return "", err
+	}
+	if err := files.Commit(); err != nil {
+		return "", err
+	}
+	return replaced, nil
+}
+
+func testFile(dir, name string) string { return filepath.Join(dir, "test-"+name+".itf.json") }
+
+// nameOf returns the name for the test of a trace. It includes the directories on the way
+// from the working directory, because mc gives all traces of one spec the same file name.
+func nameOf(trace string) string {
+	if trace == "-" {
+		return "stdin"
+	}
+	if here, err := os.Getwd(); err == nil && filepath.IsAbs(trace) {
+		relative, _ := filepath.Rel(here, trace) // A file on another volume has no relative path.
+		trace = cmp.Or(relative, trace)
+	}
+	trace = strings.TrimSuffix(strings.TrimSuffix(filepath.Clean(trace), ".json"), ".itf")
+	parts := strings.FieldsFunc(trace, func(r rune) bool { return strings.ContainsRune(`/\:`, r) })
+	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == ".." }), "-")
+}
+
+func checkRegular(file string) error {
+	if info, err := os.Lstat(file); err == nil && !info.Mode().IsRegular() {
+		return fmt.Errorf("%s is not a regular file; remove it, or choose another directory", file)
+	}
+	return nil
 }
 
 // checkFinished keeps an export that was cut short from replacing earlier tests.

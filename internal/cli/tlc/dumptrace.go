@@ -36,7 +36,7 @@ func (o *options) addTraceDump(v []string) error {
 
 // prepareOutput creates the directory of a file, as TLC does, and checks that the file can be written.
 func prepareOutput(file string) error {
-	if err := fileguard.Check(file); err != nil {
+	if err := fileguard.Permit(file, fileguard.Change{}); err != nil {
 		return err
 	}
 	if err := os.MkdirAll(filepath.Dir(file), 0o777); err != nil {

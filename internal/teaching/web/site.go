@@ -9,7 +9,7 @@ import (
 	"mc/model/view/stateview"
 )
 
-//go:embed site
+//go:embed site/*.html site/*.css site/*.js
 var embedded embed.FS
 
 // Site are the files of the page as any web server may have them; beside them belong the

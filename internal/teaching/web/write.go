@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"mc/internal/base/fileguard"
+	"mc/internal/base/ownfile"
 )
 
 // Export writes the page with its engine: the program built for browsers, and its loader. The path is a
@@ -48,6 +49,15 @@ func withStart(page, element string) string {
 	return strings.Replace(page, "</body>", element+"</body>", 1)
 }
 
+// sealed adds a checksum to a file of the site, so that a later export can tell whether the user edited it.
+func sealed(name string, text []byte) []byte {
+	comment := ownfile.JavaScript
+	if filepath.Ext(name) == ".html" {
+		comment = ownfile.HTML
+	}
+	return []byte(ownfile.Seal(strings.TrimSuffix(string(text), "\n")+"\n", comment, ""))
+}
+
 func write(path string, engine, loader []byte, start string) error {
 	if strings.EqualFold(filepath.Ext(path), ".html") {
 		page, err := oneFile(Site(), engine, loader, start)
@@ -59,7 +69,7 @@ func write(path string, engine, loader []byte, start string) error {
 	if err := os.MkdirAll(path, 0o777); err != nil {
 		return err
 	}
-	var files fileguard.Set
+	files := fileguard.Set{Kind: ownfile.SiteFile(filepath.Join(path, "index.html"))}
 	defer files.Discard()
 	err := fs.WalkDir(Site(), ".", func(name string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() {
@@ -72,12 +82,12 @@ func write(path string, engine, loader []byte, start string) error {
 		if name == "index.html" {
 			text = []byte(withStart(string(text), start))
 		}
-		return files.WriteBytes(filepath.Join(path, filepath.FromSlash(name)), text)
+		return files.WriteBytes(filepath.Join(path, filepath.FromSlash(name)), sealed(name, text))
 	})
 	if err != nil {
 		return err
 	}
-	if err := files.WriteBytes(filepath.Join(path, "wasm_exec.js"), loader); err != nil {
+	if err := files.WriteBytes(filepath.Join(path, "wasm_exec.js"), sealed("wasm_exec.js", loader)); err != nil {
 		return err
 	}
 	if err := files.WriteBytes(filepath.Join(path, "mc.wasm"), engine); err != nil {

@@ -70,6 +70,9 @@ func (c *Call) write(path string, data []byte, mode writeMode) (err error) {
 	} else {
 		err = mode.put(path, data)
 	}
+	if errors.As(err, new(*fileguard.SourceError)) {
+		value.FailAs(value.Unsupported, "%v", err)
+	}
 	defer c.lock()()
 	if err == nil {
 		c.written[sourcefs.Abs(path)] = true

@@ -4,6 +4,7 @@ set:
 check: [agreement]
 expect:
   agreement: violated
+# mc checksum c74830717db355db
 exported: true
 steps:   # The comments describe the original run.
   - do: Vote p1     # p1 is ready

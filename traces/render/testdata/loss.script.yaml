@@ -8,6 +8,7 @@ set:
 check: [committed-on-leader]
 expect:
   committed-on-leader: violated
+# mc checksum e1420c6f14796c16
 exported: true
 steps:   # The comments describe the original run.
   - do: Produce      # b1 appends m0

@@ -1,4 +1,4 @@
-package ownfile
+package fileguard
 
 import (
 	"io"
@@ -9,14 +9,13 @@ import (
 	"slices"
 	"strconv"
 
-	"mc/internal/base/fileguard"
+	"mc/internal/base/ownfile"
 )
 
 // Series is a set of numbered files in a directory, which replaces the set of an earlier run.
 type Series struct {
-	kind    Kind
 	earlier map[string]bool // the earlier files that no new one replaces
-	files   fileguard.Set
+	files   Set
 	written int
 
 	// Replaces reports whether the directory had files of the series.
@@ -27,15 +26,15 @@ var lastNumber = regexp.MustCompile(`(\d+)\D*(\.smt2)?$`)
 
 // NewSeries starts a series whose files have the given paths, and creates its directory.
 // The caller must call Discard, whether or not it calls Commit.
-func (k Kind) NewSeries(path func(number int) string) (*Series, error) {
+func NewSeries(k *ownfile.Kind, path func(number int) string) (*Series, error) {
 	dir := filepath.Dir(path(1))
 	if err := os.MkdirAll(dir, 0o777); err != nil {
 		return nil, err
 	}
-	s := &Series{kind: k, earlier: map[string]bool{}}
+	s := &Series{files: Set{Kind: k}, earlier: map[string]bool{}}
 	entries, err := os.ReadDir(dir)
 	for _, entry := range entries {
-		name, isTemporary := fileguard.Destination(entry.Name())
+		name, isTemporary := destination(entry.Name())
 		match := lastNumber.FindStringSubmatch(name)
 		if match == nil {
 			continue
@@ -45,8 +44,8 @@ func (k Kind) NewSeries(path func(number int) string) (*Series, error) {
 		case filepath.Base(path(n)) != name:
 		case !isTemporary && k.Matches(path(n)):
 			s.earlier[path(n)], s.Replaces = true, true
-		case isTemporary && entry.Type().IsRegular() && !k.IsForeign(file):
-			_, _ = fileguard.Remove(file) // A killed run left the file. The series does not depend on its removal.
+		case isTemporary && entry.Type().IsRegular() && Permit(file, Change{Kind: k}) == nil:
+			_ = os.Remove(file) // A killed run left the file. The series does not depend on its removal.
 		}
 	}
 	return s, err
@@ -55,16 +54,11 @@ func (k Kind) NewSeries(path func(number int) string) (*Series, error) {
 // Len returns the number of new files.
 func (s *Series) Len() int { return s.written }
 
-// Earlier returns the earlier files that no new one replaces, in sorted order.
+// Earlier returns the earlier files that no new one replaces, in sorted order. Commit removes them.
 func (s *Series) Earlier() []string { return slices.Sorted(maps.Keys(s.earlier)) }
 
 // Write prepares one file of the series.
 func (s *Series) Write(file string, write func(io.Writer) error) error {
-	if !s.earlier[file] {
-		if err := s.kind.CheckReplace(file); err != nil {
-			return err
-		}
-	}
 	delete(s.earlier, file)
 	s.written++
 	return s.files.Write(file, write)
@@ -73,7 +67,7 @@ func (s *Series) Write(file string, write func(io.Writer) error) error {
 // Commit puts the new files in place, and then removes the rest of the earlier ones.
 func (s *Series) Commit() error {
 	for file := range s.earlier {
-		if err := fileguard.Check(file); err != nil {
+		if err := Permit(file, Change{Kind: s.files.Kind, removes: true}); err != nil {
 			return err
 		}
 	}

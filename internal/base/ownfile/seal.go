@@ -1,0 +1,62 @@
+package ownfile
+
+// This file marks the outputs that users may edit, so that mc can tell whether they did.
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"strings"
+
+	"mc/internal/base/lazyregexp"
+)
+
+// Comment is the format of a comment in the language of a file.
+type Comment string
+
+// The comments that can hold a checksum.
+const (
+	YAML       Comment = "# %s"
+	JavaScript Comment = "/* %s */" // also for CSS
+	HTML       Comment = "<!-- %s -->"
+)
+
+var sealLine = lazyregexp.New(`(?m)^(?:#|/\*|<!--) mc checksum ([0-9a-f]{16})(?: \*/| -->)?\n`)
+
+// Seal joins two parts of a text with a line that holds their checksum. The head must end in a newline.
+func Seal(head string, c Comment, tail string) string {
+	return head + fmt.Sprintf(string(c), "mc checksum "+checksum(head+tail)) + "\n" + tail
+}
+
+func checksum(text string) string {
+	sum := sha256.Sum256([]byte(normalized(text)))
+	return fmt.Sprintf("%x", sum[:8])
+}
+
+// normalized removes the byte order mark and the carriage returns that a checkout may have added.
+func normalized(text string) string {
+	return strings.ReplaceAll(strings.TrimPrefix(text, "\ufeff"), "\r\n", "\n")
+}
+
+// unseal returns a text without its checksum, and that checksum or "".
+func unseal(content []byte) (text, sum string) {
+	text = normalized(string(content))
+	match := sealLine.FindStringSubmatch(text)
+	if match == nil {
+		return text, ""
+	}
+	return strings.Replace(text, match[0], "", 1), match[1]
+}
+
+func isUnedited(content []byte) bool {
+	text, sum := unseal(content)
+	return sum == checksum(text)
+}
+
+// HasText reports whether file has the given content, apart from a checksum and line ends.
+func HasText(file string, content []byte) bool {
+	want, _ := unseal(content)
+	return Kind{limit: 2*int64(len(content)) + 64, matches: func(old []byte) bool {
+		text, _ := unseal(old)
+		return text == want
+	}}.Matches(file)
+}
