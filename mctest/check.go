@@ -1,7 +1,6 @@
 package mctest
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -11,7 +10,6 @@ import (
 	"mc/explorer"
 	"mc/internal/base/english"
 	"mc/internal/report/deadactions"
-	"mc/internal/report/judge"
 	"mc/model"
 	"mc/model/transition"
 	"mc/model/transition/conclude"
@@ -20,8 +18,9 @@ import (
 	"mc/traces/tell"
 )
 
-// Check explores a model, and makes a subtest of each property. The subtest logs what its verdict
-// leaves out, such as a waiver. The test logs the actions that were never possible. It fails
+// Check explores a model, and makes a subtest of each property. The test passes if mc check would exit with code 0.
+// A gap, such as the waiver of a property that the test names, therefore fails the subtest unless [Expect]
+// accepts it, and so does a vacuous verdict. The test logs the actions that were never possible. It fails
 // if an action or a property modifies its input in one of its first 10,000 calls.
 func Check[S comparable](t *testing.T, m *model.Model[S], given ...Option) {
 	t.Helper()
@@ -42,6 +41,7 @@ func check(t *testing.T, m *transition.System, o *options) {
 	var result *explorer.Result[transition.State]
 	if len(c.known) == 0 || len(left) > 0 && !o.failFast {
 		result = c.search(ctx, t, left)
+		c.judge(t, result, left)
 	}
 	for _, name := range names {
 		subtest(t, name, func(t testing.TB) {
@@ -51,7 +51,7 @@ func check(t *testing.T, m *transition.System, o *options) {
 			case result == nil:
 				t.Skip("not checked: a saved trace still violates another property")
 			default:
-				c.report(t, name, result, c.resultOf(result, name))
+				c.report(t, name, result)
 			}
 		})
 	}
@@ -60,7 +60,7 @@ func check(t *testing.T, m *transition.System, o *options) {
 	}
 	for _, p := range result.Properties {
 		if p.Postcondition {
-			subtest(t, p.Name, func(t testing.TB) { c.report(t, p.Name, result, &p) })
+			subtest(t, p.Name, func(t testing.TB) { c.report(t, p.Name, result) })
 		}
 	}
 	if len(c.known) == 0 && !c.failedFast(result) {
@@ -88,10 +88,6 @@ func (c *checking) search(ctx context.Context, t *testing.T, names []string) *ex
 	if undecided := r.InnerActions.Undecided; undecided != nil {
 		warn(t, deadactions.UndecidedWarning(strings.Join(undecided, ", ")))
 	}
-	// Without properties, the search of a specification still checks its assertions.
-	if c.m.Source != nil && len(r.Properties) == 0 && !passes(r) {
-		reportUndecided(t, r.Verdict, r.Cut)
-	}
 	return r
 }
 
@@ -117,6 +113,8 @@ type checking struct {
 	o     *options
 	dir   string
 	known map[string]*traces.File // traces of before that still break the property
+
+	verdicts map[string]verdict // of the search, by the name of the subtest
 }
 
 // asked are the properties to be checked: those that are named, or all that need not
@@ -135,56 +133,6 @@ func (c *checking) asked() []string {
 	}
 	add(model.DeadlockName, true)
 	return names
-}
-
-// passes reports whether the judge accepts the given properties of a search.
-func passes(r *explorer.Result[transition.State], properties ...judge.Property) bool {
-	result := judge.Result{Properties: properties, Verdict: r.Verdict, Exhaustive: r.Exhaustive, Limited: len(r.Cut.Reasons) > 0}
-	return judge.Check(result, judge.Options{ExactVerdict: true}).Code == judge.OK
-}
-
-// report passes or fails the subtest of a property.
-func (c *checking) report(t testing.TB, name string, r *explorer.Result[transition.State], p *explorer.PropertyResult[transition.State]) {
-	t.Helper()
-	want, given := c.o.expect[p.Name]
-	if !given {
-		want, given = c.o.expect[name]
-	}
-	for _, m := range c.omissions(name, p) {
-		t.Logf("%s; %s", p.Verdict, m.Text)
-	}
-	switch passed := passes(r, judge.Property{Kind: p.Kind, Verdict: p.Verdict, Expect: judge.Expectation{Verdict: want}}); {
-	case passed && !given && p.Verdict == model.Vacuous:
-		t.Log("holds vacuously: " + cmp.Or(p.Witness, "its premise was never true"))
-	case passed && !given && p.Verdict == model.HoldsWithinBounds:
-		t.Log("holds within bounds: " + cmp.Or(p.Witness, "the search was not exhaustive"))
-	case passed:
-	case p.Verdict == model.Inconclusive && c.failedFast(r):
-		t.Skip("not decided: " + p.Witness)
-	case len(r.Cut.Reasons) > 0 && !p.Verdict.HasTrace():
-		reportUndecided(t, p.Verdict, r.Cut)
-	default:
-		c.wrong(t, r, p, given, want)
-	}
-}
-
-// omissions returns what the verdict on a property leaves out.
-func (c *checking) omissions(name string, p *explorer.PropertyResult[transition.State]) judge.Omissions {
-	list := slices.Concat(judge.OfWaiver(name, p.Waived), judge.OfFairness(name, p.SkippedFairness), judge.OfConfiguration(c.m.Source), judge.OfConflicts(c.m.Source), judge.OfSettings(c.m.Source))
-	if s := c.m.Source; s != nil {
-		list = append(list, judge.OfTranslations(s.Stale, s.TranslationWarnings)...)
-	}
-	return list
-}
-
-// reportUndecided reports a verdict that a limit left open. It is a failure except in a short test.
-func reportUndecided(t testing.TB, verdict model.Verdict, cut explorer.Cut) {
-	t.Helper()
-	if testing.Short() {
-		t.Logf("not decided within %v", cut.Reasons)
-	} else {
-		t.Errorf("not decided: %s, stopped by %v", verdict, cut.Reasons)
-	}
 }
 
 // wrong fails with what was found.

@@ -59,16 +59,16 @@ func TestChild(t *testing.T) {
 		checkLedger(t, kind)
 		return
 	}
+	if kind, isGap := strings.CutPrefix(os.Getenv(child), "gap "); isGap {
+		checkGap(t, kind)
+		return
+	}
 	switch os.Getenv(child) {
 	case "":
 		t.Skip("is run by the others")
 	case "allowed": // the same steps, and a claim that they do not break
 		m := stairs(true, 8)
 		m.Properties[0] = model.Invariant("within", "Nobody is far above.", func(*uint16) error { return nil })
-		mctest.Check(t, m)
-	case "waived":
-		m := stairs(false, 8)
-		m.Properties[0].Waived = func(s *uint16) string { return map[uint16]string{4: "on the landing"}[*s] }
 		mctest.Check(t, m)
 	case "bubble":
 		synctest.Test(t, func(t *testing.T) {
@@ -122,11 +122,6 @@ func in(t *testing.T, dir, how string, pass bool, args []string, words ...string
 	}
 }
 
-func TestWaiverIsLogged(t *testing.T) {
-	in(t, t.TempDir(), "waived", true, nil, "holds; within is waived on the landing")
-	in(t, t.TempDir(), "sound", true, nil, "!waived")
-}
-
 // TestFailure: a failure is told, saved, taken again before anything is searched, and
 // forgiven once the model is mended.
 func TestFailure(t *testing.T) {
@@ -171,7 +166,7 @@ func TestCut(t *testing.T) {
 	testtier.Long(t)
 	dir := t.TempDir()
 	in(t, dir, "cut", false, nil, "not decided: holds-within-bounds, stopped by [max-states 9]")
-	in(t, dir, "cut", true, []string{"-test.short"}, "not decided within [max-states 9]")
+	in(t, dir, "cut", true, []string{"-test.short"}, "not decided within [max-states 9]", "--- SKIP: TestChild/within")
 	in(t, t.TempDir(), "vacuous so far", false, nil, "not decided: vacuous, stopped by [max-states 9]")
 	in(t, dir, "large", true, nil, "60001 states")
 	in(t, dir, "large", true, []string{"-test.short"}, "not decided within [max-states 20000]", "!60001")

@@ -116,7 +116,7 @@ func Labels(t load.Target, properties []report.Property) page.Labels {
 		case !ok:
 		case deciding.Name != p.Name:
 			l.CountedWith[p.Name] = deciding.Name
-		case !t.Guarantees.IsWhole(p.Name):
+		case !t.Guarantees.IsWhole(p.Name) && !t.Spec.IsBareScript():
 			if p.Name == g.Property && mayPassForGuarantee(t, properties, p) {
 				l.Footnotes = append(l.Footnotes, g.Alone)
 			}

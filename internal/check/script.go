@@ -13,15 +13,17 @@ import (
 	"mc/internal/check/diagnose"
 	"mc/internal/check/modes"
 	"mc/internal/report"
+	"mc/model"
 	"mc/traces/explanation"
 	"mc/traces/explanation/page"
 )
 
-// observeScript adds the guarantees that a script does not check to its judged report. They never change its exit code.
-func (c *Checker) observeScript(ctx context.Context, q Request, r *report.Report) error {
+// observeScript adds the guarantees that a script does not check to its judged report. A script that asks
+// for nothing else asks about them, so observeScript returns its violations instead, for the caller to judge.
+func (c *Checker) observeScript(ctx context.Context, q Request, r *report.Report) (violations []report.Property, err error) {
 	catalog, script := modes.Of(q.Entry), r.Outcome.Script
 	if catalog == nil || script == nil {
-		return nil
+		return nil, nil
 	}
 	run := script.Trace
 	if s := catalog.ScenarioIn(run.Spec.Mode, q.Entry, q.Job.Set, ""); s != nil && run.Spec.Mode != "" && catalog.ModeOfTrace(q.Entry, run) != nil {
@@ -29,11 +31,11 @@ func (c *Checker) observeScript(ctx context.Context, q Request, r *report.Report
 	}
 	if ctx.Err() != nil && !r.Met { // The check has failed anyway, and each further trace takes as long as a replay.
 		r.Notes = append(r.Notes, "mc stopped before it observed the guarantees that the script does not check")
-		return nil
+		return nil, nil
 	}
 	results, err := catalog.Observe(q.Entry, run)
 	if results == nil {
-		return err
+		return nil, err
 	}
 	if modes.FirstViolation(results) == nil {
 		r.Notes = append(r.Notes, hiddenLoss(q, catalog)...)
@@ -48,7 +50,7 @@ func (c *Checker) observeScript(ctx context.Context, q Request, r *report.Report
 	}
 	if shown := slices.DeleteFunc(slices.Clone(results), isHidden); len(shown) > 0 {
 		if err := c.explain(ctx, q, &report.Outcome{Properties: shown}); err != nil {
-			return err
+			return nil, err
 		}
 	}
 	diagnose.AddRepair(ctx, q.Entry, run, cmp.Or(run.Violation, r.Trace(), run))
@@ -57,6 +59,10 @@ func (c *Checker) observeScript(ctx context.Context, q Request, r *report.Report
 	}
 	script.Observed = new([]explanation.Observation)
 	for _, p := range slices.DeleteFunc(results, isChecked) {
+		if p.Verdict == model.Violated && q.Spec.IsBareScript() && !q.OnlyShows {
+			violations = append(violations, p)
+			continue
+		}
 		g, isGuarantee := catalog.GuaranteeOf(p.Name)
 		if !isGuarantee {
 			g = catalog.Permitted
@@ -72,7 +78,7 @@ func (c *Checker) observeScript(ctx context.Context, q Request, r *report.Report
 		}
 		*script.Observed = append(*script.Observed, o)
 	}
-	return nil
+	return violations, nil
 }
 
 // hiddenLoss returns a note if the steps of a script lose a record without the safeguard of its mode.

@@ -234,7 +234,7 @@ func (c *certRun) load(ctx context.Context, env *environment, file string, f *ce
 		f.ConvertNames(entry.Original())
 	}
 	s := f.Adopt(file)
-	s.KeepsHistory = true
+	s.MayTurnOn = []string{}
 	if isKnown {
 		s.Uncorrected = f.Constants[entry.Variants().VersionKey()] == ""
 		entry.Profile(f.Constants).AddImplied(f.Set, s.Set, "off") // A newer certificate has these switches.

@@ -35,6 +35,7 @@ type simulateCommand struct {
 	Model      string   `placeholder:"NAME" help:"Simulate a built-in model with its default settings instead of a spec file (see mc list models)."`
 	Check      []string `name:"check" aliases:"invariant" placeholder:"PROPERTY" help:"Comma-separated properties to check, or \"none\". Alias: --invariant."`
 	NoDeadlock bool     `help:"Do not check for deadlock, whatever the spec or TLC configuration says."`
+	Expect     []string `sep:"none" placeholder:"PROPERTY=VERDICT" help:"Accept this result for the property: violated, holds-within-bounds or vacuous. With unreachable, fail if a walk reaches the goal. Repeatable."`
 	modelFlags
 	predicateFlags
 	compileFlag
@@ -52,7 +53,7 @@ type simulateCommand struct {
 	ActionFirst bool          `help:"For a TLA+ module, choose an action first and evaluate only that action. This is faster, but a seed gives different walks. mc chooses by name, whereas TLC also distinguishes constant arguments, so the two can find different bugs."`
 	KeepGoing   bool          `help:"Run all the walks, to collect statistics. By default, mc stops as soon as it has a result for every property."`
 	Workers     int           `placeholder:"N" help:"Number of worker threads. Results are the same for any number. Default: one per CPU."`
-	Strict      bool          `help:"Fail if the result has an omission, such as a waived property or a stale PlusCal translation. An unknown string in a setting is only a warning."`
+	Strict      bool          `help:"Also fail if the simulation skips a liveness property, a control or a grid point, or if a default property is waived."`
 
 	JSON    bool   `name:"json" help:"Print JSON (schema mc.simulation/2)."`
 	Output  string `short:"o" placeholder:"FILE" help:"Write the first counterexample to FILE. The extension selects the format."`
@@ -166,7 +167,7 @@ func weight(given string) (rule string, n int, err error) {
 }
 
 func (c *simulateCommand) request(o simulate.Options) load.Request {
-	req := overrideFlags{modelFlags: c.modelFlags, predicateFlags: c.predicateFlags, Check: c.Check, NoDeadlock: c.NoDeadlock}.request(c.Model, c.Spec)
+	req := overrideFlags{modelFlags: c.modelFlags, predicateFlags: c.predicateFlags, Check: c.Check, NoDeadlock: c.NoDeadlock, Expect: c.Expect}.request(c.Model, c.Spec)
 	req.Search.Timeout, req.Search.Memory = o.Timeout, o.Memory
 	req.NoCompile, req.Runtime = c.NoCompile, c.runtime(c.Seed, c.NoDeadlock)
 	req.Runtime.Simulate, req.Runtime.Depth, req.Runtime.Traces = true, o.Depth, cmp.Or(int(min(o.Walks, math.MaxInt32)), -1)

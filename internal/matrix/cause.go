@@ -359,9 +359,9 @@ func (t *trials) proposed(later []*task) (keys []Turned) {
 
 // ofScenario are the policies of the scenario, as they are by themselves.
 func (t *trials) ofScenario() (keys []Turned) {
-	tracking := modes.TrackingOf(t.row.Entry)
+	history, _ := modes.OnDemand(t.row.Entry)
 	for _, c := range t.constants {
-		if tracking != nil && tracking.Name == c.Name { // Without it, the violation is only invisible.
+		if slices.ContainsFunc(history, func(s modes.Setting) bool { return s.Name == c.Name }) { // Without it, the violation is only invisible.
 			continue
 		}
 		policy := c.Role == model.OfScenario && (c.Switch || c.Choices != nil) && c.Name != t.row.Entry.Variants().Key()

@@ -20,10 +20,10 @@ func (o *Outcome) Omissions() (list judge.Omissions) {
 		list = translationOmissions(m.Stale, m.TranslationWarnings)
 	}
 	for _, p := range o.Properties {
-		list = append(list, judge.OfWaiver(p.Name, p.Waived)...)
+		list = append(list, judge.OfWaiver(p.Name, p.Waived, !p.Unasked)...)
 		list = append(list, judge.OfFairness(p.Name, p.SkippedFairness)...)
-		if p.Own && len(p.Lacks) > 0 && p.Verdict != model.Vacuous { // That verdict says so itself.
-			list = append(list, judge.Omission{Kind: judge.UnmetNeed, Property: p.Name, Text: p.unmetNeed(o.words())})
+		if p.Own && len(p.Lacks) > 0 && p.Verdict != model.Vacuous { // The property has a trace, or a limit has left it open.
+			list = append(list, judge.Omission{Kind: judge.UnmetNeed, Scope: judge.UnlessStrict, Property: p.Name, Text: p.unmetNeed(o.words())})
 		}
 	}
 	return append(list, o.Omitted...)
@@ -39,6 +39,14 @@ func (s *Simulation) Omissions() judge.Omissions {
 	for _, p := range s.Properties {
 		if p.Undecided() {
 			list = append(list, judge.Omission{Kind: judge.UncheckedProperty, Scope: judge.UnlessStrict, Property: p.Name, Text: "liveness was not checked"})
+		}
+		list = append(list, judge.OfWaiver(p.Name, p.Waived, !p.Unasked)...)
+		if p.Own && p.Lacks != nil {
+			m := judge.Omission{Kind: judge.UnmetNeed, Scope: judge.UnlessStrict, Property: p.Name, Text: p.property().unmetNeed(s.words())}
+			if !p.Found { // The vacuous verdict decides.
+				m.Scope = judge.Chosen
+			}
+			list = append(list, m)
 		}
 	}
 	return slices.Concat(list, translationOmissions(stale, s.TranslationWarnings), s.Omitted)

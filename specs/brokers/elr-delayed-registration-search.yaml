@@ -14,7 +14,7 @@ check: [committed-on-leader, committed-somewhere, hw-within-maximal-isr, elr-com
 expect:
   committed-on-leader: holds
   committed-somewhere: holds
-  hw-within-maximal-isr: holds
+  hw-within-maximal-isr: holds-within-bounds # The power failure waives it.
   elr-complete: {violated: 10}
 limits: {states: 50000000}
 refs: [KIP-966]

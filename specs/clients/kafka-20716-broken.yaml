@@ -13,7 +13,7 @@ set: {controller: zookeeper,
 check: [open-has-owner, reader-not-reset]
 expect:
   open-has-owner: violated
-  reader-not-reset: holds
+  reader-not-reset: holds-within-bounds # The unclean election waives it.
 refs: [KAFKA-20716, KIP-98, KIP-664]
 steps:
   - produce: {to: b1, values: t}

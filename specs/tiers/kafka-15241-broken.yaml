@@ -13,7 +13,7 @@ set: {controller: zookeeper,
 check: [history-has-no-hole, remote-matches-committed]
 expect:
   history-has-no-hole: violated
-  remote-matches-committed: holds
+  remote-matches-committed: holds-within-bounds # The unclean election waives it.
 refs: [KAFKA-15241]
 steps:
   - produce: {to: b1, values: a}

@@ -69,7 +69,7 @@ func (p *printer) result(c *Cell, r report.Property) entry {
 		return e
 	}
 	parts := c.Catalog.Profile.Conjuncts.Of(r.Name)
-	for _, m := range c.Report.Outcome.Omissions().Except(judge.SkippedControl) {
+	for _, m := range c.Report.Outcome.Omissions().Notable().Except(judge.SkippedControl) {
 		if m.Property == "" || slices.Contains(parts, m.Property) {
 			e.text += p.note(p.omission(c, m))
 		}

@@ -151,6 +151,7 @@ func (l *Loader) applyConstants(o Overrides, s *specfile.Spec) error {
 var namedPredicate = regexp.MustCompile(`^\s*([a-z0-9][a-z0-9-]*)\s*:\s*([^\s>].*)$`)
 
 func (l *Loader) applyProperties(o Overrides, s *specfile.Spec) {
+	s.ChecksDefaults = s.ChecksDefaults && len(o.Check) == 0 && !o.HasPredicates()
 	if len(o.Check) > 0 {
 		s.Check = slices.DeleteFunc(slices.Clone(o.Check), func(name string) bool { return name == "none" })
 		s.Override("check", l.Option("check", strings.Join(o.Check, ",")))

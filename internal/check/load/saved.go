@@ -39,7 +39,7 @@ type SavedRun struct {
 	// Release is the release of the run's scenario, if it has one. It is empty up to release 4b598cd3.
 	Release string `json:"release,omitempty"`
 
-	// Corrections names the corrections of the modes, the implied switches and the tracked history when the run began. It is nil up to release 6047b585.
+	// Corrections names the corrections of the modes, the implied switches and the settings of [modes.OnDemand] when the run began. It is nil up to release 6047b585.
 	Corrections []string `json:"corrections,omitempty"`
 
 	// Typed says that a word which replaces a string is a string. It is false up to release ae62ed74.
@@ -72,8 +72,10 @@ func (l *Loader) newSavedRun(t *Target) *SavedRun {
 	run := &SavedRun{Args: l.Args, Text: spec.Text, Corrected: !spec.Uncorrected, Typed: specfile.IsModule(spec.Model)}
 	run.Repairs = !run.Typed
 	run.Corrections = t.Entry.Profile(nil).ImpliedSwitches(spec.Set)
-	if history := modes.TrackingOf(t.Entry); history != nil && spec.Set[history.Name] == history.Value {
-		run.Corrections = append(run.Corrections, history.Name)
+	for _, s := range slices.Concat(modes.OnDemand(t.Entry)) {
+		if spec.Set[s.Name] == s.Value {
+			run.Corrections = append(run.Corrections, s.Name)
+		}
 	}
 	if continued := l.continuedRun(); continued != nil {
 		run.Parameters, run.Corrections, run.Typed = continued.Parameters, continued.Corrections, continued.Typed
@@ -156,15 +158,11 @@ func (l *Loader) keepSavedRules(spec *specfile.Spec) {
 	}
 }
 
-// keepSavedHistory keeps mc from turning on history for a run that began without it.
+// keepSavedHistory keeps mc from turning on history or events for a run that began without them.
 func (l *Loader) keepSavedHistory(spec *specfile.Spec) {
-	run := l.continuedRun()
-	if run == nil {
-		return
+	if run := l.continuedRun(); run != nil {
+		spec.MayTurnOn = append([]string{}, run.Corrections...)
 	}
-	_, entry := l.ModesOf(spec.Model)
-	history := modes.TrackingOf(entry)
-	spec.KeepsHistory = history != nil && !slices.Contains(run.Corrections, history.Name)
 }
 
 // savedBuiltinSpec returns a built-in spec as it was when the run began, because its current text

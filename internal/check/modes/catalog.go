@@ -78,6 +78,9 @@ type Catalog struct {
 	Design  []Setting // changes to that version, which do not apply to a release
 	Search  []Setting // settings of every search, which must allow symmetry reduction
 
+	// NeededEvents only add events to the model, so mc sets them for a property that needs them.
+	NeededEvents []Setting `yaml:"needed_events"`
+
 	Tracking *Setting // records history and changes no behavior, so mc sets it for a property that needs it; may be nil
 	Routine  []string // the bounds of events that happen in every cluster, although the modes omit them
 
@@ -266,12 +269,16 @@ func DefaultModel(files fs.FS) (string, error) {
 // ReadModule returns the catalog of a program's TLA+ module, or nil.
 func ReadModule(files fs.FS) (*Catalog, error) { return readFile(files, ModuleFile) }
 
-// TrackingOf returns the Tracking of a model, or nil.
-func TrackingOf(e *registry.Entry) *Setting {
-	if c := Of(e); c != nil {
-		return c.Tracking
+// OnDemand returns copies of the Tracking and the NeededEvents of a model, which may have neither.
+func OnDemand(e *registry.Entry) (history, events []Setting) {
+	c := Of(e)
+	if c == nil {
+		return nil, nil
 	}
-	return nil
+	if c.Tracking != nil {
+		history = []Setting{*c.Tracking}
+	}
+	return history, slices.Clone(c.NeededEvents)
 }
 
 // parsed has the catalogs by the text of their files. Parsing one takes as long as a small search.

@@ -23,7 +23,7 @@ func (s *Scenario) Spec(key string, place specfile.Place) *specfile.Spec {
 		spec.Set[key] = c.Version
 	}
 	maps.Copy(spec.Set, s.settings())
-	spec.Check = s.Invariants()
+	spec.Check, spec.ChecksDefaults = s.Invariants(), true
 	if s.Mode == nil { // The diagnosis of a release tries the cited fixes first.
 		for _, m := range c.Modes[1:] {
 			spec.Refs = append(spec.Refs, m.Ref)

@@ -3,12 +3,10 @@ package registry
 // This file applies the needs of a property to its result.
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
 	"mc/internal/report"
-	"mc/internal/report/judge"
 	"mc/model"
 	"mc/model/transition"
 )
@@ -41,12 +39,12 @@ func hasAlternatives(need, other string) bool {
 	return true
 }
 
-// applyNeeds records the unmet needs of a result. They make the pass of a user's property vacuous,
+// applyNeeds records the unmet needs of a result. They make a user's property vacuous if it has no trace,
 // because that property has read a value that the model does not track. A model's own property has a premise for this.
 func applyNeeds(p *report.Property, m *transition.System, constants []model.Constant, values model.Values) {
 	p.Lacks, p.Own = unmetNeeds(m, p.Name, constants, values)
-	passes := p.Verdict == model.Holds || p.Verdict == model.HoldsWithinBounds
-	if passes && p.Own && p.Lacks != nil {
+	foundNothing := p.Verdict == model.Holds || p.Verdict == model.HoldsWithinBounds || p.Verdict == model.Unreachable
+	if foundNothing && p.Own && p.Lacks != nil {
 		p.Verdict = model.Vacuous
 	}
 }
@@ -69,10 +67,6 @@ func reviseVerdict(out *report.Outcome) {
 func applyNeedsToWalks(s *report.Simulation, m *transition.System, constants []model.Constant, values model.Values) {
 	for i := range s.Properties {
 		p := &s.Properties[i]
-		if unmet, own := unmetNeeds(m, p.Name, constants, values); own && unmet != nil {
-			text := fmt.Sprintf("%q reads a value that the model does not update without %s", p.Name, strings.Join(unmet, " and "))
-			s.Omitted = append(s.Omitted, judge.Omission{Kind: judge.UnmetNeed, Property: p.Name, Text: text})
-			p.Premise = false
-		}
+		p.Lacks, p.Own = unmetNeeds(m, p.Name, constants, values)
 	}
 }

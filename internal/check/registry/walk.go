@@ -32,8 +32,9 @@ func (e *Entry) Walk(ctx context.Context, job Job, o simulate.Options) (_ *repor
 	out.TranslationWarnings = translationWarnings(m)
 	out.Constrained = m.Within != nil || m.ActionConstraint != nil
 	out.Omitted = moduleOmissions(m, job)
-	if r.Cut && r.Walks < o.Walks {
-		out.Omitted = append(out.Omitted, judge.Omission{Kind: judge.SmallBounds, Text: fmt.Sprintf("the time ended after %d of %d walks", r.Walks, o.Walks)})
+	if r.Cut && r.Walks < o.Walks { // Without a number of walks, the time is the user's bound.
+		out.Omitted = append(out.Omitted, judge.Omission{Kind: judge.SmallBounds, Text: fmt.Sprintf("the time ended after %d of %d walks", r.Walks, o.Walks),
+			Accept: "To simulate until the time ends, remove --walks."})
 	}
 	for _, formula := range r.Unfinished {
 		out.Omitted = append(out.Omitted, judge.Omission{Kind: judge.UnfinishedEvaluation, Text: "the evaluation of " + formula + " did not finish"})
@@ -44,7 +45,6 @@ func (e *Entry) Walk(ctx context.Context, job Job, o simulate.Options) (_ *repor
 			return nil, err
 		}
 		out.Properties = append(out.Properties, *p)
-		out.Omitted = append(out.Omitted, judge.OfWaiver(p.Name, r.Properties[i].Waived)...)
 	}
 	applyNeedsToWalks(out, m, in.constants, in.values)
 	return out, stopped
@@ -54,7 +54,7 @@ func (e *Entry) Walk(ctx context.Context, job Job, o simulate.Options) (_ *repor
 // the walk that decides it.
 func walked(m *transition.System, p *simulate.Property[transition.State], job Job, constants map[string]string) (*report.Walked, error) {
 	out := &report.Walked{Name: p.Name, Kind: p.Kind, Found: p.Found, Walk: p.Walk, Step: p.Step, Premise: p.Premise,
-		Witness: p.Witness}
+		Witness: p.Witness, Waived: p.Waived}
 	if p.Postcondition {
 		out.Part = transition.PostconditionPart
 		return out, nil

@@ -61,6 +61,9 @@ type Spec struct {
 	Check  []string
 	Expect map[string]Expectation
 
+	// ChecksDefaults says that mc has chosen the properties, because the user named none.
+	ChecksDefaults bool
+
 	// Grid lists further searches of a TLA+ module. The constants of each replace those of Set.
 	Grid [][]report.Key
 
@@ -103,8 +106,9 @@ type Spec struct {
 	// release. Its variant gets the defaults that it had in that release.
 	Uncorrected bool
 
-	// KeepsHistory marks a spec that repeats a stored search, so that resolving it turns on no further history.
-	KeepsHistory bool
+	// MayTurnOn, unless it is nil, lists the only constants that mc may turn on for a property that needs them.
+	// A spec that repeats a stored search thereby keeps its constants.
+	MayTurnOn []string
 
 	// BuiltinRelease selects the built-in TLA+ files of an earlier mc, to continue a run that it saved.
 	BuiltinRelease string
@@ -119,6 +123,18 @@ type Spec struct {
 	places  map[string]Place
 	texts   map[string]ast.Node // of questions
 	foreign []foreign
+}
+
+// IsDefault reports whether a resolved spec checks a property that the user did not name.
+func (s *Spec) IsDefault(property string) bool {
+	_, isExpected := s.Expect[property]
+	return s.ChecksDefaults && !isExpected
+}
+
+// IsBareScript reports whether s is a script that neither names a property nor expects anything.
+func (s *Spec) IsBareScript() bool {
+	hasExpectation := func(step schedule.Step) bool { return len(step.Expect) > 0 }
+	return s.Steps != nil && s.Check == nil && len(s.Expect) == 0 && !slices.ContainsFunc(s.Steps, hasExpectation)
 }
 
 // Variant is the constant that names a variant of the model, as a key of its

@@ -21,19 +21,35 @@ func Judge(out *report.Outcome, spec *specfile.Spec, strict bool, controls ...ju
 		conjuncts = out.Profile.Conjuncts
 	}
 	o := judge.Options{Strict: strict, FailedStepIsInconclusive: spec.Exported}
-	return judge.Check(resultOf(out, conjuncts, spec.Expect, controls), o)
+	return judge.Check(resultOf(withDefaults(out, spec), conjuncts, spec, controls), o)
 }
 
-func resultOf(out *report.Outcome, conjuncts profile.Conjuncts, expect map[string]specfile.Expectation, controls []judge.Code) judge.Result {
+// withDefaults returns a copy of an outcome that marks the properties that the user has not named.
+func withDefaults(out *report.Outcome, spec *specfile.Spec) *report.Outcome {
+	marked := clone(out)
+	for i, p := range marked.Properties {
+		marked.Properties[i].Unasked = p.Unasked || spec.IsDefault(p.Name)
+	}
+	return marked
+}
+
+// clone returns a copy of an outcome that has its own properties. The cache may share the original.
+func clone(out *report.Outcome) *report.Outcome {
+	copied := *out
+	copied.Properties = slices.Clone(out.Properties)
+	return &copied
+}
+
+func resultOf(out *report.Outcome, conjuncts profile.Conjuncts, spec *specfile.Spec, controls []judge.Code) judge.Result {
 	r := judge.Result{Verdict: out.Verdict, Exhaustive: out.Exhaustive, Limited: len(out.Cut.Reasons) > 0, Scripted: out.Script != nil,
 		Omissions: out.Omissions(), Controls: controls}
 	dependsOnMachine := slices.ContainsFunc([]explorer.ReasonKind{explorer.Timeout, explorer.Memory, explorer.SystemMemory, explorer.ValueTable}, out.Cut.By)
 	for _, p := range out.Properties {
-		name, e := p.Name, expect[p.Name]
+		name, e := p.Name, spec.Expect[p.Name]
 		if e.AnyPart {
 			p = modes.DecideGuarantee(conjuncts, out.Properties, p)
 		}
-		one := judge.Property{Name: name, Kind: p.Kind, Part: p.Part, Script: p.Script, Verdict: p.Verdict, Length: p.States()}
+		one := judge.Property{Name: name, Kind: p.Kind, Part: p.Part, Script: p.Script, Verdict: p.Verdict, Length: p.States(), Default: spec.IsDefault(name)}
 		if p.Verdict == model.HoldsWithinBounds && dependsOnMachine { // No expectation accepts such bounds.
 			one.Verdict = model.Inconclusive
 		}
@@ -56,6 +72,10 @@ func Record(r *report.Report, j judge.Judgement) {
 		r.Findings = append(r.Findings, report.Finding{Met: f.Code == judge.OK, Open: f.Code == judge.Inconclusive, Note: f.Note, HasGap: f.HasGap})
 		p := r.Outcome.Properties[i]
 		names = append(names, strings.TrimSuffix(p.Name, transition.PartName("", p.Part)))
+		if f.Default && p.Waived != "" {
+			r.Outcome = clone(r.Outcome)
+			r.Outcome.Properties[i].Unasked = true
+		}
 		if f.HasGap && !p.Script {
 			r.Outcome = withVerdict(r.Outcome, i, f.Verdict)
 		}
@@ -63,15 +83,14 @@ func Record(r *report.Report, j judge.Judgement) {
 	r.Remedies = j.Remedies(names)
 }
 
-// withVerdict returns a copy of an outcome in which property i has another verdict. The cache may share the original.
+// withVerdict returns a copy of an outcome in which property i has another verdict.
 func withVerdict(out *report.Outcome, i int, verdict model.Verdict) *report.Outcome {
-	changed := *out
-	changed.Properties = slices.Clone(out.Properties)
+	changed := clone(out)
 	changed.Properties[i].Verdict = verdict
 	var verdicts []model.Verdict
 	for _, p := range changed.Properties {
 		verdicts = append(verdicts, p.Verdict)
 	}
 	changed.Verdict = model.Overall(verdicts, changed.Exhaustive)
-	return &changed
+	return changed
 }

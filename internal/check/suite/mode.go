@@ -41,7 +41,7 @@ func (r *resolver) mode(entry *registry.Entry) {
 		}
 		spec.Set = c.Expand(entry, m, spec.Set)
 		if spec.Check == nil && spec.Script() == nil {
-			spec.Check = c.Properties(entry, spec.Set)
+			spec.Check, spec.ChecksDefaults = c.Properties(entry, spec.Set), true
 		}
 	}
 }

@@ -46,12 +46,12 @@ func (s *Suite) Resolve(spec *specfile.Spec) (*registry.Entry, error) {
 func (s *Suite) resolveGoModel(spec *specfile.Spec) (*registry.Entry, error) {
 	if spec.Exported {
 		kept := spec.Clone()
-		if entry, err := s.resolveWithHistory(kept, true); err == nil && runsAsWritten(entry, kept) {
+		if entry, err := s.resolveWithNeeds(kept, true); err == nil && runsAsWritten(entry, kept) {
 			*spec = *kept
 			return entry, nil
 		}
 	}
-	return s.resolveWithHistory(spec, false)
+	return s.resolveWithNeeds(spec, false)
 }
 
 // runsAsWritten reports whether every step of a resolved script succeeds.
@@ -60,19 +60,19 @@ func runsAsWritten(entry *registry.Entry, spec *specfile.Spec) bool {
 	return err == nil && out.Verdict == model.Holds
 }
 
-// resolveWithHistory is resolveModel with the history that the spec's properties need.
-func (s *Suite) resolveWithHistory(spec *specfile.Spec, keepsBounds bool) (*registry.Entry, error) {
+// resolveWithNeeds is resolveModel with the history and the events that the spec's properties need.
+func (s *Suite) resolveWithNeeds(spec *specfile.Spec, keepsBounds bool) (*registry.Entry, error) {
 	written := spec.Clone()
 	entry, err := s.resolveModel(spec, keepsBounds)
 	if err != nil {
 		return entry, err
 	}
-	history := s.neededHistory(spec, entry)
-	if history == nil {
+	needed := neededSettings(spec, entry)
+	if len(needed) == 0 {
 		return entry, nil
 	}
-	*spec = *written // The history can give an effect to other settings.
-	spec.Set[history.Name] = history.Value
+	*spec = *written // These settings can give an effect to others.
+	maps.Copy(spec.Set, needed)
 	return s.resolveModel(spec, keepsBounds)
 }
 
@@ -375,6 +375,7 @@ func (r *resolver) related(name string) []registry.Property {
 
 func (r *resolver) check() {
 	if r.spec.Check == nil {
+		r.spec.ChecksDefaults = true
 		r.checkExpectedGuarantee()
 	}
 	if r.spec.Check == nil {

@@ -164,7 +164,7 @@ func (c claim) rule() (id, doc string) {
 		return c.name, "A PlusCal translation has the same meaning as its algorithm."
 	case c.isWarning:
 		return c.name, "The inputs of a check contain no likely mistake."
-	case c.omission != "":
+	case c.omission != "", c.name == completeness:
 		return c.name, "A result leaves out no part of its check."
 	case strings.HasPrefix(c.name, controlPrefix):
 		return "control", "The check fails under each of its controls, so its bounds are large enough to detect their bugs."

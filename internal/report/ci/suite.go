@@ -125,7 +125,7 @@ type claim struct {
 	testCase    testCaseID // set only for JUnit
 
 	omission   judge.OmissionKind // set if the claim stands for an omission
-	isHarmless bool               // the omission can hide no violation
+	isHarmless bool               // the omission can hide no violation, or the user has accepted it
 
 	isWarning bool // the claim stands for an entry of the result's Log
 }
@@ -146,6 +146,9 @@ func (r *Result) claims(s *Suite) (all []claim) {
 		all = slices.Concat(all, r.observations(s), r.controls(s))
 	}
 	all = append(all, r.proved(s)...)
+	if gap := r.unclaimedGap(); gap != "" && !slices.ContainsFunc(all, claim.keepsFromPassing) {
+		all = append(all, claim{of: r, suite: s, name: completeness, file: r.File, line: r.line(""), state: open, said: gap})
+	}
 	if r.Failed != "" {
 		all = append(all, claim{of: r, file: r.File, line: r.line(""), state: failed, said: r.Failed, isAssertion: r.FailedAssertion})
 	}
@@ -161,6 +164,19 @@ func (r *Result) claims(s *Suite) (all []claim) {
 	}
 	return all
 }
+
+// completeness names the claim of a result that fails only because of an omission which concerns no single property.
+const completeness = "complete"
+
+// unclaimedGap describes why r does not pass, whatever its properties say. It returns "" if r passes.
+func (r *Result) unclaimedGap() string {
+	if r.Report != nil && !r.Report.Met {
+		return r.explanation().Summary.Answer
+	}
+	return strings.TrimPrefix(r.Omissions.Gaps(judge.Options{}).Suffix(), "; ")
+}
+
+func (c claim) keepsFromPassing() bool { return c.state >= open }
 
 func (r *Result) checked(s *Suite) (all []claim) {
 	x := r.explanation()
@@ -293,7 +309,8 @@ func failuresFirst(all []claim) []claim {
 // omitted returns a warning for each omission of the result.
 func (r *Result) omitted(s *Suite) (all []claim) {
 	for _, m := range r.omissions() {
-		c := claim{of: r, suite: s, name: string(m.Kind), omission: m.Kind, isHarmless: m.Scope == judge.Harmless, file: r.File, line: r.line(m.Property), state: open, said: term.Visible(cmp.Or(m.Detail, m.Text))}
+		isAccepted := m.Scope == judge.Gap && r.Report != nil && r.Report.Met
+		c := claim{of: r, suite: s, name: string(m.Kind), omission: m.Kind, isHarmless: m.Scope == judge.Harmless || isAccepted, file: r.File, line: r.line(m.Property), state: open, said: term.Visible(cmp.Or(m.Detail, m.Text))}
 		if m.Kind == judge.StaleTranslation || m.Kind == judge.AlteredTranslation {
 			c.name = translationRule
 		}

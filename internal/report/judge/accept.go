@@ -2,6 +2,7 @@ package judge
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"mc/internal/base/collect"
@@ -12,7 +13,6 @@ import (
 // Remedies returns the cause of each gap that keeps a result from passing, and the ways to accept those gaps.
 // names has the name by which the user expects a verdict for each finding.
 func (j Judgement) Remedies(names []string) (lines []string) {
-	needsExpectation := false
 	for _, m := range j.Gaps {
 		if m.Detail != "" {
 			lines = collect.AppendNew(lines, m.Detail)
@@ -20,12 +20,11 @@ func (j Judgement) Remedies(names []string) (lines []string) {
 		if m.Accept != "" {
 			lines = collect.AppendNew(lines, m.Accept)
 		}
-		needsExpectation = needsExpectation || m.Accept == "" && m.Scope == Gap
 	}
+	needsExpectation := slices.ContainsFunc(j.Gaps, func(m Omission) bool { return m.Accept == "" && m.Scope == Gap })
 	var flags, keys []string
 	for i, f := range j.Findings {
-		isBounded := needsExpectation && f.HasGap && f.Code == Inconclusive && f.Verdict == model.HoldsWithinBounds
-		if isBounded || f.Code == Unmet && f.Verdict == model.Vacuous {
+		if f.IsAcceptable() && (needsExpectation || f.Verdict == model.Vacuous) {
 			flags = collect.AppendNew(flags, "--expect "+program.Quote(fmt.Sprintf("%s=%s", names[i], f.Verdict)))
 			keys = collect.AppendNew(keys, fmt.Sprintf("%s: %s", names[i], f.Verdict))
 		}
@@ -34,4 +33,10 @@ func (j Judgement) Remedies(names []string) (lines []string) {
 		lines = append(lines, fmt.Sprintf(`To accept this result, add %s, or "expect: {%s}" in a spec.`, strings.Join(flags, " "), strings.Join(keys, ", ")))
 	}
 	return lines
+}
+
+// IsAcceptable reports whether f has a gap or is vacuous, and would pass if the user expected its verdict.
+func (f Finding) IsAcceptable() bool {
+	isBounded := f.HasGap && f.Code == Inconclusive && f.Verdict == model.HoldsWithinBounds
+	return isBounded || f.Code == Unmet && f.Verdict == model.Vacuous
 }

@@ -10,12 +10,8 @@ import (
 
 // Options select the rules of a caller. The zero value has those of mc check.
 type Options struct {
-	// Strict also rejects an unexpected bounded verdict, and the omissions with the scope [UnlessStrict].
+	// Strict also rejects an unexpected bounded verdict, a vacuous default property, and the omissions with the scope [UnlessStrict].
 	Strict bool
-
-	// ExactVerdict accepts only the expected verdict, as mctest does. Otherwise "holds" also
-	// satisfies "holds-within-bounds".
-	ExactVerdict bool
 
 	// TemporalAsSafety gives a temporal formula the code Safety. TLC does that if it can check
 	// the formula without a search for cycles.
@@ -45,6 +41,7 @@ type Property struct {
 	Verdict model.Verdict
 	Length  int // the number of states in the trace
 	Expect  Expectation
+	Default bool // mc has chosen the property, and the user has not named it
 }
 
 // Expectation is an expected verdict. The zero value expects that a property holds, or that a goal is reached.
@@ -66,6 +63,7 @@ type Finding struct {
 	Note    string        // such as "as expected"; may be empty
 	Verdict model.Verdict // the verdict that remains after the property's gaps
 	HasGap  bool
+	Default bool // as in Property
 }
 
 // asExpected is the note of a property that has exactly the expected verdict.
@@ -129,7 +127,7 @@ func (r Result) decide(p Property, hasGap bool, o Options) Finding {
 		}
 	}
 	f := r.compare(p, o)
-	f.Verdict, f.HasGap = p.Verdict, hasGap
+	f.Verdict, f.HasGap, f.Default = p.Verdict, hasGap, p.Default
 	return f
 }
 
@@ -144,7 +142,6 @@ func (r Result) compare(p Property, o Options) Finding {
 		return Finding{Code: OK, Note: asExpected}
 	case got == want:
 		return Finding{Code: Unmet, Note: p.Expect.note()}
-	case o.ExactVerdict:
 	case want == model.HoldsWithinBounds && got == model.Holds:
 		return Finding{Code: OK, Note: "as expected, and the search was exhaustive"}
 	}
@@ -162,13 +159,20 @@ func (r Result) defaultCode(p Property, o Options) Code {
 		if r.Limited {
 			return Inconclusive
 		}
-		return Unmet
+		return codeIf(o.Strict || !r.excusesVacuity(p), Unmet)
 	case model.Violated:
 		return Violation(p, o)
 	case model.Unreachable:
 		return Unmet
 	}
 	return Inconclusive
+}
+
+// excusesVacuity reports whether a vacuous property merely does not apply within the bounds, and the user did not ask about it.
+// The search must have tested another property. A constraint can leave a liveness property without any fair behavior.
+func (r Result) excusesVacuity(p Property) bool {
+	isTested := func(other Property) bool { return other.Verdict != model.Vacuous && other.Verdict != model.Unreachable }
+	return p.Default && (r.Exhaustive || !p.Kind.Temporal()) && slices.ContainsFunc(r.Properties, isTested)
 }
 
 // mismatchCode returns the code for a verdict that differs from the expected one.

@@ -14,11 +14,16 @@ import (
 )
 
 // OfWaiver returns the omission for a result of [mc/model.Property.Waived], which may be empty.
-func OfWaiver(property, reason string) Omissions {
+// It is a gap if the user asked about both the property and the event that waives it.
+func OfWaiver(property, reason string, isAsked bool) Omissions {
 	if reason == "" {
 		return nil
 	}
-	return Omissions{{Kind: Waiver, Property: property, Text: property + " is waived " + reason, Reason: reason}}
+	m := Omission{Kind: Waiver, Property: property, Text: property + " is waived " + reason, Reason: reason}
+	if !isAsked {
+		m.Scope = UnlessStrict
+	}
+	return Omissions{m}
 }
 
 // FairnessNote explains the omission SkippedFairness.

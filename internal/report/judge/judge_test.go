@@ -14,7 +14,6 @@ func TestOptions(t *testing.T) {
 		o             Options
 		without, with Code
 	}{
-		{Property{Verdict: model.Holds, Expect: Expectation{Verdict: model.HoldsWithinBounds}}, Options{ExactVerdict: true}, OK, Unmet},
 		{Property{Verdict: model.HoldsWithinBounds}, Options{Strict: true}, OK, Inconclusive},
 		{Property{Verdict: model.Violated, Kind: model.TemporalFormula}, Options{TemporalAsSafety: true}, Liveness, Safety},
 		{Property{Verdict: model.Violated, Kind: model.Step, Part: transition.ActionPart}, Options{TemporalAsSafety: true}, Liveness, Liveness},

@@ -111,7 +111,7 @@ func (p Sampled) Status(decidable, premise bool) Status {
 		return Reached
 	case p.Found:
 		return Violated
-	case !premise && !p.Kind.IsGoal():
+	case p.Untested, !premise && !p.Kind.IsGoal():
 		return Vacuous
 	}
 	return NotSeen

@@ -51,3 +51,21 @@ func TestRemedies(t *testing.T) {
 		t.Error(diff)
 	}
 }
+
+func TestVacuousDefaultProperty(t *testing.T) {
+	tested := Property{Name: "Q", Verdict: model.Holds}
+	invariant := Property{Kind: model.Always, Verdict: model.Vacuous, Default: true}
+	liveness := Property{Kind: model.EventuallyAlways, Verdict: model.Vacuous, Default: true}
+	for name, c := range map[string]struct {
+		r    Result
+		want Code
+	}{
+		"beside a tested property": {Result{Properties: []Property{invariant, liveness, tested}, Exhaustive: true}, OK},
+		"nothing was tested":       {Result{Properties: []Property{invariant}, Exhaustive: true}, Unmet},
+		"under a constraint":       {Result{Properties: []Property{liveness, tested}}, Unmet},
+	} {
+		if got, strict := Check(c.r, Options{}).Code, Check(c.r, Options{Strict: true}).Code; got != c.want || strict != Unmet {
+			t.Errorf("%s: got %d, and %d if strict", name, got, strict)
+		}
+	}
+}

@@ -22,7 +22,11 @@ type Sampled struct {
 	Found     bool   // a walk violated the property, or reached the goal
 	Expected  bool   // see Sampled.Meets
 	Forbidden bool   // the goal must be unreachable
-	Bounded   bool   // the expected verdict is holds-within-bounds, which accepts a gap
+	Untested  bool   // a setting is missing without which no walk can test the property
+	Default   bool   // as in Property
+
+	// Accepts is the expected verdict. Without a trace, holds-within-bounds accepts a gap, and vacuous an untested property.
+	Accepts model.Verdict
 }
 
 // Meets reports whether the walks confirm the expected verdict. They can confirm only a violation or a reached goal.
@@ -62,7 +66,7 @@ func Simulation(w Walks, o Options) Judgement {
 
 // property returns what the walks have established about p.
 func (p Sampled) property() Property {
-	judged := Property{Name: p.Name, Kind: p.Kind, Part: p.Part, Verdict: model.Holds}
+	judged := Property{Name: p.Name, Kind: p.Kind, Part: p.Part, Verdict: model.Holds, Default: p.Default}
 	switch {
 	case p.Found && p.Kind.IsGoal():
 		judged.Verdict = model.Reached
@@ -74,8 +78,13 @@ func (p Sampled) property() Property {
 		if p.Expected {
 			judged.Expect.Verdict = model.Violated
 		}
-	case p.Bounded:
-		judged.Expect.Verdict = model.HoldsWithinBounds
+	case p.Untested:
+		judged.Verdict = model.Vacuous
+	}
+	switch {
+	case p.Found:
+	case p.Untested && p.Accepts == model.Vacuous, !p.Untested && p.Accepts == model.HoldsWithinBounds:
+		judged.Expect.Verdict = p.Accepts
 	}
 	return judged
 }
