@@ -52,7 +52,7 @@ func Set(name, value string) Option { return flag("set", name+"="+value) }
 // and it must return an error instead of calling t.Fatal.
 //
 // The model fills some fields of the state only under certain settings. List those in
-// [model.Property.Needs], as in "reads", so that the test fails without them. Unless Needs
+// [model.Property.Needs], as in "reads", so that Check turns them on or fails without them. Unless Needs
 // mentions track_acks, an invariant needs that constant, and Check turns it on if it is unset.
 //
 // The search uses no state reduction, so start with Records(1).

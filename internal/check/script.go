@@ -13,14 +13,13 @@ import (
 	"mc/internal/check/diagnose"
 	"mc/internal/check/modes"
 	"mc/internal/report"
-	"mc/model"
 	"mc/traces/explanation"
 	"mc/traces/explanation/page"
 )
 
 // observeScript adds the guarantees that a script does not check to its judged report. A script that asks
-// for nothing else asks about them, so observeScript returns its violations instead, for the caller to judge.
-func (c *Checker) observeScript(ctx context.Context, q Request, r *report.Report) (violations []report.Property, err error) {
+// for nothing else asks about them, so if it violates one, observeScript instead returns them for the caller to judge.
+func (c *Checker) observeScript(ctx context.Context, q Request, r *report.Report) (guarantees []report.Property, err error) {
 	catalog, script := modes.Of(q.Entry), r.Outcome.Script
 	if catalog == nil || script == nil {
 		return nil, nil
@@ -57,13 +56,14 @@ func (c *Checker) observeScript(ctx context.Context, q Request, r *report.Report
 	if run.Violation != nil {
 		run.Closed = run.Violation.Closed
 	}
+	fails := q.Spec.IsBareScript() && modes.FirstViolation(results) != nil
 	script.Observed = new([]explanation.Observation)
 	for _, p := range slices.DeleteFunc(results, isChecked) {
-		if p.Verdict == model.Violated && q.Spec.IsBareScript() && !q.OnlyShows {
-			violations = append(violations, p)
+		g, isGuarantee := catalog.GuaranteeOf(p.Name)
+		if isGuarantee && fails {
+			guarantees = append(guarantees, p)
 			continue
 		}
-		g, isGuarantee := catalog.GuaranteeOf(p.Name)
 		if !isGuarantee {
 			g = catalog.Permitted
 		}
@@ -78,7 +78,7 @@ func (c *Checker) observeScript(ctx context.Context, q Request, r *report.Report
 		}
 		*script.Observed = append(*script.Observed, o)
 	}
-	return violations, nil
+	return guarantees, nil
 }
 
 // hiddenLoss returns a note if the steps of a script lose a record without the safeguard of its mode.

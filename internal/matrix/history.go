@@ -107,7 +107,6 @@ func inRequestedRelease(q load.Target, s Story) Story {
 // CheckWithHistory runs one check with the history of a suite, for a caller that needs no exit code.
 func CheckWithHistory(ctx context.Context, s *suite.Suite, q check.Request) (*report.Report, error) {
 	checker := check.Checker{Suite: s, History: NewHistory(s, nil)}
-	q.OnlyShows = true
 	r, _, err := checker.Run(ctx, q)
 	return r, err
 }

@@ -145,6 +145,9 @@ func (r *Report) Wrong() *traces.File { return r.selectTrace(judge.OnlyFailures)
 
 // selectTrace chooses among the traces of the properties and the whole run of a script.
 func (r *Report) selectTrace(otherwise judge.Preference) *traces.File {
+	if script := r.Outcome.Script; script != nil && script.ShowsRun && otherwise != judge.OnlyFailures {
+		return script.Trace
+	}
 	var candidates []judge.Candidate[traces.File]
 	for i, p := range r.Outcome.Properties {
 		c := judge.Candidate[traces.File]{Trace: p.Trace, Earliest: r.Outcome.Module != nil && p.Name == r.Outcome.First}

@@ -118,12 +118,12 @@ func TestPredicateErrors(t *testing.T) {
 
 func TestPredicateWithUnmetNeed(t *testing.T) {
 	testtier.Long(t)
-	line := smallTable + "--crashes 0 --never 'checkpoint(b) > 0'"
-	text := mcQuoted(t, line, judge.OK, "no crash vacuous [1] vacuous [1] vacuous [1]", "without checkpoints")
-	mcQuoted(t, after(text, "the check of a cell: ")+" --set checkpoints=1", judge.Safety)
+	line := smallTable + "--crashes 0 --never 'size(removing) > 0'"
+	text := mcQuoted(t, line, judge.OK, "no crash vacuous [1] vacuous [1] vacuous [1]", "without reassignments")
+	mcQuoted(t, after(text, "the check of a cell: ")+" --set reassignments=1 --set reassignment=process", judge.Safety)
 	mcQuoted(t, line+" --strict", judge.Inconclusive)
-	mcQuoted(t, line+" elr --json", judge.OK, `"verdict":"vacuous"`, `"lacks":["checkpoints`)
-	mcQuoted(t, smallTable+"--crashes 0 --never 'hw(b) > checkpoint(b)'", judge.OK, "no crash FAILS [1] FAILS [1] FAILS [1]", "without checkpoints")
+	mcQuoted(t, line+" elr --json", judge.OK, `"verdict":"vacuous"`, `"lacks":["reassignments`)
+	mcQuoted(t, smallTable+"--crashes 0 --never 'hw(b) > checkpoint(b)'", judge.OK, "no crash FAILS (")
 }
 
 func TestPredicateThatARoutineEventBreaks(t *testing.T) {

@@ -50,7 +50,7 @@ func TestPublishedScenarios(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Chdir(t.TempDir())
 			writeStory(t, tc.keys, tc.steps)
-			result := mc(t, "check s.yaml -o t.json", judge.OK, wrapped("runs as written, but"), `<- cause`, `<- violation`, wrapped(tc.story))
+			result := mc(t, "check s.yaml -o t.json", judge.Safety, wrapped("guarantees violated"), `<- cause`, `<- violation`, wrapped(tc.story))
 			mc(t, "check s.yaml "+tc.fix, judge.OK, wrapped(tc.fixed))
 			if got, want := causeAndFix(mc(t, "replay t.json", judge.OK)), causeAndFix(result); got != want || want == "" {
 				t.Errorf("the replay says %q, and the check says %q", got, want)
@@ -65,14 +65,15 @@ func TestPublishedScenarios(t *testing.T) {
 	}
 }
 
-func TestObservedLossKeepsTheExitCode(t *testing.T) {
+func TestObservedLoss(t *testing.T) {
 	testtier.Long(t)
 	t.Chdir(t.TempDir())
 	writeStory(t, "mode: legacy\nset: {"+twoBrokers+", restart_before_fence: on}", quickRestart)
 	mc(t, "check s.yaml", judge.OK, `runs as written \(exit 0\)`, wrapped("With unclean_restart_leaves_isr=off, a committed record is lost"))
 
 	const check = "check s.yaml --set unclean_restart_leaves_isr=off"
-	mc(t, check+" --strict --json -o t.json", judge.OK, `"observed":\[{"name":"committed-on-leader","status":"FAILS","cause":{"step":7`)
+	mc(t, check+" --check none --json", judge.OK, `"observed":\[{"name":"committed-on-leader","status":"FAILS","cause":{"step":7`)
+	mc(t, check+" -o t.json", judge.Safety)
 	for _, flags := range []string{"", " --as epoch"} { // The report has the cause and the steps after the loss.
 		mc(t, "show t.json --format html"+flags, judge.OK, "to its own HW", "b1 restarts")
 	}

@@ -39,6 +39,7 @@ func (c *Catalog) Observe(e *registry.Entry, f *traces.File) ([]report.Property,
 		p := DecideGuarantee(c.Profile.Conjuncts, out.Properties, out.Properties[i])
 		if p.Trace != nil {
 			p.Trace.Label(f.Labels)
+			p.Witness = p.Trace.Property.Witness
 		}
 		results = append(results, p)
 	}

@@ -26,7 +26,7 @@ func TestJudge(t *testing.T) {
 		{"holds", report.Property{Verdict: model.Holds}, "", true, true, judge.OK},
 		{"bounds", report.Property{Verdict: model.HoldsWithinBounds}, "", false, false, judge.OK},
 		{"bounds strict", report.Property{Verdict: model.HoldsWithinBounds}, "", false, true, judge.Inconclusive},
-		{"vacuous", report.Property{Verdict: model.Vacuous}, "", true, false, judge.OK},
+		{"vacuous", report.Property{Verdict: model.Vacuous}, "", true, false, judge.Unmet},
 		{"vacuous strict", report.Property{Verdict: model.Vacuous}, "", true, true, judge.Unmet},
 		{"inconclusive", report.Property{Verdict: model.Inconclusive}, "", false, false, judge.Inconclusive},
 		{"safety", report.Property{Verdict: model.Violated, Kind: model.Step, Trace: traceOfLength(3)}, "", false, false, judge.Safety},

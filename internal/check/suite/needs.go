@@ -26,8 +26,7 @@ func neededSettings(spec *specfile.Spec, entry *registry.Entry) map[string]strin
 	isFixed := func(s modes.Setting) bool {
 		return spec.Set[s.Name] != "" || spec.MayTurnOn != nil && !slices.Contains(spec.MayTurnOn, s.Name)
 	}
-	history, events = slices.DeleteFunc(history, isFixed), slices.DeleteFunc(events, isFixed)
-	if spec.Script() != nil {
+	if history = slices.DeleteFunc(history, isFixed); spec.Script() != nil {
 		events = nil
 	}
 	if len(history)+len(events) == 0 {
@@ -36,8 +35,14 @@ func neededSettings(spec *specfile.Spec, entry *registry.Entry) map[string]strin
 	raised := set
 	for _, needs := range checkedNeeds(spec, entry, set[key] != "") {
 		raised = meet(entry, raised, needs, history)
-		// Events enlarge the search, which is useless if the property remains untested.
-		if withEvents := meet(entry, raised, needs, events); countUnmet(entry, withEvents, needs) == 0 {
+		withEvents := raised
+		for _, need := range needs {
+			alternatives := slices.DeleteFunc(slices.Clone(events), func(s modes.Setting) bool { return !slices.Contains(model.Speaks(need), s.Name) })
+			if !slices.ContainsFunc(alternatives, isFixed) { // A user who turns one off wants no substitute.
+				withEvents = meet(entry, withEvents, []string{need}, alternatives)
+			}
+		}
+		if countUnmet(entry, withEvents, needs) == 0 { // Otherwise the larger search would still not test the property.
 			raised = withEvents
 		}
 	}
