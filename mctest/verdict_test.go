@@ -47,8 +47,8 @@ func checkGap(t *testing.T, kind string) {
 		m.Properties[0].Waived = func(s *uint16) string { return map[uint16]string{4: "on the landing"}[*s] }
 	case "premise":
 		m.Properties[0].Premise, verdict = func(*uint16) bool { return false }, model.Vacuous
-	case "empty":
-		m.Init, m.Properties, verdict = func(func(uint16)) {}, m.Properties[:1], model.Vacuous
+	case "alone":
+		m.Properties[0].Premise, m.Properties = func(*uint16) bool { return false }, m.Properties[:1]
 	case "module":
 		name = "Small"
 	case "drive":
@@ -89,7 +89,7 @@ func TestGaps(t *testing.T) {
 	in(t, dir, "gap premise", true, nil, "holds vacuously")
 	in(t, dir, "gap premise named", false, nil, `mctest.Expect("within", model.Vacuous)`)
 	in(t, dir, "gap premise accepted", true, nil)
-	in(t, dir, "gap empty", false, nil, "vacuous: the model has no initial state")
+	in(t, dir, "gap alone", false, nil, "vacuous: its premise was never true")
 	in(t, dir, "gap module", false, nil, `mctest.Expect("Small", model.HoldsWithinBounds)`)
 	in(t, dir, "gap module accepted", true, nil)
 	in(t, dir, "gap drive", false, nil, `mctest.Expect("Shared", model.HoldsWithinBounds)`)

@@ -36,7 +36,7 @@ func TestJudge(t *testing.T) {
 
 		{"expected holds", report.Property{Verdict: model.Holds}, "holds", true, true, judge.OK},
 		{"holds, but bounds", report.Property{Verdict: model.HoldsWithinBounds}, "holds", false, false, judge.Inconclusive},
-		{"holds, but of nothing", report.Property{Verdict: model.Vacuous}, "holds", true, false, judge.OK},
+		{"holds, but of nothing", report.Property{Verdict: model.Vacuous}, "holds", true, false, judge.Unmet},
 		{"holds, but of nothing, strict", report.Property{Verdict: model.Vacuous}, "holds", true, true, judge.Unmet},
 		{"holds, but of nothing so far", report.Property{Verdict: model.Vacuous}, "holds", false, false, judge.Inconclusive},
 		{"holds, but violated", report.Property{Verdict: model.Violated, Trace: traceOfLength(3)}, "holds", true, false, judge.Safety},
