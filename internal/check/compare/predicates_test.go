@@ -123,7 +123,7 @@ func TestPredicateWithUnmetNeed(t *testing.T) {
 	mcQuoted(t, after(text, "the check of a cell: ")+" --set reassignments=1 --set reassignment=process", judge.Safety)
 	mcQuoted(t, line+" --strict", judge.Inconclusive)
 	mcQuoted(t, line+" elr --json", judge.OK, `"verdict":"vacuous"`, `"lacks":["reassignments`)
-	mcQuoted(t, smallTable+"--crashes 0 --never 'hw(b) > checkpoint(b)'", judge.OK, "no crash FAILS (")
+	mcQuoted(t, smallTable+"--crashes 0 --never 'hw(b) > checkpoint(b)'", judge.OK, "no crash FAILS FAILS FAILS")
 }
 
 func TestPredicateThatARoutineEventBreaks(t *testing.T) {

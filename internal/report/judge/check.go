@@ -117,7 +117,7 @@ func (r Result) leavesToProperties(m Omission) bool {
 
 // decide returns the finding on a property. A gap counts as a limit that has stopped its search.
 func (r Result) decide(p Property, hasGap bool, o Options) Finding {
-	if hasGap {
+	if hasGap && p.Verdict != model.Vacuous { // That verdict fails by itself, and one expectation must accept both.
 		r.Limited, r.Exhaustive, r.Scripted = true, false, false
 		switch p.Verdict {
 		case model.Holds:

@@ -28,6 +28,8 @@ func TestRuleForExitCodeZero(t *testing.T) {
 		"expected violation":         {&Omission{}, model.Violated, model.Violated, OK, OK},
 		"gap may hide the violation": {&Omission{}, model.Holds, model.Violated, Inconclusive, Inconclusive},
 		"gap may hide the goal":      {&Omission{}, model.Unreachable, model.Unreachable, Inconclusive, Inconclusive},
+		"gap beside a vacuous one":   {&Omission{}, model.Vacuous, "", Unmet, Unmet},
+		"gap, vacuous on purpose":    {&Omission{}, model.Vacuous, model.Vacuous, OK, OK},
 		"chosen":                     {&Omission{Scope: Chosen}, model.Holds, "", OK, OK},
 		"harmless":                   {&Omission{Scope: Harmless}, model.Holds, "", OK, OK},
 		"unless strict":              {&Omission{Scope: UnlessStrict}, model.Holds, bounded, OK, Inconclusive},
