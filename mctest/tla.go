@@ -20,6 +20,7 @@ func CheckTLA(t *testing.T, spec *tla.Spec, given ...Option) {
 	if o.explore.Check == nil {
 		o.explore.Check = spec.Checks()
 	}
+	o.hasBehavior = spec.HasBehavior()
 	o.explore.Symmetry = o.explore.Symmetry || spec.Symmetry() != ""
 	hasGoal := slices.ContainsFunc(m.Properties, func(p transition.Property) bool { return p.Kind.IsGoal() })
 	o.failFast = len(o.expect) == 0 && !hasGoal && !o.explore.KeepGoing && !o.explore.Continue

@@ -23,7 +23,7 @@ type verdict struct {
 	omissions judge.Omissions
 }
 
-// judge decides the named properties and the postconditions of a search. Without any, it reports to t.
+// judge decides the named properties and the postconditions of a search. It reports to t a failure that belongs to none of them.
 func (c *checking) judge(t *testing.T, r *explorer.Result[transition.State], names []string) {
 	t.Helper()
 	var results []*explorer.PropertyResult[transition.State]
@@ -35,7 +35,7 @@ func (c *checking) judge(t *testing.T, r *explorer.Result[transition.State], nam
 			names, results = append(slices.Clip(names), p.Name), append(results, &r.Properties[i])
 		}
 	}
-	whole := judge.Result{Verdict: r.Verdict, Exhaustive: r.Exhaustive, Limited: len(r.Cut.Reasons) > 0, Omissions: c.omissions(r)}
+	whole := judge.Result{Verdict: r.Verdict, Exhaustive: r.Exhaustive, Limited: len(r.Cut.Reasons) > 0, Omissions: judge.OfSource(c.m.Source)}
 	for i, p := range results {
 		want := cmp.Or(c.o.expect[p.Name], c.o.expect[names[i]])
 		isDefault := c.o.explore.Check == nil && want == ""
@@ -48,21 +48,14 @@ func (c *checking) judge(t *testing.T, r *explorer.Result[transition.State], nam
 		c.verdicts[p.Name] = verdict{j.Findings[i], results[i], p.Expect.Verdict, whole.Omissions.Of(p.Name)}
 	}
 	switch {
-	case len(results) > 0, j.Code == judge.OK:
+	case len(results) == 0 && c.o.hasBehavior && r.Complete && r.States.Distinct == 0:
+		t.Error("mctest: vacuous: the model has no initial state")
+	case j.Code == judge.OK, slices.ContainsFunc(j.Findings, func(f judge.Finding) bool { return f.Code != judge.OK }):
 	case j.Gaps != nil:
 		t.Errorf("mctest: not decided: %s", describeGaps(j.Gaps))
 	case c.m.Source != nil: // The search of a specification still checks its assertions.
 		subtest(t, "assertions", func(t testing.TB) { reportUndecided(t, r.Verdict, r.Cut) })
 	}
-}
-
-// omissions returns what a search leaves out for every property.
-func (c *checking) omissions(r *explorer.Result[transition.State]) judge.Omissions {
-	list := slices.Concat(judge.OfConfiguration(c.m.Source), judge.OfConflicts(c.m.Source), judge.OfSettings(c.m.Source))
-	if s := c.m.Source; s != nil {
-		list = append(list, judge.OfTranslations(s.Stale, s.TranslationWarnings)...)
-	}
-	return list
 }
 
 // report passes, skips or fails the subtest of a property.
@@ -149,7 +142,7 @@ func rejectGaps(t *testing.T, sys *transition.System, o *options) {
 		p.Expect.Verdict = model.HoldsWithinBounds
 		delete(o.expect, sys.Name)
 	}
-	omissions := (&checking{m: sys}).omissions(nil).Except(judge.MissingConfig)
+	omissions := judge.OfSource(sys.Source).Except(judge.MissingConfig)
 	if j := judge.Check(judge.Result{Properties: []judge.Property{p}, Omissions: omissions}, judge.Options{}); j.Code != judge.OK {
 		t.Errorf("mctest: the model is incomplete: %s%s", describeGaps(j.Gaps), acceptance(sys.Name, model.HoldsWithinBounds))
 	}
