@@ -76,7 +76,11 @@ func TestValidatedLossesOnOtherReleases(t *testing.T) {
 		matchOutput(t, []string{"validate", logs, "-o", trace}, 12)
 		for release, want := range map[string]string{"0.11": lost, "2.6": lost, "3.2": lost,
 			"3.3": lost, "3.5": lost, "3.9": lost, "4.3": withELR} {
-			matchOutput(t, []string{"replay", trace, "--as", release}, 1, `(?s)^Version \S+ loses committed record.*`+want)
+			code := 0
+			if want == lost {
+				code = 1
+			}
+			matchOutput(t, []string{"replay", trace, "--as", release}, code, `(?s)^Version \S+ loses committed record.*`+want)
 		}
 	}
 }
