@@ -20,6 +20,7 @@ import (
 	"mc/internal/check/specfile"
 	"mc/internal/check/suite"
 	"mc/internal/report"
+	"mc/internal/report/judge"
 	"mc/model"
 	"mc/model/predicate"
 	"mc/model/profile"
@@ -104,7 +105,8 @@ func TestKept(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		same := cmp.Options{cmpopts.IgnoreUnexported(traces.File{}, traces.Source{}), cmpopts.IgnoreUnexported(explorer.Kept{})}
+		same := cmp.Options{cmpopts.IgnoreUnexported(traces.File{}, traces.Source{}), cmpopts.IgnoreUnexported(explorer.Kept{}),
+			cmpopts.IgnoreFields(judge.Omission{}, "Separate")} // No search has such an omission.
 		if diff := cmp.Diff(&out, got, same); diff != "" {
 			t.Fatalf("- put, + got:\n%s", diff)
 		}
