@@ -141,7 +141,7 @@ func TestInvariants(t *testing.T) {
 		"met need":      {small(elr, never(impossible, "reads")), passes, `holds +mine`},
 		"listed name":   {small(elr, never(impossible, "reads or process_crashes>0"), kt.Crashes(1)), passes, `holds +mine`},
 		"premise":       {small(elr, kt.Invariants(untested)), fails, `vacuous`},
-		"routine event": {small(elr, kt.Invariants(staysFenced)), passes, `session_recoveries|shutdown`},
+		"routine event": {small(elr, kt.Invariants(staysFenced)), fails, `session_recoveries|shutdown`},
 		"step":          {small(elr, kt.Invariants(staysFenced), kt.Set("session_recoveries", "1")), fails, `a fenced broker returns`},
 		"writer":        {small(elr, never(func(s *kafka.State) bool { s.Controller.Fenced = 0; return false })), fails, `property mine modifies its input state: s.Controller.Fenced`},
 		"panic": {small(elr, never(func(s *kafka.State) bool { return []bool{false}[s.Ghosts.Committed.End] })), fails,

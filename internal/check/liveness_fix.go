@@ -45,40 +45,42 @@ func (p *Plan) nameFixingMode(ctx context.Context, q Request, failed *report.Pro
 		if err != nil {
 			continue
 		}
-		if out := p.passWith(ctx, changed, failed.Name); out != nil {
+		if pass := p.passWith(ctx, changed, failed.Name); pass != nil {
+			extent := "within these bounds"
+			if pass.concludes == smallerVerdict {
+				extent = "with " + pass.within.String()
+			}
 			failed.Trace.Closed = &traces.Cure{Rules: mode.Name, Ref: mode.Ref, Check: &traces.FixResult{Verdict: traces.FixPasses},
-				Words: fmt.Sprintf("Fixed by %s: %s. In %s mode, the property holds %s.", mode.Ref, mode.Rule, mode.Name, extentOf(out))}
+				Words: fmt.Sprintf("Fixed by %s: %s. In %s mode, the property holds %s.", mode.Ref, mode.Rule, mode.Name, extent)}
 			failed.Diagnosis = &report.Diagnosis{Kind: string(diagnose.Released), Ticket: mode.Ref, Keys: modeKeys(q, changed, &mode),
-				States: out.States.Distinct, Exhaustive: true, Confirmed: true}
+				States: pass.out.States.Distinct, Exhaustive: true, Confirmed: true}
 			return
 		}
 	}
 }
 
-// extentOf says for which bounds the only property of an outcome holds.
-func extentOf(out *report.Outcome) string {
-	if len(out.Omitted) == 0 {
-		return "within these bounds"
-	}
-	return "with " + out.Properties[0].Bounds
-}
-
-// passWith returns the outcome of the plan for a changed request if a property holds in it, and otherwise nil.
-func (p *Plan) passWith(ctx context.Context, changed Request, property string) *report.Outcome {
+// passWith returns the largest complete search of a changed request if a property holds in it, and otherwise nil.
+// A fix decides no exit code, so its searches have the limit of the smaller ones.
+func (p *Plan) passWith(ctx context.Context, changed Request, property string) *livenessSearch {
 	if !slices.Contains(changed.LivenessProperties(), property) {
 		return nil // The model rejects the changed constants.
 	}
 	changed = changed.Undiagnosed().forLiveness([]string{property})
 	changed.Job.Options = limitsOf(changed.Job.Options)
 	changed.Job.Options.Progress = namingViolation(changed.Job.Options.Progress, "")
+	changed.Job.Options.MaxStates = p.affordableLiveness()
 	trial := p.checker.newPlan(changed, nil)
 	trial.spent = p.spent
-	err := trial.runAll(ctx, trial.required)
+	err := trial.runAll(ctx)
 	p.spent, p.starved = trial.spent, p.starved || trial.starved
-	if err != nil || trial.requested.out.Properties[0].Verdict != model.Holds || len(trial.liveness.suspected) > 0 {
+	f := trial.liveness
+	if err != nil || f.answer == nil || f.limits != nil || len(f.counterexamples)+len(f.suspected) > 0 {
 		return nil
 	}
-	return trial.requested.out
+	if f.answer.out.Properties[0].Verdict != model.Holds {
+		return nil
+	}
+	return f.answer
 }
 
 // withFix returns the request with the version and the constants of a fix.

@@ -57,7 +57,7 @@ func (p *Plan) findLosses(ctx context.Context, q Request) (*report.Outcome, erro
 		MaxStates: q.atMost(q.Scenario.Catalog.AffordableStates)(), Progress: namingViolation(o.Progress, "")}
 	q.Job.Options.Symmetry = q.allowsSymmetry()
 	own := p.checker.Plan(q)
-	err := own.runAll(ctx, own.required)
+	err := own.runAll(ctx)
 	p.spent, p.starved = p.spent+own.spent, p.starved || own.starved
 	return own.requested.out, err
 }

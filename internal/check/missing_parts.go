@@ -1,11 +1,10 @@
 package check
 
-// This file warns if the spec of a mode passes only because it lacks a part of a guarantee.
+// This file checks the part of a guarantee that the spec of a mode lacks.
 // Up to release ae62ed74, mc init wrote such specs.
 
 import (
 	"context"
-	"fmt"
 	"time"
 
 	"mc/internal/check/load"
@@ -14,8 +13,7 @@ import (
 	"mc/model"
 )
 
-// checkMissingParts searches for a violation of each missing part that no theorem covers,
-// and adds an omission unless that part holds.
+// checkMissingParts searches each missing part that no theorem covers, and adds its counterexample to the outcome.
 func (c *Checker) checkMissingParts(ctx context.Context, q Request, out *report.Outcome, spent time.Duration) error {
 	if !q.ChecksMode() || q.Scenario.Proof() != nil || !q.passes(out) {
 		return nil
@@ -31,22 +29,20 @@ func (c *Checker) checkMissingParts(ctx context.Context, q Request, out *report.
 			if err != nil {
 				return err
 			}
-			if found.Verdict != model.Holds {
-				out.Omitted = append(out.Omitted, missingPart(q, p.Name, part, found.Verdict))
+			switch found.Verdict {
+			case model.Holds:
+			case model.Violated:
+				if err := c.explain(ctx, q, found); err != nil {
+					return err
+				}
+				trace := found.Properties[0].Trace
+				trace.Spec.Name = q.Job.Spec.Name
+				out.Properties, out.Verdict = append(out.Properties, found.Properties[0]), model.Violated
+			default:
+				out.Omitted = append(out.Omitted, judge.Omission{Kind: judge.UncheckedProperty, Property: p.Name,
+					Text: "a limit left " + part + " undecided, which is a part of the guarantee"})
 			}
 		}
 	}
 	return nil
-}
-
-func missingPart(q Request, checked, part string, v model.Verdict) judge.Omission {
-	text, remedy := "omits "+part+", which is violated", "Add it to the spec's check list."
-	if v != model.Violated {
-		text = "omits " + part + ", which a limit left undecided"
-	}
-	if q.IsQuestion() { // Only a run that an earlier release saved lacks a part.
-		remedy = "Start a new run to check it."
-	}
-	return judge.Omission{Kind: judge.UncheckedProperty, Property: checked,
-		Text: "the check " + text, Detail: fmt.Sprintf("The check %s. %s", text, remedy)}
 }

@@ -56,7 +56,7 @@ func (c *Checker) AsOneSearch(ctx context.Context, t load.Target) (OneSearch, er
 			deciding.Job.Set[name] = value
 		}
 	}
-	if out.Exhaustive || len(out.Cut.Reasons) > 0 {
+	if out.Exhaustive || len(out.Cut.Reasons) > 0 || hasGap(out) {
 		return deciding, nil
 	}
 	completed, err := deciding.try(ctx)
@@ -88,11 +88,6 @@ func (s OneSearch) Missed(out *report.Outcome) string {
 func (s OneSearch) Warnings(out *report.Outcome) (sentences []string) {
 	for _, m := range MissingRepairs(s.Target, out) {
 		sentences = append(sentences, m.Detail)
-	}
-	if s.PlansLiveness() {
-		for _, m := range s.liveness.Omitted {
-			sentences = append(sentences, "The certificate has smaller bounds than the request: mc "+m.Text+".")
-		}
 	}
 	if s.liveness != nil && (Request{Target: s.Target, Widen: BareModel}).widens(out, true) {
 		sentences = append(sentences, "The certificate covers only the default bounds of this release. "+

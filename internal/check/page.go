@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/base/collect"
 	"mc/internal/base/english"
 	"mc/internal/check/load"
 	"mc/internal/check/modes"
@@ -149,11 +150,27 @@ func scenarioScope(t load.Target, properties []report.Property) []string {
 			bounds, order, hint = append(bounds, order[0]), nil, ""
 		}
 	}
-	lines := []string{"Bounds: " + strings.Join(bounds, ", ") + hint}
+	lines := []string{"Bounds: " + strings.Join(append(bounds, raisedBounds(s.Catalog, properties)...), ", ") + hint}
 	for _, text := range order {
 		lines = append(lines, "Bounds of "+english.List(searched[text], "and")+": "+text)
 	}
 	return lines
+}
+
+// raisedBounds describes the bounds that mc has raised to find the traces of some properties.
+func raisedBounds(c *modes.Catalog, properties []report.Property) (list []string) {
+	for _, p := range properties {
+		if p.Wider == nil {
+			continue
+		}
+		for _, k := range p.Wider.Changed {
+			isBound := func(b modes.Bound) bool { return b.Name == k.Name }
+			if slices.Contains(c.Routine, k.Name) || slices.ContainsFunc(c.Bounds, isBound) {
+				list = collect.AppendNew(list, k.Name+"="+k.Value)
+			}
+		}
+	}
+	return list
 }
 
 // checksSafety reports whether the results are about anything but liveness.

@@ -11,7 +11,6 @@ import (
 	"mc/internal/check/modes"
 	"mc/internal/check/specfile"
 	"mc/internal/report"
-	"mc/internal/report/judge"
 	"mc/model"
 )
 
@@ -21,10 +20,10 @@ type method int
 const (
 	exhaustive  method = iota // visits every state, in the order that the request names
 	coarseFirst               // is exhaustive, unless a search of the coarse model shows that the properties hold
-	coarseOnly                // visits the states of the coarse model
 	restricted                // tries only some traces; see package restrict
 	fairCycles                // decides liveness properties; see package faircycle
 	afterLosses               // continues the counterexamples to the guarantees; see liveness_losses.go
+	byTheorem                 // cites a theorem; see plan_smaller.go
 	inParts                   // stands for the plans of the request's parts; see plan_parts.go
 )
 
@@ -34,9 +33,8 @@ type conclusion int
 const (
 	anyVerdict            conclusion = iota
 	violationOnly                    // the search omits some traces, or stops early
-	theoremInDoubt                   // the model may violate the guarantees that its theorem states
 	violationBeyondBounds            // see Request.failsBeyondBounds
-	smallerVerdict                   // the verdict of lower bounds, which stands with an omission unless a larger search is complete
+	smallerVerdict                   // a violation, or else the size of the search that decides the question
 )
 
 // A search is one entry of a plan. It checks only the properties that have no counterexample yet.
@@ -54,60 +52,59 @@ type search struct {
 
 func (s search) hasFewFaults() bool { return s.concludes == violationOnly && s.bounds != nil }
 
-// searches lists the searches of a plan in order. The required ones give an answer. The optional ones
-// try to replace an answer to the fallback, which has smaller sizes, with one to the requested question.
-func (p *Plan) searches() (required, optional []search) {
-	requested, fallback := p.requested, p.fallback
+// searches lists the searches of a plan in order.
+func (p *Plan) searches() (list []search) {
+	q := p.requested
 	switch {
 	case p.parts != nil:
-		return []search{{of: requested, method: inParts, when: always}}, nil
-	case requested.PlansLiveness():
-		return p.livenessSearches(), nil
+		return []search{{of: q, method: inParts, when: always}}
+	case q.PlansLiveness():
+		return p.livenessSearches()
+	case q.Scenario == nil:
+		return []search{{of: q, concludes: anyVerdict, when: always, maxStates: p.limit}}
 	}
-	s := requested.Scenario
-	if s == nil {
-		return []search{{of: requested, concludes: anyVerdict, when: always, maxStates: requested.limit}}, nil
-	}
-	first, mayTakeShortcuts := cmp.Or(fallback, requested), requested.asksOnlyForVerdicts(model.Always)
-	complete := exhaustive
-	if requested.usesCoarseModel() {
+	s, complete := q.Scenario, exhaustive
+	if q.usesCoarseModel() {
 		complete = coarseFirst
 	}
-	short, shallow := requested.atMost(s.Catalog.RestrictedStates), requested.atMost(s.Catalog.ShallowStates)
+	short, shallow := q.atMost(s.Catalog.RestrictedStates), q.atMost(s.Catalog.ShallowStates)
+	smaller := q.smallerSizes()
 
 	// The searches that find most violations quickly come first if the shortest trace is too costly or is not needed.
-	needsNoShortestTrace := requested.AnyTrace && fallback == nil && !requested.hasTheorem()
-	if mayTakeShortcuts && (s.IsLarge() || needsNoShortestTrace) {
-		required = append(required,
-			search{of: requested, method: restricted, concludes: violationOnly, when: always, maxStates: short},
-			search{of: requested, method: exhaustive, concludes: violationOnly, when: p.needsShallowSearch, maxStates: shallow},
-			search{of: requested, method: restricted, bounds: requested.higherBounds(), concludes: violationBeyondBounds,
-				when: func() bool { return requested.failsBeyondBounds() || requested.isViolated() }, maxStates: short})
-		for _, bounds := range first.lowerBounds() {
-			required = append(required, search{of: first, method: complete, bounds: bounds, concludes: violationOnly,
-				when: p.needsMoreFaults, maxStates: requested.atMost(s.Catalog.FewFaultsStates)})
+	needsNoShortestTrace := q.AnyTrace && smaller == nil && !q.hasTheorem()
+	if q.asksOnlyForVerdicts(model.Always) && (s.IsLarge() || needsNoShortestTrace) && !q.ResumesSmaller {
+		lower := slices.DeleteFunc(q.lowerBounds(), func(bounds map[string]int) bool { return maps.Equal(bounds, smaller) })
+		list = append(list,
+			search{of: q, method: restricted, concludes: violationOnly, when: always, maxStates: short},
+			search{of: q, method: exhaustive, concludes: violationOnly, when: q.needsShallowSearch, maxStates: shallow},
+			search{of: q, method: restricted, bounds: q.higherBounds(), concludes: violationBeyondBounds,
+				when: func() bool { return q.failsBeyondBounds() || q.isViolated() }, maxStates: short})
+		for _, bounds := range lower {
+			list = append(list, search{of: q, method: complete, bounds: bounds, concludes: violationOnly,
+				when: p.needsMoreFaults, maxStates: q.atMost(s.Catalog.FewFaultsStates)})
 		}
 	}
 
-	// Every question gets a complete search. The guarantees that pass it are then tried with higher bounds.
-	decide := func(q *question, when func() bool, maxStates func() uint64) []search {
-		list := []search{{of: q, method: complete, concludes: anyVerdict, when: when, maxStates: maxStates}}
-		if !s.IsLarge() { // The restricted search misses the bugs that need late messages.
-			list = append(list, search{of: q, method: exhaustive, bounds: q.higherBounds(), concludes: violationBeyondBounds,
-				when: q.needsHigherBounds, maxStates: q.limitBeyondBounds})
+	// A smaller search predicts the size. The first states of a search that is too large can still have a counterexample.
+	if smaller != nil {
+		first := search{of: q, method: complete, bounds: smaller, concludes: smallerVerdict,
+			when: func() bool { return !q.isViolated() }, maxStates: p.limit}
+		if q.ResumesSmaller {
+			first.method = exhaustive
 		}
-		return append(list, search{of: q, method: restricted, bounds: q.higherBounds(), concludes: violationBeyondBounds,
-			when: q.needsHigherBounds, maxStates: short})
+		list = append(list, first,
+			search{of: q, method: complete, concludes: violationOnly, when: p.expectsTooManyStates, maxStates: shallow},
+			search{of: q, method: byTheorem, when: p.mayCiteTheorem})
 	}
-	required = append(required, decide(requested, func() bool { return !p.fallsBack() }, requested.limit)...)
-	if fallback == nil {
-		return required, nil
-	}
-	required = append(required, decide(fallback, p.fallsBack, fallback.limit)...)
 
-	// A theorem excuses an attempt that cannot finish. The Go model may have been edited, so a short search tests that theorem.
-	optional = []search{{of: requested, method: coarseOnly, concludes: theoremInDoubt, when: p.isExcusedByTheorem, maxStates: shallow}}
-	return required, append(optional, decide(requested, p.isWorthAnAttempt, p.attemptStates)...)
+	// Only the complete search passes without a theorem. The guarantees that pass it are then tried with higher bounds.
+	list = append(list, search{of: q, method: complete, concludes: anyVerdict, when: p.needsCompleteSearch, maxStates: p.limit})
+	if !s.IsLarge() { // The restricted search misses the bugs that need late messages.
+		list = append(list, search{of: q, method: exhaustive, bounds: q.higherBounds(), concludes: violationBeyondBounds,
+			when: q.needsHigherBounds, maxStates: q.limitBeyondBounds})
+	}
+	return append(list, search{of: q, method: restricted, bounds: q.higherBounds(), concludes: violationBeyondBounds,
+		when: q.needsHigherBounds, maxStates: short})
 }
 
 // livenessSearches lists the searches of a request that has only liveness properties.
@@ -115,13 +112,11 @@ func (p *Plan) livenessSearches() (list []search) {
 	q, m := p.requested, p.requested.Model()
 	p.liveness = &livenessFindings{smaller: q.Liveness.Smaller(m), whole: q.Liveness.Whole(m), growth: q.Liveness.Growth(m)}
 
-	plan := &q.Liveness.Catalog.Liveness
-
 	// The smaller searches find most violations quickly, and each predicts the size of the next.
 	for _, bounds := range p.liveness.smaller {
 		list = append(list, search{of: q, method: fairCycles, within: bounds, concludes: smallerVerdict,
-			when:      func() bool { return p.continuesLiveness() && p.expectsAtMost(plan.States) },
-			maxStates: func() uint64 { return p.livenessStates(plan.States) }})
+			when:      func() bool { return p.continuesLiveness() && p.affordsSmallerLiveness() },
+			maxStates: p.smallerLivenessStates})
 	}
 	var later []search
 	for _, bounds := range q.Liveness.Further(m) {
@@ -129,7 +124,7 @@ func (p *Plan) livenessSearches() (list []search) {
 			when: func() bool {
 				return p.continuesLiveness() && !slices.ContainsFunc(p.liveness.complete, bounds.IsWithin)
 			},
-			maxStates: q.limit}
+			maxStates: p.limit}
 		if bounds.States > 0 {
 			s.maxStates = q.atMost(bounds.States)
 		}
@@ -154,41 +149,31 @@ func (p *Plan) livenessSearches() (list []search) {
 // continuesLiveness reports whether a liveness property is open, and no search has run out of time or memory.
 func (p *Plan) continuesLiveness() bool { return len(p.open()) > 0 && !p.starved }
 
-// expectsAtMost reports whether the next larger liveness search is likely to need at most some states, or as many as the user allows.
-func (p *Plan) expectsAtMost(states uint64) bool {
-	f, q := p.liveness, p.requested
+// affordsSmallerLiveness reports whether the next of the smaller liveness searches is likely to finish.
+func (p *Plan) affordsSmallerLiveness() bool {
+	f := p.liveness
 	if f.last == nil || f.last.out.Cut.By(explorer.MaxDepth) {
 		return true
 	}
-	return f.last == f.answer && (p.hasLowLimit() || f.last.out.States.Distinct*f.growth <= cmp.Or(q.MaxStates, states))
+	return f.last == f.answer && f.last.out.States.Distinct*f.growth <= max(p.requested.MaxStates, p.requested.Liveness.Catalog.Liveness.States)
 }
 
-// hasLowLimit reports whether the request allows fewer states than mc would give a liveness search.
-// mc then attempts every search, and only the largest of the smaller ones can stand in for the whole one.
-func (p *Plan) hasLowLimit() bool {
-	q := p.requested
-	return p.affordableLiveness() < q.Liveness.Catalog.Liveness.States
-}
-
-// livenessStates returns the limit of the next larger liveness search, which mc tries to complete if it
-// expects at most the given states. A search that no smaller one can stand in for has the limit of the request.
-func (p *Plan) livenessStates(expected uint64) uint64 {
-	q := p.requested
-	switch {
-	case !p.expectsAtMost(expected):
-		return q.atMost(q.Liveness.Catalog.ShallowStates)()
-	case p.liveness.answer == nil:
-		return q.Job.Options.MaxStates
+// smallerLivenessStates returns the limit of a smaller liveness search. The first one has the limit of the request.
+func (p *Plan) smallerLivenessStates() uint64 {
+	if p.liveness.answer == nil {
+		return p.limit()
 	}
 	return p.affordableLiveness()
 }
 
+// wholeLivenessStates returns the limit of the whole search. One that cannot finish looks only for short counterexamples.
 func (p *Plan) wholeLivenessStates() uint64 {
-	plan := &p.requested.Liveness.Catalog.Liveness
-	if last := p.liveness.last; last != nil && last.out.Coarse {
-		return p.livenessStates(plan.CoarseStates)
+	q, catalog := p.requested, p.requested.Liveness.Catalog
+	limit := cmp.Or(q.Job.Options.MaxStates, catalog.MaxStates)
+	if p.skipsWhole = exceeds(p.liveness.leastStates(), limit, catalog); p.skipsWhole {
+		return catalog.ShallowStates
 	}
-	return p.livenessStates(plan.States)
+	return limit
 }
 
 // needsLosses reports whether no complete liveness search contains the counterexamples to the guarantees.
@@ -206,7 +191,7 @@ func (q Request) asksOnlyForVerdicts(kinds ...model.Kind) bool {
 	choosesSearch := o.Search != "" || o.MaxDepth > 0 || q.Job.Minimize
 	savesStates := o.Dir != "" || o.Result != ""
 	countsStates := o.Continue || o.KeepGoing || o.Coverage || o.Sums
-	if choosesSearch || savesStates || countsStates || len(q.Spec.Expect) > 0 || len(o.Check) == 0 {
+	if choosesSearch || savesStates || countsStates || q.expectsResults() || len(o.Check) == 0 {
 		return false
 	}
 	vocabulary, err := q.Entry.Vocabulary(q.Job.Set) // The search reports the error.
@@ -214,6 +199,16 @@ func (q Request) asksOnlyForVerdicts(kinds ...model.Kind) bool {
 		p, _ := vocabulary.Property(name)
 		return !slices.ContainsFunc(kinds, func(k model.Kind) bool { return p.Kind == k.String() })
 	})
+}
+
+// expectsResults reports whether an expectation may depend on one particular search. That of a question's pass does not.
+func (q Request) expectsResults() bool {
+	for _, e := range q.Spec.Expect {
+		if !q.IsQuestion() || e.Verdict != model.Holds {
+			return true
+		}
+	}
+	return false
 }
 
 // usesCoarseModel reports whether a search of the coarse model is likely to save time.
@@ -246,11 +241,12 @@ func (q Request) gainsSymmetry() bool {
 	})
 }
 
-// failsBeyondBounds reports whether mc chose every bound, so that a violation with
-// higher bounds is a failure. Otherwise that violation is an omission.
-func (q Request) failsBeyondBounds() bool {
-	return q.IsQuestion() && len(q.Scenario.Changes) == 0 && len(q.Spec.Expect) == 0
-}
+// failsBeyondBounds reports whether mc chose the bound that higherBounds raises, so that
+// a violation with that bound is a failure. Otherwise that violation is an omission.
+func (q Request) failsBeyondBounds() bool { return !q.hasWritten(q.Scenario.Catalog.Retry.Name) }
+
+// hasWritten reports whether the user has set a constant.
+func (q Request) hasWritten(constant string) bool { return slices.Contains(q.Written, constant) }
 
 func (q Request) probe() probe { return probe{q, q.Scenario.Catalog, modes.Values(q.Entry, q.Job.Set)} }
 
@@ -274,7 +270,7 @@ func (q Request) lowerBounds() (list []map[string]int) {
 }
 
 // higherBounds returns the bounds that a guarantee without a theorem must also pass, or nil.
-// A changed mode has none, because noteRoutineEvents tries it with every routine event.
+// A changed mode has none, because tryRoutineEvents tries it with every routine event.
 func (q Request) higherBounds() map[string]int {
 	name := q.Scenario.Catalog.Retry.Name
 	if n := q.Scenario.RetryValue(); !q.isChangedMode() && n > q.probe().number(name) {
@@ -289,15 +285,15 @@ func (q Request) atMost(states uint64) func() uint64 {
 }
 
 // limit returns the limit of the complete search. The user should not wait long for the rest of a failure.
-func (q *question) limit() uint64 {
-	switch {
-	case q.Scenario == nil || !q.Scenario.IsLarge() || q.PlansLiveness():
-	case q.failsRestricted:
+func (p *Plan) limit() uint64 {
+	switch q := p.requested; {
+	case q.Scenario == nil || q.PlansLiveness() || !q.isViolated():
+	case q.Scenario.IsLarge() && (q.failsRestricted || q.smallerSizes() != nil && len(q.Scenario.Changes) == 0):
 		return cmp.Or(q.MaxStates, q.atMost(q.Scenario.Catalog.RestrictedStates)())
-	case q.isViolated() && q.Guarantees.Result(q.out.Properties, q.out.Properties[0]).Trace != nil:
-		return cmp.Or(q.MaxStates, q.atMost(q.Scenario.Catalog.AffordableStates)()) // Few faults cannot violate every property.
+	case q.smallerSizes() != nil, q.Scenario.IsLarge() && q.Guarantees.Result(q.out.Properties, q.out.Properties[0]).Trace != nil:
+		return cmp.Or(q.MaxStates, q.atMost(q.Scenario.Catalog.AffordableStates)()) // One record cannot violate every property.
 	}
-	return q.Job.Options.MaxStates
+	return p.requested.Job.Options.MaxStates
 }
 
 // limitBeyondBounds returns the limit of the exhaustive search with higher bounds. State reduction does less for a release.
@@ -315,60 +311,12 @@ func (q *question) needsHigherBounds() bool {
 }
 
 // needsShallowSearch reports whether the searches with few faults, which have one record, could delay a short counterexample.
-func (p *Plan) needsShallowSearch() bool {
-	return p.fallback == nil && !p.requested.isViolated() && p.requested.lowerBounds() != nil
+func (q *question) needsShallowSearch() bool {
+	return q.smallerSizes() == nil && !q.isViolated() && q.lowerBounds() != nil
 }
 
 // needsMoreFaults reports whether the searches so far have found nothing, and a larger one may still finish.
 func (p *Plan) needsMoreFaults() bool { return !p.requested.isViolated() && !p.fewFaultsUnfinished }
-
-// fallsBack reports whether the required searches answer the fallback.
-func (p *Plan) fallsBack() bool { return p.fallback != nil && !p.requested.failsRestricted }
-
-func (p *Plan) affordableStates() uint64 {
-	return cmp.Or(p.requested.MaxStates, p.requested.Scenario.Catalog.AffordableStates)
-}
-
-// expectsPass reports whether a theorem says that the requested question holds, as its fallback does.
-// The size of the fallback's search then predicts that of the attempt.
-func (p *Plan) expectsPass() bool {
-	isInDoubt := p.doubtsTheorem || len(p.suspicions) > 0
-	fallbackPasses := p.fallsBack() && !p.fallback.isViolated()
-	trustsTheorem := p.requested.hasTheorem() && !isInDoubt
-	return fallbackPasses && trustsTheorem && p.requested.usesCoarseModel()
-}
-
-// isExcusedByTheorem reports whether the attempt could neither finish nor find a counterexample.
-func (p *Plan) isExcusedByTheorem() bool {
-	if !p.expectsPass() || !p.hasResourcesLeft() {
-		return false
-	}
-	s := p.requested.Scenario
-	return p.fallback.out.States.Distinct*uint64(s.Catalog.Growth.Value(s.Values)) > p.affordableStates()
-}
-
-// attemptStates returns the limit of the attempt. One that is expected to finish gets room for a low prediction.
-func (p *Plan) attemptStates() uint64 {
-	if p.expectsPass() && p.requested.MaxStates == 0 {
-		return 2 * p.affordableStates()
-	}
-	return p.affordableStates()
-}
-
-// hasResourcesLeft reports whether the fallback's search has not run out of time or memory.
-// If the time ends just after that search, the next one starts anyway, and records that limit.
-func (p *Plan) hasResourcesLeft() bool { return !ranOutOfResources(p.fallback.out) }
-
-// isWorthAnAttempt reports whether a search of the requested question can improve on the answer to the fallback.
-func (p *Plan) isWorthAnAttempt() bool {
-	switch s := p.requested.Scenario; {
-	case !p.fallsBack() || !p.hasResourcesLeft(), p.isOutOfTime() && p.requested.hasTheorem():
-		return false
-	case p.fallback.isViolated(): // The bugs of a release lie too deep in a large search, but those of a changed model may not.
-		return !s.IsLarge() || len(s.Changes) > 0
-	}
-	return !p.isExcusedByTheorem()
-}
 
 // ranOutOfResources reports whether anything but a limit on depth or states has stopped a search.
 // Those two limits apply to each search anew, and do not depend on the machine.
@@ -376,31 +324,4 @@ func ranOutOfResources(out *report.Outcome) bool {
 	return slices.ContainsFunc(out.Cut.Reasons, func(r explorer.Reason) bool {
 		return r.Kind != explorer.MaxDepth && r.Kind != explorer.MaxStates
 	})
-}
-
-// answered returns the question whose outcome the check reports. The requested question replaces
-// its fallback if its search is complete, has a further counterexample, or was interrupted.
-// It also replaces a pass that a suspicion contradicts.
-func (p *Plan) answered() *question {
-	requested, fallback := p.requested, p.fallback
-	if !p.fallsBack() {
-		return requested
-	}
-	if !requested.searched {
-		return fallback
-	}
-	code := func(q *question) judge.Code { return q.judge(q.out).Code }
-	fallbackFails := code(fallback) == judge.Safety || code(fallback) == judge.Liveness
-	isFurther := func(found report.Property) bool { return found.Trace != nil && !fallback.hasTrace(found.Name) }
-	switch out := requested.out; {
-	case len(out.Cut.Reasons) == 0:
-		return requested
-	case fallbackFails && code(requested) != code(fallback):
-		return fallback
-	case out.Cut.By(explorer.Interrupted), slices.ContainsFunc(out.Properties, isFurther):
-		return requested
-	case !fallbackFails && len(p.openSuspicions(out)) > 0:
-		return requested
-	}
-	return fallback
 }

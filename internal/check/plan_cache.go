@@ -11,8 +11,8 @@ import (
 	"mc/internal/report"
 )
 
-// readCache returns the question whose outcome the cache has, or nil.
-func (p *Plan) readCache() (*question, error) {
+// readCache returns the outcome that the cache has, or nil.
+func (p *Plan) readCache() (*report.Outcome, error) {
 	c, requested := p.checker, p.requested
 	if c.Cache == nil {
 		return nil, nil
@@ -27,35 +27,27 @@ func (p *Plan) readCache() (*question, error) {
 		key = cache.Key(map[string]any{"liveness of": key, "fixed": slices.Sorted(slices.Values(check.Fixed)),
 			"further": check.Scenario != nil, "limit": requested.MaxStates})
 	}
-	requested.cacheKey = key
-	questions := []*question{requested}
-	if p.fallback != nil {
-		p.fallback.cacheKey = cache.Key(map[string]any{"fallback of": key, "affordable": p.affordableStates()})
-		questions = append(questions, p.fallback)
+	if requested.Scenario != nil { // The bounds that the user has set decide which other searches run.
+		key = cache.Key(map[string]any{"scenario of": key, "written": requested.Written, "limit": requested.MaxStates})
 	}
-	for _, q := range questions {
-		var out *report.Outcome
-		for _, key := range q.cacheKeys() {
-			if out, err = suite.GetOutcome(q.Entry, c.Cache, key); err != cache.ErrNone {
-				break
-			}
-		}
+	requested.cacheKey = key
+	for _, key := range requested.cacheKeys() {
+		out, err := suite.GetOutcome(requested.Entry, c.Cache, key)
 		if err == nil {
-			q.out, q.cached = out, true
-			return q, nil
+			return out, nil
 		}
 		if damaged, ok := errors.AsType[*cache.Damaged](err); ok {
-			c.warnf("%s: ignoring a damaged result in the cache (%s)", q.Spec.Name, damaged.File)
+			c.warnf("%s: ignoring a damaged result in the cache (%s)", requested.Spec.Name, damaged.File)
 		}
 	}
 	return nil, nil
 }
 
-// writeCache stores the outcome of the answered question, unless more time or memory could change it.
+// writeCache stores the outcome of a question, unless more time or memory could change it.
 func (p *Plan) writeCache(q *question) {
 	c := p.checker
-	isFinal := p.optional == nil && !p.starved && !p.isOutOfTime() && !q.diagnosisStopped()
-	hasDoubts := len(p.openSuspicions(q.out)) > 0 || p.FailedAudit() // The outcome does not record them.
+	isFinal := !p.starved && !p.isOutOfTime() && !q.diagnosisStopped()
+	hasDoubts := len(p.openSuspicions(q.out)) > 0 || p.FailedAudit() || hasGap(q.out)
 	if c.Cache == nil || !isFinal || hasDoubts || !suite.Keepable(q.out) {
 		return
 	}

@@ -6,18 +6,15 @@ import (
 	"context"
 	"maps"
 	"slices"
-	"strings"
 
 	"mc/explorer"
 	"mc/internal/base/collect"
-	"mc/internal/base/program"
 	"mc/internal/report"
-	"mc/internal/report/judge"
 	"mc/model"
 	"mc/traces"
 )
 
-// A question is a request, or its fallback, with what the searches have established about it.
+// A question is a request with what the searches have established about it.
 type question struct {
 	Request
 	out *report.Outcome // nil before the first search
@@ -26,17 +23,14 @@ type question struct {
 	searched        bool     // the complete search has run, or had nothing left to decide
 	triedBeyond     []string // the properties that need no further search with higher bounds
 
-	cacheKey  string
-	cached    bool
-	explained *report.Outcome // a copy of the diagnosed outcome, without what its report adds
-	result    *Result         // set once the outcome has been reported
+	cacheKey string
 }
 
 func (q *question) isViolated() bool { return q.firstViolated() != "" }
 
-// firstViolated returns the name of a violated property, or "". The question may be nil.
+// firstViolated returns the name of a violated property, or "".
 func (q *question) firstViolated() string {
-	if q == nil || q.out == nil {
+	if q.out == nil {
 		return ""
 	}
 	return firstViolated(q.out)
@@ -79,9 +73,10 @@ func (p *Plan) decide(ctx context.Context, s search) (err error) {
 		}
 		return err
 	}
+	seeksShortest := p.smaller != nil && !q.Scenario.IsLarge()
 	var open []string
 	for _, property := range q.out.Properties {
-		if property.Trace == nil {
+		if property.Trace == nil || seeksShortest {
 			open = append(open, property.Name)
 		}
 	}
@@ -95,23 +90,30 @@ func (p *Plan) decide(ctx context.Context, s search) (err error) {
 	}
 	var all []report.Property
 	for _, earlier := range q.out.Properties {
-		if earlier.Trace != nil {
+		if earlier.Trace != nil && !hasTrace(rest, earlier.Name) {
 			all = append(all, earlier)
 		} else if decided := resultOf(rest, earlier.Name); decided != nil {
 			all = append(all, *decided)
 		}
 	}
 	rest.Properties, rest.Verdict, rest.Omitted = all, model.Violated, q.out.Omitted
+	if !slices.ContainsFunc(all, func(p report.Property) bool { return p.Trace == nil }) {
+		rest.Cut = explorer.Cut{}
+	}
 	q.out = rest
 	return nil
 }
 
+// violable returns the properties that can fail with the bounds of a search.
+func (s search) violable() []string {
+	return slices.DeleteFunc(slices.Clone(s.of.Job.Options.Check), func(name string) bool {
+		return s.bounds != nil && !s.of.Scenario.CanViolate(name, s.bounds)
+	})
+}
+
 // findViolation runs a search of only some traces, and keeps its counterexamples.
 func (p *Plan) findViolation(ctx context.Context, s search) error {
-	q := s.of
-	properties := slices.DeleteFunc(slices.Clone(q.Job.Options.Check), func(name string) bool {
-		return s.bounds != nil && !q.Scenario.CanViolate(name, s.bounds)
-	})
+	q, properties := s.of, s.violable()
 	if len(properties) == 0 {
 		return nil
 	}
@@ -128,19 +130,7 @@ func (p *Plan) findViolation(ctx context.Context, s search) error {
 	if out.Verdict != model.Violated {
 		return nil
 	}
-	if p.fallback != nil {
-		if err := p.fallback.adopt(ctx, out); err != nil {
-			return err
-		}
-	}
-	return p.requested.adopt(ctx, out)
-}
-
-// testTheorem searches the first states of the coarse model for a sign that the theorem does not cover the model.
-func (p *Plan) testTheorem(ctx context.Context, s search) error {
-	out, err := p.run(ctx, s, s.of.Job.Options.Check)
-	p.doubtsTheorem = err == nil && !out.Cut.By(explorer.MaxStates)
-	return err
+	return q.adopt(ctx, out)
 }
 
 // adopt takes the counterexamples of a search with lower bounds, if they are also counterexamples
@@ -213,6 +203,7 @@ func (p *Plan) findViolationBeyondBounds(ctx context.Context, s search) error {
 	endsCheck := out.Cut.By(explorer.Timeout) || out.Cut.By(explorer.Interrupted)
 	// The exhaustive search is expected to reach its limit on states, and the restricted search follows it.
 	continues := s.method != restricted && out.Cut.By(explorer.MaxStates)
+	hitsUsersLimit := ranOutOfResources(out) || !isFinished && s.maxStates() < q.Scenario.Catalog.RestrictedStates
 	for _, name := range open {
 		found := resultOf(out, name)
 		if isPreliminary && !hasTrace(out, name) {
@@ -224,16 +215,15 @@ func (p *Plan) findViolationBeyondBounds(ctx context.Context, s search) error {
 		switch {
 		case found == nil:
 		case found.Trace != nil && q.failsBeyondBounds():
-			found.Wider = &report.Wider{Changed: keysOf(s.bounds), Restricted: s.method == restricted,
-				Command: program.Name() + " check " + strings.Join(q.Scenario.ArgsFor(name), " ")}
+			found.Wider = &report.Wider{Changed: keysOf(s.bounds), Restricted: s.method == restricted, Command: q.commandFor(*found)}
 			*resultOf(q.out, name), q.out.Verdict = *found, model.Violated
 			q.failsRestricted = q.failsRestricted || !q.searched
 		case found.Trace != nil:
-			q.omit(name, "the bounds hide a violation of "+name+": set "+assignments(s.bounds))
-		case endsCheck, ranOutOfResources(out) && q.failsBeyondBounds():
+			q.out.Omitted = collect.AppendNew(q.out.Omitted, hiddenViolation(name, s.bounds))
+		case endsCheck, hitsUsersLimit && q.failsBeyondBounds():
 			leaveUndecided(q.out, name, out.Cut.Reasons)
 		case !isFinished && !continues && q.hasOwnRow(out, *found):
-			q.omit(name, "a limit stopped the search with "+assignments(s.bounds))
+			q.out.Omitted = collect.AppendNew(q.out.Omitted, unfinishedExtra(name, s.bounds))
 		}
 	}
 	q.dropSuperseded()
@@ -251,10 +241,6 @@ func (q *question) openGuarantees() []string {
 		}
 	}
 	return slices.Sorted(maps.Keys(open))
-}
-
-func (q *question) omit(property, text string) {
-	q.out.Omitted = collect.AppendNew(q.out.Omitted, judge.Omission{Kind: judge.SmallBounds, Property: property, Text: text})
 }
 
 // leaveUndecided makes a property inconclusive, because a limit has stopped a search that it needs.

@@ -21,7 +21,7 @@ func (s search) caveat() string {
 	switch {
 	case s.method == restricted:
 		return "A restricted search found a counterexample, which may not be the shortest."
-	case s.hasFewFaults():
+	case s.hasFewFaults(), s.concludes == smallerVerdict:
 		return "A search with few faults and records found a counterexample, which may not be the shortest."
 	}
 	return ""
@@ -40,13 +40,13 @@ func (p *Plan) describe(s search, o explorer.Options, out *report.Outcome) strin
 	case order != "":
 		name = "A " + order + " search"
 	}
-	if s.method == coarseFirst && len(o.Check) < len(s.of.Job.Options.Check) {
+	if s.method == coarseFirst && len(o.Check) < len(s.violable()) {
 		name += " for " + english.List(o.Check, "and")
 	}
-	if bounds := p.boundsOf(s); len(bounds) > 0 {
-		name += " with " + assignments(bounds)
+	if len(s.bounds) > 0 {
+		name += " with " + assignments(s.bounds)
 	}
-	return p.describeResult(name, order, s.concludes == anyVerdict, out)
+	return p.describeResult(name, order, s.concludes == anyVerdict || s.concludes == smallerVerdict, out)
 }
 
 // describeResult completes the sentence about a search in some order. decides says that its pass is a verdict.
@@ -75,20 +75,6 @@ func (p *Plan) describeResult(name, order string, decides bool, out *report.Outc
 		result = "failed its audit"
 	}
 	return fmt.Sprintf("%s %s (%s).", name, result, english.Quantity(int64(out.States.Distinct), "state"))
-}
-
-// boundsOf returns the bounds that distinguish a search from the others of its plan.
-func (p *Plan) boundsOf(s search) map[string]int {
-	bounds := map[string]int{}
-	if p.fallback != nil {
-		for _, parameter := range s.of.Scenario.Catalog.Parameters {
-			if parameter.Fallback > 0 {
-				bounds[parameter.Constant] = s.of.Scenario.Values[parameter.Name]
-			}
-		}
-	}
-	maps.Copy(bounds, s.bounds)
-	return bounds
 }
 
 // Caveats returns the distinct caveats of the counterexamples to some properties.

@@ -71,11 +71,6 @@ func (q Request) forSafety(properties []string) Request {
 	q = q.checking(properties)
 	q.Spec.Questions = slices.DeleteFunc(slices.Clone(q.Spec.Questions), func(question predicate.Question) bool { return question.EventuallyAlways })
 	q.Liveness, q.Job.Options.Symmetry = nil, symmetry
-	if q.Fallback != nil {
-		q.Fallback = new(*q.Fallback)
-		q.Fallback.Liveness, q.Fallback.Spec = nil, q.Spec
-		q.Fallback.Job.Options.Check, q.Fallback.Job.Options.Symmetry = properties, symmetry
-	}
 	return q
 }
 
@@ -89,7 +84,7 @@ func (q Request) allowsSymmetry() bool {
 // the other predicates too, unless one of those rules out a reduction or a smaller search.
 func (q Request) forLiveness(properties []string) Request {
 	q = q.checking(properties)
-	q.Fallback = nil
+	q.ResumesSmaller = false
 	alone := q.askingOnly(properties)
 	if len(alone.Entry.Questions()) == len(q.Entry.Questions()) {
 		return q
@@ -124,7 +119,7 @@ func (q Request) classOf(property string) string {
 	return ""
 }
 
-// decideParts runs the plan of each part. The request adopts the sizes for which its safety properties have an answer.
+// decideParts runs the plan of each part.
 func (p *Plan) decideParts(ctx context.Context) error {
 	q, directory := p.requested, newRunDirectory(p.requested.Job.Options, p.parts)
 	var outcomes []*report.Outcome
@@ -134,18 +129,17 @@ func (p *Plan) decideParts(ctx context.Context) error {
 		}
 		own := p.checker.newPlan(part, nil)
 		own.spent, own.violatedPart = p.spent, firstViolatedOf(outcomes)
-		if err := own.runAll(ctx, slices.Concat(own.required, own.optional)); err != nil {
+		if err := own.runAll(ctx); err != nil {
 			return err
 		}
-		answered := own.answered()
 		if part.Liveness == nil {
-			q.Scenario, q.Job.Set, p.doubts = answered.Scenario, answered.Job.Set, own.doubts
+			p.doubts = own.doubts
 		}
-		isFinal := answered == own.requested && len(own.openSuspicions(answered.out)) == 0 && !own.FailedAudit()
+		isFinal := len(own.openSuspicions(own.requested.out)) == 0 && !own.FailedAudit()
 		p.log, p.spent, p.starved = append(p.log, own.log...), own.spent, p.starved || own.starved || !isFinal
-		answered.explained = answered.out
-		outcomes = append(outcomes, own.withSuspicions(answered).out)
-		directory.takeBack(own)
+		own.addSuspicions()
+		outcomes = append(outcomes, own.requested.out)
+		directory.takeBack(own.requested.out.Run)
 	}
 	q.out, q.searched = joinParts(outcomes, q.properties()), true
 	q.out.Run.Kept, q.out.Run.Checkpoint = directory.kept, directory.checkpoint
@@ -164,6 +158,7 @@ func joinParts(outcomes []*report.Outcome, order []string) *report.Outcome {
 	out := cloneOutcome(outcomes[0])
 	for _, other := range outcomes[1:] {
 		out.Properties, out.Omitted = append(out.Properties, other.Properties...), append(out.Omitted, other.Omitted...)
+		out.Exhaustive = out.Exhaustive && !hasGap(other)
 		out.States.Distinct, out.States.Generated = out.States.Distinct+other.States.Distinct, out.States.Generated+other.States.Generated
 		out.Graph = cmp.Or(out.Graph, other.Graph)
 		if len(other.Cut.Reasons) > 0 {
@@ -200,15 +195,8 @@ func newRunDirectory(o explorer.Options, parts []Request) *runDirectory {
 // lend sets the options of part i.
 func (d *runDirectory) lend(i int, part *Request) error {
 	isFree := i >= d.savedPart && d.checkpoint == ""
-	set := func(o *explorer.Options) {
-		if o.Resume = i == d.savedPart; !isFree {
-			*o = unsaved(*o)
-		}
-	}
-	if set(&part.Job.Options); part.Fallback != nil {
-		set(&part.Fallback.Job.Options)
-	}
-	if !isFree {
+	if part.Job.Options.Resume = i == d.savedPart; !isFree {
+		part.Job.Options, part.ResumesSmaller = unsaved(part.Job.Options), false
 		return nil
 	}
 	kept := d.kept
@@ -217,12 +205,8 @@ func (d *runDirectory) lend(i int, part *Request) error {
 }
 
 // takeBack records what the plan of a part has left in the directory.
-func (d *runDirectory) takeBack(p *Plan) {
-	for _, q := range []*question{p.requested, p.fallback} {
-		if q != nil && q.out != nil {
-			d.kept, d.checkpoint = cmp.Or(q.out.Run.Kept, d.kept), cmp.Or(q.out.Run.Checkpoint, d.checkpoint)
-		}
-	}
+func (d *runDirectory) takeBack(run report.Run) {
+	d.kept, d.checkpoint = cmp.Or(run.Kept, d.kept), cmp.Or(run.Checkpoint, d.checkpoint)
 }
 
 // unsaved returns the options of a search without a run directory.

@@ -9,8 +9,6 @@ import (
 	"time"
 
 	"mc/explorer"
-	"mc/internal/check/load"
-	"mc/internal/check/modes"
 	"mc/internal/report"
 	"mc/model/transition"
 	"mc/model/transition/restrict"
@@ -18,10 +16,9 @@ import (
 
 // A Plan holds the searches that answer one request, and their findings so far.
 type Plan struct {
-	checker            *Checker
-	requested          *question
-	fallback           *question // nil if the request has none
-	required, optional []search  // those that have not run yet
+	checker   *Checker
+	requested *question
+	pending   []search // those that have not run yet
 
 	parts        []Request         // if set, each has its own plan
 	violatedPart string            // a property that an earlier part of the same request violates
@@ -30,8 +27,12 @@ type Plan struct {
 	log                 []string // a sentence for each search that has run
 	spent               time.Duration
 	fewFaultsUnfinished bool // a search with few faults has reached a limit
-	doubtsTheorem       bool // the short search that tests a theorem has ended before its limit
 	starved             bool // a search has run out of time or memory
+
+	smaller    *report.Outcome  // of the search with smaller sizes; nil unless it has run
+	savedRun   explorer.Options // of that search, if it resumes a run
+	isSettled  bool             // the complete search is not needed, or must wait for that run
+	skipsWhole bool             // the search that decides the question cannot finish
 
 	doubts     transition.Doubts
 	suspicions []suspicion // those that no search has settled
@@ -53,56 +54,26 @@ func (c *Checker) newPlan(q Request, parts []Request) *Plan {
 	if parts == nil && q.Liveness != nil && q.LivenessProperties() == nil { // A control can have only safety properties.
 		p.requested.Liveness = nil
 	}
-	if q.Fallback != nil && parts == nil {
-		p.fallback = &question{Request: q}
-		p.fallback.Target = *q.Fallback
-		p.fallback.Job.Options.Progress, p.fallback.Job.Options.EagerFairness = q.Job.Options.Progress, q.Job.Options.EagerFairness
+	if q.ResumesSmaller && parts == nil { // The run directory belongs to the smaller search.
+		p.savedRun, p.requested.Job.Options = q.Job.Options, unsaved(q.Job.Options)
 	}
-	p.required, p.optional = p.searches()
+	p.pending = p.searches()
 	return p
 }
 
-// Run performs the whole check.
+// Run performs the check.
 func (p *Plan) Run(ctx context.Context) Result {
-	p.required, p.optional = append(p.required, p.optional...), nil
-	return p.RunRequired(ctx)
-}
-
-// RunRequired performs the check without the optional searches, which a later call of Run adds.
-func (p *Plan) RunRequired(ctx context.Context) Result {
-	q, err := p.outcome(ctx)
-	if err != nil {
-		return Result{Name: p.requested.Spec.Name, Request: &p.requested.Request, Err: err}
+	result := Result{Name: p.requested.Spec.Name, Request: &p.requested.Request}
+	out, cached, err := p.outcome(ctx)
+	if result.Err = err; err == nil {
+		result.Report, result.Code, result.Err = p.checker.report(ctx, p.requested.Request, out, cached, p.spent)
 	}
-	if q.result == nil {
-		q.result = &Result{Name: q.Spec.Name, Request: &q.Request}
-		q.result.Report, q.result.Code, q.result.Err = p.checker.report(ctx, q.Request, q.out, q.cached, p.spent)
-	}
-	return *q.result
-}
-
-// Affordable returns the scenario that a check of t would report. It gives up early if the fallback is large.
-func (c *Checker) Affordable(ctx context.Context, t load.Target) (*modes.Scenario, error) {
-	if t.Fallback == nil {
-		return t.Scenario, nil
-	}
-	s := t.Scenario
-	t.Fallback = new(*t.Fallback)
-	t.Fallback.Job.Options.MaxStates = s.Catalog.AffordableStates / uint64(max(1, s.Catalog.Growth.Value(s.Values)))
-	p := c.Plan(Request{Target: t}.Undiagnosed())
-	err := p.runAll(ctx, p.required)
-	if err == nil && len(p.answered().out.Cut.Reasons) == 0 {
-		err = p.runAll(ctx, p.optional)
-	}
-	if err != nil {
-		return nil, err
-	}
-	return p.answered().Scenario, nil
+	return result
 }
 
 // runAll runs each search that is still needed.
-func (p *Plan) runAll(ctx context.Context, list []search) (err error) {
-	for _, s := range list {
+func (p *Plan) runAll(ctx context.Context) (err error) {
+	for _, s := range p.pending {
 		if !s.when() {
 			continue
 		}
@@ -113,12 +84,14 @@ func (p *Plan) runAll(ctx context.Context, list []search) (err error) {
 			err = p.searchLiveness(ctx, s)
 		case s.method == afterLosses:
 			err = p.continueLosses(ctx)
+		case s.method == byTheorem:
+			err = p.citeTheorem(ctx)
 		case s.concludes == anyVerdict:
 			err = p.decide(ctx, s)
 		case s.concludes == violationOnly:
 			err = p.findViolation(ctx, s)
-		case s.concludes == theoremInDoubt:
-			err = p.testTheorem(ctx, s)
+		case s.concludes == smallerVerdict:
+			err = p.searchSmaller(ctx, s)
 		case s.concludes == violationBeyondBounds:
 			err = p.findViolationBeyondBounds(ctx, s)
 		}
@@ -126,6 +99,8 @@ func (p *Plan) runAll(ctx context.Context, list []search) (err error) {
 			return err
 		}
 	}
+	p.pending = nil
+	p.concludeSmaller()
 	return nil
 }
 
@@ -133,21 +108,22 @@ func (p *Plan) runAll(ctx context.Context, list []search) (err error) {
 func (p *Plan) run(ctx context.Context, s search, properties []string) (*report.Outcome, error) {
 	q := s.of.Request
 	o := &q.Job.Options
+	resumes := s.concludes == smallerVerdict && q.ResumesSmaller
+	if resumes {
+		*o = p.savedRun
+	}
 	o.Symmetry = o.Symmetry || q.gainsSymmetry()
 	o.Check, o.MaxStates, o.Progress = properties, s.maxStates(), p.progressOf(s, o.Progress)
-	if s.concludes != anyVerdict { // The user's choices concern only the search that decides the question.
+	if s.concludes != anyVerdict && !resumes { // The user's choices concern only the search that decides the question.
 		*o = explorer.Options{Check: o.Check, SupersededBy: o.SupersededBy, Symmetry: o.Symmetry, Workers: o.Workers,
 			MaxStates: o.MaxStates, Memory: o.Memory, Timeout: o.Timeout, Progress: o.Progress}
-		q.Job.Set = q.probe().with(s.bounds)
 	}
-	if p.fallback != nil && s.of != p.fallback { // The run directory belongs to the fallback.
-		*o = unsaved(*o)
+	if s.bounds != nil {
+		q.Job.Set = q.probe().with(s.bounds)
 	}
 	switch s.method {
 	case restricted:
 		o.Search, q.Job.Minimize = restrict.Search, false
-	case coarseOnly:
-		o.Search = transition.CoarseSearch
 	case coarseFirst:
 		return p.runSuspectsFirst(ctx, s, q)
 	}
@@ -164,7 +140,6 @@ func (p *Plan) runLogged(ctx context.Context, s search, q Request) (*report.Outc
 	if err != nil {
 		return nil, err
 	}
-	p.suspectUnfinished(s, out)
 	for i := range out.Properties {
 		if found := &out.Properties[i]; found.Trace != nil {
 			found.Caveat = s.caveat()
@@ -204,7 +179,7 @@ func (p *Plan) restoreTimeout(out *report.Outcome) {
 // progressOf returns the progress function of a search. It names the violation of an
 // earlier search, and hides a violation that would only be an omission.
 func (p *Plan) progressOf(s search, show func(explorer.Progress)) func(explorer.Progress) {
-	violated := cmp.Or(p.violatedPart, p.requested.firstViolated(), p.fallback.firstViolated())
+	violated := cmp.Or(p.violatedPart, p.requested.firstViolated())
 	findsOnlyOmissions := s.concludes == violationBeyondBounds && !s.of.failsBeyondBounds()
 	if violated == "" && !findsOnlyOmissions {
 		return show

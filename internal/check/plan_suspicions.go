@@ -1,7 +1,7 @@
 package check
 
 // This file keeps the evidence against a pass that is not a counterexample: a violation in a
-// reduced model, a failed audit of a reduction, or a search that ran out of time or memory.
+// reduced model, or a failed audit of a reduction.
 // The property stays undecided until a search of at least the same size settles it.
 
 import (
@@ -10,7 +10,7 @@ import (
 	"maps"
 	"slices"
 
-	"mc/explorer"
+	"mc/internal/base/collect"
 	"mc/internal/report"
 	"mc/internal/report/judge"
 	"mc/model"
@@ -20,20 +20,14 @@ import (
 // A suspicion is a reason to think that a question may violate a property.
 type suspicion struct {
 	property string
-	of       *question
 	bounds   map[string]int // those of the search that raised it
 	isBeyond bool           // the bounds are higher than those of the question
-
-	// Exactly one of these fields states the reason.
 	omission judge.Omission
-	limits   []explorer.Reason
 }
 
 // isCoveredBy reports whether s searches every trace that the suspicion is about.
-func (x suspicion) isCoveredBy(s search, requested *question) bool {
-	hasSizes := s.of == x.of || s.of == requested
-	hasBounds := maps.Equal(s.bounds, x.bounds) || s.concludes == anyVerdict && !x.isBeyond
-	return hasSizes && hasBounds
+func (x suspicion) isCoveredBy(s search) bool {
+	return maps.Equal(s.bounds, x.bounds) || s.concludes == anyVerdict && !x.isBeyond
 }
 
 // FailedAudit reports whether a step of the model has contradicted an assumption of a reduction.
@@ -55,7 +49,7 @@ func (p *Plan) searchWithDoubts(ctx context.Context, s search, q Request) (*repo
 	case earlier.Abstract == nil && p.doubts.Abstract != nil: // Earlier passes have relied on the reduction.
 		p.suspectAll(p.doubts.Abstract, append(p.requested.properties(), namesOf(out)...))
 	case earlier.Coarse != nil || p.doubts.Coarse == nil:
-	case s.of == p.requested && s.bounds == nil: // Other searches have decided the other properties.
+	case s.bounds == nil: // Other searches have decided the other properties.
 		p.suspectAll(p.doubts.Coarse, namesOf(out))
 	default:
 		p.suspectAll(p.doubts.Coarse, p.requested.properties())
@@ -78,11 +72,11 @@ func (q Request) properties() []string {
 
 func (p *Plan) suspectViolation(s search, property string) {
 	evidence := "A reduced model suggests a violation of " + property
-	if bounds := p.boundsOf(s); len(bounds) > 0 {
-		evidence += " with " + assignments(bounds)
+	if len(s.bounds) > 0 {
+		evidence += " with " + assignments(s.bounds)
 	}
 	omission := unconfirmed(property, evidence)
-	p.suspicions = append(p.suspicions, suspicion{property: property, of: s.of, bounds: s.bounds, isBeyond: s.concludes == violationBeyondBounds, omission: omission})
+	p.suspicions = append(p.suspicions, suspicion{property: property, bounds: s.bounds, isBeyond: s.concludes == violationBeyondBounds, omission: omission})
 }
 
 // unconfirmed returns the omission of a property for which a sentence, without its period, gives evidence of a violation.
@@ -97,19 +91,7 @@ func (p *Plan) suspectAll(audit error, properties []string) {
 	omission := judge.Omission{Kind: judge.SuspectedViolation, Text: "a state reduction failed its audit",
 		Detail: fmt.Sprintf("The model contradicts an assumption of a state reduction (%v). Only a complete search without that reduction can pass.", audit)}
 	for _, name := range properties {
-		p.suspicions = append(p.suspicions, suspicion{property: name, of: p.requested, omission: omission})
-	}
-}
-
-// suspectUnfinished suspects the properties for which a faster or larger machine might have found a
-// counterexample, so that the fallback cannot pass in their place. A theorem rules out that counterexample.
-func (p *Plan) suspectUnfinished(s search, out *report.Outcome) {
-	mayFallBack := p.fallback != nil && s.of == p.requested
-	if !mayFallBack || !ranOutOfResources(out) || s.of.hasTheorem() {
-		return
-	}
-	for _, name := range namesOf(out) {
-		p.suspicions = append(p.suspicions, suspicion{property: name, of: s.of, limits: out.Cut.Reasons})
+		p.suspicions = append(p.suspicions, suspicion{property: name, omission: omission})
 	}
 }
 
@@ -118,7 +100,7 @@ func (p *Plan) settle(s search, out *report.Outcome) {
 	isComplete := s.method != restricted && len(out.Cut.Reasons) == 0
 	p.suspicions = slices.DeleteFunc(p.suspicions, func(x suspicion) bool {
 		result := resultOf(out, x.property)
-		return result != nil && x.isCoveredBy(s, p.requested) && (result.Trace != nil || isComplete && result.Verdict != model.Inconclusive)
+		return result != nil && x.isCoveredBy(s) && (result.Trace != nil || isComplete && result.Verdict != model.Inconclusive)
 	})
 }
 
@@ -129,31 +111,17 @@ func (p *Plan) openSuspicions(out *report.Outcome) []suspicion {
 	})
 }
 
-// withSuspicions returns q, or a copy in which each suspected property is undecided. A later search can still use q.
-func (p *Plan) withSuspicions(q *question) *question {
-	statesLimit := q == p.requested || ranOutOfResources(q.out)
-	open := slices.DeleteFunc(p.openSuspicions(q.out), func(x suspicion) bool { return x.limits != nil && statesLimit })
-	if len(open) == 0 {
-		return q
-	}
-	out := cloneOutcome(q.explained)
-	out.Searches = q.out.Searches
-	qualified := &question{Request: q.Request, out: out}
-	for _, x := range open {
-		if x.limits != nil {
-			out.Cut.Reasons = x.limits
-		} else if !slices.Contains(out.Omitted, x.omission) {
-			out.Omitted = append(out.Omitted, x.omission)
-		}
+// addSuspicions leaves each suspected property undecided.
+func (p *Plan) addSuspicions() {
+	q := p.requested
+	for _, x := range p.openSuspicions(q.out) {
 		if x.isBeyond && !q.failsBeyondBounds() { // Even a confirmed violation would only be an omission.
-			continue
+			x.omission.Scope = judge.UnlessStrict
+		} else if resultOf(q.out, x.property) != nil {
+			leaveUndecided(q.out, x.property, q.out.Cut.Reasons)
 		}
-		if resultOf(out, x.property) == nil { // A fallback omits the invariants that it is too small to violate.
-			out.Properties = append(out.Properties, report.Property{Name: x.property, Kind: model.Always})
-		}
-		leaveUndecided(qualified.out, x.property, out.Cut.Reasons)
+		q.out.Omitted = collect.AppendNew(q.out.Omitted, x.omission)
 	}
-	return qualified
 }
 
 // cloneOutcome returns a copy whose verdicts and omissions can change independently.

@@ -1,65 +1,62 @@
 package check
 
-// This file tests a pass against the routine events that its bounds omit. routine_search.go runs the searches.
+// This file tests a pass against the routine events that mc's own bounds omit. routine_search.go runs the searches.
 
 import (
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 
+	"mc/internal/base/collect"
 	"mc/internal/check/modes"
-	"mc/internal/check/widen"
 	"mc/internal/report"
 	"mc/internal/report/judge"
 	"mc/model"
 )
 
-// noteRoutineEvents adds an omission for each passing property that a routine event violates, and for each
+// tryRoutineEvents gives a trace to each passing property that a routine event violates, and to each
 // unreachable goal that such an event reaches. Its walks and searches can miss a trace, so a miss adds nothing.
-func (c *Checker) noteRoutineEvents(ctx context.Context, q Request, r *report.Report) {
+func (c *Checker) tryRoutineEvents(ctx context.Context, q Request, r *report.Report) error {
 	out, catalog := r.Outcome, modes.Of(q.Entry)
 	if catalog == nil || out.Script != nil {
-		return
+		return nil
 	}
 	open := c.openToRoutineEvents(q, out)
 	if open == nil {
-		return
+		return nil
 	}
-	t := &routineTrial{checker: c, probe: probe{q, catalog, modes.Values(q.Entry, q.Job.Set)}, properties: open, found: map[string]map[string]int{}}
+	t := &routineTrial{checker: c, probe: probe{q, catalog, modes.Values(q.Entry, q.Job.Set)}, properties: open, found: map[string]furtherTrace{}}
+	t.hasGuarantees = slices.ContainsFunc(open, func(name string) bool { return q.isGuarantee(resultOf(out, name)) })
 	t.run(ctx)
 	for _, name := range open {
 		p := resultOf(out, name)
-		events, isFound := t.found[name]
+		found, isFound := t.found[name]
 		switch {
+		case p == nil: // The main part of its guarantee has failed.
 		case isFound:
-			m := q.routineOmission(p, events)
-			out.Omitted = append(out.Omitted, m)
-			if m.Kind == judge.SmallBounds && m.Detail != "" { // The report warns only of the other kind by itself.
-				r.Notes = append(r.Notes, m.Detail)
+			if err := c.adoptTrace(ctx, q, out, name, found); err != nil {
+				return err
 			}
 		case !t.isOpen(name) || !q.hasOwnRow(out, *p):
 		case t.stoppedBy != nil:
 			text := fmt.Sprintf("mc stopped before it had tried %q with routine events", name)
-			out.Omitted = append(out.Omitted, judge.Omission{Kind: q.routineKind(p), Property: name, Text: text})
-			r.WideningStopped = r.WideningStopped || ctx.Err() != nil // An interrupted check does not pass.
-			if q.isGuarantee(p) {
-				leaveUndecided(out, name, t.stoppedBy)
-			}
-		case t.cutWith != nil && q.isGuarantee(p):
-			text := "a limit stopped the search with " + assignments(t.cutWith)
 			out.Omitted = append(out.Omitted, judge.Omission{Kind: judge.SmallBounds, Property: name, Text: text})
+			r.WideningStopped = r.WideningStopped || ctx.Err() != nil // An interrupted check does not pass.
+			leaveUndecided(out, name, t.stoppedBy)
+		case t.cutWith != nil && q.isGuarantee(p):
+			out.Omitted = collect.AppendNew(out.Omitted, unfinishedExtra(name, t.cutWith))
 		}
 	}
+	return nil
 }
 
 // openToRoutineEvents returns the safety properties and goals for which a complete search has found no trace.
-// It omits the guarantees of an unchanged mode and of a release, whose plan has tried their higher bounds.
+// It omits the guarantees of an unchanged mode or a release if a theorem covers them, or one has already failed.
 func (c *Checker) openToRoutineEvents(q Request, out *report.Outcome) (names []string) {
 	for _, p := range out.Properties {
 		isChosen := p.Own || q.Scenario != nil && p.Kind != model.Deadlock
 		if q.isGuarantee(&p) {
-			isChosen = q.isChangedMode()
+			isChosen = q.isChangedMode() || q.Scenario.Proof() == nil && firstViolated(out) == ""
 		}
 		hasNoTrace := p.Verdict == model.Holds || p.Verdict == model.Unreachable
 		if isChosen && hasNoTrace && !p.Kind.Temporal() {
@@ -83,34 +80,4 @@ func (q Request) isGuarantee(p *report.Property) bool {
 	}
 	_, found := q.Scenario.Catalog.GuaranteeOf(p.Name)
 	return found
-}
-
-// routineKind returns the kind of a routine event's omission. A guarantee must
-// survive every routine event, so its kind is one that fails a strict check.
-func (q Request) routineKind(p *report.Property) judge.OmissionKind {
-	if q.isGuarantee(p) {
-		return judge.SmallBounds
-	}
-	return judge.RoutineEvent
-}
-
-// routineOmission describes a trace that decides p with some further events.
-func (q Request) routineOmission(p *report.Property, events map[string]int) judge.Omission {
-	effect := fmt.Sprintf("violates %q", p.Name)
-	if p.Kind.IsGoal() {
-		effect = fmt.Sprintf("reaches %q", p.Name)
-	}
-	if len(events) == 0 { // The search has relied on a false assumption, such as the symmetry of a Go invariant.
-		return judge.Omission{Kind: judge.SuspectedViolation, Property: p.Name, Text: "a random walk within the bounds " + effect}
-	}
-	omission := judge.Omission{Kind: q.routineKind(p), Property: p.Name, Text: "a trace with " + assignments(events) + " " + effect}
-	var raised []widen.Raise
-	for _, name := range slices.Sorted(maps.Keys(events)) {
-		raised = append(raised, widen.Raise{Constant: name, To: events[name]})
-	}
-	isGoFunction := p.Own && p.Asked == "" // No command knows that property.
-	if command := q.Commands.Raised(raised, p.Name); command != "" && !isGoFunction {
-		omission.Detail = "these bounds omit a routine event that " + effect + "; to see the trace, run:\n  " + command
-	}
-	return omission
 }

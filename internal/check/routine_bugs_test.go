@@ -9,7 +9,6 @@ import (
 	"mc/explorer"
 	"mc/internal/check/load"
 	"mc/internal/check/modes"
-	"mc/internal/report/judge"
 	"mc/internal/test/testtier"
 	"mc/model"
 )
@@ -80,12 +79,12 @@ func TestKnownBugsAreNotHiddenByRoutineEvents(t *testing.T) {
 				t.Fatal(r.Err)
 			}
 			out := r.Report.Outcome
-			named := out.Omitted.OfKind(judge.SmallBounds).Suffix()
+			named := raisedIn(out)
 			t.Log(out.Verdict, named)
-			if slices.Contains(needElection, setting) && !strings.Contains(named, `a trace with planned_elections=1 violates "committed-on-leader"`) {
-				t.Fatal("the pass does not name the planned election")
+			if slices.Contains(needElection, setting) && !strings.Contains(named, "planned_elections=1") {
+				t.Fatal("the result does not name the planned election")
 			}
-			if out.Verdict != model.Violated && !strings.Contains(named, "a trace with") {
+			if out.Verdict != model.Violated {
 				t.Run("oracle", func(t *testing.T) { searchWithEachEvent(t, p.requested.Request) })
 			}
 		})

@@ -26,12 +26,13 @@ const routineWalks = 2000
 // A routineTrial tries the properties of one check with routine events.
 type routineTrial struct {
 	probe
-	checker    *Checker
-	properties []string
+	checker       *Checker
+	properties    []string
+	hasGuarantees bool
 
-	found     map[string]map[string]int // by property, the events with which it has a trace
-	stoppedBy []explorer.Reason         // the limit on time or memory, or the interrupt, that has stopped the trial
-	cutWith   map[string]int            // the session recoveries whose restricted search has reached its limit on states
+	found     map[string]furtherTrace // by property
+	stoppedBy []explorer.Reason       // the limit on time or memory, or the interrupt, that has stopped the trial
+	cutWith   map[string]int          // the session recoveries whose restricted search has reached its limit on states
 }
 
 // run takes random walks with all events together, and then runs the catalog's searches with each event alone.
@@ -53,13 +54,13 @@ func (t *routineTrial) run(ctx context.Context) {
 	}
 	numbers := t.numbers()
 	for _, s := range t.catalog.RoutineSearches {
-		if !s.If.Hold(numbers) || s.OnlyChanged && !t.isChangedMode() {
+		if !s.If.Hold(numbers) || s.OnlyGuarantees && !t.hasGuarantees {
 			continue
 		}
 		for _, name := range t.catalog.Routine {
 			isListed := s.Events == nil || slices.Contains(s.Events, name)
 			if n, isOmitted := events[name]; isOmitted && isListed && ctx.Err() == nil {
-				t.search(ctx, s, map[string]int{name: n}, t.properties)
+				t.search(ctx, s, map[string]int{name: max(n, s.Times)}, t.properties)
 			}
 		}
 	}
@@ -79,10 +80,10 @@ func (t *routineTrial) isOpen(property string) bool {
 
 // needsSearch reports whether a property is open, or has only a trace with several events.
 func (t *routineTrial) needsSearch(property string) bool {
-	return t.isOpen(property) || len(t.found[property]) > 1
+	return t.isOpen(property) || len(t.found[property].bounds) > 1
 }
 
-// omittedEvents returns a bound for each routine event that the spec omits and its model supports.
+// omittedEvents returns a bound for each routine event that mc has omitted and the model supports.
 func (t *routineTrial) omittedEvents() map[string]int {
 	events := map[string]int{}
 	for _, name := range t.catalog.Routine {
@@ -90,7 +91,7 @@ func (t *routineTrial) omittedEvents() map[string]int {
 		if retry := t.catalog.Retry; name == retry.Name && t.Scenario != nil {
 			n = retry.Value(t.Scenario.Values)
 		}
-		if t.number(name) >= n {
+		if t.number(name) >= n || t.hasWritten(name) {
 			continue
 		}
 		events[name] = n
@@ -123,7 +124,7 @@ func (t *routineTrial) walk(ctx context.Context, events map[string]int, properti
 
 // fewestEvents drops each event without which the same trace, or a new walk, decides the property of f.
 // It prefers the events that the catalog lists first.
-func (t *routineTrial) fewestEvents(ctx context.Context, f *traces.File, events map[string]int) map[string]int {
+func (t *routineTrial) fewestEvents(ctx context.Context, f *traces.File, events map[string]int) furtherTrace {
 	property := f.Property.Name
 	for _, name := range slices.Backward(t.catalog.Routine) {
 		fewer := maps.Clone(events)
@@ -134,7 +135,7 @@ func (t *routineTrial) fewestEvents(ctx context.Context, f *traces.File, events 
 			f, events = other, fewer
 		}
 	}
-	return events
+	return furtherTrace{f, events, "A random walk found a trace, which may not be the shortest."}
 }
 
 // search runs one search with one event for those of the properties that need it.
@@ -171,7 +172,7 @@ func (t *routineTrial) search(ctx context.Context, s modes.RoutineSearch, event 
 	for _, p := range out.Properties {
 		// A property can depend on a bound, so the trace must also decide it without the lower ones.
 		if p.Trace != nil && t.needsSearch(p.Name) && (len(lower) == 0 || t.violates(p.Trace, event)) {
-			t.found[p.Name] = event
+			t.found[p.Name] = furtherTrace{p.Trace, event, "A short search with routine events found a trace, which may not be the shortest."}
 		}
 	}
 }

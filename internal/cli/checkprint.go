@@ -193,8 +193,7 @@ func (p *checkPrinter) specReport(ctx context.Context, result check.Result) erro
 	if f := r.Trace(); f != nil && f.Closed != nil { // The option -o saves only this trace.
 		replay.AddRemainingCommand(p.loader, f, suggest.RemainingOf(r.Advice.Compare(r, f)))
 	}
-	fellBack := target.Scenario != nil && target.Scenario.FellBack // The earlier counterexample may need the larger search.
-	unsaved := traceOutput(p.Output).saveReport(ctx, p.loader, r, result.Code == judge.OK && !fellBack)
+	unsaved := traceOutput(p.Output).saveReport(ctx, p.loader, r, result.Code == judge.OK)
 	if unsaved == nil {
 		unsaved = traceOutput(p.Output).saveBugs(ctx, p.loader, r)
 	}

@@ -48,7 +48,7 @@ type compareCommand struct {
 
 	Output  string `short:"o" placeholder:"DIR" help:"Write a trace and an HTML report to DIR for each cell that fails."`
 	JSON    bool   `name:"json" help:"Print the table as JSON (schema mc.compare/2)."`
-	Strict  bool   `help:"Run the proof of each theorem that the table cites, and exit with code 3 if a cell is vacuous or has an omission. A routine event that affects a predicate is only a warning."`
+	Strict  bool   `help:"Run the proof of each theorem that the table cites, and exit with code 3 if a cell is vacuous or has an omission."`
 	Verbose bool   `short:"v" help:"Also print the length of each counterexample, all bounds and the commands of the proofs."`
 	Quiet   bool   `short:"q" help:"Do not print progress on standard error."`
 }
@@ -95,7 +95,7 @@ func (c *compareCommand) Run(env *environment) error {
 		interrupted := budget.Err(ctx) == context.Canceled
 		failsStrict := c.Strict && table.HasOmissions()
 		switch err := c.print(env, table, releases, interrupted); {
-		case err != nil || table.Complete() && !failsStrict && releases.Complete():
+		case err != nil || table.Complete() && !table.HasUntestedCell() && !failsStrict && releases.Complete():
 			return cmp.Or(exit.IO(err), gridErr)
 		case interrupted:
 			return exit.Status(judge.Interrupted)
@@ -211,7 +211,7 @@ func (c *compareCommand) fill(ctx context.Context, env *environment, l *load.Loa
 	cells := table.Cells()
 	for _, cell := range cells {
 		cell.Explain, cell.VerdictsOnly = c.Output != "", c.Output == "" && !c.JSON && !c.Verbose
-		if cell.HasPredicates() {
+		if cell.Module == "" {
 			cell.Commands = suggest.Check{Loader: l, Target: cell.Target}
 		}
 	}
@@ -243,7 +243,7 @@ func (c *compareCommand) fill(ctx context.Context, env *environment, l *load.Loa
 	}
 	for _, cell := range cells {
 		if cell.Report != nil && err == nil {
-			err = c.outputs().traces.saveReport(context.WithoutCancel(ctx), l, cell.Report, compare.Table{{cell}}.Complete() && !cell.FellBack)
+			err = c.outputs().traces.saveReport(context.WithoutCancel(ctx), l, cell.Report, compare.Table{{cell}}.Complete())
 		}
 	}
 	return err

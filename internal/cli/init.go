@@ -8,7 +8,6 @@ import (
 
 	"mc/internal/base/filetree"
 	"mc/internal/base/term"
-	"mc/internal/check"
 	"mc/internal/check/load"
 	"mc/internal/check/modes"
 	"mc/internal/check/specfile"
@@ -16,8 +15,6 @@ import (
 	"mc/internal/cli/exit"
 	"mc/internal/cli/starter"
 	"mc/internal/cli/suggest"
-	"mc/internal/matrix"
-	"mc/internal/report/judge"
 )
 
 // initCommand is mc init.
@@ -60,18 +57,11 @@ func (c *initCommand) Run(env *environment) error {
 	if spec.Exists() {
 		return usage("%s already exists, so nothing was written; edit that file, or remove it first", spec.Path)
 	}
-	if target.Scenario, err = (&check.Checker{Suite: &loader.Suite, History: matrix.NewHistory(&loader.Suite, nil)}).Affordable(ctx, target); err != nil {
-		return exit.Search(target.Spec.Name, err)
-	}
-	if ctx.Err() != nil {
-		return exit.Status(judge.Interrupted)
-	}
-	spec = starter.Spec(c.Dir, target.Scenario)
 	if _, err := spec.Create(); err != nil {
 		return exit.IO(err)
 	}
 	fmt.Fprintf(env.out, "Wrote %s, which checks %s.\n", spec.Path, target.Scenario.Subject())
-	for _, note := range target.Scenario.Notes() {
+	for _, note := range target.Scenario.Untested() {
 		fmt.Fprintln(env.out, note)
 	}
 	return c.writeWorkflow(env)

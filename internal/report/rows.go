@@ -55,7 +55,9 @@ func (r *Report) judgedRow(i int) judge.Row {
 // clauses returns the text that follows the name of a property in its row.
 func (t *writer) clauses(p Property, note string) (text string) {
 	vocab := t.Outcome.words()
-	if p.Wider != nil {
+	if p.Wider != nil && p.Kind.IsGoal() {
+		text += "; mc found this trace" + p.widerBounds(vocab)
+	} else if p.Wider != nil {
 		text += "; mc found this failure" + p.widerBounds(vocab)
 	}
 	if t.style.Verbose {

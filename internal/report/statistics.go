@@ -24,6 +24,8 @@ func (t *writer) statistics() {
 	case o.Script != nil && t.style.Verbose:
 		t.Printf("The script ran %s (%s in the model); other interleavings were not checked.\n", english.Count(o.Script.Steps, "step"), english.Count(o.Script.Actions, "action"))
 	case o.Script != nil, t.brief() && t.Trace() != nil:
+	case o.Cited:
+		t.Printf("mc has searched only a part of these bounds. For a complete search, set the number of records.\n")
 	case t.brief() && t.labels.Scope != nil && o.Exhaustive && !t.ViolatedBeyond:
 		t.Printf("mc searched all %d states within these bounds.\n", o.States.Distinct)
 	default:

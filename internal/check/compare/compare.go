@@ -136,13 +136,12 @@ func (t Table) Load(ctx context.Context, host load.Host, search explorer.Options
 	return nil
 }
 
-// Run searches the loaded cells until ctx ends. It searches every fallback first, so that
-// the larger searches cannot use up a time limit. maxStates is the user's limit, or 0.
+// Run searches the loaded cells until ctx ends. maxStates is the user's limit, or 0.
 // begin, if set, returns the progress function of each search.
 func (t Table) Run(ctx context.Context, host load.Host, maxStates uint64, begin func(i int, c *Cell) func(explorer.Progress)) error {
 	checker, cells := check.Checker{Suite: &host.Suite, History: host.History, Cache: host.Cache}, t.inOrderOfSearch(ctx)
 	checker.Passes = map[string]*report.Outcome{}
-	plans, theorems := make([]*check.Plan, len(cells)), citer{host, &checker, map[*modes.Proof]string{}}
+	theorems := citer{host, &checker, map[*modes.Proof]string{}}
 	for i, c := range cells {
 		if ctx.Err() != nil && c != t[0][0] && c.decidedBy(cells[:i]) == nil { // The first cell supplies the bounds.
 			continue
@@ -161,18 +160,9 @@ func (t Table) Run(ctx context.Context, host load.Host, maxStates uint64, begin 
 		case c.IsLarge() && c.Scenario.Proof() != nil && !c.HasPredicates():
 			err = theorems.answer(ctx, c, q)
 		default:
-			plans[i] = checker.Plan(q)
-			err = c.accept(plans[i].RunRequired(ctx))
+			err = c.accept(checker.Plan(q).Run(ctx))
 		}
 		if err != nil {
-			return &SearchError{c.Name(), err}
-		}
-	}
-	for i, c := range cells {
-		if plans[i] == nil { // After ctx has ended, a plan still decides whether its fallback may answer.
-			continue
-		}
-		if err := c.accept(plans[i].Run(ctx)); err != nil {
 			return &SearchError{c.Name(), err}
 		}
 	}
@@ -191,10 +181,14 @@ func (t Table) Run(ctx context.Context, host load.Host, maxStates uint64, begin 
 
 // accept stores the result of the cell's check, or returns its error.
 func (c *Cell) accept(r check.Result) error {
-	if r.Err == nil {
-		c.Scenario, c.Report, c.request = cmp.Or(r.Request.Scenario, c.Scenario), r.Report, r.Request
+	if r.Err != nil {
+		return r.Err
 	}
-	return r.Err
+	c.Report, c.request = r.Report, r.Request
+	if r.Report.Outcome.Cited {
+		c.cited, c.guarded = c.Scenario.Proof(), true
+	}
+	return nil
 }
 
 // SearchError is the failure of the search of a cell.
@@ -245,14 +239,28 @@ func (c *Cell) count(v model.Verdict) (n int) {
 // Complete reports whether every cell has a verdict on every property.
 func (t Table) Complete() bool { return !slices.ContainsFunc(t.Searches(), (*Cell).isIncomplete) }
 
-// Stopped reports whether a cell is incomplete because of a limit, and not because its theorem does not apply.
+// Stopped reports whether a cell is incomplete because of a limit, and not because of a gap or a theorem that does not apply.
 func (t Table) Stopped() bool {
-	return slices.ContainsFunc(t.Searches(), func(c *Cell) bool { return c.uncited == "" && c.isIncomplete() })
+	return slices.ContainsFunc(t.Searches(), func(c *Cell) bool { return c.uncited == "" && c.isStopped() })
 }
 
 func (c *Cell) isIncomplete() bool {
+	return c.isStopped() || slices.ContainsFunc(c.Report.Outcome.Properties, func(p report.Property) bool { return c.hasGap(c.decide(p)) })
+}
+
+func (c *Cell) isStopped() bool {
 	isOpen := func(p report.Property) bool { return c.isOpen(c.decide(p)) }
 	return c.Report == nil || c.unfinished || slices.ContainsFunc(c.Report.Outcome.Properties, isOpen)
+}
+
+// HasUntestedCell reports whether a predicate lacks a setting, or no run meets the fairness assumption of a claim.
+func (t Table) HasUntestedCell() bool {
+	return slices.ContainsFunc(t.Cells(), func(c *Cell) bool {
+		return slices.ContainsFunc(c.Guarantees(), func(g modes.Guarantee) bool {
+			p := c.Result(g)
+			return p.Verdict == model.Vacuous && (len(p.Lacks) > 0 || p.Kind.Temporal())
+		})
+	})
 }
 
 // HasOmissions reports whether a cell leaves something out, or is vacuous.
@@ -261,6 +269,11 @@ func (t Table) HasOmissions() bool {
 		isVacuous := c.stalled != "" || c.count(model.Vacuous)+c.count(model.HoldsWithinBounds) > 0
 		return isVacuous || c.Report != nil && len(c.Report.Outcome.Omissions().Gaps(judge.Options{Strict: true})) > 0
 	})
+}
+
+// hasGap reports whether a property lacks a trace, and has an omission that keeps mc check from passing it.
+func (c *Cell) hasGap(p report.Property) bool {
+	return p.Trace == nil && len(c.Report.Outcome.Omissions().Of(p.Name).Gaps(judge.Options{})) > 0
 }
 
 // isOpen reports whether a limit left a property without a verdict. A module's constraint is such a limit.

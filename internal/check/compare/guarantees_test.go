@@ -36,16 +36,16 @@ func TestDefaultPropertiesWarnAboutOneRecord(t *testing.T) {
 	mc(t, "check one.yaml --check log-matching-below-hw --widen --max-states 2000", judge.OK, `With one record, logs cannot diverge`)
 }
 
-func TestFallbackToOneRecord(t *testing.T) {
+func TestOneRecordIsNoPass(t *testing.T) {
 	testtier.Long(t)
 	t.Chdir(t.TempDir())
 	const epoch = "check --mode epoch --replicas 2 "
-	const tooLarge = `(?s)searched with only 1 record.*logs cannot diverge.*did not complete a search with 2 records.*add --records 2`
+	const tooLarge = `(?s)incomplete.*only a search with 1 record passed.*2 records.*--crashes 1 --records 1`
 	// One record needs 1,679 states, and two records need 6,016.
-	mc(t, epoch+"--max-states 3000 --strict", judge.Inconclusive, `2 of 2 guarantees hold`, tooLarge)
-	mc(t, epoch+"--max-states 3000 --json", judge.OK, `"records":1`, `"kind":"small-bounds"`, `logs cannot diverge`)
-	mc(t, epoch+"--max-states 3000 --report junit=junit.xml", judge.OK, tooLarge)
-	if junit, err := os.ReadFile("junit.xml"); !strings.Contains(string(junit), "only 1 record") {
+	mc(t, epoch+"--max-states 3000 --strict", judge.Inconclusive, tooLarge)
+	mc(t, epoch+"--max-states 3000 --json", judge.Inconclusive, `"records":2`, `"kind":"small-bounds"`)
+	mc(t, epoch+"--max-states 3000 --report junit=junit.xml", judge.Inconclusive, tooLarge)
+	if junit, err := os.ReadFile("junit.xml"); !strings.Contains(string(junit), "only a search with 1 record") {
 		t.Errorf("the CI report lacks the omission (%v):\n%s", err, junit)
 	}
 	mc(t, epoch+"--max-states 2000 --never hw(b)>leo(b)", judge.Inconclusive, `2 records`) // This predicate needs 2,290.
@@ -56,7 +56,7 @@ func TestFallbackToOneRecord(t *testing.T) {
 	mc(t, epoch+"--max-states 3000 --never leo(b)=2", judge.Safety, `2 records`)
 	mc(t, epoch+"--max-states 30000", judge.OK, `3 of 3 guarantees hold`, `2 records`)
 	mc(t, epoch+"--max-states 30000 --set fetch_records=2", judge.OK, `2 records`)
-	mc(t, "compare epoch --replicas 2 --max-states 4000", judge.OK, `hold with .*2 records`, `1 crash +not checked \[1\]`, `\[1\] mc did not complete a search with 2 records`)
+	mc(t, "compare epoch --replicas 2 --max-states 4000", judge.Inconclusive, `hold with .*2 records`, `1 crash +incomplete \[1\]`, `\[1\] Only a search with 1 record passed`)
 }
 
 func TestResumedRunReachesTwoRecords(t *testing.T) {
@@ -66,7 +66,8 @@ func TestResumedRunReachesTwoRecords(t *testing.T) {
 	mc(t, epoch+"--max-depth 5", judge.Inconclusive)
 	mc(t, epoch+"--resume", judge.OK, `3 of 3 guarantees hold`)
 	mc(t, epoch+"--max-depth 5", judge.Inconclusive)
-	mc(t, epoch+"--resume --max-states 3000", judge.OK, `1 record`, `add --records 2`)
+	mc(t, epoch+"--resume --max-states 3000", judge.Inconclusive, `2 records`)
+	mc(t, epoch+"--resume", judge.OK, `2 records`)
 	mc(t, epoch+"--max-depth 5 --records 2", judge.Inconclusive)
 	mc(t, epoch+"--resume --records 2", judge.OK, `3 of 3 guarantees hold`, `all 6016 states`)
 	mc(t, epoch+"--max-states 30000", judge.OK, `2 records`)
@@ -76,9 +77,9 @@ func TestResumedRunReachesTwoRecords(t *testing.T) {
 func TestKnownLossesAreOmissions(t *testing.T) {
 	testtier.Long(t)
 	t.Chdir(t.TempDir())
-	text := mc(t, "check --mode legacy --replicas 2 --strict", judge.Inconclusive, `3 of 3 guarantees hold; legacy mode is still unsafe`)
+	text := mc(t, "check --mode legacy --replicas 2 --set planned_elections=0 --strict", judge.Inconclusive, `3 of 3 guarantees hold; legacy mode is still unsafe`)
 	mc(t, "mc check "+after(text, "  mc check "), judge.Safety, `Kafka 0.10.2`)
-	mc(t, "check --mode legacy --replicas 2 --json", judge.OK, `"kind":"small-bounds".*still unsafe`)
+	mc(t, "check --mode legacy --replicas 2 --set planned_elections=0 --json", judge.OK, `"kind":"small-bounds".*still unsafe`)
 	mc(t, "check --release 3.5 --replicas 1 --strict", judge.Inconclusive, `late-metadata-update`, `reelected-leader-stale-offsets`)
 	mc(t, "check --release 3.5 --replicas 1 --strict --never hw(b)>leo(b)", judge.OK)
 	mc(t, "init --release 2.0 --replicas 1", judge.OK)

@@ -144,10 +144,8 @@ func TestStarterWithOnePart(t *testing.T) {
 	testtier.Long(t)
 	editStarter(t, smallCluster, "  - committed-somewhere\n", "")
 	const safe = "check specs --set recovery=none"
-	const lossy, warning = safe + " --set power_failures=1", `omits committed-somewhere, which is violated`
 	mc(t, "check specs --strict", judge.OK, `holds +committed-on-leader`, `covers only the leader's log`)
 	mc(t, safe+" --strict", judge.OK)
-	mc(t, lossy+" --strict", judge.Inconclusive, warning)
-	mc(t, lossy+" --json", judge.OK, `"unchecked-property"`, warning)
-	mc(t, lossy+" --report github", judge.OK, `::warning .*`+warning)
+	mc(t, safe+" --set power_failures=1", judge.Safety, `FAILS .*committed-somewhere`)
+	mc(t, safe+" --set power_failures=1 --check committed-on-leader", judge.OK)
 }

@@ -50,7 +50,7 @@ func (c *Cell) Guarantees() (list []modes.Guarantee) {
 func (c *Cell) Notes() []string {
 	var sentences []string
 	if !c.checksOnlyProgress() {
-		sentences = c.Scenario.Notes()
+		sentences = c.Scenario.Untested()
 	}
 	if len(c.Predicates.Never) > 0 {
 		sentences = append(sentences, c.Scenario.OwnNotes()...)
@@ -73,7 +73,7 @@ func (c *Cell) predicateNote(p report.Property) string {
 		return ""
 	case len(p.Lacks) > 0:
 		return "The predicate reads a value that is untracked without " + strings.Join(p.Lacks, ", and also without ") + "."
-	case p.Verdict == model.HoldsWithinBounds:
+	case p.Verdict == model.HoldsWithinBounds && !c.hasGap(p):
 		return english.Capital(p.Witness) + "."
 	case p.Verdict == model.Vacuous && p.Kind.Temporal():
 		return "No run meets the fairness assumption."

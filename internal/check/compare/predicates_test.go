@@ -2,7 +2,6 @@ package compare_test
 
 import (
 	"encoding/json"
-	"fmt"
 	"os/exec"
 	"slices"
 	"strings"
@@ -102,7 +101,7 @@ func TestPredicateCommands(t *testing.T) {
 	}
 }
 
-func TestPredicateGetsNoTheoremOrFallback(t *testing.T) {
+func TestPredicateGetsNoTheoremOrSmallerSearch(t *testing.T) {
 	testtier.Long(t)
 	mcQuoted(t, "mc compare -q elr --replicas 4 --crashes 0 --never 'leo(b) = 2'", judge.OK, "and 2 records?", "no crash FAILS")
 	mcQuoted(t, "mc compare -q elr --replicas 4 --crashes 0 --max-states 50 --never 'leo(b) = 3'", judge.Inconclusive, "A search stopped early")
@@ -119,25 +118,26 @@ func TestPredicateErrors(t *testing.T) {
 func TestPredicateWithUnmetNeed(t *testing.T) {
 	testtier.Long(t)
 	line := smallTable + "--crashes 0 --never 'size(removing) > 0'"
-	text := mcQuoted(t, line, judge.OK, "no crash vacuous [1] vacuous [1] vacuous [1]", "without reassignments")
+	text := mcQuoted(t, line, judge.Inconclusive, "no crash vacuous [1] vacuous [1] vacuous [1]", "without reassignments")
 	mcQuoted(t, after(text, "the check of a cell: ")+" --set reassignments=1 --set reassignment=process", judge.Safety)
 	mcQuoted(t, line+" --strict", judge.Inconclusive)
-	mcQuoted(t, line+" elr --json", judge.OK, `"verdict":"vacuous"`, `"lacks":["reassignments`)
+	mcQuoted(t, line+" elr --json", judge.Inconclusive, `"verdict":"vacuous"`, `"lacks":["reassignments`)
 	mcQuoted(t, smallTable+"--crashes 0 --never 'hw(b) > checkpoint(b)'", judge.OK, "no crash FAILS FAILS FAILS")
 }
 
 func TestPredicateThatARoutineEventBreaks(t *testing.T) {
 	testtier.Long(t)
+	t.Chdir(t.TempDir())
 	line := smallTable + "--crashes 0 --strict --never 'once b in fenced later not (b in fenced)'"
-	text := mcQuoted(t, line, judge.OK, "no crash holds [1] holds [1] holds [1]", "--set session_recoveries=1")
-	mcQuoted(t, "mc "+after(text, "  mc "), judge.Safety)
+	text := mcQuoted(t, line, judge.OK, "no crash FAILS FAILS FAILS")
+	mcQuoted(t, after(text, "Show a failure: "), judge.Safety, "session_recoveries=1")
 }
 
 // Random walks miss this counterexample.
 func TestPredicateGetsTheSearchWithASessionRecovery(t *testing.T) {
 	testtier.Long(t)
 	const differ = "any x: any y: any o in 0..records: o < hw(x) and o < hw(y) and log(x, o) != log(y, o)"
-	mcQuoted(t, "mc compare -q legacy --crashes 0 --never '"+differ+"'", judge.OK, "holds [1]", "--set session_recoveries=1")
+	mcQuoted(t, "mc compare -q -v legacy --crashes 0 --never '"+differ+"'", judge.OK, "FAILS", "session_recoveries=1")
 }
 
 func TestThirdGuaranteeAsAPredicate(t *testing.T) {
@@ -148,10 +148,6 @@ func TestThirdGuaranteeAsAPredicate(t *testing.T) {
 	seen := map[string]bool{}
 	for i, c := range decodeResult[document.Comparison](t, line+" --never '"+differ+"'").Cells {
 		got, want := c.Guarantees[0].Verdict, builtin[i].Guarantees[2].Verdict
-		if n, isRaised := builtin[i].Guarantees[2].Bounds["session_recoveries"]; isRaised { // mc raises it only for a guarantee.
-			check := fmt.Sprintf("%s -q --set session_recoveries=%v", c.Command, n)
-			got = decodeResult[struct{ Properties []struct{ Verdict string } }](t, check).Properties[0].Verdict
-		}
 		if seen[got] = true; got != want {
 			t.Errorf("%s: the predicate is %s, but the guarantee is %s", c.Command, got, want)
 		}

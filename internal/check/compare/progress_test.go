@@ -95,16 +95,13 @@ func TestDefaultSizePassesByOneSearch(t *testing.T) {
 	}
 }
 
-func TestSmallerSearchIsAnOmission(t *testing.T) {
+func TestSmallerSearchIsNoPass(t *testing.T) {
 	testtier.Long(t)
 	t.Chdir(t.TempDir())
-	const small = "check -q --mode elr --replicas 2 "
-	out := progress(t, kafkaSuite(), small+"--max-states 10000 --dir run", claim("isr = brokers"), judge.OK,
-		`holds; searched with only 1 record`, `Bounds: 2 replicas, min ISR 2, 1 record, 1 crash, \d expired`,
-		`search with 2 records is too large`, `add --resume and raise the limit`)
-	progress(t, kafkaSuite(), small+"--max-states 10000 --strict", claim("isr = brokers"), judge.Inconclusive)
-	advice := regexp.MustCompile(`use\s+(--max-states\s+\d+)`).FindStringSubmatch(out)[1]
-	progress(t, kafkaSuite(), small+"--strict --dir run --resume "+advice, claim("isr = brokers"), judge.OK, `min ISR 2, 2 records`)
+	const small = "check -q --mode elr --replicas 2 --dir run "
+	progress(t, kafkaSuite(), small+"--max-states 10000", claim("isr = brokers"), judge.Inconclusive,
+		`only a search with 1 record passed`, `Bounds: 2 replicas, min ISR 2, 2 records, 1 crash, \d expired`, `add --resume and raise the limit`)
+	progress(t, kafkaSuite(), small+"--strict --resume", claim("isr = brokers"), judge.OK, `min ISR 2, 2 records`)
 }
 
 // Only the search with a crash and no records finds this stall.
@@ -134,7 +131,7 @@ func TestOwnInitialStateHasRecoveries(t *testing.T) {
 		t.Fatal(err)
 	}
 	mc(t, "check -q --strict own.yaml", judge.Liveness)
-	mc(t, "check -q --strict own.yaml --set session_recoveries=0", judge.Inconclusive, `set\s+session_recoveries=2`)
+	mc(t, "check -q --strict own.yaml --set session_recoveries=0", judge.OK, `set\s+session_recoveries=2`)
 }
 
 func TestFixOfAReleaseMustPassEverySearch(t *testing.T) {

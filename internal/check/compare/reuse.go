@@ -49,7 +49,7 @@ func (c *Cell) decidedBy(earlier []*Cell) *Cell {
 // Without a theorem, a cell also needs its own limited searches with higher bounds.
 func (c *Cell) passesWith(other *Cell) bool {
 	haveTheorems := c.Scenario.Proof() != nil && other.Scenario.Proof() != nil
-	isSearchedInFull := !other.IsLarge() && other.Target.Fallback == nil
+	isSearchedInFull := !other.IsLarge() && (other.Smaller() == nil || other.Catalog.Affordable.Hold(other.Values))
 	hasEveryTrace := c.isComparable(other) && c.isWithin(other)
 	return haveTheorems && isSearchedInFull && hasEveryTrace
 }

@@ -52,6 +52,8 @@ func (p *printer) result(c *Cell, r report.Property) entry {
 	switch {
 	case c.uncited != "" && r.Trace == nil:
 		return entry{string(page.Incomplete) + p.note(c.uncited), model.Inconclusive}
+	case c.Report != nil && c.hasGap(r):
+		e = entry{string(page.Incomplete), model.Inconclusive}
 	case c.Report == nil || c.isOpen(r):
 		return entry{string(page.Incomplete), model.Inconclusive}
 	case c.cited != nil:
@@ -80,13 +82,17 @@ func (p *printer) result(c *Cell, r report.Property) entry {
 // omission returns the footnote of an omission. For predicates, the details differ in their
 // commands, so the first cell with the omission serves as the example.
 func (p *printer) omission(c *Cell, m judge.Omission) string {
+	text := cmp.Or(m.Detail, m.Text)
+	if m.Scope == judge.Gap && m.Accept != "" {
+		text = english.Capital(m.Text) + ". " + m.Accept
+	}
 	if !c.HasPredicates() {
-		return cmp.Or(m.Detail, m.Text)
+		return text
 	}
 	if p.omissions == nil {
 		p.omissions = map[string]string{}
 	}
-	p.omissions[m.Text] = cmp.Or(p.omissions[m.Text], m.Detail, m.Text)
+	p.omissions[m.Text] = cmp.Or(p.omissions[m.Text], text)
 	return english.Capital(p.omissions[m.Text])
 }
 
@@ -137,11 +143,8 @@ type section struct {
 // Text returns the table. Guarantees with the same verdicts share their rows. The first cell must have run.
 func (t Table) Text(style report.Style) string {
 	first := t[0][0]
-	p, largest := &printer{Writer: page.Writer{Color: style.Color, Width: cmp.Or(style.Width, 100)}, details: style.Verbose || first.Original != nil}, first
-	if i := slices.IndexFunc(t.Cells(), func(c *Cell) bool { return c.Report != nil && !c.FellBack }); i >= 0 {
-		largest = t.Cells()[i]
-	}
-	usual := largest
+	p := &printer{Writer: page.Writer{Color: style.Color, Width: cmp.Or(style.Width, 100)}, details: style.Verbose || first.Original != nil}
+	usual := first
 	if first.Module != "" {
 		usual = t[len(t)-1][0]
 	}
@@ -151,7 +154,7 @@ func (t Table) Text(style report.Style) string {
 	p.Wrap("", first.question()+" with "+english.List(usual.Sizes(), "and")+"?")
 	var sections []section
 	var weakened []modes.Guarantee
-	for _, g := range largest.Guarantees() {
+	for _, g := range first.Guarantees() {
 		title, rows := term.Visible(g.Text), p.rows(t, g, usual)
 		if slices.ContainsFunc(t.Cells(), func(c *Cell) bool { return c.Property(g) != g.Property }) {
 			title, weakened = title+" *", append(weakened, g)
@@ -226,11 +229,7 @@ func (p *printer) rows(t Table, g modes.Guarantee, usual *Cell) (rows [][]entry)
 			}
 		}
 		for _, c := range cells {
-			if g.If.Hold(c.Values) {
-				row = append(row, p.withOriginal(p.result(c, c.Result(g)), c, g))
-			} else {
-				row = append(row, entry{"not checked" + p.note(c.Fallbacks()[0].Detail), model.Inconclusive})
-			}
+			row = append(row, p.withOriginal(p.result(c, c.Result(g)), c, g))
 		}
 		rows = append(rows, row)
 	}

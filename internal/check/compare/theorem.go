@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"mc/explorer"
-	"mc/explorer/simulate"
 	"mc/internal/base/program"
 	"mc/internal/check"
 	"mc/internal/check/load"
@@ -19,7 +18,6 @@ import (
 	"mc/internal/report"
 	"mc/internal/report/judge"
 	"mc/model"
-	"mc/model/transition/readonly"
 )
 
 // citedStates limits the restricted search that must pass at the size of a cell before a theorem answers it.
@@ -38,11 +36,8 @@ type citer struct {
 // guard returns a sentence that says why a cell may not cite its theorem, or "". The theorem is about
 // a TLA+ module, so the Go model must pass an exhaustive search and random walks with higher bounds.
 func (k citer) guard(ctx context.Context, c *Cell, q check.Request, searched bool) (objection string, err error) {
-	if !c.Catalog.Citation.Matches(k.host.Suite.Specs.Files) {
-		return "mc cites no theorem, because the built-in module differs from the one that was proved.", nil
-	}
-	if readonly.IsEdited(q.System(), q.Job.Options.Check) {
-		return "mc cites no theorem, because this program defines an action, the constraint or a checked property of the model.", nil
+	if objection = q.ObjectionToText(k.host.Suite.Specs.Files); objection != "" {
+		return objection, nil
 	}
 	if proof := c.Scenario.Proof(); !searched {
 		if _, known := k.samples[proof]; !known {
@@ -52,7 +47,7 @@ func (k citer) guard(ctx context.Context, c *Cell, q check.Request, searched boo
 			return objection, err
 		}
 	}
-	return k.walk(ctx, c, q)
+	return q.ObjectionOfWalks(ctx)
 }
 
 // Cite applies the guard to each searched cell that a theorem covers. It changes no verdict.
@@ -75,8 +70,8 @@ func (t Table) Cite(ctx context.Context, host load.Host) (err error) {
 
 // CellOf returns the result of mc check as a cell. The cell cites no theorem if the guard would cost more than the check.
 func CellOf(ctx context.Context, host load.Host, q *check.Request, r *report.Report) *Cell {
-	c := &Cell{Scenario: q.Scenario, Report: r, request: q}
-	if r.Cached || r.Outcome.States.Distinct < walkStates {
+	c := &Cell{Scenario: q.Scenario, Report: r, request: q, guarded: r.Outcome.Cited}
+	if c.guarded || r.Cached || r.Outcome.States.Distinct < walkStates {
 		return c
 	}
 	if err := (Table{{c}}).Cite(ctx, host); err != nil {
@@ -111,30 +106,6 @@ func (k citer) answer(ctx context.Context, c *Cell, q check.Request) (err error)
 	return nil
 }
 
-// The number of seeded walks that must pass at the size of a cell, and their bound on each event that no theorem limits.
-const citedWalks, walkedEvents = 20_000, "7"
-
-// walk returns a sentence that says why random walks of the model contradict the theorem of a cell, or "".
-func (k citer) walk(ctx context.Context, c *Cell, q check.Request) (string, error) {
-	job, args := q.Job, c.Scenario.Args(k.host.OptionPrefix)
-	job.Set = maps.Clone(job.Set)
-	for _, b := range c.Catalog.Bounds {
-		args = append(args, k.host.OptionPrefix+"set", b.Name+"="+walkedEvents)
-		job.Set[b.Name] = walkedEvents
-	}
-	walks, err := q.Entry.Walk(ctx, job, simulate.Options{Seed: 1, Walks: citedWalks, Swarm: true, StopAtFirst: true, Check: job.Options.Check, Workers: job.Options.Workers})
-	switch {
-	case err != nil:
-		return "", err
-	case walks.Broken():
-		return fmt.Sprintf("mc cites no theorem, because a random walk of the model with more session expirations violates %s. Search those bounds:\n  %s check %s",
-			walks.Trace().Name, program.Name(), strings.Join(args, " ")), nil
-	case walks.Walks < citedWalks:
-		return "mc cites no theorem, because its random walks of the model did not finish.", nil
-	}
-	return "", nil
-}
-
 func (c *Cell) setVerdicts(v model.Verdict) {
 	out := c.Report.Outcome
 	for i := range out.Properties {
@@ -146,7 +117,7 @@ func (c *Cell) setVerdicts(v model.Verdict) {
 func (k citer) searchSample(ctx context.Context, c *Cell, proof *modes.Proof, q check.Request) (string, error) {
 	values := maps.Clone(proof.Sample)
 	for _, p := range c.Catalog.Parameters {
-		if p.Fallback > 0 {
+		if p.Smaller > 0 {
 			values[p.Name] = p.Default
 		}
 	}

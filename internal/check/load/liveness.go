@@ -3,7 +3,6 @@ package load
 // This file decides whether the liveness properties of a request are those of a mode or a release.
 
 import (
-	"maps"
 	"slices"
 	"strconv"
 
@@ -17,7 +16,7 @@ import (
 
 // livenessOf returns the liveness check of a resolved target, or nil if it has no liveness property
 // or names no mode or release. unresolved is its spec before that step.
-func (l *Loader) livenessOf(t *Target, c *modes.Catalog, entry *registry.Entry, unresolved *specfile.Spec) *modes.LivenessCheck {
+func (l *Loader) livenessOf(t *Target, c *modes.Catalog, unresolved *specfile.Spec) *modes.LivenessCheck {
 	isSearch := c != nil && t.Spec.Script() == nil && t.Proof == nil
 	if !isSearch || c.Liveness.Bounds == nil {
 		return nil
@@ -33,7 +32,7 @@ func (l *Loader) livenessOf(t *Target, c *modes.Catalog, entry *registry.Entry, 
 	}
 	run := l.continuedRun()
 	expectsCount := slices.ContainsFunc(properties, func(name string) bool { return t.Spec.Expect[name].Length > 0 })
-	check := &modes.LivenessCheck{Catalog: c, Scenario: t.Scenario, Fixed: l.fixedConstants(t, entry, unresolved, release),
+	check := &modes.LivenessCheck{Catalog: c, Scenario: t.Scenario, Fixed: t.fixedConstants(unresolved),
 		OptionPrefix: l.OptionPrefix,
 		KeepsBounds:  expectsCount || run != nil && !run.Repairs,
 		AsksSymmetry: unresolved.Symmetry == specfile.On}
@@ -106,33 +105,39 @@ func (t *Target) namedRelease() string {
 	return ""
 }
 
-// fixedConstants returns the constants of a target that the user has set, under the names that users write.
-func (l *Loader) fixedConstants(t *Target, entry *registry.Entry, unresolved *specfile.Spec, release string) (fixed []string) {
-	s, written := t.Scenario, unresolved.Set
-	switch {
-	case t.IsQuestion(): // mc has written the other constants of this spec.
+// writtenConstants returns the constants of a resolved target that the user has set, under the names that users write.
+func (t *Target) writtenConstants(entry *registry.Entry, unresolved *specfile.Spec) (list []string) {
+	written := unresolved.Set
+	if t.IsQuestion() { // mc has written the other constants of this spec.
 		written, _ = ParseAssignments("", t.Overrides.Set) // The target has accepted them.
-		for _, parameter := range s.Catalog.Parameters {
-			if _, isGiven := s.Given[parameter.Name]; isGiven {
-				fixed = append(fixed, parameter.Constant)
-			}
-		}
-	case s != nil && t.Spec.Mode == "": // mc init has written the bounds that it derives.
-		written = maps.Clone(written)
-		for _, b := range s.Catalog.Bounds {
-			if written[b.Name] == strconv.Itoa(b.Value(s.Values)) {
-				delete(written, b.Name)
+		for _, parameter := range t.Scenario.Catalog.Parameters {
+			if _, isGiven := t.Scenario.Given[parameter.Name]; isGiven {
+				list = append(list, parameter.Constant)
 			}
 		}
 	}
+	release := t.namedRelease()
 	for name, value := range written {
 		assignments, _ := names.Constants(entry, release, map[string]string{name: value}) // As above.
 		for _, a := range assignments {
-			fixed = append(fixed, a.Constant)
+			list = append(list, a.Constant)
 		}
 	}
-	slices.Sort(fixed)
-	return fixed
+	slices.Sort(list)
+	return list
+}
+
+// fixedConstants returns the written constants that a liveness check keeps. It omits the bounds that mc init has derived.
+func (t *Target) fixedConstants(unresolved *specfile.Spec) []string {
+	s := t.Scenario
+	if s == nil || t.IsQuestion() || t.Spec.Mode != "" {
+		return t.Written
+	}
+	return slices.DeleteFunc(slices.Clone(t.Written), func(name string) bool {
+		return slices.ContainsFunc(s.Catalog.Bounds, func(b modes.Bound) bool {
+			return b.Name == name && unresolved.Set[name] == strconv.Itoa(b.Value(s.Values))
+		})
+	})
 }
 
 // PlansLiveness reports whether the searches of the catalog check the target's liveness properties.

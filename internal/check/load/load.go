@@ -76,7 +76,10 @@ func (l *Loader) Specs(ctx context.Context) (*Selection, error) {
 			invalid.add(t.Spec, l.AddHint(err))
 			continue
 		}
-		t.Liveness = l.livenessOf(t, catalog, entry, unresolved)
+		if catalog != nil {
+			t.Written = t.writtenConstants(entry, unresolved)
+		}
+		t.Liveness = l.livenessOf(t, catalog, unresolved)
 		for _, problem := range t.Spec.Warnings {
 			if l.WarnsLater == nil || !l.WarnsLater(*t) {
 				t.Warnings.Add(SpecWarning(problem))

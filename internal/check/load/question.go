@@ -85,11 +85,11 @@ func (l *Loader) readQuestion(found *foundSpecs) error {
 	if found.scenario, err = c.Scenario(q, l.OptionPrefix); err != nil {
 		return err
 	}
-	// Up to release 8bd68332, the fallbacks were the defaults, and no guarantee had a condition.
+	// Up to release 8bd68332, the smaller values were the defaults, and no guarantee had a condition.
 	run := l.continuedRun()
 	isOld := run != nil && run.Parameters == nil
-	if smaller := found.scenario.Fallback(); isOld && smaller != nil {
-		found.scenario, smaller.FellBack = smaller, false
+	if smaller := found.scenario.Smaller(); isOld && smaller != nil {
+		found.scenario = smaller
 	}
 	spec := l.questionSpec(found.scenario, entry)
 	if isOld {

@@ -118,8 +118,10 @@ type Target struct {
 	Scenario *modes.Scenario
 	// Liveness is set if Spec checks a liveness property of a mode or a release.
 	Liveness *modes.LivenessCheck
-	// Fallback is set if a default of the question may make the search too large.
-	Fallback *Target
+	// ResumesSmaller says that the run directory has the search of Scenario.Smaller. Up to release 24e6c0f3, runs saved that search.
+	ResumesSmaller bool
+	// Written lists the constants that the user has set, by a flag or in the spec. mc never raises these bounds.
+	Written []string
 
 	Origin    Origin
 	Overrides Overrides // as applied to Spec

@@ -12,7 +12,6 @@ import (
 	"mc/internal/check/modes"
 	"mc/internal/check/registry"
 	"mc/internal/check/specfile"
-	"mc/model/transition"
 )
 
 // hasScenario reports whether a spec is the search of a mode or a release. Without the mode key, it must have the
@@ -21,7 +20,7 @@ func hasScenario(c *modes.Catalog, s *specfile.Spec) bool {
 	return (s.Mode != "" || s.Name == c.SpecName) && s.Script() == nil && s.Init == nil
 }
 
-// resolveWithModes is resolve. For the spec of a mode, it also sets Scenario and Fallback.
+// resolveWithModes is resolve. For the spec of a mode, it also sets Scenario.
 // The catalog is nil if the model has no modes.
 func (l *Loader) resolveWithModes(ctx context.Context, t *Target, c *modes.Catalog, entry *registry.Entry) error {
 	if c == nil || t.Scenario == nil && !hasScenario(c, t.Spec) {
@@ -30,33 +29,9 @@ func (l *Loader) resolveWithModes(ctx context.Context, t *Target, c *modes.Catal
 	if err := l.resolveScenario(ctx, t, c, entry); err != nil || !t.IsQuestion() {
 		return err
 	}
-	smaller, run := t.Scenario.Fallback(), l.continuedRun()
-	if smaller == nil || run == nil && (l.isAffordable(t) || needsDefaults(t, smaller)) || run != nil && !maps.Equal(run.Parameters, smaller.Values) {
-		return nil
-	}
-	fallback, err := l.Logging(t.Warnings).newTarget(l.questionSpec(smaller, entry), t.Overrides)
-	if fallback.Scenario = smaller; err == nil && l.resolveScenario(ctx, &fallback, c, entry) == nil { // An override may need the default.
-		t.Fallback = &fallback
-	}
+	smaller, run := t.Scenario.Smaller(), l.continuedRun()
+	t.ResumesSmaller = smaller != nil && run != nil && maps.Equal(run.Parameters, smaller.Values)
 	return nil
-}
-
-// needsDefaults reports whether the user asks for a property that the fallback may be too small to violate.
-func needsDefaults(t *Target, fallback *modes.Scenario) bool {
-	vocabulary, err := t.Entry.Vocabulary(t.Job.Set) // The search reports the error.
-	return err == nil && slices.ContainsFunc(t.Spec.Check, func(property string) bool {
-		p, _ := vocabulary.Property(property)
-		g, _ := fallback.Catalog.GuaranteeOf(property)
-		return p.Family == transition.UserFamily && !p.Temporal || len(t.Overrides.Check) > 0 && !g.If.Hold(fallback.Values)
-	})
-}
-
-// isAffordable reports whether the search of a question is known to be small, and has no limit of the user's.
-func (l *Loader) isAffordable(t *Target) bool {
-	o, s := l.Search, t.Scenario
-	limited := o.MaxDepth > 0 || o.MaxStates > 0 || o.Timeout > 0 || o.Memory > 0
-	unreduced := o.Continue || o.Coverage || o.Sums || t.Overrides.ChangesCheck() || t.Overrides.Deadlock || t.Overrides.Symmetry == "off"
-	return s.Mode != nil && s.Catalog.Affordable.Hold(s.Values) && !limited && !unreduced && o.Search == ""
 }
 
 // resolveScenario resolves a spec for which mc chose symmetry reduction. It turns that

@@ -43,11 +43,11 @@ type Catalog struct {
 	SpecName       string               `yaml:"spec_name"`  // of a starter spec
 	MaxStates      uint64               `yaml:"max_states"` // the default limit of one search
 
-	// A default that has a fallback applies if its search needs at most AffordableStates.
-	// Under the conditions Affordable, the search of a mode is known to be small enough.
+	// A theorem replaces a search of more than AffordableStates, which also limit the search that follows a failure.
+	// Unless the conditions Affordable hold, a search with the Smaller value of each parameter predicts the size.
 	AffordableStates uint64 `yaml:"affordable_states"`
 	Affordable       Conditions
-	Growth           Bound // about the least factor by which the defaults multiply the states of a fallback
+	Growth           Bound // about the least factor by which the defaults multiply the states of the smaller search
 
 	// Unless the conditions Small hold, a search of the coarse model precedes each exhaustive search.
 	// For a question that a theorem covers, it also does if the conditions CoarsePays hold.
@@ -84,7 +84,7 @@ type Catalog struct {
 	Tracking *Setting // records history and changes no behavior, so mc sets it for a property that needs it; may be nil
 	Routine  []string // the bounds of events that happen in every cluster, although the modes omit them
 
-	// RoutineSearches try a changed mode or a user's property with the Routine events, in this order.
+	// RoutineSearches try a check that has passed with the Routine events, in this order.
 	RoutineSearches []RoutineSearch `yaml:"routine_searches"`
 
 	Corrections []Correction
@@ -132,12 +132,13 @@ type Mode struct {
 
 // RoutineSearch is a short search that adds one routine event at a time to the bounds of a check.
 type RoutineSearch struct {
-	If          Conditions     // on the constants of the check
-	Events      []string       // nil means each routine event
-	Lower       map[string]int // the highest values of some other bounds
-	Restricted  bool           // see package restrict
-	OnlyChanged bool           `yaml:"only_changed"` // only a changed mode gets the search, which is too costly for a table
-	States      uint64         // the limit of one search
+	If             Conditions     // on the constants of the check
+	Events         []string       // nil means each routine event
+	Times          int            // if set, each event may occur at least this often
+	Lower          map[string]int // the highest values of some other bounds
+	Restricted     bool           // see package restrict
+	OnlyGuarantees bool           `yaml:"only_guarantees"` // the search is too costly for a table of predicates
+	States         uint64         // the limit of one search
 }
 
 // Renamed is a command of scripts that has another meaning in a spec with the mode key.
@@ -189,7 +190,7 @@ type Parameter struct {
 	Constant          string
 	Member            string // if set, the constant is a set of model values, each with this prefix and a number
 	Default, Min, Max int
-	Fallback          int    // if not 0, replaces a default whose search is too large
+	Smaller           int    // if not 0, replaces the default in a search that precedes a large one
 	AtMost            string `yaml:"at_most"` // an earlier parameter that limits this one
 	Fault             bool   // choosing any fault sets the defaults of all faults to 0
 	One, Many         string // the text for the value 1, and the format for other values

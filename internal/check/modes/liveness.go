@@ -20,15 +20,13 @@ type Liveness struct {
 	Bounds  []Parameter // those that other searches change: the number of records, and then the faults
 
 	// Smaller has the searches before the whole one, each about Catalog.Growth times as large as the last.
-	// They keep the bounds that the user has set. The largest complete one stands in for a whole search that is too large.
+	// They keep the bounds that the user has set. They find short counterexamples, and predict the size of the whole search.
 	Smaller []LivenessSearch
 	// Further has the searches that can only find violations. A bound that one omits is 0. It runs unless a complete search contains it.
 	Further []LivenessSearch
 
-	// States limits a search for which a smaller one can stand in. mc attempts such a search
-	// if it expects no more states than that, or for a whole search of the costly coarse model than CoarseStates.
-	States       uint64
-	CoarseStates uint64 `yaml:"coarse_states"`
+	// States limits each search of Smaller but the first. mc skips one for which it expects more states.
+	States uint64
 
 	// Endings are the events that no fairness assumption requires, but that a real cluster may have.
 	Endings []Ending
@@ -105,7 +103,7 @@ type Model struct {
 	Accepts func(changes map[string]string) bool
 }
 
-// Whole returns the search whose pass has no omission.
+// Whole returns the search that decides the check.
 func (c *LivenessCheck) Whole(m Model) Search { return c.search(m, nil, nil) }
 
 // Smaller returns the searches of Liveness.Smaller that differ from each other and from the whole one.
@@ -317,6 +315,13 @@ func (s Search) Difference(other Search) string {
 		}
 	}
 	return english.List(counts, "and")
+}
+
+// Lower returns the bounds of the search that are below those of another.
+func (s Search) Lower(other Search) map[string]int {
+	lower := maps.Clone(s.Bounds)
+	maps.DeleteFunc(lower, func(name string, n int) bool { return n >= other.Bounds[name] })
+	return lower
 }
 
 // Cluster describes the parameters that all searches of a liveness check share.

@@ -24,9 +24,8 @@ type Scenario struct {
 	Release string
 	Values  map[string]int
 
-	Given    map[string]int // the values that the user chose
-	Changes  []string       // NAME=VALUE for each constant that differs from those of Spec
-	FellBack bool           // a parameter has its fallback, because its default is too large
+	Given   map[string]int // the values that the user chose
+	Changes []string       // NAME=VALUE for each constant that differs from those of Spec
 
 	prefix string // precedes the name of an option
 }
@@ -67,14 +66,14 @@ func (c *Catalog) NamesFault(q Question) bool {
 	})
 }
 
-// Fallback returns the scenario with a fallback in place of each default that has one.
+// Smaller returns the scenario with the smaller value in place of each default that has one.
 // It returns nil if the scenario uses no such default.
-func (s *Scenario) Fallback() *Scenario {
+func (s *Scenario) Smaller() *Scenario {
 	smaller := *s
-	smaller.Values, smaller.FellBack = maps.Clone(s.Values), true
+	smaller.Values = maps.Clone(s.Values)
 	for _, p := range s.Catalog.Parameters {
-		if _, given := s.Given[p.Name]; !given && p.Fallback > 0 {
-			smaller.Values[p.Name] = p.Fallback
+		if _, given := s.Given[p.Name]; !given && p.Smaller > 0 {
+			smaller.Values[p.Name] = p.Smaller
 		}
 	}
 	if maps.Equal(smaller.Values, s.Values) {
@@ -138,32 +137,12 @@ func (s *Scenario) Untested() (sentences []string) {
 	return sentences
 }
 
-// Notes returns the sentences of Untested, and one for each fallback that the scenario uses.
-func (s *Scenario) Notes() []string {
-	sentences := s.Untested()
-	for _, w := range s.Fallbacks() {
-		sentences = append(sentences, w.Detail)
-	}
-	return sentences
-}
-
 // OwnNotes returns a sentence if the size can hide violations of a user's property.
 func (s *Scenario) OwnNotes() []string {
 	if note := s.Catalog.OwnPass; !note.If.Hold(s.Values) {
 		return []string{note.Otherwise}
 	}
 	return nil
-}
-
-// Fallbacks returns a warning for each parameter that has its fallback.
-func (s *Scenario) Fallbacks() (list []Warning) {
-	for _, p := range s.Catalog.Parameters {
-		if s.FellBack && p.Fallback > 0 {
-			list = append(list, Warning{Text: "searched with only " + p.Count(p.Fallback),
-				Detail: fmt.Sprintf("mc did not complete a search with %s. To require one, add %s%s %d.", p.Count(p.Default), s.prefix, p.Name, p.Default)})
-		}
-	}
-	return list
 }
 
 // GuaranteeOf returns the guarantee that an invariant checks: in full, in part or in its weaker form.
@@ -234,8 +213,8 @@ func (s *Scenario) Args(prefix string) []string {
 		if p.Fault && s.Faults() != nil {
 			omitted = 0
 		}
-		if _, given := s.Given[p.Name]; given && p.Fallback > 0 {
-			omitted = -1 // The default could fall back.
+		if _, given := s.Given[p.Name]; given && p.Smaller > 0 {
+			omitted = -1 // A theorem could replace the search of the default.
 		}
 		if n := s.Values[p.Name]; n != omitted {
 			args = append(args, prefix+p.Name, strconv.Itoa(n))

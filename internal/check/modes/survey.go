@@ -61,7 +61,7 @@ func (c *Catalog) SurveyRows(q Question, prefix string) (rows []SurveyRow, err e
 	return rows, nil
 }
 
-// surveyValues returns the parameters of a search. A size that nobody chooses has its fallback.
+// surveyValues returns the parameters of a search. A size that nobody chooses has its smaller value.
 func (c *Catalog) surveyValues(search SurveySearch, q Question) map[string]int {
 	values := map[string]int{}
 	for _, p := range c.Parameters {
@@ -70,8 +70,8 @@ func (c *Catalog) surveyValues(search SurveySearch, q Question) map[string]int {
 			values[p.Name] = search.Faults[p.Name]
 		case given:
 			values[p.Name] = n
-		case p.Fallback > 0:
-			values[p.Name] = max(p.Fallback, search.Sizes[p.Name])
+		case p.Smaller > 0:
+			values[p.Name] = max(p.Smaller, search.Sizes[p.Name])
 		}
 	}
 	return values

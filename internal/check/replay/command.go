@@ -70,7 +70,7 @@ func scenarioOf(l *load.Loader, m registry.Variant, release string) (*modes.Scen
 		}
 	}
 	if len(changes) == 0 && (s.IsLarge() || catalog.Affordable.Hold(s.Values)) {
-		s.Given = nil // The command omits the defaults, unless they could fall back.
+		s.Given = nil // The command omits the defaults, unless a smaller search would precede them.
 	}
 	return s, changes
 }

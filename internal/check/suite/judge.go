@@ -56,9 +56,7 @@ func resultOf(out *report.Outcome, conjuncts profile.Conjuncts, spec *specfile.S
 		if e.AnyPart && conjuncts == nil { // The other parts of the guarantee are unknown.
 			one.Verdict = model.Inconclusive
 		}
-		if p.Wider == nil || p.Kind.Temporal() { // An expectation about safety concerns the spec's own bounds.
-			one.Expect = judge.Expectation{Verdict: e.Verdict, Length: e.Length}
-		}
+		one.Expect = judge.Expectation{Verdict: e.Verdict, Length: e.Length}
 		r.Properties = append(r.Properties, one)
 	}
 	return r

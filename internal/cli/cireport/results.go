@@ -34,9 +34,7 @@ func NewResults(targets []load.Target) *Results {
 			r.Definition = t.Definitions()
 		}
 		r.Log = t.Warnings
-		if results.index[t.Spec] = len(results.list); t.Fallback != nil {
-			results.index[t.Fallback.Spec] = len(results.list)
-		}
+		results.index[t.Spec] = len(results.list)
 		results.list = append(results.list, r)
 	}
 	return results

@@ -29,13 +29,34 @@ func (c Check) Raised(raised []widen.Raise, property string) string {
 	for _, r := range raised {
 		names, set[r.Constant] = append(names, r.Constant), fmt.Sprint(r.To)
 	}
-	subject := []string{cmp.Or(filetree.Existing(c.Spec.File()), c.Spec.Name)}
-	if c.IsQuestion() {
-		subject, c.Overrides.Mode, c.Overrides.Release = c.Target.Scenario.Args("--"), "", ""
-	} else if c.Origin == load.FromModel {
-		subject = flag("--model", c.Spec.Model)
-	}
+	subject, c := c.subject()
 	return c.checkProperty(subject, names, set, c.Overrides.Without, property)
+}
+
+// Lowered returns the command that repeats the whole check with lower bounds.
+func (c Check) Lowered(bounds map[string]int) string {
+	args, c := c.subject()
+	var set []string
+	for _, name := range slices.Sorted(maps.Keys(bounds)) {
+		if c.IsQuestion() && c.Target.Scenario.Catalog.ConstantFor(name) == name {
+			args = append(args, "--"+name, fmt.Sprint(bounds[name]))
+		} else {
+			set = append(set, fmt.Sprint(name, "=", bounds[name]))
+		}
+	}
+	return Command(slices.Concat([]string{"check"}, args, overrideArgs(c.Overrides), flag("--set", set...))...)
+}
+
+// subject returns the arguments that select the spec or the question, and the check without the overrides that they repeat.
+func (c Check) subject() ([]string, Check) {
+	switch {
+	case c.IsQuestion():
+		c.Overrides.Mode, c.Overrides.Release = "", ""
+		return c.Target.Scenario.Args("--"), c
+	case c.Origin == load.FromModel:
+		return flag("--model", c.Spec.Model), c
+	}
+	return []string{cmp.Or(filetree.Existing(c.Spec.File()), c.Spec.Name)}, c
 }
 
 // Scenario returns the command that repeats a known scenario. The command names the scenario's

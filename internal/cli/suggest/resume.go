@@ -39,7 +39,7 @@ func SavedArgs(run *load.SavedRun) []string {
 // Repeat returns the command that finds the trace of a report again.
 func (c Check) Repeat(r *report.Report) string {
 	for _, p := range r.Outcome.Properties {
-		if p.Wider != nil && p.Trace == r.Trace() {
+		if p.Wider != nil && p.Wider.Command != "" && p.Trace == r.Trace() {
 			return p.Wider.Command
 		}
 	}
@@ -65,7 +65,7 @@ func (c Check) howToResume(out *report.Outcome) string {
 		return NoCheckpoints(c.Job.Options)
 	case dir == "", out.Cut.By(explorer.ValueTable): // A resumed search would fill the table again.
 		return ""
-	case len(out.Cut.Reasons) == 0: // A smaller search has answered in place of the saved one.
+	case len(out.Cut.Reasons) == 0: // The saved search was too large to attempt.
 		return fmt.Sprintf("progress saved in the directory %q; to continue, add --resume and raise the limit on states", dir)
 	}
 	for _, reason := range out.Cut.Reasons {

@@ -75,7 +75,6 @@ const (
 	DoubtedTrace         OmissionKind = "doubted-trace"         // the pass of a saved trace rests on an assumption
 	SuspectedViolation   OmissionKind = "suspected-violation"   // no search has settled the evidence of a reduced search against a pass
 	UnmetNeed            OmissionKind = "unmet-need"            // a user's property reads a value that the model does not track
-	RoutineEvent         OmissionKind = "routine-event"         // a routine event outside the bounds changes a verdict
 )
 
 // EditedModule marks a warning in a CI report about a copy of a built-in module. No result
