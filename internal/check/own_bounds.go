@@ -34,7 +34,7 @@ func (c *Checker) adoptTrace(ctx context.Context, q Request, out *report.Outcome
 
 	// The search that found the trace may have had other bounds.
 	raised := &question{Request: q}
-	raised.Job.Set, raised.Job.Options.Check = q.probe().with(found.bounds), []string{property}
+	raised.Job.Set, raised.Job.Options.Check = probe{Request: q}.with(found.bounds), []string{property}
 	one := cloneOutcome(out)
 	one.Properties = []report.Property{p}
 	if err := raised.adopt(ctx, one); err != nil {

@@ -149,7 +149,7 @@ func (t *routineTrial) search(ctx context.Context, s modes.RoutineSearch, event 
 	maps.DeleteFunc(lower, func(name string, n int) bool { return n >= t.number(name) })
 	q, o := t.Request, t.Job.Options
 	q.Hint = nil
-	q.Job = registry.Job{Set: t.with(lower, event), Without: t.Job.Without, Options: explorer.Options{Check: open, SupersededBy: o.SupersededBy,
+	q.Job = registry.Job{Version: t.Job.Version, Set: t.with(lower, event), Without: t.Job.Without, Options: explorer.Options{Check: open, SupersededBy: o.SupersededBy,
 		Symmetry: o.Symmetry || t.gainsSymmetry(), Workers: o.Workers, Memory: o.Memory, MaxStates: s.States}}
 	if s.Restricted {
 		q.Job.Options.Search = restrict.Search
