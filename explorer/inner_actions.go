@@ -19,7 +19,7 @@ func (s *search) addInnerActions(r *Result[transition.State], read func(number u
 	}
 	const slack = 8 << 20
 	maxValueBytes := s.valueBytes() + memoryBeside(s.limits.Memory, r.StoreBytes) + slack
-	finished := transition.FinishedSearch{Rules: s.m.Rules, Fired: s.total.Fired, Depth: r.States.Depth, Stop: func() bool {
+	finished := transition.FinishedSearch{Rules: s.m.Rules, Fired: s.total.Fired, Depth: r.States.Depth, Resumed: s.opt.Resume, Stop: func() bool {
 		isLate := s.limits.Timeout > 0 && s.limits.TimeLeft() < 0
 		isFull := s.limits.Memory > 0 && s.valueBytes() > maxValueBytes // Reading a compiled state creates its values.
 		return isLate || isFull || s.examination.Err() != nil

@@ -3,6 +3,7 @@ package simulate
 // This file checks the initial states, and chooses the one in which a walk starts.
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 
@@ -75,9 +76,9 @@ func (s *simulation) checkInitialStates(memory uint64) error {
 	case err != nil:
 		return fmt.Errorf("simulate: %w", err)
 	case list.total == 0 && s.m.Source != nil:
-		return fmt.Errorf("simulate: %s has no initial state", s.m.Name)
+		return fmt.Errorf("simulate: %s has %w", s.m.Name, ErrNoInitialState)
 	case len(list.states) == 0 && !s.violated():
-		return fmt.Errorf("simulate: %s has no initial state within its constraint", s.m.Name)
+		return fmt.Errorf("simulate: %s has %w within its constraint", s.m.Name, ErrNoInitialState)
 	}
 	return nil
 }
@@ -88,3 +89,6 @@ func (w *walker) checkInitial(walk uint64, state transition.State, within bool) 
 	w.walk, w.behavior = walk, transition.Path{Start: state}
 	return w.guard(func() { w.checkState(state.Ptr(), within) })
 }
+
+// ErrNoInitialState is the cause of the error for a model in which no walk can start.
+var ErrNoInitialState = errors.New("no initial state")

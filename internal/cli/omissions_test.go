@@ -18,34 +18,21 @@ func counterFiles(definitions string) map[string]string {
 	}
 }
 
-// wantOmission requires an omission in each output of a check that passes unless it is strict.
-func wantOmission(t *testing.T, args, kind, text string) {
-	t.Helper()
-	for range 2 { // The second result is from the cache.
-		out, _ := runLine(t, judge.OK, "check --cache cache --report junit=r.xml --report sarif=r.sarif "+args)
-		headline, _, _ := strings.Cut(out, "\n")
-		wantText(t, headline, text)
-		wantText(t, readText(t, "r.xml"), text)
-		wantText(t, readText(t, "r.sarif"), text, kind)
-		out, _ = runLine(t, judge.Inconclusive, "check --cache cache --strict --json "+args)
-		wantText(t, out, text, `"`+kind+`"`)
-	}
-}
-
 func TestMissingConfigurationIsAnOmission(t *testing.T) {
 	files := counterFiles("CONSTANT N\nNext == x' = (x + 1) % N\nInv == x < 3")
 	delete(files, "M.cfg")
 	workspace(t, files)
-	wantOmission(t, "M.tla --set N=5", "missing-configuration", "no invariant was checked")
-	runLine(t, judge.Inconclusive, "simulate M.tla --set N=5 --walks 2 --strict")
+	out, _ := runLine(t, judge.Inconclusive, "check M.tla --set N=5 --json")
+	wantText(t, out, "missing-configuration", "no invariant was checked", "--check deadlock")
+	runLine(t, judge.Inconclusive, "simulate M.tla --set N=5 --walks 2")
 	runLine(t, judge.OK, "check M.tla --set N=3 --check Inv --strict")
 	runLine(t, judge.OK, "check M.tla --set N=5 --check deadlock --strict")
 }
 
-func TestEnabledBesideDisabledActionIsAnOmission(t *testing.T) {
+func TestDisabledActionIsNotEnabled(t *testing.T) {
 	workspace(t, counterFiles("Lose == x = 0 /\\ x' = 1\nRetry == x = 1 /\\ x' = 2\nNext == Lose \\/ Retry\nInv == x = 2 \\/ ENABLED Next\nSmall == x < 3"))
-	wantOmission(t, "M.tla --without Retry", "disabled-action", "ENABLED treats the disabled actions as enabled")
-	runLine(t, judge.Inconclusive, "simulate M.tla --without Retry --walks 2 --strict")
+	runLine(t, judge.Safety, "check M.tla --without Retry")
+	runLine(t, judge.Safety, "simulate M.tla --without Retry --walks 2")
 	runLine(t, judge.Safety, "check M.tla --set Retry=FALSE")
 	runLine(t, judge.OK, "check M.tla --strict")
 	runLine(t, judge.OK, "check M.tla --without Retry --check Small --strict")

@@ -125,7 +125,7 @@ Moves == ENABLED Up`)
 	runLine(t, judge.OK, "replay --strict moves.json --as Live.tla --config moves.cfg")
 }
 
-func TestReplayRejectsStaleTranslation(t *testing.T) {
+func TestReplayChecksTheAlgorithmOfAStaleTranslation(t *testing.T) {
 	workspace(t, map[string]string{"A.cfg": "CONSTANT Fix = FALSE SPECIFICATION Spec INVARIANT Inv", "A.tla": `---- MODULE A ----
 EXTENDS Integers
 CONSTANT Fix
@@ -140,6 +140,6 @@ Inv == x < 3
 	if err := os.WriteFile("A.tla", []byte(strings.Replace(readText(t, "A.tla"), "THEN 1", "THEN 7", 1)), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	out, _ := runLine(t, judge.Inconclusive, replay)
-	wantText(t, out, "stale")
+	_, warnings := runLine(t, judge.Unmet, replay)
+	wantText(t, warnings, "mc checks the algorithm")
 }

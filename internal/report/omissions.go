@@ -17,7 +17,7 @@ import (
 // Omissions returns everything that the result leaves out.
 func (o *Outcome) Omissions() (list judge.Omissions) {
 	if m := o.Module; m != nil {
-		list = translationOmissions(m.Stale, m.TranslationWarnings)
+		list = translationOmissions(m.TranslationWarnings)
 	}
 	for _, p := range o.Properties {
 		list = append(list, judge.OfWaiver(p.Name, p.Waived, !p.Unasked)...)
@@ -31,10 +31,6 @@ func (o *Outcome) Omissions() (list judge.Omissions) {
 
 // Omissions returns everything that the walks leave out.
 func (s *Simulation) Omissions() judge.Omissions {
-	var stale []string
-	if s.Stale {
-		stale = []string{""}
-	}
 	var list judge.Omissions
 	for _, p := range s.Properties {
 		if p.Undecided() {
@@ -49,15 +45,15 @@ func (s *Simulation) Omissions() judge.Omissions {
 			list = append(list, m)
 		}
 	}
-	return slices.Concat(list, translationOmissions(stale, s.TranslationWarnings), s.Omitted)
+	return slices.Concat(list, translationOmissions(s.TranslationWarnings), s.Omitted)
 }
 
-func translationOmissions(stale []string, warnings []TranslationWarning) judge.Omissions {
+func translationOmissions(warnings []TranslationWarning) judge.Omissions {
 	var places []transition.SourceWarning
 	for _, w := range warnings {
 		places = append(places, transition.SourceWarning(w))
 	}
-	return judge.OfTranslations(stale, places)
+	return judge.OfTranslations(places)
 }
 
 // unmetNeed says which settings a user's property lacks.

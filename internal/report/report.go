@@ -201,6 +201,9 @@ func (r *Report) Warnings() (lines []string) {
 	if names := r.Outcome.InnerActions.Undecided; len(names) > 0 {
 		lines = append(lines, deadactions.UndecidedWarning(strings.Join(names, ", ")))
 	}
+	if len(r.Outcome.Properties) == 0 && r.Outcome.Verdict == model.Vacuous {
+		lines = append(lines, `To accept a model without states, add --expect deadlock=vacuous, or "expect: {deadlock: vacuous}" in a spec.`)
+	}
 	for _, p := range r.Outcome.Properties {
 		if p.Verdict == model.Vacuous && p.Own && len(p.Lacks) > 0 {
 			lines = append(lines, p.unmetNeed(r.Outcome.words()))

@@ -23,13 +23,6 @@ func (s *Spec) withFormerNames() (*transition.System, error) {
 }
 
 // nextUses implements [transition.Source.NextUses].
-func (s *Spec) nextUses(name string) (found bool) {
-	if !s.HasBehavior() {
-		return false
-	}
-	ir.Walk(s.resolved.Next.Expr, func(e *ir.Expr) bool {
-		found = found || e.Op == ir.Call && e.Def.Name == name
-		return !found
-	})
-	return found
+func (s *Spec) nextUses(name string) bool {
+	return s.HasBehavior() && ir.Contains(s.resolved.Next.Expr, func(e *ir.Expr) bool { return e.Op == ir.Call && e.Def.Name == name })
 }

@@ -19,6 +19,7 @@ import (
 // innerActions implements transition.Source.InnerActions.
 func (w *worker) innerActions(search transition.FinishedSearch) transition.InnerActions {
 	s := w.spec
+	w.examineResumed(search)
 	if effects, _, _ := s.program.Behavior()[1].Effects(); effects&^effect.Read != 0 { // Another evaluation could have other steps.
 		return transition.InnerActions{}
 	}

@@ -46,7 +46,7 @@ func (s *Spec) newRuntime(warn func(source.Span, string)) *effect.Runtime {
 	r := s.options.Runtime
 	o := effect.Options{Seed: r.Seed, AllowWrite: r.AllowWrite, AllowExec: r.AllowExec, Deadlock: s.resolved.CheckDeadlock && !r.NoDeadlock,
 		Simulate: r.Simulate, Depth: r.Depth, Traces: r.Traces, Properties: r.Properties, ModelValues: s.resolved.ModelValues,
-		Spec: s.specRecord, Action: s.actionRecord}
+		WrapsNumbers: s.options.isLenient(), Spec: s.specRecord, Action: s.actionRecord}
 	s.mentions = &mentions{spec: s.resolved}
 	o.CanName = s.mentions.canName
 	for _, f := range s.resolved.Sources {

@@ -9,49 +9,28 @@ import (
 	"mc/model/transition"
 )
 
-// enabledUses implements transition.Source.EnabledUses.
-func (s *Spec) enabledUses() (uses []transition.EnabledUse) {
-	r, sys := s.resolved, s.System()
-	add := func(property string, formulas ...ir.Formula) {
-		if e := firstEnabled(formulas); e != nil {
-			at := e.Span.Position()
-			uses = append(uses, transition.EnabledUse{Property: property, File: at.File, Line: at.Line, Fairness: e.Op != ir.Enabled})
-		}
-	}
-	shared := slices.Concat(r.Constraints, r.ActionConstraints)
+// usesEnabled implements transition.Source.UsesEnabled.
+func (s *Spec) usesEnabled(property string) bool {
+	r := s.resolved
+	formulas := slices.Concat(r.Constraints, r.ActionConstraints)
 	for _, f := range []*ir.Formula{r.Init, r.Next, r.View} {
 		if f != nil {
-			shared = append(shared, *f)
+			formulas = append(formulas, *f)
 		}
 	}
-	if add("", shared...); uses != nil {
-		return uses
+	if p := s.predicate(property); p != nil {
+		formulas = append(formulas, ir.Formula{Expr: p.expr})
 	}
-	for _, p := range s.asked {
-		add(p.Name, ir.Formula{Expr: p.expr})
-	}
-	for _, f := range slices.Concat(r.Invariants, r.Possible) {
-		add(f.Name, f)
-	}
-	for _, f := range r.Properties {
-		formulas := []ir.Formula{f}
-		if slices.ContainsFunc(sys.Parts(f.Name), func(p *transition.Property) bool { return p.Kind.Temporal() }) {
-			formulas = append(formulas, r.Temporal...)
+	for _, f := range slices.Concat(r.Invariants, r.Possible, r.Properties) {
+		if f.Name == property {
+			formulas = append(formulas, f)
 		}
-		add(f.Name, formulas...)
 	}
-	return uses
-}
-
-// firstEnabled returns the first ENABLED or fairness condition in the formulas, or nil.
-func firstEnabled(formulas []ir.Formula) (found *ir.Expr) {
-	for _, f := range formulas {
-		ir.Walk(f.Expr, func(e *ir.Expr) bool {
-			if found == nil && (e.Op == ir.Enabled || e.Op == ir.WeakFair || e.Op == ir.StrongFair) {
-				found = e
-			}
-			return found == nil
-		})
+	isLiveness := func(p *propertyPart) bool { return p.whole.Name == property && p.kind == transition.LivenessPart }
+	if slices.ContainsFunc(s.parts, isLiveness) {
+		formulas = append(formulas, r.Temporal...)
 	}
-	return found
+	return slices.ContainsFunc(formulas, func(f ir.Formula) bool {
+		return ir.Contains(f.Expr, func(e *ir.Expr) bool { return e.Op == ir.Enabled || e.Op == ir.WeakFair || e.Op == ir.StrongFair })
+	})
 }

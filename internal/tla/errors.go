@@ -67,9 +67,11 @@ func (e *Error) Error() string { return e.report }
 func (e *Error) Unwrap() error { return e.full }
 
 // ExitCode returns the status with which TLC exits after an error of this kind.
-// Unsupported input has the status of a configuration error.
+// Unsupported input has the status of a configuration error, and a misspelled string in a setting has the status 2.
 func (e *Error) ExitCode() int {
 	switch {
+	case e.cause != nil && e.cause.IsUsage:
+		return 2
 	case e.Kind == SyntaxError || e.Kind == SemanticError:
 		return 150
 	case e.Kind == ConfigError || e.Kind == Unsupported:

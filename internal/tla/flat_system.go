@@ -58,7 +58,10 @@ type flatWorker struct {
 	account  int         // of the code that is running
 	charged  int64       // the weighted work that the ledger has
 	reported int64       // the work that the compilation has counted
-	_        [16]uint64
+
+	suspectTests []*compiler.Predicate // by suspect
+	examiner     *worker               // see examine
+	_            [16]uint64
 }
 
 // newWorker returns a worker. It needs a base, which is a worker of the original System, only for its own System.
@@ -79,9 +82,11 @@ func (w *flatWorker) poll() bool {
 	return w.stop != nil && w.stop()
 }
 
-// beginExpansion notes that w is about to run the next-state relation.
-func (w *flatWorker) beginExpansion() {
-	w.account = nextAccount
+// beginExpansion notes that w is about to run the next-state relation on s.
+func (w *flatWorker) beginExpansion(s transition.Ptr) {
+	if w.account = nextAccount; len(w.suspectTests) > 0 {
+		w.examine(s)
+	}
 	if w.busy.Load() == nil {
 		w.busy.Store(w)
 	}
@@ -144,6 +149,12 @@ func (w *flatWorker) system() *transition.System {
 	if base.Temporal != nil {
 		sys.Temporal = w.temporal(*base.Temporal)
 	}
+	w.suspectTests = make([]*compiler.Predicate, len(s.suspects))
+	for i, x := range s.suspects {
+		if x.harmless != nil {
+			w.suspectTests[i] = w.program.Conjunction([]*eval.Formula{x.harmless})
+		}
+	}
 	w.replaceConstraintsWithEffects(sys)
 	w.replaceKey(sys)
 	return sys
@@ -179,7 +190,7 @@ func (w *flatWorker) convert(conversion func()) {
 }
 
 func (w *flatWorker) next(action int, s transition.Ptr, emit func(model.Action, transition.Ptr)) error {
-	w.beginExpansion()
+	w.beginExpansion(s)
 	out := w.spare
 	if w.spare = nil; out == nil {
 		out = new(compiler.Successors)
@@ -196,7 +207,7 @@ func (w *flatWorker) next(action int, s transition.Ptr, emit func(model.Action, 
 }
 
 func (w *flatWorker) listNext(s transition.Ptr) ([]uint64, []uint16, bool) {
-	w.beginExpansion()
+	w.beginExpansion(s)
 	ok := w.machine.Next(w.packed(s), &w.listed)
 	return w.listed.States, w.listed.Actions, ok
 }

@@ -63,6 +63,10 @@ type Options struct {
 	// steps of Next == Old /\ UNCHANGED v are named Next.
 	LikeTLC bool
 
+	// Lenient reads the input as TLC does, which stored traces and runs may need. It keeps a stale PlusCal translation,
+	// accepts misspelled settings, wraps JSON numbers to 32 bits, and does not extend a VIEW. LikeTLC implies it.
+	Lenient bool
+
 	// ForProof accepts an assumption that cannot be evaluated because it ranges over an infinite set.
 	ForProof bool
 
@@ -95,6 +99,8 @@ type Options struct {
 	_ struct{}
 }
 
+func (o *Options) isLenient() bool { return o.Lenient || o.LikeTLC }
+
 // Load reads the module at path with its configuration, and checks its assumptions.
 // A problem in those files is reported as an [*Error].
 func Load(path string, o Options) (*Spec, error) {
@@ -115,7 +121,7 @@ func (s *Spec) load(readFile func(path string) (*source.File, error)) (err error
 	var loaded atomic.Bool
 	defer loaded.Store(true)
 	selected := resolve.Options{Module: path, DefinitionsOnly: o.DefinitionsOnly, TemporalActions: o.LikeTLC, Config: o.Config, RequireConfig: o.RequireConfig, Library: o.Library, Set: o.Set, Literal: o.Literal,
-		AllowAmbiguous: o.AllowAmbiguous, Check: definitionNames(o.Check),
+		AllowAmbiguous: o.AllowAmbiguous, Lenient: o.isLenient(), Check: definitionNames(o.Check),
 		Invariants: o.Invariants, Postconditions: o.Postconditions,
 		CyclicOverrides: strings.EqualFold(o.Runtime.Properties["tlc2.tool.impl.SpecProcessor.allowCyclicRedefinitions"], "true"),
 		Cancelled:       func() bool { return o.Context != nil && o.Context.Err() != nil }}
@@ -147,6 +153,9 @@ func (s *Spec) load(readFile func(path string) (*source.File, error)) (err error
 	if resolved := s.resolved; o.AllStates {
 		resolved.Constraints, resolved.ActionConstraints, resolved.View, resolved.Symmetry = nil, nil, nil, nil
 	}
+	if !o.isLenient() {
+		s.extendView()
+	}
 	if err := s.addProgressClaims(); err != nil {
 		return publicError(err)
 	}
@@ -167,9 +176,9 @@ func (s *Spec) load(readFile func(path string) (*source.File, error)) (err error
 
 // Parse reads the module at path and the modules that it imports, without a configuration.
 // It reports errors of syntax, names and levels as an [*Error]. Of the options, it uses
-// Library and Warn.
+// Library and Warn. Like TLC's parser, it reads a stale PlusCal translation.
 func Parse(path string, o Options) (files []string, err error) {
-	sources, warnings, err := resolve.Parse(resolve.Options{Module: path, Library: o.Library})
+	sources, warnings, err := resolve.Parse(resolve.Options{Module: path, Library: o.Library, Lenient: true})
 	for _, f := range sources {
 		files = append(files, f.Path)
 	}
@@ -252,7 +261,7 @@ func (s *Spec) compile(cancelled func() bool) (err error) {
 	s.findEffects()
 	s.openAccounts()
 	s.findRedrawnConstants()
-	s.findConflicts(m)
+	s.findSuspects(m)
 	s.findSharedIdentifiers(m)
 	return nil
 }

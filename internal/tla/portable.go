@@ -52,6 +52,9 @@ func (s *Spec) copyWith(o Options, cancelled func() bool) (*Spec, error) {
 	if err := c.compile(func() bool { return !loaded.Load() && cancelled() }); err != nil {
 		return nil, publicError(err)
 	}
+	for i := range min(len(c.suspects), len(s.suspects)) {
+		c.suspects[i].isConfirmed = s.suspects[i].isConfirmed
+	}
 	known := s.dataFiles()
 	for _, f := range c.dataFiles() {
 		if !slices.Contains(known, f) {

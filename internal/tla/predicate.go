@@ -4,7 +4,6 @@ package tla
 
 import (
 	"errors"
-	"fmt"
 	"slices"
 
 	"mc/internal/tla/eval"
@@ -100,27 +99,6 @@ func (s *Spec) compilePredicates() error {
 		s.asked = append(s.asked, p)
 	}
 	return nil
-}
-
-// viewWarnings names the predicates that may be true in a state that the VIEW hides.
-func (s *Spec) viewWarnings() (warnings []string) {
-	if s.resolved.View == nil {
-		return nil
-	}
-	for _, p := range s.asked {
-		var hidden *ir.Variable
-		ir.Walk(p.expr, func(e *ir.Expr) bool {
-			if e.Op == ir.Var && hidden == nil && !slices.Contains(s.view, viewPart{variable: e.Var.Index}) {
-				hidden = e.Var
-			}
-			return hidden == nil
-		})
-		if hidden != nil {
-			warnings = append(warnings, fmt.Sprintf("the predicate %s reads %s, which is not a component of the VIEW %s, so the search can miss a state in which the predicate is true",
-				p.Name, hidden.Name, s.View()))
-		}
-	}
-	return warnings
 }
 
 func (s *Spec) predicate(name string) *predicate {

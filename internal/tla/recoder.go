@@ -250,7 +250,7 @@ func (r *recoder) sample(p transition.Progress, e effort, v compiler.Variation) 
 // newCompilation compiles the model for a layout. It panics like compiler.Compile, and maxWork may be 0.
 func (r *recoder) newCompilation(layout *compiler.Layout, maxWork int64) *compilation {
 	view := r.spec.newFlatView()
-	o := compiler.Options{Predicates: r.spec.predicates(), Functions: view.functions, Symmetry: r.symmetry(), TableBytes: tableBytes, MaxWork: maxWork,
+	o := compiler.Options{Predicates: append(r.spec.predicates(), r.spec.suspectTests()...), Functions: view.functions, Symmetry: r.symmetry(), TableBytes: tableBytes, MaxWork: maxWork,
 		Skipped: transition.AbsentRules(r.original.Rules)}
 	return &compilation{spec: r.spec, original: r.original, reduction: r.reduction, view: view, ledger: r.ledger, program: compiler.Compile(r.spec.program, layout, o)}
 }

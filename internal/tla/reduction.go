@@ -25,24 +25,33 @@ func (s *Spec) compileView() error {
 	if s.resolved.View == nil {
 		return nil
 	}
-	splits := 0
-	for pending := []*ir.Expr{s.resolved.View.Expr}; len(pending) > 0; pending = pending[1:] {
-		switch e := pending[0]; {
-		case e.Op == ir.Var:
+	for _, e := range viewComponents(s.resolved.View.Expr) {
+		if e.Op == ir.Var {
 			s.view = append(s.view, viewPart{expr: e, variable: e.Var.Index})
+			continue
+		}
+		code, err := s.program.Formula(e)
+		if err != nil {
+			return err
+		}
+		s.view = append(s.view, viewPart{expr: e, code: code})
+	}
+	return nil
+}
+
+func viewComponents(view *ir.Expr) (components []*ir.Expr) {
+	splits := 0
+	for pending := []*ir.Expr{view}; len(pending) > 0; pending = pending[1:] {
+		switch e := pending[0]; {
 		case splits < maxViewSplits && (e.Op == ir.Tuple || e.Op == ir.Record):
 			pending, splits = append(pending, e.Args...), splits+1
 		case splits < maxViewSplits && isAbbreviation(e):
 			pending, splits = append(pending, e.Def.Body), splits+1
 		default:
-			code, err := s.program.Formula(e)
-			if err != nil {
-				return err
-			}
-			s.view = append(s.view, viewPart{expr: e, code: code})
+			components = append(components, e)
 		}
 	}
-	return nil
+	return components
 }
 
 // isAbbreviation reports whether e is a name that its definition can replace.

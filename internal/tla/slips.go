@@ -9,29 +9,8 @@ import (
 
 	"mc/internal/tla/eval"
 	"mc/internal/tla/ir"
-	"mc/internal/tla/source"
-	"mc/internal/tla/unchanged"
 	"mc/internal/tla/value"
-	"mc/model/transition"
 )
-
-// findConflicts warns about each variable that an action both assigns and lists under UNCHANGED.
-func (s *Spec) findConflicts(m *eval.Machine) {
-	if s.resolved.Next == nil || s.log != nil { // A log selects steps by assigning the variables that it recorded.
-		return
-	}
-	constant := func(e *ir.Expr) (holds, known bool) {
-		v, ok := s.constantValue(m, e)
-		return v == value.True, ok && (v == value.True || v == value.False)
-	}
-	for _, c := range unchanged.Find(s.resolved.Next.Expr, constant) {
-		message := fmt.Sprintf("%s is listed under UNCHANGED, but the same action assigns it at %s, so the model has no step that changes it there; remove one of the two",
-			c.Variable.Name, location(c.Assigned))
-		at := c.Kept.Position()
-		s.resolved.Warnings = append(s.resolved.Warnings, ir.Warning{Span: c.Kept, Message: message})
-		s.conflicts = append(s.conflicts, transition.Conflict{Variable: c.Variable.Name, File: at.File, Line: at.Line, Message: source.Escape(message)})
-	}
-}
 
 // findSharedIdentifiers warns about PlusCal processes that have the same identifier. The translation
 // gives an identifier one program counter, so only the first of those processes runs.

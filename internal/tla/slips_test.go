@@ -80,11 +80,37 @@ Next == `
 	} {
 		spec := loadSlip(t, definitions+next, "CONSTANT Flag = FALSE INIT Init NEXT Next")
 		var got string
-		for _, c := range spec.conflicts {
+		for _, c := range spec.suspects {
 			got += c.Variable
 		}
-		if got != want || len(spec.Warnings()) != len(want) {
-			t.Errorf("%s: conflicts on %q with the warnings %q, want %q", next, got, spec.Warnings(), want)
+		if discarded := len(spec.slips(false)); got != want || discarded != len(want) {
+			t.Errorf("%s: conflicts on %q, of which %d discard a step, want %q", next, got, discarded, want)
+		}
+	}
+}
+
+func TestConflictMattersOnlyIfItDiscardsAStep(t *testing.T) {
+	const definitions = `VARIABLES x, y
+Init == x = 0 /\ y = 0
+Post(kind) == IF kind = "count" THEN TRUE ELSE UNCHANGED x
+Count == y < 3 /\ y' = y + 1 /\ UNCHANGED x
+Next == Count \/ `
+	for action, want := range map[string]int{
+		`(x' = 1 /\ Post("count") /\ y' = y)`:                        0,
+		`(x' = 1 /\ Post("other") /\ y' = y)`:                        1,
+		`(y = 4 /\ x' = 1 /\ UNCHANGED <<x, y>>)`:                    0,
+		`(y = 3 /\ x' = 1 /\ UNCHANGED <<x, y>>)`:                    1,
+		`(x' = 1 /\ UNCHANGED <<x, y>> /\ y = 4)`:                    0,
+		`(x' = x * y /\ UNCHANGED <<x, y>>)`:                         0,
+		`(UNCHANGED <<x, y>> /\ (x' = x * y \/ (y = 3 /\ x' = 1)))`:  1,
+		`(x' = 1 /\ UNCHANGED x /\ y' = 7 /\ UNCHANGED y)`:           2,
+		`LET Keep == UNCHANGED <<x, y>> IN y = 4 /\ x' = 1 /\ Keep`:  0,
+		`(x' = 1 /\ y' = y /\ \A i \in 1..y : i = 4 => UNCHANGED x)`: 0,
+		`(x' = 1 /\ y' = y /\ \A i \in 1..y : i = 3 => UNCHANGED x)`: 1,
+	} {
+		spec := loadSlip(t, definitions+action, "INIT Init NEXT Next")
+		if got := spec.slips(false); len(got) != want || len(spec.suspects) == 0 {
+			t.Errorf("%s: got %v of %d suspects, want %d", action, got, len(spec.suspects), want)
 		}
 	}
 }

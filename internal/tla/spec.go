@@ -36,7 +36,16 @@ type Spec struct {
 
 	hasCheckedAssumptions bool // an earlier load of the same text has checked them
 	skippedAssumptions    []transition.SourceWarning
-	conflicts             []transition.Conflict
+
+	suspects       []suspect
+	hasExaminedAll atomic.Bool // see examineResumed
+
+	written   *Spec    // nil unless actions are redefined as FALSE
+	redefined struct { // the latest result of withFalseActions
+		sync.Mutex
+		key  string
+		spec *Spec
+	}
 
 	rules  []transition.Rule
 	labels labelTable
@@ -143,12 +152,23 @@ func (s *Spec) HasBehavior() bool { return s.resolved.Init != nil }
 // Assumptions returns the number of assumptions that [Load] checked.
 func (s *Spec) Assumptions() int { return len(s.resolved.Assumptions) }
 
-// Warnings describes input that is valid but probably a mistake.
+// Warnings describes input that is valid but probably a mistake. It omits the faults of
+// PlusCal translations, which a result reports, unless [Options.LikeTLC] is set.
 func (s *Spec) Warnings() (warnings []string) {
 	for _, w := range s.resolved.Warnings {
-		warnings = append(warnings, warning(w.Span, w.Message))
+		isFault := slices.ContainsFunc(s.resolved.Sources, func(f ir.Source) bool { return slices.Contains(f.TranslationWarnings, w) })
+		if !isFault || s.options.LikeTLC {
+			warnings = append(warnings, warning(w.Span, w.Message))
+		}
 	}
-	return append(warnings, s.viewWarnings()...)
+	return warnings
+}
+
+// DiffersFromLenient reports whether [Options.Lenient] may give the specification other states.
+func (s *Spec) DiffersFromLenient() bool {
+	used, _ := s.program.Uses()
+	readsLater := used&effect.Read != 0 && s.System().Source.HiddenInputs
+	return readsLater || s.runtime.HasUnfitNumbers.Load() || slices.ContainsFunc(s.resolved.Sources, func(f ir.Source) bool { return f.Stale })
 }
 
 // Files returns the paths of the files that were read, starting with the root module.

@@ -102,17 +102,17 @@ func (w *worker) invariant(f formula) transition.Property {
 
 // source returns what traces need from the model.
 func (w *worker) source() *transition.Source {
-	s := w.spec
+	s, written := w.spec, w.spec.asWritten()
 	out := &transition.Source{
 		Module: s.resolved.Sources[0].Path, Config: s.Config(), Library: s.options.Library, Set: s.options.Set, LikeTLC: s.options.LikeTLC,
 		Variables: w.variables, Unabbreviated: w.unabbreviated, Explain: w.explain, Label: s.label, StepsTo: w.stepsTo,
-		NewScope: w.newScope, Defines: s.scope.Defines, Disabled: w.disabled, WhyDisabled: w.whyDisabled, Outline: s.outline, Edits: s.edits, Weakened: s.weakened, PropertyDigests: s.propertyDigests, Sizes: s.sizes, Subactions: w.subactions,
+		NewScope: w.newScope, Defines: s.scope.Defines, Disabled: w.disabled, WhyDisabled: w.whyDisabled, Outline: s.outline, Edits: written.edits, Weakened: written.weakened, PropertyDigests: written.propertyDigests, Sizes: written.sizes, Subactions: w.subactions,
 		SubactionTo:   w.subactionTo,
 		KeepArguments: func() { w.keeps = true }, Arguments: s.labels.arguments, Whole: w.wholeVariables, ForTests: w.forTests,
-		FormerNames: s.program.FormerNames(), WithFormerNames: s.withFormerNames, NextUses: s.nextUses,
-		Reload: s.reloadWith, Constants: s.Constants,
+		FormerNames: s.program.FormerNames(), WithFormerNames: written.withFormerNames, NextUses: written.nextUses,
+		Reload: s.reloadWith, Redefine: s.redefine, Constants: s.Constants,
 		AssumesSymmetry: s.assumesSymmetry,
-		Skipped:         s.resolved.Skipped, Unconfigured: s.resolved.Unconfigured, EnabledUses: s.enabledUses, UnusedSymmetry: s.unusedSymmetry, SkippedAssumptions: s.skippedAssumptions, Conflicts: s.conflicts,
+		Skipped:         s.resolved.Skipped, Unconfigured: s.resolved.Unconfigured, UsesEnabled: s.usesEnabled, UnusedSymmetry: s.unusedSymmetry, SkippedAssumptions: s.skippedAssumptions, Slips: s.slips,
 		UseLabels: func(sys *transition.System) {
 			w.mute()
 			sys.SetNext(w.labelledNext)

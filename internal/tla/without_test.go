@@ -63,3 +63,17 @@ func TestViolationOutsideAConstraintIsMarked(t *testing.T) {
 		}
 	}
 }
+
+func TestCompiledModelFindsADiscardedStep(t *testing.T) {
+	testtier.Long(t)
+	const body = `VARIABLES f, n; Init == f = [p \in 1..8 |-> 0] /\ n = 0; Up(p) == f[p] < 3 /\ f' = [f EXCEPT ![p] = @ + 1] /\ UNCHANGED n; ` +
+		`Slip == (\A p \in 1..8 : f[p] = TOP) /\ n' = 1 /\ UNCHANGED <<f, n>>; Next == Slip \/ \E p \in 1..8 : Up(p)`
+	for top, want := range map[string]int{"3": 1, "4": 0} {
+		spec := must(tla.Load(writeEffects(t, strings.Replace(body, "TOP", top, 1), ""), tla.Options{}))
+		sys := spec.System()
+		r := must(explorer.CheckSystem(t.Context(), sys, explorer.Options{Workers: 1, Check: []string{}}))
+		if notes, got := strings.Join(r.Encoding, " "), sys.Source.Slips(true); len(got) != want || !strings.Contains(notes, "was compiled") {
+			t.Errorf("with the guard %s: got %v; %s", top, got, notes)
+		}
+	}
+}

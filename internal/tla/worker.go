@@ -24,6 +24,7 @@ type worker struct {
 	depth    int                                // the number of expansions in progress
 	emit     func(model.Action, transition.Ptr) // the receiver of the innermost expansion
 	permuter *value.Permuter
+	examiner *worker        // see examine
 	effects  *effect.Worker // see context
 	meter    *atomic.Int64  // counts the work of a System and its workers; may be nil
 	ledger   ledger         // is like meter, by account
@@ -146,6 +147,9 @@ func (w *worker) nextFunc() func(int, transition.Ptr, func(model.Action, transit
 		return true
 	}
 	return func(action int, s transition.Ptr, emit func(model.Action, transition.Ptr)) error {
+		if w.spec.suspects != nil {
+			w.examine(w.state(s))
+		}
 		outer := w.emit
 		w.emit = emit
 		defer func() {

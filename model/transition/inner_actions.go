@@ -18,6 +18,9 @@ type FinishedSearch struct {
 	Fired []uint64 // by rule
 	Depth int
 
+	// Resumed is set if another process has expanded some of the states.
+	Resumed bool
+
 	// States yields every state at least once, in the original encoding, unless it ends with an error.
 	// It starts with a sample from all depths. It is nil if the search has kept only fingerprints.
 	States iter.Seq2[Ptr, error]

@@ -32,16 +32,20 @@ type Source struct {
 
 	// SkippedAssumptions lists the conjuncts of assumptions that were not checked; see tla.Options.ForProof.
 	SkippedAssumptions []SourceWarning
-	// Conflicts lists the variables that an action both assigns and lists under UNCHANGED.
-	Conflicts []Conflict
+	// Slips returns the mistakes that hide something from a search. The argument says that this
+	// process has made the whole search. Otherwise Slips may examine some states by itself.
+	Slips func(isSearched bool) []Slip
 
 	// UnknownStrings lists the strings of Set that are no literals of the modules or the configuration.
 	UnknownStrings []UnknownString
 
-	// Unconfigured reports that the module has no configuration, and that no property was named instead.
+	// Unconfigured reports that the module has no configuration and no assertion, and that no property was named.
 	Unconfigured bool
-	// EnabledUses lists the properties whose verdicts depend on ENABLED or on a fairness condition.
-	EnabledUses func() []EnabledUse
+	// UsesEnabled reports whether the verdict on a property depends on ENABLED or on a fairness condition.
+	UsesEnabled func(property string) bool
+	// Redefine returns the model in which the marked rules are defined as FALSE. It has states of its own.
+	// The result is nil if skipping those rules has the same effect. Use [System.Without].
+	Redefine func(absent []bool) (*System, error)
 	// HiddenInputs reports that a check can read files that Inputs does not list after loading.
 	HiddenInputs bool
 
@@ -206,14 +210,6 @@ type Call struct {
 	Outer model.Action // the action that a trace has for the same step
 }
 
-// EnabledUse is an ENABLED or a fairness condition on which a property depends.
-type EnabledUse struct {
-	Property string // empty if every property depends on it
-	File     string
-	Line     int
-	Fairness bool
-}
-
 // Summary describes a finished search.
 type Summary struct {
 	Status
@@ -262,12 +258,15 @@ type SourceFile struct {
 	Copy string
 }
 
-// Conflict is an UNCHANGED that lists a variable which the same action assigns.
-type Conflict struct {
-	Variable string
+// Slip is a mistake that hides steps or a violation from a search. Either Variable or Property is set.
+type Slip struct {
+	Variable string // an UNCHANGED discards the steps that assign this variable
+	Property string // this PROPERTY is a state predicate, which a state after the initial ones violates
 	File     string
 	Line     int
 	Message  string
+
+	IsSuspected bool // mc has examined only some states, and the mistake hides nothing in those
 }
 
 // SourceWarning is a warning about a line of a source file.

@@ -222,8 +222,30 @@ func (sys *System) Edit(change func(*System)) *System {
 	return &edited
 }
 
-// Without is [model.Model.Without].
+// Without is [model.Model.Without]. In a TLA+ specification, the actions become FALSE, also under ENABLED and in
+// fairness conditions. The result may then be a new model, which has neither the states nor the edits of sys.
 func (sys *System) Without(names ...string) (*System, error) {
+	reduced, err := sys.Skipping(names...)
+	if err != nil || sys.Source == nil {
+		return reduced, err
+	}
+	redefined, err := sys.Source.Redefine(AbsentRules(reduced.Rules))
+	if err != nil {
+		return nil, err
+	} else if redefined == nil {
+		return reduced, nil
+	}
+	var absent []string
+	for _, rule := range reduced.Rules {
+		if rule.Absent {
+			absent = append(absent, rule.Name)
+		}
+	}
+	return redefined.Skipping(absent...)
+}
+
+// Skipping returns a model with the same states that takes no step of the named actions.
+func (sys *System) Skipping(names ...string) (*System, error) {
 	m, err := asModel(sys).Without(sys.currentNames(names)...)
 	if err != nil {
 		return nil, err
@@ -241,11 +263,11 @@ func (sys *System) Without(names ...string) (*System, error) {
 	}
 	if sys.NewWorker != nil {
 		reduced.NewWorker = func() *System {
-			worker, _ := sys.NewWorker().Without(names...) // a worker has the same rules
+			worker, _ := sys.NewWorker().Skipping(names...) // a worker has the same rules
 			return worker
 		}
 	}
-	reduced.mapCopies(func(m *System) (*System, error) { return m.Without(names...) })
+	reduced.mapCopies(func(m *System) (*System, error) { return m.Skipping(names...) })
 	return &reduced, nil
 }
 

@@ -220,7 +220,7 @@ func (l *Loader) SuiteWith(ctx context.Context) *suite.Suite {
 	s.AdjustModule = func(o *tla.Options) {
 		o.Context = ctx
 		run := l.continuedRun()
-		o.AllowAmbiguous = run != nil
+		o.AllowAmbiguous, o.Lenient = run != nil, run != nil && !run.AsWritten
 		if run != nil && !run.Typed {
 			o.Literal = slices.Collect(maps.Keys(o.Set))
 		}

@@ -45,6 +45,9 @@ type SavedRun struct {
 	// Typed says that a word which replaces a string is a string. It is false up to release ae62ed74.
 	Typed bool `json:"typed,omitempty"`
 
+	// AsWritten says that the run does not need tla.Options.Lenient. It is false up to release 24e6c0f3.
+	AsWritten bool `json:"as_written,omitempty"`
+
 	// Repairs says that the catalog plans the run's liveness check. It is false up to release 6e0eee69.
 	Repairs bool `json:"repairs,omitempty"`
 
@@ -70,7 +73,7 @@ func ParseSavedRun(specs suite.Specs, dir, note string) (*SavedRun, bool) {
 func (l *Loader) newSavedRun(t *Target) *SavedRun {
 	spec := t.Spec
 	run := &SavedRun{Args: l.Args, Text: spec.Text, Corrected: !spec.Uncorrected, Typed: specfile.IsModule(spec.Model)}
-	run.Repairs = !run.Typed
+	run.Repairs, run.AsWritten = !run.Typed, run.Typed
 	run.Corrections = t.Entry.Profile(nil).ImpliedSwitches(spec.Set)
 	for _, s := range slices.Concat(modes.OnDemand(t.Entry)) {
 		if spec.Set[s.Name] == s.Value {
@@ -79,7 +82,7 @@ func (l *Loader) newSavedRun(t *Target) *SavedRun {
 	}
 	if continued := l.continuedRun(); continued != nil {
 		run.Parameters, run.Corrections, run.Typed = continued.Parameters, continued.Corrections, continued.Typed
-		run.Release, run.Repairs = continued.Release, continued.Repairs
+		run.Release, run.Repairs, run.AsWritten = continued.Release, continued.Repairs, continued.AsWritten
 	} else if t.IsQuestion() {
 		run.Parameters, run.Release = t.Scenario.Values, t.Scenario.Release
 		for _, fix := range t.Scenario.Catalog.Corrections {

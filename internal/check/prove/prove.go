@@ -273,9 +273,6 @@ func (r *Report) addUnused() {
 	for _, w := range r.source.TranslationWarnings {
 		r.Warnings = append(r.Warnings, fmt.Sprintf("%s:%d: %s", w.File, w.Line, w.Message))
 	}
-	for _, file := range r.source.Stale {
-		r.Warnings = append(r.Warnings, file+": the PlusCal translation is stale")
-	}
 }
 
 // uncheckable lists the formulas of the configuration that only a search can check.

@@ -15,7 +15,6 @@ import (
 	"mc/internal/base/tlatext"
 	"mc/internal/report"
 	"mc/internal/report/document"
-	"mc/internal/report/judge"
 	"mc/model"
 	"mc/traces/explanation/page"
 )
@@ -48,9 +47,7 @@ func (r *Report) JSON(w io.Writer) error {
 	d := r.Proof
 	d.Warnings = slices.Clone(d.Warnings)
 	for _, logged := range r.request.Warnings.List() {
-		if !logged.IsIn(r.Omissions.OfKind(judge.AlteredTranslation)) { // The document has these already.
-			d.Warnings = append(d.Warnings, logged.String())
-		}
+		d.Warnings = append(d.Warnings, logged.String())
 	}
 	return page.JSON(w, d, "")
 }

@@ -269,6 +269,9 @@ func (e *Entry) Check(ctx context.Context, job Job) (_ *report.Outcome, err erro
 	mergeParts(m, out)
 	if m.Source != nil {
 		describeEffects(m, r.Cut, out.Module)
+		if len(out.Properties) == 0 && r.Complete && r.States.Distinct == 0 && !out.Module.NoBehavior {
+			out.Verdict = model.Vacuous // No property has that verdict for the missing states.
+		}
 		out.Omitted = moduleOmissions(m, job)
 	}
 	if err := explainMismatch(m, r, job, out); err != nil {

@@ -103,9 +103,6 @@ func translationNotes(m *transition.System) (notes string) {
 	for _, w := range m.Source.TranslationWarnings {
 		notes += fmt.Sprintf("\n  %s:%d: warning: %s", w.File, w.Line, w.Message)
 	}
-	for _, file := range m.Source.Stale {
-		notes += fmt.Sprintf("\n  %s: warning: the PlusCal translation is stale", file)
-	}
 	return notes
 }
 
@@ -145,8 +142,8 @@ func describeEffects(m *transition.System, cut explorer.Cut, out *report.Module)
 
 // moduleOmissions returns what every check of a module with the job's settings leaves out.
 func moduleOmissions(m *transition.System, job Job) judge.Omissions {
-	list := slices.Concat(judge.OfConfiguration(m.Source), judge.OfConflicts(m.Source), judge.OfSettings(m.Source),
-		judge.OfDisabledActions(m.Source, job.Without, job.Options.Check))
+	isSearchedHere := !job.Options.Resume && job.Options.Result == ""
+	list := slices.Concat(judge.OfConfiguration(m.Source), judge.OfSlips(m.Source, isSearchedHere), judge.OfSettings(m.Source))
 	if job.Options.Symmetry && m.Source != nil && m.Source.AssumesSymmetry {
 		const text = "SYMMETRY is assumed, although CHOOSE, ToString or a fold may tell its values apart"
 		list = append(list, judge.Omission{Kind: judge.UncheckedAssumption, Text: text, Detail: text + "; to check without it, turn symmetry off"})

@@ -22,7 +22,8 @@ import (
 // moduleObjection returns why no search of the changed specification can confirm a fix, or "".
 func moduleObjection(sys *transition.System, c *traces.Comparison) string {
 	f, changed := c.File, sys.Source
-	if omitted := append(judge.OfTranslations(changed.Stale, changed.TranslationWarnings), judge.OfConflicts(changed)...); len(omitted) > 0 {
+	discarded := judge.OfSlips(changed, false).OfKind(judge.AssignedUnchanged)
+	if omitted := append(judge.OfTranslations(changed.TranslationWarnings), discarded...); len(omitted) > 0 {
 		return omitted[0].Text
 	}
 	if changed.Draws {
@@ -53,10 +54,7 @@ func reachesSameStates(changed *transition.Source, c *traces.Comparison) bool {
 		return false
 	}
 	// A constant of the property can be a capacity, and a new action can make ENABLED true in the same states.
-	readsActions := func(u transition.EnabledUse) bool {
-		return u.Property == f.Property.Name || u.Property == "" && !u.Fairness
-	}
-	return maps.Equal(changed.Set, f.Source.Set) && !slices.ContainsFunc(changed.EnabledUses(), readsActions)
+	return maps.Equal(changed.Set, f.Source.Set) && !changed.UsesEnabled(f.Property.Name)
 }
 
 // weakened returns an objection if the violated property or a limit of the search may require less in the

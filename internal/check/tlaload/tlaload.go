@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -71,13 +72,40 @@ func (r Replay) Load(ctx context.Context, source *traces.Source, f *traces.File)
 	for _, q := range registry.PredicatesOf(f) {
 		o.Predicates = append(o.Predicates, tla.Predicate(q))
 	}
-	module, err := r.Modules.load(ctx, source.Module, o, r.Timeout)
+	module, err := r.loadAsRecorded(ctx, source.Module, o, f)
 	if err != nil {
 		return nil, err
 	}
 	sendWarnings(r.Warn, module.Warnings()...)
 	dropMergedActions(f, module.System())
 	return registry.OfModule(module), nil
+}
+
+// loadAsRecorded loads the module of a trace. Releases up to 24e6c0f3 and mc tlc record traces with [tla.Options.Lenient],
+// which the file does not say. A trace keeps that reading if its files are unchanged and its steps need it.
+func (r Replay) loadAsRecorded(ctx context.Context, path string, o tla.Options, f *traces.File) (*tla.Spec, error) {
+	allowsSteps := func(module *tla.Spec) bool {
+		sys, err := module.System().Without(f.Without...)
+		if err != nil {
+			return false
+		}
+		replayed, err := traces.ReplaySystem(sys, f)
+		return err == nil && (replayed.Broken || !f.Verdict.HasTrace())
+	}
+	module, err := r.Modules.load(ctx, path, o, r.Timeout)
+	if err == nil && (!module.DiffersFromLenient() || f.Source.Changed(module.System()) != nil || allowsSteps(module)) {
+		return module, nil
+	}
+	if _, isInInput := errors.AsType[*tla.Error](err); err != nil && !isInInput {
+		return nil, err
+	}
+	o.Lenient, o.Warn = true, nil
+	lenient, lenientErr := r.Modules.load(ctx, path, o, r.Timeout)
+	if lenientErr == nil && maps.Equal(o.Set, f.Source.Set) && f.Source.Changed(lenient.System()) == nil && allowsSteps(lenient) {
+		sendWarnings(r.Warn, "mc reads "+path+" as TLC does, because the trace was recorded in that way; mc check now reads it differently, so repeat the check")
+		return lenient, nil
+	}
+	return module, err
 }
 
 // dropMergedActions migrates a trace that disables an action which its unchanged module no longer has.

@@ -11,6 +11,7 @@ import (
 	"syscall"
 
 	"mc/explorer"
+	"mc/explorer/simulate"
 	"mc/internal/base/program"
 	"mc/internal/check/load"
 	"mc/internal/report/judge"
@@ -23,6 +24,9 @@ import (
 func Search(spec string, err error) error {
 	if _, inModule := load.ModuleCode(err); inModule {
 		return AddHint(err)
+	}
+	if errors.Is(err, simulate.ErrNoInitialState) { // A check gives the verdict vacuous, which has the same code.
+		return WithCode(fmt.Errorf("%s: %s", spec, describe(err)), judge.Unmet)
 	}
 	if errors.Is(err, transition.ErrRecoding) {
 		return classify(err, fmt.Errorf("%s: %s; run with --no-compile", spec, describe(err)))

@@ -25,7 +25,7 @@ import (
 func (r *run) runSearch(ctx context.Context) (int, error) {
 	o := r.searchOptions()
 	checker := check.Checker{Suite: &r.host.Suite}
-	result, code, err := checker.Run(ctx, check.Request{Target: load.Target{Spec: r.spec, Entry: r.entry, Job: suite.Job(r.spec, o, r.host.Version)},
+	result, _, err := checker.Run(ctx, check.Request{Target: load.Target{Spec: r.spec, Entry: r.entry, Job: suite.Job(r.spec, o, r.host.Version)},
 		Hint: func(text string) { r.infof(codeGeneral, "Hint: %s", text) }})
 	if err != nil {
 		return 0, err
@@ -46,7 +46,7 @@ func (r *run) runSearch(ctx context.Context) (int, error) {
 		r.infof(codeLiveness, "Checking temporal properties for the complete state space with %d total distinct states at (%s)", out.States.Distinct, now())
 		r.infof(codeLivenessDone, "Finished checking temporal properties in %s at %s", r.duration(out.Graph.Elapsed), now())
 	}
-	exit, err := r.printVerdict(out, code)
+	exit, err := r.printVerdict(out)
 	if err == nil && r.graph != nil && ctx.Err() == nil {
 		err = r.dumpGraph(ctx, out)
 	}
@@ -107,8 +107,9 @@ func (r *run) withoutCycles(names []string) []string {
 	return kept
 }
 
-// printVerdict prints the violations, or else why there is none, and returns the exit code.
-func (r *run) printVerdict(out *report.Outcome, code judge.Code) (exit int, err error) {
+// printVerdict prints the violations, or else why there is none, and returns TLC's exit code.
+// That code ignores the gaps and the vacuous verdicts that mc check rejects.
+func (r *run) printVerdict(out *report.Outcome) (exit int, err error) {
 	violations := r.violations(out)
 	for i, p := range violations {
 		if own := r.printViolation(p); exit == 0 && r.endsRun(p) {
@@ -144,7 +145,7 @@ func (r *run) printVerdict(out *report.Outcome, code judge.Code) (exit int, err 
 	case r.depthFirst && skippedStates(out) != "": // TLC skips the same states, and reports success.
 		r.message(codeGeneral, warningMessage, "The search is incomplete: "+skippedStates(out)+".")
 		success()
-	case undecided(out) != "" || code != judge.OK && len(violations) == 0:
+	case undecided(out) != "" || out.Verdict == model.Inconclusive:
 		r.errorf(codeGeneral, "The result is inconclusive.%s", undecided(out))
 		exit = exitOther
 	case out.Module.Exited:

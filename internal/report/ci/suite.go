@@ -311,7 +311,7 @@ func (r *Result) omitted(s *Suite) (all []claim) {
 	for _, m := range r.omissions() {
 		isAccepted := m.Scope == judge.Gap && r.Report != nil && r.Report.Met
 		c := claim{of: r, suite: s, name: string(m.Kind), omission: m.Kind, isHarmless: m.Scope == judge.Harmless || isAccepted, file: r.File, line: r.line(m.Property), state: open, said: term.Visible(cmp.Or(m.Detail, m.Text))}
-		if m.Kind == judge.StaleTranslation || m.Kind == judge.AlteredTranslation {
+		if m.Kind == judge.AlteredTranslation {
 			c.name = translationRule
 		}
 		endsEarly := m.Kind == judge.SkippedControl || m.Kind == judge.SkippedGridPoint

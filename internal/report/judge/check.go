@@ -96,6 +96,7 @@ func Check(r Result, o Options) (j Judgement) {
 	if len(r.Properties) == 0 {
 		incomplete := r.Limited || r.Verdict == model.Inconclusive || o.Strict && r.Verdict != model.Holds
 		j.Code = Worse(j.Code, codeIf(incomplete, Inconclusive))
+		j.Code = Worse(j.Code, codeIf(r.Verdict == model.Vacuous, Unmet))
 	}
 	return j
 }

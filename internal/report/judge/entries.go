@@ -37,26 +37,33 @@ func OfFairness(property string, skipped bool) Omissions {
 	return Omissions{{Kind: SkippedFairness, Scope: Harmless, Property: property, Text: "unneeded fairness conditions were skipped", Detail: FairnessNote}}
 }
 
-// OfTranslations returns the omissions for PlusCal translations that may differ from their algorithms.
-func OfTranslations(stale []string, warnings []transition.SourceWarning) (list Omissions) {
+// OfTranslations returns a gap for each place where the checked formulas differ from a PlusCal algorithm.
+func OfTranslations(warnings []transition.SourceWarning) (list Omissions) {
 	for _, w := range warnings {
-		list = append(list, Omission{Kind: AlteredTranslation, File: w.File, Line: w.Line, Detail: w.Message,
-			Text: fmt.Sprintf("warning: the PlusCal translation changes the algorithm's meaning at %s:%d", filepath.Base(w.File), w.Line)})
-	}
-	for _, file := range stale {
-		list = append(list, Omission{Kind: StaleTranslation, File: file, Text: "the PlusCal translation is stale"})
+		place := fmt.Sprintf("%s:%d", filepath.Base(w.File), w.Line)
+		list = append(list, Omission{Kind: AlteredTranslation, File: w.File, Line: w.Line, Detail: place + ": " + w.Message,
+			Text: "the PlusCal translation changes the algorithm's meaning at " + place})
 	}
 	return list
 }
 
-// OfConflicts returns an omission for each variable that an action both assigns and lists under UNCHANGED.
-func OfConflicts(s *transition.Source) (list Omissions) {
+// OfSlips returns a gap for each result of [transition.Source.Slips]. The source may be nil.
+func OfSlips(s *transition.Source, isSearched bool) (list Omissions) {
 	if s == nil {
 		return nil
 	}
-	for _, c := range s.Conflicts {
-		list = append(list, Omission{Kind: AssignedUnchanged, File: c.File, Line: c.Line, Detail: c.Message,
-			Text: fmt.Sprintf("warning: %s is both assigned and UNCHANGED at %s:%d", c.Variable, filepath.Base(c.File), c.Line)})
+	for _, slip := range s.Slips(isSearched) {
+		place := fmt.Sprintf("%s:%d", filepath.Base(slip.File), slip.Line)
+		m := Omission{Kind: AssignedUnchanged, Property: slip.Property, File: slip.File, Line: slip.Line, Detail: place + ": " + slip.Message}
+		switch {
+		case slip.Property == "":
+			m.Text = slip.Variable + " is both assigned and UNCHANGED at " + place
+		case slip.IsSuspected:
+			m.Kind, m.Text = UncheckedProperty, slip.Property+" was checked only in the initial states"
+		default:
+			m.Kind, m.Text = UncheckedProperty, slip.Property+" holds in the initial states, but not in a later state"
+		}
+		list = append(list, m)
 	}
 	return list
 }
@@ -87,30 +94,12 @@ func OfDoubts(clauses []string) (list Omissions) {
 	return list
 }
 
-// OfConfiguration returns the omission of a module that has neither a configuration nor named properties.
+// OfConfiguration returns the gap of a module that has no configuration, no assertion and no named property.
 func OfConfiguration(s *transition.Source) Omissions {
 	if s == nil || !s.Unconfigured {
 		return nil
 	}
-	return Omissions{{Kind: MissingConfig, File: s.Module, Text: "no invariant was checked, because the module has no configuration"}}
-}
-
-// OfDisabledActions returns the omissions that arise because ENABLED and fairness conditions
-// read the module's own definitions, in which no action is disabled. A nil list checks all properties.
-func OfDisabledActions(s *transition.Source, disabled, checked []string) (list Omissions) {
-	if s == nil || len(disabled) == 0 {
-		return nil
-	}
-	for _, use := range s.EnabledUses() {
-		subject := "ENABLED"
-		if use.Fairness {
-			subject = "fairness"
-		}
-		if use.Property == "" || checked == nil || slices.Contains(slices.Concat(checked, s.Possible), use.Property) {
-			text := subject + " treats the disabled actions as enabled"
-			list = append(list, Omission{Kind: DisabledAction, Property: use.Property, File: use.File, Line: use.Line, Text: text,
-				Detail: text + "; redefine " + strings.Join(disabled, ", ") + " as FALSE instead"})
-		}
-	}
-	return list
+	return Omissions{{Kind: MissingConfig, File: s.Module, Text: "no invariant was checked, because the module has no configuration",
+		Detail: strings.TrimSuffix(s.Module, filepath.Ext(s.Module)) + ".cfg does not exist, so no invariant was checked; create the file with lines such as SPECIFICATION Spec and INVARIANT TypeOK",
+		Accept: "To check without that file, name a property with --check. To check only for deadlocks, add --check deadlock."}}
 }

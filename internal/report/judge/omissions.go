@@ -62,8 +62,6 @@ const (
 	SkippedStep          OmissionKind = "skipped-step"          // a step of a script is impossible in the selected version
 	UntakenAction        OmissionKind = "untaken-action"        // no search takes an action that an edit adds to a built-in module
 	SkippedFairness      OmissionKind = "skipped-fairness"      // a fairness condition was not evaluated in every state
-	DisabledAction       OmissionKind = "disabled-action"       // ENABLED is true for an action that the search never takes
-	StaleTranslation     OmissionKind = "stale-translation"     // a PlusCal translation does not match its algorithm
 	AlteredTranslation   OmissionKind = "altered-translation"   // a PlusCal translation changes its algorithm's meaning
 	AssignedUnchanged    OmissionKind = "assigned-unchanged"    // an action both assigns a variable and lists it under UNCHANGED
 	UncheckedProperty    OmissionKind = "unchecked-property"    // a configured property was not checked

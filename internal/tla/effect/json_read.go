@@ -8,6 +8,7 @@ import (
 	"math/big"
 	"slices"
 	"strconv"
+	"strings"
 	"unicode/utf8"
 
 	"mc/internal/base/bounded"
@@ -161,7 +162,8 @@ func (d *decoder) string() val {
 	return d.Heap.String(text)
 }
 
-// number converts a number. Like TLC, it drops a fraction and keeps the low 32 bits.
+// number converts a number. One that is no 32-bit integer is an error only where a formula uses it.
+// With Options.WrapsNumbers, it loses its fraction and its high bits instead, as in TLC.
 func (d *decoder) number() val {
 	const maxLength, maxBits = 100, 4096
 	rest := d.text[d.at:min(len(d.text), d.at+maxLength+1)]
@@ -178,9 +180,25 @@ func (d *decoder) number() val {
 		whole, accuracy := exact.Int(nil)
 		n = int64(int32(new(big.Int).And(whole, big.NewInt(1<<32-1)).Int64()))
 		if accuracy != big.Exact || whole.Cmp(big.NewInt(n)) != 0 {
+			if d.HasUnfitNumbers.Store(true); !d.WrapsNumbers {
+				d.at += len(text)
+				return d.Heap.Model(decimal(text, exact))
+			}
 			d.warnOnce(d.path + " has numbers that are not 32-bit integers; as in TLC, each loses its fraction and its high bits")
 		}
 	}
 	d.at += len(text)
 	return d.Heap.Int(int(n))
+}
+
+// decimal returns one spelling for all the JSON texts of a number. It has no exponent and no trailing zero after a point.
+func decimal(text string, exact *big.Float) string {
+	if strings.ContainsAny(text, "Ee") {
+		const digits = 100
+		text = exact.Text('f', digits)
+	}
+	if strings.Contains(text, ".") {
+		text = strings.TrimSuffix(strings.TrimRight(text, "0"), ".")
+	}
+	return text
 }

@@ -67,7 +67,11 @@ func (w *jsonWriter) value(v val) {
 		var digits [12]byte
 		w.write(string(strconv.AppendInt(digits[:0], int64(h.AsInt(v)), 10)))
 	case value.KindString, value.KindModel:
-		w.quote(h.Text(v))
+		if h.IsUnfitNumber(v) {
+			w.write(h.Text(v))
+		} else {
+			w.quote(h.Text(v))
+		}
 	case value.KindTuple:
 		w.list("[]", h.Items(v), nil)
 	case value.KindFunc:

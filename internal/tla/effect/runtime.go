@@ -3,6 +3,7 @@ package effect
 import (
 	"maps"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"mc/internal/tla/value"
@@ -14,6 +15,7 @@ type Options struct {
 	Seed                  uint64
 	AllowWrite, AllowExec bool
 	Deadlock              bool // deadlock is checked
+	WrapsNumbers          bool // a JSON number loses its fraction and its high bits, as in TLC
 	Simulate              bool
 	Depth, Traces         int // of a simulation
 	Properties            map[string]string
@@ -37,6 +39,8 @@ type Runtime struct {
 	Options
 	// Mutates is set if the model can change files, so that reading one twice may give two results.
 	Mutates bool
+	// HasUnfitNumbers is set once a JSON file has had a number that is no 32-bit integer.
+	HasUnfitNumbers atomic.Bool
 	// History places the states of repeated evaluations. It may be nil.
 	History *transition.Effects
 

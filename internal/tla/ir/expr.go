@@ -174,3 +174,12 @@ func (e *Expr) Children() iter.Seq[*Expr] {
 // that they call, once each. It skips what lies below an expression for which
 // visit returns false.
 func Walk(e *Expr, visit func(*Expr) bool) { Origins(nil).Walk(e, visit) }
+
+// Contains reports whether Walk reaches an expression that matches.
+func Contains(e *Expr, matches func(*Expr) bool) (found bool) {
+	Walk(e, func(x *Expr) bool {
+		found = found || matches(x)
+		return !found
+	})
+	return found
+}

@@ -7,6 +7,26 @@ func Rewrite(e *Expr, replace func(original, copied *Expr) *Expr) *Expr {
 	return r.expr(e)
 }
 
+// Rewrite returns a copy of s with [Rewrite] applied to all formulas, which still share their definitions.
+func (s *Spec) Rewrite(replace func(original, copied *Expr) *Expr) *Spec {
+	r, copied := rewriter{replace, map[*Def]*Def{}}, *s
+	formula := func(f Formula) Formula {
+		f.Expr = r.expr(f.Expr)
+		return f
+	}
+	for _, list := range []*[]Formula{&copied.Assumptions, &copied.Temporal, &copied.Invariants, &copied.Properties, &copied.Predicates,
+		&copied.Constraints, &copied.ActionConstraints, &copied.Postconditions, &copied.Possible} {
+		*list = copyAll(*list, formula)
+	}
+	for _, f := range []**Formula{&copied.Init, &copied.Next, &copied.Symmetry, &copied.View, &copied.Alias, &copied.Periodic} {
+		if *f != nil {
+			*f = new(formula(**f))
+		}
+	}
+	copied.Subscript = r.expr(s.Subscript)
+	return &copied
+}
+
 type rewriter struct {
 	replace func(original, copied *Expr) *Expr
 	defs    map[*Def]*Def

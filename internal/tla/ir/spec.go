@@ -40,7 +40,8 @@ type Spec struct {
 	Symmetry, View, Alias, Periodic *Formula  // nil if absent
 	CheckDeadlock                   bool
 	Skipped                         []string // invariants and properties of the configuration that were deselected
-	Unconfigured                    bool     // there is no configuration, and the options name no property
+	Added                           []string // the checked invariants and properties that the configuration does not list
+	Unconfigured                    bool     // there is no configuration, no named property and no assertion
 
 	// Sources has the root module, the other modules in the order of reading,
 	// and then the configuration. It omits built-in modules.

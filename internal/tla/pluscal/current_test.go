@@ -24,7 +24,7 @@ func TestEmptyThenOfEarlierReleaseIsCurrent(t *testing.T) {
 		if r.IsCurrent(c.text) != c.isCurrent || strings.Contains(r.Text, "TRUE") {
 			t.Errorf("%s: IsCurrent is %t, and the translation is\n%s", name, !c.isCurrent, r.Text)
 		}
-		if p, err := Prepare(c.text, compareText); err != nil || (p.Stale == "") != c.isCurrent {
+		if p, err := Prepare(c.text, compareText, true); err != nil || (p.Stale == "") != c.isCurrent {
 			t.Errorf("%s: got %+v, %v", name, p, err)
 		}
 	}

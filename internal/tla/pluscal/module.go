@@ -24,10 +24,11 @@ type Result struct {
 	// Warnings lists the places where the translation changes the meaning of the algorithm.
 	Warnings []Warning
 
-	lines   []string // the translation
-	origins [][]origin
-	start   int // the offset of the translation in Text
-	fair    bool
+	lines    []string // the translation
+	origins  [][]origin
+	start    int // the offset of the translation in Text
+	fair     bool
+	checksum string // of the algorithm
 }
 
 // Translate translates the algorithm in the text of a module. The error is
@@ -106,7 +107,8 @@ func (r *Result) translate(m module, text string, start int, opts Options, line 
 
 	r.Renamed, r.UsesDefault = len(comments) > 0, a.usesDefault
 	r.lines, r.origins, r.Warnings = g.lines, g.origins, c.result()
-	head := m.before + withChecksums(m.begin, algorithmChecksum(a), checksum(strings.Join(g.lines, "")))
+	r.checksum = algorithmChecksum(a)
+	head := m.before + withChecksums(m.begin, r.checksum, checksum(strings.Join(g.lines, "")))
 	r.start, r.Text = len(head), head+strings.Join(g.lines, m.eol)+m.eol+m.end+m.after
 	return nil
 }

@@ -11,11 +11,13 @@ import (
 
 // Prepared is a module that contains an algorithm, in the form in which it is checked.
 type Prepared struct {
-	// Text is the module. If the module had no translation, Text contains a fresh one.
+	// Text is the module. It contains a fresh translation if its own is missing or has been replaced.
 	Text string
 	// Stale is empty, unless the module's own translation does not match the
 	// algorithm. It then says how the two differ.
 	Stale string
+	// IsEdited is set if the checksums show that only the stale translation was edited. Text then keeps it.
+	IsEdited bool
 	// Invalid is set if the translation is stale because the algorithm has an error.
 	Invalid bool
 	// Termination reports whether the module has the option of that name.
@@ -95,16 +97,16 @@ func MarkerHint(text string) string {
 type Comparer func(stored, fresh string) string
 
 // Prepare translates a module that has no translation, and otherwise compares the
-// module's translation with a fresh one. The lines of text must end in "\n". The
-// error is ErrNoAlgorithm, or an *Error if the module has no translation.
-func Prepare(text string, compare Comparer) (*Prepared, error) {
+// module's translation with a fresh one, which replaces a stale one unless keepsStale is set.
+// The lines of text must end in "\n". The error is ErrNoAlgorithm or an *Error.
+func Prepare(text string, compare Comparer, keepsStale bool) (*Prepared, error) {
 	from, at, translated := find(text)
 	if at < 0 {
 		return nil, ErrNoAlgorithm
 	}
 	// An existing translation may have been made with the option -label.
 	r, err := translateFrom(text, from, Options{AddLabels: translated})
-	if err != nil && translated {
+	if err != nil && translated && keepsStale {
 		return &Prepared{Text: text, Stale: "the algorithm has an error at " + err.Error(), Invalid: true}, nil
 	} else if err != nil {
 		return nil, err
@@ -116,9 +118,12 @@ func Prepare(text string, compare Comparer) (*Prepared, error) {
 	checked := r.translation()
 	if translated {
 		m := splitModule(text, from)
-		p.Text, p.start, p.shift, checked = text, len(m.before)+len(m.begin), 0, strings.Join(m.translation, "\n")
-		if p.Stale = compare(checked, r.translation()); strings.HasSuffix(p.Stale, " Spec") || strings.HasSuffix(p.Stale, " Next") {
-			p.Stale += r.missingOption(text, from, checked, compare)
+		stored := strings.Join(m.translation, "\n")
+		if p.Stale = compare(stored, r.translation()); strings.HasSuffix(p.Stale, " Spec") || strings.HasSuffix(p.Stale, " Next") {
+			p.Stale += r.missingOption(text, from, stored, compare)
+		}
+		if p.IsEdited = p.Stale != "" && r.onlyTranslationDiffers(m); p.Stale == "" || p.IsEdited || keepsStale {
+			p.Text, p.start, p.shift, checked = text, len(m.before)+len(m.begin), 0, stored
 		}
 	}
 	p.end = p.start + len(checked)
@@ -126,6 +131,13 @@ func Prepare(text string, compare Comparer) (*Prepared, error) {
 	fresh, _ := definitions(r.translation())
 	p.link(stored, fresh, r)
 	return p, nil
+}
+
+// onlyTranslationDiffers reports whether the checksums of m show an edit of the translation and none of the algorithm.
+// They cannot show that for a fair algorithm, because all of those have the same checksum.
+func (r *Result) onlyTranslationDiffers(m module) bool {
+	sums := checksumPattern().FindStringSubmatch(m.begin)
+	return sums != nil && !r.fair && sums[1] == r.checksum && sums[2] != "" && !m.isGenerated()
 }
 
 // Range returns the offsets of the translation in Text.

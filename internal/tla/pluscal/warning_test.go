@@ -188,7 +188,7 @@ func TestAlgorithmAboveModule(t *testing.T) {
 			translate(t, draft+inner): "inner", // The translation is above the module too.
 			translate(t, draft+strings.Replace(inner, "====", markers+"====", 1)): "draft",
 		} {
-			p, err := Prepare(text, compareText)
+			p, err := Prepare(text, compareText, true)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -197,7 +197,7 @@ func TestAlgorithmAboveModule(t *testing.T) {
 			}
 		}
 	}
-	if p, err := Prepare("The --algorithm below is new.\n"+inner, compareText); err != nil || len(p.Warnings) > 0 {
+	if p, err := Prepare("The --algorithm below is new.\n"+inner, compareText, true); err != nil || len(p.Warnings) > 0 {
 		t.Errorf("prose above the module: got %v, %v", p, err)
 	}
 }

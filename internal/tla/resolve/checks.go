@@ -28,11 +28,13 @@ func (b *modelBuilder) selectChecks(names []string) {
 	cfg.Invariants = slices.DeleteFunc(cfg.Invariants, unwanted)
 	cfg.Properties = slices.DeleteFunc(cfg.Properties, unwanted)
 	for _, name := range names {
-		switch id := (syntax.Ident{Name: name}); {
-		case listed[name]:
-		case b.formula(b.named("a property", id), b.root).Level == ir.TemporalLevel:
+		if listed[name] {
+			continue
+		}
+		b.spec.Added = append(b.spec.Added, name)
+		if id := (syntax.Ident{Name: name}); b.formula(b.named("a property", id), b.root).Level == ir.TemporalLevel {
 			cfg.Properties = append(cfg.Properties, id)
-		default:
+		} else {
 			cfg.Invariants = append(cfg.Invariants, id)
 		}
 	}

@@ -2,7 +2,9 @@ package resolve
 
 import (
 	"mc/internal/tla/config"
+	"mc/internal/tla/ir"
 	"mc/internal/tla/source"
+	"slices"
 )
 
 // defaultConfig returns the configuration of a module that has no .cfg file, or nil. A module
@@ -29,9 +31,20 @@ func (l *loader) defaultConfig(root *module) *config.Config {
 		return nil
 	}
 	l.configMissing = true
-	if l.Check == nil && !l.DefinitionsOnly {
-		l.warn(source.Span{}, "%s.cfg does not exist, so mc checks no invariant. Name the properties to check, or create the file with lines such as SPECIFICATION Spec and INVARIANT TypeOK",
-			withoutExtension(l.Module))
-	}
 	return must(config.Parse(source.NewFile(withoutExtension(l.Module)+".cfg", []byte(text))))
+}
+
+// reportMissingConfig reports whether a model has nothing to check because its configuration is missing.
+// If the module has assertions or the option termination, the absence is only a warning.
+func (l *loader) reportMissingConfig(spec *ir.Spec) bool {
+	if !l.configMissing || l.Check != nil || l.Predicates != nil || l.DefinitionsOnly {
+		return false
+	}
+	isAssertion := func(e *ir.Expr) bool { return e.Op == ir.Builtin && e.Text == "TLC!Assert" }
+	if spec.Properties == nil && !slices.ContainsFunc(spec.Formulas(), func(f ir.Formula) bool { return ir.Contains(f.Expr, isAssertion) }) {
+		return true
+	}
+	l.warn(source.Span{}, "%s.cfg does not exist, so mc checks no invariant. Name the properties to check, or create the file with lines such as SPECIFICATION Spec and INVARIANT TypeOK",
+		withoutExtension(l.Module))
+	return false
 }

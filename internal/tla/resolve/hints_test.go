@@ -17,8 +17,7 @@ func TestHintsForCommonMistakes(t *testing.T) {
 		{"Inv == x = 0\nVARIABLE x\n", spec, "move the declaration before its first use"},
 		{strings.Replace(algorithm, "--", "", 1) + "Inv == x = 0\n", spec, "start it with --algorithm"},
 		{strings.Replace(algorithm, "begin", "Inv == x\nbegin", 1), spec, "put a definition in a define block"},
-		{strings.Replace(algorithm, "A:", "A: :", 1) + translation, spec, "correct the algorithm and run mc translate"},
-		{algorithm + "Inv == x = 0\n", spec + " PROPERTY Inv", "checked only in the initial states"},
+		{strings.Replace(algorithm, "A:", "A: :", 1) + translation, spec, "syntax error"},
 	} {
 		resolved, err := Load(inMemory("---- MODULE M ----\n"+c.body+"====\n", c.cfg))
 		got := fmt.Sprint(err)

@@ -29,9 +29,9 @@ type loader struct {
 	instances  int32 // the number of INSTANCE statements
 	sources    []ir.Source
 	warnings   []ir.Warning
-	misaligned []ir.Warning               // the warnings about bullets
-	algorithms map[*source.File]algorithm // the PlusCal algorithms, by the user's file
-	unchecked  []*source.File             // the files with an algorithm that is neither translated nor compared
+	misaligned []ir.Warning                  // the warnings about bullets
+	algorithms map[*source.File]algorithm    // the PlusCal algorithms, by the user's file
+	unchecked  map[*source.File][]ir.Warning // about an algorithm that is neither translated nor compared
 
 	errors        *errorList // nil unless modules are being bound
 	configMissing bool       // the configuration is the default one
@@ -42,7 +42,7 @@ func newLoader(options Options) *loader {
 		options.ReadFile = source.ReadFile
 	}
 	return &loader{Options: options, language: languageScope(), modules: map[string]*module{}, libraries: map[string]*module{},
-		algorithms: map[*source.File]algorithm{}}
+		algorithms: map[*source.File]algorithm{}, unchecked: map[*source.File][]ir.Warning{}}
 }
 
 func (l *loader) warn(at source.Span, format string, args ...any) {
@@ -74,7 +74,7 @@ func (l *loader) record(module string, file *source.File) {
 	digest := fmt.Sprintf("%x", sha256.Sum256([]byte(file.Text)))
 	_, hasAlgorithm := l.algorithms[file]
 	l.sources = append(l.sources, ir.Source{Module: module, Path: file.Name, Digest: digest, File: file, HasAlgorithm: hasAlgorithm,
-		Stale: l.algorithms[file].Stale != "" || slices.Contains(l.unchecked, file), TranslationWarnings: l.algorithms[file].faults})
+		Stale: l.algorithms[file].Stale != "" || l.unchecked[file] != nil, TranslationWarnings: slices.Concat(l.algorithms[file].faults, l.unchecked[file])})
 }
 
 func withoutExtension(path string) string { return strings.TrimSuffix(path, sourcefs.Ext(path)) }

@@ -45,11 +45,6 @@ func (b *modelBuilder) formulas(scope Scope) {
 	b.selectChecks(l.Check)
 	spec.Invariants = b.section("INVARIANT", ir.StateLevel, cfg.Invariants...)
 	spec.Properties = b.section("PROPERTY", ir.TemporalLevel, cfg.Properties...)
-	for _, f := range spec.Properties {
-		if f.Expr.Level == ir.StateLevel && !slices.ContainsFunc(spec.Invariants, func(i ir.Formula) bool { return i.Name == f.Name }) {
-			l.warn(f.Use, "the PROPERTY %s is a state predicate, so it is checked only in the initial states; to check it in every state, list it under INVARIANT", f.Name)
-		}
-	}
 	// In the other sections, TLC fails only when it evaluates a misplaced prime.
 	spec.Constraints = b.section("CONSTRAINT", ir.ActionLevel, cfg.Constraints...)
 	spec.ActionConstraints = b.section("ACTION_CONSTRAINT", ir.ActionLevel, cfg.ActionConstraints...)

@@ -168,8 +168,12 @@ func (b *modelBuilder) assigned(a config.Assignment) (*symbol, map[*symbol]*symb
 		panic(configError(a.Name.Span, "%s cannot be replaced, because it is not a definition of module %s", b.lookup(m, a.Name).name, m.name))
 	case a.Value.Kind != config.ModelValue || a.Value.Text != name: // v = v only introduces a model value
 		if local := b.loader.localDefinition(name); local != nil && local.kind == definitionSymbol && !local.module.library && len(a.Args) == 0 {
-			b.loader.warn(a.Name.Span, "the value for %[1]s is ignored, because its definition in module %[2]s is LOCAL; write %[1]s = [%[2]s] %[3]s",
+			b.loader.refuseSlip(a.Name.Span, "the value for %[1]s is ignored, because its definition in module %[2]s is LOCAL; write %[1]s = [%[2]s] %[3]s",
 				a.Name.Name, local.module.name, a.Value.String())
+			break
+		}
+		if intended := b.intendedDefinition(m, a); intended != "" {
+			b.loader.refuseSlip(a.Name.Span, "module %s has no constant or definition %s; did you mean %q?", m.name, a.Name.Name, intended)
 			break
 		}
 		b.loader.warn(a.Name.Span, "the value for %s is ignored, because module %s has no such constant or definition", a.Name.Name, m.name)

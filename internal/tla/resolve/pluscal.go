@@ -24,7 +24,7 @@ type algorithm struct {
 }
 
 // parse parses a module. If the module has an algorithm and no translation,
-// the result includes a fresh translation.
+// the result includes a fresh translation. So it does if the translation is stale.
 func (l *loader) parse(file *source.File) *syntax.Module {
 	offset, translated := pluscal.Find(file.Text)
 	if offset < 0 {
@@ -42,7 +42,7 @@ func (l *loader) parse(file *source.File) *syntax.Module {
 			return tree
 		}
 	}
-	p, err := pluscal.Prepare(file.Text, compareTranslations)
+	p, err := pluscal.Prepare(file.Text, compareTranslations, l.Lenient)
 	if e, ok := errors.AsType[*pluscal.Error](err); ok {
 		d := source.Errorf(source.Syntax, spanAt(file, e.Offset), "%s", e.Msg)
 		if note := e.Note(); note != "" {
@@ -67,7 +67,15 @@ func (l *loader) parse(file *source.File) *syntax.Module {
 			l.warn(spanAt(file, w.Offset), "%s", w.Msg)
 		}
 	}
-	if p.Stale != "" {
+	faults := len(l.warnings) - first
+	switch {
+	case p.Stale == "":
+	case p.IsEdited:
+		l.warn(at, "the PlusCal translation was edited by hand: %s. mc checks the edited translation, because the algorithm has not changed", p.Stale)
+	case !l.Lenient:
+		l.warn(at, "the PlusCal translation is stale: %s. mc checks the algorithm; to update the translation, run mc translate %s", p.Stale, file.Name)
+	default:
+		faults++
 		before := ""
 		if p.Invalid {
 			before = "correct the algorithm and "
@@ -75,7 +83,7 @@ func (l *loader) parse(file *source.File) *syntax.Module {
 		l.warn(at, "the PlusCal translation is stale: %s. mc uses the old translation; to update it, %srun mc translate %s", p.Stale, before, file.Name)
 	}
 	doubts := slices.Clone(l.warnings[first:])
-	l.algorithms[file] = algorithm{*p, doubts, slices.Clip(doubts[:len(p.Warnings)-len(conditional)]), conditional}
+	l.algorithms[file] = algorithm{*p, doubts, slices.Clip(doubts[:faults]), conditional}
 	if owner != nil && firstTranslated(owner, p) == nil {
 		l.notChecked(file, offset, "its translation is in a comment or outside the module")
 	}
@@ -101,10 +109,10 @@ func moduleAround(m *syntax.Module, p *pluscal.Prepared) *syntax.Module {
 	return m
 }
 
-// notChecked reports an algorithm that the module's definitions may not match. The module then counts as stale.
+// notChecked reports an algorithm that the module's definitions may not match.
 func (l *loader) notChecked(file *source.File, offset int, cause string) {
 	l.warn(spanAt(file, offset), "the PlusCal algorithm is not checked, because %s", cause)
-	l.unchecked = append(l.unchecked, file)
+	l.unchecked[file] = l.warnings[len(l.warnings)-1:]
 }
 
 // settleWarnings reports the warnings about a translation that depend on the names which its module declares.

@@ -49,6 +49,8 @@ type Options struct {
 	Literal []string
 	// AllowAmbiguous turns the errors of refuseAmbiguous into warnings.
 	AllowAmbiguous bool
+	// Lenient keeps a stale PlusCal translation, and only warns about a misspelled setting.
+	Lenient bool
 	// Check, if not nil, replaces the INVARIANT and PROPERTY sections by these definitions.
 	Check []string
 	// Predicates are expressions about a state or a step. They can use the names of a Scope.
@@ -86,11 +88,11 @@ func LoadWithScope(options Options) (spec *ir.Spec, scope Scope, err error) {
 	cfg := l.loadConfig(root)
 	cfg.Invariants, cfg.Postconditions = append(cfg.Invariants, invariants...), append(cfg.Postconditions, postconditions...)
 	unknown := l.applySettings(cfg, root, options.Set)
-	l.warnAboutBooleans(cfg)
+	l.refuseMisspelledBooleans(cfg)
 	spec, scope = buildModel(root, cfg, l)
+	spec.Unconfigured = l.reportMissingConfig(spec)
 	spec.Sources, spec.Warnings = slices.Clip(l.sources), slices.Clip(l.warnings)
 	spec.UnknownStrings = unknown
-	spec.Unconfigured = l.configMissing && l.Check == nil && l.Predicates == nil
 	scope.model.loaded, l.Cancelled = true, nil
 	return spec, scope, nil
 }

@@ -62,6 +62,9 @@ func (l *loader) applySettings(cfg *config.Config, root *module, settings map[st
 			replaced = l.replacedValue(cfg, root, target)
 			words.refuseAmbiguous(setting{given, target.Name.Name, v, replaced, l.replacedBody(cfg, root, target)})
 			if quoted := l.quoteWords(text, replaced, isModelValue); quoted != text {
+				if !l.Lenient && !l.AllowAmbiguous {
+					refuseMisspelledStrings(given, text, quoted, literals)
+				}
 				text, settings[given] = quoted, quoted
 			}
 		}
@@ -134,17 +137,6 @@ func spellBoolean(text string, replacesBoolean bool) string {
 		return "FALSE"
 	}
 	return text
-}
-
-// warnAboutBooleans reports model values that look like misspelled Booleans.
-func (l *loader) warnAboutBooleans(cfg *config.Config) {
-	for _, a := range cfg.Constants {
-		for _, v := range leaves(a.Value) {
-			if v.Kind == config.ModelValue && v.Text != a.Name.Name && spellBoolean(v.Text, false) != v.Text {
-				l.warn(v.Span, "%s is a model value, not a Boolean; write %s for the Boolean", v.Text, spellBoolean(v.Text, false))
-			}
-		}
-	}
 }
 
 // effectiveAssignment returns the index of the assignment that decides key, or -1.

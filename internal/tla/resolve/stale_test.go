@@ -12,7 +12,7 @@ import (
 
 func staleness(t *testing.T, text string) string {
 	t.Helper()
-	p, err := pluscal.Prepare(text, compareTranslations)
+	p, err := pluscal.Prepare(text, compareTranslations, true)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -133,7 +133,7 @@ func TestCorpusAlgorithmsHaveNoWarnings(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if p, err := pluscal.Prepare(file.Text, compareTranslations); err == nil {
+		if p, err := pluscal.Prepare(file.Text, compareTranslations, true); err == nil {
 			if count++; p.Stale != "" || len(p.Warnings) > 0 {
 				t.Errorf("%s: %s %v", path, p.Stale, p.Warnings)
 			}

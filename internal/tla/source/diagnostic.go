@@ -50,6 +50,7 @@ type Diagnostic struct {
 
 	WrongType   bool // an operand is another kind of value than the operation needs
 	Overflow    bool // an integer result does not fit in 32 bits
+	IsUsage     bool // the mistake is in a setting of the command, and not in a file
 	Misspelling bool // Remedy only suggests another spelling of a name
 
 	Subject string        // errors with the same subject, if it is not empty, have one remedy

@@ -70,6 +70,8 @@ func (h *Heap) Model(name string) Value {
 	var letter Value
 	if len(name) > 2 && name[1] == '_' {
 		letter = Value(name[0])
+	} else if isNumeral(name) {
+		letter = numberType
 	}
 	rank, ok := h.table.ranks[name]
 	if !ok {
@@ -79,6 +81,16 @@ func (h *Heap) Model(name string) Value {
 	}
 	return h.internText(KindModel, rank, letter, name)
 }
+
+// numberType is the type of a model value that stands for a number which is no 32-bit integer. Its name is
+// the number. It can be stored, shown and compared with its like, but any use as an integer is an error.
+const numberType = '#'
+
+// isNumeral reports whether a name is a number. No identifier is one.
+func isNumeral(name string) bool { return name != "" && strings.Trim(name, "-.0123456789") == "" }
+
+// IsUnfitNumber reports whether v stands for a number that is no 32-bit integer.
+func (h *Heap) IsUnfitNumber(v Value) bool { return h.modelType(v) == numberType }
 
 func (h *Heap) internText(kind Kind, rank, letter Value, text string) Value {
 	if len(text) > MaxElements {

@@ -94,6 +94,8 @@ func (h *Heap) describe(v Value) string {
 	switch {
 	case h.is(v, KindFunc) && h.IsRecord(v):
 		noun = "record"
+	case h.IsUnfitNumber(v):
+		return "the JSON number " + h.Brief(v) + ", which is not a 32-bit integer"
 	case h.modelType(v) != 0:
 		noun = "typed model value"
 	}

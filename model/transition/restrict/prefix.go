@@ -57,7 +57,7 @@ func NewPrefixed(ctx context.Context, sys *transition.System, search string) (*P
 		err = p.follow(actions)
 	}
 	if err == nil && search == AfterLastFault {
-		p.System, err = p.Without(p.faults()...)
+		p.System, err = p.Skipping(p.faults()...)
 	}
 	return p, err
 }
