@@ -174,7 +174,7 @@ func TestReaders(t *testing.T) {
 	for _, c := range []struct{ content, expression, want string }{
 		{"\ufeff{\"a\": [1, -2, true], \"b\": {}, \"a\": \"\\u00e9\\\"\"}\r\n", "JsonDeserialize(F)", `[a |-> "é\"", b |-> <<>>]`},
 		{"1\r\n\r\n [2 , 3]\n\"x\"", "ndJsonDeserialize(F)", `<<1, <<2, 3>>, "x">>`},
-		{"[4294967297, 2.9, -1e2]", "JsonDeserialize(F)", "<<1, 2, -100>>"},
+		{"[4294967297, 2.9, -1e2]", "JsonDeserialize(F)", "<<4294967297, 2.9, -100>>"},
 		{"1\n{\"a\" 1}\n", "ndJsonDeserialize(F)", "data:2:6: invalid JSON"},
 		{"[1,\n null]", "JsonDeserialize(F)", "data:2:2: null has no TLA+ value"},
 		{"", "JsonDeserialize(F)", "data:1:1: invalid JSON"},

@@ -40,7 +40,7 @@ var warningFiles = map[string]string{
 	"idle.cfg":     "INIT Init NEXT Either INVARIANT Few CONSTANT N = 0",
 	"bound.cfg":    "INIT Init NEXT Either INVARIANT Few CONSTRAINT Early CONSTANT N = 0",
 	"bound.yaml":   "name: bound\nmodel: Job.tla\nconfig: bound.cfg\n",
-	"Bare.tla":     "---- MODULE Bare ----\nCONSTANT N\nVARIABLE x\nInit == x = N\nNext == x' = 2 /\\ UNCHANGED x\n====\n",
+	"Bare.tla":     "---- MODULE Bare ----\nCONSTANT N\nVARIABLE x\nInit == x = N\nNext == x' \\in {1, 2} /\\ UNCHANGED x\n====\n",
 	"Bad.tla":      "---- MODULE Bad ----\nInit == (\n====\n",
 	"clean.yaml":   "name: clean\nmodel: Job.tla\nset: {N: 0}\n",
 	"value.yaml":   "name: value\nmodel: Job.tla\nconfig: value.cfg\n",

@@ -84,6 +84,9 @@ func (l *loader) refuseSlip(at source.Span, format string, args ...any) {
 // refuseMisspelledBooleans reports model values that look like Booleans, unless the configuration declares them, as in true = true.
 func (l *loader) refuseMisspelledBooleans(cfg *config.Config) {
 	for _, a := range cfg.Constants {
+		if slices.Contains(l.Literal, settingKey(a)) {
+			continue
+		}
 		for _, v := range leaves(a.Value) {
 			if v.Kind == config.ModelValue && effectiveAssignment(cfg, v.Text) < 0 && spellBoolean(v.Text, false) != v.Text {
 				l.refuseSlip(v.Span, "%s is a model value, not a Boolean; write %s for the Boolean", v.Text, spellBoolean(v.Text, false))

@@ -168,7 +168,11 @@ func (b *modelBuilder) assigned(a config.Assignment) (*symbol, map[*symbol]*symb
 		panic(configError(a.Name.Span, "%s cannot be replaced, because it is not a definition of module %s", b.lookup(m, a.Name).name, m.name))
 	case a.Value.Kind != config.ModelValue || a.Value.Text != name: // v = v only introduces a model value
 		if local := b.loader.localDefinition(name); local != nil && local.kind == definitionSymbol && !local.module.library && len(a.Args) == 0 {
-			b.loader.refuseSlip(a.Name.Span, "the value for %[1]s is ignored, because its definition in module %[2]s is LOCAL; write %[1]s = [%[2]s] %[3]s",
+			report := b.loader.refuseSlip
+			if effectiveAssignment(b.cfg, qualifiedKey(name, syntax.Ident{Name: local.module.name})) >= 0 { // Another assignment reaches it.
+				report = b.loader.warn
+			}
+			report(a.Name.Span, "the value for %[1]s is ignored, because its definition in module %[2]s is LOCAL; write %[1]s = [%[2]s] %[3]s",
 				a.Name.Name, local.module.name, a.Value.String())
 			break
 		}

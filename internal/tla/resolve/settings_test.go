@@ -45,7 +45,12 @@ func TestSettingOfLocalDefinition(t *testing.T) {
 
 func TestIgnoredValueOfLocalDefinition(t *testing.T) {
 	const modules, remedy = "EXTENDS A; ASSUME <<P>>" + withLocal, "D = [A] 5"
-	spec := load(t, fixture(modules, "CONSTANT D = 5"))
+	o := fixture(modules, "CONSTANT D = 5")
+	if _, err := Load(o); !strings.Contains(fmt.Sprint(err), "write "+remedy) {
+		t.Errorf("got the error %v", err)
+	}
+	o.Lenient = true
+	spec := load(t, o)
 	if got := show(spec.Assumptions...); got != "Tuple(1)" || !strings.Contains(fmt.Sprint(spec.Warnings), "write "+remedy) {
 		t.Errorf("got %s with the warnings %v", got, spec.Warnings)
 	}
