@@ -35,7 +35,7 @@ func (c *checking) judge(t *testing.T, r *explorer.Result[transition.State], nam
 			names, results = append(slices.Clip(names), p.Name), append(results, &r.Properties[i])
 		}
 	}
-	whole := judge.Result{Verdict: r.Verdict, Exhaustive: r.Exhaustive, Limited: len(r.Cut.Reasons) > 0, Omissions: judge.OfSource(c.m.Source)}
+	whole := judge.Result{Verdict: r.Verdict, Exhaustive: r.Exhaustive, Limited: len(r.Cut.Reasons) > 0, Omissions: judge.OfSource(c.m.Source, true)}
 	for i, p := range results {
 		want := cmp.Or(c.o.expect[p.Name], c.o.expect[names[i]])
 		isDefault := c.o.explore.Check == nil && want == ""
@@ -142,7 +142,7 @@ func rejectGaps(t *testing.T, sys *transition.System, o *options) {
 		p.Expect.Verdict = model.HoldsWithinBounds
 		delete(o.expect, sys.Name)
 	}
-	omissions := judge.OfSource(sys.Source).Except(judge.MissingConfig)
+	omissions := judge.OfSource(sys.Source, false).Except(judge.MissingConfig).Except(judge.UncheckedProperty)
 	if j := judge.Check(judge.Result{Properties: []judge.Property{p}, Omissions: omissions}, judge.Options{}); j.Code != judge.OK {
 		t.Errorf("mctest: the model is incomplete: %s%s", describeGaps(j.Gaps), acceptance(sys.Name, model.HoldsWithinBounds))
 	}

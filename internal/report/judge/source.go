@@ -6,10 +6,10 @@ import (
 	"mc/model/transition"
 )
 
-// OfSource returns the omissions of a finished search that follow from a TLA+ specification. The source may be nil.
-func OfSource(s *transition.Source) Omissions {
+// OfSource returns the omissions that follow from a TLA+ specification. The arguments are those of [OfSlips].
+func OfSource(s *transition.Source, isSearched bool) Omissions {
 	if s == nil {
 		return nil
 	}
-	return slices.Concat(OfTranslations(s.Stale, s.TranslationWarnings), OfConfiguration(s), OfConflicts(s), OfSettings(s))
+	return slices.Concat(OfTranslations(s.TranslationWarnings), OfConfiguration(s), OfSlips(s, isSearched), OfSettings(s))
 }
