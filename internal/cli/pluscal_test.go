@@ -19,24 +19,19 @@ func TestTranslationThatChangesTheMeaning(t *testing.T) {
 		line int
 		code judge.Code
 	}{
-		{"MacroCapture", 7, judge.OK}, {"AlgorithmAbove", 2, judge.OK}, {"MacroCallFair", 6, judge.Liveness},
+		{"MacroCapture", 7, judge.Inconclusive}, {"AlgorithmAbove", 2, judge.Inconclusive}, {"MacroCallFair", 6, judge.Liveness},
 		{"TailCallFrame", 7, 14}, {"SharedLocalName", 5, 14}, {"ForeignLocal", 6, 14},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			copyOf(t, "testdata/pluscal")
 			module := c.name + ".tla"
 			place := fmt.Sprintf("%s:%d", module, c.line)
-			strict := c.code
-			if c.code == judge.OK {
-				strict = judge.Inconclusive
-			}
-			runLine(t, strict, "check --strict "+module)
 			out, errors := runLine(t, c.code, "check "+module)
 			if first, _, _ := strings.Cut(out, "\n"); c.code != 14 { // A failed assertion has no verdict.
 				wantText(t, first, "the PlusCal translation changes the algorithm's meaning at "+place)
 			}
-			if !strings.HasPrefix(errors, "mc: warning: "+place+":") {
-				t.Errorf("standard error is %s", errors)
+			if strings.Count(out+errors, place+": the PlusCal translator")+strings.Count(errors, place+": warning: ") != 1 {
+				t.Errorf("the cause does not appear once in %s%s", out, errors)
 			}
 			for _, format := range []string{"junit", "sarif", "markdown"} {
 				runLine(t, c.code, "check "+module+" --report "+format+"=report")
@@ -48,21 +43,21 @@ func TestTranslationThatChangesTheMeaning(t *testing.T) {
 			}
 			_, errors = runLine(t, judge.OK, "translate "+module)
 			wantText(t, errors, "mc: warning: "+place+":")
-			_, errors = runLine(t, strict, "check --strict "+module)
-			wantText(t, errors, "the PlusCal translator")
+			out, errors = runLine(t, c.code, "check "+module)
+			wantText(t, out+errors, "the PlusCal translator")
 		})
 	}
 }
 
 func TestTranslationWarningsInResults(t *testing.T) {
 	copyOf(t, "testdata/pluscal")
-	out, _ := runLine(t, judge.Inconclusive, "simulate MacroCapture.tla --walks 1 --strict")
+	out, _ := runLine(t, judge.Inconclusive, "simulate MacroCapture.tla --walks 1")
 	first, _, _ := strings.Cut(out, "\n")
 	wantText(t, first, "changes the algorithm's meaning at MacroCapture.tla:7")
-	out, _ = runLine(t, judge.OK, "check MacroCapture.tla --report github")
+	out, _ = runLine(t, judge.Inconclusive, "check MacroCapture.tla --report github")
 	wantText(t, out, "::warning file=MacroCapture.tla,line=7,")
 	for _, command := range []string{"simulate --walks 1", "check"} {
-		out, _ = runLine(t, judge.OK, command+" --json MacroCapture.tla")
+		out, _ = runLine(t, judge.Inconclusive, command+" --json MacroCapture.tla")
 		var result struct {
 			Warnings []report.TranslationWarning `json:"translation_warnings"`
 			Module   report.Module
@@ -87,10 +82,10 @@ func TestTranslationWarningsInResults(t *testing.T) {
 
 func TestIndentationMakesTranslationStale(t *testing.T) {
 	copyOf(t, "testdata/pluscal")
-	out, errors := runLine(t, judge.Inconclusive, "check PcalIndent.tla --strict")
-	wantText(t, out+errors, "the PlusCal translation is stale (exit 3)", "differ at Inv")
-	runLine(t, judge.Inconclusive, "simulate PcalIndent.tla --strict --walks 1")
-	out, _ = runLine(t, judge.OK, "check PcalIndent.tla --report github")
+	_, errors := runLine(t, judge.Safety, "check PcalIndent.tla")
+	wantText(t, errors, "the PlusCal translation is stale", "differ at Inv")
+	runLine(t, judge.Safety, "simulate PcalIndent.tla --walks 1")
+	out, _ := runLine(t, judge.Safety, "check PcalIndent.tla --report github")
 	wantText(t, out, "::warning file=PcalIndent.tla,")
 	runLine(t, judge.OK, "translate PcalIndent.tla")
 	runLine(t, judge.Safety, "check PcalIndent.tla --strict")

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -231,6 +232,11 @@ func (r *Report) Warnings() (lines []string) {
 	}
 	if m := r.Outcome.Module; m != nil && len(m.Skipped) > 0 {
 		lines = append(lines, "properties of the configuration that were not checked: "+strings.Join(m.Skipped, ", "))
+	}
+	for _, m := range r.Outcome.Omissions() {
+		if m.Line > 0 && r.Outcome.Verdict == model.Violated { // The mistake at that line may have caused the violation.
+			lines = collect.AppendNew(lines, cmp.Or(m.Detail, m.Text))
+		}
 	}
 	return collect.AppendNew(lines, slices.Concat(r.Remedies, r.Notes)...)
 }
