@@ -107,8 +107,8 @@ func TestModuleWithoutConfiguration(t *testing.T) {
 	const check = "check Lease.tla --set Clients={a,b} --set MaxToken=2 --set None=None"
 	_, errors := runLine(t, judge.BadConfig, check)
 	wantText(t, errors, "the constant Fencing has no value")
-	_, errors = runLine(t, judge.OK, check+" --set Fencing=FALSE")
-	wantText(t, errors, "mc checks no invariant")
+	incomplete, _ := runLine(t, judge.Inconclusive, check+" --set Fencing=FALSE")
+	wantText(t, incomplete, "no invariant was checked")
 	runLine(t, judge.Safety, check+" --set Fencing=FALSE --check Ordered -o t.json")
 	out, _ := runLine(t, judge.OK, "show t.json --format sequence")
 	wantInOrder(t, out, "p0 as a", "p1 as b", "p2 as system", "p3 as store", "over p0: 1. Acquire(a)", "over p2: 3. Expire", "p1->>p3: 6. Write(")

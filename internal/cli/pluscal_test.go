@@ -37,10 +37,16 @@ func TestTranslationThatChangesTheMeaning(t *testing.T) {
 				runLine(t, c.code, "check "+module+" --report "+format+"=report")
 				wantText(t, readText(t, "report"), "PlusCal transl")
 			}
-			for _, command := range []string{"check --json ", "check --report github ", "tlc "} {
+			for _, command := range []string{"check --json ", "check --report github "} {
 				out, _ = runLine(t, c.code, command+module)
 				wantText(t, out, "the PlusCal translator")
 			}
+			ofTLC := c.code
+			if ofTLC == judge.Inconclusive {
+				ofTLC = judge.OK
+			}
+			out, _ = runLine(t, ofTLC, "tlc "+module)
+			wantText(t, out, "the PlusCal translator")
 			_, errors = runLine(t, judge.OK, "translate "+module)
 			wantText(t, errors, "mc: warning: "+place+":")
 			out, errors = runLine(t, c.code, "check "+module)

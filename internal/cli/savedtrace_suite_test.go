@@ -47,13 +47,13 @@ func TestDoubtsOfASavedTrace(t *testing.T) {
 func TestUnknownStringKeepsTheExitCodeOfItsSpec(t *testing.T) {
 	testtier.Long(t)
 	const warning = "which the specification does not contain"
-	for _, edit := range []string{"Max: 1|Max: 2, Mode: optimstic", "set: {Max: 1}|grid: [{Mode: [safe, optimstic]}]",
+	for _, edit := range []string{"Max: 1|Max: 2, Mode: hopeful", "set: {Max: 1}|grid: [{Mode: [safe, hopeful]}]",
 		"set:|controls: {c: {set: {Max: 2, Mode: optimistic, Clients: '{\"a\", \"x\"}'}}}\nset:"} {
 		workspace(t, gateSuite)
 		editFiles(t, gateSuite, gateMode+`|Max = 1|Max = 1 Mode = "safe"|`+edit)
 		wantWarning(t, checkSuite+" --strict", warning)
 	}
-	out, _ := runLine(t, judge.OK, "simulate -q s/Gate.tla --walks 5 --set Mode=optimstic")
+	out, _ := runLine(t, judge.OK, "simulate -q s/Gate.tla --walks 5 --set Mode=hopeful")
 	wantText(t, flat(out), warning)
 	for _, known := range []string{"safe", "optimistic"} {
 		if out, stderr := runLine(t, judge.OK, "check -q s/Gate.tla --set Mode="+known); strings.Contains(out+stderr, "warning") {
