@@ -95,7 +95,7 @@ func (c *compareCommand) Run(env *environment) error {
 		interrupted := budget.Err(ctx) == context.Canceled
 		failsStrict := c.Strict && table.HasOmissions()
 		switch err := c.print(env, table, releases, interrupted); {
-		case err != nil || table.Complete() && !table.HasUntestedCell() && !failsStrict && releases.Complete():
+		case err != nil || table.Complete() && !table.HasUntestedProperty() && !failsStrict && releases.Complete():
 			return cmp.Or(exit.IO(err), gridErr)
 		case interrupted:
 			return exit.Status(judge.Interrupted)

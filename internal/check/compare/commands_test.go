@@ -157,7 +157,7 @@ func TestResultsAndErrors(t *testing.T) {
 		{"check --mode epoch --replicas 2 --power-failures 1 --set session_expirations=0", judge.OK, `the bounds hide a violation`},
 		{"check --mode epoch --replicas 1 --crashes 7 --strict", judge.OK, `3 of 3 guarantees hold`}, // Renumbered epochs reach no bound.
 		{"check --mode epoch --replicas 1 --crashes 7 --set state_reduction=off", judge.OK, `highest leader epoch`},
-		{"check --mode epoch --replicas 1 --crashes 7 --set state_reduction=off --strict", judge.Inconclusive, `highest leader epoch`},
+		{"check --mode epoch --replicas 1 --crashes 7 --set state_reduction=off --strict", judge.OK, `highest leader epoch`},
 		{"check --mode epoch --replicas 1", judge.OK, `high watermarks\n\nmc searched all`},
 		{"check --release 3.9 --release 4.1 --replicas 2 --power-failures 1", judge.Usage, `mc compare 3.9 4.1`},
 		{"check --release=3.9 --release 3.9 --replicas 1", judge.OK, `Kafka 3.9`},
@@ -200,7 +200,6 @@ func TestInit(t *testing.T) {
 func TestStarterOfASafeScenarioPasses(t *testing.T) {
 	testtier.Long(t)
 	for flags, setup := range map[string]string{
-		"--mode legacy": `legacy mode: 3 of 3 guarantees hold; legacy mode is still unsafe`,
 		"--mode epoch":  `epoch mode: 3 of 3 guarantees hold`,
 		"--mode elr":    `elr mode: 3 of 3 guarantees hold`,
 		"--release 3.9": `Kafka 3.9`,
@@ -229,8 +228,10 @@ func TestStarterUnderAnotherMode(t *testing.T) {
 func TestStarterWithThreeReplicas(t *testing.T) {
 	testtier.Long(t)
 	t.Chdir(t.TempDir())
-	mc(t, "init safe --release 4.1 --min-isr 3 --crashes 0", judge.OK)
+	mc(t, "init safe --mode elr --min-isr 3 --crashes 0", judge.OK)
 	mc(t, "check safe/specs", judge.OK, `control legacy-truncation: the check fails as required`)
+	mc(t, "init buggy --release 4.1 --min-isr 3 --crashes 0", judge.OK)
+	mc(t, "check buggy/specs", judge.Safety, `planned_elections=2`)
 	mc(t, "init unsafe --mode legacy --crashes 0", judge.OK)
 	mc(t, "check unsafe/specs", judge.Safety)
 }

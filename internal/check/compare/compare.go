@@ -253,13 +253,15 @@ func (c *Cell) isStopped() bool {
 	return c.Report == nil || c.unfinished || slices.ContainsFunc(c.Report.Outcome.Properties, isOpen)
 }
 
-// HasUntestedCell reports whether a predicate lacks a setting, or no run meets the fairness assumption of a claim.
-func (t Table) HasUntestedCell() bool {
-	return slices.ContainsFunc(t.Cells(), func(c *Cell) bool {
-		return slices.ContainsFunc(c.Guarantees(), func(g modes.Guarantee) bool {
+// HasUntestedProperty reports whether every cell lacks a setting that one predicate needs, or a fair run for one claim.
+// A predicate about a fault is vacuous in the rows without that fault, which is no gap.
+func (t Table) HasUntestedProperty() bool {
+	return slices.ContainsFunc(t[0][0].Guarantees(), func(g modes.Guarantee) bool {
+		isTested := func(c *Cell) bool {
 			p := c.Result(g)
-			return p.Verdict == model.Vacuous && (len(p.Lacks) > 0 || p.Kind.Temporal())
-		})
+			return p.Verdict != model.Vacuous || len(p.Lacks) == 0 && !p.Kind.Temporal()
+		}
+		return !slices.ContainsFunc(t.Cells(), isTested)
 	})
 }
 

@@ -168,7 +168,7 @@ func TestSmallBoundsNameTheSettingToRaise(t *testing.T) {
 	host := testHost(t)
 	run := func(elr string, set ...string) (model.Verdict, string) {
 		spec := must(specfile.Parse("s.yaml", []byte("name: s\nmodel: kafka\ncheck: [committed-on-leader]\n"+
-			"set: {replicas: 2, power_failures: 1, lag_timeouts: 0, session_recoveries: 0, max_leader_epoch: 1, elr: "+elr+"}\n")))
+			"set: {replicas: 2, power_failures: 1, lag_timeouts: 0, session_recoveries: 0, session_expirations: 0, max_leader_epoch: 1, elr: "+elr+"}\n")))
 		target := must(load.New(host, load.Request{Overrides: load.Overrides{Set: set}}).Spec(t.Context(), spec))
 		r, _, err := (&check.Checker{Suite: &host.Suite, History: matrix.NewHistory(&host.Suite, nil)}).Run(t.Context(), check.Request{Target: target}.Undiagnosed())
 		return must(r, err).Outcome.Verdict, r.Outcome.Omissions().Suffix()
@@ -178,7 +178,7 @@ func TestSmallBoundsNameTheSettingToRaise(t *testing.T) {
 	if verdict != model.Holds || !found {
 		t.Fatalf("the spec %s, with the note %q", verdict, note)
 	}
-	if verdict, _ := run("off", strings.Split(advice, " and ")...); verdict != model.Violated {
+	if verdict, _ := run("off", strings.Split(advice, ", ")...); verdict != model.Violated {
 		t.Errorf("with %s, the spec %s", advice, verdict)
 	}
 	if _, note := run("on"); note != "" {

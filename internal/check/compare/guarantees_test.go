@@ -195,20 +195,20 @@ func TestPassNamesFaultsThatFail(t *testing.T) {
 	}
 }
 
-// The bounds of a spec file are the user's, so a failure beyond them is an omission.
+// A failure is an omission only if the user has set the bound that excludes it.
 func TestReturningBrokersQualifyASpec(t *testing.T) {
 	testtier.Long(t)
 	t.Chdir(t.TempDir())
 	mc(t, "init --mode legacy --crashes 0", judge.OK)
-	mc(t, "check specs --check log-matching-below-hw --strict", judge.Inconclusive, `set session_recoveries=1`)
-	mc(t, "check specs --check log-matching-below-hw --set session_recoveries=1", judge.Safety)
+	mc(t, "check specs --check log-matching-below-hw --strict --set session_recoveries=0", judge.Inconclusive, `set session_recoveries=1`)
+	mc(t, "check specs --check log-matching-below-hw", judge.Safety)
 }
 
 func TestReturningBrokersInARelease(t *testing.T) {
 	testtier.Long(t)
 	const release = "check --release 3.9 --replicas 2 --min-isr 1 --crashes 0 --check committed-on-leader"
 	mc(t, release, judge.Safety, `found\sthis\sfailure\s+with\s+session_recoveries=1`)
-	mc(t, release+" --set session_recoveries=0", judge.Safety, `session_recoveries=1`)
+	mc(t, release+" --set session_recoveries=0", judge.OK, `session_recoveries=1`)
 }
 
 // Without recovery, the controller elects no leader after the only copy of a record is lost.
@@ -222,7 +222,7 @@ func TestLossWithoutLeader(t *testing.T) {
 		elr + " --set recovery=none",
 		elr + " --set recovery=none --check CommittedNeverLost",
 		elr + " --set recovery=none --dir run",
-		"check --release 3.9 --set elr=on --set unclean_restart_leaves_isr=on" + faults,
+		"check --release 3.9 --set elr=on --set unclean_restart_leaves_isr=on --set session_recoveries=0" + faults,
 		"check specs --set recovery=none --set power_failures=1",
 	} {
 		mc(t, command, judge.Safety, `1 of [12] guarantees? violated`, fails, `Counterexample \(committed-somewhere\)`)

@@ -146,6 +146,6 @@ func TestStarterWithOnePart(t *testing.T) {
 	const safe = "check specs --set recovery=none"
 	mc(t, "check specs --strict", judge.OK, `holds +committed-on-leader`, `covers only the leader's log`)
 	mc(t, safe+" --strict", judge.OK)
-	mc(t, safe+" --set power_failures=1", judge.Safety, `FAILS .*committed-somewhere`)
+	mc(t, safe+" --set power_failures=1", judge.Safety, `Counterexample \(committed-somewhere\)`)
 	mc(t, safe+" --set power_failures=1 --check committed-on-leader", judge.OK)
 }

@@ -130,7 +130,7 @@ func TestPredicateThatARoutineEventBreaks(t *testing.T) {
 	t.Chdir(t.TempDir())
 	line := smallTable + "--crashes 0 --strict --never 'once b in fenced later not (b in fenced)'"
 	text := mcQuoted(t, line, judge.OK, "no crash FAILS FAILS FAILS")
-	mcQuoted(t, after(text, "Show a failure: "), judge.Safety, "session_recoveries=1")
+	mcQuoted(t, after(text, "Show a failure: "), judge.Safety, "mc found this failure with session_recoveries=1")
 }
 
 // Random walks miss this counterexample.
