@@ -4,21 +4,16 @@ package report
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"mc/internal/base/program"
 	"mc/internal/report/judge"
 	"mc/model"
 	"mc/model/profile/wording"
-	"mc/model/transition"
 )
 
 // Omissions returns everything that the result leaves out.
 func (o *Outcome) Omissions() (list judge.Omissions) {
-	if m := o.Module; m != nil {
-		list = translationOmissions(m.TranslationWarnings)
-	}
 	for _, p := range o.Properties {
 		list = append(list, judge.OfWaiver(p.Name, p.Waived, !p.Unasked)...)
 		list = append(list, judge.OfFairness(p.Name, p.SkippedFairness)...)
@@ -45,15 +40,7 @@ func (s *Simulation) Omissions() judge.Omissions {
 			list = append(list, m)
 		}
 	}
-	return slices.Concat(list, translationOmissions(s.TranslationWarnings), s.Omitted)
-}
-
-func translationOmissions(warnings []TranslationWarning) judge.Omissions {
-	var places []transition.SourceWarning
-	for _, w := range warnings {
-		places = append(places, transition.SourceWarning(w))
-	}
-	return judge.OfTranslations(places)
+	return append(list, s.Omitted...)
 }
 
 // unmetNeed says which settings a user's property lacks.
