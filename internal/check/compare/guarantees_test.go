@@ -200,7 +200,7 @@ func TestReturningBrokersQualifyASpec(t *testing.T) {
 	testtier.Long(t)
 	t.Chdir(t.TempDir())
 	mc(t, "init --mode legacy --crashes 0", judge.OK)
-	mc(t, "check specs --check log-matching-below-hw --strict --set session_recoveries=0", judge.Inconclusive, `set session_recoveries=1`)
+	mc(t, "check specs --check log-matching-below-hw --strict --set session_recoveries=0 --set planned_elections=0 --set controlled_shutdowns=0", judge.Inconclusive, `set session_recoveries=1`)
 	mc(t, "check specs --check log-matching-below-hw", judge.Safety)
 }
 

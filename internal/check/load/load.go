@@ -19,6 +19,7 @@ import (
 	"mc/internal/base/builtin"
 	"mc/internal/base/fileguard"
 	"mc/internal/base/sourcefs"
+	"mc/internal/check/modes"
 	"mc/internal/check/registry"
 	"mc/internal/check/specfile"
 	"mc/internal/check/suite"
@@ -142,13 +143,18 @@ func (l *Loader) One(ctx context.Context, purpose string) (Target, error) {
 // request's names. It leaves the spec's warnings to the caller.
 func (l *Loader) Spec(ctx context.Context, spec *specfile.Spec) (Target, error) {
 	t, err := l.Logging(l.Warnings.Part()).newTarget(spec, l.Overrides)
-	if err == nil {
-		err = l.resolve(ctx, &t)
+	if err != nil {
+		return t, err
 	}
-	if err == nil {
-		t.Liveness = l.storedLiveness(&t)
+	unresolved := t.Spec.Clone()
+	if err := l.resolve(ctx, &t); err != nil {
+		return t, err
 	}
-	return t, err
+	if catalog, entry := l.ModesOf(t.Spec.Model); catalog != nil {
+		t.Written = t.writtenConstants(entry, unresolved)
+	}
+	t.Liveness = l.storedLiveness(&t)
+	return t, nil
 }
 
 // Resolve loads a spec as it is written, for a caller that has no request. The spec must not state a proof.
@@ -156,13 +162,18 @@ func Resolve(s *suite.Suite, spec *specfile.Spec) (t Target, err error) {
 	if err := tlaload.RefuseProof(spec); err != nil {
 		return t, err
 	}
-	if t.Entry, err = s.Resolve(spec); err == nil {
-		if !specfile.IsModule(spec.Model) {
-			t.Entry = t.Entry.WithFiles(s.Specs.Files)
-		}
-		t.Spec, t.Job = spec, suite.Job(spec, suite.Options(spec), "")
+	unresolved := spec.Clone()
+	if t.Entry, err = s.Resolve(spec); err != nil {
+		return t, err
 	}
-	return t, err
+	t.Spec, t.Job = spec, suite.Job(spec, suite.Options(spec), "")
+	if !specfile.IsModule(spec.Model) {
+		t.Entry = t.Entry.WithFiles(s.Specs.Files)
+	}
+	if modes.Of(t.Entry) != nil {
+		t.Written = t.writtenConstants(t.Entry, unresolved)
+	}
+	return t, nil
 }
 
 // Definitions loads the definitions and constants of the TLA+ module in the request's Model.
