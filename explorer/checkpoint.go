@@ -142,6 +142,9 @@ func (l *levelCounts) resultCheckpoint(sums []string) *checkpoint {
 // restoreCounts is the inverse of checkpoint.
 func (l *levelCounts) restoreCounts(c *checkpoint) {
 	l.setSizes(c.Sizes)
+	if c.Origin != nil {
+		l.s.opt.audit.Fail(c.Origin.Asymmetry)
+	}
 	l.s.total, l.sealed, l.byDepth = c.Total, c.Sealed, c.ByDepth
 	for i, d := range l.s.decisions {
 		d.Length, d.Find = c.Claims[i].Length, c.Claims[i].Find.restored()

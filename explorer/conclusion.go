@@ -22,6 +22,7 @@ const StoppedAtFirst = conclude.StoppedAtFirst
 func (s *search) conclude(r *Result[transition.State], byDepth []atDepth) *Result[transition.State] {
 	s.record.States, s.record.Excluded, s.record.StoppedAtFirst = r.States.Distinct, s.total.Outside > 0, s.stoppedAtFirst()
 	s.record.Drawn = s.m.Source != nil && s.m.Source.Draws
+	s.concludeAudit(r)
 	r.Complete, r.Exhaustive, r.Restriction = s.record.Complete, s.record.Exhaustive(), s.record.Restriction
 	r.Cut, r.Cut.Constraint = s.cut, s.total.Outside
 	r.States.Generated, r.Deadlocks, r.OutDegree = s.total.Generated, s.total.Deadlocks, outDegree(&s.total)

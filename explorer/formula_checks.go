@@ -20,7 +20,7 @@ const (
 	// checkedShare is the ratio of that number to the states that the check uses. All
 	// periodic checks together then cost at most a quarter of the final one.
 	checkedShare = 8
-	// maxUnreduced limits the states of a search without SYMMETRY and VIEW.
+	// maxUnreduced limits the states of a search without VIEW, which the user has chosen and which often makes a model finite.
 	maxUnreduced = 1_000_000
 	// The depth of that search is at most unreducedDepthFactor times that of the reduced search,
 	// or minUnreducedDepth. The values that a VIEW hides often grow with each step.
@@ -65,18 +65,31 @@ func (s *search) checkLivenessEarly(source graphSource, states uint64) error {
 	return err
 }
 
-// decideUnreduced repeats the search without SYMMETRY and VIEW, which can both hide a
+// unreducedSearch returns the model and the limits of a search with one reduction fewer. Without
+// SYMMETRY, it has the user's limits, and then drops a VIEW in the same way.
+func (s *search) unreducedSearch(depth int) (*transition.System, Options) {
+	o := Options{MaxDepth: s.limits.MaxDepth, MaxStates: s.limits.MaxStates, maxUnreduced: s.opt.maxUnreduced}
+	if s.opt.Symmetry {
+		return s.m, o
+	}
+	states, depth := cmp.Or(s.opt.maxUnreduced, maxUnreduced), max(minUnreducedDepth, unreducedDepthFactor*depth)
+	o.MaxDepth, o.MaxStates = min(depth, cmp.Or(o.MaxDepth, depth)), min(states, cmp.Or(o.MaxStates, states))
+	return s.m.Edit(func(m *transition.System) { m.Key, m.KeyWords = nil, 0 }), o
+}
+
+// decideUnreduced repeats the search without SYMMETRY or VIEW, which can both hide a
 // cycle and create one. If that search ends in time, its verdicts replace the others.
+// Otherwise a property stays open under SYMMETRY, and has a caveat under VIEW.
 // The arguments are the depth and the memory of the first search.
 func (s *search) decideUnreduced(ctx context.Context, depth int, bytes uint64) error {
 	fates := slices.DeleteFunc(s.temporal(), func(f *fate) bool { return !f.unconfirmed && (f.broken != nil || !s.record.Complete) })
 	if s.m.Temporal == nil || s.reductions() == nil || len(fates) == 0 {
 		return nil
 	}
-	defer s.progress.does("checking liveness without SYMMETRY and VIEW")()
-	states, depth := cmp.Or(s.opt.maxUnreduced, maxUnreduced), max(minUnreducedDepth, unreducedDepthFactor*depth)
-	o := Options{Workers: s.opt.Workers, MaxDepth: min(depth, cmp.Or(s.limits.MaxDepth, depth)), MaxStates: min(states, cmp.Or(s.limits.MaxStates, states)),
-		Memory: cmp.Or(memoryBeside(s.limits.Memory, s.withoutValues(bytes)), NoLimit), rehearsal: true, eagerStates: s.opt.eagerStates}
+	defer s.progress.does("checking liveness without " + s.reductions()[0])()
+	m, o := s.unreducedSearch(depth)
+	o.Workers, o.Memory = s.opt.Workers, cmp.Or(memoryBeside(s.limits.Memory, s.withoutValues(bytes)), NoLimit)
+	o.rehearsal, o.eagerStates = true, s.opt.eagerStates
 	if s.limits.Timeout > 0 {
 		o.Timeout = max(1, s.limits.TimeLeft()+s.m.LoadTime)
 	}
@@ -88,7 +101,7 @@ func (s *search) decideUnreduced(ctx context.Context, depth int, bytes uint64) e
 			o.Check = append(o.Check, d.Property.Name)
 		}
 	}
-	exact, err := newSearch(s.m.Edit(func(m *transition.System) { m.Key, m.KeyWords = nil, 0 }), o)
+	exact, err := newSearch(m, o)
 	if err != nil {
 		return err
 	}
@@ -106,16 +119,22 @@ func (s *search) decideUnreduced(ctx context.Context, depth int, bytes uint64) e
 		note := fmt.Sprintf("; a search without the reduction found no violation before it stopped at %d states", exact.total.Expanded+exact.cut.Frontier)
 		if failure != nil {
 			note = "; a search without the reduction ended in an evaluation error"
+		} else if s.opt.Symmetry && len(exact.cut.Reasons) > 0 {
+			note += fmt.Sprintf(" (%v)", exact.cut.Reasons[0])
+		} else if s.opt.Symmetry && result.open != "" {
+			note = "; without SYMMETRY, " + result.open
 		}
 		f, finished := fates[i], failure == nil && exact.record.Complete && !exact.record.Exited && result.open == ""
 		// A constraint can cut a real counterexample short, and effects can differ between two searches.
-		refutes := exact.record.Exhaustive() && s.m.Effects == nil
+		refutes := exact.record.Exhaustive() && s.m.Effects == nil && (exact.reductions() == nil || result.unsound == "")
 		switch {
 		case result.broken != nil || finished && (f.broken == nil || refutes):
 			result.p, result.early = f.p, false
 			*f = *result
 		case f.open != "":
 			f.open += note
+		case s.opt.Symmetry && f.broken == nil && !isLikeTLC(s.m):
+			f.open = "SYMMETRY can hide a violation of a liveness property" + note
 		case f.unsound != "":
 			f.unsound += note
 		}

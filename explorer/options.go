@@ -8,6 +8,7 @@ import (
 
 	"mc/explorer/internal/build"
 	"mc/explorer/internal/runs"
+	"mc/model/transition"
 )
 
 // Options say what to check and within which limits. The zero value checks
@@ -45,7 +46,8 @@ type Options struct {
 	SumLayout string
 	// EagerFairness evaluates every fairness condition in every state; see [PropertyResult.SkippedFairness].
 	EagerFairness bool
-	// Symmetry explores one state of each orbit of the model's Canonical.
+	// Symmetry explores one state of each orbit of the model's Canonical. The search audits the
+	// SYMMETRY of a TLA+ specification, and repeats without it if it is unsound; see [Result.Asymmetry].
 	Symmetry bool
 
 	MaxDepth  int           // levels to expand; 0 means no limit
@@ -108,6 +110,8 @@ type Options struct {
 	migration                *migration  // set while a saved run is recomputed
 	withoutTraces            bool        // a violation may be spurious, so the search reports only the violated properties and the number of states
 	rehearsal                bool        // the search repeats another one, so a model's effects must stay within its worker
+
+	audit *transition.SymmetryAudit // shared with the searches that continue or repeat this one
 
 	_ struct{}
 }

@@ -22,6 +22,11 @@ type Result[S comparable] struct {
 	// Restriction says why the search may have skipped states within its limits. It is usually empty.
 	Restriction string
 
+	// Asymmetry says why the SYMMETRY of a TLA+ specification has failed its audit. It is usually empty.
+	// Unreduced says that the result is therefore that of a search without the symmetry.
+	Asymmetry string
+	Unreduced bool
+
 	// FirstViolated names the violated safety property with the shortest trace, if any.
 	FirstViolated string
 
@@ -115,6 +120,8 @@ type PropertyResult[S comparable] struct {
 	// It describes the whole search, so its violation has no Path.
 	Postcondition bool
 }
+
+func (p *PropertyResult[S]) hasTrace() bool { return p.Path != nil || p.Run != nil }
 
 // Breaks counts what decides a property: what breaks a claim, or is a goal. Those
 // in Of are the distinct states, for a claim about successors those that were

@@ -237,6 +237,7 @@ func (r *sharded) addReports(p *plan, done []*report) ([]expand.Find, error) {
 		if !s.total.Alike(&one.Search.Tally) || len(one.Search.Finds) != len(best) || len(one.Search.Premises) != len(best) {
 			return nil, &runs.Damaged{Path: r.dir, What: "the actions or properties in a task report do not match the model"}
 		}
+		s.opt.audit.Fail(one.Search.Asymmetry)
 		if !r.isExcess(p) {
 			s.total.Add(&one.Search.Tally)
 		}

@@ -153,6 +153,8 @@ type shardReport struct {
 	Sum      sum.Sum
 	Least    [][]uint64 // by path that passes the level
 
+	Asymmetry string `json:",omitempty"` // see origin
+
 	// Only a search in FIFO order has these.
 	First    *savedEvent       `json:",omitempty"`
 	Values   distinct.Sketches `json:",omitempty"`
@@ -333,7 +335,7 @@ func (r *sharded) restore(p *plan) error {
 	}
 	r.state = c.Tasks
 	r.forgetVisits()
-	r.restoreCounts(&checkpoint{Sizes: c.Sizes, Total: c.Total, Sealed: c.Sealed, ByDepth: c.ByDepth, Claims: c.Claims})
+	r.restoreCounts(&checkpoint{Sizes: c.Sizes, Total: c.Total, Sealed: c.Sealed, ByDepth: c.ByDepth, Claims: c.Claims, Origin: c.Origin})
 	r.sums, r.began, r.rates, r.worked, r.resume, r.paths = c.Sums, c.Began, c.Rates, c.Worked, c.Resume, nil
 	s.record.Complete, s.cut, s.open = c.Whole, Cut{}, s.roster()
 	s.limits.Reset()

@@ -181,6 +181,7 @@ func (s *search) newReport(a shards.Attempt, states uint64) *report {
 	made := &report{Attempt: a, States: states}
 	made.Search.Tally.Init(len(s.m.Rules), len(s.m.Budgets), len(s.decisions), s.counts())
 	made.Search.Finds = make([]savedFind, len(s.decisions))
+	made.Search.Asymmetry = s.opt.audit.Failure()
 	waivers := map[int]string{}
 	for i, d := range s.decisions {
 		made.Search.Premises = append(made.Search.Premises, d.Premise.Load())

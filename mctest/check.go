@@ -82,6 +82,9 @@ func (c *checking) search(ctx context.Context, t *testing.T, names []string) *ex
 		t.Errorf("mctest: %v", deadlineError(searchCounts(r)))
 	}
 	t.Logf("%d states, %d generated, depth %d in %v", r.States.Distinct, r.States.Generated, r.States.Depth, r.Elapsed)
+	if r.Asymmetry != "" {
+		warn(t, "the SYMMETRY has failed its audit, because "+r.Asymmetry)
+	}
 	if dead := deadactions.Of(r.Actions, r.InnerActions); dead != nil && deadactions.Finished(c.m, r) {
 		warn(t, deadactions.Warning(deadactions.AnyState, strings.Join(dead, ", ")))
 	}

@@ -68,9 +68,7 @@ func (p *Plan) decide(ctx context.Context, s search) (err error) {
 	q.searched = true
 	if !q.isViolated() {
 		q.triedBeyond = nil // The new outcome lacks the omissions of those searches.
-		if q.out, err = p.run(ctx, s, q.Job.Options.Check); err == nil {
-			q.out, err = p.checker.settleSymmetry(ctx, q.Request, q.out)
-		}
+		q.out, err = p.run(ctx, s, q.Job.Options.Check)
 		return err
 	}
 	seeksShortest := p.smaller != nil && !q.Scenario.IsLarge()

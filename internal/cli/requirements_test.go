@@ -32,7 +32,7 @@ func TestFlagsKeepAGoalUnreachable(t *testing.T) {
 }
 
 // The symmetry hides every state in which CHOOSE picks a node without the write.
-func TestStrictDoubtsSymmetryEverywhere(t *testing.T) {
+func TestSymmetryIsAuditedEverywhere(t *testing.T) {
 	testtier.Long(t)
 	workspace(t, map[string]string{
 		"Y.tla": `---- MODULE Y ----
@@ -46,15 +46,17 @@ Next == Elect \/ \E n \in Node : Write(n)
 Safe == leader # None => leader \in fresh
 Perms == Permutations(Node)
 ====`,
-		"Y.cfg":  "CONSTANTS Node = {a, b, c} None = None Check = FALSE INIT Init NEXT Next INVARIANT Safe SYMMETRY Perms",
-		"y.yaml": "name: y\nmodel: Y.tla\nset: {Check: TRUE}\ncontrols: {bug: {set: {Check: FALSE}}}\n",
+		"Y.cfg":     "CONSTANTS Node = {a, b, c} None = None Check = FALSE INIT Init NEXT Next INVARIANT Safe SYMMETRY Perms",
+		"y.yaml":    "name: y\nmodel: Y.tla\nset: {Check: TRUE}\ncontrols: {bug: {set: {Check: FALSE}}}\n",
+		"grid.yaml": "name: grid\nmodel: Y.tla\nset: {Check: TRUE}\ngrid: [{Check: [TRUE, FALSE]}]\n",
 	})
-	for args, codes := range map[string][2]judge.Code{
-		"Y.tla":                        {judge.OK, judge.Safety},
-		"Y.tla --expect Safe=violated": {judge.Unmet, judge.OK},
-		"y.yaml":                       {judge.Unmet, judge.OK},
+	for args, code := range map[string]judge.Code{
+		"Y.tla":                        judge.Safety,
+		"Y.tla --expect Safe=violated": judge.OK,
+		"y.yaml":                       judge.OK,
+		"grid.yaml":                    judge.Safety,
 	} {
-		runLine(t, codes[0], "check -q --cache cache "+args)
-		runLine(t, codes[1], "check -q --cache cache --strict "+args)
+		runLine(t, code, "check -q --cache cache "+args)
+		runLine(t, code, "check -q --cache cache --strict "+args)
 	}
 }

@@ -27,8 +27,8 @@ func TestSymmetryKeepsConstants(t *testing.T) {
 		`\E q \in Quorums : n \in q`:                               "4",
 		`LET T == Nodes w == CHOOSE m \in T : TRUE IN n = w`:       "8",
 		`LET P(T) == CHOOSE m \in T : TRUE IN n = P(Nodes)`:        "8",
-		`ToString(n) = "b"`:                                        "assumed",
-		`n = Pick({m \in Nodes : up[m] \/ m = n})`:                 "assumed",
+		`ToString(n) = "b"`:                                        "audited",
+		`n = Pick({m \in Nodes : up[m] \/ m = n})`:                 "audited",
 		`Pick({IF up[m] THEN 1 ELSE 2 : m \in Nodes}) = 1`:         "4",
 		`Assert(n \in Nodes, ToString(n))`:                         "4",
 		`n = IF n \in Nodes THEN n ELSE CHOOSE v : v \notin Nodes`: "4",
@@ -49,20 +49,18 @@ Next == \E n \in Nodes : up' = [up EXCEPT ![n] = TRUE] \/ (Guard(n) /\ UNCHANGED
 NotAlone == \A n \in Nodes : Guard(n) => {m \in Nodes : up[m]} # {n}
 Sym == Permutations(Nodes)
 ====`, "M.cfg": "CONSTANTS Nodes = {a, b, c} Special = {b} C = c Quorums = {{a, b}, {b, c}, {a, c}} INIT Init NEXT Next SYMMETRY Sym"})
-			if states == "assumed" { // The guard has no constant that a permutation changes.
-				stdout, _ := runLine(t, judge.Inconclusive, "check -q --strict M.tla --max-states 6")
-				wantText(t, stdout, "SYMMETRY is assumed")
-				runLine(t, judge.OK, "check -q --strict M.tla")
-				runLine(t, judge.Safety, "check -q --strict M.tla --check NotAlone")
-				stdout, stderr := runLine(t, judge.OK, "tlc M.tla")
-				wantText(t, stdout+stderr, "can miss violations")
+			if states == "audited" { // The guard has no constant that a permutation changes.
+				runLine(t, judge.OK, "check -q --strict M.tla --max-states 6") // Every state can stutter, so the steps are symmetric.
+				runLine(t, judge.Safety, "check -q M.tla --check NotAlone")
+				stdout, _ := runLine(t, judge.OK, "tlc M.tla")
+				wantText(t, stdout, " 4 distinct")
 				runLine(t, judge.OK, "check -q --strict --symmetry off M.tla")
 				runLine(t, judge.Safety, "check -q --symmetry off M.tla --check NotAlone")
 				return
 			}
 			for command, want := range map[string]string{"check -q": states, "tlc": "4"} {
 				stdout, stderr := runLine(t, judge.OK, command+" M.tla")
-				if wantText(t, stdout, " "+want+" distinct"); strings.Contains(stdout+stderr, "SYMMETRY Sym changes") != (states != "4") {
+				if wantText(t, stdout, " "+want+" distinct"); strings.Contains(stdout+stderr, "TLC can miss violations") != (states != "4") {
 					t.Errorf("mc %s has the wrong warnings: %s%s", command, stdout, stderr)
 				}
 			}

@@ -23,6 +23,9 @@ type Module struct {
 	Constraints []string `json:"constraints,omitempty"`
 	Skipped     []string `json:"skipped,omitempty"` // properties of the configuration that were not checked
 
+	// Asymmetry says why the SYMMETRY has failed its audit. Symmetry is empty if the search has dropped it.
+	Asymmetry string `json:"asymmetry,omitempty"`
+
 	Effects  bool         `json:"effects,omitempty"` // the run has effects or observes itself, so its result is never cached
 	Order    string       `json:"order,omitempty"`   // the operator that made the search use one worker, in TLC's order
 	Exited   bool         `json:"exited,omitempty"`  // the specification ended the search
@@ -77,8 +80,19 @@ func (t *writer) moduleScope() []string {
 		constants = nil
 	}
 	return slices.Concat([]string{"Module " + m.Path + ", configuration " + m.Config}, field("Constants", constants...),
-		field("Constraints", m.Constraints...), field("Symmetry", m.Symmetry), field("View", m.View),
+		field("Constraints", m.Constraints...), field("Symmetry", m.describeSymmetry()), field("View", m.View),
 		field("Inputs", m.Inputs...), field("Random seed", seed), field("Search order", order))
+}
+
+// describeSymmetry names the SYMMETRY of the search, and says why it has failed its audit.
+func (m *Module) describeSymmetry() string {
+	switch {
+	case m.Asymmetry == "":
+		return m.Symmetry
+	case m.Symmetry == "":
+		return "not used, because " + m.Asymmetry
+	}
+	return m.Symmetry + ", which is unsound because " + m.Asymmetry
 }
 
 // passesAny reports whether the result has more than counterexamples, and so depends on the size of the model.

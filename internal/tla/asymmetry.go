@@ -21,6 +21,7 @@ const (
 
 // restrictSymmetry removes the permutations that change a constant of the steps or the properties,
 // because they would merge states with different futures. The initial states need not be symmetric.
+// It then plans the audit of the other permutations.
 func (s *Spec) restrictSymmetry() error {
 	r := s.resolved
 	if s.symmetry == nil || r.Next == nil || s.options.ForProof {
@@ -38,22 +39,25 @@ func (s *Spec) restrictSymmetry() error {
 		changed, formulas, chooses = union(changed, d.changed), append(formulas, f.Expr), chooses || d.chooses
 		unevaluated = unevaluated || d.unevaluated
 	}
-	if ordered := a.orderedValues(r, formulas, chooses); unevaluated || s.options.LikeTLC {
+	ordered := a.orderedValues(r, formulas, chooses)
+	if unevaluated { // Otherwise such a choice is usually unique, and the audit decides.
 		changed = append(changed, ordered...)
-	} else { // Such a choice is usually unique, and then the symmetry is sound.
-		s.assumesSymmetry = ordered != nil
 	}
-	if changed = union(changed, a.recursive); len(changed) == 0 {
+	changed = union(changed, a.recursive)
+	if len(changed) > 0 && s.options.LikeTLC { // The whole group gives TLC's counts.
+		s.asymmetry = "a permutation changes " + changed[0].name
 		return nil
 	}
-	effect := "so the search can miss violations, as in TLC; remove SYMMETRY"
-	if !s.options.LikeTLC {
-		effect = "so mc uses only the permutations that change no constant; TLC can miss violations with this configuration"
+	if len(changed) > 0 {
 		s.symmetry = s.symmetry.Subgroup(func(permutation int) bool {
 			return !slices.ContainsFunc(changed, func(c *changedConstant) bool { return a.changes(permutation, c.value) })
 		})
+		const effect = "so mc uses only the permutations that change no constant; TLC can miss violations with this configuration"
+		r.Warnings = append(r.Warnings, ir.Warning{Span: r.Symmetry.Use, Message: fmt.Sprintf("a permutation of SYMMETRY %s changes %s, %s", r.Symmetry.Name, changed[0].name, effect)})
 	}
-	r.Warnings = append(r.Warnings, ir.Warning{Span: r.Symmetry.Use, Message: fmt.Sprintf("a permutation of SYMMETRY %s changes %s, %s", r.Symmetry.Name, changed[0].name, effect)})
+	if ordered != nil {
+		s.planAudit(formulas, a.exempt)
+	}
 	return nil
 }
 

@@ -112,12 +112,14 @@ func (w *worker) addProperties(sys *transition.System) {
 	if l := w.spec.liveness; l != nil {
 		sys.Temporal = &transition.Temporal{
 			Fairness: l.fairness, Properties: l.properties,
-			State: func(atom int, s transition.Ptr) bool { return w.holds(propertyRole, l.states[atom], w.state(s), nil) },
+			State: func(atom int, s transition.Ptr) bool {
+				return w.evaluate(propertyRole, l.states[atom], w.state(s), nil)
+			},
 			Explain: func(atom int, s transition.Ptr, formula string) string {
 				return w.explainAtom(l.states[atom], s, formula)
 			},
 			Step: func(atom int, before, after transition.Ptr) bool {
-				return w.holds(propertyRole, l.steps[atom], w.state(before), w.state(after))
+				return w.evaluate(propertyRole, l.steps[atom], w.state(before), w.state(after))
 			},
 		}
 	}
@@ -148,6 +150,9 @@ func (w *worker) property(part *propertyPart) transition.Property {
 			}
 			if violators == nil {
 				violators = w.initialViolators(part)
+			}
+			if len(violators) > 0 && !violators[stateKey(w.state(s))] {
+				w.auditInitialState(part, w.state(s), violators)
 			}
 			return verdict(len(violators) == 0 || !violators[stateKey(w.state(s))])
 		}

@@ -47,6 +47,7 @@ type recoder struct {
 	current   *compilation  // nil while the search uses the original System
 	meter     *atomic.Int64 // the work of the original System
 	ledger    ledger
+	audit     *transition.SymmetryAudit // of the search; may be nil
 	history
 }
 
@@ -79,7 +80,7 @@ func (m milestone) perStateSince(start milestone) int64 {
 
 func (w *worker) newRecoder(original *transition.System, r transition.Reduction) transition.Recoder {
 	start := milestone{work: w.meter.Load()}
-	return &recoder{spec: w.spec, original: original, reduction: r, meter: w.meter, ledger: w.ledger, history: history{since: start, metered: start}}
+	return &recoder{spec: w.spec, original: original, reduction: r, meter: w.meter, ledger: w.ledger, audit: w.audit, history: history{since: start, metered: start}}
 }
 
 // Recode implements transition.Recoder.
@@ -251,7 +252,7 @@ func (r *recoder) sample(p transition.Progress, e effort, v compiler.Variation) 
 func (r *recoder) newCompilation(layout *compiler.Layout, maxWork int64) *compilation {
 	view := r.spec.newFlatView()
 	o := compiler.Options{Predicates: append(r.spec.predicates(), r.spec.suspectTests()...), Functions: view.functions, Symmetry: r.symmetry(), TableBytes: tableBytes, MaxWork: maxWork,
-		Skipped: transition.AbsentRules(r.original.Rules)}
+		Skipped: transition.AbsentRules(r.original.Rules), Audited: isRunning(r.audit)}
 	return &compilation{spec: r.spec, original: r.original, reduction: r.reduction, view: view, ledger: r.ledger, program: compiler.Compile(r.spec.program, layout, o)}
 }
 

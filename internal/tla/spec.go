@@ -58,7 +58,8 @@ type Spec struct {
 	actionConstraints []formula
 	view              []viewPart
 	symmetry          *value.Group  // nil without SYMMETRY
-	assumesSymmetry   bool          // see transition.Source
+	audited           bool          // a search must audit the symmetry
+	asymmetry         string        // why that audit fails before any search; usually empty
 	alias             *eval.Formula // nil without ALIAS
 
 	postconditions []formula

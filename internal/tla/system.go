@@ -73,6 +73,9 @@ func (w *worker) system() *transition.System {
 	} else {
 		sys.Asymmetric = "the configuration has no SYMMETRY"
 	}
+	if s.audited || s.asymmetry != "" {
+		sys.AuditSymmetry = w.auditSymmetry
+	}
 	if s.effects != nil && !w.silent {
 		w.addEffects(sys)
 	}
@@ -111,8 +114,7 @@ func (w *worker) source() *transition.Source {
 		KeepArguments: func() { w.keeps = true }, Arguments: s.labels.arguments, Whole: w.wholeVariables, ForTests: w.forTests,
 		FormerNames: s.program.FormerNames(), WithFormerNames: written.withFormerNames, NextUses: written.nextUses,
 		Reload: s.reloadWith, Redefine: s.redefine, Constants: s.Constants,
-		AssumesSymmetry: s.assumesSymmetry,
-		Skipped:         s.resolved.Skipped, Unconfigured: s.resolved.Unconfigured, UsesEnabled: s.usesEnabled, UnusedSymmetry: s.unusedSymmetry, SkippedAssumptions: s.skippedAssumptions, Slips: s.slips,
+		Skipped: s.resolved.Skipped, Unconfigured: s.resolved.Unconfigured, UsesEnabled: s.usesEnabled, UnusedSymmetry: s.unusedSymmetry, SkippedAssumptions: s.skippedAssumptions, Slips: s.slips,
 		UseLabels: func(sys *transition.System) {
 			w.mute()
 			sys.SetNext(w.labelledNext)

@@ -24,12 +24,14 @@ type worker struct {
 	depth    int                                // the number of expansions in progress
 	emit     func(model.Action, transition.Ptr) // the receiver of the innermost expansion
 	permuter *value.Permuter
-	examiner *worker        // see examine
-	effects  *effect.Worker // see context
-	meter    *atomic.Int64  // counts the work of a System and its workers; may be nil
-	ledger   ledger         // is like meter, by account
-	stop     func() bool    // may be nil
-	skipped  []bool         // see transition.System.SkipRules
+	audit    *transition.SymmetryAudit // of the search; may be nil
+	auditor  *auditor                  // see ownAuditor
+	examiner *worker                   // see examine
+	effects  *effect.Worker            // see context
+	meter    *atomic.Int64             // counts the work of a System and its workers; may be nil
+	ledger   ledger                    // is like meter, by account
+	stop     func() bool               // may be nil
+	skipped  []bool                    // see transition.System.SkipRules
 	muted    bool
 	silent   bool // an evaluation fails where it would give a new warning, and a formula with effects counts as true
 	keeps    bool // see transition.Source.KeepArguments
@@ -67,6 +69,12 @@ func (w *worker) machine(i int) *eval.Machine {
 }
 
 func (w *worker) addMachine() {
+	if w.machines = append(w.machines, w.newMachine()); w.muted {
+		w.mute()
+	}
+}
+
+func (w *worker) newMachine() *eval.Machine {
 	m := w.spec.program.NewMachine()
 	var reported int64
 	m.Interrupt(func() bool {
@@ -84,9 +92,7 @@ func (w *worker) addMachine() {
 	if w.silent {
 		m.Silence()
 	}
-	if w.machines = append(w.machines, m); w.muted {
-		w.mute()
-	}
+	return m
 }
 
 // work returns the work that the machines of w have done.
@@ -156,15 +162,33 @@ func (w *worker) nextFunc() func(int, transition.Ptr, func(model.Action, transit
 			w.emit = outer
 			w.endExpansion()
 		}()
-		if action != allActions {
-			return publicError(w.beginExpansion().NextOf(action, w.state(s), yield))
+		m := w.beginExpansion()
+		if w.audit != nil && w.audits(w.spec.nextFormula()) {
+			return publicError(w.auditedNext(m, action, w.state(s), yield))
 		}
-		return publicError(w.beginExpansion().Next(w.state(s), yield))
+		return publicError(expand(m, action, w.state(s), yield))
 	}
+}
+
+// expand passes the successors of s by one action or allActions to yield.
+func expand(m *eval.Machine, action int, s eval.State, yield func(int, eval.State) bool) error {
+	if action == allActions {
+		return m.Next(s, yield)
+	}
+	return m.NextOf(action, s, yield)
 }
 
 // holds evaluates a formula with the given role, and reports an error to the engine.
 func (w *worker) holds(r role, f *eval.Formula, s, next eval.State) bool {
+	if w.audits(f) {
+		return w.auditedHolds(r, f, s, next)
+	}
+	return w.evaluate(r, f, s, next)
+}
+
+// evaluate is holds without the audit of a symmetry. The atoms of liveness properties need
+// none, because a search without the symmetry decides those properties.
+func (w *worker) evaluate(r role, f *eval.Formula, s, next eval.State) bool {
 	m := w.machine(0)
 	if f.HasEffects() {
 		if w.silent {

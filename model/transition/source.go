@@ -27,9 +27,6 @@ type Source struct {
 	// Skipped lists the properties of the configuration that the check omits.
 	Skipped []string
 
-	// AssumesSymmetry says that SYMMETRY is sound only if no result depends on the order or the names of its values.
-	AssumesSymmetry bool
-
 	// SkippedAssumptions lists the conjuncts of assumptions that were not checked; see tla.Options.ForProof.
 	SkippedAssumptions []SourceWarning
 	// Slips returns the mistakes that hide something from a search. The argument says that this

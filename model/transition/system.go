@@ -129,6 +129,10 @@ type System struct {
 	// Temporal is set if the model has properties of kind TemporalFormula.
 	Temporal *Temporal
 
+	// AuditSymmetry is set if Canonical may be unsound. It makes this worker test, in each state that
+	// it expands or checks, that the images of that state behave alike. Nil ends those tests.
+	AuditSymmetry func(*SymmetryAudit)
+
 	// AsymmetricPredicate, if set, says why a user's predicate forbids the use of Canonical.
 	AsymmetricPredicate string
 

@@ -13,10 +13,10 @@ import (
 
 // manifestSchema names the form of a manifest; it changes when the meaning of
 // the body does.
-const manifestSchema = manifestFamily + "7"
+const manifestSchema = manifestFamily + "8"
 
 // olderSchemas are the forms of earlier releases, whose runs are recomputed.
-var olderSchemas = []string{"mc-run/1", "mc-run/2", "mc-run/3", "mc-run/4", "mc-run/5", "mc-run/6"}
+var olderSchemas = []string{"mc-run/1", "mc-run/2", "mc-run/3", "mc-run/4", "mc-run/5", "mc-run/6", "mc-run/7"}
 
 // manifestFamily is what the names of all forms begin with.
 const manifestFamily = "mc-run/"

@@ -47,7 +47,7 @@ func TestManifest(t *testing.T) {
 	if err := runs.WriteManifest(d, path, func() {}); err == nil {
 		t.Error("a function was written")
 	}
-	if text := string(d.Get(path)); !strings.HasPrefix(text, "{\"schema\": \"mc-run/7\",\n\"checksum\": \"") {
+	if text := string(d.Get(path)); !strings.HasPrefix(text, "{\"schema\": \"mc-run/8\",\n\"checksum\": \"") {
 		t.Errorf("the manifest is\n%s", text)
 	}
 }

@@ -113,7 +113,7 @@ func (t *trial) search(ctx context.Context, names []string, lifted map[string]st
 	o := explorer.Options{Check: names, StopAtFirst: true, MaxStates: states, Workers: t.workers, Memory: budget.Memory(ctx) / 2}
 	if sys, err := t.system(m.Set); err == nil {
 		allowsSymmetry := sys.Canonical != nil && sys.Forgets == nil
-		o.Symmetry = f.Symmetry && allowsSymmetry && (sys.Source == nil || !sys.Source.AssumesSymmetry)
+		o.Symmetry = f.Symmetry && allowsSymmetry
 		for _, name := range names {
 			for _, p := range sys.Parts(name) {
 				o.Symmetry = o.Symmetry && !p.Kind.Temporal()

@@ -227,7 +227,11 @@ func (e *Entry) Check(ctx context.Context, job Job) (_ *report.Outcome, err erro
 	out.Constrained = !r.Exhaustive && deadactions.Finished(m, r)
 	out.Coarse = isCoarse
 	out.Run.HashedByChoice = r.CollisionProbability > 0 && r.Store == job.Options.Store
+	job.Options.Symmetry = job.Options.Symmetry && !r.Unreduced
 	out.Module, out.First = e.describeModule(m, job), r.FirstViolated
+	if out.Module != nil {
+		out.Module.Asymmetry = r.Asymmetry
+	}
 	out.Model, out.Profile, out.Impacts, out.Constants = e.template.Name, e.Profile(nil), e.template.Impacts, in.Settings
 	for _, p := range r.Properties {
 		v := report.Property{Name: p.Name, Kind: p.Kind, Verdict: p.Verdict, Witness: p.Witness, Breaks: p.Breaks,

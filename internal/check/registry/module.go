@@ -143,10 +143,5 @@ func describeEffects(m *transition.System, cut explorer.Cut, out *report.Module)
 // moduleOmissions returns what every check of a module with the job's settings leaves out.
 func moduleOmissions(m *transition.System, job Job) judge.Omissions {
 	isSearchedHere := !job.Options.Resume && job.Options.Result == ""
-	list := judge.OfSource(m.Source, isSearchedHere)
-	if job.Options.Symmetry && m.Source != nil && m.Source.AssumesSymmetry {
-		const text = "SYMMETRY is assumed, although CHOOSE, ToString or a fold may tell its values apart"
-		list = append(list, judge.Omission{Kind: judge.UncheckedAssumption, Text: text, Detail: text + "; to check without it, turn symmetry off"})
-	}
-	return list
+	return judge.OfSource(m.Source, isSearchedHere)
 }

@@ -14,6 +14,7 @@ import (
 	"mc/internal/base/program"
 	"mc/internal/check"
 	"mc/internal/check/load"
+	"mc/internal/check/specfile"
 	"mc/internal/check/suite"
 	"mc/internal/report"
 	"mc/internal/report/judge"
@@ -46,6 +47,7 @@ func (r *run) runSearch(ctx context.Context) (int, error) {
 		r.infof(codeLiveness, "Checking temporal properties for the complete state space with %d total distinct states at (%s)", out.States.Distinct, now())
 		r.infof(codeLivenessDone, "Finished checking temporal properties in %s at %s", r.duration(out.Graph.Elapsed), now())
 	}
+	r.noteAsymmetry(out.Module)
 	exit, err := r.printVerdict(out)
 	if err == nil && r.graph != nil && ctx.Err() == nil {
 		err = r.dumpGraph(ctx, out)
@@ -55,6 +57,18 @@ func (r *run) runSearch(ctx context.Context) (int, error) {
 	}
 	r.printStatistics(out)
 	return exit, err
+}
+
+// noteAsymmetry warns about a SYMMETRY that has failed its audit. If the search has dropped it, the rest of the run does too.
+func (r *run) noteAsymmetry(m *report.Module) {
+	if m.Asymmetry == "" {
+		return
+	}
+	effect := "TLC can miss violations with this configuration."
+	if m.Symmetry == "" {
+		r.spec.Symmetry, effect = specfile.Off, "It hides the following error from TLC."
+	}
+	r.warnf(codeGeneral, "The SYMMETRY is unsound, because %s. %s", m.Asymmetry, effect)
 }
 
 func (r *run) searchOptions() explorer.Options {

@@ -65,7 +65,7 @@ const (
 	AlteredTranslation   OmissionKind = "altered-translation"   // a PlusCal translation changes its algorithm's meaning
 	AssignedUnchanged    OmissionKind = "assigned-unchanged"    // an action both assigns a variable and lists it under UNCHANGED
 	UncheckedProperty    OmissionKind = "unchecked-property"    // a configured property was not checked
-	UncheckedAssumption  OmissionKind = "unchecked-assumption"  // an ASSUME was not evaluated, or SYMMETRY may be unsound
+	UncheckedAssumption  OmissionKind = "unchecked-assumption"  // an ASSUME was not evaluated
 	ExceededBound        OmissionKind = "exceeded-bound"        // an initial state or a step leaves the bounds of a proof
 	FixedConstant        OmissionKind = "fixed-constant"        // a proof covers only the configured value of a constant that should be arbitrary
 	SmallBounds          OmissionKind = "small-bounds"          // the bounds are too small for a known violation

@@ -50,6 +50,9 @@ type (
 
 // Lookup returns the operator with a name of the form "Module!Name".
 func Lookup(name string) (Op, bool) {
+	if op, ok := inOrder[name]; ok {
+		return op, true
+	}
 	module, name, _ := strings.Cut(name, "!")
 	op, ok := modules()[module][name]
 	return op, ok

@@ -55,6 +55,7 @@ type Options struct {
 	Functions  []*ir.Expr   // state functions, for Machine.Component
 	Symmetry   *value.Group // may be nil
 	Skipped    []bool       // see eval.Machine.Skip
+	Audited    bool         // the code gives up wherever eval.Machine.AuditedHolds would fail
 	TableBytes int          // limits the tables of each Machine
 	// MaxWork ends a compilation with eval.ErrCancelled once its Cost is greater. Zero means no limit.
 	MaxWork int64
@@ -67,6 +68,9 @@ func Compile(model *eval.Program, layout *Layout, o Options) *Program {
 		steps: map[termKey]operation{}, sieves: map[sieveKey]*sieve{},
 		compiled: map[termKey]operation{}, regions: map[termKey]region{}, guards: map[operation]region{}, never: map[operation]bool{}}
 	p.terms = model.Specialize(layout.variables, len(layout.fields), func() bool { return p.maxWork > 0 && p.cost() > p.maxWork })
+	if o.Audited {
+		p.terms.Audit()
+	}
 	if p.addCodecs(); o.Symmetry != nil {
 		p.addStages()
 		p.addImages()

@@ -32,6 +32,7 @@ type lowerer struct {
 	single       *singleAction // nil unless the relation is lowered for one action
 	finder       *StepFinder   // nil unless the relation is restricted to its callee
 	inner        *innerActions // nil unless the steps report their inner actions
+	audited      Audit         // nil unless the code audits a symmetry
 
 	lastID     int
 	lowered    int

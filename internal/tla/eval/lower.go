@@ -13,6 +13,9 @@ import (
 
 // lower returns the node of e, which is usable in the frame of s.
 func (l *lowerer) lower(e *ir.Expr, s scope) *node {
+	if audited := l.audited[e]; audited != nil {
+		e = audited
+	}
 	l.descend(e)
 	s.expr, s.use = e, l.enter(s.use, e.Instance)
 	var n *node

@@ -67,6 +67,9 @@ func (g *generator) comparison(n *node) testCode {
 func (n *node) isNative(name string) bool { return n.op == ir.Builtin && n.text == name }
 
 func (g *generator) native(n *node) valueCode {
+	if n.text == builtin.SameInEveryOrder {
+		return g.sameInEveryOrder(n)
+	}
 	op, _ := builtin.Lookup(n.text)
 	args, call := transform(n.args, g.value), op.Func
 	var operator *lambda

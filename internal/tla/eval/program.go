@@ -49,6 +49,7 @@ type Program struct {
 	formerNames  map[string]string
 	warned       *sync.Map // of *ir.Expr
 	caches       cacheLimit
+	audit        Audit // may be nil
 
 	mu          sync.Mutex // guards compilation and the fields below
 	folder      *Machine   // evaluates constants
@@ -73,6 +74,9 @@ type Formula struct {
 	bound []Binding
 	fast  *unit
 	plain func() (*unit, error)
+
+	needsAudit func() bool
+	audited    func() (*unit, error) // is like fast, but it fails where the order of permuted values may matter
 }
 
 // Expr returns the expression of f.
@@ -183,7 +187,13 @@ func (p *Program) formula(e *ir.Expr, r role, bound []Binding) (*Formula, error)
 	if err != nil {
 		return nil, err
 	}
-	return &Formula{e, r, bound, fast, sync.OnceValues(func() (*unit, error) { return p.compile(e, r, bound, false) })}, nil
+	return &Formula{expr: e, role: r, bound: bound, fast: fast,
+		plain:      sync.OnceValues(func() (*unit, error) { return p.compile(e, r, bound, false) }),
+		needsAudit: sync.OnceValue(func() bool { return p.audit.changes(e) }),
+		audited: sync.OnceValues(func() (*unit, error) {
+			return p.compileFor(purpose{audit: p.audit}, e, r, bound, !p.options.Unoptimized)
+		}),
+	}, nil
 }
 
 func (p *Program) compile(e *ir.Expr, r role, bound []Binding, optimize bool) (*unit, error) {
@@ -194,6 +204,7 @@ func (p *Program) compile(e *ir.Expr, r role, bound []Binding, optimize bool) (*
 type purpose struct {
 	profile *Profile    // adds meters to optimized code
 	finder  *StepFinder // restricts the next-state relation
+	audit   Audit       // replaces expressions
 }
 
 func (p *Program) compileFor(purpose purpose, e *ir.Expr, r role, bound []Binding, optimize bool) (u *unit, err error) {
@@ -205,7 +216,7 @@ func (p *Program) compileFor(purpose purpose, e *ir.Expr, r role, bound []Bindin
 		}
 	}()
 	l := p.newLowerer(optimize)
-	l.finder = purpose.finder
+	l.finder, l.audited = purpose.finder, purpose.audit
 	if r == innerRole {
 		l.inner, r = p.newInnerActions(), nextRole
 	}

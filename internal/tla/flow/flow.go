@@ -27,8 +27,9 @@ const (
 type analysis struct {
 	variables map[*ir.Variable]*shape
 	literals  map[string][]*shape // the occurrences of each model value
-	ordered   []*shape            // the operands whose order or text matters
+	ordered   []operand           // the operands whose order or text matters
 	active    map[*ir.Def]*call   // the recursive definitions that are being analyzed
+	summing   map[*ir.Expr]bool   // see summingChoice
 
 	expressions, depth int
 	asserts            int // the uses of Assert so far
@@ -37,6 +38,25 @@ type analysis struct {
 	enumerates bool
 	// exempt has the expressions in which order may matter. Only Ordered sets it.
 	exempt map[*ir.Expr]bool
+}
+
+// An operand is a value whose order or text matters to the operator at site.
+type operand struct {
+	site  *ir.Expr
+	shape *shape
+}
+
+func (a *analysis) order(site *ir.Expr, shapes ...*shape) {
+	for _, s := range shapes {
+		a.ordered = append(a.ordered, operand{site, s})
+	}
+}
+
+func shapesOf(list []operand) (shapes []*shape) {
+	for _, o := range list {
+		shapes = append(shapes, o.shape)
+	}
+	return shapes
 }
 
 // A binding is the meaning of a parameter, or the scope of a local definition.
@@ -74,7 +94,7 @@ func Unordered(formulas []*ir.Expr, next *ir.Expr) (names []string) {
 	if a.gaveUp {
 		return nil
 	}
-	stored, ordered := within(slices.Collect(maps.Values(a.variables))), within(a.ordered)
+	stored, ordered := within(slices.Collect(maps.Values(a.variables))), within(shapesOf(a.ordered))
 	for name, uses := range a.literals {
 		reaches := func(roots map[*shape]bool) bool {
 			return slices.ContainsFunc(uses, func(s *shape) bool { return roots[s.root()] })
@@ -91,6 +111,36 @@ func Unordered(formulas []*ir.Expr, next *ir.Expr) (names []string) {
 // their order or names, outside the exempt expressions and messages. It ignores errors and effects.
 // The map must not be nil. If the formulas are too large to analyze, ok is false.
 func Ordered(formulas []*ir.Expr, exempt map[*ir.Expr]bool) (names []string, ok bool) {
+	a := analyzeOrder(formulas, exempt)
+	ordered := within(shapesOf(a.ordered))
+	for name, uses := range a.literals {
+		if slices.ContainsFunc(uses, func(s *shape) bool { return ordered[s.root()] }) {
+			names = append(names, name)
+		}
+	}
+	slices.Sort(names)
+	return names, !a.tooLarge
+}
+
+// Sites is like Ordered, but it returns the operators that the given model values can reach.
+func Sites(formulas []*ir.Expr, exempt map[*ir.Expr]bool, names []string) (sites map[*ir.Expr]bool, ok bool) {
+	a, sites := analyzeOrder(formulas, exempt), map[*ir.Expr]bool{}
+	operands := map[*ir.Expr][]*shape{}
+	for _, o := range a.ordered {
+		operands[o.site] = append(operands[o.site], o.shape)
+	}
+	for site, shapes := range operands {
+		ordered := within(shapes)
+		for _, name := range names {
+			if slices.ContainsFunc(a.literals[name], func(s *shape) bool { return ordered[s.root()] }) {
+				sites[site] = true
+			}
+		}
+	}
+	return sites, !a.tooLarge
+}
+
+func analyzeOrder(formulas []*ir.Expr, exempt map[*ir.Expr]bool) *analysis {
 	a := newAnalysis()
 	a.exempt = maps.Clone(exempt)
 	for _, f := range formulas {
@@ -102,20 +152,13 @@ func Ordered(formulas []*ir.Expr, exempt map[*ir.Expr]bool) (names []string, ok 
 		})
 		a.infer(f, nil)
 	}
-	ordered := within(a.ordered)
-	for name, uses := range a.literals {
-		if slices.ContainsFunc(uses, func(s *shape) bool { return ordered[s.root()] }) {
-			names = append(names, name)
-		}
-	}
-	slices.Sort(names)
-	return names, !a.tooLarge
+	return a
 }
 
 var messageOperand = map[string]int{"TLC!Print": 0, "TLC!PrintT": 0, "TLC!Assert": 1}
 
 func newAnalysis() *analysis {
-	return &analysis{variables: map[*ir.Variable]*shape{}, literals: map[string][]*shape{}, active: map[*ir.Def]*call{}}
+	return &analysis{variables: map[*ir.Variable]*shape{}, literals: map[string][]*shape{}, active: map[*ir.Def]*call{}, summing: map[*ir.Expr]bool{}}
 }
 
 func (a *analysis) giveUp() *shape {
@@ -164,7 +207,7 @@ func (a *analysis) infer(x *ir.Expr, scope *binding) *shape {
 		a.enumerates = enumerates && !x.Def.Recursive
 		return a.apply(argument{operator: x.Def, scope: scope.find(nil, x.Def).scope}, args)
 	case ir.Builtin:
-		return a.native(x.Text, a.arguments(x, scope))
+		return a.native(x, a.arguments(x, scope))
 	case ir.Let:
 		inner := scope
 		for _, d := range x.Defs {
@@ -297,8 +340,8 @@ func (a *analysis) binder(x *ir.Expr, scope *binding, visitsAll bool) *shape {
 	body := a.infer(x.Args[0], inner)
 	switch x.Op {
 	case ir.Choose:
-		if x.Bounds[0].Set != nil {
-			a.ordered = append(a.ordered, elements[0])
+		if x.Bounds[0].Set != nil && !a.summing[x] {
+			a.order(x, elements[0])
 		}
 		return elements[0]
 	case ir.SetFilter:
@@ -312,7 +355,7 @@ func (a *analysis) binder(x *ir.Expr, scope *binding, visitsAll bool) *shape {
 		return functionOf(elements[0], body)
 	}
 	if a.exempt == nil && a.asserts > asserts && !(visitsAll && x.Level == ir.ActionLevel) {
-		a.ordered = append(a.ordered, elements...)
+		a.order(x, elements...)
 	}
 	return new(shape)
 }
@@ -357,6 +400,7 @@ func (a *analysis) apply(op argument, args []argument) *shape {
 	}
 	result, inner := new(shape), op.scope
 	if d.Recursive {
+		a.summing[summingChoice(d)] = true
 		a.active[d] = &call{scope: op.scope, args: args, result: result}
 		defer func() { a.active[d] = outer }()
 	}

@@ -11,7 +11,8 @@ import (
 
 // native returns the shape of an operator's result. An operator that is not listed here counts
 // as depending on the order of all its operands.
-func (a *analysis) native(qualified string, args []argument) *shape {
+func (a *analysis) native(x *ir.Expr, args []argument) *shape {
+	qualified := x.Text
 	if _, pure := builtin.Lookup(qualified); !pure || qualified == "TLC!Any" { // Any has elements that no literal names.
 		return a.giveUp()
 	}
@@ -33,7 +34,7 @@ func (a *analysis) native(qualified string, args []argument) *shape {
 	}
 	fold := func(keys, items *shape) *shape {
 		if !accumulates(op.operator) {
-			a.ordered = append(a.ordered, keys)
+			a.order(x, keys)
 		}
 		return unify(operands[0], call(items, operands[0]))
 	}
@@ -95,18 +96,27 @@ func (a *analysis) native(qualified string, args []argument) *shape {
 	case "FoldFunctionOnSet":
 		return fold(operands[2].at(element), operands[1].at(item))
 	case "ToString":
-		a.ordered = append(a.ordered, operands[0])
+		a.order(x, operands[0])
 	case "SetToSeq":
-		a.ordered = append(a.ordered, operands[0])
+		a.order(x, operands[0])
 		return result.with(item, operands[0].at(element))
 	default: // Any part of an operand can become any part of the result.
 		unify(result.with(element, result).with(key, result).with(item, result), operands...)
 		if op.operator != nil {
 			unify(result, call([]*shape{result, result}[:len(op.operator.Params)]...))
 		}
-		a.ordered = append(a.ordered, result)
+		if !ignoresOrder[name] {
+			a.order(x, result)
+		}
 	}
 	return result
+}
+
+// ignoresOrder lists the other operators whose results do not depend on the order or the names of values.
+var ignoresOrder = map[string]bool{
+	"BagOfAll": true, "FoldLeftDomain": true, "FoldRightDomain": true, "Suffixes": true, "AllSubSeqs": true,
+	"ReplaceFirstSubSeq": true, "ReplaceAllSubSeqs": true,
+	"SimplePath": true, "AreConnectedIn": true, "IsStronglyConnected": true, "ConnectedComponents": true,
 }
 
 // accumulates reports whether the operator of a fold only adds to its second parameter with + or

@@ -22,6 +22,8 @@ type Heap struct {
 	stack []Value  // the items of unfinished values; see Begin
 	clash [2]Value // the last pair that compare found incomparable
 
+	orderer *Permuter // see imageIn
+
 	lists      map[listKey]Value // the elements of stable symbolic sets
 	enumerable map[Value]bool    // the results of Enumerable for stable sets
 	ranges     [smallRange][smallRange]Value

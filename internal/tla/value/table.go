@@ -20,6 +20,8 @@ type Table struct {
 	names []string
 	ranks map[string]Value
 	dir   *directory
+	// orders is the group of SetOrders.
+	orders atomic.Pointer[Group]
 	// indexes finds nodes by content. A shard's index is replaced when it grows.
 	indexes [1 << shardBits]atomic.Pointer[index]
 

@@ -1,0 +1,315 @@
+package tla
+
+// This file audits, during a search, a SYMMETRY whose values can reach CHOOSE, ToString or a fold.
+// The audited code of package eval decides most states. Where it fails, the worker evaluates the
+// same action or formula on every image of the state. A search visits only one state of each orbit,
+// so the generators of the group would not suffice.
+
+import (
+	"errors"
+	"slices"
+
+	"mc/internal/tla/eval"
+	"mc/internal/tla/flow"
+	"mc/internal/tla/ir"
+	"mc/internal/tla/value"
+	"mc/model/transition"
+)
+
+// planAudit prepares the audit of some formulas, in which the exempt expressions are symmetric constants.
+func (s *Spec) planAudit(formulas []*ir.Expr, exempt map[*ir.Expr]bool) {
+	h := s.program.Table().NewHeap()
+	permuter := h.NewPermuter(s.symmetry)
+	permuted := slices.DeleteFunc(slices.Clone(s.resolved.ModelValues), func(name string) bool {
+		v := h.Model(name)
+		return !slices.ContainsFunc(s.symmetry.Generators(), func(p int) bool { return permuter.Image(p, v) != v })
+	})
+	if len(permuted) == 0 {
+		return
+	}
+	sites, ok := flow.Sites(append(slices.Clip(formulas), s.resolved.Init.Expr), exempt, permuted)
+	if !ok {
+		s.asymmetry = "the formulas are too large to audit"
+		return
+	}
+	s.audited = true
+	s.program.SetAudit(eval.NewAudit(formulas, sites, exempt), s.symmetry)
+	for _, f := range append(s.safetyFormulas(), s.nextFormula()) {
+		if f.HasEffects() && f.NeedsAudit() { // The audit would repeat the effects.
+			s.asymmetry = s.subjectOf(f) + " has effects and may tell the permuted values apart"
+		}
+	}
+}
+
+func (s *Spec) nextFormula() *eval.Formula { return s.program.Behavior()[1] }
+
+// safetyFormulas returns the formulas that the audit covers besides the actions.
+func (s *Spec) safetyFormulas() []*eval.Formula {
+	formulas := slices.Concat(codeOf(s.invariants), codeOf(s.constraints), codeOf(s.actionConstraints))
+	for _, p := range s.asked {
+		formulas = append(formulas, p.negated)
+	}
+	for _, part := range s.parts {
+		formulas = append(formulas, part.conjuncts...)
+	}
+	return formulas
+}
+
+// subjectOf names the definition that f belongs to.
+func (s *Spec) subjectOf(f *eval.Formula) string {
+	if part := s.partWith(f); part != nil {
+		return "the property " + part.whole.Name
+	}
+	for _, named := range slices.Concat(s.invariants, s.constraints, s.actionConstraints) {
+		if named.code == f {
+			return "the formula " + named.Name
+		}
+	}
+	if f == s.nextFormula() {
+		return "the next-state relation"
+	}
+	return "a predicate"
+}
+
+// partWith returns the part of a PROPERTY of which f is a conjunct, or nil.
+func (s *Spec) partWith(f *eval.Formula) *propertyPart {
+	for _, part := range s.parts {
+		if slices.Contains(part.conjuncts, f) {
+			return part
+		}
+	}
+	return nil
+}
+
+// auditSymmetry implements transition.System.AuditSymmetry.
+func (w *worker) auditSymmetry(audit *transition.SymmetryAudit) {
+	if w.audit = audit; audit != nil {
+		audit.Fail(w.spec.asymmetry)
+	}
+}
+
+// isRunning reports whether an audit, which may be nil, needs further tests. After a failure, the search continues without them.
+func isRunning(audit *transition.SymmetryAudit) bool { return audit != nil && audit.Failure() == "" }
+
+// audits reports whether w must audit its evaluations of f.
+func (w *worker) audits(f *eval.Formula) bool { return isRunning(w.audit) && f.NeedsAudit() }
+
+// judgeImages records the result of a comparison of images. An evaluation error in an image also fails the
+// audit. The function returns an error that says nothing about the model, such as an interrupt.
+func (w *worker) judgeImages(subject string, agree bool, err error) error {
+	if err = publicError(err); errors.Is(err, eval.ErrCancelled) || errors.Is(err, transition.ErrMemory) {
+		return err
+	}
+	if err != nil || !agree {
+		w.audit.Fail(subject + " tells the permuted values apart")
+	}
+	return nil
+}
+
+// An auditor evaluates formulas for the audit of one worker. It prints nothing.
+type auditor struct {
+	spec     *Spec
+	machine  *eval.Machine
+	permuter *value.Permuter
+	spare    *stepList // nil during an expansion, because the engine may start another
+}
+
+func (w *worker) ownAuditor() *auditor {
+	if w.auditor == nil {
+		m := w.newMachine()
+		m.Heap().Output = nil
+		w.auditor = &auditor{spec: w.spec, machine: m, permuter: m.Heap().NewPermuter(w.spec.symmetry)}
+	}
+	w.auditor.machine.Skip(w.skipped)
+	return w.auditor
+}
+
+// A stepList holds the successors of a state until its audited evaluation has succeeded.
+type stepList struct {
+	actions []int
+	states  []value.Value // each padded to whole words
+	add     func(action int, successor eval.State) bool
+}
+
+// takeSteps returns an empty list. The caller puts it back in spare.
+func (a *auditor) takeSteps() *stepList {
+	list := a.spare
+	if a.spare = nil; list == nil {
+		list = new(stepList)
+		list.add = func(action int, successor eval.State) bool {
+			list.actions, list.states = append(list.actions, action), append(list.states, successor...)
+			if len(successor)%2 == 1 {
+				list.states = append(list.states, 0)
+			}
+			return true
+		}
+	}
+	list.actions, list.states = list.actions[:0], list.states[:0]
+	return list
+}
+
+// auditedNext is expand with the audit.
+func (w *worker) auditedNext(m *eval.Machine, action int, s eval.State, yield func(int, eval.State) bool) error {
+	a := w.ownAuditor()
+	steps := a.takeSteps()
+	defer func() { a.spare = steps }()
+	if !a.machine.AuditedNext(action, s, steps.add) {
+		s = slices.Clone(s) // The engine may reuse its memory while it receives successors.
+		if err := expand(m, action, s, yield); err != nil {
+			return err
+		}
+		return w.auditActions(action, s)
+	}
+	if w.spec.nextFormula().Prints() {
+		return expand(m, action, s, yield)
+	}
+	for i, taken := range steps.actions {
+		yield(taken, steps.states[i*(len(s)+len(s)%2):][:len(s)])
+	}
+	return nil
+}
+
+// auditActions compares the images of s for one action or allActions, wherever the audited code fails.
+func (w *worker) auditActions(selected int, s eval.State) error {
+	a := w.ownAuditor()
+	for action, rule := range w.spec.rules {
+		isSelected := selected == allActions || selected == action
+		if !isSelected || !isRunning(w.audit) || a.machine.AuditedNext(action, s, func(int, eval.State) bool { return true }) {
+			continue
+		}
+		agree, err := a.commutes(action, s)
+		if err := w.judgeImages("the action "+rule.Name, agree, err); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// auditedHolds is evaluate with the audit.
+func (w *worker) auditedHolds(r role, f *eval.Formula, s, next eval.State) bool {
+	a := w.ownAuditor()
+	holds, ok := a.machine.AuditedHolds(f, s, next)
+	if !ok || f.Prints() {
+		holds = w.evaluate(r, f, s, next)
+	}
+	if !ok {
+		agree, err := a.hasOneResult(f, s, next)
+		failOn(w.judgeImages(w.spec.subjectOf(f), agree, err))
+	}
+	return holds
+}
+
+// auditInitialState fails the audit if s, which satisfies an initial predicate, has an image that violates it.
+func (w *worker) auditInitialState(part *propertyPart, s eval.State, violators map[string]bool) {
+	for p := 1; isRunning(w.audit) && p < w.spec.symmetry.Len(); p++ {
+		image, err := w.ownAuditor().image(p, s)
+		failOn(w.judgeImages("the property "+part.whole.Name, !violators[stateKey(image)], err))
+	}
+}
+
+// image returns the image of a state, which may be nil, under a permutation.
+func (a *auditor) image(permutation int, s eval.State) (image eval.State, err error) {
+	image = slices.Clone(s)
+	return image, catch(a.spec.resolved.Symmetry.Span, func() {
+		for i, v := range s {
+			image[i] = a.permuter.Image(permutation, v)
+		}
+	})
+}
+
+func (a *auditor) successors(action int, s eval.State) (list []eval.State, err error) {
+	err = a.machine.NextOf(action, s, func(_ int, t eval.State) bool {
+		list = append(list, slices.Clone(t))
+		return true
+	})
+	return list, err
+}
+
+// commutes reports whether every image of s has the same steps as s, up to a permutation of the whole step.
+// That accepts a CHOOSE among values that s does not tell apart, such as unused identifiers.
+func (a *auditor) commutes(action int, s eval.State) (bool, error) {
+	own, err := a.successors(action, s)
+	if err != nil {
+		return false, err
+	}
+	var images []eval.State
+	permutations := map[string][]int{} // that lead to each image
+	for p := range a.spec.symmetry.Len() {
+		image, err := a.image(p, s)
+		if err != nil {
+			return false, err
+		}
+		key := stateKey(image)
+		if permutations[key] = append(permutations[key], p); len(permutations[key]) == 1 {
+			images = append(images, image)
+		}
+	}
+	for _, image := range images[1:] { // The first is s.
+		theirs, err := a.successors(action, image)
+		if err != nil {
+			return false, err
+		}
+		if match, err := a.match(own, theirs, permutations[stateKey(image)]); !match || err != nil {
+			return false, err
+		}
+	}
+	return true, nil
+}
+
+// match reports whether each state of either list corresponds to one of the other under one of the permutations.
+func (a *auditor) match(own, theirs []eval.State, permutations []int) (bool, error) {
+	matched := make(map[string]bool, len(theirs))
+	for _, t := range theirs {
+		matched[stateKey(t)] = false
+	}
+	open := len(matched)
+	for _, t := range own {
+		found := false
+		for i := 0; i < len(permutations) && (!found || open > 0); i++ {
+			image, err := a.image(permutations[i], t)
+			if err != nil {
+				return false, err
+			}
+			before, exists := matched[stateKey(image)]
+			if found = found || exists; exists && !before {
+				matched[stateKey(image)] = true
+				open--
+			}
+		}
+		if !found {
+			return false, nil
+		}
+	}
+	return open == 0, nil
+}
+
+// hasOneResult reports whether the check that f belongs to has the same result on all images of a state or step.
+func (a *auditor) hasOneResult(f *eval.Formula, s, next eval.State) (bool, error) {
+	conjuncts := []*eval.Formula{f}
+	if part := a.spec.partWith(f); part != nil { // One instance of a quantifier names a value, so only the whole is symmetric.
+		conjuncts = slices.DeleteFunc(slices.Clone(part.conjuncts), (*eval.Formula).HasEffects)
+	}
+	want, err := a.holdsOnImage(conjuncts, 0, s, next)
+	for p := 1; p < a.spec.symmetry.Len() && err == nil; p++ {
+		var got bool
+		if got, err = a.holdsOnImage(conjuncts, p, s, next); got != want {
+			return false, err
+		}
+	}
+	return true, err
+}
+
+func (a *auditor) holdsOnImage(conjuncts []*eval.Formula, permutation int, s, next eval.State) (holds bool, err error) {
+	if s, err = a.image(permutation, s); err != nil {
+		return false, err
+	}
+	if next, err = a.image(permutation, next); err != nil {
+		return false, err
+	}
+	for _, f := range conjuncts {
+		if holds, err = a.machine.Holds(f, s, next); !holds || err != nil {
+			return false, err
+		}
+	}
+	return true, nil
+}

@@ -1,0 +1,104 @@
+package value
+
+// This file orders values as they would be ordered after a permutation. An order is the
+// index of a permutation of the table's group, or EveryOrder.
+
+import "slices"
+
+// EveryOrder asks for the result on which all orders agree. If they do not, the operation panics with ErrOrder.
+const EveryOrder = -1
+
+// ErrOrder says that a result depends on the order or the names of permuted values.
+var ErrOrder = &Error{Class: Evaluation, Message: "the result depends on the order of values that SYMMETRY permutes"}
+
+// SetOrders sets the group that defines the orders. It must be called once, before they are used.
+func (t *Table) SetOrders(g *Group) { t.orders.Store(g) }
+
+// Orders returns the number of orders.
+func (h *Heap) Orders() int { return h.table.orders.Load().Len() }
+
+// imageIn returns the image of v under an order's permutation. The result may be a temporary.
+func (h *Heap) imageIn(order int, v Value) Value {
+	if h.orderer == nil {
+		h.orderer = h.NewPermuter(h.table.orders.Load())
+	}
+	return h.orderer.image(uint32(order), h.Intern(v), 0)
+}
+
+// inOrder returns result(order), where an order of EveryOrder stands for all of them.
+func (h *Heap) inOrder(order int, result func(order int) Value) Value {
+	first := result(max(order, 0))
+	for other := 1; order == EveryOrder && other < h.Orders(); other++ {
+		if !h.Equal(first, result(other)) {
+			panic(ErrOrder)
+		}
+	}
+	return first
+}
+
+// Renamed returns the image of v in an order.
+func (h *Heap) Renamed(order int, v Value) Value {
+	return h.inOrder(order, func(order int) Value { return h.imageIn(order, v) })
+}
+
+// First returns the least element of a set in an order.
+func (h *Heap) First(order int, set Value) Value { return h.first(order, set, h.Compare) }
+
+// FirstSubset is First for the candidates of a CHOOSE that may range over [Heap.KSubsets], which
+// has its own order. It panics with ErrOrder unless both orders give the same element.
+func (h *Heap) FirstSubset(order int, set Value) Value {
+	least := h.First(order, set)
+	if h.IsSet(least) && !h.Equal(least, h.first(order, set, h.compareFromLast)) {
+		panic(ErrOrder)
+	}
+	return least
+}
+
+// compareFromLast is the colexicographic order of sets with equally many elements.
+func (h *Heap) compareFromLast(a, b Value) int {
+	x, y := h.Elements(a), h.Elements(b)
+	for i := len(x) - 1; i >= 0 && len(x) == len(y); i-- {
+		if c := h.Compare(x[i], y[i]); c != 0 {
+			return c
+		}
+	}
+	return len(x) - len(y)
+}
+
+func (h *Heap) first(order int, set Value, compare func(a, b Value) int) Value {
+	elements := h.Elements(set)
+	switch len(elements) {
+	case 0:
+		Fail("CHOOSE has no candidate")
+	case 1:
+		return elements[0]
+	}
+	return h.inOrder(order, func(order int) Value {
+		least, image := elements[0], h.imageIn(order, elements[0])
+		for _, x := range elements[1:] {
+			if other := h.imageIn(order, x); compare(other, image) < 0 {
+				least, image = x, other
+			}
+		}
+		return least
+	})
+}
+
+// Sorted returns the sequence of the elements of a set in an order.
+func (h *Heap) Sorted(order int, set Value) Value {
+	elements := h.Elements(set)
+	if len(elements) < 2 {
+		return h.Tuple(elements...)
+	}
+	pairs, sorted := make([][2]Value, len(elements)), make([]Value, len(elements))
+	return h.inOrder(order, func(order int) Value {
+		for i, x := range elements {
+			pairs[i] = [2]Value{h.imageIn(order, x), x}
+		}
+		slices.SortFunc(pairs, func(a, b [2]Value) int { return h.Compare(a[0], b[0]) })
+		for i, pair := range pairs {
+			sorted[i] = pair[1]
+		}
+		return h.Tuple(sorted...)
+	})
+}
