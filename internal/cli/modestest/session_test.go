@@ -142,6 +142,7 @@ func (s *session) readCheck(o output) result {
 		return s.readError(o)
 	}
 	var violated []string
+	code := o.code
 	claims, open := false, false // that a property holds without having checked it; that one has no verdict
 	for _, p := range out.Properties {
 		atExit := s.Has("exit") && (p.Name == "Post" || p.Name == "Counted") // The model has ended the search.
@@ -150,8 +151,11 @@ func (s *session) readCheck(o output) result {
 		if p.Verdict == model.Violated {
 			violated = append(violated, p.Name)
 		}
+		if p.Verdict == model.Vacuous && s.Has("constraint") && code == judge.Unmet { // The constraint excludes every fair behavior.
+			code = judge.OK
+		}
 	}
-	r := result{s.classify(o.code, violated), o.code, out.Checkpoint != "", out.Store == explorer.StoreFP128}
+	r := result{s.classify(code, violated), o.code, out.Checkpoint != "", out.Store == explorer.StoreFP128}
 	switch {
 	case r.outcome != passed || claims:
 	case (open || out.Cut.Reasons != nil) && o.code != judge.OK:
