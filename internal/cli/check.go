@@ -54,7 +54,7 @@ type checkCommand struct {
 // checkFlags are the flags of mc check that the loader does not need.
 type checkFlags struct {
 	Widen  bool `help:"Look for violations that need more faults than the spec allows. mc first tries the scenarios of known bugs, then repeats the search with more faults each time. mc stops when it has found a violation of every property, or at --timeout or --max-states. With this flag, --max-states defaults to 30,000,000."`
-	Strict bool `help:"Fail if a property was checked only in part (verdict holds-within-bounds). Also fail if a property was never tested, because its precondition was never true, or if the result has an omission, such as a waived property or a stale PlusCal translation. Two omissions are only warnings: a routine event that affects a property other than a guarantee, and an unknown string in a setting. Evaluate every TLA+ fairness condition in every state."`
+	Strict bool `help:"Also reject a CONSTRAINT, skipped controls, known violations beyond the bounds, and default properties that are vacuous or waived. Evaluate every TLA+ fairness condition in every state."`
 
 	Jobs         int            `placeholder:"N" help:"Number of specs to check in parallel. Parallel specs share the CPUs and the memory limit. A spec that runs out of memory is retried with no other spec running. Default: one per CPU."`
 	Shard        flagtype.Shard `placeholder:"I/N" help:"Split the specs into N groups and check group I (1 to N), for parallel CI jobs."`
