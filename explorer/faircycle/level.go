@@ -165,6 +165,7 @@ func (c *check) searchInvariants(ctx context.Context, l level) (r *searchResult,
 	outer, o := new(*l.outer), c.optionsFor(l)
 	outer.Properties, outer.Claims = nil, nil
 	outer.OnFailedAudit(fail)
+	o.Revision += "\nfairness " + o.Fairness // The invariants depend on it, so a run with another assumption is recomputed.
 	o.Check, o.Fairness, o.Symmetry, o.StopAtFirst, o.SupersededBy = nil, "", l.isSymmetric, false, map[string]string{}
 	for _, p := range c.open {
 		for i, invariant := range l.invariants(c.m, p, failCycles) {
