@@ -120,7 +120,7 @@ func TestModuleWithoutConfiguration(t *testing.T) {
 
 func TestBrokenLinkIsNotAnAbsentFile(t *testing.T) {
 	workspace(t, map[string]string{"M.tla": "---- MODULE M ----\nEXTENDS Naturals\nCONSTANT N\nVARIABLE x\nInit == x = N\nNext == x' = x\n====\n"})
-	const check = "check M.tla --set N=1"
+	const check = "check M.tla --set N=1 --check deadlock"
 	runLine(t, judge.OK, check)
 	for _, c := range []struct {
 		link string

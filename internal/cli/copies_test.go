@@ -52,7 +52,7 @@ func TestCopiesKeepStrictChecks(t *testing.T) {
 	}{
 		{"generation: hw-truncation\nset: {replicas: 2, records: 1}\ncheck: [log-matching-below-hw]", "vacuous", 1},
 		{"generation: hw-truncation\nset: {replicas: 2, records: 1, power_failures: 1, session_expirations: 0}\ncheck: [committed-on-leader]", "the bounds hide", 3},
-		{"mode: legacy\nset: {replicas: 2, min.insync.replicas: 1}", "known violations", 3},
+		{"mode: legacy\nset: {replicas: 2, min.insync.replicas: 1}", "planned_elections=2", 12},
 	} {
 		for name, models := range programs {
 			workspace(t, map[string]string{"own.yaml": "name: own\nmodel: " + models[0].Name() + "\n" + c.spec})

@@ -97,7 +97,7 @@ func TestGridPointsThatCheckNothing(t *testing.T) {
 	runLine(t, judge.Unmet, "replay t.json --as M.tla --strict")
 	runLine(t, judge.OK, "replay t.json --set Mode=safe")
 	runLine(t, judge.Safety, "check -q quoted.yaml")
-	stdout, _ := runLine(t, judge.OK, "check -q empty.yaml")
+	stdout, _ := runLine(t, judge.Unmet, "check -q empty.yaml")
 	wantText(t, stdout, "vacuous")
 }
 

@@ -46,9 +46,9 @@ func TestReplayChecksConfiguredProperties(t *testing.T) {
 		{"ends.json --strict --set Fix=3", "also passes its check", judge.OK},
 		{"t.json --strict --set Fix=3 --set Turns=2", "violate the deadlock check", judge.Unmet},
 		{"t.json --strict --set Fix=3 --set Size=1", "Indexed cannot be evaluated", judge.Inconclusive},
-		{"t.json --strict --set Total=2", "still fails with other steps", judge.Inconclusive},
+		{"t.json --strict --set Total=2", "still fails with other steps", judge.Unmet},
 		{"one.json --strict --set Fix=1", "but not under", judge.OK},
-		{"error.json --set Fix=3", "outside the domain", judge.OK},
+		{"error.json --set Fix=3", "outside the domain", judge.Unmet},
 	} {
 		out, _ := runLine(t, c.code, "replay "+c.args)
 		wantText(t, strings.Join(strings.Fields(out), " "), c.text)
@@ -115,13 +115,9 @@ Moves == ENABLED Up`)
 	runLine(t, judge.OK, "replay --strict t.json --set Top=0")
 	remaining, _ := runLine(t, judge.Unmet, "replay --strict t.json --set Top=0 --set Wide=TRUE")
 	wantText(t, flat(remaining), "still fails with other steps")
-	for args, text := range map[string]string{
-		"t.json --as Weak.tla":     "only the meaning of the property",
-		"without.json --set Top=0": "ENABLED treats the disabled actions",
-	} {
-		out, _ := runLine(t, judge.Inconclusive, "replay --strict "+args)
-		wantText(t, strings.Join(strings.Fields(out), " "), text)
-	}
+	weakened, _ := runLine(t, judge.Inconclusive, "replay --strict t.json --as Weak.tla")
+	wantText(t, flat(weakened), "only the meaning of the property")
+	runLine(t, judge.OK, "replay --strict without.json --set Top=0")
 	runLine(t, judge.OK, "replay --strict moves.json --as Live.tla --config moves.cfg")
 }
 

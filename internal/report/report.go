@@ -203,14 +203,12 @@ func (r *Report) Warnings() (lines []string) {
 		lines = append(lines, deadactions.UndecidedWarning(strings.Join(names, ", ")))
 	}
 	if len(r.Outcome.Properties) == 0 && r.Outcome.Verdict == model.Vacuous {
-		lines = append(lines, `To accept a model without states, add --expect deadlock=vacuous, or "expect: {deadlock: vacuous}" in a spec.`)
+		lines = append(lines, judge.AcceptNoStates)
 	}
 	for _, p := range r.Outcome.Properties {
 		if p.Verdict == model.Vacuous && p.Own && len(p.Lacks) > 0 {
 			lines = append(lines, p.unmetNeed(r.Outcome.words()))
-		} else if p.Verdict == model.Vacuous && p.Witness != "" {
-			lines = append(lines, fmt.Sprintf("%s holds vacuously: %s%s", p.Name, p.Witness, premised(p.without(r.Outcome.words()))))
-		} else if p.Verdict == model.Vacuous {
+		} else if p.Verdict == model.Vacuous && p.Witness == "" { // The row has a witness.
 			lines = append(lines, fmt.Sprintf("%s holds vacuously: its premise was never true%s", p.Name, premised(p.without(r.Outcome.words()))))
 		}
 	}

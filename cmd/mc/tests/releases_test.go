@@ -55,7 +55,7 @@ func TestControllerMode(t *testing.T) {
 	// The exact version and an impossible mode do not follow a trace to another release.
 	expectOutput(t, 12, loss+" --set controller=zookeeper -o t.json", "in ZooKeeper mode")
 	expectOutput(t, 0, "replay t.json --as 4.1", "4.1")
-	expectOutput(t, 0, "replay t.json --set generation=3.4.1", "3.4.1")
+	expectOutput(t, 0, "replay t.json --set generation=3.4.1 --expect violated", "3.4.1")
 }
 
 // TestUncorrectedPresets opens files that mc f4025b4 wrote with presets that have

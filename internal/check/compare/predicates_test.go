@@ -97,7 +97,7 @@ func TestPredicateCommands(t *testing.T) {
 		if shown := mcQuoted(t, after(text, "Show a failure: "), code); !strings.Contains(shown, "shrinks") {
 			t.Errorf("the failure does not name the predicate:\n%s", shown)
 		}
-		mcQuoted(t, after(text, "Then replay it: "), judge.OK)
+		mcQuoted(t, after(text, "Then replay it: "), judge.Unmet) // A power failure shrinks a log in every mode.
 	}
 }
 

@@ -324,7 +324,8 @@ func cells(table string) string {
 func TestProgressAgreesWithTheLosses(t *testing.T) {
 	testtier.Long(t)
 	compare := "compare -q --replicas " + testtier.Pick("2", "3")
-	if got, want := cells(progress(t, kafkaSuite(), compare, claim(everywhere), judge.OK)), cells(mc(t, compare, judge.OK)); got != want {
+	losses := mc(t, compare+" --set planned_elections=0", judge.OK) // A liveness check tries no routine events.
+	if got, want := cells(progress(t, kafkaSuite(), compare, claim(everywhere), judge.OK)), cells(losses); got != want {
 		t.Errorf("a committed record fails to reach every replica in the cells\n%s, but records are lost in\n%s", got, want)
 	}
 }

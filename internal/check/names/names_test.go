@@ -250,8 +250,8 @@ check: [committed-on-leader]`))
 
 func TestKafkaNamesInReplay(t *testing.T) {
 	testtier.Long(t)
-	for _, command := range []string{"replay", "show"} {
-		got := mc(t, 0, command, "kip-101-data-loss", "--set", "min.insync.replicas=1")
+	for command, code := range map[string]int{"replay": 1, "show": 0} {
+		got := mc(t, code, command, "kip-101-data-loss", "--set", "min.insync.replicas=1")
 		if !strings.Contains(got, "min_insync_replicas=1") {
 			t.Errorf("mc %s ignores the setting:\n%s", command, got)
 		}

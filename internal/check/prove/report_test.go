@@ -49,7 +49,7 @@ func TestIncompleteProofNeverPasses(t *testing.T) {
 		{proof.Result[transition.State]{Stopped: stopped}, judge.Inconclusive},
 		{proof.Result[transition.State]{Stopped: unsupported}, judge.BadConfig},
 		{proof.Result[transition.State]{Stopped: errInterrupted}, judge.Interrupted},
-		{proof.Result[transition.State]{Vacuous: true}, judge.Inconclusive},
+		{proof.Result[transition.State]{Vacuous: true}, judge.Unmet},
 		{proof.Result[transition.State]{Stopped: unsupported, Vacuous: true, Failures: failure}, judge.Safety},
 	} {
 		c.result.Invariants = []proof.Invariant{{Formula: proof.Formula{Name: "Implied"}, Implied: proof.Holds}}

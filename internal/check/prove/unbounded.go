@@ -74,7 +74,7 @@ func (r *Report) fixedConstants() judge.Omission {
 	if r.request.ExplicitBounds { // The user's bounds rule out the proof for other values.
 		m.Scope = judge.UnlessStrict
 	} else {
-		m.Separate, m.Accept = true, "Nothing is proved for other values of "+names+". To accept that, omit --any, or the key any of the spec."
+		m.Separate, m.Accept = true, "Nothing is proved for other values of "+names+". "+judge.AcceptFixedConstants
 	}
 	return m
 }

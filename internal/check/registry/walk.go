@@ -34,7 +34,7 @@ func (e *Entry) Walk(ctx context.Context, job Job, o simulate.Options) (_ *repor
 	out.Omitted = moduleOmissions(m, job)
 	if r.Cut && r.Walks < o.Walks { // Without a number of walks, the time is the user's bound.
 		out.Omitted = append(out.Omitted, judge.Omission{Kind: judge.SmallBounds, Text: fmt.Sprintf("the time ended after %d of %d walks", r.Walks, o.Walks),
-			Accept: "To simulate until the time ends, remove --walks."})
+			Accept: judge.AcceptFewerWalks})
 	}
 	for _, formula := range r.Unfinished {
 		out.Omitted = append(out.Omitted, judge.Omission{Kind: judge.UnfinishedEvaluation, Text: "the evaluation of " + formula + " did not finish"})

@@ -28,7 +28,7 @@ func Judge(c *traces.Comparison, expect model.Verdict) judge.Judgement {
 	case c.Verdict == explanation.FailsOtherwise:
 		omissions = judge.Omissions{{Text: "the change fails its check", Separate: true}}
 	case c.Verdict != "", c.Inconclusive():
-		omissions = judge.Omissions{{Text: "mc did not confirm a fix", Accept: "To accept this result, add --expect holds-within-bounds."}}
+		omissions = judge.Omissions{{Text: "mc did not confirm a fix", Accept: judge.AcceptUnconfirmedFix}}
 	}
 	return judge.Check(judge.Result{Properties: []judge.Property{steps}, Scripted: true, Omissions: omissions}, judge.Options{})
 }

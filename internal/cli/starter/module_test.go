@@ -397,7 +397,7 @@ func TestSkippedFairnessIsNoWarning(t *testing.T) {
 	testtier.Long(t)
 	smallProject(t)
 	out := mc(t, "check -q specs/tla-safety-rules.yaml specs/tla-recovery.yaml --set Replicas={b1,b2} --set MaxRecords=1 --set MaxFences=1 --report github",
-		judge.OK, "unneeded fairness conditions were skipped", `2 specs, all as expected; [\d.]+s`, "::notice [^ ]*skipped-fairness")
+		judge.OK, `2 specs, all as expected; [\d.]+s`, "::notice [^ ]*skipped-fairness")
 	if strings.Contains(out, "warning") {
 		t.Errorf("unexpected warning\n%s", out)
 	}

@@ -10,6 +10,14 @@ import (
 	"mc/model"
 )
 
+// These sentences say how to accept the results that no property's expected verdict can accept.
+const (
+	AcceptNoStates       = `To accept a model without states, add --expect deadlock=vacuous, or "expect: {deadlock: vacuous}" in a spec.`
+	AcceptFixedConstants = "To accept that, omit --any, or the key any of the spec."
+	AcceptFewerWalks     = "To simulate until the time ends, remove --walks."
+	AcceptUnconfirmedFix = "To accept this result, add --expect holds-within-bounds."
+)
+
 // Remedies returns the cause of each gap that keeps a result from passing, and the ways to accept those gaps.
 // names has the name by which the user expects a verdict for each finding.
 func (j Judgement) Remedies(names []string) (lines []string) {

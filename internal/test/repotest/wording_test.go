@@ -15,6 +15,7 @@ import (
 
 // phraseReaders lists the code that may search a text for a phrase, and what it reads.
 var phraseReaders = map[string]string{
+	"internal/base/ownfile/seal.go":        "the checksum line of an output",
 	"internal/forensics/":                  "Kafka's logs and configurations",
 	"internal/tla/pluscal/":                "TLA+ that pcal.trans wrote",
 	"internal/tla/effects.go":              "the identifier of an operator",
