@@ -12,16 +12,20 @@ import (
 	"mc/internal/tla/source"
 )
 
-// loadAlgorithm loads the text of the module M, which may extend a module Base with the given body.
-func loadAlgorithm(t *testing.T, text, base string) ir.Source {
-	t.Helper()
+// algorithmOptions select the text of the module M, which may extend a module Base with the given body.
+func algorithmOptions(text, base string) Options {
 	files := map[string]string{"M.tla": text, "Base.tla": "---- MODULE Base ----\n" + base + "\n====\n", "M.cfg": "SPECIFICATION Spec"}
-	spec := load(t, Options{Module: "M.tla", ReadFile: func(path string) (*source.File, error) {
+	return Options{Module: "M.tla", ReadFile: func(path string) (*source.File, error) {
 		if text, ok := files[filepath.Base(path)]; ok {
 			return source.NewFile(path, []byte(text)), nil
 		}
 		return nil, fs.ErrNotExist
-	}})
+	}}
+}
+
+func loadAlgorithm(t *testing.T, text, base string) ir.Source {
+	t.Helper()
+	spec := load(t, algorithmOptions(text, base))
 	own := spec.Sources[0]
 	if warned := len(spec.Warnings) > 0; warned != (own.Stale || len(own.TranslationWarnings) > 0) {
 		t.Errorf("the warnings %v do not match the verdict for\n%s", spec.Warnings, text)
@@ -55,7 +59,10 @@ func TestAlgorithmThatIsNotChecked(t *testing.T) {
 		edit("(* --alg", strings.Repeat("\\* all the variables\n", 20_000)+"(* -- alg"),
 		edit("(* --alg", "---- MODULE Inner ----\n====\n(* --alg", `\* BEGIN`, "(*\n\\* BEGIN", "====", "*)\n"+behavior+"===="),
 		edit("(* --alg", "\\* ---- MODULE overview\n(* --alg", `\* BEGIN`, "(*\n\\* BEGIN", "====", "*)\n"+behavior+"===="),
-		plain(algorithm + "\n\\* BEGIN TRANSLATION\n(* A comment *) ASSUME TRUE\n\\* END TRANSLATION"),
+	}
+	conflicting := plain(algorithm + "\n\\* BEGIN TRANSLATION\n(* A comment *) ASSUME TRUE\n\\* END TRANSLATION")
+	if _, err := Load(algorithmOptions(conflicting, "")); err == nil || !strings.Contains(err.Error(), "Spec is already defined") {
+		t.Errorf("got %v for a module whose own Spec conflicts with the fresh translation", err)
 	}
 	for _, start := range []string{"-- algorithm", "--Algorithm", "algorithm", "--algoritm", "--alogrithm", "--fairalgorithm", "--Fair algorithm", "A title\n-algorithm"} {
 		stale = append(stale, edit("--algorithm", start))
