@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"mc/internal/base/program"
@@ -229,7 +230,9 @@ func (p *checkPrinter) print(r *report.Report, target *load.Target) error {
 		row := r.Row(labels, p.nameWidth)
 		if target != nil && target.Origin != load.FromBuiltin { // The bounds of a built-in spec are not the user's to correct.
 			for _, text := range p.warningsInSuite(*target, r) {
-				row.Below = append(row.Below, "warning: "+text)
+				if !slices.Contains(r.Remedies, text) { // The row has those.
+					row.Below = append(row.Below, "warning: "+text)
+				}
 			}
 		}
 		switch {

@@ -55,10 +55,11 @@ func (r *Report) judgedRow(i int) judge.Row {
 // clauses returns the text that follows the name of a property in its row.
 func (t *writer) clauses(p Property, note string) (text string) {
 	vocab := t.Outcome.words()
+	var origin string
 	if p.Wider != nil && p.Kind.IsGoal() {
-		text += "; mc found this trace" + p.widerBounds(vocab)
+		origin = "; mc found this trace" + p.widerBounds(vocab)
 	} else if p.Wider != nil {
-		text += "; mc found this failure" + p.widerBounds(vocab)
+		origin = "; mc found this failure" + p.widerBounds(vocab)
 	}
 	if t.style.Verbose {
 		text += p.impact(vocab)
@@ -74,13 +75,13 @@ func (t *writer) clauses(p Property, note string) (text string) {
 	text += p.qualifications(vocab, note)
 	switch {
 	case p.Asked == "":
-		return text
+		return origin + text
 	case p.Kind.IsGoal() || p.Name == "never" || p.Name == "eventually-always":
-		return text + ": " + p.Asked
+		return text + ": " + p.Asked + origin
 	case p.Kind.Temporal():
-		return text + ": eventually always " + p.Asked
+		return text + ": eventually always " + p.Asked + origin
 	}
-	return text + ": never " + p.Asked
+	return text + ": never " + p.Asked + origin
 }
 
 // needsWitness reports whether the row of p prints its witness. The witness of a trace is

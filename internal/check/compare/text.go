@@ -61,7 +61,11 @@ func (p *printer) result(c *Cell, r report.Property) entry {
 	}
 	if r.Trace != nil && p.details {
 		if e.text += fmt.Sprintf(" (%s)", english.Count(len(r.Trace.Steps), "step")); r.Wider != nil {
-			e.text += p.note("mc found this failure with " + r.Wider.Changed[0].Name + "=" + r.Wider.Changed[0].Value + ".")
+			var bounds []string
+			for _, k := range r.Wider.Changed {
+				bounds = append(bounds, k.Name+"="+k.Value)
+			}
+			e.text += p.note("mc found this failure with " + english.List(bounds, "and") + ".")
 		}
 	}
 	if note := c.predicateNote(r); note != "" {

@@ -11,14 +11,14 @@ import (
 )
 
 // refuseFormerNames reports the first value that has a name which only stored files may use.
-func refuseFormerNames(entry *registry.Entry, values map[string]string, place func(name string) string) error {
+func refuseFormerNames(entry *registry.Entry, values map[string]string) error {
 	table := former.Of(entry.Name())
 	for _, name := range slices.Sorted(maps.Keys(values)) {
 		if current, isFormer := table.Constants[name]; isFormer {
-			return fmt.Errorf("%s: the constant %s is now called %s; write %[3]s=%s", place(name), name, current, values[name])
+			return fmt.Errorf("%[1]s=%[2]s: the constant %[1]s is now called %[3]s; write %[3]s=%[2]s", name, values[name], current)
 		}
 		if successors := table.Splits[name]; successors != nil {
-			return fmt.Errorf("%s: the constant %s was split; set %s instead", place(name), name, strings.Join(successors, " and "))
+			return fmt.Errorf("%[1]s=%[2]s: the constant %[1]s was split; set %[3]s instead", name, values[name], strings.Join(successors, " and "))
 		}
 	}
 	return nil
