@@ -166,8 +166,9 @@ func TestSkippedSearchesAreAnOmission(t *testing.T) {
 	testtier.Long(t)
 	const check = "mc check -q --release 4.4 --check log-matching-below-hw --max-states 500000"
 	mc := withSearches(t, lagging, `{sizes: {records: 2}, set: {session_expirations: "0", lag_timeouts: "0"}}`)
-	mc.run(t, check, judge.OK, `searched with only some of the faults`)
-	mc.run(t, check+" --strict", judge.Inconclusive)
+	// The limit, which keeps the widening short, leaves the check incomplete. The skipped searches are scope.
+	mc.run(t, check, judge.Inconclusive, `wider bounds stopped at a limit; searched with only some of the faults`)
+	mc.run(t, check+" --json", judge.Inconclusive, `"kind":"small-bounds","scope":"chosen"`)
 }
 
 func TestViolationWithoutAFix(t *testing.T) {
