@@ -203,7 +203,11 @@ func (r *Report) Warnings() (lines []string) {
 		lines = append(lines, deadactions.UndecidedWarning(strings.Join(names, ", ")))
 	}
 	if len(r.Outcome.Properties) == 0 && r.Outcome.Verdict == model.Vacuous {
-		lines = append(lines, judge.AcceptNoStates)
+		remedy := judge.AcceptNoStates
+		if m := r.Outcome.Module; m != nil && len(m.Skipped) > 0 {
+			remedy = judge.AcceptNoChecks
+		}
+		lines = append(lines, remedy)
 	}
 	for _, p := range r.Outcome.Properties {
 		if p.Verdict == model.Vacuous && p.Own && len(p.Lacks) > 0 {

@@ -39,6 +39,9 @@ type Runtime struct {
 	// Properties holds the values of TLCGet("-Dname"), by name.
 	Properties map[string]string
 
+	// RecordedEnvironment has entries NAME=VALUE from a stored trace. IOEnv gets those that the specification cannot name.
+	RecordedEnvironment []string
+
 	_ struct{}
 }
 
@@ -48,7 +51,8 @@ func (s *Spec) newRuntime(warn func(source.Span, string)) *effect.Runtime {
 		Simulate: r.Simulate, Depth: r.Depth, Traces: r.Traces, Properties: r.Properties, ModelValues: s.resolved.ModelValues,
 		WrapsNumbers: s.options.isLenient(), Spec: s.specRecord, Action: s.actionRecord}
 	s.mentions = &mentions{spec: s.resolved}
-	o.CanName = s.mentions.canName
+	o.CanName, o.Unnamed = s.mentions.canName, r.RecordedEnvironment
+	o.DigestsUnnamed = s.options.Lenient && r.RecordedEnvironment == nil
 	for _, f := range s.resolved.Sources {
 		o.Sources = append(o.Sources, f.Path)
 	}

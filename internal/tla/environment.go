@@ -5,10 +5,12 @@ package tla
 // name \in DOMAIN IOEnv read one variable without that value, so they work for every name.
 
 import (
+	"slices"
 	"strings"
 	"sync"
 
 	"mc/internal/base/lazyregexp"
+	"mc/internal/tla/effect"
 	"mc/internal/tla/ir"
 	"mc/internal/tla/syntax"
 )
@@ -36,6 +38,12 @@ func (m *mentions) include(e *ir.Expr) {
 func (m *mentions) canName(name string) bool {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
+	m.read()
+	return m.texts[name] || m.fields[name] || m.joins && m.canJoin(name) || m.splits && m.hasPrefixOf(name)
+}
+
+// read reads the text that has not been read yet. The caller holds the mutex.
+func (m *mentions) read() {
 	if m.texts == nil {
 		m.readSpec()
 	}
@@ -43,7 +51,55 @@ func (m *mentions) canName(name string) bool {
 		ir.Walk(e, m.readExpression)
 	}
 	m.expressions = nil
-	return m.texts[name] || m.fields[name] || m.joins && m.canJoin(name) || m.splits && m.hasPrefixOf(name)
+}
+
+// selectsByPrefix reports whether the specification can name variables by a prefix.
+func (m *mentions) selectsByPrefix() bool {
+	m.mutex.Lock()
+	defer m.mutex.Unlock()
+	m.read()
+	for text := range m.texts {
+		if m.splits && len(text) > 1 && strings.HasSuffix(text, "_") {
+			return true
+		}
+	}
+	return false
+}
+
+// enumeration returns an expression that ranges over DOMAIN IOEnv, and so misses the variables without a name, or nil.
+func (m *mentions) enumeration() (found *ir.Expr) {
+	all := &ir.Expr{Op: ir.Tuple}
+	for _, f := range m.spec.Formulas() {
+		all.Args = append(all.Args, f.Expr)
+	}
+	isOperator := func(e *ir.Expr) bool { return e.Op == ir.Builtin && e.Text == effect.Environment }
+	if !ir.Contains(all, isOperator) || m.selectsByPrefix() {
+		return nil
+	}
+	origins := ir.OriginsIn(all)
+	standsFor := func(e *ir.Expr, matches func(*ir.Expr) bool) (is bool) {
+		origins.Walk(e, func(x *ir.Expr) bool {
+			is = is || matches(x)
+			return x.Op == ir.ParamRef || x.Op == ir.Call && len(x.Args) == 0
+		})
+		return is
+	}
+	var copies []*ir.Variable
+	ir.Walk(all, func(e *ir.Expr) bool {
+		if e.Op == ir.Eq && e.Args[0].Op == ir.Var && standsFor(e.Args[1], isOperator) {
+			copies = append(copies, e.Args[0].Var)
+		}
+		return true
+	})
+	isEnvironment := func(e *ir.Expr) bool { return isOperator(e) || e.Op == ir.Var && slices.Contains(copies, e.Var) }
+	isDomain := func(e *ir.Expr) bool { return e.Op == ir.Domain && standsFor(e.Args[0], isEnvironment) }
+	ir.Walk(all, func(e *ir.Expr) bool {
+		if found == nil && slices.ContainsFunc(e.Bounds, func(b ir.Bound) bool { return b.Set != nil && standsFor(b.Set, isDomain) }) {
+			found = e
+		}
+		return found == nil
+	})
+	return found
 }
 
 var quotedText = lazyregexp.New(`"([^"]*)"`)

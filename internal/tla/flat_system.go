@@ -24,6 +24,7 @@ type compilation struct {
 	view      *flatView
 	program   *compiler.Program
 	ledger    ledger
+	audit     *transition.SymmetryAudit // of the search; may be nil
 
 	work atomic.Int64               // that the workers have reported
 	busy atomic.Pointer[flatWorker] // the first worker that expanded a state

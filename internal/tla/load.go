@@ -64,7 +64,8 @@ type Options struct {
 	LikeTLC bool
 
 	// Lenient reads the input as TLC does, which stored traces and runs may need. It keeps a stale PlusCal translation,
-	// accepts misspelled settings, wraps JSON numbers to 32 bits, and does not extend a VIEW. LikeTLC implies it.
+	// accepts misspelled settings, wraps JSON numbers to 32 bits, and does not extend a VIEW. LikeTLC implies that much.
+	// Lenient also skips the steps of a disabled action without redefining it. A result has a gap for each such effect.
 	Lenient bool
 
 	// ForProof accepts an assumption that cannot be evaluated because it ranges over an infinite set.
@@ -153,8 +154,10 @@ func (s *Spec) load(readFile func(path string) (*source.File, error)) (err error
 	if resolved := s.resolved; o.AllStates {
 		resolved.Constraints, resolved.ActionConstraints, resolved.View, resolved.Symmetry = nil, nil, nil, nil
 	}
-	if !o.isLenient() {
-		s.extendView()
+	if view := extendedView(s.resolved); view != nil && o.isLenient() {
+		s.hasNarrowView = true
+	} else if view != nil {
+		s.resolved.View.Expr = view
 	}
 	if err := s.addProgressClaims(); err != nil {
 		return publicError(err)

@@ -253,7 +253,7 @@ func (r *recoder) newCompilation(layout *compiler.Layout, maxWork int64) *compil
 	view := r.spec.newFlatView()
 	o := compiler.Options{Predicates: append(r.spec.predicates(), r.spec.suspectTests()...), Functions: view.functions, Symmetry: r.symmetry(), TableBytes: tableBytes, MaxWork: maxWork,
 		Skipped: transition.AbsentRules(r.original.Rules), Audited: isRunning(r.audit)}
-	return &compilation{spec: r.spec, original: r.original, reduction: r.reduction, view: view, ledger: r.ledger, program: compiler.Compile(r.spec.program, layout, o)}
+	return &compilation{spec: r.spec, original: r.original, reduction: r.reduction, view: view, ledger: r.ledger, audit: r.audit, program: compiler.Compile(r.spec.program, layout, o)}
 }
 
 // adopt makes c the current compilation, unless its results differ from those of the evaluator.

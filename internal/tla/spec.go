@@ -40,6 +40,9 @@ type Spec struct {
 	suspects       []suspect
 	hasExaminedAll atomic.Bool // see examineResumed
 
+	hasNarrowView bool        // Options.Lenient has kept a VIEW that lacks a variable
+	onlySkips     atomic.Bool // Options.Lenient has kept the definition of a disabled action
+
 	written   *Spec    // nil unless actions are redefined as FALSE
 	redefined struct { // the latest result of withFalseActions
 		sync.Mutex
@@ -163,13 +166,6 @@ func (s *Spec) Warnings() (warnings []string) {
 		}
 	}
 	return warnings
-}
-
-// DiffersFromLenient reports whether [Options.Lenient] may give the specification other states.
-func (s *Spec) DiffersFromLenient() bool {
-	used, _ := s.program.Uses()
-	readsLater := used&effect.Read != 0 && s.System().Source.HiddenInputs
-	return readsLater || s.runtime.HasUnfitNumbers.Load() || slices.ContainsFunc(s.resolved.Sources, func(f ir.Source) bool { return f.Stale })
 }
 
 // Files returns the paths of the files that were read, starting with the root module.

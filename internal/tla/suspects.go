@@ -55,6 +55,10 @@ func (s *Spec) findSuspects(m *eval.Machine) {
 				"the PROPERTY %s is a state predicate, so it is checked only in the initial states; to check it in every state, list it under INVARIANT", f.Name)}, f.Use, f.Expr)
 		}
 	}
+	if e := s.mentions.enumeration(); e != nil {
+		add(transition.Slip{Summary: "the module enumerates the environment", Message: "DOMAIN IOEnv has only the variables that the specification names, " +
+			`so that no output shows another; list the names, or select them by a prefix such as "NODE_"`}, e.Span, nil)
+	}
 }
 
 // conflicts returns the variables that an action both assigns and lists under UNCHANGED.
@@ -94,6 +98,9 @@ func (w *worker) examine(state eval.State) (isOpen bool) {
 		} else {
 			x.isConfirmed.Store(true)
 		}
+		if holds && w.audits(x.harmless) {
+			w.auditSuspect(x, state)
+		}
 	}
 	return isOpen
 }
@@ -108,7 +115,7 @@ func (w *flatWorker) examine(state transition.Ptr) {
 			continue
 		}
 		if w.examiner == nil {
-			w.examiner = &worker{spec: w.spec, stop: func() bool { return w.stop != nil && w.stop() }}
+			w.examiner = &worker{spec: w.spec, audit: w.audit, stop: func() bool { return w.stop != nil && w.stop() }}
 		}
 		decoded := w.spec.newState()
 		w.decodeTo(decoded, state)
@@ -175,5 +182,5 @@ func (s *Spec) slips(isSearched bool) (list []transition.Slip) {
 			list = append(list, x.Slip)
 		}
 	}
-	return list
+	return append(list, s.lenientSlips()...)
 }

@@ -199,6 +199,20 @@ func (w *worker) auditedHolds(r role, f *eval.Formula, s, next eval.State) bool 
 	return holds
 }
 
+// auditSuspect fails the audit if s, in which a suspect is harmless, has an image in which it is not.
+func (w *worker) auditSuspect(x suspect, s eval.State) {
+	a := w.ownAuditor()
+	if _, ok := a.machine.AuditedHolds(x.harmless, s, nil); ok {
+		return
+	}
+	subject := "the property " + x.Property
+	if x.Property == "" {
+		subject = "an action that assigns " + x.Variable
+	}
+	agree, err := a.hasOneResult(x.harmless, s, nil)
+	_ = w.judgeImages(subject, agree, err) // The expansion of s notices an interrupt or a full memory.
+}
+
 // auditInitialState fails the audit if s, which satisfies an initial predicate, has an image that violates it.
 func (w *worker) auditInitialState(part *propertyPart, s eval.State, violators map[string]bool) {
 	for p := 1; isRunning(w.audit) && p < w.spec.symmetry.Len(); p++ {

@@ -9,30 +9,58 @@ import (
 	"mc/internal/tla/ir"
 )
 
-// extendView adds the variables that the added properties read outside the components of the VIEW.
-func (s *Spec) extendView() {
-	r := s.resolved
+// extendedView returns the VIEW with the other variables that the added properties read, and
+// those that determine their values. It returns nil if there are none.
+func extendedView(r *ir.Spec) *ir.Expr {
 	if r.View == nil {
-		return
+		return nil
 	}
 	components := viewComponents(r.View.Expr)
 	isComponent := func(e *ir.Expr) bool {
 		return slices.ContainsFunc(components, func(c *ir.Expr) bool { return c == e || e.Op == ir.Var && c.Op == ir.Var && c.Var == e.Var })
 	}
 	extended := &ir.Expr{Op: ir.Tuple, Level: max(ir.StateLevel, r.View.Expr.Level), Span: r.View.Span, Args: []*ir.Expr{r.View.Expr}}
+	add := func(e *ir.Expr) bool {
+		if isComponent(e) {
+			return false
+		}
+		if e.Op == ir.Var {
+			components, extended.Args = append(components, e), append(extended.Args, e)
+		}
+		return true
+	}
 	added := slices.DeleteFunc(slices.Concat(r.Invariants, r.Properties), func(f ir.Formula) bool { return !slices.Contains(r.Added, f.Name) })
 	for _, f := range slices.Concat(r.Predicates, added) {
-		ir.Walk(f.Expr, func(e *ir.Expr) bool {
-			if isComponent(e) {
-				return false
-			}
-			if e.Op == ir.Var {
-				components, extended.Args = append(components, e), append(extended.Args, e)
-			}
-			return true
-		})
+		ir.Walk(f.Expr, add)
 	}
-	if len(extended.Args) > 1 {
-		r.View.Expr = extended
+	if len(extended.Args) == 1 {
+		return nil
 	}
+	if r.Next != nil {
+		origins := ir.OriginsIn(r.Next.Expr)
+		for i := 1; i < len(extended.Args); i++ {
+			for _, e := range determinants(r.Next.Expr, extended.Args[i].Var) {
+				origins.Walk(e, add)
+			}
+		}
+	}
+	return extended
+}
+
+// determinants returns the parts of an action that decide whether it assigns v, and which value.
+func determinants(action *ir.Expr, v *ir.Variable) (parts []*ir.Expr) {
+	isNextValue := func(e *ir.Expr) bool { return e.Op == ir.Prime && e.Args[0].Op == ir.Var && e.Args[0].Var == v }
+	ir.Walk(action, func(e *ir.Expr) bool {
+		if e.Level < ir.ActionLevel || !ir.Contains(e, isNextValue) {
+			return false
+		}
+		isAssignment := (e.Op == ir.Eq || e.Op == ir.In) && isNextValue(e.Args[0])
+		for child := range e.Children() {
+			if isAssignment || child.Level < ir.ActionLevel {
+				parts = append(parts, child)
+			}
+		}
+		return true
+	})
+	return parts
 }

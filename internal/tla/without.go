@@ -62,13 +62,18 @@ func (s *Spec) withFalseActions(absent []bool) (*Spec, error) {
 	disabled, others := s.splitRelation(absent)
 	isDisabled := func(e *ir.Expr) bool { return disabled[siteOf(e)] }
 	searched := *s.resolved
-	if searched.Next = nil; s.liveness == nil {
-		searched.Temporal = nil
-	}
+	searched.Next, searched.Temporal = nil, nil
 	for _, f := range searched.Formulas() {
 		others = append(others, f.Expr)
 	}
 	isUsed := ir.Contains(&ir.Expr{Op: ir.Tuple, Args: others}, isDisabled)
+	if isUsed && s.options.Lenient {
+		s.onlySkips.Store(true)
+		return nil, nil
+	}
+	// A cycle that was fair before stays fair, so a stored trace allows the new fairness conditions.
+	isInFairness := func(f ir.Formula) bool { return ir.Contains(f.Expr, isDisabled) }
+	isUsed = isUsed || s.liveness != nil && slices.ContainsFunc(s.resolved.Temporal, isInFairness)
 	if !isUsed && s.suspects == nil { // A search of other steps can confirm other suspects.
 		return nil, nil
 	}
@@ -79,7 +84,7 @@ func (s *Spec) withFalseActions(absent []bool) (*Spec, error) {
 		return copied
 	})
 	changed := &Spec{path: s.path, options: s.options, resolved: resolved, scope: s.scope, read: s.read, loadTime: s.loadTime,
-		written: s, hasCheckedAssumptions: !s.mustRepeatAssumptions()}
+		written: s, hasNarrowView: s.hasNarrowView, hasCheckedAssumptions: !s.mustRepeatAssumptions()}
 	changed.budget.Store(s.budget.Load())
 	var loaded atomic.Bool
 	defer loaded.Store(true)

@@ -255,10 +255,11 @@ type SourceFile struct {
 	Copy string
 }
 
-// Slip is a mistake that hides steps or a violation from a search. Either Variable or Property is set.
+// Slip is a mistake that hides steps or a violation from a search. One of its first three fields is set.
 type Slip struct {
 	Variable string // an UNCHANGED discards the steps that assign this variable
 	Property string // this PROPERTY is a state predicate, which a state after the initial ones violates
+	Summary  string // describes any other mistake
 	File     string
 	Line     int
 	Message  string

@@ -68,11 +68,15 @@ func (e *SourceError) Error() string {
 var sourceNames = strings.Fields(`.tla .cfg .yaml .yml .qnt .go .mod .java .scala .kt .py .rs .c .h .cc .cpp .cs .js .ts .rb .sh
 	.properties .conf .ini .toml .tf .tfvars .gradle makefile dockerfile`)
 
+// documentNames lists the usual documents of a project, without the extensions .md and .txt, which outputs also have.
+var documentNames = strings.Fields(`readme license notice changelog contributing`)
+
 // isSource reports whether a file, or the target of a link, has the name of a source file.
 func isSource(file string) bool {
 	target, _ := filepath.EvalSymlinks(file) // After an error, the name alone decides.
 	return slices.ContainsFunc([]string{file, target}, func(name string) bool {
 		name = strings.ToLower(filepath.Base(name))
-		return slices.Contains(sourceNames, filepath.Ext(name)) || slices.Contains(sourceNames, name)
+		isDocument := slices.Contains(documentNames, strings.TrimSuffix(strings.TrimSuffix(name, ".md"), ".txt"))
+		return isDocument || slices.Contains(sourceNames, filepath.Ext(name)) || slices.Contains(sourceNames, name)
 	})
 }

@@ -188,6 +188,7 @@ func (l *Loader) ModelOf(ctx context.Context, f *traces.File) (entry *registry.E
 // ModuleFor loads a TLA+ specification on which to replay f; see [tlaload.Replay.Load].
 func (l *Loader) ModuleFor(ctx context.Context, source *traces.Source, f *traces.File, others ...string) (*registry.Entry, error) {
 	r := tlaload.Replay{AllowExec: l.Runtime.AllowExec, Memory: l.Search.Memory, Timeout: l.Search.Timeout, Others: others, Modules: l.Modules}
+	r.WarnOfReading = l.Warnings.Warn
 	if l.Modules != nil { // The replay judges a change, which a mistake in the module can pass off as a fix.
 		r.Warn = moduleWarnings(l.Warnings)
 	}

@@ -118,7 +118,7 @@ func (m *Modules) shrink(ctx context.Context) {
 // keyOf identifies a module with the options that [Replay.Load] sets.
 func keyOf(path string, o tla.Options) string {
 	parts := []any{path, o.Config, o.Library, o.Set, slices.Sorted(slices.Values(o.Literal)), o.Check, o.Predicates,
-		o.Memory, o.Runtime.Seed, o.Runtime.AllowExec, o.Lenient}
+		o.Memory, o.Runtime.Seed, o.Runtime.AllowExec, o.Lenient, o.Runtime.RecordedEnvironment}
 	key, _ := json.Marshal(parts) // The parts are plain data.
 	return string(key)
 }

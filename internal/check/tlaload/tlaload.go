@@ -42,6 +42,9 @@ func Load(path string, o tla.Options, timeout time.Duration) (*tla.Spec, error) 
 type Replay struct {
 	Warn func(string) // receives the warnings of loading and of evaluations; may be nil
 
+	// WarnOfReading is told if the trace needs another reading of its module than a check has. It may be nil.
+	WarnOfReading func(string)
+
 	AllowExec bool
 	Memory    uint64
 	Timeout   time.Duration
@@ -93,19 +96,36 @@ func (r Replay) loadAsRecorded(ctx context.Context, path string, o tla.Options, 
 		return err == nil && (replayed.Broken || !f.Verdict.HasTrace())
 	}
 	module, err := r.Modules.load(ctx, path, o, r.Timeout)
-	if err == nil && (!module.DiffersFromLenient() || f.Source.Changed(module.System()) != nil || allowsSteps(module)) {
-		return module, nil
+	environment := recordedEnvironment(f)
+	if err == nil {
+		mayDiffer := environment != nil || (module.DiffersFromLenient() || len(f.Without) > 0) && f.Source.Changed(module.System()) == nil
+		if !mayDiffer || allowsSteps(module) {
+			return module, nil
+		}
 	}
 	if _, isInInput := errors.AsType[*tla.Error](err); err != nil && !isInInput {
 		return nil, err
 	}
-	o.Lenient, o.Warn = true, nil
+	o.Lenient, o.Warn, o.Runtime.RecordedEnvironment = true, nil, environment
 	lenient, lenientErr := r.Modules.load(ctx, path, o, r.Timeout)
-	if lenientErr == nil && maps.Equal(o.Set, f.Source.Set) && f.Source.Changed(lenient.System()) == nil && allowsSteps(lenient) {
-		sendWarnings(r.Warn, "mc reads "+path+" as TLC does, because the trace was recorded in that way; mc check now reads it differently, so repeat the check")
+	if lenientErr == nil && maps.Equal(o.Set, f.Source.Set) && allowsSteps(lenient) && f.Source.Changed(lenient.System()) == nil {
+		sendWarnings(r.WarnOfReading, readingWarning(path, lenient, environment != nil))
 		return lenient, nil
 	}
 	return module, err
+}
+
+// readingWarning says how the lenient module of a trace differs from the one that a check loads.
+func readingWarning(path string, lenient *tla.Spec, hasEnvironment bool) string {
+	text := "mc reads " + path + " as it did when the trace was recorded"
+	if len(lenient.System().Source.Stale) > 0 {
+		text += ", with a stale PlusCal translation"
+	}
+	text += "; mc check now reads it differently, so repeat the check"
+	if hasEnvironment {
+		text += ". The trace can contain every environment variable, including secrets"
+	}
+	return text
 }
 
 // dropMergedActions migrates a trace that disables an action which its unchanged module no longer has.

@@ -13,6 +13,7 @@ import (
 // These sentences say how to accept the results that no property's expected verdict can accept.
 const (
 	AcceptNoStates       = `To accept a model without states, add --expect deadlock=vacuous, or "expect: {deadlock: vacuous}" in a spec.`
+	AcceptNoChecks       = "To accept a model without states, use --check deadlock --expect deadlock=vacuous instead of --check none."
 	AcceptFixedConstants = "To accept that, omit --any, or the key any of the spec."
 	AcceptFewerWalks     = "To simulate until the time ends, remove --walks."
 	AcceptUnconfirmedFix = "To accept this result, add --expect holds-within-bounds."

@@ -55,7 +55,12 @@ func OfSlips(s *transition.Source, isSearched bool) (list Omissions) {
 	for _, slip := range s.Slips(isSearched) {
 		place := fmt.Sprintf("%s:%d", filepath.Base(slip.File), slip.Line)
 		m := Omission{Kind: AssignedUnchanged, Property: slip.Property, File: slip.File, Line: slip.Line, Detail: place + ": " + slip.Message}
+		if slip.File == "" {
+			m.Detail = slip.Message
+		}
 		switch {
+		case slip.Summary != "":
+			m.Kind, m.Text = UncheckedProperty, slip.Summary
 		case slip.Property == "":
 			m.Text = slip.Variable + " is both assigned and UNCHANGED at " + place
 		case slip.IsSuspected:

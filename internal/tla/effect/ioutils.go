@@ -19,18 +19,30 @@ func (c *Call) noteVariable(name, content string) {
 	c.variables[name] = digest([]byte(content))
 }
 
+// EnvironmentDigest returns the digest that Runtime.Inputs has for an IOEnv with the given entries.
+func EnvironmentDigest(entries []string) string { return digest([]byte(joinEntries(entries))) }
+
+func joinEntries(entries []string) string {
+	return strings.Join(slices.Sorted(slices.Values(entries)), "\x00")
+}
+
 func environment(c *Call) val {
-	entries := slices.Sorted(slices.Values(os.Environ()))
-	entries = slices.DeleteFunc(entries, func(entry string) bool {
+	isNamed := func(entry string) bool {
 		name, _, _ := strings.Cut(entry, "=")
-		return c.CanName == nil || !c.CanName(name)
-	})
-	c.noteVariable(WholeEnvironment, strings.Join(entries, "\x00"))
+		return c.CanName != nil && c.CanName(name)
+	}
+	entries := slices.DeleteFunc(os.Environ(), func(entry string) bool { return !isNamed(entry) })
+	entries = append(entries, slices.DeleteFunc(slices.Clone(c.Unnamed), isNamed)...)
+	if c.DigestsUnnamed {
+		c.noteVariable(WholeEnvironment, joinEntries(os.Environ()))
+	} else {
+		c.noteVariable(WholeEnvironment, joinEntries(entries))
+	}
 	var fields []any
 	seen := map[string]bool{"": true}
-	for _, entry := range entries {
-		if name, _, _ := strings.Cut(entry, "="); !seen[name] {
-			seen[name], fields = true, append(fields, name, os.Getenv(name))
+	for _, entry := range slices.Sorted(slices.Values(entries)) {
+		if name, text, _ := strings.Cut(entry, "="); !seen[name] {
+			seen[name], fields = true, append(fields, name, text)
 		}
 	}
 	return Record(c.Heap, fields...)

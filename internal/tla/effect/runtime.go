@@ -27,6 +27,10 @@ type Options struct {
 
 	// CanName selects the environment variables that the value of IOEnv has. If it is nil, IOEnv has none.
 	CanName func(variable string) bool
+	// Unnamed has the entries NAME=VALUE that IOEnv has in place of the other variables.
+	Unnamed []string
+	// DigestsUnnamed makes the digest of IOEnv that of the whole environment, as in the runs of releases up to 24e6c0f3.
+	DigestsUnnamed bool
 
 	// Spec and Action return the values of TLCGet("spec"), and of TLCGet("action") for the
 	// action with an index. The index is -1 in an initial state.

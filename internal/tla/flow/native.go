@@ -13,6 +13,9 @@ import (
 // as depending on the order of all its operands.
 func (a *analysis) native(x *ir.Expr, args []argument) *shape {
 	qualified := x.Text
+	if strings.HasPrefix(qualified, "Json!ToJson") || qualified == "TLCExt!TLCFP" { // Like ToString, these reveal names.
+		a.order(x, args[0].value)
+	}
 	if _, pure := builtin.Lookup(qualified); !pure || qualified == "TLC!Any" { // Any has elements that no literal names.
 		return a.giveUp()
 	}

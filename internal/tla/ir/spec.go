@@ -41,6 +41,7 @@ type Spec struct {
 	CheckDeadlock                   bool
 	Skipped                         []string // invariants and properties of the configuration that were deselected
 	Added                           []string // the checked invariants and properties that the configuration does not list
+	HasMisspelling                  bool     // a lenient load has accepted a misspelled setting
 	Unconfigured                    bool     // there is no configuration, no named property and no assertion
 
 	// Sources has the root module, the other modules in the order of reading,

@@ -33,8 +33,9 @@ type loader struct {
 	algorithms map[*source.File]algorithm    // the PlusCal algorithms, by the user's file
 	unchecked  map[*source.File][]ir.Warning // about an algorithm that is neither translated nor compared
 
-	errors        *errorList // nil unless modules are being bound
-	configMissing bool       // the configuration is the default one
+	errors         *errorList // nil unless modules are being bound
+	hasMisspelling bool       // see ir.Spec
+	configMissing  bool       // the configuration is the default one
 }
 
 func newLoader(options Options) *loader {

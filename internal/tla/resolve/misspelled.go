@@ -78,6 +78,7 @@ func (l *loader) refuseSlip(at source.Span, format string, args ...any) {
 	if !l.Lenient {
 		panic(configError(at, format, args...))
 	}
+	l.hasMisspelling = true
 	l.warn(at, format, args...)
 }
 

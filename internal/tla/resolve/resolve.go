@@ -92,7 +92,7 @@ func LoadWithScope(options Options) (spec *ir.Spec, scope Scope, err error) {
 	spec, scope = buildModel(root, cfg, l)
 	spec.Unconfigured = l.reportMissingConfig(spec)
 	spec.Sources, spec.Warnings = slices.Clip(l.sources), slices.Clip(l.warnings)
-	spec.UnknownStrings = unknown
+	spec.UnknownStrings, spec.HasMisspelling = unknown, l.hasMisspelling
 	scope.model.loaded, l.Cancelled = true, nil
 	return spec, scope, nil
 }
