@@ -204,7 +204,7 @@ func (c *checkRun) widening() check.Widening {
 	switch o := c.request.Search; {
 	case c.Widen:
 		return check.Always
-	case c.request.Saved != nil:
+	case c.request.Saved != nil && o.Dir == "": // A sharded run is one search.
 		return check.Never
 	case o.MaxDepth > 0, o.MaxStates > 0, o.Timeout > 0, o.Memory > 0, o.Dir != "", o.Search != "", o.Store != "", o.Continue, o.Coverage:
 		return check.BareModelIfPassed // The user has chosen how to search.
