@@ -106,9 +106,9 @@ func TestReplayFollowsEveryLostRecord(t *testing.T) {
 	workspace(t, map[string]string{"Cut.tla": cutModule, "Cut.cfg": "CONSTANTS KeepA = 0 KeepB = 0 INIT Init NEXT Cut INVARIANT Inv"})
 	runLine(t, judge.Safety, "check -q Cut.tla -o cut.json")
 	for flags, sentences := range map[string][]string{
-		"--set KeepA=3": {"loses committed records r1, r2 and r3. With the same faults, KeepA=3 keeps them."},
+		"--set KeepA=3":                   {"loses committed records r1, r2 and r3. With the same faults, KeepA=3 keeps them."},
 		"--set KeepA=1 --expect violated": {"still fails, because", "offset 0. Under KeepA=1, the replay ends with the record on a.", "offsets 1 to 2. Under KeepA=1, no replica has the records"},
-		"--set KeepB=3": {"the replay ends with the records on b, but not on the leader a."},
+		"--set KeepB=3":                   {"the replay ends with the records on b, but not on the leader a."},
 	} {
 		out, _ := runLine(t, judge.OK, "replay cut.json "+flags)
 		for _, sentence := range sentences {

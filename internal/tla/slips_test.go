@@ -46,7 +46,7 @@ Next == `
 		`UNCHANGED vars /\ y' = y + 1`:                                     "y",
 		`x' \in 0..1 /\ y' = 1 /\ UNCHANGED <<vars>>`:                      "xy",
 		`(x' = 1 \/ y' = 1) /\ UNCHANGED y`:                                "y",
-		`x' = x + 1 /\ IF y = 0 THEN y' = 1 ELSE UNCHANGED vars`:               "x",
+		`x' = x + 1 /\ IF y = 0 THEN y' = 1 ELSE UNCHANGED vars`:           "x",
 		`\E n \in 0..1 : Set(x, n) /\ Keep(vars)`:                          "x",
 		`Both(Set(y, 1), UNCHANGED vars)`:                                  "y",
 		`With(LAMBDA n : x' = n) /\ UNCHANGED vars`:                        "x",

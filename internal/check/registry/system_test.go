@@ -93,7 +93,7 @@ func TestFaultsUnderHistoryPredicate(t *testing.T) {
 		t.Errorf("an overflow in another action fails the script: %v", err)
 	}
 	for want, e := range map[string]*Entry{
-		"the queue is full":                         overflows,
+		"the queue is full": overflows,
 		"panic: broken (mc/internal/check/registry.TestFaults": counterEntry(func(*transition.Steps) { panic("broken") }),
 	} {
 		_, checked := e.Check(t.Context(), Job{})
