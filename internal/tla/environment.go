@@ -66,7 +66,7 @@ func (m *mentions) selectsByPrefix() bool {
 	return false
 }
 
-// enumeration returns an expression that ranges over DOMAIN IOEnv, and so misses the variables without a name, or nil.
+// enumeration returns an expression that uses DOMAIN IOEnv as a whole, and so misses the variables without a name, or nil.
 func (m *mentions) enumeration() (found *ir.Expr) {
 	all := &ir.Expr{Op: ir.Tuple}
 	for _, f := range m.spec.Formulas() {
@@ -94,12 +94,32 @@ func (m *mentions) enumeration() (found *ir.Expr) {
 	isEnvironment := func(e *ir.Expr) bool { return isOperator(e) || e.Op == ir.Var && slices.Contains(copies, e.Var) }
 	isDomain := func(e *ir.Expr) bool { return e.Op == ir.Domain && standsFor(e.Args[0], isEnvironment) }
 	ir.Walk(all, func(e *ir.Expr) bool {
-		if found == nil && slices.ContainsFunc(e.Bounds, func(b ir.Bound) bool { return b.Set != nil && standsFor(b.Set, isDomain) }) {
+		if found == nil && slices.ContainsFunc(enumeratedBy(e), func(set *ir.Expr) bool { return standsFor(set, isDomain) }) {
 			found = e
 		}
 		return found == nil
 	})
 	return found
+}
+
+// enumeratedBy returns the operands of e whose every element can matter, if they are sets.
+func enumeratedBy(e *ir.Expr) (sets []*ir.Expr) {
+	switch e.Op {
+	case ir.Eq, ir.NotEq, ir.Union, ir.PowerSet:
+		return e.Args
+	case ir.SubsetEq, ir.Difference:
+		return e.Args[:1]
+	case ir.Builtin:
+		if !strings.HasPrefix(e.Text, "TLC!") { // Operators such as Print only show a value.
+			return e.Args
+		}
+	}
+	for _, b := range e.Bounds {
+		if b.Set != nil {
+			sets = append(sets, b.Set)
+		}
+	}
+	return sets
 }
 
 var quotedText = lazyregexp.New(`"([^"]*)"`)

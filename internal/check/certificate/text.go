@@ -11,6 +11,7 @@ import (
 	"mc/internal/base/term"
 	"mc/internal/check/cache"
 	"mc/internal/report"
+	"mc/model"
 	"mc/traces/explanation/page"
 )
 
@@ -90,6 +91,9 @@ func escaped(text string) string { return markup.Markdown(term.Visible(text)) }
 func (f *File) Line(out io.Writer, width int, file string) error {
 	text := fmt.Sprintf("%s: %s. The search found %s and reached depth %d. The certificate %s records this result for later verification, and covers %s.", f.Spec.Name, f.Verdict,
 		english.Quantity(f.States.Distinct, "state"), f.States.Depth, file, f.Certifies)
+	if f.Verdict == string(model.Holds) {
+		text += " The verdict applies only to the recorded constants; mc check can find a violation with other bounds."
+	}
 	return (&page.Page{Scope: []string{text}}).Print(out, false, newWriter(width).Width)
 }
 

@@ -63,7 +63,7 @@ func resultOf(out *report.Outcome, conjuncts profile.Conjuncts, spec *specfile.S
 }
 
 // Record stores a judgement in the report of its outcome.
-func Record(r *report.Report, j judge.Judgement) {
+func Record(r *report.Report, j judge.Judgement, hasGrid bool) {
 	r.Met, r.Findings = j.Code == judge.OK, nil
 	var names []string
 	for i, f := range j.Findings {
@@ -78,7 +78,11 @@ func Record(r *report.Report, j judge.Judgement) {
 			r.Outcome = withVerdict(r.Outcome, i, f.Verdict)
 		}
 	}
-	r.Remedies = j.Remedies(names)
+	if hasGrid {
+		r.Remedies = j.GridRemedies(names)
+	} else {
+		r.Remedies = j.Remedies(names)
+	}
 }
 
 // withVerdict returns a copy of an outcome in which property i has another verdict.

@@ -14,6 +14,7 @@ import (
 const (
 	AcceptNoStates       = `To accept a model without states, add --expect deadlock=vacuous, or "expect: {deadlock: vacuous}" in a spec.`
 	AcceptNoChecks       = "To accept a model without states, use --check deadlock --expect deadlock=vacuous instead of --check none."
+	AcceptUncheckedGap   = "To accept this result, check a property and expect holds-within-bounds, as in --check deadlock --expect deadlock=holds-within-bounds."
 	AcceptFixedConstants = "To accept that, omit --any, or the key any of the spec."
 	AcceptFewerWalks     = "To simulate until the time ends, remove --walks."
 	AcceptUnconfirmedFix = "To accept this result, add --expect holds-within-bounds."
@@ -21,7 +22,12 @@ const (
 
 // Remedies returns the cause of each gap that keeps a result from passing, and the ways to accept those gaps.
 // names has the name by which the user expects a verdict for each finding.
-func (j Judgement) Remedies(names []string) (lines []string) {
+func (j Judgement) Remedies(names []string) []string { return j.remedies(names, false) }
+
+// GridRemedies is Remedies for a spec with a grid. The flag --expect would skip the grid, so it is no remedy.
+func (j Judgement) GridRemedies(names []string) []string { return j.remedies(names, true) }
+
+func (j Judgement) remedies(names []string, hasGrid bool) (lines []string) {
 	for _, m := range j.Gaps {
 		if m.Detail != "" {
 			lines = collect.AppendNew(lines, m.Detail)
@@ -38,8 +44,18 @@ func (j Judgement) Remedies(names []string) (lines []string) {
 			keys = collect.AppendNew(keys, fmt.Sprintf("%s: %s", names[i], f.Verdict))
 		}
 	}
-	if flags != nil {
-		lines = append(lines, fmt.Sprintf(`To accept this result, add %s, or "expect: {%s}" in a spec.`, strings.Join(flags, " "), strings.Join(keys, ", ")))
+	key := `"expect: {` + strings.Join(keys, ", ") + `}"`
+	isVacuous := func(f Finding) bool { return f.IsAcceptable() && f.Verdict == model.Vacuous }
+	switch {
+	case len(j.Findings) == 0 && needsExpectation && !hasGrid:
+		lines = append(lines, AcceptUncheckedGap)
+	case flags == nil:
+	case !hasGrid:
+		lines = append(lines, fmt.Sprintf("To accept this result, add %s, or %s in a spec.", strings.Join(flags, " "), key))
+	case slices.ContainsFunc(j.Findings, isVacuous): // Every point of the grid would have to be vacuous.
+		lines = append(lines, "To accept this result, move these constants to a spec that has "+key+" and no grid.")
+	default:
+		lines = append(lines, "To accept this result, add "+key+" to the spec.")
 	}
 	return lines
 }
