@@ -18,9 +18,6 @@ type Prepared struct {
 	Stale string
 	// IsEdited is set if the checksums show that only the stale translation was edited. Text then keeps it.
 	IsEdited bool
-	// Option is the option of pcal.trans that gives the stale translation, if the checksum shows
-	// that the algorithm has not changed. Text then keeps the translation.
-	Option string
 	// Invalid is set if the translation is stale because the algorithm has an error.
 	Invalid bool
 	// Termination reports whether the module has the option of that name.
@@ -123,14 +120,9 @@ func Prepare(text string, compare Comparer, keepsStale bool) (*Prepared, error) 
 		m := splitModule(text, from)
 		stored := strings.Join(m.translation, "\n")
 		if p.Stale = compare(stored, r.translation()); strings.HasSuffix(p.Stale, " Spec") || strings.HasSuffix(p.Stale, " Next") {
-			if name := r.missingOption(text, from, stored, compare); name != "" {
-				p.Stale += fmt.Sprintf(" (to keep the translation, add the comment (* PlusCal options (%s) *))", name)
-				if r.hasChecksumOf(m) {
-					p.Option = name
-				}
-			}
+			p.Stale += r.missingOption(text, from, stored, compare)
 		}
-		if p.IsEdited = p.Stale != "" && r.onlyTranslationDiffers(m); p.Stale == "" || p.IsEdited || p.Option != "" || keepsStale {
+		if p.IsEdited = p.Stale != "" && r.onlyTranslationDiffers(m); p.Stale == "" || p.IsEdited || keepsStale {
 			p.Text, p.start, p.shift, checked = text, len(m.before)+len(m.begin), 0, stored
 		}
 	}
@@ -146,12 +138,6 @@ func Prepare(text string, compare Comparer, keepsStale bool) (*Prepared, error) 
 func (r *Result) onlyTranslationDiffers(m module) bool {
 	sums := checksumPattern().FindStringSubmatch(m.begin)
 	return sums != nil && !r.fair && sums[1] == r.checksum && sums[2] != "" && !m.isGenerated()
-}
-
-// hasChecksumOf reports whether m records the checksum of the algorithm, and has no fairness option of its own.
-func (r *Result) hasChecksumOf(m module) bool {
-	sums := checksumPattern().FindStringSubmatch(m.begin)
-	return sums != nil && sums[1] == r.checksum && r.Options.Fairness == ""
 }
 
 // Range returns the offsets of the translation in Text.
@@ -171,7 +157,7 @@ func (r *Result) missingOption(text string, from int, stored string, compare Com
 		opts := Options{AddLabels: true, fillsEmptyThen: r.Options.fillsEmptyThen}
 		_, _ = opts.Set([]string{name}) // The name is valid.
 		if other, err := translateFrom(text, from, opts); err == nil && compare(stored, other.translation()) == "" {
-			return name
+			return fmt.Sprintf(" (to keep the translation, add the comment (* PlusCal options (%s) *))", name)
 		}
 	}
 	return ""

@@ -72,8 +72,6 @@ func (l *loader) parse(file *source.File) *syntax.Module {
 	case p.Stale == "":
 	case p.IsEdited:
 		l.warn(at, "the PlusCal translation was edited by hand: %s. mc checks the edited translation, because the algorithm has not changed", p.Stale)
-	case p.Option != "":
-		l.warn(at, "the PlusCal translation was made with the option -%s, and mc checks it, because the algorithm has not changed. Add the comment (* PlusCal options (%[1]s) *), so that a new translation also has the option", p.Option)
 	case !l.Lenient:
 		l.warn(at, "the PlusCal translation is stale: %s. mc checks the algorithm; to update the translation, run mc translate %s", p.Stale, file.Name)
 	default:
