@@ -49,9 +49,19 @@ func extendedView(r *ir.Spec) *ir.Expr {
 
 // determinants returns the parts of an action that decide whether it assigns v, and which value.
 func determinants(action *ir.Expr, v *ir.Variable) (parts []*ir.Expr) {
-	isNextValue := func(e *ir.Expr) bool { return e.Op == ir.Prime && e.Args[0].Op == ir.Var && e.Args[0].Var == v }
+	isVariable := func(e *ir.Expr) bool { return e.Op == ir.Var && e.Var == v }
+	isNextValue := func(e *ir.Expr) bool { return e.Op == ir.Prime && isVariable(e.Args[0]) }
+	primesParameter := func(e *ir.Expr) bool { return e.Op == ir.Prime && e.Args[0].Op == ir.ParamRef }
+	isSetter := func(e *ir.Expr) bool { // as in Set(v, 1), where Set(x, n) == x' = n
+		return e.Op == ir.Call && slices.ContainsFunc(e.Args, isVariable) && ir.Contains(e.Def.Body, primesParameter)
+	}
+	assigns := func(e *ir.Expr) bool { return isNextValue(e) || isSetter(e) }
 	ir.Walk(action, func(e *ir.Expr) bool {
-		if e.Level < ir.ActionLevel || !ir.Contains(e, isNextValue) {
+		if e.Level < ir.ActionLevel || !ir.Contains(e, assigns) {
+			return false
+		}
+		if isSetter(e) {
+			parts = append(parts, e)
 			return false
 		}
 		isAssignment := (e.Op == ir.Eq || e.Op == ir.In) && isNextValue(e.Args[0])

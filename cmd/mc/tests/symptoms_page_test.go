@@ -203,9 +203,6 @@ func explainAdvice(related map[string][]string) string {
 			continue
 		}
 		for _, name := range names {
-			if kind == "model constants" {
-				name = name
-			}
 			item := "`" + name + "`"
 			if noun := singularKinds[kind]; noun != "" {
 				item += " (" + noun + ")"
