@@ -47,6 +47,17 @@ func extendedView(r *ir.Spec) *ir.Expr {
 	return extended
 }
 
+// variablesIn returns the references to variables in an expression.
+func variablesIn(body *ir.Expr) (variables []*ir.Expr) {
+	ir.Walk(body, func(e *ir.Expr) bool {
+		if e.Op == ir.Var {
+			variables = append(variables, e)
+		}
+		return true
+	})
+	return variables
+}
+
 // determinants returns the parts of an action that decide whether it assigns v, and which value.
 func determinants(action *ir.Expr, v *ir.Variable) (parts []*ir.Expr) {
 	isVariable := func(e *ir.Expr) bool { return e.Op == ir.Var && e.Var == v }
@@ -61,7 +72,7 @@ func determinants(action *ir.Expr, v *ir.Variable) (parts []*ir.Expr) {
 			return false
 		}
 		if isSetter(e) {
-			parts = append(parts, e)
+			parts = slices.Concat(parts, e.Args, variablesIn(e.Def.Body)) // The arguments of other calls do not determine v.
 			return false
 		}
 		isAssignment := (e.Op == ir.Eq || e.Op == ir.In) && isNextValue(e.Args[0])
