@@ -7,7 +7,6 @@ import (
 	"io/fs"
 	"reflect"
 	"strings"
-	"sync"
 
 	"mc/explorer"
 	"mc/internal/base/budget"
@@ -39,12 +38,6 @@ type Entry struct {
 	questions []predicate.Question
 	origin    *Entry // the same where it starts by itself; nil if it does
 	given     []model.Given
-
-	declared struct { // see declaredConstants
-		once sync.Once
-		list []model.Constant
-		err  error
-	}
 }
 
 func (e *Entry) Name() string { return e.template.Name }
@@ -61,13 +54,6 @@ func (e *Entry) Original() string {
 		return e.Name()
 	}
 	return cmp.Or(e.Profile(nil).Model, e.Name())
-}
-
-// declaredConstants returns the constants with their own defaults. The caller must not modify them.
-func (e *Entry) declaredConstants() ([]model.Constant, error) {
-	d := &e.declared
-	d.once.Do(func() { d.list, d.err = e.template.Constants(nil) })
-	return d.list, d.err
 }
 
 // StateType returns the Go type of the states.
