@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"os/exec"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -49,11 +50,14 @@ func TestGuidesShowWholeOutputs(t *testing.T) {
 	}
 }
 
+// slowCommands each need a minute of CPU time, so only the full tier runs them.
+var slowCommands = []string{"mc check specs", "mc compare --eventually-always 'isr = brokers'"}
+
 // runMentioned runs the commands in a line of a guide. Each must succeed, but a check may find a violation.
 func runMentioned(t *testing.T, line, dir string) {
 	for _, command := range mentionedCommands(line) {
 		switch args := strings.Fields(command)[1:]; {
-		case command == "mc check specs" && !testtier.Full(): // It needs a minute of CPU time.
+		case slices.Contains(slowCommands, command) && !testtier.Full():
 		case args[0] == "explore":
 			startsServer(t, args, dir)
 		default:
