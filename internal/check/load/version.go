@@ -104,6 +104,9 @@ func (l *Loader) makePortable(t *Target) error {
 	}
 	l.dropInapplicable(entry, s, o)
 	expectsViolation := slices.ContainsFunc(slices.Collect(maps.Values(s.Expect)), func(e specfile.Expectation) bool { return e.Verdict == model.Violated })
+	if expectsViolation && len(o.Check) == 0 && !o.HasPredicates() { // The user asks whether the version has the bug, and names no property.
+		s.ChecksDefaults = true
+	}
 	switch { // The steps of other scripts expect correct behavior, which every version must have.
 	case expectsViolation:
 		s.Steps = scenario.Steps
