@@ -126,7 +126,8 @@ func (s *search) decideUnreduced(ctx context.Context, depth int, bytes uint64) e
 		}
 		f, finished := fates[i], failure == nil && exact.record.Complete && !exact.record.Exited && result.open == ""
 		// A constraint can cut a real counterexample short, and effects can differ between two searches.
-		refutes := exact.record.Exhaustive() && s.m.Effects == nil && (exact.reductions() == nil || result.unsound == "")
+		isSound := exact.reductions() == nil || result.unsound == ""
+		refutes := exact.record.Exhaustive() && s.m.Effects == nil && isSound
 		switch {
 		case result.broken != nil || finished && (f.broken == nil || refutes):
 			result.p, result.early = f.p, false

@@ -74,7 +74,8 @@ func (p *Plan) passWith(ctx context.Context, changed Request, property string) *
 	err := trial.runAll(ctx)
 	p.spent, p.starved = trial.spent, p.starved || trial.starved
 	f := trial.liveness
-	if err != nil || f.answer == nil || f.limits != nil || len(f.counterexamples)+len(f.suspected) > 0 {
+	isComplete := err == nil && f.answer != nil && f.limits == nil
+	if !isComplete || len(f.counterexamples)+len(f.suspected) > 0 {
 		return nil
 	}
 	if f.answer.out.Properties[0].Verdict != model.Holds {

@@ -2,6 +2,7 @@ package fileguard
 
 import (
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -34,7 +35,7 @@ func Permit(file string, c Change) error {
 		return nil
 	case c.edits:
 		return nil
-	case c.Kind == nil && (!isSource(file) || wasWritten(info) || ownfile.Output.Matches(file)):
+	case c.Kind == nil && !isUsersSource(file, info):
 		return nil
 	case c.Kind != nil && c.Kind.Matches(file):
 		return nil
@@ -79,4 +80,9 @@ func isSource(file string) bool {
 		isDocument := slices.Contains(documentNames, strings.TrimSuffix(strings.TrimSuffix(name, ".md"), ".txt"))
 		return isDocument || slices.Contains(sourceNames, filepath.Ext(name)) || slices.Contains(sourceNames, name)
 	})
+}
+
+// isUsersSource reports whether a file is source text that mc did not write.
+func isUsersSource(file string, info fs.FileInfo) bool {
+	return isSource(file) && !wasWritten(info) && !ownfile.Output.Matches(file)
 }

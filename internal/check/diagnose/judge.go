@@ -73,7 +73,8 @@ func Judge(ctx context.Context, c *traces.Comparison, change Change, check *Chec
 	f := c.File
 	isCounterexample := c.Broken[0] && f.Property.Name != "" && (f.Verdict == model.Violated || change.avoidsGoals)
 	isErrorToCheck := EndsInError(f) && check != nil
-	if !isCounterexample && !isErrorToCheck || f.Source != nil && transition.HasOwnStart(f.Source.Set) {
+	hasOwnStart := f.Source != nil && transition.HasOwnStart(f.Source.Set)
+	if !isCounterexample && !isErrorToCheck || hasOwnStart {
 		return Judgement{}
 	}
 	var limits budget.Limits

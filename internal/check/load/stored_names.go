@@ -51,7 +51,8 @@ func convertArgs(table former.Table, args []string, constants map[string]string)
 		name, value, isAssignment := strings.Cut(assignment, "=")
 		isSeparate := i > 0 && args[i-1] == "--set"
 		isFormer := table.Constant(name) != name || table.Splits[name] != nil
-		if !isAssignment || !isFormer || !isJoined && !isSeparate {
+		isSetting := isAssignment && (isJoined || isSeparate)
+		if !isSetting || !isFormer {
 			converted = append(converted, arg)
 			continue
 		}
