@@ -252,6 +252,7 @@ func TestBareReleaseWidensEachKindOfProperty(t *testing.T) {
 	progress(t, kafkaSuite(), limited+"800000", claim("leader != none"), judge.OK, `does not repair them: .*log directory failures`)
 	progress(t, kafkaSuite(), limited+"20000", claim("leader != none"), judge.Inconclusive, `raise the limit`)
 	mc(t, check+"offline-heals --set records=0", judge.OK)
+	mc(t, check+"hw-advances --fairness gone", judge.Liveness, `min_isr_changes=1`) // A change of min ISR needs no repair.
 	if testtier.Full() {
 		mc(t, "check -q --release 3.5 --set replicas=2 --check joins-isr,pending-resolves", judge.Liveness, `has not identified the fix`)
 		mc(t, check+"committed-on-leader,joins-isr", judge.Safety, `FAILS \(\d+ steps\) +committed-on-leader`, `FAILS \(\d+ steps\) +joins-isr`)
