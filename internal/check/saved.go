@@ -20,6 +20,18 @@ func (c *Checker) storedVerdict(q request) *report.Report {
 	return r
 }
 
+// confirmFresh returns the pass of a run that keeps former defaults only if a new check passes too.
+// Otherwise it returns the report of that check.
+func (c *Checker) confirmFresh(ctx context.Context, q request, passed *report.Report) (*report.Report, error) {
+	q.Keeper().Release()
+	fresh, err := c.Plan(*q.Fresh).report(ctx)
+	if err != nil || fresh.Code == judge.OK {
+		return passed, err
+	}
+	fresh.Notes = append(fresh.Notes, "The saved run passes with the defaults with which it began. This result is for today's defaults.")
+	return fresh, nil
+}
+
 // savePosition saves the report of a finished check. Any other report names the directory from which the check resumes.
 func (c *Checker) savePosition(ctx context.Context, r *report.Report) {
 	if c.RunDir == nil {

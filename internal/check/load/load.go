@@ -88,6 +88,9 @@ func (l *Loader) Specs(ctx context.Context) (*Selection, error) {
 		if l.WarnsLater == nil || !l.WarnsLater(*t) {
 			t.WarnOfUnusedConstants(ctx, t.Spec.Constants())
 		}
+		if t.keepsFormerDefaults && !l.IsRestored {
+			t.Fresh = l.freshTarget(ctx)
+		}
 		if len(selection.Targets) > 1 { // A resumed search needs the values of its first load.
 			l.waiting.admit(t.Entry)
 		}

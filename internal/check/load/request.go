@@ -123,6 +123,9 @@ type Target struct {
 	// Written lists the constants that the user has set, by a flag or in the spec. mc never raises these bounds.
 	Written []string
 
+	// Fresh is the target of the same request without its saved run. It is nil unless that run keeps former defaults.
+	Fresh *Target
+
 	Origin    Origin
 	Overrides Overrides // as applied to Spec
 	Kept      []string  // NAME=VALUE for each constant by which Spec departs from the selected mode or release
@@ -134,6 +137,8 @@ type Target struct {
 
 	// Switches is like Kept, even if no flag selects a version. It adds the settings that prevent a failure.
 	Switches []string
+
+	keepsFormerDefaults bool // a saved run has supplied a value, a spec or a module that mc no longer chooses
 
 	releases bool           // see Request.Releases
 	portable bool           // Spec has only the scenario of a built-in spec

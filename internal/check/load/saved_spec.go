@@ -4,6 +4,7 @@ package load
 
 import (
 	"cmp"
+	"context"
 	"maps"
 	"path/filepath"
 	"slices"
@@ -12,6 +13,7 @@ import (
 	"mc/internal/base/filetree"
 	"mc/internal/check/modes"
 	"mc/internal/check/specfile"
+	"mc/internal/report/warning"
 )
 
 // continuedTarget is newTarget for a request that may continue a run.
@@ -25,12 +27,13 @@ func (l *Loader) continuedTarget(spec *specfile.Spec, o Overrides) (Target, erro
 	if saved == nil && hasChanged && !l.IsRestored {
 		l.Warnings.Warnf("%s has changed since this run was saved; the run continues only if its search is the same", run.File)
 	}
+	keepsFormerDefaults := saved != nil && saved.Text != spec.Text || run.Reading.Uncorrected || run.Reading.Builtin != ""
 	spec = cmp.Or(saved, spec)
 	for _, name := range slices.Sorted(maps.Keys(run.Defaults)) {
 		isWritten := spec.Text != "" && spec.Set[name] != "" || l.givesParameter(spec.Model, name)
 		if !isWritten && spec.Model == run.Question.Model {
-			spec.Set[name] = run.Defaults[name]
-			l.Warnings.Warnf("the saved run continues with %s=%s, as it began; start a new run to check today's default", name, run.Defaults[name])
+			spec.Set[name], keepsFormerDefaults = run.Defaults[name], true
+			l.Warnings.Warnf("the saved run continues with %s=%s, as it began; if it passes, mc also checks today's default", name, run.Defaults[name])
 		}
 	}
 	_, namesBuiltin := l.Suite.Specs.Path(run.File)
@@ -39,11 +42,25 @@ func (l *Loader) continuedTarget(spec *specfile.Spec, o Overrides) (Target, erro
 		origin = FromBuiltin // Its text may have changed since.
 	}
 	t, err := l.newTarget(spec, origin, o)
+	t.keepsFormerDefaults = keepsFormerDefaults
 	spec.Uncorrected, spec.BuiltinRelease = run.Reading.Uncorrected, run.Reading.Builtin
 	if l.IsRestored && run.Module != "" {
 		spec.Model, spec.Config, spec.Library = run.copyOf(run.Module), run.copyOf(run.Config), nil
 	}
 	return t, err
+}
+
+// freshTarget loads the request as a new check. It returns nil if only the saved run makes
+// the request valid, as for a spec that mc no longer ships.
+func (l *Loader) freshTarget(ctx context.Context) *Target {
+	fresh := *l
+	fresh.Continues, fresh.Warnings, fresh.Notify = nil, new(warning.Log), func(string) {}
+	fresh.Search.Dir, fresh.Search.Resume, fresh.Search.Checkpoint = "", false, 0
+	selection, err := fresh.Specs(ctx)
+	if err != nil || len(selection.Targets) != 1 {
+		return nil
+	}
+	return &selection.Targets[0]
 }
 
 // givesParameter reports whether the request's question has a value for the parameter that sets a constant.
