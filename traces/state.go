@@ -3,12 +3,12 @@ package traces
 import (
 	"bytes"
 	"encoding/json"
-	"fmt"
 	"reflect"
 	"slices"
 	"strconv"
 	"sync"
 
+	"mc/internal/statejson"
 	"mc/model/transition"
 )
 
@@ -85,21 +85,12 @@ func zero(v any) bool {
 
 func appendValue(out []byte, v reflect.Value) ([]byte, error) {
 	switch v.Kind() {
-	case reflect.Bool:
-		return strconv.AppendBool(out, v.Bool()), nil
-	case reflect.Int8, reflect.Int16, reflect.Int32, reflect.Int64, reflect.Int:
-		return strconv.AppendInt(out, v.Int(), 10), nil
-	case reflect.Uint8, reflect.Uint16, reflect.Uint32, reflect.Uint64, reflect.Uint:
-		return strconv.AppendUint(out, v.Uint(), 10), nil
-	case reflect.String:
-		text, err := json.Marshal(v.String())
-		return append(out, text...), err
 	case reflect.Array:
 		return appendArray(out, v)
 	case reflect.Struct:
 		return appendStruct(out, v)
 	}
-	return nil, fmt.Errorf("traces: a state contains a %s; only booleans, integers, strings, arrays and structs are supported", v.Kind())
+	return statejson.AppendScalar(out, v)
 }
 
 func appendArray(out []byte, v reflect.Value) (_ []byte, err error) {

@@ -3,17 +3,13 @@ package testgen
 // This file gives the variables and arguments of every model in TLA+ syntax.
 
 import (
-	"bytes"
 	"encoding/json"
-	"fmt"
-	"maps"
 	"slices"
 	"strconv"
 	"strings"
 
 	"mc/model"
 	"mc/model/transition"
-	"mc/traces"
 )
 
 // Arguments returns the arguments of an action. In a Go model, an argument is a string if
@@ -38,68 +34,108 @@ func (m *Model) Variables(s transition.State) (variables []model.Field, err erro
 	if m.Source != nil {
 		return m.Source.Whole(s.Ptr())
 	}
-	var named *traces.Named
-	if panicked := m.stepper.Guard(func() {
-		f := &traces.File{Start: traces.Frame{View: m.Describe(s.Ptr())}}
-		named, err = traces.NamedSystem(m.System, &traces.Replayed[transition.State]{Path: transition.Path{Start: s}}, f, 0)
-	}); panicked != nil {
+	if panicked := m.stepper.Guard(func() { m.json, err = m.encoder.Append(m.json[:0], s, m.Describe(s.Ptr())) }); panicked != nil {
 		return nil, panicked
 	}
 	if err != nil {
 		return nil, err
 	}
-	var state any
-	decoder := json.NewDecoder(bytes.NewReader(named.State))
-	decoder.UseNumber()
-	if err := decoder.Decode(&state); err != nil {
-		return nil, err
+	state := string(m.json)
+	if isRecord := state[0] == '{' && !strings.HasPrefix(state, `{"#`); !isRecord {
+		return []model.Field{{Name: "value", Value: m.tlaText(state)}}, nil
 	}
-	fields, isRecord := state.(map[string]any)
-	if !isRecord || fields["#set"] != nil || fields["#map"] != nil {
-		fields = map[string]any{"value": state}
-	}
-	for _, name := range slices.Sorted(maps.Keys(fields)) {
-		variables = append(variables, model.Field{Name: name, Value: tlaText(fields[name])})
-	}
-	return variables, nil
+	return m.fields(state), nil
 }
 
-// tlaText converts decoded JSON in the notation of traces.Named.
-func tlaText(value any) string {
-	switch v := value.(type) {
-	case string:
-		return strconv.Quote(v)
-	case bool:
-		return strings.ToUpper(strconv.FormatBool(v))
-	case []any:
-		return "<<" + strings.Join(tlaTexts(v), ", ") + ">>"
-	case map[string]any:
-		return objectText(v)
+// tlaText converts a value that package statejson has written.
+func (m *Model) tlaText(value string) string {
+	switch value[0] {
+	case '"':
+		return strconv.Quote(unquote(value))
+	case 't', 'f':
+		return strings.ToUpper(value)
+	case '[', '{':
+		text, known := m.texts.Get(value)
+		if !known {
+			text = m.compoundText(value)
+			m.texts.Put(strings.Clone(value), text, len(value)+len(text))
+		}
+		return text
 	}
-	return fmt.Sprint(value)
+	return value
 }
 
-func tlaTexts(list any) (texts []string) {
-	items, _ := list.([]any)
-	for _, item := range items {
-		texts = append(texts, tlaText(item))
+// compoundText converts a list, a set, a map or a record.
+func (m *Model) compoundText(value string) string {
+	var entries []string
+	switch {
+	case value[0] == '[':
+		return "<<" + strings.Join(m.tlaTexts(value), ", ") + ">>"
+	case strings.HasPrefix(value, `{"#set":`):
+		return "{" + strings.Join(m.tlaTexts(splitJSON(value)[1]), ", ") + "}"
+	case strings.HasPrefix(value, `{"#map":`):
+		for _, pair := range splitJSON(splitJSON(value)[1]) {
+			entries = append(entries, strings.Join(m.tlaTexts(pair), " :> "))
+		}
+		return "(" + strings.Join(entries, " @@ ") + ")"
+	}
+	for _, f := range m.fields(value) {
+		entries = append(entries, f.Name+" |-> "+f.Value)
+	}
+	return "[" + strings.Join(entries, ", ") + "]"
+}
+
+// tlaTexts converts the items of a list.
+func (m *Model) tlaTexts(list string) []string {
+	texts := splitJSON(list)
+	for i, item := range texts {
+		texts[i] = m.tlaText(item)
 	}
 	return texts
 }
 
-func objectText(object map[string]any) string {
-	if elements, isSet := object["#set"]; isSet {
-		return "{" + strings.Join(tlaTexts(elements), ", ") + "}"
+// fields converts the members of an object, in the order of their names.
+func (m *Model) fields(object string) (fields []model.Field) {
+	for pair := range slices.Chunk(splitJSON(object), 2) {
+		fields = append(fields, model.Field{Name: unquote(pair[0]), Value: m.tlaText(pair[1])})
 	}
-	var entries []string
-	if pairs, isMap := object["#map"].([]any); isMap {
-		for _, pair := range pairs {
-			entries = append(entries, strings.Join(tlaTexts(pair), " :> "))
+	slices.SortFunc(fields, func(a, b model.Field) int { return strings.Compare(a.Name, b.Name) })
+	return fields
+}
+
+// splitJSON returns the items of a compact JSON list, or the keys and values of an object. null has none.
+func splitJSON(text string) (parts []string) {
+	if len(text) <= len("[]") || text == "null" {
+		return nil
+	}
+	start, depth := 1, 0
+	for i := 1; i < len(text)-1; i++ {
+		switch text[i] {
+		case '"':
+			for i++; text[i] != '"'; i++ {
+				if text[i] == '\\' {
+					i++
+				}
+			}
+		case '[', '{':
+			depth++
+		case ']', '}':
+			depth--
+		case ',', ':':
+			if depth == 0 {
+				parts, start = append(parts, text[start:i]), i+1
+			}
 		}
-		return "(" + strings.Join(entries, " @@ ") + ")"
 	}
-	for _, name := range slices.Sorted(maps.Keys(object)) {
-		entries = append(entries, name+" |-> "+tlaText(object[name]))
+	return append(parts, text[start:len(text)-1])
+}
+
+// unquote returns the content of a JSON string.
+func unquote(quoted string) string {
+	if !strings.Contains(quoted, `\`) {
+		return quoted[1 : len(quoted)-1]
 	}
-	return "[" + strings.Join(entries, ", ") + "]"
+	var text string
+	_ = json.Unmarshal([]byte(quoted), &text) // Package statejson writes valid strings.
+	return text
 }

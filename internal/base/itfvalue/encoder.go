@@ -4,7 +4,9 @@ package itfvalue
 import (
 	"slices"
 	"strconv"
+	"strings"
 
+	"mc/internal/base/memo"
 	"mc/internal/base/tlatext"
 )
 
@@ -32,11 +34,27 @@ type Encoder struct {
 
 	roles     [Argument + 1]shape // their parts are the variables and the parameters
 	ambiguous map[string]bool     // nil until the shapes are settled
+
+	// known has the values that were observed, and later their JSON, because most values recur in the next state.
+	known memo.Map[placedValue, []byte]
+}
+
+// placedValue is the text of a value at one place in the states.
+type placedValue struct {
+	place *shape
+	text  string
+}
+
+// LimitCache sets the bytes in which the Encoder remembers values.
+func (e *Encoder) LimitCache(bytes int) { e.known.Limit = bytes }
+
+func (e *Encoder) remember(s *shape, text string, json []byte) {
+	e.known.Put(placedValue{s, strings.Clone(text)}, slices.Clone(json), len(text)+len(json))
 }
 
 // Observe notes a value of the named variable or parameter.
 func (e *Encoder) Observe(role Role, name, value string) {
-	e.roles[role].part(name).observe(value, 0, e.Fields)
+	e.observe(e.roles[role].part(name), value, 0)
 }
 
 // Names returns the JSON keys for the fields of a record.
@@ -51,6 +69,7 @@ func (e *Encoder) Names(fields []string) []string {
 func (e *Encoder) Append(out []byte, role Role, name, value string) []byte {
 	if e.ambiguous == nil {
 		e.ambiguous = map[string]bool{}
+		e.known.Clear()
 		for i := range e.roles {
 			e.roles[i].settle(e.ambiguous)
 		}
@@ -60,7 +79,7 @@ func (e *Encoder) Append(out []byte, role Role, name, value string) []byte {
 
 // append appends the JSON of a value.
 func (e *Encoder) append(out []byte, s *shape, value string, depth int) []byte {
-	if known, ok := s.texts[value]; ok {
+	if known, ok := e.known.Get(placedValue{s, value}); ok {
 		return append(out, known...)
 	}
 	start, v := len(out), tlatext.Parse(value, depth)
@@ -99,9 +118,7 @@ func (e *Encoder) append(out []byte, s *shape, value string, depth int) []byte {
 			item(i)
 		})
 	}
-	if len(out)-start <= 1024 {
-		s.remember(value, slices.Clone(out[start:]))
-	}
+	e.remember(s, value, out[start:])
 	return out
 }
 

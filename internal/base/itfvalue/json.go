@@ -34,10 +34,7 @@ var (
 // FieldNames returns distinct names that itf-py accepts for the fields of a record.
 func FieldNames(keys []string) (names []string) {
 	for _, key := range keys {
-		name := notIdentifier.ReplaceAllString(key, "_")
-		if !leadingLetter.MatchString(name) {
-			name = "f" + name
-		}
+		name := identifier(key)
 		looksLikeVariant := key == "tag" && len(keys) == 2 && slices.Contains(keys, "value")
 		if looksLikeVariant || slices.Contains(pythonKeywords, name) {
 			name += "_"
@@ -50,8 +47,29 @@ func FieldNames(keys []string) (names []string) {
 	return names
 }
 
+// identifier returns a form of key that consists of letters, digits and underscores, and starts with a letter.
+func identifier(key string) string {
+	if isPlainWord(key) {
+		return key
+	}
+	name := notIdentifier.ReplaceAllString(key, "_")
+	if !leadingLetter.MatchString(name) {
+		return "f" + name
+	}
+	return name
+}
+
+// isPlainWord reports whether text consists of ASCII letters. Most names do, and they need no slow conversion.
+func isPlainWord(text string) bool {
+	isOther := func(r rune) bool { return (r < 'a' || r > 'z') && (r < 'A' || r > 'Z') }
+	return text != "" && !strings.ContainsFunc(text, isOther)
+}
+
 // AppendString appends a JSON string, without the escapes for HTML.
 func AppendString(out []byte, text string) []byte {
+	if isPlainWord(text) {
+		return append(append(append(out, '"'), text...), '"')
+	}
 	buffer := bytes.NewBuffer(out)
 	encoder := json.NewEncoder(buffer)
 	encoder.SetEscapeHTML(false)

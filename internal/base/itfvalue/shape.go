@@ -24,8 +24,6 @@ type shape struct {
 	parts      map[string]*shape
 	strings    map[string]bool // true for a string, false for a model value
 	collisions []string        // model values that are spelled like a string at this place
-
-	texts map[string][]byte // values that were seen here, and later their JSON
 }
 
 // The keys of parts, besides field names and the indexes of a tuple.
@@ -63,29 +61,18 @@ func (s *shape) item(v tlatext.Value, i int) *shape {
 	return s.part(strconv.Itoa(i + 1))
 }
 
-// remember notes a short value, because most values recur in the next state.
-func (s *shape) remember(text string, json []byte) {
-	const maxLength, maxCount = 256, 50_000
-	if s.texts == nil {
-		s.texts = map[string][]byte{}
-	}
-	if len(text) <= maxLength && len(s.texts) < maxCount {
-		s.texts[strings.Clone(text)] = json
-	}
-}
-
-// observe adds a value to the shape. For fields, see Encoder.Fields.
-func (s *shape) observe(text string, depth int, fields map[string]bool) {
-	if _, seen := s.texts[text]; seen {
+// observe adds a value to a shape. A repetition changes nothing.
+func (e *Encoder) observe(s *shape, text string, depth int) {
+	if _, seen := e.known.Get(placedValue{s, text}); seen {
 		return
 	}
-	s.remember(text, nil)
+	e.remember(s, text, nil)
 	v := tlatext.Parse(text, depth)
 	if v.Kind == tlatext.Sequence {
 		s.noteLength(len(v.Items))
 	}
 	s.kinds[v.Kind] = true
-	if v.Kind == tlatext.Record && fields != nil && slices.ContainsFunc(v.Keys, func(key string) bool { return !fields[key] }) {
+	if v.Kind == tlatext.Record && e.Fields != nil && slices.ContainsFunc(v.Keys, func(key string) bool { return !e.Fields[key] }) {
 		s.kinds[tlatext.Function] = true
 	}
 	if content, err := strconv.Unquote(text); v.Kind == tlatext.Atom && err == nil {
@@ -94,9 +81,9 @@ func (s *shape) observe(text string, depth int, fields map[string]bool) {
 		s.noteString(text, false)
 	}
 	for i, item := range v.Items {
-		s.item(v, i).observe(item, depth+1, fields)
+		e.observe(s.item(v, i), item, depth+1)
 		if v.Kind == tlatext.Function {
-			s.part(anyKey).observe(v.Keys[i], depth+1, fields)
+			e.observe(s.part(anyKey), v.Keys[i], depth+1)
 		}
 	}
 }
@@ -112,7 +99,7 @@ func (s *shape) noteString(text string, quoted bool) {
 	}
 	if was, known := s.strings[text]; !known {
 		s.strings[strings.Clone(text)] = quoted
-	} else if was != quoted {
+	} else if was != quoted && !slices.Contains(s.collisions, text) {
 		s.collisions = append(s.collisions, strings.Clone(text))
 	}
 }
@@ -138,7 +125,6 @@ func (s *shape) merge(other *shape) {
 // settle gives all items of a map or list one shape, once every value has been observed.
 // It adds the model values that need another name to ambiguous.
 func (s *shape) settle(ambiguous map[string]bool) {
-	s.texts = nil
 	for key, part := range s.parts {
 		if (s.isMap() || s.notTuple) && key != anyElement && key != anyKey && key != anyValue {
 			s.part(anyValue).merge(part)
