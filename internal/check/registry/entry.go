@@ -34,6 +34,8 @@ type Entry struct {
 	intercept func(context.Context, Job) (*report.Outcome, error) // replaces Check; may be nil
 	files     fs.FS                                               // the data files; may be nil
 
+	isUnloaded bool // see OfUnloadedModule
+
 	plain     *Entry // the same without questions; nil if it has none
 	questions []predicate.Question
 	origin    *Entry // the same where it starts by itself; nil if it does
@@ -159,6 +161,9 @@ func (e *Entry) buildFor(f *traces.File) (*transition.System, model.Values, erro
 
 // Vocabulary is what can be said of the model under set.
 func (e *Entry) Vocabulary(set map[string]string) (*Vocabulary, error) {
+	if e.isUnloaded {
+		return &Vocabulary{}, nil
+	}
 	m, _, err := e.build(set, nil)
 	if err != nil {
 		return nil, err

@@ -23,6 +23,18 @@ func OfModule(spec *tla.Spec) *Entry {
 	return &Entry{template: spec.Template(), language: schedule.PlainSystem()}
 }
 
+// OfUnloadedModule returns an entry that has only the name of a TLA+ module, which is enough
+// to list the module's specs. The entry has no constants and no properties, and cannot be checked.
+func OfUnloadedModule(name string) *Entry {
+	return &Entry{isUnloaded: true, template: transition.Template{
+		Name:      name,
+		Constants: func(map[string]string) ([]model.Constant, error) { return nil, nil },
+		New: func(model.Values) (*transition.System, error) {
+			return nil, fmt.Errorf("the module %s is not loaded", name)
+		},
+	}}
+}
+
 // Keeper returns nil for a model in Go.
 func (e *Entry) Keeper() transition.Keeper { return e.template.Keeper }
 

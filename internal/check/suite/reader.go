@@ -1,7 +1,9 @@
 package suite
 
 import (
+	"path/filepath"
 	"slices"
+	"sync"
 
 	"mc/internal/check/registry"
 	"mc/internal/check/specfile"
@@ -16,18 +18,19 @@ type Reader struct {
 	words map[string]*registry.Vocabulary // of each model as it is by default
 	names map[string][]string             // of its constants, which do not depend on their values
 
+	loading sync.Mutex
 	modules map[[2]string]*registry.Entry // by module and configuration
 }
 
 // Reader makes one that resolves against the suite's models.
 func (s *Suite) Reader() *Reader {
-	return &Reader{s, map[string]*registry.Vocabulary{}, map[string][]string{}, map[[2]string]*registry.Entry{}}
+	return &Reader{suite: s, words: map[string]*registry.Vocabulary{}, names: map[string][]string{}, modules: map[[2]string]*registry.Entry{}}
 }
 
-// Resolve gives the names in a spec.
+// Resolve gives the names in a spec. It does not load a TLA+ module, which takes long; Load does.
 func (r *Reader) Resolve(spec *specfile.Spec) (*registry.Entry, error) {
 	if specfile.IsModule(spec.Model) {
-		return r.module(spec)
+		return registry.OfUnloadedModule(trimExtension(filepath.Base(spec.Model))), nil
 	}
 	entry, ok := r.suite.model(spec.Model)
 	if !ok {
@@ -93,8 +96,14 @@ func (r *Reader) current(entry *registry.Entry, set map[string]string) bool {
 	return true
 }
 
-// module loads a TLA+ module once for all specs that name it, with the constants of its configuration.
-func (r *Reader) module(spec *specfile.Spec) (entry *registry.Entry, err error) {
+// Load completes the entry that Resolve returned for a spec. It loads a TLA+ module once for all specs
+// that name it, with the constants of its configuration. Load is safe for concurrent use.
+func (r *Reader) Load(spec *specfile.Spec, resolved *registry.Entry) (_ *registry.Entry, err error) {
+	if !specfile.IsModule(spec.Model) {
+		return resolved, nil
+	}
+	r.loading.Lock()
+	defer r.loading.Unlock()
 	key := [2]string{spec.Model, spec.Config}
 	if r.modules[key] == nil {
 		plain := specfile.ForModule(spec.Model)

@@ -38,8 +38,9 @@ type Library struct {
 // Scenario is a spec with its model, the names in it resolved.
 type Scenario struct {
 	Spec  *specfile.Spec
-	Entry *registry.Entry
+	Entry *registry.Entry // for a TLA+ module, only its name; see load
 
+	reader   *suite.Reader
 	settings *settings
 }
 
@@ -69,7 +70,7 @@ func Open(s *suite.Suite) (l *Library, err error) {
 		if err != nil {
 			return nil, err
 		}
-		l.Scenarios = append(l.Scenarios, Scenario{spec, entry, &settings{}})
+		l.Scenarios = append(l.Scenarios, Scenario{spec, entry, reader, &settings{}})
 	}
 	if l.Symptoms, err = readSymptoms(s.Specs); err != nil {
 		return nil, err
@@ -83,11 +84,18 @@ func Open(s *suite.Suite) (l *Library, err error) {
 	return l, err
 }
 
+// load returns the scenario's whole model. Few articles need a TLA+ module, so Open loads none.
+func (s *Scenario) load() (*registry.Entry, error) { return s.reader.Load(s.Spec, s.Entry) }
+
 // resolved are the constants of a scenario, and their values; none if its model
 // refuses them, which it does of no spec that a test has resolved.
 func (s *Scenario) resolved() (constants []model.Constant, values map[string]string) {
 	s.settings.once.Do(func() {
-		list, err := s.Entry.Constants(s.Spec.Constants())
+		entry, err := s.load()
+		if err != nil {
+			return
+		}
+		list, err := entry.Constants(s.Spec.Constants())
 		if err != nil {
 			return
 		}

@@ -28,7 +28,7 @@ const quick = 2_000_000
 // Tell searches for the stories of the article's scenarios, or finds them
 // among the results that were kept.
 func (a *Article) Tell(ctx context.Context, kept *cache.Cache, workers int) error {
-	if err := a.draw(); err != nil {
+	if err := a.prepare(); err != nil {
 		return err
 	}
 	for i := range a.Scenarios {
@@ -53,8 +53,22 @@ func (a *Article) Tell(ctx context.Context, kept *cache.Cache, workers int) erro
 	return nil
 }
 
+// prepare draws the article's pictures. It fails if the module of one of its scenarios did not load.
+func (a *Article) prepare() error {
+	for i := range a.Scenarios {
+		if err := a.Scenarios[i].loadError; err != nil {
+			return err
+		}
+	}
+	return a.draw()
+}
+
 // tell runs the scenario.
 func tell(ctx context.Context, s *Scenario, property string, workers int) (*Story, error) {
+	entry, err := s.load()
+	if err != nil {
+		return nil, err
+	}
 	job := registry.Job{Set: s.Spec.Constants(), Without: s.Spec.Without}
 	job.Options = explorer.Options{Workers: workers, Check: []string{property}, Fairness: s.Spec.Fairness,
 		MaxStates: quick, MaxDepth: s.Spec.Limits.Depth}
@@ -63,13 +77,13 @@ func tell(ctx context.Context, s *Scenario, property string, workers int) (*Stor
 	}
 	if sc := s.Spec.Script(); sc != nil {
 		job.Options.Check = s.Spec.Check
-		out, err := s.Entry.Play(job, *sc)
+		out, err := entry.Play(job, *sc)
 		if err != nil {
 			return nil, err
 		}
 		return inProse(out.Script.Trace, ""), nil
 	}
-	out, err := s.Entry.Check(ctx, job)
+	out, err := entry.Check(ctx, job)
 	if err != nil {
 		return nil, err
 	}

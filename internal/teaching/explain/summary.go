@@ -20,7 +20,7 @@ const summaryLines = 45
 // Summary writes the short form of the article. It needs no call to Tell and runs no search.
 // A width of 0 selects the default width.
 func (a *Article) Summary(w io.Writer, color bool, width int) error {
-	if err := a.draw(); err != nil {
+	if err := a.prepare(); err != nil {
 		return err
 	}
 	var sections []string

@@ -28,7 +28,8 @@ type Told struct {
 	Story      *Story   `json:"story,omitempty"`
 	Commands   []string `json:"commands"`
 
-	scenario *Scenario
+	scenario  *Scenario
+	loadError error // of the scenario's module
 }
 
 // Claim is a property that a scenario checks.
@@ -53,7 +54,12 @@ func (l *Library) told(s *Scenario) Told {
 		Varies: variations(s), Claims: []Claim{}, Fairness: spec.Fairness, Liveness: spec.Liveness,
 		Twin: l.twin(s), Where: l.where(spec.Name), Releases: l.releases(s), scenario: s}
 	t.Generation = spec.Constants()[s.Entry.Variants().Key()]
-	v, err := s.Entry.Vocabulary(spec.Constants())
+	entry, err := s.load()
+	if err != nil {
+		t.loadError = err
+		return t
+	}
+	v, err := entry.Vocabulary(spec.Constants())
 	for _, name := range spec.Check {
 		if p, ok := v.Property(name); ok && err == nil {
 			e := expectation{name, spec.Expect[name]}

@@ -93,6 +93,9 @@ func Scenarios(s *suite.Suite, list []Listed) (all []Scenario, err error) {
 		var one Scenario
 		entry, err := reader.Resolve(spec)
 		if err == nil {
+			entry, err = reader.Load(spec, entry)
+		}
+		if err == nil {
 			one, err = NewScenario(entry, spec, listed.Property)
 		}
 		if err == nil {
