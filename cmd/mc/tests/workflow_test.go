@@ -4,6 +4,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"runtime"
 	"strings"
 	"testing"
@@ -36,6 +37,11 @@ func TestGuideWorkflow(t *testing.T) {
 	}
 	if len(commands) != 3 || workflow.Env["MC_REPOSITORY"] == "" || workflow.Env["MC_REVISION"] != "main" {
 		t.Fatalf("want two settings, and steps that install and run mc; got %+v", workflow)
+	}
+	for part := range strings.FieldsSeq(regexp.MustCompile(`for part in (.*);`).FindStringSubmatch(commands[1])[1]) {
+		if _, err := os.Stat("../../../internal/" + part); err != nil { // Go ignores a pattern that matches no package.
+			t.Errorf("the workflow has compiler flags for a missing directory: %v", err)
+		}
 	}
 	repository, temp := t.TempDir(), t.TempDir()
 	pathFile, summary := filepath.Join(temp, "path"), filepath.Join(temp, "summary")
