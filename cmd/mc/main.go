@@ -9,4 +9,6 @@ import (
 	"mc/internal/cli"
 )
 
-func main() { cli.RunProcess(suite.Suite{Models: bundled.Models(), Specs: bundled.Specs}) }
+func main() {
+	cli.RunProcess(suite.Suite{Models: bundled.Models(), Specs: bundled.Specs, IsRecorded: true})
+}

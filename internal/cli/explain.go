@@ -94,7 +94,7 @@ func (c *article) tell(env *environment, topic string, full bool) error {
 func explainHints() explain.Hints {
 	return explain.Hints{
 		Footer:    "Add --full for all details, related specs and traces.",
-		Matrix:    program.Hint("mc matrix --recorded --columns"),
+		Matrix:    program.Hint("mc matrix --columns"),
 		FindSpecs: program.Hint("mc list specs --grep TERM"),
 		Aliases:   "Specs and --set accept both names.",
 		Captions: map[int]string{

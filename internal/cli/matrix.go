@@ -37,8 +37,8 @@ type matrixCommand struct {
 	MaxStates uint64 `placeholder:"N" help:"Maximum number of distinct states to search for each table cell. Default: 2,000,000, unless the table row sets its own limit."`
 	Causes    bool   `help:"Confirm the fix of each violation by repeating the search with it, and add the fix of any violation that remains. This takes time. Without this flag, mc names the same fix, but tests it only with the faults of one counterexample."`
 	Changed   bool   `help:"Show only rows whose results differ between columns."`
-	Recorded  bool   `help:"Use the precomputed results shipped with mc. If a table cell has no precomputed result, mc computes it."`
-	Strict    bool   `help:"Fail if a result differs from the precomputed result that ships with mc."`
+	Recorded  bool   `help:"Use the precomputed results shipped with mc, and search only the cells that have none. This is the default, except with --no-cache, --strict, --causes, --max-states or -o DIR/." generic:"Use the precomputed results of this program, and search only the cells that have none."`
+	Strict    bool   `help:"Repeat the searches, and fail if a result differs from the precomputed result that ships with mc."`
 
 	cacheFlags
 
@@ -167,6 +167,15 @@ func (c *matrixCommand) rows(env *environment) (rows []matrix.Row, err error) {
 	return rows, err
 }
 
+// usesRecord reports whether the precomputed results may answer instead of searches.
+// Even then, matrix.Record answers only for the rows and columns that were recorded.
+func (c *matrixCommand) usesRecord(env *environment, rows []matrix.Row) bool {
+	wantsFreshResults := c.Strict || c.NoCache || c.Cache == off
+	wantsMoreThanRecorded := c.Causes || c.MaxStates > 0 || isDirectory(c.Output) // A directory gets the traces.
+	hasRecordedRows := env.IsRecorded && slices.ContainsFunc(rows, matrix.Row.IsCurated)
+	return c.Recorded || hasRecordedRows && !wantsFreshResults && !wantsMoreThanRecorded
+}
+
 // fill explores, with a line of progress now and then.
 func (c *matrixCommand) fill(env *environment, rows []matrix.Row, columns []matrix.Column) (*matrix.Table, error) {
 	kept, err := c.openCache(env)
@@ -179,7 +188,7 @@ func (c *matrixCommand) fill(env *environment, rows []matrix.Row, columns []matr
 	if o.Workers == 0 {
 		o.Workers = runtime.GOMAXPROCS(0)
 	}
-	if c.Recorded {
+	if c.usesRecord(env, rows) {
 		if o.Record, err = matrix.NewRecord(&env.Suite); err != nil {
 			return nil, err
 		}

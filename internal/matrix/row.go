@@ -43,6 +43,9 @@ type Row struct {
 	unreleased string // see Choice.Unreleased
 }
 
+// IsCurated reports whether the row is one of the built-in rows. Only these have recorded results.
+func (r Row) IsCurated() bool { return r.curated }
+
 // DefaultStates is the limit of a row that gives none.
 const DefaultStates = 2_000_000
 

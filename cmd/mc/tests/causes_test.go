@@ -34,7 +34,7 @@ func TestMatrixNamesTheRightCause(t *testing.T) {
 		{"kafka-15665-search-broken", "4.3", `(?s)4\.3,\s+Kafka\s+deliberately.*KAFKA-19975`, "the scenario sets"},
 		{"kafka-2729-progress-idle-follower-broken", "0.11", `(?s)not\s+the\s+only\s+cause.*leader_misses_isr_updates=off`, "identify"},
 	} {
-		if out := matchOutput(t, []string{"matrix", c.spec, "--columns", c.column}, 0, c.want); strings.Contains(out, c.wrong) {
+		if out := matchOutput(t, []string{"matrix", c.spec, "--no-cache", "--columns", c.column}, 0, c.want); strings.Contains(out, c.wrong) {
 			t.Errorf("%s in %s: the output contains %q:\n%s", c.spec, c.column, c.wrong, out)
 		}
 	}
@@ -51,11 +51,11 @@ func TestCheckNamesTheFixThatAReleaseNeeds(t *testing.T) {
 
 func TestMatrixNamesTheFixesOfCheck(t *testing.T) {
 	testtier.Long(t)
-	matchOutput(t, strings.Fields("matrix two-power-failures --columns 4.3 --recorded"), 0, `fsync_each_write=on`)
+	matchOutput(t, strings.Fields("matrix two-power-failures --columns 4.3"), 0, `fsync_each_write=on`)
 	// The counterexample of the second row survives the fix of KAFKA-7415.
 	matchOutput(t, strings.Fields("check kafka-7415-broken --release 2.0 --check remote-prefix-matches"), 12,
 		`no\srun\swithin\sthese\sbounds`, `--set truncation=on-fetch$`)
-	out := matchOutput(t, strings.Fields("matrix kafka-7415-broken --columns 2.0"), 0, `register_epoch_on_election=on`, `violated in 10 steps \[`)
+	out := matchOutput(t, strings.Fields("matrix kafka-7415-broken --no-cache --columns 2.0"), 0, `register_epoch_on_election=on`, `violated in 10 steps \[`)
 	if strings.Contains(out, "reelection_resets_follower_state") {
 		t.Errorf("the matrix blames another bug:\n%s", out)
 	}
@@ -74,7 +74,7 @@ func TestMatrixPrefersTheFixesOfANearVersion(t *testing.T) {
 func TestMatrixNamesOneFix(t *testing.T) {
 	testtier.Long(t)
 	for _, flag := range []string{"", "--causes"} {
-		out := matchOutput(t, strings.Fields("matrix kip-101-data-loss --columns kip-903 -v "+flag), 0, `this\s+fix\s+is\s+strict_min_isr_hw=on\.`)
+		out := matchOutput(t, strings.Fields("matrix kip-101-data-loss --no-cache --columns kip-903 -v "+flag), 0, `this\s+fix\s+is\s+strict_min_isr_hw=on\.`)
 		if isConfirmed := !strings.Contains(out, "checked only"); isConfirmed != (flag != "") || strings.Contains(out, "reapply_same_partition_epoch") {
 			t.Errorf("with %q, the matrix names another fix or misstates its evidence:\n%s", flag, out)
 		}

@@ -23,7 +23,7 @@ func TestMain(m *testing.M) {
 	}
 	os.Setenv("GOMAXPROCS", childProcs)
 	testscript.Main(rareCollections{m}, map[string]func(){
-		"mcheck":        func() { cli.RunProcess(suite.Suite{Models: models(), Specs: shippedSpecs}) },
+		"mcheck":        func() { cli.RunProcess(suite.Suite{Models: models(), Specs: shippedSpecs, IsRecorded: true}) },
 		"mc-announcing": announcingMain,
 		"mc-stopping":   stoppingMain,
 		"mc": func() {

@@ -144,7 +144,7 @@ func TestAgainShowsTheCell(t *testing.T) {
 			names = append(names, r.Spec.Name)
 		}
 	}
-	args := append([]string{"matrix", "-q", "--recorded", "--json", "--columns", "0.11,2.8,4.1"}, names...)
+	args := append([]string{"matrix", "-q", "--json", "--columns", "0.11,2.8,4.1"}, names...)
 	out, err := exec.Command("mc", args...).Output()
 	if err != nil {
 		t.Fatal(err)
@@ -247,7 +247,7 @@ func TestEveryBranchIsRecorded(t *testing.T) {
 	if !slices.EqualFunc(rows, branches.Rows, same) {
 		t.Fatal("the branches were recorded for other rows; run MC_TEST_TIER=full go test -timeout 4h ./internal/matrix -run TestMatrixIsFresh -update")
 	}
-	table, err := matrix.Read(successfulOutput(t, "matrix", "-q", "--no-cache", "--recorded", "--json", "--columns", "releases"))
+	table, err := matrix.Read(successfulOutput(t, "matrix", "-q", "--json", "--columns", "releases"))
 	if err != nil {
 		t.Fatal(err)
 	}

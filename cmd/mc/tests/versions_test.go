@@ -44,7 +44,7 @@ func TestCheckOnReleaseAgreesWithMatrix(t *testing.T) {
 				t.Skip("the spec has no property, and therefore no row")
 			}
 			var table matrix.Table
-			if decodeResult(t, &table, "matrix", spec, "--columns", strings.Join(comparedReleases, ",")); len(table.Rows) == 0 {
+			if decodeResult(t, &table, "matrix", spec, "--no-cache", "--columns", strings.Join(comparedReleases, ",")); len(table.Rows) == 0 {
 				t.Fatal("the matrix has no rows")
 			}
 			for _, row := range table.Rows {

@@ -75,15 +75,15 @@ func TestNothingIsWiderThanTheTerminal(t *testing.T) {
 		{"cert", "diff", "-q", "die-hard", "two-phase-commit"},
 		{"list", "switches"}, {"list", "rules", "--model", "kafka"},
 		{"list", "properties"}, {"list", "models", "--model", "kafka"}, {"list", "variants"},
-		{"matrix", "--recorded", "--columns", "releases"},
-		{"matrix", "-q", "--columns", "2.1,2.8", "kafka-14704-broken"},
+		{"matrix", "--columns", "releases"},
+		{"matrix", "-q", "--no-cache", "--columns", "2.1,2.8", "kafka-14704-broken"},
 	}
 	if testtier.Full() {
 		commands = append(commands, [][]string{
 			{"check", "-v", "--full", "kip-101-data-loss"},
 			{"list", "specs"}, {"list", "specs", "--release", "2.8"},
 			{"explain", "KIP-320"}, {"show", "kip-101-data-loss"},
-			{"matrix", "--recorded", "--columns", "3.7,4.1", "--changed"},
+			{"matrix", "--columns", "3.7,4.1", "--changed"},
 		}...)
 	}
 	for _, args := range commands {

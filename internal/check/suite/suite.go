@@ -19,6 +19,10 @@ type Suite struct {
 	Models registry.Models
 	Specs  Specs
 
+	// IsRecorded says that the matrix results in Specs were computed from exactly these Models. Only
+	// the mc command sets it, because another program may combine mc's specs with a changed model.
+	IsRecorded bool
+
 	// Listing is the command that lists all names of a kind ("rules") that a
 	// model has; nil: there is none.
 	Listing func(kind, model string) string
