@@ -93,6 +93,18 @@ func TestCompiledCodeKeepsErrors(t *testing.T) {
 	}
 }
 
+// A log with too many values for a dictionary is flat, and a search of it has the evaluator's result.
+func TestSequenceOfRecordsIsFlat(t *testing.T) {
+	const body = `VARIABLE log; Init == log = <<>>; Add == Len(log) < 4 /\ \E k \in 1..3 : log' = Append(log, [key |-> k, done |-> FALSE]); ` +
+		`Next == Add \/ (\E i \in DOMAIN log : log' = [log EXCEPT ![i].done = TRUE]) \/ (log # <<>> /\ log' = Tail(log))`
+	spec := must(tla.Load(writeEffects(t, body, ""), tla.Options{}))
+	r := must(explorer.CheckSystem(t.Context(), compilertest.Compiled(spec.System(), 20_000), explorer.Options{Workers: 1, Check: spec.Checks()}))
+	notes := strings.Join(r.Encoding, " ")
+	if r.States.Distinct != 1+6+36+216+1296 || !strings.Contains(notes, "compiled to flat states") || strings.Contains(notes, "is not flat") {
+		t.Errorf("got %d states and the notes %q", r.States.Distinct, notes)
+	}
+}
+
 // TestMembershipSkipsUnneededElements audits filters that fail only if they are listed.
 func TestMembershipSkipsUnneededElements(t *testing.T) {
 	for _, action := range []string{

@@ -51,6 +51,9 @@ func (a *assignment) set(shape *eval.Shape, t *eval.Term) {
 	a.grow()
 	own := a.layout.region(shape, currentBase)
 	if t.Shape() == shape && !t.IsPrimed() && !own.overlaps(a.changed) {
+		if shape.Optional {
+			a.requireItem(shape)
+		}
 		return
 	}
 	if !a.setParts(shape, t) {
@@ -67,6 +70,9 @@ func (a *assignment) set(shape *eval.Shape, t *eval.Term) {
 func (a *assignment) setParts(shape *eval.Shape, t *eval.Term) bool {
 	if shape.Kind == eval.Leaf || shape.Kind == eval.Chunked || t.Kind() == eval.Constant {
 		return false
+	}
+	if shape.Kind == eval.Sequence {
+		return a.setItems(shape, t)
 	}
 	if parts := a.terms.Parts(t, shape); parts != nil {
 		for i, part := range parts {

@@ -17,11 +17,16 @@ type dictionary struct {
 	size    int
 	refused bool
 	faults  Faults
+
+	optional bool // code 0 stands for an absent item of a sequence
 }
 
 func newDictionary(bits int, faults Faults) *dictionary {
 	return &dictionary{values: make([]atomic.Uint32, 1<<bits), index: make([]atomic.Uint64, 2<<bits), faults: faults}
 }
+
+// reserveAbsent gives code 0 of an empty dictionary to value.None.
+func (d *dictionary) reserveAbsent() { d.optional, d.size = true, 1 }
 
 // find returns the entry of the index in which v is or belongs.
 func (d *dictionary) find(v value.Value) (_ *atomic.Uint64, content uint64) {

@@ -8,6 +8,9 @@
 // dictionary, or its handle if it has too many values for a dictionary. The handle of
 // a large set or function is that of a tree of chunks, which similar values share.
 //
+// A short sequence that would need a handle is split into its length and the fields of
+// each item, if all those have dictionaries. The fields beyond the length have code 0.
+//
 // Every state has exactly one encoding. A state that does not fit the layout is
 // encoded as the handle of the tuple of its variables, and only package eval can
 // evaluate it. The caller widens the layout when there are many such states.

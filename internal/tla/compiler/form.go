@@ -17,7 +17,7 @@ const (
 	Chunks                   // one field with the handle of a tree of chunks
 	SplitCoded               // functions are split, and each other value has a code
 	SplitHandles             // functions are split, and each other value has a handle
-	Bits                     // functions and sets are split, even if a set has many possible elements
+	Bits                     // functions, sets and sequences are split, even where the sample suggests one field
 
 	// Forms is the number of forms.
 	Forms = iota

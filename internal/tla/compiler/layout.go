@@ -54,9 +54,16 @@ func (p *Profile) Layout(previous *Layout, v Variation) *Layout {
 		}
 	}
 	p.hasMemory = p.heap.Table().Allowance()
+	if l := p.layout(v, splitSequences); l != nil {
+		return l
+	}
+	return p.layout(v, wholeSequences)
+}
+
+func (p *Profile) layout(v Variation, sequences sequenceForm) *Layout {
 	var plans []*plan
 	for i, at := range p.variables {
-		plans = append(plans, p.plan(at, v.formOf(i)))
+		plans = append(plans, p.plan(at, v.formOf(i), sequences))
 	}
 	arrange := func(spare int) *Layout {
 		l := &Layout{nextBit: 1, spare: spare, faults: v.Faults, allImages: v.AllImages, dictionaries: map[*position]*dictionary{}}
@@ -92,11 +99,11 @@ func (l *Layout) place(h *value.Heap, pl *plan, variable int) *eval.Shape {
 		f.word, f.shift, f.variable = uint8(l.nextBit/64), uint8(l.nextBit%64), variable
 		f.mask = (1<<width - 1) << f.shift
 		l.fields, l.nextBit = append(l.fields, f), l.nextBit+width
-		return &eval.Shape{Field: len(l.fields) - 1}
+		return &eval.Shape{Field: len(l.fields) - 1, Longest: pl.longest, Optional: pl.optional}
 	}
-	shape := &eval.Shape{Kind: pl.kind, Keys: pl.keys, Field: len(l.fields)}
+	shape := &eval.Shape{Kind: pl.kind, Keys: pl.keys, Field: len(l.fields), Optional: pl.optional}
 	switch {
-	case pl.kind == eval.Function:
+	case pl.kind == eval.Function, pl.kind == eval.Sequence:
 		for _, part := range pl.parts {
 			shape.Parts = append(shape.Parts, l.place(h, part, variable))
 		}
@@ -113,11 +120,14 @@ func (l *Layout) place(h *value.Heap, pl *plan, variable int) *eval.Shape {
 		l.handles = l.handles.union(l.region(shape, currentBase))
 	default:
 		width, weight := pl.bits+l.spare, min(narrow, float32(math.Log2(float64(pl.size)+0.5)))
-		if pl.size == 2 && pl.at.values[value.True] && pl.at.values[value.False] {
+		if pl.size == 2 && !pl.optional && pl.at.values[value.True] && pl.at.values[value.False] {
 			width, weight = 1, 1
 		}
 		if l.dictionaries[pl.at] == nil {
 			l.dictionaries[pl.at] = newDictionary(width, l.faults)
+			if pl.optional {
+				l.dictionaries[pl.at].reserveAbsent()
+			}
 		}
 		return leaf(field{dictionary: l.dictionaries[pl.at], weight: weight}, width)
 	}
@@ -159,7 +169,7 @@ func (f *field) comparable(h *value.Heap, one, other []uint64) bool {
 		h.Reset()
 		a, b = h.Join(a), h.Join(b)
 	}
-	return h.Comparable(a, b)
+	return a == value.None || b == value.None || h.Comparable(a, b)
 }
 
 // build returns the value of a shape, which may be a temporary.
@@ -171,6 +181,12 @@ func (l *Layout) build(h *value.Heap, shape *eval.Shape, state []uint64) value.V
 			items[i] = l.build(h, part, state)
 		}
 		return f
+	case eval.Sequence:
+		tuple, items := h.NewTuple(l.build(h, shape.Parts[0], state).SmallInt())
+		for i := range items {
+			items[i] = l.build(h, shape.Parts[1+i], state)
+		}
+		return tuple
 	case eval.Chunked:
 		return h.Join(l.build(h, shape.Parts[0], state))
 	case eval.Subset:
@@ -199,6 +215,13 @@ func (l *Layout) put(h *value.Heap, shape *eval.Shape, v value.Value, state []ui
 			}
 		}
 		return true
+	case eval.Sequence:
+		items := h.TupleItems(v)
+		fits := h.Kind(v) == value.KindTuple && len(items) < len(shape.Parts) && l.put(h, shape.Parts[0], h.Int(len(items)), state)
+		for i := 0; fits && i < len(items); i++ {
+			fits = l.put(h, shape.Parts[1+i], items[i], state)
+		}
+		return fits
 	case eval.Chunked:
 		return l.put(h, shape.Parts[0], h.Split(v), state)
 	case eval.Subset:

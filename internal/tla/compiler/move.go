@@ -60,6 +60,9 @@ func (m mover) position(at *position) {
 	for _, part := range at.parts {
 		m.position(part)
 	}
+	if at.item != nil {
+		m.position(at.item)
+	}
 }
 
 func (m mover) layout(l *Layout) *Layout {
@@ -70,6 +73,9 @@ func (m mover) layout(l *Layout) *Layout {
 	for at, d := range l.dictionaries {
 		at.demand = max(at.demand, d.demand())
 		successors[d] = newDictionary(bits.Len(uint(len(d.values)-1)), l.faults)
+		if d.optional {
+			successors[d].reserveAbsent()
+		}
 		moved.dictionaries[at] = successors[d]
 	}
 	moved.fields = slices.Clone(l.fields)
@@ -81,7 +87,7 @@ func (m mover) layout(l *Layout) *Layout {
 
 func (m mover) shapes(shapes []*eval.Shape) (moved []*eval.Shape) {
 	for _, s := range shapes {
-		moved = append(moved, &eval.Shape{Kind: s.Kind, Field: s.Field, Keys: m.value(s.Keys), Parts: m.shapes(s.Parts)})
+		moved = append(moved, &eval.Shape{Kind: s.Kind, Field: s.Field, Keys: m.value(s.Keys), Parts: m.shapes(s.Parts), Longest: s.Longest, Optional: s.Optional})
 	}
 	return moved
 }

@@ -282,7 +282,7 @@ func (p *Program) equality(t *eval.Term, sc *scope) operation {
 			return p.predicate(pointwise, sc)
 		}
 	}
-	if shape == nil || !left.IsPrimed() || !right.HasCode() || shape.Kind == eval.Leaf && right.Shape() != shape {
+	if shape == nil || shape.Optional || !left.IsPrimed() || !right.HasCode() || shape.Kind == eval.Leaf && right.Shape() != shape {
 		return nil
 	}
 	e := &matches{part: p.layout.region(shape, currentBase)}

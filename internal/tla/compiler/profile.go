@@ -47,6 +47,9 @@ type position struct {
 
 	longest int // the most items of any set or function
 	demand  int // the number of values that earlier layouts suggest
+
+	item, length *position // nil unless every value is a short tuple
+	noSequence   bool      // some value is not
 }
 
 // count returns the number of distinct values that are known to have occurred.
@@ -102,6 +105,9 @@ func (p *Profile) observe(at *position, v value.Value, depth int) {
 	for i := 0; at.parts != nil && i < len(h.Items(v)); i++ {
 		p.observe(at.parts[i%len(at.parts)], h.Items(v)[i], depth+1)
 	}
+	if depth < maxDepth {
+		p.observeItems(at, v, depth)
+	}
 	if !isSet || len(at.elements) > maxElements || len(elements) > maxElements {
 		at.elements = nil
 	}
@@ -155,12 +161,15 @@ type plan struct {
 	at    *position
 	size  int // the values of a leaf that are known
 	bits  int // that the position needs without room for further values
+
+	longest  int  // see eval.Shape
+	optional bool // see eval.Shape
 }
 
 // hasHandles reports whether a leaf holds handles instead of codes.
-func (pl *plan) hasHandles() bool { return pl.bits == handleBits }
+func (pl *plan) hasHandles() bool { return pl.kind == eval.Leaf && pl.bits == handleBits }
 
-func (p *Profile) plan(at *position, form Form) *plan {
+func (p *Profile) plan(at *position, form Form, sequences sequenceForm) *plan {
 	if len(at.elements) <= maxElements {
 		addImages(p, at.elements)
 	}
@@ -171,7 +180,7 @@ func (p *Profile) plan(at *position, form Form) *plan {
 		pl := &plan{kind: eval.Function, keys: at.keys, at: at}
 		for i := range p.heap.Items(at.keys) {
 			if i < len(at.parts) {
-				pl.parts = append(pl.parts, p.plan(at.parts[i], form))
+				pl.parts = append(pl.parts, p.plan(at.parts[i], form, sequences))
 			} else {
 				pl.parts = append(pl.parts, pl.parts[0])
 			}
@@ -180,6 +189,9 @@ func (p *Profile) plan(at *position, form Form) *plan {
 		if pl.bits <= maxVariableCost {
 			return pl
 		}
+		if sequences == splitSequences {
+			return p.plan(at, form, wholeSequences)
+		}
 	}
 	if pl := form.leaf(at); pl != nil {
 		return pl
@@ -187,6 +199,16 @@ func (p *Profile) plan(at *position, form Form) *plan {
 	if at.longest > minChunked && max(at.count(), at.demand) > fewLarge {
 		return &plan{kind: eval.Chunked, at: at, bits: handleBits}
 	}
+	pl := p.leafPlan(at)
+	// A sequence that fits a dictionary is faster as one field.
+	if sequences == splitSequences && (form == Bits || form == Inferred && pl.hasHandles()) {
+		return cmp.Or(p.sequencePlan(at), pl)
+	}
+	return pl
+}
+
+// leafPlan returns the plan for one field, which has a dictionary unless the values are too many.
+func (p *Profile) leafPlan(at *position) *plan {
 	if len(at.values) <= maxDictionary {
 		addImages(p, at.values)
 	}

@@ -12,8 +12,8 @@ import (
 	"mc/internal/tla/value"
 )
 
-// layoutFormat is the version of a savedLayout.
-const layoutFormat = 1
+// layoutFormat is the version of a savedLayout. Version 1 has no split sequences, and is otherwise the same.
+const layoutFormat = 2
 
 type savedLayout struct {
 	Format, Words int
@@ -63,7 +63,7 @@ type Decoder struct {
 // NewDecoder returns a Decoder for states with the given numbers of words and variables.
 func NewDecoder(h *value.Heap, description []byte, words, variables int) (*Decoder, error) {
 	var saved savedLayout
-	if json.Unmarshal(description, &saved) != nil || saved.Format != layoutFormat || saved.Words != words || len(saved.Variables) != variables ||
+	if json.Unmarshal(description, &saved) != nil || saved.Format < 1 || saved.Format > layoutFormat || saved.Words != words || len(saved.Variables) != variables ||
 		slices.ContainsFunc(saved.Fields, func(f savedField) bool { return uint(f.Dictionary) > uint(len(saved.Dictionaries)) }) {
 		return nil, errors.New("the layout of its states is malformed")
 	}
@@ -71,7 +71,11 @@ func NewDecoder(h *value.Heap, description []byte, words, variables int) (*Decod
 	for _, values := range saved.Dictionaries {
 		d := newDictionary(bits.Len(uint(len(values))), Faults{})
 		for _, v := range values {
-			d.code(v)
+			if v == value.None {
+				d.reserveAbsent()
+			} else {
+				d.code(v)
+			}
 		}
 		dictionaries = append(dictionaries, d)
 	}

@@ -39,7 +39,19 @@ func (t *transfer) copy(from, to *eval.Shape) bool {
 	if first, end := fieldsOf(from); end <= t.first || first >= t.end {
 		return true
 	}
-	if from.Kind != to.Kind || from.Kind == eval.Leaf || from.Kind == eval.Chunked || from.Kind == eval.Function && t.apply(from.Keys) != to.Keys {
+	if from.Kind == eval.Sequence && t.from == t.to { // The values of a function have equal shapes.
+		for i, part := range from.Parts {
+			if !t.copy(part, to.Parts[i]) {
+				return false
+			}
+		}
+		return true
+	}
+	if from.Optional && from.Kind == eval.Leaf && t.from.fields[from.Field].get(t.source) == value.None {
+		return true
+	}
+	byKey := from.Kind == to.Kind && (from.Kind == eval.Subset || from.Kind == eval.Function && t.apply(from.Keys) == to.Keys)
+	if !byKey {
 		return t.to.put(t.heap, to, t.apply(t.from.build(t.heap, from, t.source)), t.target)
 	}
 	keys, others, at := t.heap.Items(from.Keys), t.heap.Items(to.Keys), 0

@@ -215,6 +215,8 @@ func (g *generator) expression(n *node) valueCode {
 		return g.aggregate(n)
 	case opParts:
 		return g.parts(n)
+	case opSequence:
+		return g.sequenceValue(n)
 	case opJoin:
 		return g.join(n)
 	case opMembers:

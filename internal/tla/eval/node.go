@@ -24,6 +24,7 @@ const (
 	opIsTuple                       // TRUE if args[0] is a tuple of length index, and otherwise an error
 	opParts                         // the function on the keys val with the values args
 	opMembers                       // the elements of val whose conditions in args are true
+	opSequence                      // the tuple of the first args[0] of the other args
 	opProbe                         // the conjunct args[0] of an observed unit
 	opJoin                          // the large value that is split into the chunks args[0]
 	opWhole                         // the value of args[0], which is evaluated in full and is never assigned

@@ -17,8 +17,11 @@ import (
 type Shape struct {
 	Kind  ShapeKind
 	Field int         // the first field
-	Keys  value.Value // an explicit, canonical set, except in a Leaf and a Chunked
-	Parts []*Shape    // one for each key
+	Keys  value.Value // an explicit, canonical set, in a Function and a Subset
+	Parts []*Shape    // one for each key; see ShapeKind for the other kinds
+
+	Longest  int  `json:",omitempty"` // in the Leaf with the length of a Sequence, the most items that fit
+	Optional bool `json:",omitempty"` // the shape belongs to an item of a Sequence, which may be absent
 }
 
 // ShapeKind is the kind of a Shape.
@@ -30,6 +33,7 @@ const (
 	Function                  // the value is a function on Keys
 	Subset                    // the value is a subset of Keys, and each part is a Boolean Leaf
 	Chunked                   // the only part is a Leaf that holds the result of Heap.Split
+	Sequence                  // the value is a tuple; the parts are its length and then its items
 )
 
 // The limits on specialization.
@@ -74,13 +78,16 @@ func (l *lowerer) shapeLiteral(s scope, shape *Shape, bank int) *node {
 	if known := l.literals[key]; known != nil {
 		return known
 	}
-	n := node{op: ir.Var, index: bank*l.program.width + l.firstField + shape.Field, shape: shape, total: true}
+	n := node{op: ir.Var, index: bank*l.program.width + l.firstField + shape.Field, shape: shape, total: !shape.Optional}
 	if shape.Kind != Leaf {
 		n.op, n.index, n.val = opParts, 0, shape.Keys
 		n.args = transform(shape.Parts, func(part *Shape) *node { return l.shapeLiteral(s, part, bank) })
 	}
 	if shape.Kind == Chunked {
 		n.op = opJoin
+	}
+	if shape.Kind == Sequence {
+		n.op = opSequence
 	}
 	if shape.Kind == Subset {
 		n.op = opMembers
@@ -97,6 +104,8 @@ func (n *node) isTotal() bool {
 	switch n.op {
 	case opConst, opParts, opJoin, ir.Tuple, ir.Record:
 		return true
+	case ir.Builtin:
+		return n.text == nativeAtMost && n.args[0].op == opConst && n.args[0].val.IsSmallInt() && n.args[1].isLength()
 	case opMembers, ir.And, ir.Or, ir.Not:
 		return !slices.ContainsFunc(n.args, func(a *node) bool { return !a.isBoolean() && !(a.op == opConst && a.val.IsBool()) })
 	}
@@ -105,6 +114,9 @@ func (n *node) isTotal() bool {
 
 // simplify returns a simpler node that can replace n, or nil.
 func (l *lowerer) simplify(s scope, n *node) *node {
+	if simpler := l.simplifySequence(s, n); simpler != nil {
+		return simpler
+	}
 	switch n.op {
 	case ir.Apply:
 		return l.project(s, n.args[0], n.args[1])
@@ -158,7 +170,16 @@ func (l *lowerer) project(s scope, f, key *node) *node {
 		if v := l.heap.Find(f.val, key.val); v != value.None {
 			return l.constant(s, v)
 		}
-	case f.op == opParts && f.total:
+	case f.op == opSequence:
+		if key.val.IsSmallInt() && 0 < key.val.SmallInt() && key.val.SmallInt() < len(f.args) {
+			return f.args[key.val.SmallInt()]
+		}
+	case f.op == ir.Apply && f.args[0].op == opSequence: // q[i].x needs only the x of each item.
+		g := f.args[0]
+		if parts := transform(g.args[1:], func(item *node) *node { return l.project(s, item, key) }); !slices.Contains(parts, nil) {
+			return l.operation(s, ir.Apply, l.add(s, node{op: opSequence, args: slices.Insert(parts, 0, g.args[0]), total: true}), f.args[1])
+		}
+	case f.op == opParts && (f.total || f.shape != nil): // The fields of an item are absent together.
 		if i := l.position(f.val, key); i >= 0 {
 			return f.args[i]
 		}
@@ -176,7 +197,7 @@ func (l *lowerer) project(s scope, f, key *node) *node {
 	case f.op == ir.Apply && f.args[0].op == opParts && f.args[0].total: // g[i].x needs only the x of each g[i].
 		g := f.args[0]
 		parts := transform(g.args, func(part *node) *node { return l.project(s, part, key) })
-		if !slices.Contains(parts, nil) {
+		if !slices.Contains(parts, nil) && !slices.ContainsFunc(g.args, func(part *node) bool { return part.op == opSequence }) {
 			return l.operation(s, ir.Apply, l.add(s, node{op: opParts, val: g.val, args: parts}), f.args[1])
 		}
 	}
@@ -201,7 +222,7 @@ func beforeUpdates(f *node, path []*node) *node {
 // splitMembership simplifies x \in set for a split function x.
 func (l *lowerer) splitMembership(s scope, x, set *node) *node {
 	// With a primed variable on the left, the membership may be an assignment.
-	if set.op != opConst || !x.total || x.isVolatile() {
+	if set.op != opConst || !x.total && x.shape == nil || x.isVolatile() {
 		return nil
 	}
 	factors := l.heap.Factors(set.val, x.val)

@@ -304,9 +304,10 @@ func (sp *Specializer) Within(t *Term, steps int) *Term {
 }
 
 // Selectors returns the subterms of t whose values select parts of a literal. Replacing
-// one by a constant makes t read fewer fields.
+// one by a constant makes t read fewer fields. The lengths of split sequences come last.
 func (sp *Specializer) Selectors(t *Term) (selectors []*Term) {
 	seen := map[*node]bool{}
+	var lengths []*Term
 	var visit func(n *node)
 	visit = func(n *node) {
 		if seen[n] || len(n.paths) < 2 || n.op == ir.Enabled {
@@ -315,7 +316,12 @@ func (sp *Specializer) Selectors(t *Term) (selectors []*Term) {
 		seen[n] = true
 		var keys []*node
 		switch {
-		case n.op == ir.Apply && (n.args[0].op == opParts || n.args[0].at != nil):
+		case n.op == opSequence:
+			lengths = append(lengths, term(n.args[0]))
+			return
+		case n.shape != nil:
+			return
+		case n.op == ir.Apply && (n.args[0].op == opParts || n.args[0].op == opSequence || n.args[0].at != nil):
 			keys = n.args[1:]
 		case n.op == ir.Except:
 			keys = n.args[2:]
@@ -333,7 +339,7 @@ func (sp *Specializer) Selectors(t *Term) (selectors []*Term) {
 		}
 	}
 	visit((*node)(t))
-	return selectors
+	return append(selectors, lengths...)
 }
 
 // EnabledSubterms returns the outermost subterms of kind Enabled that use no identifier that t binds.
@@ -399,7 +405,7 @@ func (l *lowerer) replace(root, subterm, replacement *node) *node {
 		}
 		result := n
 		switch {
-		case n.id < subterm.id || n.shape != nil:
+		case n.id < subterm.id || n.shape != nil && (n.op != opSequence || n.args[0] != subterm):
 		case n.op == ir.If:
 			result = l.conditional(n.scope, rewrite(n.args[0]), func() *node { return rewrite(n.args[1]) }, func() *node { return rewrite(n.args[2]) })
 		default:
@@ -416,7 +422,7 @@ func (l *lowerer) replace(root, subterm, replacement *node) *node {
 // rebuild returns the operation of n with other operands.
 func (l *lowerer) rebuild(n *node, args []*node) *node {
 	copied := node{op: n.op, args: args, slots: n.slots, val: n.val, index: n.index, text: n.text, proc: n.proc,
-		unrolled: n.unrolled, asAction: n.asAction, unfoldable: n.unfoldable}
+		unrolled: n.unrolled, asAction: n.asAction, unfoldable: n.unfoldable, total: n.op == opSequence || n.isSelected()}
 	if n.op == opCall {
 		copied.dependencies = n.proc.dependencies
 	}
