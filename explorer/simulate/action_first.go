@@ -1,6 +1,6 @@
 package simulate
 
-// This file chooses the rule of a step under Options.ActionFirst. Each rule draws a rank, and
+// This file chooses the rule of a step before it evaluates any. Each rule draws a rank, and
 // the walk tries the rules in the order of their ranks. A rank depends only on one random number
 // and the rule. Skipping the rules that the model refutes therefore does not change a walk.
 
@@ -9,6 +9,35 @@ import (
 	"slices"
 )
 
+// An ActionChoice says which walks of a TLA+ model evaluate only the actions that they draw.
+// The steps have the same probabilities either way, but a seed gives other walks. Such a walk
+// misses the errors and excluded states of the other actions. A Go model always works this way.
+type ActionChoice uint8
+
+// The choices.
+const (
+	// MostlyActionFirst chooses the action first in most walks. The first round and every 32nd
+	// walk evaluate every action. So does each walk of a model that prints or has other effects.
+	MostlyActionFirst ActionChoice = iota
+	// ActionFirst chooses the action first in every walk.
+	ActionFirst
+	// EveryAction evaluates every action in each step.
+	EveryAction
+)
+
+// thoroughInterval is the distance between the walks of MostlyActionFirst that evaluate every rule.
+const thoroughInterval = 32
+
+// choosesActionFirst reports whether a walk evaluates only the rules that it draws.
+// The number of the walk decides, so the walk can be repeated alone.
+func (w *walker) choosesActionFirst(number uint64) bool {
+	if w.m.NextOf == nil || w.o.Actions == EveryAction {
+		return false
+	}
+	thorough := number < Round || number%thoroughInterval == 0
+	return w.o.Actions == ActionFirst || !thorough && w.m.Pure
+}
+
 // reportDiscarding calls Options.Discarding when it is due.
 func (s *simulation) reportDiscarding() {
 	const minUnused, unusedPerStep = 100_000, 10
@@ -16,13 +45,14 @@ func (s *simulation) reportDiscarding() {
 	for _, w := range s.walkers {
 		used, unused = used+w.tally.used, unused+w.tally.unused
 	}
-	if _, steps := s.totals(); s.o.Discarding != nil && s.m.NextOf != nil && unused > max(minUnused, used, unusedPerStep*steps) {
+	applies := s.o.Discarding != nil && s.m.NextOf != nil && s.o.Actions == MostlyActionFirst && !s.m.Pure
+	if _, steps := s.totals(); applies && unused > max(minUnused, used, unusedPerStep*steps) {
 		s.o.Discarding()
 		s.o.Discarding = nil
 	}
 }
 
-// stepActionFirst is step for Options.ActionFirst.
+// stepActionFirst is step for a walk that chooses the action first.
 func (w *walker) stepActionFirst() bool {
 	if !w.stay.continues {
 		w.enter()

@@ -23,8 +23,8 @@
 // its steps, any as likely as another. A step out of the constraint is not taken. A walk
 // ends after Depth steps, or where nothing is enabled. For a TLA+ model, the other steps
 // of the drawn rule and the states outside the constraint are checked too, so a
-// counterexample can end with a step that the walk did not take. With Options.ActionFirst,
-// only the states of the rules that were drawn are checked.
+// counterexample can end with a step that the walk did not take. A walk that chooses
+// the action first checks only the states of the rules that it drew; see ActionChoice.
 //
 // Walk n of a seed is always the same, whatever else is walked, with however many
 // workers. Walks go by rounds: once every property is decided, the round is walked

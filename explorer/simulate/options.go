@@ -31,18 +31,16 @@ type Options struct {
 	// Swarm leaves some rules out of each walk, weighs the rest at random, and
 	// lets some faults happen one to four times only.
 	Swarm bool
-	// ActionFirst makes a walk of a TLA+ model evaluate only the actions that it draws.
-	// The steps have the same probabilities, but a seed gives other walks. A Go model
-	// always works this way.
-	ActionFirst bool
+	// Actions says which walks evaluate only the actions that they draw.
+	Actions ActionChoice
 	// KeepGoing walks on once every property is decided.
 	KeepGoing bool
 	// StopAtFirst ends a walk at its first violation, and reports only the violation
 	// of the first such walk. KeepGoing overrides it.
 	StopAtFirst bool
 
-	// Discarding, if set, is called once if ActionFirst would save much work, because
-	// most successors so far belong to actions that the walks did not take.
+	// Discarding, if set, is called once if MostlyActionFirst evaluates every action of the
+	// model, and most successors so far belong to actions that the walks did not take.
 	Discarding func()
 	// Progress, if set, is called after each round.
 	Progress func(walks, steps uint64)

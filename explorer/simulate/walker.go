@@ -57,7 +57,7 @@ type walker struct {
 
 	// These fields serve a model that expands all rules at once.
 	byRule      []choice
-	actionFirst bool // it expands one rule at a time instead
+	actionFirst bool // this walk expands one rule at a time instead
 	generated   int  // the number of successors of the current state so far
 	pending     successors
 	alternative *successor     // the pending successor that is being checked
@@ -145,8 +145,8 @@ func newWalker(m *transition.System, o *Options, starts *starts, decisions []*ex
 			w.byRule = append(w.byRule, choice{state: m.New()})
 		}
 	}
-	if o.ActionFirst && m.NextOf != nil {
-		w.actionFirst, w.arrived, w.refuted = true, m.New(), make([]bool, len(m.Rules))
+	if m.NextOf != nil {
+		w.arrived, w.refuted = m.New(), make([]bool, len(m.Rules))
 		w.steps.Receive(w.receive)
 	}
 	return w
@@ -197,7 +197,7 @@ func (w *walker) stopOn(err error) {
 func (w *walker) take(number uint64) {
 	w.source.Seed(w.o.Seed, number)
 	w.walk, w.at, w.alternative, w.stay.continues = number, 0, nil, false
-	w.inLiveness = false
+	w.inLiveness, w.actionFirst = false, w.choosesActionFirst(number)
 	w.deal()
 	start := w.starts.choose(w.below)
 	w.m.Copy(w.state, start.Ptr())

@@ -50,7 +50,7 @@ type simulateCommand struct {
 	Walk        *uint64       `placeholder:"N" help:"Run only random walk number N, to reproduce its result."`
 	Weight      []string      `sep:"none" placeholder:"ACTION=N" help:"Relative probability of choosing an action. The default weight is 1; 0 disables the action. Repeatable."`
 	Swarm       bool          `help:"Make the random walks differ more from each other (swarm testing). Each walk uses a random subset of the actions, with random probabilities. Some walks also allow fewer faults than the spec does."`
-	ActionFirst bool          `help:"For a TLA+ module, choose an action first and evaluate only that action. This is faster, but a seed gives different walks. mc chooses by name, whereas TLC also distinguishes constant arguments, so the two can find different bugs."`
+	ActionFirst *bool         `negatable:"" help:"For a TLA+ module, choose an action first in every walk, and evaluate only that action. This is faster, but misses the errors of the other actions. With --no-action-first, each step evaluates every action. Either flag changes the walks of a seed. Default: most walks choose the action first, unless the module prints or has other effects."`
 	KeepGoing   bool          `help:"Run all the walks, to collect statistics. By default, mc stops as soon as it has a result for every property."`
 	Workers     int           `placeholder:"N" help:"Number of worker threads. Results are the same for any number. Default: one per CPU."`
 	Strict      bool          `help:"Also fail if the simulation skips a liveness property, a control or a grid point, or if a default property is waived."`
@@ -124,7 +124,7 @@ func (c *simulateCommand) Run(env *environment) error {
 // options are those of the walks, but for the properties.
 func (c *simulateCommand) options() (simulate.Options, error) {
 	o := simulate.Options{Seed: c.Seed, Only: c.Walk, Depth: simulate.DefaultDepth, Timeout: time.Duration(c.Timeout),
-		Memory: uint64(c.Memory), Swarm: c.Swarm, ActionFirst: c.ActionFirst, KeepGoing: c.KeepGoing, Workers: c.Workers, Weights: map[string]int{}}
+		Memory: uint64(c.Memory), Swarm: c.Swarm, Actions: c.actions(), KeepGoing: c.KeepGoing, Workers: c.Workers, Weights: map[string]int{}}
 	switch {
 	case c.Workers < 0:
 		return o, usage("--workers cannot be negative; omit it to use the default")
@@ -154,6 +154,17 @@ func (c *simulateCommand) options() (simulate.Options, error) {
 		o.Weights[rule] = n
 	}
 	return o, nil
+}
+
+// actions returns the choice of --action-first and --no-action-first.
+func (c *simulateCommand) actions() simulate.ActionChoice {
+	switch {
+	case c.ActionFirst == nil:
+		return simulate.MostlyActionFirst
+	case *c.ActionFirst:
+		return simulate.ActionFirst
+	}
+	return simulate.EveryAction
 }
 
 // weight reads RULE=N.

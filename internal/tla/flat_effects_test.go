@@ -72,7 +72,7 @@ func resultWithEffects(t *testing.T, load func(Options) *Spec, seed int, counts 
 	var err error
 	if simulates {
 		var r *simulate.Result[transition.State]
-		o := simulate.Options{Walks: 2*simulate.Round + 8, Depth: 2, KeepGoing: true, Check: spec.Checks(), ActionFirst: seed%4 < 2}
+		o := simulate.Options{Walks: 2*simulate.Round + 8, Depth: 2, KeepGoing: true, Check: spec.Checks(), Actions: simulate.ActionChoice(seed % 3)}
 		if r, err = simulate.WalkSystem(t.Context(), sys, o); err == nil {
 			lines = append(lines, fmt.Sprint(r.Rules, r.Steps, r.Ended))
 			for _, p := range r.Properties {

@@ -126,7 +126,7 @@ func limitedResult(t *testing.T, load func(Options) *Spec, seed int, counts *com
 // simulationResult is searchResult for a simulation.
 func simulationResult(t *testing.T, load func(Options) *Spec, seed int, counts *compilertest.Switches) (lines []string) {
 	spec := load(Options{NoCompile: counts == nil})
-	o := simulate.Options{Walks: 6 * simulate.Round, Depth: 6, Workers: 1, KeepGoing: true, Check: spec.Checks(), ActionFirst: seed%4 < 2}
+	o := simulate.Options{Walks: 6 * simulate.Round, Depth: 6, Workers: 1, KeepGoing: true, Check: spec.Checks(), Actions: simulate.ActionChoice(seed % 3)}
 	if counts != nil {
 		o.Workers += seed % 2
 	}

@@ -104,7 +104,10 @@ func TestMemoryLimitChangesNoSimulation(t *testing.T) {
 	} {
 		path := writeSpec(t, "M", growingModule, "CHECK_DEADLOCK FALSE SPECIFICATION Spec "+config)
 		for seed := range uint64(2) {
-			o := simulate.Options{Seed: seed, Walks: 2000, Depth: 20, Workers: 1, ActionFirst: seed == 0}
+			o := simulate.Options{Seed: seed, Walks: 2000, Depth: 20, Workers: 1}
+			if seed == 0 {
+				o.Actions = simulate.ActionFirst
+			}
 			o.StopAtFirst = seed == 0 && !strings.Contains(config, "Short")
 			want, copies := walkAndReplay(t, path, o)
 			if copies > 0 || len(want) < 5 {
@@ -219,7 +222,7 @@ func (s *swellingTable) Bytes() int64 {
 func TestFewDeepWalksStayCompiledInNewTables(t *testing.T) {
 	testtier.Long(t)
 	path := writeSpec(t, "M", costlyModule, "INIT Init NEXT Next INVARIANT Reset")
-	o := simulate.Options{Walks: 60, Depth: 2000, Workers: 1, ActionFirst: true}
+	o := simulate.Options{Walks: 60, Depth: 2000, Workers: 1, Actions: simulate.ActionFirst}
 	want := must(simulate.WalkSystem(t.Context(), must(tla.Load(path, tla.Options{NoCompile: true})).System(), o))
 
 	var tables []weak.Pointer[value.Table]

@@ -28,7 +28,7 @@ func TestSimulationAgreesOnProperties(t *testing.T) {
 		if strings.Contains(t.Name(), "seventy") {
 			depth = 1500
 		}
-		r, err := simulate.WalkSystem(t.Context(), spec.System(), simulate.Options{Walks: 16, Depth: depth, Workers: 2, Check: spec.Checks(), ActionFirst: len(t.Name())%2 == 0})
+		r, err := simulate.WalkSystem(t.Context(), spec.System(), simulate.Options{Walks: 16, Depth: depth, Workers: 2, Check: spec.Checks(), Actions: simulate.ActionChoice(len(t.Name()) % 2)})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -66,7 +66,7 @@ NotSeven == x # 7
 ====`
 	walk := func(config string, o simulate.Options) (*tla.Spec, *simulate.Result[transition.State], error) {
 		spec := must(tla.Load(writeSpec(t, "M", module, "INIT Init "+config), tla.Options{}))
-		o.Walks, o.Depth, o.ActionFirst, o.Check, o.StopAtFirst = 1, 2, true, spec.Checks(), true
+		o.Walks, o.Depth, o.Actions, o.Check, o.StopAtFirst = 1, 2, simulate.ActionFirst, spec.Checks(), true
 		r, err := simulate.WalkSystem(t.Context(), spec.System(), o)
 		return spec, r, err
 	}
@@ -102,6 +102,43 @@ NotSeven == x # 7
 	}
 }
 
+// By default, the number of a walk decides whether it evaluates every action.
+func TestMostWalksChooseTheActionFirst(t *testing.T) {
+	const module = `---- MODULE M ----
+EXTENDS Integers, TLC
+VARIABLE x
+Init == x = 0
+Up == x < 40 /\ x' \in {x + 1, x + 2}
+Stay == x < 40 /\ x' = x
+Down == x \in 1..39 /\ x' = x - 1
+Next == Up \/ Stay \/ Down
+Prints == x >= 0 \/ PrintT(x)
+====`
+	for _, c := range []struct {
+		config string
+		walk   uint64
+		like   simulate.ActionChoice
+	}{
+		{"", 63, simulate.EveryAction}, {"", 64, simulate.EveryAction}, {"", 65, simulate.ActionFirst}, {"", 95, simulate.ActionFirst},
+		{"", 96, simulate.EveryAction}, {"INVARIANT Prints", 65, simulate.EveryAction},
+	} {
+		spec := must(tla.Load(writeSpec(t, "M", module, "INIT Init NEXT Next "+c.config), tla.Options{}))
+		walk := func(actions simulate.ActionChoice) []simulate.Rule {
+			r := must(simulate.WalkSystem(t.Context(), spec.System(), simulate.Options{Only: &c.walk, Depth: 10_000, Actions: actions, Check: spec.Checks()}))
+			if !slices.ContainsFunc(r.Properties, func(p simulate.Property[transition.State]) bool { return p.Found }) {
+				t.Errorf("%+v: choice %d misses the deadlock", c, actions)
+			}
+			return r.Rules
+		}
+		got := walk(simulate.MostlyActionFirst)
+		for _, other := range []simulate.ActionChoice{simulate.ActionFirst, simulate.EveryAction} {
+			if same := slices.Equal(got, walk(other)); same != (other == c.like) {
+				t.Errorf("%+v: the default walk equals that of choice %d: %v", c, other, same)
+			}
+		}
+	}
+}
+
 // A walk reuses what it knows after a stuttering step, unless the specification prints.
 func TestStutteringSteps(t *testing.T) {
 	const module = `---- MODULE M ----
@@ -117,7 +154,7 @@ Prints == PrintT(x)
 ====`
 	walk := func(config string) (r *simulate.Result[transition.State], printed uint64) {
 		spec := must(tla.Load(writeSpec(t, "M", module, "INIT Init NEXT Next CONSTRAINT Within "+config), tla.Options{Print: func(string) { printed++ }}))
-		r = must(simulate.WalkSystem(t.Context(), spec.System(), simulate.Options{Walks: 200, Depth: 200, Workers: 1, ActionFirst: true, Check: spec.Checks()}))
+		r = must(simulate.WalkSystem(t.Context(), spec.System(), simulate.Options{Walks: 200, Depth: 200, Workers: 1, Actions: simulate.ActionFirst, Check: spec.Checks()}))
 		return r, printed
 	}
 	pure, _ := walk("")
@@ -143,7 +180,7 @@ func TestActionFirstFollowsWeights(t *testing.T) {
 		"Never == x = 2 /\\ x' = 0\nNext == A \\/ B \\/ C \\/ Never\n===="
 	spec := must(tla.Load(writeSpec(t, "M", module, "INIT Init NEXT Next"), tla.Options{}))
 	weights := map[string]int{"A": 1, "B": 3, "C": 6, "Never": 20}
-	r := must(simulate.WalkSystem(t.Context(), spec.System(), simulate.Options{Walks: 200, ActionFirst: true, Weights: weights}))
+	r := must(simulate.WalkSystem(t.Context(), spec.System(), simulate.Options{Walks: 200, Actions: simulate.ActionFirst, Weights: weights}))
 	for _, rule := range r.Rules[:3] {
 		if got, want := float64(rule.Fired), float64(r.Steps)*float64(weights[rule.Name])/10; got < 0.93*want || got > 1.07*want {
 			t.Errorf("%s was taken %v times, want about %v", rule.Name, got, want)

@@ -169,7 +169,7 @@ func (r *Report) walk(ctx context.Context, formulas []string) error {
 	}
 	out, err := simulate.WalkSystem(ctx, sys.WithoutPostconditions(), simulate.Options{
 		Check: append([]string{}, slices.Sorted(maps.Keys(formulaOf))...), StopAtFirst: true, KeepGoing: len(formulas) == 0,
-		Seed: 1, Walks: searchWalks, Depth: steps, Swarm: true, ActionFirst: true,
+		Seed: 1, Walks: searchWalks, Depth: steps, Swarm: true, Actions: simulate.ActionFirst,
 		Workers: r.request.Workers, Memory: budget.Memory(ctx)})
 	if err != nil {
 		return err

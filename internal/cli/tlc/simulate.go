@@ -17,7 +17,7 @@ func (r *run) runSimulation(ctx context.Context) (exit int, err error) {
 	}
 	job := r.job()
 	o := simulate.Options{Seed: uint64(r.seed), Walks: simulate.LastWalk, Depth: r.depth, Timeout: r.stopAfter, Memory: r.memory,
-		Workers: r.workers, Check: job.Options.Check, StopAtFirst: true, KeepGoing: r.continues, ActionFirst: true}
+		Workers: r.workers, Check: job.Options.Check, StopAtFirst: true, KeepGoing: r.continues, Actions: simulate.ActionFirst}
 	if r.walks > 0 {
 		o.Walks = min(r.walks, o.Walks/uint64(r.workers)) * uint64(r.workers)
 	}
