@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/check/load"
 	"mc/internal/check/registry"
 	"mc/internal/check/specfile"
 	"mc/internal/check/suite"
@@ -259,7 +258,7 @@ func listSpecs(s *suite.Suite, models registry.Models, f *Filter) (out Listing, 
 			continue
 		}
 		if f.Variant != "" {
-			if err := row.under(s, spec, named, cells); err != nil {
+			if err := row.under(s.Models, reader, spec, named, cells); err != nil {
 				return Listing{}, err
 			}
 			if row.RunsUnder == "" && len(row.Violated) == 0 {
@@ -293,12 +292,11 @@ func rank(models registry.Models, r specRow) int {
 }
 
 // under notes what the row has to do with the variants.
-func (r *specRow) under(s *suite.Suite, spec *specfile.Spec, named []variant, cells []broken) error {
-	t, err := load.Resolve(s, spec)
+func (r *specRow) under(models registry.Models, reader *suite.Reader, spec *specfile.Spec, named []variant, cells []broken) error {
+	entry, err := reader.Resolve(spec)
 	if err != nil {
 		return err
 	}
-	entry := t.Entry
 	for _, c := range cells {
 		if c.Spec == spec.Name {
 			r.Violated = append(r.Violated, c)
@@ -308,7 +306,7 @@ func (r *specRow) under(s *suite.Suite, spec *specfile.Spec, named []variant, ce
 	if !has {
 		return nil
 	}
-	same, err := v.runs(s.Models, entry, spec)
+	same, err := v.runs(models, entry, spec)
 	if same {
 		r.RunsUnder = v.Name
 	}
