@@ -33,8 +33,8 @@ func TestLookUpsLoadOnlyTheModuleThatTheyNeed(t *testing.T) {
 		}
 	}
 	article, _ := library(t).Find("tla-kip-101-data-loss")
-	if told := article.Scenarios[0]; len(told.Claims) != 2 {
-		t.Errorf("the article lacks the properties of its module: %+v", told)
+	if told := article.Scenarios[0]; len(told.Claims) == 0 || told.Twin == nil {
+		t.Errorf("the article lacks the properties or the fix of its module: %+v", told)
 	}
 }
 
