@@ -8,6 +8,7 @@ import (
 	"errors"
 
 	"mc/explorer"
+	"mc/internal/base/budget"
 	"mc/model"
 	"mc/model/transition"
 	"mc/model/transition/conclude"
@@ -106,7 +107,7 @@ func (c *check) counterexample(ctx context.Context, l level, p *property, suspec
 	rank := cycles.Rank(path.Last().Ptr())
 	prefixed.Within = func(s transition.Ptr) bool { return cycles.Rank(s) == rank }
 	o := explorer.Options{Check: []string{p.Name}, Fairness: c.o.Fairness, Workers: 1, Memory: c.o.Memory}
-	r, err := explorer.CheckSystem(context.WithoutCancel(ctx), prefixed.System, o)
+	r, err := explorer.CheckSystem(budget.WithWork(context.WithoutCancel(ctx), nil), prefixed.System, o)
 	if err != nil || r.Properties[0].Run == nil {
 		return nil, err
 	}
@@ -133,7 +134,7 @@ func (c *check) realPath(ctx context.Context, l level, p *property, suspect *tra
 
 // findStall searches a copy of the model for a shortest path to a stall of at least the given kind. It returns nil if it finds none.
 func (c *check) findStall(ctx context.Context, m *transition.System, p *property, least stall, o explorer.Options) (*transition.Path, error) {
-	e := newExaminer(func() *graph { return newGraph(c.m, nil, p, ignoreFailure) })
+	e := newExaminer(ctx, c.m, nil, p, o.Symmetry, ignoreFailure)
 	r, err := c.searchModel(ctx, m, o, e.invariant(p.Name, least))
 	if err != nil {
 		return nil, err

@@ -9,7 +9,7 @@
 //	check.go     tries the levels of reduction in turn, and ends with the ordinary liveness search
 //	level.go     searches one level
 //	property.go  turns a liveness property into invariants
-//	graph.go     is the inner search (with nodes.go), and cycles.go finds the fair cycles of its graph
+//	graph.go     is the inner search (with nodes.go and cleared.go), and cycles.go finds the fair cycles of its graph
 //	confirm.go   turns a suspected violation into a counterexample of the model itself
 //	audit.go     tests the assumptions, and walks.go chooses the states for that
 //

@@ -6,16 +6,21 @@ import (
 	"bytes"
 	"fmt"
 
+	"mc/internal/base/budget"
 	"mc/model"
 	"mc/model/transition"
 )
 
 // maxNodes limits the states that a graph keeps from one inner search to the next.
-const maxNodes = 1 << 12
+const maxNodes = 1 << 10
+
+// nodeSteps is the number of steps of the outer search that take as long as the expansion of a node.
+const nodeSteps = 5
 
 // A node is a state of an inner search.
 type node struct {
 	state []byte
+	key   []uint64 // for the set of cleared states; empty unless the node can be added to that
 	edges []edge
 	next  *node // has the same hash
 
@@ -26,6 +31,10 @@ type node struct {
 	falseIn uint64 // the instances of the property that are false here
 	own     stall  // the worst cycle that violates the property in this state
 	reached stall  // the worst cycle among the nodes that this one reaches
+
+	// These are the marks of enter. index is 0 until it has begun.
+	index, low int32
+	isOpen     bool
 
 	visit visit
 }
@@ -51,8 +60,14 @@ type graph struct {
 	addDebt func(a model.Action, after transition.Ptr) // a receiver that updates debts
 	debts   uint64
 
-	nodes nodeSet
-	fresh []*node // those that the current inner search has added
+	nodes   nodeSet
+	fresh   []*node // those that the current inner search has added
+	open    []*node // those whose component is unfinished
+	entered int32
+
+	cleared *clearedSet // nil if each search must visit every state that it reaches
+	scratch []uint64    // has room for one state
+	work    *budget.Work
 
 	examined    []byte // the last argument of examine
 	found       stall  // its result
@@ -61,9 +76,9 @@ type graph struct {
 
 // newGraph returns a graph for the states of an abstract model of m, or of m itself if a is nil.
 func newGraph(m *transition.System, a *transition.Abstraction, p *property, fail func(error)) *graph {
-	g := &graph{property: p, m: new(*m), cycles: m.Cycles(), fail: fail, nodes: newNodeSet()}
+	g := &graph{property: p, m: withWidestOf(m, a), cycles: m.Cycles(), fail: fail, nodes: newNodeSet()}
 	if a != nil {
-		g.restore, g.m.Widest = a.Restore, a.Widest
+		g.restore = a.Restore
 	}
 	for _, name := range g.cycles.Persistent {
 		if i := m.Rule(name); i >= 0 && !m.Rules[i].Absent {
@@ -84,10 +99,20 @@ func newGraph(m *transition.System, a *transition.Abstraction, p *property, fail
 		}
 	}
 	g.current = m.Bytes(g.steps.Current())
+	g.scratch = make([]uint64, (len(g.current)+7)/8)
 	if g.m.Widest != nil {
 		g.current = g.current[:len(bytes.TrimRight(m.Bytes(g.m.Widest), "\x00"))]
 	}
 	return g
+}
+
+// withWidestOf returns a copy of m that has room for the states of its abstract model, which may be nil.
+func withWidestOf(m *transition.System, a *transition.Abstraction) *transition.System {
+	m = new(*m)
+	if a != nil {
+		m.Widest = a.Widest
+	}
+	return m
 }
 
 // used returns the part of a state that the configuration uses.
@@ -148,24 +173,64 @@ func (g *graph) beginOwed() {
 }
 
 // search returns the node of the current state, after it has classified every node
-// that this one reaches. It does not continue from the other states that owe a persistent step.
+// that this one reaches. It does not continue from cleared states, or from the others that owe a persistent step.
 func (g *graph) search() *node {
 	if g.nodes.len > maxNodes {
 		g.nodes.clear()
+		g.entered = 0
 	}
 	g.fresh = g.fresh[:0]
 	start := g.nodeOf(g.steps.Current())
-	for i := 0; i < len(g.fresh); i++ {
-		n := g.fresh[i]
-		if copy(g.current, n.state); n != start {
-			n.enabled = g.owed()
+	if start.index == 0 {
+		g.enter(start)
+	}
+	return start
+}
+
+// enter is Tarjan's algorithm on a graph that it builds as it goes. It classifies
+// each component as soon as it can, so that the same search already skips its renamings.
+func (g *graph) enter(n *node) {
+	first := len(g.open)
+	g.entered++
+	n.index, n.low, n.isOpen, g.open = g.entered, g.entered, true, append(g.open, n)
+	if copy(g.current, n.state); first > 0 {
+		n.enabled = g.owed()
+	}
+	if n.enabled == 0 && !g.isCleared(n) {
+		g.expand(n)
+	}
+	for _, e := range n.edges {
+		if e.to.index == 0 {
+			g.enter(e.to)
 		}
-		if n.enabled == 0 {
-			g.expand(n)
+		if e.to.isOpen {
+			n.low = min(n.low, e.to.low)
 		}
 	}
-	forEachComponent(g.fresh, g.classify)
-	return start
+	if n.low < n.index {
+		return
+	}
+	g.classify(g.open[first:])
+	for _, member := range g.open[first:] {
+		if member.isOpen = false; len(member.key) > 0 && member.reached == noStall {
+			g.cleared.add(member.key)
+		}
+	}
+	g.open = g.open[:first]
+}
+
+// isCleared reports whether no stall is reachable from a node, as far as the set knows.
+// Such a node gets no edges and no false instances, so classify finds no stall in it.
+func (g *graph) isCleared(n *node) bool {
+	if g.cleared == nil {
+		return false
+	}
+	copy(bytesOf(g.scratch), n.state)
+	if n.key = g.cleared.keyOf(n.key, g.scratch); len(n.key) == 0 || !g.cleared.has(n.key) {
+		return false
+	}
+	n.key = n.key[:0]
+	return true
 }
 
 func (g *graph) nodeOf(s transition.Ptr) *node {
@@ -180,6 +245,7 @@ func (g *graph) nodeOf(s transition.Ptr) *node {
 // The outer search finds the cycles beyond the other steps.
 func (g *graph) expand(n *node) {
 	s := g.steps.Current()
+	g.work.Charge(nodeSteps)
 	n.falseIn = g.falseIn(s)
 	rank := g.cycles.Rank(s)
 	g.forEachStep(func(a model.Action, after transition.Ptr) {

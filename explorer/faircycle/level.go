@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 
 	"mc/explorer"
+	"mc/internal/base/budget"
 	"mc/model"
 	"mc/model/transition"
 )
@@ -78,8 +79,8 @@ func (l level) exception(p *property) func(transition.Ptr) bool {
 var errInexact = errors.New("the model may not preserve the property in this state")
 
 // invariants returns the invariants that stand for a property. The first one supersedes the others.
-func (l level) invariants(m *transition.System, p *property, fail func(error)) []transition.Property {
-	e := newExaminer(func() *graph { return newGraph(m, l.abstraction(), p, fail) })
+func (l level) invariants(ctx context.Context, m *transition.System, p *property, fail func(error)) []transition.Property {
+	e := newExaminer(ctx, m, l.abstraction(), p, l.isSymmetric, fail)
 	list := []transition.Property{e.invariant(l.fairName(p), fairStall), e.invariant(l.blockedName(p), blockedStall)}
 	list[0].Premise = p.Premise
 	if isException := l.exception(p); isException != nil {
@@ -150,7 +151,9 @@ func discard(r *searchResult) error {
 }
 
 // searchInvariants searches the model of a level. A failed audit of a searched state interrupts the search.
+// So does an overdrawn limit on work, because no limit on states bounds the inner searches.
 func (c *check) searchInvariants(ctx context.Context, l level) (r *searchResult, failure, err error) {
+	work, parent := budget.WorkOf(ctx), ctx
 	ctx, interrupt := context.WithCancel(ctx)
 	defer interrupt()
 	var hasFailed atomic.Bool
@@ -168,12 +171,15 @@ func (c *check) searchInvariants(ctx context.Context, l level) (r *searchResult,
 	o.Revision += "\nfairness " + o.Fairness // The invariants depend on it, so a run with another assumption is recomputed.
 	o.Check, o.Fairness, o.Symmetry, o.StopAtFirst, o.SupersededBy = nil, "", l.isSymmetric, false, map[string]string{}
 	for _, p := range c.open {
-		for i, invariant := range l.invariants(c.m, p, failCycles) {
+		for i, invariant := range l.invariants(ctx, c.m, p, failCycles) {
 			// The search notices the interrupt after a varying number of states, so it must find nothing in those.
 			test := invariant.State
 			invariant.State = func(s transition.Ptr) error {
 				if hasFailed.Load() {
 					return nil
+				}
+				if work.IsOverdrawn() {
+					interrupt()
 				}
 				return test(s)
 			}
@@ -188,6 +194,10 @@ func (c *check) searchInvariants(ctx context.Context, l level) (r *searchResult,
 	}
 	o.Progress = withoutViolation(o.Progress)
 	r, err = explorer.CheckSystem(ctx, outer, o)
+	if err == nil && failure == nil && parent.Err() == nil && r.Cut.By(explorer.Interrupted) {
+		r.Cut.Reasons = []explorer.Reason{{Kind: explorer.MaxStates, Limit: r.States.Distinct}}
+		work.AddCut()
+	}
 	return r, failure, err
 }
 

@@ -30,7 +30,7 @@ func (set *nodeSet) add(state []byte) (n *node, isNew bool) {
 	}
 	n = set.all[set.len]
 	set.len++
-	*n = node{state: append(n.state[:0], state...), edges: n.edges[:0], next: first}
+	*n = node{state: append(n.state[:0], state...), key: n.key[:0], edges: n.edges[:0], next: first}
 	set.byHash[hash] = n
 	return n, true
 }

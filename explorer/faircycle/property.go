@@ -3,11 +3,13 @@ package faircycle
 // This file turns a liveness property into invariants.
 
 import (
+	"context"
 	"errors"
 	"slices"
 	"strings"
 	"sync"
 
+	"mc/internal/base/budget"
 	"mc/model"
 	"mc/model/transition"
 )
@@ -108,8 +110,14 @@ var errStall = errors.New("the state lies on a cycle that violates the property"
 // An examiner finds the stalls of a property in the states of one search. It is safe for concurrent use.
 type examiner struct{ graphs sync.Pool }
 
-func newExaminer(newGraph func() *graph) *examiner {
-	return &examiner{graphs: sync.Pool{New: func() any { return newGraph() }}}
+// newExaminer returns an examiner whose graphs, which have the arguments of newGraph, share their cleared states.
+func newExaminer(ctx context.Context, m *transition.System, a *transition.Abstraction, p *property, isSymmetric bool, fail func(error)) *examiner {
+	cleared := newClearedSet(withWidestOf(m, a), isSymmetric)
+	return &examiner{graphs: sync.Pool{New: func() any {
+		g := newGraph(m, a, p, fail)
+		g.cleared, g.work = cleared, budget.WorkOf(ctx)
+		return g
+	}}}
 }
 
 // invariant returns the invariant that no state has a stall of at least the given kind.

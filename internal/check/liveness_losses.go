@@ -59,6 +59,7 @@ func (p *Plan) findLosses(ctx context.Context, q request) (*report.Outcome, erro
 	own := p.checker.planOf(q)
 	err := own.runAll(ctx)
 	p.spent, p.starved = p.spent+own.spent, p.starved || own.starved
+	p.lacksWork = p.lacksWork || own.lacksWork
 	return own.requested.out, err
 }
 

@@ -167,7 +167,11 @@ func (p *Plan) smallerLivenessStates() uint64 {
 func (p *Plan) wholeLivenessStates() uint64 {
 	q, catalog := p.requested, p.requested.Liveness.Catalog
 	limit := cmp.Or(q.Job.Options.MaxStates, catalog.MaxStates)
-	if p.skipsWhole = exceeds(p.liveness.leastStates(), limit, catalog); p.skipsWhole {
+	least := p.liveness.leastStates()
+	if !exceeds(least, limit, catalog) && p.work != nil {
+		p.wholeLimit = p.work.Limit(limit)
+	}
+	if p.skipsWhole = exceeds(least, cmp.Or(p.wholeLimit, limit), catalog); p.skipsWhole {
 		return catalog.ShallowStates
 	}
 	return limit

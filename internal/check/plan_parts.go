@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"mc/explorer/faircycle"
+	"mc/internal/base/budget"
 	"mc/internal/check/specfile"
 	"mc/internal/report"
 	"mc/model"
@@ -124,7 +125,11 @@ func (p *Plan) decideParts(ctx context.Context) error {
 	for _, part := range p.parts {
 		own := p.checker.newPlan(part, nil)
 		own.spent, own.violatedPart = p.spent, firstViolatedOf(outcomes)
-		if err := own.runAll(ctx); err != nil {
+		work := q.work
+		if len(p.parts) > 1 {
+			work = q.workOfPart(part)
+		}
+		if err := own.runAll(budget.WithWork(ctx, work)); err != nil {
 			return err
 		}
 		if part.Liveness == nil {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"mc/explorer"
+	"mc/internal/base/budget"
 	"mc/internal/check/load"
 	"mc/internal/check/registry"
 	"mc/internal/report"
@@ -29,9 +30,13 @@ type Plan struct {
 	fewFaultsUnfinished bool // a search with few faults has reached a limit
 	starved             bool // a search has run out of time or memory
 
+	work      *budget.Work // that of the context; nil if the searches share no limit
+	lacksWork bool         // that limit has stopped a search
+
 	smaller    *report.Outcome // of the search with smaller sizes; nil unless it has run
 	isSettled  bool            // the complete search is not needed
 	skipsWhole bool            // the search that decides the question cannot finish
+	wholeLimit uint64          // replaces the request's limit on states as the reason for that
 
 	doubts     transition.Doubts
 	suspicions []suspicion // those that no search has settled
@@ -57,6 +62,7 @@ func (c *Checker) newPlan(q request, parts []request) *Plan {
 
 // runAll runs each search that is still needed.
 func (p *Plan) runAll(ctx context.Context) (err error) {
+	p.work = budget.WorkOf(ctx)
 	for _, s := range p.pending {
 		if !s.when() {
 			continue
@@ -141,6 +147,7 @@ func (p *Plan) search(ctx context.Context, q request) (*report.Outcome, error) {
 	}
 	search.Doubts, search.Options.Progress = p.doubts, hint.during(search.Options.Progress)
 	search.Doubts.Suspected = nil
+	cuts := p.work.Cuts()
 	out, err := p.checker.Search(ctx, search)
 	if err != nil {
 		return nil, err
@@ -149,7 +156,7 @@ func (p *Plan) search(ctx context.Context, q request) (*report.Outcome, error) {
 	p.doubts = out.Doubts
 	p.spent += min(time.Since(began), elapsed(out)) // A resumed outcome includes earlier time.
 	p.restoreTimeout(out)
-	p.starved = p.starved || ranOutOfResources(out)
+	p.starved, p.lacksWork = p.starved || ranOutOfResources(out), p.lacksWork || p.work.Cuts() > cuts
 	return out, nil
 }
 

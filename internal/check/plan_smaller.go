@@ -173,7 +173,7 @@ func (p *Plan) onlySmaller(property, passed string, bounds map[string]int) judge
 		m.Accept = "To ask for only the smaller search, run:\n  " + command
 	}
 	if p.skipsWhole {
-		limit := cmp.Or(q.Job.Options.MaxStates, modes.Of(q.Entry).MaxStates)
+		limit := cmp.Or(p.wholeLimit, q.Job.Options.MaxStates, modes.Of(q.Entry).MaxStates)
 		m.Detail = fmt.Sprintf("The whole search would exceed the limit of %s, so mc did not attempt it. To do so, raise max-states.", english.Quantity(int64(limit), "state"))
 	}
 	return m

@@ -73,7 +73,7 @@ type Report struct {
 
 // Widened is what came of raising the budgets of the run.
 type Widened interface {
-	Text(w io.Writer) error
+	Text(w io.Writer, verbose bool) error
 	json.Marshaler
 }
 

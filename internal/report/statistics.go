@@ -46,7 +46,7 @@ func (t *writer) statistics() {
 		}
 	}
 	if t.Widened != nil {
-		_ = t.Widened.Text(t) // The writer cannot fail.
+		_ = t.Widened.Text(t, t.style.Verbose) // The writer cannot fail.
 	}
 }
 

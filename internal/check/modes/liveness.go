@@ -28,6 +28,9 @@ type Liveness struct {
 	// States limits each search of Smaller but the first. mc skips one for which it expects more states.
 	States uint64
 
+	// Work limits a default check. The first entry whose conditions hold applies.
+	Work []LivenessWork
+
 	// Widened has the bounds that a widening may raise. Any other bound counts a fault that no fairness assumption repairs.
 	Widened []WidenedBounds
 
@@ -36,6 +39,13 @@ type Liveness struct {
 
 	// Small qualifies the pass of a user's property, unless the conditions of Catalog.OwnPass hold.
 	Small string
+}
+
+// LivenessWork limits the steps that all searches of a check compute together; see budget.Work.
+type LivenessWork struct {
+	If            Conditions
+	Steps         uint64
+	StepsPerState uint64 `yaml:"steps_per_state"`
 }
 
 // A Repair is a bound that a liveness check raises to the value of another bound, which then implies it.
@@ -279,6 +289,16 @@ func number(value string) int {
 // Growth estimates how many times larger each search of Liveness.Smaller is than the last.
 func (c *LivenessCheck) Growth(m Model) uint64 {
 	return uint64(c.Catalog.Growth.Value(c.Catalog.parameters(m.Values)))
+}
+
+// Work returns the entry of Liveness.Work that applies to a model. It has no steps if none does.
+func (c *LivenessCheck) Work(m Model) LivenessWork {
+	for _, w := range c.Catalog.Liveness.Work {
+		if w.If.Hold(c.Catalog.parameters(m.Values)) {
+			return w
+		}
+	}
+	return LivenessWork{}
 }
 
 // Changed returns the check with other values of its constants, as in [Values]. Each changed constant stays fixed, and no theorem applies.

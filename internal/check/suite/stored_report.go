@@ -3,6 +3,7 @@ package suite
 // This file converts the report of a finished check to the form in which a run directory stores it.
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"io"
@@ -27,7 +28,8 @@ type storedReport struct {
 }
 
 type storedWidening struct {
-	Printed string
+	Printed string // the verbose text
+	Brief   string `json:",omitempty"` // empty in a report of an earlier release
 	JSON    json.RawMessage
 }
 
@@ -36,8 +38,12 @@ type restoredWidening struct{ stored *storedWidening }
 
 func (w restoredWidening) MarshalJSON() ([]byte, error) { return w.stored.JSON, nil }
 
-func (w restoredWidening) Text(out io.Writer) error {
-	_, err := io.WriteString(out, w.stored.Printed)
+func (w restoredWidening) Text(out io.Writer, verbose bool) error {
+	text := w.stored.Printed
+	if !verbose {
+		text = cmp.Or(w.stored.Brief, text)
+	}
+	_, err := io.WriteString(out, text)
 	return err
 }
 
@@ -58,12 +64,12 @@ func newStoredReport(r *report.Report) (s *storedReport, err error) {
 		s.Unfired = append(s.Unfired, point.Unfired)
 	}
 	if r.Widened != nil {
-		var printed strings.Builder
+		var printed, brief strings.Builder
 		text, err := r.Widened.MarshalJSON()
-		if err = errors.Join(err, r.Widened.Text(&printed)); err != nil {
+		if err = errors.Join(err, r.Widened.Text(&printed, true), r.Widened.Text(&brief, false)); err != nil {
 			return nil, err
 		}
-		s.Widened = &storedWidening{printed.String(), text}
+		s.Widened = &storedWidening{printed.String(), brief.String(), text}
 	}
 	if hasLargeTrace(out) {
 		return nil, errLargeTrace

@@ -77,13 +77,13 @@ func (t *Tried) became() string {
 }
 
 // Text writes what came of what is on record, the table of what was covered, then what
-// breaks with the least raised, and the command for each.
-func (t *Told) Text(w io.Writer) error {
+// breaks with the least raised, and the command for each. Only a verbose text has that table.
+func (t *Told) Text(w io.Writer, verbose bool) error {
 	var out page.Writer
 	out.Printf("\n--widen ran %s for more violations (%d states, %.0fs). It stopped because %s.\n",
 		counted(t.runs(), "search", "searches"), t.States, t.Took.Seconds(), t.end())
 	t.tried(&out)
-	t.covered(&out)
+	t.covered(&out, verbose)
 	for _, b := range t.Breaks {
 		out.Printf("\n%s is violated after %s with %s", b.Property, counted(b.Length-1, "step", "steps"), t.bounds(b.Raised))
 		if command := t.Command(b.Raised, b.Property); command != "" {
@@ -158,7 +158,7 @@ func counted(n int, one, many string) string {
 }
 
 // covered is the table of runs with more of some budgets.
-func (t *Told) covered(out *page.Writer) {
+func (t *Told) covered(out *page.Writer, verbose bool) {
 	table, cut := page.Table{{}, {"bounds", "states", "result"}}, len(t.Runs)
 	for _, r := range t.Runs {
 		if r.Whole || len(r.Broken) > 0 {
@@ -166,7 +166,7 @@ func (t *Told) covered(out *page.Writer) {
 			cut--
 		}
 	}
-	if cut < len(t.Runs) {
+	if verbose && cut < len(t.Runs) {
 		out.Table("", table, 0)
 	}
 	if cut > 0 {

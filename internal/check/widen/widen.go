@@ -26,6 +26,9 @@ type Plan struct {
 	// OnlyFailures raises no bound, and omits the Failures of a property that already has a counterexample.
 	OnlyFailures bool
 
+	// IsHurried may be nil. Once it is true, only the bounds that no search has raised yet are tried, each alone.
+	IsHurried func() bool
+
 	// Ran and TriedOut say what a run covered, and what came of a failure, as soon as
 	// that is known; they may be nil.
 	Ran      func(Run)
@@ -189,10 +192,15 @@ func (w *widening) raising(ctx context.Context, more func() bool) error {
 // spent reports that there is no time or that there are no states left.
 func (w *widening) spent(ctx context.Context) bool {
 	o := w.Job.Options
-	w.result.Spent = ctx.Err() != nil || o.Timeout > 0 && time.Since(w.began) >= o.Timeout ||
+	hasNoShortRun := w.isHurried() && !slices.ContainsFunc(w.waiting, w.mayRun)
+	w.result.Spent = hasNoShortRun || ctx.Err() != nil || o.Timeout > 0 && time.Since(w.began) >= o.Timeout ||
 		o.MaxStates > 0 && w.result.States >= o.MaxStates
 	return w.result.Spent
 }
+
+func (w *widening) isHurried() bool { return w.IsHurried != nil && w.IsHurried() }
+
+func (w *widening) mayRun(c candidate) bool { return !w.isHurried() || c.raisesOnce() && c.cap == 0 }
 
 // raise adds the runs with one more of each budget that stopped something in
 // this one, or left something out.
@@ -247,9 +255,9 @@ const patience = 150_000
 
 // next takes the cheapest run.
 func (w *widening) next(ctx context.Context) error {
-	at := 0
-	for i := range w.waiting {
-		if w.guess(w.waiting[i]) < w.guess(w.waiting[at]) {
+	at := slices.IndexFunc(w.waiting, w.mayRun)
+	for i, c := range w.waiting {
+		if w.mayRun(c) && w.guess(c) < w.guess(w.waiting[at]) {
 			at = i
 		}
 	}

@@ -183,7 +183,7 @@ func TestTold(t *testing.T) {
 	}, TriedCommand: func(t *widen.Tried) string { return "look at " + t.Name }}
 	told.Tried = append(told.Tried, widen.Tried{Failure: widen.Failure{Name: "far", Property: "sound"}})
 	var text strings.Builder
-	if err := told.Text(&text); err != nil {
+	if err := told.Text(&text, true); err != nil {
 		t.Fatal(err)
 	}
 	object, err := json.Marshal(told)

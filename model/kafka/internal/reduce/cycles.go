@@ -3,6 +3,7 @@ package reduce
 // This file declares which steps of the model can lie on a cycle; see transition.Cycles.
 
 import (
+	"encoding/binary"
 	"hash/maphash"
 	"unsafe"
 
@@ -44,17 +45,29 @@ func cycles(p *protocol.Protocol, rules []rule) *transition.Cycles {
 // rank orders states by the counted events, then by the partition epoch, then by
 // the recovery of stopped or fenced brokers, and then by the metadata that brokers have applied.
 func rank(p *protocol.Protocol, s *protocol.State) uint64 {
-	var events, recovery, metadata uint64
-	for _, n := range unsafe.Slice((*uint8)(unsafe.Pointer(&s.Used)), unsafe.Sizeof(s.Used)) {
-		events += uint64(n)
-	}
+	var recovery, metadata uint64
 	for b := range p.Brokers {
 		recovery += recoveryStage(s, b)
 		if x := &s.Brokers[b]; x.Role == protocol.Leader || x.Role == protocol.Follower {
 			metadata += (uint64(x.Epoch)+1)<<8 + uint64(x.Version)
 		}
 	}
-	return events<<48 | uint64(s.Controller.Version)<<32 | recovery<<24 | metadata
+	return totalEvents(&s.Used)<<48 | uint64(s.Controller.Version)<<32 | recovery<<24 | metadata
+}
+
+// totalEvents returns the sum of the counts. It adds eight at a time, because a search ranks every step.
+func totalEvents(used *protocol.EventCounts) (total uint64) {
+	const evenBytes, everyPair = 0x00ff00ff00ff00ff, 0x0001000100010001
+	counts := unsafe.Slice((*uint8)(unsafe.Pointer(used)), unsafe.Sizeof(*used))
+	var pairs uint64 // four sums of 16 bits
+	for ; len(counts) >= 8; counts = counts[8:] {
+		word := binary.LittleEndian.Uint64(counts)
+		pairs += word&evenBytes + word>>8&evenBytes
+	}
+	for _, n := range counts {
+		total += uint64(n)
+	}
+	return total + pairs*everyPair>>48
 }
 
 // recoveryStage numbers the stages from a fault of broker b to its return.

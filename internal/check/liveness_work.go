@@ -1,0 +1,60 @@
+package check
+
+// This file limits the work of a default liveness check. Its searches, its widening and its diagnosis share that limit.
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"mc/explorer"
+	"mc/internal/base/budget"
+	"mc/internal/check/load"
+	"mc/internal/report"
+	"mc/model"
+)
+
+// hasDefaultWork reports whether a request is a liveness check for which the user has neither written a spec nor asked for a longer search.
+func (q request) hasDefaultWork() bool {
+	if !q.PlansLiveness() || !q.IsQuestion() && !IsBareModel(q.Spec) {
+		return false
+	}
+	o := q.Job.Options
+	hasOwnLimit := q.MaxStates > 0 || o.Timeout > 0 || o.MaxStates > 0 && o.MaxStates != q.Liveness.Catalog.MaxStates
+	isLong := o.Dir != "" || o.Coverage || q.Widen == load.Always
+	return !hasOwnLimit && !isLong
+}
+
+// newWork returns the whole limit of a liveness check.
+func (q request) newWork() *budget.Work {
+	w := q.Liveness.Work(q.Model())
+	if w.Steps == 0 {
+		return nil
+	}
+	return budget.NewWork(w.Steps, w.StepsPerState)
+}
+
+// workOfPart returns the limit of one of several parts of a request. Each has its own, so that it changes no verdict of another.
+func (q request) workOfPart(part request) *budget.Work {
+	if q.work == nil || !part.PlansLiveness() {
+		return nil
+	}
+	return part.newWork()
+}
+
+// withinWork returns the context of the searches that follow the plan of a request. Those of safety properties have their own limits.
+func (q request) withinWork(ctx context.Context) context.Context {
+	if q.work == nil || q.safetyProperties() != nil {
+		return ctx
+	}
+	return budget.WithWork(ctx, q.work)
+}
+
+// noteWorkLimit says how to continue a check that its default limit has left incomplete.
+func noteWorkLimit(ctx context.Context, q request, r *report.Report) {
+	isOpen := func(p report.Property) bool { return isLiveness(p) && p.Verdict == model.Inconclusive }
+	hasStopped := r.Outcome.Cut.By(explorer.MaxStates) || r.WideningStopped && ctx.Err() == nil
+	if q.work != nil && hasStopped && slices.ContainsFunc(r.Outcome.Properties, isOpen) {
+		r.Notes = append(r.Notes, fmt.Sprintf("A default liveness check limits its work. To search further, add %stimeout 10m.", q.Liveness.OptionPrefix))
+	}
+}
