@@ -5,6 +5,7 @@ package faircycle
 import (
 	"bytes"
 	"fmt"
+	"sync/atomic"
 
 	"mc/internal/base/budget"
 	"mc/model"
@@ -67,7 +68,9 @@ type graph struct {
 
 	cleared *clearedSet // nil if each search must visit every state that it reaches
 	scratch []uint64    // has room for one state
-	work    *budget.Work
+
+	work     *budget.Work
+	hasFound *atomic.Bool // a search of the same examiner has found a stall
 
 	examined    []byte // the last argument of examine
 	found       stall  // its result
@@ -129,7 +132,7 @@ func (g *graph) load(s transition.Ptr) {
 // examine returns the worst cycle through s. For an abstract state, which may stand
 // for a state on a cycle without lying on it, any cycle counts that it reaches at its rank.
 func (g *graph) examine(s transition.Ptr) stall {
-	if bytes.Equal(g.used(s), g.examined) { // Each property has two invariants.
+	if bytes.Equal(g.used(s), g.examined) && !g.work.IsOverdrawn() { // Each property has two invariants.
 		return g.found
 	}
 	g.examined, g.found = append(g.examined[:0], g.used(s)...), noStall
@@ -175,7 +178,7 @@ func (g *graph) beginOwed() {
 // search returns the node of the current state, after it has classified every node
 // that this one reaches. It does not continue from cleared states, or from the others that owe a persistent step.
 func (g *graph) search() *node {
-	if g.nodes.len > maxNodes {
+	if g.nodes.len > maxNodes || g.work.IsOverdrawn() {
 		g.nodes.clear()
 		g.entered = 0
 	}
@@ -196,7 +199,7 @@ func (g *graph) enter(n *node) {
 	if copy(g.current, n.state); first > 0 {
 		n.enabled = g.owed()
 	}
-	if n.enabled == 0 && !g.isCleared(n) {
+	if n.enabled == 0 && !g.isCleared(n) && !g.givesUp() {
 		g.expand(n)
 	}
 	for _, e := range n.edges {
@@ -212,12 +215,17 @@ func (g *graph) enter(n *node) {
 	}
 	g.classify(g.open[first:])
 	for _, member := range g.open[first:] {
-		if member.isOpen = false; len(member.key) > 0 && member.reached == noStall {
+		member.isOpen = false
+		if len(member.key) > 0 && member.reached == noStall && !g.work.IsOverdrawn() {
 			g.cleared.add(member.key)
 		}
 	}
 	g.open = g.open[:first]
 }
+
+// givesUp reports whether the search must end early, so that it can miss a stall. No later search uses its
+// nodes. It continues once a stall is found, because the outer search examines that state again for its trace.
+func (g *graph) givesUp() bool { return g.work.IsOverdrawn() && !g.hasFound.Load() }
 
 // isCleared reports whether no stall is reachable from a node, as far as the set knows.
 // Such a node gets no edges and no false instances, so classify finds no stall in it.

@@ -100,6 +100,11 @@ func (c *check) searchLevel(ctx context.Context, l level) error {
 		return c.searchOrdinary(ctx)
 	}
 	r, failure, err := c.searchInvariants(ctx, l)
+	if err != nil && failure != nil { // After a failed audit, the invariants no longer confirm an earlier violation.
+		c.recordFailure(failure)
+		c.open = c.withoutCounterexample()
+		return nil
+	}
 	if err != nil {
 		return err
 	}
@@ -122,12 +127,7 @@ func (c *check) searchLevel(ctx context.Context, l level) error {
 		}
 	}
 	if failure != nil { // The passes of earlier levels rest on the same assumption.
-		open = nil
-		for _, p := range c.all {
-			if c.decided[p.Name].Run == nil {
-				open = append(open, p)
-			}
-		}
+		open = c.withoutCounterexample()
 	}
 	if a := l.abstraction(); a != nil {
 		r.Forgets = a.Doc
@@ -138,6 +138,15 @@ func (c *check) searchLevel(ctx context.Context, l level) error {
 		return discard(r)
 	}
 	return nil
+}
+
+func (c *check) withoutCounterexample() (list []*property) {
+	for _, p := range c.all {
+		if c.decided[p.Name].Run == nil {
+			list = append(list, p)
+		}
+	}
+	return list
 }
 
 // discard frees the run directory for the next level.
@@ -153,10 +162,10 @@ func discard(r *searchResult) error {
 // searchInvariants searches the model of a level. A failed audit of a searched state interrupts the search.
 // So does an overdrawn limit on work, because no limit on states bounds the inner searches.
 func (c *check) searchInvariants(ctx context.Context, l level) (r *searchResult, failure, err error) {
-	work, parent := budget.WorkOf(ctx), ctx
+	work := budget.WorkOf(ctx)
 	ctx, interrupt := context.WithCancel(ctx)
 	defer interrupt()
-	var hasFailed atomic.Bool
+	var hasFailed, lacksWork atomic.Bool
 	fail := func(err error) {
 		if !hasFailed.Swap(true) {
 			failure = err
@@ -178,10 +187,12 @@ func (c *check) searchInvariants(ctx context.Context, l level) (r *searchResult,
 				if hasFailed.Load() {
 					return nil
 				}
-				if work.IsOverdrawn() {
+				err := test(s)
+				if work.IsOverdrawn() { // The inner search may have ended early.
+					lacksWork.Store(true)
 					interrupt()
 				}
-				return test(s)
+				return err
 			}
 			outer.Properties, o.Check = append(outer.Properties, invariant), append(o.Check, invariant.Name)
 			if i > 0 {
@@ -194,7 +205,8 @@ func (c *check) searchInvariants(ctx context.Context, l level) (r *searchResult,
 	}
 	o.Progress = withoutViolation(o.Progress)
 	r, err = explorer.CheckSystem(ctx, outer, o)
-	if err == nil && failure == nil && parent.Err() == nil && r.Cut.By(explorer.Interrupted) {
+	if err == nil && lacksWork.Load() {
+		r.Complete, r.Exhaustive = false, false
 		r.Cut.Reasons = []explorer.Reason{{Kind: explorer.MaxStates, Limit: r.States.Distinct}}
 		work.AddCut()
 	}

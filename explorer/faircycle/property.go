@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 
 	"mc/internal/base/budget"
 	"mc/model"
@@ -108,16 +109,20 @@ func (p *property) isAlwaysFair(m *transition.System, rule string) bool {
 var errStall = errors.New("the state lies on a cycle that violates the property")
 
 // An examiner finds the stalls of a property in the states of one search. It is safe for concurrent use.
-type examiner struct{ graphs sync.Pool }
+type examiner struct {
+	graphs   sync.Pool
+	hasFound atomic.Bool
+}
 
 // newExaminer returns an examiner whose graphs, which have the arguments of newGraph, share their cleared states.
 func newExaminer(ctx context.Context, m *transition.System, a *transition.Abstraction, p *property, isSymmetric bool, fail func(error)) *examiner {
-	cleared := newClearedSet(withWidestOf(m, a), isSymmetric)
-	return &examiner{graphs: sync.Pool{New: func() any {
+	e, cleared := new(examiner), newClearedSet(withWidestOf(m, a), isSymmetric)
+	e.graphs.New = func() any {
 		g := newGraph(m, a, p, fail)
-		g.cleared, g.work = cleared, budget.WorkOf(ctx)
+		g.cleared, g.work, g.hasFound = cleared, budget.WorkOf(ctx), &e.hasFound
 		return g
-	}}}
+	}
+	return e
 }
 
 // invariant returns the invariant that no state has a stall of at least the given kind.
@@ -129,6 +134,7 @@ func (e *examiner) invariant(name string, least stall) transition.Property {
 		if found < least {
 			return nil
 		}
+		e.hasFound.Store(true)
 		return errStall
 	}}
 }

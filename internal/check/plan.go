@@ -133,7 +133,7 @@ func (p *Plan) livenessSearches() (list []search) {
 	}
 	// A whole search that cannot finish still finds short counterexamples, and fills the run directory.
 	list = append(list, search{of: q, method: fairCycles, within: p.liveness.whole, concludes: anyVerdict,
-		when:      func() bool { return len(p.open()) > 0 },
+		when:      func() bool { return len(p.open()) > 0 && (p.liveness.last == nil || !p.work.IsOverdrawn()) },
 		maxStates: p.wholeLivenessStates})
 	if q.Job.Options.Coverage { // That option turns off the reductions of the searches above.
 		list = append(list, search{of: q, method: fairCycles, within: p.liveness.whole, concludes: violationOnly,
@@ -143,8 +143,10 @@ func (p *Plan) livenessSearches() (list []search) {
 	return append(list, search{of: q, method: afterLosses, concludes: violationOnly, when: p.needsLosses})
 }
 
-// continuesLiveness reports whether a liveness property is open, and no search has run out of time or memory.
-func (p *Plan) continuesLiveness() bool { return len(p.open()) > 0 && !p.starved }
+// continuesLiveness reports whether a liveness property is open, and no search has run out of time, memory or work.
+func (p *Plan) continuesLiveness() bool {
+	return len(p.open()) > 0 && !p.starved && !p.work.IsOverdrawn()
+}
 
 // affordsSmallerLiveness reports whether the next of the smaller liveness searches is likely to finish.
 func (p *Plan) affordsSmallerLiveness() bool {

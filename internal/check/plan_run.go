@@ -156,7 +156,8 @@ func (p *Plan) search(ctx context.Context, q request) (*report.Outcome, error) {
 	p.doubts = out.Doubts
 	p.spent += min(time.Since(began), elapsed(out)) // A resumed outcome includes earlier time.
 	p.restoreTimeout(out)
-	p.starved, p.lacksWork = p.starved || ranOutOfResources(out), p.lacksWork || p.work.Cuts() > cuts
+	p.starved = p.starved || ranOutOfResources(out)
+	p.lacksWork = p.lacksWork || p.work.Cuts() > cuts || p.work.IsOverdrawn()
 	return out, nil
 }
 
