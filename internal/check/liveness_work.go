@@ -54,7 +54,9 @@ func (q request) withinWork(ctx context.Context) context.Context {
 func noteWorkLimit(ctx context.Context, q request, r *report.Report) {
 	isOpen := func(p report.Property) bool { return isLiveness(p) && p.Verdict == model.Inconclusive }
 	hasStopped := r.Outcome.Cut.By(explorer.MaxStates) || r.WideningStopped && ctx.Err() == nil
-	if q.work != nil && hasStopped && slices.ContainsFunc(r.Outcome.Properties, isOpen) {
+	leavesOpen := q.work != nil && hasStopped && slices.ContainsFunc(r.Outcome.Properties, isOpen)
+	skipsSearches := q.work.IsOverdrawn() && hasGap(r.Outcome)
+	if leavesOpen || skipsSearches {
 		r.Notes = append(r.Notes, fmt.Sprintf("A default liveness check limits its work. To search further, add %stimeout 10m.", q.Liveness.OptionPrefix))
 	}
 }
