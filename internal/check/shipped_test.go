@@ -134,7 +134,7 @@ func TestWarningAboutUnknownSides(t *testing.T) {
 
 // Each fault that a widening adds must leave a healthy cluster, and each one that it omits must be able to prevent that.
 func TestWidenedFaultsAreRepaired(t *testing.T) {
-	const healthy = "isr = brokers and leader != none and min_isr = 1 and all x: up(x) and leo(x) = leo(leader)"
+	const healthy = "isr = brokers and leader != none and not under_min_isr and all x: up(x) and leo(x) = leo(leader)"
 	_, q := pairRequest(t, editedKafka(keepModel), load.Overrides{EventuallyAlways: []string{healthy}})
 	entry := q.Entry.Asking([]predicate.Question{{Name: "healthy", Text: healthy, EventuallyAlways: true}})
 	faults := []string{"process_crashes", "controlled_shutdowns", "session_expirations", "lag_timeouts",
