@@ -218,7 +218,9 @@ func (g *guards) limit(p *ir.Param, side int, seen map[*ir.Param]bool) *ir.Expr 
 // maxListedBase is the size of a set up to which \E still visits all its subsets.
 const maxListedBase = 8
 
-// WithLargestSubsets limits each bound of such a formula to that one subset, or returns x.
+// WithLargestSubsets rewrites \E A \in SUBSET S : v = F(A) so that it does not list the subsets, or returns x.
+// If F(A \cup B) = F(A) \cup F(B), and some A satisfies the equation, then so does
+// {a \in S : F({a}) \subseteq v}. The same holds for functions and records of such sets.
 func WithLargestSubsets(x *ir.Expr) *ir.Expr {
 	if x.Op != ir.Exists || slices.ContainsFunc(x.Bounds, func(b ir.Bound) bool { return b.Tuple || b.Set == nil || bodyOf(b.Set).Op != ir.PowerSet }) {
 		return x

@@ -189,7 +189,7 @@ func (d *decoder) number() val {
 	return d.Heap.Int(int(n))
 }
 
-// decimal returns one spelling for all the JSON texts of a number. It has no exponent and no trailing zero after a point.
+// decimal returns one spelling for all the JSON texts of a number. It has no exponent, and does not look like a 32-bit integer.
 func decimal(text string, exact *big.Float) string {
 	if strings.ContainsAny(text, "Ee") {
 		const digits = 100
@@ -197,6 +197,9 @@ func decimal(text string, exact *big.Float) string {
 	}
 	if strings.Contains(text, ".") {
 		text = strings.TrimSuffix(strings.TrimRight(text, "0"), ".")
+	}
+	if _, err := strconv.ParseInt(text, 10, 32); err == nil { // Rounding has removed the fraction of a number such as 1e-200.
+		return text + ".0"
 	}
 	return text
 }

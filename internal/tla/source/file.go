@@ -52,6 +52,9 @@ func NewFile(name string, data []byte) *File {
 	}
 }
 
+// IsUTF8 reports whether the user's file is valid UTF-8, so that no U+FFFD in Text stands for an undecodable byte.
+func (f *File) IsUTF8() bool { return f.data == nil && (f.origin == nil || f.origin.IsUTF8()) }
+
 // Digest returns the [textenc.Digest] of the file.
 func (f *File) Digest() string {
 	if f.data != nil {

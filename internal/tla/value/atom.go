@@ -2,6 +2,7 @@ package value
 
 import (
 	"math"
+	"strconv"
 	"strings"
 )
 
@@ -70,7 +71,7 @@ func (h *Heap) Model(name string) Value {
 	var letter Value
 	if len(name) > 2 && name[1] == '_' {
 		letter = Value(name[0])
-	} else if isNumeral(name) {
+	} else if isUnfitNumeral(name) {
 		letter = numberType
 	}
 	rank, ok := h.table.ranks[name]
@@ -86,8 +87,17 @@ func (h *Heap) Model(name string) Value {
 // the number. It can be stored, shown and compared with its like, but any use as an integer is an error.
 const numberType = '#'
 
-// isNumeral reports whether a name is a number. No identifier is one.
-func isNumeral(name string) bool { return name != "" && strings.Trim(name, "-.0123456789") == "" }
+// isUnfitNumeral reports whether a name is a decimal number other than a 32-bit integer.
+// No identifier is one, and TLCModelValue(ToString(n)) remains an ordinary model value.
+func isUnfitNumeral(name string) bool {
+	isDigits := func(s string) bool { return s != "" && strings.Trim(s, "0123456789") == "" }
+	whole, fraction, hasPoint := strings.Cut(strings.TrimPrefix(name, "-"), ".")
+	if !isDigits(whole) {
+		return false
+	}
+	_, err := strconv.ParseInt(name, 10, 32)
+	return err != nil && (!hasPoint || isDigits(fraction))
+}
 
 // IsUnfitNumber reports whether v stands for a number that is no 32-bit integer.
 func (h *Heap) IsUnfitNumber(v Value) bool { return h.modelType(v) == numberType }
