@@ -57,14 +57,14 @@ func (d *decoder) expression(path string, n ast.Node, what string, isConstant bo
 }
 
 var (
-	escapeSequence = lazyregexp.New(`(?s)\\(notin|neg|times|.)`)
+	escapeSequence = lazyregexp.New(`(?s)/\\\n|\\\n[ \t]*(\\ )?|\\(notin|neg|times|.)`)
 
 	// intendedEscapes are the escape sequences that cannot start a TLA+ operator.
 	intendedEscapes = map[string]string{`\\`: `\`, `\"`: `"`, `\n`: "\n", `\r`: "\r", `\t`: "\t"}
 )
 
 // doubleQuoted returns the text between the quotes of t, in which only the intended escape sequences
-// are decoded. It also reports whether others remain.
+// are decoded, and continued lines are joined. It also reports whether any backslash may belong to an operator.
 func (d *decoder) doubleQuoted(t *token.Token) (written string, hasEscape bool) {
 	quoted := strings.TrimSpace(t.Origin)
 	if isCopy := strings.Contains(d.spec.Text, quoted); !isCopy { // The lexer omits the digits of \u2227, which only programs write.
@@ -75,6 +75,10 @@ func (d *decoder) doubleQuoted(t *token.Token) (written string, hasEscape bool) 
 			return character
 		}
 		hasEscape = true
+		if rest, isContinued := strings.CutPrefix(sequence, "\\\n"); isContinued { // A line may also end in /\, which stays.
+			_, escapedSpace, _ := strings.Cut(rest, `\`)
+			return escapedSpace
+		}
 		return sequence
 	})
 	return written, hasEscape

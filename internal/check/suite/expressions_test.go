@@ -106,6 +106,10 @@ func TestExpressionsThatYAMLChanges(t *testing.T) {
 		`never: 'a'' \/ b'`:                                                   "",
 		`never: "a \\/ \"x\" = \"y\""`:                                        "",
 		`never: "\\/ a => b\n\\/ b\n"`:                                        "",
+		"never: \"a \\\n  \\\\/ b\"":                                          "",
+		"never: \"In\\\n  v\"":                                                "",
+		"never: \"a /\\\n  b\"":                                               escapes,
+		"set:\n  S: \"{1} \\\n    {2}\"":                                      escapes,
 		`never: "a \u2227 b"`:                                                 "",
 		"never: \"a \\\\/\\\n  \\ b\"":                                        "",
 	} {

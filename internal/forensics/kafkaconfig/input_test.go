@@ -73,12 +73,20 @@ func TestTextAroundOutput(t *testing.T) {
 	const summary = "Topic: a\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: min.insync.replicas=2"
 	const output = summary + "\n\tTopic: a\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1\n"
 	for text, want := range map[string]string{
-		"Defaulted container kafka\n" + output + "[me@host ~]$ exit\nlogout\n": "[a] 3 2",
-		"```\n" + output + "```\nThanks\n":                                     "[a] 3 2",
-		output + "\nCopied on Monday\n":                                        "[a] 3 2",
-		summary + "\nbash-5.1$\n":                                              "[a] 3 2",
-		summary + ",unclean.leader.\n":                                         "f:1: the list of settings is cut off",
-		summary + ",flush.messages=1\n\n0\n":                                   "f:3: this line is not in the tool's format",
+		"Defaulted container kafka\n" + output + "[me@host ~]$ exit\nlogout\n":                  "[a] 3 2",
+		"```\n" + output + "```\nThanks\n":                                                      "[a] 3 2",
+		output + "\nCopied on Monday\n":                                                         "[a] 3 2",
+		summary + "\nbash-5.1$\n":                                                               "[a] 3 2",
+		summary + ",unclean.leader.\n":                                                          "f:1: the list of settings is cut off",
+		summary + ",segment.bytes=9,unclean\n":                                                  "f:1: the list of settings is cut off",
+		summary + ",metric.reporters=a.B,unclean.lea\n":                                         "f:1: the list of settings is cut off",
+		summary + ",metric.reporters=a.B,com.c.D\n":                                             "[a] 3 2",
+		output + "Configs for brokers '1' are sasl.enabled.mechanisms=plain,gssapi\n":           "[a] 3 2",
+		output + "SLF4J: Class path contains multiple SLF4J bindings.\n":                        "[a] 3 2",
+		output + "Picked up JAVA_TOOL_OPTIONS: -Xmx1g\n":                                        "[a] 3 2",
+		output + "\nTopic configs:\n=== configs for topic a ===\n":                              "[a] 3 2",
+		"# " + summary + "\nbroker.id=1\ndefault.replication.factor=2\nmin.insync.replicas=1\n": "[] 2 1",
+		summary + ",flush.messages=1\n\n0\n":                                                    "f:3: this line is not in the tool's format",
 	} {
 		if got := outcome("", "f", text); !strings.Contains(got, want) {
 			t.Errorf("%q: got %s, want %s", text, got, want)

@@ -282,6 +282,9 @@ var (
 	colorCode      = lazyregexp.New(`\x1b\[[0-9;]*[mK]`)
 )
 
+// commentLine matches a comment that fills a line of a properties file or a script.
+var commentLine = lazyregexp.New(`(?m)^[ \t]*[#!].*`)
+
 // detect determines the format of a file from its content and extension.
 func detect(name, text string) format {
 	extension := strings.ToLower(filepath.Ext(name))
@@ -292,7 +295,7 @@ func detect(name, text string) format {
 		return terraformFormat
 	}
 	text = text[:min(len(text), 256<<10)]
-	if topicSummary.MatchString(strings.Join(strings.Fields(text), "")) {
+	if topicSummary.MatchString(strings.Join(strings.Fields(commentLine.ReplaceAllString(text, "")), "")) {
 		return toolFormat
 	}
 	variables, dotted, snake, broker := 0, 0, 0, false

@@ -16,14 +16,15 @@ var (
 	// topicSummary matches the output of kafka-topics without its white space, however it is wrapped.
 	topicSummary = lazyregexp.New(`Topic:[\w.-]+(TopicId:[\w-]+)?PartitionCount:\d+ReplicationFactor:`)
 	// outputFragment matches a part of a tool's line.
-	outputFragment = lazyregexp.New(`(?i)sensitive=|synonyms=|configs for (topic|broker)|(ReplicationFactor|Configs|Isr|FinalizedVersionLevel) ?:`)
+	outputFragment = lazyregexp.New(`(?i:sensitive=|synonyms=|^(\w+ )?configs for (topic|broker))|(ReplicationFactor|Configs|Isr|FinalizedVersionLevel) ?:`)
 	// outputEnd matches a prompt, a command, a separator or a log message.
 	outputEnd = lazyregexp.New("[$#>%](\\s|$)|kafka-(topics|configs|features)\\S*\\s+-|^[-=*_~`]{3}|^\\[\\d{4}-")
-	// sentence matches a message of another program, such as kubectl or ssh. No part of a tool's line starts with three words.
-	sentence = lazyregexp.New(`^([^\s:=,]+ ){2}[^\s:=,]+( |$)`)
-	// cutSetting matches a list of settings that ends within a name. Only cleanup.policy has a list of words.
-	cutSetting    = lazyregexp.New(`(^|,)[a-z][\w.]*$|,$`)
-	cleanupPolicy = lazyregexp.New(`,(compact|delete)$`)
+	// sentence matches a message of another program, such as kubectl, ssh or the JVM. No part of a tool's line has three words in a row.
+	sentence = lazyregexp.New(`(^| )([^\s:=,]+ +){2}[^\s:=,]+( |$)|^Picked up `)
+	// cutSetting matches a list of settings that ends within a name, or in a listValue.
+	cutSetting = lazyregexp.New(`(^|,)[a-z][\w.]*$|,$`)
+	// listValue matches a last setting that lists words or classes. Its name is a plural, or cleanup.policy.
+	listValue = lazyregexp.New(`s=[a-zA-Z][^=]*,(\w+|[\w.]+\.[A-Z]\w*)$|,(compact|delete)$`)
 
 	toolLine = lazyregexp.New(`(?i)^(Topic\s*:.*\sPartition(Count)?\s*:|Feature\s*:.*Version|((All|Dynamic|Default) )?configs for .* are|\S+=.*\ssensitive=(true|false))`)
 
@@ -184,7 +185,7 @@ func (r *reader) configSection(header []string, at string) (s section, err error
 
 // configList reads the settings that a tool lists on one line.
 func (r *reader) configList(s section, text, at string) error {
-	if cutSetting.MatchString(text) && !cleanupPolicy.MatchString(text) {
+	if cutSetting.MatchString(text) && !listValue.MatchString(text) {
 		return fmt.Errorf("%s: the list of settings is cut off; %s", at, unwrap)
 	}
 	r.configPairs(s, text, at)
