@@ -10,6 +10,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/alecthomas/kong"
+
 	"mc/explorer"
 	"mc/internal/base/budget"
 	"mc/internal/base/program"
@@ -28,7 +30,7 @@ type assessCommand struct {
 	Controller string        `placeholder:"MODE" help:"Controller mode, zookeeper or kraft. Default: the mode specified in your files, or else the mode that is most likely for the release."`
 	Factor     int           `name:"replication-factor" placeholder:"N" help:"The same as replication.factor=N."`
 	Survive    string        `placeholder:"EVENTS" help:"Faults that the cluster must survive, such as \"2 power failures, 1 session expiry\". Each kind of fault that you do not list can still occur a default number of times. To exclude one kind, add a phrase such as \"no process crashes\". To exclude all unlisted kinds, add \"nothing else\"."`
-	Compare    []string      `sep:"none" placeholder:"R" help:"Show which risks an upgrade fixes, introduces or leaves unchanged, as in --compare 3.9 4.1."`
+	Compare    releasePair   `placeholder:"R" help:"Show which risks an upgrade fixes, introduces or leaves unchanged, as in --compare 3.9 4.1."`
 	Brief      bool          `help:"List the risks only; omit fixes and mitigations."`
 	Risk       int           `placeholder:"N" help:"Show the symptoms, mitigations and counterexample of one risk. N is the risk's number in the list that mc assess prints."`
 	FailOn     assess.FailOn `placeholder:"KIND" help:"The risks that give exit code 12: loss (every data-loss risk), avoidable-loss (those that a recommended setting would remove) or none. The first two also fail if the settings let no write succeed. Default: avoidable-loss, or loss with --survive."`
@@ -143,18 +145,32 @@ func (c *assessCommand) failOn() assess.FailOn {
 	return assess.FailOnAvoidableLoss
 }
 
+// releasePair is the value of --compare.
+type releasePair []string
+
+// Decode reads one release, and a second one if it follows.
+func (p *releasePair) Decode(ctx *kong.DecodeContext) error {
+	var first string
+	if err := ctx.Scan.PopValueInto("release", &first); err != nil {
+		return err
+	}
+	*p = append(*p, first)
+	if next := ctx.Scan.Peek(); len(*p) == 1 && next.IsValue() && !isAssessInput(next.String()) {
+		*p = append(*p, ctx.Scan.Pop().String())
+	}
+	return nil
+}
+
+// isAssessInput reports whether an argument is a setting, a file or standard input.
+func isAssessInput(arg string) bool {
+	info, err := os.Stat(arg)
+	return strings.Contains(arg, "=") || arg == "-" || err == nil && !info.IsDir()
+}
+
 // setups reads the clusters to assess. target is the second release of --compare.
 func (c *assessCommand) setups(know *assess.Know) (setups []*assess.Setup, target string, err error) {
-	release, releases, args := c.Release, slices.Clone(c.Compare), slices.Clone(c.Settings)
-	i := slices.IndexFunc(args, func(arg string) bool {
-		info, err := os.Stat(arg)
-		return !strings.Contains(arg, "=") && arg != "-" && (err != nil || info.IsDir())
-	})
-	if len(releases) == 1 && i >= 0 {
-		releases = append(releases, args[i])
-		args = slices.Delete(args, i, i+1)
-	}
-	switch n := len(releases); {
+	release := c.Release
+	switch n := len(c.Compare); {
 	case n == 0:
 	case n != 2:
 		return nil, "", usage("--compare needs two releases, as in --compare 3.9 4.1, but you gave %d", n)
@@ -163,9 +179,9 @@ func (c *assessCommand) setups(know *assess.Know) (setups []*assess.Setup, targe
 	case c.Risk != 0 || c.FailOn != "" && c.FailOn != assess.FailOnNone:
 		return nil, "", usage("--risk and --fail-on apply to one release; use --release instead of --compare")
 	default:
-		release, target = releases[0], releases[1]
+		release, target = c.Compare[0], c.Compare[1]
 	}
-	inputs, err := assessInputs(args, c.Factor, release, c.Controller)
+	inputs, err := assessInputs(c.Settings, c.Factor, release, c.Controller)
 	if err != nil {
 		return nil, "", err
 	}
