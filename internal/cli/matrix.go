@@ -35,7 +35,7 @@ type matrixCommand struct {
 	JSON      bool   `name:"json" help:"Short for --format json."`
 	Output    string `short:"o" placeholder:"FILE" help:"Write the table to FILE. If FILE is a directory name that ends in a slash, mc writes the table as HTML, with an HTML report for each counterexample."`
 	MaxStates uint64 `placeholder:"N" help:"Maximum number of distinct states to search for each table cell. Default: 2,000,000, unless the table row sets its own limit."`
-	Causes    bool   `help:"Confirm the fix of each violation by repeating the search with it, and add the fix of any violation that remains. This takes time. Without this flag, mc names the same fix, but tests it only with the faults of one counterexample."`
+	Causes    bool   `help:"Confirm the fix of each violation by repeating the search with it, and add the fix of any violation that remains. This takes time. Without this flag, mc tests a fix only with the faults of one counterexample. A precomputed fix is tested again only with --strict as well."`
 	Changed   bool   `help:"Show only rows whose results differ between columns."`
 	Recorded  bool   `help:"Use the precomputed results shipped with mc, and search only the cells that have none. This is the default, except with --no-cache, --strict, --causes, --max-states or -o DIR/." generic:"Use the precomputed results of this program, and search only the cells that have none."`
 	Strict    bool   `help:"Repeat the searches, and fail if a result differs from the precomputed result that ships with mc."`

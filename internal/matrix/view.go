@@ -235,6 +235,9 @@ func (v *view) ways() string {
 
 func (v *view) recordedLegend() string {
 	total := (v.Alike + len(v.Rows)) * len(v.Columns)
+	if total == 1 {
+		return "The result is precomputed; no search was run."
+	}
 	if v.Recorded == total {
 		return fmt.Sprintf("All %d results are precomputed; no search was run.", total)
 	}
