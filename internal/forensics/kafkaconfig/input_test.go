@@ -72,7 +72,12 @@ func TestWrappedOutput(t *testing.T) {
 func TestTextAroundOutput(t *testing.T) {
 	const summary = "Topic: a\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: min.insync.replicas=2"
 	const output = summary + "\n\tTopic: a\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1\n"
+	const rules = "Dynamic configs for broker 1 are:\n  sasl.kerberos.principal.to.local.rules=RULE:[2:$1](a)s/.*/b/,\n" +
+		"DEFAULT sensitive=false synonyms={DYNAMIC_BROKER_CONFIG:sasl.kerberos.principal.to.local.rules=RULE:[2:$1](a)s/.*/b/,\nDEFAULT}\n"
 	for text, want := range map[string]string{
+		output + rules: "[a] 3 2",
+		output + rules + "  min.insync.replicas=1\n0 sensitive=false synonyms={}\n":             "f:7: this line is not in the tool's format",
+		"broker.id=1\ndefault.replication.factor=3\nmin.insync.replicas=2\f\n":                  "[] 3 2",
 		"Defaulted container kafka\n" + output + "[me@host ~]$ exit\nlogout\n":                  "[a] 3 2",
 		"```\n" + output + "```\nThanks\n":                                                      "[a] 3 2",
 		output + "\nCopied on Monday\n":                                                         "[a] 3 2",

@@ -12,6 +12,9 @@ import (
 // otherUsedSettings identify a node, locate its data or qualify a relevant setting.
 var otherUsedSettings = slices.Concat(serverSettings, springAcks, []string{logDir, metadataDir, autoCreate})
 
+// isUsed reports whether the value of a setting can affect an assessment.
+func isUsed(name string) bool { return relevant(name) || slices.Contains(otherUsedSettings, name) }
+
 func isInvisible(c rune) bool {
 	return unicode.In(c, unicode.Cf, unicode.Z) && c != ' '
 }
@@ -53,7 +56,8 @@ func checkVisible(file, text string) error {
 // so an invisible character can be any run of bytes outside printable ASCII.
 func checkProperty(p Property) error {
 	unprintable := func(c rune) bool { return c != '\t' && (c < ' ' || c > '~') }
-	if relevant(p.Name) && strings.ContainsFunc(p.Value, unprintable) {
+	value := strings.TrimRight(p.Value, "\f\v") // Kafka trims a value.
+	if relevant(p.Name) && strings.ContainsFunc(value, unprintable) {
 		return fmt.Errorf("%s: an invisible character or a character outside ASCII is part of the value of %s; retype the line", p.Place, p.Name)
 	}
 	if !strings.ContainsFunc(p.Name, unprintable) {
@@ -63,7 +67,7 @@ func checkProperty(p Property) error {
 	for _, separator := range []string{"", " "} {
 		name, _, _ := strings.Cut(strings.TrimSpace(strings.Join(parts, separator)), " ")
 		name, _, _ = strings.Cut(name, "=")
-		if relevant(name) || slices.Contains(otherUsedSettings, name) {
+		if isUsed(name) {
 			return hiddenError(p.Place, name)
 		}
 	}

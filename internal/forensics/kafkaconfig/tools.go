@@ -28,6 +28,9 @@ var (
 
 	toolLine = lazyregexp.New(`(?i)^(Topic\s*:.*\sPartition(Count)?\s*:|Feature\s*:.*Version|((All|Dynamic|Default) )?configs for .* are|\S+=.*\ssensitive=(true|false))`)
 
+	// listedSetting matches the start of a setting under a header of kafka-configs.
+	listedSetting = lazyregexp.New(`^  ([a-z][a-z\d.]+)=`)
+
 	toolField    = lazyregexp.New(`(?i)(?:^|\s)((?:Adding |Removing )?[a-z]+) ?:`)
 	configHeader = lazyregexp.New(`(?i)^(?:(All|Dynamic|Default) )?configs for ([\w-]+)[ :]*(.*?) are:?(.*)$`)
 	configPair   = lazyregexp.New(`([\w.]+)=([^,\s]*)`)
@@ -64,8 +67,12 @@ func (r *reader) readToolOutput(file, text string) error {
 	current, number := section{r.shared, anyConfig}, 0
 	inOutput := false // the next line may be the rest of a wrapped line
 	afterSummary := false
+	inValue := false // the line belongs to an unused setting whose value has several lines
 	for line := range strings.Lines(text) {
 		number++
+		if m := listedSetting.FindStringSubmatch(line); m != nil {
+			inValue = !isUsed(m[1])
+		}
 		line = strings.TrimSpace(line)
 		at := place(file, number)
 		label, _, _ := strings.Cut(line, ":")
@@ -88,6 +95,7 @@ func (r *reader) readToolOutput(file, text string) error {
 			err = r.featureLine(toolFields(line), at)
 		case configHeader.MatchString(line):
 			current, err = r.configSection(configHeader.FindStringSubmatch(line), at)
+		case inValue && !hasCriticalClue(line) && !toolFailure.MatchString(line):
 		default:
 			isOutput, err = false, checkOtherLine(line, at, inOutput)
 		}
@@ -95,17 +103,21 @@ func (r *reader) readToolOutput(file, text string) error {
 			return err
 		}
 		inOutput, afterSummary = isOutput, isSummary
+		inValue = inValue && isOutput && !isSummary && !strings.HasSuffix(line, "}")
 	}
 	return nil
 }
 
+func hasCriticalClue(line string) bool {
+	return slices.ContainsFunc(findClues(line, ""), func(c clue) bool { return c.critical })
+}
+
 // checkOtherLine checks a line that is not in the format of a tool.
 func checkOtherLine(line, at string, inOutput bool) error {
-	critical := slices.ContainsFunc(findClues(line, ""), func(c clue) bool { return c.critical })
 	switch {
 	case toolFailure.MatchString(line):
 		return fmt.Errorf("%s: the tool failed, so its output is incomplete; run it again", at)
-	case critical, outputFragment.MatchString(line), inOutput && !outputEnd.MatchString(line) && !sentence.MatchString(line):
+	case hasCriticalClue(line), outputFragment.MatchString(line), inOutput && !outputEnd.MatchString(line) && !sentence.MatchString(line):
 		return fmt.Errorf("%s: this line is not in the tool's format; %s, and give other settings in a separate file", at, unwrap)
 	}
 	return nil
