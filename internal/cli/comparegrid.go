@@ -4,6 +4,7 @@ package cli
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -77,6 +78,8 @@ func (c *compareCommand) judgeEdit(ctx context.Context, env *environment, table 
 // reportGrid prints a line for a grid that does not pass, and returns its exit status.
 func (c *compareCommand) reportGrid(r batch.Result, say func(format string, args ...any)) error {
 	switch command := suggest.Command("check", r.Target.Spec.File()); {
+	case errors.Is(r.Err, context.Canceled):
+		return exit.Search(r.Name, r.Err)
 	case r.Err != nil:
 		say("A search outside this table has an error. To see it, run: %s", command)
 		return exit.Search(r.Name, r.Err)
