@@ -49,3 +49,11 @@ func TestCoverageText(t *testing.T) {
 		t.Errorf("%q: the budgets are told twice", lines)
 	}
 }
+
+// A check that skips its whole search has no cut, but its property has no result.
+func TestExtentWithAnOpenProperty(t *testing.T) {
+	w := &writer{Report: &Report{Outcome: &Outcome{Properties: []Property{{Name: "heals", Verdict: model.Inconclusive}}}}}
+	if got := w.extent(); got != "incomplete search" {
+		t.Errorf("got %q", got)
+	}
+}

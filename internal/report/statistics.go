@@ -97,6 +97,7 @@ func (t *writer) counts() {
 // extent says how much of the space was seen.
 func (t *writer) extent() string {
 	cut := t.Outcome.Cut
+	isOpen := func(p Property) bool { return p.Verdict == model.Inconclusive }
 	switch {
 	case t.Outcome.Exhaustive:
 		return "exhaustive search"
@@ -106,7 +107,7 @@ func (t *writer) extent() string {
 		return `incomplete search, ended by TLCSet("exit", TRUE)`
 	case t.Outcome.Module != nil && len(cut.Reasons) == 0 && cut.Frontier == 0:
 		return t.Outcome.finishedExtent()
-	case len(cut.Reasons) > 0 || cut.Constraint > 0:
+	case len(cut.Reasons) > 0 || cut.Constraint > 0 || slices.ContainsFunc(t.Outcome.Properties, isOpen):
 		return "incomplete search"
 	}
 	return "stopped once every property had a result"
