@@ -20,15 +20,15 @@ func (c *Checker) storedVerdict(q request) *report.Report {
 	return r
 }
 
-// confirmFresh returns the pass of a run that keeps former defaults only if a new check passes too.
-// Otherwise it returns the report of that check.
-func (c *Checker) confirmFresh(ctx context.Context, q request, passed *report.Report) (*report.Report, error) {
+// confirmFresh repeats the check of a run that keeps former defaults. It returns the
+// report of the run if both pass, and otherwise that of the new check.
+func (c *Checker) confirmFresh(ctx context.Context, q request, saved *report.Report) (*report.Report, error) {
 	q.Keeper().Release()
 	fresh, err := c.Plan(*q.Fresh).report(ctx)
-	if err != nil || fresh.Code == judge.OK {
-		return passed, err
+	if err != nil || saved.Met() && fresh.Met() {
+		return saved, err
 	}
-	fresh.Notes = append(fresh.Notes, "The saved run passes with the defaults with which it began. This result is for today's defaults.")
+	fresh.Notes = append(fresh.Notes, "The saved run began with other defaults. This result is for today's defaults.")
 	return fresh, nil
 }
 
