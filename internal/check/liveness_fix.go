@@ -35,6 +35,9 @@ func (p *Plan) decideLivenessFixes(ctx context.Context, q *question) {
 		if failed.Kind.Temporal() && failed.Diagnosis == nil && isFirst && q.isUnchangedMode() {
 			p.nameFixingMode(ctx, q.request, failed)
 		}
+		if failed.Kind.Temporal() && failed.Diagnosis == nil && p.lacksWork {
+			q.stopDiagnosis(q.workRemedy("test the fixes"))
+		}
 		isFirst = false
 	}
 }
@@ -74,6 +77,7 @@ func (p *Plan) passWith(ctx context.Context, changed request, property string) *
 	err := trial.runAll(ctx)
 	p.spent, p.starved = trial.spent, p.starved || trial.starved
 	f := trial.liveness
+	p.lacksWork = p.lacksWork || trial.lacksWork && len(f.counterexamples) == 0
 	isComplete := err == nil && f.answer != nil && f.limits == nil
 	if !isComplete || len(f.counterexamples)+len(f.suspected) > 0 {
 		return nil

@@ -54,9 +54,12 @@ func (q request) withinWork(ctx context.Context) context.Context {
 func noteWorkLimit(ctx context.Context, q request, r *report.Report) {
 	isOpen := func(p report.Property) bool { return isLiveness(p) && p.Verdict == model.Inconclusive }
 	hasStopped := r.Outcome.Cut.By(explorer.MaxStates) || r.WideningStopped && ctx.Err() == nil
-	leavesOpen := q.work != nil && hasStopped && slices.ContainsFunc(r.Outcome.Properties, isOpen)
-	skipsSearches := q.work.IsOverdrawn() && hasGap(r.Outcome)
-	if leavesOpen || skipsSearches {
-		r.Notes = append(r.Notes, fmt.Sprintf("A default liveness check limits its work. To search further, add %stimeout 10m.", q.Liveness.OptionPrefix))
+	if q.work != nil && hasStopped && slices.ContainsFunc(r.Outcome.Properties, isOpen) {
+		r.Notes = append(r.Notes, q.workRemedy("search further"))
 	}
+}
+
+// workRemedy says how to lift the limit on work for some purpose.
+func (q request) workRemedy(purpose string) string {
+	return fmt.Sprintf("A default liveness check limits its work. To %s, add %stimeout 10m.", purpose, q.Liveness.OptionPrefix)
 }

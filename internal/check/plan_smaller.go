@@ -175,6 +175,8 @@ func (p *Plan) onlySmaller(property, passed string, bounds map[string]int) judge
 	if p.skipsWhole {
 		limit := cmp.Or(p.wholeLimit, q.Job.Options.MaxStates, modes.Of(q.Entry).MaxStates)
 		m.Detail = fmt.Sprintf("The whole search would exceed the limit of %s, so mc did not attempt it. To do so, raise max-states.", english.Quantity(int64(limit), "state"))
+	} else if p.work.IsOverdrawn() {
+		m.Detail = q.workRemedy("search further")
 	}
 	return m
 }
