@@ -95,6 +95,12 @@ func Strict(data []byte) ([]byte, error) {
 	return text, nil
 }
 
+// IsValid reports whether data has no undecodable byte, so that each U+FFFD in its text is the user's own.
+func IsValid(data []byte) bool {
+	_, err := Strict(data)
+	return err == nil
+}
+
 // LineError is [ErrNotUTF8] at a line.
 type LineError struct{ Line int }
 

@@ -33,8 +33,8 @@ func (e *Error) Error() string { return fmt.Sprintf("line %d: %s", e.Line, e.Mes
 type Limit func(t *token.Token, depth int) string
 
 // Parse returns the documents of a text from [textenc.Decode], except for the empty ones.
-// The documents have no comments, and may repeat a key.
-func Parse(text string, limit Limit) (documents []ast.Node, failure *Error) {
+// The documents have no comments, and may repeat a key. isValid is the result of [textenc.IsValid] for the file.
+func Parse(text string, isValid bool, limit Limit) (documents []ast.Node, failure *Error) {
 	defer func() {
 		if recover() != nil {
 			documents, failure = nil, &Error{Message: "check the indentation and brackets", IsSyntax: true}
@@ -49,7 +49,7 @@ func Parse(text string, limit Limit) (documents []ast.Node, failure *Error) {
 		if why := limit(t, n.after(tokens, i)); why != "" {
 			return nil, &Error{Line: t.Position.Line, Column: t.Position.Column, Message: why}
 		}
-		if line := undecodedLine(t); line != "" {
+		if line := undecodedLine(t); line != "" && !isValid {
 			return nil, encodingError(text, max(0, strings.Index(text, line)))
 		}
 	}

@@ -29,7 +29,7 @@ func TestValidYAML(t *testing.T) {
 		"# caf\ufffd\na: |\n  #\ufffd\nb: 1 # \ufffd": "[{\"a\":\"#\ufffd\\n\",\"b\":1}]",
 		"# only a comment\n":                          `[]`,
 	} {
-		documents, failure := Parse(text, noLimit)
+		documents, failure := Parse(text, false, noLimit)
 		values := make([]any, len(documents))
 		for i, d := range documents {
 			if err := yaml.NodeToValue(d, &values[i]); err != nil {
@@ -50,7 +50,7 @@ func TestErrorsNameTheLine(t *testing.T) {
 		"a: 1\n---\n---\nb: 1\nc: [\n": "line 5: ",
 		"a: 1\n%YAML 1.1\nb: 2\n":      "line ",
 	} {
-		if _, failure := Parse(text, noLimit); failure == nil || !strings.HasPrefix(failure.Error(), want) {
+		if _, failure := Parse(text, false, noLimit); failure == nil || !strings.HasPrefix(failure.Error(), want) {
 			t.Errorf("%q: got %v, want %s", text, failure, want)
 		}
 	}

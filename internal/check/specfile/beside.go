@@ -26,7 +26,7 @@ func Beside(data []byte, into any) (err error) {
 		return fmt.Errorf("is larger than %d KiB", maxFile>>10)
 	}
 	text, limit := textenc.Decode(data), newLimit()
-	documents, failure := yamldoc.Parse(text, func(t *token.Token, depth int) string {
+	documents, failure := yamldoc.Parse(text, textenc.IsValid(data), func(t *token.Token, depth int) string {
 		if t.Type == token.AnchorType || t.Type == token.AliasType || t.Type == token.MergeKeyType {
 			return "has a YAML anchor or alias, which is not supported"
 		}

@@ -24,7 +24,7 @@ func Parse(file string, data []byte) (*Spec, error) {
 	}
 	text := textenc.Decode(data)
 	d := newDecoder(file, text)
-	body, problem := d.body(text)
+	body, problem := d.body(text, textenc.IsValid(data))
 	if problem != nil {
 		return nil, problem
 	}
@@ -61,8 +61,8 @@ func newDecoder(file, text string) *decoder {
 }
 
 // body returns the only document of a text. Repeated keys pass, so that entries reports them with the other problems.
-func (d *decoder) body(text string) (ast.Node, *Problem) {
-	documents, failure := yamldoc.Parse(text, newLimit())
+func (d *decoder) body(text string, isValid bool) (ast.Node, *Problem) {
+	documents, failure := yamldoc.Parse(text, isValid, newLimit())
 	switch {
 	case failure != nil:
 		return nil, d.refusal(failure)

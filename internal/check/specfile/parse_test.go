@@ -179,3 +179,12 @@ func FuzzParse(f *testing.F) {
 		}
 	})
 }
+
+// A saved run stores the decoded text of its spec, which has U+FFFD for each undecodable byte.
+func TestReplacementCharacterIsValidText(t *testing.T) {
+	const title = "caf\ufffd"
+	spec, err := Parse("x.yaml", []byte("name: x\nmodel: die-hard\ntitle: "+title+"\n"))
+	if err != nil || spec.Title != title {
+		t.Errorf("got %+v, %v", spec, err)
+	}
+}

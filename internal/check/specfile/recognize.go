@@ -20,7 +20,7 @@ func IsOtherData(file string) bool {
 		return false
 	}
 	text := textenc.Decode(data)
-	body, problem := newDecoder(file, text).body(text)
+	body, problem := newDecoder(file, text).body(text, textenc.IsValid(data))
 	mapping, ok := body.(*ast.MappingNode)
 	if problem != nil || !ok || len(data) > maxFile {
 		_, isList := body.(*ast.SequenceNode)

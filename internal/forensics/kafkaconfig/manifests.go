@@ -20,8 +20,8 @@ var (
 )
 
 // readYAML reads Compose files, Kubernetes resources and Helm values.
-func (r *reader) readYAML(file, text string) error {
-	documents, err := parseYAML(file, text)
+func (r *reader) readYAML(file, text string, isValid bool) error {
+	documents, err := parseYAML(file, text, isValid)
 	for _, d := range documents {
 		before := r.recognized
 		switch {

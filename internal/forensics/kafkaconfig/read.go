@@ -219,7 +219,7 @@ func (r *reader) readInput(in input) error {
 	case envFormat:
 		return r.readEnvFile(in.name, in.text)
 	case yamlFormat:
-		return r.readYAML(in.name, in.text)
+		return r.readYAML(in.name, in.text, textenc.IsValid(in.data))
 	case terraformFormat:
 		return r.readTerraform(in.name, in.text)
 	case toolFormat:

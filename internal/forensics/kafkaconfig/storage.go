@@ -95,7 +95,7 @@ func (r *reader) checkEmbeddedValues(n *node) {
 	if !strings.Contains(n.text, "persistence") {
 		return
 	}
-	documents, err := parseYAML(n.file, strings.Repeat("\n", n.line)+n.text) // The padding keeps the line numbers.
+	documents, err := parseYAML(n.file, strings.Repeat("\n", n.line)+n.text, true) // The padding keeps the line numbers.
 	if err != nil {
 		r.warn("mc cannot read the Helm values at %s, so it did not check their storage.", location(n.place()))
 	}

@@ -73,12 +73,12 @@ type converter struct {
 }
 
 // parseYAML returns the documents of a YAML or JSON file. Errors do not quote the
-// file, which may contain secrets.
-func parseYAML(file, text string) (documents []*node, err error) {
+// file, which may contain secrets. For isValid, see [yamldoc.Parse].
+func parseYAML(file, text string, isValid bool) (documents []*node, err error) {
 	if len(text) > maxYAML {
 		return nil, fmt.Errorf("%s: %w", file, bounded.TooLarge(maxYAML))
 	}
-	bodies, failure := yamldoc.Parse(text, newYAMLLimit())
+	bodies, failure := yamldoc.Parse(text, isValid, newYAMLLimit())
 	if failure != nil {
 		return nil, fmt.Errorf("%s: %s", place(file, max(1, failure.Line)), describeYAMLError(text, failure))
 	}
