@@ -145,13 +145,21 @@ func (f hclFile) key(e *hclsyntax.ObjectConsKeyExpr) string {
 // template returns the text of a string or a heredoc.
 func (f hclFile) template(e *hclsyntax.TemplateExpr) string {
 	var text strings.Builder
+	omitted := 0 // the line breaks within the unevaluated parts since the last literal
 	for _, part := range e.Parts {
+		breaks := strings.Count(f.source(part), "\n")
 		if literal, ok := part.(*hclsyntax.LiteralValueExpr); ok && literal.Val.Type().FriendlyName() == "string" {
-			text.WriteString(literal.Val.AsString())
-		} else if n := f.expression(part); n.text != "" {
+			value := literal.Val.AsString()
+			if omitted > 0 { // The text after a directive keeps its line, even if ~} has removed the line break.
+				text.WriteString(strings.Repeat("\n", omitted+max(0, breaks-strings.Count(value, "\n"))))
+			}
+			text.WriteString(value)
+			omitted = 0
+		} else if n := f.expression(part); n.text != "" && n.text != computed {
 			text.WriteString(n.text)
 		} else {
 			text.WriteString(computed)
+			omitted += breaks
 		}
 	}
 	return text.String()

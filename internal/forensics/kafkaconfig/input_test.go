@@ -72,10 +72,13 @@ func TestWrappedOutput(t *testing.T) {
 func TestTextAroundOutput(t *testing.T) {
 	const summary = "Topic: a\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: min.insync.replicas=2"
 	const output = summary + "\n\tTopic: a\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1\n"
+	const configs = "Dynamic configs for topic a are:\n  retention.ms=5 sensitive=false synonyms={DYNAMIC_TOPIC_CONFIG:retention.ms=5}\n"
 	const rules = "Dynamic configs for broker 1 are:\n  sasl.kerberos.principal.to.local.rules=RULE:[2:$1](a)s/.*/b/,\n" +
 		"DEFAULT sensitive=false synonyms={DYNAMIC_BROKER_CONFIG:sasl.kerberos.principal.to.local.rules=RULE:[2:$1](a)s/.*/b/,\nDEFAULT}\n"
 	for text, want := range map[string]string{
 		output + rules: "[a] 3 2",
+		output + "\na\n" + configs + "b\nDynamic configs for broker 1 are:\nDone\n":             "[a] 3 2",
+		configs + "  transaction.state.log.replic\n":                                            "f:3: this line is not in the tool's format",
 		output + rules + "  min.insync.replicas=1\n0 sensitive=false synonyms={}\n":             "f:7: this line is not in the tool's format",
 		"broker.id=1\ndefault.replication.factor=3\nmin.insync.replicas=2\f\n":                  "[] 3 2",
 		"Defaulted container kafka\n" + output + "[me@host ~]$ exit\nlogout\n":                  "[a] 3 2",
@@ -188,6 +191,23 @@ func TestMessagesAfterToolOutput(t *testing.T) {
 	for _, message := range []string{`pod "client" deleted`, "Connection to kafka1 closed.", `Defaulted container "kafka" out of: kafka, init`} {
 		if got := outcome("", "f", topic+message); !strings.Contains(got, "[a] 3 2") {
 			t.Errorf("%q: got %s", message, got)
+		}
+	}
+}
+
+func TestSettingAfterTerraformDirective(t *testing.T) {
+	const start, end = "resource \"aws_msk_configuration\" \"a\" {\n  server_properties = <<E\n", "default.replication.factor=2\nmin.insync.replicas=1\nE\n}"
+	for _, directive := range []string{
+		"%{ if var.a ~}\nnum.io.threads=8\n%{ endif ~}\n",
+		"%{ if var.a }\nnum.io.threads=8\n%{ endif }\n",
+		"%{ for k, v in var.a ~}\n${k}=${v}\n%{ endfor ~}\n",
+		"num.io.threads=${max(\nvar.a,\n8)}\n",
+	} {
+		c, err := Read(Request{Newest: "4.3", Files: []File{{"a.tf", []byte(start + directive + end)}}})
+		if err != nil {
+			t.Errorf("%q: %v", directive, err)
+		} else if got := c.Groups[0].Settings[Factor]; got.Text != "2" || got.From != "a.tf:6" {
+			t.Errorf("%q: got %+v", directive, got)
 		}
 	}
 }

@@ -21,6 +21,8 @@ var (
 	outputEnd = lazyregexp.New("[$#>%](\\s|$)|kafka-(topics|configs|features)\\S*\\s+-|^[-=*_~`]{3}|^\\[\\d{4}-")
 	// sentence matches a message of another program, such as kubectl, ssh or the JVM. No part of a tool's line has three words in a row.
 	sentence = lazyregexp.New(`(^| )([^\s:=,]+ +){2}[^\s:=,]+( |$)|^Picked up `)
+	// wholeLine matches a header, a setting or a partition of which a wrap cannot have cut off anything that mc reads.
+	wholeLine = lazyregexp.New(`(?i)configs for .* are:$| synonyms=\{[^{]*\}$|\sLastKnownElr:`)
 	// cutSetting matches a list of settings that ends within a name, or in a listValue.
 	cutSetting = lazyregexp.New(`(^|,)[a-z][\w.]*$|,$`)
 	// listValue matches a last setting that lists words or classes. Its name is a plural, or cleanup.policy.
@@ -62,17 +64,19 @@ func (s section) level() level {
 }
 
 // readToolOutput reads any sequence of outputs of kafka-topics, kafka-configs and kafka-features.
-// Other text may precede an output, or follow it after a blank line, a prompt, a separator or a sentence.
+// Other text may precede an output, or follow it after a whole line, a blank line, a prompt, a separator or a sentence.
 func (r *reader) readToolOutput(file, text string) error {
 	current, number := section{r.shared, anyConfig}, 0
 	inOutput := false // the next line may be the rest of a wrapped line
-	afterSummary := false
+	afterSummary, afterWholeLine := false, false
 	inValue := false // the line belongs to an unused setting whose value has several lines
 	for line := range strings.Lines(text) {
 		number++
 		if m := listedSetting.FindStringSubmatch(line); m != nil {
 			inValue = !isUsed(m[1])
 		}
+		// A wrapped line either continues the previous one, or starts as the tools indent their own lines.
+		canBeWrapped := inOutput && (!afterWholeLine || line[0] == ' ' || line[0] == '\t')
 		line = strings.TrimSpace(line)
 		at := place(file, number)
 		label, _, _ := strings.Cut(line, ":")
@@ -97,12 +101,12 @@ func (r *reader) readToolOutput(file, text string) error {
 			current, err = r.configSection(configHeader.FindStringSubmatch(line), at)
 		case inValue && !hasCriticalClue(line) && !toolFailure.MatchString(line):
 		default:
-			isOutput, err = false, checkOtherLine(line, at, inOutput)
+			isOutput, err = false, checkOtherLine(line, at, canBeWrapped)
 		}
 		if err != nil {
 			return err
 		}
-		inOutput, afterSummary = isOutput, isSummary
+		inOutput, afterSummary, afterWholeLine = isOutput, isSummary, wholeLine.MatchString(line)
 		inValue = inValue && isOutput && !isSummary && !strings.HasSuffix(line, "}")
 	}
 	return nil
@@ -113,11 +117,11 @@ func hasCriticalClue(line string) bool {
 }
 
 // checkOtherLine checks a line that is not in the format of a tool.
-func checkOtherLine(line, at string, inOutput bool) error {
+func checkOtherLine(line, at string, canBeWrapped bool) error {
 	switch {
 	case toolFailure.MatchString(line):
 		return fmt.Errorf("%s: the tool failed, so its output is incomplete; run it again", at)
-	case hasCriticalClue(line), outputFragment.MatchString(line), inOutput && !outputEnd.MatchString(line) && !sentence.MatchString(line):
+	case hasCriticalClue(line), outputFragment.MatchString(line), canBeWrapped && !outputEnd.MatchString(line) && !sentence.MatchString(line):
 		return fmt.Errorf("%s: this line is not in the tool's format; %s, and give other settings in a separate file", at, unwrap)
 	}
 	return nil
