@@ -5,10 +5,12 @@ import (
 	"bufio"
 	"errors"
 	"io"
-	"mc/internal/base/textenc"
 	"os"
+	"unicode/utf8"
 
 	"golang.org/x/term"
+
+	"mc/internal/base/textenc"
 )
 
 // maxLine limits a line that does not come from a terminal, in bytes.
@@ -53,12 +55,29 @@ func NewReader(in *os.File, out io.Writer) *Reader {
 	return r
 }
 
-// NewScanner returns the lines of a terminal, or the decoded lines of a file or pipe.
-func NewScanner(in *os.File) *bufio.Scanner {
-	if term.IsTerminal(int(in.Fd())) { // The decoder would wait for the length of a byte order mark.
-		return bufio.NewScanner(in)
+// NewScanner returns the decoded lines of in. It never waits for input beyond the current line.
+func NewScanner(in io.Reader) *bufio.Scanner {
+	return bufio.NewScanner(&decodedInput{in: bufio.NewReader(in)})
+}
+
+// decodedInput decodes only an input that can start with a byte order mark.
+// The decoder waits for three bytes, and a first line may have fewer.
+type decodedInput struct {
+	in   *bufio.Reader
+	text io.Reader // nil until the first byte arrives
+}
+
+func (d *decodedInput) Read(p []byte) (int, error) {
+	if d.text == nil {
+		first, err := d.in.Peek(1)
+		if err != nil {
+			return 0, err
+		}
+		if d.text = d.in; first[0] >= utf8.RuneSelf {
+			d.text = textenc.NewReader(d.in)
+		}
 	}
-	return bufio.NewScanner(textenc.NewReader(in))
+	return d.text.Read(p)
 }
 
 // edit turns on line editing.

@@ -18,3 +18,20 @@ func TestEditing(t *testing.T) {
 		}
 	}
 }
+
+// waitingInput fails the test if it is read, as a pipe whose writer awaits an answer would block.
+type waitingInput struct{ t *testing.T }
+
+func (w waitingInput) Read([]byte) (int, error) {
+	w.t.Error("the scanner waits for input beyond the first line")
+	return 0, io.EOF
+}
+
+func TestScannerDoesNotWaitAfterALine(t *testing.T) {
+	for input, want := range map[string]string{"\n": "", "1\n": "1", "é\n": "é", "\ufeff1\r\n": "1", "\xff\xfe1\x00\n\x00": "1"} {
+		lines := NewScanner(io.MultiReader(strings.NewReader(input), waitingInput{t}))
+		if !lines.Scan() || lines.Text() != want {
+			t.Errorf("the first line of %q is %q, want %q", input, lines.Text(), want)
+		}
+	}
+}
