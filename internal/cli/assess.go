@@ -169,8 +169,13 @@ func isAssessInput(arg string) bool {
 
 // setups reads the clusters to assess. target is the second release of --compare.
 func (c *assessCommand) setups(know *assess.Know) (setups []*assess.Setup, target string, err error) {
-	release := c.Release
-	switch n := len(c.Compare); {
+	release, releases, settings := c.Release, slices.Clone(c.Compare), slices.Clone(c.Settings)
+	isRelease := func(arg string) bool { return !isAssessInput(arg) }
+	if i := slices.IndexFunc(settings, isRelease); len(releases) == 1 && i >= 0 { // Other arguments separate the two releases.
+		releases = append(releases, settings[i])
+		settings = slices.Delete(settings, i, i+1)
+	}
+	switch n := len(releases); {
 	case n == 0:
 	case n != 2:
 		return nil, "", usage("--compare needs two releases, as in --compare 3.9 4.1, but you gave %d", n)
@@ -179,9 +184,9 @@ func (c *assessCommand) setups(know *assess.Know) (setups []*assess.Setup, targe
 	case c.Risk != 0 || c.FailOn != "" && c.FailOn != assess.FailOnNone:
 		return nil, "", usage("--risk and --fail-on apply to one release; use --release instead of --compare")
 	default:
-		release, target = c.Compare[0], c.Compare[1]
+		release, target = releases[0], releases[1]
 	}
-	inputs, err := assessInputs(c.Settings, c.Factor, release, c.Controller)
+	inputs, err := assessInputs(settings, c.Factor, release, c.Controller)
 	if err != nil {
 		return nil, "", err
 	}
