@@ -1,10 +1,9 @@
 name: run
 model: toy/commit
-set:
 check: [agreement]
 expect:
   agreement: violated
-# mc checksum c74830717db355db
+# mc checksum fe2ae8a0a485cafc
 exported: true
 steps:   # The comments describe the original run.
   - do: Vote p1     # p1 is ready
