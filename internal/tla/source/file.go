@@ -52,8 +52,10 @@ func NewFile(name string, data []byte) *File {
 	}
 }
 
-// IsUTF8 reports whether the user's file is valid UTF-8, so that no U+FFFD in Text stands for an undecodable byte.
-func (f *File) IsUTF8() bool { return f.data == nil && (f.origin == nil || f.origin.IsUTF8()) }
+// IsValid reports whether the user's file has no undecodable byte, for which a U+FFFD in Text could stand.
+func (f *File) IsValid() bool {
+	return textenc.IsValid(f.data) && (f.origin == nil || f.origin.IsValid())
+}
 
 // Digest returns the [textenc.Digest] of the file.
 func (f *File) Digest() string {

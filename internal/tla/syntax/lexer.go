@@ -92,7 +92,7 @@ func (l *lexer) next() (Token, *source.Diagnostic) {
 	if t.Kind == invalid {
 		return Token{}, l.explain(rest, size)
 	}
-	if i := strings.IndexRune(rest[:size], utf8.RuneError); i >= 0 && !l.file.IsUTF8() { // in a string
+	if i := strings.IndexRune(rest[:size], utf8.RuneError); i >= 0 && !l.file.IsValid() { // in a string
 		l.advance(i)
 		return Token{}, encodingError(l.span(utf8.RuneLen(utf8.RuneError)))
 	}
