@@ -21,7 +21,7 @@ type Question struct {
 	Without    []string          `json:"without,omitempty"`
 	Properties []string          `json:"properties,omitempty"`
 	Identity   string            `json:"identity,omitempty"` // the initial state and the predicates
-	Fairness   string            `json:"fairness,omitempty"`
+	Fairness   string            `json:"fairness,omitempty"` // empty if each property keeps its own assumption
 	Symmetry   bool              `json:"symmetry,omitempty"`
 
 	CountsViolations bool `json:"counts_violations,omitempty"`
@@ -38,17 +38,22 @@ type Source struct {
 func questionOf(t Target) *Question {
 	o := t.Job.Options
 	q := &Question{Model: t.Entry.Name(), Without: slices.Sorted(slices.Values(t.Job.Without)), Identity: o.Identity,
-		Fairness: o.Fairness, Symmetry: o.Symmetry, CountsViolations: o.Continue, CountsCoverage: o.Coverage}
+		Symmetry: o.Symmetry, CountsViolations: o.Continue, CountsCoverage: o.Coverage}
 
 	// The loader has accepted the constants and the properties.
 	q.Constants, _ = registry.Values(t.Entry, t.Job.Set)
 	names, _ := checkedProperties(t.Entry, t.Spec)
 	vocabulary, err := t.Entry.Vocabulary(t.Job.Set)
 	for _, name := range names {
+		p, isKnown := registry.Property{}, false
 		if err == nil {
-			if p, isKnown := vocabulary.Property(name); isKnown {
-				name = p.Name
-			}
+			p, isKnown = vocabulary.Property(name)
+		}
+		if isKnown {
+			name = p.Name
+		}
+		if !isKnown || p.Temporal && p.Fairness != o.Fairness {
+			q.Fairness = o.Fairness
 		}
 		q.Properties = append(q.Properties, name)
 	}
