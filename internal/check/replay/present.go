@@ -46,7 +46,7 @@ func (p *present) trace(f *traces.File) *traces.File {
 
 // follow takes the steps of a Go trace with the present constants.
 func (p *present) follow(own *registry.Entry, f *traces.File) (*traces.Comparison, error) {
-	c, err := own.Compare(f, own, p.set, [2]string{"the recorded settings", "the spec's settings"})
+	c, err := own.Compare(f, own, p.set, [2]string{"the recorded model", "the current model"})
 	if !errors.As(err, new(*traces.Divergence)) {
 		return c, err
 	}
