@@ -56,7 +56,7 @@ func (s *Spec) findSuspects(m *eval.Machine) {
 		}
 	}
 	if e := s.mentions.enumeration(); e != nil {
-		add(transition.Slip{Summary: "the module enumerates the environment", Message: "DOMAIN IOEnv has only the variables that the specification names, " +
+		add(transition.Slip{Summary: "the module enumerates the environment", Message: "as a whole, IOEnv has only the variables that the specification names, " +
 			`so that no output shows another; list the names, or select them by a prefix such as "NODE_"`}, e.Span, nil)
 	}
 }
