@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"go/ast"
+	"go/build"
 	"go/importer"
 	"go/parser"
 	"go/token"
@@ -153,15 +154,12 @@ func tagged(command reflect.Type) (all []reflect.StructField) {
 // its code uses.
 func typed(t *testing.T) (cli *types.Package, read map[types.Object]bool) {
 	t.Helper()
-	sources, err := filepath.Glob("*.go")
+	sources, err := build.ImportDir(".", 0)
 	if err != nil {
 		t.Fatal(err)
 	}
 	fset, files := token.NewFileSet(), []*ast.File(nil)
-	for _, path := range sources {
-		if strings.HasSuffix(path, "_test.go") {
-			continue
-		}
+	for _, path := range sources.GoFiles {
 		file, err := parser.ParseFile(fset, path, nil, parser.SkipObjectResolution)
 		if err != nil {
 			t.Fatal(err)
