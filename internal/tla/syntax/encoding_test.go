@@ -1,10 +1,9 @@
 package syntax
 
 import (
+	"encoding/binary"
 	"strings"
 	"testing"
-
-	"golang.org/x/text/encoding/unicode"
 
 	"mc/internal/tla/source"
 )
@@ -27,12 +26,12 @@ func TestAnotherEncodingIsHarmlessOnlyInComments(t *testing.T) {
 
 func TestReplacementCharacterInString(t *testing.T) {
 	const module = "---- MODULE M ----\nA == \"\ufffd\"\n===="
-	utf16, err := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String(module)
-	if err != nil {
-		t.Fatal(err)
+	var utf16 []byte
+	for _, r := range "\ufeff" + module {
+		utf16 = binary.LittleEndian.AppendUint16(utf16, uint16(r))
 	}
 	latin1 := strings.Replace(module, "\ufffd", "\xe9", 1)
-	for text, isValid := range map[string]bool{module: true, utf16: true, latin1: false} {
+	for text, isValid := range map[string]bool{module: true, string(utf16): true, latin1: false} {
 		if _, err := Parse(source.NewFile("M.tla", []byte(text))); (err == nil) != isValid {
 			t.Errorf("Parse(%q) returned the error %v", text, err)
 		}
