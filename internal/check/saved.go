@@ -28,6 +28,7 @@ func (c *Checker) confirmFresh(ctx context.Context, q request, saved *report.Rep
 	if err != nil || saved.Met() && fresh.Met() {
 		return saved, err
 	}
+	fresh.IsFresh = true
 	fresh.Notes = append(fresh.Notes, "The saved run began with other defaults. This result is for today's defaults.")
 	return fresh, nil
 }
@@ -39,7 +40,7 @@ func (c *Checker) savePosition(ctx context.Context, r *report.Report) {
 	}
 	if ctx.Err() != nil || c.RunDir.HasCheckpoint() || r.Code == judge.Inconclusive && isLimited(r) {
 		r.Outcome.Run.Checkpoint = c.RunDir.Dir()
-	} else {
+	} else if !r.IsFresh { // The directory holds another question.
 		c.RunDir.SaveVerdict(r)
 	}
 }

@@ -69,6 +69,9 @@ type Report struct {
 
 	Beyond []KnownViolation // violations that the bounds or the shown counterexample may hide
 	Fixed  []string         // tickets and proposals whose scenarios hold in this version
+
+	// IsFresh says that the report answers a resumed request with today's defaults, and not with those of its run.
+	IsFresh bool `json:"-"`
 }
 
 // Widened is what came of raising the budgets of the run.

@@ -49,6 +49,9 @@ func (r *runner) check(ctx context.Context, t load.Target, failed []failedSpec) 
 		if result.Report, result.Err = r.checker.Plan(t).Run(ctx); result.Err == nil {
 			result.Code = result.Report.Code
 		}
+		if result.Err == nil && result.Report.IsFresh {
+			result.Target = freshOf(t)
+		}
 		return result
 	}
 	request := proofRequest(t)
@@ -57,6 +60,13 @@ func (r *runner) check(ctx context.Context, t load.Target, failed []failedSpec) 
 		result.Code = result.Proof.Code
 	}
 	return result
+}
+
+// freshOf returns the target of a fresh report. It keeps the address of the spec, which identifies a result in its batch.
+func freshOf(t load.Target) *load.Target {
+	fresh := *t.Fresh
+	*t.Spec, fresh.Spec = *fresh.Spec, t.Spec
+	return &fresh
 }
 
 // take adds the next result to the summary and emits it. It reports whether the batch goes on.

@@ -57,5 +57,7 @@ func TestStoredAggressiveRecoveryKeepsItsRule(t *testing.T) {
 	t.Chdir(dir)
 	mc(t, "replay trace.json", judge.OK)
 	mc(t, "cert verify cert.json", judge.OK)
-	mc(t, checkAggressive+"--mode elr --replicas 2 --min-isr 1 --dir run --resume", judge.OK, `continues with aggressive_asks_all=off`)
+	// The run passes under its former rule, but a new check does not.
+	mc(t, checkAggressive+"--mode elr --replicas 2 --min-isr 1 --dir run --resume", judge.Safety,
+		`continues with aggressive_asks_all=off`, `Changed: recovery=aggressive\n`, `for today's defaults`)
 }
