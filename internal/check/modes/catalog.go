@@ -139,6 +139,9 @@ type RoutineSearch struct {
 	Restricted     bool           // see package restrict
 	OnlyGuarantees bool           `yaml:"only_guarantees"` // the search is too costly for a table of predicates
 	States         uint64         // the limit of one search
+
+	// Renamings multiplies States if the user turns symmetry off, so that the search reaches the same depth.
+	Renamings uint64
 }
 
 // Renamed is a command of scripts that has another meaning in a spec with the mode key.
