@@ -33,7 +33,7 @@ func (l *Loader) continuedTarget(spec *specfile.Spec, o Overrides) (Target, erro
 		isWritten := spec.Text != "" && spec.Set[name] != "" || l.givesParameter(spec.Model, name)
 		if !isWritten && spec.Model == run.Question.Model {
 			spec.Set[name], keepsFormerDefaults = run.Defaults[name], true
-			l.Warnings.Warnf("the saved run continues with %s=%s, as it began; if it ends without a violation, mc also checks today's default", name, run.Defaults[name])
+			l.Warnings.Warnf("the saved run continues with %s=%s, as it began; only mc check also tries today's default", name, run.Defaults[name])
 		}
 	}
 	_, namesBuiltin := l.Suite.Specs.Path(run.File)
