@@ -20,6 +20,11 @@ func (c *Checker) storedVerdict(q request) *report.Report {
 	return r
 }
 
+// needsFreshCheck reports whether former defaults may have decided a report. They can hide a violation, or make a property vacuous.
+func (q request) needsFreshCheck(r *report.Report) bool {
+	return q.Fresh != nil && (r.Code == judge.OK || r.Code == judge.Unmet)
+}
+
 // confirmFresh repeats the check of a run that keeps former defaults. It returns the
 // report of the run if both pass, and otherwise that of the new check.
 func (c *Checker) confirmFresh(ctx context.Context, q request, saved *report.Report) (*report.Report, error) {

@@ -30,7 +30,8 @@ func (c *Checker) newSymmetryHint(q request) symmetryHint {
 	module, s := q.Entry.Module(), q.Spec
 	// Scripts, disabled actions and controls can name model values outside the module.
 	mayNameValues := s.Script() != nil || len(s.Without) > 0 || len(s.Controls) > 0
-	if !q.hintsSymmetry || module == nil || s.Symmetry != specfile.Unset || mayNameValues {
+	leavesSymmetryOpen := module != nil && s.Symmetry == specfile.Unset
+	if !q.hintsSymmetry || !leavesSymmetryOpen || mayNameValues {
 		return nil
 	}
 	return sync.OnceFunc(func() {
