@@ -180,7 +180,7 @@ func (d *decoder) number() val {
 		if accuracy != big.Exact || whole.Cmp(big.NewInt(n)) != 0 {
 			if d.HasUnfitNumbers.Store(true); !d.WrapsNumbers {
 				d.at += len(text)
-				return d.Heap.Model(decimal(text, exact))
+				return d.Heap.UnfitNumber(decimal(text, exact))
 			}
 			d.warnOnce(d.path + " has numbers that are not 32-bit integers; as in TLC, each loses its fraction and its high bits")
 		}

@@ -2,7 +2,6 @@ package value
 
 import (
 	"math"
-	"strconv"
 	"strings"
 )
 
@@ -71,8 +70,6 @@ func (h *Heap) Model(name string) Value {
 	var letter Value
 	if len(name) > 2 && name[1] == '_' {
 		letter = Value(name[0])
-	} else if isUnfitNumeral(name) {
-		letter = numberType
 	}
 	rank, ok := h.table.ranks[name]
 	if !ok {
@@ -87,16 +84,9 @@ func (h *Heap) Model(name string) Value {
 // the number. It can be stored, shown and compared with its like, but any use as an integer is an error.
 const numberType = '#'
 
-// isUnfitNumeral reports whether a name is a decimal number other than a 32-bit integer.
-// No identifier is one, and TLCModelValue(ToString(n)) remains an ordinary model value.
-func isUnfitNumeral(name string) bool {
-	isDigits := func(s string) bool { return s != "" && strings.Trim(s, "0123456789") == "" }
-	whole, fraction, hasPoint := strings.Cut(strings.TrimPrefix(name, "-"), ".")
-	if !isDigits(whole) {
-		return false
-	}
-	_, err := strconv.ParseInt(name, 10, 32)
-	return err != nil && (!hasPoint || isDigits(fraction))
+// UnfitNumber returns the value that stands for a decimal number which is no 32-bit integer.
+func (h *Heap) UnfitNumber(decimal string) Value {
+	return h.internText(KindModel, unranked, numberType, decimal)
 }
 
 // IsUnfitNumber reports whether v stands for a number that is no 32-bit integer.
