@@ -77,6 +77,12 @@ func TestTextAroundOutput(t *testing.T) {
 		"DEFAULT sensitive=false synonyms={DYNAMIC_BROKER_CONFIG:sasl.kerberos.principal.to.local.rules=RULE:[2:$1](a)s/.*/b/,\nDEFAULT}\n"
 	for text, want := range map[string]string{
 		output + rules: "[a] 3 2",
+		output + strings.ReplaceAll(rules, ",\n", ",\n\n"):                                      "[a] 3 2",
+		output + "orders:\n" + configs:                                                          "[a] 3 2",
+		summary + "\n\nBroker 1:\n" + configs:                                                   "[a] 3 2",
+		summary + "\nDone\n":                                                                    "[a] 3 2",
+		output + "Adding Replicas: 3\tRemoving Replicas: \n":                                    "f:3: this line is not in the tool's format",
+		"node.id=1\ndefault.replication.factor=3\nmin.insync.replicas=2 # für alle\n":           "Kafka reads the comment as part of the value",
 		output + "\na\n" + configs + "b\nDynamic configs for broker 1 are:\nDone\n":             "[a] 3 2",
 		configs + "  transaction.state.log.replic\n":                                            "f:3: this line is not in the tool's format",
 		output + rules + "  min.insync.replicas=1\n0 sensitive=false synonyms={}\n":             "f:7: this line is not in the tool's format",

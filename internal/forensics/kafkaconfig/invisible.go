@@ -56,7 +56,8 @@ func checkVisible(file, text string) error {
 // so an invisible character can be any run of bytes outside printable ASCII.
 func checkProperty(p Property) error {
 	unprintable := func(c rune) bool { return c != '\t' && (c < ' ' || c > '~') }
-	value := strings.TrimRight(p.Value, "\f\v") // Kafka trims a value.
+	value, _, _ := strings.Cut(p.Value, "#") // A comment after the value has its own error.
+	value = strings.TrimRight(value, "\f\v") // Kafka trims a value.
 	if relevant(p.Name) && strings.ContainsFunc(value, unprintable) {
 		return fmt.Errorf("%s: an invisible character or a character outside ASCII is part of the value of %s; retype the line", p.Place, p.Name)
 	}

@@ -16,13 +16,14 @@ var (
 	// topicSummary matches the output of kafka-topics without its white space, however it is wrapped.
 	topicSummary = lazyregexp.New(`Topic:[\w.-]+(TopicId:[\w-]+)?PartitionCount:\d+ReplicationFactor:`)
 	// outputFragment matches a part of a tool's line.
-	outputFragment = lazyregexp.New(`(?i:sensitive=|synonyms=|^(\w+ )?configs for (topic|broker))|(ReplicationFactor|Configs|Isr|FinalizedVersionLevel) ?:`)
+	outputFragment = lazyregexp.New(`(?i:sensitive=|synonyms=|^(\w+ )?configs for (topic|broker))|(ReplicationFactor|Configs|Isr|(Adding|Removing) Replicas|FinalizedVersionLevel) ?:`)
 	// outputEnd matches a prompt, a command, a separator or a log message.
 	outputEnd = lazyregexp.New("[$#>%](\\s|$)|kafka-(topics|configs|features)\\S*\\s+-|^[-=*_~`]{3}|^\\[\\d{4}-")
-	// sentence matches a message of another program, such as kubectl, ssh or the JVM. No part of a tool's line has three words in a row.
-	sentence = lazyregexp.New(`(^| )([^\s:=,]+ +){2}[^\s:=,]+( |$)|^Picked up `)
+	// sentence matches a heading, or a message of another program, such as kubectl, ssh or the JVM.
+	// No part of a tool's line has three words in a row, and no value that mc reads is a capitalized word.
+	sentence = lazyregexp.New(`(^| )([^\s:=,]+ +){2}[^\s:=,]+( |$)|^Picked up |^[A-Z][a-z]+:?( [\w.-]+:?)?$`)
 	// wholeLine matches a header, a setting or a partition of which a wrap cannot have cut off anything that mc reads.
-	wholeLine = lazyregexp.New(`(?i)configs for .* are:$| synonyms=\{[^{]*\}$|\sLastKnownElr:`)
+	wholeLine = lazyregexp.New(`(?i)configs for .* are:$| synonyms=\{[^{]*\}$|\sIsr:([\d,\s]|\w+:)*$|\sLastKnownElr:`)
 	// cutSetting matches a list of settings that ends within a name, or in a listValue.
 	cutSetting = lazyregexp.New(`(^|,)[a-z][\w.]*$|,$`)
 	// listValue matches a last setting that lists words or classes. Its name is a plural, or cleanup.policy.
@@ -36,6 +37,7 @@ var (
 	toolField    = lazyregexp.New(`(?i)(?:^|\s)((?:Adding |Removing )?[a-z]+) ?:`)
 	configHeader = lazyregexp.New(`(?i)^(?:(All|Dynamic|Default) )?configs for ([\w-]+)[ :]*(.*?) are:?(.*)$`)
 	configPair   = lazyregexp.New(`([\w.]+)=([^,\s]*)`)
+	brokerID     = lazyregexp.New(`\d+`)
 	toolFailure  = lazyregexp.New(`^(Error while executing|Exception in thread)`)
 )
 
@@ -85,7 +87,7 @@ func (r *reader) readToolOutput(file, text string) error {
 		isOutput, isSummary := true, false
 		switch {
 		case line == "":
-			isOutput, isSummary = afterSummary, afterSummary
+			isOutput, isSummary = afterSummary || inValue, afterSummary
 		case line[0] == '#' || line[0] == '$':
 			isOutput = false
 			r.use(unrelated, "", at)
@@ -118,10 +120,11 @@ func hasCriticalClue(line string) bool {
 
 // checkOtherLine checks a line that is not in the format of a tool.
 func checkOtherLine(line, at string, canBeWrapped bool) error {
+	continuesOutput := canBeWrapped && !outputEnd.MatchString(line) && !sentence.MatchString(line)
 	switch {
 	case toolFailure.MatchString(line):
 		return fmt.Errorf("%s: the tool failed, so its output is incomplete; run it again", at)
-	case hasCriticalClue(line), outputFragment.MatchString(line), canBeWrapped && !outputEnd.MatchString(line) && !sentence.MatchString(line):
+	case continuesOutput, hasCriticalClue(line), outputFragment.MatchString(line):
 		return fmt.Errorf("%s: this line is not in the tool's format; %s, and give other settings in a separate file", at, unwrap)
 	}
 	return nil
@@ -143,7 +146,7 @@ func (r *reader) topicLine(fields map[string]string, at string) error {
 	topic := r.topicNamed(fields["topic"])
 	topic.existing = true
 	configs, summary := fields["configs"]
-	count := func(field string) int { return len(strings.Fields(strings.ReplaceAll(fields[field], ",", " "))) }
+	count := func(field string) int { return len(brokerID.FindAllStringSubmatch(fields[field], -1)) }
 	switch {
 	case summary:
 		r.add(topic, Property{Factor, fields["replicationfactor"], at})
