@@ -39,6 +39,9 @@ func Prove(spec *tla.Spec, o proof.Options) (*proof.Result[transition.State], er
 		}
 		inductive = append(inductive, ir.Formula{Name: text, Span: e.Span, Expr: e})
 	}
+	if err := spec.CheckEnvironmentUse(inductive); err != nil {
+		return nil, err
+	}
 	arbitrary, err := constantsNamed(s, o.Any)
 	if err != nil {
 		return nil, tla.ErrorOf(err)

@@ -221,6 +221,9 @@ func (s *Spec) writeInputs(w io.Writer) {
 	if len(variables) > 0 {
 		fmt.Fprintln(w, "environment", variables)
 	}
+	if name := s.computedVariable(); name != "" && !s.options.Lenient {
+		fmt.Fprintln(w, "omitted", name)
+	}
 	if o := s.runtime.Options; s.runtime.Described() {
 		fmt.Fprintln(w, "run", o.Seed, o.Deadlock, o.Simulate, o.Depth, o.Traces, o.Properties)
 	} else if effects, _ := s.program.Uses(); effects&effect.Random != 0 {

@@ -5,12 +5,10 @@ package tla
 // name \in DOMAIN IOEnv read one variable without that value, so they work for every name.
 
 import (
-	"slices"
 	"strings"
 	"sync"
 
 	"mc/internal/base/lazyregexp"
-	"mc/internal/tla/effect"
 	"mc/internal/tla/ir"
 	"mc/internal/tla/syntax"
 )
@@ -64,111 +62,6 @@ func (m *mentions) selectsByPrefix() bool {
 		}
 	}
 	return false
-}
-
-// enumeration returns an expression that can miss the variables without a name, or nil. It uses
-// DOMAIN IOEnv as a whole, or looks up a name from the specification's inputs in a copy of IOEnv.
-func (m *mentions) enumeration() (found *ir.Expr) {
-	all := &ir.Expr{Op: ir.Tuple}
-	for _, f := range m.spec.Formulas() {
-		all.Args = append(all.Args, f.Expr)
-	}
-	isOperator := func(e *ir.Expr) bool { return e.Op == ir.Builtin && e.Text == effect.Environment }
-	if !ir.Contains(all, isOperator) || m.selectsByPrefix() {
-		return nil
-	}
-	origins := ir.OriginsIn(all)
-	standsFor := func(e *ir.Expr, matches func(*ir.Expr) bool) (is bool) {
-		origins.Walk(e, func(x *ir.Expr) bool {
-			is = is || matches(x)
-			return isName(x)
-		})
-		return is
-	}
-	var copies []*ir.Variable
-	// isCopy reports whether e is a variable that holds IOEnv, or a function that extends or changes it.
-	isCopy := func(e *ir.Expr) (is bool) {
-		origins.Walk(e, func(x *ir.Expr) bool {
-			holdsCopy := x.Op == ir.Var && slices.Contains(copies, x.Var)
-			is = is || holdsCopy || x != e && isOperator(x)
-			return extendsFunction(x) || x != e && isName(x)
-		})
-		return is
-	}
-	isEnvironment := func(e *ir.Expr) bool { return isOperator(e) || isCopy(e) }
-	ir.Walk(all, func(e *ir.Expr) bool {
-		if e.Op == ir.Eq && e.Args[0].Op == ir.Var && standsFor(e.Args[1], isEnvironment) {
-			copies = append(copies, e.Args[0].Var)
-		}
-		return true
-	})
-	isDomain := func(e *ir.Expr) bool { return e.Op == ir.Domain && standsFor(e.Args[0], isEnvironment) }
-	hasInputs := ir.Contains(all, readsText)
-	isLookup := func(e *ir.Expr) bool {
-		return (e.Op == ir.Field || e.Op == ir.Apply) && standsFor(e.Args[0], isEnvironment)
-	}
-	isFromInput := func(key *ir.Expr) (is bool) {
-		origins.Walk(key, func(x *ir.Expr) bool {
-			mayHoldInput := hasInputs && x.Op == ir.Var
-			is = is || mayHoldInput || readsText(x) || isLookup(x)
-			return !is
-		})
-		return is
-	}
-	ir.Walk(all, func(e *ir.Expr) bool {
-		enumerates := slices.ContainsFunc(enumeratedBy(e), func(set *ir.Expr) bool { return standsFor(set, isDomain) })
-		function, key := lookupIn(e)
-		looksUpInput := function != nil && standsFor(function, isCopy) && isFromInput(key)
-		if found == nil && (enumerates || looksUpInput) {
-			found = e
-		}
-		return found == nil
-	})
-	return found
-}
-
-// isName reports whether e only names another expression.
-func isName(e *ir.Expr) bool { return e.Op == ir.ParamRef || e.Op == ir.Call && len(e.Args) == 0 }
-
-func extendsFunction(e *ir.Expr) bool {
-	return e.Op == ir.Except || e.Op == ir.Builtin && e.Text == "TLC!@@"
-}
-
-// readsText reports whether e reads a file or the output of a command.
-func readsText(e *ir.Expr) bool {
-	op, _ := effect.Lookup(e.Text)
-	return e.Op == ir.Builtin && op.Effects&(effect.Read|effect.Run) != 0
-}
-
-// lookupIn returns the operands of f[key] or key \in DOMAIN f, or nil.
-func lookupIn(e *ir.Expr) (function, key *ir.Expr) {
-	switch {
-	case e.Op == ir.Apply:
-		return e.Args[0], e.Args[1]
-	case (e.Op == ir.In || e.Op == ir.NotIn) && e.Args[1].Op == ir.Domain:
-		return e.Args[1].Args[0], e.Args[0]
-	}
-	return nil, nil
-}
-
-// enumeratedBy returns the operands of e whose every element can matter, if they are sets.
-func enumeratedBy(e *ir.Expr) (sets []*ir.Expr) {
-	switch e.Op {
-	case ir.Eq, ir.NotEq, ir.Union, ir.PowerSet:
-		return e.Args
-	case ir.SubsetEq, ir.Difference:
-		return e.Args[:1]
-	case ir.Builtin:
-		if !strings.HasPrefix(e.Text, "TLC!") { // Operators such as Print only show a value.
-			return e.Args
-		}
-	}
-	for _, b := range e.Bounds {
-		if b.Set != nil {
-			sets = append(sets, b.Set)
-		}
-	}
-	return sets
 }
 
 var quotedText = lazyregexp.New(`"([^"]*)"`)

@@ -158,6 +158,9 @@ func (s *Spec) load(readFile func(path string) (*source.File, error)) (err error
 		s.hasNarrowView = true
 	} else if view != nil {
 		s.resolved.View.Expr = view
+		for _, e := range view.Args[1:] {
+			s.addedToView = append(s.addedToView, e.Var.Name)
+		}
 	}
 	if err := s.addProgressClaims(); err != nil {
 		return publicError(err)

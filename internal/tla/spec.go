@@ -40,8 +40,10 @@ type Spec struct {
 	suspects       []suspect
 	hasExaminedAll atomic.Bool // see examineResumed
 
-	hasNarrowView bool        // Options.Lenient has kept a VIEW that lacks a variable
-	onlySkips     atomic.Bool // Options.Lenient has kept the definition of a disabled action
+	enumeratesEnvironment *ir.Expr    // a formula's use of every variable of IOEnv, or nil
+	addedToView           []string    // the variables by which mc has extended the VIEW
+	hasNarrowView         bool        // Options.Lenient has kept a VIEW that lacks a variable
+	onlySkips             atomic.Bool // Options.Lenient has kept the definition of a disabled action
 
 	written   *Spec    // nil unless actions are redefined as FALSE
 	redefined struct { // the latest result of withFalseActions
@@ -148,6 +150,9 @@ func (s *Spec) Symmetry() string { return nameOf(s.resolved.Symmetry) }
 
 // View returns the name of the VIEW, or "".
 func (s *Spec) View() string { return nameOf(s.resolved.View) }
+
+// AddedToView returns the variables that mc has added to the VIEW, because a property outside the configuration depends on them.
+func (s *Spec) AddedToView() []string { return s.addedToView }
 
 // HasBehavior reports whether the configuration names a SPECIFICATION, or INIT and NEXT.
 // If it does not, the model has no states.

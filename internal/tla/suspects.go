@@ -55,10 +55,7 @@ func (s *Spec) findSuspects(m *eval.Machine) {
 				"the PROPERTY %s is a state predicate, so it is checked only in the initial states; to check it in every state, list it under INVARIANT", f.Name)}, f.Use, f.Expr)
 		}
 	}
-	if e := s.mentions.enumeration(); e != nil {
-		add(transition.Slip{Summary: "the module enumerates the environment", Message: "as a whole, IOEnv has only the variables that the specification names, " +
-			`so that no output shows another; list the names, or select them by a prefix such as "NODE_"`}, e.Span, nil)
-	}
+	s.enumeratesEnvironment = s.mentions.enumeration(nil)
 }
 
 // conflicts returns the variables that an action both assigns and lists under UNCHANGED.
@@ -182,5 +179,5 @@ func (s *Spec) slips(isSearched bool) (list []transition.Slip) {
 			list = append(list, x.Slip)
 		}
 	}
-	return append(list, s.lenientSlips()...)
+	return slices.Concat(list, s.environmentSlips(), s.lenientSlips())
 }

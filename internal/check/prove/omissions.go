@@ -39,8 +39,8 @@ func (r *Report) omissions(result *proof.Result[transition.State]) (list judge.O
 		list = append(list, judge.Omission{Kind: judge.UncheckedProperty, Separate: true, Text: name + " was not checked",
 			Accept: "A proof checks only the listed invariants, so it has no result for " + english.List(unanswered, "and") + program.Hint("; use mc check for that.")})
 	}
-	discarded := judge.OfSlips(r.source, false).OfKind(judge.AssignedUnchanged) // A proof skips each PROPERTY.
-	return slices.Concat(list, judge.OfTranslations(r.source.TranslationWarnings), discarded, judge.OfSettings(r.source))
+	slips := slices.DeleteFunc(judge.OfSlips(r.source, false), func(m judge.Omission) bool { return m.Property != "" }) // A proof skips each PROPERTY.
+	return slices.Concat(list, judge.OfTranslations(r.source.TranslationWarnings), slips, judge.OfSettings(r.source))
 }
 
 // exceededBound returns one omission for all the ways to leave the bounds.

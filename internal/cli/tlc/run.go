@@ -21,6 +21,7 @@ import (
 	"mc/internal/check/specfile"
 	"mc/internal/check/suite"
 	"mc/internal/report"
+	"mc/internal/report/judge"
 	"mc/internal/tla"
 	"mc/model"
 	"mc/model/transition"
@@ -111,10 +112,17 @@ func (r *run) execute(ctx context.Context) (int, error) {
 		r.infof(codeImpliedTemporal, "Implied-temporal checking--satisfiability problem has %d branches.", branches)
 	}
 	r.infof(codeComputingInit, "Computing initial states...")
+	run := r.runSearch
 	if r.simulate {
-		return r.runSimulation(ctx)
+		run = r.runSimulation
 	}
-	return r.runSearch(ctx)
+	if code, err := run(ctx); code != 0 || err != nil {
+		return code, err
+	}
+	if gaps := judge.OfSlips(r.system.Source, true); len(gaps) > 0 {
+		return 0, fmt.Errorf("the result may differ from TLC's: %s", gaps[0].Detail)
+	}
+	return 0, nil
 }
 
 // load resolves the specification. Loading also evaluates the assumptions, whose output

@@ -58,6 +58,9 @@ func (h *Heap) AsBool(v Value) bool {
 // String returns the string s.
 func (h *Heap) String(s string) Value {
 	if rank, ok := h.table.ranks[s]; ok {
+		if isString := &h.table.isString[rank]; !isString.Load() {
+			isString.Store(true)
+		}
 		return stringBase + rank
 	}
 	return h.internText(KindString, unranked, 0, s)
@@ -97,13 +100,28 @@ func (h *Heap) internText(kind Kind, rank, letter Value, text string) Value {
 		failTooManyElements()
 	}
 	defer h.Release(h.Mark())
+	return h.table.intern(kind, None, h.textItems(kind, rank, letter, text))
+}
+
+// HasString reports whether any heap of the table has created the string s.
+func (h *Heap) HasString(s string) bool {
+	if rank, ok := h.table.ranks[s]; ok {
+		return h.table.isString[rank].Load()
+	}
+	defer h.Release(h.Mark())
+	items := h.textItems(KindString, unranked, 0, s)
+	return h.table.find(lookupHash(KindString, None, items), KindString, None, items) != None
+}
+
+// textItems returns the temporary items of a string or a model value.
+func (h *Heap) textItems(kind Kind, rank, letter Value, text string) []Value {
 	_, items := h.allocate(kind, None, textBytes+(len(text)+3)/4)
 	clear(items)
 	items[textRank], items[textType], items[textLength] = rank, letter, Value(len(text))
 	for i := range len(text) {
 		items[textBytes+i/4] |= Value(text[i]) << (i % 4 * 8)
 	}
-	return h.table.intern(kind, None, items)
+	return items
 }
 
 // Text returns the content of a string or the name of a model value.

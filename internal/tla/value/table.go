@@ -19,7 +19,9 @@ const (
 type Table struct {
 	names []string
 	ranks map[string]Value
-	dir   *directory
+	// isString says for each name whether Heap.String has returned it.
+	isString []atomic.Bool
+	dir      *directory
 	// orders is the group of SetOrders.
 	orders atomic.Pointer[Group]
 	// indexes finds nodes by content. A shard's index is replaced when it grows.
@@ -57,6 +59,7 @@ func NewTable(names []string) *Table {
 			t.names = append(t.names, name)
 		}
 	}
+	t.isString = make([]atomic.Bool, len(t.names))
 	t.canonical = newRegion(t.dir, nodeBase, min(keptBase, nodeBase+Value(transition.ValueTableBytes/unitBytes)))
 	t.kept = newRegion(t.dir, keptBase, temporaryBase)
 	for i := range t.indexes {
