@@ -76,7 +76,7 @@ func refused(m *transition.System, o *Options) error {
 	}
 	for _, name := range slices.Sorted(maps.Keys(o.Weights)) {
 		switch w := o.Weights[name]; {
-		case m.Rule(name) < 0:
+		case m.ActionsNamed(name) == nil:
 			return fmt.Errorf("simulate: %s has no action %q%s", m.Name, name, model.DidYouMean(name, ruleNames(m)))
 		case w < 0 || w > MaxWeight:
 			return fmt.Errorf("simulate: weights must be 0 to %d, but %s has weight %d", MaxWeight, name, w)

@@ -127,6 +127,8 @@ func newWalker(m *transition.System, o *Options, starts *starts, decisions []*ex
 		w.weights[i] = 1
 		if given, named := o.Weights[r.Name]; named {
 			w.weights[i] = uint64(given)
+		} else if given, named := o.Weights[m.FormerName(r.Name)]; named {
+			w.weights[i] = uint64(given)
 		}
 		if r.Absent {
 			w.weights[i] = 0
