@@ -146,7 +146,7 @@ func (t *routineTrial) search(ctx context.Context, s modes.RoutineSearch, event 
 	q.IsShared = true // The cells of a table have the same searches with lower bounds, and a cached check repeats none.
 	q.Job = registry.Job{Version: t.Job.Version, Set: t.with(lower, event), Without: t.Job.Without, NoSymmetry: t.Job.NoSymmetry, Options: explorer.Options{Check: open, SupersededBy: o.SupersededBy,
 		Symmetry: o.Symmetry || t.gainsSymmetry(), Workers: o.Workers, Memory: o.Memory, MaxStates: s.States}}
-	if t.Job.NoSymmetry {
+	if !q.Options.Symmetry {
 		q.Options.MaxStates *= max(1, s.Renamings)
 	}
 	if s.Restricted {

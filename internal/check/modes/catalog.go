@@ -140,7 +140,7 @@ type RoutineSearch struct {
 	OnlyGuarantees bool           `yaml:"only_guarantees"` // the search is too costly for a table of predicates
 	States         uint64         // the limit of one search
 
-	// Renamings multiplies States if the user turns symmetry off, so that the search reaches the same depth.
+	// Renamings multiplies States in a search without symmetry, so that it reaches the same depth.
 	Renamings uint64
 }
 
