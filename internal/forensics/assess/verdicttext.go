@@ -34,7 +34,7 @@ func (t *writer) verdict(a *Answer) {
 	t.warnings(a.Setup)
 }
 
-const unconfirmedVerdict = "whether these settings allow avoidable data loss is unknown, because the input lacks the configuration of some nodes."
+const unconfirmedVerdict = "whether these settings allow avoidable data loss is unknown, because the input lacks a deciding setting."
 
 // conclusion says whether the settings allow avoidable loss. It never calls loss impossible.
 func (t *writer) conclusion(a *Answer) (term.Color, string) {

@@ -12,6 +12,7 @@ import (
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 
 	"mc/internal/base/bounded"
+	"mc/internal/base/lazyregexp"
 )
 
 // computed is the text of an expression that mc does not evaluate.
@@ -145,24 +146,58 @@ func (f hclFile) key(e *hclsyntax.ObjectConsKeyExpr) string {
 // template returns the text of a string or a heredoc.
 func (f hclFile) template(e *hclsyntax.TemplateExpr) string {
 	var text strings.Builder
-	omitted := 0 // the line breaks within the unevaluated parts since the last literal
-	for _, part := range e.Parts {
-		breaks := strings.Count(f.source(part), "\n")
+	omitted := 0 // the line breaks within the unevaluated expressions since the last literal
+	for i, part := range e.Parts {
+		source := f.source(part)
 		if literal, ok := part.(*hclsyntax.LiteralValueExpr); ok && literal.Val.Type().FriendlyName() == "string" {
+			// The text around a directive of several lines keeps its lines, even if ~ has removed a line break.
 			value := literal.Val.AsString()
-			if omitted > 0 { // The text after a directive keeps its line, even if ~} has removed the line break.
-				text.WriteString(strings.Repeat("\n", omitted+max(0, breaks-strings.Count(value, "\n"))))
+			lost := max(0, strings.Count(source, "\n")-strings.Count(value, "\n"))
+			if lost > 0 && f.isLongDirective(e.Parts, i-1) && strings.HasPrefix(source, "\n") {
+				omitted, lost = omitted+1, lost-1
 			}
-			text.WriteString(value)
-			omitted = 0
+			text.WriteString(strings.Repeat("\n", omitted) + value)
+			if omitted = 0; f.isLongDirective(e.Parts, i+1) {
+				text.WriteString(strings.Repeat("\n", lost))
+			}
+		} else if strings.HasPrefix(source, "%{") {
+			text.WriteString(directiveText(source))
 		} else if n := f.expression(part); n.text != "" && n.text != computed {
 			text.WriteString(n.text)
 		} else {
 			text.WriteString(computed)
-			omitted += breaks
+			omitted += strings.Count(source, "\n")
 		}
 	}
 	return text.String()
+}
+
+// isLongDirective reports whether a template has a directive of several lines at an index.
+func (f hclFile) isLongDirective(parts []hclsyntax.Expression, i int) bool {
+	if i < 0 || i >= len(parts) {
+		return false
+	}
+	source := f.source(parts[i])
+	return strings.HasPrefix(source, "%{") && strings.Contains(source, "\n")
+}
+
+// conditionalSetting matches a line of a directive that defines a setting.
+var conditionalSetting = lazyregexp.New(`^\s*(?:%\{[^{}]*\}\s*)*([a-z]+\.[\w.-]+)\s*=`)
+
+// directiveText returns the lines of an if or for directive. It keeps only the settings, each with an unknown value.
+func directiveText(source string) string {
+	lines := strings.Split(source, "\n")
+	for i, line := range lines {
+		switch m := conditionalSetting.FindStringSubmatch(line); {
+		case m != nil:
+			lines[i] = m[1] + "=" + computed
+		case i == 0:
+			lines[i] = computed
+		default:
+			lines[i] = ""
+		}
+	}
+	return strings.Join(lines, "\n")
 }
 
 // call returns the value of a function call in n, if the function only arranges its arguments.

@@ -77,30 +77,33 @@ func TestTextAroundOutput(t *testing.T) {
 		"DEFAULT sensitive=false synonyms={DYNAMIC_BROKER_CONFIG:sasl.kerberos.principal.to.local.rules=RULE:[2:$1](a)s/.*/b/,\nDEFAULT}\n"
 	for text, want := range map[string]string{
 		output + rules: "[a] 3 2",
-		output + strings.ReplaceAll(rules, ",\n", ",\n\n"):                                      "[a] 3 2",
-		output + "orders:\n" + configs:                                                          "[a] 3 2",
-		summary + "\n\nBroker 1:\n" + configs:                                                   "[a] 3 2",
-		summary + "\nDone\n":                                                                    "[a] 3 2",
-		output + "Adding Replicas: 3\tRemoving Replicas: \n":                                    "f:3: this line is not in the tool's format",
-		"node.id=1\ndefault.replication.factor=3\nmin.insync.replicas=2 # für alle\n":           "Kafka reads the comment as part of the value",
-		output + "\na\n" + configs + "b\nDynamic configs for broker 1 are:\nDone\n":             "[a] 3 2",
-		configs + "  transaction.state.log.replic\n":                                            "f:3: this line is not in the tool's format",
-		output + rules + "  min.insync.replicas=1\n0 sensitive=false synonyms={}\n":             "f:7: this line is not in the tool's format",
-		"broker.id=1\ndefault.replication.factor=3\nmin.insync.replicas=2\f\n":                  "[] 3 2",
-		"Defaulted container kafka\n" + output + "[me@host ~]$ exit\nlogout\n":                  "[a] 3 2",
-		"```\n" + output + "```\nThanks\n":                                                      "[a] 3 2",
-		output + "\nCopied on Monday\n":                                                         "[a] 3 2",
-		summary + "\nbash-5.1$\n":                                                               "[a] 3 2",
-		summary + ",unclean.leader.\n":                                                          "f:1: the list of settings is cut off",
-		summary + ",segment.bytes=9,unclean\n":                                                  "f:1: the list of settings is cut off",
-		summary + ",metric.reporters=a.B,unclean.lea\n":                                         "f:1: the list of settings is cut off",
-		summary + ",metric.reporters=a.B,com.c.D\n":                                             "[a] 3 2",
-		output + "Configs for brokers '1' are sasl.enabled.mechanisms=plain,gssapi\n":           "[a] 3 2",
-		output + "SLF4J: Class path contains multiple SLF4J bindings.\n":                        "[a] 3 2",
-		output + "Picked up JAVA_TOOL_OPTIONS: -Xmx1g\n":                                        "[a] 3 2",
-		output + "\nTopic configs:\n=== configs for topic a ===\n":                              "[a] 3 2",
-		"# " + summary + "\nbroker.id=1\ndefault.replication.factor=2\nmin.insync.replicas=1\n": "[] 2 1",
-		summary + ",flush.messages=1\n\n0\n":                                                    "f:3: this line is not in the tool's format",
+		output + strings.ReplaceAll(rules, ",\n", ",\n\n"):                                                                                   "[a] 3 2",
+		"me@host:~$ kafka-topics.sh --describe | grep Configs:\n=== Topic Configs: ===\n" + output:                                           "[a] 3 2",
+		summary + "\n\nstaging:\n" + output:                                                                                                  "[a] 3 2",
+		"Feature: kraft.version\tSupportedMinVersion: 0\tSupportedMaxVersion: 1\tFinalizedVersionLevel: 1\tEpoch: 13\nall topics\n" + output: "[a] 3 2",
+		output + "orders:\n" + configs:                                                                                                       "[a] 3 2",
+		summary + "\n\nBroker 1:\n" + configs:                                                                                                "[a] 3 2",
+		summary + "\nDone\n":                                                                                                                 "[a] 3 2",
+		output + "Adding Replicas: 3\tRemoving Replicas: \n":                                                                                 "f:3: this line is not in the tool's format",
+		"node.id=1\ndefault.replication.factor=3\nmin.insync.replicas=2 # für alle\n":                                                        "Kafka reads the comment as part of the value",
+		output + "\na\n" + configs + "b\nDynamic configs for broker 1 are:\nDone\n":                                                          "[a] 3 2",
+		configs + "  transaction.state.log.replic\n":                                                                                         "f:3: this line is not in the tool's format",
+		output + rules + "  min.insync.replicas=1\n0 sensitive=false synonyms={}\n":                                                          "f:7: this line is not in the tool's format",
+		"broker.id=1\ndefault.replication.factor=3\nmin.insync.replicas=2\f\n":                                                               "[] 3 2",
+		"Defaulted container kafka\n" + output + "[me@host ~]$ exit\nlogout\n":                                                               "[a] 3 2",
+		"```\n" + output + "```\nThanks\n":                                                                                                   "[a] 3 2",
+		output + "\nCopied on Monday\n":                                                                                                      "[a] 3 2",
+		summary + "\nbash-5.1$\n":                                                                                                            "[a] 3 2",
+		summary + ",unclean.leader.\n":                                                                                                       "f:1: the list of settings is cut off",
+		summary + ",segment.bytes=9,unclean\n":                                                                                               "f:1: the list of settings is cut off",
+		summary + ",metric.reporters=a.B,unclean.lea\n":                                                                                      "f:1: the list of settings is cut off",
+		summary + ",metric.reporters=a.B,com.c.D\n":                                                                                          "[a] 3 2",
+		output + "Configs for brokers '1' are sasl.enabled.mechanisms=plain,gssapi\n":                                                        "[a] 3 2",
+		output + "SLF4J: Class path contains multiple SLF4J bindings.\n":                                                                     "[a] 3 2",
+		output + "Picked up JAVA_TOOL_OPTIONS: -Xmx1g\n":                                                                                     "[a] 3 2",
+		output + "\nTopic configs:\n=== configs for topic a ===\n":                                                                           "[a] 3 2",
+		"# " + summary + "\nbroker.id=1\ndefault.replication.factor=2\nmin.insync.replicas=1\n":                                              "[] 2 1",
+		summary + ",flush.messages=1\n\n0\n":                                                                                                 "f:3: this line is not in the tool's format",
 	} {
 		if got := outcome("", "f", text); !strings.Contains(got, want) {
 			t.Errorf("%q: got %s, want %s", text, got, want)
@@ -126,6 +129,7 @@ func TestInvisibleCharacters(t *testing.T) {
 		{"f", string(encodings["UTF-16"](node)), "save the file as UTF-8"},
 		{"f.yaml", "extraConfig: |\n  \u00a0min.insync.replicas=2\n", "f.yaml:2: " + hidden},
 		{"f.env", "KAFKA_MIN_INSYNC_REPLICAS\u200b=2\n", "f.env:1: " + hidden},
+		{"f.yaml", "note: 'Attention\u00a0: min.insync.replicas=2'\nextraConfig: |\n  min.insync.replicas=2\n", "[] 1? 2"},
 		{"f.env", "KAFKA_MIN_INSYNC_REPLICAS=2 # two\u00a0copies\n", "[] 1? 2"},
 	} {
 		if got := outcome("", test.name, test.text); !strings.Contains(got, test.want) {
@@ -206,6 +210,7 @@ func TestSettingAfterTerraformDirective(t *testing.T) {
 	for _, directive := range []string{
 		"%{ if var.a ~}\nnum.io.threads=8\n%{ endif ~}\n",
 		"%{ if var.a }\nnum.io.threads=8\n%{ endif }\n",
+		"%{~ if var.a }\nnum.io.threads=8\n%{~ endif }\n",
 		"%{ for k, v in var.a ~}\n${k}=${v}\n%{ endfor ~}\n",
 		"num.io.threads=${max(\nvar.a,\n8)}\n",
 	} {
@@ -214,6 +219,30 @@ func TestSettingAfterTerraformDirective(t *testing.T) {
 			t.Errorf("%q: %v", directive, err)
 		} else if got := c.Groups[0].Settings[Factor]; got.Text != "2" || got.From != "a.tf:6" {
 			t.Errorf("%q: got %+v", directive, got)
+		}
+	}
+}
+
+func TestSettingsOfNestedText(t *testing.T) {
+	const start, end = "resource \"aws_msk_configuration\" \"a\" {\n  server_properties = <<E\ndefault.replication.factor=3\n", "E\n}"
+	const configMap = "apiVersion: v1\nkind: ConfigMap\ndata:\n  server.properties: |\n    node.id=1\n    default.replication.factor=3\n"
+	for _, test := range []struct{ name, text, want string }{
+		{"a.tf", start + "min.insync.replicas=2\n%{~ if var.a }\nnum.io.threads=8\n%{~ endif }\n" + end, "[] 3 2"},
+		{"a.tf", start + "%{ if var.a ~}\noffsets.topic.replication.factor=1\n%{ endif ~}\n" + end, "(a.tf:5), so it did not check"},
+		{"a.tf", start + "%{ if var.a }offsets.topic.replication.factor=1%{ endif }\n" + end, "(a.tf:4), so it did not check"},
+		{"a.tf", "module \"a\" {\n source = \"./topic\"\n name = \"b\"\n replication_factor = 2\n config = { \"flush.messages\" = 1 }\n}", "[b] 2 1"},
+		{"a.yaml", configMap + "  topic.properties: |\n    replication.factor=1\n", "[topic.properties] 1 1"},
+	} {
+		c, err := Read(Request{Newest: "4.3", Files: []File{{test.name, []byte(test.text)}}})
+		got := fmt.Sprint(err)
+		if err == nil {
+			got = fmt.Sprint(summary(c), c.Warnings, c.Problems)
+			if c.Groups[0].Unconfirmed != strings.Contains(test.want, "did not check") {
+				t.Errorf("%q: Unconfirmed is %v", test.text, c.Groups[0].Unconfirmed)
+			}
+		}
+		if !strings.Contains(got, test.want) || strings.Contains(got, "ignores") {
+			t.Errorf("%q: got %s, want %s", test.text, got, test.want)
 		}
 	}
 }

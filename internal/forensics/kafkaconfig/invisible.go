@@ -4,6 +4,7 @@ package kafkaconfig
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -44,12 +45,20 @@ func checkVisible(file, text string) error {
 			continue
 		}
 		for _, c := range findClues(visible(line), "") {
-			if settingNamed(c.subject) != nil && c.value != "" && resemble(c.word).exact {
+			isSetting := settingNamed(c.subject) != nil && c.value != "" && resemble(c.word).exact
+			if isSetting && !isIntact(line, c) {
 				return hiddenError(place(file, i+1), c.word)
 			}
 		}
 	}
 	return nil
+}
+
+// isIntact reports whether a line has a definition with no invisible character in it or next to it.
+func isIntact(line string, c clue) bool {
+	const gap, other = `[ \t"']*`, `[^\s\pZ\p{Cf}"']`
+	definition := regexp.QuoteMeta(c.word) + `[ \t"'=:]+` + regexp.QuoteMeta(c.value)
+	return regexp.MustCompile(`(?i)(^|` + other + `)` + gap + definition + gap + `(\r?$|` + other + `)`).MatchString(line)
 }
 
 // checkProperty checks a setting of a properties file. Java reads each byte as one character,

@@ -226,9 +226,14 @@ func (r *reader) scalar(n *node, s *scope) {
 	}
 	r.supplied = r.supplied || strings.HasSuffix(squash(key), "serverproperties")
 	settings := r.embedded(n)
-	if strings.HasSuffix(n.key, ".properties") && anyName(settings, isServerSetting) {
+	isFile := strings.HasSuffix(n.key, ".properties")
+	isTopic := describesTopic(n.key, settings) && anyName(settings, relevant) && !anyName(settings, brokerOnly)
+	switch {
+	case isFile && anyName(settings, isServerSetting):
 		r.addBroker(n.place(), settings)
-	} else {
+	case isFile && isTopic:
+		r.addAll(r.topicNamed(n.key), settings)
+	default:
 		r.addValues(s, settings...)
 	}
 }

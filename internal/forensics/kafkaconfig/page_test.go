@@ -115,7 +115,7 @@ mc checks the settings of the brokers' own topics by rule, without a search, so 
 | Topic | Replication factor (default 3) | Minimum ISR size |
 |---|---|---|
 %s
-One replica or a minimum ISR size of 1 counts as avoidable data loss. ~__consumer_offsets~ also inherits the brokers' setting for unclean leader election. The Bitnami and wurstmeister images start from Kafka's sample configuration, which gives the first two topics one replica. These settings apply only when Kafka creates the topic. If the describe output of ~kafka-topics~ lists an internal topic, mc assesses its actual configuration instead.
+One replica or a minimum ISR size of 1 counts as avoidable data loss. ~__consumer_offsets~ also inherits the brokers' setting for unclean leader election. The Bitnami and wurstmeister images start from Kafka's sample configuration, which gives the first two topics one replica. If mc cannot read one of these settings, the result is incomplete. These settings apply only when Kafka creates the topic. If the describe output of ~kafka-topics~ lists an internal topic, mc assesses its actual configuration instead.
 
 ## Other harmful settings
 

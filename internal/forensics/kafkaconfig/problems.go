@@ -93,7 +93,10 @@ func (r *reader) checkInternalTopics(c *Cluster, inherited map[string]entry) err
 		case e.problem != nil && e.From == CommandLine:
 			return e.problem
 		case e.problem != nil:
-			r.warn("mc cannot read %s (%s), so it did not check that internal topic.", name, location(e.From))
+			r.warn("mc cannot read %s (%s), so it did not check that internal topic. Add %[1]s=VALUE to the command.", name, location(e.From))
+			for i := range c.Groups {
+				c.Groups[i].Unconfirmed = true
+			}
 		case e.Text != "":
 			settings[name] = e.Value
 		}

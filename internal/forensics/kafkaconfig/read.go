@@ -59,7 +59,8 @@ type Group struct {
 	Settings map[string]Value // excludes the settings that arguments override
 	Target   Target
 
-	// Unconfirmed says that a value is safer than Kafka's default only if nodes that the input omits have it too.
+	// Unconfirmed says that a value is safer than Kafka's default only if nodes that the input omits have it too,
+	// or that a setting of an internal topic is unreadable.
 	Unconfirmed bool
 }
 

@@ -40,6 +40,8 @@ func (r *reader) addTerraform() error {
 		for _, labelled := range block.children {
 			r.identifyBlock(block.key, labelled)
 			switch {
+			case block.key == "module" && declaresTopic(labelled):
+				r.terraformResource("module_topic", labelled)
 			case block.key == "module":
 				r.walkChildren(t.resolve(labelled, 0), r.shared)
 			case block.key == "resource" && kafkaBlock.MatchString(labelled.key):
@@ -66,6 +68,12 @@ func (r *reader) addTerraform() error {
 		return fmt.Errorf("%s: the variables refer to each other or expand to too much data; give only the Kafka resources", t.bodies[0].file)
 	}
 	return nil
+}
+
+// declaresTopic reports whether the arguments of a module are those of one topic.
+func declaresTopic(module *node) bool {
+	listsTopics := slices.ContainsFunc(module.children, func(n *node) bool { return strings.HasSuffix(squash(n.key), "topics") })
+	return anyOf(words(module.get("source").text), []string{"topic", "topics"}) && !listsTopics
 }
 
 // identifyBlock identifies a platform from the type of a block, but not from the name that its author chose.

@@ -24,15 +24,11 @@ func (r *reader) readProperties(file string, data []byte) error {
 	}
 	broker := anyName(settings, brokerOnly)
 	awaited := !r.supplied && slices.ContainsFunc(r.nodes.list, func(n *scope) bool { return n.external != "" })
-	topic := r.sawBroker && !awaited || strings.Contains(strings.ToLower(filepath.Base(file)), "topic")
+	topic := r.sawBroker && !awaited || describesTopic(file, settings)
+	isProducer := strings.Contains(filepath.Base(file), "producer")
 	for i, p := range settings {
-		switch p.Name {
-		case Factor, topicFlush, "retention.ms", "retention.bytes", "cleanup.policy", "segment.bytes":
-			topic = true
-		case "bootstrap.servers":
-			if strings.Contains(filepath.Base(file), "producer") && len(r.Files) > 1 {
-				r.recognized++ // A producer may leave every setting at its default.
-			}
+		if p.Name == "bootstrap.servers" && isProducer && len(r.Files) > 1 {
+			r.recognized++ // A producer may leave every setting at its default.
 		}
 		if slices.Contains(springAcks, p.Name) {
 			settings[i].Name = Acks
@@ -40,7 +36,7 @@ func (r *reader) readProperties(file string, data []byte) error {
 	}
 	switch {
 	case !broker && !anyName(settings, func(name string) bool { return relevant(name) && canonical(name) != Acks }):
-		r.sawProducer = r.sawProducer || strings.Contains(filepath.Base(file), "producer")
+		r.sawProducer = r.sawProducer || isProducer
 		r.addAll(r.shared, settings)
 	case broker || !topic || anyName(settings, func(name string) bool { return name == metadataVersion || name == ELR }):
 		if s := r.addBroker(file, settings); s.complete && anyName(settings, func(name string) bool { return strings.HasSuffix(name, "listeners") }) {
@@ -52,6 +48,13 @@ func (r *reader) readProperties(file string, data []byte) error {
 		r.addAll(s, settings)
 	}
 	return nil
+}
+
+// describesTopic reports whether the name or the settings of a properties file are those of a topic.
+func describesTopic(file string, settings []Property) bool {
+	onlyOfTopics := []string{Factor, topicFlush, "retention.ms", "retention.bytes", "cleanup.policy", "segment.bytes"}
+	hasName := strings.Contains(strings.ToLower(filepath.Base(file)), "topic")
+	return hasName || anyName(settings, func(name string) bool { return slices.Contains(onlyOfTopics, name) })
 }
 
 // embedded returns the broker settings in a YAML string, which may hold

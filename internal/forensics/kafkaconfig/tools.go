@@ -21,9 +21,9 @@ var (
 	outputEnd = lazyregexp.New("[$#>%](\\s|$)|kafka-(topics|configs|features)\\S*\\s+-|^[-=*_~`]{3}|^\\[\\d{4}-")
 	// sentence matches a heading, or a message of another program, such as kubectl, ssh or the JVM.
 	// No part of a tool's line has three words in a row, and no value that mc reads is a capitalized word.
-	sentence = lazyregexp.New(`(^| )([^\s:=,]+ +){2}[^\s:=,]+( |$)|^Picked up |^[A-Z][a-z]+:?( [\w.-]+:?)?$`)
-	// wholeLine matches a header, a setting or a partition of which a wrap cannot have cut off anything that mc reads.
-	wholeLine = lazyregexp.New(`(?i)configs for .* are:$| synonyms=\{[^{]*\}$|\sIsr:([\d,\s]|\w+:)*$|\sLastKnownElr:`)
+	sentence = lazyregexp.New(`(^| )([^\s:=,]+ +){2}[^\s:=,]+( |$)|^Picked up |^[A-Z][a-z]+:?( [\w.-]+:?)?$|^[\w-]+:$`)
+	// wholeLine matches a header, a setting, a feature or a partition of which a wrap cannot have cut off anything that mc reads.
+	wholeLine = lazyregexp.New(`(?i)configs for .* are:$| synonyms=\{[^{]*\}$|\sIsr:([\d,\s]|\w+:)*$|\sLastKnownElr:|\sEpoch: *\S+$`)
 	// cutSetting matches a list of settings that ends within a name, or in a listValue.
 	cutSetting = lazyregexp.New(`(^|,)[a-z][\w.]*$|,$`)
 	// listValue matches a last setting that lists words or classes. Its name is a plural, or cleanup.policy.
@@ -120,11 +120,11 @@ func hasCriticalClue(line string) bool {
 
 // checkOtherLine checks a line that is not in the format of a tool.
 func checkOtherLine(line, at string, canBeWrapped bool) error {
-	continuesOutput := canBeWrapped && !outputEnd.MatchString(line) && !sentence.MatchString(line)
+	continuesOutput := outputFragment.MatchString(line) || canBeWrapped && !sentence.MatchString(line)
 	switch {
 	case toolFailure.MatchString(line):
 		return fmt.Errorf("%s: the tool failed, so its output is incomplete; run it again", at)
-	case continuesOutput, hasCriticalClue(line), outputFragment.MatchString(line):
+	case hasCriticalClue(line), continuesOutput && !outputEnd.MatchString(line):
 		return fmt.Errorf("%s: this line is not in the tool's format; %s, and give other settings in a separate file", at, unwrap)
 	}
 	return nil
