@@ -61,7 +61,7 @@ func (e *ForeignError) Error() string {
 type SourceError struct{ File string }
 
 func (e *SourceError) Error() string {
-	return fmt.Sprintf("the output would replace %s, which is a source file and not an unedited output of mc; "+
+	return fmt.Sprintf("the output would replace %s, which is a source file or an output whose edits mc cannot rule out; "+
 		"choose another output path, or delete the file first", e.File)
 }
 

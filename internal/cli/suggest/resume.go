@@ -86,14 +86,16 @@ func (c Check) Repeat(r *report.Report) string {
 }
 
 // howToResume says how to continue a search that stopped early, or returns "".
-func (c Check) howToResume(out *report.Outcome) string {
-	dir := out.Run.Checkpoint
+func (c Check) howToResume(r *report.Report) string {
+	out, dir := r.Outcome, r.Outcome.Run.Checkpoint
 	isTooLarge := len(out.Omitted.Gaps(judge.Options{}).OfKind(judge.SmallBounds)) > 0 && c.Job.Options.Timeout == 0
 	switch {
 	case dir == "" && len(out.Cut.Reasons) > 0:
 		return NoCheckpoints(c.Job.Options)
 	case dir == "", out.Cut.By(explorer.ValueTable): // A resumed search would fill the table again.
 		return ""
+	case r.IsFresh:
+		return fmt.Sprintf("the directory %q keeps the saved run, but not this check; to save its progress, start a new run in another directory", dir)
 	case len(out.Cut.Reasons) == 0 && isTooLarge: // The saved search was too large to attempt.
 		return fmt.Sprintf("progress saved in the directory %q; to continue, add --resume and raise the limit on states", dir)
 	}

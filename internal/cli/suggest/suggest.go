@@ -119,7 +119,7 @@ type Check struct {
 // Advise fills in the parts of a report that name flags.
 func (c Check) Advise(r *report.Report) {
 	disk := diskFlags(c.Job.Options.Search, r.Outcome.Run.Store)
-	r.Subject.Changed, r.GoOn, r.Advice = Flags(c.Overrides), c.howToResume(r.Outcome), Advice
+	r.Subject.Changed, r.GoOn, r.Advice = Flags(c.Overrides), c.howToResume(r), Advice
 	r.Advice.Spill = fmt.Sprintf("use %s to spill states to disk", disk)
 	r.Advice.Limit = fmt.Sprintf("use a lower --memory and %s to spill states to disk", disk)
 	r.Advice.Compare = c.Compare
