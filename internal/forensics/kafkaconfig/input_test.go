@@ -230,7 +230,9 @@ func TestSettingsOfNestedText(t *testing.T) {
 		{"a.tf", start + "min.insync.replicas=2\n%{~ if var.a }\nnum.io.threads=8\n%{~ endif }\n" + end, "[] 3 2"},
 		{"a.tf", start + "%{ if var.a ~}\noffsets.topic.replication.factor=1\n%{ endif ~}\n" + end, "(a.tf:5), so it did not check"},
 		{"a.tf", start + "%{ if var.a }offsets.topic.replication.factor=1%{ endif }\n" + end, "(a.tf:4), so it did not check"},
-		{"a.tf", "module \"a\" {\n source = \"./topic\"\n name = \"b\"\n replication_factor = 2\n config = { \"flush.messages\" = 1 }\n}", "[b] 2 1"},
+		{"a.tf", "module \"a\" {\n source = \"./topic\"\n name = \"b\"\n replication_factor = 2\n config = { \"flush.messages\" = 1 }\n}", "[] 2 1"},
+		{"a.tf", "module \"a\" {\n source = \"./topics\"\n all = {\n b = { replication_factor = 1 }\n c = { replication_factor = 3 }\n }\n}", "[] 1 1"},
+		{"a.properties", "broker.id=1\ninter.broker.protocol.version=3.6\nzookeeper.connect=z\nshare.coordinator.state.topic.replication.factor=${a}\n", "[] 1? 1?"},
 		{"a.yaml", configMap + "  topic.properties: |\n    replication.factor=1\n", "[topic.properties] 1 1"},
 	} {
 		c, err := Read(Request{Newest: "4.3", Files: []File{{test.name, []byte(test.text)}}})

@@ -92,6 +92,7 @@ func (r *reader) checkInternalTopics(c *Cluster, inherited map[string]entry) err
 		switch {
 		case e.problem != nil && e.From == CommandLine:
 			return e.problem
+		case e.problem != nil && !r.shapesInternalTopic(name):
 		case e.problem != nil:
 			r.warn("mc cannot read %s (%s), so it did not check that internal topic. Add %[1]s=VALUE to the command.", name, location(e.From))
 			for i := range c.Groups {
@@ -123,6 +124,14 @@ func (r *reader) checkInternalTopics(c *Cluster, inherited map[string]entry) err
 		}
 	}
 	return nil
+}
+
+// shapesInternalTopic reports whether a setting belongs to an internal topic that the release has and the input does not list.
+func (r *reader) shapesInternalTopic(name string) bool {
+	return slices.ContainsFunc(internalTopics, func(t internalTopic) bool {
+		isUnlisted := r.topics.byName[t.name] == nil && !r.release.Before(t.major, t.minor)
+		return isUnlisted && (t.factor == name || t.minISR == name)
+	})
 }
 
 // countBrokers records the size of a cluster. Of several clusters, the largest counts.

@@ -23,6 +23,7 @@ type terraform struct {
 	declared    map[string]*node // the variable blocks
 	referenced  map[string]bool
 	sites       map[string][]string // the places that refer to the value at a place
+	isInCall    bool                // the reader is in the arguments of another module, which may configure nodes or topics
 	budget      int                 // nodes and bytes that references may still expand to
 }
 
@@ -40,10 +41,10 @@ func (r *reader) addTerraform() error {
 		for _, labelled := range block.children {
 			r.identifyBlock(block.key, labelled)
 			switch {
-			case block.key == "module" && declaresTopic(labelled):
-				r.terraformResource("module_topic", labelled)
 			case block.key == "module":
+				t.isInCall = true
 				r.walkChildren(t.resolve(labelled, 0), r.shared)
+				t.isInCall = false
 			case block.key == "resource" && kafkaBlock.MatchString(labelled.key):
 				for _, resource := range labelled.children {
 					r.terraformResource(labelled.key, resource)
@@ -68,12 +69,6 @@ func (r *reader) addTerraform() error {
 		return fmt.Errorf("%s: the variables refer to each other or expand to too much data; give only the Kafka resources", t.bodies[0].file)
 	}
 	return nil
-}
-
-// declaresTopic reports whether the arguments of a module are those of one topic.
-func declaresTopic(module *node) bool {
-	listsTopics := slices.ContainsFunc(module.children, func(n *node) bool { return strings.HasSuffix(squash(n.key), "topics") })
-	return anyOf(words(module.get("source").text), []string{"topic", "topics"}) && !listsTopics
 }
 
 // identifyBlock identifies a platform from the type of a block, but not from the name that its author chose.
