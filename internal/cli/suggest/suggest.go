@@ -124,7 +124,9 @@ func (c Check) Advise(r *report.Report) {
 	r.Advice.Limit = fmt.Sprintf("use a lower --memory and %s to spill states to disk", disk)
 	r.Advice.Compare = c.Compare
 	isOneCheck := len(c.Loader.Names) <= 1 && !slices.ContainsFunc(c.Loader.Names, filetree.IsDir)
-	if isOneCheck && c.Loader.Search.Dir == "" && !c.Loader.IsRestored { // A run directory belongs to one question.
+	// A run directory and an expected verdict belong to one question.
+	fixesQuestion := c.Loader.Search.Dir != "" || c.Loader.IsRestored || len(c.Overrides.Expect) > 0
+	if isOneCheck && !fixesQuestion {
 		r.Advice.Find = c.find
 	}
 }
