@@ -51,19 +51,6 @@ func (m *mentions) read() {
 	m.expressions = nil
 }
 
-// selectsByPrefix reports whether the specification can name variables by a prefix.
-func (m *mentions) selectsByPrefix() bool {
-	m.mutex.Lock()
-	defer m.mutex.Unlock()
-	m.read()
-	for text := range m.texts {
-		if m.splits && len(text) > 1 && strings.HasSuffix(text, "_") {
-			return true
-		}
-	}
-	return false
-}
-
 var quotedText = lazyregexp.New(`"([^"]*)"`)
 
 // readSpec reads whole modules, so that a state does not depend on which properties are checked.

@@ -32,15 +32,24 @@ func (s *Spec) environmentSlips() []transition.Slip {
 	return nil
 }
 
-// computedVariable returns a variable that the value of IOEnv omits, although an evaluation has produced its name, or "".
-// No lookup can miss another variable.
-func (s *Spec) computedVariable() string {
+// OmittedVariables returns the sorted names of the environment variables that IOEnv omits, if the module uses it as a whole.
+func (s *Spec) OmittedVariables() (names []string) {
 	if _, read := s.runtime.Inputs(); read[effect.WholeEnvironment] == "" {
-		return ""
+		return nil
 	}
-	h := s.program.Table().NewHeap()
 	for _, entry := range os.Environ() {
-		if name, _, _ := strings.Cut(entry, "="); name != "" && h.HasString(name) && !s.mentions.canName(name) {
+		if name, _, _ := strings.Cut(entry, "="); name != "" && !s.mentions.canName(name) {
+			names = append(names, name)
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+// computedVariable returns an omitted variable whose name an evaluation has produced, or "". No lookup can miss another one.
+func (s *Spec) computedVariable() string {
+	for _, name := range s.OmittedVariables() {
+		if s.program.Table().NewHeap().HasString(name) {
 			return name
 		}
 	}
@@ -63,16 +72,20 @@ func (m *mentions) enumeration(further []ir.Formula) (found *ir.Expr) {
 		all.Args = append(all.Args, f.Expr)
 	}
 	isOperator := func(e *ir.Expr) bool { return e.Op == ir.Builtin && e.Text == effect.Environment }
-	if !ir.Contains(all, isOperator) || m.selectsByPrefix() {
+	if !ir.Contains(all, isOperator) {
 		return nil
 	}
 	sources := ir.SourcesIn(all)
 	isEnvironment := func(e *ir.Expr) bool { return sources.CanBe(e, isOperator) }
 	isDomain := func(e *ir.Expr) bool { return e.Op == ir.Domain && isEnvironment(e.Args[0]) }
 	isNames := func(e *ir.Expr) bool { return sources.CanBe(e, isDomain) }
+	hasEnvironment := func(e *ir.Expr) bool {
+		return isEnvironment(e) || isEnvironment(&ir.Expr{Op: ir.Apply, Args: []*ir.Expr{e}})
+	}
 	ir.Walk(all, func(e *ir.Expr) bool {
-		readsAllValues := computesFromArguments(e) && slices.ContainsFunc(e.Args, isEnvironment)
-		if found == nil && (readsAllValues || slices.ContainsFunc(enumeratedBy(e), isNames)) {
+		mayReadAll := hidesUseOfOperands(e) && slices.ContainsFunc(e.Args, hasEnvironment)
+		enumerates := mayReadAll || slices.ContainsFunc(enumeratedBy(e), isNames)
+		if found == nil && enumerates && !selectsByPrefix(e, sources.Origins) {
 			found = e
 		}
 		return found == nil
@@ -80,17 +93,41 @@ func (m *mentions) enumeration(further []ir.Formula) (found *ir.Expr) {
 	return found
 }
 
-// computesFromArguments reports whether e is a native operator that does more than show, write or extend a value.
-func computesFromArguments(e *ir.Expr) bool {
-	module, _, _ := strings.Cut(e.Text, "!")
-	return e.Op == ir.Builtin && !slices.Contains([]string{"TLC", "TLCExt", "IOUtils", "Json", "CSV"}, module)
+// selectsByPrefix reports whether e tests the start of a string, and has a prefix whose variables IOEnv includes.
+func selectsByPrefix(e *ir.Expr, origins ir.Origins) bool {
+	own := mentions{spec: new(ir.Spec), texts: map[string]bool{}, fields: map[string]bool{}}
+	origins.Walk(e, func(x *ir.Expr) bool {
+		if x.Op == ir.Call {
+			own.readOperator(x.Def.Name)
+		}
+		return own.readExpression(x)
+	})
+	for text := range own.texts {
+		if own.splits && len(text) > 1 && strings.HasSuffix(text, "_") {
+			return true
+		}
+	}
+	return false
+}
+
+// hidesUseOfOperands reports whether mc cannot follow the operands of e. Some native operators only show, write or extend a value.
+func hidesUseOfOperands(e *ir.Expr) bool {
+	if e.Op == ir.Builtin {
+		module, _, _ := strings.Cut(e.Text, "!")
+		return !slices.Contains([]string{"TLC", "TLCExt", "IOUtils", "Json", "CSV"}, module)
+	}
+	return e.Op == ir.SetEnum || e.Op == ir.ParamRef
 }
 
 // enumeratedBy returns the operands of e whose every element can matter, if they are sets.
 func enumeratedBy(e *ir.Expr) (sets []*ir.Expr) {
 	switch e.Op {
-	case ir.Eq, ir.NotEq, ir.Union, ir.PowerSet:
+	case ir.Eq, ir.NotEq, ir.Union, ir.PowerSet, ir.Product, ir.FunctionSet:
 		return e.Args
+	case ir.Intersect:
+		if slices.ContainsFunc(e.Args, func(set *ir.Expr) bool { return set.Op == ir.Strings }) {
+			return e.Args
+		}
 	case ir.SubsetEq, ir.Difference:
 		return e.Args[:1]
 	case ir.Builtin:

@@ -57,6 +57,9 @@ func Key(entry *registry.Entry, s *specfile.Spec, job registry.Job, strict bool)
 	}
 	if module := entry.Module(); module != nil {
 		parts["module"] = []any{module.Digest(), module.Files(), module.Checks(), module.System().Source.Set}
+		if names := module.OmittedVariables(); names != nil { // A search may compute one of these names.
+			parts["omitted"] = names
+		}
 	}
 	fields(parts, "job.", reflect.ValueOf(job))
 	delete(parts, "job.Options")

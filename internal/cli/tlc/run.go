@@ -119,10 +119,15 @@ func (r *run) execute(ctx context.Context) (int, error) {
 	if code, err := run(ctx); code != 0 || err != nil {
 		return code, err
 	}
+	return 0, r.gap()
+}
+
+// gap returns an error if TLC may find a violation that this run has missed.
+func (r *run) gap() error {
 	if gaps := judge.OfSlips(r.system.Source, true); len(gaps) > 0 {
-		return 0, fmt.Errorf("the result may differ from TLC's: %s", gaps[0].Detail)
+		return fmt.Errorf("the result may differ from TLC's: %s", gaps[0].Detail)
 	}
-	return 0, nil
+	return nil
 }
 
 // load resolves the specification. Loading also evaluates the assumptions, whose output

@@ -135,7 +135,7 @@ func (r *run) printVerdict(out *report.Outcome) (exit int, err error) {
 	r.printMismatch(out.Module.Mismatch)
 	limited := len(out.Cut.Reasons) > 0
 	success := func() {
-		if len(violations) == 0 { // TLC also exits with 0 after a violation under -continue.
+		if len(violations) == 0 && r.gap() == nil { // TLC also exits with 0 after a violation under -continue.
 			r.printSuccess()
 		}
 	}

@@ -4,7 +4,7 @@ import "slices"
 
 // Sources tells from which expressions a value can come unchanged, or with further entries if it is a function.
 type Sources struct {
-	origins  Origins
+	Origins  Origins
 	assigned map[*Variable][]*Expr
 }
 
@@ -27,14 +27,42 @@ func SourcesIn(formula *Expr) *Sources {
 	return s
 }
 
-// maxSelections limits the nesting of records and functions through which CanBe follows a value.
-const maxSelections = 4
+const (
+	maxSelections = 4 // the nesting of records and functions through which CanBe follows a value
+	maxCalls      = 3 // the nesting of calls whose arguments CanBe tells apart
+)
 
 // A selection stands for a part of the value of an expression.
 type selection struct {
 	of    *Expr
 	depth int
 	path  [maxSelections]string // The last field applies first. "" stands for any key.
+	calls [maxCalls]*Expr       // the calls that have led to the expression, the innermost first
+}
+
+// entering returns the selection within the definition that p.of calls.
+func (p selection) entering() selection {
+	if len(p.of.Args) > 0 {
+		copy(p.calls[1:], p.calls[:])
+		p.calls[0] = p.of
+	}
+	return p.in(p.of.Def.Body)
+}
+
+// argument returns the selection of the argument for the parameter p.of, if p has entered the call.
+func (p selection) argument() (selection, bool) {
+	for i, call := range p.calls {
+		if call == nil || p.of.Op != ParamRef {
+			break
+		}
+		if position := slices.Index(call.Def.Params, p.of.Param); position >= 0 {
+			var outer [maxCalls]*Expr
+			copy(outer[:], p.calls[i+1:])
+			p.of, p.calls = call.Args[position], outer
+			return p, true
+		}
+	}
+	return p, false
 }
 
 // in returns the same part of another expression.
@@ -60,6 +88,12 @@ func (s *Sources) CanBe(e *Expr, matches func(*Expr) bool) bool {
 		if seen[p] = true; p.depth == 0 && matches(p.of) {
 			return true
 		}
+		if p.of.Op == Call {
+			pending = append(pending, p.entering())
+		} else if argument, isKnown := p.argument(); isKnown {
+			pending = append(pending, argument)
+			continue
+		}
 		for _, whole := range s.alternatives(p.of) {
 			pending = append(pending, p.in(whole))
 		}
@@ -83,8 +117,8 @@ func (s *Sources) alternatives(e *Expr) []*Expr {
 	case Var:
 		return s.assigned[e.Var]
 	case ParamRef:
-		return s.origins[e.Param]
-	case Call, Lambda:
+		return s.Origins[e.Param]
+	case Lambda:
 		return []*Expr{e.Def.Body}
 	case Let, InLambda, Substituted, Prime, Except, If, Case: // A condition adds only Booleans.
 		return e.Args
