@@ -25,7 +25,7 @@ func (a *Answer) Judge(failOn FailOn) judge.Code {
 }
 
 // Judge returns the exit code of a comparison of releases, which only lists their risks.
-func (u *Upgrade) Judge() judge.Code { return judgeSearches(false, u.Expired) }
+func (u *Upgrade) Judge() judge.Code { return judgeSearches(false, u.Expired || u.From.unconfirmed) }
 
 func judgeSearches(fails, isIncomplete bool) judge.Code {
 	p := judge.Property{Kind: model.Always, Verdict: model.HoldsWithinBounds}

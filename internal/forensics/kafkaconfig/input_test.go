@@ -230,9 +230,13 @@ func TestSettingsOfNestedText(t *testing.T) {
 		{"a.tf", start + "min.insync.replicas=2\n%{~ if var.a }\nnum.io.threads=8\n%{~ endif }\n" + end, "[] 3 2"},
 		{"a.tf", start + "%{ if var.a ~}\noffsets.topic.replication.factor=1\n%{ endif ~}\n" + end, "(a.tf:5), so it did not check"},
 		{"a.tf", start + "%{ if var.a }offsets.topic.replication.factor=1%{ endif }\n" + end, "(a.tf:4), so it did not check"},
-		{"a.tf", "module \"a\" {\n source = \"./topic\"\n name = \"b\"\n replication_factor = 2\n config = { \"flush.messages\" = 1 }\n}", "[] 2 1"},
+		{"a.tf", "module \"a\" {\n source = \"./topic\"\n name = \"b\"\n replication_factor = 2\n config = { \"flush.messages\" = 1 }\n}", "[b] 2 1"},
+		{"a.tf", "module \"a\" {\n source = \"./topic\"\n name = \"a\"\n replication_factor = 3\n}\n" +
+			"module \"b\" {\n source = \"./topic\"\n name = \"b\"\n replication_factor = 3\n min_isr = 2\n}", "[a] 3 1?"},
 		{"a.tf", "module \"a\" {\n source = \"./topics\"\n all = {\n b = { replication_factor = 1 }\n c = { replication_factor = 3 }\n }\n}", "[] 1 1"},
 		{"a.properties", "broker.id=1\ninter.broker.protocol.version=3.6\nzookeeper.connect=z\nshare.coordinator.state.topic.replication.factor=${a}\n", "[] 1? 1?"},
+		{"a.yaml", "topic:\n  config:\n    replication.factor: 1\n    flush.messages: 1\n", "[] 1 1"},
+		{"a.tfvars", "topic_config = {\n \"replication.factor\" = 2\n}\n", "[] 2 1"},
 		{"a.yaml", configMap + "  topic.properties: |\n    replication.factor=1\n", "[topic.properties] 1 1"},
 	} {
 		c, err := Read(Request{Newest: "4.3", Files: []File{{test.name, []byte(test.text)}}})
@@ -246,5 +250,18 @@ func TestSettingsOfNestedText(t *testing.T) {
 		if !strings.Contains(got, test.want) || strings.Contains(got, "ignores") {
 			t.Errorf("%q: got %s, want %s", test.text, got, test.want)
 		}
+	}
+}
+
+func TestOverridesOfAnInternalTopicDoNotShowItsFactor(t *testing.T) {
+	c, err := Read(Request{Newest: "4.3", Files: []File{
+		{"a.properties", []byte("node.id=1\noffsets.topic.replication.factor=1\n")},
+		{"a.txt", []byte("Dynamic configs for topic __consumer_offsets are:\n  segment.ms=5 sensitive=false synonyms={}\n")},
+	}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := fmt.Sprint(c.Problems); !strings.Contains(got, "__consumer_offsets has one replica") {
+		t.Errorf("got the problems %s", got)
 	}
 }

@@ -78,8 +78,11 @@ func (r *reader) walk(n *node, s *scope) {
 			r.guessed = append(r.guessed, clue{word: n.key, file: n.file, line: n.line})
 		}
 		p := n.as(like.setting)
+		if row := settingNamed(p.Name); s.topic && row != nil && row.topicName != "" {
+			p.Name = row.topicName
+		}
 		p.Value = strings.TrimPrefix(p.Value, "_") // Bitnami's chart protects large numbers in this way.
-		r.addValues(s, p)
+		r.addUnowned(s, p)
 	case key == "kraft" || key == "zookeeper" || key == "cpzookeeper":
 		r.modeSwitch(n, s)
 	case key == "zkaddresses": // Koperator
@@ -152,7 +155,9 @@ func (r *reader) walkChildren(n *node, s *scope) {
 	r.supplied = r.supplied || strings.HasSuffix(squash(n.key), "serverproperties")
 	r.readPodVolumes(n)
 	before := r.recognized
+	isBrokerMap := slices.ContainsFunc(n.children, func(child *node) bool { return brokerOnly(child.key) })
 	for _, child := range n.children {
+		r.inBrokerMap = isBrokerMap
 		if !strings.HasSuffix(squash(child.key), "topics") || child.text != "" {
 			r.walk(child, s)
 			continue
@@ -210,9 +215,25 @@ func (r *reader) chartRelease(n *node, isKafka bool) {
 // addValues records settings that a manifest gives to brokers.
 func (r *reader) addValues(s *scope, settings ...Property) {
 	r.addAll(s, settings)
-	if anyName(settings, func(name string) bool { return brokerOnly(name) || name == MinISR || name == Unclean }) {
+	isBrokerSetting := func(name string) bool { return brokerOnly(name) || name == MinISR || name == Unclean }
+	if !s.topic && anyName(settings, isBrokerSetting) {
 		r.sawBroker = true
 	}
+}
+
+// addUnowned records settings that may be those of brokers or of a topic. Unless the
+// input shows that they are a broker's, a name that only topics have is a topic's.
+func (r *reader) addUnowned(s *scope, settings ...Property) {
+	ofBrokers := s != r.shared || r.inBrokerMap || anyName(settings, brokerOnly)
+	var others []Property
+	for _, p := range settings {
+		if isOnlyOfTopics := p.Name == Factor || p.Name == topicFlush; isOnlyOfTopics && !ofBrokers {
+			r.addFrom(s, p, topicConfig, static)
+		} else {
+			others = append(others, p)
+		}
+	}
+	r.addValues(s, others...)
 }
 
 // scalar reads a string that is not itself a relevant setting.
@@ -233,8 +254,10 @@ func (r *reader) scalar(n *node, s *scope) {
 		r.addBroker(n.place(), settings)
 	case isFile && isTopic:
 		r.addAll(r.topicNamed(n.key), settings)
-	default:
+	case strings.HasSuffix(squash(key), "serverproperties"):
 		r.addValues(s, settings...)
+	default:
+		r.addUnowned(s, settings...)
 	}
 }
 

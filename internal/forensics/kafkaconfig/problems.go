@@ -115,7 +115,7 @@ func (r *reader) checkInternalTopics(c *Cluster, inherited map[string]entry) err
 		}
 	}
 	for _, t := range internalTopics {
-		if r.topics.byName[t.name] != nil {
+		if r.showsFactor(t.name) {
 			continue
 		}
 		r.problems = append(r.problems, t.problems(r.release, settings, r.sawBroker && !c.hasDefaults)...)
@@ -126,10 +126,16 @@ func (r *reader) checkInternalTopics(c *Cluster, inherited map[string]entry) err
 	return nil
 }
 
+// showsFactor reports whether the input has the replication factor of a topic. The output of kafka-configs does not.
+func (r *reader) showsFactor(topic string) bool {
+	t := r.topics.byName[topic]
+	return t != nil && len(t.values[Factor]) > 0
+}
+
 // shapesInternalTopic reports whether a setting belongs to an internal topic that the release has and the input does not list.
 func (r *reader) shapesInternalTopic(name string) bool {
 	return slices.ContainsFunc(internalTopics, func(t internalTopic) bool {
-		isUnlisted := r.topics.byName[t.name] == nil && !r.release.Before(t.major, t.minor)
+		isUnlisted := !r.showsFactor(t.name) && !r.release.Before(t.major, t.minor)
 		return isUnlisted && (t.factor == name || t.minISR == name)
 	})
 }

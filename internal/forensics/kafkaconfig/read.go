@@ -109,6 +109,7 @@ type reader struct {
 
 	recognized  int     // counts the settings and resources that identify Kafka
 	sawBroker   bool    // the input includes a broker's static configuration
+	inBrokerMap bool    // the current key of a manifest has a sibling that only brokers have
 	sawProducer bool    // the input includes a producer's configuration
 	supplied    bool    // the input includes a configuration that a container could mount
 	chart       bool    // a chart or an operator may add settings

@@ -82,10 +82,6 @@ func (r *reader) addAll(s *scope, settings []Property) {
 		from |= producerConfig
 	}
 	for _, p := range settings {
-		from := from
-		if isOnlyOfTopics := p.Name == Factor || p.Name == topicFlush; isOnlyOfTopics && r.module.isInCall {
-			from |= topicConfig
-		}
 		r.addFrom(s, p, from, static)
 	}
 }

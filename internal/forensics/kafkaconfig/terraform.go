@@ -23,7 +23,6 @@ type terraform struct {
 	declared    map[string]*node // the variable blocks
 	referenced  map[string]bool
 	sites       map[string][]string // the places that refer to the value at a place
-	isInCall    bool                // the reader is in the arguments of another module, which may configure nodes or topics
 	budget      int                 // nodes and bytes that references may still expand to
 }
 
@@ -42,9 +41,8 @@ func (r *reader) addTerraform() error {
 			r.identifyBlock(block.key, labelled)
 			switch {
 			case block.key == "module":
-				t.isInCall = true
-				r.walkChildren(t.resolve(labelled, 0), r.shared)
-				t.isInCall = false
+				arguments := t.resolve(labelled, 0)
+				r.walkChildren(arguments, r.scopeOfModule(arguments))
 			case block.key == "resource" && kafkaBlock.MatchString(labelled.key):
 				for _, resource := range labelled.children {
 					r.terraformResource(labelled.key, resource)
@@ -69,6 +67,20 @@ func (r *reader) addTerraform() error {
 		return fmt.Errorf("%s: the variables refer to each other or expand to too much data; give only the Kafka resources", t.bodies[0].file)
 	}
 	return nil
+}
+
+// scopeOfModule returns the topic that the arguments of a module declare, or the scope of all nodes.
+func (r *reader) scopeOfModule(arguments *node) *scope {
+	name := cmp.Or(arguments.get("topic_name").text, arguments.get("name").text)
+	hasTopicSource := anyOf(words(arguments.get("source").text), []string{"topic", "topics"})
+	isOneTopic := name != "" && arguments.get("replication_factor").text != ""
+	switch {
+	case !hasTopicSource || !isOneTopic:
+		return r.shared
+	case strings.Contains(name, "${"):
+		name = arguments.key
+	}
+	return r.topicNamed(name)
 }
 
 // identifyBlock identifies a platform from the type of a block, but not from the name that its author chose.
