@@ -39,9 +39,6 @@ func Prove(spec *tla.Spec, o proof.Options) (*proof.Result[transition.State], er
 		}
 		inductive = append(inductive, ir.Formula{Name: text, Span: e.Span, Expr: e})
 	}
-	if err := spec.CheckEnvironmentUse(inductive); err != nil {
-		return nil, err
-	}
 	arbitrary, err := constantsNamed(s, o.Any)
 	if err != nil {
 		return nil, tla.ErrorOf(err)
@@ -49,6 +46,9 @@ func Prove(spec *tla.Spec, o proof.Options) (*proof.Result[transition.State], er
 	found, err := induction.Prove(s.Resolved, s.Program, inductive, arbitrary, o, spec.Explain)
 	if err != nil {
 		return nil, tla.ErrorOf(err)
+	}
+	if err := spec.CheckEnvironmentUse(inductive); err != nil {
+		return nil, err
 	}
 	result := &proof.Result[transition.State]{
 		Lemmas: found.Lemmas, Initially: found.Initially, Actions: found.Actions, Invariants: found.Invariants,

@@ -8,6 +8,7 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"sync"
 
 	"mc/internal/tla/compiler"
 	"mc/internal/tla/effect"
@@ -51,6 +52,7 @@ func (s *Spec) newRuntime(warn func(source.Span, string)) *effect.Runtime {
 		Simulate: r.Simulate, Depth: r.Depth, Traces: r.Traces, Properties: r.Properties, ModelValues: s.resolved.ModelValues,
 		WrapsNumbers: s.options.isLenient(), Spec: s.specRecord, Action: s.actionRecord}
 	s.mentions = &mentions{spec: s.resolved}
+	s.enumeratesEnvironment = sync.OnceValue(func() *ir.Expr { return s.mentions.enumeration(nil) })
 	o.CanName, o.Unnamed = s.mentions.canName, r.RecordedEnvironment
 	o.DigestsUnnamed = s.options.Lenient && r.RecordedEnvironment == nil
 	for _, f := range s.resolved.Sources {

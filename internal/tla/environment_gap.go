@@ -15,18 +15,22 @@ import (
 
 const (
 	partialEnvironment = "as a whole, IOEnv has only the variables that the specification names, so that no output shows another"
-	nameVariables      = `list the names, or select them by a prefix such as "NODE_"`
+	nameVariables      = "list the names that matter"
 )
 
 // environmentSlips returns a slip if a formula can have missed a variable that IOEnv omits.
 func (s *Spec) environmentSlips() []transition.Slip {
-	if e := s.enumeratesEnvironment; e != nil {
+	if s.OmittedVariables() == nil {
+		return nil
+	}
+	if e := s.enumeratesEnvironment(); e != nil {
 		at := e.Span.Position()
 		return []transition.Slip{{Summary: "the module enumerates the environment", File: at.File, Line: at.Line,
 			Message: partialEnvironment + "; " + nameVariables}}
 	}
 	if name := s.computedVariable(); name != "" {
-		return []transition.Slip{{Summary: "the module may look for a variable that IOEnv omits",
+		at := s.mentions.firstUse().Position()
+		return []transition.Slip{{Summary: "the module may look for a variable that IOEnv omits", File: at.File, Line: at.Line,
 			Message: partialEnvironment + source.Escape(`; the module has read or computed the name "`+name+`", so write that name in the module`)}}
 	}
 	return nil
@@ -57,12 +61,31 @@ func (s *Spec) computedVariable() string {
 }
 
 // CheckEnvironmentUse returns an error if formulas outside the configuration depend on every variable of IOEnv.
-// The slips cover the formulas of the configuration.
+// The caller has evaluated them. The slips cover the formulas of the configuration.
 func (s *Spec) CheckEnvironmentUse(formulas []ir.Formula) error {
-	if e := s.mentions.enumeration(formulas); e != nil && s.enumeratesEnvironment == nil {
+	if s.OmittedVariables() == nil || s.enumeratesEnvironment() != nil {
+		return nil
+	}
+	if e := s.mentions.enumeration(formulas); e != nil {
 		return ErrorOf(source.Errorf(source.Unsupported, e.Span, partialEnvironment).WithRemedy(nameVariables))
 	}
 	return nil
+}
+
+func isIOEnv(e *ir.Expr) bool { return e.Op == ir.Builtin && e.Text == effect.Environment }
+
+// firstUse returns a place where a formula uses IOEnv, or the zero Span.
+func (m *mentions) firstUse() (at source.Span) {
+	isFound := false
+	for _, f := range m.spec.Formulas() {
+		ir.Walk(f.Expr, func(e *ir.Expr) bool {
+			if !isFound && isIOEnv(e) {
+				at, isFound = e.Span, true
+			}
+			return !isFound
+		})
+	}
+	return at
 }
 
 // enumeration returns an expression of the specification, or of further formulas, that depends on every variable of IOEnv, or nil.
@@ -71,12 +94,8 @@ func (m *mentions) enumeration(further []ir.Formula) (found *ir.Expr) {
 	for _, f := range slices.Concat(m.spec.Formulas(), further) {
 		all.Args = append(all.Args, f.Expr)
 	}
-	isOperator := func(e *ir.Expr) bool { return e.Op == ir.Builtin && e.Text == effect.Environment }
-	if !ir.Contains(all, isOperator) {
-		return nil
-	}
 	sources := ir.SourcesIn(all)
-	isEnvironment := func(e *ir.Expr) bool { return sources.CanBe(e, isOperator) }
+	isEnvironment := func(e *ir.Expr) bool { return sources.CanBe(e, isIOEnv) }
 	isDomain := func(e *ir.Expr) bool { return e.Op == ir.Domain && isEnvironment(e.Args[0]) }
 	isNames := func(e *ir.Expr) bool { return sources.CanBe(e, isDomain) }
 	hasEnvironment := func(e *ir.Expr) bool {
@@ -85,29 +104,12 @@ func (m *mentions) enumeration(further []ir.Formula) (found *ir.Expr) {
 	ir.Walk(all, func(e *ir.Expr) bool {
 		mayReadAll := hidesUseOfOperands(e) && slices.ContainsFunc(e.Args, hasEnvironment)
 		enumerates := mayReadAll || slices.ContainsFunc(enumeratedBy(e), isNames)
-		if found == nil && enumerates && !selectsByPrefix(e, sources.Origins) {
+		if found == nil && enumerates {
 			found = e
 		}
 		return found == nil
 	})
 	return found
-}
-
-// selectsByPrefix reports whether e tests the start of a string, and has a prefix whose variables IOEnv includes.
-func selectsByPrefix(e *ir.Expr, origins ir.Origins) bool {
-	own := mentions{spec: new(ir.Spec), texts: map[string]bool{}, fields: map[string]bool{}}
-	origins.Walk(e, func(x *ir.Expr) bool {
-		if x.Op == ir.Call {
-			own.readOperator(x.Def.Name)
-		}
-		return own.readExpression(x)
-	})
-	for text := range own.texts {
-		if own.splits && len(text) > 1 && strings.HasSuffix(text, "_") {
-			return true
-		}
-	}
-	return false
 }
 
 // hidesUseOfOperands reports whether mc cannot follow the operands of e. Some native operators only show, write or extend a value.

@@ -40,10 +40,10 @@ type Spec struct {
 	suspects       []suspect
 	hasExaminedAll atomic.Bool // see examineResumed
 
-	enumeratesEnvironment *ir.Expr    // a formula's use of every variable of IOEnv, or nil
-	addedToView           []string    // the variables by which mc has extended the VIEW
-	hasNarrowView         bool        // Options.Lenient has kept a VIEW that lacks a variable
-	onlySkips             atomic.Bool // Options.Lenient has kept the definition of a disabled action
+	enumeratesEnvironment func() *ir.Expr // returns a formula's use of every variable of IOEnv, or nil
+	addedToView           []string        // the variables by which mc has extended the VIEW
+	hasNarrowView         bool            // Options.Lenient has kept a VIEW that lacks a variable
+	onlySkips             atomic.Bool     // Options.Lenient has kept the definition of a disabled action
 
 	written   *Spec    // nil unless actions are redefined as FALSE
 	redefined struct { // the latest result of withFalseActions

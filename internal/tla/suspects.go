@@ -55,7 +55,6 @@ func (s *Spec) findSuspects(m *eval.Machine) {
 				"the PROPERTY %s is a state predicate, so it is checked only in the initial states; to check it in every state, list it under INVARIANT", f.Name)}, f.Use, f.Expr)
 		}
 	}
-	s.enumeratesEnvironment = s.mentions.enumeration(nil)
 }
 
 // conflicts returns the variables that an action both assigns and lists under UNCHANGED.

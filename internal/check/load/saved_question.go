@@ -68,6 +68,9 @@ func questionOf(t Target) *Question {
 		for _, name := range slices.Sorted(maps.Keys(environment)) {
 			q.Sources = append(q.Sources, Source{"$" + name, cache.Key([]string{name, environment[name]})})
 		}
+		if names := module.OmittedVariables(); names != nil { // A search may compute one of these names.
+			q.Sources = append(q.Sources, Source{"the list of environment variables", cache.Key(names)})
+		}
 		if source.Seed != nil {
 			q.Sources = append(q.Sources, Source{"random seed", fmt.Sprint(*source.Seed)})
 		}

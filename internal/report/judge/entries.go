@@ -54,7 +54,7 @@ func OfSlips(s *transition.Source, isSearched bool) (list Omissions) {
 	}
 	for _, slip := range s.Slips(isSearched) {
 		place := fmt.Sprintf("%s:%d", filepath.Base(slip.File), slip.Line)
-		m := Omission{Kind: AssignedUnchanged, IsInModule: true, Property: slip.Property, File: slip.File, Line: slip.Line, Detail: place + ": " + slip.Message}
+		m := Omission{Kind: AssignedUnchanged, Property: slip.Property, File: slip.File, Line: slip.Line, Detail: place + ": " + slip.Message}
 		if slip.File == "" {
 			m.Detail = slip.Message
 		}

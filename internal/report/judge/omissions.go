@@ -36,9 +36,6 @@ type Omission struct {
 
 	// Separate marks a gap that changes no verdict, so that no expected verdict accepts it.
 	Separate bool `json:"-"`
-
-	// IsInModule marks a mistake in a TLA+ module, which no higher limit removes.
-	IsInModule bool `json:"-"`
 }
 
 // Scope says who chose an omission. The origin of an omission decides its effect, and its kind does not.

@@ -4,7 +4,7 @@ import "slices"
 
 // Sources tells from which expressions a value can come unchanged, or with further entries if it is a function.
 type Sources struct {
-	Origins  Origins
+	origins  Origins
 	assigned map[*Variable][]*Expr
 }
 
@@ -117,7 +117,7 @@ func (s *Sources) alternatives(e *Expr) []*Expr {
 	case Var:
 		return s.assigned[e.Var]
 	case ParamRef:
-		return s.Origins[e.Param]
+		return s.origins[e.Param]
 	case Lambda:
 		return []*Expr{e.Def.Body}
 	case Let, InLambda, Substituted, Prime, Except, If, Case: // A condition adds only Booleans.
