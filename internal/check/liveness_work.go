@@ -42,6 +42,17 @@ func (q request) workOfPart(part request) *budget.Work {
 	return part.newWork()
 }
 
+// withWorkFor returns the context of a liveness search. One that looks only for short counterexamples
+// gets the work for its few states, even if the larger searches have spent the rest.
+func (p *Plan) withWorkFor(ctx context.Context, s search) context.Context {
+	states := s.within.States
+	if p.work.Limit(states) >= states {
+		return ctx
+	}
+	perState := p.requested.Liveness.Work(p.requested.Model()).StepsPerState
+	return budget.WithWork(ctx, budget.NewWork(states*perState, perState))
+}
+
 // withinWork returns the context of the searches that follow the plan of a request. Those of safety properties have their own limits.
 func (q request) withinWork(ctx context.Context) context.Context {
 	if q.work == nil || q.safetyProperties() != nil {

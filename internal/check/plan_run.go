@@ -71,7 +71,7 @@ func (p *Plan) runAll(ctx context.Context) (err error) {
 		case s.method == inParts:
 			err = p.decideParts(ctx)
 		case s.method == fairCycles:
-			err = p.searchLiveness(ctx, s)
+			err = p.searchLiveness(p.withWorkFor(ctx, s), s)
 		case s.method == afterLosses:
 			err = p.continueLosses(ctx)
 		case s.method == byTheorem:
