@@ -38,10 +38,17 @@ func ReadRecorded(specs suite.Specs, sets ...string) (*Recorded, error) {
 // same reports whether two cells say the same. How many states a verdict took
 // is for the curious: it moves whenever the model's state does.
 func (c Cell) same(d Cell) bool {
-	credits := c.Credit == "" || d.Credit == "" || c.Credit == d.Credit && c.note() == d.note() &&
-		(c.note() == "" || slices.EqualFunc(c.Closed.keys(), d.Closed.keys(), Turned.same))
+	credits := c.Credit == "" || d.Credit == "" || c.Credit == d.Credit && c.sameFix(d)
 	runs := c.Stem == d.Stem && c.Turn == d.Turn && slices.Equal(c.Waits, d.Waits)
 	return c.Verdict == d.Verdict && c.Length == d.Length && c.Reason == d.Reason && runs && credits
+}
+
+// sameFix compares the fixes of two cells with the same cause. A cell without a known fix may list the changes that mc has tried.
+func (c Cell) sameFix(d Cell) bool {
+	if c.Credit == Open {
+		return true
+	}
+	return c.note() == d.note() && (c.note() == "" || slices.EqualFunc(c.Closed.keys(), d.Closed.keys(), Turned.same))
 }
 
 // same reports whether two settings have the same description.

@@ -320,3 +320,15 @@ func TestSameRuns(t *testing.T) {
 		t.Error("what is waited for makes no difference")
 	}
 }
+
+func TestCellsWithoutAFixAgree(t *testing.T) {
+	recorded := Cell{Verdict: Violated, Length: 3, Credit: Open}
+	tried := recorded
+	tried.Closed = &Closed{Keys: []Turned{{Key: "elr", Value: "on"}}, Replayed: true}
+	if !tried.same(recorded) {
+		t.Error("the changes that a diagnosis has tried count as a difference")
+	}
+	if tried.Credit = Other; tried.same(recorded) {
+		t.Error("a new fix does not count as a difference")
+	}
+}
