@@ -91,7 +91,9 @@ func (n earlierNote) defaults(today Target) map[string]string {
 		}
 		smaller := s.Smaller() // Its sizes were the defaults.
 		for _, p := range s.Catalog.Parameters {
-			if n.Parameters == nil && smaller != nil && smaller.Values[p.Name] != s.Values[p.Name] {
+			if saved, isKnown := n.Parameters[p.Name]; isKnown && saved != s.Values[p.Name] {
+				defaults[p.Constant] = strconv.Itoa(saved)
+			} else if n.Parameters == nil && smaller != nil && smaller.Values[p.Name] != s.Values[p.Name] {
 				defaults[p.Constant] = strconv.Itoa(smaller.Values[p.Name])
 			}
 		}
