@@ -98,13 +98,23 @@ func (m *mentions) enumeration(further []ir.Formula) (found *ir.Expr) {
 	isEnvironment := func(e *ir.Expr) bool { return sources.CanBe(e, isIOEnv) }
 	isDomain := func(e *ir.Expr) bool { return e.Op == ir.Domain && isEnvironment(e.Args[0]) }
 	isNames := func(e *ir.Expr) bool { return sources.CanBe(e, isDomain) }
-	hasEnvironment := func(e *ir.Expr) bool {
-		return isEnvironment(e) || isEnvironment(&ir.Expr{Op: ir.Apply, Args: []*ir.Expr{e}})
+	isPartial := func(e *ir.Expr) bool { return isEnvironment(e) || isNames(e) }
+	hasPartial := func(e *ir.Expr) bool { return isPartial(e) || isPartial(&ir.Expr{Op: ir.Apply, Args: []*ir.Expr{e}}) }
+	inInit := map[*ir.Expr]bool{}
+	if m.spec.Init != nil {
+		ir.Walk(m.spec.Init.Expr, func(e *ir.Expr) bool {
+			inInit[e] = true
+			return true
+		})
 	}
 	ir.Walk(all, func(e *ir.Expr) bool {
-		mayReadAll := hidesUseOfOperands(e) && slices.ContainsFunc(e.Args, hasEnvironment)
-		enumerates := mayReadAll || slices.ContainsFunc(enumeratedBy(e), isNames)
-		if found == nil && enumerates {
+		operands := usedAsWhole(e, inInit[e], isNames)
+		for _, b := range e.Bounds {
+			if b.Set != nil {
+				operands = append(slices.Clip(operands), b.Set)
+			}
+		}
+		if found == nil && slices.ContainsFunc(operands, hasPartial) {
 			found = e
 		}
 		return found == nil
@@ -112,35 +122,33 @@ func (m *mentions) enumeration(further []ir.Formula) (found *ir.Expr) {
 	return found
 }
 
-// hidesUseOfOperands reports whether mc cannot follow the operands of e. Some native operators only show, write or extend a value.
-func hidesUseOfOperands(e *ir.Expr) bool {
-	if e.Op == ir.Builtin {
-		module, _, _ := strings.Cut(e.Text, "!")
-		return !slices.Contains([]string{"TLC", "TLCExt", "IOUtils", "Json", "CSV"}, module)
-	}
-	return e.Op == ir.SetEnum || e.Op == ir.ParamRef
-}
-
-// enumeratedBy returns the operands of e whose every element can matter, if they are sets.
-func enumeratedBy(e *ir.Expr) (sets []*ir.Expr) {
+// usedAsWhole returns the operands of e, except those that it only passes on, shows or searches for given elements.
+// isNames reports whether an expression can be DOMAIN IOEnv.
+func usedAsWhole(e *ir.Expr, inInit bool, isNames func(*ir.Expr) bool) []*ir.Expr {
+	assigns := func() bool { return e.Args[0].Op == ir.Prime || inInit && e.Args[0].Op == ir.Var }
 	switch e.Op {
-	case ir.Eq, ir.NotEq, ir.Union, ir.PowerSet, ir.Product, ir.FunctionSet:
-		return e.Args
-	case ir.Intersect:
-		if slices.ContainsFunc(e.Args, func(set *ir.Expr) bool { return set.Op == ir.Strings }) {
-			return e.Args
-		}
-	case ir.SubsetEq, ir.Difference:
-		return e.Args[:1]
+	case ir.Call, ir.Let, ir.InLambda, ir.Substituted, ir.If, ir.Case,
+		ir.Tuple, ir.Record, ir.Function, ir.Except, ir.Field, ir.Apply, ir.Domain,
+		ir.Prime, ir.Unchanged, ir.BoxAction, ir.AngleAction, ir.WeakFair, ir.StrongFair:
+		return nil
 	case ir.Builtin:
-		if !strings.HasPrefix(e.Text, "TLC!") { // Operators such as Print only show a value.
-			return e.Args
+		if module, _, _ := strings.Cut(e.Text, "!"); slices.Contains([]string{"TLC", "TLCExt", "IOUtils", "Json", "CSV"}, module) {
+			return nil
+		}
+	case ir.Eq:
+		if assigns() {
+			return nil
+		}
+	case ir.In:
+		if !assigns() {
+			return e.Args[:1]
+		}
+	case ir.NotIn, ir.SubsetEq, ir.Difference:
+		return e.Args[:1]
+	case ir.Intersect:
+		if isGiven := func(set *ir.Expr) bool { return set.Op != ir.Strings && !isNames(set) }; slices.ContainsFunc(e.Args, isGiven) {
+			return nil
 		}
 	}
-	for _, b := range e.Bounds {
-		if b.Set != nil {
-			sets = append(sets, b.Set)
-		}
-	}
-	return sets
+	return e.Args
 }
