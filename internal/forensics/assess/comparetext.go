@@ -26,7 +26,7 @@ func (k *Know) UpgradeText(w io.Writer, u *Upgrade, paint term.Paint, width int)
 	if n := count(u.Unasked); n > 0 {
 		headline += " mc could not tell how the upgrade affects " + english.Count(n, "other risk") + "."
 	}
-	if u.From.unconfirmed {
+	if u.isUnconfirmed() {
 		headline += " The comparison is incomplete, because the input lacks a deciding setting."
 	}
 	t.headline(term.Bold, headline, u.Expired, u.Limit)

@@ -5,6 +5,7 @@ package assess
 import (
 	"mc/internal/report/judge"
 	"mc/model"
+	"slices"
 )
 
 // FailOn selects the losses that fail an assessment.
@@ -25,7 +26,12 @@ func (a *Answer) Judge(failOn FailOn) judge.Code {
 }
 
 // Judge returns the exit code of a comparison of releases, which only lists their risks.
-func (u *Upgrade) Judge() judge.Code { return judgeSearches(false, u.Expired || u.From.unconfirmed) }
+func (u *Upgrade) Judge() judge.Code { return judgeSearches(false, u.Expired || u.isUnconfirmed()) }
+
+// isUnconfirmed reports whether the input lacks a setting on which one of the releases depends.
+func (u *Upgrade) isUnconfirmed() bool {
+	return u.From.unconfirmed || slices.ContainsFunc(u.To, func(s *Setup) bool { return s.unconfirmed })
+}
 
 func judgeSearches(fails, isIncomplete bool) judge.Code {
 	p := judge.Property{Kind: model.Always, Verdict: model.HoldsWithinBounds}

@@ -310,6 +310,10 @@ func (k *Know) either(s *Setup) ([]*Setup, error) {
 		if lowered {
 			one.warnOfInput(fmt.Sprintf("Enabling ELR lowers min.insync.replicas to the controller's value, %s (%s).", minISR.Text, minISR.From))
 		}
+		if value == "1" && !s.unconfirmed && s.target.LacksMinISRWithELR() {
+			one.unconfirmed = true
+			one.warnOfInput("Enabling ELR applies the controller's min.insync.replicas, which the input does not show. Add the controller's file.")
+		}
 		one.choice, one.Sources[s.asked.Names[0]] = s.asked, Source{"assumed", true}
 		all = append(all, one)
 	}

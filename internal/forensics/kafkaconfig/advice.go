@@ -50,6 +50,11 @@ func (t Target) MinISRWithELR(current string) (Value, bool) {
 	return t.elrMinISR, t.elrMinISR.Text != "" && t.settings[MinISR].inherited && lower
 }
 
+// LacksMinISRWithELR reports whether enabling ELR may lower min.insync.replicas, to the value of a controller that the input omits.
+func (t Target) LacksMinISRWithELR() bool {
+	return t.elrMinISR.Text == "" && t.brokerMinISR.number() > 1 && t.settings[MinISR].inherited
+}
+
 // Steps returns the actions that carry out each name=value in the advice, in order.
 // forDefaults applies to the defaults of the cluster, and forTopics to the topics of the group.
 func (t Target) Steps(d Deployment, forDefaults, forTopics string) (steps []Step) {

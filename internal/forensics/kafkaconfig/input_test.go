@@ -235,7 +235,8 @@ func TestSettingsOfNestedText(t *testing.T) {
 			"module \"b\" {\n source = \"./topic\"\n name = \"b\"\n replication_factor = 3\n min_isr = 2\n}", "[a] 3 1?"},
 		{"a.tf", "module \"a\" {\n source = \"./topics\"\n all = {\n b = { replication_factor = 1 }\n c = { replication_factor = 3 }\n }\n}", "[] 1 1"},
 		{"a.properties", "broker.id=1\ninter.broker.protocol.version=3.6\nzookeeper.connect=z\nshare.coordinator.state.topic.replication.factor=${a}\n", "[] 1? 1?"},
-		{"a.yaml", "topic:\n  config:\n    replication.factor: 1\n    flush.messages: 1\n", "[] 1 1"},
+		{"a.yaml", "topic:\n  config:\n    num.partitions: 3\n    replication.factor: 1\n    flush.messages: 1\n", "[] 1 1"},
+		{"a.tf", "module \"a\" {\n source = \"./topics\"\n name = \"team\"\n replication_factor = 3\n min_insync_replicas = 2\n topics = { b = { partitions = 1 } }\n}", "[b] 3 2"},
 		{"a.tfvars", "topic_config = {\n \"replication.factor\" = 2\n}\n", "[] 2 1"},
 		{"a.yaml", configMap + "  topic.properties: |\n    replication.factor=1\n", "[topic.properties] 1 1"},
 	} {
@@ -256,12 +257,19 @@ func TestSettingsOfNestedText(t *testing.T) {
 func TestOverridesOfAnInternalTopicDoNotShowItsFactor(t *testing.T) {
 	c, err := Read(Request{Newest: "4.3", Files: []File{
 		{"a.properties", []byte("node.id=1\noffsets.topic.replication.factor=1\n")},
-		{"a.txt", []byte("Dynamic configs for topic __consumer_offsets are:\n  segment.ms=5 sensitive=false synonyms={}\n")},
+		{"a.txt", []byte("Dynamic configs for topic __consumer_offsets are:\n  min.insync.replicas=2 sensitive=false synonyms={}\n")},
 	}})
 	if err != nil {
 		t.Fatal(err)
 	}
 	if got := fmt.Sprint(c.Problems); !strings.Contains(got, "__consumer_offsets has one replica") {
 		t.Errorf("got the problems %s", got)
+	}
+	c, err = Read(Request{Newest: "4.3", Files: []File{
+		{"a.properties", []byte("node.id=1\nmin.insync.replicas=1\n")},
+		{"a.txt", []byte("Dynamic configs for topic __consumer_offsets are:\n  min.insync.replicas=2 sensitive=false synonyms={}\n")},
+	}})
+	if err != nil || len(c.Problems) > 0 {
+		t.Errorf("with the topic's own min ISR, got %v and %v", c, err)
 	}
 }

@@ -155,10 +155,10 @@ func (r *reader) walkChildren(n *node, s *scope) {
 	r.supplied = r.supplied || strings.HasSuffix(squash(n.key), "serverproperties")
 	r.readPodVolumes(n)
 	before := r.recognized
-	isBrokerMap := slices.ContainsFunc(n.children, func(child *node) bool { return brokerOnly(child.key) })
+	isBrokerMap := slices.ContainsFunc(n.children, func(child *node) bool { return brokerOnly(child.key) && child.key != "num.partitions" })
 	for _, child := range n.children {
 		r.inBrokerMap = isBrokerMap
-		if !strings.HasSuffix(squash(child.key), "topics") || child.text != "" {
+		if !listsTopics(child) {
 			r.walk(child, s)
 			continue
 		}
@@ -191,6 +191,8 @@ func (r *reader) walkChildren(n *node, s *scope) {
 	}
 	r.chartRelease(n, r.recognized > before && !n.has("kafka"))
 }
+
+func listsTopics(n *node) bool { return strings.HasSuffix(squash(n.key), "topics") && n.text == "" }
 
 // chartRelease reads the image or version of a section. isKafka reports that the section configures brokers.
 func (r *reader) chartRelease(n *node, isKafka bool) {

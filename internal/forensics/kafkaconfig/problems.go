@@ -3,6 +3,7 @@ package kafkaconfig
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 )
@@ -118,12 +119,27 @@ func (r *reader) checkInternalTopics(c *Cluster, inherited map[string]entry) err
 		if r.showsFactor(t.name) {
 			continue
 		}
-		r.problems = append(r.problems, t.problems(r.release, settings, r.sawBroker && !c.hasDefaults)...)
+		r.problems = append(r.problems, t.problems(r.release, r.withOverrides(t, settings), r.sawBroker && !c.hasDefaults)...)
 		if factor, stated := settings[t.factor]; stated || t.minISR == "" && r.platform == nil {
 			r.checkBrokerCount(t.name, t.blocked, t.factor, cmp.Or(factor, Value{"3", KafkaDefault, true}))
 		}
 	}
 	return nil
+}
+
+// withOverrides returns the brokers' settings, replaced by those that the input shows for an internal topic itself.
+func (r *reader) withOverrides(t internalTopic, settings map[string]Value) map[string]Value {
+	topic := r.topics.byName[t.name]
+	if topic == nil {
+		return settings
+	}
+	settings = maps.Clone(settings)
+	for name, replaced := range map[string]string{MinISR: cmp.Or(t.minISR, MinISR), Unclean: Unclean} {
+		if e := r.choose(name, r.ownValues(topic, settingNamed(name))); e.Text != "" {
+			settings[replaced] = e.Value
+		}
+	}
+	return settings
 }
 
 // showsFactor reports whether the input has the replication factor of a topic. The output of kafka-configs does not.

@@ -73,7 +73,7 @@ func (r *reader) addTerraform() error {
 func (r *reader) scopeOfModule(arguments *node) *scope {
 	name := cmp.Or(arguments.get("topic_name").text, arguments.get("name").text)
 	hasTopicSource := anyOf(words(arguments.get("source").text), []string{"topic", "topics"})
-	isOneTopic := name != "" && arguments.get("replication_factor").text != ""
+	isOneTopic := name != "" && r.hasSetting(arguments) && !slices.ContainsFunc(arguments.children, listsTopics)
 	switch {
 	case !hasTopicSource || !isOneTopic:
 		return r.shared
@@ -81,6 +81,11 @@ func (r *reader) scopeOfModule(arguments *node) *scope {
 		name = arguments.key
 	}
 	return r.topicNamed(name)
+}
+
+// hasSetting reports whether a tree defines a relevant setting.
+func (r *reader) hasSetting(n *node) bool {
+	return r.settingOf(n).setting != "" || slices.ContainsFunc(n.children, r.hasSetting)
 }
 
 // identifyBlock identifies a platform from the type of a block, but not from the name that its author chose.
