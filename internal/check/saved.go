@@ -53,7 +53,9 @@ func (c *Checker) savePosition(ctx context.Context, r *report.Report) {
 // isLimited reports whether a higher limit may complete a check. No limit closes another gap, such as a waiver or a constraint.
 func isLimited(r *report.Report) bool {
 	kinds := []judge.OmissionKind{judge.SmallBounds, judge.SuspectedViolation, judge.UncheckedProperty, judge.UnfinishedEvaluation}
-	isMistake := func(m judge.Omission) bool { return m.Kind == judge.UncheckedProperty && m.File != "" } // in a TLA+ module
+	isMistake := func(m judge.Omission) bool { // in a TLA+ module, or in an earlier reading of it
+		return m.Kind == judge.UncheckedProperty && (m.File != "" || m.Property == "")
+	}
 	hasLimitedGap := slices.ContainsFunc(r.Gaps, func(m judge.Omission) bool { return slices.Contains(kinds, m.Kind) && !isMistake(m) })
 	hasOpenControl := slices.ContainsFunc(r.Controls, func(c report.Control) bool { return c.Result == report.ControlInconclusive })
 	ranControls := r.Outcome.Omitted.OfKind(judge.SkippedControl) == nil

@@ -56,6 +56,14 @@ func (h Host) convertRun(dir, text string, manifest *explorer.SavedRun, parse fu
 	if then, isValid := h.resolveRun(run); isValid {
 		run.Question = questionOf(then)
 	}
+	if s := today.Scenario; today.IsQuestion() {
+		for _, p := range s.Catalog.Parameters {
+			// The run has fallen back to a smaller search, so the command may have either size.
+			if saved, isKnown := note.Parameters[p.Name]; isKnown && saved != s.Values[p.Name] {
+				delete(run.Question.Constants, p.Constant)
+			}
+		}
+	}
 	return run
 }
 
@@ -91,9 +99,7 @@ func (n earlierNote) defaults(today Target) map[string]string {
 		}
 		smaller := s.Smaller() // Its sizes were the defaults.
 		for _, p := range s.Catalog.Parameters {
-			if saved, isKnown := n.Parameters[p.Name]; isKnown && saved != s.Values[p.Name] {
-				defaults[p.Constant] = strconv.Itoa(saved)
-			} else if n.Parameters == nil && smaller != nil && smaller.Values[p.Name] != s.Values[p.Name] {
+			if n.Parameters == nil && smaller != nil && smaller.Values[p.Name] != s.Values[p.Name] {
 				defaults[p.Constant] = strconv.Itoa(smaller.Values[p.Name])
 			}
 		}
