@@ -28,8 +28,8 @@ func TestSweepOfReleases(t *testing.T) {
 		"3.6":   {"KAFKA-15221", "KAFKA-15583", "KAFKA-18106", "KAFKA-18991", "KIP-966", expansion, offsets},
 		"3.9":   {"KAFKA-18106", "KAFKA-18991", "KIP-966", expansion, offsets},
 		"4.0":   {"KAFKA-18991", "KIP-966", expansion, offsets},
-		"4.3":   {expansion, minIsr, offsets},
-		"4.4":   {expansion, minIsr, offsets},
+		"4.3":   {minIsr, expansion, offsets},
+		"4.4":   {minIsr, expansion, offsets},
 	} {
 		t.Run(release, func(t *testing.T) {
 			if got := verifiedBugs(t, release); !slices.Equal(got, want) {

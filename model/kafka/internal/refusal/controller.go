@@ -21,7 +21,7 @@ var _ = explain(map[string]reason{
 		case first(v, y, isFenced) != "":
 			return isFenced(v, y)
 		case v.p.SessionsLeft(v.s) < 2:
-			return "the fault bound fences does not allow two more session expiries"
+			return "the fault bound session_expirations does not allow two more session expiries"
 		}
 		return ""
 	},
