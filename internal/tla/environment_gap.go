@@ -25,7 +25,7 @@ func (s *Spec) environmentSlips() []transition.Slip {
 	}
 	if e := s.enumeratesEnvironment(); e != nil {
 		at := e.Span.Position()
-		return []transition.Slip{{Summary: "the module enumerates the environment", File: at.File, Line: at.Line,
+		return []transition.Slip{{Summary: "a formula may depend on the whole environment", File: at.File, Line: at.Line,
 			Message: partialEnvironment + "; " + nameVariables}}
 	}
 	if name := s.computedVariable(); name != "" {
@@ -99,7 +99,15 @@ func (m *mentions) enumeration(further []ir.Formula) (found *ir.Expr) {
 	isDomain := func(e *ir.Expr) bool { return e.Op == ir.Domain && isEnvironment(e.Args[0]) }
 	isNames := func(e *ir.Expr) bool { return sources.CanBe(e, isDomain) }
 	isPartial := func(e *ir.Expr) bool { return isEnvironment(e) || isNames(e) }
-	hasPartial := func(e *ir.Expr) bool { return isPartial(e) || isPartial(&ir.Expr{Op: ir.Apply, Args: []*ir.Expr{e}}) }
+	hasPartial := func(e *ir.Expr) bool {
+		for range ir.MaxSelections + 1 {
+			if isPartial(e) {
+				return true
+			}
+			e = &ir.Expr{Op: ir.Apply, Args: []*ir.Expr{e}} // any component
+		}
+		return false
+	}
 	inInit := map[*ir.Expr]bool{}
 	if m.spec.Init != nil {
 		ir.Walk(m.spec.Init.Expr, func(e *ir.Expr) bool {
@@ -122,6 +130,18 @@ func (m *mentions) enumeration(further []ir.Formula) (found *ir.Expr) {
 	return found
 }
 
+// harmlessBuiltins has the modules and operators that only show a value, or through which ir.Sources follows it.
+var harmlessBuiltins = []string{"IOUtils", "Json", "CSV", "TLC!@@", "TLC!:>", "TLC!TLCEval", "TLC!Print", "TLC!PrintT", "TLC!Assert", "TLC!ToString"}
+
+// hasAllStrings reports whether an expression uses the set STRING.
+func hasAllStrings(e *ir.Expr) (found bool) {
+	ir.Walk(e, func(x *ir.Expr) bool {
+		found = found || x.Op == ir.Strings
+		return !found
+	})
+	return found
+}
+
 // usedAsWhole returns the operands of e, except those that it only passes on, shows or searches for given elements.
 // isNames reports whether an expression can be DOMAIN IOEnv.
 func usedAsWhole(e *ir.Expr, inInit bool, isNames func(*ir.Expr) bool) []*ir.Expr {
@@ -132,7 +152,7 @@ func usedAsWhole(e *ir.Expr, inInit bool, isNames func(*ir.Expr) bool) []*ir.Exp
 		ir.Prime, ir.Unchanged, ir.BoxAction, ir.AngleAction, ir.WeakFair, ir.StrongFair:
 		return nil
 	case ir.Builtin:
-		if module, _, _ := strings.Cut(e.Text, "!"); slices.Contains([]string{"TLC", "TLCExt", "IOUtils", "Json", "CSV"}, module) {
+		if module, _, _ := strings.Cut(e.Text, "!"); slices.Contains(harmlessBuiltins, module) || slices.Contains(harmlessBuiltins, e.Text) {
 			return nil
 		}
 	case ir.Eq:
@@ -146,7 +166,7 @@ func usedAsWhole(e *ir.Expr, inInit bool, isNames func(*ir.Expr) bool) []*ir.Exp
 	case ir.NotIn, ir.SubsetEq, ir.Difference:
 		return e.Args[:1]
 	case ir.Intersect:
-		if isGiven := func(set *ir.Expr) bool { return set.Op != ir.Strings && !isNames(set) }; slices.ContainsFunc(e.Args, isGiven) {
+		if isGiven := func(set *ir.Expr) bool { return !hasAllStrings(set) && !isNames(set) }; slices.ContainsFunc(e.Args, isGiven) {
 			return nil
 		}
 	}

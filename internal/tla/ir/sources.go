@@ -27,16 +27,17 @@ func SourcesIn(formula *Expr) *Sources {
 	return s
 }
 
-const (
-	maxSelections = 4 // the nesting of records and functions through which CanBe follows a value
-	maxCalls      = 3 // the nesting of calls whose arguments CanBe tells apart
-)
+// MaxSelections is the nesting of records and functions through which CanBe follows a value.
+const MaxSelections = 4
+
+// maxCalls is the nesting of calls whose arguments CanBe tells apart.
+const maxCalls = 3
 
 // A selection stands for a part of the value of an expression.
 type selection struct {
 	of    *Expr
 	depth int
-	path  [maxSelections]string // The last field applies first. "" stands for any key.
+	path  [MaxSelections]string // The last field applies first. "" stands for any key.
 	calls [maxCalls]*Expr       // the calls that have led to the expression, the innermost first
 }
 
@@ -102,7 +103,7 @@ func (s *Sources) CanBe(e *Expr, matches func(*Expr) bool) bool {
 				pending = append(pending, p.inComponent(part))
 			}
 		}
-		if selects := p.of.Op == Field || p.of.Op == Apply; selects && p.depth < maxSelections {
+		if selects := p.of.Op == Field || p.of.Op == Apply; selects && p.depth < MaxSelections {
 			p.path[p.depth] = p.of.Text
 			p.depth++
 			pending = append(pending, p.in(p.of.Args[0]))
