@@ -63,10 +63,7 @@ func (p *Plan) searches() (list []search) {
 	case q.Scenario == nil:
 		return []search{{of: q, concludes: anyVerdict, when: always, maxStates: p.limit}}
 	}
-	s, complete := q.Scenario, exhaustive
-	if q.usesCoarseModel() {
-		complete = coarseFirst
-	}
+	s, complete := q.Scenario, q.completeMethod()
 	short, shallow := q.atMost(s.Catalog.RestrictedStates), q.atMost(s.Catalog.ShallowStates)
 	smaller := q.smallerSizes()
 
@@ -87,10 +84,11 @@ func (p *Plan) searches() (list []search) {
 
 	// A smaller search predicts the size. The first states of a search that is too large can still have a counterexample.
 	if smaller != nil {
-		first := search{of: q, method: complete, bounds: smaller, concludes: smallerVerdict,
+		unsaved := q.ofSmallerSearch().completeMethod()
+		first := search{of: q, method: unsaved, bounds: smaller, concludes: smallerVerdict,
 			when: func() bool { return !q.isViolated() }, maxStates: p.limit}
 		list = append(list, first,
-			search{of: q, method: complete, concludes: violationOnly, when: p.expectsTooManyStates, maxStates: shallow},
+			search{of: q, method: unsaved, concludes: violationOnly, when: p.expectsTooManyStates, maxStates: shallow},
 			search{of: q, method: byTheorem, when: p.mayCiteTheorem})
 	}
 
@@ -212,6 +210,14 @@ func (q request) expectsResults() bool {
 		}
 	}
 	return false
+}
+
+// completeMethod returns the method of a search that can decide the request.
+func (q request) completeMethod() method {
+	if q.usesCoarseModel() {
+		return coarseFirst
+	}
+	return exhaustive
 }
 
 // usesCoarseModel reports whether a search of the coarse model is likely to save time.

@@ -82,6 +82,9 @@ func (p *Plan) decide(ctx context.Context, s search) (err error) {
 		q.out.Cut = explorer.Cut{}
 		return nil
 	}
+	if q.isSaved() { // A checkpoint has all properties, whatever an earlier search has found within its limits.
+		open = q.Job.Options.Check
+	}
 	rest, err := p.run(ctx, s, open)
 	if err != nil {
 		return err

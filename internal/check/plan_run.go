@@ -119,7 +119,8 @@ func (p *Plan) run(ctx context.Context, s search, properties []string) (*report.
 // runLogged searches within the time that is left, and adds the search to the log.
 func (p *Plan) runLogged(ctx context.Context, s search, q request) (*report.Outcome, error) {
 	o := &q.Job.Options
-	if s.hasFewFaults() { // The complete search keeps half of the time.
+	precedesSavedSearch := s.concludes == smallerVerdict && s.of.isSaved()
+	if s.hasFewFaults() || precedesSavedSearch { // The complete search keeps half of the time.
 		o.Timeout = (o.Timeout + 1) / 2
 	}
 	earlier := p.doubts

@@ -7,11 +7,13 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 
 	"mc/explorer"
 	"mc/internal/base/english"
 	"mc/internal/check/modes"
+	"mc/internal/check/specfile"
 	"mc/internal/report"
 	"mc/internal/report/judge"
 	"mc/model"
@@ -39,7 +41,7 @@ func (q request) smallerSizes() map[string]int {
 
 // needsDefaults reports whether the user asks for one particular search, or for a property that a smaller scenario may be unable to violate.
 func (q request) needsDefaults(smaller *modes.Scenario) bool {
-	if !q.asksOnlyForVerdicts(model.Always, model.Step) {
+	if !q.ofSmallerSearch().asksOnlyForVerdicts(model.Always, model.Step) {
 		return true
 	}
 	vocabulary, _ := q.Entry.Vocabulary(q.Job.Set) // asksOnlyForVerdicts has read it.
@@ -48,6 +50,16 @@ func (q request) needsDefaults(smaller *modes.Scenario) bool {
 		return p.Family == transition.UserFamily || len(q.Overrides.Check) > 0 && !smaller.CanViolate(p.Name, nil)
 	})
 }
+
+// ofSmallerSearch returns the request without the choices that a smaller search does not obstruct.
+func (q request) ofSmallerSearch() request {
+	q.Job.Options.Dir, q.Job.Minimize, q.Spec = "", false, q.Spec.Clone()
+	maps.DeleteFunc(q.Spec.Expect, func(_ string, e specfile.Expectation) bool { return e.Verdict == model.Violated })
+	return q
+}
+
+// isSaved reports whether the complete search has a run directory, in which it can continue after a limit.
+func (q request) isSaved() bool { return q.Job.Options.Dir != "" }
 
 // searchSmaller runs the smaller search, and keeps its counterexamples.
 func (p *Plan) searchSmaller(ctx context.Context, s search) error {
@@ -77,7 +89,8 @@ func (p *Plan) expectedStates() uint64 {
 // cannotFinish reports whether the complete search is certain to reach its limit. The prediction can be twice too high.
 func (p *Plan) cannotFinish() bool {
 	q := p.requested
-	return p.smaller != nil && !q.isViolated() && exceeds(p.expectedStates()/2, p.limit(), q.Scenario.Catalog)
+	isPredicted := p.smaller != nil && !q.isViolated() && !q.isSaved()
+	return isPredicted && exceeds(p.expectedStates()/2, p.limit(), q.Scenario.Catalog)
 }
 
 // exceeds reports whether a search of some states is beyond a limit. A limit that is quickly reached is worth a try.
@@ -91,7 +104,10 @@ func (p *Plan) prefersTheorem() bool {
 	if !p.passesSmaller() || !q.hasTheorem() || len(p.suspicions) > 0 || p.FailedAudit() {
 		return false
 	}
-	isCostly := p.expectedStates() > max(q.MaxStates, q.Scenario.Catalog.AffordableStates)
+	s := q.Scenario
+	lacksCoarseModel := q.completeMethod() != q.ofSmallerSearch().completeMethod() // The prediction is then far too low.
+	isPredictedCostly := p.expectedStates() > max(q.MaxStates, s.Catalog.AffordableStates)
+	isCostly := isPredictedCostly || lacksCoarseModel && !s.Catalog.Affordable.Hold(s.Values)
 	return isCostly && ObjectionToText(q.Target, p.checker.Suite.Specs.Files) == ""
 }
 
