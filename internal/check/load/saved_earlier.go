@@ -61,6 +61,7 @@ func (h Host) convertRun(dir, text string, manifest *explorer.SavedRun, parse fu
 			// The run has fallen back to a smaller search, so the command may have either size.
 			if saved, isKnown := note.Parameters[p.Name]; isKnown && saved != s.Values[p.Name] {
 				delete(run.Question.Constants, p.Constant)
+				run.Question.hasEitherSize = true
 			}
 		}
 	}

@@ -26,6 +26,8 @@ type Question struct {
 
 	CountsViolations bool `json:"counts_violations,omitempty"`
 	CountsCoverage   bool `json:"counts_coverage,omitempty"`
+
+	hasEitherSize bool // An earlier release has saved a smaller search, which may have fewer properties.
 }
 
 // Source is a file, an environment variable or the seed that a TLA+ module has read.
@@ -112,7 +114,7 @@ func (q *Question) difference(now *Question) string {
 		return "the saved run has a different initial state or predicate"
 	case !slices.Equal(q.Without, now.Without):
 		return "the saved run disables different actions"
-	case !slices.Equal(q.Properties, now.Properties):
+	case !q.hasEitherSize && !slices.Equal(q.Properties, now.Properties):
 		return "the saved run checks other properties: " + explorer.Named(q.Properties)
 	case q.Fairness != now.Fairness:
 		return "the saved run has a different fairness assumption"
