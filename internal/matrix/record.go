@@ -33,6 +33,7 @@ func NewRecord(s *suite.Suite) (*Record, error) {
 }
 
 // cell returns the recorded cell of a row under a column, if the row is the recorded one.
+// A patch release has the cell of its branch, if their searches are the same.
 func (r *Record) cell(row *Row, c Column) (Cell, bool) {
 	if r == nil || !slices.ContainsFunc(r.rows, row.equal) {
 		return Cell{}, false
@@ -40,14 +41,21 @@ func (r *Record) cell(row *Row, c Column) (Cell, bool) {
 	if found, ok := r.tables.Cell(row.Spec.Name, row.Property, c.Name); ok || c.As == "" {
 		return found, ok
 	}
-	if r.branches == nil {
+	closest, tables := r.columnOf(c.As, c.Name)
+	if closest.Name != c.Name && !row.hasSameSearch(c, closest) {
 		return Cell{}, false
 	}
-	branches, err := r.branches()
+	return tables.Cell(row.Spec.Name, row.Property, closest.Name)
+}
+
+// hasSameSearch reports whether two columns give every constant of a row the same value.
+func (r *Row) hasSameSearch(a, b Column) bool {
+	x, err := prepare(r, a)
 	if err != nil {
-		return Cell{}, false // The cell is searched instead.
+		return false
 	}
-	return branches.Cell(row.Spec.Name, row.Property, c.Name)
+	y, err := prepare(r, b)
+	return err == nil && x.key == y.key
 }
 
 // equal reports whether two rows ask the same within the same limits.
