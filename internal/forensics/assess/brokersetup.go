@@ -141,9 +141,9 @@ func (k *Know) fitReplicas(version kafkaconfig.Release, given []Given) (warnings
 	case replicas < 1:
 		return nil, nil
 	case version.RejectsWrites(replicas, needed):
-		problems = append(problems, Problem{"no acks=all write can succeed",
-			fmt.Sprintf("%s The leader rejects every acks=all write with NOT_ENOUGH_REPLICAS. The risks below apply with min.insync.replicas=%d.", excess, replicas),
-			fmt.Sprintf("replication.factor=%d", needed+1)})
+		problems = append(problems, Problem{Blocks: "no acks=all write can succeed",
+			Text:   fmt.Sprintf("%s The leader rejects every acks=all write with NOT_ENOUGH_REPLICAS. The risks below apply with min.insync.replicas=%d.", excess, replicas),
+			Change: fmt.Sprintf("replication.factor=%d", needed+1)})
 	case needed > replicas:
 		warnings = append(warnings, fmt.Sprintf("%s From 3.7, Kafka then uses %d, and so does mc.", excess, replicas))
 	}

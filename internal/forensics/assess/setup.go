@@ -51,6 +51,7 @@ type Problem struct {
 	Blocks string `json:"blocks,omitempty"` // the writes that fail, as a clause; empty if the setting risks data loss
 	Text   string `json:"text"`
 	Change string `json:"change"` // completes "Set ..."
+	Topic  string `json:"-"`      // see kafkaconfig.Problem
 }
 
 // blocked describes the first kind of write that cannot succeed, or returns "".

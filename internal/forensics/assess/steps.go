@@ -32,15 +32,20 @@ func (k *Know) steps(a *Answer) (steps []Step) {
 	}
 	s := a.Setup
 	var ofCluster, ofTopics []string
+	var actions []kafkaconfig.Step
 	for i, p := range s.Problems {
-		if i == 0 && s.tooFewReplicas {
+		switch {
+		case i == 0 && s.tooFewReplicas:
 			ofTopics = append(ofTopics, p.Change)
-		} else {
+		case p.Topic != "":
+			actions = append(actions, kafkaconfig.TargetOf(p.Topic).Steps(s.deployment(), "", p.Change)...)
+		default:
 			ofCluster = append(ofCluster, p.Change)
 		}
 	}
 	ofTopics = append(ofTopics, k.changes(a)...)
-	for _, step := range s.target.Steps(s.deployment(), strings.Join(ofCluster, " "), strings.Join(ofTopics, " ")) {
+	actions = append(actions, s.target.Steps(s.deployment(), strings.Join(ofCluster, " "), strings.Join(ofTopics, " "))...)
+	for _, step := range actions {
 		steps = append(steps, Step(step))
 	}
 	return steps

@@ -182,6 +182,12 @@ func placeholder(name, otherwise string) string {
 	return otherwise
 }
 
+// TargetOf returns the target of the settings that an existing topic overrides.
+func TargetOf(topic string) Target {
+	own := definitions{listed: []string{topic}}
+	return Target{settings: map[string]definitions{MinISR: own, Unclean: own}}
+}
+
 // newTarget returns the target of a group that has no topics yet.
 func (r *reader) newTarget() Target {
 	t := Target{settings: map[string]definitions{}}

@@ -83,6 +83,7 @@ func TestTextAroundOutput(t *testing.T) {
 		"Feature: kraft.version\tSupportedMinVersion: 0\tSupportedMaxVersion: 1\tFinalizedVersionLevel: 1\tEpoch: 13\nall topics\n" + output: "[a] 3 2",
 		output + "orders:\n" + configs:                                                                                                       "[a] 3 2",
 		summary + "\n\nBroker 1:\n" + configs:                                                                                                "[a] 3 2",
+		summary + "\n\nproduction\n":                                                                                                         "[a] 3 2",
 		summary + "\nDone\n":                                                                                                                 "[a] 3 2",
 		output + "Adding Replicas: 3\tRemoving Replicas: \n":                                                                                 "f:3: this line is not in the tool's format",
 		"node.id=1\ndefault.replication.factor=3\nmin.insync.replicas=2 # für alle\n":                                                        "Kafka reads the comment as part of the value",
@@ -237,6 +238,8 @@ func TestSettingsOfNestedText(t *testing.T) {
 		{"a.properties", "broker.id=1\ninter.broker.protocol.version=3.6\nzookeeper.connect=z\nshare.coordinator.state.topic.replication.factor=${a}\n", "[] 1? 1?"},
 		{"a.yaml", "topic:\n  config:\n    num.partitions: 3\n    replication.factor: 1\n    flush.messages: 1\n", "[] 1 1"},
 		{"a.tf", "module \"a\" {\n source = \"./topics\"\n name = \"team\"\n replication_factor = 3\n min_insync_replicas = 2\n topics = { b = { partitions = 1 } }\n}", "[b] 3 2"},
+		{"a.tf", "module \"a\" {\n source = \"./cluster-with-topics\"\n name = \"prod\"\n default_replication_factor = 3\n min_insync_replicas = 2\n}", "[] 3 2"},
+		{"a.tf", "module \"a\" {\n source = \"./cluster-with-topics\"\n name = \"prod\"\n p = {\n \"offsets.topic.replication.factor\" = 1\n \"min.insync.replicas\" = 2\n }\n}", "[] 1? 2"},
 		{"a.tfvars", "topic_config = {\n \"replication.factor\" = 2\n}\n", "[] 2 1"},
 		{"a.yaml", configMap + "  topic.properties: |\n    replication.factor=1\n", "[topic.properties] 1 1"},
 	} {
@@ -271,5 +274,22 @@ func TestOverridesOfAnInternalTopicDoNotShowItsFactor(t *testing.T) {
 	}})
 	if err != nil || len(c.Problems) > 0 {
 		t.Errorf("with the topic's own min ISR, got %v and %v", c, err)
+	}
+}
+
+func TestOverrideOfAnInternalTopicIsChangedOnThatTopic(t *testing.T) {
+	for _, topic := range []string{"__consumer_offsets", "__transaction_state"} {
+		c, err := Read(Request{Newest: "4.3", Files: []File{
+			{"a.properties", []byte("node.id=1\nmin.insync.replicas=2\n")},
+			{"a.txt", []byte("Dynamic configs for topic " + topic + " are:\n  min.insync.replicas=1 sensitive=false synonyms={}\n")},
+		}})
+		if err != nil || len(c.Problems) != 1 {
+			t.Fatalf("%s: got %v and %v", topic, c, err)
+		}
+		p := c.Problems[0]
+		steps := TargetOf(p.Topic).Steps(Deployment{}, "", p.Change)
+		if want := "--entity-name " + topic + " --add-config min.insync.replicas=2"; len(steps) != 1 || !strings.HasSuffix(steps[0].Command, want) {
+			t.Errorf("got the steps %v, want a command that ends with %q", steps, want)
+		}
 	}
 }

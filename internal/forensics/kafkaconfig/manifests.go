@@ -155,7 +155,7 @@ func (r *reader) walkChildren(n *node, s *scope) {
 	r.supplied = r.supplied || strings.HasSuffix(squash(n.key), "serverproperties")
 	r.readPodVolumes(n)
 	before := r.recognized
-	isBrokerMap := slices.ContainsFunc(n.children, func(child *node) bool { return brokerOnly(child.key) && child.key != "num.partitions" })
+	isBrokerMap := slices.ContainsFunc(n.children, func(child *node) bool { return marksBrokers(child.key) })
 	for _, child := range n.children {
 		r.inBrokerMap = isBrokerMap
 		if !listsTopics(child) {

@@ -3,7 +3,6 @@ package kafkaconfig
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strconv"
 )
@@ -13,6 +12,7 @@ type Problem struct {
 	Blocks string // the writes that cannot succeed, as a clause; empty if the setting risks data loss
 	Text   string
 	Change string
+	Topic  string // the topic whose own setting must change; empty if the change concerns the nodes
 }
 
 // internalTopic is a topic that the brokers create for themselves.
@@ -44,13 +44,14 @@ func (v Value) number() int {
 // InternalProblems checks the internal topics under the given broker settings.
 func InternalProblems(release Release, settings map[string]Value) (problems []Problem) {
 	for _, t := range internalTopics {
-		problems = append(problems, t.problems(release, settings, false)...)
+		problems = append(problems, t.problems(release, settings, nil, false)...)
 	}
 	return problems
 }
 
-// problems checks one internal topic. inherited selects the risks of the broker defaults too.
-func (t internalTopic) problems(release Release, settings map[string]Value, inherited bool) (problems []Problem) {
+// problems checks one internal topic, whose own settings replace those of the brokers.
+// inherited selects the risks of the broker defaults too.
+func (t internalTopic) problems(release Release, settings, own map[string]Value, inherited bool) (problems []Problem) {
 	if release.Before(t.major, t.minor) {
 		return nil
 	}
@@ -59,26 +60,33 @@ func (t internalTopic) problems(release Release, settings map[string]Value, inhe
 	if t.minISR != "" {
 		minISRName, minISR = t.minISR, cmp.Or(settings[t.minISR], Value{"2", KafkaDefault, true})
 	}
-	if release.RejectsWrites(factor.number(), minISR.number()) {
-		problems = append(problems, Problem{t.blocked,
-			fmt.Sprintf("%s=%s (%s) exceeds the replication factor of %s, so %s.", minISRName, minISR.Text, minISR.From, t.name, t.blocked),
-			fmt.Sprintf("%s=%d", t.factor, max(3, minISR.number()))})
+	if override, exists := own[MinISR]; exists {
+		minISRName, minISR = MinISR, override
 	}
-	loss := func(cause, from, change string) {
-		problems = append(problems, Problem{"", fmt.Sprintf("%s %s (%s), so it can lose %s.", t.name, cause, from, t.content), change})
+	if release.RejectsWrites(factor.number(), minISR.number()) {
+		problems = append(problems, Problem{Blocks: t.blocked,
+			Text:   fmt.Sprintf("%s=%s (%s) exceeds the replication factor of %s, so %s.", minISRName, minISR.Text, minISR.From, t.name, t.blocked),
+			Change: fmt.Sprintf("%s=%d", t.factor, max(3, minISR.number()))})
+	}
+	loss := func(cause, from, setting, value string) {
+		p := Problem{Text: fmt.Sprintf("%s %s (%s), so it can lose %s.", t.name, cause, from, t.content), Change: setting + "=" + value}
+		if _, isOwn := own[setting]; isOwn {
+			p.Topic = t.name
+		}
+		problems = append(problems, p)
 	}
 	switch {
 	case factor.number() == 1:
-		loss("has one replica", factor.From, t.factor+"=3, and reassign the partitions if the topic exists")
+		loss("has one replica", factor.From, t.factor, "3, and reassign the partitions if the topic exists")
 	case minISR.number() == 1 && (inherited || t.minISR != ""):
-		change := minISRName + "=2"
+		value := "2"
 		if minISRName == MinISR && !release.Before(4, 0) { // With ELR, the change strands offline partitions.
-			change += " while no partition is offline"
+			value += " while no partition is offline"
 		}
-		loss("accepts writes that only one broker has", minISR.From, change)
+		loss("accepts writes that only one broker has", minISR.From, minISRName, value)
 	}
-	if unclean := settings[Unclean]; inherited && t.minISR == "" && unclean.Text == "true" && factor.number() > 1 {
-		loss("allows unclean leader election", unclean.From, Unclean+"=false")
+	if unclean := cmp.Or(own[Unclean], settings[Unclean]); inherited && t.minISR == "" && unclean.Text == "true" && factor.number() > 1 {
+		loss("allows unclean leader election", unclean.From, Unclean, "false")
 	}
 	return problems
 }
@@ -119,7 +127,7 @@ func (r *reader) checkInternalTopics(c *Cluster, inherited map[string]entry) err
 		if r.showsFactor(t.name) {
 			continue
 		}
-		r.problems = append(r.problems, t.problems(r.release, r.withOverrides(t, settings), r.sawBroker && !c.hasDefaults)...)
+		r.problems = append(r.problems, t.problems(r.release, settings, r.overridesOf(t), r.sawBroker && !c.hasDefaults)...)
 		if factor, stated := settings[t.factor]; stated || t.minISR == "" && r.platform == nil {
 			r.checkBrokerCount(t.name, t.blocked, t.factor, cmp.Or(factor, Value{"3", KafkaDefault, true}))
 		}
@@ -127,19 +135,19 @@ func (r *reader) checkInternalTopics(c *Cluster, inherited map[string]entry) err
 	return nil
 }
 
-// withOverrides returns the brokers' settings, replaced by those that the input shows for an internal topic itself.
-func (r *reader) withOverrides(t internalTopic, settings map[string]Value) map[string]Value {
+// overridesOf returns the settings that the input shows for an internal topic itself.
+func (r *reader) overridesOf(t internalTopic) map[string]Value {
 	topic := r.topics.byName[t.name]
 	if topic == nil {
-		return settings
+		return nil
 	}
-	settings = maps.Clone(settings)
-	for name, replaced := range map[string]string{MinISR: cmp.Or(t.minISR, MinISR), Unclean: Unclean} {
+	own := map[string]Value{}
+	for _, name := range []string{MinISR, Unclean} {
 		if e := r.choose(name, r.ownValues(topic, settingNamed(name))); e.Text != "" {
-			settings[replaced] = e.Value
+			own[name] = e.Value
 		}
 	}
-	return settings
+	return own
 }
 
 // showsFactor reports whether the input has the replication factor of a topic. The output of kafka-configs does not.
@@ -174,5 +182,5 @@ func (r *reader) checkBrokerCount(topic, blocked, setting string, factor Value) 
 		r.warn("%s Ignore this warning if more brokers run elsewhere.", text)
 		return
 	}
-	r.problems = append(r.problems, Problem{blocked, text, "the number of brokers to at least " + factor.Text})
+	r.problems = append(r.problems, Problem{Blocks: blocked, Text: text, Change: "the number of brokers to at least " + factor.Text})
 }

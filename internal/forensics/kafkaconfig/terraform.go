@@ -75,12 +75,18 @@ func (r *reader) scopeOfModule(arguments *node) *scope {
 	hasTopicSource := anyOf(words(arguments.get("source").text), []string{"topic", "topics"})
 	isOneTopic := name != "" && r.hasSetting(arguments) && !slices.ContainsFunc(arguments.children, listsTopics)
 	switch {
-	case !hasTopicSource || !isOneTopic:
+	case !hasTopicSource || !isOneTopic || configuresBrokers(arguments):
 		return r.shared
 	case strings.Contains(name, "${"):
 		name = arguments.key
 	}
 	return r.topicNamed(name)
+}
+
+// configuresBrokers reports whether a tree defines a setting that no topic has.
+func configuresBrokers(n *node) bool {
+	isOfBrokers := marksBrokers(n.key) || Internal(resemble(n.key).setting) || resemble(n.key).setting == defaultFactor
+	return isOfBrokers || slices.ContainsFunc(n.children, configuresBrokers)
 }
 
 // hasSetting reports whether a tree defines a relevant setting.
