@@ -100,11 +100,10 @@ func (m *mentions) enumeration(further []ir.Formula) (found *ir.Expr) {
 	isNames := func(e *ir.Expr) bool { return sources.CanBe(e, isDomain) }
 	isPartial := func(e *ir.Expr) bool { return isEnvironment(e) || isNames(e) }
 	hasPartial := func(e *ir.Expr) bool {
-		for range ir.MaxSelections + 1 {
-			if isPartial(e) {
+		for depth := range ir.MaxSelections {
+			if isPartial(anyComponent(e, depth)) {
 				return true
 			}
-			e = &ir.Expr{Op: ir.Apply, Args: []*ir.Expr{e}} // any component
 		}
 		return false
 	}
@@ -122,7 +121,8 @@ func (m *mentions) enumeration(further []ir.Formula) (found *ir.Expr) {
 				operands = append(slices.Clip(operands), b.Set)
 			}
 		}
-		if found == nil && slices.ContainsFunc(operands, hasPartial) {
+		isTooDeep := isPartial(anyComponent(e, ir.MaxSelections))
+		if found == nil && (isTooDeep || slices.ContainsFunc(operands, hasPartial)) {
 			found = e
 		}
 		return found == nil
@@ -130,16 +130,20 @@ func (m *mentions) enumeration(further []ir.Formula) (found *ir.Expr) {
 	return found
 }
 
-// harmlessBuiltins has the modules and operators that only show a value, or through which ir.Sources follows it.
-var harmlessBuiltins = []string{"IOUtils", "Json", "CSV", "TLC!@@", "TLC!:>", "TLC!TLCEval", "TLC!Print", "TLC!PrintT", "TLC!Assert", "TLC!ToString"}
+// anyComponent returns an expression that selects any component of e at some depth.
+func anyComponent(e *ir.Expr, depth int) *ir.Expr {
+	for range depth {
+		e = &ir.Expr{Op: ir.Apply, Args: []*ir.Expr{e}}
+	}
+	return e
+}
 
-// hasAllStrings reports whether an expression uses the set STRING.
-func hasAllStrings(e *ir.Expr) (found bool) {
-	ir.Walk(e, func(x *ir.Expr) bool {
-		found = found || x.Op == ir.Strings
-		return !found
-	})
-	return found
+// harmlessBuiltins has the modules and operators that only send a value to an output, or through which ir.Sources follows it.
+var harmlessBuiltins = []string{"IOUtils", "CSV", "Json!JsonSerialize", "Json!ndJsonSerialize", "TLC!@@", "TLC!TLCEval", "TLC!Print", "TLC!PrintT", "TLC!Assert"}
+
+// isAllStrings reports whether e is a set that contains every string.
+func isAllStrings(e *ir.Expr) bool {
+	return e.Op == ir.Strings || e.Op == ir.Builtin && e.Text == "TLC!Any"
 }
 
 // usedAsWhole returns the operands of e, except those that it only passes on, shows or searches for given elements.
@@ -155,8 +159,11 @@ func usedAsWhole(e *ir.Expr, inInit bool, isNames func(*ir.Expr) bool) []*ir.Exp
 		if module, _, _ := strings.Cut(e.Text, "!"); slices.Contains(harmlessBuiltins, module) || slices.Contains(harmlessBuiltins, e.Text) {
 			return nil
 		}
+		if e.Text == "TLC!:>" {
+			return e.Args[:1]
+		}
 	case ir.Eq:
-		if assigns() {
+		if assigns() && !isNames(e.Args[1]) {
 			return nil
 		}
 	case ir.In:
@@ -166,7 +173,7 @@ func usedAsWhole(e *ir.Expr, inInit bool, isNames func(*ir.Expr) bool) []*ir.Exp
 	case ir.NotIn, ir.SubsetEq, ir.Difference:
 		return e.Args[:1]
 	case ir.Intersect:
-		if isGiven := func(set *ir.Expr) bool { return !hasAllStrings(set) && !isNames(set) }; slices.ContainsFunc(e.Args, isGiven) {
+		if isGiven := func(set *ir.Expr) bool { return !ir.Contains(set, isAllStrings) && !isNames(set) }; slices.ContainsFunc(e.Args, isGiven) {
 			return nil
 		}
 	}

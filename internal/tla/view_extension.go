@@ -79,9 +79,28 @@ func determinants(action *ir.Expr, v *ir.Variable) (parts []*ir.Expr) {
 		for child := range e.Children() {
 			if isAssignment || child.Level < ir.ActionLevel {
 				parts = append(parts, child)
+			} else if e.Op == ir.And && !ir.Contains(child, assigns) {
+				parts = append(parts, guardsOf(child)...)
 			}
 		}
 		return true
 	})
 	return parts
+}
+
+// guardsOf returns the parts of an action that can disable it. It omits the values that the action assigns.
+func guardsOf(action *ir.Expr) (guards []*ir.Expr) {
+	ir.Walk(action, func(e *ir.Expr) bool {
+		isAssignment := e.Op == ir.Eq && e.Args[0].Op == ir.Prime
+		if e.Level < ir.ActionLevel || isAssignment || e.Op == ir.Unchanged {
+			return false
+		}
+		for child := range e.Children() {
+			if child.Level < ir.ActionLevel && e.Op != ir.Call { // A guard that uses an argument leads to it.
+				guards = append(guards, child)
+			}
+		}
+		return true
+	})
+	return guards
 }
