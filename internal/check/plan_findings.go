@@ -71,7 +71,9 @@ func (p *Plan) decide(ctx context.Context, s search) (err error) {
 		q.out, err = p.run(ctx, s, q.Job.Options.Check)
 		return err
 	}
-	seeksShortest := p.smaller != nil && !q.Scenario.IsLarge()
+	s.isUnsaved = !q.expectsResults() // The check has failed, so it leaves no run to resume.
+	leavesCheckpoint := q.isSaved() && !s.isUnsaved
+	seeksShortest := p.smaller != nil && !q.Scenario.IsLarge() && !leavesCheckpoint
 	var open []string
 	for _, property := range q.out.Properties {
 		if property.Trace == nil || seeksShortest {
@@ -81,9 +83,6 @@ func (p *Plan) decide(ctx context.Context, s search) (err error) {
 	if open == nil {
 		q.out.Cut = explorer.Cut{}
 		return nil
-	}
-	if q.isSaved() { // A checkpoint has all properties, whatever an earlier search has found within its limits.
-		open = q.Job.Options.Check
 	}
 	rest, err := p.run(ctx, s, open)
 	if err != nil {

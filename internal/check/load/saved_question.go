@@ -109,12 +109,14 @@ func (q *Question) difference(now *Question) string {
 			return fmt.Sprintf("the saved run has %s=%s, not %s", name, q.Constants[name], value)
 		}
 	}
+	isAdded := func(name string) bool { return !slices.Contains(q.Properties, name) }
+	fitsSmallerSize := q.hasEitherSize && !slices.ContainsFunc(now.Properties, isAdded)
 	switch {
 	case q.Identity != now.Identity:
 		return "the saved run has a different initial state or predicate"
 	case !slices.Equal(q.Without, now.Without):
 		return "the saved run disables different actions"
-	case !q.hasEitherSize && !slices.Equal(q.Properties, now.Properties):
+	case !slices.Equal(q.Properties, now.Properties) && !fitsSmallerSize:
 		return "the saved run checks other properties: " + explorer.Named(q.Properties)
 	case q.Fairness != now.Fairness:
 		return "the saved run has a different fairness assumption"
