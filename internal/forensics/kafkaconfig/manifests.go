@@ -226,10 +226,10 @@ func (r *reader) addValues(s *scope, settings ...Property) {
 // addUnowned records settings that may be those of brokers or of a topic. Unless the
 // input shows that they are a broker's, a name that only topics have is a topic's.
 func (r *reader) addUnowned(s *scope, settings ...Property) {
-	ofBrokers := s != r.shared || r.inBrokerMap || anyName(settings, brokerOnly)
+	ofBrokers := s != r.shared || r.inBrokerMap || anyName(settings, marksBrokers)
 	var others []Property
 	for _, p := range settings {
-		if isOnlyOfTopics := p.Name == Factor || p.Name == topicFlush; isOnlyOfTopics && !ofBrokers {
+		if isOnlyOfTopics(p.Name) && !ofBrokers {
 			r.addFrom(s, p, topicConfig, static)
 		} else {
 			others = append(others, p)
@@ -250,7 +250,7 @@ func (r *reader) scalar(n *node, s *scope) {
 	r.supplied = r.supplied || strings.HasSuffix(squash(key), "serverproperties")
 	settings := r.embedded(n)
 	isFile := strings.HasSuffix(n.key, ".properties")
-	isTopic := describesTopic(n.key, settings) && anyName(settings, relevant) && !anyName(settings, brokerOnly)
+	isTopic := isTopicFile(n.key, settings) && anyName(settings, relevant)
 	switch {
 	case isFile && anyName(settings, isServerSetting):
 		r.addBroker(n.place(), settings)

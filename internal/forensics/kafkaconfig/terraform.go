@@ -85,8 +85,7 @@ func (r *reader) scopeOfModule(arguments *node) *scope {
 
 // configuresBrokers reports whether a tree defines a setting that no topic has.
 func configuresBrokers(n *node) bool {
-	isOfBrokers := marksBrokers(n.key) || Internal(resemble(n.key).setting) || resemble(n.key).setting == defaultFactor
-	return isOfBrokers || slices.ContainsFunc(n.children, configuresBrokers)
+	return decidesForBrokers(n.key) || slices.ContainsFunc(n.children, configuresBrokers)
 }
 
 // hasSetting reports whether a tree defines a relevant setting.

@@ -22,7 +22,9 @@ func (r *reader) readProperties(file string, data []byte) error {
 	if err != nil {
 		return err
 	}
-	broker := anyName(settings, brokerOnly)
+	isFeature := func(name string) bool { return name == metadataVersion || name == ELR }
+	broker := anyName(settings, brokerOnly) && !isTopicFile(file, settings)
+	hasFeature := anyName(settings, isFeature) && !anyName(settings, isOnlyOfTopics)
 	awaited := !r.supplied && slices.ContainsFunc(r.nodes.list, func(n *scope) bool { return n.external != "" })
 	topic := r.sawBroker && !awaited || describesTopic(file, settings)
 	isProducer := strings.Contains(filepath.Base(file), "producer")
@@ -38,7 +40,7 @@ func (r *reader) readProperties(file string, data []byte) error {
 	case !broker && !anyName(settings, func(name string) bool { return relevant(name) && canonical(name) != Acks }):
 		r.sawProducer = r.sawProducer || isProducer
 		r.addAll(r.shared, settings)
-	case broker || !topic || anyName(settings, func(name string) bool { return name == metadataVersion || name == ELR }):
+	case broker || !topic || hasFeature:
 		if s := r.addBroker(file, settings); s.complete && anyName(settings, func(name string) bool { return strings.HasSuffix(name, "listeners") }) {
 			s.file = file // A file without listeners is probably an excerpt.
 		}
@@ -52,10 +54,33 @@ func (r *reader) readProperties(file string, data []byte) error {
 
 // describesTopic reports whether the name or the settings of a properties file are those of a topic.
 func describesTopic(file string, settings []Property) bool {
-	onlyOfTopics := []string{Factor, topicFlush, "retention.ms", "retention.bytes", "cleanup.policy", "segment.bytes"}
-	hasName := strings.Contains(strings.ToLower(filepath.Base(file)), "topic")
-	return hasName || anyName(settings, func(name string) bool { return slices.Contains(onlyOfTopics, name) })
+	usualInTopics := []string{Factor, topicFlush, "retention.ms", "retention.bytes", "cleanup.policy", "segment.bytes"}
+	return namesTopic(file) || anyName(settings, func(name string) bool { return slices.Contains(usualInTopics, name) })
 }
+
+func namesTopic(file string) bool {
+	return strings.Contains(strings.ToLower(filepath.Base(file)), "topic")
+}
+
+// isTopicFile reports whether a properties file describes a topic, and no broker.
+func isTopicFile(file string, settings []Property) bool {
+	switch {
+	case !anyName(settings, isOnlyOfTopics):
+		return describesTopic(file, settings) && !anyName(settings, brokerOnly)
+	case namesTopic(file):
+		return !anyName(settings, decidesForBrokers)
+	}
+	return !anyName(settings, marksBrokers)
+}
+
+// decidesForBrokers reports whether a name, in any spelling, identifies a server or is that of a relevant setting that no topic has.
+func decidesForBrokers(name string) bool {
+	setting := resemble(name).setting
+	return isServerSetting(name) || Internal(setting) || slices.Contains([]string{defaultFactor, Flush}, setting)
+}
+
+// isOnlyOfTopics reports whether a name is that of a relevant setting, for which brokers have another name.
+func isOnlyOfTopics(name string) bool { return name == Factor || name == topicFlush }
 
 // embedded returns the broker settings in a YAML string, which may hold
 // properties, environment variables or shell commands.

@@ -22,7 +22,7 @@ var (
 	// sentence matches a heading, or a message of another program, such as kubectl, ssh or the JVM.
 	// No part of a tool's line has three words in a row, and no value that mc reads is a capitalized word.
 	sentence = lazyregexp.New(`(^| )([^\s:=,]+ +){2}[^\s:=,]+( |$)|^Picked up |^[A-Z][a-z]+:?( [\w.-]+:?)?$|^[\w-]+:$`)
-	// heading matches a word that, after a blank line, cannot be the rest of a value that mc reads.
+	// heading matches a single word. After the summary of a topic, only the end of a Boolean value would matter.
 	heading = lazyregexp.New(`^[a-zA-Z][\w.-]*$`)
 	// wholeLine matches a header, a setting, a feature or a partition of which a wrap cannot have cut off anything that mc reads.
 	wholeLine = lazyregexp.New(`(?i)configs for .* are:$| synonyms=\{[^{]*\}$|\sIsr:([\d,\s]|\w+:)*$|\sLastKnownElr:|\sEpoch: *\S+$`)
@@ -72,7 +72,7 @@ func (s section) level() level {
 func (r *reader) readToolOutput(file, text string) error {
 	current, number := section{r.shared, anyConfig}, 0
 	inOutput := false // the next line may be the rest of a wrapped line
-	afterSummary, afterWholeLine, afterBlank := false, false, false
+	afterSummary, afterWholeLine := false, false
 	inValue := false // the line belongs to an unused setting whose value has several lines
 	for line := range strings.Lines(text) {
 		number++
@@ -105,13 +105,14 @@ func (r *reader) readToolOutput(file, text string) error {
 			current, err = r.configSection(configHeader.FindStringSubmatch(line), at)
 		case inValue && !hasCriticalClue(line) && !toolFailure.MatchString(line):
 		default:
-			isHeading := afterBlank && heading.MatchString(line)
+			endsBoolean := strings.HasSuffix("true", line) || strings.HasSuffix("false", line)
+			isHeading := afterSummary && heading.MatchString(line) && !endsBoolean
 			isOutput, err = false, checkOtherLine(line, at, canBeWrapped && !isHeading)
 		}
 		if err != nil {
 			return err
 		}
-		inOutput, afterSummary, afterWholeLine, afterBlank = isOutput, isSummary, wholeLine.MatchString(line), line == ""
+		inOutput, afterSummary, afterWholeLine = isOutput, isSummary, wholeLine.MatchString(line)
 		inValue = inValue && isOutput && !isSummary && !strings.HasSuffix(line, "}")
 	}
 	return nil
