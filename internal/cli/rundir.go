@@ -61,7 +61,7 @@ func (c *runShowCommand) printProgress(env *environment, manifest *explorer.Save
 	case manifest == nil, manifest.Begun:
 		progress = "its current search has not written a checkpoint yet"
 	case manifest.Ended:
-		progress = fmt.Sprintf("a search of %s has ended, but the check has no verdict yet", english.Count(manifest.States, "distinct state"))
+		progress = fmt.Sprintf("a search of %s has ended, but this build of mc has saved no verdict", english.Count(manifest.States, "distinct state"))
 	default:
 		progress = fmt.Sprintf("it found %s and reached depth %d in %v", english.Count(manifest.States, "distinct state"), manifest.Depth, manifest.Elapsed.Round(time.Millisecond))
 	}

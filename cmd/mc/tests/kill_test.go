@@ -33,7 +33,7 @@ func TestKilledAtTheEnd(t *testing.T) {
 	}
 	for _, again := range [][]string{{"run", "show", dir}, append(args, "--resume", "--max-depth", "1")} {
 		got, err := exec.Command("mc", again...).CombinedOutput()
-		if again[0] == "run" && strings.Contains(string(got), "the check has no verdict yet") {
+		if again[0] == "run" && strings.Contains(string(got), "has saved no verdict") {
 			continue
 		}
 		if err != nil {
