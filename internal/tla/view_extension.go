@@ -91,8 +91,7 @@ func determinants(action *ir.Expr, v *ir.Variable) (parts []*ir.Expr) {
 // guardsOf returns the parts of an action that can disable it. It omits the values that the action assigns.
 func guardsOf(action *ir.Expr) (guards []*ir.Expr) {
 	ir.Walk(action, func(e *ir.Expr) bool {
-		isAssignment := e.Op == ir.Eq && e.Args[0].Op == ir.Prime
-		if e.Level < ir.ActionLevel || isAssignment || e.Op == ir.Unchanged {
+		if e.Level < ir.ActionLevel || onlyAssigns(e) {
 			return false
 		}
 		for child := range e.Children() {
@@ -103,4 +102,20 @@ func guardsOf(action *ir.Expr) (guards []*ir.Expr) {
 		return true
 	})
 	return guards
+}
+
+// onlyAssigns reports whether every branch of an action consists of assignments.
+func onlyAssigns(action *ir.Expr) bool {
+	doesMore := func(e *ir.Expr) bool { return !onlyAssigns(e) }
+	switch action.Op {
+	case ir.Eq:
+		return action.Args[0].Op == ir.Prime
+	case ir.And:
+		return !slices.ContainsFunc(action.Args, doesMore)
+	case ir.If:
+		return !slices.ContainsFunc(action.Args[1:], doesMore)
+	case ir.Call:
+		return !action.Def.Recursive && onlyAssigns(action.Def.Body)
+	}
+	return action.Op == ir.Unchanged
 }

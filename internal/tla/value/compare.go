@@ -138,7 +138,8 @@ func (h *Heap) compareKinds(a, b Value, depth int) ordering {
 		}
 		return o
 	case ka != kb:
-		if h.IsUntypedModel(a) || h.IsUntypedModel(b) {
+		areNumericFields := depth > 0 && h.isNumber(a) && h.isNumber(b) // A set can then hold the records of a JSON log.
+		if h.IsUntypedModel(a) || h.IsUntypedModel(b) || areNumericFields {
 			return orderOf(ka, kb)
 		}
 		return h.refuse(a, b, orderOf(ka, kb))
@@ -154,6 +155,8 @@ func (h *Heap) compareKinds(a, b Value, depth int) ordering {
 	}
 	return o
 }
+
+func (h *Heap) isNumber(v Value) bool { return h.form(v) == KindInt || h.IsUnfitNumber(v) }
 
 // compareTexts orders the texts of two nodes with the same rank.
 func (h *Heap) compareTexts(a, b Value) ordering {
