@@ -44,7 +44,6 @@ type search struct {
 	bounds    map[string]int // replaces some bounds of the question
 	within    modes.Search   // has the bounds of a liveness search
 	concludes conclusion
-	isUnsaved bool // the search does not use the run directory
 
 	// These functions run when the search is due, because they depend on earlier results.
 	when      func() bool
@@ -85,7 +84,7 @@ func (p *Plan) searches() (list []search) {
 
 	// A smaller search predicts the size. The first states of a search that is too large can still have a counterexample.
 	if smaller != nil {
-		unsaved := q.ofSmallerSearch().completeMethod()
+		unsaved := q.withoutChoices().completeMethod()
 		first := search{of: q, method: unsaved, bounds: smaller, concludes: smallerVerdict,
 			when: func() bool { return !q.isViolated() }, maxStates: p.limit}
 		list = append(list, first,
@@ -191,9 +190,8 @@ func always() bool { return true }
 func (q request) asksOnlyForVerdicts(kinds ...model.Kind) bool {
 	o := q.Job.Options
 	choosesSearch := o.Search != "" || o.MaxDepth > 0 || q.Job.Minimize
-	savesStates := o.Dir != "" || o.Result != ""
-	countsStates := o.Continue || o.KeepGoing || o.Coverage || o.Sums
-	if choosesSearch || savesStates || countsStates || q.expectsResults() || len(o.Check) == 0 {
+	needsStates := o.Dir != "" || q.countsStates()
+	if choosesSearch || needsStates || q.expectsResults() || len(o.Check) == 0 {
 		return false
 	}
 	vocabulary, err := q.Entry.Vocabulary(q.Job.Set) // The search reports the error.
@@ -201,6 +199,12 @@ func (q request) asksOnlyForVerdicts(kinds ...model.Kind) bool {
 		p, _ := vocabulary.Property(name)
 		return !slices.ContainsFunc(kinds, func(k model.Kind) bool { return p.Kind == k.String() })
 	})
+}
+
+// countsStates reports whether the result of a request has more facts about the states than their verdicts.
+func (q request) countsStates() bool {
+	o := q.Job.Options
+	return o.Continue || o.KeepGoing || o.Coverage || o.Sums || o.Result != ""
 }
 
 // expectsResults reports whether an expectation may depend on one particular search. That of a question's pass does not.
@@ -299,7 +303,7 @@ func (q request) atMost(states uint64) func() uint64 {
 func (p *Plan) limit() uint64 {
 	switch q := p.requested; {
 	case q.Scenario == nil || q.PlansLiveness() || !q.isViolated():
-	case q.expectsResults(): // The violation may be no failure.
+	case q.choosesCompleteSearch():
 	case q.Scenario.IsLarge() && (q.failsRestricted || q.smallerSizes() != nil && len(q.Scenario.Changes) == 0):
 		return cmp.Or(q.MaxStates, q.atMost(q.Scenario.Catalog.RestrictedStates)())
 	case q.smallerSizes() != nil, q.Scenario.IsLarge() && q.Guarantees.Result(q.out.Properties, q.out.Properties[0]).Trace != nil:

@@ -71,18 +71,20 @@ func (p *Plan) decide(ctx context.Context, s search) (err error) {
 		q.out, err = p.run(ctx, s, q.Job.Options.Check)
 		return err
 	}
-	s.isUnsaved = !q.expectsResults() // The check has failed, so it leaves no run to resume.
-	leavesCheckpoint := q.isSaved() && !s.isUnsaved
-	seeksShortest := p.smaller != nil && !q.Scenario.IsLarge() && !leavesCheckpoint
+	isSaved := q.Job.Options.Dir != "" // A shorter trace is not worth an unfinished run.
+	seeksShortest := p.smaller != nil && !q.Scenario.IsLarge() && !isSaved
 	var open []string
 	for _, property := range q.out.Properties {
 		if property.Trace == nil || seeksShortest {
 			open = append(open, property.Name)
 		}
 	}
-	if open == nil {
+	if open == nil && !q.countsStates() {
 		q.out.Cut = explorer.Cut{}
 		return nil
+	}
+	if q.choosesCompleteSearch() {
+		open = q.Job.Options.Check
 	}
 	rest, err := p.run(ctx, s, open)
 	if err != nil {
@@ -96,8 +98,9 @@ func (p *Plan) decide(ctx context.Context, s search) (err error) {
 			all = append(all, *decided)
 		}
 	}
-	rest.Properties, rest.Verdict, rest.Omitted = all, model.Violated, q.out.Omitted
-	if !slices.ContainsFunc(all, func(p report.Property) bool { return p.Trace == nil }) {
+	rest.Properties, rest.Verdict, rest.Omitted = all, model.Violated, collect.AppendNew(q.out.Omitted, rest.Omitted...)
+	isDecided := !slices.ContainsFunc(all, func(p report.Property) bool { return p.Trace == nil })
+	if isDecided && !isSaved && !q.countsStates() {
 		rest.Cut = explorer.Cut{}
 	}
 	q.out = rest

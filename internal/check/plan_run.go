@@ -11,7 +11,6 @@ import (
 	"mc/internal/base/budget"
 	"mc/internal/check/load"
 	"mc/internal/check/registry"
-	"mc/internal/check/suite"
 	"mc/internal/report"
 	"mc/model/transition"
 )
@@ -105,8 +104,8 @@ func (p *Plan) run(ctx context.Context, s search, properties []string) (*report.
 		*o = explorer.Options{Check: o.Check, SupersededBy: o.SupersededBy, Symmetry: o.Symmetry, Workers: o.Workers,
 			MaxStates: o.MaxStates, Memory: o.Memory, Timeout: o.Timeout, Progress: o.Progress}
 	}
-	if s.isUnsaved {
-		*o = suite.Unsaved(*o)
+	if s.concludes == smallerVerdict && s.bounds != nil {
+		o.MaxDepth = s.of.Job.Options.MaxDepth
 	}
 	if s.bounds != nil {
 		q.Job.Set = q.probe().with(s.bounds)
@@ -123,8 +122,8 @@ func (p *Plan) run(ctx context.Context, s search, properties []string) (*report.
 // runLogged searches within the time that is left, and adds the search to the log.
 func (p *Plan) runLogged(ctx context.Context, s search, q request) (*report.Outcome, error) {
 	o := &q.Job.Options
-	precedesSavedSearch := s.concludes == smallerVerdict && s.of.isSaved()
-	if s.hasFewFaults() || precedesSavedSearch { // The complete search keeps half of the time.
+	precedesChosenSearch := s.concludes == smallerVerdict && s.bounds != nil && s.of.choosesCompleteSearch()
+	if s.hasFewFaults() || precedesChosenSearch { // The complete search keeps half of the time.
 		o.Timeout = (o.Timeout + 1) / 2
 	}
 	earlier := p.doubts

@@ -7,13 +7,11 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 
 	"mc/explorer"
 	"mc/internal/base/english"
 	"mc/internal/check/modes"
-	"mc/internal/check/specfile"
 	"mc/internal/report"
 	"mc/internal/report/judge"
 	"mc/model"
@@ -39,9 +37,9 @@ func (q request) smallerSizes() map[string]int {
 	return sizes
 }
 
-// needsDefaults reports whether the user asks for one particular search, or for a property that a smaller scenario may be unable to violate.
+// needsDefaults reports whether the user asks for a property that a smaller scenario may be unable to violate.
 func (q request) needsDefaults(smaller *modes.Scenario) bool {
-	if !q.ofSmallerSearch().asksOnlyForVerdicts(model.Always, model.Step) {
+	if !q.withoutChoices().asksOnlyForVerdicts(model.Always, model.Step) {
 		return true
 	}
 	vocabulary, _ := q.Entry.Vocabulary(q.Job.Set) // asksOnlyForVerdicts has read it.
@@ -51,15 +49,19 @@ func (q request) needsDefaults(smaller *modes.Scenario) bool {
 	})
 }
 
-// ofSmallerSearch returns the request without the choices that a smaller search does not obstruct.
-func (q request) ofSmallerSearch() request {
-	q.Job.Options.Dir, q.Job.Minimize, q.Spec = "", false, q.Spec.Clone()
-	maps.DeleteFunc(q.Spec.Expect, func(_ string, e specfile.Expectation) bool { return e.Verdict == model.Violated })
+// withoutChoices returns the request without the options and expectations that concern only the complete search.
+func (q request) withoutChoices() request {
+	q.Job.Options, q.Job.Minimize = explorer.Options{Check: q.Job.Options.Check}, false
+	q.Spec = q.Spec.Clone()
+	q.Spec.Expect = nil
 	return q
 }
 
-// isSaved reports whether the complete search has a run directory, in which it can continue after a limit.
-func (q request) isSaved() bool { return q.Job.Options.Dir != "" }
+// choosesCompleteSearch reports whether the user asks for one particular search. A smaller search then only
+// adds counterexamples, or permits a theorem. It does not change the complete search.
+func (q request) choosesCompleteSearch() bool {
+	return !q.asksOnlyForVerdicts(model.Always, model.Step)
+}
 
 // searchSmaller runs the smaller search, and keeps its counterexamples.
 func (p *Plan) searchSmaller(ctx context.Context, s search) error {
@@ -89,7 +91,7 @@ func (p *Plan) expectedStates() uint64 {
 // cannotFinish reports whether the complete search is certain to reach its limit. The prediction can be twice too high.
 func (p *Plan) cannotFinish() bool {
 	q := p.requested
-	isPredicted := p.smaller != nil && !q.isViolated() && !q.isSaved()
+	isPredicted := p.smaller != nil && !q.isViolated() && !q.choosesCompleteSearch()
 	return isPredicted && exceeds(p.expectedStates()/2, p.limit(), q.Scenario.Catalog)
 }
 
@@ -101,11 +103,12 @@ func exceeds(states, limit uint64, c *modes.Catalog) bool {
 // prefersTheorem reports whether a theorem covers the question, and its complete search is costly.
 func (p *Plan) prefersTheorem() bool {
 	q := p.requested
-	if !p.passesSmaller() || !q.hasTheorem() || len(p.suspicions) > 0 || p.FailedAudit() {
+	isInDoubt := len(p.suspicions) > 0 || p.FailedAudit()
+	if !p.passesSmaller() || !q.hasTheorem() || isInDoubt || q.countsStates() {
 		return false
 	}
 	s := q.Scenario
-	lacksCoarseModel := q.completeMethod() != q.ofSmallerSearch().completeMethod() // The prediction is then far too low.
+	lacksCoarseModel := q.completeMethod() != q.withoutChoices().completeMethod() // The prediction is then far too low.
 	isPredictedCostly := p.expectedStates() > max(q.MaxStates, s.Catalog.AffordableStates)
 	isCostly := isPredictedCostly || lacksCoarseModel && !s.Catalog.Affordable.Hold(s.Values)
 	return isCostly && ObjectionToText(q.Target, p.checker.Suite.Specs.Files) == ""
@@ -158,7 +161,7 @@ func (p *Plan) needsCompleteSearch() bool {
 // concludeSmaller says which smaller search has passed, if the question is still undecided.
 func (p *Plan) concludeSmaller() {
 	q := p.requested
-	if p.smaller == nil {
+	if p.smaller == nil || q.expectsResults() { // An expectation can accept the limit of the complete search.
 		return
 	}
 	isCut := !q.out.Exhaustive && len(q.out.Cut.Reasons) > 0

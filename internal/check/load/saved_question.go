@@ -27,7 +27,7 @@ type Question struct {
 	CountsViolations bool `json:"counts_violations,omitempty"`
 	CountsCoverage   bool `json:"counts_coverage,omitempty"`
 
-	hasEitherSize bool // An earlier release has saved a smaller search, which may have fewer properties.
+	hasEitherSize bool // An earlier release fell back to a smaller search, so the command may have fewer properties.
 }
 
 // Source is a file, an environment variable or the seed that a TLA+ module has read.
