@@ -299,3 +299,21 @@ func TestOverrideOfAnInternalTopicIsChangedOnThatTopic(t *testing.T) {
 		}
 	}
 }
+
+func TestFilesWithABrokersName(t *testing.T) {
+	const server = "node.id=1\ndefault.replication.factor=3\nmin.insync.replicas=2\n"
+	read := func(text string) (*Cluster, error) {
+		return Read(Request{Newest: "4.3", Files: []File{{"server.properties", []byte(server)}, {"a.properties", []byte(text)}}})
+	}
+	for _, text := range []string{"acks=1\nnum.partitions=3\n", "acks=1\nnum.partitions=3\nreplication.factor=3\n"} {
+		if c, err := read(text); err != nil || c.Groups[0].Settings[Acks].Text != "1" {
+			t.Errorf("%q: got %v and %v, want acks=1", text, c, err)
+		}
+	}
+	if _, err := read("replication.factor=1\nlog.retention.hours=3\n"); !strings.Contains(fmt.Sprint(err), "ignores replication.factor") {
+		t.Errorf("a file that may describe a topic with one replica: got the error %v", err)
+	}
+	if _, err := read("replication.factor=1\n" + server); err != nil {
+		t.Errorf("a server's file: %v", err)
+	}
+}

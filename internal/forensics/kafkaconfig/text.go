@@ -23,7 +23,8 @@ func (r *reader) readProperties(file string, data []byte) error {
 		return err
 	}
 	isFeature := func(name string) bool { return name == metadataVersion || name == ELR }
-	broker := anyName(settings, brokerOnly) && !isTopicFile(file, settings)
+	isClient := anyName(settings, func(name string) bool { return name == Acks }) && !anyName(settings, marksBrokers)
+	broker := anyName(settings, brokerOnly) && !isTopicFile(file, settings) && !isClient
 	hasFeature := anyName(settings, isFeature) && !anyName(settings, isOnlyOfTopics)
 	awaited := !r.supplied && slices.ContainsFunc(r.nodes.list, func(n *scope) bool { return n.external != "" })
 	topic := r.sawBroker && !awaited || describesTopic(file, settings)
