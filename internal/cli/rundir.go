@@ -56,16 +56,17 @@ func (c *runShowCommand) printProgress(env *environment, manifest *explorer.Save
 	if c.JSON || c.Output != "" {
 		return usage("the run in %s is unfinished and has no result yet. %s", c.Dir, advice)
 	}
-	var progress string
+	progress, limit := "", "If a limit stopped the run, first raise that limit.\n"
 	switch {
 	case manifest == nil, manifest.Begun:
 		progress = "its current search has not written a checkpoint yet"
 	case manifest.Ended:
 		progress = fmt.Sprintf("a search of %s has ended, but this build of mc has saved no verdict", english.Count(manifest.States, "distinct state"))
+		limit = ""
 	default:
 		progress = fmt.Sprintf("it found %s and reached depth %d in %v", english.Count(manifest.States, "distinct state"), manifest.Depth, manifest.Elapsed.Round(time.Millisecond))
 	}
-	_, err := fmt.Fprintf(env.prose, "The directory %q contains an unfinished run: %s.\nIf a limit stopped the run, first raise that limit.\n%s\n", c.Dir, progress, advice)
+	_, err := fmt.Fprintf(env.prose, "The directory %q contains an unfinished run: %s.\n%s%s\n", c.Dir, progress, limit, advice)
 	return cmp.Or[error](exit.IO(err), exit.Status(judge.Inconclusive))
 }
 
