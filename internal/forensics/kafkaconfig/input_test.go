@@ -86,6 +86,7 @@ func TestTextAroundOutput(t *testing.T) {
 		summary + "\n\nproduction\n":                                                                                                         "[a] 3 2",
 		"orders\n" + summary + "\npayments\n" + summary:                                                                                      "[a] 3 2",
 		"replication.factor=3\nmin.insync.replicas=2\neligible.leader.replicas.version=1\n":                                                  "[f] 3 2",
+		"replication.factor=3\nmin.insync.replicas=2\nmetadata.version=3.6-IV2\n":                                                            "3.6",
 		summary + "\nDone\n": "[a] 3 2",
 		output + "Adding Replicas: 3\tRemoving Replicas: \n":                                    "f:3: this line is not in the tool's format",
 		"node.id=1\ndefault.replication.factor=3\nmin.insync.replicas=2 # für alle\n":           "Kafka reads the comment as part of the value",

@@ -48,7 +48,11 @@ func (r *reader) readProperties(file string, data []byte) error {
 	default:
 		s := r.topicNamed(file)
 		s.existing, s.file = true, file
-		r.addAll(s, settings)
+		isVersion := func(p Property) bool { return p.Name == metadataVersion }
+		if i := slices.IndexFunc(settings, isVersion); i >= 0 { // The version belongs to the cluster.
+			r.add(r.shared, settings[i])
+		}
+		r.addAll(s, slices.DeleteFunc(settings, isVersion))
 	}
 	return nil
 }
