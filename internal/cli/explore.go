@@ -127,6 +127,7 @@ func (c *exploreCommand) engine(ctx context.Context, env *environment) (*web.Eng
 		req.Names, req.Model = nil, c.What
 	}
 	req = env.withDefaultMode(req)
+	env.Suite.WarnsOfMistakes = true
 	loader := env.loader(req)
 	e := web.New(loader.SuiteWith(ctx), version())
 	e.Workers, e.Memory, e.Command = c.Workers, uint64(c.Memory), shown

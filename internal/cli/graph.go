@@ -136,6 +136,7 @@ func (c *graphCommand) graph(ctx context.Context, env *environment) (*graph.Grap
 	if c.Around != "" {
 		return c.around(ctx, env)
 	}
+	env.Suite.WarnsOfMistakes = true
 	p, err := env.loadOne(ctx, "draw", c.request())
 	if err != nil {
 		return nil, err

@@ -109,6 +109,7 @@ func (c *testsCommand) Run(env *environment) error {
 	defer stop()
 	exploring, stopExploring := budget.Start(ctx, budget.Limits{Time: time.Duration(c.Timeout), Spent: time.Duration(c.Timeout) / 2, Metered: true})
 	defer stopExploring()
+	env.Suite.WarnsOfMistakes = true
 	req := overrideFlags{modelFlags: c.modelFlags}.request(c.Model, c.Spec)
 	req.Search.Timeout, req.Search.Memory = time.Duration(c.Timeout), uint64(c.Memory)
 	p, err := env.loadOne(ctx, "write tests for", req)

@@ -165,12 +165,29 @@ func (s *Spec) Assumptions() int { return len(s.resolved.Assumptions) }
 // PlusCal translations, which a result reports, unless [Options.LikeTLC] is set.
 func (s *Spec) Warnings() (warnings []string) {
 	for _, w := range s.resolved.Warnings {
-		isFault := slices.ContainsFunc(s.resolved.Sources, func(f ir.Source) bool { return slices.Contains(f.TranslationWarnings, w) })
-		if !isFault || s.options.LikeTLC {
+		if !s.isLeftToResult(w) {
 			warnings = append(warnings, warning(w.Span, w.Message))
 		}
 	}
 	return warnings
+}
+
+// Mistakes describes what [Spec.Warnings] leaves to the result of a check, for a program that prints no such result.
+func (s *Spec) Mistakes() (warnings []string) {
+	for _, w := range s.resolved.Warnings {
+		if s.isLeftToResult(w) {
+			warnings = append(warnings, warning(w.Span, w.Message))
+		}
+	}
+	for _, x := range s.suspects {
+		warnings = append(warnings, x.warning)
+	}
+	return warnings
+}
+
+func (s *Spec) isLeftToResult(w ir.Warning) bool {
+	isFault := slices.ContainsFunc(s.resolved.Sources, func(f ir.Source) bool { return slices.Contains(f.TranslationWarnings, w) })
+	return isFault && !s.options.LikeTLC
 }
 
 // Files returns the paths of the files that were read, starting with the root module.

@@ -20,6 +20,7 @@ import (
 // A suspect is a slip that matters only if a reachable state violates a predicate.
 type suspect struct {
 	transition.Slip
+	warning     string
 	harmless    *eval.Formula // nil if mc cannot test the slip, which then counts as confirmed
 	isConfirmed *atomic.Bool  // shared with the copies of the Spec
 }
@@ -31,8 +32,8 @@ func (s *Spec) findSuspects(m *eval.Machine) {
 			s.resolved.Warnings = append(s.resolved.Warnings, ir.Warning{Span: at, Message: slip.Message})
 			return
 		}
-		slip.File, slip.Line, slip.Message = at.Position().File, at.Position().Line, source.Escape(slip.Message)
-		found := suspect{Slip: slip, isConfirmed: new(atomic.Bool)}
+		found := suspect{Slip: slip, warning: warning(at, slip.Message), isConfirmed: new(atomic.Bool)}
+		found.File, found.Line, found.Message = at.Position().File, at.Position().Line, source.Escape(slip.Message)
 		if harmless != nil {
 			found.harmless = s.pureFormula(harmless)
 		}

@@ -154,9 +154,20 @@ func describeEffects(m *transition.System, cut explorer.Cut, out *report.Module)
 }
 
 // moduleOmissions returns what every check of a module with the job's settings leaves out.
-func moduleOmissions(m *transition.System, job Job) judge.Omissions {
+// A partial search also names the mistakes that may matter in other states.
+func moduleOmissions(m *transition.System, job Job, isPartial bool) judge.Omissions {
 	isSearchedHere := !job.Options.Resume && job.Options.Result == ""
-	return judge.OfSource(m.Source, isSearchedHere)
+	list := judge.OfSource(m.Source, isSearchedHere)
+	if !isPartial || !isSearchedHere {
+		return list
+	}
+	for _, slip := range judge.OfSlips(m.Source, false) {
+		if !slices.Contains(list, slip) {
+			slip.Scope = judge.UnlessStrict
+			list = append(list, slip)
+		}
+	}
+	return list
 }
 
 // describeView names the VIEW of a module, and the variables that mc has added to it.

@@ -31,7 +31,7 @@ func (e *Entry) Walk(ctx context.Context, job Job, o simulate.Options) (_ *repor
 	out.Stale = m.Source != nil && len(m.Source.Stale) > 0
 	out.TranslationWarnings = translationWarnings(m)
 	out.Constrained = m.Within != nil || m.ActionConstraint != nil
-	out.Omitted = moduleOmissions(m, job)
+	out.Omitted = moduleOmissions(m, job, true)
 	if r.Cut && r.Walks < o.Walks { // Without a number of walks, the time is the user's bound.
 		out.Omitted = append(out.Omitted, judge.Omission{Kind: judge.SmallBounds, Text: fmt.Sprintf("the time ended after %d of %d walks", r.Walks, o.Walks),
 			Accept: judge.AcceptFewerWalks})

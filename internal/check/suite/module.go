@@ -53,7 +53,11 @@ func (s *Suite) resolveModule(spec *specfile.Spec) (*registry.Entry, error) {
 	if err := cmp.Or(refuseChangedExpressions(spec, module), err); err != nil {
 		return nil, err
 	}
-	for _, warning := range module.Warnings() {
+	warnings := module.Warnings()
+	if s.WarnsOfMistakes {
+		warnings = append(warnings, module.Mistakes()...)
+	}
+	for _, warning := range warnings {
 		if s.Warn != nil {
 			s.Warn(warning)
 		}

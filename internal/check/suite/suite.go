@@ -38,6 +38,8 @@ type Suite struct {
 	// Print and Warn, if set, receive the output and the warnings of TLA+ specifications.
 	// Different specifications may call them concurrently.
 	Print, Warn func(text string)
+	// WarnsOfMistakes also sends Warn the mistakes in a module that the result of a check would report.
+	WarnsOfMistakes bool
 	// NoCompile keeps TLA+ specifications from being compiled to flat states.
 	NoCompile bool
 	// AdjustModule, if set, may change the options with which a TLA+ specification is loaded.
