@@ -318,3 +318,9 @@ func TestFilesWithABrokersName(t *testing.T) {
 		t.Errorf("a server's file: %v", err)
 	}
 }
+
+func TestVersionInATopicsFile(t *testing.T) {
+	if got := outcome("", "topic.properties", "replication.factor=3\ninter.broker.protocol.version=2.8\n"); !strings.HasPrefix(got, "2.8") {
+		t.Errorf("got %s, want Kafka 2.8", got)
+	}
+}

@@ -255,7 +255,7 @@ func (r *reader) scalar(n *node, s *scope) {
 	case isFile && anyName(settings, isServerSetting):
 		r.addBroker(n.place(), settings)
 	case isFile && isTopic:
-		r.addAll(r.topicNamed(n.key), settings)
+		r.addTopicFile(r.topicNamed(n.key), settings)
 	case strings.HasSuffix(squash(key), "serverproperties"):
 		r.addValues(s, settings...)
 	default:

@@ -48,13 +48,22 @@ func (r *reader) readProperties(file string, data []byte) error {
 	default:
 		s := r.topicNamed(file)
 		s.existing, s.file = true, file
-		isVersion := func(p Property) bool { return p.Name == metadataVersion }
-		if i := slices.IndexFunc(settings, isVersion); i >= 0 { // The version belongs to the cluster.
-			r.add(r.shared, settings[i])
-		}
-		r.addAll(s, slices.DeleteFunc(settings, isVersion))
+		r.addTopicFile(s, settings)
 	}
 	return nil
+}
+
+// addTopicFile records the settings of a topic's file. Those that describe the cluster apply to all of it.
+func (r *reader) addTopicFile(topic *scope, settings []Property) {
+	var own []Property
+	for _, p := range settings {
+		if slices.Contains(clusterSettings, p.Name) {
+			r.add(r.shared, p)
+		} else {
+			own = append(own, p)
+		}
+	}
+	r.addAll(topic, own)
 }
 
 // describesTopic reports whether the name or the settings of a properties file are those of a topic.
