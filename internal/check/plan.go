@@ -44,6 +44,7 @@ type search struct {
 	bounds    map[string]int // replaces some bounds of the question
 	within    modes.Search   // has the bounds of a liveness search
 	concludes conclusion
+	isUnsaved bool // the search does not use the run directory
 
 	// These functions run when the search is due, because they depend on earlier results.
 	when      func() bool
@@ -303,7 +304,7 @@ func (q request) atMost(states uint64) func() uint64 {
 func (p *Plan) limit() uint64 {
 	switch q := p.requested; {
 	case q.Scenario == nil || q.PlansLiveness() || !q.isViolated():
-	case q.choosesCompleteSearch():
+	case p.keepsChosenSearch():
 	case q.Scenario.IsLarge() && (q.failsRestricted || q.smallerSizes() != nil && len(q.Scenario.Changes) == 0):
 		return cmp.Or(q.MaxStates, q.atMost(q.Scenario.Catalog.RestrictedStates)())
 	case q.smallerSizes() != nil, q.Scenario.IsLarge() && q.Guarantees.Result(q.out.Properties, q.out.Properties[0]).Trace != nil:

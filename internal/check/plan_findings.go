@@ -71,7 +71,9 @@ func (p *Plan) decide(ctx context.Context, s search) (err error) {
 		q.out, err = p.run(ctx, s, q.Job.Options.Check)
 		return err
 	}
-	isSaved := q.Job.Options.Dir != "" // A shorter trace is not worth an unfinished run.
+	isChosen := p.keepsChosenSearch()
+	s.isUnsaved = !isChosen
+	isSaved := q.Job.Options.Dir != "" && isChosen // A shorter trace is not worth an unfinished run.
 	seeksShortest := p.smaller != nil && !q.Scenario.IsLarge() && !isSaved
 	var open []string
 	for _, property := range q.out.Properties {
@@ -83,7 +85,7 @@ func (p *Plan) decide(ctx context.Context, s search) (err error) {
 		q.out.Cut = explorer.Cut{}
 		return nil
 	}
-	if q.choosesCompleteSearch() {
+	if isChosen {
 		open = q.Job.Options.Check
 	}
 	rest, err := p.run(ctx, s, open)

@@ -11,6 +11,7 @@ import (
 	"mc/internal/base/budget"
 	"mc/internal/check/load"
 	"mc/internal/check/registry"
+	"mc/internal/check/suite"
 	"mc/internal/report"
 	"mc/model/transition"
 )
@@ -103,6 +104,9 @@ func (p *Plan) run(ctx context.Context, s search, properties []string) (*report.
 	if s.concludes != anyVerdict { // The user's choices concern only the search that decides the question.
 		*o = explorer.Options{Check: o.Check, SupersededBy: o.SupersededBy, Symmetry: o.Symmetry, Workers: o.Workers,
 			MaxStates: o.MaxStates, Memory: o.Memory, Timeout: o.Timeout, Progress: o.Progress}
+	}
+	if s.isUnsaved {
+		*o = suite.Unsaved(*o)
 	}
 	if s.concludes == smallerVerdict && s.bounds != nil {
 		o.MaxDepth = s.of.Job.Options.MaxDepth

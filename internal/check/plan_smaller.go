@@ -63,6 +63,21 @@ func (q request) choosesCompleteSearch() bool {
 	return !q.asksOnlyForVerdicts(model.Always, model.Step)
 }
 
+// keepsChosenSearch reports whether the complete search runs as the user chose it, although a property is violated.
+// Once a finished smaller search has failed the check, the rest is not worth a long wait or an unfinished run.
+func (p *Plan) keepsChosenSearch() bool {
+	q := p.requested
+	if !q.choosesCompleteSearch() {
+		return false
+	}
+	isOpen := func(property report.Property) bool { return property.Trace == nil && property.Verdict != model.Holds }
+	if p.smaller == nil || slices.ContainsFunc(p.smaller.Properties, isOpen) || q.countsStates() {
+		return true
+	}
+	code := q.judge(q.out).Code
+	return code == judge.OK || code == judge.Inconclusive
+}
+
 // searchSmaller runs the smaller search, and keeps its counterexamples.
 func (p *Plan) searchSmaller(ctx context.Context, s search) error {
 	q := s.of
