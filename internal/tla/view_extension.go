@@ -6,6 +6,7 @@ package tla
 import (
 	"slices"
 
+	"mc/internal/tla/analysis"
 	"mc/internal/tla/ir"
 )
 
@@ -41,6 +42,14 @@ func extendedView(r *ir.Spec) *ir.Expr {
 		for i := 1; i < len(extended.Args); i++ {
 			for _, e := range determinants(r.Next.Expr, extended.Args[i].Var) {
 				origins.Walk(e, add)
+			}
+			isAdded := func(e *ir.Expr) bool { return e.Op == ir.Var && e.Var == extended.Args[i].Var }
+			for _, constraint := range slices.Concat(r.Constraints, r.ActionConstraints) {
+				for _, conjunct := range analysis.Conjuncts(constraint.Expr) {
+					if ir.Contains(conjunct, isAdded) {
+						ir.Walk(conjunct, add)
+					}
+				}
 			}
 		}
 	}
@@ -94,6 +103,10 @@ func guardsOf(action *ir.Expr) (guards []*ir.Expr) {
 		if e.Level < ir.ActionLevel || onlyAssigns(e) {
 			return false
 		}
+		if e.Op == ir.In && e.Args[0].Op == ir.Prime { // The set can be empty.
+			guards = append(guards, e.Args[1])
+			return false
+		}
 		for child := range e.Children() {
 			if child.Level < ir.ActionLevel && e.Op != ir.Call { // A guard that uses an argument leads to it.
 				guards = append(guards, child)
@@ -110,6 +123,8 @@ func onlyAssigns(action *ir.Expr) bool {
 	switch action.Op {
 	case ir.Eq:
 		return action.Args[0].Op == ir.Prime
+	case ir.In:
+		return action.Args[0].Op == ir.Prime && action.Args[1].Op == ir.SetEnum
 	case ir.And:
 		return !slices.ContainsFunc(action.Args, doesMore)
 	case ir.If:
