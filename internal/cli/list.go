@@ -63,6 +63,7 @@ func (c *listCommand) print(env *environment) error {
 	if specfile.IsModule(c.Model) {
 		ctx, stop := interruptible()
 		defer stop()
+		env.Suite.WarnsOfMistakes = true
 		target, err := env.loadOne(ctx, "list", load.Request{Model: c.Model})
 		if err != nil {
 			return err

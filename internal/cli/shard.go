@@ -107,6 +107,7 @@ func openShards(ctx context.Context, env *environment, dir string, check *checkC
 	if err := check.validate(env); err != nil {
 		return nil, err
 	}
+	env.Suite.WarnsOfMistakes = true // The result comes only after the last task.
 	loader := env.loader(check.asked)
 	target, err := loader.One(ctx, "distribute")
 	if err != nil {

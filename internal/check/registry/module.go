@@ -164,6 +164,9 @@ func moduleOmissions(m *transition.System, job Job, isPartial bool) judge.Omissi
 	for _, slip := range judge.OfSlips(m.Source, false) {
 		if !slices.Contains(list, slip) {
 			slip.Scope = judge.UnlessStrict
+			if slip.Property != "" { // A PROPERTY claims nothing about later states.
+				slip.Scope = judge.Chosen
+			}
 			list = append(list, slip)
 		}
 	}

@@ -79,7 +79,7 @@ func (r Replay) Load(ctx context.Context, source *traces.Source, f *traces.File)
 	if err != nil {
 		return nil, err
 	}
-	sendWarnings(r.Warn, module.Warnings()...)
+	sendWarnings(r.Warn, slices.Concat(module.Warnings(), module.Mistakes())...)
 	dropMergedActions(f, module.System())
 	return registry.OfModule(module), nil
 }
