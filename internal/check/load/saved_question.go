@@ -94,10 +94,23 @@ func (q *Question) digests() (digests []string) {
 	return digests
 }
 
+// firstChanged returns the index of a source that the saved question lacks, or -1. A file may have moved, so its position identifies it.
+func (q *Question) firstChanged(sources []Source) int {
+	if i := slices.IndexFunc(sources, func(s Source) bool { return !slices.Contains(q.digests(), s.Digest) }); i >= 0 {
+		return i
+	}
+	for i, s := range sources {
+		if len(sources) == len(q.Sources) && s.Digest != q.Sources[i].Digest {
+			return i
+		}
+	}
+	return -1
+}
+
 // difference describes how the question of a saved run differs from the current one, or returns "".
 // A later release may have further constants.
 func (q *Question) difference(now *Question) string {
-	changed := slices.IndexFunc(now.Sources, func(s Source) bool { return !slices.Contains(q.digests(), s.Digest) })
+	changed := q.firstChanged(now.Sources)
 	switch {
 	case q.Model != now.Model:
 		return fmt.Sprintf("the saved run checks model %s, not %s", q.Model, now.Model)
