@@ -67,6 +67,7 @@ func (c *shardInitCommand) Run(env *environment) error {
 	check.asked.WithControls = true // An invalid control must not wait for the end of the run.
 	ctx, stop := interruptible()
 	defer stop()
+	env.Suite.WarnsOfMistakes = true
 	run, err := openShards(ctx, env, c.Dir, check)
 	if err != nil {
 		return err
@@ -107,7 +108,6 @@ func openShards(ctx context.Context, env *environment, dir string, check *checkC
 	if err := check.validate(env); err != nil {
 		return nil, err
 	}
-	env.Suite.WarnsOfMistakes = true // The result comes only after the last task.
 	loader := env.loader(check.asked)
 	target, err := loader.One(ctx, "distribute")
 	if err != nil {
@@ -171,6 +171,7 @@ func (c *shardNextCommand) Run(env *environment) error {
 	}
 	ctx, stop := startBudget(budget.Limits{Memory: uint64(c.Memory), Metered: true})
 	defer stop()
+	env.Suite.WarnsOfMistakes = true
 	run, err := reopenShards(ctx, env, c.Dir, c.Memory, c.Workers, false)
 	if err != nil {
 		return err

@@ -180,7 +180,9 @@ func (s *Spec) Mistakes() (warnings []string) {
 		}
 	}
 	for _, x := range s.suspects {
-		warnings = append(warnings, x.warning)
+		if !slices.Contains(s.Warnings(), x.warning) {
+			warnings = append(warnings, x.warning)
+		}
 	}
 	return warnings
 }

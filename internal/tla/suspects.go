@@ -9,6 +9,7 @@ import (
 	"slices"
 	"sync/atomic"
 
+	"mc/internal/base/collect"
 	"mc/internal/tla/eval"
 	"mc/internal/tla/ir"
 	"mc/internal/tla/source"
@@ -28,8 +29,12 @@ type suspect struct {
 // findSuspects lists the suspects of s. TLC only warns about them.
 func (s *Spec) findSuspects(m *eval.Machine) {
 	add := func(slip transition.Slip, at source.Span, harmless *ir.Expr) {
+		// An invariant is also checked in the states that a constraint excludes, but a suspect is not.
+		missesStates := slip.Property != "" && len(s.constraints)+len(s.actionConstraints) > 0
+		if s.options.LikeTLC || missesStates {
+			s.resolved.Warnings = collect.AppendNew(slices.Clip(s.resolved.Warnings), ir.Warning{Span: at, Message: slip.Message})
+		}
 		if s.options.LikeTLC {
-			s.resolved.Warnings = append(s.resolved.Warnings, ir.Warning{Span: at, Message: slip.Message})
 			return
 		}
 		found := suspect{Slip: slip, warning: warning(at, slip.Message), isConfirmed: new(atomic.Bool)}
@@ -142,19 +147,21 @@ const maxExamined = 100_000
 
 // searchSuspects examines the first reachable states. It reports whether that has decided every suspect.
 func (s *Spec) searchSuspects() (isDecided bool) {
-	if effects, _ := effectsOf(slices.Concat(s.program.Behavior(), codeOf(s.constraints))...); effects != 0 {
+	if effects, _ := effectsOf(slices.Concat(s.program.Behavior(), codeOf(s.constraints), codeOf(s.actionConstraints))...); effects != 0 {
 		return false
 	}
 	ctx := s.budget.Load().Context()
 	w := &worker{spec: s, muted: true, stop: func() bool { return ctx.Err() != nil }}
 	var queue []eval.State
 	seen := map[string]bool{}
-	add := func(state eval.State) bool {
-		isExcluded := slices.ContainsFunc(s.constraints, func(f formula) bool {
-			holds, err := w.machine(0).Holds(f.code, state, nil)
+	excludes := func(constraints []formula, state, next eval.State) bool {
+		return slices.ContainsFunc(constraints, func(f formula) bool {
+			holds, err := w.machine(0).Holds(f.code, state, next)
 			return err == nil && !holds
 		})
-		if key := stateKey(state); !isExcluded && !seen[key] {
+	}
+	add := func(state eval.State) bool {
+		if key := stateKey(state); !excludes(s.constraints, state, nil) && !seen[key] {
 			seen[key], queue = true, append(queue, slices.Clone(state))
 		}
 		return len(queue) <= maxExamined
@@ -165,7 +172,9 @@ func (s *Spec) searchSuspects() (isDecided bool) {
 			return true
 		}
 		if err == nil && len(queue) <= maxExamined {
-			err = w.machine(1).Next(queue[i], func(_ int, next eval.State) bool { return add(next) })
+			err = w.machine(1).Next(queue[i], func(_ int, next eval.State) bool {
+				return excludes(s.actionConstraints, queue[i], next) || add(next)
+			})
 		}
 	}
 	return err == nil && len(queue) <= maxExamined && ctx.Err() == nil

@@ -84,6 +84,7 @@ func determinants(action *ir.Expr, v *ir.Variable) (parts []*ir.Expr) {
 			parts = slices.Concat(parts, e.Args, variablesIn(e.Def.Body)) // The arguments of other calls do not determine v.
 			return false
 		}
+		parts = append(parts, testsOfNextState(e)...)
 		isAssignment := (e.Op == ir.Eq || e.Op == ir.In) && isNextValue(e.Args[0])
 		for child := range e.Children() {
 			if isAssignment || child.Level < ir.ActionLevel {
@@ -107,6 +108,7 @@ func guardsOf(action *ir.Expr) (guards []*ir.Expr) {
 			guards = append(guards, e.Args[1])
 			return false
 		}
+		guards = append(guards, testsOfNextState(e)...)
 		for child := range e.Children() {
 			if child.Level < ir.ActionLevel && e.Op != ir.Call { // A guard that uses an argument leads to it.
 				guards = append(guards, child)
@@ -126,11 +128,28 @@ func onlyAssigns(action *ir.Expr) bool {
 	case ir.In:
 		return action.Args[0].Op == ir.Prime && action.Args[1].Op == ir.SetEnum
 	case ir.And:
-		return !slices.ContainsFunc(action.Args, doesMore)
+		return !slices.ContainsFunc(action.Args, doesMore) && testsOfNextState(action) == nil
 	case ir.If:
 		return !slices.ContainsFunc(action.Args[1:], doesMore)
 	case ir.Call:
 		return !action.Def.Recursive && onlyAssigns(action.Def.Body)
 	}
 	return action.Op == ir.Unchanged
+}
+
+// testsOfNextState returns the conjuncts of an action that look like assignments, but test a variable that an earlier conjunct sets.
+func testsOfNextState(action *ir.Expr) (tests []*ir.Expr) {
+	conjuncts := analysis.ConjunctsOf(action)
+	for i, conjunct := range conjuncts {
+		isRelation := conjunct.Op == ir.Eq || conjunct.Op == ir.In
+		if !isRelation || conjunct.Args[0].Op != ir.Prime {
+			continue
+		}
+		isTested := func(e *ir.Expr) bool { return e.Op == ir.Var && e.Var == conjunct.Args[0].Args[0].Var }
+		sets := func(e *ir.Expr) bool { return (e.Op == ir.Prime || e.Op == ir.Unchanged) && ir.Contains(e, isTested) }
+		if slices.ContainsFunc(conjuncts[:i], func(earlier *ir.Expr) bool { return ir.Contains(earlier, sets) }) {
+			tests = append(tests, conjunct)
+		}
+	}
+	return tests
 }
