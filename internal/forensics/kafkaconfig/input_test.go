@@ -85,7 +85,7 @@ func TestTextAroundOutput(t *testing.T) {
 		summary + "\n\nBroker 1:\n" + configs:                                                                                                "[a] 3 2",
 		summary + "\n\nproduction\n":                                                                                                         "[a] 3 2",
 		"orders\n" + summary + "\npayments\n" + summary:                                                                                      "[a] 3 2",
-		"replication.factor=3\nmin.insync.replicas=2\neligible.leader.replicas.version=1\n":                                                  "[f] 3 2",
+		"replication.factor=3\nmin.insync.replicas=2\neligible.leader.replicas.version=1\n":                                                  "[] 3 2",
 		"replication.factor=3\nmin.insync.replicas=2\nmetadata.version=3.6-IV2\n":                                                            "3.6",
 		summary + "\nDone\n": "[a] 3 2",
 		output + "Adding Replicas: 3\tRemoving Replicas: \n":                                    "f:3: this line is not in the tool's format",
@@ -244,9 +244,7 @@ func TestSettingsOfNestedText(t *testing.T) {
 		{"a.tf", "module \"a\" {\n source = \"./cluster-with-topics\"\n name = \"prod\"\n default_replication_factor = 3\n min_insync_replicas = 2\n}", "[] 3 2"},
 		{"a.tf", "module \"a\" {\n source = \"./cluster-with-topics\"\n name = \"prod\"\n p = {\n \"offsets.topic.replication.factor\" = 1\n \"min.insync.replicas\" = 2\n }\n}", "[] 1? 2"},
 		{"a.tf", "module \"a\" {\n source = \"./topic\"\n name = \"a\"\n replication_factor = 1\n config = {\n \"log.retention.ms\" = 1\n }\n}", "[a] 1 1?"},
-		{"topic.properties", "num.partitions=6\nreplication.factor=3\nmin.insync.replicas=2\n", "[topic.properties] 3 2"},
-		{"topic.properties", "log.retention.ms=6\nreplication.factor=3\nmin.insync.replicas=2\n", "[topic.properties] 3 2"},
-		{"a.yaml", configMap + "  topic.properties: |\n    num.partitions=6\n    replication.factor=1\n", "[topic.properties] 1 1"},
+		{"a.yaml", configMap + "  topic.properties: |\n    num.partitions=6\n    replication.factor=1\n", "[] 1 1"},
 		{"a.tfvars", "topic_config = {\n \"replication.factor\" = 2\n}\n", "[] 2 1"},
 		{"a.yaml", configMap + "  topic.properties: |\n    replication.factor=1\n", "[topic.properties] 1 1"},
 	} {
@@ -301,26 +299,27 @@ func TestOverrideOfAnInternalTopicIsChangedOnThatTopic(t *testing.T) {
 	}
 }
 
-func TestFilesWithABrokersName(t *testing.T) {
+func TestFileThatIdentifiesNoServer(t *testing.T) {
 	const server = "node.id=1\ndefault.replication.factor=3\nmin.insync.replicas=2\n"
-	read := func(text string) (*Cluster, error) {
-		return Read(Request{Newest: "4.3", Files: []File{{"server.properties", []byte(server)}, {"a.properties", []byte(text)}}})
-	}
-	for _, text := range []string{"acks=1\nnum.partitions=3\n", "acks=1\nnum.partitions=3\nreplication.factor=3\n"} {
-		if c, err := read(text); err != nil || c.Groups[0].Settings[Acks].Text != "1" {
-			t.Errorf("%q: got %v and %v, want acks=1", text, c, err)
+	for _, test := range []struct{ text, setting, want string }{
+		{"acks=1\nnum.partitions=3\n", Acks, "1"},
+		{"acks=1\nbootstrap.servers=a:9092\nauto.create.topics.enable=false\n", Acks, "1"},
+		{"acks=1\nnum.partitions=3\nreplication.factor=3\n", Acks, "1"},
+		{"replication.factor=1\nlog.retention.hours=3\n", Factor, "1"},
+		{"replication.factor=1\neligible.leader.replicas.version=1\n", Factor, "1"},
+		{"replication.factor=1\n" + server, Factor, "3"},
+	} {
+		c, err := Read(Request{Newest: "4.3", Files: []File{{"server.properties", []byte(server)}, {"a.properties", []byte(test.text)}}})
+		if err != nil || c.Groups[0].Settings[test.setting].Text != test.want {
+			t.Errorf("%q: got %v and %v, want %s=%s", test.text, c, err, test.setting, test.want)
 		}
 	}
-	if _, err := read("replication.factor=1\nlog.retention.hours=3\n"); !strings.Contains(fmt.Sprint(err), "ignores replication.factor") {
-		t.Errorf("a file that may describe a topic with one replica: got the error %v", err)
-	}
-	if _, err := read("replication.factor=1\n" + server); err != nil {
-		t.Errorf("a server's file: %v", err)
-	}
-}
-
-func TestVersionInATopicsFile(t *testing.T) {
-	if got := outcome("", "topic.properties", "replication.factor=3\ninter.broker.protocol.version=2.8\n"); !strings.HasPrefix(got, "2.8") {
-		t.Errorf("got %s, want Kafka 2.8", got)
+	for text, want := range map[string]string{
+		"replication.factor=3\nmin.insync.replicas=2\ninter.broker.protocol.version=2.8\n": "2.8",
+		"replication.factor=3\nmin.insync.replicas=2\nnum.partitions=6\n":                  "[] 3 2",
+	} {
+		if got := outcome("", "topic.properties", text); !strings.Contains(got, want) {
+			t.Errorf("%q: got %s, want %s", text, got, want)
+		}
 	}
 }

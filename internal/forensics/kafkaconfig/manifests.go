@@ -155,7 +155,7 @@ func (r *reader) walkChildren(n *node, s *scope) {
 	r.supplied = r.supplied || strings.HasSuffix(squash(n.key), "serverproperties")
 	r.readPodVolumes(n)
 	before := r.recognized
-	isBrokerMap := slices.ContainsFunc(n.children, func(child *node) bool { return marksBrokers(child.key) })
+	isBrokerMap := slices.ContainsFunc(n.children, func(child *node) bool { return decidesForBrokers(child.key) })
 	for _, child := range n.children {
 		r.inBrokerMap = isBrokerMap
 		if !listsTopics(child) {
@@ -226,7 +226,7 @@ func (r *reader) addValues(s *scope, settings ...Property) {
 // addUnowned records settings that may be those of brokers or of a topic. Unless the
 // input shows that they are a broker's, a name that only topics have is a topic's.
 func (r *reader) addUnowned(s *scope, settings ...Property) {
-	ofBrokers := s != r.shared || r.inBrokerMap || anyName(settings, marksBrokers)
+	ofBrokers := s != r.shared || r.inBrokerMap || anyName(settings, decidesForBrokers)
 	var others []Property
 	for _, p := range settings {
 		if isOnlyOfTopics(p.Name) && !ofBrokers {
@@ -250,12 +250,12 @@ func (r *reader) scalar(n *node, s *scope) {
 	r.supplied = r.supplied || strings.HasSuffix(squash(key), "serverproperties")
 	settings := r.embedded(n)
 	isFile := strings.HasSuffix(n.key, ".properties")
-	isTopic := isTopicFile(n.key, settings) && anyName(settings, relevant)
+	isTopic := describesTopic(n.key, settings) && anyName(settings, relevant) && !anyName(settings, brokerOnly)
 	switch {
 	case isFile && anyName(settings, isServerSetting):
 		r.addBroker(n.place(), settings)
 	case isFile && isTopic:
-		r.addTopicFile(r.topicNamed(n.key), settings)
+		r.addAll(r.topicNamed(n.key), settings)
 	case strings.HasSuffix(squash(key), "serverproperties"):
 		r.addValues(s, settings...)
 	default:

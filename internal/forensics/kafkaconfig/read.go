@@ -90,8 +90,8 @@ type reader struct {
 	module        terraform
 
 	deployment              Deployment
-	declaredFactor          entry // the default of a topic that a file declares, which an admin client creates
-	misplaced               []misplacement
+	declaredFactor          entry             // the default of a topic that a file declares, which an admin client creates
+	misplaced               []Property        // settings in a place where Kafka ignores them
 	unseen                  map[role][]string // the settings that depend on nodes that the input omits
 	brokerMinISR, elrMinISR Value             // see Target
 

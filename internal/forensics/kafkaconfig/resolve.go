@@ -204,15 +204,13 @@ func (r *reader) checkUnseenNodes() {
 }
 
 // checkMisplaced reports the settings that Kafka ignores where they are. If such a line is
-// less safe than a value that mc would have to assume, or may be a topic's, the input is refused.
+// less safe than a value that mc would have to assume, the input is refused.
 func (r *reader) checkMisplaced(c *Cluster) error {
 	for _, p := range r.misplaced {
-		s, e := settingNamed(p.Name), parseEntry(p.Property)
-		mayApply := p.guessed != nil && len(p.guessed.values[Factor]) == 0
+		s, e := settingNamed(p.Name), parseEntry(p)
 		contradicts := func(g Group) bool {
 			v := g.Settings[s.name]
-			isInDoubt := v.Assumed || mayApply && v.From != CommandLine
-			return isInDoubt && e.problem == nil && compareSafety(s.name, e.Text, v.Text) < 0
+			return v.Assumed && e.problem == nil && compareSafety(s.name, e.Text, v.Text) < 0
 		}
 		if slices.ContainsFunc(c.Groups, contradicts) {
 			return fmt.Errorf("%s: Kafka ignores %s here. %s Remove the line, or add %s=VALUE to the command", p.Place, p.Name, s.elsewhere, s.name)

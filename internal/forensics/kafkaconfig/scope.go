@@ -78,24 +78,12 @@ func (r *reader) addAll(s *scope, settings []Property) {
 	if s.topic {
 		from = topicConfig
 	}
-	if ofNode := !s.topic && (s != r.shared || anyName(settings, marksBrokers)); !ofNode {
+	if ofNode := !s.topic && (s != r.shared || anyName(settings, decidesForBrokers)); !ofNode {
 		from |= producerConfig
 	}
-	before := len(r.misplaced)
 	for _, p := range settings {
 		r.addFrom(s, p, from, static)
 	}
-	for i := before; i < len(r.misplaced); i++ {
-		if r.misplaced[i].Name == Factor && !anyName(settings, decidesForBrokers) {
-			r.misplaced[i].guessed = s
-		}
-	}
-}
-
-// misplacement is a setting in a place where Kafka ignores it.
-type misplacement struct {
-	Property
-	guessed *scope // is set if that place may also describe a topic
 }
 
 // addFrom records a setting, unless Kafka ignores it in all of its possible sources.
@@ -103,7 +91,7 @@ func (r *reader) addFrom(s *scope, p Property, from source, at level) {
 	if row := settingNamed(p.Name); row != nil && !row.accepts(p.Name, from) {
 		r.recognized++
 		r.use(p.Name, p.Value, p.Place)
-		r.misplaced = append(r.misplaced, misplacement{Property: Property{p.Name, strings.TrimSpace(p.Value), p.Place}})
+		r.misplaced = append(r.misplaced, Property{p.Name, strings.TrimSpace(p.Value), p.Place})
 		return
 	}
 	r.record(s, p, from&^producerConfig, at)

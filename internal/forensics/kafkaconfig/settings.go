@@ -80,9 +80,6 @@ func brokerOnly(name string) bool {
 	return slices.Contains(serverSettings, name) || brokerName.MatchString(name)
 }
 
-// marksBrokers is brokerOnly without the name that definitions of topics also use.
-func marksBrokers(name string) bool { return brokerOnly(name) && name != "num.partitions" }
-
 // squash removes the differences between minInsyncReplicas, min_insync_replicas and the like.
 func squash(name string) string { return separators.Replace(strings.ToLower(name)) }
 

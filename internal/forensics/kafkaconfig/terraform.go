@@ -85,7 +85,8 @@ func (r *reader) scopeOfModule(arguments *node) *scope {
 
 // configuresBrokers reports whether a tree defines a setting that no topic has.
 func configuresBrokers(n *node) bool {
-	return decidesForBrokers(n.key) || slices.ContainsFunc(n.children, configuresBrokers)
+	isOfCluster := decidesForBrokers(n.key) || slices.Contains(clusterSettings, n.key)
+	return isOfCluster || slices.ContainsFunc(n.children, configuresBrokers)
 }
 
 // hasSetting reports whether a tree defines a relevant setting.

@@ -23,9 +23,7 @@ func (r *reader) readProperties(file string, data []byte) error {
 		return err
 	}
 	isFeature := func(name string) bool { return name == metadataVersion || name == ELR }
-	isClient := anyName(settings, func(name string) bool { return name == Acks }) && !anyName(settings, marksBrokers)
-	broker := anyName(settings, brokerOnly) && !isTopicFile(file, settings) && !isClient
-	hasFeature := anyName(settings, isFeature) && !anyName(settings, isOnlyOfTopics)
+	broker := anyName(settings, brokerOnly)
 	awaited := !r.supplied && slices.ContainsFunc(r.nodes.list, func(n *scope) bool { return n.external != "" })
 	topic := r.sawBroker && !awaited || describesTopic(file, settings)
 	isProducer := strings.Contains(filepath.Base(file), "producer")
@@ -41,50 +39,47 @@ func (r *reader) readProperties(file string, data []byte) error {
 	case !broker && !anyName(settings, func(name string) bool { return relevant(name) && canonical(name) != Acks }):
 		r.sawProducer = r.sawProducer || isProducer
 		r.addAll(r.shared, settings)
-	case broker || !topic || hasFeature:
+	case broker || !topic || anyName(settings, isFeature):
+		if !identifiesServer(file, settings) {
+			settings = r.addToClients(settings)
+		}
 		if s := r.addBroker(file, settings); s.complete && anyName(settings, func(name string) bool { return strings.HasSuffix(name, "listeners") }) {
 			s.file = file // A file without listeners is probably an excerpt.
 		}
 	default:
 		s := r.topicNamed(file)
 		s.existing, s.file = true, file
-		r.addTopicFile(s, settings)
+		r.addAll(s, settings)
 	}
 	return nil
 }
 
-// addTopicFile records the settings of a topic's file. Those that describe the cluster apply to all of it.
-func (r *reader) addTopicFile(topic *scope, settings []Property) {
-	var own []Property
+// addToClients applies the settings that only topics or producers have to all of them, and returns the other settings.
+func (r *reader) addToClients(settings []Property) (others []Property) {
 	for _, p := range settings {
-		if slices.Contains(clusterSettings, p.Name) {
+		switch {
+		case isOnlyOfTopics(p.Name):
+			r.warn("Brokers ignore the topic setting %s (%s). mc assumes that your topics have it.", p.Name, location(p.Place))
+			r.addFrom(r.shared, p, topicConfig, static)
+		case canonical(p.Name) == Acks:
 			r.add(r.shared, p)
-		} else {
-			own = append(own, p)
+		default:
+			others = append(others, p)
 		}
 	}
-	r.addAll(topic, own)
+	return others
+}
+
+// identifiesServer reports whether a file is certain to be a server's, so that Kafka ignores its other settings.
+func identifiesServer(file string, settings []Property) bool {
+	return anyOf(words(filepath.Base(file)), []string{"server", "broker", "controller"}) || anyName(settings, decidesForBrokers)
 }
 
 // describesTopic reports whether the name or the settings of a properties file are those of a topic.
 func describesTopic(file string, settings []Property) bool {
 	usualInTopics := []string{Factor, topicFlush, "retention.ms", "retention.bytes", "cleanup.policy", "segment.bytes"}
-	return namesTopic(file) || anyName(settings, func(name string) bool { return slices.Contains(usualInTopics, name) })
-}
-
-func namesTopic(file string) bool {
-	return strings.Contains(strings.ToLower(filepath.Base(file)), "topic")
-}
-
-// isTopicFile reports whether a properties file describes a topic, and no broker.
-func isTopicFile(file string, settings []Property) bool {
-	switch {
-	case !anyName(settings, isOnlyOfTopics):
-		return describesTopic(file, settings) && !anyName(settings, brokerOnly)
-	case namesTopic(file):
-		return !anyName(settings, decidesForBrokers)
-	}
-	return !anyName(settings, marksBrokers)
+	hasName := strings.Contains(strings.ToLower(filepath.Base(file)), "topic")
+	return hasName || anyName(settings, func(name string) bool { return slices.Contains(usualInTopics, name) })
 }
 
 // decidesForBrokers reports whether a name, in any spelling, identifies a server or is that of a relevant setting that no topic has.
