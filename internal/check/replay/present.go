@@ -206,6 +206,11 @@ func presentSettings(ctx context.Context, l *load.Loader, own *registry.Entry, f
 		isCollection := diagnose.IsSize(recorded[name]) && !tlatext.IsInteger(recorded[name])
 		return set[name] != "" && ofSpec[name] == "" && (isCollection || unknownValues(own.Module(), f, name) != nil)
 	}
+	// A larger number is no fix unless an edit of the spec sets it.
+	keepsNumber := func(name string) bool {
+		isOwnNumber := set[name] != "" && tlatext.IsInteger(recorded[name])
+		return isOwnNumber && (ofSpec[name] == "" || !isEdited(l, target.Spec, f))
+	}
 	var members []string // A constant may name a member of a collection that the trace keeps.
 	for _, name := range names {
 		if (isLarger(name) || mayBeFromFlag(name)) && diagnose.IsSize(recorded[name]) {
@@ -219,7 +224,7 @@ func presentSettings(ctx context.Context, l *load.Loader, own *registry.Entry, f
 		switch {
 		case tlatext.Equal(was, is), isMember, mayBeFromFlag(name):
 		case was == "" && (!isWord(is) || ofSpec[name] == ""): // The replaced definition may be a bound.
-		case isLarger(name):
+		case isLarger(name), keepsNumber(name):
 			if ofSpec[name] != "" && isEdited(l, target.Spec, f) {
 				kept = append(kept, keptClause(name, was, is))
 			}
