@@ -98,19 +98,15 @@ func determinants(action *ir.Expr, v *ir.Variable) (parts []*ir.Expr) {
 	return parts
 }
 
-// guardsOf returns the parts of an action that can disable it. It omits the values that the action assigns.
+// guardsOf returns the conjuncts of an action that assign nothing, and the sets of its quantifiers.
 func guardsOf(action *ir.Expr) (guards []*ir.Expr) {
 	ir.Walk(action, func(e *ir.Expr) bool {
-		if e.Level < ir.ActionLevel || onlyAssigns(e) {
-			return false
-		}
-		if e.Op == ir.In && e.Args[0].Op == ir.Prime { // The set can be empty.
-			guards = append(guards, e.Args[1])
+		if e.Level < ir.ActionLevel {
 			return false
 		}
 		guards = append(guards, testsOfNextState(e)...)
 		for child := range e.Children() {
-			if child.Level < ir.ActionLevel && e.Op != ir.Call { // A guard that uses an argument leads to it.
+			if isGuarded := e.Op == ir.And || e.Op == ir.Exists; isGuarded && child.Level < ir.ActionLevel {
 				guards = append(guards, child)
 			}
 		}
@@ -119,27 +115,9 @@ func guardsOf(action *ir.Expr) (guards []*ir.Expr) {
 	return guards
 }
 
-// onlyAssigns reports whether every branch of an action consists of assignments.
-func onlyAssigns(action *ir.Expr) bool {
-	doesMore := func(e *ir.Expr) bool { return !onlyAssigns(e) }
-	switch action.Op {
-	case ir.Eq:
-		return action.Args[0].Op == ir.Prime
-	case ir.In:
-		return action.Args[0].Op == ir.Prime && action.Args[1].Op == ir.SetEnum
-	case ir.And:
-		return !slices.ContainsFunc(action.Args, doesMore) && testsOfNextState(action) == nil
-	case ir.If:
-		return !slices.ContainsFunc(action.Args[1:], doesMore)
-	case ir.Call:
-		return !action.Def.Recursive && onlyAssigns(action.Def.Body)
-	}
-	return action.Op == ir.Unchanged
-}
-
 // testsOfNextState returns the conjuncts of an action that look like assignments, but test a variable that an earlier conjunct sets.
 func testsOfNextState(action *ir.Expr) (tests []*ir.Expr) {
-	conjuncts := analysis.ConjunctsOf(action)
+	conjuncts := analysis.Conjuncts(action)
 	for i, conjunct := range conjuncts {
 		isRelation := conjunct.Op == ir.Eq || conjunct.Op == ir.In
 		if !isRelation || conjunct.Args[0].Op != ir.Prime {
