@@ -55,7 +55,8 @@ func parseEnvLine(line, at string) (variables []Property, rest string) {
 // envContinuation distinguishes a list of variables, which has no continuation lines, from a script.
 func envContinuation(name, text string) continuation {
 	for _, line := range logicalLines(text, always(noContinuation)) {
-		if !bareAssignment.MatchString(line) && filepath.Ext(name) != ".env" {
+		isCommand := !bareAssignment.MatchString(line) && filepath.Ext(name) != ".env"
+		if isCommand || strings.HasPrefix(line, "export ") {
 			return shellContinuation
 		}
 	}

@@ -245,6 +245,7 @@ func TestSettingsOfNestedText(t *testing.T) {
 		{"a.tf", "module \"a\" {\n source = \"./cluster-with-topics\"\n name = \"prod\"\n p = {\n \"offsets.topic.replication.factor\" = 1\n \"min.insync.replicas\" = 2\n }\n}", "[] 1? 2"},
 		{"a.tf", "module \"a\" {\n source = \"./topic\"\n name = \"a\"\n replication_factor = 1\n config = {\n \"log.retention.ms\" = 1\n }\n}", "[a] 1 1?"},
 		{"a.yaml", configMap + "  topic.properties: |\n    num.partitions=6\n    replication.factor=1\n", "[] 1 1"},
+		{"a.env", "export KAFKA_MIN_INSYNC_REPLICAS=\\\n2\nexport KAFKA_DEFAULT_REPLICATION_FACTOR=3\n", "[] 3 2"},
 		{"a.tfvars", "topic_config = {\n \"replication.factor\" = 2\n}\n", "[] 2 1"},
 		{"a.yaml", configMap + "  topic.properties: |\n    replication.factor=1\n", "[topic.properties] 1 1"},
 	} {
