@@ -19,6 +19,7 @@ import (
 	"mc/internal/check/modes"
 	"mc/internal/check/registry"
 	"mc/internal/check/specfile"
+	"mc/internal/check/suite"
 	"mc/internal/report/warning"
 	"mc/model"
 	"mc/traces"
@@ -206,10 +207,11 @@ func presentSettings(ctx context.Context, l *load.Loader, own *registry.Entry, f
 		isCollection := diagnose.IsSize(recorded[name]) && !tlatext.IsInteger(recorded[name])
 		return set[name] != "" && ofSpec[name] == "" && (isCollection || unknownValues(own.Module(), f, name) != nil)
 	}
+	hasEdit := isEdited(l, target.Spec, f) && suite.HashWith(target.Spec, own.Module()) != f.Spec.Hash // A flag also changes the hash.
 	// A larger number is no fix unless an edit of the spec sets it.
 	keepsNumber := func(name string) bool {
 		isOwnNumber := set[name] != "" && tlatext.IsInteger(recorded[name])
-		return isOwnNumber && (ofSpec[name] == "" || !isEdited(l, target.Spec, f))
+		return isOwnNumber && (ofSpec[name] == "" || !hasEdit)
 	}
 	var members []string // A constant may name a member of a collection that the trace keeps.
 	for _, name := range names {
@@ -225,7 +227,7 @@ func presentSettings(ctx context.Context, l *load.Loader, own *registry.Entry, f
 		case tlatext.Equal(was, is), isMember, mayBeFromFlag(name):
 		case was == "" && (!isWord(is) || ofSpec[name] == ""): // The replaced definition may be a bound.
 		case isLarger(name), keepsNumber(name):
-			if ofSpec[name] != "" && isEdited(l, target.Spec, f) {
+			if ofSpec[name] != "" && hasEdit {
 				kept = append(kept, keptClause(name, was, is))
 			}
 		case is == "" && set[name] == "": // Only the trace's configuration has this constant.
