@@ -190,3 +190,13 @@ func (s *Spec) slips(isSearched bool) (list []transition.Slip) {
 	}
 	return slices.Concat(list, s.environmentSlips(), s.lenientSlips())
 }
+
+// openSuspects implements transition.Source.OpenSuspects.
+func (s *Spec) openSuspects() (list []transition.Slip) {
+	for _, x := range s.suspects {
+		if x.IsSuspected = !x.isConfirmed.Load(); x.IsSuspected {
+			list = append(list, x.Slip)
+		}
+	}
+	return list
+}

@@ -114,7 +114,7 @@ func (w *worker) source() *transition.Source {
 		KeepArguments: func() { w.keeps = true }, Arguments: s.labels.arguments, Whole: w.wholeVariables, ForTests: w.forTests,
 		FormerNames: s.program.FormerNames(), WithFormerNames: written.withFormerNames, NextUses: written.nextUses,
 		Reload: s.reloadWith, Redefine: s.redefine, Constants: s.Constants,
-		Skipped: s.resolved.Skipped, Unconfigured: s.resolved.Unconfigured, UsesEnabled: s.usesEnabled, UnusedSymmetry: s.unusedSymmetry, SkippedAssumptions: s.skippedAssumptions, Slips: s.slips,
+		Skipped: s.resolved.Skipped, Unconfigured: s.resolved.Unconfigured, UsesEnabled: s.usesEnabled, UnusedSymmetry: s.unusedSymmetry, SkippedAssumptions: s.skippedAssumptions, Slips: s.slips, OpenSuspects: s.openSuspects,
 		UseLabels: func(sys *transition.System) {
 			w.mute()
 			sys.SetNext(w.labelledNext)

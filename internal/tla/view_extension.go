@@ -98,15 +98,20 @@ func determinants(action *ir.Expr, v *ir.Variable) (parts []*ir.Expr) {
 	return parts
 }
 
-// guardsOf returns the conjuncts of an action that assign nothing, and the sets of its quantifiers.
+// guardsOf returns the conjuncts of an action that assign nothing, the sets of its quantifiers, and the conditions that select such a conjunct.
 func guardsOf(action *ir.Expr) (guards []*ir.Expr) {
+	isFalsifiable := func(branch *ir.Expr) bool {
+		return branch.Level < ir.ActionLevel && !(branch.Op == ir.Bool && branch.Int != 0)
+	}
 	ir.Walk(action, func(e *ir.Expr) bool {
 		if e.Level < ir.ActionLevel {
 			return false
 		}
 		guards = append(guards, testsOfNextState(e)...)
+		hasPredicateBranch := e.Op == ir.If && slices.ContainsFunc(e.Args[1:], isFalsifiable)
+		isGuarded := e.Op == ir.And || e.Op == ir.Exists || hasPredicateBranch
 		for child := range e.Children() {
-			if isGuarded := e.Op == ir.And || e.Op == ir.Exists; isGuarded && child.Level < ir.ActionLevel {
+			if isGuarded && child.Level < ir.ActionLevel {
 				guards = append(guards, child)
 			}
 		}

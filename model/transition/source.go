@@ -32,6 +32,8 @@ type Source struct {
 	// Slips returns the mistakes that hide something from a search. The argument says that this
 	// process has made the whole search. Otherwise Slips may examine some states by itself.
 	Slips func(isSearched bool) []Slip
+	// OpenSuspects returns the mistakes that hide nothing in the states examined so far.
+	OpenSuspects func() []Slip
 
 	// UnknownStrings lists the strings of Set that are no literals of the modules or the configuration.
 	UnknownStrings []UnknownString

@@ -295,9 +295,7 @@ func (e *Entry) Check(ctx context.Context, job Job) (_ *report.Outcome, err erro
 		if len(out.Properties) == 0 && r.Complete && r.States.Distinct == 0 && !out.Module.NoBehavior {
 			out.Verdict = model.Vacuous // No property has that verdict for the missing states.
 		}
-		isLimited := r.Cut.By(explorer.MaxDepth) || r.Cut.By(explorer.MaxStates)
-		isPartial := isLimited || out.Verdict == model.Violated && !r.Complete
-		out.Omitted = moduleOmissions(m, job, isPartial)
+		out.Omitted = moduleOmissions(m, job, !r.Complete)
 	}
 	if err := explainMismatch(m, r, job, out); err != nil {
 		return nil, err

@@ -158,17 +158,8 @@ func describeEffects(m *transition.System, cut explorer.Cut, out *report.Module)
 func moduleOmissions(m *transition.System, job Job, isPartial bool) judge.Omissions {
 	isSearchedHere := !job.Options.Resume && job.Options.Result == ""
 	list := judge.OfSource(m.Source, isSearchedHere)
-	if !isPartial || !isSearchedHere {
-		return list
-	}
-	for _, slip := range judge.OfSlips(m.Source, false) {
-		if !slices.Contains(list, slip) {
-			slip.Scope = judge.UnlessStrict
-			if slip.Property != "" { // A PROPERTY claims nothing about later states.
-				slip.Scope = judge.Chosen
-			}
-			list = append(list, slip)
-		}
+	if m.Source != nil && isPartial && isSearchedHere {
+		return append(list, judge.OfOpenSuspects(m.Source)...)
 	}
 	return list
 }

@@ -48,11 +48,27 @@ func OfTranslations(warnings []transition.SourceWarning) (list Omissions) {
 }
 
 // OfSlips returns a gap for each result of [transition.Source.Slips]. The source may be nil.
-func OfSlips(s *transition.Source, isSearched bool) (list Omissions) {
+func OfSlips(s *transition.Source, isSearched bool) Omissions {
 	if s == nil {
 		return nil
 	}
-	for _, slip := range s.Slips(isSearched) {
+	return ofSlips(s.Slips(isSearched))
+}
+
+// OfOpenSuspects returns the mistakes that may matter in the states beyond a partial search.
+func OfOpenSuspects(s *transition.Source) Omissions {
+	list := ofSlips(s.OpenSuspects())
+	for i := range list {
+		list[i].Scope = UnlessStrict
+		if list[i].Property != "" { // A PROPERTY claims nothing about later states.
+			list[i].Scope = Chosen
+		}
+	}
+	return list
+}
+
+func ofSlips(slips []transition.Slip) (list Omissions) {
+	for _, slip := range slips {
 		place := fmt.Sprintf("%s:%d", filepath.Base(slip.File), slip.Line)
 		m := Omission{Kind: AssignedUnchanged, Property: slip.Property, File: slip.File, Line: slip.Line, Detail: place + ": " + slip.Message}
 		if slip.File == "" {
