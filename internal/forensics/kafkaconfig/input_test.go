@@ -308,6 +308,8 @@ func TestFileThatIdentifiesNoServer(t *testing.T) {
 		{"acks=1\nnum.partitions=3\nreplication.factor=3\n", Acks, "1"},
 		{"replication.factor=1\nlog.retention.hours=3\n", Factor, "1"},
 		{"replication.factor=1\neligible.leader.replicas.version=1\n", Factor, "1"},
+		{"replication.factor=1\ndefault.replication.factor=3\n", Factor, "1"},
+		{"acks=1\ndefault.replication.factor=3\n", Acks, "1"},
 		{"replication.factor=1\n" + server, Factor, "3"},
 	} {
 		c, err := Read(Request{Newest: "4.3", Files: []File{{"server.properties", []byte(server)}, {"a.properties", []byte(test.text)}}})

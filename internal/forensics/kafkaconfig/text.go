@@ -73,8 +73,9 @@ func (r *reader) addToClients(settings []Property) (others []Property) {
 // identifiesServer reports whether a file is certain to be a server's, so that Kafka ignores its other settings.
 func identifiesServer(file string, settings []Property) bool {
 	name := words(filepath.Base(file))
-	namesServer := anyOf(name, []string{"server", "broker", "controller"}) && !anyOf(name, []string{"topic", "topics", "producer"})
-	return namesServer || anyName(settings, decidesForBrokers)
+	namesClient := anyOf(name, []string{"topic", "topics", "producer"})
+	suggestsServer := anyOf(name, []string{"server", "broker", "controller"}) || anyName(settings, Internal)
+	return anyName(settings, isServerSetting) || suggestsServer && !namesClient
 }
 
 // describesTopic reports whether the name or the settings of a properties file are those of a topic.
