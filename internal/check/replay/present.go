@@ -96,6 +96,12 @@ func hasModuleOf(target load.Target, f *traces.File) bool {
 	return err == nil && (UsesEarlierModule(f) || load.IsSamePath(source.Module, target.Entry.Module().System().Source.Module))
 }
 
+// hasConfigOf reports whether a spec reads the TLC configuration of a trace.
+func hasConfigOf(target load.Target, f *traces.File) bool {
+	source, err := f.Source.Find()
+	return err != nil || source.Config == "" || load.IsSamePath(source.Config, target.Entry.Module().Config())
+}
+
 func keptClause(name, recorded, ofSpec string) string {
 	return fmt.Sprintf("keeps %s=%s, whereas its spec has %s", name, recorded, ofSpec)
 }
@@ -208,10 +214,10 @@ func presentSettings(ctx context.Context, l *load.Loader, own *registry.Entry, f
 		return set[name] != "" && ofSpec[name] == "" && (isCollection || unknownValues(own.Module(), f, name) != nil)
 	}
 	hasEdit := isEdited(l, target.Spec, f) && suite.HashWith(target.Spec, own.Module()) != f.Spec.Hash // A flag also changes the hash.
-	// A larger number is no fix unless an edit of the spec sets it.
+	// A trace does not say whether a flag, a grid or the spec gave it a number, so only an edit of its configuration replaces one.
+	hasOwnConfig := !hasConfigOf(target, f)
 	keepsNumber := func(name string) bool {
-		isOwnNumber := set[name] != "" && tlatext.IsInteger(recorded[name])
-		return isOwnNumber && (ofSpec[name] == "" || !hasEdit)
+		return tlatext.IsInteger(recorded[name]) && (set[name] != "" || hasOwnConfig)
 	}
 	var members []string // A constant may name a member of a collection that the trace keeps.
 	for _, name := range names {
