@@ -168,8 +168,5 @@ func (s *search) livenessCaveat() string {
 	if s.record.Exited {
 		caveats = append(caveats, "the specification ended the search, and an unexplored behavior could violate the property")
 	}
-	if slices.ContainsFunc(s.m.Rules, func(r transition.Rule) bool { return r.Absent }) {
-		caveats = append(caveats, "fairness treats the disabled actions as enabled, which can hide a violation")
-	}
 	return strings.Join(caveats, "; ")
 }
