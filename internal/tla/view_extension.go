@@ -100,16 +100,12 @@ func determinants(action *ir.Expr, v *ir.Variable) (parts []*ir.Expr) {
 
 // guardsOf returns the conjuncts of an action that assign nothing, the sets of its quantifiers, and the conditions that select such a conjunct.
 func guardsOf(action *ir.Expr) (guards []*ir.Expr) {
-	isFalsifiable := func(branch *ir.Expr) bool {
-		return branch.Level < ir.ActionLevel && !(branch.Op == ir.Bool && branch.Int != 0)
-	}
 	ir.Walk(action, func(e *ir.Expr) bool {
 		if e.Level < ir.ActionLevel {
 			return false
 		}
 		guards = append(guards, testsOfNextState(e)...)
-		hasPredicateBranch := e.Op == ir.If && slices.ContainsFunc(e.Args[1:], isFalsifiable)
-		isGuarded := e.Op == ir.And || e.Op == ir.Exists || hasPredicateBranch
+		isGuarded := e.Op == ir.And || e.Op == ir.Exists || slices.ContainsFunc(branchesOf(e), canBeFalse)
 		for child := range e.Children() {
 			if isGuarded && child.Level < ir.ActionLevel {
 				guards = append(guards, child)
@@ -118,6 +114,23 @@ func guardsOf(action *ir.Expr) (guards []*ir.Expr) {
 		return true
 	})
 	return guards
+}
+
+// branchesOf returns the branches of an IF or a CASE, or nil.
+func branchesOf(e *ir.Expr) (branches []*ir.Expr) {
+	for i, operand := range e.Args {
+		isCaseValue := i%2 == 1 || i == len(e.Args)-1
+		if e.Op == ir.If && i > 0 || e.Op == ir.Case && isCaseValue {
+			branches = append(branches, operand)
+		}
+	}
+	return branches
+}
+
+// canBeFalse reports whether a branch of an action is a state predicate other than TRUE.
+func canBeFalse(branch *ir.Expr) bool {
+	isTrue := branch.Op == ir.Bool && branch.Int == 1
+	return branch.Level < ir.ActionLevel && !isTrue
 }
 
 // testsOfNextState returns the conjuncts of an action that look like assignments, but test a variable that an earlier conjunct sets.

@@ -39,7 +39,7 @@ func (r *Report) omissions(result *proof.Result[transition.State]) (list judge.O
 		list = append(list, judge.Omission{Kind: judge.UncheckedProperty, Separate: true, Text: name + " was not checked",
 			Accept: "A proof checks only the listed invariants, so it has no result for " + english.List(unanswered, "and") + program.Hint("; use mc check for that.")})
 	}
-	slips := slices.DeleteFunc(judge.OfSlips(r.source, false), func(m judge.Omission) bool { return m.Property != "" }) // A proof skips each PROPERTY.
+	slips := judge.OfSlipsInActions(r.source)
 	return slices.Concat(list, judge.OfTranslations(r.source.TranslationWarnings), slips, judge.OfSettings(r.source))
 }
 

@@ -156,12 +156,11 @@ func describeEffects(m *transition.System, cut explorer.Cut, out *report.Module)
 // moduleOmissions returns what every check of a module with the job's settings leaves out.
 // A partial search also names the mistakes that may matter in other states.
 func moduleOmissions(m *transition.System, job Job, isPartial bool) judge.Omissions {
-	isSearchedHere := !job.Options.Resume && job.Options.Result == ""
-	list := judge.OfSource(m.Source, isSearchedHere)
-	if m.Source != nil && isPartial && isSearchedHere {
-		return append(list, judge.OfOpenSuspects(m.Source)...)
+	if m.Source != nil && isPartial {
+		return append(judge.OfSource(m.Source, true), judge.OfOpenSuspects(m.Source)...)
 	}
-	return list
+	isSearchedHere := !job.Options.Resume && job.Options.Result == ""
+	return judge.OfSource(m.Source, isSearchedHere)
 }
 
 // describeView names the VIEW of a module, and the variables that mc has added to it.

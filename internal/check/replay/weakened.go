@@ -22,7 +22,7 @@ import (
 // moduleObjection returns why no search of the changed specification can confirm a fix, or "".
 func moduleObjection(sys *transition.System, c *traces.Comparison) string {
 	f, changed := c.File, sys.Source
-	discarded := judge.OfSlips(changed, false).OfKind(judge.AssignedUnchanged)
+	discarded := judge.OfSlipsInActions(changed).OfKind(judge.AssignedUnchanged)
 	if omitted := append(judge.OfTranslations(changed.TranslationWarnings), discarded...); len(omitted) > 0 {
 		return omitted[0].Text
 	}

@@ -55,6 +55,15 @@ func OfSlips(s *transition.Source, isSearched bool) Omissions {
 	return ofSlips(s.Slips(isSearched))
 }
 
+// OfSlipsInActions is OfSlips for a caller that has made no search and checks no PROPERTY.
+func OfSlipsInActions(s *transition.Source) Omissions {
+	if s == nil {
+		return nil
+	}
+	needsStates := slices.ContainsFunc(s.OpenSuspects(), func(slip transition.Slip) bool { return slip.Property == "" })
+	return slices.DeleteFunc(OfSlips(s, !needsStates), func(m Omission) bool { return m.Property != "" })
+}
+
 // OfOpenSuspects returns the mistakes that may matter in the states beyond a partial search.
 func OfOpenSuspects(s *transition.Source) Omissions {
 	list := ofSlips(s.OpenSuspects())
