@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # build.sh VERSION: makes the harness of Kafka's classes of a release (4.0.0 to 4.4.0) ready to run.
-# Needs a JDK of 17 or later and Maven 3, which asks for the jars once. Everything goes into
+# Needs a JDK of 25 or later and Maven 3.10, which asks for the jars once. Everything goes into
 # ${XDG_CACHE_HOME:-~/.cache}/mc-brokers/VERSION; the last line of the output is that folder.
 set -euo pipefail
 version=${1:?"usage: bash brokers/build.sh VERSION, for example 4.4.0"}
@@ -36,7 +36,7 @@ while read -r last new old; do
 done <"$here/moved.txt"
 
 find "$out/sources" -name '*.java' >"$out/files"
-javac -nowarn --release 17 -cp "$(<"$out/classpath")" -d "$out/classes.new" "@$out/files" 2>&1 |
+javac -nowarn --release 25 -cp "$(<"$out/classpath")" -d "$out/classes.new" "@$out/files" 2>&1 |
 	{ grep -v '^Note:' || true; } >&2
 [[ -f $out/classes.new/mc/brokers/Main.class ]]
 rm -rf "$out/classes"

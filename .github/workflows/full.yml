@@ -46,7 +46,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: '17'
+          java-version: '25'
 
       - name: Check out the TLA+ corpus
         if: matrix.area == 'corpus' || matrix.area == 'tlc'

@@ -6,7 +6,7 @@
   <version>1</version>
   <properties>
     <kafka.version>4.4.0</kafka.version>
-    <log4j.version>2.25.3</log4j.version>
+    <log4j.version>2.26.1</log4j.version>
   </properties>
   <!-- Kafka 3 depends on reload4j, which would take the place of Log4j 2. -->
   <dependencies>

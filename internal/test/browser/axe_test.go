@@ -20,8 +20,8 @@ import (
 
 // axe-core as its package has it.
 const (
-	axeVersion = "4.14.1"
-	axePackage = "e6b0ce02b84d892e2e33e403485e7f3d6c29e2be6df65daf44d89ba564139745" // SHA-256 of the tarball
+	axeVersion = "4.14.2"
+	axePackage = "e371a5d1ea99627ab4c1a55c4bcea983e309887f5e86d91472c28a56c84f4d5c" // SHA-256 of the tarball
 )
 
 // axe is the script of axe-core. Npm brings it; it is not part of the checkout.
