@@ -246,6 +246,7 @@ func TestSettingsOfNestedText(t *testing.T) {
 		{"a.tf", "module \"a\" {\n source = \"./topic\"\n name = \"a\"\n replication_factor = 1\n config = {\n \"log.retention.ms\" = 1\n }\n}", "[a] 1 1?"},
 		{"a.yaml", configMap + "  topic.properties: |\n    num.partitions=6\n    replication.factor=1\n", "[] 1 1"},
 		{"a.env", "export KAFKA_MIN_INSYNC_REPLICAS=\\\n2\nexport KAFKA_DEFAULT_REPLICATION_FACTOR=3\n", "[] 3 2"},
+		{"a.yaml", configMap + "  topic.properties: |\n    default.replication.factor=3\n    replication.factor=1\n", "[] 1 1"},
 		{"a.tfvars", "topic_config = {\n \"replication.factor\" = 2\n}\n", "[] 2 1"},
 		{"a.yaml", configMap + "  topic.properties: |\n    replication.factor=1\n", "[topic.properties] 1 1"},
 	} {
@@ -310,6 +311,7 @@ func TestFileThatIdentifiesNoServer(t *testing.T) {
 		{"replication.factor=1\neligible.leader.replicas.version=1\n", Factor, "1"},
 		{"replication.factor=1\ndefault.replication.factor=3\n", Factor, "1"},
 		{"acks=1\ndefault.replication.factor=3\n", Acks, "1"},
+		{"replication.factor=1\noffsets.topic.replication.factor=3\n", Factor, "1"},
 		{"replication.factor=1\n" + server, Factor, "3"},
 	} {
 		c, err := Read(Request{Newest: "4.3", Files: []File{{"server.properties", []byte(server)}, {"a.properties", []byte(test.text)}}})

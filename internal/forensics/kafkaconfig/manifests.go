@@ -155,7 +155,7 @@ func (r *reader) walkChildren(n *node, s *scope) {
 	r.supplied = r.supplied || strings.HasSuffix(squash(n.key), "serverproperties")
 	r.readPodVolumes(n)
 	before := r.recognized
-	isBrokerMap := slices.ContainsFunc(n.children, func(child *node) bool { return decidesForBrokers(child.key) })
+	isBrokerMap := slices.ContainsFunc(n.children, func(child *node) bool { return isServerSetting(child.key) })
 	for _, child := range n.children {
 		r.inBrokerMap = isBrokerMap
 		if !listsTopics(child) {
@@ -226,7 +226,7 @@ func (r *reader) addValues(s *scope, settings ...Property) {
 // addUnowned records settings that may be those of brokers or of a topic. Unless the
 // input shows that they are a broker's, a name that only topics have is a topic's.
 func (r *reader) addUnowned(s *scope, settings ...Property) {
-	ofBrokers := s != r.shared || r.inBrokerMap || anyName(settings, decidesForBrokers)
+	ofBrokers := s != r.shared || r.inBrokerMap || anyName(settings, isServerSetting)
 	var others []Property
 	for _, p := range settings {
 		if isOnlyOfTopics(p.Name) && !ofBrokers {

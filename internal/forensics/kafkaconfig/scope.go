@@ -78,7 +78,7 @@ func (r *reader) addAll(s *scope, settings []Property) {
 	if s.topic {
 		from = topicConfig
 	}
-	if ofNode := !s.topic && (s != r.shared || anyName(settings, decidesForBrokers)); !ofNode {
+	if ofNode := !s.topic && (s != r.shared || anyName(settings, isServerSetting)); !ofNode {
 		from |= producerConfig
 	}
 	for _, p := range settings {

@@ -85,7 +85,8 @@ func (r *reader) scopeOfModule(arguments *node) *scope {
 
 // configuresBrokers reports whether a tree defines a setting that no topic has.
 func configuresBrokers(n *node) bool {
-	isOfCluster := decidesForBrokers(n.key) || slices.Contains(clusterSettings, n.key)
+	setting := resemble(n.key).setting
+	isOfCluster := isServerSetting(n.key) || slices.Contains(slices.Concat(clusterSettings, []string{defaultFactor, Flush}), setting)
 	return isOfCluster || slices.ContainsFunc(n.children, configuresBrokers)
 }
 

@@ -74,8 +74,8 @@ func (r *reader) addToClients(settings []Property) (others []Property) {
 func identifiesServer(file string, settings []Property) bool {
 	name := words(filepath.Base(file))
 	namesClient := anyOf(name, []string{"topic", "topics", "producer"})
-	suggestsServer := anyOf(name, []string{"server", "broker", "controller"}) || anyName(settings, Internal)
-	return anyName(settings, isServerSetting) || suggestsServer && !namesClient
+	namesServer := anyOf(name, []string{"server", "broker", "controller"})
+	return anyName(settings, isServerSetting) || namesServer && !namesClient
 }
 
 // describesTopic reports whether the name or the settings of a properties file are those of a topic.
@@ -83,12 +83,6 @@ func describesTopic(file string, settings []Property) bool {
 	usualInTopics := []string{Factor, topicFlush, "retention.ms", "retention.bytes", "cleanup.policy", "segment.bytes"}
 	hasName := strings.Contains(strings.ToLower(filepath.Base(file)), "topic")
 	return hasName || anyName(settings, func(name string) bool { return slices.Contains(usualInTopics, name) })
-}
-
-// decidesForBrokers reports whether a name, in any spelling, identifies a server or is that of a relevant setting that no topic has.
-func decidesForBrokers(name string) bool {
-	setting := resemble(name).setting
-	return isServerSetting(name) || Internal(setting) || slices.Contains([]string{defaultFactor, Flush}, setting)
 }
 
 // isOnlyOfTopics reports whether a name is that of a relevant setting, for which brokers have another name.
