@@ -96,12 +96,6 @@ func hasModuleOf(target load.Target, f *traces.File) bool {
 	return err == nil && (UsesEarlierModule(f) || load.IsSamePath(source.Module, target.Entry.Module().System().Source.Module))
 }
 
-// hasConfigOf reports whether a spec reads the TLC configuration of a trace.
-func hasConfigOf(target load.Target, f *traces.File) bool {
-	source, err := f.Source.Find()
-	return err != nil || source.Config == "" || load.IsSamePath(source.Config, target.Entry.Module().Config())
-}
-
 func keptClause(name, recorded, ofSpec string) string {
 	return fmt.Sprintf("keeps %s=%s, whereas its spec has %s", name, recorded, ofSpec)
 }
@@ -195,33 +189,28 @@ func nearestPoint(ctx context.Context, target load.Target, f *traces.File) load.
 	return target
 }
 
-// presentSettings returns the settings of a TLA+ spec with the larger sizes of f, or nil if f has them.
-// own is the current module with the settings of f. kept has a clause for each larger size that the spec sets.
+// presentSettings returns the settings of a TLA+ spec with the sizes of f, or nil if f has them.
+// own is the current module with the settings of f. kept has a clause for each other size that the spec sets.
 func presentSettings(ctx context.Context, l *load.Loader, own *registry.Entry, f *traces.File, target load.Target) (_ *present, kept []string) {
 	module := target.Entry.Module()
 	ofSpec := module.System().Source.Set
 	recorded, values := collect.Merged(f.Source.Set, own.Module().Constants()), collect.Merged(ofSpec, module.Constants())
 	set, names := collect.Merged(f.Source.Set), slices.Sorted(maps.Keys(collect.Merged(recorded, values)))
 	env := (&moduleChange{loader: l, trace: f}).environment()
-	isLarger := func(name string) bool {
+	// A module does not say which of its constants are bounds, and another size is no fix.
+	isKept := func(name string) bool {
 		was, is := recorded[name], values[name]
 		enablesEvents := env != nil && slices.Contains(env.Enables, name) && diagnose.IsLower(is, was)
-		return diagnose.MayShrink(was, is) || enablesEvents
+		return diagnose.IsSize(was) || diagnose.MayShrink(was, is) || enablesEvents
 	}
-	// A flag may have supplied a collection, or a word that the module has renamed since.
+	// A flag may have supplied a word that the module has renamed since.
 	mayBeFromFlag := func(name string) bool {
-		isCollection := diagnose.IsSize(recorded[name]) && !tlatext.IsInteger(recorded[name])
-		return set[name] != "" && ofSpec[name] == "" && (isCollection || unknownValues(own.Module(), f, name) != nil)
+		return set[name] != "" && ofSpec[name] == "" && unknownValues(own.Module(), f, name) != nil
 	}
 	hasEdit := isEdited(l, target.Spec, f) && suite.HashWith(target.Spec, own.Module()) != f.Spec.Hash // A flag also changes the hash.
-	// A trace does not say whether a flag, a grid or the spec gave it a number, so only an edit of its configuration replaces one.
-	hasOwnConfig := !hasConfigOf(target, f)
-	keepsNumber := func(name string) bool {
-		return tlatext.IsInteger(recorded[name]) && (set[name] != "" || hasOwnConfig)
-	}
-	var members []string // A constant may name a member of a collection that the trace keeps.
+	var members []string                                                                               // A constant may name a member of a collection that the trace keeps.
 	for _, name := range names {
-		if (isLarger(name) || mayBeFromFlag(name)) && diagnose.IsSize(recorded[name]) {
+		if diagnose.IsSize(recorded[name]) && !tlatext.Equal(recorded[name], values[name]) {
 			members = append(members, wordsOf(recorded[name])...)
 		}
 	}
@@ -232,7 +221,7 @@ func presentSettings(ctx context.Context, l *load.Loader, own *registry.Entry, f
 		switch {
 		case tlatext.Equal(was, is), isMember, mayBeFromFlag(name):
 		case was == "" && (!isWord(is) || ofSpec[name] == ""): // The replaced definition may be a bound.
-		case isLarger(name), keepsNumber(name):
+		case isKept(name):
 			if ofSpec[name] != "" && hasEdit {
 				kept = append(kept, keptClause(name, was, is))
 			}
