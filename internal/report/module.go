@@ -92,7 +92,7 @@ func (m *Module) describeSymmetry() string {
 	case m.Symmetry == "":
 		return "not used, because " + m.Asymmetry
 	}
-	return m.Symmetry + ", which is unsound because " + m.Asymmetry
+	return m.Symmetry + ", which failed its audit because " + m.Asymmetry
 }
 
 // passesAny reports whether the result has more than counterexamples, and so depends on the size of the model.

@@ -5,6 +5,7 @@ package tla
 
 import (
 	"slices"
+	"strings"
 
 	"mc/internal/tla/analysis"
 	"mc/internal/tla/ir"
@@ -85,9 +86,9 @@ func determinants(action *ir.Expr, v *ir.Variable) (parts []*ir.Expr) {
 			return false
 		}
 		parts = append(parts, testsOfNextState(e)...)
-		isAssignment := (e.Op == ir.Eq || e.Op == ir.In) && isNextValue(e.Args[0])
+		setsValue := isAssignment(e) && isNextValue(e.Args[0])
 		for child := range e.Children() {
-			if isAssignment || child.Level < ir.ActionLevel {
+			if setsValue || child.Level < ir.ActionLevel {
 				parts = append(parts, child)
 			} else if e.Op == ir.And && !ir.Contains(child, assigns) {
 				parts = append(parts, guardsOf(child)...)
@@ -98,22 +99,46 @@ func determinants(action *ir.Expr, v *ir.Variable) (parts []*ir.Expr) {
 	return parts
 }
 
-// guardsOf returns the conjuncts of an action that assign nothing, the sets of its quantifiers, and the conditions that select such a conjunct.
+// guardsOf returns the parts of an action that can disable it. It omits the values that the action
+// assigns or shows, and the conditions that only choose between assignments.
 func guardsOf(action *ir.Expr) (guards []*ir.Expr) {
 	ir.Walk(action, func(e *ir.Expr) bool {
-		if e.Level < ir.ActionLevel {
+		if e.Level < ir.ActionLevel || isAssignment(e) || e.Op == ir.Unchanged || isOutput(e) {
 			return false
 		}
-		guards = append(guards, testsOfNextState(e)...)
-		isGuarded := e.Op == ir.And || e.Op == ir.Exists || slices.ContainsFunc(branchesOf(e), canBeFalse)
+		switch e.Op {
+		case ir.Call, ir.Let, ir.Lambda, ir.InLambda, ir.ParamRef, ir.Substituted: // A guard that uses an argument leads to it.
+			return true
+		case ir.If, ir.Case:
+			if !slices.ContainsFunc(branchesOf(e), canBeFalse) {
+				return true
+			}
+		case ir.And, ir.Or, ir.Exists, ir.Forall, ir.Implies:
+			guards = append(guards, testsOfNextState(e)...)
+		default:
+			guards = append(guards, e)
+			return false
+		}
 		for child := range e.Children() {
-			if isGuarded && child.Level < ir.ActionLevel {
+			if child.Level < ir.ActionLevel && !isOutput(child) {
 				guards = append(guards, child)
 			}
 		}
 		return true
 	})
 	return guards
+}
+
+// isAssignment reports whether e has the form v' = value or v' \in set.
+func isAssignment(e *ir.Expr) bool {
+	return (e.Op == ir.Eq || e.Op == ir.In) && e.Args[0].Op == ir.Prime
+}
+
+// isOutput reports whether e prints, writes, asserts or stores a value, which disables no step.
+func isOutput(e *ir.Expr) bool {
+	module, name, _ := strings.Cut(e.Text, "!")
+	isWriter := slices.Contains([]string{"IOUtils", "CSV", "Json"}, module)
+	return e.Op == ir.Builtin && (isWriter || slices.Contains([]string{"PrintT", "Assert", "TLCSet"}, name))
 }
 
 // branchesOf returns the branches of an IF or a CASE, or nil.
@@ -137,8 +162,7 @@ func canBeFalse(branch *ir.Expr) bool {
 func testsOfNextState(action *ir.Expr) (tests []*ir.Expr) {
 	conjuncts := analysis.Conjuncts(action)
 	for i, conjunct := range conjuncts {
-		isRelation := conjunct.Op == ir.Eq || conjunct.Op == ir.In
-		if !isRelation || conjunct.Args[0].Op != ir.Prime {
+		if !isAssignment(conjunct) {
 			continue
 		}
 		isTested := func(e *ir.Expr) bool { return e.Op == ir.Var && e.Var == conjunct.Args[0].Args[0].Var }

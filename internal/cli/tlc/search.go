@@ -67,7 +67,7 @@ func (r *run) noteAsymmetry(m *report.Module) {
 	if m.Symmetry == "" {
 		r.spec.Symmetry, effect = specfile.Off, "It hides the following error from TLC."
 	}
-	r.warnf(codeGeneral, "The SYMMETRY is unsound, because %s. %s", m.Asymmetry, effect)
+	r.warnf(codeGeneral, "The SYMMETRY failed its audit, because %s. %s", m.Asymmetry, effect)
 }
 
 func (r *run) searchOptions() explorer.Options {
