@@ -20,6 +20,7 @@ import (
 	"mc/internal/check/registry"
 	"mc/internal/check/regression"
 	"mc/internal/check/specfile"
+	"mc/internal/check/suite"
 	"mc/internal/check/tlaload"
 	"mc/internal/report/warning"
 	"mc/model"
@@ -103,6 +104,9 @@ func Compare(ctx context.Context, l *load.Loader, f *traces.File, name, as strin
 func (j *judging) compare(ctx context.Context, l *load.Loader, f *traces.File, name, as string, current *settings) (*traces.Comparison, error) {
 	set, err := load.ParseAssignments(l.Option("set"), l.Set)
 	if err != nil {
+		return nil, err
+	}
+	if err := suite.RefuseFormerNames(f.Model, set); err != nil && f.Source == nil {
 		return nil, err
 	}
 	spec := withOwnNames(l, specOf(l, f, name))

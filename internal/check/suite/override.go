@@ -29,7 +29,7 @@ func (s *Suite) Override(spec *specfile.Spec, values map[string]string, place fu
 	if err != nil {
 		return err
 	}
-	if err := refuseFormerNames(entry, explicit); err != nil {
+	if err := RefuseFormerNames(entry.Name(), explicit); err != nil {
 		return err
 	}
 	key := entry.Variants().Key()
