@@ -14,7 +14,8 @@ func TestSavedTraceFollowsItsSpec(t *testing.T) {
 	const (
 		definition = `Clients, Max|Clients, Max  Safe == FALSE|TRUE|(Safe => At("in") = {})`
 		number     = `Clients, Max|Clients, Max, Locks|TRUE|(Locks < 2 \/ At("in") = {})|Max: 1|Max: 1, Locks: 0`
-		capacity   = "Clients, Max|Clients, Max, Seats|< 2|<= Seats|Max: 1|Max: 1, Seats: 1"
+		configured = `Clients, Max|Clients, Max, Locks|TRUE|(Locks < 2 \/ At("in") = {})|Max = 1|Max = 1 Locks = 0`
+		capacity   = "Clients, Max|Clients, Max, Seats|< 2|<= Seats|Max = 1|Max = 1 Seats = 1"
 		modes      = `Clients, Max|Clients, Max, Mode|TRUE|(Mode \in {"optimistic", "fast"} \/ (Mode = "safe" /\ At("in") = {}))`
 		grid       = modes + `|Max = 1|Max = 1 Mode = "safe"|set: {Max: 1}|grid: [{Mode: [safe, optimistic]}]`
 	)
@@ -30,9 +31,10 @@ func TestSavedTraceFollowsItsSpec(t *testing.T) {
 		"word":                     {modes + "|Max: 1|Max: 1, Mode: optimistic", "Mode: optimistic|Mode: safe", judge.OK},
 		"word with the same bug":   {modes + "|Max: 1|Max: 1, Mode: optimistic", "Mode: optimistic|Mode: fast", judge.Safety},
 		"word that stops the step": {modes + "|Max: 1|Max: 1, Mode: optimistic", "Mode: optimistic|Mode: shut", judge.Safety},
-		"higher number":            {number, "Locks: 0|Locks: 2", judge.OK},
+		"higher number":            {number, "Locks: 0|Locks: 2", judge.Safety}, // It may be a size that a flag has replaced.
+		"configured number":        {configured, "Locks = 0|Locks = 2", judge.OK},
 		"number with the same bug": {number, "Locks: 0|Locks: 1", judge.Safety},
-		"weaker property":          {capacity, "Seats: 1|Seats: 2", judge.Inconclusive},
+		"weaker property":          {capacity, "Seats = 1|Seats = 2", judge.Inconclusive},
 		"lower bound":              {"Alone|Alone ", "Max: 1|Max: 0", judge.Safety},
 		"removed grid point":       {grid, "[safe, optimistic]|[safe]", judge.OK},
 		"remaining grid point":     {grid, "[safe, optimistic]|[optimistic]", judge.Safety},
