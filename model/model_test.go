@@ -72,10 +72,10 @@ func TestConformComplains(t *testing.T) {
 		"no state that Init adds is within the constraint": func(m *model.Model[counter]) {
 			m.Within = func(s *counter) bool { return s.N > 0 }
 		},
-		"the model has no Init":       func(m *model.Model[counter]) { m.Init = nil },
-		"rule Reset has no Expand":    func(m *model.Model[counter]) { m.Rules[1].Expand = nil },
-		"has 7 Params":                func(m *model.Model[counter]) { m.Rules[1].Params = make([]model.Param, 7) },
-		`"deadlock" is empty or used`: func(m *model.Model[counter]) { m.Properties[0].Name = model.DeadlockName },
+		"the model has no Init":                                  func(m *model.Model[counter]) { m.Init = nil },
+		"rule Reset has no Expand":                               func(m *model.Model[counter]) { m.Rules[1].Expand = nil },
+		"has 7 Params":                                           func(m *model.Model[counter]) { m.Rules[1].Params = make([]model.Param, 7) },
+		`"deadlock" is empty or used`:                            func(m *model.Model[counter]) { m.Properties[0].Name = model.DeadlockName },
 		"Widest lacks a bit of model_test.counter.N, which is 4": func(m *model.Model[counter]) { m.Widest = &counter{N: 3} },
 		"rule Reset panics: here": func(m *model.Model[counter]) {
 			m.Rules[1].Expand = func(*counter, *model.Steps[counter]) { panic("here") }
