@@ -87,6 +87,7 @@ func TestTextAroundOutput(t *testing.T) {
 		"orders\n" + summary + "\npayments\n" + summary:                                                                                      "[a] 3 2",
 		"replication.factor=3\nmin.insync.replicas=2\neligible.leader.replicas.version=1\n":                                                  "[] 3 2",
 		"replication.factor=3\nmin.insync.replicas=2\nmetadata.version=3.6-IV2\n":                                                            "3.6",
+		summary + "\n\tTopic: a\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1\tAdding Replicas: \tRemoving Replicas: \ndone\n":           "[a] 3 2",
 		summary + "\nDone\n": "[a] 3 2",
 		output + "Adding Replicas: 3\tRemoving Replicas: \n":                                    "f:3: this line is not in the tool's format",
 		"node.id=1\ndefault.replication.factor=3\nmin.insync.replicas=2 # für alle\n":           "Kafka reads the comment as part of the value",
@@ -311,6 +312,7 @@ func TestFileThatIdentifiesNoServer(t *testing.T) {
 		{"replication.factor=1\neligible.leader.replicas.version=1\n", Factor, "1"},
 		{"replication.factor=1\ndefault.replication.factor=3\n", Factor, "1"},
 		{"acks=1\ndefault.replication.factor=3\n", Acks, "1"},
+		{"replication.factor=1\nlisteners=PLAINTEXT://:9092\ndefault.replication.factor=3\n", Factor, "3"},
 		{"replication.factor=1\noffsets.topic.replication.factor=3\n", Factor, "1"},
 		{"replication.factor=1\n" + server, Factor, "3"},
 	} {

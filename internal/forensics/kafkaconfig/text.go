@@ -75,7 +75,9 @@ func identifiesServer(file string, settings []Property) bool {
 	name := words(filepath.Base(file))
 	namesClient := anyOf(name, []string{"topic", "topics", "producer"})
 	namesServer := anyOf(name, []string{"server", "broker", "controller"})
-	return anyName(settings, isServerSetting) || namesServer && !namesClient
+	hasListeners := anyName(settings, func(name string) bool { return name == "listeners" })
+	suggestsServer := hasListeners || namesServer
+	return anyName(settings, isServerSetting) || suggestsServer && !namesClient
 }
 
 // describesTopic reports whether the name or the settings of a properties file are those of a topic.
