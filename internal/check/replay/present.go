@@ -192,6 +192,10 @@ func nearestPoint(ctx context.Context, target load.Target, f *traces.File) load.
 // presentSettings returns the settings of a TLA+ spec with the sizes of f, or nil if f has them.
 // own is the current module with the settings of f. kept has a clause for each other size that the spec sets.
 func presentSettings(ctx context.Context, l *load.Loader, own *registry.Entry, f *traces.File, target load.Target) (_ *present, kept []string) {
+	// Without an edit, nobody has applied a fix. A flag changes the hash too, so the test uses the settings of f.
+	if !isEdited(l, target.Spec, f) || suite.HashWith(target.Spec, own.Module()) == f.Spec.Hash {
+		return nil, nil
+	}
 	module := target.Entry.Module()
 	ofSpec := module.System().Source.Set
 	recorded, values := collect.Merged(f.Source.Set, own.Module().Constants()), collect.Merged(ofSpec, module.Constants())
@@ -207,8 +211,7 @@ func presentSettings(ctx context.Context, l *load.Loader, own *registry.Entry, f
 	mayBeFromFlag := func(name string) bool {
 		return set[name] != "" && ofSpec[name] == "" && unknownValues(own.Module(), f, name) != nil
 	}
-	hasEdit := isEdited(l, target.Spec, f) && suite.HashWith(target.Spec, own.Module()) != f.Spec.Hash // A flag also changes the hash.
-	var members []string                                                                               // A constant may name a member of a collection that the trace keeps.
+	var members []string // A constant may name a member of a collection that the trace keeps.
 	for _, name := range names {
 		if diagnose.IsSize(recorded[name]) && !tlatext.Equal(recorded[name], values[name]) {
 			members = append(members, wordsOf(recorded[name])...)
@@ -222,7 +225,7 @@ func presentSettings(ctx context.Context, l *load.Loader, own *registry.Entry, f
 		case tlatext.Equal(was, is), isMember, mayBeFromFlag(name):
 		case was == "" && (!isWord(is) || ofSpec[name] == ""): // The replaced definition may be a bound.
 		case isKept(name):
-			if ofSpec[name] != "" && hasEdit {
+			if ofSpec[name] != "" {
 				kept = append(kept, keptClause(name, was, is))
 			}
 		case is == "" && set[name] == "": // Only the trace's configuration has this constant.
