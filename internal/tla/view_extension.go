@@ -103,7 +103,7 @@ func determinants(action *ir.Expr, v *ir.Variable) (parts []*ir.Expr) {
 // assigns or shows, and the conditions that only choose between assignments.
 func guardsOf(action *ir.Expr) (guards []*ir.Expr) {
 	ir.Walk(action, func(e *ir.Expr) bool {
-		if e.Level < ir.ActionLevel || isAssignment(e) || e.Op == ir.Unchanged || isOutput(e) {
+		if e.Level < ir.ActionLevel || isAssignment(e) || e.Op == ir.Unchanged {
 			return false
 		}
 		switch e.Op {
@@ -116,7 +116,9 @@ func guardsOf(action *ir.Expr) (guards []*ir.Expr) {
 		case ir.And, ir.Or, ir.Exists, ir.Forall, ir.Implies:
 			guards = append(guards, testsOfNextState(e)...)
 		default:
-			guards = append(guards, e)
+			if isComparison(e) {
+				guards = append(guards, e)
+			}
 			return false
 		}
 		for child := range e.Children() {
@@ -134,11 +136,17 @@ func isAssignment(e *ir.Expr) bool {
 	return (e.Op == ir.Eq || e.Op == ir.In) && e.Args[0].Op == ir.Prime
 }
 
+// isComparison reports whether e is a relation between values, or a negation.
+func isComparison(e *ir.Expr) bool {
+	isOrder := e.Op == ir.Builtin && slices.Contains([]string{"Naturals!<", "Naturals!>", `Naturals!\leq`, `Naturals!\geq`}, e.Text)
+	return isOrder || slices.Contains([]ir.Op{ir.Not, ir.Equiv, ir.Eq, ir.NotEq, ir.In, ir.NotIn, ir.SubsetEq}, e.Op)
+}
+
 // isOutput reports whether e prints, writes, asserts or stores a value, which disables no step.
 func isOutput(e *ir.Expr) bool {
 	module, name, _ := strings.Cut(e.Text, "!")
 	isWriter := slices.Contains([]string{"IOUtils", "CSV", "Json"}, module)
-	return e.Op == ir.Builtin && (isWriter || slices.Contains([]string{"PrintT", "Assert", "TLCSet"}, name))
+	return e.Op == ir.Builtin && (isWriter || slices.Contains([]string{"Print", "PrintT", "Assert", "TLCSet"}, name))
 }
 
 // branchesOf returns the branches of an IF or a CASE, or nil.
@@ -152,10 +160,16 @@ func branchesOf(e *ir.Expr) (branches []*ir.Expr) {
 	return branches
 }
 
-// canBeFalse reports whether a branch of an action is a state predicate other than TRUE.
+// canBeFalse reports whether a branch of an action is a state predicate other than TRUE, or has one as a conjunct.
 func canBeFalse(branch *ir.Expr) bool {
-	isTrue := branch.Op == ir.Bool && branch.Int == 1
-	return branch.Level < ir.ActionLevel && !isTrue
+	isPredicate := func(e *ir.Expr) bool {
+		isTrue := e.Op == ir.Bool && e.Int == 1
+		return e.Level < ir.ActionLevel && !isTrue && !isOutput(e)
+	}
+	isGuarded := func(e *ir.Expr) bool {
+		return e.Level == ir.ActionLevel && e.Op == ir.And && slices.ContainsFunc(e.Args, isPredicate)
+	}
+	return isPredicate(branch) || ir.Contains(branch, isGuarded)
 }
 
 // testsOfNextState returns the conjuncts of an action that look like assignments, but test a variable that an earlier conjunct sets.
