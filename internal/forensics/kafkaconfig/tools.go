@@ -25,7 +25,7 @@ var (
 	// heading matches a single word. After the summary of a topic, only the end of a Boolean value would matter.
 	heading = lazyregexp.New(`^[a-zA-Z][\w.-]*$`)
 	// wholeLine matches a header, a setting, a feature or a partition of which a wrap cannot have cut off anything that mc reads.
-	wholeLine = lazyregexp.New(`(?i)configs for .* are:$| synonyms=\{[^{]*\}$|\sIsr:([\d,\s]|\w+:)*$|\sRemoving Replicas:[\d,\s]*$|\sLastKnownElr:|\sEpoch: *\S+$`)
+	wholeLine = lazyregexp.New(`(?i)configs for .* are:$| synonyms=\{[^{]*\}$|\sIsr:([\d,\s]|\w+:)*$|\sRemoving Replicas:[\d,\s]*$|\sMarkedForDeletion:|\sLastKnownElr:|\sEpoch: *\S+$`)
 	// cutSetting matches a list of settings that ends within a name, or in a listValue.
 	cutSetting = lazyregexp.New(`(^|,)[a-z][\w.]*$|,$`)
 	// listValue matches a last setting that lists words or classes. Its name is a plural, or cleanup.policy.
