@@ -124,9 +124,15 @@ func presentConstants(own *registry.Entry, f *traces.File, ofSpec map[string]str
 			raised[c.Name] = is
 		case mayBeBound && isEdited:
 			kept = append(kept, keptClause(c.Name, was, is))
-		case set[c.Name] != was && (ofSpec[c.Name] != "" || f.Constants[c.Name] != ""):
+		case set[c.Name] == was, ofSpec[c.Name] == "" && f.Constants[c.Name] == "":
+		case isEdited:
 			changes = append(changes, c.Name+"="+is)
+		case ofSpec[c.Name] != "":
+			kept = append(kept, keptClause(c.Name, was, is))
 		}
+	}
+	if !isEdited { // Nobody has applied a fix.
+		return nil, kept
 	}
 	// The spec searches its larger bounds itself. The trace needs them only if they are part of the fix.
 	stops := func(set map[string]string) bool {
@@ -135,7 +141,7 @@ func presentConstants(own *registry.Entry, f *traces.File, ofSpec map[string]str
 	}
 	_, rejected := own.Vocabulary(set)
 	larger := collect.Merged(set, raised)
-	isPartOfFix := func() bool { return isEdited && len(raised) > 0 && !stops(set) && stops(larger) }
+	isPartOfFix := func() bool { return len(raised) > 0 && !stops(set) && stops(larger) }
 	if rejected != nil || isPartOfFix() {
 		set = larger
 		for _, name := range slices.Sorted(maps.Keys(raised)) {
@@ -193,9 +199,7 @@ func nearestPoint(ctx context.Context, target load.Target, f *traces.File) load.
 // own is the current module with the settings of f. kept has a clause for each other size that the spec sets.
 func presentSettings(ctx context.Context, l *load.Loader, own *registry.Entry, f *traces.File, target load.Target) (_ *present, kept []string) {
 	// Without an edit, nobody has applied a fix. A flag changes the hash too, so the test uses the settings of f.
-	if !isEdited(l, target.Spec, f) || suite.HashWith(target.Spec, own.Module()) == f.Spec.Hash {
-		return nil, nil
-	}
+	hasEdit := isEdited(l, target.Spec, f) && suite.HashWith(target.Spec, own.Module()) != f.Spec.Hash
 	module := target.Entry.Module()
 	ofSpec := module.System().Source.Set
 	recorded, values := collect.Merged(f.Source.Set, own.Module().Constants()), collect.Merged(ofSpec, module.Constants())
@@ -224,8 +228,8 @@ func presentSettings(ctx context.Context, l *load.Loader, own *registry.Entry, f
 		switch {
 		case tlatext.Equal(was, is), isMember, mayBeFromFlag(name):
 		case was == "" && (!isWord(is) || ofSpec[name] == ""): // The replaced definition may be a bound.
-		case isKept(name):
-			if ofSpec[name] != "" {
+		case isKept(name), !hasEdit:
+			if ofSpec[name] != "" && (hasEdit || !isKept(name)) {
 				kept = append(kept, keptClause(name, was, is))
 			}
 		case is == "" && set[name] == "": // Only the trace's configuration has this constant.
