@@ -74,7 +74,7 @@ func (s *search) unreducedSearch(depth int) (*transition.System, Options) {
 	}
 	states, depth := cmp.Or(s.opt.maxUnreduced, maxUnreduced), max(minUnreducedDepth, unreducedDepthFactor*depth)
 	o.MaxDepth, o.MaxStates = min(depth, cmp.Or(o.MaxDepth, depth)), min(states, cmp.Or(o.MaxStates, states))
-	return s.m.Edit(func(m *transition.System) { m.Key, m.KeyWords = nil, 0 }), o
+	return withoutView(s.m), o
 }
 
 // decideUnreduced repeats the search without SYMMETRY or VIEW, which can both hide a

@@ -6,6 +6,7 @@ package tla
 import (
 	"slices"
 
+	"mc/internal/tla/eval"
 	"mc/internal/tla/ir"
 )
 
@@ -47,6 +48,17 @@ func extendedView(r *ir.Spec) *ir.Expr {
 	return extended
 }
 
+// beyondView implements transition.Source.BeyondView. A second search would repeat any output or effect.
+func (s *Spec) beyondView() (names []string) {
+	if s.addedToView == nil || slices.ContainsFunc(slices.Concat(s.program.Behavior(), s.safetyFormulas()), (*eval.Formula).Prints) {
+		return nil
+	}
+	for _, p := range s.asked {
+		names = append(names, p.Name)
+	}
+	return append(names, s.resolved.Added...)
+}
+
 // variablesIn returns the references to variables in an expression.
 func variablesIn(body *ir.Expr) (variables []*ir.Expr) {
 	ir.Walk(body, func(e *ir.Expr) bool {
@@ -77,7 +89,8 @@ func determinants(action *ir.Expr, v *ir.Variable) (parts []*ir.Expr) {
 		}
 		isAssignment := (e.Op == ir.Eq || e.Op == ir.In) && isNextValue(e.Args[0])
 		for child := range e.Children() {
-			if isAssignment || child.Level < ir.ActionLevel {
+			isCondition := child.Level < ir.ActionLevel && e.Op != ir.Call // A part that uses an argument leads to it.
+			if isAssignment || isCondition {
 				parts = append(parts, child)
 			}
 		}
