@@ -85,7 +85,7 @@ func TestTextAroundOutput(t *testing.T) {
 		summary + "\n\nBroker 1:\n" + configs:                                                                                                "[a] 3 2",
 		summary + "\n\nproduction\n":                                                                                                         "[a] 3 2",
 		"orders\n" + summary + "\npayments\n" + summary:                                                                                      "[a] 3 2",
-		"replication.factor=3\nmin.insync.replicas=2\neligible.leader.replicas.version=1\n":                                                  "[] 3 2",
+		"replication.factor=3\nmin.insync.replicas=2\neligible.leader.replicas.version=1\n":                                                  "[f] 3 2",
 		"replication.factor=3\nmin.insync.replicas=2\nmetadata.version=3.6-IV2\n":                                                            "3.6",
 		summary + "\n\tTopic: a\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1\tAdding Replicas: \tRemoving Replicas: \ndone\n":           "[a] 3 2",
 		summary + "\nDone\n": "[a] 3 2",

@@ -22,7 +22,9 @@ func (r *reader) readProperties(file string, data []byte) error {
 	if err != nil {
 		return err
 	}
-	isFeature := func(name string) bool { return name == metadataVersion || name == ELR }
+	isFeature := func(name string) bool {
+		return name == metadataVersion || name == ELR && !describesTopic(file, settings)
+	}
 	broker := anyName(settings, brokerOnly)
 	awaited := !r.supplied && slices.ContainsFunc(r.nodes.list, func(n *scope) bool { return n.external != "" })
 	topic := r.sawBroker && !awaited || describesTopic(file, settings)
