@@ -22,7 +22,9 @@ import (
 // Limits on the states of an ordinary check, and of one that need not be complete.
 const (
 	MaxCheckedStates = 20_000_000
-	sampledStates    = 200_000
+	// QuickStates limits a search of the whole model that need not confirm a fix.
+	QuickStates   = maxStates
+	sampledStates = 200_000
 
 	statesAfterFailure = 10_000 // The replayed steps fail the check, so a search can only add detail.
 )

@@ -55,7 +55,11 @@ func (j *judging) judge(ctx context.Context, l *load.Loader, c *traces.Compariso
 			return j.searcher.Search(ctx, suite.Search{Entry: entry, Spec: spec, Job: job, Log: l.Warnings, IsShared: true})
 		}
 	}
-	j.result = diagnose.Judge(ctx, c, change.Within(l.Search.Workers, j.maxStates), required)
+	limit := j.maxStates
+	if isPlain := !j.strict && !j.isSaved; isPlain && required != nil {
+		limit = cmp.Or(limit, diagnose.QuickStates)
+	}
+	j.result = diagnose.Judge(ctx, c, change.Within(l.Search.Workers, limit), required)
 	switch {
 	case j.strict:
 	case j.result.Exhaustive:
