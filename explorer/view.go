@@ -12,8 +12,9 @@ import (
 	"mc/model/transition"
 )
 
-// minStatesWithoutView is the least limit of the search without the view, which often has no end.
-const minStatesWithoutView = 20_000
+// The search without the view often has no end, and its states may grow at each step. Its limits
+// are twice the size of the first search, but at least these.
+const minStatesWithoutView, minDepthWithoutView = 20_000, 14
 
 // searchBeyondView is searchWithSymmetry, followed by a short search without the view for the
 // properties of [transition.Source.BeyondView]. Only the traces of the second search count.
@@ -23,18 +24,18 @@ func searchBeyondView(ctx context.Context, m *transition.System, opt Options) (*
 	if err != nil || !r.Complete {
 		return r, err
 	}
-	o := Options{Check: openBeyondView(m, r), Workers: opt.Workers, Memory: opt.Memory, rehearsal: true,
-		MaxStates: max(minStatesWithoutView, 2*r.States.Distinct),
-		MaxDepth:  max(minUnreducedDepth, unreducedDepthFactor*r.States.Depth)}
-	if o.Check == nil {
-		return r, nil
-	}
-	if opt.Timeout > 0 {
-		o.Timeout = max(time.Nanosecond, opt.Timeout-time.Since(began))
-	}
-	// The user's view excludes these states from the check, so an evaluation may fail in them.
-	if wider, err := runSearch(ctx, withoutView(m), o); err == nil {
-		addTracesBeyondView(r, wider)
+	states, depth := max(minStatesWithoutView, 2*r.States.Distinct), max(minDepthWithoutView, 2*r.States.Depth)
+	o := Options{Workers: opt.Workers, Memory: opt.Memory, rehearsal: true,
+		MaxStates: min(states, cmp.Or(opt.MaxStates, states)), MaxDepth: min(depth, cmp.Or(opt.MaxDepth, depth))}
+	for _, name := range openBeyondView(m, r) {
+		if o.Check = []string{name}; opt.Timeout > 0 {
+			o.Timeout = max(time.Nanosecond, opt.Timeout-time.Since(began))
+		}
+		// An evaluation may fail in the states that the view excludes. Each property
+		// has its own search, so that such an error discards no earlier trace.
+		if wider, err := runSearch(ctx, withoutView(m), o); err == nil {
+			addTracesBeyondView(r, wider)
+		}
 	}
 	return r, nil
 }
@@ -46,7 +47,9 @@ func openBeyondView(m *transition.System, r *Result[transition.State]) (names []
 	}
 	beyond := m.Source.BeyondView()
 	for _, p := range r.Properties {
-		if isOpen := !p.hasTrace() && !p.Kind.Temporal(); isOpen && slices.Contains(beyond, p.Name) {
+		claim, isClaim := m.Property(p.Name)
+		isOpen := isClaim && !p.hasTrace() && !p.Kind.Temporal()
+		if isOpen && slices.Contains(beyond, m.WholeName(claim)) {
 			names = append(names, p.Name)
 		}
 	}
