@@ -312,6 +312,7 @@ func TestFileThatIdentifiesNoServer(t *testing.T) {
 		{"replication.factor=1\neligible.leader.replicas.version=1\n", Factor, "1"},
 		{"replication.factor=1\ndefault.replication.factor=3\n", Factor, "1"},
 		{"acks=1\ndefault.replication.factor=3\n", Acks, "1"},
+		{"min.insync.replicas=2\neligible.leader.replicas.version=0\n", ELR, "0"},
 		{"replication.factor=1\nlisteners=PLAINTEXT://:9092\ndefault.replication.factor=3\n", Factor, "3"},
 		{"replication.factor=1\noffsets.topic.replication.factor=3\n", Factor, "1"},
 		{"replication.factor=1\n" + server, Factor, "3"},

@@ -22,8 +22,10 @@ func (r *reader) readProperties(file string, data []byte) error {
 	if err != nil {
 		return err
 	}
-	isFeature := func(name string) bool {
-		return name == metadataVersion || name == ELR && !describesTopic(file, settings)
+	isServer := identifiesServer(file, settings)
+	if i := slices.IndexFunc(settings, func(p Property) bool { return p.Name == ELR }); i >= 0 && !isServer {
+		r.addFrom(r.shared, settings[i], featureLevel, static) // The line describes the cluster.
+		settings = slices.Delete(settings, i, i+1)
 	}
 	broker := anyName(settings, brokerOnly)
 	awaited := !r.supplied && slices.ContainsFunc(r.nodes.list, func(n *scope) bool { return n.external != "" })
@@ -41,8 +43,8 @@ func (r *reader) readProperties(file string, data []byte) error {
 	case !broker && !anyName(settings, func(name string) bool { return relevant(name) && canonical(name) != Acks }):
 		r.sawProducer = r.sawProducer || isProducer
 		r.addAll(r.shared, settings)
-	case broker || !topic || anyName(settings, isFeature):
-		if !identifiesServer(file, settings) {
+	case broker || !topic || anyName(settings, func(name string) bool { return name == metadataVersion }):
+		if !isServer {
 			settings = r.addToClients(settings)
 		}
 		if s := r.addBroker(file, settings); s.complete && anyName(settings, func(name string) bool { return strings.HasSuffix(name, "listeners") }) {
