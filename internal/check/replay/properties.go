@@ -13,6 +13,7 @@ import (
 	"mc/internal/base/filetree"
 	"mc/internal/check/load"
 	"mc/internal/check/names"
+	"mc/internal/check/regression"
 	"mc/internal/check/specfile"
 	"mc/model"
 	"mc/traces"
@@ -35,7 +36,9 @@ func specOf(l *load.Loader, f *traces.File, name string) *specfile.Spec {
 			module, dirs = source.Module, append(dirs, filepath.Dir(source.Module))
 		}
 	}
-	if parent := filepath.Dir(dirs[0]); filepath.Base(parent) == "testdata" { // A suite keeps the trace.
+	if dir, isKept := regression.SuiteOf(name); isKept {
+		files = append(files, specInSuite(dir, f.Spec.Name, module))
+	} else if parent := filepath.Dir(dirs[0]); filepath.Base(parent) == "testdata" {
 		files = append(files, specInSuite(filepath.Dir(parent), f.Spec.Name, module))
 	}
 	for _, dir := range dirs {
@@ -77,8 +80,9 @@ func readSpecNamed(file, name string) *specfile.Spec {
 
 // hasNamesakes reports whether the suite of a saved trace has several specs of a name. Any of them may have recorded the trace.
 func hasNamesakes(trace, name string) bool {
-	suite, specs := filepath.Dir(filepath.Dir(filepath.Dir(trace))), 0
-	for _, entry := range filetree.YAML(suite) {
+	dir, _ := regression.SuiteOf(trace)
+	specs := 0
+	for _, entry := range filetree.YAML(dir) {
 		if spec := readSpecNamed(entry.Path, name); spec != nil && spec.Name == name {
 			specs++
 		}
