@@ -16,40 +16,45 @@ import (
 // are twice the size of the first search, but at least these.
 const minStatesWithoutView, minDepthWithoutView = 20_000, 14
 
-// searchBeyondView is searchWithSymmetry, followed by a short search without the view for the
-// properties of [transition.Source.BeyondView]. Only the traces of the second search count.
+// searchBeyondView is searchWithSymmetry. If the view has been extended, a short search without
+// it follows, of which only the traces count. The user's limits on size concern the first search.
 func searchBeyondView(ctx context.Context, m *transition.System, opt Options) (*Result[transition.State], error) {
 	began := time.Now()
 	r, err := searchWithSymmetry(ctx, m, opt)
 	if err != nil || !r.Complete {
 		return r, err
 	}
-	states, depth := max(minStatesWithoutView, 2*r.States.Distinct), max(minDepthWithoutView, 2*r.States.Depth)
-	o := Options{Workers: opt.Workers, Memory: opt.Memory, rehearsal: true,
-		MaxStates: min(states, cmp.Or(opt.MaxStates, states)), MaxDepth: min(depth, cmp.Or(opt.MaxDepth, depth))}
-	for _, name := range openBeyondView(m, r) {
-		if o.Check = []string{name}; opt.Timeout > 0 {
+	search := func(properties ...string) (hasResult bool) {
+		o := Options{Check: properties, Workers: opt.Workers, Memory: opt.Memory, rehearsal: true,
+			MaxStates: max(minStatesWithoutView, 2*r.States.Distinct), MaxDepth: max(minDepthWithoutView, 2*r.States.Depth)}
+		if opt.Timeout > 0 {
 			o.Timeout = max(time.Nanosecond, opt.Timeout-time.Since(began))
 		}
-		// An evaluation may fail in the states that the view excludes. Each property
-		// has its own search, so that such an error discards no earlier trace.
-		if wider, err := runSearch(ctx, withoutView(m), o); err == nil {
+		wider, err := runSearch(ctx, withoutView(m), o)
+		if err == nil {
 			addTracesBeyondView(r, wider)
+		}
+		return err == nil
+	}
+	// An evaluation may fail in the states that the view excludes. A search for one property ends at an earlier trace.
+	if open := openBeyondView(m, r); open != nil && !search(open...) && len(open) > 1 {
+		for _, name := range open {
+			search(name)
 		}
 	}
 	return r, nil
 }
 
-// openBeyondView returns the safety properties and goals beyond the view that have no trace.
+// openBeyondView returns the safety properties and goals that have no trace, if the model needs a search without its view.
 func openBeyondView(m *transition.System, r *Result[transition.State]) (names []string) {
-	if m.Source == nil || m.Source.BeyondView == nil || m.Effects != nil {
+	if m.Source == nil || m.Effects != nil {
 		return nil
 	}
-	beyond := m.Source.BeyondView()
+	if needsSearch := m.Source.NeedsSearchWithoutView; needsSearch == nil || !needsSearch() {
+		return nil
+	}
 	for _, p := range r.Properties {
-		claim, isClaim := m.Property(p.Name)
-		isOpen := isClaim && !p.hasTrace() && !p.Kind.Temporal()
-		if isOpen && slices.Contains(beyond, m.WholeName(claim)) {
+		if !p.hasTrace() && !p.Kind.Temporal() {
 			names = append(names, p.Name)
 		}
 	}

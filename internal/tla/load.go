@@ -161,6 +161,7 @@ func (s *Spec) load(readFile func(path string) (*source.File, error)) (err error
 		for _, e := range view.Args[1:] {
 			s.addedToView = append(s.addedToView, e.Var.Name)
 		}
+		s.warnOfHiddenVariables()
 	}
 	if err := s.addProgressClaims(); err != nil {
 		return publicError(err)

@@ -4,8 +4,10 @@ package tla
 // VIEW chose it for the properties of the configuration, so it can hide a violation of others.
 
 import (
+	"fmt"
 	"slices"
 
+	"mc/internal/base/english"
 	"mc/internal/tla/eval"
 	"mc/internal/tla/ir"
 )
@@ -48,15 +50,24 @@ func extendedView(r *ir.Spec) *ir.Expr {
 	return extended
 }
 
-// beyondView implements transition.Source.BeyondView. A second search would repeat any output or effect.
-func (s *Spec) beyondView() (names []string) {
-	if s.addedToView == nil || slices.ContainsFunc(slices.Concat(s.program.Behavior(), s.safetyFormulas()), (*eval.Formula).Prints) {
-		return nil
+// needsSearchWithoutView implements transition.Source.NeedsSearchWithoutView.
+func (s *Spec) needsSearchWithoutView() bool {
+	return s.addedToView != nil && !slices.ContainsFunc(slices.Concat(s.program.Behavior(), s.safetyFormulas()), (*eval.Formula).Prints)
+}
+
+// warnOfHiddenVariables names the variables that an extended view still omits.
+func (s *Spec) warnOfHiddenVariables() {
+	view, components := s.resolved.View, viewComponents(s.resolved.View.Expr)
+	var hidden []string
+	for _, v := range s.resolved.Variables {
+		if !slices.ContainsFunc(components, func(e *ir.Expr) bool { return e.Op == ir.Var && e.Var == v }) {
+			hidden = append(hidden, v.Name)
+		}
 	}
-	for _, p := range s.asked {
-		names = append(names, p.Name)
+	if hidden != nil {
+		message := fmt.Sprintf("the VIEW %s still omits %s, so the search can miss a state that decides an added property", view.Name, english.Few(hidden, 5))
+		s.resolved.Warnings = append(s.resolved.Warnings, ir.Warning{Span: view.Span, Message: message})
 	}
-	return append(names, s.resolved.Added...)
 }
 
 // variablesIn returns the references to variables in an expression.

@@ -34,8 +34,8 @@ type Source struct {
 	Slips func(isSearched bool) []Slip
 	// OpenSuspects returns the mistakes that hide nothing in the states examined so far.
 	OpenSuspects func() []Slip
-	// BeyondView returns the properties for which the VIEW has been extended, and which may depend on further variables.
-	BeyondView func() []string
+	// NeedsSearchWithoutView reports whether the VIEW has been extended for an added property, and a second search would print nothing.
+	NeedsSearchWithoutView func() bool
 
 	// UnknownStrings lists the strings of Set that are no literals of the modules or the configuration.
 	UnknownStrings []UnknownString
