@@ -248,6 +248,7 @@ func TestSettingsOfNestedText(t *testing.T) {
 		{"a.yaml", configMap + "  topic.properties: |\n    num.partitions=6\n    replication.factor=1\n", "[] 1 1"},
 		{"a.env", "export KAFKA_MIN_INSYNC_REPLICAS=\\\n2\nexport KAFKA_DEFAULT_REPLICATION_FACTOR=3\n", "[] 3 2"},
 		{"a.yaml", configMap + "  topic.properties: |\n    default.replication.factor=3\n    replication.factor=1\n", "[] 1 1"},
+		{"a.yaml", "kind: ConfigMap\ndata:\n  server.properties: |\n    min.insync.replicas=2\n    retention.ms=5\n", "[] 1 2"},
 		{"a.tfvars", "topic_config = {\n \"replication.factor\" = 2\n}\n", "[] 2 1"},
 		{"a.yaml", configMap + "  topic.properties: |\n    replication.factor=1\n", "[topic.properties] 1 1"},
 	} {
@@ -323,6 +324,7 @@ func TestFileThatIdentifiesNoServer(t *testing.T) {
 		}
 	}
 	for text, want := range map[string]string{
+		"replication.factor=3\nmin.insync.replicas=1\nmetadata.version=3.6-IV2\n":          "[topic.properties] 3 1",
 		"replication.factor=3\nmin.insync.replicas=2\ninter.broker.protocol.version=2.8\n": "2.8",
 		"replication.factor=3\nmin.insync.replicas=2\nnum.partitions=6\n":                  "[] 3 2",
 	} {

@@ -250,7 +250,8 @@ func (r *reader) scalar(n *node, s *scope) {
 	r.supplied = r.supplied || strings.HasSuffix(squash(key), "serverproperties")
 	settings := r.embedded(n)
 	isFile := strings.HasSuffix(n.key, ".properties")
-	isTopic := describesTopic(n.key, settings) && anyName(settings, relevant) && !anyName(settings, brokerOnly)
+	isOfBrokers := anyName(settings, brokerOnly) || identifiesServer(n.key, settings)
+	isTopic := describesTopic(n.key, settings) && anyName(settings, relevant) && !isOfBrokers
 	switch {
 	case isFile && anyName(settings, isServerSetting):
 		r.addBroker(n.place(), settings)

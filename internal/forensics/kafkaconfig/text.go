@@ -43,7 +43,7 @@ func (r *reader) readProperties(file string, data []byte) error {
 	case !broker && !anyName(settings, func(name string) bool { return relevant(name) && canonical(name) != Acks }):
 		r.sawProducer = r.sawProducer || isProducer
 		r.addAll(r.shared, settings)
-	case broker || !topic || anyName(settings, func(name string) bool { return name == metadataVersion }):
+	case broker || !topic:
 		if !isServer {
 			settings = r.addToClients(settings)
 		}
@@ -53,7 +53,11 @@ func (r *reader) readProperties(file string, data []byte) error {
 	default:
 		s := r.topicNamed(file)
 		s.existing, s.file = true, file
-		r.addAll(s, settings)
+		isVersion := func(p Property) bool { return p.Name == metadataVersion }
+		if i := slices.IndexFunc(settings, isVersion); i >= 0 { // The line describes the cluster.
+			r.add(r.shared, settings[i])
+		}
+		r.addAll(s, slices.DeleteFunc(settings, isVersion))
 	}
 	return nil
 }
