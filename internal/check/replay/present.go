@@ -199,7 +199,8 @@ func nearestPoint(ctx context.Context, target load.Target, f *traces.File) load.
 // own is the current module with the settings of f. kept has a clause for each other size that the spec sets.
 func presentSettings(ctx context.Context, l *load.Loader, own *registry.Entry, f *traces.File, target load.Target) (_ *present, kept []string) {
 	// Without an edit, nobody has applied a fix. A flag changes the hash too, so the test uses the settings of f.
-	hasEdit := !slices.Contains([]string{"", target.Spec.Hash, suite.HashWith(target.Spec, own.Module())}, f.Spec.Hash)
+	hasOtherHash := !slices.Contains([]string{"", target.Spec.Hash, suite.HashWith(target.Spec, own.Module())}, f.Spec.Hash)
+	hasEdit := hasOtherHash && !own.Module().HasInputs() && !target.Entry.Module().HasInputs() // So does an input.
 	module := target.Entry.Module()
 	ofSpec := module.System().Source.Set
 	recorded, values := collect.Merged(f.Source.Set, own.Module().Constants()), collect.Merged(ofSpec, module.Constants())
