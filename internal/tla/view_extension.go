@@ -33,8 +33,15 @@ func extendedView(r *ir.Spec) *ir.Expr {
 		return true
 	}
 	added := slices.DeleteFunc(slices.Concat(r.Invariants, r.Properties), func(f ir.Formula) bool { return !slices.Contains(r.Added, f.Name) })
+	addRead := func(e *ir.Expr) bool {
+		if e.Op == ir.BoxAction { // The subscript usually lists every variable.
+			ir.Walk(e.Args[0], add)
+			return false
+		}
+		return add(e)
+	}
 	for _, f := range slices.Concat(r.Predicates, added) {
-		ir.Walk(f.Expr, add)
+		ir.Walk(f.Expr, addRead)
 	}
 	if len(extended.Args) == 1 {
 		return nil
@@ -65,7 +72,7 @@ func (s *Spec) warnOfHiddenVariables() {
 		}
 	}
 	if hidden != nil {
-		message := fmt.Sprintf("the VIEW %s still omits %s, so the search can miss a state that decides an added property", view.Name, english.Few(hidden, 5))
+		message := fmt.Sprintf("the VIEW %s still omits %s, so the search can miss a state that decides a property", view.Name, english.Few(hidden, 5))
 		s.resolved.Warnings = append(s.resolved.Warnings, ir.Warning{Span: view.Span, Message: message})
 	}
 }
