@@ -248,7 +248,6 @@ func TestSettingsOfNestedText(t *testing.T) {
 		{"a.yaml", configMap + "  topic.properties: |\n    num.partitions=6\n    replication.factor=1\n", "[] 1 1"},
 		{"a.env", "export KAFKA_MIN_INSYNC_REPLICAS=\\\n2\nexport KAFKA_DEFAULT_REPLICATION_FACTOR=3\n", "[] 3 2"},
 		{"a.yaml", configMap + "  topic.properties: |\n    default.replication.factor=3\n    replication.factor=1\n", "[] 1 1"},
-		{"a.yaml", "kind: ConfigMap\ndata:\n  server.properties: |\n    min.insync.replicas=2\n    retention.ms=5\n", "[] 1 2"},
 		{"a.tfvars", "topic_config = {\n \"replication.factor\" = 2\n}\n", "[] 2 1"},
 		{"a.yaml", configMap + "  topic.properties: |\n    replication.factor=1\n", "[topic.properties] 1 1"},
 	} {
@@ -330,6 +329,18 @@ func TestFileThatIdentifiesNoServer(t *testing.T) {
 	} {
 		if got := outcome("", "topic.properties", text); !strings.Contains(got, want) {
 			t.Errorf("%q: got %s, want %s", text, got, want)
+		}
+	}
+}
+
+func TestFilesThatAreNoTopics(t *testing.T) {
+	for _, file := range []File{
+		{"version.properties", []byte("metadata.version=4.1-IV1\n")},
+		{"a.yaml", []byte("kind: ConfigMap\ndata:\n  server.properties: |\n    min.insync.replicas=2\n    retention.ms=5\n")},
+	} {
+		c, err := Read(Request{Newest: "4.3", Files: []File{{"server.properties", []byte("node.id=1\n")}, file}})
+		if err != nil || len(c.Groups) != 1 || len(c.Groups[0].Topics) > 0 {
+			t.Errorf("%s: got %v and %v, want no topic", file.Name, c, err)
 		}
 	}
 }

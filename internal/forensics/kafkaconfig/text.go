@@ -29,7 +29,9 @@ func (r *reader) readProperties(file string, data []byte) error {
 	}
 	broker := anyName(settings, brokerOnly)
 	awaited := !r.supplied && slices.ContainsFunc(r.nodes.list, func(n *scope) bool { return n.external != "" })
-	topic := r.sawBroker && !awaited || describesTopic(file, settings)
+	hasVersion := anyName(settings, func(name string) bool { return name == metadataVersion })
+	followsBrokers := r.sawBroker && !awaited && !hasVersion
+	topic := followsBrokers || describesTopic(file, settings)
 	isProducer := strings.Contains(filepath.Base(file), "producer")
 	for i, p := range settings {
 		if p.Name == "bootstrap.servers" && isProducer && len(r.Files) > 1 {
