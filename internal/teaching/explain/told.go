@@ -77,10 +77,15 @@ func (l *Library) told(s *Scenario) Told {
 }
 
 // twin finds the scenario of the same system with the opposite outcome under
-// the same fairness that differs from s in the fewest constants, if that is few.
+// the same fairness that differs from s in the fewest constants, if that is few or their names form a pair.
 func (l *Library) twin(s *Scenario) *Twin {
 	s.settings.sought.Do(func() { s.settings.twin = l.findTwin(s) })
 	return s.settings.twin
+}
+
+// subjectOf returns the part of a name that a broken spec shares with its fixed counterpart.
+func subjectOf(s *Scenario) string {
+	return strings.TrimSuffix(strings.TrimSuffix(s.Spec.Name, "-broken"), "-fixed")
 }
 
 func (l *Library) findTwin(s *Scenario) *Twin {
@@ -93,7 +98,8 @@ func (l *Library) findTwin(s *Scenario) *Twin {
 			continue
 		}
 		d := difference(s, other)
-		if len(d) > 0 && len(d) <= few && (best == nil || len(d) < len(best.Differs)) {
+		isClose := len(d) > 0 && (len(d) <= few || subjectOf(s) == subjectOf(other))
+		if isClose && (best == nil || len(d) < len(best.Differs)) {
 			best = &Twin{other.mention(), d}
 		}
 	}
