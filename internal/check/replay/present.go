@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -195,12 +196,24 @@ func nearestPoint(ctx context.Context, target load.Target, f *traces.File) load.
 	return target
 }
 
+// showsEdit reports whether the hash of a TLA+ trace differs from that of its spec for no known other reason.
+// The hash also covers the settings and the inputs of the check, and a bare module has no spec text.
+func showsEdit(target load.Target, own *registry.Entry, f *traces.File) bool {
+	isData := func(file traces.SourceFile) bool {
+		return !slices.Contains([]string{".tla", ".cfg"}, filepath.Ext(file.Path))
+	}
+	hadInputs := len(f.Source.Environment) > 0 || slices.ContainsFunc(f.Source.Files, isData)
+	if hadInputs || own.Module().HasInputs() || target.Entry.Module().HasInputs() {
+		return false
+	}
+	unedited := []string{"", target.Spec.Hash, suite.HashWith(target.Spec, own.Module()), suite.HashWith(new(specfile.Spec), own.Module())}
+	return !slices.Contains(unedited, f.Spec.Hash)
+}
+
 // presentSettings returns the settings of a TLA+ spec with the sizes of f, or nil if f has them.
 // own is the current module with the settings of f. kept has a clause for each other size that the spec sets.
 func presentSettings(ctx context.Context, l *load.Loader, own *registry.Entry, f *traces.File, target load.Target) (_ *present, kept []string) {
-	// Without an edit, nobody has applied a fix. A flag changes the hash too, so the test uses the settings of f.
-	hasOtherHash := !slices.Contains([]string{"", target.Spec.Hash, suite.HashWith(target.Spec, own.Module())}, f.Spec.Hash)
-	hasEdit := hasOtherHash && !own.Module().HasInputs() && !target.Entry.Module().HasInputs() // So does an input.
+	hasEdit := showsEdit(target, own, f) // Without an edit, nobody has applied a fix.
 	module := target.Entry.Module()
 	ofSpec := module.System().Source.Set
 	recorded, values := collect.Merged(f.Source.Set, own.Module().Constants()), collect.Merged(ofSpec, module.Constants())
