@@ -17,30 +17,38 @@ import (
 const minStatesWithoutView, minDepthWithoutView = 20_000, 14
 
 // searchBeyondView is searchWithSymmetry. If the view has been extended, a short search without
-// it follows, of which only the traces count. The user's limits on size concern the first search.
+// it follows, of which only the traces and a failed assertion count. The user's limits on size concern the first search.
 func searchBeyondView(ctx context.Context, m *transition.System, opt Options) (*Result[transition.State], error) {
 	began := time.Now()
 	r, err := searchWithSymmetry(ctx, m, opt)
 	if err != nil || !r.Complete {
 		return r, err
 	}
-	search := func(properties ...string) (hasResult bool) {
+	quiet := func(worker *transition.System) { worker.Source.Mute() }
+	search := func(properties ...string) error {
 		o := Options{Check: properties, Workers: opt.Workers, Memory: opt.Memory, rehearsal: true,
 			MaxStates: max(minStatesWithoutView, 2*r.States.Distinct), MaxDepth: max(minDepthWithoutView, 2*r.States.Depth)}
 		if opt.Timeout > 0 {
 			o.Timeout = max(time.Nanosecond, opt.Timeout-time.Since(began))
 		}
-		wider, err := runSearch(ctx, withoutView(m), o)
+		wider, err := runSearch(ctx, withoutView(m.ForWorker()).Edit(quiet), o)
 		if err == nil {
 			addTracesBeyondView(r, wider)
 		}
-		return err == nil
+		return err
 	}
-	// An evaluation may fail in the states that the view excludes. A search for one property ends at an earlier trace.
-	if open := openBeyondView(m, r); open != nil && !search(open...) && len(open) > 1 {
+	open := openBeyondView(m, r)
+	if open == nil {
+		return r, nil
+	}
+	if err = search(open...); err != nil && len(open) > 1 { // A search for one property can end at a trace before the error.
 		for _, name := range open {
-			search(name)
+			_ = search(name)
 		}
+	}
+	// Any other error may come from the size of the values that the view hides.
+	if r.Verdict != model.Violated && m.Source.IsAssertion(err) {
+		return nil, err
 	}
 	return r, nil
 }

@@ -4,6 +4,7 @@ package tla
 // VIEW chose it for the properties of the configuration, so it can hide a violation of others.
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 
@@ -34,8 +35,8 @@ func extendedView(r *ir.Spec) *ir.Expr {
 	}
 	added := slices.DeleteFunc(slices.Concat(r.Invariants, r.Properties), func(f ir.Formula) bool { return !slices.Contains(r.Added, f.Name) })
 	addRead := func(e *ir.Expr) bool {
-		if e.Op == ir.BoxAction { // The subscript usually lists every variable.
-			ir.Walk(e.Args[0], add)
+		if action := withoutFullSubscript(e, r.Variables); action != nil {
+			ir.Walk(action, add)
 			return false
 		}
 		return add(e)
@@ -57,9 +58,28 @@ func extendedView(r *ir.Spec) *ir.Expr {
 	return extended
 }
 
+// withoutFullSubscript returns A if e is [A]_v, <<A>>_v or a fairness condition on A, and v has every variable. Otherwise it returns nil.
+func withoutFullSubscript(e *ir.Expr, variables []*ir.Variable) *ir.Expr {
+	if !slices.Contains([]ir.Op{ir.BoxAction, ir.AngleAction, ir.WeakFair, ir.StrongFair}, e.Op) {
+		return nil
+	}
+	listed := variablesIn(e.Args[1])
+	for _, v := range variables {
+		if !slices.ContainsFunc(listed, func(x *ir.Expr) bool { return x.Var == v }) {
+			return nil
+		}
+	}
+	return e.Args[0]
+}
+
 // needsSearchWithoutView implements transition.Source.NeedsSearchWithoutView.
 func (s *Spec) needsSearchWithoutView() bool {
-	return s.addedToView != nil && !slices.ContainsFunc(slices.Concat(s.program.Behavior(), s.safetyFormulas()), (*eval.Formula).Prints)
+	return s.addedToView != nil && !slices.ContainsFunc(slices.Concat(s.program.Behavior(), s.safetyFormulas()), (*eval.Formula).HasEffects)
+}
+
+func isAssertion(err error) bool {
+	e, isOwn := errors.AsType[*Error](err)
+	return isOwn && e.Kind == AssertionFailed
 }
 
 // warnOfHiddenVariables names the variables that an extended view still omits.

@@ -34,8 +34,12 @@ type Source struct {
 	Slips func(isSearched bool) []Slip
 	// OpenSuspects returns the mistakes that hide nothing in the states examined so far.
 	OpenSuspects func() []Slip
-	// NeedsSearchWithoutView reports whether the VIEW has been extended for an added property, and a second search would print nothing.
+	// NeedsSearchWithoutView reports whether the VIEW has been extended for an added property, and a second search would repeat no effect.
 	NeedsSearchWithoutView func() bool
+	// Mute makes the worker print nothing.
+	Mute func()
+	// IsAssertion reports whether an error is that of a failed Assert.
+	IsAssertion func(error) bool
 
 	// UnknownStrings lists the strings of Set that are no literals of the modules or the configuration.
 	UnknownStrings []UnknownString
