@@ -336,11 +336,20 @@ func TestFileThatIdentifiesNoServer(t *testing.T) {
 func TestFilesThatAreNoTopics(t *testing.T) {
 	for _, file := range []File{
 		{"version.properties", []byte("metadata.version=4.1-IV1\n")},
+		{"topics.properties", []byte("metadata.version=4.1-IV1\n")},
+		{"b.yaml", []byte("kind: ConfigMap\ndata:\n  kafka.properties: |\n    min.insync.replicas=2\n    replication.factor=3\n")},
 		{"a.yaml", []byte("kind: ConfigMap\ndata:\n  server.properties: |\n    min.insync.replicas=2\n    retention.ms=5\n")},
 	} {
 		c, err := Read(Request{Newest: "4.3", Files: []File{{"server.properties", []byte("node.id=1\n")}, file}})
 		if err != nil || len(c.Groups) != 1 || len(c.Groups[0].Topics) > 0 {
 			t.Errorf("%s: got %v and %v, want no topic", file.Name, c, err)
 		}
+	}
+}
+
+func TestVersionInTheTopicFileOfAConfigMap(t *testing.T) {
+	const text = "kind: ConfigMap\ndata:\n  topic.properties: |\n    metadata.version=3.6-IV2\n    replication.factor=2\n"
+	if got := outcome("", "a.yaml", text); !strings.HasPrefix(got, "3.6") {
+		t.Errorf("got %s, want Kafka 3.6", got)
 	}
 }

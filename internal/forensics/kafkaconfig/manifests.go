@@ -251,12 +251,12 @@ func (r *reader) scalar(n *node, s *scope) {
 	settings := r.embedded(n)
 	isFile := strings.HasSuffix(n.key, ".properties")
 	isOfBrokers := anyName(settings, brokerOnly) || identifiesServer(n.key, settings)
-	isTopic := describesTopic(n.key, settings) && anyName(settings, relevant) && !isOfBrokers
+	isTopic := namesTopic(n.key) && anyName(settings, relevant) && !isOfBrokers
 	switch {
 	case isFile && anyName(settings, isServerSetting):
 		r.addBroker(n.place(), settings)
 	case isFile && isTopic:
-		r.addAll(r.topicNamed(n.key), settings)
+		r.addAll(r.topicNamed(n.key), r.addFeatures(settings, true))
 	case strings.HasSuffix(squash(key), "serverproperties"):
 		r.addValues(s, settings...)
 	default:

@@ -22,16 +22,15 @@ func (r *reader) readProperties(file string, data []byte) error {
 	if err != nil {
 		return err
 	}
-	isServer := identifiesServer(file, settings)
-	if i := slices.IndexFunc(settings, func(p Property) bool { return p.Name == ELR }); i >= 0 && !isServer {
-		r.addFrom(r.shared, settings[i], featureLevel, static) // The line describes the cluster.
-		settings = slices.Delete(settings, i, i+1)
+	isServer, broker := identifiesServer(file, settings), anyName(settings, brokerOnly)
+	isTopic := describesTopic(file, settings)
+	if !isServer {
+		settings = r.addFeatures(settings, isTopic && !broker)
 	}
-	broker := anyName(settings, brokerOnly)
 	awaited := !r.supplied && slices.ContainsFunc(r.nodes.list, func(n *scope) bool { return n.external != "" })
 	hasVersion := anyName(settings, func(name string) bool { return name == metadataVersion })
 	followsBrokers := r.sawBroker && !awaited && !hasVersion
-	topic := followsBrokers || describesTopic(file, settings)
+	topic := followsBrokers || isTopic && !hasVersion
 	isProducer := strings.Contains(filepath.Base(file), "producer")
 	for i, p := range settings {
 		if p.Name == "bootstrap.servers" && isProducer && len(r.Files) > 1 {
@@ -55,13 +54,21 @@ func (r *reader) readProperties(file string, data []byte) error {
 	default:
 		s := r.topicNamed(file)
 		s.existing, s.file = true, file
-		isVersion := func(p Property) bool { return p.Name == metadataVersion }
-		if i := slices.IndexFunc(settings, isVersion); i >= 0 { // The line describes the cluster.
-			r.add(r.shared, settings[i])
-		}
-		r.addAll(s, slices.DeleteFunc(settings, isVersion))
+		r.addAll(s, settings)
 	}
 	return nil
+}
+
+// addFeatures applies the ELR feature to the cluster, and also the metadata version of a topic's file. It returns the other settings.
+func (r *reader) addFeatures(settings []Property, isTopic bool) (others []Property) {
+	for _, p := range settings {
+		if p.Name == ELR || p.Name == metadataVersion && isTopic {
+			r.addFrom(r.shared, p, featureLevel, static)
+		} else {
+			others = append(others, p)
+		}
+	}
+	return others
 }
 
 // addToClients applies the settings that only topics or producers have to all of them, and returns the other settings.
@@ -93,8 +100,11 @@ func identifiesServer(file string, settings []Property) bool {
 // describesTopic reports whether the name or the settings of a properties file are those of a topic.
 func describesTopic(file string, settings []Property) bool {
 	usualInTopics := []string{Factor, topicFlush, "retention.ms", "retention.bytes", "cleanup.policy", "segment.bytes"}
-	hasName := strings.Contains(strings.ToLower(filepath.Base(file)), "topic")
-	return hasName || anyName(settings, func(name string) bool { return slices.Contains(usualInTopics, name) })
+	return namesTopic(file) || anyName(settings, func(name string) bool { return slices.Contains(usualInTopics, name) })
+}
+
+func namesTopic(file string) bool {
+	return strings.Contains(strings.ToLower(filepath.Base(file)), "topic")
 }
 
 // isOnlyOfTopics reports whether a name is that of a relevant setting, for which brokers have another name.
