@@ -14,6 +14,7 @@ import (
 
 	"mc/internal/base/collect"
 	"mc/internal/base/english"
+	"mc/internal/base/textenc"
 	"mc/internal/base/tlatext"
 	"mc/internal/check/diagnose"
 	"mc/internal/check/load"
@@ -203,7 +204,8 @@ func showsEdit(target load.Target, own *registry.Entry, f *traces.File) bool {
 		return !slices.Contains([]string{".tla", ".cfg"}, filepath.Ext(file.Path))
 	}
 	hadInputs := len(f.Source.Environment) > 0 || slices.ContainsFunc(f.Source.Files, isData)
-	if hadInputs || own.Module().HasInputs() || target.Entry.Module().HasInputs() {
+	hasInputs := hadInputs || own.Module().HasInputs() || target.Entry.Module().HasInputs()
+	if hasInputs || strings.ContainsFunc(target.Spec.Text, textenc.IsUndecoded) { // Earlier releases hashed such text as Latin-1.
 		return false
 	}
 	unedited := []string{"", target.Spec.Hash, suite.HashWith(target.Spec, own.Module()), suite.HashWith(new(specfile.Spec), own.Module())}
