@@ -5,6 +5,7 @@ package explorer
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"time"
 
@@ -17,7 +18,7 @@ import (
 const minStatesWithoutView, minDepthWithoutView = 20_000, 14
 
 // searchBeyondView is searchWithSymmetry. If the view has been extended, a short search without
-// it follows, of which only the traces and a failed assertion count. The user's limits on size concern the first search.
+// it follows, of which only the traces and the errors count. The user's limits on size concern the first search.
 func searchBeyondView(ctx context.Context, m *transition.System, opt Options) (*Result[transition.State], error) {
 	began := time.Now()
 	r, err := searchWithSymmetry(ctx, m, opt)
@@ -26,7 +27,7 @@ func searchBeyondView(ctx context.Context, m *transition.System, opt Options) (*
 	}
 	quiet := func(worker *transition.System) { worker.Source.Mute() }
 	search := func(properties ...string) error {
-		o := Options{Check: properties, Workers: opt.Workers, Memory: opt.Memory, rehearsal: true,
+		o := Options{Check: properties, Workers: opt.Workers, Memory: opt.Memory, StopAtFirst: opt.StopAtFirst, rehearsal: true,
 			MaxStates: max(minStatesWithoutView, 2*r.States.Distinct), MaxDepth: max(minDepthWithoutView, 2*r.States.Depth)}
 		if opt.Timeout > 0 {
 			o.Timeout = max(time.Nanosecond, opt.Timeout-time.Since(began))
@@ -41,14 +42,12 @@ func searchBeyondView(ctx context.Context, m *transition.System, opt Options) (*
 	if open == nil {
 		return r, nil
 	}
-	if err = search(open...); err != nil && len(open) > 1 { // A search for one property can end at a trace before the error.
-		for _, name := range open {
-			_ = search(name)
-		}
-	}
-	// Any other error may come from the size of the values that the view hides.
-	if r.Verdict != model.Violated && m.Source.IsAssertion(err) {
+	if err = search(open...); m.Source.IsFault(err) {
 		return nil, err
+	}
+	// The values that the view hides may outgrow a limit. The traces before that point still count.
+	if failure, isFailure := errors.AsType[*transition.Failure](err); isFailure && failure.Violated != nil {
+		_ = search(failure.Violated...)
 	}
 	return r, nil
 }

@@ -77,9 +77,9 @@ func (s *Spec) needsSearchWithoutView() bool {
 	return s.addedToView != nil && !slices.ContainsFunc(slices.Concat(s.program.Behavior(), s.safetyFormulas()), (*eval.Formula).HasEffects)
 }
 
-func isAssertion(err error) bool {
+func isFault(err error) bool {
 	e, isOwn := errors.AsType[*Error](err)
-	return isOwn && e.Kind == AssertionFailed
+	return isOwn && (e.Kind == AssertionFailed || e.Kind == EvaluationError)
 }
 
 // warnOfHiddenVariables names the variables that an extended view still omits.

@@ -38,8 +38,8 @@ type Source struct {
 	NeedsSearchWithoutView func() bool
 	// Mute makes the worker print nothing.
 	Mute func()
-	// IsAssertion reports whether an error is that of a failed Assert.
-	IsAssertion func(error) bool
+	// IsFault reports whether an error is a failed assertion or an expression without a value, and not a limit of mc.
+	IsFault func(error) bool
 
 	// UnknownStrings lists the strings of Set that are no literals of the modules or the configuration.
 	UnknownStrings []UnknownString
