@@ -353,3 +353,11 @@ func TestVersionInTheTopicFileOfAConfigMap(t *testing.T) {
 		t.Errorf("got %s, want Kafka 3.6", got)
 	}
 }
+
+func TestBrokersDecideWhereZooKeeperIsAssumed(t *testing.T) {
+	const pool = "broker:\n  replicaCount: 3\n  config: |\n    default.replication.factor=3\n    unclean.leader.election.enable=true\n"
+	c, err := Read(Request{Newest: "4.3", Release: "3.2", Files: []File{{"values.yaml", []byte(pool)}}})
+	if err != nil || c.Groups[0].Unconfirmed || c.Groups[0].Settings[Unclean].Text != "true" {
+		t.Errorf("got %v and %v, want the brokers' settings without a doubt", c, err)
+	}
+}

@@ -62,6 +62,10 @@ func (r *reader) resolve() (*Cluster, error) {
 
 // chooseDeployment determines the facts on which the table of settings depends.
 func (r *reader) chooseDeployment(mode string) {
+	if mode == "" { // The assessment assumes the same mode.
+		ofBrokers := r.inherit(settingNamed(Unclean), Deployment{Release: r.release}, false)
+		mode, _ = r.release.LikelyController(cmp.Or(r.overridden[Unclean], ofBrokers.Text) == "true")
+	}
 	d := Deployment{Release: r.release, KRaft: cmp.Or(r.release.OnlyController(), mode) != ZooKeeper}
 	if d.ELR = cmp.Or(r.overridden[ELR], r.sharedValue(ELR).Text); r.release.Before(4, 0) || !d.KRaft {
 		d.ELR = "0"
