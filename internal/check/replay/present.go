@@ -208,6 +208,12 @@ func showsEdit(target load.Target, own *registry.Entry, f *traces.File) bool {
 	if hasInputs || strings.ContainsFunc(target.Spec.Text, textenc.IsUndecoded) { // Earlier releases hashed such text as Latin-1.
 		return false
 	}
+	for name, value := range f.Source.Set {
+		// A replay has written the trace with another value, and has kept the hash of the first check.
+		if was, isKnown := f.Constants[name]; isKnown && !tlatext.Equal(strings.Trim(was, `"`), strings.Trim(value, `"`)) {
+			return false
+		}
+	}
 	unedited := []string{"", target.Spec.Hash, suite.HashWith(target.Spec, own.Module()), suite.HashWith(new(specfile.Spec), own.Module())}
 	return !slices.Contains(unedited, f.Spec.Hash)
 }
