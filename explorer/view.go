@@ -42,11 +42,18 @@ func searchBeyondView(ctx context.Context, m *transition.System, opt Options) (*
 	if open == nil {
 		return r, nil
 	}
-	if err = search(open...); m.Source.IsFault(err) {
+	err = search(open...)
+	failure, isFailure := errors.AsType[*transition.Failure](err)
+	switch {
+	case !isFailure:
+	case m.Source.IsFault(err):
+		for _, p := range r.Properties {
+			if p.Verdict == model.Violated {
+				failure.Violated = append(failure.Violated, p.Name)
+			}
+		}
 		return nil, err
-	}
-	// The values that the view hides may outgrow a limit. The traces before that point still count.
-	if failure, isFailure := errors.AsType[*transition.Failure](err); isFailure && failure.Violated != nil {
+	case failure.Violated != nil: // The values that the view hides have outgrown a limit, but the earlier traces count.
 		_ = search(failure.Violated...)
 	}
 	return r, nil

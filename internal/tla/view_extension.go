@@ -79,7 +79,10 @@ func (s *Spec) needsSearchWithoutView() bool {
 
 func isFault(err error) bool {
 	e, isOwn := errors.AsType[*Error](err)
-	return isOwn && (e.Kind == AssertionFailed || e.Kind == EvaluationError)
+	if !isOwn || e.cause != nil && e.cause.Overflow {
+		return false
+	}
+	return e.Kind == AssertionFailed || e.Kind == EvaluationError
 }
 
 // warnOfHiddenVariables names the variables that an extended view still omits.
