@@ -49,6 +49,7 @@ func (c *codec) pack(words int, states []uint64, rules []byte, plain bool) []byt
 	if plain {
 		return b
 	}
+	//lint:ignore SA1019 S2 is the stored format of these files, and the library still supports it.
 	if packed := s2.Encode(c.packed, b); len(packed) < len(b) {
 		return packed
 	}

@@ -3,4 +3,4 @@
 import subprocess
 import time
 
-setattr(time, "sleep", lambda seconds: subprocess.run(["sleep", str(seconds)], check=True))
+time.sleep = lambda seconds: subprocess.run(["sleep", str(seconds)], check=True)
