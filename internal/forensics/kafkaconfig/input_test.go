@@ -336,6 +336,7 @@ func TestFileThatIdentifiesNoServer(t *testing.T) {
 func TestFilesThatAreNoTopics(t *testing.T) {
 	for _, file := range []File{
 		{"version.properties", []byte("metadata.version=4.1-IV1\n")},
+		{"c.yaml", []byte("kind: ConfigMap\ndata:\n  topic-producer.properties: |\n    acks=all\n")},
 		{"topics.properties", []byte("metadata.version=4.1-IV1\n")},
 		{"b.yaml", []byte("kind: ConfigMap\ndata:\n  kafka.properties: |\n    min.insync.replicas=2\n    replication.factor=3\n")},
 		{"a.yaml", []byte("kind: ConfigMap\ndata:\n  server.properties: |\n    min.insync.replicas=2\n    retention.ms=5\n")},
@@ -359,5 +360,13 @@ func TestBrokersDecideWhereZooKeeperIsAssumed(t *testing.T) {
 	c, err := Read(Request{Newest: "4.3", Release: "3.2", Files: []File{{"values.yaml", []byte(pool)}}})
 	if err != nil || c.Groups[0].Unconfirmed || c.Groups[0].Settings[Unclean].Text != "true" {
 		t.Errorf("got %v and %v, want the brokers' settings without a doubt", c, err)
+	}
+}
+
+func TestPoolOfControllersShowsKRaft(t *testing.T) {
+	const pool = "controller:\n  replicaCount: 3\n  controllerOnly: true\n  config: |\n    unclean.leader.election.enable=true\n"
+	c, err := Read(Request{Newest: "4.3", Release: "3.2", Files: []File{{"values.yaml", []byte(pool)}}})
+	if err != nil || c.Groups[0].Settings[Controller].Text != KRaft {
+		t.Errorf("got %v and %v, want KRaft", c, err)
 	}
 }

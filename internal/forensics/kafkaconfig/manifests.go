@@ -107,6 +107,7 @@ func (r *reader) walk(n *node, s *scope) {
 				pool.roles = brokerRole
 			} else if n.get("controllerOnly").text == "true" {
 				pool.roles = controllerRole
+				r.add(r.shared, Property{Controller, KRaft, n.get("controllerOnly").place()})
 			}
 			r.walkChildren(n, pool)
 		}
@@ -251,7 +252,7 @@ func (r *reader) scalar(n *node, s *scope) {
 	settings := r.embedded(n)
 	isFile := strings.HasSuffix(n.key, ".properties")
 	isOfBrokers := anyName(settings, brokerOnly) || identifiesServer(n.key, settings)
-	isTopic := namesTopic(n.key) && anyName(settings, relevant) && !isOfBrokers
+	isTopic := namesTopic(n.key) && anyName(settings, isRelevantToTopics) && !isOfBrokers
 	switch {
 	case isFile && anyName(settings, isServerSetting):
 		r.addBroker(n.place(), settings)

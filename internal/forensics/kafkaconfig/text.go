@@ -41,7 +41,7 @@ func (r *reader) readProperties(file string, data []byte) error {
 		}
 	}
 	switch {
-	case !broker && !anyName(settings, func(name string) bool { return relevant(name) && canonical(name) != Acks }):
+	case !broker && !anyName(settings, isRelevantToTopics):
 		r.sawProducer = r.sawProducer || isProducer
 		r.addAll(r.shared, settings)
 	case broker || !topic:
@@ -102,6 +102,9 @@ func describesTopic(file string, settings []Property) bool {
 	usualInTopics := []string{Factor, topicFlush, "retention.ms", "retention.bytes", "cleanup.policy", "segment.bytes"}
 	return namesTopic(file) || anyName(settings, func(name string) bool { return slices.Contains(usualInTopics, name) })
 }
+
+// isRelevantToTopics reports whether a setting is relevant, and is not a producer's.
+func isRelevantToTopics(name string) bool { return relevant(name) && canonical(name) != Acks }
 
 func namesTopic(file string) bool {
 	return strings.Contains(strings.ToLower(filepath.Base(file)), "topic")
