@@ -35,6 +35,7 @@ func searchBeyondView(ctx context.Context, m *transition.System, opt Options) (*
 		wider, err := runSearch(ctx, withoutView(m.ForWorker()).Edit(quiet), o)
 		if err == nil {
 			addTracesBeyondView(r, wider)
+			leaveOpenAtUsersLimit(r, wider, opt)
 		}
 		return err
 	}
@@ -95,6 +96,27 @@ func addTracesBeyondView(r, wider *Result[transition.State]) {
 		}
 	}
 	r.InnerActions = wider.InnerActions
+}
+
+// leaveOpenAtUsersLimit withdraws the passes of r if time, memory or an interrupt has stopped the search without the view.
+func leaveOpenAtUsersLimit(r, wider *Result[transition.State], opt Options) {
+	i := slices.IndexFunc(wider.Cut.Reasons, func(why Reason) bool { return why.Kind != MaxDepth && why.Kind != MaxStates })
+	if i < 0 {
+		return
+	}
+	why := wider.Cut.Reasons[i]
+	if why.Kind == Timeout {
+		why.Limit = uint64(opt.Timeout)
+	}
+	r.Cut.Reasons, r.Exhaustive, r.Complete = []Reason{why}, false, false
+	var verdicts []model.Verdict
+	for i := range r.Properties {
+		if !r.Properties[i].hasTrace() {
+			r.Properties[i].Verdict = model.Inconclusive
+		}
+		verdicts = append(verdicts, r.Properties[i].Verdict)
+	}
+	r.Verdict = model.Overall(verdicts, false)
 }
 
 func withoutView(m *transition.System) *transition.System {
