@@ -192,7 +192,8 @@ func (q request) asksOnlyForVerdicts(kinds ...model.Kind) bool {
 	o := q.Job.Options
 	choosesSearch := o.Search != "" || o.MaxDepth > 0 || q.Job.Minimize
 	needsStates := o.Dir != "" || q.countsStates()
-	if choosesSearch || needsStates || q.expectsResults() || len(o.Check) == 0 {
+	needsOneSearch := choosesSearch || needsStates || q.expectsResults()
+	if needsOneSearch || len(o.Check) == 0 {
 		return false
 	}
 	vocabulary, err := q.Entry.Vocabulary(q.Job.Set) // The search reports the error.
@@ -205,7 +206,9 @@ func (q request) asksOnlyForVerdicts(kinds ...model.Kind) bool {
 // countsStates reports whether the result of a request has more facts about the states than their verdicts.
 func (q request) countsStates() bool {
 	o := q.Job.Options
-	return o.Continue || o.KeepGoing || o.Coverage || o.Sums || o.Result != ""
+	passesViolations := o.Continue || o.KeepGoing
+	describesStates := o.Coverage || o.Sums || o.Result != ""
+	return passesViolations || describesStates
 }
 
 // expectsResults reports whether an expectation may depend on one particular search. That of a question's pass does not.

@@ -119,7 +119,9 @@ func exceeds(states, limit uint64, c *modes.Catalog) bool {
 func (p *Plan) prefersTheorem() bool {
 	q := p.requested
 	isInDoubt := len(p.suspicions) > 0 || p.FailedAudit()
-	if !p.passesSmaller() || !q.hasTheorem() || isInDoubt || q.countsStates() {
+	canCite := p.passesSmaller() && q.hasTheorem()
+	hasObstacle := isInDoubt || q.countsStates()
+	if !canCite || hasObstacle {
 		return false
 	}
 	s := q.Scenario

@@ -38,7 +38,8 @@ func ReadRecorded(specs suite.Specs, sets ...string) (*Recorded, error) {
 // same reports whether two cells say the same. How many states a verdict took
 // is for the curious: it moves whenever the model's state does.
 func (c Cell) same(d Cell) bool {
-	credits := c.Credit == "" || d.Credit == "" || c.Credit == d.Credit && c.sameFix(d)
+	lacksCredit := c.Credit == "" || d.Credit == ""
+	credits := lacksCredit || c.Credit == d.Credit && c.sameFix(d)
 	runs := c.Stem == d.Stem && c.Turn == d.Turn && slices.Equal(c.Waits, d.Waits)
 	return c.Verdict == d.Verdict && c.Length == d.Length && c.Reason == d.Reason && runs && credits
 }

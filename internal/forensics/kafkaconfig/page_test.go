@@ -58,7 +58,7 @@ If a setting is defined in several places, the place that comes first in this li
 5. A node's static configuration, such as ~server.properties~
 6. The default value
 
-A setting counts only where Kafka reads it. mc names a line that Kafka ignores, such as ~eligible.leader.replicas.version~ or ~replication.factor~ in ~server.properties~, and ignores it too. If that line is less safe than the value that mc would assume, mc refuses the input; for ELR, it assesses both values. A file that neither has the name of a server, nor a setting such as node.id, may also describe topics, producers and the ELR feature, so mc applies their settings.
+A setting counts only where Kafka reads it. mc names a line that Kafka ignores, such as ~eligible.leader.replicas.version~ or ~replication.factor~ in ~server.properties~, and ignores it too. If that line is less safe than the value that mc would assume, mc refuses the input; for ELR, it assesses both values. mc recognizes the file of a server by its name, or by a setting such as node.id or listeners. In any other file, mc also applies the settings of topics, producers and the ELR feature.
 
 | Setting of a node | Setting of a topic | Dynamic | Value that applies in KRaft mode |
 |---|---|---|---|

@@ -85,7 +85,8 @@ func (t internalTopic) problems(release Release, settings, own map[string]Value,
 		}
 		loss("accepts writes that only one broker has", minISR.From, minISRName, value)
 	}
-	if unclean := cmp.Or(own[Unclean], settings[Unclean]); inherited && t.minISR == "" && unclean.Text == "true" && factor.number() > 1 {
+	hasBrokerDefaults := inherited && t.minISR == ""
+	if unclean := cmp.Or(own[Unclean], settings[Unclean]); hasBrokerDefaults && unclean.Text == "true" && factor.number() > 1 {
 		loss("allows unclean leader election", unclean.From, Unclean, "false")
 	}
 	return problems
