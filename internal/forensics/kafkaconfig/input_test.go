@@ -369,4 +369,8 @@ func TestPoolOfControllersShowsKRaft(t *testing.T) {
 	if err != nil || c.Groups[0].Settings[Controller].Text != KRaft {
 		t.Errorf("got %v and %v, want KRaft", c, err)
 	}
+	c, err = Read(Request{Newest: "4.3", Release: "3.6", Files: []File{{"values.yaml", []byte(pool + "zookeeper:\n  enabled: true\n")}}})
+	if err != nil || c.Groups[0].Settings[Controller].Text != ZooKeeper {
+		t.Errorf("beside an ensemble, got %v and %v, want ZooKeeper", c, err)
+	}
 }

@@ -107,7 +107,7 @@ func (r *reader) walk(n *node, s *scope) {
 				pool.roles = brokerRole
 			} else if n.get("controllerOnly").text == "true" {
 				pool.roles = controllerRole
-				r.add(r.shared, Property{Controller, KRaft, n.get("controllerOnly").place()})
+				r.controllerPool = n.get("controllerOnly").place()
 			}
 			r.walkChildren(n, pool)
 		}

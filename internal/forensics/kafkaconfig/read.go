@@ -91,6 +91,7 @@ type reader struct {
 
 	deployment              Deployment
 	declaredFactor          entry             // the default of a topic that a file declares, which an admin client creates
+	controllerPool          string            // the place of a pool of nodes that are only controllers
 	misplaced               []Property        // settings in a place where Kafka ignores them
 	unseen                  map[role][]string // the settings that depend on nodes that the input omits
 	brokerMinISR, elrMinISR Value             // see Target

@@ -168,6 +168,9 @@ func (r *reader) controllerMode() (Value, error) {
 	if len(entries) == 0 && r.ensemble != "" {
 		entries = append(entries, entry{Value: Value{Text: ZooKeeper, From: r.ensemble}})
 	}
+	if len(entries) == 0 && r.controllerPool != "" { // Beside an ensemble, such a pool may only prepare a migration.
+		entries = append(entries, entry{Value: Value{Text: KRaft, From: r.controllerPool}})
+	}
 	if len(entries) == 0 || r.overridden[Controller] != "" {
 		return Value{}, nil
 	}
