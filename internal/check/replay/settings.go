@@ -95,7 +95,8 @@ func settingsOf(ctx context.Context, l *load.Loader, f *traces.File, spec *specf
 // withCurrentActions returns f with the actions that an edited spec disables, except those that f takes.
 // A disabled action that the model no longer has is dropped.
 func withCurrentActions(ctx context.Context, l *load.Loader, f *traces.File, spec *specfile.Spec) *traces.File {
-	if !isEdited(l, spec, f) || slices.Equal(spec.Without, f.Without) {
+	isOfReplay := spec != nil && f.Source != nil && f.Spec.Hash == "" // The trace cannot show an edit.
+	if mayDiffer := isOfReplay || isEdited(l, spec, f); !mayDiffer || slices.Equal(spec.Without, f.Without) {
 		return f
 	}
 	current := *f
