@@ -245,6 +245,7 @@ func isNeeded(t *testing.T, checkpoint, name string) bool {
 func hurt(t *testing.T, random *rand.Rand, dir string) string {
 	t.Helper()
 	files, err := filepath.Glob(filepath.Join(dir, "*"))
+	files = slices.DeleteFunc(files, func(file string) bool { return filepath.Base(file) == "plan" }) // the journal's directory
 	if err != nil || len(files) == 0 {
 		t.Fatal(err, files)
 	}
