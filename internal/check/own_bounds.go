@@ -21,6 +21,14 @@ type furtherTrace struct {
 	caveat string // says why the trace may not be the shortest
 }
 
+// tryOwnBounds runs the searches with higher bounds that a check has without a widening.
+func (c *Checker) tryOwnBounds(ctx context.Context, q request, r *report.Report) error {
+	if err := c.probeBounds(ctx, q, r); err != nil {
+		return err
+	}
+	return c.tryRoutineEvents(ctx, q, r)
+}
+
 // adoptTrace makes a trace the result of a property, with its diagnosis.
 func (c *Checker) adoptTrace(ctx context.Context, q request, out *report.Outcome, property string, found furtherTrace) error {
 	p := *resultOf(out, property)

@@ -15,6 +15,8 @@ type Wider struct {
 	Command string `json:"command"`
 
 	Restricted bool `json:"restricted,omitempty"` // the search tried only some traces, so a shorter counterexample may exist
+
+	IsRequested bool `json:"-"` // the check would not have run the search unless the user had asked for wider bounds
 }
 
 // KnownViolation is a violation that another scenario shows in the same protocol version.
