@@ -96,7 +96,6 @@ func explainHints() explain.Hints {
 		Footer:    "Add --full for all details, related specs and traces.",
 		Matrix:    program.Hint("mc matrix --columns"),
 		FindSpecs: program.Hint("mc list specs --grep TERM"),
-		Aliases:   "Specs and --set accept both names.",
 		Captions: map[int]string{
 			1: "To save the steps that lead to the example's failure and view them as a web page:",
 			3: "To see in which versions the example fails:",

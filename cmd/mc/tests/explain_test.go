@@ -3,13 +3,16 @@ package main
 import (
 	"bytes"
 	"fmt"
+	"maps"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"unicode/utf8"
 
 	"mc/internal/teaching/explain"
 	"mc/internal/test/testtier"
+	"mc/model/former"
 )
 
 // TestEveryNameIsExplained holds that there is an article on every name that
@@ -38,6 +41,28 @@ func TestEveryNameIsExplained(t *testing.T) {
 			}
 			if out.Len() == 0 {
 				t.Errorf("%s: the %s is empty", name, form)
+			}
+		}
+	}
+}
+
+func TestFormerNamesLeadToCurrentOnes(t *testing.T) {
+	testtier.Long(t)
+	t.Parallel()
+	l, table := library(t), former.Of("kafka")
+	successors := maps.Clone(table.Splits)
+	for name, current := range table.Constants {
+		successors[name] = []string{current}
+	}
+	for _, name := range testtier.Sample(slices.Sorted(maps.Keys(successors)), 5) {
+		a, _ := l.Find(name)
+		var out strings.Builder
+		if err := a.Summary(&out, false, 0); err != nil {
+			t.Fatal(err)
+		}
+		for _, current := range successors[name] {
+			if !strings.Contains(out.String(), current+": a constant of the kafka model") {
+				t.Errorf("the summary of %s lacks %s:\n%s", name, current, &out)
 			}
 		}
 	}

@@ -6,7 +6,6 @@ type Hints struct {
 	Footer    string            // last line of a summary
 	Matrix    string            // command that prints precomputed results; the version is appended
 	FindSpecs string            // command that lists the specs that mention a term
-	Aliases   string            // sentence that says where both names of a constant work
 	Concepts  map[string]string // closing sentence for a model checking term, by name
 	Captions  map[int]string    // line above a later command of Library.Commands, by index
 }

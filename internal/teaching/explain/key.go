@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"mc/internal/check/registry"
+	"mc/internal/check/suite"
 	"mc/model"
 	"mc/model/profile/wording"
 )
@@ -25,7 +26,8 @@ type Key struct {
 	Decides  []Mention `json:"decides,omitempty"` // scenarios that break something with one value and nothing with another
 	Varied   []Mention `json:"varied,omitempty"`  // others that set it otherwise than their variant
 
-	words *wording.Vocabulary
+	words      *wording.Vocabulary
+	formerName string // the topic, if it is a former name of the constant
 }
 
 // Prevented is what cannot happen with a value of a key.
@@ -58,13 +60,19 @@ func (k Key) MarshalJSON() ([]byte, error) {
 	return out, err
 }
 
-// keys are the constants that the topic names, by their own name or by that
+// keys are the constants that the topic names, by their current or former name or by that
 // of a value, or that go back to it.
 func (l *Library) keys(topic string) (out []Key) {
 	for _, e := range l.Models {
+		formerName := strings.ToLower(topic)
+		successors := suite.CurrentNames(e.Original(), formerName)
 		for _, c := range constants(e) {
 			value := c.Name != e.Variants().Key() && slices.Contains(c.Choices, topic)
-			if strings.EqualFold(c.Name, topic) || value || covers(c.Ref, topic) {
+			if slices.Contains(successors, c.Name) {
+				k := l.key(e, c)
+				k.formerName = formerName
+				out = append(out, k)
+			} else if strings.EqualFold(c.Name, topic) || value || covers(c.Ref, topic) {
 				out = append(out, l.key(e, c))
 			}
 		}

@@ -70,7 +70,7 @@ func (a *Article) definitions(all bool) (parts []Article) {
 		if len(a.Protocols) > 0 && slices.Contains(strings.Split(k.Range, " | "), a.name) && a.Protocols[0].label != "" {
 			continue // The summary of a release omits the constant that selects the release.
 		}
-		if wanted(k.Name) {
+		if wanted(k.Name) || k.formerName != "" {
 			parts = append(parts, Article{Keys: []Key{k}})
 		}
 	}

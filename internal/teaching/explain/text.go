@@ -351,19 +351,18 @@ func (h *Hit) whose() string {
 }
 
 func (t *writer) key(k *Key) {
-	name := k.Name
-	t.head(name, "a constant of the "+k.Model+" model")
+	t.head(k.Name, "a constant of the "+k.Model+" model")
+	if k.formerName != "" {
+		t.Paragraph("", "This constant replaces "+k.formerName+", which only stored files can use.")
+	}
 	doc := k.Doc
 	if k.Range == (model.Constant{Switch: true}).Range() {
 		doc = wording.WhenOn(doc)
 	}
 	t.Paragraph("", withRef(doc, k.Ref))
 	t.Paragraph("", "Values: "+strings.ReplaceAll(k.Range, " | ", ", ")+".")
-	if name != k.Name {
-		t.Paragraph("", "JSON output calls this constant "+k.Name+". "+t.hints.Aliases)
-	}
 	if p := k.Prevents; p != nil {
-		t.Paragraph("", fmt.Sprintf("Effect of %s=%s: %s", name, p.By, p.Words))
+		t.Paragraph("", fmt.Sprintf("Effect of %s=%s: %s", k.Name, p.By, p.Words))
 	}
 	if k.Default != "" {
 		t.Paragraph("", "Default: "+k.Default+".")

@@ -16,7 +16,7 @@ var readersOfStoredFiles = []string{
 	"internal/check/certificate/parse.go",       // certificates
 	"internal/check/load/saved_earlier.go",      // the notes of runs, and the spec of a trace
 	"internal/check/specfile/former_names.go",   // specs and the answers to exercises
-	"internal/check/suite/former_names.go",      // the error for a former name in --set
+	"internal/check/suite/former_names.go",      // a former name in --set or in mc explain
 	"internal/teaching/web/place.go",            // links to the web page
 	"model/kafka/internal/formernames/table.go", // the table itself
 	"model/kafka/migration.go",                  // the actions in traces and scripts
