@@ -38,7 +38,7 @@ func (s *Spec) environmentSlips() []transition.Slip {
 
 // OmittedVariables returns the sorted names of the environment variables that IOEnv omits, if the module uses it as a whole.
 func (s *Spec) OmittedVariables() (names []string) {
-	if _, read := s.runtime.Inputs(); read[effect.WholeEnvironment] == "" {
+	if _, read := s.runtime.Inputs(); read[transition.WholeEnvironment] == "" {
 		return nil
 	}
 	for _, entry := range os.Environ() {

@@ -3,6 +3,8 @@ package transition
 import (
 	"cmp"
 	"context"
+	"crypto/sha256"
+	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -34,12 +36,8 @@ type Source struct {
 	Slips func(isSearched bool) []Slip
 	// OpenSuspects returns the mistakes that hide nothing in the states examined so far.
 	OpenSuspects func() []Slip
-	// NeedsSearchWithoutView reports whether the VIEW has been extended for an added property, and a second search would repeat no effect.
-	NeedsSearchWithoutView func() bool
-	// Mute makes the worker print nothing.
-	Mute func()
-	// IsFault reports whether an error is a failed assertion or an expression without a value, and not a limit of mc.
-	IsFault func(error) bool
+	// UseConfiguredView makes the Key of the worker omit the variables that mc has added to the VIEW. It is nil if there are none.
+	UseConfiguredView func()
 
 	// UnknownStrings lists the strings of Set that are no literals of the modules or the configuration.
 	UnknownStrings []UnknownString
@@ -245,6 +243,14 @@ func (s *Source) AllFiles() (files []SourceFile, environment map[string]string) 
 		files, environment = s.Inputs()
 	}
 	return slices.Concat(s.Files, files), environment
+}
+
+// WholeEnvironment is the name under which [Source.AllFiles] lists a use of the environment as a whole.
+const WholeEnvironment = "*"
+
+// EnvironmentDigest returns the digest of a [WholeEnvironment] with the given entries NAME=VALUE.
+func EnvironmentDigest(entries []string) string {
+	return fmt.Sprintf("%x", sha256.Sum256([]byte(strings.Join(slices.Sorted(slices.Values(entries)), "\x00"))))
 }
 
 // DiagramOperator names the definition with which a module draws its states.

@@ -10,14 +10,14 @@ import (
 	"strconv"
 
 	"mc/internal/base/tlatext"
-	"mc/internal/tla/effect"
+	"mc/model/transition"
 	"mc/traces"
 )
 
 // recordedEnvironment returns the entries that have the trace's digest of the whole environment, or nil.
 // They are those of this process, or those of a record in the first state.
 func recordedEnvironment(f *traces.File) []string {
-	recorded := f.Source.Environment[effect.WholeEnvironment]
+	recorded := f.Source.Environment[transition.WholeEnvironment]
 	if recorded == "" {
 		return nil
 	}
@@ -28,7 +28,7 @@ func recordedEnvironment(f *traces.File) []string {
 		candidates = appendRecords(candidates, text, 0)
 	}
 	for _, entries := range candidates {
-		if effect.EnvironmentDigest(entries) == recorded {
+		if transition.EnvironmentDigest(entries) == recorded {
 			return entries
 		}
 	}

@@ -9,21 +9,12 @@ import (
 	"strings"
 
 	"mc/internal/tla/value"
+	"mc/model/transition"
 )
 
-// WholeEnvironment is the name under which Runtime.Inputs lists a use of IOEnv as a whole.
-const WholeEnvironment = "*"
-
-func (c *Call) noteVariable(name, content string) {
+func (c *Call) noteVariable(name, digest string) {
 	defer c.lock()()
-	c.variables[name] = digest([]byte(content))
-}
-
-// EnvironmentDigest returns the digest that Runtime.Inputs has for an IOEnv with the given entries.
-func EnvironmentDigest(entries []string) string { return digest([]byte(joinEntries(entries))) }
-
-func joinEntries(entries []string) string {
-	return strings.Join(slices.Sorted(slices.Values(entries)), "\x00")
+	c.variables[name] = digest
 }
 
 func environment(c *Call) val {
@@ -34,9 +25,9 @@ func environment(c *Call) val {
 	entries := slices.DeleteFunc(os.Environ(), func(entry string) bool { return !isNamed(entry) })
 	entries = append(entries, slices.DeleteFunc(slices.Clone(c.Unnamed), isNamed)...)
 	if c.DigestsUnnamed {
-		c.noteVariable(WholeEnvironment, joinEntries(os.Environ()))
+		c.noteVariable(transition.WholeEnvironment, transition.EnvironmentDigest(os.Environ()))
 	} else {
-		c.noteVariable(WholeEnvironment, joinEntries(entries))
+		c.noteVariable(transition.WholeEnvironment, transition.EnvironmentDigest(entries))
 	}
 	var fields []any
 	seen := map[string]bool{"": true}
@@ -51,7 +42,7 @@ func environment(c *Call) val {
 // variable returns the environment variable that the argument names.
 func (c *Call) variable() (text string, set bool) {
 	text, set = os.LookupEnv(c.text(0))
-	c.noteVariable(c.text(0), strconv.FormatBool(set)+text)
+	c.noteVariable(c.text(0), digest([]byte(strconv.FormatBool(set)+text)))
 	return text, set
 }
 
