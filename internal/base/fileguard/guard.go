@@ -1,5 +1,5 @@
 // Package fileguard keeps a command from replacing or removing a user's file. [Permit] decides
-// each case, and [Write], [Append], [Update], [Remove], [Set] and [Series] obey it.
+// each case, and [Write], [Append], [Update], [Remove], [Author], [Set] and [Series] obey it.
 //
 // Code that reads a user's file calls [Open], which records the file as an input.
 // The comparison is between files, so it does not depend on the spelling of a path

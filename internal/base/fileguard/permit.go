@@ -20,6 +20,7 @@ type Change struct {
 	Content []byte
 
 	removes bool
+	isOwn   bool // the same Author has written the file, which was not the user's source text
 	edits   bool // the purpose of the command is to edit the user's file
 }
 
@@ -33,7 +34,7 @@ func Permit(file string, c Change) error {
 	switch {
 	case err != nil, !info.Mode().IsRegular(), info.Size() == 0 && !c.removes: // There is no content to lose.
 		return nil
-	case c.edits:
+	case c.edits, c.isOwn:
 		return nil
 	case c.Kind == nil && !isUsersSource(file, info):
 		return nil

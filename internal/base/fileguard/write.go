@@ -30,12 +30,7 @@ func Write(file string, write func(io.Writer) error) error {
 }
 
 // WriteBytes is Write for content that is in memory.
-func WriteBytes(file string, content []byte) error {
-	if err := Permit(file, Change{Content: content}); err != nil {
-		return err
-	}
-	return replaceAndNote(file, writerOf(content))
-}
+func WriteBytes(file string, content []byte) error { return new(Author).WriteBytes(file, content) }
 
 func writerOf(content []byte) func(io.Writer) error {
 	return func(w io.Writer) error {
@@ -212,24 +207,4 @@ func Remove(file string, kind *ownfile.Kind) (removed bool, err error) {
 }
 
 // Append adds text to a file that the user named. It creates the file if necessary.
-func Append(file string, text []byte) error { return update(file, os.O_APPEND, text) }
-
-// Overwrite is like Append, but text replaces as many bytes at the start of the file.
-func Overwrite(file string, text []byte) error { return update(file, 0, text) }
-
-func update(file string, flag int, text []byte) error {
-	var change Change
-	if flag != os.O_APPEND {
-		change.Content = text
-	}
-	if err := Permit(file, change); err != nil {
-		return err
-	}
-	f, err := os.OpenFile(file, flag|os.O_CREATE|os.O_WRONLY, 0o644)
-	if err != nil {
-		return err
-	}
-	noteWritten(file)
-	_, err = f.Write(text)
-	return errors.Join(err, f.Close())
-}
+func Append(file string, text []byte) error { return new(Author).Append(file, text) }

@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/base/fileguard"
 	"mc/internal/base/sourcefs"
 	"mc/internal/tla/value"
 	"mc/model/transition"
@@ -44,6 +45,7 @@ type files struct {
 	parsed    map[readKey]parsedFile
 	written   map[string]bool // by absolute path
 	harmless  map[string]bool // the paths that refuseCode has accepted
+	author    fileguard.Author
 }
 
 // Inputs returns the files that were read, sorted by the model's names for them, and a digest of each environment variable that was read.

@@ -16,24 +16,24 @@ import (
 
 // writeMode says how a write treats the file system.
 type writeMode struct {
-	put     func(path string, data []byte) error
+	put     func(author *fileguard.Author, path string, data []byte) error
 	appends bool
 }
 
 var (
-	replacing              = writeMode{put: fileguard.WriteBytes}
+	replacing              = writeMode{put: (*fileguard.Author).WriteBytes}
 	replacingWithDirectory = writeMode{put: putWithDirectory}
-	overwriting            = writeMode{put: fileguard.Overwrite}
-	appending              = writeMode{put: fileguard.Append, appends: true}
+	overwriting            = writeMode{put: (*fileguard.Author).Overwrite}
+	appending              = writeMode{put: (*fileguard.Author).Append, appends: true}
 )
 
-func putWithDirectory(path string, data []byte) error {
+func putWithDirectory(author *fileguard.Author, path string, data []byte) error {
 	if dir, _ := filepath.Split(path); dir != "" { // filepath.Dir would resolve ".." without regard to links.
 		if err := os.MkdirAll(dir, 0o777); err != nil {
 			return err
 		}
 	}
-	return fileguard.WriteBytes(path, data)
+	return author.WriteBytes(path, data)
 }
 
 var errSkipped = errors.New("this command does not write the files of an ALIAS")
@@ -66,9 +66,9 @@ func (c *Call) write(path string, data []byte, mode writeMode) (err error) {
 		value.FailAs(value.Unsupported, "%v", err) // TLC would write the file, so AssertError must not catch this.
 	}
 	if isStream(path) {
-		await(c.Heap, func() { err = mode.put(path, data) })
+		await(c.Heap, func() { err = mode.put(&c.author, path, data) })
 	} else {
-		err = mode.put(path, data)
+		err = mode.put(&c.author, path, data)
 	}
 	if errors.As(err, new(*fileguard.SourceError)) {
 		value.FailAs(value.Unsupported, "%v", err)

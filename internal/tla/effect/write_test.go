@@ -122,3 +122,26 @@ func TestRefusalOfUnicodeIsNotAnEvaluationError(t *testing.T) {
 		t.Errorf("got the error %v", err)
 	}
 }
+
+func TestModuleChangesOnlyItsOwnSourceFiles(t *testing.T) {
+	for _, inCommand := range []bool{false, true} {
+		r := newRig(t, Options{AllowWrite: true})
+		if inCommand {
+			t.Cleanup(fileguard.Begin())
+		}
+		r.put("users.yaml", "new")
+		if _, err := r.apply("IOUtils!Serialize", "new", "users.yaml", r.options("TXT")); err != nil {
+			t.Errorf("unchanged text: %v", err)
+		}
+		for name, calls := range writeCalls(r, "own.tla") {
+			for i, args := range calls {
+				if _, err := r.apply(name, args...); err != nil {
+					t.Errorf("%s on the module's file: %v", name, err)
+				}
+				if _, _ = r.apply(name, writeCalls(r, "users.yaml")[name][i]...); content("users.yaml") != "new" {
+					t.Errorf("%s has changed the user's file to %q", name, content("users.yaml"))
+				}
+			}
+		}
+	}
+}
