@@ -172,7 +172,7 @@ func (c *Comparison) Counterexample() (*File, error) {
 		return nil, err
 	}
 	meta := Meta{MC: f.MC, Spec: f.Spec, Constants: f.Constants, Without: f.Without, Property: f.Property.Name, Verdict: f.Verdict}
-	meta.Spec.Hash = "" // The spec has not produced the second run.
+	meta.Spec.Hash, meta.Spec.Flags = "", nil // The spec has not produced the second run.
 	if c.Constants != nil {
 		meta.Spec, meta.Constants = Spec{Checked: f.Spec.Checked, Expected: f.Spec.Expected}, c.Constants
 	}

@@ -274,6 +274,9 @@ func (f *File) complete() error {
 		return Missing("the initial state", "state")
 	case f.hasFixVerdict() && !f.Closed.Check.isValid():
 		return &FileError{`key "closed"`, "the verdict on the fix is unknown, or does not match its remaining violation", WriteAgain}
+	case f.Schema == schemaFlags || f.Schema == schemaFlagsEdited:
+	case f.Spec.Flags != nil:
+		return &FileError{`key "flags"`, fmt.Sprintf("%s has none", f.Schema), WriteAgain}
 	case f.Schema == schemaRenamed || f.Schema == schemaRenamedEdited:
 	case f.Schema == schemaProgress || f.Schema == schemaProgressEdited:
 	case f.hasFixVerdict():

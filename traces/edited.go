@@ -4,6 +4,7 @@ package traces
 // previous one, so that the size of a file follows the changes in the trace.
 
 import (
+	"cmp"
 	"bytes"
 	"crypto/sha256"
 	"encoding/json"
@@ -71,21 +72,7 @@ func (e *editedFile) sum() string {
 // sealEdited returns f as mc.trace/6 and sets the schema and checksums of f.
 func (f *File) sealEdited() (*editedFile, error) {
 	edits := f.allEdits()
-	if f.Schema = schemaEdited; f.schema() == schemaChecked {
-		f.Schema = schemaCheckedEdited
-	} else if f.schema() == schemaDigests {
-		f.Schema = schemaDigestsEdited
-	} else if f.schema() == schemaDraws {
-		f.Schema = schemaDrawsEdited
-	} else if f.schema() == schemaMode {
-		f.Schema = schemaModeEdited
-	} else if f.schema() == schemaStrings {
-		f.Schema = schemaStringsEdited
-	} else if f.schema() == schemaProgress {
-		f.Schema = schemaProgressEdited
-	} else if f.schema() == schemaRenamed {
-		f.Schema = schemaRenamedEdited
-	}
+	f.Schema = cmp.Or(editedSchemas[f.schema()], schemaEdited)
 	out := &editedFile{File: *f, Start: editedFrame{Parts: f.Start.Parts, Edits: edits[0]}, Steps: make([]editedStep, len(f.Steps))}
 	for i := range f.Steps {
 		e, s := &f.Steps[i], &out.Steps[i]

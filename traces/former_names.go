@@ -1,8 +1,10 @@
 package traces
 
 import (
-	"mc/model/former"
+	"slices"
 	"strings"
+
+	"mc/model/former"
 )
 
 func (f *File) hasRenamedConstants() bool {
@@ -11,7 +13,8 @@ func (f *File) hasRenamedConstants() bool {
 
 // convertFormat converts a verified file of an earlier format that has the former names of constants.
 func (f *File) convertFormat() error {
-	if !f.hasRenamedConstants() || f.Schema == schemaRenamed || f.Schema == schemaRenamedEdited {
+	hasCurrentNames := slices.Index(Schemas, f.Schema) >= slices.Index(Schemas, schemaRenamed)
+	if !f.hasRenamedConstants() || hasCurrentNames {
 		return nil
 	}
 	ConvertNames(f, f.Model)

@@ -63,8 +63,9 @@ func TestFailingTraceNamesTheSettingThatItKeeps(t *testing.T) {
 
 func TestSettingThatOnlyDisablesAnActionIsABound(t *testing.T) {
 	workspace(t, jumpSuite)
-	runLine(t, judge.Safety, checkSuite+" --set Jumps=TRUE -o s/testdata/mc/")
-	editFiles(t, jumpSuite, "MODULE|MODULE ") // Only an edit makes the trace follow its spec.
+	editFiles(t, jumpSuite, "Jump.tla|Jump.tla\nset: {Jumps: TRUE}")
+	runLine(t, judge.Safety, checkSuite+" -o s/testdata/mc/")
+	editFiles(t, jumpSuite, "Jumps: TRUE|Jumps: FALSE")
 	_, stderr := runLine(t, judge.Safety, checkSuite)
 	wantText(t, stderr, "mc cannot confirm Jumps=FALSE as a fix")
 	editFiles(t, jumpSuite, "= 9|= 8")

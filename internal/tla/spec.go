@@ -6,7 +6,6 @@ import (
 	"encoding/hex"
 	"fmt"
 	"slices"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -191,13 +190,6 @@ func (s *Spec) Mistakes() (warnings []string) {
 func (s *Spec) isLeftToResult(w ir.Warning) bool {
 	isFault := slices.ContainsFunc(s.resolved.Sources, func(f ir.Source) bool { return slices.Contains(f.TranslationWarnings, w) })
 	return isFault && !s.options.LikeTLC
-}
-
-// HasInputs reports whether [Spec.Digest] also covers data files, environment variables or the options of the run.
-func (s *Spec) HasInputs() bool {
-	var inputs strings.Builder
-	s.writeInputs(&inputs)
-	return inputs.Len() > 0
 }
 
 // Files returns the paths of the files that were read, starting with the root module.

@@ -11,11 +11,13 @@ import (
 	"strings"
 
 	"mc/internal/base/collect"
+	"mc/internal/base/filetree"
 	"mc/internal/check/registry"
 	"mc/internal/check/specfile"
 	"mc/internal/check/suite"
 	"mc/model"
 	"mc/model/predicate"
+	"mc/traces"
 )
 
 // Overrides replace parts of a spec. The values are as the user wrote them.
@@ -71,6 +73,18 @@ func (o Overrides) requirements(expect map[string]specfile.Expectation) map[stri
 		}
 	}
 	return kept
+}
+
+// flags returns the overrides that a counterexample records. It returns nil if the target has
+// no spec file, or if an override replaces the whole configuration or version of that spec.
+func (t *Target) flags() *traces.Flags {
+	o := t.Overrides
+	hasFile := t.Spec.Text != "" && filetree.Existing(t.Spec.File()) != ""
+	if !hasFile || o.Config+o.Mode+o.Release != "" {
+		return nil
+	}
+	set, _ := ParseAssignments("", o.Set) // The target has accepted them.
+	return &traces.Flags{Set: set}
 }
 
 // SearchPath returns the directories of Library.

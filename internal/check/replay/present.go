@@ -1,27 +1,24 @@
 package replay
 
 // This file finds the settings that the spec of a saved trace has now. They replace
-// the recorded ones, except that the trace keeps each bound that is larger.
+// the recorded ones, except that the trace keeps the flags of its check and each bound that is larger.
 
 import (
 	"context"
 	"errors"
 	"fmt"
 	"maps"
-	"path/filepath"
 	"slices"
 	"strings"
 
 	"mc/internal/base/collect"
 	"mc/internal/base/english"
-	"mc/internal/base/textenc"
 	"mc/internal/base/tlatext"
 	"mc/internal/check/diagnose"
 	"mc/internal/check/load"
 	"mc/internal/check/modes"
 	"mc/internal/check/registry"
 	"mc/internal/check/specfile"
-	"mc/internal/check/suite"
 	"mc/internal/report/warning"
 	"mc/model"
 	"mc/traces"
@@ -69,7 +66,9 @@ func (s settings) withSpecSettings(ctx context.Context, l *load.Loader, spec *sp
 	if spec == nil || load.OriginOf(l.Suite.Specs, spec) != load.FromFile || startsAnywhere(f) {
 		return s
 	}
-	quiet := load.New(l.Host, load.Request{Names: []string{spec.File()}, Search: l.Search, Runtime: l.Runtime, WithProofs: true, Print: func(string) {}}).Logging(new(warning.Log))
+	request := load.Request{Names: []string{spec.File()}, Search: l.Search, Runtime: l.Runtime, WithProofs: true, Print: func(string) {}}
+	request.Set = recordedFlags(f)
+	quiet := load.New(l.Host, request).Logging(new(warning.Log))
 	quiet.Notify, quiet.Suite.Runtime.AllowWrite = func(string) {}, false
 	selection, err := quiet.Specs(ctx)
 	if err != nil || len(selection.Targets) != 1 { // The check of the spec reports the error.
@@ -79,7 +78,7 @@ func (s settings) withSpecSettings(ctx context.Context, l *load.Loader, spec *sp
 	switch target := selection.Targets[0]; {
 	case err != nil: // The replay reports the error.
 	case f.Source == nil && target.Entry.Name() == f.Model:
-		s.present, s.kept = presentConstants(own, f, target.Job.Set, isEdited(l, spec, f))
+		s.present, s.kept = presentConstants(own, f, target.Job.Set, followsEdit(f, target))
 		// A stronger assumption excludes faults, as a smaller bound does.
 		if fairness := target.Job.Options.Fairness; f.Loop != nil && fairness != "" && fairness != f.Loop.Fairness {
 			s.kept = append(s.kept, keptClause("fairness", f.Loop.Fairness, fairness))
@@ -87,10 +86,33 @@ func (s settings) withSpecSettings(ctx context.Context, l *load.Loader, spec *sp
 	case f.Source != nil && target.Entry.Module() != nil && hasModuleOf(target, f):
 		s.present, s.kept = presentSettings(ctx, l, own, f, nearestPoint(ctx, target, f))
 	}
+	for _, assignment := range request.Set {
+		name, value, _ := strings.Cut(assignment, "=")
+		if ofSpec := spec.Constants()[name]; ofSpec != "" && ofSpec != value {
+			s.kept = append(s.kept, keptClause(name, value, ofSpec))
+		}
+	}
 	if s.present != nil {
 		s.notes = append(s.notes, "The replay follows the spec, which has "+english.List(s.present.changes, "and")+".")
 	}
 	return s
+}
+
+// recordedFlags returns the assignments with which the check of f replaced settings of its spec.
+func recordedFlags(f *traces.File) (assignments []string) {
+	if f.Spec.Flags == nil {
+		return nil
+	}
+	for _, name := range slices.Sorted(maps.Keys(f.Spec.Flags.Set)) {
+		assignments = append(assignments, name+"="+f.Spec.Flags.Set[name])
+	}
+	return assignments
+}
+
+// followsEdit reports whether an edit of the spec or its modules explains every setting in which
+// f differs from the target. The target has the recorded flags. Without those, any flag may explain a difference.
+func followsEdit(f *traces.File, target load.Target) bool {
+	return f.Spec.Flags != nil && f.Spec.Hash != target.Spec.Hash
 }
 
 func hasModuleOf(target load.Target, f *traces.File) bool {
@@ -197,31 +219,10 @@ func nearestPoint(ctx context.Context, target load.Target, f *traces.File) load.
 	return target
 }
 
-// showsEdit reports whether the hash of a TLA+ trace differs from that of its spec for no known other reason.
-// The hash also covers the settings and the inputs of the check, and a bare module has no spec text.
-func showsEdit(target load.Target, own *registry.Entry, f *traces.File) bool {
-	isData := func(file traces.SourceFile) bool {
-		return !slices.Contains([]string{".tla", ".cfg"}, filepath.Ext(file.Path))
-	}
-	hadInputs := len(f.Source.Environment) > 0 || slices.ContainsFunc(f.Source.Files, isData)
-	hasInputs := hadInputs || own.Module().HasInputs() || target.Entry.Module().HasInputs()
-	if hasInputs || strings.ContainsFunc(target.Spec.Text, textenc.IsUndecoded) { // Earlier releases hashed such text as Latin-1.
-		return false
-	}
-	for name, value := range f.Source.Set {
-		// A replay has written the trace with another value, and has kept the hash of the first check.
-		if was, isKnown := f.Constants[name]; isKnown && !tlatext.Equal(strings.Trim(was, `"`), strings.Trim(value, `"`)) {
-			return false
-		}
-	}
-	unedited := []string{"", target.Spec.Hash, suite.HashWith(target.Spec, own.Module()), suite.HashWith(new(specfile.Spec), own.Module())}
-	return !slices.Contains(unedited, f.Spec.Hash)
-}
-
 // presentSettings returns the settings of a TLA+ spec with the sizes of f, or nil if f has them.
 // own is the current module with the settings of f. kept has a clause for each other size that the spec sets.
 func presentSettings(ctx context.Context, l *load.Loader, own *registry.Entry, f *traces.File, target load.Target) (_ *present, kept []string) {
-	hasEdit := showsEdit(target, own, f) // Without an edit, nobody has applied a fix.
+	hasEdit := followsEdit(f, target)
 	module := target.Entry.Module()
 	ofSpec := module.System().Source.Set
 	recorded, values := collect.Merged(f.Source.Set, own.Module().Constants()), collect.Merged(ofSpec, module.Constants())
@@ -232,10 +233,6 @@ func presentSettings(ctx context.Context, l *load.Loader, own *registry.Entry, f
 		was, is := recorded[name], values[name]
 		enablesEvents := env != nil && slices.Contains(env.Enables, name) && diagnose.IsLower(is, was)
 		return diagnose.IsSize(was) || diagnose.MayShrink(was, is) || enablesEvents
-	}
-	// A flag may have supplied a word that the module has renamed since.
-	mayBeFromFlag := func(name string) bool {
-		return set[name] != "" && ofSpec[name] == "" && unknownValues(own.Module(), f, name) != nil
 	}
 	var members []string // A constant may name a member of a collection that the trace keeps.
 	for _, name := range names {
@@ -248,7 +245,7 @@ func presentSettings(ctx context.Context, l *load.Loader, own *registry.Entry, f
 		was, is := recorded[name], values[name]
 		isMember := isWord(was) && slices.Contains(members, strings.Trim(was, `"`))
 		switch {
-		case tlatext.Equal(was, is), isMember, mayBeFromFlag(name):
+		case tlatext.Equal(was, is), isMember:
 		case was == "" && (!isWord(is) || ofSpec[name] == ""): // The replaced definition may be a bound.
 		case isKept(name), !hasEdit:
 			if ofSpec[name] != "" && (hasEdit || !isKept(name)) {

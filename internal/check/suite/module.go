@@ -67,7 +67,7 @@ func (s *Suite) resolveModule(spec *specfile.Spec) (*registry.Entry, error) {
 			return nil, err
 		}
 	}
-	spec.Hash = HashWith(spec, module)
+	spec.Hash = fmt.Sprintf("sha256:%x", sha256.Sum256([]byte(spec.Text+module.Digest())))
 	if spec.Check == nil {
 		spec.Check = module.Checks()
 	}
@@ -142,9 +142,4 @@ func (r *resolver) refuseModuleKeys() {
 	if r.spec.Library != nil {
 		r.complain("library", "only a TLA+ module has a search path, and %s is a model in Go; remove library", r.spec.Model)
 	}
-}
-
-// HashWith returns the hash of a spec that checks a module. It covers the files and the constants of that module.
-func HashWith(spec *specfile.Spec, module *tla.Spec) string {
-	return fmt.Sprintf("sha256:%x", sha256.Sum256([]byte(spec.Text+module.Digest())))
 }

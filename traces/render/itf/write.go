@@ -104,11 +104,8 @@ func WriteNamed(w io.Writer, f *traces.File, named func(i int) (*traces.Named, e
 // errLarge reports a trace that needs writeStream.
 var errLarge = errors.New("the trace is too large to repeat each step in its state")
 
-// largeSchemas are the formats that Seal chooses for a large trace.
-var largeSchemas = []string{"mc.trace/6", "mc.trace/8", "mc.trace/10", "mc.trace/12", "mc.trace/14", "mc.trace/16", "mc.trace/18", "mc.trace/20"}
-
 func encode(f *traces.File, states stateSource) (*document, error) {
-	if slices.Contains(largeSchemas, f.Schema) {
+	if f.HasEdits() {
 		return nil, errLarge
 	}
 	bare := *f
