@@ -30,13 +30,16 @@ type origin struct {
 	// Asymmetry is the cause of a failed audit of the symmetry. If Symmetry is false, the run has dropped it for that reason.
 	Asymmetry string `json:",omitempty"`
 
+	// FirstSearch is set if the run has proceeded from the configured VIEW to the extended one.
+	FirstSearch *firstSearch `json:",omitempty"`
+
 	// Superseded lists the digests of state files that a migration has replaced.
 	Superseded []string `json:",omitempty"`
 }
 
 func (s *search) origin() *origin {
 	o := &origin{Build: s.build(), Model: s.m.Name, Identity: s.opt.Identity, Symmetry: s.opt.Symmetry,
-		Constants: s.opt.Constants, Defaults: s.opt.Check == nil, Asymmetry: s.opt.audit.Failure()}
+		Constants: s.opt.Constants, Defaults: s.opt.Check == nil, Asymmetry: s.opt.audit.Failure(), FirstSearch: s.opt.firstSearch}
 	o.Rules = enabledRules(s.m)
 	for _, f := range s.sources() {
 		o.Sources = append(o.Sources, f.Digest)

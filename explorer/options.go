@@ -115,7 +115,8 @@ type Options struct {
 	withoutTraces            bool        // a violation may be spurious, so the search reports only the violated properties and the number of states
 	rehearsal                bool        // the search repeats another one, so a model's effects must stay within its worker
 
-	audit *transition.SymmetryAudit // shared with the searches that continue or repeat this one
+	audit       *transition.SymmetryAudit // shared with the searches that continue or repeat this one
+	firstSearch *firstSearch              // set for the search under an extended VIEW
 
 	_ struct{}
 }

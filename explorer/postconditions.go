@@ -42,11 +42,7 @@ func addPostconditions(ctx context.Context, m *transition.System, opt Options, r
 		}
 		r.Properties = append(r.Properties, p)
 	}
-	verdicts := make([]model.Verdict, len(r.Properties))
-	for i, p := range r.Properties {
-		verdicts[i] = p.Verdict
-	}
-	r.Verdict = model.Overall(verdicts, r.Exhaustive)
+	r.Verdict = overallVerdict(r)
 	return nil
 }
 

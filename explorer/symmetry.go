@@ -5,7 +5,6 @@ package explorer
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 	"time"
 
@@ -59,7 +58,7 @@ func searchWithSymmetry(ctx context.Context, m *transition.System, opt Options) 
 		return findHiddenViolation(ctx, m, opt, reduced, time.Since(began))
 	}
 	if opt.Result != "" { // The directory belongs to the sharded run.
-		opt.Dir, opt.Checkpoint, opt.Keep = "", 0, false
+		opt = opt.inMemory()
 	} else if err := discardRun(opt.Dir, reduced); err != nil {
 		return nil, err
 	}
@@ -83,28 +82,19 @@ func startsUnreduced(m *transition.System, opt Options) bool {
 // needsUnreducedSearch reports whether a verdict depends on an unsound symmetry, and a search without it may
 // decide more. A saved run that a limit has stopped stays as it is, so that it can be resumed.
 func needsUnreducedSearch(r *Result[transition.State], opt Options) bool {
-	isOpen := func(p PropertyResult[transition.State]) bool { return !p.hasTrace() && p.Witness != StoppedAtFirst }
-	if r.Asymmetry == "" || len(r.Properties) > 0 && !slices.ContainsFunc(r.Properties, isOpen) {
+	if r.Asymmetry == "" || !hasOpenProperty(r) {
 		return false
 	}
 	isSaved := r.Checkpoint != "" || opt.Result != ""
-	return !slices.ContainsFunc(r.Cut.Reasons, func(why Reason) bool { return isSaved || why.Kind != MaxDepth && why.Kind != MaxStates })
+	return !slices.ContainsFunc(r.Cut.Reasons, func(why Reason) bool { return isSaved || endsCheck(why) })
 }
 
 // searchUnreduced searches without the symmetry, in the time that the reduced search has left.
 func searchUnreduced(ctx context.Context, m *transition.System, opt Options, reduced *Result[transition.State], spent time.Duration) (*Result[transition.State], error) {
-	timeout := opt.Timeout
-	if opt.Symmetry, opt.Resume, opt.Result = false, false, ""; timeout > 0 {
-		opt.Timeout = max(time.Nanosecond, timeout-spent)
-	}
-	r, err := runSearch(ctx, m, opt)
+	opt.Symmetry, opt.Resume = false, false
+	r, err := inRemainingTime(ctx, runSearch, m, opt, spent)
 	if err != nil {
 		return nil, err
-	}
-	for i, why := range r.Cut.Reasons {
-		if why.Kind == Timeout {
-			r.Cut.Reasons[i].Limit = uint64(timeout)
-		}
 	}
 	r.Elapsed += reduced.Elapsed
 	keepConfirmed(r, reduced)
@@ -112,9 +102,10 @@ func searchUnreduced(ctx context.Context, m *transition.System, opt Options, red
 }
 
 // findHiddenViolation returns TLC's result, which is that of the reduced search, unless the symmetry has hidden a violation.
+// The result is incomplete if a limit stops the search without the symmetry.
 func findHiddenViolation(ctx context.Context, m *transition.System, opt Options, reduced *Result[transition.State], spent time.Duration) (*Result[transition.State], error) {
-	opt.Dir, opt.Checkpoint, opt.Keep, opt.rehearsal = "", 0, false, true
-	r, err := searchUnreduced(ctx, m, opt, reduced, spent)
+	opt.rehearsal = true
+	r, err := searchUnreduced(ctx, m, opt.inMemory(), reduced, spent)
 	if err != nil {
 		return nil, err
 	}
@@ -122,9 +113,7 @@ func findHiddenViolation(ctx context.Context, m *transition.System, opt Options,
 		r.Kept, r.Checkpoint = reduced.Kept, reduced.Checkpoint
 		return r, nil
 	}
-	if len(r.Cut.Reasons) > 0 {
-		reduced.Asymmetry += fmt.Sprintf("; a search without it stopped at a limit (%v), so it may hide a violation", r.Cut.Reasons[0])
-	}
+	leaveOpenAtLimits(reduced, r.Cut.Reasons)
 	return reduced, nil
 }
 

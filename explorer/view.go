@@ -1,6 +1,7 @@
 package explorer
 
-// This file looks for the traces that a VIEW hides from a property for which its author did not choose it.
+// This file checks a model whose VIEW mc has extended for a property that the user added. Each view keeps
+// other states and can hide a trace that the other finds, so a pass needs a complete search under both.
 
 import (
 	"cmp"
@@ -13,110 +14,162 @@ import (
 	"mc/model/transition"
 )
 
-// The search without the view often has no end, and its states may grow at each step. Its limits
-// are twice the size of the first search, but at least these.
-const minStatesWithoutView, minDepthWithoutView = 20_000, 14
+// firstSearch marks a saved run under the extended view. The search under the configured view has then ended.
+type firstSearch struct {
+	Found []string `json:",omitempty"` // the properties that it violated or reached
+}
 
-// searchBeyondView is searchWithSymmetry. If the view has been extended, a short search without
-// it follows, of which only the traces and the errors count. The user's limits on size concern the first search.
-func searchBeyondView(ctx context.Context, m *transition.System, opt Options) (*Result[transition.State], error) {
-	began := time.Now()
-	r, err := searchWithSymmetry(ctx, m, opt)
-	if err != nil || !r.Complete {
-		return r, err
+// searchBothViews is searchAndConclude under the configured view, and then under the extended one. The run
+// directory holds the searches in turn. The counts are those of the first search, unless it ends without a
+// limit and the second follows.
+func searchBothViews(ctx context.Context, m *transition.System, opt Options) (*Result[transition.State], error) {
+	if !hasExtendedView(m) {
+		return searchAndConclude(ctx, m, opt)
 	}
-	quiet := func(worker *transition.System) { worker.Source.Mute() }
-	search := func(properties ...string) error {
-		o := Options{Check: properties, Workers: opt.Workers, Memory: opt.Memory, StopAtFirst: opt.StopAtFirst, rehearsal: true,
-			MaxStates: max(minStatesWithoutView, 2*r.States.Distinct), MaxDepth: max(minDepthWithoutView, 2*r.States.Depth)}
-		if opt.Timeout > 0 {
-			o.Timeout = max(time.Nanosecond, opt.Timeout-time.Since(began))
+	v := &viewSearches{ctx: ctx, extended: m, began: time.Now(),
+		configured: m.ForWorker().Edit(func(worker *transition.System) { worker.Source.UseConfiguredView() })}
+	if opt.Result != "" { // The tasks of a sharded run have used the extended view.
+		r, err := v.search(v.extended, opt, nil)
+		if err != nil {
+			return nil, err
 		}
-		wider, err := runSearch(ctx, withoutView(m.ForWorker()).Edit(quiet), o)
-		if err == nil {
-			addTracesBeyondView(r, wider)
-			leaveOpenAtUsersLimit(r, wider, opt)
+		return v.supplement(r, v.configured, opt)
+	}
+	if opt.Resume {
+		if saved, err := readSummary(opt.diskOrOS(), opt.Dir); err == nil && saved.Origin != nil && saved.Origin.FirstSearch != nil {
+			opt.firstSearch = saved.Origin.FirstSearch
+			return v.resumeExtended(opt)
 		}
-		return err
 	}
-	open := openBeyondView(m, r)
-	if open == nil {
-		return r, nil
+	first, err := v.search(v.configured, opt, nil)
+	if err != nil {
+		return nil, err
 	}
-	err = search(open...)
-	failure, isFailure := errors.AsType[*transition.Failure](err)
-	switch {
-	case !isFailure:
-	case m.Source.IsFault(err):
-		for _, p := range r.Properties {
-			if p.Verdict == model.Violated {
+	if len(first.Cut.Reasons) > 0 { // The directory stays with the first search, so that it can be resumed.
+		return v.supplement(first, v.extended, opt)
+	}
+	if !hasOpenProperty(first) && !opt.needsEveryState() {
+		return first, nil
+	}
+	if err := discardRun(opt.Dir, first); err != nil {
+		return nil, err
+	}
+	opt.Resume, opt.firstSearch = false, new(firstSearch)
+	for _, p := range first.Properties {
+		if p.isFinding() {
+			opt.firstSearch.Found = append(opt.firstSearch.Found, p.Name)
+		}
+	}
+	return v.finishExtended(first, opt)
+}
+
+func hasExtendedView(m *transition.System) bool {
+	return m != nil && m.Key != nil && m.Source != nil && m.Source.UseConfiguredView != nil
+}
+
+// viewSearches holds what the searches under the two views share.
+type viewSearches struct {
+	ctx                  context.Context
+	configured, extended *transition.System
+	began                time.Time
+}
+
+// search searches m in the remaining time. A failure also names the violations of an earlier result, which may be nil.
+func (v *viewSearches) search(m *transition.System, opt Options, earlier *Result[transition.State]) (*Result[transition.State], error) {
+	r, err := inRemainingTime(v.ctx, searchAndConclude, m, opt, time.Since(v.began))
+	if failure, ok := errors.AsType[*transition.Failure](err); ok && earlier != nil {
+		for _, p := range earlier.Properties {
+			if p.Verdict == model.Violated && !slices.Contains(failure.Violated, p.Name) {
 				failure.Violated = append(failure.Violated, p.Name)
 			}
 		}
-		return nil, err
-	case failure.Violated != nil: // The values that the view hides have outgrown a limit, but the earlier traces count.
-		_ = search(failure.Violated...)
 	}
+	if err == nil && m == v.configured {
+		err = v.dropOpenLassos(r)
+	}
+	return r, err
+}
+
+// dropOpenLassos withdraws each counterexample whose cycle repeats only the configured view. An added
+// variable changes in such a cycle, so only the search under the extended view can decide the property.
+func (v *viewSearches) dropOpenLassos(r *Result[transition.State]) error {
+	for i, p := range r.Properties {
+		if p.Run == nil || p.Run.Lasso.Loop == len(p.Run.Lasso.Steps) {
+			continue
+		}
+		if _, closes, err := v.extended.ForWorker().ClosingStep(p.Run.Lasso); err != nil {
+			return err
+		} else if !closes {
+			r.Properties[i] = PropertyResult[transition.State]{Name: p.Name, Kind: p.Kind, Verdict: model.Inconclusive}
+			r.Verdict = overallVerdict(r)
+		}
+	}
+	return nil
+}
+
+// supplement adds a search of m in memory to r, if that search may decide more.
+func (v *viewSearches) supplement(r *Result[transition.State], m *transition.System, opt Options) (*Result[transition.State], error) {
+	if !hasOpenProperty(r) || slices.ContainsFunc(r.Cut.Reasons, endsCheck) {
+		return r, nil
+	}
+	other, err := v.search(m, opt.inMemory(), r)
+	if err != nil {
+		return nil, err
+	}
+	addOtherView(r, other)
 	return r, nil
 }
 
-// openBeyondView returns the safety properties and goals that have no trace, if the model needs a search without its view.
-func openBeyondView(m *transition.System, r *Result[transition.State]) (names []string) {
-	if m.Source == nil || m.Effects != nil {
-		return nil
-	}
-	if needsSearch := m.Source.NeedsSearchWithoutView; needsSearch == nil || !needsSearch() {
-		return nil
-	}
-	for _, p := range r.Properties {
-		if !p.hasTrace() && !p.Kind.Temporal() {
-			names = append(names, p.Name)
-		}
-	}
-	return names
-}
-
-// addTracesBeyondView gives r the traces of the search without the view. It withdraws the claims about dead actions that they may refute.
-func addTracesBeyondView(r, wider *Result[transition.State]) {
-	found := slices.DeleteFunc(wider.Properties, func(p PropertyResult[transition.State]) bool { return !p.hasTrace() })
+// resumeExtended continues a saved run under the extended view. That run lacks the traces of the first search, so it finds them again.
+func (v *viewSearches) resumeExtended(opt Options) (*Result[transition.State], error) {
+	found := opt.firstSearch.Found
 	if len(found) == 0 {
-		return
+		return v.search(v.extended, opt, nil)
 	}
-	var verdicts []model.Verdict
-	for i, own := range r.Properties {
-		if j := slices.IndexFunc(found, func(p PropertyResult[transition.State]) bool { return p.Name == own.Name }); j >= 0 {
-			r.Properties[i] = found[j]
-		}
-		verdicts = append(verdicts, r.Properties[i].Verdict)
+	again := opt.inMemory()
+	again.Check = slices.DeleteFunc(slices.Clone(found), func(name string) bool {
+		_, isProperty := v.configured.Property(name)
+		return !isProperty
+	})
+	hasPostcondition := len(again.Check) < len(found)
+	again.KeepGoing, again.StopAtFirst, again.MaxDepth, again.MaxStates = hasPostcondition, false, 0, 0
+	first, err := v.search(v.configured, again, nil)
+	if err != nil {
+		return nil, err
 	}
-	r.Verdict, r.FirstViolated = model.Overall(verdicts, r.Exhaustive), cmp.Or(r.FirstViolated, wider.FirstViolated)
-	for i, action := range wider.Actions {
-		if r.Actions[i].Fired == 0 {
-			r.Actions[i] = action
-		}
-	}
-	r.InnerActions = wider.InnerActions
+	return v.finishExtended(first, opt)
 }
 
-// leaveOpenAtUsersLimit withdraws the passes of r if time, memory or an interrupt has stopped the search without the view.
-func leaveOpenAtUsersLimit(r, wider *Result[transition.State], opt Options) {
-	i := slices.IndexFunc(wider.Cut.Reasons, func(why Reason) bool { return why.Kind != MaxDepth && why.Kind != MaxStates })
-	if i < 0 {
-		return
+// finishExtended searches under the extended view, and adds the result of the first search.
+func (v *viewSearches) finishExtended(first *Result[transition.State], opt Options) (*Result[transition.State], error) {
+	r, err := v.search(v.extended, opt, first)
+	if err != nil {
+		return nil, err
 	}
-	why := wider.Cut.Reasons[i]
-	if why.Kind == Timeout {
-		why.Limit = uint64(opt.Timeout)
-	}
-	r.Cut.Reasons, r.Exhaustive, r.Complete = []Reason{why}, false, false
-	var verdicts []model.Verdict
-	for i := range r.Properties {
-		if !r.Properties[i].hasTrace() {
-			r.Properties[i].Verdict = model.Inconclusive
+	addOtherView(r, first)
+	return r, nil
+}
+
+// addOtherView gives r the findings and the limits of the search under the other view.
+func addOtherView(r, other *Result[transition.State]) {
+	r.Elapsed += other.Elapsed
+	hasAdded := false
+	for _, p := range other.Properties {
+		i := slices.IndexFunc(r.Properties, func(own PropertyResult[transition.State]) bool { return own.Name == p.Name })
+		if i >= 0 && p.isFinding() && !r.Properties[i].isFinding() {
+			r.Properties[i], hasAdded = p, true
 		}
-		verdicts = append(verdicts, r.Properties[i].Verdict)
 	}
-	r.Verdict = model.Overall(verdicts, false)
+	if hasAdded {
+		r.Verdict, r.FirstViolated = overallVerdict(r), cmp.Or(r.FirstViolated, other.FirstViolated)
+		for i, action := range other.Actions { // An added trace can take an action that is dead under the view of r.
+			if r.Actions[i].Fired == 0 {
+				r.Actions[i] = action
+			}
+		}
+		r.InnerActions.Dead = slices.DeleteFunc(r.InnerActions.Dead, func(name string) bool { return !slices.Contains(other.InnerActions.Dead, name) })
+	}
+	leaveOpenAtLimits(r, other.Cut.Reasons)
 }
 
 func withoutView(m *transition.System) *transition.System {

@@ -70,10 +70,13 @@ type viewStep struct {
 	operand int
 }
 
-func (s *Spec) newFlatView() *flatView {
+// newFlatView returns the components of the configured view, or else those of the extended one.
+func (s *Spec) newFlatView(isConfigured bool) *flatView {
 	v := new(flatView)
 	for i, part := range s.view {
-		v.add(part.expr, nil, viewPlace{part: i})
+		if !isConfigured || !part.isAdded {
+			v.add(part.expr, nil, viewPlace{part: i})
+		}
 	}
 	return v
 }

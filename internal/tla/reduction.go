@@ -3,6 +3,8 @@ package tla
 // This file implements VIEW and SYMMETRY, which decide when two states count as one.
 
 import (
+	"slices"
+
 	"mc/internal/tla/eval"
 	"mc/internal/tla/ir"
 	"mc/internal/tla/value"
@@ -15,6 +17,7 @@ type viewPart struct {
 	expr     *ir.Expr
 	variable int
 	code     *eval.Formula // nil if the component is the variable
+	isAdded  bool          // mc has extended the view by the variable
 }
 
 // maxViewSplits limits the tuples and definitions that are taken apart. Definitions
@@ -27,7 +30,7 @@ func (s *Spec) compileView() error {
 	}
 	for _, e := range viewComponents(s.resolved.View.Expr) {
 		if e.Op == ir.Var {
-			s.view = append(s.view, viewPart{expr: e, variable: e.Var.Index})
+			s.view = append(s.view, viewPart{expr: e, variable: e.Var.Index, isAdded: slices.Contains(s.addedToView, e.Var.Name)})
 			continue
 		}
 		code, err := s.program.Formula(e)
@@ -63,6 +66,9 @@ func isAbbreviation(e *ir.Expr) bool {
 func (w *worker) viewKey(s transition.Ptr, key []uint64) {
 	state := w.state(s)
 	for i, part := range w.spec.view {
+		if part.isAdded && w.usesConfiguredView {
+			continue
+		}
 		var v value.Value
 		if part.code == nil {
 			v = state[part.variable]

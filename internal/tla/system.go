@@ -115,7 +115,6 @@ func (w *worker) source() *transition.Source {
 		FormerNames: s.program.FormerNames(), WithFormerNames: written.withFormerNames, NextUses: written.nextUses,
 		Reload: s.reloadWith, Redefine: s.redefine, Constants: s.Constants,
 		Skipped: s.resolved.Skipped, Unconfigured: s.resolved.Unconfigured, UsesEnabled: s.usesEnabled, UnusedSymmetry: s.unusedSymmetry, SkippedAssumptions: s.skippedAssumptions, Slips: s.slips, OpenSuspects: s.openSuspects,
-		NeedsSearchWithoutView: s.needsSearchWithoutView, Mute: w.mute, IsFault: isFault,
 		UseLabels: func(sys *transition.System) {
 			w.mute()
 			sys.SetNext(w.labelledNext)
@@ -138,6 +137,9 @@ func (w *worker) source() *transition.Source {
 	}
 	for _, u := range s.resolved.UnknownStrings {
 		out.UnknownStrings = append(out.UnknownStrings, transition.UnknownString(u))
+	}
+	if s.addedToView != nil {
+		out.UseConfiguredView = func() { w.usesConfiguredView = true }
 	}
 	out.UseBudget, out.Excluded = s.useBudget, w.excluded
 	if s.HasBehavior() && !s.options.LikeTLC { // mc tlc has no warning about dead actions.

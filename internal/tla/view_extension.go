@@ -4,12 +4,10 @@ package tla
 // VIEW chose it for the properties of the configuration, so it can hide a violation of others.
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 
 	"mc/internal/base/english"
-	"mc/internal/tla/eval"
 	"mc/internal/tla/ir"
 )
 
@@ -70,19 +68,6 @@ func withoutFullSubscript(e *ir.Expr, variables []*ir.Variable) *ir.Expr {
 		}
 	}
 	return e.Args[0]
-}
-
-// needsSearchWithoutView implements transition.Source.NeedsSearchWithoutView.
-func (s *Spec) needsSearchWithoutView() bool {
-	return s.addedToView != nil && !slices.ContainsFunc(slices.Concat(s.program.Behavior(), s.safetyFormulas()), (*eval.Formula).HasEffects)
-}
-
-func isFault(err error) bool {
-	e, isOwn := errors.AsType[*Error](err)
-	if !isOwn || e.cause != nil && e.cause.Overflow {
-		return false
-	}
-	return e.Kind == AssertionFailed || e.Kind == EvaluationError
 }
 
 // warnOfHiddenVariables names the variables that an extended view still omits.

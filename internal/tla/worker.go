@@ -35,7 +35,10 @@ type worker struct {
 	muted    bool
 	silent   bool // an evaluation fails where it would give a new warning, and a formula with effects counts as true
 	keeps    bool // see transition.Source.KeepArguments
-	_        [16]uint64
+
+	usesConfiguredView bool // see transition.Source.UseConfiguredView
+
+	_ [16]uint64
 }
 
 // state returns the variables at p without copying them.

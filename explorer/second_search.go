@@ -1,0 +1,79 @@
+package explorer
+
+// This file has the steps that the checks with more than one search share.
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"mc/model"
+	"mc/model/transition"
+)
+
+type searchFunc func(context.Context, *transition.System, Options) (*Result[transition.State], error)
+
+// inRemainingTime searches in the time that earlier searches have left. The result names the whole timeout.
+func inRemainingTime(ctx context.Context, search searchFunc, m *transition.System, opt Options, spent time.Duration) (*Result[transition.State], error) {
+	timeout := opt.Timeout
+	if timeout > 0 {
+		opt.Timeout = max(time.Nanosecond, timeout-spent)
+	}
+	r, err := search(ctx, m, opt)
+	if err != nil {
+		return nil, err
+	}
+	for i, why := range r.Cut.Reasons {
+		if why.Kind == Timeout {
+			r.Cut.Reasons[i].Limit = uint64(timeout)
+		}
+	}
+	return r, nil
+}
+
+// inMemory returns the options of a search that leaves the run directory to another one.
+func (o Options) inMemory() Options {
+	o.Dir, o.Checkpoint, o.Keep, o.Resume, o.Result = "", 0, false, false, ""
+	return o
+}
+
+// endsCheck reports whether a limit leaves no time or memory for another search.
+func endsCheck(why Reason) bool { return why.Kind != MaxDepth && why.Kind != MaxStates }
+
+// isFinding reports whether the property is violated or reached, which no other search can refute.
+func (p *PropertyResult[S]) isFinding() bool { return p.hasTrace() || p.Verdict == model.Violated }
+
+// hasOpenProperty reports whether another search may change a verdict. A search without properties can still meet an error.
+func hasOpenProperty(r *Result[transition.State]) bool {
+	isOpen := func(p PropertyResult[transition.State]) bool { return !p.hasTrace() && p.Witness != StoppedAtFirst }
+	return len(r.Properties) == 0 || slices.ContainsFunc(r.Properties, isOpen)
+}
+
+// leaveOpenAtLimits withdraws the passes of r if limits have stopped another search that they need.
+func leaveOpenAtLimits(r *Result[transition.State], limits []Reason) {
+	if len(limits) == 0 {
+		return
+	}
+	for _, why := range limits {
+		if !r.Cut.By(why.Kind) {
+			r.Cut.Reasons = append(r.Cut.Reasons, why)
+		}
+	}
+	r.Exhaustive, r.Complete = false, false
+	for i := range r.Properties {
+		if p := &r.Properties[i]; !p.isFinding() && p.Verdict != model.Inconclusive {
+			p.Verdict, p.Witness = model.Inconclusive, ""
+		}
+	}
+	if r.Verdict = overallVerdict(r); len(r.Properties) == 0 {
+		r.Verdict = model.Inconclusive
+	}
+}
+
+func overallVerdict(r *Result[transition.State]) model.Verdict {
+	verdicts := make([]model.Verdict, len(r.Properties))
+	for i, p := range r.Properties {
+		verdicts[i] = p.Verdict
+	}
+	return model.Overall(verdicts, r.Exhaustive)
+}
