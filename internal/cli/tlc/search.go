@@ -143,6 +143,8 @@ func (r *run) printVerdict(out *report.Outcome) (exit int, err error) {
 	case exit != 0:
 	case out.Cut.By(explorer.Interrupted):
 		r.printCheckpoint(out)
+	case limited && out.Module.Asymmetry != "":
+		exit = r.printUnsoundSymmetry(out)
 	case out.Cut.By(explorer.Memory) || out.Cut.By(explorer.SystemMemory):
 		r.errorf(codeGeneral, "The search ran out of memory before it was complete. Raise -Xmx, or add -checkpoint 30 so that states can move to disk.")
 		r.printCheckpoint(out)
@@ -169,6 +171,18 @@ func (r *run) printVerdict(out *report.Outcome) (exit int, err error) {
 		success()
 	}
 	return exit, err
+}
+
+// printUnsoundSymmetry reports that a limit has stopped a check whose SYMMETRY failed its audit, and returns the exit code.
+func (r *run) printUnsoundSymmetry(out *report.Outcome) int {
+	exit, remedy := exitOther, "Raise the limit, or correct the SYMMETRY."
+	if out.Cut.By(explorer.Memory) || out.Cut.By(explorer.SystemMemory) || out.Cut.By(explorer.ValueTable) {
+		exit, remedy = exitSystem, "Correct the SYMMETRY, or remove it and add -checkpoint 30 so that states can move to disk."
+	}
+	r.errorf(codeGeneral, "The check is incomplete. The SYMMETRY failed its audit, and a limit (%v) prevented a complete search without it. %s",
+		out.Cut.Reasons[len(out.Cut.Reasons)-1], remedy)
+	r.printCheckpoint(out)
+	return exit
 }
 
 // endsRun reports whether a violation decides TLC's exit code. Under -continue, most do not.
