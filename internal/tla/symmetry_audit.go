@@ -7,6 +7,7 @@ package tla
 
 import (
 	"errors"
+	"maps"
 	"slices"
 
 	"mc/internal/tla/eval"
@@ -231,70 +232,51 @@ func (a *auditor) image(permutation int, s eval.State) (image eval.State, err er
 	})
 }
 
-func (a *auditor) successors(action int, s eval.State) (list []eval.State, err error) {
+func (a *auditor) orbit(s eval.State) (o value.Orbit, err error) {
+	err = catch(a.spec.resolved.Symmetry.Span, func() { o = a.permuter.Orbit(s) })
+	return o, err
+}
+
+// normalSteps returns the set of an action's steps from one state of an orbit; see value.Orbit.NormalizeStep.
+func (a *auditor) normalSteps(action int, o value.Orbit, permutation int) (map[string]bool, error) {
+	s, err := a.image(permutation, o.Least)
+	if err != nil {
+		return nil, err
+	}
+	var successors []eval.State
 	err = a.machine.NextOf(action, s, func(_ int, t eval.State) bool {
-		list = append(list, slices.Clone(t))
+		successors = append(successors, slices.Clone(t))
 		return true
 	})
-	return list, err
+	if err != nil {
+		return nil, err
+	}
+	steps := make(map[string]bool, len(successors))
+	return steps, catch(a.spec.resolved.Symmetry.Span, func() {
+		for _, t := range successors {
+			o.NormalizeStep(permutation, t)
+			steps[stateKey(t)] = true
+		}
+	})
 }
 
 // commutes reports whether every image of s has the same steps as s, up to a permutation of the whole step.
 // That accepts a CHOOSE among values that s does not tell apart, such as unused identifiers.
 func (a *auditor) commutes(action int, s eval.State) (bool, error) {
-	own, err := a.successors(action, s)
+	o, err := a.orbit(s)
 	if err != nil {
 		return false, err
 	}
-	var images []eval.State
-	permutations := map[string][]int{} // that lead to each image
-	for p := range a.spec.symmetry.Len() {
-		image, err := a.image(p, s)
-		if err != nil {
-			return false, err
-		}
-		key := stateKey(image)
-		if permutations[key] = append(permutations[key], p); len(permutations[key]) == 1 {
-			images = append(images, image)
-		}
+	want, err := a.normalSteps(action, o, 0)
+	if err != nil {
+		return false, err
 	}
-	for _, image := range images[1:] { // The first is s.
-		theirs, err := a.successors(action, image)
-		if err != nil {
-			return false, err
-		}
-		if match, err := a.match(own, theirs, permutations[stateKey(image)]); !match || err != nil {
+	for _, p := range o.Permutations[1:] {
+		if got, err := a.normalSteps(action, o, p); err != nil || !maps.Equal(got, want) {
 			return false, err
 		}
 	}
 	return true, nil
-}
-
-// match reports whether each state of either list corresponds to one of the other under one of the permutations.
-func (a *auditor) match(own, theirs []eval.State, permutations []int) (bool, error) {
-	matched := make(map[string]bool, len(theirs))
-	for _, t := range theirs {
-		matched[stateKey(t)] = false
-	}
-	open := len(matched)
-	for _, t := range own {
-		found := false
-		for i := 0; i < len(permutations) && (!found || open > 0); i++ {
-			image, err := a.image(permutations[i], t)
-			if err != nil {
-				return false, err
-			}
-			before, exists := matched[stateKey(image)]
-			if found = found || exists; exists && !before {
-				matched[stateKey(image)] = true
-				open--
-			}
-		}
-		if !found {
-			return false, nil
-		}
-	}
-	return open == 0, nil
 }
 
 // hasOneResult reports whether the check that f belongs to has the same result on all images of a state or step.
@@ -303,14 +285,23 @@ func (a *auditor) hasOneResult(f *eval.Formula, s, next eval.State) (bool, error
 	if part := a.spec.partWith(f); part != nil { // One instance of a quantifier names a value, so only the whole is symmetric.
 		conjuncts = slices.DeleteFunc(slices.Clone(part.conjuncts), (*eval.Formula).HasEffects)
 	}
+	o, err := a.orbit(slices.Concat(s, next))
+	if err != nil {
+		return false, err
+	}
+	if s = o.Least[:len(s)]; next != nil {
+		next = o.Least[len(s):]
+	}
 	want, err := a.holdsOnImage(conjuncts, 0, s, next)
-	for p := 1; p < a.spec.symmetry.Len() && err == nil; p++ {
-		var got bool
-		if got, err = a.holdsOnImage(conjuncts, p, s, next); got != want {
+	if err != nil {
+		return false, err
+	}
+	for _, p := range o.Permutations[1:] {
+		if got, err := a.holdsOnImage(conjuncts, p, s, next); err != nil || got != want {
 			return false, err
 		}
 	}
-	return true, err
+	return true, nil
 }
 
 func (a *auditor) holdsOnImage(conjuncts []*eval.Formula, permutation int, s, next eval.State) (holds bool, err error) {

@@ -3,7 +3,8 @@ package builtin
 import "mc/internal/tla/value"
 
 // The operators with which package eval audits a symmetry. No module can name them.
-// Their first operand is an order; see value.EveryOrder.
+// Their first operand is an order; see value.EveryOrder. It can also be a pair <<S, x>>,
+// which stands for all orders in which a CHOOSE among the candidates S picks x.
 const (
 	First   = "Order!First"   // of a set
 	Sorted  = "Order!Sorted"  // the elements of a set
@@ -21,28 +22,59 @@ const (
 )
 
 var inOrder = map[string]Op{
-	First:   binary(func(h *heap, order, s val) val { return h.First(h.AsInt(order), s) }),
-	Sorted:  binary(func(h *heap, order, s val) val { return h.Sorted(h.AsInt(order), s) }),
-	Renamed: binary(func(h *heap, order, v val) val { return h.Renamed(h.AsInt(order), v) }),
+	First:   binary(choose),
+	Sorted:  binary(func(h *heap, order, s val) val { return h.Sorted(orderIndex(h, order), s) }),
+	Renamed: binary(func(h *heap, order, v val) val { return h.Renamed(orderIndex(h, order), v) }),
 	Values:  binary(func(h *heap, order, f val) val { return valuesOn(h, order, f, h.Domain(f), nil) }),
 	ValueOn: native(valuesOn, 0, 0, 0),
 	Copies: binary(func(h *heap, order, bag val) val {
 		var all []val
-		for _, x := range h.Items(h.Sorted(h.AsInt(order), h.Domain(checkBag(h, bag)))) {
+		for _, x := range h.Items(h.Sorted(orderIndex(h, order), h.Domain(checkBag(h, bag)))) {
 			for range h.AsInt(h.Apply(bag, x)) {
 				all = append(all, x)
 			}
 		}
 		return h.Tuple(all...)
 	}),
-	FirstSubset:      binary(func(h *heap, order, s val) val { return h.FirstSubset(h.AsInt(order), s) }),
+	FirstSubset:      binary(chooseSubset),
 	Unknown:          unary(func(*heap, val) val { panic(value.ErrOrder) }),
 	SameInEveryOrder: {Params: []int{0, 1}},
 }
 
+// orderIndex returns the index of an order. A result on which all orders agree is also that of a pair.
+func orderIndex(h *heap, order val) int {
+	if h.IsFunc(order) {
+		return value.EveryOrder
+	}
+	return h.AsInt(order)
+}
+
+// winner returns the element that an order picks from a set, if it is a pair with those candidates. Otherwise it returns None.
+func winner(h *heap, order, s val) val {
+	if h.IsFunc(order) && h.Items(order)[0] == h.Intern(s) {
+		return h.Items(order)[1]
+	}
+	return value.None
+}
+
+func choose(h *heap, order, s val) val {
+	if x := winner(h, order, s); x != value.None {
+		return x
+	}
+	return h.First(orderIndex(h, order), s)
+}
+
+// chooseSubset ignores a pair that picks a set, because two CHOOSEs can list the same sets in different orders.
+func chooseSubset(h *heap, order, s val) val {
+	if x := winner(h, order, s); x != value.None && !h.IsSet(x) {
+		return x
+	}
+	return h.FirstSubset(orderIndex(h, order), s)
+}
+
 func valuesOn(h *heap, order, f, keys val, _ Operator) val {
 	var all []val
-	for _, key := range h.Items(h.Sorted(h.AsInt(order), keys)) {
+	for _, key := range h.Items(h.Sorted(orderIndex(h, order), keys)) {
 		all = append(all, h.Apply(f, key))
 	}
 	return h.Tuple(all...)

@@ -9,6 +9,7 @@ package eval
 // The result is pure code, and errors are never cached, so every cache stays valid.
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -239,15 +240,16 @@ func (p *planner) inOrder(e, order *ir.Expr) *ir.Expr {
 	return list(builtin.Unknown)
 }
 
-// sameInEveryOrder evaluates a region once if its sites agree, and otherwise once for each order.
+// sameInEveryOrder evaluates a region once if its sites agree. If only one tie matters, it evaluates
+// the region once for each candidate, because every order picks one of them. Otherwise it tries each order.
 func (g *generator) sameInEveryOrder(n *node) valueCode {
 	body, slot, cost := g.value(n.args[1]), n.slots[0].index, int64(n.args[1].cost)+2
-	in := func(m *Machine, order int) value.Value {
-		m.bind(slot, m.heap.Int(order))
+	in := func(m *Machine, order value.Value) value.Value {
+		m.bind(slot, order)
 		m.spend(cost)
 		return body(m)
 	}
-	agreed := func(m *Machine) value.Value {
+	agreed := func(m *Machine, orders value.Value) value.Value { // None if the orders may disagree
 		restore := m.checkpoint()
 		defer func() {
 			if r := recover(); r == value.ErrOrder {
@@ -256,15 +258,31 @@ func (g *generator) sameInEveryOrder(n *node) valueCode {
 				panic(r)
 			}
 		}()
-		return in(m, value.EveryOrder)
+		return in(m, orders)
+	}
+	forEachWinner := func(m *Machine, tie value.Value) (first value.Value) {
+		for _, x := range m.heap.Elements(tie) {
+			v := agreed(m, m.heap.Intern(m.heap.Tuple(tie, x)))
+			if first = cmp.Or(first, v); v == value.None || !m.at(n).Equal(first, v) {
+				return value.None
+			}
+		}
+		return first
 	}
 	return func(m *Machine) value.Value {
-		if v := agreed(m); v != value.None {
+		h := m.heap
+		h.TakeTie()
+		if v := agreed(m, h.Int(value.EveryOrder)); v != value.None {
 			return v
 		}
-		first, r := in(m, 0), m.beginRegion()
-		for order := 1; order < m.heap.Orders(); order++ {
-			if other := in(m, order); !m.at(n).Equal(first, other) {
+		if tie := h.TakeTie(); tie != value.None {
+			if v := forEachWinner(m, tie); v != value.None {
+				return v
+			}
+		}
+		first, r := in(m, h.Int(0)), m.beginRegion()
+		for i := 1; i < h.Orders(); i++ {
+			if other := in(m, h.Int(h.SpreadOrder(i))); !m.at(n).Equal(first, other) {
 				panic(value.ErrOrder)
 			}
 			r.collect(m)

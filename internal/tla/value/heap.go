@@ -23,6 +23,7 @@ type Heap struct {
 	clash [2]Value // the last pair that compare found incomparable
 
 	orderer *Permuter // see imageIn
+	tie     Value     // see TakeTie
 
 	lists      map[listKey]Value // the elements of stable symbolic sets
 	enumerable map[Value]bool    // the results of Enumerable for stable sets

@@ -32,6 +32,8 @@ type minimizer struct {
 	cosetWords int
 	minima     *[1 << symmetryCacheBits]minimum // nil until the first call of Trim
 
+	transversals map[Coset][]int // see Orbit
+
 	sources       map[Value][]uint16 // see sourcesOf
 	sourceEntries int
 
@@ -55,7 +57,7 @@ func (p *Permuter) Trim() bool {
 		p.images = make([]cachedImage, 1<<symmetryCacheBits)
 	}
 	p.minimizer = minimizer{cosets: [][]uint32{identityOf(p.group.Len())}, cosetIDs: map[string]Coset{},
-		minima: new([1 << symmetryCacheBits]minimum), sources: map[Value][]uint16{}}
+		minima: new([1 << symmetryCacheBits]minimum), sources: map[Value][]uint16{}, transversals: map[Coset][]int{}}
 	p.cosetID([]uint32{0})
 	return true
 }

@@ -76,9 +76,10 @@ func TestLeastIsTheLeastOfAllImages(t *testing.T) {
 		for round := range 300 {
 			h.Reset()
 			state := []Value{g.draw(1), g.draw(2), g.draw(3)}
-			want := state
+			want, images := state, map[[3]Value]bool{}
 			for i := range group.Len() {
 				image := []Value{reference.Image(i, state[0]), reference.Image(i, state[1]), reference.Image(i, state[2])}
+				images[[3]Value(image)] = true
 				if slices.CompareFunc(image, want, h.Order) < 0 {
 					want = image
 				}
@@ -89,6 +90,19 @@ func TestLeastIsTheLeastOfAllImages(t *testing.T) {
 			got := make([]Value, len(state))
 			if p.Least(got, state); !slices.Equal(got, want) {
 				t.Fatalf("%s: Least(%s) = %s, want %s", name, h.Format(h.Tuple(state...)), h.Format(h.Tuple(got...)), h.Format(h.Tuple(want...)))
+			}
+			o, count := p.Orbit(state), len(images)
+			for _, i := range o.Permutations {
+				delete(images, [3]Value{reference.Image(i, o.Least[0]), reference.Image(i, o.Least[1]), reference.Image(i, o.Least[2])})
+			}
+			if len(images) > 0 || len(o.Permutations) != count {
+				t.Fatalf("%s: the orbit of %s has %d permutations, and lacks %d of %d images", name, h.Format(h.Tuple(state...)), len(o.Permutations), len(images), count)
+			}
+			i, next := g.IntN(group.Len()), g.draw(2)
+			own, theirs := []Value{next}, []Value{reference.Image(i, next)}
+			o.NormalizeStep(0, own)
+			if o.NormalizeStep(i, theirs); own[0] != theirs[0] {
+				t.Fatalf("%s: a step and its image have the normal forms %s and %s", name, h.Format(own[0]), h.Format(theirs[0]))
 			}
 		}
 	}

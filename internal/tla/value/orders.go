@@ -25,20 +25,38 @@ func (h *Heap) imageIn(order int, v Value) Value {
 	return h.orderer.image(uint32(order), h.Intern(v), 0)
 }
 
-// inOrder returns result(order), where an order of EveryOrder stands for all of them.
-func (h *Heap) inOrder(order int, result func(order int) Value) Value {
+// SpreadOrder returns the order with index i in a listing of all orders whose neighbors have little in
+// common, so that a comparison meets a difference early. The group lists its subgroups first.
+func (h *Heap) SpreadOrder(i int) int {
+	const prime = 1_000_003 // greater than MaxPermutations
+	return int(int64(i) * prime % int64(h.Orders()))
+}
+
+// inOrder returns result(order), where an order of EveryOrder stands for all of them. If
+// they disagree, it records the candidates of a CHOOSE, which may be None, for TakeTie.
+func (h *Heap) inOrder(order int, candidates Value, result func(order int) Value) Value {
 	first := result(max(order, 0))
-	for other := 1; order == EveryOrder && other < h.Orders(); other++ {
-		if !h.Equal(first, result(other)) {
-			panic(ErrOrder)
+	for i := 1; order == EveryOrder && i < h.Orders(); i++ {
+		if h.Equal(first, result(h.SpreadOrder(i))) {
+			continue
 		}
+		if h.tie = candidates; candidates != None {
+			h.tie = h.Intern(candidates)
+		}
+		panic(ErrOrder)
 	}
 	return first
 }
 
+// TakeTie returns the candidates of the CHOOSE that has panicked with ErrOrder since the last call, or None.
+func (h *Heap) TakeTie() (candidates Value) {
+	candidates, h.tie = h.tie, None
+	return candidates
+}
+
 // Renamed returns the image of v in an order.
 func (h *Heap) Renamed(order int, v Value) Value {
-	return h.inOrder(order, func(order int) Value { return h.imageIn(order, v) })
+	return h.inOrder(order, None, func(order int) Value { return h.imageIn(order, v) })
 }
 
 // First returns the least element of a set in an order.
@@ -73,7 +91,7 @@ func (h *Heap) first(order int, set Value, compare func(a, b Value) int) Value {
 	case 1:
 		return elements[0]
 	}
-	return h.inOrder(order, func(order int) Value {
+	return h.inOrder(order, set, func(order int) Value {
 		least, image := elements[0], h.imageIn(order, elements[0])
 		for _, x := range elements[1:] {
 			if other := h.imageIn(order, x); compare(other, image) < 0 {
@@ -91,7 +109,7 @@ func (h *Heap) Sorted(order int, set Value) Value {
 		return h.Tuple(elements...)
 	}
 	pairs, sorted := make([][2]Value, len(elements)), make([]Value, len(elements))
-	return h.inOrder(order, func(order int) Value {
+	return h.inOrder(order, None, func(order int) Value {
 		for i, x := range elements {
 			pairs[i] = [2]Value{h.imageIn(order, x), x}
 		}

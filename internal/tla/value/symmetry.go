@@ -13,7 +13,8 @@ type Permuter struct {
 	heap  *Heap
 	group *Group
 
-	images []cachedImage
+	images   []cachedImage
+	inverses []int // by permutation; nil until it is needed
 	minimizer
 }
 
