@@ -4,8 +4,8 @@ package traces
 // previous one, so that the size of a file follows the changes in the trace.
 
 import (
-	"cmp"
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
