@@ -4,10 +4,12 @@ package tla
 // VIEW chose it for the properties of the configuration, so it can hide a violation of others.
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 
 	"mc/internal/base/english"
+	"mc/internal/tla/eval"
 	"mc/internal/tla/ir"
 )
 
@@ -70,16 +72,37 @@ func withoutFullSubscript(e *ir.Expr, variables []*ir.Variable) *ir.Expr {
 	return e.Args[0]
 }
 
-// warnOfHiddenVariables names the variables that an extended view still omits.
-func (s *Spec) warnOfHiddenVariables() {
-	view, components := s.resolved.View, viewComponents(s.resolved.View.Expr)
-	var hidden []string
+// needsSearchWithoutView implements transition.Source.NeedsSearchWithoutView.
+func (w *worker) needsSearchWithoutView() bool {
+	s := w.spec
+	if s.addedToView == nil || w.usesConfiguredView || s.hiddenVariables() == nil {
+		return false
+	}
+	return !slices.ContainsFunc(slices.Concat(s.program.Behavior(), s.safetyFormulas()), (*eval.Formula).HasEffects)
+}
+
+func isFault(err error) bool {
+	e, isOwn := errors.AsType[*Error](err)
+	if !isOwn || e.cause != nil && e.cause.Overflow {
+		return false
+	}
+	return e.Kind == AssertionFailed || e.Kind == EvaluationError
+}
+
+// hiddenVariables returns the variables that the view omits, even if it has been extended.
+func (s *Spec) hiddenVariables() (hidden []string) {
+	components := viewComponents(s.resolved.View.Expr)
 	for _, v := range s.resolved.Variables {
 		if !slices.ContainsFunc(components, func(e *ir.Expr) bool { return e.Op == ir.Var && e.Var == v }) {
 			hidden = append(hidden, v.Name)
 		}
 	}
-	if hidden != nil {
+	return hidden
+}
+
+// warnOfHiddenVariables names the variables that an extended view still omits.
+func (s *Spec) warnOfHiddenVariables() {
+	if view, hidden := s.resolved.View, s.hiddenVariables(); hidden != nil {
 		message := fmt.Sprintf("the VIEW %s still omits %s, so the search can miss a state that decides a property", view.Name, english.Few(hidden, 5))
 		s.resolved.Warnings = append(s.resolved.Warnings, ir.Warning{Span: view.Span, Message: message})
 	}

@@ -38,6 +38,12 @@ type Source struct {
 	OpenSuspects func() []Slip
 	// UseConfiguredView makes the Key of the worker omit the variables that mc has added to the VIEW. It is nil if there are none.
 	UseConfiguredView func()
+	// NeedsSearchWithoutView reports whether the worker has an extended VIEW that still omits a variable, and a further search would repeat no effect.
+	NeedsSearchWithoutView func() bool
+	// Mute makes the worker print nothing.
+	Mute func()
+	// IsFault reports whether an error is a failed assertion or an expression without a value, and not a limit of mc.
+	IsFault func(error) bool
 
 	// UnknownStrings lists the strings of Set that are no literals of the modules or the configuration.
 	UnknownStrings []UnknownString
