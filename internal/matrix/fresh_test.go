@@ -29,16 +29,20 @@ const everyCauseVariable = "MC_EVERY_CAUSE"
 
 var rowsFlag = flag.String("rows", "", "recompute only the rows whose spec names contain one of these comma-separated texts")
 
+var tableFlag = flag.String("table", "", "with -update, record only the tables whose names contain this text")
+
 // recordedSets lists each table's name and its argument of Columns.
 var recordedSets = []struct{ name, columns string }{
 	{"generations", "generations"},
 	{"releases", "releases"},
 	{"branches", "1.0,1.1,2.2,2.3,2.4,2.5,2.6,2.7,3.0,3.2,3.4,3.8,3.9,4.2,4.4"},
+	{"patches", "0.11.0.1,3.3.2,3.7.1"}, // Each differs from its branch.
 }
 
 // TestMatrixIsFresh compares the verdict of every recorded cell, and the causes in every fourth
 // row, with new searches. With -update, it records all verdicts and causes instead. Afterwards,
 // run TestKnownBugsPage with -update. With -rows, it compares or records only those rows.
+// With -table, it records only that table.
 func TestMatrixIsFresh(t *testing.T) {
 	testtier.FullOnly(t)
 	entry := registry.OfLanguage(*kafka.Template, script.Language())
@@ -63,7 +67,7 @@ func TestMatrixIsFresh(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if *update {
+		if *update && strings.Contains(set.name, *tableFlag) {
 			recordTable(t, set.name, NewTable(rows, columns), mustFill(t, selected, columns, withCauses))
 		}
 		allColumns = append(allColumns, columns...)

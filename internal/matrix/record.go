@@ -19,6 +19,8 @@ type Record struct {
 	// branches reads the table of the release branches that are not members of their family.
 	// Few commands need that table, so it is read on first use. The field may be nil.
 	branches func() (*Recorded, error)
+	// patches likewise reads the table of some patch releases that differ from their branches.
+	patches func() (*Recorded, error)
 }
 
 // NewRecord is that of a suite.
@@ -28,12 +30,14 @@ func NewRecord(s *suite.Suite) (*Record, error) {
 		return nil, err
 	}
 	rows, err := CuratedRows(s)
-	branches := sync.OnceValues(func() (*Recorded, error) { return ReadRecorded(s.Specs, "branches") })
-	return &Record{tables, rows, branches}, err
+	onFirstUse := func(set string) func() (*Recorded, error) {
+		return sync.OnceValues(func() (*Recorded, error) { return ReadRecorded(s.Specs, set) })
+	}
+	return &Record{tables, rows, onFirstUse("branches"), onFirstUse("patches")}, err
 }
 
 // cell returns the recorded cell of a row under a column, if the row is the recorded one.
-// A patch release has the cell of its branch, if their searches are the same.
+// A patch release has the cell of its branch or of a recorded patch release, if their searches are the same.
 func (r *Record) cell(row *Row, c Column) (Cell, bool) {
 	if r == nil || !slices.ContainsFunc(r.rows, row.equal) {
 		return Cell{}, false
@@ -43,9 +47,28 @@ func (r *Record) cell(row *Row, c Column) (Cell, bool) {
 	}
 	closest, tables := r.columnOf(c.As, c.Name)
 	if closest.Name != c.Name && !row.hasSameSearch(c, closest) {
-		return Cell{}, false
+		return r.patchCell(row, c)
 	}
 	return tables.Cell(row.Spec.Name, row.Property, closest.Name)
+}
+
+// patchCell returns the cell of a recorded patch release that has the same search as a column.
+func (r *Record) patchCell(row *Row, c Column) (Cell, bool) {
+	if r.patches == nil {
+		return Cell{}, false
+	}
+	patches, err := r.patches()
+	if err != nil {
+		return Cell{}, false // The cell is searched instead.
+	}
+	for _, t := range patches.Tables {
+		for _, patch := range t.Columns {
+			if patch.Name == c.Name || patch.As == c.As && row.hasSameSearch(c, patch) {
+				return patches.Cell(row.Spec.Name, row.Property, patch.Name)
+			}
+		}
+	}
+	return Cell{}, false
 }
 
 // hasSameSearch reports whether two columns give every constant of a row the same value.

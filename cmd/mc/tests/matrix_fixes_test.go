@@ -5,13 +5,14 @@ import (
 	"strings"
 	"testing"
 
+	"mc/internal/matrix"
 	"mc/internal/test/testtier"
 	"mc/model/kafka"
 )
 
 // Each recorded fix comes from a search, and a user can apply it to its version.
 func TestRecordedFixesAreValidSettings(t *testing.T) {
-	for _, name := range []string{"generations", "releases", "branches"} {
+	for _, name := range []string{"generations", "releases", "branches", "patches"} {
 		t.Run(name, func(t *testing.T) { checkRecordedFixes(t, name) })
 	}
 }
@@ -23,7 +24,8 @@ func checkRecordedFixes(t *testing.T, name string) {
 	}
 	for _, row := range table.Rows {
 		for i, cell := range row.Cells {
-			if cell.Closed == nil {
+			listsOnlyAttempts := cell.Credit == matrix.Open
+			if cell.Closed == nil || listsOnlyAttempts {
 				continue
 			}
 			if cell.Closed.Replayed {

@@ -79,7 +79,7 @@ func TestMatrixSampleIsFresh(t *testing.T) {
 	}
 	var repeatStopped func()
 	searches, least := 0, uint64(math.MaxUint64)
-	for _, which := range []string{"generations", "releases", "branches"} {
+	for _, which := range []string{"generations", "releases", "branches", "patches"} {
 		recorded, err := recordedTable(which)
 		if err != nil {
 			t.Fatal(err)
