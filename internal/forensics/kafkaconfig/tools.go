@@ -22,8 +22,8 @@ var (
 	// sentence matches a heading, or a message of another program, such as kubectl, ssh or the JVM.
 	// No part of a tool's line has three words in a row, and no value that mc reads is a capitalized word.
 	sentence = lazyregexp.New(`(^| )([^\s:=,]+ +){2}[^\s:=,]+( |$)|^Picked up |^[A-Z][a-z]+:?( [\w.-]+:?)?$|^[\w-]+:$`)
-	// heading matches a single word. After the summary of a topic, only the end of a Boolean value would matter.
-	heading = lazyregexp.New(`^[a-zA-Z][\w.-]*$`)
+	// heading matches a single word, or capitalized text without a setting. After the summary of a topic, only the end of a Boolean value would matter.
+	heading = lazyregexp.New(`^[a-zA-Z][\w.-]*$|^[A-Z][a-z]+[^=,]*$`)
 	// wholeLine matches a header, a setting, a feature or a partition of which a wrap cannot have cut off anything that mc reads.
 	wholeLine = lazyregexp.New(`(?i)configs for .* are:$| synonyms=\{[^{]*\}$|\sIsr:([\d,\s]|\w+:)*$|\sRemoving Replicas:[\d,\s]*$|\sMarkedForDeletion:|\sLastKnownElr:|\sEpoch: *\S+$`)
 	// cutSetting matches a list of settings that ends within a name, or in a listValue.
