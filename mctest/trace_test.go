@@ -409,3 +409,52 @@ func TestPrimedArgumentsVary(t *testing.T) {
 		t.Errorf("%s with the owners %v, want all", got, winners)
 	}
 }
+
+// The fix guards Withdraw, so the code refuses the trace's step. Its bug shows once a deposit enables that action.
+func TestWalksTakeTheActionThatAFixGuards(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const module = `---- MODULE Account ----
+EXTENDS Integers
+CONSTANT Fixed
+VARIABLE balance
+Init == balance = 0
+Withdraw == (Fixed => balance >= 1) /\ balance' = balance - 1
+Deposit == balance < 4 /\ balance' = balance + 2
+Next == Withdraw \/ Deposit
+NoOverdraft == balance >= 0
+====`
+	const config = "INIT Init NEXT Next INVARIANT NoOverdraft CONSTANT Fixed = FALSE"
+	if err := errors.Join(os.WriteFile("Account.tla", []byte(module), 0o666), os.WriteFile("Account.cfg", []byte(config), 0o666)); err != nil {
+		t.Fatal(err)
+	}
+	load := func(fixed string) *transition.System {
+		spec, err := tla.Load("Account.tla", tla.Options{Set: settings{"Fixed": fixed}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return spec.System()
+	}
+	saveTrace(t, load("FALSE"), "NoOverdraft", "overdraft")
+
+	type account struct{ Balance int }
+	for amount, isCorrect := range map[int]bool{1: true, 2: false} {
+		var code account
+		apply := func(step Step) error {
+			switch {
+			case step.Action == "init":
+				code.Balance = 0
+			case step.Action == "Deposit":
+				code.Balance += 2
+			case code.Balance < 1:
+				return errors.New("no funds")
+			default:
+				code.Balance -= amount
+			}
+			return nil
+		}
+		got := traceOutcome(t, load("TRUE"), implementationOf(apply, func() account { return code }), "overdraft", Walks(10, 10, 1))
+		if strings.HasPrefix(got, "ok: ") != isCorrect || strings.HasPrefix(got, "error: ") {
+			t.Errorf("a withdrawal of %d gives:\n%s", amount, got)
+		}
+	}
+}
