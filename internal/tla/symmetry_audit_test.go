@@ -28,7 +28,9 @@ var (
 		`FoldSet(LAMBDA k, top : IF load[k] > top THEN load[k] ELSE top, 0, S)`, `FoldFunctionOnSet(LAMBDA l, kept : IF l > 0 THEN l ELSE kept, 0, load, S)`,
 		`FoldFunction(LAMBDA l, rest : l + 2 * rest, 0, load)`, `FoldBag(LAMBDA rest, k : load[k] + 2 * rest, 0, SetToBag(S))`,
 		`BagCardinality(BagOfAll(LAMBDA k : load[k], SetToBag(S)))`, `(IF ToString(owner) = "b" THEN 1 ELSE 0)`,
-		`Sum(load, CHOOSE q \in kSubset(2, Nodes) : q \cap S # {})`}
+		`Sum(load, CHOOSE q \in kSubset(2, Nodes) : q \cap S # {})`,
+		`Top(load, S)`, `Skewed(load, S)`, `FoldFunctionOnSet(Larger, 0, load, S)`, `FoldSet(LAMBDA k, top : Larger(load[k], top + 1), 0, S)`,
+		`FoldSet(LAMBDA k, top : IF load[k] > top THEN load[k] ELSE top + 1, 0, S)`}
 )
 
 // symmetricSpec returns a specification whose SYMMETRY may or may not be sound.
@@ -53,7 +55,10 @@ EXTENDS Integers, Sequences, FiniteSets, TLC, Bags, BagsExt, FiniteSetsExt, Sequ
 CONSTANT Nodes
 VARIABLES up, load, owner, seen
 vars == <<up, load, owner, seen>>
-RECURSIVE Listed(_), Sum(_, _)
+RECURSIVE Listed(_), Sum(_, _), Top(_, _), Skewed(_, _)
+Larger(a, b) == IF a >= b THEN a ELSE b
+Top(f, S) == IF S = {} THEN 0 ELSE LET k == CHOOSE j \in S : TRUE r == Top(f, S \ {k}) IN IF f[k] > r THEN f[k] ELSE r
+Skewed(f, S) == IF S = {} THEN 0 ELSE LET k == CHOOSE j \in S : TRUE r == Skewed(f, S \ {k}) IN Larger(f[k] + r * r, r)
 Listed(S) == IF S = {} THEN <<>> ELSE LET k == CHOOSE j \in S : TRUE IN <<k>> \o Listed(S \ {k})
 Sum(f, S) == IF S = {} THEN 0 ELSE LET k == CHOOSE j \in S : TRUE IN f[k] + Sum(f, S \ {k})
 Init == up = {} /\ load = [n \in Nodes |-> 0] /\ owner \in Nodes /\ seen = 0
@@ -75,6 +80,25 @@ func verdictsOf(r *explorer.Result[transition.State]) (text string) {
 		text += fmt.Sprintln(p.Name, p.Verdict)
 	}
 	return text
+}
+
+func TestOrderOfAnExtremumNeedsNoAudit(t *testing.T) {
+	for term, needsAudit := range map[string]bool{
+		`Top(load, Nodes)`:              false,
+		`FoldFunction(Larger, 0, load)`: false,
+		`FoldSet(LAMBDA k, low : IF low < load[k] THEN low ELSE load[k], 9, Nodes)`: false,
+		`Skewed(load, Nodes)`: true,
+		`FoldSet(LAMBDA k, top : Larger(load[k], top + 1), 0, Nodes)`:                   true,
+		`FoldSet(LAMBDA k, top : IF load[k] > top THEN load[k] ELSE top + 1, 0, Nodes)`: true,
+		`FoldSet(LAMBDA k, top : Larger(load[k] + top, top), 0, Nodes)`:                 true,
+	} {
+		module, _ := symmetricSpec(0)
+		module = strings.Replace(module, "Perms ==", "Stay == UNCHANGED vars\nSmall == "+term+" < 9\nPerms ==", 1)
+		spec := must(tla.Load(writeSpec(t, "Test", module, "CONSTANT Nodes = {a, b, c} INIT Init NEXT Stay INVARIANT Small SYMMETRY Perms"), tla.Options{}))
+		if isAudited := spec.System().AuditSymmetry != nil; isAudited != needsAudit {
+			t.Errorf("%s: audited = %t, want %t", term, isAudited, needsAudit)
+		}
+	}
 }
 
 func TestAuditedSymmetryGivesTheVerdictsOfNoSymmetry(t *testing.T) {

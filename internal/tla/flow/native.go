@@ -121,20 +121,3 @@ var ignoresOrder = map[string]bool{
 	"ReplaceFirstSubSeq": true, "ReplaceAllSubSeqs": true,
 	"SimplePath": true, "AreConnectedIn": true, "IsStronglyConnected": true, "ConnectedComponents": true,
 }
-
-// accumulates reports whether the operator of a fold only adds to its second parameter with + or
-// \cup, so that the order of the fold does not matter.
-func accumulates(d *ir.Def) bool {
-	if d == nil || d.Body.Op != ir.Union && (d.Body.Op != ir.Builtin || d.Body.Text != "Naturals!+") {
-		return false
-	}
-	total, uses := d.Params[1], 0
-	isTotal := func(x *ir.Expr) bool { return x.Op == ir.ParamRef && x.Param == total }
-	ir.Walk(d.Body, func(x *ir.Expr) bool {
-		if isTotal(x) {
-			uses++
-		}
-		return true
-	})
-	return uses == 1 && (isTotal(d.Body.Args[0]) || isTotal(d.Body.Args[1]))
-}

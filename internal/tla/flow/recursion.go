@@ -7,18 +7,20 @@ import (
 )
 
 // summingChoice returns the CHOOSE of a definition of the following form, whose result does
-// not depend on the order. The operator may also be *, \cup or \cap. Otherwise, it returns nil.
+// not depend on the order. The LET may also name the recursive call, and + may be any
+// operation that [commutingOperands] knows. Otherwise, it returns nil.
 //
 //	Sum(f, S) == IF S = {} THEN c ELSE LET x == CHOOSE y \in S : TRUE IN g(x) + Sum(f, S \ {x})
 func summingChoice(d *ir.Def) *ir.Expr {
-	if !d.Recursive || d.Body.Op != ir.If || d.Body.Args[2].Op != ir.Let || len(d.Body.Args[2].Defs) != 1 {
+	if !d.Recursive || d.Body.Op != ir.If || d.Body.Args[2].Op != ir.Let || len(d.Body.Args[2].Defs) == 0 {
 		return nil
 	}
-	test, x, sum := d.Body.Args[0], d.Body.Args[2].Defs[0], d.Body.Args[2].Args[0]
-	commutes := sum.Op == ir.Union || sum.Op == ir.Intersect || sum.Op == ir.Builtin && (sum.Text == "Naturals!+" || sum.Text == "Naturals!*")
+	test, let := d.Body.Args[0], d.Body.Args[2]
+	x := let.Defs[0]
+	term, rest := commutingOperands(let.Args[0])
 	choice := x.Body
 	choosesAny := choice.Op == ir.Choose && choice.Bounds[0].Set != nil && choice.Args[0].Op == ir.Bool && choice.Args[0].Int != 0
-	if !commutes || len(sum.Args) != 2 || len(x.Params) > 0 || !choosesAny {
+	if term == nil || len(x.Params) > 0 || !choosesAny {
 		return nil
 	}
 	names := func(e *ir.Expr, p *ir.Param) bool { return e.Op == ir.ParamRef && e.Param == p && len(e.Args) == 0 }
@@ -28,8 +30,13 @@ func summingChoice(d *ir.Def) *ir.Expr {
 	if set < 0 || !testsEmptiness || !names(test.Args[0], d.Params[set]) {
 		return nil
 	}
-	term, rest := sum.Args[0], sum.Args[1]
-	if calls(term, d) {
+	unnamed := func(e *ir.Expr) *ir.Expr {
+		if e.Op == ir.Call && len(e.Args) == 0 && slices.Contains(let.Defs[1:], e.Def) {
+			return e.Def.Body
+		}
+		return e
+	}
+	if term, rest = unnamed(term), unnamed(rest); calls(term, d) {
 		term, rest = rest, term
 	}
 	matches := calls(rest, d)
