@@ -24,12 +24,11 @@ func searchBeyondView(ctx context.Context, m *transition.System, opt Options) (*
 	if err != nil || !r.Complete {
 		return r, err
 	}
-	quiet := func(worker *transition.System) { worker.Source.Mute() }
 	search := func(properties ...string) error {
 		o := Options{Check: properties, Workers: opt.Workers, Memory: opt.Memory, StopAtFirst: opt.StopAtFirst, rehearsal: true,
 			MaxStates: max(minStatesWithoutView, 2*r.States.Distinct), MaxDepth: max(minDepthWithoutView, 2*r.States.Depth)}
 		o.Timeout = opt.Timeout
-		wider, err := inRemainingTime(ctx, runSearch, withoutView(m.ForWorker()).Edit(quiet), o, time.Since(began))
+		wider, err := inRemainingTime(ctx, runSearch, withoutView(muted(m)), o, time.Since(began))
 		if err == nil {
 			addTracesBeyondView(r, wider)
 		}

@@ -23,11 +23,10 @@ type firstSearch struct {
 // directory holds the searches in turn. The counts are those of the first search, unless it ends without a
 // limit and the second follows.
 func searchBothViews(ctx context.Context, m *transition.System, opt Options) (*Result[transition.State], error) {
-	if !hasExtendedView(m) {
+	if !m.HasExtendedView() {
 		return searchAndConclude(ctx, m, opt)
 	}
-	v := &viewSearches{ctx: ctx, extended: m, began: time.Now(),
-		configured: m.ForWorker().Edit(func(worker *transition.System) { worker.Source.UseConfiguredView() })}
+	v := &viewSearches{ctx: ctx, extended: m, configured: m.WithConfiguredView(), began: time.Now()}
 	if opt.Result != "" { // The tasks of a sharded run have used the extended view.
 		r, err := v.search(v.extended, opt, nil)
 		if err != nil {
@@ -45,7 +44,11 @@ func searchBothViews(ctx context.Context, m *transition.System, opt Options) (*R
 	if err != nil {
 		return nil, err
 	}
-	if len(first.Cut.Reasons) > 0 { // The directory stays with the first search, so that it can be resumed.
+	if opt.StopAtFirst && first.Verdict == model.Violated {
+		stopAtFirst(first)
+	}
+	// The directory stays with a first search that can be resumed, and the effects stay those of the configured view.
+	if len(first.Cut.Reasons) > 0 || m.Effects != nil {
 		return v.supplement(first, v.extended, opt)
 	}
 	if !hasOpenProperty(first) && !opt.needsEveryState() {
@@ -63,8 +66,13 @@ func searchBothViews(ctx context.Context, m *transition.System, opt Options) (*R
 	return v.finishExtended(first, opt)
 }
 
-func hasExtendedView(m *transition.System) bool {
-	return m != nil && m.Key != nil && m.Source != nil && m.Source.UseConfiguredView != nil
+// stopAtFirst leaves the passes of a failed search open, because no search under the extended view confirms them.
+func stopAtFirst(r *Result[transition.State]) {
+	for i := range r.Properties {
+		if p := &r.Properties[i]; !p.isFinding() {
+			p.Verdict, p.Witness = model.Inconclusive, StoppedAtFirst
+		}
+	}
 }
 
 // viewSearches holds what the searches under the two views share.
@@ -84,20 +92,21 @@ func (v *viewSearches) search(m *transition.System, opt Options, earlier *Result
 			}
 		}
 	}
-	if err == nil && m == v.configured {
+	if err == nil {
 		err = v.dropOpenLassos(r)
 	}
 	return r, err
 }
 
-// dropOpenLassos withdraws each counterexample whose cycle repeats only the configured view. An added
-// variable changes in such a cycle, so only the search under the extended view can decide the property.
+// dropOpenLassos withdraws each counterexample whose property needs the extended view, and whose cycle
+// repeats only the configured one. Only the search under the extended view can then decide the property.
 func (v *viewSearches) dropOpenLassos(r *Result[transition.State]) error {
 	for i, p := range r.Properties {
-		if p.Run == nil || p.Run.Lasso.Loop == len(p.Run.Lasso.Steps) {
+		hasCycle := p.Run != nil && p.Run.Lasso.Loop < len(p.Run.Lasso.Steps)
+		if !hasCycle || !v.needsExtendedView(p.Name) {
 			continue
 		}
-		if _, closes, err := v.extended.ForWorker().ClosingStep(p.Run.Lasso); err != nil {
+		if _, closes, err := v.extended.ForWorker().ExactClosingStep(p.Run.Lasso); err != nil {
 			return err
 		} else if !closes {
 			r.Properties[i] = PropertyResult[transition.State]{Name: p.Name, Kind: p.Kind, Verdict: model.Inconclusive}
@@ -107,12 +116,20 @@ func (v *viewSearches) dropOpenLassos(r *Result[transition.State]) error {
 	return nil
 }
 
-// supplement adds a search of m in memory to r, if that search may decide more.
+func (v *viewSearches) needsExtendedView(property string) bool {
+	if part, isPart := v.extended.Property(property); isPart {
+		property = v.extended.WholeName(part)
+	}
+	return slices.Contains(v.extended.Source.BeyondView, property)
+}
+
+// supplement adds a search of m in memory to r, if that search may decide more. It repeats no output or effect.
 func (v *viewSearches) supplement(r *Result[transition.State], m *transition.System, opt Options) (*Result[transition.State], error) {
 	if !hasOpenProperty(r) || slices.ContainsFunc(r.Cut.Reasons, endsCheck) {
 		return r, nil
 	}
-	other, err := v.search(m, opt.inMemory(), r)
+	opt.rehearsal = true
+	other, err := v.search(muted(m).WithoutPostconditions(), opt.inMemory(), r)
 	if err != nil {
 		return nil, err
 	}
@@ -142,7 +159,7 @@ func (v *viewSearches) resumeExtended(opt Options) (*Result[transition.State], e
 
 // finishExtended searches under the extended view, and adds the result of the first search.
 func (v *viewSearches) finishExtended(first *Result[transition.State], opt Options) (*Result[transition.State], error) {
-	r, err := v.search(v.extended, opt, first)
+	r, err := v.search(muted(v.extended), opt, first)
 	if err != nil {
 		return nil, err
 	}
@@ -170,6 +187,11 @@ func addOtherView(r, other *Result[transition.State]) {
 		r.InnerActions.Dead = slices.DeleteFunc(r.InnerActions.Dead, func(name string) bool { return !slices.Contains(other.InnerActions.Dead, name) })
 	}
 	leaveOpenAtLimits(r, other.Cut.Reasons)
+}
+
+// muted returns a worker of m that prints nothing.
+func muted(m *transition.System) *transition.System {
+	return m.ForWorker().Edit(func(worker *transition.System) { worker.Source.Mute() })
 }
 
 func withoutView(m *transition.System) *transition.System {

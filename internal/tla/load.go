@@ -154,9 +154,10 @@ func (s *Spec) load(readFile func(path string) (*source.File, error)) (err error
 	if resolved := s.resolved; o.AllStates {
 		resolved.Constraints, resolved.ActionConstraints, resolved.View, resolved.Symmetry = nil, nil, nil, nil
 	}
-	if view := extendedView(s.resolved); view != nil && o.isLenient() {
+	if view := extendedView(s.resolved, addedProperties(s.resolved)...); view != nil && o.isLenient() {
 		s.hasNarrowView = true
 	} else if view != nil {
+		s.beyondView = propertiesBeyondView(s.resolved)
 		s.resolved.View.Expr = view
 		for _, e := range view.Args[1:] {
 			s.addedToView = append(s.addedToView, e.Var.Name)

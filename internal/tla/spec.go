@@ -42,6 +42,7 @@ type Spec struct {
 
 	enumeratesEnvironment func() *ir.Expr // returns a formula's use of every variable of IOEnv, or nil
 	addedToView           []string        // the variables by which mc has extended the VIEW
+	beyondView            []string        // the properties that need those variables
 	hasNarrowView         bool            // Options.Lenient has kept a VIEW that lacks a variable
 	onlySkips             atomic.Bool     // Options.Lenient has kept the definition of a disabled action
 

@@ -141,6 +141,7 @@ func (w *worker) source() *transition.Source {
 	}
 	if s.addedToView != nil {
 		out.UseConfiguredView = func() { w.usesConfiguredView = true }
+		out.BeyondView = s.beyondView
 	}
 	out.UseBudget, out.Excluded = s.useBudget, w.excluded
 	if s.HasBehavior() && !s.options.LikeTLC { // mc tlc has no warning about dead actions.

@@ -13,9 +13,25 @@ import (
 	"mc/internal/tla/ir"
 )
 
-// extendedView returns the VIEW with the other variables that the added properties read, and
+// addedProperties returns the properties that the configuration does not list.
+func addedProperties(r *ir.Spec) []ir.Formula {
+	added := slices.DeleteFunc(slices.Concat(r.Invariants, r.Properties), func(f ir.Formula) bool { return !slices.Contains(r.Added, f.Name) })
+	return slices.Concat(r.Predicates, added)
+}
+
+// propertiesBeyondView returns the names of the added properties that read a variable outside the VIEW.
+func propertiesBeyondView(r *ir.Spec) (names []string) {
+	for _, f := range addedProperties(r) {
+		if extendedView(r, f) != nil {
+			names = append(names, f.Name)
+		}
+	}
+	return names
+}
+
+// extendedView returns the VIEW with the other variables that some properties read, and
 // those that determine their values. It returns nil if there are none.
-func extendedView(r *ir.Spec) *ir.Expr {
+func extendedView(r *ir.Spec, properties ...ir.Formula) *ir.Expr {
 	if r.View == nil {
 		return nil
 	}
@@ -33,7 +49,6 @@ func extendedView(r *ir.Spec) *ir.Expr {
 		}
 		return true
 	}
-	added := slices.DeleteFunc(slices.Concat(r.Invariants, r.Properties), func(f ir.Formula) bool { return !slices.Contains(r.Added, f.Name) })
 	addRead := func(e *ir.Expr) bool {
 		if action := withoutFullSubscript(e, r.Variables); action != nil {
 			ir.Walk(action, add)
@@ -41,7 +56,7 @@ func extendedView(r *ir.Spec) *ir.Expr {
 		}
 		return add(e)
 	}
-	for _, f := range slices.Concat(r.Predicates, added) {
+	for _, f := range properties {
 		ir.Walk(f.Expr, addRead)
 	}
 	if len(extended.Args) == 1 {

@@ -38,6 +38,8 @@ type Source struct {
 	OpenSuspects func() []Slip
 	// UseConfiguredView makes the Key of the worker omit the variables that mc has added to the VIEW. It is nil if there are none.
 	UseConfiguredView func()
+	// BeyondView names the properties for which mc has added those variables.
+	BeyondView []string
 	// NeedsSearchWithoutView reports whether the worker has an extended VIEW that still omits a variable, and a further search would repeat no effect.
 	NeedsSearchWithoutView func() bool
 	// Mute makes the worker print nothing.

@@ -26,7 +26,26 @@ type Temporal struct {
 
 // ClosingStep returns the step from the last state of a lasso to the start of its cycle.
 // It prefers a step to that very state over one to a state that is only alike.
+// If mc has extended the VIEW, a cycle may repeat only the configured one.
 func (sys *System) ClosingStep(lasso *Lasso) (step Transition, found bool, err error) {
+	if step, found, err = sys.ExactClosingStep(lasso); found || err != nil || !sys.HasExtendedView() {
+		return step, found, err
+	}
+	return sys.WithConfiguredView().ExactClosingStep(lasso)
+}
+
+// HasExtendedView reports whether mc has added variables to the VIEW of a specification.
+func (sys *System) HasExtendedView() bool {
+	return sys != nil && sys.Key != nil && sys.Source != nil && sys.Source.UseConfiguredView != nil
+}
+
+// WithConfiguredView returns a worker of a system that has an extended view. Its key omits the added variables.
+func (sys *System) WithConfiguredView() *System {
+	return sys.ForWorker().Edit(func(worker *System) { worker.Source.UseConfiguredView() })
+}
+
+// ExactClosingStep is [System.ClosingStep] for a cycle that repeats the whole key of sys.
+func (sys *System) ExactClosingStep(lasso *Lasso) (step Transition, found bool, err error) {
 	to := Path{Start: lasso.Start, Steps: lasso.Steps[:lasso.Loop]}.Last()
 	err = sys.NewStepper(Exact).Successors(lasso.Last().Ptr(), func(st *Step) {
 		if step.After != to && (sys.Equal(st.State, to.Ptr()) || !found && sys.Alike(st.State, to.Ptr())) {
