@@ -37,6 +37,25 @@ func (o Options) inMemory() Options {
 	return o
 }
 
+// rehearseFirst runs a further search of m without repeating the effects of an earlier one. In a new state, a rehearsal
+// cannot run a command or read its own output. It is therefore repeated with effects if it fails or finds another trace.
+func rehearseFirst(m *transition.System, opt Options, earlier *Result[transition.State], search func(Options) (*Result[transition.State], error)) (*Result[transition.State], error) {
+	rehearsed := opt
+	rehearsed.rehearsal = true
+	r, err := search(rehearsed)
+	if m.Effects == nil || err == nil && !hasNewFinding(r, earlier) {
+		return r, err
+	}
+	return search(opt)
+}
+
+func hasNewFinding(r, earlier *Result[transition.State]) bool {
+	return slices.ContainsFunc(r.Properties, func(p PropertyResult[transition.State]) bool {
+		isKnown := func(other PropertyResult[transition.State]) bool { return other.Name == p.Name && other.isFinding() }
+		return p.isFinding() && !slices.ContainsFunc(earlier.Properties, isKnown)
+	})
+}
+
 // endsCheck reports whether a limit leaves no time or memory for another search.
 func endsCheck(why Reason) bool { return why.Kind != MaxDepth && why.Kind != MaxStates }
 

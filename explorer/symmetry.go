@@ -102,10 +102,11 @@ func searchUnreduced(ctx context.Context, m *transition.System, opt Options, red
 }
 
 // findHiddenViolation returns TLC's result, which is that of the reduced search, unless the symmetry has hidden a violation.
-// The result is incomplete if a limit stops the search without the symmetry.
+// The result is incomplete if a limit stops only the search without the symmetry.
 func findHiddenViolation(ctx context.Context, m *transition.System, opt Options, reduced *Result[transition.State], spent time.Duration) (*Result[transition.State], error) {
-	opt.rehearsal = true
-	r, err := searchUnreduced(ctx, m, opt.inMemory(), reduced, spent)
+	r, err := rehearseFirst(m, opt.inMemory(), reduced, func(opt Options) (*Result[transition.State], error) {
+		return searchUnreduced(ctx, m, opt, reduced, spent)
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -113,7 +114,7 @@ func findHiddenViolation(ctx context.Context, m *transition.System, opt Options,
 		r.Kept, r.Checkpoint = reduced.Kept, reduced.Checkpoint
 		return r, nil
 	}
-	leaveOpenAtLimits(reduced, r.Cut.Reasons)
+	leaveOpenAtLimits(reduced, slices.DeleteFunc(r.Cut.Reasons, func(why Reason) bool { return reduced.Cut.By(why.Kind) }))
 	return reduced, nil
 }
 

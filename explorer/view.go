@@ -27,6 +27,14 @@ func searchBothViews(ctx context.Context, m *transition.System, opt Options) (*R
 		return searchAndConclude(ctx, m, opt)
 	}
 	v := &viewSearches{ctx: ctx, extended: m, configured: m.WithConfiguredView(), began: time.Now()}
+	r, err := v.run(opt)
+	if err == nil {
+		v.restoreLassos(r)
+	}
+	return r, err
+}
+
+func (v *viewSearches) run(opt Options) (*Result[transition.State], error) {
 	if opt.Result != "" { // The tasks of a sharded run have used the extended view.
 		r, err := v.search(v.extended, opt, nil)
 		if err != nil {
@@ -47,8 +55,9 @@ func searchBothViews(ctx context.Context, m *transition.System, opt Options) (*R
 	if opt.StopAtFirst && first.Verdict == model.Violated {
 		stopAtFirst(first)
 	}
-	// The directory stays with a first search that can be resumed, and the effects stay those of the configured view.
-	if len(first.Cut.Reasons) > 0 || m.Effects != nil {
+	// The directory stays with a first search that can be resumed. Effects and postconditions concern the configured view.
+	hasOneRun := v.extended.Effects != nil || v.extended.Source.Conclude != nil
+	if len(first.Cut.Reasons) > 0 || hasOneRun {
 		return v.supplement(first, v.extended, opt)
 	}
 	if !hasOpenProperty(first) && !opt.needsEveryState() {
@@ -58,7 +67,7 @@ func searchBothViews(ctx context.Context, m *transition.System, opt Options) (*R
 		return nil, err
 	}
 	opt.Resume, opt.firstSearch = false, new(firstSearch)
-	for _, p := range first.Properties {
+	for _, p := range slices.Concat(first.Properties, v.withdrawn) {
 		if p.isFinding() {
 			opt.firstSearch.Found = append(opt.firstSearch.Found, p.Name)
 		}
@@ -80,6 +89,7 @@ type viewSearches struct {
 	ctx                  context.Context
 	configured, extended *transition.System
 	began                time.Time
+	withdrawn            []PropertyResult[transition.State] // see dropOpenLassos
 }
 
 // search searches m in the remaining time. A failure also names the violations of an earlier result, which may be nil.
@@ -99,7 +109,7 @@ func (v *viewSearches) search(m *transition.System, opt Options, earlier *Result
 }
 
 // dropOpenLassos withdraws each counterexample whose property needs the extended view, and whose cycle
-// repeats only the configured one. Only the search under the extended view can then decide the property.
+// repeats only the configured one. The search under the extended view may then find a real cycle, or refute this one.
 func (v *viewSearches) dropOpenLassos(r *Result[transition.State]) error {
 	for i, p := range r.Properties {
 		hasCycle := p.Run != nil && p.Run.Lasso.Loop < len(p.Run.Lasso.Steps)
@@ -109,11 +119,25 @@ func (v *viewSearches) dropOpenLassos(r *Result[transition.State]) error {
 		if _, closes, err := v.extended.ForWorker().ExactClosingStep(p.Run.Lasso); err != nil {
 			return err
 		} else if !closes {
+			v.withdrawn = append(v.withdrawn, p)
 			r.Properties[i] = PropertyResult[transition.State]{Name: p.Name, Kind: p.Kind, Verdict: model.Inconclusive}
 			r.Verdict = overallVerdict(r)
 		}
 	}
 	return nil
+}
+
+// restoreLassos reports each withdrawn counterexample that no exhaustive search has refuted.
+// A constraint on an added variable, for example, cuts off every cycle in which that variable grows.
+func (v *viewSearches) restoreLassos(r *Result[transition.State]) {
+	for _, p := range v.withdrawn {
+		i := slices.IndexFunc(r.Properties, func(own PropertyResult[transition.State]) bool { return own.Name == p.Name })
+		own := &r.Properties[i]
+		if isRefuted := r.Exhaustive && own.Verdict != model.Inconclusive; !isRefuted && !own.isFinding() {
+			*own = p
+			r.Verdict = overallVerdict(r)
+		}
+	}
 }
 
 func (v *viewSearches) needsExtendedView(property string) bool {
@@ -123,13 +147,14 @@ func (v *viewSearches) needsExtendedView(property string) bool {
 	return slices.Contains(v.extended.Source.BeyondView, property)
 }
 
-// supplement adds a search of m in memory to r, if that search may decide more. It repeats no output or effect.
+// supplement adds a search of m in memory to r, if that search may decide more. It prints nothing.
 func (v *viewSearches) supplement(r *Result[transition.State], m *transition.System, opt Options) (*Result[transition.State], error) {
 	if !hasOpenProperty(r) || slices.ContainsFunc(r.Cut.Reasons, endsCheck) {
 		return r, nil
 	}
-	opt.rehearsal = true
-	other, err := v.search(muted(m).WithoutPostconditions(), opt.inMemory(), r)
+	other, err := rehearseFirst(m, opt.inMemory(), r, func(opt Options) (*Result[transition.State], error) {
+		return v.search(muted(m).WithoutPostconditions(), opt, r)
+	})
 	if err != nil {
 		return nil, err
 	}

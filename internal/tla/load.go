@@ -157,7 +157,7 @@ func (s *Spec) load(readFile func(path string) (*source.File, error)) (err error
 	if view := extendedView(s.resolved, addedProperties(s.resolved)...); view != nil && o.isLenient() {
 		s.hasNarrowView = true
 	} else if view != nil {
-		s.beyondView = propertiesBeyondView(s.resolved)
+		s.beyondView = propertiesBeyondView(s.resolved, o.Predicates)
 		s.resolved.View.Expr = view
 		for _, e := range view.Args[1:] {
 			s.addedToView = append(s.addedToView, e.Var.Name)

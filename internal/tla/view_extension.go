@@ -13,15 +13,18 @@ import (
 	"mc/internal/tla/ir"
 )
 
-// addedProperties returns the properties that the configuration does not list.
+// addedProperties returns the predicates, and then the other properties that the configuration does not list.
 func addedProperties(r *ir.Spec) []ir.Formula {
 	added := slices.DeleteFunc(slices.Concat(r.Invariants, r.Properties), func(f ir.Formula) bool { return !slices.Contains(r.Added, f.Name) })
 	return slices.Concat(r.Predicates, added)
 }
 
 // propertiesBeyondView returns the names of the added properties that read a variable outside the VIEW.
-func propertiesBeyondView(r *ir.Spec) (names []string) {
-	for _, f := range addedProperties(r) {
+func propertiesBeyondView(r *ir.Spec, predicates []Predicate) (names []string) {
+	for i, f := range addedProperties(r) {
+		if i < len(predicates) {
+			f.Name = predicates[i].Name
+		}
 		if extendedView(r, f) != nil {
 			names = append(names, f.Name)
 		}
