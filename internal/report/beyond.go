@@ -16,7 +16,7 @@ type Wider struct {
 
 	Restricted bool `json:"restricted,omitempty"` // the search tried only some traces, so a shorter counterexample may exist
 
-	IsRequested bool `json:"-"` // the check would not have run the search unless the user had asked for wider bounds
+	IsRequested bool `json:"requested,omitempty"` // the check would not have run the search unless the user had asked for wider bounds
 }
 
 // KnownViolation is a violation that another scenario shows in the same protocol version.
