@@ -17,6 +17,7 @@ import (
 	"mc/internal/check/registry"
 	"mc/internal/check/regression"
 	"mc/internal/check/replay"
+	"mc/internal/check/specfile"
 	"mc/internal/cli/exit"
 	"mc/internal/cli/suggest"
 	"mc/internal/report"
@@ -38,6 +39,13 @@ func (o traceOutput) file(spec, extension string) string {
 		return string(o)
 	}
 	return filepath.Join(string(o), strings.ReplaceAll(spec, "/", "-")+"."+extension)
+}
+
+// disown prepares the traces of a spec for the output, which may be the suite of other specs.
+func (o traceOutput) disown(spec *specfile.Spec, all ...*traces.File) {
+	for _, f := range all {
+		regression.Disown(f, spec.File(), o.file(spec.Name, "json"))
+	}
 }
 
 // saveReport writes the trace of a report, and records the file in r.Saved if mc can replay it.
@@ -123,12 +131,13 @@ func notifyRemoved(notify func(string), files []string) {
 }
 
 // saveError writes the trace that leads to an evaluation error, if err has one.
-func (o traceOutput) saveError(spec string, err error) error {
+func (o traceOutput) saveError(spec *specfile.Spec, err error) error {
 	e, ok := errors.AsType[*registry.EvaluationError](err)
 	if !ok || e.Trace == nil || o == "" {
 		return nil
 	}
-	file := o.file(spec, "json")
+	o.disown(spec, e.Trace)
+	file := o.file(spec.Name, "json")
 	if o.isDir() {
 		file = regression.FileFor(file, e.Trace)
 		if err := fileguard.Permit(file, fileguard.Change{Kind: ownfile.Trace}); err != nil {

@@ -60,3 +60,13 @@ func holdsOtherTrace(file string, f *traces.File) bool {
 func haveSameSteps(a, b *traces.File) bool {
 	return a.Property.Name == b.Property.Name && slices.EqualFunc(a.Steps, b.Steps, func(x, y traces.Event) bool { return x.Action == y.Action })
 }
+
+// Disown keeps a trace from following a spec of the suite that receives it in a file, unless
+// the spec that found the trace is in that suite. The suite's spec may only have the same name.
+func Disown(f *traces.File, spec, file string) {
+	if dir, isKept := SuiteOf(file); isKept && f != nil {
+		if _, isOwn := below(dir, spec); !isOwn {
+			f.Spec.Flags = nil
+		}
+	}
+}
