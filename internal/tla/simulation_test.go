@@ -108,9 +108,9 @@ func TestMostWalksChooseTheActionFirst(t *testing.T) {
 EXTENDS Integers, TLC
 VARIABLE x
 Init == x = 0
-Up == x < 40 /\ x' \in {x + 1, x + 2}
-Stay == x < 40 /\ x' = x
-Down == x \in 1..39 /\ x' = x - 1
+Up == x < 16 /\ x' \in {x + 1, x + 2}
+Stay == x < 16 /\ x' = x
+Down == x \in 1..15 /\ x' = x - 1
 Next == Up \/ Stay \/ Down
 Prints == x >= 0 \/ PrintT(x)
 ====`
