@@ -64,6 +64,13 @@ func (e *Engine) changeOfFix(p *place, f *traces.File) map[string]string {
 	for _, v := range rules.Set {
 		set[v.Name] = v.Text
 	}
+	_, fixed := e.constantsUnder(p, rules, f)
+	for name, own := range p.withCurrentNames(p.place.Set, p.spec.Constants()) {
+		value, isKnown := fixed[name]
+		if isKnown && value != own && !p.entry.Profile(nil).IsTuning(name) {
+			set[name] = value // The second place would otherwise inherit the value that the fix replaces.
+		}
+	}
 	if p.place.Mode != "" && p.modes.Mode(rules.As) != nil {
 		set[modeKey] = rules.As
 	} else if rules.As != "" {

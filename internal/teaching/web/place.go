@@ -7,6 +7,7 @@ import (
 	"slices"
 	"sync"
 
+	"mc/internal/base/collect"
 	"mc/internal/check/load"
 	"mc/internal/check/modes"
 	"mc/internal/check/registry"
@@ -59,6 +60,15 @@ func moveSplits(table former.Table, set map[string]string, spec *specfile.Spec) 
 		delete(set, name)
 		spec.Set[name] = value
 	}
+}
+
+// withCurrentNames returns a copy of a link's constants without former names. A former
+// switch becomes those of its successors that apply when set overrides base.
+func (p *place) withCurrentNames(set, base map[string]string) map[string]string {
+	table := former.Of(p.entry.Original())
+	set = table.Renamed(set)
+	table.Split(set, collect.Merged(base, set))
+	return set
 }
 
 // build makes the model of a place.

@@ -22,11 +22,11 @@ func (e *Engine) worlds(ctx context.Context, p *place, q Question) (*Worlds, err
 	if p.isModule() {
 		return nil, errors.New("mc cannot compare versions of a TLA+ module; change its constants on the \"Step by step\" screen instead")
 	}
-	rules, err := e.rulesBetween(p, q.Other)
+	r, err := e.recordingOf(p, q.Steps)
 	if err != nil {
 		return nil, err
 	}
-	r, err := e.recordingOf(p, q.Steps)
+	rules, err := e.rulesBetween(p, q.Other, r.result)
 	if err != nil {
 		return nil, err
 	}
@@ -64,26 +64,65 @@ func (e *Engine) worlds(ctx context.Context, p *place, q Question) (*Worlds, err
 	return w, p.switches(w, c, change.Variant)
 }
 
-// rulesBetween returns what the second place of a request changes, as the options of mc replay would.
-func (e *Engine) rulesBetween(p *place, other Place) (rules diagnose.Rules, err error) {
+// rulesBetween returns what the second place of a request changes in f, as the options of mc replay would.
+func (e *Engine) rulesBetween(p *place, other Place, f *traces.File) (rules diagnose.Rules, err error) {
 	if other.Model != "" && other.Model != p.entry.Name() {
 		rules.As = other.Model
-		_, err = e.at(other)
-	}
-	own, other := p.place.with(nil), other.with(nil)
-	if other.Mode != own.Mode {
-		rules.As = cmp.Or(other.Mode, rules.As)
-	}
-	for _, name := range slices.Sorted(maps.Keys(other.Set)) {
-		switch value := other.Set[name]; {
-		case value == own.Set[name]:
-		case name == p.entry.Variants().Key():
-			rules.As = value
-		default:
-			rules.Set = append(rules.Set, diagnose.Value{Name: name, Text: value})
+		if _, err := e.at(other); err != nil {
+			return rules, err
 		}
 	}
-	return rules, err
+	other = other.with(nil)
+	if other.Mode != p.place.Mode {
+		rules.As = cmp.Or(other.Mode, rules.As)
+	}
+	key := p.entry.Variants().Key()
+	own := p.withCurrentNames(p.place.Set, p.spec.Constants())
+	if version := p.withCurrentNames(other.Set, nil)[key]; version != "" && version != own[key] {
+		rules.As = version
+	}
+	base, values := e.constantsUnder(p, rules, f)
+	wanted := p.withCurrentNames(other.Set, base)
+	delete(wanted, key)
+	for _, name := range slices.Sorted(maps.Keys(wanted)) {
+		current, isKnown := values[name]
+		isInEffect := isKnown && current == wanted[name]
+		if wanted[name] != own[name] && !isInEffect {
+			rules.Set = append(rules.Set, diagnose.Value{Name: name, Text: wanted[name]})
+			delete(wanted, name)
+		}
+	}
+	return e.keepValues(p, rules, f, wanted), nil
+}
+
+// keepValues extends rules so that they do not replace the wanted values. It omits a value that the
+// other version rejects, because the page repeats every constant of the first place in the second.
+func (e *Engine) keepValues(p *place, rules diagnose.Rules, f *traces.File, wanted map[string]string) diagnose.Rules {
+	_, values := e.constantsUnder(p, rules, f)
+	for _, name := range slices.Sorted(maps.Keys(wanted)) {
+		current, isKnown := values[name]
+		if !isKnown || current == wanted[name] || p.entry.Profile(nil).IsTuning(name) {
+			continue
+		}
+		extended := diagnose.Rules{As: rules.As, Set: append(slices.Clone(rules.Set), diagnose.Value{Name: name, Text: wanted[name]})}
+		if _, accepted := e.constantsUnder(p, extended, f); accepted != nil {
+			rest := maps.Clone(wanted)
+			delete(rest, name)
+			return e.keepValues(p, extended, f, rest) // One value can change the default or the meaning of another.
+		}
+	}
+	return rules
+}
+
+// constantsUnder returns the constants that rules set for a replay of f, and the values of all constants.
+// The values are nil if the model rejects the rules. The replay reports that error.
+func (e *Engine) constantsUnder(p *place, rules diagnose.Rules, f *traces.File) (set, values map[string]string) {
+	change, err := diagnose.ChangeFor(rules, e.suite.Models, p.entry, f)
+	if err != nil {
+		return nil, nil
+	}
+	values, _ = registry.Values(change.Entry, change.Set)
+	return change.Set, values
 }
 
 // replayWith takes the steps of a recording with other rules, and judges those rules as a fix.
@@ -133,7 +172,8 @@ func (p *place) switches(w *Worlds, c *traces.Comparison, there registry.Variant
 	for _, one := range own {
 		other, known := theirs[one.Name]
 		isSelector := one.Name == key || p.entry.Variants().Selects(one.Name)
-		if !known || other == one.Value || isSelector {
+		isTuning := p.entry.Profile(nil).IsTuning(one.Name) // A replay does not search, so it omits these constants.
+		if !known || other == one.Value || isSelector || isTuning {
 			continue
 		}
 		s := Switch{Constant: one, Other: other}

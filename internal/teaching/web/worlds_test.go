@@ -1,0 +1,59 @@
+package web_test
+
+import (
+	"testing"
+
+	"mc/internal/base/collect"
+	"mc/internal/teaching/web"
+	"mc/internal/test/testtier"
+)
+
+func TestComparisonUsesTheConstantsOfItsLink(t *testing.T) {
+	type set = map[string]string
+	const loss, same = "kip-101-data-loss", ""
+	for _, row := range []struct {
+		name  string
+		place web.Place
+		other set
+		want  set // the values on the other side; nil if no constant differs
+	}{
+		{"former name", web.Place{Spec: "kafka-7128-broken"}, set{"expand_needs_leso": "on"}, set{"isr_join_needs_epoch_start": "on"}},
+		{"inherited former name", web.Place{Spec: loss, Set: set{"kills": "2"}}, set{"generation": "kip-101"},
+			set{"process_crashes": same, "truncation": "epoch-offset"}},
+		{"split switch", web.Place{Mode: "elr"}, set{"drop_stale_responses": "off"}, set{"drop_stale_fetches": "off"}},
+		{"inherited split switch", web.Place{Mode: "elr", Set: set{"drop_stale_responses": "off"}}, nil, nil},
+		{"same mode", web.Place{Mode: "legacy"}, nil, nil},
+		{"value kept in another version", web.Place{Spec: loss, Set: set{"truncation": "high-watermark"}},
+			set{"generation": "kip-101"}, set{"truncation": same}},
+		{"value kept in another mode", web.Place{Mode: "legacy", Set: set{"truncation": "high-watermark"}},
+			set{"mode": "epoch"}, set{"truncation": same, "state_reduction": same}},
+	} {
+		t.Run(row.name, func(t *testing.T) {
+			other := row.place
+			other.Set = collect.Merged(other.Set, row.other)
+			got := set{}
+			for _, s := range request[web.Worlds](t, web.Question{Op: web.AskWorlds, Place: row.place, Other: other}).Differ {
+				got[s.Name] = s.Other
+			}
+			if row.want == nil && len(got) > 0 {
+				t.Errorf("these constants differ: %v", got)
+			}
+			for name, want := range row.want {
+				if got[name] != want {
+					t.Errorf("the other value of %s is %q, want %q", name, got[name], want)
+				}
+			}
+		})
+	}
+}
+
+func TestFixReplacesTheConstantsOfALink(t *testing.T) {
+	testtier.Long(t)
+	place := web.Place{Spec: "kip-101-data-loss", Set: map[string]string{"truncation": "high-watermark"}}
+	steps := []string{"Produce b1 all", "Fetch b2", "Respond b2", "Fetch b2", "Kill b2", "Restart b2", "Learn b2", "Fence b1", "Learn b2"}
+	fix := request[map[string]string](t, web.Question{Op: "fix", Place: place, Steps: steps})
+	other := web.Place{Spec: place.Spec, Set: collect.Merged(place.Set, fix)}
+	if got := request[web.Worlds](t, web.Question{Op: web.AskWorlds, Place: place, Other: other, Steps: steps}); got.Verdict != "fixed" {
+		t.Errorf("the comparison with the fix %v has the verdict %q", other.Set, got.Verdict)
+	}
+}
