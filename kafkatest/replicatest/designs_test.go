@@ -121,11 +121,19 @@ func TestBugsAreCaught(t *testing.T) {
 }
 
 func TestLateTruncationIsCaught(t *testing.T) {
+	testtier.Long(t)
 	config := small(rlog.Design{Bug: rlog.AcceptsStaleTruncation})
 	fails(t, config, "the built-in schedule late-truncation-after-election", "respond b3: b3 deletes r1")
 
+	config = small(rlog.Design{Bug: rlog.AcceptsStaleTruncation, NoELR: true})
 	config.New = withoutElect(config.New)
 	fails(t, config, "the built-in schedule late-truncation-after-expiry")
+}
+
+func TestLateTruncationOfUnchangedLogIsCaught(t *testing.T) {
+	config := small(rlog.Design{Bug: rlog.ComparesOnlyLogEnd})
+	config.New = withoutElect(config.New)
+	fails(t, config, "the built-in schedule late-truncation-of-unchanged-log", "respond b3: b3 deletes r1")
 }
 
 // withoutElect returns nodes that ignore the optional event Elect.

@@ -22,6 +22,10 @@ var ownSchedules = []struct{ name, steps string }{
 		"replicate b1; replicate b1; alter-partition b2; expire b2 elects=b1; learn b1; learn b3; produce b1; " +
 		"replicate b3; replicate b3; replicate b3; respond b3"},
 
+	// The follower's log is the same as when it sent the request, so only the leader epoch shows that the response is stale.
+	{"late-truncation-of-unchanged-log", "produce b1; replicate b3; expire b3; expire b1 elects=b2; reconnect b3; learn b2; learn b3; fetch b3; " +
+		"expire b2; reconnect b1; learn b1; learn b3; replicate b3; alter-partition b1; answer b1; respond b3"},
+
 	// The controller has added b2 to the ISR, but the leader learns only that its retry is rejected.
 	{"lost-answer", "expire b2; reconnect b2; learn b1; learn b2; replicate b2; alter-partition b1; lose-answer b1; " +
 		"alter-partition b1; answer b1; produce b1; replicate b3; replicate b3"},

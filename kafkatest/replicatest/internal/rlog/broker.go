@@ -141,7 +141,8 @@ func (b *broker) receive(e replicatest.Response) {
 	case alterResult:
 		b.finishAlter(e.Request.(alter), m)
 	case epochEnd:
-		if isCurrent(m.leaderEpoch) || b.has(AcceptsStaleTruncation) {
+		ignoresEpoch := b.has(AcceptsStaleTruncation) || b.has(ComparesOnlyLogEnd) && b.isAtPositionOf(e.Request)
+		if isCurrent(m.leaderEpoch) || ignoresEpoch {
 			b.truncate(m)
 		}
 	case records:
@@ -149,6 +150,12 @@ func (b *broker) receive(e replicatest.Response) {
 			b.appendRecords(m)
 		}
 	}
+}
+
+// isAtPositionOf reports whether request is a fetch with the log's current end offset and last epoch.
+func (b *broker) isAtPositionOf(request any) bool {
+	f, isFetch := request.(fetch)
+	return isFetch && f.offset == b.disk.end() && f.lastEpoch == b.disk.lastEpoch()
 }
 
 func (b *broker) truncate(leader epochEnd) {

@@ -33,7 +33,7 @@ type Bug string
 var Bugs = []Bug{
 	NoEpochCheck, LateEpochStart, keepsEpochCache, AcksOnAppend, keepsWaiters, readsUncommitted, AcceptsStaleResponse,
 	unlimitedFollowerHW, NoRetry, revertsAfterRetry, appliesRepeatedMetadata, ignoresBrokerEpoch, TruncatesOnRestart,
-	AcceptsStaleTruncation,
+	AcceptsStaleTruncation, ComparesOnlyLogEnd,
 }
 
 // The mistakes.
@@ -49,6 +49,7 @@ const (
 	readsUncommitted        Bug = "a consumer reads above the high watermark"
 	AcceptsStaleResponse    Bug = "a follower accepts a response of an earlier epoch"
 	AcceptsStaleTruncation  Bug = "a follower accepts a truncation of an earlier epoch"
+	ComparesOnlyLogEnd      Bug = "a follower accepts a truncation of an earlier epoch if its log is unchanged"
 	unlimitedFollowerHW     Bug = "a follower does not limit its high watermark"
 	NoRetry                 Bug = "the leader does not retry AlterPartition"
 	revertsAfterRetry       Bug = "the leader forgets an expansion whose retry is rejected"
