@@ -89,6 +89,8 @@ func TestTextAroundOutput(t *testing.T) {
 		"replication.factor=3\nmin.insync.replicas=2\nmetadata.version=3.6-IV2\n":                                                            "3.6",
 		summary + "\n\tTopic: a\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1\tAdding Replicas: \tRemoving Replicas: \ndone\n":           "[a] 3 2",
 		summary + "\nDone\n":                                 "[a] 3 2",
+		summary + "\ncluster: prod\n":                        "[a] 3 2",
+		summary + "\nCLUSTER B\n":                            "[a] 3 2",
 		summary + "\nDone!\n":                                "[a] 3 2",
 		summary + "\nChecking topic: b\n":                    "[a] 3 2",
 		output + "Adding Replicas: 3\tRemoving Replicas: \n": "f:3: this line is not in the tool's format",

@@ -22,8 +22,8 @@ var (
 	// sentence matches a heading, or a message of another program, such as kubectl, ssh or the JVM.
 	// No part of a tool's line has three words in a row, and no value that mc reads is a capitalized word.
 	sentence = lazyregexp.New(`(^| )([^\s:=,]+ +){2}[^\s:=,]+( |$)|^Picked up |^[A-Z][a-z]+:?( [\w.-]+:?)?$|^[\w-]+:$`)
-	// heading matches a single word, or capitalized text without a setting. After the summary of a topic, only the end of a Boolean value would matter.
-	heading = lazyregexp.New(`^[a-zA-Z][\w.-]*$|^[A-Z][a-z]+[^=,]*$`)
+	// heading matches text without a setting. After the summary of a topic, only the end of a Boolean value would matter.
+	heading = lazyregexp.New(`^[a-zA-Z][^=,]*$`)
 	// wholeLine matches a header, a setting, a feature or a partition of which a wrap cannot have cut off anything that mc reads.
 	wholeLine = lazyregexp.New(`(?i)configs for .* are:$| synonyms=\{[^{]*\}$|\sIsr:([\d,\s]|\w+:)*$|\sRemoving Replicas:[\d,\s]*$|\sMarkedForDeletion:|\sLastKnownElr:|\sEpoch: *\S+$`)
 	// cutSetting matches a list of settings that ends within a name, or in a listValue.
@@ -105,7 +105,8 @@ func (r *reader) readToolOutput(file, text string) error {
 			current, err = r.configSection(configHeader.FindStringSubmatch(line), at)
 		case inValue && !hasCriticalClue(line) && !toolFailure.MatchString(line):
 		default:
-			endsBoolean := strings.HasSuffix("true", line) || strings.HasSuffix("false", line)
+			word := strings.Fields(line)[0]
+			endsBoolean := strings.HasSuffix("true", word) || strings.HasSuffix("false", word)
 			isHeading := afterSummary && heading.MatchString(line) && !endsBoolean
 			isOutput, err = false, checkOtherLine(line, at, canBeWrapped && !isHeading)
 		}
