@@ -119,10 +119,13 @@ func Prepare(text string, compare Comparer, keepsStale bool) (*Prepared, error) 
 	if translated {
 		m := splitModule(text, from)
 		stored := strings.Join(m.translation, "\n")
+		var option string // No checksum covers an option, so its removal looks like an edit of the translation.
 		if p.Stale = compare(stored, r.translation()); strings.HasSuffix(p.Stale, " Spec") || strings.HasSuffix(p.Stale, " Next") {
-			p.Stale += r.missingOption(text, from, stored, compare)
+			option = r.missingOption(text, from, stored, compare)
+			p.Stale += option
 		}
-		if p.IsEdited = p.Stale != "" && r.onlyTranslationDiffers(m); p.Stale == "" || p.IsEdited || keepsStale {
+		p.IsEdited = p.Stale != "" && option == "" && r.onlyTranslationDiffers(m)
+		if p.Stale == "" || p.IsEdited || keepsStale {
 			p.Text, p.start, p.shift, checked = text, len(m.before)+len(m.begin), 0, stored
 		}
 	}

@@ -102,6 +102,19 @@ func TestStalenessFollowsTheParsedForm(t *testing.T) {
 	}
 }
 
+// A comment changes the checksum of the translation, and the removal of an option leaves that of the algorithm.
+func TestRemovedOptionIsNoEditOfTheTranslation(t *testing.T) {
+	text := translated(t, "\\* PlusCal options (wf)\n(* --algorithm A { variable x = 0; { a: x := 1 } } *)")
+	text = strings.NewReplacer("PlusCal options (wf)", "", "Init ==", "\\* a comment\nInit ==").Replace(text)
+	p, err := pluscal.Prepare(text, compareTranslations, false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if p.IsEdited || strings.Contains(p.Text, "WF_vars") {
+		t.Errorf("the stored fairness condition is checked:\n%s", p.Text)
+	}
+}
+
 func TestTranslationOfOlderVersionIsCurrent(t *testing.T) {
 	for algorithm, edits := range map[string][]string{
 		"{ a: skip }": {
