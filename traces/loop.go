@@ -161,7 +161,7 @@ func closes(m *executor, path *transition.Path, f *File) error {
 	for _, step := range m.successors(path.Last().Ptr()) {
 		after := step.After.Ptr()
 		isRecorded := m.Text(step.Action) == f.Loop.Action || m.HadLabel(step.Action, f.Loop.Action)
-		if isRecorded && m.Alike(after, to) && m.Adds(to, after) == f.Loop.Adds {
+		if isRecorded && m.Repeats(after, to) && m.Adds(to, after) == f.Loop.Adds {
 			return nil
 		}
 	}

@@ -34,6 +34,11 @@ func (sys *System) ClosingStep(lasso *Lasso) (step Transition, found bool, err e
 	return sys.WithConfiguredView().ExactClosingStep(lasso)
 }
 
+// Repeats reports whether a state closes a cycle that starts at another, as in [System.ClosingStep].
+func (sys *System) Repeats(a, b Ptr) bool {
+	return sys.Alike(a, b) || sys.HasExtendedView() && sys.WithConfiguredView().Alike(a, b)
+}
+
 // HasExtendedView reports whether mc has added variables to the VIEW of a specification.
 func (sys *System) HasExtendedView() bool {
 	return sys != nil && sys.Key != nil && sys.Source != nil && sys.Source.UseConfiguredView != nil
