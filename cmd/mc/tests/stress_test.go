@@ -20,6 +20,8 @@ import (
 	"time"
 
 	"github.com/google/go-cmp/cmp"
+
+	"mc/internal/check/suite"
 )
 
 // The stress tests treat a saved run as bad luck does: kill -9 at random
@@ -150,7 +152,13 @@ func killed(t *testing.T, dir string, checkpoints int, args []string) (done bool
 }
 
 // resumable tells whether dir holds a checkpoint.
+// resumable reports whether a directory has a run. A check records its question before its first checkpoint.
 func resumable(dir string) bool {
+	_, err := suite.StoredQuestion(dir)
+	return err == nil || hasCheckpoint(dir)
+}
+
+func hasCheckpoint(dir string) bool {
 	_, err := os.Stat(filepath.Join(dir, "run.json"))
 	return err == nil
 }
@@ -162,7 +170,7 @@ func halfway(t *testing.T, random *rand.Rand) string {
 		dir := filepath.Join(t.TempDir(), "run")
 		done, _, _, said := killed(t, dir, 1+random.IntN(12), spilling(dir))
 		runs, _ := filepath.Glob(filepath.Join(dir, "*.run"))
-		if !done && resumable(dir) && len(runs) > 2 {
+		if !done && hasCheckpoint(dir) && len(runs) > 2 {
 			return dir
 		}
 		t.Logf("not halfway: done %v, %d files, %s", done, len(runs), said)
@@ -316,22 +324,29 @@ func TestStressMixed(t *testing.T) {
 // TestStressMemory: a run that spills stays within its memory, and what a
 // process needs that does nothing.
 func TestStressMemory(t *testing.T) {
-	const idle = 48 << 20
+	const margin = 12 << 20
+	_, idle := peakOf(t, "die-hard") // Most of this memory is the executable, which grows with every feature.
 	for _, limit := range []int64{32 << 20, 64 << 20} {
-		// On Linux, a process inherits the peak of its parent. A shell therefore starts mc, which reports its own peak.
-		out, err := exec.Command("sh", "-c", `"$@"; exit $?`, "sh", "mc", "check", "--json", "--model", "kafkaspec/kip-320",
-			"--set", "max_leader_epoch=3", "--check", "none", "--dir", filepath.Join(t.TempDir(), "run"), "--memory", fmt.Sprint(limit, "B")).Output()
-		var result struct {
-			States struct{ Distinct int }
-			Peak   int64 `json:"peak_rss"`
-		}
-		if err != nil || json.Unmarshal(out, &result) != nil || result.States.Distinct != 9_985_570 || result.Peak == 0 {
-			t.Fatalf("%v: %s", err, out)
-		}
-		peak := result.Peak
-		t.Logf("a limit of %d MiB: a peak of %d MiB", limit>>20, peak>>20)
-		if peak > limit+idle {
-			t.Errorf("with %d bytes allowed the peak is %d", limit, peak)
+		states, peak := peakOf(t, "--model", "kafkaspec/kip-320", "--set", "max_leader_epoch=3", "--check", "none",
+			"--dir", filepath.Join(t.TempDir(), "run"), "--memory", fmt.Sprint(limit, "B"))
+		t.Logf("a limit of %d MiB: a peak of %d MiB; the smallest check takes %d MiB", limit>>20, peak>>20, idle>>20)
+		if states != 9_985_570 || peak > limit+idle+margin {
+			t.Errorf("with %d bytes allowed, the search has %d states and a peak of %d", limit, states, peak)
 		}
 	}
+}
+
+// peakOf returns the number of states and the peak memory of a check.
+func peakOf(t *testing.T, args ...string) (states int, peak int64) {
+	t.Helper()
+	// On Linux, a process inherits the peak of its parent. A shell therefore starts mc, which reports its own peak.
+	out, err := exec.Command("sh", append([]string{"-c", `"$@"; exit $?`, "sh", "mc", "check", "--json"}, args...)...).Output()
+	var result struct {
+		States struct{ Distinct int }
+		Peak   int64 `json:"peak_rss"`
+	}
+	if err != nil || json.Unmarshal(out, &result) != nil || result.Peak == 0 {
+		t.Fatalf("%v: %s", err, out)
+	}
+	return result.States.Distinct, result.Peak
 }
