@@ -151,7 +151,6 @@ func killed(t *testing.T, dir string, checkpoints int, args []string) (done bool
 	return !(ok && status.Signaled()), cmd.ProcessState.ExitCode(), stdout.String(), stderr.String()
 }
 
-// resumable tells whether dir holds a checkpoint.
 // resumable reports whether a directory has a run. A check records its question before its first checkpoint.
 func resumable(dir string) bool {
 	_, err := suite.StoredQuestion(dir)
