@@ -324,9 +324,9 @@ func TestStressMixed(t *testing.T) {
 // process needs that does nothing.
 func TestStressMemory(t *testing.T) {
 	const margin = 12 << 20
-	_, idle := peakOf(t, "die-hard") // Most of this memory is the executable, which grows with every feature.
+	_, idle := statesAndPeak(t, "die-hard") // Most of this memory is the executable, which grows with every feature.
 	for _, limit := range []int64{32 << 20, 64 << 20} {
-		states, peak := peakOf(t, "--model", "kafkaspec/kip-320", "--set", "max_leader_epoch=3", "--check", "none",
+		states, peak := statesAndPeak(t, "--model", "kafkaspec/kip-320", "--set", "max_leader_epoch=3", "--check", "none",
 			"--dir", filepath.Join(t.TempDir(), "run"), "--memory", fmt.Sprint(limit, "B"))
 		t.Logf("a limit of %d MiB: a peak of %d MiB; the smallest check takes %d MiB", limit>>20, peak>>20, idle>>20)
 		if states != 9_985_570 || peak > limit+idle+margin {
@@ -335,8 +335,8 @@ func TestStressMemory(t *testing.T) {
 	}
 }
 
-// peakOf returns the number of states and the peak memory of a check.
-func peakOf(t *testing.T, args ...string) (states int, peak int64) {
+// statesAndPeak returns the number of states and the peak memory of a check.
+func statesAndPeak(t *testing.T, args ...string) (states int, peak int64) {
 	t.Helper()
 	// On Linux, a process inherits the peak of its parent. A shell therefore starts mc, which reports its own peak.
 	out, err := exec.Command("sh", append([]string{"-c", `"$@"; exit $?`, "sh", "mc", "check", "--json"}, args...)...).Output()
