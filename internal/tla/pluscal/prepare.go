@@ -119,12 +119,14 @@ func Prepare(text string, compare Comparer, keepsStale bool) (*Prepared, error) 
 	if translated {
 		m := splitModule(text, from)
 		stored := strings.Join(m.translation, "\n")
-		var option string // No checksum covers an option, so its removal looks like an edit of the translation.
+		var option string
 		if p.Stale = compare(stored, r.translation()); strings.HasSuffix(p.Stale, " Spec") || strings.HasSuffix(p.Stale, " Next") {
 			option = r.missingOption(text, from, stored, compare)
 			p.Stale += option
 		}
-		p.IsEdited = p.Stale != "" && option == "" && r.onlyTranslationDiffers(m)
+		// The checksum of the algorithm omits the options, so only that of the translation shows whether one was removed.
+		lacksOption := option != "" && !r.isRecordedIn(m)
+		p.IsEdited = p.Stale != "" && !lacksOption && r.onlyTranslationDiffers(m)
 		if p.Stale == "" || p.IsEdited || keepsStale {
 			p.Text, p.start, p.shift, checked = text, len(m.before)+len(m.begin), 0, stored
 		}
@@ -141,6 +143,12 @@ func Prepare(text string, compare Comparer, keepsStale bool) (*Prepared, error) 
 func (r *Result) onlyTranslationDiffers(m module) bool {
 	sums := checksumPattern().FindStringSubmatch(m.begin)
 	return sums != nil && !r.fair && sums[1] == r.checksum && sums[2] != "" && !m.isGenerated()
+}
+
+// isRecordedIn reports whether m has the checksum of this translation, whatever text it now has.
+func (r *Result) isRecordedIn(m module) bool {
+	sums := checksumPattern().FindStringSubmatch(m.begin)
+	return sums != nil && sums[2] == checksum(strings.Join(r.lines, ""))
 }
 
 // Range returns the offsets of the translation in Text.

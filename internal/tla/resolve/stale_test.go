@@ -102,16 +102,24 @@ func TestStalenessFollowsTheParsedForm(t *testing.T) {
 	}
 }
 
-// A comment changes the checksum of the translation, and the removal of an option leaves that of the algorithm.
-func TestRemovedOptionIsNoEditOfTheTranslation(t *testing.T) {
-	text := translated(t, "\\* PlusCal options (wf)\n(* --algorithm A { variable x = 0; { a: x := 1 } } *)")
-	text = strings.NewReplacer("PlusCal options (wf)", "", "Init ==", "\\* a comment\nInit ==").Replace(text)
-	p, err := pluscal.Prepare(text, compareTranslations, false)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if p.IsEdited || strings.Contains(p.Text, "WF_vars") {
-		t.Errorf("the stored fairness condition is checked:\n%s", p.Text)
+// Each edit leaves the checksum of the algorithm valid, and gives a translation that an option would give too.
+func TestRemovedOptionDiffersFromAnEditOfFairness(t *testing.T) {
+	const algorithm = "(* --algorithm A { variable x = 0; { a: x := 1 } } *)"
+	for _, c := range []struct {
+		body     string
+		edits    []string
+		isEdited bool
+	}{
+		{"\\* PlusCal options (wf)\n" + algorithm, []string{"PlusCal options (wf)", "", "Init ==", "\\* a comment\nInit =="}, false},
+		{algorithm, []string{"Spec == Init /\\ [][Next]_vars", "Spec == /\\ Init /\\ [][Next]_vars\n        /\\ WF_vars(Next)"}, true},
+	} {
+		p, err := pluscal.Prepare(strings.NewReplacer(c.edits...).Replace(translated(t, c.body)), compareTranslations, false)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if p.IsEdited != c.isEdited || strings.Contains(p.Text, "WF_vars") != c.isEdited {
+			t.Errorf("%q: IsEdited is %t, and mc checks\n%s", c.edits, p.IsEdited, p.Text)
+		}
 	}
 }
 
