@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"slices"
 
-	"mc/internal/base/collect"
 	"mc/internal/report"
 	"mc/internal/report/judge"
 	"mc/model"
@@ -83,19 +82,4 @@ func hiddenViolation(property string, needed map[string]int) judge.Omission {
 // unfinishedExtra returns the omission of a search with higher bounds that has ended at mc's own limit on states.
 func unfinishedExtra(property string, bounds map[string]int) judge.Omission {
 	return judge.Omission{Kind: judge.SmallBounds, Scope: judge.Chosen, Property: property, Text: "a limit stopped the search with " + assignments(bounds)}
-}
-
-// recordRaisedBounds adds the constants that mc has changed for a counterexample to its flags.
-// They are not the spec's, so a suite must not replace them by the spec's values.
-func recordRaisedBounds(out *report.Outcome) {
-	for _, p := range out.Properties {
-		if p.Wider == nil || p.Trace == nil || p.Trace.Spec.Flags == nil {
-			continue
-		}
-		set := collect.Merged(p.Trace.Spec.Flags.Set)
-		for _, k := range p.Wider.Changed {
-			set[k.Name] = k.Value
-		}
-		p.Trace.Spec.Flags = &traces.Flags{Set: set}
-	}
 }

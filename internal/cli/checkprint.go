@@ -168,7 +168,7 @@ func (p *checkPrinter) skippedSearch(result batch.Result) error {
 }
 
 func (p *checkPrinter) specError(result batch.Result) error {
-	err := errors.Join(exit.Search(result.Name, result.Err), traceOutput(p.Output).saveError(result.Target.Spec, result.Err))
+	err := errors.Join(exit.Search(result.Name, result.Err), traceOutput(p.Output).saveError(result.Target, result.Err))
 	p.ci.Set(result.Target.Spec, nil, err)
 	if result.Fatal {
 		return err
@@ -205,7 +205,9 @@ func (p *checkPrinter) specReport(ctx context.Context, result batch.Result) erro
 	if f := r.Trace(); f != nil && f.Closed != nil { // The option -o saves only this trace.
 		replay.AddRemainingCommand(p.loader, f, suggest.RemainingOf(r.Advice.Compare(r, f)))
 	}
-	traceOutput(p.Output).disown(target.Spec, suite.TracesOf(r.Outcome)...)
+	for _, property := range r.Outcome.Properties {
+		traceOutput(p.Output).addFlags(target, property.Trace, property.Wider)
+	}
 	unsaved := traceOutput(p.Output).saveReport(ctx, p.loader, r, result.Code == judge.OK)
 	if unsaved == nil {
 		unsaved = traceOutput(p.Output).saveBugs(ctx, p.loader, r)

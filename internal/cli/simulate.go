@@ -92,7 +92,7 @@ func (c *simulateCommand) Run(env *environment) error {
 	c.progress(env, &o)
 	s, stopped := p.Entry.Walk(ctx, p.Job, o)
 	if s == nil {
-		return errors.Join(exit.Search(p.Spec.Name, stopped), traceOutput(c.Output).saveError(p.Spec, stopped))
+		return errors.Join(exit.Search(p.Spec.Name, stopped), traceOutput(c.Output).saveError(&p, stopped))
 	}
 	s.Log = p.Warnings
 	code := check.JudgeSimulation(s, p, c.Strict)
@@ -103,7 +103,7 @@ func (c *simulateCommand) Run(env *environment) error {
 	for _, q := range s.Properties {
 		c.prepareTrace(ctx, loader, q.Trace, false)
 		replay.AddRemainingCommand(loader, q.Trace, "")
-		traceOutput(c.Output).disown(p.Spec, q.Trace)
+		traceOutput(c.Output).addFlags(&p, q.Trace, nil)
 	}
 	if err := c.save(ctx, loader, s, code == judge.OK && !s.Cut); err != nil {
 		return err

@@ -17,7 +17,6 @@ import (
 	"mc/internal/check/registry"
 	"mc/internal/check/regression"
 	"mc/internal/check/replay"
-	"mc/internal/check/specfile"
 	"mc/internal/cli/exit"
 	"mc/internal/cli/suggest"
 	"mc/internal/report"
@@ -41,10 +40,13 @@ func (o traceOutput) file(spec, extension string) string {
 	return filepath.Join(string(o), strings.ReplaceAll(spec, "/", "-")+"."+extension)
 }
 
-// disown prepares the traces of a spec for the output, which may be the suite of other specs.
-func (o traceOutput) disown(spec *specfile.Spec, all ...*traces.File) {
-	for _, f := range all {
-		regression.Disown(f, spec.File(), o.file(spec.Name, "json"))
+// addFlags lets a trace of a target follow later edits of its spec, if the output is in the suite of that spec.
+// The trace and wider may be nil.
+func (o traceOutput) addFlags(t *load.Target, f *traces.File, wider *report.Wider) {
+	flags := t.TraceFlags(o.file(t.Spec.Name, "json"), cmp.Or(wider, new(report.Wider)).Changed)
+	if f != nil && flags != nil {
+		f.Spec.Flags = flags
+		_ = f.Seal() // Writing the trace reports the error.
 	}
 }
 
@@ -131,13 +133,13 @@ func notifyRemoved(notify func(string), files []string) {
 }
 
 // saveError writes the trace that leads to an evaluation error, if err has one.
-func (o traceOutput) saveError(spec *specfile.Spec, err error) error {
+func (o traceOutput) saveError(t *load.Target, err error) error {
 	e, ok := errors.AsType[*registry.EvaluationError](err)
 	if !ok || e.Trace == nil || o == "" {
 		return nil
 	}
-	o.disown(spec, e.Trace)
-	file := o.file(spec.Name, "json")
+	o.addFlags(t, e.Trace, nil)
+	file := o.file(t.Spec.Name, "json")
 	if o.isDir() {
 		file = regression.FileFor(file, e.Trace)
 		if err := fileguard.Permit(file, fileguard.Change{Kind: ownfile.Trace}); err != nil {

@@ -267,7 +267,6 @@ func (l *Loader) job(t *Target) registry.Job {
 func (l *Loader) newJob(t *Target, o explorer.Options) registry.Job {
 	job := suite.Job(t.Spec, o, l.Version)
 	job.Spec.Mode = cmp.Or(job.Spec.Mode, t.Job.Spec.Mode, strings.ToLower(t.Overrides.Mode))
-	job.Spec.Flags = t.flags()
 	ownModule := specfile.IsModule(t.Spec.Model) && !builtin.Is(t.Spec.Model)
 	if t.Origin != FromFile && !ownModule && !t.Overrides.addsProperties() {
 		return job

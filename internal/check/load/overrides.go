@@ -11,10 +11,11 @@ import (
 	"strings"
 
 	"mc/internal/base/collect"
-	"mc/internal/base/filetree"
 	"mc/internal/check/registry"
+	"mc/internal/check/regression"
 	"mc/internal/check/specfile"
 	"mc/internal/check/suite"
+	"mc/internal/report"
 	"mc/model"
 	"mc/model/predicate"
 	"mc/traces"
@@ -75,15 +76,18 @@ func (o Overrides) requirements(expect map[string]specfile.Expectation) map[stri
 	return kept
 }
 
-// flags returns the overrides that a counterexample records. It returns nil if the target has
-// no spec file, or if an override replaces the whole configuration or version of that spec.
-func (t *Target) flags() *traces.Flags {
+// TraceFlags returns the flags that a counterexample records when it is saved in a file. raised has the constants that mc
+// changed to find it. The result is nil unless the suite of that file contains the spec, and the overrides change only single constants.
+func (t *Target) TraceFlags(file string, raised []report.Key) *traces.Flags {
 	o := t.Overrides
-	hasFile := t.Spec.Text != "" && filetree.Existing(t.Spec.File()) != ""
-	if !hasFile || o.Config+o.Mode+o.Release != "" {
+	isOwn := t.Spec.Text != "" && regression.IsInSuiteOf(file, t.Spec.File())
+	if !isOwn || o.Config+o.Mode+o.Release != "" {
 		return nil
 	}
 	set, _ := ParseAssignments("", o.Set) // The target has accepted them.
+	for _, k := range raised {
+		set[k.Name] = k.Value
+	}
 	return &traces.Flags{Set: set}
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"mc/internal/base/bounded"
 	"mc/internal/base/fileguard"
+	"mc/internal/base/filetree"
 	"mc/traces"
 	"mc/traces/render"
 )
@@ -61,12 +62,9 @@ func haveSameSteps(a, b *traces.File) bool {
 	return a.Property.Name == b.Property.Name && slices.EqualFunc(a.Steps, b.Steps, func(x, y traces.Event) bool { return x.Action == y.Action })
 }
 
-// Disown keeps a trace from following a spec of the suite that receives it in a file, unless
-// the spec that found the trace is in that suite. The suite's spec may only have the same name.
-func Disown(f *traces.File, spec, file string) {
-	if dir, isKept := SuiteOf(file); isKept && f != nil {
-		if _, isOwn := below(dir, spec); !isOwn {
-			f.Spec.Flags = nil
-		}
-	}
+// IsInSuiteOf reports whether a spec file belongs to the suite that keeps a trace.
+func IsInSuiteOf(trace, spec string) bool {
+	dir, isKept := SuiteOf(trace)
+	_, isInside := below(dir, spec)
+	return isKept && isInside && filetree.Existing(spec) != ""
 }

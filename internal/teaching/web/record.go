@@ -14,7 +14,6 @@ import (
 // meta describes a trace that violates or reaches a property, which may be nil.
 func (p *place) meta(e *Engine, decided *registry.Property) traces.Meta {
 	meta := traces.Meta{MC: e.version, Verdict: model.Inconclusive, Constants: p.recorded, Without: p.spec.Without, Spec: p.target.Job.Spec}
-	meta.Spec.Flags = nil // The page may have changed any constant.
 	switch {
 	case decided == nil: // With a list of properties, such a trace would stand for an evaluation error.
 		meta.Spec.Checked, meta.Spec.Expected = nil, nil
