@@ -39,7 +39,7 @@ func (p *place) decidable() []registry.Property {
 
 // trace returns the session's steps as a file about the most important property that the last step violates or reaches.
 func (p *place) trace(e *Engine) (*traces.File, error) {
-	c, _, _ := p.findProperty(p.decidable(), p.session.Steps()) // A property without a value is reported with its state.
+	c, _, _ := p.findProperty(slices.DeleteFunc(p.decidable(), p.isGivenAsViolated), p.session.Steps()) // A property without a value is reported with its state.
 	return p.session.File(p.meta(e, c))
 }
 
@@ -73,6 +73,8 @@ func (e *Engine) counterexample(p *place, q Question) (*traces.File, error) {
 	if q.Properties != nil {
 		isUnwanted := func(c registry.Property) bool { return !slices.Contains(q.Properties, c.Name) }
 		candidates = slices.DeleteFunc(append(candidates, p.asked...), isUnwanted)
+	} else {
+		candidates = slices.DeleteFunc(candidates, p.isGivenAsViolated)
 	}
 	c, step, err := p.findProperty(slices.DeleteFunc(candidates, goal), 0)
 	if c == nil {
@@ -83,6 +85,17 @@ func (e *Engine) counterexample(p *place, q Question) (*traces.File, error) {
 		f.Label(q.Labels)
 	}
 	return f, err
+}
+
+// isGivenAsViolated reports whether the spec's own initial state violates a property that the spec does not check.
+// Such a violation is a premise of the steps, and not their result.
+func (p *place) isGivenAsViolated(c registry.Property) bool {
+	isChecked := slices.Contains(p.spec.Check, c.Name) || c.Name == p.place.Property
+	if p.spec.Init == nil || isChecked || p.session.Steps() == 0 {
+		return false
+	}
+	judged, err := p.session.JudgeAt(c.Name, 0)
+	return err == nil && judged.Decided
 }
 
 // recording is the steps of a request as traces.

@@ -57,3 +57,14 @@ func TestFixReplacesTheConstantsOfALink(t *testing.T) {
 		t.Errorf("the comparison with the fix %v has the verdict %q", other.Set, got.Verdict)
 	}
 }
+
+// The script starts in a state that violates a property which it does not check.
+func TestComparisonIgnoresAGivenViolation(t *testing.T) {
+	place := web.Place{Spec: "kafka-18723-fixed"}
+	other := web.Place{Spec: place.Spec, Set: map[string]string{"generation": "2.0"}}
+	steps := request[struct{ Steps []string }](t, web.Question{Op: web.AskPlace, Place: place}).Steps
+	w := request[web.Worlds](t, web.Question{Op: web.AskWorlds, Place: place, Other: other, Steps: steps})
+	if w.Verdict != "" || w.Parting != 2 {
+		t.Errorf("the verdict is %q, and the runs differ in step %d: %s", w.Verdict, w.Parting, w.Sentence)
+	}
+}
