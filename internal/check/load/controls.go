@@ -126,6 +126,9 @@ func (l *Loader) resolveControl(s *suite.Suite, spec *specfile.Spec, given specf
 		}
 		return spec.Complain(path+"."+name, "").Place.String()
 	}
+	if ok {
+		changes = spec.SplitChanges(entry.Original(), changes)
+	}
 	if err := s.Override(spec, changes, place); err != nil {
 		if e, ok := errors.AsType[*names.SettingError](err); ok {
 			err = spec.Complain(path+".set."+e.Name, "%v", e)

@@ -42,7 +42,14 @@ func (s *Spec) ConvertNames(model string) error {
 func (s *Spec) ConvertSplits(model string) {
 	table := former.Of(model)
 	table.Split(s.Set, s.Constants())
-	for _, control := range s.Controls {
-		table.Split(control.Set, collect.Merged(s.Constants(), control.Set))
+	for i, control := range s.Controls {
+		s.Controls[i].Set = s.SplitChanges(model, control.Set)
 	}
+}
+
+// SplitChanges returns the changes of a control with the successors of the model's former switches.
+func (s *Spec) SplitChanges(model string, changes map[string]string) map[string]string {
+	changes = maps.Clone(changes)
+	former.Of(model).Split(changes, collect.Merged(s.Constants(), changes))
+	return changes
 }
