@@ -5,6 +5,7 @@ package load
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -76,6 +77,17 @@ func (o Overrides) requirements(expect map[string]specfile.Expectation) map[stri
 	return kept
 }
 
+// untested returns the properties that may stay vacuous or waived under the overrides, because the spec expects that.
+func (o Overrides) untested(expect map[string]specfile.Expectation) (names []string) {
+	for _, name := range slices.Sorted(maps.Keys(expect)) {
+		isAccepted := expect[name].Verdict == model.Vacuous || expect[name].Verdict == model.HoldsWithinBounds
+		if isAccepted && !slices.Contains(o.Check, name) {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
 // TraceFlags returns the flags that a counterexample records when it is saved in a file. raised has the constants that mc
 // changed to find it. The result is nil unless the suite of that file contains the spec, and the overrides change only single constants.
 func (t *Target) TraceFlags(file string, raised []report.Key) *traces.Flags {
@@ -118,7 +130,7 @@ func ParseAssignments(option string, assignments []string) (map[string]string, e
 // apply changes an unresolved spec. Each call of s.Override records the option that later errors blame.
 func (l *Loader) apply(o Overrides, s *specfile.Spec) error {
 	if o.changesResults() || len(o.Check) > 0 {
-		s.Expect = o.requirements(s.Expect)
+		s.Untested, s.Expect = o.untested(s.Expect), o.requirements(s.Expect)
 	}
 	// A title states a result, which other inputs can overturn. Checking fewer properties cannot.
 	if o.changesResults() || slices.ContainsFunc(o.Check, func(name string) bool { return !slices.Contains(s.Check, name) }) {
