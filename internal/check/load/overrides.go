@@ -5,7 +5,6 @@ package load
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -77,22 +76,23 @@ func (o Overrides) requirements(expect map[string]specfile.Expectation) map[stri
 	return kept
 }
 
-// untested returns the properties that may stay vacuous or waived under the overrides, because the spec expects that.
-func (o Overrides) untested(expect map[string]specfile.Expectation) (names []string) {
-	for _, name := range slices.Sorted(maps.Keys(expect)) {
-		isAccepted := expect[name].Verdict == model.Vacuous || expect[name].Verdict == model.HoldsWithinBounds
-		if isAccepted && !slices.Contains(o.Check, name) {
-			names = append(names, name)
+// tolerated returns the expectations that accept a vacuous or waived property, unless the overrides select the properties.
+func (o Overrides) tolerated(expect map[string]specfile.Expectation) map[string]model.Verdict {
+	verdicts := map[string]model.Verdict{}
+	for name, e := range expect {
+		isUntested := e.Verdict == model.Vacuous || e.Verdict == model.HoldsWithinBounds
+		if isUntested && len(o.Check) == 0 {
+			verdicts[name] = e.Verdict
 		}
 	}
-	return names
+	return verdicts
 }
 
 // TraceFlags returns the flags that a counterexample records when it is saved in a file. raised has the constants that mc
 // changed to find it. The result is nil unless the suite of that file contains the spec, and the overrides change only single constants.
 func (t *Target) TraceFlags(file string, raised []report.Key) *traces.Flags {
-	o := t.Overrides
-	isOwn := t.Spec.Text != "" && regression.IsInSuiteOf(file, t.Spec.File())
+	o, place := t.Overrides, regression.PlaceOfSpec(file, t.Spec.File())
+	isOwn := t.Spec.Text != "" && place != ""
 	if !isOwn || o.Config+o.Mode+o.Release != "" {
 		return nil
 	}
@@ -100,7 +100,7 @@ func (t *Target) TraceFlags(file string, raised []report.Key) *traces.Flags {
 	for _, k := range raised {
 		set[k.Name] = k.Value
 	}
-	return &traces.Flags{Set: set}
+	return &traces.Flags{File: place, Set: set}
 }
 
 // SearchPath returns the directories of Library.
@@ -130,7 +130,7 @@ func ParseAssignments(option string, assignments []string) (map[string]string, e
 // apply changes an unresolved spec. Each call of s.Override records the option that later errors blame.
 func (l *Loader) apply(o Overrides, s *specfile.Spec) error {
 	if o.changesResults() || len(o.Check) > 0 {
-		s.Untested, s.Expect = o.untested(s.Expect), o.requirements(s.Expect)
+		s.Tolerated, s.Expect = o.tolerated(s.Expect), o.requirements(s.Expect)
 	}
 	// A title states a result, which other inputs can overturn. Checking fewer properties cannot.
 	if o.changesResults() || slices.ContainsFunc(o.Check, func(name string) bool { return !slices.Contains(s.Check, name) }) {

@@ -62,9 +62,13 @@ func haveSameSteps(a, b *traces.File) bool {
 	return a.Property.Name == b.Property.Name && slices.EqualFunc(a.Steps, b.Steps, func(x, y traces.Event) bool { return x.Action == y.Action })
 }
 
-// IsInSuiteOf reports whether a spec file belongs to the suite that keeps a trace.
-func IsInSuiteOf(trace, spec string) bool {
+// PlaceOfSpec returns the path of a spec file within the suite that keeps a trace, with slashes.
+// It returns "" if no suite keeps the trace, or if that suite lacks the file.
+func PlaceOfSpec(trace, spec string) string {
 	dir, isKept := SuiteOf(trace)
-	_, isInside := below(dir, spec)
-	return isKept && isInside && filetree.Existing(spec) != ""
+	place, isInside := below(dir, spec)
+	if !isKept || !isInside || filetree.Existing(spec) == "" {
+		return ""
+	}
+	return filepath.ToSlash(place)
 }

@@ -18,6 +18,7 @@ import (
 	"mc/internal/check/load"
 	"mc/internal/check/modes"
 	"mc/internal/check/registry"
+	"mc/internal/check/regression"
 	"mc/internal/check/specfile"
 	"mc/internal/report/warning"
 	"mc/model"
@@ -60,8 +61,8 @@ func (p *present) follow(own *registry.Entry, f *traces.File) (*traces.Compariso
 	return c, err
 }
 
-// withSpecSettings returns s with the present settings of the spec, which may be nil.
-func (s settings) withSpecSettings(ctx context.Context, l *load.Loader, spec *specfile.Spec) settings {
+// withSpecSettings returns s with the present settings of the spec, which may be nil. name is the file of the trace.
+func (s settings) withSpecSettings(ctx context.Context, l *load.Loader, spec *specfile.Spec, name string) settings {
 	f := s.trace
 	if spec == nil || load.OriginOf(l.Suite.Specs, spec) != load.FromFile || startsAnywhere(f) {
 		return s
@@ -78,18 +79,19 @@ func (s settings) withSpecSettings(ctx context.Context, l *load.Loader, spec *sp
 	switch target := selection.Targets[0]; {
 	case err != nil: // The replay reports the error.
 	case f.Source == nil && target.Entry.Name() == f.Model:
-		s.present, s.kept = presentConstants(own, f, target.Job.Set, followsEdit(f, target))
+		s.present, s.kept = presentConstants(own, f, target.Job.Set, followsEdit(f, name, target))
 		// A stronger assumption excludes faults, as a smaller bound does.
 		if fairness := target.Job.Options.Fairness; f.Loop != nil && fairness != "" && fairness != f.Loop.Fairness {
 			s.kept = append(s.kept, keptClause("fairness", f.Loop.Fairness, fairness))
 		}
 	case f.Source != nil && target.Entry.Module() != nil && hasModuleOf(target, f):
-		s.present, s.kept = presentSettings(ctx, l, own, f, nearestPoint(ctx, target, f))
+		point := nearestPoint(ctx, target, f)
+		s.present, s.kept = presentSettings(ctx, l, own, f, point, followsEdit(f, name, point))
 	}
 	for _, assignment := range request.Set {
-		name, value, _ := strings.Cut(assignment, "=")
-		if ofSpec := spec.Constants()[name]; ofSpec != "" && ofSpec != value {
-			s.kept = append(s.kept, keptClause(name, value, ofSpec))
+		constant, value, _ := strings.Cut(assignment, "=")
+		if ofSpec := spec.Constants()[constant]; ofSpec != "" && ofSpec != value {
+			s.kept = append(s.kept, keptClause(constant, value, ofSpec))
 		}
 	}
 	if s.present != nil {
@@ -109,10 +111,11 @@ func recordedFlags(f *traces.File) (assignments []string) {
 	return assignments
 }
 
-// followsEdit reports whether an edit of the spec or its modules explains every setting in which
-// f differs from the target. The target has the recorded flags. Without those, any flag may explain a difference.
-func followsEdit(f *traces.File, target load.Target) bool {
-	return f.Spec.Flags != nil && f.Spec.Hash != target.Spec.Hash
+// followsEdit reports whether an edit of the spec or its modules explains every setting in which the named trace differs
+// from the target. The target has the recorded flags. Without that record, a flag or another spec may explain a difference.
+func followsEdit(f *traces.File, name string, target load.Target) bool {
+	isSameFile := f.Spec.Flags != nil && f.Spec.Flags.File == regression.PlaceOfSpec(name, target.Spec.File())
+	return isSameFile && f.Spec.Hash != target.Spec.Hash
 }
 
 func hasModuleOf(target load.Target, f *traces.File) bool {
@@ -221,8 +224,7 @@ func nearestPoint(ctx context.Context, target load.Target, f *traces.File) load.
 
 // presentSettings returns the settings of a TLA+ spec with the sizes of f, or nil if f has them.
 // own is the current module with the settings of f. kept has a clause for each other size that the spec sets.
-func presentSettings(ctx context.Context, l *load.Loader, own *registry.Entry, f *traces.File, target load.Target) (_ *present, kept []string) {
-	hasEdit := followsEdit(f, target)
+func presentSettings(ctx context.Context, l *load.Loader, own *registry.Entry, f *traces.File, target load.Target, hasEdit bool) (_ *present, kept []string) {
 	module := target.Entry.Module()
 	ofSpec := module.System().Source.Set
 	recorded, values := collect.Merged(f.Source.Set, own.Module().Constants()), collect.Merged(ofSpec, module.Constants())

@@ -78,18 +78,6 @@ func readSpecNamed(file, name string) *specfile.Spec {
 	return nil
 }
 
-// hasNamesakes reports whether the suite of a saved trace has several specs of a name. Any of them may have recorded the trace.
-func hasNamesakes(trace, name string) bool {
-	dir, _ := regression.SuiteOf(trace)
-	specs := 0
-	for _, entry := range filetree.YAML(dir) {
-		if spec := readSpecNamed(entry.Path, name); spec != nil && spec.Name == name {
-			specs++
-		}
-	}
-	return specs > 1
-}
-
 // specInSuite returns the file of the named spec below dir, or "". Among specs of that name,
 // it prefers one that checks module, then one that still has the name, then the one nearest to dir.
 func specInSuite(dir, name, module string) (file string) {

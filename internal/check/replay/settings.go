@@ -46,10 +46,7 @@ func currentSettings(ctx context.Context, l *load.Loader, f *traces.File, name s
 		return s.withRenamedValues(ctx, l, ofSpec).omitting()
 	}
 	if regression.IsKept(name) {
-		current := s
-		if !hasNamesakes(name, f.Spec.Name) {
-			current = s.withSpecSettings(ctx, l, spec)
-		}
+		current := s.withSpecSettings(ctx, l, spec, name)
 		if current.present != nil {
 			s.kept = []string{"keeps its settings, because mc cannot confirm " + english.List(current.present.changes, "and") + " as a fix"}
 			current.recorded = new(complete(s))

@@ -63,8 +63,8 @@ type Spec struct {
 
 	// ChecksDefaults says that mc has chosen the properties, because the user named none.
 	ChecksDefaults bool
-	// Untested lists the properties whose vacuity or waiver the spec accepts, after an override has canceled its expectations.
-	Untested []string
+	// Tolerated has the expectations of an untested property that an override has canceled. Such a verdict still passes.
+	Tolerated map[string]model.Verdict
 
 	// Grid lists further searches of a TLA+ module. The constants of each replace those of Set.
 	Grid [][]report.Key
@@ -132,10 +132,10 @@ type Spec struct {
 	expressions []Expression
 }
 
-// IsDefault reports whether a resolved spec checks a property that the user did not name, or that need not be tested.
+// IsDefault reports whether a resolved spec checks a property that the user did not name.
 func (s *Spec) IsDefault(property string) bool {
 	_, isExpected := s.Expect[property]
-	return (s.ChecksDefaults || slices.Contains(s.Untested, property)) && !isExpected
+	return s.ChecksDefaults && !isExpected
 }
 
 // IsBareScript reports whether s is a script that neither names a property nor expects anything.

@@ -56,6 +56,9 @@ func resultOf(out *report.Outcome, conjuncts profile.Conjuncts, spec *specfile.S
 		if e.AnyPart && conjuncts == nil { // The other parts of the guarantee are unknown.
 			one.Verdict = model.Inconclusive
 		}
+		if isTolerated := e.Verdict == "" && spec.Tolerated[name] == one.Verdict; isTolerated && !r.Limited {
+			e.Verdict = one.Verdict
+		}
 		one.Expect = judge.Expectation{Verdict: e.Verdict, Length: e.Length}
 		r.Properties = append(r.Properties, one)
 	}
