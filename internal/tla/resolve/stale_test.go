@@ -123,6 +123,19 @@ func TestRemovedOptionDiffersFromAnEditOfFairness(t *testing.T) {
 	}
 }
 
+// A line above an assertion changes the checksum of every fresh translation.
+func TestEditOfFairnessSurvivesAMovedAssertion(t *testing.T) {
+	text := translated(t, "(* --algorithm A { variable x = 0; fair process (P = 1) { a: assert x = 0 } } *)")
+	text = strings.NewReplacer("(* --alg", "\\* a comment\n(* --alg", "/\\ WF_vars(P)", "").Replace(text)
+	p, err := pluscal.Prepare(text, compareTranslations, false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !p.IsEdited || !p.MayLackOption || strings.Contains(p.Text, "WF_vars") {
+		t.Errorf("IsEdited is %t, MayLackOption is %t, and mc checks\n%s", p.IsEdited, p.MayLackOption, p.Text)
+	}
+}
+
 func TestTranslationOfOlderVersionIsCurrent(t *testing.T) {
 	for algorithm, edits := range map[string][]string{
 		"{ a: skip }": {
