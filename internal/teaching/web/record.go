@@ -90,7 +90,7 @@ func (e *Engine) counterexample(p *place, q Question) (*traces.File, error) {
 // isGivenAsViolated reports whether the spec's own initial state violates a property that the spec does not check.
 // Such a violation is a premise of the steps, and not their result.
 func (p *place) isGivenAsViolated(c registry.Property) bool {
-	isChecked := slices.Contains(p.spec.Check, c.Name) || c.Name == p.place.Property
+	isChecked := p.spec.Check == nil || slices.Contains(p.spec.Check, c.Name) || c.Name == p.place.Property
 	if p.spec.Init == nil || isChecked || p.session.Steps() == 0 {
 		return false
 	}

@@ -137,11 +137,21 @@ func (e *Engine) replayWith(ctx context.Context, p *place, rules diagnose.Rules,
 			return nil, change, err
 		}
 		c.Script.Titles = c.Titles
+		if !c.Broken[1] && violatesLater(*c.Script, r.result.Property.Name) { // The change is no fix of the steps that the page shows.
+			r.whole.Violation, r.result = nil, r.whole
+			return e.replayWith(ctx, p, rules, r)
+		}
 	}
 	if change, err = diagnose.ChangeFor(rules, e.suite.Models, p.entry, r.result); err == nil {
 		diagnose.Judge(ctx, c, change, nil)
 	}
 	return c, change, err
+}
+
+// violatesLater reports whether the second run of a whole script violates its own property or the named one.
+func violatesLater(script traces.Comparison, property string) bool {
+	isNamed := func(v traces.Violation) bool { return v.Property == property }
+	return script.Broken[1] || script.CheckProperties([]string{property}) == nil && slices.ContainsFunc(script.Others, isNamed)
 }
 
 // twin is a step as the other rules take it.

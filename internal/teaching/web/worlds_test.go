@@ -68,3 +68,16 @@ func TestComparisonIgnoresAGivenViolation(t *testing.T) {
 		t.Errorf("the verdict is %q, and the runs differ in step %d: %s", w.Verdict, w.Parting, w.Sentence)
 	}
 }
+
+// KIP-101 prevents the first loss of these steps, but not the second, which an unclean election causes.
+func TestComparisonJudgesTheStepsAfterTheFirstViolation(t *testing.T) {
+	testtier.Long(t)
+	set := map[string]string{"generation": "hw-truncation", "replicas": "2", "min_insync_replicas": "1", "restart_before_fence": "on",
+		"unclean_elections": "1", "records": "2", "process_crashes": "2", "session_expirations": "2", "session_recoveries": "1", "max_leader_epoch": "4"}
+	place, other := web.Place{Model: "kafka", Set: set}, web.Place{Model: "kafka", Set: collect.Merged(set, map[string]string{"generation": "kip-101"})}
+	steps := []string{"Produce b1 all", "Fetch b2", "Respond b2", "Fetch b2", "Kill b2", "Restart b2", "Learn b2", "Fence b1", "Learn b2",
+		"Produce b2 all", "Unfence b1", "Kill b2", "Fence b2", "Learn b1"}
+	if w := request[web.Worlds](t, web.Question{Op: web.AskWorlds, Place: place, Other: other, Steps: steps}); w.Verdict != "still-fails" {
+		t.Errorf("the verdict is %q: %s", w.Verdict, w.Sentence)
+	}
+}
