@@ -137,15 +137,22 @@ func (e *Engine) replayWith(ctx context.Context, p *place, rules diagnose.Rules,
 			return nil, change, err
 		}
 		c.Script.Titles = c.Titles
-		if !c.Broken[1] && violatesLater(*c.Script, r.result.Property.Name) { // The change is no fix of the steps that the page shows.
-			r.whole.Violation, r.result = nil, r.whole
-			return e.replayWith(ctx, p, rules, r)
-		}
 	}
-	if change, err = diagnose.ChangeFor(rules, e.suite.Models, p.entry, r.result); err == nil {
-		diagnose.Judge(ctx, c, change, nil)
+	if change, err = diagnose.ChangeFor(rules, e.suite.Models, p.entry, r.result); err != nil {
+		return nil, change, err
 	}
-	return c, change, err
+	diagnose.Judge(ctx, c, change, nil)
+	if c.Script == nil || c.Verdict != explanation.Fixed {
+		return c, change, nil
+	}
+	// The page shows all steps, so a fix must also survive the faults after the first violation.
+	steps := *r.whole
+	steps.Violation = nil
+	whole, wholeChange, err := e.replayWith(ctx, p, rules, &recording{whole: &steps, result: &steps})
+	if err != nil || whole.Verdict == explanation.StillFails || violatesLater(*c.Script, r.result.Property.Name) {
+		return whole, wholeChange, err
+	}
+	return c, change, nil
 }
 
 // violatesLater reports whether the second run of a whole script violates its own property or the named one.

@@ -77,7 +77,9 @@ func TestComparisonJudgesTheStepsAfterTheFirstViolation(t *testing.T) {
 	place, other := web.Place{Model: "kafka", Set: set}, web.Place{Model: "kafka", Set: collect.Merged(set, map[string]string{"generation": "kip-101"})}
 	steps := []string{"Produce b1 all", "Fetch b2", "Respond b2", "Fetch b2", "Kill b2", "Restart b2", "Learn b2", "Fence b1", "Learn b2",
 		"Produce b2 all", "Unfence b1", "Kill b2", "Fence b2", "Learn b1"}
-	if w := request[web.Worlds](t, web.Question{Op: web.AskWorlds, Place: place, Other: other, Steps: steps}); w.Verdict != "still-fails" {
-		t.Errorf("the verdict is %q: %s", w.Verdict, w.Sentence)
+	for _, n := range []int{len(steps), len(steps) - 1} { // The last step is no fault.
+		if w := request[web.Worlds](t, web.Question{Op: web.AskWorlds, Place: place, Other: other, Steps: steps[:n]}); w.Verdict != "still-fails" {
+			t.Errorf("the verdict on %d steps is %q: %s", n, w.Verdict, w.Sentence)
+		}
 	}
 }
