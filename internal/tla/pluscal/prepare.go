@@ -18,8 +18,8 @@ type Prepared struct {
 	Stale string
 	// IsEdited is set if the checksums show that only the stale translation was edited. Text then keeps it.
 	IsEdited bool
-	// MayLackOption is set with IsEdited if the removal of an option would also explain the translation and its checksums.
-	MayLackOption bool
+	// MayHaveOtherOption is set with IsEdited if the checksums cannot rule out that an option has changed too.
+	MayHaveOtherOption bool
 	// Invalid is set if the translation is stale because the algorithm has an error.
 	Invalid bool
 	// Termination reports whether the module has the option of that name.
@@ -121,16 +121,13 @@ func Prepare(text string, compare Comparer, keepsStale bool) (*Prepared, error) 
 	if translated {
 		m := splitModule(text, from)
 		stored := strings.Join(m.translation, "\n")
-		var other *Result // the stored translation, as an option would give it
-		if p.Stale = compare(stored, r.translation()); strings.HasSuffix(p.Stale, " Spec") || strings.HasSuffix(p.Stale, " Next") {
-			var remedy string
-			other, remedy = r.missingOption(text, from, stored, compare)
-			p.Stale += remedy
+		p.Stale = compare(stored, r.translation())
+		dependsOnOptions := strings.HasSuffix(p.Stale, " Spec") || strings.HasSuffix(p.Stale, " Next")
+		if dependsOnOptions {
+			p.Stale += r.missingOption(text, from, stored, compare)
 		}
-		// The checksum of the algorithm omits the options, so only that of the translation shows whether one was removed.
-		lacksOption := other != nil && other.isRecordedIn(m)
-		p.IsEdited = p.Stale != "" && !lacksOption && r.onlyTranslationDiffers(m)
-		p.MayLackOption = p.IsEdited && other != nil && !r.isRecordedIn(m)
+		p.IsEdited = p.Stale != "" && r.onlyTranslationDiffers(m)
+		p.MayHaveOtherOption = p.IsEdited && dependsOnOptions && !r.isRecordedIn(m) // The algorithm's checksum omits the options.
 		if p.Stale == "" || p.IsEdited || keepsStale {
 			p.Text, p.start, p.shift, checked = text, len(m.before)+len(m.begin), 0, stored
 		}
@@ -165,17 +162,17 @@ func (p *Prepared) InLaterModule(offset int) bool {
 
 func (r *Result) translation() string { return strings.Join(r.lines, "\n") }
 
-// missingOption finds the option, if any, with which the algorithm has the stored translation. It returns
-// that translation and a remedy. The user either passed it to pcal.trans or has since edited the module.
-func (r *Result) missingOption(text string, from int, stored string, compare Comparer) (*Result, string) {
+// missingOption names the option, if any, with which the algorithm has the stored
+// translation. The user either passed it to pcal.trans or has since edited the module.
+func (r *Result) missingOption(text string, from int, stored string, compare Comparer) string {
 	for _, name := range []string{"wf", "sf", "wfNext", "nof", "noDoneDisjunct"} {
 		opts := Options{AddLabels: true, fillsEmptyThen: r.Options.fillsEmptyThen}
 		_, _ = opts.Set([]string{name}) // The name is valid.
 		if other, err := translateFrom(text, from, opts); err == nil && compare(stored, other.translation()) == "" {
-			return other, fmt.Sprintf(" (to keep the translation, add the comment (* PlusCal options (%s) *))", name)
+			return fmt.Sprintf(" (to keep the translation, add the comment (* PlusCal options (%s) *))", name)
 		}
 	}
-	return nil, ""
+	return ""
 }
 
 // definition is a declaration or definition in a translation.

@@ -70,9 +70,9 @@ func (l *loader) parse(file *source.File) *syntax.Module {
 	faults := len(l.warnings) - first
 	switch {
 	case p.Stale == "":
-	case p.MayLackOption:
+	case p.MayHaveOtherOption:
 		faults++
-		l.warn(at, "the PlusCal translation was edited by hand, or an option was removed: %s. mc checks the translation; to check the algorithm, run mc translate %s", p.Stale, file.Name)
+		l.warn(at, "the PlusCal translation was edited by hand, and its checksum cannot rule out a changed option: %s. mc checks the translation; to check the algorithm, run mc translate %s", p.Stale, file.Name)
 	case p.IsEdited:
 		l.warn(at, "the PlusCal translation was edited by hand: %s. mc checks the edited translation, because the algorithm has not changed", p.Stale)
 	case !l.Lenient:

@@ -102,37 +102,32 @@ func TestStalenessFollowsTheParsedForm(t *testing.T) {
 	}
 }
 
-// Each edit leaves the checksum of the algorithm valid, and gives a translation that an option would give too.
-func TestRemovedOptionDiffersFromAnEditOfFairness(t *testing.T) {
-	const algorithm = "(* --algorithm A { variable x = 0; { a: x := 1 } } *)"
+// Each edit leaves the checksum of the algorithm valid, and changes that of the translation.
+func TestEditOfFairnessMayBeAChangedOption(t *testing.T) {
+	const (
+		plain = "(* --algorithm A { variable x = 0; { a: x := 1 } } *)"
+		fair  = "(* --algorithm A { variable x = 0; fair process (P = 1) { a: assert x = 0 } } *)"
+	)
+	comment := []string{"Init ==", "\\* a comment\nInit =="}
 	for _, c := range []struct {
-		body     string
-		edits    []string
-		isEdited bool
+		body      string
+		edits     []string
+		isDoubted bool
 	}{
-		{"\\* PlusCal options (wf)\n" + algorithm, []string{"PlusCal options (wf)", "", "Init ==", "\\* a comment\nInit =="}, false},
-		{algorithm, []string{"Spec == Init /\\ [][Next]_vars", "Spec == /\\ Init /\\ [][Next]_vars\n        /\\ WF_vars(Next)"}, true},
+		{plain, []string{"Spec == Init /\\ [][Next]_vars", "Spec == Init /\\ [][Next]_vars /\\ WF_vars(Next)"}, false},
+		{fair, []string{"/\\ WF_vars(P)", ""}, false},
+		{"\\* PlusCal options (wf)\n" + plain, append(comment, "PlusCal options (wf)", ""), true},
+		{"\\* no options\n" + fair, append(comment, "no options", "PlusCal options (nof)"), true},
+		{fair, []string{"/\\ WF_vars(P)", "", "(* --alg", "\\* This line moves the assertion.\n(* --alg"}, true},
 	} {
-		p, err := pluscal.Prepare(strings.NewReplacer(c.edits...).Replace(translated(t, c.body)), compareTranslations, false)
+		text := strings.NewReplacer(c.edits...).Replace(translated(t, c.body))
+		p, err := pluscal.Prepare(text, compareTranslations, false)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if p.IsEdited != c.isEdited || strings.Contains(p.Text, "WF_vars") != c.isEdited {
-			t.Errorf("%q: IsEdited is %t, and mc checks\n%s", c.edits, p.IsEdited, p.Text)
+		if p.Text != text || p.MayHaveOtherOption != c.isDoubted {
+			t.Errorf("%q: MayHaveOtherOption is %t, and mc checks\n%s", c.edits, p.MayHaveOtherOption, p.Text)
 		}
-	}
-}
-
-// A line above an assertion changes the checksum of every fresh translation.
-func TestEditOfFairnessSurvivesAMovedAssertion(t *testing.T) {
-	text := translated(t, "(* --algorithm A { variable x = 0; fair process (P = 1) { a: assert x = 0 } } *)")
-	text = strings.NewReplacer("(* --alg", "\\* a comment\n(* --alg", "/\\ WF_vars(P)", "").Replace(text)
-	p, err := pluscal.Prepare(text, compareTranslations, false)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if !p.IsEdited || !p.MayLackOption || strings.Contains(p.Text, "WF_vars") {
-		t.Errorf("IsEdited is %t, MayLackOption is %t, and mc checks\n%s", p.IsEdited, p.MayLackOption, p.Text)
 	}
 }
 
