@@ -76,18 +76,6 @@ func (o Overrides) requirements(expect map[string]specfile.Expectation) map[stri
 	return kept
 }
 
-// tolerated returns the expectations that accept a vacuous or waived property, unless the overrides select the properties.
-func (o Overrides) tolerated(expect map[string]specfile.Expectation) map[string]model.Verdict {
-	verdicts := map[string]model.Verdict{}
-	for name, e := range expect {
-		isUntested := e.Verdict == model.Vacuous || e.Verdict == model.HoldsWithinBounds
-		if isUntested && len(o.Check) == 0 {
-			verdicts[name] = e.Verdict
-		}
-	}
-	return verdicts
-}
-
 // TraceFlags returns the flags that a counterexample records when it is saved in a file. raised has the constants that mc
 // changed to find it. The result is nil unless the suite of that file contains the spec, and the overrides change only single constants.
 func (t *Target) TraceFlags(file string, raised []report.Key) *traces.Flags {
@@ -130,7 +118,7 @@ func ParseAssignments(option string, assignments []string) (map[string]string, e
 // apply changes an unresolved spec. Each call of s.Override records the option that later errors blame.
 func (l *Loader) apply(o Overrides, s *specfile.Spec) error {
 	if o.changesResults() || len(o.Check) > 0 {
-		s.Tolerated, s.Expect = o.tolerated(s.Expect), o.requirements(s.Expect)
+		s.Expect = o.requirements(s.Expect)
 	}
 	// A title states a result, which other inputs can overturn. Checking fewer properties cannot.
 	if o.changesResults() || slices.ContainsFunc(o.Check, func(name string) bool { return !slices.Contains(s.Check, name) }) {

@@ -63,8 +63,6 @@ type Spec struct {
 
 	// ChecksDefaults says that mc has chosen the properties, because the user named none.
 	ChecksDefaults bool
-	// Tolerated has the expectations of an untested property that an override has canceled. Such a verdict still passes.
-	Tolerated map[string]model.Verdict
 
 	// Grid lists further searches of a TLA+ module. The constants of each replace those of Set.
 	Grid [][]report.Key

@@ -56,21 +56,10 @@ func resultOf(out *report.Outcome, conjuncts profile.Conjuncts, spec *specfile.S
 		if e.AnyPart && conjuncts == nil { // The other parts of the guarantee are unknown.
 			one.Verdict = model.Inconclusive
 		}
-		if e.Verdict == "" && !r.Limited && tolerates(spec.Tolerated[name], one.Verdict, r.Omissions.Of(name)) {
-			e.Verdict = spec.Tolerated[name]
-		}
 		one.Expect = judge.Expectation{Verdict: e.Verdict, Length: e.Length}
 		r.Properties = append(r.Properties, one)
 	}
 	return r
-}
-
-// tolerates reports whether a canceled expectation still describes a verdict. A waiver lowers a pass to one within bounds.
-func tolerates(expected, got model.Verdict, omissions judge.Omissions) bool {
-	if got == model.Holds && len(omissions.OfKind(judge.Waiver)) > 0 {
-		got = model.HoldsWithinBounds
-	}
-	return got == expected
 }
 
 // Record stores a judgement in the report of its outcome.
