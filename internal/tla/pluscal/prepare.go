@@ -121,13 +121,11 @@ func Prepare(text string, compare Comparer, keepsStale bool) (*Prepared, error) 
 	if translated {
 		m := splitModule(text, from)
 		stored := strings.Join(m.translation, "\n")
-		p.Stale = compare(stored, r.translation())
-		dependsOnOptions := strings.HasSuffix(p.Stale, " Spec") || strings.HasSuffix(p.Stale, " Next")
-		if dependsOnOptions {
+		if p.Stale = compare(stored, r.translation()); strings.HasSuffix(p.Stale, " Spec") || strings.HasSuffix(p.Stale, " Next") {
 			p.Stale += r.missingOption(text, from, stored, compare)
 		}
 		p.IsEdited = p.Stale != "" && r.onlyTranslationDiffers(m)
-		p.MayHaveOtherOption = p.IsEdited && dependsOnOptions && !r.isRecordedIn(m) // The algorithm's checksum omits the options.
+		p.MayHaveOtherOption = p.IsEdited && !r.isRecordedIn(m) && behaviorOf(stored) != behaviorOf(r.translation())
 		if p.Stale == "" || p.IsEdited || keepsStale {
 			p.Text, p.start, p.shift, checked = text, len(m.before)+len(m.begin), 0, stored
 		}
@@ -144,6 +142,17 @@ func Prepare(text string, compare Comparer, keepsStale bool) (*Prepared, error) 
 func (r *Result) onlyTranslationDiffers(m module) bool {
 	sums := checksumPattern().FindStringSubmatch(m.begin)
 	return sums != nil && !r.fair && sums[1] == r.checksum && sums[2] != "" && !m.isGenerated()
+}
+
+// behaviorOf returns the definitions of a translation that depend on its options, which the algorithm's checksum omits.
+func behaviorOf(translation string) (keys string) {
+	defs, _ := definitions(translation) // The parser reports an invalid translation.
+	for _, d := range defs {
+		if name := d.tokens[0].text; name == "Next" || name == "Spec" {
+			keys += d.key + "\n"
+		}
+	}
+	return keys
 }
 
 // isRecordedIn reports whether m has the checksum of this translation, whatever text it now has.

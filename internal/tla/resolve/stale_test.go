@@ -117,6 +117,8 @@ func TestEditOfFairnessMayBeAChangedOption(t *testing.T) {
 		{plain, []string{"Spec == Init /\\ [][Next]_vars", "Spec == Init /\\ [][Next]_vars /\\ WF_vars(Next)"}, false},
 		{fair, []string{"/\\ WF_vars(P)", ""}, false},
 		{"\\* PlusCal options (wf)\n" + plain, append(comment, "PlusCal options (wf)", ""), true},
+		{"\\* PlusCal options (wf)\n" + plain, []string{"Init ==", "Helper == 1\nInit ==", "PlusCal options (wf)", ""}, true},
+		{fair, []string{"Init ==", "Helper == 1\nInit ==", "(* --alg", "\\* This line moves the assertion.\n(* --alg"}, false},
 		{"\\* no options\n" + fair, append(comment, "no options", "PlusCal options (nof)"), true},
 		{fair, []string{"/\\ WF_vars(P)", "", "(* --alg", "\\* This line moves the assertion.\n(* --alg"}, true},
 	} {
