@@ -90,7 +90,8 @@ func (e *Engine) counterexample(p *place, q Question) (*traces.File, error) {
 // isGivenAsViolated reports whether the spec's own initial state violates a property that the spec does not check.
 // Such a violation is a premise of the steps, and not their result.
 func (p *place) isGivenAsViolated(c registry.Property) bool {
-	isChecked := p.spec.Check == nil || slices.Contains(p.spec.Check, c.Name) || c.Name == p.place.Property
+	isDefault := p.spec.Check == nil && (p.modes == nil || p.guaranteeOf(c.Name).Property != "")
+	isChecked := isDefault || slices.Contains(p.spec.Check, c.Name) || c.Name == p.place.Property
 	if p.spec.Init == nil || isChecked || p.session.Steps() == 0 {
 		return false
 	}

@@ -6,6 +6,7 @@ import (
 	"mc/internal/base/collect"
 	"mc/internal/teaching/web"
 	"mc/internal/test/testtier"
+	"mc/model"
 )
 
 func TestComparisonUsesTheConstantsOfItsLink(t *testing.T) {
@@ -60,12 +61,24 @@ func TestFixReplacesTheConstantsOfALink(t *testing.T) {
 
 // The script starts in a state that violates a property which it does not check.
 func TestComparisonIgnoresAGivenViolation(t *testing.T) {
-	place := web.Place{Spec: "kafka-18723-fixed"}
-	other := web.Place{Spec: place.Spec, Set: map[string]string{"generation": "2.0"}}
-	steps := request[struct{ Steps []string }](t, web.Question{Op: web.AskPlace, Place: place}).Steps
-	w := request[web.Worlds](t, web.Question{Op: web.AskWorlds, Place: place, Other: other, Steps: steps})
-	if w.Verdict != "" || w.Parting != 2 {
-		t.Errorf("the verdict is %q, and the runs differ in step %d: %s", w.Verdict, w.Parting, w.Sentence)
+	script := web.Place{Spec: "kafka-18723-fixed"}
+	steps := request[struct{ Steps []string }](t, web.Question{Op: web.AskPlace, Place: script}).Steps
+	given := func(key, of string, values ...string) model.Given {
+		return model.Given{Key: key, Of: of, Values: values}
+	}
+	unlisted := web.Place{Model: "kafka", Set: map[string]string{"generation": "4.1", "replicas": "3", "min_insync_replicas": "1", "records": "3"},
+		Init: []model.Given{given("leader_epoch", "", "1"), given("log", "b1", "a, x"), given("log", "b2", "a"), given("log", "b3", "a"),
+			given("epochs", "b1", "0, 2"), given("although", "", "records-ahead")}}
+	for _, c := range []struct {
+		place web.Place
+		steps []string
+	}{{script, steps}, {unlisted, steps[:2]}} {
+		other := c.place
+		other.Set = collect.Merged(other.Set, map[string]string{"generation": "2.0"})
+		w := request[web.Worlds](t, web.Question{Op: web.AskWorlds, Place: c.place, Other: other, Steps: c.steps})
+		if w.Verdict != "" || w.Parting != 2 {
+			t.Errorf("the verdict is %q, and the runs differ in step %d: %s", w.Verdict, w.Parting, w.Sentence)
+		}
 	}
 }
 
