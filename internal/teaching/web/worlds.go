@@ -61,6 +61,9 @@ func (e *Engine) worlds(ctx context.Context, p *place, q Question) (*Worlds, err
 		}
 		w.Left[i].Picture, w.Right[i].Picture = own[i], other[i]
 	}
+	if differsLater := c.Parting < 0 && shown.Parting >= 0; differsLater { // The runs agree until the first violation.
+		w.Parting, w.Marked, c = shown.Parting, shown.Parting, shown
+	}
 	return w, p.switches(w, c, change.Variant)
 }
 

@@ -96,3 +96,13 @@ func TestComparisonJudgesTheStepsAfterTheFirstViolation(t *testing.T) {
 		}
 	}
 }
+
+func TestComparisonFindsADifferenceAfterTheFirstViolation(t *testing.T) {
+	place := web.Place{Spec: "kafka-2143-fixed"}
+	other := web.Place{Spec: place.Spec, Set: map[string]string{"generation": "2.0"}}
+	steps := request[struct{ Steps []string }](t, web.Question{Op: web.AskPlace, Place: place}).Steps
+	w := request[web.Worlds](t, web.Question{Op: web.AskWorlds, Place: place, Other: other, Steps: steps})
+	if w.Parting != 15 || len(w.Switches) != 1 || w.Switches[0].Name != "truncation" {
+		t.Errorf("the runs first differ in step %d, because of %v", w.Parting, w.Switches)
+	}
+}
