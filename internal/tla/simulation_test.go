@@ -104,6 +104,7 @@ NotSeven == x # 7
 
 // By default, the number of a walk decides whether it evaluates every action.
 func TestMostWalksChooseTheActionFirst(t *testing.T) {
+	testtier.Long(t)
 	const module = `---- MODULE M ----
 EXTENDS Integers, TLC
 VARIABLE x
