@@ -53,6 +53,10 @@ func extendedView(r *ir.Spec, properties ...ir.Formula) *ir.Expr {
 		return true
 	}
 	addRead := func(e *ir.Expr) bool {
+		if e.Op == ir.Enabled && !isComponent(e) { // A step can keep a variable unchanged, whatever its value is.
+			ir.Walk(e.Args[0], func(part *ir.Expr) bool { return !onlyKeepsVariables(part) && add(part) })
+			return false
+		}
 		if action := withoutFullSubscript(e, r.Variables); action != nil {
 			ir.Walk(action, add)
 			return false
@@ -74,6 +78,11 @@ func extendedView(r *ir.Spec, properties ...ir.Formula) *ir.Expr {
 		}
 	}
 	return extended
+}
+
+// onlyKeepsVariables reports whether e is UNCHANGED of a variable or of a tuple of variables.
+func onlyKeepsVariables(e *ir.Expr) bool {
+	return e.Op == ir.Unchanged && !slices.ContainsFunc(viewComponents(e.Args[0]), func(c *ir.Expr) bool { return c.Op != ir.Var })
 }
 
 // withoutFullSubscript returns A if e is [A]_v, <<A>>_v or a fairness condition on A, and v has every variable. Otherwise it returns nil.
