@@ -52,19 +52,24 @@ func extendedView(r *ir.Spec, properties ...ir.Formula) *ir.Expr {
 		}
 		return true
 	}
-	addRead := func(e *ir.Expr) bool {
-		if e.Op == ir.Enabled && !isComponent(e) { // A step can keep a variable unchanged, whatever its value is.
-			ir.Walk(e.Args[0], func(part *ir.Expr) bool { return !onlyKeepsVariables(part) && add(part) })
+	var addReads func(formula *ir.Expr, isUnderEnabled bool)
+	addReads = func(formula *ir.Expr, isUnderEnabled bool) {
+		ir.Walk(formula, func(e *ir.Expr) bool {
+			switch action := withoutFullSubscript(e, r.Variables); {
+			case isComponent(e):
+			case action != nil:
+				addReads(action, isUnderEnabled)
+			case e.Op == ir.Enabled && !isUnderEnabled:
+				addReads(e.Args[0], true)
+			case isUnderEnabled && onlyKeepsVariables(e): // A step can keep a variable unchanged, whatever its value is.
+			default:
+				return add(e)
+			}
 			return false
-		}
-		if action := withoutFullSubscript(e, r.Variables); action != nil {
-			ir.Walk(action, add)
-			return false
-		}
-		return add(e)
+		})
 	}
 	for _, f := range properties {
-		ir.Walk(f.Expr, addRead)
+		addReads(f.Expr, false)
 	}
 	if len(extended.Args) == 1 {
 		return nil
