@@ -52,8 +52,13 @@ func extendedView(r *ir.Spec, properties ...ir.Formula) *ir.Expr {
 		}
 		return true
 	}
+	walked := map[bool]map[*ir.Expr]bool{false: {}, true: {}} // A recursive operator leads back to the same formula.
 	var addReads func(formula *ir.Expr, isUnderEnabled bool)
 	addReads = func(formula *ir.Expr, isUnderEnabled bool) {
+		if walked[isUnderEnabled][formula] {
+			return
+		}
+		walked[isUnderEnabled][formula] = true
 		ir.Walk(formula, func(e *ir.Expr) bool {
 			switch action := withoutFullSubscript(e, r.Variables); {
 			case isComponent(e):
@@ -90,14 +95,14 @@ func onlyKeepsVariables(e *ir.Expr) bool {
 	return e.Op == ir.Unchanged && !slices.ContainsFunc(viewComponents(e.Args[0]), func(c *ir.Expr) bool { return c.Op != ir.Var })
 }
 
-// withoutFullSubscript returns A if e is [A]_v, <<A>>_v or a fairness condition on A, and v has every variable. Otherwise it returns nil.
+// withoutFullSubscript returns A if e is [A]_v, <<A>>_v or a fairness condition on A, and v lists every variable. Otherwise it returns nil.
 func withoutFullSubscript(e *ir.Expr, variables []*ir.Variable) *ir.Expr {
 	if !slices.Contains([]ir.Op{ir.BoxAction, ir.AngleAction, ir.WeakFair, ir.StrongFair}, e.Op) {
 		return nil
 	}
-	listed := variablesIn(e.Args[1])
+	listed := viewComponents(e.Args[1])
 	for _, v := range variables {
-		if !slices.ContainsFunc(listed, func(x *ir.Expr) bool { return x.Var == v }) {
+		if !slices.ContainsFunc(listed, func(x *ir.Expr) bool { return x.Op == ir.Var && x.Var == v }) {
 			return nil
 		}
 	}
