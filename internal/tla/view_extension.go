@@ -112,10 +112,18 @@ func withoutFullSubscript(e *ir.Expr, variables []*ir.Variable) *ir.Expr {
 // needsSearchWithoutView implements transition.Source.NeedsSearchWithoutView.
 func (w *worker) needsSearchWithoutView() bool {
 	s := w.spec
-	if s.addedToView == nil || w.usesConfiguredView || s.hiddenVariables() == nil {
+	readsBeyondView := s.addedToView != nil || s.resolved.View != nil && addsFullSubscript(s.resolved)
+	if !readsBeyondView || w.usesConfiguredView || s.hiddenVariables() == nil {
 		return false
 	}
 	return !slices.ContainsFunc(slices.Concat(s.program.Behavior(), s.safetyFormulas()), (*eval.Formula).HasEffects)
+}
+
+// addsFullSubscript reports whether an added property has a subscript that lists every variable. That
+// subscript does not extend the view, although an omitted variable can decide whether a step stutters.
+func addsFullSubscript(r *ir.Spec) bool {
+	hasFullSubscript := func(e *ir.Expr) bool { return withoutFullSubscript(e, r.Variables) != nil }
+	return slices.ContainsFunc(addedProperties(r), func(f ir.Formula) bool { return ir.Contains(f.Expr, hasFullSubscript) })
 }
 
 func isFault(err error) bool {

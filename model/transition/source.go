@@ -40,7 +40,7 @@ type Source struct {
 	UseConfiguredView func()
 	// BeyondView names the properties for which mc has added those variables.
 	BeyondView []string
-	// NeedsSearchWithoutView reports whether the worker has an extended VIEW that still omits a variable, and a further search would repeat no effect.
+	// NeedsSearchWithoutView reports whether an added property may depend on a variable that the worker's VIEW omits, and a further search would repeat no effect.
 	NeedsSearchWithoutView func() bool
 	// Mute makes the worker print nothing.
 	Mute func()
