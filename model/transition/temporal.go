@@ -41,7 +41,8 @@ func (sys *System) Repeats(a, b Ptr) bool {
 
 // HasExtendedView reports whether mc has added variables to the VIEW of a specification.
 func (sys *System) HasExtendedView() bool {
-	return sys != nil && sys.Key != nil && sys.Source != nil && sys.Source.UseConfiguredView != nil
+	hasView := sys != nil && sys.Key != nil && sys.Source != nil
+	return hasView && sys.Source.UseConfiguredView != nil
 }
 
 // WithConfiguredView returns a worker of a system that has an extended view. Its key omits the added variables.

@@ -193,7 +193,7 @@ func (p *place) switches(w *Worlds, c *traces.Comparison, there registry.Variant
 		other, known := theirs[one.Name]
 		isSelector := one.Name == key || p.entry.Variants().Selects(one.Name)
 		isTuning := p.entry.Profile(nil).IsTuning(one.Name) // A replay does not search, so it omits these constants.
-		if !known || other == one.Value || isSelector || isTuning {
+		if differs := known && other != one.Value; !differs || isSelector || isTuning {
 			continue
 		}
 		s := Switch{Constant: one, Other: other}

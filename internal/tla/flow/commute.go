@@ -49,13 +49,15 @@ func isNative(e *ir.Expr, names ...string) bool {
 
 // isPair reports whether a and b are x and y, in either order.
 func isPair(a, b, x, y *ir.Expr) bool {
-	return isSame(a, x) && isSame(b, y) || isSame(a, y) && isSame(b, x)
+	isInOrder, isSwapped := isSame(a, x) && isSame(b, y), isSame(a, y) && isSame(b, x)
+	return isInOrder || isSwapped
 }
 
 // isSame reports whether two expressions have the same form and bind no identifier.
 func isSame(a, b *ir.Expr) bool {
 	isPlain := len(a.Defs)+len(a.Bounds)+len(a.Updates)+len(b.Defs)+len(b.Bounds)+len(b.Updates) == 0
-	hasSameText := a.Op == b.Op && a.Int == b.Int && a.Text == b.Text && slices.Equal(a.Fields, b.Fields)
+	hasSameLiteral := a.Int == b.Int && a.Text == b.Text && slices.Equal(a.Fields, b.Fields)
 	hasSameTarget := a.Var == b.Var && a.Param == b.Param && a.Def == b.Def
-	return isPlain && hasSameText && hasSameTarget && slices.EqualFunc(a.Args, b.Args, isSame)
+	isSameNode := a.Op == b.Op && hasSameLiteral && hasSameTarget
+	return isPlain && isSameNode && slices.EqualFunc(a.Args, b.Args, isSame)
 }

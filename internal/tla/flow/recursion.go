@@ -12,7 +12,8 @@ import (
 //
 //	Sum(f, S) == IF S = {} THEN c ELSE LET x == CHOOSE y \in S : TRUE IN g(x) + Sum(f, S \ {x})
 func summingChoice(d *ir.Def) *ir.Expr {
-	if !d.Recursive || d.Body.Op != ir.If || d.Body.Args[2].Op != ir.Let || len(d.Body.Args[2].Defs) == 0 {
+	hasLetInElse := d.Body.Op == ir.If && d.Body.Args[2].Op == ir.Let && len(d.Body.Args[2].Defs) > 0
+	if !d.Recursive || !hasLetInElse {
 		return nil
 	}
 	test, let := d.Body.Args[0], d.Body.Args[2]
