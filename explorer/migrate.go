@@ -28,6 +28,8 @@ type manifestSummary struct {
 	}
 	Elapsed time.Duration
 	Sources []string // of a sharded run
+
+	ConfiguredView bool // see about
 }
 
 // sharded reports whether the manifest is that of a sharded run, which keeps

@@ -27,6 +27,9 @@ type Result[S comparable] struct {
 	Asymmetry string
 	Unreduced bool
 
+	// AddedToView lists the variables by which mc has extended the VIEW of the search that States describes.
+	AddedToView []string
+
 	// FirstViolated names the violated safety property with the shortest trace, if any.
 	FirstViolated string
 
@@ -109,6 +112,9 @@ type PropertyResult[S comparable] struct {
 	// SkippedFairness is set if the check skipped fairness conditions where they cannot affect
 	// the verdict, and so may have missed an evaluation error in one.
 	SkippedFairness bool
+
+	// ViewLimit is set if the VIEW may hide a trace. It is nil if the property has one.
+	ViewLimit *ViewLimit
 
 	// Of a claim about runs that go on for ever: the fairness that was supposed,
 	// a run that breaks it, or what it holds by only because of bounds.

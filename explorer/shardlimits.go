@@ -34,7 +34,8 @@ func (r *sharded) loadLimits() (changed *about, err error) {
 	if l == a.Limits {
 		return nil, nil
 	}
-	return &about{Note: a.Note, Limits: l, Sources: a.Sources}, nil
+	a.Limits = l
+	return &a, nil
 }
 
 // stopAt halts the search at a limit and records where it can continue. The

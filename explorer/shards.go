@@ -97,6 +97,9 @@ type about struct {
 	Note    string
 	Limits  shardLimits `json:",omitzero"`
 	Sources []string    `json:",omitempty"` // the files in transition.SourceDir
+
+	// ConfiguredView says that the tasks use the configured VIEW of a model that has an extended one.
+	ConfiguredView bool `json:",omitempty"`
 }
 
 // ReadShards is the note of the run in tasks that a directory holds. If it holds none the
@@ -215,7 +218,7 @@ func NewShardsSystem(m *transition.System, dir string, opt Options) (Shards, err
 		return nil, errors.New("explorer: a sharded run requires breadth-first search, the exact store and its own directory")
 	}
 	opt.SumLayout = ""
-	s, err := newSearch(m, opt)
+	s, err := newSearch(systemOfTasks(m, opt, dir), opt)
 	if err != nil {
 		return nil, err
 	}
@@ -269,7 +272,7 @@ func (r *sharded) Init() error {
 			return err
 		}
 	}
-	if err := runs.WriteManifest(disk, filepath.Join(r.dir, aboutFile), &about{Note: r.s.opt.Note, Sources: sources}); err != nil {
+	if err := runs.WriteManifest(disk, filepath.Join(r.dir, aboutFile), &about{Note: r.s.opt.Note, Sources: sources, ConfiguredView: r.s.m.HasExtendedView()}); err != nil {
 		return err
 	}
 	if err := r.copySources(); err != nil {

@@ -1,7 +1,7 @@
 package explorer
 
-// This file checks a model whose VIEW mc has extended for a property that the user added. Each view keeps
-// other states and can hide a trace that the other finds, so a pass needs a complete search under both.
+// This file runs the further searches of a model whose properties read variables that its VIEW omits.
+// Each view keeps other states, so it can hide a trace that another view finds.
 
 import (
 	"cmp"
@@ -16,202 +16,293 @@ import (
 
 // firstSearch marks a saved run under the extended view. The search under the configured view has then ended.
 type firstSearch struct {
-	Found []string `json:",omitempty"` // the properties that it violated or reached
+	Found  []string `json:",omitempty"` // the properties that it violated or reached
+	States uint64   `json:",omitempty"`
 }
 
-// searchBothViews is searchAndConclude under the configured view, and then under the extended one. The run
-// directory holds the searches in turn. The counts are those of the first search, unless it ends without a
-// limit and the second follows.
-func searchBothViews(ctx context.Context, m *transition.System, opt Options) (*Result[transition.State], error) {
-	if !m.HasExtendedView() {
+// viewSearches holds what the searches of one check share.
+type viewSearches struct {
+	ctx   context.Context
+	m     *transition.System
+	opt   Options
+	began time.Time
+
+	result      *Result[transition.State] // has the counts of one search, and the findings of all
+	firstStates uint64                    // the size of the search under the configured view
+
+	withdrawn []PropertyResult[transition.State] // see withdrawOpenLassos
+	exhausted []string                           // the properties that an exhaustive further search has checked
+}
+
+// searchViews is searchAndConclude under the configured view, and then under each further one.
+func searchViews(ctx context.Context, m *transition.System, opt Options) (*Result[transition.State], error) {
+	if !m.HasFurtherViews() {
 		return searchAndConclude(ctx, m, opt)
 	}
-	v := &viewSearches{ctx: ctx, extended: m, configured: m.WithConfiguredView(), began: time.Now()}
-	r, err := v.run(opt)
-	if err == nil {
-		v.restoreLassos(r)
-	}
-	return r, err
-}
-
-func (v *viewSearches) run(opt Options) (*Result[transition.State], error) {
-	if opt.Result != "" { // The tasks of a sharded run have used the extended view.
-		r, err := v.search(v.extended, opt, nil)
-		if err != nil {
-			return nil, err
-		}
-		return v.supplement(r, v.configured, opt)
-	}
-	if opt.Resume {
-		if saved, err := readSummary(opt.diskOrOS(), opt.Dir); err == nil && saved.Origin != nil && saved.Origin.FirstSearch != nil {
-			opt.firstSearch = saved.Origin.FirstSearch
-			return v.resumeExtended(opt)
-		}
-	}
-	first, err := v.search(v.configured, opt, nil)
+	v := &viewSearches{ctx: ctx, m: m, opt: opt, began: time.Now()}
+	pending, err := v.start()
 	if err != nil {
 		return nil, err
 	}
-	if opt.StopAtFirst && first.Verdict == model.Violated {
-		stopAtFirst(first)
+	for _, view := range pending {
+		if err := v.supplement(view); err != nil {
+			return nil, err
+		}
 	}
-	// The directory stays with a first search that can be resumed. Effects and postconditions concern the configured view.
-	hasOneRun := v.extended.Effects != nil || v.extended.Source.Conclude != nil
-	if len(first.Cut.Reasons) > 0 || hasOneRun {
-		return v.supplement(first, v.extended, opt)
+	v.restoreLassos()
+	return v.result, nil
+}
+
+// start runs the searches that use the run directory, and returns the views that remain.
+// The extended view follows the configured one there, because its search can be twice as large.
+func (v *viewSearches) start() (pending []transition.View, err error) {
+	views, first := v.m.Source.Views.Further, v.m.WithView()
+	if marker := v.savedFirstSearch(); marker != nil {
+		return views[1:], v.resumeExtended(marker)
 	}
-	if !hasOpenProperty(first) && !opt.needsEveryState() {
-		return first, nil
+	if v.opt.Result != "" {
+		first = systemOfTasks(v.m, v.opt, v.opt.shardDir())
 	}
-	if err := discardRun(opt.Dir, first); err != nil {
+	if v.result, err = v.search(first, v.opt); err != nil {
 		return nil, err
 	}
-	opt.Resume, opt.firstSearch = false, new(firstSearch)
-	for _, p := range slices.Concat(first.Properties, v.withdrawn) {
+	v.firstStates = v.result.States.Distinct
+	if err := v.withdrawOpenLassos(v.result, nil); err != nil || !v.continuesInDirectory() {
+		return views, err
+	}
+	if err := discardRun(v.opt.Dir, v.result); err != nil {
+		return nil, err
+	}
+	v.result.Kept = nil
+	opt := v.opt
+	opt.Resume, opt.firstSearch = false, &firstSearch{States: v.firstStates}
+	for _, p := range slices.Concat(v.result.Properties, v.withdrawn) {
 		if p.isFinding() {
 			opt.firstSearch.Found = append(opt.firstSearch.Found, p.Name)
 		}
 	}
-	return v.finishExtended(first, opt)
+	return views[1:], v.searchExtended(opt)
 }
 
-// stopAtFirst leaves the passes of a failed search open, because no search under the extended view confirms them.
-func stopAtFirst(r *Result[transition.State]) {
-	for i := range r.Properties {
-		if p := &r.Properties[i]; !p.isFinding() {
-			p.Verdict, p.Witness = model.Inconclusive, StoppedAtFirst
+// continuesInDirectory reports whether the search under the extended view replaces the first one. The directory
+// stays with a first search that can be resumed. Effects and postconditions concern the configured view.
+func (v *viewSearches) continuesInDirectory() bool {
+	hasOneRun := v.m.Effects != nil || v.m.Source.Conclude != nil || v.opt.Result != ""
+	if !v.m.HasExtendedView() || hasOneRun || len(v.result.Cut.Reasons) > 0 {
+		return false
+	}
+	return v.needs(v.m.Source.Views.Further[0]) || v.opt.needsEveryState()
+}
+
+// savedFirstSearch returns the marker of a resumed run under the extended view, or nil.
+func (v *viewSearches) savedFirstSearch() *firstSearch {
+	if !v.opt.Resume || !v.m.HasExtendedView() {
+		return nil
+	}
+	saved, err := readSummary(v.opt.diskOrOS(), v.opt.Dir)
+	if err != nil || saved.Origin == nil {
+		return nil
+	}
+	return saved.Origin.FirstSearch
+}
+
+// resumeExtended continues a saved run under the extended view. That run lacks the traces of the first search, so it finds them again.
+func (v *viewSearches) resumeExtended(marker *firstSearch) error {
+	v.firstStates = marker.States
+	if len(marker.Found) > 0 {
+		if err := v.repeatFirst(marker.Found); err != nil {
+			return err
 		}
 	}
+	opt := v.opt
+	opt.firstSearch = marker
+	return v.searchExtended(opt)
 }
 
-// viewSearches holds what the searches under the two views share.
-type viewSearches struct {
-	ctx                  context.Context
-	configured, extended *transition.System
-	began                time.Time
-	withdrawn            []PropertyResult[transition.State] // see dropOpenLassos
+// repeatFirst searches for some properties under the configured view, in memory.
+func (v *viewSearches) repeatFirst(properties []string) (err error) {
+	opt := v.opt.inMemory()
+	opt.Check, opt.StopAtFirst, opt.MaxDepth, opt.MaxStates = properties, false, 0, 0
+	if v.result, err = v.search(v.m.WithView(), opt); err != nil {
+		return err
+	}
+	return v.withdrawOpenLassos(v.result, nil)
 }
 
-// search searches m in the remaining time. A failure also names the violations of an earlier result, which may be nil.
-func (v *viewSearches) search(m *transition.System, opt Options, earlier *Result[transition.State]) (*Result[transition.State], error) {
+// searchExtended searches for every property under the extended view. That search supplies
+// the counts, unless it stops at the limit of the view.
+func (v *viewSearches) searchExtended(opt Options) error {
+	view := v.m.Source.Views.Further[0]
+	r, isAtLimit, err := v.searchUnder(view, opt)
+	if err != nil {
+		return err
+	}
+	if !isAtLimit {
+		if v.result != nil {
+			addFindings(r, v.result)
+		}
+		v.result, r.AddedToView = r, view.Variables
+		return nil
+	}
+	if opt.Resume { // The directory no longer has the verdicts of the first search.
+		if err := v.repeatFirst(opt.Check); err != nil {
+			return err
+		}
+	}
+	v.result.Checkpoint = r.Checkpoint
+	v.add(view, r, true)
+	return nil
+}
+
+// supplement searches under a view in memory, if that may decide more.
+func (v *viewSearches) supplement(view transition.View) error {
+	if slices.ContainsFunc(v.result.Cut.Reasons, endsCheck) || !v.needs(view) {
+		return nil
+	}
+	o := v.opt
+	opt := Options{Workers: o.Workers, Fairness: o.Fairness, EagerFairness: o.EagerFairness, StopAtFirst: o.StopAtFirst,
+		Symmetry: o.Symmetry && !v.result.Unreduced, MaxDepth: o.MaxDepth, MaxStates: o.MaxStates, Timeout: o.Timeout,
+		Memory: o.Memory, Progress: o.Progress, root: o.root}
+	for _, p := range v.result.Properties {
+		if v.isOpen(p, view) {
+			opt.Check = append(opt.Check, p.Name)
+		}
+	}
+	r, isAtLimit, err := v.searchUnder(view, opt)
+	if err == nil {
+		v.add(view, r, isAtLimit)
+	}
+	return err
+}
+
+// needs reports whether a search under a view may change the verdict on one of its properties.
+func (v *viewSearches) needs(view transition.View) bool {
+	if view.IsProbe && (!v.result.Complete || v.m.Effects != nil) {
+		return false
+	}
+	return slices.ContainsFunc(v.result.Properties, func(p PropertyResult[transition.State]) bool {
+		return v.belongsTo(p.Name, view) && v.isOpen(p, view)
+	})
+}
+
+// isOpen reports whether a search under a view checks a property. Only a search without
+// any view makes a liveness property hold, and a probe is too short to find a cycle.
+func (v *viewSearches) isOpen(p PropertyResult[transition.State], view transition.View) bool {
+	if p.isFinding() || p.Postcondition || p.Witness == StoppedAtFirst {
+		return false
+	}
+	if p.Kind.Temporal() {
+		return p.Verdict != model.Holds && !view.IsProbe && v.belongsTo(p.Name, view)
+	}
+	return true
+}
+
+// belongsTo reports whether a property, or the PROPERTY of which it is a part, needs the variables of a view.
+func (v *viewSearches) belongsTo(property string, view transition.View) bool {
+	if part, isPart := v.m.Property(property); isPart {
+		property = v.m.WholeName(part)
+	}
+	return slices.Contains(view.Properties, property)
+}
+
+// search searches m in the remaining time. A failure also names the violations that are already known.
+func (v *viewSearches) search(m *transition.System, opt Options) (*Result[transition.State], error) {
 	r, err := inRemainingTime(v.ctx, searchAndConclude, m, opt, time.Since(v.began))
-	if failure, ok := errors.AsType[*transition.Failure](err); ok && earlier != nil {
-		for _, p := range earlier.Properties {
+	if failure, ok := errors.AsType[*transition.Failure](err); ok && v.result != nil {
+		for _, p := range v.result.Properties {
 			if p.Verdict == model.Violated && !slices.Contains(failure.Violated, p.Name) {
 				failure.Violated = append(failure.Violated, p.Name)
 			}
 		}
 	}
-	if err == nil {
-		err = v.dropOpenLassos(r)
-	}
 	return r, err
 }
 
-// dropOpenLassos withdraws each counterexample whose property needs the extended view, and whose cycle
-// repeats only the configured one. The search under the extended view may then find a real cycle, or refute this one.
-func (v *viewSearches) dropOpenLassos(r *Result[transition.State]) error {
-	for i, p := range r.Properties {
-		hasCycle := p.Run != nil && p.Run.Lasso.Loop < len(p.Run.Lasso.Steps)
-		if !hasCycle || !v.needsExtendedView(p.Name) {
+// searchUnder runs a further search, which prints nothing. It reports whether the limit of the view has stopped it.
+func (v *viewSearches) searchUnder(view transition.View, opt Options) (r *Result[transition.State], isAtLimit bool, err error) {
+	m := muted(v.m.WithView(view.Variables...)).WithoutPostconditions()
+	limited := v.withLimits(view, opt)
+	search := func(opt Options) (*Result[transition.State], error) { return v.search(m, opt) }
+	r, err = rehearseFirst(m, limited, v.result, search)
+	if failure, ok := errors.AsType[*transition.Failure](err); ok && !v.m.Source.IsFault(err) {
+		return v.beforeOverflow(failure, limited, search), true, nil
+	} else if err != nil {
+		return nil, false, err
+	}
+	ownsMemory := limited.Memory != opt.Memory || !view.IsAdded
+	before := len(r.Cut.Reasons)
+	r.Cut.Reasons = slices.DeleteFunc(r.Cut.Reasons, func(why Reason) bool { return !endsCheck(why) || why.Kind == Memory && ownsMemory })
+	isAtLimit = before > 0 && len(r.Cut.Reasons) == 0
+	for _, p := range r.Properties {
+		if r.Exhaustive && v.belongsTo(p.Name, view) {
+			v.exhausted = append(v.exhausted, p.Name)
+		}
+	}
+	return r, isAtLimit, v.withdrawOpenLassos(r, view.Variables)
+}
+
+// beforeOverflow returns the traces of a search in which an omitted variable has outgrown mc's values.
+func (v *viewSearches) beforeOverflow(failure *transition.Failure, opt Options, search func(Options) (*Result[transition.State], error)) *Result[transition.State] {
+	opt = opt.inMemory()
+	opt.Check, opt.KeepGoing, opt.Continue, opt.firstSearch = failure.Violated, false, false, nil
+	if failure.Violated != nil {
+		if r, err := search(opt); err == nil {
+			r.Cut.Reasons = nil
+			return r
+		}
+	}
+	return new(Result[transition.State])
+}
+
+// add gives the result the findings and the limits of a further search.
+func (v *viewSearches) add(view transition.View, other *Result[transition.State], isAtLimit bool) {
+	r := v.result
+	for i := range r.Properties {
+		p := &r.Properties[i]
+		found := other.property(p.Name)
+		if view.IsProbe || !v.belongsTo(p.Name, view) || !v.isOpen(*p, view) {
 			continue
 		}
-		if _, closes, err := v.extended.ForWorker().ExactClosingStep(p.Run.Lasso); err != nil {
-			return err
-		} else if !closes {
-			v.withdrawn = append(v.withdrawn, p)
-			r.Properties[i] = PropertyResult[transition.State]{Name: p.Name, Kind: p.Kind, Verdict: model.Inconclusive}
-			r.Verdict = overallVerdict(r)
+		if isAtLimit && len(r.Cut.Reasons) == 0 {
+			p.stopAtView(ViewLimit{View: v.m.Source.Views.Name, Variables: view.Variables, IsAdded: view.IsAdded})
+		} else if found != nil && p.Kind.Temporal() && other.Complete {
+			*p = *found
 		}
 	}
-	return nil
-}
-
-// restoreLassos reports each withdrawn counterexample that no exhaustive search has refuted.
-// A constraint on an added variable, for example, cuts off every cycle in which that variable grows.
-func (v *viewSearches) restoreLassos(r *Result[transition.State]) {
-	for _, p := range v.withdrawn {
-		i := slices.IndexFunc(r.Properties, func(own PropertyResult[transition.State]) bool { return own.Name == p.Name })
-		own := &r.Properties[i]
-		if isRefuted := r.Exhaustive && own.Verdict != model.Inconclusive; !isRefuted && !own.isFinding() {
-			*own = p
-			r.Verdict = overallVerdict(r)
-		}
+	addFindings(r, other)
+	leaveOpenAtLimits(r, other.Cut.Reasons)
+	if len(r.Properties) > 0 {
+		r.Verdict = overallVerdict(r)
 	}
 }
 
-func (v *viewSearches) needsExtendedView(property string) bool {
-	if part, isPart := v.extended.Property(property); isPart {
-		property = v.extended.WholeName(part)
-	}
-	return slices.Contains(v.extended.Source.BeyondView, property)
-}
-
-// supplement adds a search of m in memory to r, if that search may decide more. It prints nothing.
-func (v *viewSearches) supplement(r *Result[transition.State], m *transition.System, opt Options) (*Result[transition.State], error) {
-	if !hasOpenProperty(r) || slices.ContainsFunc(r.Cut.Reasons, endsCheck) {
-		return r, nil
-	}
-	other, err := rehearseFirst(m, opt.inMemory(), r, func(opt Options) (*Result[transition.State], error) {
-		return v.search(muted(m).WithoutPostconditions(), opt, r)
-	})
-	if err != nil {
-		return nil, err
-	}
-	addOtherView(r, other)
-	return r, nil
-}
-
-// resumeExtended continues a saved run under the extended view. That run lacks the traces of the first search, so it finds them again.
-func (v *viewSearches) resumeExtended(opt Options) (*Result[transition.State], error) {
-	found := opt.firstSearch.Found
-	if len(found) == 0 {
-		return v.search(v.extended, opt, nil)
-	}
-	again := opt.inMemory()
-	again.Check = slices.DeleteFunc(slices.Clone(found), func(name string) bool {
-		_, isProperty := v.configured.Property(name)
-		return !isProperty
-	})
-	hasPostcondition := len(again.Check) < len(found)
-	again.KeepGoing, again.StopAtFirst, again.MaxDepth, again.MaxStates = hasPostcondition, false, 0, 0
-	first, err := v.search(v.configured, again, nil)
-	if err != nil {
-		return nil, err
-	}
-	return v.finishExtended(first, opt)
-}
-
-// finishExtended searches under the extended view, and adds the result of the first search.
-func (v *viewSearches) finishExtended(first *Result[transition.State], opt Options) (*Result[transition.State], error) {
-	r, err := v.search(muted(v.extended), opt, first)
-	if err != nil {
-		return nil, err
-	}
-	addOtherView(r, first)
-	return r, nil
-}
-
-// addOtherView gives r the findings and the limits of the search under the other view.
-func addOtherView(r, other *Result[transition.State]) {
+// addFindings gives r the traces of a search under another view.
+func addFindings(r, other *Result[transition.State]) {
 	r.Elapsed += other.Elapsed
 	hasAdded := false
 	for _, p := range other.Properties {
-		i := slices.IndexFunc(r.Properties, func(own PropertyResult[transition.State]) bool { return own.Name == p.Name })
-		if i >= 0 && p.isFinding() && !r.Properties[i].isFinding() {
-			r.Properties[i], hasAdded = p, true
+		if own := r.property(p.Name); own != nil && p.isFinding() && !own.isFinding() {
+			*own, hasAdded = p, true
 		}
 	}
-	if hasAdded {
-		r.Verdict, r.FirstViolated = overallVerdict(r), cmp.Or(r.FirstViolated, other.FirstViolated)
-		for i, action := range other.Actions { // An added trace can take an action that is dead under the view of r.
-			if r.Actions[i].Fired == 0 {
-				r.Actions[i] = action
-			}
-		}
-		r.InnerActions.Dead = slices.DeleteFunc(r.InnerActions.Dead, func(name string) bool { return !slices.Contains(other.InnerActions.Dead, name) })
+	if !hasAdded {
+		return
 	}
-	leaveOpenAtLimits(r, other.Cut.Reasons)
+	r.Verdict, r.FirstViolated = overallVerdict(r), cmp.Or(r.FirstViolated, other.FirstViolated)
+	for i, action := range other.Actions { // An added trace can take an action that is dead under the view of r.
+		if r.Actions[i].Fired == 0 {
+			r.Actions[i] = action
+		}
+	}
+	r.InnerActions.Dead = slices.DeleteFunc(r.InnerActions.Dead, func(name string) bool { return !slices.Contains(other.InnerActions.Dead, name) })
+}
+
+// property returns the result of a property, or nil.
+func (r *Result[S]) property(name string) *PropertyResult[S] {
+	if i := slices.IndexFunc(r.Properties, func(p PropertyResult[S]) bool { return p.Name == name }); i >= 0 {
+		return &r.Properties[i]
+	}
+	return nil
 }
 
 // muted returns a worker of m that prints nothing.

@@ -13,7 +13,7 @@ import (
 func searchWithinWork(ctx context.Context, m *transition.System, opt Options) (*Result[transition.State], error) {
 	work, own := budget.WorkOf(ctx), opt.MaxStates
 	opt.MaxStates = work.Limit(own)
-	r, err := searchBeyondView(ctx, m, opt)
+	r, err := searchWithSymmetry(ctx, m, opt)
 	if err != nil || work == nil {
 		return r, err
 	}

@@ -39,8 +39,10 @@ func (c *checking) judge(t *testing.T, r *explorer.Result[transition.State], nam
 	for i, p := range results {
 		want := cmp.Or(c.o.expect[p.Name], c.o.expect[names[i]])
 		isDefault := c.o.explore.Check == nil && want == ""
-		whole.Properties = append(whole.Properties, judge.Property{Name: names[i], Kind: p.Kind, Verdict: p.Verdict, Expect: judge.Expectation{Verdict: want}, Default: isDefault})
-		whole.Omissions = slices.Concat(whole.Omissions, judge.OfWaiver(names[i], p.Waived, !isDefault), judge.OfFairness(names[i], p.SkippedFairness))
+		whole.Properties = append(whole.Properties, judge.Property{Name: names[i], Kind: p.Kind, Verdict: p.Verdict, Expect: judge.Expectation{Verdict: want}, Default: isDefault,
+			ViewLimit: p.ViewLimit})
+		whole.Omissions = slices.Concat(whole.Omissions, judge.OfWaiver(names[i], p.Waived, !isDefault), judge.OfFairness(names[i], p.SkippedFairness),
+			judge.OfView(names[i], p.ViewLimit))
 	}
 	j := judge.Check(whole, judge.Options{})
 	c.verdicts = map[string]verdict{}

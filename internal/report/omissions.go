@@ -17,6 +17,7 @@ func (o *Outcome) Omissions() (list judge.Omissions) {
 	for _, p := range o.Properties {
 		list = append(list, judge.OfWaiver(p.Name, p.Waived, !p.Unasked)...)
 		list = append(list, judge.OfFairness(p.Name, p.SkippedFairness)...)
+		list = append(list, judge.OfView(p.Name, p.ViewLimit)...)
 		if p.Own && len(p.Lacks) > 0 && p.Verdict != model.Vacuous { // The property has a trace, or a limit has left it open.
 			list = append(list, judge.Omission{Kind: judge.UnmetNeed, Scope: judge.UnlessStrict, Property: p.Name, Text: p.unmetNeed(o.words())})
 		}

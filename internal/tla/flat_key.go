@@ -70,13 +70,11 @@ type viewStep struct {
 	operand int
 }
 
-// newFlatView returns the components of the configured view, or else those of the extended one.
-func (s *Spec) newFlatView(isConfigured bool) *flatView {
+// newFlatView returns the components of a worker's view.
+func newFlatView(parts []viewPart) *flatView {
 	v := new(flatView)
-	for i, part := range s.view {
-		if !isConfigured || !part.isAdded {
-			v.add(part.expr, nil, viewPlace{part: i})
-		}
+	for i, part := range parts {
+		v.add(part.expr, nil, viewPlace{part: i})
 	}
 	return v
 }

@@ -27,7 +27,6 @@ func (s *Spec) lenientSlips() (list []transition.Slip) {
 	}
 	add(s.resolved.HasMisspelling, "accepts a misspelled setting")
 	add(s.runtime.HasUnfitNumbers.Load(), "reduces JSON numbers to 32-bit integers")
-	add(s.hasNarrowView, "does not extend the VIEW")
 	add(s.asWritten().onlySkips.Load(), "does not define the disabled actions as FALSE")
 	return list
 }

@@ -64,7 +64,7 @@ type Options struct {
 	LikeTLC bool
 
 	// Lenient reads the input as TLC does, which stored traces and runs may need. It keeps a stale PlusCal translation,
-	// accepts misspelled settings, wraps JSON numbers to 32 bits, and does not extend a VIEW. LikeTLC implies that much.
+	// accepts misspelled settings, wraps JSON numbers to 32 bits, and keeps the VIEW as the model's key. LikeTLC implies that much.
 	// Lenient also skips the steps of a disabled action without redefining it. A result has a gap for each such effect.
 	Lenient bool
 
@@ -154,15 +154,11 @@ func (s *Spec) load(readFile func(path string) (*source.File, error)) (err error
 	if resolved := s.resolved; o.AllStates {
 		resolved.Constraints, resolved.ActionConstraints, resolved.View, resolved.Symmetry = nil, nil, nil, nil
 	}
-	if view := extendedView(s.resolved, addedProperties(s.resolved)...); view != nil && o.isLenient() {
-		s.hasNarrowView = true
-	} else if view != nil {
-		s.beyondView = propertiesBeyondView(s.resolved, o.Predicates)
-		s.resolved.View.Expr = view
-		for _, e := range view.Args[1:] {
-			s.addedToView = append(s.addedToView, e.Var.Name)
-		}
-		s.warnOfHiddenVariables()
+	if !o.LikeTLC {
+		s.views = furtherViews(s.resolved, o.Predicates)
+	}
+	if added := s.addedToView(); added != nil {
+		extendView(s.resolved, added)
 	}
 	if err := s.addProgressClaims(); err != nil {
 		return publicError(err)

@@ -49,7 +49,7 @@ type recoder struct {
 	ledger    ledger
 	audit     *transition.SymmetryAudit // of the search; may be nil
 
-	usesConfiguredView bool // see transition.Source.UseConfiguredView
+	view []viewPart // that of the original worker
 
 	history
 }
@@ -84,7 +84,7 @@ func (m milestone) perStateSince(start milestone) int64 {
 func (w *worker) newRecoder(original *transition.System, r transition.Reduction) transition.Recoder {
 	start := milestone{work: w.meter.Load()}
 	return &recoder{spec: w.spec, original: original, reduction: r, meter: w.meter, ledger: w.ledger, audit: w.audit,
-		usesConfiguredView: w.usesConfiguredView, history: history{since: start, metered: start}}
+		view: w.view, history: history{since: start, metered: start}}
 }
 
 // Recode implements transition.Recoder.
@@ -254,7 +254,7 @@ func (r *recoder) sample(p transition.Progress, e effort, v compiler.Variation) 
 
 // newCompilation compiles the model for a layout. It panics like compiler.Compile, and maxWork may be 0.
 func (r *recoder) newCompilation(layout *compiler.Layout, maxWork int64) *compilation {
-	view := r.spec.newFlatView(r.usesConfiguredView)
+	view := newFlatView(r.view)
 	o := compiler.Options{Predicates: append(r.spec.predicates(), r.spec.suspectTests()...), Functions: view.functions, Symmetry: r.symmetry(), TableBytes: tableBytes, MaxWork: maxWork,
 		Skipped: transition.AbsentRules(r.original.Rules), Audited: isRunning(r.audit)}
 	return &compilation{spec: r.spec, original: r.original, reduction: r.reduction, view: view, ledger: r.ledger, audit: r.audit, program: compiler.Compile(r.spec.program, layout, o)}

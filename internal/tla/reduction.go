@@ -30,7 +30,7 @@ func (s *Spec) compileView() error {
 	}
 	for _, e := range viewComponents(s.resolved.View.Expr) {
 		if e.Op == ir.Var {
-			s.view = append(s.view, viewPart{expr: e, variable: e.Var.Index, isAdded: slices.Contains(s.addedToView, e.Var.Name)})
+			s.view = append(s.view, viewPart{expr: e, variable: e.Var.Index, isAdded: slices.Contains(s.addedToView(), e.Var.Name)})
 			continue
 		}
 		code, err := s.program.Formula(e)
@@ -62,13 +62,34 @@ func isAbbreviation(e *ir.Expr) bool {
 	return e.Op == ir.Call && len(e.Args) == 0 && !e.Def.Recursive && !e.Def.Function
 }
 
+// addedToView returns the variables by which the model's own key extends the VIEW.
+func (s *Spec) addedToView() []string {
+	if len(s.views) == 0 || s.options.Lenient || !s.views[0].IsAdded || s.views[0].IsProbe {
+		return nil
+	}
+	return s.views[0].Variables
+}
+
+// useView implements transition.Views.Use.
+func (w *worker) useView(sys *transition.System, variables []string) {
+	parts := slices.DeleteFunc(slices.Clone(w.spec.view), func(part viewPart) bool { return part.isAdded })
+	for _, name := range variables {
+		e := referenceTo(w.spec.resolved, name)
+		parts = append(parts, viewPart{expr: e, variable: e.Var.Index, isAdded: true})
+	}
+	w.setView(sys, parts)
+}
+
+// setView makes a worker identify its states by the given components.
+func (w *worker) setView(sys *transition.System, parts []viewPart) {
+	w.view = parts
+	sys.Key, sys.KeyWords = w.viewKey, max(1, (len(parts)+1)/2)
+}
+
 // viewKey packs the components of the view into key, which is zero.
 func (w *worker) viewKey(s transition.Ptr, key []uint64) {
 	state := w.state(s)
-	for i, part := range w.spec.view {
-		if part.isAdded && w.usesConfiguredView {
-			continue
-		}
+	for i, part := range w.view {
 		var v value.Value
 		if part.code == nil {
 			v = state[part.variable]

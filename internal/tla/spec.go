@@ -40,11 +40,9 @@ type Spec struct {
 	suspects       []suspect
 	hasExaminedAll atomic.Bool // see examineResumed
 
-	enumeratesEnvironment func() *ir.Expr // returns a formula's use of every variable of IOEnv, or nil
-	addedToView           []string        // the variables by which mc has extended the VIEW
-	beyondView            []string        // the properties that need those variables
-	hasNarrowView         bool            // Options.Lenient has kept a VIEW that lacks a variable
-	onlySkips             atomic.Bool     // Options.Lenient has kept the definition of a disabled action
+	enumeratesEnvironment func() *ir.Expr   // returns a formula's use of every variable of IOEnv, or nil
+	views                 []transition.View // those that follow the configured VIEW
+	onlySkips             atomic.Bool       // Options.Lenient has kept the definition of a disabled action
 
 	written   *Spec    // nil unless actions are redefined as FALSE
 	redefined struct { // the latest result of withFalseActions
@@ -151,9 +149,6 @@ func (s *Spec) Symmetry() string { return nameOf(s.resolved.Symmetry) }
 
 // View returns the name of the VIEW, or "".
 func (s *Spec) View() string { return nameOf(s.resolved.View) }
-
-// AddedToView returns the variables that mc has added to the VIEW, because a property outside the configuration depends on them.
-func (s *Spec) AddedToView() []string { return s.addedToView }
 
 // HasBehavior reports whether the configuration names a SPECIFICATION, or INIT and NEXT.
 // If it does not, the model has no states.

@@ -66,7 +66,7 @@ func (w *worker) system() *transition.System {
 	}
 	w.addPossible(sys)
 	if s.resolved.View != nil {
-		sys.Key, sys.KeyWords = w.viewKey, max(1, (len(s.view)+1)/2)
+		w.setView(sys, s.view)
 	}
 	if s.symmetry != nil {
 		sys.Canonical = w.leastPermutation
@@ -115,7 +115,7 @@ func (w *worker) source() *transition.Source {
 		FormerNames: s.program.FormerNames(), WithFormerNames: written.withFormerNames, NextUses: written.nextUses,
 		Reload: s.reloadWith, Redefine: s.redefine, Constants: s.Constants,
 		Skipped: s.resolved.Skipped, Unconfigured: s.resolved.Unconfigured, UsesEnabled: s.usesEnabled, UnusedSymmetry: s.unusedSymmetry, SkippedAssumptions: s.skippedAssumptions, Slips: s.slips, OpenSuspects: s.openSuspects,
-		NeedsSearchWithoutView: w.needsSearchWithoutView, Mute: w.mute, IsFault: isFault,
+		Mute: w.mute, IsFault: isFault,
 		UseLabels: func(sys *transition.System) {
 			w.mute()
 			sys.SetNext(w.labelledNext)
@@ -139,9 +139,8 @@ func (w *worker) source() *transition.Source {
 	for _, u := range s.resolved.UnknownStrings {
 		out.UnknownStrings = append(out.UnknownStrings, transition.UnknownString(u))
 	}
-	if s.addedToView != nil {
-		out.UseConfiguredView = func() { w.usesConfiguredView = true }
-		out.BeyondView = s.beyondView
+	if len(s.views) > 0 {
+		out.Views = &transition.Views{Name: s.View(), Further: s.views, Use: w.useView, IsExtended: s.addedToView() != nil}
 	}
 	out.UseBudget, out.Excluded = s.useBudget, w.excluded
 	if s.HasBehavior() && !s.options.LikeTLC { // mc tlc has no warning about dead actions.

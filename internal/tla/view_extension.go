@@ -1,54 +1,126 @@
 package tla
 
-// This file extends a VIEW for the properties that the user adds. The author of the
-// VIEW chose it for the properties of the configuration, so it can hide a violation of others.
+// This file finds the variables outside a VIEW on which the properties depend. Package explorer searches again with them.
 
 import (
 	"errors"
-	"fmt"
 	"slices"
 
-	"mc/internal/base/english"
-	"mc/internal/tla/eval"
+	"mc/internal/base/collect"
 	"mc/internal/tla/ir"
+	"mc/model/transition"
 )
 
-// addedProperties returns the predicates, and then the other properties that the configuration does not list.
-func addedProperties(r *ir.Spec) []ir.Formula {
-	added := slices.DeleteFunc(slices.Concat(r.Invariants, r.Properties), func(f ir.Formula) bool { return !slices.Contains(r.Added, f.Name) })
-	return slices.Concat(r.Predicates, added)
+// furtherViews returns the views that follow the configured one: those of the added properties,
+// those of the others, and a probe. Each group has its own views, because it has its own limit.
+func furtherViews(r *ir.Spec, predicates []Predicate) []transition.View {
+	if r.View == nil {
+		return nil
+	}
+	added, configured := slices.Clone(r.Predicates), []ir.Formula(nil)
+	for i, p := range predicates {
+		added[i].Name = p.Name
+	}
+	for _, f := range slices.Concat(r.Invariants, r.Properties) {
+		if slices.Contains(r.Added, f.Name) {
+			added = append(added, f)
+		} else {
+			configured = append(configured, f)
+		}
+	}
+	views := slices.Concat(viewsOf(r, added, true), viewsOf(r, configured, false))
+	return append(views, probeOf(r, views, slices.Concat(added, configured), len(added))...)
 }
 
-// propertiesBeyondView returns the names of the added properties that read a variable outside the VIEW.
-func propertiesBeyondView(r *ir.Spec, predicates []Predicate) (names []string) {
-	for i, f := range addedProperties(r) {
-		if i < len(predicates) {
-			f.Name = predicates[i].Name
+// viewsOf returns the views that a group of properties needs. The first has the variables that determine what
+// they read. The second also has those that can enable a step, so its complete search misses no violation.
+func viewsOf(r *ir.Spec, properties []ir.Formula, isAdded bool) []transition.View {
+	extended := transition.View{Variables: variableNames(extensionFor(r, properties...)), IsAdded: isAdded}
+	if extended.Variables == nil {
+		return nil
+	}
+	for _, f := range properties {
+		if extensionFor(r, f) != nil {
+			extended.Properties = collect.AppendNew(extended.Properties, f.Name)
 		}
-		if extendedView(r, f) != nil {
-			names = append(names, f.Name)
+	}
+	closed := extended
+	if closed.Variables = withInfluences(r, extended.Variables); len(closed.Variables) == len(extended.Variables) {
+		return []transition.View{extended}
+	}
+	return []transition.View{extended, closed}
+}
+
+// probeOf returns the view with every variable, if the other views leave one out. That variable can still cause an
+// evaluation error, or decide whether a step stutters. The first properties, as many as added says, are the added ones.
+func probeOf(r *ir.Spec, views []transition.View, properties []ir.Formula, added int) []transition.View {
+	probe := transition.View{Variables: omittedVariables(r), IsProbe: true}
+	hasFullSubscript := func(e *ir.Expr) bool { return withoutFullSubscript(e, r.Variables) != nil }
+	for i, f := range properties {
+		widest := 0
+		for _, view := range views {
+			if slices.Contains(view.Properties, f.Name) {
+				widest = len(view.Variables)
+			}
+		}
+		readsOmitted := widest > 0 || ir.Contains(f.Expr, hasFullSubscript)
+		if readsOmitted && widest < len(probe.Variables) {
+			probe.Properties, probe.IsAdded = append(probe.Properties, f.Name), probe.IsAdded || i < added
+		}
+	}
+	if probe.Properties == nil {
+		return nil
+	}
+	return []transition.View{probe}
+}
+
+// omittedVariables returns the variables that are no components of the VIEW.
+func omittedVariables(r *ir.Spec) (names []string) {
+	view := new(flatView)
+	view.add(r.View.Expr, nil, viewPlace{})
+	for _, v := range r.Variables {
+		if !slices.Contains(view.variables, v.Index) {
+			names = append(names, v.Name)
 		}
 	}
 	return names
 }
 
-// extendedView returns the VIEW with the other variables that some properties read, and
-// those that determine their values. It returns nil if there are none.
-func extendedView(r *ir.Spec, properties ...ir.Formula) *ir.Expr {
-	if r.View == nil {
-		return nil
+func variableNames(references []*ir.Expr) (names []string) {
+	for _, e := range references {
+		names = append(names, e.Var.Name)
 	}
-	components := viewComponents(r.View.Expr)
-	isComponent := func(e *ir.Expr) bool {
-		return slices.ContainsFunc(components, func(c *ir.Expr) bool { return c == e || e.Op == ir.Var && c.Op == ir.Var && c.Var == e.Var })
-	}
+	return names
+}
+
+// referenceTo returns an expression that reads a variable.
+func referenceTo(r *ir.Spec, name string) *ir.Expr {
+	i := slices.IndexFunc(r.Variables, func(v *ir.Variable) bool { return v.Name == name })
+	return &ir.Expr{Op: ir.Var, Level: ir.StateLevel, Span: r.View.Span, Var: r.Variables[i]}
+}
+
+// extendView adds variables to the VIEW of a specification.
+func extendView(r *ir.Spec, variables []string) {
 	extended := &ir.Expr{Op: ir.Tuple, Level: max(ir.StateLevel, r.View.Expr.Level), Span: r.View.Span, Args: []*ir.Expr{r.View.Expr}}
+	for _, name := range variables {
+		extended.Args = append(extended.Args, referenceTo(r, name))
+	}
+	r.View.Expr = extended
+}
+
+// extensionFor returns the variables outside the VIEW that some properties read, and those that determine their values.
+func extensionFor(r *ir.Spec, properties ...ir.Formula) (added []*ir.Expr) {
+	components, omitted := viewComponents(r.View.Expr), omittedVariables(r)
+	isComponent := func(e *ir.Expr) bool {
+		return slices.Contains(components, e) || e.Op == ir.Var && !slices.Contains(omitted, e.Var.Name)
+	}
 	add := func(e *ir.Expr) bool {
 		if isComponent(e) {
 			return false
 		}
 		if e.Op == ir.Var {
-			components, extended.Args = append(components, e), append(extended.Args, e)
+			added = append(added, e)
+			omitted = slices.DeleteFunc(omitted, func(name string) bool { return name == e.Var.Name })
 		}
 		return true
 	}
@@ -76,18 +148,16 @@ func extendedView(r *ir.Spec, properties ...ir.Formula) *ir.Expr {
 	for _, f := range properties {
 		addReads(f.Expr, false)
 	}
-	if len(extended.Args) == 1 {
-		return nil
+	if added == nil || r.Next == nil {
+		return added
 	}
-	if r.Next != nil {
-		origins := ir.OriginsIn(r.Next.Expr)
-		for i := 1; i < len(extended.Args); i++ {
-			for _, e := range determinants(r.Next.Expr, extended.Args[i].Var) {
-				origins.Walk(e, add)
-			}
+	origins := ir.OriginsIn(r.Next.Expr)
+	for i := 0; i < len(added); i++ {
+		for _, e := range determinants(r.Next.Expr, added[i].Var) {
+			origins.Walk(e, add)
 		}
 	}
-	return extended
+	return added
 }
 
 // onlyKeepsVariables reports whether e is UNCHANGED of a variable or of a tuple of variables.
@@ -109,48 +179,12 @@ func withoutFullSubscript(e *ir.Expr, variables []*ir.Variable) *ir.Expr {
 	return e.Args[0]
 }
 
-// needsSearchWithoutView implements transition.Source.NeedsSearchWithoutView.
-func (w *worker) needsSearchWithoutView() bool {
-	s := w.spec
-	readsBeyondView := s.addedToView != nil || s.resolved.View != nil && addsFullSubscript(s.resolved)
-	if !readsBeyondView || w.usesConfiguredView || s.hiddenVariables() == nil {
-		return false
-	}
-	return !slices.ContainsFunc(slices.Concat(s.program.Behavior(), s.safetyFormulas()), (*eval.Formula).HasEffects)
-}
-
-// addsFullSubscript reports whether an added property has a subscript that lists every variable. That
-// subscript does not extend the view, although an omitted variable can decide whether a step stutters.
-func addsFullSubscript(r *ir.Spec) bool {
-	hasFullSubscript := func(e *ir.Expr) bool { return withoutFullSubscript(e, r.Variables) != nil }
-	return slices.ContainsFunc(addedProperties(r), func(f ir.Formula) bool { return ir.Contains(f.Expr, hasFullSubscript) })
-}
-
 func isFault(err error) bool {
 	e, isOwn := errors.AsType[*Error](err)
 	if !isOwn || e.cause != nil && e.cause.Overflow {
 		return false
 	}
 	return e.Kind == AssertionFailed || e.Kind == EvaluationError
-}
-
-// hiddenVariables returns the variables that the view omits, even if it has been extended.
-func (s *Spec) hiddenVariables() (hidden []string) {
-	components := viewComponents(s.resolved.View.Expr)
-	for _, v := range s.resolved.Variables {
-		if !slices.ContainsFunc(components, func(e *ir.Expr) bool { return e.Op == ir.Var && e.Var == v }) {
-			hidden = append(hidden, v.Name)
-		}
-	}
-	return hidden
-}
-
-// warnOfHiddenVariables names the variables that an extended view still omits.
-func (s *Spec) warnOfHiddenVariables() {
-	if view, hidden := s.resolved.View, s.hiddenVariables(); hidden != nil {
-		message := fmt.Sprintf("the VIEW %s still omits %s, so the search can miss a state that decides a property", view.Name, english.Few(hidden, 5))
-		s.resolved.Warnings = append(s.resolved.Warnings, ir.Warning{Span: view.Span, Message: message})
-	}
 }
 
 // variablesIn returns the references to variables in an expression.

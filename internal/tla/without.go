@@ -84,7 +84,7 @@ func (s *Spec) withFalseActions(absent []bool) (*Spec, error) {
 		return copied
 	})
 	changed := &Spec{path: s.path, options: s.options, resolved: resolved, scope: s.scope, read: s.read, loadTime: s.loadTime,
-		written: s, addedToView: s.addedToView, beyondView: s.beyondView, hasNarrowView: s.hasNarrowView, hasCheckedAssumptions: !s.mustRepeatAssumptions()}
+		written: s, views: s.views, hasCheckedAssumptions: !s.mustRepeatAssumptions()}
 	changed.budget.Store(s.budget.Load())
 	var loaded atomic.Bool
 	defer loaded.Store(true)

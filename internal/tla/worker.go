@@ -36,7 +36,7 @@ type worker struct {
 	silent   bool // an evaluation fails where it would give a new warning, and a formula with effects counts as true
 	keeps    bool // see transition.Source.KeepArguments
 
-	usesConfiguredView bool // see transition.Source.UseConfiguredView
+	view []viewPart // the components of the key; see useView
 
 	_ [16]uint64
 }

@@ -36,12 +36,8 @@ type Source struct {
 	Slips func(isSearched bool) []Slip
 	// OpenSuspects returns the mistakes that hide nothing in the states examined so far.
 	OpenSuspects func() []Slip
-	// UseConfiguredView makes the Key of the worker omit the variables that mc has added to the VIEW. It is nil if there are none.
-	UseConfiguredView func()
-	// BeyondView names the properties for which mc has added those variables.
-	BeyondView []string
-	// NeedsSearchWithoutView reports whether an added property may depend on a variable that the worker's VIEW omits, and a further search would repeat no effect.
-	NeedsSearchWithoutView func() bool
+	// Views is nil unless a property may depend on a variable that the VIEW omits.
+	Views *Views
 	// Mute makes the worker print nothing.
 	Mute func()
 	// IsFault reports whether an error is a failed assertion or an expression without a value, and not a limit of mc.

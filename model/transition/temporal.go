@@ -31,23 +31,12 @@ func (sys *System) ClosingStep(lasso *Lasso) (step Transition, found bool, err e
 	if step, found, err = sys.ExactClosingStep(lasso); found || err != nil || !sys.HasExtendedView() {
 		return step, found, err
 	}
-	return sys.WithConfiguredView().ExactClosingStep(lasso)
+	return sys.WithView().ExactClosingStep(lasso)
 }
 
 // Repeats reports whether a state closes a cycle that starts at another, as in [System.ClosingStep].
 func (sys *System) Repeats(a, b Ptr) bool {
-	return sys.Alike(a, b) || sys.HasExtendedView() && sys.WithConfiguredView().Alike(a, b)
-}
-
-// HasExtendedView reports whether mc has added variables to the VIEW of a specification.
-func (sys *System) HasExtendedView() bool {
-	hasView := sys != nil && sys.Key != nil && sys.Source != nil
-	return hasView && sys.Source.UseConfiguredView != nil
-}
-
-// WithConfiguredView returns a worker of a system that has an extended view. Its key omits the added variables.
-func (sys *System) WithConfiguredView() *System {
-	return sys.ForWorker().Edit(func(worker *System) { worker.Source.UseConfiguredView() })
+	return sys.Alike(a, b) || sys.HasExtendedView() && sys.WithView().Alike(a, b)
 }
 
 // ExactClosingStep is [System.ClosingStep] for a cycle that repeats the whole key of sys.

@@ -11,6 +11,7 @@ import (
 	"mc/explorer"
 	"mc/internal/base/budget"
 	"mc/internal/base/collect"
+	"mc/internal/base/english"
 	"mc/internal/report"
 	"mc/internal/report/deadactions"
 	"mc/model"
@@ -250,11 +251,14 @@ func (e *Entry) Check(ctx context.Context, job Job) (_ *report.Outcome, err erro
 	out.Module, out.First = e.describeModule(m, job), r.FirstViolated
 	if out.Module != nil {
 		out.Module.Asymmetry = r.Asymmetry
+		if r.AddedToView != nil {
+			out.Module.View += ", extended by " + english.List(r.AddedToView, "and")
+		}
 	}
 	out.Model, out.Profile, out.Impacts, out.Constants = e.template.Name, e.Profile(nil), e.template.Impacts, in.Settings
 	for _, p := range r.Properties {
 		v := report.Property{Name: p.Name, Kind: p.Kind, Verdict: p.Verdict, Witness: p.Witness, Breaks: p.Breaks,
-			Waived: p.Waived, Fairness: p.Fairness, SkippedFairness: p.SkippedFairness}
+			Waived: p.Waived, Fairness: p.Fairness, SkippedFairness: p.SkippedFairness, ViewLimit: p.ViewLimit}
 		applyNeeds(&v, m, in.constants, in.values)
 		if p.Postcondition {
 			v.Part = transition.PostconditionPart

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"mc/explorer"
-	"mc/internal/base/english"
 	"mc/internal/base/sourcefs"
 	"mc/internal/report"
 	"mc/internal/report/judge"
@@ -126,7 +125,7 @@ func (e *Entry) describeModule(system *transition.System, job Job) *report.Modul
 		return nil
 	}
 	m := &report.Module{Path: s.Files()[0], Config: s.Config(), Assumptions: s.Assumptions(), NoBehavior: !s.HasBehavior(),
-		View: describeView(s), Constraints: slices.Concat(s.Constraints(), s.ActionConstraints()), Skipped: s.Skipped(),
+		View: s.View(), Constraints: slices.Concat(s.Constraints(), s.ActionConstraints()), Skipped: s.Skipped(),
 		Stale: system.Source.Stale, TranslationWarnings: translationWarnings(system)}
 	if s.ChecksDeadlock() && !slices.Contains(job.Options.Check, model.DeadlockName) {
 		m.Skipped = append(m.Skipped, model.DeadlockName)
@@ -161,12 +160,4 @@ func moduleOmissions(m *transition.System, job Job, isPartial bool) judge.Omissi
 	}
 	isSearchedHere := !job.Options.Resume && job.Options.Result == ""
 	return judge.OfSource(m.Source, isSearchedHere)
-}
-
-// describeView names the VIEW of a module, and the variables that mc has added to it.
-func describeView(s *tla.Spec) string {
-	if added := s.AddedToView(); added != nil {
-		return s.View() + ", extended by " + english.List(added, "and")
-	}
-	return s.View()
 }

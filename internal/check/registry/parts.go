@@ -4,6 +4,9 @@ package registry
 // joins those parts, so that users see one property under its own name.
 
 import (
+	"cmp"
+
+	"mc/explorer"
 	"mc/internal/report"
 	"mc/model"
 	"mc/model/transition"
@@ -36,12 +39,28 @@ func mergeParts(m *transition.System, out *report.Outcome) {
 			continue
 		}
 		whole := &merged[n-1]
+		limit := joinViewLimits(*whole, part)
 		if isFirst || conclude.PartReplaces(part.Verdict, whole.Verdict) {
 			*whole = part
 		}
+		whole.ViewLimit = limit
 		if whole.Verdict != model.Violated {
 			whole.Kind, whole.Part = model.TemporalFormula, "property"
 		}
 	}
 	out.Properties = merged
+}
+
+// joinViewLimits returns the limit of the property that consists of two parts, or nil.
+func joinViewLimits(a, b report.Property) *explorer.ViewLimit {
+	limit := cmp.Or(a.ViewLimit, b.ViewLimit)
+	if limit == nil || a.Trace != nil || b.Trace != nil {
+		return nil
+	}
+	holdsOtherwise := func(p report.Property) bool {
+		return p.Verdict == model.Holds || p.ViewLimit != nil && p.ViewLimit.IsOnlyBound
+	}
+	joined := *limit
+	joined.IsOnlyBound = holdsOtherwise(a) && holdsOtherwise(b)
+	return &joined
 }

@@ -49,7 +49,8 @@ func resultOf(out *report.Outcome, conjuncts profile.Conjuncts, spec *specfile.S
 		if e.AnyPart {
 			p = modes.DecideGuarantee(conjuncts, out.Properties, p)
 		}
-		one := judge.Property{Name: name, Kind: p.Kind, Part: p.Part, Script: p.Script, Verdict: p.Verdict, Length: p.States(), Default: spec.IsDefault(name)}
+		one := judge.Property{Name: name, Kind: p.Kind, Part: p.Part, Script: p.Script, Verdict: p.Verdict, Length: p.States(), Default: spec.IsDefault(name),
+			ViewLimit: p.ViewLimit}
 		if p.Verdict == model.HoldsWithinBounds && dependsOnMachine { // No expectation accepts such bounds.
 			one.Verdict = model.Inconclusive
 		}

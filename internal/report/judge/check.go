@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"mc/explorer"
 	"mc/internal/base/collect"
 	"mc/model"
 )
@@ -42,6 +43,15 @@ type Property struct {
 	Length  int // the number of states in the trace
 	Expect  Expectation
 	Default bool // mc has chosen the property, and the user has not named it
+
+	ViewLimit *explorer.ViewLimit // may be nil
+}
+
+// holdsUnderView reports whether only a further search keeps a property of the configuration from holding.
+// The VIEW is the user's choice for that property, so the bounded verdict passes wherever the verdict holds does.
+func (p Property) holdsUnderView() bool {
+	limit := p.ViewLimit
+	return p.Verdict == model.HoldsWithinBounds && limit != nil && limit.IsOnlyBound && !limit.IsAdded
 }
 
 // Expectation is an expected verdict. The zero value expects that a property holds, or that a goal is reached.
@@ -144,6 +154,8 @@ func (r Result) decide(p Property, hasGap bool, o Options) Finding {
 func (r Result) compare(p Property, o Options) Finding {
 	got, want := p.Verdict, p.Expect.Verdict
 	switch {
+	case p.holdsUnderView() && !r.Limited && (want == "" || want == model.Holds):
+		return Finding{Code: OK}
 	case want == "":
 		return Finding{Code: r.defaultCode(p, o)}
 	case got == want && got == model.Vacuous && r.Limited: // An unexplored state could violate the property.

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/explorer"
 	"mc/internal/base/english"
 	"mc/model/transition"
 )
@@ -35,6 +36,23 @@ func OfFairness(property string, skipped bool) Omissions {
 		return nil
 	}
 	return Omissions{{Kind: SkippedFairness, Scope: Harmless, Property: property, Text: "unneeded fairness conditions were skipped", Detail: FairnessNote}}
+}
+
+// OfView returns the omission of a property whose further search has stopped at its limit, which may be nil.
+// It is a gap if the user has added the property, because the VIEW was chosen for other properties.
+func OfView(property string, limit *explorer.ViewLimit) Omissions {
+	if limit == nil {
+		return nil
+	}
+	variables := english.Few(limit.Variables, 5)
+	m := Omission{Kind: NarrowView, Scope: Chosen, Property: property, Text: fmt.Sprintf("the VIEW %s omits %s", limit.View, variables)}
+	m.Detail = fmt.Sprintf("The VIEW %s omits %s, on which the result can depend. A further search with a wider view found no trace before its limit.",
+		limit.View, variables)
+	if limit.IsAdded {
+		m.Scope = Gap
+		m.Detail += " To search further, raise --max-states."
+	}
+	return Omissions{m}
 }
 
 // OfTranslations returns a gap for each place where the checked formulas differ from a PlusCal algorithm.

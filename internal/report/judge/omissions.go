@@ -72,6 +72,7 @@ const (
 	UnknownString        OmissionKind = "unknown-string"        // a setting has a string that the specification lacks
 	DoubtedTrace         OmissionKind = "doubted-trace"         // the pass of a saved trace rests on an assumption
 	SuspectedViolation   OmissionKind = "suspected-violation"   // no search has settled the evidence of a reduced search against a pass
+	NarrowView           OmissionKind = "narrow-view"           // a property reads a variable that the VIEW omits, and the search with it is incomplete
 	UnmetNeed            OmissionKind = "unmet-need"            // a user's property reads a value that the model does not track
 )
 

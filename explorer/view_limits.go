@@ -1,0 +1,86 @@
+package explorer
+
+// This file limits the further searches under a VIEW. A variable that a view omits often has no bound.
+
+import (
+	"cmp"
+	"path/filepath"
+
+	"mc/model"
+	"mc/model/transition"
+)
+
+// ViewLimit says that a property reads a variable which the VIEW omits, and that the search with that variable has stopped at its limit.
+type ViewLimit struct {
+	View      string
+	Variables []string // those that the search has added to the view
+	IsAdded   bool     // a flag or a spec has added the property, so the author of the view has not considered it
+
+	// IsOnlyBound reports whether the property would otherwise hold.
+	IsOnlyBound bool
+}
+
+// The least limits on states. A larger first search raises them; see withLimits.
+const (
+	configuredViewStates = 10_000
+	addedViewStates      = 1_000_000
+	probeStates          = 20_000
+	probeDepth           = 14
+)
+
+// An omitted history can grow with each step, so that few states fill the memory. A further search
+// may therefore use only this much memory beside the values of the earlier ones.
+const viewBytes, viewBytesPerState = 64 << 20, 2 << 10
+
+// withLimits returns the options of the search under a view.
+func (v *viewSearches) withLimits(view transition.View, opt Options) Options {
+	if view.IsAdded {
+		opt.MaxStates = cmp.Or(opt.MaxStates, max(addedViewStates, 2*v.firstStates))
+	} else {
+		own := max(configuredViewStates, v.firstStates/4)
+		opt.MaxStates = min(own, cmp.Or(opt.MaxStates, own))
+	}
+	if view.IsProbe {
+		counts := v.result.States
+		opt.MaxDepth = max(probeDepth, 2*counts.Depth)
+		if view.IsAdded {
+			opt.MaxStates = max(probeStates, 2*counts.Distinct)
+		}
+	}
+	if opt.Dir == "" {
+		own := uint64(v.m.SideData.Bytes()) + viewBytes + min(opt.MaxStates, 1<<40)*viewBytesPerState
+		if given := cmp.Or(opt.Memory, defaultMemory(opt.root).Bytes, NoLimit); own < given {
+			opt.Memory = own
+		}
+	}
+	return opt
+}
+
+// stopAtView weakens the verdict on a property whose further search has stopped at its limit.
+func (p *PropertyResult[S]) stopAtView(limit ViewLimit) {
+	if p.ViewLimit != nil {
+		return
+	}
+	switch p.Verdict {
+	case model.Holds:
+		p.Verdict, limit.IsOnlyBound = model.HoldsWithinBounds, true
+	case model.Unreachable:
+		p.Verdict = model.Inconclusive
+	}
+	p.ViewLimit = &limit
+}
+
+// systemOfTasks returns the model that the tasks of a sharded run search. They use the configured
+// view, whose search is known to end. The runs of earlier releases have used the Key of m.
+func systemOfTasks(m *transition.System, opt Options, dir string) *transition.System {
+	if !m.HasExtendedView() {
+		return m
+	}
+	if saved, err := readSummary(opt.diskOrOS(), dir); err == nil && !saved.ConfiguredView {
+		return m
+	}
+	return m.WithView()
+}
+
+// shardDir returns the directory of the sharded run that has produced the result file.
+func (o Options) shardDir() string { return filepath.Dir(o.Result) }
