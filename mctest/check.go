@@ -10,6 +10,7 @@ import (
 	"mc/explorer"
 	"mc/internal/base/english"
 	"mc/internal/report/deadactions"
+	"mc/internal/report/judge"
 	"mc/model"
 	"mc/model/transition"
 	"mc/model/transition/conclude"
@@ -81,6 +82,9 @@ func (c *checking) search(ctx context.Context, t *testing.T, names []string) *ex
 	if r.Cut.By(explorer.Interrupted) { // Neither -short nor an expected verdict excuses this limit.
 		t.Errorf("mctest: %v", deadlineError(searchCounts(r)))
 	}
+	if c.m.Source != nil {
+		c.omissions = c.sourceOmissions(ctx, r, o)
+	}
 	t.Logf("%d states, %d generated, depth %d in %v", r.States.Distinct, r.States.Generated, r.States.Depth, r.Elapsed)
 	if r.Asymmetry != "" {
 		warn(t, "the SYMMETRY has failed its audit, because "+r.Asymmetry)
@@ -117,7 +121,8 @@ type checking struct {
 	dir   string
 	known map[string]*traces.File // traces of before that still break the property
 
-	verdicts map[string]verdict // of the search, by the name of the subtest
+	omissions judge.Omissions    // those of a TLA+ specification
+	verdicts  map[string]verdict // of the search, by the name of the subtest
 }
 
 // asked are the properties to be checked: those that are named, or all that need not

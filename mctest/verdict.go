@@ -35,7 +35,7 @@ func (c *checking) judge(t *testing.T, r *explorer.Result[transition.State], nam
 			names, results = append(slices.Clip(names), p.Name), append(results, &r.Properties[i])
 		}
 	}
-	whole := judge.Result{Verdict: r.Verdict, Exhaustive: r.Exhaustive, Limited: len(r.Cut.Reasons) > 0, Omissions: judge.OfSource(c.m.Source, true)}
+	whole := judge.Result{Verdict: r.Verdict, Exhaustive: r.Exhaustive, Limited: len(r.Cut.Reasons) > 0, Omissions: c.omissions}
 	for i, p := range results {
 		want := cmp.Or(c.o.expect[p.Name], c.o.expect[names[i]])
 		isDefault := c.o.explore.Check == nil && want == ""

@@ -14,6 +14,7 @@ import (
 	"mc/internal/report/judge"
 	"mc/internal/tla/pluscal"
 	"mc/internal/tla/pluscal/pcaltrans"
+	"mc/internal/tla/resolve"
 )
 
 // translateCommand is mc translate.
@@ -56,7 +57,8 @@ func (c *translateCommand) translate(env *environment, path string) error {
 		column := 1 + utf8.RuneCountInString(text[strings.LastIndexByte(text[:at.Offset], '\n')+1:at.Offset])
 		return fmt.Sprintf("%s:%d:%d", path, at.Line, column)
 	}
-	r, err := pluscal.Translate(text, pluscal.Options{})
+	isCurrent := resolve.IsTranslationCurrent(strings.ReplaceAll(text, "\r\n", "\n"))
+	r, err := pluscal.Translate(text, pluscal.Options{AddLabels: isCurrent})
 	if e, ok := errors.AsType[*pluscal.Error](err); ok {
 		message := fmt.Sprintf("%s: syntax error: %s\n  %s", place(e.Pos), e.Msg, e.Note())
 		return exit.WithCode(errors.New(strings.TrimSpace(message)), judge.BadModule)
@@ -72,7 +74,7 @@ func (c *translateCommand) translate(env *environment, path string) error {
 		}
 	}
 	switch {
-	case r.IsCurrent(text):
+	case c.Check && isCurrent, r.IsWrittenIn(text):
 		fmt.Fprintf(env.out, "%s: the translation is up to date\n", path)
 		return nil
 	case c.Check:

@@ -45,6 +45,8 @@ type TranslationWarning struct {
 	File    string `json:"file"`
 	Line    int    `json:"line"`
 	Message string `json:"message"`
+
+	IsAmbiguity bool `json:"-"` // see transition.SourceWarning
 }
 
 // onlyAssumptions reports whether the model has no states to search.

@@ -68,6 +68,9 @@ type Options struct {
 	// Lenient also skips the steps of a disabled action without redefining it. A result has a gap for each such effect.
 	Lenient bool
 
+	// OtherSide selects the second side of a module whose PlusCal algorithm and translation both need a check.
+	OtherSide bool
+
 	// ForProof accepts an assumption that cannot be evaluated because it ranges over an infinite set.
 	ForProof bool
 
@@ -108,8 +111,8 @@ func Load(path string, o Options) (*Spec, error) {
 	began := time.Now()
 	o.Library, o.Set, o.Check = slices.Clone(o.Library), maps.Clone(o.Set), slices.Clone(o.Check)
 	o.Warn, o.Predicates = onlyOnce(o.Warn), slices.Clone(o.Predicates)
-	s := &Spec{path: path, options: o}
-	if err := s.load(source.ReadFile); err != nil {
+	s, err := loadEitherSide(path, o)
+	if err != nil {
 		return nil, err
 	}
 	s.loadTime = time.Since(began)
@@ -126,6 +129,7 @@ func (s *Spec) load(readFile func(path string) (*source.File, error)) (err error
 		Invariants: o.Invariants, Postconditions: o.Postconditions,
 		CyclicOverrides: strings.EqualFold(o.Runtime.Properties["tlc2.tool.impl.SpecProcessor.allowCyclicRedefinitions"], "true"),
 		Cancelled:       func() bool { return o.Context != nil && o.Context.Err() != nil }}
+	selected.OtherSide, selected.OnAmbiguity = o.OtherSide, func() { s.isAmbiguous = true }
 	s.read = map[string]*source.File{}
 	selected.ReadFile = func(path string) (*source.File, error) {
 		if loaded.Load() { // A later expression can import a further module.

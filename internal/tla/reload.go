@@ -7,10 +7,9 @@ import (
 	"mc/model/transition"
 )
 
-// reloadWith implements [transition.Source.Reload]. It uses the text that s was loaded from, and prints nothing.
+// reloadWith implements [transition.Source.Reload].
 func (s *Spec) reloadWith(change transition.Reload) (*transition.System, error) {
 	o := s.options
-	o.Print, o.Warn, o.Context = nil, nil, s.budget.Load().Context()
 	o.Set = map[string]string{}
 	maps.Copy(o.Set, s.options.Set)
 	maps.Copy(o.Set, change.Set)
@@ -20,6 +19,16 @@ func (s *Spec) reloadWith(change transition.Reload) (*transition.System, error) 
 	for _, p := range change.Predicates {
 		o.Predicates = append(o.Predicates, Predicate(p))
 	}
+	changed, err := s.reload(o)
+	if err != nil {
+		return nil, err
+	}
+	return changed.System(), nil
+}
+
+// reload loads the text of s with other options. The result prints nothing.
+func (s *Spec) reload(o Options) (*Spec, error) {
+	o.Print, o.Warn, o.Context = nil, nil, s.budget.Load().Context()
 	changed := &Spec{path: s.path, options: o}
 	changed.budget.Store(s.budget.Load())
 	err := changed.load(func(path string) (*source.File, error) {
@@ -28,8 +37,5 @@ func (s *Spec) reloadWith(change transition.Reload) (*transition.System, error) 
 		}
 		return source.ReadFile(path)
 	})
-	if err != nil {
-		return nil, err
-	}
-	return changed.System(), nil
+	return changed, err
 }

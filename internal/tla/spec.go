@@ -41,6 +41,7 @@ type Spec struct {
 	hasExaminedAll atomic.Bool // see examineResumed
 
 	enumeratesEnvironment func() *ir.Expr   // returns a formula's use of every variable of IOEnv, or nil
+	isAmbiguous           bool              // see loadEitherSide
 	views                 []transition.View // those that follow the configured VIEW
 	onlySkips             atomic.Bool       // Options.Lenient has kept the definition of a disabled action
 

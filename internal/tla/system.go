@@ -115,7 +115,7 @@ func (w *worker) source() *transition.Source {
 		FormerNames: s.program.FormerNames(), WithFormerNames: written.withFormerNames, NextUses: written.nextUses,
 		Reload: s.reloadWith, Redefine: s.redefine, Constants: s.Constants,
 		Skipped: s.resolved.Skipped, Unconfigured: s.resolved.Unconfigured, UsesEnabled: s.usesEnabled, UnusedSymmetry: s.unusedSymmetry, SkippedAssumptions: s.skippedAssumptions, Slips: s.slips, OpenSuspects: s.openSuspects,
-		Mute: w.mute, IsFault: isFault,
+		Ambiguity: s.Ambiguity, OtherSide: s.otherSystem, Mute: w.mute, IsFault: isFault,
 		UseLabels: func(sys *transition.System) {
 			w.mute()
 			sys.SetNext(w.labelledNext)
@@ -130,7 +130,8 @@ func (w *worker) source() *transition.Source {
 			out.Stale = append(out.Stale, f.Path)
 		}
 		for _, w := range f.TranslationWarnings {
-			out.TranslationWarnings = append(out.TranslationWarnings, transition.SourceWarning{File: f.Path, Line: w.Span.Position().Line, Message: w.Message})
+			out.TranslationWarnings = append(out.TranslationWarnings, transition.SourceWarning{File: f.Path, Line: w.Span.Position().Line, Message: w.Message,
+				IsAmbiguity: f.Ambiguity != nil && w == f.Ambiguity.Warning})
 		}
 	}
 	for _, v := range s.resolved.Variables {

@@ -36,6 +36,9 @@ type Source struct {
 	Slips func(isSearched bool) []Slip
 	// OpenSuspects returns the mistakes that hide nothing in the states examined so far.
 	OpenSuspects func() []Slip
+	// Ambiguity returns nil unless a check must also cover the System that OtherSide loads.
+	Ambiguity func() *Ambiguity
+	OtherSide func() (*System, error)
 	// Views is nil unless a property may depend on a variable that the VIEW omits.
 	Views *Views
 	// Mute makes the worker print nothing.
@@ -290,6 +293,8 @@ type SourceWarning struct {
 	File    string
 	Line    int
 	Message string
+
+	IsAmbiguity bool // the warning is that of an [Ambiguity]
 }
 
 // UnknownString is a string that only a setting has.

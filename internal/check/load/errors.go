@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"mc/internal/base/collect"
+	"mc/internal/check/registry"
 	"mc/internal/check/specfile"
 	"mc/internal/report/judge"
 	"mc/internal/tla"
@@ -85,7 +86,7 @@ func IsEvaluationError(err error) bool {
 // ModuleCode returns the exit code for an error in a TLA+ specification, which is TLC's code,
 // or for an evaluation that reached a limit. It reports false for any other error.
 func ModuleCode(err error) (judge.Code, bool) {
-	if IsLimit(err) {
+	if IsLimit(err) || errors.As(err, new(*registry.SidesError)) {
 		return judge.Inconclusive, true
 	}
 	if e, ok := errors.AsType[*tla.Error](err); ok {

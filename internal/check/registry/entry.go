@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"reflect"
 	"strings"
+	"time"
 
 	"mc/explorer"
 	"mc/internal/base/budget"
@@ -220,10 +221,32 @@ func (e *Entry) WithCheck(check func(context.Context, Job) (*report.Outcome, err
 }
 
 // Check explores the model as job says.
-func (e *Entry) Check(ctx context.Context, job Job) (_ *report.Outcome, err error) {
+func (e *Entry) Check(ctx context.Context, job Job) (*report.Outcome, error) {
 	if e.intercept != nil {
 		return e.intercept(ctx, job)
 	}
+	began := time.Now()
+	out, err := e.search(ctx, job)
+	canResume := out != nil && out.Run.Checkpoint != ""
+	if e.ambiguity() == nil || canResume {
+		return out, err
+	}
+	o := &job.Options
+	o.Dir, o.Resume, o.Checkpoint, o.Keep, o.Result = "", false, 0, false, ""
+	if o.Timeout > 0 {
+		o.Timeout = max(time.Millisecond, (o.Timeout - time.Since(began)).Truncate(time.Millisecond))
+	}
+	return withOtherSide(e, searchedSide(out, err), func(other *Entry) side[report.Outcome] {
+		second, err := other.search(ctx, job)
+		if second != nil && out != nil {
+			second.Run.Kept = out.Run.Kept
+		}
+		return searchedSide(second, err)
+	})
+}
+
+// search is Check for one reading of the model.
+func (e *Entry) search(ctx context.Context, job Job) (_ *report.Outcome, err error) {
 	defer func() { err = ErrorOf(err) }()
 	in, err := e.Instantiate(job.Set, job.Without)
 	if err != nil {

@@ -13,7 +13,17 @@ import (
 )
 
 // Walk takes random walks of the model under job.Set, without job.Without.
-func (e *Entry) Walk(ctx context.Context, job Job, o simulate.Options) (_ *report.Simulation, err error) {
+func (e *Entry) Walk(ctx context.Context, job Job, o simulate.Options) (*report.Simulation, error) {
+	if e.ambiguity() == nil {
+		return e.walk(ctx, job, o)
+	}
+	o.Timeout = (o.Timeout + 1) / 2
+	walk := func(e *Entry) side[report.Simulation] { return walkedSide(e.walk(ctx, job, o)) }
+	return withOtherSide(e, walk(e), walk)
+}
+
+// walk is Walk for one reading of the model.
+func (e *Entry) walk(ctx context.Context, job Job, o simulate.Options) (_ *report.Simulation, err error) {
 	defer e.guard(&err)
 	in, err := e.Instantiate(job.Set, job.Without)
 	if err != nil {

@@ -97,6 +97,11 @@ func (r Replay) loadAsRecorded(ctx context.Context, path string, o tla.Options, 
 	}
 	module, err := r.Modules.load(ctx, path, o, r.Timeout)
 	environment := recordedEnvironment(f)
+	if err == nil && module.Ambiguity() != nil && !allowsSteps(module) {
+		if other, err := module.OtherSide(); err == nil && allowsSteps(other) {
+			return other, nil
+		}
+	}
 	if err == nil {
 		mayDiffer := environment != nil || (module.DiffersFromLenient() || len(f.Without) > 0) && f.Source.Changed(module.System()) == nil
 		if !mayDiffer || allowsSteps(module) {

@@ -1,6 +1,7 @@
 package tlc
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"os"
@@ -243,7 +244,8 @@ func (r *run) printCaveats(out *report.Outcome) {
 	skipped := false
 	for _, p := range out.Properties {
 		if skipped = skipped || p.SkippedFairness; p.Kind.Temporal() && p.Verdict != model.Holds {
-			r.warnf(codeConstraints, "The verdict on the property %s is %s: %s", p.Name, p.Verdict, p.Witness)
+			reason := cmp.Or(p.Witness, strings.TrimPrefix(out.Omissions().Of(p.Name).Suffix(), "; "), "a constraint excludes states")
+			r.warnf(codeConstraints, "The verdict on the property %s is %s: %s", p.Name, p.Verdict, reason)
 		}
 	}
 	if skipped {

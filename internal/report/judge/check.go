@@ -117,6 +117,9 @@ func Check(r Result, o Options) (j Judgement) {
 		j.Code = Worse(j.Code, codeIf(incomplete, Inconclusive))
 		j.Code = Worse(j.Code, codeIf(r.Verdict == model.Vacuous, Unmet))
 	}
+	if slices.ContainsFunc(gaps, func(m Omission) bool { return m.Scope == Disputed }) {
+		j.Code = Inconclusive
+	}
 	return j
 }
 

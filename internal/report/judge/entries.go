@@ -59,8 +59,12 @@ func OfView(property string, limit *explorer.ViewLimit) Omissions {
 func OfTranslations(warnings []transition.SourceWarning) (list Omissions) {
 	for _, w := range warnings {
 		place := fmt.Sprintf("%s:%d", filepath.Base(w.File), w.Line)
-		list = append(list, Omission{Kind: AlteredTranslation, File: w.File, Line: w.Line, Detail: place + ": " + w.Message,
-			Text: "the PlusCal translation changes the algorithm's meaning at " + place})
+		m := Omission{Kind: AlteredTranslation, File: w.File, Line: w.Line, Detail: place + ": " + w.Message, IsAmbiguity: w.IsAmbiguity,
+			Text: "the PlusCal translation changes the algorithm's meaning at " + place}
+		if w.IsAmbiguity {
+			m.Text = "the PlusCal algorithm and its translation differ at " + place
+		}
+		list = append(list, m)
 	}
 	return list
 }

@@ -36,6 +36,8 @@ type Omission struct {
 
 	// Separate marks a gap that changes no verdict, so that no expected verdict accepts it.
 	Separate bool `json:"-"`
+
+	IsAmbiguity bool `json:"-"` // see transition.SourceWarning
 }
 
 // Scope says who chose an omission. The origin of an omission decides its effect, and its kind does not.
@@ -46,6 +48,7 @@ const (
 	Gap          Scope = ""              // mc's own choice, or an input that defeats itself
 	Chosen       Scope = "chosen"        // the user's bounds or settings, or the default sizes and faults
 	UnlessStrict Scope = "unless-strict" // the user's choice, which [Options.Strict] rejects
+	Disputed     Scope = "disputed"      // another reading of the input has another result, so not even a counterexample decides the check
 	Harmless     Scope = "harmless"      // it can hide an evaluation error, but no violation
 )
 
@@ -138,7 +141,7 @@ func (m Omission) clause(n int) string {
 // Gaps returns the omissions that keep a property from passing, unless an expectation accepts them.
 func (list Omissions) Gaps(o Options) Omissions {
 	return slices.DeleteFunc(slices.Clone(list), func(m Omission) bool {
-		return m.Scope != Gap && (m.Scope != UnlessStrict || !o.Strict)
+		return m.Scope != Gap && m.Scope != Disputed && (m.Scope != UnlessStrict || !o.Strict)
 	})
 }
 

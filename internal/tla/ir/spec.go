@@ -97,6 +97,15 @@ type Source struct {
 
 	// TranslationWarnings lists the places where the PlusCal translation changes the algorithm's meaning.
 	TranslationWarnings []Warning
+
+	Ambiguity *Ambiguity // nil unless the user may mean either the algorithm or the translation
+}
+
+// Ambiguity describes a PlusCal algorithm and a translation that differ in an unknown way. See transition.Ambiguity.
+type Ambiguity struct {
+	Warning            // for a check of only one side
+	Side, OtherSide    string
+	Difference, Remedy string
 }
 
 // Warning reports input that TLC accepts but that is probably a mistake.

@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// IsCurrent reports whether text, from which r was translated, already has an up-to-date translation.
-func (r *Result) IsCurrent(text string) bool {
+// IsWrittenIn reports whether text, from which r was translated, already has the lines of this translation.
+func (r *Result) IsWrittenIn(text string) bool {
 	if sameLines(text, r.Text) {
 		return true
 	}

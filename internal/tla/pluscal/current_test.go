@@ -21,10 +21,10 @@ func TestEmptyThenOfEarlierReleaseIsCurrent(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if r.IsCurrent(c.text) != c.isCurrent || strings.Contains(r.Text, "TRUE") {
-			t.Errorf("%s: IsCurrent is %t, and the translation is\n%s", name, !c.isCurrent, r.Text)
+		if r.IsWrittenIn(c.text) != c.isCurrent || strings.Contains(r.Text, "TRUE") {
+			t.Errorf("%s: IsWrittenIn is %t, and the translation is\n%s", name, !c.isCurrent, r.Text)
 		}
-		if p, err := Prepare(c.text, compareText, true); err != nil || (p.Stale == "") != c.isCurrent {
+		if p, err := Prepare(c.text, compareText, asWritten); err != nil || (p.Difference == nil) != c.isCurrent {
 			t.Errorf("%s: got %+v, %v", name, p, err)
 		}
 	}

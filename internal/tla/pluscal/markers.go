@@ -81,6 +81,8 @@ func (m module) hasTranslation() bool {
 	return err != nil || s.rest != "" && !strings.HasPrefix(s.rest, "====")
 }
 
+func (m module) stored() string { return strings.Join(m.translation, "\n") }
+
 // isGenerated reports whether the old translation is empty or has its original checksum.
 func (m *module) isGenerated() bool {
 	text := strings.Join(m.translation, "")

@@ -1,7 +1,6 @@
 package pluscal
 
 import (
-	"fmt"
 	"regexp"
 	"slices"
 	"sort"
@@ -13,15 +12,10 @@ import (
 type Prepared struct {
 	// Text is the module. It contains a fresh translation if its own is missing or has been replaced.
 	Text string
-	// Stale is empty, unless the module's own translation does not match the
-	// algorithm. It then says how the two differ.
-	Stale string
-	// IsEdited is set if the checksums show that only the stale translation was edited. Text then keeps it.
-	IsEdited bool
-	// MayHaveOtherOption is set with IsEdited if the checksums cannot rule out that an option has changed too.
-	MayHaveOtherOption bool
-	// Invalid is set if the translation is stale because the algorithm has an error.
-	Invalid bool
+	// Difference is nil unless the module's own translation differs from a fresh one.
+	Difference *Difference
+	// Side is the side that Text has if there is a Difference.
+	Side Side
 	// Termination reports whether the module has the option of that name.
 	Termination bool
 	// Warnings are those of a fresh translation.
@@ -94,23 +88,24 @@ func MarkerHint(text string) string {
 	return "if the comment contains a PlusCal algorithm, start it with " + Keywords
 }
 
-// Comparer describes the first difference in meaning between a module's own translation
-// and a fresh one, or returns "". It needs the parser of TLA+, which this package cannot import.
-type Comparer func(stored, fresh string) string
-
-// Prepare translates a module that has no translation, and otherwise compares the
-// module's translation with a fresh one, which replaces a stale one unless keepsStale is set.
-// The lines of text must end in "\n". The error is ErrNoAlgorithm or an *Error.
-func Prepare(text string, compare Comparer, keepsStale bool) (*Prepared, error) {
+// Prepare translates a module that has no translation, and otherwise compares the module's translation with a fresh
+// one. If they differ, choose selects the side that the result has. The lines of text must end in "\n".
+// The error is ErrNoAlgorithm or an *Error.
+func Prepare(text string, compare Comparer, choose func(*Difference) Side) (*Prepared, error) {
 	from, at, translated := find(text)
 	if at < 0 {
 		return nil, ErrNoAlgorithm
 	}
+	m := splitModule(text, from)
 	// An existing translation may have been made with the option -label.
 	r, err := translateFrom(text, from, Options{AddLabels: translated})
-	if err != nil && translated && keepsStale {
-		return &Prepared{Text: text, Stale: "the algorithm has an error at " + err.Error(), Invalid: true}, nil
-	} else if err != nil {
+	if err != nil && translated {
+		d := &Difference{Text: "the PlusCal algorithm has an error at " + err.Error(), IsAmbiguous: !m.isGenerated()}
+		if choose(d) == Translation {
+			return &Prepared{Text: text, Difference: d, Side: Translation}, nil
+		}
+	}
+	if err != nil {
 		return nil, err
 	}
 	if former := r.formerTranslation(text, from); former != nil {
@@ -119,46 +114,19 @@ func Prepare(text string, compare Comparer, keepsStale bool) (*Prepared, error) 
 	p := &Prepared{Text: r.Text, Termination: r.Options.Termination, Warnings: r.Warnings, start: r.start, shift: len(r.Text) - len(text)}
 	checked := r.translation()
 	if translated {
-		m := splitModule(text, from)
-		stored := strings.Join(m.translation, "\n")
-		if p.Stale = compare(stored, r.translation()); strings.HasSuffix(p.Stale, " Spec") || strings.HasSuffix(p.Stale, " Next") {
-			p.Stale += r.missingOption(text, from, stored, compare)
+		p.Side = Translation
+		if p.Difference = r.differenceFrom(text, from, compare); p.Difference != nil {
+			p.Side = choose(p.Difference)
 		}
-		p.IsEdited = p.Stale != "" && r.onlyTranslationDiffers(m)
-		p.MayHaveOtherOption = p.IsEdited && !r.isRecordedIn(m) && behaviorOf(stored) != behaviorOf(r.translation())
-		if p.Stale == "" || p.IsEdited || keepsStale {
-			p.Text, p.start, p.shift, checked = text, len(m.before)+len(m.begin), 0, stored
-		}
+	}
+	if p.Side == Translation {
+		p.Text, p.start, p.shift, checked = text, len(m.before)+len(m.begin), 0, m.stored()
 	}
 	p.end = p.start + len(checked)
 	stored, _ := definitions(checked)
 	fresh, _ := definitions(r.translation())
 	p.link(stored, fresh, r)
 	return p, nil
-}
-
-// onlyTranslationDiffers reports whether the checksums of m show an edit of the translation and none of the algorithm.
-// They cannot show that for a fair algorithm, because all of those have the same checksum.
-func (r *Result) onlyTranslationDiffers(m module) bool {
-	sums := checksumPattern().FindStringSubmatch(m.begin)
-	return sums != nil && !r.fair && sums[1] == r.checksum && sums[2] != "" && !m.isGenerated()
-}
-
-// behaviorOf returns the definitions of a translation that depend on its options, which the algorithm's checksum omits.
-func behaviorOf(translation string) (keys string) {
-	defs, _ := definitions(translation) // The parser reports an invalid translation.
-	for _, d := range defs {
-		if name := d.tokens[0].text; name == "Next" || name == "Spec" {
-			keys += d.key + "\n"
-		}
-	}
-	return keys
-}
-
-// isRecordedIn reports whether m has the checksum of this translation, whatever text it now has.
-func (r *Result) isRecordedIn(m module) bool {
-	sums := checksumPattern().FindStringSubmatch(m.begin)
-	return sums != nil && sums[2] == checksum(strings.Join(r.lines, ""))
 }
 
 // Range returns the offsets of the translation in Text.
@@ -170,19 +138,6 @@ func (p *Prepared) InLaterModule(offset int) bool {
 }
 
 func (r *Result) translation() string { return strings.Join(r.lines, "\n") }
-
-// missingOption names the option, if any, with which the algorithm has the stored
-// translation. The user either passed it to pcal.trans or has since edited the module.
-func (r *Result) missingOption(text string, from int, stored string, compare Comparer) string {
-	for _, name := range []string{"wf", "sf", "wfNext", "nof", "noDoneDisjunct"} {
-		opts := Options{AddLabels: true, fillsEmptyThen: r.Options.fillsEmptyThen}
-		_, _ = opts.Set([]string{name}) // The name is valid.
-		if other, err := translateFrom(text, from, opts); err == nil && compare(stored, other.translation()) == "" {
-			return fmt.Sprintf(" (to keep the translation, add the comment (* PlusCal options (%s) *))", name)
-		}
-	}
-	return ""
-}
 
 // definition is a declaration or definition in a translation.
 type definition struct {

@@ -16,7 +16,7 @@ func compareText(stored, fresh string) string {
 
 func TestProseIsNotAnAlgorithm(t *testing.T) {
 	for _, text := range []string{"", `\* Start it with "--algorithm" or "--fair".`, `\* --fairness begin`, "(* --algorithm is the keyword *)"} {
-		if _, err := Prepare(text, compareText, true); !errors.Is(err, ErrNoAlgorithm) {
+		if _, err := Prepare(text, compareText, asWritten); !errors.Is(err, ErrNoAlgorithm) {
 			t.Errorf("%q: got %v", text, err)
 		}
 	}
@@ -25,7 +25,7 @@ func TestProseIsNotAnAlgorithm(t *testing.T) {
 func TestLocate(t *testing.T) {
 	stored := goldenModules(t)["Procedures.tla"] + "the end"
 	for _, text := range []string{stored, withoutTranslation(stored)} {
-		p, err := Prepare(text, compareText, true)
+		p, err := Prepare(text, compareText, asWritten)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -58,3 +58,5 @@ func TestMisspelledStartOfTranslatedAlgorithm(t *testing.T) {
 		}
 	}
 }
+
+func asWritten(*Difference) Side { return Translation }

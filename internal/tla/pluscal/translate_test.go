@@ -202,7 +202,7 @@ func FuzzTranslate(f *testing.F) {
 	}
 	f.Add(inModule(`{ macro m(a) { a[1] := a } variable x; { m(x.f) } }`))
 	f.Fuzz(func(t *testing.T, text string) {
-		if p, err := Prepare(text, compareText, true); err == nil {
+		if p, err := Prepare(text, compareText, asWritten); err == nil {
 			for i := 0; i < len(p.Text); i += 7 {
 				if from, to := p.Locate(i, min(i+9, len(p.Text))); from < 0 || from > to || to > len(text) {
 					t.Fatalf("offset %d is located at %d to %d", i, from, to)

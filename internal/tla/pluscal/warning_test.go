@@ -188,16 +188,16 @@ func TestAlgorithmAboveModule(t *testing.T) {
 			translate(t, draft+inner): "inner", // The translation is above the module too.
 			translate(t, draft+strings.Replace(inner, "====", markers+"====", 1)): "draft",
 		} {
-			p, err := Prepare(text, compareText, true)
+			p, err := Prepare(text, compareText, asWritten)
 			if err != nil {
 				t.Fatal(err)
 			}
-			if _, module, _ := strings.Cut(p.Text, "MODULE"); !strings.Contains(module, "VARIABLES pc, "+want) || len(p.Warnings) != 1 || p.Stale != "" {
+			if _, module, _ := strings.Cut(p.Text, "MODULE"); !strings.Contains(module, "VARIABLES pc, "+want) || len(p.Warnings) != 1 || p.Difference != nil {
 				t.Errorf("%s: got %+v", text, p)
 			}
 		}
 	}
-	if p, err := Prepare("The --algorithm below is new.\n"+inner, compareText, true); err != nil || len(p.Warnings) > 0 {
+	if p, err := Prepare("The --algorithm below is new.\n"+inner, compareText, asWritten); err != nil || len(p.Warnings) > 0 {
 		t.Errorf("prose above the module: got %v, %v", p, err)
 	}
 }

@@ -24,7 +24,7 @@ type algorithm struct {
 }
 
 // parse parses a module. If the module has an algorithm and no translation,
-// the result includes a fresh translation. So it does if the translation is stale.
+// the result includes a fresh translation. So it does if chooseSide selects the algorithm.
 func (l *loader) parse(file *source.File) *syntax.Module {
 	offset, translated := pluscal.Find(file.Text)
 	if offset < 0 {
@@ -42,7 +42,7 @@ func (l *loader) parse(file *source.File) *syntax.Module {
 			return tree
 		}
 	}
-	p, err := pluscal.Prepare(file.Text, compareTranslations, l.Lenient)
+	p, err := pluscal.Prepare(file.Text, compareTranslations, l.chooseSide)
 	if e, ok := errors.AsType[*pluscal.Error](err); ok {
 		d := source.Errorf(source.Syntax, spanAt(file, e.Offset), "%s", e.Msg)
 		if note := e.Note(); note != "" {
@@ -68,22 +68,8 @@ func (l *loader) parse(file *source.File) *syntax.Module {
 		}
 	}
 	faults := len(l.warnings) - first
-	switch {
-	case p.Stale == "":
-	case p.MayHaveOtherOption:
+	if p.Difference != nil && l.warnOfDifference(at, p) {
 		faults++
-		l.warn(at, "the PlusCal translation was edited by hand, and its checksum cannot rule out a changed option: %s. mc checks the translation; to check the algorithm, run mc translate %s", p.Stale, file.Name)
-	case p.IsEdited:
-		l.warn(at, "the PlusCal translation was edited by hand: %s. mc checks the edited translation, because the algorithm has not changed", p.Stale)
-	case !l.Lenient:
-		l.warn(at, "the PlusCal translation is stale: %s. mc checks the algorithm; to update the translation, run mc translate %s", p.Stale, file.Name)
-	default:
-		faults++
-		before := ""
-		if p.Invalid {
-			before = "correct the algorithm and "
-		}
-		l.warn(at, "the PlusCal translation is stale: %s. mc uses the old translation; to update it, %srun mc translate %s", p.Stale, before, file.Name)
 	}
 	doubts := slices.Clone(l.warnings[first:])
 	l.algorithms[file] = algorithm{*p, doubts, slices.Clip(doubts[:faults]), conditional}

@@ -51,6 +51,10 @@ type Options struct {
 	AllowAmbiguous bool
 	// Lenient keeps a stale PlusCal translation, and only warns about a misspelled setting.
 	Lenient bool
+	// OtherSide selects the second side of a module whose algorithm and translation both need a check.
+	OtherSide bool
+	// OnAmbiguity, if set, is called for each such module, even if loading then fails.
+	OnAmbiguity func()
 	// Check, if not nil, replaces the INVARIANT and PROPERTY sections by these definitions.
 	Check []string
 	// Predicates are expressions about a state or a step. They can use the names of a Scope.
@@ -92,6 +96,7 @@ func LoadWithScope(options Options) (spec *ir.Spec, scope Scope, err error) {
 	spec, scope = buildModel(root, cfg, l)
 	spec.Unconfigured = l.reportMissingConfig(spec)
 	spec.Sources, spec.Warnings = slices.Clip(l.sources), slices.Clip(l.warnings)
+	l.ignoreFairness(spec)
 	spec.UnknownStrings, spec.HasMisspelling = unknown, l.hasMisspelling
 	scope.model.loaded, l.Cancelled = true, nil
 	return spec, scope, nil

@@ -22,9 +22,9 @@ func compareTranslations(stored, fresh string) string {
 	case oldErr != nil && err != nil && slices.Equal(strings.Fields(stored), strings.Fields(fresh)):
 		return "" // The loader reports the error.
 	case oldErr != nil:
-		return "the translation is not valid TLA+"
+		return "the PlusCal translation is not valid TLA+"
 	case err != nil:
-		return "an expression in the algorithm is not valid TLA+"
+		return "an expression in the PlusCal algorithm is not valid TLA+"
 	}
 	for i := range max(len(old), len(current)) {
 		if i < min(len(old), len(current)) && old[i].shape == current[i].shape {
@@ -35,9 +35,9 @@ func compareTranslations(stored, fresh string) string {
 			statements = old
 		}
 		if name := statements[i].name; name != "" {
-			return "the algorithm and the translation differ at " + name
+			return "the PlusCal algorithm and its translation differ at " + name
 		}
-		return "the algorithm and the translation declare different variables"
+		return "the PlusCal algorithm and its translation declare different variables"
 	}
 	return ""
 }

@@ -12,15 +12,20 @@ import (
 
 func staleness(t *testing.T, text string) string {
 	t.Helper()
-	p, err := pluscal.Prepare(text, compareTranslations, true)
+	p, err := pluscal.Prepare(text, compareTranslations, asWritten)
 	if err != nil {
 		t.Fatal(err)
 	}
 	if p.Text != text {
 		t.Error("the stored translation was replaced")
 	}
-	return p.Stale
+	if p.Difference == nil {
+		return ""
+	}
+	return p.Difference.Text + "; options (" + p.Difference.Options + ")"
 }
+
+func asWritten(*pluscal.Difference) pluscal.Side { return pluscal.Translation }
 
 // wantStaleness replaces the first occurrence of old in a translated module.
 func wantStaleness(t *testing.T, text, old, new, want string) {
@@ -89,11 +94,11 @@ func TestStalenessFollowsTheParsedForm(t *testing.T) {
 		{await, "            => x > 0", "         => x > 0", "differ at a"},
 		{await, "            => x > 0", "               => x > 0", ""},
 		{plain, "x + 1", "(x) + (1)", ""},
-		{plain, "x + 1", "x +", "an expression in the algorithm is not valid"},
+		{plain, "x + 1", "x +", "an expression in the PlusCal algorithm is not valid"},
 		{plain, "Terminating == pc = \"Done\" /\\", "Terminating == pc = \"a\" /\\", "differ at Next"},
 		{plain, "(* --alg", "\\* PlusCal options (wf)\n(* --alg", "differ at Spec"},
 		{plain, "(* --alg", "\\* PlusCal options (lineWidth 100)\n(* --alg", ""},
-		{"\\* PlusCal options (wf)\n" + plain, "PlusCal options (wf)", "", "differ at Spec (to keep the translation, add the comment (* PlusCal options (wf) *))"},
+		{"\\* PlusCal options (wf)\n" + plain, "PlusCal options (wf)", "", "differ at Spec; options (wf)"},
 		{"\\* PlusCal options (noDoneDisjunct)\n" + plain, "PlusCal options (noDoneDisjunct)", "", "options (noDoneDisjunct)"},
 		{"\\* PlusCal options (nof)\n" + fair, "PlusCal options (nof)", "", "options (nof)"},
 		{"\\* The BEGIN TRANSLATION line is below.\nOne == 1\n\\* So is END TRANSLATION.\n" + plain, "", "", ""},
@@ -123,12 +128,12 @@ func TestEditOfFairnessMayBeAChangedOption(t *testing.T) {
 		{fair, []string{"/\\ WF_vars(P)", "", "(* --alg", "\\* This line moves the assertion.\n(* --alg"}, true},
 	} {
 		text := strings.NewReplacer(c.edits...).Replace(translated(t, c.body))
-		p, err := pluscal.Prepare(text, compareTranslations, false)
+		p, err := pluscal.Prepare(text, compareTranslations, func(d *pluscal.Difference) pluscal.Side { return d.Side })
 		if err != nil {
 			t.Fatal(err)
 		}
-		if p.Text != text || p.MayHaveOtherOption != c.isDoubted {
-			t.Errorf("%q: MayHaveOtherOption is %t, and mc checks\n%s", c.edits, p.MayHaveOtherOption, p.Text)
+		if p.Text != text || p.Difference.IsAmbiguous != c.isDoubted {
+			t.Errorf("%q: IsAmbiguous is %t, and mc checks\n%s", c.edits, p.Difference.IsAmbiguous, p.Text)
 		}
 	}
 }
@@ -164,9 +169,9 @@ func TestCorpusAlgorithmsHaveNoWarnings(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if p, err := pluscal.Prepare(file.Text, compareTranslations, true); err == nil {
-			if count++; p.Stale != "" || len(p.Warnings) > 0 {
-				t.Errorf("%s: %s %v", path, p.Stale, p.Warnings)
+		if p, err := pluscal.Prepare(file.Text, compareTranslations, asWritten); err == nil {
+			if count++; p.Difference != nil || len(p.Warnings) > 0 {
+				t.Errorf("%s: %v %v", path, p.Difference, p.Warnings)
 			}
 		}
 	}
