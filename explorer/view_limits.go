@@ -5,6 +5,7 @@ package explorer
 import (
 	"cmp"
 	"path/filepath"
+	"slices"
 
 	"mc/model"
 	"mc/model/transition"
@@ -37,7 +38,7 @@ func (v *viewSearches) withLimits(view transition.View, opt Options) Options {
 	if view.IsAdded {
 		opt.MaxStates = cmp.Or(opt.MaxStates, max(addedViewStates, 2*v.firstStates))
 	} else {
-		own := max(configuredViewStates, v.firstStates/4)
+		own := v.configuredLimit()
 		opt.MaxStates = min(own, cmp.Or(opt.MaxStates, own))
 	}
 	if view.IsProbe {
@@ -54,6 +55,17 @@ func (v *viewSearches) withLimits(view transition.View, opt Options) Options {
 		}
 	}
 	return opt
+}
+
+// configuredLimit returns the limit on states of the next search for the properties of the configuration.
+// Once a limit has stopped a search, no later one can make them hold, so it only looks for a short trace.
+func (v *viewSearches) configuredLimit() uint64 {
+	limit := max(configuredViewStates, v.firstStates/4)
+	isBounded := func(p PropertyResult[transition.State]) bool { return p.ViewLimit != nil && !p.ViewLimit.IsAdded }
+	if len(v.result.Cut.Reasons) > 0 || slices.ContainsFunc(v.result.Properties, isBounded) {
+		return limit / 8
+	}
+	return limit
 }
 
 // stopAtView weakens the verdict on a property whose further search has stopped at its limit.
