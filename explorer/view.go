@@ -229,10 +229,7 @@ func (v *viewSearches) searchUnder(view transition.View, opt Options) (r *Result
 	} else if err != nil {
 		return nil, false, err
 	}
-	ownsMemory := limited.Memory != opt.Memory || !view.IsAdded
-	before := len(r.Cut.Reasons)
-	r.Cut.Reasons = slices.DeleteFunc(r.Cut.Reasons, func(why Reason) bool { return !endsCheck(why) || why.Kind == Memory && ownsMemory })
-	isAtLimit = before > 0 && len(r.Cut.Reasons) == 0
+	isAtLimit = removeViewLimits(&r.Cut, limited.Memory != opt.Memory || !view.IsAdded)
 	for _, p := range r.Properties {
 		if r.Exhaustive && v.belongsTo(p.Name, view) {
 			v.exhausted = append(v.exhausted, p.Name)

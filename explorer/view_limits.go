@@ -68,6 +68,14 @@ func (v *viewSearches) configuredLimit() uint64 {
 	return limit
 }
 
+// removeViewLimits removes the limits that concern only a further search, and reports whether they alone have stopped it.
+// Any other limit leaves the whole check incomplete.
+func removeViewLimits(cut *Cut, ownsMemory bool) bool {
+	isCut := len(cut.Reasons) > 0
+	cut.Reasons = slices.DeleteFunc(cut.Reasons, func(why Reason) bool { return !endsCheck(why) || why.Kind == Memory && ownsMemory })
+	return isCut && len(cut.Reasons) == 0
+}
+
 // stopAtView weakens the verdict on a property whose further search has stopped at its limit.
 func (p *PropertyResult[S]) stopAtView(limit ViewLimit) {
 	if p.ViewLimit != nil {

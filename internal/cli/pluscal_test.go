@@ -89,7 +89,7 @@ func TestTranslationWarningsInResults(t *testing.T) {
 func TestIndentationMakesTranslationStale(t *testing.T) {
 	copyOf(t, "testdata/pluscal")
 	_, errors := runLine(t, judge.Safety, "check PcalIndent.tla")
-	wantText(t, errors, "the PlusCal translation is stale", "differ at Inv")
+	wantText(t, errors, "the translation is stale", "differ at Inv")
 	runLine(t, judge.Safety, "simulate PcalIndent.tla --walks 1")
 	out, _ := runLine(t, judge.Safety, "check PcalIndent.tla --report github")
 	wantText(t, out, "::warning file=PcalIndent.tla,")

@@ -99,6 +99,8 @@ func (r Replay) loadAsRecorded(ctx context.Context, path string, o tla.Options, 
 	environment := recordedEnvironment(f)
 	if err == nil && module.Ambiguity() != nil && !allowsSteps(module) {
 		if other, err := module.OtherSide(); err == nil && allowsSteps(other) {
+			sides := other.Ambiguity()
+			sendWarnings(r.WarnOfReading, fmt.Sprintf("mc reads the PlusCal %s of %s, because the %s does not allow the trace", sides.Side, sides.File, sides.OtherSide))
 			return other, nil
 		}
 	}

@@ -50,7 +50,7 @@ func (r *Result) differenceFrom(text string, from int, compare Comparer) *Differ
 	added := r.reproducingOptions(text, from, compare)
 	if added != nil {
 		written, _ := optionsStatement(text)
-		d.Options = strings.Join(append(strings.Fields(strings.ReplaceAll(written, ",", " ")), added...), ", ")
+		d.Options = strings.TrimLeft(strings.Join(strings.Fields(written), " ")+", "+strings.Join(added, ", "), ", ")
 		d.OnlyInFairness = len(added) == 1 && slices.Contains(fairnessOptions, added[0])
 	}
 	switch {

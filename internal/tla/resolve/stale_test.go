@@ -61,7 +61,7 @@ func TestStaleTranslations(t *testing.T) {
 		{"Procedures.tla", "total > round }", "total > round", "has an error at line"},
 		{"Procedures.tla", `/\ total = 0`, `/\ total = 1`, "differ at Init"},
 		{"Procedures.tla", `/\ total = 0`, "`", "not valid"},
-		{"Sequential.tla", "termination, ", "", "add the comment (* PlusCal options (wf) *)"},
+		{"Sequential.tla", "termination, ", "", "-lineWidth 60, wf)"},
 		{"Endless.tla", "1 - n }", "n }", "differ at Counter"}, // a fair algorithm has a constant checksum
 		{"Endless.tla", "--fair algorithm", "--algorithm", "differ at Spec"},
 		{"Gate.tla", "", "", ""},

@@ -17,9 +17,10 @@ func TestOnlyTheUsersLimitBeyondAViewWithdrawsAPass(t *testing.T) {
 		{Reason{Kind: Timeout}, model.Inconclusive},
 		{Reason{Kind: Interrupted}, model.Inconclusive},
 	} {
-		r := &Result[transition.State]{Verdict: model.Holds, Properties: []PropertyResult[transition.State]{{Verdict: model.Holds}}}
+		r := &Result[transition.State]{Verdict: model.Holds, Exhaustive: true, Properties: []PropertyResult[transition.State]{{Verdict: model.Holds}}}
 		wider := &Result[transition.State]{Cut: Cut{Reasons: []Reason{test.why}}}
-		addTracesBeyondView(r, wider)
+		searches := viewSearches{m: new(transition.System), result: r}
+		searches.add(transition.View{IsProbe: true}, wider, removeViewLimits(&wider.Cut, false))
 		if r.Verdict != test.want || r.Properties[0].Verdict != test.want {
 			t.Errorf("after %v, got %s, want %s", test.why, r.Verdict, test.want)
 		}
