@@ -8,6 +8,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 	"time"
 
 	"mc/model"
@@ -133,11 +134,11 @@ func (v *viewSearches) repeatFirst(properties []string) (err error) {
 // the counts, unless it stops at the limit of the view.
 func (v *viewSearches) searchExtended(opt Options) error {
 	view := v.m.Source.Views.Further[0]
-	r, isAtLimit, err := v.searchUnder(view, opt)
+	r, stop, err := v.searchUnder(view, opt)
 	if err != nil {
 		return err
 	}
-	if !isAtLimit {
+	if stop.cause == "" {
 		if v.result != nil {
 			addFindings(r, v.result)
 		}
@@ -150,7 +151,7 @@ func (v *viewSearches) searchExtended(opt Options) error {
 		}
 	}
 	v.result.Checkpoint = r.Checkpoint
-	v.add(view, r, true)
+	v.add(view, r, stop)
 	return nil
 }
 
@@ -163,14 +164,17 @@ func (v *viewSearches) supplement(view transition.View) error {
 	opt := Options{Workers: o.Workers, Fairness: o.Fairness, EagerFairness: o.EagerFairness, StopAtFirst: o.StopAtFirst,
 		Symmetry: o.Symmetry && !v.result.Unreduced, MaxDepth: o.MaxDepth, MaxStates: o.MaxStates, Timeout: o.Timeout,
 		Memory: o.Memory, Progress: o.Progress, root: o.root}
+	if v.result.Complete { // The user's limit on depth concerns the search that the result shows.
+		opt.MaxDepth = 0
+	}
 	for _, p := range v.result.Properties {
 		if v.isOpen(p, view) {
 			opt.Check = append(opt.Check, p.Name)
 		}
 	}
-	r, isAtLimit, err := v.searchUnder(view, opt)
+	r, stop, err := v.searchUnder(view, opt)
 	if err == nil {
-		v.add(view, r, isAtLimit)
+		v.add(view, r, stop)
 	}
 	return err
 }
@@ -218,24 +222,25 @@ func (v *viewSearches) search(m *transition.System, opt Options) (*Result[transi
 	return r, err
 }
 
-// searchUnder runs a further search, which prints nothing. It reports whether the limit of the view has stopped it.
-func (v *viewSearches) searchUnder(view transition.View, opt Options) (r *Result[transition.State], isAtLimit bool, err error) {
+// searchUnder runs a further search, which prints nothing. It also returns the limit of the view that has stopped it.
+func (v *viewSearches) searchUnder(view transition.View, opt Options) (r *Result[transition.State], stop viewStop, err error) {
 	m := muted(v.m.WithView(view.Variables...)).WithoutPostconditions()
 	limited := v.withLimits(view, opt)
 	search := func(opt Options) (*Result[transition.State], error) { return v.search(m, opt) }
 	r, err = rehearseFirst(m, limited, v.result, search)
 	if failure, ok := errors.AsType[*transition.Failure](err); ok && !v.m.Source.IsFault(err) {
-		return v.beforeOverflow(failure, limited, search), true, nil
+		cause, _, _ := strings.Cut(failure.Err.Error(), "\n")
+		return v.beforeOverflow(failure, limited, search), viewStop{cause: cause}, nil
 	} else if err != nil {
-		return nil, false, err
+		return nil, viewStop{}, err
 	}
-	isAtLimit = removeViewLimits(&r.Cut, limited.Memory != opt.Memory || !view.IsAdded)
+	stop = removeViewLimits(&r.Cut, limited.Memory != opt.Memory || !view.IsAdded)
 	for _, p := range r.Properties {
 		if r.Exhaustive && v.belongsTo(p.Name, view) {
 			v.exhausted = append(v.exhausted, p.Name)
 		}
 	}
-	return r, isAtLimit, v.withdrawOpenLassos(r, view.Variables)
+	return r, stop, v.withdrawOpenLassos(r, view.Variables)
 }
 
 // beforeOverflow returns the traces of a search in which an omitted variable has outgrown mc's values.
@@ -252,7 +257,7 @@ func (v *viewSearches) beforeOverflow(failure *transition.Failure, opt Options, 
 }
 
 // add gives the result the findings and the limits of a further search.
-func (v *viewSearches) add(view transition.View, other *Result[transition.State], isAtLimit bool) {
+func (v *viewSearches) add(view transition.View, other *Result[transition.State], stop viewStop) {
 	r := v.result
 	for i := range r.Properties {
 		p := &r.Properties[i]
@@ -260,8 +265,9 @@ func (v *viewSearches) add(view transition.View, other *Result[transition.State]
 		if view.IsProbe || !v.belongsTo(p.Name, view) || !v.isOpen(*p, view) {
 			continue
 		}
-		if isAtLimit && len(r.Cut.Reasons) == 0 {
-			p.stopAtView(ViewLimit{View: v.m.Source.Views.Name, Variables: view.Variables, IsAdded: view.IsAdded})
+		if stop.cause != "" && len(r.Cut.Reasons) == 0 {
+			p.stopAtView(ViewLimit{View: v.m.Source.Views.Name, Variables: view.Variables, IsAdded: view.IsAdded,
+				Cause: stop.cause, IsRaisable: stop.isRaisable})
 		} else if found != nil && p.Kind.Temporal() && other.Complete {
 			*p = *found
 		}
@@ -282,15 +288,15 @@ func addFindings(r, other *Result[transition.State]) {
 			*own, hasAdded = p, true
 		}
 	}
-	if !hasAdded {
-		return
-	}
-	r.Verdict, r.FirstViolated = overallVerdict(r), cmp.Or(r.FirstViolated, other.FirstViolated)
-	for i, action := range other.Actions { // An added trace can take an action that is dead under the view of r.
+	for i, action := range other.Actions { // Another view can allow an action that is dead under the view of r.
 		if r.Actions[i].Fired == 0 {
 			r.Actions[i] = action
 		}
 	}
+	if !hasAdded {
+		return
+	}
+	r.Verdict, r.FirstViolated = overallVerdict(r), cmp.Or(r.FirstViolated, other.FirstViolated)
 	r.InnerActions.Dead = slices.DeleteFunc(r.InnerActions.Dead, func(name string) bool { return !slices.Contains(other.InnerActions.Dead, name) })
 }
 

@@ -17,6 +17,10 @@ type ViewLimit struct {
 	Variables []string // those that the search has added to the view
 	IsAdded   bool     // a flag or a spec has added the property, so the author of the view has not considered it
 
+	Cause      string // what has stopped the search, such as "max-states 10000"
+	IsRaisable bool   // a higher limit on states lets the search continue
+	IsGoal     bool
+
 	// IsOnlyBound reports whether the property would otherwise hold.
 	IsOnlyBound bool
 }
@@ -60,20 +64,36 @@ func (v *viewSearches) withLimits(view transition.View, opt Options) Options {
 // configuredLimit returns the limit on states of the next search for the properties of the configuration.
 // Once a limit has stopped a search, no later one can make them hold, so it only looks for a short trace.
 func (v *viewSearches) configuredLimit() uint64 {
-	limit := max(configuredViewStates, v.firstStates/4)
 	isBounded := func(p PropertyResult[transition.State]) bool { return p.ViewLimit != nil && !p.ViewLimit.IsAdded }
-	if len(v.result.Cut.Reasons) > 0 || slices.ContainsFunc(v.result.Properties, isBounded) {
-		return limit / 8
+	switch {
+	case len(v.result.Cut.Reasons) > 0:
+		return max(configuredViewStates, v.firstStates/4) / 8
+	case slices.ContainsFunc(v.result.Properties, isBounded):
+		return configuredViewStates
 	}
-	return limit
+	return max(configuredViewStates, v.firstStates/4)
 }
 
-// removeViewLimits removes the limits that concern only a further search, and reports whether they alone have stopped it.
-// Any other limit leaves the whole check incomplete.
-func removeViewLimits(cut *Cut, ownsMemory bool) bool {
-	isCut := len(cut.Reasons) > 0
+// A viewStop says what has stopped a further search. The zero value means that its own limits have not.
+type viewStop struct {
+	cause      string
+	isRaisable bool // a higher limit on states lets the search continue
+}
+
+// removeViewLimits removes the limits that concern only a further search. The result is
+// zero if any other limit has stopped it, which leaves the whole check incomplete.
+func removeViewLimits(cut *Cut, ownsMemory bool) (stop viewStop) {
+	if len(cut.Reasons) > 0 {
+		stop = viewStop{cut.Reasons[0].String(), cut.Reasons[0].Kind != MaxDepth}
+	}
+	if cut.By(Memory) {
+		stop.cause = "the size of its states"
+	}
 	cut.Reasons = slices.DeleteFunc(cut.Reasons, func(why Reason) bool { return !endsCheck(why) || why.Kind == Memory && ownsMemory })
-	return isCut && len(cut.Reasons) == 0
+	if len(cut.Reasons) > 0 {
+		return viewStop{}
+	}
+	return stop
 }
 
 // stopAtView weakens the verdict on a property whose further search has stopped at its limit.
@@ -87,6 +107,7 @@ func (p *PropertyResult[S]) stopAtView(limit ViewLimit) {
 	case model.Unreachable:
 		p.Verdict = model.Inconclusive
 	}
+	limit.IsGoal = p.Kind.IsGoal()
 	p.ViewLimit = &limit
 }
 

@@ -58,7 +58,8 @@ func (c *translateCommand) translate(env *environment, path string) error {
 		return fmt.Sprintf("%s:%d:%d", path, at.Line, column)
 	}
 	isCurrent := resolve.IsTranslationCurrent(strings.ReplaceAll(text, "\r\n", "\n"))
-	r, err := pluscal.Translate(text, pluscal.Options{AddLabels: isCurrent})
+	_, isTranslated := pluscal.Find(text)
+	r, err := pluscal.Translate(text, pluscal.Options{AddLabels: isCurrent || c.Check && isTranslated}) // The translation may have added labels.
 	if e, ok := errors.AsType[*pluscal.Error](err); ok {
 		message := fmt.Sprintf("%s: syntax error: %s\n  %s", place(e.Pos), e.Msg, e.Note())
 		return exit.WithCode(errors.New(strings.TrimSpace(message)), judge.BadModule)

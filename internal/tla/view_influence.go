@@ -5,6 +5,7 @@ package tla
 import (
 	"slices"
 
+	"mc/internal/base/collect"
 	"mc/internal/tla/ir"
 )
 
@@ -16,7 +17,7 @@ func withInfluences(r *ir.Spec, variables []string) []string {
 		formulas = append(formulas, *r.Next)
 	}
 	isKept := func(name string) bool { return slices.Contains(variables, name) }
-	w := influenceWalk{history: slices.DeleteFunc(omittedVariables(r), isKept), used: map[*ir.Param]bool{}}
+	w := influenceWalk{history: slices.DeleteFunc(omittedVariables(r), isKept), used: map[*ir.Param]bool{}, assigned: map[*ir.Expr][]string{}}
 	for w.hasGrown = true; w.hasGrown; {
 		w.hasGrown, w.seen = false, map[*ir.Expr]bool{}
 		for _, f := range formulas {
@@ -34,6 +35,7 @@ type influenceWalk struct {
 	used     map[*ir.Param]bool // the parameters that such a read can go through
 	hasGrown bool
 	seen     map[*ir.Expr]bool
+	assigned map[*ir.Expr][]string // see assignedIn
 }
 
 func (w *influenceWalk) visit(e *ir.Expr) {
@@ -43,8 +45,12 @@ func (w *influenceWalk) visit(e *ir.Expr) {
 	w.seen[e] = true
 	switch {
 	case w.isHistory(e):
-		w.found, w.hasGrown = append(w.found, e.Var.Name), true
-		w.history = slices.DeleteFunc(w.history, func(name string) bool { return name == e.Var.Name })
+		w.keep(e.Var.Name)
+	case e.Op == ir.In && w.isNextHistory(e.Args[0]): // An empty set disables the step.
+		w.visit(e.Args[1])
+		return
+	case e.Op == ir.And:
+		w.keepTested(e.Args)
 	case e.Op == ir.ParamRef && !w.used[e.Param]:
 		w.used[e.Param], w.hasGrown = true, true
 	case e.Op == ir.Call:
@@ -61,12 +67,56 @@ func (w *influenceWalk) visit(e *ir.Expr) {
 	}
 }
 
+// keep adds a variable to the view, if it is still a history variable.
+func (w *influenceWalk) keep(name string) {
+	if i := slices.Index(w.history, name); i >= 0 {
+		w.history, w.found, w.hasGrown = slices.Delete(w.history, i, i+1), append(w.found, name), true
+	}
+}
+
+// keepTested keeps each variable that two conjuncts may assign, because the second assignment is a guard.
+func (w *influenceWalk) keepTested(conjuncts []*ir.Expr) {
+	var earlier []string
+	for _, e := range conjuncts {
+		own := w.assignedIn(e)
+		for _, name := range own {
+			if slices.Contains(earlier, name) {
+				w.keep(name)
+			}
+		}
+		earlier = append(earlier, own...)
+	}
+}
+
+// assignedIn returns the variables that an action primes or keeps unchanged.
+func (w *influenceWalk) assignedIn(e *ir.Expr) []string {
+	names, isKnown := w.assigned[e]
+	if isKnown {
+		return names
+	}
+	w.assigned[e] = nil // A recursive operator leads back to e.
+	switch e.Op {
+	case ir.Prime, ir.Unchanged:
+		names = variableNames(variablesIn(e))
+	case ir.Call:
+		names = slices.Clone(w.assignedIn(e.Def.Body))
+		if v := assignedArgument(e); v.Op == ir.Var {
+			names = append(names, v.Var.Name)
+		}
+	}
+	for child := range e.Children() {
+		names = collect.AppendNew(names, w.assignedIn(child)...)
+	}
+	w.assigned[e] = names
+	return names
+}
+
 // onlyUpdatesHistory reports whether an action assigns history variables or keeps variables unchanged, in any state.
 func (w *influenceWalk) onlyUpdatesHistory(e *ir.Expr) bool {
 	otherwise := func(action *ir.Expr) bool { return !w.onlyUpdatesHistory(action) }
 	switch e.Op {
-	case ir.Eq, ir.In:
-		return e.Args[0].Op == ir.Prime && w.isHistory(e.Args[0].Args[0])
+	case ir.Eq:
+		return w.isNextHistory(e.Args[0])
 	case ir.Call:
 		return w.isHistory(assignedArgument(e))
 	case ir.Unchanged:
@@ -91,6 +141,10 @@ func assignedArgument(call *ir.Expr) *ir.Expr {
 
 func (w *influenceWalk) keepsOtherVariable(e *ir.Expr) bool {
 	return e.Op == ir.Unchanged && slices.ContainsFunc(viewComponents(e.Args[0]), func(c *ir.Expr) bool { return !w.isHistory(c) })
+}
+
+func (w *influenceWalk) isNextHistory(e *ir.Expr) bool {
+	return e.Op == ir.Prime && w.isHistory(e.Args[0])
 }
 
 func (w *influenceWalk) isHistory(e *ir.Expr) bool {

@@ -233,6 +233,12 @@ func (e *Entry) Check(ctx context.Context, job Job) (*report.Outcome, error) {
 	}
 	o := &job.Options
 	o.Dir, o.Resume, o.Checkpoint, o.Keep, o.Result = "", false, 0, false, ""
+	if o.MaxStates == 0 { // An outdated side may have no bound.
+		o.MaxStates = otherSideStates
+		if out != nil {
+			o.MaxStates = max(otherSideStates, 2*out.States.Distinct)
+		}
+	}
 	if o.Timeout > 0 {
 		o.Timeout = max(time.Millisecond, (o.Timeout - time.Since(began)).Truncate(time.Millisecond))
 	}

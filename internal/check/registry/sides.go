@@ -13,6 +13,9 @@ import (
 	"mc/model/transition"
 )
 
+// otherSideStates is the least default limit of the search of the second side.
+const otherSideStates = 1_000_000
+
 // SidesError reports that a check ends in an error on only one side of an ambiguous module.
 type SidesError struct {
 	Err     error

@@ -16,6 +16,7 @@ const (
 	AcceptNoChecks       = "To accept a model without states, use --check deadlock --expect deadlock=vacuous instead of --check none."
 	AcceptUncheckedGap   = "To accept this result, check a property and expect holds-within-bounds, as in --check deadlock --expect deadlock=holds-within-bounds."
 	AcceptFixedConstants = "To accept that, omit --any, or the key any of the spec."
+	AcceptUnreachedGoal  = "To accept that the search does not reach the goal, pass its predicate to --never instead, and expect holds-within-bounds."
 	AcceptFewerWalks     = "To simulate until the time ends, remove --walks."
 	AcceptUnconfirmedFix = "To accept this result, add --expect holds-within-bounds."
 )
@@ -35,6 +36,9 @@ func (j Judgement) remedies(names []string, hasGrid bool) (lines []string) {
 		if m.Accept != "" {
 			lines = collect.AppendNew(lines, m.Accept)
 		}
+	}
+	if slices.ContainsFunc(j.Gaps, Omission.isDisputed) { // No expectation accepts such a result.
+		return lines
 	}
 	needsExpectation := slices.ContainsFunc(j.Gaps, func(m Omission) bool { return m.Accept == "" && m.Scope == Gap })
 	var flags, keys []string

@@ -117,7 +117,7 @@ func Check(r Result, o Options) (j Judgement) {
 		j.Code = Worse(j.Code, codeIf(incomplete, Inconclusive))
 		j.Code = Worse(j.Code, codeIf(r.Verdict == model.Vacuous, Unmet))
 	}
-	if slices.ContainsFunc(gaps, func(m Omission) bool { return m.Scope == Disputed }) {
+	if slices.ContainsFunc(gaps, Omission.isDisputed) {
 		j.Code = Inconclusive
 	}
 	return j

@@ -46,11 +46,16 @@ func OfView(property string, limit *explorer.ViewLimit) Omissions {
 	}
 	variables := english.Few(limit.Variables, 5)
 	m := Omission{Kind: NarrowView, Scope: Chosen, Property: property, Text: fmt.Sprintf("the VIEW %s omits %s", limit.View, variables)}
-	m.Detail = fmt.Sprintf("The VIEW %s omits %s, on which the result can depend. A further search with a wider view found no trace before its limit.",
-		limit.View, variables)
+	m.Detail = fmt.Sprintf("The VIEW %s omits %s, on which the result can depend. A further search with a wider view found no trace, and was stopped by %s.",
+		limit.View, variables, limit.Cause)
 	if limit.IsAdded {
 		m.Scope = Gap
+	}
+	if limit.IsAdded && limit.IsRaisable {
 		m.Detail += " To search further, raise --max-states."
+	}
+	if limit.IsGoal {
+		m.Accept = AcceptUnreachedGoal
 	}
 	return Omissions{m}
 }

@@ -119,11 +119,15 @@ func (list Omissions) Suffix() string {
 }
 
 func (m Omission) resembles(other Omission) bool {
-	return m.Kind == other.Kind && (m.Text == other.Text || m.isPlace() || m.Reason != "" && m.Reason == other.Reason)
+	return m.Kind == other.Kind && (m.Text == other.Text || m.isPlace() && other.isPlace() || m.Reason != "" && m.Reason == other.Reason)
 }
 
 // isPlace reports whether the text of m ends in a place, to which further places can be added.
-func (m Omission) isPlace() bool { return m.Kind == AlteredTranslation || m.Kind == AssignedUnchanged }
+func (m Omission) isPlace() bool {
+	return (m.Kind == AlteredTranslation || m.Kind == AssignedUnchanged) && !m.isDisputed()
+}
+
+func (m Omission) isDisputed() bool { return m.Scope == Disputed }
 
 // clause describes n omissions that resemble m.
 func (m Omission) clause(n int) string {

@@ -31,9 +31,12 @@ func (s Side) agrees(other Side) bool {
 	if other.IsUnloaded || s.Error != other.Error || s.IsLimited != other.IsLimited && !s.fails() {
 		return false
 	}
-	bothFail := s.fails() && other.fails()
+	sharesViolation := false
+	for name, verdict := range s.Verdicts {
+		sharesViolation = sharesViolation || verdict == model.Violated && other.Verdicts[name] == verdict
+	}
 	return s.Error != 0 || maps.EqualFunc(s.Verdicts, other.Verdicts, func(a, b model.Verdict) bool {
-		return a == b || bothFail && (a == model.Inconclusive || b == model.Inconclusive)
+		return a == b || sharesViolation && (a == model.Inconclusive || b == model.Inconclusive)
 	})
 }
 
@@ -71,7 +74,9 @@ func SettleSides(a *transition.Ambiguity, list Omissions, dispute *Omission) (se
 		a.Agree()
 	}
 	for _, m := range list {
-		if !m.IsAmbiguity || dispute == nil && !a.IsOnlyOne {
+		isListed := slices.ContainsFunc(settled, func(other Omission) bool { return other.IsAmbiguity && other.File == m.File })
+		remainsOpen := dispute == nil && !a.IsOnlyOne && !isListed
+		if !m.IsAmbiguity || remainsOpen {
 			settled = collect.AppendNew(settled, m)
 		}
 	}

@@ -32,6 +32,10 @@ type Difference struct {
 
 	// Options is the list for an options statement with which the algorithm has the module's translation, or "".
 	Options string
+	// HasOptions reports whether the module already has such a statement, which that list must replace.
+	HasOptions bool
+	// Preparation says what the user must do before the algorithm can be translated. It is usually empty.
+	Preparation string
 	// OnlyInFairness reports whether those options change nothing but the fairness conditions.
 	OnlyInFairness bool
 }
@@ -47,9 +51,13 @@ func (r *Result) differenceFrom(text string, from int, compare Comparer) *Differ
 	if d.Text == "" {
 		return nil
 	}
+	if _, err := translateFrom(text, from, Options{}); err != nil {
+		d.Preparation = "add its missing labels or the option label"
+	}
 	added := r.reproducingOptions(text, from, compare)
 	if added != nil {
-		written, _ := optionsStatement(text)
+		written, at := optionsStatement(text)
+		d.HasOptions = at >= 0
 		d.Options = strings.TrimLeft(strings.Join(strings.Fields(written), " ")+", "+strings.Join(added, ", "), ", ")
 		d.OnlyInFairness = len(added) == 1 && slices.Contains(fairnessOptions, added[0])
 	}

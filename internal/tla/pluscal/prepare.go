@@ -100,7 +100,7 @@ func Prepare(text string, compare Comparer, choose func(*Difference) Side) (*Pre
 	// An existing translation may have been made with the option -label.
 	r, err := translateFrom(text, from, Options{AddLabels: translated})
 	if err != nil && translated {
-		d := &Difference{Text: "the PlusCal algorithm has an error at " + err.Error(), IsAmbiguous: !m.isGenerated()}
+		d := &Difference{Text: "the PlusCal algorithm has an error at " + err.Error(), IsAmbiguous: !m.isGenerated(), Preparation: "correct it"}
 		if choose(d) == Translation {
 			return &Prepared{Text: text, Difference: d, Side: Translation}, nil
 		}

@@ -72,9 +72,12 @@ func (l *loader) read(path string, class source.Class, at source.Span) *source.F
 
 func (l *loader) record(module string, file *source.File) {
 	_, hasAlgorithm := l.algorithms[file]
-	l.sources = append(l.sources, ir.Source{Module: module, Path: file.Name, Digest: file.Digest(), File: file, HasAlgorithm: hasAlgorithm,
-		Stale: l.algorithms[file].Difference != nil || l.unchecked[file] != nil, Ambiguity: l.ambiguityOf(file),
-		TranslationWarnings: slices.Concat(l.algorithms[file].faults, l.unchecked[file])})
+	f := ir.Source{Module: module, Path: file.Name, Digest: file.Digest(), File: file, HasAlgorithm: hasAlgorithm}
+	if module != "" { // A module can also stand for its own configuration.
+		f.Stale, f.Ambiguity = l.algorithms[file].Difference != nil || l.unchecked[file] != nil, l.ambiguityOf(file)
+		f.TranslationWarnings = slices.Concat(l.algorithms[file].faults, l.unchecked[file])
+	}
+	l.sources = append(l.sources, f)
 }
 
 func withoutExtension(path string) string { return strings.TrimSuffix(path, sourcefs.Ext(path)) }

@@ -37,7 +37,7 @@ func (l *loader) chooseSide(d *pluscal.Difference) pluscal.Side {
 
 // warnOfDifference says which side of a module mc uses. It reports whether the user may mean the other side.
 func (l *loader) warnOfDifference(at source.Span, p *pluscal.Prepared) (isFault bool) {
-	d, update := p.Difference, updateCommand(at)
+	d := p.Difference
 	switch {
 	case d.Side == pluscal.Translation && !d.IsAmbiguous:
 		l.warn(at, "%s. mc checks the translation, because the checksums show that only the translation was edited", d.Text)
@@ -47,21 +47,31 @@ func (l *loader) warnOfDifference(at source.Span, p *pluscal.Prepared) (isFault 
 	case d.IsAmbiguous:
 		l.warn(at, "%s. mc uses the %s, although the checksums do not show which is meant. %s", d.Text, p.Side, remedyFor(at, d))
 	default:
-		l.warn(at, "%s. mc checks the algorithm, because the translation is stale; to update it, run %s", d.Text, update)
+		l.warn(at, "%s. mc checks the algorithm, because the translation is stale; to update the translation, %s", d.Text, updateStep(at, d))
 		return false
 	}
 	return true
 }
 
-func updateCommand(at source.Span) string { return "mc translate " + program.Quote(at.File.Name) }
+// updateStep says how to replace the translation by that of the algorithm.
+func updateStep(at source.Span, d *pluscal.Difference) string {
+	step := "run mc translate " + program.Quote(at.File.Name)
+	if d.Preparation != "" {
+		return d.Preparation + ", and " + step
+	}
+	return step
+}
 
 // remedyFor says how to make the algorithm and the translation agree.
 func remedyFor(at source.Span, d *pluscal.Difference) string {
 	keep := "make the same change in the algorithm"
-	if d.Options != "" {
-		keep = fmt.Sprintf("give the module the options comment (* PlusCal options (%s) *)", d.Options)
+	switch comment := "(* PlusCal options (" + d.Options + ") *)"; {
+	case d.HasOptions:
+		keep = "replace the module's options comment by " + comment
+	case d.Options != "":
+		keep = "add the comment " + comment
 	}
-	return fmt.Sprintf("To keep the translation, %s. To keep the algorithm, run %s", keep, updateCommand(at))
+	return fmt.Sprintf("To keep the translation, %s. To keep the algorithm, %s", keep, updateStep(at, d))
 }
 
 // ambiguityOf returns nil unless the user may mean either side of a module.
