@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"io"
 	"maps"
 	"os"
 	"os/exec"
@@ -53,7 +52,7 @@ func (c *benchCommand) Run(env *environment) error {
 	case c.One != "":
 		return c.measure(ctx, env, cases)
 	case c.Profile != "":
-		if err := writable(c.Profile); err != nil {
+		if err := env.writable(c.Profile); err != nil {
 			return err
 		}
 		return c.profile(ctx, env)
@@ -158,7 +157,7 @@ func (c *benchCommand) profile(ctx context.Context, env *environment) error {
 		}
 	}
 	pprof.StopCPUProfile()
-	if err := create(c.Profile, func(f io.Writer) error { _, err := samples.WriteTo(f); return err }); err != nil {
+	if err := env.createVerbatim(c.Profile, samples.Bytes()); err != nil {
 		return exit.Fault(fmt.Errorf("bench: cannot write the profile: %w", err))
 	}
 	return nil

@@ -134,7 +134,7 @@ func (c *certNewCommand) Run(env *environment) error {
 		return err
 	}
 	if c.Output != "" {
-		if err := writable(c.Output); err != nil {
+		if err := env.writable(c.Output); err != nil {
 			return err
 		}
 	}
@@ -146,7 +146,7 @@ func (c *certNewCommand) Run(env *environment) error {
 		_, err := env.out.Write(f.Text())
 		return exit.IO(err)
 	}
-	if err := create(c.Output, func(out io.Writer) error { _, err := out.Write(f.Text()); return err }); err != nil {
+	if err := env.create(c.Output, func(out io.Writer) error { _, err := out.Write(f.Text()); return err }); err != nil {
 		return err
 	}
 	return exit.IO(f.Line(env.out, env.columns, c.Output))
@@ -291,7 +291,7 @@ func (c *certDiffCommand) Run(env *environment) error {
 		}
 	}
 	if c.Output != "" {
-		if err := writable(c.Output); err != nil {
+		if err := env.writable(c.Output); err != nil {
 			return err
 		}
 	}
@@ -405,7 +405,7 @@ func (c *certDiffCommand) print(env *environment, d *certificate.Diff) error {
 		write = func(out io.Writer) error { return d.Text(out, report.Style{}) }
 	}
 	if c.Output != "" {
-		return create(c.Output, write)
+		return env.create(c.Output, write)
 	}
 	if c.JSON || c.Format == "json" || c.Format == "markdown" {
 		return exit.IO(write(env.out))

@@ -161,7 +161,7 @@ func (c *checkCommand) load(ctx context.Context, env *environment) (loader *load
 		return nil, b, "", err
 	}
 	targets := selection.Targets
-	isNewName := c.Output != "" && c.Output != "-" && filetree.Existing(c.Output) == "" && !isDirectory(c.Output)
+	isNewName := c.Output != "" && !outfile.IsStream(c.Output) && filetree.Existing(c.Output) == "" && !isDirectory(c.Output)
 	if len(targets) > 1 && isNewName && filepath.Ext(c.Output) == "" {
 		c.Output += "/" // A new name without an extension can only mean a directory here.
 	}
@@ -171,7 +171,7 @@ func (c *checkCommand) load(ctx context.Context, env *environment) (loader *load
 	if env.warnIfBuiltin("check", targets); !c.Quiet {
 		env.announceNames(loader, targets)
 	}
-	if err := c.outputs().prepare(targets); err != nil {
+	if err := c.outputs().prepare(env, targets); err != nil {
 		return nil, b, "", err
 	}
 	regressions, err := loader.RegressionTraces()

@@ -26,7 +26,7 @@ func (c *checkCommand) validate(env *environment) error {
 	if selectsNothing(c.asked) && env.modes() != nil {
 		return usage("%w, or start with one of these:%s", validateRequest("check", c.asked), suggest.Start(env.modes()))
 	}
-	return cmp.Or(validateRequest("check", c.asked), cireport.Validate(c.Report, c.JSON), c.validateCache())
+	return cmp.Or(validateRequest("check", c.asked), cireport.Validate(c.Report, c.JSON, env.files.Outputs), c.validateCache())
 }
 
 // validateTargets refuses flags that do not apply to the selected specs.

@@ -19,6 +19,7 @@ import (
 	"mc/internal/check/suite"
 	"mc/internal/cli/cireport"
 	"mc/internal/cli/exit"
+	"mc/internal/cli/outfile"
 	"mc/internal/cli/progress"
 	"mc/internal/cli/suggest"
 	"mc/internal/report"
@@ -67,7 +68,7 @@ func newCheckPrinter(env *environment, c *checkCommand, loader *load.Loader, b *
 	}
 	p.ci = cireport.NewResults(b.Targets)
 	p.firstWithError = map[string]string{}
-	p.proofTraces = proofTraces{traceOutput: traceOutput(c.Output), loader: loader}
+	p.proofTraces = proofTraces{traceOutput: traceOutput(c.Output), env: env, loader: loader}
 	return p
 }
 
@@ -167,8 +168,16 @@ func (p *checkPrinter) skippedSearch(result batch.Result) error {
 	return nil
 }
 
+// clearForStream removes the progress line if the trace may go to the same terminal.
+func (p *checkPrinter) clearForStream() {
+	if outfile.IsStream(p.Output) {
+		p.progress.Clear()
+	}
+}
+
 func (p *checkPrinter) specError(result batch.Result) error {
-	err := errors.Join(exit.Search(result.Name, result.Err), traceOutput(p.Output).saveError(result.Target, result.Err))
+	p.clearForStream()
+	err := errors.Join(exit.Search(result.Name, result.Err), traceOutput(p.Output).saveError(p.env, result.Target, result.Err))
 	p.ci.Set(result.Target.Spec, nil, err)
 	if result.Fatal {
 		return err
@@ -208,7 +217,8 @@ func (p *checkPrinter) specReport(ctx context.Context, result batch.Result) erro
 	for _, property := range r.Outcome.Properties {
 		traceOutput(p.Output).addFlags(target, property.Trace, property.Wider)
 	}
-	unsaved := traceOutput(p.Output).saveReport(ctx, p.loader, r, result.Code == judge.OK)
+	p.clearForStream()
+	unsaved := traceOutput(p.Output).saveReport(ctx, p.env, p.loader, r, result.Code == judge.OK)
 	if unsaved == nil {
 		unsaved = traceOutput(p.Output).saveBugs(ctx, p.loader, r)
 	}
@@ -329,8 +339,8 @@ func (p *checkPrinter) finish(s batch.Summary, err error) error {
 	if shown := cmp.Or(p.failure.search, p.failure.proof); shown != nil {
 		p.ci.Shown = shown.Name
 	}
-	if err := p.env.writeReports(p.Report, p.ci); err != nil {
-		return mentionSavedResult(p.saved, err)
+	if unwritten := p.env.writeReports(p.Report, p.ci); unwritten != nil {
+		return withReportError(err, mentionSavedResult(p.saved, unwritten))
 	}
 	return err
 }

@@ -69,6 +69,7 @@ func length(r batch.Result) int {
 // proofResult saves the traces of a proof and prints its report.
 func (p *checkPrinter) proofResult(result batch.Result) error {
 	r := result.Proof
+	p.clearForStream()
 	unsaved := p.proofTraces.save(r)
 	entry := p.ci.Set(result.Target.Spec, nil, unsaved)
 	entry.Proof, entry.Omissions, entry.Skipped = r.Findings(), r.Omissions, result.Skipped

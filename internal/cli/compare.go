@@ -74,6 +74,9 @@ func (c *compareCommand) Run(env *environment) error {
 	if c.Workers < 0 {
 		return usage("--workers must not be negative")
 	}
+	if outfile.IsStream(c.Output) {
+		return usage("-o %s: mc compare writes several files; name a directory, such as traces/", c.Output)
+	}
 	loader := env.loader(load.Request{})
 	return c.withinLimits(func(ctx context.Context) error {
 		table, err := c.load(ctx, env, loader.Host)
@@ -215,7 +218,7 @@ func (c *compareCommand) fill(ctx context.Context, env *environment, l *load.Loa
 			cell.Commands = suggest.Check{Loader: l, Target: cell.Target}
 		}
 	}
-	if err := c.outputs().prepare(table.Targets()); err != nil {
+	if err := c.outputs().prepare(env, table.Targets()); err != nil {
 		return err
 	}
 	line := &progress.Line{Out: env.status, Terminal: env.errTTY}
@@ -243,7 +246,7 @@ func (c *compareCommand) fill(ctx context.Context, env *environment, l *load.Loa
 	}
 	for _, cell := range cells {
 		if cell.Report != nil && err == nil {
-			err = c.outputs().traces.saveReport(context.WithoutCancel(ctx), l, cell.Report, compare.Table{{cell}}.Complete())
+			err = c.outputs().traces.saveReport(context.WithoutCancel(ctx), env, l, cell.Report, compare.Table{{cell}}.Complete())
 		}
 	}
 	return err

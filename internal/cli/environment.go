@@ -40,30 +40,28 @@ type environment struct {
 	prose    io.Writer      // out, wrapped at the width of the terminal
 	guide    io.Writer      // prose, for built-in documentation, whose commands get the program's name
 	status   io.Writer      // standard error, for progress lines that move the cursor
-	stdout   *trackedWriter // the stream behind out
+	stdout   *trackedWriter // the stream behind out, which is standard error if an output is "-"
 	streams  []io.Writer    // standard output and standard error, unfiltered
 
 	colors  term.Paint
-	columns int  // the width of standard output, or 0 if it is not a terminal
+	columns int  // the width of out, or 0 if it is not a terminal
 	errTTY  bool // standard error is a terminal
 	json    bool // errors are also printed as JSON
 
-	files outfile.Plan // the inputs and outputs of the command
-	test  *gotest.Run  // set if a Go test runs the command
+	files   outfile.Plan    // the inputs and outputs of the command
+	outputs *outfile.Writer // writes those outputs
+	test    *gotest.Run     // set if a Go test runs the command
 
 	printing *sync.Mutex // serializes the lines that TLA+ specifications print
 }
 
 func newEnvironment(s suite.Suite, args []string, stdout, stderr io.Writer) *environment {
-	env := &environment{Suite: s, args: args, streams: []io.Writer{stdout, stderr}, printing: new(sync.Mutex),
-		colors: term.Paint(term.IsTerminal(stdout) && term.ColorsWanted()), columns: term.Columns(stdout), errTTY: term.IsTerminal(stderr)}
+	env := &environment{Suite: s, args: args, streams: []io.Writer{stdout, stderr}, printing: new(sync.Mutex), errTTY: term.IsTerminal(stderr)}
 	env.test, _ = stdout.(*gotest.Run)
-	env.stdout = &trackedWriter{to: fileguard.Stream(stdout)}
-	env.out = term.Filter(cireport.Escape(env.stdout), env.colors)
-	env.prose = term.Fold(env.out, env.columns)
-	env.guide = program.Messages(env.prose)
+	env.printResultsTo(stdout)
 	env.status = fileguard.Stream(stderr)
-	env.err = program.Messages(term.Fold(term.Filter(cireport.Escape(env.status), false), term.Columns(stderr)))
+	env.outputs = &outfile.Writer{Stdout: plainText(env.stdout), Stderr: plainText(env.status)}
+	env.err = program.Messages(term.Fold(plainText(env.status), term.Columns(stderr)))
 	if !env.errTTY {
 		env.status = cireport.Escape(env.status)
 	}
@@ -83,6 +81,18 @@ func newEnvironment(s suite.Suite, args []string, stdout, stderr io.Writer) *env
 	}
 	return env
 }
+
+// printResultsTo selects the stream behind env.out.
+func (env *environment) printResultsTo(stream io.Writer) {
+	env.colors, env.columns = term.Paint(term.IsTerminal(stream) && term.ColorsWanted()), term.Columns(stream)
+	env.stdout = &trackedWriter{to: fileguard.Stream(stream)}
+	env.out = term.Filter(cireport.Escape(env.stdout), env.colors)
+	env.prose = term.Fold(env.out, env.columns)
+	env.guide = program.Messages(env.prose)
+}
+
+// plainText returns a writer on which no text is a command to a terminal or to a CI system.
+func plainText(stream io.Writer) io.Writer { return term.Filter(cireport.Escape(stream), false) }
 
 // loader returns the loader of a request. Every command gets its specs and traces from one.
 func (env *environment) loader(req load.Request) *load.Loader {

@@ -21,6 +21,7 @@ import (
 	"mc/internal/check/replay"
 	"mc/internal/check/specfile"
 	"mc/internal/cli/exit"
+	"mc/internal/cli/outfile"
 	"mc/internal/cli/repl"
 	"mc/internal/cli/suggest"
 	"mc/internal/report"
@@ -56,7 +57,7 @@ func (c *exploreCommand) Run(env *environment) error {
 		if err := env.protect(c); err != nil { // The engine may be a default.
 			return err
 		}
-		return c.write(web.New(&env.Suite, version()))
+		return c.write(env, web.New(&env.Suite, version()))
 	}
 	// The explorer waits for input, so a signal must still end the process.
 	ctx, stop := budget.Start(context.Background(), budget.Limits{Memory: cmp.Or(uint64(c.Memory), explorer.DefaultMemory().Bytes), Metered: true})
@@ -80,7 +81,7 @@ func (c *exploreCommand) Run(env *environment) error {
 
 // terminal is where an exploration in text is shown.
 func (env *environment) terminal() web.Terminal {
-	return web.Terminal{Out: env.prose, Color: bool(env.colors), Width: env.columns, Typed: term.IsTerminal(os.Stdin), Save: saveExport}
+	return web.Terminal{Out: env.prose, Color: bool(env.colors), Width: env.columns, Typed: term.IsTerminal(os.Stdin), Save: env.saveExport}
 }
 
 func (c *exploreCommand) contradictions() error {
@@ -212,7 +213,7 @@ func visit(url string) error {
 }
 
 // write writes the page with its engine.
-func (c *exploreCommand) write(e *web.Engine) error {
+func (c *exploreCommand) write(env *environment, e *web.Engine) error {
 	engine, err := bounded.ReadFile(c.Engine, 256*bounded.MiB)
 	if err != nil {
 		return usage("--engine: %v", err)
@@ -224,8 +225,12 @@ func (c *exploreCommand) write(e *web.Engine) error {
 	if err != nil {
 		return usage("--engine %s requires wasm_exec.js from the same Go version in its directory: %v; copy \"$(go env GOROOT)/lib/wasm/wasm_exec.js\" there", c.Engine, err)
 	}
-	if err := e.Export(c.Output, engine, loader); err != nil {
+	if !outfile.IsStream(c.Output) && !strings.EqualFold(filepath.Ext(c.Output), ".html") {
+		return exit.IO(e.ExportSite(c.Output, engine, loader))
+	}
+	page, err := e.ExportPage(engine, loader)
+	if err != nil {
 		return exit.IO(err)
 	}
-	return nil
+	return env.createVerbatim(c.Output, page)
 }

@@ -72,7 +72,7 @@ func (c *graphCommand) Run(env *environment) error {
 		fmt.Fprintf(env.err, "mc: %s\n", g.Note)
 	}
 	if c.Output != "" {
-		err = create(c.Output, func(f io.Writer) error { return write(g, f) })
+		err = env.create(c.Output, func(f io.Writer) error { return write(g, f) })
 	} else {
 		err = exit.IO(write(g, env.out))
 	}

@@ -12,6 +12,7 @@ import (
 	"mc/internal/base/program"
 	"mc/internal/base/term"
 	"mc/internal/cli/exit"
+	"mc/internal/cli/outfile"
 	"mc/internal/cli/pager"
 	"mc/internal/report/judge"
 	"mc/internal/teaching/lesson"
@@ -101,7 +102,7 @@ func (c *learnLessonCommand) exercise(env *environment, l *lesson.Lesson) error 
 	if c.Exercise < 1 || c.Exercise > len(l.Exercises) {
 		return usage("lesson %s has no exercise %d (number of exercises: %d)", l.Name, c.Exercise, len(l.Exercises))
 	}
-	if _, err := os.Stat(c.Output); c.Output != "" && err == nil {
+	if _, err := os.Stat(c.Output); c.Output != "" && err == nil && !outfile.IsStream(c.Output) {
 		return usage("%s already exists and was not overwritten; choose another file name", c.Output)
 	}
 	return c.write(env, func(out io.Writer) error {
@@ -115,7 +116,7 @@ func (c *learnLessonCommand) write(env *environment, to func(io.Writer) error) e
 	if c.Output == "" {
 		return exit.IO(to(env.out))
 	}
-	return create(c.Output, to)
+	return env.create(c.Output, to)
 }
 
 // learnCheckCommand is mc learn check.

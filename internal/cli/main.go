@@ -115,6 +115,7 @@ func (env *environment) runCommand(args []string) (err error) {
 	}
 	command := parsed.Selected().Target
 	env.json = printsJSON(command)
+	defer func() { env.outputs.Skip(env.files.Outputs...) }()
 	if err := env.protect(command.Addr().Interface()); err != nil {
 		return err
 	}

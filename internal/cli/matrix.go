@@ -78,7 +78,7 @@ func (c *matrixCommand) Run(env *environment) error {
 	if c.Changed && len(columns) < 2 {
 		return usage("--changed needs at least two columns, but got only %s; use --columns A,B", c.Columns)
 	}
-	if err := c.checkOutput(); err != nil {
+	if err := c.checkOutput(env); err != nil {
 		return err
 	}
 	c.pages = &fileguard.Set{Kind: ownfile.MatrixPage}
@@ -101,14 +101,14 @@ func (c *matrixCommand) Run(env *environment) error {
 }
 
 // checkOutput verifies that the table can be written, before the searches start.
-func (c *matrixCommand) checkOutput() error {
+func (c *matrixCommand) checkOutput(env *environment) error {
 	switch {
 	case c.Output == "":
 		return nil
 	case isDirectory(c.Output):
 		return exit.IO(fileguard.Permit(filepath.Join(c.Output, "index.html"), fileguard.Change{Kind: ownfile.MatrixPage}))
 	}
-	return fileguard.Permit(c.Output, fileguard.Change{})
+	return env.writable(c.Output)
 }
 
 func (c *matrixCommand) contradictions() error {
@@ -267,7 +267,7 @@ func (c *matrixCommand) write(env *environment, t *matrix.Table) error {
 		}
 		return exit.IO(c.pages.Commit())
 	case c.Output != "":
-		return create(c.Output, render)
+		return env.create(c.Output, render)
 	}
 	return exit.IO(render(out))
 }

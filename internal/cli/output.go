@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -23,24 +24,32 @@ import (
 // This file prepares output files, and writes CI reports.
 
 // writable verifies that an output file can be written, before a run that may take hours.
-func writable(file string) error {
-	if err := fileguard.Permit(file, fileguard.Change{}); err != nil {
-		return err
-	}
-	if err := fileguard.Writable(file); err != nil {
+func (env *environment) writable(file string) error {
+	err := env.outputs.Writable(file)
+	if errors.As(err, new(*fs.PathError)) {
 		return exit.IO(fmt.Errorf("%w; nothing was checked: choose another output file", err))
 	}
-	return nil
+	return err
 }
 
 // create writes an output file.
-func create(file string, write func(io.Writer) error) error {
-	return exit.IO(fileguard.Write(file, write))
+func (env *environment) create(file string, write func(io.Writer) error) error {
+	return exit.IO(env.outputs.Write(file, write))
 }
+
+// createVerbatim writes an output that holds no text of a user, and that the escaping of the standard streams would damage.
+func (env *environment) createVerbatim(file string, content []byte) error {
+	unescaped := *env.outputs
+	unescaped.Stdout, unescaped.Stderr = fileguard.Stream(env.streams[0]), fileguard.Stream(env.streams[1])
+	return exit.IO(unescaped.WriteBytes(file, content))
+}
+
+// canReadBack reports whether a later command can read the trace in an output.
+func canReadBack(file string) bool { return formatOf(file).ReadsBack && !outfile.IsStream(file) }
 
 // isDirectory reports whether a name ends in a separator or is that of an existing directory.
 func isDirectory(name string) bool {
-	return name != "" && os.IsPathSeparator(name[len(name)-1]) || filetree.IsDir(name)
+	return name != "" && os.IsPathSeparator(name[len(name)-1]) || name != outfile.Dash && filetree.IsDir(name)
 }
 
 // suiteOutputs are the outputs of a command that takes several specs.
@@ -82,7 +91,7 @@ func (o suiteOutputs) regressionTraces() (files []string) {
 }
 
 // prepare verifies that every output for the targets can be written.
-func (o suiteOutputs) prepare(targets []load.Target) error {
+func (o suiteOutputs) prepare(env *environment, targets []load.Target) error {
 	files, isDir := cireport.Files(o.reports), o.traces.isDir()
 	if isDir {
 		for _, file := range o.regressionTraces() {
@@ -110,7 +119,7 @@ func (o suiteOutputs) prepare(targets []load.Target) error {
 		}
 	}
 	for _, file := range files {
-		if err := writable(file); err != nil {
+		if err := env.writable(file); err != nil {
 			return err
 		}
 	}
@@ -120,8 +129,20 @@ func (o suiteOutputs) prepare(targets []load.Target) error {
 // writeReports writes the CI reports that the arguments of --report name.
 func (env *environment) writeReports(reports []string, results *cireport.Results) error {
 	// These are the only intended workflow commands, so they bypass the escaping of env.out.
-	writer := cireport.Writer{Program: "mc " + version(), Builtin: env.Specs, Stdout: term.Filter(env.stdout, false)}
+	writer := cireport.Writer{Program: "mc " + version(), Builtin: env.Specs, Files: env.outputs, Stdout: term.Filter(env.stdout, false)}
 	return exit.IO(writer.Write(reports, results))
+}
+
+// withReportError returns the error of a command that has written its CI reports. The failure of a
+// report decides the exit code, but does not hide an earlier error.
+func withReportError(earlier, unwritten error) error {
+	switch {
+	case unwritten == nil:
+		return earlier
+	case earlier == nil, errors.As(earlier, new(exit.Status)):
+		return unwritten
+	}
+	return exit.WithCode(errors.Join(earlier, unwritten), exit.Code(unwritten))
 }
 
 // reportLoadError writes the CI reports of a command whose specs did not load, and returns the error.

@@ -9,6 +9,7 @@ import (
 	"mc/internal/check/load"
 	"mc/internal/check/prove"
 	"mc/internal/cli/exit"
+	"mc/internal/cli/outfile"
 	"mc/internal/report/judge"
 )
 
@@ -22,6 +23,7 @@ func proofFlags(maxInt, maxLength string) prove.Flags {
 // proofTraces writes the failures of proofs as traces.
 type proofTraces struct {
 	traceOutput
+	env    *environment
 	loader *load.Loader
 	saved  bool // a trace has been written
 }
@@ -31,7 +33,7 @@ type proofTraces struct {
 func (t *proofTraces) save(r *prove.Report) error {
 	if !t.isDir() {
 		for i := 0; t.traceOutput != "" && !t.saved && i < len(r.Failures); i++ {
-			if err := t.write(r, i, string(t.traceOutput), create); err != nil {
+			if err := t.write(r, i, string(t.traceOutput), t.env.create); err != nil {
 				return err
 			}
 		}
@@ -76,7 +78,9 @@ func (t *proofTraces) write(r *prove.Report, i int, file string, write func(stri
 	if err := write(file, traceWriter(file, f, "", formatOf(file).Name, renderOptions(""))); err != nil {
 		return err
 	}
-	r.Failures[i].Trace, t.saved = file, true
+	if t.saved = true; !outfile.IsStream(file) {
+		r.Failures[i].Trace = file
+	}
 	return nil
 }
 
@@ -85,5 +89,5 @@ func (t *proofTraces) finish(passed bool) error {
 	if t.traceOutput == "" || t.isDir() || t.saved {
 		return nil
 	}
-	return t.removeStale(t.loader, passed)
+	return t.removeStale(t.env, t.loader, passed)
 }

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -26,13 +27,25 @@ func (env *environment) protect(command any) error {
 	}
 	env.files.Streams = env.streams
 	fileguard.Protect(env.files.Inputs...)
-	if err := env.checkOutputs(); err != nil {
+	if err := cmp.Or(env.checkOutputs(), env.reserveStdout()); err != nil {
 		return err
 	}
 	// The check has passed, so an output in a log directory is an earlier trace.
 	if len(env.files.Logs) > 0 {
 		fileguard.AllowUpdate(env.files.Outputs...)
 	}
+	return nil
+}
+
+// reserveStdout sends the results of the command to standard error if an output is "-".
+func (env *environment) reserveStdout() error {
+	switch isTaken, err := outfile.TakesStdout(env.files.Outputs); {
+	case !isTaken, env.json && env.files.JSONIsFormat:
+		return err
+	case env.json:
+		return usage(`--json and the output "-" both write to standard output; remove --json, or name a file`)
+	}
+	env.printResultsTo(env.streams[1])
 	return nil
 }
 
@@ -93,7 +106,9 @@ func (c *certNewCommand) files() outfile.Plan {
 func (c *certDiffCommand) files() outfile.Plan {
 	// An operand is a file name, or a spec followed by constants.
 	inputs := append(strings.Fields(c.A+" "+c.B), c.A, c.B)
-	return withRunDir(singleOutput(c.Output, inputs...), c.Dir)
+	plan := withRunDir(singleOutput(c.Output, inputs...), c.Dir)
+	plan.JSONIsFormat = true
+	return plan
 }
 
 func (c *validateCommand) files() outfile.Plan {
@@ -102,6 +117,7 @@ func (c *validateCommand) files() outfile.Plan {
 
 func (c *matrixCommand) files() outfile.Plan {
 	plan := singleOutput(c.Output, c.Specs...)
+	plan.JSONIsFormat = true
 	if isDirectory(c.Output) {
 		plan.Outputs = []string{filepath.Join(c.Output, "index.html")}
 		pages, _ := fs.Glob(os.DirFS(c.Output), "*.html") // The pattern is valid.

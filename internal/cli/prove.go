@@ -104,11 +104,14 @@ func (c *proveCommand) Run(env *environment) error {
 	if (c.MaxInt != nil || c.MaxLength != nil) && (len(c.Any) > 0 || c.SMTLIB != "") {
 		return usage("--any and --smtlib need a proof without bounds; omit --max-int and --max-length")
 	}
+	if outfile.IsStream(c.SMTLIB) {
+		return usage("--smtlib %s: mc writes several scripts; name a directory, such as smt/", c.SMTLIB)
+	}
 	if err := c.selectTheorems(env); err != nil {
 		return err
 	}
 	req := c.request()
-	if err := cmp.Or(validateRequest("prove", req), cireport.Validate(c.Report, c.JSON)); err != nil {
+	if err := cmp.Or(validateRequest("prove", req), cireport.Validate(c.Report, c.JSON, env.files.Outputs)); err != nil {
 		return err
 	}
 	for _, name := range c.Specs {
@@ -121,19 +124,19 @@ func (c *proveCommand) Run(env *environment) error {
 	req.Print = env.printToStdout()
 	req.Select = func(specs []*specfile.Spec) ([]*specfile.Spec, error) { return p.selectSpecs(ctx, specs) }
 	p.loader = env.loader(req)
-	p.traces = proofTraces{traceOutput: traceOutput(c.Output), loader: p.loader}
+	p.traces = proofTraces{traceOutput: traceOutput(c.Output), env: env, loader: p.loader}
 	var err error
 	if p.Selection, err = p.loader.Specs(ctx); err != nil {
 		return env.reportLoadError(c.Report, err)
 	}
-	if err := c.outputs().prepare(p.Targets); err != nil {
+	if err := c.outputs().prepare(env, p.Targets); err != nil {
 		return err
 	}
 	env.warnIfBuiltin("prove", p.Targets)
 	p.ci = cireport.NewResults(p.Targets)
 	check.WarnOfEdits(&env.Suite, p.Targets)
 	err = p.run(ctx)
-	return cmp.Or(env.writeReports(c.Report, p.ci), err)
+	return withReportError(err, env.writeReports(c.Report, p.ci))
 }
 
 // selectTheorems selects the theorems of the mode if the command line names no spec.

@@ -138,7 +138,7 @@ func (c *replayCommand) printComparison(env *environment, loader *load.Loader, c
 	} else if err := tell.Comparison(env.prose, comparison, o); err != nil {
 		return exit.IO(err)
 	}
-	if err := c.offerCounterexample(advice, loader, comparison); err != nil {
+	if err := c.offerCounterexample(env, advice, loader, comparison); err != nil {
 		return err
 	}
 	if c.JSON {
@@ -155,7 +155,7 @@ func (env *environment) printReplayJSON(d *document.Replay) error {
 }
 
 // offerCounterexample saves the counterexample of a change that still fails, or prints the command that does.
-func (c *replayCommand) offerCounterexample(advice io.Writer, loader *load.Loader, comparison *traces.Comparison) (err error) {
+func (c *replayCommand) offerCounterexample(env *environment, advice io.Writer, loader *load.Loader, comparison *traces.Comparison) (err error) {
 	f := comparison.Remaining
 	if c.Output != "" && comparison.Broken[1] {
 		if f, err = comparison.Counterexample(); err != nil {
@@ -169,7 +169,7 @@ func (c *replayCommand) offerCounterexample(advice io.Writer, loader *load.Loade
 	case c.Output == "":
 		_, err = fmt.Fprintf(advice, "Save that counterexample: %s\n", suggest.Command(append(c.arguments(), "-o", unusedName("remaining", ".json"))...))
 	default:
-		if err := saveTrace(c.Output, f, c.Trace, format.Name, renderOptions(suggest.Command("replay", c.Output))); err != nil || !format.ReadsBack {
+		if err := env.saveTrace(c.Output, f, c.Trace, format.Name, renderOptions(replayHint(c.Output))); err != nil || !canReadBack(c.Output) {
 			return err
 		}
 		_, err = fmt.Fprintf(advice, "Open the counterexample: %s\n", suggest.Command("show", c.Output))

@@ -135,7 +135,7 @@ func (c *showCommand) render(ctx context.Context, env *environment, format rende
 		return env.writeDeck(c.Output, render.Deck(f, o))
 	}
 	if c.Output != "" {
-		return saveTrace(c.Output, f, from, c.Format, o)
+		return env.saveTrace(c.Output, f, from, c.Format, o)
 	}
 	o.Text.Color, o.Text.Width = bool(env.colors), env.columns
 	if c.Format == "text" {

@@ -30,7 +30,7 @@ func (c *showCommand) printSource(env *environment) error {
 		return err
 	}
 	if c.Output != "" {
-		return create(c.Output, func(out io.Writer) error {
+		return env.create(c.Output, func(out io.Writer) error {
 			_, err := out.Write(text)
 			return err
 		})

@@ -85,14 +85,14 @@ func (c *simulateCommand) Run(env *environment) error {
 	o.Check, o.StopAtFirst = p.Job.Options.Check, p.Job.Options.StopAtFirst
 	maps.DeleteFunc(o.Weights, func(rule string, _ int) bool { return slices.Contains(p.Job.Without, rule) })
 	if c.Output != "" {
-		if err := writable(c.Output); err != nil {
+		if err := env.writable(c.Output); err != nil {
 			return err
 		}
 	}
 	c.progress(env, &o)
 	s, stopped := p.Entry.Walk(ctx, p.Job, o)
 	if s == nil {
-		return errors.Join(exit.Search(p.Spec.Name, stopped), traceOutput(c.Output).saveError(&p, stopped))
+		return errors.Join(exit.Search(p.Spec.Name, stopped), traceOutput(c.Output).saveError(env, &p, stopped))
 	}
 	s.Log = p.Warnings
 	code := check.JudgeSimulation(s, p, c.Strict)
@@ -105,11 +105,12 @@ func (c *simulateCommand) Run(env *environment) error {
 		replay.AddRemainingCommand(loader, q.Trace, "")
 		traceOutput(c.Output).addFlags(&p, q.Trace, nil)
 	}
-	if err := c.save(ctx, loader, s, code == judge.OK && !s.Cut); err != nil {
-		return err
+	unsaved := c.save(ctx, env, loader, s, code == judge.OK && !s.Cut)
+	if unsaved != nil {
+		code = exit.Code(unsaved)
 	}
-	if err := c.print(ctx, env, p, loader, s, code); err != nil {
-		return exit.IO(err)
+	if err := errors.Join(unsaved, exit.IO(c.print(ctx, env, p, loader, s, code))); err != nil {
+		return err
 	}
 	switch {
 	case stopped != nil && s.Broken():
@@ -278,23 +279,26 @@ func (c *simulateCommand) annotate(env *environment, p load.Target, s *report.Si
 }
 
 // save writes the trace to the file that -o names.
-func (c *simulateCommand) save(ctx context.Context, loader *load.Loader, s *report.Simulation, passed bool) error {
+func (c *simulateCommand) save(ctx context.Context, env *environment, loader *load.Loader, s *report.Simulation, passed bool) error {
 	p := s.Trace()
 	switch {
 	case c.Output == "":
 		return nil
 	case p == nil:
-		return traceOutput(c.Output).removeStale(loader, passed)
+		return traceOutput(c.Output).removeStale(env, loader, passed)
 	}
-	format := formatOf(c.Output)
-	if format.ReadsBack {
-		s.Replay = program.Hint("mc replay ") + program.Quote(c.Output)
+	format, o := formatOf(c.Output), renderOptions("")
+	if canReadBack(c.Output) {
+		o.Replay = replayHint(c.Output)
 	}
-	o := renderOptions(s.Replay)
 	if err := addModelDetails(ctx, loader, format, p.Trace, &o); err != nil {
 		return err
 	}
-	return saveTrace(c.Output, p.Trace, "", format.Name, o)
+	if err := env.saveTrace(c.Output, p.Trace, "", format.Name, o); err != nil {
+		return err
+	}
+	s.Replay = o.Replay
+	return nil
 }
 
 func (c *simulateCommand) print(ctx context.Context, env *environment, t load.Target, loader *load.Loader, s *report.Simulation, code judge.Code) error {

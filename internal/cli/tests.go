@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 	"time"
@@ -117,7 +116,7 @@ func (c *testsCommand) Run(env *environment) error {
 		return err
 	}
 	if c.Output != "" && !isDirectory(c.Output) {
-		if err := writable(c.Output); err != nil {
+		if err := env.writable(c.Output); err != nil {
 			return err
 		}
 	}
@@ -193,7 +192,7 @@ func (c *testsCommand) write(ctx context.Context, env *environment, e *testgen.E
 		notifyRemoved(env.notify, removed)
 		return err
 	}
-	return testfiles.WriteFile(ctx, e, c.Output)
+	return testfiles.WriteFile(ctx, e, env.outputs, c.Output)
 }
 
 // explainKept returns the error of a run that kept the earlier tests.
@@ -237,7 +236,7 @@ func (c *testsCommand) conclude(env *environment, name string, m *testgen.Model,
 		remark += note + "\n"
 	}
 	out := env.prose
-	if c.Output == "" || c.Output == os.Stdout.Name() {
+	if c.Output == "" || outfile.IsStdout(c.Output) {
 		out = env.err
 	}
 	fmt.Fprintf(out, "%s: wrote %s with %s%s (exit %d)\n%s", name, english.Count(e.Tests, "test"), english.Count(e.Steps, "step"), e.Coverage, code, remark)

@@ -58,7 +58,8 @@ func (c *tlcCommand) Run(env *environment) error {
 	}
 	ctx, stop := interruptible()
 	defer stop()
-	host := tlc.Host{Suite: env.loader(load.Request{Runtime: c.runtime(0, false)}).Suite, Version: version(), Out: env.out, JVMOptions: call.Options, ClassPath: call.ClassPath, FindConfig: load.FindConfig}
+	host := tlc.Host{Suite: env.loader(load.Request{Runtime: c.runtime(0, false)}).Suite, Version: version(), Out: env.out, Files: *env.outputs,
+		JVMOptions: call.Options, ClassPath: call.ClassPath, FindConfig: load.FindConfig}
 	return exit.Status(tlc.Tools[call.Class](ctx, host, call.Args))
 }
 

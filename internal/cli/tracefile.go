@@ -18,6 +18,7 @@ import (
 	"mc/internal/check/regression"
 	"mc/internal/check/replay"
 	"mc/internal/cli/exit"
+	"mc/internal/cli/outfile"
 	"mc/internal/cli/suggest"
 	"mc/internal/report"
 	"mc/traces"
@@ -31,6 +32,14 @@ import (
 type traceOutput string
 
 func (o traceOutput) isDir() bool { return isDirectory(string(o)) }
+
+// shown returns the name of the output in a message.
+func (o traceOutput) shown() string {
+	if o == outfile.Dash {
+		return "standard output"
+	}
+	return string(o)
+}
 
 // file returns the file for the trace of a spec. The extension applies only in a directory.
 func (o traceOutput) file(spec, extension string) string {
@@ -52,7 +61,7 @@ func (o traceOutput) addFlags(t *load.Target, f *traces.File, wider *report.Wide
 
 // saveReport writes the trace of a report, and records the file in r.Saved if mc can replay it.
 // A directory receives the trace and the HTML report of a failure only.
-func (o traceOutput) saveReport(ctx context.Context, l *load.Loader, r *report.Report, passed bool) error {
+func (o traceOutput) saveReport(ctx context.Context, env *environment, l *load.Loader, r *report.Report, passed bool) error {
 	switch {
 	case o == "":
 		return nil
@@ -61,20 +70,24 @@ func (o traceOutput) saveReport(ctx context.Context, l *load.Loader, r *report.R
 		r.Saved = cmp.Or(file, r.Saved)
 		return err
 	case r.Trace() == nil:
-		return o.removeStale(l, passed)
+		return o.removeStale(env, l, passed)
 	}
-	f, format := r.Trace(), formatOf(string(o))
-	if format.ReadsBack {
-		r.Saved = string(o)
+	f, format, saved := r.Trace(), formatOf(string(o)), *r
+	if canReadBack(string(o)) {
+		saved.Saved = string(o)
 	}
-	options := renderOptions(suggest.Replay(r, f))
+	options := renderOptions(suggest.Replay(&saved, f))
 	if err := addModelDetails(ctx, l, format, f, &options); err != nil {
 		return err
 	}
 	if format.Compares {
 		options.Comparison = replay.WithFix(ctx, l, f)
 	}
-	return saveTrace(string(o), f, "", format.Name, options)
+	if err := env.saveTrace(string(o), f, "", format.Name, options); err != nil {
+		return err // The file may still hold an earlier trace, so the report must not name it.
+	}
+	r.Saved = saved.Saved
+	return nil
 }
 
 // saveFailure writes f to a directory, and returns the name of its file. Without a trace, a pass removes the earlier files.
@@ -133,7 +146,7 @@ func notifyRemoved(notify func(string), files []string) {
 }
 
 // saveError writes the trace that leads to an evaluation error, if err has one.
-func (o traceOutput) saveError(t *load.Target, err error) error {
+func (o traceOutput) saveError(env *environment, t *load.Target, err error) error {
 	e, ok := errors.AsType[*registry.EvaluationError](err)
 	if !ok || e.Trace == nil || o == "" {
 		return nil
@@ -146,12 +159,17 @@ func (o traceOutput) saveError(t *load.Target, err error) error {
 			return exit.IO(err)
 		}
 	}
-	return saveTrace(file, e.Trace, "", formatOf(file).Name, renderOptions(suggest.Command("replay", file)))
+	return env.saveTrace(file, e.Trace, "", formatOf(file).Name, renderOptions(replayHint(file)))
 }
 
 // removeStale reports that there is no trace. After a pass, it removes the trace of an earlier run,
 // which could be mistaken for a new one.
-func (o traceOutput) removeStale(l *load.Loader, passed bool) error {
+func (o traceOutput) removeStale(env *environment, l *load.Loader, passed bool) error {
+	if outfile.IsStream(string(o)) {
+		env.outputs.Skip(string(o))
+		l.Notifyf("the check produced no trace, so nothing was written to %s", o.shown())
+		return nil
+	}
 	if !passed && notifyKept(l, string(o)) {
 		return nil
 	}
@@ -205,8 +223,16 @@ func (env *environment) warnOfImageNames() {
 	}
 }
 
-func renderOptions(replayCommand string) render.Options {
-	return render.Options{Replay: replayCommand, Text: tell.Options{Unicode: true}}
+// replayHint returns the command that replays the trace in an output, or "" for a stream.
+func replayHint(file string) string {
+	if outfile.IsStream(file) {
+		return ""
+	}
+	return suggest.Command("replay", file)
+}
+
+func renderOptions(replay string) render.Options {
+	return render.Options{Replay: replay, Text: tell.Options{Unicode: true}}
 }
 
 // addModelDetails replays a trace if its format shows details that only the model knows.
@@ -218,20 +244,20 @@ func addModelDetails(ctx context.Context, l *load.Loader, format render.Format, 
 }
 
 // saveTrace writes f to a file. from is the file that f was read from, or "".
-func saveTrace(file string, f *traces.File, from, format string, o render.Options) error {
-	return create(file, traceWriter(file, f, from, format, o))
+func (env *environment) saveTrace(file string, f *traces.File, from, format string, o render.Options) error {
+	return env.create(file, traceWriter(file, f, from, format, o))
 }
 
 // saveExport writes an export of the explorer. A JSON trace names its modules relative to its own directory.
-func saveExport(file, text string) error {
+func (env *environment) saveExport(file, text string) error {
 	if formatOf(file).Name != "json" {
-		return fileguard.WriteBytes(file, []byte(text))
+		return env.outputs.WriteBytes(file, []byte(text))
 	}
 	f, err := render.Read(strings.NewReader(text))
 	if err != nil {
 		return err
 	}
-	return saveTrace(file, f, "", "json", render.Options{})
+	return env.saveTrace(file, f, "", "json", render.Options{})
 }
 
 // traceWriter returns the function that writes the content of the file for saveTrace.
@@ -240,12 +266,21 @@ func traceWriter(file string, f *traces.File, from, format string, o render.Opti
 		trace, source := *f, *s
 		dir := filepath.FromSlash(s.Dir)
 		if !filepath.IsAbs(dir) {
-			dir = filepath.Join(filetree.RealPath(filepath.Dir(from)), dir)
+			dir = filepath.Join(filetree.RealPath(traceDir(from)), dir)
 		}
-		source.Dir = relativeDir(filetree.RealPath(filepath.Dir(file)), filetree.RealPath(dir))
+		source.Dir = relativeDir(filetree.RealPath(traceDir(file)), filetree.RealPath(dir))
 		trace.Source, f = &source, &trace
 	}
 	return func(out io.Writer) error { return render.Render(out, f, format, o) }
+}
+
+// traceDir returns the directory from which a trace in a file locates its modules.
+// For a descriptor, it is the working directory.
+func traceDir(file string) string {
+	if _, isDescriptor := fileguard.DescriptorOf(file); isDescriptor {
+		return "."
+	}
+	return filepath.Dir(file)
 }
 
 // relativeDir returns the path from base to dir. It returns "" if that path would spell

@@ -14,6 +14,7 @@ import (
 	"mc/internal/check/names"
 	"mc/internal/check/registry"
 	"mc/internal/cli/exit"
+	"mc/internal/cli/outfile"
 	"mc/internal/cli/progress"
 	"mc/internal/forensics/validate"
 	"mc/internal/report"
@@ -152,7 +153,7 @@ func (c *validateCommand) query() (evidence.Query, error) {
 // print writes the trace and the result. It prints the result even if the trace cannot be written.
 func (c *validateCommand) print(env *environment, v *validate.Validation) (err error) {
 	if c.Output != "" && v.Trace != nil {
-		err = create(c.Output, func(out io.Writer) error { return v.Trace.Write(out) })
+		err = env.create(c.Output, func(out io.Writer) error { return v.Trace.Write(out) })
 	}
 	if c.JSON {
 		return cmp.Or(err, exit.IO(v.JSON(env.out)))
@@ -187,6 +188,7 @@ func (c *validateCommand) hints(env *environment, v *validate.Validation) (lines
 		if c.Steps {
 			lines = append(lines, "The model has no trace for "+v.Logs.Partitions[0].Name+", so there are no steps to print.")
 		}
+	case outfile.IsStream(c.Output):
 	case c.Output != "":
 		lines = append(lines, "To view the trace of "+v.Logs.Traced+":", program.Hint("  mc show ")+program.Quote(c.Output),
 			program.Hint("To try the same steps on another release, use mc replay with --as RELEASE."))

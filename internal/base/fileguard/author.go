@@ -54,6 +54,9 @@ func (a *Author) change(file string, content []byte, write func() error) error {
 }
 
 func update(file string, flag int, text []byte) error {
+	if IsStream(file) {
+		return writeStream(file, writerOf(text))
+	}
 	f, err := os.OpenFile(file, flag|os.O_CREATE|os.O_WRONLY, 0o644)
 	if err != nil {
 		return err

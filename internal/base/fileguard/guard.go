@@ -3,7 +3,8 @@
 //
 // Code that reads a user's file calls [Open], which records the file as an input.
 // The comparison is between files, so it does not depend on the spelling of a path
-// or on symbolic and hard links. Devices and pipes are never protected.
+// or on symbolic and hard links. A stream ([IsStream]) is only added to, so it is
+// protected only if it leads to an input.
 //
 // The record belongs to the process, so that readers need no extra argument. It is
 // kept only between [Begin] and the end of the command. If commands overlap in one

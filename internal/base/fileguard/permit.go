@@ -34,7 +34,7 @@ func Permit(file string, c Change) error {
 	switch {
 	case err != nil, !info.Mode().IsRegular(), info.Size() == 0 && !c.removes: // There is no content to lose.
 		return nil
-	case c.edits, c.isOwn:
+	case c.edits, c.isOwn, IsStream(file):
 		return nil
 	case c.Kind == nil && !isUsersSource(file, info):
 		return nil

@@ -19,7 +19,7 @@ func Update(file string, content []byte) error {
 		return err
 	}
 	info, err := os.Stat(path)
-	if err != nil || !info.Mode().IsRegular() {
+	if err != nil || IsStream(file) || info.IsDir() {
 		return WriteBytes(file, content)
 	}
 	if !hasOtherLinks(info) {

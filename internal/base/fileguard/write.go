@@ -6,15 +6,16 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"mc/internal/base/ownfile"
 	"os"
 	"path/filepath"
 	"regexp"
+
+	"mc/internal/base/ownfile"
 )
 
 // Write replaces a file that the user named. It writes a temporary file in the same
 // directory and renames it, so the result is either the old or the new file. It follows
-// symbolic links. It writes in place to a device, a pipe or a file in a read-only directory.
+// symbolic links. It adds to a stream, and writes in place to a file in a read-only directory.
 func Write(file string, write func(io.Writer) error) error {
 	switch err := Permit(file, Change{}); {
 	case errors.As(err, new(*SourceError)): // The text may stay the same.
@@ -48,6 +49,9 @@ func replaceAndNote(file string, write func(io.Writer) error) error {
 }
 
 func replace(file string, write func(io.Writer) error) error {
+	if IsStream(file) {
+		return writeStream(file, write)
+	}
 	path, err := followed(file)
 	if err != nil {
 		return err
@@ -112,7 +116,7 @@ func beside(path string) (*os.File, error) {
 	switch {
 	case err == nil && info.IsDir():
 		return nil, &fs.PathError{Op: "open", Path: path, Err: errors.New("is a directory")}
-	case err == nil && !info.Mode().IsRegular():
+	case IsStream(path):
 		return nil, errInPlace
 	case err == nil:
 		if err := opens(path); err != nil {
@@ -156,10 +160,11 @@ func opens(path string) error {
 }
 
 // followed returns the target of a chain of symbolic links. The target need not exist.
+// The chain ends at the name of a descriptor.
 func followed(file string) (string, error) {
 	for range 40 {
 		to, err := os.Readlink(file)
-		if err != nil {
+		if _, isDescriptor := descriptorAt(file); err != nil || isDescriptor {
 			return file, nil // no link, or nothing: opening it tells
 		}
 		if !filepath.IsAbs(to) {
@@ -173,6 +178,9 @@ func followed(file string) (string, error) {
 
 // Writable returns the error that the system would report on opening the file for [Write]. It changes nothing.
 func Writable(file string) error {
+	if d, _ := DescriptorOf(file); d.IsOwn {
+		return writeStream(file, func(io.Writer) error { return nil })
+	}
 	path, err := followed(file)
 	if err == nil {
 		var f *os.File
@@ -190,6 +198,9 @@ func Writable(file string) error {
 // Remove removes a regular file if it is of the given kind, and fails for an input. It follows a
 // symbolic link and leaves the link itself.
 func Remove(file string, kind *ownfile.Kind) (removed bool, err error) {
+	if IsStream(file) {
+		return false, nil
+	}
 	if err := Permit(file, Change{Kind: kind, removes: true}); errors.As(err, new(*ForeignError)) {
 		return false, nil
 	} else if err != nil {

@@ -4,6 +4,7 @@ package cireport
 import (
 	"bytes"
 	"cmp"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -13,6 +14,7 @@ import (
 
 	"mc/internal/base/fileguard"
 	"mc/internal/check/suite"
+	"mc/internal/cli/outfile"
 	"mc/internal/report/ci"
 )
 
@@ -32,8 +34,8 @@ func Help() string {
 	return strings.Join(sentences, ". ")
 }
 
-// Validate checks the arguments of --report. printsJSON says that standard output is taken.
-func Validate(reports []string, printsJSON bool) error {
+// Validate checks the arguments of --report against --json and the other outputs of the command.
+func Validate(reports []string, printsJSON bool, outputs []string) error {
 	for _, given := range reports {
 		name, file, hasFile := strings.Cut(given, "=")
 		switch format, known := ci.Find(name); {
@@ -45,6 +47,8 @@ func Validate(reports []string, printsJSON bool) error {
 			return fmt.Errorf("--report %s writes to the CI job's output, not to a file; remove =%s", name, file)
 		case !format.File && printsJSON:
 			return fmt.Errorf("--report %s and --json both write to standard output; remove one of them", name)
+		case !format.File && slices.Contains(outputs, outfile.Dash):
+			return fmt.Errorf(`--report %s and the output "-" both write to standard output; remove the report, or name a file`, name)
 		}
 	}
 	return nil
@@ -62,27 +66,28 @@ func Files(reports []string) (files []string) {
 
 // Writer writes reports.
 type Writer struct {
-	Program string      // the name and version
-	Builtin suite.Specs // locates the built-in specs
-	Stdout  io.Writer   // receives workflow commands, which it must not escape
+	Program string          // the name and version
+	Builtin suite.Specs     // locates the built-in specs
+	Files   *outfile.Writer // writes the reports that have a file
+	Stdout  io.Writer       // receives workflow commands, which it must not escape
 }
 
 // Write writes the results in each format that the arguments of --report name.
 // It continues after an error, so that no other file keeps the report of an earlier run.
-func (w Writer) Write(reports []string, results *Results) (first error) {
+func (w Writer) Write(reports []string, results *Results) (all error) {
 	for _, given := range reports {
 		format, file, _ := strings.Cut(given, "=")
 		s := &ci.Suite{Program: w.Program, Answer: results.Answer, Shown: results.Shown, Results: slices.Clone(results.list)}
 		w.useRepositoryPaths(format, s)
 		var err error
 		if file != "" {
-			err = fileguard.Write(file, func(out io.Writer) error { return ci.Write(out, format, s) })
+			err = w.Files.Write(file, func(out io.Writer) error { return ci.Write(out, format, s) })
 		} else if err = ci.Write(w.Stdout, format, s); err == nil {
 			err = appendStepSummary(s)
 		}
-		first = cmp.Or(first, err)
+		all = errors.Join(all, err)
 	}
-	return first
+	return all
 }
 
 func appendStepSummary(s *ci.Suite) error {

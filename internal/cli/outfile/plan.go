@@ -26,15 +26,16 @@ type Plan struct {
 	RunDir   string      // The run or shard directory, which need not exist yet.
 	Streams  []io.Writer // Standard output and standard error.
 
-	HasReports bool // The command writes CI reports after it has printed its results.
+	HasReports   bool // The command writes CI reports after it has printed its results.
+	JSONIsFormat bool // --json selects the format of the output, instead of printing a result beside it.
 }
 
 // Check returns an error if an output would replace an input, another output, or
 // a file of any run or shard directory. The inputs include every file that the
 // running command has opened. It compares files, not the spellings of
-// their names, and changes nothing. Devices and pipes never conflict.
+// their names, and changes nothing. Outputs may share a descriptor or a device.
 func (p Plan) Check() error {
-	outputs := identify(p.Outputs)
+	outputs := identify(slices.DeleteFunc(slices.Clone(p.Outputs), func(name string) bool { return name == Dash }))
 	all := slices.Concat(outputs, identify(p.Possible))
 	inputs, streams := p.inputs(), p.streams()
 	runFiles := identify(filesIn(p.RunDir, hasRunFileName))
@@ -61,8 +62,7 @@ func (p Plan) Check() error {
 		}
 	}
 	for i, out := range outputs {
-		namesStream := strings.HasPrefix(out.name, "/dev/std") || strings.HasPrefix(out.name, "/dev/fd/")
-		if slices.ContainsFunc(outputs[:i], out.same) || !namesStream && slices.ContainsFunc(streams, out.same) {
+		if slices.ContainsFunc(outputs[:i], out.collides) || slices.ContainsFunc(streams, out.collides) {
 			return fmt.Errorf("%s is the destination of two outputs; give each output its own file", out.name)
 		}
 		for _, dir := range append([]string{p.RunDir}, p.Dirs...) {
@@ -74,19 +74,25 @@ func (p Plan) Check() error {
 	return nil
 }
 
-// identity identifies a regular file, which need not exist.
+// identity identifies a named pipe, or a regular file, which need not exist.
 type identity struct {
 	name string      // as the user wrote it
 	path string      // canonical
 	info fs.FileInfo // nil if the file does not exist
+
+	isOpen bool // the command reaches the file through an open descriptor
 }
 
 func (a identity) same(b identity) bool { return a.path == b.path || os.SameFile(a.info, b.info) }
 
+// collides reports whether one of two outputs would replace the other, or end the pipe that the other needs.
+func (a identity) collides(b identity) bool { return a.same(b) && !(a.isOpen && b.isOpen) }
+
 func identify(names []string) (files []identity) {
 	for _, name := range names {
-		if info, err := sourcefs.Stat(name); name != "" && (err != nil || info.Mode().IsRegular()) {
-			files = append(files, identity{name, canonical(name), info})
+		if info, err := sourcefs.Stat(name); name != "" && (err != nil || info.Mode().IsRegular() || isNamedPipe(name)) {
+			_, isOpen := fileguard.DescriptorOf(name)
+			files = append(files, identity{name, canonical(name), info, isOpen})
 		}
 	}
 	return files
@@ -125,8 +131,9 @@ func (p Plan) inputs() []identity {
 func (p Plan) streams() (files []identity) {
 	for _, stream := range p.Streams {
 		if f, ok := stream.(*os.File); ok {
-			info, _ := f.Stat()
-			files = append(files, identity{info: info})
+			if info, err := f.Stat(); err == nil && info.Mode().IsRegular() {
+				files = append(files, identity{info: info, isOpen: true})
+			}
 		}
 	}
 	return files

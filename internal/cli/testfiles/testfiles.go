@@ -15,6 +15,7 @@ import (
 
 	"mc/internal/base/fileguard"
 	"mc/internal/base/ownfile"
+	"mc/internal/cli/outfile"
 	"mc/internal/testgen"
 )
 
@@ -32,9 +33,9 @@ func WriteLines(ctx context.Context, e *testgen.Export, out io.Writer) error {
 }
 
 // WriteFile is WriteLines for a file.
-func WriteFile(ctx context.Context, e *testgen.Export, file string) error {
-	replaces := ownfile.Test.Matches(file)
-	return fileguard.Write(file, func(out io.Writer) error { return cmp.Or(WriteLines(ctx, e, out), checkFinished(e, replaces)) })
+func WriteFile(ctx context.Context, e *testgen.Export, files *outfile.Writer, file string) error {
+	replaces := !outfile.IsStream(file) && ownfile.Test.Matches(file)
+	return files.Write(file, func(out io.Writer) error { return cmp.Or(WriteLines(ctx, e, out), checkFinished(e, replaces)) })
 }
 
 // WriteDirectory writes a numbered file for each test. It removes the other numbered tests, which

@@ -12,8 +12,8 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/base/fileguard"
 	"mc/internal/check/specfile"
+	"mc/internal/cli/outfile"
 	"mc/internal/report"
 	"mc/model/transition"
 )
@@ -30,11 +30,19 @@ func (o *options) setGraphDump(v []string) error {
 	case strings.HasPrefix(v[0], "class,"):
 		return errors.New("mc cannot load Java classes; use -dump dot FILE")
 	case len(v) == 1:
-		o.graph = &graphDump{file: withExtension(v[0], ".dump")}
+		o.graph = &graphDump{file: dumpFile(v[0], ".dump")}
 	default:
-		o.graph = &graphDump{file: withExtension(v[1], ".dot"), style: strings.Split(strings.ToLower(v[0]), ",")}
+		o.graph = &graphDump{file: dumpFile(v[1], ".dot"), style: strings.Split(strings.ToLower(v[0]), ",")}
 	}
 	return nil
+}
+
+// dumpFile adds an extension to the name of a dump, as TLC does. A stream keeps its name.
+func dumpFile(name, extension string) string {
+	if outfile.IsStream(name) {
+		return name
+	}
+	return withExtension(name, extension)
 }
 
 // graphWriter numbers the states breadth first and writes them.
@@ -65,7 +73,7 @@ func (r *run) dumpGraph(ctx context.Context, out *report.Outcome) error {
 			depth = max(depth, p.States())
 		}
 	}
-	return fileguard.Write(r.graph.file, func(w io.Writer) error {
+	return r.host.Files.Write(r.graph.file, func(w io.Writer) error {
 		g := &graphWriter{run: r, w: bufio.NewWriter(w), sys: r.system.Labelled(), numbers: map[string]int{}, targets: map[int]bool{}}
 		g.sys.StopWith(ctx)
 		g.stepper = g.sys.NewStepper(transition.ReductionFor(r.spec.Symmetry == specfile.On))

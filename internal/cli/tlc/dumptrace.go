@@ -11,7 +11,6 @@ import (
 	"strconv"
 	"strings"
 
-	"mc/internal/base/fileguard"
 	"mc/internal/base/tlatext"
 	"mc/model/transition"
 	"mc/traces"
@@ -35,14 +34,11 @@ func (o *options) addTraceDump(v []string) error {
 }
 
 // prepareOutput creates the directory of a file, as TLC does, and checks that the file can be written.
-func prepareOutput(file string) error {
-	if err := fileguard.Permit(file, fileguard.Change{}); err != nil {
-		return err
-	}
+func (r *run) prepareOutput(file string) error {
 	if err := os.MkdirAll(filepath.Dir(file), 0o777); err != nil {
 		return err
 	}
-	return fileguard.Writable(file)
+	return r.host.Files.Writable(file)
 }
 
 func (r *run) dumpTrace(f *traces.File) error {
@@ -57,7 +53,7 @@ func (r *run) dumpTrace(f *traces.File) error {
 			r.line("mc does not write TLC's binary trace format. Use -dumpTrace json FILE to save the counterexample.")
 			continue
 		}
-		err := fileguard.Write(d.file, func(w io.Writer) error {
+		err := r.host.Files.Write(d.file, func(w io.Writer) error {
 			return page.JSON(w, r.traceJSON(f), "")
 		})
 		if err != nil {

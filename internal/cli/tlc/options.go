@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"mc/explorer/simulate"
+	"mc/internal/cli/outfile"
 )
 
 // options are TLC's command line and system properties.
@@ -45,6 +46,8 @@ type options struct {
 	userFile   string
 	graph      *graphDump
 	traceDumps []traceDump
+
+	takesStdout bool // an output is "-", so the messages go to standard error
 }
 
 // option is one of TLC's options.
@@ -163,7 +166,25 @@ func parseOptions(h Host, args []string) (*options, error) {
 		o.seed = rand.Int64()
 	}
 	o.module = withExtension(o.module, ".tla")
-	return o, nil
+	var err error
+	o.takesStdout, err = outfile.TakesStdout(o.outputs())
+	return o, err
+}
+
+// outputs returns the outputs of one file that the options name.
+func (o *options) outputs() (files []string) {
+	if o.userFile != "" {
+		files = append(files, o.userFile)
+	}
+	if o.graph != nil {
+		files = append(files, o.graph.file)
+	}
+	for _, d := range o.traceDumps {
+		if d.format == jsonFormat {
+			files = append(files, d.file)
+		}
+	}
+	return files
 }
 
 // parseOne applies one argument, and returns how many of the following ones belong to it.

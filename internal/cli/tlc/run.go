@@ -14,7 +14,6 @@ import (
 	"time"
 
 	"mc/internal/base/builtin"
-	"mc/internal/base/fileguard"
 	"mc/internal/base/program"
 	"mc/internal/check/load"
 	"mc/internal/check/registry"
@@ -49,6 +48,9 @@ type run struct {
 
 func runChecker(ctx context.Context, h Host, args []string) int {
 	o, err := parseOptions(h, args)
+	if o.takesStdout {
+		h.Out = h.Files.Stderr
+	}
 	r := &run{options: o, ctx: ctx, host: h, began: time.Now(), nextProgress: min(3*time.Second, o.progressInterval()),
 		printer: printer{out: h.Out, tool: o.tool || slices.Contains(args, "-tool"), noWarnings: o.noWarnings, suppressed: o.suppressed}}
 	switch {
@@ -59,6 +61,7 @@ func runChecker(ctx context.Context, h Host, args []string) int {
 		printUsage(program.Messages(h.Out))
 		return 0
 	}
+	defer func() { r.host.Files.Skip(r.outputs()...) }()
 	r.printBanner()
 	code, err := r.execute(ctx)
 	if ctx.Err() != nil && (code == 0 || errors.Is(err, context.Canceled)) {
@@ -71,7 +74,7 @@ func runChecker(ctx context.Context, h Host, args []string) int {
 		return exitInterrupted
 	}
 	if o.userFile != "" && r.userOutput.Len() > 0 {
-		if err := fileguard.WriteBytes(o.userFile, r.userOutput.Bytes()); err != nil {
+		if err := r.host.Files.WriteBytes(o.userFile, r.userOutput.Bytes()); err != nil {
 			code = r.printError(err)
 		}
 	}
@@ -198,24 +201,15 @@ func (r *run) parse() error {
 
 // checkOutputs fails before the search if a file cannot be written.
 func (r *run) checkOutputs() error {
-	var files []string
-	if r.userFile != "" {
-		files = append(files, r.userFile)
+	if r.graph != nil {
+		r.graph.file = strings.ReplaceAll(r.graph.file, "${metadir}", r.stateDirectory())
 	}
+	files := r.outputs()
 	if r.walkPrefix != "" {
 		files = append(files, r.walkFile(0))
 	}
-	if r.graph != nil {
-		r.graph.file = strings.ReplaceAll(r.graph.file, "${metadir}", r.stateDirectory())
-		files = append(files, r.graph.file)
-	}
-	for _, d := range r.traceDumps {
-		if d.format == jsonFormat {
-			files = append(files, d.file)
-		}
-	}
 	for _, file := range files {
-		if err := prepareOutput(file); err != nil {
+		if err := r.prepareOutput(file); err != nil {
 			return err
 		}
 	}

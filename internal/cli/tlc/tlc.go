@@ -10,6 +10,7 @@ import (
 	"io"
 
 	"mc/internal/check/suite"
+	"mc/internal/cli/outfile"
 	"mc/internal/tla/pluscal/pcaltrans"
 )
 
@@ -18,6 +19,7 @@ type Host struct {
 	Suite   suite.Suite
 	Version string
 	Out     io.Writer
+	Files   outfile.Writer // writes the files that options name
 
 	JVMOptions []string // such as -Dname=value
 	ClassPath  []string

@@ -15,17 +15,33 @@ import (
 	"mc/internal/base/ownfile"
 )
 
-// Export writes the page with its engine: the program built for browsers, and its loader. The path is a
-// directory, or one file whose name ends in .html. The page includes the pictures of the start page and
-// the lessons, which then play before the engine has loaded.
-func (e *Engine) Export(path string, engine, loader []byte) error {
-	tabs, err := e.startTabs()
+// ExportSite writes the page to a directory, with its engine: the program built for browsers, and its loader.
+func (e *Engine) ExportSite(dir string, engine, loader []byte) error {
+	start, err := e.startElements()
 	if err != nil {
 		return err
 	}
+	return write(dir, engine, loader, start)
+}
+
+// ExportPage returns the files of [Engine.ExportSite] as one HTML page.
+func (e *Engine) ExportPage(engine, loader []byte) ([]byte, error) {
+	start, err := e.startElements()
+	if err != nil {
+		return nil, err
+	}
+	return oneFile(Site(), engine, loader, start)
+}
+
+// startElements returns the pictures of the start page and the lessons, which then play before the engine has loaded.
+func (e *Engine) startElements() (string, error) {
+	tabs, err := e.startTabs()
+	if err != nil {
+		return "", err
+	}
 	table, err := e.table()
 	if err != nil {
-		return err
+		return "", err
 	}
 	stored := map[string]any{"mc-start": map[string]any{"tabs": tabs, "table": table}}
 	for _, l := range e.lessons() {
@@ -37,11 +53,11 @@ func (e *Engine) Export(path string, engine, loader []byte) error {
 	for _, id := range slices.Sorted(maps.Keys(stored)) {
 		text, err := json.Marshal(stored[id]) // The encoder escapes "<", so the text cannot end its element.
 		if err != nil {
-			return err
+			return "", err
 		}
 		fmt.Fprintf(&elements, `<script type="application/json" id="%s">%s</script>`+"\n", html.EscapeString(id), text)
 	}
-	return write(path, engine, loader, elements.String())
+	return elements.String(), nil
 }
 
 // withStart adds an element to the end of the page.
@@ -59,13 +75,6 @@ func sealed(name string, text []byte) []byte {
 }
 
 func write(path string, engine, loader []byte, start string) error {
-	if strings.EqualFold(filepath.Ext(path), ".html") {
-		page, err := oneFile(Site(), engine, loader, start)
-		if err != nil {
-			return err
-		}
-		return fileguard.WriteBytes(path, page)
-	}
 	if err := os.MkdirAll(path, 0o777); err != nil {
 		return err
 	}
