@@ -13,6 +13,7 @@ import (
 	"mc/internal/check"
 	"mc/internal/check/batch"
 	"mc/internal/check/load"
+	"mc/internal/check/regression"
 	"mc/internal/check/suite"
 	"mc/internal/cli/exit"
 	"mc/internal/cli/flagtype"
@@ -152,6 +153,7 @@ func (c *checkCommand) load(ctx context.Context, env *environment) (loader *load
 	req.Timeout, req.MaxStates = req.Search.Timeout, req.Search.MaxStates
 	req.WarnsLater = func(t load.Target) bool { return check.SurveyedRelease(t) != "" }
 	loader = env.loader(*req)
+	loader.Folders = new(regression.Folders)
 	selection, err := loader.Specs(ctx)
 	if err != nil {
 		return nil, b, "", env.reportLoadError(c.Report, err)

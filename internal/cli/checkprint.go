@@ -76,7 +76,7 @@ func (p *checkPrinter) suggestions(t load.Target) suggest.Check {
 	if p.env.test.HasInvariants() {
 		t.Overrides.Check = nil // No flag accepts these names.
 	}
-	return suggest.Check{Loader: p.loader, Target: t, TraceDir: traceOutput(p.Output).isDir()}
+	return suggest.Check{Loader: p.loader, Target: t, TraceDir: traceOutput(p.Output).isDir(), InSuite: len(p.batch.Targets) > 1}
 }
 
 // connect sets the functions through which the searches of a target report their progress.
@@ -176,6 +176,9 @@ func (p *checkPrinter) clearForStream() {
 }
 
 func (p *checkPrinter) specError(result batch.Result) error {
+	if result.Fatal && errors.Is(result.Err, context.Canceled) { // The interrupt came between two searches of a grid.
+		return result.Err
+	}
 	p.clearForStream()
 	err := errors.Join(exit.Search(result.Name, result.Err), traceOutput(p.Output).saveError(p.env, result.Target, result.Err))
 	p.ci.Set(result.Target.Spec, nil, err)
@@ -321,7 +324,7 @@ func (p *checkPrinter) page(r *report.Report, target load.Target) *page.Page {
 func (p *checkPrinter) finish(s batch.Summary, err error) error {
 	p.progress.Clear()
 	if err == nil && s.Interrupted != nil && s.Interrupted.Release == nil { // The survey of a release cannot be resumed.
-		p.env.notify("interrupted, " + suggest.AfterInterrupt(s.Interrupted, s.NotRun))
+		p.env.notify("interrupted, " + suggest.AfterInterrupt(s.Interrupted, len(p.batch.Targets) > 1, s.NotRun))
 	} else if err == nil && s.Code == judge.Interrupted {
 		p.env.notify("interrupted")
 	}

@@ -148,7 +148,7 @@ func (c *initCommand) writeWorkflow(env *environment) error {
 
 // printRejectedFiles names the files that keep mc check from reading a directory, such as the YAML files of another tool.
 func printRejectedFiles(env *environment, dir string) {
-	_, _, err := env.loader(load.Request{}).Suite.ReadAll(dir)
+	_, err := env.loader(load.Request{}).Suite.ReadAll(dir)
 	var files []string
 	for _, problem := range specfile.ProblemsOf(err) {
 		files = append(files, problem.Place.File)

@@ -30,7 +30,12 @@ func (s *Simulation) Omissions() judge.Omissions {
 	var list judge.Omissions
 	for _, p := range s.Properties {
 		if p.Undecided() {
-			list = append(list, judge.Omission{Kind: judge.UncheckedProperty, Scope: judge.UnlessStrict, Property: p.Name, Text: "liveness was not checked"})
+			m := judge.Omission{Kind: judge.UncheckedProperty, Scope: judge.UnlessStrict, Property: p.Name, Text: "liveness was not checked"}
+			if p.Named {
+				m.Scope, m.Separate = judge.Gap, true
+				m.Accept = "To simulate only the other properties, remove " + p.Name + " from the command."
+			}
+			list = append(list, m)
 		}
 		list = append(list, judge.OfWaiver(p.Name, p.Waived, !p.Unasked)...)
 		if p.Own && p.Lacks != nil {

@@ -114,7 +114,7 @@ func (r *runner) checkTogether(ctx context.Context, searches []load.Target) {
 // UnmatchedError returns the error for a TLC configuration whose module is unknown.
 func UnmatchedError(config string) error {
 	return fmt.Errorf("%s was not checked, because mc cannot read it or cannot tell which module it belongs to; "+
-		"start its name with the module's name, or name both files in a YAML spec", config)
+		"put it beside its module and start its name with the module's name, or name both files in a YAML spec", config)
 }
 
 // discard frees the specifications of a request whose check has ended.

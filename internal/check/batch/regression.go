@@ -73,10 +73,13 @@ func (b Batch) originsOf(saved suite.Saved) (origins []load.Target) {
 	dir, _ := regression.SuiteOf(saved.File)
 	nearest := math.MaxInt
 	for _, q := range b.Targets {
+		if !recorded(q, saved.Trace) {
+			continue
+		}
 		place, err := filepath.Rel(sourcefs.Abs(dir), sourcefs.Abs(q.Spec.File()))
 		depth := strings.Count(place, string(filepath.Separator))
 		switch {
-		case !recorded(q, saved.Trace), !checksModelOf(q, saved.Trace), err != nil, !filepath.IsLocal(place), depth > nearest:
+		case !checksModelOf(q, saved.Trace), err != nil, !filepath.IsLocal(place), depth > nearest:
 		case depth < nearest:
 			origins, nearest = []load.Target{q}, depth
 		default:

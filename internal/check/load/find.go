@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io/fs"
 	"slices"
+	"strings"
 
 	"mc/internal/base/builtin"
 	"mc/internal/base/filetree"
@@ -32,7 +33,7 @@ func (l *Loader) Find() (*Selection, error) {
 	if err != nil {
 		return nil, err
 	}
-	selection := &Selection{Unmatched: found.unmatched}
+	selection := &Selection{Unmatched: found.unmatched, modules: found.modules}
 	for _, spec := range found.specs {
 		t, err := l.Logging(l.Warnings.Part()).continuedTarget(spec, found.overrides)
 		if err != nil {
@@ -48,6 +49,7 @@ type foundSpecs struct {
 	specs     []*specfile.Spec
 	problems  specfile.Problems // of the invalid spec files
 	unmatched []string
+	modules   []string // of the named directories
 	scenario  *modes.Scenario
 	overrides Overrides // those of the request, and a protocol version that was given as a name
 }
@@ -79,14 +81,14 @@ func (l *Loader) read(found *foundSpecs) (err error) {
 
 // readName adds the specs that a name selects. It reads a file only once, because it may be a pipe.
 func (l *Loader) readName(found *foundSpecs, name string) (err error) {
-	var specs []*specfile.Spec
-	var unmatched []string
+	var named suite.Contents
 	if l.WithConfigs && filetree.IsDir(name) {
-		specs, unmatched, err = l.Suite.ReadAll(name)
+		named, err = l.Suite.ReadAll(name)
 	} else {
-		specs, err = l.Suite.Find(name)
+		named.Specs, err = l.Suite.Find(name)
 	}
-	found.specs, found.unmatched = append(found.specs, specs...), append(found.unmatched, unmatched...)
+	found.specs, found.unmatched = append(found.specs, named.Specs...), append(found.unmatched, named.Unmatched...)
+	found.modules = append(found.modules, named.Modules...)
 	if err == nil {
 		return nil
 	}
@@ -118,6 +120,23 @@ func (l *Loader) readName(found *foundSpecs, name string) (err error) {
 		return err
 	}
 	return nil
+}
+
+// warnOfUnreadModules names the modules of the named directories that no resolved spec checks or imports.
+func (l *Loader) warnOfUnreadModules(s *Selection) {
+	if len(s.modules) == 0 {
+		return
+	}
+	isRead := map[string]bool{}
+	for _, t := range s.Targets {
+		for _, file := range t.Spec.Sources {
+			isRead[filetree.RealPath(file)] = true
+		}
+	}
+	unread := slices.DeleteFunc(slices.Clone(s.modules), func(file string) bool { return isRead[filetree.RealPath(file)] })
+	if len(unread) > 0 {
+		l.Warnings.Warn("TLA+ modules that were not checked, because no selected spec or configuration uses them: " + strings.Join(unread, ", "))
+	}
 }
 
 // ProtocolVersion returns the model that has a version with the given name, and the
@@ -164,6 +183,9 @@ func (l *Loader) newTarget(spec *specfile.Spec, origin Origin, o Overrides) (Tar
 	}
 	if err != nil {
 		return t, err
+	}
+	if origin == FromFile && t.Overrides.selectsProperties() {
+		spec.Dropped = slices.Clone(spec.Check)
 	}
 	return t, l.apply(t.Overrides, spec)
 }

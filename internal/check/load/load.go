@@ -102,6 +102,7 @@ func (l *Loader) Specs(ctx context.Context) (*Selection, error) {
 	if err := invalid.orNil(); err != nil {
 		return nil, err
 	}
+	l.warnOfUnreadModules(selection)
 	return selection, nil
 }
 

@@ -53,9 +53,25 @@ func (o Overrides) ChangesCheck() bool {
 	return o.changesResults() || len(o.Check)+len(o.Library) > 0 || o.NoDeadlock
 }
 
+// selectsProperties reports whether the overrides replace the properties of a spec.
+func (o Overrides) selectsProperties() bool { return len(o.Check) > 0 || o.HasPredicates() }
+
+// FlagsName reports whether the overrides ask for a property that the target checks.
+func (t *Target) FlagsName(property string) bool {
+	if t.Overrides.selectsProperties() {
+		return true
+	}
+	vocabulary, err := t.Entry.Vocabulary(t.Job.Set)
+	return err == nil && slices.ContainsFunc(t.Overrides.Expect, func(assignment string) bool {
+		name, _, _ := strings.Cut(assignment, "=")
+		p, _ := vocabulary.Property(name)
+		return p.Name == property
+	})
+}
+
 // addsProperties reports whether the overrides can check a property that the spec does not.
 func (o Overrides) addsProperties() bool {
-	return len(o.Check) > 0 || o.HasPredicates() || o.Deadlock || o.Config != ""
+	return o.selectsProperties() || o.Deadlock || o.Config != ""
 }
 
 // changesResults reports whether the results that a spec expects may no longer apply.
@@ -67,7 +83,7 @@ func (o Overrides) changesResults() bool {
 // is a requirement like an invariant, so it keeps its expectation as long as it is checked.
 func (o Overrides) requirements(expect map[string]specfile.Expectation) map[string]specfile.Expectation {
 	kept := map[string]specfile.Expectation{}
-	keepsProperties := len(o.Check) == 0 && !o.HasPredicates()
+	keepsProperties := !o.selectsProperties()
 	for name, e := range expect {
 		if e.Verdict == model.Unreachable && (keepsProperties || slices.Contains(o.Check, name)) {
 			kept[name] = e
@@ -172,7 +188,7 @@ func (l *Loader) applyConstants(o Overrides, s *specfile.Spec) error {
 var namedPredicate = regexp.MustCompile(`^\s*([a-z0-9][a-z0-9-]*)\s*:\s*([^\s>].*)$`)
 
 func (l *Loader) applyProperties(o Overrides, s *specfile.Spec) {
-	s.ChecksDefaults = s.ChecksDefaults && len(o.Check) == 0 && !o.HasPredicates()
+	s.ChecksDefaults = s.ChecksDefaults && !o.selectsProperties()
 	if len(o.Check) > 0 {
 		s.Check = slices.DeleteFunc(slices.Clone(o.Check), func(name string) bool { return name == "none" })
 		s.Override("check", l.Option("check", strings.Join(o.Check, ",")))

@@ -8,6 +8,7 @@ import (
 	"mc/internal/check/modes"
 	"mc/internal/check/prove"
 	"mc/internal/check/registry"
+	"mc/internal/check/regression"
 	"mc/internal/check/specfile"
 	"mc/internal/check/suite"
 	"mc/internal/check/tlaload"
@@ -35,6 +36,9 @@ type Host struct {
 	// Modules keeps the modules of replays, and Cache the results of searches and proofs. Both may be nil.
 	Modules *tlaload.Modules
 	Cache   *cache.Cache
+
+	// Folders keeps the specs of the suites that have saved traces. It may be nil.
+	Folders *regression.Folders
 }
 
 // Request selects specs and says how to load them.
@@ -164,4 +168,6 @@ type Selection struct {
 	Targets []Target
 	// Unmatched lists the TLC configurations in the named directories whose module is unknown.
 	Unmatched []string
+
+	modules []string // the TLA+ modules in those directories
 }

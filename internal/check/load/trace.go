@@ -78,7 +78,7 @@ func (l *Loader) RegressionTraces() (all []suite.Saved, err error) {
 				continue
 			}
 			isFailure := func(f *traces.File) bool { return f.Verdict == model.Violated || diagnose.EndsInError(f) }
-			kept, err := regression.Read(dir, isFailure, l.Suite.Skipped)
+			kept, err := l.Folders.Of(dir).Read(isFailure, l.Suite.Skipped)
 			if err != nil {
 				return nil, err
 			}

@@ -126,12 +126,12 @@ func (p *played) script() (err error) {
 // properties evaluates what the spec checks along the run. A script is
 // checked by what it expects, unless it names properties.
 func (p *played) properties() error {
-	for i := range p.m.Properties {
-		property := &p.m.Properties[i]
+	deadlock, _ := p.m.Property(model.DeadlockName) // No model lists this property.
+	for _, property := range append(slices.Clone(p.m.Properties), *deadlock) {
 		if !slices.Contains(p.job.Options.Check, property.Name) {
 			continue
 		}
-		v, err := p.judge(property)
+		v, err := p.judge(&property)
 		if err != nil {
 			return err
 		}

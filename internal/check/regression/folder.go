@@ -22,23 +22,65 @@ import (
 
 // Folder is the directory of a suite.
 type Folder struct {
-	dir   string
-	specs func() []*specfile.Spec // those of TLA+ modules
+	dir  string
+	read func() folderSpecs
+}
+
+// folderSpecs are the valid specs of a suite.
+type folderSpecs struct {
+	all, ofModules []*specfile.Spec
+	dirs           map[string]bool // the real paths of the directories that have YAML files
 }
 
 // NewFolder returns the suite in a directory. It reads the specs when a trace first needs them.
 func NewFolder(dir string) *Folder {
-	return &Folder{dir, sync.OnceValue(func() (specs []*specfile.Spec) {
-		for _, entry := range filetree.YAML(dir) {
-			if entry.Err != nil { // The check of the suite reports unreadable files.
-				continue
-			}
-			if spec, err := specfile.Read(entry.Path); err == nil && specfile.IsModule(spec.Model) {
-				specs = append(specs, spec)
+	return &Folder{dir, sync.OnceValue(func() folderSpecs { return readSpecs(dir) })}
+}
+
+func readSpecs(dir string) folderSpecs {
+	specs := folderSpecs{dirs: map[string]bool{}}
+	for _, entry := range filetree.YAML(dir) {
+		if entry.Err != nil { // The check of the suite reports unreadable files.
+			continue
+		}
+		specs.dirs[filetree.RealPath(filepath.Dir(entry.Path))] = true
+		if spec, err := specfile.Read(entry.Path); err == nil {
+			specs.all = append(specs.all, spec)
+			if specfile.IsModule(spec.Model) {
+				specs.ofModules = append(specs.ofModules, spec)
 			}
 		}
-		return specs
-	})}
+	}
+	return specs
+}
+
+// specs returns the specs of TLA+ modules.
+func (s *Folder) specs() []*specfile.Spec { return s.read().ofModules }
+
+// Named returns the specs that have or had a name. The caller must not change them.
+func (s *Folder) Named(name string) (named []*specfile.Spec) {
+	for _, spec := range s.read().all {
+		if spec.Name == name || slices.Contains(spec.Formerly, name) {
+			named = append(named, spec)
+		}
+	}
+	return named
+}
+
+// Covers reports whether [Folder.Named] considers the specs of a directory.
+func (s *Folder) Covers(dir string) bool { return s.read().dirs[filetree.RealPath(dir)] }
+
+// Folders lets the traces of one command share their suites, so that the cost of a trace
+// does not depend on the size of its suite. A nil *Folders shares nothing.
+type Folders struct{ byDir sync.Map }
+
+// Of returns the suite in a directory.
+func (c *Folders) Of(dir string) *Folder {
+	if c == nil {
+		return NewFolder(dir)
+	}
+	folder, _ := c.byDir.LoadOrStore(filepath.Clean(dir), NewFolder(dir))
+	return folder.(*Folder)
 }
 
 func defaultConfig(module string) string {
@@ -51,9 +93,9 @@ func configOf(spec *specfile.Spec) string { return cmp.Or(spec.Config, defaultCo
 // suite's directory. Among equals, it is the one that checks the given module.
 func (s *Folder) specOf(f *traces.File, module string) (own *specfile.Spec) {
 	depth := func(spec *specfile.Spec) int { return strings.Count(spec.File(), string(filepath.Separator)) }
-	for _, spec := range s.specs() {
+	for _, spec := range s.Named(f.Spec.Name) {
 		switch {
-		case spec.Name != f.Spec.Name && !slices.Contains(spec.Formerly, f.Spec.Name):
+		case !specfile.IsModule(spec.Model):
 		case own == nil, depth(spec) < depth(own), depth(spec) == depth(own) && isSamePath(spec.Model, module):
 			own = spec
 		}

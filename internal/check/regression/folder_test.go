@@ -96,3 +96,24 @@ func writeOriginal(t *testing.T, f *traces.File) {
 }
 
 var fixtures, _ = filepath.Abs("../../testdata/released")
+
+func TestFoldersReadASuiteOnce(t *testing.T) {
+	dir := t.TempDir()
+	file := filepath.Join(dir, "spec.yaml")
+	if err := os.WriteFile(file, []byte("name: new\nformerly: [old]\nmodel: die-hard\n"), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	shared := new(Folders)
+	if folder := shared.Of(dir); len(folder.Named("old")) != 1 || !folder.Covers(dir) || folder.Covers(filepath.Dir(dir)) {
+		t.Fatal("the folder does not have exactly its own spec")
+	}
+	if err := os.Remove(file); err != nil {
+		t.Fatal(err)
+	}
+	if len(shared.Of(dir).Named("new")) != 1 {
+		t.Error("a shared folder read its specs again")
+	}
+	if len((*Folders)(nil).Of(dir).Named("new")) != 0 {
+		t.Error("an unshared folder kept a deleted spec")
+	}
+}

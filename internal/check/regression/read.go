@@ -43,15 +43,14 @@ func Suites(dir string) (suites []string) {
 	})
 }
 
-// Read returns the traces of the suite in dir that show a failure, in the order of their files.
+// Read returns the traces of the suite that show a failure, in the order of their files.
 // Each refers to the files of that suite; see [Folder.Adopt]. Read reports the other traces
 // to skipped, which may be nil.
-func Read(dir string, isFailure func(*traces.File) bool, skipped func(kind string, files []string)) (all []Saved, err error) {
+func (s *Folder) Read(isFailure func(*traces.File) bool, skipped func(kind string, files []string)) (all []Saved, err error) {
 	if skipped == nil {
 		skipped = func(string, []string) {}
 	}
-	folder := NewFolder(dir)
-	dir = filepath.Join(dir, filepath.FromSlash(Dir))
+	dir := filepath.Join(s.dir, filepath.FromSlash(Dir))
 	if _, err := os.Lstat(dir); errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
@@ -68,7 +67,7 @@ func Read(dir string, isFailure func(*traces.File) bool, skipped func(kind strin
 		case f.Source != nil && transition.HasOwnStart(f.Source.Set):
 			skipped("traces of mc prove, which may start in an unreachable state", []string{entry.Path})
 		case isFailure(f):
-			folder.Adopt(f, entry.Path)
+			s.Adopt(f, entry.Path)
 			all = append(all, Saved{entry.Path, f})
 		default:
 			skipped("traces that violate no property", []string{entry.Path})

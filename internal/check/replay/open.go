@@ -101,7 +101,7 @@ func readTrace(l *load.Loader, name string, in io.Reader) (*traces.File, error) 
 	}
 	f.SetPath(name)
 	if dir, isKept := regression.SuiteOf(name); isKept {
-		regression.NewFolder(dir).Adopt(f, name)
+		l.Folders.Of(dir).Adopt(f, name)
 	} else {
 		f.Spec.Name = load.CurrentSpecName(l.Suite.Specs, f.Spec.Name)
 	}

@@ -36,10 +36,13 @@ func specOf(l *load.Loader, f *traces.File, name string) *specfile.Spec {
 			module, dirs = source.Module, append(dirs, filepath.Dir(source.Module))
 		}
 	}
-	if dir, isKept := regression.SuiteOf(name); isKept {
-		files = append(files, specInSuite(dir, f.Spec.Name, module))
-	} else if parent := filepath.Dir(dirs[0]); filepath.Base(parent) == "testdata" {
-		files = append(files, specInSuite(filepath.Dir(parent), f.Spec.Name, module))
+	root, isKept := regression.SuiteOf(name)
+	if parent := filepath.Dir(dirs[0]); !isKept && filepath.Base(parent) == "testdata" {
+		root, isKept = filepath.Dir(parent), true
+	}
+	if isKept {
+		folder := l.Folders.Of(root)
+		files, dirs = append(files, specInSuite(folder, f.Spec.Name, module)), slices.DeleteFunc(dirs, folder.Covers)
 	}
 	for _, dir := range dirs {
 		stem := filepath.Join(dir, filepath.Base(f.Spec.Name))
@@ -78,20 +81,13 @@ func readSpecNamed(file, name string) *specfile.Spec {
 	return nil
 }
 
-// specInSuite returns the file of the named spec below dir, or "". Among specs of that name,
-// it prefers one that checks module, then one that still has the name, then the one nearest to dir.
-func specInSuite(dir, name, module string) (file string) {
+// specInSuite returns the file of the named spec in a suite, or "". Among specs of that name,
+// it prefers one that checks module, then one that still has the name, then the one nearest to the suite's directory.
+func specInSuite(folder *regression.Folder, name, module string) (file string) {
 	type rank struct{ otherModule, formerName, depth int }
 	var best rank
-	for _, entry := range filetree.YAML(dir) {
-		if entry.Err != nil { // The check of the suite reports the error.
-			continue
-		}
-		spec := readSpecNamed(entry.Path, name)
-		if spec == nil {
-			continue
-		}
-		r := rank{depth: strings.Count(entry.Path, string(filepath.Separator))}
+	for _, spec := range folder.Named(name) {
+		r := rank{depth: strings.Count(spec.File(), string(filepath.Separator))}
 		if !isSameFile(spec.Model, module) {
 			r.otherModule = 1
 		}
@@ -99,7 +95,7 @@ func specInSuite(dir, name, module string) (file string) {
 			r.formerName = 1
 		}
 		if file == "" || cmp.Or(r.otherModule-best.otherModule, r.formerName-best.formerName, r.depth-best.depth) < 0 {
-			file, best = entry.Path, r
+			file, best = spec.File(), r
 		}
 	}
 	return file

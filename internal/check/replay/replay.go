@@ -129,7 +129,7 @@ func (j *judging) compare(ctx context.Context, l *load.Loader, f *traces.File, n
 		current = new(currentSettings(ctx, l, f, name, spec))
 	}
 	if dir, isKept := regression.SuiteOf(name); isKept {
-		current.inSuite(regression.NewFolder(dir))
+		current.inSuite(l.Folders.Of(dir))
 	}
 	c, err := compareWith(j, l, *current)
 	if err != nil {

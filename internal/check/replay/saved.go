@@ -53,7 +53,9 @@ func NewSavedJudge(l *load.Loader) *SavedJudge {
 // interrupt or the limit that ended the work. Any other error says why the trace cannot be judged.
 func (s *SavedJudge) Judge(ctx context.Context, saved suite.Saved, isDecided func(*traces.File) bool, log *warning.Log) (*report.Outcome, error) {
 	f, search := saved.Trace, s.loader.Search
-	l := load.New(s.loader.Host, load.Request{Search: search, Runtime: s.loader.Runtime}).Logging(log)
+	host := s.loader.Host
+	host.CheckOutputs = func() error { return nil } // That check examines the whole suite, and has covered every spec that a trace can have.
+	l := load.New(host, load.Request{Search: search, Runtime: s.loader.Runtime}).Logging(log)
 	l.Notify, l.Modules = func(string) {}, &s.modules // Edits since the recording are normal in a suite.
 	ctx, stop := budget.Start(ctx, budget.Limits{Time: search.Timeout, Memory: search.Memory})
 	defer stop()

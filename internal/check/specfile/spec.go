@@ -61,6 +61,10 @@ type Spec struct {
 	Check  []string
 	Expect map[string]Expectation
 
+	// Dropped names the properties and predicates of the file that flags have replaced.
+	// Resolving the spec removes those that it checks nevertheless.
+	Dropped []string
+
 	// ChecksDefaults says that mc has chosen the properties, because the user named none.
 	ChecksDefaults bool
 
@@ -139,7 +143,9 @@ func (s *Spec) IsDefault(property string) bool {
 // IsBareScript reports whether s is a script that neither names a property nor expects anything.
 func (s *Spec) IsBareScript() bool {
 	hasExpectation := func(step schedule.Step) bool { return len(step.Expect) > 0 }
-	return s.Steps != nil && s.Check == nil && len(s.Expect) == 0 && !slices.ContainsFunc(s.Steps, hasExpectation)
+	onlyAddsDeadlock := s.ChecksDefaults && slices.Equal(s.Check, []string{model.DeadlockName})
+	namesProperties := s.Check != nil && !onlyAddsDeadlock
+	return s.Steps != nil && !namesProperties && len(s.Expect) == 0 && !slices.ContainsFunc(s.Steps, hasExpectation)
 }
 
 // Variant is the constant that names a variant of the model, as a key of its

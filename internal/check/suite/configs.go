@@ -1,6 +1,6 @@
 package suite
 
-// This file finds the TLC configurations in a directory of specs.
+// This file finds the TLC configurations and the TLA+ modules in a directory of specs.
 
 import (
 	"cmp"
@@ -21,11 +21,11 @@ import (
 // unusedConfig is a configuration that no YAML spec names.
 type unusedConfig struct {
 	path   string
-	module string // empty if the configuration fits none of the modules beside it
+	module string // empty if the configuration fits no module beside it
 }
 
-// unusedConfigs returns the configurations beside TLA+ modules that none of the specs uses.
-func unusedConfigs(dir string, specs []*specfile.Spec) (configs []unusedConfig) {
+// unusedConfigs returns the configurations below dir that none of the specs uses. It also returns every module there.
+func unusedConfigs(dir string, specs []*specfile.Spec) (configs []unusedConfig, allModules []string) {
 	var used []os.FileInfo
 	for _, spec := range specs {
 		if info, err := sourcefs.Stat(cmp.Or(spec.Config, trimExtension(spec.Model)+".cfg")); err == nil && specfile.IsModule(spec.Model) {
@@ -39,13 +39,14 @@ func unusedConfigs(dir string, specs []*specfile.Spec) (configs []unusedConfig) 
 		}
 		if specfile.IsModule(e.Path) {
 			modules[filepath.Dir(e.Path)] = append(modules[filepath.Dir(e.Path)], e.Path)
+			allModules = append(allModules, e.Path)
 		}
 		return !strings.EqualFold(filepath.Ext(e.Path), ".cfg")
 	})
 	for _, entry := range entries {
 		beside := modules[filepath.Dir(entry.Path)]
 		info, _ := os.Stat(entry.Path)
-		if len(beside) == 0 || slices.ContainsFunc(used, func(u os.FileInfo) bool { return os.SameFile(u, info) }) {
+		if slices.ContainsFunc(used, func(u os.FileInfo) bool { return os.SameFile(u, info) }) {
 			continue
 		}
 		config := unusedConfig{entry.Path, moduleFor(entry.Path, beside)}
@@ -56,7 +57,7 @@ func unusedConfigs(dir string, specs []*specfile.Spec) (configs []unusedConfig) 
 			configs = append(configs, config)
 		}
 	}
-	return configs
+	return configs, allModules
 }
 
 func trimExtension(path string) string { return strings.TrimSuffix(path, sourcefs.Ext(path)) }
@@ -77,7 +78,10 @@ func moduleFor(config string, modules []string) (best string) {
 	return best
 }
 
-var configKeyword = regexp.MustCompile(`\b(SPECIFICATION|INIT|NEXT|CONSTANTS?|INVARIANTS?|PROPERTY|PROPERTIES)\b`)
+// configKeyword matches a keyword of TLC that begins a line or follows a comment.
+// Other tools have such words in their comments, and before the signs "=" and ":".
+var configKeyword = regexp.MustCompile(`(^|[\r\n]|\*\))\s*(SPECIFICATION|INIT|NEXT|CONSTANTS?|INVARIANTS?|PROPERTY|PROPERTIES|` +
+	`(ACTION[_-])?CONSTRAINTS?|SYMMETRY|VIEW|ALIAS|CHECK_DEADLOCK|POSTCONDITIONS?)\b\s*([^\s=:]|$)`)
 
 // mayBeConfig reports false only for a file that clearly belongs to another tool, such as setup.cfg.
 func mayBeConfig(path string) bool {
@@ -85,27 +89,33 @@ func mayBeConfig(path string) bool {
 	return err != nil || configKeyword.MatchString(textenc.Decode(data))
 }
 
-// ReadAll returns the YAML specs below dir, followed by a spec for each TLC configuration
-// that none of them names. It also returns the configurations for which it found no
-// module. If some specs are invalid, it returns the others together with the error.
-func (s *Suite) ReadAll(dir string) (specs []*specfile.Spec, unmatched []string, err error) {
-	specs, err = s.readYAML(dir)
-	if err != nil { // An invalid spec may name any configuration.
-		return specs, nil, err
+// Contents lists what a directory and those below it offer to check.
+type Contents struct {
+	Specs     []*specfile.Spec // the YAML specs, followed by a spec for each TLC configuration that none of them names
+	Unmatched []string         // the configurations whose module is unknown
+	Modules   []string         // every TLA+ module
+}
+
+// ReadAll returns the contents of a directory. If some specs are invalid, it returns the others together with the error.
+func (s *Suite) ReadAll(dir string) (c Contents, err error) {
+	if c.Specs, err = s.readYAML(dir); err != nil { // An invalid spec may name any configuration.
+		return c, err
 	}
-	for _, config := range unusedConfigs(dir, specs) {
+	var configs []unusedConfig
+	configs, c.Modules = unusedConfigs(dir, c.Specs)
+	for _, config := range configs {
 		if config.module == "" {
-			unmatched = append(unmatched, config.path)
+			c.Unmatched = append(c.Unmatched, config.path)
 			continue
 		}
 		spec := specfile.ForModule(config.module)
-		spec.Config, spec.Name = config.path, configName(dir, config.path, specs)
-		specs = append(specs, spec)
+		spec.Config, spec.Name = config.path, configName(dir, config.path, c.Specs)
+		c.Specs = append(c.Specs, spec)
 	}
-	if len(specs)+len(unmatched) == 0 {
+	if len(c.Specs)+len(c.Unmatched) == 0 {
 		err = errors.New(dir + " contains no specs; a spec is a .yaml or .yml file, or a .cfg file beside its TLA+ module")
 	}
-	return specs, unmatched, err
+	return c, err
 }
 
 // configName names a configuration by its path below dir, because many directories have

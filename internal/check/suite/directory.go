@@ -17,7 +17,8 @@ import (
 func (s *Suite) readDirectory(dir string) ([]*specfile.Spec, error) {
 	all, err := s.readYAML(dir)
 	var configs []string
-	for _, config := range unusedConfigs(dir, all) {
+	unused, _ := unusedConfigs(dir, all)
+	for _, config := range unused {
 		configs = append(configs, config.path)
 	}
 	if err == nil && len(all) == 0 && len(configs) > 0 {

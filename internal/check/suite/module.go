@@ -94,6 +94,7 @@ func (s *Suite) resolveModule(spec *specfile.Spec) (*registry.Entry, error) {
 	r.check()
 	r.expect()
 	r.without()
+	r.dropped()
 	return entry, r.problems.Err()
 }
 

@@ -108,6 +108,7 @@ func (s *Suite) resolveModel(spec *specfile.Spec, keepsBounds bool) (*registry.E
 	r.expect()
 	r.without()
 	r.liveness()
+	r.dropped()
 	r.fairness()
 	if why := r.vocabulary.Asymmetric; spec.Symmetry == specfile.On && why != "" {
 		r.complain("symmetry", "symmetry reduction cannot be used: %s; turn symmetry off", why)
@@ -485,6 +486,15 @@ func (r *resolver) checked(p registry.Property) bool {
 		return !p.OnRequest
 	}
 	return slices.Contains(r.spec.Check, p.Name)
+}
+
+// dropped keeps those of the replaced properties that the run does not check.
+func (r *resolver) dropped() {
+	isUnchecked := func(p registry.Property) bool { return !r.checked(p) }
+	r.spec.Dropped = slices.DeleteFunc(slices.Clone(r.spec.Dropped), func(name string) bool {
+		parts := r.index().Properties(name)
+		return parts != nil && !slices.ContainsFunc(parts, isUnchecked)
+	})
 }
 
 // liveness keeps of the claims that the spec leaves alone those that the run does

@@ -44,7 +44,7 @@ func TestSaved(t *testing.T) {
 	}
 	dir := t.TempDir()
 	isViolation := func(f *traces.File) bool { return f.Verdict == model.Violated }
-	if all, err := regression.Read(dir, isViolation, broken.Skipped); len(all) > 0 || err != nil {
+	if all, err := regression.NewFolder(dir).Read(isViolation, broken.Skipped); len(all) > 0 || err != nil {
 		t.Errorf("%v are kept in an empty directory, %v", all, err)
 	}
 	file := filepath.Join(dir, suite.SavedIn, "deep", "x.json")
@@ -57,7 +57,7 @@ func TestSaved(t *testing.T) {
 		t.Fatal(err)
 	}
 	to.Close()
-	all, err := regression.Read(dir, isViolation, broken.Skipped)
+	all, err := regression.NewFolder(dir).Read(isViolation, broken.Skipped)
 	if err != nil || len(all) != 1 || all[0].File != file {
 		t.Fatalf("%v, %v", all, err)
 	}
@@ -86,7 +86,7 @@ func TestSaved(t *testing.T) {
 		t.Error("without the model it is taken again")
 	}
 	write(t, file, "{")
-	if _, err := regression.Read(dir, isViolation, broken.Skipped); err == nil {
+	if _, err := regression.NewFolder(dir).Read(isViolation, broken.Skipped); err == nil {
 		t.Error("a file that is no trace is kept")
 	}
 }

@@ -131,6 +131,14 @@ func diskFlags(search, store string) (flags string) {
 	return flags + "--dir DIR"
 }
 
+// use advises flags that include --dir. A run directory holds one spec, so a check of several specs refuses them.
+func use(flags string, inSuite bool) string {
+	if inSuite {
+		return "check one spec alone with " + flags
+	}
+	return "use " + flags
+}
+
 // SavedResult says how to use a result that a run directory still holds, or returns "".
 func SavedResult(r *report.Report) string {
 	if r == nil || r.SavedIn == "" {
@@ -140,8 +148,9 @@ func SavedResult(r *report.Report) string {
 }
 
 // AfterInterrupt says what an interrupted check has saved. r is the report of the last spec that started.
-func AfterInterrupt(r *report.Report, notRun int) string {
-	text := cmp.Or(SavedResult(r), r.GoOn, fmt.Sprintf("progress not saved; use %s to make a run resumable", diskFlags(r.Search, r.Outcome.Run.Store)))
+func AfterInterrupt(r *report.Report, inSuite bool, notRun int) string {
+	advice := use(diskFlags(r.Search, r.Outcome.Run.Store), inSuite)
+	text := cmp.Or(SavedResult(r), r.GoOn, "progress not saved; "+advice+" to make a run resumable")
 	if notRun > 0 {
 		text += fmt.Sprintf("; %d more specs were not run", notRun)
 	}

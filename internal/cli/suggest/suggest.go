@@ -114,14 +114,15 @@ type Check struct {
 	Loader *load.Loader
 	load.Target
 	TraceDir bool // -o names a directory, which receives only the trace of a failure
+	InSuite  bool // the command checks several specs
 }
 
 // Advise fills in the parts of a report that name flags.
 func (c Check) Advise(r *report.Report) {
 	disk := diskFlags(c.Job.Options.Search, r.Outcome.Run.Store)
 	r.Subject.Changed, r.GoOn, r.Advice = Flags(c.Overrides), c.howToResume(r), Advice
-	r.Advice.Spill = fmt.Sprintf("use %s to spill states to disk", disk)
-	r.Advice.Limit = fmt.Sprintf("use a lower --memory and %s to spill states to disk", disk)
+	r.Advice.Spill = use(disk, c.InSuite) + " to spill states to disk"
+	r.Advice.Limit = use("a lower --memory and "+disk, c.InSuite) + " to spill states to disk"
 	r.Advice.Compare = c.Compare
 	isOneCheck := len(c.Loader.Names) <= 1 && !slices.ContainsFunc(c.Loader.Names, filetree.IsDir)
 	// A run directory and an expected verdict belong to one question.
