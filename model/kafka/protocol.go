@@ -109,6 +109,12 @@ func (p *Protocol) Waiting(s *State, b int, end Offset) iter.Seq[Value] {
 // Sequence checks record v's sequence number against a log.
 func (p *Protocol) Sequence(log *Log, v Value) sequence { return p.impl().CheckSequence(log, v) }
 
+// RejectsSequence reports whether a leader with this log rejects record v as out of order, even
+// after an idempotent producer has tried to recover with a new producer epoch.
+func (p *Protocol) RejectsSequence(s *State, log *Log, v Value) bool {
+	return p.impl().RejectsSequence(s, log, v)
+}
+
 // LastStable returns broker b's last stable offset.
 func (p *Protocol) LastStable(s *State, b int) Offset { return p.impl().LastStableOffset(s, b) }
 

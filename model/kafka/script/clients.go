@@ -129,10 +129,25 @@ func (x *Player) refusesProduce(l int, acks uint8, v kafka.Value) string {
 		return notLeader
 	case acks == kafka.AcksAll && b.Isr.Len() < x.p.KnownMinIsr(b):
 		return notEnoughReplicas
-	case x.p.Sequence(&b.Log, v) == kafka.OutOfOrder:
+	case x.p.RejectsSequence(x.Now(), &b.Log, v), x.awaitsEarlierRecord(&b.Log, v):
 		return outOfOrder
 	}
 	return ""
+}
+
+// awaitsEarlierRecord reports whether v is a resent record, and the log lacks an earlier one that has no
+// acknowledgment. The producer then keeps its epoch, because it can still fill the gap.
+func (x *Player) awaitsEarlierRecord(log *kafka.Log, v kafka.Value) bool {
+	s := x.Now()
+	if v > s.Used.Values() || x.p.Sequence(log, v) != kafka.OutOfOrder {
+		return false
+	}
+	for missing := log.Records[log.End-1].Value() + 1; missing < v; missing++ {
+		if !(s.Ghosts.AckedAll | s.Ghosts.AckedOne).Has(missing) {
+			return true
+		}
+	}
+	return false
 }
 
 // ack lets leaders answer the requests that their high watermark covers.

@@ -69,7 +69,7 @@ func init() {
 		{"ack", "AckCheck", "value leader", "A leader acknowledges the committed record that the `value` argument names. Without that argument, the leader acknowledges all committed records that are waiting for a response.", ack},
 		{"end-transaction", "WriteMarker", "to value", "The transaction coordinator sends the marker that ends the transaction to a broker (default: the leader). The `value` argument gives the marker record a name that later steps can use.", marker("WriteMarker", "marker")},
 		{"abort-hanging", "AbortHanging", "to value", "An operator aborts a hanging transaction, which is open on the partition but unknown to the coordinator.", marker("AbortHanging", "abort")},
-		{"retry", "Retry", "value to acks", "A producer resends a record to a broker (default: the leader) after an error or a missing response.", retry},
+		{"retry", "Retry", "value to acks", "A producer resends a record to a broker (default: the leader) after an error or a missing response. An idempotent producer gets OUT_OF_ORDER_SEQUENCE_NUMBER if the broker lacks an earlier record that has no acknowledgment.", retry},
 		{"timeout", "ProduceTimeout", "value leader", "The Produce request for the record that the `value` argument names times out.", timeout},
 		{"read", "Read", "broker", "A consumer reads the broker's log up to the high watermark.", read},
 		{"poll", "Poll", "broker", "The consumer fetches from its current position. If you name no broker, the consumer fetches from its preferred read replica, or from the leader if it has no such replica.", poll},

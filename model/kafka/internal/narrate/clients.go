@@ -15,7 +15,7 @@ func (p *Narrator) Produce(args model.Args, before, after *protocol.State) model
 	if p.ReadsBeyondEnd {
 		return model.Story{Title: fmt.Sprintf("%s writes record %s", name(l), v),
 			Words: fmt.Sprintf("A producer sends record %s with acks=%s to %s. The broker writes the record but has not advanced "+
-				"its log end offset yet.", v, acks, name(l)),
+				"its log end offset yet.", v, acks, name(l)) + p.epochSentence(before, l, v),
 			Arrows: []model.Arrow{send(clientsLane, name(l), produceMessage(v, acks))}}
 	}
 	who := fmt.Sprintf("the leader in epoch %d. %s appends", x.Epoch, name(l))
@@ -24,9 +24,19 @@ func (p *Narrator) Produce(args model.Args, before, after *protocol.State) model
 	}
 	return model.Story{
 		Title:  fmt.Sprintf("%s appends record %s", name(l), v),
-		Words:  fmt.Sprintf("A producer sends record %s with acks=%s to %s, %s the record at offset %d.", v, acks, name(l), who, x.Log.End) + hwSentence(before, after, l),
+		Words:  fmt.Sprintf("A producer sends record %s with acks=%s to %s, %s the record at offset %d.", v, acks, name(l), who, x.Log.End) +
+			p.epochSentence(before, l, v) + hwSentence(before, after, l),
 		Arrows: []model.Arrow{send(clientsLane, name(l), produceMessage(v, acks))},
 	}
+}
+
+// epochSentence explains how an idempotent producer got a record accepted after a gap. It is empty for any other append.
+func (p *Narrator) epochSentence(before *protocol.State, l int, v protocol.RecordID) string {
+	if !p.BumpsProducerEpoch(before, &before.Brokers[l].Log, v) {
+		return ""
+	}
+	return fmt.Sprintf(" %s lacks the previous record, so it first responded with OUT_OF_ORDER_SEQUENCE_NUMBER. "+
+		"The producer then increased its producer epoch and sent record %s again.", name(l), v)
 }
 
 // produceMessage labels the arrow of a Produce request.
@@ -72,7 +82,7 @@ func (p *Narrator) Retry(args model.Args, before, after *protocol.State) model.S
 	}
 	return model.Story{Title: title,
 		Words: fmt.Sprintf("The producer has no acknowledgment for record %s and resends it with acks=%s; %s.", v, Acks(args[1]), does) +
-			hwSentence(before, after, l),
+			p.epochSentence(before, l, v) + hwSentence(before, after, l),
 		Arrows: []model.Arrow{send(clientsLane, name(l), produceMessage(v, Acks(args[1])))}}
 }
 

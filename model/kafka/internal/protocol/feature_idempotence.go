@@ -10,9 +10,9 @@ func (p *Protocol) Retry(s *State, out *Steps) {
 			continue
 		}
 		for id := RecordID(1); id <= RecordID(s.Used.Records); id++ {
-			sequence := p.CheckSequence(&leader.Log, id)
+			isRejected := p.RejectsSequence(s, &leader.Log, id)
 			for acks := p.bounds.FirstAcks; acks <= min(p.bounds.LastAcks, AcksOne); acks++ {
-				if sequence == OutOfOrder || acks == AcksAll && p.underMinIsr(leader) {
+				if isRejected || acks == AcksAll && p.underMinIsr(leader) {
 					continue
 				}
 				if p.bounds.Retries.blocks(s.Used.Retries, out) {
@@ -21,7 +21,7 @@ func (p *Protocol) Retry(s *State, out *Steps) {
 				next := out.Step(uint8(l), acks, uint8(id))
 				p.bounds.Retries.count(&next.Used.Retries)
 				next.Outlived[id-1] = 0 // The producer abandons its earlier request.
-				if sequence == Duplicate {
+				if p.CheckSequence(&leader.Log, id) == Duplicate {
 					p.awaitOriginal(next, l, acks, id)
 				} else {
 					p.appendAsLeader(next, l, acks, id)
@@ -69,4 +69,25 @@ func (p *Protocol) CheckSequence(log *Log, id RecordID) SequenceCheck {
 		return OutOfOrder
 	}
 	return InSequence
+}
+
+// BumpsProducerEpoch reports whether the producer recovers from OUT_OF_ORDER_SEQUENCE_NUMBER for a record
+// whose predecessor is missing from the log. The producer increases its epoch and resends the record with
+// sequence number 0, which a leader accepts after any older record. The model takes all that as one step.
+//
+// A real producer first waits until each earlier record is acknowledged or has expired. A record
+// can expire at any time, so the model needs no such condition. A transactional producer must end its transaction first.
+//
+// Kafka: TransactionManager.canRetry and bumpIdempotentProducerEpoch; ProducerAppendInfo.checkSequence.
+func (p *Protocol) BumpsProducerEpoch(s *State, log *Log, id RecordID) bool {
+	if p.CheckSequence(log, id) != OutOfOrder || s.Txn != NoTransaction {
+		return false
+	}
+	last := log.Records[log.End-1].Value()
+	return id > last || last == Torn
+}
+
+// RejectsSequence reports whether a leader rejects a record as out of order, and the producer cannot recover from that.
+func (p *Protocol) RejectsSequence(s *State, log *Log, id RecordID) bool {
+	return p.CheckSequence(log, id) == OutOfOrder && !p.BumpsProducerEpoch(s, log, id)
 }

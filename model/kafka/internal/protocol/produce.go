@@ -32,7 +32,7 @@ func (p *Protocol) Produce(s *State, out *Steps) {
 	for todo := p.withRole(s, Leader); todo != 0; todo = todo.rest() {
 		l := todo.first()
 		leader := &s.Brokers[l]
-		if leader.Half != 0 || p.Idempotence && p.CheckSequence(&leader.Log, s.Used.Values()+1) != InSequence {
+		if leader.Half != 0 || p.Idempotence && p.RejectsSequence(s, &leader.Log, s.Used.Values()+1) {
 			continue
 		}
 		for acks := p.bounds.FirstAcks; acks <= p.bounds.LastAcks; acks++ {

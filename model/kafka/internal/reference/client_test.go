@@ -36,6 +36,10 @@ func (t *twin) numbered(s *state, l int, value int8) int {
 	if g.recs[g.end-1].value == value-1 {
 		return follows
 	}
+	// Outside a transaction, the producer starts a new epoch after a gap or a torn record.
+	if last := g.recs[g.end-1].value; s.txn == 0 && (last < value || last == torn) {
+		return follows
+	}
 	return refused
 }
 

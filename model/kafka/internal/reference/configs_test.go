@@ -51,6 +51,7 @@ var rare = []map[string]string{
 	{"consumer": "on", "unclean_elections": "2", "auto_offset_reset": "latest", "records": "3", "planned_elections": "2", "read_above_hw_is_error": "on"},
 	{"records": "3", "retries": "1", "idempotence": "on", "planned_elections": "3"},
 	{"records": "3", "deletes": "1", "idempotence": "on"},
+	{"records": "4", "retries": "2", "idempotence": "on", "planned_elections": "3", "transaction_markers": "1"},
 	{"reassignment": "process", "reassignments": "2", "initial_replicas": "2", "reassignment_cancellations": "1"},
 	{"reassignment": "process", "reassigned_by": "zookeeper", "reassignments": "3", "initial_replicas": "1"},
 	{"reassignment": "process", "unassigned_fetch": "fails", "fetcher_failures": "2"},

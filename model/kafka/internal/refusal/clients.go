@@ -65,7 +65,7 @@ func lacksReplicas(v *view, l int) string {
 
 // outOfSequence is what an idempotent producer is told of record n.
 func outOfSequence(v *view, l int, n kafka.Value) string {
-	if v.p.Sequence(&v.broker(l).Log, n) != kafka.OutOfOrder {
+	if !v.p.RejectsSequence(v.s, &v.broker(l).Log, n) {
 		return ""
 	}
 	return fmt.Sprintf("OUT_OF_ORDER_SEQUENCE_NUMBER: %s does not follow the producer's last record on %s", n, name(l))
