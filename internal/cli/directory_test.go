@@ -14,7 +14,7 @@ func TestCheckDirectoryChecksEveryConfiguration(t *testing.T) {
 	files := map[string]string{
 		"d/s.yaml":     "name: named\nmodel: a/Brace.tla\nconfig: ./a/../a/Named.cfg\nexpect: {Inv: violated}\n",
 		"d/a/Base.tla": baseModule, "d/a/Brace.tla": braceModule, "d/a/Named.cfg": braceConfig, "d/a/Brace.cfg": holds,
-		"d/a/setup.cfg": "[metadata]\n", "d/notes/Lonely.cfg": braceConfig,
+		"d/a/setup.cfg": "[metadata]\n", "d/notes/setup.cfg": "# The NEXT release\nINIT = no\n",
 	}
 	workspace(t, files)
 	stdout, _ := runLine(t, judge.OK, "check d")

@@ -1,6 +1,6 @@
 package fileguard
 
-// This file recognizes the names of open file descriptors, such as /dev/stdout.
+// This file writes to streams, and recognizes the names of open file descriptors, such as /dev/stdout.
 
 import (
 	"errors"
@@ -66,9 +66,9 @@ func IsStream(file string) bool {
 	return err == nil && !info.Mode().IsRegular() && !info.IsDir()
 }
 
-// openStream opens a stream for writing. The result for a descriptor of this process shares the
+// OpenStream opens a stream for writing. The result for a descriptor of this process shares the
 // position of that descriptor, so that neither overwrites the other's text in a file.
-func openStream(file string) (*os.File, error) {
+func OpenStream(file string) (*os.File, error) {
 	d, ok := DescriptorOf(file)
 	if !ok || !d.IsOwn {
 		return os.OpenFile(file, os.O_WRONLY|os.O_APPEND, 0)
@@ -83,9 +83,16 @@ func openStream(file string) (*os.File, error) {
 var errNotInherited = errors.New("the command was started without this descriptor, or cannot write to it")
 
 func writeStream(file string, write func(io.Writer) error) error {
-	f, err := openStream(file)
+	f, err := OpenStream(file)
 	if err != nil {
 		return err
 	}
 	return errors.Join(write(f), f.Close())
+}
+
+// EndPipe gives the reader of a named pipe the end of the file. It does nothing if no reader is waiting.
+func EndPipe(file string) {
+	if f, err := os.OpenFile(file, os.O_WRONLY|withoutWaiting, 0); err == nil {
+		f.Close()
+	}
 }

@@ -4,4 +4,6 @@ package fileguard
 
 import "os"
 
+const withoutWaiting = 0
+
 func duplicate(int, string) (*os.File, error) { return nil, errNotInherited }

@@ -8,6 +8,9 @@ import (
 	"golang.org/x/sys/unix"
 )
 
+// withoutWaiting is the flag that opens a named pipe only if it has a reader.
+const withoutWaiting = unix.O_NONBLOCK
+
 // duplicate returns a copy of a descriptor that the process has inherited for writing.
 // Go marks each descriptor that it opens as close-on-exec, so a wrong number cannot reach one of mc's own files.
 func duplicate(number int, name string) (*os.File, error) {

@@ -62,7 +62,7 @@ func TestLinkDoesNotHideSource(t *testing.T) {
 func TestExportReplacesOnlyItsOwnFiles(t *testing.T) {
 	workspace(t)
 	export := func(version string) error {
-		return web.New(&suite.Suite{}, version).Export("out", []byte("\x00asm\x01\x00\x00\x00"+version), []byte("// "+version))
+		return web.New(&suite.Suite{}, version).ExportSite("out", []byte("\x00asm\x01\x00\x00\x00"+version), []byte("// "+version))
 	}
 	write(t, "out/README.md", notes)
 	if err := errors.Join(export("1"), export("2")); err != nil || contents()["README.md"] != notes {

@@ -45,7 +45,7 @@ func awaitReader(name string) (*os.File, error) {
 	}
 	opened := make(chan result, 1)
 	go func() {
-		f, err := os.OpenFile(name, os.O_WRONLY, 0)
+		f, err := fileguard.OpenStream(name)
 		opened <- result{f, err}
 	}()
 	select {
@@ -61,9 +61,7 @@ func (w *Writer) Skip(names ...string) {
 	for _, name := range names {
 		if !slices.Contains(w.served, name) && isNamedPipe(name) {
 			w.served = append(w.served, name)
-			if f, err := os.OpenFile(name, os.O_WRONLY|withoutWaiting, 0); err == nil { // It fails if there is no reader.
-				f.Close()
-			}
+			fileguard.EndPipe(name)
 		}
 	}
 }

@@ -41,7 +41,7 @@ var homes = map[string][]string{
 	"github.com/klauspost/compress":        {"mc/explorer/internal/runs", "mc/internal/forensics/logbundle"},
 	"github.com/gofrs/flock":               {"mc/explorer"},
 	"golang.org/x/text":                    {"mc/internal/base/textenc"},
-	"golang.org/x/sys":                     {"mc/explorer/internal"},
+	"golang.org/x/sys":                     {"mc/explorer/internal", "mc/internal/base/fileguard"},
 	"github.com/clipperhouse/displaywidth": {"mc/internal/base/term"},
 	"golang.org/x/term":                    {"mc/internal/base/term", "mc/internal/cli/repl", "mc/internal/cli/pager"},
 }

@@ -1,5 +1,0 @@
-//go:build !unix
-
-package outfile
-
-const withoutWaiting = 0
