@@ -19,9 +19,9 @@ func withInfluences(r *ir.Spec, variables []string) []string {
 	isKept := func(name string) bool { return slices.Contains(variables, name) }
 	w := influenceWalk{history: slices.DeleteFunc(omittedVariables(r), isKept), used: map[*ir.Param]bool{}, assigned: map[*ir.Expr][]string{}}
 	for w.hasGrown = true; w.hasGrown; {
-		w.hasGrown, w.seen = false, map[*ir.Expr]bool{}
+		w.hasGrown, w.actions, w.values = false, map[*ir.Expr]bool{}, map[*ir.Expr]bool{}
 		for _, f := range formulas {
-			w.visit(f.Expr)
+			w.visitAction(f.Expr)
 		}
 	}
 	return slices.Concat(variables, w.found)
@@ -30,40 +30,90 @@ func withInfluences(r *ir.Spec, variables []string) []string {
 // An influenceWalk looks for reads of the history variables outside their own updates.
 // Each finding can make more expressions count, so the walk repeats until it has none.
 type influenceWalk struct {
-	history  []string           // the omitted variables that no such read has been found for
-	found    []string           // the others
-	used     map[*ir.Param]bool // the parameters that such a read can go through
-	hasGrown bool
-	seen     map[*ir.Expr]bool
-	assigned map[*ir.Expr][]string // see assignedIn
+	history         []string           // the omitted variables that no such read has been found for
+	found           []string           // the others
+	used            map[*ir.Param]bool // the parameters that such a read can go through
+	hasGrown        bool
+	actions, values map[*ir.Expr]bool     // the expressions that this round has visited in either role
+	assigned        map[*ir.Expr][]string // see assignedIn
 }
 
-func (w *influenceWalk) visit(e *ir.Expr) {
-	if w.seen[e] || w.onlyUpdatesHistory(e) {
+// visitAction skips the updates of history variables in the usual forms of an action. In any
+// other form, such as a \A or an argument, even an update counts as a read, because it may be a guard.
+func (w *influenceWalk) visitAction(e *ir.Expr) {
+	if w.actions[e] || w.onlyUpdatesHistory(e) {
 		return
 	}
-	w.seen[e] = true
+	w.actions[e] = true
 	switch {
-	case w.isHistory(e):
-		w.keep(e.Var.Name)
+	case e.Op == ir.Call && !e.Def.Recursive:
+		w.visitAction(e.Def.Body)
+		w.visitArguments(e)
+		return
 	case e.Op == ir.In && w.isNextHistory(e.Args[0]): // An empty set disables the step.
-		w.visit(e.Args[1])
+		w.visitValue(e.Args[1])
 		return
 	case e.Op == ir.And:
 		w.keepTested(e.Args)
-	case e.Op == ir.ParamRef && !w.used[e.Param]:
-		w.used[e.Param], w.hasGrown = true, true
-	case e.Op == ir.Call:
-		w.visit(e.Def.Body)
-		for i, p := range e.Def.Params {
-			if w.used[p] {
-				w.visit(e.Args[i])
-			}
-		}
+	}
+	branches := branchesOf(e)
+	if branches == nil {
+		w.visitValue(e)
 		return
 	}
 	for child := range e.Children() {
-		w.visit(child)
+		if slices.Contains(branches, child) {
+			w.visitAction(child)
+		} else {
+			w.visitValue(child)
+		}
+	}
+}
+
+// branchesOf returns the actions of which a junction, a \E, a LET, an IF or a CASE consists.
+func branchesOf(e *ir.Expr) (branches []*ir.Expr) {
+	switch e.Op {
+	case ir.And, ir.Or, ir.Exists, ir.Let:
+		return e.Args
+	case ir.If:
+		return e.Args[1:]
+	case ir.Case:
+		for i, arg := range e.Args {
+			if i%2 == 1 || i == len(e.Args)-1 {
+				branches = append(branches, arg)
+			}
+		}
+	}
+	return branches
+}
+
+// visitValue keeps every variable that an expression mentions.
+func (w *influenceWalk) visitValue(e *ir.Expr) {
+	if w.values[e] {
+		return
+	}
+	w.values[e] = true
+	switch {
+	case e.Op == ir.Var:
+		w.keep(e.Var.Name)
+	case e.Op == ir.ParamRef && !w.used[e.Param]:
+		w.used[e.Param], w.hasGrown = true, true
+	case e.Op == ir.Call:
+		w.visitValue(e.Def.Body)
+		w.visitArguments(e)
+		return
+	}
+	for child := range e.Children() {
+		w.visitValue(child)
+	}
+}
+
+// visitArguments visits the arguments that a definition uses for more than history.
+func (w *influenceWalk) visitArguments(call *ir.Expr) {
+	for i, p := range call.Def.Params {
+		if w.used[p] {
+			w.visitValue(call.Args[i])
+		}
 	}
 }
 
@@ -113,7 +163,6 @@ func (w *influenceWalk) assignedIn(e *ir.Expr) []string {
 
 // onlyUpdatesHistory reports whether an action assigns history variables or keeps variables unchanged, in any state.
 func (w *influenceWalk) onlyUpdatesHistory(e *ir.Expr) bool {
-	otherwise := func(action *ir.Expr) bool { return !w.onlyUpdatesHistory(action) }
 	switch e.Op {
 	case ir.Eq:
 		return w.isNextHistory(e.Args[0])
@@ -121,8 +170,6 @@ func (w *influenceWalk) onlyUpdatesHistory(e *ir.Expr) bool {
 		return w.isHistory(assignedArgument(e))
 	case ir.Unchanged:
 		return onlyKeepsVariables(e)
-	case ir.If:
-		return !slices.ContainsFunc(e.Args[1:], otherwise) && !ir.Contains(e, w.keepsOtherVariable)
 	}
 	return false
 }
@@ -137,10 +184,6 @@ func assignedArgument(call *ir.Expr) *ir.Expr {
 		return call.Args[i]
 	}
 	return call
-}
-
-func (w *influenceWalk) keepsOtherVariable(e *ir.Expr) bool {
-	return e.Op == ir.Unchanged && slices.ContainsFunc(viewComponents(e.Args[0]), func(c *ir.Expr) bool { return !w.isHistory(c) })
 }
 
 func (w *influenceWalk) isNextHistory(e *ir.Expr) bool {

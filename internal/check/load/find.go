@@ -33,7 +33,7 @@ func (l *Loader) Find() (*Selection, error) {
 	if err != nil {
 		return nil, err
 	}
-	selection := &Selection{Unmatched: found.unmatched, modules: found.modules}
+	selection := &Selection{Unmatched: slices.DeleteFunc(found.unmatched, suite.UsesConfig(found.specs)), modules: found.modules}
 	for _, spec := range found.specs {
 		t, err := l.Logging(l.Warnings.Part()).continuedTarget(spec, found.overrides)
 		if err != nil {

@@ -78,6 +78,7 @@ func (r *Report) remediesOf(j judge.Judgement, properties []judge.Property) (sen
 		switch {
 		case m.Scope == judge.UnlessStrict:
 			sentences = collect.AppendNew(sentences, r.request.Flags.Strict+" does not accept a result that leaves something out.")
+		case m.Scope == judge.Disputed: // Its note has the remedies.
 		case m.Accept != "":
 			sentences = collect.AppendNew(sentences, m.Accept)
 		default:

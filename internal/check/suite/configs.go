@@ -26,12 +26,7 @@ type unusedConfig struct {
 
 // unusedConfigs returns the configurations below dir that none of the specs uses. It also returns every module there.
 func unusedConfigs(dir string, specs []*specfile.Spec) (configs []unusedConfig, allModules []string) {
-	var used []os.FileInfo
-	for _, spec := range specs {
-		if info, err := sourcefs.Stat(cmp.Or(spec.Config, trimExtension(spec.Model)+".cfg")); err == nil && specfile.IsModule(spec.Model) {
-			used = append(used, info)
-		}
-	}
+	isUsed := UsesConfig(specs)
 	modules := map[string][]string{} // by directory
 	entries := slices.DeleteFunc(filetree.List(dir, ".tla", ".cfg"), func(e filetree.Entry) bool {
 		if isRunCopy(dir, e.Path) {
@@ -45,19 +40,32 @@ func unusedConfigs(dir string, specs []*specfile.Spec) (configs []unusedConfig, 
 	})
 	for _, entry := range entries {
 		beside := modules[filepath.Dir(entry.Path)]
-		info, _ := os.Stat(entry.Path)
-		if slices.ContainsFunc(used, func(u os.FileInfo) bool { return os.SameFile(u, info) }) {
+		if isUsed(entry.Path) {
 			continue
 		}
 		config := unusedConfig{entry.Path, moduleFor(entry.Path, beside)}
 		if entry.Err != nil {
 			config.module = "" // Opening a pipe would block.
 		}
-		if trimExtension(config.module) == trimExtension(entry.Path) || mayBeConfig(entry.Path) {
+		if trimExtension(config.module) == trimExtension(entry.Path) || mayBeConfig(entry.Path, len(beside) > 0) {
 			configs = append(configs, config)
 		}
 	}
 	return configs, allModules
+}
+
+// UsesConfig returns a function that reports whether one of the specs has the given configuration.
+func UsesConfig(specs []*specfile.Spec) func(path string) bool {
+	var used []os.FileInfo
+	for _, spec := range specs {
+		if info, err := sourcefs.Stat(cmp.Or(spec.Config, trimExtension(spec.Model)+".cfg")); err == nil && specfile.IsModule(spec.Model) {
+			used = append(used, info)
+		}
+	}
+	return func(path string) bool {
+		info, _ := os.Stat(path)
+		return slices.ContainsFunc(used, func(u os.FileInfo) bool { return os.SameFile(u, info) })
+	}
 }
 
 func trimExtension(path string) string { return strings.TrimSuffix(path, sourcefs.Ext(path)) }
@@ -81,12 +89,15 @@ func moduleFor(config string, modules []string) (best string) {
 // configKeyword matches a keyword of TLC that begins a line or follows a comment.
 // Other tools have such words in their comments, and before the signs "=" and ":".
 var configKeyword = regexp.MustCompile(`(^|[\r\n]|\*\))\s*(SPECIFICATION|INIT|NEXT|CONSTANTS?|INVARIANTS?|PROPERTY|PROPERTIES|` +
-	`(ACTION[_-])?CONSTRAINTS?|SYMMETRY|VIEW|ALIAS|CHECK_DEADLOCK|POSTCONDITIONS?)\b\s*([^\s=:]|$)`)
+	`(ACTION[_-])?CONSTRAINTS?|SYMMETRY|CHECK_DEADLOCK|POSTCONDITIONS?)\b\s*([^\s=:]|$)`)
 
-// mayBeConfig reports false only for a file that clearly belongs to another tool, such as setup.cfg.
-func mayBeConfig(path string) bool {
+// mayBeConfig reports false for a file that belongs to another tool, such as setup.cfg. An unreadable file counts only beside a module.
+func mayBeConfig(path string, isBesideModule bool) bool {
 	data, err := bounded.ReadRegular(path, 16*bounded.MiB)
-	return err != nil || configKeyword.MatchString(textenc.Decode(data))
+	if err != nil {
+		return isBesideModule
+	}
+	return configKeyword.MatchString(textenc.Decode(data))
 }
 
 // Contents lists what a directory and those below it offer to check.

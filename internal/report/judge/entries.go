@@ -67,7 +67,7 @@ func OfTranslations(warnings []transition.SourceWarning) (list Omissions) {
 		m := Omission{Kind: AlteredTranslation, File: w.File, Line: w.Line, Detail: place + ": " + w.Message, IsAmbiguity: w.IsAmbiguity,
 			Text: "the PlusCal translation changes the algorithm's meaning at " + place}
 		if w.IsAmbiguity {
-			m.Text = "the PlusCal algorithm and its translation differ at " + place
+			m.Scope, m.Text = Disputed, "the PlusCal algorithm and its translation differ at "+place
 		}
 		list = append(list, m)
 	}

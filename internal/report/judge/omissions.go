@@ -48,7 +48,7 @@ const (
 	Gap          Scope = ""              // mc's own choice, or an input that defeats itself
 	Chosen       Scope = "chosen"        // the user's bounds or settings, or the default sizes and faults
 	UnlessStrict Scope = "unless-strict" // the user's choice, which [Options.Strict] rejects
-	Disputed     Scope = "disputed"      // another reading of the input has another result, so not even a counterexample decides the check
+	Disputed     Scope = "disputed"      // another reading of the input may have another result, so not even a counterexample decides the check
 	Harmless     Scope = "harmless"      // it can hide an evaluation error, but no violation
 )
 
