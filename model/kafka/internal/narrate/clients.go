@@ -23,8 +23,8 @@ func (p *Narrator) Produce(args model.Args, before, after *protocol.State) model
 		who = fmt.Sprintf("which still acts as the leader in epoch %d. %s appends", x.Epoch, name(l))
 	}
 	return model.Story{
-		Title:  fmt.Sprintf("%s appends record %s", name(l), v),
-		Words:  fmt.Sprintf("A producer sends record %s with acks=%s to %s, %s the record at offset %d.", v, acks, name(l), who, x.Log.End) +
+		Title: fmt.Sprintf("%s appends record %s", name(l), v),
+		Words: fmt.Sprintf("A producer sends record %s with acks=%s to %s, %s the record at offset %d.", v, acks, name(l), who, x.Log.End) +
 			p.epochSentence(before, l, v) + hwSentence(before, after, l),
 		Arrows: []model.Arrow{send(clientsLane, name(l), produceMessage(v, acks))},
 	}
