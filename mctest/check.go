@@ -89,7 +89,11 @@ func (c *checking) search(ctx context.Context, t *testing.T, names []string) *ex
 	if r.Asymmetry != "" {
 		warn(t, "the SYMMETRY has failed its audit, because "+r.Asymmetry)
 	}
-	if dead := deadactions.Of(r.Actions, r.InnerActions); dead != nil && deadactions.Finished(c.m, r) {
+	inner := r.InnerActions
+	if !testing.Verbose() {
+		inner = deadactions.WithoutSwitchedOff(inner)
+	}
+	if dead := deadactions.Of(r.Actions, inner); dead != nil && deadactions.Finished(c.m, r) {
 		warn(t, deadactions.Warning(deadactions.AnyState, strings.Join(dead, ", ")))
 	}
 	if undecided := r.InnerActions.Undecided; undecided != nil {

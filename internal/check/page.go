@@ -12,6 +12,7 @@ import (
 	"mc/internal/check/load"
 	"mc/internal/check/modes"
 	"mc/internal/report"
+	"mc/internal/report/deadactions"
 	"mc/internal/report/judge"
 	"mc/model"
 	"mc/traces/explanation"
@@ -62,6 +63,9 @@ func asShown(t load.Target, r *report.Report, style report.Style) *report.Report
 		shown.Notes = slices.DeleteFunc(shown.Notes, qualifiesPass)
 	}
 	wantsActions := style.Verbose || out.Coverage != nil
+	if !wantsActions {
+		out.InnerActions = deadactions.WithoutSwitchedOff(out.InnerActions)
+	}
 	if t.Scenario != nil && r.Release == nil && !wantsActions {
 		out.Actions = nil // The bounds disable some actions on purpose, so those need no warning.
 	}

@@ -15,6 +15,7 @@ import (
 	"mc/internal/check/prove"
 	"mc/internal/check/specfile"
 	"mc/internal/report"
+	"mc/internal/report/deadactions"
 	"mc/internal/report/document"
 	"mc/internal/report/judge"
 	"mc/model"
@@ -187,7 +188,7 @@ func (c *moduleCopy) idleActions(results map[*specfile.Spec]auditedResult) (idle
 		}
 		isFinished := r.Outcome.Exhaustive || code == judge.OK && r.Outcome.Verdict != model.Violated
 		for _, a := range r.Outcome.Actions {
-			if a.Fired > 0 || slices.ContainsFunc(r.Grid, func(p report.GridPoint) bool { return !slices.Contains(p.Unfired, a.Rule) }) {
+			if deadactions.IsTaken(a, r.Outcome.InnerActions) || slices.ContainsFunc(r.Grid, func(p report.GridPoint) bool { return !slices.Contains(p.Unfired, a.Rule) }) {
 				taken[a.Rule] = true
 			} else if isFinished && !slices.Contains(idle, a.Rule) {
 				idle = append(idle, a.Rule)

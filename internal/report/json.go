@@ -173,7 +173,7 @@ func (r *Report) result(encoder *jsonsplice.Encoder) (out result, err error) {
 		OutDegree:            outDegree{o.OutDegree.Min, o.OutDegree.Mean, o.OutDegree.Max},
 		CollisionProbability: o.Run.CollisionProbability, Store: o.Run.Store, Workers: o.Run.Workers, Cached: r.Cached,
 		Seconds: o.Run.Seconds, PackedBytes: o.Run.PackedBytes,
-		Search: r.Search, Checkpoint: o.Run.Checkpoint, Warnings: append(r.Warnings(), r.Log.Texts()...),
+		Search: r.Search, Checkpoint: o.Run.Checkpoint, Warnings: slices.Concat(r.Warnings(), r.sizeNotes(), r.Log.Texts()),
 		BytesPerState: o.Run.BytesPerState(o.States.Distinct), PeakRSS: o.Run.PeakMemory,
 	}
 	if slices.ContainsFunc(o.Properties, func(p Property) bool { return p.Kind.Temporal() }) {

@@ -90,6 +90,7 @@ type Subject struct {
 	Taken       string   // what that was taken for, in words: "as 3.7"; both are empty for a name of its own
 	Announced   bool     // it expected anything at all
 	Unchecked   []string // claims about progress that it names and nothing checked
+	NoDeadlock  bool     `json:",omitempty"` // the user has turned off the check for deadlock
 }
 
 // taken is the variant that was run instead of the one that was asked for.
@@ -240,8 +241,8 @@ func (r *Report) Warnings() (lines []string) {
 	for _, name := range r.Subject.Unchecked {
 		lines = append(lines, name+" was not checked in this run")
 	}
-	if m := r.Outcome.Module; m != nil && len(m.Skipped) > 0 {
-		lines = append(lines, "properties of the configuration that were not checked: "+strings.Join(m.Skipped, ", "))
+	if names := r.skipped(); len(names) > 0 {
+		lines = append(lines, "properties of the configuration that were not checked: "+strings.Join(names, ", "))
 	}
 	for _, m := range r.Outcome.Omissions() {
 		if m.Line > 0 && r.Outcome.Verdict == model.Violated { // The mistake at that line may have caused the violation.
@@ -249,6 +250,14 @@ func (r *Report) Warnings() (lines []string) {
 		}
 	}
 	return collect.AppendNew(lines, slices.Concat(r.Remedies, r.advisedNotes())...)
+}
+
+// skipped returns the properties of a TLC configuration that the run leaves out, although the user has not named them.
+func (r *Report) skipped() []string {
+	if r.Outcome.Module == nil {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(r.Outcome.Module.Skipped), func(name string) bool { return r.Subject.NoDeadlock && name == model.DeadlockName })
 }
 
 // advisedNotes adds to the note of each risk how to check it.
@@ -312,9 +321,12 @@ func (r *Report) cuts() (lines []string) {
 		}
 		lines = append(lines, line)
 	}
-	if estimate := r.sizeEstimate(); estimate != "" && len(cut.Reasons) > 0 {
-		lines = append(lines, estimate)
-	}
+	return lines
+}
+
+// sizeNotes explain the size of a search: what grows in one that stopped, and how much the constraints excluded.
+func (r *Report) sizeNotes() (lines []string) {
+	cut := r.Outcome.Cut
 	if run := r.Outcome.Run; run.Bottlenecks != "" {
 		lines = append(lines, strings.Split(run.Bottlenecks, "\n")...)
 	} else if run.Values != nil {

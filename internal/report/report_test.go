@@ -62,7 +62,7 @@ func TestText(t *testing.T) {
 		"5,000 states generated, 1,200 distinct, depth 7; incomplete search\n",
 		"takes 10.0 bytes with storage overhead",
 		"warning: search stopped by max-depth 7: 300 states were found but not yet explored\n",
-		"warning: the state constraint excluded 12 generated states, so the search did not continue from there\n",
+		"note: the state constraint excluded 12 generated states, so the search did not continue from there\n",
 		"warning: e holds vacuously: its premise was never true\n",
 	} {
 		if !strings.Contains(out.String(), want) {

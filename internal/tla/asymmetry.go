@@ -3,6 +3,7 @@ package tla
 // This file finds the constants that a permutation of SYMMETRY changes.
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -10,6 +11,7 @@ import (
 	"mc/internal/tla/eval"
 	"mc/internal/tla/flow"
 	"mc/internal/tla/ir"
+	"mc/internal/tla/resolve"
 	"mc/internal/tla/value"
 )
 
@@ -36,16 +38,16 @@ func (s *Spec) restrictSymmetry() error {
 	chooses, unevaluated := false, false
 	for _, f := range slices.Concat([]ir.Formula{*r.Next}, r.Invariants, r.Predicates, r.Properties, r.Constraints, r.ActionConstraints) {
 		d := a.examine(f.Expr)
-		changed, formulas, chooses = union(changed, d.changed), append(formulas, f.Expr), chooses || d.chooses
+		changed, formulas, chooses = union(changed, d.changed), append(formulas, f.Expr), chooses || d.choice != nil
 		unevaluated = unevaluated || d.unevaluated
 	}
-	ordered := a.orderedValues(r, formulas, chooses)
+	ordered := a.orderedValues(r, formulas, chooses, unevaluated)
 	if unevaluated { // Otherwise such a choice is usually unique, and the audit decides.
 		changed = append(changed, ordered...)
 	}
 	changed = union(changed, a.recursive)
 	if len(changed) > 0 && s.options.LikeTLC { // The whole group gives TLC's counts.
-		s.asymmetry = "a permutation changes " + changed[0].name
+		s.asymmetry = "a permutation changes " + changed[0].String()
 		return nil
 	}
 	if len(changed) > 0 {
@@ -53,7 +55,7 @@ func (s *Spec) restrictSymmetry() error {
 			return !slices.ContainsFunc(changed, func(c *changedConstant) bool { return a.changes(permutation, c.value) })
 		})
 		const effect = "so mc uses only the permutations that change no constant; TLC can miss violations with this configuration"
-		r.Warnings = append(r.Warnings, ir.Warning{Span: r.Symmetry.Use, Message: fmt.Sprintf("a permutation of SYMMETRY %s changes %s, %s", r.Symmetry.Name, changed[0].name, effect)})
+		r.Warnings = append(r.Warnings, ir.Warning{Span: r.Symmetry.Use, Message: fmt.Sprintf("a permutation of SYMMETRY %s changes %s, %s", r.Symmetry.Name, changed[0], effect)})
 	}
 	if ordered != nil {
 		s.planAudit(formulas, a.exempt)
@@ -63,7 +65,8 @@ func (s *Spec) restrictSymmetry() error {
 
 // orderedValues returns the permuted model values whose order or names can matter outside the
 // evaluated constants. The argument chooses decides if the formulas are too large to analyze.
-func (a *asymmetry) orderedValues(r *ir.Spec, formulas []*ir.Expr, chooses bool) (changed []*changedConstant) {
+// If locates is set, the first value has the operators that it reaches.
+func (a *asymmetry) orderedValues(r *ir.Spec, formulas []*ir.Expr, chooses, locates bool) (changed []*changedConstant) {
 	if r.Init != nil {
 		formulas, a.exempt[r.Init.Expr] = append(formulas, r.Init.Expr), true
 	}
@@ -71,10 +74,16 @@ func (a *asymmetry) orderedValues(r *ir.Spec, formulas []*ir.Expr, chooses bool)
 	if !ok && chooses {
 		names = r.ModelValues
 	}
+	var permuted []string
 	for _, name := range names {
 		if v := a.machine.Heap().Model(name); a.isPermuted(v) {
-			changed = append(changed, &changedConstant{name: name + ", which CHOOSE, ToString or a fold may single out", value: v})
+			changed = append(changed, &changedConstant{name: name + ", which the model may single out", value: v})
+			permuted = append(permuted, name)
 		}
+	}
+	if changed != nil && locates {
+		sites, _ := flow.Sites(formulas, a.exempt, permuted[:1])
+		changed[0].choices = orderSitesIn(&ir.Expr{Op: ir.Tuple, Args: formulas}, sites)
 	}
 	return changed
 }
@@ -86,14 +95,17 @@ func (a *asymmetry) isPermuted(v value.Value) bool {
 type changedConstant struct {
 	name    string
 	value   value.Value
-	defined bool // name is that of a definition
+	defined bool        // name is that of a definition
+	choices []orderSite // the operators that single out the value, if any do
 }
+
+func (c *changedConstant) String() string { return c.name + throughSites(c.choices) }
 
 // A dependence says how an expression can tell the permuted values apart.
 type dependence struct {
 	changed []*changedConstant
-	chooses bool  // a part that has not been evaluated may depend on the order of values
-	free    []any // the parameters and local definitions that the expression needs from its context
+	choice  *ir.Expr // a part that has not been evaluated and may depend on the order of values, or nil
+	free    []any    // the parameters and local definitions that the expression needs from its context
 
 	unevaluated bool // such a part is a constant, for example one that uses local definitions
 }
@@ -133,10 +145,10 @@ func (a *asymmetry) changes(permutation int, v value.Value) (differs bool) {
 func (a *asymmetry) examine(e *ir.Expr) dependence {
 	d := a.examineParts(e)
 	isParam := func(x any) bool { _, ok := x.(*ir.Param); return ok }
-	if d.chooses && e.Level == ir.ConstantLevel && e.Op != ir.Lambda && !slices.ContainsFunc(d.free, isParam) {
+	if d.choice != nil && e.Level == ir.ConstantLevel && e.Op != ir.Lambda && !slices.ContainsFunc(d.free, isParam) {
 		d.unevaluated = true
 	}
-	if e.Level != ir.ConstantLevel || e.Op == ir.Lambda || len(d.free) > 0 || len(d.changed) == 0 && !d.chooses && e.Op != ir.ModelValue {
+	if e.Level != ir.ConstantLevel || e.Op == ir.Lambda || len(d.free) > 0 || len(d.changed) == 0 && d.choice == nil && e.Op != ir.ModelValue {
 		return d
 	}
 	a.polls = 0
@@ -152,6 +164,11 @@ func (a *asymmetry) examine(e *ir.Expr) dependence {
 		return dependence{}
 	}
 	c := &changedConstant{name: "the value " + h.Brief(v), value: v}
+	if len(d.changed) > 0 {
+		c.choices = d.changed[0].choices
+	} else if d.choice != nil {
+		c.choices = []orderSite{{at: d.choice}}
+	}
 	if len(d.changed) > 0 && d.changed[0].defined {
 		c.name, c.defined = d.changed[0].name, true
 	} else if e.Op == ir.Call {
@@ -161,9 +178,9 @@ func (a *asymmetry) examine(e *ir.Expr) dependence {
 }
 
 func (a *asymmetry) examineParts(e *ir.Expr) dependence {
-	d := dependence{chooses: e.Op == ir.Choose || e.Op == ir.Builtin && !ignoresOrder(e.Text)}
+	var d dependence
 	add := func(part dependence) {
-		d = dependence{union(d.changed, part.changed), d.chooses || part.chooses, union(d.free, part.free), d.unevaluated || part.unevaluated}
+		d = dependence{union(d.changed, part.changed), cmp.Or(d.choice, part.choice), union(d.free, part.free), d.unevaluated || part.unevaluated}
 	}
 	for child := range e.Children() {
 		add(a.examine(child))
@@ -177,6 +194,10 @@ func (a *asymmetry) examineParts(e *ir.Expr) dependence {
 		d.free = unbound(d.free, e.Def.Params...)
 	case ir.Let:
 		d.free = unbound(d.free, e.Defs...)
+	}
+	callsBuiltInChoice := d.choice != nil && resolve.InLibrary(d.choice) && !resolve.InLibrary(e)
+	if e.Op == ir.Choose || callsBuiltInChoice || d.choice == nil && e.Op == ir.Builtin && !ignoresOrder(e.Text) {
+		d.choice = e
 	}
 	for _, b := range e.Bounds {
 		d.free = unbound(d.free, b.Params...)
@@ -195,7 +216,7 @@ func (a *asymmetry) examineDefinition(def *ir.Def) dependence {
 		}
 		a.defs[def] = d // for recursive calls
 		body := a.examine(def.Body)
-		d = dependence{body.changed, body.chooses, union(d.free, unbound(body.free, def.Params...)), body.unevaluated}
+		d = dependence{body.changed, body.choice, union(d.free, unbound(body.free, def.Params...)), body.unevaluated}
 		if a.defs[def] = d; def.Recursive {
 			a.recursive = union(a.recursive, d.changed)
 		}

@@ -47,7 +47,8 @@ func forEachVariant(t *testing.T, test func(t *testing.T, path, want string)) {
 
 func TestCorpusVariants(t *testing.T) {
 	forEachVariant(t, func(t *testing.T, path, want string) {
-		if got := propertyResult(t, path, tla.Options{}); got != want {
+		// Some variants edit a PlusCal translation, which a lenient load keeps as TLC does.
+		if got := propertyResult(t, path, tla.Options{Lenient: true}); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	})

@@ -6,29 +6,39 @@ package tla
 import (
 	"context"
 	"errors"
+	"fmt"
 	"iter"
 	"math"
 	"slices"
+	"sync"
 
 	"mc/internal/base/collect"
 	"mc/internal/tla/effect"
 	"mc/internal/tla/eval"
+	"mc/internal/tla/ir"
 	"mc/model/transition"
 )
 
 // innerActions implements transition.Source.InnerActions.
 func (w *worker) innerActions(search transition.FinishedSearch) transition.InnerActions {
-	s := w.spec
 	w.examineResumed(search)
-	if effects, _, _ := s.program.Behavior()[1].Effects(); effects&^effect.Read != 0 { // Another evaluation could have other steps.
-		return transition.InnerActions{}
-	}
-	c := newCensus(s.program.CallGraph(), search)
-	if c.unknown() == nil {
-		return c.result()
-	}
-	if search.States == nil {
-		return s.innerActionsOnWalks(search)
+	return w.takeCensus(search).result(search)
+}
+
+// takeCensus looks for one step of each inner action.
+func (w *worker) takeCensus(search transition.FinishedSearch) *census {
+	s := w.spec
+	c := newCensus(s, search)
+	switch effects, _, _ := s.program.Behavior()[1].Effects(); {
+	case effects&^effect.Read != 0: // Another evaluation could have other steps, so no inner action is accused.
+		for c.unknown() != nil {
+			c.markPossible(c.unknown()[0])
+		}
+		return c
+	case c.unknown() == nil:
+		return c
+	case search.States == nil:
+		return w.censusOnWalks(search)
 	}
 	c.workLeft = w.censusWork(search)
 	quiet := &worker{spec: s, skipped: w.skipped, muted: true, silent: true}
@@ -43,7 +53,7 @@ func (w *worker) innerActions(search transition.FinishedSearch) transition.Inner
 			}
 		}
 	})
-	return c.result()
+	return c
 }
 
 // censusWork limits the work of a census. The search may have used a compiled model, which is
@@ -63,13 +73,13 @@ func (w *worker) censusWork(search transition.FinishedSearch) int64 {
 // errWalksEnded ends the states of random walks, which can only show that an action is possible.
 var errWalksEnded = errors.New("random walks do not visit every state")
 
-// innerActionsOnWalks is innerActions for a search that has not kept its states.
-func (s *Spec) innerActionsOnWalks(search transition.FinishedSearch) transition.InnerActions {
-	p := newProbe(s, transition.Ending{Rules: search.Rules, Depth: 1, Context: context.Background()})
+// censusOnWalks is takeCensus for a search that has not kept its states.
+func (w *worker) censusOnWalks(search transition.FinishedSearch) *census {
+	p := newProbe(w.spec, transition.Ending{Rules: search.Rules, Depth: 1, Context: context.Background()})
 	if p == nil || len(p.states) == 0 {
-		return newCensus(s.program.CallGraph(), search).result()
+		return newCensus(w.spec, search)
 	}
-	c := newCensus(p.spec.program.CallGraph(), search)
+	c := newCensus(p.spec, search)
 	c.run(p.machine(2), func(yield func(eval.State, error) bool) {
 		isOver := p.beginPhase(phaseWork)
 		for walk := 0; !isOver() && !search.Stop(); walk++ {
@@ -83,11 +93,12 @@ func (s *Spec) innerActionsOnWalks(search transition.FinishedSearch) transition.
 		}
 		yield(nil, errWalksEnded)
 	})
-	return c.result()
+	return c
 }
 
 // A census decides which inner actions are possible. It ignores those that only dead or disabled actions call.
 type census struct {
+	spec     *Spec
 	graph    *eval.CallGraph
 	called   []*eval.Callee // by a possible action
 	possible map[*eval.Callee]bool
@@ -101,14 +112,15 @@ type census struct {
 	isStopped bool // see transition.InnerActions.Stopped
 }
 
-func newCensus(graph *eval.CallGraph, search transition.FinishedSearch) *census {
-	c := &census{graph: graph, possible: map[*eval.Callee]bool{}, dead: map[*eval.Callee]bool{},
+func newCensus(s *Spec, search transition.FinishedSearch) *census {
+	graph := s.program.CallGraph(search.Fired)
+	c := &census{spec: s, graph: graph, possible: map[*eval.Callee]bool{}, dead: map[*eval.Callee]bool{},
 		workLeft: math.MaxInt64, abandoned: map[*eval.Callee]bool{}}
 	for action, fired := range search.Fired {
 		switch {
 		case fired > 0:
 			c.add(graph.CallsOfAction(action))
-		case !search.Rules[action].Absent && graph.IsWholeRelation(action): // The name Next does not say which part is dead.
+		case !search.Rules[action].Absent && graph.IsTaken(search.Rules[action].Name): // A name such as Next does not say which part is dead.
 			c.add(eval.Calls{All: graph.CallsOfAction(action).All})
 		}
 	}
@@ -193,16 +205,45 @@ func (c *census) visit(m *eval.Machine, states iter.Seq2[eval.State, error], cal
 	}
 }
 
-func (c *census) result() (r transition.InnerActions) {
-	r.Stopped = c.isStopped
+// result combines the census with the counts of the search.
+func (c *census) result(search transition.FinishedSearch) transition.InnerActions {
+	r := transition.InnerActions{Stopped: c.isStopped}
+	switches := sync.OnceValue(c.spec.newSwitches)
+	noteSwitch := func(name string, uses []*ir.Expr) {
+		if switches().rulesOut(c.graph, uses) && !c.spec.isEditedAction(name) {
+			r.SwitchedOff = append(r.SwitchedOff, name)
+		}
+	}
+	calls := map[string][]*ir.Expr{}
 	for _, callee := range c.called {
+		calls[callee.Name] = callee.Uses()
+		isRule := slices.ContainsFunc(search.Rules, func(rule transition.Rule) bool { return rule.Name == callee.Name })
 		switch {
 		case c.possible[callee]:
 			r.Possible = append(r.Possible, callee.Name)
-		case c.dead[callee]:
-			r.Dead = append(r.Dead, callee.Name)
-		default:
+		case c.spec.isPlusCalTermination(callee.Uses()[0]):
+		case !c.dead[callee]:
 			r.Undecided = append(r.Undecided, callee.Name)
+		case !isRule:
+			r.Dead = append(r.Dead, callee.Name)
+			noteSwitch(callee.Name, callee.Uses())
+		}
+	}
+	for action, rule := range search.Rules {
+		parts := slices.DeleteFunc(slices.Clone(c.graph.PartsOf(action)), c.spec.isPlusCalTermination)
+		switch {
+		case search.Fired[action] > 0 || rule.Absent:
+		case len(parts) == 0 || c.graph.IsHidden(rule.Name):
+			r.Exempt = append(r.Exempt, rule.Name)
+		case c.graph.IsTaken(rule.Name):
+			r.Exempt = append(r.Exempt, rule.Name)
+			for _, part := range slices.DeleteFunc(parts, c.graph.HasCalls) {
+				name := fmt.Sprintf("the disjunct of %s at %s", rule.Name, location(part.Span))
+				r.Dead = collect.AppendNew(r.Dead, name)
+				noteSwitch(name, []*ir.Expr{part})
+			}
+		case !slices.Contains(r.Possible, rule.Name):
+			noteSwitch(rule.Name, slices.Concat(parts, calls[rule.Name]))
 		}
 	}
 	return r

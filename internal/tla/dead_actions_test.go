@@ -53,28 +53,66 @@ func TestDeadInnerActions(t *testing.T) {
 		"nested":             {body: `Group == Up \/ Dead; Next == (Group \/ Reset) /\ Tick`, want: "Dead"},
 		"only the outermost": {body: `Group == x > 5 /\ (Reset \/ Dead); Next == (Up \/ Group) /\ Tick`, want: "Group"},
 		"in a dead step":     {body: `Step == x > 5 /\ (Reset \/ Dead) /\ Tick; Go == Up /\ Tick; Next == Go \/ Step`, want: "Step"},
-		"beside a named one": {body: `Go == Up /\ Tick; Next == Go \/ (Dead /\ Tick)`, want: "Next Dead"},
+		"beside a named one": {body: `Go == Up /\ Tick; Next == Go \/ (Dead /\ Tick)`, want: "Dead"},
 		"later conjunct":     {body: `Next == (Up \/ Reset) /\ x' > 0 /\ Tick`, want: "Reset"},
 		"replaced by FALSE":  {body: `Debug == x > 0; Next == (Up \/ Reset \/ (Debug /\ x' = 1)) /\ Tick`, config: "CONSTANT Reset = FALSE Debug = FALSE", want: "Reset"},
 		"also as a value":    {body: `Next == (Up \/ Dead) /\ h' = IF Dead THEN 1 ELSE 0`, want: "Dead"},
 		"also negated":       {body: `Next == (Up \/ Dead) /\ Tick /\ (x = 1 => ~Dead)`, want: "Dead"},
 		"prints":             {body: `Next == PrintT(x) /\ (Up \/ Dead) /\ Tick`, want: "Dead"},
 		"level constraint":   {body: `Next == (Up \/ Dead) /\ Tick; Shallow == TLCGet("level") < 3`, config: "CONSTRAINT Shallow", want: "Dead"},
+		"unnamed disjunct":   {body: `Go == Up /\ Tick; Next == Go \/ (x = 9 /\ x' = 0 /\ h' = h)`, want: "the disjunct of Next at Test.tla:10"},
+		"in both uses":       {body: `Step == Up \/ Dead; Next == (Step /\ UNCHANGED h) \/ (Step /\ x' > x /\ Tick)`, want: "Dead"},
 
-		"all possible":      {body: `Next == (Up \/ Reset) /\ Tick`},
-		"one of two calls":  {body: `Next == ((x = 9 /\ Up) \/ Up) /\ Tick`},
-		"only UNCHANGED":    {body: `Same == UNCHANGED x; Next == Tick /\ IF x < 9 THEN Up ELSE Same`},
-		"excluded step":     {body: `Next == (Up \/ Reset) /\ Tick; Rising == x' > x`, config: "ACTION_CONSTRAINT Rising"},
-		"shadowed test":     {body: `Same == x' >= x; Also == x' <= x; Go == Up /\ Tick; Idle == UNCHANGED <<x, h>> /\ (Same \/ Also); Next == Go \/ Idle`},
-		"shadowed error":    {body: `Same == x' >= x; Bad == x' = 1 \div 0; Idle == UNCHANGED <<x, h>> /\ (Same \/ Bad); Next == Idle`},
-		"in a recursion":    {body: `RECURSIVE R(_); R(n) == IF n = 0 THEN Up ELSE R(n - 1); Next == (R(2) \/ (x = 9 /\ Up)) /\ Tick`},
-		"only in ENABLED":   {body: `Next == ~ENABLED Dead /\ (Up \/ Reset) /\ Tick`},
-		"reads the level":   {body: `Late == TLCGet("level") = 3 /\ x' = 0; Next == (Up \/ Late) /\ Tick`},
-		"in a disabled one": {body: `Go == Up /\ Tick; Step == (Reset \/ Dead) /\ Tick; Next == Go \/ Step`, without: "Step"},
+		"in its second use":   {body: `Step == Up \/ Reset; Next == (Step /\ x' = x /\ UNCHANGED h) \/ (Step /\ x' # x /\ Tick)`},
+		"also in a recursion": {body: `RECURSIVE R(_); R(n) == IF n = 0 THEN Up ELSE R(n - 1); Next == (x = 9 /\ Up /\ h' = h) \/ (R(2) /\ Tick)`},
+		"all possible":        {body: `Next == (Up \/ Reset) /\ Tick`},
+		"one of two calls":    {body: `Next == ((x = 9 /\ Up) \/ Up) /\ Tick`},
+		"only UNCHANGED":      {body: `Same == UNCHANGED x; Next == Tick /\ IF x < 9 THEN Up ELSE Same`},
+		"excluded step":       {body: `Next == (Up \/ Reset) /\ Tick; Rising == x' > x`, config: "ACTION_CONSTRAINT Rising"},
+		"shadowed test":       {body: `Same == x' >= x; Also == x' <= x; Go == Up /\ Tick; Idle == UNCHANGED <<x, h>> /\ (Same \/ Also); Next == Go \/ Idle`},
+		"shadowed error":      {body: `Same == x' >= x; Bad == x' = 1 \div 0; Idle == UNCHANGED <<x, h>> /\ (Same \/ Bad); Next == Idle`},
+		"in a recursion":      {body: `RECURSIVE R(_); R(n) == IF n = 0 THEN Up ELSE R(n - 1); Next == (R(2) \/ (x = 9 /\ Up)) /\ Tick`},
+		"only in ENABLED":     {body: `Next == ~ENABLED Dead /\ (Up \/ Reset) /\ Tick`},
+		"reads the level":     {body: `Late == TLCGet("level") = 3 /\ x' = 0; Next == (Up \/ Late) /\ Tick`},
+		"in a disabled one":   {body: `Go == Up /\ Tick; Step == (Reset \/ Dead) /\ Tick; Next == Go \/ Step`, without: "Step"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			wantDead(t, searchWithout(t, upAndDead+c.body, c.config, explorer.Options{}, strings.Fields(c.without)...), c.want)
 		})
+	}
+}
+
+func TestActionsThatConstantsSwitchOff(t *testing.T) {
+	const definitions = `CONSTANTS Flag, Mode, None, Some, Zero, One; VARIABLES x, h; Init == x = 1 /\ h = [n \in Some |-> Zero]; ` +
+		`Go == x < 3 /\ x' = x + 1 /\ h' = h; Reset == x' = 1 /\ h' = h; When(c) == c /\ Reset; `
+	const config = `CONSTANTS Flag = FALSE Mode = "a" None = {} Some = {1, 2} Zero = 0 One = 1`
+	for body, isOff := range map[string]bool{
+		`A == x > 0 /\ Reset /\ Flag; Next == Go \/ A`:                        true,
+		`A == x > 0 /\ Reset; Next == Go \/ (Mode = "b" /\ A)`:                true,
+		`A == x > 0 /\ Reset; Next == IF Flag THEN A ELSE Go`:                 true,
+		`A == x > 0 /\ When(Flag); Next == Go \/ A`:                           true,
+		`A(n) == x > n /\ Reset; Next == Go \/ \E n \in None : A(n)`:          true,
+		`A(n) == x > 0 /\ n > 2 /\ Reset; Next == Go \/ \E n \in Some : A(n)`: true,
+		`A == x \in None /\ Reset; Next == Go \/ A`:                           true,
+		`A == \E n \in DOMAIN h : h[n] < Zero /\ Reset; Next == Go \/ A`:      true,
+		`A == h[1] > 0 /\ Reset; Next == Go \/ A`:                             true,
+		`A == x > 3 /\ Reset; Next == Go \/ A`:                                false,
+		`A == x < One /\ Reset; Next == Go \/ A`:                              true,
+		`A == Flag /\ Reset; Next == (Go \/ A) /\ x' > 0`:                     true,
+		`A == x = 9 /\ Reset; Next == Go \/ A`:                                false,
+		`A == x < 0 /\ Reset; Next == Go \/ A`:                                false,
+		`A == x = Zero /\ Reset; Next == Go \/ A`:                             false,
+		`A == x > 5 * One /\ Reset; Next == Go \/ A`:                          false,
+		`A == (Flag \/ x = 9) /\ Reset; Next == Go \/ A`:                      false,
+		`A == x = 9 /\ When(~Flag); Next == Go \/ A`:                          false,
+		`A == x > 0 /\ Reset; Next == Go \/ (Flag /\ A) \/ (x = 9 /\ A)`:      false,
+		`A(n) == x = 9 /\ n > 1 /\ Reset; Next == Go \/ \E n \in Some : A(n)`: false,
+	} {
+		r := searchWithout(t, definitions+body, config, explorer.Options{})
+		dead, warned := deadactions.Of(r.Actions, r.InnerActions), deadactions.Of(r.Actions, deadactions.WithoutSwitchedOff(r.InnerActions))
+		if !slices.Equal(dead, []string{"A"}) || isOff != (len(warned) == 0) {
+			t.Errorf("%s: the dead actions are %q, and the warning names %q", body, dead, warned)
+		}
 	}
 }
 

@@ -46,7 +46,7 @@ func (w *worker) newCopy() (*transition.System, error) {
 func (s *Spec) copyWith(o Options, cancelled func() bool) (*Spec, error) {
 	resolved := *s.resolved
 	resolved.Assumptions = nil
-	c := &Spec{path: s.path, options: o, resolved: &resolved, views: s.views}
+	c := &Spec{path: s.path, options: o, resolved: &resolved, scope: s.scope, views: s.views}
 	var loaded atomic.Bool
 	c.options.Print = printAfter(&loaded, o.Print)
 	if err := c.compile(func() bool { return !loaded.Load() && cancelled() }); err != nil {

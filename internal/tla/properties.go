@@ -53,7 +53,11 @@ func (s *Spec) compileProperties(m *eval.Machine) error {
 		if s.invariant(f.Name) != nil { // The invariant implies the initial predicate.
 			continue
 		}
-		parts, err := tr.Property(f.Expr)
+		checked := f.Expr
+		if s.options.LikeTLC { // Otherwise Spec => P stays one liveness formula, as stored traces and runs record it.
+			checked = property.WithoutPremise(checked, s.resolved.Specification)
+		}
+		parts, err := tr.Property(checked)
 		if err != nil {
 			return errorIn(propertyRole, err)
 		}

@@ -87,3 +87,53 @@ func TestSemanticsOfTLC(t *testing.T) {
 		}
 	})
 }
+
+// TLC does not prime @, so these results follow the definition in Specifying Systems.
+func TestPrimedOldValue(t *testing.T) {
+	const definitions = `VARIABLES n, copy
+Init == n = 0 /\ copy = 0
+After(a) == a'
+Update(F(_), r) == [r EXCEPT !.v = F(@)]
+Next == n < 2 /\ n' = n + 1 /\ copy' = `
+	const follows, lags = "3 states, depth 3", "exit 12 after 2 states"
+	for value, want := range map[string]string{
+		`[[v |-> n] EXCEPT !.v = @'].v`:                                        follows,
+		`[[v |-> n] EXCEPT !.v = (@ + 1)' - 1].v`:                              follows,
+		`[[v |-> n] EXCEPT !.v = After(@)].v`:                                  follows,
+		`[[v |-> n] EXCEPT !.v = LET old == @ IN old'].v`:                      follows,
+		`[[v |-> n] EXCEPT !.v = IF UNCHANGED @ THEN 9 ELSE @ + 1].v`:          follows,
+		`[<<<<0>>>> EXCEPT ![1][1] = n, ![1][1] = @'][1][1]`:                   follows,
+		`Update(After, [v |-> n]).v`:                                           follows,
+		`[[v |-> n] EXCEPT !.v = @].v`:                                         lags,
+		`Update(LAMBDA a : a, [v |-> n]).v`:                                    lags,
+		`CHOOSE c \in 0..2 : \E r \in {[v |-> n]} : c = [r EXCEPT !.v = @'].v`: lags,
+	} {
+		path := writeModule(t, definitions+value+"\nSame == copy = n", "INVARIANT Same CHECK_DEADLOCK FALSE")
+		if got, err := outcome(t, path, 1); got != want {
+			t.Errorf("%s: got %q (%v), want %q", value, got, err, want)
+		}
+	}
+}
+
+// Each of these inputs is valid, although current TLC or an older one rejects it.
+func TestInputsOfOtherVersionsOfTLC(t *testing.T) {
+	const own = "---- MODULE Own ----\nPrint(a, b) == a\nTrace == 7\n====\n"
+	for _, c := range []struct{ module, config string }{
+		{module: `EXTENDS Naturals; ASSUME SUBSET {1} \ {{}} = {{1}} /\ {1} \cup UNION {{2}} \cup {3} = 1..3`},
+		{module: `EXTENDS Bags; ASSUME (1 :> 2) = SetToBag({1}) (+) SetToBag({1})`},
+		{module: `EXTENDS Bags; Print == 1; ASSUME \A Any \in {1} : Print = Any`},
+		{module: `EXTENDS Bags, TLCExt, Own; ASSUME Print(7, 8) = Trace`},
+		{module: `EXTENDS Own, Bags, TLCExt; ASSUME Print(7, 8) = Trace`},
+		{module: `CONSTANT C; ASSUME C = {"a\"b", "c\\d\n"}`, config: `CONSTANT C = {"a\"b", "c\\d\n"}`},
+	} {
+		path := writeSpec(t, "Test", "---- MODULE Test ----\n"+strings.ReplaceAll(c.module, "; ", "\n")+"\n====\n", c.config)
+		if err := os.WriteFile(filepath.Join(filepath.Dir(path), "Own.tla"), []byte(own), 0o666); err != nil {
+			t.Fatal(err)
+		}
+		if spec, err := tla.Load(path, tla.Options{}); err != nil {
+			t.Errorf("%s: %v", c.module, err)
+		} else if warnings := spec.Warnings(); len(warnings) > 0 {
+			t.Errorf("%s: %q", c.module, warnings)
+		}
+	}
+}

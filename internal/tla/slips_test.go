@@ -89,6 +89,43 @@ Next == `
 	}
 }
 
+func TestUnchangedSelectsDisjuncts(t *testing.T) {
+	const definitions = `VARIABLES log, up, h
+vars == <<log, up>>
+Init == log = 0 /\ up = TRUE /\ h = 0
+Write == up /\ log < 3 /\ log' = log + 1 /\ UNCHANGED up
+Crash == up /\ up' = FALSE /\ log' = log
+Idle == UNCHANGED vars
+Slip == log' = 0 /\ up' = ~up /\ UNCHANGED up
+Step == Write \/ Crash \/ Idle
+Next == `
+	for next, want := range map[string]string{
+		`Step /\ UNCHANGED <<up, h>>`:                                "",
+		`UNCHANGED <<up, h>> /\ Step`:                                "",
+		`Step /\ UNCHANGED <<log, h>>`:                               "",
+		`[Step]_vars /\ UNCHANGED <<up, h>>`:                         "",
+		`\E n \in 1..2 : (Write \/ Crash) /\ h' = n /\ UNCHANGED up`: "",
+		`Step /\ h' = h /\ (log >= 2 => UNCHANGED up)`:               "",
+		`Step /\ h' = h /\ (log >= 2 => UNCHANGED vars)`:             "",
+		`Step /\ IF h < 1 THEN h' = h + 1 ELSE UNCHANGED <<up, h>>`:  "",
+		`Crash /\ UNCHANGED <<up, h>>`:                               "up",
+		`(Write \/ Slip) /\ UNCHANGED h`:                             "up",
+		`Step /\ UNCHANGED <<vars, h>>`:                              "uplog",
+		`(Crash \/ Idle) /\ UNCHANGED <<up, h>>`:                     "up",
+		`Step /\ UNCHANGED up /\ UNCHANGED <<log, h>>`:               "log",
+		`(log' = 1 \/ Crash) /\ UNCHANGED <<up, h>>`:                 "up",
+		`(IF log < 2 THEN Write ELSE Crash) /\ UNCHANGED <<up, h>>`:  "up",
+	} {
+		var got string
+		for _, slip := range loadSlip(t, definitions+next, "INIT Init NEXT Next").slips(false) {
+			got += slip.Variable
+		}
+		if got != want {
+			t.Errorf("%s: conflicts on %q, want %q", next, got, want)
+		}
+	}
+}
+
 func TestConflictMattersOnlyIfItDiscardsAStep(t *testing.T) {
 	const definitions = `VARIABLES x, y
 Init == x = 0 /\ y = 0

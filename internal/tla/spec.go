@@ -55,17 +55,18 @@ type Spec struct {
 	rules  []transition.Rule
 	labels labelTable
 
-	asked             []predicate
-	invariants        []formula
-	parts             []*propertyPart
-	liveness          *liveness // nil without a liveness property
-	constraints       []formula
-	actionConstraints []formula
-	view              []viewPart
-	symmetry          *value.Group  // nil without SYMMETRY
-	audited           bool          // a search must audit the symmetry
-	asymmetry         string        // why that audit fails before any search; usually empty
-	alias             *eval.Formula // nil without ALIAS
+	asked                         []predicate
+	invariants                    []formula
+	parts                         []*propertyPart
+	liveness                      *liveness // nil without a liveness property
+	constraints                   []formula
+	actionConstraints             []formula
+	view                          []viewPart
+	symmetry                      *value.Group      // nil without SYMMETRY
+	audited                       bool              // a search must audit the symmetry
+	auditedSites, exemptFromAudit map[*ir.Expr]bool // see eval.NewAudit
+	asymmetry                     string            // why that audit fails before any search; usually empty
+	alias                         *eval.Formula     // nil without ALIAS
 
 	postconditions []formula
 	possible       []formula  // each counts the states or steps that satisfy a predicate of _POSSIBLE

@@ -58,7 +58,8 @@ func (s *Spec) findSuspects(m *eval.Machine) {
 	for _, f := range s.resolved.Properties {
 		if f.Expr.Level == ir.StateLevel && s.invariant(f.Name) == nil && s.HasBehavior() {
 			add(transition.Slip{Property: f.Name, Message: fmt.Sprintf(
-				"the PROPERTY %s is a state predicate, so it is checked only in the initial states; to check it in every state, list it under INVARIANT", f.Name)}, f.Use, f.Expr)
+				"the PROPERTY %s is a state predicate, so it is checked only in the initial states; "+
+					"to check it in every state, list it under INVARIANT; if it is an initial predicate, conjoin it with its temporal formula", f.Name)}, f.Use, f.Expr)
 		}
 	}
 }

@@ -33,11 +33,11 @@ func (s *Spec) planAudit(formulas []*ir.Expr, exempt map[*ir.Expr]bool) {
 		s.asymmetry = "the formulas are too large to audit"
 		return
 	}
-	s.audited = true
+	s.audited, s.auditedSites, s.exemptFromAudit = true, sites, exempt
 	s.program.SetAudit(eval.NewAudit(formulas, sites, exempt), s.symmetry)
 	for _, f := range append(s.safetyFormulas(), s.nextFormula()) {
 		if f.HasEffects() && f.NeedsAudit() { // The audit would repeat the effects.
-			s.asymmetry = s.subjectOf(f) + " has effects and may tell the permuted values apart"
+			s.asymmetry = s.subjectOf(f) + " has effects and may tell the permuted values apart" + throughSites(s.sitesOf(f))
 		}
 	}
 }
@@ -97,12 +97,13 @@ func (w *worker) audits(f *eval.Formula) bool { return isRunning(w.audit) && f.N
 
 // judgeImages records the result of a comparison of images. An evaluation error in an image also fails the
 // audit. The function returns an error that says nothing about the model, such as an interrupt.
-func (w *worker) judgeImages(subject string, agree bool, err error) error {
+// It calls sites only after a failure.
+func (w *worker) judgeImages(subject string, sites func() []orderSite, agree bool, err error) error {
 	if err = publicError(err); errors.Is(err, eval.ErrCancelled) || errors.Is(err, transition.ErrMemory) {
 		return err
 	}
 	if err != nil || !agree {
-		w.audit.Fail(subject + " tells the permuted values apart")
+		w.audit.Fail(subject + " tells the permuted values apart" + throughSites(sites()))
 	}
 	return nil
 }
@@ -179,7 +180,8 @@ func (w *worker) auditActions(selected int, s eval.State) error {
 			continue
 		}
 		agree, err := a.commutes(action, s)
-		if err := w.judgeImages("the action "+rule.Name, agree, err); err != nil {
+		sites := func() []orderSite { return a.decisiveSites(w.spec.nextFormula(), action, s, nil) }
+		if err := w.judgeImages("the action "+rule.Name, sites, agree, err); err != nil {
 			return err
 		}
 	}
@@ -195,7 +197,8 @@ func (w *worker) auditedHolds(r role, f *eval.Formula, s, next eval.State) bool 
 	}
 	if !ok {
 		agree, err := a.hasOneResult(f, s, next)
-		failOn(w.judgeImages(w.spec.subjectOf(f), agree, err))
+		sites := func() []orderSite { return a.decisiveSites(f, allActions, s, next) }
+		failOn(w.judgeImages(w.spec.subjectOf(f), sites, agree, err))
 	}
 	return holds
 }
@@ -211,14 +214,16 @@ func (w *worker) auditSuspect(x suspect, s eval.State) {
 		subject = "an action that assigns " + x.Variable
 	}
 	agree, err := a.hasOneResult(x.harmless, s, nil)
-	_ = w.judgeImages(subject, agree, err) // The expansion of s notices an interrupt or a full memory.
+	sites := func() []orderSite { return a.decisiveSites(x.harmless, allActions, s, nil) }
+	_ = w.judgeImages(subject, sites, agree, err) // The expansion of s notices an interrupt or a full memory.
 }
 
 // auditInitialState fails the audit if s, which satisfies an initial predicate, has an image that violates it.
 func (w *worker) auditInitialState(part *propertyPart, s eval.State, violators map[string]bool) {
+	sites := func() []orderSite { return orderSitesIn(part.whole.Expr, w.spec.auditedSites) }
 	for p := 1; isRunning(w.audit) && p < w.spec.symmetry.Len(); p++ {
 		image, err := w.ownAuditor().image(p, s)
-		failOn(w.judgeImages("the property "+part.whole.Name, !violators[stateKey(image)], err))
+		failOn(w.judgeImages("the property "+part.whole.Name, sites, !violators[stateKey(image)], err))
 	}
 }
 

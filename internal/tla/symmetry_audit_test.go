@@ -29,6 +29,7 @@ var (
 		`FoldFunction(LAMBDA l, rest : l + 2 * rest, 0, load)`, `FoldBag(LAMBDA rest, k : load[k] + 2 * rest, 0, SetToBag(S))`,
 		`BagCardinality(BagOfAll(LAMBDA k : load[k], SetToBag(S)))`, `(IF ToString(owner) = "b" THEN 1 ELSE 0)`,
 		`Sum(load, CHOOSE q \in kSubset(2, Nodes) : q \cap S # {})`,
+		`Count(load, S)`, `FoldFunctionOnSet(Tally, 0, load, S)`, `FoldSet(LAMBDA k, n : IF load[k] > 1 THEN n + 1 ELSE n * 2, 0, S)`,
 		`Top(load, S)`, `Skewed(load, S)`, `FoldFunctionOnSet(Larger, 0, load, S)`, `FoldSet(LAMBDA k, top : Larger(load[k], top + 1), 0, S)`,
 		`FoldSet(LAMBDA k, top : IF load[k] > top THEN load[k] ELSE top + 1, 0, S)`}
 )
@@ -55,7 +56,9 @@ EXTENDS Integers, Sequences, FiniteSets, TLC, Bags, BagsExt, FiniteSetsExt, Sequ
 CONSTANT Nodes
 VARIABLES up, load, owner, seen
 vars == <<up, load, owner, seen>>
-RECURSIVE Listed(_), Sum(_, _), Top(_, _), Skewed(_, _)
+RECURSIVE Listed(_), Sum(_, _), Top(_, _), Skewed(_, _), Count(_, _)
+Tally(l, n) == IF l > 1 THEN n + 1 ELSE n
+Count(f, S) == IF S = {} THEN 0 ELSE LET k == CHOOSE j \in S : TRUE IN IF f[k] > 1 THEN 1 + Count(f, S \ {k}) ELSE Count(f, S \ {k})
 Larger(a, b) == IF a >= b THEN a ELSE b
 Top(f, S) == IF S = {} THEN 0 ELSE LET k == CHOOSE j \in S : TRUE r == Top(f, S \ {k}) IN IF f[k] > r THEN f[k] ELSE r
 Skewed(f, S) == IF S = {} THEN 0 ELSE LET k == CHOOSE j \in S : TRUE r == Skewed(f, S \ {k}) IN Larger(f[k] + r * r, r)
@@ -82,11 +85,23 @@ func verdictsOf(r *explorer.Result[transition.State]) (text string) {
 	return text
 }
 
-func TestOrderOfAnExtremumNeedsNoAudit(t *testing.T) {
+func TestCommutingFoldsNeedNoAudit(t *testing.T) {
 	for term, needsAudit := range map[string]bool{
 		`Top(load, Nodes)`:              false,
 		`FoldFunction(Larger, 0, load)`: false,
 		`FoldSet(LAMBDA k, low : IF low < load[k] THEN low ELSE load[k], 9, Nodes)`: false,
+		`Count(load, Nodes)`: false,
+		`FoldSet(LAMBDA k, n : IF load[k] > 1 THEN n + 1 ELSE n, 0, Nodes)`:                                       false,
+		`FoldSet(LAMBDA k, n : CASE k \in up -> load[k] + n + 1 [] load[k] = 0 -> n [] OTHER -> n - 1, 0, Nodes)`: false,
+		`FoldSet(LAMBDA k, n : LET more == n + load[k] IN IF k \in up THEN more ELSE n, 0, Nodes)`:                false,
+		`FoldSet(LAMBDA k, top : IF k \in up THEN Larger(top, load[k]) ELSE top, 0, Nodes)`:                       false,
+		`FoldFunction(Tally, 0, load)`:                                                               false,
+		`FoldSet(LAMBDA k, n : IF n < 2 THEN n + load[k] ELSE n, 0, Nodes)`:                          true,
+		`FoldSet(LAMBDA k, n : IF k \in up THEN n + 1 ELSE n * 2, 0, Nodes)`:                         true,
+		`FoldSet(LAMBDA k, n : IF k \in up THEN n + 1 ELSE 0, 0, Nodes)`:                             true,
+		`FoldSet(LAMBDA k, n : IF k \in up THEN Larger(n, 1) ELSE IF n < 0 THEN n ELSE 0, 0, Nodes)`: true,
+		`FoldSet(LAMBDA k, n : load[k] - n, 0, Nodes)`:                                               true,
+		`FoldSet(LAMBDA k, n : Tally(n, load[k]), 0, Nodes)`:                                         true,
 		`Skewed(load, Nodes)`: true,
 		`FoldSet(LAMBDA k, top : Larger(load[k], top + 1), 0, Nodes)`:                   true,
 		`FoldSet(LAMBDA k, top : IF load[k] > top THEN load[k] ELSE top + 1, 0, Nodes)`: true,
@@ -144,7 +159,7 @@ func TestAuditedSymmetryGivesTheVerdictsOfNoSymmetry(t *testing.T) {
 // auditOf searches a model in which each node counts to 2, and returns the result of its audit.
 func auditOf(t *testing.T, definitions, config string) *explorer.Result[transition.State] {
 	module := `---- MODULE Test ----
-EXTENDS Integers, Sequences, FiniteSets, TLC, Bags, FiniteSetsExt
+EXTENDS Integers, Sequences, FiniteSets, TLC, Bags, FiniteSetsExt, SequencesExt
 CONSTANT Nodes
 VARIABLE load
 Busiest == CHOOSE n \in Nodes : \A k \in Nodes : load[k] <= load[n]
@@ -179,14 +194,21 @@ func TestAuditNamesItsCause(t *testing.T) {
 	}
 }
 
-// Of {a, d} and {b, c}, a CHOOSE over kSubset takes the second, although the first is the least.
-func TestAuditFollowsTheOrderOfKSubset(t *testing.T) {
-	const definitions = `Init == load \in [Nodes -> 0..1]
-Next == UNCHANGED load
-Halves == {q \in SUBSET Nodes : Cardinality(q) = 2 /\ \A m, n \in q : load[m] = load[n]}
-Inv == Cardinality(Halves) = 2 => \E n \in Nodes : load[n] = 0 /\ (n \in (CHOOSE q \in kSubset(2, Nodes) : q \in Halves)) = (n \in (CHOOSE q \in Halves : TRUE))`
-	if r := auditOf(t, definitions, "INIT Init NEXT Next INVARIANT Inv"); r.Verdict != model.Violated {
-		t.Errorf("got %s, want a violation", r.Verdict)
+func TestFailedAuditNamesTheOperator(t *testing.T) {
+	const start = "Init == load \\in [Nodes -> 0..1]\nLeast == load[CHOOSE n \\in Nodes : \\A m \\in Nodes : load[n] <= load[m]]\n"
+	for _, c := range []struct{ name, first, want string }{
+		{"a choice", `CHOOSE n \in Nodes : load[n] >= 0`, "CHOOSE"},
+		{"a native operator", `Head(SetToSeq({n \in Nodes : load[n] >= 0}))`, "SetToSeq"},
+		{"a built-in definition", `AntiFunction([n \in Nodes |-> 0 * load[n]])[0]`, "AntiFunction"},
+	} {
+		definitions := start + "First == " + c.first + "\nInv == Least >= 0 /\\ (load[First] = 0 \\/ Least = 1)\n" +
+			"Stay == UNCHANGED load\nNext == Least >= 0 /\\ load' = [load EXCEPT ![First] = 1]"
+		for config, subject := range map[string]string{"NEXT Next": "the action Next", "NEXT Stay INVARIANT Inv": "the formula Inv"} {
+			want := fmt.Sprintf("%s tells the permuted values apart through the %s at Test.tla:11", subject, c.want)
+			if r := auditOf(t, definitions, "INIT Init "+config); r.Asymmetry != want {
+				t.Errorf("%s: got %q, want %q", c.name, r.Asymmetry, want)
+			}
+		}
 	}
 }
 

@@ -9,6 +9,10 @@ type InnerActions struct {
 	Dead      []string // no step of the search passes through them
 	Undecided []string // no step was found, but some states were not examined
 
+	// Exempt lists the rules that are no fault although they have no step, such as PlusCal's Terminating.
+	// SwitchedOff lists the dead rules and inner actions that the constants rule out.
+	Exempt, SwitchedOff []string
+
 	Stopped bool // the examination ended early, so more time or memory may decide more actions
 }
 

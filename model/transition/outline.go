@@ -110,7 +110,6 @@ type Cause uint8
 // The causes.
 const (
 	BadImport            Cause = iota + 1 // a module is missing, misnamed or imports itself
-	UnreadableConfig                      // the configuration is missing or does not parse
 	InvariantLevel                        // an invariant is not a state predicate
 	TemporalForm                          // the specification has a conjunct []P
 	StandardOperator                      // an operator of a standard module rejected its operands

@@ -9,6 +9,7 @@ import (
 	"mc/internal/base/builtin"
 	"mc/internal/base/sourcefs"
 	"mc/internal/check/specfile"
+	"mc/internal/tla/config"
 	"mc/model"
 )
 
@@ -27,6 +28,8 @@ func (s *Suite) Find(name string) ([]*specfile.Spec, error) {
 		return one(specfile.ForModule(name), nil)
 	case err == nil && strings.EqualFold(sourcefs.Ext(name), ".cfg"):
 		return one(moduleOfConfig(name))
+	case err == nil && config.IsToolboxModel(name):
+		return nil, &specfile.Problem{Place: specfile.Place{File: name}, Message: config.ToolboxModelError}
 	case err == nil:
 		return one(specfile.Read(name))
 	}

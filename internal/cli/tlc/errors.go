@@ -108,7 +108,7 @@ func (r *run) printCallers(e *transition.SourceError) {
 func (r *run) exitCode(e *tla.Error, cause transition.Cause, evaluation *registry.EvaluationError) int {
 	code := judge.Code(e.ExitCode())
 	switch {
-	case cause == transition.UnreadableConfig || cause == transition.TemporalForm:
+	case cause == transition.TemporalForm:
 		return exitOther
 	case cause == transition.InvariantLevel:
 		return int(judge.InvariantFault)

@@ -53,7 +53,11 @@ var exitCodes = []struct {
 	{`Spec /\ Always`, "SPECIFICATION Formula INVARIANT Always", "", 0},
 	{`Spec /\ [](x < 2)`, "SPECIFICATION Formula", "", 255},
 	{`\A n \in {} : []<>(x = n)`, "SPECIFICATION Spec PROPERTY Formula", "", 77},
-	{`TRUE`, "SPECIFICATION Spec CONSTANT N = {", "", 255},
+	{`TRUE`, "SPECIFICATION Spec CONSTANT N = {", "", 151},
+	{`Spec => []Low`, "SPECIFICATION Spec PROPERTY Formula", "", 12},
+	{`Spec => [][x' > x]_x`, "SPECIFICATION Spec PROPERTY Formula", "", 13},
+	{`Spec => [](x < 3)`, "SPECIFICATION Spec PROPERTY Formula", "", 0},
+	{`x' = 7 \div (x - 5)`, "INIT Init NEXT Formula", "", 255},
 
 	// These simulations have no limit, so only the violation ends them.
 	{`x > 0`, "SPECIFICATION Spec INVARIANT Formula", "-simulate -continue", 12},

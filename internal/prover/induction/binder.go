@@ -106,7 +106,13 @@ func (e *encoder) filter(x *ir.Expr, s *scope) *term {
 	if e.computable(x) != x && sizeOf(base) > maxEager { // A choice from it remains within the bounds.
 		base = e.boundSets(x, s)[0]
 	}
-	keep := func(t *term) bit { return e.test(x.Args[0], e.bind(x.Bounds, s, []*term{t})) }
+	keep := func(t *term) bit {
+		fits := yes // A filter skips a tuple whose length differs from that of its pattern.
+		if b := x.Bounds[0]; b.Tuple {
+			fits = e.same(e.length(e.itemsOf(t)), e.integer(len(b.Params)))
+		}
+		return e.both(fits, func() bit { return e.test(x.Args[0], e.bind(x.Bounds, s, []*term{t})) })
+	}
 	if sizeOf(base) <= maxEager {
 		base = e.settle(base)
 	}

@@ -55,7 +55,6 @@ type encoder struct {
 	binders    map[*ir.Expr]*ir.Expr // the results of computable
 	classes    [][]value.Value       // of interchangeable model values; see symmetry.go
 	symmetric  map[value.Value]int   // the index in classes of each such value
-	hasKSubset bool                  // the model uses kSubset, whose elements CHOOSE does not visit in ascending order
 
 	free map[*ir.Variable]bool // the variables that the invariant does not restrict; see candidate
 

@@ -45,7 +45,6 @@ type problem struct {
 func (p *prover) encode(symmetric bool) *problem {
 	e := newEncoder(p.ctx, p.spec, p.program)
 	e.maxInt, e.maxLength = p.options.MaxInt, p.options.MaxLength
-	e.hasKSubset = slices.ContainsFunc(p.formulas(), func(f *ir.Expr) bool { return analysis.UsesBuiltin(f, "FiniteSetsExt!kSubset") })
 	if symmetric {
 		inSteps := []*ir.Expr{p.invariant, p.spec.Next.Expr}
 		if analysis.MayBeInfinite(p.invariant) { // See checkBounds.

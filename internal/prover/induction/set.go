@@ -369,9 +369,7 @@ func (e *encoder) constantsOf(elements []option) (constants []option) {
 
 // isOrdered reports whether the evaluator visits the elements in the order of the list.
 func (e *encoder) isOrdered(elements []option) bool {
-	return len(elements) < 2 || !slices.ContainsFunc(elements, func(x option) bool {
-		return !x.isConstant() || x.moves || e.hasKSubset && x.isSet != no
-	})
+	return len(elements) < 2 || !slices.ContainsFunc(elements, func(x option) bool { return !x.isConstant() || x.moves })
 }
 
 func (e *encoder) cardinality(s *term) *term {

@@ -71,7 +71,7 @@ func (s *Suite) markedWarnings() (all []claim) {
 
 func warningLine(text string) string { return "Warning: " + term.Visible(text) }
 
-// searchWarnings returns the warnings on the page of r. In a suite, each names its spec.
+// searchWarnings returns the warnings and notes on the page of r. In a suite, each names its spec.
 func (r *Result) searchWarnings(s *Suite) (all []string) {
 	x, subject := r.Explanation, ""
 	if x == nil {
@@ -84,6 +84,9 @@ func (r *Result) searchWarnings(s *Suite) (all []string) {
 	}
 	for _, text := range x.Summary.Warnings {
 		all = append(all, warningLine(subject+text))
+	}
+	for _, text := range x.Summary.Notes {
+		all = append(all, "Note: "+term.Visible(subject+text))
 	}
 	return all
 }

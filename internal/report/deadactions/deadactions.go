@@ -17,15 +17,35 @@ func Finished(sys *transition.System, r *explorer.Result[transition.State]) bool
 	return r.Exhaustive || r.Complete && !omitsStates
 }
 
-// Of returns the dead actions of a finished search, except those that its constants disable.
+// Of returns the dead actions of a finished search, except the rules that the constants of a Go model disable.
 // A step counts even if a constraint excludes it, so such an action is not dead.
 func Of(actions []explorer.ActionCount, inner transition.InnerActions) (names []string) {
 	for _, a := range actions {
-		if a.Fired == 0 && !a.Absent {
+		isExcused := slices.Contains(inner.Exempt, a.Rule) || slices.Contains(inner.Undecided, a.Rule)
+		if !IsTaken(a, inner) && !a.Absent && !isExcused {
 			names = append(names, a.Rule)
 		}
 	}
 	return append(names, inner.Dead...)
+}
+
+// IsTaken reports whether a search took an action, under its own name or inside the step of another.
+func IsTaken(a explorer.ActionCount, inner transition.InnerActions) bool {
+	return a.Fired > 0 || slices.Contains(inner.Possible, a.Rule)
+}
+
+// WithoutSwitchedOff returns a finding for which [Of] omits the actions that the constants rule out.
+func WithoutSwitchedOff(inner transition.InnerActions) transition.InnerActions {
+	inner.Exempt = slices.Concat(inner.Exempt, inner.SwitchedOff)
+	inner.Dead = slices.DeleteFunc(slices.Clone(inner.Dead), func(name string) bool { return slices.Contains(inner.SwitchedOff, name) })
+	return inner
+}
+
+// SwitchedOff returns the actions that the constants rule out in each of several searches.
+func SwitchedOff(searches []transition.InnerActions) []string {
+	return slices.DeleteFunc(slices.Clone(searches[0].SwitchedOff), func(name string) bool {
+		return slices.ContainsFunc(searches, func(other transition.InnerActions) bool { return !slices.Contains(other.SwitchedOff, name) })
+	})
 }
 
 // StillDead returns the dead inner actions of one finished search that another has not taken either.

@@ -15,7 +15,6 @@
 //   - TLC's FoldBag follows the order in which @@ built the bag, not the sorted order.
 //   - TLC's SVGElemToString may list attributes in the order in which the record was built.
 //   - TLC's BagOfAll rejects a LAMBDA whose body is a literal.
-//   - TLC's IsInjective rejects some recursive functions.
 package builtin
 
 import (

@@ -153,19 +153,19 @@ func TestEveryOperator(t *testing.T) {
 func TestErrors(t *testing.T) {
 	in := newInterpreter()
 	for text, want := range map[string]string{
-		`2147483647 + 1`:         "overflow: 2147483647 + 1",
-		`-(-2147483647 - 1)`:     "overflow",
-		`2 ^ 2000000000`:         "overflow",
-		`choose(99, 40)`:         "overflow",
-		`0 ^ 0`:                  "undefined",
-		`1 \div 0`:               "division by zero",
-		`1 % (-2)`:               "must be positive",
-		`1 < "a"`:                `expected an integer, but found the string "a"`,
-		`Head(<<>>)`:             "empty sequence",
-		`SubSeq(<<7>>, 1, 2)`:    "1..2 is outside the domain 1..1 of <<7>>",
-		`Assert(FALSE, "why")`:   `"why"`,
-		`AntiFunction(<<1, 1>>)`: "1 occurs twice",
-		`Permutations(1..20)`:    "more than 10 elements",
+		`2147483647 + 1`:       "overflow: 2147483647 + 1",
+		`-(-2147483647 - 1)`:   "overflow",
+		`2 ^ 2000000000`:       "overflow",
+		`choose(99, 40)`:       "overflow",
+		`0 ^ 0`:                "undefined",
+		`1 \div 0`:             "division by zero",
+		`1 % (-2)`:             "must be positive",
+		`1 < "a"`:              `expected an integer, but found the string "a"`,
+		`Head(<<>>)`:           "empty sequence",
+		`SubSeq(<<7>>, 1, 2)`:  "1..2 is outside the domain 1..1 of <<7>>",
+		`Assert(FALSE, "why")`: `"why"`,
+		`7 \div (-5)`:          "the divisor must be positive",
+		`Permutations(1..20)`:  "more than 10 elements",
 	} {
 		if _, err := in.evalText(t, text); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %q", text, err, want)

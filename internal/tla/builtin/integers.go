@@ -25,11 +25,14 @@ func Div(a, b int) int {
 	if b == 0 {
 		value.Fail(`division by zero: %d \div 0`, a)
 	}
-	quotient := int64(a) / int64(b)
-	if (a < 0) != (b < 0) && a%b != 0 {
+	if b < 0 {
+		value.Fail(`%d \div %d is undefined, because the divisor must be positive`, a, b)
+	}
+	quotient := a / b
+	if a%b < 0 {
 		quotient--
 	}
-	return checked(quotient, a, `\div`, b)
+	return quotient
 }
 
 // Mod returns a % b, which is in 0..b-1.

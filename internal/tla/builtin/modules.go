@@ -57,7 +57,7 @@ var modules = sync.OnceValue(func() map[string]map[string]Op {
 			"EmptyBag":       constant(value.EmptyTuple),
 			"IsABag":         unary(func(h *heap, b val) val { return value.Bool(isBag(h, b)) }),
 			"BagCardinality": unary(bagCardinality),
-			"BagIn":          binary(func(h *heap, x, b val) val { return value.Bool(copies(h, x, b) > 0) }),
+			"BagIn":          binary(func(h *heap, x, b val) val { return value.Bool(h.Index(b, x) >= 0) }),
 			"CopiesIn":       binary(func(h *heap, x, b val) val { return h.Int(copies(h, x, b)) }),
 			`\oplus`:         binary(func(h *heap, a, b val) val { return bagSum(h, checkBag(h, a), checkBag(h, b)) }),
 			`\ominus`:        binary(bagDifference),
@@ -79,7 +79,6 @@ var modules = sync.OnceValue(func() map[string]map[string]Op {
 		},
 		"Functions": {
 			"IsInjective":       unary(isInjective),
-			"AntiFunction":      unary(inverse),
 			"FoldFunction":      native(foldFunction, 2, 0, 0),
 			"FoldFunctionOnSet": native(foldFunctionOnSet, 2, 0, 0, 0),
 			"Range":             unary(image),

@@ -14,9 +14,6 @@ const (
 	Renamed = "Order!Renamed" // any value
 	Unknown = "Order!Unknown" // always depends on the order
 
-	// FirstSubset is First for a set that may be a result of kSubset.
-	FirstSubset = "Order!FirstSubset"
-
 	// SameInEveryOrder is the result of its operator for each order. Package eval implements it.
 	SameInEveryOrder = "Order!Same"
 )
@@ -36,7 +33,6 @@ var inOrder = map[string]Op{
 		}
 		return h.Tuple(all...)
 	}),
-	FirstSubset:      binary(chooseSubset),
 	Unknown:          unary(func(*heap, val) val { panic(value.ErrOrder) }),
 	SameInEveryOrder: {Params: []int{0, 1}},
 }
@@ -62,14 +58,6 @@ func choose(h *heap, order, s val) val {
 		return x
 	}
 	return h.First(orderIndex(h, order), s)
-}
-
-// chooseSubset ignores a pair that picks a set, because two CHOOSEs can list the same sets in different orders.
-func chooseSubset(h *heap, order, s val) val {
-	if x := winner(h, order, s); x != value.None && !h.IsSet(x) {
-		return x
-	}
-	return h.FirstSubset(orderIndex(h, order), s)
 }
 
 func valuesOn(h *heap, order, f, keys val, _ Operator) val {

@@ -42,7 +42,7 @@ func TestEverySection(t *testing.T) {
 	got = append(got, fmt.Sprint(c.CheckDeadlock, c.Words()))
 	want := []string{
 		"N[] :-3:", `S[] :{z, "a\n", {}, NEW, TRUE}:`, "Nat[] M:<nil>:Small", "I!Op[] :<nil>:Other", "F[1 k] M:v:", `\o[] :<nil>:Join`,
-		"abcdefgh", "ijk", "l", "m", "n", "o", "p", `false [z a\n NEW k v]`,
+		"abcdefgh", "ijk", "l", "m", "n", "o", "p", "false [z a\n NEW k v]",
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("\n got %q\nwant %q", got, want)

@@ -38,8 +38,8 @@ func (p *parser) value(depth int) (*Value, error) {
 	case t.Text == "TRUE", t.Text == "FALSE":
 		v.Kind, v.Bool = Bool, t.Text == "TRUE"
 	case t.Kind == syntax.StringLiteral:
-		// TLC does not decode escape sequences in a configuration.
-		v.Kind, v.Text = String, t.Text[1:len(t.Text)-1]
+		// TLC rejects escape sequences in a configuration. Here they mean what they mean in a module.
+		v.Kind, v.Text = String, syntax.Unquote(t.Text)
 	case t.IsWord():
 		v.Kind, v.Text = ModelValue, t.Span.Text()
 	default:
@@ -106,7 +106,7 @@ func (v *Value) String() string {
 	case Bool:
 		return strings.ToUpper(strconv.FormatBool(v.Bool))
 	case String:
-		return `"` + v.Text + `"`
+		return syntax.Quote(v.Text)
 	case ModelValue:
 		return v.Text
 	}

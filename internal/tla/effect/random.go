@@ -43,7 +43,8 @@ func randomElement(c *Call) val { return c.Heap.Pick(c.Args[0], c.random().IntN)
 // randomSubset returns a subset of the given size, or the whole set if that is smaller.
 func randomSubset(c *Call) val {
 	h, size, set, random := c.Heap, c.natural(0), c.Args[1], c.random()
-	if bound := h.Size(set); bound > 1024 && bound > 4*int64(size) && h.Kind(set) == value.KindSymbolic {
+	isSymbolic := h.Kind(set) == value.KindSymbolic && h.Enumerable(set)
+	if bound := h.Size(set); isSymbolic && bound > 1024 && bound > 4*int64(size) {
 		// The bound of a union or difference may be far too high, so the number of draws has a limit.
 		chosen, base := map[val]bool{}, h.Begin()
 		for draws := 0; len(chosen) < size && draws < 4*size+64; draws++ {

@@ -65,22 +65,30 @@ func (m *Machine) AuditedNext(action int, s State, yield func(int, State) bool) 
 	return ok
 }
 
+// PassesAudit reports whether f has a result under an Audit of its own, which it compiles for this one evaluation.
+// If the action is not negative, f must be the next-state relation, and only that action is evaluated.
+func (m *Machine) PassesAudit(a Audit, f *Formula, action int, s, t State) bool {
+	r := f.role
+	if action >= 0 {
+		r = firstActionRole + role(action)
+	}
+	u, err := m.program.compileFor(purpose{audit: a}, f.expr, r, f.bound, !m.program.options.Unoptimized)
+	if err == nil {
+		m.yield = func(int, State) bool { return true }
+		_, err = m.execute(u, u.test, s, t)
+	}
+	return err == nil
+}
+
 type planner struct {
 	sites, exempt map[*ir.Expr]bool
 	reaches       map[*ir.Def]bool
-	first         string // the operator that replaces CHOOSE
 }
 
 // NewAudit plans the audit of the given sites in some formulas. The exempt expressions are symmetric constants.
 func NewAudit(formulas []*ir.Expr, sites, exempt map[*ir.Expr]bool) Audit {
-	p := &planner{sites: sites, exempt: exempt, reaches: map[*ir.Def]bool{}, first: builtin.First}
+	p := &planner{sites: sites, exempt: exempt, reaches: map[*ir.Def]bool{}}
 	all, audit := &ir.Expr{Op: ir.Tuple, Args: formulas}, Audit{}
-	ir.Walk(all, func(e *ir.Expr) bool {
-		if e.Op == ir.Builtin && strings.HasSuffix(e.Text, "!kSubset") {
-			p.first = builtin.FirstSubset
-		}
-		return true
-	})
 	ir.Walk(all, func(e *ir.Expr) bool {
 		if exempt[e] {
 			return false
@@ -221,7 +229,7 @@ func (p *planner) inOrder(e, order *ir.Expr) *ir.Expr {
 	if e.Op == ir.Choose {
 		candidates := *e
 		candidates.Op = ir.SetFilter
-		return list(p.first, &candidates)
+		return list(builtin.First, &candidates)
 	}
 	switch _, name, _ := strings.Cut(e.Text, "!"); name {
 	case "SetToSeq":

@@ -16,7 +16,10 @@ import (
 type CallGraph struct {
 	program *Program
 	origins ir.Origins
+	fired   []uint64                // by Action, the steps of a search
 	outer   map[*ir.Def]bool        // the definitions that Program.split enters
+	taken   map[string]bool         // the names of those definitions, and of the relation, through which a step has passed
+	hidden  map[string]bool         // the actions with a call that the graph cannot follow
 	parts   [][]*ir.Expr            // by Action, the parts of the relation that have its name
 	users   map[*ir.Expr][]*ir.Expr // the inverse of operands
 	callees map[*ir.Def]*Callee
@@ -35,16 +38,18 @@ type Calls struct {
 	Always []*Callee // some of those through which every step of the action passes
 }
 
-// CallGraph analyzes the next-state relation.
-func (p *Program) CallGraph() *CallGraph {
+// CallGraph analyzes the next-state relation after a search that took the given number of steps of each Action.
+// An Action without a step is also a Callee, because another Action may call its definition.
+func (p *Program) CallGraph(fired []uint64) *CallGraph {
 	root := p.spec.Next.Expr
 	g := &CallGraph{program: p, origins: ir.OriginsIn(root), outer: map[*ir.Def]bool{}, parts: make([][]*ir.Expr, len(p.actions)),
-		users: map[*ir.Expr][]*ir.Expr{}, callees: map[*ir.Def]*Callee{}}
+		users: map[*ir.Expr][]*ir.Expr{}, callees: map[*ir.Def]*Callee{}, fired: fired, taken: map[string]bool{}, hidden: map[string]bool{}}
 	g.addParts(p.Relation(), map[Part]bool{})
 	opaque := g.addUsers(root)
 	// The graph cannot tell when a step passes through a call in a recursion or a function, for example.
 	g.origins.Walk(&ir.Expr{Op: ir.Tuple, Args: opaque}, func(e *ir.Expr) bool {
 		if c := g.calleeOf(e); c != nil {
+			g.hidden[c.Name] = true
 			maps.DeleteFunc(g.callees, func(_ *ir.Def, other *Callee) bool { return other == c })
 		}
 		onlyTests := e.Op == ir.Enabled || e.Op == ir.Not || e.Op == ir.Eq // No step passes through their operands.
@@ -53,20 +58,23 @@ func (p *Program) CallGraph() *CallGraph {
 	return g
 }
 
-func (g *CallGraph) addParts(part Part, seen map[Part]bool) {
-	if seen[part] {
-		return
+// addParts reports whether the search took a step of the part.
+func (g *CallGraph) addParts(part Part, seen map[Part]bool) (isTaken bool) {
+	if isTaken, isSeen := seen[part]; isSeen {
+		return isTaken
 	}
-	seen[part] = true
 	parts, action := g.program.Split(part)
 	if parts == nil && !slices.Contains(g.parts[action], part.Expr) {
 		g.parts[action] = append(g.parts[action], part.Expr)
 	} else if parts != nil && part.Expr.Op == ir.Call {
 		g.outer[part.Expr.Def] = true
 	}
+	isTaken = parts == nil && g.fired[action] > 0
 	for _, inner := range parts {
-		g.addParts(inner, seen)
+		isTaken = g.addParts(inner, seen) || isTaken
 	}
+	seen[part], g.taken[part.name.Name] = isTaken, g.taken[part.name.Name] || isTaken
+	return isTaken
 }
 
 // addUsers adds the edges and the callees below root. It returns the expressions at which the edges end.
@@ -101,7 +109,13 @@ func (g *CallGraph) addUsers(root *ir.Expr) (opaque []*ir.Expr) {
 
 // calleeName returns the name of the Callee that e calls, or "". The name of a LET definition starts with that of its owner.
 func (g *CallGraph) calleeName(e *ir.Expr, within string) string {
-	if e.Op != ir.Call || g.outer[e.Def] {
+	if e.Op != ir.Call {
+		return ""
+	}
+	if g.outer[e.Def] {
+		if _, isAction := g.program.actionIndex[e.Def.Name]; isAction && !g.taken[e.Def.Name] {
+			return e.Def.Name
+		}
 		return ""
 	}
 	if isAction := e.Def.DisabledAction || isNamedAction(e) && !onlyKeepsVariables(e); !isAction {
@@ -151,10 +165,31 @@ func (g *CallGraph) CallsOfAction(action int) Calls { return g.callsIn(g.parts[a
 // CallsOf returns the calls in the definitions of c.
 func (g *CallGraph) CallsOf(c *Callee) Calls { return g.callsIn(c.bodies) }
 
-// IsWholeRelation reports whether an action has the name of the next-state relation, for lack of a better one.
-func (g *CallGraph) IsWholeRelation(action int) bool {
-	_, whole := g.program.split(g.program.spec.Next.Expr, g.program.wholeRelation())
-	return g.program.actions[action].Name == whole.Name
+// IsTaken reports whether a step has passed through the definition of an Action. That can be so although the
+// Action has no step, because a disjunct that calls another definition takes the name of that one.
+func (g *CallGraph) IsTaken(name string) bool { return g.taken[name] }
+
+// IsHidden reports whether a step may pass through a named action in a place that a StepFinder cannot examine.
+func (g *CallGraph) IsHidden(name string) bool { return g.hidden[name] }
+
+// HasCalls reports whether a step of e can pass through a Callee.
+func (g *CallGraph) HasCalls(e *ir.Expr) bool { return g.callsIn([]*ir.Expr{e}).All != nil }
+
+// PartsOf returns the parts of the relation that have the name of an Action.
+func (g *CallGraph) PartsOf(action int) []*ir.Expr { return g.parts[action] }
+
+// Uses returns the calls of c.
+func (c *Callee) Uses() []*ir.Expr { return c.calls }
+
+// PathsTo returns the expressions from which a step can reach one of the given ones.
+func (g *CallGraph) PathsTo(targets []*ir.Expr) map[*ir.Expr]bool {
+	reaches := map[*ir.Expr]bool{}
+	for pending := slices.Clone(targets); len(pending) > 0; pending = pending[1:] {
+		if e := pending[0]; !reaches[e] {
+			reaches[e], pending = true, append(pending, g.users[e]...)
+		}
+	}
+	return reaches
 }
 
 func (g *CallGraph) callsIn(alternatives []*ir.Expr) Calls {

@@ -33,13 +33,16 @@ func (g *generator) predicate(n *node) testCode {
 		return g.enabled(n)
 	case ir.Compose:
 		return g.composed(n)
-	case opIsTuple:
+	case opIsTuple, opHasLength:
 		operand := g.value(n.args[0])
 		return func(m *Machine) bool {
-			if v := operand(m); m.heap.Kind(v) != value.KindTuple || len(m.heap.Items(v)) != n.index {
+			v := operand(m)
+			isTuple := m.heap.Kind(v) == value.KindTuple
+			fits := isTuple && len(m.heap.Items(v)) == n.index
+			if !isTuple || !fits && n.op == opIsTuple {
 				m.at(n).Mismatch(fmt.Sprintf("a tuple of length %d", n.index), v)
 			}
-			return true
+			return fits
 		}
 	}
 	return g.comparison(n)

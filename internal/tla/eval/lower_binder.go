@@ -28,7 +28,7 @@ func (l *lowerer) nest(e *ir.Expr, s scope, sets []*node, body func(scope) *node
 	}
 	last := len(sets) - 1
 	instance := func(s scope, element *node) *node {
-		return l.bind(s, e.Bounds[last], element, func(s scope) *node { return l.nest(e, s, sets[:last], body) })
+		return l.bind(s, e, last, element, func(s scope) *node { return l.nest(e, s, sets[:last], body) })
 	}
 	if elements := l.unrollable(e.Op, s, sets[last]); len(elements) > 0 {
 		s.copies *= len(elements)
@@ -76,8 +76,9 @@ func (l *lowerer) isExplicit(set *node) bool {
 	return set.op == opConst && l.heap.Kind(set.val) == value.KindSet
 }
 
-// bind lowers body in a scope in which the pattern of b matches element.
-func (l *lowerer) bind(s scope, b ir.Bound, element *node, body func(scope) *node) *node {
+// bind lowers body in a scope in which the pattern of one bound of e matches element.
+func (l *lowerer) bind(s scope, e *ir.Expr, bound int, element *node, body func(scope) *node) *node {
+	b := e.Bounds[bound]
 	if !b.Tuple {
 		return body(s.with(b.Params[0], l.valueArgument(s, element)))
 	}
@@ -85,7 +86,11 @@ func (l *lowerer) bind(s scope, b ir.Bound, element *node, body func(scope) *nod
 	for i, p := range b.Params {
 		inner = inner.with(p, l.valueArgument(s, l.component(s, element, i)))
 	}
-	return l.conditional(s, l.add(s, node{op: opIsTuple, index: len(b.Params), args: []*node{element}}),
+	matches := node{op: opIsTuple, index: len(b.Params), args: []*node{element}}
+	if e.Op == ir.SetFilter { // As in TLC, only a filter skips a tuple of another length.
+		matches.op = opHasLength
+	}
+	return l.conditional(s, l.add(s, matches),
 		func() *node { return body(inner) },
 		func() *node { return l.constant(s, value.False) })
 }
@@ -132,7 +137,7 @@ func (l *lowerer) functionBody(e *ir.Expr, s scope, key *node) *node {
 		if len(e.Bounds) > 1 {
 			element = l.component(s, key, i)
 		}
-		return l.bind(s, e.Bounds[i], element, func(s scope) *node { return bindFrom(i+1, s) })
+		return l.bind(s, e, i, element, func(s scope) *node { return bindFrom(i+1, s) })
 	}
 	return bindFrom(0, s)
 }

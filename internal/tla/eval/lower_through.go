@@ -3,8 +3,6 @@ package eval
 // This file compiles the part of the next-state relation whose steps pass through one Callee.
 
 import (
-	"slices"
-
 	"mc/internal/tla/ir"
 	"mc/internal/tla/value"
 )
@@ -22,13 +20,7 @@ type StepFinder struct {
 
 // StepFinder returns a StepFinder for c.
 func (g *CallGraph) StepFinder(c *Callee) *StepFinder {
-	f := &StepFinder{graph: g, callee: c, reaches: map[*ir.Expr]bool{}}
-	for pending := slices.Clone(c.calls); len(pending) > 0; pending = pending[1:] {
-		if e := pending[0]; !f.reaches[e] {
-			f.reaches[e], pending = true, append(pending, g.users[e]...)
-		}
-	}
-	return f
+	return &StepFinder{graph: g, callee: c, reaches: g.PathsTo(c.calls)}
 }
 
 // HasStep reports whether a step from s passes through the callee. It can fail where Machine.Next

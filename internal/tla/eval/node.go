@@ -22,6 +22,7 @@ const (
 	opEffect                        // the operator text of package effect, applied to args in bank index
 	opStep                          // the action args[0], which is Program.actions[index]
 	opIsTuple                       // TRUE if args[0] is a tuple of length index, and otherwise an error
+	opHasLength                     // whether the tuple args[0] has the length index
 	opParts                         // the function on the keys val with the values args
 	opMembers                       // the elements of val whose conditions in args are true
 	opSequence                      // the tuple of the first args[0] of the other args
@@ -136,7 +137,7 @@ func (n *node) owner() int {
 // isBoolean reports whether the operation of n always has a Boolean result.
 func (n *node) isBoolean() bool {
 	switch n.op {
-	case ir.Not, ir.And, ir.Or, ir.Equiv, ir.Eq, ir.In, ir.SubsetEq, ir.Forall, ir.Exists, ir.Enabled, ir.Compose, opIsTuple:
+	case ir.Not, ir.And, ir.Or, ir.Equiv, ir.Eq, ir.In, ir.SubsetEq, ir.Forall, ir.Exists, ir.Enabled, ir.Compose, opIsTuple, opHasLength:
 		return true
 	case ir.Builtin:
 		return isComparison(n.text)

@@ -34,7 +34,7 @@ type sharedMemo struct {
 // isSelfContained reports whether n reads nothing but its operands, or the variable or slot that it is.
 func (n *node) isSelfContained() bool {
 	switch n.op {
-	case opConst, opSlot, opIsTuple, opFail, opParts, opMembers, opSequence:
+	case opConst, opSlot, opIsTuple, opHasLength, opFail, opParts, opMembers, opSequence:
 		return true
 	case ir.Enabled, ir.Compose:
 		return false

@@ -8,49 +8,146 @@ import (
 	"mc/internal/tla/ir"
 )
 
-// commutingOperands returns the operands of a sum, product, union, intersection, maximum or minimum.
-// The operation may have a definition of its own. For any other expression, both results are nil.
-func commutingOperands(e *ir.Expr) (a, b *ir.Expr) {
+// An operation is the way in which one step of a fold changes its running total.
+// Steps commute if they apply the same operation to terms that do not depend on the total.
+type operation int
+
+const (
+	unknown operation = iota
+	keep              // the step leaves the total as it is
+	sum
+	product
+	union
+	intersection
+	maximum
+	minimum
+)
+
+// and returns the operation of a step that applies o or other, or both in turn.
+func (o operation) and(other operation) operation {
 	switch {
-	case e.Op == ir.If:
-		test, then, otherwise := e.Args[0], e.Args[1], e.Args[2]
-		if isNative(test, "Naturals!<", "Naturals!>", `Naturals!\leq`, `Naturals!\geq`) && isPair(test.Args[0], test.Args[1], then, otherwise) {
-			return then, otherwise
-		}
-	case len(e.Args) != 2:
-	case e.Op == ir.Union, e.Op == ir.Intersect, isNative(e, "Naturals!+", "Naturals!*"):
-		return e.Args[0], e.Args[1]
-	case e.Op == ir.Call && !e.Def.Recursive:
-		first, second := &ir.Expr{Op: ir.ParamRef, Param: e.Def.Params[0]}, &ir.Expr{Op: ir.ParamRef, Param: e.Def.Params[1]}
-		if a, b := commutingOperands(e.Def.Body); a != nil && isPair(a, b, first, second) {
-			return e.Args[0], e.Args[1]
-		}
+	case o == keep:
+		return other
+	case other == keep, other == o:
+		return o
 	}
-	return nil, nil
+	return unknown
 }
 
-// accumulates reports whether the operator of a fold only combines its second parameter with
-// a term that does not use that parameter, so that the order of the fold does not matter.
+// maxOperations limits the expressions that the analysis of one step visits.
+const maxOperations = 1000
+
+// A total identifies the running total in the step of a fold.
+type total struct {
+	is      func(*ir.Expr) bool // whether an expression is the total
+	affects func(*ir.Expr) bool // whether the value of an expression may depend on the earlier steps
+	visits  *int
+}
+
+func parameterTotal(p *ir.Param, visits *int) total {
+	is := func(e *ir.Expr) bool { return e.Op == ir.ParamRef && e.Param == p }
+	return total{is, func(e *ir.Expr) bool { return ir.Contains(e, is) }, visits}
+}
+
+// accumulates reports whether the order of a fold does not matter to its operator, whose second parameter is the total.
 func accumulates(d *ir.Def) bool {
-	if d == nil {
-		return false
+	return d != nil && parameterTotal(d.Params[1], new(int)).operationOf(d.Body) != unknown
+}
+
+// operationOf returns the operation that e applies to the total.
+func (t total) operationOf(e *ir.Expr) operation {
+	if *t.visits++; *t.visits > maxOperations {
+		return unknown
 	}
-	isTotal := func(x *ir.Expr) bool { return x.Op == ir.ParamRef && x.Param == d.Params[1] }
-	term, total := commutingOperands(d.Body)
-	if term != nil && isTotal(term) {
-		term, total = total, term
+	switch op, operands := commutingOperation(e); {
+	case t.is(e):
+		return keep
+	case op != unknown:
+		return op.and(t.operationIn(operands))
+	case isNative(e, "Naturals!-") && !t.affects(e.Args[1]):
+		return sum.and(t.operationOf(e.Args[0]))
+	case e.Op == ir.If, e.Op == ir.Case:
+		return t.operationOfArms(e.Args)
+	case e.Op == ir.Let:
+		return t.operationOf(e.Args[0])
+	case e.Op == ir.Call && !e.Def.Recursive:
+		return t.operationOfCall(e)
 	}
-	return term != nil && isTotal(total) && !ir.Contains(term, isTotal)
+	return unknown
+}
+
+// operationIn returns the operation of the only operand that depends on the total.
+func (t total) operationIn(operands []*ir.Expr) operation {
+	i := slices.IndexFunc(operands, t.affects)
+	if i < 0 || slices.ContainsFunc(operands[i+1:], t.affects) {
+		return unknown
+	}
+	return t.operationOf(operands[i])
+}
+
+// operationOfArms returns the operation of an IF or a CASE, whose conditions must not depend on the total.
+func (t total) operationOfArms(arms []*ir.Expr) operation {
+	op := keep
+	for arm := range slices.Chunk(arms, 2) {
+		if len(arm) == 2 && t.affects(arm[0]) {
+			return unknown
+		}
+		op = op.and(t.operationOf(arm[len(arm)-1]))
+	}
+	return op
+}
+
+// operationOfCall follows the total into a definition. It arrives either as an argument or from the surrounding scope.
+func (t total) operationOfCall(call *ir.Expr) operation {
+	switch i := slices.IndexFunc(call.Args, t.affects); {
+	case i < 0:
+		return t.operationOf(call.Def.Body)
+	case t.affects(call.Def.Body):
+		return unknown
+	default:
+		return t.operationIn(call.Args).and(parameterTotal(call.Def.Params[i], t.visits).operationOf(call.Def.Body))
+	}
+}
+
+// commutingOperation returns the operation and the two operands of a sum, product, union, intersection, maximum or minimum.
+func commutingOperation(e *ir.Expr) (operation, []*ir.Expr) {
+	switch {
+	case isNative(e, "Naturals!+"):
+		return sum, e.Args
+	case isNative(e, "Naturals!*"):
+		return product, e.Args
+	case e.Op == ir.Union:
+		return union, e.Args
+	case e.Op == ir.Intersect:
+		return intersection, e.Args
+	case e.Op == ir.If:
+		return extremum(e.Args[0], e.Args[1], e.Args[2]), e.Args[1:]
+	}
+	return unknown, nil
+}
+
+// extremum recognizes an IF that takes the greater or the less of the two numbers that it compares.
+func extremum(test, then, otherwise *ir.Expr) operation {
+	var greater, less *ir.Expr // if the test is true
+	switch {
+	case isNative(test, "Naturals!>", `Naturals!\geq`):
+		greater, less = test.Args[0], test.Args[1]
+	case isNative(test, "Naturals!<", `Naturals!\leq`):
+		less, greater = test.Args[0], test.Args[1]
+	default:
+		return unknown
+	}
+	switch {
+	case isSame(then, greater) && isSame(otherwise, less):
+		return maximum
+	case isSame(then, less) && isSame(otherwise, greater):
+		return minimum
+	}
+	return unknown
 }
 
 func isNative(e *ir.Expr, names ...string) bool {
 	return e.Op == ir.Builtin && slices.Contains(names, e.Text)
-}
-
-// isPair reports whether a and b are x and y, in either order.
-func isPair(a, b, x, y *ir.Expr) bool {
-	isInOrder, isSwapped := isSame(a, x) && isSame(b, y), isSame(a, y) && isSame(b, x)
-	return isInOrder || isSwapped
 }
 
 // isSame reports whether two expressions have the same form and bind no identifier.

@@ -6,55 +6,56 @@ import (
 	"mc/internal/tla/ir"
 )
 
-// summingChoice returns the CHOOSE of a definition of the following form, whose result does
-// not depend on the order. The LET may also name the recursive call, and + may be any
-// operation that [commutingOperands] knows. Otherwise, it returns nil.
+// summingChoice returns the CHOOSE of a definition of the following form, if the order of its choices does not matter.
+// The expression after IN may apply any one [operation] to the recursive call. Otherwise, the function returns nil.
 //
 //	Sum(f, S) == IF S = {} THEN c ELSE LET x == CHOOSE y \in S : TRUE IN g(x) + Sum(f, S \ {x})
 func summingChoice(d *ir.Def) *ir.Expr {
-	hasLetInElse := d.Body.Op == ir.If && d.Body.Args[2].Op == ir.Let && len(d.Body.Args[2].Defs) > 0
-	if !d.Recursive || !hasLetInElse {
+	if !d.Recursive || d.Body.Op != ir.If || d.Body.Args[2].Op != ir.Let {
 		return nil
 	}
 	test, let := d.Body.Args[0], d.Body.Args[2]
-	x := let.Defs[0]
-	term, rest := commutingOperands(let.Args[0])
-	choice := x.Body
-	choosesAny := choice.Op == ir.Choose && choice.Bounds[0].Set != nil && choice.Args[0].Op == ir.Bool && choice.Args[0].Int != 0
-	if term == nil || len(x.Params) > 0 || !choosesAny {
-		return nil
-	}
-	names := func(e *ir.Expr, p *ir.Param) bool { return e.Op == ir.ParamRef && e.Param == p && len(e.Args) == 0 }
-	calls := func(e *ir.Expr, def *ir.Def) bool { return e.Op == ir.Call && e.Def == def }
-	set := slices.IndexFunc(d.Params, func(p *ir.Param) bool { return names(choice.Bounds[0].Set, p) })
 	testsEmptiness := test.Op == ir.Eq && test.Args[1].Op == ir.SetEnum && len(test.Args[1].Args) == 0
-	if set < 0 || !testsEmptiness || !names(test.Args[0], d.Params[set]) {
+	if !testsEmptiness || !slices.ContainsFunc(d.Params, func(p *ir.Param) bool { return names(test.Args[0], p) }) {
 		return nil
 	}
-	unnamed := func(e *ir.Expr) *ir.Expr {
-		if e.Op == ir.Call && len(e.Args) == 0 && slices.Contains(let.Defs[1:], e.Def) {
-			return e.Def.Body
-		}
-		return e
-	}
-	if term, rest = unnamed(term), unnamed(rest); calls(term, d) {
-		term, rest = rest, term
-	}
-	matches := calls(rest, d)
-	for i := 0; matches && i < len(d.Params); i++ {
-		if a := rest.Args[i]; i != set {
-			matches = names(a, d.Params[i])
-		} else {
-			removesOne := a.Op == ir.Difference && a.Args[1].Op == ir.SetEnum && len(a.Args[1].Args) == 1
-			matches = removesOne && names(a.Args[0], d.Params[i]) && calls(a.Args[1].Args[0], x)
-		}
-	}
-	ir.Walk(term, func(e *ir.Expr) bool {
-		matches = matches && !calls(e, d) && !names(e, d.Params[set])
-		return !calls(e, x)
-	})
-	if !matches {
+	set := test.Args[0].Param
+	i := slices.IndexFunc(let.Defs, func(x *ir.Def) bool { return len(x.Params) == 0 && choosesAny(x.Body, set) })
+	if i < 0 {
 		return nil
 	}
-	return choice
+	x := let.Defs[i]
+	isRest := func(e *ir.Expr) bool {
+		return calls(e, d) && slices.EqualFunc(e.Args, d.Params, func(arg *ir.Expr, p *ir.Param) bool {
+			return p != set && names(arg, p) || p == set && removes(arg, set, x)
+		})
+	}
+	usesRest := func(e *ir.Expr) (found bool) {
+		ir.Walk(e, func(part *ir.Expr) bool {
+			found = found || calls(part, d) || names(part, set)
+			return !found && !calls(part, x)
+		})
+		return found
+	}
+	if (total{isRest, usesRest, new(int)}).operationOf(let) == unknown {
+		return nil
+	}
+	return x.Body
 }
+
+// choosesAny reports whether e is CHOOSE y \in set : TRUE.
+func choosesAny(e *ir.Expr, set *ir.Param) bool {
+	return e.Op == ir.Choose && e.Bounds[0].Set != nil && names(e.Bounds[0].Set, set) && e.Args[0].Op == ir.Bool && e.Args[0].Int != 0
+}
+
+// removes reports whether e is set \ {x}.
+func removes(e *ir.Expr, set *ir.Param, x *ir.Def) bool {
+	removesOne := e.Op == ir.Difference && e.Args[1].Op == ir.SetEnum && len(e.Args[1].Args) == 1
+	return removesOne && names(e.Args[0], set) && calls(e.Args[1].Args[0], x)
+}
+
+func names(e *ir.Expr, p *ir.Param) bool {
+	return e.Op == ir.ParamRef && e.Param == p && len(e.Args) == 0
+}
+
+func calls(e *ir.Expr, d *ir.Def) bool { return e.Op == ir.Call && e.Def == d }

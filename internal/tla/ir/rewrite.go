@@ -23,7 +23,7 @@ func (s *Spec) Rewrite(replace func(original, copied *Expr) *Expr) *Spec {
 			*f = new(formula(**f))
 		}
 	}
-	copied.Subscript = r.expr(s.Subscript)
+	copied.Specification, copied.Subscript = r.defs[s.Specification], r.expr(s.Subscript)
 	return &copied
 }
 

@@ -25,6 +25,8 @@ type Spec struct {
 
 	// Init and Next are both nil if the model has only assumptions.
 	Init, Next *Formula
+	// Specification is the definition that SPECIFICATION names, or nil.
+	Specification *Def
 	// Subscript is the v of the [][Next]_v of a SPECIFICATION, or nil.
 	Subscript *Expr
 	// Temporal has the other temporal conjuncts of the SPECIFICATION.

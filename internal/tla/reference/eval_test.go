@@ -174,7 +174,7 @@ func (s step) eval(t *term) any {
 			return s.eval(f.instance(x))
 		}
 		return as[function](s.partly(t.args[0])).at(arg(1))
-	case "EXCEPT": // As in TLC, @ is a value.
+	case "EXCEPT":
 		f := as[function](arg(0))
 		values := slices.Clone(f.values)
 		if i := f.domain.index(arg(1)); i >= 0 {

@@ -117,7 +117,7 @@ func arithmetic(op string, a, b int) any {
 		require(b > 0, "the divisor is not positive")
 		return (a%b + b) % b
 	case `\div`:
-		require(b != 0, "the divisor is zero")
+		require(b > 0, "the divisor is not positive")
 		return int(math.Floor(float64(a) / float64(b)))
 	case "..":
 		return interval(a, b)

@@ -280,13 +280,15 @@ func (s *scope) binder(op string, bounds []syntax.Bound, body syntax.Expr) *term
 	return nested
 }
 
-// except returns [f EXCEPT !path = value].
+// except returns [f EXCEPT !path = value]. The @ stands for an expression, so a prime affects it.
 func (s *scope) except(f *term, path []syntax.Expr, value syntax.Expr) *term {
 	inner, at := s.with("@")
-	if len(path) > 1 {
-		return bind("EXCEPT", at, f, s.term(path[0]), s.except(mention(at[0]), path[1:], value))
+	key := s.term(path[0])
+	old := apply("index", f, key)
+	if inner.terms["@"] = old; len(path) > 1 {
+		return bind("EXCEPT", at, f, key, s.except(old, path[1:], value))
 	}
-	return bind("EXCEPT", at, f, s.term(path[0]), inner.term(value))
+	return bind("EXCEPT", at, f, key, inner.term(value))
 }
 
 func (s *scope) fields(op string, fields []syntax.Field) *term {

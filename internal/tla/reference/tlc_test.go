@@ -21,6 +21,10 @@ func TestRandomSpecificationsOfTLC(t *testing.T) {
 	dir, counts := t.TempDir(), map[string]int{}
 	first, end := seeds(40, 200)
 	for seed := first + first%2; seed < end; seed += 2 {
+		if strings.Contains(fmt.Sprint(generate(seed)), "After(@)") {
+			counts["TLC does not prime @"]++
+			continue
+		}
 		liveness := properties[1+seed/2%2]
 		facts := must(observed(t, write(t, dir, generate(seed), "INVARIANT Inv PROPERTIES Step "+liveness), seed))
 		tlc := exec.Command(command[0], append(command[1:], "-continue", "-noGenerateSpecTE", "-cleanup", rootModule)...)

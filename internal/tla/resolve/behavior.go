@@ -17,7 +17,9 @@ func (b *modelBuilder) behavior() {
 			panic(configError(name.Span, "SPECIFICATION cannot be combined with INIT or NEXT").WithRemedy("remove one of the two forms"))
 		}
 		at, subject, remedy = name.Span, name.Name, specificationForm
-		b.split(b.named("SPECIFICATION", name), b.root, 0)
+		whole := b.named("SPECIFICATION", name)
+		b.split(whole, b.root, 0)
+		spec.Specification = b.formula(whole, b.root).Def
 	} else {
 		limit := ir.ActionLevel
 		if b.loader.TemporalActions {

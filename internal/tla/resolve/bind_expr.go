@@ -185,7 +185,7 @@ func (b *binder) except(e *syntax.Except) *term {
 	for _, from := range e.Updates {
 		u := update{path: b.exprs(from.Path...), at: &symbol{kind: parameterSymbol, name: "@", span: from.Span}}
 		b.push()
-		b.scope.put(u.at, false)
+		b.scope.put(u.at, firm)
 		u.value = b.expr(from.Value)
 		b.pop()
 		t.updates = append(t.updates, u)

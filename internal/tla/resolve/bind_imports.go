@@ -52,7 +52,7 @@ func (b *binder) extend(name syntax.Ident) {
 	m := b.findModule(name, &b.top.extends)
 	for s := range m.scope.all() {
 		if !s.local {
-			b.merge(name.Span, s, m.exportsWeakly(s.name))
+			b.merge(name.Span, s, m.exportStrength(s))
 		}
 	}
 	b.module.declared = union(b.module.declared, m.declared)
@@ -75,14 +75,14 @@ func union[T comparable](a, b []T) []T {
 
 // merge adds an imported symbol to the scope. As in SANY, the first of two
 // compatible definitions with the same name is used.
-func (b *binder) merge(at source.Span, s *symbol, weak bool) {
+func (b *binder) merge(at source.Span, s *symbol, held strength) {
 	if b.loader.imported++; b.loader.imported > maxImportedNames {
 		panic(source.Errorf(source.Limit, at, "the modules import more than %d names", maxImportedNames).
 			WithRemedy("mark the instances that other modules do not need as LOCAL"))
 	}
-	old, oldWeak := b.scope.find(s.name)
-	if old == nil {
-		b.scope.put(s, weak)
+	old, oldHeld := b.scope.find(s.name)
+	if old == nil || oldHeld == retired && held != retired {
+		b.scope.put(s, held)
 		return
 	}
 	first, second := old.origin(), s.origin()
@@ -91,15 +91,15 @@ func (b *binder) merge(at source.Span, s *symbol, weak bool) {
 	switch {
 	case old == s || first == second && !old.substituted() && !s.substituted():
 		if b.scope.symbols[s.name] == nil || old.local && !s.local {
-			b.scope.put(s, weak)
+			b.scope.put(s, held)
 		}
 	case copied:
 		if first.module.library {
-			b.scope.put(s, weak)
+			b.scope.put(s, held)
 		}
-	case oldWeak && !weak && (second.shadows || !compatible):
-		b.scope.put(s, false)
-	case weak && !oldWeak:
+	case oldHeld == weak && held == firm && (second.shadows || !compatible):
+		b.scope.put(s, firm)
+	case held > oldHeld:
 	case old.kind != s.kind || !compatible && s.via != nil && s.module == b.module:
 		panic(semanticError(at, "the imported name %s is already defined", s.name).
 			WithNote(first.span, "the earlier definition").WithNote(second.span, "the imported definition"))
@@ -140,7 +140,11 @@ func (b *binder) instance(u *syntax.Instance) {
 			s = in.wrap(target, b.module, b.let)
 			s.local = u.Local
 		}
-		b.merge(u.Span, s, in.prefix == "" && in.module.exportsWeakly(target.name))
+		held := firm
+		if in.prefix == "" {
+			held = in.module.exportStrength(target)
+		}
+		b.merge(u.Span, s, held)
 	}
 }
 

@@ -83,10 +83,10 @@ func (b *binder) newSymbol(kind symbolKind, name syntax.Ident) *symbol {
 
 // define adds s to the innermost scope. TLA+ forbids hiding an outer name.
 func (b *binder) define(s *symbol) *symbol {
-	old, weak := b.scope.find(s.name)
+	old, held := b.scope.find(s.name)
 	switch {
-	case old == nil:
-	case weak:
+	case old == nil, held == retired:
+	case held == weak:
 		s.shadows = true
 	case old.kind == languageSymbol:
 		b.loader.errors.report(semanticError(s.span, "%s is part of TLA+ and cannot be redefined", s.name))
@@ -95,7 +95,7 @@ func (b *binder) define(s *symbol) *symbol {
 		b.loader.errors.report(semanticError(s.span, "%s is already defined", s.name).
 			WithNote(old.origin().span, "the earlier definition").WithRemedy("choose another name"))
 	}
-	b.scope.put(s, false)
+	b.scope.put(s, firm)
 	return s
 }
 

@@ -78,16 +78,16 @@ func (s Scope) Define(f *source.File) (_ Scope, err error) {
 	checkLevels([]*module{b.module}, nil)
 	names := newScope(b.scope.outer)
 	for symbol := range b.scope.all() {
-		names.put(symbol, true)
+		names.put(symbol, weak)
 	}
 	return Scope{s.model, names}, nil
 }
 
 func (s Scope) expression(f *source.File) *ir.Expr {
 	t := s.binder().expr(must(syntax.ParseExpr(f)))
-	checker := newLowerer(&overrides{})
-	checker.levels.limits = map[*ir.Param]ir.Level{}
+	checker := newLevelChecker(nil)
 	checker.formula(t, checker.root)
+	checker.definePrimedOldValues()
 
 	l := s.model.lowerer
 	defer l.discardPending(l.size)
@@ -124,7 +124,7 @@ func (m *sharedModel) implicitNames() *scope {
 	names := newScope(m.module.scope)
 	add := func(s *symbol) {
 		if !s.local && names.lookup(s.name) == nil {
-			names.put(s, true)
+			names.put(s, weak)
 		}
 	}
 	for _, name := range m.spec.ModelValues {

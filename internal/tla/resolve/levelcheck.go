@@ -11,9 +11,9 @@ var levelPhrases = [...]string{"a constant expression", "a state expression", "a
 
 // checkLevels reports the level errors in the definitions, assumptions and
 // instances of modules. It lowers them without a configuration and discards the IR.
+// It also defines each @ that may be primed.
 func checkLevels(modules []*module, errors *errorList) {
-	l := newLowerer(&overrides{})
-	l.levels.limits, l.levels.errors = map[*ir.Param]ir.Level{}, errors
+	l := newLevelChecker(errors)
 	for _, m := range modules {
 		for _, in := range m.instances {
 			l.checkInstance(in)
@@ -31,6 +31,14 @@ func checkLevels(modules []*module, errors *errorList) {
 			}
 		}
 	}
+	l.definePrimedOldValues()
+}
+
+// newLevelChecker returns a lowerer that reports level errors. If errors is nil, it panics with the first.
+func newLevelChecker(errors *errorList) *lowerer {
+	l := newLowerer(&overrides{})
+	l.levels.limits, l.levels.primed, l.levels.errors = map[*ir.Param]ir.Level{}, map[*ir.Param]bool{}, errors
+	return l
 }
 
 // applied lowers the application of s to its own parameters.
@@ -92,6 +100,9 @@ func (ls *levels) checkOperand(e *ir.Expr, position int, child *ir.Expr, info le
 	limit := ls.operandLimit(e, position)
 	for _, p := range info.params {
 		ls.limits[p] = min(limit, ls.limit(p))
+		if ls.mayPrime(e, position) {
+			ls.primed[p] = true
+		}
 	}
 	if info.level <= limit {
 		return

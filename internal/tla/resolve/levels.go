@@ -32,6 +32,7 @@ type levels struct {
 	// limits has the highest level of the argument for each restricted parameter.
 	// It is nil unless level errors are to be reported.
 	limits map[*ir.Param]ir.Level
+	primed map[*ir.Param]bool // the parameters that may be primed; nil if limits is
 	errors *errorList
 }
 

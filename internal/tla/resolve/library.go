@@ -4,6 +4,7 @@ import (
 	"embed"
 	"io/fs"
 	"slices"
+	"strings"
 
 	"mc/internal/tla/ir"
 	"mc/internal/tla/source"
@@ -40,13 +41,21 @@ func Modules() []string {
 	return names
 }
 
+// libraryDir precedes the file name of each built-in module.
+const libraryDir = "<built-in>/"
+
+// InLibrary reports whether an expression is in the text of a built-in module.
+func InLibrary(e *ir.Expr) bool {
+	return e.Span.IsValid() && strings.HasPrefix(e.Span.File.Name, libraryDir)
+}
+
 // parseLibrary returns nil if no built-in module has the name.
 func parseLibrary(name string) *syntax.Module {
 	data, err := libraryFiles.ReadFile("modules/" + name + ".tla")
 	if err != nil {
 		return nil
 	}
-	return must(syntax.Parse(source.NewFile("<built-in>/"+name+".tla", data)))
+	return must(syntax.Parse(source.NewFile(libraryDir+name+".tla", data)))
 }
 
 // loadLibrary returns nil if no built-in module has the name.
@@ -73,8 +82,17 @@ func (m *module) markedBody(def *syntax.OperatorDef) *term {
 	return nil
 }
 
-func (m *module) exportsWeakly(name string) bool {
-	return m.scope.weak[name] || m.library && !slices.Contains(standardModules, m.name)
+// exportStrength returns the strength with which importers get the symbol s of m.
+func (m *module) exportStrength(s *symbol) strength {
+	switch own := m.scope.strengths[s.name]; {
+	case !m.library || own == retired:
+		return own
+	case m.name == "Bags" && s.module.name == "TLC", m.name == "TLCExt" && s.name == "Trace":
+		return retired
+	case !slices.Contains(standardModules, m.name):
+		return weak
+	}
+	return firm
 }
 
 func (m *module) ownDefinitions() []*symbol {

@@ -160,6 +160,8 @@ func (l *loader) loadConfig(root *module) *config.Config {
 	file := l.read(path, source.Configuration, source.Span{})
 	var cfg *config.Config
 	switch {
+	case file != nil && config.IsToolboxModel(path):
+		panic(configError(source.Span{File: file}, "%s", config.ToolboxModelError))
 	case file != nil && strings.EqualFold(sourcefs.Ext(path), ".tla"):
 		cfg = must(config.ParseEmbedded(file, withoutExtension(sourcefs.Base(path))))
 		if cfg == nil && file.Text == l.rootFile.Text {
@@ -169,7 +171,7 @@ func (l *loader) loadConfig(root *module) *config.Config {
 			panic(configError(source.Span{File: file}, "the module has no CONFIG section").WithRemedy("name a .cfg file as the configuration"))
 		}
 	case file != nil:
-		cfg = parseConfig(file)
+		cfg = must(config.Parse(file))
 	case l.Config == "":
 		file = l.rootFile
 		cfg = must(config.ParseEmbedded(file, root.name))
@@ -184,17 +186,9 @@ func (l *loader) loadConfig(root *module) *config.Config {
 	if cfg == nil {
 		panic(configError(source.Span{}, "the configuration %s does not exist", path).
 			WithRemedy("name another configuration, or create the file with lines such as SPECIFICATION Spec and INVARIANT TypeOK").
-			WithCause(transition.UnreadableConfig).WithNeed(transition.NeedsConfig))
+			WithNeed(transition.NeedsConfig))
 	}
 	l.record("", file)
 	l.assignDefaultInitValue(cfg, root)
 	return cfg
-}
-
-func parseConfig(file *source.File) *config.Config {
-	cfg, err := config.Parse(file)
-	if d, ok := errors.AsType[*source.Diagnostic](err); ok {
-		d.Cause = transition.UnreadableConfig
-	}
-	return must(cfg, err)
 }

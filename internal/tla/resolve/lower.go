@@ -19,6 +19,7 @@ type lowerer struct {
 	pending      []closure  // definitions whose bodies are not yet lowered
 	lets         []*ir.Expr // made since the last formula, outer before inner
 	texts        []string   // every string and field name, with repetitions
+	oldValues    []oldValue // each @ that is used
 	size         int
 }
 
@@ -83,11 +84,12 @@ func (l *lowerer) unplaced(t *term, f *frame) *ir.Expr {
 	if (e.Op == ir.And || e.Op == ir.Or) && e.Args[0].Op == e.Op {
 		e.Args = append(e.Args[0].Args, e.Args[1:]...)
 	}
-	for _, u := range t.updates {
+	for i, u := range t.updates {
 		inner := f.bind(u.at)
 		lowered := ir.Update{Path: l.exprs(u.path, f), Value: l.expr(u.value, inner)}
 		if u.at.used {
 			lowered.At = inner.params[0]
+			l.oldValues = append(l.oldValues, oldValue{t, i, lowered.At})
 		}
 		e.Updates = append(e.Updates, lowered)
 	}

@@ -19,7 +19,8 @@ import (
 
 // libraryNames lists the imports, tokens and strings of the published modules
 // that the built-in modules stand for. Each line is "Module.list word...".
-// TestLibraryNames generates it.
+// Saved runs identify strings by rank, so a change of this file makes them unreadable.
+// TestLibraryNames lists the words that have moved in the published modules.
 //
 //go:embed modules/names.txt
 var libraryNames string

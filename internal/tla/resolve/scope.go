@@ -11,26 +11,37 @@ import (
 // A scope holds the names of a module, LET, parameter list or binder. The names
 // from a named instance are stored whole, as "I!Op".
 type scope struct {
-	outer   *scope
-	symbols map[string]*symbol
-	order   []string
-	// weak has the names that came from a built-in community module. These
-	// modules gain names with each release, so a user's definition may hide one.
-	weak map[string]bool
+	outer     *scope
+	symbols   map[string]*symbol
+	order     []string
+	strengths map[string]strength // of the names that are not firm
 }
+
+// A strength says how a name resists another definition with the same name.
+type strength uint8
+
+const (
+	firm strength = iota
+	// A weak name came from a built-in community module. These modules
+	// gain names with each release, so a user's definition may hide one.
+	weak
+	// A retired name is one that only older versions of TLC export: those of module TLC through Bags, and
+	// TLCExt!Trace. A model may use it, and any other definition or import takes its place.
+	retired
+)
 
 func newScope(outer *scope) *scope {
 	return &scope{outer: outer, symbols: map[string]*symbol{}}
 }
 
-// find returns the symbol with the name, or nil, and whether the name is weak.
-func (sc *scope) find(name string) (s *symbol, weak bool) {
+// find returns the symbol with the name, or nil, and the strength of the name.
+func (sc *scope) find(name string) (*symbol, strength) {
 	for ; sc != nil; sc = sc.outer {
 		if s := sc.symbols[name]; s != nil {
-			return s, sc.weak[name]
+			return s, sc.strengths[name]
 		}
 	}
-	return nil, false
+	return nil, firm
 }
 
 func (sc *scope) lookup(name string) *symbol {
@@ -38,17 +49,17 @@ func (sc *scope) lookup(name string) *symbol {
 	return s
 }
 
-func (sc *scope) put(s *symbol, weak bool) {
+func (sc *scope) put(s *symbol, held strength) {
 	if sc.symbols[s.name] == nil {
 		sc.order = append(sc.order, s.name)
 	}
 	sc.symbols[s.name] = s
-	delete(sc.weak, s.name)
-	if weak {
-		if sc.weak == nil {
-			sc.weak = map[string]bool{}
+	delete(sc.strengths, s.name)
+	if held != firm {
+		if sc.strengths == nil {
+			sc.strengths = map[string]strength{}
 		}
-		sc.weak[s.name] = true
+		sc.strengths[s.name] = held
 	}
 }
 
@@ -96,7 +107,7 @@ func languageScope() *scope {
 	for arity, operators := range languageOperators {
 		params := placeholders(arity)
 		for _, name := range slices.Sorted(maps.Keys(operators)) {
-			sc.put(&symbol{kind: languageSymbol, name: name, params: params, primitive: true, body: &term{op: operators[name]}}, false)
+			sc.put(&symbol{kind: languageSymbol, name: name, params: params, primitive: true, body: &term{op: operators[name]}}, firm)
 		}
 	}
 	sc.symbols["TRUE"].body.number = 1

@@ -86,7 +86,7 @@ func (p *parser) operand(left Token) Expr {
 	case t.Kind == DecimalLiteral:
 		return &Decimal{p.next().Span}
 	case t.Kind == StringLiteral:
-		return &String{p.next().Span, unquote(t.Text)}
+		return &String{p.next().Span, Unquote(t.Text)}
 	case t.isBullet():
 		return p.junction()
 	case t.Text == "-", t.op.isPrefix() && t.Text != Negate:

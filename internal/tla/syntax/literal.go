@@ -31,8 +31,21 @@ func scanString(s string) (Token, int) {
 	return Token{Kind: invalid}, i
 }
 
-// unquote returns the value of a literal that scanString accepted.
-func unquote(literal string) string {
+// Quote returns the string literal that stands for text.
+func Quote(text string) string {
+	literal := []byte{'"'}
+	for _, c := range []byte(text) {
+		if i := strings.IndexByte(escapeValues, c); i >= 0 {
+			literal = append(literal, '\\', escapeLetters[i])
+		} else {
+			literal = append(literal, c)
+		}
+	}
+	return string(literal) + `"`
+}
+
+// Unquote returns the value of a StringLiteral token.
+func Unquote(literal string) string {
 	var b strings.Builder
 	for i := 1; i < len(literal)-1; i++ {
 		c := literal[i]

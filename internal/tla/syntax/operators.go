@@ -31,7 +31,11 @@ func (op *operator) isPrefix() bool  { return op != nil && op.fixity == prefix }
 func (op *operator) isPostfix() bool { return op != nil && op.fixity == postfix }
 func (op *operator) isInfix() bool   { return op != nil && op.fixity >= infix }
 
-func (op *operator) tighterThan(other *operator) bool { return op.low > other.high }
+// tighterThan reports whether op binds more tightly than other. A prefix operator wins a tie, so SUBSET S \ T
+// means (SUBSET S) \ T, as in TLC 1.7.4. Current TLC rejects that expression, but public models use it.
+func (op *operator) tighterThan(other *operator) bool {
+	return op.low > other.high || op.isPrefix() && op.low == other.high
+}
 
 // precedences lists the operators, separated by commas. The first spelling of
 // each operator is canonical.
@@ -54,8 +58,10 @@ var precedences = []struct {
 	{5, 14, infixLeft, `\cdot ⋅`},
 	{6, 6, infixLeft, `@@`},
 	{7, 7, infix, `:>, <:`},
+	{8, 8, prefix, `SUBSET, UNION`},
 	{8, 8, infix, `\`},
 	{8, 8, infixLeft, `\intersect \cap ∩, \union \cup ∪`},
+	{9, 9, prefix, `DOMAIN`},
 	{9, 9, infix, `.. ‥, ... …`},
 	{9, 13, infix, `!! ‼`},
 	{9, 13, infixLeft, `##, $, $$, ?? ⁇, \sqcap ⊓, \sqcup ⊔, \uplus ⊎`},
@@ -64,7 +70,6 @@ var precedences = []struct {
 	{10, 11, infix, `%`},
 	{10, 11, infixLeft, `%%, |, || ‖`},
 	{10, 13, infixLeft, `\times \X ×`},
-	{10, 13, prefix, `SUBSET, UNION, DOMAIN`},
 	{11, 11, infixLeft, `-, --, \ominus (-) ⊖`},
 	{12, 12, prefix, `-.`},
 	{13, 13, infix, `/, //, \div ÷, \oslash (/) ⊘`},

@@ -113,7 +113,7 @@ func vocabulary(tokens []Token) (words, literals []string) {
 		}
 		seen[text] = true
 		if t.Kind == StringLiteral {
-			literals = append(literals, unquote(text))
+			literals = append(literals, Unquote(text))
 		} else {
 			words = append(words, text)
 		}

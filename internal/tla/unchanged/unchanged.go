@@ -5,7 +5,8 @@
 // does not depend on the kind of search. It reports a conjunction in which one conjunct assigns
 // a variable and another keeps it, if at least one of the two does so in all of its branches,
 // or if the first already gives the variable a value in every branch. Other conditional conjuncts
-// are not reported, because their conditions may exclude each other.
+// are not reported, because their conditions may exclude each other. Neither is an UNCHANGED that
+// selects among the disjuncts of an action; see filter.go.
 package unchanged
 
 import (
@@ -57,6 +58,7 @@ func Variables(action *ir.Expr) (variables []*ir.Variable) {
 type analysis struct {
 	constant           func(*ir.Expr) (value, known bool) // nil in the first pass
 	keepsBranches      bool                               // UNCHANGED of an IF or a CASE keeps the variables of each possible branch
+	frozen             uses                               // if set, a step that assigns one of these variables is impossible, and no conflict is reported
 	conflicts          []Conflict
 	expressions, depth int
 	recursing          []*ir.Def
@@ -67,6 +69,8 @@ type use struct {
 	at     source.Span
 	always bool // every branch of the action has such a use
 	choice bool // the assignment has the form x' \in S
+
+	inDisjunct bool // the assignment is in one disjunct of a disjunction
 }
 
 type uses map[*ir.Variable]use
@@ -141,7 +145,7 @@ func (a *analysis) action(e *ir.Expr, scope *binding) *summary {
 	case ir.And:
 		return a.conjunction(e.Args, scope)
 	case ir.Or:
-		return a.disjunction(e.Args, scope)
+		return inDisjuncts(a.disjunction(e.Args, scope))
 	case ir.If, ir.Case:
 		return a.disjunction(a.arms(e.Args, scope), scope)
 	case ir.Exists, ir.AngleAction:
@@ -167,6 +171,9 @@ func (a *analysis) action(e *ir.Expr, scope *binding) *summary {
 		if left, inner := a.expand(e.Args[0], scope); left.Op == ir.Prime && (e.Op == ir.Eq || !a.isType(e.Args[1], scope)) {
 			if v := a.variable(left.Args[0], inner); v != nil {
 				if s.valued[v] = (use{at: e.Span, always: true, choice: e.Op != ir.Eq}); v != a.variable(e.Args[1], scope) {
+					if _, isFrozen := a.frozen[v]; isFrozen {
+						return nil
+					}
 					s.assigned[v] = s.valued[v]
 				}
 			}
@@ -284,14 +291,15 @@ func (u uses) addConjunct(conjunct uses) {
 
 func (a *analysis) conjunction(conjuncts []*ir.Expr, scope *binding) *summary {
 	s, before := newSummary(), len(a.conflicts)
-	for _, conjunct := range conjuncts {
+	for i, conjunct := range conjuncts {
 		next := a.action(conjunct, scope)
 		if next == nil {
 			a.conflicts = a.conflicts[:before]
 			return nil
 		}
+		earlier, later := a.newSelection(conjuncts[:i], scope, s, next), a.newSelection(conjuncts[i:i+1], scope, next, s)
 		for _, v := range sorted(next.kept) {
-			if assigned, ok := s.assigned[v]; ok && (s.valued[v].always || next.kept[v].always) {
+			if assigned, ok := s.assigned[v]; ok && (s.valued[v].always || next.kept[v].always) && !earlier.isFilter(v) {
 				a.report(Conflict{v, assigned.at, next.kept[v].at})
 			}
 		}
@@ -307,7 +315,7 @@ func (a *analysis) conjunction(conjuncts []*ir.Expr, scope *binding) *summary {
 					return e.Span == kept.at
 				})
 			}
-			if isKept && (kept.always || assigned.always && !isAssigned) {
+			if isKept && (kept.always || assigned.always && !isAssigned) && !later.isFilter(v) {
 				a.report(Conflict{v, assigned.at, kept.at})
 			}
 		}

@@ -101,7 +101,10 @@ func (h *Heap) Set(elements ...Value) Value {
 		return s
 	}
 	n, ok := h.sort(items)
-	if !ok || n == 1 && h.isUnordered(items[0]) {
+	if ok && n == 1 && h.isUnordered(items[0]) {
+		h.clash, ok = [2]Value{items[0], items[0]}, false
+	}
+	if !ok {
 		return h.build(kindMixed, None, elements...)
 	}
 	h.node(s).head = makeHead(KindSet, n)

@@ -28,7 +28,7 @@ func (h *Heap) hasElement(s Value) bool {
 		return h.count(s) > 0
 	}
 	switch h.form(s) {
-	case kindNat, kindInts, kindStrings, kindAny, kindSeqSet, kindPowerSet:
+	case kindNat, kindInts, kindStrings, kindAny, kindSeqSet, kindPowerSet, kindKSubsets:
 		return true
 	case kindProduct:
 		return h.allHaveElements(h.Items(s))
@@ -46,11 +46,15 @@ func (h *Heap) allHaveElements(sets []Value) bool {
 	return !slices.ContainsFunc(sets, func(s Value) bool { return !h.hasElement(s) })
 }
 
-// degenerate returns s as an explicit set if an empty operand makes it finite although
-// it is not enumerable. Otherwise it returns s.
+// degenerate returns s as an explicit set if an empty operand decides its value, so that the other
+// operands need not be listed. Otherwise it returns s.
 func (h *Heap) degenerate(s Value) Value {
-	switch kind := h.form(s); {
-	case kind < kindSeqSet || h.Enumerable(s):
+	kind := h.form(s)
+	hasEmptyOperand := (kind == kindFuncSet || kind == kindProduct) && slices.Contains(h.Items(s), EmptySet)
+	switch {
+	case kind < kindSeqSet || !hasEmptyOperand && h.Enumerable(s):
+	case kind == kindProduct && hasEmptyOperand:
+		return EmptySet
 	case (kind == kindSeqSet || kind == kindFuncSet) && h.isEmpty(h.Items(s)[0]):
 		return h.Set(EmptyTuple)
 	case h.isEmpty(s):

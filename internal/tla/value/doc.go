@@ -43,6 +43,9 @@
 // such as a comparison with itself or with a model value. It fails there if
 // an operand is infinite or is not a set, whereas this package has a result.
 //
+// TLC can count a set or test membership without sorting it, as in 1 \in TLCEval({1, "a"}).
+// This package fails wherever it must list a set with incomparable elements.
+//
 // TLC's ToString shows how a value was written. Here a short interval appears
 // as a list, and the elements of sets and fields of records are always sorted.
 //

@@ -62,7 +62,10 @@ func (h *Heap) cachedList(s Value, order enumeration) Value {
 
 func (h *Heap) computeList(s Value, order enumeration) Value {
 	var list Value
+	s = h.degenerate(s)
 	switch n := h.set(s); n.kind() {
+	case KindSet:
+		return s
 	case kindMixed:
 		return h.sortedSet(n.items())
 	case kindUnion:

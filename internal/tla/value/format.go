@@ -117,10 +117,12 @@ func (p *printer) value(v Value) {
 
 // isListedInText reports whether TLC writes the elements of the symbolic set s.
 func (h *Heap) isListedInText(s Value) bool {
-	const maxBaseSet, maxProduct = 6, 1999
+	const maxBaseSet, maxKSubsets, maxProduct = 6, 63, 1999
 	switch n := h.node(s); n.kind() {
-	case kindPowerSet, kindKSubsets:
+	case kindPowerSet:
 		return h.Cardinality(n.item(0)) <= maxBaseSet
+	case kindKSubsets:
+		return h.Size(s) <= maxKSubsets
 	case kindFuncSet, kindProduct:
 		return !h.Enumerable(s) || h.count(s) <= maxProduct
 	case kindUnion, kindIntersection, kindDifference, kindMixedUnion:

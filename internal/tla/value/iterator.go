@@ -20,14 +20,8 @@ type Iterator struct {
 // Like TLC, it repeats the elements that the operands of a symbolic union share.
 func (h *Heap) Iter(s Value) Iterator { return h.iterator(s, structural) }
 
-// IterChoose returns an iterator in the order in which TLC binds the variable
-// of CHOOSE or a quantifier. The order is ascending, except for KSubsets.
-func (h *Heap) IterChoose(s Value) Iterator {
-	if h.is(s, kindKSubsets) {
-		return h.iterator(s, structural)
-	}
-	return h.iterator(s, ascending)
-}
+// IterChoose returns an iterator in ascending order, in which TLC binds the variable of CHOOSE or a quantifier.
+func (h *Heap) IterChoose(s Value) Iterator { return h.iterator(s, ascending) }
 
 func (h *Heap) iterator(s Value, order enumeration) Iterator {
 	if h.is(s, KindSet) {
@@ -35,7 +29,8 @@ func (h *Heap) iterator(s Value, order enumeration) Iterator {
 	}
 	list := h.cachedList(s, order)
 	if list == None {
-		if h.set(s).kind() <= kindProduct {
+		s = h.degenerate(s)
+		if kind := h.set(s).kind(); KindSet < kind && kind <= kindProduct {
 			return h.generator(s, order, MaxEnumerated)
 		}
 		list = h.computeList(s, order)
@@ -71,7 +66,7 @@ func (h *Heap) generator(s Value, order enumeration, limit int64) Iterator {
 		it.digits = digits[:0]
 		count = power(2, int64(len(it.source)))
 	case kindKSubsets:
-		it.source, it.unsorted = h.Items(n.item(0)), true
+		it.source = h.Elements(n.item(0))
 		_, it.digits = h.NewTuple(n.item(1).SmallInt())
 		countUp(it.digits, 0)
 		count = h.count(s)
@@ -98,7 +93,7 @@ func (it *Iterator) startProduct(n *node, order enumeration) int64 {
 		var f Value
 		f, it.source = h.NewFunc(n.item(0))
 		it.domain = h.DomainID(f)
-		if len(it.source) > 0 || !h.Enumerable(n.item(1)) { // TLC refuses [{} -> Nat].
+		if len(it.source) > 0 {
 			shared = h.list(n.item(1), order)
 		}
 	} else {
@@ -134,11 +129,7 @@ func (it *Iterator) generate() Value {
 	}
 	subset := it.subset()
 	if it.remaining > 0 {
-		if it.form == kindPowerSet {
-			it.advanceSubset()
-		} else {
-			it.advanceKSubset()
-		}
+		it.advanceSubset()
 	}
 	return subset
 }
@@ -188,16 +179,6 @@ func (it *Iterator) advanceSubset() {
 	}
 	it.digits = it.digits[:k+1]
 	countUp(it.digits, 0)
-}
-
-// advanceKSubset selects the next subset in colexicographic order.
-func (it *Iterator) advanceKSubset() {
-	i := 0
-	for i+1 < len(it.digits) && it.digits[i]+1 == it.digits[i+1] {
-		i++
-	}
-	it.digits[i]++
-	countUp(it.digits[:i], 0)
 }
 
 func countUp(digits []Value, first Value) {

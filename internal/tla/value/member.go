@@ -63,7 +63,7 @@ func (h *Heap) symbolicMember(x, s Value) bool {
 		if !h.IsSet(x) { // Here TLC also refuses model values.
 			h.failMembership(x, s)
 		}
-		return (n.kind() == kindPowerSet || h.Cardinality(x) == operands[1].SmallInt()) && h.Subset(x, operands[0])
+		return (n.kind() == kindPowerSet || h.Cardinality(x) == h.AsInt(operands[1])) && h.Subset(x, operands[0])
 	case kindProduct:
 		return h.productMember(x, s)
 	case kindUnion:

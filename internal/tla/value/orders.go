@@ -60,30 +60,7 @@ func (h *Heap) Renamed(order int, v Value) Value {
 }
 
 // First returns the least element of a set in an order.
-func (h *Heap) First(order int, set Value) Value { return h.first(order, set, h.Compare) }
-
-// FirstSubset is First for the candidates of a CHOOSE that may range over [Heap.KSubsets], which
-// has its own order. It panics with ErrOrder unless both orders give the same element.
-func (h *Heap) FirstSubset(order int, set Value) Value {
-	least := h.First(order, set)
-	if h.IsSet(least) && !h.Equal(least, h.first(order, set, h.compareFromLast)) {
-		panic(ErrOrder)
-	}
-	return least
-}
-
-// compareFromLast is the colexicographic order of sets with equally many elements.
-func (h *Heap) compareFromLast(a, b Value) int {
-	x, y := h.Elements(a), h.Elements(b)
-	for i := len(x) - 1; i >= 0 && len(x) == len(y); i-- {
-		if c := h.Compare(x[i], y[i]); c != 0 {
-			return c
-		}
-	}
-	return len(x) - len(y)
-}
-
-func (h *Heap) first(order int, set Value, compare func(a, b Value) int) Value {
+func (h *Heap) First(order int, set Value) Value {
 	elements := h.Elements(set)
 	switch len(elements) {
 	case 0:
@@ -94,7 +71,7 @@ func (h *Heap) first(order int, set Value, compare func(a, b Value) int) Value {
 	return h.inOrder(order, set, func(order int) Value {
 		least, image := elements[0], h.imageIn(order, elements[0])
 		for _, x := range elements[1:] {
-			if other := h.imageIn(order, x); compare(other, image) < 0 {
+			if other := h.imageIn(order, x); h.Compare(other, image) < 0 {
 				least, image = x, other
 			}
 		}

@@ -60,11 +60,17 @@ func (h *Heap) PowerSet(s Value) Value { return h.build(kindPowerSet, None, s) }
 
 // KSubsets returns the set of the subsets of s that have k elements.
 func (h *Heap) KSubsets(k int, s Value) Value {
-	s = h.Expand(s)
-	if k < 0 || k > h.node(s).len() {
+	switch h.set(s); {
+	case k < 0:
 		return EmptySet
+	case k == 0:
+		return h.Set(EmptySet)
+	case h.IsFinite(s):
+		if s = h.Expand(s); k > h.node(s).len() {
+			return EmptySet
+		}
 	}
-	return h.build(kindKSubsets, None, s, smallInt(k))
+	return h.build(kindKSubsets, None, s, h.Int(k))
 }
 
 // FuncSet returns [s -> t].
@@ -199,7 +205,7 @@ func (h *Heap) isUnordered(s Value) bool {
 	for h.is(s, kindPowerSet) || h.is(s, kindSeqSet) {
 		s = h.Items(s)[0]
 	}
-	return h.form(s) > kindSeqSet && !h.Enumerable(s)
+	return h.form(s) > kindSeqSet && !h.Enumerable(h.degenerate(s))
 }
 
 // failMixedUnion fails for a kindMixedUnion, because TLC sorts the operand of UNION.

@@ -13,14 +13,30 @@ func (h *Heap) Cardinality(s Value) int {
 	if h.is(s, KindSet) {
 		return h.node(s).len()
 	}
-	if h.IsSet(s) && !h.Enumerable(s) {
-		Fail("cannot count the elements of %s, because it is not enumerable", h.describe(s))
-	}
-	n := h.count(s)
+	n := h.countFinite(s)
 	if n > math.MaxInt32 {
 		Overflow("the cardinality of %s", h.Brief(s))
 	}
 	return int(n)
+}
+
+// countFinite is count for a set that may be finite without being enumerable, such as [Nat -> {0}].
+func (h *Heap) countFinite(s Value) int64 {
+	s = h.degenerate(s)
+	switch n := h.set(s); {
+	case h.Enumerable(s):
+		return h.count(s)
+	case h.hasOneFunction(s):
+		return 1
+	case n.kind() != kindPowerSet && n.kind() != kindFuncSet && n.kind() != kindProduct:
+		Fail("cannot count the elements of %s, because it is not enumerable", h.describe(s))
+	}
+	return h.sizeFromOperands(s, (*Heap).countFinite)
+}
+
+// hasOneFunction reports whether s is a set of functions whose range has one element.
+func (h *Heap) hasOneFunction(s Value) bool {
+	return h.is(s, kindFuncSet) && h.IsFinite(h.Items(s)[1]) && h.countFinite(h.Items(s)[1]) == 1
 }
 
 // Size returns an upper bound of the cardinality of s without enumerating any
@@ -70,10 +86,15 @@ func (h *Heap) sizeFromOperands(s Value, size func(*Heap, Value) int64) int64 {
 	case kindPowerSet:
 		return power(2, size(h, n.item(0)))
 	case kindKSubsets:
-		return Binomial(h.node(n.item(0)).len(), n.item(1).SmallInt())
+		if h.Enumerable(s) {
+			return Binomial(h.node(n.item(0)).len(), h.AsInt(n.item(1)))
+		}
 	case kindFuncSet:
 		return power(size(h, n.item(1)), size(h, n.item(0)))
 	case kindProduct:
+		if slices.Contains(n.items(), EmptySet) {
+			return 0
+		}
 		product := int64(1)
 		for _, factor := range n.items() {
 			product = times(product, size(h, factor))
@@ -117,8 +138,10 @@ func Binomial(n, k int) int64 {
 // listing an infinite set. It does not consider the limits on sizes.
 func (h *Heap) Enumerable(s Value) bool {
 	switch h.form(s) {
-	case KindSet, kindRange, kindKSubsets, kindMixed:
+	case KindSet, kindRange, kindMixed:
 		return true
+	case kindKSubsets:
+		return h.is(h.Items(s)[0], KindSet)
 	case kindDifference, kindIntersection, kindPowerSet, kindFuncSet, kindProduct, kindUnion:
 		if !s.Stable() {
 			return h.enumerableFromOperands(s)
@@ -162,7 +185,7 @@ func (h *Heap) IsFinite(s Value) bool {
 		if n.kind() != kindSeqSet && !slices.ContainsFunc(n.items(), func(operand Value) bool { return !h.IsFinite(operand) }) {
 			return true
 		}
-		if n.kind() == kindFuncSet && h.Enumerable(n.item(1)) && h.count(n.item(1)) == 1 {
+		if h.hasOneFunction(s) {
 			return true
 		}
 		if !h.operandsDecide(s) {

@@ -59,7 +59,7 @@ const (
 	kindSeqSet       // S
 	kindRange        // low, high
 	kindPowerSet     // S
-	kindKSubsets     // S, k
+	kindKSubsets     // S, k; S is explicit or infinite, and has at least k elements
 	kindFuncSet      // domain, range
 	kindProduct      // the factors; a set of records also has a domain
 	kindUnion        // any number of sets

@@ -30,7 +30,7 @@ func TestEnumerationOrder(t *testing.T) {
 	union := h.Union(h.PowerSet(h.Range(1, 1)), h.Set(h.Range(1, 1)))
 	for want, it := range map[string]Iterator{
 		"{} {1} {2} {3} {1,2} {1,3} {2,3} {1,2,3}": h.Iter(h.PowerSet(h.Range(1, 3))),
-		"{1,2} {1,3} {2,3} {1,4} {2,4} {3,4}":      h.IterChoose(h.KSubsets(2, h.Range(1, 4))),
+		"{1,2} {1,3} {1,4} {2,3} {2,4} {3,4}":      h.IterChoose(h.KSubsets(2, h.Range(1, 4))),
 		"<<1,3>> <<1,4>> <<2,3>> <<2,4>>":          h.Iter(h.Product(h.Range(1, 2), h.Range(3, 4))),
 		"2147483646 2147483647":                    h.Iter(h.Range(1<<31-2, 1<<31-1)),
 		"{1} {} {1}":                               h.Iter(union),

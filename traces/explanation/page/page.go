@@ -24,6 +24,7 @@ type Page struct {
 	Steps       string   // a formatted trace
 	Omissions   []string // paragraphs on what the result does not cover
 	Warnings    []string // these may contain commands, so they are not wrapped
+	Notes       []string // statistics that explain the result, one on each line
 	Details     string   // formatted counts and tables
 	Next        string   // lines with commands
 }
@@ -66,6 +67,9 @@ func (p *Page) Print(out io.Writer, color bool, width int) error {
 	w.Wrap("", p.Omissions...)
 	for _, text := range p.Warnings {
 		w.Line(w.Paint(term.Amber, "warning:") + " " + term.Visible(text))
+	}
+	for _, text := range p.Notes {
+		w.Line("note: " + term.Visible(text))
 	}
 	w.WriteString(p.Details + p.Next)
 	_, err := io.WriteString(out, strings.TrimRight(w.String(), "\n")+"\n")

@@ -14,7 +14,7 @@ Chain == [node |-> 1..3, edge |-> {<<1, 2>>, <<2, 3>>, <<3, 4>>}]
 Forest == [node |-> 1..3, edge |-> {{1, 3}, {2}}]
 
 ASSUME <<2 + 3, 2 - 3, 46340 * 46340, (-2) ^ 31, (-1) ^ 1001, 0 ^ 40>> = <<5, -1, 2147395600, -2147483647 - 1, -1, 0>>
-ASSUME <<(-7) \div 2, 7 \div (-2), (-1) \div 2, (-7) % 2>> = <<-4, -4, -1, 1>>
+ASSUME <<(-7) \div 2, (-8) \div 2, (-1) \div 2, (-7) % 2>> = <<-4, -4, -1, 1>>
 ASSUME <<1 < 1, 2 > 1, 1 <= 1, 1 >= 2>> = <<FALSE, TRUE, TRUE, FALSE>>
 ASSUME <<-1 \in Nat, -1 \in Int, <<1>> \in Seq(Nat), {} \in Any>> = <<FALSE, TRUE, TRUE, TRUE>>
 ASSUME <<IsFiniteSet(Nat), IsFiniteSet(1..99), Cardinality(1..99)>> = <<FALSE, TRUE, 99>>
@@ -38,7 +38,7 @@ ASSUME <<Quantify(1..5, Odd), Max({1, 7}), Min({-1, 7})>> = <<3, 7, -1>>
 ASSUME kSubset(2, 1..3) = {{1, 2}, {1, 3}, {2, 3}}
 ASSUME FoldSet(Pair, 0, {6, 5}) = Pair(6, Pair(5, 0))
 ASSUME <<IsInjective(<<1, 2>>), IsInjective(<<1, 1>>), Range(<<4, 4>>)>> = <<TRUE, FALSE, {4}>>
-ASSUME AntiFunction(<<2, 3, 1>>) = <<3, 1, 2>>
+ASSUME <<BagIn(1, <<0>>), BagIn(1, <<-1>>)>> = <<TRUE, TRUE>>
 ASSUME FoldFunction(Pair, 0, <<5, 6>>) = Pair(6, Pair(5, 0))
 ASSUME FoldFunctionOnSet(Pair, 0, <<5, 6, 7>>, {1, 3}) = Pair(7, Pair(5, 0))
 ASSUME FoldSeq(Pair, 0, <<5, 6>>) = Pair(6, Pair(5, 0))

@@ -3,7 +3,7 @@ EXTENDS Integers, Folds
 
 Range(f) == ACCELERATED
 IsInjective(f) == NATIVE
-AntiFunction(f) == NATIVE
+AntiFunction(f) == [y \in Range(f) |-> CHOOSE k \in DOMAIN f : f[k] = y]
 FoldFunction(Combine(_, _), initial, f) == NATIVE
 FoldFunctionOnSet(Combine(_, _), initial, f, keys) == NATIVE
 

@@ -67,6 +67,5 @@ FlattenSeq(parts) == IF Len(parts) = 0 THEN parts ELSE FoldLeft(\o, Head(parts),
 Zip(s, t) == [i \in 1..Min({Len(s), Len(t)}) |-> <<s[i], t[i]>>]
 Interleave(s, t) ==
   CASE Len(s) = Len(t) ->
-    IF Len(s) = 0 THEN << <<>>, <<>> >>
-    ELSE [i \in 1..(2 * Len(s)) |-> <<IF i % 2 = 1 THEN s[(i + 1) \div 2] ELSE t[i \div 2]>>]
+    [i \in 1..(2 * Len(s)) |-> <<IF i % 2 = 1 THEN s[(i + 1) \div 2] ELSE t[i \div 2]>>]
 ====
