@@ -100,21 +100,22 @@ Slip == log' = 0 /\ up' = ~up /\ UNCHANGED up
 Step == Write \/ Crash \/ Idle
 Next == `
 	for next, want := range map[string]string{
-		`Step /\ UNCHANGED <<up, h>>`:                                "",
-		`UNCHANGED <<up, h>> /\ Step`:                                "",
-		`Step /\ UNCHANGED <<log, h>>`:                               "",
-		`[Step]_vars /\ UNCHANGED <<up, h>>`:                         "",
-		`\E n \in 1..2 : (Write \/ Crash) /\ h' = n /\ UNCHANGED up`: "",
-		`Step /\ h' = h /\ (log >= 2 => UNCHANGED up)`:               "",
-		`Step /\ h' = h /\ (log >= 2 => UNCHANGED vars)`:             "",
-		`Step /\ IF h < 1 THEN h' = h + 1 ELSE UNCHANGED <<up, h>>`:  "",
-		`Crash /\ UNCHANGED <<up, h>>`:                               "up",
-		`(Write \/ Slip) /\ UNCHANGED h`:                             "up",
-		`Step /\ UNCHANGED <<vars, h>>`:                              "uplog",
-		`(Crash \/ Idle) /\ UNCHANGED <<up, h>>`:                     "up",
-		`Step /\ UNCHANGED up /\ UNCHANGED <<log, h>>`:               "log",
-		`(log' = 1 \/ Crash) /\ UNCHANGED <<up, h>>`:                 "up",
-		`(IF log < 2 THEN Write ELSE Crash) /\ UNCHANGED <<up, h>>`:  "up",
+		`Step /\ UNCHANGED <<up, h>>`:                                                                 "",
+		`UNCHANGED <<up, h>> /\ Step`:                                                                 "",
+		`Step /\ UNCHANGED <<log, h>>`:                                                                "",
+		`[Step]_vars /\ UNCHANGED <<up, h>>`:                                                          "",
+		`\E n \in 1..2 : (Write \/ Crash) /\ h' = n /\ UNCHANGED up`:                                  "",
+		`Step /\ h' = h /\ (log >= 2 => UNCHANGED up)`:                                                "",
+		`Step /\ h' = h /\ (log >= 2 => UNCHANGED vars)`:                                              "",
+		`Step /\ IF h < 1 THEN h' = h + 1 ELSE UNCHANGED <<up, h>>`:                                   "",
+		`((log = 0 /\ log' = 1 /\ up' = FALSE) \/ (log' = 2 /\ UNCHANGED up)) /\ UNCHANGED <<up, h>>`: "up",
+		`Crash /\ UNCHANGED <<up, h>>`:                                                                "up",
+		`(Write \/ Slip) /\ UNCHANGED h`:                                                              "up",
+		`Step /\ UNCHANGED <<vars, h>>`:                                                               "uplog",
+		`(Crash \/ Idle) /\ UNCHANGED <<up, h>>`:                                                      "up",
+		`Step /\ UNCHANGED up /\ UNCHANGED <<log, h>>`:                                                "log",
+		`(log' = 1 \/ Crash) /\ UNCHANGED <<up, h>>`:                                                  "up",
+		`(IF log < 2 THEN Write ELSE Crash) /\ UNCHANGED <<up, h>>`:                                   "up",
 	} {
 		var got string
 		for _, slip := range loadSlip(t, definitions+next, "INIT Init NEXT Next").slips(false) {

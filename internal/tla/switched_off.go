@@ -163,12 +163,12 @@ func (x *switches) allowsInstance(exists *ir.Expr, bounds []ir.Bound, k known, n
 // isExhaustedBound recognizes a guard such as crashes < MaxCrashes or crashesLeft > 0, if a constant sets
 // the bound, and the bound is zero or is reached from the start.
 func (x *switches) isExhaustedBound(guard *ir.Expr, k known) bool {
-	var bound *ir.Expr
+	var count, bound *ir.Expr
 	switch guard.Text {
 	case "Naturals!<", `Naturals!\leq`:
-		bound = guard.Args[1]
+		count, bound = guard.Args[0], guard.Args[1]
 	case "Naturals!>", `Naturals!\geq`:
-		bound = guard.Args[0]
+		count, bound = guard.Args[1], guard.Args[0]
 	default:
 		return false
 	}
@@ -178,6 +178,8 @@ func (x *switches) isExhaustedBound(guard *ir.Expr, k known) bool {
 		return false
 	case isStrict && limit == x.w.heap().Int(0):
 		return true
+	case limit != value.None && x.isBudget(count): // The count may start at the bound, whatever its value is.
+		return false
 	}
 	return x.initial != nil && x.evaluate(guard, k, x.initial) == value.False
 }

@@ -21,6 +21,16 @@ func isInjective(h *heap, f val) val {
 	return value.Bool(h.Cardinality(image(h, f)) == len(h.Items(f)))
 }
 
+// inverse returns the inverse of an injective function.
+func inverse(h *heap, f val) val {
+	base := h.Begin()
+	for i, key := range keysOf(h, f) {
+		h.Push(h.Items(f)[i])
+		h.Push(key)
+	}
+	return h.EndPairs(base)
+}
+
 // bijections returns the set of bijections between two sets of the same size.
 func bijections(h *heap, domain, target val) val {
 	if h.Cardinality(target) > maxPermuted {

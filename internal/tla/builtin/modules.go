@@ -78,10 +78,11 @@ var modules = sync.OnceValue(func() map[string]map[string]Op {
 			"Min":      unary(minimum),
 		},
 		"Functions": {
-			"IsInjective":       unary(isInjective),
-			"FoldFunction":      native(foldFunction, 2, 0, 0),
-			"FoldFunctionOnSet": native(foldFunctionOnSet, 2, 0, 0, 0),
-			"Range":             unary(image),
+			"IsInjective":        unary(isInjective),
+			"InverseOfInjection": unary(inverse),
+			"FoldFunction":       native(foldFunction, 2, 0, 0),
+			"FoldFunctionOnSet":  native(foldFunctionOnSet, 2, 0, 0, 0),
+			"Range":              unary(image),
 		},
 		"SequencesExt": {
 			"SetToSeq":            unary(func(h *heap, s val) val { return h.Tuple(h.Elements(s)...) }),

@@ -4,10 +4,23 @@ package unchanged
 
 import (
 	"maps"
+	"slices"
 
 	"mc/internal/tla/ir"
 	"mc/internal/tla/source"
 )
+
+// listsActions reports whether a disjunction, which the module writes as the given expression, has a name or consists of named actions.
+// Any other disjunction holds the branches of one action, where a leftover UNCHANGED is a common mistake.
+func listsActions(written, disjunction *ir.Expr) bool {
+	isUnnamed := func(e *ir.Expr) bool {
+		for e.Op == ir.Exists {
+			e = e.Args[0]
+		}
+		return e.Op != ir.Call
+	}
+	return written.Op == ir.Call || !slices.ContainsFunc(disjunction.Args, isUnnamed)
+}
 
 // inDisjuncts marks the assignments of a disjunction. The summary may be nil.
 func inDisjuncts(s *summary) *summary {
@@ -42,8 +55,8 @@ func (s selection) isFilter(v *ir.Variable) bool {
 		return true
 	case !s.action.assigned[v].inDisjunct:
 		return false
-	case !kept.always && len(s.condition.assigned) == 0: // As in full => UNCHANGED v, every disjunct remains possible elsewhere.
-		return true
+	case !kept.always && len(s.condition.assigned) == 0: // As in full => UNCHANGED v, the condition may apply in only some states.
+		return s.remainder(kept.at) != nil
 	}
 	// If no remaining disjunct keeps v itself, the UNCHANGED is there to give v a value.
 	remaining := s.remainder(kept.at)

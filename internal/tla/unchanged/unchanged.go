@@ -70,7 +70,7 @@ type use struct {
 	always bool // every branch of the action has such a use
 	choice bool // the assignment has the form x' \in S
 
-	inDisjunct bool // the assignment is in one disjunct of a disjunction
+	inDisjunct bool // the assignment is in one of the actions that a disjunction lists
 }
 
 type uses map[*ir.Variable]use
@@ -141,11 +141,15 @@ func (a *analysis) action(e *ir.Expr, scope *binding) *summary {
 	if value, known := a.truth(e, scope); known && !value {
 		return nil
 	}
+	written := e
 	switch e, scope = a.expand(e, scope); e.Op {
 	case ir.And:
 		return a.conjunction(e.Args, scope)
 	case ir.Or:
-		return inDisjuncts(a.disjunction(e.Args, scope))
+		if s = a.disjunction(e.Args, scope); listsActions(written, e) {
+			return inDisjuncts(s)
+		}
+		return s
 	case ir.If, ir.Case:
 		return a.disjunction(a.arms(e.Args, scope), scope)
 	case ir.Exists, ir.AngleAction:

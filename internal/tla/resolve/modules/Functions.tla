@@ -3,7 +3,8 @@ EXTENDS Integers, Folds
 
 Range(f) == ACCELERATED
 IsInjective(f) == NATIVE
-AntiFunction(f) == [y \in Range(f) |-> CHOOSE k \in DOMAIN f : f[k] = y]
+LOCAL InverseOfInjection(f) == NATIVE
+AntiFunction(f) == IF IsInjective(f) THEN InverseOfInjection(f) ELSE [y \in Range(f) |-> CHOOSE k \in DOMAIN f : f[k] = y]
 FoldFunction(Combine(_, _), initial, f) == NATIVE
 FoldFunctionOnSet(Combine(_, _), initial, f, keys) == NATIVE
 
