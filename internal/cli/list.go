@@ -40,6 +40,9 @@ func (env *environment) listNames() []string { return listing.Names(listing.List
 
 // Run prints the list. The default is the catalog, or the specs in a program without a catalog.
 func (c *listCommand) Run(env *environment) error {
+	if err := env.refuseModes("--release", c.Release); err != nil {
+		return err
+	}
 	if c.What != "" {
 		return c.print(env)
 	}

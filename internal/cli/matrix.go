@@ -65,6 +65,9 @@ func (c *matrixCommand) Run(env *environment) error {
 	if len(rows) == 0 {
 		return usage("this program has no default matrix rows; name at least one spec")
 	}
+	if err := env.refuseModes("--columns", c.Columns); err != nil {
+		return err
+	}
 	columns, family, err := matrixColumns(rows[0].Entry.Variants(), c.Columns)
 	if err != nil {
 		return usage("--columns %s: %v", c.Columns, err)

@@ -47,6 +47,16 @@ func requireOneRelease(args []string, last string) error {
 // parameterFlags has one flag for each parameter of the modes.
 type parameterFlags struct{ kong.Plugins }
 
+// refuseModes returns an error if the comma-separated versions of a flag include the name of a mode.
+func (env *environment) refuseModes(flag, versions string) error {
+	for name := range strings.SplitSeq(versions, ",") {
+		if err := (load.Host{Suite: env.Suite, OptionPrefix: "--"}).RefuseMode(flag+" "+versions, name); err != nil {
+			return usage("%v", err)
+		}
+	}
+	return nil
+}
+
 // modes returns the program's modes, or nil. A command that needs them reports why they are missing.
 func (env *environment) modes() *modes.Catalog {
 	catalog, _, _ := load.Host{Suite: env.Suite}.Modes()

@@ -71,9 +71,6 @@ func (env *environment) announceTopic(l *load.Loader, name string) {
 	} else if len(found) > 1 {
 		fmt.Fprintf(env.err, "mc: %s selects the %d built-in specs that refer to it\n", name, len(found))
 	} else if model, set, ok := l.ProtocolVersion(name); ok {
-		if m := env.modes().Mode(name); m != nil {
-			fmt.Fprintf(env.err, "mc: %s here means %s, with all its bugs; for the mode, run %s\n", name, m.Version, program.Hint("mc check --mode "+m.Name))
-		}
 		fmt.Fprintf(env.err, "mc: %s is a protocol version; checking --model %s --set %s\n", name, model, set)
 	}
 }

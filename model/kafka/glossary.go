@@ -102,15 +102,14 @@ var glossary = []model.Term{
 		Sentence: "In legacy mode, a follower truncates its log to its own high watermark, which can delete committed records.",
 		Picture:  picture("the-high-watermark", "A follower learns the high watermark one fetch after the leader. In legacy mode, a follower that restarts deletes every record after its own mark."),
 		Doc: "Kafka worked this way before KIP-101. mc compare checks this mode, which is today's Kafka with only that rule (truncation=fenced-high-watermark). " +
-			"The protocol version hw-truncation also lacks every later fix. If you replay the trace of a built-in spec, the version `legacy` selects " +
-			"the protocol version hw-truncation of the kafka model, and EpochTruncation = FALSE in the TLA+ module KafkaReplication.",
+			"The protocol version hw-truncation also lacks every later fix. In the TLA+ module KafkaReplication, this mode sets EpochTruncation = FALSE.",
 	},
 	{Names: []string{"epoch mode", "epoch", "epoch truncation", "leader epoch truncation"},
 		See:      []string{"legacy mode", "leader epoch", "KIP-101", "kip-101-fixed"},
 		Sentence: "In epoch mode, a follower uses leader epochs to find where its log diverges from the leader's, and truncates only there.",
 		Picture:  picture("truncation", "Leader b2 reported that epoch 0 ends at offset 1, so b1 kept record \"a\" and deleted only the uncommitted record \"b\".", "epochs"),
-		Doc: "KIP-101 introduced this mode. mc compare checks this mode. If you replay the trace of a built-in spec, the version `epoch` selects the protocol version " +
-			"kip-101 of the kafka model, which lacks all later fixes, and EpochTruncation = TRUE in the TLA+ module KafkaReplication.",
+		Doc: "KIP-101 introduced this mode. mc compare checks this mode. The protocol version kip-101 also lacks every later fix. " +
+			"In the TLA+ module KafkaReplication, this mode sets EpochTruncation = TRUE.",
 	},
 	{Names: []string{"divergence", "diverging logs", "log divergence"},
 		See:      []string{"log-matching-below-hw", "different-records-at-one-offset"},

@@ -3,6 +3,7 @@ package diagnose
 // This file moves a trace from one mode to another.
 
 import (
+	"maps"
 	"slices"
 
 	"mc/internal/check/modes"
@@ -19,22 +20,15 @@ func modeChange(own *registry.Entry, f *traces.File, name string) (c *modes.Cata
 	return c, c.ModeOfTrace(own, f), c.Mode(name)
 }
 
-// ChangesMode reports whether replaying f under the given name changes only its mode.
-// For a trace that was not recorded in a mode, the name selects a protocol version.
-func ChangesMode(own *registry.Entry, f *traces.File, name string) bool {
-	_, from, to := modeChange(own, f, name)
-	return from != nil && to != nil
-}
-
 // variantFor returns the model of f under the named mode or protocol version.
 func variantFor(models registry.Models, own *registry.Entry, f *traces.File, name string) (registry.Variant, error) {
 	c, from, to := modeChange(own, f, name)
 	switch {
-	case from != nil && to != nil:
+	case to != nil && from != nil:
 		set, err := to.Apply(own, f.Constants)
 		return registry.Variant{Entry: own, Set: set}, err
-	case to != nil && to.Version == "":
-		name = c.Version
+	case to != nil:
+		return inMode(models, own, f, to)
 	}
 	if from == nil && c != nil && f.Spec.Hash == "" { // The check may have changed some constants of a mode.
 		from = c.ModeOfSpec(f.Spec.Name)
@@ -47,6 +41,26 @@ func variantFor(models registry.Models, own *registry.Entry, f *traces.File, nam
 		return registry.Variant{}, err
 	}
 	return models.As(own, name, set)
+}
+
+// inMode returns the model of a trace that no mode has recorded in mode m. The trace keeps
+// its sizes, faults and settings, and the mode replaces every rule of its protocol.
+func inMode(models registry.Models, own *registry.Entry, f *traces.File, m *modes.Mode) (registry.Variant, error) {
+	constants, err := own.Constants(f.Constants)
+	if err != nil {
+		return registry.Variant{}, err
+	}
+	c, set := modes.Of(own), maps.Clone(f.Constants)
+	for _, k := range constants {
+		if k.Role == model.OfVariant && k.Name != own.Variants().Key() {
+			delete(set, k.Name)
+		}
+	}
+	v, err := models.As(own, c.Version, set)
+	if err == nil {
+		maps.Copy(v.Set, c.Constants(own, m))
+	}
+	return v, err
 }
 
 // designs returns the modes after that of a finite trace, the nearest first, and then the proposal.

@@ -137,6 +137,9 @@ func (r Rules) current(own *registry.Entry, f *traces.File) (Rules, error) {
 		given[v.Name] = v.Text
 	}
 	variant := cmp.Or(r.As, f.Constants[key])
+	if c, _, to := modeChange(own, f, r.As); to != nil {
+		variant = c.Version
+	}
 	assignments, err := names.Constants(own, variant, given)
 	if e, ok := errors.AsType[*names.SettingError](err); ok {
 		return r, &Refused{Rules{Set: []Value{{e.Name, e.Value}}}, e.Err.Error()}
@@ -201,7 +204,8 @@ func (r Rules) target(models registry.Models, own *registry.Entry, f *traces.Fil
 // names of the two sets of rules: their variants, or, where only constants
 // differ, the values of these.
 func (r Rules) names(own *registry.Entry, f *traces.File) [2]string {
-	if c, from, to := modeChange(own, f, r.As); from != nil {
+	c, from, to := modeChange(own, f, r.As)
+	if from != nil {
 		noun := " mode"
 		if c.ModeOf(own, f.Constants) == nil {
 			noun = " mode (changed)"
@@ -210,6 +214,9 @@ func (r Rules) names(own *registry.Entry, f *traces.File) [2]string {
 			r.As = to.Name + noun
 		}
 		return [2]string{from.Name + noun, r.String()}
+	}
+	if to != nil {
+		r.As = to.Name + " mode"
 	}
 	name := VersionName(own, f)
 	if m := modes.Of(own).ModeOfTrace(own, f); m != nil {

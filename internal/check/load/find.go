@@ -21,6 +21,9 @@ import (
 // Find reads the specs of the request and applies the overrides. It builds no model, so the targets
 // have no Entry or Job. If some spec files are invalid, Find returns the others with the error.
 func (l *Loader) Find() (*Selection, error) {
+	if err := l.refuseModeAsVersion(); err != nil {
+		return nil, err
+	}
 	found := &foundSpecs{overrides: l.Overrides}
 	read := l.read
 	if l.Question != nil {
@@ -142,7 +145,7 @@ func (l *Loader) warnOfUnreadModules(s *Selection) {
 // ProtocolVersion returns the model that has a version with the given name, and the
 // assignment that selects that version. A file of the same name hides the version.
 func (h Host) ProtocolVersion(name string) (model, assignment string, ok bool) {
-	if filetree.Existing(name) != "" {
+	if catalog, _, _ := h.Modes(); filetree.Existing(name) != "" || catalog.Mode(name) != nil {
 		return "", "", false
 	}
 	model, key, err := h.modelWithVersion(name)

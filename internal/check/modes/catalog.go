@@ -122,7 +122,6 @@ type Mode struct {
 	Heading       string   // a few words above its column
 	Ref           string   // the proposal that the mode adds to the previous one
 	Rule          string   // what that proposal requires, as a clause
-	Version       string   // what the protocol version of the same name models, if there is one
 	Warning       *Warning // qualifies a result in which the mode passes
 	Set           []Setting
 

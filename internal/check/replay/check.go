@@ -97,13 +97,13 @@ func ordinaryCheck(f *traces.File, spec *specfile.Spec, properties []string) dia
 }
 
 // isHistorical reports whether a change only selects a version from the history of a protocol.
-func isHistorical(own *registry.Entry, f *traces.File, r diagnose.Rules) bool {
+func isHistorical(own *registry.Entry, r diagnose.Rules) bool {
 	for _, v := range r.Set {
 		if r.As = v.Text; !names.IsVariantKey(own, v.Name) {
 			return false
 		}
 	}
-	return own.Profile(nil).Environment != nil && !diagnose.ChangesMode(own, f, r.As)
+	return own.Profile(nil).Environment != nil && modes.Of(own).Mode(r.As) == nil
 }
 
 // checkOfMode returns what mc check does for a changed mode, or what mc compare does if a theorem covers

@@ -437,6 +437,14 @@ func (m *moduleChange) addVersion(ctx context.Context, source *traces.Source) er
 		}
 		m.set[name] = version[name]
 	}
+	if catalog, _ := m.loader.ModuleModes(); catalog.Mode(m.as) != nil { // A mode also turns off the features of the later modes.
+		for _, s := range catalog.Mode(m.as).Set {
+			isOfOtherVersion := slices.Contains(unset[s.Name], m.trace.Constants[s.Name])
+			if isOfOtherVersion && m.set[s.Name] == "" {
+				m.set[s.Name] = s.Value
+			}
+		}
+	}
 	for _, name := range slices.Sorted(maps.Keys(unset)) {
 		if value := m.trace.Constants[name]; m.set[name] == "" && slices.Contains(unset[name], value) {
 			m.loader.Warnings.Warnf("version %s does not set %s, so the replay keeps %[2]s=%s of another version; use %s to change it", m.as, name, value, m.loader.Option("set"))

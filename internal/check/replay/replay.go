@@ -16,6 +16,7 @@ import (
 	"mc/internal/base/textenc"
 	"mc/internal/check/diagnose"
 	"mc/internal/check/load"
+	"mc/internal/check/modes"
 	"mc/internal/check/names"
 	"mc/internal/check/registry"
 	"mc/internal/check/regression"
@@ -184,7 +185,7 @@ func (j *judging) compareModel(ctx context.Context, l *load.Loader, s settings, 
 	if err != nil {
 		return nil, err
 	}
-	if version, err := own.Variants().Resolve(as); err == nil && version.Said != "" && !diagnose.ChangesMode(own, f, as) {
+	if version, err := own.Variants().Resolve(as); err == nil && version.Said != "" && modes.Of(own).Mode(as) == nil {
 		l.Notifyf("%s: %s", as, version.Said)
 	}
 	change := diagnose.Rules{As: as}
@@ -238,7 +239,7 @@ func (j *judging) compareModel(ctx context.Context, l *load.Loader, s settings, 
 	if isCurrent {
 		changed = changed.Current()
 	}
-	check.Historical = !isCurrent && isHistorical(own, f, change)
+	check.Historical = !isCurrent && isHistorical(own, change)
 	j.judge(ctx, l, c, changed, check)
 	if c.Verdict == explanation.StillFails && c.Remaining != nil { // The counterexample may need a higher bound.
 		changed.Set = c.Remaining.Constants

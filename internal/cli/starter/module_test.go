@@ -438,16 +438,14 @@ func TestCompareRejectsAConstraint(t *testing.T) {
 	mc(t, smallTable, judge.Inconclusive, "no complete cell.* Remove Small from the configuration")
 }
 
-func TestReplayNamesWhatAVersionKeeps(t *testing.T) {
+func TestReplayInEpochModeDropsTheELR(t *testing.T) {
 	testtier.Long(t)
 	project(t, "")
 	mc(t, "check -q "+module+" --set Replicas={b1,b2} --set MaxPowerFailures=2 --check CommittedNeverLost -o t.json", judge.Safety)
-	const warning = "version epoch does not set ElrEnabled"
-	if _, out := execute("replay t.json --as epoch"); !strings.Contains(out, warning) {
-		t.Errorf("the replay keeps the ELR silently:\n%s", out)
-	}
-	if _, out := execute("replay t.json --as epoch --set ElrEnabled=FALSE"); strings.Contains(out, warning) {
-		t.Errorf("unexpected warning:\n%s", out)
+	_, asMode := execute("replay t.json --as epoch")
+	_, asConstants := execute("replay t.json --as epoch --set ElrEnabled=FALSE")
+	if strings.Contains(asMode, "does not set") || !strings.Contains(asMode, "ElrEnabled=TRUE") || !strings.Contains(asConstants, "loses data too") {
+		t.Errorf("the replay keeps the ELR:\n%s\n%s", asMode, asConstants)
 	}
 }
 

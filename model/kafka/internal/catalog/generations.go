@@ -24,10 +24,10 @@ var Generations = []model.Variant{
 		"(ELR) can be elected when the ISR is empty (Kafka 4.1)."},
 }
 
-// truncationModes are the names under which the Go model and the TLA+ module both offer the two ways to truncate.
+// truncationModes are the names that stored specs and runs may have for two versions. On a command line, they name the modes.
 var truncationModes = []model.Variant{
-	{Name: "legacy", Of: "hw-truncation", Doc: "a follower truncates to its high watermark"},
-	{Name: "epoch", Of: "kip-101", Doc: "a follower truncates by leader epoch"},
+	{Name: "legacy", Of: "hw-truncation", Doc: "only a stored spec or run can use this name for the version"},
+	{Name: "epoch", Of: "kip-101", Doc: "only a stored spec or run can use this name for the version"},
 }
 
 // Variants lists the protocol versions and the Kafka releases.
