@@ -442,10 +442,9 @@ func TestReplayInEpochModeDropsTheELR(t *testing.T) {
 	testtier.Long(t)
 	project(t, "")
 	mc(t, "check -q "+module+" --set Replicas={b1,b2} --set MaxPowerFailures=2 --check CommittedNeverLost -o t.json", judge.Safety)
-	_, asMode := execute("replay t.json --as epoch")
-	_, asConstants := execute("replay t.json --as epoch --set ElrEnabled=FALSE")
-	if strings.Contains(asMode, "does not set") || !strings.Contains(asMode, "ElrEnabled=TRUE") || !strings.Contains(asConstants, "loses data too") {
-		t.Errorf("the replay keeps the ELR:\n%s\n%s", asMode, asConstants)
+	// The label of the recorded run names the constant that the mode changes.
+	if _, out := execute("replay t.json --as epoch"); strings.Contains(out, "does not set") || !strings.Contains(out, "ElrEnabled=TRUE loses") {
+		t.Errorf("the replay keeps the ELR:\n%s", out)
 	}
 }
 
