@@ -18,7 +18,7 @@ import (
 // unreachable goal that such an event reaches. Its walks and searches can miss a trace, so a miss adds nothing.
 func (c *Checker) tryRoutineEvents(ctx context.Context, q request, r *report.Report) error {
 	out, catalog := r.Outcome, modes.Of(q.Entry)
-	if catalog == nil || out.Script != nil {
+	if catalog == nil || q.Spec.Script() != nil {
 		return nil
 	}
 	open := c.openToRoutineEvents(q, out)

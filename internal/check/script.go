@@ -13,6 +13,7 @@ import (
 	"mc/internal/check/diagnose"
 	"mc/internal/check/modes"
 	"mc/internal/report"
+	"mc/traces"
 	"mc/traces/explanation"
 	"mc/traces/explanation/page"
 )
@@ -21,13 +22,17 @@ import (
 // for nothing else asks about them, so if it violates one, observeScript instead returns them for the caller to judge.
 func (c *Checker) observeScript(ctx context.Context, q request, r *report.Report) (guarantees []report.Property, err error) {
 	catalog, script := modes.Of(q.Entry), r.Outcome.Script
-	if catalog == nil || script == nil {
+	if catalog == nil || q.Spec.Script() == nil {
+		return nil, nil
+	}
+	mode, origin := q.Job.Spec.Mode, &traces.File{Spec: q.Job.Spec, Constants: q.Job.Set}
+	if s := catalog.ScenarioIn(mode, q.Entry, q.Job.Set, ""); s != nil && mode != "" && catalog.ModeOfTrace(q.Entry, origin) != nil {
+		r.Subject.Setup = strings.Join(s.Sizes(), ", ")
+	}
+	if script == nil { // The check has searched every timing.
 		return nil, nil
 	}
 	run := script.Trace
-	if s := catalog.ScenarioIn(run.Spec.Mode, q.Entry, q.Job.Set, ""); s != nil && run.Spec.Mode != "" && catalog.ModeOfTrace(q.Entry, run) != nil {
-		r.Subject.Setup = strings.Join(s.Sizes(), ", ")
-	}
 	if ctx.Err() != nil && !r.Met() { // The check has failed anyway, and each further trace takes as long as a replay.
 		r.Notes = append(r.Notes, "mc stopped before it observed the guarantees that the script does not check")
 		return nil, nil

@@ -29,6 +29,7 @@ type checkCommand struct {
 	Model string   `placeholder:"NAME" help:"Check a built-in model with its default settings instead of a spec file (see mc list models)."`
 
 	overrideFlags
+	AnyTiming bool `help:"For a script, search every run that has its writes and faults in their order, instead of running its one timing."`
 
 	Workers   int           `placeholder:"N" help:"Number of worker threads. Results are the same for any number. Default: one per CPU."`
 	Memory    report.Size   `placeholder:"SIZE" help:"Memory limit, such as 4GiB. Default: up to 75% of the available memory."`
@@ -103,6 +104,7 @@ func (c *checkCommand) newRequest() load.Request {
 		Memory: uint64(c.Memory), MaxDepth: c.MaxDepth, MaxStates: c.MaxStates, Timeout: time.Duration(c.Timeout),
 		Continue: c.Continue, Coverage: c.Coverage, Sums: c.Digests,
 		Dir: c.Dir, Resume: c.Resume, Checkpoint: time.Duration(c.Interval), Keep: true}
+	req.AnyTiming = c.AnyTiming
 	req.Runtime, req.NoCompile, req.Minimize = c.runtime(c.Seed, c.NoDeadlock), c.NoCompile, c.Minimize
 	req.Choices = load.Choices{Strict: c.Strict, Widen: c.widening(), ListsBugs: c.listsBugs(),
 		AllFixes: c.JSON || len(c.Report) > 0 || c.Dir != ""} // A saved verdict serves every view.

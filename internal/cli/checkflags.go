@@ -46,6 +46,9 @@ func (c *checkCommand) validateTargets(env *environment, targets []load.Target) 
 			scripts++
 		}
 	}
+	if c.AnyTiming && scripts == 0 && len(targets) > 0 {
+		return usage("--any-timing applies only to scripts, and %s has no steps; a search already tries every timing", targets[0].Spec.Name)
+	}
 	if scripts > 0 && scripts == len(targets) {
 		if err := c.dropSearchFlags(env, targets); err != nil {
 			return err
@@ -68,6 +71,7 @@ func (c *checkCommand) validateTargets(env *environment, targets []load.Target) 
 // gets a warning. A flag that asks for more results is an error, unless a filter removed the searches.
 func (c *checkCommand) dropSearchFlags(env *environment, scripts []load.Target) error {
 	o, script := &c.asked.Search, scripts[0].Spec.Name
+	searchesTimings := slices.ContainsFunc(scripts, func(t load.Target) bool { return t.Spec.AnyTiming })
 	for _, flag := range []struct {
 		name  string
 		given bool
@@ -79,6 +83,7 @@ func (c *checkCommand) dropSearchFlags(env *environment, scripts []load.Target) 
 	} {
 		switch {
 		case !flag.given:
+		case searchesTimings && slices.Contains([]string{"--max-states", "--timeout", "--memory"}, flag.name):
 		case slices.Contains([]string{"--continue", "--coverage", "--widen"}, flag.name) && c.ChangedSince == "" && c.Shard.Whole():
 			return usage("%s applies only to searches, but %s is a script with fixed steps; remove the flag", flag.name, script)
 		case flag.name == "--timeout" || flag.name == "--memory":

@@ -67,6 +67,7 @@ type result struct {
 	Checkpoint           string                        `json:"checkpoint,omitempty"` // the directory in which the run can be resumed
 	Warnings             []string                      `json:"warnings,omitempty"`
 	Script               *script                       `json:"script,omitempty"` // what was played; the counts above are 0 then
+	Timing               *Timing                       `json:"timing,omitempty"`
 	Observed             []explanation.ObservationJSON `json:"observed,omitempty"`
 	explanation.TraceJSON
 	Trace json.RawMessage `json:"trace,omitempty"`
@@ -179,6 +180,7 @@ func (r *Report) result(encoder *jsonsplice.Encoder) (out result, err error) {
 	if slices.ContainsFunc(o.Properties, func(p Property) bool { return p.Kind.Temporal() }) {
 		out.Searches = o.Searches
 	}
+	out.Timing = o.Timing
 	if sc := o.Script; sc != nil {
 		out.Script, out.States.Levels = &script{sc.Steps, sc.Actions}, []uint64{}
 		out.Observed = explanation.ObservedJSON(sc.observed())

@@ -199,7 +199,9 @@ func (r *Report) Unfired() (names []string) {
 
 // Warnings are what a reader of the verdict has to know beside it.
 func (r *Report) Warnings() (lines []string) {
-	lines = r.cuts()
+	if lines = r.cuts(); r.Outcome.Timing != nil {
+		lines = r.Outcome.timingAdvice()
+	}
 	if names := r.Unfired(); len(names) > 0 {
 		scope := deadactions.AnyState
 		isWider := func(p Property) bool { return p.Wider != nil }

@@ -24,6 +24,9 @@ func (t *writer) statistics() {
 	case o.Script != nil && t.style.Verbose:
 		t.Printf("The script ran %s (%s in the model); other interleavings were not checked.\n", english.Count(o.Script.Steps, "step"), english.Count(o.Script.Actions, "action"))
 	case o.Script != nil, t.brief() && t.Trace() != nil:
+	case o.Timing != nil && t.Trace() != nil && !t.style.Verbose:
+	case o.Timing != nil:
+		t.Printf("mc searched %s with these events.\n", english.Count(o.States.Distinct, "state"))
 	case o.Cited:
 		t.Printf("mc has searched only a part of these bounds. For a complete search, set the number of records.\n")
 	case t.brief() && t.labels.Scope != nil && o.Exhaustive && !t.ViolatedBeyond:
@@ -36,11 +39,11 @@ func (t *writer) statistics() {
 	}
 	if o.Coverage != nil {
 		t.coverage()
-	} else if t.style.Verbose && o.Script == nil {
+	} else if t.style.Verbose && o.Script == nil && o.Timing == nil {
 		t.Printf("\n")
 		t.actions()
 	}
-	if t.style.Verbose && o.Script == nil {
+	if t.style.Verbose && o.Script == nil && o.Timing == nil {
 		if t.Printf("\nnew states per depth: %v\n", o.States.Levels); len(o.Sums) > 0 {
 			t.Printf("digests per depth: %v\n", o.Sums)
 		}

@@ -5,6 +5,9 @@ package profile
 type Environment struct {
 	// Events names the actions that are events, in addition to those that the model marks as faults.
 	Events []string
+	// Required names the events that protect data or change a setting. A search of every timing of a script
+	// may omit any other event, but it never continues a run without one of these.
+	Required []string
 	// Write is the event that writes a record, which no version may prevent.
 	Write string
 	// Instead lists the events that replace an action in a version that lacks it.

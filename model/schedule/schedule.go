@@ -87,6 +87,15 @@ type Run[S comparable] struct {
 	Clocked bool
 	Failure *Failure  // nil: everything was as expected
 	Skipped []Failure // the optional steps that were impossible or had another result
+
+	// Rejected lists the requests of clients that have changed nothing, because they got an error.
+	Rejected []Request
+}
+
+// Request is the action that a client has asked for.
+type Request struct {
+	Action model.Action
+	After  int // the number of actions that the run had taken
 }
 
 // Language is how a model plays scripts.
@@ -159,6 +168,9 @@ type Failure struct {
 	Command string
 	Misses  []Miss
 	Reason  string // why the command could not be carried out; Misses is empty
+
+	// HasNoEvent says that the command asks only for steps of the protocol, and for no write, fault or request.
+	HasNoEvent bool
 }
 
 // Miss is one thing that was not seen as wanted.

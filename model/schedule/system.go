@@ -72,7 +72,8 @@ func convertRun[From, To comparable](run *Run[From], convert func(From) To) *Run
 	if run == nil {
 		return nil
 	}
-	out := &Run[To]{Start: convert(run.Start), Labels: run.Labels, Clocked: run.Clocked, Failure: run.Failure, Skipped: run.Skipped}
+	out := &Run[To]{Start: convert(run.Start), Labels: run.Labels, Clocked: run.Clocked, Failure: run.Failure, Skipped: run.Skipped,
+		Rejected: run.Rejected}
 	for _, t := range run.Taken {
 		out.Taken = append(out.Taken, Taken[To]{t.Action, convert(t.After), t.Step, t.At, t.Words})
 	}

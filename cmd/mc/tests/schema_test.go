@@ -197,11 +197,12 @@ func specProperties(t *testing.T) map[string]*jsonschema.Schema {
 			"states": positive("Maximum number of distinct states. Unlike a time limit, a state limit gives the same result on every machine."),
 			"depth":  positive("Maximum search depth."),
 		}},
-		"liveness": {Type: "array", Description: "Liveness properties that are relevant to this spec but that it does not check. mc reminds you to check them separately.", Items: &jsonschema.Schema{Enum: words(livenessClaims(t))}},
-		"fairness": text("The fairness assumption for liveness checks, which says which actions must eventually run. Use `none` to assume no fairness."),
-		"refs":     texts("The KIPs and tickets that the spec is about."),
-		"steps":    {Type: "array", Description: "A script: a fixed sequence of steps that mc runs instead of searching. Each step has one command and optional assertions about the resulting state.", Items: &jsonschema.Schema{Types: []string{"object", "string"}}},
-		"exported": {Type: "boolean", Description: "Marks a script that `mc show --format script` wrote. It keeps the bounds of its mode or version unless its steps need others. A failed step then gives exit code 3 instead of 1."},
+		"liveness":   {Type: "array", Description: "Liveness properties that are relevant to this spec but that it does not check. mc reminds you to check them separately.", Items: &jsonschema.Schema{Enum: words(livenessClaims(t))}},
+		"fairness":   text("The fairness assumption for liveness checks, which says which actions must eventually run. Use `none` to assume no fairness."),
+		"refs":       texts("The KIPs and tickets that the spec is about."),
+		"steps":      {Type: "array", Description: "A script: a fixed sequence of steps that mc runs instead of searching. Each step has one command and optional assertions about the resulting state.", Items: &jsonschema.Schema{Types: []string{"object", "string"}}},
+		"any_timing": {Type: "boolean", Description: "Makes a script a search of every run that has its writes and faults in their order, as the flag `--any-timing` does."},
+		"exported":   {Type: "boolean", Description: "Marks a script that `mc show --format script` wrote. It keeps the bounds of its mode or version unless its steps need others. A failed step then gives exit code 3 instead of 1."},
 		"clock": {Type: "object", AdditionalProperties: text("A duration, such as 30s."), Description: "Makes a script simulate time, and sets its timeouts. " +
 			"The script reference explains the keys: `lag`, `check`, `session`, `fetch_wait`, `checkpoint` and `request`."},
 	}

@@ -190,14 +190,7 @@ func (c Change) with(assignments ...map[string]string) map[string]string {
 	if c.Entry.Module() != nil {
 		return nil
 	}
-	set := map[string]string{}
-	constants, _ := c.Entry.Constants(c.Set) // The search reports the error.
-	for _, k := range constants {
-		if k.Switch && c.Entry.Profile(nil).IsTuning(k.Name) {
-			set[k.Name] = "on"
-		}
-	}
-	return collect.Merged(set, c.Set, collect.Merged(assignments...))
+	return collect.Merged(c.Entry.Reductions(c.Set), c.Set, collect.Merged(assignments...))
 }
 
 // Finite returns m in a form whose search can end. The model of a script may have infinitely many states.

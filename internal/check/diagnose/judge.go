@@ -14,6 +14,7 @@ import (
 	"mc/internal/base/budget"
 	"mc/internal/base/english"
 	"mc/internal/check/registry"
+	"mc/internal/check/timing"
 	"mc/internal/report"
 	"mc/model"
 	"mc/model/transition"
@@ -216,7 +217,7 @@ func (t *trial) searchSameFaults(ctx context.Context) (j Judgement, decided bool
 	if sys == nil {
 		return j, false
 	}
-	events := newSchedule(sys, t.env, steps)
+	events := timing.Of(sys, t.env, timing.StepsOf(steps))
 	if events == nil {
 		return j, false
 	}
@@ -227,27 +228,28 @@ func (t *trial) searchSameFaults(ctx context.Context) (j Judgement, decided bool
 		limit = int(t.maxStates)
 	}
 	progress := t.newProgress(sys)
-	events.observe = progress.observe
-	r, err := events.searchReduced(ctx, properties, limit)
-	t.visited += events.visited
+	search := timing.Search{Schedule: events, Properties: properties, MaxStates: limit, StopAtFirst: true, Observe: progress.observe}
+	r, err := search.RunReduced(ctx, sys)
+	t.visited += r.Visited
+	first, violated := r.Findings[0], r.FirstTrace()
 	switch {
 	case err != nil:
 		return searchFailed(err), true
-	case r.path != nil:
-		return t.failureOf(sys, set, r), true
-	case r.waived != "":
-		return inconclusive(f.Property.Name + " is waived " + r.waived), true
-	case !r.complete && len(progress.missing) == 0:
+	case violated >= 0:
+		return t.failureOf(sys, set, properties[violated], r.Findings[violated].Path), true
+	case first.Waived != "":
+		return inconclusive(f.Property.Name + " is waived " + first.Waived), true
+	case !r.Complete && len(progress.missing) == 0:
 		return t.beyondLimit(limit)
-	case !r.complete:
+	case !r.Complete:
 		return inconclusive(progress.missing[0].Without + " within the limit of the search"), true
 	case len(progress.missing) > 0:
 		return switchedOff(progress.missing[0].Without), true
 	}
-	evidence := fmt.Sprintf("No run with these faults violates %s (%s).", f.Property.Name, english.Count(r.states, "state"))
-	disabled, _ := t.disabledAction(r.taken)
-	decided = t.isMitigation || r.applies && disabled == "" && !t.mayHaveOtherEvents()
-	return Judgement{Verdict: explanation.Fixed, States: uint64(r.states), evidence: evidence}, decided
+	evidence := fmt.Sprintf("No run with these faults violates %s (%s).", f.Property.Name, english.Count(r.States, "state"))
+	disabled, _ := t.disabledAction(r.Actions)
+	decided = t.isMitigation || first.Applies && disabled == "" && !t.mayHaveOtherEvents()
+	return Judgement{Verdict: explanation.Fixed, States: uint64(r.States), evidence: evidence}, decided
 }
 
 // mayHaveOtherEvents reports whether an edit may have renamed or split the events of the trace, so that its schedule omits them.
@@ -279,12 +281,12 @@ func (t *trial) safetyModel(ctx context.Context, set map[string]string) (_ *tran
 }
 
 // failureOf records the violation that a search under a schedule has found.
-func (t *trial) failureOf(sys *transition.System, set map[string]string, r runs) Judgement {
+func (t *trial) failureOf(sys *transition.System, set map[string]string, p *transition.Property, path *transition.Path) Judgement {
 	if module := t.Entry.Module(); module != nil {
 		set = module.Constants()
 	}
-	f, err := traces.RecordSystem(sys, r.path, traces.Meta{MC: t.trace.MC, Spec: t.spec(), Constants: set,
-		Without: t.trace.Without, Property: r.violated, Verdict: t.trace.Verdict})
+	f, err := traces.RecordSystem(sys, path, traces.Meta{MC: t.trace.MC, Spec: t.spec(), Constants: set,
+		Without: t.trace.Without, Property: sys.WholeName(p), Verdict: t.trace.Verdict})
 	if err != nil {
 		return searchFailed(err)
 	}

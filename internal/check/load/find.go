@@ -176,6 +176,7 @@ func (l *Loader) specOfRelease() (*specfile.Spec, error) {
 }
 
 func (l *Loader) newTarget(spec *specfile.Spec, origin Origin, o Overrides) (Target, error) {
+	o.AnyTiming = o.AnyTiming && spec.Script() != nil // The searches of a suite try every timing anyway.
 	t := Target{Spec: spec, Origin: origin, Overrides: o, Choices: l.Choices, Warnings: l.Warnings, written: spec.Clone()}
 	if err := l.selectModuleParameters(spec, &t.Overrides); err != nil {
 		return t, err

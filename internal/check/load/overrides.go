@@ -39,6 +39,7 @@ type Overrides struct {
 	Goal             []string `json:"goal,omitempty"`
 	EventuallyAlways []string `json:"eventually_always,omitempty"`
 
+	AnyTiming  bool   `json:"any_timing,omitempty"` // applies only to scripts
 	Deadlock   bool   `json:"deadlock,omitempty"`
 	NoDeadlock bool   `json:"no_deadlock,omitempty"`
 	Fairness   string `json:"fairness,omitempty"`
@@ -76,7 +77,7 @@ func (o Overrides) addsProperties() bool {
 
 // changesResults reports whether the results that a spec expects may no longer apply.
 func (o Overrides) changesResults() bool {
-	return len(o.Set)+len(o.Without) > 0 || o.Config != "" || o.Mode+o.Release != "" || o.Fairness != "" || o.HasPredicates()
+	return len(o.Set)+len(o.Without) > 0 || o.Config != "" || o.Mode+o.Release != "" || o.Fairness != "" || o.HasPredicates() || o.AnyTiming
 }
 
 // requirements returns the expectations that no override cancels. A goal that must be unreachable
@@ -151,6 +152,10 @@ func (l *Loader) apply(o Overrides, s *specfile.Spec) error {
 	for _, action := range o.Without {
 		s.Without = append(s.Without, action)
 		s.Override("without."+action, l.Option("without", action))
+	}
+	if o.AnyTiming {
+		s.AnyTiming = true
+		s.Override("any_timing", l.Option("any-timing"))
 	}
 	if o.Fairness != "" {
 		s.Fairness = o.Fairness
@@ -262,7 +267,7 @@ func (l *Loader) resolveSpec(models *suite.Suite, s *specfile.Spec) (*registry.E
 
 // checkedProperties returns the properties that a resolved spec lists, or else the defaults of its model.
 func checkedProperties(entry *registry.Entry, s *specfile.Spec) (list []string, err error) {
-	if s.Check != nil || s.Script() != nil {
+	if s.Check != nil || s.Script() != nil && !s.AnyTiming {
 		return s.Check, nil
 	}
 	vocabulary, err := entry.Vocabulary(s.Constants())

@@ -264,9 +264,13 @@ func (e *Entry) search(ctx context.Context, job Job) (_ *report.Outcome, err err
 	var r *explorer.Result[transition.State]
 	doubts, isCoarse := job.Doubts, false
 	doubts.Suspected, job.Options = nil, withConstants(job.Options, in.Settings)
-	if ctx = transition.WithDoubts(ctx, &doubts); job.Method == Ordinary {
+	var timings *timingSearch
+	switch ctx = transition.WithDoubts(ctx, &doubts); job.Method {
+	case Ordinary:
 		r, err = explorer.CheckSystem(ctx, readonly.WatchUnlessBuiltIn(m), job.Options)
-	} else {
+	case AnyTiming:
+		r, timings, err = searchTimings(ctx, readonly.WatchUnlessBuiltIn(m), job)
+	default:
 		r, isCoarse, err = searchReduced(ctx, readonly.WatchUnlessBuiltIn(m), job)
 	}
 	if err != nil {
@@ -330,6 +334,7 @@ func (e *Entry) search(ctx context.Context, job Job) (_ *report.Outcome, err err
 		}
 		out.Omitted = moduleOmissions(m, job, !r.Complete)
 	}
+	timings.describe(out)
 	if err := explainMismatch(m, r, job, out); err != nil {
 		return nil, err
 	}

@@ -3,7 +3,7 @@ package registry
 // A Method is a way to search.
 type Method int
 
-// The methods. Only Ordinary and FairCycles can both prove and refute a property.
+// The methods. Only Ordinary, FairCycles and AnyTiming can both prove and refute a property.
 const (
 	Ordinary         Method = iota // visits every state, in the order that the options name
 	Coarse                         // searches the coarse model, which can show only that invariants hold
@@ -12,6 +12,7 @@ const (
 	AfterReplication               // is FairCycles after every record is written and replicated
 	AfterActions                   // is FairCycles after the job's Prefix
 	AfterLastFault                 // is AfterActions without further faults
+	AnyTiming                      // tries the runs that the job's Schedule allows; see package timing
 )
 
 // Shortest reports whether the job finds shortest traces.

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"mc/explorer"
+	"mc/internal/check/timing"
 	"mc/model"
 	"mc/model/schedule"
 	"mc/model/transition"
@@ -125,6 +126,9 @@ type Job struct {
 
 	Method Method
 	Prefix []string // the actions of AfterActions and AfterLastFault, as a trace writes them
+
+	// Schedule has the events of AnyTiming. A script supplies its own.
+	Schedule *timing.Schedule
 
 	// Doubts has the audits that earlier searches of the same rules have failed.
 	Doubts transition.Doubts

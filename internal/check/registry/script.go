@@ -44,7 +44,15 @@ func (e *Entry) ScriptDefaults(sc schedule.Script) map[string]string {
 }
 
 // Play carries a script out and evaluates the properties along its run.
-func (e *Entry) Play(job Job, sc schedule.Script) (_ *report.Outcome, err error) {
+func (e *Entry) Play(job Job, sc schedule.Script) (*report.Outcome, error) {
+	p, err := e.play(job, sc)
+	if p == nil {
+		return nil, err
+	}
+	return &p.out, err
+}
+
+func (e *Entry) play(job Job, sc schedule.Script) (_ *played, err error) {
 	defer e.guard(&err)
 	in, err := e.Instantiate(job.Set, job.Without)
 	if err != nil {
@@ -75,7 +83,7 @@ func (e *Entry) Play(job Job, sc schedule.Script) (_ *report.Outcome, err error)
 	if run.Skipped != nil && p.out.Verdict != model.Violated { // A counterexample needs none of those steps.
 		p.out.Omitted = append(p.out.Omitted, skippedSteps(run.Skipped))
 	}
-	return &p.out, err
+	return p, err
 }
 
 // deviation says in what way an optional step failed.

@@ -44,6 +44,7 @@ func keys(s *Spec) map[string]reader {
 		"clock":    clock(&s.Clock),
 		"exported": boolean(&s.Exported),
 
+		"any_timing":        boolean(&s.AnyTiming),
 		"eventually_always": questions(&s.Questions, predicate.Question{EventuallyAlways: true}),
 	}
 }

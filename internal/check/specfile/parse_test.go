@@ -87,7 +87,7 @@ func TestCheckNone(t *testing.T) {
 // be complained of in its own place.
 func TestComplaints(t *testing.T) {
 	for line, want := range map[string]string{
-		"paint: red":                          `x.yaml:3:1: unknown key "paint"; valid keys are about, check,`,
+		"paint: red":                          `x.yaml:3:1: unknown key "paint"; valid keys are about, any_timing, check,`,
 		"modle: m":                            `x.yaml:3:1: unknown key "modle", did you mean "model"?`,
 		"name: y":                             `x.yaml:3:1: key "name" is repeated`,
 		"title: [a]":                          `x.yaml:3:8: title must be text, got a list`,

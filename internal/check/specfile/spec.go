@@ -97,6 +97,9 @@ type Spec struct {
 	Steps []schedule.Step
 	Clock map[string]time.Duration
 
+	// AnyTiming makes a script a search of every run that has its writes and faults in their order.
+	AnyTiming bool
+
 	// Exported marks the script of a trace. It keeps the bounds of its mode or version if its
 	// steps allow that, and a failed step makes it inconclusive.
 	Exported bool

@@ -21,9 +21,13 @@ func Job(s *specfile.Spec, o explorer.Options, version string) registry.Job {
 	if o.Dir != "" || o.Result != "" {
 		o.Identity, o.Revision = identity(s), revision(s)
 	}
+	method := registry.Ordinary
+	if s.AnyTiming {
+		method = registry.AnyTiming
+	}
 	return registry.Job{
 		Spec:    traces.Spec{Name: s.Name, Title: s.Title, Hash: s.Hash, Refs: s.Refs, Mode: s.Mode},
-		Version: version, Set: s.Constants(), Without: s.Without, Options: o,
+		Version: version, Set: s.Constants(), Without: s.Without, Options: o, Method: method,
 	}
 }
 
@@ -32,7 +36,9 @@ func Run(ctx context.Context, entry *registry.Entry, s *specfile.Spec, job regis
 	if err := tlaload.RefuseProof(s); err != nil {
 		return nil, err
 	}
-	if sc := s.Script(); sc != nil {
+	if sc := s.Script(); sc != nil && s.AnyTiming {
+		return entry.PlayAnyTiming(ctx, job, *sc)
+	} else if sc != nil {
 		return entry.Play(job, *sc)
 	}
 	return entry.Check(ctx, job)

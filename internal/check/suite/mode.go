@@ -46,6 +46,13 @@ func (r *resolver) mode(entry *registry.Entry) {
 	}
 }
 
+// checkGuarantees makes a script with any timing check the guarantees of its model, unless it names properties.
+func (r *resolver) checkGuarantees(entry *registry.Entry) {
+	if c := modes.Of(entry); c != nil && r.spec.AnyTiming && r.spec.Check == nil && len(r.problems) == 0 {
+		r.spec.Check, r.spec.ChecksDefaults = c.Properties(entry, r.spec.Constants()), true
+	}
+}
+
 // renameCommands gives the commands of a script the meaning that they have with the mode key.
 // Without that key, it warns at the first use of each such command.
 func (r *resolver) renameCommands(entry *registry.Entry) {

@@ -122,6 +122,7 @@ func (r *resolver) refuseGoFeatures() {
 		given        bool
 	}{
 		{"steps", "replay a saved trace instead", spec.Steps != nil || spec.Clock != nil || spec.Exported},
+		{"any_timing", "write a script of the Go model, and replay it on the module", spec.AnyTiming},
 		{"init", "edit the initial predicate instead", spec.Init != nil},
 		{"fairness", "put the fairness conditions in the SPECIFICATION, or write fair before a PlusCal process", spec.Fairness != ""},
 		{"liveness", "list the property under PROPERTY in the configuration", spec.Liveness != nil},

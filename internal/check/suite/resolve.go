@@ -104,6 +104,7 @@ func (s *Suite) resolveModel(spec *specfile.Spec, keepsBounds bool) (*registry.E
 		return nil, spec.Complain("model", "the template of %s wraps a model of mc, but builds it neither with its defaults nor with the constants under set; "+
 			"copy the original template, and then replace its fields", spec.Model)
 	}
+	r.checkGuarantees(entry)
 	r.check()
 	r.expect()
 	r.without()
@@ -158,9 +159,12 @@ func (r *resolver) script(entry *registry.Entry) {
 		if r.spec.Exported {
 			r.complain("exported", "exported applies only to scripts, but this spec has no steps; remove exported")
 		}
+		if r.spec.AnyTiming {
+			r.complain("any_timing", "any_timing applies only to scripts, but this spec has no steps; remove it")
+		}
 		return
 	}
-	if r.spec.Limits != (specfile.Limits{}) {
+	if r.spec.Limits != (specfile.Limits{}) && !r.spec.AnyTiming {
 		r.warn("limits", "limits have no effect on a script")
 	}
 	r.renameCommands(entry)
@@ -480,7 +484,7 @@ func (r *resolver) expect() {
 // checked reports whether the run decides p.
 func (r *resolver) checked(p registry.Property) bool {
 	if r.spec.Check == nil {
-		if r.spec.Script() != nil {
+		if r.spec.Script() != nil && !r.spec.AnyTiming {
 			return false // a script is held against what it names
 		}
 		return !p.OnRequest

@@ -37,6 +37,9 @@ func Flags(o load.Overrides) string { return program.Join(overrideArgs(o)...) }
 
 func overrideArgs(o load.Overrides) []string {
 	args := slices.Concat(flag("--config", o.Config), flag("--library", o.Library...))
+	if o.AnyTiming {
+		args = append(args, "--any-timing")
+	}
 	if o.NoDeadlock {
 		args = append(args, "--no-deadlock")
 	}

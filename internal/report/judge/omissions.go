@@ -63,6 +63,7 @@ const (
 	SkippedControl       OmissionKind = "skipped-control"       // a control of the spec did not run
 	SkippedGridPoint     OmissionKind = "skipped-grid-point"    // a point of the spec's grid was not searched
 	SkippedStep          OmissionKind = "skipped-step"          // a step of a script is impossible in the selected version
+	SkippedEvent         OmissionKind = "skipped-event"         // the search of every timing lacks an event of its script or incident
 	UntakenAction        OmissionKind = "untaken-action"        // no search takes an action that an edit adds to a built-in module
 	SkippedFairness      OmissionKind = "skipped-fairness"      // a fairness condition was not evaluated in every state
 	AlteredTranslation   OmissionKind = "altered-translation"   // a PlusCal translation changes its algorithm's meaning

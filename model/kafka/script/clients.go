@@ -41,6 +41,9 @@ func produce(x *Player, a args) error {
 	}
 	if x.outcome.errored = x.refusesProduce(int(l), acks, x.Now().Used.Values()+1); x.outcome.errored != "" {
 		x.remark(fmt.Sprintf("A producer then sends %s with acks=%s to %s, which rejects the request with %s. Nothing is written.", cmp.Or(strings.Join(given, ", "), "a record"), word, name(l), x.outcome.errored))
+		for range min(count, kafka.Capacity) {
+			x.reject("Produce", l, acks)
+		}
 		return nil
 	}
 	from := x.Now().Brokers[l].Log.End
@@ -73,6 +76,7 @@ func retry(x *Player, a args) error {
 		}
 		if x.outcome.errored = x.refusesProduce(int(l), acks, v); x.outcome.errored != "" {
 			x.remark(fmt.Sprintf("The producer then resends %s to %s, which rejects the request with %s. Nothing is written.", label, name(l), x.outcome.errored))
+			x.reject("Retry", l, acks, uint8(v))
 			return nil
 		}
 		if err := x.must("Retry", l, acks, uint8(v)); err != nil {

@@ -10,6 +10,7 @@ import (
 	"mc/model/kafka/internal/catalog"
 	"mc/model/kafka/internal/driver"
 	"mc/model/schedule"
+	"mc/model/transition"
 )
 
 // Language is how the Kafka model plays scripts.
@@ -48,6 +49,8 @@ type Player struct {
 	// on its own then.
 	until func() bool
 	seen  bool
+
+	rejected []schedule.Request
 
 	// What became of the last command.
 	outcome outcome
@@ -134,13 +137,13 @@ func playWith(m *model.Model[kafka.State], v model.Values, sc schedule.Script, i
 		}
 		run.Skipped = append(run.Skipped, *failure)
 	}
-	run.Taken, run.Labels = x.Taken, x.labels.byName()
+	run.Taken, run.Labels, run.Rejected = x.Taken, x.labels.byName(), x.rejected
 	return run, nil
 }
 
 // play carries out one step and looks for what it expects.
 func (x *Player) play(step schedule.Step) *schedule.Failure {
-	f := &schedule.Failure{Step: x.Step, Command: step.Command.String()}
+	f := &schedule.Failure{Step: x.Step, Command: step.Command.String(), HasNoEvent: x.hasNoEvent(step.Command)}
 	if f.Reason = x.carryOut(step); f.Reason != "" {
 		return f
 	}
@@ -161,6 +164,23 @@ func (x *Player) play(step schedule.Step) *schedule.Failure {
 		return f
 	}
 	return nil
+}
+
+// hasNoEvent reports whether a command asks only for steps of the protocol.
+func (x *Player) hasNoEvent(c schedule.Command) bool {
+	command, ok := find(meant(c).Name)
+	if !ok {
+		return false
+	}
+	i, events := x.Model.Rule(command.action), transition.Of(x.Model).Profile().Environment.Events
+	return i < 0 || !x.Model.Rules[i].Fault && !slices.Contains(events, command.action)
+}
+
+// reject records a request that has got an error.
+func (x *Player) reject(rule string, args ...uint8) {
+	if a, ok := x.action(rule, args); ok {
+		x.rejected = append(x.rejected, schedule.Request{Action: a, After: len(x.Taken)})
+	}
 }
 
 // carryOut takes the step's command. It says what is wrong if that is refused,

@@ -1,6 +1,6 @@
-package diagnose
+package timing
 
-// This file stores the states of a search with the same faults.
+// This file stores the states of one stage of a search.
 
 import (
 	"bytes"
@@ -45,8 +45,8 @@ func (v *visitedStates) load(buffer transition.Ptr, n int) {
 	copy(v.sys.Bytes(buffer), v.set.BytesAt(n))
 }
 
-// path returns the trace from an initial state to state n.
-func (v *visitedStates) path(n int) *transition.Path {
+// path returns the trace to state n from a state without a parent, and the number of that state.
+func (v *visitedStates) path(n int) (_ *transition.Path, root int) {
 	chain, buffer := v.set.Chain(n), v.sys.New()
 	v.load(buffer, chain[0])
 	path := &transition.Path{Start: v.sys.State(buffer)}
@@ -55,5 +55,5 @@ func (v *visitedStates) path(n int) *transition.Path {
 		v.load(buffer, n)
 		path.Steps = append(path.Steps, transition.Transition{Action: action, After: v.sys.State(buffer)})
 	}
-	return path
+	return path, chain[0]
 }

@@ -1,11 +1,10 @@
-package diagnose
+package timing
 
 import (
 	"testing"
 
 	"mc/internal/tla"
 	"mc/model/profile"
-	"mc/traces"
 )
 
 // A step that an earlier release named Next may be any event.
@@ -16,10 +15,10 @@ func TestFormerNameHasNoSchedule(t *testing.T) {
 	}
 	sys := module.System()
 	env := &profile.Environment{Events: sys.ActionsNamed("Next")}
-	if newSchedule(sys, env, []traces.Event{{Rule: "Next"}}) != nil {
+	if Of(sys, env, []Event{{Rule: "Next"}}) != nil {
 		t.Error("a step with a former name has a schedule, which omits its event")
 	}
-	if newSchedule(sys, env, []traces.Event{{Rule: env.Events[0]}}) == nil {
+	if Of(sys, env, []Event{{Rule: env.Events[0]}}) == nil {
 		t.Errorf("the step %s has no schedule", env.Events[0])
 	}
 }

@@ -1,4 +1,4 @@
-package diagnose
+package timing
 
 import (
 	"errors"
@@ -35,7 +35,8 @@ func TestVisitedStatesAgreeWithTheFullSet(t *testing.T) {
 			if n, added, err := short.add(transition.PtrOf(&s), parent, action); n != want || added != isNew || err != nil {
 				t.Fatalf("%d bytes: add(%v) = %d, %t, %v; want %d, %t", used, s, n, added, err, want, isNew)
 			}
-			if diff := cmp.Diff(transition.TypedPath[paddedState](new(full.Path(want))), transition.TypedPath[paddedState](short.path(want))); diff != "" {
+			path, _ := short.path(want)
+			if diff := cmp.Diff(transition.TypedPath[paddedState](new(full.Path(want))), transition.TypedPath[paddedState](path)); diff != "" {
 				t.Fatalf("%d bytes: the path to state %d differs (-want +got):\n%s", used, want, diff)
 			}
 		}
@@ -50,7 +51,8 @@ func TestVisitedStatesKeepForgottenDetails(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := transition.TypedPath[paddedState](states.path(n)).Start; got != want {
+	path, _ := states.path(n)
+	if got := transition.TypedPath[paddedState](path).Start; got != want {
 		t.Errorf("got %v, want %v", got, want)
 	}
 }

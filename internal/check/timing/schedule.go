@@ -1,0 +1,176 @@
+// Package timing searches the runs of a model that have only some given events, in their order.
+//
+// An event is a write, a fault or a request; see [profile.Environment]. Every other action is a step
+// of the protocol, and may occur at any time. The diagnosis of a counterexample, the check
+// of a script with any timing, and the replay of an incident on a module all use this one search.
+package timing
+
+import (
+	"slices"
+	"strings"
+
+	"mc/internal/base/tlatext"
+	"mc/model"
+	"mc/model/profile"
+	"mc/model/transition"
+	"mc/traces"
+)
+
+// Event is an action with its leading arguments.
+type Event struct {
+	Rule string
+	Args []string
+
+	// Required says that a run cannot omit the event and continue. It can still end before the event.
+	Required bool
+}
+
+// String returns the action and its arguments, as a script writes them after do.
+func (e Event) String() string { return strings.Join(append([]string{e.Rule}, e.Args...), " ") }
+
+// Schedule is the sequence of events that a run may have.
+type Schedule struct {
+	Events []Event
+
+	// Declared names the actions that are events, in addition to those that the model marks as faults.
+	Declared []string
+
+	// Start, if set, is a TLA+ predicate that selects the initial states.
+	Start string
+}
+
+// StepsOf returns the actions of some steps of a trace.
+func StepsOf(steps []traces.Event) (actions []Event) {
+	for _, step := range steps {
+		actions = append(actions, Event{Rule: step.Rule, Args: step.Args})
+	}
+	return actions
+}
+
+// Of returns the events among some steps, in the terms of sys. It returns nil if sys has no events,
+// or if a step has a former name, which does not say whether the step is an event.
+func Of(sys *transition.System, env *profile.Environment, steps []Event) *Schedule {
+	s := &Schedule{Declared: env.Events}
+	if !slices.Contains(s.eventRules(sys), true) {
+		return nil
+	}
+	for _, step := range steps {
+		if slices.ContainsFunc(sys.ActionsNamed(step.Rule), func(name string) bool { return name != step.Rule }) {
+			return nil
+		}
+		s.add(sys, step)
+		if i := sys.Rule(step.Rule); i >= 0 && !sys.Rules[i].Absent {
+			continue
+		}
+		for _, substitute := range env.Instead[step.Rule] {
+			e := Event{Rule: substitute.Action}
+			for _, i := range substitute.Args {
+				e.Args = append(e.Args, step.Args[i])
+			}
+			s.add(sys, e)
+		}
+	}
+	return s
+}
+
+// add appends an action if it is an event of sys. It drops the argument that the protocol decides, which is the last one.
+func (s *Schedule) add(sys *transition.System, e Event) {
+	for i := range sys.Rules {
+		rule := &sys.Rules[i]
+		if !s.isEvent(rule) || !e.isOf(rule) {
+			continue
+		}
+		isOutcome := func(p model.Param) bool { return p.Name == sys.Profile().Outcome }
+		if n := slices.IndexFunc(rule.Params, isOutcome); n >= 0 {
+			e.Args = e.Args[:min(n, len(e.Args))]
+		}
+		s.Events = append(s.Events, e)
+		return
+	}
+}
+
+// Requiring returns a copy of s in which exactly the events of the named actions are required.
+func (s Schedule) Requiring(actions []string) *Schedule {
+	s.Events = slices.Clone(s.Events)
+	for i, e := range s.Events {
+		s.Events[i].Required = slices.Contains(actions, e.Rule)
+	}
+	return &s
+}
+
+func (s *Schedule) isEvent(rule *transition.Rule) bool {
+	return rule.Fault || slices.Contains(s.Declared, rule.Name)
+}
+
+// eventRules reports for each rule of sys whether it is an event.
+func (s *Schedule) eventRules(sys *transition.System) (isEvent []bool) {
+	for i := range sys.Rules {
+		isEvent = append(isEvent, s.isEvent(&sys.Rules[i]))
+	}
+	return isEvent
+}
+
+func (e Event) isOf(rule *transition.Rule) bool {
+	return e.Rule == rule.Name || e.Rule == rule.Counterpart
+}
+
+// matcher finds the actions of a model in a schedule.
+type matcher struct {
+	*Schedule
+	sys       *transition.System
+	isEvent   []bool // by rule
+	ends      []int  // for each length of a used prefix, the position of the next required event, or the number of events
+	positions map[model.Action][]int
+}
+
+func newMatcher(s *Schedule, sys *transition.System) *matcher {
+	n := len(s.Events)
+	m := &matcher{Schedule: s, sys: sys, isEvent: s.eventRules(sys), ends: make([]int, n+1), positions: map[model.Action][]int{}}
+	m.ends[n] = n
+	for i, e := range slices.Backward(s.Events) {
+		if m.ends[i] = m.ends[i+1]; e.Required {
+			m.ends[i] = i
+		}
+	}
+	return m
+}
+
+// candidates returns the positions of the events that an action can be, once a run has used a prefix of the schedule.
+func (m *matcher) candidates(used int, a model.Action) []int {
+	positions, known := m.positions[a]
+	if !known {
+		for i, e := range m.Events {
+			if m.repeats(a, e) {
+				positions = append(positions, i)
+			}
+		}
+		m.positions[a] = positions
+	}
+	first, _ := slices.BinarySearch(positions, used)
+	end, _ := slices.BinarySearch(positions, m.ends[used]+1)
+	return positions[first:end]
+}
+
+func (m *matcher) repeats(a model.Action, e Event) bool {
+	if !e.isOf(&m.sys.Rules[a.Rule]) {
+		return false
+	}
+	for i, arg := range m.sys.Arguments(a) {
+		if i < len(e.Args) && !tlatext.Equal(arg.Value, e.Args[i]) {
+			return false
+		}
+	}
+	return true
+}
+
+// mayAllow reports whether the schedule may allow a step that a bound has blocked.
+func (m *matcher) mayAllow(used int, stop model.Stop) bool {
+	switch {
+	case !m.isEvent[stop.Action.Rule]:
+		return true
+	case !stop.Any:
+		return len(m.candidates(used, stop.Action)) > 0
+	}
+	next := m.Events[used:min(m.ends[used]+1, len(m.Events))]
+	return slices.ContainsFunc(next, func(e Event) bool { return e.isOf(&m.sys.Rules[stop.Action.Rule]) })
+}

@@ -1,0 +1,318 @@
+package timing
+
+// This file visits the states of the runs that a schedule allows.
+//
+// The required events divide a schedule into stages. Within a stage, a run may omit any event, so a state
+// that has used a shorter prefix of the events can do everything that the same state can do later.
+// The search therefore expands each state once in each stage, at its shortest prefix.
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"mc/internal/base/budget"
+	"mc/model"
+	"mc/model/transition"
+)
+
+// Search describes a search of the runs that a schedule allows.
+type Search struct {
+	*Schedule
+	Properties  []*transition.Property // of states or steps
+	MaxStates   int
+	StopAtFirst bool // the first trace ends the search; otherwise the last one does
+
+	// The other fields are optional.
+
+	// Watched has the bounds that the search reports if they block a step; see [Result.Blocked].
+	Watched model.Budgets
+	// Observe receives the step to each new state.
+	Observe func(before, after transition.Ptr)
+	// Judge receives each state before the search expands it, with the length of its prefix.
+	// If it excludes a state, it must also exclude that state at every longer prefix.
+	Judge func(used int, s transition.Ptr) (Decision, error)
+}
+
+// Decision is what becomes of a state.
+type Decision int
+
+// The decisions of [Search.Judge].
+const (
+	Expand Decision = iota
+	Exclude
+	Finish
+)
+
+// Result is what a search has found.
+type Result struct {
+	Findings []Finding // by property
+	Complete bool      // no state was left to expand
+	Finished bool      // the judge has ended the search
+
+	States    int // of the last search, which may be that of an abstraction
+	Visited   int // the states of all searches
+	Generated int // the steps of the last search
+	Excluded  int // the steps that leave the model's constraints
+
+	Actions map[string]bool // the names of the actions that occur
+	Taken   []bool          // for each event, whether some run has it
+	Blocked model.Budgets   // the watched bounds that have blocked a step
+}
+
+// Finding is the result for one property.
+type Finding struct {
+	Path    *transition.Path // to a violation or a goal; nil if there is none
+	Applies bool             // a state satisfies the premise
+	Waived  string           // why the property does not apply in some state
+}
+
+// FirstTrace returns the index of the first property that has a trace, or -1.
+func (r *Result) FirstTrace() int {
+	return slices.IndexFunc(r.Findings, func(f Finding) bool { return f.Path != nil })
+}
+
+// A stage has the states of the runs that have taken the same number of required events.
+type stage struct {
+	*visitedStates
+	prefixes []int // by state, the length of the shortest prefix that reaches it
+
+	previous *stage
+	entries  map[int]origin // for a state that a required event reaches, the step from the previous stage
+}
+
+// origin is a step from a state of some stage. The state is -1 for the step to an initial state.
+type origin struct {
+	state  int
+	action model.Action
+}
+
+// pathTo returns the trace from an initial state to state n.
+func (s *stage) pathTo(n int) *transition.Path {
+	path, root := s.path(n)
+	if s.previous == nil {
+		return path
+	}
+	entry := s.entries[root]
+	whole := s.previous.pathTo(entry.state)
+	whole.Steps = slices.Concat(whole.Steps, []transition.Transition{{Action: entry.action, After: path.Start}}, path.Steps)
+	return whole
+}
+
+// searcher is a search in progress.
+type searcher struct {
+	Search
+	Result
+	events  *matcher
+	sys     *transition.System
+	stepper *transition.Stepper
+
+	stages []*stage // by the length of a prefix
+	queues [][]int  // by the length of a prefix, the states to expand
+	open   int      // the properties without a trace
+	fired  []bool   // by rule
+	err    error
+
+	current transition.Ptr // the state that the search is expanding
+	used    int            // the length of its prefix
+}
+
+// Run searches sys, which must be a labelled system for one worker. The result is valid even with an error.
+func (s Search) Run(ctx context.Context, sys *transition.System) (Result, error) {
+	x := newSearcher(s, sys)
+	x.start()
+	for x.used = range x.queues {
+		for i := 0; i < len(x.queues[x.used]) && x.continues(); i++ {
+			if n := x.queues[x.used][i]; x.stages[x.used].prefixes[n] == x.used {
+				x.expand(n)
+				x.err = cmp.Or(budget.Err(ctx), x.err)
+			}
+		}
+	}
+	x.Complete, x.Visited, x.Actions = x.continues(), x.States, map[string]bool{}
+	for i, rule := range sys.Rules {
+		if x.fired[i] {
+			x.Actions[rule.Name], x.Actions[rule.Counterpart] = true, true
+		}
+	}
+	return x.Result, x.err
+}
+
+func newSearcher(s Search, sys *transition.System) *searcher {
+	x := &searcher{Search: s, events: newMatcher(s.Schedule, sys), sys: sys, stepper: sys.NewStepper(transition.Exact), current: sys.New(),
+		queues: make([][]int, len(s.Events)+1), open: len(s.Properties), fired: make([]bool, len(sys.Rules))}
+	x.Findings, x.Taken = make([]Finding, len(s.Properties)), make([]bool, len(s.Events))
+	last := &stage{visitedStates: newVisitedStates(sys)}
+	x.stages = []*stage{last}
+	for _, e := range s.Events {
+		if e.Required {
+			last = &stage{visitedStates: newVisitedStates(sys), previous: last, entries: map[int]origin{}}
+		}
+		x.stages = append(x.stages, last)
+	}
+	return x
+}
+
+func (x *searcher) continues() bool {
+	hasTrace := x.open < len(x.Properties)
+	isDecided := hasTrace && (x.StopAtFirst || x.open == 0)
+	return x.err == nil && !isDecided && !x.Finished && x.States <= x.MaxStates
+}
+
+// start visits the initial states that the schedule selects.
+func (x *searcher) start() {
+	selects := func(transition.Ptr) (bool, error) { return true, nil }
+	if text := x.Start; text != "" {
+		if selects, x.err = Predicate(x.sys, text); x.err != nil {
+			return
+		}
+	}
+	var roots []transition.State // The predicate cannot run during another evaluation.
+	x.err = x.stepper.Initial(func(step *transition.Step) {
+		if x.Start == "" {
+			x.visit(origin{state: -1}, 0, step.State, step.Within())
+		} else if step.Within() {
+			roots = append(roots, x.sys.State(step.State))
+		}
+	})
+	for _, root := range roots {
+		isSelected, err := selects(root.Ptr())
+		if x.err = cmp.Or(x.err, err); isSelected {
+			x.visit(origin{state: -1}, 0, root.Ptr(), true)
+		}
+	}
+}
+
+// expand visits the successors of state n that the schedule allows.
+func (x *searcher) expand(n int) {
+	if x.stages[x.used].load(x.current, n); x.Judge != nil {
+		var decision Decision
+		decision, x.err = x.Judge(x.used, x.current)
+		if x.Finished = decision == Finish; decision != Expand || x.err != nil {
+			return
+		}
+	}
+	err := x.stepper.Successors(x.current, func(step *transition.Step) {
+		used := x.used
+		if x.events.isEvent[step.Action.Rule] {
+			positions := x.events.candidates(used, step.Action)
+			if len(positions) == 0 {
+				return
+			}
+			for _, i := range positions {
+				x.Taken[i] = true
+			}
+			used = positions[0] + 1
+		}
+		x.fired[step.Action.Rule] = true
+		x.visit(origin{n, step.Action}, used, step.State, step.Within())
+	})
+	if x.err = cmp.Or(err, x.err); x.err == nil && x.Watched&^x.Blocked != 0 {
+		x.noteBlocked()
+	}
+}
+
+// noteBlocked adds the watched bounds that have blocked a step of the schedule from the current state.
+func (x *searcher) noteBlocked() {
+	stopped, jointly := x.stepper.Stopped()
+	for _, bounds := range jointly {
+		stopped |= bounds
+	}
+	if stopped&x.Watched == 0 {
+		return
+	}
+	x.stepper.NoteStops(true) // Listing the steps in every state would be slow.
+	defer x.stepper.NoteStops(false)
+	x.err = x.stepper.Successors(x.current, func(*transition.Step) {})
+	for _, stop := range x.stepper.Stops() {
+		if x.events.mayAllow(x.used, stop) {
+			x.Blocked |= stop.By & x.Watched
+		}
+	}
+}
+
+// visit stores and checks a state that has used a prefix of the events.
+func (x *searcher) visit(from origin, used int, s transition.Ptr, isWithin bool) {
+	x.Generated++
+	isNew := true
+	if isWithin {
+		isNew = x.store(from, used, s)
+	} else {
+		x.Excluded++
+	}
+	if isNew && x.Observe != nil && from.state >= 0 {
+		x.Observe(x.current, s)
+	}
+	for i, p := range x.Properties {
+		finding := &x.Findings[i]
+		if finding.Path != nil || x.StopAtFirst && x.open < len(x.Properties) {
+			continue
+		}
+		decided := false
+		if isNew {
+			x.notePremise(p, finding, s)
+			decided, _ = x.stepper.DecidedIn(p, s)
+		}
+		if p.Kind.Subject() == model.OfSteps && from.state >= 0 {
+			decided, _ = x.stepper.DecidedBy(p, x.current, from.action, s)
+		}
+		if decided {
+			finding.Path = x.pathThrough(from, s)
+			x.open--
+		}
+	}
+}
+
+// store queues a state unless its stage has it at a prefix that is no longer. It reports whether the stage lacked the state.
+func (x *searcher) store(from origin, used int, s transition.Ptr) (isNew bool) {
+	to, parent := x.stages[used], from.state
+	entersStage := to != x.stages[x.used]
+	if entersStage {
+		parent = -1
+	}
+	n, isNew, err := to.add(s, parent, from.action)
+	if err != nil {
+		x.err = err
+		return false
+	}
+	if isNew {
+		x.States++
+		to.prefixes = append(to.prefixes, len(x.queues))
+	}
+	if used < to.prefixes[n] {
+		to.prefixes[n], x.queues[used] = used, append(x.queues[used], n)
+		if to.set.SetParent(n, parent, from.action); entersStage {
+			to.entries[n] = from
+		}
+	}
+	return isNew
+}
+
+func (x *searcher) notePremise(p *transition.Property, finding *Finding, s transition.Ptr) {
+	finding.Applies = finding.Applies || x.stepper.Premise(p, s)
+	if p.Waived != nil && finding.Waived == "" {
+		finding.Waived = x.stepper.Waived(p, s)
+	}
+}
+
+// pathThrough returns the trace that ends with a step from the current state to s.
+func (x *searcher) pathThrough(from origin, s transition.Ptr) *transition.Path {
+	if from.state < 0 {
+		return &transition.Path{Start: x.sys.State(s)}
+	}
+	path := x.stages[x.used].pathTo(from.state)
+	path.Steps = append(path.Steps, transition.Transition{Action: from.action, After: x.sys.State(s)})
+	return path
+}
+
+// Predicate compiles a state predicate about a TLA+ specification.
+func Predicate(sys *transition.System, text string) (func(transition.Ptr) (bool, error), error) {
+	x, err := sys.Source.NewScope(false).Compile("<"+text+">", text)
+	if err != nil {
+		return nil, err
+	}
+	return func(s transition.Ptr) (bool, error) {
+		value, err := x.Value(s, nil)
+		return value == "TRUE", err
+	}, nil
+}
