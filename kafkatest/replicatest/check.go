@@ -82,7 +82,7 @@ func check(test string, config Config) (report string, passes bool) {
 	if k.shortest != nil {
 		return k.shortest.report(test) + k.shortest.save(test), false
 	}
-	return k.summary.report(k.config, k.coverage), true
+	return k.summary.report(k.config), true
 }
 
 func (k *checker) runPhases() {
@@ -144,6 +144,9 @@ func (k *checker) rerun(s schedule) (report string, passes bool) {
 	if r.fails() {
 		return newFailure(r, stepsVariable).report(k.test), false
 	}
+	if len(r.schedule()) == 0 {
+		stop("no step of %s was possible in the initial state, so nothing was checked. Correct the steps, or unset the variable", stepsVariable)
+	}
 	return fmt.Sprintf("No violation in the steps of %s, of which %d of %d were possible. Nothing else was checked.\n%s%s",
 		stepsVariable, len(r.schedule()), len(s.steps), r.table(), describeOmitted(s.steps, r.schedule())), true
 }
@@ -152,7 +155,7 @@ func (k *checker) rerun(s schedule) (report string, passes bool) {
 func describeOmitted(wanted, taken []step) string {
 	var omitted []string
 	for _, s := range wanted {
-		if len(taken) > 0 && taken[0] == s {
+		if len(taken) > 0 && taken[0] == s.withFault(s.fault.within(taken[0].fault.to)) {
 			taken = taken[1:]
 		} else {
 			omitted = append(omitted, s.String())

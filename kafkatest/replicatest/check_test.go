@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"testing"
+	"testing/fstest"
 
 	"mc/internal/test/testtier"
 	"mc/kafkatest/replicatest"
@@ -36,8 +37,30 @@ func TestFailureIsSavedAndRerun(t *testing.T) {
 	passes(t, small(rlog.Design{}), "Nothing else was checked")
 	t.Setenv("MC_STEPS", "produce b1; respond b2; replicate b2")
 	passes(t, small(rlog.Design{}), "2 of 3 were possible", "Not possible: respond b2\n")
+	t.Setenv("MC_STEPS", "respond b2; answer b1")
+	fails(t, small(rlog.Design{}), "no step of MC_STEPS was possible")
 	t.Setenv("MC_STEPS", "produce b1; fly b2")
 	fails(t, broken, `MC_STEPS: step 2, "fly b2", is unknown`)
+}
+
+func TestFirstSavedFormatOpens(t *testing.T) {
+	t.Chdir(t.TempDir())
+	saved := fstest.MapFS{"testdata/mc/" + t.Name() + "/old.steps": {Data: []byte("mc.steps/1\nmin-isr 2\nproduce b1\nexpire b1\nlearn b3\n")}}
+	if err := os.CopyFS(".", saved); err != nil {
+		t.Fatal(err)
+	}
+	expect(t, checkHere(t, small(rlog.Design{Bug: rlog.AcksOnAppend})), true, "FAILS (3 steps)", "old.steps")
+}
+
+func TestPowerFailureMustLoseARecord(t *testing.T) {
+	testtier.Long(t)
+	config := small(rlog.Design{FlushesEveryWrite: true})
+	config.FlushesEveryWrite = false
+	fails(t, config, "no power failure has lost a record", "Crash.Keep", "Config.FlushesEveryWrite")
+
+	config = small(rlog.Design{NoELR: true})
+	config.PowerFailures, config.FlushesEveryWrite = 1, true
+	fails(t, config, "power-failure b")
 }
 
 func TestStallShowsItsRound(t *testing.T) {

@@ -1,10 +1,5 @@
 package replicatest
 
-import "slices"
-
-// maxNestedCalls limits a chain of calls in which each broker calls the next one while it handles a request.
-const maxNestedCalls = 8
-
 // world is the state of the nodes, the network and the clients.
 type world struct {
 	nodes [maxBrokers + 1]ref // in store.views
@@ -23,8 +18,9 @@ type world struct {
 
 // link has the calls of one broker that are in flight. Each field is a queue in store.queues.
 type link struct {
-	delayed, responses ref // with other brokers
-	requests, answers  ref // with the controller; an answer without a response is a timeout
+	delayed, late     ref // to other brokers: from a Fetch event, and from any other event
+	responses         ref // from other brokers
+	requests, answers ref // with the controller; an answer without a response is a timeout
 }
 
 func (w *world) link(b ID) *link { return &w.links[b-1] }
@@ -40,6 +36,10 @@ type cluster struct {
 
 	witness string   // describes the last violation
 	journal *journal // may be nil
+
+	// These fields are about the current step.
+	fault   callFault
+	called  brokerSet // the receivers of the calls to which a fault can apply
 	nesting int
 }
 
@@ -79,7 +79,7 @@ func (c *cluster) start() (w world) {
 // isEnabled reports whether a step can occur. The code may still refuse it.
 func (c *cluster) isEnabled(w *world, s step) bool {
 	b := s.broker
-	if !c.all.has(b) || w.violated != noViolation {
+	if !c.all.has(b) || w.violated != noViolation || s.fault.to != 0 && c.config.NoLateFetches {
 		return false
 	}
 	l := w.link(b)
@@ -101,8 +101,12 @@ func (c *cluster) isEnabled(w *world, s step) bool {
 		return w.records < maxRecords
 	case opRespond:
 		return l.responses != 0
+	case opLoseResponse:
+		return l.responses != 0 && !c.config.NoLateFetches
 	case opDeliverFetch:
 		return l.delayed != 0
+	case opDeliverCall:
+		return c.findCall(l.late, ID(s.arg)) >= 0
 	case opLearn:
 		return w.behind.has(b)
 	case opAnswer:
@@ -131,7 +135,9 @@ func (c *cluster) take(w *world, s step) bool {
 		return false
 	}
 	nodes, acked, behind := w.nodes, w.acked, w.behind
+	c.fault, c.called = s.fault, 0
 	c.perform(w, s)
+	c.fault, s.fault = callFault{}, s.fault.within(c.called)
 	if w.nodes != nodes || w.acked != acked || w.behind != behind {
 		c.checkState(w)
 	}
@@ -151,6 +157,11 @@ func (c *cluster) perform(w *world, s step) {
 		c.respond(w, c.queues.remove(&l.responses, 0))
 	case opDeliverFetch:
 		c.request(w, c.queues.remove(&l.delayed, 0), NoLeader) // The caller no longer waits for the response.
+	case opLoseResponse:
+		c.queues.remove(&l.responses, 0)
+	case opDeliverCall:
+		sent, _ := c.removeCall(&l.late, ID(s.arg))
+		c.transmit(w, sent)
 	case opLearn:
 		w.behind &^= only(b)
 		c.deliver(w, b, input{kind: metadataEvent, message: w.metadata})
@@ -214,79 +225,6 @@ func (c *cluster) deliver(w *world, id ID, in input) *outcome {
 	return o
 }
 
-// route queues a call to the controller. It delivers a call to a broker, and queues the response.
-func (c *cluster) route(w *world, next call) {
-	l := w.link(next.from)
-	if next.to == Controller {
-		l.requests = c.queues.push(l.requests, next)
-		return
-	}
-	if c.nesting++; c.nesting > maxNestedCalls {
-		stop("%v and %v call each other without end; respond to a Request with Env.Reply", next.from, next.to)
-	}
-	c.removeCall(&l.responses, next.to)
-	if next = c.request(w, next, NoLeader); next.response != 0 {
-		l.responses = c.queues.push(l.responses, next)
-	}
-	c.nesting--
-}
-
-// removeCall removes the call to a broker from a queue, which has at most one.
-func (c *cluster) removeCall(queue *ref, to ID) (removed call, found bool) {
-	i := slices.IndexFunc(c.queues.items[*queue], func(queued call) bool { return queued.to == to })
-	if i < 0 {
-		return call{}, false
-	}
-	return c.queues.remove(queue, i), true
-}
-
-// request delivers a call, and returns it with its response, if any.
-func (c *cluster) request(w *world, sent call, preferred ID) call {
-	if !w.down.has(sent.to) {
-		sent.response = c.deliver(w, sent.to, input{kind: requestEvent, peer: sent.from, preferred: preferred, message: sent.request}).reply
-	}
-	return sent
-}
-
-// respond gives the caller its response, or a timeout if there is none.
-func (c *cluster) respond(w *world, sent call) {
-	if sent.response == 0 {
-		c.deliver(w, sent.from, input{kind: timeoutEvent, request: sent.request})
-		return
-	}
-	c.deliver(w, sent.from, input{kind: responseEvent, peer: sent.to, message: sent.response, request: sent.request})
-}
-
-// fetch lets a follower call its leader. The kind of step decides what happens to the messages.
-func (c *cluster) fetch(w *world, s step) {
-	l := w.link(s.broker)
-	for _, next := range c.send(w, s.broker, input{kind: fetchEvent}).calls {
-		if next.to == Controller || s.op == opFetch {
-			c.route(w, next)
-			continue
-		}
-		c.removeCall(&l.responses, next.to)
-		if s.op == opDelayFetch {
-			c.removeCall(&l.delayed, next.to)
-			l.delayed = c.queues.push(l.delayed, next)
-		} else if next = c.request(w, next, NoLeader); next.response != 0 && s.op == opReplicate {
-			c.respond(w, next)
-		}
-	}
-}
-
-// takeRequest delivers or loses a broker's oldest call to the controller.
-func (c *cluster) takeRequest(w *world, s step) {
-	l := w.link(s.broker)
-	sent := c.queues.remove(&l.requests, 0)
-	if s.op == opAlterPartition {
-		sent = c.request(w, sent, NoLeader)
-	}
-	if !sent.isOrphan {
-		l.answers = c.queues.push(l.answers, sent)
-	}
-}
-
 // boot starts a broker. Its calls to the controller are answered at once, so it is registered before it acts.
 func (c *cluster) boot(w *world, b ID, in input, preferred ID) {
 	for _, next := range c.send(w, b, in).calls {
@@ -314,6 +252,10 @@ func (c *cluster) crash(w *world, s step) {
 	}
 	*w.link(b) = link{requests: orphans}
 	for _, other := range c.brokers {
-		c.removeCall(&w.link(other).delayed, b)
+		l := w.link(other)
+		c.removeCall(&l.delayed, b)
+		for found := true; found; {
+			_, found = c.removeCall(&l.late, b)
+		}
 	}
 }

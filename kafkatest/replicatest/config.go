@@ -35,7 +35,12 @@ type Config struct {
 	// Kafka's ELR survives one less than min ISR.
 	PowerFailures int
 
-	// NoLateFetches says that the call of a [Fetch] event and its response arrive at once or never.
+	// FlushesEveryWrite says that a power failure loses no record. Power failures still occur.
+	// Without this field, a check with PowerFailures fails unless one of them loses a record.
+	FlushesEveryWrite bool
+
+	// NoLateFetches says that the call of a [Fetch] event and its response arrive at once or never,
+	// and that every other call between brokers arrives at once and keeps its response.
 	NoLateFetches bool
 
 	// NoControllerTimeouts says that a call to the controller and its response are never lost.
@@ -66,7 +71,7 @@ type Config struct {
 // Bounds limit each run of the exhaustive search.
 type Bounds struct {
 	Records int // writes, at most 8
-	Faults  int // expired sessions, lag timeouts, requested elections, late messages, timeouts, crashes and power failures
+	Faults  int // expired sessions, lag timeouts, requested elections, late or lost messages, timeouts, crashes and power failures
 }
 
 // String describes the bounds in words.

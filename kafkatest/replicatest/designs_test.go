@@ -75,7 +75,7 @@ func failsBriefly(t *testing.T, config replicatest.Config) {
 
 // defaults claims the faults that a design survives.
 func defaults(d rlog.Design) replicatest.Config {
-	config := replicatest.Config{New: d.New, Crashes: 2, PowerFailures: 1, NoExhaustiveSearch: d.Files}
+	config := replicatest.Config{New: d.New, Crashes: 2, PowerFailures: 1, FlushesEveryWrite: d.FlushesEveryWrite, NoExhaustiveSearch: d.Files}
 	if d.NoELR {
 		config.PowerFailures = 0
 	}

@@ -60,14 +60,16 @@ func simplify(steps []step, rerun func([]step) ([]step, bool)) (result []step, c
 // simpler returns the forms of a step with a milder fault or a smaller argument, the simplest first.
 func (s step) simpler() (steps []step) {
 	switch {
+	case s.fault.to != 0:
+		steps = []step{s.withFault(callFault{})}
 	case s.op == opPowerFailure:
 		steps = []step{{op: opKill, broker: s.broker}}
 		for kept := range s.arg {
-			steps = append(steps, step{s.op, s.broker, kept})
+			steps = append(steps, step{op: s.op, broker: s.broker, arg: kept})
 		}
 	case s.op == opFetch || s.op == opDelayFetch || s.op == opLoseFetchResponse:
 		steps = []step{{op: opReplicate, broker: s.broker}}
-	case s.arg != 0 && s.op != opShrink:
+	case s.arg != 0 && s.op != opShrink && s.op != opDeliverCall:
 		steps = []step{{op: s.op, broker: s.broker}}
 	}
 	return steps
@@ -102,6 +104,9 @@ func (f *failure) claims() (claims []string) {
 	}
 	if has(opLoseRequest, opLoseAnswer) {
 		claims = append(claims, "The run has a Timeout event. If calls to the controller cannot be lost, set Config.NoControllerTimeouts.")
+	}
+	if has(opLoseResponse) || slices.ContainsFunc(f.steps, func(s step) bool { return s.fault.to != 0 }) {
+		claims = append(claims, "The run delays or loses a message between brokers. The sender gets no Timeout event, so it must retry on a Fetch or Tick event.")
 	}
 	if first := f.run.config.MinISR[0]; f.minISR != first {
 		claims = append(claims, fmt.Sprintf("If the code does not support min ISR %d, set Config.MinISR to []int{%d}.", f.minISR, first))

@@ -168,7 +168,7 @@ func (f *follower) imitate(m modelStep) {
 		if leader := f.names[m.leader]; leader != b {
 			s.arg = uint8(leader)
 		}
-		expiresFirst := o == opRestart && f.take(step{opExpire, b, s.arg})
+		expiresFirst := o == opRestart && f.take(step{op: opExpire, broker: b, arg: s.arg})
 		if f.take(s); expiresFirst && !f.hasShape(m.shape) {
 			f.refusal = "restarts a broker within its session, for which there is no event"
 		}

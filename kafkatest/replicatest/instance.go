@@ -74,7 +74,7 @@ func (s *store) event(in input) Event {
 // call is a request, or a request with its response.
 type call struct {
 	from, to          ID
-	isOrphan          bool // The sender has crashed since.
+	isOrphan          bool // The sender no longer waits for the response.
 	request, response ref
 }
 

@@ -80,6 +80,9 @@ func (c *cluster) runRound(w *world, held brokerSet, round int) {
 		}
 		c.take(w, step{op: opLearn, broker: b})
 		c.drain(w, step{op: opAnswer, broker: b}, l.answers)
+		for _, late := range c.queues.items[l.late] {
+			c.take(w, step{op: opDeliverCall, broker: b, arg: uint8(late.to)})
+		}
 		c.drain(w, step{op: opRespond, broker: b}, l.responses)
 		if !held.has(b) {
 			c.take(w, step{op: opReplicate, broker: b})
@@ -87,7 +90,7 @@ func (c *cluster) runRound(w *world, held brokerSet, round int) {
 		c.take(w, step{op: opTick, broker: b})
 		// A shrink in every round could keep the leader from ever proposing an expansion.
 		if lagging := held &^ only(b); lagging != 0 && round%2 == 0 {
-			c.take(w, step{opShrink, b, uint8(lagging)})
+			c.take(w, step{op: opShrink, broker: b, arg: uint8(lagging)})
 		}
 	}
 }

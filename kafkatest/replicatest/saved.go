@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -15,9 +16,12 @@ import (
 const (
 	// stepsVariable is the environment variable with a schedule to run instead of the check.
 	stepsVariable = "MC_STEPS"
-	savedFormat   = "mc.steps/1"
+	savedFormat   = "mc.steps/2"
 	savedSuffix   = ".steps"
 )
+
+// readableFormats are the first lines of saved failures. Each version only adds steps.
+var readableFormats = []string{"mc.steps/1", savedFormat}
 
 // schedule is a run that can be saved and repeated.
 type schedule struct {
@@ -46,11 +50,23 @@ var stepsByText = sync.OnceValue(func() map[string]step {
 	return byText
 })
 
+// parseStep reads a step whose words are separated by single spaces.
+func parseStep(text string) (s step, ok bool) {
+	for _, fault := range callFaults(firstBrokers(maxBrokers)) {
+		if plain, hasFault := strings.CutSuffix(text, " "+fault.String()); hasFault {
+			s, ok = stepsByText()[plain]
+			return s.withFault(fault), ok && s.op != opSettle
+		}
+	}
+	s, ok = stepsByText()[text]
+	return s, ok
+}
+
 // parseSchedule reads the lines of a schedule. It stops the check if one is invalid.
 func parseSchedule(source string, lines []string) (s schedule) {
 	for _, line := range lines {
 		line = strings.Join(strings.Fields(line), " ")
-		next, isStep := stepsByText()[line]
+		next, isStep := parseStep(line)
 		number, isMinISR := strings.CutPrefix(line, "min-isr ")
 		minISR, err := strconv.Atoi(number)
 		switch {
@@ -95,7 +111,7 @@ func readSchedule(file string) schedule {
 		stop("%v", err)
 	}
 	lines := strings.Split(string(text), "\n")
-	if strings.TrimSpace(lines[0]) != savedFormat {
+	if !slices.Contains(readableFormats, strings.TrimSpace(lines[0])) {
 		stop("%s: line 1 is not %q; delete the file, or use the mc that wrote it", file, savedFormat)
 	}
 	return parseSchedule(file, lines[1:])

@@ -92,7 +92,7 @@ func (s *search) model() *model.Model[world] {
 	return &model.Model[world]{
 		Name:       "replicatest",
 		Init:       func(add func(world)) { add(start) },
-		Rules:      []model.Rule[world]{{Name: "Step", Params: []model.Param{{Name: "op"}, {Name: "broker"}, {Name: "arg"}}, Expand: s.expand}},
+		Rules:      []model.Rule[world]{{Name: "Step", Params: []model.Param{{Name: "op"}, {Name: "broker"}, {Name: "arg"}, {Name: "fault"}}, Expand: s.expand}},
 		Within:     s.hasShortQueues,
 		Properties: []model.Property[world]{{Name: "guarantees", Kind: model.Always, State: s.check}},
 	}
@@ -123,17 +123,38 @@ func (s *search) expand(w *world, out *model.Steps[world]) {
 		if !s.isWithinBounds(w, candidate) || !s.isEnabled(w, candidate) {
 			continue
 		}
-		s.next = *w
-		s.take(&s.next, candidate)
-		if isRefused(w, s.next) {
+		s.addSuccessor(w, candidate, out)
+		if s.called == 0 {
 			continue
 		}
-		if isFault(w, candidate) {
-			s.next.faults++
+		for _, fault := range callFaults(s.called) {
+			if faulty := candidate.withFault(fault); s.isWithinBounds(w, faulty) {
+				s.addSuccessor(w, faulty, out)
+			}
 		}
-		*out.Step(uint8(candidate.op), uint8(candidate.broker), candidate.arg) = s.next
 	}
 }
+
+// addSuccessor adds the world after a step, unless the step has no effect.
+func (s *search) addSuccessor(w *world, taken step, out *model.Steps[world]) {
+	s.next = *w
+	s.take(&s.next, taken)
+	if isRefused(w, s.next) {
+		return
+	}
+	s.next.faults += uint8(countFaults(w, taken))
+	*out.Step(uint8(taken.op), uint8(taken.broker), taken.arg, packFault(taken.fault)) = s.next
+}
+
+// packFault stores isLoss in bit 0, which no broker uses.
+func packFault(f callFault) uint8 {
+	if f.isLoss {
+		return uint8(f.to) | 1
+	}
+	return uint8(f.to)
+}
+
+func unpackFault(packed uint8) callFault { return callFault{brokerSet(packed &^ 1), packed&1 != 0} }
 
 // isRefused reports whether a step has had no effect. A refused write then uses up no record.
 func isRefused(before *world, after world) bool {
@@ -141,16 +162,22 @@ func isRefused(before *world, after world) bool {
 	return after == *before
 }
 
-// isFault does not count the session of a crashed broker, which must expire.
-func isFault(w *world, s step) bool {
-	return s.op.isFault() && (s.op != opExpire || !w.down.has(s.broker))
+// countFaults does not count the session of a crashed broker, which must expire.
+func countFaults(w *world, s step) (n int) {
+	if s.op.isFault() && (s.op != opExpire || !w.down.has(s.broker)) {
+		n++
+	}
+	if s.fault.to != 0 {
+		n++
+	}
+	return n
 }
 
 func (s *search) isWithinBounds(w *world, candidate step) bool {
-	if candidate.op == opProduce {
-		return int(w.records) < s.bounds.Records
+	if candidate.op == opProduce && int(w.records) >= s.bounds.Records {
+		return false
 	}
-	return int(w.faults) < s.bounds.Faults || !isFault(w, candidate)
+	return int(w.faults)+countFaults(w, candidate) <= s.bounds.Faults
 }
 
 func (s *search) hasShortQueues(w *world) bool {
@@ -225,7 +252,7 @@ func (s *search) scheduleOf(path *model.Path[world]) []step {
 	steps := []step{}
 	for _, taken := range path.Steps {
 		args := taken.Action.Args
-		steps = append(steps, step{op(args[0]), ID(args[1]), args[2]})
+		steps = append(steps, step{op(args[0]), ID(args[1]), args[2], unpackFault(args[3])})
 	}
 	if last := path.Last(); last.violated == noViolation {
 		held, _ := s.failingRecovery(&last)

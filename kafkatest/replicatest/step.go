@@ -15,6 +15,7 @@ const (
 	opLoseFetchResponse
 	opRespond
 	opDeliverFetch
+	opDeliverCall
 	opLearn
 	opAlterPartition
 	opAnswer
@@ -28,6 +29,7 @@ const (
 	opElect
 	opFetch // Its response waits for opRespond.
 	opDelayFetch
+	opLoseResponse
 	opLoseRequest
 	opLoseAnswer
 	opKill
@@ -43,6 +45,7 @@ var opNames = [...]string{
 	opTick: "tick", opReconnect: "reconnect", opRestart: "restart", opExpire: "expire", opShrink: "shrink",
 	opElect: "elect", opFetch: "fetch", opDelayFetch: "delay-fetch", opLoseRequest: "lose-request",
 	opLoseAnswer: "lose-answer", opKill: "kill", opPowerFailure: "power-failure", opSettle: "settle",
+	opDeliverCall: "deliver-call", opLoseResponse: "lose-response",
 }
 
 func (o op) isFault() bool { return o >= opExpire }
@@ -54,11 +57,51 @@ type step struct {
 	op     op
 	broker ID
 	// arg is the preferred leader if op.canElect, the lagging followers of opShrink,
-	// the entries that opPowerFailure keeps, or the followers that opSettle holds back.
-	arg uint8
+	// the receiver of opDeliverCall, the entries that opPowerFailure keeps, or the followers that opSettle holds back.
+	arg   uint8
+	fault callFault
+}
+
+// callFault delays or loses calls between brokers in one step. It does not apply to the calls of
+// a Fetch event, whose step decides their fate. The zero callFault lets all calls arrive.
+type callFault struct {
+	to     brokerSet // the receivers
+	isLoss bool
+}
+
+// within returns the part of a fault that applies to some receivers.
+func (f callFault) within(receivers brokerSet) callFault {
+	if f.to &= receivers; f.to == 0 {
+		return callFault{}
+	}
+	return f
+}
+
+// callFaults returns every fault of the calls to some receivers.
+func callFaults(receivers brokerSet) (faults []callFault) {
+	for _, to := range receivers.subsets()[1:] {
+		faults = append(faults, callFault{to, true}, callFault{to, false})
+	}
+	return faults
+}
+
+func (f callFault) String() string {
+	receivers := strings.Join(f.to.names(), ",")
+	if f.isLoss {
+		return "loses=" + receivers
+	}
+	return "delays=" + receivers
+}
+
+func (s step) withFault(f callFault) step {
+	s.fault = f
+	return s
 }
 
 func (s step) String() string {
+	if s.fault.to != 0 {
+		return s.withFault(callFault{}).String() + " " + s.fault.String()
+	}
 	name, brokers := opNames[s.op], strings.Join(brokerSet(s.arg).names(), ",")
 	switch {
 	case s.op == opSettle && s.arg == 0:
@@ -69,6 +112,8 @@ func (s step) String() string {
 		return fmt.Sprintf("%s %s leader=%v", name, brokers, s.broker)
 	case s.op == opPowerFailure:
 		return fmt.Sprintf("%s %v keeps=%d", name, s.broker, s.arg)
+	case s.op == opDeliverCall:
+		return fmt.Sprintf("%s %v to=%v", name, s.broker, ID(s.arg))
 	case s.arg != 0:
 		return fmt.Sprintf("%s %v elects=%v", name, s.broker, ID(s.arg))
 	}
@@ -84,6 +129,10 @@ func (o op) args(b ID, brokers brokerSet, maxKept int) (args []uint8) {
 		for _, preferred := range others.members() {
 			args = append(args, uint8(preferred))
 		}
+	case o == opDeliverCall:
+		for _, receiver := range others.members() {
+			args = append(args, uint8(receiver))
+		}
 	case o == opShrink:
 		for _, lagging := range others.subsets()[1:] {
 			args = append(args, uint8(lagging))
@@ -98,12 +147,12 @@ func (o op) args(b ID, brokers brokerSet, maxKept int) (args []uint8) {
 	return args
 }
 
-// allSteps returns every step of a cluster except opSettle.
+// allSteps returns every step of a cluster except opSettle, without a callFault.
 func allSteps(brokers brokerSet, maxKept int) (steps []step) {
 	for o := range opSettle {
 		for _, b := range brokers.members() {
 			for _, arg := range o.args(b, brokers, maxKept) {
-				steps = append(steps, step{o, b, arg})
+				steps = append(steps, step{op: o, broker: b, arg: arg})
 			}
 		}
 	}

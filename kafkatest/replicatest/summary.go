@@ -21,13 +21,14 @@ func (v *coverage) add(r *run) {
 	if v.losesRecords || r.world.powerFailures == 0 {
 		return
 	}
-	var leoAtStop [maxBrokers + 1]int
+	var exposed [maxBrokers + 1]ref // the log of each broker before a power failure that does not keep all of it
 	for i, e := range r.entries {
-		switch e.op {
-		case opKill, opPowerFailure:
-			leoAtStop[e.broker] = r.cluster.view(r.worldAfter(i), e.broker).leo
-		case opRestart:
-			v.losesRecords = v.losesRecords || r.cluster.view(&e.after, e.broker).leo < leoAtStop[e.broker]
+		switch before := r.cluster.view(r.worldAfter(i), e.broker); {
+		case e.op == opPowerFailure && int(e.arg) < before.leo:
+			exposed[e.broker] = before.log
+		case e.op == opRestart:
+			v.losesRecords = v.losesRecords || !r.logs.isPrefix(exposed[e.broker], r.cluster.view(&e.after, e.broker).log)
+			exposed[e.broker] = 0
 		}
 	}
 }
@@ -41,6 +42,9 @@ func (v *coverage) require(c *cluster) {
 		stop("no run has changed the leader. Let the controller handle Expire events, and report its Leader in State")
 	case !v.reads && !c.skips(consumerRepeatable):
 		stop("no consumer could read a record in any run. Let State report Readable, or add %q to Config.Skip", properties[consumerRepeatable].name)
+	case !v.losesRecords && c.config.PowerFailures > 0 && !c.config.FlushesEveryWrite:
+		stop("no power failure has lost a record. Truncate the log to Crash.Keep entries after a power failure, " +
+			"or set Config.FlushesEveryWrite if the code flushes every write")
 	}
 }
 
@@ -52,7 +56,7 @@ type summary struct {
 	searches                 []searchResult // one for each min ISR
 }
 
-func (s *summary) report(config Config, covered coverage) string {
+func (s *summary) report(config Config) string {
 	var minISRs []string
 	for _, minISR := range config.MinISR {
 		minISRs = append(minISRs, fmt.Sprint(minISR))
@@ -60,9 +64,6 @@ func (s *summary) report(config Config, covered coverage) string {
 	lines := []string{
 		fmt.Sprintf("No violation with %d brokers and min ISR %s.", config.Brokers, english.List(minISRs, "or")),
 		"Faults: " + describeFaults(config),
-	}
-	if config.PowerFailures > 0 && !covered.losesRecords {
-		lines = append(lines, "No power failure has lost a record. That is right only if the code flushes every write.")
 	}
 	if len(config.Skip) > 0 {
 		lines = append(lines, "Not checked: "+strings.Join(config.Skip, ", "))
@@ -89,7 +90,7 @@ func (s *summary) report(config Config, covered coverage) string {
 func describeFaults(config Config) string {
 	faults := []string{"expired sessions", "lagging followers", "elections", "lost fetch responses"}
 	if !config.NoLateFetches {
-		faults = append(faults, "late fetches")
+		faults = append(faults, "late and lost calls")
 	}
 	if !config.NoControllerTimeouts {
 		faults = append(faults, "controller timeouts")

@@ -19,16 +19,21 @@ var baseWeights = [opSettle]float64{
 	opAlterPartition: 3, opAnswer: 3, opTick: 0.7, opReconnect: 3, opRestart: 3,
 	opExpire: 0.6, opShrink: 0.6, opElect: 0.15, opFetch: 0.4, opDelayFetch: 0.3,
 	opLoseRequest: 0.4, opLoseAnswer: 0.8, opKill: 0.1, opPowerFailure: 0.15,
+	opDeliverCall: 3, opLoseResponse: 0.3,
 }
+
+// callFaultRates are the shares of the steps that delay or lose their calls. Each phase of a walk has one of them.
+var callFaultRates = [...]float64{0, 0.05, 0.1, 0.4}
 
 // walker takes random walks.
 type walker struct {
 	*cluster
-	random  *rand.Rand
-	weights [opSettle]float64
-	total   float64
-	active  []ID // the brokers that take steps
-	slow    ID   // this broker seldom takes a step that is not a fault
+	random    *rand.Rand
+	weights   [opSettle]float64
+	total     float64
+	faultRate float64
+	active    []ID // the brokers that take steps
+	slow      ID   // this broker seldom takes a step that is not a fault
 }
 
 func newWalker(c *cluster) *walker {
@@ -75,6 +80,9 @@ func (k *walker) chooseActive(r *run) {
 // drawWeights makes some steps rare and others frequent, so that the walks differ in kind.
 func (k *walker) drawWeights(varies bool) {
 	k.weights, k.total, k.slow = baseWeights, 0, NoLeader
+	if !k.config.NoLateFetches {
+		k.faultRate = callFaultRates[k.random.IntN(len(callFaultRates))]
+	}
 	for o := range k.weights {
 		if varies {
 			k.weights[o] *= [...]float64{0.1, 1, 1, 3}[k.random.IntN(4)]
@@ -97,15 +105,24 @@ func (k *walker) draw(r *run) step {
 			}
 		case s.op == opShrink:
 			s.arg = uint8(k.drawBrokers(k.all &^ only(s.broker)))
+		case s.op == opDeliverCall:
+			s.arg = uint8(k.drawBroker())
 		case s.op == opPowerFailure:
 			s.arg = uint8(k.random.IntN(r.view(s.broker).leo + 1))
 		case s.op == opProduce && r.world.records >= maxWalkRecords:
 			continue
 		}
 		if !k.isUnpromising(r, s) || k.random.IntN(12) == 0 {
-			return s
+			return s.withFault(k.drawCallFault())
 		}
 	}
+}
+
+func (k *walker) drawCallFault() callFault {
+	if k.random.Float64() >= k.faultRate {
+		return callFault{}
+	}
+	return callFault{to: k.drawBrokers(k.all), isLoss: k.random.IntN(2) == 0}
 }
 
 // isUnpromising reports whether a step should be rare, usually because correct code ignores it.
