@@ -69,12 +69,8 @@ func check(test string, config Config) (report string, passes bool) {
 			report, passes = "replicatest cannot check the code: "+asCannotCheck(cause).reason+".", false
 		}
 	}()
-	k.config = config.withDefaults()
-	for _, minISR := range k.config.MinISR {
-		c := newCluster(k.config, minISR)
-		defer c.nodes.close()
-		k.clusters = append(k.clusters, c)
-	}
+	k.open(config)
+	defer k.close()
 	if steps := os.Getenv(stepsVariable); steps != "" {
 		return k.rerun(parseSchedule(stepsVariable, strings.Split(steps, ";")))
 	}
@@ -83,6 +79,19 @@ func check(test string, config Config) (report string, passes bool) {
 		return k.shortest.report(test) + k.shortest.save(test), false
 	}
 	return k.summary.report(k.config), true
+}
+
+func (k *checker) open(config Config) {
+	k.config = config.withDefaults()
+	for _, minISR := range k.config.MinISR {
+		k.clusters = append(k.clusters, newCluster(k.config, minISR))
+	}
+}
+
+func (k *checker) close() {
+	for _, c := range k.clusters {
+		c.nodes.close()
+	}
 }
 
 func (k *checker) runPhases() {
@@ -96,10 +105,7 @@ func (k *checker) runPhases() {
 	if k.summary.ownTraces = k.runTraces(scenarios); k.shortest != nil {
 		return
 	}
-	k.summary.builtinTraces = k.runTraces(builtinScenarios())
-	if !k.isDone() {
-		k.clusters[0].followOwn(func(r *run, name string) { k.judge(r, "the built-in schedule "+name) })
-	}
+	k.runBuiltin()
 	k.runWalks()
 	if k.shortest != nil {
 		return
@@ -109,6 +115,14 @@ func (k *checker) runPhases() {
 		if !k.config.NoExhaustiveSearch && k.shortest == nil {
 			k.runSearch(c)
 		}
+	}
+}
+
+// runBuiltin runs the built-in traces and schedules.
+func (k *checker) runBuiltin() {
+	k.summary.builtinTraces = k.runTraces(builtinScenarios())
+	if !k.isDone() {
+		k.clusters[0].followOwn(func(r *run, name string) { k.judge(r, "the built-in schedule "+name) })
 	}
 }
 

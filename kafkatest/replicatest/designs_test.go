@@ -98,16 +98,18 @@ func sized(d rlog.Design) replicatest.Config { return testtier.Pick(small(d), de
 func TestSafeDesignsPass(t *testing.T) {
 	testtier.Long(t)
 	for name, design := range map[string]rlog.Design{
-		"module":     {},
-		"batches":    {Batches: true},
-		"lookup":     {EpochLookup: true},
-		"refusal":    {RefusesBelowMinISR: true},
-		"checkpoint": {PeriodicCheckpoint: true},
-		"flush":      {FlushesEveryWrite: true},
-		"marker":     {EpochMarker: true},
-		"no-elr":     {NoELR: true},
-		"files":      {Files: true},
-		"combined":   {Batches: true, EpochLookup: true, RefusesBelowMinISR: true, PeriodicCheckpoint: true, EpochMarker: true, FixedElections: true},
+		"module":      {},
+		"batches":     {Batches: true},
+		"lookup":      {EpochLookup: true},
+		"refusal":     {RefusesBelowMinISR: true},
+		"checkpoint":  {PeriodicCheckpoint: true},
+		"flush":       {FlushesEveryWrite: true},
+		"marker":      {EpochMarker: true},
+		"no-elr":      {NoELR: true},
+		"timed":       {TimedISR: true},
+		"sessionless": sessionless(""),
+		"files":       {Files: true},
+		"combined":    {Batches: true, EpochLookup: true, RefusesBelowMinISR: true, PeriodicCheckpoint: true, EpochMarker: true, FixedElections: true},
 	} {
 		t.Run(name, func(t *testing.T) { passes(t, sized(design), "No violation with 3 brokers") })
 	}

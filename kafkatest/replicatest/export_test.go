@@ -10,3 +10,12 @@ func Search(config Config) []string {
 	steps, _ := s.run(config.Bounds, defaultMaxStates)
 	return schedule{steps: steps}.lines()[1:]
 }
+
+// FailsWithoutWalks runs only the built-in traces and schedules.
+func FailsWithoutWalks(config Config) bool {
+	k := &checker{}
+	k.open(config)
+	defer k.close()
+	k.runBuiltin()
+	return k.shortest != nil
+}

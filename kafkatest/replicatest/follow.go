@@ -7,8 +7,6 @@ import (
 )
 
 const (
-	// maxHandshake is the most round trips that a follower may need after new metadata, before its first real fetch.
-	maxHandshake = 2
 	// maxExtraTrips is the most further round trips that the code may need for one fetch of a model.
 	maxExtraTrips = 3
 	maxRenamings  = 6
@@ -66,8 +64,8 @@ func (c *cluster) renamings(modelLeader, codeLeader ID) (all []renaming) {
 func (c *cluster) follow(s *scenario, judge func(*run)) traceResult {
 	best := traceResult{name: s.name, matched: -1}
 	for _, names := range c.renamings(s.start.leader, c.newRun().view(Controller).leader) {
-		for handshake := range maxHandshake + 1 {
-			f := follower{run: c.newRun(), names: names, handshake: handshake}
+		for _, p := range paces {
+			f := c.newFollower(names, p)
 			if result := f.follow(s); result.matched > best.matched {
 				best = result
 			}
@@ -84,14 +82,18 @@ func (c *cluster) follow(s *scenario, judge func(*run)) traceResult {
 // follower takes the steps of one trace.
 type follower struct {
 	*run
-	names     renaming
-	handshake int       // the round trips to add before a broker's first fetch after new metadata
-	isNew     brokerSet // the brokers that have not fetched since
-	refusal   string    // why the last step of the trace could not be taken
+	pace
+	names   renaming
+	isNew   brokerSet // the brokers that have not fetched since they got new metadata
+	leaving brokerSet // the brokers that Kafka's controller would have removed from the ISR
+	refusal string    // why the last step of the trace could not be taken
+}
+
+func (c *cluster) newFollower(names renaming, p pace) *follower {
+	return &follower{run: c.newRun(), pace: p, names: names, isNew: c.all}
 }
 
 func (f *follower) follow(s *scenario) traceResult {
-	f.isNew = f.all
 	f.leaveOut(f.all &^ f.names.set(s.start.isr))
 	result := traceResult{name: s.name}
 	if s.start.brokers > len(f.brokers) {
@@ -143,7 +145,7 @@ func (f *follower) hasShape(s shape) bool {
 		}
 	}
 	controller := f.view(Controller)
-	return controller.leader == f.names[s.leader] && (s.leader == NoLeader || controller.isr == f.names.set(s.isr))
+	return controller.leader == f.names[s.leader] && (s.leader == NoLeader || controller.isr&^f.leaving == f.names.set(s.isr))
 }
 
 // records returns the length of a log without its control records.
@@ -189,7 +191,7 @@ func (f *follower) imitate(m modelStep) {
 			f.isNew |= only(b)
 		}
 	}
-	if f.handshake == maxHandshake { // Some designs act only in their periodic work.
+	if f.handshake == maxHandshake && !f.isEager { // A tick after each step of the model is enough for some designs.
 		f.take(step{op: opTick, broker: b})
 	}
 }

@@ -12,6 +12,9 @@ var ownSchedules = []struct{ name, steps string }{
 	{"late-fetch-after-rejoin", "produce b1; replicate b3; delay-fetch b3; expire b1 elects=b2; reconnect b1; learn b1; learn b2; learn b3; " +
 		"replicate b3; replicate b1; replicate b1; alter-partition b2; expire b2 elects=b1; learn b1; produce b1; deliver-fetch b3"},
 
+	// A fetch with an older offset arrives after a commit in the same epoch.
+	{"late-fetch-after-commit", "produce b1; delay-fetch b3; replicate b3; replicate b3; replicate b2; replicate b2; deliver-fetch b3"},
+
 	// A follower gets a response from its previous leader.
 	{"late-response", "produce b1; fetch b3; expire b1 elects=b2; learn b2; learn b3; respond b3; produce b2; replicate b3; replicate b3"},
 
@@ -26,9 +29,20 @@ var ownSchedules = []struct{ name, steps string }{
 	{"late-truncation-of-unchanged-log", "produce b1; replicate b3; expire b3; expire b1 elects=b2; reconnect b3; learn b2; learn b3; fetch b3; " +
 		"expire b2; reconnect b1; learn b1; learn b3; replicate b3; alter-partition b1; answer b1; respond b3"},
 
+	// b3 copies a record of epoch 0 from the leader of epoch 1. It then leads, and must tell b1 where epoch 0 ends.
+	{"older-epoch-after-election", "produce b1; replicate b2; elect b2; learn b1; learn b2; learn b3; replicate b3; replicate b3; " +
+		"replicate b1; elect b3; learn b3; learn b1; replicate b1; elect b1; learn b1"},
+	{"older-epoch-after-expiry", "produce b1; replicate b2; expire b1 elects=b2; reconnect b1; learn b1; learn b2; learn b3; " +
+		"replicate b3; replicate b3; replicate b1; alter-partition b2; answer b2; " +
+		"expire b2 elects=b3; learn b3; learn b1; replicate b1; expire b3 elects=b1; learn b1"},
+
 	// The controller has added b2 to the ISR, but the leader learns only that its retry is rejected.
 	{"lost-answer", "expire b2; reconnect b2; learn b1; learn b2; replicate b2; alter-partition b1; lose-answer b1; " +
 		"alter-partition b1; answer b1; produce b1; replicate b3; replicate b3"},
+
+	// b3 lags while the request to add b2 is pending.
+	{"lag-during-expansion", "expire b2; reconnect b2; learn b1; learn b2; replicate b2; shrink b3 leader=b1; " +
+		"produce b1; replicate b3; replicate b3; alter-partition b1"},
 
 	// The controller gets the request to add b2 while b2 is down.
 	{"late-expansion", "expire b2; reconnect b2; learn b1; learn b2; produce b1; replicate b2; replicate b2; replicate b3; replicate b3; " +
@@ -52,8 +66,8 @@ func (c *cluster) followOwn(judge func(r *run, name string)) {
 	for _, names := range c.renamings(1, c.newRun().view(Controller).leader) {
 		for _, own := range ownSchedules {
 			steps := parseSchedule(own.name, strings.Split(own.steps, ";")).steps
-			for handshake := range maxHandshake + 1 {
-				f := follower{run: c.newRun(), names: names, handshake: handshake, isNew: c.all}
+			for _, p := range paces {
+				f := c.newFollower(names, p)
 				f.leaveOut(c.all &^ names.set(firstBrokers(ownScheduleBrokers)))
 				for _, s := range steps {
 					f.takeRenamed(s)
@@ -70,6 +84,8 @@ func (f *follower) takeRenamed(s step) {
 	switch {
 	case s.op.canElect():
 		s.arg = uint8(f.names[s.arg])
+	case s.op == opShrink:
+		s.arg = uint8(f.names.set(brokerSet(s.arg)))
 	case s.op == opReplicate || s.op == opFetch:
 		f.shakeHands(s.broker)
 	case s.op == opLearn:

@@ -22,6 +22,9 @@ type Design struct {
 	NoELR              bool // This design survives no power failure.
 	FixedElections     bool // The controller ignores the preferred leader.
 	Files              bool // The log is in a real file.
+	NoSessions         bool // The controller only replaces a silent leader, which stays in the ISR. This design needs NoELR.
+	TimedISR           bool // The leader proposes ISR changes only on a tick.
+	ISRFromMetadata    bool // The leader ignores the controller's acceptance.
 
 	Bug Bug
 }
@@ -33,13 +36,14 @@ type Bug string
 var Bugs = []Bug{
 	NoEpochCheck, LateEpochStart, keepsEpochCache, AcksOnAppend, keepsWaiters, readsUncommitted, AcceptsStaleResponse,
 	unlimitedFollowerHW, NoRetry, revertsAfterRetry, appliesRepeatedMetadata, ignoresBrokerEpoch, TruncatesOnRestart,
-	AcceptsStaleTruncation, ComparesOnlyLogEnd,
+	AcceptsStaleTruncation, ComparesOnlyLogEnd, CachesCurrentEpoch,
 }
 
 // The mistakes.
 const (
-	NoEpochCheck   Bug = "the leader accepts a fetch of any epoch"
-	LateEpochStart Bug = "a follower starts a later epoch one offset too late"
+	NoEpochCheck       Bug = "the leader accepts a fetch of any epoch"
+	LateEpochStart     Bug = "a follower starts a later epoch one offset too late"
+	CachesCurrentEpoch Bug = "a follower caches its current epoch instead of the record's"
 	// SkipsEpochRecovery needs Design.Files.
 	SkipsEpochRecovery Bug = "a restart does not rebuild the epoch cache"
 
@@ -56,6 +60,27 @@ const (
 	appliesRepeatedMetadata Bug = "repeated metadata ends a pending request"
 	ignoresBrokerEpoch      Bug = "the controller ignores broker epochs"
 	TruncatesOnRestart      Bug = "a restart truncates to the checkpoint"
+)
+
+// The mistakes of mc's built-in traces.
+const (
+	ComparesWithLogEnd       Bug = "the leader compares a fetch offset with its log end, and not with the end of the epoch"
+	FollowerAppends          Bug = "a follower accepts a write"
+	JoinsBelowHW             Bug = "a follower joins the ISR below the high watermark"
+	JoinsBelowEpochStart     Bug = "a follower joins the ISR below the start of the leader's epoch"
+	NewFollowerTruncatesToHW Bug = "a new follower truncates to its high watermark"
+	IgnoresDivergingEpoch    Bug = "the leader compares only offsets to find a divergence"
+	AcceptsOlderFetch        Bug = "the leader accepts a fetch of an earlier epoch"
+	IgnoresPendingExpansion  Bug = "the high watermark does not wait for a joining follower"
+	LowersHW                 Bug = "a new leader lowers its high watermark"
+	KeepsOutdatedRequest     Bug = "new metadata does not end a pending request"
+	IgnoresVersion           Bug = "the controller accepts a request of any version"
+	AppliesPendingShrink     Bug = "the high watermark does not wait for a leaving follower"
+	SendsSecondRequest       Bug = "a second request replaces a pending one"
+	KeepsFollowerOffsets     Bug = "a leader keeps the follower offsets of an earlier epoch"
+	TruncatesToLeaderOffset  Bug = "a follower truncates to the leader's offset, although its own epoch ends earlier"
+	NeverTruncates           Bug = "a follower never truncates"
+	DivergesToHW             Bug = "a diverging follower truncates to its high watermark"
 )
 
 // New is the replicatest.Config.New of a design.

@@ -1,0 +1,73 @@
+package replicatest
+
+// maxHandshake is the most round trips that a follower may need after new metadata, before its first real fetch.
+const maxHandshake = 2
+
+// pace has the steps that a design needs, beyond Kafka's, to make the same progress.
+type pace struct {
+	handshake int // the round trips before a broker's first fetch after new metadata
+
+	// isEager is for designs that act on a timer, learn their ISR only from metadata, or have no broker sessions.
+	isEager bool
+}
+
+// paces has every pace. Each trace and schedule runs with all of them, because the design is unknown.
+var paces = func() (all []pace) {
+	for _, isEager := range []bool{false, true} {
+		for handshake := range maxHandshake + 1 {
+			all = append(all, pace{handshake, isEager})
+		}
+	}
+	return all
+}()
+
+// take takes a step of a trace or schedule, and the steps that the pace adds.
+func (f *follower) take(s step) bool {
+	if !f.isEager {
+		return f.run.take(s)
+	}
+	if !f.takeEagerly(s) {
+		return false
+	}
+	switch leader := f.view(Controller).leader; {
+	case s.op == opExpire:
+		f.leaving |= only(s.broker)
+	case s.op == opElect && leader != s.broker: // Without sessions, an expiration is an election that keeps the ISR.
+		f.run.take(step{op: opExpire, broker: leader, arg: uint8(s.broker)})
+		f.run.take(step{op: opReconnect, broker: leader})
+	}
+	f.shrinkWithoutSessions()
+	return true
+}
+
+// takeEagerly delivers the metadata with a response of the controller, and then fires the timers that a step may have started.
+func (f *follower) takeEagerly(s step) bool {
+	if !f.run.take(s) {
+		return false
+	}
+	if s.op == opAnswer {
+		f.run.take(step{op: opLearn, broker: s.broker})
+	}
+	for _, b := range f.brokers {
+		if b == s.broker || f.view(b).leader == b {
+			f.run.take(step{op: opTick, broker: b})
+		}
+	}
+	return true
+}
+
+// shrinkWithoutSessions lets the leader remove the brokers that have stayed in the ISR after an Expire event.
+// It waits until the leader knows of its election, and has no other call to the controller.
+func (f *follower) shrinkWithoutSessions() {
+	leader := f.currentLeader(&f.world)
+	f.leaving &= f.view(Controller).isr &^ only(leader)
+	if f.leaving == 0 || leader == NoLeader {
+		return
+	}
+	if l := f.world.link(leader); l.requests == 0 && l.answers == 0 {
+		f.takeEagerly(step{op: opShrink, broker: leader, arg: uint8(f.leaving)})
+		f.takeEagerly(step{op: opAlterPartition, broker: leader})
+		f.takeEagerly(step{op: opAnswer, broker: leader})
+		f.leaving = 0
+	}
+}
