@@ -121,8 +121,10 @@ func (k *checker) runPhases() {
 // runBuiltin runs the built-in traces and schedules.
 func (k *checker) runBuiltin() {
 	k.summary.builtinTraces = k.runTraces(builtinScenarios())
-	if !k.isDone() {
-		k.clusters[0].followOwn(func(r *run, name string) { k.judge(r, "the built-in schedule "+name) })
+	for _, own := range ownSchedules {
+		if s := parseSchedule(own.name, strings.Split(own.steps, ";")); !k.isDone() {
+			k.clusterFor(s.minISR).followOwn(s.steps, func(r *run) { k.judge(r, "the built-in schedule "+own.name) })
+		}
 	}
 }
 

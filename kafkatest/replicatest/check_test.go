@@ -182,6 +182,7 @@ func TestFaultyNodes(t *testing.T) {
 	for want, w := range map[string]wrapper{
 		"never reports that it is the leader": {handle: func(*wrapper, replicatest.Event) {}},
 		"never acknowledges a new write":      on(func(*wrapper, replicatest.Produce) {}),
+		"a consumer can never read it":        reporting(func(_ *wrapper, s *replicatest.State) { s.Readable = s.Readable[:min(1, len(s.Readable))] }),
 		"(commits-without-lagging)":           on(func(*wrapper, replicatest.Lag) {}),
 		"panics at check_test.go:":            on(func(*wrapper, replicatest.Restart) { panic("no log") }),
 		"which no network can carry":          on(func(w *wrapper, _ replicatest.Tick) { w.env.Call(replicatest.Controller, func() {}) }),

@@ -9,11 +9,14 @@ type world struct {
 	committed ref // the longest log that has been below a leader's high watermark
 	consumed  ref // the longest sequence of values that has been readable
 	acked     valueSet
+	owed      valueSet // the writes to the current leader that it has had no reason to reject, until it acknowledges them
+	outsiders outsiders
 
 	behind, down, expired brokerSet // A broker is behind until it gets the latest metadata.
 	records, faults       uint8
 	stops, powerFailures  uint8 // A stop is a crash or a power failure.
 	violated              property
+	_                     [2]byte
 }
 
 // link has the calls of one broker that are in flight. Each field is a queue in store.queues.
@@ -200,6 +203,7 @@ func (c *cluster) send(w *world, id ID, in input) *outcome {
 	if w.violated != noViolation {
 		return &outcome{}
 	}
+	c.noteInput(w, id, in)
 	before := w.nodes[id]
 	o := c.nodes.handle(id, before, in)
 	c.journal.addInput(id, in)
@@ -209,6 +213,10 @@ func (c *cluster) send(w *world, id ID, in input) *outcome {
 	}
 	w.nodes[id] = o.state
 	w.acked |= o.acked
+	w.owed &^= o.acked
+	if id == Controller {
+		c.notePartition(w, &c.views[before], &c.views[o.state])
+	}
 	if o.published != 0 && o.published != w.metadata {
 		w.metadata, w.behind = o.published, c.all
 	}

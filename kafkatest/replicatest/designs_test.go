@@ -106,6 +106,8 @@ func TestSafeDesignsPass(t *testing.T) {
 		"flush":       {FlushesEveryWrite: true},
 		"marker":      {EpochMarker: true},
 		"no-elr":      {NoELR: true},
+		"outsiders":   {WaitsForOutsiders: true, PeriodicCheckpoint: true},
+		"rejection":   {FailsWaitingWrites: true},
 		"timed":       {TimedISR: true},
 		"sessionless": sessionless(""),
 		"files":       {Files: true},

@@ -19,6 +19,7 @@ const (
 	leaderHWMonotone
 	recovers
 	commitsWithoutLagging
+	commitsWithoutWrite
 	noPanic
 )
 
@@ -33,10 +34,13 @@ var properties = [...]struct{ name, title string }{
 	leaderHWMonotone:      {"leader-hw-monotone", "A leader's high watermark never decreases within its epoch"},
 	recovers:              {"recovers", "The partition recovers after the faults stop"},
 	commitsWithoutLagging: {"commits-without-lagging", "The partition accepts writes without its lagging followers"},
+	commitsWithoutWrite:   {"commits-without-new-write", "Replicated records become acknowledged and readable without another write"},
 	noPanic:               {"no-panic", "The code never panics"},
 }
 
-func (p property) isRecovery() bool { return p == recovers || p == commitsWithoutLagging }
+func (p property) isRecovery() bool {
+	return p == recovers || p == commitsWithoutLagging || p == commitsWithoutWrite
+}
 
 // skippable returns the names that Config.Skip accepts.
 func skippable() (names []string) {

@@ -19,7 +19,7 @@ const (
 
 // settle stops the faults, and lets the brokers work in rounds. The held followers keep their sessions,
 // but never fetch again. All others must join the ISR, a new write must then be acknowledged, and their
-// logs must become equal. The high watermark may lag until that write, as it does in Kafka.
+// logs must become equal. A write can end a stall, so the leader must first finish with the earlier writes.
 //
 // If isKnown is not nil, it is asked before each early round whether the world is known to recover.
 func (c *cluster) settle(w *world, held brokerSet, isKnown func(*world) bool) {
@@ -27,10 +27,11 @@ func (c *cluster) settle(w *world, held brokerSet, isKnown func(*world) bool) {
 	if held != 0 {
 		goal = commitsWithoutLagging
 	}
-	if c.skips(goal) || !c.canHold(held) {
+	if c.skips(goal) && c.skips(commitsWithoutWrite) || !c.canHold(held) {
 		return
 	}
 	var probe valueSet // the last write
+	lastRound := maxRounds
 	for round, quiet, probes := 1, 0, 0; w.violated == noViolation; round++ {
 		if probe == 0 && isKnown != nil && isKnown(w) {
 			return
@@ -41,12 +42,21 @@ func (c *cluster) settle(w *world, held brokerSet, isKnown func(*world) bool) {
 			quiet = 0
 		}
 		problem, b := c.findObstacle(w, held, probe)
-		isStuck := quiet >= maxQuietRounds || round >= maxRounds
+		isStuck := quiet >= maxQuietRounds || round >= lastRound
 		wantsProbe := problem == lacksAck && (probe == 0 || isStuck) && probes < maxProbes
+		if isStuck && (problem == lacksAck || c.skips(goal)) {
+			c.checkEarlierWrites(w)
+		}
 		switch {
 		case problem == recovered:
 			return
+		case !isStuck && c.awaitsEarlierWrites(w):
+		case c.skips(goal) && (isStuck || wantsProbe):
+			return
 		case wantsProbe && w.behind == 0 && w.records < maxRecords:
+			if probe == 0 {
+				lastRound = round + maxRounds
+			}
 			probe, probes, quiet = 1<<w.records, probes+1, 0
 			c.take(w, step{op: opProduce, broker: b})
 		case isStuck:

@@ -1,7 +1,5 @@
 package replicatest
 
-import "strings"
-
 // ownSchedules have situations that no built-in trace has, and that a walk seldom meets. The first leader is b1.
 var ownSchedules = []struct{ name, steps string }{
 	// b3 truncates a record while its fetch is in flight, and the old leader then leads again.
@@ -51,30 +49,43 @@ var ownSchedules = []struct{ name, steps string }{
 	// The last ISR member crashes before it learns of a commit, first with an ELR and then without one.
 	{"last-member-restarts", commitAndShrink + "kill b2; expire b2; restart b2; learn b2"},
 	{"last-leader-restarts", commitAndShrink + "kill b3; restart b3; kill b2; expire b2; restart b2; learn b2"},
+
+	// The leader loses its last followers while a write waits. It learns of that from the response, or from the metadata.
+	{"shrink-by-response", "min-isr 1; " + writeAndShrink + "answer b1; settle hold=b2,b3"},
+	{"shrink-by-metadata", "min-isr 1; " + writeAndShrink + "learn b1; settle hold=b2,b3"},
+
+	// The only ISR member restarts after a commit, and no follower fetches.
+	{"only-member-restarts", "min-isr 1; " + writeAndShrink + "answer b1; learn b1; kill b1; settle hold=b2,b3"},
 }
 
-const commitAndShrink = "produce b1; replicate b2; replicate b2; replicate b3; replicate b3; expire b1 elects=b2; expire b3; "
+const (
+	commitAndShrink = "produce b1; replicate b2; replicate b2; replicate b3; replicate b3; expire b1 elects=b2; expire b3; "
+	writeAndShrink  = "produce b1; shrink b2,b3 leader=b1; alter-partition b1; "
+)
 
 // ownScheduleBrokers is the number of brokers that ownSchedules use.
 const ownScheduleBrokers = 3
 
-// followOwn runs each of ownSchedules in several ways, and gives each run to judge.
-func (c *cluster) followOwn(judge func(r *run, name string)) {
+// followOwn runs a schedule in several ways, and gives each run to judge.
+func (c *cluster) followOwn(steps []step, judge func(*run)) {
 	if len(c.brokers) < ownScheduleBrokers {
 		return
 	}
 	for _, names := range c.renamings(1, c.newRun().view(Controller).leader) {
-		for _, own := range ownSchedules {
-			steps := parseSchedule(own.name, strings.Split(own.steps, ";")).steps
-			for _, p := range paces {
-				f := c.newFollower(names, p)
-				f.leaveOut(c.all &^ names.set(firstBrokers(ownScheduleBrokers)))
-				for _, s := range steps {
-					f.takeRenamed(s)
+		for _, p := range paces {
+			f := c.newFollower(names, p)
+			unused := c.all &^ names.set(firstBrokers(ownScheduleBrokers))
+			f.leaveOut(unused)
+			var held brokerSet
+			for _, s := range steps {
+				if s.op == opSettle {
+					held = names.set(brokerSet(s.arg)) | unused
+					break
 				}
-				c.settle(&f.world, 0, nil)
-				judge(f.run, own.name)
+				f.takeRenamed(s)
 			}
+			c.settle(&f.world, held, nil)
+			judge(f.run)
 		}
 	}
 }

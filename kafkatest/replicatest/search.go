@@ -89,6 +89,7 @@ func (s *search) run(bounds Bounds, maxStates int) (failure []step, result searc
 
 func (s *search) model() *model.Model[world] {
 	start := s.start()
+	start.outsiders = outsiders{}
 	return &model.Model[world]{
 		Name:       "replicatest",
 		Init:       func(add func(world)) { add(start) },
@@ -139,6 +140,7 @@ func (s *search) expand(w *world, out *model.Steps[world]) {
 func (s *search) addSuccessor(w *world, taken step, out *model.Steps[world]) {
 	s.next = *w
 	s.take(&s.next, taken)
+	s.next.outsiders = outsiders{} // This history would multiply the states, so only a recovery check tracks it.
 	if isRefused(w, s.next) {
 		return
 	}
@@ -158,7 +160,7 @@ func unpackFault(packed uint8) callFault { return callFault{brokerSet(packed &^ 
 
 // isRefused reports whether a step has had no effect. A refused write then uses up no record.
 func isRefused(before *world, after world) bool {
-	after.records = before.records
+	after.records, after.owed = before.records, before.owed
 	return after == *before
 }
 

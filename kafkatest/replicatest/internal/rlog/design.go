@@ -25,6 +25,8 @@ type Design struct {
 	NoSessions         bool // The controller only replaces a silent leader, which stays in the ISR. This design needs NoELR.
 	TimedISR           bool // The leader proposes ISR changes only on a tick.
 	ISRFromMetadata    bool // The leader ignores the controller's acceptance.
+	WaitsForOutsiders  bool // As in Kafka, only a new offset moves the high watermark, which waits for followers that may join the ISR.
+	FailsWaitingWrites bool // The leader rejects the waiting writes when its ISR falls below min ISR.
 
 	Bug Bug
 }
@@ -60,6 +62,14 @@ const (
 	appliesRepeatedMetadata Bug = "repeated metadata ends a pending request"
 	ignoresBrokerEpoch      Bug = "the controller ignores broker epochs"
 	TruncatesOnRestart      Bug = "a restart truncates to the checkpoint"
+)
+
+// These mistakes delay a record until the next write.
+const (
+	NoCommitOnResponse Bug = "the leader does not recompute its high watermark after the controller's response"
+	NoCommitOnMetadata Bug = "the leader does not recompute its high watermark after a metadata update within its epoch"
+	// NoCommitOnElection needs Design.PeriodicCheckpoint.
+	NoCommitOnElection Bug = "a new leader does not recompute its high watermark"
 )
 
 // The mistakes of mc's built-in traces.

@@ -1,0 +1,99 @@
+package replicatest
+
+// This file checks the property commitsWithoutWrite.
+//
+// Kafka's leader recomputes its high watermark after a write, a fetch with a new offset, and a change of the
+// partition's leader or ISR. It also waits for a follower outside the ISR that is about to join, and it does not
+// recompute when that follower's time is over or the controller rejects it (Partition.maybeIncrementLeaderHW).
+// The property therefore applies only if the leader had no such follower at the last change.
+
+// outsiders tracks whether the leader can be waiting for a follower outside the ISR. The zero value says that it can.
+type outsiders struct {
+	// absent has the followers that have called no broker since a Lag event named them,
+	// or since the leader epoch began without them.
+	absent brokerSet
+	// areIgnored says that all followers outside the ISR have been absent since the last change of the leader or the ISR.
+	areIgnored bool
+}
+
+// noteInput updates the records that the leader must acknowledge, and the followers that it can be waiting for.
+// The node has not yet got the input.
+func (c *cluster) noteInput(w *world, id ID, in input) {
+	controller := c.view(w, Controller)
+	switch {
+	case id == Controller:
+	case in.kind == requestEvent:
+		w.outsiders.absent &^= only(in.peer)
+		w.outsiders.areIgnored = w.outsiders.areIgnored && controller.isr.has(in.peer)
+	case id != controller.leader:
+	case in.kind == crashEvent || in.kind == powerFailureEvent:
+		w.owed = 0 // The producers have lost their connections.
+	case in.kind == lagEvent && id == c.currentLeader(w):
+		w.outsiders.absent |= brokerSet(in.n)
+	case in.kind == produceEvent && !w.behind.has(id) && controller.isr.size() >= c.minISR:
+		w.owed |= 1 << in.n
+	}
+}
+
+// notePartition does the same after an event of the controller.
+func (c *cluster) notePartition(w *world, before, after *view) {
+	isNewEpoch := before.leader != after.leader || before.epoch != after.epoch
+	if isNewEpoch {
+		w.outsiders.absent = c.all &^ after.isr
+	}
+	if isNewEpoch || before.isr != after.isr {
+		w.outsiders.areIgnored = c.all&^after.isr&^w.outsiders.absent == 0
+	}
+	if isNewEpoch || after.isr.size() < c.minISR {
+		w.owed = 0 // The leader may respond with an error, such as NOT_ENOUGH_REPLICAS_AFTER_APPEND.
+	}
+}
+
+// waitingRecords has the records that a leader has not finished with.
+type waitingRecords struct {
+	unacknowledged valueSet // of the leader's epoch, with a producer that still waits
+	unreadable     valueSet // of the leader's epoch, or acknowledged
+}
+
+func (c *cluster) findWaiting(w *world, leader ID) waitingRecords {
+	v := c.view(w, leader)
+	var ofEpoch, readable valueSet
+	for offset, record := range c.logs.items[v.log] {
+		if record.Epoch == v.epoch {
+			ofEpoch |= valueSetOf(record.Value)
+		}
+		if offset < v.hw && w.consumed == 0 { // The code may not report State.Readable.
+			readable |= valueSetOf(record.Value)
+		}
+	}
+	for _, value := range c.values.items[v.readable] {
+		readable |= valueSetOf(value)
+	}
+	return waitingRecords{ofEpoch & w.owed, (ofEpoch | w.acked) &^ readable}
+}
+
+// awaitsEarlierWrites reports whether a recovery check must give the leader time before it writes.
+func (c *cluster) awaitsEarlierWrites(w *world) bool {
+	leader := c.currentLeader(w)
+	return leader != NoLeader && !c.skips(commitsWithoutWrite) && c.findWaiting(w, leader) != waitingRecords{}
+}
+
+// checkEarlierWrites checks a world in which nothing changes any more.
+func (c *cluster) checkEarlierWrites(w *world) {
+	leader, isr := c.currentLeader(w), c.view(w, Controller).isr
+	canWaitForOutsider := isr != c.all && !w.outsiders.areIgnored
+	if leader == NoLeader || isr.size() < c.minISR || canWaitForOutsider {
+		return
+	}
+	replicated := c.view(w, leader).has
+	for _, b := range isr.members() {
+		replicated &= c.view(w, b).has
+	}
+	waiting := c.findWaiting(w, leader)
+	if records := waiting.unacknowledged & replicated; records != 0 {
+		c.violate(w, commitsWithoutWrite, "the whole ISR has record %s, but leader %v never acknowledges it with Env.Ack", records.names()[0], leader)
+	}
+	if records := waiting.unreadable & replicated; records != 0 {
+		c.violate(w, commitsWithoutWrite, "the whole ISR has record %s, but a consumer can never read it from leader %v", records.names()[0], leader)
+	}
+}

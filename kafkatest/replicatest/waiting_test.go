@@ -1,0 +1,41 @@
+package replicatest_test
+
+import (
+	"testing"
+
+	"mc/internal/test/testtier"
+	"mc/kafkatest/replicatest/internal/rlog"
+)
+
+func TestStallUntilNextWriteIsCaught(t *testing.T) {
+	testtier.Long(t)
+	for bug, phrase := range map[rlog.Bug]string{
+		rlog.NoCommitOnResponse: "never acknowledges it",
+		rlog.NoCommitOnMetadata: "never acknowledges it",
+		rlog.NoCommitOnElection: "a consumer can never read it",
+	} {
+		t.Run(string(bug), func(t *testing.T) {
+			config := small(rlog.Design{PeriodicCheckpoint: true, Bug: bug})
+			config.MinISR, config.PowerFailures = []int{1}, 0
+			fails(t, config, "(commits-without-new-write)", phrase)
+			config.Skip = []string{"recovers", "commits-without-lagging"}
+			fails(t, config, "(commits-without-new-write)")
+			config.Skip = []string{"commits-without-new-write"}
+			passes(t, config)
+		})
+	}
+}
+
+// Kafka leaves r1 waiting after each of these runs.
+func TestLeaderMayWaitForJoiningFollower(t *testing.T) {
+	for name, steps := range map[string]string{
+		"recent member": "expire b3; reconnect b3; learn b1; produce b1; replicate b2; replicate b2",
+		"rejected expansion": "shrink b3 leader=b1; alter-partition b1; learn b1; replicate b3; " +
+			"produce b1; replicate b2; replicate b2; expire b3; alter-partition b1; answer b1; answer b1",
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Setenv("MC_STEPS", steps+"; settle hold=b3")
+			passes(t, small(rlog.Design{WaitsForOutsiders: true}))
+		})
+	}
+}
