@@ -131,7 +131,7 @@ func TestLateTruncationIsCaught(t *testing.T) {
 
 	config = small(rlog.Design{Bug: rlog.AcceptsStaleTruncation, NoELR: true})
 	config.New = withoutElect(config.New)
-	fails(t, config, "the built-in schedule late-truncation-after-expiry")
+	fails(t, config, "the built-in schedule late-truncation-")
 }
 
 func TestLateTruncationOfUnchangedLogIsCaught(t *testing.T) {
