@@ -115,6 +115,7 @@ func TestBadInput(t *testing.T) {
 		"Config.Brokers is 6":       func(c *replicatest.Config) { c.Brokers = 6 },
 		"Config.MinISR is [4]":      func(c *replicatest.Config) { c.MinISR = []int{4} },
 		"must not be negative":      func(c *replicatest.Config) { c.Walks = -1 },
+		"two different values":      func(c *replicatest.Config) { c.MinISR, c.MinISRChanges = []int{2}, 1 },
 		"Config.Bounds has":         func(c *replicatest.Config) { c.Bounds.Records = 99 },
 		`Config.Skip has "typo"`:    func(c *replicatest.Config) { c.Skip = []string{"typo"} },
 		"Config.Traces: open":       func(c *replicatest.Config) { c.Traces = []string{"missing.json"} },

@@ -1,5 +1,7 @@
 package replicatest
 
+import "slices"
+
 // world is the state of the nodes, the network and the clients.
 type world struct {
 	nodes [maxBrokers + 1]ref // in store.views
@@ -15,8 +17,8 @@ type world struct {
 	behind, down, expired brokerSet // A broker is behind until it gets the latest metadata.
 	records, faults       uint8
 	stops, powerFailures  uint8 // A stop is a crash or a power failure.
+	minISR, minISRChanges uint8
 	violated              property
-	_                     [2]byte
 }
 
 // link has the calls of one broker that are in flight. Each field is a queue in store.queues.
@@ -28,11 +30,14 @@ type link struct {
 
 func (w *world) link(b ID) *link { return &w.links[b-1] }
 
+// isEnough reports whether a set has at least min ISR members.
+func (w *world) isEnough(brokers brokerSet) bool { return brokers.size() >= int(w.minISR) }
+
 // cluster defines the steps of a world.
 type cluster struct {
 	*store
 	config  Config
-	minISR  int
+	minISR  int // at the start of a run
 	brokers []ID
 	all     brokerSet
 	nodes   nodes
@@ -65,6 +70,7 @@ func (c *cluster) view(w *world, id ID) *view { return &c.views[w.nodes[id]] }
 
 // start returns the initial world, with new nodes.
 func (c *cluster) start() (w world) {
+	w.minISR = uint8(c.minISR)
 	c.send(&w, Controller, input{})
 	for _, b := range c.brokers {
 		c.boot(&w, b, input{}, NoLeader)
@@ -82,7 +88,13 @@ func (c *cluster) start() (w world) {
 // isEnabled reports whether a step can occur. The code may still refuse it.
 func (c *cluster) isEnabled(w *world, s step) bool {
 	b := s.broker
-	if !c.all.has(b) || w.violated != noViolation || s.fault.to != 0 && c.config.NoLateFetches {
+	switch {
+	case w.violated != noViolation, s.fault.to != 0 && c.config.NoLateFetches:
+		return false
+	case s.op == opSetMinISR:
+		isNewValue := s.arg != w.minISR && slices.Contains(c.config.MinISR, int(s.arg))
+		return isNewValue && int(w.minISRChanges) < c.config.MinISRChanges && w.powerFailures == 0
+	case !c.all.has(b):
 		return false
 	}
 	l := w.link(b)
@@ -127,7 +139,7 @@ func (c *cluster) isEnabled(w *world, s step) bool {
 	case opKill:
 		return int(w.stops) < c.config.PowerFailures || w.powerFailures == 0 && int(w.stops) < c.config.Crashes
 	case opPowerFailure:
-		return int(w.stops) < c.config.PowerFailures && int(s.arg) <= c.view(w, b).leo
+		return int(w.stops) < c.config.PowerFailures && w.minISRChanges == 0 && int(s.arg) <= c.view(w, b).leo
 	}
 	return true
 }
@@ -149,6 +161,11 @@ func (c *cluster) take(w *world, s step) bool {
 }
 
 func (c *cluster) perform(w *world, s step) {
+	if s.op == opSetMinISR {
+		w.minISR, w.minISRChanges = s.arg, w.minISRChanges+1
+		c.send(w, Controller, input{kind: minISREvent, n: s.arg})
+		return
+	}
 	b, l := s.broker, w.link(s.broker)
 	switch s.op {
 	case opProduce:

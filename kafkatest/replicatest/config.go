@@ -25,8 +25,12 @@ type Config struct {
 	Brokers int
 
 	// MinISR has the values of [Env.MinISR] to check. The default is 2 and 1.
-	// Crashes and power failures occur only with the first value.
+	// Crashes and power failures occur only in runs that start with the first value.
 	MinISR []int
+
+	// MinISRChanges is the number of [SetMinISR] events in a run, each with another value of MinISR.
+	// A run with such an event has no power failure.
+	MinISRChanges int
 
 	// Crashes is the number of process crashes in a run without a power failure.
 	Crashes int
@@ -71,7 +75,7 @@ type Config struct {
 // Bounds limit each run of the exhaustive search.
 type Bounds struct {
 	Records int // writes, at most 8
-	Faults  int // expired sessions, lag timeouts, requested elections, late or lost messages, timeouts, crashes and power failures
+	Faults  int // expired sessions, lag timeouts, requested elections, changes of min ISR, late or lost messages, timeouts, crashes and power failures
 }
 
 // String describes the bounds in words.
@@ -93,8 +97,10 @@ func (c Config) withDefaults() Config {
 		stop("Config.Brokers is %d, but must be from 2 to %d", c.Brokers, maxBrokers)
 	case slices.Min(c.MinISR) < 1 || slices.Max(c.MinISR) > c.Brokers:
 		stop("Config.MinISR is %v, but each value must be from 1 to %d", c.MinISR, c.Brokers)
-	case min(c.Crashes, c.PowerFailures, c.Walks) < 0:
-		stop("Config.Crashes, PowerFailures and Walks must not be negative")
+	case min(c.Crashes, c.PowerFailures, c.MinISRChanges, c.Walks) < 0:
+		stop("Config.Crashes, PowerFailures, MinISRChanges and Walks must not be negative")
+	case c.MinISRChanges > 0 && slices.Min(c.MinISR) == slices.Max(c.MinISR):
+		stop("Config.MinISRChanges needs at least two different values in Config.MinISR, which is %v", c.MinISR)
 	case min(c.Bounds.Records, c.Bounds.Faults) < 0 || max(c.Bounds.Records, c.Bounds.Faults) > maxBound:
 		stop("Config.Bounds has %v, but each bound must be from 0 to %d", c.Bounds, maxBound)
 	case c.NoExhaustiveSearch && c.Bounds != Bounds{}:

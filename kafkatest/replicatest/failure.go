@@ -69,7 +69,7 @@ func (s step) simpler() (steps []step) {
 		}
 	case s.op == opFetch || s.op == opDelayFetch || s.op == opLoseFetchResponse:
 		steps = []step{{op: opReplicate, broker: s.broker}}
-	case s.arg != 0 && s.op != opShrink && s.op != opDeliverCall:
+	case s.arg != 0 && s.op.canElect(), s.arg != 0 && s.op == opSettle:
 		steps = []step{{op: s.op, broker: s.broker}}
 	}
 	return steps

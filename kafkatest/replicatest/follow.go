@@ -3,6 +3,7 @@ package replicatest
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -21,6 +22,7 @@ var ruleOps = map[string]op{
 	"Fence": opExpire, "ShutDown": opExpire, "Unfence": opReconnect, "Elect": opElect, "ElectPreferred": opElect,
 	"Kill": opKill, "Crash": opKill, "Stop": opKill, "LossyCrash": opPowerFailure, "PartialCrash": opPowerFailure,
 	"PowerFailure": opPowerFailure, "Restart": opRestart, "Register": opRestart, "Checkpoint": opTick, "Flush": opTick,
+	"ChangeMinIsr": opSetMinISR,
 }
 
 // traceResult says how far the code has followed a trace.
@@ -155,6 +157,13 @@ func (f *follower) records(b ID) int { return len(f.values.items[f.view(b).value
 func (f *follower) imitate(m modelStep) {
 	o, known := ruleOps[m.rule]
 	if !known || len(m.args) == 0 {
+		return
+	}
+	if o == opSetMinISR {
+		value, _ := strconv.ParseUint(m.args[0], 10, 8) // Zero matches no Config.MinISR.
+		if !f.take(step{op: o, arg: uint8(value)}) {
+			f.refusal = "exceeds Config.MinISRChanges, or has a value outside Config.MinISR"
+		}
 		return
 	}
 	model := brokerIn(m.args[0])

@@ -28,13 +28,14 @@ const (
 	expireEvent
 	reconnectEvent
 	electEvent
+	minISREvent
 )
 
 // input is a comparable form of Event.
 type input struct {
 	kind             eventKind
 	peer, preferred  ID
-	n                uint8 // the index of a value, a brokerSet, or the entries to keep
+	n                uint8 // the index of a value, a brokerSet, the entries to keep, or a min ISR
 	message, request ref
 }
 
@@ -66,6 +67,8 @@ func (s *store) event(in input) Event {
 		return Expire{in.peer}
 	case reconnectEvent:
 		return Reconnect{in.peer}
+	case minISREvent:
+		return SetMinISR{int(in.n)}
 	default:
 		return Elect{in.peer}
 	}

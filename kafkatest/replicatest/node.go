@@ -67,7 +67,7 @@ type Record struct {
 // Event is one of the following types.
 //
 //   - A broker gets [Produce], [Fetch], [Lag], [Tick], [Metadata], [Request], [Response], [Timeout], [Crash] and [Restart].
-//   - The controller gets [Request], [Expire], [Reconnect] and [Elect].
+//   - The controller gets [Request], [Expire], [Reconnect], [Elect] and [SetMinISR].
 type Event interface{ isEvent() }
 
 // Produce is a write with acks=all. Any broker can get it. Call [Env.Ack] now, later or never.
@@ -123,6 +123,10 @@ type Reconnect struct{ Broker ID }
 // Elect tells the controller that an operator wants a broker to lead. The broker may be ineligible.
 type Elect struct{ Broker ID }
 
+// SetMinISR tells the controller that an operator has changed min.insync.replicas. It needs [Config.MinISRChanges].
+// The controller must publish the value, because the brokers get no such event, and [Env.MinISR] does not change.
+type SetMinISR struct{ Value int }
+
 func (Produce) isEvent()   {}
 func (Fetch) isEvent()     {}
 func (Lag) isEvent()       {}
@@ -136,6 +140,7 @@ func (Restart) isEvent()   {}
 func (Expire) isEvent()    {}
 func (Reconnect) isEvent() {}
 func (Elect) isEvent()     {}
+func (SetMinISR) isEvent() {}
 
 // Env is a node's only connection to the rest of the cluster. Call its methods
 // only while [Config.New] or [Node.Handle] runs, and from one goroutine at a time.
@@ -144,7 +149,7 @@ func (Elect) isEvent()     {}
 type Env struct {
 	ID      ID  // of this node
 	Brokers int // the number of brokers
-	MinISR  int // min.insync.replicas
+	MinISR  int // min.insync.replicas at the start of the run
 
 	store   *store
 	input   input    // the event that the node is handling

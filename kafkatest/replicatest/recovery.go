@@ -27,7 +27,7 @@ func (c *cluster) settle(w *world, held brokerSet, isKnown func(*world) bool) {
 	if held != 0 {
 		goal = commitsWithoutLagging
 	}
-	if c.skips(goal) && c.skips(commitsWithoutWrite) || !c.canHold(held) {
+	if c.skips(goal) && c.skips(commitsWithoutWrite) || !w.isEnough(c.all&^held) {
 		return
 	}
 	var probe valueSet // the last write
@@ -64,9 +64,6 @@ func (c *cluster) settle(w *world, held brokerSet, isKnown func(*world) bool) {
 		}
 	}
 }
-
-// canHold reports whether enough brokers remain to commit.
-func (c *cluster) canHold(held brokerSet) bool { return (c.all &^ held).size() >= c.minISR }
 
 func (c *cluster) viewsOf(w *world) (views [maxBrokers + 1]view) {
 	for id, state := range w.nodes {

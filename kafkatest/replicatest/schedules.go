@@ -1,5 +1,7 @@
 package replicatest
 
+import "slices"
+
 // ownSchedules have situations that no built-in trace has, and that a walk seldom meets. The first leader is b1.
 var ownSchedules = []struct{ name, steps string }{
 	// b3 truncates a record while its fetch is in flight, and the old leader then leads again.
@@ -56,11 +58,20 @@ var ownSchedules = []struct{ name, steps string }{
 
 	// The only ISR member restarts after a commit, and no follower fetches.
 	{"only-member-restarts", "min-isr 1; " + writeAndShrink + "answer b1; learn b1; kill b1; settle hold=b2,b3"},
+
+	// The controller puts b2 in the ELR under a raised min ISR, while the leader still commits under the old one.
+	{"min-isr-raised-before-expiry", "min-isr 1; expire b3; learn b1; produce b1; min-isr to=2; expire b2; learn b1; " + electB2},
+	{"min-isr-raised-before-shrink", "min-isr 1; expire b3; learn b1; produce b1; shrink b2 leader=b1; min-isr to=2; " +
+		"alter-partition b1; answer b1; " + electB2},
+
+	// The leader commits alone under a lowered min ISR, so b2 must leave the ELR.
+	{"min-isr-lowered", "min-isr 2; expire b3; expire b2; reconnect b2; min-isr to=1; learn b1; produce b1; " + electB2},
 }
 
 const (
 	commitAndShrink = "produce b1; replicate b2; replicate b2; replicate b3; replicate b3; expire b1 elects=b2; expire b3; "
 	writeAndShrink  = "produce b1; shrink b2,b3 leader=b1; alter-partition b1; "
+	electB2         = "reconnect b2; expire b1 elects=b2; learn b2"
 )
 
 // ownScheduleBrokers is the number of brokers that ownSchedules use.
@@ -68,7 +79,8 @@ const ownScheduleBrokers = 3
 
 // followOwn runs a schedule in several ways, and gives each run to judge.
 func (c *cluster) followOwn(steps []step, judge func(*run)) {
-	if len(c.brokers) < ownScheduleBrokers {
+	changesMinISR := slices.ContainsFunc(steps, func(s step) bool { return s.op == opSetMinISR })
+	if len(c.brokers) < ownScheduleBrokers || changesMinISR && c.config.MinISRChanges == 0 {
 		return
 	}
 	for _, names := range c.renamings(1, c.newRun().view(Controller).leader) {

@@ -34,6 +34,7 @@ const (
 	opLoseAnswer
 	opKill
 	opPowerFailure
+	opSetMinISR // Its broker is the controller.
 
 	opSettle // ends a run with the recovery check
 )
@@ -45,7 +46,7 @@ var opNames = [...]string{
 	opTick: "tick", opReconnect: "reconnect", opRestart: "restart", opExpire: "expire", opShrink: "shrink",
 	opElect: "elect", opFetch: "fetch", opDelayFetch: "delay-fetch", opLoseRequest: "lose-request",
 	opLoseAnswer: "lose-answer", opKill: "kill", opPowerFailure: "power-failure", opSettle: "settle",
-	opDeliverCall: "deliver-call", opLoseResponse: "lose-response",
+	opDeliverCall: "deliver-call", opLoseResponse: "lose-response", opSetMinISR: "min-isr",
 }
 
 func (o op) isFault() bool { return o >= opExpire }
@@ -57,7 +58,8 @@ type step struct {
 	op     op
 	broker ID
 	// arg is the preferred leader if op.canElect, the lagging followers of opShrink,
-	// the receiver of opDeliverCall, the entries that opPowerFailure keeps, or the followers that opSettle holds back.
+	// the receiver of opDeliverCall, the entries that opPowerFailure keeps, the value of opSetMinISR,
+	// or the followers that opSettle holds back.
 	arg   uint8
 	fault callFault
 }
@@ -112,6 +114,8 @@ func (s step) String() string {
 		return fmt.Sprintf("%s %s leader=%v", name, brokers, s.broker)
 	case s.op == opPowerFailure:
 		return fmt.Sprintf("%s %v keeps=%d", name, s.broker, s.arg)
+	case s.op == opSetMinISR:
+		return fmt.Sprintf("%s to=%d", name, s.arg)
 	case s.op == opDeliverCall:
 		return fmt.Sprintf("%s %v to=%v", name, s.broker, ID(s.arg))
 	case s.arg != 0:
@@ -149,12 +153,15 @@ func (o op) args(b ID, brokers brokerSet, maxKept int) (args []uint8) {
 
 // allSteps returns every step of a cluster except opSettle, without a callFault.
 func allSteps(brokers brokerSet, maxKept int) (steps []step) {
-	for o := range opSettle {
+	for o := range opSetMinISR {
 		for _, b := range brokers.members() {
 			for _, arg := range o.args(b, brokers, maxKept) {
 				steps = append(steps, step{op: o, broker: b, arg: arg})
 			}
 		}
+	}
+	for value := range uint8(brokers.size()) {
+		steps = append(steps, step{op: opSetMinISR, arg: value + 1})
 	}
 	return steps
 }

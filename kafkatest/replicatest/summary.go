@@ -95,6 +95,9 @@ func describeFaults(config Config) string {
 	if !config.NoControllerTimeouts {
 		faults = append(faults, "controller timeouts")
 	}
+	if config.MinISRChanges > 0 {
+		faults = append(faults, "up to "+english.Count(config.MinISRChanges, "change")+" of min ISR")
+	}
 	text := strings.Join(faults, ", ") + "\n"
 	if config.Crashes == 0 && config.PowerFailures == 0 {
 		return text + "Crashes: none, because Config.Crashes and PowerFailures are 0"

@@ -6,6 +6,7 @@ package replicatest
 // partition's leader or ISR. It also waits for a follower outside the ISR that is about to join, and it does not
 // recompute when that follower's time is over or the controller rejects it (Partition.maybeIncrementLeaderHW).
 // The property therefore applies only if the leader had no such follower at the last change.
+// Kafka does not recompute after a change of min ISR either, so the property then needs a full ISR.
 
 // outsiders tracks whether the leader can be waiting for a follower outside the ISR. The zero value says that it can.
 type outsiders struct {
@@ -30,7 +31,7 @@ func (c *cluster) noteInput(w *world, id ID, in input) {
 		w.owed = 0 // The producers have lost their connections.
 	case in.kind == lagEvent && id == c.currentLeader(w):
 		w.outsiders.absent |= brokerSet(in.n)
-	case in.kind == produceEvent && !w.behind.has(id) && controller.isr.size() >= c.minISR:
+	case in.kind == produceEvent && !w.behind.has(id) && w.isEnough(controller.isr):
 		w.owed |= 1 << in.n
 	}
 }
@@ -44,7 +45,7 @@ func (c *cluster) notePartition(w *world, before, after *view) {
 	if isNewEpoch || before.isr != after.isr {
 		w.outsiders.areIgnored = c.all&^after.isr&^w.outsiders.absent == 0
 	}
-	if isNewEpoch || after.isr.size() < c.minISR {
+	if isNewEpoch || !w.isEnough(after.isr) {
 		w.owed = 0 // The leader may respond with an error, such as NOT_ENOUGH_REPLICAS_AFTER_APPEND.
 	}
 }
@@ -81,8 +82,8 @@ func (c *cluster) awaitsEarlierWrites(w *world) bool {
 // checkEarlierWrites checks a world in which nothing changes any more.
 func (c *cluster) checkEarlierWrites(w *world) {
 	leader, isr := c.currentLeader(w), c.view(w, Controller).isr
-	canWaitForOutsider := isr != c.all && !w.outsiders.areIgnored
-	if leader == NoLeader || isr.size() < c.minISR || canWaitForOutsider {
+	mustHaveRecomputed := isr == c.all || w.outsiders.areIgnored && w.minISRChanges == 0
+	if leader == NoLeader || !w.isEnough(isr) || !mustHaveRecomputed {
 		return
 	}
 	replicated := c.view(w, leader).has

@@ -19,7 +19,7 @@ var baseWeights = [opSettle]float64{
 	opAlterPartition: 3, opAnswer: 3, opTick: 0.7, opReconnect: 3, opRestart: 3,
 	opExpire: 0.6, opShrink: 0.6, opElect: 0.15, opFetch: 0.4, opDelayFetch: 0.3,
 	opLoseRequest: 0.4, opLoseAnswer: 0.8, opKill: 0.1, opPowerFailure: 0.15,
-	opDeliverCall: 3, opLoseResponse: 0.3,
+	opDeliverCall: 3, opLoseResponse: 0.3, opSetMinISR: 0.6,
 }
 
 // callFaultRates are the shares of the steps that delay or lose their calls. Each phase of a walk has one of them.
@@ -83,8 +83,11 @@ func (k *walker) drawWeights(varies bool) {
 	if !k.config.NoLateFetches {
 		k.faultRate = callFaultRates[k.random.IntN(len(callFaultRates))]
 	}
-	for o := range k.weights {
-		if varies {
+	if k.config.MinISRChanges == 0 {
+		k.weights[opSetMinISR] = 0
+	}
+	for o, weight := range k.weights {
+		if varies && weight > 0 {
 			k.weights[o] *= [...]float64{0.1, 1, 1, 3}[k.random.IntN(4)]
 		}
 		k.total += k.weights[o]
@@ -105,6 +108,8 @@ func (k *walker) draw(r *run) step {
 			}
 		case s.op == opShrink:
 			s.arg = uint8(k.drawBrokers(k.all &^ only(s.broker)))
+		case s.op == opSetMinISR:
+			return step{op: s.op, arg: uint8(k.config.MinISR[k.random.IntN(len(k.config.MinISR))])}
 		case s.op == opDeliverCall:
 			s.arg = uint8(k.drawBroker())
 		case s.op == opPowerFailure:

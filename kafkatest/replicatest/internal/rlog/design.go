@@ -72,6 +72,13 @@ const (
 	NoCommitOnElection Bug = "a new leader does not recompute its high watermark"
 )
 
+// These mistakes need a change of min ISR.
+const (
+	KeepsVersionForMinISR Bug = "the controller accepts a request from a leader with the old min ISR"
+	KeepsELRForMinISR     Bug = "the controller keeps the ELR when min ISR changes"
+	AppliesMinISRLast     Bug = "the leader applies a new ISR before a new min ISR"
+)
+
 // The mistakes of mc's built-in traces.
 const (
 	ComparesWithLogEnd       Bug = "the leader compares a fetch offset with its log end, and not with the end of the epoch"
@@ -108,6 +115,7 @@ type (
 	metadata struct {
 		leader         id
 		epoch, version int
+		minISR         int
 		isr, fenced    []id
 	}
 	register   struct{}
