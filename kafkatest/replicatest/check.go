@@ -1,7 +1,6 @@
 package replicatest
 
 import (
-	"cmp"
 	"fmt"
 	"os"
 	"slices"
@@ -15,12 +14,6 @@ const (
 	// The check looks for a shorter failure until one has at most shortFailure steps, or it has seen maxFailures.
 	shortFailure = 12
 	maxFailures  = 8
-
-	// auditedWalks is the number of walks that run twice, to detect nondeterminism and an incomplete fingerprint.
-	auditedWalks = 50
-
-	// quotedSteps limits the steps in the message about such a difference.
-	quotedSteps = 6
 )
 
 // Check runs the code under faults, and fails the test if it violates a property. A pass logs its bounds.
@@ -220,44 +213,6 @@ func (k *checker) runWalks() {
 	}
 }
 
-// requireSame stops the check if a second run of the same steps differs.
-func (r *run) requireSame(again *run) {
-	if number, id, differs := r.firstDifference(again); differs {
-		stop("%v is not deterministic: two runs of the same steps give it a different State.%s after %s. %s",
-			id, differingField(r.cluster.view(r.worldAfter(number), id), again.cluster.view(again.worldAfter(number), id)),
-			r.stepsUpTo(number), nondeterminismHint)
-	}
-}
-
-// differingField names a field of State in which two unequal views differ.
-func differingField(a, b *view) string {
-	switch {
-	case a.leader != b.leader:
-		return "Leader"
-	case a.epoch != b.epoch:
-		return "Epoch"
-	case a.isr != b.isr:
-		return "ISR"
-	case a.log != b.log:
-		return "Log"
-	case a.hw != b.hw:
-		return "HW"
-	}
-	return "Readable"
-}
-
-// stepsUpTo quotes the last steps before a difference.
-func (r *run) stepsUpTo(number int) string {
-	steps := []string{}
-	if number > quotedSteps {
-		steps = append(steps, "...")
-	}
-	for _, e := range r.entries[max(number-quotedSteps, 0):number] {
-		steps = append(steps, e.step.String())
-	}
-	return fmt.Sprintf("%q", cmp.Or(strings.Join(steps, "; "), "Config.New"))
-}
-
 // runSearch searches within Config.Bounds, or within the largest default bounds that it can complete.
 func (k *checker) runSearch(live *cluster) {
 	s := newSearch(k.config, live.minISR)
@@ -290,18 +245,4 @@ func (k *checker) confirm(live *cluster, steps []step) {
 		stop("a failure of the exhaustive search does not occur on new nodes, so a node has state outside its fingerprint. %s", hiddenStateHint)
 	}
 	k.judge(r, "the exhaustive search")
-}
-
-// audit compares the table of a search with live nodes.
-func audit(table *cluster) {
-	live := *table // Views are comparable only within one store.
-	live.nodes = live.newLiveNodes()
-	defer live.nodes.close()
-	walker := newWalker(&live)
-	for range auditedWalks {
-		r := walker.walk()
-		if number, id, differs := r.firstDifference(table.play(r.schedule())); differs {
-			stop("%v acts differently in two states with the same fingerprint, after %s. %s", id, r.stepsUpTo(number), hiddenStateHint)
-		}
-	}
 }

@@ -227,6 +227,19 @@ func TestNondeterminismIsBrief(t *testing.T) {
 	}
 }
 
+func TestNondeterminismNamesItsStep(t *testing.T) {
+	lags := 0
+	config := on(func(w *wrapper, e replicatest.Lag) {
+		if lags++; lags%2 == 0 { // No State changes before the controller gets the call.
+			w.node.Handle(e)
+		}
+	}).config()
+	output := fails(t, config, "is not deterministic: its use of Env.Call differs").output
+	if !regexp.MustCompile(`^replicatest cannot check the code: (b\d) .*shrink [b\d,]+ leader=b\d"`).MatchString(output) {
+		t.Error("the message does not name a broker and its Lag event")
+	}
+}
+
 func TestCounterNeedsNoSearch(t *testing.T) {
 	testtier.Long(t)
 	config := on(func(w *wrapper, _ replicatest.Tick) { w.counter++ }).config()

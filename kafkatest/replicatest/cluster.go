@@ -223,7 +223,7 @@ func (c *cluster) send(w *world, id ID, in input) *outcome {
 	c.noteInput(w, id, in)
 	before := w.nodes[id]
 	o := c.nodes.handle(id, before, in)
-	c.journal.addInput(id, in)
+	c.journal.addInput(id, in, o)
 	if o.panicked != "" {
 		c.violate(w, noPanic, "%s", o.panicked)
 		return o

@@ -4,11 +4,11 @@ package replicatest
 type journal struct {
 	start   world
 	entries []entry
-	inputs  []delivery // of all entries
+	inputs  []delivery // from the creation of the nodes on
 
 	settle   *step // the recovery check, if the run has one
 	round    int   // of that check, from 1
-	consumed int   // the inputs that belong to entries
+	consumed int   // the inputs that belong to the start or to entries
 }
 
 // entry is a step that was taken.
@@ -20,13 +20,14 @@ type entry struct {
 }
 
 type delivery struct {
-	to ID
-	in input
+	to      ID
+	in      input
+	outcome *outcome
 }
 
-func (j *journal) addInput(to ID, in input) {
+func (j *journal) addInput(to ID, in input, o *outcome) {
 	if j != nil {
-		j.inputs = append(j.inputs, delivery{to, in})
+		j.inputs = append(j.inputs, delivery{to, in, o})
 	}
 }
 
@@ -53,10 +54,11 @@ type run struct {
 
 // newRun starts a run, and ends the cluster's previous one.
 func (c *cluster) newRun() *run {
-	c.journal = nil
-	w := c.start()
-	c.journal = &journal{start: w, entries: make([]entry, 0, walkLength)}
-	return &run{c, c.journal, w}
+	j := &journal{entries: make([]entry, 0, walkLength)}
+	c.journal = j
+	j.start = c.start()
+	j.consumed = len(j.inputs)
+	return &run{c, j, j.start}
 }
 
 // play runs the enabled steps of a schedule, up to the first violation or recovery check.
@@ -90,20 +92,6 @@ func (r *run) schedule() (steps []step) {
 		steps = append(steps, *r.journal.settle)
 	}
 	return steps
-}
-
-// firstDifference compares the states that the nodes report in two runs of one schedule.
-// It returns the number of the first step with a difference, and the node.
-func (r *run) firstDifference(other *run) (number int, id ID, found bool) {
-	for number := range min(len(r.entries), len(other.entries)) + 1 {
-		a, b := r.worldAfter(number), other.worldAfter(number)
-		for id := range ID(len(r.brokers) + 1) {
-			if *r.cluster.view(a, id) != *other.cluster.view(b, id) {
-				return number, id, true
-			}
-		}
-	}
-	return 0, 0, false
 }
 
 func (j *journal) worldAfter(steps int) *world {
