@@ -63,11 +63,7 @@ func enabledRules(m *transition.System) (names []string) {
 
 // hasFormerRules reports whether another build saved a run with the rules of s under their former names.
 func (s *search) hasFormerRules(saved *origin) bool {
-	if saved.Build.ID == s.build().ID {
-		return false
-	}
-	earlier, err := s.m.WithFormerNames()
-	return err == nil && slices.Equal(saved.Rules, enabledRules(earlier))
+	return saved.Build.ID != s.build().ID && s.m.HadActions(saved.Rules)
 }
 
 func (s *search) sources() []transition.SourceFile {

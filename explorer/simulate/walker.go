@@ -125,10 +125,10 @@ func newWalker(m *transition.System, o *Options, starts *starts, decisions []*ex
 	w.weights = make([]uint64, len(m.Rules))
 	for i, r := range m.Rules {
 		w.weights[i] = 1
-		if given, named := o.Weights[r.Name]; named {
-			w.weights[i] = uint64(given)
-		} else if given, named := o.Weights[m.FormerName(r.Name)]; named {
-			w.weights[i] = uint64(given)
+		for _, name := range append(m.FormerNames(r.Name), r.Name) { // The present name takes precedence.
+			if given, named := o.Weights[name]; named {
+				w.weights[i] = uint64(given)
+			}
 		}
 		if r.Absent {
 			w.weights[i] = 0

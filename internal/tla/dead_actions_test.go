@@ -118,7 +118,7 @@ func TestActionsThatConstantsSwitchOff(t *testing.T) {
 
 func TestEverySearchFindsARareInnerAction(t *testing.T) {
 	const body = `VARIABLES x, h; Init == x = 0 /\ h = 0; Up == x < 700 /\ x' = x + 1; Rare == x = 333 /\ x' = 0; Dead == x = 701 /\ x' = 0; ` +
-		`Next == (Up \/ Rare \/ Dead) /\ h' = x' % 2`
+		`Next == (IF x >= 0 THEN Up \/ Rare \/ Dead ELSE FALSE) /\ h' = x' % 2`
 	for _, o := range []explorer.Options{{}, {Search: explorer.DepthFirst}, {Dir: t.TempDir()}} {
 		wantDead(t, searchWithout(t, body, "", o), "Dead")
 	}
@@ -126,7 +126,7 @@ func TestEverySearchFindsARareInnerAction(t *testing.T) {
 }
 
 func TestInnerActionsWithoutAllStatesAreUndecided(t *testing.T) {
-	sys := must(tla.Load(writeEffects(t, upAndDead+`Next == (Up \/ Dead \/ Reset) /\ Tick`, ""), tla.Options{})).System()
+	sys := must(tla.Load(writeEffects(t, upAndDead+`Next == (IF x >= 0 THEN Up \/ Dead \/ Reset ELSE FALSE) /\ h' = 1 - h`, ""), tla.Options{})).System()
 	polls := 0
 	search := transition.FinishedSearch{Rules: sys.Rules, Fired: []uint64{1}, Depth: 4, Stop: func() bool { polls++; return polls > 20 }}
 	if got := sys.Source.InnerActions(search); got.Dead != nil || !slices.Equal(got.Undecided, []string{"Dead"}) {
@@ -176,7 +176,8 @@ func TestDeadInnerActionsOfRandomRelations(t *testing.T) {
 				want = append(want, "A"+strings.TrimPrefix(p.Name, "Never"))
 			}
 		}
-		got := searchWithout(t, body+next, "", explorer.Options{}).InnerActions.Dead
+		r := searchWithout(t, body+next, "", explorer.Options{})
+		got := slices.DeleteFunc(deadactions.Of(r.Actions, r.InnerActions), func(name string) bool { return strings.Contains(name, "Next") })
 		if slices.Contains(got, "Low") { // It stands for its arguments.
 			continue
 		}

@@ -98,8 +98,6 @@ type Options struct {
 	// NoCompile keeps a search from compiling the model to flat states. It affects only speed and memory.
 	NoCompile bool
 
-	wholeWrappers bool // see eval.Options
-
 	_ struct{}
 }
 
@@ -278,7 +276,9 @@ func (s *Spec) compile(cancelled func() bool) (err error) {
 func (s *Spec) evalOptions(cancelled func() bool) eval.Options {
 	var mutex sync.Mutex
 	o := eval.Options{Cancelled: cancelled, Memory: int64(min(s.options.Memory, math.MaxInt64))}
-	o.WholeWrappers = s.options.LikeTLC || s.options.wholeWrappers
+	if s.options.LikeTLC {
+		o.Wrappers = eval.NoWrappers
+	}
 	if s.options.Print != nil {
 		o.Print = func(text string) {
 			mutex.Lock()

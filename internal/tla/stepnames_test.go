@@ -79,6 +79,54 @@ Next == Never \/ (UNCHANGED (%s) /\ (At(1) \/ At(2)))`
 	}
 }
 
+func TestUpdateBesideAChoice(t *testing.T) {
+	testtier.Long(t)
+	const module = `VARIABLES x, h
+Init == x = 1 /\ h = 0
+Up == x' = x + 1
+Down == x' = x - 1
+To(v) == x' = v
+Either(v) == To(v) \/ Down
+Old == Up \/ Down
+Any == \E v \in 2..3 : To(v)
+Note == h' = x'
+Even == h' = 0 /\ x' % 2 = 0
+Odd == h' = 1 /\ x' % 2 = 1
+Set(v, e) == v' = e
+Tracked == Old /\ Note
+Next == `
+	for relation, want := range map[string]string{
+		`Old /\ Note`:                           "Up Down",
+		`Old /\ (Even \/ Odd)`:                  "Up Down",
+		`Old /\ h' = x' /\ x' > 0`:              "Up",
+		`Any /\ Note`:                           "To To",
+		`\E v \in 2..2 : Either(v) /\ Note`:     "To Down",
+		`h' \in 0..1 /\ Old`:                    "Up Down Up Down",
+		`Set(h, 0) /\ Old`:                      "Up Down",
+		`Tracked /\ h' > 0`:                     "Up",
+		`Up /\ Note`:                            "Next",
+		`x' = 2 /\ h' = 0 /\ (Up \/ Down)`:      "Next",
+		`Set(x, 2) /\ Set(h, 0) /\ Old`:         "Old",
+		`x' \in 0..2 /\ h' = 0 /\ (Up \/ Down)`: "Next Next",
+		`(Any /\ Note) \/ (Old /\ UNCHANGED h)`: "To To Up Down",
+	} {
+		spec := loadSlip(t, module+relation, "INIT Init NEXT Next")
+		for _, sys := range []*transition.System{spec.System(), spec.System().Labelled()} {
+			if names, err := firstStepNames(sys); err != nil || names != want {
+				t.Errorf("%s: the steps are %v (%v), want %s", relation, names, err, want)
+			}
+		}
+		if _, err := compilertest.Audit(spec.System(), 10); err != nil {
+			t.Errorf("%s: %v", relation, err)
+		}
+	}
+
+	sys := loadSlip(t, module+`(Any /\ Note) \/ (Old /\ UNCHANGED h)`, "INIT Init NEXT Next").System()
+	if !sys.HadActions([]string{"Down", "Next", "Up"}) || !sys.HadActions([]string{"Next"}) || sys.HadActions([]string{"Next", "Up"}) {
+		t.Errorf("the former names are %v", sys.Source.FormerNames())
+	}
+}
+
 // firstStepNames returns the actions of the steps from the initial states.
 func firstStepNames(sys *transition.System) (string, error) {
 	var states []transition.State

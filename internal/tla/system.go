@@ -3,6 +3,7 @@ package tla
 import (
 	"errors"
 	"reflect"
+	"sync"
 	"sync/atomic"
 
 	"mc/model"
@@ -112,7 +113,7 @@ func (w *worker) source() *transition.Source {
 		NewScope: w.newScope, Defines: s.scope.Defines, Disabled: w.disabled, WhyDisabled: w.whyDisabled, Outline: s.outline, Edits: written.edits, Weakened: written.weakened, PropertyDigests: written.propertyDigests, Sizes: written.sizes, Subactions: w.subactions,
 		SubactionTo:   w.subactionTo,
 		KeepArguments: func() { w.keeps = true }, Arguments: s.labels.arguments, Whole: w.wholeVariables, ForTests: w.forTests,
-		FormerNames: s.program.FormerNames(), WithFormerNames: written.withFormerNames, NextUses: written.nextUses,
+		FormerNames: sync.OnceValue(s.program.FormerNames), NextUses: written.nextUses,
 		Reload: s.reloadWith, Redefine: s.redefine, Constants: s.Constants,
 		Skipped: s.resolved.Skipped, Unconfigured: s.resolved.Unconfigured, UsesEnabled: s.usesEnabled, UnusedSymmetry: s.unusedSymmetry, SkippedAssumptions: s.skippedAssumptions, Slips: s.slips, OpenSuspects: s.openSuspects,
 		Ambiguity: s.Ambiguity, OtherSide: s.otherSystem, Mute: w.mute, IsFault: isFault,

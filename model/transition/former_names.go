@@ -1,7 +1,7 @@
 package transition
 
-// Until release a67898eb, every step of Old in Next == (Old /\ UNCHANGED v) \/ New was named Next.
-// This file keeps that name working in stored traces and saved runs.
+// Earlier releases named every step of Old in Next == (Old /\ Update) \/ New after Next, and the earliest
+// ones did so even if Update is an UNCHANGED. This file keeps such names working in stored traces and saved runs.
 
 import (
 	"cmp"
@@ -11,24 +11,34 @@ import (
 	"mc/model"
 )
 
-// FormerName returns the name that earlier releases gave to an action, or "" if its label has not changed.
-func (sys *System) FormerName(action string) string {
-	if sys.Source == nil {
-		return ""
+// FormerNames returns the names that earlier releases gave to an action. It returns nil if its label has not changed.
+func (sys *System) FormerNames(action string) (names []string) {
+	for _, naming := range sys.formerNamings() {
+		names = append(names, naming[action]...)
 	}
-	return sys.Source.FormerNames[action]
+	if names = slices.DeleteFunc(names, func(name string) bool { return name == "" }); len(names) == 0 {
+		return nil
+	}
+	return names
+}
+
+func (sys *System) formerNamings() []map[string][]string {
+	if sys.Source == nil || sys.Source.FormerNames == nil {
+		return nil
+	}
+	return sys.Source.FormerNames()
 }
 
 // HadLabel reports whether earlier releases may have given a label, such as "Next(1)", to a step. Any arguments match.
 func (sys *System) HadLabel(a model.Action, label string) bool {
 	name, _, _ := strings.Cut(label, "(")
-	return name != "" && sys.FormerName(sys.Rules[a.Rule].Name) == name
+	return slices.Contains(sys.FormerNames(sys.Rules[a.Rule].Name), name)
 }
 
 // ActionsNamed returns the actions that have or had a name.
 func (sys *System) ActionsNamed(name string) (actions []string) {
 	for _, rule := range sys.Rules {
-		if rule.Name == name || name != "" && sys.FormerName(rule.Name) == name {
+		if rule.Name == name || slices.Contains(sys.FormerNames(rule.Name), name) {
 			actions = append(actions, rule.Name)
 		}
 	}
@@ -47,27 +57,21 @@ func (sys *System) currentNames(names []string) (current []string) {
 	return current
 }
 
-// WithFormerNames returns the model with the actions of earlier releases. The two models do not share states.
-// It returns sys if no name has changed, or if sys disables only a part of a former action.
-func (sys *System) WithFormerNames() (*System, error) {
-	if sys.Source == nil || len(sys.Source.FormerNames) == 0 {
-		return sys, nil
-	}
-	var enabled, disabled []string
-	for _, rule := range sys.Rules {
-		name := cmp.Or(sys.FormerName(rule.Name), rule.Name)
-		if rule.Absent {
-			disabled = append(disabled, name)
-		} else {
-			enabled = append(enabled, name)
+// HadActions reports whether an earlier release gave exactly these sorted names to the actions that are not disabled.
+// It reports false if sys disables only a part of a former action.
+func (sys *System) HadActions(names []string) bool {
+	return slices.ContainsFunc(sys.formerNamings(), func(naming map[string][]string) bool {
+		var enabled []string
+		for _, rule := range sys.Rules {
+			for _, former := range naming[rule.Name] {
+				if former = cmp.Or(former, rule.Name); !rule.Absent {
+					enabled = append(enabled, former)
+				} else if slices.Contains(names, former) {
+					return false
+				}
+			}
 		}
-	}
-	if slices.ContainsFunc(disabled, func(name string) bool { return slices.Contains(enabled, name) }) {
-		return sys, nil
-	}
-	former, err := sys.Source.WithFormerNames()
-	if err != nil || disabled == nil {
-		return former, err
-	}
-	return former.Without(disabled...)
+		slices.Sort(enabled)
+		return slices.Equal(slices.Compact(enabled), names)
+	})
 }

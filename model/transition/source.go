@@ -162,10 +162,9 @@ type Source struct {
 	// actions for Arguments, which returns them without abbreviation and with finite sets listed.
 	KeepArguments func()
 	Arguments     func(a model.Action) []model.Field
-	// FormerNames maps an action to the name that earlier releases gave it; see former_names.go.
-	FormerNames map[string]string
-	// WithFormerNames compiles the specification again with those names. Use [System.WithFormerNames].
-	WithFormerNames func() (*System, error)
+	// FormerNames returns a map for each earlier way of naming the actions; see former_names.go. A map has the
+	// former names of every action, among which "" stands for the present label.
+	FormerNames func() []map[string][]string
 	// Reload loads the same text with other constants or properties.
 	Reload func(Reload) (*System, error)
 	// Constants returns the values that the configuration and Set assign.
@@ -206,7 +205,7 @@ type SymmetryDefinition struct {
 }
 
 // TestSource has what generated tests need from a Source. Its actions are inner actions: in
-// Next == (A \/ B) /\ UNCHANGED h, they are A and B, whereas the rule is Next.
+// Next == IF x > 0 THEN A ELSE B, they are A and B, whereas the rule is Next.
 type TestSource struct {
 	Next   NextFunc
 	Names  [][]string            // of the inner actions of each rule

@@ -1,6 +1,6 @@
 package eval
 
-// This file finds the named actions that an Action calls, such as A and B in (A \/ B) /\ h' = h + 1.
+// This file finds the named actions that an Action calls, such as A and B in IF x > 0 THEN A ELSE B.
 // Unlike inner.go, which gives each step one name, it follows every call through which a step can pass.
 
 import (
@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/base/collect"
 	"mc/internal/tla/ir"
 )
 
@@ -21,6 +22,7 @@ type CallGraph struct {
 	taken   map[string]bool         // the names of those definitions, and of the relation, through which a step has passed
 	hidden  map[string]bool         // the actions with a call that the graph cannot follow
 	parts   [][]*ir.Expr            // by Action, the parts of the relation that have its name
+	beside  [][]*ir.Expr            // by Action, the other effects of the wrappers around those parts
 	users   map[*ir.Expr][]*ir.Expr // the inverse of operands
 	callees map[*ir.Def]*Callee
 }
@@ -43,8 +45,8 @@ type Calls struct {
 func (p *Program) CallGraph(fired []uint64) *CallGraph {
 	root := p.spec.Next.Expr
 	g := &CallGraph{program: p, origins: ir.OriginsIn(root), outer: map[*ir.Def]bool{}, parts: make([][]*ir.Expr, len(p.actions)),
-		users: map[*ir.Expr][]*ir.Expr{}, callees: map[*ir.Def]*Callee{}, fired: fired, taken: map[string]bool{}, hidden: map[string]bool{}}
-	g.addParts(p.Relation(), map[Part]bool{})
+		beside: make([][]*ir.Expr, len(p.actions)), users: map[*ir.Expr][]*ir.Expr{}, callees: map[*ir.Def]*Callee{}, fired: fired, taken: map[string]bool{}, hidden: map[string]bool{}}
+	g.addParts(p.Relation(), map[Part][]int{})
 	opaque := g.addUsers(root)
 	// The graph cannot tell when a step passes through a call in a recursion or a function, for example.
 	g.origins.Walk(&ir.Expr{Op: ir.Tuple, Args: opaque}, func(e *ir.Expr) bool {
@@ -58,23 +60,29 @@ func (p *Program) CallGraph(fired []uint64) *CallGraph {
 	return g
 }
 
-// addParts reports whether the search took a step of the part.
-func (g *CallGraph) addParts(part Part, seen map[Part]bool) (isTaken bool) {
-	if isTaken, isSeen := seen[part]; isSeen {
-		return isTaken
+// addParts returns the actions in a part. The map has the results for the parts that it has visited.
+func (g *CallGraph) addParts(part Part, visited map[Part][]int) (actions []int) {
+	if actions, ok := visited[part]; ok {
+		return actions
 	}
 	parts, action := g.program.Split(part)
-	if parts == nil && !slices.Contains(g.parts[action], part.Expr) {
-		g.parts[action] = append(g.parts[action], part.Expr)
-	} else if parts != nil && part.Expr.Op == ir.Call {
+	if parts == nil {
+		actions, g.parts[action] = []int{action}, collect.AppendNew(g.parts[action], part.Expr)
+	} else if part.Expr.Op == ir.Call {
 		g.outer[part.Expr.Def] = true
 	}
-	isTaken = parts == nil && g.fired[action] > 0
 	for _, inner := range parts {
-		isTaken = g.addParts(inner, seen) || isTaken
+		actions = collect.AppendNew(actions, g.addParts(inner, visited)...)
 	}
-	seen[part], g.taken[part.name.Name] = isTaken, g.taken[part.name.Name] || isTaken
-	return isTaken
+	if parts != nil && part.Expr.Op == ir.And {
+		others := slices.DeleteFunc(effectsOf(part.Expr), func(e *ir.Expr) bool { return e == parts[0].Expr })
+		for _, action := range actions {
+			g.beside[action] = append(g.beside[action], others...)
+		}
+	}
+	isTaken := slices.ContainsFunc(actions, func(action int) bool { return g.fired[action] > 0 })
+	visited[part], g.taken[part.name.Name] = actions, g.taken[part.name.Name] || isTaken
+	return actions
 }
 
 // addUsers adds the edges and the callees below root. It returns the expressions at which the edges end.
@@ -160,7 +168,11 @@ func (g *CallGraph) operands(e *ir.Expr) (operands []*ir.Expr) {
 }
 
 // CallsOfAction returns the calls in the action with an index in Program.Actions.
-func (g *CallGraph) CallsOfAction(action int) Calls { return g.callsIn(g.parts[action]) }
+func (g *CallGraph) CallsOfAction(action int) Calls {
+	calls := g.callsIn(g.parts[action])
+	calls.All = collect.AppendNew(calls.All, g.callsIn(g.beside[action]).All...)
+	return calls
+}
 
 // CallsOf returns the calls in the definitions of c.
 func (g *CallGraph) CallsOf(c *Callee) Calls { return g.callsIn(c.bodies) }

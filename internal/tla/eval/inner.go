@@ -1,6 +1,6 @@
 package eval
 
-// This file finds the inner actions of an Action, such as A and B in (A \/ B) /\ h' = h + 1.
+// This file finds the inner actions of an Action, such as A and B in IF x > 0 THEN A ELSE B.
 // Only generated tests use their names. Searches, traces and proofs use the name of the Action.
 
 import (

@@ -38,6 +38,7 @@ func (name innerNaming) arguments() []*environment {
 func (l *lowerer) outerStep(e *ir.Expr, s scope, outer naming, params, bound []*environment) *node {
 	name := innerNaming{Action: outer.Action, place: outer.place, outer: l.program.actionIndex[outer.Name], params: params, bound: bound}
 	name.outerArgs = name.arguments()
+	name.shared = outer.sharedIdentifiers()
 	return l.innerStep(s, name, l.innerRelation(e, s, name))
 }
 
@@ -79,23 +80,42 @@ func (l *lowerer) innerRelation(e *ir.Expr, s scope, name innerNaming) *node {
 		outer := s.enter(e)
 		inner := outer.withArguments(e.Def, l.arguments(e, s))
 		name.Action, name.params, name.bound = Action{e.Def.Name, e.Def.Span, e.Def.Body.Span}, inner.env.since(outer.env), nil
-		name.shared = slices.DeleteFunc(slices.Clone(name.shared), func(entry *environment) bool {
-			return slices.ContainsFunc(e.Args, func(a *ir.Expr) bool { return a.Op == ir.ParamRef && a.Param == entry.param })
-		})
+		name.shared = in.share(e, nil, name.shared, nil)
 		return l.innerRelation(e.Def.Body, inner, name)
 	}
 	isBeside := func(a *ir.Expr) bool { return e.Op == ir.And && a != in.choiceOf(e).parts[0] }
-	for _, entry := range slices.Concat(name.params, name.bound) {
-		if slices.ContainsFunc(e.Args, func(a *ir.Expr) bool { return isBeside(a) && in.hasEffect(a) && readsParam(a, entry.param) }) {
-			name.shared = append(slices.Clip(name.shared), entry)
-		}
-	}
+	name.shared = in.share(e, in.choiceOf(e).parts[0], name.shared, slices.Concat(name.params, name.bound))
 	return l.junction(s, node{op: e.Op, args: transform(e.Args, func(a *ir.Expr) *node {
 		if isBeside(a) {
 			return l.lower(a, s)
 		}
 		return l.innerRelation(a, s, name)
 	})})
+}
+
+// share returns the shared identifiers for the part main of e. A conjunction adds the visible identifiers
+// that its other effects read, and a call removes those that it passes as arguments.
+func (in *innerActions) share(e, main *ir.Expr, shared, visible []*environment) []*environment {
+	switch e.Op {
+	case ir.Call:
+		return slices.DeleteFunc(slices.Clone(shared), func(entry *environment) bool {
+			return slices.ContainsFunc(e.Args, func(a *ir.Expr) bool { return a.Op == ir.ParamRef && a.Param == entry.param })
+		})
+	case ir.And:
+		for _, entry := range visible {
+			if slices.ContainsFunc(e.Args, func(a *ir.Expr) bool { return a != main && in.hasEffect(a) && readsParam(a, entry.param) }) {
+				shared = append(slices.Clip(shared), entry)
+			}
+		}
+	}
+	return shared
+}
+
+func (name naming) sharedIdentifiers() []*environment {
+	if name.shared == nil {
+		return nil
+	}
+	return *name.shared
 }
 
 // innerCases is like cases.

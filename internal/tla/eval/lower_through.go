@@ -3,6 +3,8 @@ package eval
 // This file compiles the part of the next-state relation whose steps pass through one Callee.
 
 import (
+	"slices"
+
 	"mc/internal/tla/ir"
 	"mc/internal/tla/value"
 )
@@ -93,6 +95,28 @@ func (l *lowerer) throughConjuncts(conjuncts []*ir.Expr, s scope) *node {
 		}
 		alternatives = append(alternatives, l.and(s, transform(conjuncts, func(a *ir.Expr) *node {
 			if a == chosen {
+				return l.through(a, s)
+			}
+			return l.lower(a, s)
+		})...))
+	}
+	return l.or(s, alternatives...)
+}
+
+// throughWrapper is throughConjuncts for a conjunction whose actions are in the conjunct main, which relation lowers.
+func (l *lowerer) throughWrapper(e, main *ir.Expr, s scope, relation func() *node) *node {
+	var alternatives []*node
+	finder := l.finder
+	for _, chosen := range slices.DeleteFunc(slices.Clone(e.Args), finder.excludes) {
+		alternatives = append(alternatives, l.and(s, transform(e.Args, func(a *ir.Expr) *node {
+			if a != chosen {
+				l.finder = nil
+				defer func() { l.finder = finder }()
+			}
+			switch a {
+			case main:
+				return relation()
+			case chosen:
 				return l.through(a, s)
 			}
 			return l.lower(a, s)

@@ -25,8 +25,8 @@ type Options struct {
 	Runtime *effect.Runtime
 	// Unoptimized selects the plain compilation for every evaluation.
 	Unoptimized bool
-	// WholeWrappers makes Old /\ UNCHANGED v one action with the name of the whole relation, as TLC does.
-	WholeWrappers bool
+	// Wrappers selects the conjunctions that are split into actions.
+	Wrappers Wrappers
 }
 
 // Program is a compiled model.
@@ -46,7 +46,6 @@ type Program struct {
 	byAction     func() ([]*Formula, error) // the next-state relation for each action
 	actions      []Action
 	actionIndex  map[string]int
-	formerNames  map[string]string
 	warned       *sync.Map // of *ir.Expr
 	caches       cacheLimit
 	audit        Audit // may be nil

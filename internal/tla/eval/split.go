@@ -23,13 +23,15 @@ type naming struct {
 	nested bool // the name is not that of the whole relation
 	final  bool // further calls are helpers of the action and do not rename it
 
+	wrappers   Wrappers
 	wrapped    bool // the part is inside a wrapper; see wrapper.go
 	isRelation bool // the part is the call of a wrapped relation
 
-	unchanged variableSet // the variables that the wrappers assign before the part
+	assigned variableSet // the variables that the wrappers may assign before the part
 
-	subaction *subaction // nil while TLC would split further; only lowering sets it
-	place     place      // set only while inner actions are lowered
+	subaction *subaction      // nil while TLC would split further; only lowering sets it
+	place     place           // set only while inner actions are lowered
+	shared    *[]*environment // likewise; see innerNaming
 }
 
 // subaction is the part of the next-state relation at which TLC stops splitting it.
@@ -49,7 +51,7 @@ func endsSubaction(e *ir.Expr) bool {
 // split returns the parts of e that may be different actions, and their naming.
 func (p *Program) split(e *ir.Expr, name naming) ([]*ir.Expr, naming) {
 	// Once every variable has a value, TLC tests a choice as a predicate and stops at its first true alternative.
-	if isChoice := e.Op == ir.Or || e.Op == ir.Exists; isChoice && name.unchanged.isComplete() {
+	if isChoice := e.Op == ir.Or || e.Op == ir.Exists; isChoice && name.assigned.isComplete() {
 		return nil, name
 	}
 	switch e.Op {
@@ -62,22 +64,26 @@ func (p *Program) split(e *ir.Expr, name naming) ([]*ir.Expr, naming) {
 		return e.Args, name
 	case ir.And:
 		actions := slices.DeleteFunc(slices.Clone(e.Args), func(a *ir.Expr) bool { return a.Level < ir.ActionLevel })
-		if !name.nested && len(actions) == 1 {
+		if name.nested {
+			break
+		}
+		if len(actions) == 1 {
 			return actions, name
 		}
-		if effect := onlyEffect(e); !name.nested && !p.options.WholeWrappers && namedAlternatives(effect) != nil {
-			name.wrapped, name.isRelation = true, callsRelation(effect)
-			name.unchanged = p.addUnchanged(name.unchanged, e.Args[:slices.Index(e.Args, effect)])
+		if effect := name.wrappers.wrapped(e); effect != nil {
+			name.wrapped, name.isRelation = true, name.wrappers.callsRelation(effect)
+			name.assigned = p.addAssigned(name.assigned, e.Args[:slices.Index(e.Args, effect)])
 			return []*ir.Expr{effect}, name
 		}
 	case ir.Call:
 		if def := e.Def; !name.final && !def.Recursive && !def.Library {
 			return []*ir.Expr{def.Body}, naming{
-				Action:    Action{def.Name, def.Span, def.Body.Span},
-				unchanged: name.unchanged,
-				nested:    e != p.spec.Next.Expr && !name.isRelation,
-				wrapped:   name.wrapped,
-				final:     slices.ContainsFunc(e.Args, isVariable),
+				Action:   Action{def.Name, def.Span, def.Body.Span},
+				wrappers: name.wrappers,
+				assigned: name.assigned,
+				nested:   e != p.spec.Next.Expr && !name.isRelation,
+				wrapped:  name.wrapped,
+				final:    slices.ContainsFunc(e.Args, isVariable),
 			}
 		}
 	}
@@ -85,7 +91,7 @@ func (p *Program) split(e *ir.Expr, name naming) ([]*ir.Expr, naming) {
 }
 
 func (p *Program) wholeRelation() naming {
-	return naming{Action: Action{cmp.Or(p.spec.Next.Name, "Next"), p.spec.Next.Span, p.spec.Next.Expr.Span}}
+	return naming{Action: Action{cmp.Or(p.spec.Next.Name, "Next"), p.spec.Next.Span, p.spec.Next.Expr.Span}, wrappers: p.options.Wrappers}
 }
 
 // Part is a part of the next-state relation.
@@ -115,9 +121,10 @@ func (p *Program) listActions() {
 		name naming
 	}
 	seen := map[part]bool{}
-	p.actions, p.actionIndex, p.formerNames = nil, map[string]int{}, map[string]string{}
+	p.actions, p.actionIndex = nil, map[string]int{}
 	_, whole := p.split(p.spec.Next.Expr, p.wholeRelation())
 	var unwrapped []string
+	isWrapped := map[string]bool{}
 	var visit func(*ir.Expr, naming)
 	visit = func(e *ir.Expr, name naming) {
 		if seen[part{e, name}] {
@@ -129,7 +136,7 @@ func (p *Program) listActions() {
 			visit(e, name)
 		}
 		if parts == nil && name.wrapped {
-			p.formerNames[name.Name] = whole.Name
+			isWrapped[name.Name] = true
 		} else if parts == nil && name.Name != whole.Name {
 			unwrapped = append(unwrapped, name.Name)
 		}
@@ -141,8 +148,8 @@ func (p *Program) listActions() {
 	visit(p.spec.Next.Expr, p.wholeRelation())
 
 	// If a name occurred both inside and outside a wrapper, disabling one of those actions would disable both.
-	if slices.ContainsFunc(unwrapped, func(name string) bool { return p.formerNames[name] != "" }) {
-		p.options.WholeWrappers = true
+	if slices.ContainsFunc(unwrapped, func(name string) bool { return isWrapped[name] }) {
+		p.options.Wrappers++
 		p.listActions()
 	}
 }
@@ -166,7 +173,7 @@ func (l *lowerer) relation(e *ir.Expr, s scope, name naming, params, bound []*en
 		}
 	}
 	if l.inner != nil && parts != nil {
-		name.place = l.inner.within(e, outer.place)
+		name.place, name.shared = l.inner.within(e, outer.place), new(l.inner.share(e, parts[0], outer.sharedIdentifiers(), slices.Concat(params, bound)))
 	}
 	switch {
 	case parts == nil && l.inner != nil:
@@ -192,6 +199,9 @@ func (l *lowerer) relation(e *ir.Expr, s scope, name naming, params, bound []*en
 		})
 	}
 	govern := l.governing(e, s)
+	if e.Op == ir.And && l.finder != nil {
+		return govern(l.throughWrapper(e, parts[0], s, func() *node { return l.relation(parts[0], s, name, params, bound) }))
+	}
 	return govern(l.junction(s, node{op: e.Op, args: transform(e.Args, func(a *ir.Expr) *node {
 		if e.Op == ir.And && a != parts[0] {
 			return l.conjunct(a, s)

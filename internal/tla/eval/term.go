@@ -36,7 +36,7 @@ func (p *Program) Specialize(shapes []*Shape, fields int, cancelled func() bool)
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	q := &Program{
-		spec: p.spec, options: Options{Cancelled: cancelled, Runtime: p.options.Runtime, WholeWrappers: p.options.WholeWrappers}, table: p.table, variables: p.variables, width: p.width + fields,
+		spec: p.spec, options: Options{Cancelled: cancelled, Runtime: p.options.Runtime, Wrappers: p.options.Wrappers}, table: p.table, variables: p.variables, width: p.width + fields,
 		actions: p.actions, actionIndex: p.actionIndex, constants: maps.Clone(p.constants), recursions: map[*ir.Def]recursion{},
 		warned: p.warned, usages: maps.Clone(p.usages), banks: p.banks, signatures: map[signatureKey]signature{}, sharedMemos: map[sharedMemo]int{},
 	}
