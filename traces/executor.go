@@ -156,15 +156,15 @@ func (m *executor) ruleSuccessors(rule int, s transition.Ptr) (steps []transitio
 	return steps, m.overflow(err)
 }
 
-// apply returns the first state to which a leads from s.
-func (m *executor) apply(s transition.State, a model.Action) (after transition.State, enabled bool) {
+// outcomes returns the states to which a leads from s.
+func (m *executor) outcomes(s transition.State, a model.Action) (states []transition.State) {
 	steps, _ := m.ruleSuccessors(int(a.Rule), s.Ptr())
 	for _, step := range steps {
 		if step.Action == a {
-			return step.After, true
+			states = append(states, step.After)
 		}
 	}
-	return after, false
+	return states
 }
 
 func (m *executor) transition(step *transition.Step) transition.Transition {

@@ -108,7 +108,10 @@ func minimize(m *executor, property string, path *transition.Path, opt MinimizeO
 		return nil, fmt.Errorf("traces: the trace does not end in a violation of %s, so it cannot be minimized", property)
 	}
 	w := newWeigher(m)
-	best := a.reorder(a.only(path, slice(a, path)))
+	for steps := len(path.Steps) + 1; len(path.Steps) < steps; { // Without some steps, another outcome may make further ones needless.
+		steps, path = len(path.Steps), a.only(path, slice(a, path))
+	}
+	best := a.reorder(path)
 	out := &Minimized[transition.State]{Path: *best, cost: w.path(best)}
 	other, short := a.search(w, best.Start, len(best.Steps), newAllowance(opt))
 	out.Short, out.exhaustive = short, short == Complete && other != nil
@@ -154,18 +157,15 @@ func (a aim) swap(path *transition.Path, i int) bool {
 	if compareActions(second.Action, first.Action) >= 0 {
 		return false
 	}
-	middle, ok := a.m.apply(stateAt(path, i), second.Action)
-	if !ok {
-		return false
-	}
-	after, ok := a.m.apply(middle, first.Action)
-	if !ok || after != second.After {
+	middles := a.m.outcomes(stateAt(path, i), second.Action)
+	k := slices.IndexFunc(middles, func(s transition.State) bool { return slices.Contains(a.m.outcomes(s, first.Action), second.After) })
+	if k < 0 {
 		return false
 	}
 	old := path.Steps
 	path.Steps = slices.Clone(old)
-	path.Steps[i], path.Steps[i+1] = transition.Transition{Action: second.Action, After: middle},
-		transition.Transition{Action: first.Action, After: after}
+	path.Steps[i], path.Steps[i+1] = transition.Transition{Action: second.Action, After: middles[k]},
+		transition.Transition{Action: first.Action, After: second.After}
 	if !a.met(path) { // a property of the last step may mind
 		path.Steps = old
 		return false

@@ -1,6 +1,9 @@
 package traces
 
 import (
+	"encoding/binary"
+	"slices"
+
 	"mc/internal/base/budget"
 	"mc/model/transition"
 )
@@ -99,7 +102,7 @@ func (a aim) retake(path *transition.Path, chosen []bool) (taken []bool, broken 
 		if !chosen[i] {
 			continue
 		}
-		after, enabled := a.m.apply(again.Last(), path.Steps[i].Action)
+		after, enabled := a.m.repeat(again.Last(), path, i)
 		if !enabled {
 			continue
 		}
@@ -112,17 +115,62 @@ func (a aim) retake(path *transition.Path, chosen []bool) (taken []bool, broken 
 	return taken, false
 }
 
-// only is the path of the chosen steps. It returns path itself if one of them is not enabled.
+// only is the path of the chosen steps. It returns path itself if they do not violate the property.
 func (a aim) only(path *transition.Path, chosen []bool) *transition.Path {
 	out := &transition.Path{Start: path.Start}
 	for i := range path.Steps {
 		if chosen[i] {
-			after, enabled := a.m.apply(out.Last(), path.Steps[i].Action)
+			after, enabled := a.m.repeat(out.Last(), path, i)
 			if !enabled {
 				return path
 			}
 			out.Steps = append(out.Steps, transition.Transition{Action: path.Steps[i].Action, After: after})
 		}
 	}
+	if !a.met(out) {
+		return path
+	}
 	return out
+}
+
+// repeat takes the action of step i of a path from another state. It returns the recorded outcome
+// if the action has it, and otherwise the one that resembles it most.
+func (m *executor) repeat(from transition.State, path *transition.Path, i int) (after transition.State, enabled bool) {
+	recorded := path.Steps[i]
+	outcomes := m.outcomes(from, recorded.Action)
+	switch {
+	case outcomes == nil:
+		return after, false
+	case len(outcomes) == 1:
+		return outcomes[0], true
+	case slices.Contains(outcomes, recorded.After):
+		return recorded.After, true
+	}
+	was, is, start := m.components(stateAt(path, i)), m.components(recorded.After), m.components(from)
+	distance := func(s transition.State) (n int) {
+		for k, value := range m.components(s) {
+			if value != is[k] {
+				n++
+			}
+			if changes, changed := value != start[k], is[k] != was[k]; changes != changed {
+				n++
+			}
+		}
+		return n
+	}
+	return slices.MinFunc(outcomes, func(a, b transition.State) int { return distance(a) - distance(b) }), true
+}
+
+// components returns a number for each variable of a TLA+ state, or for each byte of another state.
+func (m *executor) components(s transition.State) (values []uint64) {
+	if m.Source == nil {
+		for _, b := range m.Bytes(s.Ptr()) {
+			values = append(values, uint64(b))
+		}
+		return values
+	}
+	for digest := range slices.Chunk(m.Digest(s.Ptr(), nil), 8) {
+		values = append(values, binary.LittleEndian.Uint64(digest))
+	}
+	return values
 }
