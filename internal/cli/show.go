@@ -87,9 +87,6 @@ func (c *showCommand) render(ctx context.Context, env *environment, format rende
 	if err != nil {
 		return exit.Trace(c.Trace, err)
 	}
-	if f.Source != nil && format.Name == "script" {
-		return usage("--format script does not support TLA+ traces; to undo steps, choose others and save the new trace, run: %s", suggest.Command("explore", c.Trace))
-	}
 	from := c.Trace
 	if c.Minimize || load.IsSpecFile(from) {
 		from = "" // The new trace is recorded in the working directory.
@@ -106,7 +103,7 @@ func (c *showCommand) render(ctx context.Context, env *environment, format rende
 	}
 	replay.AddRemainingCommand(loader, f, suggest.RemainingOf(compare))
 	o := renderOptions(suggest.Command("replay", c.Trace))
-	if f.Source == nil || format.Branches || format.Drives { // A TLA+ trace has all that the other formats show.
+	if f.Source == nil || format.Name == "script" || format.Branches || format.Drives { // A TLA+ trace has all that the other formats show.
 		if err := replay.AddDetails(ctx, loader, f, c.Trace, format, &o); err != nil {
 			return err
 		}

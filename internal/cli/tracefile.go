@@ -237,7 +237,7 @@ func renderOptions(replay string) render.Options {
 
 // addModelDetails replays a trace if its format shows details that only the model knows.
 func addModelDetails(ctx context.Context, l *load.Loader, format render.Format, f *traces.File, o *render.Options) error {
-	if (format.Names || format.Name == "script") && f.Source == nil || format.Branches || format.Drives {
+	if format.Names && f.Source == nil || format.Name == "script" || format.Branches || format.Drives {
 		return replay.AddDetails(ctx, l, f, cmp.Or(f.Spec.Name, "the trace"), format, o)
 	}
 	return nil
@@ -262,7 +262,9 @@ func (env *environment) saveExport(file, text string) error {
 
 // traceWriter returns the function that writes the content of the file for saveTrace.
 func traceWriter(file string, f *traces.File, from, format string, o render.Options) func(io.Writer) error {
-	if s := f.Source; s != nil && s.Dir != "" {
+	if s := f.Source; format == "script" {
+		o.Dir = traceDir(file)
+	} else if s != nil && s.Dir != "" {
 		trace, source := *f, *s
 		dir := filepath.FromSlash(s.Dir)
 		if !filepath.IsAbs(dir) {

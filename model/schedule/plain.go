@@ -2,7 +2,6 @@ package schedule
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"strings"
 
@@ -43,6 +42,9 @@ func validatePlain(sc Script) (problems []Problem) {
 }
 
 func fitsPlain(m *transition.System, _ model.Values, sc Script) (problems []Problem) {
+	if m.Source != nil {
+		return fitsModule(m, sc)
+	}
 	for i, step := range sc.Steps {
 		if step.Command.Name != "do" {
 			continue
@@ -61,10 +63,14 @@ func FitsAction[S comparable](m *model.Model[S], text string) error {
 
 func fitsAction(m *transition.System, text string) error {
 	name, _, _ := strings.Cut(text, " ")
+	return fitsName(m, name)
+}
+
+func fitsName(m *transition.System, name string) error {
 	if name == "" {
 		return fmt.Errorf("do needs an action name")
 	}
-	if m.Rule(name) >= 0 {
+	if m.Rule(name) >= 0 || m.ActionsNamed(name) != nil {
 		return nil
 	}
 	names := make([]string, len(m.Rules))
@@ -74,72 +80,18 @@ func fitsAction(m *transition.System, text string) error {
 	return fmt.Errorf("unknown action %q%s", name, model.DidYouMean(name, names))
 }
 
-// plainPlayer runs a script of the plain language.
-type plainPlayer struct {
-	sys     *transition.System
-	stepper *transition.Stepper
-	now     transition.State
-	run     Run[transition.State]
-}
-
-func playPlain(sys *transition.System, _ model.Values, sc Script) (*Run[transition.State], error) {
-	p, starts := &plainPlayer{sys: sys, stepper: sys.NewStepper(transition.Exact)}, 0
-	err := p.stepper.Initial(func(st *transition.Step) { p.now = sys.State(st.State); starts++ })
-	if err = cmp.Or(err, requireOneStart(sys.Name, starts)); err != nil {
-		return nil, err
+// misses returns the expectations that a state does not meet.
+func misses(sys *transition.System, s transition.State, expect []Want) (list []Miss) {
+	if sys.Source != nil {
+		return missesOfModule(sys, s, expect)
 	}
-	p.run.Start = p.now
-	for i, step := range sc.Steps {
-		f := &Failure{Step: i + 1, Command: step.Command.String()}
-		if step.Command.Name == "do" {
-			if f.Reason, err = p.do(f.Step, step); err != nil {
-				return nil, err
-			}
-		}
-		if f.Reason == "" {
-			f.Misses = p.misses(step.Expect)
-		}
-		if f.Reason != "" || len(f.Misses) > 0 {
-			p.run.Failure = f
-			break
-		}
-	}
-	return &p.run, nil
-}
-
-// do takes the action of step n, or explains why it is not enabled.
-func (p *plainPlayer) do(n int, step Step) (refusal string, err error) {
-	var enabled []model.Action
-	var states []transition.State
-	err = p.stepper.Successors(p.now.Ptr(), func(st *transition.Step) {
-		enabled, states = append(enabled, st.Action), append(states, p.sys.State(st.State))
-	})
-	text := step.Command.words()
-	i := findAction(p.sys, enabled, text)
-	// An overflow in another action does not affect the script.
-	if fault, failed := errors.AsType[*transition.Error](err); failed && (i < 0 || !fault.Overflow) {
-		return "", err
-	}
-	if i < 0 {
-		return notEnabled(p.sys, enabled, text), nil
-	}
-	taken := Taken[transition.State]{Action: enabled[i], After: states[i], Step: n}
-	if step.Note != "" {
-		taken.Words = []string{step.Note}
-	}
-	p.now, p.run.Taken = taken.After, append(p.run.Taken, taken)
-	return "", nil
-}
-
-// misses returns the expectations that the current state does not meet.
-func (p *plainPlayer) misses(expect []Want) (misses []Miss) {
 	for _, w := range expect {
-		want, seen := strings.Join(w.Values, ", "), cmp.Or(field(p.sys.Describe(p.now.Ptr()), w), "none")
+		want, seen := strings.Join(w.Values, ", "), cmp.Or(field(sys.Describe(s.Ptr()), w), "none")
 		if want != seen {
-			misses = append(misses, Miss{w.Name(), want, seen})
+			list = append(list, Miss{w.Name(), want, seen})
 		}
 	}
-	return misses
+	return list
 }
 
 // words are the arguments of a command, in a row.

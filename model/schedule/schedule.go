@@ -65,6 +65,10 @@ type Script struct {
 	Clock map[string]time.Duration // nil: the script has no clock
 	Init  []model.Given            // where it starts; nil: where the model does
 
+	// SelectsOutcomes excludes the initial states and the outcomes that do not meet an expectation.
+	// Otherwise a violation counts under any choice of them.
+	SelectsOutcomes bool `json:",omitempty"`
+
 	// Fixed names the constants that an exercise prescribes. If it is not nil, the remedy
 	// for a refused step keeps them, the protocol version and the disabled actions.
 	Fixed []string `json:"-"`
@@ -87,6 +91,7 @@ type Run[S comparable] struct {
 	Clocked bool
 	Failure *Failure  // nil: everything was as expected
 	Skipped []Failure // the optional steps that were impossible or had another result
+	Choices Choices   // every way to take the steps; nil if the language decides each outcome
 
 	// Rejected lists the requests of clients that have changed nothing, because they got an error.
 	Rejected []Request
@@ -168,6 +173,7 @@ type Failure struct {
 	Command string
 	Misses  []Miss
 	Reason  string // why the command could not be carried out; Misses is empty
+	Action  string // the action of a do command of the plain language that is not enabled
 
 	// HasNoEvent says that the command asks only for steps of the protocol, and for no write, fault or request.
 	HasNoEvent bool

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"mc/internal/base/collect"
 	"mc/model"
 	"mc/model/transition"
 )
@@ -22,17 +23,10 @@ type Session[S comparable] struct {
 func Begin[S comparable](m *model.Model[S]) (*Session[S], error) {
 	s, starts := &Session[S]{Model: m}, 0
 	m.Init(func(start S) { s.Start, s.now = start, start; starts++ })
-	if err := requireOneStart(m.Name, starts); err != nil {
-		return nil, err
+	if starts != 1 {
+		return nil, fmt.Errorf("schedule: %s has %d initial states; a script needs exactly one", m.Name, starts)
 	}
 	return s, nil
-}
-
-func requireOneStart(name string, starts int) error {
-	if starts != 1 {
-		return fmt.Errorf("schedule: %s has %d initial states; a script needs exactly one", name, starts)
-	}
-	return nil
 }
 
 // Now is the state reached.
@@ -110,9 +104,16 @@ func (s *Session[S]) Do(text string) (refusal string) {
 }
 
 func notEnabled(sys *transition.System, enabled []model.Action, text string) string {
-	texts := make([]string, len(enabled))
-	for i, a := range enabled {
-		texts[i] = sys.Text(a)
+	const maxListed = 100
+	var texts []string
+	for _, a := range enabled {
+		if texts = collect.AppendNew(texts, sys.Text(a)); len(texts) > maxListed {
+			texts[maxListed] = "and more"
+			break
+		}
+	}
+	if texts == nil {
+		texts = []string{"none"}
 	}
 	return fmt.Sprintf("%q is not enabled; enabled actions: %s", text, strings.Join(texts, ", "))
 }

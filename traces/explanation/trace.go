@@ -95,7 +95,7 @@ func explainTrace(recorded *traces.File) *Trace {
 // IsFailedScript reports whether f ends at a command that was refused, or whose expectation is false.
 func IsFailedScript(f *traces.File) bool {
 	violatesNoProperty := f.Verdict == model.Violated && f.Property.Name == ""
-	return violatesNoProperty && f.Source == nil && f.Spec.Hash != ""
+	return violatesNoProperty && f.Spec.Hash != ""
 }
 
 // NotesOf selects the protocol state that matters in a trace.

@@ -43,6 +43,13 @@ type Options struct {
 	// Commands, if set, replace the names of the actions in the format script.
 	Commands []schedule.Command
 
+	// Selections, if set, has the expectations that select each state of a TLA+ trace in the format script.
+	// Otherwise the script expects every variable.
+	Selections [][]schedule.Want
+
+	// Dir is the directory of a script, from which it names its TLA+ files. The default is the working directory.
+	Dir string
+
 	// Steps, if set, selects the steps that the format svg draws. A single step becomes a 16:9 slide.
 	Steps *stateview.Range
 

@@ -142,6 +142,26 @@ Most commands are specific to Kafka, but ` + "`do:`" + ` (run an action) and ` +
 To convert a trace to a script, run ` + "`mc show TRACE --format script`" + `.
 If a command elects a leader, ` + "`elects=b3`" + ` chooses another candidate than the first. This needs a mode, or ` + "`next_leader: any`" + `.
 
+## Scripts of a TLA+ module
+
+A script runs on any module. Write each action as a trace labels it. A name without parentheses stands for the action with any arguments.
+
+` + "```yaml" + `
+name: lost-power
+model: KafkaReplication.tla
+steps:
+  - do: Produce(b1)
+  - do: Fetch(b2, b1, TRUE)
+  - do: PowerFailure(b2)
+    expect: {log: {b1: "<<0>>", b2: "<<>>"}, running: {b2: FALSE}}
+` + "```" + `
+
+` + "`expect:`" + ` names a variable, or one entry of a function, a record or a sequence. Write values as a trace prints them, and put a set, a sequence or a record in quotes.
+
+A module can have several initial states, and an action can have several outcomes. mc follows all of them, up to a million. The script passes if some choice of them takes every step and meets every expectation. mc reports a violation under any choice, even one that misses an expectation. In a script with ` + "`exported: true`" + `, the expectations instead select the outcomes, so an exported trace keeps the recorded ones.
+
+Without ` + "`check:`" + `, mc checks the configuration's properties, except those that only concern liveness. A ` + "`check:`" + ` list replaces them and the check for deadlock. The configuration's constraints, view, symmetry and postconditions do not apply to a script.
+
 ## Time
 
 Add ` + "`clock:`" + ` to simulate timeouts in a script. The simulated clock advances only during the commands ` + "`advance`" + ` and ` + "`await`" + `.

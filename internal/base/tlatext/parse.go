@@ -6,6 +6,7 @@
 package tlatext
 
 import (
+	"iter"
 	"slices"
 	"strings"
 )
@@ -159,6 +160,35 @@ func (n Value) entries() []string {
 
 func (k Kind) join(entries []string) string {
 	return notations[k].open + strings.Join(entries, notations[k].separator) + notations[k].close
+}
+
+// Entries yields the keys and the items of a record, a function or a sequence. It yields nothing for another value.
+func Entries(text string) iter.Seq2[string, string] {
+	return func(yield func(key, item string) bool) {
+		n := Parse(text, 0)
+		for i, item := range n.Items {
+			if n.Kind == Set || !yield(n.key(i), item) {
+				return
+			}
+		}
+	}
+}
+
+var separators = strings.NewReplacer(",", ", ", "|->", " |-> ", ":>", " :> ", "@@", " @@ ")
+
+// Respace gives a value that a user has written the spacing of a trace. It keeps the spaces in strings.
+func Respace(text string) string {
+	var out strings.Builder
+	for {
+		plain, _, hasString := strings.Cut(text, `"`)
+		out.WriteString(separators.Replace(strings.Join(strings.Fields(plain), "")))
+		if !hasString {
+			return out.String()
+		}
+		length, _ := token(text[len(plain):])
+		out.WriteString(text[len(plain):][:length])
+		text = text[len(plain)+length:]
+	}
 }
 
 // Equal reports whether two texts are the same value. The order of elements and fields

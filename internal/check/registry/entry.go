@@ -494,6 +494,10 @@ func (e *Entry) Replay(f *traces.File) (_ *Replayed, err error) {
 		return traces.NamedSystem(m, r, f, i)
 	}
 	out := &Replayed{Broken: r.Broken, Witness: r.Witness, Choices: choices, Named: named}
+	out.Selections = func() (_ [][]schedule.Want, err error) {
+		defer e.guard(&err)
+		return schedule.Selections(m.Labelled(), r.Path)
+	}
 	if spell := e.language.Spell; spell != nil {
 		out.Commands = func() (_ []schedule.Command, err error) {
 			defer e.guard(&err)

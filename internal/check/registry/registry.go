@@ -26,6 +26,9 @@ type Replayed struct {
 	// Commands returns the steps in the model's script language. It is nil if that language only names actions.
 	Commands func() ([]schedule.Command, error)
 
+	// Selections returns the expectations that select each state of a TLA+ trace; see schedule.Selections.
+	Selections func() ([][]schedule.Want, error)
+
 	// Drive makes a driver of the trace for a real system; nil: the model has none.
 	Drive func(about schedule.Course) (string, error)
 }

@@ -1,6 +1,7 @@
 package registry
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -58,32 +59,38 @@ func (e *Entry) play(job Job, sc schedule.Script) (_ *played, err error) {
 	if err != nil {
 		return nil, err
 	}
-	m := in.System
+	m := in.System.Labelled()
 	run, err := e.language.Play(m, in.values, sc)
 	if err != nil {
-		return nil, err
+		return nil, withTrace(m, job, Notable(in.Settings), err)
 	}
 	p := &played{m: m, run: run, job: job}
 	p.out = report.Outcome{Model: e.template.Name, Profile: e.Profile(nil), Impacts: e.template.Impacts, Constants: in.Settings, Verdict: model.Holds,
 		Script: &report.Script{Steps: len(sc.Steps), Actions: len(run.Taken), Outline: &page.Outline{Steps: outline(e.Words(), sc, run)}}}
+	if p.out.Module = e.describeModule(m, job); p.out.Module != nil {
+		p.out.Module.View, p.out.Module.Constraints = "", nil // They limit only searches.
+	}
 	p.path.Start = run.Start
 	for _, t := range run.Taken {
 		p.path.Steps = append(p.path.Steps, transition.Transition{Action: t.Action, After: t.After})
 	}
 	if e.language.WhyNot == nil { // A language that knows the reasons gives them itself.
-		e.explainRefusal(job, sc, p.path, run)
+		e.explainRefusal(job, p.path, run.Failure)
 	}
 	if err := p.script(); err != nil {
 		return nil, err
 	}
-	err = p.properties()
+	if err := p.properties(); err != nil {
+		return nil, withTrace(m, job, Notable(in.Settings), err)
+	}
+	mergeParts(m, &p.out)
 	for i := range p.out.Properties {
 		applyNeeds(&p.out.Properties[i], m, in.constants, in.values)
 	}
 	if run.Skipped != nil && p.out.Verdict != model.Violated { // A counterexample needs none of those steps.
 		p.out.Omitted = append(p.out.Omitted, skippedSteps(run.Skipped))
 	}
-	return p, err
+	return p, nil
 }
 
 // deviation says in what way an optional step failed.
@@ -136,7 +143,7 @@ func (p *played) script() (err error) {
 func (p *played) properties() error {
 	deadlock, _ := p.m.Property(model.DeadlockName) // No model lists this property.
 	for _, property := range append(slices.Clone(p.m.Properties), *deadlock) {
-		if !slices.Contains(p.job.Options.Check, property.Name) {
+		if !slices.Contains(p.job.Options.Check, p.m.WholeName(&property)) {
 			continue
 		}
 		v, err := p.judge(&property)
@@ -149,48 +156,68 @@ func (p *played) properties() error {
 }
 
 func (p *played) judge(property *transition.Property) (v report.Property, err error) {
-	v = report.Property{Name: property.Name, Kind: property.Kind, Verdict: model.Holds, Impact: property.Impact, Asked: property.Asked}
+	v = report.Property{Name: property.Name, Kind: property.Kind, Verdict: model.Holds, Impact: property.Impact, Asked: property.Asked, Part: p.m.PartKind(property)}
 	if property.Kind.Temporal() {
 		v.Verdict, v.Witness = model.Inconclusive, "a finite script cannot check a liveness property"
 		return v, nil
 	}
-	n := p.first(property)
+	decisive, err := p.first(property)
+	if err != nil {
+		return v, err
+	}
 	goal := property.Kind.IsGoal()
 	switch {
-	case n < 0 && goal:
+	case decisive == nil && goal:
 		v.Verdict = model.Inconclusive // this course does not reach it
 	case goal:
 		v.Verdict = model.Reached
-	case n >= 0:
+	case decisive != nil:
 		v.Verdict = model.Violated
 		p.out.Verdict = model.Violated
 	case !p.meetsPremise(property):
 		v.Verdict = model.Vacuous
 	}
-	if n < 0 {
+	if decisive == nil {
 		v.Waived = p.waiver(property)
 		return v, nil
 	}
-	prefix := p.prefix(n)
-	if v.Trace, err = p.record(&prefix, property.Name, v.Verdict); err != nil {
+	if v.Trace, err = p.record(decisive, property.Name, v.Verdict); err != nil {
 		return v, err
 	}
 	v.Witness = v.Trace.Property.Witness // in the script's names
-	if n <= asideSteps {
+	if len(decisive.Steps) <= asideSteps {
 		_, err = traces.MarkAsideSystem(p.m, v.Trace)
 	}
 	return v, err
 }
 
-// first is the number of actions after which the property is decided for the
-// first time, or -1: it fails there or, if it is a goal, is reached.
-func (p *played) first(property *transition.Property) int {
-	for n := range len(p.path.Steps) + 1 {
-		if decided, _ := p.m.DecidedAt(property, p.prefix(n)); decided {
-			return n
+// first returns the shortest beginning of the run that violates a property or reaches a goal.
+// If there is none, it tries the other choices of outcomes, and returns nil if they have none either.
+func (p *played) first(property *transition.Property) (decisive *transition.Path, err error) {
+	var current func() transition.Path
+	decides := func(end transition.Path) bool {
+		decided, _ := p.m.DecidedAt(property, end)
+		if decided {
+			decisive = new(current())
 		}
+		return decided
 	}
-	return -1
+	err = p.m.NewStepper(transition.Exact).Guard(func() {
+		for n := range len(p.path.Steps) + 1 {
+			if current = func() transition.Path { return p.prefix(n) }; decides(current()) {
+				return
+			}
+		}
+		for i, c := range p.run.Choices {
+			if current = func() transition.Path { return p.run.Choices.Path(i) }; !c.IsExcluded && decides(p.run.Choices.LastStep(i)) {
+				return
+			}
+		}
+	})
+	if failure, ok := errors.AsType[*transition.Failure](err); ok {
+		failure.Property, failure.Path = property.Name, new(current())
+	}
+	return decisive, err
 }
 
 // meetsPremise reports whether the property has no premise, or some state of the run satisfies it.
@@ -221,7 +248,7 @@ func (p *played) record(path *transition.Path, property string, verdict model.Ve
 	if err != nil {
 		return nil, err
 	}
-	for i := range f.Steps {
+	for i := range min(len(f.Steps), len(p.run.Taken)) { // Another choice of outcomes may get further.
 		t, e := &p.run.Taken[i], &f.Steps[i]
 		if p.run.Clocked {
 			e.Words = "At " + t.At.String() + ": " + e.Words

@@ -15,6 +15,9 @@ import (
 // Commands returns the steps of a trace in the script language of its model. It returns nil
 // unless those commands repeat the trace, and the script must then name the actions.
 func Commands(entry *registry.Entry, f *traces.File) []schedule.Command {
+	if f.Source != nil {
+		return nil
+	}
 	replayed, err := entry.Replay(f)
 	if err != nil || replayed.Commands == nil {
 		return nil
@@ -33,6 +36,20 @@ func Commands(entry *registry.Entry, f *traces.File) []schedule.Command {
 		}
 	}
 	return commands
+}
+
+// Selections returns the expectations that select each state of a TLA+ trace. It returns nil
+// for another trace, or if the module no longer allows the steps.
+func Selections(entry *registry.Entry, f *traces.File) [][]schedule.Want {
+	if f.Source == nil {
+		return nil
+	}
+	replayed, err := entry.Replay(f)
+	if err != nil {
+		return nil
+	}
+	selections, _ := replayed.Selections() // Without them, the script expects whole states.
+	return selections
 }
 
 // repeats reports whether a script takes the steps of f. A language may add actions between its commands.

@@ -334,7 +334,7 @@ func FailsWithFix(ctx context.Context, l *load.Loader, f *traces.File) bool {
 func AddDetails(ctx context.Context, l *load.Loader, f *traces.File, name string, format render.Format, o *render.Options) (err error) {
 	if format.Name == "script" {
 		if entry, err := l.ModelOf(ctx, f); err == nil { // Without its model, the script names the actions.
-			o.Commands = Commands(entry, f)
+			o.Commands, o.Selections = Commands(entry, f), Selections(entry, f)
 		}
 		return nil
 	}

@@ -3,9 +3,6 @@ package replay
 // This file finds the steps that a script takes after its violation. They are shown, but not judged.
 
 import (
-	"bytes"
-	"slices"
-
 	"mc/explorer"
 	"mc/internal/check/load"
 	"mc/internal/check/suite"
@@ -30,10 +27,8 @@ func Script(l *load.Loader, f *traces.File, name string) *traces.File {
 	if err != nil {
 		return nil
 	}
-	whole, n := out.Script.Trace, len(f.Steps)
-	same := func(a, b traces.Event) bool { return a.Action == b.Action && bytes.Equal(a.State, b.State) }
-	if len(whole.Steps) <= n || !slices.EqualFunc(whole.Steps[:n], f.Steps, same) {
-		return nil
+	if whole := out.Script.Trace; whole.Continues(f) {
+		return whole
 	}
-	return whole
+	return nil
 }

@@ -172,5 +172,5 @@ func (s *Spec) Script() *schedule.Script {
 	if s.Steps == nil {
 		return nil
 	}
-	return &schedule.Script{Steps: s.Steps, Clock: s.Clock, Init: s.Init}
+	return &schedule.Script{Steps: s.Steps, Clock: s.Clock, Init: s.Init, SelectsOutcomes: s.Exported && IsModule(s.Model)}
 }

@@ -17,6 +17,7 @@ import (
 	"mc/internal/check/tlaload"
 	"mc/internal/tla"
 	"mc/model"
+	"mc/model/predicate"
 )
 
 func isFile(path string) bool {
@@ -69,14 +70,16 @@ func (s *Suite) resolveModule(spec *specfile.Spec) (*registry.Entry, error) {
 	}
 	spec.Hash = fmt.Sprintf("sha256:%x", sha256.Sum256([]byte(spec.Text+module.Digest())))
 	if spec.Check == nil {
-		spec.Check = module.Checks()
+		spec.Check = defaultChecks(spec, module)
 	}
-	// A list of properties replaces INVARIANT and PROPERTY, but not CHECK_DEADLOCK.
+	// In a search, a list of properties replaces INVARIANT and PROPERTY, but not CHECK_DEADLOCK.
+	keepsDeadlock := module.ChecksDeadlock() && len(spec.Check) > len(spec.Questions) && spec.Steps == nil
 	_, expected := spec.Expect[model.DeadlockName]
-	if (expected || module.ChecksDeadlock() && len(spec.Check) > len(spec.Questions)) && !slices.Contains(spec.Check, model.DeadlockName) {
+	if (expected || keepsDeadlock) && !slices.Contains(spec.Check, model.DeadlockName) {
 		spec.Check = append(spec.Check, model.DeadlockName)
 	}
 	switch symmetric := module.Symmetry() != ""; {
+	case spec.Steps != nil: // A script takes exact steps.
 	case spec.Symmetry == specfile.Unset && symmetric && len(spec.Questions) == 0: // A predicate need not be symmetric.
 		spec.Symmetry = specfile.On
 	case spec.Symmetry == specfile.On && !symmetric:
@@ -95,7 +98,22 @@ func (s *Suite) resolveModule(spec *specfile.Spec) (*registry.Entry, error) {
 	r.expect()
 	r.without()
 	r.dropped()
+	r.script(entry)
+	r.start(entry)
 	return entry, r.problems.Err()
+}
+
+// defaultChecks returns the properties of the configuration. A script omits those that no finite trace can violate.
+func defaultChecks(spec *specfile.Spec, module *tla.Spec) []string {
+	if spec.Steps == nil {
+		return module.Checks()
+	}
+	sys := module.System()
+	return slices.DeleteFunc(module.Checks(), func(name string) bool {
+		parts := sys.Parts(name)
+		isAsked := slices.ContainsFunc(spec.Questions, func(q predicate.Question) bool { return q.Name == name })
+		return len(parts) == 1 && parts[0].Kind.Temporal() && !isAsked
+	})
 }
 
 // load loads the module of a spec within the spec's limits on time and memory.
@@ -121,7 +139,7 @@ func (r *resolver) refuseGoFeatures() {
 		name, remedy string
 		given        bool
 	}{
-		{"steps", "replay a saved trace instead", spec.Steps != nil || spec.Clock != nil || spec.Exported},
+		{"clock", "remove it", spec.Clock != nil},
 		{"any_timing", "write a script of the Go model, and replay it on the module", spec.AnyTiming},
 		{"init", "edit the initial predicate instead", spec.Init != nil},
 		{"fairness", "put the fairness conditions in the SPECIFICATION, or write fair before a PlusCal process", spec.Fairness != ""},

@@ -217,19 +217,22 @@ func (r *resolver) start(entry *registry.Entry) {
 	if r.spec.Script() == nil || len(r.problems) > 0 {
 		return
 	}
-	session, err := entry.Begin(r.spec.Constants(), r.spec.Without)
-	switch {
-	case err != nil:
-		r.refused(entry, err)
-	case session.Starts != 1:
-		r.complain("steps", "a script needs exactly one initial state, but %s has %d; remove steps to search the model instead", entry.Name(), session.Starts)
-	default:
-		problems, err := entry.FitScript(r.spec.Constants(), r.spec.Without, *r.spec.Script())
+	if !specfile.IsModule(r.spec.Model) { // The script of a module follows every initial state.
+		session, err := entry.Begin(r.spec.Constants(), r.spec.Without)
 		if err != nil {
 			r.refused(entry, err)
+			return
 		}
-		r.steps(problems)
+		if session.Starts != 1 {
+			r.complain("steps", "a script needs exactly one initial state, but %s has %d; remove steps to search the model instead", entry.Name(), session.Starts)
+			return
+		}
 	}
+	problems, err := entry.FitScript(r.spec.Constants(), r.spec.Without, *r.spec.Script())
+	if err != nil {
+		r.refused(entry, err)
+	}
+	r.steps(problems)
 }
 
 // current gives constants their own names.

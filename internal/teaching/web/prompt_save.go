@@ -17,7 +17,7 @@ func (x *prompt) save(file string) error {
 	case !known:
 		return x.say("usage: save FILE.yaml for a script, or save FILE.json for a trace\n")
 	case format.Name == "script" && x.p.isModule():
-		return x.say("a TLA+ trace has no script; use save FILE.json\n")
+		return x.say("use save FILE.json, and convert that trace to a script with %s\n", program.Hint("mc show"))
 	}
 	saved, err := x.e.save(context.Background(), x.p, Question{Steps: x.course, Format: format.Name})
 	if err == nil {
