@@ -98,9 +98,11 @@ Crash == up /\ up' = FALSE /\ log' = log
 Idle == UNCHANGED vars
 Slip == log' = 0 /\ up' = ~up /\ UNCHANGED up
 Step == Write \/ Crash \/ Idle
+Some == \E n \in 1..2 : Write \/ (n = 1 /\ Crash)
 Next == `
 	for next, want := range map[string]string{
 		`Step /\ UNCHANGED <<up, h>>`:                                                                 "",
+		`Some /\ UNCHANGED <<up, h>>`:                                                                 "",
 		`UNCHANGED <<up, h>> /\ Step`:                                                                 "",
 		`Step /\ UNCHANGED <<log, h>>`:                                                                "",
 		`[Step]_vars /\ UNCHANGED <<up, h>>`:                                                          "",

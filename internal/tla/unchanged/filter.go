@@ -13,13 +13,16 @@ import (
 // listsActions reports whether a disjunction, which the module writes as the given expression, has a name or consists of named actions.
 // Any other disjunction holds the branches of one action, where a leftover UNCHANGED is a common mistake.
 func listsActions(written, disjunction *ir.Expr) bool {
-	isUnnamed := func(e *ir.Expr) bool {
-		for e.Op == ir.Exists {
-			e = e.Args[0]
-		}
-		return e.Op != ir.Call
-	}
+	isUnnamed := func(e *ir.Expr) bool { return withoutQuantifiers(e).Op != ir.Call }
 	return written.Op == ir.Call || !slices.ContainsFunc(disjunction.Args, isUnnamed)
+}
+
+// withoutQuantifiers returns the body of the existential quantifiers with which e starts.
+func withoutQuantifiers(e *ir.Expr) *ir.Expr {
+	for e.Op == ir.Exists {
+		e = e.Args[0]
+	}
+	return e
 }
 
 // inDisjuncts marks the assignments of a disjunction. The summary may be nil.

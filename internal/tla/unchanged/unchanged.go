@@ -153,7 +153,10 @@ func (a *analysis) action(e *ir.Expr, scope *binding) *summary {
 	case ir.If, ir.Case:
 		return a.disjunction(a.arms(e.Args, scope), scope)
 	case ir.Exists, ir.AngleAction:
-		return a.action(e.Args[0], scope)
+		if s = a.action(e.Args[0], scope); written.Op == ir.Call && withoutQuantifiers(e).Op == ir.Or {
+			return inDisjuncts(s) // The name also stands for the disjunction in Next == \E n \in Nodes : A \/ B.
+		}
+		return s
 	case ir.Forall, ir.BoxAction:
 		return either(a.action(e.Args[0], scope), s)
 	case ir.Implies:
