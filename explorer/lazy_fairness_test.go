@@ -125,7 +125,7 @@ func TestFairnessFailsInTheFirstStatesAndInCycles(t *testing.T) {
 	for _, bad := range []int{500, 1500} {
 		spec := loadText(t, fmt.Sprintf(`VARIABLE x
 Next == x' = IF x = 1600 THEN 1400 ELSE x + 1
-Spec == x = 0 /\ [][Next]_x /\ WF_x(Next) /\ WF_x(1 \div (x - %d) > 5 /\ Next)
+Spec == x = 0 /\ [][Next]_x /\ WF_x(Next) /\ WF_x(1 \div ((x - %d) ^ 2) > 5 /\ Next)
 Ends == []<>(x = 1600)`, bad), "SPECIFICATION Spec PROPERTY Ends")
 		_, err := explorer.CheckSystem(t.Context(), spec.System(), explorer.Options{Check: spec.Checks()})
 		if failure, ok := errors.AsType[*transition.Failure](err); !ok || len(failure.Path.Steps) != bad {
@@ -135,7 +135,7 @@ Ends == []<>(x = 1600)`, bad), "SPECIFICATION Spec PROPERTY Ends")
 }
 
 func TestSkippedFairnessIsReported(t *testing.T) {
-	const chain, bad = `x < 20 /\ x' = x + 1`, `1 \div (x - 10) > 5`
+	const chain, bad = `x < 20 /\ x' = x + 1`, `1 \div ((x - 10) ^ 2) > 5`
 	for _, c := range []struct {
 		name, next, fairness, config string
 		skips, fails                 bool

@@ -34,7 +34,7 @@ TypeOK == x \in 0..20
 Safe == x # 10
 Low == x < 4
 NotThree == x # 3
-Divides == 4 \div (x - 2) # 100
+Divides == 4 \div ((x - 2) * (x - 2)) # 100
 Divide == Divides /\ Next
 Pick == \E n \in Nat : x' = n % 2
 Undefined == 1 \div (Top - 6) = 0

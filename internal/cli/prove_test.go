@@ -28,7 +28,7 @@ TypeOK == x \in Nat /\ last \in [Nodes -> {"new", "a \"b\""}]
 IsEven == x % 2 = 0
 NotThree == x # 3
 Small == x < 1
-Divides == 4 \div (x - 2) # 100
+Divides == 4 \div ((x - 2) * (x - 2)) # 100
 Swaps == Permutations(Nodes)
 Grows == [][x' >= x]_x
 Done == TRUE

@@ -43,7 +43,9 @@ func TestSemantics(t *testing.T) {
 }
 
 func outcome(t *testing.T, path string, workers int) (string, error) {
-	spec, err := tla.Load(path, tla.Options{})
+	// Only mc tlc stops at the VIEW, which some cases use to show the order of the search.
+	hasView := strings.Contains(string(must(os.ReadFile(strings.TrimSuffix(path, ".tla")+".cfg"))), "VIEW")
+	spec, err := tla.Load(path, tla.Options{LikeTLC: hasView})
 	if err != nil {
 		return "", err
 	}

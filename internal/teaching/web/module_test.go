@@ -38,7 +38,7 @@ func TestEditedModule(t *testing.T) {
 	save("n < 3") // Each version has another length, so the test does not depend on the clock.
 	want(web.Question{Op: "at", From: 3}, `"why":"n < 3 is false, where n = 3 (Count.tla:5)"`, `"before":"2"`)
 	want(web.Question{Op: "at", Brief: true}, `"value":"0"`, `{"name":"Inc","title":"Inc","brief":true,`, `"before":"1"`, `"before":"2"`)
-	want(web.Question{Op: "watch", From: 1, Text: `6 \div (2 - n)`}, `"values":[{"text":"6"},{"error":`, `{"text":"-6"}]`)
+	want(web.Question{Op: "watch", From: 1, Text: `(12 - 6 * n) \div ((2 - n) * (2 - n))`}, `"values":[{"text":"6"},{"error":`, `{"text":"-6"}]`)
 	want(web.Question{Op: "watch", Text: `n' - n`}, `[{"error":"no step leads to the initial state"},{"text":"1"}`)
 	want(web.Question{Op: "watch", Text: `LET I == INSTANCE IOUtils IN I!IOExec(<<"true">>)`}, `"error"`, "cannot use IOExec")
 	want(web.Question{Op: "save", Format: "html", Watch: []string{"n + 4000"}}, "4003")

@@ -138,7 +138,10 @@ func TestEveryOperator(t *testing.T) {
 	if want := []string{`"a"  1`, "{2}"}; !slices.Equal(output, want) {
 		t.Errorf("the output is %q, want %q", output, want)
 	}
-	// Reduce is LOCAL, so the module cannot apply it.
+	// These operators are LOCAL, so the module cannot apply them.
+	if v, err := in.evalText(t, "InverseOfInjection(<<2, 3, 1>>) = <<3, 1, 2>>"); v != value.True {
+		t.Errorf("InverseOfInjection has a wrong result: %v", err)
+	}
 	if v, err := in.evalText(t, "Reduce([num |-> -6, den |-> 8]) = [num |-> -3, den |-> 4]"); v != value.True {
 		t.Errorf("Reduce has a wrong result: %v", err)
 	}

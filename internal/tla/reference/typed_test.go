@@ -27,7 +27,7 @@ var typedRules = map[string][]string{
 		`LET _ == ~FT $I == ~I IN IF $I \in DOMAIN _ THEN _[$I] ELSE ~T`, `Repeat(LAMBDA $T : ~t, ~T, ~I % 3)`,
 		`FoldSet(LAMBDA $U, $$T : ~t, ~T, ~SU)`, `FoldLeft(LAMBDA $$T, $U : ~t, ~T, ~QU)`, `FoldFunction(LAMBDA $U, $$T : ~t, ~T, ~FU)`,
 		`Reduce(LAMBDA $U, $$T : ~t, ~SU, ~T)`, `LET _[$I \in 0..2] == IF $I = 0 THEN ~T ELSE IF ~b THEN _[$I - 1] ELSE ~t IN _[~I % 3]`},
-	"I": {`~I + ~I`, `~I - ~I`, `~I * ~I`, `-~I`, `~I % 3`, `~I \div 2`, `~I \div (-2)`, `?~I \div ~I`, `?~I % ~I`, `?~I ^ (~I % 3)`,
+	"I": {`~I + ~I`, `~I - ~I`, `~I * ~I`, `-~I`, `~I % 3`, `~I \div 2`, `~I \div 3`, `?~I \div ~I`, `?~I % ~I`, `?~I ^ (~I % 3)`,
 		`?(~I * 1073741824) \div 1073741824`, `?~X + 0`, `Cardinality(~SU)`, `Len(~QU)`, `~R.size`, `~P[1]`, `?Max(~SI)`, `?Min(~SI)`,
 		`Max(~SI \cup {~I})`, `FoldSet(LAMBDA $I, $$I : $I - $$I, 0, ~SI)`, `Sum(~QI)`, `Part!Value(~I)`, `With(~I, ~SI)!Value(~I)`,
 		`?LET _[$I \in 0..2] == IF $I = 0 THEN 1 ELSE _[$I - 1] + ~i IN _[~I]`, `?LET _[$I \in Nat] == IF $I = 0 THEN 1 ELSE _[$I - 1] + 2 IN _[(~I % 4) - 1]`,
