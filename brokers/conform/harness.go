@@ -7,11 +7,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"os/exec"
-	"path/filepath"
-	"strings"
 	"time"
+
+	"mc/brokers/internal/jvm"
 )
 
 // patience is how long an answer of the harness may take.
@@ -33,22 +32,11 @@ type harness struct {
 
 // launch starts the classes of a release, which build.sh has made ready.
 func launch(version string) (*harness, error) {
-	folder, err := folder(version)
+	cmd, err := jvm.Command(version)
 	if err != nil {
 		return nil, err
 	}
-	classpath, err := os.ReadFile(filepath.Join(folder, "classpath"))
-	if err == nil {
-		_, err = os.Stat(filepath.Join(folder, "classes", "mc", "brokers", "Main.class"))
-	}
-	if err != nil {
-		return nil, fmt.Errorf("the harness of Kafka %s is not built (%w); run: bash brokers/build.sh %s",
-			version, err, version)
-	}
-	h := &harness{stderr: &tail{}}
-	h.cmd = exec.Command("java", "-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp",
-		filepath.Join(folder, "classes")+string(os.PathListSeparator)+strings.TrimSpace(string(classpath)),
-		"mc.brokers.Main", scratch())
+	h := &harness{cmd: cmd, stderr: &tail{}}
 	h.cmd.Stderr = h.stderr
 	if h.in, err = h.cmd.StdinPipe(); err != nil {
 		return nil, err
@@ -59,23 +47,6 @@ func launch(version string) (*harness, error) {
 	}
 	h.out = bufio.NewReaderSize(out, 1<<16)
 	return h, h.cmd.Start()
-}
-
-// folder is where build.sh puts a release.
-func folder(version string) (string, error) {
-	if cache := os.Getenv("XDG_CACHE_HOME"); cache != "" {
-		return filepath.Join(cache, "mc-brokers", version), nil
-	}
-	home, err := os.UserHomeDir()
-	return filepath.Join(home, ".cache", "mc-brokers", version), err
-}
-
-// scratch is where the brokers' files go: into memory, if there is a place.
-func scratch() string {
-	if info, err := os.Stat("/dev/shm"); err == nil && info.IsDir() {
-		return "/dev/shm"
-	}
-	return os.TempDir()
 }
 
 func (h *harness) play(begin start, commands []command, each func(i int, s *snapshot) (goOn bool)) error {
