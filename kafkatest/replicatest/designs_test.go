@@ -140,6 +140,14 @@ func TestLateTruncationOfUnchangedLogIsCaught(t *testing.T) {
 	fails(t, config, "the built-in schedule late-truncation-of-unchanged-log", "respond b3: b3 deletes r1")
 }
 
+func TestDroppedExpansionIsCaught(t *testing.T) {
+	testtier.Long(t)
+	config := small(rlog.Design{WaitsForOutsiders: true, Bug: rlog.AppliesRepeatedMetadata})
+	if !replicatest.FailsWithoutWalks(config) {
+		t.Error("no trace or schedule fails")
+	}
+}
+
 // withoutElect returns nodes that ignore the optional event Elect.
 func withoutElect(newNode func(*replicatest.Env) replicatest.Node) func(*replicatest.Env) replicatest.Node {
 	return func(env *replicatest.Env) replicatest.Node {

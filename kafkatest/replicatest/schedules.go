@@ -40,6 +40,10 @@ var ownSchedules = []struct{ name, steps string }{
 	{"lost-answer", "expire b2; reconnect b2; learn b1; learn b2; replicate b2; alter-partition b1; lose-answer b1; " +
 		"alter-partition b1; answer b1; produce b1; replicate b3; replicate b3"},
 
+	// The leader gets metadata that it knows from a response, while the request to add b3 is pending.
+	{"repeated-metadata", "shrink b3 leader=b1; alter-partition b1; answer b1; replicate b3; learn b1; shrink b3 leader=b1; " +
+		"produce b1; replicate b2; replicate b2; alter-partition b1"},
+
 	// b3 lags while the request to add b2 is pending.
 	{"lag-during-expansion", "expire b2; reconnect b2; learn b1; learn b2; replicate b2; shrink b3 leader=b1; " +
 		"produce b1; replicate b3; replicate b3; alter-partition b1"},

@@ -37,7 +37,7 @@ type Bug string
 // Bugs has the mistakes that need no particular design.
 var Bugs = []Bug{
 	NoEpochCheck, LateEpochStart, keepsEpochCache, AcksOnAppend, keepsWaiters, readsUncommitted, AcceptsStaleResponse,
-	unlimitedFollowerHW, NoRetry, revertsAfterRetry, appliesRepeatedMetadata, ignoresBrokerEpoch, TruncatesOnRestart,
+	unlimitedFollowerHW, NoRetry, revertsAfterRetry, AppliesRepeatedMetadata, ignoresBrokerEpoch, TruncatesOnRestart,
 	AcceptsStaleTruncation, ComparesOnlyLogEnd, CachesCurrentEpoch,
 }
 
@@ -59,7 +59,7 @@ const (
 	unlimitedFollowerHW     Bug = "a follower does not limit its high watermark"
 	NoRetry                 Bug = "the leader does not retry AlterPartition"
 	revertsAfterRetry       Bug = "the leader forgets an expansion whose retry is rejected"
-	appliesRepeatedMetadata Bug = "repeated metadata ends a pending request"
+	AppliesRepeatedMetadata Bug = "repeated metadata ends a pending request"
 	ignoresBrokerEpoch      Bug = "the controller ignores broker epochs"
 	TruncatesOnRestart      Bug = "a restart truncates to the checkpoint"
 )
