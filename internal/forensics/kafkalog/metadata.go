@@ -188,6 +188,9 @@ func (r *Record) setPartition(t recordType, d *recordData) (valid bool) {
 	switch {
 	case t == partitionChangeRecord:
 		r.Kind, r.Elected, r.Unclean = PartitionChanged, d.Leader != Unknown, r.Recovering
+		if r.LeaderEpoch < 0 { // Version 3 states a new epoch, or -1.
+			r.LeaderEpoch = Unknown
+		}
 	case r.Snapshot || r.PartitionEpoch > 0: // A migration from ZooKeeper also copies existing partitions.
 		r.Kind = PartitionState
 	default:

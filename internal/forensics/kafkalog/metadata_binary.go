@@ -34,9 +34,9 @@ const (
 	maxBatchSize = 16 << 20
 )
 
-// newestVersions gives the newest record versions of Kafka 4.3, where not 0.
+// newestVersions gives the newest record versions of Kafka 4.5, where not 0.
 var newestVersions = map[recordType]uint64{
-	registerBrokerRecord: 4, partitionRecord: 2, partitionChangeRecord: 2, registrationChangeRecord: 3,
+	registerBrokerRecord: 4, partitionRecord: 2, partitionChangeRecord: 3, registrationChangeRecord: 3,
 }
 
 // IsMetadataLog reports whether a file that starts with head is a binary segment
@@ -172,7 +172,7 @@ func (m *MetadataReader) decodeRecord(value []byte) (*Record, error) {
 	case partitionChangeRecord:
 		d.PartitionID, d.TopicID = w.int32(), w.uuid()
 		w.taggedFields(&d.ISR, &d.Leader, &d.Replicas, &d.RemovingReplicas, &d.AddingReplicas,
-			&d.LeaderRecoveryState, &d.EligibleLeaderReplicas, &d.LastKnownELR)
+			&d.LeaderRecoveryState, &d.EligibleLeaderReplicas, &d.LastKnownELR, nil /* Directories */, &d.LeaderEpoch)
 	case configRecord:
 		d.ResourceType, d.ResourceName, d.Name, d.Value = w.int8(), w.string(), w.string(), w.string()
 	case featureLevelRecord:

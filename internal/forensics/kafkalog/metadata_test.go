@@ -204,3 +204,24 @@ func TestClearedELRAndReplacedRecords(t *testing.T) {
 		}
 	}
 }
+
+// Version 3 of PartitionChangeRecord states the leader epoch, which can rise without an election.
+func TestPartitionChangeStatesLeaderEpoch(t *testing.T) {
+	const start = `baseOffset: 0 partitionLeaderEpoch: 1
+| payload: {"type":"PARTITION_RECORD","data":{"partitionId":0,"topicId":"X","isr":[1,2],"leader":1,"leaderEpoch":3,"partitionEpoch":5}}
+| payload: {"type":"PARTITION_CHANGE_RECORD","version":3,"data":{"partitionId":0,"topicId":"X",`
+	for fields, want := range map[string][2]int32{
+		`"leader":2,"leaderEpoch":9`: {2, 9}, `"leaderEpoch":9`: {1, 9}, `"isr":[1],"leaderEpoch":-1`: {1, 3}, `"leader":2`: {2, 4},
+	} {
+		r := ResolveMetadata(readDumps(t, []byte(start+fields+"}}")))[1]
+		if got := [2]int32{r.Leader, r.LeaderEpoch}; got != want {
+			t.Errorf("%s: the leader and its epoch are %v, want %v", fields, got, want)
+		}
+	}
+	// The frame, type and version, the partition and topic ID, and the tagged fields 1, 8 and 9.
+	value := "\x01\x05\x03" + "\x00\x00\x00\x00" + strings.Repeat("x", uuidSize) +
+		"\x03" + "\x01\x04\x00\x00\x00\x02" + "\x08\x01\x01" + "\x09\x04\x00\x00\x00\x09"
+	if r, err := new(MetadataReader).decodeRecord([]byte(value)); err != nil || r.Leader != 2 || r.LeaderEpoch != 9 {
+		t.Errorf("got %v and %v, want leader 2 in epoch 9", r, err)
+	}
+}

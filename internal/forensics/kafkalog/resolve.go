@@ -68,10 +68,15 @@ func (r *Record) applyTo(old *Event) {
 		r.Unclean = isUnclean(&r.Event, old.Adding)
 	}
 	r.PartitionEpoch = nextEpoch(old.PartitionEpoch)
-	if r.Elected {
+	switch {
+	case r.LeaderEpoch != Unknown:
+	case r.Elected:
 		r.LeaderEpoch = nextEpoch(old.LeaderEpoch)
-	} else {
-		r.Leader, r.LeaderEpoch = old.Leader, old.LeaderEpoch
+	default:
+		r.LeaderEpoch = old.LeaderEpoch
+	}
+	if !r.Elected {
+		r.Leader = old.Leader
 	}
 	if !r.setsRecovery {
 		r.Recovering = old.Recovering

@@ -10,7 +10,7 @@ type Template struct {
 	// Class is the Kafka class that logs the message in the last of Releases.
 	Class string
 	// Releases is the part of 3.0-4.3 whose source contains this wording. A
-	// wording that ended before 3.0 has its own range.
+	// wording that ended before 3.0, or began after 4.3, has its own range.
 	Releases string
 	// Pattern matches the start of the message. A name in braces reads a value,
 	// {*} skips text and {end} matches the end of the message. A pattern that
@@ -59,6 +59,8 @@ var replicaTemplates = []Template{
 
 var fetcherTemplates = []Template{
 	{"truncate-to-leader-epoch", TruncationPlanned, "AbstractFetcherThread", "3.1-4.3", "Truncating partition {partition} with TruncationState(offset={offset}, completed={word}) due to leader epoch and offset {*}endOffset={endOffset}"},
+	{"truncate-to-leader-epoch", TruncationPlanned, "AbstractFetcherThread", "4.5-4.5", "Truncating partition {partition} to offset {offset} due to leader epoch and offset {*}endOffset={endOffset}"},
+	{"truncate-to-high-watermark", TruncationPlanned, "AbstractFetcherThread", "4.5-4.5", "Truncating partition {partition} to its fetch offset {offset}, which is the local high watermark"},
 	{"truncate-to-high-watermark", TruncationPlanned, "AbstractFetcherThread", "3.1-4.3", "Truncating partition {partition} with TruncationState(offset={offset}, completed={word}) due to local high watermark {highWatermark}"},
 	{"truncate-to-high-watermark", TruncationPlanned, "AbstractFetcherThread", "3.0-3.0", "Truncating partition {partition} to local high watermark {offset}"},
 	{"truncate-to-leader-end", AheadOfLeader, "AbstractFetcherThread", "3.0-4.3", "Reset fetch offset for partition {partition} from {endOffset} to current leader's latest offset {offset}"},
@@ -105,6 +107,7 @@ var logTemplates = []Template{
 	{"log-created", LogCreated, "LogManager", "3.0-4.3", "Created log for partition {partition} in {folder} with properties{text}"},
 	{"log-loaded", LogLoaded, "LogManager", "3.0-4.3", "Completed load of Log(dir={folder}, topicId={topicID}, topic={topic}, partition={index},{*}logStartOffset={startOffset}, logEndOffset={offset})"},
 	{"log-loaded", LogLoaded, "LogManager", "3.0-4.3", "Completed load of Log(dir={folder}, topic={topic}, partition={index},{*}logStartOffset={startOffset}, logEndOffset={offset})"},
+	{"remote-epochs-missing", Notice, "RemoteLogManager", "4.5-4.5", "The leader epoch cache of {partition} does not cover the remote log range"},
 	{"segment-recovery", Notice, "LogLoader", "3.0-4.3", "Recovering unflushed segment"},
 	{"log-corrupt", LogCorrupt, "LogLoader", "3.0-4.3", "Corruption found in segment {*}, truncating to offset {offset}"},
 	{"log-corrupt", LogCorrupt, "LogLoader", "3.0-4.3", "Found invalid offset during recovery{*} with starting offset {offset}"},
