@@ -40,7 +40,11 @@ func produce(x *Player, a args) error {
 		return fmt.Errorf("acks must be all, 1 or 0, and count at least 1; got acks=%s count=%d", word, count)
 	}
 	if x.outcome.errored = x.refusesProduce(int(l), acks, x.Now().Used.Values()+1); x.outcome.errored != "" {
-		x.remark(fmt.Sprintf("A producer then sends %s with acks=%s to %s, which rejects the request with %s. Nothing is written.", cmp.Or(strings.Join(given, ", "), "a record"), word, name(l), x.outcome.errored))
+		reaction := "rejects the request with " + x.outcome.errored
+		if acks == kafka.AcksNone && x.outcome.errored != noAnswer { // Such a producer never gets a response.
+			reaction, x.outcome.errored = "rejects the request and closes the connection", noAnswer
+		}
+		x.remark(fmt.Sprintf("A producer then sends %s with acks=%s to %s, which %s. Nothing is written.", cmp.Or(strings.Join(given, ", "), "a record"), word, name(l), reaction))
 		for range min(count, kafka.Capacity) {
 			x.reject("Produce", l, acks)
 		}

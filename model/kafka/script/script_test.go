@@ -82,6 +82,7 @@ func TestFailures(t *testing.T) {
 		{[]string{"produce b1", "replicate b2 => hw of b1 = 1"}, "step 2 (replicate b2): hw of b1: want 1, seen 0"},
 		{[]string{"settle => isr = 1"}, "step 1 (settle): isr: want {b1}, seen {b1, b2}"},
 		{[]string{"produce b2"}, "step 1 (produce b2): the client received NOT_LEADER_OR_FOLLOWER, which the step does not expect"},
+		{[]string{"produce b2 acks=0 => error = NOT_LEADER_OR_FOLLOWER"}, "want NOT_LEADER_OR_FOLLOWER, seen no answer"},
 		{[]string{"produce b1 => error = NOT_ENOUGH_REPLICAS"}, "step 1 (produce b1): error: want NOT_ENOUGH_REPLICAS, seen none"},
 		{[]string{"fetch b2 => refused = in flight"}, "step 1 (fetch b2): the command succeeded, but the step expects it to be refused: in flight"},
 		{[]string{"fetch b1 => refused = in flight"}, `which does not contain "in flight"`},
