@@ -627,7 +627,7 @@
   story: >-
     Setting min.insync.replicas erases the eligible leader replicas (ELR) and the last known leader. An offline
     partition then has no candidate, and only an unclean election ends the outage. That election chooses the first
-    running replica, so put a replica that has every record first in the assignment. To avoid the outage, set
+    running replica, so it can lose records; run mc why elr-cleared for the safe steps. To avoid the outage, set
     min.insync.replicas only while every affected partition has a leader.
   shows:
     - "the controller logs 'Removed ELRs from N partitions' while OfflinePartitionsCount is above 0"

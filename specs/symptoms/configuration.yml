@@ -17,9 +17,10 @@ entries:
       Use replication factor 3 with min.insync.replicas=2. If the ISR is too small, lowering min.insync.replicas
       unblocks producers immediately. Records that were already waiting stay uncommitted until the next write. With
       eligible leader replicas (ELR), do not set min.insync.replicas while a partition of the topic is offline. That
-      partition then stays offline until an unclean election, even after every broker returns. Setting the cluster's
-      default has that effect on every topic, even if the value is unchanged. Raise the value only while all replicas
-      are in sync, because a stale replica can otherwise join the ELR.
+      partition then stays offline until an unclean election. Setting the cluster's default has that effect on every
+      topic, even if the value is unchanged. Raise the value only while all replicas are in sync, because a stale
+      replica can otherwise join the ELR. To raise it, follow these steps.
+    procedure: raise-min-isr
     see: [min_insync_replicas, broker_min_insync_replicas, ChangeMinIsr, last-replica-standing-broken, kafka-16540-broken, unflushed-writes-broken, min-isr-outage-progress-broken]
   - name: unclean.leader.election.enable
     words: [unclean.leader.election.enable, unclean leader election, unclean election]
@@ -32,10 +33,9 @@ entries:
       partition with no live ISR or ELR member stays offline until one returns.
     releases: The default is true up to 0.10.2 and false since 0.11 (KIP-106).
     next: >-
-      Keep this setting false. If you must force an unclean election, choose the replica with the highest last leader
-      epoch and then the highest log end offset. A longer log of an earlier epoch can lack committed records. The
-      election takes the first running replica in the assignment, so put your choice first with
-      kafka-reassign-partitions.sh.
+      Keep this setting false. A longer log of an earlier epoch can lack committed records. If you must force an unclean
+      election, follow these steps.
+    procedure: recover-by-election
     see: [unclean_elections, recovery, jepsen-2013-broken, unclean-election-by-default-broken, unclean-election-lowers-latest-offset]
   - name: replica.lag.time.max.ms
     words: [replica.lag.time.max.ms, lag window]
@@ -82,8 +82,10 @@ entries:
       ELR is enabled by default in clusters created with 4.1 or later. In 4.0 and in upgraded clusters, an operator must enable ELR.
     next: >-
       To see whether ELR is enabled, run kafka-features.sh describe and check that this feature is at version 1.
-      Upgrading to Kafka 4.1 or later does not enable ELR automatically. With ELR, set min.insync.replicas or disable the
-      feature only while no affected partition is offline. Either change can keep that partition offline after every broker returns.
+      Upgrading to Kafka 4.1 or later does not enable ELR automatically. With ELR, set min.insync.replicas or disable
+      the feature only while no affected partition is offline. Either change can keep that partition offline after every
+      broker returns. To enable ELR, follow these steps.
+    procedure: enable-elr
     see: [elr, elr-disabled, kip-966, "4.0", "4.1", last-replica-standing-broken, KAFKA-19522, two-power-failures]
   - name: acks=all
     words: [acks=all, acks=-1, "acks = all", "acks = -1", request.required.acks=-1, acks all]
@@ -95,9 +97,9 @@ entries:
       copies.
     releases: All releases support acks=all, which is the producer default since 3.0.
     next: >-
-      Combine acks=all with replication factor 3 and min.insync.replicas=2. With eligible leader replicas (ELR), do not
-      set min.insync.replicas while a partition of the topic is offline. That partition then stays offline until an
-      unclean election, even after every broker returns. Setting the cluster's default has that effect on every topic.
+      Combine acks=all with replication factor 3 and min.insync.replicas=2. To change an existing topic, follow these
+      steps.
+    procedure: raise-min-isr
     see: [acks, acked-all-never-lost, acks-one-lost-acks-all-kept, acks-all-not-acknowledged]
   - name: acks=1
     words: [acks=1, "acks = 1", acks=0, acks one]

@@ -38,13 +38,12 @@ entries:
       then never ends the outage. Disabling ELR during the outage can have the same effect.
     releases: In all releases, a partition can stay offline if unclean leader election is disabled.
     next: >-
-      Do not set min.insync.replicas or disable ELR now. If ELR was disabled, run mc why elr-disabled. Otherwise, run kafka-topics --describe and restart a broker that the output lists in the
-      Isr or Elr field. If Isr and Elr are both empty, restart the broker in the LastKnownElr field. If the broker lost
-      power or its disk, first copy the other replicas' data, because they delete the records that the new leader lacks.
-      If all three fields are empty, only an unclean election ends the outage, and it also loses the records that the
-      new leader lacks. Find the replica with the highest last leader epoch and then the highest log end offset. Put it
-      first in the assignment with kafka-reassign-partitions.sh, because an unclean election takes the first running
-      replica. Then run kafka-leader-election.sh --election-type unclean.
+      Do not set min.insync.replicas or disable ELR now. If ELR was disabled, run `mc why elr-disabled`. Otherwise, run
+      kafka-topics --describe and restart a broker that the output lists in the Isr or Elr field. If Isr and Elr are
+      both empty, restart the broker in the LastKnownElr field. If the broker lost power or its disk, first copy the
+      other replicas' data, because they delete the records that the new leader lacks. If all three fields are empty,
+      only an unclean election ends the outage, with these steps.
+    procedure: recover-by-election
     see: [offline-partition-waits-for-elr, last-leader-returns, jepsen-2013-fixed, unclean-election-by-default-fixed, kafka-19522-fixed, min-isr-outage-progress-broken]
   - name: UnderMinIsrPartitionCount
     words: [UnderMinIsrPartitionCount, "UnderMinIsrPartitionCount > 0", under min ISR, below min ISR]

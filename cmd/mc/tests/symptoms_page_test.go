@@ -177,6 +177,13 @@ func symptomPage(t *testing.T, l *explain.Library) []byte {
 		item("Kafka releases", markProseCode(plainCell(s.Releases)))
 		item("Not modeled by mc", plainCell(s.LeftOut))
 		item("Advice", markProseCode(plainCell(s.Next)))
+		for i, step := range s.Steps {
+			text := plainCell(step.Text)
+			if step.Command != "" {
+				text += " `" + step.Command + "`"
+			}
+			fmt.Fprintf(&body, "  %d. %s\n", i+1, text)
+		}
 		item("Alternative search terms for `mc why`", codeList(s.Words[1:]))
 		related := relatedTopics(t, l, s.See)
 		item("Related topics for `mc explain`", explainAdvice(related))

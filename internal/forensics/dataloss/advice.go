@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"mc/internal/forensics/procedure"
 )
 
 // The sentences in this file do not name the partition, so that a report can
@@ -25,15 +27,9 @@ const (
 		"and without that feature the controller discards the ELR and ignores the last known leader."
 	causeNoCandidate = "The partition's ISR, ELR and last known leader are all empty, so only an unclean election can end the outage. " +
 		"Setting min.insync.replicas during an outage has that effect."
-	preferredElection       = "kafka-leader-election.sh --election-type preferred"
 	actionCopyBeforeRestart = "If a machine lost power, copy those data directories before any restart. " +
 		"The controller can elect a replica that lost unflushed records, and the others then delete their copies."
-	// A longer log of an earlier epoch can lack committed records.
-	bestLog         = "the highest last leader epoch and then the highest log end offset"
-	actionElectBest = "If the partition stays offline, choose the replica with " + bestLog + ". " + howToElect
-	// An unclean election takes no broker as an argument. It chooses the first running replica.
-	howToElect = "Put that broker first in the assignment with kafka-reassign-partitions.sh, and check that it is running. " +
-		"Then run kafka-leader-election.sh --election-type unclean."
+	actionElectBest = "If the partition stays offline, choose the replica with " + procedure.BestLog + ". " + procedure.HowToElect
 )
 
 // brokerName returns the subject of a sentence about a broker.
@@ -78,20 +74,20 @@ func actionStopShort(short []int32) string {
 }
 
 func actionElect(complete int32) string {
-	return fmt.Sprintf("Elect broker %d, which has every committed record. %s", complete, howToElect)
+	return fmt.Sprintf("Elect broker %d, which has every committed record. %s", complete, procedure.HowToElect)
 }
 
 func actionEnableELR(lastKnown int32, isRunning bool) string {
-	next := fmt.Sprintf("Then run %s, which elects the last known leader, broker %d.", preferredElection, lastKnown)
+	next := fmt.Sprintf("Then run %s, which elects the last known leader, broker %d.", procedure.PreferredElection, lastKnown)
 	if !isRunning {
 		next = fmt.Sprintf("Do so before you start any broker. Then restart the last known leader, broker %d, with its data.", lastKnown)
 	}
-	return "Enable ELR again with kafka-features.sh upgrade --feature " + elrFeature + "=1. " + next +
+	return procedure.EnableELRAgain + " " + next +
 		" Until the partition has a leader, do not set min.insync.replicas or force an unclean election."
 }
 
 func actionElectIfComplete(likely int32) string {
-	return fmt.Sprintf("Elect the replica with %s, probably broker %d. %s", bestLog, likely, howToElect)
+	return fmt.Sprintf("Elect the replica with %s, probably broker %d. %s", procedure.BestLog, likely, procedure.HowToElect)
 }
 
 func actionRestartStranded(down []int32) string {

@@ -10,6 +10,8 @@ import (
 	"mc/internal/forensics/datadir"
 	"mc/internal/forensics/kafkalog"
 	"mc/internal/forensics/logbundle"
+
+	"mc/internal/forensics/procedure"
 )
 
 const (
@@ -30,7 +32,7 @@ var (
 		"no replica is eligible, and an unclean election can discard records.",
 		"Collect controller.log from every controller, with its rotated files, before you force an election."}
 	gapEnabledAgain = Gap{"ELR was disabled during the outage. It is enabled again, but that change starts no election.",
-		"Run " + preferredElection + ", and collect the logs again."}
+		"Run " + procedure.PreferredElection + ", and collect the logs again."}
 	gapWarning = Gap{"A broker truncated below its high watermark. That proves a loss, except in Kafka 2.8.0 to 3.4.0 (KAFKA-14704).",
 		"Specify the release if it is another one. Otherwise collect state-change.log from every broker."}
 	gapUntimed           = Gap{"Some lines have no timestamp, so the logs cannot rule out a loss.", collectAll}

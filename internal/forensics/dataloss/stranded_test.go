@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"mc/internal/forensics/procedure"
 	"testing/fstest"
 	"time"
 
@@ -105,7 +107,7 @@ func TestTheStateDecidesWhetherAPartitionIsStranded(t *testing.T) {
 	for _, c := range []struct{ script, cause, action string }{
 		{"on " + outage + "off boot1", causeDisabledELR, "--election-type preferred"},
 		{"on " + outage + "off", causeDisabledELR, "before you start any broker"},
-		{"on " + outage + "off wipe1 boot1", causeDisabledELR, howToElect},
+		{"on " + outage + "off wipe1 boot1", causeDisabledELR, procedure.HowToElect},
 		{"on " + outage + "erase off boot1", causeErasedELR, "Elect broker 1"},
 		{"on " + outage + "erase off on boot1", causeErasedELR, "Elect broker 1"},
 		{"on " + outage + "boot1", "", ""},

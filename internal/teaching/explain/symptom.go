@@ -12,6 +12,7 @@ import (
 	"mc/internal/base/program"
 	"mc/internal/check/specfile"
 	"mc/internal/check/suite"
+	"mc/internal/forensics/procedure"
 	"mc/model/view/display"
 )
 
@@ -30,6 +31,10 @@ type Symptom struct {
 	Next     string   `yaml:"next" json:"next,omitempty"`         // what to look at
 	See      []string `yaml:"see" json:"see"`                     // topics, the most telling first
 	Commands []string `yaml:"-" json:"commands,omitempty"`        // that show it
+
+	// Procedure names the steps that carry out Next; see [procedure.Named].
+	Procedure string           `yaml:"procedure" json:"-"`
+	Steps     []procedure.Step `yaml:"-" json:"steps,omitempty"`
 
 	// Templates are the IDs of the log parser's templates that the symptom explains.
 	Templates []string `yaml:"templates" json:"-"`
@@ -102,6 +107,10 @@ func parseSymptoms(data []byte) ([]Symptom, error) {
 		e.Kind = file.Kind
 		if e.Name == "" || len(e.Words) == 0 || e.By == "" || e.Means == "" {
 			problems = append(problems, fmt.Errorf("entry %d, %q: the keys name, words, by and means are required", i+1, e.Name))
+		}
+		var isNamed bool
+		if e.Steps, isNamed = procedure.Named(e.Procedure); !isNamed && e.Procedure != "" {
+			problems = append(problems, fmt.Errorf("entry %d, %q: there is no procedure %q", i+1, e.Name, e.Procedure))
 		}
 		if _, known := natures[e.Is]; !known {
 			problems = append(problems, fmt.Errorf("entry %d, %q: is: %q must be one of harm, remedy, normal, depends, setting, left out", i+1, e.Name, e.Is))
@@ -246,6 +255,12 @@ func (t *writer) symptom(s *Symptom, match Match) {
 	}
 	if s.Next != "" {
 		t.Paragraph("", "Advice: "+s.Next)
+	}
+	for i, step := range s.Steps {
+		t.Paragraph(fmt.Sprintf("  %d. ", i+1), step.Text)
+		if step.Command != "" {
+			t.line("     %s", step.Command)
+		}
 	}
 	t.relatedNames(s)
 	t.exampleCommands(s.Commands)
