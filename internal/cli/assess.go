@@ -14,6 +14,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/base/budget"
+	"mc/internal/base/collect"
 	"mc/internal/base/program"
 	"mc/internal/cli/exit"
 	"mc/internal/cli/progress"
@@ -69,14 +70,16 @@ func (c *assessCommand) Run(env *environment) error {
 	ctx, stop := startBudget(budget.Limits{Memory: uint64(c.Memory), Metered: true})
 	defer stop()
 	line := &progress.Line{Out: env.status, Terminal: env.errTTY}
-	o := assess.Options{Survive: survive, Workers: c.Workers, Timeout: c.Timeout, States: c.MaxStates, Memory: uint64(c.Memory), Brief: c.Brief,
+	o := assess.Options{Survive: survive, FailOn: c.failOn(), Workers: c.Workers, Timeout: c.Timeout, States: c.MaxStates, Memory: uint64(c.Memory), Brief: c.Brief,
 		Command: shown}
 	if !c.Quiet {
 		o.Progress = func(text string) { line.Say(text) }
 	}
 	// The text report starts with one verdict for all setups, so it waits for the last answer.
 	var answers []*assess.Answer
-	var reports []func() (judge.Code, error)
+	var reports []func() error
+	var unknown []string
+	worst := assess.Passed
 	one := func(setup *assess.Setup) error {
 		defer line.Clear()
 		if target != "" {
@@ -84,7 +87,8 @@ func (c *assessCommand) Run(env *environment) error {
 			if err != nil {
 				return usageUnless(err)
 			}
-			reports = append(reports, func() (judge.Code, error) { return c.compare(env, know, upgrade) })
+			worst, unknown = max(worst, upgrade.Outcome()), collect.AppendNew(unknown, upgrade.Unknown()...)
+			reports = append(reports, func() error { return c.compare(env, know, upgrade) })
 			return nil
 		}
 		answer, err := assess.Run(ctx, know, setup, o)
@@ -92,7 +96,8 @@ func (c *assessCommand) Run(env *environment) error {
 			return err
 		}
 		answers = append(answers, answer)
-		reports = append(reports, func() (judge.Code, error) { return c.assess(env, know, answer, len(setups) > 1) })
+		worst, unknown = max(worst, answer.Outcome()), collect.AppendNew(unknown, answer.Unknown...)
+		reports = append(reports, func() error { return c.assess(env, know, answer, len(setups) > 1) })
 		return nil
 	}
 	var failure error
@@ -108,30 +113,36 @@ func (c *assessCommand) Run(env *environment) error {
 			return err
 		}
 	}
-	worst := judge.OK
 	for i, report := range reports {
 		if len(setups) > 1 && !c.JSON && (i > 0 || target == "") {
 			fmt.Fprintf(env.guide, "\n=== Configuration %d of %d ===\n", i+1, len(setups))
 		}
-		code, err := report()
-		if err != nil {
+		if err := report(); err != nil {
 			return err
 		}
-		worst = judge.Worse(worst, code)
 	}
 	if errors.Is(failure, context.Canceled) {
 		return exit.Status(judge.Interrupted)
 	} else if failure != nil {
 		return failure
 	}
-	isLimited := target != "" || slices.ContainsFunc(answers, func(a *assess.Answer) bool { return a.Expired })
-	if worst == judge.Inconclusive && isLimited && !c.JSON {
+	if !c.JSON {
+		c.printRemedy(env, know, worst, unknown)
+	}
+	return exit.Status(worst.Code())
+}
+
+// printRemedy ends the report of an assessment that does not pass.
+func (c *assessCommand) printRemedy(env *environment, know *assess.Know, outcome assess.Outcome, unknown []string) {
+	if outcome == assess.Stopped {
 		fmt.Fprintln(env.guide, "To let the search finish, allow fewer faults with --survive, or raise --timeout, --max-states or --memory.")
 	}
-	if worst == judge.Safety && c.FailOn == "" && !c.JSON {
+	switch code := outcome.Code(); {
+	case code == judge.Inconclusive && len(unknown) > 0:
+		fmt.Fprintln(env.guide, know.HowToSupply(unknown))
+	case code == judge.Safety && c.FailOn == "":
 		fmt.Fprintf(env.guide, "The assessment fails, because the default is --fail-on %s. To accept the risks, add --fail-on none.\n", c.failOn())
 	}
-	return exit.Status(worst)
 }
 
 // failOn returns the losses that fail the assessment. The faults of --survive must cause none.
@@ -197,31 +208,29 @@ func (c *assessCommand) setups(know *assess.Know) (setups []*assess.Setup, targe
 }
 
 // assess reports the risks of one setup. several says that the input has other setups.
-func (c *assessCommand) assess(env *environment, know *assess.Know, answer *assess.Answer, several bool) (code judge.Code, err error) {
-	code = answer.Judge(c.failOn())
+func (c *assessCommand) assess(env *environment, know *assess.Know, answer *assess.Answer, several bool) error {
 	risks := len(answer.Found) + len(answer.Beyond)
 	switch {
 	case c.JSON:
-		return code, exit.IO(answer.JSON(env.out))
+		return exit.IO(answer.JSON(env.out))
 	case c.Risk > risks && !several && !answer.Expired:
-		return code, usage("--risk %d: the report has no such number; omit --risk to list the risks", c.Risk)
+		return usage("--risk %d: the report has no such number; omit --risk to list the risks", c.Risk)
 	case c.Risk > 0 && c.Risk <= risks:
-		return code, exit.IO(know.RiskText(env.guide, answer, c.Risk, env.colors, env.columns))
+		return exit.IO(know.RiskText(env.guide, answer, c.Risk, env.colors, env.columns))
 	}
-	err = know.Text(env.guide, answer, env.colors, env.columns)
+	err := know.Text(env.guide, answer, env.colors, env.columns)
 	if err == nil && risks > 0 {
 		_, err = fmt.Fprintln(env.guide, "\nTo see the symptoms and a counterexample of risk number N, add --risk N to the command.")
 	}
-	return code, exit.IO(err)
+	return exit.IO(err)
 }
 
 // compare reports what an upgrade changes.
-func (c *assessCommand) compare(env *environment, know *assess.Know, upgrade *assess.Upgrade) (code judge.Code, err error) {
-	code = upgrade.Judge()
+func (c *assessCommand) compare(env *environment, know *assess.Know, upgrade *assess.Upgrade) error {
 	if c.JSON {
-		return code, exit.IO(upgrade.JSON(env.out))
+		return exit.IO(upgrade.JSON(env.out))
 	}
-	return code, exit.IO(know.UpgradeText(env.guide, upgrade, env.colors, env.columns))
+	return exit.IO(know.UpgradeText(env.guide, upgrade, env.colors, env.columns))
 }
 
 // usageUnless is a mistake of whoever asked, unless it was interrupted.

@@ -172,7 +172,7 @@ var commandExits = map[string]map[judge.Code]string{
 	"graph":       {judge.Inconclusive: "incomplete graph (with --strict)"},
 	"matrix":      {judge.Unmet: "a result differs from the precomputed result (with --strict)"},
 	"validate":    {judge.OK: "the logs show no data loss", judge.Unmet: "the logs show behavior that the model does not allow", judge.Inconclusive: "data is at risk, or the logs do not show whether data was lost", judge.Safety: "data loss or another violation"},
-	"assess":      {judge.Inconclusive: "a search stopped at a limit", judge.Safety: "data can be lost (see --fail-on)"},
+	"assess":      {judge.Inconclusive: "a search stopped at a limit, or the input lacks a deciding setting", judge.Safety: "data can be lost (see --fail-on)"},
 	"learn check": {judge.Unmet: "an answer is incorrect"},
 	"translate":   {judge.Unmet: "a translation is not up to date (with --check)", judge.BadModule: "error in the algorithm"},
 	"cert new":    {judge.Inconclusive: "stopped at a limit"},

@@ -1,8 +1,7 @@
 package assess
 
 import (
-	"slices"
-
+	"mc/internal/forensics/procedure"
 	"mc/traces"
 )
 
@@ -23,13 +22,18 @@ type Answer struct {
 	Seconds float64   `json:"seconds"`
 	Expired bool      `json:"expired"` // a limit stopped the planned search, so the answer is incomplete
 
-	Verdict   Verdict   `json:"verdict"`
-	Sweeps    []Sweep   `json:"searches"`        // one for each workload that was searched
-	Scenarios int       `json:"scenarios"`       // known scenarios that were played
-	Unchecked []Finding `json:"not_checked"`     // risks whose search a limit stopped
-	Limit     string    `json:"limit,omitempty"` // the first limit that stopped the planned search
-	Notes     []string  `json:"notes,omitempty"`
-	Steps     []Step    `json:"steps,omitempty"` // how to make the recommended changes, in order
+	Verdict   Verdict          `json:"verdict"`
+	Sweeps    []Sweep          `json:"searches"`        // one for each workload that was searched
+	Scenarios int              `json:"scenarios"`       // known scenarios that were played
+	Unchecked []Finding        `json:"not_checked"`     // risks whose search a limit stopped
+	Limit     string           `json:"limit,omitempty"` // the first limit that stopped the planned search
+	Notes     []string         `json:"notes,omitempty"`
+	Steps     []procedure.Step `json:"steps,omitempty"`            // how to make the recommended changes, in order
+	Unknown   []string         `json:"unknown_settings,omitempty"` // that the input lacks, and that could make the verdict worse
+
+	severity     severity // that holds for every value of an omitted setting
+	failOn       FailOn
+	isSummarized bool // a summary has printed the steps
 }
 
 // Verdict says whether a cluster can lose data.
@@ -41,7 +45,7 @@ const (
 	Loss          Verdict = "loss"           // none of the losses is avoidable
 	NoLoss        Verdict = "no-loss"        // a search of all the faults together found no loss
 	NoLossFound   Verdict = "no-loss-found"  // the planned search covered only some combinations of the faults
-	Incomplete    Verdict = "incomplete"     // no loss was found, but a limit stopped the search or the input omits nodes
+	Incomplete    Verdict = "incomplete"     // no loss was found, but a limit stopped the search or a deciding setting is unknown
 )
 
 // Sweep is a search of all combinations of faults, in order of size.
@@ -52,18 +56,6 @@ type Sweep struct {
 	Searched  int               `json:"faults_searched"`  // every combination of this size was searched; -1 if none was
 	Tolerated int               `json:"faults_tolerated"` // no combination of this size loses data; -1 if unknown
 	States    uint64            `json:"states"`
-}
-
-// Loses reports whether data can be lost, and whether a setting avoids a loss. If the
-// value of a setting is unknown, a loss with either value counts. Settings under which
-// writes fail count as an avoidable loss.
-func (a *Answer) Loses() (loss, avoidable bool) {
-	avoidable = a.Verdict == AvoidableLoss || a.Verdict == WritesFail || a.otherValueLoses()
-	return avoidable || a.Verdict == Loss, avoidable
-}
-
-func (a *Answer) otherValueLoses() bool {
-	return a.Upgrade != nil && slices.ContainsFunc(a.Upgrade.Opens, func(c Change) bool { return c.Loss })
 }
 
 // modelOnly is the evidence of a bug that was not reproduced outside the model.

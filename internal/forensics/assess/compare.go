@@ -111,7 +111,7 @@ func (s *search) otherValue() error {
 	sides := []*search{s}
 	for _, setup := range setups[1:] {
 		other, err := s.begin(s.ctx, setup, s.Options, s.work)
-		if err == nil && !s.lossFound() {
+		if err == nil && (!s.lossFound() || !other.lossFound()) {
 			err = other.sweepWorkloads(0)
 		}
 		if err != nil {
@@ -126,6 +126,7 @@ func (s *search) otherValue() error {
 	if u.Expired {
 		s.stop(u.Limit)
 	}
+	s.others = sides[1:]
 	u.From, u.Leaves, s.answer.Upgrade = setups[0], []Change{}, u
 	return nil
 }

@@ -26,11 +26,12 @@ func (k *Know) UpgradeText(w io.Writer, u *Upgrade, paint term.Paint, width int)
 	if n := count(u.Unasked); n > 0 {
 		headline += " mc could not tell how the upgrade affects " + english.Count(n, "other risk") + "."
 	}
-	if u.isUnconfirmed() {
-		headline += " The comparison is incomplete, because the input lacks a deciding setting."
+	if u.Outcome() == LacksInput {
+		headline = "INCOMPLETE: the input lacks a deciding setting. " + headline
 	}
-	t.headline(term.Bold, headline, u.Expired, u.Limit)
+	t.headline(term.Bold, headline, u.Outcome(), u.Limit)
 	t.problems(u.From)
+	t.steps(k.steps(&Answer{Setup: u.From}))
 	t.warnings(u.From)
 	t.setup(u.From)
 	printed := slices.Clone(u.From.Warnings)

@@ -77,7 +77,7 @@ func (k *Know) groupSetup(cluster *kafkaconfig.Cluster, group kafkaconfig.Group)
 	if cluster.Release.From != kafkaconfig.CommandLine {
 		s.Sources[releaseKey] = Source{cluster.Release.From, cluster.Release.Assumed}
 	}
-	s.Topics, s.target, s.unconfirmed = group.Topics, group.Target, group.Unconfirmed
+	s.Topics, s.target, s.unknown = group.Topics, group.Target, group.Unknown
 	s.warnOfInput(cluster.Warnings...)
 	return s, nil
 }

@@ -17,6 +17,7 @@ import (
 // Options say how an answer is looked for.
 type Options struct {
 	Survive Survive
+	FailOn  FailOn
 	Workers int
 	Memory  uint64
 	Timeout time.Duration // for the whole answer; if zero, a total number of states bounds it
@@ -41,6 +42,7 @@ type search struct {
 	work       *workLimit
 	risks      []*Finding // those that the release and the settings allow
 	lacking    []Remedy   // the recommended settings that the cluster does not have
+	others     []*search  // the same cluster with the other values of an omitted setting
 	answer     *Answer
 }
 
@@ -58,6 +60,9 @@ func Run(ctx context.Context, k *Know, setup *Setup, o Options) (*Answer, error)
 		return nil, err
 	}
 	if err := s.sweepRecommended(); err != nil {
+		return nil, err
+	}
+	if err := s.decide(); err != nil {
 		return nil, err
 	}
 	if err := s.summarize(); err != nil {

@@ -38,8 +38,8 @@ type Setup struct {
 	inputWarnings  []string // the Warnings that still apply after a setting changes
 	tooFewReplicas bool     // the first of Problems is a replication factor below min.insync.replicas
 
-	target      kafkaconfig.Target // where the topics get their settings
-	unconfirmed bool               // see kafkaconfig.Group
+	target  kafkaconfig.Target // where the topics get their settings
+	unknown []string           // see kafkaconfig.Group
 
 	asked  *Setting          // that nobody gave, and both values of which matter
 	choice *Setting          // whose value was chosen in place of one that nobody gave
@@ -266,7 +266,7 @@ func (k *Know) with(s *Setup, release string, changes ...Given) (*Setup, error) 
 		next.Problems, next.tooFewReplicas = s.Problems, s.tooFewReplicas
 	}
 	next.Idle, next.Unknown, next.Topics = s.Idle, s.Unknown, s.Topics
-	next.target, next.unconfirmed = s.target, s.unconfirmed
+	next.target, next.unknown = s.target, s.unknown
 	next.warnOfInput(s.inputWarnings...)
 	return next, nil
 }
@@ -300,19 +300,19 @@ func (k *Know) either(s *Setup) ([]*Setup, error) {
 	var all []*Setup
 	for _, value := range s.asked.Either {
 		changes := []Given{{Name: s.asked.Names[0], Value: value}}
-		minISR, lowered := s.target.MinISRWithELR(s.Value(kafkaconfig.MinISR))
-		if lowered = lowered && value == "1"; lowered {
+		minISR, differs := s.target.MinISRUnder(value, s.Value(kafkaconfig.MinISR))
+		if differs {
 			changes = append(changes, Given{kafkaconfig.MinISR, minISR.Text, minISR.From})
 		}
 		one, err := k.with(s, "", changes...)
 		if err != nil {
 			return nil, err
 		}
-		if lowered {
+		if isLower := minISR.Text < s.Value(kafkaconfig.MinISR); differs && isLower && value == "1" {
 			one.warnOfInput(fmt.Sprintf("Enabling ELR lowers min.insync.replicas to the controller's value, %s (%s).", minISR.Text, minISR.From))
 		}
-		if value == "1" && !s.unconfirmed && s.target.LacksMinISRWithELR() {
-			one.unconfirmed = true
+		if value == "1" && !slices.Contains(s.unknown, kafkaconfig.MinISR) && s.target.LacksMinISRWithELR() {
+			one.unknown = append(slices.Clip(s.unknown), kafkaconfig.MinISR)
 			one.warnOfInput("Enabling ELR applies the controller's min.insync.replicas, which the input does not show. Add the controller's file.")
 		}
 		one.choice, one.Sources[s.asked.Names[0]] = s.asked, Source{"assumed", true}

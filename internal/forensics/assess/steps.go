@@ -3,69 +3,69 @@ package assess
 // This file lists the actions that carry out the recommended changes in a Kafka cluster.
 
 import (
+	"fmt"
 	"strings"
 
-	"mc/internal/base/collect"
+	"mc/internal/base/term"
 	"mc/internal/forensics/kafkaconfig"
+	"mc/internal/forensics/procedure"
+	"mc/traces/explanation/page"
 )
 
-// Step is one action of an operator.
-type Step struct {
-	Text    string `json:"text"`
-	Command string `json:"command,omitempty"`
-}
-
-// changes returns the recommended settings that avoid the losses of an answer.
-func (k *Know) changes(a *Answer) (names []string) {
-	for _, f := range a.Found {
-		if change := f.change(); change != "" && k.sectionOf(&f) == avoidableLosses {
-			names = collect.AppendNew(names, change)
-		}
-	}
-	return names
-}
-
-// steps returns the actions that solve the problems and avoid the losses of an answer.
-func (k *Know) steps(a *Answer) (steps []Step) {
-	if k.Model != kafkaconfig.Model {
-		return nil
-	}
-	s := a.Setup
-	var ofCluster, ofTopics []string
-	var actions []kafkaconfig.Step
+// advice returns the settings that solve the problems of a setup and avoid the losses among its findings.
+func (k *Know) advice(s *Setup, found []Finding) (advice []kafkaconfig.Advice) {
+	ofGroup := kafkaconfig.Advice{Target: s.target}
 	for i, p := range s.Problems {
 		switch {
 		case i == 0 && s.tooFewReplicas:
-			ofTopics = append(ofTopics, p.Change)
+			ofGroup.Topics += " " + p.Change
 		case p.Topic != "":
-			actions = append(actions, kafkaconfig.TargetOf(p.Topic).Steps(s.deployment(), "", p.Change)...)
+			advice = append(advice, kafkaconfig.Advice{Target: s.target.OfTopic(p.Topic), Topics: p.Change})
 		default:
-			ofCluster = append(ofCluster, p.Change)
+			ofGroup.Defaults += " " + p.Change
 		}
 	}
-	ofTopics = append(ofTopics, k.changes(a)...)
-	actions = append(actions, s.target.Steps(s.deployment(), strings.Join(ofCluster, " "), strings.Join(ofTopics, " "))...)
-	for _, step := range actions {
-		steps = append(steps, Step(step))
+	for _, f := range found {
+		if k.sectionOf(&f) == avoidableLosses {
+			ofGroup.Topics += " " + f.change()
+		}
 	}
-	return steps
+	return append(advice, ofGroup)
+}
+
+// steps returns one procedure for the answers of one cluster.
+func (k *Know) steps(answers ...*Answer) []procedure.Step {
+	if k.Model != kafkaconfig.Model {
+		return nil
+	}
+	var advice []kafkaconfig.Advice
+	for _, a := range answers {
+		advice = append(advice, k.advice(a.Setup, a.Found)...)
+	}
+	return kafkaconfig.Steps(answers[0].Setup.deployment(), advice...)
 }
 
 func (s *Setup) deployment() kafkaconfig.Deployment {
 	release, _ := kafkaconfig.ParseRelease(s.Release) // The name of a protocol version gives the unknown release.
 	d := kafkaconfig.Deployment{Release: release, KRaft: s.Controller == kafkaconfig.KRaft, ELR: s.Value(kafkaconfig.ELR)}
-	if d.ELR == "" && s.asked == nil {
+	switch {
+	case s.choice != nil:
+		d.ELR = ""
+	case d.ELR == "" && s.asked == nil:
 		d.ELR = "0"
 	}
 	return d
 }
 
 // steps writes the actions in order. Commands are not wrapped, so that they can be copied.
-func (t *writer) steps(steps []Step) {
-	for _, step := range steps {
-		t.field("How", step.Text)
+func (t *writer) steps(steps []procedure.Step) {
+	label := "How:"
+	for i, step := range steps {
+		prefix := term.Pad(label, labelWidth) + fmt.Sprintf("%d. ", i+1)
+		t.Paragraph(prefix, page.OneLine(step.Text))
 		if step.Command != "" {
-			t.WriteString(strings.Repeat(" ", labelWidth) + step.Command + "\n")
+			t.WriteString(strings.Repeat(" ", len(prefix)) + step.Command + "\n")
 		}
+		label = ""
 	}
 }

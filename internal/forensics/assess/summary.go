@@ -67,13 +67,9 @@ func (s *search) redundant(f *Finding) bool {
 func (s *search) verdict() Verdict {
 	a := s.answer
 	switch {
-	case s.setup.blocked() != "":
-		return WritesFail
-	case len(s.setup.Problems) > 0, slices.ContainsFunc(a.Found, func(f Finding) bool { return f.Loss && f.Avoidable }):
-		return AvoidableLoss
-	case slices.ContainsFunc(a.Found, func(f Finding) bool { return f.Loss }):
-		return Loss
-	case a.Expired, s.setup.unconfirmed:
+	case a.severity > noLoss:
+		return [...]Verdict{unavoidableLoss: Loss, avoidableLoss: AvoidableLoss, blockedWrites: WritesFail}[a.severity]
+	case a.Expired, len(a.Unknown) > 0, s.severity() > noLoss:
 		return Incomplete
 	case s.exhaustive():
 		return NoLoss

@@ -51,11 +51,6 @@ func (k *Know) Survives(text string) (Survive, error) {
 
 // counted reads one event with its number.
 func (k *Know) counted(text string) (*Event, int, error) {
-	for i := range k.Events {
-		if e := &k.Events[i]; e.All != "" && (text == e.All || text == "a "+e.All) {
-			return e, e.Usual, nil
-		}
-	}
 	n, name := 1, text
 	if m := counted.FindStringSubmatch(text); m != nil {
 		word := map[string]int{"no": 0, "a": 1, "an": 1, "one": 1, "two": 2, "three": 3}
@@ -67,6 +62,9 @@ func (k *Know) counted(text string) (*Event, int, error) {
 	}
 	for i := range k.Events {
 		if e := &k.Events[i]; slices.Contains(e.words(), name) {
+			if e.All != "" && strings.TrimSuffix(name, "s") == e.All {
+				n *= e.Usual
+			}
 			const most = 7
 			if n > most {
 				return nil, 0, &Mistake{fmt.Sprintf("%d %s: mc can search at most %d faults of one kind", n, e.plural(), most)}
@@ -94,7 +92,7 @@ func (e *Event) words() (all []string) {
 		all = append(all, name, name+"s")
 	}
 	if e.All != "" {
-		all = append(all, e.All)
+		all = append(all, e.All, e.All+"s")
 	}
 	return append(all, e.plural())
 }

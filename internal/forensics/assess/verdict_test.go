@@ -100,7 +100,7 @@ func TestSummaryOfTopics(t *testing.T) {
 	if err := shippedRisks(t).SummaryText(&text, assessInputs(t, in, "1 election"), false, 0); err != nil {
 		t.Fatal(err)
 	}
-	expectPhrases(t, text.String(), "SETTINGS NEED TO CHANGE in 1 of 2; 2. b: no acks=all write can succeed")
+	expectPhrases(t, text.String(), "no acks=all write can succeed in 1 of 2; 2. b: no acks=all write can succeed")
 }
 
 // TestVerdictFollowsRecommendations compares the verdict under the default faults with the
@@ -134,6 +134,14 @@ func TestSitesAreRefused(t *testing.T) {
 	for _, fault := range []string{"1 datacenter failure", "loss of a data center", "2 racks", "an availability-zone outage"} {
 		if _, err := shippedRisks(t).Survives(fault); err == nil || !strings.Contains(err.Error(), "does not model sites") {
 			t.Errorf("%s: %v", fault, err)
+		}
+	}
+}
+
+func TestRollingRestarts(t *testing.T) {
+	for text, want := range map[string]int{"rolling restart": 3, "a rolling restart": 3, "1 rolling restart": 3, "2 rolling restarts": 6, "2 restarts": 2} {
+		if got := onlyFaults(t, text)["controlled_shutdowns"]; got != want {
+			t.Errorf("%s: got %d controlled shutdowns, want %d", text, got, want)
 		}
 	}
 }

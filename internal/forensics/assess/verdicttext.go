@@ -1,9 +1,11 @@
 package assess
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 
 	"mc/internal/base/english"
 	"mc/internal/base/term"
@@ -12,7 +14,10 @@ import (
 // verdict writes what the operator can change, what remains, and the warnings about the input.
 func (t *writer) verdict(a *Answer) {
 	color, text := t.conclusion(a)
-	t.headline(color, t.release(a.Setup)+": "+text, a.Expired, a.Limit)
+	t.headline(color, t.release(a.Setup)+": "+text, a.Outcome(), a.Limit)
+	if a.Expired && a.Outcome() != Stopped {
+		t.field("Incomplete", sentence(a.Limit+", so mc may have missed other risks"))
+	}
 	harmful := a.Verdict == WritesFail || a.Verdict == AvoidableLoss // Such a headline names its defaults.
 	if defaults := t.know.decidingDefaults(a); len(defaults) > 0 && !harmful {
 		t.field("Assumed", "This verdict is for "+english.List(defaults, "and")+".")
@@ -29,47 +34,58 @@ func (t *writer) verdict(a *Answer) {
 	if len(changes) > 0 {
 		t.field("Change", "Set "+english.List(changes, "and")+".")
 	}
-	t.steps(a.Steps)
+	if !a.isSummarized {
+		t.steps(a.Steps)
+	}
 	t.remaining(a)
 	t.warnings(a.Setup)
 }
 
-const unconfirmedVerdict = "whether these settings allow avoidable data loss is unknown, because the input lacks a deciding setting."
-
-// conclusion says whether the settings allow avoidable loss. It never calls loss impossible.
+// conclusion words the outcome of an answer. It never calls loss impossible.
 func (t *writer) conclusion(a *Answer) (term.Color, string) {
-	color, text := term.Bold, "no avoidable data loss found"
+	color, text := a.clause()
 	defaults := english.List(t.know.decidingDefaults(a), "and")
-	switch {
-	case a.Verdict == WritesFail && defaults != "":
-		return term.BoldRed, a.Setup.blocked() + " on a topic with the default " + defaults + "."
-	case a.Verdict == AvoidableLoss && defaults != "":
-		return term.BoldRed, "these settings allow AVOIDABLE DATA LOSS with the default " + defaults + "."
-	case a.Verdict == WritesFail:
-		return term.BoldRed, a.Setup.blocked() + " with these settings."
-	case a.Verdict == AvoidableLoss:
-		return term.BoldRed, "these settings allow AVOIDABLE DATA LOSS."
-	case a.Expired:
-		return term.BoldAmber, "whether these settings allow avoidable data loss is unknown."
-	case a.Setup.unconfirmed:
-		return term.BoldAmber, unconfirmedVerdict
-	case a.Verdict == NoLoss:
-		text = "no data loss found under the faults listed below"
-	}
-	switch n := len(a.Setup.Warnings); {
-	case a.otherValueLoses():
-		color, text = term.BoldAmber, text+", but only if "+a.Upgrade.From.chosen()+"."
-		if n > 0 {
-			text += " See also " + warningsBelow(n)
-		}
-	case n > 0:
+	switch outcome, n := a.Outcome(), len(a.Setup.Warnings); {
+	case outcome == BlocksWrites && defaults != "":
+		text += " on a topic with the default " + defaults + "."
+	case outcome == LosesAvoidably && defaults != "":
+		text += " with the default " + defaults + "."
+	case outcome == LacksInput:
+		text += ", because the input lacks a deciding setting."
+	case outcome == Passed && n > 0:
 		color, text = term.BoldAmber, text+", but see "+warningsBelow(n)
-	case a.Verdict == NoLoss:
-		text += "."
-	default:
+	case outcome == BlocksWrites, outcome == Passed && a.Verdict != NoLoss:
 		text += " with these settings."
+	default:
+		text += "."
 	}
 	return color, text
+}
+
+// clause states the outcome of an answer.
+func (a *Answer) clause() (term.Color, string) {
+	switch a.Outcome() {
+	case BlocksWrites:
+		return term.BoldRed, a.Setup.blocked()
+	case LosesAvoidably:
+		return term.BoldRed, "these settings allow AVOIDABLE DATA LOSS"
+	case LosesData:
+		return term.BoldRed, "the faults listed below can cause DATA LOSS"
+	case Accepted:
+		return term.BoldAmber, "you accepted all risks, but these settings should change"
+	case Stopped, LacksInput:
+		switch {
+		case a.failOn == FailOnLoss:
+			return term.BoldAmber, "whether the faults listed below can lose data is unknown"
+		case a.severity >= avoidableLoss:
+			return term.BoldAmber, "these settings should change, and other risks are unknown"
+		}
+		return term.BoldAmber, "whether these settings allow avoidable data loss is unknown"
+	}
+	if a.Verdict == NoLoss {
+		return term.Bold, "no data loss found under the faults listed below"
+	}
+	return term.Bold, "no avoidable data loss found"
 }
 
 func warningsBelow(n int) string {
@@ -79,8 +95,8 @@ func warningsBelow(n int) string {
 	return "the " + english.Count(n, "warning") + " below."
 }
 
-func (t *writer) headline(color term.Color, text string, incomplete bool, limit string) {
-	if incomplete {
+func (t *writer) headline(color term.Color, text string, outcome Outcome, limit string) {
+	if outcome == Stopped {
 		text = fmt.Sprintf("INCOMPLETE: %s, so mc may have missed risks. %s", limit, text)
 	}
 	t.heading(color, text)
@@ -137,32 +153,28 @@ func (t *writer) remaining(a *Answer) {
 	t.field("Other loss", fmt.Sprintf("Data can still be lost through %s. The smallest trigger is %s.", english.List(causes, "and"), smallest.Events))
 }
 
-// SummaryText writes one verdict for the answers of several setups of the same cluster.
+// SummaryText writes one verdict and one procedure for the answers of several setups of
+// the same cluster. The later reports of those answers omit their own steps.
 func (k *Know) SummaryText(w io.Writer, answers []*Answer, paint term.Paint, width int) error {
 	t := newWriter(k, paint, width)
-	harmful, doubtful, limit := 0, false, ""
+	worst := slices.MaxFunc(answers, func(a, b *Answer) int {
+		return cmp.Or(cmp.Compare(a.Outcome(), b.Outcome()), no(a.Verdict == NoLoss)-no(b.Verdict == NoLoss))
+	})
+	alike, hasWarnings := 0, false
 	for _, a := range answers {
-		harmful += yes(a.Verdict == AvoidableLoss || a.Verdict == WritesFail)
-		doubtful = doubtful || a.otherValueLoses() || len(a.Setup.Warnings) > 0
-		if a.Expired {
-			limit = a.Limit
-		}
+		alike += yes(a.Outcome() == worst.Outcome())
+		hasWarnings, a.isSummarized = hasWarnings || len(a.Setup.Warnings) > 0, true
 	}
-	all := english.Count(len(answers), "topic configuration")
-	color, text := term.Bold, "no avoidable data loss found in "+all+"."
-	switch {
-	case harmful > 0:
-		color, text = term.BoldRed, fmt.Sprintf("SETTINGS NEED TO CHANGE in %d of %s.", harmful, all)
-	case limit != "":
-		color, text = term.BoldAmber, "whether the settings allow avoidable data loss is unknown."
-	case slices.ContainsFunc(answers, func(a *Answer) bool { return a.Setup.unconfirmed }):
-		color, text = term.BoldAmber, unconfirmedVerdict
-	case doubtful:
-		color, text = term.BoldAmber, "no avoidable data loss found in "+all+", but see the conditions below."
+	color, text := worst.clause()
+	switch all := english.Count(len(answers), "topic configuration"); {
+	case worst.Outcome() != Passed:
+		text += fmt.Sprintf(" in %d of %s.", alike, all)
+	case hasWarnings:
+		color, text = term.BoldAmber, text+" in "+all+", but see the warnings below."
+	default:
+		text += " in " + all + "."
 	}
-	if len(answers) > 0 {
-		t.headline(color, t.release(answers[0].Setup)+": "+text, limit != "", limit)
-	}
+	t.headline(color, t.release(worst.Setup)+": "+text, worst.Outcome(), worst.Limit)
 	for i, a := range answers {
 		topics := "Broker defaults"
 		if len(a.Setup.Topics) > 0 {
@@ -171,5 +183,20 @@ func (k *Know) SummaryText(w io.Writer, answers []*Answer, paint term.Paint, wid
 		_, text := t.conclusion(a)
 		t.line("%2d. %s: %s", i+1, topics, text)
 	}
+	t.steps(k.steps(answers...))
 	return t.Flush(w)
+}
+
+// HowToSupply returns the sentence that names the arguments for the unknown settings.
+func (k *Know) HowToSupply(unknown []string) string {
+	var arguments []string
+	for _, name := range unknown {
+		i := slices.IndexFunc(k.Settings, func(s Setting) bool { return s.Names[0] == name && s.Either != nil })
+		if i < 0 {
+			arguments = append(arguments, name+"=VALUE")
+			continue
+		}
+		arguments = append(arguments, name+"="+strings.Join(k.Settings[i].Either, " or "+name+"="))
+	}
+	return "To get a verdict, add what your cluster has to the command: " + strings.Join(arguments, "; ")
 }

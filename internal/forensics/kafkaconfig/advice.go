@@ -1,88 +1,87 @@
 package kafkaconfig
 
-// This file says how an operator changes a setting, so that the change takes effect in Kafka.
+// This file finds what a change of a setting needs, so that it takes effect and harms no partition.
+// Package procedure puts the steps in order.
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
+	"strings"
 
 	"mc/internal/base/collect"
 	"mc/internal/base/english"
 	"mc/internal/base/lazyregexp"
+	"mc/internal/forensics/procedure"
 )
 
-// Step is one action of an operator.
-type Step struct {
-	Text    string
-	Command string // empty if the action is not a command
+// recommendedReplicas lets acks=all writes continue with min.insync.replicas=2 while one broker restarts.
+const recommendedReplicas = 3
+
+var adviceAssignment = lazyregexp.New(`([a-z.]+)=(\w+)`)
+
+// Advice holds recommended settings as NAME=VALUE.
+type Advice struct {
+	Target   Target
+	Topics   string // for the topics of the target
+	Defaults string // for the defaults of the cluster
 }
 
-// Target records where the settings of a group are defined. The zero value
-// stands for topics that inherit the static configuration of the nodes.
-type Target struct {
-	settings map[string]definitions
-
-	// brokerMinISR is the min.insync.replicas that topics inherit without ELR. It is
-	// empty if the input does not show it. elrMinISR is the value that they inherit with ELR.
-	brokerMinISR, elrMinISR Value
+// planner collects the changes of one cluster.
+type planner struct {
+	procedure.Plan
+	*layout
+	deployment Deployment
+	defaults   map[string]string            // the new default of each setting
+	own        map[string]map[string]string // the new value of each setting, by topic
+	topics     map[string]topicLayout
 }
 
-// definitions lists the places that define one setting.
-type definitions struct {
-	listed      []string // topics with their own value, according to one of Kafka's tools
-	declared    []string // topics with their own value, according to a file that defines them
-	inherited   bool     // some topic has no value of its own
-	clusterWide bool     // the cluster has a dynamic value
-	brokers     []string // the IDs of the brokers that have a dynamic value
-}
-
-const bootstrap = "--bootstrap-server HOST:PORT"
-
-var (
-	adviceAssignment = lazyregexp.New(`([a-z.]+)=(\w+)`)
-	entityName       = lazyregexp.New(`^\w[\w.-]*$`)
-)
-
-// MinISRWithELR returns the min.insync.replicas that some topics get when ELR is enabled,
-// and reports whether it is lower than their current value.
-func (t Target) MinISRWithELR(current string) (Value, bool) {
-	lower := t.elrMinISR.number() < Value{Text: current}.number()
-	return t.elrMinISR, t.elrMinISR.Text != "" && t.settings[MinISR].inherited && lower
-}
-
-// LacksMinISRWithELR reports whether enabling ELR may lower min.insync.replicas, to the value of a controller that the input omits.
-func (t Target) LacksMinISRWithELR() bool {
-	return t.elrMinISR.Text == "" && t.brokerMinISR.number() > 1 && t.settings[MinISR].inherited
-}
-
-// Steps returns the actions that carry out each name=value in the advice, in order.
-// forDefaults applies to the defaults of the cluster, and forTopics to the topics of the group.
-func (t Target) Steps(d Deployment, forDefaults, forTopics string) (steps []Step) {
-	defaults, own := assignments(forDefaults), assignments(forTopics)
+// Steps returns one procedure that carries out all advice for a cluster.
+func Steps(d Deployment, advice ...Advice) []procedure.Step {
+	p := planner{layout: &layout{}, deployment: d, defaults: map[string]string{}, own: map[string]map[string]string{}, topics: map[string]topicLayout{}}
+	for _, a := range advice {
+		p.layout = cmp.Or(a.Target.cluster, p.layout)
+		p.addAdvice(a)
+	}
+	p.Tools = procedure.Tools{Managed: p.manager != nil, LacksELR: d.Release.Before(4, 0), Before: d.Release.Before}
+	p.Offline = p.outages(d)
+	p.planReplicas()
+	p.planMetadataUpgrade()
+	p.changeFiles()
 	for _, s := range settingTable {
-		value, places := own[s.name], t.settings[s.name]
-		places.inherited = places.inherited || t.settings == nil
-		if value != "" {
-			steps = append(steps, places.topicSteps(&s, d, value)...)
-		}
-		if places.inherited {
-			defaults[s.name] = safer(s.name, defaults[s.name], value)
-		}
-		switch value = defaults[s.name]; {
-		case value == "":
-		case s.sources == featureLevel:
-			if defaults[MinISR] == "" {
-				steps = append(steps, t.keepMinISR()...)
+		p.changeTopics(&s)
+		p.changeCluster(&s)
+	}
+	return p.Steps()
+}
+
+// addAdvice assigns each recommended value to the topics that override it, and to the defaults.
+func (p *planner) addAdvice(a Advice) {
+	for name, value := range assignments(a.Defaults) {
+		p.defaults[name] = safer(name, p.defaults[name], value)
+	}
+	for name, value := range assignments(a.Topics) {
+		isInherited := len(a.Target.topics) == 0
+		for _, t := range a.Target.topics {
+			if t.own[name] {
+				p.setForTopic(t, name, value)
+			} else {
+				isInherited = true
 			}
-			steps = append(steps, Step{"Enable ELR as a feature of the cluster:",
-				fmt.Sprintf("kafka-features.sh %s upgrade --feature %s=%s", bootstrap, s.name, value)})
-		case s.sources == producerConfig:
-			steps = append(steps, Step{Text: fmt.Sprintf("Set %s=%s in the configuration of every producer.", s.name, value)})
-		default:
-			steps = append(steps, places.defaultSteps(&s, d, value)...)
+		}
+		if isInherited {
+			p.defaults[name] = safer(name, p.defaults[name], value)
 		}
 	}
-	return steps
+}
+
+func (p *planner) setForTopic(t topicLayout, name, value string) {
+	if p.own[name] == nil {
+		p.own[name] = map[string]string{}
+	}
+	p.own[name][t.name], p.topics[t.name] = safer(name, p.own[name][t.name], value), t
 }
 
 // assignments returns the safest value that the advice gives to each setting.
@@ -103,122 +102,193 @@ func safer(name, a, b string) string {
 	return a
 }
 
-// topicSteps changes a setting of the topics that have their own value.
-func (places definitions) topicSteps(s *setting, d Deployment, value string) (steps []Step) {
-	if len(places.declared) > 0 {
-		steps = append(steps, Step{Text: fmt.Sprintf("Set %s=%s in the definition of %s.", s.topicName, value, english.Few(places.declared, 3))})
+// planReplicas finds the topics that need replicas. No input proves that it lists every topic,
+// so a new default concerns them all.
+func (p *planner) planReplicas() {
+	need := func(value string) int { return max(recommendedReplicas, Value{Text: value}.number()) }
+	addTopic := func(t topicLayout, replicas int) {
+		if t.replicas < replicas {
+			p.Replicas, p.ShortTopics = max(p.Replicas, replicas), collect.AppendNew(p.ShortTopics, t.name)
+		}
 	}
-	if len(places.listed) > 0 {
-		steps = append(steps, listedTopicStep(s, d, value, places.listed))
+	for _, name := range []string{Factor, MinISR} {
+		for topic, value := range p.own[name] {
+			addTopic(p.topics[topic], need(value))
+		}
+		if value := p.defaults[name]; value != "" {
+			p.Replicas, p.AllTopics = max(p.Replicas, need(value)), true
+		}
 	}
-	return steps
+	for _, t := range p.allTopics {
+		if p.AllTopics && t.replicas > 0 {
+			addTopic(t, p.Replicas)
+		}
+	}
+	// The brokers use the settings of an internal topic only when they create it.
+	for _, t := range internalTopics {
+		topic := topicLayout{name: t.name, mayBeAbsent: true}
+		if value := cmp.Or(p.defaults[t.factor], p.defaults[t.minISR]); value != "" {
+			addTopic(topic, need(value))
+		}
+		if value := p.defaults[t.minISR]; value != "" {
+			p.setForTopic(topic, MinISR, value)
+		}
+	}
+	slices.Sort(p.ShortTopics)
+	if p.Replicas > 0 {
+		p.Health = procedure.InSync
+	}
+	// New topics need the replicas too.
+	if minISR := p.defaults[MinISR]; p.deployment.Release.RejectsWrites(max(1, p.defaultFactor), Value{Text: minISR}.number()) {
+		p.defaults[Factor] = safer(Factor, p.defaults[Factor], strconv.Itoa(need(minISR)))
+	}
 }
 
-// defaultSteps changes the value that topics inherit.
-func (places definitions) defaultSteps(s *setting, d Deployment, value string) (steps []Step) {
-	if !places.clusterWide && len(places.brokers) == 0 && !s.copiedOnce(d) {
-		nodes := s.readers(d)
-		if s.name == MinISR && d.KRaft { // Enabling ELR later would apply the controller's value.
+func (p *planner) planMetadataUpgrade() {
+	if p.defaults[ELR] == "" {
+		return
+	}
+	switch {
+	case p.metadataVersion == "":
+		p.MetadataUpgrade = procedure.MayBeNeeded
+	case parsed(p.metadataVersion).Before(4, 0), strings.HasPrefix(p.metadataVersion, "4.0-iv0"):
+		p.MetadataUpgrade = procedure.Needed
+	}
+	if p.manager != nil {
+		p.MetadataField = p.manager.metadataField
+	}
+}
+
+// needsCommand reports whether an edit of the nodes' files cannot change the default of a setting.
+func (p *planner) needsCommand(s *setting) bool {
+	return p.clusterWide[s.name] || len(p.brokersWith[s.name]) > 0 || s.copiedOnce(p.deployment)
+}
+
+// changeFiles changes the static settings, with one restart for all of them.
+func (p *planner) changeFiles() {
+	var groups []role
+	settings := map[role][]string{}
+	for _, s := range settingTable {
+		value := p.defaults[s.name]
+		if value == "" || s.nodeName == "" || p.manager == nil && p.needsCommand(&s) {
+			continue
+		}
+		nodes := s.readers(p.deployment)
+		if s.name == MinISR && p.deployment.KRaft { // Enabling ELR later would apply the controller's value.
 			nodes = bothRoles
 		}
-		return append(steps, Step{Text: fmt.Sprintf("Set %s=%s in the configuration of every %s, and restart those nodes.", s.nodeName, value, nodes)})
-	}
-	why := "The dynamic configuration overrides the nodes' files."
-	if s.copiedOnce(d) {
-		why = "With ELR, an edit of a node's file does not change " + s.nodeName + "."
-	}
-	steps = append(steps, Step{why + " Set the cluster-wide value:", clusterCommand(s.nodeName, value)})
-	for _, id := range places.brokers {
-		steps = append(steps, Step{"Remove the value that overrides it on one broker:",
-			alterCommand(bootstrap, "brokers", "--entity-name "+placeholder(id, "ID"), "--delete-config "+s.nodeName)})
-	}
-	return steps
-}
-
-// listedTopicStep changes the setting of existing topics.
-func listedTopicStep(s *setting, d Deployment, value string, topics []string) Step {
-	subject, name := english.Few(topics, 3), "TOPIC"
-	if len(topics) == 1 {
-		name = placeholder(topics[0], name)
-	} else {
-		subject = "each of the topics " + subject
-	}
-	if s.name == Factor {
-		return Step{Text: fmt.Sprintf("Assign %s replicas to each partition of %s with kafka-reassign-partitions.sh.", value, subject)}
-	}
-	server := bootstrap
-	if d.Release.Before(2, 5) {
-		server = "--zookeeper HOST:PORT"
-	}
-	return Step{fmt.Sprintf("Change the configuration of %s:", subject),
-		alterCommand(server, "topics", "--entity-name "+name, "--add-config "+s.topicName+"="+value)}
-}
-
-// keepMinISR prevents the enabling of ELR from lowering the min.insync.replicas that topics inherit.
-func (t Target) keepMinISR() []Step {
-	const why = "Enabling ELR replaces the brokers' min.insync.replicas with the controller's, unless the cluster has its own value."
-	switch {
-	case t.brokerMinISR.Text == "":
-		return []Step{{why + " First set that value, with the brokers' value as N:", clusterCommand(MinISR, "N")}}
-	case t.brokerMinISR.number() > max(1, t.elrMinISR.number()):
-		return []Step{{why + " First set that value:", clusterCommand(MinISR, t.brokerMinISR.Text)}}
-	}
-	return nil
-}
-
-func clusterCommand(name, value string) string {
-	return alterCommand(bootstrap, "brokers", "--entity-default", "--add-config "+name+"="+value)
-}
-
-func alterCommand(server, kind, entity, change string) string {
-	return fmt.Sprintf("kafka-configs.sh %s --alter --entity-type %s %s %s", server, kind, entity, change)
-}
-
-// placeholder returns a name from the input if a shell reads it as one plain word.
-func placeholder(name, otherwise string) string {
-	if entityName.MatchString(name) {
-		return name
-	}
-	return otherwise
-}
-
-// TargetOf returns the target of the settings that an existing topic overrides.
-func TargetOf(topic string) Target {
-	own := definitions{listed: []string{topic}}
-	return Target{settings: map[string]definitions{MinISR: own, Unclean: own}}
-}
-
-// newTarget returns the target of a group that has no topics yet.
-func (r *reader) newTarget() Target {
-	t := Target{settings: map[string]definitions{}}
-	for _, s := range settingTable {
-		has := func(node *scope, from source) bool {
-			return slices.ContainsFunc(node.values[s.name], func(e entry) bool { return e.origin == from })
+		if p.manager != nil {
+			nodes = bothRoles
 		}
-		places := definitions{clusterWide: has(r.shared, clusterConfig)}
-		for _, node := range r.nodes.list {
-			if has(node, brokerConfig) && s.sourcesIn(r.deployment)&brokerConfig != 0 {
-				places.brokers = collect.AppendNew(places.brokers, node.id())
+		groups, settings[nodes] = collect.AppendNew(groups, nodes), append(settings[nodes], s.nodeName+"="+value)
+	}
+	for _, nodes := range groups {
+		where := fmt.Sprintf("the configuration of every %s", nodes)
+		if p.manager != nil {
+			where = p.manager.resource
+		}
+		p.change(procedure.InSync, procedure.Step{Text: fmt.Sprintf("Set %s in %s.", english.List(settings[nodes], "and"), where)})
+	}
+	if groups != nil && p.manager == nil {
+		p.change(procedure.InSync, procedure.Step{Text: "Restart those nodes one at a time. After each restart, wait until every replica is in sync."})
+	}
+}
+
+func (p *planner) change(health procedure.Health, steps ...procedure.Step) {
+	p.Health, p.Changes = max(p.Health, health), append(p.Changes, steps...)
+}
+
+// healthFor returns the state that a dynamic change needs. Raising min.insync.replicas
+// with a small ISR blocks writes, and lets a stale replica join the ELR.
+func healthFor(s *setting) procedure.Health {
+	if s.name == MinISR {
+		return procedure.InSync
+	}
+	return procedure.AnyHealth
+}
+
+// changeTopics changes a setting of the topics that have their own value.
+func (p *planner) changeTopics(s *setting) {
+	var values []string
+	byValue := map[string][]topicLayout{}
+	for name, value := range p.own[s.name] {
+		values, byValue[value] = collect.AppendNew(values, value), append(byValue[value], p.topics[name])
+	}
+	slices.Sort(values)
+	for _, value := range values {
+		p.change(healthFor(s), p.topicSteps(s, s.topicName+"="+value, byValue[value])...)
+	}
+}
+
+func (p *planner) topicSteps(s *setting, assignment string, topics []topicLayout) (steps []procedure.Step) {
+	slices.SortFunc(topics, func(a, b topicLayout) int { return cmp.Compare(a.name, b.name) })
+	var defined, existing []string
+	condition := ""
+	for _, t := range topics {
+		if t.definition != "" {
+			defined = append(defined, t.name+" ("+t.definition+")")
+		}
+		// A script or a chart only creates its topics, so an edit does not change an existing one.
+		if !t.isResource && s.name != Factor {
+			existing = append(existing, t.name)
+			if t.mayBeAbsent {
+				condition = " Skip a topic that does not exist yet."
 			}
 		}
-		t.settings[s.name] = places
 	}
-	t.brokerMinISR, t.elrMinISR = r.brokerMinISR, r.elrMinISR
-	return t
+	if defined != nil {
+		steps = append(steps, procedure.Step{Text: fmt.Sprintf("Set %s in the definition of %s.", assignment, english.Few(defined, procedure.MaxNames))})
+	}
+	if existing == nil {
+		return steps
+	}
+	subject, topic := "each of the topics "+english.Few(existing, procedure.MaxNames), ""
+	if len(existing) == 1 {
+		subject, topic = "the topic "+existing[0], existing[0]
+	}
+	if p.Managed {
+		condition += " If a resource defines the topic, edit that resource."
+	}
+	return append(steps, procedure.Step{Text: fmt.Sprintf("Set %s for %s.%s", assignment, subject, condition), Command: p.SetForTopic(topic, assignment)})
 }
 
-// add records where a topic gets its settings from.
-func (t Target) add(topic *scope, hasOwn func(*setting) bool) {
-	for _, s := range settingTable {
-		places := t.settings[s.name]
-		switch {
-		case topic.listed() && s.name == Factor, topic.listed() && hasOwn(&s):
-			places.listed = append(places.listed, topic.name)
-		case hasOwn(&s):
-			places.declared = append(places.declared, topic.name)
-		default:
-			places.inherited = true
+// changeCluster changes a default that no file of a node decides.
+func (p *planner) changeCluster(s *setting) {
+	value := p.defaults[s.name]
+	switch {
+	case value == "":
+	case s.sources == featureLevel:
+		p.enableELR()
+	case s.sources == producerConfig:
+		p.change(procedure.AnyHealth, procedure.Step{Text: fmt.Sprintf("Set %s=%s in the configuration of every producer.", s.name, value)})
+	case !p.needsCommand(s), p.manager != nil && p.manager.isDynamic:
+	case p.manager != nil:
+		p.change(healthFor(s), procedure.Step{Text: fmt.Sprintf("Check that the topics now have %s=%s. "+
+			"A dynamic value, such as the cluster-wide one that ELR creates, overrides the edit. %s", s.nodeName, value, p.manager.askForIt())})
+	default:
+		why := "The dynamic configuration overrides the nodes' files."
+		if s.copiedOnce(p.deployment) {
+			why = "With ELR, an edit of a node's file does not change " + s.nodeName + "."
 		}
-		t.settings[s.name] = places
+		p.change(healthFor(s), procedure.Step{Text: why + " Set the cluster-wide value:", Command: procedure.SetForCluster(s.nodeName + "=" + value)})
+		for _, id := range p.brokersWith[s.name] {
+			p.change(healthFor(s), procedure.Step{Text: "Remove the value that overrides it on one broker:", Command: procedure.DeleteForBroker(id, s.nodeName)})
+		}
 	}
+}
+
+func (p *planner) enableELR() {
+	mayLowerMinISR := p.defaults[MinISR] == "" && (p.brokerMinISR.Text == "" || p.brokerMinISR.number() > max(1, p.elrMinISR.number()))
+	if p.manager == nil {
+		if mayLowerMinISR {
+			p.change(procedure.InSync, procedure.KeepMinISR(p.brokerMinISR.Text))
+		}
+		p.change(procedure.InSync, procedure.EnableELR())
+		return
+	}
+	if mayLowerMinISR {
+		p.change(procedure.InSync, procedure.Step{Text: "Give the controllers the brokers' min.insync.replicas in " + p.manager.resource +
+			", because enabling ELR applies the controller's value."})
+	}
+	p.change(procedure.InSync, procedure.Step{Text: fmt.Sprintf("Enable the feature %s=1, which is not a setting in %s. %s", ELR, p.manager.resource, p.manager.askForIt())})
 }

@@ -172,6 +172,7 @@ func (r *reader) fromEnvironment(variables []Property, image string) (settings [
 		case name == "create.topics": // name:partitions:replicas in wurstmeister/kafka
 			for topic := range strings.SplitSeq(unquote(r.expand(v.Value)), ",") {
 				if parts := strings.Split(strings.TrimSpace(topic), ":"); len(parts) >= 3 {
+					r.topicNamed(parts[0]).definition = v.Place
 					r.add(r.topicNamed(parts[0]), Property{Factor, parts[2], v.Place})
 				}
 			}

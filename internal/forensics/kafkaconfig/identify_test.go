@@ -15,6 +15,15 @@ func TestChartThatMentionsMSK(t *testing.T) {
 	expect(t, "helm-mentions-msk.yaml", "[] 1? 1? false all?; the chart runs one broker, helm-mentions-msk.yaml:4; mentions Amazon MSK; !Amazon MSK default")
 }
 
+// results prints a cluster without its warnings.
+func results(c *Cluster) string {
+	text := fmt.Sprint(c.Release)
+	for _, g := range c.Groups {
+		text += fmt.Sprint(g.Topics, g.Settings, g.Unknown, g.Target.topics, g.Target.cluster.manager)
+	}
+	return text
+}
+
 // TestFreeTextChangesNothing puts every mention of a platform, and several versions,
 // into each kind of free text. The result may only gain warnings.
 func TestFreeTextChangesNothing(t *testing.T) {
@@ -56,7 +65,7 @@ func TestFreeTextChangesNothing(t *testing.T) {
 			got, err := readOne(c.name, text)
 			if err != nil {
 				t.Errorf("%v in:\n%s", err, text)
-			} else if fmt.Sprint(got.Release, got.Groups) != fmt.Sprint(want.Release, want.Groups) || strings.Contains(fmt.Sprint(got.Warnings), "The input is for") {
+			} else if results(got) != results(want) || strings.Contains(fmt.Sprint(got.Warnings), "The input is for") {
 				t.Errorf("got %s %v, want %s for:\n%s", summary(got), got.Warnings, summary(want), text)
 			}
 		}

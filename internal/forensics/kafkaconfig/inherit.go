@@ -39,7 +39,8 @@ func (r *reader) inherit(s *setting, d Deployment, autoCreated bool) entry {
 			best.rivals = append(best.rivals, e)
 		}
 	}
-	if s.copiedOnce(d) && d.ELR == "1" && best.origin == nodeConfig {
+	appliesEdits := r.layout.manager != nil && r.layout.manager.isDynamic
+	if s.copiedOnce(d) && r.deployment.ELR == "1" && d.ELR == "1" && best.origin == nodeConfig && !appliesEdits {
 		best.From += ", if unchanged since ELR was enabled"
 	}
 	if best.origin != clusterConfig {

@@ -3,6 +3,7 @@ package kafkaconfig
 import (
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -191,14 +192,14 @@ func TestStepsForOverrides(t *testing.T) {
 	for args, want := range map[string]string{
 		"topic-describe.txt @3.9":            "--bootstrap-server HOST:PORT --alter --entity-type topics --entity-name click-stream --add-config min.insync.replicas=2",
 		"topic-describe.txt @2.4":            "kafka-configs.sh --zookeeper HOST:PORT --alter",
-		"create.sh @3.9":                     "Set min.insync.replicas=2 in the definition of orders.",
+		"create.sh @3.9":                     "Set min.insync.replicas=2 in the definition of orders (create.sh:",
 		"broker.properties dynamic.txt @3.9": "--entity-type brokers --entity-name 1 --delete-config min.insync.replicas",
 	} {
 		c, err := Read(request(t, args))
 		if err != nil {
 			t.Fatal(err)
 		}
-		steps := c.Groups[0].Target.Steps(Deployment{Release: parsed(c.Release.Text), ELR: "0"}, "", MinISR+"=2")
+		steps := Steps(Deployment{Release: parsed(c.Release.Text), ELR: "0"}, Advice{Target: c.Groups[0].Target, Topics: MinISR + "=2"})
 		if !strings.Contains(fmt.Sprint(steps), want) {
 			t.Errorf("%s: got %v, want %s", args, steps, want)
 		}
@@ -259,8 +260,8 @@ func TestSettingsOfNestedText(t *testing.T) {
 		got := fmt.Sprint(err)
 		if err == nil {
 			got = fmt.Sprint(summary(c), c.Warnings, c.Problems)
-			if c.Groups[0].Unconfirmed != strings.Contains(test.want, "did not check") {
-				t.Errorf("%q: Unconfirmed is %v", test.text, c.Groups[0].Unconfirmed)
+			if unknown := c.Groups[0].Unknown; slices.Contains(unknown, offsetsFactor) != strings.Contains(test.want, "did not check") {
+				t.Errorf("%q: the unknown settings are %v", test.text, unknown)
 			}
 		}
 		if !strings.Contains(got, test.want) || strings.Contains(got, "ignores") {
@@ -299,8 +300,8 @@ func TestOverrideOfAnInternalTopicIsChangedOnThatTopic(t *testing.T) {
 			t.Fatalf("%s: got %v and %v", topic, c, err)
 		}
 		p := c.Problems[0]
-		steps := TargetOf(p.Topic).Steps(Deployment{}, "", p.Change)
-		if want := "--entity-name " + topic + " --add-config min.insync.replicas=2"; len(steps) != 1 || !strings.HasSuffix(steps[0].Command, want) {
+		steps := Steps(Deployment{}, Advice{Target: c.Groups[0].Target.OfTopic(p.Topic), Topics: p.Change})
+		if want := "--entity-name " + topic + " --add-config min.insync.replicas=2"; !strings.HasSuffix(steps[len(steps)-1].Command, want) {
 			t.Errorf("got the steps %v, want a command that ends with %q", steps, want)
 		}
 	}
@@ -362,7 +363,7 @@ func TestVersionInTheTopicFileOfAConfigMap(t *testing.T) {
 func TestBrokersDecideWhereZooKeeperIsAssumed(t *testing.T) {
 	const pool = "broker:\n  replicaCount: 3\n  config: |\n    default.replication.factor=3\n    unclean.leader.election.enable=true\n"
 	c, err := Read(Request{Newest: "4.3", Release: "3.2", Files: []File{{"values.yaml", []byte(pool)}}})
-	if err != nil || c.Groups[0].Unconfirmed || c.Groups[0].Settings[Unclean].Text != "true" {
+	if err != nil || c.Groups[0].Unknown != nil || c.Groups[0].Settings[Unclean].Text != "true" {
 		t.Errorf("got %v and %v, want the brokers' settings without a doubt", c, err)
 	}
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/rogpeppe/go-internal/txtar"
 	"pgregory.net/rapid"
 
+	"mc/internal/forensics/procedure"
 	"mc/internal/test/proptest"
 )
 
@@ -67,19 +68,24 @@ func (k *kafka) enableELR() {
 }
 
 var (
-	editStep     = regexp.MustCompile(`^Set (\S+)=(\S+) in the configuration of every (.*?)(, and restart those nodes)?\.$`)
+	editStep = regexp.MustCompile(`^Set (.+) in the configuration of every (.*?)\.$`)
+	// The reference has no partitions and no metadata version; see TestStepsHarmNoPartition.
+	preparation  = regexp.MustCompile(`^(Wait until|Reassign|Repeat|Restart|If the cluster.s metadata version)`)
 	alterStep    = regexp.MustCompile(`^kafka-configs.sh --bootstrap-server HOST:PORT --alter --entity-type brokers --entity-default --add-config (\S+)=(\S+)$`)
 	adviceInSpec = regexp.MustCompile(`name: ([a-z.]+=\w+(?: with \S+)?)`)
 )
 
 // follow carries out a step as it is written.
-func (k *kafka) follow(step Step) error {
+func (k *kafka) follow(step procedure.Step) error {
 	edit, alter := editStep.FindStringSubmatch(step.Text), alterStep.FindStringSubmatch(step.Command)
 	switch {
+	case preparation.MatchString(step.Text):
 	case edit != nil:
-		for role := range strings.SplitSeq(edit[3], " and ") {
+		for role := range strings.SplitSeq(edit[2], " and ") {
 			for _, n := range k.withRole(role) {
-				n[edit[1]] = edit[2]
+				for _, m := range adviceAssignment.FindAllStringSubmatch(edit[1], -1) {
+					n[m[1]] = m[2]
+				}
 			}
 		}
 	case alter != nil && alter[1] != "default.replication.factor":
@@ -123,8 +129,8 @@ func resolved(t fataler, release string, files []File) (behavior, Group) {
 	return behavior{s[Factor].Text, s[MinISR].Text, s[Unclean].Text, s[Flush].Text, s[ELR].Text}, c.Groups[0]
 }
 
-func stepsFor(k *kafka, g Group, advice string) []Step {
-	return g.Target.Steps(Deployment{parsed(k.release), true, k.elr}, "", advice)
+func stepsFor(k *kafka, g Group, advice string) []procedure.Step {
+	return Steps(Deployment{parsed(k.release), true, k.elr}, Advice{Target: g.Target, Topics: advice})
 }
 
 func drawCluster(t *rapid.T) *kafka {
@@ -283,7 +289,9 @@ func TestRecordedClusters(t *testing.T) {
 				_, g := resolved(t, release, start.files)
 				var commands []string
 				for _, step := range stepsFor(k, g, advice) {
-					commands = append(commands, step.Command)
+					if !preparation.MatchString(step.Text) {
+						commands = append(commands, step.Command)
+					}
 					if err := k.follow(step); err != nil {
 						t.Fatal(err)
 					}

@@ -12,7 +12,7 @@ import (
 var (
 	// otherComponent matches the squashed keys of sections that do not configure brokers.
 	otherComponent = lazyregexp.New(`^(cp)?(kafka)?(zookeeper|connect|schemaregistry|mirrormaker2?|ksql(db|server)?|rest(proxy)?|controlcenter|` +
-		`exporter|metrics|ui|cruisecontrol(config)?|entityoperator|streams|metadata)$`)
+		`exporter|metrics|ui|cruisecontrol(config)?|entityoperator|streams|metadata)(customproperties)?$`)
 	chartSection = lazyregexp.New(`^values(object)?$|kafka$`)
 	mskSection   = lazyregexp.New(`^(aws|amazon)?msk(cluster)?$`)
 	unresolved   = lazyregexp.New(`^\$\{[^{}]*\}$`)
@@ -52,6 +52,50 @@ func (r *reader) walk(n *node, s *scope) {
 		r.exempt(n, unrelated)
 		return
 	}
+	if roles := r.rolesOf(n, like); roles != 0 && (s == r.shared || s.isPool) && !isIdlePool(n) {
+		r.readPool(n, like, roles)
+	} else {
+		r.readNode(n, key, like, s)
+	}
+}
+
+// rolesOf returns the roles of the nodes to which the name of a section or a variable limits its settings, or 0.
+func (r *reader) rolesOf(n *node, like likeness) role {
+	name := words(n.key)
+	if like.setting != "" {
+		name = like.prefix
+	}
+	isSection := len(n.children) > 0 || n.block
+	ofBrokers, ofControllers := anyOf(name, []string{"broker", "brokers"}), anyOf(name, []string{"controller", "controllers"})
+	switch inTerraform := r.module.definitions != nil; {
+	case !isSection && !slices.Contains(criticalSettings, like.setting), ofBrokers == ofControllers, inTerraform && !n.has("replicaCount"):
+		return 0
+	case ofBrokers:
+		return brokerRole
+	case n.key == "controller" && n.get("controllerOnly").text != "true": // Bitnami's controllers are brokers too.
+		return bothRoles
+	}
+	return controllerRole
+}
+
+func isIdlePool(n *node) bool {
+	return (n.key == "broker" || n.key == "controller") && n.get("replicaCount").text == "0"
+}
+
+// readPool reads a section that configures only the nodes with some roles. All such sections form one pool.
+func (r *reader) readPool(n *node, like likeness, roles role) {
+	pool, before := r.nodes.get(roles.String()+" pool"), r.recognized
+	pool.roles, pool.isPool = roles, true
+	r.readNode(n, squash(n.key), like, pool)
+	pool.complete = pool.complete || r.recognized > before || n.has("replicaCount")
+	r.nodes.get("other pools") // They have the settings outside the sections.
+	if roles == controllerRole && n.has("controllerOnly", "hosts") {
+		r.controllerPool = n.place()
+	}
+}
+
+// readNode is the part of walk that follows the choice of a scope.
+func (r *reader) readNode(n *node, key string, like likeness, s *scope) {
 	r.readMSKFact(key, n)
 	r.identifyNode(n)
 	r.readStorage(n, s)
@@ -99,18 +143,7 @@ func (r *reader) walk(n *node, s *scope) {
 		r.nodes.get(n.place()).external = n.place()
 	case n.text != "":
 		r.scalar(n, s)
-	case (key == "broker" || key == "controller") && n.has("replicaCount"):
-		if n.get("replicaCount").text != "0" {
-			pool := r.nodes.get(key + " pool")
-			pool.complete = true
-			if key == "broker" {
-				pool.roles = brokerRole
-			} else if n.get("controllerOnly").text == "true" {
-				pool.roles = controllerRole
-				r.controllerPool = n.get("controllerOnly").place()
-			}
-			r.walkChildren(n, pool)
-		}
+	case isIdlePool(n):
 	default:
 		r.walkChildren(n, s)
 		if r.recognized > before {
@@ -257,6 +290,7 @@ func (r *reader) scalar(n *node, s *scope) {
 	case isFile && anyName(settings, isServerSetting):
 		r.addBroker(n.place(), settings)
 	case isFile && isTopic:
+		r.topicNamed(n.key).definition = n.place()
 		r.addAll(r.topicNamed(n.key), r.addFeatures(settings, true))
 	case strings.HasSuffix(squash(key), "serverproperties"):
 		r.addValues(s, settings...)
@@ -280,6 +314,8 @@ func (r *reader) modeSwitch(n *node, s *scope) {
 		r.sawBroker = true
 	} else if value == "true" {
 		r.ensemble = enabled.place()
+	} else if n.key == ZooKeeper && n.has("hosts") { // a group of an Ansible inventory
+		r.ensemble = n.place()
 	}
 }
 
@@ -287,13 +323,14 @@ func (r *reader) modeSwitch(n *node, s *scope) {
 func (r *reader) resource(n *node) {
 	kind, spec := n.get("kind"), n.get("spec")
 	r.identify(resourceType, n.get("apiVersion").text+" "+kind.text, n.get("apiVersion").place())
+	r.noteOperator(n.get("apiVersion").text, kind)
 	switch before := r.recognized; {
 	case otherKind.MatchString(kind.text):
 		r.exempt(n, unrelated)
 	case kind.text == "Zookeeper":
 		r.ensemble = kind.place()
 	case kind.text == "KafkaTopic":
-		r.topic(cmp.Or(spec.get("topicName").text, spec.get("name").text, n.get("metadata", "name").text, kind.place()), spec, &node{})
+		r.topic(cmp.Or(spec.get("topicName").text, spec.get("name").text, n.get("metadata", "name").text, kind.place()), spec, &node{}).isResource = true
 	case kind.text == "KafkaNodePool": // A pool has no replication settings of its own.
 		r.recognized++
 		r.checkStorage(spec)
@@ -352,8 +389,9 @@ func (r *reader) kafkaResource(n *node) {
 }
 
 // topic reads the declaration of a topic. factor applies if the topic has no replication factor.
-func (r *reader) topic(name string, spec, factor *node) {
+func (r *reader) topic(name string, spec, factor *node) *scope {
 	s := r.topicNamed(name)
+	s.definition = spec.place()
 	r.recognized++
 	var visit func(*node)
 	visit = func(n *node) {
@@ -381,4 +419,5 @@ func (r *reader) topic(name string, spec, factor *node) {
 	if r.use(Factor, factor.text, factor.place()); factor.text != "" && factor.text != "-1" { // -1 selects the broker default.
 		r.add(s, factor.as(Factor))
 	}
+	return s
 }

@@ -27,13 +27,17 @@ const pageText = `# Files that mc assess reads
 | Helm values, Ansible variables | Image tags, broker settings and the topics that the chart creates. If your values file omits a setting, mc cannot see the default that the chart would apply. |
 | Terraform (~.tf~, ~.tfvars~) | Kafka and MSK resources, module arguments and variables. All files form one module. mc follows ~var~, ~local~ and ~for_each~, but does not evaluate conditions or most functions. |
 | Amazon MSK | CloudFormation templates, and the JSON output of ~describe-cluster~ and ~describe-configuration-revision~ |
-| ~kafka-topics --describe~ | Each topic's replication factor and settings |
+| ~kafka-topics --describe~ | Each topic's replication factor and settings, and its offline partitions. Confluent's observers do not count as replicas. |
 | ~kafka-configs --describe~ | Topic, broker and cluster-wide settings; add ~--all~ to include static settings |
 | ~kafka-features describe~ | The Kafka release (major and minor version), the metadata version, and whether eligible leader replicas (ELR) are enabled |
 
 mc reads only the files that you pass. If one of them refers to a ~.env~ file or a mounted configuration file, pass that file too. mc reports an error if a file contains no Kafka settings. mc also reports an error for a value that it cannot parse, unless you override that setting on the command line.
 
 mc reads a properties file as Java does. It refuses any configuration in which an invisible character, such as a no-break space, hides a setting from Kafka. In a properties file, a byte order mark before a setting and UTF-16 have that effect too. mc also refuses the output of a tool if its lines are wrapped.
+
+In Helm values and Ansible variables, a section or variable whose name contains the word "broker" or "controller" applies only to nodes with that role. The exception is Bitnami's section ~controller~, whose nodes are also brokers unless ~controllerOnly~ is true.
+
+mc reads ~--replication-factor~, ~--replica-assignment~ and ~--config~ in a ~kafka-topics --create~ command. If the command has an option that mc does not know and states no replication factor, the topic's factor is unknown.
 
 In Terraform and YAML files, the name of a variable may have a prefix, as in ~site_min_insync_replicas~. mc reads such a variable as a broker setting and says so, unless the prefix names a topic or another product.
 
@@ -63,9 +67,11 @@ A setting counts only where Kafka reads it. mc names a line that Kafka ignores, 
 | Setting of a node | Setting of a topic | Dynamic | Value that applies in KRaft mode |
 |---|---|---|---|
 %s
-~acks~ is a setting of producers. ELR is a feature of the cluster, so only an argument or the output of ~kafka-features~ states it. Only brokers read the settings of [internal topics](#internal-topics). In ZooKeeper mode, brokers read every setting.
+~acks~ is a setting of producers. ELR is a feature of the cluster, so only an argument or the output of ~kafka-features~ states it. A nonempty ~Elr~ field in the output of ~kafka-topics~ also shows that ELR is enabled; an empty one shows nothing. Only brokers read the settings of [internal topics](#internal-topics). In ZooKeeper mode, brokers read every setting.
 
 If the nodes that read a setting have different values, mc prints a warning and assesses the least safe value. A broker's replication factor does not count if ~auto.create.topics.enable~ is false. If the input shows only brokers or only controllers, mc assumes that the other nodes have the same values. If it relies on a value that is safer than Kafka's default, the assessment cannot pass, and exits with code 3 unless it finds a loss. Pass the other nodes' configuration too, or give the setting as an argument.
+
+The ~Configs~ field of ~kafka-topics~ also lists the static values of the broker that answers. If its value of ~unclean.leader.election.enable~ may be a broker's and differs from the controller's, the setting is unknown. The output of ~kafka-configs --describe --all~ shows the origin.
 
 After ELR is enabled, an edit of a node's file no longer changes ~min.insync.replicas~, and the files do not show whether such an edit was made. To be sure, also pass the output of ~kafka-configs.sh --describe --entity-type brokers --entity-default~.
 
@@ -84,7 +90,7 @@ Kafka 2.8 to 3.9 support both controller modes. For these releases, the first ru
 
 ## Defaults
 
-If your files omit a setting, mc uses the default from the table below. The replication factor is an exception. If your files contain no broker configuration and no replication factor, mc assumes 3 replicas. The default of ~acks~ applies only if you pass a file with ~producer~ in its name; otherwise mc assumes ~acks=all~.
+If your files omit a setting, mc uses the default from the table below. The replication factor is an exception. If your files contain no broker configuration and no replication factor, mc searches with 3 replicas, but the factor is unknown, so the assessment cannot pass. The default of ~acks~ applies only if you pass a file with ~producer~ in its name; otherwise mc assumes ~acks=all~.
 
 If you pass no files, mc [assumes](assess.md#settings) ~replication.factor=3~, ~min.insync.replicas=2~ and ~acks=all~. For ~unclean.leader.election.enable~, mc uses the default of your Kafka release, whether or not you pass files.
 

@@ -75,18 +75,14 @@ func (t internalTopic) problems(release Release, settings, own map[string]Value,
 		}
 		problems = append(problems, p)
 	}
-	switch {
-	case factor.number() == 1:
-		loss("has one replica", factor.From, t.factor, "3, and reassign the partitions if the topic exists")
-	case minISR.number() == 1 && (inherited || t.minISR != ""):
-		value := "2"
-		if minISRName == MinISR && !release.Before(4, 0) { // With ELR, the change strands offline partitions.
-			value += " while no partition is offline"
-		}
-		loss("accepts writes that only one broker has", minISR.From, minISRName, value)
+	if factor.number() == 1 {
+		loss("has one replica", factor.From, t.factor, "3")
+	}
+	if minISR.number() == 1 && (inherited || t.minISR != "") {
+		loss("accepts writes that only one broker has", minISR.From, minISRName, "2")
 	}
 	hasBrokerDefaults := inherited && t.minISR == ""
-	if unclean := cmp.Or(own[Unclean], settings[Unclean]); hasBrokerDefaults && unclean.Text == "true" && factor.number() > 1 {
+	if unclean := cmp.Or(own[Unclean], settings[Unclean]); hasBrokerDefaults && unclean.Text == "true" {
 		loss("allows unclean leader election", unclean.From, Unclean, "false")
 	}
 	return problems
@@ -106,7 +102,7 @@ func (r *reader) checkInternalTopics(c *Cluster, inherited map[string]entry) err
 		case e.problem != nil:
 			r.warn("mc cannot read %s (%s), so it did not check that internal topic. Add %[1]s=VALUE to the command.", name, location(e.From))
 			for i := range c.Groups {
-				c.Groups[i].Unconfirmed = true
+				c.Groups[i].Unknown = append(c.Groups[i].Unknown, name)
 			}
 		case e.Text != "":
 			settings[name] = e.Value

@@ -59,9 +59,8 @@ type Group struct {
 	Settings map[string]Value // excludes the settings that arguments override
 	Target   Target
 
-	// Unconfirmed says that a value is safer than Kafka's default only if nodes that the input omits have it too,
-	// or that a setting of an internal topic is unreadable.
-	Unconfirmed bool
+	// Unknown names the settings that may be less safe than Settings says, as an argument spells them.
+	Unknown []string
 }
 
 // Value is the value of a setting and its source.
@@ -89,12 +88,12 @@ type reader struct {
 	release       Release
 	module        terraform
 
-	deployment              Deployment
-	declaredFactor          entry             // the default of a topic that a file declares, which an admin client creates
-	controllerPool          string            // the place of a pool of nodes that are only controllers
-	misplaced               []Property        // settings in a place where Kafka ignores them
-	unseen                  map[role][]string // the settings that depend on nodes that the input omits
-	brokerMinISR, elrMinISR Value             // see Target
+	deployment     Deployment
+	declaredFactor entry             // the default of a topic that a file declares, which an admin client creates
+	controllerPool string            // the place of a pool of nodes that are only controllers
+	misplaced      []Property        // settings in a place where Kafka ignores them
+	unseen         map[role][]string // the settings that depend on nodes that the input omits
+	layout         *layout
 
 	used     map[usage]string // the values that the readers accounted for
 	recorded map[string]bool  // the subjects in used
@@ -126,7 +125,7 @@ type reader struct {
 func Read(request Request) (*Cluster, error) {
 	r := &reader{Request: request, shared: newScope(""), containers: map[string]*container{},
 		overridden: map[string]string{}, listed: map[string]bool{}, used: map[usage]string{}, recorded: map[string]bool{},
-		unseen: map[role][]string{}}
+		unseen: map[role][]string{}, layout: &layout{}}
 	if err := r.readArguments(); err != nil {
 		return nil, err
 	}

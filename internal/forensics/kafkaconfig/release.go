@@ -192,6 +192,8 @@ func (r *reader) checkProtocol() {
 		case e.problem != nil:
 			r.warn("mc cannot read %s (%s) and ignores it.", name, location(e.From))
 		case !version.olderBranch(r.release):
+		case name != metadataVersion && !r.release.Before(4, 0): // Kafka 4 has neither setting.
+		case name == protocolVersion && r.brokerValue(metadataVersion).Text != "": // KRaft uses the metadata version.
 		case name != messageFormat:
 			r.warn("mc does not model the effect of %s=%s (%s) on Kafka %s. Fixes that need a newer protocol are inactive in this cluster, so also assess release %[2]s.",
 				name, e.Text, e.From, r.release.Name)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/base/collect"
 	"mc/internal/base/english"
 )
 
@@ -28,13 +29,17 @@ func (r *reader) resolve() (*Cluster, error) {
 			inherited[name] = r.inherit(settingNamed(name), r.deployment, true)
 		}
 	}
+	if minISR := inherited[MinISR]; r.deployment.ELR == "" && minISR.Text != "" {
+		inherited[MinISR] = r.minISRUnderDefaultELR(minISR)
+	}
+	r.completeLayout(inherited)
 	// A manifest declares only some topics, so the broker defaults matter too.
 	topics := r.topics.list
 	if len(topics) == 0 || r.sawBroker && !slices.ContainsFunc(topics, func(t *scope) bool { return t.existing }) {
 		topics, c.hasDefaults = append(topics, newScope("")), true
 	}
 	for _, topic := range topics {
-		settings, unconfirmed, err := r.topicValues(topic, inherited)
+		settings, unknown, err := r.topicValues(topic, inherited)
 		if err != nil {
 			return nil, err
 		}
@@ -43,8 +48,8 @@ func (r *reader) resolve() (*Cluster, error) {
 			r.checkBrokerCount(name, "no write to "+name+" can succeed", Factor, factor)
 		}
 		g := r.group(c, topic.name, settings)
-		g.Unconfirmed = g.Unconfirmed || unconfirmed
-		g.Target.add(topic, func(s *setting) bool { return len(r.ownValues(topic, s)) > 0 })
+		g.Unknown = collect.AppendNew(g.Unknown, unknown...)
+		r.addToTarget(&g.Target, topic, cmp.Or(settings[Factor], Value{Text: r.overridden[Factor]}))
 	}
 	if err := cmp.Or(r.checkMisplaced(c), r.audit(c, inherited), r.checkInternalTopics(c, inherited)); err != nil {
 		return nil, err
@@ -77,11 +82,29 @@ func (r *reader) chooseDeployment(mode string) {
 		return
 	}
 	d.ELR = "0"
-	r.brokerMinISR = r.inherit(settingNamed(MinISR), d, true).Value
+	r.layout.brokerMinISR = r.inherit(settingNamed(MinISR), d, true).Value
 	d.ELR = "1"
 	if e := r.inherit(settingNamed(MinISR), d, true); e.unseen == 0 {
-		r.elrMinISR = e.Value
+		r.layout.elrMinISR = e.Value
 	}
+}
+
+// minISRUnderDefaultELR returns the inherited min.insync.replicas if ELR has the default level of a new
+// cluster. The assessment starts with that level, and gets the other value from [Target.MinISRUnder].
+func (r *reader) minISRUnderDefaultELR(leastSafe entry) entry {
+	d := r.deployment
+	if d.ELR = "1"; r.release.Before(4, 1) {
+		d.ELR = "0"
+	}
+	e := r.inherit(settingNamed(MinISR), d, true)
+	hasBrokerValue := slices.ContainsFunc(r.nodes.list, func(node *scope) bool { // ELR allows no such value.
+		return slices.ContainsFunc(node.values[MinISR], func(e entry) bool { return e.origin == brokerConfig })
+	})
+	if hasBrokerValue || e.Text == leastSafe.Text {
+		return leastSafe
+	}
+	e.unseen = leastSafe.unseen
+	return e
 }
 
 // group puts a topic into the group with its settings, and returns that group.
@@ -93,7 +116,7 @@ func (r *reader) group(c *Cluster, topic string, settings map[string]Value) *Gro
 		return order
 	})
 	if !found {
-		c.Groups = slices.Insert(c.Groups, i, Group{Settings: settings, Target: r.newTarget()})
+		c.Groups = slices.Insert(c.Groups, i, Group{Settings: settings, Target: Target{cluster: r.layout}})
 	}
 	g := &c.Groups[i]
 	if topic == "" {
@@ -114,12 +137,34 @@ func (r *reader) ownValues(topic *scope, s *setting) []entry {
 	controllerDecides := s.readers(r.deployment) == controllerRole &&
 		slices.ContainsFunc(r.nodes.list, func(node *scope) bool { return node.roles == controllerRole })
 	return slices.DeleteFunc(slices.Clone(topic.values[s.name]), func(e entry) bool {
-		return controllerDecides && e.origin&(topicConfig|clusterConfig) == 0
+		// kafka-configs shows the origin that the description omits.
+		isExplained := e.origin&described != 0 && slices.ContainsFunc(topic.values[s.name], func(other entry) bool {
+			return other.origin&described == 0 && other.Text == e.Text && topic.definition == ""
+		})
+		return isExplained || controllerDecides && e.origin&(topicConfig|clusterConfig) == 0
 	})
 }
 
-// topicValues returns the effective settings of a topic. See [Group] for unconfirmed.
-func (r *reader) topicValues(topic *scope, inherited map[string]entry) (settings map[string]Value, unconfirmed bool, err error) {
+// mayBeBrokersValue reports whether a described value may be a broker's static one, which
+// has no effect because the controller reads the setting and has another value.
+func (r *reader) mayBeBrokersValue(s *setting, own, inherited entry) bool {
+	controllerDiffers := inherited.roles&controllerRole != 0 && inherited.origin != clusterConfig && inherited.Text != own.Text
+	if s.name != Unclean || own.origin&described == 0 || !r.deployment.KRaft || !controllerDiffers || inherited.problem != nil {
+		return false
+	}
+	showsBroker := false
+	for _, node := range r.nodes.list {
+		if e, ok := r.nodeValue(node, s.name, anyConfig); ok && node.roles&brokerRole != 0 {
+			if showsBroker = true; e.origin != 0 && e.Text == own.Text {
+				return true
+			}
+		}
+	}
+	return !showsBroker
+}
+
+// topicValues returns the effective settings of a topic. See [Group] for unknown.
+func (r *reader) topicValues(topic *scope, inherited map[string]entry) (settings map[string]Value, unknown []string, err error) {
 	settings = map[string]Value{}
 	if mode := inherited[Controller]; mode.Text != "" {
 		settings[Controller] = mode.Value
@@ -136,24 +181,35 @@ func (r *reader) topicValues(topic *scope, inherited map[string]entry) (settings
 		}
 		if len(own) == 0 {
 			r.explainInherited(s, e)
-			unconfirmed = unconfirmed || r.isUnconfirmed(s, e)
 		}
-		switch {
+		isUnknown := len(own) == 0 && r.isUnconfirmed(s, e)
+		switch chosen := r.choose(name, own); {
+		case len(own) > 0 && r.mayBeBrokersValue(s, chosen, e):
+			r.warn("kafka-topics does not show whether %s=%s is a topic's own value or a broker's. The controller has %s (%s), which applies "+
+				"unless the topic overrides it. Add the describe output of kafka-configs --all for the topics.", name, chosen.Text, e.Text, location(e.From))
+			e.Value, isUnknown = Value{"false", "assumed; the inputs disagree", true}, true
 		case len(own) > 0:
-			e = r.choose(name, own)
+			e = chosen
+		case name == Factor && topic.hasUnreadOption:
+			r.warn("mc does not know an option of the kafka-topics command at %s, which may set the topic's replicas.", location(topic.definition))
+			e.Value, isUnknown = Value{"3", "assumed; the input does not show it", true}, true
 		case name == Factor && e.From == KafkaDefault && (!r.sawBroker || r.platform != nil):
-			e.Value = Value{"3", "assumed; the input does not show it", true}
+			e.Value, isUnknown = Value{"3", "assumed; the input does not show it", true}, true
 		case name == Factor && topic.existing && !e.Assumed:
 			e.From, e.Assumed = "assumed from the broker default, "+e.From, true
+			isUnknown = isUnknown || topic.listed()
+		}
+		if isUnknown {
+			unknown = append(unknown, name)
 		}
 		if e.problem != nil {
-			return nil, false, e.problem
+			return nil, nil, e.problem
 		}
 		if e.Text != "" && (name != Flush || e.Text == "1") { // Only 1 flushes every write.
 			settings[name] = e.Value
 		}
 	}
-	return settings, unconfirmed, nil
+	return settings, unknown, nil
 }
 
 // controllerMode returns the mode that the files name, unless an argument overrides it.

@@ -20,6 +20,9 @@ const (
 	featureLevel                      // a feature of the cluster
 	producerConfig                    // the configuration of a producer
 
+	// described marks a value in the Configs field of kafka-topics, which also lists the answering broker's static values.
+	described
+
 	// anyConfig is the source of a setting that brokers and topics share.
 	anyConfig = nodeConfig | clusterConfig | brokerConfig | topicConfig
 )

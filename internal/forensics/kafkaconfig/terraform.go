@@ -80,7 +80,9 @@ func (r *reader) scopeOfModule(arguments *node) *scope {
 	case strings.Contains(name, "${"):
 		name = arguments.key
 	}
-	return r.topicNamed(name)
+	topic := r.topicNamed(name)
+	topic.definition, topic.isResource = arguments.place(), true
+	return topic
 }
 
 // configuresBrokers reports whether a tree defines a setting that no topic has.
@@ -227,7 +229,7 @@ func (r *reader) terraformResource(kind string, resource *node) {
 			if given := cmp.Or(n.get("topic_name").text, n.get("topic_id").text, n.get("name").text); given != "" && !strings.Contains(given, "${") {
 				name = given
 			}
-			r.topic(name, n, &node{})
+			r.topic(name, n, &node{}).isResource = true
 		case anyOf(words(kind), otherProducts) || strings.HasPrefix(kind, "aws_mskconnect"):
 			r.exempt(n, unrelated)
 		default:

@@ -11,7 +11,6 @@ import (
 var (
 	assignment   = lazyregexp.New(`^([a-z][\w.-]*)\s*[=:]\s*(.*)$`)
 	overrideFlag = lazyregexp.New(`--override[=\s]+["']?([\w.]+)=["']?([^\s"';]*)`)
-	topicFlag    = lazyregexp.New(`--(topic|replication-factor|config)[=\s]+["']?([^\s"';]+)`)
 
 	springAcks = []string{"spring.kafka.producer.acks", "spring.kafka.producer.properties.acks"}
 )
@@ -139,37 +138,6 @@ func (r *reader) embedded(n *node) (settings []Property) {
 		r.createTopics(rest, at)
 	}
 	return lastWins(settings)
-}
-
-// createTopics reads the kafka-topics commands in a line of a script.
-func (r *reader) createTopics(line, at string) {
-	for command := range strings.SplitSeq(line, "kafka-topics") {
-		if strings.Contains(command, "--create") {
-			r.createTopic(command, at)
-		}
-	}
-}
-
-func (r *reader) createTopic(command, at string) {
-	topic := ""
-	var settings []Property
-	for _, m := range topicFlag.FindAllStringSubmatch(command, -1) {
-		switch name, value, _ := strings.Cut(m[2], "="); {
-		case m[1] == "config":
-			settings = append(settings, Property{name, value, at})
-		case m[1] == "replication-factor":
-			settings = append(settings, Property{Factor, m[2], at})
-		case topic == "":
-			topic = m[2]
-		}
-	}
-	if topic == "" {
-		return
-	}
-	for _, p := range settings {
-		p.Value = r.expand(p.Value)
-		r.add(r.topicNamed(topic), p)
-	}
 }
 
 // lastWins keeps only the last definition of each name.

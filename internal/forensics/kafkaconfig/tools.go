@@ -39,7 +39,6 @@ var (
 	toolField    = lazyregexp.New(`(?i)(?:^|\s)((?:Adding |Removing )?[a-z]+) ?:`)
 	configHeader = lazyregexp.New(`(?i)^(?:(All|Dynamic|Default) )?configs for ([\w-]+)[ :]*(.*?) are:?(.*)$`)
 	configPair   = lazyregexp.New(`([\w.]+)=([^,\s]*)`)
-	brokerID     = lazyregexp.New(`\d+`)
 	toolFailure  = lazyregexp.New(`^(Error while executing|Exception in thread)`)
 )
 
@@ -73,7 +72,8 @@ func (r *reader) readToolOutput(file, text string) error {
 	current, number := section{r.shared, anyConfig}, 0
 	inOutput := false // the next line may be the rest of a wrapped line
 	afterSummary, afterWholeLine := false, false
-	inValue := false // the line belongs to an unused setting whose value has several lines
+	inValue := false   // the line belongs to an unused setting whose value has several lines
+	inCommand := false // the previous line is a command that continues
 	for line := range strings.Lines(text) {
 		number++
 		if m := listedSetting.FindStringSubmatch(line); m != nil {
@@ -90,7 +90,7 @@ func (r *reader) readToolOutput(file, text string) error {
 		switch {
 		case line == "":
 			isOutput, isSummary = afterSummary || inValue, afterSummary
-		case line[0] == '#' || line[0] == '$':
+		case line[0] == '#' || line[0] == '$' || inCommand:
 			isOutput = false
 			r.use(unrelated, "", at)
 		case isConfigLine(line):
@@ -104,6 +104,8 @@ func (r *reader) readToolOutput(file, text string) error {
 		case configHeader.MatchString(line):
 			current, err = r.configSection(configHeader.FindStringSubmatch(line), at)
 		case inValue && !hasCriticalClue(line) && !toolFailure.MatchString(line):
+		case strings.HasSuffix(line, `\`) && strings.Contains(line, "kafka"):
+			isOutput = false
 		default:
 			word := strings.Fields(line)[0]
 			endsBoolean := strings.HasSuffix("true", word) || strings.HasSuffix("false", word)
@@ -113,6 +115,7 @@ func (r *reader) readToolOutput(file, text string) error {
 		if err != nil {
 			return err
 		}
+		inCommand = !isOutput && strings.HasSuffix(line, `\`)
 		inOutput, afterSummary, afterWholeLine = isOutput, isSummary, wholeLine.MatchString(line)
 		inValue = inValue && isOutput && !isSummary && !strings.HasSuffix(line, "}")
 	}
@@ -151,18 +154,40 @@ func (r *reader) topicLine(fields map[string]string, at string) error {
 	topic := r.topicNamed(fields["topic"])
 	topic.existing = true
 	configs, summary := fields["configs"]
-	count := func(field string) int { return len(brokerID.FindAllStringSubmatch(fields[field], -1)) }
+	count := func(field string) int { return len(brokerIDs(fields[field])) }
 	switch {
 	case summary:
 		r.add(topic, Property{Factor, fields["replicationfactor"], at})
-		return r.configList(section{topic, topicConfig}, configs, at)
+		return r.configList(section{topic, topicConfig | described}, configs, at)
 	case len(topic.values[Factor]) == 0:
 		return fmt.Errorf("%s: the topic's line with ReplicationFactor and Configs is missing or cut off; give the unfiltered describe output of kafka-topics, and %s", at, unwrap)
+	case count("observers") > 0 && count("replicas") > count("observers"):
+		// Confluent's observers never acknowledge a write. The summary counts them, so this value outranks it.
+		r.record(topic, Property{Factor, strconv.Itoa(count("replicas") - count("observers")), at + ", without observers"}, topicConfig, dynamicCluster)
 	case count("replicas") > count("adding replicas"):
 		// The summary shows the replication factor of the first partition only.
 		r.add(topic, Property{Factor, strconv.Itoa(count("replicas") - count("adding replicas")), at})
 	}
+	r.partitionState(fields, at)
 	return nil
+}
+
+// brokerIDs returns the numbers in a list.
+func brokerIDs(list string) []string {
+	return strings.FieldsFunc(list, func(c rune) bool { return c < '0' || c > '9' })
+}
+
+// partitionState reads the leader and the candidates of a partition.
+func (r *reader) partitionState(fields map[string]string, at string) {
+	ids := func(field string) []string { return brokerIDs(fields[field]) }
+	if len(ids("elr")) > 0 { // The output of kafka-features outranks this, because a disabled feature leaves the ELR for a while.
+		r.record(r.shared, Property{ELR, "1", at}, featureLevel, inferred)
+	}
+	if leader := strings.ToLower(fields["leader"]); leader == "none" || leader == "-1" {
+		elr, showsELR := fields["elr"]
+		r.layout.offline = append(r.layout.offline,
+			offlinePartition{fields["topic"], fields["partition"], ids("isr"), ids("elr"), ids("lastknownelr"), showsELR && elr != "N/A"})
+	}
 }
 
 func (r *reader) featureLine(fields map[string]string, at string) error {

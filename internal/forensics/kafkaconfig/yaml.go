@@ -62,7 +62,11 @@ func (n *node) items() []*node {
 // as returns the node as the value of a setting.
 func (n *node) as(name string) Property { return Property{name, n.text, n.place()} }
 
-var templateLine = lazyregexp.New(`(?m)^[^#"'\n]*\{[{%]`)
+var (
+	templateLine = lazyregexp.New(`(?m)^[^#"'\n]*\{[{%]`)
+	tabIndent    = lazyregexp.New(`\A((?:.*\n)*?) *\t[ \t]*[^\s#]`)
+	codeFence    = lazyregexp.New("(?m)^(```|~~~)")
+)
 
 // converter turns the parser's syntax tree into nodes.
 type converter struct {
@@ -114,6 +118,10 @@ func describeYAMLError(text string, e *yamldoc.Error) string {
 		return e.Message
 	case templateLine.MatchString(text):
 		return "this is a template, not valid YAML; render it first, for example with helm template"
+	case codeFence.MatchString(text):
+		return "the file contains a Markdown code fence, which is not YAML; remove the fence lines"
+	case tabIndent.MatchString(text):
+		return fmt.Sprintf("line %d is indented with a tab, which YAML does not allow; use spaces", 1+strings.Count(tabIndent.FindStringSubmatch(text)[1], "\n"))
 	}
 	return "this is not valid YAML or JSON; check the indentation, quotes and brackets"
 }
