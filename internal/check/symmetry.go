@@ -29,7 +29,7 @@ type symmetryHint func()
 func (c *Checker) newSymmetryHint(q request) symmetryHint {
 	module, s := q.Entry.Module(), q.Spec
 	// Scripts, disabled actions and controls can name model values outside the module.
-	mayNameValues := s.Script() != nil || len(s.Without) > 0 || len(s.Controls) > 0
+	mayNameValues := s.Script() != nil || s.Incident != "" || len(s.Without) > 0 || len(s.Controls) > 0
 	leavesSymmetryOpen := module != nil && s.Symmetry == specfile.Unset
 	if !q.hintsSymmetry || !leavesSymmetryOpen || mayNameValues {
 		return nil

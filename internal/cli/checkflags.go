@@ -42,7 +42,7 @@ func (c *checkCommand) validateTargets(env *environment, targets []load.Target) 
 		if t.IsQuestion() && c.Widen {
 			return usage("--widen needs a spec; write one with mc init, or allow more faults")
 		}
-		if t.Spec.Script() != nil {
+		if t.Spec.Script() != nil || t.Spec.Incident != "" {
 			scripts++
 		}
 	}
@@ -71,7 +71,7 @@ func (c *checkCommand) validateTargets(env *environment, targets []load.Target) 
 // gets a warning. A flag that asks for more results is an error, unless a filter removed the searches.
 func (c *checkCommand) dropSearchFlags(env *environment, scripts []load.Target) error {
 	o, script := &c.asked.Search, scripts[0].Spec.Name
-	searchesTimings := slices.ContainsFunc(scripts, func(t load.Target) bool { return t.Spec.AnyTiming })
+	searchesTimings := slices.ContainsFunc(scripts, func(t load.Target) bool { return t.Spec.SearchesTimings() })
 	for _, flag := range []struct {
 		name  string
 		given bool

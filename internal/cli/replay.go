@@ -73,9 +73,16 @@ func (c *replayCommand) replay(ctx context.Context, env *environment) (*walk, er
 	req := load.Request{Overrides: c.overrides(), Runtime: c.runtime(), Search: c.search()}
 	req.Set = c.Set
 	loader, changed := env.loader(req), c.compares() || req.ChangesCheck() || c.Strict || c.Expect != ""
+	module := replay.ModuleNamed(loader, c.As)
+	if module != "" && replay.IsGoScript(loader, c.Trace) {
+		return nil, c.replayIncident(ctx, env, loader, nil, module)
+	}
 	f, err := replay.Open(ctx, loader, c.Trace)
 	if err != nil {
 		return nil, exit.Trace(c.Trace, err)
+	}
+	if module != "" && f.Source == nil {
+		return nil, c.replayIncident(ctx, env, loader, f, module)
 	}
 	if f.Source == nil && c.overrides().ChangesCheck() {
 		flag, _, _ := strings.Cut(suggest.Flags(c.overrides()), " ")
@@ -162,6 +169,11 @@ func (c *replayCommand) offerCounterexample(env *environment, advice io.Writer, 
 			return exit.Trace(c.Trace, err)
 		}
 	}
+	return c.saveCounterexample(env, advice, loader, f)
+}
+
+// saveCounterexample writes f, which may be nil, to the file of -o. Without that flag, it prints the command that does.
+func (c *replayCommand) saveCounterexample(env *environment, advice io.Writer, loader *load.Loader, f *traces.File) (err error) {
 	switch format := formatOf(c.Output); {
 	case f == nil && c.Output != "":
 		loader.Notifyf("mc did not write %s, because it has no counterexample to save", program.Quote(c.Output))
@@ -308,7 +320,7 @@ func (c *replayCommand) printSuccess(ctx context.Context, env *environment, load
 
 // compareFlags select a changed model on which to take the steps of a trace.
 type compareFlags struct {
-	As  string   `aliases:"mode" placeholder:"VERSION" help:"Run the trace's steps on another version and compare the results. The version can be a mode (legacy, epoch or elr), a Kafka release, a protocol version such as kip-101, another model or a TLA+ module." generic:"Run the same steps on another protocol version, compatible model or TLA+ module, and compare the results."`
+	As  string   `aliases:"mode" placeholder:"VERSION" help:"Run the trace's steps on another version and compare the results. The version can be a mode (legacy, epoch or elr), a Kafka release, a protocol version such as kip-101, another model or a TLA+ module. On a copy of the Kafka module, a trace or script of the Go model runs with every timing." generic:"Run the same steps on another protocol version, compatible model or TLA+ module, and compare the results."`
 	Set []string `sep:"none" placeholder:"NAME=VALUE" help:"Run the same steps with a constant changed, and compare the results. Repeatable."`
 }
 

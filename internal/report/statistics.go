@@ -24,7 +24,7 @@ func (t *writer) statistics() {
 	case o.Script != nil && t.style.Verbose:
 		t.Printf("The script ran %s (%s in the model); other interleavings were not checked.\n", english.Count(o.Script.Steps, "step"), english.Count(o.Script.Actions, "action"))
 	case o.Script != nil, t.brief() && t.Trace() != nil:
-	case o.Timing != nil && t.Trace() != nil && !t.style.Verbose:
+	case o.Timing != nil && (t.Trace() != nil && !t.style.Verbose || o.States.Distinct == 0):
 	case o.Timing != nil:
 		t.Printf("mc searched %s with these events.\n", english.Count(o.States.Distinct, "state"))
 	case o.Cited:

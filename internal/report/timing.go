@@ -3,14 +3,29 @@ package report
 // This file describes a search of every timing of some events.
 
 import (
+	"slices"
 	"strings"
 
 	"mc/explorer"
+	"mc/internal/base/english"
+	"mc/model"
 )
 
 // Timing has the events that a search kept in their order, while it tried every order of the other actions.
 type Timing struct {
-	Events []TimingEvent `json:"events"`
+	Events   []TimingEvent `json:"events"`
+	Incident *Incident     `json:"incident,omitempty"` // nil if the events are those of the model's own script
+}
+
+// Incident is a trace or a script of a Go model whose events a TLA+ module has run.
+type Incident struct {
+	Name      string `json:"name"`
+	Model     string `json:"model"`
+	Guarantee string `json:"guarantee"` // the property that says that the module keeps its records
+
+	// OriginalHolds says that the unedited module passes too. With the constants in Reproduced, it does not.
+	OriginalHolds bool  `json:"original_holds,omitempty"`
+	Reproduced    []Key `json:"reproduced_with,omitempty"`
 }
 
 // TimingEvent is a write, a fault or a request.
@@ -22,7 +37,7 @@ type TimingEvent struct {
 
 // scope returns the lines that say what the search kept fixed. The receiver may be nil.
 func (t *Timing) scope() []string {
-	if t == nil {
+	if t == nil || t.Incident != nil && len(t.Events) == 0 {
 		return nil
 	}
 	var actions []string
@@ -44,5 +59,47 @@ func (o *Outcome) timingAdvice() []string {
 	if o.Timing == nil || len(o.Cut.Reasons) == 0 || o.Cut.By(explorer.Interrupted) {
 		return nil
 	}
-	return []string{"these events have too many timings; use fewer records or faults, or raise the limit"}
+	return []string{"these events have too many timings; use fewer records or faults, or raise the limit, as limits.states does in a spec"}
+}
+
+// timingAnswer rewords the count of the verdicts for a search of every timing.
+func (r *Report) timingAnswer(count string) string {
+	o := r.Outcome
+	if o.Timing == nil {
+		return count
+	}
+	if in := o.Timing.Incident; in != nil {
+		i := slices.IndexFunc(o.Properties, func(p Property) bool { return p.Name == in.Guarantee })
+		switch {
+		case i >= 0 && o.Properties[i].Verdict == model.Violated:
+			count = "the design loses a committed record"
+		case i >= 0 && o.Verdict == model.Holds:
+			count = "the design keeps the record"
+		case o.Verdict != model.Violated && r.open():
+			return ""
+		}
+	}
+	switch o.Verdict {
+	case model.Violated:
+		return count + " with some timing"
+	case model.Holds:
+		return count + " with any timing"
+	}
+	return count
+}
+
+// comparison says what the unedited module does with an incident that a design passes. The receiver may be nil.
+func (t *Timing) comparison() []string {
+	if t == nil || t.Incident == nil || !t.Incident.OriginalHolds {
+		return nil
+	}
+	var settings []string
+	for _, k := range t.Incident.Reproduced {
+		settings = append(settings, k.Name+"="+k.Value)
+	}
+	const also = "With these constants, the unedited module keeps the record too. "
+	if settings == nil {
+		return []string{also + "It also does with the constants that come closest to the incident's protocol."}
+	}
+	return []string{also + "To reproduce the violation there, set " + english.List(settings, "and") + "."}
 }

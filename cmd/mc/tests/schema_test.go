@@ -201,6 +201,7 @@ func specProperties(t *testing.T) map[string]*jsonschema.Schema {
 		"fairness":   text("The fairness assumption for liveness checks, which says which actions must eventually run. Use `none` to assume no fairness."),
 		"refs":       texts("The KIPs and tickets that the spec is about."),
 		"steps":      {Type: "array", Description: "A script: a fixed sequence of steps that mc runs instead of searching. Each step has one command and optional assertions about the resulting state.", Items: &jsonschema.Schema{Types: []string{"object", "string"}}},
+		"incident":   text("For a copy of the Kafka module, the path of a trace or script of the Go model. mc searches every timing of its events, as `mc replay` does with `--as`."),
 		"any_timing": {Type: "boolean", Description: "Makes a script a search of every run that has its writes and faults in their order, as the flag `--any-timing` does."},
 		"exported":   {Type: "boolean", Description: "Marks a script that `mc show --format script` wrote. It keeps the bounds of its mode or version unless its steps need others. A failed step then gives exit code 3 instead of 1."},
 		"clock": {Type: "object", AdditionalProperties: text("A duration, such as 30s."), Description: "Makes a script simulate time, and sets its timeouts. " +

@@ -142,6 +142,9 @@ func (l *Loader) One(ctx context.Context, purpose string) (Target, error) {
 	if t.Spec.Script() != nil {
 		return Target{}, fmt.Errorf("%s is a script, which runs fixed steps instead of a search; run it with mc check", t.Spec.Name)
 	}
+	if t.Spec.Incident != "" {
+		return Target{}, fmt.Errorf("%s searches only the timings of its incident; run it with mc check", t.Spec.Name)
+	}
 	return t, nil
 }
 

@@ -23,8 +23,11 @@ import (
 	"mc/model/transition/conclude"
 )
 
-// MaxTimingStates is the default limit of a search with the method AnyTiming.
-const MaxTimingStates = 3_000_000
+// TimingStates returns the limit on the states of a search with the method AnyTiming.
+func (j Job) TimingStates() int {
+	const byDefault, most = 3_000_000, 1 << 30
+	return int(min(cmp.Or(j.Options.MaxStates, byDefault), most))
+}
 
 // ErrNoEvents reports a model that does not tell its writes and faults from the steps of its protocol.
 var ErrNoEvents = errors.New("the model declares no faults or writes, so every action is part of the timing")
@@ -154,8 +157,7 @@ func searchTimings(ctx context.Context, m *transition.System, job Job) (*explore
 	if sys.Effects != nil {
 		return nil, nil, fmt.Errorf("mc cannot search the timings of a specification that depends on its search (%s)", sys.Effects.Reason)
 	}
-	limit := min(cmp.Or(o.MaxStates, MaxTimingStates), 1<<30)
-	search := timing.Search{Schedule: job.Schedule, MaxStates: int(limit), Watched: liftedBounds(sys)}
+	search := timing.Search{Schedule: job.Schedule, MaxStates: job.TimingStates(), Watched: liftedBounds(sys)}
 	all := checkedBy(sys, o.Check)
 	search.Properties = slices.DeleteFunc(slices.Clone(all), func(p *transition.Property) bool { return !dependsOnlyOnSteps(p) })
 	found, err := search.RunReduced(ctx, sys)
@@ -167,7 +169,7 @@ func searchTimings(ctx context.Context, m *transition.System, job Job) (*explore
 	switch exceeded, isExceeded := errors.AsType[*budget.Exceeded](budget.Err(ctx)); {
 	case err == nil && (found.Complete || !isOpen):
 	case err == nil:
-		r.Cut.Reasons = []explorer.Reason{{Kind: explorer.MaxStates, Limit: limit}}
+		r.Cut.Reasons = []explorer.Reason{{Kind: explorer.MaxStates, Limit: uint64(search.MaxStates)}}
 	case isExceeded && exceeded.Time > 0:
 		r.Cut.Reasons = []explorer.Reason{{Kind: explorer.Timeout, Limit: uint64(exceeded.Time)}}
 	case isExceeded:

@@ -177,6 +177,9 @@ func (j *judging) stillFails(c *traces.Comparison) bool {
 // compareModel replays the named trace of a Go model with a change. The spec may be nil.
 func (j *judging) compareModel(ctx context.Context, l *load.Loader, s settings, spec *specfile.Spec, name, as string, set map[string]string) (*traces.Comparison, error) {
 	f := s.trace
+	if specfile.IsModule(as) {
+		return nil, fmt.Errorf("%s: a trace of a Go model has many runs on a module, so it has no comparison; search them with mc replay", l.Option("as", as))
+	}
 	var whole *traces.File // the run of a script that continues after f
 	if f.Violation != nil {
 		whole, f = f, f.Violation

@@ -27,6 +27,7 @@ func keys(s *Spec) map[string]reader {
 		"library":  list(&s.Library),
 		"set":      constants(s.Set),
 		"without":  list(&s.Without),
+		"incident": scalar(&s.Incident),
 		"init":     given(&s.Init),
 		"check":    check(&s.Check),
 		"never":    questions(&s.Questions, predicate.Question{}),

@@ -30,6 +30,7 @@ func (s *Spec) resolveModulePaths() {
 	}
 	resolve(&s.Model)
 	resolve(&s.Config)
+	resolve(&s.Incident)
 	for i := range s.Library {
 		resolve(&s.Library[i])
 	}

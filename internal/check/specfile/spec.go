@@ -15,6 +15,7 @@ import (
 	"mc/model"
 	"mc/model/predicate"
 	"mc/model/schedule"
+	"mc/traces"
 )
 
 // Toggle is a switch that may be left alone.
@@ -100,6 +101,11 @@ type Spec struct {
 	// AnyTiming makes a script a search of every run that has its writes and faults in their order.
 	AnyTiming bool
 
+	// Incident names a trace or a script of a Go model, whose events a TLA+ module runs with every timing.
+	// IncidentTrace is set if the caller has already read that trace.
+	Incident      string
+	IncidentTrace *traces.File
+
 	// Exported marks the script of a trace. It keeps the bounds of its mode or version if its
 	// steps allow that, and a failed step makes it inconclusive.
 	Exported bool
@@ -150,6 +156,9 @@ func (s *Spec) IsBareScript() bool {
 	namesProperties := s.Check != nil && !onlyAddsDeadlock
 	return s.Steps != nil && !namesProperties && len(s.Expect) == 0 && !slices.ContainsFunc(s.Steps, hasExpectation)
 }
+
+// SearchesTimings reports whether s searches the timings of some events: those of its script, or of its incident.
+func (s *Spec) SearchesTimings() bool { return s.AnyTiming || s.Incident != "" }
 
 // Variant is the constant that names a variant of the model, as a key of its
 // own beside set, and its value. Which key that is only the model knows.
@@ -349,6 +358,9 @@ func (s *Spec) validate() (problems Problems) {
 	}
 	if s.Grid != nil && (s.Proof != nil || !IsModule(s.Model)) {
 		complain("grid", "only the search of a TLA+ module can have a grid; write one spec for each point")
+	}
+	if s.Incident != "" && !IsModule(s.Model) {
+		complain("incident", "only a TLA+ module runs an incident; for a Go model, write a script with any_timing: true")
 	}
 	if s.Mode != "" && IsModule(s.Model) {
 		complain("mode", "a TLA+ module has no mode key; select its protocol with constants under set")

@@ -22,7 +22,7 @@ func Job(s *specfile.Spec, o explorer.Options, version string) registry.Job {
 		o.Identity, o.Revision = identity(s), revision(s)
 	}
 	method := registry.Ordinary
-	if s.AnyTiming {
+	if s.SearchesTimings() {
 		method = registry.AnyTiming
 	}
 	return registry.Job{

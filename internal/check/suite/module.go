@@ -140,7 +140,7 @@ func (r *resolver) refuseGoFeatures() {
 		given        bool
 	}{
 		{"clock", "remove it", spec.Clock != nil},
-		{"any_timing", "write a script of the Go model, and replay it on the module", spec.AnyTiming},
+		{"any_timing", "write a script of the Go model, and name it under incident", spec.AnyTiming},
 		{"init", "edit the initial predicate instead", spec.Init != nil},
 		{"fairness", "put the fairness conditions in the SPECIFICATION, or write fair before a PlusCal process", spec.Fairness != ""},
 		{"liveness", "list the property under PROPERTY in the configuration", spec.Liveness != nil},

@@ -37,6 +37,9 @@ func (r *resolver) index() names.Index {
 // calls properties by their own names, not by aliases, and constants by those
 // that they have now.
 func (s *Suite) Resolve(spec *specfile.Spec) (*registry.Entry, error) {
+	if spec.Incident != "" {
+		return s.resolveIncident(spec)
+	}
 	if specfile.IsModule(spec.Model) {
 		return s.resolveModule(spec)
 	}

@@ -138,10 +138,14 @@ func (r reference) allows(path transition.Path) bool {
 	return len(prefixes) > 0
 }
 
-func TestAnyTimingAgreesWithReference(t *testing.T) {
+func TestAnyTimingAgreesWithReference(t *testing.T) { testScripts(t, 200) }
+
+func TestAnyTimingAgreesWithReferenceOnSomeScripts(t *testing.T) { testScripts(t, 30) }
+
+func testScripts(t *testing.T, n uint64) {
 	testtier.Long(t)
 	counts := map[string]int{}
-	for seed := range testtier.Pick[uint64](40, 200) {
+	for seed := range n {
 		head, steps := randomScript(t, rand.New(rand.NewPCG(182, seed)))
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			counts[compareWithReference(t, head, steps)]++
@@ -165,7 +169,7 @@ func compareWithReference(t *testing.T, head string, steps []string) (kind strin
 	own, _ := entry.EventsOf(job, *spec.Script())
 	job.Set["state_reduction"] = "on"
 	sys, _ := entry.System(job)
-	search := timing.Search{Schedule: own.Schedule, MaxStates: registry.MaxTimingStates}
+	search := timing.Search{Schedule: own.Schedule, MaxStates: job.TimingStates()}
 	for _, p := range out.Properties {
 		search.Properties = append(search.Properties, sys.Parts(p.Name)...)
 	}
