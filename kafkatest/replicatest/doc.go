@@ -24,9 +24,8 @@
 // A call to a broker arrives at once, late or never, whichever event has caused it, and so does its response.
 // The caller gets no [Timeout]. The next call to the same broker cancels the response to an earlier one.
 //
-// A broker's calls to the controller arrive in order
-// at any later time, and so do their responses. If either is lost, the broker gets a [Timeout].
-// A broker receives only the latest metadata, at any time.
+// A broker's calls to the controller arrive in order at any later time, and so do their responses.
+// If either is lost, the broker gets a [Timeout]. A broker receives only the latest metadata, at any time.
 //
 // A crash drops a broker's calls to other brokers, and all responses to it. Its calls to the controller
 // still arrive. The broker restarts only after its session has expired.
