@@ -108,6 +108,9 @@ func (c *showCommand) render(ctx context.Context, env *environment, format rende
 			return err
 		}
 	}
+	if format.Name == "svg" && !c.Minimize {
+		o.Outline = replay.Outline(loader, f, c.Trace)
+	}
 	if c.compares() {
 		if o.Comparison, err = replay.Compare(ctx, loader, f, c.Trace, c.As, false); err != nil {
 			return exit.Trace(c.Trace, err)

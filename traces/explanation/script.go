@@ -34,7 +34,7 @@ func (t *Trace) byCommand(commands []page.ScriptStep) []Step {
 		if first <= i {
 			number = fmt.Sprint(first, "-", i+1)
 		}
-		steps, first = append(steps, Step{Number: number, State: c.Actions, Title: cmp.Or(title, "no log changes")}), i+2
+		steps, first = append(steps, Step{Number: number, State: c.Actions, Title: cmp.Or(title, contrast.NoEffect)}), i+2
 	}
 	return steps
 }
@@ -51,7 +51,7 @@ func (t *Trace) byAction(commands []page.ScriptStep) []Step {
 		case to == from+1:
 			row.Number, row.Marks = t.Steps[to].Number, t.Steps[to].Marks
 		case to > from:
-			row.Number, row.Title = fmt.Sprint(from+1, "-", to), cmp.Or(row.Title, "no log changes")
+			row.Number, row.Title = fmt.Sprint(from+1, "-", to), cmp.Or(row.Title, contrast.NoEffect)
 		}
 		steps, from = append(steps, row), to
 	}
@@ -75,6 +75,11 @@ func describe(c page.ScriptStep, actions string) string {
 		title += ". "
 	}
 	return title + c.Note
+}
+
+// Summary describes the steps from first to last, as the table of a script does.
+func (t *Trace) Summary(first, last int) string {
+	return cmp.Or(t.actions(first-1, last), contrast.NoEffect)
 }
 
 // actions describes the actions between two states. Of several actions on logs, it names those that

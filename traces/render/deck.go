@@ -15,30 +15,38 @@ type Slide func(io.Writer) error
 
 // Deck returns a slide for each row of the table of o.Comparison. Without a comparison, it returns
 // a slide for the initial state and for each step. If o.Steps is set, it omits the slides outside that range.
+// Otherwise the steps of each command in o.Outline share a slide.
 func Deck(f *traces.File, o Options) (slides []Slide) {
 	add := func(d *drawing, row contrast.Row) {
 		if r := o.Steps; r == nil || row.To >= r.From && row.From <= r.Until {
 			slides = append(slides, func(w io.Writer) error { return newSlide(d, row).write(w) })
 		}
 	}
+	if o.Steps != nil {
+		o.Outline = nil
+	}
 	c := o.Comparison.Rewritten(oneLine)
 	if c == nil {
 		f, _ = f.Diagram() // A trace whose diagram fails is drawn with its variables.
 		f = f.Rewritten(oneLine)
-		d := newDrawingOf(f, nil, false, false)
+		d := newDrawingOf(f, nil, false, false, folding{})
 		d.markSteps(f, nil)
+		var rows []contrast.Row
 		for step := range f.States() {
-			add(d, d.rowOf(step))
+			rows = append(rows, d.rowOf(step))
+		}
+		for _, row := range newFolding(f, nil, o.Outline).apply(rows) {
+			add(d, row)
 		}
 		return slides
 	}
 	x := explanation.Compare(c)
 	addRows := func(runs *traces.Comparison, rows []contrast.Row) {
 		recovered := runs.Recovered()
-		d := newDrawingOf(recovered.File, recovered, false, false)
+		d := newDrawingOf(recovered.File, recovered, false, false, folding{})
 		d.markSteps(runs.File, runs)
 		d.recovers = true
-		for _, row := range rows {
+		for _, row := range newFolding(runs.File, runs, o.Outline).apply(rows) {
 			add(d, row)
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"mc/model/view"
 	"mc/traces"
 	"mc/traces/explanation"
+	"mc/traces/explanation/contrast"
 )
 
 // draw draws column i, at the origin.
@@ -218,6 +219,9 @@ func (d *drawing) otherHeading(c column) []tag {
 // otherTag returns the verdict or the mark of a step in the second run, if it has one.
 func (d *drawing) otherTag(c column) tag {
 	kind := d.table.Steps[c.to].Kind
+	if slices.ContainsFunc(d.table.Steps[c.from:c.to], func(s contrast.Step) bool { return s.Kind != kind }) {
+		kind = traces.Differs
+	}
 	switch {
 	case d.showsOutcome(c):
 		return d.outcome(d.c.Pairs[c.to].Frame.View)

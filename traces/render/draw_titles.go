@@ -19,9 +19,11 @@ func titleAt(line int) int { return 30 + 14*line }
 // titleLines are the title of a column; of steps taken together, the first's
 // and the last's.
 func (d *drawing) titleLines(c column) []string {
-	switch {
+	switch row, isFolded := d.folded[c]; {
 	case c.to == 0:
 		return nil
+	case isFolded:
+		return breakText(row.Event, d.chars(11.2), maxTitleLines)
 	case c.from < c.to:
 		n := d.chars(11.2)
 		return append(breakText(d.f.Title(c.from)+" …", n, maxTitleLines), breakText("… "+d.f.Title(c.to), n, maxTitleLines)...)
@@ -48,7 +50,11 @@ func (d *drawing) runLines(side int, c column) []tag {
 	if d.c == nil {
 		return nil
 	}
-	name, outcome := "under "+d.c.Label(side), d.rowOf(c.to).Outcomes[side]
+	row, isFolded := d.folded[c]
+	if !isFolded {
+		row = d.rowOf(c.to)
+	}
+	name, outcome := "under "+d.c.Label(side), row.Outcomes[side]
 	switch {
 	case d.timeline:
 		return d.tags("nt", outcome)

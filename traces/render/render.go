@@ -12,6 +12,7 @@ import (
 	"mc/model/view/stateview"
 	"mc/traces"
 	"mc/traces/explanation"
+	resultpage "mc/traces/explanation/page"
 	"mc/traces/render/itf"
 	"mc/traces/tell"
 )
@@ -49,6 +50,10 @@ type Options struct {
 
 	// Dir is the directory of a script, from which it names its TLA+ files. The default is the working directory.
 	Dir string
+
+	// Outline, if set, has the commands of the script that produced the trace. The format svg and a deck
+	// then fold the steps of each command, unless Steps is set.
+	Outline []resultpage.ScriptStep
 
 	// Steps, if set, selects the steps that the format svg draws. A single step becomes a 16:9 slide.
 	Steps *stateview.Range

@@ -82,6 +82,10 @@ func newSlide(d *drawing, row contrast.Row) *slide {
 		own.heading = "Under " + d.c.Label(0)
 		s.panels = []panel{own, s.otherPanel(c)}
 		s.describe(row)
+	case row.From < row.To:
+		own = panel{heading: "After", tag: d.tag(column{row.From, step}), was: d.f.Frame(row.From - 1).View, is: own.is}
+		own.grid = s.ledger(step).Grid(own.was, own.is)
+		s.panels = []panel{s.earlierPanel(row.From), own}
 	case step > 0:
 		own.heading, s.caption, own.caption = "After", own.caption, ""
 		s.panels = []panel{s.earlierPanel(step), own}
@@ -152,11 +156,17 @@ func (s *slide) isNoise(v model.View, lane, field string) bool {
 
 // earlierPanel returns the state before a step, without the changes of the previous step.
 func (s *slide) earlierPanel(step int) panel {
-	view, ledger := s.f.Frame(step-1).View, &stateview.Ledger{}
-	for i := 0; i < step && s.logs; i++ {
+	view := s.f.Frame(step - 1).View
+	return panel{heading: "Before", was: view, is: view, grid: s.ledger(step-1).Grid(view, view)}
+}
+
+// ledger returns the records that are committed up to a step.
+func (s *slide) ledger(step int) *stateview.Ledger {
+	ledger := &stateview.Ledger{}
+	for i := 0; i <= step && s.logs; i++ {
 		ledger.Add(s.f.Frame(i).View)
 	}
-	return panel{heading: "Before", was: view, is: view, grid: ledger.Grid(view, view)}
+	return ledger
 }
 
 // otherPanel returns the result of a step in the second run.

@@ -23,7 +23,7 @@ const leastColumns = 3
 // what the signs mean.
 func renderSVG(w io.Writer, f *traces.File, o Options) error {
 	played, c := playedOut(f, o.Comparison)
-	d := newDrawingOf(played, c, false, o.Steps == nil && !lacksValues(f))
+	d := newDrawingOf(played, c, false, o.Steps == nil && !lacksValues(f), newFolding(f, o.Comparison, o.Outline))
 	d.markSteps(f, o.Comparison)
 	sentences := explanationOf(f, o.Comparison)
 	if r := o.Steps; r != nil {

@@ -10,12 +10,22 @@ import (
 
 	"mc/model"
 	"mc/model/view"
+	"mc/model/view/notes"
 	"mc/traces"
 )
 
 // Appends returns clauses on the records that the replicas gain between two states.
 func Appends(before, after model.View) []string {
 	return byReplicas(after, "appends", "append", func(l model.Lane) string { return appended(view.Lane(before, l.Name), l) })
+}
+
+// NoEffect describes steps that change no log and no role.
+const NoEffect = "no log changes"
+
+// NetEffect describes the changes of the roles and the logs between two states of a run.
+func NetEffect(n notes.Notes, before, after model.View) string {
+	e := newRun(n, before).advance(after)
+	return cmp.Or(strings.Join(slices.Concat(e.all, Appends(before, after)), "; "), NoEffect)
 }
 
 // byReplicas returns a clause for each group of replicas for which records returns the same text, except "".
