@@ -68,7 +68,7 @@ func newCheckPrinter(env *environment, c *checkCommand, loader *load.Loader, b *
 	}
 	p.ci = cireport.NewResults(b.Targets)
 	p.firstWithError = map[string]string{}
-	p.proofTraces = proofTraces{traceOutput: traceOutput(c.Output), env: env, loader: loader}
+	p.proofTraces = proofTraces{traceOutput: traceOutput(c.Output), env: env, loader: loader, full: c.Full}
 	return p
 }
 

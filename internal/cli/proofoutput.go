@@ -25,6 +25,7 @@ type proofTraces struct {
 	traceOutput
 	env    *environment
 	loader *load.Loader
+	full   bool // a directory receives every failure, and not only the first
 	saved  bool // a trace has been written
 }
 
@@ -45,19 +46,20 @@ func (t *proofTraces) save(r *prove.Report) error {
 		return exit.IO(err)
 	}
 	defer series.Discard()
-	for i := range r.Failures {
-		if err := t.write(r, i, path(i+1), series.Write); err != nil {
+	failures := 0
+	for ; failures < len(r.Failures) && (t.full || series.Len() == 0); failures++ {
+		if err := t.write(r, failures, path(failures+1), series.Write); err != nil {
 			return exit.IO(err)
 		}
 	}
-	if file := path(len(r.Failures) + 1); r.Counterexample != nil {
+	if file := path(failures + 1); r.Counterexample != nil {
 		if err := series.Write(file, traceWriter(file, r.Counterexample, "", formatOf(file).Name, renderOptions(""))); err != nil {
 			return exit.IO(err)
 		}
 		r.Search.Trace = file
 	}
 	if r.Code != judge.OK && series.Len() == 0 {
-		notifyKept(t.loader, series.Earlier()...)
+		notifyKept(t.loader, r.Spec, series.Earlier()...)
 		return nil
 	}
 	if err := series.Commit(); err != nil {

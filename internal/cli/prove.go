@@ -124,7 +124,7 @@ func (c *proveCommand) Run(env *environment) error {
 	req.Print = env.printToStdout()
 	req.Select = func(specs []*specfile.Spec) ([]*specfile.Spec, error) { return p.selectSpecs(ctx, specs) }
 	p.loader = env.loader(req)
-	p.traces = proofTraces{traceOutput: traceOutput(c.Output), env: env, loader: p.loader}
+	p.traces = proofTraces{traceOutput: traceOutput(c.Output), env: env, loader: p.loader, full: c.Full}
 	var err error
 	if p.Selection, err = p.loader.Specs(ctx); err != nil {
 		return env.reportLoadError(c.Report, err)

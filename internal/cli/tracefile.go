@@ -83,6 +83,9 @@ func (o traceOutput) saveReport(ctx context.Context, env *environment, l *load.L
 	if format.Compares {
 		options.Comparison = replay.WithFix(ctx, l, f)
 	}
+	if script := r.Outcome.Script; script != nil && script.Outline != nil && f.Source == nil {
+		options.Outline = script.Outline.Steps
+	}
 	if err := env.saveTrace(string(o), f, "", format.Name, options); err != nil {
 		return err // The file may still hold an earlier trace, so the report must not name it.
 	}
@@ -98,7 +101,7 @@ func (o traceOutput) saveFailure(ctx context.Context, l *load.Loader, name strin
 	}
 	paths := []string{strings.TrimSuffix(trace, ".json") + ".html", trace}
 	if f == nil && !passed {
-		notifyKept(l, paths...)
+		notifyKept(l, name, paths...)
 		return "", nil
 	}
 	if f == nil {
@@ -137,12 +140,17 @@ func removeTraces(l *load.Loader, files []string) error {
 
 // notifyRemoved names the files of an earlier run that mc has removed.
 func notifyRemoved(notify func(string), files []string) {
-	switch n := len(files); {
-	case n > 2:
-		notify(fmt.Sprintf("removed %d files from %s to %s, left by an earlier run", n, files[0], files[n-1]))
-	case n > 0:
-		notify("removed " + strings.Join(files, " and ") + ", left by an earlier run")
+	if len(files) > 0 {
+		notify("removed " + listFiles(files) + ", left by an earlier run")
 	}
+}
+
+// listFiles names at most two files.
+func listFiles(files []string) string {
+	if n := len(files); n > 2 {
+		return fmt.Sprintf("%d files from %s to %s", n, files[0], files[n-1])
+	}
+	return strings.Join(files, " and ")
 }
 
 // saveError writes the trace that leads to an evaluation error, if err has one.
@@ -170,7 +178,7 @@ func (o traceOutput) removeStale(env *environment, l *load.Loader, passed bool) 
 		l.Notifyf("the check produced no trace, so nothing was written to %s", o.shown())
 		return nil
 	}
-	if !passed && notifyKept(l, string(o)) {
+	if !passed && notifyKept(l, "the check", string(o)) {
 		return nil
 	}
 	if regression.IsKept(string(o)) && filetree.Existing(string(o)) != "" {
@@ -193,11 +201,11 @@ func (o traceOutput) removeStale(env *environment, l *load.Loader, passed bool) 
 	return nil
 }
 
-// notifyKept names those of the files that hold an earlier run's trace, and reports whether there are any.
-func notifyKept(l *load.Loader, files ...string) bool {
+// notifyKept names those of the files that hold an earlier run's trace, and reports whether there are any. The subject has produced no trace.
+func notifyKept(l *load.Loader, subject string, files ...string) bool {
 	kept := slices.DeleteFunc(slices.Clone(files), func(file string) bool { return !ownfile.Trace.Matches(file) })
 	if len(kept) > 0 {
-		l.Notifyf("the check produced no trace, but did not pass in full; kept %s, left by an earlier run", strings.Join(kept, " and "))
+		l.Notifyf("%s produced no trace, but did not pass in full; kept %s, left by an earlier run", subject, listFiles(kept))
 	}
 	return len(kept) > 0
 }

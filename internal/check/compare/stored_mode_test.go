@@ -120,7 +120,7 @@ func TestModeKeyMeansTheFlag(t *testing.T) {
 			t.Errorf("%s: the key gives %q %v, and the flag gives %q %v", selector, key.Spec.Mode, key.Constants, flag.Spec.Mode, flag.Constants)
 		}
 	}
-	mc(t, "check -q s.yaml --mode elr", judge.OK, `^elr mode: `)
+	mc(t, "check -q s.yaml --mode elr", judge.OK, `^s in elr mode: `)
 	for _, selector := range []string{"--release kip-966", "--set generation=kip-966"} { // The modes use this version too.
 		if out := mc(t, "check -q s.yaml --max-states 10 "+selector, judge.Inconclusive); strings.Contains(out, "epoch mode") {
 			t.Errorf("%s does not replace the mode:\n%s", selector, out)

@@ -5,6 +5,7 @@ package load
 import (
 	"context"
 	"slices"
+	"strconv"
 	"strings"
 
 	"mc/internal/base/collect"
@@ -65,10 +66,21 @@ func (l *Loader) resolveScenario(ctx context.Context, t *Target, c *modes.Catalo
 	}
 	t.selectGuarantees(unresolved) // The scenario of a starter spec is known only now.
 	t.Scenario.Changes = changes(c, entry, standard.Constants(), t.Job.Set)
+	t.Scenario.Raised = raised(t.Scenario.Changes, modes.Values(entry, standard.Constants()))
 	for _, action := range t.Job.Without {
 		t.Scenario.Changes = append(t.Scenario.Changes, "no "+action)
 	}
 	return nil
+}
+
+// raised returns the changes that may add states: all but those that lower a number or turn something off.
+func raised(changes []string, standard map[string]string) []string {
+	return slices.DeleteFunc(slices.Clone(changes), func(change string) bool {
+		name, value, _ := strings.Cut(change, "=")
+		now, errNow := strconv.Atoi(value)
+		before, errBefore := strconv.Atoi(standard[name])
+		return value == "off" || errNow == nil && errBefore == nil && now < before
+	})
 }
 
 // changes lists the constants that either set names, and whose value in the second one differs.

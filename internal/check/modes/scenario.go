@@ -27,6 +27,7 @@ type Scenario struct {
 
 	Given   map[string]int // the values that the user chose
 	Changes []string       // NAME=VALUE for each constant that differs from those of Spec
+	Raised  []string       // those of Changes that raise a number or turn something on
 
 	prefix string // precedes the name of an option
 }

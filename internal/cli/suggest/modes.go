@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"mc/explorer"
+	"mc/internal/base/english"
 	"mc/internal/check/compare"
 	"mc/internal/check/diagnose"
 	"mc/internal/check/modes"
@@ -178,21 +179,40 @@ func incomplete(t compare.Table, interrupted bool) (text string) {
 	} else if constraints := constraintsOf(first); !t.Complete() && constraints != nil {
 		text = "A search left out states. Remove " + strings.Join(constraints, " and ") + " from the configuration, and raise any limit that you gave.\n"
 	} else if t.Stopped() {
-		var flags []string
-		for _, p := range first.Catalog.Parameters {
-			if p.AtMost == "" && first.Values[p.Name] > p.Min {
-				flags = append(flags, "--"+p.Name)
-			}
-		}
 		text = "A search stopped early. Raise its limit: --max-states, --memory or --timeout.\n"
 		atDepth := func(r explorer.Reason) bool { return r.Kind == explorer.MaxDepth }
 		if first.Report != nil && slices.ContainsFunc(first.Report.Outcome.Cut.Reasons, atDepth) {
 			text = "A search stopped early. Raise or remove --max-depth.\n"
-		} else if flags != nil {
-			text += "For a smaller search, lower " + strings.Join(flags, " or ") + ".\n"
+		} else {
+			text += smallerSearch(first.Scenario)
 		}
 	}
 	return text
+}
+
+// smallerSearch returns a line with the settings that the user has added or raised. If there are none, it has every size that can be lower.
+func smallerSearch(s *modes.Scenario) string {
+	var flags, raised, remedies []string
+	for _, p := range s.Catalog.Parameters {
+		if n := s.Values[p.Name]; p.AtMost == "" && n > p.Min {
+			if flags = append(flags, "--"+p.Name); n > p.Default {
+				raised = append(raised, "--"+p.Name)
+			}
+		}
+	}
+	if len(s.Raised) > 0 {
+		remedies = []string{"remove " + english.List(s.Raised, "and")}
+	}
+	if len(s.Raised)+len(raised) > 0 {
+		flags = raised
+	}
+	if flags != nil {
+		remedies = append(remedies, "lower "+english.List(flags, "or"))
+	}
+	if remedies == nil {
+		return ""
+	}
+	return "For a smaller search, " + strings.Join(remedies, ", or ") + ".\n"
 }
 
 // constraintsOf returns the constraints in the configuration of a cell's module.

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"unicode/utf16"
+
+	"mc/internal/report/judge"
 )
 
 // maxAnnotation is the number of characters of a message that GitHub's runner keeps.
@@ -15,6 +17,9 @@ const maxAnnotation = 4096
 // https://docs.github.com/actions, "Workflow commands".
 func annotations(w io.Writer, s *Suite) error {
 	for _, c := range oncePerFailure(s.findings()) {
+		if c.omission == judge.SkippedFairness { // It can hide no violation, and nearly every liveness check has it.
+			continue
+		}
 		level, place := "error", ""
 		if c.isHarmless {
 			level = "notice"
