@@ -35,6 +35,7 @@ type compareCommand struct {
 	Mode    []string `placeholder:"MODE" help:"Show a column for this mode. Repeatable. ${modes}."`
 	Release []string `placeholder:"RELEASE" help:"Show a column for this release, with its known bugs. Repeatable."`
 	parameterFlags
+	Set   []string `sep:"none" placeholder:"NAME=VALUE" help:"Change a constant or a Kafka setting in every cell, such as fsync_each_write=on. Repeatable."`
 	Never []string `sep:"none" placeholder:"PREDICATE" help:"Check that PREDICATE is never true, in place of the guarantees. To give it a name, write 'NAME: PREDICATE'. For the syntax, run mc help predicates. Repeatable."`
 
 	EventuallyAlways []string `sep:"none" placeholder:"PREDICATE" help:"Check that PREDICATE becomes true and stays true once the faults stop, in place of the guarantees. Repeatable."`
@@ -57,7 +58,7 @@ type compareCommand struct {
 func (c *compareCommand) Help() string {
 	return "Each cell of the table is one mc check --mode. Above three replicas, a theorem answers the cells that it covers. " +
 		"If you name a fault, the table has only that row. For releases, mc shows which fixes each one needs. " +
-		"With --never or --eventually-always, mc searches every cell for your own property; these flags apply only to modes."
+		"With --never or --eventually-always, mc searches every cell for your own property; these flags and --set apply only to modes."
 }
 
 func (c *compareCommand) outputs() suiteOutputs {
@@ -138,7 +139,11 @@ func (c *compareCommand) load(ctx context.Context, env *environment, host load.H
 			return nil, err
 		}
 		table.SetPredicates(c.predicates())
-		return table, table.Load(ctx, host, search)
+		planned := table[0][0].Scenario
+		if err := table.Load(ctx, host, search); err != nil {
+			return nil, err
+		}
+		return table, refuseSetOfFault(planned, table[0][0].Scenario)
 	case missing != nil:
 		return nil, missing
 	case len(modules) > 1:
@@ -158,10 +163,20 @@ func (c *compareCommand) load(ctx context.Context, env *environment, host load.H
 }
 
 func (c *compareCommand) predicates() load.Overrides {
-	return load.Overrides{Never: c.Never, EventuallyAlways: c.EventuallyAlways, Fairness: c.Fairness}
+	return load.Overrides{Set: c.Set, Never: c.Never, EventuallyAlways: c.EventuallyAlways, Fairness: c.Fairness}
 }
 
-// validatePredicates refuses predicates for anything but the modes of the built-in model.
+// refuseSetOfFault refuses a --set that has replaced the faults of a row.
+func refuseSetOfFault(planned, loaded *modes.Scenario) error {
+	for _, p := range planned.Catalog.Parameters {
+		if p.Fault && planned.Values[p.Name] != loaded.Values[p.Name] {
+			return usage("--set cannot change %s, which the rows of the table determine; use --%s", p.Constant, p.Name)
+		}
+	}
+	return nil
+}
+
+// validatePredicates refuses predicates and changed constants for anything but the modes of the built-in model.
 func (c *compareCommand) validatePredicates(modules []string, columns []modes.Question) error {
 	flag := "--never"
 	switch {
@@ -169,8 +184,14 @@ func (c *compareCommand) validatePredicates(modules []string, columns []modes.Qu
 		flag = "--eventually-always"
 	case c.Fairness != "":
 		return usage("--fairness applies only to a progress claim; add --eventually-always PREDICATE")
-	case len(c.Never) == 0:
+	case len(c.Never) > 0:
+	case len(c.Set) == 0:
 		return nil
+	case len(modules) > 0:
+		return usage("--set compares only the modes of the built-in model; for a module, change its configuration, or run %s %s",
+			suggest.Command("check", modules[0]), suggest.Flags(c.predicates()))
+	default:
+		flag = "--set"
 	}
 	if len(modules) > 0 {
 		return usage("%s compares only the modes of the built-in model; for a module, write a TLA+ expression and run %s",

@@ -59,7 +59,7 @@ type proveCommand struct {
 	Output  string   `short:"o" placeholder:"FILE" help:"Write the first failure to FILE as a trace; the extension (.json, .html, ...) selects the format. If FILE is a directory or ends in a slash, mc writes a trace there for each failure, and one for a counterexample from an initial state."`
 	SMTLIB  string   `name:"smtlib" placeholder:"DIR" help:"Write the queries of the proof without bounds to DIR as SMT-LIB scripts, which another solver can check."`
 	Quiet   bool     `short:"q" help:"Do not print progress on standard error."`
-	Full    bool     `help:"Print the state and the step of every failure."`
+	Full    bool     `help:"Print the state and the step of every failure, and save each one if -o names a directory."`
 	Verbose bool     `short:"v" help:"Also print a row for each lemma, the constants of a theorem, the symmetry that was used, and the time."`
 }
 

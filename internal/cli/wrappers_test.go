@@ -46,3 +46,18 @@ func TestProofNamesTheActionBesideAnUpdate(t *testing.T) {
 	out, _ := runLine(t, judge.Safety, "prove -q Tank.tla --invariant Level --check Level")
 	wantText(t, out, "Drain")
 }
+
+func TestFailedProofSavesItsFirstFailure(t *testing.T) {
+	testtier.Long(t)
+	enterTank(t)
+	const prove = `prove -q Tank.tla --invariant level\in{0} --invariant peak\in{0} --invariant alarm\in{FALSE} --check none -o traces/`
+	for _, c := range []struct {
+		flags string
+		files int
+	}{{" --full", 3}, {"", 2}} { // The last file is the counterexample of the search.
+		runLine(t, judge.Safety, prove+c.flags)
+		if files, _ := os.ReadDir("traces"); len(files) != c.files {
+			t.Errorf("%q saves %v, want %d files", c.flags, files, c.files)
+		}
+	}
+}

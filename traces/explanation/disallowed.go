@@ -22,6 +22,7 @@ import (
 // Limits on the details of an explanation.
 const (
 	maxDescribed   = 5  // steps
+	maxReasons     = 2  // for the disallowed steps of an edit; a copy with more is a redesign
 	maxDefinitions = 4  // of one step
 	maxEdits       = 2  // of one definition
 	maxValues      = 6  // of one step
@@ -34,6 +35,11 @@ type Disallowed struct {
 	Steps []int  // 0 is the initial state, and the step after the last one closes the cycle
 
 	Untested bool // Steps is empty because the test has no result
+
+	// details counts the paragraphs after the first that describe the steps.
+	details int
+	// isRedesign says that most of the steps are probably intended, so no step has a mark, and a short layout omits the details.
+	isRedesign bool
 
 	// Paragraphs describe the steps, or say that there are none, or why mc could not test them.
 	Paragraphs []string
@@ -56,6 +62,7 @@ func (t *Trace) explainEdits(r *stepcheck.Result) {
 	const original = "the original"
 	stall := t.Cause.Text
 	t.Cause, t.Disallowed = cause.Cause{}, disallowed(t.File, r, "your copy", original)
+	t.Disallowed.isRedesign = t.Disallowed.details > maxReasons
 	if onlyLacksSteps := len(r.Disallowed) == 0 && len(r.Lacking) > 0; onlyLacksSteps && t.File.Loop != nil && stall != "" {
 		t.Disallowed.Paragraphs = slices.Insert(t.Disallowed.Paragraphs, 0, stall) // It says what never happens.
 	}
@@ -88,6 +95,7 @@ func disallowed(f *traces.File, r *stepcheck.Result, own, other string) *Disallo
 	default:
 		out.Paragraphs = []string{sentences(fmt.Sprintf("%s does not allow %s.", sentenceStart(other), stepList(out.Steps)), scopeOf(r))}
 		out.Paragraphs = append(out.Paragraphs, w.refusals(r.Disallowed[:min(len(r.Disallowed), maxDescribed)])...)
+		out.details = len(out.Paragraphs) - 1
 	}
 	for _, d := range r.Lacking {
 		out.Paragraphs = append(out.Paragraphs, w.lack(d))

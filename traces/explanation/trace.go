@@ -135,7 +135,7 @@ func (t *Trace) Blame(step int) string {
 	switch {
 	case step > 0 && step == t.Cause.Step:
 		return MarkCause
-	case t.Disallowed.Has(step):
+	case t.Disallowed.Has(step) && !t.Disallowed.isRedesign:
 		return t.Disallowed.Mark()
 	}
 	return ""
@@ -171,8 +171,13 @@ func (t *Trace) RemainingLine() string {
 
 // SplitConclusion divides [Trace.Conclusion] for a layout that prints it after the steps.
 // The cause of a stall precedes them, because it describes the state in which the system is stuck.
+// The result omits the differences of a redesign from the original.
 func (t *Trace) SplitConclusion() (before, after []string) {
 	after = t.Conclusion()
+	if d := t.Disallowed; d != nil && d.isRedesign {
+		first := slices.Index(after, d.Paragraphs[0])
+		after = slices.Replace(after, first, first+1+d.details, d.Paragraphs[0]+" The full trace explains those differences.")
+	}
 	if isLiveness(t.File) && t.Cause.Text != "" && after[0] == t.Cause.String() {
 		return after[:1], after[1:]
 	}

@@ -43,7 +43,7 @@ type Cell struct {
 	proved  bool         // Table.Prove has checked that theorem
 	uncited string       // if set, the sentence that says why the theorem about the cell does not apply
 
-	// Predicates has the predicates and the fairness of Table.SetPredicates, as the user wrote them.
+	// Predicates has the predicates, the fairness and the changed constants of Table.SetPredicates, as the user wrote them.
 	Predicates load.Overrides
 
 	// Table.LoadModule sets these fields.

@@ -113,9 +113,11 @@ func (p *printer) withOriginal(e entry, c *Cell, g modes.Guarantee) entry {
 		return e
 	}
 	was, now := c.Original.Result(g), c.Result(g)
+	notes := len(p.notes)
 	switch before := p.result(c.Original, was); {
 	case before.text == e.text:
 	case was.Trace != nil && now.Trace != nil:
+		p.notes = p.notes[:notes] // The entry has only the length of the original's trace, and none of its footnotes.
 		e.text = strings.Replace(e.text, "(", fmt.Sprintf("(%d => ", len(was.Trace.Steps)), 1)
 	default:
 		e.text = before.text + " => " + e.text

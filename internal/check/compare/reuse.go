@@ -12,7 +12,9 @@ import (
 )
 
 // sharesVerdicts reports whether the output needs nothing from the cell's own search.
-func (c *Cell) sharesVerdicts() bool { return c.VerdictsOnly && c.Module == "" && !c.HasPredicates() }
+func (c *Cell) sharesVerdicts() bool {
+	return c.VerdictsOnly && c.Module == "" && !c.HasPredicates() && len(c.Predicates.Set) == 0
+}
 
 // inOrderOfSearch is Searches, except that a cell comes last if the expected pass of another cell would contain it.
 // Under a time limit, that larger search may not finish, so the rows keep their order.

@@ -156,6 +156,9 @@ func (t Table) Text(style report.Style) string {
 		p.Wrap("", t.changes())
 	}
 	p.Wrap("", first.question()+" with "+english.List(usual.Sizes(), "and")+"?")
+	if set := first.Predicates.Set; len(set) > 0 {
+		p.Wrap("", "Changed: "+term.Visible(strings.Join(set, ", ")))
+	}
 	var sections []section
 	var weakened []modes.Guarantee
 	for _, g := range first.Guarantees() {

@@ -159,6 +159,18 @@ func TestDesignsApply(t *testing.T) {
 	}
 }
 
+func TestFailureOfARedesignIsShort(t *testing.T) {
+	testtier.Long(t)
+	project(t, "")
+	edit(t, module, designs["a quorum elects the longest log"].edits...)
+	out := mc(t, "check -q "+module+" --set PreferredElections=TRUE --set MaxRecords=2 --set MaxLagTimeouts=0 --set MaxPowerFailures=0"+
+		" --check CommittedNeverLost -o t.json", judge.Safety, "The original does not allow steps .* The full trace explains")
+	if strings.Contains(out, "not in the original") || strings.Contains(out, "nearest outcome") {
+		t.Errorf("the result blames the steps of the redesign:\n%s", out)
+	}
+	mc(t, "show t.json", judge.OK, "nearest outcome")
+}
+
 // TestSuiteJudgesDesigns belongs to the area designs of .ci/full. It drops the controls, because a redesign may fix their bugs.
 func TestSuiteJudgesDesigns(t *testing.T) {
 	testtier.FullOnly(t)

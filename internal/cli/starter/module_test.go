@@ -397,9 +397,9 @@ func TestSkippedFairnessIsNoWarning(t *testing.T) {
 	testtier.Long(t)
 	smallProject(t)
 	out := mc(t, "check -q specs/tla-safety-rules.yaml specs/tla-recovery.yaml --set Replicas={b1,b2} --set MaxRecords=1 --set MaxFences=1 --report github",
-		judge.OK, `2 specs, all as expected; [\d.]+s`, "::notice [^ ]*skipped-fairness")
-	if strings.Contains(out, "warning") {
-		t.Errorf("unexpected warning\n%s", out)
+		judge.OK, `2 specs, all as expected; [\d.]+s`)
+	if strings.Contains(out, "warning") || strings.Contains(out, "skipped-fairness") {
+		t.Errorf("unexpected warning or notice\n%s", out)
 	}
 }
 

@@ -124,8 +124,8 @@ func afterPredicates(t compare.Table, verbose bool) (text string) {
 	if text = cells[0].Catalog.Caveat + ".\n"; !verbose {
 		text += "Add -v for the other bounds.\n"
 	}
-	if i := slices.IndexFunc(cells, (*compare.Cell).LacksSetting); i >= 0 {
-		text += "To change a setting, add --set to the check of a cell: " + CheckCell(cells[i]) + "\n"
+	if slices.ContainsFunc(cells, (*compare.Cell).LacksSetting) {
+		text += "To change a setting, add --set NAME=VALUE.\n"
 	}
 	return text + Example(t)
 }
