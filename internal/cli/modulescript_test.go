@@ -72,6 +72,29 @@ func TestScriptsOfModules(t *testing.T) {
 	}
 }
 
+func TestScriptRunsOnAnAlgorithmAndItsEditedTranslation(t *testing.T) {
+	workspace(t, map[string]string{"P.cfg": "SPECIFICATION Spec\nINVARIANT Low\n", "p.yaml": "name: p\nmodel: P.tla\nsteps: [do A]\n", "P.tla": `---- MODULE P ----
+EXTENDS Integers
+(* --algorithm p
+variable x = 0;
+begin A: x := x + 1;
+end algorithm; *)
+\* BEGIN TRANSLATION
+VARIABLES x, pc
+vars == <<x, pc>>
+Init == x = 0 /\ pc = "A"
+A == pc = "A" /\ x' = x + 5 /\ pc' = "Done"
+Terminating == pc = "Done" /\ UNCHANGED vars
+Next == A \/ Terminating
+Spec == Init /\ [][Next]_vars
+\* END TRANSLATION
+Low == x < 3
+====
+`})
+	out, _ := runLine(t, judge.Inconclusive, "check -q p.yaml")
+	wantText(t, flat(out), "different results")
+}
+
 // An automaton has the states 0 to 5, of which the last violates the invariant.
 type automaton struct {
 	starts []int

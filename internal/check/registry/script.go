@@ -46,6 +46,15 @@ func (e *Entry) ScriptDefaults(sc schedule.Script) map[string]string {
 
 // Play carries a script out and evaluates the properties along its run.
 func (e *Entry) Play(job Job, sc schedule.Script) (*report.Outcome, error) {
+	out, err := e.playOneSide(job, sc)
+	if e.ambiguity() == nil {
+		return out, err
+	}
+	return withOtherSide(e, searchedSide(out, err), func(other *Entry) side[report.Outcome] { return searchedSide(other.playOneSide(job, sc)) })
+}
+
+// playOneSide is Play for one reading of the model.
+func (e *Entry) playOneSide(job Job, sc schedule.Script) (*report.Outcome, error) {
 	p, err := e.play(job, sc)
 	if p == nil {
 		return nil, err
