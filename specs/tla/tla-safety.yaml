@@ -15,8 +15,6 @@ grid:
   - {Replicas: "{b1, b2}", MaxLagTimeouts: 1, MaxFences: 1, MaxUnfences: 1, MaxPowerFailures: 1}
   # A leader is elected again before it learns that it was deposed (KIP-320).
   - {MaxFences: 3}
-  # A majority of three brokers holds conflicting logs, which a quorum design must tell apart.
-  - {MaxRecords: 2, MaxFences: 3}
   # Logs have records of three leader epochs (KIP-279).
   - {Replicas: "{b1, b2}", MinIsr: 1, MaxRecords: 3, MaxFences: 3}
   # A rule that counts replicas can be safe up to three brokers.
@@ -33,6 +31,8 @@ grid:
   - {MaxLagTimeouts: 1, MaxFences: 1, MaxPowerFailures: 1}
   # An election chooses among three logs that conflict.
   - {MinIsr: 1, MaxRecords: 2, MaxCrashes: 3}
+  # A majority of three brokers holds conflicting logs, which a quorum design must tell apart.
+  - {MaxRecords: 2, MaxFences: 3}
 # Each control turns on a known bug, which some row must detect. A module that does less, such as one that
 # never commits, hides these bugs. If your change is meant to fix one of them, delete that control.
 controls:
