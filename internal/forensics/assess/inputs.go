@@ -78,6 +78,7 @@ func (k *Know) groupSetup(cluster *kafkaconfig.Cluster, group kafkaconfig.Group)
 		s.Sources[releaseKey] = Source{cluster.Release.From, cluster.Release.Assumed}
 	}
 	s.Topics, s.target, s.unknown = group.Topics, group.Target, group.Unknown
+	s.minISRMayBeHigher = group.MinISRMayBeHigher
 	s.warnOfInput(cluster.Warnings...)
 	return s, nil
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"mc/internal/base/collect"
+	"mc/internal/forensics/kafkaconfig"
 	"mc/internal/report/judge"
 	"mc/model"
 )
@@ -98,12 +99,13 @@ func (o Outcome) Code() judge.Code {
 	return judge.Check(judge.Result{Properties: []judge.Property{p}, Limited: o == LacksInput || o == Stopped}, judge.Options{}).Code
 }
 
-// severity returns the worst finding of one setup.
-func (s *search) severity() severity {
+// severity returns the worst finding of one setup, without the losses that the excluded settings alone avoid.
+func (s *search) severity(excluded ...Setting) severity {
 	worst := noLoss
 	for _, f := range s.risks {
 		switch {
 		case !f.Loss || !s.found(f) || s.redundant(f):
+		case len(f.avoidedBy) == 1 && slices.ContainsFunc(excluded, func(one Setting) bool { return one.controls(f.avoidedBy) }):
 		case f.Avoidable:
 			worst = avoidableLoss
 		default:
@@ -135,8 +137,18 @@ func (s *search) decide() error {
 			s.stop(other.answer.Limit)
 		}
 	}
-	if threshold := s.FailOn.threshold(); a.severity < threshold && worst >= threshold {
+	threshold := s.FailOn.threshold()
+	if a.severity < threshold && worst >= threshold {
 		a.Unknown = append(a.Unknown, s.setup.asked.Names[0])
+	}
+	if s.setup.minISRMayBeHigher && worst >= threshold {
+		minISR := s.Settings[slices.IndexFunc(s.Settings, func(one Setting) bool { return one.Names[0] == kafkaconfig.MinISR })]
+		for _, side := range append(s.others, s) {
+			a.severity = min(a.severity, side.severity(minISR))
+		}
+		if a.severity < threshold {
+			a.Unknown = collect.AppendNew(a.Unknown, kafkaconfig.MinISR)
+		}
 	}
 	return nil
 }

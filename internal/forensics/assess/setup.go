@@ -38,8 +38,9 @@ type Setup struct {
 	inputWarnings  []string // the Warnings that still apply after a setting changes
 	tooFewReplicas bool     // the first of Problems is a replication factor below min.insync.replicas
 
-	target  kafkaconfig.Target // where the topics get their settings
-	unknown []string           // see kafkaconfig.Group
+	target            kafkaconfig.Target // where the topics get their settings
+	unknown           []string           // see kafkaconfig.Group
+	minISRMayBeHigher bool               // see kafkaconfig.Group
 
 	asked  *Setting          // that nobody gave, and both values of which matter
 	choice *Setting          // whose value was chosen in place of one that nobody gave

@@ -90,7 +90,7 @@ Kafka 2.8 to 3.9 support both controller modes. For these releases, the first ru
 
 ## Defaults
 
-If your files omit a setting, mc uses the default from the table below. The replication factor is an exception. If your files contain no broker configuration and no replication factor, mc searches with 3 replicas, but the factor is unknown, so the assessment cannot pass. The default of ~acks~ applies only if you pass a file with ~producer~ in its name; otherwise mc assumes ~acks=all~.
+If your files omit a setting, mc uses the default from the table below. The replication factor is an exception. If your files contain no broker configuration and no replication factor, mc searches with 3 replicas, but the factor is unknown, so the assessment cannot pass. If your files declare a topic but show no brokers, a loss that only the default ~min.insync.replicas~ allows gives an unknown result. The default of ~acks~ applies only if you pass a file with ~producer~ in its name; otherwise mc assumes ~acks=all~.
 
 If you pass no files, mc [assumes](assess.md#settings) ~replication.factor=3~, ~min.insync.replicas=2~ and ~acks=all~. For ~unclean.leader.election.enable~, mc uses the default of your Kafka release, whether or not you pass files.
 

@@ -61,6 +61,8 @@ type Group struct {
 
 	// Unknown names the settings that may be less safe than Settings says, as an argument spells them.
 	Unknown []string
+	// MinISRMayBeHigher says that the topics inherit min.insync.replicas from brokers that the input omits.
+	MinISRMayBeHigher bool
 }
 
 // Value is the value of a setting and its source.

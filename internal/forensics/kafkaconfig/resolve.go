@@ -48,6 +48,9 @@ func (r *reader) resolve() (*Cluster, error) {
 			r.checkBrokerCount(name, "no write to "+name+" can succeed", Factor, factor)
 		}
 		g := r.group(c, topic.name, settings)
+		isDeclared := topic.definition != "" && !topic.existing
+		isGuess := isDeclared && settings[MinISR].From == KafkaDefault && !r.sawBroker && r.platform == nil
+		g.MinISRMayBeHigher = isGuess && (g.MinISRMayBeHigher || len(g.Topics) == 1)
 		g.Unknown = collect.AppendNew(g.Unknown, unknown...)
 		r.addToTarget(&g.Target, topic, cmp.Or(settings[Factor], Value{Text: r.overridden[Factor]}))
 	}

@@ -44,7 +44,7 @@ type Plan struct {
 	Health  Health
 
 	Replicas    int      // the number that existing topics need, or 0
-	ShortTopics []string // topics that are known to have fewer replicas
+	ShortTopics []string // topics that may have fewer replicas
 	AllTopics   bool     // topics that the input omits need the replicas too
 
 	MetadataUpgrade Knowledge // to the version that ELR needs
@@ -103,7 +103,7 @@ func (p Plan) reassignment() []Step {
 	if few := english.Few(p.ShortTopics, MaxNames); !p.AllTopics {
 		topics = few
 	} else if few != "" {
-		known = " The input shows fewer for " + few + "."
+		known = " Check " + few + " in particular."
 	}
 	text := fmt.Sprintf("Reassign the partitions of %s so that each has at least %d replicas, which needs %[2]d brokers.%s "+
 		"Keep the current replicas first in each assignment.", topics, p.Replicas, known)
