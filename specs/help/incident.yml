@@ -50,13 +50,15 @@ assumes:
   - {name: broker_min_insync_replicas, value: "0", doc: separate min ISR on the brokers}
 
 switches:
-  EpochTruncation:
-    - {value: "FALSE", if: truncation, is: [high-watermark, fenced-high-watermark]}
-    - {value: "TRUE", if: truncation, is: [epoch-offset, epoch-pair, on-fetch]}
-  ElrEnabled:
-    - {value: "FALSE", if: elr, is: ["off"]}
-    - {value: "TRUE", if: elr, is: ["on"]}
-  ElectLastLeader: []
-  RestartLeavesIsr: [{value: "FALSE", if: unclean_restart_leaves_isr, is: ["off"]}]
-  ForgetsExpansion: [{value: "TRUE", if: reapply_same_partition_epoch, is: ["on"]}]
-  KeepsStaleOffsets: [{value: "TRUE", if: reelection_resets_follower_state, is: ["off"]}]
+  - {constant: RestartLeavesIsr, values: [{value: "FALSE", if: unclean_restart_leaves_isr, is: ["off"]}]}
+  - {constant: KeepsStaleOffsets, values: [{value: "TRUE", if: reelection_resets_follower_state, is: ["off"]}]}
+  - {constant: ForgetsExpansion, values: [{value: "TRUE", if: reapply_same_partition_epoch, is: ["on"]}]}
+  - {constant: ElectLastLeader}
+  - constant: ElrEnabled
+    values:
+      - {value: "FALSE", if: elr, is: ["off"]}
+      - {value: "TRUE", if: elr, is: ["on"]}
+  - constant: EpochTruncation
+    values:
+      - {value: "FALSE", if: truncation, is: [high-watermark, fenced-high-watermark]}
+      - {value: "TRUE", if: truncation, is: [epoch-offset, epoch-pair, on-fetch]}

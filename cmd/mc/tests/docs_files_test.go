@@ -9,7 +9,7 @@ import (
 )
 
 // fileFence opens a block that names a file, as in "```tla Seats.tla". Markdown renderers ignore the name.
-var fileFence = regexp.MustCompile("^```(\\w+) (\\w+\\.\\w+)\n$")
+var fileFence = regexp.MustCompile("^```(\\w+) ([\\w/]+\\.\\w+)\n$")
 
 // fileBlock is a block that creates a file for the commands of its page. A diff block edits the file instead.
 type fileBlock struct {
@@ -48,6 +48,9 @@ func (b *fileBlock) write(t *testing.T) {
 			t.Fatalf("%s has these lines %d times:\n%s", filepath.Base(b.name), n, b.before)
 		}
 		text = strings.Replace(old, b.before, b.after, 1)
+	}
+	if err := os.MkdirAll(filepath.Dir(b.name), 0o755); err != nil {
+		t.Fatal(err)
 	}
 	if err := os.WriteFile(b.name, []byte(text), 0o644); err != nil {
 		t.Fatal(err)

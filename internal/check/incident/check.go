@@ -174,7 +174,7 @@ func (in *Incident) unreached(ctx context.Context, sys *transition.System, job r
 func (in *Incident) compareWithOriginal(ctx context.Context, design *tla.Spec, job registry.Job, result *report.Incident) (judge.Omissions, error) {
 	set, own := maps.Clone(in.Set), collect.Merged(design.Constants(), design.System().Source.Set)
 	for constant, value := range own {
-		_, isSwitch := in.table.Switches[constant]
+		isSwitch := slices.ContainsFunc(in.table.Switches, func(s ruleSwitch) bool { return s.Constant == constant })
 		isNeed := slices.ContainsFunc(in.table.Needs, func(n need) bool { return n.Constant == constant })
 		if (isSwitch || isNeed) && (value == "TRUE" || value == "FALSE") {
 			set[constant] = cmp.Or(set[constant], value)
@@ -188,11 +188,11 @@ func (in *Incident) compareWithOriginal(ctx context.Context, design *tla.Spec, j
 	maps.DeleteFunc(changes, func(constant, value string) bool { return set[constant] == value })
 	result.OriginalHolds = !original.isLimited
 	if len(changes) > 0 && original.fails(ctx, changes) {
-		for _, constant := range slices.Sorted(maps.Keys(changes)) {
-			value := changes[constant]
-			if delete(changes, constant); len(changes) == 0 || !original.fails(ctx, changes) {
-				changes[constant] = value
-				result.Reproduced = append(result.Reproduced, report.Key{Name: constant, Value: value})
+		for _, s := range in.table.Switches {
+			value, isChanged := changes[s.Constant]
+			if delete(changes, s.Constant); isChanged && (len(changes) == 0 || !original.fails(ctx, changes)) {
+				changes[s.Constant] = value
+				result.Reproduced = slices.Insert(result.Reproduced, 0, report.Key{Name: s.Constant, Value: value})
 			}
 		}
 	}

@@ -204,10 +204,10 @@ func (in *Incident) addRules(values map[string]string) {
 			in.obstruct("the incident has %s=%s, but the module has no %s", s.Name, values[s.Name], s.Doc)
 		}
 	}
-	for constant, choices := range in.table.Switches {
-		for _, c := range choices {
+	for _, s := range in.table.Switches {
+		for _, c := range s.Values {
 			if slices.Contains(c.Is, values[c.If]) {
-				in.Rules[constant] = c.Value
+				in.Rules[s.Constant] = c.Value
 			}
 		}
 	}

@@ -35,8 +35,9 @@ type table struct {
 	// Assumes has the values that some constants of the Go model must have. Doc names what the module lacks.
 	Assumes []modes.Setting
 
-	// Switches lists the constants that select the rules of the module, with the values that match those of an incident.
-	Switches map[string][]switchValue
+	// Switches lists the constants that select the rules of the module. If either of
+	// two reproduces the violation of an incident, a result names the later one.
+	Switches []ruleSwitch
 }
 
 // eventRow maps an event. A word such as $1 stands for an argument, and in braces for a set of brokers.
@@ -53,6 +54,12 @@ type need struct {
 	// The action does not need the constant after UnlessAfter on the same broker, until one of UndoneBy.
 	UnlessAfter string   `yaml:"unless_after"`
 	UndoneBy    []string `yaml:"undone_by"`
+}
+
+// ruleSwitch is a constant of the module, with the values that match the rules of the Go model.
+type ruleSwitch struct {
+	Constant string
+	Values   []switchValue
 }
 
 // switchValue is the value of a module's constant if a constant of the Go model is one of some values.
