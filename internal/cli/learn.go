@@ -121,7 +121,7 @@ func (c *learnLessonCommand) write(env *environment, to func(io.Writer) error) e
 
 // learnCheckCommand is mc learn check.
 type learnCheckCommand struct {
-	Answers []string `arg:"" sep:"none" name:"answer" help:"An exercise file, the link to an exercise in mc explore, or a file with one link per line. Create an exercise file with mc learn LESSON --exercise N -o FILE."`
+	Answers []string `arg:"" sep:"none" name:"answer" help:"An exercise file, the link to an exercise in mc explore, or a list of links, such as a spreadsheet's CSV export. Create an exercise file with mc learn LESSON --exercise N -o FILE."`
 	JSON    bool     `name:"json" help:"Print each grade as a JSON object (schema mc.grade/1)."`
 }
 
@@ -131,7 +131,7 @@ func (c *learnCheckCommand) Run(env *environment) error {
 	if err != nil {
 		return err
 	}
-	all, isSingle := book.Submissions(c.Answers)
+	all, isSingle := book.Submissions(c.Answers, env.notify)
 	if !isSingle {
 		return c.printGrades(env, book.GradeAll(context.Background(), all))
 	}

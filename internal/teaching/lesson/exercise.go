@@ -32,7 +32,7 @@ type Exercise struct {
 	Offers []string `yaml:"offers"`
 
 	// Added names the constants of Start that earlier versions of the exercise lacked, as users
-	// spell them. An answer may omit them, but may not change them.
+	// spell them. An answer may omit them, but must obey them.
 	Added []string `yaml:"added"`
 
 	// Commands names the step commands that the exercise file describes.

@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"mc/internal/base/english"
-	"mc/internal/check/load"
 	"mc/internal/check/registry"
 	"mc/internal/check/specfile"
 	"mc/internal/check/suite"
@@ -36,6 +35,8 @@ type Grade struct {
 	// Source names the answer among several. Error says why that answer could not be graded.
 	Source string `json:"source,omitempty"`
 	Error  string `json:"error,omitempty"`
+
+	reason string // why the answer is incorrect, without any hint
 }
 
 const correct, incorrect, notGraded = "correct", "incorrect", "not graded"
@@ -72,7 +73,7 @@ type grader struct {
 	out       Grade
 
 	written     *specfile.Spec  // the answer before it was resolved
-	omitted     []string        // the settings of Exercise.Added that the answer lacks
+	omitted     []string        // the settings of the exercise that the answer lacks, and that apply to it anyway
 	played      *report.Outcome // nil unless the answer consists of valid steps
 	reachesGoal bool            // even if the answer is too long
 }
@@ -92,7 +93,7 @@ func (b *Book) GradeContext(ctx context.Context, spec *specfile.Spec) (*Grade, e
 		err = g.advise(ctx)
 	}
 	if g.out.Right && g.omitted != nil {
-		g.say("The file is an earlier version of the exercise, without %s.", english.List(g.omitted, "and"))
+		g.say("The file omits %s, which the exercise requires. The answer obeys that.", english.List(g.omitted, "and"))
 	}
 	return &g.out, err
 }
@@ -112,52 +113,12 @@ func (b *Book) grade(ctx context.Context, spec *specfile.Spec) (*grader, error) 
 		return g, nil
 	}
 	g.ask()
-	g.given = maps.Clone(spec.Set) // a script is given more
-	t, err := load.Resolve(b.suite, spec)
-	if err != nil {
-		return nil, err
-	}
-	g.entry = t.Entry
-	if err := warningsOnSettings(spec).Err(); err != nil {
-		return nil, err
-	}
-	if v := spec.Variant; v.Constant != "" {
-		g.given[v.Constant] = v.Value
-	}
-	if err := g.adopt(); err != nil {
+	if err := g.resolve(); err != nil {
 		return nil, err
 	}
 	setting := func() error { return g.setting(ctx) }
 	err = map[Kind]func() error{Schedule: g.schedule, Setting: setting, Numbers: g.numbers}[g.exercise.Kind]()
 	return g, err
-}
-
-// warningsOnSettings omits the warnings on steps, such as an ambiguous verb, which leave an answer valid.
-func warningsOnSettings(spec *specfile.Spec) specfile.Problems {
-	warnings := slices.Clone(spec.Warnings)
-	for i := range spec.Steps {
-		step := spec.Complain(specfile.StepPath(i+1), "").Place
-		warnings = slices.DeleteFunc(warnings, func(w *specfile.Problem) bool { return w.Place == step })
-	}
-	return warnings
-}
-
-// adopt gives the start the model's own key for variants. It also replaces aliases, so
-// that the start and the answer use the same name for each constant.
-func (g *grader) adopt() (err error) {
-	if err := g.start.Adopt(g.entry.Variants().Key()).Err(); err != nil {
-		return err
-	}
-	if g.constants, err = g.entry.Constants(g.spec.Constants()); err != nil {
-		return err
-	}
-	for _, c := range g.constants {
-		if _, isGiven := g.given[c.Name]; !isGiven && slices.Contains(g.exercise.Added, c.Name) {
-			g.omitted = append(g.omitted, c.Name+"="+g.start.Set[c.Name])
-			delete(g.start.Set, c.Name)
-		}
-	}
-	return err
 }
 
 func (g *grader) say(format string, args ...any) {
@@ -199,6 +160,9 @@ func seen(step int, w schedule.Want) string {
 // constants, without other rules, or with another start.
 func (g *grader) otherSystem() bool {
 	was, is := g.start.Constants(), g.given
+	if g.written.Model != g.start.Model {
+		g.say("The exercise requires the model %s. Restore that name in your answer file.", g.start.Model)
+	}
 	for _, name := range slices.Sorted(maps.Keys(was)) {
 		if was[name] != is[name] {
 			g.say("The exercise requires %s=%s. Restore that value in your answer file.", name, was[name])
@@ -300,7 +264,8 @@ func (g *grader) schedule() error {
 		return err
 	}
 	if script := out.Properties[0]; script.Verdict != model.Holds {
-		g.say("Your answer contains a step that is impossible at that point in the trace. See %s.", strings.TrimSuffix(script.Witness, "."))
+		g.out.reason = strings.TrimSuffix(script.Witness, ".")
+		g.say("Your answer contains a step that is impossible at that point in the trace. See %s.", g.out.reason)
 		return nil
 	}
 	g.played = out

@@ -3,8 +3,8 @@ package lesson
 // This file reads and grades the answers that a class hands in.
 
 import (
+	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"strings"
@@ -21,7 +21,7 @@ import (
 
 // Submission is one answer: an exercise file or a link.
 type Submission struct {
-	Source string         // the file, the line of a list, or the text before the link on that line
+	Source string         // the file, the line of a list, or the text beside the link on that line
 	Spec   *specfile.Spec // nil if Err is set
 	Err    error
 }
@@ -29,23 +29,24 @@ type Submission struct {
 const maxList = 8 * bounded.MiB
 
 var (
-	linkInLine = lazyregexp.New(`(?:\b[a-z]+://|#lesson\?)\S*`)
-	specKey    = lazyregexp.New(`(?m)^\s*\{?\s*"?(name|model)"?\s*:`)
+	anyLink = lazyregexp.New(`(?:\b[a-z]+://[^\s#"<>|]*)?#lesson\?[^\s,;"<>|\]#]*|\b[a-z]+://[^\s,;"<>|\]]*`)
+	// specKey finds a line that only an exercise file has. A list can label its rows with "name:".
+	specKey = lazyregexp.New(`(?m)^\s*\{?\s*"?(model"?\s*:\s*["']?[\w.-]+["']?\s*(,|#.*)?$|name"?\s*:\s*["']?[\w.-]+-exercise-\d)`)
 )
 
-// Submissions reads links, exercise files and files with one link per line.
-// It also reports whether the arguments are a single link or a single exercise file.
-func (b *Book) Submissions(args []string) (all []Submission, isSingle bool) {
+// Submissions reads links, exercise files and lists of links. It passes a notice about each skipped
+// title row to notify. It also reports whether the arguments are a single link or a single exercise file.
+func (b *Book) Submissions(args []string, notify func(string)) (all []Submission, isSingle bool) {
 	isSingle = len(args) == 1
 	for i, arg := range args {
-		if linkInLine.MatchString(arg) && filetree.Existing(arg) == "" {
-			spec, err := b.linkedAnswer(arg)
-			all = append(all, Submission{fmt.Sprint("link ", i+1), spec, err})
+		if links := anyLink.FindAllString(arg, -1); links != nil && filetree.Existing(arg) == "" {
+			all = append(all, b.submissionsOf(fmt.Sprint("link ", i+1), links)...)
+			isSingle = isSingle && len(links) == 1
 			continue
 		}
 		data, err := readStart(arg)
 		text := textenc.Decode(data)
-		isList := linkInLine.MatchString(text) && !specKey.MatchString(text)
+		isList := anyLink.MatchString(text) && !specKey.MatchString(text)
 		switch {
 		case err != nil:
 			all = append(all, Submission{Source: arg, Err: specfile.Unreadable(arg, err)})
@@ -55,7 +56,7 @@ func (b *Book) Submissions(args []string) (all []Submission, isSingle bool) {
 		case len(data) > maxList:
 			all = append(all, Submission{Source: arg, Err: fmt.Errorf("%s: %w; split the list", arg, bounded.TooLarge(maxList))})
 		default:
-			all, isSingle = append(all, b.listedLinks(arg, text)...), false
+			all, isSingle = append(all, b.listedLinks(arg, text, notify)...), false
 		}
 	}
 	return all, isSingle
@@ -69,28 +70,6 @@ func readStart(file string) ([]byte, error) {
 	}
 	defer f.Close()
 	return io.ReadAll(io.LimitReader(f, maxList+1))
-}
-
-// listedLinks returns a submission for each line of a list that is not empty.
-func (b *Book) listedLinks(file, text string) (all []Submission) {
-	const punctuation = " \t,;:|<>()[]\"'" // as a spreadsheet or a mail program adds it
-	for i, line := range strings.Split(text, "\n") {
-		s, match := Submission{Source: fmt.Sprintf("%s:%d", file, i+1)}, linkInLine.FindStringSubmatch(line)
-		switch {
-		case strings.TrimSpace(line) == "":
-			continue
-		case match == nil:
-			s.Err = errors.New("the line has no link")
-		default:
-			before, _, _ := strings.Cut(line, match[0])
-			if name := strings.Trim(before, punctuation); name != "" {
-				s.Source = name
-			}
-			s.Spec, s.Err = b.linkedAnswer(line)
-		}
-		all = append(all, s)
-	}
-	return all
 }
 
 // GradeAll returns a grade for each submission. It does not search for the distance to the goal.
@@ -117,7 +96,7 @@ func (b *Book) GradeAll(ctx context.Context, all []Submission) (grades []Grade) 
 func Table(w io.Writer, grades []Grade) error {
 	table, counts := page.Table{}, map[string]int{}
 	for _, g := range grades {
-		reason := g.Error
+		reason := cmp.Or(g.Error, g.reason)
 		if reason == "" && !g.Right {
 			reason, _, _ = strings.Cut(strings.Join(g.Says, " "), ". ")
 		}
