@@ -1,7 +1,7 @@
 // The answer to an exercise: clicked steps, numbers, constants or a typed file.
 // The address holds the draft on screen. The file progress.js stores answers.
 import { addressOf, stateOf } from './address.js';
-import { answerIn, isBlank, keepDraft, keepSolution, lastAnswerTo, sameAnswer, solutionTo, takeEarlierGrade } from './progress.js';
+import { answerIn, isBlank, keepDraft, keepSolution, lastAnswerTo, sameAnswer, solutionTo, storedSolution, takeEarlierGrade } from './progress.js';
 
 // currentAnswer returns the answer on screen.
 export function currentAnswer() {
@@ -41,13 +41,19 @@ export function writeStep(app, step) {
 
 // acceptAnswer stores the current answer, which the engine has found correct.
 export function acceptAnswer(exercise) {
-  keepSolution(exercise, currentAnswer());
+  keepSolution(exercise, currentAnswer(), true);
 }
 
 // isCorrect reports whether the answer on screen is the stored solution.
 export function isCorrect(exercise) {
   const solution = solutionTo(exercise);
   return Boolean(solution) && sameAnswer(solution, currentAnswer());
+}
+
+// isRejected reports whether the answer on screen is a stored solution that today's rules do not accept.
+export function isRejected(exercise) {
+  const stored = storedSolution(exercise);
+  return Boolean(stored) && !solutionTo(exercise) && sameAnswer(stored, currentAnswer());
 }
 
 // answerQuestion returns the fields that name the current answer in a request to the engine.
@@ -93,8 +99,18 @@ export function withTrace(exercise, yaml, before, after) {
   });
 }
 
-// adoptEarlierSolution stores the draft of this tab as a solution if an earlier release of mc has graded it as correct.
-export function adoptEarlierSolution(exercise) {
+/**
+ * regradeSolution grades the solution that an earlier release of mc has stored, or has accepted in this tab.
+ * @param {object} app
+ * @param {object} exercise
+ * @returns {Promise<void>}
+ */
+export async function regradeSolution(app, exercise) {
   const draft = lastAnswerTo(exercise);
-  if (takeEarlierGrade(exercise, answerText(exercise, draft)) && !solutionTo(exercise)) keepSolution(exercise, draft);
+  if (takeEarlierGrade(exercise, answerText(exercise, draft)) && !storedSolution(exercise)) keepSolution(exercise, draft, false);
+  const stored = storedSolution(exercise);
+  if (!stored || solutionTo(exercise)) return;
+  const question = { op: 'grade', brief: true, lesson: exercise.name, text: answerText(exercise, stored) };
+  const grade = await app.ask(question).catch(() => null); // The page of the exercise shows the error.
+  if (grade?.right) keepSolution(exercise, stored, true);
 }

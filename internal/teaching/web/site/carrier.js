@@ -1,5 +1,6 @@
 // Carriers bring questions to the engine: ask(question, onProgress) is a promise of the
 // answer with cancel(). A cancelled one fails with an error that has cancelled set.
+import { afterPress } from './press.js';
 
 // workerAddress is where the code of the engine's workers is. A page in one file has it,
 // and the engine, in itself.
@@ -18,9 +19,15 @@ export async function engineCode() {
   return WebAssembly.compile(await answer.arrayBuffer());
 }
 
-// openCarrier is the carrier that the page names.
+// openCarrier is the carrier that the page names. It delivers no answer during a click.
 export function openCarrier() {
-  return document.documentElement.dataset.engine === 'server' ? serverCarrier() : workerCarrier();
+  const carrier = document.documentElement.dataset.engine === 'server' ? serverCarrier() : workerCarrier();
+  return {
+    ask(question, onProgress) {
+      const request = carrier.ask(question, onProgress);
+      return Object.assign(request.finally(afterPress), { cancel: () => request.cancel() });
+    },
+  };
 }
 
 function cancelledError() {

@@ -34,11 +34,13 @@ export function singleClick(listener) {
   return (e) => e.detail <= 1 && listener(e);
 }
 
-// copyLinkButton returns a button that copies the address of the page.
+// copyLinkButton returns a button that copies the address of the page. It keeps its size, so that its neighbors do not move.
 export function copyLinkButton() {
   const label = 'Copy link';
-  const button = action('copy', { onclick: copy, onblur: () => (button.textContent = label) }, label);
+  const restore = () => button.textContent === 'Copied' && (button.textContent = label);
+  const button = action('copy', { onclick: copy, onblur: restore, onpointerleave: (e) => e.pointerType === 'mouse' && restore() }, label);
   async function copy() {
+    button.style.minWidth = getComputedStyle(button).width;
     try {
       await navigator.clipboard.writeText(location.href);
       button.textContent = 'Copied';

@@ -2,7 +2,7 @@
 // picture, in a form or in the exercise file.
 import { action, copyLinkButton, download, el, prose, show, singleClick } from './dom.js';
 import { stateOf } from './address.js';
-import { acceptAnswer, answerQuestion, answerText, currentAnswer, isCorrect, replaceAnswer, visitExercise, writeAnswer } from './answer.js';
+import { acceptAnswer, answerQuestion, answerText, currentAnswer, isCorrect, isRejected, replaceAnswer, visitExercise, writeAnswer } from './answer.js';
 import { exerciseInput } from './inputs.js';
 import { isPersistent, keepDraft, solutionTo } from './progress.js';
 import { progressOf } from './searches.js';
@@ -73,7 +73,7 @@ export function exercisePage(app, exercise) {
     show(status, [el('div', {}, grader.result, input.coach?.status), input.coach?.buttons]);
     show(explanation, [input.theater.explanation]);
     update();
-    if (input.needsGrade) grader.grade();
+    if (input.needsGrade || isRejected(exercise)) grader.grade();
   }
 
   visitExercise(app, exercise);
@@ -81,11 +81,10 @@ export function exercisePage(app, exercise) {
   open();
   // Reset stays above the picture. Below it, the closing menu of a broker would move Reset under the student's finger.
   const goal = el('div', { class: 'exercise-goal' }, el('p', { 'data-goal': true }, prose(exercise.task)), action('reset-answer', { onclick: () => replace({}) }, 'Reset'));
-  const buttons = el('p', { class: 'buttons' }, grader.button);
   const save = () => download(`${exercise.name}.yaml`, 'application/yaml', answerText(exercise, currentAnswer()));
-  const handIn = el('p', { class: 'buttons source hand-in' }, el('span', { class: 'dim' }, 'Hand in this answer:'), copyLinkButton(), action('download-answer', { onclick: save }, 'Download'));
-  // The buttons come before the status, so that the end of a search does not move them.
-  const panel = el('div', {}, form, buttons, status, solution, explanation, handIn, fileSection(exercise, editor));
+  const handIn = el('span', { class: 'buttons hand-in' }, el('span', { class: 'dim' }, 'Hand in:'), copyLinkButton(), action('download-answer', { onclick: save }, 'Download'));
+  // The buttons come before the status, so that neither a grade nor the end of a search moves them.
+  const panel = el('div', {}, form, el('p', { class: 'buttons' }, grader.button, handIn), status, solution, explanation, fileSection(exercise, editor));
   return { root: el('div', { class: 'lesson-columns exercise' }, goal, stage, panel), readsAddress: true, stop, player: () => input.theater.player };
 }
 

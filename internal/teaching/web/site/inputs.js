@@ -133,6 +133,7 @@ function constantsInput(app, exercise, { write, step }) {
   const change = (c, value) => {
     const changes = { ...currentAnswer().place.set };
     const name = c.name;
+    if (value === (changes[name] ?? c.value)) return; // Leaving a field repeats its last input, and must keep the grade.
     if (value === c.value) delete changes[name];
     else changes[name] = value;
     write({ place: { set: changes } });
@@ -156,7 +157,8 @@ function constantFinder(app, { constants: place, offers }, changes, change) {
   const field = (c) => {
     const value = changes[c.name] ?? c.value;
     const common = { 'data-constant': c.name, onchange: (e) => change(c, e.target.value) };
-    if (c.kind === 'number') return el('input', { ...common, type: 'number', min: c.min, max: c.max, value });
+    const type = (e) => change(c, e.target.value || '__'); // An empty field must not hand in the original value.
+    if (c.kind === 'number') return el('input', { ...common, onchange: type, oninput: type, type: 'number', min: c.min, max: c.max, value });
     return el('select', common, (c.choices || ['off', 'on']).map((v) => el('option', { selected: v === value }, v)));
   };
   const row = (c) =>

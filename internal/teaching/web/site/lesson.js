@@ -2,11 +2,11 @@
 // Within a scene, Next and Previous move the picture and its text by one step.
 import { action, el, prose, show, singleClick, storedInPage } from './dom.js';
 import { addressOf, emptyState } from './address.js';
-import { adoptEarlierSolution } from './answer.js';
+import { regradeSolution } from './answer.js';
 import { exercisePage } from './exercise.js';
 import { pictureOf } from './picture.js';
 import { keyDirection } from './player.js';
-import { forgetProgress, lastAnswerTo, solutionTo } from './progress.js';
+import { forgetProgress, lastAnswerTo, solutionTo, storedSolution } from './progress.js';
 import { theaterOf } from './theater.js';
 
 // lessonScreen shows the lesson page that the address names.
@@ -50,8 +50,8 @@ export function lessonScreen(app) {
       app.busy(true);
       try {
         const lesson = await (loaded.get(state.lesson) || storedInPage(`mc-lesson-${state.lesson?.toLowerCase()}`) || app.ask({ op: 'lesson', lesson: state.lesson }));
+        if (!loaded.has(state.lesson)) await Promise.all((lesson.exercises || []).map((exercise) => regradeSolution(app, exercise)));
         loaded.set(state.lesson, lesson);
-        lesson.exercises?.forEach(adoptEarlierSolution);
         if (mine === turn) draw(state, lesson);
       } catch (e) {
         if (mine !== turn) return;
@@ -213,7 +213,7 @@ function scenePage(app, scene, previous) {
 // summaryPage draws itself again when the catalog arrives, which names the next lesson.
 function summaryPage(app, state, exercises, closing) {
   const root = el('div', {});
-  const home = () => show(root, [...lessonSummary(app, state, exercises, closing), exercises.some(solutionTo) && forgetControl(exercises, home)], '#heading-lesson');
+  const home = () => show(root, [...lessonSummary(app, state, exercises, closing), exercises.some(storedSolution) && forgetControl(exercises, home)], '#heading-lesson');
   home();
   return { root, home };
 }

@@ -1,5 +1,6 @@
 // A student's progress. Each exercise has a draft, which lasts as long as the browser's tab,
 // and a solution, which persists. Only keepSolution and forgetProgress change a solution.
+// A solution counts only for the version of the exercise that has graded it.
 import { addressOf, emptyState, stateOf } from './address.js';
 
 // answerIn returns the parts of a screen's state that hold an answer.
@@ -55,7 +56,7 @@ export function keepDraft(exercise, answer) {
 export function lastAnswerTo(exercise) {
   const kept = drafts.get(`kept ${exercise.name}`);
   const text = kept?.startsWith('draft ') ? drafts.get(kept) : kept; // Earlier releases stored the key of the draft.
-  return text ? answerIn(stateOf(text)) : solutionTo(exercise) || answerIn({});
+  return text ? answerIn(stateOf(text)) : storedSolution(exercise) || answerIn({});
 }
 
 // takeEarlierGrade reports whether an earlier release has graded an exercise file as correct in this tab, and removes that record.
@@ -66,14 +67,29 @@ export function takeEarlierGrade(exercise, text) {
   return grade === 'correct';
 }
 
-export function keepSolution(exercise, answer) {
-  solutions.set(`solved ${exercise.name}`, encodeAnswer(answer));
+/**
+ * @param {object} exercise
+ * @returns {string} a text that changes with the rules of the exercise
+ */
+function rulesOfExercise({ task, start }) {
+  return JSON.stringify([task, start]);
 }
 
-// solutionTo returns the last answer that was graded as correct, or null.
-export function solutionTo(exercise) {
+// keepSolution stores an answer. Unless isGraded is set, the answer does not count yet.
+export function keepSolution(exercise, answer, isGraded) {
+  solutions.set(`solved ${exercise.name}`, encodeAnswer(answer));
+  solutions.set(`rules ${exercise.name}`, isGraded ? rulesOfExercise(exercise) : null);
+}
+
+// storedSolution returns the last answer that any release has graded as correct, or null.
+export function storedSolution(exercise) {
   const text = solutions.get(`solved ${exercise.name}`);
   return text && answerIn(stateOf(text));
+}
+
+// solutionTo returns the stored solution if today's rules have graded it, or null.
+export function solutionTo(exercise) {
+  return solutions.get(`rules ${exercise.name}`) === rulesOfExercise(exercise) ? storedSolution(exercise) : null;
 }
 
 // isPersistent reports whether the browser has stored the solution to an exercise.
@@ -84,6 +100,7 @@ export function isPersistent(exercise) {
 export function forgetProgress(exercises) {
   for (const { name } of exercises) {
     solutions.set(`solved ${name}`, null);
+    solutions.set(`rules ${name}`, null);
     drafts.set(`kept ${name}`, null);
   }
 }

@@ -6,6 +6,7 @@ import { branch, learn, newTree, pathOf, prune, startTitle, stepsOf, unknownFrom
 import { chooserOf } from './chooser.js';
 import { explanationOf } from './explanation.js';
 import { pictureOf } from './picture.js';
+import { afterPress } from './press.js';
 import { playerOf, prefersStill, scrolledPast } from './player.js';
 import { followEdits, moduleViewOf } from './module.js';
 import { trayOf } from './tray.js';
@@ -150,6 +151,7 @@ async function update(s, state) {
     s.app.kept.settings.set(s.key, setting);
     if (turn !== s.turn) return;
     const found = await locate(s, state);
+    await afterPress(); // A click on a button can change a constant, because the field loses the focus.
     if (turn !== s.turn) return;
     Object.assign(s, found, { setting, place: state.place });
     render(s);
