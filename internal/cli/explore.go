@@ -145,7 +145,7 @@ func (c *exploreCommand) engine(ctx context.Context, env *environment) (*web.Eng
 		_, _ = loader.ModelOf(ctx, f) // Loading migrates the disabled actions. The explorer reports any error.
 	}
 	if err == nil {
-		e.Opening, err = e.Trace(f)
+		e.Opening, err = e.Trace(f, c.What)
 	}
 	return e, exit.Trace(c.What, err)
 }

@@ -22,6 +22,7 @@ type walk struct {
 	env   *environment
 	suite *suite.Suite // with the permissions of the command
 	f     *traces.File
+	name  string // of the file of f
 	r     *registry.Replayed
 	other *traces.Comparison // nil without other rules
 	text  tell.Options
@@ -82,7 +83,7 @@ w: go to the cause    s: print the full state    x: explore other actions from t
 // leave goes on from the present step with whatever the reader chooses.
 func (k *walk) leave(lines *bufio.Scanner) error {
 	e := web.New(k.suite, version())
-	open, err := e.Trace(k.f)
+	open, err := e.Trace(k.f, k.name)
 	if err != nil {
 		return exit.Trace("the trace", err)
 	}

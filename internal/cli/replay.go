@@ -127,7 +127,7 @@ func (c *replayCommand) replay(ctx context.Context, env *environment) (*walk, er
 	if !c.Interactive {
 		return nil, c.printSuccess(ctx, env, loader, f, o)
 	}
-	k := &walk{env: env, suite: &loader.Suite, f: f, r: replayed, other: comparison, text: o, from: c.From, until: cmp.Or(c.Until, len(f.Steps))}
+	k := &walk{env: env, suite: &loader.Suite, f: f, name: c.Trace, r: replayed, other: comparison, text: o, from: c.From, until: cmp.Or(c.Until, len(f.Steps))}
 	return k, nil
 }
 

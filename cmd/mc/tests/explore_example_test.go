@@ -40,7 +40,7 @@ type playedExample struct {
 	CauseStep int
 	Cause     string
 	Fix       []string
-	Other     map[string]string
+	Change    web.Change
 	Film      struct {
 		Steps []string
 		Sides []struct{ Frames []struct{ Title string } }
@@ -116,12 +116,9 @@ func wantResultOfCheck(t *testing.T, engine *web.Engine, name string) {
 	if !slices.Contains(x.Fix, f.Closed.Words) || !strings.Contains(printed, f.Closed.Words) || len(x.Film.Sides) != 2 {
 		t.Errorf("the browser plays %d versions with the fix %q, but mc check prints:\n%s", len(x.Film.Sides), x.Fix, printed)
 	}
-	if f.Model != "kafka" { // The fix of a port is another model, which "Compare versions" cannot select.
-		return
-	}
-	q := web.Question{Op: "fix", Place: place, Steps: x.Film.Steps, Other: web.Place{Spec: name, Set: x.Other}}
-	if got := askExplorer[map[string]string](t, engine, q); !maps.Equal(got, x.Other) {
-		t.Errorf("Compare versions opens %v, want %v", got, x.Other)
+	q := web.Question{Op: "fix", Place: place, Steps: x.Film.Steps, Change: x.Change}
+	if got := askExplorer[web.Change](t, engine, q); got.As != x.Change.As || !maps.Equal(got.Set, x.Change.Set) {
+		t.Errorf("Compare versions opens %v, want %v", got, x.Change)
 	}
 	q.Op = web.AskWorlds
 	want := "fixed"
@@ -136,7 +133,7 @@ func wantResultOfCheck(t *testing.T, engine *web.Engine, name string) {
 		t.Errorf("Compare versions tests %q, want %s", got.Ends[0].Claim, f.Property.Name)
 	}
 	if got.Verdict != want {
-		t.Errorf("the verdict on %v is %q, want %q", x.Other, got.Verdict, want)
+		t.Errorf("the verdict on %v is %q, want %q", x.Change, got.Verdict, want)
 	}
 }
 

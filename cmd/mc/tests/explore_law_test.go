@@ -11,7 +11,6 @@ import (
 	"strings"
 	"testing"
 
-	"mc/internal/base/collect"
 	"mc/internal/check/specfile"
 	"mc/internal/report/document"
 	"mc/internal/teaching/web"
@@ -51,12 +50,12 @@ var traceKinds = map[string]struct {
 	check   string
 	changes []string
 }{
-	"mode":       {"--mode legacy --replicas 2 --min-isr 1 --records 1", []string{"mode=epoch", "fsync_each_write=on"}},
-	"release":    {"--release 3.9 --replicas 2 --min-isr 1 --records 1 --crashes 0 --power-failures 1", []string{"generation=4.1"}},
-	"spec":       {"kip-101-data-loss", []string{"generation=kip-101"}},
-	"invariant":  {"--mode legacy --records 1 --crashes 0 --never hw(b1)>0", []string{"mode=elr"}},
+	"mode":       {"--mode legacy --replicas 2 --min-isr 1 --records 1", []string{"epoch", "3.9", "epoch truncation=high-watermark", "fsync_each_write=on"}},
+	"release":    {"--release 3.9 --replicas 2 --min-isr 1 --records 1 --crashes 0 --power-failures 1", []string{"4.1", "3.7", "elr"}},
+	"spec":       {"kip-101-data-loss", []string{"kip-101", "epoch"}},
+	"invariant":  {"--mode legacy --records 1 --crashes 0 --never hw(b1)>0", []string{"elr"}},
 	"goal":       {"--mode legacy --records 1 --crashes 0 --goal hw(b1)>0", nil},
-	"liveness":   {"--mode legacy --replicas 2 --records 1 --crashes 0 --eventually-always hw(b1)>1", nil},
+	"liveness":   {"--mode legacy --replicas 2 --records 1 --crashes 0 --eventually-always hw(b1)>1", []string{"elr"}},
 	"module":     {"M.tla --config invariant.cfg", nil},
 	"deadlock":   {"M.tla --config deadlock.cfg", nil},
 	"cycle":      {"M.tla --config cycle.cfg", nil},
@@ -107,19 +106,30 @@ func wantPageVerdict(t *testing.T, e *web.Engine, place web.Place, steps []strin
 	}
 }
 
-func wantPageComparison(t *testing.T, e *web.Engine, o *web.Opening, steps []string, change string) {
+// wantPageComparison runs the command that the page prints for a change, and compares the results.
+// It also compares them with the replay of the opened trace.
+func wantPageComparison(t *testing.T, e *web.Engine, o *web.Opening, steps []string, words string) {
 	t.Helper()
-	name, value, _ := strings.Cut(change, "=")
-	args := []string{"t.json", "--set", change}
-	if name == "mode" || name == "generation" {
-		args = []string{"t.json", "--as", value}
+	change, args := web.Change{Set: map[string]string{}}, []string{"t.json"}
+	for word := range strings.FieldsSeq(words) {
+		if name, value, isConstant := strings.Cut(word, "="); isConstant {
+			change.Set[name], args = value, append(args, "--set", word)
+		} else {
+			change.As, args = word, append(args, "--as", word)
+		}
 	}
-	other := o.Place
-	other.Set = collect.Merged(other.Set, map[string]string{name: value})
-	got := askExplorer[web.Worlds](t, e, web.Question{Op: web.AskWorlds, Place: o.Place, Steps: steps, Other: other})
-	want := replayDocument(t, args...).Change
-	if got.Names != [2]string{want.From, want.To} || got.Verdict != want.Verdict || got.Ends[1].Broken != want.Violated {
-		t.Errorf("with %s the page says %q, %q and %+v, but mc replay says %+v", change, got.Names, got.Verdict, got.Ends, want)
+	got := askExplorer[web.Worlds](t, e, web.Question{Op: web.AskWorlds, Place: o.Place, Steps: steps, Change: change})
+	if file := got.Command.Download; file != "" {
+		saved := askExplorer[web.Saved](t, e, web.Question{Op: web.AskSave, Format: "json", Place: o.Place, Steps: steps, Whole: got.Command.Whole})
+		if err := os.WriteFile(file, []byte(saved.Text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for _, args := range [][]string{args, strings.Fields(got.Command.Text)[2:]} {
+		want := replayDocument(t, args...).Change
+		if got.Names != [2]string{want.From, want.To} || got.Verdict != want.Verdict || got.Ends[1].Broken != want.Violated {
+			t.Errorf("the page says %q, %q and %+v, but mc replay %s says %+v", got.Names, got.Verdict, got.Ends, args, want)
+		}
 	}
 }
 
@@ -161,7 +171,7 @@ func TestPageNamesModesAndReleases(t *testing.T) {
 	e := newExplorer()
 	release := web.Place{Model: "kafka", Set: map[string]string{"generation": "3.9"}}
 	for want, place := range map[string]web.Place{"legacy mode": {Mode: "legacy"}, "3.9": release} {
-		if got := askExplorer[web.Worlds](t, e, web.Question{Op: web.AskWorlds, Place: place, Other: place}).Names; got != [2]string{want, want} {
+		if got := askExplorer[web.Worlds](t, e, web.Question{Op: web.AskWorlds, Place: place}).Names; got != [2]string{want, want} {
 			t.Errorf("the page calls %s %q", want, got)
 		}
 	}

@@ -49,7 +49,7 @@ func readSavedTrace(t *testing.T, file string) *traces.File {
 
 func openInExplorer(t *testing.T, e *web.Engine, file string) *web.Opening {
 	t.Helper()
-	opening, err := e.Trace(readSavedTrace(t, file))
+	opening, err := e.Trace(readSavedTrace(t, file), file)
 	if err != nil {
 		t.Fatal(err)
 	}

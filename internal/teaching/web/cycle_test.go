@@ -45,7 +45,7 @@ func findLasso(t *testing.T) *traces.File {
 
 func TestOpenLasso(t *testing.T) {
 	e := New(new(suite.Suite), "test")
-	o, err := e.Trace(findLasso(t))
+	o, err := e.Trace(findLasso(t), "lasso.json")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -29,8 +29,8 @@ type example struct {
 	Place Place `json:"place"`
 	// Setting describes Place if the request has its own steps.
 	Setting *Setting `json:"setting,omitempty"`
-	// Other is the fix as a change for the screen "Compare versions". It is empty if the fix is another model.
-	Other map[string]string `json:"other,omitempty"`
+	// Change is the fix, for the screen "Compare versions".
+	Change Change `json:"change"`
 	// Locked means that the reader cannot continue the trace with other steps.
 	Locked bool `json:"locked,omitempty"`
 }
@@ -55,11 +55,10 @@ func (e *Engine) checkedTrace(ctx context.Context, name string, limits Limits, p
 	if err != nil {
 		return nil, err
 	}
-	host := load.Host{Suite: *e.suite, Version: e.version, Notify: func(string) {},
-		AddHint: func(err error) error { return err }, CheckOutputs: func() error { return nil }}
 	// A request by name would prefer a file in the working directory.
-	loader := load.New(host, load.Request{Model: spec.Model, Search: e.options(limits, progress),
-		Select: func([]*specfile.Spec) ([]*specfile.Spec, error) { return []*specfile.Spec{spec}, nil }})
+	request := load.Request{Model: spec.Model, Search: e.options(limits, progress),
+		Select: func([]*specfile.Spec) ([]*specfile.Spec, error) { return []*specfile.Spec{spec}, nil }}
+	loader := e.loader(request, func(string) {})
 	selection, err := loader.Specs(ctx)
 	if err != nil {
 		return nil, err
@@ -121,13 +120,14 @@ func (e *Engine) example(ctx context.Context, p *place, q Question, progress fun
 	}
 	x.Film = &film{Place: o.Place, Labels: f.Labels, Steps: append([]string{}, o.Steps...), Sides: sidesOf(shown, c, fields), Marks: x.Marks}
 	if c != nil {
-		x.Other = e.changeOfFix(p, f)
+		x.Change = changeOfFix(f)
 		for i, title := range []string{"Without the fix", "With the fix"} {
 			x.Film.Sides[i].Title, x.Film.Sides[i].Subtitle = title, c.Label(i)
 		}
 	}
-	fixIsAnotherModel := c != nil && len(x.Other) == 0
-	x.Locked = fixIsAnotherModel || !e.allowFaults(p, x, e.constantsOfFix(p, f))
+	fix := e.constantsOfFix(p, f)
+	fixIsAnotherModel := c != nil && len(fix) == 0
+	x.Locked = fixIsAnotherModel || !e.allowFaults(p, x, fix)
 	return x, nil
 }
 

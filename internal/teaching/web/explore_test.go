@@ -213,12 +213,12 @@ func TestRefusals(t *testing.T) {
 		`{"op":"seek","place":{"model":"die-hard"},"impacts":["flood"]}`:                            "choose a specific property",
 		`{"op":"seek","place":{"model":"die-hard"},"steps":["Juggle"],"properties":["never-four"]}`: "step 1",
 		`{"op":"save","place":{"model":"die-hard"},"format":"wax"}`:                                 "unknown export format",
-		`{"op":"form"}`:                                    "does not support cluster assessment",
-		`{"op":"lesson","lesson":"jugs"}`:                  "unknown lesson",
-		`{"op":"grade","text":"name: x\nmodel: die-hard"}`: "unknown exercise",
-		`{"op":"grade","text":"["}`:                        "answer.yaml",
-		`{"op":"worlds","place":{"model":"die-hard"},"other":{"model":"paxos"}}`:                      "there is no model",
-		`{"op":"worlds","place":{"model":"die-hard"},"other":{"model":"missionaries-and-cannibals"}}`: "can be replayed on die-hard",
+		`{"op":"form"}`:                                                        "does not support cluster assessment",
+		`{"op":"lesson","lesson":"jugs"}`:                                      "unknown lesson",
+		`{"op":"grade","text":"name: x\nmodel: die-hard"}`:                     "unknown exercise",
+		`{"op":"grade","text":"["}`:                                            "answer.yaml",
+		`{"op":"worlds","place":{"model":"die-hard"},"change":{"as":"paxos"}}`: "there is no model",
+		`{"op":"worlds","place":{"model":"die-hard"},"change":{"as":"missionaries-and-cannibals"}}`: "can be replayed on die-hard",
 	} {
 		var lines []web.Reply
 		e.Serve(t.Context(), []byte(question), func(line []byte) {

@@ -37,12 +37,12 @@ func (e *Engine) addFix(ctx context.Context, p *place, f *traces.File) error {
 	return cmp.Or(err, ctx.Err())
 }
 
-// fixOf returns the constants that fix a reader's trace: those of the spec's fix, unless the
+// fixOf returns the change that fixes a reader's trace: the fix of the spec, unless the
 // trace is a counterexample, which has its own. The result is empty if no fix is known.
-func (e *Engine) fixOf(ctx context.Context, p *place, steps []string) (map[string]string, error) {
+func (e *Engine) fixOf(ctx context.Context, p *place, steps []string) (Change, error) {
 	r, err := e.recordingOf(p, steps)
 	if err != nil {
-		return nil, err
+		return Change{}, err
 	}
 	f := r.result
 	if lacksFix(f) {
@@ -50,33 +50,15 @@ func (e *Engine) fixOf(ctx context.Context, p *place, steps []string) (map[strin
 	} else if f.Closed == nil {
 		f.Closed, err = e.fixOfSpec(ctx, p)
 	}
-	return e.changeOfFix(p, f), err
+	return changeOfFix(f), err
 }
 
-// changeOfFix returns the fix of f as the constants from which rulesBetween restores it. The result
-// is empty if f has no fix, or if the fix is another model.
-func (e *Engine) changeOfFix(p *place, f *traces.File) map[string]string {
-	set := map[string]string{}
-	if len(e.constantsOfFix(p, f)) == 0 {
-		return set
+// changeOfFix returns the fix that f names, or an empty change.
+func changeOfFix(f *traces.File) Change {
+	if f.Closed == nil {
+		return Change{}
 	}
-	rules := diagnose.RecordedFix(f)
-	for _, v := range rules.Set {
-		set[v.Name] = v.Text
-	}
-	_, fixed := e.constantsUnder(p, rules, f)
-	for name, own := range p.withCurrentNames(p.place.Set, p.spec.Constants()) {
-		value, isKnown := fixed[name]
-		if isKnown && value != own && !p.entry.Profile(nil).IsTuning(name) {
-			set[name] = value // The second place would otherwise inherit the value that the fix replaces.
-		}
-	}
-	if p.place.Mode != "" && p.modes.Mode(rules.As) != nil {
-		set[modeKey] = rules.As
-	} else if rules.As != "" {
-		set[p.entry.Variants().Key()] = rules.As
-	}
-	return set
+	return changeOf(diagnose.RecordedFix(f))
 }
 
 // fixOfSpec returns the fix that mc check names for an unchanged spec that expects a violation, or nil.

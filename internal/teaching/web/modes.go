@@ -103,6 +103,29 @@ func (p *place) describeVersion(s *Setting) {
 	s.Settings[i].Value = s.Version
 }
 
+// comparable lists the modes and the versions of a model. The list includes own, which may be a release that shares a version.
+func (p *place) comparable(own string) (groups []VersionGroup) {
+	if p.modes != nil {
+		groups = []VersionGroup{{"Modes", p.modes.Names()}}
+	}
+	variants := p.entry.Variants()
+	if variants == nil {
+		return groups
+	}
+	meant, _ := variants.Resolve(own) // A model without a version key has no own version.
+	for _, family := range variants.Families {
+		group := VersionGroup{Label: english.Capital(family.Name)}
+		for _, v := range family.List {
+			group.Names = append(group.Names, v.Name)
+			if v.Name == meant.Name && v.Name != own {
+				group.Names = append(group.Names, own)
+			}
+		}
+		groups = append(groups, group)
+	}
+	return groups
+}
+
 // describeMode adds the mode of a place to its description. If the address names the mode,
 // the reader chooses among modes instead of versions.
 func (p *place) describeMode(s *Setting) {

@@ -19,6 +19,7 @@ import (
 // openedTrace is the trace that the explorer was started with.
 type openedTrace struct {
 	file          *traces.File
+	name          string   // of the file, as the user gave it
 	steps         []string // including the step that closes a cycle
 	key, revision string   // of its place
 }
@@ -36,8 +37,14 @@ type atCycle struct {
 	Cycle *cycle `json:"cycle"`
 }
 
-// Trace returns the place and the steps of a saved trace.
-func (e *Engine) Trace(f *traces.File) (*Opening, error) {
+// isOpened reports whether some steps are those of the opened trace, and its model has not changed.
+func (e *Engine) isOpened(p *place, steps []string) bool {
+	o := e.opened
+	return o != nil && o.key == p.key && o.revision == p.revision && slices.Equal(o.steps, steps)
+}
+
+// Trace returns the place and the steps of a trace that was read from the named file.
+func (e *Engine) Trace(f *traces.File, name string) (*Opening, error) {
 	o, err := e.openSteps(f)
 	if err != nil {
 		return o, err
@@ -52,7 +59,7 @@ func (e *Engine) Trace(f *traces.File) (*Opening, error) {
 	if err != nil {
 		return o, err
 	}
-	e.opened = &openedTrace{f, slices.Clone(o.Steps), p.key, p.revision}
+	e.opened = &openedTrace{f, name, slices.Clone(o.Steps), p.key, p.revision}
 	o.Plays = f.Verdict == model.Violated && f.Source == nil && len(f.Steps) > 0
 	return o, nil
 }

@@ -356,15 +356,11 @@ func (x *prompt) other(words []string) error {
 	if len(words) != 1 {
 		return x.say("usage: v VERSION or v NAME=VALUE\n")
 	}
-	name, value, is := strings.Cut(words[0], "=")
-	if !is {
-		name, value = x.p.entry.Variants().Key(), words[0]
+	change := Change{As: words[0]}
+	if name, value, isConstant := strings.Cut(words[0], "="); isConstant {
+		change = Change{Set: map[string]string{name: value}}
 	}
-	if !is && x.p.place.Mode != "" && x.p.modes.Mode(value) != nil {
-		name = modeKey
-	}
-	there := x.p.place.with(map[string]string{name: value})
-	w, err := x.e.worlds(context.Background(), x.p, Question{Steps: x.course, Other: there})
+	w, err := x.e.worlds(context.Background(), x.p, Question{Steps: x.course, Change: change})
 	if err != nil {
 		return x.say("%v\n", err)
 	}

@@ -17,7 +17,9 @@ type Question struct {
 
 	Impacts    []string `json:"impacts,omitempty"`    // seek: any claim that means one of these
 	Properties []string `json:"properties,omitempty"` // seek: or one of these; explain: only these
-	Other      Place    `json:"other"`                // worlds: where the course is taken as well
+	Other      Place    `json:"other"`                // play: where the course is taken as well
+	Change     Change   `json:"change"`               // worlds
+	Whole      bool     `json:"whole,omitempty"`      // save: keep the steps after the first violation
 	Cluster    Cluster  `json:"cluster"`              // assess
 	Format     string   `json:"format,omitempty"`     // save: one of render's formats
 	Limits     Limits   `json:"limits"`               // seek, check, assess
@@ -56,7 +58,7 @@ const (
 	askExplain  Op = "explain"  // account: the violation that the steps reach, its cause and its fix
 	askCoach    Op = "coach"    // coach.Advice: how far the goal is from the answer in Text, or from the steps of a challenge that starts at step From
 	askAnswer   Op = "answer"   // film: the steps of the answer in Text
-	askFix      Op = "fix"      // the constants that fix the steps, by name
+	askFix      Op = "fix"      // Change: the fix of the steps
 )
 
 // Place is a model with constants, as a spec says or by itself.
@@ -177,6 +179,8 @@ type Setting struct {
 	Check    []string   `json:"check,omitempty"`    // the properties that the spec names
 	Module   bool       `json:"module,omitempty"`   // the model is a TLA+ module
 	Revision string     `json:"revision,omitempty"` // of the module's files
+
+	Comparable []VersionGroup `json:"comparable,omitempty"` // the modes first
 
 	Mode    string            `json:"mode,omitempty"`
 	Version string            `json:"version,omitempty"` // the release or the protocol version, as mc replay names it
@@ -308,6 +312,12 @@ type Sought struct {
 
 // Worlds is a course under two sets of rules.
 type Worlds struct {
+	Title   string   `json:"title"`
+	Change  Change   `json:"change"`            // that of the request, in its current form
+	Command *Command `json:"command,omitempty"` // nil without a change
+	Notices []string `json:"notices,omitempty"` // those that the command prints to standard error
+	Judged  int      `json:"judged"`            // the number of steps that the verdict covers
+
 	Names    [2]string `json:"names"`
 	Parting  int       `json:"parting"` // the first step that is not the same; -1 if none is
 	Sentence string    `json:"sentence"`
@@ -322,6 +332,19 @@ type Worlds struct {
 	Details    []string         `json:"details,omitempty"`    // its other parts
 	Marks      map[int][]string `json:"marks,omitempty"`      // by step
 	Marked     int              `json:"marked"`               // the step to look at first
+}
+
+// Command is the command that prints a comparison.
+type Command struct {
+	Text     string `json:"text"`
+	Download string `json:"download,omitempty"` // the file that Text reads, unless the explorer was started with it
+	Whole    bool   `json:"whole,omitempty"`    // as in the Question that saves that file
+}
+
+// VersionGroup lists related values of the option --as.
+type VersionGroup struct {
+	Label string   `json:"label"`
+	Names []string `json:"names"`
 }
 
 // End is what the course comes to.

@@ -103,6 +103,7 @@ func (p *place) isGivenAsViolated(c registry.Property) bool {
 type recording struct {
 	whole  *traces.File
 	result *traces.File // whole, or its beginning if that is a counterexample
+	steps  []string     // as in the request
 	names  []string     // of the steps of whole
 }
 
@@ -120,14 +121,14 @@ func (e *Engine) recordingOf(p *place, steps []string) (*recording, error) {
 	if result == nil {
 		result = cmp.Or(e.completeTrace(p, steps), whole)
 	}
-	return &recording{whole, result, names}, nil
+	return &recording{whole, result, steps, names}, nil
 }
 
 // completeTrace returns the trace of some steps if it has more than they show: it is the
 // opened trace and the model has not changed, or it is the lasso of the place. Otherwise it returns nil.
 func (e *Engine) completeTrace(p *place, steps []string) *traces.File {
-	if l := e.opened; l != nil && l.key == p.key && l.revision == p.revision && slices.Equal(l.steps, steps) {
-		return new(*l.file)
+	if e.isOpened(p, steps) {
+		return new(*e.opened.file)
 	}
 	lasso := p.place.Lasso
 	property, isKnown := p.words.Property(p.place.Property)

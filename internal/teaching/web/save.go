@@ -21,6 +21,9 @@ func (e *Engine) save(ctx context.Context, p *place, q Question) (*Saved, error)
 	if err != nil {
 		return nil, err
 	}
+	if q.Whole {
+		r.result = r.whole
+	}
 	f, note := r.result, ""
 	p.modes.Annotate(p.entry, f)
 	format, known := render.Find(q.Format)

@@ -107,6 +107,7 @@ func (e *Engine) setting(ctx context.Context, p *place, brief bool) (*Setting, e
 	}
 	s.Lost = e.lost(p.entry)
 	p.describeVersion(s)
+	s.Comparable = p.comparable(s.Version)
 	if p.describeMode(s); brief {
 		return s, nil
 	}

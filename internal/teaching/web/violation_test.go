@@ -55,7 +55,7 @@ func TestScreensShowTheViolationThatCheckPrints(t *testing.T) {
 			if got, _ := violationOf(t, e, web.Question{Op: "explain", Place: place, Steps: steps, Brief: true}); got != row.want {
 				t.Errorf("the browser explains %q, want %s", got, row.want)
 			}
-			compared := answer[web.Worlds](t, e, web.Question{Op: web.AskWorlds, Place: place, Other: place, Steps: steps})
+			compared := answer[web.Worlds](t, e, web.Question{Op: web.AskWorlds, Place: place, Steps: steps})
 			if got := compared.Ends[0].Claim; got != row.want {
 				t.Errorf("Compare versions tests %q, want %s", got, row.want)
 			}

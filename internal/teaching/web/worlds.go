@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"maps"
 	"slices"
 	"strings"
 
@@ -17,7 +16,7 @@ import (
 	"mc/traces/tell"
 )
 
-// worlds takes a course to other rules.
+// worlds compares the steps of a request with its change, as mc replay does.
 func (e *Engine) worlds(ctx context.Context, p *place, q Question) (*Worlds, error) {
 	if p.isModule() {
 		return nil, errors.New("mc cannot compare versions of a TLA+ module; change its constants on the \"Step by step\" screen instead")
@@ -26,18 +25,22 @@ func (e *Engine) worlds(ctx context.Context, p *place, q Question) (*Worlds, err
 	if err != nil {
 		return nil, err
 	}
-	rules, err := e.rulesBetween(p, q.Other, r.result)
+	change := p.currentChange(q.Change)
+	result, err := e.replay(ctx, p, r, change)
 	if err != nil {
 		return nil, err
 	}
-	c, change, err := e.replayWith(ctx, p, rules, r)
-	if err != nil {
-		return nil, err
-	}
+	c := result.Comparison
 	x, shown := explanation.Compare(c), cmp.Or(c.Script, c)
-	w := &Worlds{Names: [2]string{cmp.Or(c.Titles[0], c.Names[0]), cmp.Or(c.Titles[1], c.Names[1])},
+	w := &Worlds{Title: explanation.Heading(c.File), Names: c.Names, Change: change, Notices: result.notices,
 		Parting: x.Table.Parting, Paragraphs: x.Paragraphs(), Marks: x.Marks, Marked: x.Marked(),
-		Verdict: c.Verdict, Switches: []Switch{}, Differ: []Switch{}}
+		Verdict: c.Verdict, Judged: len(c.File.Steps), Switches: []Switch{}, Differ: []Switch{}}
+	if !change.isEmpty() {
+		w.Command = &Command{Text: change.command(result.file), Whole: result.isWhole}
+		if !e.isOpened(p, q.Steps) {
+			w.Command.Download = result.file
+		}
+	}
 	for _, text := range x.Details {
 		if !slices.Contains(w.Paragraphs, text) {
 			w.Details = append(w.Details, text)
@@ -64,104 +67,11 @@ func (e *Engine) worlds(ctx context.Context, p *place, q Question) (*Worlds, err
 	if differsLater := c.Parting < 0 && shown.Parting >= 0; differsLater { // The runs agree until the first violation.
 		w.Parting, w.Marked, c = shown.Parting, shown.Parting, shown
 	}
-	return w, p.switches(w, c, change.Variant)
-}
-
-// rulesBetween returns what the second place of a request changes in f, as the options of mc replay would.
-func (e *Engine) rulesBetween(p *place, other Place, f *traces.File) (rules diagnose.Rules, err error) {
-	if other.Model != "" && other.Model != p.entry.Name() {
-		rules.As = other.Model
-		if _, err := e.at(other); err != nil {
-			return rules, err
-		}
-	}
-	other = other.with(nil)
-	if other.Mode != p.place.Mode {
-		rules.As = cmp.Or(other.Mode, rules.As)
-	}
-	key := p.entry.Variants().Key()
-	own := p.withCurrentNames(p.place.Set, p.spec.Constants())
-	if version := p.withCurrentNames(other.Set, nil)[key]; version != "" && version != own[key] {
-		rules.As = version
-	}
-	base, values := e.constantsUnder(p, rules, f)
-	wanted := p.withCurrentNames(other.Set, base)
-	delete(wanted, key)
-	for _, name := range slices.Sorted(maps.Keys(wanted)) {
-		current, isKnown := values[name]
-		isInEffect := isKnown && current == wanted[name]
-		if wanted[name] != own[name] && !isInEffect {
-			rules.Set = append(rules.Set, diagnose.Value{Name: name, Text: wanted[name]})
-			delete(wanted, name)
-		}
-	}
-	return e.keepValues(p, rules, f, wanted), nil
-}
-
-// keepValues extends rules so that they do not replace the wanted values. It omits a value that the
-// other version rejects, because the page repeats every constant of the first place in the second.
-func (e *Engine) keepValues(p *place, rules diagnose.Rules, f *traces.File, wanted map[string]string) diagnose.Rules {
-	_, values := e.constantsUnder(p, rules, f)
-	for _, name := range slices.Sorted(maps.Keys(wanted)) {
-		current, isKnown := values[name]
-		if !isKnown || current == wanted[name] || p.entry.Profile(nil).IsTuning(name) {
-			continue
-		}
-		extended := diagnose.Rules{As: rules.As, Set: append(slices.Clone(rules.Set), diagnose.Value{Name: name, Text: wanted[name]})}
-		if _, accepted := e.constantsUnder(p, extended, f); accepted != nil {
-			rest := maps.Clone(wanted)
-			delete(rest, name)
-			return e.keepValues(p, extended, f, rest) // One value can change the default or the meaning of another.
-		}
-	}
-	return rules
-}
-
-// constantsUnder returns the constants that rules set for a replay of f, and the values of all constants.
-// The values are nil if the model rejects the rules. The replay reports that error.
-func (e *Engine) constantsUnder(p *place, rules diagnose.Rules, f *traces.File) (set, values map[string]string) {
-	change, err := diagnose.ChangeFor(rules, e.suite.Models, p.entry, f)
+	there, err := diagnose.ChangeFor(change.rules(), e.suite.Models, p.entry, c.File)
 	if err != nil {
-		return nil, nil
+		return nil, err
 	}
-	values, _ = registry.Values(change.Entry, change.Set)
-	return change.Set, values
-}
-
-// replayWith takes the steps of a recording with other rules, and judges those rules as a fix.
-func (e *Engine) replayWith(ctx context.Context, p *place, rules diagnose.Rules, r *recording) (c *traces.Comparison, change diagnose.Change, err error) {
-	if c, err = rules.Compare(e.suite.Models, r.result); err != nil {
-		return nil, change, err
-	}
-	diagnose.AddTitles(c, rules, p.entry)
-	if r.continuesAfterViolation() {
-		r.whole.Violation = r.result
-		if c.Script, err = rules.Compare(e.suite.Models, r.whole); err != nil {
-			return nil, change, err
-		}
-		c.Script.Titles = c.Titles
-	}
-	if change, err = diagnose.ChangeFor(rules, e.suite.Models, p.entry, r.result); err != nil {
-		return nil, change, err
-	}
-	diagnose.Judge(ctx, c, change, nil)
-	if c.Script == nil || c.Verdict != explanation.Fixed {
-		return c, change, nil
-	}
-	// The page shows all steps, so a fix must also survive the faults after the first violation.
-	steps := *r.whole
-	steps.Violation = nil
-	whole, wholeChange, err := e.replayWith(ctx, p, rules, &recording{whole: &steps, result: &steps})
-	if err != nil || whole.Verdict == explanation.StillFails || violatesLater(*c.Script, r.result.Property.Name) {
-		return whole, wholeChange, err
-	}
-	return c, change, nil
-}
-
-// violatesLater reports whether the second run of a whole script violates its own property or the named one.
-func violatesLater(script traces.Comparison, property string) bool {
-	isNamed := func(v traces.Violation) bool { return v.Property == property }
-	return script.Broken[1] || script.CheckProperties([]string{property}) == nil && slices.ContainsFunc(script.Others, isNamed)
+	return w, p.switches(w, c, there.Variant)
 }
 
 // twin is a step as the other rules take it.

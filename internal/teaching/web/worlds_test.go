@@ -3,7 +3,6 @@ package web_test
 import (
 	"testing"
 
-	"mc/internal/base/collect"
 	"mc/internal/teaching/web"
 	"mc/internal/test/testtier"
 	"mc/model"
@@ -24,16 +23,14 @@ func TestComparisonUsesTheConstantsOfItsLink(t *testing.T) {
 		{"split switch", web.Place{Mode: "elr"}, set{"drop_stale_responses": "off"}, set{"drop_stale_fetches": "off"}},
 		{"inherited split switch", web.Place{Mode: "elr", Set: set{"drop_stale_responses": "off"}}, nil, nil},
 		{"same mode", web.Place{Mode: "legacy"}, nil, nil},
-		{"value kept in another version", web.Place{Spec: loss, Set: set{"truncation": "high-watermark"}},
-			set{"generation": "kip-101"}, set{"truncation": same}},
-		{"value kept in another mode", web.Place{Mode: "legacy", Set: set{"truncation": "high-watermark"}},
-			set{"mode": "epoch"}, set{"truncation": same, "state_reduction": same}},
+		{"a version replaces a rule", web.Place{Spec: loss, Set: set{"truncation": "high-watermark"}},
+			set{"generation": "kip-101"}, set{"truncation": "epoch-offset"}},
+		{"a mode replaces a rule", web.Place{Mode: "legacy", Set: set{"truncation": "high-watermark"}},
+			set{"mode": "epoch"}, set{"truncation": "on-fetch", "state_reduction": same}},
 	} {
 		t.Run(row.name, func(t *testing.T) {
-			other := row.place
-			other.Set = collect.Merged(other.Set, row.other)
 			got := set{}
-			for _, s := range request[web.Worlds](t, web.Question{Op: web.AskWorlds, Place: row.place, Other: other}).Differ {
+			for _, s := range request[web.Worlds](t, web.Question{Op: web.AskWorlds, Place: row.place, Change: web.Change{Set: row.other}}).Differ {
 				got[s.Name] = s.Other
 			}
 			if row.want == nil && len(got) > 0 {
@@ -52,10 +49,9 @@ func TestFixReplacesTheConstantsOfALink(t *testing.T) {
 	testtier.Long(t)
 	place := web.Place{Spec: "kip-101-data-loss", Set: map[string]string{"truncation": "high-watermark"}}
 	steps := []string{"Produce b1 all", "Fetch b2", "Respond b2", "Fetch b2", "Kill b2", "Restart b2", "Learn b2", "Fence b1", "Learn b2"}
-	fix := request[map[string]string](t, web.Question{Op: "fix", Place: place, Steps: steps})
-	other := web.Place{Spec: place.Spec, Set: collect.Merged(place.Set, fix)}
-	if got := request[web.Worlds](t, web.Question{Op: web.AskWorlds, Place: place, Other: other, Steps: steps}); got.Verdict != "fixed" {
-		t.Errorf("the comparison with the fix %v has the verdict %q", other.Set, got.Verdict)
+	fix := request[web.Change](t, web.Question{Op: "fix", Place: place, Steps: steps})
+	if got := request[web.Worlds](t, web.Question{Op: web.AskWorlds, Place: place, Change: fix, Steps: steps}); got.Verdict != "fixed" {
+		t.Errorf("the comparison with the fix %v has the verdict %q", fix, got.Verdict)
 	}
 }
 
@@ -73,9 +69,7 @@ func TestComparisonIgnoresAGivenViolation(t *testing.T) {
 		place web.Place
 		steps []string
 	}{{script, steps}, {unlisted, steps[:2]}} {
-		other := c.place
-		other.Set = collect.Merged(other.Set, map[string]string{"generation": "2.0"})
-		w := request[web.Worlds](t, web.Question{Op: web.AskWorlds, Place: c.place, Other: other, Steps: c.steps})
+		w := request[web.Worlds](t, web.Question{Op: web.AskWorlds, Place: c.place, Change: web.Change{As: "2.0"}, Steps: c.steps})
 		if w.Verdict != "" || w.Parting != 2 {
 			t.Errorf("the verdict is %q, and the runs differ in step %d: %s", w.Verdict, w.Parting, w.Sentence)
 		}
@@ -87,11 +81,11 @@ func TestComparisonJudgesTheStepsAfterTheFirstViolation(t *testing.T) {
 	testtier.Long(t)
 	set := map[string]string{"generation": "hw-truncation", "replicas": "2", "min_insync_replicas": "1", "restart_before_fence": "on",
 		"unclean_elections": "1", "records": "2", "process_crashes": "2", "session_expirations": "2", "session_recoveries": "1", "max_leader_epoch": "4"}
-	place, other := web.Place{Model: "kafka", Set: set}, web.Place{Model: "kafka", Set: collect.Merged(set, map[string]string{"generation": "kip-101"})}
+	place, change := web.Place{Model: "kafka", Set: set}, web.Change{As: "kip-101"}
 	steps := []string{"Produce b1 all", "Fetch b2", "Respond b2", "Fetch b2", "Kill b2", "Restart b2", "Learn b2", "Fence b1", "Learn b2",
 		"Produce b2 all", "Unfence b1", "Kill b2", "Fence b2", "Learn b1"}
 	for _, n := range []int{len(steps), len(steps) - 1} { // The last step is no fault.
-		if w := request[web.Worlds](t, web.Question{Op: web.AskWorlds, Place: place, Other: other, Steps: steps[:n]}); w.Verdict != "still-fails" {
+		if w := request[web.Worlds](t, web.Question{Op: web.AskWorlds, Place: place, Change: change, Steps: steps[:n]}); w.Verdict != "still-fails" || !w.Command.Whole {
 			t.Errorf("the verdict on %d steps is %q: %s", n, w.Verdict, w.Sentence)
 		}
 	}
@@ -99,9 +93,8 @@ func TestComparisonJudgesTheStepsAfterTheFirstViolation(t *testing.T) {
 
 func TestComparisonFindsADifferenceAfterTheFirstViolation(t *testing.T) {
 	place := web.Place{Spec: "kafka-2143-fixed"}
-	other := web.Place{Spec: place.Spec, Set: map[string]string{"generation": "2.0"}}
 	steps := request[struct{ Steps []string }](t, web.Question{Op: web.AskPlace, Place: place}).Steps
-	w := request[web.Worlds](t, web.Question{Op: web.AskWorlds, Place: place, Other: other, Steps: steps})
+	w := request[web.Worlds](t, web.Question{Op: web.AskWorlds, Place: place, Change: web.Change{As: "2.0"}, Steps: steps})
 	if w.Parting != 15 || len(w.Switches) != 1 || w.Switches[0].Name != "truncation" {
 		t.Errorf("the runs first differ in step %d, because of %v", w.Parting, w.Switches)
 	}

@@ -44,6 +44,7 @@
 //   - data-halt: the first step that the current constants disable
 //   - data-world, data-parting, data-switch: a compared version, the diverging step and a
 //     differing constant
+//   - data-command, data-replay-verdict: the command that prints a comparison, and its verdict
 //   - data-page, data-at, data-diagram, data-question, data-blank, data-grade: a lesson page,
 //     its step, diagram and question, a number to fill in, and an exercise result
 //   - data-coach, data-hint: the status of a position in an exercise or a challenge, and a revealed hint

@@ -14,7 +14,7 @@ import (
 )
 
 var (
-	walkSeed    = flag.Uint64("seed", 1, "the seed of TestRandomActions")
+	walkSeed    = flag.Uint64("seed", 1, "the seed of TestRandomActions and TestChoicesAgreeWithReplay")
 	walkActions = flag.Int("actions", 4, "the number of random actions from each address of TestRandomActions")
 )
 

@@ -3,7 +3,7 @@
 
 // emptyState is a screen without anything chosen.
 export function emptyState(screen) {
-  return { screen, place: {}, steps: [], trace: [], at: 0, watch: [], blanks: [], other: {}, cluster: { settings: {} } };
+  return { screen, place: {}, steps: [], trace: [], at: 0, watch: [], blanks: [], change: {}, cluster: { settings: {} } };
 }
 
 const screens = ['start', 'play', 'run', 'worlds', 'cluster', 'lesson'];
@@ -21,7 +21,8 @@ export function addressOf(state) {
     state.watch?.forEach((text) => q.append('watch', text));
   }
   if (state.screen === 'worlds') {
-    for (const [key, value] of Object.entries(state.other)) q.append(`other.${key}`, value);
+    put('as', state.change.as);
+    for (const [key, value] of Object.entries(state.change.set || {})) q.append(`other.${key}`, value);
   }
   if (state.screen === 'cluster') {
     put('release', state.cluster.release);
@@ -85,7 +86,8 @@ export function stateOf(hash) {
     else if (['init', 'asked', 'lasso'].includes(key)) readJSON(state.place, key, value);
     else if (key === 'start') state.place.start = Number(value) || 0;
     else if (key.startsWith('set.')) set[key.slice(4)] = value;
-    else if (key.startsWith('other.')) state.other[key.slice(6)] = value;
+    else if (key === 'as') state.change.as = value;
+    else if (key.startsWith('other.')) (state.change.set ||= {})[key.slice(6)] = value;
     else if (key.startsWith('with.')) state.cluster.settings[key.slice(5)] = value;
     else if (['release', 'survive', 'file'].includes(key)) state.cluster[key] = value;
   }
@@ -148,8 +150,10 @@ export function withSet(place, name, value) {
   return { ...place, set };
 }
 
-// otherPlace is the place that a course is compared with: the same one with what is
-// otherwise.
-export function otherPlace(state) {
-  return { ...state.place, set: { ...state.place.set, ...state.other } };
+/**
+ * @param {{as?: string, set?: Object<string, string>}} change the options --as and --set of mc replay
+ * @returns {boolean}
+ */
+export function changesNothing({ as, set = {} }) {
+  return !as && Object.keys(set).length === 0;
 }

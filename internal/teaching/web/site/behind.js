@@ -1,83 +1,100 @@
-// What stands behind a parting: the rules of the other side, to be set back or forth.
-import { chip, el, prose } from './dom.js';
+// The controls of "Compare versions". They choose the options --as and --set of mc replay, and show that command.
+import { action, chip, download, el, prose, sentence, show } from './dom.js';
 import { constantText } from './labels.js';
 
-// behindOf are the rules of the other side: its variant, and each constant that it has
-// otherwise, to be set back or forth.
+/**
+ * behindOf returns the controls of the comparison screen s. After an error, s has no answer.
+ * @param {object} s
+ * @returns {Array<HTMLElement|false>}
+ */
 export function behindOf(s) {
-  const { answer, setting, state } = s;
-  const go = (other) => s.app.go({ ...s.state, other });
-  const own = new Map(setting.constants.map((c) => [c.name, c]));
-  const compared = state.other[setting.variant] || setting.mode || own.get(setting.variant)?.value;
-  const set = Object.keys(state.other).filter(
-    (n) => n !== setting.variant && own.has(n) && !answer.differ.some((d) => d.name === n),
-  );
-  const list = [...answer.differ, ...set.map((n) => ({ ...own.get(n), other: own.get(n).value, off: true }))];
-  list.sort(
-    (a, b) =>
-      (b.parts ? 1 : 0) - (a.parts ? 1 : 0) || (a.idle ? 1 : 0) - (b.idle ? 1 : 0) || (a.name < b.name ? -1 : 1),
-  );
+  const { answer, setting } = s;
+  const { as, set = {} } = (answer || s.state).change;
+  const go = (change) => s.app.go({ ...s.state, change });
+  const assign = (name, value) => {
+    const others = Object.entries(set).filter(([other]) => other !== name);
+    go({ as, set: Object.fromEntries(value === undefined ? others : [...others, [name, value]]) });
+  };
+  const chooseVersion = (name) => {
+    s.unchecked.clear();
+    go({ as: name });
+  };
+  const toggle = (d, isChecked) => {
+    if (!isChecked) s.unchecked.set(d.name, set[d.name]);
+    assign(d.name, isChecked ? s.unchecked.get(d.name) : d.value);
+  };
+  const list = differingConstants(setting, answer?.differ, set);
+  const idle = list.filter((d) => d.idle);
+  const hasNoSingleCause = answer?.parting >= 0 && list.length > 1 && !list.some((d) => d.parts);
   return [
     el('h2', { id: 'heading-behind', tabindex: '-1' }, 'Constants that differ'),
-    el(
-      'div',
-      { class: 'behind-heads' },
-      setting.variants &&
-        el(
-          'label',
-          { class: 'variant' },
-          el('span', {}, state.place.mode ? 'Compare with mode' : 'Compare with version'),
-          el(
-            'select',
-            {
-              'data-field': 'other',
-              onchange: (e) => go({ ...without(state.other, set), [setting.variant]: e.target.value }),
-            },
-            [...new Set([...setting.variants, compared])].map((v) => el('option', { value: v, selected: v === compared }, v)),
-          ),
-        ),
-      oneMore(setting, list, (name, value) => go({ ...state.other, [name]: value })),
-    ),
-    answer.parting >= 0 &&
-      !list.some((d) => d.parts) &&
+    el('div', { class: 'behind-heads' }, versionChooser(setting, as, chooseVersion), oneMore(setting, list, assign)),
+    answer?.command && commandLine(s, answer.command),
+    hasNoSingleCause &&
       el('p', {}, 'The two versions differ in several constants, and no single one explains the different result. The result changes only when several of the constants below change together.'),
-    list.length === 0 && el('p', { class: 'dim' }, 'Both versions use the same constants.'),
-    switchList(
-      list.filter((d) => !d.idle),
-      state.other,
-      go,
-    ),
-    list.some((d) => d.idle) &&
-      el(
-        'details',
-        {},
-        el('summary', {}, `Constants with no effect in this configuration (${list.filter((d) => d.idle).length})`),
-        switchList(
-          list.filter((d) => d.idle),
-          state.other,
-          go,
-        ),
-      ),
+    answer && list.length === 0 && el('p', { class: 'dim' }, 'Both versions use the same constants.'),
+    switchList(list.filter((d) => !d.idle), toggle),
+    idle.length > 0 && el('details', {}, el('summary', {}, `Constants with no effect in this configuration (${idle.length})`), switchList(idle, toggle)),
   ];
 }
 
-function without(all, names) {
-  return Object.fromEntries(Object.entries(all).filter(([n]) => !names.includes(n)));
+/**
+ * differingConstants lists the constants that differ, and those that the reader has set. The cause of the divergence comes first.
+ * @param {object} setting
+ * @param {object[]|undefined} differ
+ * @param {Object<string, string>} set
+ * @returns {object[]}
+ */
+function differingConstants(setting, differ = [], set) {
+  const isOnlySet = (c) => c.name in set && c.name !== setting.variant && !differ.some((d) => d.name === c.name);
+  const assigned = setting.constants.filter(isOnlySet).map((c) => ({ ...c, other: set[c.name], off: set[c.name] === c.value }));
+  const rank = (d) => (d.parts ? 0 : 1);
+  return [...differ, ...assigned].sort((a, b) => rank(a) - rank(b) || (a.name < b.name ? -1 : 1));
 }
 
-function switchList(list, other, go) {
-  return (
-    list.length > 0 &&
-    el(
-      'ul',
-      { class: 'switches' },
-      list.map((d) => switchOf(d, other, go)),
-    )
+/**
+ * @param {object} setting
+ * @param {string|undefined} as
+ * @param {function(string): void} choose
+ * @returns {?HTMLElement}
+ */
+function versionChooser({ comparable }, as, choose) {
+  if (!comparable) return null;
+  const option = (name) => el('option', { value: name, selected: name === as }, name);
+  const select = el(
+    'select',
+    { 'data-field': 'other', onchange: (e) => choose(e.target.value) },
+    !as && el('option', { value: '', selected: true, disabled: true }, "the trace's own version"),
+    comparable.map(({ label, names }) => el('optgroup', { label }, names.map(option))),
+    as && !comparable.some(({ names }) => names.includes(as)) && option(as),
   );
+  return el('label', { class: 'variant' }, el('span', {}, 'Compare with'), select);
 }
 
-// switchOf sets a constant of the other side to what the first side has, or back.
-function switchOf(d, other, go) {
+/**
+ * commandLine shows the equivalent command, and offers the trace that it reads.
+ * @param {object} s
+ * @param {{text: string, download?: string, whole?: boolean}} command
+ * @returns {HTMLElement}
+ */
+function commandLine(s, { text, download: file, whole }) {
+  const question = { op: 'save', format: 'json', place: s.state.place, steps: s.state.steps, whole };
+  const problem = el('span', { class: 'error', role: 'alert' });
+  const save = () =>
+    s.app.ask(question).then(
+      (saved) => download(file, saved.type, saved.text),
+      (e) => show(problem, [sentence(e.message)]),
+    );
+  const button = file && action('download-trace', { onclick: save }, `Download ${file}`);
+  return el('p', { class: 'command' }, 'In a terminal: ', el('code', { 'data-command': true }, text), ' ', button, ' ', problem);
+}
+
+function switchList(list, toggle) {
+  return list.length > 0 && el('ul', { class: 'switches' }, list.map((d) => switchOf(d, toggle)));
+}
+
+// switchOf gives a constant of the second version the value that it has in the first, or undoes that.
+function switchOf(d, toggle) {
   const id = `switch-${d.name}`;
   return el(
     'li',
@@ -89,12 +106,7 @@ function switchOf(d, other, go) {
       'data-parts': Boolean(d.parts),
       checked: !d.off,
       'aria-describedby': `${id}-doc`,
-      onchange: (e) =>
-        go(
-          e.target.checked || (other[d.name] === d.other && !d.off)
-            ? without(other, [d.name])
-            : { ...other, [d.name]: d.value },
-        ),
+      onchange: (e) => toggle(d, e.target.checked),
     }),
     el(
       'label',

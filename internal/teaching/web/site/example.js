@@ -64,7 +64,7 @@ export function exampleOf(app, question, state, heading) {
     const source = sourceOfExample({ ...question, place }, example.setting);
     const located = (step) => {
       const at = step >= film.steps.length ? steps.length : step;
-      app.kept.run = { ...emptyState('run'), place, steps, at, other: example.other || {} };
+      app.kept.run = { ...emptyState('run'), place, steps, at, change: example.change };
       if (question.steps) source.querySelector('a').href = addressOf(app.kept.run);
       app.redrawBar();
     };

@@ -1,14 +1,15 @@
 // The screen "Compare versions". It plays a trace on two versions, and explains their differences.
 import { action, chip, counted, el, sentence, show } from './dom.js';
-import { otherPlace, placeKey } from './address.js';
+import { changesNothing, placeKey } from './address.js';
 import { fieldLabel } from './labels.js';
 import { marksOf } from './story.js';
 import { behindOf } from './behind.js';
+import { modelFacts } from './rules.js';
 import { theaterOf } from './theater.js';
 
 // worldsScreen is the screen of two worlds.
 export function worldsScreen(app) {
-  const s = { app, state: app.state, setting: null, answer: null, asked: '', turn: 0, title: 'Compare versions' };
+  const s = { app, state: app.state, setting: null, answer: null, asked: '', turn: 0, unchecked: new Map(), title: 'Compare versions' };
   app.kept.settings ||= new Map();
   s.head = el('header', { class: 'head' });
   s.note = el('div', { class: 'alerts' });
@@ -38,8 +39,9 @@ export function worldsScreen(app) {
 
 async function updateWorlds(s, state) {
   const turn = ++s.turn;
-  const asked = JSON.stringify([placeKey(state.place), state.steps, state.other]);
+  const asked = JSON.stringify([placeKey(state.place), state.steps, state.change]);
   if (s.asked !== asked) s.theater?.stop();
+  s.root.toggleAttribute('data-stale', s.asked !== asked);
   s.state = state;
   s.app.busy(true); // until it is drawn
   try {
@@ -47,21 +49,16 @@ async function updateWorlds(s, state) {
     s.setting = s.app.kept.settings.get(key) || (await s.app.ask({ op: 'place', brief: true, place: state.place }));
     s.app.kept.settings.set(key, s.setting);
     if (turn !== s.turn) return;
-    if (s.asked !== asked && !Object.keys(state.other).length) {
-      const other = await s.app.ask({ op: 'fix', place: state.place, steps: state.steps });
+    if (s.asked !== asked && changesNothing(state.change)) {
+      const change = await s.app.ask({ op: 'fix', place: state.place, steps: state.steps });
       if (turn !== s.turn) return;
-      if (Object.keys(other).length) {
-        s.app.go({ ...state, other }, true);
+      if (!changesNothing(change)) {
+        s.app.go({ ...state, change }, true);
         return;
       }
     }
     if (s.asked !== asked) {
-      const answer = await s.app.ask({
-        op: 'worlds',
-        place: state.place,
-        other: otherPlace(state),
-        steps: state.steps,
-      });
+      const answer = await s.app.ask({ op: 'worlds', place: state.place, steps: state.steps, change: state.change });
       if (turn !== s.turn) return;
       Object.assign(s, { answer, asked });
       stageComparison(s);
@@ -70,7 +67,8 @@ async function updateWorlds(s, state) {
     else drawWorlds(s);
   } catch (e) {
     if (turn !== s.turn) return;
-    s.asked = '';
+    Object.assign(s, { asked: '', answer: null });
+    if (s.setting) show(s.rules, behindOf(s), '#heading-behind');
     for (const part of [s.stage, s.account, s.differ, s.narration, s.all]) show(part, []); // They describe another address.
     show(s.note, [
       el(
@@ -81,6 +79,7 @@ async function updateWorlds(s, state) {
       ),
     ]);
   } finally {
+    if (turn === s.turn) s.root.removeAttribute('data-stale');
     s.app.busy(false);
   }
 }
@@ -93,7 +92,8 @@ function stageComparison(s) {
     return { title, picture: event.picture, note: event.extra && [...event.extra, sentence(title)].join(' ') };
   };
   const sides = [answer.left, answer.right].map((events, i) => ({ title: answer.names[i], frames: events.map(frame) }));
-  const outcomes = answer.ends.map((end, i) => outcomeOf(end, setting, i && answer.verdict));
+  const judgedAt = answer.judged < answer.left.length - 1 ? `in step ${answer.judged}` : 'at the end';
+  const outcomes = answer.ends.map((end, i) => outcomeOf(end, setting, i && answer.verdict, judgedAt));
   const located = (at) => {
     s.drawn = at;
     if (at !== s.state.at) s.app.go({ ...s.state, at }, true);
@@ -101,8 +101,9 @@ function stageComparison(s) {
   s.theater?.stop();
   s.theater = theaterOf(s.app, { steps: s.state.steps, sides, marks: answer.marks }, { locked: true, outcomes, located });
   s.drawn = null;
+  s.stage.dataset.replayVerdict = answer.verdict || '';
   show(s.stage, [s.theater.root]);
-  show(s.account, answer.paragraphs.map((text) => el('p', {}, text)));
+  show(s.account, [answer.paragraphs.map((text) => el('p', {}, text)), (answer.notices || []).map((text) => el('p', { class: 'dim' }, sentence(text)))]);
   show(s.head, headOfWorlds(s));
   show(s.rules, behindOf(s), '#heading-behind');
 }
@@ -125,11 +126,11 @@ function drawWorlds(s) {
 function headOfWorlds(s) {
   const { answer, setting, state } = s;
   return [
-    el('h1', {}, setting.title),
+    el('div', {}, el('h1', {}, answer.title), el('p', { class: 'meta' }, modelFacts(setting))),
     el(
       'p',
       { class: 'buttons' },
-      action('run', { onclick: () => s.app.go({ ...s.state, screen: 'run', other: {} }) }, 'Continue step by step'),
+      action('run', { onclick: () => s.app.go({ ...s.state, screen: 'run', change: {} }) }, 'Continue step by step'),
       answer.parting >= 0 &&
         action(
           'to-parting',
@@ -137,7 +138,7 @@ function headOfWorlds(s) {
           `Go to the deciding step (step ${answer.marked})`,
         ),
     ),
-    Object.keys(state.other).length === 0 &&
+    changesNothing(state.change) &&
       el('p', { class: 'offer', 'data-fix': 'none' }, 'Both sides show the same version, because mc knows no constants that fix this trace. Choose a version or a constant below.'),
     state.steps.length === 0 &&
       el(
@@ -157,14 +158,14 @@ function headOfWorlds(s) {
   ];
 }
 
-const rejections = { 'still-fails': 'still fails', 'switched-off': 'no fix', inconclusive: 'inconclusive' };
+const rejections = { 'still-fails': 'still fails', 'fails-otherwise': 'fails another check', 'switched-off': 'no fix', inconclusive: 'inconclusive' };
 
-function outcomeOf(end, setting, verdict) {
+function outcomeOf(end, setting, verdict, judgedAt) {
   if (setting.claims.some((c) => c.goal && c.name === end.claim))
     return chip(`trace ${end.broken ? 'reaches' : 'does not reach'} ${end.claim}`, 'quiet');
   if (end.broken) return chip(`trace violates ${end.claim}`, 'bad');
-  if (rejections[verdict]) return chip(rejections[verdict], verdict === 'still-fails' ? 'bad' : 'quiet');
-  return end.claim && chip(`no violation of ${end.claim} at the end`, 'good');
+  if (rejections[verdict]) return chip(rejections[verdict], ['still-fails', 'fails-otherwise'].includes(verdict) ? 'bad' : 'quiet');
+  return end.claim && chip(`no violation of ${end.claim} ${judgedAt}`, 'good');
 }
 
 function narrationOf(answer, world, at) {
