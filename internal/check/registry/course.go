@@ -104,6 +104,9 @@ type Way struct {
 	Witness  string
 	Names    []string
 	Result   Searched
+
+	// Failure is an evaluation error that has ended the search. Names then leads to the state in which it occurred.
+	Failure error
 }
 
 // Searched is how far a search went.
@@ -272,6 +275,9 @@ func (c *course) seek(names []string) (func(context.Context, explorer.Options) (
 	return func(ctx context.Context, o explorer.Options) (*Way, error) {
 		o.Check = []string{sought}
 		r, err := explorer.CheckSystem(ctx, m.WithoutPostconditions(), o)
+		if failure, ok := errors.AsType[*transition.Failure](err); ok && failure.Path != nil {
+			return &Way{Names: own.namesOf(*failure.Path), Failure: failure.Err}, nil
+		}
 		if err != nil {
 			return nil, err
 		}

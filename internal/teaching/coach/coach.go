@@ -136,6 +136,8 @@ func (t *Task) search(ctx context.Context, steps []string) (*Advice, error) {
 	switch err = cmp.Or(err, ctx.Err()); {
 	case err != nil:
 		return nil, err
+	case way.Failure != nil:
+		return nil, way.Failure
 	case way.Property != "":
 		return t.along(steps, way.Names), nil
 	case way.Result.Whole, t.MaxSteps > 0 && way.Result.Depth >= options.MaxDepth:

@@ -5,10 +5,12 @@ package web
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
 	"mc/internal/base/english"
+	"mc/internal/check/registry"
 	"mc/internal/matrix"
 	"mc/internal/report"
 	"mc/model/view"
@@ -27,6 +29,13 @@ func (e *Engine) check(ctx context.Context, p *place, q Question, progress func(
 	o.Workers, o.Memory, o.Progress, o.KeepGoing = own.Workers, own.Memory, own.Progress, true
 	o.MaxStates, o.Timeout = cmp.Or(own.MaxStates, o.MaxStates), cmp.Or(own.Timeout, o.Timeout)
 	r, err := matrix.CheckWithHistory(ctx, e.suite, t)
+	if failure, ok := errors.AsType[*registry.EvaluationError](err); ok && failure.Trace != nil {
+		start, steps, lost := p.locate(failure.Trace)
+		if lost != nil {
+			return nil, err
+		}
+		return &Checked{Says: err.Error(), Failure: &Failure{err.Error(), append([]string{}, steps...), start}}, nil
+	}
 	if err := cmp.Or(err, ctx.Err()); err != nil {
 		return nil, err
 	}

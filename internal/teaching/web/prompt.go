@@ -333,7 +333,7 @@ func (x *prompt) seek(claims []string) error {
 	if err != nil {
 		return x.say("%v\n", err)
 	}
-	if found.Found && len(found.Steps) > 0 {
+	if len(found.Steps) > 0 {
 		x.undone = slices.Clone(found.Steps)
 		slices.Reverse(x.undone)
 		found.Says += " Type f to take the next step of this trace, or w to take all its steps."

@@ -308,6 +308,15 @@ type Sought struct {
 	Says    string   `json:"says"` // the same in a sentence
 
 	Constrained bool `json:"constrained,omitempty"` // only the model's constraints kept the search from being exhaustive
+
+	Failure *Failure `json:"failure,omitempty"` // if set, only Steps and Says are set too
+}
+
+// Failure is an evaluation error that has ended a search, such as a failed assertion, with the trace that leads to it.
+type Failure struct {
+	Error string   `json:"error"`
+	Steps []string `json:"steps"`           // from the initial state Start
+	Start int      `json:"start,omitempty"` // as in Place
 }
 
 // Worlds is a course under two sets of rules.
@@ -379,6 +388,8 @@ type Checked struct {
 	Says       string        `json:"says"`            // the answer of mc check
 	Notes      []string      `json:"notes,omitempty"` // what that answer rests on and omits
 	Properties []ClaimResult `json:"properties"`
+
+	Failure *Failure `json:"failure,omitempty"` // if set, only Says is set too
 }
 
 // ClaimResult is the verdict on a claim.

@@ -57,7 +57,7 @@ func (s *sources) resolving(spec *specfile.Spec) (done func(error)) {
 	}
 	return func(err error) {
 		s.add(spec.Sources...)
-		if e, ok := errors.AsType[*tla.Error](err); ok {
+		if e, ok := errors.AsType[*tla.Error](err); ok && stampOf(e.File) != (stamp{}) { // The place of a constant's value is no file.
 			s.add(e.File)
 		}
 	}

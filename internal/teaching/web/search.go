@@ -42,6 +42,9 @@ func (e *Engine) seek(ctx context.Context, p *place, q Question, progress func(P
 		return nil, err
 	case ctx.Err() != nil:
 		return nil, ctx.Err()
+	case way.Failure != nil:
+		text, steps := way.Failure.Error(), append([]string{}, way.Names...)
+		return &Sought{Says: text, Steps: steps, Failure: &Failure{text, append(append([]string{}, q.Steps...), steps...), p.place.Start}}, nil
 	}
 	s := &Sought{Found: way.Property != "", Claim: way.Property, Impact: p.impact(way.Property), Witness: way.Witness, Steps: append([]string{}, way.Names...),
 		Whole: way.Result.Whole, States: way.Result.States, Depth: way.Result.Depth, Seconds: way.Result.Seconds, Constrained: way.Result.Constrained}

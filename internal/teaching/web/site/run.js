@@ -103,7 +103,7 @@ function parts(s) {
   s.glance = glanceOf((i) => goTo(s.state.steps, i));
   s.rules = rulesOf(
     (name, value) => s.app.go({ ...s.state, place: withSet(s.state.place, name, value) }),
-    () => s.app.go({ ...s.state, place: { ...s.state.place, set: undefined } }),
+    () => resetConstants(s),
   );
   s.searches = searchesOf(
     s.app,
@@ -168,22 +168,33 @@ async function update(s, state) {
 async function reload(s) {
   s.app.kept.trees.clear();
   s.app.kept.settings.clear();
-  s.searches.stop();
+  s.searches.clear();
   s.explanation.set(null);
-  s.lostStart = await hasLostStart(s);
-  if (s.lostStart) {
-    s.state = { ...s.state, place: { ...s.state.place, start: 0 } };
-    history.replaceState(null, '', addressOf(s.state));
-  }
+  s.lost = await lostChoices(s);
+  const { place } = s.state;
+  const set = Object.fromEntries(Object.entries(place.set || {}).filter(([name]) => !s.lost.constants.includes(name)));
+  s.state = { ...s.state, place: { ...place, set, start: s.lost.start ? 0 : place.start } };
+  s.app.state = s.state;
+  history.replaceState(null, '', addressOf(s.state));
   s.reloaded = s.state;
   await update(s, s.state);
 }
 
-// hasLostStart reports whether the edited module is valid, but lacks the selected initial state.
-async function hasLostStart({ app, state: { place } }) {
-  if (!place.start) return false;
-  const setting = await app.ask({ op: 'place', brief: true, place: { ...place, start: 0 } }).catch(() => null);
-  return setting?.starts <= place.start;
+/**
+ * lostChoices returns the reader's choices that the edited module lacks, and whether the module is valid without any of them.
+ * @param {object} s
+ * @returns {Promise<{isValid: boolean, constants: string[], start: boolean}>}
+ */
+async function lostChoices({ app, state: { place } }) {
+  const describe = (set) => app.ask({ op: 'place', brief: true, place: { ...place, set, start: 0 } }).catch(() => null);
+  const plain = await describe({});
+  const [kept, constants] = [{}, []];
+  for (const [name, value] of Object.entries(place.set || {})) {
+    if (!plain || plain.constants.some((c) => c.name === name)) kept[name] = value;
+    else constants.push(name);
+  }
+  const start = Boolean(place.start) && (await describe(kept))?.starts <= place.start;
+  return { isValid: Boolean(plain), constants, start };
 }
 
 // locate finds the node of a state in the tree of its place, and learns what is not known.
@@ -221,16 +232,19 @@ async function foresee(s, state, tree) {
 
 // refusedPlace says why a place or a course cannot be shown, and leads back.
 function refusedPlace(s, error) {
-  show(s.alert, [
-    el(
-      'div',
-      { class: 'alert bad', role: 'alert' },
-      el('p', { 'data-error': true }, error.message),
-      s.reloaded === s.state
-        ? el('p', {}, 'The edited module has an error, so this page still shows the earlier version. Correct the error and save again.')
-        : el('p', {}, action('back', { onclick: () => history.back() }, 'Go back')),
-    ),
-  ]);
+  const isEdit = s.reloaded === s.state;
+  const hasConstants = Object.keys(s.state.place.set || {}).length > 0;
+  const back = !isEdit && action('back', { onclick: () => history.back() }, 'Go back');
+  const reset = hasConstants && action('reset-rules', { onclick: () => resetConstants(s) }, 'Reset the constants');
+  const remedy =
+    isEdit && !s.lost.isValid
+      ? el('p', {}, 'The edited module has an error, so this page still shows the earlier version. Correct the error and save again.')
+      : el('p', { class: 'buttons' }, back, reset);
+  show(s.alert, [el('div', { class: 'alert bad', role: 'alert' }, el('p', { 'data-error': true }, error.message), remedy)]);
+}
+
+function resetConstants(s) {
+  s.app.go({ ...s.state, place: { ...s.state.place, set: undefined } });
 }
 
 function render(s) {
@@ -330,8 +344,9 @@ function layOut(s, isModule) {
   }
 }
 
-function reloadedText(halt, { state, lostStart }) {
-  if (lostStart) return 'The module changed and no longer has the selected initial state, so the trace starts in the first one.';
+function reloadedText(halt, { state, lost }) {
+  if (lost.constants.length > 0) return `The module changed and no longer has ${lost.constants.join(' or ')}, so your value for it no longer applies.`;
+  if (lost.start) return 'The module changed and no longer has the selected initial state, so the trace starts in the first one.';
   if (halt || !state.steps.length) return 'The module changed and was reloaded.';
   return 'The module changed and was reloaded. Every step of the trace is still enabled.';
 }

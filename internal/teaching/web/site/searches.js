@@ -19,7 +19,7 @@ function modelKey({ place, setting }) {
 // every state, and a trace describes the states along it.
 function appliesTo({ op, from, answer }, now) {
   if (op === 'check') return true;
-  const full = [...from.steps, ...(answer?.steps || [])];
+  const full = answer?.failure?.steps || [...from.steps, ...(answer?.steps || [])];
   const hasSameStart = (from.place.start || 0) === (now.place.start || 0);
   return hasSameStart && now.steps.length >= from.steps.length && now.steps.every((name, i) => name === full[i]);
 }
@@ -47,6 +47,11 @@ export function searchesOf(app, take, here, found) {
   function stop() {
     running?.request.cancel();
     running = null;
+  }
+  // clear ends the search, and hides the panel until follow finds a result for the model on screen.
+  function clear() {
+    stop();
+    root.hidden = true;
   }
   function close() {
     keep(results.filter((result) => !isOfModel(result)));
@@ -78,13 +83,27 @@ export function searchesOf(app, take, here, found) {
     announce(outcome.answer.says);
     if (outcome.answer.found && outcome.answer.steps.length) found([...search.from.steps, ...outcome.answer.steps]);
   }
-  return { root, follow, start, stop };
+  return { root, follow, start, stop, clear };
 }
 
 function resultOf(result, now, take, drop) {
   const { op, answer, error, from } = result;
   if (error) return [el('p', { class: 'error', 'data-error': true }, error.cancelled ? 'The search was canceled.' : error.message), dropButton(drop)];
+  if (answer.failure) return failureOf(answer.failure, take, drop);
   return op === 'check' ? checkedOf(answer, from.setting, take, drop) : soughtOf(answer, from, now.steps, take, drop);
+}
+
+/**
+ * failureOf shows the error that has ended a search, such as a failed assertion, and offers the trace that leads to it.
+ * @param {{error: string, steps: string[], start?: number}} failure
+ * @param {function(string[], number, object=): void} take
+ * @param {function(): void} drop
+ * @returns {HTMLElement[]}
+ */
+function failureOf({ error, steps, start }, take, drop) {
+  const onclick = () => take(steps, steps.length, { start, lasso: undefined });
+  const button = action('show-failure', { class: 'primary', onclick }, `Show the ${steps.length}-step trace`);
+  return [el('p', { class: 'error', 'data-error': true }, error), el('p', { class: 'buttons' }, button, dropButton(drop))];
 }
 
 // elsewhereOf leads back to the state of the last search, whose result says nothing about the current state.
