@@ -1,6 +1,7 @@
 package browser
 
 import (
+	"net/url"
 	"slices"
 	"testing"
 
@@ -62,4 +63,19 @@ func TestAtAGlance(t *testing.T) {
 		t.Errorf("after going back the table has the steps %v", got)
 	}
 	p.quiet(h)
+}
+
+func TestPageDownReachesTheEndOfEachLesson(t *testing.T) {
+	h := explore(t)
+	for _, lesson := range []string{"kip-101", "kip-279", "kip-320", "kip-497", "kip-903", "kip-966"} {
+		p := laptop(t, h, "lesson", url.Values{"lesson": {lesson}})
+		p.openExercise(1)
+		for presses := 0; len(p.visible("[data-complete]")) == 0; presses++ {
+			if presses > 10 {
+				t.Fatalf("in %s, PageDown stops at %q", lesson, p.visible("#heading-lesson"))
+			}
+			p.press(kb.PageDown)
+			p.settled("lesson")
+		}
+	}
 }

@@ -81,7 +81,7 @@ $('theme').onclick = () => {
   show(at);
 };
 addEventListener('keydown', (e) => {
-  const move = { ArrowLeft: -1, ArrowRight: 1 }[e.key];
+  const move = { ArrowLeft: -1, ArrowRight: 1, PageUp: -1, PageDown: 1 }[e.key];
   if (!move || e.ctrlKey || e.metaKey || e.altKey || e.target.closest?.('input, select, [tabindex="0"]')) return;
   e.preventDefault();
   show(at + move);

@@ -168,7 +168,7 @@ for (const id in actions) $(id).onclick = actions[id];
 actions.single = toggleTimeline;
 $('overview').firstChild.onclick = e => { e.preventDefault(); toggleTimeline(); };
 actions.last = () => show(last, true);
-const keys = { ' ': 'play', ArrowLeft: 'prev', ArrowRight: 'next', Home: 'first', End: 'last', w: 'wrong', v: 'end', o: 'single', p: 'project', a: 'all', t: 'theme' };
+const keys = { ' ': 'play', ArrowLeft: 'prev', ArrowRight: 'next', PageUp: 'prev', PageDown: 'next', Home: 'first', End: 'last', w: 'wrong', v: 'end', o: 'single', p: 'project', a: 'all', t: 'theme' };
 addEventListener('keydown', e => {
   const act = e.key === 'Escape' && body.classList.contains('project') ? 'project' : keys[e.key];
   if (!act || act === 'play' && e.target.closest?.('button,summary') || e.ctrlKey || e.metaKey || e.altKey) return;
@@ -304,7 +304,7 @@ function selftest() {
     check([...$('cluster').children].every((side, n) => side.querySelectorAll('[data-lane]').length === data.pictures.sides[n][i].nodes.length), 'the picture of step ' + i + ' is incomplete');
     check(inSight(steps[i]), 'column ' + i + ' is not in sight');
     check(!i || new URLSearchParams(location.hash.slice(1)).get('step') === '' + i, 'the address of step ' + i + ' is ' + location.hash);
-    i % 2 ? key('ArrowRight') : $('next').click();
+    i % 3 ? key(i % 3 > 1 ? 'PageDown' : 'ArrowRight') : $('next').click();
   }
   check(now === last && $('next').disabled, 'the walk does not end at the last step');
   $('first').click(); check(now === 0 && $('prev').disabled, 'First');

@@ -63,7 +63,9 @@ export function lessonScreen(app) {
       }
     },
     key(e) {
-      if (page?.player?.()) page.player().key(e);
+      const player = page?.player?.();
+      const turnsPage = player && e.key.startsWith('Page') && !player.canMove(keyDirection(e)); // A remote control has no other keys.
+      if (player && !turnsPage) player.key(e);
       else if (keyDirection(e)) {
         e.preventDefault();
         head.querySelector(`[data-action="${keyDirection(e) > 0 ? 'next' : 'previous'}"]`)?.click();

@@ -76,6 +76,7 @@ export function playerOf(seek, pace) {
       [at, last, undo] = [step, end, onUndo];
       draw();
     },
+    canMove: (direction) => at + direction >= 0 && at + direction <= last,
     key(e) {
       if (e.ctrlKey || e.metaKey || e.altKey) return;
       if (keyDirection(e)) move(at + keyDirection(e));
