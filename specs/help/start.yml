@@ -150,7 +150,7 @@ tabs:
       - do: Fence b3
         caption: b3's session expires too. The ISR is now below min ISR.
         notes:
-          - b1 can commit acks=1 records alone, without b3.
+          - The controller forgets that b3 has every committed record.
           - Nothing can commit now, so b3 enters the ELR.
       - {do: Learn b1, caption: b1 learns that it is the last member of the ISR.}
       - {do: LossyCrash b1, caption: "b1 loses power, and with it the unflushed record. b2 and b3 still have r1."}

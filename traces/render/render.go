@@ -81,7 +81,7 @@ var formats = []Format{
 	{Name: "text", Doc: "step-by-step text for a terminal", Extension: ".txt", Beside: true, render: renderText},
 	{Name: "markdown", Doc: "step-by-step Markdown for an issue or pull request", Extension: ".md", Beside: true,
 		render: renderMarkdown},
-	{Name: "json", Doc: "the complete trace in mc's own format, " + traces.Schema, Extension: ".json", ReadsBack: true,
+	{Name: "json", Doc: "the complete trace in mc's own format", Extension: ".json", ReadsBack: true,
 		render: renderJSON},
 	{Name: "script", Doc: "an editable YAML spec that replays the same steps", Extension: ".yaml",
 		render: renderScript},

@@ -166,7 +166,7 @@ func (t *Task) deadEnd() *Advice {
 	}
 	text := "The goal can no longer be reached"
 	if t.MaxSteps > 0 {
-		text += " within " + english.Count(t.MaxSteps, "step")
+		text += " within " + english.Count(t.MaxSteps-t.Given, "added step")
 	}
 	return &Advice{Status: DeadEnd, Text: text + " with " + t.Scope + "."}
 }

@@ -281,13 +281,19 @@ func (g *grader) schedule() error {
 		return nil
 	}
 	g.out.Right = true
-	g.say("Your answer reaches the goal of the exercise in %d steps.%s", out.Script.Actions, g.witnesses(out))
+	g.say("Your answer reaches the goal of the exercise with %s.%s", g.addedSteps(out.Script.Actions), g.witnesses(out))
 	return nil
 }
 
 // tooLong describes an answer that reaches the goal with too many steps.
 func (g *grader) tooLong() string {
-	return fmt.Sprintf("Your answer reaches the goal in %d steps, but the exercise allows at most %d steps.", g.played.Script.Actions, g.exercise.Most)
+	return fmt.Sprintf("Your answer reaches the goal with %s, but the exercise allows at most %s.",
+		g.addedSteps(g.played.Script.Actions), g.addedSteps(g.exercise.Most))
+}
+
+// addedSteps describes a number of actions as a task does, without those that come with the exercise.
+func (g *grader) addedSteps(actions int) string {
+	return english.Count(actions-g.actionsBefore(len(g.start.Steps)), "added step")
 }
 
 // script returns the steps of the answer, with the constants that it cannot change.

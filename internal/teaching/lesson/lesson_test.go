@@ -52,7 +52,7 @@ func TestOthersLesson(t *testing.T) {
 	}
 	for steps, want := range map[string]string{
 		"FillBig BigToSmall EmptySmall BigToSmall FillBig BigToSmall":                  ": correct",
-		"FillBig EmptyBig FillBig BigToSmall EmptySmall BigToSmall FillBig BigToSmall": "6",
+		"FillBig EmptyBig FillBig BigToSmall EmptySmall BigToSmall FillBig BigToSmall": "at most 5 added steps",
 		"FillSmall": "Do not change the steps that came with the exercise",
 		"FillBig":   "never has four gallons",
 		"FillBig FillSmall FillBig FillSmall FillBig FillSmall": "never has four gallons",

@@ -20,7 +20,7 @@ func (x *exercise) typed(steps string) string {
 
 func TestLongAnswerHasReachedTheGoal(t *testing.T) {
 	testtier.Long(t)
-	const want = "Your answer reaches the goal in 14 steps, but the exercise allows at most 13 steps."
+	const want = "Your answer reaches the goal with 7 added steps, but the exercise allows at most 6 added steps."
 	x := exerciseOf(t, "kip-966", 1)
 	for steps, back := range map[string]int{
 		"respond: b2; respond: b3; " + lastReplicaLoss: 8,

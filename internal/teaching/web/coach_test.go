@@ -264,7 +264,7 @@ func TestFaultsOfAnswerFiles(t *testing.T) {
 		{"kip-903", 2, "learn: b1; fence: b1; unfence: b2; elect-unclean; learn: b2", forbidden},
 		{"kip-966", 1, "fence: b2; fence: b3; replace-disk: b1; restart: b1; learn: b1", forbidden},
 		{"kip-101", 2, "fetch: b2; replace-disk: b2", forbidden},
-		{"kip-101", 2, "fetch: b2; respond: b2", "within 10 steps with the actions that the explorer offers."},
+		{"kip-101", 2, "fetch: b2; respond: b2", "within 7 added steps with the actions that the explorer offers."},
 		{"kip-903", 2, "learn: b1; replace-disk: b1; fence: b1; restart: b1; learn: b1", "reaches the goal of the exercise"},
 	} {
 		text := exerciseOf(t, c.lesson, c.exercise).Start + "  - " + strings.ReplaceAll(c.steps, "; ", "\n  - ")

@@ -53,7 +53,9 @@ func (e *Engine) sceneFilm(book *lesson.Book, l *lesson.Lesson, part *lesson.Par
 		side.Frames = side.Frames[:part.Until+1]
 		switch {
 		case len(against.Labels) > i:
-			side.Title = against.Labels[i]
+			if side.Title = against.Labels[i]; against.As != "" {
+				side.Subtitle = explanation.Side(part.Comparison, i) // "Compare versions" has this name.
+			}
 		case part.Comparison != nil:
 			side.Title = "with " + part.Comparison.Label(i)
 		}

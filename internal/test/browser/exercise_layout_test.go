@@ -33,7 +33,7 @@ func TestStatusesLookDifferent(t *testing.T) {
 	}{
 		{"start", "reachable", "5 steps away", nil},
 		{"stuck", "dead-end", "can no longer be reached", []string{"LossyCrash b1", "Restart b1"}},
-		{"long", "dead-end", "reaches the goal in 14 steps", slices.Concat([]string{"Respond b2", "Respond b3"}, lastReplicaSteps)},
+		{"long", "dead-end", "reaches the goal with 7 added steps", slices.Concat([]string{"Respond b2", "Respond b3"}, lastReplicaSteps)},
 		{"solved", "reached", "You have reached the goal.", lastReplicaSteps},
 	} {
 		p.paste(lastReplicaLink(c.steps...))

@@ -215,7 +215,7 @@ func TestExercisesByClicking(t *testing.T) {
 	p := page("kip-966", "Exercise 1")
 	p.choose("b2", "Fence b2")
 	p.choose("b1", "LossyCrash b1")
-	grade(p, "Incorrect", "First get followers b2 and b3 out of the ISR")
+	grade(p, "Incorrect", "Any two brokers must leave the ISR")
 	p.click(`[data-action="step-back"]`, "")
 	p.onStep(givenSteps + 1)
 	for _, step := range [][2]string{{"b3", "Fence b3"}, {"b1", "LossyCrash b1"}, {"b1", "Restart b1"}, {"b1", "Learn b1"}} {

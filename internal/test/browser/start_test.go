@@ -195,7 +195,7 @@ func TestCaptionsMatchPanels(t *testing.T) {
 	h := explore(t)
 	p := laptop(t, h, "start", url.Values{"tab": {"kip-966"}, "step": {"9"}})
 	p.refuseText("[data-caption]", "commit")
-	p.wantText(`[data-world="0"] [data-note]`, "can commit acks=1 records alone")
+	p.wantText(`[data-world="0"] [data-note]`, "forgets that b3 has every committed record")
 	p.wantText(`[data-world="1"] [data-note]`, "Nothing can commit")
 	p.press(kb.ArrowRight)
 	p.choose("clients", "Produce b1 1")

@@ -3,7 +3,6 @@ package script
 // This file maps the verbs that results print to commands.
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -43,8 +42,10 @@ func unknownCommand(name string) string {
 	for _, c := range commands {
 		known = append(known, aliases[c.name]...)
 	}
-	return fmt.Sprintf("unknown command %q%s The commands are %s", name, cmp.Or(model.DidYouMean(name, known), "."),
-		strings.Join(slices.Sorted(slices.Values(commandNames())), ", "))
+	if suggestion := model.DidYouMean(name, known); suggestion != "" {
+		return fmt.Sprintf("unknown command %q%s", name, suggestion)
+	}
+	return fmt.Sprintf("unknown command %q. The commands are %s", name, strings.Join(slices.Sorted(slices.Values(commandNames())), ", "))
 }
 
 // actionOf splits the text of a "do" command.

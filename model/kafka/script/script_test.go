@@ -145,7 +145,7 @@ func TestValidate(t *testing.T) {
 		got = append(got, p.Message)
 	}
 	want := []string{
-		`unknown command "fetsh", did you mean "fetch"? The commands are ` + strings.Join(slices.Sorted(slices.Values(commandNames())), ", "),
+		`unknown command "fetsh", did you mean "fetch"?`,
 		`fetch has no argument "folower", did you mean "follower"?; it takes follower, early, parked`,
 		`expect: unknown key "hv", did you mean "hw"?`,
 	}

@@ -91,7 +91,7 @@ function stageComparison(s) {
     const title = at === 0 ? 'initial state' : event.title || 'this version cannot take the step';
     return { title, picture: event.picture, note: event.extra && [...event.extra, sentence(title)].join(' ') };
   };
-  const sides = [answer.left, answer.right].map((events, i) => ({ title: answer.names[i], frames: events.map(frame) }));
+  const sides = [answer.left, answer.right].map((events, i) => ({ title: answer.names[i], subtitle: decidingConstants(answer, i), frames: events.map(frame) }));
   const judgedAt = answer.judged < answer.left.length - 1 ? `in step ${answer.judged}` : 'at the end';
   const outcomes = answer.ends.map((end, i) => outcomeOf(end, setting, i && answer.verdict, judgedAt));
   const located = (at) => {
@@ -106,6 +106,17 @@ function stageComparison(s) {
   show(s.account, [answer.paragraphs.map((text) => el('p', {}, text)), (answer.notices || []).map((text) => el('p', { class: 'dim' }, sentence(text)))]);
   show(s.head, headOfWorlds(s));
   show(s.rules, behindOf(s), '#heading-behind');
+}
+
+/**
+ * decidingConstants lists the values on one side that cause the divergence, unless the name of that side has them.
+ * @param {object} answer
+ * @param {number} side
+ * @returns {string}
+ */
+function decidingConstants({ switches, change }, side) {
+  const implied = switches.filter((d) => !(d.name in (change.set || {})));
+  return implied.map((d) => `${d.name}=${side ? d.other : d.value}`).join(', ');
 }
 
 function drawWorlds(s) {
