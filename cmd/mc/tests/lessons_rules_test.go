@@ -111,11 +111,13 @@ func TestForbiddenSolutionsAreIncorrect(t *testing.T) {
 		changed := answer{steps: c.steps, set: c.bound + "=1"}
 		text := changed.text(l.File(n, 0))
 		for _, text := range []string{text, withoutConstant(text, c.bound)} {
-			g, table := gradeText(t, book, text), &strings.Builder{}
-			if err := lesson.Table(table, []lesson.Grade{g}); err != nil || g.Right || g.Error != "" {
+			spec, err := specfile.Parse("answer.yaml", []byte(text))
+			if err != nil {
+				t.Fatal(err)
+			}
+			if g, err := book.Grade(spec); err != nil || g.Right || !strings.Contains(strings.Join(g.Says, " "), c.bound+"=0") {
 				t.Errorf("%+v: got %+v, %v", c, g, err)
 			}
-			t.Logf("%+v\n%s", c, table)
 		}
 	}
 }

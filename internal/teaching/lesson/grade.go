@@ -92,8 +92,8 @@ func (b *Book) GradeContext(ctx context.Context, spec *specfile.Spec) (*Grade, e
 	if g.played != nil {
 		err = g.advise(ctx)
 	}
-	if g.out.Right && g.omitted != nil {
-		g.say("The file omits %s, which the exercise requires. The answer obeys that.", english.List(g.omitted, "and"))
+	if g.omitted != nil {
+		g.say("The file omits %s, which the exercise applies to every answer.", english.List(g.omitted, "and"))
 	}
 	return &g.out, err
 }
