@@ -171,8 +171,9 @@ func TestPageNamesModesAndReleases(t *testing.T) {
 	e := newExplorer()
 	release := web.Place{Model: "kafka", Set: map[string]string{"generation": "3.9"}}
 	for want, place := range map[string]web.Place{"legacy mode": {Mode: "legacy"}, "3.9": release} {
-		if got := askExplorer[web.Worlds](t, e, web.Question{Op: web.AskWorlds, Place: place}).Names; got != [2]string{want, want} {
-			t.Errorf("the page calls %s %q", want, got)
+		got := askExplorer[web.Worlds](t, e, web.Question{Op: web.AskWorlds, Place: place})
+		if got.Names != [2]string{want, want} || !strings.Contains(strings.ToLower(got.Title), want) {
+			t.Errorf("the page calls %s %q, under the title %q", want, got.Names, got.Title)
 		}
 	}
 	if got := askExplorer[web.Setting](t, e, web.Question{Op: web.AskPlace, Place: release, Brief: true}).Version; got != "3.9" {

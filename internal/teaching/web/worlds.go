@@ -7,8 +7,11 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/base/english"
 	"mc/internal/check/diagnose"
+	"mc/internal/check/load"
 	"mc/internal/check/registry"
+	"mc/internal/check/replay"
 	"mc/model/view/stateview"
 	"mc/traces"
 	"mc/traces/explanation"
@@ -32,7 +35,7 @@ func (e *Engine) worlds(ctx context.Context, p *place, q Question) (*Worlds, err
 	}
 	c := result.Comparison
 	x, shown := explanation.Compare(c), cmp.Or(c.Script, c)
-	w := &Worlds{Title: explanation.Heading(c.File), Names: c.Names, Change: change, Notices: result.notices,
+	w := &Worlds{Title: e.comparisonTitle(p, c.File), Names: c.Names, Change: change, Notices: result.notices,
 		Parting: x.Table.Parting, Paragraphs: x.Paragraphs(), Marks: x.Marks, Marked: x.Marked(),
 		Verdict: c.Verdict, Judged: len(c.File.Steps), Switches: []Switch{}, Differ: []Switch{}}
 	if !change.isEmpty() {
@@ -72,6 +75,23 @@ func (e *Engine) worlds(ctx context.Context, p *place, q Question) (*Worlds, err
 		return nil, err
 	}
 	return w, p.switches(w, c, there.Variant)
+}
+
+// comparisonTitle returns the title of the spec of a trace, or else names its mode or release and its property.
+func (e *Engine) comparisonTitle(p *place, f *traces.File) string {
+	if p.place.Spec != "" && f.Spec.Hash != "" {
+		return cmp.Or(p.spec.Title, p.spec.Doc, p.spec.Name)
+	}
+	subject := replay.Subject(e.loader(load.Request{}, func(string) {}), f)
+	if m := p.mode(); subject == f.Model && m != nil {
+		subject = m.Name + " mode"
+	} else if version := diagnose.VersionName(p.entry, f); subject == f.Model && version != f.Model {
+		subject += " " + version
+	}
+	if f.Property.Name == "" {
+		return english.Capital(subject)
+	}
+	return english.Capital(subject) + ": " + cmp.Or(p.guaranteeOf(f.Property.Name).Text, explanation.PropertyLabel(f))
 }
 
 // twin is a step as the other rules take it.

@@ -4,7 +4,6 @@ import { changesNothing, placeKey } from './address.js';
 import { fieldLabel } from './labels.js';
 import { marksOf } from './story.js';
 import { behindOf } from './behind.js';
-import { modelFacts } from './rules.js';
 import { theaterOf } from './theater.js';
 
 // worldsScreen is the screen of two worlds.
@@ -137,7 +136,7 @@ function drawWorlds(s) {
 function headOfWorlds(s) {
   const { answer, setting, state } = s;
   return [
-    el('div', {}, el('h1', {}, answer.title), el('p', { class: 'meta' }, modelFacts(setting))),
+    el('h1', {}, answer.title),
     el(
       'p',
       { class: 'buttons' },
