@@ -14,7 +14,6 @@ import (
 	"mc/internal/check/diagnose"
 	"mc/internal/check/registry"
 	"mc/internal/check/releases"
-	"mc/internal/check/specfile"
 	"mc/internal/check/widen"
 	"mc/internal/report"
 	"mc/model"
@@ -28,14 +27,6 @@ type violation struct {
 	scenario string        // the known scenario that found it, if any
 	command  func() string // repeats its search
 }
-
-// GroupsByCause reports whether the check of a spec groups its violations by cause. A spec with
-// expectations or a script is about particular properties, so its report lists those.
-func GroupsByCause(e *registry.Entry, spec *specfile.Spec) bool {
-	return e.Variants().Key() != "" && len(spec.Expect) == 0 && spec.Script() == nil
-}
-
-func (q request) groups() bool { return !q.IsQuestion() && GroupsByCause(q.Entry, q.Spec) }
 
 // violations returns the counterexamples of a report, including those of its widening.
 func (q request) violations(r *report.Report) (all []violation) {

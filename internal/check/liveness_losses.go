@@ -34,7 +34,7 @@ func (p *Plan) continueLosses(ctx context.Context) error {
 			continue // The user's bounds on repairs may exclude the trace.
 		}
 		q.addTitles(out)
-		p.log = append(p.log, p.describeResult("A liveness search from the counterexample to "+loss.Name, registry.AfterActions, false, out))
+		p.log = append(p.log, describeResult("A liveness search from the counterexample to "+loss.Name, out, "found no violation"))
 		for i := range out.Properties {
 			out.Properties[i].Caveat = "This counterexample continues one to " + loss.Name + ", so it may not be the shortest."
 		}

@@ -50,5 +50,5 @@ func (q request) violatesSoon(ctx context.Context, condition string) bool {
 		job.Set, job.Method = q.WithConstants(q.Liveness.Whole(q.Model()).Set), registry.FairCycles
 	}
 	out, err := q.Entry.Asking([]predicate.Question{{Name: name, Text: condition, EventuallyAlways: true}}).Check(ctx, job)
-	return err == nil && hasTrace(out, name) // No verdict depends on this search.
+	return err == nil && out.HasTrace(name) // No verdict depends on this search.
 }

@@ -16,7 +16,7 @@ import (
 
 // hasDefaultWork reports whether a request is a liveness check for which the user has neither written a spec nor asked for a longer search.
 func (q request) hasDefaultWork() bool {
-	if !q.PlansLiveness() || !q.IsQuestion() && !IsBareModel(q.Spec) {
+	if !q.LimitsLivenessWork() {
 		return false
 	}
 	o := q.Job.Options

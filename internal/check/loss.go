@@ -18,7 +18,7 @@ type firstLoss struct {
 
 // watching reports whether the check groups several properties and has found no data loss yet.
 func (l *firstLoss) watching() bool {
-	return l.trace == nil && l.groups() && len(l.report.Outcome.Properties) > 1
+	return l.trace == nil && l.GroupsCauses() && len(l.report.Outcome.Properties) > 1
 }
 
 func (l *firstLoss) wants(p report.Property) bool { return l.watching() && l.severity(p.Impact) == 0 }

@@ -80,7 +80,7 @@ func (s OneSearch) try(ctx context.Context) (*report.Outcome, error) {
 // Missed returns a liveness property that the check violates, but not the outcome of the one search. It returns "" if there is none.
 func (s OneSearch) Missed(out *report.Outcome) string {
 	for _, p := range out.Properties {
-		if s.liveness != nil && p.Trace == nil && hasTrace(s.liveness, p.Name) {
+		if s.liveness != nil && p.Trace == nil && s.liveness.HasTrace(p.Name) {
 			return p.Name
 		}
 	}

@@ -172,7 +172,7 @@ func raisedBounds(c *modes.Catalog, properties []report.Property) (list []string
 		}
 		for _, k := range p.Wider.Changed {
 			isBound := func(b modes.Bound) bool { return b.Name == k.Name }
-			if slices.Contains(c.Routine, k.Name) || slices.ContainsFunc(c.Bounds, isBound) {
+			if slices.Contains(c.RoutineEvents(), k.Name) || slices.ContainsFunc(c.Bounds, isBound) {
 				list = collect.AppendNew(list, k.Name+"="+k.Value)
 			}
 		}

@@ -33,7 +33,7 @@ type conclusion int
 const (
 	anyVerdict            conclusion = iota
 	violationOnly                    // the search omits some traces, or stops early
-	violationBeyondBounds            // see request.failsBeyondBounds
+	violationBeyondBounds            // the search is an early trial; see trials.go
 	smallerVerdict                   // a violation, or else the size of the search that decides the question
 )
 
@@ -43,6 +43,7 @@ type search struct {
 	method    method
 	bounds    map[string]int // replaces some bounds of the question
 	within    modes.Search   // has the bounds of a liveness search
+	trial     modes.Trial    // is set for a search beyond the bounds
 	concludes conclusion
 	isUnsaved bool // the search does not use the run directory
 
@@ -74,9 +75,8 @@ func (p *Plan) searches() (list []search) {
 		lower := slices.DeleteFunc(q.lowerBounds(), func(bounds map[string]int) bool { return maps.Equal(bounds, smaller) })
 		list = append(list,
 			search{of: q, method: restricted, concludes: violationOnly, when: always, maxStates: short},
-			search{of: q, method: exhaustive, concludes: violationOnly, when: q.needsShallowSearch, maxStates: shallow},
-			search{of: q, method: restricted, bounds: q.higherBounds(), concludes: violationBeyondBounds,
-				when: func() bool { return q.failsBeyondBounds() || q.isViolated() }, maxStates: short})
+			search{of: q, method: exhaustive, concludes: violationOnly, when: q.needsShallowSearch, maxStates: shallow})
+		list = append(list, q.earlyTrials()...)
 		for _, bounds := range lower {
 			list = append(list, search{of: q, method: complete, bounds: bounds, concludes: violationOnly,
 				when: p.needsMoreFaults, maxStates: q.atMost(s.Catalog.FewFaultsStates)})
@@ -93,14 +93,19 @@ func (p *Plan) searches() (list []search) {
 			search{of: q, method: byTheorem, when: p.mayCiteTheorem})
 	}
 
-	// Only the complete search passes without a theorem. The guarantees that pass it are then tried with higher bounds.
-	list = append(list, search{of: q, method: complete, concludes: anyVerdict, when: p.needsCompleteSearch, maxStates: p.limit})
-	if !s.IsLarge() { // The restricted search misses the bugs that need late messages.
-		list = append(list, search{of: q, method: exhaustive, bounds: q.higherBounds(), concludes: violationBeyondBounds,
-			when: q.needsHigherBounds, maxStates: q.limitBeyondBounds})
+	// Only the complete search passes without a theorem.
+	return append(list, search{of: q, method: complete, concludes: anyVerdict, when: p.needsCompleteSearch, maxStates: p.limit})
+}
+
+// earlyTrials returns the trials that can save a costly complete search. They run again later if they find nothing.
+func (q *question) earlyTrials() (list []search) {
+	for _, trial := range q.Trials() {
+		if trial.Early && !q.facts().Excludes(trial.Raised) {
+			list = append(list, search{of: q, method: restricted, bounds: trial.Raised, trial: trial, concludes: violationBeyondBounds,
+				when: always, maxStates: q.atMost(trial.States)})
+		}
 	}
-	return append(list, search{of: q, method: restricted, bounds: q.higherBounds(), concludes: violationBeyondBounds,
-		when: q.needsHigherBounds, maxStates: short})
+	return list
 }
 
 // livenessSearches lists the searches of a request that has only liveness properties.
@@ -211,10 +216,10 @@ func (q request) countsStates() bool {
 	return passesViolations || describesStates
 }
 
-// expectsResults reports whether an expectation may depend on one particular search. That of a question's pass does not.
+// expectsResults reports whether an expectation may depend on one particular search. That of a pass does not.
 func (q request) expectsResults() bool {
 	for _, e := range q.Spec.Expect {
-		if !q.IsQuestion() || e.Verdict != model.Holds {
+		if e.Verdict != model.Holds {
 			return true
 		}
 	}
@@ -244,7 +249,7 @@ func (q request) usesCoarseModel() bool {
 // flags are. Expected counts and stored states exclude that. So does a Go invariant, which may name a broker.
 func (q request) gainsSymmetry() bool {
 	leavesSymmetryOpen := q.Spec.Symmetry == specfile.Unset && !q.Job.NoSymmetry
-	isOpen := q.Scenario != nil && q.Spec.Mode != "" && leavesSymmetryOpen
+	isOpen := q.Scenario != nil && leavesSymmetryOpen
 	mayNameBrokers := len(q.Job.Without) > 0 || q.Spec.Init != nil
 	if !isOpen || mayNameBrokers || !q.asksOnlyForVerdicts(model.Always, model.Step) {
 		return false
@@ -260,15 +265,6 @@ func (q request) gainsSymmetry() bool {
 	})
 }
 
-// failsBeyondBounds reports whether mc chose the bound that higherBounds raises, so that
-// a violation with that bound is a failure. Otherwise that violation is an omission.
-func (q request) failsBeyondBounds() bool { return !q.hasWritten(q.Scenario.Catalog.Retry.Name) }
-
-// hasWritten reports whether the user has set a constant.
-func (q request) hasWritten(constant string) bool { return slices.Contains(q.Written, constant) }
-
-func (q request) probe() probe { return probe{q, q.Scenario.Catalog, modes.Values(q.Entry, q.Job.Set)} }
-
 // hasTheorem reports whether a theorem says that every property of a request holds.
 func (q request) hasTheorem() bool { return q.Scenario.Proves(q.Job.Options.Check) }
 
@@ -277,25 +273,15 @@ func (q request) lowerBounds() (list []map[string]int) {
 	if q.hasTheorem() || !q.Scenario.IsLarge() {
 		return nil
 	}
-	current := q.probe()
+	current := q.numbers()
 	for _, bounds := range q.Scenario.Catalog.FewFaults {
 		bounds = maps.Clone(bounds)
-		maps.DeleteFunc(bounds, func(name string, n int) bool { return n >= current.number(name) })
+		maps.DeleteFunc(bounds, func(name string, n int) bool { return n >= current[name] })
 		if len(bounds) > 0 {
 			list = append(list, bounds)
 		}
 	}
 	return slices.CompactFunc(list, maps.Equal)
-}
-
-// higherBounds returns the bounds that a guarantee without a theorem must also pass, or nil.
-// A changed mode has none, because tryRoutineEvents tries it with every routine event.
-func (q request) higherBounds() map[string]int {
-	name := q.Scenario.Catalog.Retry.Name
-	if n := q.Scenario.RetryValue(); !q.isChangedMode() && n > q.probe().number(name) {
-		return map[string]int{name: n}
-	}
-	return nil
 }
 
 // atMost returns a limit on states that the user or the spec can only lower.
@@ -314,20 +300,6 @@ func (p *Plan) limit() uint64 {
 		return cmp.Or(q.MaxStates, q.atMost(q.Scenario.Catalog.AffordableStates)()) // One record cannot violate every property.
 	}
 	return p.requested.Job.Options.MaxStates
-}
-
-// limitBeyondBounds returns the limit of the exhaustive search with higher bounds. State reduction does less for a release.
-func (q *question) limitBeyondBounds() uint64 {
-	if q.Scenario.Mode == nil {
-		return max(q.Scenario.Catalog.RestrictedStates, q.out.States.Distinct)
-	}
-	return q.Scenario.Catalog.RestrictedStates
-}
-
-// needsHigherBounds reports whether the complete search has finished, and no earlier search has tried the higher bounds.
-func (q *question) needsHigherBounds() bool {
-	hasTried := q.failsRestricted && q.Scenario.IsLarge()
-	return q.searched && !hasTried && len(q.out.Cut.Reasons) == 0
 }
 
 // needsShallowSearch reports whether the searches with few faults, which have one record, could delay a short counterexample.

@@ -25,7 +25,7 @@ func (p *Plan) runSuspectsFirst(ctx context.Context, s search, q request) (*repo
 		return out, err
 	}
 	o, suspects := q.Job.Options, p.doubts.Suspected
-	o.Check = namesOf(out) // The request may use aliases.
+	o.Check = namesOf(out.Properties) // The request may use aliases.
 	if len(suspects) == 0 || len(suspects) == len(o.Check) {
 		return p.runLogged(ctx, s, q)
 	}
@@ -35,7 +35,7 @@ func (p *Plan) runSuspectsFirst(ctx context.Context, s search, q request) (*repo
 		return nil, err
 	}
 	others := slices.DeleteFunc(slices.Clone(o.Check), func(name string) bool {
-		return slices.Contains(suspects, name) || hasTrace(first, o.SupersededBy[name])
+		return slices.Contains(suspects, name) || first.HasTrace(o.SupersededBy[name])
 	})
 	if len(others) == 0 {
 		return first, nil
@@ -63,8 +63,8 @@ func showsPass(out *report.Outcome) bool {
 	})
 }
 
-func namesOf(out *report.Outcome) (names []string) {
-	for _, p := range out.Properties {
+func namesOf(properties []report.Property) (names []string) {
+	for _, p := range properties {
 		names = append(names, p.Name)
 	}
 	return names
@@ -87,8 +87,8 @@ func joinOutcomes(o explorer.Options, first, second *report.Outcome) *report.Out
 	out.Properties, out.First = nil, cmp.Or(first.First, second.First)
 	var verdicts []model.Verdict
 	for _, name := range o.Check {
-		result := cmp.Or(resultOf(first, name), resultOf(second, name))
-		isSuperseded := hasTrace(first, o.SupersededBy[name]) || hasTrace(second, o.SupersededBy[name])
+		result := cmp.Or(first.Result(name), second.Result(name))
+		isSuperseded := first.HasTrace(o.SupersededBy[name]) || second.HasTrace(o.SupersededBy[name])
 		if result != nil && !isSuperseded {
 			out.Properties, verdicts = append(out.Properties, *result), append(verdicts, result.Verdict)
 		}

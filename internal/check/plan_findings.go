@@ -4,11 +4,11 @@ package check
 
 import (
 	"context"
-	"maps"
 	"slices"
 
 	"mc/explorer"
 	"mc/internal/base/collect"
+	"mc/internal/check/verdict"
 	"mc/internal/report"
 	"mc/model"
 	"mc/traces"
@@ -19,9 +19,7 @@ type question struct {
 	request
 	out *report.Outcome // nil before the first search
 
-	failsRestricted bool     // a restricted search found a violation before the complete search
-	searched        bool     // the complete search has run, or had nothing left to decide
-	triedBeyond     []string // the properties that need no further search with higher bounds
+	failsRestricted bool // a restricted search found a violation before the complete search
 
 	cacheKey string
 }
@@ -45,29 +43,10 @@ func firstViolated(out *report.Outcome) string {
 	return ""
 }
 
-func (q *question) hasTrace(property string) bool { return hasTrace(q.out, property) }
-
-func hasTrace(out *report.Outcome, property string) bool {
-	p := resultOf(out, property)
-	return p != nil && p.Trace != nil
-}
-
-// resultOf returns the result of a property, or nil. An outcome omits a part of a guarantee whose main part has failed.
-func resultOf(out *report.Outcome, property string) *report.Property {
-	for i := range out.Properties {
-		if out.Properties[i].Name == property {
-			return &out.Properties[i]
-		}
-	}
-	return nil
-}
-
 // decide runs the complete search. It keeps the counterexamples of earlier searches.
 func (p *Plan) decide(ctx context.Context, s search) (err error) {
 	q := s.of
-	q.searched = true
 	if !q.isViolated() {
-		q.triedBeyond = nil // The new outcome lacks the omissions of those searches.
 		q.out, err = p.run(ctx, s, q.Job.Options.Check)
 		return err
 	}
@@ -94,9 +73,9 @@ func (p *Plan) decide(ctx context.Context, s search) (err error) {
 	}
 	var all []report.Property
 	for _, earlier := range q.out.Properties {
-		if earlier.Trace != nil && !hasTrace(rest, earlier.Name) {
+		if earlier.Trace != nil && !rest.HasTrace(earlier.Name) {
 			all = append(all, earlier)
-		} else if decided := resultOf(rest, earlier.Name); decided != nil {
+		} else if decided := rest.Result(earlier.Name); decided != nil {
 			all = append(all, *decided)
 		}
 	}
@@ -138,49 +117,50 @@ func (p *Plan) findViolation(ctx context.Context, s search) error {
 	return q.adopt(ctx, out)
 }
 
-// adopt takes the counterexamples of a search with lower bounds, if they are also counterexamples
-// with the question's own bounds. A property can depend on a bound, so only a replay can tell.
+// adopt takes the counterexamples of a search with lower bounds.
 func (q *question) adopt(ctx context.Context, smaller *report.Outcome) error {
+	own, err := q.withOwnConstants(ctx, smaller)
+	if err == nil {
+		q.out = verdict.Of(q.facts(), verdict.Ledger{verdict.Search{Outcome: own}})
+	}
+	return err
+}
+
+// withOwnConstants returns the outcome of a search with other bounds as one with the constants of a request.
+// It keeps the counts, and the traces that still decide their properties. A property can depend on a bound, so only a replay can tell.
+func (q request) withOwnConstants(ctx context.Context, other *report.Outcome) (*report.Outcome, error) {
 	// A search of the first level supplies the constants and the undecided properties.
 	job := q.Job
 	job.Options = explorer.Options{Check: job.Options.Check, MaxDepth: 1, Workers: 1}
 	own, err := q.Entry.Check(context.WithoutCancel(ctx), job)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	q.out = new(*smaller)
-	q.out.Constants, q.out.Properties, q.out.Budgets, q.out.Exhaustive = own.Constants, own.Properties, nil, false
-	for _, found := range smaller.Properties {
+	out := new(*other)
+	out.Constants, out.Properties, out.Budgets, out.Exhaustive = own.Constants, own.Properties, nil, false
+	for _, found := range other.Properties {
 		if found.Trace == nil {
 			continue
 		}
-		if found.Trace, err = q.replay(found.Trace); err != nil {
-			return err
+		if found.Trace, err = q.replay(found.Trace, own.Constants); err != nil {
+			return nil, err
 		}
 		if found.Trace != nil {
 			found.Witness = found.Trace.Property.Witness
-			*resultOf(q.out, found.Name) = found
+			*out.Result(found.Name) = found
 		}
 	}
-	q.dropSuperseded()
-	return nil
-}
-
-// dropSuperseded removes each open part of a guarantee whose main part has failed, because no further search tests it.
-func (q *question) dropSuperseded() {
-	q.out.Properties = slices.DeleteFunc(slices.Clone(q.out.Properties), func(p report.Property) bool {
-		return p.Trace == nil && q.hasTrace(q.Job.Options.SupersededBy[p.Name])
-	})
+	return out, nil
 }
 
 // replay returns the counterexample that the steps of f have with the question's constants, or nil.
-func (q *question) replay(f *traces.File) (*traces.File, error) {
+func (q request) replay(f *traces.File, constants []report.Setting) (*traces.File, error) {
 	c, err := q.Entry.Compare(f, q.Entry, q.Job.Set, [2]string{})
 	if err != nil {
 		return nil, err
 	}
 	c.Constants = map[string]string{}
-	for _, constant := range q.out.Constants {
+	for _, constant := range constants {
 		if constant.Notable {
 			c.Constants[constant.Name] = constant.Text
 		}
@@ -192,65 +172,33 @@ func (q *question) replay(f *traces.File) (*traces.File, error) {
 	return replayed, err
 }
 
-// findViolationBeyondBounds searches with higher bounds for a violation of the guarantees that have
-// no counterexample. That violation replaces the verdict, or else becomes an omission.
+// findViolationBeyondBounds runs an early trial for the properties that have no counterexample.
 func (p *Plan) findViolationBeyondBounds(ctx context.Context, s search) error {
-	q, open := s.of, s.of.openGuarantees()
-	if s.bounds == nil || open == nil {
+	q := s.of
+	open := slices.DeleteFunc(slices.Clone(q.out.Properties), func(r report.Property) bool {
+		return r.Trace != nil || !q.Tries(s.trial, r) || !q.Scenario.CanViolate(r.Name, nil)
+	})
+	if len(open) == 0 {
 		return nil
 	}
-	out, err := p.run(ctx, s, open)
+	out, err := p.run(ctx, s, namesOf(open))
 	if err != nil {
 		return err
 	}
-	isFinished := len(out.Cut.Reasons) == 0
-	isPreliminary := !q.searched && !q.Scenario.IsLarge() // The complete search is followed by its own searches with higher bounds.
-	endsCheck := out.Cut.By(explorer.Timeout) || out.Cut.By(explorer.Interrupted)
-	// The exhaustive search is expected to reach its limit on states, and the restricted search follows it.
-	continues := s.method != restricted && out.Cut.By(explorer.MaxStates)
-	hitsUsersLimit := ranOutOfResources(out) || !isFinished && s.maxStates() < q.Scenario.Catalog.RestrictedStates
-	for _, name := range open {
-		found := resultOf(out, name)
-		if isPreliminary && !hasTrace(out, name) {
-			continue
-		}
-		if found == nil || found.Trace != nil || isFinished {
-			q.triedBeyond = append(q.triedBeyond, name)
-		}
-		switch {
-		case found == nil:
-		case found.Trace != nil && q.failsBeyondBounds():
-			found.Wider = &report.Wider{Changed: keysOf(s.bounds), Restricted: s.method == restricted, Command: q.commandFor(*found)}
-			*resultOf(q.out, name), q.out.Verdict = *found, model.Violated
-			q.failsRestricted = q.failsRestricted || !q.searched
-		case found.Trace != nil:
-			q.out.Omitted = collect.AppendNew(q.out.Omitted, hiddenViolation(name, s.bounds))
-		case endsCheck, hitsUsersLimit && q.failsBeyondBounds():
-			leaveUndecided(q.out, name, out.Cut.Reasons)
-		case !isFinished && !continues && q.hasOwnRow(out, *found):
-			q.out.Omitted = collect.AppendNew(q.out.Omitted, unfinishedExtra(name, s.bounds))
+	ledger := verdict.Ledger{verdict.Search{Outcome: q.out}}
+	for _, found := range out.Properties {
+		if found.Trace != nil {
+			found.Wider = &report.Wider{Changed: keysOf(s.bounds), Restricted: true, Command: q.commandFor(found)}
+			ledger, q.failsRestricted = append(ledger, verdict.Trace{Property: found}), true
 		}
 	}
-	q.dropSuperseded()
+	q.out = verdict.Of(q.facts(), ledger)
 	return nil
-}
-
-// openGuarantees returns the invariants of the guarantees that higher bounds may still violate.
-func (q *question) openGuarantees() []string {
-	open := map[string]bool{}
-	for _, p := range q.out.Properties {
-		_, isGuarantee := q.Scenario.Catalog.GuaranteeOf(p.Name)
-		isSettled := p.Trace != nil || slices.Contains(q.triedBeyond, p.Name)
-		if isGuarantee && !isSettled && q.Scenario.CanViolate(p.Name, nil) {
-			open[p.Name] = true
-		}
-	}
-	return slices.Sorted(maps.Keys(open))
 }
 
 // leaveUndecided makes a property inconclusive, because a limit has stopped a search that it needs.
 func leaveUndecided(out *report.Outcome, property string, reasons []explorer.Reason) {
-	resultOf(out, property).Verdict = model.Inconclusive
+	out.Result(property).Verdict = model.Inconclusive
 	out.Cut.Reasons, out.Exhaustive = reasons, false
 	if out.Verdict != model.Violated {
 		out.Verdict = model.Inconclusive

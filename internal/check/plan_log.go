@@ -12,15 +12,18 @@ import (
 	"mc/explorer"
 	"mc/internal/base/english"
 	"mc/internal/check/registry"
+	"mc/internal/check/verdict"
 	"mc/internal/report"
 	"mc/model"
 )
+
+const restrictedCaveat = "A restricted search found a counterexample, which may not be the shortest."
 
 // caveat returns the sentence that says why a counterexample of the search may not be the shortest, or "".
 func (s search) caveat() string {
 	switch {
 	case s.method == restricted:
-		return "A restricted search found a counterexample, which may not be the shortest."
+		return restrictedCaveat
 	case s.hasFewFaults(), s.concludes == smallerVerdict:
 		return "A search with few faults and records found a counterexample, which may not be the shortest."
 	}
@@ -29,14 +32,12 @@ func (s search) caveat() string {
 
 // describe returns a sentence about a search that has just run as a job.
 func (p *Plan) describe(s search, job registry.Job, out *report.Outcome) string {
-	name, o := "A breadth-first search", job.Options
+	name, o := searchName(s.method == restricted), job.Options
 	switch {
 	case out.Coarse:
 		name = "A search of the coarse model"
 	case job.Method == registry.Coarse:
 		name = "A search with the state reductions that the predicates allow"
-	case s.method == restricted:
-		name = "A restricted search"
 	case o.Search != "":
 		name = "A " + o.Search + " search"
 	}
@@ -44,20 +45,35 @@ func (p *Plan) describe(s search, job registry.Job, out *report.Outcome) string 
 		name += " for " + english.List(o.Check, "and")
 	}
 	if len(s.bounds) > 0 {
-		name += " with " + assignments(s.bounds)
+		name += " with " + verdict.Assignments(s.bounds)
 	}
-	return p.describeResult(name, job.Method, s.concludes == anyVerdict || s.concludes == smallerVerdict, out)
+	result := "found no violation"
+	switch decides := s.concludes == anyVerdict || s.concludes == smallerVerdict; {
+	case out.Verdict == model.Holds && decides:
+		result = "showed that the properties hold"
+	case job.Method == registry.Coarse && p.doubts.Suspected != nil:
+		result = "could not rule out a violation of " + english.List(p.doubts.Suspected, "and")
+	case job.Method == registry.Coarse && p.FailedAudit():
+		result = "failed its audit"
+	}
+	return describeResult(name, out, result)
 }
 
-// describeResult completes the sentence about a search with some method. decides says that its pass is a verdict.
-func (p *Plan) describeResult(name string, method registry.Method, decides bool, out *report.Outcome) string {
+func searchName(isRestricted bool) string {
+	if isRestricted {
+		return "A restricted search"
+	}
+	return "A breadth-first search"
+}
+
+// describeResult completes the sentence about a search. result describes one that has neither a violation nor a limit.
+func describeResult(name string, out *report.Outcome, result string) string {
 	var violated []string
 	for _, property := range out.Properties {
 		if property.Verdict == model.Violated {
 			violated = append(violated, property.Name)
 		}
 	}
-	result := "found no violation"
 	switch {
 	case violated != nil:
 		result = "found a violation of " + strings.Join(violated, " and ")
@@ -67,12 +83,6 @@ func (p *Plan) describeResult(name string, method registry.Method, decides bool,
 		result = "ran out of time or memory"
 	case len(out.Cut.Reasons) > 0:
 		result = "stopped at " + out.Cut.Reasons[0].String()
-	case out.Verdict == model.Holds && decides:
-		result = "showed that the properties hold"
-	case method == registry.Coarse && p.doubts.Suspected != nil:
-		result = "could not rule out a violation of " + english.List(p.doubts.Suspected, "and")
-	case method == registry.Coarse && p.FailedAudit():
-		result = "failed its audit"
 	}
 	return fmt.Sprintf("%s %s (%s).", name, result, english.Quantity(int64(out.States.Distinct), "state"))
 }
@@ -92,12 +102,4 @@ func keysOf(bounds map[string]int) (keys []report.Key) {
 		keys = append(keys, report.Key{Name: name, Value: strconv.Itoa(bounds[name])})
 	}
 	return keys
-}
-
-func assignments(bounds map[string]int) string {
-	var list []string
-	for _, key := range keysOf(bounds) {
-		list = append(list, key.Name+"="+key.Value)
-	}
-	return strings.Join(list, ", ")
 }

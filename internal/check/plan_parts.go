@@ -48,7 +48,7 @@ func (q request) parts() (parts []request) {
 // safetyProperties returns the other properties of a request with liveness properties, as the request names them.
 func (q request) safetyProperties() (list []string) {
 	liveness := q.LivenessProperties()
-	for i, name := range q.properties() {
+	for i, name := range q.Properties() {
 		if !slices.Contains(liveness, name) {
 			list = append(list, q.Job.Options.Check[i])
 		}
@@ -60,7 +60,7 @@ func (q request) safetyProperties() (list []string) {
 func (q request) checking(properties []string) request {
 	q.Job.Options.Check, q.Spec = properties, q.Spec.Clone()
 	q.Spec.Check = properties
-	checked := q.properties()
+	checked := q.Properties()
 	maps.DeleteFunc(q.Spec.Expect, func(name string, _ specfile.Expectation) bool { return !slices.Contains(checked, name) })
 	return q
 }
@@ -140,7 +140,7 @@ func (p *Plan) decideParts(ctx context.Context) error {
 		own.addSuspicions()
 		outcomes = append(outcomes, own.requested.out)
 	}
-	q.out, q.searched = joinParts(outcomes, q.properties()), true
+	q.out = joinParts(outcomes, q.Properties())
 	return nil
 }
 

@@ -100,7 +100,7 @@ func (p *Plan) run(ctx context.Context, s search, properties []string) (*report.
 	q := s.of.request
 	o := &q.Job.Options
 	o.Symmetry = o.Symmetry || q.gainsSymmetry()
-	o.Check, o.MaxStates, o.Progress = properties, s.maxStates(), p.progressOf(s, o.Progress)
+	o.Check, o.MaxStates, o.Progress = properties, s.maxStates(), p.progressOf(o.Progress)
 	if s.concludes != anyVerdict { // The user's choices concern only the search that decides the question.
 		*o = explorer.Options{Check: o.Check, SupersededBy: o.SupersededBy, Symmetry: o.Symmetry, Workers: o.Workers,
 			MaxStates: o.MaxStates, Memory: o.Memory, Timeout: o.Timeout, Progress: o.Progress}
@@ -112,7 +112,7 @@ func (p *Plan) run(ctx context.Context, s search, properties []string) (*report.
 		o.MaxDepth = s.of.Job.Options.MaxDepth
 	}
 	if s.bounds != nil {
-		q.Job.Set = q.probe().with(s.bounds)
+		q.Job.Set = q.WithBounds(s.bounds)
 	}
 	switch s.method {
 	case restricted:
@@ -178,12 +178,10 @@ func (p *Plan) restoreTimeout(out *report.Outcome) {
 	}
 }
 
-// progressOf returns the progress function of a search. It names the violation of an
-// earlier search, and hides a violation that would only be an omission.
-func (p *Plan) progressOf(s search, show func(explorer.Progress)) func(explorer.Progress) {
+// progressOf returns the progress function of a search. It names the violation of an earlier search.
+func (p *Plan) progressOf(show func(explorer.Progress)) func(explorer.Progress) {
 	violated := cmp.Or(p.violatedPart, p.requested.firstViolated())
-	findsOnlyOmissions := s.concludes == violationBeyondBounds && !s.of.failsBeyondBounds()
-	if violated == "" && !findsOnlyOmissions {
+	if violated == "" {
 		return show
 	}
 	return namingViolation(show, violated)

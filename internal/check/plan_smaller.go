@@ -12,6 +12,7 @@ import (
 	"mc/explorer"
 	"mc/internal/base/english"
 	"mc/internal/check/modes"
+	"mc/internal/check/verdict"
 	"mc/internal/report"
 	"mc/internal/report/judge"
 	"mc/model"
@@ -20,7 +21,7 @@ import (
 
 // smallerSizes returns the constants that the smaller search changes, or nil if the request has no such search.
 func (q request) smallerSizes() map[string]int {
-	if !q.IsQuestion() {
+	if q.Scenario == nil {
 		return nil
 	}
 	s, smaller := q.Scenario, q.Scenario.Smaller()
@@ -204,7 +205,7 @@ func (p *Plan) concludeSmaller() {
 func (p *Plan) onlySmaller(property, passed string, bounds map[string]int) judge.Omission {
 	q := p.requested
 	m := judge.Omission{Kind: judge.SmallBounds, Property: property, Text: "only a search with " + passed + " passed",
-		Accept: "To ask for only the smaller search, set " + assignments(bounds) + "."}
+		Accept: "To ask for only the smaller search, set " + verdict.Assignments(bounds) + "."}
 	if command := q.commands.Lowered(bounds); command != "" {
 		m.Accept = "To ask for only the smaller search, run:\n  " + command
 	}

@@ -9,6 +9,7 @@ import (
 	"mc/explorer"
 	"mc/internal/check/load"
 	"mc/internal/check/modes"
+	"mc/internal/check/verdict"
 	"mc/internal/test/testtier"
 	"mc/model"
 )
@@ -41,7 +42,7 @@ func bugSettings(t *testing.T) []string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	values, settings := q.probe().values, map[string]bool{}
+	values, settings := modes.Values(q.Entry, q.Job.Set), map[string]bool{}
 	for _, c := range constants {
 		name, choices := c.Name, c.Choices
 		if c.Switch {
@@ -93,15 +94,15 @@ func TestKnownBugsAreNotHiddenByRoutineEvents(t *testing.T) {
 // larger than those of the catalog, and have either the lag timeout or the second record.
 func searchWithEachEvent(t *testing.T, q request) {
 	const states = 250_000
-	for _, event := range q.Scenario.Catalog.Routine {
+	for _, event := range q.Scenario.Catalog.RoutineEvents() {
 		for _, lower := range []map[string]int{{"records": 1, "process_crashes": 0}, {"lag_timeouts": 0, "process_crashes": 0}} {
 			job := q.Job
-			job.Set = q.probe().with(lower, map[string]int{event: 1})
+			job.Set = q.WithBounds(lower, map[string]int{event: 1})
 			job.Options = explorer.Options{Check: job.Options.Check, Symmetry: true, MaxStates: states}
 			if found, err := q.Entry.Check(t.Context(), job); err != nil {
 				t.Error(err)
 			} else if found.Verdict == model.Violated {
-				t.Errorf("the pass hides a violation of %s with %s=1 and %s", firstViolated(found), event, assignments(lower))
+				t.Errorf("the pass hides a violation of %s with %s=1 and %s", firstViolated(found), event, verdict.Assignments(lower))
 			}
 		}
 	}

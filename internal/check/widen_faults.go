@@ -52,7 +52,7 @@ func (q request) furtherFaults(b explorer.BudgetUse) string {
 func (p widenedPart) noteUnexplored(r *report.Report) {
 	_, faults := p.withoutLastingFaults()
 	for _, property := range r.Outcome.Properties {
-		if faults == nil || !passesLiveness(property) || resultOf(p.first, property.Name) == nil {
+		if faults == nil || !passesLiveness(property) || p.first.Result(property.Name) == nil {
 			continue
 		}
 		detail := fmt.Sprintf("Not explored, because the fairness assumption %q does not repair them: %s.", property.Fairness, english.List(faults, "and"))

@@ -106,8 +106,8 @@ func (c *checkCommand) newRequest() load.Request {
 		Dir: c.Dir, Resume: c.Resume, Checkpoint: time.Duration(c.Interval), Keep: true}
 	req.AnyTiming = c.AnyTiming
 	req.Runtime, req.NoCompile, req.Minimize = c.runtime(c.Seed, c.NoDeadlock), c.NoCompile, c.Minimize
-	req.Choices = load.Choices{Strict: c.Strict, Widen: c.widening(), ListsBugs: c.listsBugs(),
-		AllFixes: c.JSON || len(c.Report) > 0 || c.Dir != ""} // A saved verdict serves every view.
+	req.Choices = load.Choices{Strict: c.Strict, AllFixes: c.JSON || len(c.Report) > 0 || c.Dir != ""} // A saved verdict serves every view.
+	req.ChooseWidening(c.Widen)
 	return req
 }
 
@@ -153,7 +153,7 @@ func (c *checkCommand) load(ctx context.Context, env *environment) (loader *load
 	req := &c.asked
 	req.WithConfigs, req.WithControls, req.WithProofs, req.Releases, req.Print = true, true, true, true, env.printToStdout()
 	req.Timeout, req.MaxStates = req.Search.Timeout, req.Search.MaxStates
-	req.WarnsLater = func(t load.Target) bool { return check.SurveyedRelease(t) != "" }
+	req.WarnsLater = func(t load.Target) bool { return t.SurveyedRelease() != "" }
 	loader = env.loader(*req)
 	loader.Folders = new(regression.Folders)
 	selection, err := loader.Specs(ctx)
@@ -230,24 +230,6 @@ func (c *checkCommand) narrow(ctx context.Context, loader *load.Loader, s *load.
 		filters = append(filters, fmt.Sprintf("shard %v", c.Shard))
 	}
 	return strings.Join(filters, ", "), nil
-}
-
-// widening returns when the check repeats its search with wider bounds.
-func (c *checkCommand) widening() load.Widening {
-	switch {
-	case c.Widen:
-		return load.Always
-	case c.MaxDepth > 0, c.MaxStates > 0, c.Timeout > 0, c.Memory > 0, c.Dir != "", c.Search != "", c.Store != "", c.Continue, c.Coverage:
-		return load.BareModelIfPassed // The user has chosen how to search.
-	}
-	return load.BareModel
-}
-
-// listsBugs reports whether the flags leave the searches of a release to mc. They may limit those searches.
-func (c *checkCommand) listsBugs() bool {
-	choosesSearch := c.MaxDepth > 0 || c.Search != "" || c.Store != "" || c.Symmetry != ""
-	needsOneSearch := c.Dir != "" || c.Continue || c.Coverage || c.Digests
-	return !c.Widen && c.Model == "" && !choosesSearch && !needsOneSearch
 }
 
 func (c *checkCommand) outputs() suiteOutputs {

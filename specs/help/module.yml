@@ -48,11 +48,12 @@ bounds:
   - {name: MaxLagTimeouts, largest: ["1"], one: 1 follower lag timeout}
   - {name: MaxUnfences, largest: ["0"]}
 
-# A short second search lets fenced brokers return. Without lag timeouts, it reaches the divergence of legacy mode.
-retry: {name: MaxUnfences, largest: ["1", min-isr - 1]}
-probe:
-  lower: [{name: MaxLagTimeouts, largest: ["0"]}]
-restricted_states: 200000
+routine:
+  - {name: MaxUnfences, largest: ["1", min-isr - 1]}
+# Without lag timeouts, a short search reaches the divergence of legacy mode.
+further_searches:
+  - {states: 200000, lower: {MaxLagTimeouts: 0}}
+  - {if: [1 <= crashes + power-failures], states: 200000, lower: {MaxLagTimeouts: 0, MaxCrashes: 0, MaxPowerFailures: 0}}
 
 guarantees:
   - {property: CommittedNeverLost, text: Committed offsets are never lost}

@@ -149,17 +149,18 @@ func specProperties(t *testing.T) map[string]*jsonschema.Schema {
 	check := texts("The properties to check. With the value `none`, mc explores the states without checking any property. Default: the model's default properties.")
 	check.Type, check.Types = "", []string{"array", "string"}
 	return map[string]*jsonschema.Schema{
-		"name":     {Type: "string", Pattern: "^[a-z0-9][a-z0-9-]*$", Description: "The name of the spec, which is its file name without the .yaml extension. Use lower-case letters, digits and hyphens."},
-		"formerly": texts("Former names of the spec, which still work on the command line."),
-		"title":    text("One sentence that states the expected result."),
-		"doc":      text("A longer description of the spec."),
-		"about":    text("Text that describes how the spec's problem shows up in a real cluster, and how to diagnose it."),
-		"model":    text("The model to check. Give the name of a built-in model (see `mc list models`), or the path of a TLA+ module relative to the spec file."),
-		"mode":     text("The mode of the Kafka model: `legacy`, `epoch` or `elr`. The spec gets the constants of `mc check --mode`, except those under `set`, and a search checks the guarantees by default. `--mode` and `--release` replace this key."),
-		"config":   text("The TLC configuration file of a TLA+ module. Default: the .cfg file with the same name as the module."),
-		"library":  texts("More directories to search for the modules that a TLA+ module imports."),
-		"set":      {Type: "object", Description: "Values for the model's constants, such as {replicas: 2}. If a value is a TLA+ set, put it in quotes, as in `{Nodes: \"{a, b}\"}`."},
-		"without":  texts("Actions to disable. For example, `Elect` disables that action entirely, and `Elect b1` disables it only for broker b1."),
+		"name":          {Type: "string", Pattern: "^[a-z0-9][a-z0-9-]*$", Description: "The name of the spec, which is its file name without the .yaml extension. Use lower-case letters, digits and hyphens."},
+		"formerly":      texts("Former names of the spec, which still work on the command line."),
+		"title":         text("One sentence that states the expected result."),
+		"doc":           text("A longer description of the spec."),
+		"about":         text("Text that describes how the spec's problem shows up in a real cluster, and how to diagnose it."),
+		"model":         text("The model to check. Give the name of a built-in model (see `mc list models`), or the path of a TLA+ module relative to the spec file."),
+		"derive_bounds": {Type: "boolean", Description: "With `true`, a spec of a Kafka release gets the sizes, bounds and search settings that `mc check --release` has with a size or a fault, except those under `set`. A search then checks the guarantees by default. The key `mode` implies this."},
+		"mode":          text("The mode of the Kafka model: `legacy`, `epoch` or `elr`. The spec gets the constants of `mc check --mode`, except those under `set`, and a search checks the guarantees by default. `--mode` and `--release` replace this key."),
+		"config":        text("The TLC configuration file of a TLA+ module. Default: the .cfg file with the same name as the module."),
+		"library":       texts("More directories to search for the modules that a TLA+ module imports."),
+		"set":           {Type: "object", Description: "Values for the model's constants, such as {replicas: 2}. If a value is a TLA+ set, put it in quotes, as in `{Nodes: \"{a, b}\"}`."},
+		"without":       texts("Actions to disable. For example, `Elect` disables that action entirely, and `Elect b1` disables it only for broker b1."),
 		"init": {Type: "object", Description: "The state in which the search starts, if not the model's default. Describe the state with the keys listed for `expect:` in the script reference.", AdditionalProperties: &jsonschema.Schema{
 			Types: []string{"array", "boolean", "integer", "object", "string"}}},
 		"check":  check,
@@ -324,7 +325,7 @@ func TestKeysAreDocumented(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, key := range specfile.Keys() {
-		if !regexp.MustCompile("(?m)^\\| (`[a-z]+`, )*`" + key + "`").Match(page) {
+		if !regexp.MustCompile("(?m)^\\| (`[a-z_]+`, )*`" + key + "`").Match(page) {
 			t.Errorf("no row of the page on specs has the key %s", key)
 		}
 	}

@@ -167,10 +167,13 @@ func (t Table) Run(ctx context.Context, host load.Host, maxStates uint64, begin 
 		}
 	}
 	for _, c := range t.Cells() {
-		if c.Module != "" && c.Catalog.Retry.Name != "" {
-			if err := c.retryModule(ctx, host, &checker); err != nil {
+		if c.Original != nil {
+			if err := c.matchTrials(ctx, &checker); err != nil {
 				return &SearchError{c.Name(), err}
 			}
+		}
+		if c.Module != "" {
+			c.showRaisedBounds()
 		}
 		if c.Original != nil && c.count(model.Holds) > 0 {
 			c.checkProgress(ctx, host, &checker)

@@ -33,8 +33,12 @@ func (t Table) LoadModule(ctx context.Context, host load.Host, search explorer.O
 	defaults := configured.Entry.Module().Constants()
 	resolve := func(c *Cell, file string) (err error) {
 		c.Target, err = loader.Spec(ctx, c.ModuleSpec(file))
+		if err != nil {
+			return err
+		}
 		c.Module, c.Target.Job.Options.StopAtFirst = file, false
-		return err
+		c.Target.Module = c.moduleTrials(host)
+		return nil
 	}
 	for _, c := range t.Cells() {
 		if err := resolve(c, module); err != nil {

@@ -8,7 +8,6 @@ import (
 	"errors"
 	"maps"
 	"slices"
-	"strconv"
 	"sync"
 
 	"mc/internal/base/budget"
@@ -83,6 +82,7 @@ type replayed struct {
 	judgement  *Judgement   // nil until a search has run
 	check      Judgement    // of the user's check; it has no verdict until that has run
 	otherPart  *traces.File // a counterexample of that check to another part of the property's guarantee
+	isOpen     bool         // that check has further searches, which have not finished
 	hasTheorem bool         // a theorem covers that check
 }
 
@@ -172,29 +172,16 @@ func (t *tester) judge(d *Diagnosis) {
 	}
 }
 
-// withRetryBound returns the constants of a changed model, with a value for the bound that a check may raise itself.
-func (t *tester) withRetryBound(own *trial, n int) map[string]string {
-	return own.with(map[string]string{t.model.modes.Retry.Name: strconv.Itoa(n)})
-}
-
 // modeOf returns the scenario of a changed model that is an unchanged mode, or nil.
+// It ignores the routine events among the bounds of that mode, which the check may have raised.
 func (t *tester) modeOf(own *trial) *modes.Scenario {
-	return t.model.modes.UnchangedMode(t.Entry, t.withRetryBound(own, 0))
-}
-
-// retryConstants returns the constants of the further search that the user's check has after a change, or nil.
-// Only the check of an unchanged mode or release fails because of that search.
-func (t *tester) retryConstants(own *trial) map[string]string {
-	c, f := t.model.modes, t.Trace
-	s := cmp.Or(t.modeOf(own), c.UnchangedRelease(t.Entry, t.withRetryBound(own, 0)))
-	if s == nil || f.Spec.Hash != "" || c.PropertiesOf(t.Entry, f.Spec.Name, f.Constants) == nil {
-		return nil
+	c, without := t.model.modes, map[string]string{}
+	for _, b := range c.Bounds {
+		if slices.Contains(c.RoutineEvents(), b.Name) {
+			without[b.Name] = "0"
+		}
 	}
-	current, _ := strconv.Atoi(modes.Values(t.Entry, own.with())[c.Retry.Name])
-	if s.RetryValue() <= current {
-		return nil
-	}
-	return t.withRetryBound(own, s.RetryValue())
+	return c.UnchangedMode(t.Entry, own.with(without))
 }
 
 // hasTheorem reports whether a theorem covers the user's check after a change. Every theorem assumes the model's own initial state.
@@ -229,7 +216,7 @@ func (t *tester) checkBudget(own *trial, hasTheorem, decides bool) uint64 {
 }
 
 // repeatCheck searches the changed model within the bounds of the trace, at most once.
-// Unless the result only decides between rivals, a pass must also survive the retry that the user's check would make.
+// Unless the result only decides between rivals, a pass must also survive the further searches of the user's check.
 func (t *tester) repeatCheck(d *Diagnosis, decides bool) {
 	own := &trial{Change: d.change(t.Entry, t.Trace, d.test.changed), replay: d.Replay, trace: t.Trace}
 	d.test.hasTheorem = t.hasTheorem(own)
@@ -239,21 +226,31 @@ func (t *tester) repeatCheck(d *Diagnosis, decides bool) {
 	if isDue := own.maxStates > 0 && !d.Exhaustive && d.test.check.Verdict == ""; isDue {
 		t.searchForRemaining(d, own)
 	}
-	if decides || d.verdict() != traces.FixPasses {
+	if decides || d.verdict() != traces.FixPasses || t.Ask == nil {
 		return
 	}
-	if higher := t.retryConstants(own); higher != nil {
-		own.Set, own.maxStates = higher, cmp.Or(own.maxStates, minCheckStates)
-		t.searchForRemaining(d, own)
+	rest, isDecided := t.Ask(t.ctx, Question{Failed: t.failed, Fixed: d.test.changed, Parts: t.checkedParts(own),
+		States: max(d.States, d.test.check.States), MaySearch: t.checkStates == maxCheckStates})
+	if d.test.isOpen = !isDecided; rest != nil && rest.Property.Name != t.Trace.Property.Name {
+		d.test.otherPart = rest
+	} else {
+		d.test.check.counterexample = rest
 	}
+	t.ended = cmp.Or(limitOf(t.ctx), t.ended)
+}
+
+// checkedParts returns the property of the trace, and the other parts of its guarantee that the user's check has.
+func (t *tester) checkedParts(own *trial) []string {
+	name, spec := t.Trace.Property.Name, t.Trace.Spec
+	isUnchecked := func(part string) bool { return part != name && spec.Hash != "" && !slices.Contains(spec.Checked, part) }
+	own.repeated = nil // The result of properties depends on this field.
+	return slices.DeleteFunc(slices.Clone(own.properties()), isUnchecked)
 }
 
 // searchForRemaining searches a changed model for a violation of the trace's guarantee, and records the result in d.
 func (t *tester) searchForRemaining(d *Diagnosis, own *trial) {
-	name, spec := t.Trace.Property.Name, t.Trace.Spec
-	isUnchecked := func(part string) bool { return part != name && spec.Hash != "" && !slices.Contains(spec.Checked, part) }
-	own.repeated = nil // The result of properties depends on this field.
-	own.repeated = slices.DeleteFunc(slices.Clone(own.properties()), isUnchecked)
+	name := t.Trace.Property.Name
+	own.repeated = t.checkedParts(own)
 	d.test.check = own.searchWholeModel(t.ctx)
 	if f := d.test.check.counterexample; f != nil && f.Property.Name != name {
 		own.repeated, d.test.otherPart = []string{name}, f

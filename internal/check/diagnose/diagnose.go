@@ -18,6 +18,7 @@ import (
 	"iter"
 
 	"mc/internal/check/registry"
+	"mc/internal/report"
 	"mc/traces"
 	"mc/traces/explanation"
 )
@@ -34,9 +35,29 @@ type Counterexample struct {
 	// NarrowsCycle reduces the fix of a cycle to the changes that it needs, although each part costs a complete search.
 	NarrowsCycle bool
 
+	// Ask runs the further searches of the user's check. Without it, that check has only the bounds of Trace.
+	Ask Asker
+
+	failed *report.Property // the result that has Trace; Explain sets it
+
 	states      int    // the budget; 0 selects the default
 	checkStates uint64 // limits a run of the user's check that the choice of the fix has not needed
 }
+
+// A Question asks for the further searches of the user's check after a fix. Its own search has passed.
+type Question struct {
+	Failed    *report.Property // the result that has the counterexample
+	Fixed     registry.Variant // the model of that counterexample, with the fix
+	Parts     []string         // the properties that must hold
+	States    uint64           // of the search that has passed
+	MaySearch bool             // otherwise only a check without further searches is decided
+}
+
+// An Asker answers a question with a remaining counterexample, or with nil. The check passes only if it is decided.
+type Asker func(context.Context, Question) (remaining *traces.File, isDecided bool)
+
+// OpenEnded is the Asker of a check that keeps raising its bounds, which takes too long to repeat for a fix.
+func OpenEnded(context.Context, Question) (*traces.File, bool) { return nil, false }
 
 // Within returns c with a budget of states.
 func (c Counterexample) Within(states int) Counterexample {

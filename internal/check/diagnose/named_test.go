@@ -152,7 +152,11 @@ func TestShippedFixesStopTheirTraces(t *testing.T) {
 	for _, spec := range failingSpecs(t, s, testtier.Pick(sample, nil)) {
 		t.Run(spec.Name, func(t *testing.T) {
 			entry, out := runSpec(t, s, spec)
-			if err := diagnose.Explain(t.Context(), s.Models, entry, out, nil, explorer.Options{}); err != nil {
+			var results []*report.Property
+			for i := range out.Properties {
+				results = append(results, &out.Properties[i])
+			}
+			if err := diagnose.Explain(t.Context(), s.Models, entry, nil, explorer.Options{}, nil, results...); err != nil {
 				t.Fatal(err)
 			}
 			title, isFixedByTicket := titleTicket.FindStringSubmatch(spec.Title), false
@@ -256,7 +260,7 @@ func TestFixesOfRandomChecksStopTheirTraces(t *testing.T) {
 		}
 		counts["failing checks"]++
 		t.Run(fmt.Sprint(counts["failing checks"]), func(t *testing.T) {
-			if err := diagnose.Explain(t.Context(), nil, entry, out, bugs, explorer.Options{}); err != nil {
+			if err := diagnose.Explain(t.Context(), nil, entry, bugs, explorer.Options{}, nil, &out.Properties[0]); err != nil {
 				t.Fatal(err)
 			}
 			p := out.Properties[0]

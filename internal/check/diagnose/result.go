@@ -42,18 +42,17 @@ func (c Counterexample) IsLikely(f Fix) bool {
 	return f.Kind != Version && (f.Preferred || isCited)
 }
 
-// Explain diagnoses every counterexample of out. It sets each property's Diagnosis and Known
+// Explain diagnoses the counterexamples of some results. It sets each property's Diagnosis and Known
 // and its trace's Closed for the same ticket. If a mode fixes a spec or a changed mode, the former two describe its known bug.
-func Explain(ctx context.Context, models registry.Models, e *registry.Entry, out *report.Outcome, bugs []Bug, o explorer.Options) error {
+func Explain(ctx context.Context, models registry.Models, e *registry.Entry, bugs []Bug, o explorer.Options, ask Asker, results ...*report.Property) error {
 	ctx, stop := budget.Start(ctx, budget.Limits{Time: o.Timeout, Metered: true})
 	defer stop()
 	checkStates := uint64(maxCheckStates)
-	for i := range out.Properties {
-		p := &out.Properties[i]
+	for _, p := range results {
 		if !Applies(p) && !isCycle(p) {
 			continue
 		}
-		c := Counterexample{Models: models, Entry: e, Trace: p.Trace, Warn: o.Warn, checkStates: checkStates}
+		c := Counterexample{Models: models, Entry: e, Trace: p.Trace, Warn: o.Warn, Ask: ask, failed: p, checkStates: checkStates}
 		checkStates = minCheckStates // A result leads with its first counterexample.
 		d, err := Find(ctx, c, bugs)
 		if err != nil {
@@ -62,7 +61,7 @@ func Explain(ctx context.Context, models registry.Models, e *registry.Entry, out
 		d.Store(p, e, bugs)
 		isMode := d != nil && d.isDesign() && d.Kind == Released
 		if isMode && (p.Trace.Spec.Hash != "" || d.model.modes.UnchangedMode(e, p.Trace.Constants) == nil) {
-			c.checkStates = 0
+			c.checkStates, c.Ask = 0, nil
 			isOtherBug := func(f Fix) bool {
 				return f.Specs == nil || f.Kind != Released || !slices.Contains(f.Tickets, d.Ticket())
 			}

@@ -20,7 +20,7 @@ func (d *Diagnosis) verdict() traces.FixVerdict {
 	switch {
 	case d.remaining() != nil:
 		return traces.FixFails
-	case d.test.check.Exhaustive, d.Exhaustive && d.test.check.Verdict == "":
+	case d.holdsWithinBounds() && !d.test.isOpen:
 		return traces.FixPasses
 	case d.test.hasTheorem:
 		return traces.FixProved
@@ -28,10 +28,16 @@ func (d *Diagnosis) verdict() traces.FixVerdict {
 	return traces.FixUndecided
 }
 
+// holdsWithinBounds reports whether a complete search with the bounds of the trace has passed.
+func (d *Diagnosis) holdsWithinBounds() bool {
+	return d.test.check.Exhaustive || d.Exhaustive && d.test.check.Verdict == ""
+}
+
 func (d *Diagnosis) result() *traces.FixResult {
 	r := &traces.FixResult{Verdict: d.verdict()}
 	if f := d.remaining(); f != nil {
-		r.Remaining = &traces.RemainingViolation{Model: f.Model, Constants: f.Constants, Property: f.Property.Name, SameFaults: f.Explored == nil}
+		r.Remaining = &traces.RemainingViolation{Model: f.Model, Constants: f.Constants, Property: f.Property.Name,
+			SameFaults: f == d.counterexample && f.Explored == nil}
 	}
 	return r
 }
@@ -43,14 +49,14 @@ func (d *Diagnosis) coverage() string {
 		subject = d.label()
 	}
 	var text string
-	switch d.verdict() {
-	case traces.FixFails:
+	switch verdict := d.verdict(); {
+	case verdict == traces.FixFails:
 		text = d.failure(subject)
-	case traces.FixPasses:
+	case d.holdsWithinBounds():
 		text = "With " + subject + ", no run within these bounds violates " + invariantOf(d.Replay.File) + "."
-	case traces.FixProved:
+	case verdict == traces.FixProved:
 		text = "A theorem about mc's TLA+ module proves that " + subject + " suffices for these faults."
-	case traces.FixUndecided:
+	default:
 		text = "mc tested " + subject + " only with this trace's faults and requests, in the same order."
 		if d.limit != "" {
 			text = "mc tested " + subject + " only on this trace, because " + d.limit.stopped("the search of other runs") + "."

@@ -126,10 +126,10 @@ func (t *Target) writtenConstants(entry *registry.Entry, unresolved *specfile.Sp
 	return list
 }
 
-// fixedConstants returns the written constants that a liveness check keeps. It omits the bounds that mc init has derived.
+// fixedConstants returns the written constants that a liveness check keeps. It omits those that have the values of a question.
 func (t *Target) fixedConstants(unresolved *specfile.Spec) []string {
 	s := t.Scenario
-	if s == nil || t.IsQuestion() || t.Spec.Mode != "" {
+	if s == nil || t.IsQuestion() || t.Spec.Mode != "" || t.Spec.DerivesBounds {
 		return t.Written
 	}
 	return slices.DeleteFunc(slices.Clone(t.Written), func(name string) bool {

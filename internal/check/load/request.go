@@ -120,12 +120,15 @@ type Target struct {
 	// Proof is set, and Job is not, if the spec states a proof.
 	Proof *prove.Request
 
-	// Scenario is set if Spec was built from a question, or if it is a search that names a mode or that mc init wrote.
+	// Scenario is set if Spec was built from a question, or if it is a search with the settings of one.
 	Scenario *modes.Scenario
 	// Liveness is set if Spec checks a liveness property of a mode or a release.
 	Liveness *modes.LivenessCheck
 	// Written lists the constants that the user has set, by a flag or in the spec. mc never raises these bounds.
 	Written []string
+
+	// Module has the further searches of a cell in the table of a TLA+ module. It is nil for any other target.
+	Module *ModuleTrials
 
 	// Fresh is the target of the same request without its saved run. It is nil unless that run keeps former defaults.
 	Fresh *Target

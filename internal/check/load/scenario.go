@@ -14,16 +14,23 @@ import (
 	"mc/internal/check/specfile"
 )
 
-// hasScenario reports whether a spec is the search of a mode or a release. Without the mode key, it must have the
-// name that mc init uses, because that command omits the key for a release, and omitted it for a mode up to release 4b598cd3.
-func hasScenario(c *modes.Catalog, s *specfile.Spec) bool {
-	return (s.Mode != "" || s.Name == c.SpecName) && s.Script() == nil && s.Init == nil
+// hasScenario reports whether the spec of a target is the search of a mode or a release, as flags would ask for it.
+// The spec either lets mc derive its constants, or lists the settings of such a search. Its name does not matter.
+func (t *Target) hasScenario(c *modes.Catalog) bool {
+	s := t.Spec
+	switch {
+	case s.Script() != nil || s.Init != nil:
+		return false
+	case s.Mode != "" || s.DerivesBounds:
+		return true
+	}
+	return t.Origin == FromFile && !slices.ContainsFunc(c.Search, func(setting modes.Setting) bool { return t.written.Set[setting.Name] != setting.Value })
 }
 
 // resolveWithModes is resolve. For the spec of a mode, it also sets Scenario.
 // The catalog is nil if the model has no modes.
 func (l *Loader) resolveWithModes(ctx context.Context, t *Target, c *modes.Catalog, entry *registry.Entry) error {
-	if c == nil || t.Scenario == nil && !hasScenario(c, t.Spec) {
+	if c == nil || t.Scenario == nil && !t.hasScenario(c) {
 		return l.resolve(ctx, t)
 	}
 	return l.resolveScenario(ctx, t, c, entry)

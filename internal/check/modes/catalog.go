@@ -61,10 +61,8 @@ type Catalog struct {
 	} `yaml:"own_pass"`
 
 	// Unless the conditions Exhaustive hold, a restricted search of at most RestrictedStates comes first.
-	// That search also raises the bound Retry for a guarantee that neither fails nor has a proof.
 	Exhaustive       Conditions
 	RestrictedStates uint64 `yaml:"restricted_states"`
-	Retry            Bound
 
 	// ShallowStates limits a search that looks only for a short counterexample.
 	ShallowStates uint64 `yaml:"shallow_states"`
@@ -82,10 +80,10 @@ type Catalog struct {
 	NeededEvents []Setting `yaml:"needed_events"`
 
 	Tracking *Setting // records history and changes no behavior, so mc sets it for a property that needs it; may be nil
-	Routine  []string // the bounds of events that happen in every cluster, although the modes omit them
+	Routine  []Bound  // the bounds of events that happen in every cluster, although the modes omit them
 
-	// RoutineSearches try a check that has passed with the Routine events, in this order.
-	RoutineSearches []RoutineSearch `yaml:"routine_searches"`
+	// FurtherSearches try each open property of a check with higher bounds, in this order.
+	FurtherSearches []FurtherSearch `yaml:"further_searches"`
 
 	Corrections []Correction
 	Proposal    *Proposal // may be nil
@@ -96,9 +94,6 @@ type Catalog struct {
 
 	Parameters []Parameter
 	Bounds     []Bound
-
-	// Probe has the bounds of a short search for a loss that a user's spec may hide.
-	Probe struct{ Raise, Lower []Bound }
 
 	Guarantees []Guarantee      // the main one comes first
 	Permitted  Guarantee        // the goal of a loss that violates no guarantee, which a script still reports
@@ -127,20 +122,6 @@ type Mode struct {
 
 	// Safeguard, if set, turns off a rule that is newer than the mode's design and can hide its loss. Its Doc states that rule.
 	Safeguard *Setting
-}
-
-// RoutineSearch is a short search that adds one routine event at a time to the bounds of a check.
-type RoutineSearch struct {
-	If             Conditions     // on the constants of the check
-	Events         []string       // nil means each routine event
-	Times          int            // if set, each event may occur at least this often
-	Lower          map[string]int // the highest values of some other bounds
-	Restricted     bool           // see package restrict
-	OnlyGuarantees bool           `yaml:"only_guarantees"` // the search is too costly for a table of predicates
-	States         uint64         // the limit of one search
-
-	// Renamings multiplies States in a search without symmetry, so that it reaches the same depth.
-	Renamings uint64
 }
 
 // Renamed is a command of scripts that has another meaning in a spec with the mode key.

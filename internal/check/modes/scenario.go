@@ -121,14 +121,6 @@ func (s *Scenario) Guarantees() []Guarantee {
 	return slices.DeleteFunc(slices.Clone(s.Catalog.Guarantees), func(g Guarantee) bool { return !g.If.Hold(s.Values) })
 }
 
-// RetryValue returns the value to which a check raises the bound Catalog.Retry. It is 0 if a theorem covers the scenario.
-func (s *Scenario) RetryValue() int {
-	if s.Proof() != nil {
-		return 0
-	}
-	return s.Catalog.Retry.Value(s.Values)
-}
-
 // Untested returns a sentence for each guarantee that cannot fail in this scenario.
 func (s *Scenario) Untested() (sentences []string) {
 	for _, g := range s.Catalog.Guarantees {

@@ -105,15 +105,13 @@ func (s *Scenario) Starter() string {
 	}
 	line("name: %s\nmodel: %s", c.SpecName, c.Model)
 	if s.Mode == nil {
-		line("release: %q\nset:", s.Release)
+		line("release: %q\nderive_bounds: true\nset:", s.Release)
 		settings(s.chosen())
-		line("  # mc chose the rest. To look up a constant, run mc explain NAME.")
-		settings(s.derived())
 	} else {
 		line("mode: %s # one of %s\nset:", s.Mode.Name, strings.Join(c.Names(), ", "))
 		settings(s.chosen()[len(s.Mode.Set):])
-		line("  # mc derives the other bounds from these. To list them, run mc check with -v.")
 	}
+	line("  # mc derives the other bounds from these. To list them, run mc check with -v.")
 	line("symmetry: on\nlimits: {states: %d}\ncheck:", c.MaxStates)
 	for _, g := range c.Guarantees {
 		switch line("  # %s.", g.Text); {

@@ -85,7 +85,7 @@ func firstFix(ctx context.Context, c diagnose.Counterexample, candidates []diagn
 // identify returns the bug of a failed search, or nil if no change of the protocol stops its counterexample.
 func (s *surveyor) identify(ctx context.Context, search *Search) (*Bug, error) {
 	isLimited := false
-	c := diagnose.Counterexample{Entry: s.Entry, Trace: search.Violation.Trace, Warn: func(string) { isLimited = true }}
+	c := diagnose.Counterexample{Entry: s.Entry, Trace: search.Violation.Trace, Ask: diagnose.OpenEnded, Warn: func(string) { isLimited = true }}
 	candidates := slices.DeleteFunc(diagnose.Candidates(c, s.Known), func(f diagnose.Fix) bool { return f.Kind == diagnose.Setting })
 	d, err := firstFix(ctx, c, candidates)
 	limitHidFix, isTentative := d == nil && isLimited, d != nil && d.IsTentative()

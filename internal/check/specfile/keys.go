@@ -46,6 +46,7 @@ func keys(s *Spec) map[string]reader {
 		"exported": boolean(&s.Exported),
 
 		"any_timing":        boolean(&s.AnyTiming),
+		"derive_bounds":     boolean(&s.DerivesBounds),
 		"eventually_always": questions(&s.Questions, predicate.Question{EventuallyAlways: true}),
 	}
 }

@@ -49,6 +49,8 @@ type Spec struct {
 
 	// Mode names the mode that supplies the constants which Set omits. Resolving the spec adds them to Set.
 	Mode string
+	// DerivesBounds gives a spec without a mode the sizes, the bounds and the search settings that a mode would supply.
+	DerivesBounds bool
 
 	// Config and Library are the configuration and the search path of a TLA+ module.
 	Config  string
@@ -361,6 +363,9 @@ func (s *Spec) validate() (problems Problems) {
 	}
 	if s.Incident != "" && !IsModule(s.Model) {
 		complain("incident", "only a TLA+ module runs an incident; for a Go model, write a script with any_timing: true")
+	}
+	if s.DerivesBounds && IsModule(s.Model) {
+		complain("derive_bounds", "mc derives no bounds of a TLA+ module; remove derive_bounds")
 	}
 	if s.Mode != "" && IsModule(s.Model) {
 		complain("mode", "a TLA+ module has no mode key; select its protocol with constants under set")

@@ -1,6 +1,6 @@
 package suite
 
-// This file resolves the mode key of a spec.
+// This file resolves the keys mode and derive_bounds of a spec.
 
 import (
 	"slices"
@@ -18,6 +18,7 @@ import (
 func (r *resolver) mode(entry *registry.Entry) {
 	spec, key := r.spec, entry.Variants().Key()
 	if spec.Mode == "" {
+		r.deriveBounds(entry)
 		return
 	}
 	c, err := modes.Read(entry)
@@ -39,10 +40,32 @@ func (r *resolver) mode(entry *registry.Entry) {
 		if version := spec.Set[key]; version != "" && (version != c.Version || hasOwnPlace) {
 			spec.Mode, m = "", nil
 		}
-		spec.Set = c.Expand(entry, m, spec.Set)
-		if spec.Check == nil && spec.Script() == nil {
-			spec.Check, spec.ChecksDefaults = c.Properties(entry, spec.Set), true
-		}
+		r.expand(c, entry, m)
+	}
+}
+
+// deriveBounds adds the constants that the flags of a release would supply, if the spec asks for them.
+func (r *resolver) deriveBounds(entry *registry.Entry) {
+	if !r.spec.DerivesBounds {
+		return
+	}
+	c, key := modes.Of(entry), entry.Variants().Key()
+	if c == nil {
+		r.complain("derive_bounds", "model %s has no modes, so mc cannot derive its bounds; remove derive_bounds", entry.Name())
+		return
+	}
+	_, hasVersion := r.spec.Set[key]
+	if r.expand(c, entry, nil); !hasVersion {
+		delete(r.spec.Set, key)
+	}
+}
+
+// expand adds the constants of a scenario in mode m, which may be nil, and its guarantees if a search names no property.
+func (r *resolver) expand(c *modes.Catalog, entry *registry.Entry, m *modes.Mode) {
+	spec := r.spec
+	spec.Set = c.Expand(entry, m, spec.Set)
+	if spec.Check == nil && spec.Script() == nil {
+		spec.Check, spec.ChecksDefaults = c.Properties(entry, spec.Constants()), true
 	}
 }
 

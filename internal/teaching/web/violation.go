@@ -7,7 +7,7 @@ import (
 	"maps"
 	"slices"
 
-	"mc/internal/check"
+	"mc/internal/check/load"
 	"mc/internal/check/modes"
 	"mc/internal/check/registry"
 	"mc/internal/report/judge"
@@ -69,7 +69,7 @@ func (p *place) mostImportant(decided []registry.Property, steps map[string]int)
 func (p *place) listedProperties() (names []string) {
 	isScript := p.spec.Script() != nil
 	switch {
-	case check.GroupsByCause(p.entry, p.spec):
+	case load.GroupsByCause(p.entry, p.spec):
 		return nil
 	case !isScript && p.spec.Check != nil:
 		return p.spec.Check
