@@ -91,10 +91,7 @@ func (c *Checker) askWithFix(ctx context.Context, q request, ask diagnose.Questi
 	for _, name := range ask.Parts {
 		parts = append(parts, report.Property{Name: name, Kind: ask.Failed.Kind, Own: ask.Failed.Own, Impact: ask.Failed.Impact})
 	}
-	trials := slices.DeleteFunc(slices.Clone(q.Trials()), func(trial modes.Trial) bool {
-		onlyWarns := q.hasWrittenAll(trial.Raised)
-		return onlyWarns || !q.Tries(trial, parts[0])
-	})
+	trials := slices.DeleteFunc(q.decidingTrials(), func(trial modes.Trial) bool { return !q.Tries(trial, parts[0]) })
 	if len(trials) == 0 || !ask.MaySearch {
 		return nil, len(trials) == 0
 	}
@@ -118,9 +115,10 @@ func (q request) withOwnValues(set map[string]string, constants []report.Key) ma
 	return collect.Merged(set, restored)
 }
 
-// hasWrittenAll reports whether the user has set each of some bounds.
-func (q request) hasWrittenAll(bounds map[string]int) bool {
-	return !slices.ContainsFunc(keysOf(bounds), func(k report.Key) bool { return !slices.Contains(q.Written, k.Name) })
+// decidingTrials returns the trials that can change a verdict. The others raise only bounds that the user has set.
+func (q request) decidingTrials() []modes.Trial {
+	isOpenBound := func(k report.Key) bool { return !slices.Contains(q.Written, k.Name) }
+	return slices.DeleteFunc(slices.Clone(q.Trials()), func(trial modes.Trial) bool { return !slices.ContainsFunc(keysOf(trial.Raised), isOpenBound) })
 }
 
 // facts returns the part of a request that affects its verdicts.

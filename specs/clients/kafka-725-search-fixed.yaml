@@ -4,7 +4,7 @@ about: This spec runs the same scenario as kafka-725-search-broken with the fix 
 model: kafka
 generation: "0.10.2"
 set: {replicas: 2, min_insync_replicas: 2, records: 2, session_expirations: 0, session_recoveries: 0, planned_elections: 2, lag_timeouts: 0,
-      max_leader_epoch: 2, fetch_response_hw: after, hw_waits_for_caught_up: off, consumer: on}
+      max_leader_epoch: 2, fetch_response_hw: after, hw_waits_for_caught_up: off, consumer: on, controlled_shutdowns: 0}
 check: [reader-not-reset, reader-misses-nothing]
 expect:
   reader-not-reset: holds

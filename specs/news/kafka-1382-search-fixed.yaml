@@ -5,7 +5,7 @@ about: >-
 model: kafka
 generation: "0.10.2"
 set: {replicas: 3, min_insync_replicas: 1, records: 2, session_expirations: 0, session_recoveries: 0, lag_timeouts: 2, max_leader_epoch: 1,
-      fetch_response_hw: after, hw_waits_for_caught_up: off, leader_misses_isr_updates: on}
+      fetch_response_hw: after, hw_waits_for_caught_up: off, leader_misses_isr_updates: on, controlled_shutdowns: 0}
 check: [stale-leader-has-news]
 expect:
   stale-leader-has-news: holds
