@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"time"
 
 	"mc/internal/check/load"
 	"mc/internal/check/registry"
@@ -19,9 +18,8 @@ func (c *Checker) PreviewFails(ctx context.Context, t load.Target) bool {
 	if q.Proof != nil || !q.Entry.Module().System().Source.Repeatable {
 		return false
 	}
-	deadline := time.Now().Add(q.Timeout)
 	for _, p := range q.Grid[:min(len(q.Grid), previewPoints)] {
-		at, err := q.at(ctx, p, deadline)
+		at, err := q.at(ctx, p)
 		if err != nil {
 			return false
 		}

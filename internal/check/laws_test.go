@@ -186,7 +186,7 @@ func TestBuiltinSpecsExcludeTheirTrials(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			open := slices.DeleteFunc(first.Properties, func(p report.Property) bool { return spec.Expect[p.Name].HasTrace() })
+			open := slices.DeleteFunc(verdict.Of(q.facts(), first).Properties, func(p report.Property) bool { return spec.Expect[p.Name].HasTrace() })
 			run := &trialRun{request: q, checker: lawChecker}
 			if err := run.run(t.Context(), q.decidingTrials(), open); err != nil {
 				t.Fatal(err)

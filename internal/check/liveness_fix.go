@@ -73,9 +73,8 @@ func (p *Plan) passWith(ctx context.Context, changed request, property string) *
 	changed.Job.Options.Progress = namingViolation(changed.Job.Options.Progress, "")
 	changed.Job.Options.MaxStates = p.affordableLiveness()
 	trial := p.checker.newPlan(changed, nil)
-	trial.spent = p.spent
 	err := trial.runAll(ctx)
-	p.spent, p.starved = trial.spent, p.starved || trial.starved
+	p.starved = p.starved || trial.starved
 	f := trial.liveness
 	p.lacksWork = p.lacksWork || trial.lacksWork && len(f.counterexamples) == 0
 	isComplete := err == nil && f.answer != nil && f.limits == nil

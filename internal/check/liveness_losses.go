@@ -22,7 +22,6 @@ func (p *Plan) continueLosses(ctx context.Context) error {
 		return err
 	}
 	if ranOutOfResources(losses) && f.limits == nil {
-		p.restoreTimeout(losses)
 		f.limits = losses.Cut.Reasons
 	}
 	for _, loss := range losses.Properties {
@@ -53,12 +52,12 @@ func (p *Plan) findLosses(ctx context.Context, q request) (*report.Outcome, erro
 	spec.Questions, spec.Fairness, spec.Expect, spec.Check = nil, "", nil, q.Scenario.Invariants()
 	q.Spec, q.Entry, q.Liveness, q.AnyTrace = spec, q.Entry.Asking(nil), nil, true
 	q.Job.Minimize = false
-	q.Job.Options = explorer.Options{Check: spec.Check, Workers: o.Workers, Memory: o.Memory, Timeout: remaining(o.Timeout, p.spent),
+	q.Job.Options = explorer.Options{Check: spec.Check, Workers: o.Workers, Memory: o.Memory,
 		MaxStates: q.atMost(q.Scenario.Catalog.AffordableStates)(), Progress: namingViolation(o.Progress, "")}
 	q.Job.Options.Symmetry = q.allowsSymmetry()
 	own := p.checker.planOf(q)
 	err := own.runAll(ctx)
-	p.spent, p.starved = p.spent+own.spent, p.starved || own.starved
+	p.starved = p.starved || own.starved
 	p.lacksWork = p.lacksWork || own.lacksWork
 	return own.requested.out, err
 }
@@ -69,7 +68,7 @@ func (p *Plan) continueLoss(ctx context.Context, q request, loss report.Property
 	q.Job.Options = limitsOf(q.Job.Options)
 	q.Job.Options.Check, q.Job.Method, q.Job.Prefix = p.open(), registry.AfterActions, actionsOf(loss.Trace)
 	q.Job.Options.MaxStates = q.atMost(q.Liveness.Catalog.RestrictedStates)()
-	return p.search(ctx, q)
+	return p.search(ctx, q, false)
 }
 
 // faultsOfPlan returns the lowest bounds on the plan's faults that allow a counterexample to a guarantee.

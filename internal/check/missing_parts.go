@@ -1,48 +1,40 @@
 package check
 
-// This file checks the part of a guarantee that the spec of a mode lacks.
-// Up to release ae62ed74, mc init wrote such specs.
+// This file checks the part of a guarantee that the spec of a mode or a release does not list.
 
 import (
 	"context"
-	"time"
 
 	"mc/internal/check/load"
+	"mc/internal/check/verdict"
 	"mc/internal/report"
 	"mc/internal/report/judge"
 	"mc/model"
 )
 
-// checkMissingParts searches each missing part that no theorem covers, and adds its counterexample to the outcome.
-func (c *Checker) checkMissingParts(ctx context.Context, q request, out *report.Outcome, spent time.Duration) error {
-	if !q.ChecksMode() || q.Scenario.Proof() != nil || !q.passes(out) {
+// checkMissingParts searches each missing part that no theorem covers, if the main part of its guarantee holds.
+func (c *Checker) checkMissingParts(ctx context.Context, q request, a *answer) error {
+	if !q.ChecksMode() || q.Scenario.Proof() != nil {
 		return nil
 	}
-	q.Job.Options.Timeout = remaining(q.Job.Options.Timeout, spent)
-	for _, p := range out.Properties {
+	var found verdict.Ledger
+	for _, p := range a.Outcome.Properties {
 		if p.Verdict != model.Holds {
 			continue
 		}
 		for _, part := range q.Guarantees.Missing(p.Name) {
-			unchanged := controlCheck{Control: load.Control{Name: part, Spec: q.Spec, Entry: q.Entry}}
-			found, _, err := c.outcome(ctx, unchanged.request(q, []report.Property{{Name: part}}))
-			if err != nil {
+			alone := controlCheck{Control: load.Control{Name: part, Spec: q.Spec, Entry: q.Entry}}.request(q, []report.Property{{Name: part}})
+			alone.clock = q.clock
+			switch out, _, err := c.outcome(ctx, alone); {
+			case err != nil:
 				return err
-			}
-			switch found.Verdict {
-			case model.Holds:
-			case model.Violated:
-				if err := c.explain(ctx, q, found); err != nil {
-					return err
-				}
-				trace := found.Properties[0].Trace
-				trace.Spec.Name = q.Job.Spec.Name
-				out.Properties, out.Verdict = append(out.Properties, found.Properties[0]), model.Violated
-			default:
-				out.Omitted = append(out.Omitted, judge.Omission{Kind: judge.UncheckedProperty, Property: p.Name,
-					Text: "a limit left " + part + " undecided, which is a part of the guarantee"})
+			case out.HasTrace(part):
+				out.Result(part).Trace.Spec.Name = q.Job.Spec.Name
+				found = append(found, verdict.Trace{Property: *out.Result(part)})
+			case out.Verdict != model.Holds:
+				a.record(verdict.Omissions{{Kind: judge.UncheckedProperty, Property: p.Name, Text: "a limit left " + part + " undecided, which is a part of the guarantee"}})
 			}
 		}
 	}
-	return nil
+	return c.recordExplained(ctx, q, a, found)
 }

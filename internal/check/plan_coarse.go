@@ -3,12 +3,11 @@ package check
 // This file runs a search whose method is coarseFirst.
 
 import (
-	"cmp"
 	"context"
 	"slices"
 
-	"mc/explorer"
 	"mc/internal/check/registry"
+	"mc/internal/check/verdict"
 	"mc/internal/report"
 	"mc/model"
 )
@@ -44,14 +43,17 @@ func (p *Plan) runSuspectsFirst(ctx context.Context, s search, q request) (*repo
 		q.Job.Options.Progress = namingViolation(o.Progress, violated)
 	}
 	if o.StopAtFirst && first.Verdict == model.Violated || ranOutOfResources(first) {
-		return joinOutcomes(o, first, unsearched(out, first, others)), nil
+		return q.join(out, first), nil
 	}
 	q.Job.Options.Check = others
 	rest, err := p.runSuspectsFirst(ctx, s, q)
 	if err != nil {
 		return nil, err
 	}
-	return joinOutcomes(o, first, rest), nil
+	if len(first.Cut.Reasons) > 0 && len(rest.Cut.Reasons) == 0 { // The outcome must have the counts of the stopped search.
+		return q.join(out, rest, first), nil
+	}
+	return q.join(out, first, rest), nil
 }
 
 // showsPass reports whether a coarse search has decided every property.
@@ -70,29 +72,11 @@ func namesOf(properties []report.Property) (names []string) {
 	return names
 }
 
-// unsearched returns the counts of the last search, with the inconclusive results that a coarse search has for some properties.
-func unsearched(coarse, last *report.Outcome, properties []string) *report.Outcome {
-	out := *last
-	out.Properties = slices.DeleteFunc(slices.Clone(coarse.Properties), func(p report.Property) bool { return !slices.Contains(properties, p.Name) })
-	return &out
-}
-
-// joinOutcomes combines two searches for different properties of o. The counts are those of
-// the second search, unless a limit has stopped only the first.
-func joinOutcomes(o explorer.Options, first, second *report.Outcome) *report.Outcome {
-	out := *second
-	if len(first.Cut.Reasons) > 0 && len(second.Cut.Reasons) == 0 {
-		out = *first
+// join returns the verdict on some searches with the constants of a request.
+func (q request) join(searches ...*report.Outcome) *report.Outcome {
+	var ledger verdict.Ledger
+	for _, out := range searches {
+		ledger = append(ledger, verdict.Search{Outcome: out})
 	}
-	out.Properties, out.First = nil, cmp.Or(first.First, second.First)
-	var verdicts []model.Verdict
-	for _, name := range o.Check {
-		result := cmp.Or(first.Result(name), second.Result(name))
-		isSuperseded := first.HasTrace(o.SupersededBy[name]) || second.HasTrace(o.SupersededBy[name])
-		if result != nil && !isSuperseded {
-			out.Properties, verdicts = append(out.Properties, *result), append(verdicts, result.Verdict)
-		}
-	}
-	out.Verdict = model.Overall(verdicts, out.Exhaustive)
-	return &out
+	return verdict.Of(q.facts(), ledger)
 }

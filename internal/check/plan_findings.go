@@ -1,13 +1,12 @@
 package check
 
-// This file combines the results of a plan's searches. It has one function for each kind of conclusion.
+// This file adds the results of a plan's searches to its ledger. It has one function for each kind of conclusion.
 
 import (
 	"context"
 	"slices"
 
 	"mc/explorer"
-	"mc/internal/base/collect"
 	"mc/internal/check/verdict"
 	"mc/internal/report"
 	"mc/model"
@@ -17,11 +16,18 @@ import (
 // A question is a request with what the searches have established about it.
 type question struct {
 	request
-	out *report.Outcome // nil before the first search
+	ledger verdict.Ledger
+	out    *report.Outcome // the verdict on the ledger; nil before the first search
 
 	failsRestricted bool // a restricted search found a violation before the complete search
 
 	cacheKey string
+}
+
+// record adds evidence to the ledger.
+func (q *question) record(entries ...verdict.Entry) {
+	q.ledger = append(q.ledger, entries...)
+	q.out = verdict.Of(q.facts(), q.ledger)
 }
 
 func (q *question) isViolated() bool { return q.firstViolated() != "" }
@@ -43,48 +49,32 @@ func firstViolated(out *report.Outcome) string {
 	return ""
 }
 
-// decide runs the complete search. It keeps the counterexamples of earlier searches.
-func (p *Plan) decide(ctx context.Context, s search) (err error) {
+// decide runs the complete search for the properties that still need it.
+func (p *Plan) decide(ctx context.Context, s search) error {
 	q := s.of
-	if !q.isViolated() {
-		q.out, err = p.run(ctx, s, q.Job.Options.Check)
-		return err
-	}
-	isChosen := p.keepsChosenSearch()
-	s.isUnsaved = !isChosen
-	isSaved := q.Job.Options.Dir != "" && isChosen // A shorter trace is not worth an unfinished run.
-	seeksShortest := p.smaller != nil && !q.Scenario.IsLarge() && !isSaved
-	var open []string
-	for _, property := range q.out.Properties {
-		if property.Trace == nil || seeksShortest {
-			open = append(open, property.Name)
+	open, needsEveryState := q.Job.Options.Check, true
+	if q.isViolated() {
+		isChosen := p.keepsChosenSearch()
+		isSaved := q.Job.Options.Dir != "" && isChosen // A shorter trace is not worth an unfinished run.
+		seeksShortest := p.smaller != nil && !q.Scenario.IsLarge() && !isSaved
+		s.isUnsaved, needsEveryState = !isChosen, isSaved || q.countsStates()
+		undecided := slices.DeleteFunc(namesOf(q.out.Properties), func(name string) bool { return q.out.HasTrace(name) && !seeksShortest })
+		if len(undecided) == 0 && !q.countsStates() {
+			q.record(verdict.Limits{})
+			return nil
+		} else if !isChosen {
+			open = undecided
 		}
 	}
-	if open == nil && !q.countsStates() {
-		q.out.Cut = explorer.Cut{}
-		return nil
-	}
-	if isChosen {
-		open = q.Job.Options.Check
-	}
-	rest, err := p.run(ctx, s, open)
+	out, err := p.run(ctx, s, open)
 	if err != nil {
 		return err
 	}
-	var all []report.Property
-	for _, earlier := range q.out.Properties {
-		if earlier.Trace != nil && !rest.HasTrace(earlier.Name) {
-			all = append(all, earlier)
-		} else if decided := rest.Result(earlier.Name); decided != nil {
-			all = append(all, *decided)
-		}
+	q.record(verdict.Search{Outcome: out})
+	isDecided := !slices.ContainsFunc(q.out.Properties, func(p report.Property) bool { return p.Trace == nil })
+	if isDecided && !needsEveryState && len(out.Cut.Reasons) > 0 {
+		q.record(verdict.Limits{})
 	}
-	rest.Properties, rest.Verdict, rest.Omitted = all, model.Violated, collect.AppendNew(q.out.Omitted, rest.Omitted...)
-	isDecided := !slices.ContainsFunc(all, func(p report.Property) bool { return p.Trace == nil })
-	if isDecided && !isSaved && !q.countsStates() {
-		rest.Cut = explorer.Cut{}
-	}
-	q.out = rest
 	return nil
 }
 
@@ -103,10 +93,12 @@ func (p *Plan) findViolation(ctx context.Context, s search) error {
 	}
 	out, err := p.run(ctx, s, properties)
 	switch {
-	case !s.hasFewFaults():
-		q.out = out
-		q.failsRestricted = s.method == restricted && q.isViolated()
+	case !s.hasFewFaults() && err != nil:
 		return err
+	case !s.hasFewFaults():
+		q.record(verdict.Search{Outcome: out})
+		q.failsRestricted = s.method == restricted && q.isViolated()
+		return nil
 	case err != nil: // The user's settings or predicates may need the higher bounds. The complete search reports any other error.
 		return nil
 	}
@@ -117,18 +109,18 @@ func (p *Plan) findViolation(ctx context.Context, s search) error {
 	return q.adopt(ctx, out)
 }
 
-// adopt takes the counterexamples of a search with lower bounds.
+// adopt records the counterexamples and the counts of a search with lower bounds.
 func (q *question) adopt(ctx context.Context, smaller *report.Outcome) error {
-	own, err := q.withOwnConstants(ctx, smaller)
+	entries, err := q.withOwnConstants(ctx, smaller)
 	if err == nil {
-		q.out = verdict.Of(q.facts(), verdict.Ledger{verdict.Search{Outcome: own}})
+		q.record(entries...)
 	}
 	return err
 }
 
-// withOwnConstants returns the outcome of a search with other bounds as one with the constants of a request.
-// It keeps the counts, and the traces that still decide their properties. A property can depend on a bound, so only a replay can tell.
-func (q request) withOwnConstants(ctx context.Context, other *report.Outcome) (*report.Outcome, error) {
+// withOwnConstants returns the evidence of a search with other bounds about the constants of a request. That is its
+// counts, and each trace that still decides its property. A property can depend on a bound, so only a replay can tell.
+func (q request) withOwnConstants(ctx context.Context, other *report.Outcome) (verdict.Ledger, error) {
 	// A search of the first level supplies the constants and the undecided properties.
 	job := q.Job
 	job.Options = explorer.Options{Check: job.Options.Check, MaxDepth: 1, Workers: 1}
@@ -138,6 +130,8 @@ func (q request) withOwnConstants(ctx context.Context, other *report.Outcome) (*
 	}
 	out := new(*other)
 	out.Constants, out.Properties, out.Budgets, out.Exhaustive = own.Constants, own.Properties, nil, false
+	out.Verdict = own.Verdict
+	entries := verdict.Ledger{verdict.Search{Outcome: out}}
 	for _, found := range other.Properties {
 		if found.Trace == nil {
 			continue
@@ -147,10 +141,10 @@ func (q request) withOwnConstants(ctx context.Context, other *report.Outcome) (*
 		}
 		if found.Trace != nil {
 			found.Witness = found.Trace.Property.Witness
-			*out.Result(found.Name) = found
+			entries = append(entries, verdict.Trace{Property: found})
 		}
 	}
-	return out, nil
+	return entries, nil
 }
 
 // replay returns the counterexample that the steps of f have with the question's constants, or nil.
@@ -185,22 +179,12 @@ func (p *Plan) findViolationBeyondBounds(ctx context.Context, s search) error {
 	if err != nil {
 		return err
 	}
-	ledger := verdict.Ledger{verdict.Search{Outcome: q.out}}
 	for _, found := range out.Properties {
 		if found.Trace != nil {
 			found.Wider = &report.Wider{Changed: keysOf(s.bounds), Restricted: true, Command: q.commandFor(found)}
-			ledger, q.failsRestricted = append(ledger, verdict.Trace{Property: found}), true
+			q.record(verdict.Trace{Property: found})
+			q.failsRestricted = true
 		}
 	}
-	q.out = verdict.Of(q.facts(), ledger)
 	return nil
-}
-
-// leaveUndecided makes a property inconclusive, because a limit has stopped a search that it needs.
-func leaveUndecided(out *report.Outcome, property string, reasons []explorer.Reason) {
-	out.Result(property).Verdict = model.Inconclusive
-	out.Cut.Reasons, out.Exhaustive = reasons, false
-	if out.Verdict != model.Violated {
-		out.Verdict = model.Inconclusive
-	}
 }

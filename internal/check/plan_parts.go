@@ -12,6 +12,7 @@ import (
 	"mc/explorer/faircycle"
 	"mc/internal/base/budget"
 	"mc/internal/check/specfile"
+	"mc/internal/check/verdict"
 	"mc/internal/report"
 	"mc/model"
 	"mc/model/predicate"
@@ -124,7 +125,7 @@ func (p *Plan) decideParts(ctx context.Context) error {
 	var outcomes []*report.Outcome
 	for _, part := range p.parts {
 		own := p.checker.newPlan(part, nil)
-		own.spent, own.violatedPart = p.spent, firstViolatedOf(outcomes)
+		own.violatedPart = firstViolatedOf(outcomes)
 		work := q.work
 		if len(p.parts) > 1 {
 			work = q.workOfPart(part)
@@ -136,11 +137,11 @@ func (p *Plan) decideParts(ctx context.Context) error {
 			p.doubts = own.doubts
 		}
 		isFinal := len(own.openSuspicions(own.requested.out)) == 0 && !own.FailedAudit()
-		p.log, p.spent, p.starved = append(p.log, own.log...), own.spent, p.starved || own.starved || !isFinal
-		own.addSuspicions()
+		p.log, p.starved = append(p.log, own.log...), p.starved || own.starved || !isFinal
+		own.recordSuspicions()
 		outcomes = append(outcomes, own.requested.out)
 	}
-	q.out = joinParts(outcomes, q.Properties())
+	q.record(verdict.Search{Outcome: verdict.Join(outcomes, q.Properties())})
 	return nil
 }
 
@@ -149,23 +150,6 @@ func firstViolatedOf(outcomes []*report.Outcome) (name string) {
 		name = cmp.Or(name, firstViolated(out))
 	}
 	return name
-}
-
-// joinParts returns the outcome of the first part, with the results and the states of all.
-func joinParts(outcomes []*report.Outcome, order []string) *report.Outcome {
-	out := cloneOutcome(outcomes[0])
-	for _, other := range outcomes[1:] {
-		out.Properties, out.Omitted = append(out.Properties, other.Properties...), append(out.Omitted, other.Omitted...)
-		out.Exhaustive = out.Exhaustive && !hasGap(other)
-		out.States.Distinct, out.States.Generated = out.States.Distinct+other.States.Distinct, out.States.Generated+other.States.Generated
-		out.Graph = cmp.Or(out.Graph, other.Graph)
-		if len(other.Cut.Reasons) > 0 {
-			out.Cut.Reasons, out.Exhaustive = other.Cut.Reasons, false
-		}
-	}
-	slices.SortStableFunc(out.Properties, func(a, b report.Property) int { return slices.Index(order, a.Name) - slices.Index(order, b.Name) })
-	updateVerdict(out)
-	return out
 }
 
 // isLiveness reports whether a result is that of a liveness property.

@@ -5,7 +5,6 @@ package check
 import (
 	"cmp"
 	"context"
-	"time"
 
 	"mc/explorer"
 	"mc/internal/base/budget"
@@ -27,9 +26,8 @@ type Plan struct {
 	liveness     *livenessFindings // nil unless the request has only liveness properties
 
 	log                 []string // a sentence for each search that has run
-	spent               time.Duration
-	fewFaultsUnfinished bool // a search with few faults has reached a limit
-	starved             bool // a search has run out of time or memory
+	fewFaultsUnfinished bool     // a search with few faults has reached a limit
+	starved             bool     // a search has run out of time or memory
 
 	work      *budget.Work // that of the context; nil if the searches share no limit
 	lacksWork bool         // that limit has stopped a search
@@ -123,15 +121,11 @@ func (p *Plan) run(ctx context.Context, s search, properties []string) (*report.
 	return p.runLogged(ctx, s, q)
 }
 
-// runLogged searches within the time that is left, and adds the search to the log.
+// runLogged runs a search, and adds it to the log.
 func (p *Plan) runLogged(ctx context.Context, s search, q request) (*report.Outcome, error) {
-	o := &q.Job.Options
 	precedesChosenSearch := s.concludes == smallerVerdict && s.bounds != nil && s.of.choosesCompleteSearch()
-	if s.hasFewFaults() || precedesChosenSearch { // The complete search keeps half of the time.
-		o.Timeout = (o.Timeout + 1) / 2
-	}
 	earlier := p.doubts
-	out, err := p.search(ctx, q)
+	out, err := p.search(ctx, q, s.hasFewFaults() || precedesChosenSearch)
 	if err != nil {
 		return nil, err
 	}
@@ -147,12 +141,10 @@ func (p *Plan) runLogged(ctx context.Context, s search, q request) (*report.Outc
 	return out, nil
 }
 
-// search runs the job of a request within the time that is left, and adds its duration and its doubts to those of the plan.
-func (p *Plan) search(ctx context.Context, q request) (*report.Outcome, error) {
-	search, hint, began := q.searchOf(), p.checker.newSymmetryHint(q), time.Now()
-	if p.spent > 0 {
-		search.Options.Timeout = remaining(search.Options.Timeout, p.spent)
-	}
+// search runs the job of a request, and adds its doubts to those of the plan. With usesHalf, it leaves half of the time to the complete search.
+func (p *Plan) search(ctx context.Context, q request, usesHalf bool) (*report.Outcome, error) {
+	search, hint := q.searchOf(), p.checker.newSymmetryHint(q)
+	search.Clock, search.UsesHalf = q.clock, usesHalf
 	search.Doubts, search.Options.Progress = p.doubts, hint.during(search.Options.Progress)
 	search.Doubts.Suspected = nil
 	cuts := p.work.Cuts()
@@ -162,20 +154,9 @@ func (p *Plan) search(ctx context.Context, q request) (*report.Outcome, error) {
 	}
 	hint.after(out)
 	p.doubts = out.Doubts
-	p.spent += min(time.Since(began), elapsed(out)) // A resumed outcome includes earlier time.
-	p.restoreTimeout(out)
 	p.starved = p.starved || ranOutOfResources(out)
 	p.lacksWork = p.lacksWork || p.work.Cuts() > cuts || p.work.IsOverdrawn()
 	return out, nil
-}
-
-// restoreTimeout makes an outcome name the request's limit on time, which the searches have used up together.
-func (p *Plan) restoreTimeout(out *report.Outcome) {
-	for i, reason := range out.Cut.Reasons {
-		if timeout := p.requested.Job.Options.Timeout; reason.Kind == explorer.Timeout && timeout > 0 {
-			out.Cut.Reasons[i].Limit = uint64(timeout)
-		}
-	}
 }
 
 // progressOf returns the progress function of a search. It names the violation of an earlier search.
@@ -202,17 +183,4 @@ func namingViolation(show func(explorer.Progress), violated string) func(explore
 func SearchRestricted(ctx context.Context, t load.Target, states uint64) (*report.Outcome, error) {
 	t.Job.Method, t.Job.Options.MaxStates, t.Job.Minimize = registry.Restricted, request{Target: t}.atMost(states)(), false
 	return t.Entry.Check(ctx, t.Job)
-}
-
-func (p *Plan) isOutOfTime() bool {
-	timeout := p.requested.Job.Options.Timeout
-	return timeout > 0 && p.spent >= timeout
-}
-
-// remaining returns the rest of a timeout. Zero means no limit.
-func remaining(timeout, spent time.Duration) time.Duration {
-	if timeout <= 0 {
-		return 0
-	}
-	return max(time.Millisecond, (timeout - spent).Truncate(time.Millisecond))
 }

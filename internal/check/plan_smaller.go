@@ -144,25 +144,18 @@ func (p *Plan) mayCiteTheorem() bool {
 // citeTheorem gives every property the verdict of the theorem, unless random walks contradict it.
 func (p *Plan) citeTheorem(ctx context.Context) error {
 	q := p.requested
-	if timeout := remaining(q.Job.Options.Timeout, p.spent); timeout > 0 {
-		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, timeout)
-		defer cancel()
-	}
+	ctx, cancel := q.clock.Context(ctx)
+	defer cancel()
 	objection, err := ObjectionOfWalks(ctx, q.Target)
 	if err != nil {
 		return err
 	}
-	p.isSettled, q.out.Cut = true, explorer.Cut{}
-	if objection != "" {
+	if p.isSettled = true; objection != "" {
 		p.starved = p.starved || ctx.Err() != nil
-		q.out.Omitted = append(q.out.Omitted, judge.Omission{Kind: judge.SuspectedViolation, Text: "the theorem is unconfirmed", Detail: objection})
+		q.record(verdict.Limits{}, verdict.Omissions{{Kind: judge.SuspectedViolation, Text: "the theorem is unconfirmed", Detail: objection}})
 		return nil
 	}
-	for i := range q.out.Properties {
-		q.out.Properties[i].Verdict = model.Holds
-	}
-	q.out.Verdict, q.out.Cited = model.Holds, true
+	q.record(verdict.Theorem{})
 	p.log = append(p.log, "Random walks found no violation, so mc cites the theorem about "+q.Scenario.Proof().Text+".")
 	return nil
 }
@@ -192,12 +185,12 @@ func (p *Plan) concludeSmaller() {
 				passed = append(passed, parameter.Count(n))
 			}
 		}
-		q.out.Omitted = append(q.out.Omitted, p.onlySmaller("", english.List(passed, "and"), sizes))
+		q.record(verdict.Omissions{p.onlySmaller("", english.List(passed, "and"), sizes)})
 		if p.skipsWhole {
-			q.out.Cut = explorer.Cut{}
+			q.record(verdict.Limits{})
 		}
 	case p.skipsWhole: // Even the smaller search has reached the limit.
-		q.out.Cut.Reasons = slices.Concat(p.smaller.Cut.Reasons, q.out.Cut.Reasons)[:1]
+		q.record(verdict.Limits(slices.Concat(p.smaller.Cut.Reasons, q.out.Cut.Reasons)[:1]))
 	}
 }
 

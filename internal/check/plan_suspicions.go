@@ -9,7 +9,6 @@ import (
 	"maps"
 	"slices"
 
-	"mc/internal/base/collect"
 	"mc/internal/check/verdict"
 	"mc/internal/report"
 	"mc/internal/report/judge"
@@ -92,20 +91,9 @@ func (p *Plan) openSuspicions(out *report.Outcome) []suspicion {
 	})
 }
 
-// addSuspicions leaves each suspected property undecided.
-func (p *Plan) addSuspicions() {
-	q := p.requested
-	for _, x := range p.openSuspicions(q.out) {
-		if q.out.Result(x.property) != nil {
-			leaveUndecided(q.out, x.property, q.out.Cut.Reasons)
-		}
-		q.out.Omitted = collect.AppendNew(q.out.Omitted, x.omission)
+// recordSuspicions leaves each suspected property undecided.
+func (p *Plan) recordSuspicions() {
+	for _, x := range p.openSuspicions(p.requested.out) {
+		p.requested.record(verdict.Doubt{Property: x.property}, verdict.Omissions{x.omission})
 	}
-}
-
-// cloneOutcome returns a copy whose verdicts and omissions can change independently.
-func cloneOutcome(out *report.Outcome) *report.Outcome {
-	clone := *out
-	clone.Properties, clone.Omitted = slices.Clone(out.Properties), slices.Clone(out.Omitted)
-	return &clone
 }

@@ -53,7 +53,7 @@ func (c *Checker) observeScript(ctx context.Context, q request, r *report.Report
 		return p.Trace == nil || p.Trace != run.Violation && !isListed
 	}
 	if shown := slices.DeleteFunc(slices.Clone(results), isHidden); len(shown) > 0 {
-		if err := c.explain(ctx, q, &report.Outcome{Properties: shown}); err != nil {
+		if err := c.explain(ctx, q, &report.Outcome{Properties: shown}, namesOf(shown)...); err != nil {
 			return nil, err
 		}
 	}

@@ -12,7 +12,6 @@ import (
 	"mc/explorer/simulate"
 	"mc/internal/base/program"
 	"mc/internal/check/load"
-	"mc/model/transition/readonly"
 )
 
 // The number of seeded walks that must pass at the size of a request, and their bound on each event that no theorem limits.
@@ -20,13 +19,7 @@ const citedWalks, walkedEvents = 20_000, "7"
 
 // ObjectionToText returns a sentence that says how the module among the files, or the model, differs from what was proved, or "".
 func ObjectionToText(q load.Target, files fs.FS) string {
-	if !q.Scenario.Catalog.Citation.Matches(files) {
-		return "mc cites no theorem, because the built-in module differs from the one that was proved."
-	}
-	if !q.Entry.IsShipped(q.Job.Set) || readonly.HasUserProperty(q.System(), q.Job.Options.Check) {
-		return "mc cites no theorem, because this program defines a model or a checked property that differs from the built-in one."
-	}
-	return ""
+	return q.Scenario.Catalog.ObjectionToText(files, q.Entry, q.System(), q.Job.Set, q.Job.Options.Check)
 }
 
 // ObjectionOfWalks returns a sentence that says why random walks of the model do not confirm the theorem, or "".

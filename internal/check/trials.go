@@ -5,7 +5,6 @@ package check
 
 import (
 	"context"
-	"errors"
 	"maps"
 	"slices"
 
@@ -13,6 +12,7 @@ import (
 	"mc/internal/base/collect"
 	"mc/internal/check/modes"
 	"mc/internal/check/registry"
+	"mc/internal/check/suite"
 	"mc/internal/check/verdict"
 	"mc/internal/report"
 	"mc/internal/report/judge"
@@ -36,11 +36,9 @@ type trialRun struct {
 // run tries some properties with each trial that applies to them. The trials together get a new time limit.
 func (t *trialRun) run(ctx context.Context, trials []modes.Trial, open []report.Property) error {
 	t.found, t.searched = map[string]verdict.Trace{}, map[string][]modes.Trial{}
-	if timeout := t.Job.Options.Timeout; timeout > 0 {
-		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeout(ctx, timeout)
-		defer cancel()
-	}
+	clock := suite.NewClock(t.Job.Options.Timeout)
+	ctx, cancel := clock.Context(ctx)
+	defer cancel()
 	for _, trial := range trials {
 		var due []report.Property
 		for _, p := range open {
@@ -54,7 +52,7 @@ func (t *trialRun) run(ctx context.Context, trials []modes.Trial, open []report.
 			}
 		}
 		if ctx.Err() != nil {
-			t.stop(due, t.reasonOf(ctx))
+			t.stop(due, clock.Reason(ctx))
 		}
 	}
 	return nil
@@ -114,7 +112,7 @@ func (t *trialRun) search(ctx context.Context, trial modes.Trial, due []report.P
 	t.log = append(t.log, describeResult(name, out, "found no violation"))
 	if failure := out.Doubts.Abstract; failure != nil && t.doubts.Abstract == nil { // The question's own pass has relied on the reduction.
 		for _, p := range due {
-			t.gaps = append(t.gaps, verdict.Doubt{Property: p.Name}, verdict.Omission{Omission: failedAudit(failure)})
+			t.gaps = append(t.gaps, verdict.Doubt{Property: p.Name}, verdict.Omissions{failedAudit(failure)})
 		}
 		t.doubts.Abstract = failure
 	}
@@ -211,7 +209,7 @@ func (t *trialRun) noteMiss(trial modes.Trial, p report.Property, out *report.Ou
 		} else {
 			t.gaps = append(t.gaps, verdict.Doubt{Property: p.Name})
 		}
-		t.gaps = append(t.gaps, verdict.Omission{Omission: m})
+		t.gaps = append(t.gaps, verdict.Omissions{m})
 	case hasOwnBounds && isCut && trial.Restricted && t.isMainPart(p): // A breadth-first search is expected to reach its limit.
 		t.gaps = append(t.gaps, omit(judge.Chosen, p.Name, "a limit stopped the search with "+verdict.Assignments(trial.Raised)))
 	}
@@ -232,16 +230,9 @@ func (t *trialRun) isMainPart(p report.Property) bool {
 	return !t.Guarantees.IsWhole(p.Name) || t.Guarantees.Conjuncts.Main(p.Name) == p.Name
 }
 
-func (t *trialRun) reasonOf(ctx context.Context) explorer.Reason {
-	if timeout := t.Job.Options.Timeout; timeout > 0 && errors.Is(ctx.Err(), context.DeadlineExceeded) {
-		return explorer.Reason{Kind: explorer.Timeout, Limit: uint64(timeout)}
-	}
-	return explorer.Reason{Kind: explorer.Interrupted}
-}
-
 // omit returns the entry of an omission that higher bounds or limits would remove.
-func omit(scope judge.Scope, property, text string) verdict.Omission {
-	return verdict.Omission{Omission: judge.Omission{Kind: judge.SmallBounds, Scope: scope, Property: property, Text: text}}
+func omit(scope judge.Scope, property, text string) verdict.Omissions {
+	return verdict.Omissions{{Kind: judge.SmallBounds, Scope: scope, Property: property, Text: text}}
 }
 
 // isOpen reports whether a complete search has found no trace for a property.

@@ -7,34 +7,34 @@ import (
 	"strconv"
 
 	"mc/internal/check/modes"
+	"mc/internal/check/verdict"
 	"mc/internal/check/widen"
 	"mc/internal/report"
 	"mc/model"
 )
 
-// markVacuous changes the verdict of each guarantee that cannot fail with the constants of a request.
-func (c *Checker) markVacuous(q request, out *report.Outcome) {
+// untestable returns an entry for each guarantee that cannot fail with the constants of a request.
+func (q request) untestable(out *report.Outcome) (entries verdict.Ledger) {
 	catalog := modes.Of(q.Entry)
 	if catalog == nil {
-		return
+		return nil
 	}
-	for i := range out.Properties {
-		p := &out.Properties[i]
-		g, _ := catalog.GuaranteeOf(p.Name)
-		if p.Verdict == model.Holds && g.If != nil && !g.If.Hold(q.numbers()) {
-			p.Verdict = model.Vacuous
+	for _, p := range out.Properties {
+		if g, _ := catalog.GuaranteeOf(p.Name); g.If != nil && !g.If.Hold(q.numbers()) {
+			entry := verdict.Untestable{Property: p.Name}
 			if q.Scenario == nil { // A scenario has this sentence among its notes.
-				p.Witness = g.Otherwise
+				entry.Witness = g.Otherwise
 			}
-			updateVerdict(out)
+			entries = append(entries, entry)
 		}
 	}
+	return entries
 }
 
 // noteUntested warns about each guarantee that keeps its pass although it cannot fail, as a default property does.
 func (c *Checker) noteUntested(q request, r *report.Report) {
 	catalog, hasOwnNotes := modes.Of(q.Entry), q.Scenario != nil || r.Release != nil
-	if catalog == nil || hasOwnNotes || !q.isUsersSearch() {
+	if catalog == nil || hasOwnNotes || !q.ChoosesProperties() {
 		return
 	}
 	numbers := q.numbers()
@@ -75,21 +75,5 @@ func (q request) restsOnFirstSearch(r *report.Report) bool {
 	if r.Release != nil {
 		return ListsBugs(r)
 	}
-	isAsked := q.Spec.Check != nil || q.Overrides.Release != ""
-	return q.isUsersSearch() && isAsked && !q.widens(r.Outcome, q.passes(r.Outcome))
-}
-
-// isUsersSearch reports whether a search starts with empty logs, and no built-in spec has chosen its properties.
-func (q request) isUsersSearch() bool {
-	startsEmpty := q.Spec.Script() == nil && q.Spec.Init == nil
-	return startsEmpty && (!q.Origin.IsBuiltin() || len(q.Overrides.Check) > 0)
-}
-
-// updateVerdict derives the verdict of an outcome from those of its properties.
-func updateVerdict(out *report.Outcome) {
-	var verdicts []model.Verdict
-	for _, p := range out.Properties {
-		verdicts = append(verdicts, p.Verdict)
-	}
-	out.Verdict = model.Overall(verdicts, out.Exhaustive)
+	return q.AsksForGuarantees() && !q.widens(r.Outcome, q.passes(r.Outcome))
 }

@@ -10,6 +10,7 @@ import (
 	"mc/explorer"
 	"mc/internal/base/english"
 	"mc/internal/check/modes"
+	"mc/internal/check/verdict"
 	"mc/internal/report"
 	"mc/internal/report/judge"
 )
@@ -21,7 +22,7 @@ func (p widenedPart) withoutLastingFaults() (first *report.Outcome, unexplored [
 	if catalog == nil {
 		return p.first, nil
 	}
-	first = cloneOutcome(p.first)
+	first = new(*p.first)
 	first.Budgets = nil
 	for _, b := range p.first.Budgets {
 		lasts := slices.ContainsFunc(p.first.Properties, func(property report.Property) bool {
@@ -49,15 +50,15 @@ func (q request) furtherFaults(b explorer.BudgetUse) string {
 }
 
 // noteUnexplored names the faults that the widening of a part has omitted, beside each of its liveness passes.
-func (p widenedPart) noteUnexplored(r *report.Report) {
+func (p widenedPart) noteUnexplored(r *answer) {
 	_, faults := p.withoutLastingFaults()
 	for _, property := range r.Outcome.Properties {
 		if faults == nil || !passesLiveness(property) || p.first.Result(property.Name) == nil {
 			continue
 		}
 		detail := fmt.Sprintf("Not explored, because the fairness assumption %q does not repair them: %s.", property.Fairness, english.List(faults, "and"))
-		r.Outcome.Omitted = append(r.Outcome.Omitted, judge.Omission{Kind: judge.SmallBounds, Scope: judge.Chosen, Property: property.Name,
-			Text: "permanent faults not explored", Detail: detail})
+		r.record(verdict.Omissions{{Kind: judge.SmallBounds, Scope: judge.Chosen, Property: property.Name,
+			Text: "permanent faults not explored", Detail: detail}})
 		if !slices.Contains(r.Notes, detail) {
 			r.Notes = append(r.Notes, detail)
 		}

@@ -13,7 +13,6 @@ import (
 	"mc/internal/base/budget"
 	"mc/internal/check/modes"
 	"mc/internal/check/registry"
-	"mc/model/transition/readonly"
 	"mc/traces"
 	"mc/traces/explanation"
 	"mc/traces/explanation/contrast"
@@ -191,7 +190,7 @@ func (t *tester) hasTheorem(own *trial) bool {
 		return false
 	}
 	sys, _ := own.system(own.with()) // The search reports the error.
-	return t.Entry.IsShipped(own.with()) && !readonly.HasUserProperty(sys, own.properties()) && s.Catalog.Citation.Matches(t.Entry.Files())
+	return s.Catalog.ObjectionToText(t.Entry.Files(), t.Entry, sys, own.with(), own.properties()) == ""
 }
 
 // checkBudget returns the states that the user's check may visit after a change, or 0.

@@ -61,9 +61,7 @@ func verdictWithFix(t *testing.T, r checked, versionFlag string, args ...string)
 		}
 	}
 	for _, p := range check(t, args...).Properties {
-		if p.Name == r.Trace.Property.Name && p.Wider != nil { // The statement on a fix concerns the bounds of the failure.
-			return model.Holds
-		} else if p.Name == r.Trace.Property.Name {
+		if p.Name == r.Trace.Property.Name {
 			return p.Verdict
 		}
 	}

@@ -180,3 +180,21 @@ func (t *Target) Properties() []string {
 	}
 	return names
 }
+
+// ChoosesProperties reports whether a search starts with empty logs, and no built-in spec has chosen its properties.
+func (t *Target) ChoosesProperties() bool {
+	startsEmpty := t.Spec.Script() == nil && t.Spec.Init == nil
+	return startsEmpty && (!t.Origin.IsBuiltin() || len(t.Overrides.Check) > 0)
+}
+
+// AsksForGuarantees reports whether the user has asked for the guarantees that a search checks, so that an untestable one is vacuous.
+func (t *Target) AsksForGuarantees() bool {
+	return t.ChoosesProperties() && (t.Spec.Check != nil || t.Overrides.Release != "")
+}
+
+// NeedsControls reports whether a skipped control is an omission. Flags that vary a
+// built-in spec make a new check, for which the user has written no control.
+func (t *Target) NeedsControls() bool { return !t.Origin.IsBuiltin() }
+
+// NeedsWholeGrid reports whether a skipped point is an omission. That is not so for the single further point of a built-in spec.
+func (t *Target) NeedsWholeGrid() bool { return !t.Origin.IsBuiltin() || len(t.Spec.Grid) > 1 }

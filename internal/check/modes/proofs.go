@@ -13,6 +13,8 @@ import (
 
 	"mc/internal/base/program"
 	"mc/internal/check/registry"
+	"mc/model/transition"
+	"mc/model/transition/readonly"
 )
 
 // Proof is a theorem that covers every guarantee of some scenarios, at any size.
@@ -72,6 +74,18 @@ func (s *Scenario) Proves(properties []string) bool {
 		return !ok || s.Catalog.Profile.Conjuncts.Main(property) != s.Property(g) && property != g.Weaker.Property
 	}
 	return s.Proof() != nil && len(properties) > 0 && !slices.ContainsFunc(properties, isOther)
+}
+
+// ObjectionToText returns a sentence that says how the module among the files, or the model, differs from what was proved, or "".
+// m is the model of e with the constants set, and the check has the given properties.
+func (c *Catalog) ObjectionToText(files fs.FS, e *registry.Entry, m *transition.System, set map[string]string, properties []string) string {
+	if !c.Citation.Matches(files) {
+		return "mc cites no theorem, because the built-in module differs from the one that was proved."
+	}
+	if !e.IsShipped(set) || readonly.HasUserProperty(m, properties) {
+		return "mc cites no theorem, because this program defines a model or a checked property that differs from the built-in one."
+	}
+	return ""
 }
 
 // ProofCommand returns the command that proves a theorem. prefix precedes the name of an option.

@@ -39,10 +39,21 @@ type Search struct {
 
 	// IsAlone says that no other search runs at the same time.
 	IsAlone bool
+
+	// Clock, if set, replaces the timeout of the job. With UsesHalf, the search ends once half of the clock's time has passed.
+	Clock    *Clock
+	UsesHalf bool
 }
 
 // Search returns the stored outcome of a search, or else runs it.
-func (s *Searcher) Search(ctx context.Context, search Search) (out *report.Outcome, err error) {
+func (s *Searcher) Search(ctx context.Context, search Search) (*report.Outcome, error) {
+	if search.Clock != nil {
+		return s.timed(ctx, search)
+	}
+	return s.answer(ctx, search)
+}
+
+func (s *Searcher) answer(ctx context.Context, search Search) (out *report.Outcome, err error) {
 	var keys searchKeys
 	if search.IsShared || s.RunDir != nil {
 		if keys, err = keysOf(search); err != nil {

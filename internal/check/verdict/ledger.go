@@ -10,42 +10,52 @@ import (
 	"mc/internal/report/judge"
 )
 
-// A Ledger lists the evidence of a check in the order of its discovery. It only grows.
+// A Ledger lists the evidence of a check in the order of its discovery. It starts with a search, and only grows.
 type Ledger []Entry
 
-// An Entry is one piece of evidence. Only this package defines entries.
-type Entry interface{ addTo(*evidence) }
+// An Entry is one piece of evidence. verdict.go has the rule of each kind.
+type Entry interface {
+	applyTo(*report.Outcome, Question)
+}
 
-// A Search is the outcome of a search with the question's own constants. [Of] does not change it.
+// A Search is the outcome of a search with the question's own constants, for some or all of its properties.
 type Search struct{ *report.Outcome }
 
 // A Trace is a result that has a trace, from a search with other constants.
 type Trace struct {
 	report.Property
 
-	// Needs has the bounds that must rise for the trace, unless the user has asked to raise any bound.
+	// Needs has the bounds that a trial has raised for the trace.
 	Needs map[string]int
 }
 
-// A Doubt keeps a property without a trace from passing, because a search that it needs has not finished.
+// A Theorem covers every property of the question, and the model has passed its guard.
+type Theorem struct{}
+
+// A SmallerPass says that a property has passed only a search with lower bounds.
+type SmallerPass struct{ Property string }
+
+// An Untestable property cannot fail with the constants of the question.
+type Untestable struct {
+	Property string
+	Witness  string // if set, the sentence that says why
+}
+
+// A Doubt says that a search which a property needs has not finished.
 type Doubt struct {
 	Property string
-	Limits   []explorer.Reason // if set, the outcome names these limits
-	Witness  string            // if set, the remedy that the result states
+	Limits   []explorer.Reason // if set, the limits that have stopped the search
+	Remedy   string            // if set, the result states this text, and the question's own search remains complete
 }
 
-// An Omission is something that the check leaves out. A trace of its property makes it irrelevant.
-type Omission struct{ judge.Omission }
+// A Waiver says that a search with wider bounds has waived a property.
+type Waiver struct{ Property, Reason string }
 
-// evidence has the entries of a ledger by their kind.
-type evidence struct {
-	searches  []Search
-	traces    []Trace
-	doubts    []Doubt
-	omissions judge.Omissions
-}
+// Limits replace the limits that the last search has reached. Without any, no higher limit would change a verdict.
+type Limits []explorer.Reason
 
-func (s Search) addTo(e *evidence)   { e.searches = append(e.searches, s) }
-func (t Trace) addTo(e *evidence)    { e.traces = append(e.traces, t) }
-func (d Doubt) addTo(e *evidence)    { e.doubts = append(e.doubts, d) }
-func (m Omission) addTo(e *evidence) { e.omissions = append(e.omissions, m.Omission) }
+// A Log has a sentence for each of some searches.
+type Log []string
+
+// Omissions are things that the check leaves out.
+type Omissions []judge.Omission
