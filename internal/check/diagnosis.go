@@ -9,6 +9,7 @@ import (
 
 	"mc/internal/base/collect"
 	"mc/internal/check/diagnose"
+	"mc/internal/check/diagnose/known"
 	"mc/internal/check/modes"
 	"mc/internal/check/registry"
 	"mc/internal/check/verdict"

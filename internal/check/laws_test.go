@@ -15,6 +15,7 @@ import (
 	"mc/internal/check/load"
 	"mc/internal/check/modes"
 	"mc/internal/check/specfile"
+	"mc/internal/check/verdict"
 	"mc/internal/report"
 	"mc/internal/report/judge"
 	"mc/internal/test/testtier"

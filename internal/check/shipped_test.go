@@ -168,7 +168,7 @@ func TestWideningNamesTheFaultsThatItOmits(t *testing.T) {
 		if slices.ContainsFunc(first.Budgets, func(b explorer.BudgetUse) bool { return slices.Contains(omitted, b.Constant) }) || first.Budgets == nil {
 			t.Errorf("%s: the widening may raise %v", fairness, first.Budgets)
 		}
-		if part.noteUnexplored(r); len(r.Notes) != 1 || !strings.Contains(r.Notes[0], "log directory failures") || hasGap(r.Outcome) {
+		if part.noteUnexplored(newAnswer(part.request, r)); len(r.Notes) != 1 || !strings.Contains(r.Notes[0], "log directory failures") || hasGap(r.Outcome) {
 			t.Errorf("%s: got the notes %q and the omissions %v", fairness, r.Notes, r.Outcome.Omitted)
 		}
 	}
