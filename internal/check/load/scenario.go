@@ -24,7 +24,10 @@ func (t *Target) hasScenario(c *modes.Catalog) bool {
 	case s.Mode != "" || s.DerivesBounds:
 		return true
 	}
-	return t.Origin == FromFile && !slices.ContainsFunc(c.Search, func(setting modes.Setting) bool { return t.written.Set[setting.Name] != setting.Value })
+	isLacking := func(setting modes.Setting) bool {
+		return t.written.Set[setting.Name] != setting.Value && !c.Profile.IsTuning(setting.Name)
+	}
+	return t.Origin == FromFile && !slices.ContainsFunc(c.Search, isLacking)
 }
 
 // resolveWithModes is resolve. For the spec of a mode, it also sets Scenario.
