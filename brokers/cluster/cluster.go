@@ -33,6 +33,8 @@ type cluster struct {
 	delays     *proxy // nil: nothing is delayed
 	seen       sights
 	clients    *clients
+
+	metadataVersion string // at the format; empty for the release's own
 }
 
 // all are the nodes, the controller first.
@@ -183,6 +185,9 @@ func (c *cluster) format() error {
 
 func (c *cluster) formatOne(n *node) error {
 	args := []string{"kafka.tools.StorageTool", "format", "-t", clusterID, "-c", filepath.Join(n.dir, "server.properties")}
+	if c.metadataVersion != "" {
+		args = append(args, "--release-version", c.metadataVersion)
+	}
 	for _, f := range c.features() {
 		args = append(args, "--feature", f)
 	}
