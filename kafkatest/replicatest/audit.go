@@ -15,27 +15,35 @@ const (
 	quotedSteps = 6
 )
 
-// difference is an event that a node handles differently in two runs.
+// difference is a step in which a node acts differently in two runs.
 type difference struct {
-	index int // in journal.inputs
-	node  ID
-	what  string
+	number int // of the step; 0 is the start of the run
+	node   ID
+	what   string
 }
 
-// differences compares two runs of one schedule event by event. It returns the first difference of any kind,
-// and reports whether the runs also differ in more than the contents of their messages.
-func (r *run) differences(other *run) (first *difference, isVisible bool) {
-	for i, a := range r.inputs[:min(len(r.inputs), len(other.inputs))] {
-		b := other.inputs[i]
-		field := differingField(&r.views[a.outcome.state], &other.views[b.outcome.state])
-		if what := cmp.Or(field, differingEffect(a.outcome, b.outcome)); first == nil && what != "" {
-			first = &difference{i, a.to, what}
-		}
-		if field != "" || a.to != b.to || a.in.kind != b.in.kind {
-			return first, first != nil
+// stateDifference returns the first step after which a node reports different states in two runs of one schedule.
+func (r *run) stateDifference(other *run) (d difference, found bool) {
+	for number := range min(len(r.entries), len(other.entries)) + 1 {
+		a, b := r.worldAfter(number), other.worldAfter(number)
+		for id := range ID(len(r.brokers) + 1) {
+			if field := differingField(r.cluster.view(a, id), other.cluster.view(b, id)); field != "" {
+				return difference{number, id, field}, true
+			}
 		}
 	}
-	return first, first != nil && len(r.inputs) != len(other.inputs)
+	return difference{}, false
+}
+
+// messageDifference returns the first step in which a node uses its Env differently in two runs of one schedule.
+// Such a difference alone is no error, because safe code can send timestamps, or call brokers in the order of a map.
+func (r *run) messageDifference(other *run) (d difference, found bool) {
+	for i, a := range r.inputs[:min(len(r.inputs), len(other.inputs))] {
+		if what := differingEffect(a.outcome, other.inputs[i].outcome); what != "" {
+			return difference{r.stepOf(i), a.to, what}, true
+		}
+	}
+	return difference{}, false
 }
 
 // differingField names a field in which two views differ, if there is one.
@@ -72,20 +80,32 @@ func differingEffect(a, b *outcome) string {
 	return ""
 }
 
-// requireSame stops the check if a second run of the same steps differs.
+// requireSame stops the check if a node reports another state in a second run of the same steps.
 func (r *run) requireSame(again *run) {
-	if d, _ := r.differences(again); d != nil {
-		stop("%v is not deterministic: its %s differs between two runs of the same steps, in the last step of %s. %s",
-			d.node, d.what, r.stepsUpTo(d.index), nondeterminismHint)
+	state, differs := r.stateDifference(again)
+	if !differs {
+		return
 	}
+	first, later := state, ""
+	if message, found := r.messageDifference(again); found && message.number < state.number {
+		first = message
+		later = fmt.Sprintf(" The %s of %v differs after a later %q.", state.what, state.node, r.entries[state.number-1].step)
+	}
+	stop("%v is not deterministic: its %s differs between two runs of the same steps, in the last step of %s.%s %s",
+		first.node, first.what, r.stepsUpTo(first.number), later, nondeterminismHint)
 }
 
-// stepsUpTo quotes the last steps up to the one that has an input.
-func (r *run) stepsUpTo(input int) string {
+// stepOf returns the number of the step that has an input.
+func (r *run) stepOf(input int) int {
 	number, first := len(r.entries), len(r.inputs) // first is the first input after step number.
 	for ; number > 0 && first-len(r.entries[number-1].inputs) > input; number-- {
 		first -= len(r.entries[number-1].inputs)
 	}
+	return number
+}
+
+// stepsUpTo quotes the last steps up to the one with a number.
+func (r *run) stepsUpTo(number int) string {
 	var steps []string
 	if number > quotedSteps {
 		steps = append(steps, "...")
@@ -104,9 +124,8 @@ func audit(table *cluster) {
 	walker := newWalker(&live)
 	for range auditedWalks {
 		r := walker.walk()
-		// A message may have a counter that the fingerprint leaves out.
-		if d, isVisible := r.differences(table.play(r.schedule())); isVisible {
-			stop("%v acts differently in two states with the same fingerprint, in the last step of %s. %s", d.node, r.stepsUpTo(d.index), hiddenStateHint)
+		if d, differs := r.stateDifference(table.play(r.schedule())); differs {
+			stop("%v acts differently in two states with the same fingerprint, in the last step of %s. %s", d.node, r.stepsUpTo(d.number), hiddenStateHint)
 		}
 	}
 }

@@ -234,10 +234,29 @@ func TestNondeterminismNamesItsStep(t *testing.T) {
 			w.node.Handle(e)
 		}
 	}).config()
-	output := fails(t, config, "is not deterministic: its use of Env.Call differs").output
+	output := fails(t, config, "is not deterministic: its use of Env.Call differs", "differs after a later").output
 	if !regexp.MustCompile(`^replicatest cannot check the code: (b\d) .*shrink [b\d,]+ leader=b\d"`).MatchString(output) {
 		t.Error("the message does not name a broker and its Lag event")
 	}
+}
+
+func TestMessagesMayDifferBetweenRuns(t *testing.T) {
+	clock := 0
+	config := wrapper{handle: func(w *wrapper, event replicatest.Event) {
+		if e, ok := event.(replicatest.Request); ok && w.env.ID != replicatest.Controller {
+			if _, isGreeting := e.Message.(greeting); isGreeting {
+				return
+			}
+		}
+		w.node.Handle(event)
+		if _, ok := event.(replicatest.Tick); ok && w.env.ID == 1 {
+			clock++ // Both the contents and the order of the calls depend on it.
+			w.env.Call(replicatest.ID(2+clock%2), greeting{clock})
+			w.env.Call(replicatest.ID(3-clock%2), greeting{clock})
+		}
+	}}.config()
+	config.Bounds, config.NoExhaustiveSearch = replicatest.Bounds{}, true
+	passes(t, config)
 }
 
 func TestCounterNeedsNoSearch(t *testing.T) {

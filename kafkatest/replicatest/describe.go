@@ -21,7 +21,7 @@ func (r *run) table() string {
 	rows := []steptable.Step{{Title: "initial state"}}
 	for i, s := range steps {
 		after, title := &r.world, s.String()+": the faults stop"
-		if s.op != opSettle {
+		if !s.op.isRecovery() {
 			after, title = &r.entries[i].after, s.String()
 			if effects := r.effects(worlds[i], after); effects != nil {
 				title += ": " + strings.Join(effects, "; ")

@@ -69,8 +69,11 @@ func (s step) simpler() (steps []step) {
 		}
 	case s.op == opFetch || s.op == opDelayFetch || s.op == opLoseFetchResponse:
 		steps = []step{{op: opReplicate, broker: s.broker}}
-	case s.arg != 0 && s.op.canElect(), s.arg != 0 && s.op == opSettle:
+	case s.arg != 0 && (s.op.canElect() || s.op.isRecovery()):
 		steps = []step{{op: s.op, broker: s.broker}}
+	}
+	if s.op == opQuiesce {
+		steps = append(steps, step{op: opSettle, arg: s.arg})
 	}
 	return steps
 }

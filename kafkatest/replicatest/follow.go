@@ -71,7 +71,7 @@ func (c *cluster) follow(s *scenario, judge func(*run)) traceResult {
 			if result := f.follow(s); result.matched > best.matched {
 				best = result
 			}
-			c.settle(&f.world, 0, nil)
+			c.settle(&f.world, p.recovery(), nil)
 			judge(f.run)
 		}
 		if best.reason == "" {

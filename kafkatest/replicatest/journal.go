@@ -38,9 +38,9 @@ func (j *journal) addStep(s step, after *world) {
 	}
 }
 
-func (j *journal) startRound(held brokerSet) {
+func (j *journal) startRound(recovery step) {
 	if j != nil {
-		j.settle = &step{op: opSettle, arg: uint8(held)}
+		j.settle = new(recovery)
 		j.round++
 	}
 }
@@ -65,8 +65,8 @@ func (c *cluster) newRun() *run {
 func (c *cluster) play(steps []step) *run {
 	r := c.newRun()
 	for _, s := range steps {
-		if s.op == opSettle {
-			c.settle(&r.world, brokerSet(s.arg), nil)
+		if s.op.isRecovery() {
+			c.settle(&r.world, s, nil)
 			break
 		}
 		r.take(s)

@@ -21,6 +21,14 @@ var paces = func() (all []pace) {
 	return all
 }()
 
+// recovery returns the last step of a trace or schedule. The paces divide the two kinds of recovery check among them.
+func (p pace) recovery() step {
+	if p.isEager {
+		return step{op: opQuiesce}
+	}
+	return step{op: opSettle}
+}
+
 // take takes a step of a trace or schedule, and the steps that the pace adds.
 func (f *follower) take(s step) bool {
 	if !f.isEager {

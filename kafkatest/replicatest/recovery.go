@@ -17,26 +17,31 @@ const (
 	lacksEqualLog
 )
 
-// settle stops the faults, and lets the brokers work in rounds. The held followers keep their sessions,
-// but never fetch again. All others must join the ISR, a new write must then be acknowledged, and their
-// logs must become equal. A write can end a stall, so the leader must first finish with the earlier writes.
+// settle performs a recovery check. It stops the faults, and lets the brokers work in rounds. The held followers
+// keep their sessions, but never fetch again. All others must join the ISR, a new write must then be acknowledged,
+// and their logs must become equal.
+//
+// A write can end a stall, so opQuiesce postpones it until the leader has finished with the earlier writes.
+// That can hide a bug of overlapping writes, so opSettle writes at once. The result says whether the write was postponed.
 //
 // If isKnown is not nil, it is asked before each early round whether the world is known to recover.
-func (c *cluster) settle(w *world, held brokerSet, isKnown func(*world) bool) {
-	goal := recovers
+func (c *cluster) settle(w *world, s step, isKnown func(*world) bool) (hasWaited bool) {
+	goal, held := recovers, brokerSet(s.arg)
 	if held != 0 {
 		goal = commitsWithoutLagging
 	}
-	if c.skips(goal) && c.skips(commitsWithoutWrite) || !w.isEnough(c.all&^held) {
-		return
+	waits := s.op == opQuiesce && !c.skips(commitsWithoutWrite)
+	if c.skips(goal) && !waits || !w.isEnough(c.all&^held) {
+		return false
 	}
 	var probe valueSet // the last write
 	lastRound := maxRounds
 	for round, quiet, probes := 1, 0, 0; w.violated == noViolation; round++ {
-		if probe == 0 && isKnown != nil && isKnown(w) {
-			return
+		if probe == 0 && !hasWaited && isKnown != nil && isKnown(w) {
+			return false
 		}
 		before := c.viewsOf(w)
+		c.journal.startRound(s)
 		c.runRound(w, held, round)
 		if quiet++; c.viewsOf(w) != before {
 			quiet = 0
@@ -44,25 +49,29 @@ func (c *cluster) settle(w *world, held brokerSet, isKnown func(*world) bool) {
 		problem, b := c.findObstacle(w, held, probe)
 		isStuck := quiet >= maxQuietRounds || round >= lastRound
 		wantsProbe := problem == lacksAck && (probe == 0 || isStuck) && probes < maxProbes
-		if isStuck && (problem == lacksAck || c.skips(goal)) {
+		if waits && isStuck && (problem == lacksAck || c.skips(goal)) {
 			c.checkEarlierWrites(w)
 		}
 		switch {
 		case problem == recovered:
-			return
-		case !isStuck && c.awaitsEarlierWrites(w):
+			return hasWaited
+		case waits && wantsProbe && !isStuck && c.findWaiting(w, b) != waitingRecords{}:
+			hasWaited = true
 		case c.skips(goal) && (isStuck || wantsProbe):
-			return
-		case wantsProbe && w.behind == 0 && w.records < maxRecords:
+			return hasWaited
+		case wantsProbe && (w.behind == 0 || isStuck) && w.records < maxRecords: // Heartbeats can keep a broker behind.
 			if probe == 0 {
 				lastRound = round + maxRounds
 			}
 			probe, probes, quiet = 1<<w.records, probes+1, 0
 			c.take(w, step{op: opProduce, broker: b})
+		case isStuck && wantsProbe && probe == 0:
+			stop("a run has %d writes, so the recovery check cannot add one. Remove a write from the steps or the trace", maxRecords)
 		case isStuck:
 			c.reportStall(w, goal, problem, b)
 		}
 	}
+	return hasWaited
 }
 
 func (c *cluster) viewsOf(w *world) (views [maxBrokers + 1]view) {
@@ -73,7 +82,6 @@ func (c *cluster) viewsOf(w *world) (views [maxBrokers + 1]view) {
 }
 
 func (c *cluster) runRound(w *world, held brokerSet, round int) {
-	c.journal.startRound(held)
 	for _, b := range c.brokers {
 		l := w.link(b)
 		if w.down.has(b) {
@@ -87,8 +95,8 @@ func (c *cluster) runRound(w *world, held brokerSet, round int) {
 		}
 		c.take(w, step{op: opLearn, broker: b})
 		c.drain(w, step{op: opAnswer, broker: b}, l.answers)
-		for _, late := range c.queues.items[l.late] {
-			c.take(w, step{op: opDeliverCall, broker: b, arg: uint8(late.to)})
+		for _, to := range c.brokers { // The order of the queue can be that of a map.
+			c.drain(w, step{op: opDeliverCall, broker: b, arg: uint8(to)}, l.late)
 		}
 		c.drain(w, step{op: opRespond, broker: b}, l.responses)
 		if !held.has(b) {

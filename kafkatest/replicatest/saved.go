@@ -41,7 +41,7 @@ var stepsByText = sync.OnceValue(func() map[string]step {
 	all := firstBrokers(maxBrokers)
 	steps := allSteps(all, math.MaxUint8)
 	for _, held := range all.subsets() {
-		steps = append(steps, step{op: opSettle, arg: uint8(held)})
+		steps = append(steps, step{op: opSettle, arg: uint8(held)}, step{op: opQuiesce, arg: uint8(held)})
 	}
 	byText := map[string]step{}
 	for _, s := range steps {
@@ -55,7 +55,7 @@ func parseStep(text string) (s step, ok bool) {
 	for _, fault := range callFaults(firstBrokers(maxBrokers)) {
 		if plain, hasFault := strings.CutSuffix(text, " "+fault.String()); hasFault {
 			s, ok = stepsByText()[plain]
-			return s.withFault(fault), ok && s.op != opSettle
+			return s.withFault(fault), ok && !s.op.isRecovery()
 		}
 	}
 	s, ok = stepsByText()[text]

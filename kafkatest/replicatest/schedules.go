@@ -57,11 +57,11 @@ var ownSchedules = []struct{ name, steps string }{
 	{"last-leader-restarts", commitAndShrink + "kill b3; restart b3; kill b2; expire b2; restart b2; learn b2"},
 
 	// The leader loses its last followers while a write waits. It learns of that from the response, or from the metadata.
-	{"shrink-by-response", "min-isr 1; " + writeAndShrink + "answer b1; settle hold=b2,b3"},
-	{"shrink-by-metadata", "min-isr 1; " + writeAndShrink + "learn b1; settle hold=b2,b3"},
+	{"shrink-by-response", "min-isr 1; " + writeAndShrink + "answer b1; quiesce hold=b2,b3"},
+	{"shrink-by-metadata", "min-isr 1; " + writeAndShrink + "learn b1; quiesce hold=b2,b3"},
 
 	// The only ISR member restarts after a commit, and no follower fetches.
-	{"only-member-restarts", "min-isr 1; " + writeAndShrink + "answer b1; learn b1; kill b1; settle hold=b2,b3"},
+	{"only-member-restarts", "min-isr 1; " + writeAndShrink + "answer b1; learn b1; kill b1; quiesce hold=b2,b3"},
 
 	// The controller puts b2 in the ELR under a raised min ISR, while the leader still commits under the old one.
 	{"min-isr-raised-before-expiry", "min-isr 1; expire b3; learn b1; produce b1; min-isr to=2; expire b2; learn b1; " + electB2},
@@ -92,15 +92,15 @@ func (c *cluster) followOwn(steps []step, judge func(*run)) {
 			f := c.newFollower(names, p)
 			unused := c.all &^ names.set(firstBrokers(ownScheduleBrokers))
 			f.leaveOut(unused)
-			var held brokerSet
+			recovery := p.recovery()
 			for _, s := range steps {
-				if s.op == opSettle {
-					held = names.set(brokerSet(s.arg)) | unused
+				if s.op.isRecovery() {
+					recovery = step{op: s.op, arg: uint8(names.set(brokerSet(s.arg)) | unused)}
 					break
 				}
 				f.takeRenamed(s)
 			}
-			c.settle(&f.world, held, nil)
+			c.settle(&f.world, recovery, nil)
 			judge(f.run)
 		}
 	}

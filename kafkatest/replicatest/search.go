@@ -45,6 +45,7 @@ type search struct {
 	maxStates int
 	steps     []step // in the order of their ops
 	next      world  // a buffer for expand
+	recovered world  // a buffer for failsToRecover
 
 	seed       maphash.Seed
 	recovering map[uint64]struct{} // the hashes of the worlds that are known to recover
@@ -211,24 +212,22 @@ func (s *search) check(w *world) error {
 }
 
 // failingRecovery checks that a world recovers. Before the first fault, any followers may also be held back.
-func (s *search) failingRecovery(w *world) (held brokerSet, fails bool) {
-	if !s.recoversWith(*w, 0) {
-		return 0, true
-	}
-	if w.faults > 0 {
-		return 0, false
+func (s *search) failingRecovery(w *world) (recovery step, fails bool) {
+	if recovery, fails = s.failsToRecover(w, 0); fails || w.faults > 0 {
+		return recovery, fails
 	}
 	for _, held := range (s.all &^ only(s.currentLeader(w))).subsets()[1:] {
-		if !s.recoversWith(*w, held) {
-			return held, true
+		if recovery, fails = s.failsToRecover(w, held); fails {
+			return recovery, true
 		}
 	}
-	return 0, false
+	return step{}, false
 }
 
-func (s *search) recoversWith(w world, held brokerSet) bool {
+// failsToRecover tries both kinds of recovery check.
+func (s *search) failsToRecover(w *world, held brokerSet) (recovery step, fails bool) {
 	var visited []uint64
-	s.settle(&w, held, func(at *world) bool {
+	isKnown := func(at *world) bool {
 		key := *at
 		key.faults, key.stops, key.powerFailures = uint8(held), 0, 0 // A recovery depends on no count of faults.
 		for b := range key.links {
@@ -240,14 +239,21 @@ func (s *search) recoversWith(w world, held brokerSet) bool {
 			visited = append(visited, hash)
 		}
 		return known
-	})
-	if w.violated != noViolation {
-		return false
+	}
+	for _, o := range [...]op{opQuiesce, opSettle} {
+		s.recovered, recovery = *w, step{op: o, arg: uint8(held)}
+		hasWaited := s.settle(&s.recovered, recovery, isKnown)
+		if s.recovered.violated != noViolation {
+			return recovery, true
+		}
+		if !hasWaited {
+			break // opSettle would take the same steps.
+		}
 	}
 	for _, hash := range visited {
 		s.recovering[hash] = struct{}{}
 	}
-	return true
+	return step{}, false
 }
 
 func (s *search) scheduleOf(path *model.Path[world]) []step {
@@ -257,8 +263,8 @@ func (s *search) scheduleOf(path *model.Path[world]) []step {
 		steps = append(steps, step{op(args[0]), ID(args[1]), args[2], unpackFault(args[3])})
 	}
 	if last := path.Last(); last.violated == noViolation {
-		held, _ := s.failingRecovery(&last)
-		steps = append(steps, step{op: opSettle, arg: uint8(held)})
+		recovery, _ := s.failingRecovery(&last)
+		steps = append(steps, recovery)
 	}
 	return steps
 }

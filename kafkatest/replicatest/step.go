@@ -36,7 +36,9 @@ const (
 	opPowerFailure
 	opSetMinISR // Its broker is the controller.
 
-	opSettle // ends a run with the recovery check
+	// These steps end a run with a recovery check.
+	opSettle
+	opQuiesce
 )
 
 // opNames are the commands of Kafka's scripts, where those have the step.
@@ -46,10 +48,12 @@ var opNames = [...]string{
 	opTick: "tick", opReconnect: "reconnect", opRestart: "restart", opExpire: "expire", opShrink: "shrink",
 	opElect: "elect", opFetch: "fetch", opDelayFetch: "delay-fetch", opLoseRequest: "lose-request",
 	opLoseAnswer: "lose-answer", opKill: "kill", opPowerFailure: "power-failure", opSettle: "settle",
-	opDeliverCall: "deliver-call", opLoseResponse: "lose-response", opSetMinISR: "min-isr",
+	opDeliverCall: "deliver-call", opLoseResponse: "lose-response", opSetMinISR: "min-isr", opQuiesce: "quiesce",
 }
 
 func (o op) isFault() bool { return o >= opExpire }
+
+func (o op) isRecovery() bool { return o == opSettle || o == opQuiesce }
 
 func (o op) canElect() bool { return o == opExpire || o == opReconnect || o == opRestart }
 
@@ -59,7 +63,7 @@ type step struct {
 	broker ID
 	// arg is the preferred leader if op.canElect, the lagging followers of opShrink,
 	// the receiver of opDeliverCall, the entries that opPowerFailure keeps, the value of opSetMinISR,
-	// or the followers that opSettle holds back.
+	// or the followers that a recovery check holds back.
 	arg   uint8
 	fault callFault
 }
@@ -106,9 +110,9 @@ func (s step) String() string {
 	}
 	name, brokers := opNames[s.op], strings.Join(brokerSet(s.arg).names(), ",")
 	switch {
-	case s.op == opSettle && s.arg == 0:
+	case s.op.isRecovery() && s.arg == 0:
 		return name
-	case s.op == opSettle:
+	case s.op.isRecovery():
 		return name + " hold=" + brokers
 	case s.op == opShrink:
 		return fmt.Sprintf("%s %s leader=%v", name, brokers, s.broker)
@@ -151,7 +155,7 @@ func (o op) args(b ID, brokers brokerSet, maxKept int) (args []uint8) {
 	return args
 }
 
-// allSteps returns every step of a cluster except opSettle, without a callFault.
+// allSteps returns every step of a cluster before opSettle, without a callFault.
 func allSteps(brokers brokerSet, maxKept int) (steps []step) {
 	for o := range opSetMinISR {
 		for _, b := range brokers.members() {

@@ -73,12 +73,6 @@ func (c *cluster) findWaiting(w *world, leader ID) waitingRecords {
 	return waitingRecords{ofEpoch & w.owed, (ofEpoch | w.acked) &^ readable}
 }
 
-// awaitsEarlierWrites reports whether a recovery check must give the leader time before it writes.
-func (c *cluster) awaitsEarlierWrites(w *world) bool {
-	leader := c.currentLeader(w)
-	return leader != NoLeader && !c.skips(commitsWithoutWrite) && c.findWaiting(w, leader) != waitingRecords{}
-}
-
 // checkEarlierWrites checks a world in which nothing changes any more.
 func (c *cluster) checkEarlierWrites(w *world) {
 	leader, isr := c.currentLeader(w), c.view(w, Controller).isr

@@ -34,7 +34,7 @@ func TestLeaderMayWaitForJoiningFollower(t *testing.T) {
 			"produce b1; replicate b2; replicate b2; expire b3; alter-partition b1; answer b1; answer b1",
 	} {
 		t.Run(name, func(t *testing.T) {
-			t.Setenv("MC_STEPS", steps+"; settle hold=b3")
+			t.Setenv("MC_STEPS", steps+"; quiesce hold=b3")
 			passes(t, small(rlog.Design{WaitsForOutsiders: true}))
 		})
 	}

@@ -40,7 +40,7 @@ func newWalker(c *cluster) *walker {
 	return &walker{cluster: c, random: rand.New(rand.NewPCG(c.config.Seed, uint64(c.minISR)))}
 }
 
-// walk takes one walk on new nodes. Half of the walks end with a recovery check.
+// walk takes one walk on new nodes. Two thirds of the walks end with a recovery check.
 func (k *walker) walk() *run {
 	r := k.newRun()
 	k.chooseActive(r)
@@ -52,11 +52,11 @@ func (k *walker) walk() *run {
 		for !r.take(k.draw(r)) { // Every cluster can take some step, if only an expiration or a restart.
 		}
 	}
-	switch k.random.IntN(6) {
-	case 0, 1:
-		k.settle(&r.world, 0, nil)
-	case 2:
-		k.settle(&r.world, k.drawBrokers(k.all), nil)
+	switch recovery := [...]op{opSettle, opQuiesce}[k.random.IntN(2)]; k.random.IntN(3) {
+	case 0:
+		k.settle(&r.world, step{op: recovery}, nil)
+	case 1:
+		k.settle(&r.world, step{op: recovery, arg: uint8(k.drawBrokers(k.all))}, nil)
 	}
 	return r
 }
