@@ -92,7 +92,11 @@ func (l *levelCounts) resultMismatch(b *baseline) string {
 		}
 	}
 	sameRules := b.Origin != nil || len(b.Sealed.Fired) == len(l.sealed.Fired)
-	if sameRules && len(l.sizes) == depth && !slices.Equal(firings(b.Sealed.Fired), firings(l.sealed.Fired)) {
+	saved, now := firings(b.Sealed.Fired), firings(l.sealed.Fired)
+	if b.Origin != nil && !slices.Equal(b.Origin.Rules, enabledRules(s.m)) { // An earlier release divided the steps into other actions.
+		saved, now = []uint64{totalStates(saved)}, []uint64{totalStates(now)}
+	}
+	if sameRules && len(l.sizes) == depth && !slices.Equal(saved, now) {
 		return modelChanged + "the saved levels have different transitions"
 	}
 	return ""

@@ -111,6 +111,7 @@ Next == `
 		`Step /\ h' = h /\ (log >= 2 => UNCHANGED vars)`:                                              "",
 		`Step /\ IF h < 1 THEN h' = h + 1 ELSE UNCHANGED <<up, h>>`:                                   "",
 		`((log = 0 /\ log' = 1 /\ up' = FALSE) \/ (log' = 2 /\ UNCHANGED up)) /\ UNCHANGED <<up, h>>`: "up",
+		`(Write \/ Crash) /\ h' = h /\ (log >= 2 => UNCHANGED vars)`:                                  "",
 		`Crash /\ UNCHANGED <<up, h>>`:                                                                "up",
 		`(Write \/ Slip) /\ UNCHANGED h`:                                                              "up",
 		`Step /\ UNCHANGED <<vars, h>>`:                                                               "uplog",

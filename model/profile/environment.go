@@ -1,5 +1,7 @@
 package profile
 
+import "unsafe"
+
 // Environment describes the events of a model: its faults, writes and requests. All other actions
 // are steps of the protocol. A change fixes a trace if no run with the trace's events violates the property.
 type Environment struct {
@@ -8,6 +10,9 @@ type Environment struct {
 	// Required names the events that protect data or change a setting. A search of every timing of a script
 	// may omit any other event, but it never continues a run without one of these.
 	Required []string
+	// HasNoEffect, if set, reports whether a required event that a state does not enable still occurs there,
+	// as a flush does on a running broker that has nothing to write.
+	HasNoEffect func(state unsafe.Pointer, action string, args []string) bool `json:"-" yaml:"-"`
 	// Write is the event that writes a record, which no version may prevent.
 	Write string
 	// Instead lists the events that replace an action in a version that lacks it.

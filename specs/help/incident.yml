@@ -3,6 +3,7 @@
 model: kafka
 start: controller.leader = b1
 committed: Len(committed) >= %d
+keeps_commits: Len(committed') >= Len(committed) /\ SubSeq(committed', 1, Len(committed)) = committed
 
 events:
   - {of: Produce $1 all, as: [Produce $1]}

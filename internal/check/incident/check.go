@@ -35,20 +35,22 @@ func (in *Incident) Check(ctx context.Context, design *registry.Entry, job regis
 	if obstacles := slices.Concat(in.Obstacles, in.missingParts(sys)); len(obstacles) > 0 {
 		return in.unsearched(design, job, obstacles), nil
 	}
-	out, err := design.Check(ctx, job)
-	if err != nil {
-		return nil, err
-	}
-	out.Timing.Incident = in.result()
-	out.Module.Skipped = nil // The incident selects the properties.
-	out.Omitted = slices.DeleteFunc(out.Omitted, func(m judge.Omission) bool { return m.Kind == judge.UncheckedProperty && m.Scope != judge.Gap })
-	if out.Verdict == model.Violated || len(out.Cut.Reasons) > 0 {
-		return out, nil
+	out, err := in.search(ctx, design, job)
+	if err != nil || !passes(out) {
+		return out, err
 	}
 
 	doubts := in.weakenings(sys, out)
 	if doubts == nil {
 		doubts, err = in.unreached(ctx, sys, job, out)
+	}
+	if doubts == nil && err == nil && sys.Source.Versions.Original() != nil {
+		var other *report.Outcome
+		if other, err = in.searchRenamed(ctx, design, job); other != nil {
+			return other, nil
+		} else if err == nil {
+			doubts, err = in.forgetsCommits(ctx, sys, job)
+		}
 	}
 	if doubts == nil && err == nil {
 		doubts, err = in.compareWithOriginal(ctx, design.Module(), job, out.Timing.Incident)
@@ -56,8 +58,29 @@ func (in *Incident) Check(ctx context.Context, design *registry.Entry, job regis
 	if stopped := budget.Err(ctx); err != nil && stopped != nil {
 		doubts, err = judge.Omissions{gap("mc stopped before it had confirmed that the incident can happen to the module (%v)", stopped)}, nil
 	}
-	out.Omitted = append(out.Omitted, doubts...)
+	if doubts != nil { // No expectation accepts an incident that the design has not faced.
+		out.Omitted, out.Verdict = append(out.Omitted, doubts...), model.Inconclusive
+		for i := range out.Properties {
+			out.Properties[i].Verdict = model.Inconclusive
+		}
+	}
 	return out, err
+}
+
+// search runs the schedule of a job on a design.
+func (in *Incident) search(ctx context.Context, design *registry.Entry, job registry.Job) (*report.Outcome, error) {
+	out, err := design.Check(ctx, job)
+	if err != nil {
+		return nil, err
+	}
+	out.Timing.Incident = in.result()
+	out.Module.Skipped = nil // The incident selects the properties.
+	out.Omitted = slices.DeleteFunc(out.Omitted, func(m judge.Omission) bool { return m.Kind == judge.UncheckedProperty && m.Scope != judge.Gap })
+	return out, nil
+}
+
+func passes(out *report.Outcome) bool {
+	return out.Verdict != model.Violated && len(out.Cut.Reasons) == 0
 }
 
 // result returns the description of the incident in an outcome.
@@ -224,7 +247,13 @@ func (m *originalModule) fails(ctx context.Context, changes map[string]string) b
 	if m.err = err; err != nil {
 		return false
 	}
-	sys := module.System().ForWorker().Labelled()
+	sys := module.System()
+	for _, action := range m.job.Without { // The design may lack an action only because the spec disables it.
+		if reduced, err := sys.Without(action); err == nil {
+			sys = reduced
+		}
+	}
+	sys = sys.ForWorker().Labelled()
 	sys.StopWith(ctx)
 	search := timing.Search{Schedule: &m.Schedule, MaxStates: m.job.TimingStates(), StopAtFirst: true}
 	for _, name := range m.Properties {

@@ -51,6 +51,7 @@ type Incident struct {
 	// A run has the incident only if it commits Records records within the first Commit events.
 	Records, Commit int
 
+	brokers  int
 	table    *table
 	original string // the path of the built-in module
 }
@@ -180,6 +181,7 @@ func (in *Incident) addSizes(catalog *modes.Catalog, values map[string]string) {
 	for _, p := range in.table.module.Parameters {
 		n, _ := strconv.Atoi(values[catalog.ConstantFor(p.Name)]) // The model has accepted the value.
 		in.Set[p.Constant] = p.Text(n)
+		in.brokers = max(in.brokers, len(brokerName.FindAllString(p.Text(n), -1)))
 	}
 	for bound, actions := range in.table.Bounds {
 		n := 0

@@ -26,6 +26,9 @@ type table struct {
 	Start     string // a predicate that selects the initial states of the module that the Go model has
 	Committed string // the format of a predicate that says that a number of records are committed
 
+	// KeepsCommits is an action that says that a step removes no record from the history of commits.
+	KeepsCommits string `yaml:"keeps_commits"`
+
 	Events        []eventRow          // the first row that matches an event applies
 	Unpreventable []string            // the events of the module that happen to a design whatever it does
 	Bounds        map[string][]string // for each bound of the module, the actions that count toward it

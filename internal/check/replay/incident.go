@@ -53,6 +53,8 @@ func OnModule(ctx context.Context, l *load.Loader, name string, f *traces.File, 
 	switch {
 	case r.Outcome.Verdict == model.Violated:
 		result.Properties[0].Verdict = model.Violated
+	case r.Gaps.OfKind(judge.SkippedEvent) != nil: // The design has not faced the incident.
+		result.Properties[0].Verdict = model.Inconclusive
 	case !r.Met():
 		result.Omissions = judge.Omissions{{Text: "mc did not confirm a fix", Accept: judge.AcceptUnconfirmedFix}}
 	}

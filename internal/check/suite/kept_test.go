@@ -109,7 +109,8 @@ func TestKept(t *testing.T) {
 			t.Fatal(err)
 		}
 		same := cmp.Options{cmpopts.IgnoreUnexported(traces.File{}, traces.Source{}), cmpopts.IgnoreUnexported(explorer.Kept{}),
-			cmpopts.IgnoreFields(judge.Omission{}, "Separate")} // No search has such an omission.
+			cmpopts.IgnoreFields(report.TranslationWarning{}, "IsAmbiguity"),  // A search uses this field before it ends.
+			cmpopts.IgnoreFields(judge.Omission{}, "Separate", "IsAmbiguity")} // No search has a separate omission.
 		if diff := cmp.Diff(&out, got, same); diff != "" {
 			t.Fatalf("- put, + got:\n%s", diff)
 		}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"unsafe"
 
 	"mc/internal/check/registry"
 	"mc/internal/check/specfile"
@@ -91,6 +92,19 @@ func (r reference) after(used int, a model.Action) (prefixes []int) {
 	return prefixes
 }
 
+// idle returns the prefix after the next flush or checkpoint, if its broker runs and has nothing to write.
+func (r reference) idle(s transition.Ptr, used int) (next int, found bool) {
+	i := slices.IndexFunc(r.events[used:], func(e timing.Event) bool { return e.Required })
+	if i < 0 {
+		return 0, false
+	}
+	e, isEnabled := r.events[used+i], false
+	_ = r.sys.NewStepper(transition.Exact).Successors(s, func(step *transition.Step) {
+		isEnabled = isEnabled || strings.HasPrefix(r.sys.Text(step.Action)+" ", e.String()+" ")
+	})
+	return used + i + 1, !isEnabled && r.sys.Profile().Environment.HasNoEffect(unsafe.Pointer(s), e.Rule, e.Args)
+}
+
 // violated visits every pair of a state and a prefix, and returns the invariants that fail.
 func (r reference) violated(t *testing.T, invariants []*transition.Property) map[string]bool {
 	type node struct {
@@ -112,6 +126,9 @@ func (r reference) violated(t *testing.T, invariants []*transition.Property) map
 	err := stepper.Initial(func(step *transition.Step) { visit(step.State, 0) })
 	for ; len(queue) > 0 && err == nil; queue = queue[1:] {
 		from := queue[0]
+		if next, found := r.idle(from.state.Ptr(), from.used); found {
+			visit(from.state.Ptr(), next)
+		}
 		err = stepper.Successors(from.state.Ptr(), func(step *transition.Step) {
 			for _, used := range r.after(from.used, step.Action) {
 				visit(step.State, used)
@@ -126,8 +143,14 @@ func (r reference) violated(t *testing.T, invariants []*transition.Property) map
 
 // allows reports whether a trace has only the events, in their order.
 func (r reference) allows(path transition.Path) bool {
-	prefixes := []int{0}
+	prefixes, state := []int{0}, path.Start
 	for _, step := range path.Steps {
+		for i := 0; i < len(prefixes); i++ {
+			if next, found := r.idle(state.Ptr(), prefixes[i]); found {
+				prefixes = append(prefixes, next)
+			}
+		}
+		state = step.After
 		var next []int
 		for _, used := range prefixes {
 			next = append(next, r.after(used, step.Action)...)

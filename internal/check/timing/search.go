@@ -10,6 +10,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"unsafe"
 
 	"mc/internal/base/budget"
 	"mc/model"
@@ -85,6 +86,8 @@ type stage struct {
 type origin struct {
 	state  int
 	action model.Action
+
+	isIdle bool // a required event has occurred without changing the state
 }
 
 // pathTo returns the trace from an initial state to state n.
@@ -95,7 +98,10 @@ func (s *stage) pathTo(n int) *transition.Path {
 	}
 	entry := s.entries[root]
 	whole := s.previous.pathTo(entry.state)
-	whole.Steps = slices.Concat(whole.Steps, []transition.Transition{{Action: entry.action, After: path.Start}}, path.Steps)
+	if !entry.isIdle {
+		whole.Steps = append(whole.Steps, transition.Transition{Action: entry.action, After: path.Start})
+	}
+	whole.Steps = append(whole.Steps, path.Steps...)
 	return whole
 }
 
@@ -192,6 +198,7 @@ func (x *searcher) expand(n int) {
 			return
 		}
 	}
+	required, isEnabled := x.events.ends[x.used], false
 	err := x.stepper.Successors(x.current, func(step *transition.Step) {
 		used := x.used
 		if x.events.isEvent[step.Action.Rule] {
@@ -202,14 +209,28 @@ func (x *searcher) expand(n int) {
 			for _, i := range positions {
 				x.Taken[i] = true
 			}
-			used = positions[0] + 1
+			used, isEnabled = positions[0]+1, isEnabled || slices.Contains(positions, required)
 		}
 		x.fired[step.Action.Rule] = true
-		x.visit(origin{n, step.Action}, used, step.State, step.Within())
+		x.visit(origin{state: n, action: step.Action}, used, step.State, step.Within())
 	})
 	if x.err = cmp.Or(err, x.err); x.err == nil && x.Watched&^x.Blocked != 0 {
 		x.noteBlocked()
 	}
+	if x.err == nil && !isEnabled && x.hasNoEffect(required) {
+		x.Taken[required] = true
+		x.store(origin{state: n, isIdle: true}, required+1, x.current)
+	}
+}
+
+// hasNoEffect reports whether the event at a position occurs in the current state, although its action is disabled.
+// Otherwise the search would lack every run in which a flush precedes the fetch that gives it something to write.
+func (x *searcher) hasNoEffect(position int) bool {
+	env := x.sys.Profile().Environment
+	if position == len(x.Events) || env == nil || env.HasNoEffect == nil {
+		return false
+	}
+	return env.HasNoEffect(unsafe.Pointer(x.current), x.Events[position].Rule, x.Events[position].Args)
 }
 
 // noteBlocked adds the watched bounds that have blocked a step of the schedule from the current state.

@@ -59,7 +59,7 @@ func (s selection) isFilter(v *ir.Variable) bool {
 	case !s.action.assigned[v].inDisjunct:
 		return false
 	case !kept.always && len(s.condition.assigned) == 0: // As in full => UNCHANGED v, the condition may apply in only some states.
-		return s.remainder(kept.at) != nil
+		return true
 	}
 	// If no remaining disjunct keeps v itself, the UNCHANGED is there to give v a value.
 	remaining := s.remainder(kept.at)
