@@ -52,45 +52,8 @@ func (r *reader) walk(n *node, s *scope) {
 		r.exempt(n, unrelated)
 		return
 	}
-	if roles := r.rolesOf(n, like); roles != 0 && (s == r.shared || s.isPool) && !isIdlePool(n) {
-		r.readPool(n, like, roles)
-	} else {
+	if !r.readPool(n, like, s) {
 		r.readNode(n, key, like, s)
-	}
-}
-
-// rolesOf returns the roles of the nodes to which the name of a section or a variable limits its settings, or 0.
-func (r *reader) rolesOf(n *node, like likeness) role {
-	name := words(n.key)
-	if like.setting != "" {
-		name = like.prefix
-	}
-	isSection := len(n.children) > 0 || n.block
-	ofBrokers, ofControllers := anyOf(name, []string{"broker", "brokers"}), anyOf(name, []string{"controller", "controllers"})
-	switch inTerraform := r.module.definitions != nil; {
-	case !isSection && !slices.Contains(criticalSettings, like.setting), ofBrokers == ofControllers, inTerraform && !n.has("replicaCount"):
-		return 0
-	case ofBrokers:
-		return brokerRole
-	case n.key == "controller" && n.get("controllerOnly").text != "true": // Bitnami's controllers are brokers too.
-		return bothRoles
-	}
-	return controllerRole
-}
-
-func isIdlePool(n *node) bool {
-	return (n.key == "broker" || n.key == "controller") && n.get("replicaCount").text == "0"
-}
-
-// readPool reads a section that configures only the nodes with some roles. All such sections form one pool.
-func (r *reader) readPool(n *node, like likeness, roles role) {
-	pool, before := r.nodes.get(roles.String()+" pool"), r.recognized
-	pool.roles, pool.isPool = roles, true
-	r.readNode(n, squash(n.key), like, pool)
-	pool.complete = pool.complete || r.recognized > before || n.has("replicaCount")
-	r.nodes.get("other pools") // They have the settings outside the sections.
-	if roles == controllerRole && n.has("controllerOnly", "hosts") {
-		r.controllerPool = n.place()
 	}
 }
 
@@ -129,6 +92,8 @@ func (r *reader) readNode(n *node, key string, like likeness, s *scope) {
 		r.addUnowned(s, p)
 	case key == "kraft" || key == "zookeeper" || key == "cpzookeeper":
 		r.modeSwitch(n, s)
+	case n.key == "kraft_combined": // Confluent's playbooks
+		r.runsCombinedNodes = strings.EqualFold(n.text, "true")
 	case key == "zkaddresses": // Koperator
 		r.ensemble = n.place()
 	case key == "clusterimage":

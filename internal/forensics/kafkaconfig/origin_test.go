@@ -22,16 +22,17 @@ func readPairs(t fataler, release string, pairs ...string) *Cluster {
 // TestOriginsOfValues checks the least safe group: its factor, min ISR, unclean election and ELR, and its unknown settings.
 func TestOriginsOfValues(t *testing.T) {
 	const (
-		safe       = "{default.replication.factor: 3, min.insync.replicas: 2}\n"
-		ofBrokers  = "kafka_broker_custom_properties: " + safe
-		settings   = "default.replication.factor=3\nmin.insync.replicas=2\n"
-		broker     = "node.id=1\nprocess.roles=broker\n" + settings
-		controller = "node.id=2\nprocess.roles=controller\n" + settings
-		summary    = "Topic: a\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: min.insync.replicas=2"
-		partition  = summary + "\n\tTopic: a\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1\t"
-		create     = "kafka-topics.sh --bootstrap-server $B --create --topic a "
-		clean      = Unclean + "=false"
-		unclean    = Unclean + "=true"
+		safe          = "{default.replication.factor: 3, min.insync.replicas: 2}\n"
+		ofBrokers     = "kafka_broker_custom_properties: " + safe
+		ofControllers = "kafka_controller_custom_properties: " + safe
+		settings      = "default.replication.factor=3\nmin.insync.replicas=2\n"
+		broker        = "node.id=1\nprocess.roles=broker\n" + settings
+		controller    = "node.id=2\nprocess.roles=controller\n" + settings
+		summary       = "Topic: a\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: min.insync.replicas=2"
+		partition     = summary + "\n\tTopic: a\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1\t"
+		create        = "kafka-topics.sh --bootstrap-server $B --create --topic a "
+		clean         = Unclean + "=false"
+		unclean       = Unclean + "=true"
 	)
 	for _, test := range []struct {
 		release string
@@ -48,6 +49,17 @@ func TestOriginsOfValues(t *testing.T) {
 		{"4.1", []string{"v.yaml", "overrideConfiguration: " + safe + "broker: {replicaCount: 3}"}, "3 2 false  []"},
 		{"4.1", []string{"v.yaml", "overrideConfiguration: " + safe + "externalAccess: {broker: {port: 1}}"}, "3 2 false  []"},
 		{"3.9", []string{"v.yaml", "controller:\n  overrideConfiguration: " + safe + "broker: {replicaCount: 3}"}, "1 1 false  []"},
+		{"3.9", []string{"v.yaml", "controller:\n  overrideConfiguration: " + safe + "broker: {config: {num.io.threads: 8}}"}, "3 2 false  []"},
+		{"3.9", []string{"v.yaml", "controller:\n  overrideConfiguration: " + safe + "mqttBroker: {replicaCount: 1}"}, "3 2 false  []"},
+		{"3.9", []string{"v.yaml", "config: " + safe + "brokerConfig: {" + Unclean + ": true}\ningressController: {replicaCount: 2}"}, "3 2 true  []"},
+		{"3.9", []string{"h.yml", "kafka_config: " + safe + "kafka_broker_config: {" + Unclean + ": true}\nkafka_controller_config: " + safe}, "3 2 true  []"},
+		{"4.1", []string{"h.yml", "kafka_broker_config: " + safe + "kafka_controller_config: {num.io.threads: 8}"}, "3 2 false  [min.insync.replicas replication.factor]"},
+		{"4.1", []string{"h.yml", ofBrokers + "kafka_controller_custom_properties: {metric.reporters: a}"}, "1 1 false  []"},
+		{"3.9", []string{"h.yml", ofControllers + "kafka_broker:\n hosts:\n  b1:\n   " + ofBrokers}, "3 2 false  []"},
+		{"3.9", []string{"h.yml", ofControllers + "kafka_broker:\n hosts:\n  b1:\n   " + ofBrokers + "  b2:\n"}, "1 1 false  []"},
+		{"3.9", []string{"h.yml", ofControllers + ofBrokers + "kafka_broker: {hosts: {b1: , b2: }}"}, "3 2 false  []"},
+		{"3.9", []string{"h.yml", ofBrokers + "kafka_controller_custom_properties: {default.replication.factor: 3}"}, "3 2 false  []"},
+		{"3.9", []string{"h.yml", ofBrokers + "kafka_controller_custom_properties: {default.replication.factor: 3}\nkraft_combined: true"}, "3 1 false  []"},
 
 		{"3.9", []string{"b", broker + clean, "c", controller + unclean, "t", summary + "," + clean}, "3 2 false  [" + Unclean + "]"},
 		{"3.9", []string{"b", broker + unclean, "c", controller, "t", summary + "," + unclean}, "3 2 false  [" + Unclean + "]"},
@@ -69,6 +81,10 @@ func TestOriginsOfValues(t *testing.T) {
 		{"3.9", []string{"b", broker, "c", controller, "t.sh", create + "--replica-placement p.json"}, "3 2 false  [replication.factor]"},
 		{"3.9", []string{"b", broker, "c", controller, "t.sh", create + "--partitions 3 --if-not-exists && curl --silent a"}, "3 2 false  []"},
 		{"3.9", []string{"b", broker, "c", controller, "t.sh", "kafka-topics.sh --create --top a --replication-factor 1"}, "1 2 false  []"},
+		{"3.9", []string{"b", broker, "c", controller, "t.sh", create + `--replica-assignment "1 : 2 : 3, 2:3"`}, "2 2 false  []"},
+		{"3.9", []string{"b", broker, "c", controller, "t.sh", create + "$OPTS"}, "3 2 false  [replication.factor]"},
+		{"3.9", []string{"b", broker, "c", controller, "t.sh", create + `--if-not-exists "$@"`}, "3 2 false  [replication.factor]"},
+		{"3.9", []string{"b", broker, "c", controller, "t.sh", create + "--partitions $N > $LOG"}, "3 2 false  []"},
 		{"3.9", []string{"topic.properties", "min.insync.replicas=2"}, "3 2 false  [replication.factor]"},
 	} {
 		g := readPairs(t, test.release, test.files...).Groups[0]

@@ -194,7 +194,7 @@ func (r *reader) topicValues(topic *scope, inherited map[string]entry) (settings
 		case len(own) > 0:
 			e = chosen
 		case name == Factor && topic.hasUnreadOption:
-			r.warn("mc does not know an option of the kafka-topics command at %s, which may set the topic's replicas.", location(topic.definition))
+			r.warn("mc cannot read an option or a variable of the kafka-topics command at %s, which may set the topic's replicas.", location(topic.definition))
 			e.Value, isUnknown = Value{"3", "assumed; the input does not show it", true}, true
 		case name == Factor && e.From == KafkaDefault && (!r.sawBroker || r.platform != nil):
 			e.Value, isUnknown = Value{"3", "assumed; the input does not show it", true}, true

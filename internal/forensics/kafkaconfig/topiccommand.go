@@ -14,9 +14,12 @@ import (
 var (
 	commandEnd = lazyregexp.New(`&&|\|| ;|; `)
 	option     = lazyregexp.New(`(?:^|[\s"'])--?([a-z][a-z-]+)(?:[=\s]+["']?((?:-\d|[^\s"';-])[^\s"';]*))?`)
+	separator  = lazyregexp.New(`(\d) *([:,]) *`) // Kafka allows spaces in an assignment.
 
 	// neutralOptions do not affect the replicas or the settings of a new topic.
-	neutralOptions = []string{"bootstrap-server", "zookeeper", "command-config", "partitions", "if-not-exists", "disable-rack-aware", "force"}
+	neutralOptions = append([]string{"bootstrap-server", "zookeeper", "command-config", "partitions"}, switches...)
+	// switches take no value.
+	switches = []string{"create", "if-not-exists", "disable-rack-aware", "force"}
 )
 
 // createTopics reads the kafka-topics commands in a line of a script. A variable may hold the name of the tool.
@@ -32,11 +35,11 @@ func (r *reader) createTopics(line, at string) {
 func (r *reader) createTopic(command, at string, namesTool bool) {
 	parts := commandEnd.Split(command, -1)
 	command = parts[slices.IndexFunc(parts, func(part string) bool { return strings.Contains(part, "--create") })]
-	name, unread := "", false
+	command = separator.ReplaceAllString(command, "$1$2")
+	name, unread := "", hasOptionsInVariable(command)
 	var settings []Property
 	for _, m := range option.FindAllStringSubmatch(command, -1) {
 		switch flag, value := m[1], m[2]; flag {
-		case "create":
 		case "topic":
 			name = cmp.Or(name, value)
 		case "config":
@@ -57,6 +60,19 @@ func (r *reader) createTopic(command, at string, namesTool bool) {
 	topic.definition, topic.hasUnreadOption = at, topic.hasUnreadOption || unread
 	r.recognized++
 	r.addAll(topic, settings)
+}
+
+// hasOptionsInVariable reports whether a command has a variable that is not the value of an option.
+func hasOptionsInVariable(command string) bool {
+	_, arguments, _ := strings.Cut(command, " ") // The first word is the rest of the tool's name.
+	arguments, _, _ = strings.Cut(arguments, ">")
+	rest := option.ReplaceAllStringFunc(arguments, func(text string) string {
+		if flag := option.FindStringSubmatch(text)[1]; slices.Contains(switches, flag) {
+			return text
+		}
+		return ""
+	})
+	return strings.Contains(rest, "$")
 }
 
 // fewestReplicas returns the replication factor of an assignment such as 1:2,2:3, in which commas separate
