@@ -106,7 +106,7 @@ func (env *environment) runCommand(args []string) (err error) {
 		return env.printTopic(topic)
 	}
 	env.json = asksForJSON(args)
-	parsed, err := env.parser(&commands{}, args).Parse(args)
+	parsed, err := env.parse(args)
 	if env.stdout.err != nil {
 		return nil // Main reports the failure of standard output.
 	}
@@ -127,6 +127,30 @@ func (env *environment) runCommand(args []string) (err error) {
 		return env.explainMisplaced(parsed, err)
 	}
 	return err
+}
+
+// parse reads a command line. The parser needs the arguments of a list side by side,
+// so parse moves a setting that follows a flag to the other arguments.
+func (env *environment) parse(args []string) (*kong.Context, error) {
+	parsed, err := env.parser(&commands{}, args).Parse(args)
+	failure, ok := errors.AsType[*kong.ParseError](err)
+	if !ok || failure.Context == nil {
+		return parsed, err
+	}
+	word := refusal.FindStringSubmatch(err.Error())
+	if word == nil || word[1] != "unexpected argument" || !strings.Contains(word[2], "=") {
+		return parsed, err
+	}
+	for _, element := range failure.Context.Path {
+		if element.Positional == nil || element.Positional.Name != "settings" {
+			continue
+		}
+		end := max(0, len(args)-len(element.Remainder()))
+		if i := slices.Index(args[end:], word[2]); i > 0 {
+			return env.parse(slices.Concat(args[:end], word[2:], args[end:end+i], args[end+i+1:]))
+		}
+	}
+	return parsed, err
 }
 
 // refusal matches the parser's message about an unknown word, with or without its own suggestion.

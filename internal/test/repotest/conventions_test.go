@@ -56,9 +56,10 @@ func TestNoModelIsKnownByName(t *testing.T) {
 var flag = regexp.MustCompile("(^|[ \"`])(--[a-z]|-[a-z][ \"])")
 
 // flagUsers may contain the text of a flag. Apart from the command line, they run git,
-// read PlusCal's --algorithm or the command line of a stored run, or say which flag changes an exit code.
+// read PlusCal's --algorithm or the command line of a stored run, say which flag changes an exit code,
+// or show the reader of a page the command that gives the same result.
 var flagUsers = []string{"internal/cli", "internal/check/suite/changed.go", "internal/check/load/saved_earlier.go",
-	"internal/tla/pluscal", "internal/report/judge"}
+	"internal/tla/pluscal", "internal/report/judge", "internal/teaching/web/replay.go"}
 
 // TestNoLibraryNamesAFlag holds that only the command line speaks of its flags:
 // whoever uses a package from elsewhere has none.
