@@ -175,7 +175,7 @@ type Failure struct {
 	Reason  string // why the command could not be carried out; Misses is empty
 	Action  string // the action of a do command of the plain language that is not enabled
 
-	// HasNoEvent says that the command asks only for steps of the protocol, and for no write, fault or request.
+	// HasNoEvent says that the failure omits no write, fault or request from [Run.Taken] and [Run.Rejected].
 	HasNoEvent bool
 }
 

@@ -172,8 +172,8 @@ func (t *trial) newProgress(sys *transition.System) *progress {
 }
 
 // observe notes the progress of a step.
-func (p *progress) observe(before, after transition.Ptr) {
-	if len(p.missing) == 0 {
+func (p *progress) observe(before, after transition.Ptr, isNew bool) {
+	if !isNew || len(p.missing) == 0 {
 		return
 	}
 	variables := func(s transition.Ptr) map[string]string {

@@ -36,29 +36,29 @@ func (in *Incident) Check(ctx context.Context, design *registry.Entry, job regis
 		return in.unsearched(design, job, obstacles), nil
 	}
 	out, err := in.search(ctx, design, job)
-	if err != nil || !passes(out) {
+	if err != nil || out.Verdict == model.Violated {
 		return out, err
 	}
 
-	doubts := in.weakenings(sys, out)
-	if doubts == nil {
-		doubts, err = in.unreached(ctx, sys, job, out)
-	}
-	if doubts == nil && err == nil && sys.Source.Versions.Original() != nil {
-		var other *report.Outcome
-		if other, err = in.searchRenamed(ctx, design, job); other != nil {
-			return other, nil
-		} else if err == nil {
-			doubts, err = in.forgetsCommits(ctx, sys, job)
+	// The design keeps the record only if the search is complete, and if every test finds no doubt.
+	var doubts judge.Omissions
+	for _, test := range []func() (judge.Omissions, error){
+		func() (judge.Omissions, error) { return in.weakenings(sys, job, out), nil },
+		func() (judge.Omissions, error) { return in.unreached(ctx, sys, job, out) },
+		func() (judge.Omissions, error) { return in.forgetsCommits(ctx, sys, job) },
+		func() (judge.Omissions, error) { return in.dependsOnNames(ctx, design, job) },
+		func() (judge.Omissions, error) {
+			return in.compareWithOriginal(ctx, design.Module(), job, out.Timing.Incident)
+		},
+	} {
+		if isComplete(out) && doubts == nil && err == nil {
+			doubts, err = test()
 		}
-	}
-	if doubts == nil && err == nil {
-		doubts, err = in.compareWithOriginal(ctx, design.Module(), job, out.Timing.Incident)
 	}
 	if stopped := budget.Err(ctx); err != nil && stopped != nil {
 		doubts, err = judge.Omissions{gap("mc stopped before it had confirmed that the incident can happen to the module (%v)", stopped)}, nil
 	}
-	if doubts != nil { // No expectation accepts an incident that the design has not faced.
+	if doubts != nil || !isComplete(out) { // No expectation accepts an incident that the design has not faced.
 		out.Omitted, out.Verdict = append(out.Omitted, doubts...), model.Inconclusive
 		for i := range out.Properties {
 			out.Properties[i].Verdict = model.Inconclusive
@@ -79,9 +79,7 @@ func (in *Incident) search(ctx context.Context, design *registry.Entry, job regi
 	return out, nil
 }
 
-func passes(out *report.Outcome) bool {
-	return out.Verdict != model.Violated && len(out.Cut.Reasons) == 0
-}
+func isComplete(out *report.Outcome) bool { return len(out.Cut.Reasons) == 0 }
 
 // result returns the description of the incident in an outcome.
 func (in *Incident) result() *report.Incident {
@@ -125,12 +123,14 @@ func (in *Incident) unsearched(design *registry.Entry, job registry.Job, obstacl
 }
 
 // weakenings returns a gap if the search may have asked less than that of the original module does.
-func (in *Incident) weakenings(sys *transition.System, out *report.Outcome) judge.Omissions {
+func (in *Incident) weakenings(sys *transition.System, job registry.Job, out *report.Outcome) judge.Omissions {
 	switch edits := sys.Source.Edits([]string{in.original}, slices.Concat(in.Properties, in.table.module.History)); {
 	case len(edits.Redefined) > 0:
 		return judge.Omissions{gap("%s differs from the original, so the result may not be about the same guarantee", edits.Redefined[0].Name)}
 	case out.Cut.Constraint > 0:
 		return judge.Omissions{gap("a constraint of the configuration excludes some runs")}
+	case len(job.Without) > 0:
+		return judge.Omissions{gap("the spec disables %s, which excludes some runs", job.Without[0])}
 	case out.Module.View != "":
 		return judge.Omissions{gap("the VIEW of the configuration may hide some runs")}
 	case out.Module.Seed != nil:
@@ -247,13 +247,7 @@ func (m *originalModule) fails(ctx context.Context, changes map[string]string) b
 	if m.err = err; err != nil {
 		return false
 	}
-	sys := module.System()
-	for _, action := range m.job.Without { // The design may lack an action only because the spec disables it.
-		if reduced, err := sys.Without(action); err == nil {
-			sys = reduced
-		}
-	}
-	sys = sys.ForWorker().Labelled()
+	sys := module.System().ForWorker().Labelled()
 	sys.StopWith(ctx)
 	search := timing.Search{Schedule: &m.Schedule, MaxStates: m.job.TimingStates(), StopAtFirst: true}
 	for _, name := range m.Properties {

@@ -1,65 +1,56 @@
 package incident
 
-// This file has the further searches that only an edited module needs before it gets credit for an incident.
+// This file has the further searches that a module needs before it gets credit for an incident.
 
 import (
 	"cmp"
 	"context"
-	"fmt"
-	"regexp"
+	"reflect"
 	"slices"
 	"strconv"
-
-	"gonum.org/v1/gonum/stat/combin"
+	"strings"
 
 	"mc/internal/check/registry"
 	"mc/internal/check/timing"
-	"mc/internal/report"
 	"mc/internal/report/judge"
+	"mc/model"
 	"mc/model/transition"
 )
 
-// searchRenamed returns the first search that does not pass once the followers have exchanged their names, or nil.
+// dependsOnNames returns a gap unless a design also passes if any two followers exchange their events.
 // The Go model treats its brokers alike, but a design may prefer one, so that a fault misses its new leader.
-func (in *Incident) searchRenamed(ctx context.Context, design *registry.Entry, job registry.Job) (*report.Outcome, error) {
-	for _, schedule := range in.renamings() {
-		job.Schedule = schedule
-		if out, err := in.search(ctx, design, job); err != nil || !passes(out) {
-			return out, err
+func (in *Incident) dependsOnNames(ctx context.Context, design *registry.Entry, job registry.Job) (judge.Omissions, error) {
+	for first := 2; first <= in.brokers; first++ { // The first broker leads.
+		for second := first + 1; second <= in.brokers; second++ {
+			a, b := "b"+strconv.Itoa(first), "b"+strconv.Itoa(second)
+			if job.Schedule = in.exchanged(a, b); reflect.DeepEqual(job.Schedule.Events, in.Schedule.Events) {
+				continue
+			}
+			switch out, err := in.search(ctx, design, job); {
+			case err != nil:
+				return nil, err
+			case out.Verdict == model.Violated:
+				return judge.Omissions{gap("the module fails if %s and %s exchange their events, so the result depends on the names of the brokers", a, b)}, nil
+			case !isComplete(out):
+				return judge.Omissions{gap("a limit stopped the search in which %s and %s exchange their events", a, b)}, nil
+			}
 		}
 	}
 	return nil, nil
 }
 
-var brokerName = regexp.MustCompile(`\bb\d\b`)
-
-// renamings returns the other schedules that result from a permutation of the followers. The first broker leads.
-func (in *Incident) renamings() (schedules []*timing.Schedule) {
-	followers := in.brokers - 1
-	if followers < 2 {
-		return nil
-	}
-	seen := []string{fmt.Sprint(in.Schedule.Events)}
-	for _, order := range combin.Permutations(followers, followers) {
-		rename := func(name string) string {
-			if n, _ := strconv.Atoi(name[1:]); n > 1 {
-				return "b" + strconv.Itoa(order[n-2]+2)
-			}
-			return name
-		}
-		renamed := in.Schedule
-		renamed.Events = slices.Clone(renamed.Events)
-		for i, e := range renamed.Events {
-			renamed.Events[i].Args = make([]string, len(e.Args))
-			for j, arg := range e.Args {
-				renamed.Events[i].Args[j] = brokerName.ReplaceAllStringFunc(arg, rename)
-			}
-		}
-		if key := fmt.Sprint(renamed.Events); !slices.Contains(seen, key) {
-			seen, schedules = append(seen, key), append(schedules, &renamed)
+// exchanged returns the schedule in which two brokers have each other's events.
+func (in *Incident) exchanged(a, b string) *timing.Schedule {
+	exchange := strings.NewReplacer(a, b, b, a)
+	s := in.Schedule
+	s.Events = slices.Clone(s.Events)
+	for i, e := range s.Events {
+		s.Events[i].Args = slices.Clone(e.Args)
+		for j, arg := range e.Args {
+			s.Events[i].Args[j] = exchange.Replace(arg)
 		}
 	}
-	return schedules
+	return &s
 }
 
 // forgetsCommits returns a gap if a step removes a record from the history of commits, which the guarantee then no longer protects.
@@ -72,7 +63,7 @@ func (in *Incident) forgetsCommits(ctx context.Context, sys *transition.System, 
 	forgets := false
 	var failure error
 	search := timing.Search{Schedule: &in.Schedule, MaxStates: job.TimingStates()}
-	search.Observe = func(before, after transition.Ptr) {
+	search.Observe = func(before, after transition.Ptr, _ bool) {
 		value, err := keeps.Value(before, after)
 		forgets, failure = forgets || err == nil && value != "TRUE", cmp.Or(failure, err)
 	}

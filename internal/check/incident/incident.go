@@ -181,7 +181,9 @@ func (in *Incident) addSizes(catalog *modes.Catalog, values map[string]string) {
 	for _, p := range in.table.module.Parameters {
 		n, _ := strconv.Atoi(values[catalog.ConstantFor(p.Name)]) // The model has accepted the value.
 		in.Set[p.Constant] = p.Text(n)
-		in.brokers = max(in.brokers, len(brokerName.FindAllString(p.Text(n), -1)))
+		if p.Member != "" { // Only the brokers are a set.
+			in.brokers = n
+		}
 	}
 	for bound, actions := range in.table.Bounds {
 		n := 0

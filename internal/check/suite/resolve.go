@@ -170,6 +170,9 @@ func (r *resolver) script(entry *registry.Entry) {
 	if r.spec.Limits != (specfile.Limits{}) && !r.spec.AnyTiming {
 		r.warn("limits", "limits have no effect on a script")
 	}
+	if checksNothing := r.spec.Check != nil && len(r.spec.Check) == 0; checksNothing && r.spec.AnyTiming {
+		r.complain("check", "a search of every timing needs a property; remove check: none to check the guarantees")
+	}
 	r.renameCommands(entry)
 	r.steps(entry.CheckScript(*r.spec.Script()))
 	if !r.keepsBounds {

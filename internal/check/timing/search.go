@@ -28,8 +28,8 @@ type Search struct {
 
 	// Watched has the bounds that the search reports if they block a step; see [Result.Blocked].
 	Watched model.Budgets
-	// Observe receives the step to each new state.
-	Observe func(before, after transition.Ptr)
+	// Observe receives each step, and whether its state is new.
+	Observe func(before, after transition.Ptr, isNew bool)
 	// Judge receives each state before the search expands it, with the length of its prefix.
 	// If it excludes a state, it must also exclude that state at every longer prefix.
 	Judge func(used int, s transition.Ptr) (Decision, error)
@@ -261,8 +261,8 @@ func (x *searcher) visit(from origin, used int, s transition.Ptr, isWithin bool)
 	} else {
 		x.Excluded++
 	}
-	if isNew && x.Observe != nil && from.state >= 0 {
-		x.Observe(x.current, s)
+	if x.Observe != nil && from.state >= 0 {
+		x.Observe(x.current, s, isNew)
 	}
 	for i, p := range x.Properties {
 		finding := &x.Findings[i]

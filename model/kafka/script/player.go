@@ -51,6 +51,7 @@ type Player struct {
 	seen  bool
 
 	rejected []schedule.Request
+	idleStep int // the last step that found nothing to write to disk
 
 	// What became of the last command.
 	outcome outcome
@@ -145,6 +146,7 @@ func playWith(m *model.Model[kafka.State], v model.Values, sc schedule.Script, i
 func (x *Player) play(step schedule.Step) *schedule.Failure {
 	f := &schedule.Failure{Step: x.Step, Command: step.Command.String(), HasNoEvent: x.hasNoEvent(step.Command)}
 	if f.Reason = x.carryOut(step); f.Reason != "" {
+		f.HasNoEvent = f.HasNoEvent || x.idleStep == x.Step
 		return f
 	}
 	for _, w := range step.Expect {

@@ -42,6 +42,25 @@ func each(rule string, may func(*Player, uint8) error) func(*Player, args) error
 	}
 }
 
+// writeToDisk returns the command for a flush or a checkpoint. If a running broker has nothing
+// to write, the command fails, but it remains a request, which can succeed with another timing.
+func writeToDisk(rule string) func(*Player, args) error {
+	return func(x *Player, a args) error {
+		before := len(x.Taken)
+		failure := each(rule, running)(x, a)
+		list, err := x.brokers(a, whose(a))
+		isStopped := func(b uint8) bool { return running(x, b) != nil }
+		if failure == nil || err != nil || slices.ContainsFunc(list, isStopped) {
+			return failure
+		}
+		for _, b := range list[min(len(x.Taken)-before, len(list)):] {
+			x.reject(rule, b)
+		}
+		x.idleStep = x.Step
+		return failure
+	}
+}
+
 // whose is the key under which a command names its brokers.
 func whose(a args) string {
 	for _, key := range []string{"follower", "leader", "remove"} {
