@@ -241,6 +241,7 @@ func TestNondeterminismNamesItsStep(t *testing.T) {
 }
 
 func TestMessagesMayDifferBetweenRuns(t *testing.T) {
+	testtier.Long(t)
 	clock := 0
 	config := wrapper{handle: func(w *wrapper, event replicatest.Event) {
 		if e, ok := event.(replicatest.Request); ok && w.env.ID != replicatest.Controller {

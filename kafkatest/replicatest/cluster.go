@@ -19,6 +19,7 @@ type world struct {
 	stops, powerFailures  uint8 // A stop is a crash or a power failure.
 	minISR, minISRChanges uint8
 	violated              property
+	Padding               [2]uint8 // The engine compares worlds byte by byte.
 }
 
 // link has the calls of one broker that are in flight. Each field is a queue in store.queues.
@@ -68,19 +69,23 @@ func (c *cluster) newLiveNodes() *liveNodes {
 
 func (c *cluster) view(w *world, id ID) *view { return &c.views[w.nodes[id]] }
 
-// start returns the initial world, with new nodes.
-func (c *cluster) start() (w world) {
+// start returns the initial world, with new nodes. The fault applies to the calls of Config.New and of the first metadata.
+func (c *cluster) start(fault callFault) (w world) {
 	w.minISR = uint8(c.minISR)
+	c.fault, c.called = fault, 0
 	c.send(&w, Controller, input{})
+	var calls []call
 	for _, b := range c.brokers {
-		c.boot(&w, b, input{}, NoLeader)
+		calls = append(calls, c.send(&w, b, input{}).calls...)
 	}
+	c.boot(&w, calls, NoLeader) // Every receiver now exists.
 	if w.metadata == 0 && w.violated == noViolation {
 		stop("the controller publishes no metadata; call Env.Publish in Config.New")
 	}
 	for _, b := range c.brokers {
 		c.perform(&w, step{op: opLearn, broker: b})
 	}
+	c.fault = callFault{}
 	c.checkState(&w)
 	return w
 }
@@ -211,7 +216,7 @@ func (c *cluster) perform(w *world, s step) {
 		w.down &^= only(b)
 		w.expired &^= only(b)
 		w.behind |= only(b)
-		c.boot(w, b, input{kind: restartEvent}, ID(s.arg))
+		c.boot(w, c.send(w, b, input{kind: restartEvent}).calls, ID(s.arg))
 	}
 }
 
@@ -232,7 +237,7 @@ func (c *cluster) send(w *world, id ID, in input) *outcome {
 	w.acked |= o.acked
 	w.owed &^= o.acked
 	if id == Controller {
-		c.notePartition(w, &c.views[before], &c.views[o.state])
+		c.notePartition(w, in, &c.views[before], &c.views[o.state])
 	}
 	if o.published != 0 && o.published != w.metadata {
 		w.metadata, w.behind = o.published, c.all
@@ -250,9 +255,9 @@ func (c *cluster) deliver(w *world, id ID, in input) *outcome {
 	return o
 }
 
-// boot starts a broker. Its calls to the controller are answered at once, so it is registered before it acts.
-func (c *cluster) boot(w *world, b ID, in input, preferred ID) {
-	for _, next := range c.send(w, b, in).calls {
+// boot routes the calls of brokers that start. The controller answers at once, so a broker is registered before it acts.
+func (c *cluster) boot(w *world, calls []call, preferred ID) {
+	for _, next := range calls {
 		if next.to != Controller {
 			c.route(w, next)
 		} else if next = c.request(w, next, preferred); next.response != 0 {

@@ -53,17 +53,27 @@ type run struct {
 }
 
 // newRun starts a run, and ends the cluster's previous one.
-func (c *cluster) newRun() *run {
+func (c *cluster) newRun() *run { return c.newRunWith(callFault{}) }
+
+// newRunWith starts a run with a fault in its first calls. The run begins with opStart if the fault has an effect.
+func (c *cluster) newRunWith(fault callFault) *run {
 	j := &journal{entries: make([]entry, 0, walkLength)}
 	c.journal = j
-	j.start = c.start()
+	j.start = c.start(fault)
 	j.consumed = len(j.inputs)
+	if fault = fault.within(c.called); fault.to != 0 {
+		j.addStep(step{op: opStart, fault: fault}, &j.start)
+	}
 	return &run{c, j, j.start}
 }
 
 // play runs the enabled steps of a schedule, up to the first violation or recovery check.
 func (c *cluster) play(steps []step) *run {
-	r := c.newRun()
+	var fault callFault
+	if len(steps) > 0 && steps[0].op == opStart && !c.config.NoLateFetches {
+		fault = steps[0].fault
+	}
+	r := c.newRunWith(fault)
 	for _, s := range steps {
 		if s.op.isRecovery() {
 			c.settle(&r.world, s, nil)

@@ -31,6 +31,12 @@ func TestMinISRChangesOnlyOnRequest(t *testing.T) {
 	fails(t, config, "the controller panics", "MC_STEPS='min-isr 1; min-isr to=2'")
 }
 
+func TestMinISRChangeMustBePublished(t *testing.T) {
+	config := on(func(*wrapper, replicatest.SetMinISR) {}).config()
+	config.MinISRChanges, config.Skip = 1, []string{"commits-without-lagging"}
+	fails(t, config, "no change of min ISR has changed the metadata")
+}
+
 func TestMinISRChangeExcludesPowerFailure(t *testing.T) {
 	config := small(rlog.Design{})
 	config.MinISRChanges = 1

@@ -104,6 +104,48 @@ func TestWalksLoseCalls(t *testing.T) {
 	passes(t, config)
 }
 
+// introducer is a broker that greets b3 once when it starts. The broker b3 ignores Fetch events until it has a greeting.
+type introducer struct {
+	replicatest.Node
+	waits bool
+}
+
+func (n *introducer) Handle(event replicatest.Event) {
+	if e, ok := event.(replicatest.Request); ok && e.Message == (greeting{}) {
+		n.waits = false
+	} else if !n.waits || event != (replicatest.Fetch{}) {
+		n.Node.Handle(event)
+	}
+}
+
+func TestFirstCallsHaveFaults(t *testing.T) {
+	testtier.Long(t)
+	config := replicatest.Config{Bounds: replicatest.Bounds{Faults: 1}, New: func(env *replicatest.Env) replicatest.Node {
+		if env.ID == 1 {
+			env.Call(3, greeting{})
+		}
+		return &introducer{Node: rlog.Design{}.New(env), waits: env.ID == 3}
+	}}
+	if steps := replicatest.Search(config); !slices.Equal(steps, []string{"start loses=b3", "quiesce"}) {
+		t.Errorf("the search finds %q", steps)
+	}
+	fails(t, config, "comes from a random walk", "MC_STEPS='min-isr 2; start loses=b3; settle")
+	for steps, stalls := range map[string]bool{
+		"settle":                          false,
+		"start loses=b3; settle":          true,
+		"start loses=b2; settle":          false,
+		"start delays=b3; settle":         false,
+		"tick b1; start loses=b3; settle": false,
+	} {
+		t.Setenv("MC_STEPS", steps)
+		t.Chdir(t.TempDir())
+		expect(t, checkHere(t, config), stalls)
+	}
+	config.NoLateFetches = true
+	t.Setenv("MC_STEPS", "start loses=b3; settle")
+	passes(t, config, "Not possible: start loses=b3")
+}
+
 // notifier is a leader that tells b2 of each write. The broker b2 panics if a record overtakes its notice.
 type notifier struct {
 	replicatest.Node

@@ -39,7 +39,7 @@ func (s schedule) lines() []string {
 
 var stepsByText = sync.OnceValue(func() map[string]step {
 	all := firstBrokers(maxBrokers)
-	steps := allSteps(all, math.MaxUint8)
+	steps := append(allSteps(all, math.MaxUint8), step{op: opStart})
 	for _, held := range all.subsets() {
 		steps = append(steps, step{op: opSettle, arg: uint8(held)}, step{op: opQuiesce, arg: uint8(held)})
 	}

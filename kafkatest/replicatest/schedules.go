@@ -60,7 +60,11 @@ var ownSchedules = []struct{ name, steps string }{
 	{"shrink-by-response", "min-isr 1; " + writeAndShrink + "answer b1; quiesce hold=b2,b3"},
 	{"shrink-by-metadata", "min-isr 1; " + writeAndShrink + "learn b1; quiesce hold=b2,b3"},
 
-	// The only ISR member restarts after a commit, and no follower fetches.
+	// The controller removes fenced followers while a write waits for them.
+	{"shrink-by-expiry", "produce b1; replicate b2; replicate b2; expire b3; learn b1; quiesce hold=b3"},
+	{"last-followers-expire", "min-isr 1; produce b1; expire b2; expire b3; learn b1; quiesce hold=b2,b3"},
+
+	// The only ISR member restarts after a commit, and no follower fetches. The crash needs 1 as the first of Config.MinISR.
 	{"only-member-restarts", "min-isr 1; " + writeAndShrink + "answer b1; learn b1; kill b1; quiesce hold=b2,b3"},
 
 	// The controller puts b2 in the ELR under a raised min ISR, while the leader still commits under the old one.

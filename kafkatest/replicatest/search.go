@@ -3,6 +3,7 @@ package replicatest
 import (
 	"context"
 	"hash/maphash"
+	"slices"
 
 	"mc/explorer"
 	"mc/model"
@@ -43,9 +44,10 @@ type search struct {
 	*cluster
 	bounds    Bounds
 	maxStates int
-	steps     []step // in the order of their ops
-	next      world  // a buffer for expand
-	recovered world  // a buffer for failsToRecover
+	steps     []step  // in the order of their ops
+	starts    []entry // the initial worlds
+	next      world   // a buffer for expand
+	recovered world   // a buffer for failsToRecover
 
 	seed       maphash.Seed
 	recovering map[uint64]struct{} // the hashes of the worlds that are known to recover
@@ -89,15 +91,34 @@ func (s *search) run(bounds Bounds, maxStates int) (failure []step, result searc
 }
 
 func (s *search) model() *model.Model[world] {
-	start := s.start()
-	start.outsiders = outsiders{}
+	s.starts = nil
+	s.addStart(callFault{})
+	if s.bounds.Faults > 0 && !s.config.NoLateFetches {
+		for _, fault := range callFaults(s.called) {
+			s.addStart(fault)
+		}
+	}
+	addStarts := func(add func(world)) {
+		for _, start := range s.starts {
+			add(start.after)
+		}
+	}
 	return &model.Model[world]{
 		Name:       "replicatest",
-		Init:       func(add func(world)) { add(start) },
+		Init:       addStarts,
 		Rules:      []model.Rule[world]{{Name: "Step", Params: []model.Param{{Name: "op"}, {Name: "broker"}, {Name: "arg"}, {Name: "fault"}}, Expand: s.expand}},
 		Within:     s.hasShortQueues,
 		Properties: []model.Property[world]{{Name: "guarantees", Kind: model.Always, State: s.check}},
 	}
+}
+
+func (s *search) addStart(fault callFault) {
+	w, first := s.start(fault), step{op: opStart, fault: fault}
+	w.outsiders = outsiders{}
+	if fault.to != 0 {
+		w.faults++
+	}
+	s.starts = append(s.starts, entry{step: first, after: w})
 }
 
 // interrupt ends the search if the deferring function has stopped the check, or the table is too large.
@@ -257,7 +278,11 @@ func (s *search) failsToRecover(w *world, held brokerSet) (recovery step, fails 
 }
 
 func (s *search) scheduleOf(path *model.Path[world]) []step {
+	start := slices.IndexFunc(s.starts, func(e entry) bool { return e.after == path.Start })
 	steps := []step{}
+	if start > 0 {
+		steps = append(steps, s.starts[start].step)
+	}
 	for _, taken := range path.Steps {
 		args := taken.Action.Args
 		steps = append(steps, step{op(args[0]), ID(args[1]), args[2], unpackFault(args[3])})

@@ -39,6 +39,8 @@ const (
 	// These steps end a run with a recovery check.
 	opSettle
 	opQuiesce
+
+	opStart // has the callFault of cluster.start, so it can only be the first step
 )
 
 // opNames are the commands of Kafka's scripts, where those have the step.
@@ -49,6 +51,7 @@ var opNames = [...]string{
 	opElect: "elect", opFetch: "fetch", opDelayFetch: "delay-fetch", opLoseRequest: "lose-request",
 	opLoseAnswer: "lose-answer", opKill: "kill", opPowerFailure: "power-failure", opSettle: "settle",
 	opDeliverCall: "deliver-call", opLoseResponse: "lose-response", opSetMinISR: "min-isr", opQuiesce: "quiesce",
+	opStart: "start",
 }
 
 func (o op) isFault() bool { return o >= opExpire }
@@ -110,7 +113,7 @@ func (s step) String() string {
 	}
 	name, brokers := opNames[s.op], strings.Join(brokerSet(s.arg).names(), ",")
 	switch {
-	case s.op.isRecovery() && s.arg == 0:
+	case s.op.isRecovery() && s.arg == 0, s.op == opStart:
 		return name
 	case s.op.isRecovery():
 		return name + " hold=" + brokers

@@ -10,7 +10,7 @@ import (
 
 // coverage notes the effects that some run has had. Without them, a pass would say little.
 type coverage struct {
-	commits, reads, elects, losesRecords bool
+	commits, reads, elects, losesRecords, publishesMinISR bool
 }
 
 func (v *coverage) add(r *run) {
@@ -18,14 +18,14 @@ func (v *coverage) add(r *run) {
 	v.reads = v.reads || r.world.consumed != 0
 	first := r.cluster.view(&r.journal.start, Controller).leader
 	v.elects = v.elects || r.view(Controller).leader != first && r.view(Controller).leader != NoLeader
-	if v.losesRecords || r.world.powerFailures == 0 {
-		return
-	}
 	var exposed [maxBrokers + 1]ref // the log of each broker before a power failure that does not keep all of it
-	for i, e := range r.entries {
+	for i := range r.entries {
+		e := &r.entries[i]
 		switch before := r.cluster.view(r.worldAfter(i), e.broker); {
 		case e.op == opPowerFailure && int(e.arg) < before.leo:
 			exposed[e.broker] = before.log
+		case e.op == opSetMinISR:
+			v.publishesMinISR = v.publishesMinISR || e.after.metadata != r.worldAfter(i).metadata
 		case e.op == opRestart:
 			v.losesRecords = v.losesRecords || !r.logs.isPrefix(exposed[e.broker], r.cluster.view(&e.after, e.broker).log)
 			exposed[e.broker] = 0
@@ -45,6 +45,8 @@ func (v *coverage) require(c *cluster) {
 	case !v.losesRecords && c.config.PowerFailures > 0 && !c.config.FlushesEveryWrite:
 		stop("no power failure has lost a record. Truncate the log to Crash.Keep entries after a power failure, " +
 			"or set Config.FlushesEveryWrite if the code flushes every write")
+	case !v.publishesMinISR && c.config.MinISRChanges > 0:
+		stop("no change of min ISR has changed the metadata. Let the controller handle SetMinISR events, and publish the value with Env.Publish")
 	}
 }
 

@@ -3,9 +3,9 @@ package replicatest
 // This file checks the property commitsWithoutWrite.
 //
 // Kafka's leader recomputes its high watermark after a write, a fetch with a new offset, and a change of the
-// partition's leader or ISR. It also waits for a follower outside the ISR that is about to join, and it does not
+// partition's leader or ISR. It also waits for an unfenced follower outside the ISR that is about to join, and it does not
 // recompute when that follower's time is over or the controller rejects it (Partition.maybeIncrementLeaderHW).
-// The property therefore applies only if the leader had no such follower at the last change.
+// The property therefore applies only if the leader had no such follower whenever it has recomputed since the last change.
 // Kafka does not recompute after a change of min ISR either, so the property then needs a full ISR.
 
 // outsiders tracks whether the leader can be waiting for a follower outside the ISR. The zero value says that it can.
@@ -13,37 +13,61 @@ type outsiders struct {
 	// absent has the followers that have called no broker since a Lag event named them,
 	// or since the leader epoch began without them.
 	absent brokerSet
-	// areIgnored says that all followers outside the ISR have been absent since the last change of the leader or the ISR.
+	// fenced has the followers that have had no session and called no broker since an Expire event removed them from the ISR.
+	fenced brokerSet
+	// areIgnored says that all followers outside the ISR were absent or fenced at the last change of the leader or the ISR,
+	// and at each later event on which the leader recomputes its high watermark.
 	areIgnored bool
+	// awaitsMetadata says that the leader has got no metadata since that change.
+	awaitsMetadata bool
 }
+
+func (o *outsiders) includes(followers brokerSet) bool { return followers&^o.absent&^o.fenced == 0 }
 
 // noteInput updates the records that the leader must acknowledge, and the followers that it can be waiting for.
 // The node has not yet got the input.
 func (c *cluster) noteInput(w *world, id ID, in input) {
-	controller := c.view(w, Controller)
+	o, controller := &w.outsiders, c.view(w, Controller)
+	o.fenced &= w.expired
+	if id == Controller {
+		return
+	}
+	if in.kind == requestEvent {
+		o.absent &^= only(in.peer)
+		o.fenced &^= only(in.peer)
+		o.areIgnored = o.areIgnored && controller.isr.has(in.peer)
+	}
+	if id != controller.leader {
+		return
+	}
+	isNewMetadata := in.kind == metadataEvent && o.awaitsMetadata
+	if isNewMetadata || in.kind == produceEvent || in.kind == requestEvent || in.kind == responseEvent {
+		o.areIgnored = o.areIgnored && o.includes(c.all&^controller.isr)
+	}
 	switch {
-	case id == Controller:
-	case in.kind == requestEvent:
-		w.outsiders.absent &^= only(in.peer)
-		w.outsiders.areIgnored = w.outsiders.areIgnored && controller.isr.has(in.peer)
-	case id != controller.leader:
+	case isNewMetadata:
+		o.awaitsMetadata = false
 	case in.kind == crashEvent || in.kind == powerFailureEvent:
 		w.owed = 0 // The producers have lost their connections.
 	case in.kind == lagEvent && id == c.currentLeader(w):
-		w.outsiders.absent |= brokerSet(in.n)
+		o.absent |= brokerSet(in.n)
 	case in.kind == produceEvent && !w.behind.has(id) && w.isEnough(controller.isr):
 		w.owed |= 1 << in.n
 	}
 }
 
-// notePartition does the same after an event of the controller.
-func (c *cluster) notePartition(w *world, before, after *view) {
+// notePartition does the same after an input of the controller.
+func (c *cluster) notePartition(w *world, in input, before, after *view) {
+	o := &w.outsiders
+	if in.kind == expireEvent {
+		o.fenced |= only(in.peer) & before.isr &^ after.isr
+	}
 	isNewEpoch := before.leader != after.leader || before.epoch != after.epoch
 	if isNewEpoch {
-		w.outsiders.absent = c.all &^ after.isr
+		o.absent = c.all &^ after.isr
 	}
 	if isNewEpoch || before.isr != after.isr {
-		w.outsiders.areIgnored = c.all&^after.isr&^w.outsiders.absent == 0
+		o.areIgnored, o.awaitsMetadata = o.includes(c.all&^after.isr), true
 	}
 	if isNewEpoch || !w.isEnough(after.isr) {
 		w.owed = 0 // The leader may respond with an error, such as NOT_ENOUGH_REPLICAS_AFTER_APPEND.

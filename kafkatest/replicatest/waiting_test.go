@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"mc/internal/test/testtier"
+	"mc/kafkatest/replicatest"
 	"mc/kafkatest/replicatest/internal/rlog"
 )
 
@@ -26,10 +27,37 @@ func TestStallUntilNextWriteIsCaught(t *testing.T) {
 	}
 }
 
+func TestLeaderMustNotWaitForFencedFollower(t *testing.T) {
+	testtier.Long(t)
+	for _, steps := range []string{
+		"min-isr 1; produce b1; expire b2; expire b3; learn b1; quiesce hold=b2,b3",
+		"min-isr 2; produce b1; replicate b2; replicate b2; expire b3; learn b1; quiesce hold=b3",
+	} {
+		t.Setenv("MC_STEPS", steps)
+		fails(t, small(rlog.Design{WaitsForOutsiders: true, Bug: rlog.NoCommitOnFencing}), "(commits-without-new-write)")
+		passes(t, small(rlog.Design{WaitsForOutsiders: true}))
+	}
+	t.Setenv("MC_STEPS", "")
+	fails(t, small(rlog.Design{Bug: rlog.NoCommitOnFencing}), "the built-in schedule last-followers-expire")
+}
+
+// A design may buffer records in memory, and rely on a second replica. It then survives a crash only with min ISR 2.
+func TestCrashWithMinISROneNeedsAClaim(t *testing.T) {
+	testtier.Long(t)
+	config := on(func(w *wrapper, _ replicatest.Crash) { w.node.Handle(replicatest.Crash{PowerFailure: true}) }).config()
+	config.Crashes, config.PowerFailures = 1, 0
+	passes(t, config)
+	config.MinISR = []int{1}
+	fails(t, config, "kill b")
+}
+
 // Kafka leaves r1 waiting after each of these runs.
 func TestLeaderMayWaitForJoiningFollower(t *testing.T) {
 	for name, steps := range map[string]string{
-		"recent member": "expire b3; reconnect b3; learn b1; produce b1; replicate b2; replicate b2",
+		"recent member":                "expire b3; reconnect b3; learn b1; produce b1; replicate b2; replicate b2",
+		"unfenced before a fetch":      "produce b1; expire b3; learn b1; reconnect b3; learn b1; replicate b2; replicate b2",
+		"unfenced before the metadata": "produce b1; replicate b2; replicate b2; expire b3; reconnect b3; learn b1",
+		"fenced again":                 "produce b1; expire b3; reconnect b3; learn b1; expire b3; replicate b2; replicate b2",
 		"rejected expansion": "shrink b3 leader=b1; alter-partition b1; learn b1; replicate b3; " +
 			"produce b1; replicate b2; replicate b2; expire b3; alter-partition b1; answer b1; answer b1",
 	} {

@@ -42,7 +42,7 @@ func newWalker(c *cluster) *walker {
 
 // walk takes one walk on new nodes. Two thirds of the walks end with a recovery check.
 func (k *walker) walk() *run {
-	r := k.newRun()
+	r := k.newRunWith(k.drawCallFault()) // It has the fault rate of the previous walk.
 	k.chooseActive(r)
 	varies := k.random.IntN(4) != 0
 	for i := 0; i < walkLength && !r.fails(); i++ {

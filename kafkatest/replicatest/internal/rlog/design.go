@@ -68,6 +68,7 @@ const (
 const (
 	NoCommitOnResponse Bug = "the leader does not recompute its high watermark after the controller's response"
 	NoCommitOnMetadata Bug = "the leader does not recompute its high watermark after a metadata update within its epoch"
+	NoCommitOnFencing  Bug = "the leader does not recompute its high watermark when the controller removes a fenced follower"
 	// NoCommitOnElection needs Design.PeriodicCheckpoint.
 	NoCommitOnElection Bug = "a new leader does not recompute its high watermark"
 )
