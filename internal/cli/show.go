@@ -23,7 +23,7 @@ import (
 type showCommand struct {
 	Trace  string `arg:"" help:"A trace file written by mc check -o, or a spec that produces a counterexample. Use - to read the trace from standard input."`
 	Format string `placeholder:"FORMAT" help:"Output format: ${formats}. The format \"script\" is a YAML file that replays the same steps. The format \"itf\" is JSON for test drivers and libraries such as itf-py. The format \"sequence\" is a Mermaid sequence diagram. The format \"cluster\" lists operations that reproduce the trace on a real cluster. By default, the extension of the -o file selects the format; without -o, the format is text."`
-	Output string `short:"o" placeholder:"PATH" help:"Write to this file instead of standard output. A directory, such as deck/, receives an SVG slide for each row of the comparison, or else for each step."`
+	Output string `short:"o" placeholder:"PATH" help:"Write to this file instead of standard output. A directory, such as deck/, receives a deck of SVG slides with the question, the steps, the fix and the conclusion."`
 
 	Minimize bool `help:"Search for a simpler counterexample: one that violates the same property with fewer steps, brokers or faults." generic:"Search for a counterexample to the same property with fewer steps, nodes and faults."`
 	Alone    bool `help:"Leave the comparison with the fixed protocol out of the HTML report. By default, the report also shows how the same steps play out once the bug is fixed."`
@@ -115,11 +115,17 @@ func (c *showCommand) render(ctx context.Context, env *environment, format rende
 		if o.Comparison, err = replay.Compare(ctx, loader, f, c.Trace, c.As, false); err != nil {
 			return exit.Trace(c.Trace, err)
 		}
-		if format.Name != "text" {
-			replay.OmitOtherFix(ctx, loader, f, o.Comparison)
-		}
 	} else if format.Compares && !c.Alone {
 		o.Comparison = replay.WithFix(ctx, loader, f)
+	}
+	if format.Compares || isDirectory(c.Output) {
+		o.Background = replay.Background(loader, f)
+	}
+	if isDirectory(c.Output) {
+		replay.AddFix(ctx, loader, f, o.Comparison, c.As, &o.Background)
+	}
+	if c.compares() && format.Name != "text" {
+		replay.OmitOtherFix(ctx, loader, f, o.Comparison)
 	}
 	if err := c.selectSteps(f, &o); err != nil {
 		return err

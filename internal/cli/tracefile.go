@@ -81,7 +81,7 @@ func (o traceOutput) saveReport(ctx context.Context, env *environment, l *load.L
 		return err
 	}
 	if format.Compares {
-		options.Comparison = replay.WithFix(ctx, l, f)
+		options.Comparison, options.Background = replay.WithFix(ctx, l, f), replay.Background(l, f)
 	}
 	if script := r.Outcome.Script; script != nil && script.Outline != nil && f.Source == nil {
 		options.Outline = script.Outline.Steps
@@ -112,7 +112,7 @@ func (o traceOutput) saveFailure(ctx context.Context, l *load.Loader, name strin
 	for _, file := range paths {
 		format, options := formatOf(file), renderOptions(suggest.Command("replay", trace))
 		if format.Compares {
-			options.Comparison = replay.WithFix(ctx, l, f)
+			options.Comparison, options.Background = replay.WithFix(ctx, l, f), replay.Background(l, f)
 		}
 		if err := files.Write(file, traceWriter(file, f, "", format.Name, options)); err != nil {
 			return "", exit.IO(err)

@@ -4,6 +4,7 @@ package render
 
 import (
 	"io"
+	"slices"
 
 	"mc/traces"
 	"mc/traces/explanation"
@@ -13,10 +14,20 @@ import (
 // Slide writes one 16:9 SVG image.
 type Slide func(io.Writer) error
 
-// Deck returns a slide for each row of the table of o.Comparison. Without a comparison, it returns
-// a slide for the initial state and for each step. If o.Steps is set, it omits the slides outside that range.
-// Otherwise the steps of each command in o.Outline share a slide.
-func Deck(f *traces.File, o Options) (slides []Slide) {
+// Deck returns a talk about a trace: its question, a key, the steps, the fix and the conclusion.
+// If o.Steps is set, it returns only the slides of those steps.
+func Deck(f *traces.File, o Options) []Slide {
+	steps := stepSlides(f, o)
+	if o.Steps != nil {
+		return steps
+	}
+	t := newTalk(f, o)
+	return slices.Concat([]Slide{t.title().write, t.writeKey}, steps, t.fixSlides(), []Slide{t.conclusion().write})
+}
+
+// stepSlides returns a slide for each row of the table of o.Comparison. Without a comparison, it returns
+// a slide for the initial state and for each step. Unless o.Steps is set, the steps of each command in o.Outline share a slide.
+func stepSlides(f *traces.File, o Options) (slides []Slide) {
 	add := func(d *drawing, row contrast.Row) {
 		if r := o.Steps; r == nil || row.To >= r.From && row.From <= r.Until {
 			slides = append(slides, func(w io.Writer) error { return newSlide(d, row).write(w) })
@@ -47,6 +58,9 @@ func Deck(f *traces.File, o Options) (slides []Slide) {
 		d.markSteps(runs.File, runs)
 		d.recovers = true
 		for _, row := range newFolding(runs.File, runs, o.Outline).apply(rows) {
+			if row.IsCounted { // A title already has the numbers of the steps.
+				row.Event = explanation.OfTrace(runs.File).Summary(row.From, row.To)
+			}
 			add(d, row)
 		}
 	}

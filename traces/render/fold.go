@@ -53,7 +53,7 @@ func (g folding) row(c column) contrast.Row {
 	row := contrast.Row{Steps: fmt.Sprint(c.from, "-", c.to), From: c.from, To: c.to, Event: g.trace.Summary(c.from, c.to)}
 	if g.runs != nil && slices.ContainsFunc(g.table.Steps[c.from:c.to+1], contrast.Step.Differs) {
 		f, pairs := g.trace.File, g.runs.Pairs
-		row.Event = fmt.Sprint(c.to-c.from+1, " steps")
+		row.Event, row.IsCounted = fmt.Sprint(c.to-c.from+1, " steps"), true
 		row.Outcomes[0] = contrast.NetEffect(g.trace.Notes, f.Frame(c.from-1).View, f.Frame(c.to).View)
 		row.Outcomes[1] = contrast.NetEffect(g.trace.Notes, pairs[c.from-1].Frame.View, pairs[c.to].Frame.View)
 	}

@@ -36,6 +36,7 @@ var pageTemplate = template.Must(template.New("page").Parse(pageHTML))
 // made here: the drawing, the style and the script.
 type page struct {
 	MC, Name, Title, Verdict, Property, Origin, Settings string
+	Subject                                              string // the mode or the release
 	Good                                                 string // "good" if nothing is wrong
 	Refs, Losses, Why, Closed, Summary                   []string
 	Answer                                               []string // of a comparison with another change than the fix
@@ -187,7 +188,7 @@ func renderHTML(w io.Writer, f *traces.File, o Options) error {
 	d.quiet = map[string]string{}
 	p := page{
 		MC: f.MC, Name: f.Spec.Name, Title: tell.Heading(f), Verdict: string(f.Verdict), Property: explanation.PropertyLabel(f),
-		Origin: tell.Source(f) + found(f), Settings: tell.Settings(f),
+		Subject: o.Background.Subject, Origin: tell.Source(f) + found(f), Settings: tell.Settings(f),
 		Refs: wording.Refs(f.Spec.Refs), Losses: tell.Losses(f), Why: tell.Why(f), Closed: tell.Closed(f), Summary: tell.Finding(f), Fair: tell.Evidence(f),
 		WrongLabel: "Go to cause", EndLabel: "Last step", Replay: o.Replay,
 		Ending: d.endingNote(), Last: len(played.Steps), States: f.States(), Width: d.width, Height: d.height, Names: d.names, Data: newPageData(f, o.Comparison, d),

@@ -58,7 +58,18 @@ type Options struct {
 	// Steps, if set, selects the steps that the format svg draws. A single step becomes a 16:9 slide.
 	Steps *stateview.Range
 
+	// Background introduces the trace in a deck and in the format html. Each of its fields may be empty.
+	Background Background
+
 	frame func(i int) *traces.Frame // of the original file, because a rewritten one may lack states
+}
+
+// Background has the facts about a trace that only its model knows.
+type Background struct {
+	Subject   string       // the mode or the release, such as "legacy mode"
+	Guarantee string       // the sentence of the violated property
+	Design    string       // the proposals that the compared mode implements
+	Fix       *traces.Cure // the fix that a deck presents
 }
 
 // Format is one way to write a trace.

@@ -4,6 +4,7 @@ package render
 // after the step, or the results of the step in both runs of a comparison.
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -46,22 +47,58 @@ type slide struct {
 	drawing
 	title, caption string
 	panels         []panel
+	isBare         bool // the lanes have only their logs and their messages
+
+	// logWidth, if not 0, is the width of each log, beside which the text of its lane then stands.
+	logWidth int
 }
+
+// leastNotesWidth is the room that the text beside a log needs.
+const leastNotesWidth = 130
 
 // write draws the slide on the smallest canvas that has room for it.
 func (s *slide) write(w io.Writer) error {
-	logWidth := s.width
+	logWidth, beside := s.width, s.beside
 	if !s.logs {
 		logWidth = 0 // Formulas wrap.
 	}
-	for units := leastSlideUnits; ; units += 1 + units/50 {
-		p, canvas := &pen{}, [2]int{16 * units, 9 * units}
-		s.width = (canvas[0] - (len(s.panels)+1)*slideMargin) / len(s.panels)
-		s.beside = s.beside || s.width >= logWidth+markWidth
-		if s.width >= logWidth && s.draw(p, canvas[0]) <= canvas[1] {
-			return writeSVG(w, s.title, p, [2]int{slideWidth, slideHeight}, canvas)
+	return writeSlide(w, s.title, func(p *pen, width, height int) bool {
+		s.width = (width - (len(s.panels)+1)*slideMargin) / len(s.panels)
+		s.logWidth, s.beside = 0, beside || s.width >= logWidth+markWidth
+		if s.width < logWidth {
+			return false
 		}
+		if s.draw(p, width) <= height {
+			return true
+		}
+		p.Reset()
+		s.logWidth, s.beside = logWidth, beside
+		return s.logs && s.width >= logWidth+leastNotesWidth && s.draw(p, width) <= height
+	})
+}
+
+// narrowed returns the slide with panels of another width.
+func (s *slide) narrowed(width int) *slide {
+	narrow := *s
+	narrow.width = width
+	return &narrow
+}
+
+// notesAt returns the offset of the text of a band from the left of its panel. Text beside a log uses the log's room for arrows.
+func (s *slide) notesAt(b band) int {
+	if s.logWidth == 0 || !b.log {
+		return 0
 	}
+	return s.logWidth - s.strip
+}
+
+// bandLines returns the text of a band in a panel.
+func (s *slide) bandLines(x panel, b band) []tag {
+	narrow := s.narrowed(s.width - s.notesAt(b))
+	if s.isBare {
+		return narrow.sentLines(x, b.name)
+	}
+	return slices.Concat(narrow.stateLines(x, b.name), narrow.sentLines(x, b.name))
 }
 
 // newSlide returns the slide of a row, which shows the state after the row's last step. Each step of d has its own column.
@@ -187,7 +224,7 @@ func (s *slide) otherPanel(c column) panel {
 // draw draws the slide on a canvas of the given width, and returns the height that it needs.
 func (s *slide) draw(p *pen, width int) int {
 	y := 4
-	for _, line := range breakText(s.title, (width-2*slideMargin)/12, 3) {
+	for _, line := range breakText(s.title, (width-2*slideMargin)/headingText.letter, 3) {
 		y += 24
 		p.text("h1", slideMargin, y, line)
 	}
@@ -202,6 +239,9 @@ func (s *slide) draw(p *pen, width int) int {
 		below := paragraph(p, "p nt", x.outcome, 0, height, s.width*7/8) // Bold letters are wider.
 		bottom = max(bottom, y+paragraph(p, "p", x.caption, 0, below, s.width))
 		p.WriteString("</g>\n")
+	}
+	if s.caption != "" && bottom > y+height { // The panels have their own captions.
+		bottom += 8
 	}
 	return paragraph(p, "p", s.caption, slideMargin, bottom, width-2*slideMargin) + slideMargin
 }
@@ -219,32 +259,55 @@ func paragraph(p *pen, class, text string, x, y, width int) int {
 // slideBands lays out the lanes that have any content, at the same height in all panels.
 func (s *slide) slideBands() (bands []band) {
 	y := 22
+	for _, x := range s.panels {
+		y = max(y, 8+textHeight*len(s.headingLines(x)))
+	}
 	for _, name := range s.lanes {
 		b := band{name: name, y: y}
 		for _, x := range s.panels {
 			b.log, b.lines = b.log || x.grid[name] != nil, max(b.lines, s.linesIn(x.grid, name))
-			b.texts = max(b.texts, len(s.stateLines(x, name))+len(s.sentLines(x, name)))
 		}
-		if b.close(false); b.log || b.texts > 0 || len(bands) == 0 {
+		for _, x := range s.panels {
+			b.texts = max(b.texts, len(s.bandLines(x, b)))
+		}
+		if b.close(false); s.notesAt(b) > 0 {
+			b.height = max(b.top+b.lines*lineHeight, b.texts*textHeight) + 5
+		}
+		if b.log || b.texts > 0 || len(bands) == 0 {
 			bands, y = append(bands, b), b.bottom()+3
 		}
 	}
 	return bands
 }
 
+// boldLetter is an upper bound on the average width of the letters in a heading or a tag.
+const boldLetter = 7.6
+
+// headingLines returns the heading of a panel, which leaves room for the whole tag.
+func (s *slide) headingLines(x panel) []string {
+	return whole(x.heading, int(float64(s.width-2*columnMargin)/boldLetter)-term.Width(x.tag.text)-1)
+}
+
 func (s *slide) drawPanel(p *pen, x panel, bands []band) {
-	heading := term.Clip(x.heading, s.chars(12))
-	p.text("ti", columnMargin, 15, heading)
-	p.text(x.tag.class+" en", s.width-columnMargin, 15, term.Clip(x.tag.text, max(s.chars(10.5)-term.Width(heading), 16)))
+	for n, line := range s.headingLines(x) {
+		p.text("ti", columnMargin, 15+n*textHeight, line)
+	}
+	p.text(x.tag.class+" en", s.width-columnMargin, 15, x.tag.text)
 	for _, b := range bands {
 		was, is := view.Lane(x.was, b.name), view.Lane(x.is, b.name)
 		p.rect("band", 3, b.y, s.width-6, b.height, 6)
 		if b.log {
-			s.replica(p, b, was, is, x.grid, -1)
+			s.narrowed(cmp.Or(s.logWidth, s.width)).replica(p, b, was, is, x.grid, -1)
 		} else {
 			p.text("ln", columnMargin, b.y+13, b.name)
 		}
-		s.lines(p, b.textAt(), slices.Concat(s.stateLines(x, b.name), s.sentLines(x, b.name)))
+		top := b.textAt()
+		if s.notesAt(b) > 0 {
+			top = b.y + 13
+		}
+		for n, line := range s.bandLines(x, b) {
+			p.text(line.class, s.notesAt(b)+columnMargin, top+n*textHeight, line.text)
+		}
 	}
 	for n, a := range x.arrows {
 		from := slices.IndexFunc(bands, func(b band) bool { return b.name == a.From })

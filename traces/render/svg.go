@@ -120,6 +120,9 @@ const pictureExtra = `.mc .h1{font-size:19px;font-weight:650}.mc .p{font-size:12
 // writeSVG writes an image of a given size in pixels. The pen has drawn on a canvas, which is scaled to that size.
 func writeSVG(w io.Writer, label string, p *pen, size, canvas [2]int) error {
 	css := pictureCSS + pictureExtra
+	if size == [2]int{slideWidth, slideHeight} {
+		css += slideCSS
+	}
 	_, err := fmt.Fprintf(w, `<svg xmlns="http://www.w3.org/2000/svg" class="mc" `+
 		`width="%d" height="%d" viewBox="0 0 %d %d" role="img" aria-label="%s">
 <style>

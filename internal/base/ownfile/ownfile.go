@@ -35,6 +35,8 @@ var (
 
 	// Sealed is a text that has not been edited since [Seal] returned it.
 	Sealed = &Kind{"an unedited file", maxSealed, isUnedited}
+	// Slide is a result of [SealSlide] that has been neither edited nor renamed.
+	Slide = &Kind{"an unedited slide", maxSealed, isUnedited}
 	// Output is what another output may replace even if it has the name of a source file.
 	Output = &Kind{"an output", maxSealed, anyOf(isUnedited, isPlainTrace, isTest, isReport)}
 )
@@ -116,5 +118,6 @@ func (k Kind) Matches(file string) bool {
 	}
 	defer f.Close()
 	start, err := io.ReadAll(io.LimitReader(f, k.limit))
-	return err == nil && k.matches(start)
+	isCopy := k.name == Slide.name && !bytes.Contains(start, []byte(nameComment(file)))
+	return err == nil && k.matches(start) && !isCopy
 }

@@ -5,6 +5,7 @@ package ownfile
 import (
 	"crypto/sha256"
 	"fmt"
+	"path/filepath"
 	"strings"
 
 	"mc/internal/base/lazyregexp"
@@ -26,6 +27,20 @@ var sealLine = lazyregexp.New(`(?m)^(?:#|/\*|<!--) mc checksum ([0-9a-f]{16})(?:
 // Seal joins two parts of a text with a line that holds their checksum. The head must end in a newline.
 func Seal(head string, c Comment, tail string) string {
 	return head + fmt.Sprintf(string(c), "mc checksum "+checksum(head+tail)) + "\n" + tail
+}
+
+// SealSlide seals an SVG image together with the name of its file, so that a copy counts as the user's.
+func SealSlide(svg, file string) string { return Seal(svg+nameComment(file)+"\n", HTML, "") }
+
+func nameComment(file string) string { return fmt.Sprintf(string(HTML), filepath.Base(file)) }
+
+// IsEditOf reports whether file has been edited since it had the given sealed content.
+func IsEditOf(file string, content []byte) bool {
+	_, want := unseal(content)
+	return Kind{limit: maxSealed, matches: func(edited []byte) bool {
+		text, sum := unseal(edited)
+		return sum == want && sum != checksum(text)
+	}}.Matches(file)
 }
 
 func checksum(text string) string {

@@ -8,6 +8,7 @@ import (
 
 	"mc/internal/base/program"
 	"mc/internal/check/diagnose"
+	"mc/internal/check/load"
 	"mc/internal/check/replay"
 	"mc/traces/render"
 )
@@ -43,6 +44,7 @@ func (e *Engine) save(ctx context.Context, p *place, q Question) (*Saved, error)
 		q.Steps = q.Steps[:len(f.Steps)]
 	}
 	if format.Name == "html" && f.Source == nil {
+		o.Background = replay.Background(e.loader(load.Request{}, func(string) {}), f)
 		if o.Comparison, err = diagnose.ReplayWithFix(ctx, e.suite.Models, p.entry, f); err != nil {
 			return nil, err
 		}

@@ -24,6 +24,8 @@ type Row struct {
 
 	From, To int // the first and the last step; those of a recovery continue the numbers of the trace
 
+	IsCounted bool // Event is only the number of steps
+
 	copies string // the replicas that have the record that the step commits
 	stops  bool
 	quiet  bool // the first run has no effect, and the second has none either or skips the step
@@ -234,7 +236,7 @@ func fold(rows []Row) (out []Row) {
 			continue
 		}
 		row.Steps, row.Event = row.Steps+"-"+rows[n-1].Steps, fmt.Sprintf("%d steps", n)
-		row.To = rows[n-1].To
+		row.To, row.IsCounted = rows[n-1].To, true
 		if row.Differs() {
 			row.Outcomes[0] = happens
 		} else {
