@@ -93,6 +93,19 @@ func TestSpellingsAgree(t *testing.T) {
 	}
 }
 
+func TestSpecWithTheRulesOfAModeGetsRoutineEvents(t *testing.T) {
+	testtier.Long(t)
+	const spec = "name: orders\nmodel: kafka\ncheck: [log-matching-below-hw]\n" +
+		"set: {generation: kip-966, elr: off, skip_divergence_check: on, replicas: 2, records: 2}\n"
+	file := filepath.Join(t.TempDir(), "orders.yaml")
+	if err := os.WriteFile(file, []byte(spec), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if got := answerOf(t, load.Request{Names: []string{file}}).Code; got != judge.Safety {
+		t.Errorf("the exit code is %d, want %d", got, judge.Safety)
+	}
+}
+
 func TestSpecOfAReleaseGetsRoutineEvents(t *testing.T) {
 	testtier.Long(t)
 	const spec = "name: orders\nmodel: kafka\nrelease: \"3.3\"\ncheck: [log-matching-below-hw]\n" +

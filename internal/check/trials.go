@@ -220,7 +220,7 @@ func (t *trialRun) stop(due []report.Property, limits ...explorer.Reason) {
 	for _, p := range due {
 		t.gaps = append(t.gaps, verdict.Doubt{Property: p.Name, Limits: limits})
 		if t.isMainPart(p) {
-			t.gaps = append(t.gaps, omit(judge.Gap, p.Name, "mc stopped before it had tried \""+p.Name+"\" with higher bounds"))
+			t.gaps = append(t.gaps, omit(judge.Gap, p.Name, "mc stopped before it had tried higher bounds"))
 		}
 	}
 }

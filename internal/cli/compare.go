@@ -78,6 +78,11 @@ func (c *compareCommand) Run(env *environment) error {
 	if outfile.IsStream(c.Output) {
 		return usage("-o %s: mc compare writes several files; name a directory, such as traces/", c.Output)
 	}
+	for _, release := range c.Release {
+		if err := env.refuseModes("--release", release); err != nil {
+			return err
+		}
+	}
 	loader := env.loader(load.Request{})
 	return c.withinLimits(func(ctx context.Context) error {
 		table, err := c.load(ctx, env, loader.Host)

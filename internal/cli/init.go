@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
 	"path/filepath"
 	"runtime/debug"
@@ -42,7 +43,7 @@ func (c *initCommand) Run(env *environment) error {
 	if c.Module {
 		return c.writeModule(env)
 	}
-	if err := requireOneRelease(env.args, c.Release); err != nil {
+	if err := cmp.Or(requireOneRelease(env.args, c.Release), env.refuseModes("--release", c.Release)); err != nil {
 		return err
 	}
 	q := &modes.Question{Mode: string(c.Mode), Release: c.Release, Values: c.values()}

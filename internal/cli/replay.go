@@ -16,6 +16,7 @@ import (
 	"mc/internal/cli/exit"
 	"mc/internal/cli/suggest"
 	"mc/internal/report/document"
+	"mc/internal/report/judge"
 	"mc/model"
 	"mc/traces"
 	"mc/traces/explanation"
@@ -73,6 +74,9 @@ func (c *replayCommand) replay(ctx context.Context, env *environment) (*walk, er
 	req := load.Request{Overrides: c.overrides(), Runtime: c.runtime(), Search: c.search()}
 	req.Set = c.Set
 	loader, changed := env.loader(req), c.compares() || req.ChangesCheck() || c.Strict || c.Expect != ""
+	if err := loader.RefuseModeAsVersion(); err != nil {
+		return nil, usage("%v", err)
+	}
 	module := replay.ModuleNamed(loader, c.As)
 	if module != "" && replay.IsGoScript(loader, c.Trace) {
 		return nil, c.replayIncident(ctx, env, loader, nil, module)
@@ -144,6 +148,9 @@ func (c *replayCommand) printComparison(env *environment, loader *load.Loader, c
 		advice = io.Discard
 	} else if err := tell.Comparison(env.prose, comparison, o); err != nil {
 		return exit.IO(err)
+	}
+	if mode := env.modes().Mode(c.As); mode != nil && mode.Warning != nil && j.Code == judge.OK {
+		env.notify("warning: " + mode.Warning.Text + "; see " + suggest.Command("check", "--mode", mode.Name))
 	}
 	if err := c.offerCounterexample(env, advice, loader, comparison); err != nil {
 		return err

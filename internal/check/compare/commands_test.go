@@ -144,7 +144,7 @@ func TestResultsAndErrors(t *testing.T) {
 		{"check --release epoch", judge.Usage, `epoch is a mode.*--mode epoch.*write kip-101`},
 		{"check --set generation=legacy", judge.Usage, `legacy is a mode.*write hw-truncation`},
 		{"matrix --columns 3.9,elr", judge.Usage, `elr is a mode.*write kip-966`},
-				{"check", judge.Usage, `(?s)mc compare.*--mode legacy.*mc init`},
+		{"check", judge.Usage, `(?s)mc compare.*--mode legacy.*mc init`},
 		{"check elr --set replicas=1", judge.OK, `^elr mode: `},
 		{"check --trace t.json", judge.Usage, `--output`},
 		{"check --mode new", judge.Usage, `legacy, epoch, elr`},

@@ -58,11 +58,15 @@ func (t *Target) Tries(trial modes.Trial, p report.Property) bool {
 	return p.Own || t.isAboutVersion()
 }
 
-// isAboutVersion reports whether a target asks how a mode or a release behaves.
+// isAboutVersion reports whether a target asks how a mode or a release behaves, by its name or by its constants.
 // A built-in scenario on another version only asks whether that version has the scenario's bug.
 func (t *Target) isAboutVersion() bool {
 	namesVersion := t.Spec.Mode != "" || t.Spec.DerivesBounds || t.Overrides.Mode != "" || t.namedRelease() != ""
-	return t.Scenario != nil || namesVersion && !t.portable
+	if t.Scenario != nil || t.portable {
+		return t.Scenario != nil
+	}
+	isUsersSearch := t.Origin == FromFile && t.Spec.Init == nil
+	return namesVersion || isUsersSearch && modes.Of(t.Entry).HasMode(t.Entry, t.Job.Set)
 }
 
 // WithBounds returns the constants of a target with some other bounds. A later map wins.

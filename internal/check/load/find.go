@@ -21,7 +21,7 @@ import (
 // Find reads the specs of the request and applies the overrides. It builds no model, so the targets
 // have no Entry or Job. If some spec files are invalid, Find returns the others with the error.
 func (l *Loader) Find() (*Selection, error) {
-	if err := l.refuseModeAsVersion(); err != nil {
+	if err := l.RefuseModeAsVersion(); err != nil {
 		return nil, err
 	}
 	found := &foundSpecs{overrides: l.Overrides}

@@ -24,8 +24,8 @@ func (h Host) RefuseMode(written, name string) error {
 		written, mode.Name, h.Option("mode", mode.Name), version)
 }
 
-// refuseModeAsVersion applies RefuseMode to the options of a request that continues no saved run.
-func (l *Loader) refuseModeAsVersion() error {
+// RefuseModeAsVersion applies RefuseMode to the options of a request that continues no saved run.
+func (l *Loader) RefuseModeAsVersion() error {
 	_, entry, err := l.Modes()
 	if err != nil || l.Continues != nil {
 		return nil

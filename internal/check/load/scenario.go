@@ -15,13 +15,13 @@ import (
 )
 
 // hasScenario reports whether the spec of a target is the search of a mode or a release, as flags would ask for it.
-// The spec either lets mc derive its constants, or lists the settings of such a search. Its name does not matter.
+// The answer selects the layout of the result, and lets mc turn off a symmetry that it chose. It selects no further search.
 func (t *Target) hasScenario(c *modes.Catalog) bool {
 	s := t.Spec
 	switch {
 	case s.Script() != nil || s.Init != nil:
 		return false
-	case s.Mode != "" || s.DerivesBounds:
+	case s.Mode != "" || s.DerivesBounds || s.Name == c.SpecName:
 		return true
 	}
 	isLacking := func(setting modes.Setting) bool {
