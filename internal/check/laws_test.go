@@ -96,7 +96,8 @@ func TestSpellingsAgree(t *testing.T) {
 func TestSpecWithTheRulesOfAModeGetsRoutineEvents(t *testing.T) {
 	testtier.Long(t)
 	const spec = "name: orders\nmodel: kafka\ncheck: [log-matching-below-hw]\n" +
-		"set: {generation: kip-966, elr: off, skip_divergence_check: on, replicas: 2, records: 2}\n"
+		"set: {generation: kip-966, elr: off, skip_divergence_check: on, replicas: 2, records: 2,\n" +
+		"  reapply_same_partition_epoch: off, reelection_resets_follower_state: on, hw_waits_for_caught_up: off}\n"
 	file := filepath.Join(t.TempDir(), "orders.yaml")
 	if err := os.WriteFile(file, []byte(spec), 0o600); err != nil {
 		t.Fatal(err)

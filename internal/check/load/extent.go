@@ -66,7 +66,7 @@ func (t *Target) isAboutVersion() bool {
 		return t.Scenario != nil
 	}
 	isUsersSearch := t.Origin == FromFile && t.Spec.Init == nil
-	return namesVersion || isUsersSearch && modes.Of(t.Entry).HasMode(t.Entry, t.Job.Set)
+	return namesVersion || isUsersSearch && modes.Of(t.Entry).ModeOf(t.Entry, t.Job.Set) != nil
 }
 
 // WithBounds returns the constants of a target with some other bounds. A later map wins.

@@ -40,27 +40,16 @@ func (c *Catalog) ModeOf(e *registry.Entry, set map[string]string) *Mode {
 func (c *Catalog) ScenarioOf(e *registry.Entry, set map[string]string, release, prefix string) *Scenario {
 	values := Values(e, set)
 	q := Question{Values: c.parameters(values)}
+	differs := func(s Setting) bool { return values[s.Name] != s.Value }
 	if version := values[e.Variants().Key()]; version != c.Version {
 		q.Release = cmp.Or(release, version)
-	} else if i := c.modeWithRules(values); i >= 0 {
+	} else if i := slices.IndexFunc(c.Modes, func(m Mode) bool { return !slices.ContainsFunc(m.Set, differs) }); i >= 0 {
 		q.Mode = c.Modes[i].Name
 	} else {
 		return nil
 	}
 	s, _ := c.Scenario(q, prefix) // Values outside the limits of the parameters have no scenario.
 	return s
-}
-
-// HasMode reports whether some constants have the rules that define a mode. Their other rules may differ from the mode's.
-func (c *Catalog) HasMode(e *registry.Entry, set map[string]string) bool {
-	values := Values(e, set)
-	return values[e.Variants().Key()] == c.Version && c.modeWithRules(values) >= 0
-}
-
-// modeWithRules returns the index of the mode whose defining rules a result of Values has, or -1.
-func (c *Catalog) modeWithRules(values map[string]string) int {
-	differs := func(s Setting) bool { return values[s.Name] != s.Value }
-	return slices.IndexFunc(c.Modes, func(m Mode) bool { return !slices.ContainsFunc(m.Set, differs) })
 }
 
 // ScenarioIn is ScenarioOf for the constants of a spec that names its mode.
