@@ -64,8 +64,9 @@ func (p *planner) addAdvice(a Advice) {
 	}
 	for name, value := range assignments(a.Topics) {
 		isInherited := len(a.Target.topics) == 0
+		lowersDefault := safer(name, value, p.safest[name]) != value // The other topics must keep their value.
 		for _, t := range a.Target.topics {
-			if t.own[name] {
+			if t.own[name] || lowersDefault && t.name != "" {
 				p.setForTopic(t, name, value)
 			} else {
 				isInherited = true
@@ -141,6 +142,9 @@ func (p *planner) planReplicas() {
 	// New topics need the replicas too.
 	if minISR := p.defaults[MinISR]; p.deployment.Release.RejectsWrites(max(1, p.defaultFactor), Value{Text: minISR}.number()) {
 		p.defaults[Factor] = safer(Factor, p.defaults[Factor], strconv.Itoa(need(minISR)))
+	}
+	if value := p.defaults[Factor]; value != "" {
+		p.defaults[Factor] = safer(Factor, value, p.safest[Factor])
 	}
 }
 

@@ -190,3 +190,22 @@ func TestStepsThatApply(t *testing.T) {
 		}
 	}
 }
+
+func TestStepsLowerNoDefault(t *testing.T) {
+	const broker = "node.id=1\nprocess.roles=broker\ndefault.replication.factor=5\n"
+	for _, test := range []struct {
+		release      string
+		files        []string
+		advice, want string
+	}{
+		{"3.6", []string{"b", broker}, MinISR + "=2", "Set default.replication.factor=5 and min.insync.replicas=2 in"},
+		{"3.9", []string{"b", broker + MinISR + "=3", "t.sh", "kafka-topics.sh --create --topic a --replication-factor 1"},
+			Factor + "=3 " + MinISR + "=2", "Set min.insync.replicas=2 for the topic a"},
+	} {
+		target := readPairs(t, test.release, test.files...).Groups[0].Target
+		steps := fmt.Sprint(Steps(Deployment{parsed(test.release), true, "0"}, Advice{Target: target, Topics: test.advice}))
+		if !strings.Contains(steps, test.want) || strings.Contains(steps, "Set min.insync.replicas=2 in the configuration") {
+			t.Errorf("%q: got %s, want %s", test.files, steps, test.want)
+		}
+	}
+}

@@ -18,9 +18,11 @@ func (r *reader) inherit(s *setting, d Deployment, autoCreated bool) entry {
 		if !ok {
 			continue
 		}
-		shown |= e.roles
+		if !node.isOfHosts {
+			shown |= e.roles
+		}
 		possible := e
-		if node.kind == namedPool {
+		if node.isPool && !node.complete { // See pools.go.
 			possible.roles = bothRoles
 		}
 		if s.readBy(d, possible, autoCreated && cmp.Or(node.autoCreate, r.shared.autoCreate) != "false") {
@@ -29,7 +31,7 @@ func (r *reader) inherit(s *setting, d Deployment, autoCreated bool) entry {
 			unread = append(unread, e)
 		}
 	}
-	if shown == 0 {
+	if len(read)+len(unread) == 0 {
 		return r.sharedValue(s.name)
 	}
 	if len(read) == 0 { // The other nodes are the only evidence.
@@ -102,15 +104,7 @@ func (r *reader) sharedValue(name string) entry {
 
 // nodeValue returns the value that a node has, or false if the input does not show it.
 func (r *reader) nodeValue(node *scope, name string, sources source) (entry, bool) {
-	if node.listsHosts {
-		return entry{}, false
-	}
-	group := cmp.Or(node.group, node)
-	own := node.values[name]
-	if len(own) == 0 {
-		own = group.values[name]
-	}
-	entries := slices.DeleteFunc(slices.Concat(own, r.shared.values[name]), func(e entry) bool {
+	entries := slices.DeleteFunc(slices.Concat(node.values[name], r.shared.values[name]), func(e entry) bool {
 		return e.origin == brokerConfig && sources&brokerConfig == 0
 	})
 	e := r.defaultValue(name)
@@ -123,16 +117,13 @@ func (r *reader) nodeValue(node *scope, name string, sources source) (entry, boo
 		return entry{}, false
 	case node.external != "" && (name == Factor || name == MinISR || name == Unclean):
 		e = unreadable(name, node.external, "this line refers to a configuration in another file; give that file too")
-	case !group.complete || e.Text == "" && name != Flush:
+	case !node.complete || e.Text == "" && name != Flush:
 		return entry{}, false
 	}
 	if e.level != argument {
 		e.level = static // Precedence applies within a node, not between nodes.
 	}
 	e.roles = node.roles
-	if r.runsCombinedNodes && node.kind == definedPool {
-		e.roles |= brokerRole
-	}
 	return e, true
 }
 

@@ -12,7 +12,7 @@ import (
 var (
 	// otherComponent matches the squashed keys of sections that do not configure brokers.
 	otherComponent = lazyregexp.New(`^(cp)?(kafka)?(zookeeper|connect|schemaregistry|mirrormaker2?|ksql(db|server)?|rest(proxy)?|controlcenter|` +
-		`exporter|metrics|ui|cruisecontrol(config)?|entityoperator|streams|metadata)(customproperties)?$`)
+		`exporter|metrics|ui|cruisecontrol(config)?|entityoperator|streams|metadata|ingress(nginx)?|nginx(ingress)?)(customproperties)?$`)
 	chartSection = lazyregexp.New(`^values(object)?$|kafka$`)
 	mskSection   = lazyregexp.New(`^(aws|amazon)?msk(cluster)?$`)
 	unresolved   = lazyregexp.New(`^\$\{[^{}]*\}$`)
@@ -52,9 +52,7 @@ func (r *reader) walk(n *node, s *scope) {
 		r.exempt(n, unrelated)
 		return
 	}
-	if !r.readPool(n, like, s) {
-		r.readNode(n, key, like, s)
-	}
+	r.readNode(n, key, like, r.poolOf(n, like, s))
 }
 
 // readNode is the part of walk that follows the choice of a scope.
@@ -92,8 +90,6 @@ func (r *reader) readNode(n *node, key string, like likeness, s *scope) {
 		r.addUnowned(s, p)
 	case key == "kraft" || key == "zookeeper" || key == "cpzookeeper":
 		r.modeSwitch(n, s)
-	case n.key == "kraft_combined": // Confluent's playbooks
-		r.runsCombinedNodes = strings.EqualFold(n.text, "true")
 	case key == "zkaddresses": // Koperator
 		r.ensemble = n.place()
 	case key == "clusterimage":

@@ -35,9 +35,9 @@ mc reads only the files that you pass. If one of them refers to a ~.env~ file or
 
 mc reads a properties file as Java does. It refuses any configuration in which an invisible character, such as a no-break space, hides a setting from Kafka. In a properties file, a byte order mark before a setting and UTF-16 have that effect too. mc also refuses the output of a tool if its lines are wrapped.
 
-Two formats say which nodes a section configures. In Bitnami's chart, the section ~broker~ configures brokers, and the nodes of ~controller~ are also brokers unless ~controllerOnly~ is true. In Confluent's Ansible inventory, ~kafka_broker_custom_properties~ and ~kafka_controller_custom_properties~ configure the nodes of one role, or one host if they stand under that host.
+In Bitnami's chart, a section ~broker~ or ~controller~ with a ~replicaCount~ defines nodes, and the controllers are also brokers unless ~controllerOnly~ is true.
 
-In other files, the word "broker" or "controller" in the name of a section or a variable only suggests a role. An unsafe value there counts for both roles, because one node may have both. A safe value shows nothing about the nodes of the other role.
+In other Helm values and in Ansible inventories, the word "broker" or "controller" in the name of a section or a variable only suggests a role. An unsafe value there counts for both roles, because one node may have both. A safe value shows nothing about the nodes of the other role, and the safe value of a single host shows nothing about any other node.
 
 mc reads ~--replication-factor~, ~--replica-assignment~ and ~--config~ in a ~kafka-topics --create~ command. If the command has an option that mc does not know and states no replication factor, the topic's factor is unknown.
 

@@ -109,19 +109,18 @@ type reader struct {
 	mskVersion    string // the place of a version that only Amazon MSK has
 	brokers       Value  // the number of brokers; assumed if the input may show only some
 
-	recognized        int     // counts the settings and resources that identify Kafka
-	sawBroker         bool    // the input includes a broker's static configuration
-	inBrokerMap       bool    // the current key of a manifest has a sibling that only brokers have
-	sawProducer       bool    // the input includes a producer's configuration
-	supplied          bool    // the input includes a configuration that a container could mount
-	chart             bool    // a chart or an operator may add settings
-	selfManaged       bool    // the input deploys brokers itself
-	ensemble          string  // the place of a ZooKeeper ensemble that is deployed beside Kafka
-	pools             bool    // the input includes Strimzi node pools
-	kraftPool         string  // the place of a node pool of KRaft controllers
-	runsCombinedNodes bool    // the controllers of an inventory are brokers too
-	compatible        []*node // the versions that may use an MSK configuration
-	unpinned          string  // the place of a version such as "latest"
+	recognized  int     // counts the settings and resources that identify Kafka
+	sawBroker   bool    // the input includes a broker's static configuration
+	inBrokerMap bool    // the current key of a manifest has a sibling that only brokers have
+	sawProducer bool    // the input includes a producer's configuration
+	supplied    bool    // the input includes a configuration that a container could mount
+	chart       bool    // a chart or an operator may add settings
+	selfManaged bool    // the input deploys brokers itself
+	ensemble    string  // the place of a ZooKeeper ensemble that is deployed beside Kafka
+	pools       bool    // the input includes Strimzi node pools
+	kraftPool   string  // the place of a node pool of KRaft controllers
+	compatible  []*node // the versions that may use an MSK configuration
+	unpinned    string  // the place of a version such as "latest"
 }
 
 // Read returns the distinct topic configurations that a request describes.

@@ -196,6 +196,9 @@ func (r *reader) topicValues(topic *scope, inherited map[string]entry) (settings
 		case name == Factor && topic.hasUnreadOption:
 			r.warn("mc cannot read an option or a variable of the kafka-topics command at %s, which may set the topic's replicas.", location(topic.definition))
 			e.Value, isUnknown = Value{"3", "assumed; the input does not show it", true}, true
+		case name == MinISR && topic.hasHiddenOptions && e.Text != "1":
+			r.warn("A variable of the kafka-topics command at %s may set the topic's %s.", location(topic.definition), name)
+			isUnknown = true
 		case name == Factor && e.From == KafkaDefault && (!r.sawBroker || r.platform != nil):
 			e.Value, isUnknown = Value{"3", "assumed; the input does not show it", true}, true
 		case name == Factor && topic.existing && !e.Assumed:

@@ -16,6 +16,8 @@ type scope struct {
 	roles      role   // both roles unless the input shows otherwise
 	autoCreate string // the value of auto.create.topics.enable
 	topic      bool   // the scope is a topic
+	isPool     bool   // the scope holds the sections of a manifest for nodes with these roles
+	isOfHosts  bool   // those sections stand under single hosts of an inventory
 	kraft      bool   // the node has process.roles
 	external   string // the place that refers to a configuration in another file
 	required   bool   // that other file is known to be missing from the input
@@ -23,14 +25,10 @@ type scope struct {
 	file       string // the properties file that configures the whole node or topic
 	existing   bool   // a tool listed this topic, so the default replication factor may not apply
 
-	kind       poolKind
-	host       string // the host of an inventory, if the pool has only that host
-	group      *scope // the pool whose settings that host has too
-	listsHosts bool   // each node of the pool has its own scope
-
-	definition      string // the place that declares the topic
-	isResource      bool   // an operator or Terraform applies that declaration
-	hasUnreadOption bool   // the command that creates the topic has an option that mc does not know
+	definition       string // the place that declares the topic
+	isResource       bool   // an operator or Terraform applies that declaration
+	hasHiddenOptions bool   // a variable in the command that creates the topic may hold options
+	hasUnreadOption  bool   // the command that creates the topic has an option that mc does not know
 }
 
 func newScope(name string) *scope {

@@ -23,6 +23,7 @@ type layout struct {
 	manager     *manager            // nil if an administrator manages the nodes
 	clusterWide map[string]bool     // the settings that have a cluster-wide dynamic value
 	brokersWith map[string][]string // the IDs of the brokers that have a dynamic value, by setting
+	safest      map[string]string   // the safest value that any node has, by setting
 	allTopics   []topicLayout
 	offline     []offlinePartition
 
@@ -113,12 +114,17 @@ func (t Target) OfTopic(name string) Target {
 // completeLayout adds the facts that depend on all inputs.
 func (r *reader) completeLayout(inherited map[string]entry) {
 	l := r.layout
-	l.clusterWide, l.brokersWith = map[string]bool{}, map[string][]string{}
+	l.clusterWide, l.brokersWith, l.safest = map[string]bool{}, map[string][]string{}, map[string]string{}
 	for _, s := range settingTable {
 		has := func(node *scope, from source) bool {
 			return slices.ContainsFunc(node.values[s.name], func(e entry) bool { return e.origin == from })
 		}
 		l.clusterWide[s.name] = has(r.shared, clusterConfig)
+		for _, node := range append([]*scope{r.shared}, r.nodes.list...) {
+			for _, e := range node.values[s.name] {
+				l.safest[s.name] = safer(s.name, l.safest[s.name], e.Text)
+			}
+		}
 		for _, node := range r.nodes.list {
 			if has(node, brokerConfig) && s.sourcesIn(r.deployment)&brokerConfig != 0 {
 				l.brokersWith[s.name] = collect.AppendNew(l.brokersWith[s.name], node.id())

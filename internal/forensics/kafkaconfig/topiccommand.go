@@ -12,9 +12,12 @@ import (
 )
 
 var (
-	commandEnd = lazyregexp.New(`&&|\|| ;|; `)
-	option     = lazyregexp.New(`(?:^|[\s"'])--?([a-z][a-z-]+)(?:[=\s]+["']?((?:-\d|[^\s"';-])[^\s"';]*))?`)
-	separator  = lazyregexp.New(`(\d) *([:,]) *`) // Kafka allows spaces in an assignment.
+	commandEnd   = lazyregexp.New(`&&|\|| ;|; `)
+	option       = lazyregexp.New(`(?:^|[\s"'])--?([a-z][a-z-]+)(?:[=\s]+["']?((?:-\d|[^\s"';-])[^\s"';]*))?`)
+	separator    = lazyregexp.New(`(\d) *([:,]) *`) // Kafka allows spaces in an assignment.
+	quotedValue  = lazyregexp.New(`=["'](\w+)["']`)
+	redirection  = lazyregexp.New(` \d?>>? *\S+`)
+	substitution = lazyregexp.New(`\$\([^)]*\)+`)
 
 	// neutralOptions do not affect the replicas or the settings of a new topic.
 	neutralOptions = append([]string{"bootstrap-server", "zookeeper", "command-config", "partitions"}, switches...)
@@ -35,8 +38,9 @@ func (r *reader) createTopics(line, at string) {
 func (r *reader) createTopic(command, at string, namesTool bool) {
 	parts := commandEnd.Split(command, -1)
 	command = parts[slices.IndexFunc(parts, func(part string) bool { return strings.Contains(part, "--create") })]
-	command = separator.ReplaceAllString(command, "$1$2")
-	name, unread := "", hasOptionsInVariable(command)
+	command = substitution.ReplaceAllString(redirection.ReplaceAllString(command, ""), "$$(...)")
+	command = quotedValue.ReplaceAllString(separator.ReplaceAllString(command, "$1$2"), "=$1")
+	name, unread, hidden := "", false, hasOptionsInVariable(command)
 	var settings []Property
 	for _, m := range option.FindAllStringSubmatch(command, -1) {
 		switch flag, value := m[1], m[2]; flag {
@@ -44,7 +48,7 @@ func (r *reader) createTopic(command, at string, namesTool bool) {
 			name = cmp.Or(name, value)
 		case "config":
 			setting, text, _ := strings.Cut(value, "=")
-			settings = append(settings, Property{setting, r.expand(text), at})
+			settings, hidden = append(settings, Property{setting, r.expand(text), at}), hidden || strings.Contains(setting, "$")
 		case "replication-factor":
 			settings = append(settings, Property{Factor, r.expand(value), at})
 		case "replica-assignment":
@@ -57,7 +61,8 @@ func (r *reader) createTopic(command, at string, namesTool bool) {
 		return
 	}
 	topic := r.topicNamed(cmp.Or(name, at))
-	topic.definition, topic.hasUnreadOption = at, topic.hasUnreadOption || unread
+	topic.definition, topic.hasUnreadOption = at, topic.hasUnreadOption || unread || hidden
+	topic.hasHiddenOptions = topic.hasHiddenOptions || hidden
 	r.recognized++
 	r.addAll(topic, settings)
 }
@@ -65,7 +70,6 @@ func (r *reader) createTopic(command, at string, namesTool bool) {
 // hasOptionsInVariable reports whether a command has a variable that is not the value of an option.
 func hasOptionsInVariable(command string) bool {
 	_, arguments, _ := strings.Cut(command, " ") // The first word is the rest of the tool's name.
-	arguments, _, _ = strings.Cut(arguments, ">")
 	rest := option.ReplaceAllStringFunc(arguments, func(text string) string {
 		if flag := option.FindStringSubmatch(text)[1]; slices.Contains(switches, flag) {
 			return text
