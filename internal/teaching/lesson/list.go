@@ -10,6 +10,8 @@ import (
 	"io"
 	"slices"
 	"strings"
+
+	"mc/internal/base/lazyregexp"
 )
 
 // punctuation surrounds a link or a name in a spreadsheet or a mail.
@@ -21,9 +23,24 @@ type row struct {
 	cells []string
 }
 
-func (r row) links() (all []string) {
-	for _, cell := range r.cells {
-		all = append(all, anyLink.FindAllString(cell, -1)...)
+// columnTitle matches a whole cell that names a column.
+var columnTitle = lazyregexp.New(`(?i)^\s*((\w+ )?(name|e-?mail)( address)?|student|user|id|timestamp|(link|url|answer|exercise)s?( \d+)?)\s*$`)
+
+func isLessonLink(link string) bool { return strings.Contains(link, "#lesson?") }
+
+// links returns the answers of a row, each once. Another URL counts only if it stands in place of an answer.
+func (l *list) links(r row) (all []string) {
+	rowHasAnswer := slices.ContainsFunc(r.cells, isLessonLink)
+	for i, cell := range r.cells {
+		lacksAnswer := !rowHasAnswer || slices.Contains(l.linkColumns, i) && !isLessonLink(cell)
+		var inCell []string
+		for _, link := range anyLink.FindAllString(cell, -1) {
+			isSame := func(other string) bool { return strings.TrimRight(other, ")") == strings.TrimRight(link, ")") }
+			if (lacksAnswer || isLessonLink(link)) && !slices.ContainsFunc(inCell, isSame) {
+				inCell = append(inCell, link)
+			}
+		}
+		all = append(all, inCell...)
 	}
 	return all
 }
@@ -48,7 +65,7 @@ func joinCells(cells []string) string {
 // list is a list that has been split at one separator.
 type list struct {
 	rows        []row
-	linkColumns []int // the columns in which some cell is a link and nothing else
+	linkColumns []int // the columns in which some cell is the link to a lesson and nothing else
 	linkCells   int   // the number of such cells
 }
 
@@ -62,7 +79,7 @@ func (l *list) add(line int, cells []string) {
 		if !slices.Equal(anyLink.FindAllString(cell, 1), []string{cell}) {
 			continue
 		}
-		if l.linkCells++; !slices.Contains(l.linkColumns, i) {
+		if l.linkCells++; isLessonLink(cell) && !slices.Contains(l.linkColumns, i) {
 			l.linkColumns = append(l.linkColumns, i)
 		}
 	}
@@ -107,32 +124,42 @@ func readCSV(text string, separator rune) (*list, error) {
 	}
 }
 
-// titleRows returns the number of rows up to the one that names the columns. That row
-// precedes every link, and has text in each column of links. A student without an answer leaves those cells empty.
-func (l *list) titleRows() int {
+// titleRow returns the index of the row that names the columns, or -1. That row precedes every link.
+func (l *list) titleRow() int {
 	for i, r := range l.rows {
-		if r.links() != nil || l.linkColumns == nil {
+		if l.links(r) != nil {
 			break
-		}
-		isEmpty := func(column int) bool { return column >= len(r.cells) || strings.TrimSpace(r.cells[column]) == "" }
-		if !slices.ContainsFunc(l.linkColumns, isEmpty) {
-			return i + 1
+		} else if slices.ContainsFunc(r.cells, columnTitle.MatchString) {
+			return i
 		}
 	}
-	return 0
+	return -1
+}
+
+// missingAnswers returns a submission for each column of links in which a row has none.
+func (l *list) missingAnswers(r row, place string) (all []Submission) {
+	for _, column := range l.linkColumns {
+		if column >= len(r.cells) || !anyLink.MatchString(r.cells[column]) {
+			all = append(all, Submission{Source: cmp.Or(r.label(), place), Err: fmt.Errorf("column %d has no link (%s)", column+1, place)})
+		}
+	}
+	return all
 }
 
 // listedLinks returns a submission for each link of a list, and one for each row without a link.
 func (b *Book) listedLinks(file, text string, notify func(string)) (all []Submission) {
 	l := readList(text)
-	titles := l.titleRows()
+	title := l.titleRow()
 	for i, r := range l.rows {
 		place := fmt.Sprintf("%s:%d", file, r.line)
-		switch links := r.links(); {
-		case i < titles:
+		switch links := l.links(r); {
+		case i <= title:
 			notify(fmt.Sprintf("%s: skipped the title row %.60q", place, joinCells(r.cells)))
 		case links != nil:
 			all = append(all, b.submissionsOf(cmp.Or(r.label(), place), links)...)
+			if title >= 0 {
+				all = append(all, l.missingAnswers(r, place)...)
+			}
 		case len(r.cells) == 1 && strings.HasSuffix(r.label(), "."): // A sentence is no name.
 			all = append(all, Submission{Source: place, Err: fmt.Errorf("the line has no link: %.60q", r.label())})
 		default:

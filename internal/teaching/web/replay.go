@@ -102,10 +102,11 @@ func (e *Engine) replay(ctx context.Context, p *place, r *recording, change Chan
 		trace = *r.whole
 		trace.Violation = new(*r.result)
 	}
+	file := exportName
 	if e.isOpened(p, r.steps) {
-		return e.replayFile(ctx, p, trace, e.opened.name, change)
+		file = e.opened.name
 	}
-	first, err := e.replayFile(ctx, p, trace, exportName, change)
+	first, err := e.replayFile(ctx, p, trace, file, change)
 	if err != nil || first.Script == nil || first.Verdict != explanation.Fixed {
 		return first, err
 	}

@@ -40,7 +40,7 @@ func (e *Engine) worlds(ctx context.Context, p *place, q Question) (*Worlds, err
 		Verdict: c.Verdict, Judged: len(c.File.Steps), Switches: []Switch{}, Differ: []Switch{}}
 	if !change.isEmpty() {
 		w.Command = &Command{Text: change.command(result.file), Whole: result.isWhole}
-		if !e.isOpened(p, q.Steps) {
+		if result.isWhole || !e.isOpened(p, q.Steps) {
 			w.Command.Download = result.file
 		}
 	}
