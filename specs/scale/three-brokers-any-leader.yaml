@@ -5,7 +5,7 @@ title: "KIP-966: 3 brokers lose no committed records when up to 2 sessions expir
 model: kafka
 generation: "4.3"
 set: {next_leader: any, replicas: 3, min_insync_replicas: 2, records: 1, session_expirations: 2, session_recoveries: 1, lag_timeouts: 0,
-      max_leader_epoch: 2, track_acks: separate, reads: 1}
+      max_leader_epoch: 2, track_acks: separate, reads: 1, planned_elections: 0}
 check: [acked-all-never-lost, committed-on-leader, committed-stable, consumer-repeatable, elr-complete, hw-within-maximal-isr,
         leader-in-isr, one-leader-per-epoch]
 expect:
