@@ -118,8 +118,8 @@ func TestPredicateErrors(t *testing.T) {
 func TestPredicateWithUnmetNeed(t *testing.T) {
 	testtier.Long(t)
 	line := smallTable + "--crashes 0 --never 'size(removing) > 0'"
-	text := mcQuoted(t, line, judge.Inconclusive, "no crash vacuous [1] vacuous [1] vacuous [1]", "without reassignments")
-	mcQuoted(t, after(text, "the check of a cell: ")+" --set reassignments=1 --set reassignment=process", judge.Safety)
+	mcQuoted(t, line, judge.Inconclusive, "no crash vacuous [1] vacuous [1] vacuous [1]", "without reassignments", "add --set NAME=VALUE")
+	mcQuoted(t, line+" --set reassignments=1 --set reassignment=process", judge.OK, "no crash FAILS FAILS FAILS")
 	mcQuoted(t, line+" --strict", judge.Inconclusive)
 	mcQuoted(t, line+" elr --json", judge.Inconclusive, `"verdict":"vacuous"`, `"lacks":["reassignments`)
 	mcQuoted(t, smallTable+"--crashes 0 --never 'hw(b) > checkpoint(b)'", judge.OK, "no crash FAILS FAILS FAILS")

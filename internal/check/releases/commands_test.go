@@ -105,7 +105,7 @@ func TestCheckListsBugs(t *testing.T) {
 	}
 	verifyTraces(t, r)
 	verifyFixes(t, r.Release)
-	mc.run(t, r.Causes[1].Command, judge.Safety, `Fixed by KAFKA-18106`)
+	mc.run(t, r.Causes[1].Command, judge.Safety, `Only this trace is fixed by KAFKA-18106`, `Remaining violation: .* planned_elections=`)
 	mc.run(t, "mc show traces/kafka.json", judge.OK)
 }
 

@@ -125,7 +125,7 @@ func (s *Suite) playIncident(spec *specfile.Spec) (r incident.Record, err error)
 		return r, spec.Complain("incident", "%v", err)
 	}
 	if len(found) != 1 || found[0].Script() == nil || specfile.IsModule(found[0].Model) {
-		return r, spec.Complain("incident", "%s is not a script of a Go model; name a script, or a trace that mc check -o has saved", spec.Incident)
+		return r, spec.Complain("incident", "%s is not a script of a Go model; name a script, or a saved trace", spec.Incident)
 	}
 	script := found[0]
 	script.AnyTiming = false

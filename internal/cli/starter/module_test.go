@@ -426,7 +426,7 @@ func TestCompareLeadsFromAFixToASpec(t *testing.T) {
 	edit(t, module, `\E kept \in 0..Leo(r) : Stop(r, kept)`, "Stop(r, Leo(r))")
 	out := mc(t, smallTable, judge.OK, "fixes 2")
 	mc(t, strings.NewReplacer("'", "", ", ", ",").Replace(after(out, "Check a fixed cell: ")), judge.OK, "2 invariants hold")
-	mc(t, after(out, "into a spec: "), judge.OK, "set: .* All keys: about, check")
+	mc(t, after(out, "into a spec: "), judge.OK, "set: .* All keys: about, .* check")
 	mc(t, "help spec", judge.Usage, "mc help spec-format")
 }
 

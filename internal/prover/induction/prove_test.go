@@ -138,9 +138,11 @@ Ind == x \in 0..200000`, "stopped at 6:8: unsupported: a proof cannot use a set 
 Init == x = 0  Next == x' = x  Ind == x \in 0..(1 \div 0)`, "error Ind"},
 
 		{"a choice from functions whose range is not a set", `VARIABLE x
-Init == x = 0  Next == \E f \in [1..x -> 1] : x' = x  Ind == x = 0`, "Next error"},
+Init == x = 0  Next == \E f \in [0..x -> 1] : x' = x  Ind == x = 0`, "Next error"},
+		{"an empty domain has one function for any range", `VARIABLE x
+Init == x = 0  Next == \E f \in [1..x -> 1] : x' = x  Ind == x = 0`, "proved"},
 		{"a list of functions whose range has an operand that is not a set", `VARIABLE x
-Init == x = 0  Next == x' = Cardinality([1..x -> SUBSET 1]) - 1  Ind == x = 0`, "Next error"},
+Init == x = 0  Next == x' = Cardinality([0..x -> SUBSET 1]) - 1  Ind == x = 0`, "Next error"},
 
 		{"CHOOSE breaks the symmetry", `VARIABLE x
 Init == x = None  Next == \E p \in P : x' = (IF p = CHOOSE q \in P : TRUE THEN None ELSE p)  Ind == x = None`, "Next breaks Ind"},

@@ -236,7 +236,7 @@ func TestLastReplicaStandingExercise(t *testing.T) {
 	const restart = "  - power-failure: %[1]s\n  - restart: %[1]s\n  - learn: %[1]s\n"
 	shortcut := fmt.Sprintf(restart, "b1")
 	want := map[string]bool{
-		released + shortcut: true,
+		released + shortcut: false,
 		current + shortcut:  false,
 		strings.Replace(current, "leaves_isr: on", "leaves_isr: off", 1) + shortcut:       false,
 		strings.Replace(released, "power_failures: 1", "power_failures: 2", 1) + shortcut: false,

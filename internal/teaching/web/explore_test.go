@@ -206,7 +206,7 @@ func TestRefusals(t *testing.T) {
 		`{"op":"dig"}`: "no spec or model is selected",
 		`{"op":"dig","place":{"model":"die-hard"}}`:                                                 "unknown operation",
 		`{"op":"at","place":{"model":"die-hard","set":{"jugs":"3"}}}`:                               "jugs",
-		`{"op":"at","place":{"model":"die-harder"}}`:                                                "has no such protocol version",
+		`{"op":"at","place":{"model":"die-harder"}}`:                                                "there is no model",
 		`{"op":"at","place":{"spec":"nothing"}}`:                                                    "there is no built-in spec",
 		`{"op":"at","place":{"model":"die-hard","start":9}}`:                                        "no initial state",
 		`{"op":"seek","place":{"model":"die-hard"},"properties":["five-gallons"]}`:                  "no property",
@@ -217,7 +217,7 @@ func TestRefusals(t *testing.T) {
 		`{"op":"lesson","lesson":"jugs"}`:                                      "unknown lesson",
 		`{"op":"grade","text":"name: x\nmodel: die-hard"}`:                     "unknown exercise",
 		`{"op":"grade","text":"["}`:                                            "answer.yaml",
-		`{"op":"worlds","place":{"model":"die-hard"},"change":{"as":"paxos"}}`: "there is no model",
+		`{"op":"worlds","place":{"model":"die-hard"},"change":{"as":"paxos"}}`: "has no such protocol version",
 		`{"op":"worlds","place":{"model":"die-hard"},"change":{"as":"missionaries-and-cannibals"}}`: "can be replayed on die-hard",
 	} {
 		var lines []web.Reply
