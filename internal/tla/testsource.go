@@ -34,7 +34,8 @@ func (w *worker) forTests() (*transition.TestSource, error) {
 // addCalls describes the outer and the inner action of a step, and returns the inner one.
 func (w *worker) addCalls(calls map[model.Action]transition.Call, step eval.Step) (model.Action, error) {
 	outer := w.spec.labels.add(uint16(step.Action), w.labelOf(step))
-	if err := w.addCall(calls, outer, outer, step); err != nil || step.Subaction == nil || step.Subaction.Name == step.Name {
+	isOuter := step.Subaction == nil || step.Subaction.Name == step.Name && len(step.Subaction.Args) == len(step.Args)
+	if err := w.addCall(calls, outer, outer, step); err != nil || isOuter {
 		return outer, err
 	}
 	label := w.labelOf(*step.Subaction)

@@ -81,7 +81,7 @@ func TestAlias(t *testing.T) {
 func TestFormats(t *testing.T) {
 	f := counterexample(t, writeLock(t, `"ready"`, "\"</script>\\\"\u009b\""))
 	for _, format := range render.Formats() {
-		if format.Name == "script" || format.Drives {
+		if format.Drives {
 			wantText(t, fmt.Sprint(render.Render(io.Discard, f, format.Name, render.Options{})), "does not support")
 			continue
 		}
