@@ -195,6 +195,9 @@ func renderHTML(w io.Writer, f *traces.File, o Options) error {
 		Logs: d.logs, Acks: acknowledges(f), Kept: len(f.Analysis().Losses) > 0, Lanes: template.HTML(d.drawNames()), Bands: template.HTML(d.drawBands(10)),
 		CSS: template.CSS(css + pageStyle(d)), JS: template.JS(js + pageJS), Hatch: template.HTML(hatch),
 	}
+	if strings.Contains(p.Title, p.Subject) {
+		p.Subject = ""
+	}
 	if f.Verdict == model.Violated && f.Source != nil && len(p.Losses) > 0 {
 		p.Lead = p.Losses[0] // It says more than the false conjunct.
 		p.Losses = p.Losses[1:]
