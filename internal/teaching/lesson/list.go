@@ -24,7 +24,7 @@ type row struct {
 }
 
 // columnTitle matches a whole cell that names a column.
-var columnTitle = lazyregexp.New(`(?i)^\s*((\w+ )?(name|e-?mail)( address)?|student|user|id|timestamp|(link|url|answer|exercise)s?( \d+)?)\s*$`)
+var columnTitle = lazyregexp.New(`(?i)^\s*((\w+\s+)?(name|e-?mail)(\s+address)?|student|user|id|timestamp|(link|url|answer|exercise)s?(\s*\d+)?)\s*$`)
 
 func isLessonLink(link string) bool { return strings.Contains(link, "#lesson?") }
 
