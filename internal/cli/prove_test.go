@@ -204,9 +204,9 @@ func TestUnsavedStepNamesTheCause(t *testing.T) {
 	wantText(t, stderr, "a replay cannot list the steps", "Pick.tla:5", "Nat")
 }
 
-// TestProofsPage runs the example of docs/proofs.md.
+// TestProofsPage runs the example of docs/tla.md.
 func TestProofsPage(t *testing.T) {
-	page := strings.ReplaceAll(readText(t, "../../docs/proofs.md"), "\r\n", "\n")
+	page := strings.ReplaceAll(readText(t, "../../docs/tla.md"), "\r\n", "\n")
 	block := func(language string) string {
 		_, rest, _ := strings.Cut(page, "```"+language+"\n")
 		text, _, _ := strings.Cut(rest, "```")

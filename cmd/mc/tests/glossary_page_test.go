@@ -14,7 +14,7 @@ import (
 	"mc/model/profile/wording"
 )
 
-const glossaryFile = "../../../docs/reference/glossary.md"
+const glossaryFile = "../../../docs/kafka/glossary.md"
 
 // kafkaWords are those that a reader of Kafka's pages asks for, those of one line for one
 // term each.
@@ -165,7 +165,7 @@ func TestPicturesShowTheirFields(t *testing.T) {
 	}
 }
 
-// TestGlossaryPage keeps docs/reference/glossary.md the same as what runs show.
+// TestGlossaryPage keeps docs/kafka/glossary.md the same as what runs show.
 func TestGlossaryPage(t *testing.T) {
 	testtier.Long(t)
 	l, all := glossary(t)

@@ -14,7 +14,7 @@ import (
 	"mc/model/kafka"
 )
 
-const knownBugsPage = "../../../docs/reference/known-bugs.md"
+const knownBugsPage = "../../../docs/kafka/known-bugs.md"
 
 // bugGroups lists the bugs outside specs/bugs, each by the directory and name prefix of its specs.
 var bugGroups = []struct{ heading, bugs string }{

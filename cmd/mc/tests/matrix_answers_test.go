@@ -28,7 +28,7 @@ func answered(t *testing.T, saved *matrix.Table) *matrix.Table {
 }
 
 // affectedColumns gives the first and last affected column for each ticket or KIP in the
-// release history (docs/reference/known-bugs.md), followed by the spec of each row about it.
+// release history (docs/kafka/known-bugs.md), followed by the spec of each row about it.
 const affectedColumns = `0.10.2 0.10.2 kafka-1211-broken hw-truncation-min-isr-2
 0.11 0.11 kafka-6361-broken kafka-6361-progress-broken end-offset-without-epoch
 0.10.2 2.0 kafka-6880-broken kafka-7128-broken kafka-7164-broken kafka-7164-progress-broken kafka-7152-broken kafka-7152-progress-broken

@@ -17,9 +17,9 @@ import (
 	"mc/internal/test/testtier"
 )
 
-const symptomsPage = "../../../docs/reference/symptoms.md"
+const symptomsPage = "../../../docs/kafka/symptoms.md"
 
-// TestSymptomsPage keeps docs/reference/symptoms.md the same as the files in
+// TestSymptomsPage keeps docs/kafka/symptoms.md the same as the files in
 // specs/symptoms. Run it with -update to write the page.
 func TestSymptomsPage(t *testing.T) {
 	testtier.Long(t)

@@ -1,5 +1,5 @@
 // Package diagram converts the value of a TLA+ module's TraceDiagram operator to the view that
-// a Go model with replicated logs gives. docs/reference/tla-diagrams.md describes the value.
+// a Go model with replicated logs gives. docs/reference/tla.md describes the value.
 package diagram
 
 import (

@@ -53,7 +53,7 @@ type Fact struct {
 	Detail  bool   `json:"detail,omitempty"` // shown only on request
 }
 
-// The fields with a fixed meaning, which docs/reference/tla-diagrams.md describes.
+// The fields with a fixed meaning, which docs/reference/tla.md describes.
 const (
 	leaderField    = "leader"
 	epochField     = "leader epoch"
