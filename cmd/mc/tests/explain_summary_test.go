@@ -30,6 +30,8 @@ func TestSummaryCommands(t *testing.T) {
 		"explain counterexample":                   {"trace.json"},
 		"explain 3.9":                              {"is protocol version kip-903 with some changes", "Differences from 3.7:", "(unclean_setting_ignored=off)", "!kafka_version"},
 		"explain invariant":                        {"every reachable state"},
+		"explain release":                          {"The name release also selects this constant", "!only stored files"},
+		"explain cancels":                          {"replaces cancels, which only stored files can use"},
 		"list invariants --model two-phase-commit": {"consistent", "!all-commit", "!final-is-final"},
 		"list invariants --model kafka":            {"must have every committed record\n", "!Impact"},
 		"list invariants --grep committed-on":      {"committed-never-lost", "Impact"},

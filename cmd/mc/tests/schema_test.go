@@ -97,7 +97,7 @@ func specSchema(t *testing.T) *jsonschema.Schema {
 	for _, entry := range all {
 		if key := entry.Variants().Key(); key != "" {
 			properties[key] = text("The version of " + entry.Variants().Subject + " to model. This key is a shorthand for the constant of the same name under `set`.")
-			properties["release"] = text("The release to model, such as 3.9. This key is another name for `" + key + "`, and takes the values of `--release`.")
+			properties["release"] = text("The release to model, such as 3.9. This key takes the values of `--release`, and replaces the key that selects the model's version.")
 			for _, p := range []*jsonschema.Schema{properties[key], properties["release"]} {
 				p.Type, p.Types = "", []string{"string", "number"}
 			}
@@ -150,7 +150,7 @@ func specProperties(t *testing.T) map[string]*jsonschema.Schema {
 	check.Type, check.Types = "", []string{"array", "string"}
 	return map[string]*jsonschema.Schema{
 		"name":          {Type: "string", Pattern: "^[a-z0-9][a-z0-9-]*$", Description: "The name of the spec, which is its file name without the .yaml extension. Use lower-case letters, digits and hyphens."},
-		"formerly":      texts("Former names of the spec, which still work on the command line."),
+		"formerly":      texts("Former names of the spec, by which a saved trace still finds it."),
 		"title":         text("One sentence that states the expected result."),
 		"doc":           text("A longer description of the spec."),
 		"about":         text("Text that describes how the spec's problem shows up in a real cluster, and how to diagnose it."),

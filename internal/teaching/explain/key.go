@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/check/names"
 	"mc/internal/check/registry"
 	"mc/internal/check/suite"
 	"mc/model"
@@ -28,6 +29,7 @@ type Key struct {
 
 	words      *wording.Vocabulary
 	formerName string // the topic, if it is a former name of the constant
+	isSynonym  bool   // formerName still works in flags and specs
 }
 
 // Prevented is what cannot happen with a value of a key.
@@ -71,6 +73,7 @@ func (l *Library) keys(topic string) (out []Key) {
 			if slices.Contains(successors, c.Name) {
 				k := l.key(e, c)
 				k.formerName = formerName
+				k.isSynonym = names.Constant(e, formerName) == c.Name
 				out = append(out, k)
 			} else if strings.EqualFold(c.Name, topic) || value || covers(c.Ref, topic) {
 				out = append(out, l.key(e, c))

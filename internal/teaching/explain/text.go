@@ -352,7 +352,9 @@ func (h *Hit) whose() string {
 
 func (t *writer) key(k *Key) {
 	t.head(k.Name, "a constant of the "+k.Model+" model")
-	if k.formerName != "" {
+	if k.isSynonym {
+		t.Paragraph("", "The name "+k.formerName+" also selects this constant.")
+	} else if k.formerName != "" {
 		t.Paragraph("", "This constant replaces "+k.formerName+", which only stored files can use.")
 	}
 	doc := k.Doc
