@@ -59,7 +59,7 @@ func tableWith(t *testing.T, d deletion, flags ...string) string {
 	return string(out)
 }
 
-// docs/reference/checking-releases.md lists the rules whose deletion makes no cell fail.
+// docs/internals/searches.md lists the rules whose deletion makes no cell fail.
 func TestTableSeesDeletedRules(t *testing.T) {
 	testtier.FullOnly(t)
 	var deletions []deletion
