@@ -133,7 +133,7 @@ func TestRandomSpecifications(t *testing.T) {
 		spec := generate(seed)
 		got, err := observed(t, write(t, dir, spec, checks), seed)
 		if e, ok := errors.AsType[*tla.Error](err); ok && (e.Kind == tla.LimitExceeded || strings.Contains(e.Message, "changes during a recursion")) {
-			// docs/limitations.md states these limits.
+			// docs/reference/tla.md and docs/reference/files.md state these limits.
 			t.Logf("seed %d: %s", seed, e.Message)
 			counts["over a limit"]++
 		} else if err != nil {
