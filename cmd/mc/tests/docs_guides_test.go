@@ -3,6 +3,7 @@ package main
 import (
 	"bufio"
 	"os/exec"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -50,12 +51,23 @@ func TestGuidesShowWholeOutputs(t *testing.T) {
 	}
 }
 
-// slowCommands each need a minute of CPU time, so only the full tier runs them.
-var slowCommands = []string{"mc check specs", "mc compare --eventually-always 'isr = brokers'"}
+// slowCommands each need more than ten seconds of CPU time, so only the full tier runs them.
+var slowCommands = []string{"mc check specs", "mc check --release 3.9"}
+
+// readersModule stands for the reader's own Spec.tla, which the README names but does not show.
+var readersModule = map[string]string{
+	"Spec.tla": "---- MODULE Spec ----\nVARIABLE x\nInit == x = TRUE\nNext == x' = ~x\nTypeOK == x \\in BOOLEAN\n====\n",
+	"Spec.cfg": "INIT Init\nNEXT Next\nINVARIANT TypeOK\n",
+}
 
 // runMentioned runs the commands in a line of a guide. Each must succeed, but a check may find a violation.
 func runMentioned(t *testing.T, line, dir string) {
 	for _, command := range mentionedCommands(line) {
+		if strings.HasSuffix(command, " Spec.tla") {
+			for name, text := range readersModule {
+				(&fileBlock{name: filepath.Join(dir, name), after: text}).write(t)
+			}
+		}
 		switch args := strings.Fields(command)[1:]; {
 		case slices.Contains(slowCommands, command) && !testtier.Full():
 		case args[0] == "explore":

@@ -107,7 +107,7 @@ text{font:14px Helvetica,Arial,sans-serif;fill:var(--ink)}
 .step{visibility:hidden}.step:last-of-type{visibility:visible}
 `
 
-// TestDocsPicture draws the README's animation from the first comparison of the start page.
+// TestDocsPicture draws the tutorial's animation from the first comparison of the start page.
 func TestDocsPicture(t *testing.T) {
 	trace, err := traces.Read(strings.NewReader(typed(t, "mc show kip-101-data-loss --format json", t.TempDir())))
 	if err != nil {
@@ -115,7 +115,7 @@ func TestDocsPicture(t *testing.T) {
 	}
 	tab := startTabs(t)[0]
 	if !slices.EqualFunc(trace.Steps, tab.Film.Steps[:len(trace.Steps)], func(e traces.Event, name string) bool { return e.Action == name }) {
-		t.Fatalf("README.md no longer matches: the counterexample does not have the steps %q", tab.Film.Steps)
+		t.Fatalf("the tutorial's picture no longer matches: the counterexample does not have the steps %q", tab.Film.Steps)
 	}
 	p := readmePicture{hide: tab.Hide}
 	last := len(tab.Captions) - 1

@@ -22,7 +22,7 @@ const (
 	slowFence    = "```console slow"
 )
 
-// TestDocs types every command of the console blocks in README.md and docs/,
+// TestDocs types every command of the console blocks in docs/ and two READMEs,
 // and holds what it prints against what the page shows. The commands of a
 // page share a directory, so that one may read what another wrote. Run it
 // with -update to write the outputs into the pages.
@@ -42,7 +42,7 @@ func TestDocs(t *testing.T) {
 		t.Fatal(err)
 	}
 	ran := 0
-	for _, page := range append(pages, "../../../README.md") {
+	for _, page := range append(pages, "../../../README.md", "../../../examples/unclean-recovery/README.md") {
 		t.Run(strings.TrimPrefix(page, "../../../"), func(t *testing.T) {
 			old, err := os.ReadFile(page)
 			if err != nil {
