@@ -35,6 +35,7 @@ type lowerer struct {
 	audited      Audit         // nil unless the code audits a symmetry
 
 	lastID     int
+	pathCount  int64 // of the operands of all nodes
 	lowered    int
 	nesting    int
 	unfinished int // procedures whose bodies are being lowered
@@ -137,6 +138,7 @@ func (l *lowerer) create(s scope, n node) *node {
 	n.total = n.total || l.splitting != nil && n.isTotal() && !slices.ContainsFunc(n.args, func(a *node) bool { return !a.total })
 	for i, a := range n.args {
 		a.uses++
+		l.pathCount += int64(len(a.paths))
 		n.unfoldable = n.unfoldable || a.unfoldable
 		switch {
 		case len(n.slots) > 0 && i > 0:

@@ -42,9 +42,8 @@ func (d *dependencies) isVolatile() bool { return d.banks > 1 }
 
 // combine returns the union of the dependencies of the nodes and of d.
 func combine(d dependencies, nodes []*node) dependencies {
-	d.paths, d.free = slices.Clone(d.paths), slices.Clone(d.free)
+	d.paths, d.free = unitePaths(d.paths, nodes), slices.Clone(d.free)
 	for _, n := range nodes {
-		d.paths = append(d.paths, n.paths...)
 		d.free = append(d.free, n.free...)
 		d.banks |= n.banks
 		d.prints = d.prints || n.prints
@@ -54,8 +53,42 @@ func combine(d dependencies, nodes []*node) dependencies {
 	}
 	slices.SortFunc(d.free, func(a, b *node) int { return a.id - b.id })
 	d.free = slices.Compact(d.free)
-	d.paths = coveringPaths(d.paths)
 	return d
+}
+
+// unitePaths returns paths that cover the given ones and those of the nodes. Where a variable is split
+// into many fields, one operand usually reads all that the others read. The result then shares its list.
+func unitePaths(own []*node, nodes []*node) []*node {
+	longest := own
+	for _, n := range nodes {
+		if len(n.paths) > len(longest) {
+			longest = n.paths
+		}
+	}
+	missing := appendMissing(nil, own, longest)
+	for _, n := range nodes {
+		missing = appendMissing(missing, n.paths, longest)
+	}
+	if len(missing) == 0 {
+		return longest
+	}
+	return coveringPaths(append(missing, longest...))
+}
+
+// appendMissing appends the paths that known lacks. Both lists are in the order of the variables.
+func appendMissing(missing, paths, known []*node) []*node {
+	if len(paths) == len(known) && (len(paths) == 0 || &paths[0] == &known[0]) {
+		return missing
+	}
+	for _, p := range paths {
+		for len(known) > 0 && known[0] != p && known[0].variable() < p.variable() {
+			known = known[1:]
+		}
+		if !slices.Contains(known[:min(len(known), pathsPerVariable)], p) {
+			missing = append(missing, p)
+		}
+	}
+	return missing
 }
 
 // analyze sets the dependencies of n in a model with the given number of variables.
@@ -78,12 +111,16 @@ func (n *node) analyze(variables int) {
 	case ir.Enabled, ir.Compose:
 		n.enables = n.enables || n.op == ir.Enabled
 		n.banks &^= 1 << n.index
-		n.paths = slices.DeleteFunc(n.paths, func(p *node) bool { return p.usesBank(n.index) })
+		n.paths = slices.DeleteFunc(slices.Clone(n.paths), func(p *node) bool { return p.usesBank(n.index) })
 	case opOnce:
 		n.prints = false
 	}
 	for _, slot := range n.slots {
 		n.free = slices.DeleteFunc(n.free, func(s *node) bool { return s == slot })
+		if !slices.ContainsFunc(n.paths, func(p *node) bool { return slices.Contains(p.free, slot) }) {
+			continue
+		}
+		n.paths = slices.Clone(n.paths)
 		for i := range n.paths {
 			for slices.Contains(n.paths[i].free, slot) {
 				n.paths[i] = n.paths[i].args[0]

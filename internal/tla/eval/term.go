@@ -54,8 +54,8 @@ func (sp *Specializer) Heap() *value.Heap { return sp.l.heap }
 
 // Work returns the work of the lowering so far, in the unit of Machine.Work.
 func (sp *Specializer) Work() int64 {
-	const nodeWork = 500
-	return int64(sp.l.lastID)*nodeWork + sp.l.program.folder.work
+	const nodeWork, pathWork = 500, 4
+	return int64(sp.l.lastID)*nodeWork + sp.l.pathCount*pathWork + sp.l.program.folder.work
 }
 
 // ReserveCache reports whether the limit of Program.LimitCaches allows further bytes. It is safe for concurrent use.
