@@ -31,8 +31,7 @@
 // A costly node also has a memo table in each Machine, which outlives the state.
 // The key consists of the handles of all values that the node can read. Errors
 // are never cached. Equal expressions share one table, even in different formulas; see
-// signature.go. A predicate over a history or bag also caches its first guards for
-// each item; see screen.go.
+// signature.go.
 //
 // # Effects
 //

@@ -109,7 +109,7 @@ func (g *generator) equality(n *node) testCode {
 
 func (g *generator) quantifier(n *node) testCode {
 	body, exists := g.test(n.args[1]), n.op == ir.Exists
-	l := g.screened(g.loop(n, body, exists), n.args[1], exists)
+	l := g.loop(n, body, exists)
 	switch {
 	case n.asAction && exists:
 		found := l.slot + 1
@@ -143,7 +143,7 @@ func (g *generator) quantifier(n *node) testCode {
 }
 
 func (g *generator) choose(n *node) valueCode {
-	l := g.screened(g.loop(n, g.test(n.args[1]), true), n.args[1], true)
+	l := g.loop(n, g.test(n.args[1]), true)
 	return func(m *Machine) value.Value {
 		if set := l.set(m); !l.over(m, set) {
 			panic(m.errorAt(n, source.Evaluation, "no element of %s satisfies the condition of CHOOSE", m.heap.Brief(set)))

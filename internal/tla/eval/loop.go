@@ -8,14 +8,13 @@ import (
 
 // A loop binds a slot to the elements of a set until its body returns stop.
 type loop struct {
-	node   *node
-	set    valueCode
-	inner  []valueCode // the sets of the binder's other bounds
-	slot   int
-	body   testCode
-	stop   bool
-	cost   int64   // of one iteration
-	screen *screen // may be nil
+	node  *node
+	set   valueCode
+	inner []valueCode // the sets of the binder's other bounds
+	slot  int
+	body  testCode
+	stop  bool
+	cost  int64 // of one iteration
 }
 
 func (g *generator) loop(n *node, body testCode, stop bool) *loop {
@@ -41,9 +40,6 @@ func (l *loop) over(m *Machine, set value.Value) bool {
 	if len(elements) == 0 {
 		l.checkInner(m)
 		return false
-	}
-	if l.screen != nil && !m.memos[l.screen.index].isBypassed() {
-		return l.overScreened(m, elements)
 	}
 	r := m.beginRegion()
 	for i, x := range elements {

@@ -35,9 +35,8 @@ type memo struct {
 // A memoTable is a direct-mapped cache. It is bypassed for increasing periods
 // while its hits save less work than its lookups cost.
 type memoTable struct {
-	entries   []value.Value                 // each entry is a key followed by the result or None
-	screened  *[1 << screenBits]screenEntry // replaces entries in the table of a screen
-	bypass    int32                         // the number of evaluations for which the table stays off
+	entries   []value.Value // each entry is a key followed by the result or None
+	bypass    int32         // the number of evaluations for which the table stays off
 	bits      uint8
 	strikes   uint8
 	misses    int32

@@ -82,7 +82,6 @@ func (g *generator) filter(n *node) valueCode {
 		}
 		return false
 	}, true)
-	g.screened(l, n.args[1], true)
 	return func(m *Machine) value.Value {
 		set, base := l.set(m), m.heap.Begin()
 		m.bind(slot+1, set)
