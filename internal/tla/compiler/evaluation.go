@@ -25,9 +25,9 @@ type input struct {
 }
 
 func (p *Program) evaluation(t *eval.Term, sc *scope) evaluation {
+	// Many terms share a costly subterm, so even a term that reads few bits gains from memo tables.
 	// A memo table would keep a whole copy of a chunked value.
-	reads := p.reads(t, sc)
-	memoize := (p.layout.weight(reads) > 2*narrow || p.layout.hasHandle(reads)) && !reads.overlaps(p.layout.chunked)
+	memoize := !p.reads(t, sc).overlaps(p.layout.chunked)
 	return sync.OnceValue(func() (c *boundCode) {
 		p.extend(func() {
 			code := p.terms.Code(t, memoize)
