@@ -59,6 +59,7 @@ type flatWorker struct {
 	account  int         // of the code that is running
 	charged  int64       // the weighted work that the ledger has
 	reported int64       // the work that the compilation has counted
+	expanded int64       // states, from which machine has filled its tables
 
 	suspectTests []*compiler.Predicate // by suspect
 	examiner     *worker               // see examine
@@ -88,7 +89,7 @@ func (w *flatWorker) beginExpansion(s transition.Ptr) {
 	if w.account = nextAccount; len(w.suspectTests) > 0 {
 		w.examine(s)
 	}
-	if w.busy.Load() == nil {
+	if w.expanded++; w.busy.Load() == nil {
 		w.busy.Store(w)
 	}
 }

@@ -23,16 +23,16 @@ const (
 	// budgetShare is the ratio of the expected work of the rest of the search to the budget.
 	// Walks have less in common than the states of a level, so they fill the tables more slowly.
 	budgetShare, simulationShare = 4, 16
+	// maxAdvance is the part of the first budget that a forecast alone may justify.
+	maxAdvance = 8 << 20
 	// maxSimulatedCost limits the compilation for a simulation in which a variable is not flat.
 	// Larger code has so many tables that their lookups take longer than the evaluator.
 	maxSimulatedCost = 24 << 20
-	// reviewGrowth is the factor by which a search grows before the next review, which visits reviewStates.
+	// reviewGrowth is the factor by which a search grows before the next review, which visits up to reviewStates.
 	reviewGrowth, reviewStates = 3, 128
 	// Compiled code stays if the work that is counted under it is at most this share of the evaluator's
 	// work alone. A variable that is not flat makes many lookups miss, and their time is not counted.
 	maxResidue, maxResidueWithHandles = 0.8, 0.125
-	// minMeasured is the least work from which the cost of a state is estimated.
-	minMeasured = 1 << 19
 	// conversionWork is the work of converting one stored state.
 	conversionWork = 50
 	tableBytes     = 32 << 20 // for each worker
@@ -43,7 +43,7 @@ type recoder struct {
 	spec      *Spec
 	original  *transition.System
 	reduction transition.Reduction
-	sampler   *sampler      // nil until the first compilation
+	sampler   *sampler      // nil until the first measurement or compilation
 	current   *compilation  // nil while the search uses the original System
 	meter     *atomic.Int64 // the work of the original System
 	ledger    ledger
@@ -70,15 +70,9 @@ type history struct {
 	cost     int64     // of the last compilation
 	reviewAt int64     // the expanded states at the next review
 
+	measuredAt uint64 // the states that a search had found when perState was set
+
 	recompiled int64 // the cost of the compilations for new tables of values
-}
-
-// A milestone is the work of the original System after a search has expanded some states.
-type milestone struct{ work, states int64 }
-
-// perStateSince returns the cost of a state between two milestones.
-func (m milestone) perStateSince(start milestone) int64 {
-	return (m.work - start.work) / max(1, m.states-start.states)
 }
 
 func (w *worker) newRecoder(original *transition.System, r transition.Reduction) transition.Recoder {
@@ -92,17 +86,9 @@ func (r *recoder) Recode(p transition.Progress) *transition.Recoding {
 	if r.final || p.Frontier == 0 {
 		return nil
 	}
-	previous, now := r.current, milestone{r.meter.Load(), int64(p.States - p.Frontier)}
-	if now.states == 0 { // The work so far is that of the initial states.
-		r.since = now
-	} else if previous == nil && now.work-r.since.work >= minMeasured {
-		r.perState, r.since = now.perStateSince(r.since), now
-	}
+	previous, now := r.current, r.measure(p)
 	remaining := r.remaining(p)
-	budget := remaining / budgetShare
-	if p.Planned > 0 && previous == nil {
-		budget = remaining / simulationShare
-	}
+	budget := r.budget(p, remaining)
 	lostPerState := float64(now.work-r.metered.work) / float64(max(1, now.states-r.metered.states))
 	r.frontier, r.metered, r.lost = p.Frontier, now, r.lost+now.work-r.metered.work
 	switch {
@@ -112,14 +98,18 @@ func (r *recoder) Recode(p transition.Progress) *transition.Recoding {
 			r.flatten(p, remaining)
 		}
 	case previous == nil:
+		sampling := budget / 8
+		if p.Planned > 0 {
+			sampling = remaining / budgetShare / 8
+		}
 		if r.perState > 0 && r.perState < 2*conversionWork {
 			r.refusal = "the evaluator does too little work per state to gain from them."
 		} else if budget >= max(minBudget, 2*r.cost) {
-			r.compile(p, budget, remaining/budgetShare/8)
+			r.compile(p, budget, sampling)
 		}
 	case budget > r.cost && r.repaysWidening(p, remaining, lostPerState):
 		r.compile(p, budget, min(budget/8, now.states*r.perState/128))
-	case now.states >= r.reviewAt:
+	case r.isDueForReview(p):
 		if err := r.review(p, remaining); err != nil {
 			return &transition.Recoding{Err: err}
 		}
@@ -129,6 +119,18 @@ func (r *recoder) Recode(p transition.Progress) *transition.Recoding {
 	}
 	r.since, r.lost = now, 0
 	return r.recoding(previous, r.current)
+}
+
+// budget returns the work that a compilation may take, given the work that the original System would still need.
+// That forecast is far too high if a wide level is the last, so the states already found must pay for the first compilation.
+func (r *recoder) budget(p transition.Progress, remaining int64) int64 {
+	switch {
+	case r.current != nil:
+		return remaining / budgetShare
+	case p.Planned > 0:
+		return remaining / simulationShare
+	}
+	return min(remaining/budgetShare, maxAdvance+int64(p.States)*r.perState/budgetShare)
 }
 
 // remaining estimates the work that the original System would need for the rest of the search.
@@ -246,10 +248,14 @@ func (r *recoder) mayFlatten(p transition.Progress) bool { return r.handles > 0 
 
 // sample extends the sample of the states, and returns a layout for it or nil.
 func (r *recoder) sample(p transition.Progress, e effort, v compiler.Variation) *compiler.Layout {
+	return r.ownSampler().layout(p, r.current, e, v)
+}
+
+func (r *recoder) ownSampler() *sampler {
 	if r.sampler == nil {
 		r.sampler = r.newSampler()
 	}
-	return r.sampler.layout(p, r.current, e, v)
+	return r.sampler
 }
 
 // newCompilation compiles the model for a layout. It panics like compiler.Compile, and maxWork may be 0.
@@ -278,17 +284,27 @@ func (r *recoder) adopt(p transition.Progress, c *compilation) {
 // warmUpStates returns the number of states in which new code can fill its tables before a review.
 func (r *recoder) warmUpStates() int64 { return max(1, r.cost/max(1, r.perState)) }
 
+// isDueForReview reports whether the code has had its time. A review comes early if the next
+// level is much wider than the rest of the warm-up, which the trial then completes.
+func (r *recoder) isDueForReview(p transition.Progress) bool {
+	const width = 8
+	missing := r.reviewAt - r.metered.states
+	isEarly := p.Planned == 0 && r.metered.states-r.since.states < r.warmUpStates() && int64(p.Frontier) > width*missing
+	return missing <= 0 || isEarly
+}
+
 // review replaces the compiled code if it leaves much of the work to the evaluator. It tries a better
 // layout before it returns to the original System. It is given the work that the original System would still need.
 // It fails if the code, which the search has already used, gives other results than the evaluator.
 func (r *recoder) review(p transition.Progress, remaining int64) error {
-	r.reviewAt = reviewGrowth * r.metered.states
+	r.reviewAt = reviewGrowth * max(r.reviewAt, r.metered.states)
 	share := maxResidue
 	if len(r.current.program.Layout().WithHandles()) > 0 {
 		share = maxResidueWithHandles
 	}
 	reviewed := r.current
-	switch t := r.sampler.try(p, reviewed, reviewed, reviewStates); {
+	affordable := min(int64(p.States), remaining/max(1, r.perState)) / measuredShare
+	switch t := r.sampler.try(p, reviewed, reviewed, min(reviewStates, affordable)); {
 	case t.differs:
 		return transition.ErrRecoding
 	case float64(t.residue) <= share*float64(t.work), p.IsHalted():

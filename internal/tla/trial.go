@@ -27,9 +27,10 @@ type trial struct {
 // System. The search holds its states in the encoding of c, which may be nil.
 func (s *sampler) try(p transition.Progress, c, candidate *compilation, states int64) *trial {
 	// The copy keeps the trial out of the candidate's counts.
+	var unseen int64
 	w := (&compilation{spec: candidate.spec, reduction: candidate.reduction, view: candidate.view, program: candidate.program}).newWorker(s.evaluator)
 	if busy := candidate.busy.Load(); busy != nil { // Its tables are filled, and no worker runs.
-		w.machine = busy.machine
+		w.machine, unseen = busy.machine, s.recoder.warmUpStates()-busy.expanded
 		w.machine.Interrupt(w.poll)
 		defer func(before, weighted int64) { // The search did not do this work.
 			busy.reported += w.machine.Work() - before
@@ -39,18 +40,43 @@ func (s *sampler) try(p transition.Progress, c, candidate *compilation, states i
 	}
 	t := &trial{sampler: s, worker: w, original: s.newVisitor(s.evaluator), compiled: s.newVisitor(w.system())}
 	t.original.walks, t.compiled.walks = p.Planned > 0, p.Planned > 0
-	before := w.machine.Work()
+	read := s.reader(p, c)
 	// An error ends the trial. The search reports that error if it reaches it.
-	_ = eval.Catch(func() { t.run(p, s.reader(p, c), states) })
+	if unseen > 0 && p.Planned == 0 {
+		_ = eval.Catch(func() { t.warmUp(p, read, uint64(unseen)) })
+	}
+	before := w.machine.Work()
+	_ = eval.Catch(func() { t.run(p, read, states) })
 	t.residue = w.machine.Work() - before
 	return t
 }
 
+// firstTrialRank returns the rank of the first state that a trial compares.
+func firstTrialRank(p transition.Progress) uint64 {
+	const minSpan = 512
+	return p.States - min(p.States, max((p.Frontier+1)/2, minSpan))
+}
+
+// warmUp fills the tables of the compiled code from the states that precede those of the comparison.
+// The worker that lends its tables has seen only its own share of the search.
+func (t *trial) warmUp(p transition.Progress, read func(rank uint64) eval.State, states uint64) {
+	w, end := t.worker, firstTrialRank(p)
+	hasMemory, words := w.spec.program.Table().Allowance(), make([]uint64, w.words)
+	// An evaluation beyond the first violation may never end.
+	work := func() int64 { return w.machine.Work() + t.sampler.rival.work() }
+	limit := work() + 2*int64(states)*t.sampler.recoder.perState + minBudget
+	t.compiled.system.SetInterrupt(func() bool { return work() > limit || p.IsHalted() })
+	for rank := end - min(end, states); rank < end && hasMemory() && !p.IsHalted(); rank++ {
+		if w.machine.Encode(words, read(rank)); !t.compiled.visitAll([]transition.Ptr{transition.PtrOf(&words[0])}) {
+			return
+		}
+	}
+}
+
 // run visits adjacent states of the frontier, as the search is about to do. It visits at least two batches.
 func (t *trial) run(p transition.Progress, read func(rank uint64) eval.State, states int64) {
-	const minSpan = 512
 	hasMemory := t.worker.spec.program.Table().Allowance()
-	rank := p.States - min(p.States, max((p.Frontier+1)/2, minSpan))
+	rank := firstTrialRank(p)
 	// The side that goes first also creates the new values, so the sides alternate.
 	for first := 0; rank < p.States && hasMemory() && t.states < max(states, 2*batchStates); first = 1 - first {
 		var batch []eval.State
