@@ -8,10 +8,9 @@ import (
 	"mc/explorer/internal/parts"
 )
 
-// A stateLog is an append-only sequence of records on disk.
+// A stateLog is a sequence of records on disk.
 type stateLog interface {
 	len() uint64
-	append(records parts.Each) error
 	// visit passes the records at the positions of p to do.
 	visit(p Portion, do func(record []uint64)) error
 	// scan passes every block to do, which may overwrite it. One worker reads the blocks in order.

@@ -301,12 +301,14 @@ func (r *Ranked) linkRules() {
 	if !r.opt.LeastRule {
 		return
 	}
-	for _, slot := range r.buffer.table {
-		if number := slot & numberMask; number > r.opened {
-			link := r.links.at(number - 1)
-			*link = *link>>linkRuleBits<<linkRuleBits | uint64(ruleOf(slot))
+	inPieces(r.opt.Workers, r.buffer.table, func(_ int, slots []uint64) {
+		for _, slot := range slots {
+			if number := slot & numberMask; number > r.opened {
+				link := r.links.at(number - 1)
+				*link = *link>>linkRuleBits<<linkRuleBits | uint64(ruleOf(slot))
+			}
 		}
-	}
+	})
 }
 
 // slotRule returns the bits that a slot has for the rule of a link.

@@ -11,9 +11,9 @@ import (
 
 // conversion converts records of the log, on behalf of one goroutine.
 type conversion struct {
-	from, to        recordLayout
-	convert         Converter
-	states, results []uint64
+	from, to                recordLayout
+	convert                 Converter
+	source, states, results []uint64
 }
 
 // apply converts adjacent records. The result is valid until the next call.
@@ -32,7 +32,16 @@ func (c *conversion) apply(records []uint64) ([]uint64, error) {
 	return c.results, err
 }
 
-// convertedLog reads a log that has another encoding. Nothing may be appended to it; see rewriteLog.
+// read converts the records of a log at the positions of p. The result is valid until the next call.
+func (c *conversion) read(log stateLog, p Portion) ([]uint64, error) {
+	c.source = c.source[:0]
+	if err := log.visit(p, func(record []uint64) { c.source = append(c.source, record...) }); err != nil {
+		return nil, err
+	}
+	return c.apply(c.source)
+}
+
+// convertedLog reads a log that has another encoding. Before a spill, rewriteLog replaces it.
 type convertedLog struct {
 	stateLog
 	mu sync.Mutex
@@ -42,11 +51,7 @@ type convertedLog struct {
 func (l *convertedLog) visit(p Portion, do func(record []uint64)) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	var records []uint64
-	err := l.stateLog.visit(p, func(record []uint64) { records = append(records, record...) })
-	if err == nil {
-		records, err = l.apply(records)
-	}
+	records, err := l.read(l.stateLog, p)
 	for ; len(records) > 0 && err == nil; records = records[l.to.stride:] {
 		do(records[:l.to.stride])
 	}
@@ -79,7 +84,7 @@ func (r *Ranked) retireLog() (err error) {
 	return err
 }
 
-// rewriteLog replaces a convertedLog by a log in the current encoding, and computes its fingerprints.
+// rewriteLog replaces a convertedLog by a log in the current encoding.
 func (r *Ranked) rewriteLog() error {
 	old, converted := r.log.(*convertedLog)
 	if !converted {
@@ -90,25 +95,14 @@ func (r *Ranked) rewriteLog() error {
 	if err != nil {
 		return err
 	}
-	if t := r.prints; t != nil {
-		clear(t.table)
-		t.count = 0
-		err = r.reservePrints(old.len())
-	}
-	if err == nil {
-		err = log.append(func(write func([]uint64, uint64) error) error {
-			return old.scan(1, func(records []uint64) (err error) {
-				if r.prints != nil {
-					key := func(i uint64) []uint64 { return records[int(i)*r.stride:][:r.keyWords] }
-					err = r.prints.addAll(uint64(len(records)/r.stride), key, func(uint64, *uint64, bool) {})
-				}
-				for rest := records; len(rest) > 0 && err == nil; rest = rest[r.stride:] {
-					err = write(rest[:r.stride], 0)
-				}
-				return err
-			})
+	err = r.saved.append(func(write func([]uint64, uint64) error) error {
+		return old.scan(1, func(records []uint64) (err error) {
+			for rest := records; len(rest) > 0 && err == nil; rest = rest[r.stride:] {
+				err = write(rest[:r.stride], 0)
+			}
+			return err
 		})
-	}
+	})
 	if err != nil {
 		parts.Close(log.close())
 		r.saved = saved

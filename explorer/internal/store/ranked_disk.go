@@ -49,6 +49,12 @@ func (r *Ranked) spill() error {
 	if err := r.rewriteLog(); err != nil {
 		return err
 	}
+	if r.prints != nil {
+		if err := r.appendUnseen(); err != nil {
+			return err
+		}
+		return r.recycleBuffer()
+	}
 	first := r.log.len()
 	if r.External() {
 		first = 0
@@ -58,9 +64,6 @@ func (r *Ranked) spill() error {
 	}
 	if err := r.appendToLog(first, r.top()); err != nil {
 		return err
-	}
-	if r.prints != nil {
-		return r.recycleBuffer()
 	}
 	return r.dropBuffer()
 }
@@ -84,9 +87,6 @@ func (r *Ranked) markDuplicates() error {
 	if r.top() == 0 {
 		return nil
 	}
-	if r.prints != nil {
-		return r.markSeen()
-	}
 	return r.log.scan(r.opt.Workers, func(records []uint64) error {
 		keys := records[:0]
 		for record := range slices.Chunk(records, r.stride) {
@@ -107,7 +107,7 @@ func (r *Ranked) appendToLog(first, end uint64) error {
 	if first >= end {
 		return nil
 	}
-	return r.log.append(func(write func([]uint64, uint64) error) error {
+	return r.saved.append(func(write func([]uint64, uint64) error) error {
 		record := make([]uint64, r.stride)
 		for number := first; number < end; number++ {
 			if r.External() && *r.links.at(number) == duplicate {

@@ -7,13 +7,12 @@ package store
 // fingerprints. The log has every state, so the table can be rebuilt for another encoding.
 
 import (
+	"cmp"
 	"fmt"
-	"os"
-	"slices"
-	"sync"
-	"unsafe"
+	"math"
+	"sync/atomic"
 
-	"mc/explorer/internal/parts"
+	"mc/internal/base/parallel"
 )
 
 // hashedBufferBytes is the size at which the buffer of a set with fingerprints spills.
@@ -40,7 +39,7 @@ func NewHashedRanked(o RankedOptions, width int, dir string) (*Ranked, error) {
 	if err != nil {
 		return nil, err
 	}
-	r.prints, r.temporaryDir = &printTable{words: width / 64, seed: o.Seed, fresh: 1}, dir
+	r.prints, r.temporaryDir = &printTable{words: width / 64, workers: o.Workers, seed: o.Seed, fresh: 1}, dir
 	log, err := r.newLog()
 	if err != nil {
 		r.Free()
@@ -51,31 +50,114 @@ func NewHashedRanked(o RankedOptions, width int, dir string) (*Ranked, error) {
 	return r, nil
 }
 
-// markSeen marks the records of the buffer whose fingerprints are known, and adds the others.
-func (r *Ranked) markSeen() error {
-	if err := r.reservePrints(r.top()); err != nil {
+// pieceRecords returns the number of records that a worker takes at a time.
+func (r *Ranked) pieceRecords() uint64 { return uint64(max(BatchSize, pieceWords/r.stride)) }
+
+// appendUnseen moves the records of the buffer whose fingerprints are new to the log, in their order.
+// The workers first add the fingerprints, which tells each piece of the buffer its place in the log.
+func (r *Ranked) appendUnseen() error {
+	top, size := r.top(), r.pieceRecords()
+	if top == 0 {
+		return nil
+	}
+	if err := r.reservePrints(r.log.len() + top); err != nil {
 		return err
 	}
-	t := r.prints
-	return t.addAll(r.top(), func(number uint64) []uint64 { return r.buffered(number)[:r.keyWords] }, func(number uint64, slot *uint64, known bool) {
-		link := r.links.at(number)
-		if had, mark := *slot&printMarkMask, t.fresh+*link&ruleMask; r.opt.LeastRule && !known {
-			*slot |= mark
-		} else if had > mark { // The state is in the open level, and has a higher rule.
-			*slot -= had - mark
-			r.created[had-t.fresh]--
-			r.created[mark-t.fresh]++
+	unseen := make([]int, (top+size-1)/size)
+	err := parallel.Ranges(r.opt.Workers, top, size, func(_ int, from, to uint64) (err error) {
+		unseen[from/size], err = r.markSeen(Portion{from, to})
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	return r.log.(*temporaryLog).appendPieces(r.opt.Workers, unseen, func(_, piece int, records []uint64) error {
+		for number := uint64(piece) * size; len(records) > 0; number++ {
+			if *r.links.at(number) != duplicate {
+				r.logged(number, records[:r.stride])
+				records = records[r.stride:]
+			}
 		}
-		if known {
-			*link = duplicate
-		}
+		return nil
 	})
 }
 
-// reservePrints makes room for more fingerprints. Near the memory limit, the table grows in small steps.
-func (r *Ranked) reservePrints(more uint64) error {
+// markSeen marks the records of p whose fingerprints are known. It adds and credits the others, and returns their number.
+func (r *Ranked) markSeen(p Portion) (unseen int, err error) {
+	t, created := r.prints, make([]int64, len(r.created))
+	markOf := func(number uint64) uint64 {
+		if !r.opt.LeastRule {
+			return 0
+		}
+		return t.fresh + *r.links.at(number)&ruleMask
+	}
+	key := func(number uint64) ([]uint64, uint64) { return r.buffered(number)[:r.keyWords], markOf(number) }
+	err = t.addAll(p, key, func(number uint64, slot *uint64) {
+		word, mark := atomic.LoadUint64(slot), markOf(number)
+		if had := word & printMarkMask; had > mark { // The state is in the open level, and has a higher rule.
+			atomic.StoreUint64(slot, word-had+mark)
+			created[had-t.fresh]--
+			created[mark-t.fresh]++
+		}
+		*r.links.at(number) = duplicate
+	})
+	if err != nil {
+		return 0, err
+	}
+	for number := p.From; number < p.To; number++ {
+		if link := *r.links.at(number); link != duplicate {
+			credit(created, link)
+			unseen++
+		}
+	}
+	for rule, n := range created {
+		if n != 0 {
+			atomic.AddInt64(&r.created[rule], n)
+		}
+	}
+	return unseen, nil
+}
+
+// convertHashed converts a log that has another layout, and computes the fingerprints of the new keys.
+func (r *Ranked) convertHashed(from recordLayout, newConverter func() Converter) error {
+	const leastShare = 4096 // states that repay a goroutine
+	old, n, size := r.log, r.log.len(), r.pieceRecords()
+	conversions := make([]conversion, max(1, min(uint64(r.opt.Workers), n/leastShare)))
+	for i := range conversions {
+		conversions[i] = conversion{from: from, to: r.recordLayout, convert: newConverter()}
+	}
+	var sizes []int
+	for first := uint64(0); first < n; first += size {
+		sizes = append(sizes, int(min(size, n-first)))
+	}
+	inPieces(r.opt.Workers, r.prints.table, func(_ int, piece []uint64) { clear(piece) })
+	log, err := newTemporaryLog(r.stride, r.temporaryDir)
+	if err != nil {
+		return err
+	}
+	err = log.appendPieces(len(conversions), sizes, func(worker, piece int, records []uint64) error {
+		first, count := uint64(piece)*size, uint64(sizes[piece])
+		converted, err := conversions[worker].read(old, Portion{first, first + count})
+		if err != nil {
+			return err
+		}
+		copy(records, converted)
+		key := func(i uint64) ([]uint64, uint64) { return records[int(i)*r.stride:][:r.keyWords], 0 }
+		return r.prints.addAll(Portion{To: count}, key, func(uint64, *uint64) {})
+	})
+	if err != nil {
+		log.close()
+		return err
+	}
+	old.close()
+	r.log = log
+	return nil
+}
+
+// reservePrints makes room for the given number of fingerprints. Near the memory limit, the table grows in small steps.
+func (r *Ranked) reservePrints(total uint64) error {
 	t := r.prints
-	needed := (t.count+more)/6*7 + printSegments*printSlack
+	needed := total/6*7 + printSegments*printSlack
 	if needed <= t.slots {
 		return nil
 	}
@@ -84,14 +166,16 @@ func (r *Ranked) reservePrints(more uint64) error {
 	if most := r.opt.Memory - min(r.opt.Memory/8, 4*hashedBufferBytes); most > 0 {
 		slots = min(slots, t.slots+(most-min(most, t.bytes()+r.side.bytes()))/uint64(8*t.words))
 	}
-	return t.resize(max(slots, needed, t.slots+t.slots/64))
+	slots = max(slots, needed, t.slots+t.slots/64)
+	memory, used := cmp.Or(r.opt.Memory, math.MaxUint64), r.Bytes()+(slots-t.slots)*uint64(8*t.words)
+	return t.resize(slots, memory-min(memory, used))
 }
 
 // recycleBuffer is dropBuffer for a buffer that will soon be needed again.
 func (r *Ranked) recycleBuffer() error {
 	defer r.account()
 	if e := r.buffer; e.size <= 8*slotsFor(r.top()+r.scratch.reserved.Load()) {
-		clear(e.table)
+		inPieces(r.opt.Workers, e.table, func(_ int, piece []uint64) { clear(piece) })
 		r.tableChanged()
 	} else if err := r.emptyTable(slotsFor(r.scratch.reserved.Load())); err != nil {
 		return err
@@ -99,87 +183,4 @@ func (r *Ranked) recycleBuffer() error {
 	r.buffer.arena.next.Store(0)
 	r.reenterScratch()
 	return nil
-}
-
-// temporaryLog is a stateLog in one uncompressed file, which no other process will read.
-type temporaryLog struct {
-	file    *os.File
-	words   int
-	written uint64   // records
-	tail    []uint64 // the later records
-}
-
-func newTemporaryLog(words int, dir string) (*temporaryLog, error) {
-	if dir != "" {
-		if err := os.MkdirAll(dir, 0o777); err != nil {
-			return nil, &NoPlace{dir, err}
-		}
-	}
-	file, err := os.CreateTemp(dir, "mc-states-")
-	if err != nil {
-		return nil, &NoPlace{dir, err}
-	}
-	_ = os.Remove(file.Name()) // Where an open file can be removed, even a crash leaves nothing behind.
-	return &temporaryLog{file: file, words: words}, nil
-}
-
-func (l *temporaryLog) len() uint64 { return l.written + uint64(len(l.tail)/l.words) }
-
-func (l *temporaryLog) close() []*parts.Part {
-	l.file.Close()
-	_ = os.Remove(l.file.Name())
-	return nil
-}
-
-func (l *temporaryLog) append(records parts.Each) error {
-	const tailWords = 1 << 15
-	return records(func(record []uint64, _ uint64) error {
-		if len(l.tail) >= tailWords {
-			if _, err := l.file.WriteAt(asBytes(l.tail), int64(l.written)*int64(8*l.words)); err != nil {
-				return err
-			}
-			l.written, l.tail = l.len(), l.tail[:0]
-		}
-		l.tail = append(l.tail, record...)
-		return nil
-	})
-}
-
-var readBuffers = sync.Pool{New: func() any { return new([]uint64) }}
-
-func (l *temporaryLog) visit(p Portion, do func(record []uint64)) error {
-	buf, n := readBuffers.Get().(*[]uint64), int(p.To-p.From)*l.words
-	defer readBuffers.Put(buf)
-	*buf = slices.Grow((*buf)[:0], n)
-	records := (*buf)[:n]
-	err := l.read(p.From, records)
-	for ; len(records) > 0 && err == nil; records = records[l.words:] {
-		do(records[:l.words])
-	}
-	return err
-}
-
-func (l *temporaryLog) scan(_ int, do func(records []uint64) error) (err error) {
-	buf := make([]uint64, parts.BlockRecords*l.words)
-	for from := uint64(0); from < l.len() && err == nil; from += parts.BlockRecords {
-		records := buf[:int(min(parts.BlockRecords, l.len()-from))*l.words]
-		if err = l.read(from, records); err == nil {
-			err = do(records)
-		}
-	}
-	return err
-}
-
-// read fills records from the given position on.
-func (l *temporaryLog) read(from uint64, records []uint64) (err error) {
-	inFile := min(len(records), int(l.written-min(from, l.written))*l.words)
-	if inFile > 0 {
-		_, err = l.file.ReadAt(asBytes(records[:inFile]), int64(from)*int64(8*l.words))
-	}
-	copy(records[inFile:], l.tail[int(from-min(from, l.written))*l.words:])
-	return err
-}
-
-func asBytes(words []uint64) []byte {
-	return unsafe.Slice((*byte)(unsafe.Pointer(unsafe.SliceData(words))), 8*len(words))
 }

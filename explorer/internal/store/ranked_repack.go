@@ -41,6 +41,9 @@ func (r *Ranked) Repack(words, keyWords int, newConverter func() Converter, desc
 	if err := r.newBuffer(); err != nil {
 		return err
 	}
+	if r.prints != nil {
+		return r.convertHashed(from, newConverter)
+	}
 	if r.External() {
 		r.log = &convertedLog{stateLog: r.log, conversion: conversion{from: from, to: r.recordLayout, convert: newConverter()}}
 		return r.rewriteLog()
