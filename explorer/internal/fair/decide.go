@@ -21,6 +21,17 @@ func (c *Cores) States(core uint32) (states []uint32) {
 	return states
 }
 
+// Components finds the strongly connected components of a graph. [Cores.Of] names each, and none is a core.
+func Components(g Graph) *Cores {
+	f := newFinder(g, Demands{}, nil)
+	for s := range g.Len() {
+		if f.index[s] == 0 {
+			f.components(s, func([]uint32, uint32) {})
+		}
+	}
+	return &Cores{part: f.part}
+}
+
 // Decide finds the cores of a graph for what is asked of runs.
 func Decide(g Graph, asked Demands, region Region) *Cores { return decide(g, asked, region, false) }
 

@@ -1,7 +1,13 @@
 package fair
 
+import "math"
+
 // accepted marks the number of a component in which a fair run can go on.
 const accepted = 1 << 31
+
+// closed is the index of a state that is outside the region, or whose component is complete.
+// It exceeds every other index, so a step to such a state lowers no link.
+const closed = math.MaxUint32
 
 // finder takes a graph apart into components.
 type finder struct {
@@ -9,14 +15,14 @@ type finder struct {
 	asked Demands
 
 	part  []uint32 // by state: the part it belongs to; 0 is none
-	index []uint32 // by state: when it was first met; 0 is not yet
+	index []uint32 // by state: when it was first met; 0 is not yet; or closed
 
 	stopped bool   // the caller needs no more components
 	parts   uint32 // numbers given to parts
 	clock   uint32
 	stack   []uint32 // states whose component is not closed
 	frames  []frame
-	edges   []uint32   // the rows of the frames, what is left of them
+	edges   []uint32   // the rows of the frames, without the states that were met before
 	again   [][]uint32 // what is left of components, to be taken apart
 }
 
@@ -35,6 +41,8 @@ func newFinder(g Graph, asked Demands, region Region) *finder {
 	for s := range n {
 		if region == nil || region(s) {
 			f.part[s] = whole
+		} else {
+			f.index[s] = closed
 		}
 	}
 	return f
@@ -53,18 +61,15 @@ func (f *finder) exists(label uint16) bool {
 // components calls visit for each component of the part that root is in and
 // that can be reached from it. They belong to a part of their own by then.
 func (f *finder) components(root uint32, visit func(states []uint32, part uint32)) {
-	part := f.part[root]
-	f.enter(root, part)
+	f.enter(root)
 	for len(f.frames) > 0 && !f.stopped {
 		top := &f.frames[len(f.frames)-1]
 		if len(f.edges) > top.from {
 			t := f.edges[len(f.edges)-1]
 			f.edges = f.edges[:len(f.edges)-1]
-			switch {
-			case f.part[t] != part: // its component is closed
-			case f.index[t] == 0:
-				f.enter(t, part)
-			default:
+			if f.index[t] == 0 {
+				f.enter(t)
+			} else {
 				top.low = min(top.low, f.index[t])
 			}
 			continue
@@ -81,17 +86,22 @@ func (f *finder) components(root uint32, visit func(states []uint32, part uint32
 }
 
 // enter begins with a state.
-func (f *finder) enter(s, part uint32) {
+func (f *finder) enter(s uint32) {
 	f.clock++
-	f.index[s] = f.clock
-	f.stack = append(f.stack, s)
-	f.frames = append(f.frames, frame{s, f.clock, f.clock, len(f.edges)})
+	index, edges, low := f.index, f.edges, f.clock
+	index[s] = f.clock
 	to, by := f.g.Row(s)
 	for i, t := range to {
-		if f.part[t] == part && f.exists(by[i]) {
-			f.edges = append(f.edges, t)
+		switch met := index[t]; {
+		case f.asked.Ban != 0 && !f.exists(by[i]):
+		case met == 0:
+			edges = append(edges, t)
+		default:
+			low = min(low, met)
 		}
 	}
+	f.frames = append(f.frames, frame{s, f.clock, low, len(f.edges)})
+	f.stack, f.edges = append(f.stack, s), edges
 }
 
 // close takes the component of s off the stack.
@@ -103,7 +113,7 @@ func (f *finder) close(s uint32, visit func([]uint32, uint32)) {
 	states := f.stack[i:]
 	part := f.newPart()
 	for _, t := range states {
-		f.part[t] = part
+		f.part[t], f.index[t] = part, closed
 	}
 	visit(states, part)
 	f.stack = f.stack[:i]

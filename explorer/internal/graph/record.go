@@ -5,12 +5,14 @@ package graph
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 	"sync"
 	"sync/atomic"
 
 	"mc/explorer/internal/fair"
 	"mc/explorer/internal/store"
+	"mc/internal/base/parallel"
 )
 
 // A Record lists the targets of the steps from the states that were expanded first. It omits
@@ -20,6 +22,7 @@ type Record struct {
 	ends    []uint32 // by rank, the position in targets after the state's last step
 	rules   []uint16 // by rank, the rule of the state's first step
 	targets []uint32
+	known   uint64 // exceeds every target
 
 	memory  uint64 // 0 means no limit
 	bytes   atomic.Uint64
@@ -36,6 +39,8 @@ type Steps struct {
 	Keys   []uint64 // of the targets
 
 	Incomplete bool // some steps were left out
+
+	total int // the sum of Counts, in a copy that a Record has made
 }
 
 // NewRecord returns an empty Record that may use the given memory.
@@ -54,13 +59,17 @@ func (r *Record) Bytes() uint64 {
 
 // Add copies some steps. Calls may be concurrent.
 func (r *Record) Add(s *Steps) {
+	copied := Steps{From: s.From, Counts: slices.Clone(s.Counts), Rules: slices.Clone(s.Rules), Keys: slices.Clone(s.Keys)}
+	for _, n := range s.Counts {
+		copied.total += int(n)
+	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if bytes := r.bytes.Add(uint64(8*len(s.Keys) + 6*len(s.Counts))); !r.Active() || s.Incomplete || r.memory > 0 && bytes > r.memory {
 		r.Drop()
 		return
 	}
-	r.pending = append(r.pending, Steps{From: s.From, Counts: slices.Clone(s.Counts), Rules: slices.Clone(s.Rules), Keys: slices.Clone(s.Keys)})
+	r.pending = append(r.pending, copied)
 }
 
 // Drop empties r for good.
@@ -71,30 +80,56 @@ func (r *Record) Drop() {
 }
 
 // Resolve finds the targets of the added steps, after the given number of states has been expanded.
-func (r *Record) Resolve(states States, expanded uint64) {
-	const most = 1 << 31 // states or steps
+func (r *Record) Resolve(states States, expanded uint64, workers int) {
+	const (
+		most       = 1 << 31 // states or steps
+		leastShare = 2048    // the steps that repay waking a worker
+	)
 	slices.SortFunc(r.pending, func(a, b Steps) int { return cmp.Compare(a.From, b.From) })
-	var numbers []uint64
-	for _, s := range r.pending {
-		numbers = states.Find(s.Keys, numbers[:0])
-		if s.From != uint64(len(r.ends)) || states.Top() >= most || uint64(len(r.targets)+len(numbers)) >= most || slices.Contains(numbers, store.Nobody) {
+	starts, ranks, steps := make([]int, len(r.pending)), uint64(len(r.ends)), len(r.targets)
+	for i, s := range r.pending {
+		if s.From != ranks {
 			r.Drop()
 			return
 		}
-		end := uint32(len(r.targets))
-		for _, n := range s.Counts {
-			end += n
-			r.ends = append(r.ends, end)
-		}
-		for _, n := range numbers {
-			r.targets = append(r.targets, uint32(n))
-		}
-		r.rules = append(r.rules, s.Rules...)
+		starts[i], ranks, steps = steps, ranks+uint64(len(s.Counts)), steps+s.total
 	}
-	r.pending = nil
-	if r.bytes.Store(uint64(4*cap(r.targets) + 6*cap(r.ends))); uint64(len(r.ends)) != expanded {
+	if ranks != expanded || states.Top() >= most || uint64(steps) >= most {
+		r.Drop()
+		return
+	}
+	workers = max(1, min(workers, (steps-len(r.targets))/leastShare))
+	r.ends, r.rules, r.targets = extend(r.ends, int(ranks)), extend(r.rules, int(ranks)), extend(r.targets, steps)
+	numbers := make([][]uint64, workers)
+	err := parallel.Do(workers, len(r.pending), func(worker, i int) error {
+		numbers[worker] = states.Find(r.pending[i].Keys, numbers[worker][:0])
+		return r.fill(&r.pending[i], starts[i], numbers[worker])
+	})
+	r.pending, r.known = nil, states.Top()
+	if r.bytes.Store(uint64(4*cap(r.targets) + 6*cap(r.ends))); err != nil {
 		r.Drop()
 	}
+}
+
+func extend[T any](list []T, length int) []T { return slices.Grow(list, length-len(list))[:length] }
+
+var errUnknownTarget = errors.New("graph: the target of a step is not stored")
+
+// fill writes the rows of s. They start at the given position in r.targets.
+func (r *Record) fill(s *Steps, start int, targets []uint64) error {
+	end := uint32(start)
+	for i, n := range s.Counts {
+		end += n
+		r.ends[s.From+uint64(i)] = end
+	}
+	copy(r.rules[s.From:], s.Rules)
+	for i, target := range targets {
+		if target == store.Nobody {
+			return errUnknownTarget
+		}
+		r.targets[start+i] = uint32(target)
+	}
+	return nil
 }
 
 // covers reports whether r, which may be nil, has the steps of so many states.
@@ -109,7 +144,7 @@ func (r *Record) row(rank uint64) []uint32 {
 
 // components returns the strongly connected components of the first states.
 func (r *Record) components(states uint64) *fair.Cores {
-	return fair.Decide(&unlabelled{record: r, states: uint32(states)}, fair.Demands{}, nil)
+	return fair.Components(&unlabelled{record: r, states: uint32(states)})
 }
 
 // unlabelled is the first states of a Record as a fair.Graph.
@@ -125,7 +160,11 @@ func (g *unlabelled) Served(uint16) uint64            { return 0 }
 func (g *unlabelled) At(uint32) (enabled, met uint64) { return 0, 0 }
 
 func (g *unlabelled) Row(s uint32) ([]uint32, []uint16) {
-	g.to = slices.DeleteFunc(append(g.to[:0], g.record.row(uint64(s))...), func(t uint32) bool { return t >= g.states })
-	g.by = slices.Grow(g.by[:0], len(g.to))[:len(g.to)]
-	return g.to, g.by
+	to := g.record.row(uint64(s))
+	if uint64(g.states) < g.record.known {
+		g.to = slices.DeleteFunc(append(g.to[:0], to...), func(t uint32) bool { return t >= g.states })
+		to = g.to
+	}
+	g.by = slices.Grow(g.by[:0], len(to))[:len(to)]
+	return to, g.by
 }
