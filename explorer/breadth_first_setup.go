@@ -122,7 +122,7 @@ func (b *breadthFirst) result() (r *Result[transition.State], err error) {
 	if err != nil {
 		return nil, err
 	}
-	read := b.describe(r)
-	s.addInnerActions(s.conclude(r, b.byDepth), read)
+	kept := b.describe(r)
+	s.addInnerActions(s.conclude(r, b.byDepth), kept)
 	return r, b.leaveDirectory(r)
 }

@@ -326,6 +326,6 @@ func (d *depthFirst) result() (*Result[transition.State], error) {
 	r.Encoding = s.m.EncodingNotes(nil, onlyBreadthFirst)
 	read := func(number uint64) ([]uint64, error) { return d.state(number), nil }
 	r.Values, r.Bottlenecks = s.sampleValues(s.m, d.set.Len(), read), s.bottlenecks(r.States, read)
-	s.addInnerActions(s.conclude(r, nil), read)
+	s.addInnerActions(s.conclude(r, nil), s.keptSingly(read, false))
 	return r, nil
 }

@@ -437,6 +437,6 @@ func (q *strictSearch) result() (*Result[transition.State], error) {
 	r.Values = s.sampleValues(q.m, states, func(n uint64) ([]uint64, error) { return q.m.WordsOf(q.set.At(int(n))), nil })
 	read := func(n uint64) ([]uint64, error) { return q.original(q.set.At(int(n))).Words(), q.recoding.failure }
 	r.Bottlenecks = s.bottlenecks(r.States, read)
-	s.addInnerActions(s.conclude(r, nil), read)
+	s.addInnerActions(s.conclude(r, nil), s.keptSingly(read, q.recoding.restorer != nil))
 	return r, nil
 }

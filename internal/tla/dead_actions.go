@@ -37,37 +37,11 @@ func (w *worker) takeCensus(search transition.FinishedSearch) *census {
 		return c
 	case c.unknown() == nil:
 		return c
-	case search.States == nil:
+	case search.NewReader == nil:
 		return w.censusOnWalks(search)
 	}
-	c.workLeft = w.censusWork(search)
-	quiet := &worker{spec: s, skipped: w.skipped, muted: true, silent: true}
-	quiet.setInterrupt(func() bool { return quiet.work() > c.abandonAt || search.Stop() })
-	c.run(quiet.machine(0), func(yield func(eval.State, error) bool) {
-		for state, err := range search.States {
-			if err != nil {
-				yield(nil, err)
-			}
-			if err != nil || !yield(s.state(state), nil) {
-				return
-			}
-		}
-	})
+	c.run(w.newStoredCensus(c, search).decide)
 	return c
-}
-
-// censusWork limits the work of a census. The search may have used a compiled model, which is
-// much faster than a StepFinder, and may have skipped a disjunct whose evaluation never ends.
-func (w *worker) censusWork(search transition.FinishedSearch) int64 {
-	var searched int64
-	if w.meter != nil {
-		searched = w.meter.Load()
-	}
-	for _, steps := range search.Fired {
-		searched += storingWork * int64(steps)
-	}
-	const least, factor = 1 << 28, 3
-	return least + factor*searched
 }
 
 // errWalksEnded ends the states of random walks, which can only show that an action is possible.
@@ -80,7 +54,7 @@ func (w *worker) censusOnWalks(search transition.FinishedSearch) *census {
 		return newCensus(w.spec, search)
 	}
 	c := newCensus(p.spec, search)
-	c.run(p.machine(2), func(yield func(eval.State, error) bool) {
+	walks := func(yield func(eval.State, error) bool) {
 		isOver := p.beginPhase(phaseWork)
 		for walk := 0; !isOver() && !search.Stop(); walk++ {
 			state := p.states[walk%len(p.states)]
@@ -92,7 +66,8 @@ func (w *worker) censusOnWalks(search transition.FinishedSearch) *census {
 			}
 		}
 		yield(nil, errWalksEnded)
-	})
+	}
+	c.run(func(callees []*eval.Callee) { c.visit(p.machine(2), walks, callees) })
 	return c
 }
 
@@ -103,10 +78,12 @@ type census struct {
 	called   []*eval.Callee // by a possible action
 	possible map[*eval.Callee]bool
 	dead     map[*eval.Callee]bool
+	finders  map[*eval.Callee]*eval.StepFinder
 
 	// A callee stays undecided once it has taken more work than is left, so that the cheaper ones are still decided.
 	workLeft  int64
-	abandonAt int64 // the work of the Machine at which that happens to the current callee
+	moreWork  func() int64 // computes a further allowance when it is first needed; may be nil
+	abandonAt int64        // the work of the Machine at which that happens to the current callee
 	abandoned map[*eval.Callee]bool
 
 	isStopped bool // see transition.InnerActions.Stopped
@@ -115,7 +92,7 @@ type census struct {
 func newCensus(s *Spec, search transition.FinishedSearch) *census {
 	graph := s.program.CallGraph(search.Fired)
 	c := &census{spec: s, graph: graph, possible: map[*eval.Callee]bool{}, dead: map[*eval.Callee]bool{},
-		workLeft: math.MaxInt64, abandoned: map[*eval.Callee]bool{}}
+		finders: map[*eval.Callee]*eval.StepFinder{}, workLeft: math.MaxInt64, abandoned: map[*eval.Callee]bool{}}
 	for action, fired := range search.Fired {
 		switch {
 		case fired > 0:
@@ -159,50 +136,98 @@ func (c *census) unknown() (callees []*eval.Callee) {
 	return callees
 }
 
-// run visits the states once for each level of calls. It stops after a level for which no visit was of use.
-func (c *census) run(m *eval.Machine, states iter.Seq2[eval.State, error]) {
+// run examines the callees of each level of calls. It stops after a level in which none is possible.
+func (c *census) run(examine func([]*eval.Callee)) {
 	for before := -1; len(c.possible) > before && c.unknown() != nil; {
 		before = len(c.possible)
-		c.visit(m, states, c.unknown())
+		examine(c.unknown())
 	}
 }
 
-// visit looks for a step of each callee. It marks the others as dead if it has seen every state.
-func (c *census) visit(m *eval.Machine, states iter.Seq2[eval.State, error], callees []*eval.Callee) {
-	finders := map[*eval.Callee]*eval.StepFinder{}
+// visit looks for a step of each callee. It returns those that have none in any of the states.
+func (c *census) visit(m *eval.Machine, states iter.Seq2[eval.State, error], callees []*eval.Callee) []*eval.Callee {
+	if len(callees) == 0 {
+		return nil
+	}
 	for state, err := range states {
 		if err != nil {
 			c.isStopped = true
-			return
+			return nil
 		}
 		for _, callee := range callees {
 			if c.possible[callee] {
 				continue
 			}
-			if finders[callee] == nil {
-				finders[callee] = c.graph.StepFinder(callee)
-			}
-			finder, before := finders[callee], m.Work()
-			c.abandonAt = before + (c.workLeft-finder.Work())/2
-			found, err := finder.HasStep(m, state)
-			c.workLeft -= m.Work() - before
-			switch {
-			case !found && m.Work() > c.abandonAt:
-				c.abandoned[callee] = true
-			case errors.Is(err, eval.ErrCancelled), errors.Is(publicError(err), transition.ErrMemory):
-				c.isStopped = true
-				return
-			case found, err != nil: // Only an action that is false in every state is accused.
-				c.markPossible(callee)
+			result := c.look(m, callee, state)
+			if c.record(callee, result); result == lookStopped {
+				return nil
 			}
 		}
 		if callees = slices.DeleteFunc(callees, c.isSettled); len(callees) == 0 {
-			return
+			break
 		}
 	}
-	for _, callee := range callees {
-		c.dead[callee] = true
+	return callees
+}
+
+// look looks for a step of a callee from one state, and charges the work.
+func (c *census) look(m *eval.Machine, callee *eval.Callee, state eval.State) lookResult {
+	if c.finders[callee] == nil {
+		c.finders[callee] = c.graph.StepFinder(callee)
 	}
+	finder, before := c.finders[callee], m.Work()
+	c.abandonAt = before + (c.workLeft-finder.Work())/2
+	result := lookForStep(finder, m, state, c.abandonAt)
+	if c.workLeft -= m.Work() - before; result == lookTooCostly && c.raiseLimit() {
+		return c.look(m, callee, state)
+	}
+	return result
+}
+
+// raiseLimit adds the further allowance, and reports whether there was one.
+func (c *census) raiseLimit() bool {
+	if c.moreWork == nil {
+		return false
+	}
+	c.workLeft, c.moreWork = c.workLeft+c.moreWork(), nil
+	return true
+}
+
+func (c *census) record(callee *eval.Callee, result lookResult) {
+	switch result {
+	case lookFoundStep:
+		c.markPossible(callee)
+	case lookTooCostly:
+		c.abandoned[callee] = true
+	case lookStopped:
+		c.isStopped = true
+	case lookFoundNothing:
+	}
+}
+
+// A lookResult is the outcome of looking for a step of a callee.
+type lookResult int
+
+const (
+	lookFoundNothing lookResult = iota
+	lookFoundStep
+	lookTooCostly
+	lookStopped
+)
+
+// lookForStep evaluates a callee in one state. The interrupt of m must fire once its work exceeds abandonAt.
+func lookForStep(finder *eval.StepFinder, m *eval.Machine, state eval.State, abandonAt int64) lookResult {
+	switch found, err := finder.HasStep(m, state); {
+	case found:
+		return lookFoundStep
+	case m.Work() > abandonAt:
+		return lookTooCostly
+	case err == nil:
+		return lookFoundNothing
+	case errors.Is(err, eval.ErrCancelled), errors.Is(publicError(err), transition.ErrMemory):
+		return lookStopped
+	}
+	return lookFoundStep // Only an action that is false in every state is accused.
 }
 
 // result combines the census with the counts of the search.

@@ -19,7 +19,7 @@ import (
 func searchWithout(t *testing.T, body, config string, o explorer.Options, without ...string) *explorer.Result[transition.State] {
 	t.Helper()
 	spec := must(tla.Load(writeEffects(t, body, config), tla.Options{}))
-	o.Check, o.Workers = spec.Checks(), 1
+	o.Check, o.Workers = spec.Checks(), max(1, o.Workers)
 	r, err := explorer.CheckSystem(t.Context(), must(spec.System().Without(without...)), o)
 	if err != nil {
 		t.Fatal(err)
@@ -125,6 +125,17 @@ func TestEverySearchFindsARareInnerAction(t *testing.T) {
 	wantDead(t, searchWithout(t, body, "", explorer.Options{MaxDepth: 9}), "")
 }
 
+// The states fill 128 portions. Rare and Later have steps only from portions that no sample has.
+func TestInnerActionsAreTheSameForAnyWorkers(t *testing.T) {
+	testtier.Long(t)
+	const body = `VARIABLES x, h; Init == x = 0 /\ h = 0; Up == x < 16384 /\ x' \in {2 * x, 2 * x + 1}; Stay == x' = x; ` +
+		`Later == x = 21001 /\ Stay; Never == x < 0 /\ Stay; Rare == x \in {11003, 21001} /\ (IF x >= 0 THEN Later \/ Never \/ Up ELSE FALSE); ` +
+		`Dead == x = 40000 /\ Stay; Next == (IF x >= 0 THEN Up \/ Rare \/ Dead ELSE FALSE) /\ h' = x' % 2`
+	for _, o := range []explorer.Options{{Workers: 1}, {Workers: 3}, {Workers: 16}, {Workers: 5, Store: explorer.StoreFP64}} {
+		wantDead(t, searchWithout(t, body, "", o), "Dead Never")
+	}
+}
+
 func TestInnerActionsWithoutAllStatesAreUndecided(t *testing.T) {
 	sys := must(tla.Load(writeEffects(t, upAndDead+`Next == (IF x >= 0 THEN Up \/ Dead \/ Reset ELSE FALSE) /\ h' = 1 - h`, ""), tla.Options{})).System()
 	polls := 0
@@ -132,7 +143,9 @@ func TestInnerActionsWithoutAllStatesAreUndecided(t *testing.T) {
 	if got := sys.Source.InnerActions(search); got.Dead != nil || !slices.Equal(got.Undecided, []string{"Dead"}) {
 		t.Errorf("random walks give %+v", got)
 	}
-	search.States = func(yield func(transition.Ptr, error) bool) { yield(nil, transition.ErrMemory) }
+	search.States, search.NewReader = 1, func() transition.StateReader {
+		return func(_, _ uint64) ([]uint64, error) { return nil, transition.ErrMemory }
+	}
 	if got := sys.Source.InnerActions(search); got.Dead != nil || len(got.Undecided) != 3 || !got.Stopped {
 		t.Errorf("unreadable states give %+v", got)
 	}

@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 
 	"mc/internal/base/collect"
+	"mc/internal/base/parallel"
 	"mc/internal/tla/eval"
 	"mc/internal/tla/ir"
 	"mc/internal/tla/source"
@@ -129,18 +130,26 @@ func (w *flatWorker) examine(state transition.Ptr) {
 
 // examineResumed examines the states of a finished search, some of which another process has expanded.
 func (w *worker) examineResumed(search transition.FinishedSearch) {
-	if !search.Resumed || search.States == nil || w.spec.suspects == nil {
+	if !search.Resumed || search.NewReader == nil || w.spec.suspects == nil {
 		return
 	}
-	for state, err := range search.States {
-		if err != nil {
-			return
-		}
-		if !w.examine(w.state(state)) {
-			break
-		}
+	readers, examiners := make([]stateReader, search.Workers), make([]*worker, search.Workers)
+	for i := range readers {
+		readers[i], examiners[i] = w.spec.newStateReader(search), &worker{spec: w.spec, audit: w.audit, stop: search.Stop}
 	}
-	w.spec.hasExaminedAll.Store(!search.Stop())
+	errAllConfirmed := errors.New("every suspect is confirmed")
+	err := parallel.Ranges(search.Workers, search.States, portionStates, func(i int, from, _ uint64) error {
+		for state, err := range readers[i].states(portionStates, from) {
+			if err != nil {
+				return err
+			}
+			if !examiners[i].examine(state) {
+				return errAllConfirmed
+			}
+		}
+		return nil
+	})
+	w.spec.hasExaminedAll.Store((err == nil || err == errAllConfirmed) && !search.Stop())
 }
 
 // maxExamined limits the states of searchSuspects.

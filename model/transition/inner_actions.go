@@ -1,7 +1,5 @@
 package transition
 
-import "iter"
-
 // InnerActions is a finding about the named actions inside the rules of a TLA+ specification, such as
 // A and B in (A \/ B) /\ h' = h + 1. It omits an action that only dead or disabled actions use.
 type InnerActions struct {
@@ -25,10 +23,19 @@ type FinishedSearch struct {
 	// Resumed is set if another process has expanded some of the states.
 	Resumed bool
 
-	// States yields every state at least once, in the original encoding, unless it ends with an error.
-	// It starts with a sample from all depths. It is nil if the search has kept only fingerprints.
-	States iter.Seq2[Ptr, error]
+	// Compiled is set if the search has used a compiled model.
+	Compiled bool
 
-	// Stop reports whether a limit or an interrupt ends the examination.
+	// States is the number of states, and Workers the number of goroutines that may read them at once.
+	States  uint64
+	Workers int
+	// NewReader returns a reader for one goroutine. It is nil if the search has kept only fingerprints.
+	NewReader func() StateReader
+
+	// Stop reports whether a limit or an interrupt ends the examination. Calls may be concurrent.
 	Stop func() bool
 }
+
+// A StateReader returns the adjacent states with the numbers from from up to to, in the original
+// encoding. They are valid until the next call.
+type StateReader func(from, to uint64) ([]uint64, error)

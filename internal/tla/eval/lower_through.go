@@ -25,6 +25,9 @@ func (g *CallGraph) StepFinder(c *Callee) *StepFinder {
 	return &StepFinder{graph: g, callee: c, reaches: g.PathsTo(c.calls)}
 }
 
+// Fork returns a StepFinder for another goroutine, which starts with the code that f has compiled.
+func (f *StepFinder) Fork() *StepFinder { return new(*f) }
+
 // HasStep reports whether a step from s passes through the callee. It can fail where Machine.Next
 // does not, because Next may skip a disjunct that follows a true one.
 func (f *StepFinder) HasStep(m *Machine, s State) (found bool, err error) {
