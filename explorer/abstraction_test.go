@@ -19,7 +19,7 @@ func TestFirstLevelsCheckASmallAbstraction(t *testing.T) {
 			Rule: func(_ string, expand func(transition.Ptr, *transition.Steps)) func(transition.Ptr, *transition.Steps) {
 				return expand
 			},
-			Erase: func(s transition.Ptr) { pairAt(s).Detail = 0 }, Audit: func(uint64) error { return nil }})
+			Erase: func(s transition.Ptr) { pairAt(s).Detail = 0 }, Audit: func(uint64, int) error { return nil }})
 		r, err := explorer.Check(t.Context(), m, explorer.Options{})
 		if err != nil || r.Verdict != want || want == model.Holds && r.States.Distinct != 1 {
 			t.Errorf("with the bad value %d, got %+v and %v", bad, r, err)
@@ -45,8 +45,8 @@ func counterWithDetail(stride, refuted uint8) *model.Model[pair] {
 	for i := range m.Properties {
 		transition.MarkReducible(&transition.Of(m).Properties[i])
 	}
-	transition.SetAbstraction(m, &transition.Abstraction{Doc: "without skips", Erase: func(transition.Ptr) {}, Audit: func(uint64) error { return nil },
-		AuditState: func(s transition.Ptr) error { return failIf(pairAt(s).Detail == refuted, "refuted") },
+	transition.SetAbstraction(m, &transition.Abstraction{Doc: "without skips", Erase: func(transition.Ptr) {}, Audit: func(uint64, int) error { return nil },
+		AuditState: func(s transition.Ptr, _ int) error { return failIf(pairAt(s).Detail == refuted, "refuted") },
 		Rule: func(name string, _ func(transition.Ptr, *transition.Steps)) func(transition.Ptr, *transition.Steps) {
 			return func(s transition.Ptr, out *transition.Steps) {
 				if name == "Count" {

@@ -15,6 +15,7 @@ import (
 	"fmt"
 	"slices"
 
+	"mc/internal/base/parallel"
 	"mc/model"
 	"mc/model/transition"
 )
@@ -86,13 +87,8 @@ func (g *graph) auditSteps() {
 
 // audit tests a level whose search is complete, unless that search suspects every property.
 func (c *check) audit(l level, r *searchResult) (err error) {
-	var auditors []*auditor
-	for _, p := range c.open {
-		if resultOf(r, l.fairName(p)).Path == nil {
-			auditors = append(auditors, newAuditor(c.m, l, p))
-		}
-	}
-	if auditors == nil {
+	passing := slices.DeleteFunc(slices.Clone(c.open), func(p *property) bool { return resultOf(r, l.fairName(p)).Path != nil })
+	if len(passing) == 0 {
 		return nil
 	}
 	defer func() {
@@ -102,18 +98,33 @@ func (c *check) audit(l level, r *searchResult) (err error) {
 	}()
 	a := l.abstraction()
 	if a != nil && a.Audit != nil {
-		if err := a.Audit(r.States.Distinct); err != nil {
+		if err := a.Audit(r.States.Distinct, r.Workers); err != nil {
 			return err
 		}
 	}
-	for s := range walks(c.m, walkCount(r.States.Distinct)) {
-		for _, u := range auditors {
-			if u.check(s); u.failure != nil {
-				return u.failure
+	return c.auditWalks(l, passing, walkCount(r.States.Distinct), max(1, r.Workers))
+}
+
+// auditWalks divides the states of the walks among the workers, and returns the first failure.
+func (c *check) auditWalks(l level, properties []*property, count, workers int) error {
+	var states []transition.State
+	for s := range walks(c.m, count) {
+		states = append(states, c.m.State(s))
+	}
+	auditors := make([][]*auditor, workers) // by worker and property
+	return parallel.Ranges(workers, uint64(len(states)), walkLength, func(worker int, from, to uint64) error {
+		for _, p := range properties[len(auditors[worker]):] {
+			auditors[worker] = append(auditors[worker], newAuditor(c.m, l, p))
+		}
+		for _, s := range states[from:to] {
+			for _, u := range auditors[worker] {
+				if u.check(s.Ptr()); u.failure != nil {
+					return u.failure
+				}
 			}
 		}
-	}
-	return nil
+		return nil
+	})
 }
 
 // An auditor compares the fair cycles of the model with those that a level sees.

@@ -3,8 +3,10 @@ package faircycle
 // This file searches one level of reduction.
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"runtime"
 	"slices"
 	"sync/atomic"
 
@@ -177,6 +179,7 @@ func (c *check) searchInvariants(ctx context.Context, l level) (r *searchResult,
 	outer, o := new(*l.outer), c.optionsFor(l)
 	outer.Properties, outer.Claims = nil, nil
 	outer.OnFailedAudit(fail)
+	outer.SetAuditWorkers(cmp.Or(o.Workers, runtime.GOMAXPROCS(0)))
 	o.Revision += "\nfairness " + o.Fairness // The invariants depend on it, so a run with another assumption is recomputed.
 	o.Check, o.Fairness, o.Symmetry, o.StopAtFirst, o.SupersededBy = nil, "", l.isSymmetric, false, map[string]string{}
 	for _, p := range c.open {

@@ -36,10 +36,11 @@ type Abstraction struct {
 
 	// Audit, if set, tests the assumptions of the abstraction on steps of the original. It takes
 	// a fraction of the time of the search, which has visited the given number of abstract states.
-	Audit func(searched uint64) error
+	// The result does not depend on the number of workers.
+	Audit func(searched uint64, workers int) error
 	// AuditState, if set with Audit, receives each successor before Erase does. It tests the same assumptions
 	// on the steps of the original from there. Once it has returned an error, Audit returns one too.
-	AuditState func(s Ptr) error
+	AuditState func(s Ptr, workers int) error
 
 	// Coarser, if set, describes a still smaller model. Its steps are not those of the original,
 	// so it yields no counterexample. It can only show that the invariants in its field Preserves hold.
@@ -143,10 +144,13 @@ func (sys *System) abstractedBy(a *Abstraction) *System {
 // which several workers may call at once.
 func (sys *System) OnFailedAudit(report func(error)) { sys.onFailedAudit = report }
 
+// SetAuditWorkers lets [Abstraction.AuditState] divide a long audit among the given number of goroutines.
+func (sys *System) SetAuditWorkers(n int) { sys.auditWorkers = n }
+
 // erase audits a successor of an abstract model, and then removes its details.
 func (sys *System) erase(s Ptr) {
 	if audit := sys.abstract.AuditState; audit != nil && sys.abstract.Audit != nil {
-		if err := audit(s); err != nil && sys.onFailedAudit != nil {
+		if err := audit(s, sys.auditWorkers); err != nil && sys.onFailedAudit != nil {
 			sys.onFailedAudit(err)
 		}
 	}

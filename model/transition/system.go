@@ -152,6 +152,7 @@ type System struct {
 	next          NextFunc
 	abstract      *Abstraction // set if this System is the abstract model
 	onFailedAudit func(error)
+	auditWorkers  int
 	status        *Status // see SetEffects
 	layout        reflect.Type
 	size          uintptr // exceeds the size of layout only for a model.Box

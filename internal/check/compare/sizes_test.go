@@ -137,7 +137,7 @@ func TestModelThatFailsItsAuditIsNotCited(t *testing.T) {
 		v["records"] = 1 // This keeps the unreduced search short.
 		m, err := kafka.Template.New(v)
 		if err == nil && transition.Of(m).Abstraction() != nil {
-			transition.Of(m).Abstraction().AuditState = func(transition.Ptr) error { return errors.New("an edit") }
+			transition.Of(m).Abstraction().AuditState = func(transition.Ptr, int) error { return errors.New("an edit") }
 		}
 		return m, err
 	}

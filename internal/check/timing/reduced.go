@@ -44,7 +44,7 @@ func (s Search) runReduced(ctx context.Context, sys *transition.System, unreduce
 	if err != nil || open == nil || s.StopAtFirst && r.FirstTrace() >= 0 {
 		return r, err
 	}
-	if audit := sys.Abstraction().Audit; isSpurious || audit != nil && audit(uint64(r.States)) != nil {
+	if audit := sys.Abstraction().Audit; isSpurious || audit != nil && audit(uint64(r.States), 1) != nil {
 		return s.continueWith(ctx, sys, r, open)
 	}
 	return r, nil

@@ -43,7 +43,7 @@ func TestAbstractionReachesEveryAcknowledgment(t *testing.T) {
 			if problem := unsimulated(t, m, testtier.Pick(8_000, 200_000)); problem != "" {
 				t.Errorf("%v, %s: %s", set, tracking, problem)
 			}
-			if err := transition.Of(m).Abstraction().Audit(0); err != nil && isReduced(m) {
+			if err := transition.Of(m).Abstraction().Audit(0, 4); err != nil && isReduced(m) {
 				t.Errorf("%v, %s: %v", set, tracking, err)
 			}
 		}

@@ -13,10 +13,13 @@ package reduce
 // several workers, the state that stands for a situation can differ between runs.
 
 import (
+	"cmp"
 	"sync"
 	"sync/atomic"
 
+	"mc/model"
 	"mc/model/kafka/internal/protocol"
+	"mc/model/transition"
 )
 
 // followedSteps is the number of steps from a searched state for which the audit follows every new
@@ -33,8 +36,8 @@ type searchAudit struct {
 }
 
 // auditSearchedState implements transition.Abstraction.AuditState.
-func (a *abstractor) auditSearchedState(s *protocol.State) error {
-	shared := &a.searched
+func (a *abstractor) auditSearchedState(state transition.Ptr, workers int) error {
+	s, shared := transition.As[protocol.State](state), &a.searched
 	if failure := shared.failure.Load(); failure != nil {
 		return *failure
 	}
@@ -44,10 +47,13 @@ func (a *abstractor) auditSearchedState(s *protocol.State) error {
 		return nil
 	}
 	u := shared.auditors.Get().(*auditor)
-	if err := u.checkFrom(s, actors, 0); err != nil {
+	u.steps = stepQueue{workers: workers}
+	err := u.checkFrom(s, actors, 0)
+	if err = cmp.Or(u.checkQueued(), err); err != nil {
 		shared.failure.CompareAndSwap(nil, new(err))
 		return err
 	}
+	u.steps = stepQueue{}
 	shared.auditors.Put(u)
 	return nil
 }
@@ -65,7 +71,7 @@ func (u *auditor) checkFrom(s *protocol.State, actors protocol.BrokerSet, depth 
 		if hasActor(&t.model.Rules[action.Rule]) && !actors.Has(actor(action)) {
 			continue
 		}
-		if err := u.check(step{s, t.At(i), action}); err != nil {
+		if err := u.checkOrQueue(step{s, t.At(i), action}); err != nil {
 			return err
 		}
 	}
@@ -84,6 +90,47 @@ func (u *auditor) checkFrom(s *protocol.State, actors protocol.BrokerSet, depth 
 		}
 	}
 	return nil
+}
+
+// A stepQueue holds steps that checkFrom has chosen, until several goroutines check them. The first
+// states of a search lead to most situations, and the other workers are idle while a level is so small.
+type stepQueue struct {
+	workers int
+	chosen  int // the number of steps so far
+	queued  []queuedStep
+}
+
+type queuedStep struct {
+	before, after protocol.State
+	action        model.Action
+}
+
+// checkOrQueue checks a step, or queues it if the searched state has led to many.
+func (u *auditor) checkOrQueue(st step) error {
+	const unqueued, queueLength = 512, 512
+	q := &u.steps
+	if q.chosen++; q.workers <= 1 || q.chosen <= unqueued {
+		return u.check(st)
+	}
+	if q.queued == nil {
+		q.queued = make([]queuedStep, 0, queueLength)
+	}
+	if q.queued = append(q.queued, queuedStep{*st.before, *st.after, st.action}); len(q.queued) < queueLength {
+		return nil
+	}
+	return u.checkQueued()
+}
+
+// checkQueued checks the queued steps, and empties the queue.
+func (u *auditor) checkQueued() error {
+	queued := u.steps.queued
+	if len(queued) == 0 {
+		return nil
+	}
+	u.steps.queued = queued[:0]
+	return u.divideAudit(u.steps.workers, len(queued), func(helper *auditor, i int) error {
+		return helper.check(step{&queued[i].before, &queued[i].after, queued[i].action})
+	})
 }
 
 // hasActor reports whether the first argument of a rule is the broker that takes the step.

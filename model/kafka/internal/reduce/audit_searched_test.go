@@ -76,6 +76,7 @@ var hiddenSteps = map[string]struct {
 func searchAudit(t *testing.T, abstract *transition.System) (failure error) {
 	t.Helper()
 	abstract.OnFailedAudit(func(err error) { failure = err })
+	abstract.SetAuditWorkers(4)
 	abstract.Properties = []transition.Property{{Name: "audited", Kind: model.Always, State: func(transition.Ptr) error { return failure }}}
 	if _, err := explorer.CheckSystem(t.Context(), abstract, explorer.Options{Symmetry: true, Workers: 1}); err != nil {
 		t.Fatal(err)
@@ -94,10 +95,10 @@ func TestSearchedStatesShowHiddenSteps(t *testing.T) {
 				}
 			})
 			sys := transition.Of(m)
-			if searchAudit(t, sys.Coarse(nil)) == nil || sys.Abstraction().Coarser.Audit(0) == nil {
+			if searchAudit(t, sys.Coarse(nil)) == nil || sys.Abstraction().Coarser.Audit(0, 4) == nil {
 				t.Error("the coarse model passes its audit")
 			}
-			if !e.onlyCoarse && (searchAudit(t, sys.Abstract(nil)) == nil || sys.Abstraction().Audit(0) == nil) {
+			if !e.onlyCoarse && (searchAudit(t, sys.Abstract(nil)) == nil || sys.Abstraction().Audit(0, 4) == nil) {
 				t.Error("the reduced model passes its audit")
 			}
 		})

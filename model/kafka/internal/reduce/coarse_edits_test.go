@@ -1,6 +1,7 @@
 package reduce_test
 
 import (
+	"cmp"
 	"testing"
 
 	"mc/explorer"
@@ -100,7 +101,7 @@ func TestCoarseModelCatchesHarmfulEdits(t *testing.T) {
 func passesCoarsely(t *testing.T, m *model.Model[kafka.State]) bool {
 	t.Helper()
 	r, err := explorer.CheckSystem(t.Context(), transition.Of(m).Coarse(nil), explorer.Options{Check: guarantees, Symmetry: true, Workers: 1, StopAtFirst: true})
-	return err == nil && r.Verdict == model.Holds && transition.Of(m).Abstraction().Coarser.Audit(r.States.Distinct) == nil
+	return err == nil && r.Verdict == model.Holds && transition.Of(m).Abstraction().Coarser.Audit(r.States.Distinct, 4) == nil
 }
 
 // The sample of the audit seldom has a partial commit of four replicas.
@@ -132,8 +133,27 @@ func TestCoarseAuditSeesTheResponseThatEndsAnEpoch(t *testing.T) {
 				change(&next.Brokers[b], b)
 			}
 		})
-		if err := transition.Of(m).Abstraction().Coarser.Audit(5_000); (err == nil) != (name == "no edit") {
+		if err := transition.Of(m).Abstraction().Coarser.Audit(5_000, 4); (err == nil) != (name == "no edit") {
 			t.Errorf("%s: the audit returns %v", name, err)
+		}
+	}
+}
+
+func TestAuditIsTheSameForAnyWorkers(t *testing.T) {
+	testtier.Long(t)
+	var want string
+	for _, workers := range []int{1, 3, 16} {
+		m := editedWith(t, constants{}, "Fetch", func(s, next *kafka.State, b int) {
+			if l := s.Brokers[b].Leader.Index(); isDeposed(s, l) {
+				next.Brokers[l].HW = s.Brokers[l].Log.End
+			}
+		})
+		err := transition.Of(m).Abstraction().Coarser.Audit(5_000, workers)
+		if err == nil {
+			t.Fatalf("%d workers: the edited model passes", workers)
+		}
+		if want = cmp.Or(want, err.Error()); err.Error() != want {
+			t.Errorf("%d workers: got %q, want %q", workers, err, want)
 		}
 	}
 }
@@ -152,7 +172,7 @@ func TestCoarseAuditSeesEditedElections(t *testing.T) {
 		"no edit":                                    func(_, _ *kafka.State) {},
 	} {
 		m := editedWith(t, constants{"planned_elections": "1"}, "Elect", func(s, next *kafka.State, _ int) { change(s, next) })
-		if err := transition.Of(m).Abstraction().Coarser.Audit(5_000); (err == nil) != (name == "no edit") {
+		if err := transition.Of(m).Abstraction().Coarser.Audit(5_000, 4); (err == nil) != (name == "no edit") {
 			t.Errorf("%s: the audit returns %v", name, err)
 		}
 	}

@@ -225,7 +225,7 @@ func TestCoarseAuditAcceptsTheModel(t *testing.T) {
 	r := newRand()
 	for range max(*configurations, testtier.Few(testtier.Pick(40, 1000))) {
 		set, m := randomCoarse(r)
-		if err := transition.Of(m).Abstraction().Coarser.Audit(2_500); err != nil {
+		if err := transition.Of(m).Abstraction().Coarser.Audit(2_500, 4); err != nil {
 			t.Errorf("%v: %v", err, set)
 		}
 	}

@@ -203,7 +203,7 @@ func (s *subject) missedSteps(t *testing.T, read, kept transition.Details) (miss
 			missed++
 		}
 	}
-	if err := fitted.AbstractedBy().Audit(0); err != nil {
+	if err := fitted.AbstractedBy().Audit(0, 4); err != nil {
 		t.Errorf("%v with the details %b: %v", s.set, kept, err)
 	}
 	return missed

@@ -17,7 +17,7 @@ func TestMinIsrReductionAgreesWithTheModel(t *testing.T) {
 	r, limit := newRand(), testtier.Pick(5_000, 60_000)
 	for i := range testtier.Pick(12, 60) {
 		set, m := randomReducibleWith(r, changingMinIsr, constants{"min_isr_changes": []string{"1", "1", "2"}[i%3]})
-		if err := transition.Of(m).Abstraction().Audit(uint64(limit)); err != nil {
+		if err := transition.Of(m).Abstraction().Audit(uint64(limit), 4); err != nil {
 			t.Errorf("%v: %v", set, err)
 		}
 		if problem := unsimulated(t, m, limit); problem != "" {

@@ -7,8 +7,8 @@ package reduce
 
 import (
 	"hash/maphash"
-	"iter"
 	"math/rand/v2"
+	"slices"
 
 	"mc/model"
 	"mc/model/kafka/internal/protocol"
@@ -19,54 +19,114 @@ type step struct {
 	action        model.Action
 }
 
-// sample expands the given number of states with the rules of t. It yields each step that changes a broker's
-// situation in a new way, and continues only from states with a new situation. When none is left, it starts
-// again in another order. Every call yields the same steps.
-func sample(p *protocol.Protocol, t *trial, states int) iter.Seq[step] {
-	return func(yield func(step) bool) {
-		random, seed := rand.New(rand.NewPCG(101, 966)), maphash.MakeSeed()
-		seen := map[uint64]struct{}{}
-		isNew := func(key uint64) bool {
-			n := len(seen)
-			seen[key] = struct{}{}
-			return len(seen) > n
+// A sampler chooses the states of a sample in batches, which the workers expand. The situations
+// that count as seen change only between batches, so the sample does not depend on the workers.
+type sampler struct {
+	*abstractor
+	seed maphash.Seed
+	seen map[uint64]struct{}
+	open []string // the used bytes of each state
+}
+
+// An expansion is a state of the sample, and what its steps show for the first time.
+type expansion struct {
+	state      string
+	checked    []uint64 // the keys of the steps that were checked
+	successors []novelState
+}
+
+type novelState struct {
+	state string
+	keys  [protocol.MaxBrokers]uint64 // the first n are situations that no earlier batch has seen
+	n     int
+}
+
+// checkSample expands the given number of states. It checks each step that changes a broker's situation
+// in a new way, and continues only from states with a new situation. When none is left, it starts
+// again in another order. Every call checks the same steps.
+func (a *abstractor) checkSample(states, workers int) error {
+	const largestBatch = 512
+	x := &sampler{abstractor: a, seed: maphash.MakeSeed(), seen: map[uint64]struct{}{}}
+	random, expansions := rand.New(rand.NewPCG(101, 966)), make([]expansion, largestBatch)
+	for states > 0 {
+		if len(x.open) == 0 {
+			x.open = append(x.open, string(bytesOf(new(a.Initial()))))
+			clear(x.seen)
 		}
-		clusterOf := func(s *protocol.State) uint64 {
-			return maphash.Comparable(seed, s.Used) ^ clusterSituation(s)<<situationBits
+		batch := expansions[:min(states, largestBatch, 1+len(x.open)/8)] // A small share keeps the sample deep.
+		for i := range batch {
+			chosen, last := random.IntN(len(x.open)), len(x.open)-1
+			batch[i].state = x.open[chosen]
+			x.open[chosen], x.open = x.open[last], x.open[:last]
 		}
-		fetch := uint16(t.model.Rule("Fetch"))
-		var open []string // the used bytes of each state
-		var s protocol.State
-		for range states {
-			if len(open) == 0 {
-				open = append(open, string(bytesOf(new(p.Initial()))))
-				clear(seen)
+		if err := a.divideAudit(workers, len(batch), func(u *auditor, i int) error { return x.expand(u, &batch[i]) }); err != nil {
+			return err
+		}
+		for i := range batch {
+			x.merge(&batch[i])
+		}
+		states -= len(batch)
+	}
+	return nil
+}
+
+// expand checks the new steps from a state, and notes its successors with new situations. Calls may be concurrent.
+func (x *sampler) expand(u *auditor, e *expansion) error {
+	p, s, t := x.Protocol, &u.sampled, u.all
+	copy(bytesOf(s), e.state)
+	e.checked, e.successors = e.checked[:0], e.successors[:0]
+	fetch, before, clusterBefore := uint16(t.model.Rule("Fetch")), situations(p, s), x.clusterOf(s)
+	for i, action := range t.run(s) {
+		next, checked := t.At(i), len(e.checked)
+		after, cluster := situations(p, next), x.clusterOf(next)
+		var successor novelState
+		for b := range p.Brokers {
+			acts, changes := b == actor(action), before[b] != after[b]
+			serves := action.Rule == fetch && s.Brokers[actor(action)].Leader.Index() == b
+			key := ((uint64(action.Rule)<<1|bit(acts))<<situationBits|before[b])<<situationBits | after[b]
+			if (acts || changes || serves) && x.isNew(key) && !slices.Contains(e.checked, key) {
+				e.checked = append(e.checked, key)
 			}
-			chosen, last := random.IntN(len(open)), len(open)-1
-			copy(bytesOf(&s), open[chosen])
-			open[chosen], open = open[last], open[:last]
-			before, clusterBefore := situations(p, &s), clusterOf(&s)
-			for i, action := range t.run(&s) {
-				next := t.At(i)
-				after := situations(p, next)
-				cluster := clusterOf(next)
-				var check, keep bool
-				for b := range p.Brokers {
-					// A fetch also involves the leader.
-					if acts := b == actor(action); acts || before[b] != after[b] || action.Rule == fetch && s.Brokers[actor(action)].Leader.Index() == b {
-						check = isNew(((uint64(action.Rule)<<1|bit(acts))<<situationBits|before[b])<<situationBits|after[b]) || check
-					}
-					keep = (cluster != clusterBefore || before[b] != after[b]) && isNew(cluster^after[b]) || keep
-				}
-				if check && !yield(step{&s, next, action}) {
-					return
-				}
-				if keep {
-					open = append(open, string(bytesOf(next)[:t.span]))
-				}
+			if (cluster != clusterBefore || changes) && x.isNew(cluster^after[b]) {
+				successor.keys[successor.n], successor.n = cluster^after[b], successor.n+1
 			}
+		}
+		if len(e.checked) > checked {
+			if err := u.checkSampled(step{s, next, action}); err != nil {
+				return err
+			}
+		}
+		if successor.n > 0 {
+			successor.state = string(bytesOf(next)[:t.span])
+			e.successors = append(e.successors, successor)
 		}
 	}
+	return nil
+}
+
+// merge records what an expansion has seen, and opens the successors that are still new.
+func (x *sampler) merge(e *expansion) {
+	for _, key := range e.checked {
+		x.seen[key] = struct{}{}
+	}
+	for _, successor := range e.successors {
+		known := len(x.seen)
+		for _, key := range successor.keys[:successor.n] {
+			x.seen[key] = struct{}{}
+		}
+		if len(x.seen) > known {
+			x.open = append(x.open, successor.state)
+		}
+	}
+}
+
+func (x *sampler) isNew(key uint64) bool {
+	_, known := x.seen[key]
+	return !known
+}
+
+func (x *sampler) clusterOf(s *protocol.State) uint64 {
+	return maphash.Comparable(x.seed, s.Used) ^ clusterSituation(s)<<situationBits
 }
 
 const situationBits = 28
