@@ -23,18 +23,21 @@ type breadthFirst struct {
 	files  *stateFiles   // see disk.go
 	record *graph.Record // nil unless the search has temporal formulas
 
-	encoding                    // see fifo_recode.go
-	recoder  transition.Recoder // may be nil
+	encoding                     // see fifo_recode.go
+	recoder   transition.Recoder // may be nil
+	codeBytes atomic.Uint64      // of the encoding, at the last commit
 
-	workers     []*worker // created on demand, because each may need its own evaluator
-	running     sync.WaitGroup
-	work        portions // of the current level
-	visiting    store.RankRange
-	rest        store.RankRange // of a resumed level
-	haltAbove   uint64          // see state_limit.go
-	narrowLimit uint64          // see fifo_narrow.go
-	cost        stateCost       // see cost.go
-	first       firstEvent      // see fifo_events.go
+	workers       []*worker // created on demand, because each may need its own evaluator
+	headcount     headcount // see worker_count.go
+	running       sync.WaitGroup
+	work          portions // of the current level
+	visiting      store.RankRange
+	visitingDepth int             // the level of those states
+	rest          store.RankRange // of a resumed level
+	haltAbove     uint64          // see state_limit.go
+	narrowLimit   uint64          // see fifo_narrow.go
+	cost          stateCost       // see cost.go
+	first         firstEvent      // see fifo_events.go
 
 	firstAborted firstEvent // the first state that an abort may have left unchecked; see final_check.go
 
@@ -65,6 +68,7 @@ func newBreadthFirst(s *search) (_ *breadthFirst, err error) {
 
 func (b *breadthFirst) close() {
 	b.s.unlimitValues()
+	b.s.footprint.Close()
 	b.set.Free()
 	b.dir.close()
 }
@@ -75,6 +79,7 @@ func (b *breadthFirst) explore(ctx context.Context) error {
 	}
 	defer b.s.watch(ctx, b.measure)()
 	err := b.visitLevels()
+	b.releaseIdleWorkers()
 	if errors.Is(err, transition.ErrRecoding) && b.dir != nil {
 		b.dir.everSaved = false // The saved levels may lack states, so no search may resume from them.
 	}
@@ -108,8 +113,9 @@ func (b *breadthFirst) measure(p *Progress) {
 
 func (b *breadthFirst) result() (r *Result[transition.State], err error) {
 	s := b.s
-	r = &Result[transition.State]{Store: s.opt.Store, Workers: s.opt.Workers, Beyond: b.beyond, StoreBytes: b.bytes(),
+	r = &Result[transition.State]{Store: s.opt.Store, Workers: b.usedWorkers(), Beyond: b.beyond, StoreBytes: b.bytes(),
 		States: States{Distinct: b.distinct(), Depth: len(b.sizes), Levels: b.sizes}}
+	s.opt.Workers = min(s.opt.Workers, b.fittingWorkers()) // for the passes over the stored states
 	if b.ended == nil || !b.ended.Rebuilt {
 		err = b.trace()
 	}

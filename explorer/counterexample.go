@@ -51,6 +51,11 @@ func (s *search) confirm(d *decision, path *transition.Path) error {
 	}
 	var decided bool
 	var why error
+	level := len(path.Steps) + 1
+	if d.Find.At == expand.AtStep {
+		level--
+	}
+	defer s.atLevel(level)()
 	g.Evaluating(d.Property, path.Last().Ptr())
 	if err := g.Guard(func() { decided, why = s.m.DecidedAt(d.Property, *path) }); err != nil {
 		return modelError(err)
@@ -62,6 +67,7 @@ func (s *search) confirm(d *decision, path *transition.Path) error {
 		d.witness = why.Error()
 	}
 	d.path = path
+	s.m.Effects.Confirm(path, d.Property.Name)
 	return nil
 }
 
@@ -122,6 +128,7 @@ func (s *search) appendStates(g *transition.Stepper, path *transition.Path, stat
 // appendStep extends a path by the first wanted step. If there is such a step, an
 // overflow in another step is not an error.
 func (s *search) appendStep(g *transition.Stepper, path *transition.Path, wanted func(*transition.Step) bool) error {
+	defer s.atLevel(len(path.Steps) + 1)()
 	found := false
 	err := g.Successors(path.Last().Ptr(), func(st *transition.Step) {
 		if !found && wanted(st) {
@@ -160,6 +167,7 @@ func (s *search) traceFailure(err error, states [][]uint64, replay replayFunc) e
 	if len(states) > 0 {
 		if path, err := replay(states); err == nil {
 			failure.Path = path
+			s.m.Effects.Confirm(path, "")
 		}
 	}
 	return failure

@@ -145,6 +145,8 @@ func (b *breadthFirst) continueOnDisk(saved *savedTasks) error {
 	}
 	opt := b.s.opt
 	opt.Dir, opt.Resume, opt.Checkpoint, opt.Timeout, opt.migration, opt.disk = "", false, 0, 0, nil, unsynced{b.dir.disk}
+	opt.Workers = min(opt.Workers, b.fittingWorkers())
+	b.headcount.present.Store(0) // The tasks have their own workers.
 	inner, err := newSearch(b.s.m, opt)
 	if err != nil {
 		return err

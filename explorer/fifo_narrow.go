@@ -50,5 +50,6 @@ func (w *worker) extendPortion() bool {
 	w.rest, w.generated = next, w.generated+w.Tally.Generated
 	s.total.Absorb(&w.Tally)
 	b.addLevel(next.To - next.From)
+	b.visitingDepth++
 	return true
 }

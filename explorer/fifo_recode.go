@@ -83,6 +83,9 @@ func (b *breadthFirst) askRecoder() (*transition.Recoding, error) {
 		}
 		b.system.Copy(to, transition.PtrOf(&state[0]))
 	}
+	if b.dir == nil {
+		p.Memory = memoryBeside(p.Memory, b.bytes())
+	}
 	p.Fits = func(m *transition.System) bool { return b.set.Fits(m.Words(), b.s.keyWords(m)) }
 	next := b.recoder.Recode(p)
 	return next, failure
@@ -90,7 +93,7 @@ func (b *breadthFirst) askRecoder() (*transition.Recoding, error) {
 
 // recoderProgress describes a search with one worker whose frontier has the given depth.
 func (s *search) recoderProgress(states, frontier uint64, depth int) transition.Progress {
-	p := transition.Progress{States: states, Frontier: frontier, Workers: 1, MaxStates: s.limits.MaxStates, Halted: s.limits.Halted}
+	p := transition.Progress{States: states, Frontier: frontier, Workers: 1, MaxStates: s.limits.MaxStates, Memory: s.limits.Memory, Halted: s.limits.Halted}
 	if s.limits.MaxDepth > 0 {
 		p.MaxLevels = max(1, s.limits.MaxDepth-depth)
 	}
@@ -147,6 +150,7 @@ func (b *breadthFirst) recode() error {
 		return nil
 	}
 	s.unlimitValues() // A conversion cannot stop halfway.
+	b.releaseIdleWorkers()
 	from, changed := b.system.Words(), newEncoding(next.System)
 	var describe func() []byte
 	if next.System != s.m {
@@ -161,7 +165,7 @@ func (b *breadthFirst) recode() error {
 	}
 	b.encoding = changed
 	b.collectCounts()
-	b.workers = []*worker{newWorker(b)}
+	b.restartWorkers()
 	// The old workers' caches are garbage, and the new workers may never cause a collection.
 	const repaysCollection = 12 << 20 // work
 	if b.workDone() > repaysCollection && b.set.Len() >= 1000 {

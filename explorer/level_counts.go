@@ -3,7 +3,6 @@ package explorer
 // This file counts the levels of a breadth-first search, in one process or in shards.
 
 import (
-	"slices"
 	"sync/atomic"
 
 	"mc/explorer/internal/expand"
@@ -23,6 +22,8 @@ type levelCounts struct {
 	truncated bool        // the search ended before Init did
 	unchecked atomic.Bool // an abort left states of the last level unchecked
 
+	countBytes atomic.Uint64 // the memory of sizes and byDepth that counts against the limit
+
 	summed int    // the number of sizes in sum
 	sum    uint64 // There may be millions of levels.
 }
@@ -38,13 +39,29 @@ func (c *levelCounts) distinct() uint64 {
 func (c *levelCounts) lastSize() uint64 { return c.sizes[len(c.sizes)-1] }
 
 func (c *levelCounts) addLevel(size uint64) {
-	if len(c.sizes) == cap(c.sizes) {
-		c.sizes = slices.Grow(c.sizes, 3*len(c.sizes))
+	const chargeInterval = 256
+	if n := len(c.sizes); n == cap(c.sizes) {
+		c.sizes = append(make([]uint64, 0, n+n/2+chargeInterval), c.sizes...)
+		if c.countBytes.Load() > 0 {
+			c.s.footprint.ReturnGarbage() // No later array fits in the place of the old one.
+		}
 	}
-	c.sizes = append(c.sizes, size)
+	if c.sizes = append(c.sizes, size); len(c.sizes)%chargeInterval == 0 {
+		c.charge()
+	}
 }
 
-func (c *levelCounts) setSizes(sizes []uint64) { c.sizes, c.summed, c.sum = sizes, 0, 0 }
+// charge updates countBytes. It includes the room that the sizes need while they move to a larger array.
+func (c *levelCounts) charge() {
+	const sizeBytes, coverageBytes, ruleBytes, freeBytes = 20, 120, 24, 1 << 20
+	bytes := sizeBytes*len(c.sizes) + (coverageBytes+ruleBytes*len(c.s.m.Rules))*len(c.byDepth)
+	c.countBytes.Store(uint64(max(0, bytes-freeBytes)))
+}
+
+func (c *levelCounts) setSizes(sizes []uint64) {
+	c.sizes, c.summed, c.sum = sizes, 0, 0
+	c.charge()
+}
 
 // seal marks everything that the search has counted as part of the complete levels.
 func (c *levelCounts) seal() { c.sealed.Set(&c.s.total) }

@@ -52,7 +52,7 @@ func summarize(m *transition.System, r *Result[transition.State]) (s transition.
 	if len(r.States.Levels) > 0 {
 		s.Initial = r.States.Levels[0]
 	}
-	if m.Effects != nil {
+	if r.StrictOrder != "" {
 		s.Status, _ = m.Effects.Ended()
 	}
 	for _, p := range r.Properties {

@@ -22,6 +22,9 @@ type Result[S comparable] struct {
 	// Restriction says why the search may have skipped states within its limits. It is usually empty.
 	Restriction string
 
+	// StrictOrder names the effect that made the search use one worker, in TLC's order. It is usually empty.
+	StrictOrder string
+
 	// Asymmetry says why the SYMMETRY of a TLA+ specification has failed its audit. It is usually empty.
 	// Unreduced says that the result is therefore that of a search without the symmetry.
 	Asymmetry string

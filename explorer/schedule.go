@@ -38,11 +38,12 @@ func (b *breadthFirst) checkAndExpand(level store.RankRange) error {
 	)
 	states := max(1, level.Size())
 	workers := min(uint64(b.s.opt.Workers), states, max(1, states/128, uint64(float64(states)*float64(b.cost.perState)/leastShare)))
-	for len(b.workers) < int(workers) {
-		b.workers = append(b.workers, newWorker(b))
-	}
+	workers = uint64(b.provideWorkers(int(workers)))
 	size := cmp.Or(b.s.opt.portionSize, min(maxPortion, max(1, portionWork/b.cost.perState)))
-	b.visiting, b.narrowLimit = level, 0
+	b.visiting, b.visitingDepth, b.narrowLimit = level, len(b.sizes), 0
+	if level.From >= b.distinct() { // The states belong to the unfinished level.
+		b.visitingDepth++
+	}
 	if workers > 1 {
 		size = min(size, max(1, states/(16*workers)))
 	} else if states < size {
@@ -51,7 +52,7 @@ func (b *breadthFirst) checkAndExpand(level store.RankRange) error {
 	b.work.set(&b.visiting, b.visiting.Append(b.work.list[:0], min(maxPortion, max(size, states>>18))))
 	b.set.SetWorkers(int(workers))
 	before, known, depth := b.workDone(), b.distinct(), len(b.sizes)
-	if err := b.visitPortions(b.workers[:workers]); err != nil {
+	if err := b.visitPortions(int(workers)); err != nil {
 		return err
 	}
 	b.cost.add(b.workDone()-before, states+b.distinct()-known)
@@ -80,15 +81,18 @@ func (b *breadthFirst) runWorkers(active []*worker) error {
 }
 
 // visitPortions runs the workers until they have visited every portion of b.work. When they
-// pause before that, the search can save itself or move to disk.
-func (b *breadthFirst) visitPortions(workers []*worker) error {
+// pause before that, the search can release workers, save itself or move to disk.
+func (b *breadthFirst) visitPortions(workers int) error {
 	limits := &b.s.limits
 	for {
-		if err := b.runWorkers(workers); err != nil {
+		if err := b.runWorkers(b.workers[:min(workers, len(b.workers))]); err != nil {
 			return err
 		}
 		if b.outgrown() {
 			return errOutgrown
+		}
+		if b.releaseExcess() && !limits.Pause.Load() && !b.work.finished() {
+			continue
 		}
 		if !limits.Pause.Load() || !limits.Pause.Swap(false) || b.work.finished() {
 			return nil

@@ -89,6 +89,7 @@ func (b *breadthFirst) precedesStateLimit(i int, find expand.Find) (bool, error)
 	}})
 	x.Begin(s.open)
 	x.Load(&state[0], parent)
+	x.SetLevel(len(b.sizes))
 	repeated := x.Guard(x.Expand) == transition.ErrAbandoned && !s.limits.Aborted.Load()
 	return !repeated || x.Finds[i].At != expand.Nowhere, nil
 }

@@ -112,12 +112,14 @@ func (s *search) checkStrictSupport(order *Search) error {
 
 func (q *strictSearch) close() {
 	q.s.unlimitValues()
+	q.s.footprint.Close()
 	q.frontier.Free()
 }
 
-// bytes returns the memory of the states, their values and their steps.
+// bytes returns the memory of the states, their values, their steps and the code.
 func (q *strictSearch) bytes() uint64 {
-	return q.set.Bytes() + uint64(4*cap(q.depths)+cap(q.marks)) + 8*q.frontier.Len() + q.graph.recordBytes() + q.s.valueBytes()
+	counts := uint64(4*cap(q.depths) + cap(q.marks) + 8*cap(q.sizes))
+	return q.set.Bytes() + counts + 8*q.frontier.Len() + q.graph.recordBytes() + q.s.valueBytes() + limit.CodeBytes(q.m)
 }
 
 func (q *strictSearch) explore(ctx context.Context) error {
@@ -202,6 +204,7 @@ func (q *strictSearch) withinLimits() bool {
 	s.progress.frontier.Store(q.status.Queue)
 	s.progress.depth.Store(int64(len(q.sizes)))
 	q.shown.Store(bytes)
+	s.footprint.Note(bytes, 1)
 	s.limitValues(s.withoutValues(bytes))
 	s.limits.HaltIfTooMany(states)
 	if states >= maxStates {
@@ -433,7 +436,7 @@ func (q *strictSearch) result() (*Result[transition.State], error) {
 	}
 	r := &Result[transition.State]{Store: s.opt.Store, StoreBytes: q.bytes(), Workers: 1, PackedBytes: 8 * q.m.Words(), PackedBits: 8 * q.m.Size(),
 		States: States{Distinct: states, Depth: len(sizes), Levels: sizes}}
-	r.Encoding = q.encodingNotes()
+	r.Encoding, r.StrictOrder = q.encodingNotes(), s.strictOrder
 	r.Values = s.sampleValues(q.m, states, func(n uint64) ([]uint64, error) { return q.m.WordsOf(q.set.At(int(n))), nil })
 	read := func(n uint64) ([]uint64, error) { return q.original(q.set.At(int(n))).Words(), q.recoding.failure }
 	r.Bottlenecks = s.bottlenecks(r.States, read)

@@ -46,6 +46,15 @@ func (s *search) countValues(values distinct.Sketches, sample uint64) *VariableC
 	return counts
 }
 
+// sampleBytes returns the memory for the values that reading a sample of compiled states creates.
+func (s *search) sampleBytes() uint64 {
+	const least, share = 4 << 20, 32
+	if !s.footprint.IsShort() {
+		return max(least, cmp.Or(s.limits.Memory, NoLimit)/3)
+	}
+	return max(least, s.limits.Memory/share)
+}
+
 // sampleValues is countValues for evenly spaced states of m, which read returns by number.
 // A state that cannot be read ends the sample, because the result matters more than this hint.
 func (s *search) sampleValues(m *transition.System, states uint64, read func(number uint64) ([]uint64, error)) *VariableCounts {
@@ -60,8 +69,11 @@ func (s *search) sampleValues(m *transition.System, states uint64, read func(num
 	var added distinct.Cache
 	var digest []byte
 	var sample uint64
-	for n := min(states, maxSample); sample < n; sample++ {
-		state, err := read(sample*(states/n) + sample*(states%n)/n)
+	const stride = 1_000_003 // This prime exceeds maxSample, so each part of the order is spread over all states.
+	mostBytes := s.valueBytes() + s.sampleBytes()
+	for n := min(states, maxSample); sample < n && s.valueBytes() <= mostBytes; sample++ {
+		i := sample * stride % n
+		state, err := read(i*(states/n) + i*(states%n)/n)
 		if err != nil {
 			break
 		}

@@ -20,6 +20,7 @@ type worker struct {
 	b               *breadthFirst
 	s               *search
 	x               expand.Visitor
+	observer        *expand.FIFOExpander // x, if the model observes the search
 	writer          *store.RankedWriter
 	failure         error
 
@@ -51,6 +52,9 @@ func newWorker(b *breadthFirst) *worker {
 	}
 	x := expand.NewFIFO(b.s.expanderOptions(b.system), out)
 	w.x, w.Checker, w.visit, w.flush = x, &x.Checker, w.visitStates, x.Flush
+	if b.s.observesLevels() {
+		w.observer = x
+	}
 	return w
 }
 
@@ -68,7 +72,7 @@ func (w *worker) start() bool {
 // run takes portions until none is left or the search pauses.
 func (w *worker) run() {
 	w.x.Begin(w.s.open)
-	for w.failure == nil && !w.s.limits.Pause.Load() {
+	for w.failure == nil && !w.s.limits.Pause.Load() && !w.b.headcount.isExcess.Load() {
 		portion, more := w.b.work.take()
 		if !more || !w.visitPortion(portion) {
 			return
@@ -105,6 +109,7 @@ func (w *worker) visitPortion(p store.Portion) bool {
 	if b.record.Active() {
 		b.record.Add(&w.steps)
 	}
+	w.s.footprint.Measure(w.Model())
 	w.s.progress.generated.Add(w.Tally.Generated + w.generated)
 	return true
 }
@@ -118,6 +123,9 @@ func (w *worker) visitStates() {
 			return
 		}
 		x.Load(&w.states[len(w.states)-n*int(w.rest.To-rank)], rank)
+		if w.observer != nil {
+			w.observer.SetLevel(b.visitingDepth)
+		}
 		w.at.rank, w.at.expanding = rank, false
 		w.rest.From++
 		x.Check()

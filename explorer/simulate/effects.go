@@ -16,7 +16,7 @@ const period = time.Minute
 func (s *simulation) begin() {
 	if s.m.Effects != nil {
 		s.live = s.m.ForWorker()
-		s.o.Workers, s.status, s.due = 1, s.live.Begin(), time.Now().Add(period)
+		s.status, s.due = s.live.Begin(), time.Now().Add(period)
 	}
 }
 

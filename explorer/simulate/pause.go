@@ -31,6 +31,7 @@ func (s *simulation) walkUntil(end uint64) error {
 
 // maintain does the work of a pause.
 func (s *simulation) maintain() error {
+	s.releaseWalkers()
 	switch err := s.recode(); {
 	case isOverflow(err) && s.usesCopy():
 		return s.replaceTable()
@@ -54,7 +55,7 @@ func (s *simulation) walkUntilPause(end uint64) {
 					return
 				}
 				s.attempt(w, walk)
-				if w.err != nil || w.needsRecoder() || s.table.isDue() {
+				if w.err != nil || w.needsRecoder() || s.table.isDue() || s.hasExcessWalkers(w) {
 					paused.Store(true)
 				}
 			}

@@ -44,7 +44,7 @@ func (s *simulation) recode() error {
 	}
 	current, recent := s.walkers[0], steps-s.sampled
 	s.sampled = steps
-	next := s.recoder.Recode(transition.Progress{States: steps, Frontier: recent, Workers: s.o.Workers, Planned: 1 + uint64(planned),
+	next := s.recoder.Recode(transition.Progress{States: steps, Frontier: recent, Workers: s.o.Workers, Memory: s.o.Memory, Planned: 1 + uint64(planned),
 		State: func(rank uint64, to transition.Ptr) { current.m.Copy(to, samples[rank%uint64(len(samples))].Ptr()) }})
 	return s.changeEncoding(next)
 }

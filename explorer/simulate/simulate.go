@@ -4,14 +4,11 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"os"
-	"runtime"
 	"slices"
 	"time"
 
 	"mc/explorer/internal/expand"
 	"mc/explorer/internal/limit"
-	"mc/explorer/internal/machine"
 	"mc/model"
 	"mc/model/transition"
 )
@@ -86,6 +83,8 @@ type simulation struct {
 	sampledWalks uint64 // next, at the last call of the recoder
 	table        table
 	memory       int64 // the limit of all tables together, or 0
+	footprint    limit.Footprint
+	firstWorkers int   // o.Workers, before any was released
 	replacements int   // of the table
 	copyFailure  error // why m could not be copied
 
@@ -120,6 +119,7 @@ func runWalks(ctx context.Context, m *transition.System, o Options) (*Result[tra
 	defer s.control.Watch(ctx, limit.Watching{Spent: m.LoadTime})()
 	defer s.clock.start()()
 	defer limitValues(m, 0)
+	defer s.footprint.Close()
 	if err := s.prepare(); err != nil {
 		return nil, err
 	}
@@ -152,22 +152,16 @@ func (s *simulation) prepare() error {
 	if s.o.Depth == 0 {
 		s.o.Depth = DefaultDepth
 	}
-	if s.o.Workers == 0 {
-		s.o.Workers = runtime.GOMAXPROCS(0)
-	}
+	s.o.Memory = memoryLimit(s.m, s.o)
+	s.o.Workers = WorkerCount(s.m, s.o)
+	s.firstWorkers, s.memory, s.footprint.Memory = s.o.Workers, int64(s.o.Memory), s.o.Memory
 	if s.o.Walks == 0 && s.o.Timeout == 0 {
 		s.o.Walks = Round
 	}
 	// Even under -continue, TLC's simulator stops at a violation in an initial state.
 	s.o.StopAtFirst = s.o.StopAtFirst && (!s.o.KeepGoing || s.likeTLC())
-	var memory uint64
-	if s.m.LimitValues != nil {
-		memory = s.o.Memory
-		if room, known := machine.Memory(os.DirFS("/")); known && memory == 0 {
-			memory = room.Share()
-		}
-		s.memory = int64(memory)
-		s.m.LimitValues(s.memory)
+	if limitValues(s.m, s.memory); s.m.LimitCaches != nil {
+		s.m.LimitCaches(s.memory / cacheShare)
 	}
 	properties, err := s.m.Select(s.o.Check)
 	if err != nil {
@@ -182,7 +176,7 @@ func (s *simulation) prepare() error {
 	}
 	s.begin()
 	s.startWalkers(cmp.Or(s.live, s.m), s.starts)
-	if err := s.checkInitialStates(memory); err != nil {
+	if err := s.checkInitialStates(s.o.Memory); err != nil {
 		return err
 	}
 	s.o.StopAtFirst = s.o.StopAtFirst && (!s.o.KeepGoing || s.violated())
@@ -375,7 +369,7 @@ const shorteningTime = time.Second
 // result sums up, and takes the walks again that decide a property.
 func (s *simulation) result() (*Result[transition.State], error) {
 	defer s.liftLimits()()
-	r := &Result[transition.State]{Workers: s.o.Workers, Encoding: s.m.EncodingNotes(s.recoder, "the walks are saved")}
+	r := &Result[transition.State]{Workers: s.firstWorkers, Encoding: s.m.EncodingNotes(s.recoder, "the walks are saved")}
 	r.Encoding = append(r.Encoding, s.tableNotes()...)
 	if why, _ := s.control.Reason(); s.over() {
 		r.Cut, r.Interrupted = why.Kind == limit.Time, why.Kind == limit.Interrupt

@@ -20,8 +20,8 @@ const (
 	// It is also replaced when it has grown by growthPerWorker for each worker, and has
 	// served for usePerSetup times as long as it took to prepare.
 	growthPerWorker, usePerSetup = 128 << 20, 32
-	// The caches of a copy may use one part in cacheShare of its limit.
-	cacheShare = 4
+	// The caches may use one part in cacheShare of a table's limit.
+	cacheShare = 8
 	// minTraceRoom is the least memory in which a counterexample is shortened.
 	minTraceRoom = 16 << 20
 )

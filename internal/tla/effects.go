@@ -107,6 +107,7 @@ func (s *Spec) searchFormulas() []*eval.Formula {
 // findEffects decides whether a search must follow TLC's order with one worker.
 func (s *Spec) findEffects() {
 	effects, reason := effectsOf(s.searchFormulas()...)
+	isLevelConstant := effects != 0 && effects&^effect.LevelConstant == 0 && s.possible == nil && s.periodic == nil && s.log == nil
 	switch {
 	case !s.HasBehavior():
 		return
@@ -120,7 +121,7 @@ func (s *Spec) findEffects() {
 	inPossible, _ := effectsOf(codeOf(s.possible)...)
 	inAlias, _ := effectsOf(s.alias)
 	history := &transition.Effects{Reason: reason, Positional: (effects|inPossible|inAlias)&(effect.Position|effect.Progress) != 0,
-		ReadsLevel: effects&effect.Position != 0}
+		ReadsLevel: effects&effect.Position != 0, IsLevelConstant: isLevelConstant}
 	if reason != "" || history.Positional {
 		s.runtime.History = history
 	}

@@ -150,7 +150,7 @@ func TestStrictOrderAgrees(t *testing.T) {
 			return outcomeOf(t, writeEffects(t, fmt.Sprintf(body, guard), "SPECIFICATION Spec "+config), tla.Runtime{}, search)
 		}
 		want := outcome("TRUE", "")
-		if got := outcome(`TLCGet("level") > 0`, ""); got != want {
+		if got := outcome(`TLCGet("distinct") > 0`, ""); got != want {
 			t.Errorf("%s: got %s, want %s", config, got, want)
 		}
 		if got := outcome("TRUE", explorer.DepthFirst); strings.Fields(got)[0] != strings.Fields(want)[0] {

@@ -101,17 +101,23 @@ func (s *Spec) newState() eval.State {
 }
 
 func (c *compilation) system() *transition.System {
-	if c.spec.effects != nil { // The original has the registers and the Status of the search, which has one worker.
+	if c.spec.effects != nil { // The original has the registers and the Status of a search with one worker.
 		return c.newWorker(c.original).system()
 	}
+	return c.workerSystem()
+}
+
+// workerSystem returns a System that shares no evaluator with another one.
+func (c *compilation) workerSystem() *transition.System {
 	return c.newWorker(c.original.ForWorker()).system()
 }
 
 func (w *flatWorker) system() *transition.System {
 	base, s := w.base, w.spec
 	sys := base.WithLayout(reflect.ArrayOf(w.words, reflect.TypeFor[uint64]()))
-	sys.NewWorker, sys.NewRecoder = w.compilation.system, nil // Source keeps the original encoding, as traces do.
-	sys.NewCopy, sys.NewCodec, sys.Effects = nil, nil, nil    // Effects records states in the original encoding.
+	sys.NewWorker, sys.NewRecoder = w.workerSystem, nil    // Source keeps the original encoding, as traces do.
+	sys.NewCopy, sys.NewCodec, sys.Effects = nil, nil, nil // Effects records states in the original encoding.
+	sys.WorkerBytes, sys.CodeBytes = w.bytes, w.codeBytes
 	if base.Work != nil {
 		sys.Work = func() int64 { return w.work.Load() + base.Work() }
 	}
@@ -292,7 +298,8 @@ func (s *Spec) formulasOf(name string) (_ []*eval.Formula, known bool) {
 		switch {
 		case part.name() != name:
 		case part.kind == transition.InitialPart:
-			return nil, part.holdsInitially() || s.effects != nil // Such a search has checked its initial states.
+			isChecked := s.effects != nil && !s.effects.IsLevelConstant // A search in strict order checks Init before it compiles.
+			return nil, part.holdsInitially() || isChecked
 		case part.kind != transition.LivenessPart:
 			return part.conjuncts, true
 		}

@@ -72,7 +72,8 @@ type history struct {
 
 	measuredAt uint64 // the states that a search had found when perState was set
 
-	recompiled int64 // the cost of the compilations for new tables of values
+	recompiled   int64  // the cost of the compilations for new tables of values
+	maxCodeBytes uint64 // 0 if there is no limit
 }
 
 func (w *worker) newRecoder(original *transition.System, r transition.Reduction) transition.Recoder {
@@ -86,6 +87,7 @@ func (r *recoder) Recode(p transition.Progress) *transition.Recoding {
 	if r.final || p.Frontier == 0 {
 		return nil
 	}
+	r.maxCodeBytes = codeBytesWithin(p.Memory)
 	previous, now := r.current, r.measure(p)
 	remaining := r.remaining(p)
 	budget := r.budget(p, remaining)
@@ -205,6 +207,8 @@ func (r *recoder) compile(p transition.Progress, budget, sampling int64) {
 		r.stop("the compiled code would be too large for random walks")
 	case errors.Is(err, eval.ErrCancelled):
 		r.cost, r.refusal = limit, "compiling would have taken longer than it saves."
+	case errors.Is(err, eval.ErrCodeSize) && r.current != nil:
+		r.cost = math.MaxInt64 / 64 // No budget is this large, so the current layout stays.
 	case err != nil:
 		r.stop(firstLine(err))
 	case c != nil:
@@ -228,7 +232,7 @@ func (r *recoder) flatten(p transition.Progress, remaining int64) {
 			c = r.newCompilation(layout, budget)
 		}
 	})
-	if errors.Is(err, eval.ErrCancelled) {
+	if errors.Is(err, eval.ErrCancelled) || errors.Is(err, eval.ErrCodeSize) {
 		r.cost = budget // The next attempt must wait for a larger budget.
 	}
 	if err != nil || c == nil {
@@ -262,7 +266,7 @@ func (r *recoder) ownSampler() *sampler {
 func (r *recoder) newCompilation(layout *compiler.Layout, maxWork int64) *compilation {
 	view := newFlatView(r.view)
 	o := compiler.Options{Predicates: append(r.spec.predicates(), r.spec.suspectTests()...), Functions: view.functions, Symmetry: r.symmetry(), TableBytes: tableBytes, MaxWork: maxWork,
-		Skipped: transition.AbsentRules(r.original.Rules), Audited: isRunning(r.audit)}
+		CodeBytes: r.maxCodeBytes, Skipped: transition.AbsentRules(r.original.Rules), Audited: isRunning(r.audit)}
 	return &compilation{spec: r.spec, original: r.original, reduction: r.reduction, view: view, ledger: r.ledger, audit: r.audit, program: compiler.Compile(r.spec.program, layout, o)}
 }
 

@@ -32,6 +32,7 @@ func (w *worker) system() *transition.System {
 	}
 	sys.SideData, sys.Digest = s.program.Table(), w.digest
 	sys.LimitCaches, sys.LimitValues, sys.LoadTime = s.program.LimitCaches, s.program.Table().SetLimit, s.loadTime
+	sys.WorkerBytes, sys.CodeBytes = w.bytes, s.program.CodeBytes
 	sys.View, sys.Render, sys.Source = w.describe, w.render, w.source()
 	sys.Source.Versions = w.versions(sys)
 	sys.Init, sys.Budget = w.initialStates, s.budget.Load()

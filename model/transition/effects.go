@@ -39,6 +39,9 @@ type Effects struct {
 	Positional bool
 	// ReadsLevel is set if a formula that the search evaluates depends on the path to a state.
 	ReadsLevel bool
+	// IsLevelConstant is set if the search's formulas change nothing, and observe only facts that are constant
+	// within a level. Each worker of a breadth-first search can then have its own Status, and set only its Level.
+	IsLevelConstant bool
 	// StateAtoms and StepAtoms list the atoms of System.Temporal that have effects.
 	StateAtoms, StepAtoms []int
 

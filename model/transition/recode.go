@@ -50,7 +50,8 @@ type Progress struct {
 
 	// These are the limits of a search, or 0 if it has none.
 	MaxStates uint64
-	MaxLevels int // that it may still expand, including the frontier
+	Memory    uint64 // the bytes that are still free
+	MaxLevels int    // that it may still expand, including the frontier
 
 	// Planned is set by a simulation, which stores no states and counts its steps in place of them.
 	// It is the number of further steps that the simulation expects to take, if it finds nothing.

@@ -73,6 +73,11 @@ type System struct {
 	SideData SideData
 	// LimitCaches, if set, limits the total size of the workers' caches. Zero means no limit.
 	LimitCaches func(bytes int64)
+	// WorkerBytes, if set, estimates the memory of this worker that LimitCaches does not limit.
+	// Only the worker's goroutine may call it while the worker runs.
+	WorkerBytes func() uint64
+	// CodeBytes, if set, estimates the memory of the code that all workers share. It may be called at any time.
+	CodeBytes func() uint64
 	// LimitValues, if set, limits SideData.Bytes. An evaluation that needs more ends in a
 	// Failure that wraps ErrMemory. Zero means no limit.
 	LimitValues func(bytes int64)

@@ -73,6 +73,9 @@ func (c *Checker) init(m *transition.System, stepper *transition.Stepper, decisi
 	c.Tally.Init(len(m.Rules), len(m.Budgets), len(decisions), counts)
 }
 
+// Model returns the worker whose properties c evaluates.
+func (c *Checker) Model() *transition.System { return c.m }
+
 // Begin sets the properties to check from now on, and reports whether they have changed.
 func (c *Checker) Begin(open *Roster) (changed bool) {
 	if open == nil {

@@ -40,7 +40,8 @@ type FIFOExpander struct {
 	link   uint64   // to the current state, without a rule
 	padded []uint64 // a copy of the successor, if the size of a state is not a whole number of words
 	keyed  bool
-	plain  bool // a successor only needs to be counted and stored
+	status *transition.Status // nil unless the model observes the search
+	plain  bool               // a successor only needs to be counted and stored
 
 	// recent is a direct-mapped cache of offered states. Siblings often share successors, and a
 	// repeated state needs no key or state constraint. The tags are parts of the hashes of those states.
@@ -60,7 +61,10 @@ func NewFIFO(o Options, out Output) *FIFOExpander {
 	if m.Size() != 8*m.Words() {
 		x.padded = apart(m.Words())
 	}
-	if (x.keyed || m.Within != nil) && !out.CheapKeys {
+	if m.Rehearse != nil {
+		x.status = m.Rehearse()
+	}
+	if (x.keyed || m.Within != nil) && !out.CheapKeys && x.status == nil {
 		n := bits.Len(uint(cacheWords / (1 + m.Words())))
 		x.recent, x.tags, x.shift = make([]uint64, m.Words()<<n), make([]uint16, 1<<n), 64-n
 	}
@@ -88,6 +92,20 @@ func (x *FIFOExpander) Begin(open *Roster) {
 
 // Keyed reports whether a key can differ from its state.
 func (x *FIFOExpander) Keyed() bool { return x.keyed }
+
+// SetLevel declares the level of the current state. It must follow each Load if the model observes the search.
+func (x *FIFOExpander) SetLevel(level int) {
+	if x.status != nil {
+		x.status.Level = level
+	}
+}
+
+// shiftLevel moves the model's attention between the current state and its successor.
+func (x *FIFOExpander) shiftLevel(by int) {
+	if x.status != nil {
+		x.status.Level += by
+	}
+}
 
 // Load sets the current state. The expander does not copy it.
 func (x *FIFOExpander) Load(state *uint64, rank uint64) {
@@ -192,7 +210,8 @@ func (x *FIFOExpander) countSuccessor(rule uint16) {
 
 func (x *FIFOExpander) offerStep(a *model.Action, after transition.Ptr) {
 	x.steps.Select(after)
-	if x.m.ActionConstraint != nil || !x.m.Equal(after, x.in) { // The search already has the current state.
+	// The search already has the current state, but a constraint or a key can differ one level later.
+	if x.m.ActionConstraint != nil || x.status != nil || !x.m.Equal(after, x.in) {
 		x.offerState(a.Rule, after)
 	}
 	if len(x.roster.steps) > 0 {
@@ -211,8 +230,9 @@ func (x *FIFOExpander) offerState(rule uint16, s transition.Ptr) {
 		entry = x.recent[int(hash>>x.shift)*len(state):][:len(state)]
 		repeated = x.tags[hash>>x.shift] == uint16(hash) && slices.Equal(entry, state)
 	}
+	x.shiftLevel(1)
 	switch {
-	case !repeated && x.m.Within != nil && !x.steps.Within(s), x.rank != store.Root && !x.steps.Allows(s):
+	case !repeated && x.m.Within != nil && !x.steps.Within(s), x.rank != store.Root && x.m.ActionConstraint != nil && !x.allows(s):
 		x.CheckExcluded(s)
 	case !repeated || x.out.Step != nil:
 		key := x.m.WordsOf(s)
@@ -232,4 +252,13 @@ func (x *FIFOExpander) offerState(rule uint16, s transition.Ptr) {
 			copy(entry, state)
 		}
 	}
+	x.shiftLevel(-1)
+}
+
+// allows evaluates the action constraints, which see the level of the current state.
+func (x *FIFOExpander) allows(after transition.Ptr) bool {
+	x.shiftLevel(-1)
+	allows := x.steps.Allows(after)
+	x.shiftLevel(1)
+	return allows
 }

@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 	"unsafe"
 
+	"mc/explorer/internal/limit"
 	"mc/explorer/internal/mem"
 	"mc/explorer/internal/pack"
 	"mc/explorer/internal/store"
@@ -21,9 +22,11 @@ type Options struct {
 	Level   store.Level // of States, those that were expanded
 	Steps   uint64      // no more than so many lead out of them
 	Workers int
-	Memory  uint64      // bytes for the graph; 0 is no limit
-	Stop    func() bool // the work is to be given up
-	Fault   func(detail string) error
+	Memory  uint64 // bytes for the graph; 0 is no limit
+	// WorkerBytes, if set, is the memory of a worker, which must fit beside the graph.
+	WorkerBytes uint64
+	Stop        func() bool // the work is to be given up
+	Fault       func(detail string) error
 
 	// Reduction is that of a search in sequential order.
 	Reduction transition.Reduction
@@ -82,11 +85,15 @@ func New(o Options) (*Graph, error) {
 	const slack = 2 * portionSlots
 	slots := top + o.Steps + o.Steps/8 + uint64(o.Workers+1)*slack
 	fixed, rows := top*(4+shared+perState), top*4+(top+o.Steps)*6
+	used := fixed
 	switch {
 	case o.Memory > 0 && fixed > o.Memory:
 		return nil, ErrMemory
 	case (o.Memory == 0 || fixed+rows <= o.Memory) && slots < math.MaxUint32:
-		g.keeps = true
+		g.keeps, used = true, fixed+rows
+	}
+	if o.WorkerBytes > 0 {
+		g.Workers = min(g.Workers, limit.FittingWorkers(o.Memory, used, o.WorkerBytes))
 	}
 	err := g.allocate(top+1, slots)
 	if err != nil {

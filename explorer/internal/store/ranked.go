@@ -51,6 +51,8 @@ type RankedOptions struct {
 	// LeastBuffer is the number of states that are too few to move to disk; 0 means 4096.
 	LeastBuffer uint64
 
+	// Beside returns further memory that counts against the limit. It may be nil, and may be called at any time.
+	Beside func() uint64
 	// Committed is called whenever the set may have grown, by one goroutine at a time.
 	Committed func()
 	// Decoder returns the conversion from the encoding of a checkpoint to that of the set. It may be nil.
@@ -131,7 +133,7 @@ func (r *Ranked) newBuffer() error {
 	if err != nil {
 		return err
 	}
-	e.limitMemory(&budget{most: r.opt.Memory, used: func() uint64 { return r.ownBytes() + r.side.bytes() }})
+	e.limitMemory(&budget{most: r.opt.Memory, used: func() uint64 { return r.ownBytes() + r.otherBytes() }})
 	numbers := min(1<<numberBits, uint64(maxChunks)<<e.arena.shift)
 	r.buffer, r.scratch = e, scratchSpace{first: numbers - numbers/64}
 	r.tableChanged()
@@ -238,8 +240,16 @@ func (r *Ranked) RankPending() error {
 	return nil
 }
 
-// Bytes returns the memory in use, including the side data.
-func (r *Ranked) Bytes() uint64 { return r.bufferBytes.Load() + r.side.bytes() }
+// Bytes returns the memory in use, including otherBytes.
+func (r *Ranked) Bytes() uint64 { return r.bufferBytes.Load() + r.otherBytes() }
+
+// otherBytes returns the memory of the side data, and that of RankedOptions.Beside.
+func (r *Ranked) otherBytes() uint64 {
+	if r.opt.Beside == nil {
+		return r.side.bytes()
+	}
+	return r.side.bytes() + r.opt.Beside()
+}
 
 // Full reports whether the set has reached its memory limit and spilling cannot help.
 // Side data cannot spill, and must leave an eighth of the memory to the buffer.

@@ -164,7 +164,7 @@ func (r *Ranked) reservePrints(total uint64) error {
 	slots := max(grown(t.slots), firstSlots)
 	// A table that leaves no room for a full buffer would end the search early.
 	if most := r.opt.Memory - min(r.opt.Memory/8, 4*hashedBufferBytes); most > 0 {
-		slots = min(slots, t.slots+(most-min(most, t.bytes()+r.side.bytes()))/uint64(8*t.words))
+		slots = min(slots, t.slots+(most-min(most, t.bytes()+r.otherBytes()))/uint64(8*t.words))
 	}
 	slots = max(slots, needed, t.slots+t.slots/64)
 	memory, used := cmp.Or(r.opt.Memory, math.MaxUint64), r.Bytes()+(slots-t.slots)*uint64(8*t.words)

@@ -20,7 +20,7 @@ func (r *Ranked) Fits(words, keyWords int) bool { return r.spills() || r.fitsInM
 
 func (r *Ranked) fitsInMemory(words, keyWords int) bool {
 	bytes := 8*(slotsFor(r.Len())+r.Len()*uint64(keyWords+words)) + r.links.bytes(r.top())
-	return r.opt.Memory == 0 || bytes+r.side.bytes() <= r.opt.Memory
+	return r.opt.Memory == 0 || bytes+r.otherBytes() <= r.opt.Memory
 }
 
 // Repack converts all states, which keep their ranks. Different keys must stay different.

@@ -3,6 +3,7 @@ package budget
 // This file adapts the garbage collector to the memory limits of the running budgets.
 
 import (
+	"math"
 	"os"
 	"runtime"
 	"runtime/debug"
@@ -20,6 +21,8 @@ const (
 
 	// maxPercent bounds the garbage if the live heap grows suddenly, because mc lowers the percentage only after a collection.
 	maxPercent = 800
+	// minPercent bounds the cost of the collections when memory is short.
+	minPercent = 5
 	// runtimeFloor is the runtime's own floor at GOGC=100. It grows in proportion to the percentage.
 	runtimeFloor = 4 << 20
 )
@@ -29,6 +32,7 @@ var collector struct {
 	sync.Mutex
 
 	memories []uint64 // the limits of the running budgets that set the percentage
+	short    int      // the calls of LimitGarbage that are in force
 	percent  int
 	waiting  bool // retune will run after the next collection
 
@@ -83,6 +87,43 @@ func tuneCollector(memory, heap uint64) (restore func()) {
 	})
 }
 
+// LimitGarbage keeps the garbage to a small share of the memory limit until restore is called. A search calls
+// it when its states, which lie outside the heap, need the rest. It has no effect unless a budget runs.
+func LimitGarbage() (restore func()) {
+	add := func(n int) {
+		collector.Lock()
+		defer collector.Unlock()
+		if collector.short += n; len(collector.memories) > 0 {
+			retune()
+		}
+	}
+	add(1)
+	return sync.OnceFunc(func() { add(-1) })
+}
+
+// ReturnGarbage returns the memory of garbage to the system, if that can matter to the memory limit of a budget.
+func ReturnGarbage() {
+	collector.Lock()
+	heap := HeapBytes() + metric("/memory/classes/heap/free:bytes")
+	matters := len(collector.memories) > 0 && heap > 2*leastGarbage(slices.Max(collector.memories))
+	collector.Unlock()
+	if matters {
+		debug.FreeOSMemory()
+	}
+}
+
+// leastGarbage returns the garbage that the margin of a memory limit has room for.
+func leastGarbage(memory uint64) uint64 { return max(6<<20, memory/floorsPerLimit) }
+
+// mostPercent returns the value of GOGC above which the garbage would not fit in a memory limit.
+func mostPercent(memory, live uint64, isShort bool) int {
+	garbage := leastGarbage(memory)
+	if !isShort {
+		garbage = max(garbage, (memory-min(memory, live))/4*3)
+	}
+	return int(max(minPercent, min(garbage/(max(live, runtimeFloor)/100), math.MaxInt32)))
+}
+
 // retune sets the percentage for the current live heap, and repeats that after each
 // collection while a budget runs. The caller must hold the lock.
 func retune() {
@@ -90,6 +131,7 @@ func retune() {
 	if len(collector.memories) > 0 {
 		live, roots := metric("/gc/heap/live:bytes"), metric("/gc/scan/stack:bytes")+metric("/gc/scan/globals:bytes")
 		percent = percentFor(slices.Min(collector.memories), live+roots, collector.percent)
+		percent = min(percent, mostPercent(slices.Max(collector.memories), live+roots, collector.short > 0))
 		retuneAfterCollection()
 	}
 	if percent != currentPercent() { // A change stops every goroutine.

@@ -67,7 +67,8 @@ func TestFloorFollowsTheLiveHeap(t *testing.T) {
 			}
 			live, goal := metric("/gc/heap/live:bytes"), metric("/gc/heap/goal:bytes")
 			const slack = 8 * mib // for stacks and global variables
-			least, most := min(2*live+floor, 9*live), 2*live+floor
+			most := min(2*live+floor, live+(memory-live)/4*3)
+			least := min(most, 9*live)
 			if goal+slack < least || goal > most+slack {
 				t.Errorf("limit %d MiB, live heap %d MiB: the goal is %d MiB, want %d to %d", memory/mib, live/mib, goal/mib, least/mib, most/mib)
 			}
@@ -75,6 +76,25 @@ func TestFloorFollowsTheLiveHeap(t *testing.T) {
 		}
 		restore()
 	}
+}
+
+func TestLimitGarbage(t *testing.T) {
+	useDefaultCollector(t)
+	const memory, slack = 512 * mib, 8 * mib
+	defer tuneCollector(memory, 0)()
+	data := make([]byte, 70*mib)
+	garbage := func() uint64 {
+		awaitRetuning()
+		awaitRetuning()
+		return metric("/gc/heap/goal:bytes") - metric("/gc/heap/live:bytes")
+	}
+	restore := LimitGarbage()
+	during := garbage()
+	restore()
+	if after := garbage(); during > memory/32+slack || after < uint64(len(data)) {
+		t.Errorf("the garbage may take %d MiB under the limit, and %d MiB afterward", during/mib, after/mib)
+	}
+	runtime.KeepAlive(data)
 }
 
 // awaitRetuning collects garbage and waits for the cleanups.

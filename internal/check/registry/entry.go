@@ -328,7 +328,7 @@ func (e *Entry) search(ctx context.Context, job Job) (_ *report.Outcome, err err
 	reviseVerdict(out)
 	mergeParts(m, out)
 	if m.Source != nil {
-		describeEffects(m, r.Cut, out.Module)
+		describeEffects(m, r, out.Module)
 		if len(out.Properties) == 0 && r.Complete && r.States.Distinct == 0 && !out.Module.NoBehavior {
 			out.Verdict = model.Vacuous // No property has that verdict for the missing states.
 		}

@@ -137,11 +137,11 @@ func (e *Entry) describeModule(system *transition.System, job Job) *report.Modul
 }
 
 // describeEffects adds the inputs and the effects of a finished search to out.
-func describeEffects(m *transition.System, cut explorer.Cut, out *report.Module) {
+func describeEffects(m *transition.System, r *explorer.Result[transition.State], out *report.Module) {
 	out.Effects, out.Seed = !m.Source.Repeatable, m.Source.Seed
-	if m.Effects != nil {
+	if r.StrictOrder != "" {
 		status, _ := m.Effects.Ended()
-		out.Order, out.Exited = m.Effects.Reason, status.Exit && cut.Frontier > 0 && cut.Reasons == nil
+		out.Order, out.Exited = r.StrictOrder, status.Exit && r.Cut.Frontier > 0 && r.Cut.Reasons == nil
 	}
 	files, variables := m.Source.Inputs()
 	for _, f := range files {

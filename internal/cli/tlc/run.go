@@ -13,6 +13,8 @@ import (
 	"strings"
 	"time"
 
+	"mc/explorer"
+	"mc/explorer/simulate"
 	"mc/internal/base/builtin"
 	"mc/internal/base/program"
 	"mc/internal/check/load"
@@ -62,7 +64,7 @@ func runChecker(ctx context.Context, h Host, args []string) int {
 		return 0
 	}
 	defer func() { r.host.Files.Skip(r.outputs()...) }()
-	r.printBanner()
+	r.infof(codeVersion, "TLC2 Version 2.20 of %s %s", program.Name(), r.host.Version)
 	code, err := r.execute(ctx)
 	if ctx.Err() != nil && (code == 0 || errors.Is(err, context.Canceled)) {
 		return exitInterrupted
@@ -82,8 +84,38 @@ func runChecker(ctx context.Context, h Host, args []string) int {
 	return code
 }
 
-func (r *run) printBanner() {
-	r.infof(codeVersion, "TLC2 Version 2.20 of %s %s", program.Name(), r.host.Version)
+// printModeAndLoad prints the mode before the messages of loading, as TLC does. If the number
+// of workers depends on the specification, those messages wait until it is loaded.
+func (r *run) printModeAndLoad(ctx context.Context) error {
+	if r.workers == 1 || r.depthFirst && !r.simulate {
+		r.printMode(1)
+		return r.load(ctx)
+	}
+	out, held, workers := r.printer.out, new(bytes.Buffer), r.workers
+	r.printer.out = held
+	err := r.load(ctx)
+	r.printer.out = out
+	if err == nil {
+		workers = r.workerCount()
+	}
+	r.printMode(workers)
+	_, _ = held.WriteTo(out) // The printer ignores errors too.
+	return err
+}
+
+// workerCount returns the number of workers with which the search or the simulation starts.
+func (r *run) workerCount() int {
+	if r.simulate {
+		return simulate.WorkerCount(r.system, simulate.Options{Workers: r.workers, Memory: r.memory})
+	}
+	workers, err := explorer.WorkerCount(r.system, r.checkOptions())
+	if err != nil { // The search reports it.
+		return r.workers
+	}
+	return workers
+}
+
+func (r *run) printMode(workers int) {
 	code, mode := codeModeSearch, "breadth-first search Model-Checking"
 	if r.simulate {
 		code, mode = codeModeSimulation, "Random Simulation"
@@ -91,11 +123,11 @@ func (r *run) printBanner() {
 		mode = "depth-first search Model-Checking"
 	}
 	r.infof(code, "Running %s with seed %d with %d worker%s on %d cores (%s, %s %s).",
-		mode, r.seed, r.workers, plural(uint64(r.workers)), runtime.NumCPU(), program.Name(), runtime.GOOS, runtime.GOARCH)
+		mode, r.seed, workers, plural(uint64(workers)), runtime.NumCPU(), program.Name(), runtime.GOOS, runtime.GOARCH)
 }
 
 func (r *run) execute(ctx context.Context) (int, error) {
-	if err := r.load(ctx); err != nil {
+	if err := r.printModeAndLoad(ctx); err != nil {
 		return 0, err
 	}
 	if err := r.checkOutputs(); err != nil {

@@ -71,7 +71,8 @@ func (r *run) noteAsymmetry(m *report.Module) {
 	r.warnf(codeGeneral, "The SYMMETRY failed its audit, because %s. %s", m.Asymmetry, effect)
 }
 
-func (r *run) searchOptions() explorer.Options {
+// checkOptions returns the options that say what the search checks, and how.
+func (r *run) checkOptions() explorer.Options {
 	o := r.job().Options
 	o.KeepGoing, o.MaxDepth, o.Warn = r.continues, r.maxDepth, r.host.Suite.Warn
 	if r.depthFirst {
@@ -80,6 +81,12 @@ func (r *run) searchOptions() explorer.Options {
 	if r.noCycles {
 		o.Check = r.withoutCycles(o.Check)
 	}
+	return o
+}
+
+// searchOptions adds the checkpoints and the progress messages to checkOptions.
+func (r *run) searchOptions() explorer.Options {
+	o := r.checkOptions()
 	if r.recover != "" {
 		o.Dir, o.Resume, o.Checkpoint = r.recover, true, r.checkpoint
 	} else if r.checkpoint > 0 && (r.depthFirst || r.system.Effects != nil) {

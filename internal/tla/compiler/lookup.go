@@ -220,8 +220,9 @@ func (l *lookup) makeRoom(m *Machine, t *table) bool {
 	if cheap {
 		limit, pays = maxEntries/16, hits > misses
 	}
-	switch growth := 8 * size * l.stride; {
-	case size < freeEntries && l.stride < 16 || size < freeEntries/16 || pays && size < limit && m.tableBytes+growth <= m.program.tableBudget && m.program.terms.ReserveCache(growth):
+	isFree := size < freeEntries && l.stride < 16 || size < freeEntries/16
+	switch growth := 8 * max(size, firstEntries) * l.stride; {
+	case isFree || pays && size < limit && m.tableBytes+growth <= m.program.tableBudget && m.program.terms.ReserveCache(growth):
 		old := t.entries
 		size = max(firstEntries, 2*size)
 		t.entries, t.mask, t.strikes = make([]uint64, size*l.stride), uint64(size-1), t.strikes/2
@@ -230,7 +231,9 @@ func (l *lookup) makeRoom(m *Machine, t *table) bool {
 				copy(t.entry(entry[:l.keySize], l.stride), entry)
 			}
 		}
-		m.tableBytes += growth
+		if m.tableBytes += growth; isFree {
+			m.freeBytes += growth
+		}
 		return true
 	case !pays:
 		t.strikes = min(t.strikes+1, maxStrikes)

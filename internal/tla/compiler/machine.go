@@ -1,6 +1,8 @@
 package compiler
 
 import (
+	"unsafe"
+
 	"mc/internal/tla/eval"
 	"mc/internal/tla/value"
 )
@@ -35,6 +37,8 @@ type Machine struct {
 	selected    []value.Value // a stack of lists under construction
 	specialized []operation   // the first stands for any operation once the Machine has failed
 	tableBytes  int
+	freeBytes   int // the part of tableBytes that needed no permission
+	sieveBytes  int
 	iterations  int
 	evaluations uint32 // wraps around
 	sieves      []*sieveState
@@ -69,8 +73,15 @@ func (m *Machine) WeightedWork() int64 {
 	return iterationWork*int64(m.iterations) + m.evaluator.Work()
 }
 
+// Bytes returns the memory of m that eval.Program.LimitCaches does not limit.
+func (m *Machine) Bytes() uint64 {
+	own := m.freeBytes + m.sieveBytes + cap(m.tables)*int(unsafe.Sizeof(table{})) + 4*cap(m.lists) + 16*cap(m.specialized)
+	return uint64(own) + m.evaluator.Bytes() + m.permuter.Bytes()
+}
+
 // forget empties the tables.
 func (m *Machine) forget() {
+	m.freeBytes = 0
 	m.tables, m.lists, m.specialized, m.tableBytes = nil, nil, []operation{constant(false)}, 0
 	m.addTables()
 }

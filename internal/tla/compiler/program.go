@@ -57,6 +57,7 @@ type Options struct {
 	Skipped    []bool       // see eval.Machine.Skip
 	Audited    bool         // the code gives up wherever eval.Machine.AuditedHolds would fail
 	TableBytes int          // limits the tables of each Machine
+	CodeBytes  uint64       // limits Program.CodeBytes; 0 means no limit
 	// MaxWork ends a compilation with eval.ErrCancelled once its Cost is greater. Zero means no limit.
 	MaxWork int64
 }
@@ -68,6 +69,7 @@ func Compile(model *eval.Program, layout *Layout, o Options) *Program {
 		steps: map[termKey]operation{}, sieves: map[sieveKey]*sieve{},
 		compiled: map[termKey]operation{}, regions: map[termKey]region{}, guards: map[operation]region{}, never: map[operation]bool{}}
 	p.terms = model.Specialize(layout.variables, len(layout.fields), func() bool { return p.maxWork > 0 && p.cost() > p.maxWork })
+	p.terms.LimitCode(o.CodeBytes)
 	if o.Audited {
 		p.terms.Audit()
 	}
@@ -116,6 +118,9 @@ func (p *Program) extend(compile func()) bool {
 	defer clear(p.sieves)
 	return eval.Catch(compile) == nil
 }
+
+// CodeBytes returns the memory of the code so far.
+func (p *Program) CodeBytes() uint64 { return p.terms.CodeBytes() }
 
 // Cost returns the work of the compilation so far, in the unit of eval.Machine.Work.
 func (p *Program) Cost() int64 {

@@ -6,6 +6,7 @@ package compiler
 
 import (
 	"slices"
+	"unsafe"
 
 	"mc/internal/tla/eval"
 	"mc/internal/tla/value"
@@ -61,6 +62,7 @@ func (s *sieve) load(m *Machine) *sieveState {
 	}
 	if state.known == nil {
 		state.known = new([1 << sieveBits]sieved)
+		m.sieveBytes += int(unsafe.Sizeof(*state.known))
 	}
 	state.whole, state.elements, state.loops = value.None, state.elements[:0], 0
 	for i := range max(len(keys), len(values)) {

@@ -27,7 +27,14 @@ const (
 	Run                      // runs a command
 	Register                 // reads or changes a register
 	Progress                 // reads the counters of the search
-	Position                 // reads the place of a state in its behavior
+	Level                    // reads the level of a state
+	Path                     // reads the step or the states that have led to a state
+	Assign                   // changes a register; it occurs only with Register
+
+	// Position has the effects that read the place of a state in its behavior.
+	Position = Level | Path
+	// LevelConstant has the effects whose results are the same throughout a level of a breadth-first search.
+	LevelConstant = Level | Register
 
 	// Varying has the effects with which a definition is not constant. TLC evaluates a
 	// constant definition only once, even if it has other effects.
@@ -96,7 +103,7 @@ func Lookup(name string) (Op, bool) {
 
 var operators = map[string]Op{
 	Get:                 {Register | Progress | Position, get},
-	"TLC!TLCSet":        {Register, set},
+	"TLC!TLCSet":        {Register | Assign, set},
 	"TLC!JavaTime":      {Clock, javaTime},
 	"TLC!RandomElement": {Random, randomElement},
 
@@ -113,7 +120,7 @@ var operators = map[string]Op{
 	"TLCExt!TLCModelValue":   {0, func(c *Call) val { return c.Heap.Model(c.text(0)) }},
 	"TLCExt!TLCFP":           {0, func(c *Call) val { return c.Heap.Int(int(int32(c.Heap.Hash(c.Heap.Intern(c.Args[0]))))) }},
 	"TLCExt!PickSuccessor":   {0, pickSuccessor},
-	Track:                    {Register, track},
+	Track:                    {Register | Assign, track},
 	"_Possible!_Counts":      {Register, func(c *Call) val { return c.possibleCounts() }},
 
 	"Json!ToJson":          {0, toJSON},

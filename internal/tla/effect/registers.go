@@ -24,8 +24,10 @@ func OfKey(key string) Set {
 	switch key {
 	case "config", "revision":
 		return 0
-	case "level", "action":
-		return Position
+	case "level":
+		return Level
+	case "action":
+		return Path
 	case "diameter", "generated", "distinct", "queue", "duration", "stats", "spec":
 		return Progress
 	}

@@ -124,6 +124,7 @@ func (l *lowerer) add(s scope, n node) *node {
 func (l *lowerer) create(s scope, n node) *node {
 	n.id, n.scope = l.newID(), s
 	n.analyze(l.program.width)
+	l.program.chargeNode(&n)
 	n.estimate()
 	n.measure()
 	l.markInfinite(&n)

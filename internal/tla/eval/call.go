@@ -1,6 +1,8 @@
 package eval
 
 import (
+	"unsafe"
+
 	"mc/internal/tla/source"
 	"mc/internal/tla/value"
 	"mc/model/transition"
@@ -196,6 +198,7 @@ func tabulate(n *node, argument, compute valueCode) valueCode {
 		m.switchTo(current)
 		if m.points == nil {
 			m.points = new([1 << pointBits]point)
+			m.firstCacheBytes += int(unsafe.Sizeof(*m.points))
 		}
 		p := &m.points[mix(mix(mix(uint64(n.proc.body.id), key[0]), key[1]), key[2])>>(64-pointBits)]
 		if p.stamp != stamp || p.proc != n.proc || p.key != key {

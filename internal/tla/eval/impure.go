@@ -180,6 +180,8 @@ func (l *lowerer) impure(s scope, name string, args ...*node) *node {
 	switch n.effects = op.Effects; {
 	case name == effect.Cache && (!args[0].isEffectful() || args[0].banks != 0):
 		return args[0]
+	case name == effect.Cache && args[0].effects&effect.Level != 0: // The first evaluation decides all later results.
+		n.effects = effect.Register | effect.Assign
 	case name == effect.Get && args[0].op == opConst && l.heap.Kind(args[0].val) == value.KindString:
 		n.effects = effect.OfKey(l.heap.Text(args[0].val))
 	case name == effect.Get && args[0].op == opConst:

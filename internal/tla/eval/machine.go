@@ -53,11 +53,12 @@ type Machine struct {
 	pollAt    int64
 	giveUpAt  int64
 
-	observer  observer
-	memos     []memoTable
-	memoBytes int
-	keptBytes int64
-	points    *[1 << pointBits]point
+	observer        observer
+	memos           []memoTable
+	memoBytes       int
+	keptBytes       int64
+	firstCacheBytes int // of the caches before they grow
+	points          *[1 << pointBits]point
 
 	program    *Program
 	unit       *unit

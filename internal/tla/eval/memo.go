@@ -179,6 +179,7 @@ func (s *memo) find(m *Machine, t *memoTable, key *memoKey) (entry []value.Value
 	stride := len(s.key) + 1
 	if t.entries == nil {
 		t.bits, t.entries = minMemoBits, make([]value.Value, stride<<minMemoBits)
+		m.firstCacheBytes += 4 * len(t.entries)
 	}
 	entry = t.entries[int(hash>>((64-t.bits)&63))*stride:][:stride]
 	for i := range stride - 1 {

@@ -50,6 +50,9 @@ type Program struct {
 	caches       cacheLimit
 	audit        Audit // may be nil
 
+	codeBytes    atomic.Uint64
+	maxCodeBytes uint64 // 0 if there is no limit
+
 	mu          sync.Mutex // guards compilation and the fields below
 	folder      *Machine   // evaluates constants
 	memoCount   int

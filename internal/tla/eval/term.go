@@ -18,6 +18,7 @@ type Specializer struct {
 	l            *lowerer
 	root         scope
 	plain, memos *generator
+	operations   int // at the last Poll
 }
 
 // A Term is an expression over fields, primed fields and bound identifiers. Equal terms
@@ -46,7 +47,7 @@ func (p *Program) Specialize(shapes []*Shape, fields int, cancelled func() bool)
 	l := q.newLowerer(true)
 	l.splitting = &splitting{shapes: shapes, firstField: p.width, literals: map[literalKey]*node{}, twins: map[*node]*node{},
 		members: map[membersKey][]member{}, comparable: map[value.Value]bool{}}
-	return &Specializer{p, l, scope{expr: p.spec.Next.Expr, frame: l.root, copies: 1}, l.newGenerator(cacheInCells), l.newGenerator(cacheAcrossStates)}
+	return &Specializer{p, l, scope{expr: p.spec.Next.Expr, frame: l.root, copies: 1}, l.newGenerator(cacheInCells), l.newGenerator(cacheAcrossStates), 0}
 }
 
 // Heap returns the heap on which sp evaluates constants.
@@ -63,6 +64,9 @@ func (sp *Specializer) ReserveCache(bytes int) bool { return sp.original.caches.
 
 // Poll fails if the compilation is cancelled, or if the caller has made too many operations.
 func (sp *Specializer) Poll(operations int) {
+	added := operations - sp.operations
+	sp.operations = operations
+	sp.l.program.chargeCode(added * operationBytes)
 	if operations > maxLowered {
 		panic(abort{source.Errorf(source.Limit, sp.root.expr.Span, "the formula has more than %d operations", maxLowered)})
 	}

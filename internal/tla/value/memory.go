@@ -117,3 +117,14 @@ func (r *region) mapChunks(start Value, n int) {
 		r.dir[int(start>>chunkBits%chunkCount)+i] = unsafe.Pointer(&block[i*chunkUnits])
 	}
 }
+
+// HeapBytes is the memory of a Heap that its Table does not count.
+const HeapBytes = int(unsafe.Sizeof(Heap{})+unsafe.Sizeof(directory{})) + chunkUnits*unitBytes
+
+// Bytes returns the memory of the caches of p, which may be nil.
+func (p *Permuter) Bytes() uint64 {
+	if p == nil {
+		return 0
+	}
+	return uint64(len(p.images)) * uint64(unsafe.Sizeof(cachedImage{}))
+}
