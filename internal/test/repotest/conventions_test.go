@@ -160,7 +160,7 @@ func TestVectorCode(t *testing.T) {
 // handles only files that mc created, files of the system or a test's own files.
 var ownFiles = []string{
 	"internal/base/fileguard/", "explorer/internal/build/", "explorer/internal/runs/", "internal/check/cache/", "internal/cli/bench/machine.go",
-	"internal/cli/outfile/plan.go", "traces/internal/toy/", "internal/tla/corpustest/",
+	"internal/cli/outfile/plan.go", "traces/internal/toy/", "internal/tla/corpustest/", "internal/test/serialshare/",
 	"internal/base/ownfile/", // It inspects outputs, which must not become inputs.
 }
 
