@@ -248,7 +248,7 @@ func (w *visitor) run() {
 	}
 	o := t.s.expanderOptions(t.s.m)
 	o.Model, o.Stop = w.adoptEncoding(), t.aborted
-	w.x = expand.NewFIFO(o, expand.Output{Offer: w.offer, Decided: w.Decided, CheapKeys: w.recoded != nil && !t.s.opt.Symmetry})
+	w.x = expand.NewFIFO(o, expand.Output{Offer: w.offer, Decided: w.Decided})
 	w.x.Begin(t.s.open)
 	if t.level == 0 {
 		w.at = event{expanding: true, rank: store.Root}

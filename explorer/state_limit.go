@@ -82,7 +82,7 @@ func (b *breadthFirst) precedesStateLimit(i int, find expand.Find) (bool, error)
 	o := s.expanderOptions(b.system)
 	o.Stop = &s.limits.Aborted
 	var x *expand.FIFOExpander
-	x = expand.NewFIFO(o, expand.Output{CheapKeys: true, Decided: func(int, expand.Where) {}, Offer: func(_, successor []uint64, _ uint16) {
+	x = expand.NewFIFO(o, expand.Output{Decided: func(int, expand.Where) {}, Offer: func(_, successor []uint64, _ uint16) {
 		if slices.Equal(successor, beyond) {
 			x.Abandon()
 		}

@@ -46,7 +46,7 @@ func newWorker(b *breadthFirst) *worker {
 		w.x, w.Checker, w.visit, w.flush = x, &x.Checker, w.visitStates, x.Flush
 		return w
 	}
-	out := expand.Output{Writer: w.writer, Decided: w.Decided, CheapKeys: b.restoring != nil && !b.s.opt.Symmetry}
+	out := expand.Output{Writer: w.writer, Decided: w.Decided}
 	if b.record.Active() {
 		out.Step = w.recordStep
 	}

@@ -10,7 +10,6 @@ package expand
 //     invariants if a constraint fails, and the action properties.
 
 import (
-	"math/bits"
 	"slices"
 	"unsafe"
 
@@ -28,8 +27,6 @@ type Output struct {
 	Decided func(property int, at Where)
 	// Step, if set, receives the key of each successor that differs from its state and that the constraints allow.
 	Step func(key []uint64, rule uint16)
-	// CheapKeys says that computing a key and the state constraint is faster than caching them.
-	CheapKeys bool
 }
 
 // FIFOExpander expands unpacked states on behalf of one goroutine.
@@ -42,19 +39,11 @@ type FIFOExpander struct {
 	keyed  bool
 	status *transition.Status // nil unless the model observes the search
 	plain  bool               // a successor only needs to be counted and stored
-
-	// recent is a direct-mapped cache of offered states. Siblings often share successors, and a
-	// repeated state needs no key or state constraint. The tags are parts of the hashes of those states.
-	// They are small enough to stay in the processor's cache.
-	recent []uint64
-	tags   []uint16
-	shift  int
 	_      [16]uint64
 }
 
 // NewFIFO returns a FIFOExpander.
 func NewFIFO(o Options, out Output) *FIFOExpander {
-	const cacheWords = 1 << 15
 	x, m := &FIFOExpander{out: out}, o.Model
 	x.init(o, m.NewBatchStepper(o.Reduction, store.BatchSize, x.gathered), KeepEarliest, out.Decided)
 	x.keyed = x.steps.Reduces() || m.Key != nil
@@ -63,10 +52,6 @@ func NewFIFO(o Options, out Output) *FIFOExpander {
 	}
 	if m.Rehearse != nil {
 		x.status = m.Rehearse()
-	}
-	if (x.keyed || m.Within != nil) && !out.CheapKeys && x.status == nil {
-		n := bits.Len(uint(cacheWords / (1 + m.Words())))
-		x.recent, x.tags, x.shift = make([]uint64, m.Words()<<n), make([]uint16, 1<<n), 64-n
 	}
 	return x
 }
@@ -221,20 +206,11 @@ func (x *FIFOExpander) offerStep(a *model.Action, after transition.Ptr) {
 }
 
 func (x *FIFOExpander) offerState(rule uint16, s transition.Ptr) {
-	var entry, state []uint64
-	var hash uint64
-	repeated := false
-	if x.recent != nil {
-		state = x.m.WordsOf(s)
-		hash = store.Hash(state, 0) | 1 // An empty entry matches no state.
-		entry = x.recent[int(hash>>x.shift)*len(state):][:len(state)]
-		repeated = x.tags[hash>>x.shift] == uint16(hash) && slices.Equal(entry, state)
-	}
 	x.shiftLevel(1)
 	switch {
-	case !repeated && x.m.Within != nil && !x.steps.Within(s), x.rank != store.Root && x.m.ActionConstraint != nil && !x.allows(s):
+	case x.m.Within != nil && !x.steps.Within(s), x.rank != store.Root && x.m.ActionConstraint != nil && !x.allows(s):
 		x.CheckExcluded(s)
-	case !repeated || x.out.Step != nil:
+	default:
 		key := x.m.WordsOf(s)
 		if x.keyed {
 			key = x.steps.Identity(s)
@@ -246,10 +222,6 @@ func (x *FIFOExpander) offerState(rule uint16, s transition.Ptr) {
 			x.out.Offer(key, x.m.WordsOf(s), rule)
 		} else {
 			x.out.Writer.Add(unsafe.Pointer(unsafe.SliceData(key)), unsafe.Pointer(s), x.link|uint64(rule))
-		}
-		if entry != nil {
-			x.tags[hash>>x.shift] = uint16(hash)
-			copy(entry, state)
 		}
 	}
 	x.shiftLevel(-1)
