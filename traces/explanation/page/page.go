@@ -10,23 +10,30 @@ import (
 	"mc/internal/base/term"
 )
 
-// Page is the result of a command. Its fields are in the order in which they are printed.
+// Page is the result of a command. Every result has one form: the answer, what was checked, the rows,
+// what was not checked, and the next command. The fields are in the order in which they are printed.
 type Page struct {
 	Subject, Answer string
 	Status          Verdict // OK, Fails or Incomplete; empty if the command judges nothing
 	Exit            *int    // nil if this result does not determine the exit code
 
-	Scope     []string // paragraphs on what was modeled, changed and searched
+	Checked []string // the model and its sizes, as noun phrases such as "3 replicas"
+	Faults  []string // every fault bound above zero, such as "1 crash"
+	Scope   []string // further paragraphs on what was changed or assumed
+
 	Rows      []Row
+	Table     string // formatted rows with several columns
 	Footnotes []string
 
 	Explanation string   // formatted sentences on the trace
 	Steps       string   // a formatted trace
-	Omissions   []string // paragraphs on what the result does not cover
+	Omissions   []string // paragraphs on the cause of a gap, or details of what the result does not cover
 	Warnings    []string // these may contain commands, so they are not wrapped
 	Notes       []string // statistics that explain the result, one on each line
 	Details     string   // formatted counts and tables
-	Next        string   // lines with commands
+
+	NotChecked []string // what the result does not cover, as noun phrases such as "power failures"
+	Next       string   // lines with commands; a result without a counterexample has at most one
 }
 
 // Labels replace the names in a result with the words of the model's documentation.
@@ -52,15 +59,25 @@ type ScriptStep struct {
 	Note     string
 }
 
+// The labels of the lists of facts.
+const (
+	checkedLabel    = "Checked: "
+	faultsLabel     = "Faults:  "
+	notCheckedLabel = "Not checked: "
+)
+
 // Print writes the page. A width of 0 selects the default.
 func (p *Page) Print(out io.Writer, color bool, width int) error {
 	w := &Writer{Color: color, Width: width}
 	if p.Answer != "" {
 		w.Line(p.headline(w))
 	}
+	w.facts(checkedLabel, p.Checked)
+	w.facts(faultsLabel, p.Faults)
 	w.Wrap("", p.Scope...)
 	w.Gap()
 	w.rows(p.Rows, p.Status)
+	w.WriteString(p.Table)
 	w.Wrap("", p.Footnotes...)
 	w.Gap()
 	w.WriteString(p.Explanation + p.Steps)
@@ -71,7 +88,9 @@ func (p *Page) Print(out io.Writer, color bool, width int) error {
 	for _, text := range p.Notes {
 		w.Line("note: " + term.Visible(text))
 	}
-	w.WriteString(p.Details + p.Next)
+	w.WriteString(p.Details)
+	w.facts(notCheckedLabel, p.NotChecked)
+	w.WriteString(p.Next)
 	_, err := io.WriteString(out, strings.TrimRight(w.String(), "\n")+"\n")
 	return err
 }

@@ -73,6 +73,13 @@ func (w *Writer) Wrap(label string, paragraphs ...string) {
 	}
 }
 
+// facts writes a list to the right of its label, or nothing if the list is empty.
+func (w *Writer) facts(label string, list []string) {
+	if len(list) > 0 {
+		w.Wrap(label, strings.Join(list, ", "))
+	}
+}
+
 // Conjunct writes one formula of a bulleted TLA+ list.
 func (w *Writer) Conjunct(formula string) {
 	const bullet, indent = `     /\ `, "\n        "
