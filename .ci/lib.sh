@@ -20,7 +20,7 @@ large_specs=(
 
 # These packages have most of the code that shares memory between goroutines.
 # shellcheck disable=SC2034 # The scripts that source this file use it.
-concurrent_packages=(./explorer ./explorer/internal/store ./internal/cli/progress)
+concurrent_packages=(./explorer ./explorer/internal/store ./internal/base/ahead ./internal/cli/progress)
 
 # These patterns select the tests that need TLC and the tests that need the TLA+ corpus.
 tlc_tests='OfTLC$|^TestExpressions$'

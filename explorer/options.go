@@ -8,6 +8,7 @@ import (
 
 	"mc/explorer/internal/build"
 	"mc/explorer/internal/runs"
+	"mc/internal/base/ahead"
 	"mc/model/transition"
 )
 
@@ -115,6 +116,8 @@ type Options struct {
 	withoutTraces            bool        // a violation may be spurious, so the search reports only the violated properties and the number of states
 	rehearsal                bool        // the search repeats another one, so a model's effects must stay within its worker
 
+	share ahead.Share // lowers Memory and Workers while other tasks run
+
 	audit       *transition.SymmetryAudit // shared with the searches that continue or repeat this one
 	firstSearch *firstSearch              // set for the search under an extended VIEW
 
@@ -182,6 +185,6 @@ func (o Options) normalise() (Options, error) {
 	case NoLimit:
 		o.limit = MemoryLimit{}
 	}
-	o.Memory = o.limit.Bytes
+	o.Memory = o.share.Memory(o.limit.Bytes)
 	return o, nil
 }

@@ -84,7 +84,7 @@ type predecessorSearch struct {
 func (s *search) findPredecessors(packer *pack.Packer, states store.Level, traces []*partialTrace) ([][]uint64, error) {
 	p := &predecessorSearch{traces: traces, least: make([][]uint64, len(traces))}
 	p.work.fill(states, s.opt.Workers)
-	errs := make([]error, min(s.opt.Workers, len(p.work.list)))
+	errs := make([]error, min(s.opt.share.Workers(s.opt.Workers), len(p.work.list)))
 	var wg sync.WaitGroup
 	for i := range errs {
 		wg.Go(func() { errs[i] = p.run(s.m.ForWorker(), s.reduction(), packer) })

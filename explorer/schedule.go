@@ -38,7 +38,7 @@ func (b *breadthFirst) checkAndExpand(level store.RankRange) error {
 	)
 	states := max(1, level.Size())
 	workers := min(uint64(b.s.opt.Workers), states, max(1, states/128, uint64(float64(states)*float64(b.cost.perState)/leastShare)))
-	workers = uint64(b.provideWorkers(int(workers)))
+	workers = uint64(b.provideWorkers(b.s.opt.share.Workers(int(workers))))
 	size := cmp.Or(b.s.opt.portionSize, min(maxPortion, max(1, portionWork/b.cost.perState)))
 	b.visiting, b.visitingDepth, b.narrowLimit = level, len(b.sizes), 0
 	if level.From >= b.distinct() { // The states belong to the unfinished level.

@@ -1,10 +1,12 @@
 package explorer
 
-// This file applies the limit that several searches share; see budget.Work.
+// This file applies the limits that several searches share; see budget.Work and ahead.Share.
 
 import (
 	"context"
+	"errors"
 
+	"mc/internal/base/ahead"
 	"mc/internal/base/budget"
 	"mc/model/transition"
 )
@@ -13,7 +15,7 @@ import (
 func searchWithinWork(ctx context.Context, m *transition.System, opt Options) (*Result[transition.State], error) {
 	work, own := budget.WorkOf(ctx), opt.MaxStates
 	opt.MaxStates = work.Limit(own)
-	r, err := searchWithSymmetry(ctx, m, opt)
+	r, err := searchWithinShare(ctx, m, opt)
 	if err != nil || work == nil {
 		return r, err
 	}
@@ -26,4 +28,27 @@ func searchWithinWork(ctx context.Context, m *transition.System, opt Options) (*
 	}
 	work.Charge(steps)
 	return r, nil
+}
+
+// searchWithinShare searches with the workers and the memory of the context's task. If they are too few, the task gives up.
+func searchWithinShare(ctx context.Context, m *transition.System, opt Options) (*Result[transition.State], error) {
+	share := ahead.ShareOf(ctx)
+	opt.share = share
+	if show := opt.Progress; show != nil && !share.IsWhole() {
+		opt.Progress = func(p Progress) {
+			if share.IsDue() {
+				show(p)
+			}
+		}
+	}
+	r, err := searchWithSymmetry(ctx, m, opt)
+	if errors.Is(err, transition.ErrMemory) || err == nil && r.lackedResources() {
+		share.GiveUp()
+	}
+	return r, err
+}
+
+// lackedResources reports whether more time or memory might have changed the result.
+func (r *Result[S]) lackedResources() bool {
+	return r.Cut.By(Timeout) || r.Cut.By(Memory) || r.Cut.By(SystemMemory) || r.InnerActions.Stopped
 }

@@ -55,7 +55,9 @@ func (s *simulation) walkUntilPause(end uint64) {
 					return
 				}
 				s.attempt(w, walk)
-				if w.err != nil || w.needsRecoder() || s.table.isDue() || s.hasExcessWalkers(w) {
+				needsMaintenance := w.needsRecoder() || s.table.isDue() || s.hasExcessWalkers(w)
+				endsStretch := s.isAhead && w.hasFound()
+				if w.err != nil || needsMaintenance || endsStretch {
 					paused.Store(true)
 				}
 			}

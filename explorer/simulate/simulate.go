@@ -80,6 +80,9 @@ type simulation struct {
 	control   limit.Control
 	clock     coarseClock
 
+	retakeUntil uint64 // the walks before this one must be taken in rounds; see walkAhead
+	isAhead     bool   // walkAhead is running
+
 	sampledWalks uint64 // next, at the last call of the recoder
 	table        table
 	memory       int64 // the limit of all tables together, or 0
@@ -101,7 +104,7 @@ type simulation struct {
 // If the values of a specification exceed the memory limit after a walk has ended or has decided a
 // property, WalkSystem returns an inconclusive result for the completed walks together with the error.
 func WalkSystem(ctx context.Context, m *transition.System, o Options) (*Result[transition.State], error) {
-	r, err := runWalks(ctx, m, o)
+	r, err := walkWithinShare(ctx, m, o)
 	if err != nil {
 		return r, err
 	}
@@ -266,11 +269,11 @@ func (s *simulation) more() bool {
 
 // round takes the next walks, and closes the properties that they decide.
 func (s *simulation) round() error {
-	end := s.next + Round
-	if s.o.Walks > 0 {
-		end = min(end, s.o.Walks)
+	start := s.next
+	if err := s.walkAhead(); err != nil {
+		return err
 	}
-	if err := s.walkUntil(end); err != nil {
+	if err := s.walkUntil(s.endOfRound(max(start+1, s.next))); err != nil {
 		return err
 	}
 	s.closeDecided()

@@ -15,7 +15,7 @@ const previewPoints, previewStates = 3, 30_000
 // PreviewFails reports whether a short search of a grid finds a failure or an error. Only the check of the grid reports it.
 func (c *Checker) PreviewFails(ctx context.Context, t load.Target) bool {
 	q := c.newRequest(t)
-	if q.Proof != nil || !q.Entry.Module().System().Source.Repeatable {
+	if q.Proof != nil || HasEffects(t) {
 		return false
 	}
 	for _, p := range q.Grid[:min(len(q.Grid), previewPoints)] {
@@ -23,7 +23,6 @@ func (c *Checker) PreviewFails(ctx context.Context, t load.Target) bool {
 		if err != nil {
 			return false
 		}
-		at.IsAlone = true
 		o := &at.Job.Options
 		o.MaxStates, o.Progress = min(cmp.Or(o.MaxStates, previewStates), previewStates), nil
 		out, _, err := c.outcome(ctx, at.undiagnosed())

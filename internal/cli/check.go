@@ -8,13 +8,13 @@ import (
 	"time"
 
 	"mc/explorer"
+	"mc/internal/base/ahead"
 	"mc/internal/base/budget"
 	"mc/internal/base/filetree"
 	"mc/internal/check"
 	"mc/internal/check/batch"
 	"mc/internal/check/load"
 	"mc/internal/check/regression"
-	"mc/internal/check/suite"
 	"mc/internal/cli/exit"
 	"mc/internal/cli/flagtype"
 	"mc/internal/cli/outfile"
@@ -62,7 +62,7 @@ type checkFlags struct {
 	Widen  bool `help:"Look for violations that need more faults than the spec allows. mc first tries the scenarios of known bugs, then repeats the search with more faults each time. mc stops when it has found a violation of every property, or at --timeout or --max-states. With this flag, --max-states defaults to 30,000,000."`
 	Strict bool `help:"Also reject a CONSTRAINT, skipped controls, known violations beyond the bounds, and default properties that are vacuous or waived. Evaluate every TLA+ fairness condition in every state."`
 
-	Jobs         int            `placeholder:"N" help:"Number of specs to check in parallel. Parallel specs share the CPUs and the memory limit. A spec that runs out of memory is retried with no other spec running. Default: one per CPU."`
+	Jobs         int            `placeholder:"N" help:"Number of specs, grid points and other searches to run in parallel. They share the workers and the memory limit, and one that needs more runs again alone. Default: one per worker."`
 	Shard        flagtype.Shard `placeholder:"I/N" help:"Split the specs into N groups and check group I (1 to N), for parallel CI jobs."`
 	ChangedSince string         `placeholder:"REV" help:"Check only the specs changed since this Git revision. A change to Go code other than tests selects all specs."`
 
@@ -134,6 +134,9 @@ func (c *checkCommand) check(env *environment) error {
 		return err
 	}
 	defer checker.RunDir.Close()
+	if o := c.asked.Search; o.Dir == "" { // A run directory saves one search at a time.
+		ctx = ahead.Within(ctx, ahead.Limits{Workers: o.Workers, Tasks: c.Jobs, Memory: budget.Memory(ctx)})
+	}
 	summary, err := b.Run(ctx, loader, checker, func(r batch.Result) error { return printer.result(ctx, r) })
 	summary.Totals.Part = subset
 	if err := printer.finish(summary, err); err != nil {
@@ -198,7 +201,6 @@ func (c *checkCommand) newChecker(env *environment, loader *load.Loader, b batch
 		checker.Commands = func(t load.Target) check.Commands { return printer.suggestions(t) }
 	}
 	o := c.asked.Search
-	checker.Crew = suite.NewCrew(c.Jobs, len(b.Targets)-b.Proofs(), o.Memory)
 	isSaved := o.Dir != "" && len(b.Targets) == 1 && suggest.NoCheckpoints(o) == ""
 	isCached := c.Cache != "" || len(b.Targets)+len(b.Traces) > 1 // A single spec is searched every time, unless the user names a cache.
 	switch {

@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"mc/explorer"
+	"mc/internal/base/ahead"
 	"mc/internal/base/budget"
 	"mc/internal/base/builtin"
 	"mc/internal/base/filetree"
@@ -92,6 +93,7 @@ func (c *compareCommand) Run(env *environment) error {
 		if loader.Cache, err = c.openCache(env); err != nil {
 			return err
 		}
+		ctx = ahead.Within(ctx, ahead.Limits{Workers: c.Workers, Memory: budget.Memory(ctx)})
 		releases, hasCells, err := c.search(ctx, env, loader, table)
 		if err != nil {
 			return err

@@ -15,6 +15,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"mc/internal/base/ahead"
 )
 
 // Limits are the limits of a budget. Zero keeps the limit of the enclosing budget.
@@ -105,8 +107,12 @@ func Memory(ctx context.Context) uint64 {
 func Start(ctx context.Context, l Limits) (_ context.Context, stop func()) {
 	l.Memory = cmp.Or(l.Memory, Memory(ctx))
 	var heap uint64
-	if l.Memory > 0 && !l.Metered {
+	switch {
+	case l.Memory == 0, l.Metered:
+	case ahead.ShareOf(ctx).IsWhole():
 		heap = heapLimit(l.Memory)
+	default:
+		heap = heapLimit(ahead.HeapPart(l.Memory))
 	}
 	ctx, end := start(ctx, l, heap)
 	if heap > 0 && l.Memory < minGrowth { // The program alone exceeds such a limit.
@@ -138,6 +144,9 @@ func start(ctx context.Context, l Limits, heap uint64) (_ context.Context, stop 
 	return ctx, func() {
 		if b.stopped.Swap(true) {
 			return
+		}
+		if errors.As(Err(ctx), new(*Exceeded)) {
+			ahead.ShareOf(ctx).GiveUp()
 		}
 		cancel(nil)
 		stopTimer()

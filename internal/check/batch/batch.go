@@ -54,25 +54,11 @@ func (b Batch) Run(ctx context.Context, l *load.Loader, c *check.Checker, emit f
 	if r.summary.Code != judge.OK || len(b.Unmatched) > 0 { // The report of the spec would contradict the batch.
 		c.RunDir.WithholdVerdict()
 	}
-	alone := gridsInOrder(ctx, c, b.Targets)
-	together := slices.DeleteFunc(slices.Clone(b.Targets), func(t load.Target) bool { return !isSearch(t) || runsFirst(t) })
-	r.audits = c.AuditActions(b.Targets, slices.Concat(alone, together), b.IsPart)
-	if len(together) == 1 {
-		alone, together = append(alone, together...), nil
-	}
-	for _, t := range alone {
-		if t.IsAlone = true; r.proceeds(ctx) {
-			r.take(r.check(ctx, t, r.failed))
-		}
-	}
-	if r.proceeds(ctx) {
-		r.checkTogether(ctx, together)
-	}
-	for _, t := range b.Targets {
-		if !isSearch(t) && r.proceeds(ctx) {
-			r.take(r.check(ctx, t, r.failed))
-		}
-	}
+	grids := gridsInOrder(ctx, c, b.Targets)
+	others := slices.DeleteFunc(slices.Clone(b.Targets), func(t load.Target) bool { return !isSearch(t) || runsFirst(t) })
+	proofs := slices.DeleteFunc(slices.Clone(b.Targets), isSearch)
+	r.audits = c.AuditActions(b.Targets, slices.Concat(grids, others), b.IsPart)
+	r.checkAll(ctx, slices.Concat(grids, others, proofs))
 	if r.noteInterrupt(ctx); r.err != nil {
 		return r.summary, r.err
 	}
@@ -98,17 +84,6 @@ func (r *runner) replayTraces(ctx context.Context, savedJudge *replay.SavedJudge
 		}
 	}
 	return nil
-}
-
-// checkTogether checks some searches concurrently.
-func (r *runner) checkTogether(ctx context.Context, searches []load.Target) {
-	jobs, failed := 1, slices.Clone(r.failed)
-	if crew := r.checker.Crew; crew != nil {
-		jobs = crew.Jobs
-	}
-	suite.InOrder(ctx, len(searches), jobs,
-		func(ctx context.Context, i int) Result { return r.check(ctx, searches[i], failed) },
-		func(_ int, result Result) bool { return r.take(result) })
 }
 
 // UnmatchedError returns the error for a TLC configuration whose module is unknown.

@@ -1,11 +1,14 @@
 package batch
 
-// This file checks one spec of a batch at a time, and collects the results.
+// This file checks the specs of a batch side by side, and collects the results in their order.
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"slices"
 
+	"mc/internal/base/ahead"
 	"mc/internal/check"
 	"mc/internal/check/load"
 	"mc/internal/check/prove"
@@ -32,17 +35,60 @@ func (r *runner) proceeds(ctx context.Context) bool {
 	return r.err == nil && (ctx.Err() == nil || r.done+len(r.Traces) == 0)
 }
 
-// check answers a target, unless one of the failed specs has a trace of a protocol that the target reads.
-func (r *runner) check(ctx context.Context, t load.Target, failed []failedSpec) Result {
-	t.Keeper().Hold()
-	if len(r.Targets) > 1 { // A result may wait long for those before it, so its specification leaves memory now.
-		defer r.garbage.sweep()
-		defer discard(t)
+// checkAll takes the results of some targets in their order. A failure skips the later targets that read its
+// protocol, except that the searches without a grid do not skip each other.
+func (r *runner) checkAll(ctx context.Context, targets []load.Target) {
+	queue := ahead.NewQueue[Result](ctx)
+	defer queue.Close()
+	var tasks []*ahead.Task[Result]
+	for _, t := range targets {
+		t.Warnings.Hold()
+		timeout := cmp.Or(t.Job.Options.Timeout, t.Spec.Limits.Time)
+		tasks = append(tasks, queue.Add(timeout, func(ctx context.Context) Result { return r.check(ctx, t) }))
 	}
-	for _, earlier := range failed {
-		if readsProtocolOf(t, *earlier.request) {
-			return skip(t, fmt.Errorf("skipped, because %s has %s", earlier.name, earlier.finding))
+	isPlain := func(t load.Target) bool { return isSearch(t) && !runsFirst(t) }
+	var failed []failedSpec
+	for i, t := range targets {
+		followsPeer := i > 0 && isPlain(t) && isPlain(targets[i-1])
+		if !followsPeer {
+			failed = r.failed
 		}
+		hasPartialResult := followsPeer && tasks[i].HasStarted() // An interrupt does not discard it.
+		if !r.proceeds(ctx) && !hasPartialResult || !r.take(r.resultOf(t, tasks[i], failed)) {
+			return
+		}
+	}
+}
+
+// resultOf waits for the check of a target, unless one of the failed specs has a trace of a protocol that the target reads.
+func (r *runner) resultOf(t load.Target, task *ahead.Task[Result], failed []failedSpec) Result {
+	i := slices.IndexFunc(failed, func(earlier failedSpec) bool { return readsProtocolOf(t, *earlier.request) })
+	if i < 0 {
+		t.Warnings.Release()
+		return task.Result()
+	}
+	task.Discard()
+	t.Warnings.Drop()
+	defer r.hold(t)()
+	return skip(t, fmt.Errorf("skipped, because %s has %s", failed[i].name, failed[i].finding))
+}
+
+// hold keeps the specification of a target in memory until release is called.
+func (r *runner) hold(t load.Target) (release func()) {
+	t.Keeper().Hold()
+	return func() {
+		if len(r.Targets) > 1 { // A result may wait long for those before it, so its specification leaves memory now.
+			discard(t)
+			r.garbage.sweep()
+		}
+	}
+}
+
+// check answers a target.
+func (r *runner) check(ctx context.Context, t load.Target) Result {
+	defer r.hold(t)()
+	if check.HasEffects(t) && ahead.ShareOf(ctx).GiveUp() {
+		return Result{}
 	}
 	result := Result{Name: t.Spec.Name, Target: &t}
 	if isSearch(t) {

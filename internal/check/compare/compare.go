@@ -13,7 +13,6 @@ import (
 	"mc/internal/check"
 	"mc/internal/check/load"
 	"mc/internal/check/modes"
-	"mc/internal/check/suite"
 	"mc/internal/report"
 	"mc/internal/report/judge"
 	"mc/model"
@@ -133,64 +132,6 @@ func (t Table) Load(ctx context.Context, host load.Host, search explorer.Options
 			return err
 		}
 		c.Scenario = cmp.Or(c.Target.Scenario, c.Scenario)
-	}
-	return nil
-}
-
-// Run searches the loaded cells until ctx ends. maxStates is the user's limit, or 0.
-// begin, if set, returns the progress function of each search.
-func (t Table) Run(ctx context.Context, host load.Host, maxStates uint64, begin func(i int, c *Cell) func(explorer.Progress)) error {
-	checker, cells := check.Checker{Suite: &host.Suite, History: host.History, Searcher: suite.Searcher{Cache: host.Cache}}, t.inOrderOfSearch(ctx)
-	checker.Passes = map[string]*report.Outcome{}
-	theorems := citer{host, &checker, map[*modes.Proof]string{}}
-	for i, c := range cells {
-		if ctx.Err() != nil && c != t[0][0] && c.decidedBy(cells[:i]) == nil { // The first cell supplies the bounds.
-			continue
-		}
-		q := c.Target
-		q.MaxStates, q.AnyTrace, q.NoFixes = maxStates, c.sharesVerdicts(), !c.Explain
-		checker.Commands = func(load.Target) check.Commands { return c.Commands }
-		if begin != nil {
-			q.Job.Options.Progress = begin(i, c)
-		}
-		var err error
-		switch earlier := c.decidedBy(cells[:i]); {
-		case earlier != nil:
-			c.Report, c.request = earlier.Report, earlier.request
-		case c.IsLarge() && c.Scenario.Proof() != nil && !c.HasPredicates():
-			err = theorems.answer(ctx, c, q)
-		default:
-			err = c.check(ctx, &checker, q)
-		}
-		if err != nil {
-			return &SearchError{c.Name(), err}
-		}
-	}
-	for _, c := range t.Cells() {
-		if c.Original != nil {
-			if err := c.matchTrials(ctx, &checker); err != nil {
-				return &SearchError{c.Name(), err}
-			}
-		}
-		if c.Module != "" {
-			c.showRaisedBounds()
-		}
-		if c.Original != nil && c.count(model.Holds) > 0 {
-			c.checkProgress(ctx, host, &checker)
-		}
-	}
-	return nil
-}
-
-// check gives the cell the result of a target.
-func (c *Cell) check(ctx context.Context, checker *check.Checker, t load.Target) error {
-	r, err := checker.Check(ctx, t)
-	if err != nil {
-		return err
-	}
-	c.Report, c.request = r, &t
-	if r.Outcome.Cited {
-		c.cited, c.guarded = c.Scenario.Proof(), true
 	}
 	return nil
 }

@@ -40,10 +40,14 @@ func (k citer) guard(ctx context.Context, c *Cell, q load.Target, searched bool)
 		return objection, nil
 	}
 	if proof := c.Scenario.Proof(); !searched {
-		if _, known := k.samples[proof]; !known {
-			k.samples[proof], err = k.searchSample(ctx, c, proof, q)
+		objection, isKnown := k.samples[proof]
+		if !isKnown {
+			objection, err = k.searchSample(ctx, c, proof, q)
 		}
-		if objection = k.samples[proof]; objection != "" || err != nil {
+		if ctx.Err() == nil { // A cancelled search may run again.
+			k.samples[proof] = objection
+		}
+		if objection != "" || err != nil {
 			return objection, err
 		}
 	}

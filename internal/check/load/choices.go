@@ -19,9 +19,6 @@ type Choices struct {
 	// NoFixes says that the caller needs only the verdicts.
 	NoFixes bool
 
-	// IsAlone says that no other search runs at the same time.
-	IsAlone bool
-
 	// Confirm allows short searches that confirm recorded violations with the settings of
 	// this check. Timeout, if positive, limits them and the controls together with the main search.
 	Confirm bool

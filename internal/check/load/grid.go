@@ -9,6 +9,7 @@ import (
 
 	"mc/internal/check/specfile"
 	"mc/internal/report"
+	"mc/internal/report/warning"
 	"mc/internal/tla"
 )
 
@@ -17,9 +18,9 @@ type Point struct {
 	Set     []report.Key
 	Runtime tla.Runtime // the point may read these options through TLCGet, even if its spec does not
 
-	// Load resolves the spec with the point's constants. A check often ends before its last point.
+	// Load resolves the spec with the point's constants, and warns in log. A check often ends before its last point.
 	// The target has only the named controls, because each control loads the model again.
-	Load func(ctx context.Context, controls ...string) (Target, error)
+	Load func(ctx context.Context, log *warning.Log, controls ...string) (Target, error)
 }
 
 // gridOf returns the points that agree with the overrides. An override does not replace a
@@ -42,9 +43,9 @@ func (l *Loader) gridOf(t Target, unresolved *specfile.Spec) (points []Point) {
 		if slices.ContainsFunc(set, differs) {
 			continue
 		}
-		points = append(points, Point{set, quiet.Suite.Runtime, func(ctx context.Context, controls ...string) (Target, error) {
+		points = append(points, Point{set, quiet.Suite.Runtime, func(ctx context.Context, log *warning.Log, controls ...string) (Target, error) {
 			point := t
-			point.Spec, point.Warnings = unresolved.Clone(), t.Warnings.Part()
+			point.Spec, point.Warnings = unresolved.Clone(), log
 			point.Spec.Grid = nil
 			for _, k := range set {
 				point.Spec.Set[k.Name] = k.Value

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"mc/explorer"
+	"mc/internal/base/ahead"
 	"mc/internal/base/budget"
 	"mc/internal/base/collect"
 	"mc/internal/base/english"
@@ -301,6 +302,9 @@ func (e *Entry) search(ctx context.Context, job Job) (_ *report.Outcome, err err
 		if p.Path != nil {
 			if v.Trace, v.Short, err = record(m, p.Path, meta(out, job, p.Name, p.Verdict), job, r.Memory.Bytes); err != nil {
 				return nil, err
+			}
+			if v.Short != traces.Complete {
+				ahead.ShareOf(ctx).GiveUp()
 			}
 			if err := aside(m, v.Trace, job); err != nil {
 				return nil, err

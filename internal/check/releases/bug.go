@@ -7,6 +7,7 @@ import (
 	"context"
 	"slices"
 
+	"mc/internal/base/ahead"
 	"mc/internal/base/collect"
 	"mc/internal/check/diagnose"
 	"mc/internal/report"
@@ -82,10 +83,16 @@ func firstFix(ctx context.Context, c diagnose.Counterexample, candidates []diagn
 	return first, err
 }
 
-// identify returns the bug of a failed search, or nil if no change of the protocol stops its counterexample.
-func (s *surveyor) identify(ctx context.Context, search *Search) (*Bug, error) {
+type foundFix struct {
+	*diagnose.Diagnosis
+	isLimited bool // a limit has stopped the diagnosis
+	err       error
+}
+
+// findFix diagnoses a counterexample. If the usual budget leaves doubt, it tries a larger one.
+func (s *surveyor) findFix(ctx context.Context, c diagnose.Counterexample) foundFix {
 	isLimited := false
-	c := diagnose.Counterexample{Entry: s.Entry, Trace: search.Violation.Trace, Ask: diagnose.OpenEnded, Warn: func(string) { isLimited = true }}
+	c.Warn = func(string) { isLimited = true }
 	candidates := slices.DeleteFunc(diagnose.Candidates(c, s.Known), func(f diagnose.Fix) bool { return f.Kind == diagnose.Setting })
 	d, err := firstFix(ctx, c, candidates)
 	limitHidFix, isTentative := d == nil && isLimited, d != nil && d.IsTentative()
@@ -95,8 +102,18 @@ func (s *surveyor) identify(ctx context.Context, search *Search) (*Bug, error) {
 		d, err = firstFix(ctx, c.Within(retryStates), candidates)
 		d = cmp.Or(d, tentative)
 	}
+	return foundFix{d, isLimited, err}
+}
+
+// identify returns the bug of a failed search, or nil if no change of the protocol stops its counterexample.
+func (s *surveyor) identify(ctx context.Context, search *Search) (*Bug, error) {
+	s.searches.Close() // The fix will change the patch.
+	clear(s.queued)
+	c := diagnose.Counterexample{Entry: s.Entry, Trace: search.Violation.Trace, Ask: diagnose.OpenEnded}
+	found := ahead.Do(ctx, func(ctx context.Context) foundFix { return s.findFix(ctx, c) })
+	d, err := found.Diagnosis, cmp.Or(s.finishCure(), found.err)
 	if d == nil || d.Changes() == nil {
-		if !s.hasEnded(ctx) && isLimited {
+		if !s.hasEnded(ctx) && found.isLimited {
 			s.stop("the limit on the search for a fix")
 		}
 		return nil, err
@@ -109,8 +126,10 @@ func (s *surveyor) identify(ctx context.Context, search *Search) (*Bug, error) {
 		alone.Preferred = true
 		alone.Rules, c.Trace = diagnose.Rules{Set: bug.changes}, bug.Violation.Trace
 		alone.Specs = append(slices.Clip(alone.Specs), c.Trace.Spec.Name) // The fix keeps its name if the release's other bugs remain.
-		d, err = diagnose.Diagnose(ctx, c, slices.Values([]diagnose.Fix{alone}))
-		c.Trace.Closed = d.Cure(s.Entry)
+		s.beginCure(c, alone)
+		if _, hasDeadline := ctx.Deadline(); hasDeadline { // The later searches must not use up its time.
+			err = cmp.Or(err, s.finishCure())
+		}
 	}
 	return bug, err
 }

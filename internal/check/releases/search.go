@@ -25,7 +25,8 @@ type Row struct {
 	Base  map[string]string // the constants without any fix
 	Check []string
 
-	searches map[string]*Search // by their patch
+	searches  map[string]*Search // by their patch
+	hasPassed bool               // with some patch
 }
 
 // Search is the result of a row with some fixes.
@@ -54,7 +55,7 @@ func (q Request) rows() (rows []*Row, err error) {
 			applies = applies && values[name] == value
 		}
 		if applies {
-			rows = append(rows, &Row{declared, collect.Merged(set, q.Job.Set), check, map[string]*Search{}})
+			rows = append(rows, &Row{SurveyRow: declared, Base: collect.Merged(set, q.Job.Set), Check: check, searches: map[string]*Search{}})
 		}
 	}
 	return rows, nil
@@ -71,9 +72,12 @@ func (s *surveyor) search(ctx context.Context, row *Row, patch map[string]string
 	if s.hasEnded(ctx) {
 		return result, nil
 	}
-	out, err := s.check(ctx, result)
-	if err != nil {
-		return nil, err
+	s.lookAhead(row, patch)
+	checked := s.queued[row].Result()
+	delete(s.queued, row)
+	out := checked.out
+	if checked.err != nil {
+		return nil, checked.err
 	}
 	result.States, result.Budgets = out.States.Distinct, out.Budgets
 	isUndecided := func(p report.Property) bool { return p.Verdict != model.Holds || p.Waived != "" }
@@ -81,7 +85,7 @@ func (s *surveyor) search(ctx context.Context, row *Row, patch map[string]string
 	case i >= 0:
 		result.Verdict, result.Violation = model.Violated, out.Properties[i]
 	case out.Exhaustive && !slices.ContainsFunc(out.Properties, isUndecided):
-		result.Verdict = model.Holds
+		result.Verdict, row.hasPassed = model.Holds, true
 	case s.hasEnded(ctx):
 	case len(out.Cut.Reasons) > 0:
 		s.stop(out.Cut.Reasons[0].String())

@@ -45,6 +45,7 @@ type Result struct {
 
 type surveyor struct {
 	Request
+	earlyWork
 	rows    []*Row
 	bugs    []*Bug
 	stopped string
@@ -57,8 +58,12 @@ func Survey(ctx context.Context, q Request) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &surveyor{Request: q, rows: rows}
+	s := &surveyor{Request: q, rows: rows, earlyWork: newEarlyWork(ctx)}
+	defer s.close()
 	if err := s.addFixes(ctx); err != nil {
+		return nil, err
+	}
+	if err := s.finishCure(); err != nil {
 		return nil, err
 	}
 	seen := slices.Clone(s.bugs)

@@ -215,7 +215,7 @@ func nearestPoint(ctx context.Context, target load.Target, f *traces.File) load.
 	}
 	nearest := slices.MinFunc(append([]load.Point{{}}, target.Grid...), func(a, b load.Point) int { return slices.Compare(distance(a), distance(b)) })
 	if nearest.Load != nil {
-		if point, err := nearest.Load(ctx); err == nil { // The check of the grid reports the error.
+		if point, err := nearest.Load(ctx, target.Warnings.Part()); err == nil { // The check of the grid reports the error.
 			return point
 		}
 	}

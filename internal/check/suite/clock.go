@@ -31,6 +31,18 @@ func (c *Clock) Copy() *Clock {
 	return new(*c)
 }
 
+// Charge adds the time of work that has used a copy of c, which had spent the given time before.
+// Work that overlaps counts only once, so the charge is at most the time that the caller has waited for it.
+func (c *Clock) Charge(used *Clock, before, waited time.Duration) {
+	switch {
+	case c == nil:
+	case used.IsOver():
+		c.Spent = max(c.Spent, used.Spent)
+	default:
+		c.Spent += min(used.Spent-before, waited)
+	}
+}
+
 // Left returns the timeout of the next search. It is 0 only if the clock has no limit.
 func (c *Clock) Left() time.Duration { return c.leftOf(1) }
 

@@ -17,7 +17,6 @@ import (
 
 // A Searcher runs searches. All of its fields are optional, and it is safe for concurrent use unless it has a RunDir.
 type Searcher struct {
-	Crew   *Crew        // divides CPUs and memory among concurrent searches
 	Cache  *cache.Cache // stores outcomes for later commands
 	RunDir *RunDir      // stores every finished search of one check
 
@@ -36,9 +35,6 @@ type Search struct {
 	// IsShared says that other checks may ask for the same search. The searcher then keeps the
 	// outcome in memory and in the cache, and the caller must not change it.
 	IsShared bool
-
-	// IsAlone says that no other search runs at the same time.
-	IsAlone bool
 
 	// Clock, if set, replaces the timeout of the job. With UsesHalf, the search ends once half of the clock's time has passed.
 	Clock    *Clock
@@ -69,13 +65,10 @@ func (s *Searcher) answer(ctx context.Context, search Search) (out *report.Outco
 	if err := turn.begin(&search.Options); err != nil {
 		return nil, err
 	}
-	switch {
-	case search.Spec.Script() != nil || search.Spec.Proof != nil:
+	if search.Spec.Script() != nil || search.Spec.Proof != nil {
 		out, err = Run(ctx, search.Entry, search.Spec, search.Job)
-	case s.Crew == nil || s.Crew.Jobs == 1 || search.IsAlone:
+	} else {
 		out, err = search.Entry.Check(ctx, search.Job)
-	default:
-		out, err = s.Crew.Do(ctx, search.Job, search.Entry.Check)
 	}
 	if err != nil {
 		return nil, err

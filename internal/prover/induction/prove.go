@@ -10,6 +10,7 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"mc/internal/base/ahead"
 	"mc/internal/prover/proof"
 	"mc/internal/tla/analysis"
 	"mc/internal/tla/eval"
@@ -137,7 +138,7 @@ func (a *attempt) solveAll() error {
 	errs := make([]error, 1+len(a.problem.steps))
 	var next atomic.Int64
 	var workers sync.WaitGroup
-	for range max(1, min(a.options.Workers, len(errs))) {
+	for range ahead.ShareOf(ctx).Workers(max(1, min(a.options.Workers, len(errs)))) {
 		workers.Go(func() {
 			for i := int(next.Add(1)) - 1; i < len(errs); i = int(next.Add(1)) - 1 {
 				errs[i] = a.newJob(ctx, 1+i).run(i - 1)

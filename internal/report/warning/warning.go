@@ -50,7 +50,10 @@ type Log struct {
 	mutex sync.Mutex
 	own   []Warning
 	all   []Warning // includes the warnings of the parts
+	held  *lengths  // of the two lists at the call of Hold
 }
+
+type lengths struct{ own, all int }
 
 // New returns the log of a command. It passes each distinct warning to show at once,
 // so that a user need not wait for a long search to learn of a mistake.
@@ -65,12 +68,44 @@ func (l *Log) Add(warnings ...Warning) {
 		return
 	}
 	for _, w := range warnings {
-		l.insert(&l.own, w)
-		for at := l; at != nil; at = at.whole {
-			if at.insert(&at.all, w) && at.show != nil {
-				at.show(cmp.Or(w.Long, w.String()))
-			}
+		l.insertOwn(w)
+		l.insert(w)
+	}
+}
+
+// Hold keeps new warnings from the whole until Release. Work that starts early needs that, because its result may be discarded.
+func (l *Log) Hold() {
+	if l == nil {
+		return
+	}
+	l.mutex.Lock()
+	defer l.mutex.Unlock()
+	l.held = &lengths{len(l.own), len(l.all)}
+}
+
+// Release passes the held warnings to the whole, and ends Hold.
+func (l *Log) Release() {
+	l.endHold(func(held lengths) {
+		for _, w := range l.all[held.all:] {
+			l.passOn(w)
 		}
+	})
+}
+
+// Drop forgets the held warnings, and ends Hold.
+func (l *Log) Drop() {
+	l.endHold(func(held lengths) { l.own, l.all = l.own[:held.own], l.all[:held.all] })
+}
+
+func (l *Log) endHold(end func(lengths)) {
+	if l == nil {
+		return
+	}
+	l.mutex.Lock()
+	defer l.mutex.Unlock()
+	if l.held != nil {
+		end(*l.held)
+		l.held = nil
 	}
 }
 
@@ -80,15 +115,33 @@ func (l *Log) Warn(message string) { l.Add(Warning{Message: message}) }
 // Warnf is Warn with a format.
 func (l *Log) Warnf(format string, args ...any) { l.Warn(fmt.Sprintf(format, args...)) }
 
-// insert adds w to one of the lists of l, and reports whether it is new there.
-func (l *Log) insert(list *[]Warning, w Warning) bool {
+func (l *Log) insertOwn(w Warning) {
 	l.mutex.Lock()
 	defer l.mutex.Unlock()
-	if slices.Contains(*list, w) {
-		return false
+	if !slices.Contains(l.own, w) {
+		l.own = append(l.own, w)
 	}
-	*list = append(*list, w)
-	return true
+}
+
+// insert adds a warning of l or of one of its parts.
+func (l *Log) insert(w Warning) {
+	l.mutex.Lock()
+	defer l.mutex.Unlock()
+	if slices.Contains(l.all, w) {
+		return
+	}
+	if l.all = append(l.all, w); l.held == nil {
+		l.passOn(w)
+	}
+}
+
+func (l *Log) passOn(w Warning) {
+	if l.show != nil {
+		l.show(cmp.Or(w.Long, w.String()))
+	}
+	if l.whole != nil {
+		l.whole.insert(w)
+	}
 }
 
 func (l *Log) read(list *[]Warning) []Warning {

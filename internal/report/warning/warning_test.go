@@ -1,6 +1,7 @@
 package warning
 
 import (
+	"slices"
 	"strings"
 	"testing"
 )
@@ -30,5 +31,24 @@ func TestLogKeepsResultsApart(t *testing.T) {
 	}
 	if len(first.OfModule()) != 0 || len(point.OfModule()) != 1 {
 		t.Errorf("the cache would store %v for the spec and %v for its point", first.OfModule(), point.OfModule())
+	}
+}
+
+func TestHeldWarningsWaitForTheirRelease(t *testing.T) {
+	var shown []string
+	whole := New(func(text string) { shown = append(shown, text) })
+	first, second, skipped := whole.Part(), whole.Part(), whole.Part()
+	skipped.Warn("loaded")
+	for _, part := range []*Log{first, second, skipped} {
+		part.Hold()
+	}
+	skipped.Warn("searched in vain")
+	second.Part().Warn("second")
+	first.Release()
+	first.Warn("first")
+	second.Release()
+	skipped.Drop()
+	if want := []string{"loaded", "first", "second"}; !slices.Equal(shown, want) || !slices.Equal(skipped.Texts(), want[:1]) {
+		t.Errorf("shown: %q; of the skipped part: %q", shown, skipped.Texts())
 	}
 }
