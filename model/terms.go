@@ -9,7 +9,7 @@ type Term struct {
 	See   []string // topics that say more
 
 	// Sentence is what it is, in one, for a glossary; and Picture is where a run shows
-	// it. Words that are no terms of a glossary have neither.
+	// it. The picture is optional. Words that are no terms of a glossary have neither.
 	Sentence string
 	Picture  Picture
 

@@ -1,6 +1,10 @@
 package kafka
 
-import "mc/model"
+import (
+	"slices"
+
+	"mc/model"
+)
 
 // glossary defines the terms of Kafka's documentation. Each picture is the last state of a
 // script in specs/glossary.
@@ -220,9 +224,9 @@ func picture(of, says string, fields ...string) model.Picture {
 	return model.Picture{Spec: "picture-of-" + of, Fields: fields, Says: says}
 }
 
-// terms lists the Kafka terms that are not names in the model: the glossary, Kafka's
+// terms lists the Kafka terms that are not names in the model: the glossary, the words of results, Kafka's
 // settings, and the features that the model omits.
-var terms = append(glossary, []model.Term{
+var terms = slices.Concat(glossary, resultTerms, []model.Term{
 	{Names: []string{"data loss", "loss"}, See: []string{"committed-on-leader", "committed-somewhere", "acked-all-never-lost"},
 		Doc: "Three invariants detect data loss. The invariant committed-on-leader requires the leader to have every " +
 			"committed record. The invariant committed-somewhere requires at least one broker to have every committed " +
@@ -257,4 +261,4 @@ var terms = append(glossary, []model.Term{
 	{Names: []string{"quotas", "quota", "ACL", "TLS", "SASL"}, LeftOut: true, Doc: "The model has no throttling, " +
 		"authentication or authorization."},
 	{Names: []string{"MirrorMaker", "cluster linking"}, LeftOut: true, Doc: "The model has only one cluster."},
-}...)
+})

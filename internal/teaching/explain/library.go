@@ -12,6 +12,7 @@ import (
 	"mc/internal/check/suite"
 	"mc/internal/matrix"
 	"mc/internal/teaching/catalog"
+	"mc/internal/teaching/glossary"
 	"mc/model"
 	"mc/model/view/display"
 )
@@ -181,7 +182,7 @@ func constants(e *registry.Entry) []model.Constant {
 
 // Names are the topics that have a name of their own.
 func (l *Library) Names() (names []string) {
-	for _, t := range concepts {
+	for _, t := range glossary.Terms() {
 		names = append(names, t.Names[0])
 	}
 	for _, e := range l.Models {

@@ -8,6 +8,7 @@ import (
 
 	"mc/internal/base/program"
 	"mc/internal/base/textsearch"
+	"mc/internal/teaching/glossary"
 	"mc/model"
 	"mc/model/profile/wording"
 )
@@ -31,7 +32,7 @@ type Term struct {
 
 // terms adds the terms that the topic is a name of.
 func (l *Library) terms(a *Article, topic string) {
-	for _, t := range concepts {
+	for _, t := range glossary.Terms() {
 		if t.Named(topic) {
 			one := termOf("", wording.None, t)
 			one.Also = nil
@@ -87,6 +88,14 @@ func asWords(words []string) (patterns []*regexp.Regexp) {
 	return patterns
 }
 
+// synonyms returns the other names of the term, without the plurals of its names.
+func (t Term) synonyms() []string {
+	names := append([]string{t.Name}, t.Also...)
+	return slices.DeleteFunc(slices.Clone(t.Also), func(other string) bool {
+		return slices.ContainsFunc(names, func(name string) bool { return other == name+"s" || other == name+"es" })
+	})
+}
+
 // term says what a word is, or that the model leaves it out.
 func (t *writer) term(one Term) {
 	if one.LeftOut {
@@ -100,8 +109,8 @@ func (t *writer) term(one Term) {
 		t.head(one.Name, "a term used in the "+one.Model+" model")
 	}
 	t.Paragraph("", one.Sentence)
-	if one.Sentence != "" && len(one.Also) > 0 {
-		t.Paragraph("", "Also called: "+strings.Join(one.Also, ", ")+".")
+	if others := one.synonyms(); one.Sentence != "" && len(others) > 0 {
+		t.Paragraph("", "Also called: "+strings.Join(others, ", ")+".")
 	}
 	t.scene(one.Scene)
 	t.Paragraph("", one.Doc)
@@ -125,11 +134,11 @@ func (t *writer) term(one Term) {
 // mentioned is how many scenarios are told that speak of a term.
 const mentioned = 8
 
-// Glossary are the terms of all models that have a sentence, with their pictures.
+// Glossary are the terms of all models that have a picture.
 func (l *Library) Glossary() (all []Term, err error) {
 	for _, e := range l.Models {
 		for _, t := range e.Terms() {
-			if t.Sentence == "" {
+			if t.Picture.Spec == "" {
 				continue
 			}
 			one := termOf(e.Name(), e.Words(), t)

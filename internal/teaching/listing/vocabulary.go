@@ -1,12 +1,14 @@
 package listing
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
 	"mc/internal/base/program"
 	"mc/internal/check/registry"
+	"mc/internal/teaching/glossary"
 	"mc/model"
 	"mc/model/profile/wording"
 	"mc/model/schedule"
@@ -273,19 +275,22 @@ type glossaryRow struct {
 	Picture  string   `json:"picture,omitempty"` // the spec whose end shows it
 }
 
-// listGlossary lists the words that people use of what a model is of, with what they
-// mean.
+// listGlossary lists the terms of each model, and then those of model checking, which have no model.
 func listGlossary(models registry.Models, f *Filter) (Listing, error) {
 	rows := []glossaryRow{}
-	for _, e := range models {
-		for _, t := range e.Terms() {
+	add := func(of string, terms []model.Term) {
+		for _, t := range terms {
 			if t.Sentence != "" && f.keeps(nil, append([]string{t.Sentence}, t.Names...)...) {
-				rows = append(rows, glossaryRow{e.Name(), t.Names[0], t.Names[1:], t.Sentence, t.Picture.Spec})
+				rows = append(rows, glossaryRow{of, t.Names[0], t.Names[1:], t.Sentence, t.Picture.Spec})
 			}
 		}
 	}
+	for _, e := range models {
+		add(e.Name(), e.Terms())
+	}
+	add("", glossary.Terms())
 	return headed(rows, func(r *glossaryRow) (heading string, cells []string) {
-		return r.Model, []string{"  " + r.Name, r.Sentence}
+		return cmp.Or(r.Model, "model checking"), []string{"  " + r.Name, r.Sentence}
 	}), nil
 }
 
