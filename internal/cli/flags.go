@@ -59,7 +59,7 @@ type overrideFlags struct {
 	Check      []string `name:"check" aliases:"invariant" placeholder:"PROPERTY" help:"Comma-separated properties to check, or \"none\"."`
 	Deadlock   bool     `help:"Also check for deadlock: a state in which no action is possible. A state also counts as a deadlock if only a bound, such as the maximum number of records, blocks its actions."`
 	NoDeadlock bool     `help:"Do not check for deadlock, whatever the spec or TLC configuration says. This flag is the equivalent of TLC's -deadlock."`
-	Expect     []string `sep:"none" placeholder:"PROPERTY=VERDICT[:N]" help:"Fail unless the property has this result, such as holds or violated. To require a counterexample of exactly N states (N - 1 steps), write violated:N. Repeatable."`
+	Expect     []string `sep:"none" placeholder:"PROPERTY=VERDICT" help:"Fail unless the property has this verdict, written as mc prints it: holds, FAILS or, with the length of the trace, 'FAILS (9 steps)'. Repeatable."`
 	Fairness   string   `placeholder:"NAME" help:"Fairness assumption for liveness checks: which actions must eventually run (see mc list fairness). With \"none\", no action is required to run."`
 	Symmetry   string   `placeholder:"on|off" help:"Speed up the search by skipping states that differ only in node names (symmetry reduction)."`
 }

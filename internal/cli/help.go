@@ -106,7 +106,7 @@ func (p *helpPage) exitCodes(helpText) {
 		p.row(code.Word, 3, code.Means)
 	}
 	p.paragraph("A spec can declare that a property should be violated. If mc finds that violation, it exits with 0. " +
-		"If several codes apply, errors take priority over violations, and violations over an inconclusive search. From highest to lowest priority, the main codes are 2, 74, 75, 12, 13, 11, 1 and 3.")
+		"If several codes apply, errors take priority over violations, and violations over an incomplete search. From highest to lowest priority, the main codes are 2, 74, 75, 12, 13, 11, 1 and 3.")
 	p.paragraph("If mc cannot write to standard output, it exits with 74. mc ignores failures to write to standard error. " +
 		"mc also exits with 74 if a search that uses --dir runs out of system memory. " +
 		"To see what that search had found before it failed, use mc run show DIR.")

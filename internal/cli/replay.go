@@ -13,6 +13,7 @@ import (
 	"mc/internal/check/diagnose"
 	"mc/internal/check/load"
 	"mc/internal/check/replay"
+	"mc/internal/check/specfile"
 	"mc/internal/cli/exit"
 	"mc/internal/cli/suggest"
 	"mc/internal/report/document"
@@ -43,7 +44,7 @@ type replayCommand struct {
 	JSON        bool `name:"json" help:"Print the result as one JSON object (schema mc.replay/2)."`
 
 	Strict bool          `help:"Also require that a mode, a changed constant or an edited module passes its ordinary check. Without --as, --set or --config, test whether the current model fixes the trace."`
-	Expect model.Verdict `placeholder:"VERDICT" help:"With violated, fail unless the violation remains. With holds-within-bounds, also accept a change that stops the steps, but that mc cannot confirm as a fix. By default, a change must fix the trace."`
+	Expect model.Verdict `placeholder:"VERDICT" help:"With FAILS, fail unless the violation remains. With holds-within-bounds, also accept a change that stops the steps, but that mc cannot confirm as a fix. By default, a change must fix the trace."`
 	Output string        `short:"o" placeholder:"FILE" help:"If the changed model still fails, write its counterexample to FILE."`
 }
 
@@ -68,7 +69,7 @@ func (c *replayCommand) replay(ctx context.Context, env *environment) (*walk, er
 	if c.JSON && len(c.Watch) > 0 {
 		return nil, usage("cannot use both --json and --watch; to print only the values, run: %s", suggest.Command("eval", "--trace", c.Trace, "--step", "all", c.Watch[0]))
 	}
-	if err := c.checkExpect(); err != nil {
+	if err := c.readExpect(); err != nil {
 		return nil, err
 	}
 	req := load.Request{Overrides: c.overrides(), Runtime: c.runtime(), Search: c.search()}
@@ -251,15 +252,21 @@ func (c *replayCommand) suggestComparison(f *traces.File, err error) error {
 	return fmt.Errorf("%w\nTo take the same actions on the edited module, run: %s", err, suggest.Command(args...))
 }
 
-// checkExpect refuses an expectation that the replay cannot test.
-func (c *replayCommand) checkExpect() error {
+// readExpect replaces the text of --expect by its verdict, and refuses an expectation that the replay cannot test.
+func (c *replayCommand) readExpect() error {
+	if c.Expect == "" {
+		return nil
+	}
+	e, err := specfile.ParseExpectation(string(c.Expect))
 	switch {
-	case c.Expect == "":
-	case c.Expect != model.Violated && c.Expect != model.HoldsWithinBounds:
-		return usage("--expect must be violated or holds-within-bounds, not %q; to require a fix, omit the flag", c.Expect)
+	case err != nil || e.Verdict != model.Violated && e.Verdict != model.HoldsWithinBounds:
+		return usage("--expect must be FAILS or holds-within-bounds, not %q; to require a fix, omit the flag", c.Expect)
+	case e.Length > 0:
+		return usage("a replay does not test the length of a trace; write only --expect FAILS")
 	case c.Interactive:
 		return usage("cannot use both --expect and --interactive; remove one of them")
 	}
+	c.Expect = e.Verdict
 	return nil
 }
 

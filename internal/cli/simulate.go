@@ -35,7 +35,7 @@ type simulateCommand struct {
 	Model      string   `placeholder:"NAME" help:"Simulate a built-in model with its default settings instead of a spec file (see mc list models)."`
 	Check      []string `name:"check" aliases:"invariant" placeholder:"PROPERTY" help:"Comma-separated properties to check, or \"none\". Alias: --invariant."`
 	NoDeadlock bool     `help:"Do not check for deadlock, whatever the spec or TLC configuration says."`
-	Expect     []string `sep:"none" placeholder:"PROPERTY=VERDICT" help:"Accept this result for the property: violated, holds-within-bounds or vacuous. With unreachable, fail if a walk reaches the goal. Repeatable."`
+	Expect     []string `sep:"none" placeholder:"PROPERTY=VERDICT" help:"Accept this result for the property: FAILS, holds-within-bounds or vacuous. With unreachable, fail if a walk reaches the goal. Repeatable."`
 	modelFlags
 	predicateFlags
 	compileFlag

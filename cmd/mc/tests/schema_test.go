@@ -68,7 +68,8 @@ func TestSchemaTakesSpecs(t *testing.T) {
 		}
 	}
 	if err := schema.Validate(map[string]any{"name": "x", "model": "kafka", "release": 3.9,
-		"set": map[string]any{"replication.factor": 2, "unclean.leader.election.enable": false, "flush.messages": 9}}); err != nil {
+		"expect": map[string]any{"a": "FAILS (9 steps)", "b": "reached", "c": "holds within bounds"},
+		"set":    map[string]any{"replication.factor": 2, "unclean.leader.election.enable": false, "flush.messages": 9}}); err != nil {
 		t.Error(err)
 	}
 	for _, bad := range []map[string]any{
@@ -164,7 +165,7 @@ func specProperties(t *testing.T) map[string]*jsonschema.Schema {
 		"init": {Type: "object", Description: "The state in which the search starts, if not the model's default. Describe the state with the keys listed for `expect:` in the script reference.", AdditionalProperties: &jsonschema.Schema{
 			Types: []string{"array", "boolean", "integer", "object", "string"}}},
 		"check":  check,
-		"expect": {Type: "object", AdditionalProperties: expectationSchema(), Description: "The expected verdict for each property, such as `holds`. Write `{violated: 10}` to expect a violation whose counterexample has 10 states."},
+		"expect": {Type: "object", AdditionalProperties: expectationSchema(), Description: "The expected verdict for each property, as mc prints it: `holds`, `FAILS` or, with the length of the trace, `FAILS (9 steps)`."},
 		"grid": {Type: "array", MinItems: jsonschema.Ptr(1), Items: &jsonschema.Schema{Type: "object", MinProperties: jsonschema.Ptr(1)},
 			Description: "Rows of constants with which `mc check` repeats the search of a TLA+ module, such as `[{N: [2, 3], Faults: 1}]`. A row with lists stands for every combination of their values."},
 		"controls": {Type: "object", PropertyNames: &jsonschema.Schema{Pattern: "^[a-z0-9][a-z0-9-]*$"},
@@ -228,18 +229,19 @@ func livenessClaims(t *testing.T) (names []string) {
 	return names
 }
 
-// expectationSchema is a verdict, alone or with a number of states.
+// expectationSchema is a verdict, alone or with a number of steps or states.
 func expectationSchema() *jsonschema.Schema {
 	word := &jsonschema.Schema{}
 	counted := &jsonschema.Schema{Type: "object", MinProperties: jsonschema.Ptr(1), MaxProperties: jsonschema.Ptr(1),
 		Properties: map[string]*jsonschema.Schema{}, AdditionalProperties: nothing()}
-	for _, v := range specfile.Verdicts {
+	for _, v := range specfile.Verdicts() {
 		word.Enum = append(word.Enum, v)
 		if (specfile.Expectation{Verdict: model.Verdict(v)}).HasTrace() {
 			counted.Properties[v] = &jsonschema.Schema{Type: "integer", Minimum: jsonschema.Ptr(1.0), Description: "The number of states in the shortest trace, including the initial state. For a liveness property, the trace is a shortest prefix plus the shortest cycle from there."}
 		}
 	}
-	return &jsonschema.Schema{AnyOf: []*jsonschema.Schema{word, counted}}
+	withSteps := &jsonschema.Schema{Type: "string", Pattern: `^(FAILS|violated|reached|reachable) \([0-9]+ steps?\)$`}
+	return &jsonschema.Schema{AnyOf: []*jsonschema.Schema{word, withSteps, counted}}
 }
 
 func constantsSchema(constants []model.Constant) *jsonschema.Schema {

@@ -91,7 +91,7 @@ mc rejects impossible states, such as decreasing epochs in a log or two leaders 
 mc also rejects keys for features that the spec disables. For example, you cannot set ` + "`elr`" + ` if eligible leader replicas are disabled.
 By default, mc also rejects states that are possible but unusual, such as a fenced leader. To allow such a state, name an exception under the key ` + "`although`" + `, as in ` + "`although: [leader-fenced]`" + `. The last table on this page lists the exceptions. mc reports an error if you list an exception that the initial state does not need.
 
-If a property is false in the initial state, mc reports a counterexample with no steps. To expect that result in a spec, write ` + "`violated: 1`" + ` for the property under ` + "`expect:`" + `. The number is 1 because the counterexample consists of one state, the initial state.
+If a property is false in the initial state, mc reports a counterexample with no steps. To expect that result in a spec, write ` + "`FAILS (0 steps)`" + ` for the property under ` + "`expect:`" + `.
 A saved trace includes the custom initial state and the names that you gave its records.
 
 | Key | Scope | Meaning and default |

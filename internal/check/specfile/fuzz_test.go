@@ -11,7 +11,7 @@ import (
 // size, a verdict, a command of a script. What is taken is written as what
 // reads the same.
 func FuzzWords(f *testing.F) {
-	for _, text := range []string{"512MiB", "1EiB", "-1B", "violated:10", "holds", "violated: 3", "produce to=b1 acks=all", "do Kill b1", "x=1,2", "= =,"} {
+	for _, text := range []string{"512MiB", "1EiB", "-1B", "violated:10", "FAILS (9 steps)", "not seen", "holds", "violated: 3", "produce to=b1 acks=all", "do Kill b1", "x=1,2", "= =,"} {
 		f.Add(text)
 	}
 	f.Fuzz(func(t *testing.T, text string) {

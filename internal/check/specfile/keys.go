@@ -131,25 +131,25 @@ func expectations(to map[string]Expectation) reader {
 	}
 }
 
-// expectation reads "holds" or "{violated: 10}".
+// expectation reads the text that [ParseExpectation] takes, or a mapping such as {violated: 10}.
 func (d *decoder) expectation(path string, n ast.Node) (e Expectation, ok bool) {
-	var verdict, length string
+	var written string
 	if pairs, isMap := n.(ast.MapNode); isMap {
+		var verdict, states string
 		count := 0
 		for it := pairs.MapRange(); it.Next(); count++ {
 			verdict, _ = text(it.Key())
-			length, _ = text(it.Value())
+			states, _ = text(it.Value())
 		}
-		if count != 1 || length == "" {
-			d.complain(n, "%s must be one verdict with a number of states, as in {violated: 10}", path)
+		if count != 1 || states == "" {
+			d.complain(n, "%s must be one verdict, as in holds or FAILS (9 steps)", path)
 			return e, false
 		}
-	} else if verdict, ok = d.want(path, n, "a verdict, as in holds or {violated: 10}"); !ok {
+		written = verdict + ":" + states
+	} else if written, ok = d.want(path, n, "a verdict, as in holds or FAILS (9 steps)"); !ok {
 		return e, false
-	} else if word, number, counted := strings.Cut(verdict, ":"); counted && number != "" {
-		verdict, length = word, number // the form of the command line
 	}
-	e, err := newExpectation(verdict, length)
+	e, err := ParseExpectation(written)
 	if err != nil {
 		d.complain(n, "%s: %v", path, err)
 	}

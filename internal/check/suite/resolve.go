@@ -461,6 +461,10 @@ func (r *resolver) expect() {
 	resolved, fromFile := map[string]specfile.Expectation{}, map[string]bool{}
 	for _, name := range slices.Sorted(maps.Keys(r.spec.Expect)) {
 		path, e := "expect."+name, r.spec.Expect[name]
+		if p, _ := r.vocabulary.Property(name); e.NotSeen && isGoal(p) {
+			r.complain(path, "%s is a goal; to fail if mc reaches it, expect unreachable", name)
+		}
+		e.NotSeen = false
 		if slices.Contains(r.postconditions, name) { // Every search has a result for it.
 			resolved[name] = e
 			continue
@@ -488,6 +492,10 @@ func (r *resolver) expect() {
 		}
 	}
 	r.spec.Expect = resolved
+}
+
+func isGoal(p registry.Property) bool {
+	return slices.ContainsFunc(model.Kinds(), func(k model.Kind) bool { return k.IsGoal() && k.String() == p.Kind })
 }
 
 // checked reports whether the run decides p.

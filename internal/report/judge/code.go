@@ -73,7 +73,7 @@ var meanings = []struct {
 	{OK, "every result was as expected"},
 	{Unmet, "a result differed from what the spec expects, and none of the codes below applies"},
 	{Usage, "invalid flag, spec or trace file"},
-	{Inconclusive, "inconclusive: the search or proof hit a limit, such as the time limit, before it reached a verdict"},
+	{Inconclusive, "incomplete: the search or proof hit a limit, such as the time limit, before it reached a verdict"},
 	{Assumption, "an ASSUME or POSTCONDITION of a TLA+ specification is false or cannot be evaluated"},
 	{Deadlock, "unexpected deadlock"},
 	{Safety, "unexpected violation of a safety property, such as an invariant, or a failed proof obligation"},
