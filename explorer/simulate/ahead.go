@@ -40,7 +40,8 @@ func (s *simulation) endOfRound(walks uint64) uint64 {
 // walkAhead takes a stretch if that is likely to save time. It may stop within a round.
 func (s *simulation) walkAhead() error {
 	end := s.endOfRound(s.next + min(maxStretch, s.next/walksPerStretch))
-	canRetake := s.live == nil && s.o.Visit == nil
+	prints := s.m.Source != nil && s.m.Source.Prints
+	canRetake := s.live == nil && s.o.Visit == nil && !prints
 	if !canRetake || len(s.walkers) == 1 || s.next < s.retakeUntil || end <= s.next+Round {
 		return nil
 	}

@@ -32,7 +32,11 @@ type pointResult struct {
 // Such a check must run only once, and in its turn.
 func HasEffects(t load.Target) bool {
 	module := t.Entry.Module()
-	return module != nil && !module.System().Source.Repeatable
+	if module == nil {
+		return false
+	}
+	source := module.System().Source
+	return source.Prints || !source.Repeatable
 }
 
 // queuePoints adds the searches of a request's grid to a queue.

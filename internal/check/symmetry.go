@@ -44,6 +44,9 @@ func (c *Checker) newSymmetryHint(q request) symmetryHint {
 			if source.Module == source.Config {
 				module, config = "the module in "+module, "the CONFIG section of "+config
 			}
+			if _, isRepeated := c.hinted.LoadOrStore([3]string{s.Name, module, config}, true); isRepeated {
+				return
+			}
 			c.notifyf(Hint, "the model values within %s are interchangeable, so a new search with SYMMETRY needs up to %d times fewer states.\n"+
 				"Add to %s, above its closing ====:\n    %s\nAdd to %s:\n    SYMMETRY %s\n"+
 				"This advice holds for the current constants and formulas, and not for liveness properties.\n"+

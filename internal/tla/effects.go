@@ -135,8 +135,11 @@ func (s *Spec) findEffects() {
 }
 
 // isPure reports whether a search neither has effects nor prints.
-func (s *Spec) isPure() bool {
-	return s.effects == nil && !slices.ContainsFunc(s.searchFormulas(), func(f *eval.Formula) bool { return f != nil && f.Prints() })
+func (s *Spec) isPure() bool { return s.effects == nil && !s.prints() }
+
+// prints reports whether a formula of the search may print.
+func (s *Spec) prints() bool {
+	return slices.ContainsFunc(s.searchFormulas(), func(f *eval.Formula) bool { return f != nil && f.Prints() })
 }
 
 // withEffects returns the indexes of the formulas that have effects.
@@ -253,6 +256,7 @@ func (w *worker) addInputs(out *transition.Source) {
 	}
 	afterSearch, _ := effectsOf(append(codeOf(s.postconditions), s.alias)...)
 	out.Repeatable = s.effects == nil && afterSearch == 0 && s.runtime.Repeatable()
+	out.Prints = s.prints()
 	used, _ := s.program.Uses()
 	if out.HiddenInputs = used&effect.Run != 0; used&effect.Read != 0 {
 		inSearch, _ := effectsOf(slices.Concat(s.searchFormulas(), codeOf(s.possible), codeOf(s.periodic))...)

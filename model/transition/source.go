@@ -79,6 +79,8 @@ type Source struct {
 	// Repeatable reports whether the result of a check depends only on the inputs that were
 	// known after loading, and whether loading and checking change nothing.
 	Repeatable bool
+	// Prints reports whether a search may print, so that a user would notice a repeated step.
+	Prints bool
 
 	// UseBudget makes the Systems that the specification builds from now on obey the budget of ctx.
 	UseBudget func(ctx context.Context)
