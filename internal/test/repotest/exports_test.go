@@ -12,16 +12,16 @@ import (
 )
 
 // documentedProgram uses every name that the manual shows.
-const documentedProgram = "internal/testdata/released/24e6c0f3/program"
+const documentedProgram = "internal/testdata/released/906da774b/program"
 
 // TestExportsAreUsed checks that each exported function and variable of a supported package is
 // documented or used in another directory. Package model is exempt, because its go doc is its manual.
 func TestExportsAreUsed(t *testing.T) {
 	used, supported := map[string]bool{}, map[string]bool{}
-	err := filepath.WalkDir(".", func(name string, _ fs.DirEntry, err error) error {
+	err := filepath.WalkDir(".", func(name string, entry fs.DirEntry, err error) error {
 		dir := filepath.ToSlash(filepath.Dir(name))
 		isSource := strings.HasSuffix(name, ".go") && !strings.Contains(dir, "testdata")
-		if err != nil || !isSource && dir != documentedProgram {
+		if err != nil || entry.IsDir() || !isSource && dir != documentedProgram {
 			return err
 		}
 		file, err := parser.ParseFile(token.NewFileSet(), name, nil, parser.SkipObjectResolution)
