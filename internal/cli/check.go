@@ -86,10 +86,8 @@ type resultFlags struct {
 func (c *checkCommand) Run(env *environment) error {
 	c.asked = c.newRequest()
 	c.asked.Args = env.args
-	if c.asked.Question != nil { // Otherwise the last --release wins, as in earlier releases of mc.
-		if err := requireOneRelease(env.args, c.Release); err != nil {
-			return err
-		}
+	if err := requireOneRelease(env.args, c.Release); err != nil {
+		return err
 	}
 	if c.Resume && c.Dir != "" {
 		c.asked.Continues, _ = env.readRun(c.Dir) // Opening the directory reports the error.

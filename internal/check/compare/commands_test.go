@@ -163,6 +163,7 @@ func TestResultsAndErrors(t *testing.T) {
 		{"check --mode epoch --replicas 1 --crashes 7 --set state_reduction=off --strict", judge.OK, `highest leader epoch`},
 		{"check --mode epoch --replicas 1", judge.OK, `high watermarks\n\nmc searched all`},
 		{"check --release 3.9 --release 4.1 --replicas 2 --power-failures 1", judge.Usage, `mc compare 3.9 4.1`},
+		{"check kip-101-data-loss --release 3.9 --release 4.1", judge.Usage, `cannot use both 3.9 and 4.1`},
 		{"check --release=3.9 --release 3.9 --replicas 1", judge.OK, `Kafka 3.9`},
 		{"check --mode epoch --replicas 2 --max-depth 2", judge.Inconclusive, `Raise or remove --max-depth`},
 		{"list modes", judge.OK, `epoch +followers truncate by leader epoch`},
