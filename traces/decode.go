@@ -10,7 +10,6 @@ import (
 
 	"mc/internal/base/bounded"
 	"mc/internal/base/textenc"
-	"mc/model/view"
 )
 
 // Size limits of a file. The lower one applies unless the file begins like a trace,
@@ -132,7 +131,7 @@ func checkSchema(text []byte) (schema string, err error) {
 		by = " (mc " + head.MC + " wrote it)"
 	}
 	return "", &FileError{`key "schema"`, fmt.Sprintf("%q is not a format that this mc reads%s", head.Schema, by),
-		"read it with the mc that wrote it; this one reads " + Remedy(view.List(Schemas))}
+		Remedy(fmt.Sprintf("read it with the mc that wrote it; this one reads %s to %s", Schemas[0], schemaEdited))}
 }
 
 func decodeStrict(text []byte, into any) error {
@@ -232,7 +231,7 @@ func (f *File) Verify() error {
 	for i := range f.Steps {
 		recognise(f.Steps[i].Changes, f.Frame(i).View, f.Steps[i].View)
 	}
-	return f.convertFormat()
+	return f.convertFormerNames()
 }
 
 // intact holds the checksums against the contents.
@@ -274,47 +273,6 @@ func (f *File) complete() error {
 		return Missing("the initial state", "state")
 	case f.hasFixVerdict() && !f.Closed.Check.isValid():
 		return &FileError{`key "closed"`, "the verdict on the fix is unknown, or does not match its remaining violation", WriteAgain}
-	case f.Schema == schemaFlags || f.Schema == schemaFlagsEdited:
-	case f.Spec.Flags != nil:
-		return &FileError{`key "flags"`, fmt.Sprintf("%s has none", f.Schema), WriteAgain}
-	case f.Schema == schemaRenamed || f.Schema == schemaRenamedEdited:
-	case f.Schema == schemaProgress || f.Schema == schemaProgressEdited:
-	case f.hasFixVerdict():
-		return &FileError{`key "closed"`, fmt.Sprintf("%s has no verdict on a fix", f.Schema), WriteAgain}
-	case f.schemaOfKeys() == schemaProgress:
-		return &FileError{`key "asked"`, fmt.Sprintf("%s has no progress claims", f.Schema), WriteAgain}
-	case f.Schema == schemaStrings || f.Schema == schemaStringsEdited:
-	case f.schemaOfKeys() == schemaStrings:
-		return &FileError{`key "unknown_strings"`, fmt.Sprintf("%s has none", f.Schema), WriteAgain}
-	case f.Schema == schemaMode || f.Schema == schemaModeEdited:
-	case f.schemaOfKeys() == schemaMode:
-		return &FileError{`key "mode"`, fmt.Sprintf("%s has none", f.Schema), WriteAgain}
-	case f.Schema == schemaDraws || f.Schema == schemaDrawsEdited:
-	case f.schemaOfKeys() == schemaDraws:
-		return &FileError{`key "draws" or "sizes"`, fmt.Sprintf("%s has none", f.Schema), WriteAgain}
-	case f.Schema == schemaDigests || f.Schema == schemaDigestsEdited:
-	case f.schemaOfKeys() == schemaDigests:
-		return &FileError{`key "properties"`, fmt.Sprintf("%s has none", f.Schema), WriteAgain}
-	case f.Schema == schemaChecked || f.Schema == schemaCheckedEdited:
-	case f.schemaOfKeys() == schemaChecked:
-		return &FileError{`key "checked"`, fmt.Sprintf("%s has none", f.Schema), WriteAgain}
-	case f.Schema == schemaEdited: // It can have the keys of every earlier format.
-	case f.Schema == SchemaLoop && f.Loop == nil:
-		return Missing("the file header", "loop")
-	case f.Schema == SchemaAsked && len(f.Asked) == 0:
-		return Missing("the file header", "asked")
-	case f.Schema == SchemaInit && len(f.Init) == 0:
-		return Missing("the file header", "init")
-	case f.Schema == SchemaSource && f.Source == nil:
-		return Missing("the file header", "source")
-	case f.Schema != SchemaSource && f.Source != nil:
-		return &FileError{`key "source"`, fmt.Sprintf("%s has none", f.Schema), WriteAgain}
-	case f.Schema != SchemaInit && f.Init != nil:
-		return &FileError{`key "init"`, fmt.Sprintf("%s has none", f.Schema), WriteAgain}
-	case f.Schema != SchemaAsked && f.Schema != SchemaInit && len(f.Asked) > 0:
-		return &FileError{`key "asked"`, fmt.Sprintf("%s has none", f.Schema), WriteAgain}
-	case f.Schema != f.schemaOfKeys():
-		return &FileError{`key "loop"`, fmt.Sprintf("%s has none", f.Schema), WriteAgain}
 	}
 	if f.Loop != nil {
 		if err := f.Loop.sound(len(f.Steps)); err != nil {

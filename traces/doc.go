@@ -29,9 +29,8 @@
 // action, a description, the exact state ("state") and the state as displayed ("view").
 // Equal traces have equal bytes. Each step and the whole file carry a checksum.
 //
-// The "schema" field names the version. mc.trace/1 is a finite trace, and later versions add
-// a cycle (2), user-defined predicates (3), a custom initial state (4), TLA+ sources (5), a compact
-// form for large traces (6) and the properties of the check (7, or 8 in the compact form).
+// The "schema" field names the version. [File.Write] writes the newest version, in a compact form
+// if the trace is large, and Read accepts every version.
 // docs/reference/json.md describes every field.
 //
 // Some information is recomputed instead of stored. Change.What comes from the views before

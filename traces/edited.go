@@ -1,11 +1,10 @@
 package traces
 
-// This file reads and writes mc.trace/6, which stores each state as an edit of the
+// This file reads and writes large traces, which store each state as an edit of the
 // previous one, so that the size of a file follows the changes in the trace.
 
 import (
 	"bytes"
-	"cmp"
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
@@ -23,7 +22,7 @@ const (
 	maxExpandedModule = 64 << 30 // of all states of a TLA+ specification, which it does not
 )
 
-// editedFile is the JSON form of mc.trace/6. The checksums cover this form.
+// editedFile is the JSON form of a large trace. The checksums cover this form.
 type editedFile struct {
 	File
 	Start editedFrame  `json:"start"`
@@ -69,10 +68,9 @@ func (e *editedFile) sum() string {
 	return "sha256:" + digest(text, sha256.Size)
 }
 
-// sealEdited returns f as mc.trace/6 and sets the schema and checksums of f.
+// sealEdited returns f with edits in place of its states, and sets the checksums of f.
 func (f *File) sealEdited() (*editedFile, error) {
 	edits := f.allEdits()
-	f.Schema = cmp.Or(editedSchemas[f.schema()], schemaEdited)
 	out := &editedFile{File: *f, Start: editedFrame{Parts: f.Start.Parts, Edits: edits[0]}, Steps: make([]editedStep, len(f.Steps))}
 	for i := range f.Steps {
 		e, s := &f.Steps[i], &out.Steps[i]
@@ -114,7 +112,7 @@ func (e *editedFile) checkLengths() error {
 
 const useSmallerModel Remedy = "look for a shorter trace, or use smaller constants"
 
-// parseEdited is Parse for mc.trace/6.
+// parseEdited is Parse for a format that stores edits.
 func parseEdited(text []byte) (*File, error) {
 	var e editedFile
 	if err := decodeStrict(text, &e); err != nil {
@@ -142,10 +140,10 @@ func parseEdited(text []byte) (*File, error) {
 	if err := f.complete(); err != nil {
 		return nil, err
 	}
-	return f, f.convertFormat()
+	return f, f.convertFormerNames()
 }
 
-// verifyEdited is Verify for a file that Parse or Seal has given the checksums of mc.trace/6.
+// verifyEdited is Verify for a file that Parse or Seal has given the checksums of its edits.
 func (f *File) verifyEdited() error {
 	c := *f
 	c.Steps = slices.Clone(f.Steps)

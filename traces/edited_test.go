@@ -119,7 +119,7 @@ func TestEditsLoseNothing(t *testing.T) {
 				for _, text := range [][]byte{text, resorted(t, text), itf, resorted(t, itf), inline, resorted(t, inline)} {
 					got := read(t, text)
 					compareTraces(t, want, got)
-					if _, err := traces.ReplaySystem(sys, got); err != nil || got.Schema != "mc.trace/6" || got.Verify() != nil {
+					if _, err := traces.ReplaySystem(sys, got); err != nil || got.Schema != "mc.trace/22" || got.Verify() != nil {
 						t.Errorf("%s: %v, %v", got.Schema, err, got.Verify())
 					}
 				}

@@ -42,13 +42,14 @@ func (f *File) Seal() error {
 	return err
 }
 
-// seal also returns f as mc.trace/6 if it chose that format, and nil otherwise.
+// seal also returns the edits of a large trace, and nil for any other.
 func (f *File) seal() (*editedFile, error) {
-	f.Schema = f.schema()
+	f.Schema = Schema
 	if err := f.complete(); err != nil {
 		return nil, unreadable(err)
 	}
-	if f.large() || f.Schema == schemaEdited {
+	if f.large() {
+		f.Schema = schemaEdited
 		edited, err := f.sealEdited()
 		if err != nil {
 			return nil, unreadable(err)

@@ -53,7 +53,7 @@ func ExampleRecordLasso() {
 		return
 	}
 	fmt.Printf("%s: %s leads back to state %d\n", f.Schema, f.Loop.Action, f.Loop.To)
-	// Output: mc.trace/2: Switch leads back to state 0
+	// Output: mc.trace/21: Switch leads back to state 0
 }
 
 func ExampleDiff() {

@@ -9,7 +9,7 @@ func SetThresholds(t testing.TB, file, memory int) {
 	maxPlainFile, maxPlainMemory = file, memory
 }
 
-// Reseal gives a modified mc.trace/6 file valid checksums.
+// Reseal gives a modified file with edits valid checksums.
 func Reseal(t testing.TB, text []byte) []byte {
 	var e editedFile
 	if err := decodeStrict(text, &e); err != nil {

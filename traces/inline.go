@@ -2,7 +2,7 @@ package traces
 
 // This file writes a trace as a value inside another JSON document, such as a result.
 // Readers of such documents rely on the state, view and changes of every step, so a
-// trace in the format mc.trace/6 has them there in addition to its edits. The checksums
+// large trace has them there in addition to its edits. The checksums
 // cover only the edits, and Parse compares the additional fields with them.
 
 import (

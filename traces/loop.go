@@ -76,7 +76,6 @@ func recordLasso(m *executor, lasso *transition.Lasso, meta Meta) (*File, error)
 	if m.Start != nil {
 		defer f.Label(m.Start.Labels)
 	}
-	f.Schema = f.schema()
 	p, about, err := propertyOf(m, meta.Property)
 	if err != nil || p == nil || !p.Kind.Temporal() {
 		return f, err

@@ -32,12 +32,9 @@ func TestLoopNamesTheStepThatLeadsBack(t *testing.T) {
 	if want := (Loop{To: 0, Action: "Again", Title: "Again"}); !reflect.DeepEqual(*f.Loop, want) {
 		t.Errorf("got %+v, want %+v", *f.Loop, want)
 	}
-	if text := written(t, f); !strings.HasPrefix(text, "{\n"+`"schema":"mc.trace/2",`) {
-		t.Errorf("a trace with a loop begins with %.40q", text)
-	}
 	_, plain := lossFile(t)
-	if text := written(t, plain); !strings.HasPrefix(text, "{\n"+`"schema":"mc.trace/1",`) || strings.Contains(text, `"loop"`) {
-		t.Errorf("a trace without a loop is written in another way than before: %.80q", text)
+	if text := written(t, plain); strings.Contains(text, `"loop"`) {
+		t.Errorf("a finite trace has the key loop:\n%s", text)
 	}
 }
 

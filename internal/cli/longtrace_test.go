@@ -64,7 +64,7 @@ func TestLargeTraceInResultHasAllFields(t *testing.T) {
 			t.Fatalf("%s: the result is not one line of JSON: %v", line, err)
 		}
 		text := result.Properties[0].Trace
-		if err := json.Unmarshal(text, &trace); err != nil || trace.Schema != "mc.trace/10" || len(trace.Steps) != steps {
+		if err := json.Unmarshal(text, &trace); err != nil || trace.Schema != "mc.trace/22" || len(trace.Steps) != steps {
 			t.Fatalf("%s: %s with %d steps: %v", line, trace.Schema, len(trace.Steps), err)
 		}
 		for i, step := range trace.Steps {

@@ -106,7 +106,7 @@ func TestLadderTracesReplayAndPart(t *testing.T) {
 	}
 }
 
-// throughFile writes and reads f, as mc.trace/1 and as ITF.
+// throughFile writes and reads f, as JSON and as ITF.
 func throughFile(t *testing.T, f *traces.File) *traces.File {
 	t.Helper()
 	for _, write := range []func(*traces.File, *bytes.Buffer) error{

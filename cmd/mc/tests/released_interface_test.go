@@ -39,8 +39,7 @@ func TestReleasedSpecsPass(t *testing.T) {
 	}
 }
 
-// The trace in a result lists some constants under two names.
-func TestTraceWithFormerNamesReplays(t *testing.T) {
+func TestTraceInResultReplays(t *testing.T) {
 	var result struct{ Trace json.RawMessage }
 	if err := json.Unmarshal(successfulOutput(t, "check", "kip-101-data-loss", "--json", "--no-cache"), &result); err != nil {
 		t.Fatal(err)

@@ -141,7 +141,7 @@ func (c *Catalog) Properties(e *registry.Entry, set map[string]string) []string 
 }
 
 // ModeOfTrace returns the mode of a trace, or nil. The constants decide if they are those of a mode,
-// because a replay can change the mode, and because traces up to mc.trace/12 store none.
+// because a replay can change the mode, and because the traces of earlier releases store none.
 func (c *Catalog) ModeOfTrace(e *registry.Entry, f *traces.File) *Mode {
 	if c == nil || f.Source != nil || Values(e, f.Constants)[e.Variants().Key()] != c.Version {
 		return nil
