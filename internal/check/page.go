@@ -24,19 +24,18 @@ import (
 func Explain(t load.Target, r *report.Report, style report.Style) *explanation.Explanation {
 	labels := Labels(t, r.Outcome.Properties)
 	shown := asShown(t, r, style)
-	if ListsBugs(r) {
-		c := modes.Of(t.Entry)
-		shown.Widened = nil
-		x := shown.Explanation(style, labels)
-		describeRelease(&x.Summary, r, c, style.Verbose)
-		addSurvey(x, r, c)
-		return x
-	}
 	if r.Release != nil {
+		c := modes.Of(t.Entry)
+		if ListsBugs(r) {
+			shown.Widened = nil
+		}
 		x := shown.Explanation(style, labels)
-		cluster := []string{"Cluster of the further searches: " + r.Release.Cluster}
-		x.Summary.Footnotes = slices.Concat(x.Summary.Footnotes, cluster, describeSurvey(r.Release, style.Verbose))
-		addSurvey(x, r, nil)
+		if AnswersWithSurvey(r) {
+			describeRelease(&x.Summary, r, c, style.Verbose)
+		} else {
+			noteSurvey(&x.Summary, r, style.Verbose)
+		}
+		addSurvey(x, r, c)
 		return x
 	}
 	if t.Scenario == nil || style.Verbose {
@@ -80,7 +79,7 @@ func Warnings(t load.Target, r *report.Report) []string {
 // Page returns the result of the check of a target.
 func Page(t load.Target, r *report.Report, style report.Style) *page.Page {
 	x := Explain(t, r, style)
-	if ListsBugs(r) && !style.Whole && !style.Verbose { // No single trace is the answer.
+	if AnswersWithSurvey(r) && !style.Whole && !style.Verbose { // No single trace is the answer.
 		x.Summary.Next = ""
 		return &x.Summary
 	}

@@ -1,14 +1,14 @@
 package check
 
-// This file words the bugs of a release.
+// This file puts the bugs of a release on a page.
 
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
+	"mc/internal/base/collect"
 	"mc/internal/base/english"
 	"mc/internal/check/diagnose"
 	"mc/internal/check/modes"
@@ -23,21 +23,54 @@ import (
 // ListsBugs reports whether the causes of a report are the bugs that the survey of a release has found.
 func ListsBugs(r *report.Report) bool { return r.Release != nil && r.TracePrinted }
 
+// AnswersWithSurvey reports whether the answer of a report is a list of bugs. A list that a limit has stopped may be empty.
+func AnswersWithSurvey(r *report.Report) bool {
+	return ListsBugs(r) || r.Release != nil && r.Release.Stopped != ""
+}
+
+// bugsOf returns the bugs that the survey of a report has found.
+func bugsOf(r *report.Report) []report.Cause {
+	if !ListsBugs(r) {
+		return nil
+	}
+	return r.Causes
+}
+
+// substitution is part of the note on a release that mc does not know. Such a note is no detail.
+const substitution = "so mc treats it as"
+
 // describeRelease makes the bugs of a release the answer of a page. With details, the page keeps its properties.
 func describeRelease(p *page.Page, r *report.Report, c *modes.Catalog, details bool) {
 	s := r.Release
-	p.Subject, p.Answer = s.Subject, releaseAnswer(r)
-	var rows []page.Row
-	for _, cause := range r.Causes {
-		rows = append(rows, bugRow(cause, c, details))
-	}
-	scope, notes := []string{"Cluster: " + s.Cluster}, releaseNotes(r, details)
 	if details {
-		p.Scope = slices.Concat(scope, []string{"The properties after the bugs come from a separate search:"}, p.Scope)
-		p.Rows, p.Omissions = append(rows, p.Rows[len(rows):]...), append(notes, p.Omissions...)
-		return
+		addReleaseDetails(p, r, c)
+	} else {
+		*p = page.Page{Status: p.Status, Exit: p.Exit, Next: p.Next, Table: bugTable(bugsOf(r), c), Omissions: RemainingViolations(s)}
+		if strings.Contains(r.Subject.Taken, substitution) {
+			p.Scope = []string{r.Subject.Asked + ": " + r.Subject.Taken}
+		}
+		if !ListsBugs(r) {
+			addOtherViolations(p, r, c)
+		}
 	}
-	p.Scope, p.Rows, p.Footnotes, p.Omissions, p.Warnings = scope, rows, nil, notes, nil
+	p.Subject, p.Answer = s.Subject, releaseAnswer(r, c)
+	p.Checked, p.Faults, p.NotChecked = s.Setup, SurveyedFaults(s), NotSurveyed(s)
+	p.Warnings = slices.Concat(s.Replaced, p.Warnings)
+}
+
+// noteSurvey adds a survey that has listed no bug to the page of an ordinary check.
+func noteSurvey(p *page.Page, r *report.Report, details bool) {
+	s := r.Release
+	notes := describeUnreproduced(s)
+	switch {
+	case details:
+		notes = slices.Concat([]string{"Cluster of the further searches: " + s.Cluster}, notes, DescribeSearches(s))
+	case s.Sufficient && len(s.Fixes) == 0 && len(s.Searches) > 0:
+		notes = append([]string{"The further searches for bugs found none; " + r.Advice.Rules + "."}, RemainingViolations(s)...)
+	default:
+		notes = append(notes, RemainingViolations(s)...)
+	}
+	p.Footnotes, p.Warnings = slices.Concat(p.Footnotes, notes), slices.Concat(s.Replaced, p.Warnings)
 }
 
 // addSurvey adds the work of a survey to an explanation. A property has only one counterexample,
@@ -61,13 +94,21 @@ func addSurvey(x *explanation.Explanation, r *report.Report, c *modes.Catalog) {
 	}
 }
 
-func releaseAnswer(r *report.Report) string {
-	n := len(slices.DeleteFunc(slices.Clone(r.Causes), func(cause report.Cause) bool { return cause.Keys == nil }))
-	text := "a guarantee is violated"
-	if n == 1 {
+func releaseAnswer(r *report.Report, c *modes.Catalog) string {
+	named := len(slices.DeleteFunc(slices.Clone(bugsOf(r)), func(cause report.Cause) bool { return cause.Keys == nil }))
+	guarantees, others := violatedProperties(r, c)
+	var text string
+	switch {
+	case named == 1:
 		text = "1 bug violates a guarantee"
-	} else if n > 1 {
-		text = fmt.Sprintf("%d bugs violate a guarantee", n)
+	case named > 1:
+		text = fmt.Sprintf("%d bugs violate a guarantee", named)
+	case ListsBugs(r) || guarantees != nil:
+		text = "a guarantee is violated"
+	case others != nil:
+		text = "a property of the model is violated"
+	default:
+		return "incomplete, stopped by " + r.Release.Stopped + "; no bug found so far"
 	}
 	switch {
 	case r.Release.Stopped != "":
@@ -78,148 +119,123 @@ func releaseAnswer(r *report.Report) string {
 	return text
 }
 
+// violatedProperties returns the sentences of the violated guarantees, and the names of the other violated properties.
+func violatedProperties(r *report.Report, c *modes.Catalog) (guarantees, others []string) {
+	for _, p := range r.Outcome.Properties {
+		switch g, isGuarantee := c.GuaranteeOf(p.Name); {
+		case p.Verdict != model.Violated:
+		case isGuarantee:
+			guarantees = collect.AppendNew(guarantees, g.Text)
+		default:
+			others = append(others, p.Name)
+		}
+	}
+	return guarantees, others
+}
+
+// addOtherViolations names the violations that the other searches of a check found, when the survey stopped before its first bug.
+func addOtherViolations(p *page.Page, r *report.Report, c *modes.Catalog) {
+	violated, others := violatedProperties(r, c)
+	if violated == nil && others != nil {
+		violated = []string{fmt.Sprintf("%d of the model's other properties, such as %s", len(others), others[0])}
+	}
+	for _, text := range violated {
+		p.Rows = append(p.Rows, page.Row{Verdict: page.Fails, Text: text})
+	}
+	if violated != nil {
+		p.Footnotes = []string{"A separate search found the violations, and may have other faults or settings; " + r.Advice.Rules + "."}
+	}
+}
+
 // causeTitle names a bug and its origin.
-func causeTitle(c report.Cause) string {
+func causeTitle(c report.Cause) string { return titleWithOrigin(c, wording.FoundByMC) }
+
+// briefTitle is causeTitle for a table.
+func briefTitle(c report.Cause) string { return titleWithOrigin(c, "no ticket") }
+
+// titleWithOrigin names a bug and its ticket. finding marks a bug that mc has found.
+func titleWithOrigin(c report.Cause, finding string) string {
 	switch {
 	case c.Ticket != "":
 		return c.Ticket + ": " + c.Summary
 	case c.Kind == string(diagnose.Finding):
-		return c.Summary + " (" + wording.FoundByMC + ")"
+		return c.Summary + " (" + finding + ")"
 	}
 	return c.Summary
 }
 
-func bugRow(cause report.Cause, c *modes.Catalog, details bool) page.Row {
-	g, _ := c.GuaranteeOf(cause.Properties[0])
-	effect := english.Capital(g.Failure) + " after " + describeFaults(c, cause.Faults)
-	if cause.Settings != nil {
-		effect += ", with " + describeKeys(c, cause.Settings)
+// bugTable returns a table with a row for each bug, in the order of the guarantees that they violate.
+func bugTable(bugs []report.Cause, c *modes.Catalog) string {
+	if bugs == nil {
+		return ""
 	}
-	row := page.Row{Verdict: page.Fails, Text: causeTitle(cause), Below: []string{effect + "."}}
-	if cause.Keys != nil {
-		row.Below = append(row.Below, describeFix(cause, c))
-	}
-	if cause.File != "" {
-		row.Below = append(row.Below, "Trace: "+cause.File)
-	}
-	if details {
-		row.Below[len(row.Below)-1] += "\n" + cause.Command
-	}
-	return row
-}
-
-func describeFix(cause report.Cause, c *modes.Catalog) string {
-	switch {
-	case cause.FixedIn != nil:
-		text := "Fixed in " + english.List(cause.FixedIn, "and")
-		for _, optional := range c.Survey.Optional {
-			if slices.Contains(cause.Keys, report.Key{Name: optional.Name, Value: optional.Value}) {
-				text += ", " + optional.Doc
+	table := page.Table{{"Fixed in", "Effect", "Bug"}}
+	for _, g := range c.Guarantees {
+		for _, bug := range bugs {
+			if violated, _ := c.GuaranteeOf(bug.Properties[0]); violated.Property == g.Property {
+				table.Add(fixedIn(bug, c), g.Effect, briefTitle(bug))
 			}
 		}
-		return text + "."
-	case cause.Kind == string(diagnose.Released):
-		return "Fix: " + describeKeys(c, cause.Keys) + "."
 	}
-	return "No release has the fix (" + describeKeys(c, cause.Keys) + ")."
+	var w page.Writer
+	w.Table("  ", table, 0)
+	return w.String()
 }
 
-func describeKeys(c *modes.Catalog, keys []report.Key) string {
-	var list []string
-	for _, k := range keys {
-		list = append(list, c.Profile.Words.Setting(k.Name, k.Value))
+// fixedIn names the first releases that fix a bug, and the setting that they need for it.
+func fixedIn(bug report.Cause, c *modes.Catalog) string {
+	isUnreleased := bug.Keys != nil && bug.Kind != string(diagnose.Released)
+	if bug.FixedIn == nil && isUnreleased {
+		return "no release"
 	}
-	return english.List(list, "and")
-}
-
-// describeFaults lists the counts of some faults in the order of the catalog.
-func describeFaults(c *modes.Catalog, counts map[string]int) string {
-	rank := func(name string) int {
-		return slices.IndexFunc(c.Survey.Faults, func(p modes.Parameter) bool { return p.Constant == name })
-	}
-	var list []string
-	for _, name := range slices.SortedFunc(maps.Keys(counts), func(a, b string) int { return cmp.Or(rank(a)-rank(b), strings.Compare(a, b)) }) {
-		if i := rank(name); i >= 0 {
-			list = append(list, c.Survey.Faults[i].Count(counts[name]))
-		} else {
-			list = append(list, c.Profile.Words.Setting(name, fmt.Sprint(counts[name])))
+	text := cmp.Or(strings.Join(bug.FixedIn, ", "), "unknown")
+	for _, optional := range c.Survey.Optional {
+		if slices.Contains(bug.Keys, report.Key{Name: optional.Name, Value: optional.Value}) {
+			text += " (" + optional.Brief + ")"
 		}
 	}
-	return cmp.Or(strings.Join(list, " + "), "no fault")
+	return text
 }
 
-// releaseNotes says what the searches with the fixes have shown, and what they leave out.
-func releaseNotes(r *report.Report, details bool) (notes []string) {
-	notes = describeSurvey(r.Release, details)
-	text, others := "Other faults, sizes and settings can reach further bugs.", 0
-	for _, p := range r.Outcome.Properties {
-		if p.Verdict == model.Violated && !slices.ContainsFunc(r.Causes, func(c report.Cause) bool { return c.Properties[0] == p.Name }) {
-			others++
-		}
+// SurveyedFaults describes the fault bounds of a survey. No single search has all of them.
+func SurveyedFaults(s *document.Survey) []string {
+	if len(s.Searches) <= 1 || len(s.Faults) == 0 {
+		return s.Faults
 	}
-	if others > 0 && !details {
-		text += fmt.Sprintf(" mc also found violations of %d of the model's other properties; %s.", others, r.Advice.Rules)
-	}
-	if r.WideningStopped || len(r.Outcome.Cut.Reasons) > 0 {
-		text += " The search of the other properties stopped early."
-	}
-	return append(notes, text)
+	first := fmt.Sprintf("%d combinations of at most %s", len(s.Searches), s.Faults[0])
+	return append([]string{first}, s.Faults[1:]...)
 }
 
-// describeSurvey names the fixes that have no row, and the results of the searches.
-func describeSurvey(s *document.Survey, commands bool) (paragraphs []string) {
-	for _, fix := range s.Fixes {
-		if !fix.Reproduced {
-			paragraphs = append(paragraphs, "mc also fixed a bug that it reached only after other fixes: "+fix.Title+".")
+// RemainingViolations returns a sentence on the faults that violate a guarantee by design, and one on those that lack a fix.
+func RemainingViolations(s *document.Survey) (sentences []string) {
+	var byDesign, effects, unfixed []string
+	for _, search := range s.Searches {
+		switch {
+		case search.Verdict != string(model.Violated):
+		case search.ByDesign != "":
+			byDesign, effects = collect.AppendNew(byDesign, search.Shutdowns), collect.AppendNew(effects, search.Effect)
+		default:
+			unfixed = append(unfixed, search.Faults)
 		}
 	}
-	return append(paragraphs, DescribeSearches(s, commands)...)
+	if byDesign != nil {
+		sentences = []string{fmt.Sprintf("Even with every fix, %s can cause %s.", english.List(byDesign, "or"), english.List(effects, "or"))}
+	}
+	if unfixed != nil {
+		text := "mc has no fix for a violation after " + unfixed[0]
+		if len(unfixed) > 1 {
+			text += ", and in " + english.Count(len(unfixed)-1, "more combination")
+		}
+		sentences = append(sentences, text+".")
+	}
+	return sentences
 }
 
-// DescribeSearches returns a paragraph for each result that the searches with all fixes have.
-// With commands, it lists every search and its command. Otherwise it only counts the passing ones.
-func DescribeSearches(s *document.Survey, commands bool) (paragraphs []string) {
-	listed := slices.Clone(s.Searches)
-	if !commands {
-		listed = slices.DeleteFunc(listed, func(search document.Search) bool { return search.Verdict == string(model.Holds) })
+// NotSurveyed lists what a survey leaves out, as noun phrases.
+func NotSurveyed(s *document.Survey) (list []string) {
+	isDecided := func(search document.Search) bool { return search.Verdict != string(model.Inconclusive) }
+	if n := len(slices.DeleteFunc(slices.Clone(s.Searches), isDecided)); n > 0 {
+		list = []string{english.Count(n, "unfinished combination")}
 	}
-	if passed := len(s.Searches) - len(listed); passed > 0 {
-		paragraphs = []string{fmt.Sprintf("%s, a complete search finds no violation of %s for %d of %d sets of faults (-v lists them).",
-			searchCondition(s), s.Checked, passed, len(s.Searches))}
-	}
-	index := map[string]int{}
-	for _, search := range listed {
-		heading := searchHeading(s, search)
-		if _, seen := index[heading]; !seen {
-			index[heading], paragraphs = len(paragraphs), append(paragraphs, heading)
-		}
-		if paragraphs[index[heading]] += "\n  " + search.Faults; commands {
-			paragraphs[index[heading]] += "\n    " + search.Command
-		}
-	}
-	return append(paragraphs, s.Caveats...)
-}
-
-func searchCondition(s *document.Survey) string {
-	switch {
-	case len(s.Fixes) == 0:
-		return "In the stated cluster"
-	case len(s.Prerequisites) > 0:
-		return "With these fixes and their prerequisites"
-	}
-	return "With these fixes"
-}
-
-func searchHeading(s *document.Survey, search document.Search) string {
-	condition := searchCondition(s)
-	switch model.Verdict(search.Verdict) {
-	case model.Holds:
-		return condition + ", a complete search finds no violation of " + s.Checked + " for up to:"
-	case model.Violated:
-		if search.ByDesign != "" {
-			return search.ByDesign + " By design, a violation remains with these faults, so mc seeks no bugs there:"
-		}
-		return condition + ", a violation remains with:"
-	}
-	return "These searches are incomplete, so they may hide further bugs:"
+	return slices.Concat(list, s.Untested, []string{"other faults, sizes and settings"})
 }

@@ -100,8 +100,6 @@ func (p *checkPrinter) notice(n check.Notice) {
 	case n.Kind == check.CacheProblem:
 		p.notify(n.Text)
 	case p.Quiet:
-	case n.Kind == check.BugFound:
-		p.notify("found in " + n.Text)
 	case n.Kind == check.Hint:
 		p.notify("hint: " + n.Text)
 	case p.Widen || p.Verbose:
@@ -313,8 +311,8 @@ func (p *checkPrinter) page(r *report.Report, target load.Target) *page.Page {
 		}
 		result.Next += suggest.AfterCell(cell, r.Interrupted())
 	}
-	if check.ListsBugs(r) {
-		result.Next = commands.AfterBugs(r)
+	if check.AnswersWithSurvey(r) {
+		result.Next = commands.AfterBugs(r, p.Verbose)
 	}
 	result.Next += commands.OnOriginal(r) + commands.OnPreviousRevision(r)
 	return result

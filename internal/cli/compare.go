@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"maps"
 	"path/filepath"
 	"slices"
@@ -28,6 +27,7 @@ import (
 	"mc/internal/cli/progress"
 	"mc/internal/cli/suggest"
 	"mc/internal/report/judge"
+	"mc/traces/explanation/page"
 )
 
 // compareCommand is mc compare.
@@ -101,18 +101,39 @@ func (c *compareCommand) Run(env *environment) error {
 		if !hasCells {
 			return c.printOnlyReleases(ctx, env, releases)
 		}
-		gridErr := c.judgeEdit(ctx, env, table, loader.Cache)
+		grids := c.judgeEdit(ctx, env, table, loader.Cache)
 		check.WarnOfEdits(&env.Suite, table.Targets())
+		status, failsStrict := grids.err, c.Strict && table.HasOmissions()
 		interrupted := budget.Err(ctx) == context.Canceled
-		failsStrict := c.Strict && table.HasOmissions()
-		switch err := c.print(env, table, releases, interrupted); {
-		case err != nil || table.Complete() && !table.HasUntestedProperty() && !failsStrict && releases.Complete():
-			return cmp.Or(exit.IO(err), gridErr)
-		case interrupted:
-			return exit.Status(judge.Interrupted)
+		if isDecided := table.Complete() && !table.HasUntestedProperty() && !failsStrict && releases.Complete(); !isDecided {
+			if status == nil || interrupted {
+				status = incompleteStatus(ctx)
+			}
 		}
-		return cmp.Or[error](gridErr, exit.Status(judge.Inconclusive))
+		if c.JSON {
+			return cmp.Or(exit.IO(printTableJSON(env, table, releases)), status)
+		}
+		p := c.page(env, table, releases, interrupted)
+		grids.addTo(p, c.Verbose)
+		p.Exit = exitOf(status)
+		return cmp.Or(exit.IO(env.print(p)), status)
 	})
+}
+
+// incompleteStatus returns the exit status of a comparison that lacks a verdict.
+func incompleteStatus(ctx context.Context) error {
+	if budget.Err(ctx) == context.Canceled {
+		return exit.Status(judge.Interrupted)
+	}
+	return exit.Status(judge.Inconclusive)
+}
+
+// exitOf returns the exit code for the headline of a result, or nil if the command ends with an error message.
+func exitOf(err error) *int {
+	if status, isStatus := errors.AsType[exit.Status](err); isStatus || err == nil {
+		return new(int(status))
+	}
+	return nil
 }
 
 // load returns the table of the built-in model, or of the module among the arguments.
@@ -280,16 +301,23 @@ func (c *compareCommand) fill(ctx context.Context, env *environment, l *load.Loa
 	return err
 }
 
-func (c *compareCommand) print(env *environment, table compare.Table, releases compare.Releases, interrupted bool) error {
-	if c.JSON {
-		d := table.Document(func(cell *compare.Cell) string { return suggest.CheckCell(cell) }, suggest.Prove)
-		d.Releases, d.Warnings = releases, env.warnings.Texts()
-		return json.NewEncoder(env.out).Encode(d)
+func printTableJSON(env *environment, table compare.Table, releases compare.Releases) error {
+	d := table.Document(func(cell *compare.Cell) string { return suggest.CheckCell(cell) }, suggest.Prove)
+	d.Releases, d.Warnings = releases, env.warnings.Texts()
+	return json.NewEncoder(env.out).Encode(d)
+}
+
+// page returns the result of a comparison that has cells.
+func (c *compareCommand) page(env *environment, table compare.Table, releases compare.Releases, interrupted bool) *page.Page {
+	p := table.Page(env.style(c.Verbose))
+	if showsOnlyChanges := table[0][0].Original != nil && !c.Verbose; showsOnlyChanges {
+		p.Omissions[len(p.Omissions)-1] += " -v prints every cell."
 	}
-	fixes := releases.Text(env.style(c.Verbose))
-	if fixes != "" {
-		fixes += "\nThe next table shows the releases without these fixes.\n"
+	if len(releases) > 0 {
+		p = releases.Page(env.style(c.Verbose), p)
 	}
-	_, err := io.WriteString(env.out, fixes+table.Text(env.style(c.Verbose))+suggest.AfterTable(table, interrupted, c.Verbose))
-	return err
+	if p.Next = suggest.AfterTable(table, interrupted, c.Verbose); table.Complete() && !releases.Complete() {
+		p.Next = suggest.AfterFixes(releases)
+	}
+	return p
 }

@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"mc/explorer"
+	"mc/internal/base/english"
 	"mc/internal/base/term"
 	"mc/internal/check"
 	"mc/internal/check/batch"
@@ -23,32 +24,49 @@ import (
 	"mc/internal/report"
 	"mc/internal/report/judge"
 	"mc/internal/report/warning"
+	"mc/traces/explanation/page"
 )
 
-// judgeEdit returns the exit status of an edited module. If its table is complete and shows no new failure,
-// judgeEdit checks the grids beside the module, and prints a line unless they pass.
-func (c *compareCommand) judgeEdit(ctx context.Context, env *environment, table compare.Table, results *cache.Cache) error {
-	cell := table[0][0]
+// gridResult is what the grids beside an edited module add to its table.
+type gridResult struct {
+	err error // the exit status of the edit
+
+	passed    []string // the grids without a violation
+	omissions []string
+	controls  []string // sentences on the controls that pass
+
+	// These fields describe the first grid that does not pass.
+	status       page.Verdict
+	answer, next string
+
+	sentences []string // the findings in full, for -v and the warnings of the JSON form
+}
+
+// judgeEdit judges an edited module. If its table is complete and shows no new failure, judgeEdit checks the grids beside the module.
+func (c *compareCommand) judgeEdit(ctx context.Context, env *environment, table compare.Table, results *cache.Cache) *gridResult {
+	g, cell := &gridResult{}, table[0][0]
 	if code := table.JudgeEdit(); code != judge.OK {
-		return exit.Status(code)
+		g.err = exit.Status(code)
+	} else if cell.Original != nil && table.Complete() {
+		g.err = c.checkGrids(ctx, env, cell, results, g)
 	}
-	if cell.Original == nil || !table.Complete() {
-		return nil
-	}
-	say := func(format string, args ...any) {
-		if text := term.Visible(fmt.Sprintf(format, args...)); c.JSON {
+	if c.JSON {
+		for _, text := range g.sentences {
 			env.Warn(text)
-		} else {
-			fmt.Fprintln(env.out, text)
 		}
 	}
+	return g
+}
+
+// checkGrids adds the results of the grids beside the module of a cell to g, and returns their exit status.
+func (c *compareCommand) checkGrids(ctx context.Context, env *environment, cell *compare.Cell, results *cache.Cache, g *gridResult) error {
 	loader := env.loader(load.Request{WithControls: true, Search: explorer.Options{Workers: c.Workers, MaxStates: c.MaxStates, Memory: uint64(c.Memory)}})
 	grids, err := gridsBeside(ctx, loader, cell)
 	if err != nil {
 		return err
 	}
 	if len(grids) == 0 {
-		say("This table alone does not show that the edit is safe, and no grid of searches checks %s.", cell.Module)
+		g.say("This table alone does not show that the edit is safe, and no grid of searches checks %s.", cell.Module)
 	}
 	var b batch.Batch
 	for _, t := range grids {
@@ -56,49 +74,102 @@ func (c *compareCommand) judgeEdit(ctx context.Context, env *environment, table 
 		t.Strict = c.Strict
 		b.Targets = append(b.Targets, t.Undiagnosed())
 	}
-	var omitted []string
 	summary, err := b.Run(ctx, loader, &check.Checker{Suite: &loader.Suite, Searcher: suite.Searcher{Cache: results}}, func(r batch.Result) error {
-		if r.Report != nil && r.Report.Wrong() == nil {
-			for _, m := range r.Report.Outcome.Omissions().Notable() {
-				if !slices.Contains(omitted, m.Text) {
-					omitted = append(omitted, m.Text)
-					say("The grids outside this table have an omission: %s.", m.Text)
-				}
-			}
-		}
-		return c.reportGrid(r, say)
+		return g.add(r, c.Strict)
 	})
 	if err == nil && summary.NotRun > 0 { // The time ran out between two grids.
-		say("The searches outside this table are incomplete. To finish them, raise --timeout.")
+		g.fail(page.Incomplete, gridsIncomplete, "To finish them, raise --timeout.")
 		return exit.Status(judge.Inconclusive)
 	}
 	return err
 }
 
-// reportGrid prints a line for a grid that does not pass, and returns its exit status.
-func (c *compareCommand) reportGrid(r batch.Result, say func(format string, args ...any)) error {
+const gridsIncomplete = "The searches outside this table are incomplete"
+
+func (g *gridResult) say(format string, args ...any) {
+	g.sentences = append(g.sentences, term.Visible(fmt.Sprintf(format, args...)))
+}
+
+// fail records the answer and the next step for a grid that does not pass.
+func (g *gridResult) fail(status page.Verdict, answer, next string) {
+	g.status, g.answer, g.next = status, answer, next
+	g.say("%s. %s", answer, next)
+}
+
+// add records the result of a grid, and returns its exit status.
+func (g *gridResult) add(r batch.Result, strict bool) error {
+	if r.Report != nil && r.Report.Wrong() == nil {
+		for _, m := range r.Report.Outcome.Omissions().Notable() {
+			if text := "The grids outside this table have an omission: " + m.Text + "."; !slices.Contains(g.omissions, text) {
+				g.omissions = append(g.omissions, text)
+				g.say("%s", text)
+			}
+		}
+	}
 	switch command := suggest.Command("check", r.Target.Spec.File()); {
 	case errors.Is(r.Err, context.Canceled):
+		g.status, g.answer = page.Incomplete, gridsIncomplete
 		return exit.Search(r.Name, r.Err)
 	case r.Err != nil:
-		say("A search outside this table has an error. To see it, run: %s", command)
+		g.fail(page.Fails, "A search outside this table has an error", "To see it, run: "+command)
 		return exit.Search(r.Name, r.Err)
 	case r.Report.Wrong() != nil:
-		say("The edit FAILS outside this table: it violates %s.", r.Report.Wrong().Property.Name)
-		say("Show the counterexample: %s", command)
+		g.status, g.next = page.Fails, "Show the counterexample: "+command
+		g.answer = "The edit FAILS outside this table: it violates " + r.Report.Wrong().Property.Name
+		g.say("%s.", g.answer)
+		g.say("%s", g.next)
 	case r.Code == judge.Unmet && onlyControlsPass(r.Report):
-		say("The edit fixes or hides a known bug, so a control of %s passes. To see what to do, run: %s", r.Name, command)
-		if !c.Strict { // A fix is no failure of the edit.
+		g.passed, g.controls = append(g.passed, r.Name), append(g.controls, passingControls(r))
+		g.say("The edit fixes or hides a known bug, so a control of %s passes. To see what to do, run: %s", r.Name, command)
+		if !strict { // A fix is no failure of the edit.
 			return nil
 		}
 	case r.Code == judge.Unmet:
-		say("A search outside this table has an unexpected result. To see it, run: %s", command)
+		g.fail(page.Fails, "A search outside this table has an unexpected result", "To see it, run: "+command)
 	case r.Code == judge.OK:
+		g.passed = append(g.passed, r.Name)
 		return nil
 	default:
-		say("The searches outside this table are incomplete. To finish them, run: %s", command)
+		g.fail(page.Incomplete, gridsIncomplete, "To finish them, run: "+command)
 	}
 	return exit.Status(r.Code)
+}
+
+// passingControls says which controls of a grid no longer fail, and what to do about them.
+func passingControls(r batch.Result) string {
+	var names []string
+	for _, c := range r.Report.Controls {
+		if c.Result == report.ControlMissed {
+			names = append(names, c.Name)
+		}
+	}
+	return fmt.Sprintf("%s expects a failure under %s, and no longer finds one. If your edit is meant to fix that bug, delete the control from the file.",
+		r.Target.Spec.File(), english.List(names, "and"))
+}
+
+// addTo adds the grids to the page of their table. A grid that does not pass replaces the answer.
+func (g *gridResult) addTo(p *page.Page, details bool) {
+	if g.passed != nil {
+		p.Scope = append(p.Scope, "Also checked: the grids of "+english.List(g.passed, "and"))
+	}
+	switch {
+	case g.answer != "":
+		p.Omissions = append([]string{"In the table: " + p.Answer + "."}, p.Omissions...)
+		p.Status, p.Answer = g.status, g.answer
+	case g.passed != nil:
+		p.NotChecked = []string{"larger bounds", "the specs without a grid, such as proofs"}
+	}
+	if details {
+		for _, text := range g.sentences {
+			p.Details += text + "\n" // A command must stay on one line.
+		}
+		return
+	}
+	p.Warnings = slices.Concat(p.Warnings, g.omissions)
+	p.Omissions = append(p.Omissions, g.controls...)
+	if g.next != "" {
+		p.Next = term.Visible(g.next) + "\n"
+	}
 }
 
 // onlyControlsPass reports whether a control passes, and everything else has its expected result.

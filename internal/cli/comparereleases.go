@@ -3,19 +3,17 @@ package cli
 // This file has the part of mc compare that lists the fixes of releases.
 
 import (
+	"cmp"
 	"context"
 	"errors"
-	"io"
 
 	"mc/explorer"
-	"mc/internal/base/budget"
 	"mc/internal/check"
 	"mc/internal/check/compare"
 	"mc/internal/check/load"
 	"mc/internal/cli/exit"
 	"mc/internal/cli/progress"
 	"mc/internal/cli/suggest"
-	"mc/internal/report/judge"
 )
 
 // search runs the cells of a table and the surveys of its releases. It skips the cells if the surveys replace them.
@@ -39,7 +37,7 @@ func (c *compareCommand) survey(ctx context.Context, env *environment, l *load.L
 	defer line.Clear()
 	checker := &check.Checker{Suite: &l.Suite, Commands: func(load.Target) check.Commands { return suggest.Check{} }}
 	if !c.Quiet {
-		checker.Notify = func(bug check.Notice) { line.Step("found in " + bug.Text) }
+		checker.Notify = func(bug check.Notice) { line.Say(bug.Text) }
 	}
 	releases, err := table.Survey(ctx, checker, c.values(), func(cell *compare.Cell) func(explorer.Progress) {
 		if c.Quiet {
@@ -55,16 +53,11 @@ func (c *compareCommand) survey(ctx context.Context, env *environment, l *load.L
 
 // printOnlyReleases prints a comparison that has no cells, and returns its exit status.
 func (c *compareCommand) printOnlyReleases(ctx context.Context, env *environment, releases compare.Releases) error {
-	text := releases.Text(env.style(c.Verbose))
+	var status error
 	if !releases.Complete() {
-		text += suggest.RaiseLimit
+		status = incompleteStatus(ctx)
 	}
-	text += "Show the faults and the fixed releases of each bug: " + suggest.Command("check", "--release", releases[0].Release) + "\n"
-	switch _, err := io.WriteString(env.out, text); {
-	case err != nil || releases.Complete():
-		return exit.IO(err)
-	case budget.Err(ctx) == context.Canceled:
-		return exit.Status(judge.Interrupted)
-	}
-	return exit.Status(judge.Inconclusive)
+	p := releases.Page(env.style(c.Verbose), nil)
+	p.Next, p.Exit = suggest.AfterFixes(releases), exitOf(status)
+	return cmp.Or(exit.IO(env.print(p)), status)
 }

@@ -23,6 +23,7 @@ environment:
 caveat: >-
   This table cannot see a partition that never recovers, preferred elections, or a loss that needs more records,
   elections or faults
+not_checked: [recovery, preferred elections, larger bounds]
 max_states: 20000000
 
 modes:
@@ -44,9 +45,14 @@ parameters:
   - {name: power-failures, constant: MaxPowerFailures, fault: true, max: 7, one: 1 power failure, many: "%d power failures"}
 
 bounds:
-  - {name: MaxFences, largest: ["2", replicas - 1, crashes + power-failures], many: "%d broker session expirations"}
-  - {name: MaxLagTimeouts, largest: ["1"], one: 1 follower lag timeout}
+  - {name: MaxFences, largest: ["2", replicas - 1, crashes + power-failures]}
+  - {name: MaxLagTimeouts, largest: ["1"]}
   - {name: MaxUnfences, largest: ["0"]}
+survey:
+  faults:
+    - {constant: MaxFences, one: 1 expired session, many: "%d expired sessions"}
+    - {constant: MaxLagTimeouts, one: 1 lag timeout, many: "%d lag timeouts"}
+    - {constant: MaxUnfences, one: 1 reconnection, many: "%d reconnections"}
 
 routine:
   - {name: MaxUnfences, largest: ["1", min-isr - 1]}

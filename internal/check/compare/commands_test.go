@@ -53,9 +53,11 @@ func TestCommandsOfTheTable(t *testing.T) {
 	testtier.Long(t)
 	t.Chdir(t.TempDir())
 	for flags, code := range map[string]judge.Code{"": judge.Safety, " -o traces": judge.OK} {
-		text := mc(t, "compare --replicas 2 --power-failures 1"+flags, judge.OK, `1 power failure +FAILS.*FAILS.*holds\n`, `\* With power failures`)
+		line := "compare -q --replicas 2 --power-failures 1" + flags
+		text := mc(t, line, judge.OK, `^legacy and epoch fail with 1 power failure; elr holds \(exit 0\)\n`,
+			`\nFaults:  1 power failure, 2 expired sessions, 1 lag timeout`, `1 power failure +FAILS.*FAILS.*holds\n`, `\* With power failures`)
 		mc(t, after(text, "Show a failure: "), code, `loses power`)
-		mc(t, after(text, "Then replay it: ")+" --strict", judge.OK, `Epoch mode loses .* elr mode keeps it`)
+		mc(t, after(mc(t, line+" -v", judge.OK), "Then replay it: ")+" --strict", judge.OK, `Epoch mode loses .* elr mode keeps it`)
 	}
 	mc(t, "replay traces/epoch-1-power-failure.json --as legacy --strict", judge.Unmet)
 
@@ -130,6 +132,9 @@ func TestResultsAndErrors(t *testing.T) {
 	}{
 		{"check --mode EPOCH --brokers 2", judge.OK, `min ISR 2, 2 records, 1 crash \(`},
 		{"compare epoch --brokers 2 -v", judge.OK, `Every row also allows 2 broker session`},
+		{"compare legacy --replicas 2 --records 1 --crashes 0", judge.OK, `1 lag timeout, in some failures 2 leader moves`},
+		{"compare epoch --replicas 2 --records 1 --set lag_timeouts=0 --set planned_elections=1", judge.OK, `those of each row, 1 leader move, 2 expired sessions\n`},
+		{"compare epoch --replicas 3 --min-isr 3 --max-states 10", judge.Inconclusive, `\n  2 crashes \+ 1 power failure, 3 expired sessions `},
 		{"compare --replicas 6", judge.Usage, `(?s)without power failures.*mc prove .*--any Replicas`},
 		{"compare legacy --replicas 1 --strict", judge.Inconclusive, `still unsafe`},
 		{"check elr --replicas 2 --power-failures 1", judge.OK, `2 records, 1 power failure \(`},

@@ -56,7 +56,7 @@ func TestOneRecordIsNoPass(t *testing.T) {
 	mc(t, epoch+"--max-states 3000 --never leo(b)=2", judge.Safety, `2 records`)
 	mc(t, epoch+"--max-states 30000", judge.OK, `3 of 3 guarantees hold`, `2 records`)
 	mc(t, epoch+"--max-states 30000 --set fetch_records=2", judge.OK, `2 records`)
-	mc(t, "compare epoch --replicas 2 --max-states 4000", judge.Inconclusive, `hold with .*2 records`, `1 crash +incomplete \[1\]`, `\[1\] Only a search with 1 record passed`)
+	mc(t, "compare epoch --replicas 2 --max-states 4000", judge.Inconclusive, `Checked: .*2 records`, `1 crash +incomplete \[1\]`, `\[1\] Only a search with 1 record passed`)
 }
 
 func TestResumedRunReachesTwoRecords(t *testing.T) {

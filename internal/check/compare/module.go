@@ -4,14 +4,11 @@ package compare
 
 import (
 	"context"
-	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"mc/explorer"
 	"mc/internal/base/budget"
-	"mc/internal/base/english"
 	"mc/internal/check"
 	"mc/internal/check/load"
 	"mc/internal/check/modes"
@@ -111,30 +108,6 @@ func (t Table) JudgeEdit() judge.Code {
 	return code
 }
 
-// withOriginal adds the result of the original module to an entry, unless the two are the same.
-func (p *printer) withOriginal(e entry, c *Cell, g modes.Guarantee) entry {
-	if c.Original == nil {
-		return e
-	}
-	was, now := c.Original.Result(g), c.Result(g)
-	notes := len(p.notes)
-	switch before := p.result(c.Original, was); {
-	case before.text == e.text:
-	case was.Trace != nil && now.Trace != nil:
-		p.notes = p.notes[:notes] // The entry has only the length of the original's trace, and none of its footnotes.
-		e.text = strings.Replace(e.text, "(", fmt.Sprintf("(%d => ", len(was.Trace.Steps)), 1)
-	default:
-		e.text = before.text + " => " + e.text
-	}
-	if now.Verdict == model.Vacuous {
-		e.text += p.note(c.stalled)
-	}
-	if lost := c.lostActions(); len(lost) > 0 && (now.Verdict == model.Holds || now.Verdict == model.Vacuous) {
-		e.text += p.note("The original takes these actions here, but the edit never can: " + strings.Join(lost, ", ") + ".")
-	}
-	return e
-}
-
 // lostActions returns the actions that the search of the original took, and that the edit has disabled.
 func (c *Cell) lostActions() (names []string) {
 	if c.Report == nil || c.Original.Report == nil {
@@ -147,28 +120,4 @@ func (c *Cell) lostActions() (names []string) {
 		}
 	}
 	return names
-}
-
-// changes summarizes the differences from the original module.
-func (t Table) changes() string {
-	counts := map[model.Verdict]int{}
-	for _, c := range t.Cells() {
-		for _, g := range c.Guarantees() {
-			if c.Changed(g) || c.Result(g).Verdict == model.Vacuous {
-				counts[c.Result(g).Verdict]++
-			}
-		}
-	}
-	first := t[0][0]
-	subject := "Compared with the original, " + first.Module
-	switch broken, fixed := counts[model.Violated], counts[model.Holds]; {
-	case counts[model.Vacuous] > 0:
-		return fmt.Sprintf("%s breaks %s, fixes %d and makes %d vacuous. The table shows a change as original => edit.",
-			subject, english.Count(broken, "cell"), fixed, counts[model.Vacuous])
-	case broken+fixed > 0:
-		return fmt.Sprintf("%s breaks %s and fixes %d. The table shows a change as original => edit.", subject, english.Count(broken, "cell"), fixed)
-	case !t.Complete():
-		return subject + " changes the verdict of no complete cell."
-	}
-	return subject + " changes no verdict in this table."
 }

@@ -76,7 +76,7 @@ func TestPredicateCellsEqualTheirChecks(t *testing.T) {
 			}
 			want = append(want, spelling[check.Properties[0].Verdict])
 		}
-		grid := strings.Split(mcQuoted(t, line, judge.OK), "\n\n")[1]
+		grid := strings.Split(mcQuoted(t, line, judge.OK), "\n\n")[2]
 		if diff := cmp.Diff(want, slices.DeleteFunc(strings.Fields(grid), isOtherWord)); diff != "" {
 			t.Errorf("%s (-checks +table):\n%s", line, diff)
 		}
@@ -91,7 +91,7 @@ func TestPredicateThatNeedsAPowerFailure(t *testing.T) {
 func TestPredicateCommands(t *testing.T) {
 	testtier.Long(t)
 	t.Chdir(t.TempDir())
-	for flags, code := range map[string]judge.Code{" -v": judge.Safety, " -o traces": judge.OK} {
+	for flags, code := range map[string]judge.Code{" -v": judge.Safety, " -v -o traces": judge.OK} {
 		line := smallTable + `--power-failures 1 --never 'hw(b) > 5' --never "shrinks: leo(b)' < leo(b)"` + flags
 		text := mcQuoted(t, line, judge.OK, "never hw(b) > 5 1 power failure holds", "shrinks: never leo(b)' < leo(b) 1 power failure FAILS")
 		if shown := mcQuoted(t, after(text, "Show a failure: "), code); !strings.Contains(shown, "shrinks") {
@@ -103,7 +103,7 @@ func TestPredicateCommands(t *testing.T) {
 
 func TestPredicateGetsNoTheoremOrSmallerSearch(t *testing.T) {
 	testtier.Long(t)
-	mcQuoted(t, "mc compare -q elr --replicas 4 --crashes 0 --never 'leo(b) = 2'", judge.OK, "and 2 records?", "no crash FAILS")
+	mcQuoted(t, "mc compare -q elr --replicas 4 --crashes 0 --never 'leo(b) = 2'", judge.OK, "2 records Faults:", "no crash FAILS")
 	mcQuoted(t, "mc compare -q elr --replicas 4 --crashes 0 --max-states 50 --never 'leo(b) = 3'", judge.Inconclusive, "A search stopped early")
 }
 

@@ -321,7 +321,7 @@ var cellVerdict = regexp.MustCompile(`FAILS|holds`)
 
 // cells returns the verdicts of a table, row by row.
 func cells(table string) string {
-	_, rows, _ := strings.Cut(table, "no crash")
+	_, rows, _ := strings.Cut(table, "\n  no crash")
 	return strings.Join(cellVerdict.FindAllString(rows, 12), " ")
 }
 

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"mc/explorer"
+	"mc/internal/base/collect"
 	"mc/internal/check"
 	"mc/internal/check/modes"
 	"mc/internal/report"
@@ -47,9 +48,10 @@ func (all Releases) Complete() bool {
 	return !slices.ContainsFunc(all, func(s *document.Survey) bool { return s.Stopped != "" })
 }
 
-// Replace reports whether every column of a table is a release with a bug. The cells then add little to the surveys.
+// Replace reports whether every column of a table is a release with a bug, or one whose survey a limit has stopped.
+// The cells then add little to the surveys.
 func (all Releases) Replace(t Table) bool {
-	return len(all) == len(t[0]) && !slices.ContainsFunc(all, func(s *document.Survey) bool { return len(s.Fixes) == 0 })
+	return len(all) == len(t[0]) && !slices.ContainsFunc(all, func(s *document.Survey) bool { return len(s.Fixes) == 0 && s.Stopped == "" })
 }
 
 // The entries of the table of fixes.
@@ -60,28 +62,90 @@ const (
 	undecided      = "?"
 )
 
-// Text returns a table with a row for each fix, and the results of the searches.
-func (all Releases) Text(style report.Style) string {
-	if len(all) == 0 {
-		return ""
+// Page returns a result with a row for each fix. If cells is not nil, that result on the unpatched releases follows the fixes.
+func (all Releases) Page(style report.Style, cells *page.Page) *page.Page {
+	w := &page.Writer{Color: style.Color, Width: style.Width}
+	p := &page.Page{Answer: all.answer(), Footnotes: all.writeFixes(w, style.Verbose),
+		Checked:    all.shared(func(s *document.Survey) []string { return s.Setup }),
+		Faults:     all.shared(check.SurveyedFaults),
+		Warnings:   all.shared(func(s *document.Survey) []string { return s.Replaced }),
+		NotChecked: all.shared(check.NotSurveyed)}
+	if style.Verbose {
+		p.Scope = all.shared(func(s *document.Survey) []string { return []string{"Cluster: " + s.Cluster} })
+		p.Omissions = all.shared(check.DescribeSearches)
+	} else {
+		p.Omissions = all.shared(check.RemainingViolations)
 	}
-	w := &page.Writer{Color: style.Color, Width: cmp.Or(style.Width, 100)}
-	w.Wrap("", "Which fixes does each release need to keep the guarantees?")
-	w.Gap()
-	all.writeFixes(w)
-	all.writeShared(w, func(s *document.Survey) []string { return []string{"Cluster: " + s.Cluster} })
-	all.writeShared(w, func(s *document.Survey) []string { return check.DescribeSearches(s, style.Verbose) })
-	all.writeShared(w, func(s *document.Survey) []string {
-		if s.Stopped == "" {
-			return nil
-		}
-		return []string{"The list is incomplete, because " + s.Stopped + " stopped a search."}
-	})
-	w.Wrap("", "Other faults, sizes and settings can reach further bugs.")
-	return w.String()
+	if cells != nil {
+		all.addCells(p, w, cells)
+	}
+	if !all.Complete() {
+		p.Status = page.Incomplete
+	}
+	p.Table = w.String()
+	return p
 }
 
-func (all Releases) writeFixes(w *page.Writer) {
+// addCells adds the result on the unpatched releases to that on their fixes. w has the table of fixes.
+func (all Releases) addCells(p *page.Page, w *page.Writer, cells *page.Page) {
+	isStated := func(fact string) bool {
+		return fact == faultsOfRows || slices.Contains(all[0].Setup, fact) || slices.Contains(all[0].Faults, fact)
+	}
+	heading := "Without fixes"
+	if others := slices.DeleteFunc(slices.Concat(cells.Checked, cells.Faults), isStated); len(others) > 0 {
+		heading += ", with " + strings.Join(others, ", ")
+	}
+	w.Gap()
+	w.Wrap("", heading+":")
+	w.WriteString(cells.Table)
+	p.Answer, p.Status = p.Answer+"; without fixes, "+cells.Answer, cells.Status
+	if cells.Status == page.Incomplete {
+		p.Subject = cells.Subject
+	}
+	p.Footnotes, p.Omissions = append(p.Footnotes, cells.Footnotes...), append(p.Omissions, cells.Omissions...)
+	for i, effect := range p.NotChecked {
+		if slices.Contains(all[0].Untested, effect) { // The cells may be large enough for it.
+			p.NotChecked[i] += " with the fixes"
+		}
+	}
+}
+
+// answer says how many fixes each release needs.
+func (all Releases) answer() string {
+	var clauses []string
+	stopped := ""
+	for _, s := range all {
+		count := fmt.Sprintf("%d fixes", len(s.Fixes))
+		if len(s.Fixes) == 1 {
+			count = "1 fix"
+		}
+		switch {
+		case s.Sufficient:
+			clauses = append(clauses, s.Subject+" needs "+count)
+		case len(s.Fixes) > 0:
+			clauses = append(clauses, s.Subject+" needs at least "+count)
+		case s.Stopped != "":
+			clauses = append(clauses, s.Subject+" has no verdict")
+		default:
+			clauses = append(clauses, s.Subject+" has a violation without a known fix")
+		}
+		stopped = cmp.Or(stopped, s.Stopped)
+	}
+	if stopped != "" {
+		clauses = append(clauses, "incomplete, stopped by "+stopped)
+	}
+	return strings.Join(clauses, "; ")
+}
+
+// legends explain the entries of the table of fixes, briefly and in full.
+var legends = []struct{ entry, brief, full string }{
+	{notNeeded, "- not needed within these bounds", "- The searches pass without this fix: the release has it, or they do not reach its bug."},
+	{neededWithRest, "needs* only beside the other fixes", "* mc applied this fix because of the other fixes, and has no trace of its bug in this release."},
+	{undecided, "? no verdict", "? A search of this release has not passed, so the release may need this fix."},
+}
+
+// writeFixes writes the table of fixes, and returns the legend of its entries.
+func (all Releases) writeFixes(w *page.Writer, details bool) (legend []string) {
 	var fixes []document.Fix
 	for _, s := range all {
 		for _, fix := range s.Fixes {
@@ -91,31 +155,30 @@ func (all Releases) writeFixes(w *page.Writer) {
 		}
 	}
 	if fixes == nil {
-		return
+		return nil
 	}
 	used := map[string]bool{}
-	columns := func(entry func(*document.Survey) string) string {
-		text := "  "
+	row := func(entry func(*document.Survey) string, last string) (entries []string) {
 		for _, s := range all {
-			text += fmt.Sprintf("%-*s ", max(len(s.Release), len(neededWithRest)), entry(s))
-			used[entry(s)] = true
+			entries, used[entry(s)] = append(entries, entry(s)), true
 		}
-		return text + " "
+		return append(entries, last)
 	}
-	w.Line(columns(func(s *document.Survey) string { return s.Release }) + "Bug")
+	table := page.Table{row(func(s *document.Survey) string { return s.Release }, "Bug")}
 	for _, fix := range fixes {
-		w.Wrap(columns(func(s *document.Survey) string { return need(s, fix) }), fix.Title)
+		table = append(table, row(func(s *document.Survey) string { return need(s, fix) }, fix.Title))
 	}
-	w.Gap()
-	if used[notNeeded] {
-		w.Wrap("", "- The searches pass without this fix: the release has it, or they do not reach its bug.")
+	w.Table("  ", table, 0)
+	var brief []string
+	for _, l := range legends {
+		if used[l.entry] {
+			legend, brief = append(legend, l.full), append(brief, l.brief)
+		}
 	}
-	if used[neededWithRest] {
-		w.Wrap("", "* mc applied this fix because of the other fixes, and has no trace of its bug in this release.")
+	if details || brief == nil {
+		return legend
 	}
-	if used[undecided] {
-		w.Wrap("", "? A search of this release has not passed, so the release may need this fix.")
-	}
+	return []string{"Key: " + strings.Join(brief, "; ")}
 }
 
 func indexOfFix(list []document.Fix, fix document.Fix) int {
@@ -139,22 +202,19 @@ func need(s *document.Survey, fix document.Fix) string {
 	return undecided
 }
 
-// writeShared prints each distinct paragraph once. One that applies only to some releases begins with their names.
-func (all Releases) writeShared(w *page.Writer, paragraphs func(*document.Survey) []string) {
-	var order []string
+// shared returns each distinct text of the releases once. One that applies only to some releases begins with their names.
+func (all Releases) shared(texts func(*document.Survey) []string) (list []string) {
 	releases := map[string][]string{}
 	for _, s := range all {
-		for _, text := range paragraphs(s) {
-			if releases[text] == nil {
-				order = append(order, text)
-			}
+		for _, text := range texts(s) {
+			list = collect.AppendNew(list, text)
 			releases[text] = append(releases[text], s.Release)
 		}
 	}
-	for _, text := range order {
+	for i, text := range list {
 		if len(releases[text]) < len(all) {
-			text = "[" + strings.Join(releases[text], ", ") + "] " + text
+			list[i] = "[" + strings.Join(releases[text], ", ") + "] " + text
 		}
-		w.Wrap("", text)
 	}
+	return list
 }

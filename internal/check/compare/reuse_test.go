@@ -2,6 +2,7 @@ package compare
 
 import (
 	"context"
+	"strings"
 	"testing"
 	"time"
 
@@ -26,6 +27,12 @@ func searchedTable(t *testing.T, host load.Host, sizes map[string]int, verdictsO
 	return must(table, table.Run(t.Context(), host, 0, nil))
 }
 
+func textOf(table Table, style report.Style) string {
+	var text strings.Builder
+	must(table, table.Page(style).Print(&text, false, 0))
+	return text.String()
+}
+
 // The oracle gives each cell its own breadth-first search.
 func TestSharedVerdictsEqualOwnSearches(t *testing.T) {
 	testtier.Long(t)
@@ -33,7 +40,7 @@ func TestSharedVerdictsEqualOwnSearches(t *testing.T) {
 		{"replicas": 2, "min-isr": 1}, {"records": 1}, {"min-isr": 1}, {"min-isr": 3, "records": 1}, {}}
 	for _, sizes := range testtier.Pick(all[:3], all) {
 		got, want := searchedTable(t, testHost(t), sizes, true), searchedTable(t, testHost(t), sizes, false)
-		if diff := cmp.Diff(want.Text(report.Style{}), got.Text(report.Style{})); diff != "" {
+		if diff := cmp.Diff(textOf(want, report.Style{}), textOf(got, report.Style{})); diff != "" {
 			t.Errorf("%v: the tables differ (-want +got):\n%s", sizes, diff)
 		}
 		if noCrash, oneCrash := got[0][2], got[1][2]; noCrash.Report != oneCrash.Report {
@@ -48,7 +55,7 @@ func TestCacheKeepsTracesShortest(t *testing.T) {
 	cached.Cache = must(cache.Open(t.TempDir()))
 	searchedTable(t, cached, sizes, true)
 	got, want := searchedTable(t, cached, sizes, false), searchedTable(t, testHost(t), sizes, false)
-	if diff := cmp.Diff(want.Text(report.Style{Verbose: true}), got.Text(report.Style{Verbose: true})); diff != "" {
+	if diff := cmp.Diff(textOf(want, report.Style{Verbose: true}), textOf(got, report.Style{Verbose: true})); diff != "" {
 		t.Errorf("the tables differ (-want +got):\n%s", diff)
 	}
 }
@@ -71,6 +78,6 @@ func TestTimeLimitKeepsTheSmallestVerdict(t *testing.T) {
 		return nil
 	}))
 	if !noCrash.hasOnly(model.Holds, noCrash) || table.Complete() {
-		t.Errorf("want only the first row to hold:\n%s", table.Text(report.Style{}))
+		t.Errorf("want only the first row to hold:\n%s", textOf(table, report.Style{}))
 	}
 }

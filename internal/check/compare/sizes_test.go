@@ -39,7 +39,7 @@ func TestTablesOfEverySize(t *testing.T) {
 		if last := table[len(table)-1][2]; last.count(model.Violated) == 0 || !table.Complete() || table.HasOmissions() {
 			t.Errorf("%v: the table is incomplete, or elr mode never fails", size)
 		}
-		if text := table.Text(report.Style{}); strings.Count(text, "no crash") != 1 {
+		if text := textOf(table, report.Style{}); strings.Count(text, "\n  no crash") != 1 {
 			t.Errorf("%v: the guarantees do not share one table:\n%s", size, text)
 		}
 		for _, c := range table.Cells() {
@@ -101,7 +101,7 @@ func TestCitationMatchesTheModule(t *testing.T) {
 func checkUncited(t *testing.T, host load.Host, why string) {
 	t.Helper()
 	table := runTable(t, host, []modes.Question{{Mode: "epoch"}}, map[string]int{"replicas": 5, "min-isr": 3, "crashes": 0})
-	if text := table.Text(report.Style{}); table[0][0].count(model.Holds) > 0 || table.Complete() || table.Stopped() || !strings.Contains(text, why) {
+	if text := textOf(table, report.Style{}); table[0][0].count(model.Holds) > 0 || table.Complete() || table.Stopped() || !strings.Contains(text, why) {
 		t.Errorf("the table does not say %q:\n%s", why, text)
 	}
 }
@@ -157,7 +157,7 @@ func TestModelThatFailsOnlyAtSizeIsNotCited(t *testing.T) {
 	}
 	host.Suite.Models = registry.Models{registry.OfLanguage(template, script.Language())}
 	table := runTable(t, host, []modes.Question{{Mode: "elr"}}, map[string]int{"replicas": 4, "min-isr": 3, "crashes": 0})
-	if text := table.Text(report.Style{}); table[0][0].count(model.Holds) > 0 || !strings.Contains(text, "a random walk") {
+	if text := textOf(table, report.Style{}); table[0][0].count(model.Holds) > 0 || !strings.Contains(text, "a random walk") {
 		t.Errorf("the table cites the theorem:\n%s", text)
 	}
 }

@@ -1,6 +1,6 @@
 package compare
 
-// This file prints a table as text.
+// This file prints the rows and the footnotes of a table.
 
 import (
 	"cmp"
@@ -22,7 +22,7 @@ import (
 // printer accumulates text.
 type printer struct {
 	page.Writer
-	details bool // a failure has its length and its raised bounds
+	details bool // a failure has its length and its raised bounds, and an omission its explanation
 
 	notes []string // the footnotes with numbers
 
@@ -87,8 +87,11 @@ func (p *printer) result(c *Cell, r report.Property) entry {
 // commands, so the first cell with the omission serves as the example.
 func (p *printer) omission(c *Cell, m judge.Omission) string {
 	text := cmp.Or(m.Detail, m.Text)
-	if m.Scope == judge.Gap && m.Accept != "" {
+	switch {
+	case m.Scope == judge.Gap && m.Accept != "":
 		text = english.Capital(m.Text) + ". " + m.Accept
+	case m.Scope != judge.Gap && !p.details:
+		text = english.Capital(m.Text) + "."
 	}
 	if !c.HasPredicates() {
 		return text
@@ -106,23 +109,21 @@ func (p *printer) note(text string) string {
 	return fmt.Sprintf(" [%d]", slices.Index(p.notes, text)+1)
 }
 
-// footnotes prints the note of each weakened guarantee, and then the numbered ones.
-func (p *printer) footnotes(weakened ...modes.Guarantee) {
+// footnotes returns the note of each weakened guarantee, and then the numbered ones.
+func (p *printer) footnotes(weakened []modes.Guarantee) (list []string) {
 	for _, g := range weakened {
-		p.Wrap("", "* "+g.Weaker.Note)
+		list = append(list, "* "+g.Weaker.Note)
 	}
 	for i, text := range p.notes {
-		p.Wrap("", fmt.Sprintf("[%d] %s", i+1, text))
+		list = append(list, fmt.Sprintf("[%d] %s", i+1, text))
 	}
+	return list
 }
 
 // chosenBounds describes the bounds that the user did not choose.
 func (c *Cell) chosenBounds() string {
 	var limits []string
 	for _, chosen := range c.Catalog.Bounds {
-		if n := chosen.Value(c.Values); n > 0 && c.Module != "" {
-			limits = append(limits, modes.Parameter{One: chosen.One, Many: chosen.Many}.Count(n))
-		}
 		for _, b := range c.Report.Outcome.Budgets {
 			if b.Limit > 0 && b.Constant == chosen.Name {
 				limits = append(limits, fmt.Sprintf("%s <= %d", b.Constant, b.Limit))
@@ -144,25 +145,12 @@ type section struct {
 	rows   [][]entry
 }
 
-// Text returns the table. Guarantees with the same verdicts share their rows. The first cell must have run.
-func (t Table) Text(style report.Style) string {
+// allCells prints every cell, and returns the guarantees that some cell weakens. Guarantees with the same verdicts share their rows.
+func (p *printer) allCells(t Table) (weakened []modes.Guarantee) {
 	first := t[0][0]
-	p := &printer{Writer: page.Writer{Color: style.Color, Width: cmp.Or(style.Width, 100)}, details: style.Verbose || first.Original != nil}
-	usual := first
-	if first.Module != "" {
-		usual = t[len(t)-1][0]
-	}
-	if first.Original != nil {
-		p.Wrap("", t.changes())
-	}
-	p.Wrap("", first.question()+" with "+english.List(usual.Sizes(), "and")+"?")
-	if set := first.Predicates.Set; len(set) > 0 {
-		p.Wrap("", "Changed: "+term.Visible(strings.Join(set, ", ")))
-	}
 	var sections []section
-	var weakened []modes.Guarantee
 	for _, g := range first.Guarantees() {
-		title, rows := term.Visible(g.Text), p.rows(t, g, usual)
+		title, rows := term.Visible(g.Text), p.rows(t, g)
 		if slices.ContainsFunc(t.Cells(), func(c *Cell) bool { return c.Property(g) != g.Property }) {
 			title, weakened = title+" *", append(weakened, g)
 		}
@@ -172,40 +160,20 @@ func (t Table) Text(style report.Style) string {
 		}
 		sections[i].titles = append(sections[i].titles, []entry{{text: title}})
 	}
-	blank := [][]entry{{{}}}
-	rows := slices.Concat(blank, t.headings())
+	rows := t.headings()
 	for _, s := range sections {
 		if len(sections) > 1 {
 			rows = slices.Concat(rows, s.titles, s.rows)
 			continue
 		}
 		for _, title := range s.titles {
-			fmt.Fprintln(p, " ", title[0].text)
+			p.Line("  " + title[0].text)
 		}
+		p.Gap()
 		rows = append(rows, s.rows...)
 	}
-	p.grid(append(rows, blank...))
-	p.footnotes(weakened...)
-	p.scenarioNotes(usual)
-	p.progressScope(t)
-	p.evidence(t)
-	return p.String()
-}
-
-// question returns the start of the table's first sentence.
-func (c *Cell) question() string {
-	invariants, claims := len(c.Predicates.Never), len(c.Predicates.EventuallyAlways)
-	switch {
-	case invariants+claims == 0:
-		return "Do these guarantees hold"
-	case invariants == 0 && claims == 1:
-		return "Does this liveness property hold"
-	case claims > 0:
-		return "Do these properties hold"
-	case invariants == 1:
-		return "Does this invariant hold"
-	}
-	return "Do these invariants hold"
+	p.grid(rows)
+	return weakened
 }
 
 // headings returns the rows that name the columns.
@@ -222,63 +190,46 @@ func (t Table) headings() [][]entry {
 	return [][]entry{names, details}
 }
 
-// rows returns the verdicts on one guarantee. A row of a module names its sizes if they differ from the usual ones.
-func (p *printer) rows(t Table, g modes.Guarantee, usual *Cell) (rows [][]entry) {
+// rows returns the verdicts on one guarantee.
+func (p *printer) rows(t Table, g modes.Guarantee) (rows [][]entry) {
 	for _, cells := range t {
 		first := cells[0]
 		if first.Module != "" && !g.If.Hold(first.Values) {
 			continue
 		}
-		row := []entry{{text: "  " + first.Row()}}
-		for _, size := range first.Sizes() {
-			if first.Module != "" && !slices.Contains(usual.Sizes(), size) {
-				row[0].text += ", " + size
-			}
-		}
+		row := []entry{{text: "  " + t.label(first)}}
 		for _, c := range cells {
-			row = append(row, p.withOriginal(p.result(c, c.Result(g)), c, g))
+			row = append(row, p.withOriginal(c, g))
 		}
 		rows = append(rows, row)
 	}
 	return rows
 }
 
-// scenarioNotes prints the notes of a cell that no footnote has.
-func (p *printer) scenarioNotes(c *Cell) {
-	for _, note := range c.Notes() {
-		if !slices.Contains(p.notes, note) {
-			p.Wrap("", note)
-		}
-	}
+// scenarioNotes returns the notes of a cell that no footnote has.
+func (p *printer) scenarioNotes(c *Cell) []string {
+	return slices.DeleteFunc(c.Notes(), func(note string) bool { return slices.Contains(p.notes, note) })
 }
 
-// progressScope prints the assumption of the liveness properties.
-func (p *printer) progressScope(t Table) {
-	first := t[0][0]
-	if len(first.Predicates.EventuallyAlways) == 0 {
-		return
-	}
-	results := first.Report.Outcome.Properties
-	last := results[len(results)-1] // The claims follow the invariants.
-	p.Wrap("", english.Capital(first.Catalog.Profile.Words.Assuming(last.Fairness))+".")
-}
-
-// evidence says what the word "proved" rests on, and with details what the searches covered.
-func (p *printer) evidence(t Table) {
+// theoremNote says what the word "proved" rests on, if a cell has it.
+func (t Table) theoremNote() []string {
 	switch cells := t.Cells(); {
 	case slices.ContainsFunc(cells, func(c *Cell) bool { return c.proved }):
-		p.Wrap("", "proved: mc has proved the theorem about its TLA+ module, and has not searched this size.")
+		return []string{"proved: mc has proved the theorem about its TLA+ module, and has not searched this size."}
 	case slices.ContainsFunc(cells, func(c *Cell) bool { return c.cited != nil }):
-		p.Wrap("", "proved: mc cites the theorem about its TLA+ module, and has not searched this size.")
+		return []string{"proved: mc cites the theorem about its TLA+ module, and has not searched this size."}
 	}
-	first := t[0][0]
-	if !p.details {
-		return
-	}
-	p.Wrap("", "Every row also allows "+first.chosenBounds())
-	for _, row := range t {
-		if c := row[0]; c.Report != nil && c.chosenBounds() != first.chosenBounds() {
-			p.Wrap("", "With "+c.Row()+": "+c.chosenBounds())
+	return nil
+}
+
+// coverage returns the details on what the searches covered. The header has all bounds of a module.
+func (t Table) coverage() (paragraphs []string) {
+	if first := t[0][0]; first.Module == "" {
+		paragraphs = []string{"Every row also allows " + first.chosenBounds()}
+		for _, row := range t {
+			if c := row[0]; c.Report != nil && c.chosenBounds() != first.chosenBounds() {
+				paragraphs = append(paragraphs, "With "+c.Row()+": "+c.chosenBounds())
+			}
 		}
 	}
 	var results []report.Property
@@ -287,7 +238,5 @@ func (p *printer) evidence(t Table) {
 			results = append(results, c.Report.Outcome.Properties...)
 		}
 	}
-	for _, caveat := range check.Caveats(results) {
-		p.Wrap("", caveat)
-	}
+	return append(paragraphs, check.Caveats(results)...)
 }

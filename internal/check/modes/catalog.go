@@ -39,6 +39,7 @@ type Catalog struct {
 	Environment    *profile.Environment // the events of that module, by which a replay judges a fix
 	Product        string               // precedes the number of a release
 	Caveat         string               // how the modes differ from releases, without a final period
+	NotChecked     []string             `yaml:"not_checked"` // what a table of the modes leaves out, as noun phrases
 	ExampleRelease string               `yaml:"example_release"`
 	SpecName       string               `yaml:"spec_name"`  // of a starter spec
 	MaxStates      uint64               `yaml:"max_states"` // the default limit of one search
@@ -182,7 +183,6 @@ type Parameter struct {
 // Bound is a constant whose value follows from the parameters.
 type Bound struct {
 	Name, Doc string
-	One, Many string   // as in a Parameter, for a model that does not describe its bounds
 	Largest   []string // sums such as "a + b - 1"; the value is the largest of them
 	Warning   *Warning // qualifies a passing result in which the bound prevented a step
 }
@@ -191,6 +191,7 @@ type Bound struct {
 type Guarantee struct {
 	Property, Text string
 	Failure        string   // a clause that describes a violation
+	Effect         string   // names a violation in a table, such as "data loss"
 	Related        []string // other properties whose known violations concern the guarantee
 	Weaker         Weakening
 	Alias          string // the model's name for whichever form applies

@@ -20,8 +20,14 @@ type Survey struct {
 		Text string
 	}
 
-	Assumes  []Setting // a result states the Doc of each setting that the release has
-	Optional []Setting // fixes that a cluster must enable; the Doc follows the fixed release
+	Assumes  []StatedSetting // a result states the Doc of each setting that the release has
+	Optional []StatedSetting // fixes that a cluster must enable; the Doc follows the fixed release
+}
+
+// StatedSetting is a setting that the result of a survey names.
+type StatedSetting struct {
+	Name, Value, Doc string
+	Brief            string // replaces Doc in a result without details, which omits the setting if Brief is empty
 }
 
 // SurveySearch is one combination of faults.

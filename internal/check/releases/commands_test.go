@@ -93,9 +93,12 @@ func TestCheckListsBugs(t *testing.T) {
 	testtier.Long(t)
 	t.Chdir(t.TempDir())
 	mc := withSearches(t, lagging, fastRestart, bothFaults)
-	text := mc.run(t, checkLosses+" --cache cache", judge.Safety, `found in Kafka 3.9: KAFKA-18106.*Kafka 3.9: 2 bugs`, `no ELR`, `returns only by restarting`,
-		`with restart_before_fence=on\. Fixed in 4\.0\.0\.`, `no violation of committed-on-leader`, `By design`, `!Counterexample`)
-	save := regexp.MustCompile(`Save every trace: (.*)`).FindStringSubmatch(text)[1]
+	text := mc.run(t, checkLosses+" --cache cache", judge.Safety, `Kafka 3.9.0: 2 bugs`, `no ELR`, `3 combinations of at most 1 crash, 1 power failure, 2 expired sessions`,
+		`no release data loss A metadata update.* 4\.0\.0 data loss KAFKA-18106`, `Even with every fix, 1 crash \+ 1 power failure can cause data loss`, `!Counterexample`)
+	requireShort(t, text, 2)
+	mc.run(t, checkLosses+" --cache cache -v", judge.Safety, `returns only by restarting`,
+		`with restart_before_fence=on\. Fixed in 4\.0\.0\.`, `no violation of committed-on-leader`, `By design`)
+	save := regexp.MustCompile(`Save the traces: (.*)`).FindStringSubmatch(text)[1]
 	r := decode[result](t, mc.run(t, save+" --json --report junit=bugs.xml", judge.Safety, `"cached":true`, `"widening"`))
 	if len(r.Causes) != 2 {
 		t.Fatalf("with a cache, the causes are %+v", r.Causes)
@@ -112,15 +115,32 @@ func TestCheckListsBugs(t *testing.T) {
 func TestCompareListsFixes(t *testing.T) {
 	testtier.Long(t)
 	mc := withSearches(t, lagging, fastRestart)
-	mc.run(t, "mc compare -q 3.9 4.3", judge.OK, `needs needs A metadata update`, `needs - KAFKA-18106`, `\[4.3\] Cluster: .*ELR enabled`, `!FAILS`,
-		`too small to test "Replicas never disagree`)
-	mc.run(t, "mc compare -q 3.9 4.3 --max-states 5000", judge.Inconclusive, `needs \? KAFKA-18106`, `The list is incomplete`)
+	requireShort(t, mc.run(t, "mc compare -q 3.9 4.3", judge.OK, `^Kafka 3.9.0 needs \d fixes; Kafka 4.3.0 needs 1 fix \(exit 0\)`, `needs needs A metadata update`,
+		`needs - KAFKA-18106`, `\[4.3\] ELR enabled`, `!FAILS`, `Not checked: divergence`), 3)
+	requireShort(t, mc.run(t, "mc compare -q 3.9 4.3 --max-states 5000", judge.Inconclusive, `needs \? KAFKA-18106`, `incomplete, stopped by max-states 5000`), 1)
+}
+
+// requireShort fails if a result has more than 12 lines beside its rows.
+func requireShort(t *testing.T, text string, rows int) {
+	t.Helper()
+	if n := strings.Count(text, "\n"); n > 12+rows {
+		t.Errorf("the result has %d lines for %d rows:\n%s", n, rows, text)
+	}
+}
+
+func TestStoppedReleaseKeepsItsForm(t *testing.T) {
+	testtier.Long(t)
+	requireShort(t, shipped.run(t, "mc check -q --release 3.9 --max-states 100", judge.Inconclusive,
+		`^Kafka 3.9.0: incomplete, stopped by max-states 100; no bug found so far \(exit 3\) Checked: `, `Not checked: \d unfinished combinations`, `!remote-leo-sound`), 0)
+	// The cause of the exit code stays, and so does the release that replaces an unknown one.
+	requireShort(t, shipped.run(t, "mc check -q --release 9.1 --max-states 5000", judge.Safety, `FAILS .* isr-within-maximal`, `so mc treats it as`), 1)
 }
 
 func TestListedFixesPassWithTheirPrerequisites(t *testing.T) {
 	testtier.Long(t)
 	const compare = "mc compare -q --release 2.7 --replicas 2"
-	shipped.run(t, compare, judge.OK, `needs KIP-966`, `With these fixes and their prerequisites, a complete search`)
+	shipped.run(t, compare, judge.OK, `needs KIP-966`)
+	shipped.run(t, compare+" -v", judge.OK, `With these fixes and their prerequisites, a complete search`)
 	survey := decode[document.Comparison](t, shipped.run(t, compare+" --json", judge.OK)).Releases[0]
 
 	check := "mc check -q --release 2.7 --replicas 2 --records 1 --power-failures 1"
@@ -141,23 +161,24 @@ func TestReplacedSettingIsNamed(t *testing.T) {
 	testtier.Long(t)
 	const check = "mc check -q --release 2.6 --check committed-on-leader --set isr_update=zk-cas"
 	mc := withSearches(t, `{faults: {power-failures: 1}, set: {session_expirations: "2"}}`)
-	mc.run(t, check, judge.Safety, `finds no violation.* The fixes need isr_update=alter-partition, so these searches do not use your setting isr_update=zk-cas\.`)
+	mc.run(t, check, judge.Safety, `warning: The fixes need isr_update=alter-partition, so these searches do not use your setting isr_update=zk-cas\.`)
 }
 
 func TestIncompleteListOfFixesDoesNotPass(t *testing.T) {
 	testtier.Long(t)
 	const compare = "mc compare -q 3.5 --replicas 2 --records 1 --power-failures 1 --max-states 5000"
 	mc := withSearches(t, `{faults: {power-failures: 1}, set: {session_expirations: "4", session_recoveries: "4", lag_timeouts: "3"}}`)
-	mc.run(t, compare, judge.Inconclusive, `The list is incomplete`, `FAILS`)
+	mc.run(t, compare, judge.Inconclusive, `incomplete, stopped by max-states`, `FAILS`)
 	mc.run(t, compare+" --strict", judge.Inconclusive)
 }
 
 func TestLimitsGiveNoAllClear(t *testing.T) {
 	testtier.Long(t)
 	mc := withSearches(t, lagging, fastRestart)
-	mc.run(t, checkLosses+" --max-states 5000", judge.Safety, `1 bug violates a guarantee; incomplete`, `may hide further bugs`, `!a complete search`)
+	mc.run(t, checkLosses+" --max-states 5000", judge.Safety, `1 bug violates a guarantee; incomplete`, `Not checked: \d unfinished combination`)
+	mc.run(t, checkLosses+" --max-states 5000 -v", judge.Safety, `may hide further bugs`)
 	for _, limit := range []string{"--max-states 10", "--timeout 1ns"} {
-		mc.run(t, checkLosses+" "+limit, judge.Inconclusive, `stopped the search for the release's bugs`, `!a complete search`)
+		mc.run(t, checkLosses+" "+limit, judge.Inconclusive, `incomplete, stopped by .*; no bug found so far`, `2 unfinished combinations`)
 		mc.run(t, "mc compare --json 3.9 "+limit, judge.Inconclusive, `"complete":false`, `"sufficient":false`)
 	}
 }
@@ -174,7 +195,7 @@ func TestSkippedSearchesAreAnOmission(t *testing.T) {
 func TestViolationWithoutAFix(t *testing.T) {
 	testtier.Long(t)
 	mc := withSearches(t, `{set: {replicas: "2", min_insync_replicas: "1", unclean_elections: "1"}}`)
-	mc.run(t, "mc check --release 4.3 --check committed-on-leader", judge.Safety, `the known fixes do not suffice`, `a violation remains`, `!a complete search`)
+	mc.run(t, "mc check --release 4.3 --check committed-on-leader", judge.Safety, `the known fixes do not suffice`, `mc has no fix for a violation after`)
 }
 
 func TestFlagsThatSelectASurvey(t *testing.T) {
@@ -210,7 +231,7 @@ func TestWarningConcernsAllSearches(t *testing.T) {
 
 func TestSurveyFindsDivergingLogs(t *testing.T) {
 	testtier.Long(t)
-	shipped.run(t, "mc check -q --release 3.9 --check log-matching-below-hw --max-states 1000000", judge.Safety, `The logs diverge`)
+	shipped.run(t, "mc check -q --release 3.9 --check log-matching-below-hw --max-states 1000000", judge.Safety, `no release divergence`, `only log-matching-below-hw`)
 }
 
 func TestOneRecordShowsNoLogAgreement(t *testing.T) {
@@ -218,7 +239,7 @@ func TestOneRecordShowsNoLogAgreement(t *testing.T) {
 	mc := withSearches(t, lagging)
 	const vacuous = `vacuous Replicas never disagree`
 	mc.run(t, checkLosses+",log-matching-below-hw -v", judge.Safety, vacuous, `for up to: 1 expired session`)
-	mc.run(t, checkLosses, judge.Safety, `for 1 of 1 sets of faults`, `!for up to`)
+	mc.run(t, checkLosses, judge.Safety, `Faults: 1 expired session, 1 lag timeout`, `!for up to`)
 	const oneRecord = "mc check --release 3.9 --check log-matching-below-hw --set replicas=2 --set session_expirations=1 --strict"
 	mc.run(t, oneRecord, judge.Unmet, vacuous)
 	mc.run(t, oneRecord+" --expect log-matching-below-hw=holds", judge.Unmet, vacuous)

@@ -301,7 +301,7 @@ func TestEditThatHidesViolationsGetsAWarning(t *testing.T) {
 			"HasCommitted differs .* CommittedNeverLost", "HasCommitted differs"},
 		{"history", []string{"Len(committed) + 1, hw'[l])", "1, 0)"}, "RecordCommit differs .* CommittedNeverLost", "RecordCommit differs"},
 		{"disabled fault", []string{"Stop(r, kept) ==\n", "Stop(r, kept) ==\n  /\\ kept < 0\n"},
-			"no search .* actions: PowerFailure, Restart;", `=> holds \[1\].* the edit never can: PowerFailure, Restart`},
+			"no search .* actions: PowerFailure, Restart;", `FAILS holds \[1\].* the edit never can: PowerFailure, Restart`},
 		{"dropped fault", []string{`\/ PowerFailure(r) `, ""}, "nothing uses the action PowerFailure", "nothing uses the action PowerFailure"},
 		{"forgotten action", []string{"Init ==", wait}, "nothing uses the action Wait", "nothing uses the action Wait"},
 		{"impossible action", []string{"Init ==", wait, `\/ Produce(r)`, `\/ Produce(r) \/ Wait(r)`}, "1 with omissions.* no search takes these actions: Wait ", ""},
@@ -414,17 +414,20 @@ func TestEditThatCommitsNothingFixesNothing(t *testing.T) {
 	testtier.Long(t)
 	smallProject(t)
 	edit(t, module, "ELSE hw[l]..Max({hw[l], replicated})", "ELSE {hw[l]}")
-	mc(t, smallTable, judge.Unmet, `fixes 0 and makes 2 vacuous.* FAILS \(8 steps\) => vacuous \[1\].* never reaches Len\(committed\)`)
+	mc(t, smallTable, judge.Unmet, `makes 2 results vacuous, adds 0 failures and removes none.* FAILS vacuous \[1\].* never reaches Len\(committed\)`)
+	mc(t, smallTable+" -v", judge.Unmet, `FAILS \(8 steps\) => vacuous \[1\]`)
 	mc(t, smallTable+" --json", judge.Unmet, `"verdict":"vacuous","original":"violated"`)
 	write(t, module, strings.ReplaceAll(read(t, module), "committed", "history"))
-	mc(t, smallTable, judge.Inconclusive, "fixes 0 .* could not decide whether the edit reaches")
+	mc(t, smallTable, judge.Inconclusive, "removes none .* could not decide whether the edit reaches")
 }
 
 func TestCompareLeadsFromAFixToASpec(t *testing.T) {
 	testtier.Long(t)
 	smallProject(t)
 	edit(t, module, `\E kept \in 0..Leo(r) : Stop(r, kept)`, "Stop(r, Leo(r))")
-	out := mc(t, smallTable, judge.OK, "fixes 2")
+	mc(t, smallTable, judge.OK, `^Your edit removes 2 failures and adds none \(exit 0\) Checked: .* Faults: 1 power failure, 2 expired sessions, 1 lag timeout `,
+		`epoch 1 power failure FAILS holds CommittedNeverLost, HwWithinRunningIsr`, `Not checked: recovery`)
+	out := mc(t, smallTable+" -v", judge.OK)
 	mc(t, strings.NewReplacer("'", "", ", ", ",").Replace(after(out, "Check a fixed cell: ")), judge.OK, "2 invariants hold")
 	mc(t, after(out, "into a spec: "), judge.OK, "set: .* All keys: about, .* check")
 	mc(t, "help spec", judge.Usage, "mc help spec-format")
@@ -462,7 +465,7 @@ func TestCompareMarksChangedCells(t *testing.T) {
 	testtier.Long(t)
 	project(t, "maximal ISR")
 	const flags = " -q --mode epoch --crashes 0"
-	out := mc(t, "compare "+module+flags, judge.Safety, `breaks 2 cells and fixes 0.* no crash holds => FAILS \(10 steps\).* cannot see .* run: mc check specs$`)
+	out := mc(t, "compare "+module+flags, judge.Safety, `^Your edit adds 2 failures and removes none \(exit 12\).* epoch no crash holds FAILS CommittedNeverLost`)
 	mc(t, after(out, "Show a new failure: "), judge.Safety, "FAILS .10 steps. CommittedNeverLost")
 	var d document.Comparison
 	if err := json.Unmarshal([]byte(mc(t, "compare specs --json"+flags, judge.Safety)), &d); err != nil {

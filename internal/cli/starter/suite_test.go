@@ -57,7 +57,8 @@ set: {Replicas: "{b1, b2}"}
 grid: [{MaxUnfences: 1}]
 controls: {without-kip-966: {set: {ElrEnabled: "FALSE"}}}
 `)
-	out := mc(t, smallTable, judge.OK, "fixes or hides a known bug")
+	mc(t, smallTable, judge.OK, "^Your edit removes", "tla-safety.yaml expects a failure under without-kip-966, and no longer finds one")
+	out := mc(t, smallTable+" -v", judge.OK, "fixes or hides a known bug")
 	mc(t, after(out, "To see what to do, run: "), judge.Unmet, "its bug is gone", "remove the control from the spec")
 	mc(t, smallTable+" --strict", judge.Unmet)
 	edit(t, spec, "controls:", "#")

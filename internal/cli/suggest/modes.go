@@ -3,6 +3,7 @@ package suggest
 // This file builds the commands that follow the results of modes.
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"path/filepath"
@@ -38,44 +39,48 @@ func CheckCell(c *compare.Cell, flags ...string) string {
 	return Command(append(args, flags...)...)
 }
 
-// changedCell returns the lines that show the first guarantee that an edit breaks, or else the last cell that it fixes.
-func changedCell(t compare.Table) (text string) {
+// newFailure returns the lines that show the first guarantee that an edit breaks, and replay it on the original.
+func newFailure(t compare.Table) (show, replay string) {
 	for _, g := range t[0][0].Catalog.Guarantees {
 		for _, c := range t.Cells() {
 			if p := c.Result(g); c.Changed(g) && p.Trace != nil {
 				name := strings.TrimSuffix(c.Catalog.Model, ".tla")
-				return "Show a new failure: " + CheckCell(c, "--check", p.Name, "-o", "trace.json") +
-					"\nThen replay it on the original: " + Command("replay", "trace.json", "--as", name) + "\n"
-			} else if c.Changed(g) {
-				text = "Check a fixed cell: " + CheckCell(c) + "\nTo check it in CI, write its constants into a spec: " + Command("help", "spec-format") + "\n"
+				return "Show a new failure: " + CheckCell(c, "--check", p.Name, "-o", "trace.json") + "\n",
+					"Then replay it on the original: " + Command("replay", "trace.json", "--as", name) + "\n"
 			}
 		}
 	}
-	return text
+	return "", ""
 }
 
-// Example returns the lines that show a failing cell and replay it under the next mode.
-func Example(t compare.Table) string {
-	if t[0][0].Module != "" {
-		return changedCell(t)
+// fixedCell returns the lines that check the last cell that an edit fixes, or "".
+func fixedCell(t compare.Table) string {
+	for _, c := range slices.Backward(t.Cells()) {
+		if slices.ContainsFunc(c.Guarantees(), c.Changed) {
+			return "Check a fixed cell: " + CheckCell(c) + "\nTo check it in CI, write its constants into a spec: " + Command("help", "spec-format") + "\n"
+		}
 	}
+	return ""
+}
+
+// example returns the lines that show a failing cell, and replay it under the next mode.
+func example(t compare.Table) (show, replay string) {
 	cell, next := t.Example()
 	if cell == nil {
-		return ""
+		return "", ""
 	}
 	file := cell.Report.Saved
-	show := Command("show", file)
+	show = Command("show", file)
 	if file == "" {
 		file = "trace.json"
 		show = CheckCell(cell, "-o", file)
 	}
-	text := "Show a failure: " + show + "\n"
 	if cell.Mode == nil && next != nil && next.Mode == nil {
-		text += "Then replay it: " + Command("replay", file, "--as", next.Release) + "\n"
+		replay = "Then replay it: " + Command("replay", file, "--as", next.Release) + "\n"
 	} else if later := cell.Catalog.After(cell.Column()); cell.Mode != nil && len(later) > 0 {
-		text += "Then replay it: " + Command("replay", file, "--as", later[0].Name) + "\n"
+		replay = "Then replay it: " + Command("replay", file, "--as", later[0].Name) + "\n"
 	}
-	return text
+	return "Show a failure: " + show + "\n", replay
 }
 
 // Prove returns the command that checks the theorem about a cell, or "".
@@ -101,33 +106,31 @@ func proofs(t compare.Table) (text string) {
 	return text
 }
 
-// AfterTable returns the last lines of mc compare.
-func AfterTable(t compare.Table, interrupted, verbose bool) string {
-	first, text := t[0][0], incomplete(t, interrupted)
+// AfterTable returns the next step after mc compare. With details, it returns all of them, and the proofs.
+func AfterTable(t compare.Table, interrupted, details bool) string {
+	first, limit := t[0][0], incomplete(t, interrupted)
 	if first.Module != "" {
-		return Example(t) + text + first.Catalog.Caveat + ".\n" + fullCheck(first)
+		return afterModule(t, limit, details)
 	}
-	if first.HasPredicates() {
-		return text + afterPredicates(t, verbose)
+	var setting, theorems string
+	if t.HasUntestedProperty() && slices.ContainsFunc(t.Cells(), (*compare.Cell).LacksSetting) {
+		setting = "To change a setting, add --set NAME=VALUE.\n"
 	}
-	if verbose {
-		text += proofs(t)
-	} else {
-		text += "Add -v for the other bounds and the proofs.\n"
+	if details && !first.HasPredicates() {
+		theorems = proofs(t)
 	}
-	return text + releases(first) + Example(t)
+	show, replay := example(t)
+	return theorems + nextSteps(details, limit, setting, show, replay, releases(first))
 }
 
-// afterPredicates returns the last lines of a table of the user's predicates.
-func afterPredicates(t compare.Table, verbose bool) (text string) {
-	cells := t.Cells()
-	if text = cells[0].Catalog.Caveat + ".\n"; !verbose {
-		text += "Add -v for the other bounds.\n"
+// afterModule is AfterTable for the table of a module. limit is the advice on its incomplete cells.
+func afterModule(t compare.Table, limit string, details bool) string {
+	first := t[0][0]
+	show, replay := newFailure(t)
+	if !details {
+		return cmp.Or(show, limit, fullCheck(first))
 	}
-	if slices.ContainsFunc(cells, (*compare.Cell).LacksSetting) {
-		text += "To change a setting, add --set NAME=VALUE.\n"
-	}
-	return text + Example(t)
+	return cmp.Or(show+replay, fixedCell(t)) + limit + first.Catalog.Caveat + ".\n" + fullCheck(first)
 }
 
 // AfterCell returns the last lines of the check of a mode or a release.

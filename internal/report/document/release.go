@@ -19,8 +19,13 @@ type Survey struct {
 	Subject string `json:"-"` // the product and the release
 	Checked string `json:"-"` // names the invariants in a sentence
 
-	Caveats []string `json:"-"` // sentences on the settings that the searches replace, and the guarantees that some omit
-	Seconds float64  `json:"-"`
+	Setup    []string `json:"-"` // the sizes and the settings of the searches, as noun phrases
+	Faults   []string `json:"-"` // the highest bound of each fault
+	Untested []string `json:"-"` // the effects that no search is large enough to reach
+
+	Replaced []string `json:"-"` // sentences on the user's settings that the searches replace
+	Caveats  []string `json:"-"` // sentences on the guarantees that some searches omit
+	Seconds  float64  `json:"-"`
 }
 
 // Fix is the fix of one bug.
@@ -44,4 +49,7 @@ type Search struct {
 	ByDesign   string            `json:"by_design,omitempty"` // why the protocol need not survive these faults
 	States     uint64            `json:"states"`
 	Command    string            `json:"command,omitempty"`
+
+	Shutdowns string `json:"-"` // the crashes and power failures among Faults
+	Effect    string `json:"-"` // of the violation, such as "data loss"
 }
