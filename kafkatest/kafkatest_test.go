@@ -100,12 +100,12 @@ func TestGuide(t *testing.T) {
 }
 
 func TestZeroCrashes(t *testing.T) {
-	expect(t, small(elr), passes, `elr mode: .* hold.*2 replicas, min ISR 2, 1 record \(`)
+	expect(t, small(elr), passes, `elr mode: .* hold.*2 replicas, min ISR 2, 1 record Faults: 2 expired`)
 }
 
 func TestGuarantees(t *testing.T) {
 	testtier.Long(t)
-	expect(t, options{elr, kt.Replicas(2)}, passes, `2 records, 1 crash`)
+	expect(t, options{elr, kt.Replicas(2)}, passes, `2 records Faults: 1 crash`)
 	expect(t, small(kt.Mode("epoch"), kt.Crashes(1)), passes, `epoch mode`)
 	expect(t, small(elr, kt.PowerFailures(1)), passes, `1 power failure`)
 	expect(t, small(elr, kt.PowerFailures(1), kt.MinISR(1)), fails, `min ISR 1.*FAILS`)

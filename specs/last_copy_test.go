@@ -80,7 +80,7 @@ func TestNoCauseFollowsTheLossOfTheLastCopy(t *testing.T) {
 			replicas, 1+random.IntN(replicas), pick("1", "1", "2"), pick("0", "1"), pick("1", "1", "2"),
 			pick("", "--check committed-on-leader", "--set unclean_elections=1"))
 		out, f := resultOf(t, strings.Fields(command)...)
-		if !strings.Contains(out, "\nBounds: ") {
+		if !strings.Contains(out, "\nChecked: ") {
 			t.Fatalf("mc %s has no result:\n%s", command, out)
 		}
 		if f == nil {

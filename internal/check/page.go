@@ -5,9 +5,7 @@ package check
 import (
 	"fmt"
 	"slices"
-	"strings"
 
-	"mc/internal/base/collect"
 	"mc/internal/base/english"
 	"mc/internal/check/load"
 	"mc/internal/check/modes"
@@ -38,11 +36,14 @@ func Explain(t load.Target, r *report.Report, style report.Style) *explanation.E
 		addSurvey(x, r, c)
 		return x
 	}
-	if t.Scenario == nil || style.Verbose {
-		return shown.Explanation(style, labels)
-	}
 	x := shown.Explanation(style, labels)
+	if t.Scenario == nil {
+		return x
+	}
 	p := &x.Summary
+	if t.Scenario.Mode != nil && x.Trace == nil && len(r.Beyond) == 0 && len(r.Outcome.Cut.Reasons) == 0 {
+		p.NotChecked = append(p.NotChecked, "bugs of releases")
+	}
 	for _, m := range r.Outcome.Omissions().Notable().Except(judge.SkippedControl) {
 		if m.Detail != "" && !slices.Contains(p.Warnings, m.Detail) && !slices.Contains(p.Omissions, m.Detail) {
 			p.Omissions = append(p.Omissions, m.Detail)
@@ -83,7 +84,29 @@ func Page(t load.Target, r *report.Report, style report.Style) *page.Page {
 		x.Summary.Next = ""
 		return &x.Summary
 	}
+	if !style.Verbose {
+		abridge(&x.Summary, t, r)
+	}
 	return Layout(x, style)
+}
+
+// abridge replaces the paragraphs that only verbose results and CI reports have by facts.
+func abridge(p *page.Page, t load.Target, r *report.Report) {
+	for _, m := range r.Outcome.Omissions() {
+		if m.Text == otherBoundsFail { // The answer has that text.
+			p.Omissions = slices.DeleteFunc(p.Omissions, func(text string) bool { return text == m.Detail })
+		}
+	}
+	c := modes.Of(t.Entry)
+	if c == nil {
+		return
+	}
+	for _, g := range c.Guarantees {
+		if i := slices.Index(p.Footnotes, g.Alone); i >= 0 {
+			p.Footnotes = slices.Delete(p.Footnotes, i, i+1)
+			p.NotChecked = slices.Concat(t.Guarantees.Missing(g.Property), p.NotChecked)
+		}
+	}
 }
 
 // Layout puts an explanation on a page in the style of a command.
@@ -99,19 +122,11 @@ func Labels(t load.Target, properties []report.Property) page.Labels {
 		if t.Spec.Text != "" && t.Spec.Name != s.Catalog.SpecName && t.Origin == load.FromFile {
 			l.Subject = t.Spec.Name + " in " + l.Subject
 		}
-		if s.Changes != nil {
-			l.Subject += ", changed"
-		}
-		if s.Mode == nil {
-			l.Scope = []string{"Release: " + Setup(t)}
-		}
-		l.Scope = append(l.Scope, scenarioScope(t, properties)...)
+		l.Subject += withChanges(s.Changes)
+		l.Checked, l.Faults, l.Scope = scenarioBounds(t, properties)
 	}
 	if mode := t.Job.Spec.Mode; mode != "" && t.Spec.Script() != nil {
-		l.Subject = t.Spec.Name + " in " + mode + " mode"
-		if l.Changes != nil {
-			l.Subject += ", changed"
-		}
+		l.Subject = t.Spec.Name + " in " + mode + " mode" + withChanges(l.Changes)
 	}
 	c := modes.Of(t.Entry)
 	if c == nil { // The rows keep the names of the properties.
@@ -139,44 +154,12 @@ func Labels(t load.Target, properties []report.Property) page.Labels {
 	return l
 }
 
-// scenarioScope describes the bounds of a mode or a release. Those of a liveness property are the ones that mc has searched.
-func scenarioScope(t load.Target, properties []report.Property) []string {
-	s := t.Scenario
-	var order []string
-	searched := map[string][]string{} // the liveness properties, by their bounds
-	for _, p := range properties {
-		if p.Bounds != "" && searched[p.Bounds] == nil {
-			order = append(order, p.Bounds)
-		}
-		searched[p.Bounds] = append(searched[p.Bounds], p.Name)
+// withChanges qualifies the name of a mode or a release whose constants the user has changed.
+func withChanges(changes []string) string {
+	if len(changes) == 0 {
+		return ""
 	}
-	bounds, hint := append(s.Sizes(), s.Faults()...), " (-v lists all)"
-	if order != nil && !checksSafety(properties) {
-		if bounds = s.Cluster(); len(order) == 1 {
-			bounds, order, hint = append(bounds, order[0]), nil, ""
-		}
-	}
-	lines := []string{"Bounds: " + strings.Join(append(bounds, raisedBounds(s.Catalog, properties)...), ", ") + hint}
-	for _, text := range order {
-		lines = append(lines, "Bounds of "+english.List(searched[text], "and")+": "+text)
-	}
-	return lines
-}
-
-// raisedBounds describes the bounds that mc has raised to find the traces of some properties.
-func raisedBounds(c *modes.Catalog, properties []report.Property) (list []string) {
-	for _, p := range properties {
-		if p.Wider == nil {
-			continue
-		}
-		for _, k := range p.Wider.Changed {
-			isBound := func(b modes.Bound) bool { return b.Name == k.Name }
-			if slices.Contains(c.RoutineEvents(), k.Name) || slices.ContainsFunc(c.Bounds, isBound) {
-				list = collect.AppendNew(list, k.Name+"="+k.Value)
-			}
-		}
-	}
-	return list
+	return " with " + english.Count(len(changes), "change")
 }
 
 // checksSafety reports whether the results are about anything but liveness.

@@ -51,6 +51,7 @@ type checkPrinter struct {
 
 	proofTraces proofTraces
 	failure     suiteFailure
+	scope       suiteScope
 	rows        []page.Row // of a suite
 	only        *page.Page // of a suite with one spec
 	onlyRow     page.Row   // replaces that page if a saved trace has the counterexample
@@ -251,6 +252,7 @@ func (p *checkPrinter) print(r *report.Report, target *load.Target) error {
 			labels = check.Labels(*target, r.Outcome.Properties)
 		}
 		row := r.Row(labels, p.nameWidth)
+		p.scope.add(r)
 		if target != nil && target.Origin != load.FromBuiltin { // The bounds of a built-in spec are not the user's to correct.
 			for _, text := range p.warningsInSuite(*target, r) {
 				if !slices.Contains(r.Remedies, text) { // The row has those.
@@ -300,6 +302,9 @@ func (p *checkPrinter) page(r *report.Report, target load.Target) *page.Page {
 		shown.Widened = nil // The causes summarize its tables.
 	}
 	result := check.Page(target, &shown, p.style())
+	if out := r.Outcome; p.env.test != nil && target.Scenario != nil && out.Exhaustive && r.Trace() == nil { // A Go test has no -v.
+		result.Details += fmt.Sprintf("mc searched all %d states within these bounds.\n", out.States.Distinct)
+	}
 	if p.env.test.HasInvariants() {
 		result.Next = ""
 		return result
@@ -309,7 +314,9 @@ func (p *checkPrinter) page(r *report.Report, target load.Target) *page.Page {
 		if cell == nil || cell.Report != r {
 			cell = &compare.Cell{Scenario: target.Scenario, Report: r}
 		}
-		result.Next += suggest.AfterCell(cell, r.Interrupted())
+		result.Next += suggest.AfterCell(cell, r.Interrupted(), p.Verbose)
+	} else if r.Widened == nil {
+		result.Next += suggest.AfterSpec(r, p.Verbose)
 	}
 	if check.AnswersWithSurvey(r) {
 		result.Next = commands.AfterBugs(r, p.Verbose)

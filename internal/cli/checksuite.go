@@ -66,6 +66,37 @@ func length(r batch.Result) int {
 	return len(f.Steps)
 }
 
+// suiteScope collects what the searches of a suite have left out.
+type suiteScope struct {
+	searches int    // that have a row
+	hiding   int    // those whose bounds or settings exclude a known violation
+	advice   string // on the limit of the first one that is incomplete
+}
+
+func (s *suiteScope) add(r *report.Report) {
+	if s.searches++; len(r.Beyond) > 0 {
+		s.hiding++
+	}
+	if !r.Met() && r.Wrong() == nil {
+		s.advice = cmp.Or(s.advice, suggest.AfterLimit(r))
+	}
+}
+
+// describeScope adds to the page of a suite what its rows have checked, what they have not, and the next command.
+func (p *checkPrinter) describeScope(result *page.Page) {
+	if p.scope.searches == 0 || len(p.batch.Targets) == 0 {
+		return
+	}
+	result.Checked = []string{"each spec within its own bounds"}
+	result.Next = cmp.Or(result.Next, p.scope.advice)
+	if p.scope.hiding > 0 {
+		result.NotChecked = []string{"known violations beyond the bounds or settings of " + english.Count(p.scope.hiding, "spec")}
+	}
+	if result.Next == "" && result.Steps == "" {
+		result.Next = "For the bounds of each spec, add -v.\n"
+	}
+}
+
 // proofResult saves the traces of a proof and prints its report.
 func (p *checkPrinter) proofResult(result batch.Result) error {
 	r := result.Proof
@@ -140,11 +171,11 @@ func (p *checkPrinter) suitePage(s batch.Summary, stopped error) *page.Page {
 		result.Explanation = "The current model still fails " + search.Name + ".\n"
 	case p.only != nil:
 		result = p.only
-		result.Scope = slices.Insert(result.Scope, 0, result.Subject+": "+result.Answer)
+		result.Title = slices.Insert(result.Title, 0, result.Subject+": "+result.Answer)
 	case search != nil:
 		result = p.page(search.Report, *search.Target)
 		result.Explanation = search.Name + " has the shortest counterexample.\n" + result.Explanation
-		result.Omissions, result.Warnings, result.Details = nil, nil, ""
+		result.Omissions, result.NotChecked, result.Warnings, result.Details = nil, nil, nil, ""
 	case proof != nil:
 		result = proof.Proof.Page(prove.Style{Style: p.style(), InSuite: true})
 		result.Steps = "The lemmas of " + proof.Proof.Module + " do not prove " + proof.Name + ".\n" + result.Steps
@@ -156,7 +187,8 @@ func (p *checkPrinter) suitePage(s batch.Summary, stopped error) *page.Page {
 		}
 	}
 	if p.only == nil {
-		result.Scope, result.Rows, result.Footnotes = nil, nil, nil
+		result.Title, result.Checked, result.Faults, result.Scope, result.Rows, result.Footnotes = nil, nil, nil, nil, nil, nil
+		p.describeScope(result)
 	}
 	var answer strings.Builder
 	_ = s.Totals.Summary(&answer, report.Style{}, report.Advice{}) // The writer cannot fail.

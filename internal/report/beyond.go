@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/base/english"
 	"mc/model"
 	"mc/model/profile/wording"
 )
@@ -37,16 +36,12 @@ func (o *Outcome) violatedWithin() bool {
 	return slices.ContainsFunc(o.Properties, func(p Property) bool { return p.Verdict == model.Violated && p.Wider == nil })
 }
 
-// caveats returns the clauses about other bounds and settings that follow the verdict.
+// caveats returns the clauses about the cause and the wider bounds that follow the verdict.
 func (t *writer) caveats() (text string) {
 	r, o := t.Report, t.Outcome
 	other := func(p Property) bool { return p.Verdict == model.Violated && !p.foundByMC() }
-	switch {
-	case o.Verdict == model.Violated && !slices.ContainsFunc(o.Properties, other):
+	if o.Verdict == model.Violated && !slices.ContainsFunc(o.Properties, other) {
 		text = "; cause: a bug " + wording.FoundByMC
-	case o.Verdict == model.Violated:
-	case len(r.Beyond) > 0 && t.labels.Scope == nil:
-		text = "; its bounds and settings exclude " + english.Count(len(r.Beyond), "known violation")
 	}
 	if r.WideningStopped {
 		text += "; the search with wider bounds stopped at a limit"
@@ -76,15 +71,8 @@ func (r *Report) beyondOf(property string) string {
 	return "; known violations beyond the bounds: " + strings.Join(specs, ", ")
 }
 
-// beyond lists the known violations with their commands, or else counts them.
+// beyond lists the known violations with their commands.
 func (t *writer) beyond() (lines []string) {
-	if len(t.Beyond) > 0 && !t.style.Verbose {
-		text := "Not explored: " + english.Count(len(t.Beyond), "known violation")
-		if i := slices.IndexFunc(t.Beyond, func(v KnownViolation) bool { return !v.Unconfirmed && v.Title != "" }); i >= 0 {
-			text += `, such as "` + t.Beyond[i].Title + `"`
-		}
-		return []string{with(text, t.Advice.Rules)}
-	}
 	for _, v := range t.Beyond {
 		text := "Known violation of " + v.Property + ", with other bounds or settings: " + v.Description
 		if v.Unconfirmed {

@@ -55,16 +55,14 @@ func (r *Report) work() (states uint64, seconds float64) {
 	return states, seconds
 }
 
-// grid prints the size of the grid, and in a verbose report each of its points.
+// grid prints the size of the grid and each of its points in a verbose report.
 func (t *writer) grid() {
-	if len(t.Grid) == 0 {
+	if len(t.Grid) == 0 || !t.style.Verbose {
 		return
 	}
 	states, seconds := t.work()
 	t.Printf("With the grid: %s, %.1fs\n", english.Count(states, "state"), seconds)
-	if t.style.Verbose {
-		for _, p := range t.Grid {
-			t.Wrap("  ", fmt.Sprintf("%s: %s (%s, %.2fs)", p, p.Verdict, english.Count(p.States, "state"), p.Seconds))
-		}
+	for _, p := range t.Grid {
+		t.Wrap("  ", fmt.Sprintf("%s: %s (%s, %.2fs)", p, p.Verdict, english.Count(p.States, "state"), p.Seconds))
 	}
 }

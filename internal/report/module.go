@@ -60,7 +60,7 @@ func (m *Module) assumptions() string {
 	return page.Count(slices.Repeat([]page.Row{{Verdict: page.Holds, Noun: "assumption"}}, m.Assumptions))
 }
 
-// moduleScope names the files and the settings of a TLA+ specification.
+// moduleScope names the settings of a TLA+ specification.
 func (t *writer) moduleScope() []string {
 	m := t.Outcome.Module
 	var constants []string
@@ -81,7 +81,7 @@ func (t *writer) moduleScope() []string {
 	if !t.Outcome.passesAny() && !t.style.Verbose && !t.style.Whole {
 		constants = nil
 	}
-	return slices.Concat([]string{"Module " + m.Path + ", configuration " + m.Config}, field("Constants", constants...),
+	return slices.Concat(field("Constants", constants...),
 		field("Constraints", m.Constraints...), field("Symmetry", m.describeSymmetry()), field("View", m.View),
 		field("Inputs", m.Inputs...), field("Random seed", seed), field("Search order", order))
 }

@@ -96,7 +96,7 @@ func (t *writer) needsWitness(p Property) bool {
 // hasOtherFix reports whether p has a fix that differs from that of the printed trace.
 // The result of a mode or a release names only one fix.
 func (t *writer) hasOtherFix(p Property) bool {
-	if p.Trace == nil || p.Trace.Closed == nil || t.labels.Scope != nil {
+	if p.Trace == nil || p.Trace.Closed == nil || t.isLabeled() {
 		return false
 	}
 	shown := t.Trace().Closed

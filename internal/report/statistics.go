@@ -17,7 +17,7 @@ func (t *writer) statistics() {
 		t.Wrap("", slices.Concat(field("Fixes included since the oldest modeled version", t.Includes...),
 			field("Fixes that exhaustive searches confirm in this version", t.Fixed...))...)
 	}
-	if t.style.Verbose || t.Interrupted() { // The last search may have had no time.
+	if t.style.Verbose {
 		t.searches()
 	}
 	switch {
@@ -29,8 +29,7 @@ func (t *writer) statistics() {
 		t.Printf("mc searched %s with these events.\n", english.Count(o.States.Distinct, "state"))
 	case o.Cited:
 		t.Printf("mc has searched only a part of these bounds. For a complete search, set the number of records.\n")
-	case t.brief() && t.labels.Scope != nil && o.Exhaustive && !t.ViolatedBeyond:
-		t.Printf("mc searched all %d states within these bounds.\n", o.States.Distinct)
+	case t.isLabeled() && !t.style.Verbose: // The counts are those of a reduced model.
 	default:
 		t.counts()
 	}
@@ -68,7 +67,7 @@ func (t *writer) counts() {
 		t.Printf("Original bounds: ")
 	}
 	t.Printf("%s generated, %s distinct, depth %d; %s\n", english.Quantity(int64(o.States.Generated), "state"), english.Number(o.States.Distinct), o.States.Depth, t.extent())
-	if o.Forgets != "" {
+	if o.Forgets != "" && !t.brief() {
 		t.Printf("states are counted %s\n", o.Forgets)
 	}
 	if o.Exhaustive && o.Deadlocks > 0 && t.Trace() == nil && !t.brief() || t.style.Verbose {

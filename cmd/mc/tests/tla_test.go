@@ -63,7 +63,7 @@ func TestBuiltInModule(t *testing.T) {
 	testtier.Long(t)
 	dir := t.TempDir()
 	trace, module := filepath.Join(dir, "trace.json"), filepath.Join(dir, "KafkaReplication.tla")
-	matchOutput(t, []string{"check", "tla-power-failure-in-isr", "-o", trace}, 0, `Module builtin:/tla/KafkaReplication.tla`)
+	matchOutput(t, []string{"check", "tla-power-failure-in-isr", "-o", trace}, 0, `module builtin:/tla/KafkaReplication.tla`)
 	matchOutput(t, []string{"replay", trace}, 0, `Replay succeeded`)
 	matchOutput(t, []string{"list", "specs", "--grep", "^tla-"}, 0, `tla-kip-966-fixed +KafkaReplication`)
 	matchOutput(t, []string{"explain", "tla-kip-966-fixed"}, 0, `mc check tla-kip-966-fixed`)

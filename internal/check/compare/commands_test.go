@@ -130,14 +130,14 @@ func TestResultsAndErrors(t *testing.T) {
 		code    judge.Code
 		pattern string
 	}{
-		{"check --mode EPOCH --brokers 2", judge.OK, `min ISR 2, 2 records, 1 crash \(`},
+		{"check --mode EPOCH --brokers 2", judge.OK, `min ISR 2, 2 records\nFaults:  1 crash, 2 expired`},
 		{"compare epoch --brokers 2 -v", judge.OK, `Every row also allows 2 broker session`},
 		{"compare legacy --replicas 2 --records 1 --crashes 0", judge.OK, `1 lag timeout, in some failures 2 leader moves`},
 		{"compare epoch --replicas 2 --records 1 --set lag_timeouts=0 --set planned_elections=1", judge.OK, `those of each row, 1 leader move, 2 expired sessions\n`},
 		{"compare epoch --replicas 3 --min-isr 3 --max-states 10", judge.Inconclusive, `\n  2 crashes \+ 1 power failure, 3 expired sessions `},
 		{"compare --replicas 6", judge.Usage, `(?s)without power failures.*mc prove .*--any Replicas`},
 		{"compare legacy --replicas 1 --strict", judge.Inconclusive, `still unsafe`},
-		{"check elr --replicas 2 --power-failures 1", judge.OK, `2 records, 1 power failure \(`},
+		{"check elr --replicas 2 --power-failures 1", judge.OK, `2 records\nFaults:  1 power failure, 2 expired`},
 		{"check --as legacy --replicas 2 --set planned_elections=0", judge.OK, `still unsafe`},
 		{"check --mode legacy --replicas 2 --set planned_elections=2", judge.Safety, `(?s)Changed: planned_elections=2.*FAILS.*Committed offsets`},
 		{"check --mode elr --replicas 2 --set power_failures=1", judge.OK, `log end offset \*`},
@@ -166,7 +166,7 @@ func TestResultsAndErrors(t *testing.T) {
 		{"check --mode epoch --replicas 1 --crashes 7 --strict", judge.OK, `3 of 3 guarantees hold`}, // Renumbered epochs reach no bound.
 		{"check --mode epoch --replicas 1 --crashes 7 --set state_reduction=off", judge.OK, `highest leader epoch`},
 		{"check --mode epoch --replicas 1 --crashes 7 --set state_reduction=off --strict", judge.OK, `highest leader epoch`},
-		{"check --mode epoch --replicas 1", judge.OK, `high watermarks\n\nmc searched all`},
+		{"check --mode epoch --replicas 1", judge.OK, `high watermarks\n\nNot checked: `},
 		{"check --release 3.9 --release 4.1 --replicas 2 --power-failures 1", judge.Usage, `mc compare 3.9 4.1`},
 		{"check kip-101-data-loss --release 3.9 --release 4.1", judge.Usage, `cannot use both 3.9 and 4.1`},
 		{"check --release=3.9 --release 3.9 --replicas 1", judge.OK, `Kafka 3.9`},

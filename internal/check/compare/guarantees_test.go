@@ -69,7 +69,7 @@ func TestResumedRunReachesTwoRecords(t *testing.T) {
 	mc(t, epoch+"--resume --max-states 3000", judge.Inconclusive, `2 records`)
 	mc(t, epoch+"--resume", judge.OK, `2 records`)
 	mc(t, epoch+"--max-depth 5 --records 2", judge.Inconclusive)
-	mc(t, epoch+"--resume --records 2", judge.OK, `3 of 3 guarantees hold`, `all 6016 states`)
+	mc(t, epoch+"--resume --records 2 -v", judge.OK, `3 of 3 guarantees hold`, ` 6,016 distinct`)
 	mc(t, epoch+"--max-states 30000", judge.OK, `2 records`)
 	mc(t, "run show run", judge.Usage)
 }
@@ -120,11 +120,11 @@ func TestOwnPropertiesUseTheSameFormat(t *testing.T) {
 			"--set next_leader=in-order":                         {judge.OK, `Changed: next_leader=in-order`},
 			"--set power_failures=1 --check committed-on-leader": {judge.Safety, `1 of 1 invariant violated`},
 		} {
-			mc(t, subject+flags, want.code, `^epoch mode.*\n(Changed: .*\n)?Bounds: `, want.pattern)
+			mc(t, subject+flags, want.code, `^epoch mode.*\nChecked: `, want.pattern)
 		}
 		mc(t, subject+"--never leader=b2 --symmetry on", judge.Usage, `may refer to a specific participant`)
 	}
-	mc(t, "check specs --mode elr --set power_failures=1 --crashes 0", judge.OK, `log end offset \*`, `Not explored: \d+ known violations`)
+	mc(t, "check specs --mode elr --set power_failures=1 --crashes 0", judge.OK, `log end offset \*`, `Not checked: .* \d+ known violations`)
 	mc(t, "check specs --mode elr --power-failures 1 --crashes 0 --expect every-hw-within-running-isr=holds", judge.OK)
 	mc(t, "matrix specs/replication.yaml --columns kip-966", judge.OK)
 	mc(t, "check specs --mode elr --power-failures 1 --check every-hw-within-isr", judge.Safety, `Check every-hw-within-running-isr instead`)
@@ -229,7 +229,7 @@ func TestLossWithoutLeader(t *testing.T) {
 	}
 	mc(t, elr, judge.Safety, fails, `Counterexample \(committed-on-leader\)`)
 	mc(t, elr+" --check CommittedNeverLost", judge.Safety, fails, `Counterexample \(committed-on-leader\)`)
-	mc(t, elr+" --set recovery=none --check committed-on-leader --strict", judge.OK, `covers only the leader's log`)
+	mc(t, elr+" --set recovery=none --check committed-on-leader --strict", judge.OK, `Not checked: committed-somewhere`)
 	mc(t, elr+" --set recovery=none --check committed-on-leader,K01b", judge.Safety, `holds +committed-on-leader`, `FAILS .* committed-somewhere`)
 }
 

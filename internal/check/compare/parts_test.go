@@ -144,7 +144,7 @@ func TestStarterWithOnePart(t *testing.T) {
 	testtier.Long(t)
 	editStarter(t, smallCluster, "  - committed-somewhere\n", "")
 	const safe = "check specs --set recovery=none"
-	mc(t, "check specs --strict", judge.OK, `holds +committed-on-leader`, `covers only the leader's log`)
+	mc(t, "check specs --strict", judge.OK, `holds +committed-on-leader`, `Not checked: committed-somewhere`)
 	mc(t, safe+" --strict", judge.OK)
 	mc(t, safe+" --set power_failures=1", judge.Safety, `Counterexample \(committed-somewhere\)`)
 	mc(t, safe+" --set power_failures=1 --check committed-on-leader", judge.OK)

@@ -69,7 +69,7 @@ func TestProgressPassStatesItsBounds(t *testing.T) {
 	t.Chdir(t.TempDir())
 	const small = "check -q --strict --mode elr --replicas 2 "
 	out := progress(t, kafkaSuite(), small, claim("isr = brokers"), judge.OK,
-		`Bounds: 2 replicas, min ISR 2, 2 records, 1 crash, 2 expired sessions, 1 lag timeout Assuming`, `misses stalls that need three replicas`)
+		`Checked: 2 replicas, min ISR 2, 2 records Faults: 1 crash, 2 expired sessions, 1 lag timeout Assuming`, `misses stalls that need three replicas`)
 	if strings.Contains(out, "data loss") || strings.Contains(out, "diverge") || strings.Count(out, "Assuming") != 1 {
 		t.Errorf("a pass must state its assumption once, and no warning about safety:\n%s", out)
 	}
@@ -82,16 +82,16 @@ func TestProgressPassStatesItsBounds(t *testing.T) {
 	mc(t, small+"--check broker-recovers", judge.OK, `holds +broker-recovers`)
 	mc(t, "check -q --release 4.1 --replicas 2 --check hw-advances --fairness gone", judge.OK, `exempts an ISR that is smaller than min ISR`)
 	progress(t, kafkaSuite(), "check -q --mode elr --replicas 2 --never hw(b)>leo(b)", claim("isr = brokers"), judge.OK,
-		`2 of 2 properties hold`, `2 records, 1 crash .* Bounds of eventually-always: 2 records, 1 crash, 2 expired sessions, 1 lag timeout`)
+		`2 of 2 properties hold`, `2 records Faults: 1 crash, 2 expired sessions, 1 lag timeout Assuming`)
 	progress(t, kafkaSuite(), "check -q --mode elr --replicas 2 --never leo(b)=2", claim("isr = brokers"), judge.Safety, `holds eventually-always`)
-	progress(t, kafkaSuite(), small, claim("r2 in committed implies r2 in log(leader)"), judge.OK, `Bounds: 2 replicas, min ISR 2, 2 records`)
+	progress(t, kafkaSuite(), small, claim("r2 in committed implies r2 in log(leader)"), judge.OK, `Checked: 2 replicas, min ISR 2, 2 records`)
 }
 
 func TestDefaultSizePassesByOneSearch(t *testing.T) {
 	testtier.Long(t)
 	for _, mode := range testtier.Sample([]string{"epoch", "legacy", "elr"}, 1) {
 		progress(t, kafkaSuite(), "check -q --strict --mode "+mode, claim("isr = brokers"), judge.OK,
-			`Bounds: 3 replicas, min ISR 2, 2 records, 1 crash, 2 expired sessions, 1 lag timeout Assuming`)
+			`Checked: 3 replicas, min ISR 2, 2 records Faults: 1 crash, 2 expired sessions, 1 lag timeout Assuming`)
 	}
 }
 
@@ -100,7 +100,7 @@ func TestSmallerSearchIsNoPass(t *testing.T) {
 	t.Chdir(t.TempDir())
 	const small = "check -q --mode elr --replicas 2 --dir run "
 	progress(t, kafkaSuite(), small+"--max-states 10000", claim("isr = brokers"), judge.Inconclusive,
-		`only a search with 1 record passed`, `Bounds: 2 replicas, min ISR 2, 2 records, 1 crash, \d expired`, `add --resume and raise the limit`)
+		`only a search with 1 record passed`, `Checked: 2 replicas, min ISR 2, 2 records Faults: 1 crash, \d expired`, `add --resume and raise the limit`)
 	progress(t, kafkaSuite(), small+"--strict --resume", claim("isr = brokers"), judge.OK, `min ISR 2, 2 records`)
 }
 

@@ -178,7 +178,7 @@ func TestSettingHasKafkasNameAndAnAlternative(t *testing.T) {
 		stronger := commandAfter(text, "Another fix is min ISR 2"+mode)
 		if canRaise := strings.Contains(line, "--min-isr=1") && !strings.Contains(line, "--replicas=1"); canRaise != (stronger != nil) {
 			t.Errorf("check %s suggests %q", line, stronger)
-		} else if canRaise && !regexp.MustCompile(`\(exit 0\)\nBounds: .*min ISR 2`).MatchString(output(append(stronger, "-q")...)) {
+		} else if canRaise && !regexp.MustCompile(`\(exit 0\)\nChecked: .*min ISR 2`).MatchString(output(append(stronger, "-q")...)) {
 			t.Errorf("%q does not pass with min ISR 2", stronger)
 		}
 	}

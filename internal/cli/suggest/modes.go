@@ -133,19 +133,6 @@ func afterModule(t compare.Table, limit string, details bool) string {
 	return cmp.Or(show+replay, fixedCell(t)) + limit + first.Catalog.Caveat + ".\n" + fullCheck(first)
 }
 
-// AfterCell returns the last lines of the check of a mode or a release.
-func AfterCell(c *compare.Cell, interrupted bool) string {
-	t := compare.Table{{c}}
-	text := strongerCluster(c) + incomplete(t, interrupted) + proofs(t)
-	if c.Mode != nil && c.Report.Trace() != nil {
-		return text
-	}
-	if next := c.Unproved(); c.IsCovered() && next != nil && t.Complete() {
-		text += "Other faults lose a record: " + CheckScenario(next) + "\n"
-	}
-	return text + releases(c)
-}
-
 // strongerCluster returns a line with the check of a stronger cluster, if a setting fixes a guarantee that fails by design.
 // A result whose fix leaves a violation has the command for that violation instead.
 func strongerCluster(c *compare.Cell) string {

@@ -18,7 +18,7 @@ func markdown(w io.Writer, s *Suite) error {
 	heading := fmt.Sprintf("## %s\n\n%s; total checking time %.1f s.\n\n", markup.Markdown(s.Program), markup.Markdown(s.Summary()), s.Took())
 	var scope, omissions []string
 	if only := s.only(); only != nil {
-		scope, omissions = only.Summary.Scope, only.Summary.Omissions
+		scope, omissions = only.Summary.Header(), only.Summary.Caveats()
 	}
 	all, _ := s.claims()
 	rows := tableRows(failuresFirst(all))

@@ -46,7 +46,7 @@ func (e *Engine) check(ctx context.Context, p *place, q Question, progress func(
 	if out.Constrained {
 		c.Notes = []string{"The search explored every state within " + p.constraints() + "."}
 	}
-	c.Notes = slices.Concat(c.Notes, x.Summary.Omissions)
+	c.Notes = slices.Concat(c.Notes, x.Summary.Caveats())
 	for i, property := range out.Properties {
 		one := ClaimResult{Name: property.Name, Verdict: string(r.Findings[i].Verdict), Impact: property.Impact, Witness: property.Witness}
 		if k := slices.IndexFunc(x.Results, func(r explanation.Result) bool { return r.Property == property.Name }); k >= 0 {

@@ -1,6 +1,7 @@
 package wording
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 )
@@ -55,6 +56,18 @@ func (v *Vocabulary) Counts(bounds []string) (counts []string) {
 		}
 	}
 	return counts
+}
+
+// ShortCount describes a bound in the header of a result, as in "2 crashes".
+func (v *Vocabulary) ShortCount(bound string, limit int) string {
+	switch noun := cmp.Or(v.ShortEvents[bound], v.Events[bound]); {
+	case noun == Noun{}:
+		return fmt.Sprintf("%s <= %d", bound, limit)
+	case limit == 1:
+		return "1 " + noun[0]
+	default:
+		return fmt.Sprintf("%d %s", limit, noun[1])
+	}
 }
 
 // WhenOn marks the description of an on/off constant as conditional, so that it does not read as a fact.

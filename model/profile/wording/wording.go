@@ -33,6 +33,11 @@ type Vocabulary struct {
 
 	// Setup, if set, summarizes a run's version and main constants in one line.
 	Setup func(values map[string]string) string
+
+	// ShortEvents replaces some nouns of Events in the header of a result.
+	ShortEvents map[string]Noun
+	// Workload names the bounds that count no fault.
+	Workload []string
 }
 
 // Row is the one row in which the text of a matrix shows several properties.

@@ -5,6 +5,7 @@ package page
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"mc/internal/base/term"
@@ -17,6 +18,7 @@ type Page struct {
 	Status          Verdict // OK, Fails or Incomplete; empty if the command judges nothing
 	Exit            *int    // nil if this result does not determine the exit code
 
+	Title   []string // paragraphs that say what the subject is about
 	Checked []string // the model and its sizes, as noun phrases such as "3 replicas"
 	Faults  []string // every fault bound above zero, such as "1 crash"
 	Scope   []string // further paragraphs on what was changed or assumed
@@ -39,7 +41,9 @@ type Page struct {
 // Labels replace the names in a result with the words of the model's documentation.
 type Labels struct {
 	Subject    string
-	Scope      []string          // replaces the title, the model and the bounds
+	Checked    []string          // replaces the title, the model and its sizes
+	Faults     []string          // the fault bounds that belong to Checked
+	Scope      []string          // the bounds of the properties that have their own
 	Changes    []string          // the protocol constants that differ from the selected version
 	Guarantees map[string]string // the sentence for a property
 	Footnotes  []string          // to which the sentences refer
@@ -72,6 +76,7 @@ func (p *Page) Print(out io.Writer, color bool, width int) error {
 	if p.Answer != "" {
 		w.Line(p.headline(w))
 	}
+	w.Wrap("", p.Title...)
 	w.facts(checkedLabel, p.Checked)
 	w.facts(faultsLabel, p.Faults)
 	w.Wrap("", p.Scope...)
@@ -93,6 +98,24 @@ func (p *Page) Print(out io.Writer, color bool, width int) error {
 	w.WriteString(p.Next)
 	_, err := io.WriteString(out, strings.TrimRight(w.String(), "\n")+"\n")
 	return err
+}
+
+// Header returns the lines between the answer and the rows as paragraphs, for a format that has its own layout.
+func (p *Page) Header() []string {
+	all := slices.Concat(p.Title, labeled(checkedLabel, p.Checked), labeled(faultsLabel, p.Faults), p.Scope)
+	return slices.DeleteFunc(all, func(text string) bool { return text == "" })
+}
+
+// Caveats returns the paragraphs on what the result does not cover, for a format that has its own layout.
+func (p *Page) Caveats() []string {
+	return slices.Concat(p.Omissions, labeled(notCheckedLabel, p.NotChecked))
+}
+
+func labeled(label string, facts []string) []string {
+	if len(facts) == 0 {
+		return nil
+	}
+	return []string{strings.TrimSpace(label) + " " + strings.Join(facts, ", ")}
 }
 
 func (p *Page) headline(w *Writer) string {

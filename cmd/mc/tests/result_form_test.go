@@ -1,0 +1,54 @@
+package main
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"mc/internal/report/judge"
+	"mc/internal/test/testtier"
+)
+
+// maxFormLines limits the lines of a result apart from its rows, its warnings, its notes and its counterexample.
+const maxFormLines = 12
+
+// formOfResult matches the answer, an optional title, what was checked, the rows, and what was not checked.
+const formOfResult = `\A.*\(exit \d+\)\n(.+\n){0,2}Checked: .+\n(.+\n)*\n(  .+\n)+(.*\n)+Not checked: .+\n`
+
+func TestResultsHaveOneForm(t *testing.T) {
+	testtier.Long(t)
+	t.Chdir(t.TempDir())
+	const faults = `\nFaults:  1 crash, 2 expired sessions, 1 lag timeout\n`
+	for command, want := range map[string]struct {
+		code    judge.Code
+		pattern string
+	}{
+		"--mode epoch --replicas 2 --records 1":              {judge.OK, faults + `(?s:.*)bugs of releases\nOther faults lose a record: .*\n$`},
+		"--mode elr --max-states 100":                        {judge.Inconclusive, faults},
+		"--release 3.9 --crashes 1 --max-depth 2":            {judge.Inconclusive, `Checked: Kafka 3.9 in KRaft mode, 3 replicas, min ISR 2, 2 records` + faults},
+		"--release 4.3 --replicas 2 --records 1 --crashes 0": {judge.OK, `other events\n.* run mc check --release 4.3\n$`},
+		"kip-101-fixed --max-depth 4":                        {judge.Inconclusive, `Faults:  1 crash, 2 expired sessions, 2 reconnections, 2 lag timeouts\n`},
+		"tla-kip-101-fixed --max-states 100":                 {judge.Inconclusive, `Checked: module (?s:.*)raise --max-states\.\n$`},
+	} {
+		text := resultText(t, "mc check -q "+command, want.code, formOfResult, want.pattern)
+		exempt := regexp.MustCompile(`(?m)^(  |warning: |note: ).*\n`)
+		if n := strings.Count(exempt.ReplaceAllString(text, ""), "\n"); n > maxFormLines {
+			t.Errorf("%s: %d lines, want at most %d:\n%s", command, n, maxFormLines, text)
+		}
+	}
+	resultText(t, "mc check not-enough-replicas", judge.OK, formOfResult, `Not checked: other timings`)
+	resultText(t, "mc check kip-101-fixed kip-101-data-loss --max-depth 2", judge.Inconclusive,
+		`\A2 specs.*\nChecked: each spec within its own bounds\n`, `\nTo search further, raise --max-depth\.\n$`)
+}
+
+func TestHeaderNamesTheFaultsOfTheCounterexample(t *testing.T) {
+	testtier.Long(t)
+	resultText(t, "mc check -q --mode legacy --records 1 --crashes 0", judge.Safety,
+		`\nFaults:  2 expired sessions, 1 lag timeout\n\n  FAILS`, `The trace uses 2 expired sessions`)
+}
+
+func TestVerboseResultKeepsTheDetails(t *testing.T) {
+	testtier.Long(t)
+	resultText(t, "mc check -q -v --release 4.3 --replicas 2 --records 1 --crashes 0", judge.OK,
+		`states generated`, `With other bounds, Kafka 4.3 has known violations`)
+}
