@@ -123,12 +123,14 @@ func (b *breadthFirst) releaseExcess() bool {
 	return true
 }
 
-// keepWorkers releases all but the first n workers. The first one takes over their finds.
+// keepWorkers releases all but the first n workers. The first one takes over their counts and finds.
 func (b *breadthFirst) keepWorkers(n int) {
 	if len(b.workers) <= n {
 		return
 	}
-	b.collectCounts()
+	for _, w := range b.workers[n:] { // These counts may be of a level that the search on disk has repeated.
+		b.workers[0].Tally.Add(&w.Tally)
+	}
 	for i := range b.s.decisions {
 		b.workers[0].Finds[i] = b.takeFind(i)
 	}
