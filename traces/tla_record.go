@@ -133,6 +133,9 @@ func (m *executor) alias(s, next transition.Ptr) (view model.View) {
 // explained is decided, but the witness of a TLA+ invariant names the conjunct that is
 // false, and any constraint that excludes the last state. The location is that of the conjunct, or empty.
 func explained(m *executor, p *transition.Property, path *transition.Path) (broken bool, why model.Witness, location string) {
+	if p == nil || !p.Kind.Temporal() {
+		m.Effects.Walk(path)
+	}
 	if broken, why = decided(m, p, path); broken && m.Source != nil {
 		var before transition.Ptr
 		if n := len(path.Steps); n > 0 {

@@ -33,6 +33,8 @@ var levelCases = []struct{ name, body, config, want string }{
 	{"stuttering step outside the constraint", `Next == (Sum < 22 /\ Up) \/ UNCHANGED vars`, "CONSTRAINT Short INVARIANT Short", "violated after 23"},
 	{"action property", `Next == Up; P == [][L < 12 \/ z' = z]_vars`, "PROPERTY P", "violated after 12"},
 	{"view", `Next == (Sum < 5 /\ Up) \/ UNCHANGED vars; V == <<vars, L>>`, "CONSTRAINT Short VIEW V", "3179 states generated, 1078 distinct"},
+	{"view with repeated states", `Set(n) == x' = n /\ UNCHANGED <<y, z>>; Next == \E n \in {L \div 4} : Set(n); V == <<vars, L>>; I == x < 3`, "VIEW V INVARIANT I", "violated after 12"},
+	{"guard in a repeated state", `Next == L < 6 /\ x' = 1 - x /\ UNCHANGED <<y, z>>; V == <<vars, L>>; I == ENABLED Next`, "VIEW V INVARIANT I", "violated after 5"},
 	{"register of an assumption", `Next == Sum < TLCGet(1) /\ Up`, "", "7801 states generated, 2925 distinct"},
 	{"narrow levels", `Next == L < 900 /\ x' = x + 1 /\ UNCHANGED <<y, z>>; I == L = x + 1`, "INVARIANT I", "900 states generated, 900 distinct"},
 }
@@ -41,11 +43,16 @@ func TestLevelReadsKeepAllWorkers(t *testing.T) {
 	testtier.Long(t)
 	for _, c := range levelCases {
 		for _, workers := range []int{1, 4} {
-			spec := must(tla.Load(writeEffects(t, levelModel+c.body, c.config), tla.Options{}))
+			path := writeEffects(t, levelModel+c.body, c.config)
+			spec := must(tla.Load(path, tla.Options{}))
 			r := must(explorer.CheckSystem(t.Context(), spec.System(), optionsFor(spec, workers)))
 			got := fmt.Sprintf("%d states generated, %d distinct", r.States.Generated, r.States.Distinct)
 			if r.Verdict == model.Violated {
-				got = fmt.Sprint("violated after ", len(record(t, spec, r).Steps))
+				f := record(t, spec, r)
+				got = fmt.Sprint("violated after ", len(f.Steps))
+				if replayed, err := replay(path, f); err != nil || !replayed.Broken {
+					t.Errorf("%s: the trace does not replay: %v", c.name, err)
+				}
 			}
 			if got != c.want || r.Workers != workers || r.StrictOrder != "" {
 				t.Errorf("%s: got %s with %d of %d workers, want %s", c.name, got, r.Workers, workers, c.want)

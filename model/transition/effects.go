@@ -46,7 +46,7 @@ type Effects struct {
 	StateAtoms, StepAtoms []int
 
 	mutex   sync.Mutex
-	links   map[State]link
+	links   map[State]*link
 	steps   map[State][]Transition
 	facts   map[fact]bool
 	draws   draws
@@ -54,11 +54,14 @@ type Effects struct {
 	deepest *Path
 }
 
-// A link places a state in a behavior.
+// A link places a state in a behavior. It never changes, so a state that gets a new link can be its own predecessor.
 type link struct {
-	parent        State
+	state         State
+	parent        *link // nil for an initial state
 	level, action int
 }
+
+func initialLink(s State) *link { return &link{state: s, level: 1, action: -1} }
 
 // A fact is the violation of a property, or the value of an atom. For a state, before is zero.
 type fact struct {
@@ -69,7 +72,7 @@ type fact struct {
 
 func (e *Effects) lock() (unlock func()) {
 	if e.mutex.Lock(); e.links == nil {
-		e.links, e.steps, e.facts = map[State]link{}, map[State][]Transition{}, map[fact]bool{}
+		e.links, e.steps, e.facts = map[State]*link{}, map[State][]Transition{}, map[fact]bool{}
 		e.draws = newDraws()
 	}
 	return e.mutex.Unlock
@@ -100,12 +103,37 @@ func (e *Effects) Place(path *Path) {
 		return
 	}
 	defer e.lock()()
-	before, placed := path.Start, map[State]bool{path.Start: true}
-	e.links[before] = link{level: 1, action: -1}
-	for i, step := range path.Steps {
-		if !placed[step.After] {
-			placed[step.After], e.links[step.After] = true, link{before, i + 2, int(step.Action.Rule)}
+	at, placed := initialLink(path.Start), map[State]bool{path.Start: true}
+	e.links[path.Start] = at
+	for _, step := range path.Steps {
+		if at = (&link{step.After, at, at.level + 1, int(step.Action.Rule)}); !placed[step.After] {
+			placed[step.After], e.links[step.After] = true, at
 		}
+	}
+}
+
+// Arrive gives the target of a step a new place, at a level. For an initial state, before is zero.
+func (e *Effects) Arrive(before State, step Transition, level int) {
+	if e == nil {
+		return
+	}
+	defer e.lock()()
+	if before.IsZero() {
+		e.links[step.After] = initialLink(step.After)
+	} else {
+		e.links[step.After] = &link{step.After, e.links[before], level, int(step.Action.Rule)}
+	}
+}
+
+// Walk gives each state of a path the place of its last occurrence, which an evaluation at the end of the path observes.
+func (e *Effects) Walk(path *Path) {
+	if e == nil {
+		return
+	}
+	before := path.Start
+	e.Arrive(State{}, Transition{After: before}, 1)
+	for i, step := range path.Steps {
+		e.Arrive(before, step, i+2)
 		before = step.After
 	}
 }
@@ -140,14 +168,13 @@ func (e *Effects) Locate(s State) Status {
 	defer e.lock()()
 	at, known := e.links[s]
 	if !known {
-		at = link{level: 1, action: -1}
+		at = initialLink(s)
 	}
 	n := uint64(at.level)
 	return Status{Level: at.level, Action: at.action, Generated: n, Initial: 1, Distinct: n, Diameter: n, Traces: 1,
 		Predecessors: func() (states []State) {
-			defer e.lock()()
-			for s := at.parent; !s.IsZero(); s = e.links[s].parent {
-				states = append(states, s)
+			for l := at.parent; l != nil; l = l.parent {
+				states = append(states, l.state)
 			}
 			slices.Reverse(states)
 			return states
@@ -157,11 +184,15 @@ func (e *Effects) Locate(s State) Status {
 // place links a state to its parent, which is zero for an initial state, unless it has a link.
 func (e *Effects) place(s, parent State, action int) {
 	defer e.lock()()
-	if _, known := e.links[parent]; !known && !parent.IsZero() {
-		e.links[parent] = link{level: 1, action: -1}
+	if e.links[parent] == nil && !parent.IsZero() {
+		e.links[parent] = initialLink(parent)
 	}
-	if _, known := e.links[s]; !known {
-		e.links[s] = link{parent, e.links[parent].level + 1, action}
+	switch from := e.links[parent]; {
+	case e.links[s] != nil:
+	case from == nil:
+		e.links[s] = initialLink(s)
+	default:
+		e.links[s] = &link{s, from, from.level + 1, action}
 	}
 }
 
