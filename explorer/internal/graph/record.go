@@ -19,10 +19,11 @@ import (
 // the steps that repeat their state, and those that a constraint excludes. A Record that
 // exceeds its memory or misses a state becomes empty for good.
 type Record struct {
-	ends    []uint32 // by rank, the position in targets after the state's last step
-	rules   []uint16 // by rank, the rule of the state's first step
-	targets []uint32
-	known   uint64 // exceeds every target
+	ends    []rowEnd   // by rank
+	rules   []uint16   // by rank, the rule of the state's first step
+	targets [][]uint32 // by level, because one goroutine would have to copy a single array as it grows
+	steps   uint64     // the number of targets
+	known   uint64     // exceeds every target
 
 	memory  uint64 // 0 means no limit
 	bytes   atomic.Uint64
@@ -30,6 +31,9 @@ type Record struct {
 	mu      sync.Mutex
 	pending []Steps
 }
+
+// rowEnd is the position in Record.targets after the last step of a state.
+type rowEnd struct{ level, index uint32 }
 
 // Steps holds the steps from states with adjacent ranks, while the ranks of their targets are unknown.
 type Steps struct {
@@ -86,7 +90,7 @@ func (r *Record) Resolve(states States, expanded uint64, workers int) {
 		leastShare = 2048    // the steps that repay waking a worker
 	)
 	slices.SortFunc(r.pending, func(a, b Steps) int { return cmp.Compare(a.From, b.From) })
-	starts, ranks, steps := make([]int, len(r.pending)), uint64(len(r.ends)), len(r.targets)
+	starts, ranks, steps := make([]int, len(r.pending)), uint64(len(r.ends)), 0
 	for i, s := range r.pending {
 		if s.From != ranks {
 			r.Drop()
@@ -98,15 +102,16 @@ func (r *Record) Resolve(states States, expanded uint64, workers int) {
 		r.Drop()
 		return
 	}
-	workers = max(1, min(workers, (steps-len(r.targets))/leastShare))
-	r.ends, r.rules, r.targets = extend(r.ends, int(ranks)), extend(r.rules, int(ranks)), extend(r.targets, steps)
+	workers = max(1, min(workers, steps/leastShare))
+	r.ends, r.rules = extend(r.ends, int(ranks)), extend(r.rules, int(ranks))
+	r.targets, r.steps = append(r.targets, make([]uint32, steps)), r.steps+uint64(steps)
 	numbers := make([][]uint64, workers)
 	err := parallel.Do(workers, len(r.pending), func(worker, i int) error {
 		numbers[worker] = states.Find(r.pending[i].Keys, numbers[worker][:0])
 		return r.fill(&r.pending[i], starts[i], numbers[worker])
 	})
 	r.pending, r.known = nil, states.Top()
-	if r.bytes.Store(uint64(4*cap(r.targets) + 6*cap(r.ends))); err != nil {
+	if r.bytes.Store(4*r.steps + uint64(24*cap(r.targets)+10*cap(r.ends))); err != nil {
 		r.Drop()
 	}
 }
@@ -115,11 +120,12 @@ func extend[T any](list []T, length int) []T { return slices.Grow(list, length-l
 
 var errUnknownTarget = errors.New("graph: the target of a step is not stored")
 
-// fill writes the rows of s. They start at the given position in r.targets.
+// fill writes the rows of s. They start at the given position in the last level of r.targets.
 func (r *Record) fill(s *Steps, start int, targets []uint64) error {
-	end := uint32(start)
+	level := len(r.targets) - 1
+	end, rows := rowEnd{uint32(level), uint32(start)}, r.targets[level][start:]
 	for i, n := range s.Counts {
-		end += n
+		end.index += n
 		r.ends[s.From+uint64(i)] = end
 	}
 	copy(r.rules[s.From:], s.Rules)
@@ -127,7 +133,7 @@ func (r *Record) fill(s *Steps, start int, targets []uint64) error {
 		if target == store.Nobody {
 			return errUnknownTarget
 		}
-		r.targets[start+i] = uint32(target)
+		rows[i] = uint32(target)
 	}
 	return nil
 }
@@ -136,10 +142,11 @@ func (r *Record) fill(s *Steps, start int, targets []uint64) error {
 func (r *Record) covers(states uint64) bool { return r != nil && uint64(len(r.ends)) >= states }
 
 func (r *Record) row(rank uint64) []uint32 {
-	if rank == 0 {
-		return r.targets[:r.ends[0]]
+	start, end := uint32(0), r.ends[rank]
+	if rank > 0 && r.ends[rank-1].level == end.level {
+		start = r.ends[rank-1].index
 	}
-	return r.targets[r.ends[rank-1]:r.ends[rank]]
+	return r.targets[end.level][start:end.index]
 }
 
 // components returns the strongly connected components of the first states.
