@@ -146,7 +146,8 @@ func (b *breadthFirst) continueOnDisk(saved *savedTasks) error {
 	opt := b.s.opt
 	opt.Dir, opt.Resume, opt.Checkpoint, opt.Timeout, opt.migration, opt.disk = "", false, 0, 0, nil, unsynced{b.dir.disk}
 	opt.Workers = min(opt.Workers, b.fittingWorkers())
-	b.headcount.present.Store(0) // The tasks have their own workers.
+	b.headcount.present.Store(0)             // The tasks have their own workers.
+	b.s.footprint.Note(b.s.limits.Memory, 1) // They also use all of the memory.
 	inner, err := newSearch(b.s.m, opt)
 	if err != nil {
 		return err
@@ -166,6 +167,7 @@ func (b *breadthFirst) continueOnDisk(saved *savedTasks) error {
 		err = t.restart()
 	}
 	if err == nil {
+		t.forgetEncoding()
 		err = t.run()
 	}
 	if _, damaged := errors.AsType[*runs.Damaged](err); damaged {
@@ -181,6 +183,16 @@ func (b *breadthFirst) continueOnDisk(saved *savedTasks) error {
 		b.s.limits.Halt(why)
 	}
 	return b.restoreEnd(t.result())
+}
+
+// forgetEncoding frees the workers and the compiled code of the search in memory, because the tasks
+// compile for themselves. The values that its states have left cannot be freed.
+func (t *taskRun) forgetEncoding() {
+	if b := t.outer; b.s.inFIFOOrder() {
+		b.workers, b.recoder, b.encoding = nil, nil, newEncoding(b.s.m)
+		t.visitors.memory = t.taskMemory()
+		b.s.footprint.ReturnGarbage()
+	}
 }
 
 // unsynced is a disk that leaves it to taskRun.save to make files durable. Most files are

@@ -19,6 +19,7 @@ import (
 
 	"mc/explorer/internal/distinct"
 	"mc/explorer/internal/expand"
+	"mc/explorer/internal/limit"
 	"mc/explorer/internal/shards"
 	"mc/explorer/internal/store"
 	"mc/explorer/internal/sum"
@@ -107,10 +108,32 @@ func (r *sharded) forgetVisits() {
 	r.visitors.first.Store(nil)
 	r.packed.free()
 	for _, w := range r.visitors.workers {
-		if w.written != nil {
-			w.written.Free()
-			w.written = nil
+		w.forgetWritten()
+	}
+}
+
+func (w *visitor) forgetWritten() {
+	if w.written != nil {
+		w.written.Free()
+		w.written = nil
+	}
+}
+
+// fitVisitors lowers the number of workers to those that fit in the memory of the tasks. No worker may run.
+func (r *sharded) fitVisitors() {
+	const evaluators = 3 // A visitor decodes, converts and expands states.
+	s, v := r.s, r.visitors
+	s.footprint.Measure(s.m)
+	fitting := limit.FittingWorkers(v.memory, 0, evaluators*s.footprint.WorkerBytes())
+	if s.opt.Workers <= fitting {
+		return
+	}
+	s.opt.Workers = fitting
+	if len(v.workers) > fitting {
+		for _, w := range v.workers[fitting:] {
+			w.forgetWritten()
 		}
+		v.workers = slices.Delete(v.workers, fitting, len(v.workers))
 	}
 }
 
@@ -127,7 +150,7 @@ func (r *sharded) visitInOrder(p *plan, i int) (*report, error) {
 		n, _ := slices.BinarySearch(t.positions, pending.First.Next)
 		t.positions = t.positions[:n]
 	}
-	if s.opt.Workers > 1 {
+	if r.fitVisitors(); s.opt.Workers > 1 {
 		t.slices = max(1, min(len(t.positions)/16, 16*s.opt.Workers, shards.MaxSlices))
 	}
 	for len(v.workers) < min(s.opt.Workers, t.slices) {
@@ -266,6 +289,7 @@ func (w *visitor) run() {
 	w.out.Flush()
 	w.in.Close()
 	w.tally.Add(&w.x.Tally)
+	t.s.footprint.Measure(o.Model)
 	w.x = nil
 }
 

@@ -198,7 +198,7 @@ type sharded struct {
 func openSharded(s *search, dir string) *sharded {
 	s.limitCaches()
 	r := &sharded{levelCounts: levelCounts{s: s}, dir: dir}
-	r.visitors = &visitors{memory: r.memory() - min(r.memory()/2, s.valueBytes()), aborted: &s.limits.Aborted}
+	r.visitors = &visitors{memory: r.taskMemory(), aborted: &s.limits.Aborted}
 	if s.inFIFOOrder() {
 		r.folder, r.state.Format, r.rates[0] = shards.FIFOFolder(s.opt.diskOrOS(), dir, s.identity()), shards.RankedFormat, guessedVisitRate
 	} else {

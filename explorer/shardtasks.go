@@ -176,6 +176,15 @@ func (r *sharded) merge(p *plan, i int) (*report, error) {
 // memory returns the bytes that a task may use.
 func (r *sharded) memory() uint64 { return cmp.Or(r.s.limits.Memory, 1<<30) }
 
+// taskMemory returns the memory that the original model and the evaluators of its copy leave to the tasks.
+func (r *sharded) taskMemory() uint64 {
+	const copyBytes = 8 << 20
+	if !r.s.inFIFOOrder() {
+		return r.memory()
+	}
+	return r.memory() - min(r.memory()/3*2, r.s.valueBytes()+copyBytes)
+}
+
 // newReport begins the report of a visit whose workers have finished.
 func (s *search) newReport(a shards.Attempt, states uint64) *report {
 	made := &report{Attempt: a, States: states}
