@@ -117,20 +117,33 @@ type catalog struct {
 	modeValues map[string]string // the constants of the mode in which the trace was recorded
 }
 
-func newCatalog(c Counterexample) (m *catalog, err error) {
-	m = &catalog{Counterexample: c, variants: c.Entry.Variants(), included: Included(c.Entry, c.Trace.Constants)}
-	declared := modes.Of(c.Entry)
-	if declared != nil {
-		m.modes, m.mode = *declared, declared.ModeOf(c.Entry, c.Trace.Constants)
-	}
-	if recorded := declared.ModeOfTrace(c.Entry, c.Trace); recorded != nil {
-		m.modeValues = declared.Constants(c.Entry, recorded)
+// catalogOfConstants is newCatalog without the trace's version and mode, which are costly to find.
+func catalogOfConstants(c Counterexample) (m *catalog, err error) {
+	m = &catalog{Counterexample: c, variants: c.Entry.Variants()}
+	if declared := modes.Of(c.Entry); declared != nil {
+		m.modes = *declared
 	}
 	if m.constants, err = c.Entry.Constants(c.Trace.Constants); err != nil {
 		return nil, err
 	}
 	if m.values, err = registry.Values(c.Entry, c.Trace.Constants); err != nil {
 		return nil, err
+	}
+	return m, nil
+}
+
+func newCatalog(c Counterexample) (*catalog, error) {
+	m, err := catalogOfConstants(c)
+	if err != nil {
+		return nil, err
+	}
+	m.included = Included(c.Entry, c.Trace.Constants)
+	declared := modes.Of(c.Entry)
+	if declared != nil {
+		m.mode = declared.ModeOf(c.Entry, c.Trace.Constants)
+	}
+	if recorded := declared.ModeOfTrace(c.Entry, c.Trace); recorded != nil {
+		m.modeValues = declared.Constants(c.Entry, recorded)
 	}
 	if name, ok := registry.Present(c.Entry, c.Trace.Constants); ok && m.variants.Key() != "" {
 		_, family, _ := m.variants.Find(name)

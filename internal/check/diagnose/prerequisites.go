@@ -14,7 +14,7 @@ import (
 // WithPrerequisites returns some changes of the constants in set, together with the changes on which they rely.
 // The result is sorted by name.
 func WithPrerequisites(e *registry.Entry, set map[string]string, changes []Value) []Value {
-	m, err := newCatalog(Counterexample{Entry: e, Trace: &traces.File{Constants: set}})
+	m, err := catalogOfConstants(Counterexample{Entry: e, Trace: &traces.File{Constants: set}})
 	if err != nil { // The caller's search reports the error.
 		return changes
 	}
