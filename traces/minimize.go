@@ -103,7 +103,7 @@ func MinimizeSystem(sys *transition.System, property string, path *transition.Pa
 }
 
 func minimize(m *executor, property string, path *transition.Path, opt MinimizeOptions) (*Minimized[transition.State], error) {
-	a, path := newAim(m, partOf(m, property, path, false)), withArguments(m, path)
+	a, path := newAim(m, partOf(m, property, path, false)), withArguments(m, nil, path)
 	if !a.met(path) {
 		return nil, fmt.Errorf("traces: the trace does not end in a violation of %s, so it cannot be minimized", property)
 	}

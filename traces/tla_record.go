@@ -82,10 +82,12 @@ func (f *File) namedVariables(i int) (*Named, error) {
 
 // withArguments returns path with the arguments of its actions, which a search of a
 // TLA+ model omits. It leaves steps unchanged that the model cannot take.
-func withArguments(m *executor, path *transition.Path) *transition.Path {
+// The path decides p, which may be nil.
+func withArguments(m *executor, p *transition.Property, path *transition.Path) *transition.Path {
 	if m.Source == nil {
 		return path
 	}
+	defer m.Effects.Place(path)
 	out := &transition.Path{Start: path.Start, Steps: slices.Clone(path.Steps)}
 	for i, step := range path.Steps {
 		before := stateAt(path, i).Ptr()
@@ -97,9 +99,21 @@ func withArguments(m *executor, path *transition.Path) *transition.Path {
 		if found {
 			out.Steps[i] = labelled
 		}
+		takeStep(m, p, path, i)
 	}
 	return out
 }
+
+// takeStep gives the target of step i its level in a path that decides p.
+func takeStep(m *executor, p *transition.Property, path *transition.Path, i int) {
+	if !needsCycle(p) {
+		m.Effects.Arrive(stateAt(path, i), path.Steps[i], i+2)
+	}
+}
+
+// needsCycle reports whether a trace that decides p, which may be nil, has a cycle.
+// The level of a state in any other trace is its position.
+func needsCycle(p *transition.Property) bool { return p != nil && p.Kind.Temporal() }
 
 // setLabel describes a step by its action in the specification.
 func (e *Event) setLabel(label transition.Label) {
@@ -133,7 +147,7 @@ func (m *executor) alias(s, next transition.Ptr) (view model.View) {
 // explained is decided, but the witness of a TLA+ invariant names the conjunct that is
 // false, and any constraint that excludes the last state. The location is that of the conjunct, or empty.
 func explained(m *executor, p *transition.Property, path *transition.Path) (broken bool, why model.Witness, location string) {
-	if p == nil || !p.Kind.Temporal() {
+	if !needsCycle(p) {
 		m.Effects.Walk(path)
 	}
 	if broken, why = decided(m, p, path); broken && m.Source != nil {
