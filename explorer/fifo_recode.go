@@ -116,8 +116,8 @@ func (b *breadthFirst) newDecoder(saved *store.SavedEncoding) (store.Converter, 
 // limitConversion limits the values that a conversion to the original encoding may create, until
 // end is called. A search whose values exceed that limit can continue only from files.
 func (b *breadthFirst) limitConversion() (end func()) {
+	const slack = 4 << 20
 	if most := b.files.maxValueBytes; most > 0 {
-		slack := min(max(most/5, 4<<20), 8<<20)
 		b.s.m.LimitValues(int64(max(most, b.s.valueBytes()) + slack))
 	}
 	return b.limitValues

@@ -102,10 +102,10 @@ Next == \E k \in 1..14 : f' = [f EXCEPT ![k] = TRUE]
 	sys := compilertest.Compiled(spec.System(), 200)
 	table, limit := sys.SideData, sys.LimitValues
 	r, err := explorer.CheckSystem(t.Context(), sys.Edit(func(m *transition.System) {
-		if m.SideData == table { // The search allows the values 8 MiB beyond their share.
+		if m.SideData == table { // The search allows the values 4 MiB beyond their share.
 			m.LimitValues = func(bytes int64) {
-				if bytes < int64(o.Memory)+8<<20 { // Only a conversion has a lower limit. The sample needs room to find the layout.
-					bytes = max(0, bytes-8<<20)
+				if bytes < int64(o.Memory)+4<<20 { // Only a conversion has a lower limit. The sample needs room to find the layout.
+					bytes = max(0, bytes-4<<20)
 				}
 				limit(bytes)
 			}
