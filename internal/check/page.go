@@ -5,6 +5,7 @@ package check
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"mc/internal/base/english"
 	"mc/internal/check/load"
@@ -17,6 +18,9 @@ import (
 	"mc/traces/explanation/page"
 	"mc/traces/tell"
 )
+
+// BugsOfReleases is what no check of a design covers.
+const BugsOfReleases = "bugs of releases"
 
 // Explain returns the explanation of the check of a target.
 func Explain(t load.Target, r *report.Report, style report.Style) *explanation.Explanation {
@@ -41,8 +45,8 @@ func Explain(t load.Target, r *report.Report, style report.Style) *explanation.E
 		return x
 	}
 	p := &x.Summary
-	if t.Scenario.Mode != nil && x.Trace == nil && len(r.Beyond) == 0 && len(r.Outcome.Cut.Reasons) == 0 {
-		p.NotChecked = append(p.NotChecked, "bugs of releases")
+	if x.Trace == nil {
+		p.NotChecked = append(p.NotChecked, outsideScenario(t.Scenario, r)...)
 	}
 	for _, m := range r.Outcome.Omissions().Notable().Except(judge.SkippedControl) {
 		if m.Detail != "" && !slices.Contains(p.Warnings, m.Detail) && !slices.Contains(p.Omissions, m.Detail) {
@@ -52,10 +56,41 @@ func Explain(t load.Target, r *report.Report, style report.Style) *explanation.E
 	return x
 }
 
+// outsideScenario lists what a mode or a release leaves out, apart from events.
+func outsideScenario(s *modes.Scenario, r *report.Report) (facts []string) {
+	isNoted := func(note string) bool { return slices.Contains(r.Notes, note) }
+	if notes := slices.Concat(s.OwnNotes(), s.ClaimNotes()); notes != nil && !slices.ContainsFunc(notes, isNoted) {
+		facts = []string{s.Catalog.OwnPass.NotChecked}
+	}
+	if s.Mode != nil {
+		facts = append(facts, BugsOfReleases)
+	}
+	return facts
+}
+
+// knownViolations returns the known violations of a report, without the words about settings that its target lacks.
+func knownViolations(t load.Target, r *report.Report) []report.KnownViolation {
+	c := modes.Of(t.Entry)
+	if c == nil || r.Beyond == nil {
+		return r.Beyond
+	}
+	list, values := slices.Clone(r.Beyond), modes.Values(t.Entry, t.Job.Set)
+	for _, words := range c.TitleWords {
+		if values[words.Name] == words.Value {
+			continue
+		}
+		for i := range list {
+			list[i].Description = strings.Replace(list[i].Description, " "+words.Doc, "", 1)
+		}
+	}
+	return list
+}
+
 // asShown returns a copy of a report without the remarks that the page of its target does not need.
 func asShown(t load.Target, r *report.Report, style report.Style) *report.Report {
 	shown, out := *r, *r.Outcome
 	shown.Outcome, shown.Notes = &out, slices.DeleteFunc(slices.Clone(r.Notes), func(note string) bool { return note == t.KeptNote() })
+	shown.Beyond = knownViolations(t, r)
 	fails := out.Verdict == model.Violated && !r.Met()
 	hidesLimitsOfPass := fails && t.Scenario != nil && !style.Verbose
 	if hidesLimitsOfPass {

@@ -4,6 +4,7 @@ package check
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -81,12 +82,10 @@ func describeFaults(c *modes.Catalog, counts map[string]int) string {
 	return cmp.Or(strings.Join(c.CountFaults(counts), " + "), "no fault")
 }
 
-// describeUnreproduced names the fixes that have no row.
+// describeUnreproduced returns a paragraph for each bug that has no trace in the unpatched release.
 func describeUnreproduced(s *document.Survey) (paragraphs []string) {
-	for _, fix := range s.Fixes {
-		if !fix.Reproduced {
-			paragraphs = append(paragraphs, "mc also fixed a bug that it reached only after other fixes: "+fix.Title+".")
-		}
+	for _, fix := range unreproduced(s) {
+		paragraphs = append(paragraphs, fmt.Sprintf("%s%s. Effect: %s. Fixed in: %s.", laterBugLabel, fix.Title, fix.Effect, fix.FixedIn))
 	}
 	return paragraphs
 }

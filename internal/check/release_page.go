@@ -36,6 +36,14 @@ func bugsOf(r *report.Report) []report.Cause {
 	return r.Causes
 }
 
+// unreproduced returns the fixes of the bugs that a survey has reached only with other fixes.
+func unreproduced(s *document.Survey) []document.Fix {
+	return slices.DeleteFunc(slices.Clone(s.Fixes), func(fix document.Fix) bool { return fix.Reproduced })
+}
+
+// laterBugLabel precedes the title of such a bug.
+const laterBugLabel = "Appears after other fixes: "
+
 // substitution is part of the note on a release that mc does not know. Such a note is no detail.
 const substitution = "so mc treats it as"
 
@@ -45,7 +53,7 @@ func describeRelease(p *page.Page, r *report.Report, c *modes.Catalog, details b
 	if details {
 		addReleaseDetails(p, r, c)
 	} else {
-		*p = page.Page{Status: p.Status, Exit: p.Exit, Next: p.Next, Table: bugTable(bugsOf(r), c), Omissions: RemainingViolations(s)}
+		*p = page.Page{Status: p.Status, Exit: p.Exit, Next: p.Next, Table: bugTable(bugsOf(r), unreproduced(s), c), Omissions: RemainingViolations(s)}
 		if strings.Contains(r.Subject.Taken, substitution) {
 			p.Scope = []string{r.Subject.Asked + ": " + r.Subject.Taken}
 		}
@@ -110,6 +118,9 @@ func releaseAnswer(r *report.Report, c *modes.Catalog) string {
 	default:
 		return "incomplete, stopped by " + r.Release.Stopped + "; no bug found so far"
 	}
+	if n := len(unreproduced(r.Release)); n > 0 && named > 0 {
+		text += fmt.Sprintf(", and %d more after other fixes", n)
+	}
 	switch {
 	case r.Release.Stopped != "":
 		return text + "; incomplete, stopped by " + r.Release.Stopped
@@ -165,7 +176,8 @@ func titleWithOrigin(c report.Cause, finding string) string {
 }
 
 // bugTable returns a table with a row for each bug, in the order of the guarantees that they violate.
-func bugTable(bugs []report.Cause, c *modes.Catalog) string {
+// The bugs that appear only after other fixes come last.
+func bugTable(bugs []report.Cause, later []document.Fix, c *modes.Catalog) string {
 	if bugs == nil {
 		return ""
 	}
@@ -176,6 +188,9 @@ func bugTable(bugs []report.Cause, c *modes.Catalog) string {
 				table.Add(fixedIn(bug, c), g.Effect, briefTitle(bug))
 			}
 		}
+	}
+	for _, fix := range later {
+		table.Add(fix.FixedIn, fix.Effect, laterBugLabel+fix.Title)
 	}
 	var w page.Writer
 	w.Table("  ", table, 0)
@@ -197,12 +212,22 @@ func fixedIn(bug report.Cause, c *modes.Catalog) string {
 	return text
 }
 
+// searchesForBugs returns the searches of a survey without those whose faults violate a guarantee by design.
+func searchesForBugs(s *document.Survey) []document.Search {
+	return slices.DeleteFunc(slices.Clone(s.Searches), func(search document.Search) bool { return search.ByDesign != "" })
+}
+
+func countSearches(searches []document.Search, matches func(document.Search) bool) int {
+	return len(searches) - len(slices.DeleteFunc(slices.Clone(searches), matches))
+}
+
 // SurveyedFaults describes the fault bounds of a survey. No single search has all of them.
 func SurveyedFaults(s *document.Survey) []string {
-	if len(s.Searches) <= 1 || len(s.Faults) == 0 {
+	n := len(searchesForBugs(s))
+	if n <= 1 || len(s.Faults) == 0 {
 		return s.Faults
 	}
-	first := fmt.Sprintf("%d combinations of at most %s", len(s.Searches), s.Faults[0])
+	first := fmt.Sprintf("%d combinations of at most %s", n, s.Faults[0])
 	return append([]string{first}, s.Faults[1:]...)
 }
 
@@ -219,7 +244,7 @@ func RemainingViolations(s *document.Survey) (sentences []string) {
 		}
 	}
 	if byDesign != nil {
-		sentences = []string{fmt.Sprintf("Even with every fix, %s can cause %s.", english.List(byDesign, "or"), english.List(effects, "or"))}
+		sentences = []string{fmt.Sprintf("Even with every fix, %s can cause %s, so mc seeks no bugs there.", english.List(byDesign, "or"), english.List(effects, "or"))}
 	}
 	if unfixed != nil {
 		text := "mc has no fix for a violation after " + unfixed[0]
@@ -233,9 +258,24 @@ func RemainingViolations(s *document.Survey) (sentences []string) {
 
 // NotSurveyed lists what a survey leaves out, as noun phrases.
 func NotSurveyed(s *document.Survey) (list []string) {
-	isDecided := func(search document.Search) bool { return search.Verdict != string(model.Inconclusive) }
-	if n := len(slices.DeleteFunc(slices.Clone(s.Searches), isDecided)); n > 0 {
-		list = []string{english.Count(n, "unfinished combination")}
+	searches := searchesForBugs(s)
+	isUnfinished := func(search document.Search) bool { return search.Verdict == string(model.Inconclusive) }
+	switch n := countSearches(searches, isUnfinished); {
+	case n > 1 && n == len(searches):
+		list = []string{fmt.Sprintf("all %d combinations (unfinished)", n)}
+	case n > 0:
+		list = append([]string{english.Count(n, "unfinished combination")}, s.Untested...)
+	default:
+		list = slices.Clone(s.Untested)
 	}
-	return slices.Concat(list, s.Untested, []string{"other faults, sizes and settings"})
+	var byDesign []string
+	for _, search := range s.Searches {
+		if search.ByDesign != "" && search.Verdict != string(model.Violated) { // RemainingViolations names the others.
+			byDesign = collect.AppendNew(byDesign, search.Shutdowns)
+		}
+	}
+	if byDesign != nil {
+		list = append(list, "bugs with "+english.List(byDesign, "or"))
+	}
+	return append(list, "other faults, sizes and settings")
 }

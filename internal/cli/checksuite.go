@@ -66,15 +66,15 @@ func length(r batch.Result) int {
 	return len(f.Steps)
 }
 
-// suiteScope collects what the searches of a suite have left out.
+// suiteScope collects what the searches and the proofs of a suite have left out.
 type suiteScope struct {
-	searches int    // that have a row
-	hiding   int    // those whose bounds or settings exclude a known violation
-	advice   string // on the limit of the first one that is incomplete
+	checks int    // the searches and the proofs that have a row
+	hiding int    // the searches whose bounds or settings exclude a known violation
+	advice string // on the limit of the first search that is incomplete
 }
 
 func (s *suiteScope) add(r *report.Report) {
-	if s.searches++; len(r.Beyond) > 0 {
+	if s.checks++; len(r.Beyond) > 0 {
 		s.hiding++
 	}
 	if !r.Met() && r.Wrong() == nil {
@@ -84,7 +84,7 @@ func (s *suiteScope) add(r *report.Report) {
 
 // describeScope adds to the page of a suite what its rows have checked, what they have not, and the next command.
 func (p *checkPrinter) describeScope(result *page.Page) {
-	if p.scope.searches == 0 || len(p.batch.Targets) == 0 {
+	if p.scope.checks == 0 || len(p.batch.Targets) == 0 {
 		return
 	}
 	result.Checked = []string{"each spec within its own bounds"}
@@ -92,10 +92,24 @@ func (p *checkPrinter) describeScope(result *page.Page) {
 	if p.scope.hiding > 0 {
 		result.NotChecked = []string{"known violations beyond the bounds or settings of " + english.Count(p.scope.hiding, "spec")}
 	}
-	if result.Next == "" && result.Steps == "" {
-		result.Next = "For the bounds of each spec, add -v.\n"
+	if result.Steps != "" { // A failure is the answer.
+		return
 	}
+	if result.NotChecked == nil {
+		result.NotChecked = []string{"other bounds and settings"}
+	}
+	if slices.ContainsFunc(p.batch.Targets, p.isDesign) && !slices.ContainsFunc(p.batch.Targets, isRelease) {
+		result.NotChecked = append(result.NotChecked, check.BugsOfReleases)
+	}
+	result.Next = cmp.Or(result.Next, "For the bounds of each spec, add -v.\n")
 }
+
+// isDesign reports whether a target is about a mode or a copy of the built-in module, which lack the bugs of releases.
+func (p *checkPrinter) isDesign(t load.Target) bool {
+	return t.Job.Spec.Mode != "" || t.Scenario != nil && t.Scenario.Mode != nil || p.readsCopy[t.Spec]
+}
+
+func isRelease(t load.Target) bool { return t.Scenario != nil && t.Scenario.Release != "" }
 
 // proofResult saves the traces of a proof and prints its report.
 func (p *checkPrinter) proofResult(result batch.Result) error {
@@ -109,6 +123,7 @@ func (p *checkPrinter) proofResult(result batch.Result) error {
 		if result.Skipped {
 			row = p.reasonRow(page.NotChecked, result.Name, r.Stopped)
 		}
+		p.scope.checks++
 		p.addRow(row)
 		return errors.Join(unsaved, p.proofTraces.finish(r.Code == judge.OK))
 	}

@@ -114,7 +114,7 @@ func (c *compareCommand) Run(env *environment) error {
 			return cmp.Or(exit.IO(printTableJSON(env, table, releases)), status)
 		}
 		p := c.page(env, table, releases, interrupted)
-		grids.addTo(p, c.Verbose)
+		grids.addTo(p, table, c.Verbose)
 		p.Exit = exitOf(status)
 		return cmp.Or(exit.IO(env.print(p)), status)
 	})

@@ -148,7 +148,7 @@ func passingControls(r batch.Result) string {
 }
 
 // addTo adds the grids to the page of their table. A grid that does not pass replaces the answer.
-func (g *gridResult) addTo(p *page.Page, details bool) {
+func (g *gridResult) addTo(p *page.Page, table compare.Table, details bool) {
 	if g.passed != nil {
 		p.Scope = append(p.Scope, "Also checked: the grids of "+english.List(g.passed, "and"))
 	}
@@ -157,7 +157,7 @@ func (g *gridResult) addTo(p *page.Page, details bool) {
 		p.Omissions = append([]string{"In the table: " + p.Answer + "."}, p.Omissions...)
 		p.Status, p.Answer = g.status, g.answer
 	case g.passed != nil:
-		p.NotChecked = []string{"larger bounds", "the specs without a grid, such as proofs"}
+		p.NotChecked = append(table.Untested(), "larger bounds", "the specs without a grid, such as proofs")
 	}
 	if details {
 		for _, text := range g.sentences {

@@ -31,11 +31,7 @@ func (t *writer) fillHeader(p *page.Page) {
 	constants := o.Model + Under(o.words(), o.Constants)
 	switch {
 	case o.Module != nil:
-		config := o.Module.Config
-		if builtin.Is(config) { // It lies beside the module.
-			config = path.Base(config)
-		}
-		p.Checked = []string{"module " + o.Module.Path, "configuration " + config}
+		p.Checked = []string{"module " + o.Module.Path, DescribeConfig(o.Module.Config)}
 		p.Scope = append(p.Scope, t.moduleScope()...)
 		return
 	case t.style.Verbose:
@@ -59,6 +55,17 @@ func (t *writer) fillHeader(p *page.Page) {
 	default:
 		p.Scope = append(p.Scope, field("Bounds", o.briefBounds())...)
 	}
+}
+
+// DescribeConfig names the configuration of a module. Without a separate file, the path is that of a module.
+func DescribeConfig(config string) string {
+	switch {
+	case strings.EqualFold(path.Ext(config), ".tla"):
+		return "no configuration file"
+	case builtin.Is(config): // It lies beside the module.
+		return "configuration " + path.Base(config)
+	}
+	return "configuration " + config
 }
 
 // boundsInFull returns the paragraphs that say how often each bound has blocked a step.

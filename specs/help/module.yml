@@ -70,6 +70,7 @@ guarantees:
     text: Replicas never disagree below their high watermarks
     if: [2 <= records]
     otherwise: With one record, logs cannot diverge, so such a row does not test truncation by epoch.
+    untested: log agreement in the rows with 1 record
 
 # Two records are affordable only without faults.
 rows:

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"os"
 	"regexp"
 	"strings"
 	"testing"
@@ -23,10 +24,10 @@ func TestResultsHaveOneForm(t *testing.T) {
 		code    judge.Code
 		pattern string
 	}{
-		"--mode epoch --replicas 2 --records 1":              {judge.OK, faults + `(?s:.*)bugs of releases\nOther faults lose a record: .*\n$`},
-		"--mode elr --max-states 100":                        {judge.Inconclusive, faults},
+		"--mode epoch --replicas 2 --records 1":              {judge.OK, faults + `(?s:.*)need\s+three\s+replicas,\s+bugs\s+of\s+releases\nOther faults lose a record: .*\n$`},
+		"--mode elr --max-states 100":                        {judge.Inconclusive, faults + `(?s:.*)bugs\s+of\s+releases\n`},
 		"--release 3.9 --crashes 1 --max-depth 2":            {judge.Inconclusive, `Checked: Kafka 3.9 in KRaft mode, 3 replicas, min ISR 2, 2 records` + faults},
-		"--release 4.3 --replicas 2 --records 1 --crashes 0": {judge.OK, `other events\n.* run mc check --release 4.3\n$`},
+		"--release 4.3 --replicas 2 --records 1 --crashes 0": {judge.OK, `need\s+three\s+replicas\n.* bugs with 3 replicas, run mc check --release 4.3\n$`},
 		"kip-101-fixed --max-depth 4":                        {judge.Inconclusive, `Faults:  1 crash, 2 expired sessions, 2 reconnections, 2 lag timeouts\n`},
 		"tla-kip-101-fixed --max-states 100":                 {judge.Inconclusive, `Checked: module (?s:.*)raise --max-states\.\n$`},
 	} {
@@ -45,6 +46,25 @@ func TestHeaderNamesTheFaultsOfTheCounterexample(t *testing.T) {
 	testtier.Long(t)
 	resultText(t, "mc check -q --mode legacy --records 1 --crashes 0", judge.Safety,
 		`\nFaults:  2 expired sessions, 1 lag timeout\n\n  FAILS`, `The trace uses 2 expired sessions`)
+}
+
+func TestSpecOfAModeStatesItsScope(t *testing.T) {
+	testtier.Long(t)
+	t.Chdir(t.TempDir())
+	resultText(t, "mc init --mode epoch --replicas 2", judge.OK)
+	resultText(t, "mc check -q specs", judge.OK, `known\s+violations`, `bugs\s+of\s+releases`)
+	// The loss occurs without ELR too, so it stays in the list.
+	resultText(t, "mc check -q -v specs", judge.OK, `one\s+power\s+failure\s+causes\s+data\s+loss\.`)
+	resultText(t, "mc check -q -v specs --mode elr", judge.OK, `despite\s+eligible\s+leader\s+replicas`)
+}
+
+func TestModuleWithoutAConfigurationNamesNone(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const module = "---- MODULE Bit ----\nVARIABLE x\nInit == x = TRUE\nNext == x' = ~x\nInv == x \\in BOOLEAN\n====\n"
+	if err := os.WriteFile("Bit.tla", []byte(module), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	resultText(t, "mc check -q Bit.tla --check Inv", judge.OK, `\nChecked: module Bit.tla, no configuration file\n`)
 }
 
 func TestVerboseResultKeepsTheDetails(t *testing.T) {

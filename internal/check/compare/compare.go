@@ -243,19 +243,23 @@ func (c *Cell) IsCovered() bool {
 	return c.Proves(checked)
 }
 
-// Example returns a cell with a counterexample, and the cell to its right. It prefers
-// a cell that has a fault and whose neighbor passes. Either result may be nil.
+// Example returns the first failing cell of some column, which the answer names, and the cell to its right.
+// It prefers a cell whose neighbor passes. Either result may be nil.
 func (t Table) Example() (cell, next *Cell) {
-	best := 0
+	best, hasFailed := -1, map[int]bool{}
 	for _, row := range t {
 		for i, c := range row {
+			if hasFailed[i] || c.count(model.Violated) == 0 {
+				continue
+			}
+			hasFailed[i] = true
 			var right *Cell
-			score := 1 + min(1, len(c.Faults()))
+			score := 0
 			if i+1 < len(row) {
 				right = row[i+1]
-				score += 2 * c.contrast(right)
+				score = c.contrast(right)
 			}
-			if c.count(model.Violated) > 0 && score > best {
+			if score > best {
 				best, cell, next = score, c, right
 			}
 		}

@@ -27,15 +27,29 @@ func (t Table) changes() (answer string, status page.Verdict) {
 	switch {
 	case counts[model.Vacuous] > 0:
 		return fmt.Sprintf("Your edit makes %s vacuous, adds %s and removes %s",
-			english.Count(counts[model.Vacuous], "result"), english.Count(added, "failure"), numberOrNone(removed)), page.Fails
+			english.Count(counts[model.Vacuous], "result"), t.failures(added, model.Violated), numberOrNone(removed)), page.Fails
 	case added > 0:
-		return fmt.Sprintf("Your edit adds %s and removes %s", english.Count(added, "failure"), numberOrNone(removed)), page.Fails
+		return fmt.Sprintf("Your edit adds %s and removes %s", t.failures(added, model.Violated), numberOrNone(removed)), page.Fails
 	case removed > 0:
-		return fmt.Sprintf("Your edit removes %s and adds none", english.Count(removed, "failure")), page.OK
+		return fmt.Sprintf("Your edit removes %s and adds none", t.failures(removed, model.Holds)), page.OK
 	case !t.Complete():
 		return "Your edit changes the verdict of no complete cell", page.Incomplete
 	}
 	return "Your edit changes no verdict", page.OK
+}
+
+// failures describes the n results that an edit has changed to a verdict. A cell, and its row, can have several of them.
+func (t Table) failures(n int, now model.Verdict) string {
+	cells := 0
+	for _, c := range t.Cells() {
+		if slices.ContainsFunc(c.Guarantees(), func(g modes.Guarantee) bool { return c.Changed(g) && c.Result(g).Verdict == now }) {
+			cells++
+		}
+	}
+	if cells == n {
+		return english.Count(n, "failure")
+	}
+	return english.Count(n, "failure") + " in " + english.Count(cells, "case")
 }
 
 func numberOrNone(n int) string {

@@ -24,7 +24,7 @@ func (t Table) Page(style report.Style) *page.Page {
 		scenarios = append(scenarios, c.Scenario)
 	}
 	result := &page.Page{Answer: t.outcomes(), Checked: modes.SizesOf(scenarios), Faults: t.faults(), Scope: t.assumptions(),
-		NotChecked: first.Catalog.NotChecked}
+		NotChecked: slices.Concat(t.Untested(), first.Catalog.NotChecked)}
 	if first.Original != nil {
 		result.Answer, result.Status = t.changes()
 	}
@@ -46,6 +46,18 @@ func (t Table) Page(style report.Style) *page.Page {
 		result.Omissions = t.coverage()
 	}
 	return result
+}
+
+// Untested lists the guarantees that only some rows are large enough to test. If no row is, a footnote says so.
+func (t Table) Untested() (facts []string) {
+	cells := t.Cells()
+	for _, g := range cells[0].Catalog.Guarantees {
+		tests := func(c *Cell) bool { return g.If.Hold(c.Values) }
+		if slices.ContainsFunc(cells, tests) && slices.ContainsFunc(cells, func(c *Cell) bool { return !tests(c) }) {
+			facts = append(facts, g.Untested)
+		}
+	}
+	return facts
 }
 
 // usual returns the cell whose sizes and notes apply to most rows.

@@ -166,14 +166,28 @@ func (p *printer) allCells(t Table) (weakened []modes.Guarantee) {
 			rows = slices.Concat(rows, s.titles, s.rows)
 			continue
 		}
+		label := titleLabel(first, len(s.titles))
 		for _, title := range s.titles {
-			p.Line("  " + title[0].text)
+			p.Line("  " + label + title[0].text)
+			label = strings.Repeat(" ", len(label))
 		}
 		p.Gap()
 		rows = append(rows, s.rows...)
 	}
 	p.grid(rows)
 	return weakened
+}
+
+// titleLabel returns the label of the n properties to which every cell of a table applies.
+func titleLabel(c *Cell, n int) string {
+	one, many := "Guarantee: ", "Guarantees: "
+	if c.HasPredicates() {
+		one, many = "Property: ", "Properties: "
+	}
+	if n == 1 {
+		return one
+	}
+	return many
 }
 
 // headings returns the rows that name the columns.

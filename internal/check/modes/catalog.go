@@ -55,11 +55,15 @@ type Catalog struct {
 	Small      Conditions
 	CoarsePays Conditions `yaml:"coarse_pays"`
 
-	// OwnPass qualifies the pass of a user's property, unless its conditions hold. A guarantee has the warning of its mode instead.
+	// OwnPass qualifies a pass, unless its conditions hold.
 	OwnPass struct {
-		If        Conditions
-		Otherwise string
+		If         Conditions
+		Otherwise  string // a sentence, for a user's property
+		NotChecked string `yaml:"not_checked"` // a noun phrase, for the other properties
 	} `yaml:"own_pass"`
+
+	// TitleWords has the parts of the titles of built-in specs that apply only under a setting.
+	TitleWords []StatedSetting `yaml:"title_words"`
 
 	// Unless the conditions Exhaustive hold, a restricted search of at most RestrictedStates comes first.
 	Exhaustive       Conditions
@@ -199,6 +203,7 @@ type Guarantee struct {
 
 	If        Conditions // the guarantee can fail only under these conditions, and is checked only then
 	Otherwise string     // a sentence that says so
+	Untested  string     // a noun phrase for what the smaller searches leave out
 }
 
 // Weakening replaces an invariant that no mode can keep under some fault.

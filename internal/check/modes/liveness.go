@@ -364,11 +364,25 @@ func (s Search) Lower(other Search) map[string]int {
 // Cluster describes the parameters that all searches of a liveness check share.
 func (s *Scenario) Cluster() (list []string) {
 	for _, p := range s.Catalog.Parameters {
-		if !slices.ContainsFunc(s.Catalog.Liveness.Bounds, func(b Parameter) bool { return b.Constant == p.Constant }) {
+		if s.Catalog.describesCluster(p) {
 			list = append(list, p.Count(s.Values[p.Name]))
 		}
 	}
 	return list
+}
+
+// OtherDefaults describes the default of each parameter of the cluster that has another value.
+func (s *Scenario) OtherDefaults() (list []string) {
+	for _, p := range s.Catalog.Parameters {
+		if s.Catalog.describesCluster(p) && s.Values[p.Name] != p.Default {
+			list = append(list, p.Count(p.Default))
+		}
+	}
+	return list
+}
+
+func (c *Catalog) describesCluster(p Parameter) bool {
+	return !slices.ContainsFunc(c.Liveness.Bounds, func(b Parameter) bool { return b.Constant == p.Constant })
 }
 
 // ClaimNotes is OwnNotes for a liveness property.

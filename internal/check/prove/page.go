@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"mc/internal/base/english"
+	"mc/internal/report"
 	"mc/internal/report/document"
 	"mc/traces/explanation/page"
 )
@@ -28,7 +29,7 @@ func (r *Report) Page(style Style) *page.Page {
 		p.Scope = []string{r.theorem(), r.Caveat}
 	}
 	if !r.statesTheorem() || style.Verbose {
-		p.Scope = append(p.Scope, "Module "+r.Module+", configuration "+r.Config, labeled("Constants", r.constants()))
+		p.Scope = append(p.Scope, "Module "+r.Module+", "+report.DescribeConfig(r.Config), labeled("Constants", r.constants()))
 	}
 	if style.Verbose || r.Stopped != "" && !r.unsupported {
 		p.Rows = append(p.Rows, r.lemmaRows()...)
@@ -71,6 +72,9 @@ func (r *Report) Row(width int) page.Row {
 	}
 	p.Answer += fmt.Sprintf("  (proof, %s)", r.duration())
 	row := p.Row(width)
+	if r.statesTheorem() { // The answer has only the parameters. The title has the other assumptions.
+		row.Below = append(row.Below, r.Title)
+	}
 	row.Below = append(row.Below, r.remedies...)
 	return row
 }

@@ -93,8 +93,8 @@ func TestCheckListsBugs(t *testing.T) {
 	testtier.Long(t)
 	t.Chdir(t.TempDir())
 	mc := withSearches(t, lagging, fastRestart, bothFaults)
-	text := mc.run(t, checkLosses+" --cache cache", judge.Safety, `Kafka 3.9.0: 2 bugs`, `no ELR`, `3 combinations of at most 1 crash, 1 power failure, 2 expired sessions`,
-		`no release data loss A metadata update.* 4\.0\.0 data loss KAFKA-18106`, `Even with every fix, 1 crash \+ 1 power failure can cause data loss`, `!Counterexample`)
+	text := mc.run(t, checkLosses+" --cache cache", judge.Safety, `Kafka 3.9.0: 2 bugs`, `no ELR`, `2 combinations of at most 1 crash, 1 power failure, 2 expired sessions`,
+		`no release data loss A metadata update.* 4\.0\.0 data loss KAFKA-18106`, `Even with every fix, 1 crash \+ 1 power failure can cause data loss, so mc seeks no bugs there`, `!Counterexample`)
 	requireShort(t, text, 2)
 	mc.run(t, checkLosses+" --cache cache -v", judge.Safety, `returns only by restarting`,
 		`with restart_before_fence=on\. Fixed in 4\.0\.0\.`, `no violation of committed-on-leader`, `By design`)
@@ -112,11 +112,24 @@ func TestCheckListsBugs(t *testing.T) {
 	mc.run(t, "mc show traces/kafka.json", judge.OK)
 }
 
+func TestSearchesWithOneRecordAreCounted(t *testing.T) {
+	testtier.Long(t)
+	mc := withSearches(t, lagging, `{sizes: {records: 2}, set: {session_expirations: "0", lag_timeouts: "0"}}`)
+	mc.run(t, "mc compare -q 4.3", judge.OK, `Faults: 2 combinations`, `Not checked: log agreement in 1 combination,`)
+}
+
+func TestBugThatFollowsAFixHasARow(t *testing.T) {
+	testtier.Long(t)
+	mc := withSearches(t, `{faults: {power-failures: 1}}`, `{set: {min_isr_changes: "1"}}`)
+	mc.run(t, checkLosses, judge.Safety, `a guarantee, and 1 more after other fixes`,
+		`4\.1\.0 \(ELR\) .* no release data loss Appears after other fixes: Raising min.insync.replicas`)
+}
+
 func TestCompareListsFixes(t *testing.T) {
 	testtier.Long(t)
 	mc := withSearches(t, lagging, fastRestart)
 	requireShort(t, mc.run(t, "mc compare -q 3.9 4.3", judge.OK, `^Kafka 3.9.0 needs \d fixes; Kafka 4.3.0 needs 1 fix \(exit 0\)`, `needs needs A metadata update`,
-		`needs - KAFKA-18106`, `\[4.3\] ELR enabled`, `!FAILS`, `Not checked: divergence`), 3)
+		`needs - KAFKA-18106`, `\[4.3\] ELR enabled`, `!FAILS`, `Not checked: log agreement, `), 3)
 	requireShort(t, mc.run(t, "mc compare -q 3.9 4.3 --max-states 5000", judge.Inconclusive, `needs \? KAFKA-18106`, `incomplete, stopped by max-states 5000`), 1)
 }
 
@@ -131,7 +144,8 @@ func requireShort(t *testing.T, text string, rows int) {
 func TestStoppedReleaseKeepsItsForm(t *testing.T) {
 	testtier.Long(t)
 	requireShort(t, shipped.run(t, "mc check -q --release 3.9 --max-states 100", judge.Inconclusive,
-		`^Kafka 3.9.0: incomplete, stopped by max-states 100; no bug found so far \(exit 3\) Checked: `, `Not checked: \d unfinished combinations`, `!remote-leo-sound`), 0)
+		`^Kafka 3.9.0: incomplete, stopped by max-states 100; no bug found so far \(exit 3\) Checked: `, `Faults: 8 combinations`,
+		`Not checked: all 8 combinations \(unfinished\), other faults`, `!remote-leo-sound`), 0)
 	// The cause of the exit code stays, and so does the release that replaces an unknown one.
 	requireShort(t, shipped.run(t, "mc check -q --release 9.1 --max-states 5000", judge.Safety, `FAILS .* isr-within-maximal`, `so mc treats it as`), 1)
 }
@@ -175,10 +189,10 @@ func TestIncompleteListOfFixesDoesNotPass(t *testing.T) {
 func TestLimitsGiveNoAllClear(t *testing.T) {
 	testtier.Long(t)
 	mc := withSearches(t, lagging, fastRestart)
-	mc.run(t, checkLosses+" --max-states 5000", judge.Safety, `1 bug violates a guarantee; incomplete`, `Not checked: \d unfinished combination`)
+	mc.run(t, checkLosses+" --max-states 5000", judge.Safety, `1 bug violates a guarantee; incomplete`, `Not checked: .*unfinished`)
 	mc.run(t, checkLosses+" --max-states 5000 -v", judge.Safety, `may hide further bugs`)
 	for _, limit := range []string{"--max-states 10", "--timeout 1ns"} {
-		mc.run(t, checkLosses+" "+limit, judge.Inconclusive, `incomplete, stopped by .*; no bug found so far`, `2 unfinished combinations`)
+		mc.run(t, checkLosses+" "+limit, judge.Inconclusive, `incomplete, stopped by .*; no bug found so far`, `all 2 combinations \(unfinished\)`)
 		mc.run(t, "mc compare --json 3.9 "+limit, judge.Inconclusive, `"complete":false`, `"sufficient":false`)
 	}
 }

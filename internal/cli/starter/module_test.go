@@ -425,7 +425,7 @@ func TestCompareLeadsFromAFixToASpec(t *testing.T) {
 	testtier.Long(t)
 	smallProject(t)
 	edit(t, module, `\E kept \in 0..Leo(r) : Stop(r, kept)`, "Stop(r, Leo(r))")
-	mc(t, smallTable, judge.OK, `^Your edit removes 2 failures and adds none \(exit 0\) Checked: .* Faults: 1 power failure, 2 expired sessions, 1 lag timeout `,
+	mc(t, smallTable, judge.OK, `^Your edit removes 2 failures in 1 case and adds none \(exit 0\) Checked: .* Faults: 1 power failure, 2 expired sessions, 1 lag timeout `,
 		`epoch 1 power failure FAILS holds CommittedNeverLost, HwWithinRunningIsr`, `Not checked: recovery`)
 	out := mc(t, smallTable+" -v", judge.OK)
 	mc(t, strings.NewReplacer("'", "", ", ", ",").Replace(after(out, "Check a fixed cell: ")), judge.OK, "2 invariants hold")
@@ -465,7 +465,7 @@ func TestCompareMarksChangedCells(t *testing.T) {
 	testtier.Long(t)
 	project(t, "maximal ISR")
 	const flags = " -q --mode epoch --crashes 0"
-	out := mc(t, "compare "+module+flags, judge.Safety, `^Your edit adds 2 failures and removes none \(exit 12\).* epoch no crash holds FAILS CommittedNeverLost`)
+	out := mc(t, "compare "+module+flags, judge.Safety, `^Your edit adds 2 failures in 1 case and removes none \(exit 12\).* epoch no crash holds FAILS CommittedNeverLost`)
 	mc(t, after(out, "Show a new failure: "), judge.Safety, "FAILS .10 steps. CommittedNeverLost")
 	var d document.Comparison
 	if err := json.Unmarshal([]byte(mc(t, "compare specs --json"+flags, judge.Safety)), &d); err != nil {

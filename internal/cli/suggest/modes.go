@@ -158,7 +158,11 @@ func releases(c *compare.Cell) string {
 	if c.Mode != nil {
 		return c.Catalog.Caveat + ": " + Command("check", "--release", c.Catalog.ExampleRelease) + "\n"
 	}
-	return "For this release's bugs under other faults, run " + Command("check", "--release", c.Release) + "\n"
+	difference := "under other faults"
+	if sizes := c.OtherDefaults(); sizes != nil {
+		difference = "with " + english.List(sizes, "and")
+	}
+	return "For this release's bugs " + difference + ", run " + Command("check", "--release", c.Release) + "\n"
 }
 
 // incomplete returns the advice on a search that has no verdict, or "".

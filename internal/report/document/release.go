@@ -21,7 +21,7 @@ type Survey struct {
 
 	Setup    []string `json:"-"` // the sizes and the settings of the searches, as noun phrases
 	Faults   []string `json:"-"` // the highest bound of each fault
-	Untested []string `json:"-"` // the effects that no search is large enough to reach
+	Untested []string `json:"-"` // the guarantees that some searches are too small to test, as noun phrases
 
 	Replaced []string `json:"-"` // sentences on the user's settings that the searches replace
 	Caveats  []string `json:"-"` // sentences on the guarantees that some searches omit
@@ -37,7 +37,9 @@ type Fix struct {
 	// Reproduced is set if a counterexample replays on the release without any fix.
 	Reproduced bool `json:"reproduced"`
 
-	Title string `json:"-"` // the summary with the origin of the bug
+	Title   string `json:"-"` // the summary with the origin of the bug
+	Effect  string `json:"-"` // such as "data loss"
+	FixedIn string `json:"-"` // names the first releases with the fix
 }
 
 // Search is one combination of faults.
