@@ -33,7 +33,7 @@ var levelCases = []struct{ name, body, config, want string }{
 	{"stuttering step outside the constraint", `Next == (Sum < 22 /\ Up) \/ UNCHANGED vars`, "CONSTRAINT Short INVARIANT Short", "violated after 23"},
 	{"action property", `Next == Up; P == [][L < 12 \/ z' = z]_vars`, "PROPERTY P", "violated after 12"},
 	{"view", `Next == (Sum < 5 /\ Up) \/ UNCHANGED vars; V == <<vars, L>>`, "CONSTRAINT Short VIEW V", "3179 states generated, 1078 distinct"},
-	{"view with repeated states", `Set(n) == x' = n /\ UNCHANGED <<y, z>>; Next == \E n \in {L \div 4} : Set(n); V == <<vars, L>>; I == x < 3`, "VIEW V INVARIANT I", "violated after 12"},
+	{"view with repeated states", `Set(n) == x' = n /\ UNCHANGED <<y, z>>; Next == \E n \in {y + (L \div 4)} : Set(n); V == <<vars, L>>; I == x < 3`, "VIEW V INVARIANT I", "violated after 12"},
 	{"guard in a repeated state", `Next == L < 6 /\ x' = 1 - x /\ UNCHANGED <<y, z>>; V == <<vars, L>>; I == ENABLED Next`, "VIEW V INVARIANT I", "violated after 5"},
 	{"register of an assumption", `Next == Sum < TLCGet(1) /\ Up`, "", "7801 states generated, 2925 distinct"},
 	{"narrow levels", `Next == L < 900 /\ x' = x + 1 /\ UNCHANGED <<y, z>>; I == L = x + 1`, "INVARIANT I", "900 states generated, 900 distinct"},
