@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strings"
 
+	"mc/internal/base/english"
 	"mc/internal/report/judge"
 	"mc/model"
 	"mc/model/profile/wording"
@@ -49,7 +50,19 @@ func (r *Report) judgedRow(i int) judge.Row {
 	run := judge.Run{Met: r.Met(), Limited: len(o.Cut.Reasons) > 0, Scripted: o.Script != nil,
 		Saved: o.Script != nil && !o.Properties[0].Script, Random: o.Module != nil && o.Module.Seed != nil}
 	return run.Row(judge.Checked{Kind: p.Kind, Verdict: p.Verdict, Script: p.Script, HasTrace: p.Trace != nil,
-		Preempted: p.undecided(), Counted: p.counted() != "", Met: f.Met(), Open: f.Open(), Note: f.Note, HasGap: f.HasGap})
+		Preempted: p.undecided(), Counted: p.counted() != "", Met: f.Met(), Open: f.Open(), Note: printedNote(f), HasGap: f.HasGap})
+}
+
+// printedNote returns the note of a finding. It spells an unmet expectation as a row spells a verdict.
+func printedNote(f judge.Finding) string {
+	switch e := f.Unmet; {
+	case e.Verdict == "":
+		return f.Note
+	case e.Length == 0:
+		return "expected " + string(page.Of(e.Verdict))
+	default:
+		return fmt.Sprintf("expected %s (%s)", page.Of(e.Verdict), english.Count(e.Length-1, "step"))
+	}
 }
 
 // clauses returns the text that follows the name of a property in its row.

@@ -117,14 +117,14 @@ func TestExpectedViolationOfEitherPart(t *testing.T) {
 	const expect = " --expect CommittedNeverLost=violated"
 	for _, selection := range []string{"", " --check CommittedNeverLost", " --check committed-on-leader"} {
 		mc(t, "check"+lastCopyLost+selection+expect, judge.OK, `violated, as expected`, neverLost, `\(committed-somewhere\)`)
-		mc(t, "check"+nothingLost+selection+expect, judge.Unmet, neverLost+`, expected violated`)
+		mc(t, "check"+nothingLost+selection+expect, judge.Unmet, neverLost+`, expected FAILS`)
 	}
 	mc(t, "check --check CommittedNeverLost"+bothPartsFail+expect, judge.OK, `\(committed-on-leader\)`)
 	mc(t, "check --max-states 2"+lastCopyLost+expect, judge.Inconclusive)
 	mc(t, "check"+lastCopyLost+expect+":2", judge.Unmet)
 	mc(t, "check"+lastCopyLost+expect+" --expect committed-somewhere=holds", judge.Safety)
 	mc(t, "check"+lastCopyLost+" --expect CommittedNeverLost=holds", judge.Safety)
-	mc(t, "check"+lastCopyLost+" --expect committed-on-leader=violated", judge.Safety, `holds +committed-on-leader, expected violated`)
+	mc(t, "check"+lastCopyLost+" --expect committed-on-leader=violated", judge.Safety, `holds +committed-on-leader, expected FAILS`)
 
 	writeLastCopySpec(t)
 	mc(t, "check last-copy.yaml", judge.OK, `1 of 1 guarantee violated, as expected`)

@@ -71,6 +71,7 @@ type Judgement struct {
 type Finding struct {
 	Code    Code
 	Note    string        // such as "as expected"; may be empty
+	Unmet   Expectation   // the expectation that Note describes, if the verdict differs from it
 	Verdict model.Verdict // the verdict that remains after the property's gaps
 	HasGap  bool
 	Default bool // as in Property
@@ -166,11 +167,11 @@ func (r Result) compare(p Property, o Options) Finding {
 	case got == want && (p.Expect.Length == 0 || p.Expect.Length == p.Length):
 		return Finding{Code: OK, Note: asExpected}
 	case got == want:
-		return Finding{Code: Unmet, Note: p.Expect.note()}
+		return Finding{Code: Unmet, Note: p.Expect.note(), Unmet: p.Expect}
 	case want == model.HoldsWithinBounds && got == model.Holds:
 		return Finding{Code: OK, Note: "as expected, and the search was exhaustive"}
 	}
-	return Finding{Code: r.mismatchCode(p, o), Note: p.Expect.note()}
+	return Finding{Code: r.mismatchCode(p, o), Note: p.Expect.note(), Unmet: p.Expect}
 }
 
 // defaultCode returns the code for a property without an expectation.
@@ -222,7 +223,7 @@ func codeIf(fails bool, code Code) Code {
 	return OK
 }
 
-// note describes an unmet expectation. Specs count states and results count steps, so it gives both.
+// note describes an unmet expectation for JSON, which counts states.
 func (e Expectation) note() string {
 	if e.Length == 0 {
 		return "expected " + string(e.Verdict)
