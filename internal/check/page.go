@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"mc/internal/base/english"
+	"mc/internal/base/collect"
 	"mc/internal/check/load"
 	"mc/internal/check/modes"
 	"mc/internal/report"
@@ -22,8 +23,21 @@ import (
 // BugsOfReleases is what no check of a design covers.
 const BugsOfReleases = "bugs of releases"
 
-// Explain returns the explanation of the check of a target.
-func Explain(t load.Target, r *report.Report, style report.Style) *explanation.Explanation {
+// Explain returns the explanation of the check of a target for a CI report. A report has
+// no verbose form, so it keeps the warnings and the limits of a survey that a page omits.
+func Explain(t load.Target, r *report.Report) *explanation.Explanation {
+	x := explainResult(t, r, report.Style{})
+	if AnswersWithSurvey(r) {
+		ordinary := asShown(t, r, report.Style{}).Explanation(report.Style{}, Labels(t, r.Outcome.Properties)).Summary
+		p := &x.Summary
+		p.Warnings, p.Notes = collect.AppendNew(p.Warnings, ordinary.Warnings...), ordinary.Notes
+		p.Scope = append(p.Scope, "Cluster: "+r.Release.Cluster)
+		p.Omissions = collect.AppendNew(p.Omissions, r.Release.Caveats...)
+	}
+	return x
+}
+
+func explainResult(t load.Target, r *report.Report, style report.Style) *explanation.Explanation {
 	labels := Labels(t, r.Outcome.Properties)
 	shown := asShown(t, r, style)
 	if r.Release != nil {
@@ -114,7 +128,7 @@ func Warnings(t load.Target, r *report.Report) []string {
 
 // Page returns the result of the check of a target.
 func Page(t load.Target, r *report.Report, style report.Style) *page.Page {
-	x := Explain(t, r, style)
+	x := explainResult(t, r, style)
 	if AnswersWithSurvey(r) && !style.Whole && !style.Verbose { // No single trace is the answer.
 		x.Summary.Next = ""
 		return &x.Summary

@@ -51,13 +51,33 @@ func scenarioBounds(t load.Target, properties []report.Property) (sizes, faults,
 func chosenFaults(t load.Target) []string {
 	values, _ := registry.Values(t.Entry, t.Job.Set) // The loader has accepted them.
 	counts := map[string]int{}
-	for _, b := range t.Scenario.Catalog.Bounds {
-		n, _ := strconv.Atoi(values[b.Name]) // Every bound is a number.
-		if n > 0 && !slices.Contains(t.Entry.Words().Workload, b.Name) {
-			counts[b.Name] = n
+	for _, name := range boundsBesideFlags(t) {
+		n, _ := strconv.Atoi(values[name]) // Every bound is a number.
+		if n > 0 && !slices.Contains(t.Entry.Words().Workload, name) {
+			counts[name] = n
 		}
 	}
 	return t.Scenario.Catalog.CountFaults(counts)
+}
+
+// boundsBesideFlags returns the bounds that mc derives for a scenario, and those that the user has changed by name.
+func boundsBesideFlags(t load.Target) (names []string) {
+	c := t.Scenario.Catalog
+	for _, b := range c.Bounds {
+		names = append(names, b.Name)
+	}
+	sys, err := t.Entry.System(registry.Job{Set: t.Job.Set})
+	if err != nil { // The search has reported it.
+		return names
+	}
+	for _, b := range sys.Budgets {
+		isChanged := func(change string) bool { return strings.HasPrefix(change, b.Constant+"=") }
+		hasFlag := func(p modes.Parameter) bool { return p.Constant == b.Constant }
+		if slices.ContainsFunc(t.Scenario.Changes, isChanged) && !slices.ContainsFunc(c.Parameters, hasFlag) {
+			names = append(names, b.Constant)
+		}
+	}
+	return names
 }
 
 // raisedBounds describes the bounds that mc has raised to find the traces of some properties.

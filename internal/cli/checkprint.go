@@ -232,7 +232,7 @@ func (p *checkPrinter) specReport(ctx context.Context, result batch.Result) erro
 	}
 	if len(p.Report) > 0 {
 		entry := p.ci.Set(target.Spec, r, unsaved)
-		entry.Explanation = check.Explain(*target, r, report.Style{})
+		entry.Explanation = check.Explain(*target, r)
 		if p.isSuite() {
 			entry.Explanation.Summary.Warnings = p.warningsInSuite(*target, r)
 		}
