@@ -218,6 +218,7 @@ func TestChangedCheckIsNotNamedAfterItsRelease(t *testing.T) {
 func TestReleaseGetsNoAdviceOnMinIsr(t *testing.T) {
 	testtier.Long(t)
 	text := output("check", "-q", "--release=2.7", "--replicas=2", "--min-isr=1", "--power-failures=1", "--records=1")
+	text, _, _ = strings.Cut(text, "For this release's bugs") // That line describes another check.
 	if !strings.Contains(text, "flush.messages=1") || strings.Contains(text, "min ISR 2") {
 		t.Errorf("got %s", text)
 	}
