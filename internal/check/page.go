@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"mc/internal/base/english"
 	"mc/internal/base/collect"
+	"mc/internal/base/english"
 	"mc/internal/check/load"
 	"mc/internal/check/modes"
 	"mc/internal/report"
