@@ -201,7 +201,7 @@ func (r *Ranked) Reserve(next, later uint64) {
 // mustSpill reports whether the buffer exceeds the memory limit and can move to disk.
 func (r *Ranked) mustSpill() bool {
 	if r.prints != nil {
-		return r.top()*uint64(8*r.stride) > min(hashedBufferBytes, cmp.Or(r.opt.Memory/32, hashedBufferBytes)) && r.top() >= BatchSize
+		return r.top()*uint64(8*r.stride) > r.spillBytes() && r.top() >= BatchSize
 	}
 	return r.spills() && r.pressed()
 }

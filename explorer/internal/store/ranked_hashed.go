@@ -15,8 +15,16 @@ import (
 	"mc/internal/base/parallel"
 )
 
-// hashedBufferBytes is the size at which the buffer of a set with fingerprints spills.
+// hashedBufferBytes is the usual size at which the buffer of a set with fingerprints spills.
 const hashedBufferBytes = 8 << 20
+
+// spillBytes returns the size at which the buffer spills. Each spill stops and wakes all workers, so many
+// workers get a larger buffer. It stays within the slack that they have beyond the memory of one worker.
+func (r *Ranked) spillBytes() uint64 {
+	const workerBytes, maxBytes = 2 << 20, 64 << 20
+	memory := cmp.Or(r.opt.Memory, math.MaxUint64)
+	return max(min(hashedBufferBytes, memory/32), min(workerBytes*uint64(r.opt.Workers), maxBytes, memory/100))
+}
 
 // NoPlace reports that a set with fingerprints cannot create its file.
 type NoPlace struct {
