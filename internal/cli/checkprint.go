@@ -302,7 +302,9 @@ func (p *checkPrinter) page(r *report.Report, target load.Target) *page.Page {
 		shown.Widened = nil // The causes summarize its tables.
 	}
 	result := check.Page(target, &shown, p.style())
-	if out := r.Outcome; p.env.test != nil && target.Scenario != nil && out.Exhaustive && r.Trace() == nil { // A Go test has no -v.
+	out := r.Outcome
+	passesCompleteSearch := target.Scenario != nil && out.Exhaustive && r.Trace() == nil
+	if p.env.test != nil && passesCompleteSearch { // A Go test has no -v.
 		result.Details += fmt.Sprintf("mc searched all %d states within these bounds.\n", out.States.Distinct)
 	}
 	if p.env.test.HasInvariants() {

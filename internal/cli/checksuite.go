@@ -106,7 +106,8 @@ func (p *checkPrinter) describeScope(result *page.Page) {
 
 // isDesign reports whether a target is about a mode or a copy of the built-in module, which lack the bugs of releases.
 func (p *checkPrinter) isDesign(t load.Target) bool {
-	return t.Job.Spec.Mode != "" || t.Scenario != nil && t.Scenario.Mode != nil || p.readsCopy[t.Spec]
+	isMode := t.Job.Spec.Mode != "" || t.Scenario != nil && t.Scenario.Mode != nil
+	return isMode || p.readsCopy[t.Spec]
 }
 
 func isRelease(t load.Target) bool { return t.Scenario != nil && t.Scenario.Release != "" }

@@ -105,7 +105,9 @@ func (c *compareCommand) Run(env *environment) error {
 		check.WarnOfEdits(&env.Suite, table.Targets())
 		status, failsStrict := grids.err, c.Strict && table.HasOmissions()
 		interrupted := budget.Err(ctx) == context.Canceled
-		if isDecided := table.Complete() && !table.HasUntestedProperty() && !failsStrict && releases.Complete(); !isDecided {
+		isComplete := table.Complete() && releases.Complete()
+		hasGap := table.HasUntestedProperty() || failsStrict
+		if !isComplete || hasGap {
 			if status == nil || interrupted {
 				status = incompleteStatus(ctx)
 			}

@@ -114,7 +114,8 @@ func (t *writer) notChecked() (facts []string) {
 
 // listsEvents reports whether the events that the model lacks can matter to the result.
 func (t *writer) listsEvents() bool {
-	return !t.brief() || t.Outcome.bounded() && t.Outcome.Script == nil && !t.byCause()
+	isBoundedSearch := t.Outcome.bounded() && t.Outcome.Script == nil
+	return !t.brief() || isBoundedSearch && !t.byCause()
 }
 
 // eventsLeftOut names the events whose bounds are 0. A brief result counts all but the first,

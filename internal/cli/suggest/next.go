@@ -22,7 +22,8 @@ func AfterCell(c *compare.Cell, interrupted, verbose bool) string {
 	if c.Mode != nil && c.Report.Trace() != nil {
 		return text
 	}
-	if next := c.Unproved(); c.IsCovered() && next != nil && t.Complete() && (verbose || text == "") {
+	isProved, hasRoom := c.IsCovered() && t.Complete(), verbose || text == ""
+	if next := c.Unproved(); next != nil && isProved && hasRoom {
 		text += "Other faults lose a record: " + CheckScenario(next) + "\n"
 	}
 	if verbose || text == "" && !warnsOfMode(c) {
@@ -41,11 +42,12 @@ func warnsOfMode(c *compare.Cell) bool {
 
 // AfterSpec returns the last line of a result without a trace, if its subject is no mode or release.
 func AfterSpec(r *report.Report, verbose bool) string {
+	hidesKnownViolations := len(r.Beyond) > 0 && !verbose
 	switch {
 	case r.Trace() != nil:
 	case !r.Met() && r.GoOn == "":
 		return AfterLimit(r)
-	case r.Met() && len(r.Beyond) > 0 && !verbose && r.Again != "":
+	case r.Met() && hidesKnownViolations && r.Again != "":
 		return "List them: " + r.Again + " -v\n"
 	}
 	return ""
