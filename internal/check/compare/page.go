@@ -125,7 +125,7 @@ func (c *Cell) otherFaults() map[string]int {
 }
 
 // faultsOfRows stands in a header for the faults that differ between the rows.
-const faultsOfRows = "those of each row"
+const faultsOfRows = "as named in each row"
 
 // faults describes the fault bounds that the rows share, and those that mc has raised to find a failure.
 func (t Table) faults() []string {
