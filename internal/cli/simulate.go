@@ -53,7 +53,7 @@ type simulateCommand struct {
 	ActionFirst *bool         `negatable:"" help:"For a TLA+ module, choose an action first in every walk, and evaluate only that action. This is faster, but misses the errors of the other actions. With --no-action-first, each step evaluates every action. Either flag changes the walks of a seed. Default: most walks choose the action first, unless the module prints or has other effects."`
 	KeepGoing   bool          `help:"Run all the walks, to collect statistics. By default, mc stops as soon as it has a result for every property."`
 	Workers     int           `placeholder:"N" help:"Number of worker threads. Results are the same for any number. Default: one per CPU."`
-	Strict      bool          `help:"Also fail if the simulation skips a liveness property, a control or a grid point, or if a default property is waived."`
+	Strict      bool          `help:"Also fail if the simulation skips a control or a grid point, or if a default property is skipped or waived."`
 
 	JSON    bool   `name:"json" help:"Print JSON (schema mc.simulation/2)."`
 	Output  string `short:"o" placeholder:"FILE" help:"Write the first counterexample to FILE. The extension selects the format."`

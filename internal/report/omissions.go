@@ -31,9 +31,9 @@ func (s *Simulation) Omissions() judge.Omissions {
 	for _, p := range s.Properties {
 		if p.Undecided() {
 			m := judge.Omission{Kind: judge.UncheckedProperty, Scope: judge.UnlessStrict, Property: p.Name, Text: "liveness was not checked"}
-			if p.Named {
+			if !p.Unasked {
 				m.Scope, m.Separate = judge.Gap, true
-				m.Accept = "To simulate only the other properties, remove " + p.Name + " from the command."
+				m.Accept = "To simulate only the other properties, select them with --check, and leave out " + p.Name + "."
 			}
 			list = append(list, m)
 		}

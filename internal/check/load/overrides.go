@@ -57,19 +57,6 @@ func (o Overrides) ChangesCheck() bool {
 // selectsProperties reports whether the overrides replace the properties of a spec.
 func (o Overrides) selectsProperties() bool { return len(o.Check) > 0 || o.HasPredicates() }
 
-// FlagsName reports whether the overrides ask for a property that the target checks.
-func (t *Target) FlagsName(property string) bool {
-	if t.Overrides.selectsProperties() {
-		return true
-	}
-	vocabulary, err := t.Entry.Vocabulary(t.Job.Set)
-	return err == nil && slices.ContainsFunc(t.Overrides.Expect, func(assignment string) bool {
-		name, _, _ := strings.Cut(assignment, "=")
-		p, _ := vocabulary.Property(name)
-		return p.Name == property
-	})
-}
-
 // addsProperties reports whether the overrides can check a property that the spec does not.
 func (o Overrides) addsProperties() bool {
 	return o.selectsProperties() || o.Deadlock || o.Config != ""
