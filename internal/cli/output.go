@@ -14,8 +14,8 @@ import (
 	"mc/internal/base/filetree"
 	"mc/internal/base/term"
 	"mc/internal/check/load"
+	"mc/internal/check/regression"
 	"mc/internal/check/specfile"
-	"mc/internal/check/suite"
 	"mc/internal/cli/cireport"
 	"mc/internal/cli/exit"
 	"mc/internal/cli/outfile"
@@ -84,7 +84,7 @@ func (o suiteOutputs) plan(targets []load.Target) outfile.Plan {
 func (o suiteOutputs) regressionTraces() (files []string) {
 	for _, name := range o.request.Names {
 		if filetree.IsDir(name) {
-			files = append(files, entryPaths(filetree.List(filepath.Join(name, suite.SavedIn), ".json"))...)
+			files = append(files, entryPaths(filetree.List(filepath.Join(name, regression.Dir), ".json"))...)
 		}
 	}
 	return files

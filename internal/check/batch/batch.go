@@ -9,8 +9,8 @@ import (
 
 	"mc/internal/check"
 	"mc/internal/check/load"
+	"mc/internal/check/regression"
 	"mc/internal/check/replay"
-	"mc/internal/check/suite"
 	"mc/internal/report"
 	"mc/internal/report/judge"
 	"mc/internal/report/warning"
@@ -18,7 +18,7 @@ import (
 
 // Batch is everything that one command checks.
 type Batch struct {
-	Traces    []suite.Saved // regression traces, which are replayed first
+	Traces    []regression.Saved // regression traces, which are replayed first
 	Targets   []load.Target
 	Unmatched []string // see [load.Selection]
 	Strict    bool     // applies to Traces

@@ -7,8 +7,8 @@ import (
 	"mc/internal/check"
 	"mc/internal/check/batch"
 	"mc/internal/check/load"
+	"mc/internal/check/regression"
 	"mc/internal/check/replay"
-	"mc/internal/check/suite"
 	"mc/internal/report/judge"
 	"mc/traces"
 )
@@ -17,8 +17,8 @@ import (
 func TestInterruptSkipsSavedTraces(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	saved := suite.Saved{File: "t.json", Trace: &traces.File{}}
-	b := batch.Batch{Traces: []suite.Saved{saved, saved, saved}}
+	saved := regression.Saved{File: "t.json", Trace: &traces.File{}}
+	b := batch.Batch{Traces: []regression.Saved{saved, saved, saved}}
 	loader := load.New(load.Host{Notify: func(string) {}, AddHint: func(err error) error { return err }}, load.Request{})
 	s, err := b.Run(ctx, loader, &check.Checker{Suite: &loader.Suite}, func(r batch.Result) error {
 		if isInterrupted := ctx.Err() != nil; r.Skipped != isInterrupted || (r.Err == replay.ErrInterrupted) != isInterrupted {

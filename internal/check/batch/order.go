@@ -59,15 +59,13 @@ type failedSpec struct {
 func finding(r Result) string {
 	searchFails := r.Report != nil && (r.Code == judge.Safety || r.Code == judge.Liveness)
 	switch {
-	case isEvaluationError(r.Err):
+	case errors.As(r.Err, new(*registry.EvaluationError)):
 		return "an evaluation error"
 	case r.Proof != nil && r.Proof.Violated(), searchFails:
 		return "a counterexample"
 	}
 	return ""
 }
-
-func isEvaluationError(err error) bool { return errors.As(err, new(*registry.EvaluationError)) }
 
 func skip(q load.Target, reason error) Result {
 	result := Result{Name: q.Spec.Name, Target: &q, Skipped: true, Code: judge.Inconclusive}

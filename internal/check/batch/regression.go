@@ -29,7 +29,7 @@ import (
 )
 
 // replay judges the current model by a regression trace. A violation fails unless the trace's spec expects it.
-func (b Batch) replay(ctx context.Context, savedJudge *replay.SavedJudge, saved suite.Saved, log *warning.Log) Result {
+func (b Batch) replay(ctx context.Context, savedJudge *replay.SavedJudge, saved regression.Saved, log *warning.Log) Result {
 	interrupted := Result{Name: saved.File, Skipped: true, Code: judge.Interrupted, Err: replay.ErrInterrupted}
 	if ctx.Err() != nil {
 		return interrupted
@@ -69,7 +69,7 @@ func (b Batch) decides(f *traces.File) bool {
 
 // originsOf returns the requests whose spec has recorded a trace. Of the specs with
 // its name and its model, those are the nearest ones within the suite that keeps the trace. The recorded files break a tie.
-func (b Batch) originsOf(saved suite.Saved) (origins []load.Target) {
+func (b Batch) originsOf(saved regression.Saved) (origins []load.Target) {
 	dir, _ := regression.SuiteOf(saved.File)
 	nearest := math.MaxInt
 	for _, q := range b.Targets {

@@ -1,6 +1,7 @@
 package certificate
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -22,11 +23,11 @@ func Compare(f, again *File, depth int) (differences []string) {
 	value("model", f.Model.Name, again.Model.Name)
 	for _, name := range names(f.Constants, again.Constants) {
 		if !addedOrRemoved(f, again, name) {
-			value("constant "+name, either(f.Constants[name]), either(again.Constants[name]))
+			value("constant "+name, cmp.Or(f.Constants[name], "none"), cmp.Or(again.Constants[name], "none"))
 		}
 	}
 	if (f.Forgets == "") != (again.Forgets == "") {
-		value("forgets", either(f.Forgets), either(again.Forgets))
+		value("forgets", cmp.Or(f.Forgets, "none"), cmp.Or(again.Forgets, "none"))
 	}
 	levels(f, again, depth, differ)
 	paired(f.Properties, again.Properties, func(p Property) string { return p.Name }, func(name string, a, b *Property) {
@@ -108,7 +109,7 @@ func mapped[T any](differ func(string, ...any), what string, a, b []T, of func(T
 	}
 	for _, name := range names(was, is) {
 		if was[name] != is[name] {
-			differ("%s %s: recorded as %s, now %s", what, name, either(was[name]), either(is[name]))
+			differ("%s %s: recorded as %s, now %s", what, name, cmp.Or(was[name], "none"), cmp.Or(is[name], "none"))
 		}
 	}
 }
@@ -123,12 +124,4 @@ func (p Property) words() string {
 // names are those of both, in order.
 func names(a, b map[string]string) []string {
 	return slices.Sorted(maps.Keys(collect.Merged(a, b)))
-}
-
-// either is a text, or that there is none.
-func either(text string) string {
-	if text == "" {
-		return "none"
-	}
-	return text
 }

@@ -3,6 +3,7 @@ package certificate
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"mc/internal/base/english"
@@ -64,13 +65,14 @@ type Fired struct {
 // Between holds two certificates against each other. What their models do is added
 // by whoever has run them.
 func Between(a, b *File) *Diff {
-	d := &Diff{Schema: DiffSchema, Names: namesOf(a, b), Models: [2]string{a.Model.Name, b.Model.Name},
+	d := &Diff{Schema: DiffSchema, Models: [2]string{a.Model.Name, b.Model.Name},
 		Certifies: [2]string{a.Certifies, b.Certifies}, Constants: []Values{}, Properties: []Verdicts{}, Rules: []Fired{}}
 	for _, name := range names(a.Constants, b.Constants) {
 		if x, y := a.Constants[name], b.Constants[name]; x != y {
 			d.Constants = append(d.Constants, Values{name, [2]string{x, y}})
 		}
 	}
+	d.Names = namesOf(a, b, d.Constants)
 	d.Counts = []Count{
 		{"states", [2]uint64{a.States.Distinct, b.States.Distinct}},
 		{"generated", [2]uint64{a.States.Generated, b.States.Generated}},
@@ -124,31 +126,20 @@ func (d *Diff) level(a, b *File) {
 }
 
 // namesOf are what the two are called: by what tells them apart.
-func namesOf(a, b *File) [2]string {
-	x, y := a.Spec.Name, b.Spec.Name
-	if x != y {
-		return [2]string{x, y}
+func namesOf(a, b *File, differing []Values) [2]string {
+	if a.Spec.Name != b.Spec.Name {
+		return [2]string{a.Spec.Name, b.Spec.Name}
 	}
-	var differ []string
-	for _, name := range names(a.Constants, b.Constants) {
-		if a.Constants[name] != b.Constants[name] {
-			differ = append(differ, name)
-		}
+	if len(differing) == 0 {
+		return [2]string{a.Spec.Name + " (first)", b.Spec.Name + " (second)"}
 	}
-	for _, name := range differ { // the variant brings the others along
-		if a.Set[name] != "" && b.Set[name] != "" {
-			differ[0] = name
-			break
-		}
+	isGiven := func(c Values) bool { return a.Set[c.Name] != "" && b.Set[c.Name] != "" } // The variant brings the others along.
+	c := differing[max(0, slices.IndexFunc(differing, isGiven))]
+	if word(c.Values[0]) && word(c.Values[1]) {
+		return c.Values
 	}
-	if len(differ) > 0 {
-		x, y := a.Constants[differ[0]], b.Constants[differ[0]]
-		if word(x) && word(y) {
-			return [2]string{x, y}
-		}
-		return [2]string{a.Spec.Name + " " + differ[0] + "=" + x, b.Spec.Name + " " + differ[0] + "=" + y}
-	}
-	return [2]string{x + " (first)", y + " (second)"}
+	prefix := a.Spec.Name + " " + c.Name + "="
+	return [2]string{prefix + c.Values[0], prefix + c.Values[1]}
 }
 
 // word reports whether a value says by itself what it is: the name of a variant.
@@ -157,10 +148,8 @@ func word(value string) bool { return strings.Contains(value, "-") }
 // paired visits what either list has, in the order of the first, then the second.
 func paired[T any](a, b []T, name func(T) string, visit func(string, *T, *T)) {
 	find := func(list []T, wanted string) *T {
-		for i := range list {
-			if name(list[i]) == wanted {
-				return &list[i]
-			}
+		if i := slices.IndexFunc(list, func(item T) bool { return name(item) == wanted }); i >= 0 {
+			return &list[i]
 		}
 		return nil
 	}
@@ -197,13 +186,10 @@ func (f Fired) words(names [2]string) string {
 // words is a change of verdict: "violated after 8 steps in A, but holds in B".
 func (v Verdicts) words(names [2]string) string {
 	word := func(i int) string {
-		switch {
-		case v.Verdicts[i] == "":
+		if v.Verdicts[i] == "" {
 			return "not checked"
-		case v.Lengths[i] > 0:
-			return fmt.Sprintf("%s after %s", v.Verdicts[i], english.Quantity(uint64(v.Lengths[i]-1), "step"))
 		}
-		return v.Verdicts[i]
+		return Property{Verdict: v.Verdicts[i], Length: max(v.Lengths[i], 0)}.words()
 	}
 	if v.Verdicts[0] == v.Verdicts[1] {
 		return fmt.Sprintf("%s; the trace length changed from %d to %d steps", v.Verdicts[0], max(v.Lengths[0]-1, 0), max(v.Lengths[1]-1, 0))

@@ -3,8 +3,8 @@ package certificate
 import (
 	"bytes"
 	"crypto/sha256"
-	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 
 	"mc/explorer"
@@ -18,6 +18,7 @@ import (
 	"mc/model"
 	"mc/model/predicate"
 	"mc/model/transition"
+	"mc/traces/explanation/page"
 )
 
 // Schema is the format of a certificate.
@@ -244,9 +245,7 @@ func hashOf(entry *registry.Entry, job registry.Job) (string, error) {
 func (f *File) Adopt(file string) *specfile.Spec {
 	s := specfile.New(f.Model.Name, specfile.Place{File: file})
 	s.Name, s.Title, s.Hash = f.Spec.Name, f.Spec.Title, f.Spec.Hash
-	for k, v := range f.Set {
-		s.Set[k] = v
-	}
+	maps.Copy(s.Set, f.Set)
 	s.Without, s.Check, s.Fairness, s.Init = slices.Clone(f.Without), slices.Clone(f.Check), f.Fairness, f.Init
 	if s.Check == nil && len(f.Properties) == 0 {
 		s.Check = []string{} // the file omits an empty list, and nil selects the defaults
@@ -265,18 +264,13 @@ func (f *File) Adopt(file string) *specfile.Spec {
 // seal sets the checksum.
 func (f *File) seal() {
 	f.Checksum = ""
-	f.Checksum = fmt.Sprintf("%x", sha256.Sum256(f.text()))
+	f.Checksum = fmt.Sprintf("%x", sha256.Sum256(f.Text()))
 }
 
 // Text is the file.
-func (f *File) Text() []byte { return f.text() }
-
-func (f *File) text() []byte {
+func (f *File) Text() []byte {
 	var out bytes.Buffer
-	e := json.NewEncoder(&out)
-	e.SetEscapeHTML(false)
-	e.SetIndent("", "  ")
-	if err := e.Encode(f); err != nil {
+	if err := page.JSON(&out, f, "  "); err != nil {
 		panic("cert: a certificate is plain data: " + err.Error())
 	}
 	return out.Bytes()

@@ -14,20 +14,12 @@ import (
 // MaxFile bounds what is read, in bytes: far above any certificate.
 const MaxFile = 64 << 20
 
-// Wrong says why a file is no certificate that this program can use.
-type Wrong struct{ Problem string }
-
-func (e *Wrong) Error() string { return e.Problem }
-
 const again = "restore the file or create a new certificate"
 
-// Is reports whether a text means to be a certificate.
-func Is(text []byte) bool { return bytes.HasPrefix(bytes.TrimSpace(textenc.Bytes(text)), []byte(`{`)) }
-
 // Parse reads a certificate. The checksum covers its content, so any JSON formatting
-// is accepted. The error is *Wrong.
+// is accepted.
 func Parse(text []byte) (*File, error) {
-	wrong := func(format string, args ...any) (*File, error) { return nil, &Wrong{fmt.Sprintf(format, args...)} }
+	wrong := func(format string, args ...any) (*File, error) { return nil, fmt.Errorf(format, args...) }
 	if len(text) > MaxFile {
 		return wrong("the file is larger than %d MiB, the limit for a certificate", MaxFile>>20)
 	}
@@ -43,7 +35,7 @@ func Parse(text []byte) (*File, error) {
 	}
 	err = json.Unmarshal(text, &head)
 	switch {
-	case !Is(text):
+	case !bytes.HasPrefix(bytes.TrimSpace(textenc.Bytes(text)), []byte("{")):
 		return wrong("the file is not a certificate")
 	case err != nil:
 		return wrong("the file is damaged or truncated: %v; %s", err, again)

@@ -14,7 +14,6 @@ import (
 	"mc/internal/check/diagnose"
 	"mc/internal/check/registry"
 	"mc/internal/check/regression"
-	"mc/internal/check/suite"
 	"mc/internal/check/tlaload"
 	"mc/model"
 	"mc/traces"
@@ -67,14 +66,14 @@ func (l *Loader) ModuleFor(ctx context.Context, source *traces.Source, f *traces
 
 // RegressionTraces returns the counterexamples that the named directories and those below them keep
 // as regression tests. They belong to the unchanged specs, so there are none if the request changes the check.
-func (l *Loader) RegressionTraces() (all []suite.Saved, err error) {
+func (l *Loader) RegressionTraces() (all []regression.Saved, err error) {
 	if l.IsRestored {
 		return nil, nil
 	}
 	for _, name := range l.Names {
 		for _, dir := range regression.Suites(name) {
 			if l.ChangesCheck() {
-				l.Notifyf("skipped the saved traces in %s, because the command changes the specs", filepath.Join(dir, suite.SavedIn))
+				l.Notifyf("skipped the saved traces in %s, because the command changes the specs", filepath.Join(dir, regression.Dir))
 				continue
 			}
 			isFailure := func(f *traces.File) bool { return f.Verdict == model.Violated || diagnose.EndsInError(f) }
@@ -84,7 +83,7 @@ func (l *Loader) RegressionTraces() (all []suite.Saved, err error) {
 			}
 			for _, saved := range kept {
 				if belongsToGoTest := saved.Trace.MC == "mctest" && dir != filepath.Clean(name); !belongsToGoTest {
-					all = append(all, suite.Saved(saved))
+					all = append(all, saved)
 				}
 			}
 		}

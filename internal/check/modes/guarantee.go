@@ -18,8 +18,9 @@ import (
 // That is the weakest result of any part, and of equal ones the first.
 func DecideGuarantee(conjuncts profile.Conjuncts, results []report.Property, p report.Property) report.Property {
 	for _, part := range slices.Backward(conjuncts.Of(p.Name)) {
-		if other, ok := find(results, part); ok && severity(other) >= severity(p) {
-			p = other
+		i := slices.IndexFunc(results, func(other report.Property) bool { return other.Name == part })
+		if i >= 0 && severity(results[i]) >= severity(p) {
+			p = results[i]
 		}
 	}
 	return p
@@ -28,15 +29,6 @@ func DecideGuarantee(conjuncts profile.Conjuncts, results []report.Property, p r
 // severity orders the verdicts of invariants, the weakest last.
 func severity(p report.Property) int {
 	return slices.Index([]model.Verdict{model.Holds, model.HoldsWithinBounds, model.Vacuous, model.Inconclusive, model.Violated}, p.Verdict)
-}
-
-func find(results []report.Property, name string) (report.Property, bool) {
-	for _, p := range results {
-		if p.Name == name {
-			return p, true
-		}
-	}
-	return report.Property{}, false
 }
 
 // GuaranteeSelection says how a check asks for the guarantees of its model.

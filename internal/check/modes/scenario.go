@@ -220,11 +220,6 @@ func (s *Scenario) Args(prefix string) []string {
 	return args
 }
 
-// ArgsFor returns the options that check one property of the scenario.
-func (s *Scenario) ArgsFor(property string) []string {
-	return append(s.Args(s.prefix), s.prefix+"check", property)
-}
-
 // Selector returns the option that selects the mode or the release.
 func (s *Scenario) Selector() []string { return s.Args(s.prefix)[:2] }
 

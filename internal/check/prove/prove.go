@@ -248,25 +248,15 @@ func (r *Report) addObligations(result *proof.Result[transition.State]) {
 // addUnused lists what a search would use or check, but a proof does not.
 func (r *Report) addUnused() {
 	module, spec := r.request.Module, r.request.Spec
-	add := func(list *[]string, keyword string, names ...string) {
-		for _, name := range names {
-			if name != "" {
-				*list = append(*list, keyword+name)
-			}
-		}
-	}
-	add(&r.Ignored, "CONSTRAINT ", module.Constraints()...)
-	add(&r.Ignored, "ACTION_CONSTRAINT ", module.ActionConstraints()...)
-	add(&r.Ignored, "VIEW ", module.View())
-	add(&r.Ignored, "SYMMETRY ", module.Symmetry())
+	r.Ignored = slices.Concat(withKeyword("CONSTRAINT", module.Constraints()...), withKeyword("ACTION_CONSTRAINT", module.ActionConstraints()...),
+		withKeyword("VIEW", module.View()), withKeyword("SYMMETRY", module.Symmetry()))
 	if spec.Limits.Depth > 0 && len(r.Failures) == 0 { // The search for a failure obeys both limits.
 		r.Ignored = append(r.Ignored, "the limit on depth")
 	}
 	if spec.Limits.States > 0 && len(r.Failures) == 0 {
 		r.Ignored = append(r.Ignored, "the limit on states")
 	}
-	add(&r.NotChecked, "", module.Skipped()...)
-	add(&r.NotChecked, "", r.uncheckable()...)
+	r.NotChecked = slices.Concat(module.Skipped(), r.uncheckable())
 	if slices.Contains(spec.Check, model.DeadlockName) || module.ChecksDeadlock() {
 		r.NotChecked = append(r.NotChecked, model.DeadlockName)
 	}
@@ -276,15 +266,18 @@ func (r *Report) addUnused() {
 }
 
 // uncheckable lists the formulas of the configuration that only a search can check.
-func (r *Report) uncheckable() (list []string) {
-	add := func(keyword string, names []string) {
-		for _, name := range names {
+func (r *Report) uncheckable() []string {
+	return slices.Concat(withKeyword("PROPERTY", r.request.Module.Properties()...),
+		withKeyword("POSTCONDITION", r.source.Postconditions...), withKeyword("_POSSIBLE", r.source.Possible...))
+}
+
+// withKeyword puts a keyword of the configuration before each name. It skips empty names.
+func withKeyword(keyword string, names ...string) (list []string) {
+	for _, name := range names {
+		if name != "" {
 			list = append(list, keyword+" "+name)
 		}
 	}
-	add("PROPERTY", r.request.Module.Properties())
-	add("POSTCONDITION", r.source.Postconditions)
-	add("_POSSIBLE", r.source.Possible)
 	return list
 }
 

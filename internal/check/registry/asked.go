@@ -1,6 +1,7 @@
 package registry
 
 import (
+	"cmp"
 	"errors"
 
 	"mc/model"
@@ -29,7 +30,7 @@ func (e *Entry) Asking(questions []predicate.Question) *Entry {
 		}
 		return predicate.AnswerSystem(m, words, questions)
 	}
-	return &Entry{template: t, language: e.language, files: e.files, plain: e, questions: questions}
+	return &Entry{template: t, language: e.language, files: e.files, plain: e, questions: questions, given: e.given}
 }
 
 // Questions are those that the model answers besides.
@@ -48,25 +49,9 @@ func (e *Entry) withTerms(m *transition.System, values model.Values) *transition
 	})
 }
 
-// vocabulary is the model's own under set.
-func (e *Entry) vocabulary(set map[string]string) (*predicate.Vocabulary, error) {
-	m, values, err := e.build(set, nil)
-	if err != nil {
-		return nil, err
-	}
-	return e.language.Ask(m, values)
-}
-
 // CheckQuestion says what is wrong with a question under set.
 func (e *Entry) CheckQuestion(set map[string]string, q predicate.Question) (*predicate.Problem, error) {
-	if e.plain != nil {
-		return e.plain.CheckQuestion(set, q)
-	}
-	m, values, err := e.build(set, nil)
-	if err != nil {
-		return nil, err
-	}
-	words, err := e.language.Ask(m, values)
+	m, words, err := e.withoutQuestions(set)
 	if err != nil {
 		return nil, err
 	}
@@ -77,12 +62,19 @@ func (e *Entry) CheckQuestion(set map[string]string, q predicate.Question) (*pre
 
 // Askable are the terms of questions under set.
 func (e *Entry) Askable(set map[string]string) ([]predicate.Word, error) {
-	if e.plain != nil {
-		return e.plain.Askable(set)
-	}
-	v, err := e.vocabulary(set)
+	_, words, err := e.withoutQuestions(set)
 	if err != nil {
 		return nil, err
 	}
-	return v.List(), nil
+	return words.List(), nil
+}
+
+// withoutQuestions builds the model without its questions, and returns the terms that a question may use.
+func (e *Entry) withoutQuestions(set map[string]string) (*transition.System, *predicate.Vocabulary, error) {
+	m, values, err := cmp.Or(e.plain, e).build(set, nil)
+	if err != nil {
+		return nil, nil, err
+	}
+	words, err := e.language.Ask(m, values)
+	return m, words, err
 }

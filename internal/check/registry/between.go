@@ -1,6 +1,7 @@
 package registry
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
@@ -113,20 +114,12 @@ func courses(m, other *transition.System, all []diff.Refusal[transition.State]) 
 		before.Steps = before.Steps[:len(before.Steps)-1]
 		here := before.Last()
 		for _, d := range traces.DiffShared(m.Describe(here.Ptr()), other.Describe(r.Other.Ptr())) {
-			c.Apart = append(c.Apart, fmt.Sprintf("%s: %s is %s versus %s", d.Lane, d.Field, word(d.Before), word(d.After)))
+			c.Apart = append(c.Apart, fmt.Sprintf("%s: %s is %s versus %s", d.Lane, d.Field, cmp.Or(d.Before, "empty"), cmp.Or(d.After, "empty")))
 		}
 		c.Apart = english.Abridge(c.Apart, differences)
 		out = append(out, c)
 	}
 	return out
-}
-
-// word is a value of a view that may be empty.
-func word(value string) string {
-	if value == "" {
-		return "empty"
-	}
-	return value
 }
 
 // told is a run in words.

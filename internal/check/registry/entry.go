@@ -177,10 +177,7 @@ func (e *Entry) Vocabulary(set map[string]string) (*Vocabulary, error) {
 	}}
 	v.Endless, v.Asymmetric = m.Endless, m.AsymmetricPredicate
 	if m.Canonical == nil {
-		v.Asymmetric = m.Asymmetric
-		if v.Asymmetric == "" {
-			v.Asymmetric = "the model has no symmetry"
-		}
+		v.Asymmetric = cmp.Or(m.Asymmetric, "the model has no symmetry")
 	} else if m.Forgets != nil {
 		v.Asymmetric = "the model counts states " + m.Forgets.Doc
 	}

@@ -76,20 +76,11 @@ func (e *Entry) fault(ctx context.Context, err error) error {
 // claims are the properties of those names, or all that a run checks if no list
 // is given, and the names of those that no state and no step decides by itself.
 func claims(m *transition.System, names []string) (check []*transition.Property, unmarked []string) {
-	if names == nil {
-		for i := range m.Properties {
-			if !m.Properties[i].OnRequest {
-				names = append(names, m.Properties[i].Name)
-			}
-		}
-	}
-	for _, name := range names {
-		for _, p := range m.Parts(name) {
-			if p.Kind.Temporal() {
-				unmarked = append(unmarked, p.Name)
-			} else {
-				check = append(check, p)
-			}
+	for _, p := range checkedBy(m, names) {
+		if p.Kind.Temporal() {
+			unmarked = append(unmarked, p.Name)
+		} else {
+			check = append(check, p)
 		}
 	}
 	return check, unmarked

@@ -2,12 +2,12 @@ package registry
 
 import (
 	"fmt"
-	"maps"
 	"math/bits"
 	"slices"
 	"strconv"
-	"strings"
 
+	"mc/internal/base/collect"
+	"mc/internal/base/english"
 	"mc/model"
 	"mc/model/schedule"
 	"mc/model/transition"
@@ -30,7 +30,29 @@ type Impossible struct {
 // Impossible lists the actions that cannot be taken now, rule by rule in the model's
 // order. Of those that concern the same participant there are as many as there are
 // reasons, and none that nobody would think of.
-func (s *Session) Impossible() []Impossible { return s.c.impossible() }
+func (s *Session) Impossible() (all []Impossible) {
+	if s.m.Source != nil {
+		return s.disabled()
+	}
+	now, g := s.path.Last().Ptr(), s.m.NewStepper(transition.Exact)
+	can := map[model.Action]bool{}
+	g.NoteStops(true)
+	mustExpand(g.Successors(now, func(st *transition.Step) { can[st.Action] = true }))
+	lanes := s.m.Describe(now).Lanes
+	for i := range s.m.Rules {
+		r := &s.m.Rules[i]
+		if r.Absent && !r.Spent || !listable(r.Params) {
+			continue
+		}
+		if r.Absent {
+			mustExpand(g.RuleSuccessors(i, now, func(*transition.Step) {}))
+		}
+		for _, one := range s.refusals(i, now, can, g.Stops(), lanes) {
+			all = append(all, Impossible{s.m.Text(one.action), r.Name, r.Doc, one.Why, s.constants(one.spent)})
+		}
+	}
+	return all
+}
 
 // instances bounds how many actions of a rule are looked at: more than five brokers have
 // sets of followers that lag.
@@ -43,46 +65,22 @@ type refused struct {
 	spent model.Budgets
 }
 
-func (c *course) impossible() (all []Impossible) {
-	if c.m.Source != nil {
-		return c.disabled()
-	}
-	now, g := c.path.Last().Ptr(), c.m.NewStepper(transition.Exact)
-	clear(c.can)
-	g.NoteStops(true)
-	mustExpand(g.Successors(now, func(st *transition.Step) { c.can[st.Action] = true }))
-	lanes := c.m.Describe(now).Lanes
-	for i := range c.m.Rules {
-		r := &c.m.Rules[i]
-		if r.Absent && !r.Spent || !listable(r.Params) {
-			continue
-		}
-		if r.Absent {
-			mustExpand(g.RuleSuccessors(i, now, func(*transition.Step) {}))
-		}
-		for _, one := range c.refusals(i, now, g.Stops(), lanes) {
-			all = append(all, Impossible{c.m.Text(one.action), r.Name, r.Doc, one.Why, c.constants(one.spent)})
-		}
-	}
-	return all
-}
-
 // listable reports whether all instances of a rule with these parameters are known.
 func listable(params []model.Param) bool {
 	return !slices.ContainsFunc(params, func(p model.Param) bool { return len(p.Values) == 0 })
 }
 
 // refusals are the instances of a rule that are worth listing.
-func (c *course) refusals(rule int, now transition.Ptr, stops []model.Stop, lanes []model.Lane) (list []refused) {
+func (s *Session) refusals(rule int, now transition.Ptr, can map[model.Action]bool, stops []model.Stop, lanes []model.Lane) (list []refused) {
 	groups, order := map[string][]refused{}, []string{}
 	able := map[string]bool{}
-	for _, a := range actions(rule, c.m.Rules[rule].Params) {
-		about := c.participant(a, lanes)
-		if c.can[a] {
+	for _, a := range actions(rule, s.m.Rules[rule].Params) {
+		about := s.participant(a, lanes)
+		if can[a] {
 			able[about] = true
 			continue
 		}
-		one := c.refusal(a, now, stops)
+		one := s.refusal(a, now, stops)
 		if _, known := groups[about]; !known {
 			order = append(order, about)
 		}
@@ -123,8 +121,8 @@ func actions(rule int, params []model.Param) (all []model.Action) {
 }
 
 // participant is whom an action concerns: its first argument that is a lane, or nobody.
-func (c *course) participant(a model.Action, lanes []model.Lane) string {
-	for i, p := range c.m.Rules[a.Rule].Params {
+func (s *Session) participant(a model.Action, lanes []model.Lane) string {
+	for i, p := range s.m.Rules[a.Rule].Params {
 		name := p.Text(a.Args[i])
 		if slices.ContainsFunc(lanes, func(l model.Lane) bool { return l.Name == name }) {
 			return name
@@ -135,14 +133,14 @@ func (c *course) participant(a model.Action, lanes []model.Lane) string {
 
 // refusal is why an action is not enabled: what its model says, or else the budgets that
 // stand in its way.
-func (c *course) refusal(a model.Action, now transition.Ptr, stops []model.Stop) refused {
+func (s *Session) refusal(a model.Action, now transition.Ptr, stops []model.Stop) refused {
 	one := refused{action: a}
-	if c.whyNot != nil {
-		one.Refusal = c.whyNot(now, a)
+	if s.whyNot != nil {
+		one.Refusal = s.whyNot(now, a)
 	}
 	if one.Why == "" {
-		one.spent = c.spent(a, now, stops)
-		one.Why = c.usedUp(one.spent)
+		one.spent = s.spent(a, now, stops)
+		one.Why = s.usedUp(one.spent)
 	}
 	one.Absurd = one.Absurd || one.Why == "" // another has more to say
 	return one
@@ -151,13 +149,13 @@ func (c *course) refusal(a model.Action, now transition.Ptr, stops []model.Stop)
 // spent are the fewest budgets of which one more each makes an action possible, by what
 // its rule says. A rule may say that it would take some step, and not which; so it is
 // tried.
-func (c *course) spent(a model.Action, now transition.Ptr, stops []model.Stop) (least model.Budgets) {
+func (s *Session) spent(a model.Action, now transition.Ptr, stops []model.Stop) (least model.Budgets) {
 	for _, stop := range stops {
 		mine := stop.Action == a || stop.Any && stop.Action.Rule == a.Rule
 		if !mine || least != 0 && bits.OnesCount32(uint32(stop.By)) >= bits.OnesCount32(uint32(least)) {
 			continue
 		}
-		if m := c.withMore(stop.By); m != nil {
+		if m := s.withMore(stop.By); m != nil {
 			if _, enabled := m.Successor(now, a); enabled {
 				least = stop.By
 			}
@@ -167,50 +165,46 @@ func (c *course) spent(a model.Action, now transition.Ptr, stops []model.Stop) (
 }
 
 // withMore is the model with one more of each of some budgets; nil if it cannot be built.
-func (c *course) withMore(of model.Budgets) *transition.System {
-	if m, known := c.more[of]; known {
+func (s *Session) withMore(of model.Budgets) *transition.System {
+	if m, known := s.more[of]; known {
 		return m
 	}
-	set := maps.Clone(c.set)
-	if set == nil {
-		set = map[string]string{}
-	}
-	for i, b := range c.m.Budgets {
+	set := collect.Merged(s.set)
+	for i, b := range s.m.Budgets {
 		if of.Has(i) {
 			set[b.Constant] = strconv.Itoa(b.Limit + 1)
 		}
 	}
-	m, _, err := c.entry.build(set, c.without)
+	m, _, err := s.entry.build(set, s.without)
 	if err != nil {
 		m = nil
 	}
-	c.more[of] = m
+	s.more[of] = m
 	return m
 }
 
 // usedUp says of some budgets, as a result does, that nothing is left of them.
-func (c *course) usedUp(spent model.Budgets) string {
+func (s *Session) usedUp(spent model.Budgets) string {
 	var words []string
-	for i, b := range c.m.Budgets {
+	for i, b := range s.m.Budgets {
 		if spent.Has(i) {
 			words = append(words, fmt.Sprintf("%s=%d", b.Constant, b.Limit))
 		}
 	}
-	switch n := len(words) - 1; {
-	case n < 0:
+	switch {
+	case words == nil:
 		return ""
-	case n == 0 && c.m.Budgets[spent.First()].Limit == 0:
+	case len(words) > 1:
+		return "this action would exceed the limits set by " + english.List(words, "and")
+	case s.m.Budgets[spent.First()].Limit == 0:
 		return "the setting " + words[0] + " disables this action"
-	case n == 0:
-		return "this action would exceed the limit set by " + words[0]
-	default:
-		return "this action would exceed the limits set by " + strings.Join(words[:n], ", ") + " and " + words[n]
 	}
+	return "this action would exceed the limit set by " + words[0]
 }
 
 // constants are the names of budgets.
-func (c *course) constants(of model.Budgets) (names []string) {
-	for i, b := range c.m.Budgets {
+func (s *Session) constants(of model.Budgets) (names []string) {
+	for i, b := range s.m.Budgets {
 		if of.Has(i) {
 			names = append(names, b.Constant)
 		}

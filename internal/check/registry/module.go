@@ -109,10 +109,7 @@ func translationWarnings(m *transition.System) (warnings []report.TranslationWar
 
 // translationNotes returns lines for an error that a PlusCal translation may have caused.
 func translationNotes(m *transition.System) (notes string) {
-	if m.Source == nil {
-		return ""
-	}
-	for _, w := range m.Source.TranslationWarnings {
+	for _, w := range translationWarnings(m) {
 		notes += fmt.Sprintf("\n  %s:%d: warning: %s", w.File, w.Line, w.Message)
 	}
 	return notes

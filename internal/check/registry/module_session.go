@@ -16,35 +16,35 @@ import (
 
 // Between returns the part of the trace from state first to state last.
 func (s *Session) Between(first, last int, meta traces.Meta) (_ *traces.File, err error) {
-	defer s.c.entry.guard(&err)
-	return traces.RecordSystem(s.c.m, &transition.Path{Start: s.c.prefix(first).Last(), Steps: s.c.path.Steps[first:last]}, meta)
+	defer s.entry.guard(&err)
+	return traces.RecordSystem(s.m, &transition.Path{Start: prefix(s.path, first).Last(), Steps: s.path.Steps[first:last]}, meta)
 }
 
 // Watch evaluates a TLA+ expression after each step of the trace, starting at step from.
 func (s *Session) Watch(ctx context.Context, text string, from int) stateview.Watch {
-	if s.c.m.Source == nil {
+	if s.m.Source == nil {
 		return stateview.Watch{Text: text, Error: "only a TLA+ module has expressions"}
 	}
-	e := stateview.New(s.c.m, false)
-	e.States = stateview.StatesOf(s.c.path)
+	e := stateview.New(s.m, false)
+	e.States = stateview.StatesOf(s.path)
 	watch, _ := e.Watch(ctx, text, from) // The Watch has the error.
 	return watch
 }
 
-// disabled is impossible for a TLA+ specification.
-func (c *course) disabled() (all []Impossible) {
-	enabled := c.next()
-	if c.tooWide[c.path.Last()] != nil {
+// disabled is Impossible for a TLA+ specification.
+func (s *Session) disabled() (all []Impossible) {
+	enabled := s.next()
+	if s.tooWide[s.path.Last()] != nil {
 		return nil
 	}
 	// Session.Err reports an error. The actions before the failing one still have their reasons.
 	var list []transition.Disabled
 	var omitted int
 	var err error
-	if stopped := c.m.Optionally(func() { list, omitted, err = c.m.Source.Disabled(c.path.Last().Ptr()) }); stopped != nil {
+	if stopped := s.m.Optionally(func() { list, omitted, err = s.m.Source.Disabled(s.path.Last().Ptr()) }); stopped != nil {
 		return []Impossible{{Action: "all actions", Why: "the false conjuncts are omitted, because " + budget.Omission(stopped)}}
 	}
-	for i, rule := range c.m.Rules {
+	for i, rule := range s.m.Rules {
 		if rule.Absent {
 			continue
 		}
@@ -66,13 +66,13 @@ func (c *course) disabled() (all []Impossible) {
 
 // expand visits the successors of a state within the budget of an explanation.
 // If they exceed it, expand returns a *transition.Failure, and does not try that state again.
-func (c *course) expand(state transition.State, visit func(*transition.Step)) (err error) {
-	if err := c.tooWide[state]; err != nil {
+func (s *Session) expand(state transition.State, visit func(*transition.Step)) (err error) {
+	if err := s.tooWide[state]; err != nil {
 		return err
 	}
-	if stopped := c.m.Optionally(func() { err = c.m.NewStepper(transition.Exact).Successors(state.Ptr(), visit) }); stopped != nil {
+	if stopped := s.m.Optionally(func() { err = s.m.NewStepper(transition.Exact).Successors(state.Ptr(), visit) }); stopped != nil {
 		err = &transition.Failure{Err: errors.New("the steps from this state are not listed, because " + budget.Omission(stopped) + "; use smaller constants")}
-		c.tooWide = map[transition.State]error{state: err}
+		s.tooWide = map[transition.State]error{state: err}
 	}
 	return err
 }

@@ -31,12 +31,7 @@ func newlyUnmet(earlier, unmet []string) []string {
 // hasAlternatives reports whether a need has every alternative of another.
 func hasAlternatives(need, other string) bool {
 	alternatives := strings.Split(need, " or ")
-	for alternative := range strings.SplitSeq(other, " or ") {
-		if !slices.Contains(alternatives, alternative) {
-			return false
-		}
-	}
-	return true
+	return !slices.ContainsFunc(strings.Split(other, " or "), func(one string) bool { return !slices.Contains(alternatives, one) })
 }
 
 // applyNeeds records the unmet needs of a result. They make a user's property vacuous if it has no trace,
@@ -60,13 +55,5 @@ func reviseVerdict(out *report.Outcome) {
 	}
 	if slices.Contains(verdicts, model.Vacuous) {
 		out.Verdict = model.Overall(verdicts, out.Exhaustive)
-	}
-}
-
-// applyNeedsToWalks is applyNeeds for a simulation.
-func applyNeedsToWalks(s *report.Simulation, m *transition.System, constants []model.Constant, values model.Values) {
-	for i := range s.Properties {
-		p := &s.Properties[i]
-		p.Lacks, p.Own = unmetNeeds(m, p.Name, constants, values)
 	}
 }

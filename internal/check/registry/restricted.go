@@ -106,9 +106,8 @@ func searchAfterPrefix(ctx context.Context, m *transition.System, job Job) (_ *e
 // model stands for several steps, of which an action property may reject an earlier one, or none.
 func decidingPrefix(m *transition.System, p *transition.Property, path *transition.Path) *transition.Path {
 	for n := len(path.Steps); n >= 0 && p.Kind != model.Deadlock; n-- {
-		prefix := &transition.Path{Start: path.Start, Steps: path.Steps[:n]}
-		if decided, _ := m.DecidedAt(p, *prefix); decided {
-			return prefix
+		if decided, _ := m.DecidedAt(p, prefix(*path, n)); decided {
+			return new(prefix(*path, n))
 		}
 	}
 	return nil

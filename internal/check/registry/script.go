@@ -213,7 +213,7 @@ func (p *played) first(property *transition.Property) (decisive *transition.Path
 	}
 	err = p.m.NewStepper(transition.Exact).Guard(func() {
 		for n := range len(p.path.Steps) + 1 {
-			if current = func() transition.Path { return p.prefix(n) }; decides(current()) {
+			if current = func() transition.Path { return prefix(p.path, n) }; decides(current()) {
 				return
 			}
 		}
@@ -238,15 +238,9 @@ func (p *played) meetsPremise(property *transition.Property) bool {
 // waiver returns why the property does not apply in the last state of the run that waives it, or "".
 func (p *played) waiver(property *transition.Property) (reason string) {
 	for n := len(p.path.Steps); n >= 0 && reason == "" && property.Waived != nil; n-- {
-		prefix := p.prefix(n)
-		reason = property.Waived(prefix.Last().Ptr())
+		reason = property.Waived(prefix(p.path, n).Last().Ptr())
 	}
 	return reason
-}
-
-// prefix is the run up to its n-th action.
-func (p *played) prefix(n int) transition.Path {
-	return transition.Path{Start: p.path.Start, Steps: p.path.Steps[:n]}
 }
 
 // record keeps a path with the script's own words and names.

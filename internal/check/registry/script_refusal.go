@@ -18,7 +18,7 @@ func (e *Entry) explainRefusal(job Job, path transition.Path, failure *schedule.
 	if err != nil {
 		return
 	}
-	session.c.path = path
+	session.path = path
 	disabled := session.Impossible()
 	isRefused := func(x Impossible) bool {
 		return transition.SameAction(tlatext.Respace(x.Action), tlatext.Respace(failure.Action))

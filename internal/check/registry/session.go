@@ -19,7 +19,25 @@ type Session struct {
 	// Starts is the number of initial states; the course is at the first.
 	Starts int
 
-	c *course
+	entry  *Entry
+	m      *transition.System
+	starts []transition.State
+	path   transition.Path
+	taken  []string // the names of its steps
+
+	// The steps of the longest path that Follow has taken from this start, and their names.
+	known      []transition.Transition
+	knownNames []string
+
+	tooWide map[transition.State]error // the latest state whose steps exceeded the budget
+
+	replayed     *traces.File // the latest trace that was opened
+	replayedPath transition.Path
+
+	whyNot  schedule.Refuses[transition.Raw] // nil: the model's language knows no reasons
+	set     map[string]string
+	without []string
+	more    map[model.Budgets]*transition.System // with more of these budgets; nil if there is none
 }
 
 // Enabled is an action that can be taken now.
@@ -41,21 +59,35 @@ type Judged struct {
 }
 
 // Steps is the number of actions taken.
-func (s *Session) Steps() int { return len(s.c.path.Steps) }
+func (s *Session) Steps() int { return len(s.path.Steps) }
 
 // View is the present state as people see it.
-func (s *Session) View() model.View { return s.c.m.Describe(s.c.path.Last().Ptr()) }
+func (s *Session) View() model.View { return s.m.Describe(s.path.Last().Ptr()) }
 
 // Enabled lists the actions that can be taken now, in the model's order.
-func (s *Session) Enabled() []Enabled { return s.c.enabled() }
+func (s *Session) Enabled() (all []Enabled) {
+	now, next := s.path.Last(), s.next()
+	names := s.named(next)
+	for i, t := range next {
+		rule := &s.m.Rules[t.Action.Rule]
+		one := Enabled{Action: s.m.Text(t.Action), Title: s.worded(s.m.Story(t.Action, now.Ptr(), t.After.Ptr()).Title),
+			Name: names[i], Rule: rule.Name, Fault: rule.Fault}
+		for n, param := range rule.Params {
+			one.Args = append(one.Args, param.Text(t.Action.Args[n]))
+		}
+		all = append(all, one)
+	}
+	return all
+}
 
 // Take takes the i-th of the enabled actions.
 func (s *Session) Take(i int) (err error) {
-	defer s.c.entry.guard(&err)
-	if n := len(s.c.next()); i < 0 || i >= n {
-		return fmt.Errorf("registry: there is no action %d; %d are enabled", i, n)
+	defer s.entry.guard(&err)
+	next := s.next()
+	if i < 0 || i >= len(next) {
+		return fmt.Errorf("registry: there is no action %d; %d are enabled", i, len(next))
 	}
-	s.c.take(i)
+	s.path.Steps, s.taken = append(s.path.Steps, next[i]), append(s.taken, s.named(next)[i])
 	return nil
 }
 
@@ -64,7 +96,7 @@ func (s *Session) Restart(start int) error {
 	if start < 0 || start >= s.Starts {
 		return fmt.Errorf("registry: there is no initial state %d; the model has %d", start, s.Starts)
 	}
-	s.c.restart(start)
+	s.path, s.taken, s.known, s.knownNames = transition.Path{Start: s.starts[start]}, nil, nil, nil
 	return nil
 }
 
@@ -78,70 +110,22 @@ func (e *Entry) Begin(set map[string]string, without []string) (_ *Session, err 
 	if err != nil {
 		return nil, err
 	}
-	c := &course{entry: e, without: without, m: m.Labelled(), set: maps.Clone(set), can: map[model.Action]bool{}, more: map[model.Budgets]*transition.System{}}
+	s := &Session{entry: e, without: without, m: m.Labelled(), set: maps.Clone(set), more: map[model.Budgets]*transition.System{}}
 	if e.language.WhyNot != nil {
-		if c.whyNot, err = e.language.WhyNot(m, values); err != nil {
+		if s.whyNot, err = e.language.WhyNot(m, values); err != nil {
 			return nil, err
 		}
 	}
-	err = m.NewStepper(transition.Exact).Initial(func(st *transition.Step) { c.starts = append(c.starts, m.State(st.State)) })
+	err = m.NewStepper(transition.Exact).Initial(func(st *transition.Step) { s.starts = append(s.starts, m.State(st.State)) })
 	if err != nil {
 		return nil, err
 	}
-	if len(c.starts) == 0 {
+	if len(s.starts) == 0 {
 		return nil, fmt.Errorf("registry: %s has no initial state", m.Name)
 	}
-	c.path.Start = c.starts[0]
-	return &Session{Starts: len(c.starts), c: c}, nil
-}
-
-// course is the path of a session.
-type course struct {
-	entry  *Entry
-	m      *transition.System
-	starts []transition.State
-	path   transition.Path
-	taken  []string // the names of its steps
-
-	// The steps of the longest path that follow has taken from this start, and their names.
-	known      []transition.Transition
-	knownNames []string
-
-	tooWide map[transition.State]error // the latest state whose steps exceeded the budget
-
-	replayed     *traces.File // the latest trace that was opened
-	replayedPath transition.Path
-
-	whyNot  schedule.Refuses[transition.Raw] // nil: the model's language knows no reasons
-	can     map[model.Action]bool
-	set     map[string]string
-	without []string
-	more    map[model.Budgets]*transition.System // with more of these budgets; nil if there is none
+	s.Starts, s.path.Start = len(s.starts), s.starts[0]
+	return s, nil
 }
 
 // next are the transitions out of the present state.
-func (c *course) next() []transition.Transition { return c.from(c.path.Last()) }
-
-func (c *course) enabled() (all []Enabled) {
-	now, next := c.path.Last(), c.next()
-	names := c.named(next)
-	for i, t := range next {
-		rule := &c.m.Rules[t.Action.Rule]
-		one := Enabled{Action: c.m.Text(t.Action), Title: c.worded(c.m.Story(t.Action, now.Ptr(), t.After.Ptr()).Title),
-			Name: names[i], Rule: rule.Name, Fault: rule.Fault}
-		for n, param := range rule.Params {
-			one.Args = append(one.Args, param.Text(t.Action.Args[n]))
-		}
-		all = append(all, one)
-	}
-	return all
-}
-
-func (c *course) take(i int) {
-	next := c.next()
-	c.path.Steps, c.taken = append(c.path.Steps, next[i]), append(c.taken, c.named(next)[i])
-}
-
-func (c *course) restart(start int) {
-	c.path, c.taken, c.known, c.knownNames = transition.Path{Start: c.starts[start]}, nil, nil, nil
-}
+func (s *Session) next() []transition.Transition { return s.from(s.path.Last()) }

@@ -36,12 +36,7 @@ func (e *Entry) Starting(given []model.Given) *Entry {
 }
 
 // Given is the state in which runs start; nil if that is the model's own.
-func (e *Entry) Given() []model.Given {
-	if e.plain != nil {
-		return e.plain.Given()
-	}
-	return e.given
-}
+func (e *Entry) Given() []model.Given { return e.given }
 
 // CheckStart says what is wrong with a state to start in under set.
 func (e *Entry) CheckStart(set map[string]string, given []model.Given) (problems []schedule.Problem, err error) {

@@ -55,7 +55,8 @@ func (m Models) Under(own *Entry, name string, set map[string]string) (v Variant
 		return v, nil
 	}
 	known := m.siblings(own)
-	for _, full := range []string{name, templateOf(own, name), path.Dir(own.Name()) + "/" + name} {
+	named, _, _ := own.Variants().Find(name)
+	for _, full := range []string{name, named.Model, path.Dir(own.Name()) + "/" + name} {
 		if slices.Contains(known, full) {
 			v.Entry, _ = m.Find(full)
 			v.Entry = v.Entry.Starting(own.Given()).Asking(own.Questions())
@@ -113,12 +114,6 @@ func forget(own *Entry, set map[string]string) (map[string]string, error) {
 		}
 	}
 	return left, nil
-}
-
-// templateOf is the template that a variant of own is.
-func templateOf(own *Entry, name string) string {
-	one, _, _ := own.Variants().Find(name)
-	return one.Model
 }
 
 // siblings are the names of the models with the same kind of state, own among

@@ -54,9 +54,9 @@ func (e *Entry) walk(ctx context.Context, job Job, o simulate.Options) (_ *repor
 		if err != nil {
 			return nil, err
 		}
+		p.Lacks, p.Own = unmetNeeds(m, p.Name, in.constants, in.values)
 		out.Properties = append(out.Properties, *p)
 	}
-	applyNeedsToWalks(out, m, in.constants, in.values)
 	return out, stopped
 }
 

@@ -51,7 +51,7 @@ func NewSavedJudge(l *load.Loader) *SavedJudge {
 //
 // A *registry.EvaluationError is the bug of a trace that ends in an error. A *Stopped names the
 // interrupt or the limit that ended the work. Any other error says why the trace cannot be judged.
-func (s *SavedJudge) Judge(ctx context.Context, saved suite.Saved, isDecided func(*traces.File) bool, log *warning.Log) (*report.Outcome, error) {
+func (s *SavedJudge) Judge(ctx context.Context, saved regression.Saved, isDecided func(*traces.File) bool, log *warning.Log) (*report.Outcome, error) {
 	f, search := saved.Trace, s.loader.Search
 	host := s.loader.Host
 	host.CheckOutputs = func() error { return nil } // That check examines the whole suite, and has covered every spec that a trace can have.

@@ -89,17 +89,12 @@ func (p Problems) Error() string {
 	return strings.Join(lines, "\n")
 }
 
-// sort puts the complaints by file and line.
-func (p Problems) sort() {
-	slices.SortStableFunc(p, func(a, b *Problem) int {
-		return cmp.Or(cmp.Compare(a.Place.File, b.Place.File), cmp.Compare(a.Place.Line, b.Place.Line), cmp.Compare(a.Place.Column, b.Place.Column))
-	})
-}
-
 // Err is the complaints, by file and line, as an error, or nil if
 // there are none.
 func (p Problems) Err() error {
-	p.sort()
+	slices.SortStableFunc(p, func(a, b *Problem) int {
+		return cmp.Or(cmp.Compare(a.Place.File, b.Place.File), cmp.Compare(a.Place.Line, b.Place.Line), cmp.Compare(a.Place.Column, b.Place.Column))
+	})
 	if len(p) == 0 {
 		return nil
 	}
@@ -109,13 +104,9 @@ func (p Problems) Err() error {
 // ProblemsOf flattens an error into the complaints it holds; there are none if
 // it is another kind of error.
 func ProblemsOf(err error) Problems {
-	var many Problems
-	var one *Problem
-	switch {
-	case errors.As(err, &many):
-		return many
-	case errors.As(err, &one):
+	if one, ok := errors.AsType[*Problem](err); ok {
 		return Problems{one}
 	}
-	return nil
+	many, _ := errors.AsType[Problems](err)
+	return many
 }

@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"regexp"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/goccy/go-yaml/ast"
@@ -258,8 +259,9 @@ func (s *Spec) Override(path, flag string) { s.places[path] = Place{Flag: flag} 
 // the spec does not have is looked for at its parent, then at the file.
 func (s *Spec) Complain(path, format string, args ...any) *Problem {
 	message := fmt.Sprintf(format, args...)
-	for p := path; p != ""; p = parent(p) {
-		if place, known := s.places[p]; known {
+	parent, _, _ := strings.Cut(path, ".")
+	for _, p := range []string{path, parent} {
+		if place, known := s.places[p]; known && p != "" {
 			return &Problem{place, message}
 		}
 	}
@@ -267,16 +269,6 @@ func (s *Spec) Complain(path, format string, args ...any) *Problem {
 		return &Problem{s.places["model"], message} // what stands for a file
 	}
 	return &Problem{Place{File: s.file}, message}
-}
-
-// parent takes the last element off a path.
-func parent(path string) string {
-	for i, c := range path {
-		if c == '.' {
-			return path[:i] // paths have at most two elements
-		}
-	}
-	return ""
 }
 
 // File is where the spec was read from.

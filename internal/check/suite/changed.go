@@ -20,8 +20,8 @@ import (
 type Changes struct {
 	Since string
 
-	tops  map[string]string              // by directory; empty if it is in no repository
-	repos map[string]map[string]struct{} // the changed files, by repository
+	tops  map[string]string   // by directory; empty if it is in no repository
+	repos map[string][]string // the changed files in order, by repository
 
 	unchanged map[string]bool // the tracked files that equal the revision, by absolute path
 }
@@ -34,14 +34,8 @@ func (c *Changes) Source(ctx context.Context, files []string) (string, error) {
 		if err != nil {
 			return "", err
 		}
-		var sources []string
-		for changed := range c.repos[top] {
-			if isSource(changed) {
-				sources = append(sources, changed)
-			}
-		}
-		if len(sources) > 0 {
-			return slices.Min(sources), nil
+		if i := slices.IndexFunc(c.repos[top], isSource); i >= 0 {
+			return c.repos[top][i], nil
 		}
 	}
 	return "", nil
@@ -90,7 +84,7 @@ func (c *Changes) place(ctx context.Context, file string) (top, name string, err
 	}
 	if c.tops == nil {
 		c.unchanged = map[string]bool{}
-		c.tops, c.repos = map[string]string{}, map[string]map[string]struct{}{}
+		c.tops, c.repos = map[string]string{}, map[string][]string{}
 	}
 	dir := filepath.Dir(whole)
 	top, known := c.tops[dir]
@@ -133,18 +127,13 @@ func (c *Changes) look(ctx context.Context, dir string) (top string, err error) 
 	if err != nil {
 		return "", err
 	}
-	c.repos[top] = map[string]struct{}{}
-	for name := range strings.SplitSeq(differ+added, "\x00") {
-		if name != "" {
-			c.repos[top][name] = struct{}{}
-		}
-	}
+	c.repos[top] = slices.Sorted(strings.FieldsFuncSeq(differ+added, func(r rune) bool { return r == 0 }))
 	tracked, err := git(ctx, top, "ls-files", "-z")
 	if err != nil {
 		return "", err
 	}
 	for name := range strings.SplitSeq(tracked, "\x00") {
-		_, differs := c.repos[top][name]
+		_, differs := slices.BinarySearch(c.repos[top], name)
 		c.unchanged[filepath.Join(top, name)] = !differs
 	}
 	return top, nil

@@ -6,6 +6,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -16,6 +17,7 @@ import (
 	"mc/internal/check/cache"
 	"mc/internal/check/incident"
 	"mc/internal/check/registry"
+	"mc/internal/check/regression"
 	"mc/internal/check/specfile"
 	"mc/internal/report"
 	"mc/model"
@@ -98,7 +100,7 @@ func (s *Suite) readIncident(spec *specfile.Spec) (r incident.Record, err error)
 	}
 	entry, isKnown := s.model(r.Trace.Model)
 	if r.Trace.Source != nil || !isKnown {
-		return r, spec.Complain("incident", "%s is not a trace of a Go model of this program; keep the trace of a module in %s instead", r.Name, SavedIn)
+		return r, spec.Complain("incident", "%s is not a trace of a Go model of this program; keep the trace of a module in %s instead", r.Name, filepath.FromSlash(regression.Dir))
 	}
 	traces.ConvertNames(r.Trace, entry.Original())
 	r.Entry = entry.Starting(r.Trace.Init).Asking(registry.PredicatesOf(r.Trace))

@@ -45,12 +45,7 @@ func (r *Reader) Resolve(spec *specfile.Spec) (*registry.Entry, error) {
 	if spec.Script() != nil {
 		of.scriptDefaults(entry)
 	}
-	if spec.Init != nil {
-		entry = entry.Starting(spec.Init)
-	}
-	if len(spec.Questions) > 0 {
-		entry = entry.Asking(spec.Questions)
-	}
+	entry = entry.Starting(spec.Init).Asking(spec.Questions)
 	var err error
 	if of.vocabulary, err = r.vocabulary(entry, len(spec.Questions) > 0); err != nil {
 		return nil, err

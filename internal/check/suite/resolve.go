@@ -43,10 +43,6 @@ func (s *Suite) Resolve(spec *specfile.Spec) (*registry.Entry, error) {
 	if specfile.IsModule(spec.Model) {
 		return s.resolveModule(spec)
 	}
-	return s.resolveGoModel(spec)
-}
-
-func (s *Suite) resolveGoModel(spec *specfile.Spec) (*registry.Entry, error) {
 	if spec.Exported {
 		kept := spec.Clone()
 		if entry, err := s.resolveWithNeeds(kept, true); err == nil && runsAsWritten(entry, kept) {
@@ -182,11 +178,7 @@ func (r *resolver) script(entry *registry.Entry) {
 
 // scriptDefaults sets what a script needs and the spec leaves alone.
 func (r *resolver) scriptDefaults(entry *registry.Entry) {
-	for name, value := range entry.ScriptDefaults(*r.spec.Script()) {
-		if _, given := r.spec.Set[name]; !given {
-			r.spec.Set[name] = value
-		}
-	}
+	r.spec.Set = collect.Merged(entry.ScriptDefaults(*r.spec.Script()), r.spec.Set)
 }
 
 // steps complains of steps of a script, and of its clock.
@@ -270,11 +262,7 @@ func (r *resolver) variant(entry *registry.Entry) {
 	}
 	r.spec.Stand(key, meant.Name)
 	delete(r.spec.Set, entry.Variants().VersionKey())
-	for k, value := range meant.Set {
-		if _, given := r.spec.Set[k]; !given {
-			r.spec.Set[k] = value
-		}
-	}
+	r.spec.Set = collect.Merged(meant.Set, r.spec.Set)
 	r.spec.Asked, r.spec.Taken = name, meant.Said
 }
 
@@ -365,10 +353,8 @@ func (r *resolver) place(entry *registry.Entry, err error, report func(path, for
 		line = strings.TrimPrefix(line, entry.Name()+": ")
 		subject, _, _ := strings.Cut(strings.ReplaceAll(line, "=", " "), " ")
 		name := entry.Variants().Key()
-		for given := range r.spec.Set {
-			if subject == given {
-				name = given
-			}
+		if _, isGiven := r.spec.Set[subject]; isGiven {
+			name = subject
 		}
 		report(r.spec.ConstantPath(name), "%s", line)
 	}
@@ -388,10 +374,6 @@ func (r *resolver) properties(path, name string) []registry.Property {
 	return found
 }
 
-func (r *resolver) related(name string) []registry.Property {
-	return r.index().Related(name)
-}
-
 func (r *resolver) check() {
 	if r.spec.Check == nil {
 		r.spec.ChecksDefaults = true
@@ -403,7 +385,7 @@ func (r *resolver) check() {
 	resolved := []string{}
 	for _, name := range r.spec.Check {
 		found := r.properties("check."+name, name)
-		for _, p := range append(found, slices.DeleteFunc(r.related(name), r.unmentioned)...) {
+		for _, p := range append(found, slices.DeleteFunc(r.index().Related(name), r.unmentioned)...) {
 			resolved = collect.AppendNew(resolved, p.Name)
 		}
 	}
@@ -414,7 +396,7 @@ func (r *resolver) check() {
 // guarantee for which the spec has an expectation.
 func (r *resolver) checkExpectedGuarantee() {
 	for _, name := range slices.Sorted(maps.Keys(r.spec.Expect)) {
-		variants := r.related(name)
+		variants := r.index().Related(name)
 		if !slices.ContainsFunc(variants, r.checked) || r.checked(variants[0]) {
 			continue
 		}
@@ -469,7 +451,7 @@ func (r *resolver) expect() {
 			resolved[name] = e
 			continue
 		}
-		found, related := r.properties(path, name), r.related(name)
+		found, related := r.properties(path, name), r.index().Related(name)
 		switch i := slices.IndexFunc(related, r.checked); {
 		case found != nil && i < 0:
 			r.complain(path, "expect lists the property %q, which is not checked; add it to check", name)

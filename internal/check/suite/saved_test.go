@@ -47,7 +47,7 @@ func TestSaved(t *testing.T) {
 	if all, err := regression.NewFolder(dir).Read(isViolation, broken.Skipped); len(all) > 0 || err != nil {
 		t.Errorf("%v are kept in an empty directory, %v", all, err)
 	}
-	file := filepath.Join(dir, suite.SavedIn, "deep", "x.json")
+	file := filepath.Join(dir, regression.Dir, "deep", "x.json")
 	write(t, file, "")
 	to, err := os.Create(file)
 	if err != nil {

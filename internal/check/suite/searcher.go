@@ -65,12 +65,7 @@ func (s *Searcher) answer(ctx context.Context, search Search) (out *report.Outco
 	if err := turn.begin(&search.Options); err != nil {
 		return nil, err
 	}
-	if search.Spec.Script() != nil || search.Spec.Proof != nil {
-		out, err = Run(ctx, search.Entry, search.Spec, search.Job)
-	} else {
-		out, err = search.Entry.Check(ctx, search.Job)
-	}
-	if err != nil {
+	if out, err = Run(ctx, search.Entry, search.Spec, search.Job); err != nil {
 		return nil, err
 	}
 	out.Warnings = search.Log.OfModule()
