@@ -234,7 +234,8 @@ func (v *viewSearches) searchUnder(view transition.View, opt Options) (r *Result
 	} else if err != nil {
 		return nil, viewStop{}, err
 	}
-	stop = removeViewLimits(&r.Cut, limited.Memory != opt.Memory || !view.IsAdded)
+	ownsMemory := limited.Memory != opt.Memory || !view.IsAdded && opt.Memory == 0
+	stop = removeViewLimits(&r.Cut, ownsMemory)
 	for _, p := range r.Properties {
 		if r.Exhaustive && v.belongsTo(p.Name, view) {
 			v.exhausted = append(v.exhausted, p.Name)

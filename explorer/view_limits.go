@@ -42,8 +42,8 @@ func (v *viewSearches) withLimits(view transition.View, opt Options) Options {
 	if view.IsAdded {
 		opt.MaxStates = cmp.Or(opt.MaxStates, max(addedViewStates, 2*v.firstStates))
 	} else {
-		own := v.configuredLimit()
-		opt.MaxStates = min(own, cmp.Or(opt.MaxStates, own))
+		// The properties pass at this limit, so a lower one of the user's would hide a violation.
+		opt.MaxStates = v.configuredLimit()
 	}
 	if view.IsProbe {
 		counts := v.result.States
