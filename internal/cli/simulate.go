@@ -318,6 +318,9 @@ func (c *simulateCommand) print(ctx context.Context, env *environment, t load.Ta
 		next.Remaining, next.StillFails = f.Closed.Check.Command(), replay.FailsWithFix(ctx, loader, f)
 	}
 	result.Next = next.Lines(style.Verbose) + result.Next
+	if result.NotChecked != nil && env.test == nil {
+		result.Next += "To search every run, use " + suggest.Command("check") + ".\n"
+	}
 	return env.print(result)
 }
 

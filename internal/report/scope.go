@@ -103,6 +103,9 @@ func (t *writer) notChecked() (facts []string) {
 	if o.Script != nil && o.Verdict != model.Violated && !t.style.Verbose {
 		facts = append(facts, "other timings of these events")
 	}
+	if o.Timing != nil && o.Verdict != model.Violated {
+		facts = append(facts, "other events", "other orders of these events")
+	}
 	if t.listsEvents() {
 		facts = append(facts, t.eventsLeftOut(len(facts) == 0)...)
 	}

@@ -38,6 +38,7 @@ func TestResultsHaveOneForm(t *testing.T) {
 		}
 	}
 	resultText(t, "mc check not-enough-replicas", judge.OK, formOfResult, `Not checked: other timings`)
+	resultText(t, "mc simulate -q --mode epoch --walks 5", judge.OK, formOfResult, `no walk took\nTo search every run, use mc check\.\n$`)
 	resultText(t, "mc check kip-101-fixed kip-101-data-loss --max-depth 2", judge.Inconclusive,
 		`\A2 specs.*\nChecked: each spec within its own bounds\n`, `\nTo search further, raise --max-depth\.\n$`)
 }
