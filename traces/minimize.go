@@ -36,6 +36,7 @@ const (
 	ShortOfStates
 	ShortOfMemory
 	ShortOfTime // a time limit or an interrupt
+	Positional  // the model observes the path to a state, so no step can be removed or moved
 )
 
 // String says what happened, as a sentence.
@@ -45,6 +46,8 @@ func (s Shortfall) String() string {
 		return "minimization stopped at its state limit"
 	case ShortOfMemory:
 		return "minimization ran out of memory"
+	case Positional:
+		return "mc keeps every step, because the specification reads the level or the predecessors of a state"
 	case ShortOfTime:
 		return "minimization was stopped by the time limit or an interrupt"
 	}
@@ -103,6 +106,9 @@ func MinimizeSystem(sys *transition.System, property string, path *transition.Pa
 }
 
 func minimize(m *executor, property string, path *transition.Path, opt MinimizeOptions) (*Minimized[transition.State], error) {
+	if m.Effects != nil && m.Effects.Positional {
+		return &Minimized[transition.State]{Path: *path, Short: Positional, cost: newWeigher(m).path(path)}, nil
+	}
 	a, path := newAim(m, partOf(m, property, path, false)), withArguments(m, nil, path)
 	if !a.met(path) {
 		return nil, fmt.Errorf("traces: the trace does not end in a violation of %s, so it cannot be minimized", property)

@@ -32,7 +32,7 @@ func markAside(sys *transition.System, f *File) (int, error) {
 	if err != nil {
 		return 0, err
 	}
-	if f.Loop != nil {
+	if f.Loop != nil || sys.Effects != nil && sys.Effects.Positional {
 		return 0, nil
 	}
 	m := newExecutor(sys)
