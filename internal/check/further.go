@@ -23,7 +23,6 @@ func (c *Checker) tryFurther(ctx context.Context, q request, r *answer) error {
 		return nil
 	}
 	t := &trialRun{request: q, checker: c, firstStates: out.States.Distinct, doubts: out.Doubts}
-	defer q.clock.Start()()
 	if err := t.run(ctx, q.Trials(), open); err != nil {
 		return err
 	}

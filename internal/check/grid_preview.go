@@ -18,6 +18,7 @@ func (c *Checker) PreviewFails(ctx context.Context, t load.Target) bool {
 	if q.Proof != nil || HasEffects(t) {
 		return false
 	}
+	ctx = q.startLimit(ctx)
 	for _, p := range q.Grid[:min(len(q.Grid), previewPoints)] {
 		at, err := q.at(ctx, p)
 		if err != nil {
@@ -25,7 +26,7 @@ func (c *Checker) PreviewFails(ctx context.Context, t load.Target) bool {
 		}
 		o := &at.Job.Options
 		o.MaxStates, o.Progress = min(cmp.Or(o.MaxStates, previewStates), previewStates), nil
-		out, _, err := c.outcome(ctx, at.undiagnosed())
+		out, _, err := c.outcomeOfOther(ctx, q, at.undiagnosed())
 		if err != nil {
 			return errors.As(err, new(*registry.EvaluationError))
 		}

@@ -9,21 +9,9 @@ import (
 
 	"mc/explorer"
 	"mc/internal/base/budget"
-	"mc/internal/check/load"
 	"mc/internal/report"
 	"mc/model"
 )
-
-// hasDefaultWork reports whether a request is a liveness check for which the user has neither written a spec nor asked for a longer search.
-func (q request) hasDefaultWork() bool {
-	if !q.LimitsLivenessWork() {
-		return false
-	}
-	o := q.Job.Options
-	hasOwnLimit := q.MaxStates > 0 || o.Timeout > 0 || o.MaxStates > 0 && o.MaxStates != q.Liveness.Catalog.MaxStates
-	isLong := o.Dir != "" || o.Coverage || q.Widen == load.Always
-	return !hasOwnLimit && !isLong
-}
 
 // newWork returns the whole limit of a liveness check.
 func (q request) newWork() *budget.Work {

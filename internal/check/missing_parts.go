@@ -24,7 +24,6 @@ func (c *Checker) checkMissingParts(ctx context.Context, q request, a *answer) e
 		}
 		for _, part := range q.Guarantees.Missing(p.Name) {
 			alone := controlCheck{Control: load.Control{Name: part, Spec: q.Spec, Entry: q.Entry}}.request(q, []report.Property{{Name: part}})
-			alone.clock = q.clock
 			switch out, _, err := c.outcome(ctx, alone); {
 			case err != nil:
 				return err

@@ -29,7 +29,7 @@ func (c *Checker) AsOneSearch(ctx context.Context, t load.Target) (OneSearch, er
 	hasSafety := q.safetyProperties() != nil
 	q = q.checking(t.LivenessProperties())
 	q.Job.Options = limitsOf(q.Job.Options)
-	out, _, err := c.outcome(ctx, q)
+	out, _, err := c.outcome(q.startLimit(ctx), q)
 	if err != nil {
 		return OneSearch{}, err
 	}

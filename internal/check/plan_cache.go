@@ -46,7 +46,7 @@ func (p *Plan) readCache() (*report.Outcome, error) {
 // writeCache stores the outcome of a question, unless more time or memory could change it.
 func (p *Plan) writeCache(q *question) {
 	c := p.checker
-	isFinal := !p.starved && !q.clock.IsOver() && !q.diagnosisStopped() && q.work.Cuts() == 0
+	isFinal := !p.starved && !q.diagnosisStopped() && q.work.Cuts() == 0
 	hasDoubts := len(p.openSuspicions(q.out)) > 0 || p.FailedAudit() || hasGap(q.out)
 	if c.Cache == nil || !isFinal || hasDoubts || !suite.Keepable(q.out) {
 		return

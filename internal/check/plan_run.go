@@ -101,7 +101,7 @@ func (p *Plan) run(ctx context.Context, s search, properties []string) (*report.
 	o.Check, o.MaxStates, o.Progress = properties, s.maxStates(), p.progressOf(o.Progress)
 	if s.concludes != anyVerdict { // The user's choices concern only the search that decides the question.
 		*o = explorer.Options{Check: o.Check, SupersededBy: o.SupersededBy, Symmetry: o.Symmetry, Workers: o.Workers,
-			MaxStates: o.MaxStates, Memory: o.Memory, Timeout: o.Timeout, Progress: o.Progress}
+			MaxStates: o.MaxStates, Memory: o.Memory, Progress: o.Progress}
 	}
 	if s.isUnsaved {
 		*o = suite.Unsaved(*o)
@@ -144,7 +144,7 @@ func (p *Plan) runLogged(ctx context.Context, s search, q request) (*report.Outc
 // search runs the job of a request, and adds its doubts to those of the plan. With usesHalf, it leaves half of the time to the complete search.
 func (p *Plan) search(ctx context.Context, q request, usesHalf bool) (*report.Outcome, error) {
 	search, hint := q.searchOf(), p.checker.newSymmetryHint(q)
-	search.Clock, search.UsesHalf = q.clock, usesHalf
+	search.UsesHalf = usesHalf
 	search.Doubts, search.Options.Progress = p.doubts, hint.during(search.Options.Progress)
 	search.Doubts.Suspected = nil
 	cuts := p.work.Cuts()

@@ -144,8 +144,8 @@ func (p *Plan) mayCiteTheorem() bool {
 // citeTheorem gives every property the verdict of the theorem, unless random walks contradict it.
 func (p *Plan) citeTheorem(ctx context.Context) error {
 	q := p.requested
-	ctx, cancel := q.clock.Context(ctx)
-	defer cancel()
+	ctx, stop := untilLimit(ctx)
+	defer stop()
 	objection, err := ObjectionOfWalks(ctx, q.Target)
 	if err != nil {
 		return err

@@ -12,7 +12,6 @@ import (
 	"mc/internal/base/collect"
 	"mc/internal/check/modes"
 	"mc/internal/check/registry"
-	"mc/internal/check/suite"
 	"mc/internal/check/verdict"
 	"mc/internal/report"
 	"mc/internal/report/judge"
@@ -36,9 +35,8 @@ type trialRun struct {
 // run tries some properties with each trial that applies to them. The trials together get a new time limit.
 func (t *trialRun) run(ctx context.Context, trials []modes.Trial, open []report.Property) error {
 	t.found, t.searched = map[string]verdict.Trace{}, map[string][]modes.Trial{}
-	clock := suite.NewClock(t.Job.Options.Timeout)
-	ctx, cancel := clock.Context(ctx)
-	defer cancel()
+	ctx, stop := untilLimit(t.startLimit(ctx))
+	defer stop()
 	for _, trial := range trials {
 		var due []report.Property
 		for _, p := range open {
@@ -52,7 +50,7 @@ func (t *trialRun) run(ctx context.Context, trials []modes.Trial, open []report.
 			}
 		}
 		if ctx.Err() != nil {
-			t.stop(due, clock.Reason(ctx))
+			t.stop(due, whyEnded(ctx))
 		}
 	}
 	return nil

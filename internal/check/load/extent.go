@@ -119,10 +119,20 @@ func (t *Target) TriesKnownScenarios() bool {
 
 func (t *Target) isBareModel() bool { return t.Spec.Name == t.Spec.Model && t.Spec.Hash == "" }
 
-// LimitsLivenessWork reports whether a liveness check has the default limit on work. A spec file has its own limits.
+// LimitsLivenessWork reports whether a liveness check has the default limit on work.
+// A spec file has its own limits, and the user can ask for a longer search.
 func (t *Target) LimitsLivenessWork() bool {
-	return t.PlansLiveness() && (t.IsQuestion() || t.isBareModel())
+	if hasSpec := !t.IsQuestion() && !t.isBareModel(); hasSpec || !t.PlansLiveness() {
+		return false
+	}
+	o := t.Job.Options
+	hasOwnLimit := t.MaxStates > 0 || t.HasTimeLimit() || o.MaxStates > 0 && o.MaxStates != t.Liveness.Catalog.MaxStates
+	isLong := o.Dir != "" || o.Coverage || t.Widen == Always
+	return !hasOwnLimit && !isLong
 }
+
+// HasTimeLimit reports whether a flag or the spec limits the time of a check.
+func (t *Target) HasTimeLimit() bool { return t.Job.Options.Timeout > 0 }
 
 // GroupsCauses reports whether the result of a target groups its violations by their cause.
 func (t *Target) GroupsCauses() bool { return !t.IsQuestion() && GroupsByCause(t.Entry, t.Spec) }

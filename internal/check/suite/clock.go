@@ -4,7 +4,6 @@ package suite
 
 import (
 	"context"
-	"errors"
 	"time"
 
 	"mc/explorer"
@@ -23,6 +22,19 @@ func NewClock(limit time.Duration) *Clock {
 	return &Clock{Limit: limit}
 }
 
+type clockKey struct{}
+
+// WithClock returns a context whose searches share the time of c. If c is nil, each search has the timeout of its job.
+func WithClock(ctx context.Context, c *Clock) context.Context {
+	return context.WithValue(ctx, clockKey{}, c)
+}
+
+// ClockOf returns the clock of a context, or nil.
+func ClockOf(ctx context.Context) *Clock {
+	c, _ := ctx.Value(clockKey{}).(*Clock)
+	return c
+}
+
 // Copy returns a clock whose further time does not count for c.
 func (c *Clock) Copy() *Clock {
 	if c == nil {
@@ -31,15 +43,15 @@ func (c *Clock) Copy() *Clock {
 	return new(*c)
 }
 
-// Charge adds the time of work that has used a copy of c, which had spent the given time before.
+// Charge adds the time of work that has used a copy of c, given the states of that copy before and after the work.
 // Work that overlaps counts only once, so the charge is at most the time that the caller has waited for it.
-func (c *Clock) Charge(used *Clock, before, waited time.Duration) {
+func (c *Clock) Charge(before, used *Clock, waited time.Duration) {
 	switch {
 	case c == nil:
 	case used.IsOver():
 		c.Spent = max(c.Spent, used.Spent)
 	default:
-		c.Spent += min(used.Spent-before, waited)
+		c.Spent += min(used.Spent-before.Spent, waited)
 	}
 }
 
@@ -70,25 +82,9 @@ func (c *Clock) Start() (stop func()) {
 	return func() { c.Spent = max(c.Spent, before+time.Since(began)) }
 }
 
-// Context returns a context that ends with the time, for work that no searcher runs.
-func (c *Clock) Context(ctx context.Context) (context.Context, context.CancelFunc) {
-	if c == nil {
-		return ctx, func() {}
-	}
-	return context.WithTimeout(ctx, c.Left())
-}
-
-// Reason returns why a context of the clock has ended.
-func (c *Clock) Reason(ctx context.Context) explorer.Reason {
-	if c != nil && errors.Is(ctx.Err(), context.DeadlineExceeded) {
-		return explorer.Reason{Kind: explorer.Timeout, Limit: uint64(c.Limit)}
-	}
-	return explorer.Reason{Kind: explorer.Interrupted}
-}
-
-// timed runs a search within the time that its clock has left. An outcome that runs out of time names the whole limit.
-func (s *Searcher) timed(ctx context.Context, search Search) (*report.Outcome, error) {
-	c, began := search.Clock, time.Now()
+// timed runs a search within the time that a clock has left. An outcome that runs out of time names the whole limit.
+func (s *Searcher) timed(ctx context.Context, c *Clock, search Search) (*report.Outcome, error) {
+	began := time.Now()
 	if search.Options.Timeout = c.Left(); search.UsesHalf {
 		search.Options.Timeout = c.leftOf(2)
 	}

@@ -36,15 +36,15 @@ type Search struct {
 	// outcome in memory and in the cache, and the caller must not change it.
 	IsShared bool
 
-	// Clock, if set, replaces the timeout of the job. With UsesHalf, the search ends once half of the clock's time has passed.
-	Clock    *Clock
+	// UsesHalf ends the search once half of the time of the context's clock has passed.
 	UsesHalf bool
 }
 
 // Search returns the stored outcome of a search, or else runs it.
+// If ctx has a clock, the time that it has left replaces the timeout of the job.
 func (s *Searcher) Search(ctx context.Context, search Search) (*report.Outcome, error) {
-	if search.Clock != nil {
-		return s.timed(ctx, search)
+	if c := ClockOf(ctx); c != nil {
+		return s.timed(ctx, c, search)
 	}
 	return s.answer(ctx, search)
 }

@@ -5,7 +5,6 @@ import (
 	"io"
 	"slices"
 	"strings"
-	"time"
 
 	"mc/internal/base/english"
 	"mc/model/profile/wording"
@@ -15,7 +14,6 @@ import (
 // Told is a result for its readers.
 type Told struct {
 	*Result
-	Took  time.Duration
 	Model string // selects the displayed names of constants
 
 	// Command explores with these budgets, checking a property if one is named.

@@ -16,7 +16,7 @@ import (
 // Plan is what to widen, and how far.
 type Plan struct {
 	Entry *registry.Entry
-	Job   registry.Job    // the first run; its limits of time and states are for all runs together
+	Job   registry.Job    // the first run; its limit on states is for all runs together
 	Fixed map[string]bool // budgets of 0 that somebody asked for: they stay
 
 	// Failures are those on record under the same rules: they are run first, in
@@ -71,6 +71,7 @@ type Result struct {
 	Left   int      // runs that were not begun, or not to their end
 	Spent  bool     // the time or the states ended it
 	States uint64   // of all runs
+	Took time.Duration
 
 	// RaisedEach says that no search is left that raises only one bound, by one.
 	RaisedEach bool
@@ -99,7 +100,6 @@ type widening struct {
 	waiting []candidate
 	seen    map[string]bool
 	open    []string
-	began   time.Time
 }
 
 // candidate is a run that may be worth its states.
@@ -114,11 +114,12 @@ func (c candidate) raisesOnce() bool {
 	return slices.Equal(slices.Collect(maps.Values(c.more)), []int{1})
 }
 
-// Widen goes on from the outcome of the plan's job. It is an error only if a
-// model fails.
+// Widen goes on from the outcome of the plan's job. It stops when ctx ends,
+// and returns an error only if a model fails.
 func Widen(ctx context.Context, p Plan, first *report.Outcome) (*Result, error) {
+	began := time.Now()
 	w := &widening{Plan: p, list: first.Budgets, first: first.States.Distinct, growth: map[string]float64{},
-		seen: map[string]bool{}, began: time.Now(), most: map[string]int{}}
+		seen: map[string]bool{}, most: map[string]int{}}
 	constants, err := p.Entry.Constants(p.Job.Set)
 	if err != nil {
 		return nil, err
@@ -151,6 +152,7 @@ func Widen(ctx context.Context, p Plan, first *report.Outcome) (*Result, error) 
 	w.result.Open = append(w.open, w.result.Idle...)
 	w.result.Left += len(w.waiting)
 	w.result.RaisedEach = !slices.ContainsFunc(w.waiting, candidate.raisesOnce)
+	w.result.Took = time.Since(began)
 	return &w.result, nil
 }
 
@@ -193,8 +195,7 @@ func (w *widening) raising(ctx context.Context, more func() bool) error {
 func (w *widening) spent(ctx context.Context) bool {
 	o := w.Job.Options
 	hasNoShortRun := w.isHurried() && !slices.ContainsFunc(w.waiting, w.mayRun)
-	w.result.Spent = hasNoShortRun || ctx.Err() != nil || o.Timeout > 0 && time.Since(w.began) >= o.Timeout ||
-		o.MaxStates > 0 && w.result.States >= o.MaxStates
+	w.result.Spent = hasNoShortRun || ctx.Err() != nil || o.MaxStates > 0 && w.result.States >= o.MaxStates
 	return w.result.Spent
 }
 
@@ -335,9 +336,6 @@ func (w *widening) explore(ctx context.Context, more map[string]int, check []str
 // run runs a job within what is left for all of them.
 func (w *widening) run(ctx context.Context, job registry.Job) (*report.Outcome, error) {
 	o := &job.Options
-	if o.Timeout > 0 {
-		o.Timeout = max(o.Timeout-time.Since(w.began), time.Millisecond)
-	}
 	if most := w.Job.Options.MaxStates; most > 0 {
 		o.MaxStates = min(o.MaxStates, max(most-min(most, w.result.States), 1))
 	}
