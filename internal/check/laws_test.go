@@ -93,6 +93,45 @@ func TestSpellingsAgree(t *testing.T) {
 	}
 }
 
+// The name of mc init's spec must select no layout, no theorem and no fallback from symmetry.
+func TestNameOfASpecSelectsNothing(t *testing.T) {
+	const (
+		rules      = "set: {generation: kip-966, elr: on, replicas: 2%s}\n"
+		asymmetric = "symmetry: on\nnever: {second-leads: leader = b2}\n"
+	)
+	type reading struct {
+		Loads, HasScenario, HasTheorem, Symmetry bool
+		Subject                                  string
+	}
+	read := func(name, body string) reading {
+		file := filepath.Join(t.TempDir(), name+".yaml")
+		if err := os.WriteFile(file, []byte("name: "+name+"\nmodel: kafka\n"+body), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		host := kafkaHost()
+		host.Notify, host.AddHint = func(string) {}, func(err error) error { return err }
+		target, err := load.New(host, load.Request{Names: []string{file}}).One(t.Context(), "check")
+		if err != nil {
+			return reading{}
+		}
+		s, subject := target.Scenario, strings.Replace(Labels(target, nil).Subject, name, "NAME", 1)
+		return reading{true, s != nil, s != nil && s.Proof() != nil, target.Job.Options.Symmetry, subject}
+	}
+	searchSettings := fmt.Sprintf(rules, ", fetch_response_hw: after, next_leader: any")
+	for body, hasScenario := range map[string]bool{
+		"mode: elr\n":                       true,
+		"mode: elr\n" + asymmetric:          true,
+		searchSettings + asymmetric:         true,
+		fmt.Sprintf(rules, ""):              false,
+		fmt.Sprintf(rules, "") + asymmetric: false,
+	} {
+		want := read("orders", body)
+		if diff := cmp.Diff(want, read("replication", body)); diff != "" || want.HasScenario != hasScenario {
+			t.Errorf("%sis read as %+v (-orders +replication):\n%s", body, want, diff)
+		}
+	}
+}
+
 func TestSpecWithTheRulesOfAModeGetsRoutineEvents(t *testing.T) {
 	testtier.Long(t)
 	const spec = "name: orders\nmodel: kafka\ncheck: [log-matching-below-hw]\n" +

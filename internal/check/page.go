@@ -168,7 +168,7 @@ func Labels(t load.Target, properties []report.Property) page.Labels {
 	l := page.Labels{Changes: t.Switches, Guarantees: map[string]string{}, CountedWith: map[string]string{}}
 	if s := t.Scenario; s != nil {
 		l.Subject, l.Changes = s.Subject(), s.Changes
-		if t.Spec.Text != "" && t.Spec.Name != s.Catalog.SpecName && t.Origin == load.FromFile {
+		if t.Spec.Text != "" && t.Origin == load.FromFile {
 			l.Subject = t.Spec.Name + " in " + l.Subject
 		}
 		l.Subject += withChanges(s.Changes)

@@ -228,8 +228,8 @@ func TestStarterUnderAnotherMode(t *testing.T) {
 	mc(t, "init 3.9", judge.Usage, `mc init --release 3.9`)
 	mc(t, "init --mode legacy --mode elr", judge.Usage, `cannot use both`)
 	mc(t, "init --replicas 2 --power-failures 1", judge.OK)
-	mc(t, "check specs --mode epoch", judge.Safety, `^epoch mode: `)
-	mc(t, "check specs --mode legacy", judge.Safety, `^legacy mode: `)
+	mc(t, "check specs --mode epoch", judge.Safety, `^replication in epoch mode: `)
+	mc(t, "check specs --mode legacy", judge.Safety, `^replication in legacy mode: `)
 	mc(t, "check specs --mode new", judge.Usage, `no such mode`)
 	mc(t, "check specs --mode elr --release 3.9", judge.Usage, `cannot use both`)
 }

@@ -15,19 +15,20 @@ import (
 )
 
 // hasScenario reports whether the spec of a target is the search of a mode or a release, as flags would ask for it.
-// The answer selects the layout of the result, and lets mc turn off a symmetry that it chose. It selects no further search.
+// Such a spec names a mode, derives its bounds, or has the search settings of the catalog. Its name does not matter.
+// The answer selects the layout of the result and the theorems, and lets mc turn off a symmetry that it chose.
 func (t *Target) hasScenario(c *modes.Catalog) bool {
 	s := t.Spec
 	switch {
 	case s.Script() != nil || s.Init != nil:
 		return false
-	case s.Mode != "" || s.DerivesBounds || s.Name == c.SpecName:
+	case s.Mode != "" || s.DerivesBounds:
 		return true
 	}
 	isLacking := func(setting modes.Setting) bool {
 		return t.written.Set[setting.Name] != setting.Value && !c.Profile.IsTuning(setting.Name)
 	}
-	return t.Origin == FromFile && !slices.ContainsFunc(c.Search, isLacking)
+	return t.Origin != FromModel && !slices.ContainsFunc(c.Search, isLacking)
 }
 
 // resolveWithModes is resolve. For the spec of a mode, it also sets Scenario.
