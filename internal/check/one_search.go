@@ -8,6 +8,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/check/load"
+	"mc/internal/check/modes"
 	"mc/internal/check/registry"
 	"mc/internal/report"
 )
@@ -53,7 +54,7 @@ func (c *Checker) AsOneSearch(ctx context.Context, t load.Target) (OneSearch, er
 			return whole, err
 		}
 	}
-	requested := valuesOf(constantsOf(t))
+	requested := modes.Values(t.Entry, t.Job.Set)
 	for name, value := range valuesOf(out) {
 		if value != requested[name] {
 			deciding.Job.Set[name] = value

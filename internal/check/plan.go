@@ -9,6 +9,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/check/modes"
+	"mc/internal/check/registry"
 	"mc/internal/check/specfile"
 	"mc/internal/report"
 	"mc/model"
@@ -24,7 +25,6 @@ const (
 	fairCycles                // decides liveness properties; see package faircycle
 	afterLosses               // continues the counterexamples to the guarantees; see liveness_losses.go
 	byTheorem                 // cites a theorem; see plan_smaller.go
-	inParts                   // stands for the plans of the request's parts; see plan_parts.go
 )
 
 // A conclusion is what a search can establish about its question.
@@ -58,8 +58,6 @@ func (s search) hasFewFaults() bool { return s.concludes == violationOnly && s.b
 func (p *Plan) searches() (list []search) {
 	q := p.requested
 	switch {
-	case p.parts != nil:
-		return []search{{of: q, method: inParts, when: always}}
 	case q.PlansLiveness():
 		return p.livenessSearches()
 	case q.Scenario == nil:
@@ -201,9 +199,7 @@ func (q request) asksOnlyForVerdicts(kinds ...model.Kind) bool {
 	if needsOneSearch || len(o.Check) == 0 {
 		return false
 	}
-	vocabulary, err := q.Entry.Vocabulary(q.Job.Set) // The search reports the error.
-	return err == nil && !slices.ContainsFunc(o.Check, func(name string) bool {
-		p, _ := vocabulary.Property(name)
+	return !slices.ContainsFunc(q.LookUp(o.Check), func(p registry.Property) bool {
 		return !slices.ContainsFunc(kinds, func(k model.Kind) bool { return p.Kind == k.String() })
 	})
 }

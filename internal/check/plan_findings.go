@@ -30,17 +30,13 @@ func (q *question) record(entries ...verdict.Entry) {
 	q.out = verdict.Of(q.facts(), q.ledger)
 }
 
-func (q *question) isViolated() bool { return q.firstViolated() != "" }
+func (q *question) isViolated() bool { return firstViolated(q.out) != "" }
 
-// firstViolated returns the name of a violated property, or "".
-func (q *question) firstViolated() string {
-	if q.out == nil {
+// firstViolated returns the name of a violated property, or "". The outcome may be nil.
+func firstViolated(out *report.Outcome) string {
+	if out == nil {
 		return ""
 	}
-	return firstViolated(q.out)
-}
-
-func firstViolated(out *report.Outcome) string {
 	for _, p := range out.Properties {
 		if p.Verdict == model.Violated {
 			return p.Name

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 
 	"mc/explorer"
@@ -97,9 +96,10 @@ func Caveats(properties []report.Property) (sentences []string) {
 	return sentences
 }
 
-func keysOf(bounds map[string]int) (keys []report.Key) {
-	for _, name := range slices.Sorted(maps.Keys(bounds)) {
-		keys = append(keys, report.Key{Name: name, Value: strconv.Itoa(bounds[name])})
+// keysOf returns some constants in the order of their names.
+func keysOf[V int | string](constants map[string]V) (keys []report.Key) {
+	for _, name := range slices.Sorted(maps.Keys(constants)) {
+		keys = append(keys, report.Key{Name: name, Value: fmt.Sprint(constants[name])})
 	}
 	return keys
 }

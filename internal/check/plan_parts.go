@@ -125,7 +125,7 @@ func (p *Plan) decideParts(ctx context.Context) error {
 	var outcomes []*report.Outcome
 	for _, part := range p.parts {
 		own := p.checker.newPlan(part, nil)
-		own.violatedPart = firstViolatedOf(outcomes)
+		own.violatedPart = p.violatedPart
 		work := q.work
 		if len(p.parts) > 1 {
 			work = q.workOfPart(part)
@@ -139,17 +139,10 @@ func (p *Plan) decideParts(ctx context.Context) error {
 		isFinal := len(own.openSuspicions(own.requested.out)) == 0 && !own.FailedAudit()
 		p.log, p.starved = append(p.log, own.log...), p.starved || own.starved || !isFinal
 		own.recordSuspicions()
-		outcomes = append(outcomes, own.requested.out)
+		outcomes, p.violatedPart = append(outcomes, own.requested.out), cmp.Or(p.violatedPart, firstViolated(own.requested.out))
 	}
 	q.record(verdict.Search{Outcome: verdict.Join(outcomes, q.Properties())})
 	return nil
-}
-
-func firstViolatedOf(outcomes []*report.Outcome) (name string) {
-	for _, out := range outcomes {
-		name = cmp.Or(name, firstViolated(out))
-	}
-	return name
 }
 
 // isLiveness reports whether a result is that of a liveness property.

@@ -19,7 +19,6 @@ import (
 type Plan struct {
 	checker   *Checker
 	requested *question
-	pending   []search // those that have not run yet
 
 	parts        []request         // if set, each has its own plan
 	violatedPart string            // a property that an earlier part of the same request violates
@@ -46,29 +45,28 @@ func (c *Checker) Plan(t load.Target) *Plan { return c.planOf(c.newRequest(t)) }
 
 func (c *Checker) planOf(q request) *Plan {
 	q.Job.Options.EagerFairness = q.Job.Options.EagerFairness || q.Strict
-	return c.newPlan(q, q.parts())
+	parts := q.parts()
+	if parts == nil && q.Liveness != nil && q.LivenessProperties() == nil { // A control can have only safety properties.
+		q.Liveness = nil
+	}
+	return c.newPlan(q, parts)
 }
 
 // newPlan returns the plan of a request that has the given parts, or that is one.
 func (c *Checker) newPlan(q request, parts []request) *Plan {
-	p := &Plan{checker: c, requested: &question{request: q}, parts: parts}
-	if parts == nil && q.Liveness != nil && q.LivenessProperties() == nil { // A control can have only safety properties.
-		p.requested.Liveness = nil
-	}
-	p.pending = p.searches()
-	return p
+	return &Plan{checker: c, requested: &question{request: q}, parts: parts}
 }
 
 // runAll runs each search that is still needed.
 func (p *Plan) runAll(ctx context.Context) (err error) {
-	p.work = budget.WorkOf(ctx)
-	for _, s := range p.pending {
+	if p.work = budget.WorkOf(ctx); p.parts != nil {
+		return p.decideParts(ctx)
+	}
+	for _, s := range p.searches() {
 		if !s.when() {
 			continue
 		}
 		switch {
-		case s.method == inParts:
-			err = p.decideParts(ctx)
 		case s.method == fairCycles:
 			err = p.searchLiveness(p.withWorkFor(ctx, s), s)
 		case s.method == afterLosses:
@@ -88,7 +86,6 @@ func (p *Plan) runAll(ctx context.Context) (err error) {
 			return err
 		}
 	}
-	p.pending = nil
 	p.concludeSmaller()
 	return nil
 }
@@ -161,7 +158,7 @@ func (p *Plan) search(ctx context.Context, q request, usesHalf bool) (*report.Ou
 
 // progressOf returns the progress function of a search. It names the violation of an earlier search.
 func (p *Plan) progressOf(show func(explorer.Progress)) func(explorer.Progress) {
-	violated := cmp.Or(p.violatedPart, p.requested.firstViolated())
+	violated := cmp.Or(p.violatedPart, firstViolated(p.requested.out))
 	if violated == "" {
 		return show
 	}

@@ -12,6 +12,7 @@ import (
 	"mc/explorer"
 	"mc/internal/base/english"
 	"mc/internal/check/modes"
+	"mc/internal/check/registry"
 	"mc/internal/check/verdict"
 	"mc/internal/report"
 	"mc/internal/report/judge"
@@ -43,9 +44,7 @@ func (q request) needsDefaults(smaller *modes.Scenario) bool {
 	if !q.withoutChoices().asksOnlyForVerdicts(model.Always, model.Step) {
 		return true
 	}
-	vocabulary, _ := q.Entry.Vocabulary(q.Job.Set) // asksOnlyForVerdicts has read it.
-	return slices.ContainsFunc(q.Job.Options.Check, func(name string) bool {
-		p, _ := vocabulary.Property(name)
+	return slices.ContainsFunc(q.LookUp(q.Job.Options.Check), func(p registry.Property) bool {
 		return p.Family == transition.UserFamily || len(q.Overrides.Check) > 0 && !smaller.CanViolate(p.Name, nil)
 	})
 }

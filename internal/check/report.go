@@ -5,7 +5,7 @@ package check
 import (
 	"mc/internal/check/diagnose"
 	"mc/internal/check/load"
-	"mc/internal/check/registry"
+	"mc/internal/check/modes"
 	"mc/internal/report"
 	"mc/internal/report/judge"
 	"mc/model"
@@ -29,11 +29,7 @@ func newReport(q request, out *report.Outcome, cached bool) *report.Report {
 		r.Notes = append(r.Notes, r.Search+" search: counterexamples may not be the shortest, so their expected lengths were not checked")
 	}
 	if unchecked := q.Entry.Profile(nil).Unchecked; unchecked != nil && s.Script() == nil && out.Verdict != model.Violated && checksSafety(out.Properties) {
-		var checked []string
-		for _, p := range out.Properties {
-			checked = append(checked, p.Name)
-		}
-		for _, risk := range unchecked(valuesOf(out), checked) {
+		for _, risk := range unchecked(valuesOf(out), namesOf(out.Properties)) {
 			if q.Scenario != nil { // A mode sets what a property needs.
 				risk.Set = nil
 			}
@@ -49,8 +45,7 @@ func Setup(t load.Target) string {
 	if summarize == nil {
 		return ""
 	}
-	values, _ := registry.Values(t.Entry, t.Job.Set) // The loader has accepted them.
-	return summarize(values)
+	return summarize(modes.Values(t.Entry, t.Job.Set))
 }
 
 // valuesOf returns the constants of a run by name.

@@ -8,8 +8,19 @@ import (
 	"mc/internal/base/english"
 	"mc/internal/check/load"
 	"mc/internal/report"
+	"mc/model"
 	"mc/traces"
 )
+
+// addTitles gives each counterexample of a mode or a release its title, which depends on the bounds of its search.
+func (q request) addTitles(out *report.Outcome) {
+	for _, p := range out.Properties {
+		isUntitled := p.Verdict == model.Violated && p.Trace != nil && p.Trace.Spec.Title == ""
+		if isUntitled && q.Scenario != nil && !q.NoFixes {
+			p.Trace.Spec.Title = Title(q.Target, out, p)
+		}
+	}
+}
 
 // Title names the mode or release of a counterexample, the violation, and the faults that occur in it.
 // A shortest counterexample may not need the faults that the user allowed, and the title then says so.
@@ -23,9 +34,7 @@ func Title(t load.Target, out *report.Outcome, p report.Property) string {
 	if g, ok := s.Catalog.GuaranteeOf(p.Name); ok && g.Failure != "" {
 		failure = g.Failure
 	}
-	if p.Trace != nil {
-		failure = cmp.Or(predicateFailure(p.Trace), failure)
-	}
+	failure = cmp.Or(predicateFailure(p.Trace), failure)
 	needed := q.faults(violation{Property: p, budgets: out.Budgets})
 	var faults, unused []string
 	for _, b := range out.Budgets {

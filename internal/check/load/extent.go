@@ -6,7 +6,6 @@ package load
 import (
 	"cmp"
 	"context"
-	"slices"
 	"strconv"
 
 	"mc/internal/base/collect"
@@ -184,15 +183,28 @@ func (t *Target) SurveyedRelease() string {
 }
 
 // Properties returns the properties that a target lists, under the names that results use.
-func (t *Target) Properties() []string {
-	names := slices.Clone(t.Job.Options.Check)
-	vocabulary, err := t.Entry.Vocabulary(t.Job.Set) // The search reports the error.
-	for i := 0; i < len(names) && err == nil; i++ {
-		if p, known := vocabulary.Property(names[i]); known {
-			names[i] = p.Name
-		}
+func (t *Target) Properties() (names []string) {
+	for _, p := range t.LookUp(t.Job.Options.Check) {
+		names = append(names, p.Name)
 	}
 	return names
+}
+
+// LookUp returns the properties that have some names or aliases. An unknown one has only the given name, and no kind.
+func (t *Target) LookUp(names []string) (list []registry.Property) {
+	if len(names) == 0 {
+		return nil
+	}
+	vocabulary, err := t.Entry.Vocabulary(t.Job.Set)
+	if err != nil { // The search reports the error.
+		vocabulary = new(registry.Vocabulary)
+	}
+	for _, name := range names {
+		p, _ := vocabulary.Property(name)
+		p.Name = cmp.Or(p.Name, name)
+		list = append(list, p)
+	}
+	return list
 }
 
 // ChoosesProperties reports whether a search starts with empty logs, and no built-in spec has chosen its properties.

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"mc/internal/check/modes"
+	"mc/internal/check/registry"
 	"mc/internal/check/specfile"
 	"mc/model"
 )
@@ -60,12 +61,5 @@ func (t *Target) ChecksMode() bool { return t.Scenario != nil && len(t.Overrides
 
 // lists reports whether one of the names is that of a property, or an alias. The sentence of its guarantee does not count.
 func (t *Target) lists(names []string, property string) bool {
-	if len(names) == 0 {
-		return false
-	}
-	vocabulary, err := t.Entry.Vocabulary(t.Job.Set)
-	return err == nil && slices.ContainsFunc(names, func(name string) bool {
-		p, _ := vocabulary.Property(name)
-		return p.Name == property
-	})
+	return slices.ContainsFunc(t.LookUp(names), func(p registry.Property) bool { return p.Name == property })
 }

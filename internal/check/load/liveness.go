@@ -77,15 +77,8 @@ func (l *Loader) scenarioOfRelease(t *Target, c *modes.Catalog, release string, 
 
 // LivenessProperties returns the liveness properties that a resolved target checks, under the names that results use.
 func (t *Target) LivenessProperties() (list []string) {
-	if len(t.Job.Options.Check) == 0 { // No liveness property of a mode is a default.
-		return nil
-	}
-	vocabulary, err := t.Entry.Vocabulary(t.Job.Set)
-	if err != nil {
-		return nil // The search reports the error.
-	}
-	for _, name := range t.Job.Options.Check {
-		if p, _ := vocabulary.Property(name); p.Temporal {
+	for _, p := range t.LookUp(t.Job.Options.Check) { // No liveness property of a mode is a default.
+		if p.Temporal {
 			list = append(list, p.Name)
 		}
 	}

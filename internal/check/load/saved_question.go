@@ -45,19 +45,11 @@ func questionOf(t Target) *Question {
 	// The loader has accepted the constants and the properties.
 	q.Constants, _ = registry.Values(t.Entry, t.Job.Set)
 	names, _ := checkedProperties(t.Entry, t.Spec)
-	vocabulary, err := t.Entry.Vocabulary(t.Job.Set)
-	for _, name := range names {
-		p, isKnown := registry.Property{}, false
-		if err == nil {
-			p, isKnown = vocabulary.Property(name)
-		}
-		if isKnown {
-			name = p.Name
-		}
-		if !isKnown || p.Temporal && p.Fairness != o.Fairness {
+	for _, p := range t.LookUp(names) {
+		if isKnown := p.Kind != ""; !isKnown || p.Temporal && p.Fairness != o.Fairness {
 			q.Fairness = o.Fairness
 		}
-		q.Properties = append(q.Properties, name)
+		q.Properties = append(q.Properties, p.Name)
 	}
 	slices.Sort(q.Properties)
 

@@ -31,18 +31,12 @@ func (t *Target) hasScenario(c *modes.Catalog) bool {
 	return t.Origin != FromModel && !slices.ContainsFunc(c.Search, isLacking)
 }
 
-// resolveWithModes is resolve. For the spec of a mode, it also sets Scenario.
-// The catalog is nil if the model has no modes.
+// resolveWithModes is resolve. The catalog is nil if the model has no modes. For the spec of a mode or a release, it also
+// sets Scenario, and turns off symmetry reduction if a property or a constant forbids it, unless a flag asks for it.
 func (l *Loader) resolveWithModes(ctx context.Context, t *Target, c *modes.Catalog, entry *registry.Entry) error {
 	if c == nil || t.Scenario == nil && !t.hasScenario(c) {
 		return l.resolve(ctx, t)
 	}
-	return l.resolveScenario(ctx, t, c, entry)
-}
-
-// resolveScenario resolves a spec for which mc chose symmetry reduction. It turns that
-// reduction off if a property or a constant forbids it, unless the user asked for it.
-func (l *Loader) resolveScenario(ctx context.Context, t *Target, c *modes.Catalog, entry *registry.Entry) error {
 	plain, unresolved := *t, t.Spec.Clone()
 	plain.Spec = t.Spec.Clone()
 	plain.Spec.Symmetry = specfile.Off

@@ -198,9 +198,8 @@ func (w *widening) try(set map[string]string, wanted func(explorer.BudgetUse) bo
 			more[b.Constant] = by
 		}
 	}
-	if key := w.key(more); len(more) > 0 && !w.seen[key] {
-		w.seen[key] = true
-		w.waiting = append(w.waiting, candidate{more: more, hinted: true})
+	if len(more) > 0 {
+		w.offer(candidate{more: more, hinted: true})
 	}
 }
 

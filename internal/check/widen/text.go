@@ -7,29 +7,21 @@ import (
 	"strings"
 
 	"mc/internal/base/english"
-	"mc/model/profile/wording"
 	"mc/traces/explanation/page"
 )
 
 // Told is a result for its readers.
 type Told struct {
 	*Result
-	Model string // selects the displayed names of constants
 
 	// Command explores with these budgets, checking a property if one is named.
 	// TriedCommand shows what a failure on record does.
 	Command      func(raised []Raise, property string) string
 	TriedCommand func(t *Tried) string
-
-	//lint:ignore U1000 Package wording calls the unexported method of this embedded type.
-	wordsLink
 }
 
-//lint:ignore U1000 A struct embeds this alias, so that the field is not exported.
-type wordsLink = wording.Link
-
 // words are raised budgets as a table has them.
-func words(vocab *wording.Vocabulary, raised []Raise) string {
+func words(raised []Raise) string {
 	if len(raised) == 0 {
 		return "the original bounds"
 	}
@@ -42,7 +34,7 @@ func words(vocab *wording.Vocabulary, raised []Raise) string {
 
 // Words are what a run covered, on a line.
 func (r Run) Words() string {
-	return fmt.Sprintf("%s: %d states, %s", words(wording.None, r.Raised), r.States, r.found())
+	return fmt.Sprintf("%s: %d states, %s", words(r.Raised), r.States, r.found())
 }
 
 // found is what came of a run.
@@ -83,14 +75,14 @@ func (t *Told) Text(w io.Writer, verbose bool) error {
 	t.tried(&out)
 	t.covered(&out, verbose)
 	for _, b := range t.Breaks {
-		out.Printf("\n%s is violated after %s with %s", b.Property, counted(b.Length-1, "step", "steps"), t.bounds(b.Raised))
+		out.Printf("\n%s is violated after %s with %s", b.Property, english.Count(b.Length-1, "step"), words(b.Raised))
 		if command := t.Command(b.Raised, b.Property); command != "" {
 			out.Printf(":\n  %s", command)
 		}
 		out.Printf("\n")
 	}
 	if ended := t.ended(); len(ended) > 0 {
-		out.Printf("\nfinal bounds: %s\n", t.bounds(ended))
+		out.Printf("\nfinal bounds: %s\n", words(ended))
 	}
 	return out.Flush(w)
 }
@@ -123,7 +115,7 @@ func (t *Told) tried(out *page.Writer) {
 		}
 	}
 	out.Printf("\n%s known for this protocol version: %d reproduced, %d incomplete",
-		counted(len(t.Tried), "failure", "failures"), found, missed)
+		english.Count(len(t.Tried), "failure"), found, missed)
 	if refused > 0 {
 		out.Printf(", %d not checked", refused)
 	}
@@ -132,18 +124,13 @@ func (t *Told) tried(out *page.Writer) {
 	}
 	out.Printf("\nEach row tries to reproduce a known failure, using the bounds of the spec that demonstrates it.\n\n")
 	table := page.Table{{"known failure (spec)", "property", "result", "command to repeat the search"}}
-	rank := func(s *Tried) int { return slices.Index([]bool{s.Found(), !s.Reached(), true}, true) }
-	order := make([]*Tried, len(t.Tried))
-	for i := range t.Tried {
-		order[i] = &t.Tried[i]
-	}
-	slices.SortStableFunc(order, func(a, b *Tried) int { return rank(a) - rank(b) })
-	for _, s := range order {
+	rank := func(s Tried) int { return slices.Index([]bool{s.Found(), !s.Reached(), true}, true) }
+	for _, s := range slices.SortedStableFunc(slices.Values(t.Tried), func(a, b Tried) int { return rank(a) - rank(b) }) {
 		name := s.Name
 		if s.Cause != "" {
 			name += " (" + s.Cause + ")"
 		}
-		table.Add(name, s.Property, s.became(), t.TriedCommand(s))
+		table.Add(name, s.Property, s.became(), t.TriedCommand(&s))
 	}
 	out.Table("", table, 0)
 }
@@ -160,7 +147,7 @@ func (t *Told) covered(out *page.Writer, verbose bool) {
 	table, cut := page.Table{{}, {"bounds", "states", "result"}}, len(t.Runs)
 	for _, r := range t.Runs {
 		if r.Whole || len(r.Broken) > 0 {
-			table.Add(t.bounds(r.Raised), r.States, r.found())
+			table.Add(words(r.Raised), r.States, r.found())
 			cut--
 		}
 	}
@@ -211,6 +198,3 @@ func (t *Told) ended() (budgets []Raise) {
 	}
 	return budgets
 }
-
-// bounds lists raised bounds.
-func (t *Told) bounds(raised []Raise) string { return words(wording.Of(t, t.Model), raised) }

@@ -2,12 +2,14 @@ package widen
 
 import (
 	"context"
+	"fmt"
 	"maps"
 	"slices"
 	"strconv"
 	"time"
 
 	"mc/explorer"
+	"mc/internal/base/collect"
 	"mc/internal/check/registry"
 	"mc/internal/report"
 	"mc/model"
@@ -37,12 +39,10 @@ type Plan struct {
 
 // Run is one run of a widening.
 type Run struct {
-	Raised  []Raise        // over the first run, in the model's order
-	States  uint64         // distinct
-	Whole   bool           // the run saw the whole space
-	Broken  []string       // properties that broke here first
-	Length  map[string]int // states in the traces to them
-	Elapsed time.Duration
+	Raised []Raise  // over the first run, in the model's order
+	States uint64   // distinct
+	Whole  bool     // the run saw the whole space
+	Broken []string // properties that broke here first
 }
 
 // Raise is a budget with more than the first run had.
@@ -71,7 +71,7 @@ type Result struct {
 	Left   int      // runs that were not begun, or not to their end
 	Spent  bool     // the time or the states ended it
 	States uint64   // of all runs
-	Took time.Duration
+	Took   time.Duration
 
 	// RaisedEach says that no search is left that raises only one bound, by one.
 	RaisedEach bool
@@ -129,9 +129,7 @@ func Widen(ctx context.Context, p Plan, first *report.Outcome) (*Result, error) 
 	}
 	w.begin(first)
 	if p.OnlyFailures {
-		w.Failures = slices.DeleteFunc(slices.Clone(p.Failures), func(f Failure) bool {
-			return slices.ContainsFunc(first.Properties, func(q report.Property) bool { return q.Name == f.Property && q.Trace != nil })
-		})
+		w.Failures = slices.DeleteFunc(slices.Clone(p.Failures), func(f Failure) bool { return first.HasTrace(f.Property) })
 	}
 	if err := w.tryAll(ctx); err != nil {
 		return nil, err
@@ -211,24 +209,18 @@ func (w *widening) raise(from candidate, out *report.Outcome) {
 		if !b.Binds() && !leftOut || b.Limit >= w.most[b.Constant] {
 			continue
 		}
-		more := maps.Clone(from.more)
-		if more == nil {
-			more = map[string]int{}
-		}
+		more := collect.Merged(from.more)
 		more[b.Constant]++
-		if key := w.key(more); !w.seen[key] {
-			w.seen[key] = true
-			w.waiting = append(w.waiting, candidate{more: more})
-		}
+		w.offer(candidate{more: more})
 	}
 }
 
-// key tells candidates apart.
-func (w *widening) key(more map[string]int) (key string) {
-	for _, b := range w.list {
-		key += strconv.Itoa(more[b.Constant]) + " "
+// offer adds a candidate, unless an earlier one has raised the same bounds.
+func (w *widening) offer(c candidate) {
+	if key := fmt.Sprint(c.more); !w.seen[key] {
+		w.seen[key] = true
+		w.waiting = append(w.waiting, c)
 	}
-	return key
 }
 
 // guess is how many states a run may take: those of the first, times what each
@@ -265,26 +257,21 @@ func (w *widening) next(ctx context.Context) error {
 	c := w.waiting[at]
 	w.waiting = slices.Delete(w.waiting, at, at+1)
 	c.cap = max(patience, 8*c.cap)
-	began := time.Now()
 	out, err := w.explore(ctx, c.more, w.open, c.cap)
 	if out == nil || err != nil {
 		return err
 	}
 	cut, tooLarge := len(out.Cut.Reasons) > 0, beyondLimits(out)
 	w.learn(c, out, cut)
-	run := Run{Raised: w.raised(c.more), States: out.States.Distinct, Whole: out.Exhaustive, Length: map[string]int{}}
+	run := Run{Raised: w.raised(c.more), States: out.States.Distinct, Whole: out.Exhaustive}
 	for _, p := range out.Properties {
 		if p.Trace != nil {
 			run.Broken = append(run.Broken, p.Name)
-			run.Length[p.Name] = p.States()
+			if err := w.broken(ctx, c.more, p.Name, out); err != nil {
+				return err
+			}
 		}
 	}
-	for _, name := range run.Broken {
-		if err := w.broken(ctx, c.more, name, out); err != nil {
-			return err
-		}
-	}
-	run.Elapsed = time.Since(began)
 	w.result.Runs = append(w.result.Runs, run)
 	if w.Ran != nil {
 		w.Ran(run)
@@ -308,17 +295,12 @@ func beyondLimits(out *report.Outcome) bool {
 
 // learn notes how much one more of a budget costs.
 func (w *widening) learn(c candidate, out *report.Outcome, cut bool) {
-	if len(c.more) != 1 {
-		return
+	states := out.States.Distinct
+	if cut {
+		states = 2 * c.cap // at least, as a guess
 	}
-	for name, by := range c.more {
-		states := out.States.Distinct
-		if cut {
-			states = 2 * c.cap // at least, as a guess
-		}
-		if by == 1 {
-			w.growth[name] = float64(states) / float64(max(w.first, 1))
-		}
+	if c.raisesOnce() {
+		w.growth[w.raised(c.more)[0].Constant] = float64(states) / float64(max(w.first, 1))
 	}
 }
 
@@ -348,14 +330,9 @@ func (w *widening) run(ctx context.Context, job registry.Job) (*report.Outcome, 
 
 // set are the constants of a run.
 func (w *widening) set(more map[string]int) map[string]string {
-	set := maps.Clone(w.Job.Set)
-	if set == nil {
-		set = map[string]string{}
-	}
-	for _, b := range w.list {
-		if n := more[b.Constant]; n > 0 {
-			set[b.Constant] = strconv.Itoa(b.Limit + n)
-		}
+	set := collect.Merged(w.Job.Set)
+	for _, r := range w.raised(more) {
+		set[r.Constant] = strconv.Itoa(r.To)
 	}
 	return set
 }
@@ -387,8 +364,7 @@ func (w *widening) broken(ctx context.Context, more map[string]int, name string,
 			least, out = less, again
 		}
 	}
-	i := slices.IndexFunc(out.Properties, func(p report.Property) bool { return p.Name == name })
 	w.result.Breaks = append(w.result.Breaks, Break{Property: name, Raised: w.raised(least), Set: w.set(least),
-		Length: out.Properties[i].States(), Outcome: out})
+		Length: out.Result(name).States(), Outcome: out})
 	return nil
 }
