@@ -65,8 +65,8 @@ func joinCells(cells []string) string {
 // list is a list that has been split at one separator.
 type list struct {
 	rows        []row
-	linkColumns []int // the columns in which some cell is the link to a lesson and nothing else
-	linkCells   int   // the number of such cells
+	linkColumns []int // the columns in which some cell has links to lessons and nothing else
+	ownLinks    int   // the number of links in cells without other text
 }
 
 func (l *list) add(line int, cells []string) {
@@ -75,11 +75,11 @@ func (l *list) add(line int, cells []string) {
 	}
 	l.rows = append(l.rows, row{line, cells})
 	for i, cell := range cells {
-		cell = strings.Trim(cell, " \r\n<>\"")
-		if !slices.Equal(anyLink.FindAllString(cell, 1), []string{cell}) {
+		links := anyLink.FindAllString(cell, -1)
+		if links == nil || !slices.Equal(links, strings.Fields(strings.Trim(cell, " \r\n<>\""))) {
 			continue
 		}
-		if l.linkCells++; isLessonLink(cell) && !slices.Contains(l.linkColumns, i) {
+		if l.ownLinks += len(links); isLessonLink(cell) && !slices.Contains(l.linkColumns, i) {
 			l.linkColumns = append(l.linkColumns, i)
 		}
 	}
@@ -94,7 +94,8 @@ func readList(text string) *list {
 		if err != nil { // A list that was typed has unpaired quotes.
 			l = splitLines(text, string(separator))
 		}
-		if l.linkCells > best.linkCells {
+		joinsLines := l.ownLinks > 0 && len(l.rows) < len(best.rows) // A quoted cell has a line break.
+		if l.ownLinks > best.ownLinks || l.ownLinks == best.ownLinks && joinsLines {
 			best = l
 		}
 	}

@@ -1,0 +1,21 @@
+package lesson
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+func TestQuotedCellKeepsItsLinksInOneRow(t *testing.T) {
+	links := strings.NewReplacer("A", "#lesson?page=1", "B", "#lesson?page=2")
+	for cell, want := range map[string]string{"A": "A", "A B": "A B", "A\nB": "A B", "\nA": "A", "A\r\nB\r\n": "A B"} {
+		l := readList("name,link\nann,\"" + links.Replace(cell) + "\"\n")
+		if len(l.rows) != 2 || l.titleRow() != 0 || l.rows[1].label() != "ann" {
+			t.Fatalf("%q: the rows are %v, want a title row and ann", cell, l.rows)
+		}
+		if diff := cmp.Diff(strings.Fields(links.Replace(want)), l.links(l.rows[1])); diff != "" {
+			t.Errorf("%q: the links differ (-want +got):\n%s", cell, diff)
+		}
+	}
+}
