@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"mc/explorer"
+	"mc/internal/base/english"
 	"mc/internal/check/load"
 	"mc/internal/report"
 	"mc/internal/report/judge"
@@ -152,7 +153,7 @@ func AfterInterrupt(r *report.Report, inSuite bool, notRun int) string {
 	advice := use(diskFlags(r.Search, r.Outcome.Run.Store), inSuite)
 	text := cmp.Or(SavedResult(r), r.GoOn, "progress not saved; "+advice+" to make a run resumable")
 	if notRun > 0 {
-		text += fmt.Sprintf("; %d more specs were not run", notRun)
+		text += "; mc did not run " + english.Count(notRun, "more spec")
 	}
 	return text
 }
