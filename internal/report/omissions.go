@@ -30,12 +30,7 @@ func (s *Simulation) Omissions() judge.Omissions {
 	var list judge.Omissions
 	for _, p := range s.Properties {
 		if p.Undecided() {
-			m := judge.Omission{Kind: judge.UncheckedProperty, Scope: judge.UnlessStrict, Property: p.Name, Text: "liveness was not checked"}
-			if !p.Unasked {
-				m.Scope, m.Separate = judge.Gap, true
-				m.Accept = "To simulate only the other properties, select them with --check, and leave out " + p.Name + "."
-			}
-			list = append(list, m)
+			list = append(list, judge.OfSkippedLiveness(p.Name, !p.Unasked))
 		}
 		list = append(list, judge.OfWaiver(p.Name, p.Waived, !p.Unasked)...)
 		if p.Own && p.Lacks != nil {

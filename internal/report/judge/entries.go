@@ -27,6 +27,17 @@ func OfWaiver(property, reason string, isAsked bool) Omissions {
 	return Omissions{m}
 }
 
+// OfSkippedLiveness returns the omission for a liveness property that a simulation cannot decide.
+// It is a gap if the user asked about the property.
+func OfSkippedLiveness(property string, isAsked bool) Omission {
+	m := Omission{Kind: UncheckedProperty, Scope: UnlessStrict, Property: property, Text: "liveness was not checked"}
+	if isAsked {
+		m.Scope, m.Separate = Gap, true
+		m.Accept = "To simulate only the other properties, select them with --check, and leave out " + property + "."
+	}
+	return m
+}
+
 // FairnessNote explains the omission SkippedFairness.
 const FairnessNote = "mc skipped fairness conditions where they cannot affect the verdict; mc check --strict evaluates all"
 
