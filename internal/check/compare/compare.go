@@ -38,7 +38,6 @@ type Cell struct {
 
 	guarded bool         // the model has passed the guard of the theorem about the cell
 	request *load.Target // that produced Report
-	cited   *modes.Proof // set if a theorem answers the cell in place of a search
 	proved  bool         // Table.Prove has checked that theorem
 	uncited string       // if set, the sentence that says why the theorem about the cell does not apply
 

@@ -12,14 +12,10 @@ func (t Table) Document(command, proof func(*Cell) string) document.Comparison {
 	for _, c := range t.Cells() {
 		cell := document.CompareCell{Module: c.Module, Release: c.Release, Parameters: c.Values, Bounds: map[string]int{}, Command: command(c),
 			Notes: c.Notes(), Proof: proof(c)}
-		if c.stalled != "" {
-			cell.Notes = append(cell.Notes, c.stalled)
-		}
-		if c.uncited != "" {
-			cell.Notes = append(cell.Notes, c.uncited)
-		}
-		if c.Objection != "" {
-			cell.Notes = append(cell.Notes, c.Objection)
+		for _, note := range []string{c.stalled, c.uncited, c.Objection} {
+			if note != "" {
+				cell.Notes = append(cell.Notes, note)
+			}
 		}
 		if c.Mode != nil {
 			cell.Mode = c.Mode.Name

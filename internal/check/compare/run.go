@@ -154,9 +154,6 @@ func (c *Cell) check(ctx context.Context, checker *check.Checker, t load.Target)
 	if err != nil {
 		return err
 	}
-	c.Report, c.request = r, &t
-	if r.Outcome.Cited {
-		c.cited, c.guarded = c.Scenario.Proof(), true
-	}
+	c.Report, c.request, c.guarded = r, &t, r.Outcome.Cited
 	return nil
 }

@@ -56,7 +56,7 @@ func (p *printer) result(c *Cell, r report.Property) entry {
 		e = entry{string(page.Incomplete), model.Inconclusive}
 	case c.Report == nil || c.isOpen(r):
 		return entry{string(page.Incomplete), model.Inconclusive}
-	case c.cited != nil:
+	case c.isCited():
 		e.text = string(page.Proved)
 	}
 	if r.Trace != nil && p.details {
@@ -230,7 +230,7 @@ func (t Table) theoremNote() []string {
 	switch cells := t.Cells(); {
 	case slices.ContainsFunc(cells, func(c *Cell) bool { return c.proved }):
 		return []string{"proved: mc has proved the theorem about its TLA+ module, and has not searched this size."}
-	case slices.ContainsFunc(cells, func(c *Cell) bool { return c.cited != nil }):
+	case slices.ContainsFunc(cells, (*Cell).isCited):
 		return []string{"proved: mc cites the theorem about its TLA+ module, and has not searched this size."}
 	}
 	return nil

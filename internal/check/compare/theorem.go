@@ -15,6 +15,7 @@ import (
 	"mc/internal/check/load"
 	"mc/internal/check/modes"
 	"mc/internal/check/prove"
+	"mc/internal/check/verdict"
 	"mc/internal/report"
 	"mc/internal/report/judge"
 	"mc/model"
@@ -103,21 +104,16 @@ func (k citer) answer(ctx context.Context, c *Cell, q load.Target) (err error) {
 	if err != nil {
 		return err
 	}
-	c.Report, c.guarded = &report.Report{Subject: report.Subject{Name: c.Name()}, Outcome: out}, c.uncited == ""
-	c.Report.Code = judge.Inconclusive
+	c.guarded = c.uncited == ""
 	if c.guarded && out.Verdict != model.Violated && (len(out.Cut.Reasons) == 0 || out.Cut.By(explorer.MaxStates)) {
-		c.cited, out.Cut, c.Report.Code = c.Scenario.Proof(), explorer.Cut{}, judge.OK
-		c.setVerdicts(model.Holds)
+		out = verdict.Of(verdict.Question{}, verdict.Ledger{verdict.Search{Outcome: out}, verdict.Theorem{}})
 	}
+	c.Report = &report.Report{Subject: report.Subject{Name: c.Name()}, Outcome: out}
 	return nil
 }
 
-func (c *Cell) setVerdicts(v model.Verdict) {
-	out := c.Report.Outcome
-	for i := range out.Properties {
-		out.Verdict, out.Properties[i].Verdict = v, v
-	}
-}
+// isCited reports whether a theorem answers the cell in place of a search.
+func (c *Cell) isCited() bool { return c.Report != nil && c.Report.Outcome.Cited && c.uncited == "" }
 
 // searchSample returns a sentence that says why the search of a theorem's sample does not pass, or "".
 func (k citer) searchSample(ctx context.Context, c *Cell, proof *modes.Proof, q load.Target) (string, error) {
@@ -158,15 +154,16 @@ func (k citer) searchSample(ctx context.Context, c *Cell, proof *modes.Proof, q 
 func (t Table) Prove(ctx context.Context, host load.Host, workers int, progress func(line string)) error {
 	passed := map[*modes.Proof]bool{}
 	for _, c := range t.Cells() {
-		if c.cited == nil {
+		if !c.isCited() {
 			continue
 		}
-		if _, ran := passed[c.cited]; !ran && ctx.Err() == nil {
-			spec, err := host.Suite.Embedded(c.cited.Spec)
+		proof := c.Scenario.Proof()
+		if _, ran := passed[proof]; !ran && ctx.Err() == nil {
+			spec, err := host.Suite.Embedded(proof.Spec)
 			if err != nil {
 				return err
 			}
-			request := load.Request{Overrides: load.Overrides{Set: c.cited.Set}, Search: explorer.Options{Workers: workers}, WithProofs: true}
+			request := load.Request{Overrides: load.Overrides{Set: proof.Set}, Search: explorer.Options{Workers: workers}, WithProofs: true}
 			target, err := load.New(host, request).Spec(ctx, spec)
 			if err != nil {
 				return err
@@ -177,11 +174,15 @@ func (t Table) Prove(ctx context.Context, host load.Host, workers int, progress 
 			if err != nil {
 				return err
 			}
-			passed[c.cited] = r.Code == judge.OK
+			passed[proof] = r.Code == judge.OK
 		}
-		if c.proved = passed[c.cited]; !c.proved {
-			c.cited, c.uncited = nil, "The proof did not pass:\n  "+c.Catalog.ProofCommand(c.cited, host.OptionPrefix)
-			c.setVerdicts(model.Inconclusive)
+		if c.proved = passed[proof]; !c.proved {
+			c.uncited = "The proof did not pass:\n  " + c.Catalog.ProofCommand(proof, host.OptionPrefix)
+			ledger := verdict.Ledger{verdict.Search{Outcome: c.Report.Outcome}}
+			for _, p := range c.Report.Outcome.Properties {
+				ledger = append(ledger, verdict.Doubt{Property: p.Name})
+			}
+			c.Report.Outcome = verdict.Of(verdict.Question{}, ledger)
 		}
 	}
 	return nil
@@ -192,7 +193,7 @@ func (c *Cell) evidence(p report.Property) string {
 	switch {
 	case c.proved:
 		return "proof"
-	case c.cited != nil:
+	case c.isCited():
 		return "cited-theorem"
 	case p.Verdict == model.Inconclusive:
 		return ""
