@@ -30,18 +30,18 @@ const (
 	predicateStates, coarseCost = 135_000, 3
 )
 
-// limit is the reason why some work has stopped, or "".
-type limit string
+// Limit is the reason why some work has stopped, or "".
+type Limit string
 
 const (
-	byStates    limit = "the state limit"
-	byTime      limit = "the time limit"
-	byMemory    limit = "the memory limit"
-	byInterrupt limit = "an interrupt"
+	byStates    Limit = "the state limit"
+	byTime      Limit = "the time limit"
+	byMemory    Limit = "the memory limit"
+	byInterrupt Limit = "an interrupt"
 )
 
-// limitOf returns the reason why ctx has ended.
-func limitOf(ctx context.Context) limit {
+// LimitOf returns the reason why ctx has ended.
+func LimitOf(ctx context.Context) Limit {
 	switch err := budget.Err(ctx); {
 	case err == nil:
 		return ""
@@ -54,7 +54,7 @@ func limitOf(ctx context.Context) limit {
 }
 
 // stopped returns the clause that says that l has stopped some work.
-func (l limit) stopped(work string) string { return string(l) + " stopped " + work }
+func (l Limit) stopped(work string) string { return string(l) + " stopped " + work }
 
 var errStopped = errors.New("a limit has stopped the diagnosis")
 
@@ -65,7 +65,7 @@ type tester struct {
 	model *catalog
 
 	remaining int   // states
-	ended     limit // once it is set, the tester refuses all work
+	ended     Limit // once it is set, the tester refuses all work
 	undecided bool  // some search has stopped at its share of the states
 
 	replays  map[string]*replayed // by the change
@@ -99,7 +99,7 @@ func newTester(ctx context.Context, c Counterexample) (t *tester, err error) {
 // compare replays f on a changed model, if the budget allows that.
 func (t *tester) compare(f *traces.File, changed registry.Variant, names [2]string) (*traces.Comparison, error) {
 	if t.ended == "" {
-		t.ended = limitOf(t.ctx)
+		t.ended = LimitOf(t.ctx)
 	}
 	if t.ended == "" && t.remaining <= 0 {
 		t.ended = byStates
@@ -235,7 +235,7 @@ func (t *tester) repeatCheck(d *Diagnosis, decides bool) {
 	} else {
 		d.test.check.counterexample = rest
 	}
-	t.ended = cmp.Or(limitOf(t.ctx), t.ended)
+	t.ended = cmp.Or(LimitOf(t.ctx), t.ended)
 }
 
 // checkedParts returns the property of the trace, and the other parts of its guarantee that the user's check has.
@@ -258,7 +258,7 @@ func (t *tester) searchForRemaining(d *Diagnosis, own *trial) {
 	if f := d.test.check.counterexample; f != nil {
 		t.failures = append(t.failures, f)
 	}
-	t.ended = cmp.Or(limitOf(t.ctx), t.ended)
+	t.ended = cmp.Or(LimitOf(t.ctx), t.ended)
 }
 
 // warn reports the limit that has stopped the diagnosis, unless its result d says so and is reproducible.

@@ -103,7 +103,7 @@ type Diagnosis struct {
 	model     *catalog
 	test      *replayed
 	needed    []Value // the changes of a version that stop the counterexample, if they are known
-	unreduced limit   // has stopped the search for a smaller change
+	unreduced Limit   // has stopped the search for a smaller change
 }
 
 // Changes returns the constants that the fix sets, including its prerequisites.

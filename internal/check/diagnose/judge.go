@@ -42,7 +42,7 @@ type Judgement struct {
 	evidence       string
 	scope          string // says which runs the verdict covers
 	counterexample *traces.File
-	limit          limit // has stopped a search
+	limit          Limit // has stopped a search
 	visited        int   // the states of all searches
 }
 
@@ -99,7 +99,7 @@ func Judge(ctx context.Context, c *traces.Comparison, change Change, check *Chec
 	case j.OutOfMemory:
 		j.limit = byMemory
 	case j.Verdict == explanation.Inconclusive:
-		j.limit = cmp.Or(limitOf(ctx), j.limit)
+		j.limit = cmp.Or(LimitOf(ctx), j.limit)
 	}
 	if failsCheck && j.Verdict == explanation.Inconclusive {
 		j.Verdict = explanation.FailsOtherwise

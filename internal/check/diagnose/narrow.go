@@ -85,8 +85,7 @@ func (n *narrowing) smallest() *Diagnosis {
 // known counterexamples, and searches only with that part. A failed search adds a counterexample.
 func (n *narrowing) among(changes []Value) *Diagnosis {
 	for n.mayFix(changes) {
-		least, _ := Minimal(changes, func(some []Value) (bool, error) { return n.mayFix(some), nil }) // The function returns no error.
-		part := n.part(least)
+		part := n.part(n.minimal(changes))
 		if part == nil {
 			break
 		}
@@ -98,6 +97,23 @@ func (n *narrowing) among(changes []Value) *Diagnosis {
 		n.rejected = append(n.rejected, part)
 	}
 	return nil
+}
+
+// minimal removes changes from a sufficient set, first in blocks and then singly, until the set needs every change.
+func (n *narrowing) minimal(set []Value) []Value {
+	for size := max(1, len(set)/2); ; size = max(1, size/2) {
+		before := len(set)
+		for i := 0; i < len(set); {
+			if less := slices.Concat(set[:i], set[min(i+size, len(set)):]); n.mayFix(less) {
+				set = less
+			} else {
+				i += size
+			}
+		}
+		if size == 1 && len(set) == before {
+			return set
+		}
+	}
 }
 
 // mayFix reports whether some changes stop the counterexample, and those of the rejected parts.

@@ -65,7 +65,11 @@ func (r Rules) Compare(models registry.Models, f *traces.File) (*traces.Comparis
 		return nil, err
 	}
 	if _, err := other.Vocabulary(set); err != nil {
-		return nil, &Refused{r, strings.TrimSuffix(strings.ReplaceAll(err.Error(), "\n", "; "), "?") + r.remedy()}
+		reason := strings.TrimSuffix(strings.ReplaceAll(err.Error(), "\n", "; "), "?")
+		if r.As != "" {
+			reason += "; see mc list variants"
+		}
+		return nil, &Refused{r, reason}
 	}
 	return own.Compare(f, other, set, r.names(own, f))
 }
@@ -80,14 +84,6 @@ func ChangeFor(r Rules, models registry.Models, own *registry.Entry, f *traces.F
 		c.IsNamed = !slices.ContainsFunc(r.Set, func(v Value) bool { return v.Name != own.Variants().Key() })
 	}
 	return c, err
-}
-
-// remedy says where the names are that As takes.
-func (r Rules) remedy() string {
-	if r.As == "" {
-		return ""
-	}
-	return "; see mc list variants"
 }
 
 // Owner is the model that a trace is of. The constants of the trace have their
@@ -240,15 +236,7 @@ func VersionName(own *registry.Entry, f *traces.File) string {
 // before is what Set changes, as it was; without values to name it is called
 // as given.
 func (r Rules) before(own *registry.Entry, f *traces.File, called string) string {
-	constants, err := own.Constants(f.Constants)
-	if err != nil {
-		return called
-	}
-	values := map[string]string{}
-	for _, c := range constants {
-		values[c.Name] = c.Default
-	}
-	maps.Copy(values, f.Constants)
+	values := modes.Values(own, f.Constants)
 	var words []string
 	for _, v := range r.Set {
 		if values[v.Name] == "" {

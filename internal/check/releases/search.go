@@ -5,14 +5,12 @@ package releases
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
-	"maps"
 	"slices"
 
 	"mc/explorer"
-	"mc/internal/base/budget"
 	"mc/internal/base/collect"
+	"mc/internal/check/diagnose"
 	"mc/internal/check/modes"
 	"mc/internal/check/registry"
 	"mc/internal/report"
@@ -45,20 +43,19 @@ type Search struct {
 func (s *Search) Constants() map[string]string { return collect.Merged(s.Row.Base, s.Patch) }
 
 // rows returns the rows that apply to the release and to the selected invariants.
-func (q Request) rows() (rows []*Row, err error) {
+func (q Request) rows() (rows []*Row) {
 	values := modes.Values(q.Entry, q.Job.Set)
 	for _, declared := range q.Rows {
-		set := maps.Clone(declared.Constants())
 		check := slices.DeleteFunc(declared.Properties(), func(name string) bool { return q.Only != nil && !slices.Contains(q.Only, name) })
 		applies := len(check) > 0
 		for name, value := range declared.Requires {
 			applies = applies && values[name] == value
 		}
 		if applies {
-			rows = append(rows, &Row{SurveyRow: declared, Base: collect.Merged(set, q.Job.Set), Check: check, searches: map[string]*Search{}})
+			rows = append(rows, &Row{SurveyRow: declared, Base: collect.Merged(declared.Constants(), q.Job.Set), Check: check, searches: map[string]*Search{}})
 		}
 	}
-	return rows, nil
+	return rows
 }
 
 // search searches a row with a patch, unless it has done so before.
@@ -126,17 +123,9 @@ func (s *surveyor) stop(limit string) { s.stopped = cmp.Or(s.stopped, limit) }
 
 // hasEnded reports whether ctx has ended, and records the reason.
 func (s *surveyor) hasEnded(ctx context.Context) bool {
-	switch err := budget.Err(ctx); {
-	case err == nil:
-		return false
-	case errors.Is(err, budget.ErrMemory):
-		s.stop("the memory limit")
-	case err == context.Canceled:
-		s.stop("an interrupt")
-	default:
-		s.stop("the time limit")
-	}
-	return true
+	limit := diagnose.LimitOf(ctx)
+	s.stop(string(limit))
+	return limit != ""
 }
 
 // firstFailure returns the first search that does not pass with a patch, or nil. It omits the rows that fail by design.

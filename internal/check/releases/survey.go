@@ -1,3 +1,8 @@
+// Package releases finds the bugs of a release, and the later releases that fix them.
+//
+// A search stops at its shortest counterexample, which hides the bugs with longer ones. [Survey]
+// therefore applies the fix of each counterexample and searches again. It does so for several
+// combinations of faults, and then drops the fixes that no search needs.
 package releases
 
 // This file finds the fixes with which a release passes its searches.
@@ -54,10 +59,7 @@ type surveyor struct {
 // Survey applies fixes until every row passes. If the result is sufficient and no limit
 // has stopped it, some row fails without any one of its fixes.
 func Survey(ctx context.Context, q Request) (*Result, error) {
-	rows, err := q.rows()
-	if err != nil {
-		return nil, err
-	}
+	rows := q.rows()
 	s := &surveyor{Request: q, rows: rows, earlyWork: newEarlyWork(ctx)}
 	defer s.close()
 	if err := s.addFixes(ctx); err != nil {
@@ -91,37 +93,30 @@ func Survey(ctx context.Context, q Request) (*Result, error) {
 
 // addFixes visits the rows in a cycle. A fix can bring a new bug, so the cycle ends only after a whole turn without one.
 func (s *surveyor) addFixes(ctx context.Context) error {
-	current := 0
-	next := func() (*Search, error) {
-		for range s.rows {
-			if row := s.rows[current]; !row.FailsByDesign() {
-				search, err := s.search(ctx, row, s.patch(s.bugs))
-				if err != nil || search.Verdict == model.Violated && !search.hasNoFix {
-					return search, err
-				}
-			}
-			current = (current + 1) % len(s.rows)
+	rows := slices.DeleteFunc(slices.Clone(s.rows), (*Row).FailsByDesign)
+	for current, settled, attempts := 0, 0, 0; settled < len(rows) && attempts < maxFixes; {
+		search, err := s.search(ctx, rows[current], s.patch(s.bugs))
+		if err != nil {
+			return err
 		}
-		return nil, nil
-	}
-	return UntilPass(maxFixes, next, func(search *Search) (bool, error) {
+		if search.Verdict != model.Violated || search.hasNoFix {
+			current, settled = (current+1)%len(rows), settled+1
+			continue
+		}
+		settled, attempts = 0, attempts+1
 		bug, err := s.identify(ctx, search)
-		if bug == nil {
-			search.hasNoFix = true // The other rows may still have bugs with a fix.
-			return true, err
+		if err != nil {
+			return err
+		}
+		if search.hasNoFix = bug == nil; search.hasNoFix { // The other rows may still have bugs with a fix.
+			continue
 		}
 		if s.Found != nil {
 			s.Found(bug)
 		}
 		s.bugs = append(s.bugs, bug)
-		return true, err
-	})
-}
-
-// failsWithout reports whether the latest counterexample of a bug is possible with all other fixes.
-func (s *surveyor) failsWithout(i int) bool {
-	witness := s.bugs[i].witness
-	return Transfer(s.Entry, witness.Violation.Trace, collect.Merged(witness.Row.Base, s.patchWithout(i))) != nil
+	}
+	return nil
 }
 
 // patch returns the constants of some fixes and of their prerequisites.
@@ -182,7 +177,7 @@ func (s *surveyor) dropNeedlessFixes(ctx context.Context) error {
 func (s *surveyor) isNeeded(ctx context.Context, i int) (bool, error) {
 	bug, patch := s.bugs[i], s.patchWithout(i)
 	row := bug.witness.Row
-	if s.failsWithout(i) {
+	if Transfer(s.Entry, bug.witness.Violation.Trace, collect.Merged(row.Base, patch)) != nil {
 		return true, nil
 	}
 	if _, err := s.Entry.Vocabulary(collect.Merged(row.Base, patch)); err != nil {

@@ -7,8 +7,6 @@ import (
 
 	"mc/internal/base/collect"
 	"mc/internal/base/english"
-	"mc/internal/check/releases"
-	"mc/internal/report"
 )
 
 // A sweep searches all combinations of n faults, for n = 0, 1, 2, and so on. A size is
@@ -165,29 +163,26 @@ func (s *sweeper) combination(faults Budgets, most uint64) (string, error) {
 			}
 		}
 	}
-	limit := ""
-	search := func() (*report.Property, error) {
+	for range 1 + len(s.Harms) {
 		violation, ran, err := s.check(s.harm, set, most)
-		if s.result.States += ran.States; violation == nil {
-			limit = ran.Why
+		if s.result.States += ran.States; violation == nil || err != nil {
+			return ran.Why, err
 		}
-		return violation, err
-	}
-	err := releases.UntilPass(1+len(s.Harms), search, func(violation *report.Property) (bool, error) {
 		p, err := s.newPlayer(s.harm, set)
 		if err != nil {
-			return false, err
+			return "", err
 		}
 		steps, err := p.Course(violation.Trace)
 		if err != nil {
-			return false, err
+			return "", err
 		}
 		cause, err := s.explain(s.harm, set, steps)
 		if err != nil {
-			return false, err
+			return "", err
 		}
-		set = s.changed(set, cause.Apart)
-		return set != nil, nil
-	})
-	return limit, err
+		if set = s.changed(set, cause.Apart); set == nil {
+			break
+		}
+	}
+	return "", nil
 }
