@@ -29,8 +29,12 @@ func (p *Plan) decideLivenessFixes(ctx context.Context, q *question) {
 		if failed.Trace == nil {
 			continue
 		}
-		if failed.Kind.Temporal() && failed.Diagnosis != nil && p.passWith(ctx, q.withFix(failed.Diagnosis), failed.Name) == nil {
-			failed.Diagnosis, failed.Known, failed.Trace.Closed = nil, nil, nil
+		if failed.Kind.Temporal() && failed.Diagnosis != nil {
+			if pass, isWhole := p.passWith(ctx, q.withFix(failed.Diagnosis), failed.Name); pass == nil {
+				failed.Diagnosis, failed.Known, failed.Trace.Closed = nil, nil, nil
+			} else if fix := failed.Trace.Closed; !isWhole && fix != nil && fix.Check.Verdict == traces.FixPasses {
+				fix.Check.Verdict = traces.FixUndecided
+			}
 		}
 		if failed.Kind.Temporal() && failed.Diagnosis == nil && isFirst && q.isUnchangedMode() {
 			p.nameFixingMode(ctx, q.request, failed)
@@ -48,25 +52,26 @@ func (p *Plan) nameFixingMode(ctx context.Context, q request, failed *report.Pro
 		if err != nil {
 			continue
 		}
-		if pass := p.passWith(ctx, changed, failed.Name); pass != nil {
-			extent := "within these bounds"
-			if pass.concludes == smallerVerdict {
-				extent = "with " + pass.within.String()
+		if pass, isWhole := p.passWith(ctx, changed, failed.Name); pass != nil {
+			extent, result := "within these bounds", traces.FixPasses
+			if !isWhole {
+				extent, result = "with "+pass.within.String(), traces.FixUndecided
 			}
-			failed.Trace.Closed = &traces.Cure{Rules: mode.Name, Ref: mode.Ref, Check: &traces.FixResult{Verdict: traces.FixPasses},
+			failed.Trace.Closed = &traces.Cure{Rules: mode.Name, Ref: mode.Ref, Check: &traces.FixResult{Verdict: result},
 				Words: fmt.Sprintf("Fixed by %s: %s. In %s mode, the property holds %s.", mode.Ref, mode.Rule, mode.Name, extent)}
 			failed.Diagnosis = &report.Diagnosis{Kind: string(diagnose.Released), Ticket: mode.Ref, Keys: modeKeys(q, changed, &mode),
-				States: pass.out.States.Distinct, Exhaustive: true, Confirmed: true}
+				States: pass.out.States.Distinct, Exhaustive: isWhole, Confirmed: true}
 			return
 		}
 	}
 }
 
 // passWith returns the largest complete search of a changed request if a property holds in it, and otherwise nil.
-// A fix decides no exit code, so its searches have the limit of the smaller ones.
-func (p *Plan) passWith(ctx context.Context, changed request, property string) *livenessSearch {
+// It also reports whether that search has all bounds of the request. A fix decides no exit code,
+// so its searches have the limit of the smaller ones.
+func (p *Plan) passWith(ctx context.Context, changed request, property string) (_ *livenessSearch, isWhole bool) {
 	if !slices.Contains(changed.LivenessProperties(), property) {
-		return nil // The model rejects the changed constants.
+		return nil, false // The model rejects the changed constants.
 	}
 	changed = changed.undiagnosed().forLiveness([]string{property})
 	changed.Job.Options = limitsOf(changed.Job.Options)
@@ -79,12 +84,12 @@ func (p *Plan) passWith(ctx context.Context, changed request, property string) *
 	p.lacksWork = p.lacksWork || trial.lacksWork && len(f.counterexamples) == 0
 	isComplete := err == nil && f.answer != nil && f.limits == nil
 	if !isComplete || len(f.counterexamples)+len(f.suspected) > 0 {
-		return nil
+		return nil, false
 	}
 	if f.answer.out.Properties[0].Verdict != model.Holds {
-		return nil
+		return nil, false
 	}
-	return f.answer
+	return f.answer, f.isWhole()
 }
 
 // withFix returns the request with the version and the constants of a fix.

@@ -285,6 +285,13 @@ func TestStoppedProgressCheckIsIncomplete(t *testing.T) {
 	progress(t, kafkaSuite(), "compare -q --replicas 2 --max-states 3000", claim("isr = brokers"), judge.Inconclusive, `incomplete`)
 }
 
+func TestFixThatPassesOnlyASmallerSearchIsUndecided(t *testing.T) {
+	testtier.Long(t)
+	const check = "check -q --json --mode epoch --replicas 2 --fairness gone --crashes 0 --max-states "
+	progress(t, kafkaSuite(), check+"1000", claim(oneLostBroker), judge.Liveness, `the property holds with 1 record[^"]*","check":"undecided"`)
+	progress(t, kafkaSuite(), check+"10000", claim(oneLostBroker), judge.Liveness, `the property holds within these bounds\.","check":"passes"`)
+}
+
 func TestProgressFailureShowsTheStuckState(t *testing.T) {
 	testtier.Long(t)
 	t.Chdir(t.TempDir())
