@@ -3,6 +3,7 @@ package releases
 // This file starts the work of a survey before its turn.
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -10,7 +11,6 @@ import (
 	"mc/internal/base/ahead"
 	"mc/internal/check/diagnose"
 	"mc/internal/report"
-	"mc/traces"
 )
 
 // earlyWork has the tasks of a survey.
@@ -28,11 +28,11 @@ type checked struct {
 	err error
 }
 
-// A cure says what one fix achieves on the trace of the unpatched release.
+// A cure says what the fix of a bug achieves on the trace of the unpatched release.
 type cure struct {
-	trace  *traces.File
-	closed *traces.Cure
-	err    error
+	bug       *Bug
+	diagnosis *diagnose.Diagnosis // nil if the fix does not stop that trace
+	err       error
 }
 
 func newEarlyWork(ctx context.Context) earlyWork {
@@ -70,20 +70,26 @@ func (s *surveyor) lookAhead(first *Row, patch map[string]string) {
 	}
 }
 
-// beginCure queues the diagnosis of a trace with one fix. The next searches do not depend on it.
-func (s *surveyor) beginCure(c diagnose.Counterexample, fix diagnose.Fix) {
+// beginCure queues the diagnosis of a bug's trace with one fix. The next searches do not depend on it.
+func (s *surveyor) beginCure(bug *Bug, fix diagnose.Fix) {
+	c := s.counterexample(bug.Violation.Trace)
 	s.curing = s.cures.Add(0, func(ctx context.Context) cure {
 		d, err := diagnose.Diagnose(ctx, c, slices.Values([]diagnose.Fix{fix}))
-		return cure{c.Trace, d.Cure(s.Entry), err}
+		return cure{bug, d, err}
 	})
 }
 
-// finishCure stores the result of beginCure, if there is one.
+// finishCure stores the result of beginCure, if there is one. The bug keeps only its name from the diagnosis of its search.
 func (s *surveyor) finishCure() error {
 	if s.curing == nil {
 		return nil
 	}
 	result := s.curing.Result()
-	result.trace.Closed, s.curing = result.closed, nil
+	s.curing = nil
+	p := &result.bug.Violation
+	named, known := p.Diagnosis, p.Known
+	result.diagnosis.Store(p, s.Entry, s.Known)
+	p.Diagnosis, p.Known = cmp.Or(p.Diagnosis, new(report.Diagnosis)), known
+	p.Diagnosis.Kind, p.Diagnosis.Ticket = named.Kind, named.Ticket
 	return result.err
 }

@@ -105,11 +105,16 @@ func (s *surveyor) findFix(ctx context.Context, c diagnose.Counterexample) found
 	return foundFix{d, isLimited, err}
 }
 
+// counterexample returns a trace for the diagnosis, which cannot repeat a survey with a fix.
+func (s *surveyor) counterexample(f *traces.File) diagnose.Counterexample {
+	return diagnose.Counterexample{Entry: s.Entry, Trace: f, Ask: diagnose.OpenEnded}
+}
+
 // identify returns the bug of a failed search, or nil if no change of the protocol stops its counterexample.
 func (s *surveyor) identify(ctx context.Context, search *Search) (*Bug, error) {
 	s.searches.Close() // The fix will change the patch.
 	clear(s.queued)
-	c := diagnose.Counterexample{Entry: s.Entry, Trace: search.Violation.Trace, Ask: diagnose.OpenEnded}
+	c := s.counterexample(search.Violation.Trace)
 	found := ahead.Do(ctx, func(ctx context.Context) foundFix { return s.findFix(ctx, c) })
 	d, err := found.Diagnosis, cmp.Or(s.finishCure(), found.err)
 	if d == nil || d.Changes() == nil {
@@ -121,12 +126,15 @@ func (s *surveyor) identify(ctx context.Context, search *Search) (*Bug, error) {
 	bug := s.newBug(ctx, search, d.Changes())
 	bug.Fix = ownChanges(d)
 	d.Store(&bug.Violation, s.Entry, s.Known)
-	if bug.Reproduced && len(search.Patch) > 0 { // The trace must say what this fix alone achieves.
+	isSameAction := func(a, b traces.Event) bool { return a.Action == b.Action }
+	isSameTrace := len(search.Patch) == 0 && slices.EqualFunc(bug.Violation.Trace.Steps, c.Trace.Steps, isSameAction)
+	if bug.Reproduced && !isSameTrace { // The result must say what this fix alone achieves on the trace that it shows.
 		alone := d.Fix
-		alone.Preferred = true
-		alone.Rules, c.Trace = diagnose.Rules{Set: bug.changes}, bug.Violation.Trace
+		if alone.Preferred = true; len(search.Patch) > 0 {
+			alone.Rules = diagnose.Rules{Set: bug.changes}
+		}
 		alone.Specs = append(slices.Clip(alone.Specs), c.Trace.Spec.Name) // The fix keeps its name if the release's other bugs remain.
-		s.beginCure(c, alone)
+		s.beginCure(bug, alone)
 		if _, hasDeadline := ctx.Deadline(); hasDeadline { // The later searches must not use up its time.
 			err = cmp.Or(err, s.finishCure())
 		}

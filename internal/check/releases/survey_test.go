@@ -123,6 +123,38 @@ func TestFixesOfSmallClusters(t *testing.T) {
 	}
 }
 
+// A bug is found with the earlier fixes, but its diagnosis must describe the trace of the unpatched release.
+func TestDiagnosisOfABugDescribesItsTrace(t *testing.T) {
+	testtier.Long(t)
+	rows, err := modes.Of(entry).SurveyRows(modes.Question{Release: "3.5", Values: map[string]int{"replicas": 2, "records": 1, "power-failures": 1}}, "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := releases.Survey(t.Context(), releases.Request{Entry: entry, Job: registry.Job{Set: map[string]string{"generation": "3.5"}}, Rows: rows})
+	if err != nil {
+		t.Fatal(err)
+	}
+	patched := 0
+	for _, bug := range r.Seen {
+		d, f := bug.Violation.Diagnosis, bug.Violation.Trace
+		if !bug.Reproduced || f.Closed == nil {
+			continue
+		}
+		patched += min(len(bug.Search.Patch), 1)
+		change := d.Version
+		for _, k := range d.Keys {
+			change += " " + k.Name + "=" + k.Value
+		}
+		rest := f.Closed.Check.Remaining
+		if strings.TrimSpace(change) != f.Closed.Rules || d.Confirmed && rest != nil && rest.SameFaults {
+			t.Errorf("the diagnosis is %+v, but the trace names the fix %+v", d, f.Closed)
+		}
+	}
+	if patched == 0 {
+		t.Error("no bug was found with an earlier fix")
+	}
+}
+
 // An interrupt keeps the bugs found so far, and the result must not claim that their fixes suffice.
 func TestInterruptedSurvey(t *testing.T) {
 	testtier.Long(t)
