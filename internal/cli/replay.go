@@ -219,7 +219,11 @@ func (c *replayCommand) arguments() []string {
 	add("--as", c.As)
 	add("--set", c.Set...)
 	add("--config", c.overrides().Config)
-	add("--expect", string(c.Expect))
+	if c.Expect == model.Violated {
+		add("--expect", string(page.Fails))
+	} else {
+		add("--expect", string(c.Expect))
+	}
 	add("--library", c.overrides().Library...)
 	if c.runtime().AllowExec {
 		args = append(args, "--allow-exec")
