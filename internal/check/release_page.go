@@ -44,8 +44,8 @@ func unreproduced(s *document.Survey) []document.Fix {
 // laterBugLabel precedes the title of such a bug.
 const laterBugLabel = "Appears after other fixes: "
 
-// substitution is part of the note on a release that mc does not know. Such a note is no detail.
-const substitution = "so mc treats it as"
+// Substitution is part of the note on a release that mc does not know. Such a note is no detail.
+const Substitution = "so mc treats it as"
 
 // describeRelease makes the bugs of a release the answer of a page. With details, the page keeps its properties.
 func describeRelease(p *page.Page, r *report.Report, c *modes.Catalog, details bool) {
@@ -54,7 +54,7 @@ func describeRelease(p *page.Page, r *report.Report, c *modes.Catalog, details b
 		addReleaseDetails(p, r, c)
 	} else {
 		*p = page.Page{Status: p.Status, Exit: p.Exit, Next: p.Next, Table: bugTable(bugsOf(r), unreproduced(s), c), Omissions: RemainingViolations(s)}
-		if strings.Contains(r.Subject.Taken, substitution) {
+		if strings.Contains(r.Subject.Taken, Substitution) {
 			p.Scope = []string{r.Subject.Asked + ": " + r.Subject.Taken}
 		}
 		if !ListsBugs(r) {
@@ -212,8 +212,8 @@ func fixedIn(bug report.Cause, c *modes.Catalog) string {
 	return text
 }
 
-// searchesForBugs returns the searches of a survey without those whose faults violate a guarantee by design.
-func searchesForBugs(s *document.Survey) []document.Search {
+// SearchesForBugs returns the searches of a survey without those whose faults violate a guarantee by design.
+func SearchesForBugs(s *document.Survey) []document.Search {
 	return slices.DeleteFunc(slices.Clone(s.Searches), func(search document.Search) bool { return search.ByDesign != "" })
 }
 
@@ -223,7 +223,7 @@ func countSearches(searches []document.Search, matches func(document.Search) boo
 
 // SurveyedFaults describes the fault bounds of a survey. No single search has all of them.
 func SurveyedFaults(s *document.Survey) []string {
-	n := len(searchesForBugs(s))
+	n := len(SearchesForBugs(s))
 	if n <= 1 || len(s.Faults) == 0 {
 		return s.Faults
 	}
@@ -258,7 +258,7 @@ func RemainingViolations(s *document.Survey) (sentences []string) {
 
 // NotSurveyed lists what a survey leaves out, as noun phrases.
 func NotSurveyed(s *document.Survey) (list []string) {
-	searches := searchesForBugs(s)
+	searches := SearchesForBugs(s)
 	isUnfinished := func(search document.Search) bool { return search.Verdict == string(model.Inconclusive) }
 	switch n := countSearches(searches, isUnfinished); {
 	case n > 1 && n == len(searches):

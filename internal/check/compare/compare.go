@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"mc/explorer"
 	"mc/internal/base/collect"
@@ -131,6 +132,9 @@ func (t Table) Load(ctx context.Context, host load.Host, search explorer.Options
 			return err
 		}
 		c.Scenario = cmp.Or(c.Target.Scenario, c.Scenario)
+		if spec := c.Target.Spec; strings.Contains(spec.Taken, check.Substitution) {
+			host.Warnings.Warnf("%s: %s", spec.Asked, spec.Taken)
+		}
 	}
 	return nil
 }

@@ -16,6 +16,7 @@ import (
 	"mc/internal/check/modes"
 	"mc/internal/report"
 	"mc/internal/report/document"
+	"mc/model"
 	"mc/traces/explanation/page"
 )
 
@@ -70,11 +71,14 @@ func (all Releases) Page(style report.Style, cells *page.Page) *page.Page {
 		Faults:     all.shared(check.SurveyedFaults),
 		Warnings:   all.shared(func(s *document.Survey) []string { return s.Replaced }),
 		NotChecked: all.shared(check.NotSurveyed)}
-	if style.Verbose {
+	switch {
+	case style.Verbose:
 		p.Scope = all.shared(func(s *document.Survey) []string { return []string{"Cluster: " + s.Cluster} })
 		p.Omissions = all.shared(check.DescribeSearches)
-	} else {
+	case all.Complete():
 		p.Omissions = all.shared(check.RemainingViolations)
+	default:
+		p.Omissions, p.NotChecked = all.unfinished()
 	}
 	if cells != nil {
 		all.addCells(p, w, cells)
@@ -84,6 +88,25 @@ func (all Releases) Page(style report.Style, cells *page.Page) *page.Page {
 	}
 	p.Table = w.String()
 	return p
+}
+
+// unfinished summarizes an incomplete comparison. It omits the faults that fail by design, which matter only once every fix is known.
+func (all Releases) unfinished() (violations, notChecked []string) {
+	stopped, total := 0, 0
+	for _, s := range all {
+		for _, search := range check.SearchesForBugs(s) {
+			if total++; search.Verdict == string(model.Inconclusive) {
+				stopped++
+			}
+		}
+	}
+	violations = all.shared(func(s *document.Survey) []string {
+		return check.RemainingViolations(&document.Survey{Searches: check.SearchesForBugs(s)})
+	})
+	if stopped > 0 {
+		notChecked = []string{fmt.Sprintf("%d of %d searches (unfinished)", stopped, total)}
+	}
+	return violations, append(notChecked, "other faults, sizes and settings")
 }
 
 // addCells adds the result on the unpatched releases to that on their fixes. w has the table of fixes.

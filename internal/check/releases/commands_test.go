@@ -133,6 +133,19 @@ func TestCompareListsFixes(t *testing.T) {
 	requireShort(t, mc.run(t, "mc compare -q 3.9 4.3 --max-states 5000", judge.Inconclusive, `needs \? KAFKA-18106`, `incomplete, stopped by max-states 5000`), 1)
 }
 
+func TestStoppedComparisonIsShort(t *testing.T) {
+	testtier.Long(t)
+	requireShort(t, shipped.run(t, "mc compare -q 3.9 4.3 --max-states 5000", judge.Inconclusive,
+		`needs \? KAFKA-18106`, `Not checked: 16 of 16 searches \(unfinished\), other faults`, `!Even with every fix`), 0)
+}
+
+func TestComparisonNamesASubstitutedRelease(t *testing.T) {
+	testtier.Long(t)
+	const limited = "mc compare -q --json --max-states 1 --crashes 0 --release "
+	shipped.run(t, limited+"9.9", judge.Inconclusive, `"warnings":\["9.9: newer than any release that mc knows, so mc treats it as`)
+	shipped.run(t, limited+"3.9", judge.Inconclusive, `!so mc treats it as`)
+}
+
 // requireShort fails if a result has more than 12 lines beside its rows.
 func requireShort(t *testing.T, text string, rows int) {
 	t.Helper()
