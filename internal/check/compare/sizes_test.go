@@ -1,6 +1,7 @@
 package compare
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -103,6 +104,22 @@ func checkUncited(t *testing.T, host load.Host, why string) {
 	table := runTable(t, host, []modes.Question{{Mode: "epoch"}}, map[string]int{"replicas": 5, "min-isr": 3, "crashes": 0})
 	if text := textOf(table, report.Style{}); table[0][0].count(model.Holds) > 0 || table.Complete() || table.Stopped() || !strings.Contains(text, why) {
 		t.Errorf("the table does not say %q:\n%s", why, text)
+	}
+}
+
+func TestCellLosesItsVerdictsWithoutItsProof(t *testing.T) {
+	testtier.Long(t)
+	host := testHost(t)
+	table := runTable(t, host, []modes.Question{{Mode: "epoch"}}, map[string]int{"replicas": 4, "crashes": 0})
+	c := table[0][0]
+	if !c.isCited() || c.count(model.Holds) != len(c.Guarantees()) {
+		t.Fatal("no theorem answers the cell")
+	}
+	ctx, interrupt := context.WithCancel(t.Context())
+	interrupt()
+	must(table, table.Prove(ctx, host, 1, nil))
+	if text := textOf(table, report.Style{}); c.count(model.Holds) > 0 || table.Complete() || !strings.Contains(text, "The proof did not pass") {
+		t.Errorf("the cell keeps a verdict:\n%s", text)
 	}
 }
 
