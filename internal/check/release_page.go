@@ -247,7 +247,7 @@ func RemainingViolations(s *document.Survey) (sentences []string) {
 		sentences = []string{fmt.Sprintf("Even with every fix, %s can cause %s, so mc seeks no bugs there.", english.List(byDesign, "or"), english.List(effects, "or"))}
 	}
 	if unfixed != nil {
-		text := "mc has no fix for a violation after " + unfixed[0]
+		text := "mc found no fix for a violation after " + unfixed[0]
 		if len(unfixed) > 1 {
 			text += ", and in " + english.Count(len(unfixed)-1, "more combination")
 		}

@@ -222,7 +222,7 @@ func TestSkippedSearchesAreAnOmission(t *testing.T) {
 func TestViolationWithoutAFix(t *testing.T) {
 	testtier.Long(t)
 	mc := withSearches(t, `{set: {replicas: "2", min_insync_replicas: "1", unclean_elections: "1"}}`)
-	mc.run(t, "mc check --release 4.3 --check committed-on-leader", judge.Safety, `the known fixes do not suffice`, `mc has no fix for a violation after`)
+	mc.run(t, "mc check --release 4.3 --check committed-on-leader", judge.Safety, `the known fixes do not suffice`, `mc found no fix for a violation after`)
 }
 
 func TestFlagsThatSelectASurvey(t *testing.T) {
