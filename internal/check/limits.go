@@ -59,24 +59,29 @@ func uncharged(s step) step {
 	}
 }
 
+// isAtLimit reports whether the time limit of the command is used up.
+func (q request) isAtLimit(ctx context.Context) bool {
+	return q.Timeout > 0 && suite.ClockOf(ctx).IsOver()
+}
+
 // chargeOther runs work on a control or a grid point, and counts all of its time, such as that of loading,
 // for the limit of the command. If that limit is used up, it returns a *budget.Exceeded instead.
 func (q request) chargeOther(ctx context.Context, work func() error) error {
-	clock := suite.ClockOf(ctx)
-	if q.Timeout > 0 && clock.IsOver() {
+	if q.isAtLimit(ctx) {
 		return &budget.Exceeded{Time: q.Timeout}
 	}
-	defer clock.Start()()
+	defer suite.ClockOf(ctx).Start()()
 	return work()
 }
 
 // outcomeOfOther returns the outcome of a control or a grid point of q.
 // The limit of the command covers it, but that of the spec starts again.
 func (c *Checker) outcomeOfOther(ctx context.Context, q, other request) (out *report.Outcome, cached bool, err error) {
+	if q.isAtLimit(ctx) {
+		return nil, false, &budget.Exceeded{Time: q.Timeout}
+	}
 	if q.Timeout == 0 {
 		ctx = other.startLimit(ctx)
-	} else if suite.ClockOf(ctx).IsOver() {
-		return nil, false, &budget.Exceeded{Time: q.Timeout}
 	}
 	return c.outcome(ctx, other)
 }
