@@ -68,14 +68,14 @@ func length(r batch.Result) int {
 
 // suiteScope collects what the searches and the proofs of a suite have left out.
 type suiteScope struct {
-	checks int    // the searches and the proofs that have a row
-	hiding int    // the searches whose bounds or settings exclude a known violation
-	advice string // on the limit of the first search that is incomplete
+	checks int      // the searches and the proofs that have a row
+	hiding []string // the specs whose bounds or settings exclude a known violation
+	advice string   // on the limit of the first search that is incomplete
 }
 
 func (s *suiteScope) add(r *report.Report) {
 	if s.checks++; len(r.Beyond) > 0 {
-		s.hiding++
+		s.hiding = append(s.hiding, r.Subject.Name)
 	}
 	if !r.Met() && r.Wrong() == nil {
 		s.advice = cmp.Or(s.advice, suggest.AfterLimit(r))
@@ -89,10 +89,11 @@ func (p *checkPrinter) describeScope(result *page.Page) {
 	}
 	result.Checked = []string{"each spec within its own bounds"}
 	result.Next = cmp.Or(result.Next, p.scope.advice)
-	if p.scope.hiding > 0 {
-		result.NotChecked = []string{"known violations beyond the bounds or settings of " + english.Count(p.scope.hiding, "spec")}
+	if p.scope.hiding != nil {
+		result.NotChecked = []string{"known violations beyond the bounds or settings of " + english.Few(p.scope.hiding, 2)}
 	}
 	if result.Steps != "" { // A failure is the answer.
+		result.Checked = append(result.Checked, "which -v prints")
 		return
 	}
 	if result.NotChecked == nil {
@@ -177,6 +178,7 @@ func (p *checkPrinter) reasonRow(v page.Verdict, name, reason string) page.Row {
 // suitePage returns the rows of a suite and its clearest failure. stopped is the error that ended the suite, if any.
 func (p *checkPrinter) suitePage(s batch.Summary, stopped error) *page.Page {
 	result := new(page.Page)
+	var bounds []string // of the spec whose counterexample the page shows
 	switch search, proof := p.failure.search, p.failure.proof; {
 	case p.Verbose: // Each spec has had its own page.
 	case search != nil && search.Target == nil && (p.only == nil || p.only.Status != page.Fails):
@@ -192,6 +194,9 @@ func (p *checkPrinter) suitePage(s batch.Summary, stopped error) *page.Page {
 		result = p.page(search.Report, *search.Target)
 		result.Explanation = search.Name + " has the shortest counterexample.\n" + result.Explanation
 		result.Omissions, result.NotChecked, result.Warnings, result.Details = nil, nil, nil, ""
+		if result.Faults != nil {
+			bounds = []string{"Bounds of " + search.Name + ": " + strings.Join(slices.Concat(result.Checked, result.Faults), ", ")}
+		}
 	case proof != nil:
 		result = proof.Proof.Page(prove.Style{Style: p.style(), InSuite: true})
 		result.Steps = "The lemmas of " + proof.Proof.Module + " do not prove " + proof.Name + ".\n" + result.Steps
@@ -203,7 +208,7 @@ func (p *checkPrinter) suitePage(s batch.Summary, stopped error) *page.Page {
 		}
 	}
 	if p.only == nil {
-		result.Title, result.Checked, result.Faults, result.Scope, result.Rows, result.Footnotes = nil, nil, nil, nil, nil, nil
+		result.Title, result.Checked, result.Faults, result.Scope, result.Rows, result.Footnotes = nil, nil, nil, bounds, nil, nil
 		p.describeScope(result)
 	}
 	var answer strings.Builder

@@ -321,6 +321,12 @@ func (c *simulateCommand) print(ctx context.Context, env *environment, t load.Ta
 	if result.NotChecked != nil && env.test == nil {
 		result.Next += "To search every run, use " + suggest.Command("check") + ".\n"
 	}
+	if result.NotChecked != nil && t.Scenario != nil {
+		result.NotChecked = append(result.NotChecked, "other faults and sizes")
+		if t.Scenario.Mode != nil {
+			result.NotChecked = append(result.NotChecked, check.BugsOfReleases)
+		}
+	}
 	return env.print(result)
 }
 

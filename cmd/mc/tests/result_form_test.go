@@ -38,9 +38,22 @@ func TestResultsHaveOneForm(t *testing.T) {
 		}
 	}
 	resultText(t, "mc check not-enough-replicas", judge.OK, formOfResult, `Not checked: other timings`)
-	resultText(t, "mc simulate -q --mode epoch --walks 5", judge.OK, formOfResult, `no walk took\nTo search every run, use mc check\.\n$`)
+	resultText(t, "mc simulate -q --mode epoch --walks 5", judge.OK, formOfResult, `no walk took, other faults and sizes, bugs of releases\nTo search every run, use mc check\.\n$`)
 	resultText(t, "mc check kip-101-fixed kip-101-data-loss --max-depth 2", judge.Inconclusive,
 		`\A2 specs.*\nChecked: each spec within its own bounds\n`, `\nTo search further, raise --max-depth\.\n$`)
+}
+
+func TestFailingSuiteStatesTheBoundsOfItsCounterexample(t *testing.T) {
+	testtier.Long(t)
+	t.Chdir(t.TempDir())
+	for name, faults := range map[string]string{"safe": "0", "lossy": "1"} {
+		spec := "name: " + name + "\nmodel: kafka\nmode: epoch\ncheck: [committed-on-leader]\nset: {replicas: 2, records: 1, power_failures: " + faults + "}\n"
+		if err := os.WriteFile(name+".yaml", []byte(spec), 0o666); err != nil {
+			t.Fatal(err)
+		}
+	}
+	resultText(t, "mc check -q lossy.yaml safe.yaml", judge.Safety,
+		`own bounds, which -v prints\nBounds of lossy: 2 replicas, min ISR 2, 1 record, .*1 power failure`, `bounds or settings of safe\n`)
 }
 
 func TestHeaderNamesTheFaultsOfTheCounterexample(t *testing.T) {
