@@ -65,8 +65,8 @@ func joinCells(cells []string) string {
 // list is a list that has been split at one separator.
 type list struct {
 	rows        []row
-	linkColumns []int // the columns in which some cell has links to lessons and nothing else
-	ownLinks    int   // the number of links in cells without other text
+	linkColumns []int // the columns in which some cell is the link to a lesson and nothing else
+	linkCells   int   // the number of such cells
 }
 
 func (l *list) add(line int, cells []string) {
@@ -75,18 +75,23 @@ func (l *list) add(line int, cells []string) {
 	}
 	l.rows = append(l.rows, row{line, cells})
 	for i, cell := range cells {
-		links := anyLink.FindAllString(cell, -1)
-		if links == nil || !slices.Equal(links, strings.Fields(strings.Trim(cell, " \r\n<>\""))) {
+		cell = strings.Trim(cell, " \r\n<>\"")
+		if !slices.Equal(anyLink.FindAllString(cell, 1), []string{cell}) {
 			continue
 		}
-		if l.ownLinks += len(links); isLessonLink(cell) && !slices.Contains(l.linkColumns, i) {
+		if l.linkCells++; isLessonLink(cell) && !slices.Contains(l.linkColumns, i) {
 			l.linkColumns = append(l.linkColumns, i)
 		}
 	}
 }
 
-// readList splits a list at the separator that puts the most links into cells of their own.
-// If no separator does that, each line is one cell.
+// compare prefers the reading whose quoted cells join more lines, then the one with
+// more links in cells of their own, and then the one that has a title row.
+func (l *list) compare(other *list) int {
+	return cmp.Or(len(other.rows)-len(l.rows), l.linkCells-other.linkCells, l.titleRow()-other.titleRow())
+}
+
+// readList splits a list at the separator that gives the best reading. In a tie, each line is one cell.
 func readList(text string) *list {
 	best := splitLines(text, "\n")
 	for _, separator := range "\t;," {
@@ -94,8 +99,7 @@ func readList(text string) *list {
 		if err != nil { // A list that was typed has unpaired quotes.
 			l = splitLines(text, string(separator))
 		}
-		joinsLines := l.ownLinks > 0 && len(l.rows) < len(best.rows) // A quoted cell has a line break.
-		if l.ownLinks > best.ownLinks || l.ownLinks == best.ownLinks && joinsLines {
+		if l.compare(best) > 0 {
 			best = l
 		}
 	}
