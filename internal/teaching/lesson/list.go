@@ -85,13 +85,8 @@ func (l *list) add(line int, cells []string) {
 	}
 }
 
-// compare prefers the reading whose quoted cells join more lines, then the one with
-// more links in cells of their own, and then the one that has a title row.
-func (l *list) compare(other *list) int {
-	return cmp.Or(len(other.rows)-len(l.rows), l.linkCells-other.linkCells, l.titleRow()-other.titleRow())
-}
-
-// readList splits a list at the separator that gives the best reading. In a tie, each line is one cell.
+// readList splits a list at the separator that puts the most links into cells of their own.
+// If no separator does that, each line is one cell.
 func readList(text string) *list {
 	best := splitLines(text, "\n")
 	for _, separator := range "\t;," {
@@ -99,7 +94,7 @@ func readList(text string) *list {
 		if err != nil { // A list that was typed has unpaired quotes.
 			l = splitLines(text, string(separator))
 		}
-		if l.compare(best) > 0 {
+		if l.linkCells > best.linkCells {
 			best = l
 		}
 	}
