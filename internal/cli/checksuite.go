@@ -90,7 +90,7 @@ func (p *checkPrinter) describeScope(result *page.Page) {
 	result.Checked = []string{"each spec within its own bounds"}
 	result.Next = cmp.Or(result.Next, p.scope.advice)
 	if p.scope.hiding != nil {
-		result.NotChecked = []string{"known violations beyond the bounds or settings of " + english.Few(p.scope.hiding, 2)}
+		result.NotChecked = []string{"known violations beyond the bounds or settings of " + english.Few(p.scope.hiding, 1)}
 	}
 	if result.Steps != "" { // A failure is the answer.
 		result.Checked = append(result.Checked, "which -v prints")
