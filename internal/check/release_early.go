@@ -29,7 +29,9 @@ func (c *Checker) failuresOf(q request) *knownFailures {
 
 // surveysEarly reports whether the request has a survey that needs neither the results nor the remaining limits of its own search.
 func (q request) surveysEarly() bool {
-	return q.SurveyedRelease() != "" && q.Spec.Check == nil && !q.HasTimeLimit() && q.work == nil
+	selectsProperties := q.Spec.Check != nil
+	sharesALimit := q.HasTimeLimit() || q.work != nil
+	return q.SurveyedRelease() != "" && !selectsProperties && !sharesALimit
 }
 
 // outcomeBesideSurvey is Plan.outcome for a request that surveys early.

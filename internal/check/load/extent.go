@@ -125,7 +125,8 @@ func (t *Target) LimitsLivenessWork() bool {
 		return false
 	}
 	o := t.Job.Options
-	hasOwnLimit := t.MaxStates > 0 || t.HasTimeLimit() || o.MaxStates > 0 && o.MaxStates != t.Liveness.Catalog.MaxStates
+	replacesDefaultStates := o.MaxStates > 0 && o.MaxStates != t.Liveness.Catalog.MaxStates
+	hasOwnLimit := t.MaxStates > 0 || replacesDefaultStates || t.HasTimeLimit()
 	isLong := o.Dir != "" || o.Coverage || t.Widen == Always
 	return !hasOwnLimit && !isLong
 }

@@ -193,7 +193,8 @@ func (w *widening) raising(ctx context.Context, more func() bool) error {
 func (w *widening) spent(ctx context.Context) bool {
 	o := w.Job.Options
 	hasNoShortRun := w.isHurried() && !slices.ContainsFunc(w.waiting, w.mayRun)
-	w.result.Spent = hasNoShortRun || ctx.Err() != nil || o.MaxStates > 0 && w.result.States >= o.MaxStates
+	isOutOfStates := o.MaxStates > 0 && w.result.States >= o.MaxStates
+	w.result.Spent = hasNoShortRun || isOutOfStates || ctx.Err() != nil
 	return w.result.Spent
 }
 
