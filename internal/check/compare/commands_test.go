@@ -132,7 +132,7 @@ func TestResultsAndErrors(t *testing.T) {
 	}{
 		{"check --mode EPOCH --brokers 2", judge.OK, `min ISR 2, 2 records\nFaults:  1 crash, 2 expired`},
 		{"compare epoch --brokers 2 -v", judge.OK, `Every row also allows 2 broker session`},
-		{"compare legacy --replicas 2 --records 1 --crashes 0", judge.OK, `1 lag timeout, in some failures 2 planned elections`},
+		{"compare legacy --replicas 2 --records 1 --crashes 0", judge.OK, `1 lag timeout,\s+and\s+some\s+counterexamples\s+use\s+2\s+planned\s+elections`},
 		{"compare epoch --replicas 2 --records 1 --set lag_timeouts=0 --set planned_elections=1", judge.OK, `as named in each row, 1 planned election, 2 expired sessions\n`},
 		{"compare epoch --replicas 3 --min-isr 3 --max-states 10", judge.Inconclusive, `\n  2 crashes \+ 1 power failure, 3 expired sessions `},
 		{"compare --replicas 6", judge.Usage, `(?s)without power failures.*mc prove .*--any Replicas`},

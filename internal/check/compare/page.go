@@ -135,7 +135,7 @@ func (t Table) faults() []string {
 		list = append(first.Faults(), list[1:]...)
 	}
 	if raised := first.Catalog.CountFaults(t.raisedBounds()); raised != nil {
-		list = append(list, "in some failures "+english.List(raised, "or"))
+		list = append(list, "and some counterexamples use "+english.List(raised, "or"))
 	}
 	return list
 }
