@@ -99,7 +99,7 @@ func (c *compareCommand) Run(env *environment) error {
 			return err
 		}
 		if !hasCells {
-			return c.printOnlyReleases(ctx, env, releases)
+			return c.printOnlyReleases(ctx, env, table, releases)
 		}
 		grids := c.judgeEdit(ctx, env, table, loader.Cache)
 		check.WarnOfEdits(&env.Suite, table.Targets())
@@ -305,7 +305,7 @@ func (c *compareCommand) fill(ctx context.Context, env *environment, l *load.Loa
 
 func printTableJSON(env *environment, table compare.Table, releases compare.Releases) error {
 	d := table.Document(func(cell *compare.Cell) string { return suggest.CheckCell(cell) }, suggest.Prove)
-	d.Releases, d.Warnings = releases, env.warnings.Texts()
+	d.Releases, d.Warnings = releases, append(env.warnings.Texts(), table.Substitutions()...)
 	return json.NewEncoder(env.out).Encode(d)
 }
 
@@ -318,6 +318,7 @@ func (c *compareCommand) page(env *environment, table compare.Table, releases co
 	if len(releases) > 0 {
 		p = releases.Page(env.style(c.Verbose), p)
 	}
+	p.Scope = append(p.Scope, table.Substitutions()...)
 	if p.Next = suggest.AfterTable(table, interrupted, c.Verbose); table.Complete() && !releases.Complete() {
 		p.Next = suggest.AfterFixes(releases)
 	}

@@ -52,12 +52,13 @@ func (c *compareCommand) survey(ctx context.Context, env *environment, l *load.L
 }
 
 // printOnlyReleases prints a comparison that has no cells, and returns its exit status.
-func (c *compareCommand) printOnlyReleases(ctx context.Context, env *environment, releases compare.Releases) error {
+func (c *compareCommand) printOnlyReleases(ctx context.Context, env *environment, table compare.Table, releases compare.Releases) error {
 	var status error
 	if !releases.Complete() {
 		status = incompleteStatus(ctx)
 	}
 	p := releases.Page(env.style(c.Verbose), nil)
+	p.Scope = append(p.Scope, table.Substitutions()...)
 	p.Next, p.Exit = suggest.AfterFixes(releases), exitOf(status)
 	return cmp.Or(exit.IO(env.print(p)), status)
 }

@@ -132,11 +132,18 @@ func (t Table) Load(ctx context.Context, host load.Host, search explorer.Options
 			return err
 		}
 		c.Scenario = cmp.Or(c.Target.Scenario, c.Scenario)
-		if spec := c.Target.Spec; strings.Contains(spec.Taken, check.Substitution) {
-			host.Warnings.Warnf("%s: %s", spec.Asked, spec.Taken)
-		}
 	}
 	return nil
+}
+
+// Substitutions returns a note for each release of a loaded table that mc does not know, with the one that it checks instead.
+func (t Table) Substitutions() (notes []string) {
+	for _, c := range t.Cells() {
+		if c.Release != "" && strings.Contains(c.Target.Spec.Taken, check.Substitution) {
+			notes = collect.AppendNew(notes, c.Target.Spec.Asked+": "+c.Target.Spec.Taken)
+		}
+	}
+	return notes
 }
 
 // SearchError is the failure of the search of a cell.

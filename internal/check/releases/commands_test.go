@@ -143,6 +143,7 @@ func TestComparisonNamesASubstitutedRelease(t *testing.T) {
 	testtier.Long(t)
 	const limited = "mc compare -q --json --max-states 1 --crashes 0 --release "
 	shipped.run(t, limited+"9.9", judge.Inconclusive, `"warnings":\["9.9: newer than any release that mc knows, so mc treats it as`)
+	shipped.run(t, "mc compare -q --max-states 1 --crashes 0 --release 9.9", judge.Inconclusive, `9.9: newer than any release that mc knows`)
 	shipped.run(t, limited+"3.9", judge.Inconclusive, `!so mc treats it as`)
 }
 
