@@ -12,8 +12,12 @@ import (
 
 	"mc/internal/base/memo"
 	"mc/model"
+	"mc/model/small"
 	"mc/model/transition"
 )
+
+// smallPackage is the import path of the package that defines sets and queues.
+var smallPackage = reflect.TypeFor[small.Set[uint8, uint8]]().PkgPath()
 
 // Encoder writes the states of one model. It belongs to one goroutine.
 type Encoder struct {
@@ -63,7 +67,7 @@ func (e *Encoder) value(out []byte, v reflect.Value, tag string) (_ []byte, err 
 // those of a map by such names, counted from 1, as far as they are lanes; a field with
 // `name:"-"` is left out.
 func (e *Encoder) newValue(out []byte, v reflect.Value, tag string) ([]byte, error) {
-	if t := v.Type(); e.system.OpenCollections && t.PkgPath() == "mc/model/small" {
+	if t := v.Type(); e.system.OpenCollections && t.PkgPath() == smallPackage {
 		switch name, _, _ := strings.Cut(t.Name(), "["); name {
 		case "Set":
 			return e.set(out, v)

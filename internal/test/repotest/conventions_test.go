@@ -228,3 +228,20 @@ func TestInitStaysInItsPackage(t *testing.T) {
 		}
 	})
 }
+
+// A release tag renames the module in the imports, but not in other strings.
+func TestNoStringIsAnImportPath(t *testing.T) {
+	testtier.Long(t)
+	each(t, ".", func(path string, file *ast.File) {
+		if strings.HasPrefix(filepath.ToSlash(path), "internal/test/") {
+			return
+		}
+		ast.Inspect(file, func(n ast.Node) bool {
+			if lit, ok := n.(*ast.BasicLit); ok && strings.HasPrefix(lit.Value[1:], "mc/") {
+				t.Errorf("%s has the literal %s; use program.ImportPath", path, lit.Value)
+			}
+			_, isImport := n.(*ast.ImportSpec)
+			return !isImport
+		})
+	})
+}

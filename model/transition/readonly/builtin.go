@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/base/program"
 	"mc/model/transition"
 )
 
@@ -41,5 +42,5 @@ func isUserProperty(p transition.Property) bool {
 // isForeign reports whether a function is defined outside mc's module. The function may be nil.
 func isForeign(function any) bool {
 	f := reflect.ValueOf(function)
-	return !f.IsNil() && !strings.HasPrefix(runtime.FuncForPC(f.Pointer()).Name(), "mc/")
+	return !f.IsNil() && !strings.HasPrefix(runtime.FuncForPC(f.Pointer()).Name(), program.ImportPath(""))
 }
