@@ -34,9 +34,6 @@ func SetProfile[S comparable](m *model.Model[S], p *profile.Profile) {
 	*untyped.ModelProfile(unsafe.Pointer(m)) = p
 }
 
-// ProfileOf returns the profile of m, which is never nil.
-func ProfileOf[S comparable](m *model.Model[S]) *profile.Profile { return profileAt(unsafe.Pointer(m)) }
-
 // Profile returns the profile of the model, which is never nil.
 func (sys *System) Profile() *profile.Profile { return profileAt(unsafe.Pointer(&sys.definition)) }
 

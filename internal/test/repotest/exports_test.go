@@ -12,7 +12,7 @@ import (
 )
 
 // documentedProgram uses every name that the manual shows.
-const documentedProgram = "internal/testdata/released/906da774b/program"
+const documentedProgram = "internal/testdata/released/8a65e3532/program"
 
 // TestExportsAreUsed checks that each exported function and variable of a supported package is
 // documented or used in another directory. Package model is exempt, because its go doc is its manual.
