@@ -18,12 +18,7 @@ import (
 	"mc/model"
 	"mc/traces/internal/delta"
 	"mc/traces/internal/jsontext"
-)
-
-// Thresholds for the size of a trace with all its states, in bytes. Tests lower them.
-var (
-	maxPlainFile   = 1 << 20  // A larger trace is written with edits.
-	maxPlainMemory = 64 << 20 // A larger TLA+ trace also keeps edits in memory.
+	"mc/traces/internal/limits"
 )
 
 // frameText is a frame as JSON. The view is empty if it only lists the state's variables
@@ -151,7 +146,7 @@ func (l *stepList) add(e Event) {
 	f := l.f
 	f.Steps = append(f.Steps, e)
 	if f.history == nil {
-		if l.size += e.size(); f.Source == nil || l.size <= maxPlainMemory {
+		if l.size += e.size(); f.Source == nil || l.size <= limits.PlainMemory {
 			return
 		}
 		f.history = &history{}
@@ -207,5 +202,5 @@ func (f *File) large() bool {
 	for i := range f.Steps {
 		size += f.Steps[i].size()
 	}
-	return f.history != nil || size > maxPlainFile
+	return f.history != nil || size > limits.PlainFile
 }

@@ -17,7 +17,7 @@ import (
 // parameters are the constants that have a field in a Protocol, with values of
 // each that are to make a difference.
 func parameters() (list []model.Constant) {
-	for _, c := range Columns {
+	for _, c := range catalog.Columns() {
 		list = append(list, c.Constant)
 	}
 	for _, e := range slices.Concat(catalog.Sizes, catalog.Bounds, catalog.Options) {

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"mc/model"
+	"mc/model/kafka/internal/catalog"
 )
 
 // published is the matrix of switches by generation, kept apart from Columns:
@@ -96,7 +97,7 @@ func TestGenerationCells(t *testing.T) {
 // TestScenarioColumns holds that no generation and no release varies what goes
 // with the scenario: what history varies is the protocol's.
 func TestScenarioColumns(t *testing.T) {
-	for _, c := range Columns {
+	for _, c := range catalog.Columns() {
 		values := map[string]bool{}
 		for _, v := range Variants.Names() {
 			if cell, ok := Variants.Cell(v, c.Name); ok && cell != model.NotThere {

@@ -10,6 +10,7 @@ import (
 
 	"mc/internal/test/testtier"
 	"mc/model"
+	"mc/model/kafka/internal/catalog"
 	"mc/model/kafka/internal/catalog/catalogtest"
 	"mc/model/kafka/internal/narrate"
 )
@@ -305,7 +306,7 @@ func TestTurnsSayWhatHappened(t *testing.T) {
 // TestEverySwitchPrevents holds that each switch, and each axis of the protocol, has a
 // sentence of what cannot happen with one of its values, which is no second doc.
 func TestEverySwitchPrevents(t *testing.T) {
-	for _, c := range Columns {
+	for _, c := range catalog.Columns() {
 		p := c.Prevents
 		if p.By == "" {
 			if c.Switch || c.Role == model.OfVariant {

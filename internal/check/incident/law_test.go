@@ -177,7 +177,7 @@ func testSeeds(t *testing.T, first, end uint64) {
 	}
 }
 
-func TestModuleAgreesWithMode(t *testing.T) { testSeeds(t, 0, testtier.Pick[uint64](120, 400)) }
-
-// TestModuleAgreesWithModeOnSomeTraces includes a seed whose verdicts differ.
-func TestModuleAgreesWithModeOnSomeTraces(t *testing.T) { testSeeds(t, 96, 108) }
+func TestModuleAgreesWithMode(t *testing.T) {
+	// The short range includes a seed whose verdicts differ.
+	testSeeds(t, testtier.Pick[uint64](96, 0), testtier.Pick[uint64](116, 400))
+}

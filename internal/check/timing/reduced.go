@@ -15,10 +15,11 @@ const unreducedStates = 20_000
 // RunReduced is Run, with the model's abstraction if the runs are many. Every
 // trace is one of the model itself, because those of an abstraction can be spurious.
 func (s Search) RunReduced(ctx context.Context, sys *transition.System) (Result, error) {
-	return s.runReduced(ctx, sys, unreducedStates)
+	return s.RunReducedAbove(ctx, sys, unreducedStates)
 }
 
-func (s Search) runReduced(ctx context.Context, sys *transition.System, unreduced int) (Result, error) {
+// RunReducedAbove is RunReduced for a given number of states that it first searches without the abstraction.
+func (s Search) RunReducedAbove(ctx context.Context, sys *transition.System, unreduced int) (Result, error) {
 	abstract := sys.Abstract(s.Properties)
 	if abstract == nil || s.MaxStates <= unreduced {
 		return s.Run(ctx, sys)

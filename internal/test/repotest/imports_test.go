@@ -139,3 +139,24 @@ func list(t *testing.T) map[string]pkg {
 	}
 	return all
 }
+
+// If a package has internal tests, Go compiles every package again that its external tests import
+// and that depends on it. Tests in a subdirectory named tests avoid that.
+func TestFewPackagesAreCompiledAgain(t *testing.T) {
+	testtier.Long(t)
+	const limit = 15
+	out, err := exec.Command("go", "list", "-deps", "-test", "-f", "{{if .ForTest}}{{.ForTest}} {{.ImportPath}}{{end}}", "./...").Output()
+	if err != nil || len(out) == 0 {
+		t.Fatalf("go list printed no test packages: %v", err)
+	}
+	var again []string
+	for line := range strings.Lines(string(out)) {
+		fields := strings.Fields(line)
+		if tested, compiled := fields[0], fields[1]; strings.TrimSuffix(compiled, "_test") != tested {
+			again = append(again, compiled+" for "+tested)
+		}
+	}
+	if len(again) > limit {
+		t.Errorf("the tests compile %d packages again, and the limit is %d:\n%s", len(again), limit, strings.Join(again, "\n"))
+	}
+}

@@ -172,3 +172,18 @@ func Named(name string) *Entry {
 	}
 	return nil
 }
+
+// Column is a switch with its default in every protocol version.
+type Column struct {
+	model.Constant
+	Cells []string // one for each protocol version; model.NotThere where the switch does not apply
+}
+
+// Columns returns the table of the switches' defaults, from which the manual's tables are generated.
+func Columns() []Column {
+	columns := make([]Column, len(Switches))
+	for i := range Switches {
+		columns[i] = Column{Switches[i].Constant(), Switches[i].Defaults()}
+	}
+	return columns
+}

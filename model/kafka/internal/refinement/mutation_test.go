@@ -60,7 +60,7 @@ func TestBrokenGoRules(t *testing.T) {
 // TestHwWithinIsrNeeds removes each rule that docs/reference/kafka-module.md calls necessary from the
 // module, and expects a violation. The unchanged module passes within the same bounds.
 func TestHwWithinIsrNeeds(t *testing.T) {
-	testtier.FullOnly(t)
+	testtier.Long(t)
 	path := filepath.Join(moduleDir, "KafkaReplication.tla")
 	for _, c := range []struct{ name, old, replacement, bounds string }{
 		{"epoch truncation", "IF EpochTruncation THEN Leo(f) ELSE hw[f]", "hw[f]", "MaxFences=1 MaxLagTimeouts=0"},

@@ -22,7 +22,7 @@ import (
 // releasedTraces returns the text of each trace that a release has written, by path.
 func releasedTraces(t *testing.T) map[string][]byte {
 	t.Helper()
-	root, texts := os.DirFS("../internal/testdata/released"), map[string][]byte{}
+	root, texts := os.DirFS("../../internal/testdata/released"), map[string][]byte{}
 	err := fs.WalkDir(root, ".", func(path string, _ fs.DirEntry, err error) error {
 		name, isCompressed := strings.CutSuffix(path, ".gz")
 		if err != nil || !strings.HasSuffix(name, ".json") {

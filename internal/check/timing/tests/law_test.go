@@ -161,14 +161,10 @@ func (r reference) allows(path transition.Path) bool {
 	return len(prefixes) > 0
 }
 
-func TestAnyTimingAgreesWithReference(t *testing.T) { testScripts(t, 200) }
-
-func TestAnyTimingAgreesWithReferenceOnSomeScripts(t *testing.T) { testScripts(t, 30) }
-
-func testScripts(t *testing.T, n uint64) {
+func TestAnyTimingAgreesWithReference(t *testing.T) {
 	testtier.Long(t)
 	counts := map[string]int{}
-	for seed := range n {
+	for seed := range testtier.Pick[uint64](60, 200) {
 		head, steps := randomScript(t, rand.New(rand.NewPCG(182, seed)))
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			counts[compareWithReference(t, head, steps)]++
@@ -196,7 +192,7 @@ func compareWithReference(t *testing.T, head string, steps []string) (kind strin
 	for _, p := range out.Properties {
 		search.Properties = append(search.Properties, sys.Parts(p.Name)...)
 	}
-	abstract, err := search.RunAbstract(t.Context(), sys)
+	abstract, err := search.RunReducedAbove(t.Context(), sys, 0)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -120,7 +120,7 @@ func TestOwnPropertiesUseTheSameFormat(t *testing.T) {
 			"--set next_leader=in-order":                         {judge.OK, `Changed: next_leader=in-order`},
 			"--set power_failures=1 --check committed-on-leader": {judge.Safety, `1 of 1 invariant violated`},
 		} {
-			mc(t, subject+flags, want.code, `^epoch mode.*\nChecked: `, want.pattern)
+			mc(t, subject+flags, want.code, `^(replication in )?epoch mode.*\nChecked: `, want.pattern)
 		}
 		mc(t, subject+"--never leader=b2 --symmetry on", judge.Usage, `may refer to a specific participant`)
 	}

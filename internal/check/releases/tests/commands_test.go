@@ -166,7 +166,8 @@ func TestStoppedReleaseKeepsItsForm(t *testing.T) {
 
 func TestListedFixesPassWithTheirPrerequisites(t *testing.T) {
 	testtier.Long(t)
-	const compare = "mc compare -q --release 2.7 --replicas 2"
+	t.Chdir(t.TempDir())
+	const compare = "mc compare -q --release 2.7 --replicas 2 --cache cache"
 	shipped.run(t, compare, judge.OK, `needs KIP-966`)
 	shipped.run(t, compare+" -v", judge.OK, `With these fixes and their prerequisites, a complete search`)
 	survey := decode[document.Comparison](t, shipped.run(t, compare+" --json", judge.OK)).Releases[0]

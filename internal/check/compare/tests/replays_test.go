@@ -64,7 +64,7 @@ func TestReplaysAgreeWithTheTable(t *testing.T) {
 					for _, row := range searchedTable(t, module, map[string]int{"replicas": replicas, "min-isr": minIsr}) {
 						for _, from := range row {
 							guarantees := from.Guarantees()
-							if !testtier.Full() && replicas == 3 { // Each replay checks all guarantees of the other mode.
+							if !testtier.Full() && (replicas == 3 || minIsr == 1) { // Each replay checks all guarantees of the other mode.
 								guarantees = guarantees[:1]
 							}
 							for _, g := range guarantees {

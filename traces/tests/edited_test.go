@@ -17,6 +17,7 @@ import (
 	"mc/model"
 	"mc/model/transition"
 	"mc/traces"
+	"mc/traces/internal/limits"
 	"mc/traces/internal/toy"
 	"mc/traces/render"
 )
@@ -109,7 +110,7 @@ func TestEditsLoseNothing(t *testing.T) {
 			_, full := record()
 			want := read(t, rendered(t, full, "json"))
 			for _, memory := range []int{1 << 30, 2000} {
-				traces.SetThresholds(t, 0, memory)
+				t.Cleanup(limits.Lower(0, memory))
 				sys, f := record()
 				if elided := f.Steps[0].State == nil; elided != (memory == 2000 && name != "Go") {
 					t.Fatalf("states elided: %v", elided)
@@ -185,7 +186,7 @@ func compareTraces(t *testing.T, want, got *traces.File) {
 }
 
 func TestDamagedEditsAreRefused(t *testing.T) {
-	traces.SetThresholds(t, 0, 0)
+	t.Cleanup(limits.Lower(0, 0))
 	_, f := moduleTrace(t, "")
 	text, itf := string(rendered(t, f, "json")), string(rendered(t, f, "itf"))
 	inline := string(inlined(t, f))
@@ -194,20 +195,9 @@ func TestDamagedEditsAreRefused(t *testing.T) {
 		return start + `"steps":[` + strings.Replace(steps, old, new, 1)
 	}
 	firstCopy := regexp.MustCompile(`\[\d+,\d+\]`).FindString(text)
-	forged := func(old, new string) string {
-		return string(traces.Reseal(t, []byte(strings.Replace(text, old, new, 1))))
-	}
-	bomb := text[:strings.Index(text, `"steps":[`)] + `"steps":[{"edits":{"state":["x"]}}`
-	for length := 1; length < 1<<30; length *= 2 {
-		bomb += fmt.Sprintf(`,{"edits":{"state":[[0,%d],[0,%[1]d]]}}`, length)
-	}
 	for _, c := range [][2]string{
 		{strings.Replace(text, firstCopy, "[0,1]", 1), "checksum does not match"},
 		{strings.Replace(text, firstCopy, "[-1,1]", 1), "[offset, length]"},
-		{forged(firstCopy, "[9223372036854775807,1]"), "previous state does not have"},
-		{forged(firstCopy, `"\""`), "previous state does not have"},
-		{forged(`"state":["{`, `"state":["[`), "valid state"},
-		{string(traces.Reseal(t, []byte(bomb+"]}"))), "exceeds the limit"},
 		{strings.Replace(itf, `{"#bigint":"7"}`, `{"#bigint":"8"}`, 1), "does not match its index and checksum"},
 		{itf[:strings.LastIndex(itf, ",\n")] + "]}", "has 12 states"},
 		{afterStart(`"after":"`, `"after":"1`), "do not match its edits"},

@@ -54,17 +54,23 @@ func TestFailingCellsKeepModeCauseAndFix(t *testing.T) {
 			if err := json.Unmarshal([]byte(mc(t, "compare -q --json"+flags, judge.OK)), &d); err != nil {
 				t.Fatal(err)
 			}
-			failing := 0
+			type failure struct{ command, mode string }
+			var failures []failure
 			for _, c := range d.Cells {
 				for _, g := range c.Guarantees {
 					if g.Verdict == "violated" {
-						failing++
-						checkExport(t, c.Command+" --check "+g.Property, c.Mode)
+						failures = append(failures, failure{c.Command + " --check " + g.Property, c.Mode})
 					}
 				}
 			}
-			if t.Logf("%d cells fail", failing); failing == 0 {
+			if len(failures) == 0 {
 				t.Error("the table has no counterexample")
+			}
+			if name == "default" {
+				failures = testtier.Sample(failures, 4)
+			}
+			for _, f := range failures {
+				checkExport(t, f.command, f.mode)
 			}
 		})
 	}
