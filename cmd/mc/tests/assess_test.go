@@ -54,13 +54,13 @@ var clusters = []cluster{
 			"stale-fetch-response, read-then-gone, far-behind-and-in-sync, offline, refused"},
 	{"B2", "4.1", "eligible.leader.replicas.version=1", "",
 		"unclean-shutdowns-empty-the-elr, expansion-forgotten, reelected-leader-keeps-beliefs, read-then-gone, " +
-			"far-behind-and-in-sync, offline, refused | more-power-failures-than-elr-carries, min-isr-raised"},
+			"far-behind-and-in-sync, offline, refused | more-power-failures-than-elr-carries, min-isr-raised, min-isr-outage"},
 	{"B3", "4.1", "eligible.leader.replicas.version=0", "",
 		"last-replica-loses-its-tail, expansion-forgotten, reelected-leader-keeps-beliefs, read-then-gone, " +
 			"far-behind-and-in-sync, offline, refused"},
 	{"B4", "4.3", "eligible.leader.replicas.version=1", "2 power failures",
 		"more-power-failures-than-elr-carries, unclean-shutdowns-empty-the-elr, expansion-forgotten, " +
-			"reelected-leader-keeps-beliefs, read-then-gone, far-behind-and-in-sync, offline, refused | min-isr-raised"},
+			"reelected-leader-keeps-beliefs, read-then-gone, far-behind-and-in-sync, offline, refused | min-isr-raised, min-isr-outage"},
 	{"B5", "3.9", "min.insync.replicas=1", "",
 		"min-isr-of-one, back-before-it-was-fenced, expansion-forgotten, " +
 			"reelected-leader-keeps-beliefs, stale-fetch-response, read-then-gone, far-behind-and-in-sync, offline"},
@@ -75,9 +75,9 @@ var clusters = []cluster{
 	{"B9", "4.1", "acks=1 eligible.leader.replicas.version=1", "rolling restart",
 		"leader-acknowledged-alone, unclean-shutdowns-empty-the-elr, expansion-forgotten, reelected-leader-keeps-beliefs, " +
 			"read-then-gone, far-behind-and-in-sync, offline, written-but-not-shown | more-power-failures-than-elr-carries, " +
-			"min-isr-raised"},
+			"min-isr-raised, min-isr-outage"},
 	{"B10", "4.3", "min.insync.replicas=3 eligible.leader.replicas.version=1", "rolling restart and 2 power failures",
-		"unclean-shutdowns-empty-the-elr, reelected-leader-keeps-beliefs, refused, read-then-gone, far-behind-and-in-sync, offline"},
+		"unclean-shutdowns-empty-the-elr, reelected-leader-keeps-beliefs, refused, read-then-gone, far-behind-and-in-sync, offline | min-isr-outage"},
 }
 
 // TestClusters checks which risks the known scenarios find, and their order.

@@ -160,14 +160,14 @@ func TestNotesOnSettings(t *testing.T) {
 }
 
 func TestDefaultAssessments(t *testing.T) {
-	testtier.FullOnly(t)
+	testtier.Long(t)
 	for cluster, phrases := range map[string]string{
 		"3.9":           "no avoidable data loss found with these settings; !Settings to change; every combination of up to 2 faults",
 		"4.3" + withELR: "no avoidable data loss found with these settings; no loss with fewer than 2 faults; Raising min.insync.replicas; every eligible leader replica crashed; every combination of up to 2 faults",
 	} {
 		report := reportOf(t, assessCluster(t, cluster, assess.Options{}))
 		expectPhrases(t, report, phrases+"; !INCOMPLETE")
-		if lines := strings.Count(report, "\n") - strings.Count(report, "Evidence:") - strings.Count(report, "Assumed:"); lines > 43 { // the command adds two
+		if lines := strings.Count(report, "\n") - strings.Count(report, "Evidence:") - strings.Count(report, "Assumed:"); lines > 45 { // the command adds two
 			t.Errorf("%d lines:\n%s", lines, report)
 		}
 	}
@@ -211,7 +211,7 @@ func TestLimitsAreNoAllClear(t *testing.T) {
 }
 
 func TestCompareUsesAllFaults(t *testing.T) {
-	testtier.FullOnly(t)
+	testtier.Long(t)
 	u, err := assess.Compare(t.Context(), shippedRisks(t), "3.5", "3.6", nil,
 		assess.Options{Survive: onlyFaults(t, "2 lag timeouts, 1 election"), States: 100})
 	if err != nil {
