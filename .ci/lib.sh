@@ -49,10 +49,10 @@ cpu_seconds() {
 	tr ',ms' '.  ' <"$scratch/$1.cpu" | awk '{ sum += 60 * ($1 + $3) + $2 + $4 } END { printf "%.0f", sum }'
 }
 
-# print_budget LABEL NAME FACTOR compares a saved time with FACTOR times the one named build.
+# print_budget LABEL NAME FACTOR compares a saved time with FACTOR times the one named unit.
 print_budget() {
-	awk -v label="$1" -v used="$(cpu_seconds "$2")" -v build="$(cpu_seconds build)" -v factor="$3" 'BEGIN {
-		printf "%s: %d CPU-seconds, %.2f times a cold build of %d; the budget is %s times\n", label, used, used / build, build, factor
+	awk -v label="$1" -v used="$(cpu_seconds "$2")" -v unit="$(cpu_seconds unit)" -v factor="$3" 'BEGIN {
+		printf "%s: %d CPU-seconds, %.1f units of %d; the budget is %s units\n", label, used, used / unit, unit, factor
 	}'
 }
 
@@ -116,12 +116,6 @@ test_without_skips() {
 		return 1
 	fi
 }
-
-# slow_tests prints the package and the name of each test that .ci/run leaves to .ci/full.
-slow_tests() { grep -Ev '^(#|$)' .ci/slow-tests; }
-
-# slow_pattern prints the argument of -run or -skip that selects exactly those tests.
-slow_pattern() { slow_tests | awk '{ gsub("/", "$/^", $2); print "^" $2 "$" }' | paste -sd '|'; }
 
 # check_skips FILE reads the output of go test -json. It fails if a test was skipped for
 # want of TLC or the corpus, and no area of .ci/full selects that test.

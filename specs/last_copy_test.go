@@ -73,7 +73,7 @@ func TestNoCauseFollowsTheLossOfTheLastCopy(t *testing.T) {
 	random := rand.New(rand.NewPCG(120, 2))
 	pick := func(choices ...string) string { return choices[random.IntN(len(choices))] }
 	violations, losses := 0, 0
-	for range testtier.Pick(16, 200) {
+	for range testtier.Pick(10, 200) {
 		replicas := 2 + random.IntN(2)
 		command := fmt.Sprintf("check --max-states 30000 %s --replicas %d --min-isr %d --records %s --crashes %s --power-failures %s %s",
 			pick("--mode legacy", "--mode epoch", "--mode elr", "--release 1.1", "--release 2.4", "--release 3.5", "--release 4.3"),

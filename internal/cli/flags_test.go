@@ -27,7 +27,7 @@ import (
 // TestEveryFlagIsRead: a field of a command that nothing looks at is a flag
 // without effect.
 func TestEveryFlagIsRead(t *testing.T) {
-	testtier.FullOnly(t) // go list -export runs the compiler.
+	testtier.Long(t) // go list -export runs the compiler.
 	cli, read := typed(t)
 	seen := map[string]bool{}
 	for _, command := range leaves(reflect.TypeFor[commands]()) {

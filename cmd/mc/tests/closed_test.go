@@ -27,7 +27,7 @@ func TestClosed(t *testing.T) {
 		"two-power-failures":                   {"", "fsync_each_write=on"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			fullOnlyExcept(t, name, "kip-101", "follower-raises-hw-before-truncating", "unclean-election-enabled")
+			longExcept(t, name, "kip-101", "follower-raises-hw-before-truncating", "unclean-election-enabled")
 			file, _ := shippedSpecs.Path(name)
 			s := embeddedSpec(t, file)
 			entry, err := shipped.Resolve(s)

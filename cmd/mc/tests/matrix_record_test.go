@@ -54,7 +54,6 @@ func filled(t *testing.T, rows []matrix.Row, columns []matrix.Column, o matrix.O
 // and the smallest one that stopped at its limit, which shows a change of the engine.
 func TestMatrixSampleIsFresh(t *testing.T) {
 	testtier.Long(t)
-	testtier.Long(t)
 	rows, err := matrix.CuratedRows(shipped)
 	if err != nil {
 		t.Fatal(err)
@@ -88,7 +87,7 @@ func TestMatrixSampleIsFresh(t *testing.T) {
 			var small []string
 			for _, column := range recorded.Columns {
 				cell, _ := recorded.Cell(row.Spec.Name, row.Property, column.Name)
-				if cell.States <= 10_000 {
+				if cell.States <= testtier.Pick[uint64](4000, 10_000) {
 					small = append(small, column.Name)
 				} else if cell.Verdict == matrix.Bound && cell.States < least {
 					least, repeatStopped = cell.States, func() { repeat(recorded, row, column.Name) }
@@ -199,7 +198,7 @@ func lengthIn(out []byte, property string) (int, error) {
 // TestPagesOfCells: each violated cell of a page in a directory leads to a page beside
 // it, which tells the trace that the cell counts.
 func TestPagesOfCells(t *testing.T) {
-	testtier.FullOnly(t)
+	testtier.Long(t)
 	dir := filepath.Join(t.TempDir(), "pages")
 	cmd := exec.Command("mc", "matrix", "-q", "--no-cache", "--recorded", "--columns", "0.10.2,0.11,2.8", "--format", "html",
 		"-o", dir+"/", "kafka-7414-broken", "kafka-7152-broken", "kafka-14704-broken")

@@ -82,7 +82,7 @@ func checkDefaultMemory(t *testing.T, room uint64, depth string) {
 // TestMinimizeMemory: the search for a trace that is easier to follow keeps to
 // its limit, too, and shows what it has come to.
 func TestMinimizeMemory(t *testing.T) {
-	testtier.FullOnly(t)
+	testtier.Long(t)
 	trace := filepath.Join(t.TempDir(), "v18.json")
 	if out, err := exec.Command("mc", "check", "-q", "isr-expansion-below-epoch-start", "-o", trace).CombinedOutput(); err != nil {
 		t.Fatalf("%v:\n%s", err, out)
@@ -125,7 +125,7 @@ func TestMemoryLimit(t *testing.T) {
 // TestFewFiles: a run that spills may have more files than a process may have
 // open.
 func TestFewFiles(t *testing.T) {
-	testtier.FullOnly(t)
+	testtier.Long(t)
 	const script = `ulimit -n 40 && exec mc check -q kip-320 --set max_leader_epoch=2 --dir "$1" --memory 4MiB`
 	out, err := exec.Command("sh", "-c", script, "sh", filepath.Join(t.TempDir(), "run")).CombinedOutput()
 	if err != nil || !strings.Contains(string(out), " 737,794 distinct,") {

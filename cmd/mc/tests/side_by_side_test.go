@@ -104,5 +104,7 @@ func TestATableIsTheSameWithAnyWorkers(t *testing.T) {
 
 func TestAReleaseIsTheSameWithAnyWorkers(t *testing.T) {
 	testtier.Long(t)
-	sameForAnyWorkers(t, "check", "--release=3.9", "-o", "OUT")
+	twoBugs := []string{"--release=4.3", "--set=reapply_same_partition_epoch=off", "--check=every-hw-within-isr"}
+	question := testtier.Pick(twoBugs, []string{"--release=3.9"})
+	sameForAnyWorkers(t, append([]string{"check", "-o", "OUT"}, question...)...)
 }

@@ -59,7 +59,7 @@ func TestToldCourses(t *testing.T) {
 	for _, name := range toldSpecs {
 		t.Run(name, func(t *testing.T) {
 			if !*update {
-				fullOnlyExcept(t, name, "kip-101-data-loss", "kip-279", "last-isr-member-stays-in-elr", "unflushed-writes-broken", "unclean-election-by-default-broken")
+				longExcept(t, name, "kip-101-data-loss", "kip-279", "last-isr-member-stays-in-elr", "unflushed-writes-broken", "unclean-election-by-default-broken")
 			}
 			f := shippedTrace(t, name)
 			var out bytes.Buffer
@@ -107,7 +107,7 @@ func TestSummaryHasTheFour(t *testing.T) {
 	for _, name := range []string{"last-replica-standing-broken", "last-replica-standing-without-elr", "two-power-failures",
 		"reelected-leader-stale-offsets", "kip-101-data-loss", "kafka-7128-broken"} {
 		t.Run(name, func(t *testing.T) {
-			fullOnlyExcept(t, name, "kip-101-data-loss", "last-replica-standing-without-elr")
+			longExcept(t, name, "kip-101-data-loss", "last-replica-standing-without-elr")
 			f := shippedTrace(t, name)
 			summary := tell.Summary(f)
 			i := slices.IndexFunc(summary, whatAndWhen.MatchString)

@@ -36,7 +36,7 @@ func TestRecoveryExampleApplies(t *testing.T) {
 }
 
 func TestGridRefutesARecoveryThatAsksAll(t *testing.T) {
-	testtier.FullOnly(t)
+	testtier.Long(t)
 	recoveryProject(t)
 	mc(t, "check -q specs/tla-safety.yaml --set RecoveryAsksAll=TRUE", judge.Safety, "MaxRecords=2")
 }

@@ -387,7 +387,7 @@ func TestReportsHaveTheWarnings(t *testing.T) {
 
 // Without the grids, only the proofs take this action.
 func TestImpossibleCrashGetsAWarning(t *testing.T) {
-	testtier.FullOnly(t)
+	testtier.Long(t)
 	smallProject(t)
 	edit(t, module, `Spend("crashes") /\`, `Spend("crashes") /\ ~running[r] /\`)
 	mc(t, "check -q specs --set Replicas={b1,b2}", judge.OK, "no search .* actions: Crash;")

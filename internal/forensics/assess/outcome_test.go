@@ -39,12 +39,7 @@ func drawInputs(t *rapid.T) assess.Inputs {
 // a failure exactly for exit code 12, and a doubt exactly for exit code 3.
 func TestFirstLineAgreesWithExitCode(t *testing.T) {
 	testtier.Long(t)
-	t.Run("sample", func(t *testing.T) { checkFirstLines(t, 8, 2) })
-	t.Run("every_outcome", func(t *testing.T) { checkFirstLines(t, 30, int(assess.BlocksWrites)+1) })
-}
-
-// checkFirstLines runs rounds of random cases until it has seen a number of distinct outcomes.
-func checkFirstLines(t *testing.T, cases, outcomes int) {
+	const cases, outcomes = 30, int(assess.BlocksWrites) + 1 // Rounds of cases run until every outcome has occurred.
 	k, seen := shippedRisks(t), map[assess.Outcome]int{}
 	isEnough := func() bool { return len(seen) >= outcomes }
 	proptest.CheckUntil(t, cases, isEnough, func(rt *rapid.T) {

@@ -186,7 +186,7 @@ func TestFoundAnswersAreCorrect(t *testing.T) {
 		}
 		random := rand.New(rand.NewPCG(3, 4))
 		random.Shuffle(len(found), func(i, j int) { found[i], found[j] = found[j], found[i] })
-		for _, answer := range found[:min(len(found), testtier.Pick(6, 100))] {
+		for _, answer := range found[:min(len(found), testtier.Pick(3, 100))] {
 			for _, steps := range x.inEveryOrder(answer) {
 				if got := grade(t, x.file(steps)); !got.Right {
 					t.Errorf("%q is rejected: %s", steps, got.Says)

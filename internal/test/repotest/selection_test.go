@@ -112,7 +112,7 @@ func parseTestCommand(line string) testCommand {
 			c.tags = strings.Split(word, ",")
 		case previous == "-run":
 			c.run = regexp.MustCompile(word)
-		case previous == "-skip" && !strings.HasPrefix(word, "$("):
+		case previous == "-skip":
 			c.skip = regexp.MustCompile(word)
 		case word == ".", strings.HasPrefix(word, "./"):
 			c.packages = append(c.packages, word)
