@@ -32,7 +32,7 @@ func (c *Checker) explain(ctx context.Context, q request, out *report.Outcome, p
 func (c *Checker) diagnose(ctx context.Context, q request, out *report.Outcome, properties ...string) error {
 	q.Job.Options.Warn = q.stopDiagnosis
 	results := out.Properties
-	showsOneFix := q.isUnchangedMode() && !q.GroupsCauses() && !q.AllFixes && len(q.Spec.Expect) == 0
+	showsOneFix := (q.isUnchangedMode() && !q.GroupsCauses() || q.showsWholeRun()) && !q.AllFixes && len(q.Spec.Expect) == 0
 	if showsOneFix && c.Cache == nil { // A cached result also serves the other views.
 		results = results[:1+slices.IndexFunc(results, func(p report.Property) bool { return diagnose.Applies(&p) })]
 	}
@@ -55,7 +55,15 @@ func (c *Checker) diagnose(ctx context.Context, q request, out *report.Outcome, 
 	if q.widens(out, true) {
 		ask = diagnose.OpenEnded
 	}
-	_ = diagnose.Explain(q.withinWork(ctx), c.Suite.Models, q.Entry, bugs, q.Job.Options, ask, failed...) // A counterexample stands without a diagnosis.
+	question := diagnose.Counterexample{Models: c.Suite.Models, Entry: q.Entry, Ask: ask}
+	if out.Timing != nil && q.Spec.AnyTiming {
+		events, err := q.scriptEvents()
+		if err != nil {
+			return err
+		}
+		question = question.OfTimings(events.Schedule, q.Job.TimingStates())
+	}
+	_ = diagnose.Explain(q.withinWork(ctx), question, bugs, q.Job.Options, failed...) // A counterexample stands without a diagnosis.
 	return nil
 }
 

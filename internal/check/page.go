@@ -153,7 +153,7 @@ func abridge(p *page.Page, t load.Target, r *report.Report) {
 	for _, g := range c.Guarantees {
 		if i := slices.Index(p.Footnotes, g.Alone); i >= 0 {
 			p.Footnotes = slices.Delete(p.Footnotes, i, i+1)
-			p.NotChecked = slices.Concat(t.Guarantees.Missing(g.Property), p.NotChecked)
+			p.NotChecked = collect.AppendNew(t.Guarantees.Missing(g.Property), p.NotChecked...)
 		}
 	}
 }
@@ -187,7 +187,7 @@ func Labels(t load.Target, properties []report.Property) page.Labels {
 		case !ok:
 		case deciding.Name != p.Name:
 			l.CountedWith[p.Name] = deciding.Name
-		case !t.Guarantees.IsWhole(p.Name) && !t.Spec.IsBareScript():
+		case !t.Guarantees.IsWhole(p.Name):
 			if p.Name == g.Property && mayPassForGuarantee(t, properties, p) {
 				l.Footnotes = append(l.Footnotes, g.Alone)
 			}

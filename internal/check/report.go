@@ -15,7 +15,7 @@ func newReport(q request, out *report.Outcome, cached bool) *report.Report {
 	s := q.Spec
 	r := &report.Report{
 		Subject: report.Subject{Name: s.Name, Title: s.Title, Without: s.Without, Setup: Setup(q.Target),
-			Asked: s.Asked, Taken: s.Taken, Announced: len(s.Expect) > 0, Unchecked: uncheckedProperties(s, out), NoDeadlock: q.Overrides.NoDeadlock},
+			Asked: s.Asked, Taken: s.Taken, Announced: len(s.Expect) > 0, Unchecked: uncheckedProperties(q.Target, out), NoDeadlock: q.Overrides.NoDeadlock},
 		Judgement: judge.Judgement{Code: judge.Inconclusive},
 		Outcome:   out, Cached: cached, Search: q.Job.Options.Search, Log: q.Warnings,
 	}
@@ -25,11 +25,15 @@ func newReport(q request, out *report.Outcome, cached bool) *report.Report {
 	if q.Kept != nil && q.Scenario == nil { // A scenario lists its own changes.
 		r.Notes = append(r.Notes, q.KeptNote())
 	}
-	if !q.shortest() && out.Timing == nil {
+	if !q.shortest() && !s.SearchesTimings() {
 		r.Notes = append(r.Notes, r.Search+" search: counterexamples may not be the shortest, so their expected lengths were not checked")
 	}
-	if unchecked := q.Entry.Profile(nil).Unchecked; unchecked != nil && s.Script() == nil && out.Verdict != model.Violated && checksSafety(out.Properties) {
+	isSafetyPass := out.Script == nil && out.Verdict != model.Violated && checksSafety(out.Properties)
+	if unchecked := q.Entry.Profile(nil).Unchecked; unchecked != nil && isSafetyPass {
 		for _, risk := range unchecked(valuesOf(out), namesOf(out.Properties)) {
+			if out.Timing != nil && !out.Timing.Takes(q.Entry.Profile(nil).Environment.Write, risk.Write) {
+				continue
+			}
 			if q.Scenario != nil { // A mode sets what a property needs.
 				risk.Set = nil
 			}

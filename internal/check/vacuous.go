@@ -20,7 +20,10 @@ func (q request) untestable(out *report.Outcome) (entries verdict.Ledger) {
 		return nil
 	}
 	for _, p := range out.Properties {
-		if g, _ := catalog.GuaranteeOf(p.Name); g.If != nil && !g.If.Hold(q.numbers()) {
+		g, isGuarantee := catalog.GuaranteeOf(p.Name)
+		if isGuarantee && out.Timing != nil && !out.Timing.Takes(q.Entry.Profile(nil).Environment.Write, "") {
+			entries = append(entries, verdict.Untestable{Property: p.Name, Witness: "No timing of the script writes a record."})
+		} else if g.If != nil && !g.If.Hold(q.numbers()) {
 			entry := verdict.Untestable{Property: p.Name}
 			if q.Scenario == nil { // A scenario has this sentence among its notes.
 				entry.Witness = g.Otherwise

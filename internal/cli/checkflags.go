@@ -6,6 +6,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/check/load"
+	"mc/internal/check/specfile"
 	"mc/internal/cli/cireport"
 	"mc/internal/cli/suggest"
 )
@@ -72,6 +73,7 @@ func (c *checkCommand) validateTargets(env *environment, targets []load.Target) 
 func (c *checkCommand) dropSearchFlags(env *environment, scripts []load.Target) error {
 	o, script := &c.asked.Search, scripts[0].Spec.Name
 	searchesTimings := slices.ContainsFunc(scripts, func(t load.Target) bool { return t.Spec.SearchesTimings() })
+	hasModule := slices.ContainsFunc(scripts, func(t load.Target) bool { return specfile.IsModule(t.Spec.Model) })
 	for _, flag := range []struct {
 		name  string
 		given bool
@@ -84,10 +86,13 @@ func (c *checkCommand) dropSearchFlags(env *environment, scripts []load.Target) 
 		switch {
 		case !flag.given:
 		case searchesTimings && slices.Contains([]string{"--max-states", "--timeout", "--memory"}, flag.name):
+		case hasModule && (flag.name == "--timeout" || flag.name == "--memory"):
 		case slices.Contains([]string{"--continue", "--coverage", "--widen"}, flag.name) && c.ChangedSince == "" && c.Shard.Whole():
 			return usage("%s applies only to searches, but %s is a script with fixed steps; remove the flag", flag.name, script)
 		case flag.name == "--timeout" || flag.name == "--memory":
 			env.Warn(flag.name + " limits only the explanation of a failure because " + script + " is a script")
+		case searchesTimings:
+			env.Warn(flag.name + " has no effect on a search of timings")
 		default:
 			env.Warn(flag.name + " has no effect because " + script + " is a script")
 		}

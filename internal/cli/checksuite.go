@@ -153,14 +153,10 @@ func (p *checkPrinter) addRow(row page.Row) {
 }
 
 // warningsInSuite returns the warnings on the page of a search, except those that a suite gives in another form.
-// Its rows name the omissions and the unchecked properties, and it judges the actions of a module's copy over all searches.
+// Its rows name the omissions, and it judges the actions of a module's copy over all searches.
 func (p *checkPrinter) warningsInSuite(t load.Target, r *report.Report) []string {
 	rest, out := *r, *r.Outcome
-	rest.Outcome, rest.Subject.Unchecked = &out, nil
-	if out.Module != nil {
-		out.Module = new(*out.Module)
-		out.Module.Skipped = nil
-	}
+	rest.Outcome = &out
 	if p.readsCopy[t.Spec] {
 		out.Actions = nil
 	}

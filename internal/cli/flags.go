@@ -46,10 +46,10 @@ type modelFlags struct {
 
 // predicateFlags add properties that the model does not define.
 type predicateFlags struct {
-	Never []string `sep:"none" placeholder:"PREDICATE" help:"Fail if PREDICATE is ever true. To give the check a name in the output, write 'NAME: PREDICATE'. For the syntax, run mc help predicates. For a TLA+ module, PREDICATE is a TLA+ expression. Repeatable."`
-	Goal  []string `sep:"none" placeholder:"PREDICATE" help:"Find a shortest trace that makes PREDICATE true. Repeatable."`
+	Never []string `sep:"none" placeholder:"PREDICATE" help:"Fail if PREDICATE is ever true. This flag, --goal, --eventually-always and --check together list the properties to check, in place of those of the spec. To give the check a name in the output, write 'NAME: PREDICATE'. For the syntax, run mc help predicates. For a TLA+ module, PREDICATE is a TLA+ expression. Repeatable."`
+	Goal  []string `sep:"none" placeholder:"PREDICATE" help:"Find a shortest trace that makes PREDICATE true. Like --never, this flag replaces the properties of the spec. Repeatable."`
 
-	EventuallyAlways []string `sep:"none" placeholder:"PREDICATE" help:"Fail unless PREDICATE becomes true and stays true once the faults stop. For a TLA+ module, this is <>[]PREDICATE under the module's fairness. Repeatable."`
+	EventuallyAlways []string `sep:"none" placeholder:"PREDICATE" help:"Fail unless PREDICATE becomes true and stays true once the faults stop. For a TLA+ module, this is <>[]PREDICATE under the module's fairness. Like --never, this flag replaces the properties of the spec. Repeatable."`
 }
 
 // overrideFlags are all flags that change a spec.

@@ -48,7 +48,7 @@ func TestKnown(t *testing.T) {
 			if err != nil || out.Verdict != model.Violated {
 				t.Fatalf("%v, %v", out, err)
 			}
-			if err := diagnose.Explain(t.Context(), nil, entry, owners.bugs(entry.Name()), job.Options, nil, &out.Properties[0]); err != nil {
+			if err := diagnose.Explain(t.Context(), diagnose.Counterexample{Entry: entry}, owners.bugs(entry.Name()), job.Options, &out.Properties[0]); err != nil {
 				t.Fatal(err)
 			}
 			var got []string

@@ -122,6 +122,9 @@ func (u *unaskable) Error() string { return u.problem.Error() }
 
 // rowsOf makes the rows of one spec.
 func rowsOf(suite *suite.Suite, s *specfile.Spec) (rows []Row, err error) {
+	if s.Check == nil && len(s.Questions) > 0 { // A table has rows only for the properties that a spec names.
+		s.Check = s.PredicateNames()
+	}
 	listsChecks := s.Check != nil // Resolve may add the default properties.
 	properties := func() []string {
 		if !listsChecks {

@@ -34,6 +34,7 @@ type result struct {
 	Exhaustive bool              `json:"exhaustive"`
 	Properties []property        `json:"properties"`
 	Omissions  judge.Omissions   `json:"omissions,omitempty"`
+	NotChecked []string          `json:"not_checked,omitempty"`
 	Controls   []Control         `json:"controls,omitempty"`
 	Grid       []GridPoint       `json:"grid,omitempty"`
 	States     states            `json:"states"`
@@ -94,6 +95,7 @@ type property struct {
 	Fairness    string        `json:"fairness,omitempty"`
 	TraceLength int           `json:"trace_length,omitempty"`
 	Counted     *counted      `json:"counted,omitempty"`
+	Omits       []string      `json:"omitted_events,omitempty"`
 	Status      page.Verdict  `json:"status"`
 	explanation.TraceJSON
 	Trace json.RawMessage `json:"trace,omitempty"`
@@ -180,10 +182,9 @@ func (r *Report) result(encoder *jsonsplice.Encoder) (out result, err error) {
 	if slices.ContainsFunc(o.Properties, func(p Property) bool { return p.Kind.Temporal() }) {
 		out.Searches = o.Searches
 	}
-	out.Timing = o.Timing
+	out.Timing, out.Observed, out.NotChecked = o.Timing, explanation.ObservedJSON(o.Observed), r.uncheckedNames()
 	if sc := o.Script; sc != nil {
 		out.Script, out.States.Levels = &script{sc.Steps, sc.Actions}, []uint64{}
-		out.Observed = explanation.ObservedJSON(sc.observed())
 	}
 	if g := o.Graph; g != nil {
 		out.Graph = &graph{g.Edges, g.Kept, g.PerEdge(), g.Elapsed.Seconds()}
@@ -212,7 +213,7 @@ func (r *Report) result(encoder *jsonsplice.Encoder) (out result, err error) {
 	for i, p := range o.Properties {
 		q := property{Name: p.Name, Kind: p.KindText(), Verdict: p.Verdict, Impact: p.Impact, Known: p.Known, Diagnosis: p.Diagnosis, Wider: p.Wider,
 			Note: r.Findings[i].Note, Lacks: p.Lacks, Witness: p.qualifiedWitness(), Asked: p.Asked, Fairness: p.Fairness,
-			TraceLength: p.States(), Counted: countedOf(p.Breaks), Waived: p.Waived, Status: results[i].Status}
+			TraceLength: p.States(), Counted: countedOf(p.Breaks), Waived: p.Waived, Omits: p.OmittedEvents, Status: results[i].Status}
 		q.TraceJSON = explanation.JSON(p.Trace)
 		if q.Trace, err = inlineTrace(encoder, p.Trace); err != nil {
 			return out, err

@@ -33,6 +33,8 @@ type Report struct {
 
 	Remedies []string // the causes of the gaps that keep the result from passing, and how to accept them
 
+	Accept string // the line of the spec that would expect its violations, in a sentence; may be empty
+
 	Risks []profile.Risk // of those Notes that another check can decide
 
 	Search string   // the order of the search
@@ -89,7 +91,7 @@ type Subject struct {
 	Asked       string   // the name of a variant that was asked for and stands for another: "3.9"
 	Taken       string   // what that was taken for, in words: "as 3.7"; both are empty for a name of its own
 	Announced   bool     // it expected anything at all
-	Unchecked   []string // claims about progress that it names and nothing checked
+	Unchecked   []string // the properties of the question that the run leaves out
 	NoDeadlock  bool     `json:",omitempty"` // the user has turned off the check for deadlock
 }
 
@@ -240,26 +242,12 @@ func (r *Report) Warnings() (lines []string) {
 	if r.GoOn != "" {
 		lines = append(lines, r.GoOn)
 	}
-	for _, name := range r.Subject.Unchecked {
-		lines = append(lines, name+" was not checked in this run")
-	}
-	if names := r.skipped(); len(names) > 0 {
-		lines = append(lines, "properties of the configuration that were not checked: "+strings.Join(names, ", "))
-	}
 	for _, m := range r.Outcome.Omissions() {
 		if m.Line > 0 && r.Outcome.Verdict == model.Violated { // The mistake at that line may have caused the violation.
 			lines = collect.AppendNew(lines, cmp.Or(m.Detail, m.Text))
 		}
 	}
 	return collect.AppendNew(lines, slices.Concat(r.Remedies, r.advisedNotes())...)
-}
-
-// skipped returns the properties of a TLC configuration that the run leaves out, although the user has not named them.
-func (r *Report) skipped() []string {
-	if r.Outcome.Module == nil {
-		return nil
-	}
-	return slices.DeleteFunc(slices.Clone(r.Outcome.Module.Skipped), func(name string) bool { return r.Subject.NoDeadlock && name == model.DeadlockName })
 }
 
 // advisedNotes adds to the note of each risk how to check it.

@@ -107,9 +107,10 @@ func (t *writer) needsWitness(p Property) bool {
 }
 
 // hasOtherFix reports whether p has a fix that differs from that of the printed trace.
-// The result of a mode or a release names only one fix.
+// The result of a mode or a release names only one fix, and so does the whole run of a script.
 func (t *writer) hasOtherFix(p Property) bool {
-	if p.Trace == nil || p.Trace.Closed == nil || t.isLabeled() {
+	showsRun := t.Outcome.Script != nil && t.Outcome.Script.ShowsRun
+	if p.Trace == nil || p.Trace.Closed == nil || t.isLabeled() || showsRun {
 		return false
 	}
 	shown := t.Trace().Closed

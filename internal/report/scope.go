@@ -3,6 +3,7 @@ package report
 // This file lists what a result has checked, and what it has not.
 
 import (
+	"fmt"
 	"path"
 	"slices"
 	"strings"
@@ -92,8 +93,11 @@ func (o *Outcome) nonzeroBounds() (workload, faults []string) {
 }
 
 // notChecked lists what the result does not cover.
-func (t *writer) notChecked() (facts []string) {
-	o := t.Outcome
+func (t *writer) notChecked() []string {
+	o, facts := t.Outcome, t.uncheckedNames()
+	if !t.style.Verbose {
+		facts = FewProperties(facts)
+	}
 	if len(o.Cut.Reasons) > 0 && o.bounded() {
 		facts = append(facts, "the states that the search did not reach")
 	}
@@ -113,6 +117,23 @@ func (t *writer) notChecked() (facts []string) {
 		facts = append(facts, english.Count(len(t.Beyond), "known violation")+" with other bounds or settings")
 	}
 	return facts
+}
+
+// uncheckedNames returns the properties that the run leaves out. It omits the deadlock if a flag has turned that check off.
+func (r *Report) uncheckedNames() (names []string) {
+	if m := r.Outcome.Module; m != nil {
+		names = slices.DeleteFunc(slices.Clone(m.Skipped), func(name string) bool { return r.Subject.NoDeadlock && name == model.DeadlockName })
+	}
+	return append(names, r.Subject.Unchecked...)
+}
+
+// FewProperties returns the first names of a long list, and counts the others.
+func FewProperties(names []string) []string {
+	const most, shown = 6, 3
+	if len(names) <= most {
+		return names
+	}
+	return append(slices.Clone(names[:shown]), fmt.Sprintf("%d other properties", len(names)-shown))
 }
 
 // listsEvents reports whether the events that the model lacks can matter to the result.

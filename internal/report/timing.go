@@ -9,6 +9,7 @@ import (
 	"mc/explorer"
 	"mc/internal/base/english"
 	"mc/model"
+	"mc/traces"
 )
 
 // Timing has the events that a search kept in their order, while it tried every order of the other actions.
@@ -52,6 +53,24 @@ func (t *Timing) scope() []string {
 		return []string{"Fixed events: none"}
 	}
 	return []string{"Fixed events, in order: " + strings.Join(actions, "; "), freedom}
+}
+
+// Takes reports whether some run has an event of the named action. If lastArgument is not empty, the event must end with it.
+func (t *Timing) Takes(action, lastArgument string) bool {
+	return slices.ContainsFunc(t.Events, func(e TimingEvent) bool {
+		words := strings.Fields(e.Action)
+		return e.Taken && words[0] == action && (lastArgument == "" || words[len(words)-1] == lastArgument)
+	})
+}
+
+// omittedBy returns a sentence that names the events that a trace of the outcome omits, or nil.
+func (o *Outcome) omittedBy(f *traces.File) []string {
+	for _, p := range o.Properties {
+		if p.Trace == f && p.OmittedEvents != nil {
+			return []string{"The trace omits these events: " + strings.Join(p.OmittedEvents, "; ")}
+		}
+	}
+	return nil
 }
 
 // timingAdvice says how to finish a search of every timing that a limit has stopped, or returns nil.

@@ -114,4 +114,7 @@ type Risk struct {
 	Text     string
 	Property string   // that finds the failure; may be empty
 	Set      []string // the assignments that this property needs
+
+	// Write is the last argument of the writes that have this risk, such as their acks setting.
+	Write string `json:"-"`
 }

@@ -9,6 +9,7 @@ model: kafka
 generation: kip-101
 set: {replicas: 2, min_insync_replicas: 1}
 refs: [R02, KIP-101]
+check: none
 steps:
   - produce: {to: b1, values: m2}
   - replicate: {follower: b2, rounds: 2}

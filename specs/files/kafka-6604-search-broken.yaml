@@ -7,6 +7,7 @@ model: kafka
 generation: "2.1"
 set: {replicas: 2, min_insync_replicas: 1, records: 1, process_crashes: 1, checkpoints: 1, early_checkpoints: 1, session_expirations: 0, session_recoveries: 0,
       lag_timeouts: 0, max_leader_epoch: 0, fetch_response_hw: after, restart_before_fence: on}
+check: none
 never:
   the-checkpoint-falls: "any b: checkpoint(b) falls"
 expect:

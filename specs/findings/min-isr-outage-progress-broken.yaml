@@ -10,6 +10,7 @@ generation: "4.3"
 set: {replicas: 2, min_insync_replicas: 2, records: 0, min_isr_changes: 1, session_expirations: 2, session_recoveries: 2, lag_timeouts: 0,
       max_leader_epoch: 4, planned_elections: 0}
 fairness: all
+check: none
 eventually_always: {has-leader: leader != none}
 expect:
   has-leader: violated

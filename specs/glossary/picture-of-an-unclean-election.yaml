@@ -3,6 +3,7 @@ title: Unclean leader election of a replica outside the ISR causes data loss
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 1, unclean_elections: 1}
+check: none
 steps:
   - produce: {values: a}
   - settle

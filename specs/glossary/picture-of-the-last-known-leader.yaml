@@ -3,6 +3,7 @@ title: Data loss when no replica is in sync or eligible to lead, so the controll
 model: kafka
 generation: kip-966
 set: {replicas: 3, min_insync_replicas: 1}
+check: none
 steps:
   - produce: {values: a}
   - settle

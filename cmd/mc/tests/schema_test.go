@@ -147,7 +147,7 @@ func specProperties(t *testing.T) map[string]*jsonschema.Schema {
 	positive := func(doc string) *jsonschema.Schema {
 		return &jsonschema.Schema{Type: "integer", Minimum: jsonschema.Ptr(1.0), Description: doc}
 	}
-	check := texts("The properties to check. With the value `none`, mc explores the states without checking any property. Default: the model's default properties.")
+	check := texts("The properties to check. With the value `none`, mc checks only the spec's predicates, if it has any. Default: the guarantees of a mode or a script, and otherwise the model's default properties.")
 	check.Type, check.Types = "", []string{"array", "string"}
 	return map[string]*jsonschema.Schema{
 		"name":          {Type: "string", Pattern: "^[a-z0-9][a-z0-9-]*$", Description: "The name of the spec, which is its file name without the .yaml extension. Use lower-case letters, digits and hyphens."},

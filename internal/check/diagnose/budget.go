@@ -160,7 +160,7 @@ func (t *tester) judge(d *Diagnosis) {
 		states = t.remaining
 	}
 	change := d.change(t.Entry, t.Trace, d.test.changed)
-	change.maxStates, change.sharesLimit = uint64(max(states, 1)), true
+	change.maxStates, change.sharesLimit, change.timings = uint64(max(states, 1)), true, t.timings
 	j := Judge(t.ctx, d.Replay, change, nil)
 	d.Judgement, d.test.judgement = j, &j
 	t.remaining -= j.visited

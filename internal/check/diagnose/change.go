@@ -13,6 +13,7 @@ import (
 	"mc/internal/base/tlatext"
 	"mc/internal/check/registry"
 	"mc/internal/check/specfile"
+	"mc/internal/check/timing"
 	"mc/internal/report"
 	"mc/model"
 	"mc/model/profile"
@@ -35,10 +36,11 @@ type Change struct {
 	// Search, if set, runs the searches of the whole model. It may return the outcome of an earlier search.
 	Search func(context.Context, *registry.Entry, registry.Job) (*report.Outcome, error)
 
-	workers        int    // 0 uses every CPU
-	maxStates      uint64 // of a search of the whole model; 0 selects the default
-	sharesLimit    bool   // maxStates also limits the search with the same faults
-	isCurrent      bool   // see [Change.Current]
+	timings        *timing.Schedule // if set, it replaces the events of the trace
+	workers        int              // 0 uses every CPU
+	maxStates      uint64           // of a search of the whole model; 0 selects the default
+	sharesLimit    bool             // maxStates also limits the search with the same faults
+	isCurrent      bool             // see [Change.Current]
 	env            *profile.Environment
 	isVersion      bool     // the change only selects rules that the model itself offers
 	avoidsGoals    bool     // a trace that reaches a goal, such as a loss with acks=1, counts as a counterexample

@@ -15,13 +15,21 @@ import (
 
 func (t *tester) choose(candidates iter.Seq[Fix]) (*Diagnosis, error) {
 	var rivals []*Diagnosis
+	var partial *Diagnosis // fixes the trace, but not every timing of its script
+	isFinal := func(d *Diagnosis) bool {
+		if d != nil && t.timings != nil && !d.IsConfirmed() {
+			partial = cmp.Or(partial, d)
+			return false
+		}
+		return d != nil
+	}
 	index := -1
 	for candidate := range candidates {
 		if index++; t.ended != "" {
 			break
 		}
 		if candidate.LastResort {
-			if d := t.best(rivals); d != nil {
+			if d := t.best(rivals); isFinal(d) {
 				return d, nil
 			}
 			rivals = nil
@@ -34,11 +42,14 @@ func (t *tester) choose(candidates iter.Seq[Fix]) (*Diagnosis, error) {
 		}
 		if d.Index = index; d.competes() {
 			rivals = append(rivals, d)
-		} else if d = t.best([]*Diagnosis{d}); d != nil {
+		} else if d = t.best([]*Diagnosis{d}); isFinal(d) {
 			return d, nil
 		}
 	}
-	return t.best(rivals), nil
+	if d := t.best(rivals); isFinal(d) {
+		return d, nil
+	}
+	return partial, nil
 }
 
 // best returns the smallest part of the rival that passes the most tests, or nil.
@@ -78,9 +89,12 @@ func (d *Diagnosis) rank() []int {
 	return rank
 }
 
-// accepts reports whether a change passes the search with the same faults. If a limit stops that search, the replay decides.
+// accepts reports whether a change passes the search with the same faults. If a limit stops that search, the
+// replay decides, unless the trace has only some events of a script.
 func (t *tester) accepts(d *Diagnosis) bool {
-	t.judge(d)
+	if t.judge(d); t.timings != nil {
+		return d.IsConfirmed()
+	}
 	replayDecides := d.limit != "" && !d.Mitigation && t.Trace.Loop == nil // The replay of a cycle does not show progress.
 	if replayDecides && d.Verdict != explanation.Fixed {
 		return d.isDesign() || t.isWrittenFor(d.Fix) || d.actsOnCause()

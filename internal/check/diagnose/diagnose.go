@@ -18,6 +18,7 @@ import (
 	"iter"
 
 	"mc/internal/check/registry"
+	"mc/internal/check/timing"
 	"mc/internal/report"
 	"mc/traces"
 	"mc/traces/explanation"
@@ -39,6 +40,8 @@ type Counterexample struct {
 	Ask Asker
 
 	failed *report.Property // the result that has Trace; Explain sets it
+
+	timings *timing.Schedule // see OfTimings
 
 	states      int    // the budget; 0 selects the default
 	checkStates uint64 // limits a run of the user's check that the choice of the fix has not needed
@@ -62,6 +65,13 @@ func OpenEnded(context.Context, Question) (*traces.File, bool) { return nil, fal
 // Within returns c with a budget of states.
 func (c Counterexample) Within(states int) Counterexample {
 	c.states = states
+	return c
+}
+
+// OfTimings returns c as a result of the search of every timing of a schedule, with the limit of that search.
+// The trace may omit events, so only a search of the whole schedule can confirm a fix.
+func (c Counterexample) OfTimings(schedule *timing.Schedule, states int) Counterexample {
+	c.timings, c.states = schedule, states
 	return c
 }
 

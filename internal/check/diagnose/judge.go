@@ -217,7 +217,7 @@ func (t *trial) searchSameFaults(ctx context.Context) (j Judgement, decided bool
 	if sys == nil {
 		return j, false
 	}
-	events := timing.Of(sys, t.env, timing.StepsOf(steps))
+	events := t.scheduleIn(sys, steps)
 	if events == nil {
 		return j, false
 	}
@@ -250,6 +250,14 @@ func (t *trial) searchSameFaults(ctx context.Context) (j Judgement, decided bool
 	disabled, _ := t.disabledAction(r.Actions)
 	decided = t.isMitigation || first.Applies && disabled == "" && !t.mayHaveOtherEvents()
 	return Judgement{Verdict: explanation.Fixed, States: uint64(r.States), evidence: evidence}, decided
+}
+
+// scheduleIn returns the events on which the change is tested, in the terms of the changed model, or nil if it has none.
+func (t *trial) scheduleIn(sys *transition.System, steps []traces.Event) *timing.Schedule {
+	if t.timings == nil {
+		return timing.Of(sys, t.env, timing.StepsOf(steps))
+	}
+	return timing.Of(sys, t.env, t.timings.Events).Requiring(t.env.Required)
 }
 
 // mayHaveOtherEvents reports whether an edit may have renamed or split the events of the trace, so that its schedule omits them.

@@ -141,7 +141,7 @@ func (n *narrowing) mayFix(changes []Value) bool {
 func (n *narrowing) firstNeeded(accepted *Diagnosis) *Diagnosis {
 	for _, d := range n.rejected {
 		isIncluded := len(without(d.Rules.Set, accepted.Rules.Set)) == 0
-		if !n.whole.competes() && isIncluded && !d.isRedesign() {
+		if !n.whole.competes() && isIncluded && !d.isRedesign() && n.timings == nil {
 			if accepted.IsConfirmed() {
 				d.Further = Rules{Set: without(accepted.Rules.Set, d.Rules.Set)}
 			}

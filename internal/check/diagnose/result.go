@@ -42,9 +42,10 @@ func (c Counterexample) IsLikely(f Fix) bool {
 	return f.Kind != Version && (f.Preferred || isCited)
 }
 
-// Explain diagnoses the counterexamples of some results. It sets each property's Diagnosis and Known
+// Explain diagnoses the counterexamples of some results, each as the trace of question. It sets each property's Diagnosis and Known
 // and its trace's Closed for the same ticket. If a mode fixes a spec or a changed mode, the former two describe its known bug.
-func Explain(ctx context.Context, models registry.Models, e *registry.Entry, bugs []Bug, o explorer.Options, ask Asker, results ...*report.Property) error {
+func Explain(ctx context.Context, question Counterexample, bugs []Bug, o explorer.Options, results ...*report.Property) error {
+	e := question.Entry
 	ctx, stop := budget.Start(ctx, budget.Limits{Time: o.Timeout, Metered: true})
 	defer stop()
 	checkStates := uint64(maxCheckStates)
@@ -52,7 +53,8 @@ func Explain(ctx context.Context, models registry.Models, e *registry.Entry, bug
 		if !Applies(p) && !isCycle(p) {
 			continue
 		}
-		c := Counterexample{Models: models, Entry: e, Trace: p.Trace, Warn: o.Warn, Ask: ask, failed: p, checkStates: checkStates}
+		c := question
+		c.Trace, c.Warn, c.failed, c.checkStates = p.Trace, o.Warn, p, checkStates
 		checkStates = minCheckStates // A result leads with its first counterexample.
 		d, err := Find(ctx, c, bugs)
 		if err != nil {

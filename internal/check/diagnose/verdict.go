@@ -30,6 +30,9 @@ func (d *Diagnosis) verdict() traces.FixVerdict {
 
 // holdsWithinBounds reports whether a complete search with the bounds of the trace has passed.
 func (d *Diagnosis) holdsWithinBounds() bool {
+	if d.model.timings != nil {
+		return d.IsConfirmed()
+	}
 	return d.test.check.Exhaustive || d.Exhaustive && d.test.check.Verdict == ""
 }
 
@@ -52,6 +55,8 @@ func (d *Diagnosis) coverage() string {
 	switch verdict := d.verdict(); {
 	case verdict == traces.FixFails:
 		text = d.failure(subject)
+	case d.holdsWithinBounds() && d.model.timings != nil:
+		text = "With " + subject + ", no timing of the whole script violates " + invariantOf(d.Replay.File) + "."
 	case d.holdsWithinBounds():
 		text = "With " + subject + ", no run within these bounds violates " + invariantOf(d.Replay.File) + "."
 	case verdict == traces.FixProved:
@@ -76,6 +81,8 @@ func (d *Diagnosis) failure(subject string) string {
 		return "Another trace violates " + rest.Property.Name + ", part of the same guarantee."
 	case rest != d.counterexample:
 		return fmt.Sprintf("The check still fails with %s, in %s.", subject, english.Count(len(rest.Steps), "step"))
+	case d.model.timings != nil:
+		return "Another timing of the script still violates " + invariantOf(rest) + "."
 	case rest.Explored == nil:
 		return "Another trace with the same faults still violates " + invariantOf(rest) + "."
 	}

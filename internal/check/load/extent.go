@@ -210,7 +210,7 @@ func (t *Target) LookUp(names []string) (list []registry.Property) {
 
 // ChoosesProperties reports whether a search starts with empty logs, and no built-in spec has chosen its properties.
 func (t *Target) ChoosesProperties() bool {
-	startsEmpty := t.Spec.Script() == nil && t.Spec.Init == nil
+	startsEmpty := (t.Spec.Script() == nil || t.Spec.AnyTiming) && t.Spec.Init == nil
 	return startsEmpty && (!t.Origin.IsBuiltin() || len(t.Overrides.Check) > 0)
 }
 

@@ -188,9 +188,10 @@ func (l *Loader) newTarget(spec *specfile.Spec, origin Origin, o Overrides) (Tar
 	if err != nil {
 		return t, err
 	}
-	if origin == FromFile && t.Overrides.selectsProperties() {
-		spec.Dropped = slices.Clone(spec.Check)
+	if o.AnyTiming && origin.IsBuiltin() && len(spec.Check) == 0 { // A search needs the properties that the script only observes.
+		spec.Check = nil
 	}
+	l.Continues.keepProperties(spec)
 	return t, l.apply(t.Overrides, spec)
 }
 

@@ -95,6 +95,25 @@ func (t *Target) TraceFlags(file string, raised []report.Key) *traces.Flags {
 	return &traces.Flags{File: place, Set: set}
 }
 
+// KeepsExpectationsOfFile reports whether the spec is a user's file, and no override cancels the expectations in it.
+func (t *Target) KeepsExpectationsOfFile() bool {
+	return t.Origin == FromFile && !t.Overrides.changesResults() && len(t.Overrides.Check) == 0
+}
+
+// IsPortable reports whether the overrides have moved a built-in spec to another mode or release.
+func (t *Target) IsPortable() bool { return t.portable }
+
+// Unchecked returns the properties that a list has removed from the question of a target.
+// The list of a built-in spec is its question, so it removes nothing.
+func (t *Target) Unchecked() []string {
+	names, written := slices.Clone(t.Spec.Dropped), t.written
+	isOwnList := written != nil && written.Check != nil && (written.ChecksDefaults || t.Origin.IsBuiltin())
+	if isOwnList {
+		return names
+	}
+	return collect.AppendNew(names, t.Spec.Unlisted...)
+}
+
 // SearchPath returns the directories of Library.
 func (o Overrides) SearchPath() (dirs []string) {
 	for _, list := range o.Library {
@@ -180,7 +199,9 @@ func (l *Loader) applyConstants(o Overrides, s *specfile.Spec) error {
 var namedPredicate = regexp.MustCompile(`^\s*([a-z0-9][a-z0-9-]*)\s*:\s*([^\s>].*)$`)
 
 func (l *Loader) applyProperties(o Overrides, s *specfile.Spec) {
-	s.ChecksDefaults = s.ChecksDefaults && !o.selectsProperties()
+	if o.selectsProperties() {
+		s.Dropped, s.ChecksDefaults = collect.AppendNew(s.PredicateNames(), s.Check...), false
+	}
 	if len(o.Check) > 0 {
 		s.Check = slices.DeleteFunc(slices.Clone(o.Check), func(name string) bool { return name == "none" })
 		s.Override("check", l.Option("check", strings.Join(o.Check, ",")))
@@ -254,7 +275,7 @@ func (l *Loader) resolveSpec(models *suite.Suite, s *specfile.Spec) (*registry.E
 
 // checkedProperties returns the properties that a resolved spec lists, or else the defaults of its model.
 func checkedProperties(entry *registry.Entry, s *specfile.Spec) (list []string, err error) {
-	if s.Check != nil || s.Script() != nil && !s.AnyTiming {
+	if s.Check != nil {
 		return s.Check, nil
 	}
 	vocabulary, err := entry.Vocabulary(s.Constants())

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"io/fs"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -15,6 +16,7 @@ import (
 	"mc/internal/base/sourcefs"
 	"mc/internal/check/cache"
 	"mc/internal/check/modes"
+	"mc/internal/check/specfile"
 	"mc/internal/check/suite"
 	"mc/model/transition"
 )
@@ -51,6 +53,8 @@ type Reading struct {
 	Literal     bool   `json:"literal,omitempty"`     // a word that replaces a string is a model value
 	Uncorrected bool   `json:"uncorrected,omitempty"` // see specfile.Spec
 	Builtin     string `json:"builtin,omitempty"`     // the release whose built-in TLA+ files the run checks
+
+	predicatesAreAList bool // a spec with predicates and without the key check has no other properties
 }
 
 // SavedRequest has the parts of a [Request] that a result depends on. It grants no permission and names no output.
@@ -140,6 +144,17 @@ func (l *Loader) newSavedRun(t Target) *SavedRun {
 		run.Defaults, run.Reading = l.Continues.Defaults, l.Continues.Reading
 	}
 	return run
+}
+
+// keepProperties limits a spec to its predicates if the run has checked nothing else. The run may be nil.
+func (r *SavedRun) keepProperties(spec *specfile.Spec) {
+	if r == nil || spec.Check != nil || len(spec.Questions) == 0 {
+		return
+	}
+	names := spec.PredicateNames()
+	if r.Reading.predicatesAreAList || r.Question != nil && slices.Equal(r.Question.Properties, slices.Sorted(slices.Values(names))) {
+		spec.Check = names
+	}
 }
 
 func (r *SavedRun) encode() string {

@@ -39,7 +39,8 @@ func (h Host) convertRun(dir, text string, manifest *explorer.SavedRun, parse fu
 	}
 	note.convertNames(h.Suite.Specs, manifest)
 	run := &SavedRun{Format: savedRunFormat, Dir: dir, File: note.File, Text: note.Text, Module: note.Module, Config: note.Config,
-		Reading: Reading{Lenient: !note.AsWritten, Literal: !note.Typed, Uncorrected: !note.Corrected, Builtin: manifest.BuiltinRelease}}
+		Reading: Reading{Lenient: !note.AsWritten, Literal: !note.Typed, Uncorrected: !note.Corrected, Builtin: manifest.BuiltinRelease,
+			predicatesAreAList: true}}
 	if len(note.Args) == 0 {
 		return run
 	}

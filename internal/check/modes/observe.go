@@ -22,10 +22,7 @@ func (c *Catalog) Observe(e *registry.Entry, f *traces.File) ([]report.Property,
 		sc.Steps = append(sc.Steps, schedule.Step{Command: schedule.Command{Name: "do", Args: action}})
 	}
 	s := &Scenario{Catalog: c, Values: c.parameters(Values(e, f.Constants))}
-	properties := []string{c.Permitted.Property}
-	for _, g := range c.Guarantees {
-		properties = append(properties, c.Profile.Conjuncts.Of(s.Property(g))...)
-	}
+	properties := append(c.AllProperties(e, f.Constants), c.Permitted.Property)
 	out, err := e.Play(registry.Job{Spec: f.Spec, Version: f.MC, Set: f.Constants, Without: f.Without, Options: explorer.Options{Check: properties}}, sc)
 	if err != nil || out.Script.Actions != len(f.Steps) {
 		return nil, err

@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 
+	"mc/internal/check/registry"
 	"mc/internal/check/specfile"
 )
 
@@ -45,6 +46,20 @@ func (s *Scenario) ModuleSpec(file string) *specfile.Spec {
 func (s *Scenario) Invariants() (list []string) {
 	for _, g := range s.Guarantees() {
 		list = append(list, s.Catalog.Profile.Conjuncts.Of(s.Property(g))...)
+	}
+	return list
+}
+
+// SizesOf describes the sizes among some constants, which need not be valid for a search.
+func (c *Catalog) SizesOf(e *registry.Entry, set map[string]string) []string {
+	return (&Scenario{Catalog: c, Values: c.parameters(Values(e, set))}).Sizes()
+}
+
+// AllProperties returns the invariants of every guarantee, in the form that applies to the given constants.
+func (c *Catalog) AllProperties(e *registry.Entry, set map[string]string) (list []string) {
+	s := &Scenario{Catalog: c, Values: c.parameters(Values(e, set))}
+	for _, g := range c.Guarantees {
+		list = append(list, c.Profile.Conjuncts.Of(s.Property(g))...)
 	}
 	return list
 }

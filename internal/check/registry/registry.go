@@ -1,6 +1,7 @@
 package registry
 
 import (
+	"context"
 	"slices"
 
 	"mc/explorer"
@@ -129,6 +130,8 @@ type Job struct {
 
 	Method Method
 	Prefix []string // the actions of AfterActions and AfterLastFault, as a trace writes them
+
+	scriptBudget context.Context // if set, its end stops a script
 
 	// Schedule has the events of AnyTiming. A script supplies its own.
 	Schedule *timing.Schedule

@@ -1,11 +1,15 @@
 package registry
 
 import (
+	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
+	"mc/explorer"
+	"mc/internal/base/budget"
 	"mc/internal/base/collect"
 	"mc/internal/base/english"
 	"mc/internal/report"
@@ -53,6 +57,23 @@ func (e *Entry) Play(job Job, sc schedule.Script) (*report.Outcome, error) {
 	return withOtherSide(e, searchedSide(out, err), func(other *Entry) side[report.Outcome] { return searchedSide(other.playOneSide(job, sc)) })
 }
 
+// PlayWithinLimits is Play within the job's limits on time and memory. They apply only to a TLA+ module,
+// whose script follows every outcome of each step.
+func (e *Entry) PlayWithinLimits(ctx context.Context, job Job, sc schedule.Script) (*report.Outcome, error) {
+	if e.Module() == nil {
+		return e.Play(job, sc)
+	}
+	o := job.Options
+	ctx, stop := budget.Start(ctx, budget.Limits{Time: o.Timeout, Memory: cmp.Or(o.Memory, explorer.DefaultMemory().Bytes)})
+	defer stop()
+	job.scriptBudget = ctx
+	out, err := e.Play(job, sc)
+	if stopped := budget.Err(ctx); err != nil && stopped != nil {
+		return nil, fmt.Errorf("the script did not finish: %w", stopped)
+	}
+	return out, err
+}
+
 // playOneSide is Play for one reading of the model.
 func (e *Entry) playOneSide(job Job, sc schedule.Script) (*report.Outcome, error) {
 	p, err := e.play(job, sc)
@@ -69,6 +90,10 @@ func (e *Entry) play(job Job, sc schedule.Script) (_ *played, err error) {
 		return nil, err
 	}
 	m := in.System.Labelled()
+	if job.scriptBudget != nil {
+		m = in.System.ForWorker().Labelled()
+		m.StopWith(job.scriptBudget)
+	}
 	run, err := e.language.Play(m, in.values, sc)
 	if err != nil {
 		return nil, withTrace(m, job, Notable(in.Settings), err)
@@ -147,8 +172,7 @@ func (p *played) script() (err error) {
 	return nil
 }
 
-// properties evaluates what the spec checks along the run. A script is
-// checked by what it expects, unless it names properties.
+// properties evaluates what the spec checks along the run.
 func (p *played) properties() error {
 	deadlock, _ := p.m.Property(model.DeadlockName) // No model lists this property.
 	for _, property := range append(slices.Clone(p.m.Properties), *deadlock) {

@@ -81,24 +81,49 @@ func (s ScriptEvents) Omissions() judge.Omissions {
 }
 
 // PlayAnyTiming searches every run that has the events of a script in their order.
+// If none has a violation, and the script's own timing misses an expectation, it returns the outcome of that timing.
 func (e *Entry) PlayAnyTiming(ctx context.Context, job Job, sc schedule.Script) (*report.Outcome, error) {
 	own := job
-	own.Options.Check = nil
+	own.Options.Check, own.Without = nil, nil // A disabled action must not remove an event.
 	events, err := e.EventsOf(own, sc)
 	if err != nil {
 		return nil, err
 	}
-	job.Method, job.Schedule = AnyTiming, events.Schedule
-	job.Set = collect.Merged(e.Reductions(job.Set), job.Set)
-	out, err := e.Check(ctx, job)
+	search := job
+	search.Method, search.Schedule = AnyTiming, events.Schedule
+	search.Set = collect.Merged(e.Reductions(job.Set), job.Set)
+	out, err := e.Check(ctx, search)
 	if err != nil {
 		return nil, err
 	}
-	if out.Verdict != model.Violated { // A counterexample needs none of those steps.
-		out.Omitted = append(out.Omitted, events.Omissions()...)
-	}
 	e.labelRecords(out, events)
+	if out.Verdict == model.Violated { // A counterexample needs no further event.
+		return out, nil
+	}
+	if missed, err := e.Play(job, withOnlyExpectations(sc)); err != nil || missed.Verdict == model.Violated {
+		return missed, err
+	}
+	out.Omitted = slices.Concat(out.Omitted, events.Omissions(), disabledEvents(job, out))
 	return out, nil
+}
+
+// withOnlyExpectations returns a script that fails only at a step with an expectation. Another timing may allow the other steps.
+func withOnlyExpectations(sc schedule.Script) schedule.Script {
+	sc.Steps = slices.Clone(sc.Steps)
+	for i, step := range sc.Steps {
+		sc.Steps[i].Optional = step.Optional || len(step.Expect) == 0
+	}
+	return sc
+}
+
+// disabledEvents returns a gap for the first event that no run of a complete search takes, if the job disables actions.
+func disabledEvents(job Job, out *report.Outcome) judge.Omissions {
+	i := slices.IndexFunc(out.Timing.Events, func(e report.TimingEvent) bool { return !e.Taken })
+	if i < 0 || len(job.Without) == 0 || !out.Exhaustive {
+		return nil
+	}
+	return judge.Omissions{{Kind: judge.SkippedEvent, Text: "no run takes " + out.Timing.Events[i].Action,
+		Accept: "Enable the actions that this event needs, or remove its step."}}
 }
 
 // Reductions returns the settings that turn on the reductions of a model.
@@ -252,8 +277,9 @@ func (s *timingSearch) describe(out *report.Outcome) {
 				Text: fmt.Sprintf("some runs reach %s=%d", b.Constant, b.Limit), Accept: "Raise " + b.Constant + ", or use fewer faults."})
 		}
 	}
-	for _, p := range out.Properties {
+	for i, p := range out.Properties {
 		if p.Trace != nil {
+			out.Properties[i].OmittedEvents = s.job.Schedule.OmittedBy(timing.StepsOf(p.Trace.Steps))
 			p.Trace.Explored = nil // The bounds of the trace only make room for its events, and are too large for a search.
 		}
 	}

@@ -60,8 +60,8 @@ type Spec struct {
 	// Sources lists the TLA+ files that were read. Resolving the spec sets it.
 	Sources []string
 
-	// Check names the properties to check; nil means the model's default
-	// set, empty means none.
+	// Check names the properties to check, including the predicates. Nil selects the
+	// defaults and the predicates, and an empty list selects nothing.
 	Check  []string
 	Expect map[string]Expectation
 
@@ -69,7 +69,14 @@ type Spec struct {
 	// Resolving the spec removes those that it checks nevertheless.
 	Dropped []string
 
-	// ChecksDefaults says that mc has chosen the properties, because the user named none.
+	// Unlisted names the default properties of a Go model that Check leaves out. Resolving the spec sets it.
+	Unlisted []string
+
+	// NeedsSearch names the properties of a TLC configuration that a script leaves out,
+	// because it cannot check them. Resolving the spec sets it.
+	NeedsSearch []string
+
+	// ChecksDefaults says that mc has chosen the properties other than the predicates, because the user listed none.
 	ChecksDefaults bool
 
 	// Grid lists further searches of a TLA+ module. The constants of each replace those of Set.
@@ -149,15 +156,16 @@ type Spec struct {
 // IsDefault reports whether a resolved spec checks a property that the user did not name.
 func (s *Spec) IsDefault(property string) bool {
 	_, isExpected := s.Expect[property]
-	return s.ChecksDefaults && !isExpected
+	return s.ChecksDefaults && !isExpected && !slices.Contains(s.PredicateNames(), property)
 }
 
-// IsBareScript reports whether s is a script that neither names a property nor expects anything.
-func (s *Spec) IsBareScript() bool {
-	hasExpectation := func(step schedule.Step) bool { return len(step.Expect) > 0 }
-	onlyAddsDeadlock := s.ChecksDefaults && slices.Equal(s.Check, []string{model.DeadlockName})
-	namesProperties := s.Check != nil && !onlyAddsDeadlock
-	return s.Steps != nil && !namesProperties && len(s.Expect) == 0 && !slices.ContainsFunc(s.Steps, hasExpectation)
+// PredicateNames returns the names of the predicates of s. The result is never nil.
+func (s *Spec) PredicateNames() []string {
+	names := []string{}
+	for _, q := range s.Questions {
+		names = append(names, q.Name)
+	}
+	return names
 }
 
 // SearchesTimings reports whether s searches the timings of some events: those of its script, or of its incident.
@@ -340,15 +348,13 @@ func (s *Spec) validate() (problems Problems) {
 	case !nameForm.MatchString(s.Name):
 		complain("name", "%q is not a valid name; use lower-case letters, digits and hyphens", s.Name)
 	}
-	var asked []string
 	for _, q := range s.Questions {
 		if !nameForm.MatchString(q.Name) {
 			complain(QuestionPath(q.Name), "%q is not a valid name; use lower-case letters, digits and hyphens", q.Name)
 		}
-		asked = append(asked, q.Name)
 	}
-	if len(asked) > 0 {
-		s.Check = append(asked, s.Check...) // what is asked comes first
+	if s.Check != nil {
+		s.Check = append(s.PredicateNames(), s.Check...) // what is asked comes first
 	}
 	if s.Grid != nil && (s.Proof != nil || !IsModule(s.Model)) {
 		complain("grid", "only the search of a TLA+ module can have a grid; write one spec for each point")

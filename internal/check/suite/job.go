@@ -39,7 +39,7 @@ func Run(ctx context.Context, entry *registry.Entry, s *specfile.Spec, job regis
 	if sc := s.Script(); sc != nil && s.AnyTiming {
 		return entry.PlayAnyTiming(ctx, job, *sc)
 	} else if sc != nil {
-		return entry.Play(job, *sc)
+		return entry.PlayWithinLimits(ctx, job, *sc)
 	}
 	return entry.Check(ctx, job)
 }

@@ -171,8 +171,8 @@ func encode(out *report.Outcome) ([]byte, error) {
 	for _, r := range out.Cut.Reasons {
 		k.Reasons = append(k.Reasons, reason(r))
 	}
-	if out.Script != nil && out.Script.Observed != nil {
-		k.Observed = &observed{*out.Script.Observed}
+	if out.Observed != nil {
+		k.Observed = &observed{out.Observed}
 	}
 	for queue := TracesOf(out); len(queue) > 0; queue = queue[1:] {
 		t := queue[0]
@@ -232,8 +232,8 @@ func decode(text []byte) (*report.Outcome, error) {
 		return nil, err
 	}
 	k.Outcome.Doubts.Suspected = k.Suspected
-	if k.Outcome.Script != nil && k.Observed != nil {
-		k.Outcome.Script.Observed = &k.Observed.List
+	if k.Observed != nil {
+		k.Outcome.Observed = k.Observed.List
 	}
 	all := TracesOf(&k.Outcome)
 	for i := 0; i < len(all); i++ {

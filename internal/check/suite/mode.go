@@ -13,7 +13,7 @@ import (
 	"mc/model/schedule"
 )
 
-// mode adds the constants of the spec's mode, and its guarantees if a search names no property.
+// mode adds the constants of the spec's mode.
 // If an override has selected a version, the spec keeps only the sizes and bounds of its mode.
 func (r *resolver) mode(entry *registry.Entry) {
 	spec, key := r.spec, entry.Variants().Key()
@@ -60,20 +60,9 @@ func (r *resolver) deriveBounds(entry *registry.Entry) {
 	}
 }
 
-// expand adds the constants of a scenario in mode m, which may be nil, and its guarantees if a search names no property.
+// expand adds the constants of a scenario in mode m, which may be nil.
 func (r *resolver) expand(c *modes.Catalog, entry *registry.Entry, m *modes.Mode) {
-	spec := r.spec
-	spec.Set = c.Expand(entry, m, spec.Set)
-	if spec.Check == nil && spec.Script() == nil {
-		spec.Check, spec.ChecksDefaults = c.Properties(entry, spec.Constants()), true
-	}
-}
-
-// checkGuarantees makes a script with any timing check the guarantees of its model, unless it names properties.
-func (r *resolver) checkGuarantees(entry *registry.Entry) {
-	if c := modes.Of(entry); c != nil && r.spec.AnyTiming && r.spec.Check == nil && len(r.problems) == 0 {
-		r.spec.Check, r.spec.ChecksDefaults = c.Properties(entry, r.spec.Constants()), true
-	}
+	r.spec.Set, r.derivesBounds = c.Expand(entry, m, r.spec.Set), true
 }
 
 // renameCommands gives the commands of a script the meaning that they have with the mode key.

@@ -16,8 +16,6 @@ import (
 	"mc/internal/check/specfile"
 	"mc/internal/check/tlaload"
 	"mc/internal/tla"
-	"mc/model"
-	"mc/model/predicate"
 )
 
 func isFile(path string) bool {
@@ -69,15 +67,7 @@ func (s *Suite) resolveModule(spec *specfile.Spec) (*registry.Entry, error) {
 		}
 	}
 	spec.Hash = fmt.Sprintf("sha256:%x", sha256.Sum256([]byte(spec.Text+module.Digest())))
-	if spec.Check == nil {
-		spec.Check = defaultChecks(spec, module)
-	}
-	// In a search, a list of properties replaces INVARIANT and PROPERTY, but not CHECK_DEADLOCK.
-	keepsDeadlock := module.ChecksDeadlock() && len(spec.Check) > len(spec.Questions) && spec.Steps == nil
-	_, expected := spec.Expect[model.DeadlockName]
-	if (expected || keepsDeadlock) && !slices.Contains(spec.Check, model.DeadlockName) {
-		spec.Check = append(spec.Check, model.DeadlockName)
-	}
+	selectModuleProperties(spec, module)
 	switch symmetric := module.Symmetry() != ""; {
 	case spec.Steps != nil: // A script takes exact steps.
 	case spec.Symmetry == specfile.Unset && symmetric && len(spec.Questions) == 0: // A predicate need not be symmetric.
@@ -101,19 +91,6 @@ func (s *Suite) resolveModule(spec *specfile.Spec) (*registry.Entry, error) {
 	r.script(entry)
 	r.start(entry)
 	return entry, r.problems.Err()
-}
-
-// defaultChecks returns the properties of the configuration. A script omits those that no finite trace can violate.
-func defaultChecks(spec *specfile.Spec, module *tla.Spec) []string {
-	if spec.Steps == nil {
-		return module.Checks()
-	}
-	sys := module.System()
-	return slices.DeleteFunc(module.Checks(), func(name string) bool {
-		parts := sys.Parts(name)
-		isAsked := slices.ContainsFunc(spec.Questions, func(q predicate.Question) bool { return q.Name == name })
-		return len(parts) == 1 && parts[0].Kind.Temporal() && !isAsked
-	})
 }
 
 // load loads the module of a spec within the spec's limits on time and memory.

@@ -29,11 +29,9 @@ func TracesOf(out *report.Outcome) (all []*traces.File) {
 	if out.Script != nil && out.Script.Trace != nil {
 		all = append(all, out.Script.Trace)
 	}
-	if out.Script != nil && out.Script.Observed != nil {
-		for _, o := range *out.Script.Observed {
-			if o.Trace != nil {
-				all = append(all, o.Trace)
-			}
+	for _, o := range out.Observed {
+		if o.Trace != nil {
+			all = append(all, o.Trace)
 		}
 	}
 	return all

@@ -51,8 +51,7 @@ func (r *Reader) Resolve(spec *specfile.Spec) (*registry.Entry, error) {
 		return nil, err
 	}
 	of.profile = entry.Profile(spec.Constants())
-	of.check()
-	of.expect()
+	of.selectProperties(entry)
 	of.liveness()
 	return entry, of.problems.Err()
 }

@@ -26,6 +26,7 @@ type resolver struct {
 	problems   specfile.Problems
 
 	keepsBounds    bool     // see resolveModel
+	derivesBounds  bool     // a mode or the key derive_bounds has supplied the constants
 	postconditions []string // of a module, including the predicates of _POSSIBLE
 }
 
@@ -103,9 +104,7 @@ func (s *Suite) resolveModel(spec *specfile.Spec, keepsBounds bool) (*registry.E
 		return nil, spec.Complain("model", "the template of %s wraps a model of mc, but builds it neither with its defaults nor with the constants under set; "+
 			"copy the original template, and then replace its fields", spec.Model)
 	}
-	r.checkGuarantees(entry)
-	r.check()
-	r.expect()
+	r.selectProperties(entry)
 	r.without()
 	r.liveness()
 	r.dropped()
@@ -163,7 +162,11 @@ func (r *resolver) script(entry *registry.Entry) {
 		}
 		return
 	}
-	if r.spec.Limits != (specfile.Limits{}) && !r.spec.AnyTiming {
+	switch limits := r.spec.Limits; {
+	case r.spec.AnyTiming:
+	case specfile.IsModule(r.spec.Model) && (limits.States > 0 || limits.Depth > 0):
+		r.warn("limits", "limits on states and depth have no effect on a script")
+	case !specfile.IsModule(r.spec.Model) && limits != (specfile.Limits{}):
 		r.warn("limits", "limits have no effect on a script")
 	}
 	if checksNothing := r.spec.Check != nil && len(r.spec.Check) == 0; checksNothing && r.spec.AnyTiming {
@@ -376,10 +379,6 @@ func (r *resolver) properties(path, name string) []registry.Property {
 
 func (r *resolver) check() {
 	if r.spec.Check == nil {
-		r.spec.ChecksDefaults = true
-		r.checkExpectedGuarantee()
-	}
-	if r.spec.Check == nil {
 		return
 	}
 	resolved := []string{}
@@ -483,9 +482,6 @@ func isGoal(p registry.Property) bool {
 // checked reports whether the run decides p.
 func (r *resolver) checked(p registry.Property) bool {
 	if r.spec.Check == nil {
-		if r.spec.Script() != nil && !r.spec.AnyTiming {
-			return false // a script is held against what it names
-		}
 		return !p.OnRequest
 	}
 	return slices.Contains(r.spec.Check, p.Name)

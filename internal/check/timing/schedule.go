@@ -98,6 +98,34 @@ func (s Schedule) Requiring(actions []string) *Schedule {
 	return &s
 }
 
+// OmittedBy returns the events that some steps lack. A required event counts only after the last event
+// of the steps, because one that has no effect is no step.
+func (s *Schedule) OmittedBy(steps []Event) (omitted []string) {
+	rest := s.Events
+	for _, step := range steps {
+		i := slices.IndexFunc(rest, step.repeats)
+		if i < 0 {
+			continue
+		}
+		for _, e := range rest[:i] {
+			if !e.Required {
+				omitted = append(omitted, e.String())
+			}
+		}
+		rest = rest[i+1:]
+	}
+	for _, e := range rest {
+		omitted = append(omitted, e.String())
+	}
+	return omitted
+}
+
+// repeats reports whether a step has the action and the arguments of an event.
+func (e Event) repeats(event Event) bool {
+	n := len(event.Args)
+	return e.Rule == event.Rule && len(e.Args) >= n && slices.EqualFunc(e.Args[:n], event.Args, tlatext.Equal)
+}
+
 func (s *Schedule) isEvent(rule *transition.Rule) bool {
 	return rule.Fault || slices.Contains(s.Declared, rule.Name)
 }

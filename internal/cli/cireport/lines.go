@@ -41,10 +41,7 @@ func failingStep(r *report.Report, property string) int {
 			return len(script.Outline.Steps) // The outline ends with the step that fails.
 		}
 	}
-	if script.Observed == nil {
-		return 0
-	}
-	for _, o := range *script.Observed {
+	for _, o := range r.Outcome.Observed {
 		if o.Property == property && o.Trace != nil {
 			return 1 + slices.IndexFunc(script.Outline.Steps, func(s page.ScriptStep) bool { return s.Actions >= len(o.Trace.Steps) })
 		}

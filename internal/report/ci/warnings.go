@@ -12,17 +12,14 @@ import (
 
 // observations returns a warning for each guarantee that a script violates without checking it.
 func (r *Result) observations(s *Suite) (all []claim) {
-	if r.Report.Outcome.Script == nil {
-		return nil
-	}
-	for _, o := range r.explanation().Observed {
+	for _, o := range r.Report.Outcome.Observed {
 		if o.Failure == "" {
 			continue
 		}
 		c := claim{of: r, suite: s, name: o.Property, file: r.File, line: r.line(o.Property), state: observed, trace: o.Trace,
 			said: o.Sentence() + "; the spec does not list it under check, so it does not affect the exit code"}
-		if run := r.Report.Outcome.Script.Trace; run.Violation == o.Trace { // The terminal shows the whole run.
-			c.trace = run
+		if script := r.Report.Outcome.Script; script != nil && script.Trace.Violation == o.Trace { // The terminal shows the whole run.
+			c.trace = script.Trace
 		}
 		all = append(all, c)
 	}

@@ -4,4 +4,5 @@ refs: [KIP-101]
 model: builtin:/tla/KafkaMistakes.tla
 config: search.cfg
 set: {MaxFences: 1}
+check: none
 goal: {truncates: TruncatesToEmpty}

@@ -4,4 +4,5 @@ refs: [KIP-279]
 model: builtin:/tla/KafkaMistakes.tla
 config: search.cfg
 set: {MaxRecords: 3, MaxFences: 3, MaxUnfences: 1}
+check: none
 goal: {truncates: TruncatesTooLittle}

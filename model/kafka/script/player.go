@@ -174,8 +174,12 @@ func (x *Player) hasNoEvent(c schedule.Command) bool {
 	if !ok {
 		return false
 	}
-	i, events := x.Model.Rule(command.action), transition.Of(x.Model).Profile().Environment.Events
-	return i < 0 || !x.Model.Rules[i].Fault && !slices.Contains(events, command.action)
+	action := command.action
+	if command.name == "do" {
+		action, _ = actionOf(c)
+	}
+	i, events := x.Model.Rule(action), transition.Of(x.Model).Profile().Environment.Events
+	return i < 0 || !x.Model.Rules[i].Fault && !slices.Contains(events, action)
 }
 
 // reject records a request that has got an error.

@@ -156,7 +156,7 @@ func TestShippedFixesStopTheirTraces(t *testing.T) {
 			for i := range out.Properties {
 				results = append(results, &out.Properties[i])
 			}
-			if err := diagnose.Explain(t.Context(), s.Models, entry, nil, explorer.Options{}, nil, results...); err != nil {
+			if err := diagnose.Explain(t.Context(), diagnose.Counterexample{Models: s.Models, Entry: entry}, nil, explorer.Options{}, results...); err != nil {
 				t.Fatal(err)
 			}
 			title, isFixedByTicket := titleTicket.FindStringSubmatch(spec.Title), false
@@ -260,7 +260,7 @@ func TestFixesOfRandomChecksStopTheirTraces(t *testing.T) {
 		}
 		counts["failing checks"]++
 		t.Run(fmt.Sprint(counts["failing checks"]), func(t *testing.T) {
-			if err := diagnose.Explain(t.Context(), nil, entry, bugs, explorer.Options{}, nil, &out.Properties[0]); err != nil {
+			if err := diagnose.Explain(t.Context(), diagnose.Counterexample{Entry: entry}, bugs, explorer.Options{}, &out.Properties[0]); err != nil {
 				t.Fatal(err)
 			}
 			p := out.Properties[0]
