@@ -1,6 +1,6 @@
 package explorer
 
-// This file runs the further searches of a model whose properties read variables that its VIEW omits.
+// This file runs the further searches of a model whose properties or steps depend on variables that its VIEW omits.
 // Each view keeps other states, so it can hide a trace that another view finds.
 
 import (
@@ -33,6 +33,22 @@ type viewSearches struct {
 
 	withdrawn []PropertyResult[transition.State] // see withdrawOpenLassos
 	exhausted []string                           // the properties that an exhaustive further search has checked
+	ended     []endedSearch
+}
+
+// An endedSearch says how a further search has ended.
+type endedSearch struct {
+	view                 transition.View
+	stop                 viewStop
+	complete, exhaustive bool
+}
+
+// replaces reports whether the search makes the one under the view of the steps unnecessary for safety properties.
+// A complete search with more variables has missed nothing, and one with the same variables would stop at the same limit.
+func (s endedSearch) replaces(view transition.View) bool {
+	lacksVariable := slices.ContainsFunc(view.Variables, func(name string) bool { return !slices.Contains(s.view.Variables, name) })
+	isSameSearch := len(s.view.Variables) == len(view.Variables) && !s.view.IsAdded && !s.view.IsProbe
+	return view.IsForSteps && !lacksVariable && (s.complete || isSameSearch && s.stop.cause != "")
 }
 
 // searchViews is searchAndConclude under the configured view, and then under each further one.
@@ -161,15 +177,22 @@ func (v *viewSearches) supplement(view transition.View) error {
 		return nil
 	}
 	o := v.opt
-	opt := Options{Workers: o.Workers, Fairness: o.Fairness, EagerFairness: o.EagerFairness, StopAtFirst: o.StopAtFirst,
+	opt := Options{Check: []string{}, Workers: o.Workers, Fairness: o.Fairness, EagerFairness: o.EagerFairness, StopAtFirst: o.StopAtFirst,
 		Symmetry: o.Symmetry && !v.result.Unreduced, MaxDepth: o.MaxDepth, MaxStates: o.MaxStates, Timeout: o.Timeout,
 		Memory: o.Memory, Progress: o.Progress, root: o.root}
 	if v.result.Complete { // The user's limit on depth concerns the search that the result shows.
 		opt.MaxDepth = 0
 	}
+	checksLiveness := false
 	for _, p := range v.result.Properties {
 		if v.isOpen(p, view) {
-			opt.Check = append(opt.Check, p.Name)
+			opt.Check, checksLiveness = append(opt.Check, p.Name), checksLiveness || p.Kind.Temporal()
+		}
+	}
+	for _, earlier := range v.ended {
+		if !checksLiveness && earlier.replaces(view) {
+			v.add(view, &Result[transition.State]{Complete: earlier.complete, Exhaustive: earlier.exhaustive}, earlier.stop)
+			return nil
 		}
 	}
 	r, stop, err := v.searchUnder(view, opt)
@@ -183,6 +206,9 @@ func (v *viewSearches) supplement(view transition.View) error {
 func (v *viewSearches) needs(view transition.View) bool {
 	if view.IsProbe && (!v.result.Complete || v.m.Effects != nil) {
 		return false
+	}
+	if len(v.result.Properties) == 0 { // A hidden step can still fail an assertion.
+		return view.IsForSteps
 	}
 	return slices.ContainsFunc(v.result.Properties, func(p PropertyResult[transition.State]) bool {
 		return v.belongsTo(p.Name, view) && v.isOpen(p, view)
@@ -236,6 +262,7 @@ func (v *viewSearches) searchUnder(view transition.View, opt Options) (r *Result
 	}
 	ownsMemory := limited.Memory != opt.Memory || !view.IsAdded && opt.Memory == 0
 	stop = removeViewLimits(&r.Cut, ownsMemory)
+	v.ended = append(v.ended, endedSearch{view, stop, r.Complete, r.Exhaustive})
 	for _, p := range r.Properties {
 		if r.Exhaustive && v.belongsTo(p.Name, view) {
 			v.exhausted = append(v.exhausted, p.Name)
@@ -260,23 +287,35 @@ func (v *viewSearches) beforeOverflow(failure *transition.Failure, opt Options, 
 // add gives the result the findings and the limits of a further search.
 func (v *viewSearches) add(view transition.View, other *Result[transition.State], stop viewStop) {
 	r := v.result
+	isStopped := stop.cause != "" && len(r.Cut.Reasons) == 0
+	meetsHiddenBound := r.Exhaustive && other.Complete && !other.Exhaustive // such as a constraint that only hidden states reach
 	for i := range r.Properties {
 		p := &r.Properties[i]
 		found := other.property(p.Name)
 		if view.IsProbe || !v.belongsTo(p.Name, view) || !v.isOpen(*p, view) {
 			continue
 		}
-		if stop.cause != "" && len(r.Cut.Reasons) == 0 {
-			p.stopAtView(ViewLimit{View: v.m.Source.Views.Name, Variables: view.Variables, IsAdded: view.IsAdded,
-				Cause: stop.cause, IsRaisable: stop.isRaisable})
-		} else if found != nil && p.Kind.Temporal() && other.Complete {
-			*p = *found
+		limit := ViewLimit{View: v.m.Source.Views.Name, Variables: view.Variables}
+		switch {
+		case isStopped:
+			limit.IsAdded, limit.Cause, limit.IsRaisable = view.IsAdded, stop.cause, stop.isRaisable
+			p.stopAtView(limit)
+		case found != nil && p.Kind.Temporal() && other.Complete:
+			// The first check has had higher limits for its search without reductions.
+			if keepsVerdict := view.IsForSteps && found.Verdict == model.Inconclusive; !keepsVerdict {
+				*p = *found
+			}
+		case meetsHiddenBound: // The user has chosen that bound, so it is no gap for an added property.
+			limit.Cause = "a bound of the specification"
+			p.stopAtView(limit)
 		}
 	}
 	addFindings(r, other)
 	leaveOpenAtLimits(r, other.Cut.Reasons)
 	if len(r.Properties) > 0 {
 		r.Verdict = overallVerdict(r)
+	} else if r.Verdict == model.Holds && (isStopped || meetsHiddenBound) {
+		r.Verdict = model.HoldsWithinBounds
 	}
 }
 

@@ -9,7 +9,7 @@ import (
 	"mc/model/transition"
 )
 
-// withdrawOpenLassos withdraws each counterexample whose cycle changes a variable that its property reads. The search
+// withdrawOpenLassos withdraws each counterexample whose cycle changes a variable on which its property depends. The search
 // of r had the given variables in its view. A search with the others may then find a real cycle, or refute this one.
 func (v *viewSearches) withdrawOpenLassos(r *Result[transition.State], variables []string) error {
 	views := v.m.Source.Views.Further

@@ -11,11 +11,11 @@ import (
 	"mc/model/transition"
 )
 
-// ViewLimit says that a property reads a variable which the VIEW omits, and that the search with that variable has stopped at its limit.
+// ViewLimit says that a property may depend on a variable which the VIEW omits, and that the search with that variable has stopped at its limit.
 type ViewLimit struct {
 	View      string
 	Variables []string // those that the search has added to the view
-	IsAdded   bool     // a flag or a spec has added the property, so the author of the view has not considered it
+	IsAdded   bool     // a flag or a spec has added a property that reads them, which the author of the view has not considered
 
 	Cause      string // what has stopped the search, such as "max-states 10000"
 	IsRaisable bool   // a higher limit on states lets the search continue

@@ -8,11 +8,13 @@ import (
 
 	"mc/internal/base/collect"
 	"mc/internal/tla/ir"
+	"mc/model"
 	"mc/model/transition"
 )
 
 // furtherViews returns the views that follow the configured one: those of the added properties,
-// those of the others, and a probe. Each group has its own views, because it has its own limit.
+// those of the others, a probe, and one for the properties that read only the configured view.
+// Each group has its own views, because it has its own limit.
 func furtherViews(r *ir.Spec, predicates []Predicate) []transition.View {
 	if r.View == nil {
 		return nil
@@ -22,30 +24,56 @@ func furtherViews(r *ir.Spec, predicates []Predicate) []transition.View {
 		added[i].Name = p.Name
 	}
 	for _, f := range slices.Concat(r.Invariants, r.Properties) {
-		if slices.Contains(r.Added, f.Name) {
+		isAdded := slices.Contains(r.Added, f.Name)
+		if f.Name == model.DeadlockName {
+			f.Name = renamedDeadlock
+		}
+		if isAdded {
 			added = append(added, f)
 		} else {
 			configured = append(configured, f)
 		}
 	}
 	views := slices.Concat(viewsOf(r, added, true), viewsOf(r, configured, false))
-	return append(views, probeOf(r, views, slices.Concat(added, configured), len(added))...)
+	all := slices.Concat(added, configured)
+	return slices.Concat(views, probeOf(r, views, all, len(added)), viewOfSteps(r, all))
+}
+
+// viewOfSteps returns the closed view of the deadlock check and of the properties that read only the configured view.
+// It returns nil if every omitted variable only records history.
+func viewOfSteps(r *ir.Spec, properties []ir.Formula) []transition.View {
+	properties = slices.DeleteFunc(slices.Clone(properties), func(f ir.Formula) bool { return extensionFor(r, f) != nil })
+	view := transition.View{Variables: closureFor(r, nil, properties), Properties: []string{model.DeadlockName}, IsForSteps: true}
+	if len(view.Variables) == 0 {
+		return nil
+	}
+	for _, f := range properties {
+		view.Properties = collect.AppendNew(view.Properties, f.Name)
+	}
+	return []transition.View{view}
+}
+
+// closureFor returns some omitted variables, and then the others that a complete search needs to miss no violation of the
+// properties. A component such as Len(queue) does not replace its variable, because it does not determine its own next value.
+func closureFor(r *ir.Spec, variables []string, properties []ir.Formula) []string {
+	reads := omittedReads{omitted: omittedVariables(r)}
+	reads.addProperties(properties, r.Variables)
+	return withInfluences(r, collect.AppendNew(slices.Clone(variables), variableNames(reads.found)...))
 }
 
 // viewsOf returns the views that a group of properties needs. The first has the variables that determine what
-// they read. The second also has those that can enable a step, so its complete search misses no violation.
+// they read. The second also has those that can influence a step; see closureFor.
 func viewsOf(r *ir.Spec, properties []ir.Formula, isAdded bool) []transition.View {
 	extended := transition.View{Variables: variableNames(extensionFor(r, properties...)), IsAdded: isAdded}
 	if extended.Variables == nil {
 		return nil
 	}
-	for _, f := range properties {
-		if extensionFor(r, f) != nil {
-			extended.Properties = collect.AppendNew(extended.Properties, f.Name)
-		}
+	readers := slices.DeleteFunc(slices.Clone(properties), func(f ir.Formula) bool { return extensionFor(r, f) == nil })
+	for _, f := range readers {
+		extended.Properties = collect.AppendNew(extended.Properties, f.Name)
 	}
 	closed := extended
-	if closed.Variables = withInfluences(r, extended.Variables); len(closed.Variables) == len(extended.Variables) {
+	if closed.Variables = closureFor(r, extended.Variables, readers); len(closed.Variables) == len(extended.Variables) {
 		return []transition.View{extended}
 	}
 	return []transition.View{extended, closed}
@@ -109,21 +137,40 @@ func extendView(r *ir.Spec, variables []string) {
 }
 
 // extensionFor returns the variables outside the VIEW that some properties read, and those that determine their values.
-func extensionFor(r *ir.Spec, properties ...ir.Formula) (added []*ir.Expr) {
-	components, omitted := viewComponents(r.View.Expr), omittedVariables(r)
-	isComponent := func(e *ir.Expr) bool {
-		return slices.Contains(components, e) || e.Op == ir.Var && !slices.Contains(omitted, e.Var.Name)
+// Stored runs have keys with these variables, in this order.
+func extensionFor(r *ir.Spec, properties ...ir.Formula) []*ir.Expr {
+	reads := omittedReads{omitted: omittedVariables(r), components: viewComponents(r.View.Expr)}
+	reads.addProperties(properties, r.Variables)
+	if reads.found == nil || r.Next == nil {
+		return reads.found
 	}
-	add := func(e *ir.Expr) bool {
-		if isComponent(e) {
-			return false
+	origins := ir.OriginsIn(r.Next.Expr)
+	for i := 0; i < len(reads.found); i++ {
+		for _, e := range determinants(r.Next.Expr, reads.found[i].Var) {
+			origins.Walk(e, reads.add)
 		}
-		if e.Op == ir.Var {
-			added = append(added, e)
-			omitted = slices.DeleteFunc(omitted, func(name string) bool { return name == e.Var.Name })
-		}
-		return true
 	}
+	return reads.found
+}
+
+// omittedReads collects the variables outside the VIEW that some expressions read.
+type omittedReads struct {
+	omitted    []string   // the variables that it has not found yet
+	components []*ir.Expr // the expressions whose reads do not count
+	found      []*ir.Expr
+}
+
+// add records e if it is an omitted variable. It reports whether the operands of e count.
+func (o *omittedReads) add(e *ir.Expr) bool {
+	if e.Op == ir.Var && slices.Contains(o.omitted, e.Var.Name) {
+		o.found = append(o.found, e)
+		o.omitted = slices.DeleteFunc(o.omitted, func(name string) bool { return name == e.Var.Name })
+	}
+	return !slices.Contains(o.components, e)
+}
+
+// addProperties records the reads of some properties. It ignores a subscript that lists all the variables.
+func (o *omittedReads) addProperties(properties []ir.Formula, variables []*ir.Variable) {
 	walked := map[bool]map[*ir.Expr]bool{false: {}, true: {}} // A recursive operator leads back to the same formula.
 	var addReads func(formula *ir.Expr, isUnderEnabled bool)
 	addReads = func(formula *ir.Expr, isUnderEnabled bool) {
@@ -132,15 +179,15 @@ func extensionFor(r *ir.Spec, properties ...ir.Formula) (added []*ir.Expr) {
 		}
 		walked[isUnderEnabled][formula] = true
 		ir.Walk(formula, func(e *ir.Expr) bool {
-			switch action := withoutFullSubscript(e, r.Variables); {
-			case isComponent(e):
+			switch action := withoutFullSubscript(e, variables); {
+			case slices.Contains(o.components, e):
 			case action != nil:
 				addReads(action, isUnderEnabled)
 			case e.Op == ir.Enabled && !isUnderEnabled:
 				addReads(e.Args[0], true)
 			case isUnderEnabled && onlyKeepsVariables(e): // A step can keep a variable unchanged, whatever its value is.
 			default:
-				return add(e)
+				return o.add(e)
 			}
 			return false
 		})
@@ -148,16 +195,6 @@ func extensionFor(r *ir.Spec, properties ...ir.Formula) (added []*ir.Expr) {
 	for _, f := range properties {
 		addReads(f.Expr, false)
 	}
-	if added == nil || r.Next == nil {
-		return added
-	}
-	origins := ir.OriginsIn(r.Next.Expr)
-	for i := 0; i < len(added); i++ {
-		for _, e := range determinants(r.Next.Expr, added[i].Var) {
-			origins.Walk(e, add)
-		}
-	}
-	return added
 }
 
 // onlyKeepsVariables reports whether e is UNCHANGED of a variable or of a tuple of variables.

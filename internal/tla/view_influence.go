@@ -10,18 +10,17 @@ import (
 )
 
 // withInfluences returns some variables outside the VIEW, and then each other one that a guard,
-// a constraint or the new value of such a variable may read. The rest only record history.
+// a constraint or the new value of a variable in that view may read. The rest only record history.
 func withInfluences(r *ir.Spec, variables []string) []string {
-	formulas := slices.Concat(r.Constraints, r.ActionConstraints)
-	if r.Next != nil {
-		formulas = append(formulas, *r.Next)
-	}
 	isKept := func(name string) bool { return slices.Contains(variables, name) }
 	w := influenceWalk{history: slices.DeleteFunc(omittedVariables(r), isKept), used: map[*ir.Param]bool{}, assigned: map[*ir.Expr][]string{}}
 	for w.hasGrown = true; w.hasGrown; {
 		w.hasGrown, w.actions, w.values = false, map[*ir.Expr]bool{}, map[*ir.Expr]bool{}
-		for _, f := range formulas {
-			w.visitAction(f.Expr)
+		for _, f := range slices.Concat(r.Constraints, r.ActionConstraints) { // A constraint assigns nothing, so even h' = h is a test.
+			w.visitValue(f.Expr)
+		}
+		if r.Next != nil {
+			w.visitAction(r.Next.Expr)
 		}
 	}
 	return slices.Concat(variables, w.found)
@@ -169,9 +168,17 @@ func (w *influenceWalk) onlyUpdatesHistory(e *ir.Expr) bool {
 	case ir.Call:
 		return w.isHistory(assignedArgument(e))
 	case ir.Unchanged:
-		return onlyKeepsVariables(e)
+		return !slices.ContainsFunc(viewComponents(e.Args[0]), func(c *ir.Expr) bool { return substitute(c).Op != ir.Var })
 	}
 	return false
+}
+
+// substitute returns the expression that INSTANCE has substituted for a variable, or else e.
+func substitute(e *ir.Expr) *ir.Expr {
+	for e.Op == ir.Substituted {
+		e = e.Args[0]
+	}
+	return e
 }
 
 // assignedArgument returns v for a call such as Set(v, 1), where Set(x, n) == x' = n. Otherwise it returns the call.
@@ -181,13 +188,13 @@ func assignedArgument(call *ir.Expr) *ir.Expr {
 		return call
 	}
 	if i := slices.Index(call.Def.Params, body.Args[0].Args[0].Param); i >= 0 {
-		return call.Args[i]
+		return substitute(call.Args[i])
 	}
 	return call
 }
 
 func (w *influenceWalk) isNextHistory(e *ir.Expr) bool {
-	return e.Op == ir.Prime && w.isHistory(e.Args[0])
+	return e.Op == ir.Prime && w.isHistory(substitute(e.Args[0]))
 }
 
 func (w *influenceWalk) isHistory(e *ir.Expr) bool {

@@ -1,6 +1,6 @@
 package transition
 
-// This file describes the searches that a VIEW needs if a property reads a variable that it omits.
+// This file describes the searches that a VIEW needs if a property or a step depends on a variable that it omits.
 
 // Views lists the views of a specification that follow the configured one.
 type Views struct {
@@ -25,6 +25,10 @@ type View struct {
 
 	// IsProbe marks a view that has every variable. Its search is short, and only its traces and errors count.
 	IsProbe bool
+
+	// IsForSteps marks the view of the properties that read only the configured one, whoever has added them.
+	// Its variables can influence a step, and so decide which values of the configured view are reachable.
+	IsForSteps bool
 }
 
 // WithView returns a worker of a system that has [Views]. Its key has the configured view and the given variables.
