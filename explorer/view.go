@@ -34,6 +34,8 @@ type viewSearches struct {
 	withdrawn []PropertyResult[transition.State] // see withdrawOpenLassos
 	exhausted []string                           // the properties that an exhaustive further search has checked
 	ended     []endedSearch
+
+	hasStoppedAtFirst bool // a violation has ended a further search, and with it the check
 }
 
 // An endedSearch says how a further search has ended.
@@ -64,6 +66,9 @@ func searchViews(ctx context.Context, m *transition.System, opt Options) (*Resul
 	for _, view := range pending {
 		if err := v.supplement(view); err != nil {
 			return nil, err
+		}
+		if v.hasStoppedAtFirst && !view.IsProbe {
+			v.leaveUndecided(view)
 		}
 	}
 	v.restoreLassos()
@@ -173,7 +178,7 @@ func (v *viewSearches) searchExtended(opt Options) error {
 
 // supplement searches under a view in memory, if that may decide more.
 func (v *viewSearches) supplement(view transition.View) error {
-	if slices.ContainsFunc(v.result.Cut.Reasons, endsCheck) || !v.needs(view) {
+	if v.hasStoppedAtFirst || slices.ContainsFunc(v.result.Cut.Reasons, endsCheck) || !v.needs(view) {
 		return nil
 	}
 	o := v.opt
@@ -196,10 +201,24 @@ func (v *viewSearches) supplement(view transition.View) error {
 		}
 	}
 	r, stop, err := v.searchUnder(view, opt)
-	if err == nil {
-		v.add(view, r, stop)
+	if err != nil {
+		return err
 	}
-	return err
+	v.add(view, r, stop)
+	isUndecided := func(p PropertyResult[transition.State]) bool { return p.Witness == StoppedAtFirst }
+	v.hasStoppedAtFirst = r.Verdict == model.Violated && slices.ContainsFunc(r.Properties, isUndecided)
+	return nil
+}
+
+// leaveUndecided withdraws the verdicts that need the search under a view, which a violation has ended or prevented.
+func (v *viewSearches) leaveUndecided(view transition.View) {
+	r := v.result
+	for i, p := range r.Properties {
+		if v.belongsTo(p.Name, view) && v.isOpen(p, view) {
+			r.Properties[i] = PropertyResult[transition.State]{Name: p.Name, Kind: p.Kind, Verdict: model.Inconclusive, Witness: StoppedAtFirst}
+			r.Exhaustive = false
+		}
+	}
 }
 
 // needs reports whether a search under a view may change the verdict on one of its properties.
