@@ -5,6 +5,7 @@ package transition
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 
 	"mc/model"
@@ -28,10 +29,42 @@ type Temporal struct {
 // It prefers a step to that very state over one to a state that is only alike.
 // If mc has extended the VIEW, a cycle may repeat only the configured one.
 func (sys *System) ClosingStep(lasso *Lasso) (step Transition, found bool, err error) {
-	if step, found, err = sys.ExactClosingStep(lasso); found || err != nil || !sys.HasExtendedView() {
-		return step, found, err
+	if step, found, err = sys.ExactClosingStep(lasso); !found && err == nil && sys.HasExtendedView() {
+		step, found, err = sys.WithView().ExactClosingStep(lasso)
 	}
-	return sys.WithView().ExactClosingStep(lasso)
+	mayNeedWiderView := found && err == nil && sys.HasFurtherViews() && !sys.Source.Views.isChosen && sys.Temporal != nil
+	if mayNeedWiderView && step.After != (Path{Start: lasso.Start, Steps: lasso.Steps[:lasso.Loop]}).Last() {
+		step, err = sys.violatingStep(lasso, step)
+	}
+	return step, found, err
+}
+
+// violatingStep returns first, unless only the step that closes a lasso under a further view makes it a counterexample.
+// A search under that view may have found the lasso, and the configured view cannot tell its step from others.
+func (sys *System) violatingStep(lasso *Lasso, first Transition) (Transition, error) {
+	if violates, err := sys.violatesWith(lasso, first); violates || err != nil {
+		return first, err
+	}
+	for _, view := range slices.Backward(sys.Source.Views.Further) {
+		step, isCandidate, err := sys.WithView(view.Variables...).ExactClosingStep(lasso)
+		if isCandidate && err == nil {
+			isCandidate, err = sys.violatesWith(lasso, step)
+		}
+		if isCandidate || err != nil {
+			return step, err
+		}
+	}
+	return first, nil
+}
+
+// violatesWith reports whether a lasso with the given closing step is fair and violates a liveness property.
+func (sys *System) violatesWith(lasso *Lasso, closing Transition) (violates bool, err error) {
+	err = sys.NewStepper(Exact).Guard(func() {
+		for _, property := range slices.Sorted(maps.Keys(sys.Temporal.Properties)) {
+			violates = violates || sys.assessClosed(property, lasso, closing.After).Broken
+		}
+	})
+	return violates, err
 }
 
 // Repeats reports whether a state closes a cycle that starts at another, as in [System.ClosingStep].
@@ -56,10 +89,6 @@ func (sys *System) assessFormula(p *Property, lasso *Lasso) (*model.Assessment, 
 	if lasso.Loop < 0 || lasso.Loop > len(lasso.Steps) {
 		return nil, fmt.Errorf("core: the cycle starts at state %d, but the trace has states 0 to %d", lasso.Loop, len(lasso.Steps))
 	}
-	states := []State{lasso.Start}
-	for _, step := range lasso.Steps {
-		states = append(states, step.After)
-	}
 	after := lasso.Last()
 	if lasso.Loop < len(lasso.Steps) {
 		step, found, err := sys.ClosingStep(lasso)
@@ -68,17 +97,26 @@ func (sys *System) assessFormula(p *Property, lasso *Lasso) (*model.Assessment, 
 		}
 		after = step.After
 	}
+	return sys.assessClosed(p.Name, lasso, after), nil
+}
+
+// assessClosed assesses a lasso whose closing step leads to the given state.
+func (sys *System) assessClosed(property string, lasso *Lasso, after State) *model.Assessment {
+	states := []State{lasso.Start}
+	for _, step := range lasso.Steps {
+		states = append(states, step.After)
+	}
 	states = append(states, after)
 	l := &temporal.Lasso{Length: len(states) - 1, Loop: lasso.Loop,
 		State: func(atom, i int) bool { return sys.Temporal.State(atom, states[i].Ptr()) },
 		Step: func(atom, i int) bool {
 			return states[i] != states[i+1] && sys.Temporal.Step(atom, states[i].Ptr(), states[i+1].Ptr())
 		}}
-	out := sys.Temporal.assess(p.Name, l, states)
+	out := sys.Temporal.assess(property, l, states)
 	if out.Broken && after != states[lasso.Loop] {
 		out.Why += "; only the VIEW repeats in the cycle, so the counterexample is valid only if the variables outside the VIEW do not matter"
 	}
-	return out, nil
+	return out
 }
 
 func (t *Temporal) assess(property string, l *temporal.Lasso, states []State) *model.Assessment {

@@ -13,6 +13,8 @@ type Views struct {
 	// IsExtended reports whether the Key of the System itself has the variables of the first further view.
 	// Commands that make only one search therefore distinguish the states that an added property does.
 	IsExtended bool
+
+	isChosen bool // WithView has set the Key, so the worker belongs to a search under that view
 }
 
 // View is the configured VIEW with further variables.
@@ -33,7 +35,10 @@ type View struct {
 
 // WithView returns a worker of a system that has [Views]. Its key has the configured view and the given variables.
 func (sys *System) WithView(variables ...string) *System {
-	return sys.ForWorker().Edit(func(worker *System) { worker.Source.Views.Use(worker, variables) })
+	return sys.ForWorker().Edit(func(worker *System) {
+		worker.Source.Views.Use(worker, variables)
+		worker.Source.Views.isChosen = true
+	})
 }
 
 // HasExtendedView reports whether mc has added variables to the Key of a specification.
