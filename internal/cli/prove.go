@@ -21,6 +21,7 @@ import (
 	"mc/internal/check/modes"
 	"mc/internal/check/prove"
 	"mc/internal/check/specfile"
+	"mc/internal/check/suite"
 	"mc/internal/cli/cireport"
 	"mc/internal/cli/exit"
 	"mc/internal/cli/flagtype"
@@ -171,7 +172,12 @@ func (p *proving) selectSpecs(ctx context.Context, loaded []*specfile.Spec) (spe
 		p.env.notify(fmt.Sprintf("only %d of the %d specs state a proof; to run the others too, use %s", len(proofs), len(loaded), program.Hint("mc check")))
 		loaded = proofs
 	}
+	written := suite.UsersOf(slices.DeleteFunc(slices.Clone(loaded), func(s *specfile.Spec) bool { return s.Text == "" }))
 	for _, s := range loaded {
+		isFromDirectory := s.Text == "" && s.Config != "" && !slices.Contains(p.Specs, s.Config)
+		if isFromDirectory && written.Of(s.Config) != nil { // Its proof would repeat that of a spec.
+			continue
+		}
 		var proofs []*specfile.Spec
 		if s.Text == "" && (p.Invariant == nil || builtin.Is(s.Model)) {
 			if proofs, err = p.loader.ProofsOf(ctx, s.Model); err != nil {

@@ -36,7 +36,11 @@ func (l *Loader) Find() (*Selection, error) {
 	if err != nil {
 		return nil, err
 	}
-	selection := &Selection{Unmatched: slices.DeleteFunc(found.unmatched, suite.UsesConfig(found.specs)), modules: found.modules}
+	users := suite.UsersOf(found.specs)
+	selection := &Selection{Unmatched: slices.DeleteFunc(found.unmatched, users.ReplaceSearch), modules: found.modules}
+	if found.hasSuite {
+		selection.unsearched = users.Unsearched()
+	}
 	for _, spec := range found.specs {
 		t, err := l.Logging(l.Warnings.Part()).continuedTarget(spec, found.overrides)
 		if err != nil {
@@ -53,6 +57,7 @@ type foundSpecs struct {
 	problems  specfile.Problems // of the invalid spec files
 	unmatched []string
 	modules   []string // of the named directories
+	hasSuite  bool     // a named directory also selects its configurations
 	scenario  *modes.Scenario
 	overrides Overrides // those of the request, and a protocol version that was given as a name
 }
@@ -86,6 +91,7 @@ func (l *Loader) read(found *foundSpecs) (err error) {
 func (l *Loader) readName(found *foundSpecs, name string) (err error) {
 	var named suite.Contents
 	if l.WithConfigs && filetree.IsDir(name) {
+		found.hasSuite = true
 		named, err = l.Suite.ReadAll(name)
 	} else {
 		named.Specs, err = l.Suite.Find(name)
@@ -139,6 +145,13 @@ func (l *Loader) warnOfUnreadModules(s *Selection) {
 	unread := slices.DeleteFunc(slices.Clone(s.modules), func(file string) bool { return isRead[filetree.RealPath(file)] })
 	if len(unread) > 0 {
 		l.Warnings.Warn("TLA+ modules that were not checked, because no selected spec or configuration uses them: " + strings.Join(unread, ", "))
+	}
+}
+
+// warnOfUnsearchedConfigs names the configurations that a suite uses without a search. They are outside its directories, or have no file.
+func (l *Loader) warnOfUnsearchedConfigs(s *Selection) {
+	if len(s.unsearched) > 0 {
+		l.Warnings.Warn("no spec searches the properties of " + strings.Join(s.unsearched, ", ") + "; to check them in every state, add a spec that names only the module and its configuration")
 	}
 }
 

@@ -103,6 +103,7 @@ func (l *Loader) Specs(ctx context.Context) (*Selection, error) {
 		return nil, err
 	}
 	l.warnOfUnreadModules(selection)
+	l.warnOfUnsearchedConfigs(selection)
 	return selection, nil
 }
 

@@ -65,7 +65,7 @@ type Request struct {
 	NoCompile bool
 	Print     func(string)
 
-	WithConfigs  bool // a directory also selects the TLC configurations that no spec names
+	WithConfigs  bool // a directory also selects the TLC configurations whose search no spec replaces
 	WithControls bool // the controls of each spec are resolved too
 	WithProofs   bool // a spec may state a proof
 
@@ -172,5 +172,6 @@ type Selection struct {
 	// Unmatched lists the TLC configurations in the named directories whose module is unknown.
 	Unmatched []string
 
-	modules []string // the TLA+ modules in those directories
+	modules    []string // the TLA+ modules in those directories
+	unsearched []string // see [suite.ConfigUsers.Unsearched]
 }

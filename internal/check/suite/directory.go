@@ -17,14 +17,14 @@ import (
 func (s *Suite) readDirectory(dir string) ([]*specfile.Spec, error) {
 	all, err := s.readYAML(dir)
 	var configs []string
-	unused, _ := unusedConfigs(dir, all)
-	for _, config := range unused {
+	unsearched, _ := unsearchedConfigs(dir, all)
+	for _, config := range unsearched {
 		configs = append(configs, config.path)
 	}
 	if err == nil && len(all) == 0 && len(configs) > 0 {
 		return nil, fmt.Errorf("%s contains no YAML specs; name a TLA+ module or its configuration, such as %s", dir, configs[0])
 	}
-	s.skip("TLC configurations that no spec names", configs)
+	s.skip("TLC configurations that no spec searches", configs)
 	if err == nil && len(all) == 0 {
 		err = fmt.Errorf("%s contains no specs; spec files end in .yaml or .yml", dir)
 	}

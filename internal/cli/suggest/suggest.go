@@ -151,6 +151,10 @@ func (c Check) Alone() string {
 	if s.Text == "" && c.Overrides.Config == "" && s.Config != strings.TrimSuffix(s.Model, ".tla")+".cfg" {
 		args = append(args, flag("--config", s.Config)...)
 	}
+	if s.Text == "" { // A configuration of a suite has the search path of the spec that names it.
+		isGiven := func(dir string) bool { return slices.Contains(c.Overrides.SearchPath(), dir) }
+		args = append(args, flag("--library", slices.DeleteFunc(slices.Clone(s.Library), isGiven)...)...)
+	}
 	return Command(append(args, overrideArgs(c.Overrides)...)...)
 }
 
