@@ -93,7 +93,7 @@ func TestSpellingsAgree(t *testing.T) {
 	}
 }
 
-// The name of mc init's spec must select no layout, no theorem and no fallback from symmetry.
+// The name and the settings of mc init's spec must select no layout, no theorem and no fallback from symmetry.
 func TestNameOfASpecSelectsNothing(t *testing.T) {
 	const (
 		rules      = "set: {generation: kip-966, elr: on, replicas: 2%s}\n"
@@ -119,11 +119,12 @@ func TestNameOfASpecSelectsNothing(t *testing.T) {
 	}
 	searchSettings := fmt.Sprintf(rules, ", fetch_response_hw: after, next_leader: any")
 	for body, hasScenario := range map[string]bool{
-		"mode: elr\n":                       true,
-		"mode: elr\n" + asymmetric:          true,
-		searchSettings + asymmetric:         true,
-		fmt.Sprintf(rules, ""):              false,
-		fmt.Sprintf(rules, "") + asymmetric: false,
+		"mode: elr\n":                             true,
+		"mode: elr\n" + asymmetric:                true,
+		"derive_bounds: true\nrelease: \"4.1\"\n": true,
+		searchSettings:                            false,
+		fmt.Sprintf(rules, ""):                    false,
+		fmt.Sprintf(rules, "") + asymmetric:       false,
 	} {
 		want := read("orders", body)
 		if diff := cmp.Diff(want, read("replication", body)); diff != "" || want.HasScenario != hasScenario {

@@ -15,26 +15,19 @@ import (
 )
 
 // hasScenario reports whether the spec of a target is the search of a mode or a release, as flags would ask for it.
-// Such a spec names a mode, derives its bounds, or has the search settings of the catalog. Its name does not matter.
+// Such a spec names a mode or derives its bounds. Its name and its constants do not matter.
 // The answer selects the layout of the result and the theorems, and lets mc turn off a symmetry that it chose.
-func (t *Target) hasScenario(c *modes.Catalog) bool {
+func (t *Target) hasScenario() bool {
 	s := t.Spec
-	switch {
-	case s.Script() != nil || s.Init != nil:
-		return false
-	case s.Mode != "" || s.DerivesBounds:
-		return true
-	}
-	isLacking := func(setting modes.Setting) bool {
-		return t.written.Set[setting.Name] != setting.Value && !c.Profile.IsTuning(setting.Name)
-	}
-	return t.Origin != FromModel && !slices.ContainsFunc(c.Search, isLacking)
+	return s.Script() == nil && s.Init == nil && (s.Mode != "" || s.DerivesBounds)
 }
 
 // resolveWithModes is resolve. The catalog is nil if the model has no modes. For the spec of a mode or a release, it also
 // sets Scenario, and turns off symmetry reduction if a property or a constant forbids it, unless a flag asks for it.
+// A saved run may have begun without that reduction, whatever its spec says.
 func (l *Loader) resolveWithModes(ctx context.Context, t *Target, c *modes.Catalog, entry *registry.Entry) error {
-	if c == nil || t.Scenario == nil && !t.hasScenario(c) {
+	hasScenario := t.Scenario != nil || t.hasScenario()
+	if c == nil || !hasScenario && l.Continues == nil {
 		return l.resolve(ctx, t)
 	}
 	plain, unresolved := *t, t.Spec.Clone()
@@ -50,6 +43,9 @@ func (l *Loader) resolveWithModes(ctx context.Context, t *Target, c *modes.Catal
 			return err
 		}
 		*t = plain
+	}
+	if !hasScenario {
+		return nil
 	}
 	if t.Scenario == nil {
 		t.Scenario = c.ScenarioOf(entry, t.Job.Set, t.Spec.Asked, l.OptionPrefix)
@@ -69,7 +65,7 @@ func (l *Loader) resolveWithModes(ctx context.Context, t *Target, c *modes.Catal
 	if m := t.Scenario.Mode; m != nil {
 		t.Job.Spec.Mode = m.Name
 	}
-	t.selectGuarantees(unresolved) // The scenario of a starter spec is known only now.
+	t.selectGuarantees(unresolved) // The scenario of a spec file is known only now.
 	t.Scenario.Changes = changes(c, entry, standard.Constants(), t.Job.Set)
 	t.Scenario.Raised = raised(t.Scenario.Changes, modes.Values(entry, standard.Constants()))
 	for _, action := range t.Job.Without {
