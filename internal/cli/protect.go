@@ -86,7 +86,7 @@ func (c *graphCommand) files() outfile.Plan       { return singleOutput(c.Output
 func (c *learnLessonCommand) files() outfile.Plan { return singleOutput(c.Output) }
 func (c *runShowCommand) files() outfile.Plan     { return withRunDir(singleOutput(c.Output), c.Dir) }
 func (c *shardShowCommand) files() outfile.Plan   { return withRunDir(singleOutput(c.Output), c.Dir) }
-func (c *replayCommand) files() outfile.Plan      { return singleOutput("", c.Trace) }
+func (c *replayCommand) files() outfile.Plan      { return singleOutput(c.Output, c.Trace) }
 func (c *showCommand) files() outfile.Plan {
 	if c.Source {
 		return singleOutput(c.Output)
