@@ -3,6 +3,7 @@ package explorer
 // This file completes the result of every search.
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -82,6 +83,7 @@ func (d *decision) addLiveness(r *PropertyResult[transition.State], record concl
 	worst := -1
 	for _, f := range d.fates {
 		verdict, witness := f.verdict(record, untested)
+		r.StoppedBy = cmp.Or(r.StoppedBy, f.stoppedBy)
 		if f.part && witness != "" && witness != StoppedAtFirst {
 			witness = "for " + f.p.Name + ", " + witness
 		}

@@ -61,8 +61,8 @@ func (s *search) finalCheckTime() time.Duration {
 func (s *search) noteUnchecked() {
 	why, _ := s.limits.Reason()
 	isExact := why.Kind == limit.States || why.Kind == limit.Depth
-	if cause := reasonOf(s.limits.AbortCause()); isExact && !s.cut.By(cause.Kind) {
-		s.cut.Reasons = append(s.cut.Reasons, cause)
+	if isExact {
+		s.cut.add(reasonOf(s.limits.AbortCause()))
 	}
 }
 

@@ -139,6 +139,28 @@ func (s *search) decideUnreduced(ctx context.Context, depth int, bytes uint64) e
 		case f.unsound != "":
 			f.unsound += note
 		}
+		if why := exact.missingResource(result); why != nil && result.broken == nil {
+			s.noteStop(f, s.ownLimit(*why))
+		}
 	}
 	return nil
+}
+
+// missingResource returns the limit on time or memory, or the interrupt, that has stopped the check of f. It returns nil if none has.
+func (s *search) missingResource(f *fate) *Reason {
+	if i := slices.IndexFunc(s.cut.Reasons, endsCheck); i >= 0 {
+		return &s.cut.Reasons[i]
+	}
+	if f.stoppedBy != nil && endsCheck(*f.stoppedBy) {
+		return f.stoppedBy
+	}
+	return nil
+}
+
+// ownLimit converts the limit of an inner search, which has only the rest of the memory, to that of s.
+func (s *search) ownLimit(why Reason) Reason {
+	if why.Kind == Memory {
+		why.Limit = s.limits.Memory
+	}
+	return why
 }

@@ -37,8 +37,8 @@ func addPostconditions(ctx context.Context, m *transition.System, opt Options, r
 		default:
 			p.Verdict, p.Witness = model.Violated, result.Failure
 		}
-		if reason := reasonOf(limit.ReasonFor(stopped)); aborted && !r.Cut.By(reason.Kind) {
-			r.Cut.Reasons = append(r.Cut.Reasons, reason)
+		if aborted {
+			r.Cut.add(reasonOf(limit.ReasonFor(stopped)))
 		}
 		r.Properties = append(r.Properties, p)
 	}

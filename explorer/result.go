@@ -119,6 +119,10 @@ type PropertyResult[S comparable] struct {
 	// ViewLimit is set if the VIEW may hide a trace. It is nil if the property has one.
 	ViewLimit *ViewLimit
 
+	// StoppedBy is the limit that has stopped the check of a liveness property after the search of the states.
+	// It is nil if no limit has. The Cut of the result also lists it.
+	StoppedBy *Reason
+
 	// Of a claim about runs that go on for ever: the fairness that was supposed,
 	// a run that breaks it, or what it holds by only because of bounds.
 	Fairness string
@@ -197,6 +201,13 @@ func (c Cut) By(k ReasonKind) bool {
 		}
 	}
 	return false
+}
+
+// add appends a reason, unless c has one of the same kind.
+func (c *Cut) add(why Reason) {
+	if !c.By(why.Kind) {
+		c.Reasons = append(c.Reasons, why)
+	}
 }
 
 // Reason is a limit that ended a search: its kind and, but for an interrupt,

@@ -89,7 +89,7 @@ func (b *breadthFirst) leaveDirectory(r *Result[transition.State]) error {
 	r.Files = &FileUse{Peak: b.dir.disk.Peak()}
 	r.Files.Levels, r.Files.States = b.dir.keeper.LevelBytes()
 	switch {
-	case !s.over() || slices.ContainsFunc(s.temporal(), func(f *fate) bool { return f.open != "" }):
+	case !s.over() || slices.ContainsFunc(s.temporal(), func(f *fate) bool { return f.open != "" || f.stoppedBy != nil }):
 		r.Checkpoint = b.dir.path
 	case s.opt.Keep:
 		r.Kept = b.dir.keep(b.saveResult(r.Sums) == nil)

@@ -74,9 +74,7 @@ func leaveOpenAtLimits(r *Result[transition.State], limits []Reason) {
 		return
 	}
 	for _, why := range limits {
-		if !r.Cut.By(why.Kind) {
-			r.Cut.Reasons = append(r.Cut.Reasons, why)
-		}
+		r.Cut.add(why)
 	}
 	r.Exhaustive, r.Complete = false, false
 	for i := range r.Properties {

@@ -9,7 +9,9 @@ import (
 	"time"
 
 	"mc/explorer/internal/graph"
+	"mc/explorer/internal/limit"
 	"mc/explorer/internal/store"
+	"mc/internal/base/budget"
 	"mc/model/temporal"
 	"mc/model/transition"
 )
@@ -65,8 +67,8 @@ func (s *search) checkLiveness(ctx context.Context, source graphSource, expanded
 	if err == nil {
 		err = s.decideUnreduced(ctx, depth, source.bytes())
 	}
-	if ctx.Err() != nil && !s.cut.By(Interrupted) && slices.ContainsFunc(fates, func(f *fate) bool { return f.broken == nil }) {
-		s.cut.Reasons = append(s.cut.Reasons, Reason{Kind: Interrupted})
+	if ctx.Err() != nil && slices.ContainsFunc(fates, func(f *fate) bool { return f.broken == nil }) {
+		s.cut.add(reasonOf(limit.ReasonFor(budget.Err(ctx))))
 	}
 	return err
 }
@@ -74,27 +76,56 @@ func (s *search) checkLiveness(ctx context.Context, source graphSource, expanded
 // decideOnGraph decides properties on the graph of the states that were expanded first.
 // If stop returns true or memory is short, the properties without a counterexample stay open.
 func (s *search) decideOnGraph(source graphSource, states uint64, fates []*fate, stop func() bool) error {
+	const lacksMemory = "not enough memory for the state graph; raise the memory limit to check this property"
 	defer s.progress.does("checking liveness")()
 	err := s.buildAndDecide(source, states, fates, stop)
-	why := ""
+	why, cause := "", limit.Reason{}
 	switch table, full := errors.AsType[*transition.TableFull](err); {
 	case full:
-		why = table.Error()
+		why, cause = table.Error(), limit.Reason{Kind: limit.ValueTable, Limit: table.Bytes}
 	case errors.Is(err, temporal.ErrTooComplex):
 		why = err.Error()
-	case errors.Is(err, graph.ErrMemory), errors.Is(err, store.ErrFull), errors.Is(err, transition.ErrMemory), refused(err):
-		why = "not enough memory for the state graph; raise the memory limit to check this property"
+	case refused(err):
+		why, cause = lacksMemory, limit.Reason{Kind: limit.SystemMemory, Limit: source.bytes()}
+	case errors.Is(err, graph.ErrMemory), errors.Is(err, store.ErrFull), errors.Is(err, transition.ErrMemory):
+		why, cause = lacksMemory, s.limits.At(limit.Memory)
 	case errors.Is(err, graph.ErrStopped), err != nil && s.limits.Aborted.Load(): // An abort makes evaluations fail.
 		why = "the search stopped before the liveness check"
+		if cause, _ = s.limits.Reason(); s.limits.Aborted.Load() {
+			cause = s.limits.AbortCause()
+		}
 	default:
 		return err
 	}
 	for _, f := range fates {
 		if f.broken == nil {
 			f.open = why
+			s.noteStop(f, reasonOf(cause))
 		}
 	}
 	return nil
+}
+
+// noteStop records the limit, if there is one, that has stopped the check of a property.
+// TLC reports success for a search that a limit stops, so its unfinished liveness check gets no limit.
+func (s *search) noteStop(f *fate, why Reason) {
+	if why.Kind != 0 && !isLikeTLC(s.m) {
+		f.stoppedBy = &why
+	}
+}
+
+// addLivenessStops adds the limits that have stopped liveness checks to the Cut of r. It follows all
+// searches of a check, because a further search may fit in the memory, and may decide the property.
+func addLivenessStops(r *Result[transition.State], timeout time.Duration) {
+	for _, p := range r.Properties {
+		if p.StoppedBy == nil {
+			continue
+		}
+		if p.StoppedBy.Kind == Timeout && timeout > 0 { // A further search has only the rest of the time.
+			p.StoppedBy.Limit = uint64(timeout)
+		}
+		r.Cut.add(*p.StoppedBy)
+	}
 }
 
 func (s *search) buildAndDecide(source graphSource, states uint64, fates []*fate, stop func() bool) error {

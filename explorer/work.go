@@ -5,6 +5,7 @@ package explorer
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"mc/internal/base/ahead"
 	"mc/internal/base/budget"
@@ -50,5 +51,7 @@ func searchWithinShare(ctx context.Context, m *transition.System, opt Options) (
 
 // lackedResources reports whether more time or memory might have changed the result.
 func (r *Result[S]) lackedResources() bool {
-	return r.Cut.By(Timeout) || r.Cut.By(Memory) || r.Cut.By(SystemMemory) || r.InnerActions.Stopped
+	isResource := func(why Reason) bool { return why.Kind == Timeout || why.Kind == Memory || why.Kind == SystemMemory }
+	isStopped := func(p PropertyResult[S]) bool { return p.StoppedBy != nil && isResource(*p.StoppedBy) }
+	return slices.ContainsFunc(r.Cut.Reasons, isResource) || slices.ContainsFunc(r.Properties, isStopped) || r.InnerActions.Stopped
 }

@@ -56,6 +56,8 @@ type check struct {
 	doubts *transition.Doubts
 	began  time.Time
 
+	stoppedBy *explorer.Reason // the limit that has stopped a search in the current call of conclude
+
 	all, open []*property
 	decided   map[string]propertyResult
 	suspected []string
@@ -155,6 +157,9 @@ func (c *check) result() Result {
 		r.Properties, verdicts = append(r.Properties, result), append(verdicts, result.Verdict)
 		if result.Verdict == model.Inconclusive && slices.Contains(c.suspected, p.Name) {
 			c.doubts.Suspected = append(c.doubts.Suspected, p.Name)
+		}
+		if why := result.StoppedBy; why != nil && !r.Cut.By(why.Kind) {
+			r.Cut.Reasons = append(r.Cut.Reasons, *why)
 		}
 	}
 	r.Verdict = model.Overall(verdicts, r.Exhaustive)

@@ -23,6 +23,8 @@ const (
 
 // conclude returns the verdict of a level on a property. It is inconclusive if the level cannot tell.
 func (c *check) conclude(ctx context.Context, l level, p *property, r *searchResult) (result propertyResult, err error) {
+	c.stoppedBy = nil
+	defer func() { result.StoppedBy = c.stoppedBy }()
 	fair, blocked := resultOf(r, l.fairName(p)), resultOf(r, l.blockedName(p))
 	result = propertyResult{Name: p.Name, Kind: p.Kind, Fairness: p.fairness.Name}
 	record := conclude.Record{States: r.States.Distinct, Complete: r.Exhaustive}
@@ -107,7 +109,7 @@ func (c *check) counterexample(ctx context.Context, l level, p *property, suspec
 	rank := cycles.Rank(path.Last().Ptr())
 	prefixed.Within = func(s transition.Ptr) bool { return cycles.Rank(s) == rank }
 	o := explorer.Options{Check: []string{p.Name}, Fairness: c.o.Fairness, Workers: 1, Memory: c.o.Memory}
-	r, err := explorer.CheckSystem(budget.WithWork(context.WithoutCancel(ctx), nil), prefixed.System, o)
+	r, err := c.confirm(budget.WithWork(context.WithoutCancel(ctx), nil), prefixed.System, o)
 	if err != nil || r.Properties[0].Run == nil {
 		return nil, err
 	}
@@ -147,7 +149,21 @@ func (c *check) searchModel(ctx context.Context, m *transition.System, o explore
 	m.SetAbstraction(nil)
 	m.Properties, m.Claims = []transition.Property{invariant}, nil
 	o.Check, o.Workers, o.Memory, o.Timeout = []string{invariant.Name}, c.o.Workers, c.o.Memory, c.timeLeft()
-	return explorer.CheckSystem(ctx, m, o)
+	return c.confirm(ctx, m, o)
+}
+
+// confirm runs a search that follows that of a level, and notes whether it has lacked time or memory.
+func (c *check) confirm(ctx context.Context, m *transition.System, o explorer.Options) (*searchResult, error) {
+	r, err := explorer.CheckSystem(ctx, m, o)
+	if err != nil {
+		return nil, err
+	}
+	for _, why := range r.Cut.Reasons {
+		if why.Kind != explorer.MaxDepth && why.Kind != explorer.MaxStates {
+			c.stoppedBy = &why
+		}
+	}
+	return r, nil
 }
 
 // ignoreFailure is for the searches on which no pass rests.

@@ -9,6 +9,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/check/registry"
+	"mc/internal/check/suite"
 	"mc/internal/report"
 	"mc/model"
 )
@@ -21,7 +22,7 @@ func (p *Plan) continueLosses(ctx context.Context) error {
 	if err != nil || losses == nil {
 		return err
 	}
-	if ranOutOfResources(losses) && f.limits == nil {
+	if suite.RanOutOfResources(losses) && f.limits == nil {
 		f.limits = losses.Cut.Reasons
 	}
 	for _, loss := range losses.Properties {

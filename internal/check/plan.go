@@ -11,7 +11,6 @@ import (
 	"mc/internal/check/modes"
 	"mc/internal/check/registry"
 	"mc/internal/check/specfile"
-	"mc/internal/report"
 	"mc/model"
 )
 
@@ -305,11 +304,3 @@ func (q *question) needsShallowSearch() bool {
 
 // needsMoreFaults reports whether the searches so far have found nothing, and a larger one may still finish.
 func (p *Plan) needsMoreFaults() bool { return !p.requested.isViolated() && !p.fewFaultsUnfinished }
-
-// ranOutOfResources reports whether anything but a limit on depth or states has stopped a search.
-// Those two limits apply to each search anew, and do not depend on the machine.
-func ranOutOfResources(out *report.Outcome) bool {
-	return slices.ContainsFunc(out.Cut.Reasons, func(r explorer.Reason) bool {
-		return r.Kind != explorer.MaxDepth && r.Kind != explorer.MaxStates
-	})
-}

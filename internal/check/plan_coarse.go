@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"mc/internal/check/registry"
+	"mc/internal/check/suite"
 	"mc/internal/check/verdict"
 	"mc/internal/report"
 	"mc/model"
@@ -42,7 +43,7 @@ func (p *Plan) runSuspectsFirst(ctx context.Context, s search, q request) (*repo
 	if violated := firstViolated(first); violated != "" {
 		q.Job.Options.Progress = namingViolation(o.Progress, violated)
 	}
-	if o.StopAtFirst && first.Verdict == model.Violated || ranOutOfResources(first) {
+	if o.StopAtFirst && first.Verdict == model.Violated || suite.RanOutOfResources(first) {
 		return q.join(out, first), nil
 	}
 	q.Job.Options.Check = others

@@ -11,6 +11,7 @@ import (
 	"mc/explorer"
 	"mc/internal/base/english"
 	"mc/internal/check/registry"
+	"mc/internal/check/suite"
 	"mc/internal/check/verdict"
 	"mc/internal/report"
 	"mc/model"
@@ -78,7 +79,7 @@ func describeResult(name string, out *report.Outcome, result string) string {
 		result = "found a violation of " + strings.Join(violated, " and ")
 	case out.Cut.By(explorer.Interrupted):
 		result = "was interrupted"
-	case ranOutOfResources(out):
+	case suite.RanOutOfResources(out):
 		result = "ran out of time or memory"
 	case len(out.Cut.Reasons) > 0:
 		result = "stopped at " + out.Cut.Reasons[0].String()

@@ -151,7 +151,7 @@ func (p *Plan) search(ctx context.Context, q request, usesHalf bool) (*report.Ou
 	}
 	hint.after(out)
 	p.doubts = out.Doubts
-	p.starved = p.starved || ranOutOfResources(out)
+	p.starved = p.starved || suite.RanOutOfResources(out)
 	p.lacksWork = p.lacksWork || p.work.Cuts() > cuts || p.work.IsOverdrawn()
 	return out, nil
 }

@@ -12,6 +12,7 @@ import (
 	"mc/internal/base/collect"
 	"mc/internal/check/modes"
 	"mc/internal/check/registry"
+	"mc/internal/check/suite"
 	"mc/internal/check/verdict"
 	"mc/internal/report"
 	"mc/internal/report/judge"
@@ -196,7 +197,7 @@ func (t *trialRun) noteMiss(trial modes.Trial, p report.Property, out *report.Ou
 	isCut := len(out.Cut.Reasons) > 0
 	hasOwnBounds := trial.For == modes.ForGuarantees && trial.Lower == nil
 	switch {
-	case ranOutOfResources(out), isCut && trial.States == 0:
+	case suite.RanOutOfResources(out), isCut && trial.States == 0:
 		t.stop([]report.Property{p}, out.Cut.Reasons...)
 	case !isCut && !trial.Restricted:
 		t.searched[p.Name] = append(t.searched[p.Name], trial)

@@ -7,6 +7,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/base/english"
+	"mc/internal/check/suite"
 	"mc/internal/report"
 	"mc/internal/report/judge"
 	"mc/model"
@@ -114,6 +115,9 @@ func cellOf(out *report.Outcome) Cell {
 		c.Verdict = Bound
 		if p.Kind.Temporal() {
 			c.unsettled(out, p)
+		}
+		if suite.RanOutOfResources(out) {
+			c.Reason = fmt.Sprintf("the search was stopped by %v", out.Cut.Reasons[len(out.Cut.Reasons)-1])
 		}
 	case model.Vacuous:
 		c.Verdict, c.Reason = NotApplicable, "the property's precondition is never true in this version"

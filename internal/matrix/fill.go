@@ -15,6 +15,7 @@ import (
 	"mc/internal/check/cache"
 	"mc/internal/check/diagnose/known"
 	"mc/internal/check/registry"
+	"mc/internal/check/suite"
 	"mc/model"
 	"mc/model/profile/wording"
 	"mc/model/schedule"
@@ -136,6 +137,7 @@ type task struct {
 	values      map[string]string // of all constants but the variant
 	cell        Cell
 	trace       *traces.File // of a violation that was found now
+	isStopped   bool         // the search has run out of time or memory
 }
 
 // plan notes the cell of a row under a column, and takes it from the record or from
@@ -319,7 +321,7 @@ func (f *filling) fail(err error) {
 	}
 }
 
-// perform runs a task and keeps its verdict for the next run.
+// perform runs a task. It keeps the verdict for the next run, unless more memory could change it.
 func (f *filling) perform(ctx context.Context, t *task) error {
 	if f.Progress != nil {
 		t.job.Options.Progress = func(p explorer.Progress) { f.report(t, p.States) }
@@ -329,6 +331,9 @@ func (f *filling) perform(ctx context.Context, t *task) error {
 	}
 	if err := ctx.Err(); err != nil {
 		return err // the cell may be cut short
+	}
+	if t.isStopped {
+		return nil
 	}
 	if err := f.Cache.Put(t.key, t.cell); err != nil {
 		return &KeepError{err}
@@ -349,7 +354,7 @@ func (t *task) run(ctx context.Context) error {
 	if t.script == nil {
 		out, err := t.entry.Check(ctx, t.job)
 		if err == nil {
-			t.cell, t.trace = cellOf(out), out.Properties[0].Trace
+			t.cell, t.trace, t.isStopped = cellOf(out), out.Properties[0].Trace, suite.RanOutOfResources(out)
 		}
 		return err
 	}

@@ -115,9 +115,14 @@ func (s *Searcher) store(search Search, keys searchKeys, out *report.Outcome) {
 
 // isRepeatable reports whether the same search would end in the same way on any machine.
 func isRepeatable(out *report.Outcome) bool {
-	dependsOnMachine := func(r explorer.Reason) bool { return r.Kind != explorer.MaxStates && r.Kind != explorer.MaxDepth }
 	hasEffects := out.Module != nil && out.Module.Effects
-	return !hasEffects && !out.InnerActions.Stopped && !slices.ContainsFunc(out.Cut.Reasons, dependsOnMachine)
+	return !hasEffects && !out.InnerActions.Stopped && !RanOutOfResources(out)
+}
+
+// RanOutOfResources reports whether anything but a limit on depth or states has stopped a search.
+// No cache may keep such an outcome, or anything that derives from it.
+func RanOutOfResources(out *report.Outcome) bool {
+	return slices.ContainsFunc(out.Cut.Reasons, func(r explorer.Reason) bool { return r.Kind != explorer.MaxStates && r.Kind != explorer.MaxDepth })
 }
 
 // GetOutcome returns the cached outcome of a model, with that model's profile. Its errors are those of Get.

@@ -9,6 +9,7 @@ import (
 	"mc/internal/base/program"
 	"mc/internal/check/cache"
 	"mc/internal/check/registry"
+	"mc/internal/check/suite"
 	"mc/traces"
 	words "mc/traces/tell"
 )
@@ -40,12 +41,15 @@ func (a *Article) Tell(ctx context.Context, kept *cache.Cache, workers int) erro
 		key := cache.Key([]any{Schema, t.scenario.Spec, t.scenario.Spec.Hash})
 		story := &Story{}
 		if !kept.Get(key, story) {
-			var err error
-			if story, err = tell(ctx, t.scenario, property, workers); err != nil {
+			told, isFinal, err := tell(ctx, t.scenario, property, workers)
+			if err != nil {
 				return fmt.Errorf("%s: %w", t.Name, err)
 			}
-			if err := kept.Put(key, story); err != nil {
-				return err
+			story = told
+			if isFinal {
+				if err := kept.Put(key, story); err != nil {
+					return err
+				}
 			}
 		}
 		t.Story = story
@@ -63,11 +67,11 @@ func (a *Article) prepare() error {
 	return a.draw()
 }
 
-// tell runs the scenario.
-func tell(ctx context.Context, s *Scenario, property string, workers int) (*Story, error) {
+// tell runs the scenario. The story is final unless more memory could change it.
+func tell(ctx context.Context, s *Scenario, property string, workers int) (_ *Story, isFinal bool, _ error) {
 	entry, err := s.load()
 	if err != nil {
-		return nil, err
+		return nil, false, err
 	}
 	job := registry.Job{Set: s.Spec.Constants(), Without: s.Spec.Without}
 	job.Options = explorer.Options{Workers: workers, Check: []string{property}, Fairness: s.Spec.Fairness,
@@ -79,21 +83,22 @@ func tell(ctx context.Context, s *Scenario, property string, workers int) (*Stor
 		job.Options.Check = s.Spec.Check
 		out, err := entry.Play(job, *sc)
 		if err != nil {
-			return nil, err
+			return nil, false, err
 		}
-		return inProse(out.Script.Trace, ""), nil
+		return inProse(out.Script.Trace, ""), true, nil
 	}
 	out, err := entry.Check(ctx, job)
 	if err != nil {
-		return nil, err
+		return nil, false, err
 	}
 	if err := ctx.Err(); err != nil {
-		return nil, err
+		return nil, false, err
 	}
 	if f := out.Properties[0].Trace; f != nil {
-		return inProse(f, property), nil
+		return inProse(f, property), true, nil
 	}
-	return &Story{Property: property, None: fmt.Sprintf(program.Hint("none found in the first %d states; run mc check %s to search further"), out.States.Distinct, s.Spec.Name)}, nil
+	return &Story{Property: property, None: fmt.Sprintf(program.Hint("none found in the first %d states; run mc check %s to search further"), out.States.Distinct, s.Spec.Name)},
+		!suite.RanOutOfResources(out), nil
 }
 
 // inProse leaves of a trace what its steps and its end tell.
