@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"io"
 	"os"
 	"reflect"
 	"strings"
@@ -49,7 +50,7 @@ var streamUses = map[reflect.Type]streamUse{
 	reflect.TypeFor[showCommand]():        {line: "show trace.json --format json", jsonIsFormat: true},
 	reflect.TypeFor[graphCommand]():       {line: "graph Stairs.tla", jsonIsFormat: true},
 	reflect.TypeFor[matrixCommand]():      {line: "matrix -q --columns 0.10.2 kip-101-data-loss", jsonIsFormat: true},
-	reflect.TypeFor[certNewCommand]():     {line: "cert new -q Stairs.tla --check TypeOK"},
+	reflect.TypeFor[certNewCommand]():     {line: "cert new -q small.yaml"},
 	reflect.TypeFor[certDiffCommand]():    {line: "cert diff -q cert.json cert.json", jsonIsFormat: true},
 	reflect.TypeFor[exploreCommand]():     {line: "explore --engine mc.wasm"},
 	reflect.TypeFor[learnLessonCommand](): {line: "learn kip-101 --exercise 1"},
@@ -63,7 +64,8 @@ func TestEveryOutputObeysTheRulesForStreams(t *testing.T) {
 	testtier.Long(t)
 	workspace(t, map[string]string{
 		"Stairs.tla": stairsModule, "Stairs.cfg": "INIT Init\nNEXT Next\nINVARIANT Small\nCHECK_DEADLOCK FALSE\n",
-		"mc.wasm": "\x00asm\x01\x00\x00\x00", "wasm_exec.js": "",
+		"small.yaml": "name: small\nmodel: kafka\nset: {replicas: 1, records: 1}\ncheck: [committed-on-leader]\n",
+		"mc.wasm":    "\x00asm\x01\x00\x00\x00", "wasm_exec.js": "",
 		"logs/config.json": `{"version": "4.3.0", "minisr": 1}`,
 		"logs/metadata.dump.txt": `baseOffset: 0 lastOffset: 1 count: 2 CreateTime: 1796081386858 size: 72
 | payload: {"type":"TOPIC_RECORD","version":0,"data":{"name":"t","topicId":"A"}}
@@ -72,8 +74,11 @@ baseOffset: 2 lastOffset: 2 count: 1 CreateTime: 1796081387858 size: 72
 | payload: {"type":"PARTITION_CHANGE_RECORD","version":2,"data":{"partitionId":0,"topicId":"A","leader":2}}
 `,
 	})
-	runLine(t, judge.Safety, "check -q Stairs.tla -o trace.json --dir run")
-	runLine(t, judge.OK, "cert new -q Stairs.tla --check TypeOK -o cert.json")
+	runLine(t, judge.Safety, "check -q Stairs.tla -o trace.json")
+	unread, broken := io.Pipe()
+	unread.Close() // A finished run stays in its directory only if mc cannot print its result.
+	Main(suite.Suite{}, strings.Fields("check -q Stairs.tla --dir run"), broken, io.Discard)
+	runLine(t, judge.OK, "cert new -q small.yaml -o cert.json")
 	runLine(t, judge.OK, "shard init Stairs.tla --run shards")
 	runLine(t, judge.OK, "shard next -q --run shards")
 	program := suite.Suite{Specs: suite.Specs{Files: specs.Files}, IsRecorded: true,
