@@ -81,13 +81,14 @@ func TestOnlySearchesAndWholeProofsReplaceAConfiguration(t *testing.T) {
 		{failing, "never: n = 9\n" + onlyTypeOK, judge.Safety, 2},
 		{failing, "check: none\n", judge.Safety, 2},
 		{failing, proof + onlyTypeOK, judge.Safety, 2},
-		{"INVARIANT TypeOK", proof, judge.Deadlock, 2},
+		{"INVARIANT TypeOK\nCHECK_DEADLOCK TRUE", proof, judge.Deadlock, 2},
+		{"INVARIANT TypeOK", proof, judge.OK, 1},
 		{passing + "\nPROPERTY Stays", proof, judge.Liveness, 2},
 		{passing, script, judge.OK, 2},
 		{passing, proof, judge.OK, 1},
 		{passing, proof + onlyTypeOK, judge.OK, 1},
 		{failing, onlyTypeOK, judge.OK, 1},
-		{failing, "expect: {Small: violated}\n" + "check: [Small]\n", judge.OK, 1},
+		{failing, "expect: {Small: violated}\ncheck: [Small]\n", judge.OK, 1},
 	} {
 		t.Run(c.keys, func(t *testing.T) {
 			workspace(t, map[string]string{"d/Stairs.tla": stairsModule, "d/Stairs.cfg": "INIT Init\nNEXT Next\n" + c.config,
@@ -123,9 +124,19 @@ func TestSuiteNamesAConfigurationThatItDoesNotSearch(t *testing.T) {
 	}
 }
 
-func TestProveRepeatsNoProofForItsConfiguration(t *testing.T) {
+func TestProofInASuiteNamesTheDefaultCheckOfDeadlock(t *testing.T) {
 	workspace(t, map[string]string{
 		"d/Stairs.tla": stairsModule, "d/Stairs.cfg": "INIT Init\nNEXT Next\nINVARIANT TypeOK\n",
+		"d/p.yaml": "name: p\nmodel: Stairs.tla\nprove: {inductive: [TypeOK]}\n",
+		"d/s.yaml": "name: s\nmodel: Stairs.tla\nsteps: [{do: Up}]\n",
+	})
+	stdout, _ := runLine(t, judge.OK, "check -q d")
+	wantText(t, flat(stdout), "2 specs", "not checked here: deadlock")
+}
+
+func TestProveRepeatsNoProofForItsConfiguration(t *testing.T) {
+	workspace(t, map[string]string{
+		"d/Stairs.tla": stairsModule, "d/Stairs.cfg": "INIT Init\nNEXT Next\nINVARIANT TypeOK\nCHECK_DEADLOCK TRUE\n",
 		"d/s.yaml": "name: s\nmodel: Stairs.tla\nprove: {inductive: [TypeOK]}\n",
 	})
 	for _, flags := range []string{"", " --invariant TypeOK"} {

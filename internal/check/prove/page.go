@@ -11,6 +11,7 @@ import (
 	"mc/internal/base/english"
 	"mc/internal/report"
 	"mc/internal/report/document"
+	"mc/model"
 	"mc/traces/explanation/page"
 )
 
@@ -67,7 +68,11 @@ func (r *Report) Row(width int) page.Row {
 	case r.Stopped != "":
 		p.Answer += ": " + firstLine(r.Stopped)
 	case r.proved():
-		clauses := []string{page.Count(p.Rows) + r.forConstants(), labeled("not checked here", r.request.Module.Skipped()), labeled("ignored", r.Ignored)}
+		unchecked := r.request.Module.Skipped()
+		if r.request.Module.ChecksDeadlock() { // The proof may replace the only search of its configuration.
+			unchecked = append(unchecked, model.DeadlockName)
+		}
+		clauses := []string{page.Count(p.Rows) + r.forConstants(), labeled("not checked here", unchecked), labeled("ignored", r.Ignored)}
 		p.Answer = strings.Join(slices.DeleteFunc(clauses, func(s string) bool { return s == "" }), "; ") + r.Omissions.Suffix()
 	}
 	p.Answer += fmt.Sprintf("  (proof, %s)", r.duration())

@@ -124,7 +124,7 @@ func (users ConfigUsers) Unsearched() (paths []string) {
 }
 
 // replacesSearch reports whether a suite with the spec needs no search of that spec's configuration.
-// Only a search for properties and a proof of all properties replace it. Any other spec adds to it.
+// Only a search for properties and a proof of all listed properties replace it. Any other spec adds to it.
 func replacesSearch(spec *specfile.Spec, configPath string) bool {
 	switch {
 	case spec.Steps != nil, spec.SearchesTimings(), len(spec.Questions) > 0:
@@ -135,7 +135,11 @@ func replacesSearch(spec *specfile.Spec, configPath string) bool {
 	return spec.Check == nil || len(spec.Check) > 0
 }
 
-// provesAll reports whether a proof covers all that a search of its configuration checks. A proof covers only invariants.
+// listsDeadlock matches a configuration that asks for the check of deadlock, instead of leaving it on by default.
+var listsDeadlock = regexp.MustCompile(`\bCHECK_DEADLOCK\s+TRUE\b`)
+
+// provesAll reports whether a proof covers every property that its configuration lists. A proof covers only invariants.
+// The default check of deadlock does not count, because a proved specification often has infinitely many states.
 func provesAll(proof *specfile.Spec, configPath string) bool {
 	data, err := bounded.ReadRegular(configPath, maxConfigSize)
 	if err != nil {
@@ -145,7 +149,7 @@ func provesAll(proof *specfile.Spec, configPath string) bool {
 	if err != nil {
 		return false
 	}
-	needsSearch := c.CheckDeadlock || len(c.Properties)+len(c.Postconditions)+len(c.Possible) > 0
+	needsSearch := c.CheckDeadlock && listsDeadlock.MatchString(c.File.Text) || len(c.Properties)+len(c.Postconditions)+len(c.Possible) > 0
 	isOmitted := func(invariant syntax.Ident) bool {
 		return proof.Check != nil && !slices.Contains(slices.Concat(proof.Check, proof.Proof.Inductive), invariant.Name)
 	}
