@@ -78,11 +78,11 @@ baseOffset: 2 lastOffset: 2 count: 1 CreateTime: 1796081387858 size: 72
 	unread, broken := io.Pipe()
 	unread.Close() // A finished run stays in its directory only if mc cannot print its result.
 	Main(suite.Suite{}, strings.Fields("check -q Stairs.tla --dir run"), broken, io.Discard)
-	runLine(t, judge.OK, "cert new -q small.yaml -o cert.json")
 	runLine(t, judge.OK, "shard init Stairs.tla --run shards")
 	runLine(t, judge.OK, "shard next -q --run shards")
 	program := suite.Suite{Specs: suite.Specs{Files: specs.Files}, IsRecorded: true,
 		Models: registry.Models{validate.Attach(registry.OfLanguage(*kafka.Template, script.Language()), recording.Open, postmortem.Check)}}
+	Main(program, strings.Fields("cert new -q small.yaml -o cert.json"), io.Discard, io.Discard)
 	for _, command := range commandsWithOutput(reflect.TypeFor[commands]()) {
 		t.Run(command.Name(), func(t *testing.T) {
 			use, isListed := streamUses[command]
