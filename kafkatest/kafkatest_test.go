@@ -249,3 +249,18 @@ func TestCheckInBubble(t *testing.T) {
 		expect(t, options{kt.Mode("legacy"), kt.Records(1), kt.Crashes(0)}, fails, "violated")
 	})
 }
+
+func TestOwnBoundsOfASpecAreAccepted(t *testing.T) {
+	testtier.Long(t)
+	const spec = `name: orders
+model: kafka
+release: "4.1"
+set: {replicas: 2, records: 1, process_crashes: 0, session_expirations: 0, lag_timeouts: 0, planned_elections: 0}
+check: [committed-on-leader]
+`
+	file := filepath.Join(t.TempDir(), "orders.yaml")
+	if err := os.WriteFile(file, []byte(spec), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	expect(t, options{kt.Spec(file)}, passes, `known violation`)
+}

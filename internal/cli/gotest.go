@@ -8,6 +8,7 @@ import (
 )
 
 func (c *checkCommand) adaptToTest(test *gotest.Run) {
+	c.asked.AcceptsOwnBounds = true
 	c.NoCache = true
 	if !test.HasInvariants() {
 		return

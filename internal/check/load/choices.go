@@ -7,6 +7,10 @@ type Choices struct {
 	Strict bool     // holds-within-bounds and vacuous are failures
 	Widen  Widening // when to repeat the search with wider bounds
 
+	// AcceptsOwnBounds makes a strict check accept the known violations beyond the bounds that a spec sets itself.
+	// A Go test needs it, because it cannot choose a check that is not strict.
+	AcceptsOwnBounds bool
+
 	// ListsBugs lets a check that selects only a release list its bugs; see package releases.
 	ListsBugs bool
 
