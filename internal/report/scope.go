@@ -98,7 +98,7 @@ func (t *writer) notChecked() []string {
 	if !t.style.Verbose {
 		facts = FewProperties(facts)
 	}
-	if len(o.Cut.Reasons) > 0 && o.bounded() {
+	if len(o.Cut.Reasons) > 0 && o.bounded() && !o.Exhaustive { // A limit may have stopped only a later phase.
 		facts = append(facts, "the states that the search did not reach")
 	}
 	if t.WideningStopped && t.WiderBounds != nil {

@@ -174,7 +174,7 @@ func objectionTo(out *report.Outcome, verdict string) (Judgement, bool) {
 
 func atLimit(out *report.Outcome) Judgement {
 	j := inconclusive(fmt.Sprintf("%s stopped the search of the changed model", out.Cut.Reasons[0]))
-	j.OutOfMemory = out.Cut.By(explorer.Memory)
+	j.OutOfMemory = out.Cut.By(explorer.Memory) || out.Cut.By(explorer.SystemMemory)
 	return j
 }
 
