@@ -168,9 +168,9 @@ func (q request) lineThatExpectsFailure(r *report.Report) string {
 		expected, isExpected := q.Spec.Expect[p.Name]
 		switch f := r.Findings[i]; {
 		case f.Met() && isExpected && expected.AnyPart:
-			entries = collect.AppendNew(entries, name+": "+string(page.Fails))
+			entries = collect.AppendNew(entries, name+": "+report.PrintedVerdict(expected.Verdict, expected.Length))
 		case f.Met() && isExpected:
-			entries = append(entries, p.Name+": "+string(page.Of(expected.Verdict)))
+			entries = append(entries, p.Name+": "+report.PrintedVerdict(expected.Verdict, expected.Length))
 		case f.Met():
 		case f.Default && !p.Script && p.Verdict == model.Violated:
 			entries = collect.AppendNew(entries, name+": "+string(page.Fails))

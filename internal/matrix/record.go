@@ -83,8 +83,10 @@ func (r *Row) hasSameSearch(a, b Column) bool {
 
 // equal reports whether two rows ask the same within the same limits.
 func (r *Row) equal(o Row) bool {
+	own, other := *r.Spec, *o.Spec
+	own.Unlisted, other.Unlisted = nil, nil // Only a full resolution sets it.
 	return r.Property == o.Property && r.Fairness == o.Fairness && r.States == o.States &&
-		r.Entry.Name() == o.model && reflect.DeepEqual(r.Spec, o.Spec) && maps.Equal(r.Bounds, o.Bounds) && slices.Equal(r.Needs, o.Needs) &&
+		r.Entry.Name() == o.model && reflect.DeepEqual(&own, &other) && maps.Equal(r.Bounds, o.Bounds) && slices.Equal(r.Needs, o.Needs) &&
 		maps.Equal(r.Further, o.Further)
 }
 

@@ -55,14 +55,18 @@ func (r *Report) judgedRow(i int) judge.Row {
 
 // printedNote returns the note of a finding. It spells an unmet expectation as a row spells a verdict.
 func printedNote(f judge.Finding) string {
-	switch e := f.Unmet; {
-	case e.Verdict == "":
+	if f.Unmet.Verdict == "" {
 		return f.Note
-	case e.Length == 0:
-		return "expected " + string(page.Of(e.Verdict))
-	default:
-		return fmt.Sprintf("expected %s (%s)", page.Of(e.Verdict), english.Count(e.Length-1, "step"))
 	}
+	return "expected " + PrintedVerdict(f.Unmet.Verdict, f.Unmet.Length)
+}
+
+// PrintedVerdict spells a verdict as a row does. It adds the length of a trace with some states, unless their number is 0.
+func PrintedVerdict(v model.Verdict, states int) string {
+	if states == 0 {
+		return string(page.Of(v))
+	}
+	return fmt.Sprintf("%s (%s)", page.Of(v), english.Count(states-1, "step"))
 }
 
 // clauses returns the text that follows the name of a property in its row.

@@ -93,11 +93,8 @@ func (o *Outcome) nonzeroBounds() (workload, faults []string) {
 }
 
 // notChecked lists what the result does not cover.
-func (t *writer) notChecked() []string {
-	o, facts := t.Outcome, t.uncheckedNames()
-	if !t.style.Verbose {
-		facts = FewProperties(facts)
-	}
+func (t *writer) notChecked() (facts []string) {
+	o := t.Outcome
 	if len(o.Cut.Reasons) > 0 && o.bounded() && !o.Exhaustive { // A limit may have stopped only a later phase.
 		facts = append(facts, "the states that the search did not reach")
 	}
@@ -116,7 +113,10 @@ func (t *writer) notChecked() []string {
 	if len(t.Beyond) > 0 && !t.style.Verbose {
 		facts = append(facts, english.Count(len(t.Beyond), "known violation")+" with other bounds or settings")
 	}
-	return facts
+	if t.style.Verbose {
+		return append(facts, t.uncheckedNames()...)
+	}
+	return append(FewProperties(t.uncheckedNames()), facts...)
 }
 
 // uncheckedNames returns the properties that the run leaves out. It omits the deadlock if a flag has turned that check off.
@@ -127,13 +127,13 @@ func (r *Report) uncheckedNames() (names []string) {
 	return append(names, r.Subject.Unchecked...)
 }
 
-// FewProperties returns the first names of a long list, and counts the others.
+// FewProperties returns the names of some properties, or only their number if the list is long.
 func FewProperties(names []string) []string {
-	const most, shown = 6, 3
+	const most = 10
 	if len(names) <= most {
 		return names
 	}
-	return append(slices.Clone(names[:shown]), fmt.Sprintf("%d other properties", len(names)-shown))
+	return []string{fmt.Sprintf("%d other properties", len(names))}
 }
 
 // listsEvents reports whether the events that the model lacks can matter to the result.

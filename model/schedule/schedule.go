@@ -175,6 +175,9 @@ type Failure struct {
 	Reason  string // why the command could not be carried out; Misses is empty
 	Action  string // the action of a do command of the plain language that is not enabled
 
+	// Rule names the main action of the command, if the language knows one.
+	Rule string
+
 	// HasNoEvent says that the failure omits no write, fault or request from [Run.Taken] and [Run.Rejected].
 	HasNoEvent bool
 }

@@ -65,7 +65,17 @@ func (e *Entry) EventsOf(job Job, sc schedule.Script) (events ScriptEvents, err 
 	if all == nil {
 		return events, ErrNoEvents
 	}
-	impossible := slices.DeleteFunc(slices.Clone(p.run.Skipped), func(f schedule.Failure) bool { return f.HasNoEvent })
+	whole := p.m
+	if len(job.Without) > 0 {
+		if whole, err = e.System(Job{Set: job.Set}); err != nil {
+			return events, err
+		}
+	}
+	impossible := slices.DeleteFunc(slices.Clone(p.run.Skipped), func(f schedule.Failure) bool {
+		i := whole.Rule(f.Rule)
+		isDisabledEvent := i >= 0 && p.m.Rule(f.Rule) < 0 && all.IsEvent(&whole.Rules[i])
+		return f.HasNoEvent && !isDisabledEvent
+	})
 	return ScriptEvents{all.Requiring(env.Required), &p.out, impossible}, nil
 }
 
@@ -84,7 +94,7 @@ func (s ScriptEvents) Omissions() judge.Omissions {
 // If none has a violation, and the script's own timing misses an expectation, it returns the outcome of that timing.
 func (e *Entry) PlayAnyTiming(ctx context.Context, job Job, sc schedule.Script) (*report.Outcome, error) {
 	own := job
-	own.Options.Check, own.Without = nil, nil // A disabled action must not remove an event.
+	own.Options.Check = nil
 	events, err := e.EventsOf(own, sc)
 	if err != nil {
 		return nil, err
@@ -103,7 +113,7 @@ func (e *Entry) PlayAnyTiming(ctx context.Context, job Job, sc schedule.Script) 
 	if missed, err := e.Play(job, withOnlyExpectations(sc)); err != nil || missed.Verdict == model.Violated {
 		return missed, err
 	}
-	out.Omitted = slices.Concat(out.Omitted, events.Omissions(), disabledEvents(job, out))
+	out.Omitted = append(out.Omitted, events.Omissions()...)
 	return out, nil
 }
 
@@ -114,16 +124,6 @@ func withOnlyExpectations(sc schedule.Script) schedule.Script {
 		sc.Steps[i].Optional = step.Optional || len(step.Expect) == 0
 	}
 	return sc
-}
-
-// disabledEvents returns a gap for the first event that no run of a complete search takes, if the job disables actions.
-func disabledEvents(job Job, out *report.Outcome) judge.Omissions {
-	i := slices.IndexFunc(out.Timing.Events, func(e report.TimingEvent) bool { return !e.Taken })
-	if i < 0 || len(job.Without) == 0 || !out.Exhaustive {
-		return nil
-	}
-	return judge.Omissions{{Kind: judge.SkippedEvent, Text: "no run takes " + out.Timing.Events[i].Action,
-		Accept: "Enable the actions that this event needs, or remove its step."}}
 }
 
 // Reductions returns the settings that turn on the reductions of a model.

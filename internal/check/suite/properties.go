@@ -17,24 +17,36 @@ import (
 	"mc/model"
 )
 
-// selectProperties resolves the properties of a spec of a Go model, and notes the defaults that it leaves out.
+// selectProperties resolves the properties and the expectations of a spec of a Go model.
 func (r *resolver) selectProperties(entry *registry.Entry) {
-	spec := r.spec
-	defaults, isModelsChoice := r.defaultProperties(entry)
-	switch {
-	case spec.Check != nil:
+	if r.spec.Check == nil {
+		r.selectDefaults(entry)
+	} else {
 		r.addOtherParts()
-	case isModelsChoice && len(spec.Questions) == 0:
-		spec.ChecksDefaults = true // The search selects the same properties.
-		r.checkExpectedGuarantee()
-	default:
-		isInvalid := func(name string) bool { return r.index().Properties(name) == nil } // Its error is already known.
-		spec.Check, spec.ChecksDefaults = append(slices.DeleteFunc(spec.PredicateNames(), isInvalid), defaults...), true
-		r.expectWholeGuarantees()
 	}
 	r.check()
 	r.expect()
-	spec.Unlisted = slices.DeleteFunc(defaults, r.checksVariantOf)
+}
+
+// selectDefaults gives a spec without a list its predicates and the default properties.
+func (r *resolver) selectDefaults(entry *registry.Entry) {
+	spec := r.spec
+	spec.ChecksDefaults = true
+	defaults, isModelsChoice := r.defaultProperties(entry)
+	if isModelsChoice && len(spec.Questions) == 0 { // The search selects the same properties.
+		r.checkExpectedGuarantee()
+		return
+	}
+	spec.Check = append(r.known(spec.PredicateNames()), defaults...)
+	if spec.Script() != nil {
+		r.expectWholeGuarantees(defaults)
+	}
+}
+
+// noteUnlisted records the default properties that a resolved spec leaves out.
+func (r *resolver) noteUnlisted(entry *registry.Entry) {
+	defaults, _ := r.defaultProperties(entry)
+	r.spec.Unlisted = slices.DeleteFunc(defaults, r.checksVariantOf)
 }
 
 // defaultProperties returns the properties that a spec checks without a list, apart from its predicates.
@@ -58,7 +70,7 @@ func (r *resolver) defaultProperties(entry *registry.Entry) (names []string, isM
 	return names, !isScript
 }
 
-// known removes the guarantees that the model lacks, because a program has registered it without its properties.
+// known removes the names that the model lacks. A predicate may be invalid, and a program may register the model without its properties.
 func (r *resolver) known(names []string) []string {
 	return slices.DeleteFunc(names, func(name string) bool { return r.index().Properties(name) == nil })
 }
@@ -69,22 +81,26 @@ func (r *resolver) addOtherParts() {
 		return
 	}
 	for _, name := range slices.Clone(r.spec.Check) {
-		if p, isKnown := r.vocabulary.Property(name); isKnown && r.profile.Conjuncts.Main(p.Name) == p.Name {
-			r.spec.Check = collect.AppendNew(r.spec.Check, r.profile.Conjuncts.Of(p.Name)[1:]...)
+		p, _ := r.vocabulary.Property(name)
+		parts := r.profile.Conjuncts.Of(p.Name)
+		isListed := func(part string) bool { return slices.Contains(r.spec.Check, part) }
+		if parts[0] == p.Name && !slices.ContainsFunc(parts[1:], isListed) {
+			r.spec.Check = append(r.spec.Check, parts[1:]...)
+			r.expectWholeGuarantees(parts)
 		}
 	}
 }
 
-// expectWholeGuarantees lets a script without a list expect the violation of a guarantee by the name of its main part.
+// expectWholeGuarantees lets a script expect the violation of a guarantee that mc has selected by the name of its main part.
 // The result has one row for the guarantee, so the violation of any part meets that expectation.
-func (r *resolver) expectWholeGuarantees() {
+func (r *resolver) expectWholeGuarantees(selected []string) {
 	spec := r.spec
 	isExpected := func(part string) bool { return spec.Expect[part].Verdict != "" }
 	for _, name := range slices.Sorted(maps.Keys(spec.Expect)) {
 		p, _ := r.vocabulary.Property(name)
 		parts, e := r.profile.Conjuncts.Of(p.Name), spec.Expect[name]
-		isMainPart := len(parts) > 1 && parts[0] == p.Name && slices.Contains(spec.Check, p.Name)
-		if spec.Script() == nil || !isMainPart || !e.HasTrace() || slices.ContainsFunc(parts[1:], isExpected) {
+		isMainPart := len(parts) > 1 && parts[0] == p.Name && slices.Contains(selected, p.Name)
+		if !isMainPart || !e.HasTrace() || slices.ContainsFunc(parts[1:], isExpected) {
 			continue
 		}
 		e.AnyPart = true

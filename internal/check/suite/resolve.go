@@ -105,6 +105,7 @@ func (s *Suite) resolveModel(spec *specfile.Spec, keepsBounds bool) (*registry.E
 			"copy the original template, and then replace its fields", spec.Model)
 	}
 	r.selectProperties(entry)
+	r.noteUnlisted(entry)
 	r.without()
 	r.liveness()
 	r.dropped()

@@ -77,7 +77,7 @@ func Of(sys *transition.System, env *profile.Environment, steps []Event) *Schedu
 func (s *Schedule) add(sys *transition.System, e Event) {
 	for i := range sys.Rules {
 		rule := &sys.Rules[i]
-		if !s.isEvent(rule) || !e.isOf(rule) {
+		if !s.IsEvent(rule) || !e.isOf(rule) {
 			continue
 		}
 		isOutcome := func(p model.Param) bool { return p.Name == sys.Profile().Outcome }
@@ -126,14 +126,15 @@ func (e Event) repeats(event Event) bool {
 	return e.Rule == event.Rule && len(e.Args) >= n && slices.EqualFunc(e.Args[:n], event.Args, tlatext.Equal)
 }
 
-func (s *Schedule) isEvent(rule *transition.Rule) bool {
+// IsEvent reports whether an action is a write, a fault or a request.
+func (s *Schedule) IsEvent(rule *transition.Rule) bool {
 	return rule.Fault || slices.Contains(s.Declared, rule.Name)
 }
 
 // eventRules reports for each rule of sys whether it is an event.
 func (s *Schedule) eventRules(sys *transition.System) (isEvent []bool) {
 	for i := range sys.Rules {
-		isEvent = append(isEvent, s.isEvent(&sys.Rules[i]))
+		isEvent = append(isEvent, s.IsEvent(&sys.Rules[i]))
 	}
 	return isEvent
 }

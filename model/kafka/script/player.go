@@ -144,7 +144,8 @@ func playWith(m *model.Model[kafka.State], v model.Values, sc schedule.Script, i
 
 // play carries out one step and looks for what it expects.
 func (x *Player) play(step schedule.Step) *schedule.Failure {
-	f := &schedule.Failure{Step: x.Step, Command: step.Command.String(), HasNoEvent: x.hasNoEvent(step.Command)}
+	f := &schedule.Failure{Step: x.Step, Command: step.Command.String()}
+	f.Rule, f.HasNoEvent = x.ruleOf(step.Command)
 	if f.Reason = x.carryOut(step); f.Reason != "" {
 		f.HasNoEvent = f.HasNoEvent || x.idleStep == x.Step
 		return f
@@ -168,18 +169,17 @@ func (x *Player) play(step schedule.Step) *schedule.Failure {
 	return nil
 }
 
-// hasNoEvent reports whether a command asks only for steps of the protocol.
-func (x *Player) hasNoEvent(c schedule.Command) bool {
+// ruleOf returns the main action of a command, and reports whether the command asks only for steps of the protocol.
+func (x *Player) ruleOf(c schedule.Command) (rule string, hasNoEvent bool) {
 	command, ok := find(meant(c).Name)
 	if !ok {
-		return false
+		return "", false
 	}
-	action := command.action
-	if command.name == "do" {
-		action, _ = actionOf(c)
+	if rule = command.action; command.name == "do" {
+		rule, _ = actionOf(c)
 	}
-	i, events := x.Model.Rule(action), transition.Of(x.Model).Profile().Environment.Events
-	return i < 0 || !x.Model.Rules[i].Fault && !slices.Contains(events, action)
+	i, events := x.Model.Rule(rule), transition.Of(x.Model).Profile().Environment.Events
+	return rule, i < 0 || !x.Model.Rules[i].Fault && !slices.Contains(events, rule)
 }
 
 // reject records a request that has got an error.
