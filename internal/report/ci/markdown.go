@@ -16,9 +16,11 @@ import (
 // Only the counterexample that the terminal shows is unfolded.
 func markdown(w io.Writer, s *Suite) error {
 	heading := fmt.Sprintf("## %s\n\n%s; total checking time %.1f s.\n\n", markup.Markdown(s.Program), markup.Markdown(s.Summary()), s.Took())
-	var scope, omissions []string
+	var scope []string
+	remarks := s.warnings(anyWarning)
 	if only := s.only(); only != nil {
-		scope, omissions = only.Summary.Header(), only.Summary.Caveats()
+		isAmongCaveats := func(remark string) bool { return remark == term.Visible(only.Unchecked) }
+		scope, remarks = only.Summary.Header(), slices.Concat(only.Summary.Caveats(), slices.DeleteFunc(remarks, isAmongCaveats))
 	}
 	all, _ := s.claims()
 	rows := tableRows(failuresFirst(all))
@@ -39,7 +41,7 @@ func markdown(w io.Writer, s *Suite) error {
 	room := summaryRoom(maxSummary - len(heading) - len(unfolded))
 	bounds := room.fit(paragraphs(scope), "further line")
 	failingRows := room.fit(rows[:needAttention], "further unresolved result")
-	warnings := room.fit(paragraphs(slices.Concat(omissions, s.warnings(anyWarning))), "further warning")
+	warnings := room.fit(paragraphs(remarks), "further warning")
 	folded := room.fitEach(len(examples), func(i int) string { return examples[i].folded() }, "further counterexample")
 	notes := room.fit(paragraphs(s.footnotes()), "further footnote")
 	otherRows := room.fit(rows[needAttention:], "further passed or skipped result")

@@ -68,16 +68,17 @@ func (s *Suite) markedWarnings() (all []claim) {
 
 func warningLine(text string) string { return "Warning: " + term.Visible(text) }
 
-// searchWarnings returns the warnings and notes on the page of r. In a suite, each names its spec.
+// searchWarnings returns the unchecked properties, warnings and notes on the page of r. In a suite, each names its spec.
 func (r *Result) searchWarnings(s *Suite) (all []string) {
 	x, subject := r.Explanation, ""
 	if x == nil {
 		return nil
 	}
 	if x != s.only() {
-		if subject = r.Name + ": "; x.Unchecked != "" {
-			all = append(all, term.Visible(subject+x.Unchecked))
-		}
+		subject = r.Name + ": "
+	}
+	if x.Unchecked != "" {
+		all = append(all, term.Visible(subject+x.Unchecked))
 	}
 	for _, text := range x.Summary.Warnings {
 		all = append(all, warningLine(subject+text))
