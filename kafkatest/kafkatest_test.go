@@ -95,7 +95,7 @@ func TestGuide(t *testing.T) {
 	if err := os.WriteFile(spec, regexp.MustCompile("name: isr-complete\n[^`]*").Find(guide), 0o666); err != nil {
 		t.Fatal(err)
 	}
-	expect(t, options{kt.Spec(spec)}, passes, `1 of 1 invariant holds`)
+	expect(t, options{kt.Spec(spec)}, passes, `4 of 4 properties hold`)
 	expect(t, options{kt.Spec(spec), kt.Mode("legacy")}, fails, `KIP-101`)
 }
 

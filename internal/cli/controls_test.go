@@ -75,8 +75,8 @@ func TestControlResults(t *testing.T) {
 		{"named expected violation", "check: [Small, Inv]\nexpect: {Small: violated}\ncontrols: {x: {set: {Max: 4}, violates: Small}}", "", judge.Usage, "error", "name a property that holds"},
 		{"no property", noFix + "check: none", "", judge.Usage, "error", "checks no property that holds"},
 		{"liveness", noFix + "check: [Done]", "", judge.OK, "detected", "Done is violated"},
-		{"goal", goal + "controls: {short: {set: {Max: 4}}}", "", judge.OK, "detected", "end is unreachable"},
-		{"goal still reached", goal + noFix, "", judge.Unmet, "missed", "control no-fix passes"},
+		{"goal", goal + "check: none\ncontrols: {short: {set: {Max: 4}}}", "", judge.OK, "detected", "end is unreachable"},
+		{"goal still reached", goal + "check: none\n" + noFix, "", judge.Unmet, "missed", "control no-fix passes"},
 		{"second control", "controls: {a: {set: {Fixed: FALSE}}, b: {set: {Max: 4}}}", "", judge.Unmet, "missed", "control b passes"},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -82,7 +82,7 @@ func TestProofIsASpec(t *testing.T) {
 		{"", "prove deep --max-int 3", judge.OK, `proved within bounds`, ""},
 		{"", "prove deep/Count.tla --invariant Typed --invariant Safe", judge.Inconclusive, `proved within bounds.* choose them with --max-int`, ""},
 		{"Safe]}|Safe]}\nexpect: {Safe: holds-within-bounds}", "check specs deep", judge.OK, `ok count 1 of 1 invariant proved within bounds`, ""},
-		{"Typed, Safe]}|Typed]}\ncheck: [Typed]", "check specs deep", judge.OK, `1 of 1 invariant proved; not checked here: Safe`, ""},
+		{"Typed, Safe]}|Typed]}\ncheck: [Typed]", "check specs deep/count.yaml", judge.OK, `1 of 1 invariant proved; not checked here: Safe`, ""},
 		{"", "check specs --deadlock", judge.Inconclusive, `no result for deadlock`, ""},
 
 		{"", "check specs --never TRUE", judge.Usage, `a proof cannot check the predicate`, ""},

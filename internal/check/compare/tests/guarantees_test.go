@@ -30,7 +30,7 @@ func TestDefaultPropertiesWarnAboutOneRecord(t *testing.T) {
 	if err := os.WriteFile("one.yaml", []byte(spec), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	mc(t, "check one.yaml --strict", judge.OK, `With one record, logs cannot diverge`)
+	mc(t, "check one.yaml --strict", judge.Inconclusive, `With one record, logs cannot diverge`)
 	mc(t, "check one.yaml --json", judge.OK, `With one record, logs cannot diverge`)
 	// This widening reaches its limit before it has searched two records.
 	mc(t, "check one.yaml --check log-matching-below-hw --widen --max-states 2000", judge.OK, `With one record, logs cannot diverge`)

@@ -38,7 +38,7 @@ func savedTrace(t *testing.T, file string) *traces.File {
 
 // causeAndFix returns those two paragraphs of a result, without their line breaks.
 func causeAndFix(result string) string {
-	match := regexp.MustCompile(`(?s)\n(Cause .*?)\n(\n|warning:|See the fix|Compare:|Full trace|$)`).FindStringSubmatch(result)
+	match := regexp.MustCompile(`(?s)\n(Cause .*?)\n(\n|warning:|Not checked:|Remaining violation|See the fix|Compare:|Full trace|$)`).FindStringSubmatch(result)
 	if match == nil {
 		return ""
 	}

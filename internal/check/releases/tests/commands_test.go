@@ -274,8 +274,8 @@ func TestOneRecordShowsNoLogAgreement(t *testing.T) {
 	mc.run(t, oneRecord+" --expect log-matching-below-hw=holds", judge.Unmet, vacuous)
 	mc.run(t, oneRecord+" --expect log-matching-below-hw=vacuous", judge.OK, vacuous)
 	mc.run(t, "mc check kip-101-data-loss --set records=1 --check log-matching-below-hw", judge.Unmet, vacuous)
-	mc.run(t, oneRecord+" --set retries=1", judge.OK, `!vacuous`)
-	mc.run(t, oneRecord+" --set records=2", judge.OK, `!vacuous`)
+	mc.run(t, oneRecord+" --set retries=1", judge.Inconclusive, `1 of 1 guarantee holds; other bounds have known violations`)
+	mc.run(t, oneRecord+" --set records=2", judge.Inconclusive, `1 of 1 guarantee holds; other bounds have known violations`)
 }
 
 func TestRefusedConfigurationIsNoKnownViolation(t *testing.T) {
