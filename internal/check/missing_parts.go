@@ -1,9 +1,10 @@
 package check
 
-// This file checks the part of a guarantee that the spec of a mode or a release does not list.
+// This file checks the part of a guarantee that the spec of a mode, a release or a search of timings does not list.
 
 import (
 	"context"
+	"slices"
 
 	"mc/internal/check/load"
 	"mc/internal/check/verdict"
@@ -14,7 +15,9 @@ import (
 
 // checkMissingParts searches each missing part that no theorem covers, if the main part of its guarantee holds.
 func (c *Checker) checkMissingParts(ctx context.Context, q request, a *answer) error {
-	if !q.ChecksMode() || q.Scenario.Proof() != nil {
+	searchesMode := q.ChecksMode() && q.Scenario.Proof() == nil
+	searchesTimings := q.Spec.AnyTiming && len(q.Overrides.Check) == 0
+	if !searchesMode && !searchesTimings {
 		return nil
 	}
 	var found verdict.Ledger
@@ -23,6 +26,7 @@ func (c *Checker) checkMissingParts(ctx context.Context, q request, a *answer) e
 			continue
 		}
 		for _, part := range q.Guarantees.Missing(p.Name) {
+			a.Subject.Unchecked = slices.DeleteFunc(a.Subject.Unchecked, func(name string) bool { return name == part })
 			alone := controlCheck{Control: load.Control{Name: part, Spec: q.Spec, Entry: q.Entry}}.request(q, []report.Property{{Name: part}})
 			switch out, _, err := c.outcome(ctx, alone); {
 			case err != nil:

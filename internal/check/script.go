@@ -159,18 +159,22 @@ func observation(catalog *modes.Catalog, p report.Property) explanation.Observat
 // lineThatExpectsFailure tells the author of a script how to accept the violations of its default properties.
 // It returns "" if that line would not make the command pass, because something else fails or a flag cancels expectations.
 func (q request) lineThatExpectsFailure(r *report.Report) string {
-	if q.Spec.Script() == nil || r.Met() || !q.KeepsExpectationsOfFile() {
+	if q.Spec.Script() == nil || r.Met() || len(r.Gaps) > 0 || !q.KeepsExpectationsOfFile() {
 		return ""
 	}
 	var entries []string
 	for i, p := range r.Outcome.Properties {
 		name := q.Entry.Profile(nil).Conjuncts.Main(p.Name)
+		if main := q.Spec.Expect[name]; main.Verdict != "" && !main.AnyPart { // The spec expects each part by itself.
+			name = p.Name
+		}
 		expected, isExpected := q.Spec.Expect[p.Name]
 		switch f := r.Findings[i]; {
-		case f.Met() && isExpected && expected.AnyPart:
-			entries = collect.AppendNew(entries, name+": "+report.PrintedVerdict(expected.Verdict, expected.Length))
 		case f.Met() && isExpected:
-			entries = append(entries, p.Name+": "+report.PrintedVerdict(expected.Verdict, expected.Length))
+			if !expected.AnyPart {
+				name = p.Name
+			}
+			entries = collect.AppendNew(entries, name+": "+report.PrintedVerdict(expected.Verdict, expected.Length))
 		case f.Met():
 		case f.Default && !p.Script && p.Verdict == model.Violated:
 			entries = collect.AppendNew(entries, name+": "+string(page.Fails))

@@ -116,7 +116,7 @@ func (t *writer) notChecked() (facts []string) {
 	if t.style.Verbose {
 		return append(facts, t.uncheckedNames()...)
 	}
-	return append(FewProperties(t.uncheckedNames()), facts...)
+	return append(t.briefUncheckedNames(), facts...)
 }
 
 // uncheckedNames returns the properties that the run leaves out. It omits the deadlock if a flag has turned that check off.
@@ -125,6 +125,14 @@ func (r *Report) uncheckedNames() (names []string) {
 		names = slices.DeleteFunc(slices.Clone(m.Skipped), func(name string) bool { return r.Subject.NoDeadlock && name == model.DeadlockName })
 	}
 	return append(names, r.Subject.Unchecked...)
+}
+
+// briefUncheckedNames counts the many properties of a Go model. The user has listed those of a configuration, so they keep their names.
+func (r *Report) briefUncheckedNames() []string {
+	if r.Outcome.Module != nil {
+		return r.uncheckedNames()
+	}
+	return FewProperties(r.uncheckedNames())
 }
 
 // FewProperties returns the names of some properties, or only their number if the list is long.

@@ -107,13 +107,18 @@ func (e *Entry) PlayAnyTiming(ctx context.Context, job Job, sc schedule.Script) 
 		return nil, err
 	}
 	e.labelRecords(out, events)
-	if out.Verdict == model.Violated { // A counterexample needs no further event.
-		return out, nil
+	played, err := e.Play(job, withOnlyExpectations(sc))
+	switch {
+	case err != nil:
+		return nil, err
+	case out.Verdict != model.Violated && played.Verdict == model.Violated:
+		return played, nil
+	case out.Verdict != model.Violated: // A counterexample needs no further event.
+		out.Omitted = append(out.Omitted, events.Omissions()...)
+	case played.Properties[0].Verdict == model.Violated: // The first result is that of the steps.
+		out.Omitted = append(out.Omitted, judge.Omission{Kind: judge.SkippedStep, Separate: true, Text: "the script's own timing misses an expectation",
+			Detail: played.Properties[0].Witness, Accept: "Correct that expectation, or remove it."})
 	}
-	if missed, err := e.Play(job, withOnlyExpectations(sc)); err != nil || missed.Verdict == model.Violated {
-		return missed, err
-	}
-	out.Omitted = append(out.Omitted, events.Omissions()...)
 	return out, nil
 }
 

@@ -21,8 +21,6 @@ import (
 func (r *resolver) selectProperties(entry *registry.Entry) {
 	if r.spec.Check == nil {
 		r.selectDefaults(entry)
-	} else {
-		r.addOtherParts()
 	}
 	r.check()
 	r.expect()
@@ -73,22 +71,6 @@ func (r *resolver) defaultProperties(entry *registry.Entry) (names []string, isM
 // known removes the names that the model lacks. A predicate may be invalid, and a program may register the model without its properties.
 func (r *resolver) known(names []string) []string {
 	return slices.DeleteFunc(names, func(name string) bool { return r.index().Properties(name) == nil })
-}
-
-// addOtherParts completes each guarantee whose main part the file of a search of timings lists, as the search of a mode does.
-func (r *resolver) addOtherParts() {
-	if !r.spec.AnyTiming || r.spec.Line("check") == 0 {
-		return
-	}
-	for _, name := range slices.Clone(r.spec.Check) {
-		p, _ := r.vocabulary.Property(name)
-		parts := r.profile.Conjuncts.Of(p.Name)
-		isListed := func(part string) bool { return slices.Contains(r.spec.Check, part) }
-		if parts[0] == p.Name && !slices.ContainsFunc(parts[1:], isListed) {
-			r.spec.Check = append(r.spec.Check, parts[1:]...)
-			r.expectWholeGuarantees(parts)
-		}
-	}
 }
 
 // expectWholeGuarantees lets a script expect the violation of a guarantee that mc has selected by the name of its main part.
