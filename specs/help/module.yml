@@ -8,12 +8,12 @@ superseded:
                  tla-grid-serving.yaml, tla-grid-serving-added.yaml,
                  KafkaRecovery.tla, KafkaRecovery.cfg, KafkaFailover.tla, KafkaFailover.cfg]
 history: [RecordCommit]
-idle: [ReapplyMetadata]  # a bug that is off
+idle: [ReapplyMetadata, CleanStop]  # a bug that is off, and an event that the suites of earlier releases lack
 proved: [Crash]  # in a suite without the grids
 progress: Len(committed) >= MaxRecords
 environment:
-  events: [Produce, ProposeShrink, Fence, Unfence, ElectPreferred, Crash, PowerFailure, Restart]
-  enables: [MaxRecords, MaxLagTimeouts, MaxFences, MaxUnfences, MaxCrashes, MaxPowerFailures, RestartWithinSession]
+  events: [Produce, ProposeShrink, Fence, Unfence, ElectPreferred, CleanStop, Crash, PowerFailure, Restart]
+  enables: [MaxRecords, MaxLagTimeouts, MaxFences, MaxUnfences, MaxCrashes, MaxPowerFailures, RestartWithinSession, CleanStops]
   bugs: [ReapplyMetadata]
   faults: {Fence: MaxFences, Crash: MaxCrashes, PowerFailure: MaxPowerFailures}
   progress:

@@ -70,7 +70,7 @@ func eachKafkaTheorem(t *testing.T, export func(c proof.Cell, obligation, refuta
 		}
 		// An action is disabled if FALSE is provable after it.
 		for _, a := range r.Actions {
-			if want := a.Name == "ReapplyMetadata" || a.Name == "PowerFailure" && theorem.kafkaCase == withoutPowerFailures; a.Disabled != want {
+			if want := a.Name == "ReapplyMetadata" || a.Name == "CleanStop" || a.Name == "PowerFailure" && theorem.kafkaCase == withoutPowerFailures; a.Disabled != want {
 				t.Errorf("%v: whether %s is disabled is %v, want %v", theorem, a.Name, a.Disabled, want)
 			}
 		}
