@@ -2,7 +2,7 @@ name: tla-progress
 title: "After the faults stop, small clusters of the TLA+ module elect a leader, accept writes and commit them"
 about: >-
   A broker that is down or fenced may never return, and the others must not wait for it. Each row changes
-  KafkaProgress.cfg, which has three brokers, min ISR 2, one record and no fault.
+  KafkaProgress.cfg, which has three brokers, min ISR 2, one record, the ELR and no fault.
 model: KafkaProgress.tla
 check: [Progress]
 limits: {states: 500000}  # for each search, so that an endless one cannot hide the counterexample of a later row
@@ -25,3 +25,7 @@ grid:
   - {MaxLagTimeouts: 1, MaxCrashes: 1}
   # A broker is fenced while it leaves or joins the ISR (KIP-841).
   - {MaxLagTimeouts: 1, MaxFences: 1}
+  # The remaining rows have no ELR. The last ISR member crashes, or loses records.
+  - {ElrEnabled: "FALSE", Replicas: "{b1, b2}", MinIsr: [1, 2], MaxFences: 1, MaxUnfences: 1, MaxCrashes: 1, MaxPowerFailures: 1}
+  # The leader of three brokers fails over, or loses power as the last ISR member.
+  - {ElrEnabled: "FALSE", MaxLagTimeouts: 1, MaxPowerFailures: 1}

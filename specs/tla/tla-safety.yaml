@@ -2,9 +2,9 @@ name: tla-safety
 title: "Small clusters of the TLA+ module keep committed records through crashes, power failures and elections"
 about: >-
   The theorem allows either any number of crashes, or fewer crashes and power failures than min ISR. Each row
-  combines a few of these faults. Unless it says otherwise, a row has three brokers, min ISR 2 and one record.
+  combines a few of these faults. Unless it says otherwise, a row has three brokers, min ISR 2, one record and the ELR.
 model: KafkaReplication.tla
-set: {Replicas: "{b1, b2, b3}", MinIsr: 2, MaxRecords: 1, PreferredElections: "TRUE", RestartWithinSession: "TRUE",
+set: {Replicas: "{b1, b2, b3}", MinIsr: 2, MaxRecords: 1, ElrEnabled: "TRUE", PreferredElections: "TRUE", RestartWithinSession: "TRUE",
       MaxLagTimeouts: 0, MaxFences: 0, MaxUnfences: 0, MaxCrashes: 0, MaxPowerFailures: 0}
 check: [CommittedNeverLost, HwWithinRunningIsr, LogsAgreeBelowHw]
 limits: {states: 2000000}  # for each search, so that an endless one cannot hide the counterexample of a later row
@@ -33,6 +33,15 @@ grid:
   - {MinIsr: 1, MaxRecords: 2, MaxCrashes: 3}
   # A majority of three brokers holds conflicting logs, which a quorum design must tell apart.
   - {MaxRecords: 2, MaxFences: 3}
+  # A broker that has stopped cleanly stays in the ELR, and the other one loses power.
+  - {Replicas: "{b1, b2}", CleanStops: "TRUE", MaxFences: 2, MaxPowerFailures: 1}
+  # The remaining rows have no ELR. One power failure then loses a record, so they have none.
+  # The last ISR member crashes, and the logs conflict.
+  - {ElrEnabled: "FALSE", Replicas: "{b1, b2}", MinIsr: [1, 2], MaxRecords: 2, MaxFences: 1, MaxCrashes: 2}
+  # A broker crashes while the ISR shrinks to one of three brokers.
+  - {ElrEnabled: "FALSE", MaxLagTimeouts: 1, MaxFences: 1, MaxCrashes: 1}
+  # All three brokers crash.
+  - {ElrEnabled: "FALSE", MaxCrashes: 3}
 # Each control turns on a known bug, which some row must detect. A module that does less, such as one that
 # never commits, hides these bugs. If your change is meant to fix one of them, delete that control.
 controls:

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"mc/internal/base/builtin"
+	"mc/internal/base/collect"
 	"mc/internal/base/filetree"
 	"mc/internal/base/sourcefs"
 	"mc/internal/check/prove"
@@ -50,10 +51,27 @@ func (l *Loader) resolveProof(ctx context.Context, t *Target) (err error) {
 		MaxInt: cmp.Or(p.MaxInt, prove.DefaultBound), MaxLength: cmp.Or(p.MaxLength, prove.DefaultBound),
 		AcceptsBounds: accepts,
 		Parameters:    p.Parameters, Caveat: p.Caveat, Workers: l.Search.Workers, Version: l.Version, Warnings: t.Warnings}
+	t.Proof.Protocol = l.protocolConstants(module.Constants())
 	if t.releases {
 		t.Proof.Module = nil
 	}
 	return nil
+}
+
+// protocolConstants returns the names of those constants in which the modes of the built-in module differ.
+func (l *Loader) protocolConstants(constants map[string]string) (names []string) {
+	catalog, err := l.ModuleModes()
+	if err != nil { // The program has no such module.
+		return nil
+	}
+	for _, mode := range catalog.Modes {
+		for _, s := range mode.Set {
+			if constants[s.Name] != "" {
+				names = collect.AppendNew(names, s.Name)
+			}
+		}
+	}
+	return names
 }
 
 // onlySets reports whether the overrides change nothing but the values of the parameters.

@@ -72,7 +72,7 @@ func (r *Report) Row(width int) page.Row {
 		if r.request.Module.ChecksDeadlock() { // The proof may replace the only search of its configuration.
 			unchecked = append(unchecked, model.DeadlockName)
 		}
-		clauses := []string{page.Count(p.Rows) + r.forConstants(), labeled("not checked here", unchecked), labeled("ignored", r.Ignored)}
+		clauses := []string{page.Count(p.Rows) + r.forConstants() + r.withProtocol(), labeled("not checked here", unchecked), labeled("ignored", r.Ignored)}
 		p.Answer = strings.Join(slices.DeleteFunc(clauses, func(s string) bool { return s == "" }), "; ") + r.Omissions.Suffix()
 	}
 	p.Answer += fmt.Sprintf("  (proof, %s)", r.duration())

@@ -45,6 +45,7 @@ type Request struct {
 
 	Parameters []specfile.Parameter // see specfile.Proof
 	Caveat     string
+	Protocol   []string // the constants that select the protocol, if the module has several
 
 	MaxInt, MaxLength int
 	ExplicitBounds    bool // the user chose MaxInt or MaxLength, so the proof keeps its bounds

@@ -58,6 +58,18 @@ func (r *Report) forConstants() string {
 	return " for " + english.List(list, "and")
 }
 
+// withProtocol names the protocol that a theorem covers. Any other proof lists all of its constants.
+func (r *Report) withProtocol() string {
+	var settings []string
+	for _, name := range r.request.Protocol {
+		settings = append(settings, name+" = "+r.Constants[name])
+	}
+	if settings == nil || !r.statesTheorem() {
+		return ""
+	}
+	return ", with " + english.List(settings, "and")
+}
+
 // theorem returns the title, with the values of the parameters.
 func (r *Report) theorem() string {
 	if !r.statesTheorem() {
