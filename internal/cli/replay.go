@@ -45,7 +45,7 @@ type replayCommand struct {
 
 	Strict bool          `help:"Also require that a mode, a changed constant or an edited module passes its ordinary check. Without --as, --set or --config, test whether the current model fixes the trace."`
 	Expect model.Verdict `placeholder:"VERDICT" help:"With FAILS, fail unless the violation remains. With holds-within-bounds, also accept a change that stops the steps, but that mc cannot confirm as a fix. By default, a change must fix the trace."`
-	Output string        `short:"o" placeholder:"FILE" help:"If the changed model still fails, write its counterexample to FILE."`
+	Output string        `short:"o" placeholder:"FILE" help:"If the changed model still fails, write its counterexample to FILE. For an incident on a module, write the run that the result shows."`
 }
 
 // Run replays the trace. With a change, it compares the recorded run with the new one.
@@ -182,18 +182,27 @@ func (c *replayCommand) offerCounterexample(env *environment, advice io.Writer, 
 
 // saveCounterexample writes f, which may be nil, to the file of -o. Without that flag, it prints the command that does.
 func (c *replayCommand) saveCounterexample(env *environment, advice io.Writer, loader *load.Loader, f *traces.File) (err error) {
-	switch format := formatOf(c.Output); {
+	switch {
 	case f == nil && c.Output != "":
 		loader.Notifyf("mc did not write %s, because it has no counterexample to save", program.Quote(c.Output))
 	case f == nil:
 	case c.Output == "":
 		_, err = fmt.Fprintf(advice, "Save that counterexample: %s\n", suggest.Command(append(c.arguments(), "-o", unusedName("remaining", ".json"))...))
 	default:
-		if err := env.saveTrace(c.Output, f, c.Trace, format.Name, renderOptions(replayHint(c.Output))); err != nil || !canReadBack(c.Output) {
-			return err
-		}
-		_, err = fmt.Fprintf(advice, "Open the counterexample: %s\n", suggest.Command("show", c.Output))
+		return c.saveRun(env, advice, "counterexample", f)
 	}
+	return exit.IO(err)
+}
+
+// saveRun writes f to the file of -o, if that flag is set, and prints the command that opens it.
+func (c *replayCommand) saveRun(env *environment, advice io.Writer, noun string, f *traces.File) error {
+	if c.Output == "" {
+		return nil
+	}
+	if err := env.saveTrace(c.Output, f, c.Trace, formatOf(c.Output).Name, renderOptions(replayHint(c.Output))); err != nil || !canReadBack(c.Output) {
+		return err
+	}
+	_, err := fmt.Fprintf(advice, "Open the %s: %s\n", noun, suggest.Command("show", c.Output))
 	return exit.IO(err)
 }
 

@@ -43,7 +43,12 @@ func (c *replayCommand) replayIncident(ctx context.Context, env *environment, lo
 	} else if err := result.Print(env.prose, style.Color, style.Width); err != nil {
 		return exit.IO(err)
 	}
-	if err := c.saveCounterexample(env, advice, loader, counterexample); err != nil {
+	if run := r.Outcome.DesignRun; counterexample == nil && run != nil {
+		err = c.saveRun(env, advice, "run", run)
+	} else {
+		err = c.saveCounterexample(env, advice, loader, counterexample)
+	}
+	if err != nil {
 		return err
 	}
 	if c.JSON {

@@ -69,10 +69,10 @@ func (o traceOutput) saveReport(ctx context.Context, env *environment, l *load.L
 		file, err := o.saveFailure(ctx, l, r.Subject.Name, r.Wrong(), passed)
 		r.Saved = cmp.Or(file, r.Saved)
 		return err
-	case r.Trace() == nil:
+	case r.TraceToSave() == nil:
 		return o.removeStale(env, l, passed)
 	}
-	f, format, saved := r.Trace(), formatOf(string(o)), *r
+	f, format, saved := r.TraceToSave(), formatOf(string(o)), *r
 	if canReadBack(string(o)) {
 		saved.Saved = string(o)
 	}

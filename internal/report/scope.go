@@ -106,6 +106,9 @@ func (t *writer) notChecked() (facts []string) {
 	}
 	if o.Timing != nil && o.Verdict != model.Violated {
 		facts = append(facts, "other events", "other orders of these events")
+		if o.Timing.Incident != nil {
+			facts = append(facts, "the same events on other brokers")
+		}
 	}
 	if t.listsEvents() {
 		facts = append(facts, t.eventsLeftOut(len(facts) == 0)...)

@@ -3,13 +3,15 @@ package report
 // This file describes a search of every timing of some events.
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"mc/explorer"
-	"mc/internal/base/english"
 	"mc/model"
 	"mc/traces"
+	"mc/traces/explanation"
+	"mc/traces/explanation/contrast"
 )
 
 // Timing has the events that a search kept in their order, while it tried every order of the other actions.
@@ -24,9 +26,20 @@ type Incident struct {
 	Model     string `json:"model"`
 	Guarantee string `json:"guarantee"` // the property that says that the module keeps its records
 
-	// OriginalHolds says that the unedited module passes too. With the constants in Reproduced, it does not.
-	OriginalHolds bool  `json:"original_holds,omitempty"`
-	Reproduced    []Key `json:"reproduced_with,omitempty"`
+	Differences   []Key `json:"differences,omitempty"`     // the switches in which the design differs from the incident's protocol
+	OriginalHolds bool  `json:"original_holds,omitempty"`  // the unedited module passes with the design's constants too
+	FailsAfterEnd bool  `json:"fails_after_end,omitempty"` // a counterexample continues with the returns of the brokers
+
+	// Run describes [Outcome.DesignRun] beside the incident.
+	Run []IncidentRow `json:"run,omitempty"`
+}
+
+// IncidentRow says what the incident and a run of the design do from one event to the next.
+type IncidentRow struct {
+	Step     string `json:"step"`  // the number of the event, or a word for a row after the incident
+	Event    string `json:"event"` // in the words of a script
+	Incident string `json:"incident"`
+	Design   string `json:"design"`
 }
 
 // TimingEvent is a write, a fault or a request.
@@ -36,11 +49,28 @@ type TimingEvent struct {
 	Taken    bool   `json:"taken"`              // some run has the event
 }
 
-// scope returns the lines that say what the search kept fixed. The receiver may be nil.
-func (t *Timing) scope() []string {
-	if t == nil || t.Incident != nil && len(t.Events) == 0 {
+// timingScope returns the lines that say what a search of timings kept fixed, and how a design differs from its incident.
+func (t *writer) timingScope() []string {
+	timing := t.Outcome.Timing
+	switch {
+	case timing == nil:
 		return nil
+	case timing.Incident == nil:
+		return timing.fixedEvents()
 	}
+	var settings []string
+	for _, k := range timing.Incident.Differences {
+		settings = append(settings, k.Name+" = "+k.Value)
+	}
+	lines := field("Differences from the incident's protocol", settings...)
+	if tableListsEvents := t.designRun() != nil && !t.style.Verbose; tableListsEvents || len(timing.Events) == 0 {
+		return lines
+	}
+	return append(lines, timing.fixedEvents()...)
+}
+
+// fixedEvents returns the lines that list the events.
+func (t *Timing) fixedEvents() []string {
 	var actions []string
 	freedom := "Every other step has any timing, and a run may stop early or omit events."
 	for _, e := range t.Events {
@@ -92,6 +122,8 @@ func (r *Report) timingAnswer(count string) string {
 		switch {
 		case i >= 0 && o.Properties[i].Verdict == model.Violated:
 			count = "the design loses a committed record"
+		case i >= 0 && o.Verdict == model.Holds && in.OriginalHolds:
+			return "the design keeps the record with any timing, but so does the unedited module"
 		case i >= 0 && o.Verdict == model.Holds:
 			count = "the design keeps the record"
 		case o.Verdict != model.Violated && r.open():
@@ -107,18 +139,28 @@ func (r *Report) timingAnswer(count string) string {
 	return count
 }
 
-// comparison says what the unedited module does with an incident that a design passes. The receiver may be nil.
-func (t *Timing) comparison() []string {
-	if t == nil || t.Incident == nil || !t.Incident.OriginalHolds {
+// designRun returns the table of the run that survives an incident or stays stuck. It returns nil if the result shows a trace.
+func (r *Report) designRun() *explanation.Beside {
+	if r.Outcome.DesignRun == nil || r.Trace() != nil {
 		return nil
 	}
-	var settings []string
-	for _, k := range t.Incident.Reproduced {
-		settings = append(settings, k.Name+"="+k.Value)
+	table := &explanation.Beside{Heading: "In this run, the design survives the incident:", Titles: [2]string{"the incident", "the design"}}
+	if r.Outcome.Verdict == model.Inconclusive {
+		table.Heading = "After this run, the partition cannot recover:"
 	}
-	const also = "With these constants, the unedited module keeps the record too. "
-	if settings == nil {
-		return []string{also + "It also does with the constants that come closest to the incident's protocol."}
+	for _, row := range r.Outcome.Timing.Incident.Run {
+		table.Rows = append(table.Rows, contrast.Row{Steps: row.Step, Event: row.Event, Outcomes: [2]string{row.Incident, row.Design}})
 	}
-	return []string{also + "To reproduce the violation there, set " + english.List(settings, "and") + "."}
+	return table
 }
+
+// continuation returns a sentence if a counterexample continues after its incident. The receiver may be nil.
+func (t *Timing) continuation() []string {
+	if t == nil || t.Incident == nil || !t.Incident.FailsAfterEnd {
+		return nil
+	}
+	return []string{"The counterexample continues after the incident: the sessions of stopped brokers expire, and the brokers return."}
+}
+
+// TraceToSave returns the trace that the text shows, or else the run of a design through its incident. It may return nil.
+func (r *Report) TraceToSave() *traces.File { return cmp.Or(r.Trace(), r.Outcome.DesignRun) }

@@ -11,6 +11,7 @@ import (
 	"mc/internal/base/english"
 	"mc/model"
 	"mc/traces"
+	"mc/traces/explanation/contrast"
 	"mc/traces/explanation/page"
 )
 
@@ -75,12 +76,21 @@ type Explanation struct {
 	Limit   string
 	Trace   *Trace // nil if the run has no trace to show
 
+	Beside *Beside // nil unless the result compares a run with an incident
+
 	Observed  []Observation // the guarantees that a script does not check
 	Unchecked string        // a clause on the properties of the spec that the run leaves out, or ""
 
 	// Summary has the answer, the scope, the rows and the omissions. It has no steps.
 	// The command that made the run supplies the wording that only it knows.
 	Summary page.Page
+}
+
+// Beside is a table of two runs that share only some events.
+type Beside struct {
+	Heading string
+	Titles  [2]string
+	Rows    []contrast.Row
 }
 
 // Of returns the explanation of a run.

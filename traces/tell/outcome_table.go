@@ -8,17 +8,16 @@ import (
 	"strings"
 
 	"mc/internal/base/term"
-	"mc/traces"
 	"mc/traces/explanation/contrast"
 )
 
 // events prints the rows of a table. An outcome that both runs have spans their columns.
-func (t *teller) events(c *traces.Comparison, rows []contrast.Row, marks map[int][]string) {
+func (t *teller) events(titles [2]string, rows []contrast.Row, marks map[int][]string) {
 	if len(rows) == 0 {
 		return
 	}
 	const stepsWidth, gaps, leastRight, gap = 5, 8, 23, "   "
-	event, left := 0, term.Width(c.Label(0))
+	event, left := 0, term.Width(titles[0])
 	for _, r := range rows {
 		event = max(event, term.Width(r.Event))
 		if r.Differs() {
@@ -28,11 +27,11 @@ func (t *teller) events(c *traces.Comparison, rows []contrast.Row, marks map[int
 	event = min(event, max(20, t.Width/4+1))
 	room := max(32, t.Width-stepsWidth-gaps-event)
 	left = min(left, room/2-2)
-	for word := range strings.FieldsSeq(c.Label(0)) { // A long word is not wrapped.
+	for word := range strings.FieldsSeq(titles[0]) { // A long word is not wrapped.
 		left = max(left, min(term.Width(word), room-leastRight))
 	}
 	t.line("")
-	for _, r := range slices.Insert(slices.Clone(rows), 0, contrast.Row{Outcomes: [2]string{c.Label(0), c.Label(1)}}) {
+	for _, r := range slices.Insert(slices.Clone(rows), 0, contrast.Row{Outcomes: titles}) {
 		cells, widths := [3]string{r.Event, r.Outcomes[0], r.Outcomes[1]}, [3]int{event, left, room - left}
 		widest := 2 // the cell that makes room for a mark
 		switch {

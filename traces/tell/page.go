@@ -3,6 +3,7 @@ package tell
 // This file puts an explanation on a page, in the short or the long layout.
 
 import (
+	"cmp"
 	"io"
 
 	"mc/traces"
@@ -14,6 +15,12 @@ import (
 // changes and a diagram of the logs.
 func Page(x *explanation.Explanation, o Options) *page.Page {
 	p := x.Summary
+	if table := x.Beside; table != nil {
+		t := &teller{Writer: page.Writer{Color: o.Color, Width: cmp.Or(o.Width, 96)}}
+		t.Paragraph("", table.Heading)
+		t.events(table.Titles, table.Rows, nil)
+		p.Steps += t.String() + "\n"
+	}
 	if x.Trace == nil {
 		return &p
 	}

@@ -1,8 +1,8 @@
 // Package incident runs the events of a trace of a Go model on a TLA+ module, with every timing.
 //
 // [New] translates the trace with one table of data, and [Incident.Check] searches the module with package timing.
-// A counterexample decides the check. A pass must also show that the incident can happen to the
-// module, because a design that never commits a record, or never loses power, cannot lose one either.
+// A counterexample decides the check. A pass must also show that the partition recovers from the
+// whole incident, because a design that never commits a record, or never elects a leader, loses none either.
 package incident
 
 import (
@@ -19,6 +19,7 @@ import (
 	"mc/internal/check/timing"
 	"mc/internal/check/tlaload"
 	"mc/internal/report/judge"
+	"mc/internal/tla"
 	"mc/model"
 	"mc/traces"
 )
@@ -31,6 +32,8 @@ type Record struct {
 
 	// Script has the events of the script that produced the trace. It is nil for a stored trace.
 	Script *registry.ScriptEvents
+	// Commands has the names of the commands that the script uses.
+	Commands []string
 }
 
 // Incident is a record in the terms of the module.
@@ -51,8 +54,13 @@ type Incident struct {
 	// A run has the incident only if it commits Records records within the first Commit events.
 	Records, Commit int
 
-	brokers  int
+	// Given has the constants that the user has set. The other bounds are derived from the events.
+	Given []string
+
+	trace    *traces.File
+	events   []event // those of Schedule
 	table    *table
+	files    fs.FS
 	original string // the path of the built-in module
 }
 
@@ -70,10 +78,11 @@ func New(files fs.FS, r Record) (*Incident, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", r.Name, err)
 	}
-	in := &Incident{Name: r.Name, Set: map[string]string{}, Rules: map[string]string{}, Records: 1, table: t, original: tlaload.Original(files, t.module.Model)}
+	in := &Incident{Name: r.Name, Set: map[string]string{}, Rules: map[string]string{}, Records: 1,
+		trace: r.Trace, table: t, files: files, original: tlaload.Original(files, t.module.Model)}
 	in.Schedule = timing.Schedule{Declared: t.module.Environment.Events, Start: t.Start}
 	if r.Trace.Init != nil {
-		in.obstruct("the incident has an init state, but the module starts with empty logs")
+		in.obstruct(gap("the incident has an init state, but the module starts with empty logs", "Replace init with the steps that lead to that state."))
 	}
 	violation, err := r.violation(catalog)
 	if err != nil {
@@ -100,13 +109,16 @@ func (r Record) violation(catalog *modes.Catalog) (*traces.File, error) {
 	return modes.FirstViolation(results), err
 }
 
-func (in *Incident) obstruct(format string, args ...any) {
-	in.Obstacles = collect.AppendNew(in.Obstacles, gap(format, args...))
+func (in *Incident) obstruct(m judge.Omission) { in.Obstacles = collect.AppendNew(in.Obstacles, m) }
+
+// gap returns a reason why a module cannot get credit for an incident, with what the user can do next.
+func gap(text, remedy string) judge.Omission {
+	return judge.Omission{Kind: judge.SkippedEvent, Text: text, Accept: remedy}
 }
 
-// gap returns a reason why a module cannot get credit for an incident.
-func gap(format string, args ...any) judge.Omission {
-	return judge.Omission{Kind: judge.SkippedEvent, Text: fmt.Sprintf(format, args...)}
+// lacking returns the gap of an incident that has something that the module does not model.
+func lacking(text string) judge.Omission {
+	return gap(text, "Write the incident without it, or check the script on the Go model with --any-timing.")
 }
 
 // addEvents translates the events of a record, and finds its commit among them.
@@ -115,22 +127,35 @@ func (in *Incident) addEvents(r Record, violation *traces.File) error {
 	if err != nil {
 		return fmt.Errorf("%s: %w", r.Name, err)
 	}
-	eventsOf := func(steps []traces.Event) []timing.Event {
-		return cmp.Or(timing.Of(sys, sys.Profile().Environment, timing.StepsOf(steps)), new(timing.Schedule)).Events
+	var taken []event // by the trace
+	for i, step := range timing.StepsOf(r.Trace.Steps) {
+		events := cmp.Or(timing.Of(sys, sys.Profile().Environment, []timing.Event{step}), new(timing.Schedule)).Events
+		for _, e := range in.translate(events, r.Commands) {
+			e.step = i + 1
+			taken = append(taken, e)
+		}
 	}
-	events := eventsOf(r.Trace.Steps)
-	if r.Script != nil {
-		events, in.Obstacles = r.Script.Schedule.Events, append(in.Obstacles, r.Script.Omissions()...)
+	if in.events = taken; r.Script != nil { // A script may also have rejected writes.
+		in.events, in.Obstacles = in.translate(r.Script.Schedule.Events, r.Commands), append(in.Obstacles, r.Script.Omissions()...)
+		for i, e := range in.events {
+			if len(taken) > 0 && taken[0].String() == e.String() {
+				in.events[i], taken = taken[0], taken[1:]
+			}
+		}
 	}
-	in.Schedule.Events = in.translate(events)
-	in.Commit = len(in.Schedule.Events)
+	for _, e := range in.events {
+		in.Schedule.Events = append(in.Schedule.Events, e.Event)
+	}
+	in.Commit = len(in.events)
 	records, step := commitOf(cmp.Or(violation, r.Trace))
 	if step == 0 {
 		return nil
 	}
 	in.Records, in.Commit = records, 0
-	for _, e := range in.translate(eventsOf(r.Trace.Steps[:step])) { // The schedule may also have rejected writes.
-		in.Commit += 1 + slices.IndexFunc(in.Schedule.Events[in.Commit:], func(other timing.Event) bool { return other.String() == e.String() })
+	for i, e := range in.events {
+		if 0 < e.step && e.step <= step {
+			in.Commit = i + 1
+		}
 	}
 	for in.Commit < len(in.Schedule.Events) && !slices.Contains(in.table.Unpreventable, in.Schedule.Events[in.Commit].Rule) {
 		in.Commit++ // A design may commit later, as long as the next fault still finds the record committed.
@@ -153,11 +178,11 @@ func commitOf(f *traces.File) (records, step int) {
 	return 1, 0
 }
 
-func (in *Incident) translate(events []timing.Event) (translated []timing.Event) {
+func (in *Incident) translate(events []timing.Event, commands []string) (translated []event) {
 	for _, e := range events {
-		actions, lacks := in.table.translate(e)
+		actions, lacks := in.table.translate(e, commands)
 		if translated = append(translated, actions...); lacks != "" && in.Obstacles == nil {
-			in.obstruct("the module has no %s", lacks)
+			in.obstruct(lacking("the module has no " + lacks))
 		}
 	}
 	return translated
@@ -172,7 +197,7 @@ func (in *Incident) addProperties(violation *traces.File) {
 	if name := in.table.Properties[violation.Property.Name]; name != "" {
 		in.Properties = collect.AppendNew(in.Properties, name)
 	} else {
-		in.obstruct("the module has no property for %s", violation.Property.Name)
+		in.obstruct(lacking("the module has no property for " + violation.Property.Name))
 	}
 }
 
@@ -181,21 +206,18 @@ func (in *Incident) addSizes(catalog *modes.Catalog, values map[string]string) {
 	for _, p := range in.table.module.Parameters {
 		n, _ := strconv.Atoi(values[catalog.ConstantFor(p.Name)]) // The model has accepted the value.
 		in.Set[p.Constant] = p.Text(n)
-		if p.Member != "" { // Only the brokers are a set.
-			in.brokers = n
-		}
 	}
-	for bound, actions := range in.table.Bounds {
+	for _, b := range in.table.Bounds {
 		n := 0
 		for _, e := range in.Schedule.Events {
-			if slices.Contains(actions, e.Rule) {
+			if slices.Contains(b.Actions, e.Rule) {
 				n++
 			}
 		}
-		in.Set[bound] = strconv.Itoa(n)
+		in.Set[b.Constant] = strconv.Itoa(n)
 	}
 	for _, n := range in.table.Needs {
-		if n.isNeededBy(in.Schedule.Events) {
+		if in.table.isNeeded(n, in.Schedule.Events) {
 			in.Set[n.Constant] = "TRUE"
 		}
 	}
@@ -205,14 +227,12 @@ func (in *Incident) addSizes(catalog *modes.Catalog, values map[string]string) {
 func (in *Incident) addRules(values map[string]string) {
 	for _, s := range in.table.Assumes {
 		if values[s.Name] != s.Value {
-			in.obstruct("the incident has %s=%s, but the module has no %s", s.Name, values[s.Name], s.Doc)
+			in.obstruct(lacking(fmt.Sprintf("the incident has %s=%s, but the module has no %s", s.Name, values[s.Name], s.Doc)))
 		}
 	}
 	for _, s := range in.table.Switches {
-		for _, c := range s.Values {
-			if slices.Contains(c.Is, values[c.If]) {
-				in.Rules[s.Constant] = c.Value
-			}
+		if in.Rules[s.Constant] = s.Default; slices.Contains(s.Is, values[s.If]) {
+			in.Rules[s.Constant] = s.Other
 		}
 	}
 }
@@ -221,9 +241,24 @@ func (in *Incident) addRules(values map[string]string) {
 func (in *Incident) Allows(constant, value string) bool {
 	given, err := strconv.Atoi(value)
 	needed, _ := strconv.Atoi(in.Set[constant])
-	isHigherBound := in.IsBound(constant) && err == nil && given >= needed
+	isHigherBound := in.isBound(constant) && err == nil && given >= needed
 	return isHigherBound || tlatext.Equal(value, in.Set[constant])
 }
 
-// IsBound reports whether a constant of Set only counts events. A design without those events need not have it.
-func (in *Incident) IsBound(constant string) bool { return in.table.Bounds[constant] != nil }
+func (in *Incident) isBound(constant string) bool {
+	return slices.ContainsFunc(in.table.Bounds, func(b bound) bool { return b.Constant == constant })
+}
+
+// Lacks reports whether a constant of Set only counts or enables events, and a design does without it.
+// The check then says whether the incident needs those events.
+func (in *Incident) Lacks(design *tla.Spec, constant string) bool {
+	isNeed := slices.ContainsFunc(in.table.Needs, func(n need) bool { return n.Constant == constant })
+	return (isNeed || in.isBound(constant)) && design.Constants()[constant] == "" && !design.System().Source.NextUses(constant)
+}
+
+// Added returns the properties among those of a configuration that the user has added to it.
+func (in *Incident) Added(properties []string) []string {
+	return slices.DeleteFunc(slices.Clone(properties), func(name string) bool {
+		return name == model.DeadlockName || slices.Contains(in.table.OriginalInvariants, name)
+	})
+}

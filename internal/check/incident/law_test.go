@@ -49,7 +49,8 @@ func run(t *testing.T, spec *specfile.Spec) *report.Outcome {
 }
 
 // randomIncident returns a script of a mode that has only events of the module, and its run.
-func randomIncident(t *testing.T, random *rand.Rand, mode string) (*specfile.Spec, *traces.File) {
+// Each of its faults may be one of the further groups of steps.
+func randomIncident(t *testing.T, random *rand.Rand, mode string, further ...string) (*specfile.Spec, *traces.File) {
 	pick := func(choices ...string) string { return choices[random.IntN(len(choices))] }
 	brokers, faults, second := 2, 4, "produce B"
 	if random.IntN(3) == 0 {
@@ -57,10 +58,11 @@ func randomIncident(t *testing.T, random *rand.Rand, mode string) (*specfile.Spe
 	}
 	head := fmt.Sprintf("name: s\nmodel: kafka\nmode: %s\nany_timing: true\ncheck: [committed-on-leader, committed-somewhere]\n"+
 		"set: {replicas: %d, min.insync.replicas: %s, restart_before_fence: %s}\nsteps:\n- ", mode, brokers, pick("1", "2"), pick("on", "off", "off"))
+	groups := []string{"expire B", "expire B;reconnect B", "elect B", "crash B;expire B;restart B",
+		"power-failure B;restart B", "power-failure B;expire B;restart B", "shrink B", second}
 	steps := []string{"produce b1"}
 	for range faults {
-		group := pick("settle", "settle", "replicate B", "look") + ";" + pick("expire B", "expire B;reconnect B", "elect B", "crash B;expire B;restart B",
-			"power-failure B;restart B", "power-failure B;expire B;restart B", "shrink B", second)
+		group := pick("settle", "settle", "replicate B", "look") + ";" + pick(append(groups, further...)...)
 		steps = append(steps, strings.Split(strings.ReplaceAll(group, "B", fmt.Sprint("b", 1+random.IntN(brokers))), ";")...)
 	}
 	for steps = append(steps, "settle"); ; {
@@ -98,7 +100,8 @@ func modeLoses(t *testing.T, script *specfile.Spec, f *traces.File) bool {
 
 var original = tlaload.Original(specs.Files, "KafkaReplication.tla")
 
-// moduleLoses reports whether some timing of the events of a trace loses a record in a module. Any other result must be a pass.
+// moduleLoses reports whether some timing of the events of a trace loses a record in a module.
+// Any other result must be a pass, or a loss during the returns of the brokers, which are not among those events.
 func moduleLoses(t *testing.T, f *traces.File, module string, set map[string]string) bool {
 	spec := specfile.ForModule(module)
 	spec.Incident, spec.IncidentTrace, spec.Check = "trace", f, []string{"CommittedNeverLost"}
@@ -108,7 +111,7 @@ func moduleLoses(t *testing.T, f *traces.File, module string, set map[string]str
 	if isOpen := len(out.Cut.Reasons)+len(out.Omitted) > 0; isOpen && commits && module == original && out.Verdict != model.Violated {
 		t.Errorf("the unedited module gets no verdict: %v %v", out.Cut, out.Omitted)
 	}
-	return out.Verdict == model.Violated
+	return out.Verdict == model.Violated && !out.Timing.Incident.FailsAfterEnd
 }
 
 // An abstraction is a way in which the module differs from the modes. An edit or a setting removes it.
@@ -143,7 +146,7 @@ func (a abstraction) without(t *testing.T) string {
 }
 
 // compare returns what the mode and the module say about one random trace. The test fails at a difference that no abstraction explains.
-func compare(t *testing.T, seed uint64) string {
+func compare(t *testing.T, seed uint64, further ...string) string {
 	catalog, err := modes.ReadModule(specs.Files)
 	if err != nil {
 		t.Fatal(err)
@@ -152,7 +155,10 @@ func compare(t *testing.T, seed uint64) string {
 	for _, s := range mode.Set {
 		set[s.Name] = s.Value
 	}
-	script, f := randomIncident(t, rand.New(rand.NewPCG(182, seed)), mode.Name)
+	script, f := randomIncident(t, rand.New(rand.NewPCG(182, seed)), mode.Name, further...)
+	if further != nil && !slices.ContainsFunc(f.Steps, func(e traces.Event) bool { return e.Rule == "Stop" }) {
+		return "no clean stop"
+	}
 	loses := modeLoses(t, script, f)
 	if moduleLoses(t, f, original, set) == loses {
 		return fmt.Sprint("both lose: ", loses)
@@ -166,11 +172,11 @@ func compare(t *testing.T, seed uint64) string {
 	return "unexplained"
 }
 
-func testSeeds(t *testing.T, first, end uint64) {
+func testSeeds(t *testing.T, first, end uint64, further ...string) {
 	testtier.Long(t)
 	counts := map[string]int{}
 	for seed := first; seed < end; seed++ {
-		counts[compare(t, seed)]++
+		counts[compare(t, seed, further...)]++
 	}
 	if t.Log(counts); counts["both lose: true"] == 0 || counts["both lose: false"] == 0 {
 		t.Errorf("the traces lack a kind of result: %v", counts)
@@ -180,4 +186,8 @@ func testSeeds(t *testing.T, first, end uint64) {
 func TestModuleAgreesWithMode(t *testing.T) {
 	// The short range includes a seed whose verdicts differ.
 	testSeeds(t, testtier.Pick[uint64](96, 0), testtier.Pick[uint64](116, 400))
+}
+
+func TestRollingRestartsAgreeWithMode(t *testing.T) {
+	testSeeds(t, testtier.Pick[uint64](93, 0), testtier.Pick[uint64](101, 400), "shutdown B;stop B;restart B")
 }

@@ -22,24 +22,35 @@ const tableFile = "help/incident.yml"
 type table struct {
 	module *modes.Catalog
 
-	Model     string // the Go model
-	Start     string // a predicate that selects the initial states of the module that the Go model has
-	Committed string // the format of a predicate that says that a number of records are committed
+	Model   string // the Go model
+	Brokers string // the constant of the module that has the set of brokers
 
-	// KeepsCommits is an action that says that a step removes no record from the history of commits.
-	KeepsCommits string `yaml:"keeps_commits"`
+	// These fields are TLA+ expressions. In them, %d stands for a number of records, and $1 for the subject.
+	Start         string // selects the initial states of the module that the Go model has
+	Committed     string // some records are committed
+	KeepsCommits  string `yaml:"keeps_commits"` // a step removes no record from the history of commits
+	Loses         string // the number of records that a step removes from the log of a broker
+	Absent        string // how many of some brokers are stopped or fenced
+	Leads         string // a running leader has the first committed records
+	SpendsNothing string `yaml:"spends_nothing"` // a step counts toward no bound
+	Spends        string // how much a step counts toward a bound
 
-	Events        []eventRow          // the first row that matches an event applies
-	Unpreventable []string            // the events of the module that happen to a design whatever it does
-	Bounds        map[string][]string // for each bound of the module, the actions that count toward it
+	Events        []eventRow // the first row that matches an event applies
+	Unpreventable []string   // the events of the module that happen to a design whatever it does
+	Lossy         string     // the event that can lose records
+	Fencing       fencing
+	Returns       []returnRow
+	Bounds        []bound
 	Needs         []need
 	Properties    map[string]string
+
+	// OriginalInvariants are those of the module's own configuration. A correct design can violate them during an incident.
+	OriginalInvariants []string `yaml:"original_invariants"`
 
 	// Assumes has the values that some constants of the Go model must have. Doc names what the module lacks.
 	Assumes []modes.Setting
 
-	// Switches lists the constants that select the rules of the module. If either of
-	// two reproduces the violation of an incident, a result names the later one.
+	// Switches lists the constants that select the rules of the module.
 	Switches []ruleSwitch
 }
 
@@ -47,28 +58,38 @@ type table struct {
 type eventRow struct {
 	Of    string   // an action of the Go model with its leading arguments
 	As    []string // the actions of the module
+	Says  []string // the commands of a script that have the event
 	Lacks string   // if set, the module has no such events, and this text names them
+}
+
+// fencing names the action that fences a broker, and those that unfence it.
+type fencing struct {
+	Action   string
+	UndoneBy []string `yaml:"undone_by"`
+}
+
+// returnRow is an action with which a broker returns after an incident.
+type returnRow struct {
+	Action, Says string
+	If           string // a predicate that selects the brokers
+}
+
+// bound is a constant that limits some actions.
+type bound struct {
+	Constant, Counter string
+	Actions           []string
 }
 
 // need is a constant that must be TRUE for an action.
 type need struct {
 	Constant, Action string
-
-	// The action does not need the constant after UnlessAfter on the same broker, until one of UndoneBy.
-	UnlessAfter string   `yaml:"unless_after"`
-	UndoneBy    []string `yaml:"undone_by"`
+	UnlessFenced     bool `yaml:"unless_fenced"` // the action of a fenced broker does not need the constant
 }
 
-// ruleSwitch is a constant of the module, with the values that match the rules of the Go model.
+// ruleSwitch is a constant of the module. It has the value Other if the constant If of the Go model is one of some values.
 type ruleSwitch struct {
-	Constant string
-	Values   []switchValue
-}
-
-// switchValue is the value of a module's constant if a constant of the Go model is one of some values.
-type switchValue struct {
-	Value, If string
-	Is        []string
+	Constant, Default, Other, If string
+	Is                           []string
 }
 
 func readTable(files fs.FS) (*table, error) {
@@ -89,20 +110,30 @@ func readTable(files fs.FS) (*table, error) {
 	return t, err
 }
 
-// translate returns the events of the module for one of the Go model. If there are none, lacks names what the module lacks.
-func (t *table) translate(e timing.Event) (events []timing.Event, lacks string) {
+// event is an event of the module, with the words of a script for it.
+type event struct {
+	timing.Event
+	words string
+	step  int // its number in a trace of the Go model, or 0
+}
+
+// translate returns the events of the module for one of the Go model. It prefers the given commands for their words.
+// If there are no such events, lacks names what the module lacks.
+func (t *table) translate(e timing.Event, commands []string) (events []event, lacks string) {
 	for _, row := range t.Events {
 		arguments, matches := row.match(e)
 		if !matches {
 			continue
 		}
+		isUsed := func(command string) bool { return slices.Contains(commands, command) }
 		for _, text := range row.As {
 			words := strings.Fields(text)
 			action := timing.Event{Rule: words[0]}
 			for _, word := range words[1:] {
 				action.Args = append(action.Args, arguments.Replace(word))
 			}
-			events = append(events, action)
+			command, brokers := row.Says[max(0, slices.IndexFunc(row.Says, isUsed))], action.Args[len(action.Args)-1]
+			events = append(events, event{Event: action, words: command + " " + strings.NewReplacer("{", "", "}", "", ",", "").Replace(brokers)})
 		}
 		return events, row.Lacks
 	}
@@ -126,19 +157,43 @@ func (row eventRow) match(e timing.Event) (*strings.Replacer, bool) {
 	return strings.NewReplacer(pairs...), true
 }
 
-// isNeededBy reports whether some events need the constant.
-func (n need) isNeededBy(events []timing.Event) bool {
-	isExempt := map[string]bool{} // by broker
+// fencedBefore reports for each event whether the earlier events leave its broker fenced.
+func (f fencing) fencedBefore(events []timing.Event) (list []bool) {
+	isFenced := map[string]bool{} // by broker
 	for _, e := range events {
 		broker := e.Args[0]
-		switch {
-		case e.Rule == n.Action && !isExempt[broker]:
+		list = append(list, isFenced[broker])
+		isFenced[broker] = e.Rule == f.Action || isFenced[broker] && !slices.Contains(f.UndoneBy, e.Rule)
+	}
+	return list
+}
+
+// isNeeded reports whether some events need a constant.
+func (t *table) isNeeded(n need, events []timing.Event) bool {
+	for i, isFenced := range t.Fencing.fencedBefore(events) {
+		if events[i].Rule == n.Action && !(n.UnlessFenced && isFenced) {
 			return true
-		case e.Rule == n.UnlessAfter:
-			isExempt[broker] = true
-		case slices.Contains(n.UndoneBy, e.Rule):
-			isExempt[broker] = false
 		}
 	}
 	return false
+}
+
+// requiringFaults returns a copy of a schedule whose runs have every unpreventable event.
+// They need not fence a broker twice, as the expired session of a broker in controlled shutdown would.
+func (t *table) requiringFaults(s timing.Schedule) *timing.Schedule {
+	faults := s.Requiring(t.Unpreventable)
+	for i, isFenced := range t.Fencing.fencedBefore(s.Events) {
+		if isFenced && s.Events[i].Rule == t.Fencing.Action {
+			faults.Events[i].Required = false
+		}
+	}
+	return faults
+}
+
+// returnOf returns the row of an action with which a broker returns, or nil.
+func (t *table) returnOf(action string) *returnRow {
+	if i := slices.IndexFunc(t.Returns, func(r returnRow) bool { return r.Action == action }); i >= 0 {
+		return &t.Returns[i]
+	}
+	return nil
 }

@@ -189,7 +189,7 @@ func searchTimings(ctx context.Context, m *transition.System, job Job) (*explore
 	}
 	search := timing.Search{Schedule: job.Schedule, MaxStates: job.TimingStates(), Watched: liftedBounds(sys)}
 	all := checkedBy(sys, o.Check)
-	search.Properties = slices.DeleteFunc(slices.Clone(all), func(p *transition.Property) bool { return !dependsOnlyOnSteps(p) })
+	search.Properties = slices.DeleteFunc(slices.Clone(all), func(p *transition.Property) bool { return !timing.CanCheck(p) })
 	found, err := search.RunReduced(ctx, sys)
 
 	r := &explorer.Result[transition.State]{Complete: found.Complete, Store: explorer.StoreExact, Workers: 1, Elapsed: time.Since(began),
@@ -235,10 +235,6 @@ func checkedBy(sys *transition.System, names []string) (properties []*transition
 		}
 	}
 	return properties
-}
-
-func dependsOnlyOnSteps(p *transition.Property) bool {
-	return p.Kind.Subject() == model.OfStates || p.Kind.Subject() == model.OfSteps
 }
 
 // liftedBounds returns the bounds that steps of the protocol can use up. The schedule accounts for all others.

@@ -5,6 +5,7 @@ package replay
 import (
 	"context"
 
+	"mc/internal/base/collect"
 	"mc/internal/base/filetree"
 	"mc/internal/check"
 	"mc/internal/check/load"
@@ -63,6 +64,9 @@ func OnModule(ctx context.Context, l *load.Loader, name string, f *traces.File, 
 	for _, m := range r.Gaps {
 		if m.Detail != "" {
 			r.Remedies = append(r.Remedies, m.Detail)
+		}
+		if m.Kind == judge.SkippedEvent { // The other gaps name expectations that a replay does not have.
+			r.Remedies = collect.AppendNew(r.Remedies, m.Accept)
 		}
 	}
 	if expect == "" {

@@ -43,6 +43,7 @@ func (s *Suite) resolveIncident(spec *specfile.Spec) (*registry.Entry, error) {
 			return nil, spec.Complain("set."+name, "the incident sets %s to %s; remove this setting, or change the incident", name, in.Set[name])
 		}
 	}
+	in.Given = slices.Sorted(maps.Keys(spec.Set))
 	entry, err := s.resolveDesign(spec, in)
 	if err != nil {
 		return nil, err
@@ -54,14 +55,15 @@ func (s *Suite) resolveIncident(spec *specfile.Spec) (*registry.Entry, error) {
 	return entry.WithCheck(func(ctx context.Context, job registry.Job) (*report.Outcome, error) { return in.Check(ctx, entry, job) }), nil
 }
 
-// resolveDesign resolves the module of a spec with the constants of an incident, and with its properties unless the spec names some.
+// resolveDesign resolves the module of a spec with the constants of an incident. Unless the spec lists
+// its properties, it checks those of the incident and those that the user has added to the configuration.
 func (s *Suite) resolveDesign(spec *specfile.Spec, in *incident.Incident) (*registry.Entry, error) {
 	spec.Symmetry = specfile.Off // The events name brokers.
 	written := spec.Clone()
 	resolve := func(set map[string]string, properties []string) (*registry.Entry, error) {
 		*spec = *written.Clone()
 		if spec.Set = collect.Merged(set, spec.Set); spec.Check == nil {
-			spec.Check = slices.Clone(properties)
+			spec.Check = append(append([]string{}, spec.PredicateNames()...), properties...)
 		}
 		entry, err := s.resolveModule(spec)
 		if !slices.Contains(written.Check, model.DeadlockName) { // A run may stop at any time, so the configuration's check does not apply.
@@ -69,20 +71,26 @@ func (s *Suite) resolveDesign(spec *specfile.Spec, in *incident.Incident) (*regi
 		}
 		return entry, err
 	}
-	entry, err := resolve(in.Set, in.Properties)
-	if err == nil {
-		return entry, nil
+	set, properties := maps.Clone(in.Set), slices.Clone(in.Properties)
+	entry, err := resolve(set, properties)
+	if err != nil { // A design may lack a constant or a property. The check then says whether the incident needs it.
+		plain, failure := resolve(nil, []string{})
+		if failure != nil {
+			return nil, err
+		}
+		maps.DeleteFunc(set, func(name, _ string) bool { return in.Lacks(plain.Module(), name) })
+		properties = slices.DeleteFunc(properties, func(name string) bool { return !plain.Module().System().Source.Defines(name) })
+		entry, err = resolve(set, properties)
 	}
-
-	// A design may have dropped a bound or a property. The check then says whether the incident needs it.
-	plain, failure := resolve(nil, []string{})
-	if failure != nil {
-		return nil, err
+	if err != nil || written.Check != nil {
+		return entry, err
 	}
-	set, module := maps.Clone(in.Set), plain.Module()
-	maps.DeleteFunc(set, func(name, _ string) bool { return in.IsBound(name) && module.Constants()[name] == "" })
-	isMissing := func(name string) bool { return !module.System().Source.Defines(name) }
-	return resolve(set, slices.DeleteFunc(slices.Clone(in.Properties), isMissing))
+	if added := in.Added(entry.Module().Skipped()); len(added) > 0 {
+		if entry, err = resolve(set, append(properties, added...)); err == nil {
+			leaveToSearch(spec, entry.Module())
+		}
+	}
+	return entry, err
 }
 
 // readIncident returns the trace that a spec names, or the run of the script that it names.
@@ -131,6 +139,9 @@ func (s *Suite) playIncident(spec *specfile.Spec) (r incident.Record, err error)
 	}
 	script := found[0]
 	script.AnyTiming = false
+	for _, step := range script.Steps {
+		r.Commands = append(r.Commands, step.Command.Name)
+	}
 	entry, err := s.Resolve(script)
 	if err != nil {
 		return r, err
@@ -139,5 +150,6 @@ func (s *Suite) playIncident(spec *specfile.Spec) (r incident.Record, err error)
 	if err != nil {
 		return r, spec.Complain("incident", "%s: %v", spec.Incident, err)
 	}
-	return incident.Record{Name: spec.Incident, Entry: entry, Trace: events.Outcome.Script.Trace, Script: &events}, nil
+	r.Name, r.Entry, r.Trace, r.Script = spec.Incident, entry, events.Outcome.Script.Trace, &events
+	return r, nil
 }

@@ -29,6 +29,9 @@ func TracesOf(out *report.Outcome) (all []*traces.File) {
 	if out.Script != nil && out.Script.Trace != nil {
 		all = append(all, out.Script.Trace)
 	}
+	if out.DesignRun != nil {
+		all = append(all, out.DesignRun)
+	}
 	for _, o := range out.Observed {
 		if o.Trace != nil {
 			all = append(all, o.Trace)

@@ -106,15 +106,9 @@ func (r *resolver) checksVariantOf(name string) bool {
 func selectModuleProperties(spec *specfile.Spec, module *tla.Spec) {
 	isScript := spec.Steps != nil
 	if spec.Check == nil {
-		spec.Check = module.Checks()
-		for _, name := range module.Properties() {
-			parts := module.System().Parts(name)
-			isTemporal := len(parts) == 1 && parts[0].Kind.Temporal()
-			if isScript && isTemporal && !slices.Contains(spec.PredicateNames(), name) {
-				spec.NeedsSearch = append(spec.NeedsSearch, name)
-			}
+		if spec.Check = module.Checks(); isScript {
+			leaveToSearch(spec, module)
 		}
-		spec.Check = slices.DeleteFunc(spec.Check, func(name string) bool { return slices.Contains(spec.NeedsSearch, name) })
 	}
 	if source := module.System().Source; isScript {
 		spec.Dropped = slices.Concat(spec.Dropped, source.Postconditions, source.Possible)
@@ -124,4 +118,15 @@ func selectModuleProperties(spec *specfile.Spec, module *tla.Spec) {
 	if _, expected := spec.Expect[model.DeadlockName]; expected || keepsDeadlock {
 		spec.Check = collect.AppendNew(spec.Check, model.DeadlockName)
 	}
+}
+
+// leaveToSearch moves the temporal properties of a configuration from the checks of a spec to those that need a search.
+func leaveToSearch(spec *specfile.Spec, module *tla.Spec) {
+	for _, name := range module.Properties() {
+		parts := module.System().Parts(name)
+		if isTemporal := len(parts) == 1 && parts[0].Kind.Temporal(); isTemporal && !slices.Contains(spec.PredicateNames(), name) {
+			spec.NeedsSearch = append(spec.NeedsSearch, name)
+		}
+	}
+	spec.Check = slices.DeleteFunc(spec.Check, func(name string) bool { return slices.Contains(spec.NeedsSearch, name) })
 }

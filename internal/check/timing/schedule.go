@@ -120,6 +120,20 @@ func (s *Schedule) OmittedBy(steps []Event) (omitted []string) {
 	return omitted
 }
 
+// Position returns the position of the event that a step is, once a run has used a prefix of the schedule.
+// It returns -1 if the schedule does not allow the step.
+func (s *Schedule) Position(used int, step Event) int {
+	for i := used; i < len(s.Events); i++ {
+		if step.repeats(s.Events[i]) {
+			return i
+		}
+		if s.Events[i].Required {
+			break
+		}
+	}
+	return -1
+}
+
 // repeats reports whether a step has the action and the arguments of an event.
 func (e Event) repeats(event Event) bool {
 	n := len(event.Args)
@@ -200,6 +214,11 @@ func (m *matcher) mayAllow(used int, stop model.Stop) bool {
 	case !stop.Any:
 		return len(m.candidates(used, stop.Action)) > 0
 	}
+	return m.isNext(used, int(stop.Action.Rule))
+}
+
+// isNext reports whether an event of a rule can follow a prefix of the schedule.
+func (m *matcher) isNext(used, rule int) bool {
 	next := m.Events[used:min(m.ends[used]+1, len(m.Events))]
-	return slices.ContainsFunc(next, func(e Event) bool { return e.isOf(&m.sys.Rules[stop.Action.Rule]) })
+	return slices.ContainsFunc(next, func(e Event) bool { return e.isOf(&m.sys.Rules[rule]) })
 }

@@ -30,26 +30,35 @@ type Search struct {
 	Watched model.Budgets
 	// Observe receives each step, and whether its state is new.
 	Observe func(before, after transition.Ptr, isNew bool)
-	// Judge receives each state before the search expands it, with the length of its prefix.
-	// If it excludes a state, it must also exclude that state at every longer prefix.
-	Judge func(used int, s transition.Ptr) (Decision, error)
+	// Guide selects the states and the steps of the search, and can record its graph.
+	Guide Guide
+	// Later names the events that the guide may admit against the schedule, once no required event is left.
+	Later []string
 }
 
-// Decision is what becomes of a state.
-type Decision int
+// A Guide follows a search. The states have numbers from 0, in the order of their discovery.
+type Guide interface {
+	// Expands reports whether the search continues from state n, which has used a prefix of the events.
+	// If it rejects a state, it must also reject that state at every longer prefix.
+	Expands(n, used int, s transition.Ptr) (bool, error)
 
-// The decisions of [Search.Judge].
-const (
-	Expand Decision = iota
-	Exclude
-	Finish
-)
+	// Admits reports whether the search takes a step from that state. If it admits an event
+	// of [Search.Later] that the schedule does not allow, the run omits the remaining events.
+	Admits(a model.Action, after transition.Ptr, isScheduled bool) (bool, error)
+
+	// Reaches receives the number of the state to which that step leads, or that of an initial state.
+	Reaches(n int)
+}
+
+// CanCheck reports whether a search can decide a property, although its runs may stop at any time.
+func CanCheck(p *transition.Property) bool {
+	return p.Kind.Subject() == model.OfStates || p.Kind.Subject() == model.OfSteps
+}
 
 // Result is what a search has found.
 type Result struct {
 	Findings []Finding // by property
 	Complete bool      // no state was left to expand
-	Finished bool      // the judge has ended the search
 
 	States    int // of the last search, which may be that of an abstraction
 	Visited   int // the states of all searches
@@ -59,6 +68,20 @@ type Result struct {
 	Actions map[string]bool // the names of the actions that occur
 	Taken   []bool          // for each event, whether some run has it
 	Blocked model.Budgets   // the watched bounds that have blocked a step
+
+	stages []*stage
+}
+
+// State returns the state that a [Guide] knows by its number.
+func (r *Result) State(number int) transition.State {
+	for _, s := range r.stages {
+		if n, isFound := slices.BinarySearch(s.numbers, number); isFound {
+			buffer := s.sys.New()
+			s.load(buffer, n)
+			return s.sys.State(buffer)
+		}
+	}
+	panic("timing: no state has the number")
 }
 
 // Finding is the result for one property.
@@ -77,6 +100,7 @@ func (r *Result) FirstTrace() int {
 type stage struct {
 	*visitedStates
 	prefixes []int // by state, the length of the shortest prefix that reaches it
+	numbers  []int // by state, its number among the states of all stages; nil without a guide
 
 	previous *stage
 	entries  map[int]origin // for a state that a required event reaches, the step from the previous stage
@@ -127,7 +151,13 @@ type searcher struct {
 func (s Search) Run(ctx context.Context, sys *transition.System) (Result, error) {
 	x := newSearcher(s, sys)
 	x.start()
+	if sys.SkipRules != nil {
+		defer sys.SkipRules(transition.AbsentRules(sys.Rules))
+	}
 	for x.used = range x.queues {
+		if sys.SkipRules != nil {
+			sys.SkipRules(x.impossibleRules())
+		}
 		for i := 0; i < len(x.queues[x.used]) && x.continues(); i++ {
 			if n := x.queues[x.used][i]; x.stages[x.used].prefixes[n] == x.used {
 				x.expand(n)
@@ -136,6 +166,9 @@ func (s Search) Run(ctx context.Context, sys *transition.System) (Result, error)
 		}
 	}
 	x.Complete, x.Visited, x.Actions = x.continues(), x.States, map[string]bool{}
+	if s.Guide != nil {
+		x.Result.stages = x.stages
+	}
 	for i, rule := range sys.Rules {
 		if x.fired[i] {
 			x.Actions[rule.Name], x.Actions[rule.Counterpart] = true, true
@@ -159,10 +192,19 @@ func newSearcher(s Search, sys *transition.System) *searcher {
 	return x
 }
 
+// impossibleRules reports for each rule whether no run takes it at the current prefix.
+func (x *searcher) impossibleRules() (isImpossible []bool) {
+	for i, rule := range x.sys.Rules {
+		isLater := x.events.ends[x.used] == len(x.Events) && slices.Contains(x.Later, rule.Name)
+		isImpossible = append(isImpossible, rule.Absent || x.events.isEvent[i] && !x.events.isNext(x.used, i) && !isLater)
+	}
+	return isImpossible
+}
+
 func (x *searcher) continues() bool {
 	hasTrace := x.open < len(x.Properties)
 	isDecided := hasTrace && (x.StopAtFirst || x.open == 0)
-	return x.err == nil && !isDecided && !x.Finished && x.States <= x.MaxStates
+	return x.err == nil && !isDecided && x.States <= x.MaxStates
 }
 
 // start visits the initial states that the schedule selects.
@@ -191,25 +233,26 @@ func (x *searcher) start() {
 
 // expand visits the successors of state n that the schedule allows.
 func (x *searcher) expand(n int) {
-	if x.stages[x.used].load(x.current, n); x.Judge != nil {
-		var decision Decision
-		decision, x.err = x.Judge(x.used, x.current)
-		if x.Finished = decision == Finish; decision != Expand || x.err != nil {
+	if x.stages[x.used].load(x.current, n); x.Guide != nil {
+		var expands bool
+		if expands, x.err = x.Guide.Expands(x.stages[x.used].numbers[n], x.used, x.current); !expands || x.err != nil {
 			return
 		}
 	}
 	required, isEnabled := x.events.ends[x.used], false
 	err := x.stepper.Successors(x.current, func(step *transition.Step) {
-		used := x.used
+		used, positions := x.used, []int(nil)
 		if x.events.isEvent[step.Action.Rule] {
-			positions := x.events.candidates(used, step.Action)
-			if len(positions) == 0 {
-				return
+			used = len(x.Events)
+			if positions = x.events.candidates(x.used, step.Action); len(positions) > 0 {
+				used = positions[0] + 1
 			}
-			for _, i := range positions {
-				x.Taken[i] = true
-			}
-			used, isEnabled = positions[0]+1, isEnabled || slices.Contains(positions, required)
+		}
+		if !x.admits(step, !x.events.isEvent[step.Action.Rule] || len(positions) > 0) {
+			return
+		}
+		for _, i := range positions {
+			x.Taken[i], isEnabled = true, isEnabled || i == required
 		}
 		x.fired[step.Action.Rule] = true
 		x.visit(origin{state: n, action: step.Action}, used, step.State, step.Within())
@@ -221,6 +264,16 @@ func (x *searcher) expand(n int) {
 		x.Taken[required] = true
 		x.store(origin{state: n, isIdle: true}, required+1, x.current)
 	}
+}
+
+// admits reports whether the search takes a step from the current state.
+func (x *searcher) admits(step *transition.Step, isScheduled bool) bool {
+	if x.Guide == nil {
+		return isScheduled
+	}
+	admits, err := x.Guide.Admits(step.Action, step.State, isScheduled)
+	x.err = cmp.Or(x.err, err)
+	return admits && x.err == nil
 }
 
 // hasNoEffect reports whether the event at a position occurs in the current state, although its action is disabled.
@@ -295,6 +348,12 @@ func (x *searcher) store(from origin, used int, s transition.Ptr) (isNew bool) {
 	if err != nil {
 		x.err = err
 		return false
+	}
+	if x.Guide != nil {
+		if isNew {
+			to.numbers = append(to.numbers, x.States)
+		}
+		x.Guide.Reaches(to.numbers[n])
 	}
 	if isNew {
 		x.States++

@@ -17,6 +17,7 @@ import (
 	"mc/internal/report/judge"
 	"mc/internal/test/testtier"
 	"mc/invariants/kafka"
+	"mc/model/kafka/script"
 	"mc/specs"
 )
 
@@ -24,7 +25,7 @@ const module, builtinModule = "specs/KafkaReplication.tla", "../../../specs/tla/
 
 func execute(line string) (judge.Code, string) {
 	var out strings.Builder
-	s := suite.Suite{Models: registry.Models{registry.Of(*kafka.Template)}, Specs: suite.Specs{Files: specs.Files}}
+	s := suite.Suite{Models: registry.Models{registry.OfLanguage(*kafka.Template, script.Language())}, Specs: suite.Specs{Files: specs.Files}}
 	return cli.Main(s, strings.Fields(strings.TrimPrefix(line, "mc ")), &out, &out), out.String()
 }
 

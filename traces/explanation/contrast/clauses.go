@@ -17,7 +17,7 @@ import (
 
 // The cells of a step that has no outcome of its own in a run.
 const (
-	skipped  = "(skipped)"
+	Skipped  = "(skipped)"
 	happens  = "(happens)"
 	noChange = "(no such change)"
 	ended    = "(the trace has ended)"
@@ -196,7 +196,7 @@ func outcomes(c *traces.Comparison, p *traces.Pair, moves [2]move, detail bool) 
 	}
 	switch {
 	case p.Other == nil:
-		clauses[1] = []string{skipped}
+		clauses[1] = []string{Skipped}
 	case p.OtherArguments && (!hasLogs || c.File.Source != nil):
 		clauses[1] = slices.Insert(clauses[1], 0, p.Other.Title)
 	}

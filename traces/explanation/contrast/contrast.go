@@ -32,8 +32,11 @@ type Row struct {
 	pinned bool // the step is the cause
 }
 
-// FinalSteps is the Steps of the row with the final logs.
-const FinalSteps = "end"
+// The Steps of the rows that follow a trace.
+const (
+	LaterSteps = "then" // the steps of a recovery
+	FinalSteps = "end"  // the final state
+)
 
 // Differs reports whether the runs have different outcomes.
 func (r Row) Differs() bool { return r.Outcomes[0] != r.Outcomes[1] }
@@ -112,7 +115,7 @@ func After(c *traces.Comparison, n notes.Notes, found cause.Cause, step int) (t 
 	if c.Recovery != nil {
 		for i := range c.Recovery.Steps {
 			e := &c.Recovery.Steps[i]
-			row := Row{Steps: "then", Event: event(f, e, nil), Outcomes: [2]string{ended, strings.Join(second.advance(e.View).all, "; ")}}
+			row := Row{Steps: LaterSteps, Event: event(f, e, nil), Outcomes: [2]string{ended, strings.Join(second.advance(e.View).all, "; ")}}
 			row.From, row.To = len(c.Pairs)+i, len(c.Pairs)+i
 			row.Outcomes[1] = cmp.Or(row.Outcomes[1], e.Title)
 			t.Rows = append(t.Rows, row)

@@ -1,0 +1,131 @@
+package incident
+
+// This file compares a design with the incident's protocol, and with the unedited module.
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+
+	"mc/internal/base/builtin"
+	"mc/internal/base/collect"
+	"mc/internal/base/sourcefs"
+	"mc/internal/check/timing"
+	"mc/internal/check/tlaload"
+	"mc/internal/report"
+	"mc/internal/report/judge"
+	"mc/internal/tla"
+	"mc/model/transition"
+)
+
+// switchesOf returns the values that a design gives to the switches of the module, and to the constants that enable events.
+func (in *Incident) switchesOf(design *tla.Spec) map[string]string {
+	source, values := design.System().ForWorker().Source, map[string]string{}
+	add := func(constant, byDefault string) {
+		value := design.Constants()[constant]
+		if x, err := source.NewScope(false).Compile("<"+constant+">", constant); err == nil && x.States == 0 {
+			value, _ = x.Value(nil, nil) // A definition without a value is no switch.
+		} else if source.NextUses(constant) { // It is local to a module that the design extends.
+			value = cmp.Or(value, byDefault)
+		}
+		if value == "TRUE" || value == "FALSE" {
+			values[constant] = value
+		}
+	}
+	for _, s := range in.table.Switches {
+		add(s.Constant, s.Default)
+	}
+	for _, n := range in.table.Needs {
+		add(n.Constant, "")
+	}
+	return values
+}
+
+// differences returns the switches in which a design differs from the protocol of the incident.
+func (in *Incident) differences(design *tla.Spec) (keys []report.Key) {
+	values := in.switchesOf(design)
+	for _, s := range in.table.Switches {
+		if value := values[s.Constant]; value != "" && value != in.Rules[s.Constant] {
+			keys = append(keys, report.Key{Name: s.Constant, Value: value})
+		}
+	}
+	return keys
+}
+
+// compareWithOriginal records whether the unedited module passes with the constants of a design too.
+// It returns a gap if the incident has a violation that the module cannot show, because the module then lacks the cause.
+func (in *Incident) compareWithOriginal(ctx context.Context, design *tla.Spec, maxStates int, result *report.Incident) (judge.Omissions, error) {
+	ofProtocol, ofDesign := collect.Merged(in.Rules, in.Set), collect.Merged(in.switchesOf(design), in.Set)
+	maps.DeleteFunc(ofDesign, func(constant, value string) bool { return in.Rules[constant] == "" && value == "FALSE" })
+	if in.Violates {
+		switch r, err := in.searchOriginal(ctx, ofProtocol, maxStates); {
+		case err != nil:
+			return nil, err
+		case r.FirstTrace() < 0 && !r.Complete:
+			return stoppedAt(maxStates), nil
+		case r.FirstTrace() < 0:
+			return judge.Omissions{lacksCause}, nil
+		case maps.Equal(ofProtocol, ofDesign):
+			return nil, nil
+		}
+	}
+	var err error
+	if result.OriginalHolds = in.isOriginal(design); !result.OriginalHolds {
+		result.OriginalHolds, err = in.originalSurvives(ctx, ofDesign, maxStates)
+	}
+	return nil, err
+}
+
+var lacksCause = gap("the module lacks the cause of the incident",
+	"The unedited module does not show the violation, so it cannot show a fix. Check the script on the Go model with --any-timing.")
+
+// isOriginal reports whether a design is the built-in module, or an unedited copy.
+func (in *Incident) isOriginal(design *tla.Spec) bool {
+	path := design.Files()[0]
+	isCopy := sourcefs.Base(path) == sourcefs.Base(in.original) && !builtin.Is(path) && tlaload.EditedModule(in.files, design.Files()) == ""
+	return path == in.original || isCopy
+}
+
+// loadOriginal loads the unedited module with the properties of the incident.
+func (in *Incident) loadOriginal(ctx context.Context, set map[string]string) (*transition.System, error) {
+	module, err := tlaload.Load(in.original, tla.Options{Set: set, Check: in.Properties, Context: ctx}, 0)
+	if err != nil {
+		return nil, err
+	}
+	return module.System(), nil
+}
+
+// searchOriginal searches the unedited module until some timing violates a property of the incident.
+func (in *Incident) searchOriginal(ctx context.Context, set map[string]string, maxStates int) (timing.Result, error) {
+	sys, err := in.loadOriginal(ctx, set)
+	if err != nil {
+		return timing.Result{}, err
+	}
+	sys = sys.ForWorker().Labelled()
+	sys.StopWith(ctx)
+	return timing.Search{Schedule: &in.Schedule, Properties: partsOf(sys, in.Properties), MaxStates: maxStates, StopAtFirst: true}.Run(ctx, sys)
+}
+
+// originalSurvives reports whether the unedited module passes the incident with some constants.
+func (in *Incident) originalSurvives(ctx context.Context, set map[string]string, maxStates int) (bool, error) {
+	if r, err := in.searchOriginal(ctx, set, maxStates); err != nil || !r.Complete {
+		return false, err
+	}
+	m, err := in.table.relax(ctx, set, func(raised map[string]string) (*transition.System, error) {
+		return in.loadOriginal(ctx, collect.Merged(set, raised))
+	})
+	if err != nil {
+		return false, err
+	}
+	r, err := in.searchWholeRuns(ctx, m, partsOf(m.sys, in.Properties), maxStates)
+	return err == nil && r.Complete && r.recovered() != nil && r.stuck() == nil, err
+}
+
+// partsOf returns the parts of the named properties that a step or a state can violate.
+func partsOf(sys *transition.System, names []string) (parts []*transition.Property) {
+	for _, name := range names {
+		parts = append(parts, sys.Parts(name)...)
+	}
+	return slices.DeleteFunc(parts, func(p *transition.Property) bool { return p.Kind.IsGoal() || !timing.CanCheck(p) })
+}

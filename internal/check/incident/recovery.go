@@ -1,0 +1,118 @@
+package incident
+
+// This file decides from the graph of the whole runs whether a partition recovers, and selects the run to show.
+
+import (
+	"context"
+	"io/fs"
+	"math"
+	"slices"
+
+	"mc/internal/check/timing"
+	"mc/internal/tla"
+	"mc/model/transition"
+	"mc/traces"
+)
+
+// stuck returns the states that wait forever, although the design may take any step and the brokers may return.
+// The wait must end without a further write or request of the incident.
+func (r *runs) stuck() (numbers []int) {
+	canProceed := make([]bool, len(r.nodes))
+	for i, n := range r.nodes {
+		canProceed[i] = !n.waits()
+	}
+	for hasGrown := true; hasGrown; { // Most edges lead to later states, so few rounds suffice.
+		hasGrown = false
+		for _, e := range slices.Backward(r.edges) {
+			if e.from >= 0 && !canProceed[e.from] && (e.isFault || !e.isEvent && canProceed[e.to]) {
+				canProceed[e.from], hasGrown = true, true
+			}
+		}
+	}
+	for i := range r.nodes {
+		if !canProceed[i] {
+			numbers = append(numbers, i)
+		}
+	}
+	return numbers
+}
+
+// recovered returns the states in which every broker has returned, and a leader has the record.
+func (r *runs) recovered() (numbers []int) {
+	for i, n := range r.nodes {
+		if n.hasRecovered() {
+			numbers = append(numbers, i)
+		}
+	}
+	return numbers
+}
+
+// The costs of the steps of a run. The best run loses the most records in its faults,
+// then has the most events of the incident, and then has the fewest steps.
+const (
+	costOfLostRecord = -1 << 40
+	costOfEvent      = -1 << 20
+	costOfStep       = 1
+)
+
+// bestRun returns the best run to those of some states in which the most brokers have returned, and its last state.
+func (r *runs) bestRun(ends []int) (*transition.Path, node) {
+	costs, last := r.cheapestPaths()
+	end := slices.MinFunc(ends, func(a, b int) int {
+		return slices.Compare([]int64{int64(r.nodes[a].absent), costs[a]}, []int64{int64(r.nodes[b].absent), costs[b]})
+	})
+	path, e := new(transition.Path), last[end]
+	for ; e.from >= 0; e = last[e.from] {
+		path.Steps = append(path.Steps, transition.Transition{Action: e.action, After: r.State(int(e.to))})
+	}
+	slices.Reverse(path.Steps)
+	path.Start = r.State(int(e.to))
+	return path, r.nodes[end]
+}
+
+// cheapestPaths returns for each state the cost of its best run, and the last step of that run.
+// Only a step to a longer prefix of the events has a negative cost, and no step returns to a shorter one, so the costs have a minimum.
+func (r *runs) cheapestPaths() (costs []int64, last []edge) {
+	costs, last = slices.Repeat([]int64{math.MaxInt64}, len(r.nodes)), make([]edge, len(r.nodes))
+	for hasImproved := true; hasImproved; {
+		hasImproved = false
+		for _, e := range r.edges {
+			if cost, isKnown := r.costThrough(e, costs); isKnown && cost < costs[e.to] {
+				costs[e.to], last[e.to], hasImproved = cost, e, true
+			}
+		}
+	}
+	return costs, last
+}
+
+// costThrough returns the cost of the best known run that ends with a step.
+func (r *runs) costThrough(e edge, costs []int64) (cost int64, isKnown bool) {
+	if e.from < 0 {
+		return 0, true
+	}
+	progress := r.nodes[e.to].used - r.nodes[e.from].used
+	if cost = costs[e.from] + costOfStep; e.isEvent && progress > 0 {
+		cost += costOfEvent + int64(e.lost)*costOfLostRecord
+	}
+	return cost, costs[e.from] != math.MaxInt64 && progress >= 0
+}
+
+// Stalls reports whether the events of a trace of the original module can leave an edited copy without a leader,
+// although every broker may return. files has the program's specs. If a limit stops the search, isDecided is false.
+func Stalls(ctx context.Context, files fs.FS, design *tla.Spec, f *traces.File, maxStates int) (stalls, isDecided bool, err error) {
+	t, err := readTable(files)
+	if err != nil {
+		return false, false, err
+	}
+	in := &Incident{table: t, Schedule: timing.Schedule{Declared: t.module.Environment.Events}}
+	in.Schedule.Events = slices.DeleteFunc(timing.StepsOf(f.Steps), func(e timing.Event) bool { return !slices.Contains(in.Schedule.Declared, e.Rule) })
+	m, err := t.relax(ctx, design.Constants(), reloading(design.System()))
+	if err != nil {
+		return false, false, err
+	}
+	r, err := in.searchWholeRuns(ctx, m, nil, maxStates)
+	if err != nil || !r.Complete {
+		return false, false, err
+	}
+	return r.stuck() != nil, true, nil
+}

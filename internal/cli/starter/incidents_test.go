@@ -1,0 +1,171 @@
+package starter_test
+
+// This file judges edits of the Kafka module with two incidents that the original loses.
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+
+	"mc/internal/report/judge"
+	"mc/internal/test/testtier"
+)
+
+// The last ISR member of a cluster without the ELR loses power. It restarts during the first incident, and after the second.
+var incidents = [2]string{
+	"steps: [produce b1, settle, expire b3, expire b2, power-failure b1, expire b1, restart b1, settle]",
+	"set: {replicas: 2}\nsteps: [produce b1, settle, expire b2, power-failure b1]",
+}
+
+// A proposal is an edit of the module, with the result of its replays.
+type proposal struct {
+	edits, config, progress []string // for the function edit, by file
+
+	codes   [2]judge.Code // by incident
+	says    string        // a pattern for the result of the first incident that does not pass
+	inSuite judge.Code    // of the grids, if both replays pass
+}
+
+const (
+	losesAnySuffix = `\E kept \in 0..Leo(r) : Stop(r, kept)`
+	keepsLastInIsr = `IF newIsr = {} THEN @ ELSE newIsr]`
+	restartGuard   = `/\ ~running[r] /\ (r \notin`
+	neverLeads     = "may never have a leader"
+	losesRecord    = "loses a committed record"
+)
+
+var (
+	flushes      = keeping("Leo(r)")
+	emptiesIsr   = []string{keepsLastInIsr, `IF newIsr = {} THEN @ \ unclean ELSE newIsr]`}
+	fairRecovery = []string{"Fairness ==\n", "Fairness ==\n" + `  /\ WF_vars((\E r \in Replicas : Recover(r)) /\ Next)` + "\n"}
+
+	bothLose, bothOpen = [2]judge.Code{judge.Unmet, judge.Unmet}, [2]judge.Code{judge.Inconclusive, judge.Inconclusive}
+)
+
+// keeping makes a power failure keep a number of records.
+func keeping(least string) []string {
+	return []string{losesAnySuffix, `\E kept \in (` + least + `)..Leo(r) : Stop(r, kept)`}
+}
+
+// recovering empties the ISR if its last member restarts, and then elects a running broker r that satisfies a condition.
+func recovering(condition, budget string) []string {
+	return slices.Concat(emptiesIsr, []string{lastActions, `\/ Recover(r) ` + lastActions, beforeRequests, `Ready == {r \in Replicas \ controller.fenced : running[r]}
+Recover(r) ==
+  /\ ~ElrEnabled /\ controller.leader = None /\ controller.isr = {} /\ r \in Ready /\ ` + condition + ` /\ ` + budget + `
+  /\ controller' = [controller EXCEPT !.leader = r, !.isr = {r}, !.leaderEpoch = @ + 1, !.partitionEpoch = @ + 1]
+  /\ UNCHANGED <<replicaVars, metadata, running, followerLeo, isrVars, committed>>
+` + beforeRequests})
+}
+
+const unbounded = "UNCHANGED remaining"
+
+var proposals = map[string]proposal{
+	"every write is flushed":        {edits: flushes},
+	"committed records are kept":    {edits: keeping("Min({Leo(r), Len(committed)})")},
+	"a commit flushes":              {edits: keeping("hw[r]")},
+	"a small ISR flushes":           {edits: keeping(`IF controller.isr = {r} THEN Leo(r) ELSE 0`)},
+	"the ELR is always on":          {edits: []string{"IF ~ElrEnabled THEN", "IF FALSE THEN", `IF ElrEnabled /\ ElectLastLeader`, "IF ElectLastLeader"}},
+	"an operator elects a survivor": {edits: recovering(`(HasAll(r) \/ \A s \in Replicas : ~HasAll(s))`, unbounded), progress: fairRecovery},
+
+	"nothing changes":                  {codes: bothLose, says: losesRecord},
+	"only followers flush":             {edits: keeping("IF IsLeader(r) THEN 0 ELSE Leo(r)"), codes: bothLose, says: losesRecord},
+	"any broker recovers":              {edits: recovering("TRUE", unbounded), codes: bothLose, says: losesRecord},
+	"the longest running log recovers": {edits: recovering(`(\A s \in Ready : Leo(r) >= Leo(s))`, unbounded), codes: bothLose, says: losesRecord},
+	"another broker succeeds the last": {inSuite: judge.Safety, edits: []string{"IF ~ElrEnabled THEN",
+		`IF ~ElrEnabled /\ c.isr # {} /\ c.isr \subseteq unclean THEN [c EXCEPT !.isr = {}, !.lastLeader = Replicas \ unclean] ELSE IF ~ElrEnabled THEN`}},
+	"an invariant of the design fails": {config: []string{"INVARIANTS", "INVARIANTS LeaderHasEveryWrite"}, codes: [2]judge.Code{judge.Unmet, judge.OK}, says: "FAILS .* LeaderHasEveryWrite",
+		edits: append([]string{"HwWithinIsr ==", `LeaderHasEveryWrite == \A l, r \in Replicas : controller.leader = l => Leo(l) >= Leo(r)` + "\nHwWithinIsr =="}, flushes...)},
+
+	"nobody is elected":          {edits: emptiesIsr, codes: bothOpen, says: neverLeads + `.* who leads b1 leads without r1 no leader`},
+	"nothing is committed":       {edits: []string{minIsrGate, "IF TRUE THEN {hw[l]}"}, codes: bothOpen, says: "no run commits the record"},
+	"a fenced broker stays away": {edits: append([]string{`Spend("unfences")`, `FALSE /\ Spend("unfences")`}, flushes...), codes: bothOpen, says: "2 brokers may never return"},
+	"only a real loss stalls": {edits: []string{keepsLastInIsr, `IF newIsr = {} THEN {r \in @ : r \notin unclean \/ Leo(r) >= Len(committed)} ELSE newIsr]`},
+		codes: bothOpen, says: neverLeads + ".* b1 loses r1"},
+	"a broker stays down after a loss":     {edits: []string{restartGuard, `/\ Leo(r) >= Len(committed) ` + restartGuard}, codes: bothOpen, says: "1 broker may never return"},
+	"a used bound hides an election":       {edits: recovering("TRUE", `Spend("fences")`), codes: bothOpen, says: "no room for Recover.* --set MaxFences=4"},
+	"a bound of 0 hides an election":       {edits: recovering("TRUE", `Spend("crashes")`), codes: bothOpen, says: "no room for Recover.* --set MaxCrashes=1"},
+	"a guard on a bound hides an election": {edits: recovering("remaining.crashes > 0", unbounded), codes: bothLose, says: losesRecord},
+}
+
+// propose makes a project with an edit, and with the incidents in first.yaml and second.yaml.
+func propose(t *testing.T, p proposal) {
+	project(t, "")
+	edit(t, module, slices.Concat([]string{"NoMetadata    ==", `HasAll(r) == Leo(r) >= Len(committed) /\ SubSeq(log[r], 1, Len(committed)) = committed` + "\nNoMetadata    =="}, p.edits)...)
+	edit(t, "specs/KafkaReplication.cfg", p.config...)
+	edit(t, "specs/KafkaProgress.tla", p.progress...)
+	for i, name := range incidentNames {
+		write(t, name+".yaml", "name: "+name+"\nmodel: kafka\nmode: epoch\n"+incidents[i])
+	}
+}
+
+var incidentNames = [2]string{"first", "second"}
+
+func replayOf(incident string) string {
+	return "replay " + incident + ".yaml --as " + module + " --set ElrEnabled=FALSE"
+}
+
+func TestReplaysJudgeProposals(t *testing.T) {
+	testtier.Long(t)
+	for name, p := range proposals {
+		t.Run(name, func(t *testing.T) {
+			propose(t, p)
+			for i, incident := range incidentNames {
+				says := p.says
+				if p.codes[i] == judge.OK {
+					says = `the design keeps the record with any timing \(.* who leads .* b\d leads with r1`
+				} else if i > 0 {
+					says = ""
+				}
+				if out := mc(t, replayOf(incident)+" -o run.json", p.codes[i], says); strings.Contains(out, "who leads") || p.codes[i] == judge.Unmet {
+					mc(t, "replay run.json", judge.OK, "Replay succeeded")
+				}
+			}
+		})
+	}
+}
+
+// The bound that a result names lets the hidden step happen. A bound of the user is a part of the question.
+func TestBoundOfTheUser(t *testing.T) {
+	testtier.Long(t)
+	t.Run("lossy", func(t *testing.T) {
+		propose(t, proposals["a used bound hides an election"])
+		mc(t, replayOf("first")+" --set MaxFences=4", judge.Unmet, losesRecord)
+		mc(t, replayOf("first")+" --set MaxFences=3", judge.Inconclusive, neverLeads)
+	})
+	t.Run("right", func(t *testing.T) {
+		propose(t, proposal{edits: recovering("HasAll(r)", `Spend("fences")`)})
+		mc(t, replayOf("second"), judge.Inconclusive, "--set MaxFences=2")
+		mc(t, replayOf("second")+" --set MaxFences=2", judge.OK, `b1 loses r1 .* Recover\(b2\): .* b2 leads with r1`)
+	})
+}
+
+func TestTableGivesNoCreditForAnOutage(t *testing.T) {
+	testtier.Long(t)
+	for name, code := range map[string]judge.Code{"nobody is elected": judge.Unmet, "every write is flushed": judge.OK} {
+		t.Run(name, func(t *testing.T) {
+			propose(t, proposals[name])
+			write(t, "KafkaReplication.tla", read(t, module)) // No grid lies beside this copy.
+			write(t, "KafkaReplication.cfg", read(t, "specs/KafkaReplication.cfg"))
+			out := mc(t, "compare -q KafkaReplication.tla epoch --replicas 2 --power-failures 1", code)
+			if hasCredit := strings.Contains(out, "Your edit removes"); hasCredit != (code == judge.OK) {
+				t.Errorf("the table has the wrong answer:\n%s", out)
+			}
+		})
+	}
+}
+
+// TestSuiteJudgesProposals belongs to the area designs of .ci/full. It drops the controls, because a proposal may fix their bugs.
+func TestSuiteJudgesProposals(t *testing.T) {
+	testtier.FullOnly(t)
+	for _, name := range slices.Sorted(maps.Keys(proposals)) {
+		if p := proposals[name]; p.codes == [2]judge.Code{judge.OK, judge.OK} {
+			t.Run(name, func(t *testing.T) {
+				propose(t, p)
+				spec, _, _ := strings.Cut(read(t, "specs/tla-safety.yaml"), "\ncontrols:")
+				write(t, "specs/tla-safety.yaml", spec)
+				mc(t, "check -q specs/tla-safety.yaml specs/tla-progress.yaml", p.inSuite)
+			})
+		}
+	}
+}
