@@ -10,6 +10,7 @@ import (
 	"mc/explorer"
 	"mc/internal/base/budget"
 	"mc/internal/check"
+	"mc/internal/check/incident"
 	"mc/internal/check/load"
 	"mc/internal/check/modes"
 	"mc/internal/check/specfile"
@@ -81,6 +82,28 @@ func (c *Cell) checkProgress(ctx context.Context, host load.Host, checker *check
 		c.stalled, c.unfinished = "mc could not decide whether the edit reaches "+goal+doubt, budget.Err(ctx) != nil
 		c.mayProgress = true
 	}
+}
+
+// checkRecovery gives the events of each counterexample that an edit removes to the edited module.
+// If they can leave it without a leader, the guarantees that hold count as vacuous.
+func (c *Cell) checkRecovery(ctx context.Context, host load.Host) error {
+	for _, g := range c.Guarantees() {
+		removed := c.Original.Result(g).Trace
+		if removed == nil || !c.Changed(g) {
+			continue
+		}
+		const doubt = " without a leader, so the guarantees may hold only because it stays offline."
+		switch stalls, isDecided, err := incident.Stalls(ctx, host.Suite.Specs.Files, c.Target.Entry.Module(), removed, c.Target.Job.TimingStates()); {
+		case err != nil && budget.Err(ctx) == nil:
+			return err
+		case !isDecided:
+			c.stalled, c.unfinished = "mc could not decide whether the faults of the original's counterexample leave the edit"+doubt, budget.Err(ctx) != nil
+			c.mayProgress = true
+		case stalls:
+			c.stalled = "The faults of the original's counterexample can leave the edit" + doubt
+		}
+	}
+	return nil
 }
 
 // Changed reports whether the module and its original have opposite verdicts on a guarantee.
