@@ -107,7 +107,7 @@ func (t *writer) notChecked() (facts []string) {
 	if o.Timing != nil && o.Verdict != model.Violated {
 		facts = append(facts, "other events", "other orders of these events")
 		if o.Timing.Incident != nil {
-			facts = append(facts, "the same events on other brokers")
+			facts = append(facts, "the same events on other brokers", "the steps after the recovery")
 		}
 	}
 	if t.listsEvents() {

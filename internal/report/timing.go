@@ -29,6 +29,7 @@ type Incident struct {
 	Differences   []Key `json:"differences,omitempty"`     // the switches in which the design differs from the incident's protocol
 	OriginalHolds bool  `json:"original_holds,omitempty"`  // the unedited module passes with the design's constants too
 	FailsAfterEnd bool  `json:"fails_after_end,omitempty"` // a counterexample continues with the returns of the brokers
+	IsStuck       bool  `json:"stuck,omitempty"`           // the partition cannot recover after Run
 
 	// Run describes [Outcome.DesignRun] beside the incident.
 	Run []IncidentRow `json:"run,omitempty"`
@@ -145,7 +146,7 @@ func (r *Report) designRun() *explanation.Beside {
 		return nil
 	}
 	table := &explanation.Beside{Heading: "In this run, the design survives the incident:", Titles: [2]string{"the incident", "the design"}}
-	if r.Outcome.Verdict == model.Inconclusive {
+	if r.Outcome.Timing.Incident.IsStuck {
 		table.Heading = "After this run, the partition cannot recover:"
 	}
 	for _, row := range r.Outcome.Timing.Incident.Run {

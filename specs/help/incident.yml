@@ -6,10 +6,10 @@ start: controller.leader = b1
 committed: Len(committed) >= %d
 keeps_commits: Len(committed') >= Len(committed) /\ SubSeq(committed', 1, Len(committed)) = committed
 loses: Len(log[$1]) - Len(log'[$1])
-absent: 'Cardinality({r \in $1 : ~running[r] \/ r \in controller.fenced})'
-leads: >-
-  \E l \in Replicas : controller.leader = l /\ running[l] /\ metadata[l].leader = l /\ metadata[l].leaderEpoch = controller.leaderEpoch
-  /\ \A i \in 1..%d : i <= Len(log[l]) /\ log[l][i] = committed[i]
+absent: 'Cardinality({r \in Replicas : ~running[r] \/ r \in controller.fenced})'
+has_leader: >-
+  \E l \in Replicas : controller.leader = l /\ running[l] /\ \A i \in 1..%d : i <= Len(log[l]) /\ log[l][i] = committed[i]
+serves: metadata[controller.leader].leader = controller.leader /\ metadata[controller.leader].leaderEpoch = controller.leaderEpoch
 
 events:
   - {of: Produce $1 all, as: [Produce $1], says: [produce]}
@@ -31,7 +31,13 @@ events:
   - {of: Stop $1, as: [CleanStop $1], says: [stop]}
   - {of: Produce, lacks: writes with acks below all}
 
-unpreventable: [Fence, Unfence, CleanStop, Crash, PowerFailure, Restart]
+unpreventable:
+  Fence: $1 \notin controller.fenced
+  Unfence: $1 \in controller.fenced
+  CleanStop: running[$1]
+  Crash: running[$1]
+  PowerFailure: running[$1]
+  Restart: ~running[$1]
 lossy: PowerFailure
 fencing: {action: Fence, undone_by: [Unfence, Restart]}
 
@@ -53,7 +59,7 @@ bounds:
 
 needs:
   - {constant: PreferredElections, action: ElectPreferred}
-  - {constant: CleanStops, action: CleanStop}
+  - {constant: CleanStops, action: CleanStop, is_recent: true}
   - {constant: RestartWithinSession, action: Restart, unless_fenced: true}
 
 properties:

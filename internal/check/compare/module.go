@@ -18,6 +18,7 @@ import (
 	"mc/internal/report/judge"
 	"mc/internal/report/warning"
 	"mc/model"
+	"mc/traces/explanation/page"
 )
 
 // LoadModule is Load for a table that was planned with the catalog of a module. If original
@@ -86,24 +87,20 @@ func (c *Cell) checkProgress(ctx context.Context, host load.Host, checker *check
 
 // checkRecovery gives the events of each counterexample that an edit removes to the edited module.
 // If they can leave it without a leader, the guarantees that hold count as vacuous.
-func (c *Cell) checkRecovery(ctx context.Context, host load.Host) error {
+func (c *Cell) checkRecovery(ctx context.Context, host load.Host) {
 	for _, g := range c.Guarantees() {
 		removed := c.Original.Result(g).Trace
 		if removed == nil || !c.Changed(g) {
 			continue
 		}
-		const doubt = " without a leader, so the guarantees may hold only because it stays offline."
-		switch stalls, isDecided, err := incident.Stalls(ctx, host.Suite.Specs.Files, c.Target.Entry.Module(), removed, c.Target.Job.TimingStates()); {
-		case err != nil && budget.Err(ctx) == nil:
-			return err
-		case !isDecided:
-			c.stalled, c.unfinished = "mc could not decide whether the faults of the original's counterexample leave the edit"+doubt, budget.Err(ctx) != nil
-			c.mayProgress = true
+		switch stalls, err := incident.Stalls(ctx, host.Suite.Specs.Files, c.Target.Entry.Module(), removed, c.Target.Job.TimingStates()); {
+		case err != nil:
+			c.stalled = "mc could not decide whether the edit recovers from the faults of the original's counterexample: " + page.OneLine(err.Error())
+			c.mayProgress, c.unfinished = true, budget.Err(ctx) != nil
 		case stalls:
-			c.stalled = "The faults of the original's counterexample can leave the edit" + doubt
+			c.stalled = "The faults of the original's counterexample can leave the edit without a leader, so the guarantees may hold only because it stays offline."
 		}
 	}
-	return nil
 }
 
 // Changed reports whether the module and its original have opposite verdicts on a guarantee.

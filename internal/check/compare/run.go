@@ -43,9 +43,7 @@ func (t Table) Run(ctx context.Context, host load.Host, maxStates uint64, begin 
 		}
 		if c.Original != nil && c.count(model.Holds) > 0 {
 			c.checkProgress(ctx, host, checker)
-			if err := c.checkRecovery(ctx, host); err != nil {
-				return &SearchError{c.Name(), err}
-			}
+			c.checkRecovery(ctx, host)
 		}
 	}
 	return nil

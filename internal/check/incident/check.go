@@ -6,11 +6,13 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	"mc/explorer"
 	"mc/internal/base/budget"
 	"mc/internal/base/collect"
 	"mc/internal/check/registry"
+	"mc/internal/check/timing"
 	"mc/internal/report"
 	"mc/internal/report/judge"
 	"mc/internal/tla"
@@ -24,6 +26,9 @@ import (
 func (in *Incident) Check(ctx context.Context, design *registry.Entry, job registry.Job) (*report.Outcome, error) {
 	ctx, stop := budget.Start(ctx, budget.Limits{Time: job.Options.Timeout, Memory: job.Options.Memory, Metered: true})
 	defer stop()
+	began := time.Now()
+	in = new(*in)
+	in.Schedule.Declared = in.table.declared(design.Module())
 	job.Method, job.Schedule = registry.AnyTiming, &in.Schedule
 	sys, err := design.System(job)
 	if err != nil {
@@ -32,15 +37,18 @@ func (in *Incident) Check(ctx context.Context, design *registry.Entry, job regis
 	if obstacles := slices.Concat(in.Obstacles, in.missingParts(sys.ForWorker())); len(obstacles) > 0 {
 		return in.unsearched(design, job, obstacles), nil
 	}
-	out, err := design.Check(ctx, job)
+	t := &trial{Incident: in, design: design.Module(), job: job}
+	out, err := design.Check(ctx, job.Guided(func(sys *transition.System) timing.Guide {
+		t.first = in.newRuns(newModule(ctx, sys, nil), &in.Schedule)
+		return t.first
+	}))
 	if err != nil {
 		return nil, err
 	}
 	out.Timing.Incident = in.result(design.Module())
 	out.Omitted = slices.DeleteFunc(out.Omitted, in.isAboutOriginalInvariants(out.Module.Skipped))
 
-	t := &trial{Incident: in, design: design.Module(), job: job, out: out}
-	if t.isLost() {
+	if t.out = out; t.isLost() {
 		return out, nil
 	}
 	var gaps judge.Omissions
@@ -53,6 +61,7 @@ func (in *Incident) Check(ctx context.Context, design *registry.Entry, job regis
 	if gaps != nil || len(out.Cut.Reasons) > 0 {
 		leaveOpen(out, gaps)
 	}
+	out.Run.Seconds = time.Since(began).Seconds()
 	return out, registry.ErrorOf(err)
 }
 
@@ -101,6 +110,7 @@ type trial struct {
 	design *tla.Spec
 	job    registry.Job
 	out    *report.Outcome
+	first  *runs // has followed that search
 }
 
 // isLost reports whether a counterexample has made the recovery irrelevant. That of another property has not, because a spec may expect it.
@@ -116,25 +126,25 @@ func (t *trial) confirm(ctx context.Context) (judge.Omissions, error) {
 	if gaps := t.weakenings(edits); gaps != nil {
 		return gaps, nil
 	}
-	m, err := t.table.relax(ctx, t.design.Constants(), reloading(t.design.System()))
-	if err != nil {
-		return nil, err
-	}
-	if _, gaps, err := t.search(ctx, m, t.searchEveryTiming); gaps != nil || err != nil || t.isLost() {
+	if gaps, err := t.hiddenSteps(ctx); gaps != nil || err != nil {
 		return gaps, err
 	}
 	if gaps := t.untaken(); gaps != nil {
 		return gaps, nil
 	}
-	before := t.open()
-	r, gaps, err := t.search(ctx, m, t.searchWholeRuns)
-	if t.out.Timing.Incident.FailsAfterEnd = len(t.open()) < len(before); gaps != nil || err != nil || t.isLost() {
+	m, err := raise(ctx, t.design, t.table.roomForReturns(t.design.Constants()))
+	if err != nil {
+		return judge.Omissions{readsBounds}, budget.Err(ctx)
+	}
+	r, gaps, err := t.searchRecovery(ctx, m)
+	if r == nil || gaps != nil {
 		return gaps, err
 	}
 
 	if stuck := r.stuck(); stuck != nil {
 		path, end := r.bestRun(stuck)
-		return judge.Omissions{stuckAt(end)}, t.show(m, path, edits.Added)
+		t.out.Timing.Incident.IsStuck = true
+		return judge.Omissions{t.stuckAt(r, end)}, t.show(m, path, edits.Added)
 	}
 	recovered := r.recovered()
 	if recovered == nil {
@@ -157,11 +167,12 @@ func (t *trial) open() (names []string) {
 	return names
 }
 
-// search repeats a search of the relaxed design until it finds no further counterexample, and adds each one to the outcome.
-func (t *trial) search(ctx context.Context, m *relaxed, run func(context.Context, *relaxed, []*transition.Property, int) (*runs, error)) (*runs, judge.Omissions, error) {
+// searchRecovery searches the whole runs until it finds no further counterexample, and adds each one to the outcome.
+// It returns no runs if they are irrelevant.
+func (t *trial) searchRecovery(ctx context.Context, m *module) (*runs, judge.Omissions, error) {
 	for !t.isLost() {
 		parts := partsOf(m.sys, t.open())
-		r, err := run(ctx, m, parts, t.job.TimingStates())
+		r, err := t.searchWholeRuns(ctx, m, parts, t.job.TimingStates())
 		if err != nil {
 			return nil, nil, err
 		}
@@ -169,6 +180,10 @@ func (t *trial) search(ctx context.Context, m *relaxed, run func(context.Context
 		if i < 0 {
 			return r, r.gaps(t.job.TimingStates()), nil
 		}
+		if !r.next.isReturning { // The first search, which has the bounds of the question, has found no such violation.
+			return nil, judge.Omissions{readsBounds}, nil
+		}
+		t.out.Timing.Incident.FailsAfterEnd = true
 		name := m.sys.WholeName(parts[i])
 		f, err := t.record(m, r.Findings[i].Path, name, model.Violated)
 		if err != nil {
@@ -181,18 +196,18 @@ func (t *trial) search(ctx context.Context, m *relaxed, run func(context.Context
 }
 
 // show adds a whole run to the outcome, and describes it beside the incident.
-func (t *trial) show(m *relaxed, path *transition.Path, added []string) error {
+func (t *trial) show(m *module, path *transition.Path, added []string) error {
 	f, err := t.record(m, path, "", model.Holds)
 	if err != nil {
 		return err
 	}
 	drawn, _ := f.Diagram() // Without a diagram, the table lists the actions.
-	t.out.DesignRun, t.out.Timing.Incident.Run = f, t.beside(drawn, added)
+	t.out.DesignRun, t.out.Timing.Incident.Run = f, t.beside(drawn, t.ownActions(t.design, added))
 	return nil
 }
 
-// record returns the trace of a run of the relaxed design. The property may be "".
-func (t *trial) record(m *relaxed, path *transition.Path, property string, verdict model.Verdict) (*traces.File, error) {
-	constants := collect.Merged(registry.Notable(t.out.Constants), m.raised)
+// record returns the trace of a run of the design with raised bounds. The property may be "".
+func (t *trial) record(m *module, path *transition.Path, property string, verdict model.Verdict) (*traces.File, error) {
+	constants := collect.Merged(registry.Notable(t.out.Constants), raised(m.limits))
 	return traces.RecordSystem(m.sys, path, traces.Meta{MC: t.job.Version, Spec: t.job.Spec, Constants: constants, Property: property, Verdict: verdict})
 }

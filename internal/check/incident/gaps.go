@@ -22,7 +22,7 @@ const (
 // A renamed event would be a step of the protocol, which can occur at any time, so even a counterexample would be wrong.
 func (in *Incident) missingParts(sys *transition.System) judge.Omissions {
 	for _, e := range in.Schedule.Events {
-		if !slices.ContainsFunc(sys.Rules, func(r transition.Rule) bool { return r.Name == e.Rule }) {
+		if !slices.Contains(in.Schedule.Declared, e.Rule) || sys.Rule(e.Rule) < 0 {
 			return judge.Omissions{gap(fmt.Sprintf("no run takes %s, because the next-state relation has no action %s", e, e.Rule),
 				"Copy that action, and its uses, from the original module, which mc init --module writes to an empty directory.")}
 		}
@@ -33,7 +33,7 @@ func (in *Incident) missingParts(sys *transition.System) judge.Omissions {
 		}
 	}
 	t := in.table
-	for _, text := range []string{t.Start, in.committed(), t.KeepsCommits, about(t.Absent, t.Brokers), fmt.Sprintf(t.Leads, in.Records), t.SpendsNothing} {
+	for _, text := range []string{t.Start, in.committed(), t.KeepsCommits, t.Absent, fmt.Sprintf(t.HasLeader, in.Records), t.Serves, t.SpendsNothing} {
 		if _, err := sys.Source.NewScope(false).Compile("<"+text+">", text); err != nil {
 			return judge.Omissions{gap(fmt.Sprintf("mc cannot evaluate %s in the module", text), "Keep the names of the original module's variables.")}
 		}
@@ -46,6 +46,8 @@ func (t *trial) weakenings(edits transition.Edits) judge.Omissions {
 	switch out := t.out; {
 	case len(edits.Redefined) > 0:
 		return judge.Omissions{gap(edits.Redefined[0].Name+" differs from the original, so the result may not be about the same guarantee", restore)}
+	case t.first.forgets:
+		return judge.Omissions{forgetsCommits}
 	case out.Cut.Constraint > 0:
 		return judge.Omissions{constrained}
 	case len(t.job.Without) > 0:
@@ -61,7 +63,12 @@ func (t *trial) weakenings(edits transition.Edits) judge.Omissions {
 	return nil
 }
 
-var constrained = gap("a constraint of the configuration excludes some runs", otherConfig)
+var (
+	constrained    = gap("a constraint of the configuration excludes some runs", otherConfig)
+	forgetsCommits = gap("a step of the module removes a record from the history of commits", "Let only RecordCommit change the variable committed.")
+	readsBounds    = gap("the module does not allow the higher bounds with which the brokers return",
+		"Use the bounds on fencing and unfencing only through Spend, and not in an assumption, a condition or an invariant.")
+)
 
 // untaken returns a gap unless each event occurs in some run.
 func (t *trial) untaken() judge.Omissions {
@@ -77,19 +84,13 @@ func (t *trial) untaken() judge.Omissions {
 func (r *runs) gaps(maxStates int) judge.Omissions {
 	switch {
 	case r.forgets:
-		return judge.Omissions{gap("a step of the module removes a record from the history of commits", "Let only RecordCommit change the variable committed.")}
+		return judge.Omissions{forgetsCommits}
 	case r.Excluded > 0:
 		return judge.Omissions{constrained}
 	case !r.Complete:
 		return stoppedAt(maxStates)
 	}
-	for i, l := range r.limits {
-		if r.exceeded[i] && r.spenders[i] != "" && !slices.Contains(r.Given, l.Constant) {
-			return judge.Omissions{gap(fmt.Sprintf("the bound %s=%d, which mc derived from the incident, leaves no room for %s", l.Constant, l.value, r.spenders[i]),
-				fmt.Sprintf("To search those steps too, add --set %s=%d, or that setting to the spec.", l.Constant, l.value+1))}
-		}
-	}
-	return nil
+	return r.blockedSteps()
 }
 
 func stoppedAt(maxStates int) judge.Omissions {
@@ -111,10 +112,16 @@ func (r *runs) unreached() judge.Omission {
 }
 
 // stuckAt returns the gap of a run that ends in a state from which the partition cannot recover.
-func stuckAt(end node) judge.Omission {
-	const remedy = "If the design waits for an operator, add the operator's action to the next-state relation."
-	if end.absent > 0 {
-		return gap(english.Count(end.absent, "broker")+" may never return", remedy)
+func (t *trial) stuckAt(r *runs, end node) judge.Omission {
+	const addOperator = "If the design waits for an operator, add the operator's action to the next-state relation."
+	const offline = "after the incident, the partition may never have a leader with the record again"
+	switch guarantee := t.Properties[0]; {
+	case !end.isAfter:
+		return gap(fmt.Sprintf("some runs can never take %s", r.schedule.Events[r.nextFault(end.used)]), allowEvents)
+	case end.absent > 0:
+		return gap(english.Count(end.absent, "broker")+" may never return", "Check the conditions of Fence, Restart and Unfence. "+addOperator)
+	case t.out.Result(guarantee) == nil:
+		return gap(offline, "To see whether the design loses the record, add "+guarantee+" to check.")
 	}
-	return gap("after the incident, the partition may never have a leader with the record again", remedy)
+	return gap(offline, addOperator)
 }

@@ -157,7 +157,7 @@ func (in *Incident) addEvents(r Record, violation *traces.File) error {
 			in.Commit = i + 1
 		}
 	}
-	for in.Commit < len(in.Schedule.Events) && !slices.Contains(in.table.Unpreventable, in.Schedule.Events[in.Commit].Rule) {
+	for in.Commit < len(in.Schedule.Events) && in.table.Unpreventable[in.Schedule.Events[in.Commit].Rule] == "" {
 		in.Commit++ // A design may commit later, as long as the next fault still finds the record committed.
 	}
 	return nil
@@ -254,6 +254,15 @@ func (in *Incident) isBound(constant string) bool {
 func (in *Incident) Lacks(design *tla.Spec, constant string) bool {
 	isNeed := slices.ContainsFunc(in.table.Needs, func(n need) bool { return n.Constant == constant })
 	return (isNeed || in.isBound(constant)) && design.Constants()[constant] == "" && !design.System().Source.NextUses(constant)
+}
+
+// declared returns the actions of a design that are events.
+func (t *table) declared(design *tla.Spec) []string {
+	return slices.DeleteFunc(slices.Clone(t.module.Environment.Events), func(action string) bool {
+		return slices.ContainsFunc(t.Needs, func(n need) bool {
+			return n.Action == action && n.IsRecent && !design.System().Source.NextUses(n.Constant)
+		})
+	})
 }
 
 // Added returns the properties among those of a configuration that the user has added to it.

@@ -87,6 +87,17 @@ func (in *Incident) isOriginal(design *tla.Spec) bool {
 	return path == in.original || isCopy
 }
 
+// ownActions returns the actions that a design has added to the module of any release, or rewritten.
+func (in *Incident) ownActions(design *tla.Spec, added []string) []string {
+	for _, release := range builtin.InAllReleases(in.original)[1:] {
+		if len(added) > 0 {
+			since := design.System().Source.Edits([]string{release}, nil).Added
+			added = slices.DeleteFunc(added, func(action string) bool { return !slices.Contains(since, action) })
+		}
+	}
+	return added
+}
+
 // loadOriginal loads the unedited module with the properties of the incident.
 func (in *Incident) loadOriginal(ctx context.Context, set map[string]string) (*transition.System, error) {
 	module, err := tlaload.Load(in.original, tla.Options{Set: set, Check: in.Properties, Context: ctx}, 0)
@@ -112,12 +123,12 @@ func (in *Incident) originalSurvives(ctx context.Context, set map[string]string,
 	if r, err := in.searchOriginal(ctx, set, maxStates); err != nil || !r.Complete {
 		return false, err
 	}
-	m, err := in.table.relax(ctx, set, func(raised map[string]string) (*transition.System, error) {
-		return in.loadOriginal(ctx, collect.Merged(set, raised))
-	})
+	limits := in.table.roomForReturns(set)
+	sys, err := in.loadOriginal(ctx, collect.Merged(set, raised(limits)))
 	if err != nil {
 		return false, err
 	}
+	m := newModule(ctx, sys, limits)
 	r, err := in.searchWholeRuns(ctx, m, partsOf(m.sys, in.Properties), maxStates)
 	return err == nil && r.Complete && r.recovered() != nil && r.stuck() == nil, err
 }

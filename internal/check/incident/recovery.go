@@ -4,6 +4,7 @@ package incident
 
 import (
 	"context"
+	"errors"
 	"io/fs"
 	"math"
 	"slices"
@@ -40,7 +41,7 @@ func (r *runs) stuck() (numbers []int) {
 // recovered returns the states in which every broker has returned, and a leader has the record.
 func (r *runs) recovered() (numbers []int) {
 	for i, n := range r.nodes {
-		if n.hasRecovered() {
+		if n.hasRecovered {
 			numbers = append(numbers, i)
 		}
 	}
@@ -98,21 +99,24 @@ func (r *runs) costThrough(e edge, costs []int64) (cost int64, isKnown bool) {
 }
 
 // Stalls reports whether the events of a trace of the original module can leave an edited copy without a leader,
-// although every broker may return. files has the program's specs. If a limit stops the search, isDecided is false.
-func Stalls(ctx context.Context, files fs.FS, design *tla.Spec, f *traces.File, maxStates int) (stalls, isDecided bool, err error) {
+// although every broker may return. files has the program's specs. An error says why mc cannot decide that.
+func Stalls(ctx context.Context, files fs.FS, design *tla.Spec, f *traces.File, maxStates int) (bool, error) {
 	t, err := readTable(files)
 	if err != nil {
-		return false, false, err
+		return false, err
 	}
-	in := &Incident{table: t, Schedule: timing.Schedule{Declared: t.module.Environment.Events}}
+	in := &Incident{table: t, Schedule: timing.Schedule{Declared: t.declared(design)}}
 	in.Schedule.Events = slices.DeleteFunc(timing.StepsOf(f.Steps), func(e timing.Event) bool { return !slices.Contains(in.Schedule.Declared, e.Rule) })
-	m, err := t.relax(ctx, design.Constants(), reloading(design.System()))
+	if gaps := in.missingParts(design.System().ForWorker()); gaps != nil {
+		return false, errors.New(gaps[0].Text)
+	}
+	m, err := raise(ctx, design, t.roomForReturns(design.Constants()))
 	if err != nil {
-		return false, false, err
+		return false, err
 	}
 	r, err := in.searchWholeRuns(ctx, m, nil, maxStates)
-	if err != nil || !r.Complete {
-		return false, false, err
+	if err == nil && !r.Complete {
+		err = errors.New(stoppedAt(maxStates)[0].Text)
 	}
-	return r.stuck() != nil, true, nil
+	return err == nil && r.stuck() != nil, err
 }

@@ -1,6 +1,6 @@
 package incident
 
-// This file searches the runs of a relaxed module, and records their graph.
+// This file searches the runs of a module, and records their graph.
 
 import (
 	"cmp"
@@ -13,10 +13,10 @@ import (
 	"mc/model/transition"
 )
 
-// runs is a search of a relaxed module. It implements [timing.Guide].
+// runs is a search of a module. It implements [timing.Guide].
 type runs struct {
 	*Incident
-	*relaxed
+	*module
 	timing.Result
 
 	schedule *timing.Schedule
@@ -25,13 +25,14 @@ type runs struct {
 	nodes []node
 	edges []edge // of whole runs only
 
+	steps    int      // that the guide has admitted
 	forgets  bool     // a step removes a record from the history of commits
 	spenders []string // by limit, an action of the design that counts toward it
 	exceeded []bool   // by limit, whether it blocks a step
 	furthest int      // the longest prefix of the events that a run has
 	commits  bool     // some run commits the record
 
-	isCommitted, leads, isRoutine string // expressions
+	isCommitted, hasLeader, isRoutine string // expressions
 
 	lookahead *transition.Stepper
 
@@ -46,18 +47,18 @@ type node struct {
 	used  int   // the length of its prefix of the events
 	spent []int // by limit, what the steps have counted toward it, apart from the returns of the brokers
 
-	isAfter     bool // the record is committed, and every fault has occurred
-	isReturning bool // a step that returns a broker has followed
-	hasLeader   bool // after the incident, a running leader has the record
+	isDue   bool // the record is committed, and the next fault of the incident can still happen to its broker
+	isAfter bool // the record is committed, and every fault has occurred
 
-	// absent is the number of brokers whose return is due after the commit. During the incident, only its next fault can be due.
-	absent int
+	// These fields describe a state after the incident.
+	isReturning  bool // a step that returns a broker has occurred
+	hasLeader    bool // the controller has elected a running broker that has the record
+	absent       int  // the number of brokers that have not returned
+	hasRecovered bool // every broker has returned, and that leader knows of its election
 }
 
-func (n node) hasRecovered() bool { return n.isAfter && n.absent == 0 && n.hasLeader }
-
-// waits reports whether the run is stuck unless a broker returns or a leader serves.
-func (n node) waits() bool { return n.absent > 0 || n.isAfter && !n.hasLeader }
+// waits reports whether the run is stuck unless its next fault occurs, or the partition recovers.
+func (n node) waits() bool { return n.isDue || n.isAfter && !n.hasRecovered }
 
 // edge is a step. It comes from -1 if it leads to an initial state.
 type edge struct {
@@ -68,27 +69,27 @@ type edge struct {
 	lost     uint8 // the records that a fault removes
 }
 
-// searchEveryTiming searches the runs that may omit events.
-func (in *Incident) searchEveryTiming(ctx context.Context, m *relaxed, properties []*transition.Property, maxStates int) (*runs, error) {
-	r := &runs{Incident: in, relaxed: m, schedule: &in.Schedule}
-	return r, r.search(ctx, properties, maxStates)
+// newRuns returns the guide for a search of a schedule.
+func (in *Incident) newRuns(m *module, schedule *timing.Schedule) *runs {
+	n := len(m.limits)
+	r := &runs{Incident: in, module: m, schedule: schedule, spenders: make([]string, n), exceeded: make([]bool, n),
+		isCommitted: in.committed(), hasLeader: fmt.Sprintf(in.table.HasLeader, in.Records), isRoutine: in.table.KeepsCommits,
+		step: edge{from: -1}, next: node{spent: make([]int, n)}}
+	if n > 0 {
+		r.isRoutine += ` /\ ` + in.table.SpendsNothing
+	}
+	return r
 }
 
 // searchWholeRuns searches the runs that commit the record and have every fault, and continues them until the brokers have returned.
 // Such a run may omit the other events, because they depend on which broker the design elects.
-func (in *Incident) searchWholeRuns(ctx context.Context, m *relaxed, properties []*transition.Property, maxStates int) (*runs, error) {
-	r := &runs{Incident: in, relaxed: m, schedule: in.table.requiringFaults(in.Schedule), isWhole: true}
+func (in *Incident) searchWholeRuns(ctx context.Context, m *module, properties []*transition.Property, maxStates int) (*runs, error) {
+	r := in.newRuns(m, in.table.requiringFaults(in.Schedule))
+	r.isWhole, r.lookahead = true, m.sys.ForWorker().NewStepper(transition.Exact)
 	return r, r.search(ctx, properties, maxStates)
 }
 
 func (r *runs) search(ctx context.Context, properties []*transition.Property, maxStates int) (err error) {
-	r.isCommitted, r.leads = r.committed(), fmt.Sprintf(r.table.Leads, r.Records)
-	if r.isRoutine = r.table.KeepsCommits; len(r.limits) > 0 {
-		r.isRoutine += ` /\ ` + r.table.SpendsNothing
-	}
-	r.spenders, r.exceeded = make([]string, len(r.limits)), make([]bool, len(r.limits))
-	r.step, r.next = edge{from: -1}, node{spent: make([]int, len(r.limits))}
-	r.lookahead = r.sys.ForWorker().NewStepper(transition.Exact)
 	search := timing.Search{Schedule: r.schedule, Properties: properties, MaxStates: maxStates, StopAtFirst: true, Guide: r}
 	for _, row := range r.table.Returns {
 		if r.isWhole {
@@ -110,7 +111,7 @@ func (r *runs) nextFault(used int) int {
 // Expands rejects a whole run that has not committed the record in time.
 //
 // While no leader has the record, the brokers return with any timing. Once one has it, the others return without delay,
-// and the run ends. Their later steps belong to no incident, and would multiply the states.
+// and the run ends when that leader serves. The later steps belong to no incident, and would multiply the states.
 func (r *runs) Expands(number, used int, s transition.Ptr) (bool, error) {
 	n := &r.nodes[number]
 	n.used, r.state, r.step.from = used, s, int32(number)
@@ -124,16 +125,18 @@ func (r *runs) Expands(number, used int, s transition.Ptr) (bool, error) {
 	r.furthest, r.commits = max(r.furthest, used), r.commits || isCommitted
 	switch next := r.nextFault(used); {
 	case !isCommitted:
-	case next < 0:
-		n.isAfter, n.absent, n.hasLeader = true, r.count(about(r.table.Absent, r.table.Brokers), s, nil), r.holds(r.leads, s, nil)
-	case slices.Contains(r.table.Fencing.UndoneBy, r.schedule.Events[next].Rule):
-		n.absent = r.count(about(r.table.Absent, "{"+r.schedule.Events[next].Args[0]+"}"), s, nil)
+	case next >= 0:
+		fault := r.schedule.Events[next]
+		n.isDue = r.holds(about(r.table.Unpreventable[fault.Rule], fault.Args[0]), s, nil)
+	default:
+		n.isAfter, n.absent, n.hasLeader = true, r.count(r.table.Absent, s, nil), r.holds(r.hasLeader, s, nil)
+		n.hasRecovered = n.absent == 0 && n.hasLeader && r.holds(r.table.Serves, s, nil)
 	}
 	if r.onlyReturns = false; !n.isReturning || !n.hasLeader {
 		return true, r.err
 	}
-	if n.hasRecovered() {
-		return false, r.err
+	if n.absent == 0 {
+		return !n.hasRecovered, r.err
 	}
 	err := r.lookahead.Successors(s, func(step *transition.Step) { r.onlyReturns = r.onlyReturns || r.isReturn(step.Action) })
 	return true, cmp.Or(err, r.err)
@@ -147,7 +150,7 @@ func (r *runs) Admits(a model.Action, after transition.Ptr, isScheduled bool) (b
 		return false, r.err
 	}
 	r.step = edge{from: r.step.from, action: a, isEvent: r.schedule.IsEvent(rule) && !isReturn}
-	r.step.isFault = r.step.isEvent && !from.isAfter && slices.Contains(r.table.Unpreventable, rule.Name)
+	r.step.isFault = r.step.isEvent && !from.isAfter && r.table.Unpreventable[rule.Name] != ""
 	r.next = node{spent: from.spent, isReturning: from.isReturning || isReturn}
 	if r.isWhole && rule.Name == r.table.Lossy {
 		r.step.lost = uint8(max(0, r.count(about(r.table.Loses, r.brokerOf(a)), r.state, after)))
@@ -155,11 +158,12 @@ func (r *runs) Admits(a model.Action, after transition.Ptr, isScheduled bool) (b
 	if r.holds(r.isRoutine, r.state, after) {
 		return true, r.err
 	}
-	if !r.holds(r.table.KeepsCommits, r.state, after) {
-		r.forgets = true
-		return false, r.err
+	r.forgets = r.forgets || !r.holds(r.table.KeepsCommits, r.state, after)
+	isAllowed := isReturn || r.charge(rule, after)
+	if !isAllowed && r.step.isFault { // The bound ends the run, and not the design.
+		r.nodes[r.step.from].isDue = false
 	}
-	return isReturn || r.charge(rule, after), r.err
+	return isAllowed, r.err
 }
 
 func (r *runs) isReturn(a model.Action) bool {
@@ -193,7 +197,7 @@ func (r *runs) charge(rule *transition.Rule, after transition.Ptr) (isAllowed bo
 
 // Reaches records the admitted step.
 func (r *runs) Reaches(number int) {
-	if number == len(r.nodes) {
+	if r.steps++; number == len(r.nodes) {
 		r.nodes = append(r.nodes, r.next)
 	}
 	if r.step.to = int32(number); r.isWhole && r.step.to != r.step.from {

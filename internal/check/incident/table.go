@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"slices"
 	"strings"
 
@@ -30,19 +31,23 @@ type table struct {
 	Committed     string // some records are committed
 	KeepsCommits  string `yaml:"keeps_commits"` // a step removes no record from the history of commits
 	Loses         string // the number of records that a step removes from the log of a broker
-	Absent        string // how many of some brokers are stopped or fenced
-	Leads         string // a running leader has the first committed records
+	Absent        string // the number of brokers that are stopped or fenced
+	HasLeader     string `yaml:"has_leader"` // the controller has elected a running broker that has the first committed records
+	Serves        string // that broker knows of its election
 	SpendsNothing string `yaml:"spends_nothing"` // a step counts toward no bound
 	Spends        string // how much a step counts toward a bound
 
-	Events        []eventRow // the first row that matches an event applies
-	Unpreventable []string   // the events of the module that happen to a design whatever it does
-	Lossy         string     // the event that can lose records
-	Fencing       fencing
-	Returns       []returnRow
-	Bounds        []bound
-	Needs         []need
-	Properties    map[string]string
+	Events     []eventRow // the first row that matches an event applies
+	Lossy      string     // the event that can lose records
+	Fencing    fencing
+	Returns    []returnRow
+	Bounds     []bound
+	Needs      []need
+	Properties map[string]string
+
+	// Unpreventable has the events of the module that happen to a design whatever it does.
+	// Each has the states in which it can still happen to its broker.
+	Unpreventable map[string]string
 
 	// OriginalInvariants are those of the module's own configuration. A correct design can violate them during an incident.
 	OriginalInvariants []string `yaml:"original_invariants"`
@@ -84,6 +89,7 @@ type bound struct {
 type need struct {
 	Constant, Action string
 	UnlessFenced     bool `yaml:"unless_fenced"` // the action of a fenced broker does not need the constant
+	IsRecent         bool `yaml:"is_recent"`     // in an earlier copy, which lacks the constant, an action of that name is the user's own
 }
 
 // ruleSwitch is a constant of the module. It has the value Other if the constant If of the Go model is one of some values.
@@ -181,7 +187,7 @@ func (t *table) isNeeded(n need, events []timing.Event) bool {
 // requiringFaults returns a copy of a schedule whose runs have every unpreventable event.
 // They need not fence a broker twice, as the expired session of a broker in controlled shutdown would.
 func (t *table) requiringFaults(s timing.Schedule) *timing.Schedule {
-	faults := s.Requiring(t.Unpreventable)
+	faults := s.Requiring(slices.Collect(maps.Keys(t.Unpreventable)))
 	for i, isFenced := range t.Fencing.fencedBefore(s.Events) {
 		if isFenced && s.Events[i].Rule == t.Fencing.Action {
 			faults.Events[i].Required = false

@@ -135,6 +135,7 @@ type Job struct {
 
 	// Schedule has the events of AnyTiming. A script supplies its own.
 	Schedule *timing.Schedule
+	newGuide func(*transition.System) timing.Guide // may be nil
 
 	// Doubts has the audits that earlier searches of the same rules have failed.
 	Doubts transition.Doubts

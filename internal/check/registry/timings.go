@@ -29,6 +29,12 @@ func (j Job) TimingStates() int {
 	return int(min(cmp.Or(j.Options.MaxStates, byDefault), most))
 }
 
+// Guided returns a copy of a job with the method AnyTiming, whose search of a module has a guide.
+func (j Job) Guided(newGuide func(*transition.System) timing.Guide) Job {
+	j.newGuide = newGuide
+	return j
+}
+
 // ErrNoEvents reports a model that does not tell its writes and faults from the steps of its protocol.
 var ErrNoEvents = errors.New("the model declares no faults or writes, so every action is part of the timing")
 
@@ -188,6 +194,9 @@ func searchTimings(ctx context.Context, m *transition.System, job Job) (*explore
 		return nil, nil, fmt.Errorf("mc cannot search the timings of a specification that depends on its search (%s)", sys.Effects.Reason)
 	}
 	search := timing.Search{Schedule: job.Schedule, MaxStates: job.TimingStates(), Watched: liftedBounds(sys)}
+	if job.newGuide != nil {
+		search.Guide = job.newGuide(m)
+	}
 	all := checkedBy(sys, o.Check)
 	search.Properties = slices.DeleteFunc(slices.Clone(all), func(p *transition.Property) bool { return !timing.CanCheck(p) })
 	found, err := search.RunReduced(ctx, sys)

@@ -271,6 +271,9 @@ func (x *searcher) admits(step *transition.Step, isScheduled bool) bool {
 	if x.Guide == nil {
 		return isScheduled
 	}
+	if x.StopAtFirst && x.open < len(x.Properties) { // The last step that the guide knows is then that of the trace.
+		return false
+	}
 	admits, err := x.Guide.Admits(step.Action, step.State, isScheduled)
 	x.err = cmp.Or(x.err, err)
 	return admits && x.err == nil

@@ -82,10 +82,12 @@ var proposals = map[string]proposal{
 	"a fenced broker stays away": {edits: append([]string{`Spend("unfences")`, `FALSE /\ Spend("unfences")`}, flushes...), codes: bothOpen, says: "2 brokers may never return"},
 	"only a real loss stalls": {edits: []string{keepsLastInIsr, `IF newIsr = {} THEN {r \in @ : r \notin unclean \/ Leo(r) >= Len(committed)} ELSE newIsr]`},
 		codes: bothOpen, says: neverLeads + ".* b1 loses r1"},
-	"a broker stays down after a loss":     {edits: []string{restartGuard, `/\ Leo(r) >= Len(committed) ` + restartGuard}, codes: bothOpen, says: "1 broker may never return"},
+	"a broker stays down after a loss":     {edits: []string{restartGuard, `/\ Leo(r) >= Len(committed) ` + restartGuard}, codes: bothOpen, says: "can never take Restart b1"},
 	"a used bound hides an election":       {edits: recovering("TRUE", `Spend("fences")`), codes: bothOpen, says: "no room for Recover.* --set MaxFences=4"},
 	"a bound of 0 hides an election":       {edits: recovering("TRUE", `Spend("crashes")`), codes: bothOpen, says: "no room for Recover.* --set MaxCrashes=1"},
-	"a guard on a bound hides an election": {edits: recovering("remaining.crashes > 0", unbounded), codes: bothLose, says: losesRecord},
+	"a guard on a bound hides an election": {edits: recovering("remaining.crashes > 0", unbounded), codes: bothOpen, says: "--set MaxCrashes=1,"},
+	"a broker is not fenced after a loss": {edits: []string{`r \notin controller.fenced /\ Spend`, `(controller.isr = {r} => HasAll(r)) /\ r \notin controller.fenced /\ Spend`},
+		codes: bothOpen, says: "can never take Fence b1"},
 }
 
 // propose makes a project with an edit, and with the incidents in first.yaml and second.yaml.
@@ -138,6 +140,46 @@ func TestBoundOfTheUser(t *testing.T) {
 		mc(t, replayOf("second"), judge.Inconclusive, "--set MaxFences=2")
 		mc(t, replayOf("second")+" --set MaxFences=2", judge.OK, `b1 loses r1 .* Recover\(b2\): .* b2 leads with r1`)
 	})
+}
+
+// mc raises the bounds that it has derived, but that must not change the verdict on a design that reads them.
+func TestDesignReadsBounds(t *testing.T) {
+	testtier.Long(t)
+	ownFault := []string{lastActions, `\/ Wipe(r) ` + lastActions, "Init ==", `Wipe(r) == remaining.crashes > 0 /\ Stop(r, 0) /\ UNCHANGED remaining` + "\nInit =="}
+	for name, c := range map[string]struct {
+		proposal
+		flags string
+		code  judge.Code
+	}{
+		"assumption":              {proposal: proposal{edits: []string{"Init ==", "ASSUME MaxPowerFailures <= 1\nInit =="}}},
+		"assumption about fences": {proposal: proposal{edits: []string{"Init ==", "ASSUME MaxFences <= 1\nInit =="}}, code: judge.Inconclusive},
+		"rule":                    {proposal: proposal{edits: []string{minIsrGate, `IF Cardinality(isr'[l]) <= MaxPowerFailures THEN {hw[l]}`}}},
+		"invariant":               {proposal: proposal{edits: []string{"Init ==", `Intact == remaining.powerFailures > 0 => \A r \in Replicas : running[r]` + "\nInit =="}, config: []string{"INVARIANTS", "INVARIANTS Intact"}}},
+		"derived bound":           {proposal: proposal{edits: ownFault}, code: judge.Inconclusive},
+		"bound of the user":       {proposal: proposal{edits: ownFault}, flags: " --set MaxCrashes=0"},
+		"liveness in a property":  {proposal: proposal{edits: []string{"Symmetry ==", `Mixed == [](hw = hw) /\ <>(hw = hw)` + "\nSymmetry =="}, config: []string{"INVARIANTS", "PROPERTY Mixed INVARIANTS"}}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c.edits = slices.Concat(flushes, c.edits)
+			propose(t, c.proposal)
+			mc(t, replayOf("second")+c.flags, c.code)
+		})
+	}
+}
+
+// An earlier copy has no clean stop, so an action of that name is the user's own.
+func TestEarlierCopy(t *testing.T) {
+	testtier.Long(t)
+	earlier := read(t, "../../../specs/released/8a65e3532/tla/KafkaReplication.tla")
+	propose(t, proposal{})
+	write(t, module, earlier)
+	edit(t, module, flushes...)
+	if out := mc(t, replayOf("second"), judge.OK, `PowerFailure\(b1\): b1 keeps r1`); strings.Contains(out, "Restart(b1)") {
+		t.Errorf("the result takes a change of the built-in module for an edit:\n%s", out)
+	}
+	edit(t, module, lastActions, `\/ CleanStop(r) `+lastActions, "Init ==", `CleanStop(r) == r \in controller.fenced /\ Stop(r, 0) /\ UNCHANGED remaining`+"\nInit ==")
+	write(t, "second.yaml", strings.Replace(read(t, "second.yaml"), "power-failure b1", "expire b1", 1))
+	mc(t, replayOf("second"), judge.Unmet, losesRecord)
 }
 
 func TestTableGivesNoCreditForAnOutage(t *testing.T) {

@@ -41,19 +41,24 @@ func (n *Narrator) Before(step int) string {
 // Rest describes the remaining steps.
 func (n *Narrator) Rest() string { return n.Before(n.f.States()) }
 
-// Leader says who leads after the described steps, and with which records.
+// Leader says who leads after the described steps, and with which records. Without a leader, it says where the records are.
 func (n *Narrator) Leader() string {
+	clauses := []string{noLeader}
 	switch elected := diagram.LeaderIn(n.run.view); {
 	case !view.HasLogs(n.run.view):
 		return "(the trace has no diagram)"
 	case elected == "":
-		return noLeader
 	case view.Lane(n.run.view, elected).Off:
-		return noLeader + ", because " + elected + " is down"
+		clauses[0] += ", because " + elected + " is down"
 	case n.run.news.Leader == "":
-		return elected + " is elected, but does not know it yet"
+		clauses[0] = elected + " is elected, but does not know it yet"
+	default:
+		return n.run.leadership()
 	}
-	return n.run.leadership()
+	for _, c := range n.run.ledger.Commits {
+		clauses = append(clauses, n.run.copies(c))
+	}
+	return strings.Join(clauses, "; ")
 }
 
 // describe advances the run by a step, and returns its effects. It leaves the leader's records to [Narrator.Leader].
