@@ -13,6 +13,7 @@ import (
 	"mc/internal/tla/resolve"
 	"mc/internal/tla/source"
 	"mc/internal/tla/syntax"
+	"mc/internal/tla/value"
 	"mc/model/transition"
 )
 
@@ -70,6 +71,13 @@ func (s *scope) Compile(origin, text string) (*transition.Expression, error) {
 			return "", publicError(err)
 		}
 		return s.w.heap().Show(v, transition.MaxShown), nil
+	}
+	x.Assign = func(state, next, target transition.Ptr, variable int) error {
+		v, err := s.w.machine(0).Value(code, s.w.optionalState(state), s.w.optionalState(next))
+		if err == nil {
+			err = value.Catch(func() { s.w.state(target)[variable] = s.w.heap().Intern(v) })
+		}
+		return publicError(err)
 	}
 	return x, nil
 }

@@ -24,6 +24,9 @@ type Expression struct {
 
 	// Value returns the value in the syntax of the expression. A state that the expression does not need may be nil.
 	Value func(s, next Ptr) (string, error)
+
+	// Assign stores the value in a variable of target, by its index in [Source.Names]. The target may be s or next.
+	Assign func(s, next, target Ptr, variable int) error
 }
 
 // Disabled explains why an action has no step in a state.

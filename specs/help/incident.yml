@@ -1,7 +1,6 @@
 # How an incident of the Go model runs on a copy of the module in module.yml.
 # The type table in internal/check/incident describes each key.
 model: kafka
-brokers: Replicas
 start: controller.leader = b1
 committed: Len(committed) >= %d
 keeps_commits: Len(committed') >= Len(committed) /\ SubSeq(committed', 1, Len(committed)) = committed
@@ -31,13 +30,7 @@ events:
   - {of: Stop $1, as: [CleanStop $1], says: [stop]}
   - {of: Produce, lacks: writes with acks below all}
 
-unpreventable:
-  Fence: $1 \notin controller.fenced
-  Unfence: $1 \in controller.fenced
-  CleanStop: running[$1]
-  Crash: running[$1]
-  PowerFailure: running[$1]
-  Restart: ~running[$1]
+unpreventable: [Fence, Unfence, CleanStop, Crash, PowerFailure, Restart]
 lossy: PowerFailure
 fencing: {action: Fence, undone_by: [Unfence, Restart]}
 
@@ -47,8 +40,11 @@ returns:
   - {action: Restart, says: restart, if: '\A r \in Replicas : running[r] \/ r \in controller.fenced'}
   - {action: Unfence, says: reconnect, if: '\A r \in Replicas : running[r] \/ r \in controller.fenced'}
 
-spends_nothing: remaining' = remaining
-spends: IF "$1" \in DOMAIN remaining THEN remaining["$1"] - remaining'["$1"] ELSE 0
+counters: remaining
+refilled: '[c \in DOMAIN remaining |-> IF c \in $1 THEN remaining[c] + 1 ELSE remaining[c]]'
+restored: "[c \\in DOMAIN remaining |-> IF c \\in $1 THEN remaining[c] ELSE remaining'[c]]"
+spends: >-
+  \E c \in $1 \cap DOMAIN remaining : remaining'[c] # remaining[c]
 bounds:
   - {constant: MaxRecords, counter: records, actions: [Produce]}
   - {constant: MaxLagTimeouts, counter: lagTimeouts, actions: [ProposeShrink]}

@@ -52,12 +52,12 @@ func (in *Incident) rowsOf(f *traces.File) (rows []row) {
 	for i, e := range in.events {
 		rows = append(rows, row{label: strconv.Itoa(i + 1), words: e.words, steps: [2]int{e.step}})
 	}
-	faults, used := in.table.requiringFaults(in.Schedule), 0
+	used := 0
 	for i, step := range timing.StepsOf(f.Steps) {
 		if !slices.Contains(in.Schedule.Declared, step.Rule) {
 			continue
 		}
-		if position := faults.Position(used, step); position >= 0 {
+		if position := in.Schedule.Position(used, step); position >= 0 {
 			rows[position].steps[1], used = i+1, position+1
 			continue
 		}

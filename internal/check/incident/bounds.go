@@ -1,113 +1,126 @@
 package incident
 
-// This file raises the bounds of a design, to find the steps that they hide and to let the brokers return.
-// A search of such a module enforces the bounds of the question itself; see runs.charge.
+// This file looks beyond the bounds of a design: for the steps that they hide, and for the returns of the brokers.
+// It refills the counters of single states, because a design may have another meaning with other constants.
 
 import (
-	"context"
 	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 
-	"mc/internal/base/budget"
 	"mc/internal/report/judge"
 	"mc/internal/tla"
 	"mc/model/transition"
 )
 
-// limit is a bound that a module has raised, with its value in the question.
-type limit struct {
-	bound
-	value, room int
+// counters has the table's expressions for some bounds.
+type counters struct {
+	bounds                     []bound
+	refilled, restored, spends string
 }
 
-// limitsOf returns the bounds that have a value among some constants.
-func (t *table) limitsOf(constants map[string]string) (limits []limit) {
-	for _, b := range t.Bounds {
-		if value, err := strconv.Atoi(constants[b.Constant]); err == nil {
-			limits = append(limits, limit{bound: b, value: value, room: 1})
+func (t *table) countersOf(bounds ...bound) counters {
+	var names []string
+	for _, b := range bounds {
+		names = append(names, strconv.Quote(b.Counter))
+	}
+	set := "{" + strings.Join(names, ", ") + "}"
+	return counters{bounds, about(t.Refilled, set), about(t.Restored, set), about(t.Spends, set)}
+}
+
+// returnBounds returns the bounds that would keep the brokers from returning.
+func (t *table) returnBounds() []bound {
+	isReturn := func(action string) bool { return t.returnOf(action) != nil }
+	return slices.DeleteFunc(slices.Clone(t.Bounds), func(b bound) bool { return !slices.ContainsFunc(b.Actions, isReturn) })
+}
+
+// derivedBounds returns the bounds of a design that the user has not set.
+func (in *Incident) derivedBounds(design *tla.Spec) []bound {
+	return slices.DeleteFunc(slices.Clone(in.table.Bounds), func(b bound) bool {
+		return design.Constants()[b.Constant] == "" || slices.Contains(in.Given, b.Constant)
+	})
+}
+
+// An audit finds a step of a design that a derived bound hides.
+type audit struct {
+	*module
+	derived counters
+	stepper *transition.Stepper // takes no events
+
+	action string // the first one that is hidden, or ""
+	by     []bound
+}
+
+func (m *module) newAudit(derived []bound, isEvent func(*transition.Rule) bool) *audit {
+	return &audit{module: m, derived: m.countersOf(derived...), stepper: m.newStepper(m.source, func(r *transition.Rule) bool { return !isEvent(r) })}
+}
+
+// examine tests the steps from a state. The receiver may be nil.
+func (a *audit) examine(s transition.Ptr) {
+	if a == nil || a.action != "" {
+		return
+	}
+	if a.action, a.by = a.hiddenAction(s, a.derived), a.derived.bounds; a.action == "" {
+		return
+	}
+	for _, b := range a.derived.bounds {
+		if action := a.hiddenAction(s, a.countersOf(b)); action != "" {
+			a.action, a.by = action, []bound{b}
+			return
 		}
 	}
-	return limits
 }
 
-// roomForReturns returns the bounds that would keep the brokers from returning.
-func (t *table) roomForReturns(constants map[string]string) (limits []limit) {
-	brokers := 1 + strings.Count(constants[t.Brokers], ",")
-	for _, l := range t.limitsOf(constants) {
-		if slices.ContainsFunc(l.Actions, func(action string) bool { return t.returnOf(action) != nil }) {
-			l.room = 2 * brokers // The design may fence a broker again after its return.
-			limits = append(limits, l)
+// hiddenAction returns an action that has a further step from s if some counters are refilled, or "".
+// An action that counts toward them is also hidden, because the events of the incident use them up.
+func (a *audit) hiddenAction(s transition.Ptr, c counters) (action string) {
+	steps, refilled := make([]int, len(a.sys.Rules)), a.withCounters(c.refilled, s, nil).Ptr()
+	a.successors(a.stepper, s, func(step *transition.Step) { steps[step.Action.Rule]++ })
+	a.successors(a.stepper, refilled, func(step *transition.Step) {
+		if steps[step.Action.Rule]--; steps[step.Action.Rule] < 0 || a.holds(c.spends, refilled, step.State) {
+			action = a.sys.Rules[step.Action.Rule].Name
 		}
-	}
-	return limits
+	})
+	return action
 }
 
-// raised returns the values of some limits in a module.
-func raised(limits []limit) map[string]string {
-	set := map[string]string{}
-	for _, l := range limits {
-		set[l.Constant] = strconv.Itoa(l.value + l.room)
+// hiddenSteps returns a gap if an audit has found a hidden step.
+func (t *trial) hiddenSteps(a *audit) judge.Omissions {
+	if a.action == "" {
+		return nil
 	}
-	return set
+	return judge.Omissions{t.needsSetting(a.by, 1, "leaves no room for "+a.action)}
 }
 
-// raise loads a design with higher bounds.
-func raise(ctx context.Context, design *tla.Spec, limits []limit) (*module, error) {
-	sys, err := design.System().Source.Reload(transition.Reload{Set: raised(limits)})
-	if err != nil {
-		return nil, err
-	}
-	return newModule(ctx, sys, limits), nil
-}
-
-// hiddenSteps returns a gap if a bound that mc has derived hides a step of the design.
-// It tests all of them at once, because few designs have such a step.
-func (t *trial) hiddenSteps(ctx context.Context) (judge.Omissions, error) {
-	derived := slices.DeleteFunc(t.table.limitsOf(t.design.Constants()), func(l limit) bool { return slices.Contains(t.Given, l.Constant) })
-	together, isValid := t.stepsBeyond(ctx, derived)
-	if together == nil && isValid {
-		return nil, budget.Err(ctx)
-	}
-	for _, l := range derived {
-		if alone, _ := t.stepsBeyond(ctx, []limit{l}); alone != nil {
-			return alone, budget.Err(ctx)
-		}
-	}
-	return together, budget.Err(ctx)
-}
-
-// stepsBeyond returns a gap if the design has more steps with some bounds raised, although the runs have the same events.
-// It reports whether the design accepts those bounds, which its assumptions may forbid.
-func (t *trial) stepsBeyond(ctx context.Context, limits []limit) (gaps judge.Omissions, isValid bool) {
-	m, err := raise(ctx, t.design, limits)
-	if err != nil {
-		return nil, false
-	}
-	r := t.newRuns(m, &t.Schedule)
-	err = r.search(ctx, nil, int(t.out.States.Distinct))
-	if gaps := r.blockedSteps(); gaps != nil || err == nil && r.Complete && r.steps <= t.first.steps {
-		return gaps, true
-	}
-	return judge.Omissions{hiddenBy(limits, "some steps of the design")}, true
-}
-
-// blockedSteps returns a gap if an action of the design counts toward a derived bound, and that bound has blocked a step.
-func (r *runs) blockedSteps() judge.Omissions {
-	for i, l := range r.limits {
-		if r.exceeded[i] && r.spenders[i] != "" && !slices.Contains(r.Given, l.Constant) {
-			return judge.Omissions{hiddenBy([]limit{l}, r.spenders[i])}
+// readBounds returns a gap if the steps of the design depend on the value of a derived bound, and not only on its counter.
+func (t *trial) readBounds() judge.Omissions {
+	for _, b := range t.derivedBounds(t.design) {
+		if t.design.System().Source.NextUses(b.Constant) {
+			return judge.Omissions{t.needsSetting([]bound{b}, 0, "the steps of the design read")}
 		}
 	}
 	return nil
 }
 
-func hiddenBy(limits []limit, steps string) judge.Omission {
+// needsSetting returns the gap of some derived bounds, which the user should set with a given room.
+func (t *trial) needsSetting(bounds []bound, room int, clause string) judge.Omission {
 	var values, flags []string
-	for _, l := range limits {
-		values, flags = append(values, fmt.Sprintf("%s=%d", l.Constant, l.value)), append(flags, fmt.Sprintf("--set %s=%d", l.Constant, l.value+1))
+	for _, b := range bounds {
+		n, _ := strconv.Atoi(t.Set[b.Constant]) // The incident has counted its events.
+		values, flags = append(values, fmt.Sprintf("%s=%d", b.Constant, n)), append(flags, fmt.Sprintf("--set %s=%d", b.Constant, n+room))
 	}
-	return gap(fmt.Sprintf("mc derived %s from the incident, which leaves no room for %s", strings.Join(values, ", "), steps),
-		fmt.Sprintf("To search those steps too, add %s, or the same to the key set of the spec.", strings.Join(flags, " ")))
+	return gap(fmt.Sprintf("the incident sets %s, which %s", strings.Join(values, ", "), clause),
+		fmt.Sprintf("Choose that bound yourself: add %s or a higher value, or the same to the key set of the spec.", strings.Join(flags, " ")))
+}
+
+// returnSteps returns the steps with which a broker can return in a state. They count toward no bound.
+func (r *runs) returnSteps(s transition.Ptr) (steps []transition.Transition) {
+	refilled := r.withCounters(r.returns.refilled, s, nil).Ptr()
+	r.successors(r.returner, refilled, func(step *transition.Step) {
+		if row := r.returnOf(r.sys.Rules[step.Action.Rule].Name); r.holds(about(row.If, r.brokerOf(step.Action)), s, nil) {
+			steps = append(steps, transition.Transition{Action: step.Action, After: r.withCounters(r.returns.restored, s, step.State)})
+		}
+	})
+	return steps
 }

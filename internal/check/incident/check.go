@@ -4,6 +4,7 @@ package incident
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -18,7 +19,6 @@ import (
 	"mc/internal/tla"
 	"mc/model"
 	"mc/model/transition"
-	"mc/traces"
 )
 
 // Check searches every timing of the incident on a design, which has the constants of Set.
@@ -39,7 +39,8 @@ func (in *Incident) Check(ctx context.Context, design *registry.Entry, job regis
 	}
 	t := &trial{Incident: in, design: design.Module(), job: job}
 	out, err := design.Check(ctx, job.Guided(func(sys *transition.System) timing.Guide {
-		t.first = in.newRuns(newModule(ctx, sys, nil), &in.Schedule)
+		m := in.table.newModule(ctx, sys)
+		t.first = &observer{module: m, audit: m.newAudit(in.derivedBounds(t.design), in.Schedule.IsEvent)}
 		return t.first
 	}))
 	if err != nil {
@@ -55,7 +56,9 @@ func (in *Incident) Check(ctx context.Context, design *registry.Entry, job regis
 	if len(out.Cut.Reasons) == 0 {
 		gaps, err = t.confirm(ctx)
 	}
-	if stopped := budget.Err(ctx); err != nil && stopped != nil {
+	if stopped := budget.Err(ctx); errors.Is(err, errNoRoom) && stopped == nil {
+		gaps, err = judge.Omissions{readsBounds}, nil
+	} else if err != nil && stopped != nil {
 		gaps, err = judge.Omissions{gap(fmt.Sprintf("mc stopped before it had confirmed that the partition recovers (%v)", stopped), "Raise that limit.")}, nil
 	}
 	if gaps != nil || len(out.Cut.Reasons) > 0 {
@@ -110,7 +113,7 @@ type trial struct {
 	design *tla.Spec
 	job    registry.Job
 	out    *report.Outcome
-	first  *runs // has followed that search
+	first  *observer // has followed that search
 }
 
 // isLost reports whether a counterexample has made the recovery irrelevant. That of another property has not, because a spec may expect it.
@@ -126,35 +129,34 @@ func (t *trial) confirm(ctx context.Context) (judge.Omissions, error) {
 	if gaps := t.weakenings(edits); gaps != nil {
 		return gaps, nil
 	}
-	if gaps, err := t.hiddenSteps(ctx); gaps != nil || err != nil {
-		return gaps, err
-	}
 	if gaps := t.untaken(); gaps != nil {
 		return gaps, nil
 	}
-	m, err := raise(ctx, t.design, t.table.roomForReturns(t.design.Constants()))
-	if err != nil {
-		return judge.Omissions{readsBounds}, budget.Err(ctx)
+	r, err := t.searchRecovery(ctx)
+	if r == nil {
+		return nil, err
 	}
-	r, gaps, err := t.searchRecovery(ctx, m)
-	if r == nil || gaps != nil {
-		return gaps, err
+	if gaps := t.incomplete(r); gaps != nil {
+		return gaps, nil
 	}
 
 	if stuck := r.stuck(); stuck != nil {
-		path, end := r.bestRun(stuck)
+		run := r.bestRun(stuck)
 		t.out.Timing.Incident.IsStuck = true
-		return judge.Omissions{t.stuckAt(r, end)}, t.show(m, path, edits.Added)
+		return judge.Omissions{t.stuckAt(run.end)}, t.show(ctx, run, edits.Added)
 	}
 	recovered := r.recovered()
 	if recovered == nil {
 		return judge.Omissions{r.unreached()}, nil
 	}
+	run := r.bestRun(recovered)
+	if run.omitted >= 0 {
+		return judge.Omissions{r.prevented(run.omitted)}, nil
+	}
 	if gaps, err := t.compareWithOriginal(ctx, t.design, t.job.TimingStates(), t.out.Timing.Incident); gaps != nil || err != nil {
 		return gaps, err
 	}
-	path, _ := r.bestRun(recovered)
-	return nil, t.show(m, path, edits.Added)
+	return nil, t.show(ctx, run, edits.Added)
 }
 
 // open returns the properties that have no trace.
@@ -169,45 +171,35 @@ func (t *trial) open() (names []string) {
 
 // searchRecovery searches the whole runs until it finds no further counterexample, and adds each one to the outcome.
 // It returns no runs if they are irrelevant.
-func (t *trial) searchRecovery(ctx context.Context, m *module) (*runs, judge.Omissions, error) {
-	for !t.isLost() {
-		parts := partsOf(m.sys, t.open())
-		r, err := t.searchWholeRuns(ctx, m, parts, t.job.TimingStates())
+func (t *trial) searchRecovery(ctx context.Context) (*runs, error) {
+	for m := t.first.module; !t.isLost(); {
+		r, err := t.searchWholeRuns(m, t.first.audit, partsOf(m.sys, t.open()), t.job.TimingStates())
 		if err != nil {
-			return nil, nil, err
+			return nil, err
 		}
 		i := r.FirstTrace()
 		if i < 0 {
-			return r, r.gaps(t.job.TimingStates()), nil
+			return r, nil
 		}
-		if !r.next.isReturning { // The first search, which has the bounds of the question, has found no such violation.
-			return nil, judge.Omissions{readsBounds}, nil
-		}
-		t.out.Timing.Incident.FailsAfterEnd = true
-		name := m.sys.WholeName(parts[i])
-		f, err := t.record(m, r.Findings[i].Path, name, model.Violated)
+		name := m.sys.WholeName(partsOf(m.sys, t.open())[i])
+		f, err := t.record(ctx, m, r.Findings[i].Path, i)
 		if err != nil {
-			return nil, nil, err
+			return nil, err
 		}
 		p := t.out.Result(name)
-		p.Verdict, p.Trace, p.Witness, t.out.Verdict = model.Violated, f, f.Property.Witness, model.Violated
+		p.Verdict, p.Trace, p.Witness = model.Violated, f, f.Property.Witness
+		t.out.Verdict, t.out.Timing.Incident.FailsAfterEnd = model.Violated, true
 	}
-	return nil, nil, nil
+	return nil, nil
 }
 
 // show adds a whole run to the outcome, and describes it beside the incident.
-func (t *trial) show(m *module, path *transition.Path, added []string) error {
-	f, err := t.record(m, path, "", model.Holds)
+func (t *trial) show(ctx context.Context, run *wholeRun, added []string) error {
+	f, err := t.record(ctx, t.first.module, &run.Path, -1)
 	if err != nil {
 		return err
 	}
 	drawn, _ := f.Diagram() // Without a diagram, the table lists the actions.
 	t.out.DesignRun, t.out.Timing.Incident.Run = f, t.beside(drawn, t.ownActions(t.design, added))
 	return nil
-}
-
-// record returns the trace of a run of the design with raised bounds. The property may be "".
-func (t *trial) record(m *module, path *transition.Path, property string, verdict model.Verdict) (*traces.File, error) {
-	constants := collect.Merged(registry.Notable(t.out.Constants), raised(m.limits))
-	return traces.RecordSystem(m.sys, path, traces.Meta{MC: t.job.Version, Spec: t.job.Spec, Constants: constants, Property: property, Verdict: verdict})
 }

@@ -33,7 +33,7 @@ func (in *Incident) missingParts(sys *transition.System) judge.Omissions {
 		}
 	}
 	t := in.table
-	for _, text := range []string{t.Start, in.committed(), t.KeepsCommits, t.Absent, fmt.Sprintf(t.HasLeader, in.Records), t.Serves, t.SpendsNothing} {
+	for _, text := range []string{t.Start, in.committed(), t.KeepsCommits, t.Absent, fmt.Sprintf(t.HasLeader, in.Records), t.Serves, t.Counters} {
 		if _, err := sys.Source.NewScope(false).Compile("<"+text+">", text); err != nil {
 			return judge.Omissions{gap(fmt.Sprintf("mc cannot evaluate %s in the module", text), "Keep the names of the original module's variables.")}
 		}
@@ -59,14 +59,16 @@ func (t *trial) weakenings(edits transition.Edits) judge.Omissions {
 		return judge.Omissions{gap("the search followed only one draw of the random operators", `Replace each random choice with \E.`)}
 	case out.States.Distinct == 0:
 		return judge.Omissions{gap("no initial state has "+t.Schedule.Start, "Let the initial predicate choose that state.")}
+	case t.first.audit.action != "":
+		return t.hiddenSteps(t.first.audit)
 	}
-	return nil
+	return t.readBounds()
 }
 
 var (
 	constrained    = gap("a constraint of the configuration excludes some runs", otherConfig)
 	forgetsCommits = gap("a step of the module removes a record from the history of commits", "Let only RecordCommit change the variable committed.")
-	readsBounds    = gap("the module does not allow the higher bounds with which the brokers return",
+	readsBounds    = gap(errNoRoom.Error(),
 		"Use the bounds on fencing and unfencing only through Spend, and not in an assumption, a condition or an invariant.")
 )
 
@@ -80,17 +82,17 @@ func (t *trial) untaken() judge.Omissions {
 	return nil
 }
 
-// gaps returns the first reason why a search without a counterexample has missed some runs of the design.
-func (r *runs) gaps(maxStates int) judge.Omissions {
+// incomplete returns the first reason why a search of the whole runs, which has found no counterexample, has missed some of them.
+func (t *trial) incomplete(r *runs) judge.Omissions {
 	switch {
 	case r.forgets:
 		return judge.Omissions{forgetsCommits}
 	case r.Excluded > 0:
 		return judge.Omissions{constrained}
-	case !r.Complete:
-		return stoppedAt(maxStates)
+	case r.audit.action == "" && !r.Complete:
+		return stoppedAt(t.job.TimingStates())
 	}
-	return r.blockedSteps()
+	return t.hiddenSteps(r.audit)
 }
 
 func stoppedAt(maxStates int) judge.Omissions {
@@ -102,22 +104,23 @@ func (r *runs) unreached() judge.Omission {
 	switch next := r.nextFault(r.furthest); {
 	case next < 0:
 		return gap("no run with every fault commits the record", allowCommit)
-	case next >= r.Commit && !r.commits:
+	case next >= r.commit && !r.commits:
 		return gap(fmt.Sprintf("no run commits the record before %s", r.schedule.Events[next]), allowCommit)
-	case next >= r.Commit:
-		return gap(fmt.Sprintf("no run takes %s after the commit and the earlier faults", r.schedule.Events[next]), allowEvents)
 	default:
 		return gap(fmt.Sprintf("no run takes %s after the earlier faults", r.schedule.Events[next]), allowEvents)
 	}
 }
 
+// prevented returns the gap of a fault that no run takes after the commit.
+func (r *runs) prevented(position int) judge.Omission {
+	return gap(fmt.Sprintf("no run takes %s after the commit and the earlier faults", r.schedule.Events[position]), allowEvents)
+}
+
 // stuckAt returns the gap of a run that ends in a state from which the partition cannot recover.
-func (t *trial) stuckAt(r *runs, end node) judge.Omission {
+func (t *trial) stuckAt(end node) judge.Omission {
 	const addOperator = "If the design waits for an operator, add the operator's action to the next-state relation."
 	const offline = "after the incident, the partition may never have a leader with the record again"
 	switch guarantee := t.Properties[0]; {
-	case !end.isAfter:
-		return gap(fmt.Sprintf("some runs can never take %s", r.schedule.Events[r.nextFault(end.used)]), allowEvents)
 	case end.absent > 0:
 		return gap(english.Count(end.absent, "broker")+" may never return", "Check the conditions of Fence, Restart and Unfence. "+addOperator)
 	case t.out.Result(guarantee) == nil:

@@ -157,7 +157,7 @@ func (in *Incident) addEvents(r Record, violation *traces.File) error {
 			in.Commit = i + 1
 		}
 	}
-	for in.Commit < len(in.Schedule.Events) && in.table.Unpreventable[in.Schedule.Events[in.Commit].Rule] == "" {
+	for in.Commit < len(in.Schedule.Events) && !slices.Contains(in.table.Unpreventable, in.Schedule.Events[in.Commit].Rule) {
 		in.Commit++ // A design may commit later, as long as the next fault still finds the record committed.
 	}
 	return nil

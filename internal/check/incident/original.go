@@ -59,7 +59,7 @@ func (in *Incident) compareWithOriginal(ctx context.Context, design *tla.Spec, m
 	ofProtocol, ofDesign := collect.Merged(in.Rules, in.Set), collect.Merged(in.switchesOf(design), in.Set)
 	maps.DeleteFunc(ofDesign, func(constant, value string) bool { return in.Rules[constant] == "" && value == "FALSE" })
 	if in.Violates {
-		switch r, err := in.searchOriginal(ctx, ofProtocol, maxStates); {
+		switch _, r, err := in.searchOriginal(ctx, ofProtocol, maxStates); {
 		case err != nil:
 			return nil, err
 		case r.FirstTrace() < 0 && !r.Complete:
@@ -98,38 +98,24 @@ func (in *Incident) ownActions(design *tla.Spec, added []string) []string {
 	return added
 }
 
-// loadOriginal loads the unedited module with the properties of the incident.
-func (in *Incident) loadOriginal(ctx context.Context, set map[string]string) (*transition.System, error) {
-	module, err := tlaload.Load(in.original, tla.Options{Set: set, Check: in.Properties, Context: ctx}, 0)
-	if err != nil {
-		return nil, err
-	}
-	return module.System(), nil
-}
-
 // searchOriginal searches the unedited module until some timing violates a property of the incident.
-func (in *Incident) searchOriginal(ctx context.Context, set map[string]string, maxStates int) (timing.Result, error) {
-	sys, err := in.loadOriginal(ctx, set)
+func (in *Incident) searchOriginal(ctx context.Context, set map[string]string, maxStates int) (m *module, r timing.Result, err error) {
+	original, err := tlaload.Load(in.original, tla.Options{Set: set, Check: in.Properties, Context: ctx}, 0)
 	if err != nil {
-		return timing.Result{}, err
+		return nil, r, err
 	}
-	sys = sys.ForWorker().Labelled()
-	sys.StopWith(ctx)
-	return timing.Search{Schedule: &in.Schedule, Properties: partsOf(sys, in.Properties), MaxStates: maxStates, StopAtFirst: true}.Run(ctx, sys)
+	m = in.table.newModule(ctx, original.System())
+	r, err = timing.Search{Schedule: &in.Schedule, Properties: partsOf(m.sys, in.Properties), MaxStates: maxStates, StopAtFirst: true}.Run(ctx, m.sys)
+	return m, r, err
 }
 
 // originalSurvives reports whether the unedited module passes the incident with some constants.
 func (in *Incident) originalSurvives(ctx context.Context, set map[string]string, maxStates int) (bool, error) {
-	if r, err := in.searchOriginal(ctx, set, maxStates); err != nil || !r.Complete {
+	m, first, err := in.searchOriginal(ctx, set, maxStates)
+	if err != nil || !first.Complete {
 		return false, err
 	}
-	limits := in.table.roomForReturns(set)
-	sys, err := in.loadOriginal(ctx, collect.Merged(set, raised(limits)))
-	if err != nil {
-		return false, err
-	}
-	m := newModule(ctx, sys, limits)
-	r, err := in.searchWholeRuns(ctx, m, partsOf(m.sys, in.Properties), maxStates)
+	r, err := in.searchWholeRuns(m, nil, partsOf(m.sys, in.Properties), maxStates)
 	return err == nil && r.Complete && r.recovered() != nil && r.stuck() == nil, err
 }
 

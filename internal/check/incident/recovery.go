@@ -15,23 +15,22 @@ import (
 	"mc/traces"
 )
 
-// stuck returns the states that wait forever, although the design may take any step and the brokers may return.
-// The wait must end without a further write or request of the incident.
+// stuck returns the states after the incident from which no steps of the design and no returns of the brokers lead to a recovery.
 func (r *runs) stuck() (numbers []int) {
-	canProceed := make([]bool, len(r.nodes))
+	canRecover := make([]bool, len(r.nodes))
 	for i, n := range r.nodes {
-		canProceed[i] = !n.waits()
+		canRecover[i] = n.hasRecovered || !n.isAfter
 	}
 	for hasGrown := true; hasGrown; { // Most edges lead to later states, so few rounds suffice.
 		hasGrown = false
 		for _, e := range slices.Backward(r.edges) {
-			if e.from >= 0 && !canProceed[e.from] && (e.isFault || !e.isEvent && canProceed[e.to]) {
-				canProceed[e.from], hasGrown = true, true
+			if e.from >= 0 && !canRecover[e.from] && !e.isEvent && canRecover[e.to] {
+				canRecover[e.from], hasGrown = true, true
 			}
 		}
 	}
 	for i := range r.nodes {
-		if !canProceed[i] {
+		if !canRecover[i] {
 			numbers = append(numbers, i)
 		}
 	}
@@ -48,27 +47,39 @@ func (r *runs) recovered() (numbers []int) {
 	return numbers
 }
 
-// The costs of the steps of a run. The best run loses the most records in its faults,
+// The costs of the steps of a run. The best run has every fault, then loses the most records in them,
 // then has the most events of the incident, and then has the fewest steps.
 const (
-	costOfLostRecord = -1 << 40
-	costOfEvent      = -1 << 20
-	costOfStep       = 1
+	costOfOmittedFault = 1 << 50
+	costOfLostRecord   = -1 << 40
+	costOfEvent        = -1 << 20
+	costOfStep         = 1
 )
 
-// bestRun returns the best run to those of some states in which the most brokers have returned, and its last state.
-func (r *runs) bestRun(ends []int) (*transition.Path, node) {
+// A wholeRun is a path through the graph.
+type wholeRun struct {
+	transition.Path
+	end     node
+	omitted int // the position of the first fault that it lacks, or -1
+}
+
+// bestRun returns the best run to those of some states in which the most brokers have returned.
+func (r *runs) bestRun(ends []int) *wholeRun {
 	costs, last := r.cheapestPaths()
 	end := slices.MinFunc(ends, func(a, b int) int {
 		return slices.Compare([]int64{int64(r.nodes[a].absent), costs[a]}, []int64{int64(r.nodes[b].absent), costs[b]})
 	})
-	path, e := new(transition.Path), last[end]
+	run, e := &wholeRun{end: r.nodes[end], omitted: -1}, last[end]
 	for ; e.from >= 0; e = last[e.from] {
-		path.Steps = append(path.Steps, transition.Transition{Action: e.action, After: r.State(int(e.to))})
+		if e.isIdle {
+			run.omitted = r.nextFault(r.nodes[e.from].used)
+		} else {
+			run.Steps = append(run.Steps, transition.Transition{Action: e.action, After: r.State(int(e.to))})
+		}
 	}
-	slices.Reverse(path.Steps)
-	path.Start = r.State(int(e.to))
-	return path, r.nodes[end]
+	slices.Reverse(run.Steps)
+	run.Start = r.State(int(e.to))
+	return run
 }
 
 // cheapestPaths returns for each state the cost of its best run, and the last step of that run.
@@ -94,6 +105,8 @@ func (r *runs) costThrough(e edge, costs []int64) (cost int64, isKnown bool) {
 	progress := r.nodes[e.to].used - r.nodes[e.from].used
 	if cost = costs[e.from] + costOfStep; e.isEvent && progress > 0 {
 		cost += costOfEvent + int64(e.lost)*costOfLostRecord
+	} else if e.isIdle {
+		cost += costOfOmittedFault
 	}
 	return cost, costs[e.from] != math.MaxInt64 && progress >= 0
 }
@@ -110,11 +123,7 @@ func Stalls(ctx context.Context, files fs.FS, design *tla.Spec, f *traces.File, 
 	if gaps := in.missingParts(design.System().ForWorker()); gaps != nil {
 		return false, errors.New(gaps[0].Text)
 	}
-	m, err := raise(ctx, design, t.roomForReturns(design.Constants()))
-	if err != nil {
-		return false, err
-	}
-	r, err := in.searchWholeRuns(ctx, m, nil, maxStates)
+	r, err := in.searchWholeRuns(t.newModule(ctx, design.System()), nil, nil, maxStates)
 	if err == nil && !r.Complete {
 		err = errors.New(stoppedAt(maxStates)[0].Text)
 	}

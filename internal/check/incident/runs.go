@@ -1,10 +1,8 @@
 package incident
 
-// This file searches the runs of a module, and records their graph.
+// This file has the guides of the two searches of a design; see [timing.Guide].
 
 import (
-	"cmp"
-	"context"
 	"fmt"
 	"slices"
 
@@ -13,91 +11,79 @@ import (
 	"mc/model/transition"
 )
 
-// runs is a search of a module. It implements [timing.Guide].
-type runs struct {
-	*Incident
+// An observer follows the search of every timing, and changes none of its steps.
+type observer struct {
 	*module
+	audit *audit // nil if the search ignores hidden steps
+
+	state   transition.Ptr // that the search is expanding; nil before the first one
+	forgets bool           // a step removes a record from the history of commits
+}
+
+// Expands audits a state.
+func (o *observer) Expands(_, _ int, s transition.Ptr) (timing.Expansion, error) {
+	o.state = s
+	o.audit.examine(s)
+	return timing.Expansion{Steps: true}, o.err
+}
+
+// Reaches tests a step.
+func (o *observer) Reaches(_ int, _ model.Action, after transition.Ptr, _ bool) error {
+	o.forgets = o.forgets || o.state != nil && !o.holds(o.KeepsCommits, o.state, after)
+	return o.err
+}
+
+// runs is the search of the runs that commit the record and have every fault, and in which the brokers then return.
+// Such a run may omit the other events, because they depend on which broker the design elects.
+//
+// If the design does not allow a fault after the commit, the run continues without it, and must recover too.
+// Otherwise a design could avoid the runs in which it stalls.
+type runs struct {
+	observer
 	timing.Result
 
 	schedule *timing.Schedule
-	isWhole  bool // the runs have every fault and the commit, and then the brokers return
+	commit   int // see [Incident.Commit]
+	returns  counters
+	returner *transition.Stepper // takes only the actions with which a broker returns
 
-	nodes []node
-	edges []edge // of whole runs only
+	isCommitted, hasLeader string // expressions
 
-	steps    int      // that the guide has admitted
-	forgets  bool     // a step removes a record from the history of commits
-	spenders []string // by limit, an action of the design that counts toward it
-	exceeded []bool   // by limit, whether it blocks a step
-	furthest int      // the longest prefix of the events that a run has
-	commits  bool     // some run commits the record
-
-	isCommitted, hasLeader, isRoutine string // expressions
-
-	lookahead *transition.Stepper
-
-	state       transition.Ptr // that the search is expanding
-	onlyReturns bool           // the search takes no other step from that state
-	step        edge           // that the guide has admitted
-	next        node           // to which that step leads
+	nodes    []node
+	edges    []edge
+	from     int  // the node that the search is expanding, or -1
+	further  int  // the number of its returns that the search has yet to take
+	furthest int  // the longest prefix of the events that a run has
+	commits  bool // some run commits the record
 }
 
 // node is a state of the runs.
 type node struct {
-	used  int   // the length of its prefix of the events
-	spent []int // by limit, what the steps have counted toward it, apart from the returns of the brokers
-
-	isDue   bool // the record is committed, and the next fault of the incident can still happen to its broker
-	isAfter bool // the record is committed, and every fault has occurred
+	used    int  // the length of its prefix of the events
+	isAfter bool // the record is committed, and no fault is left
 
 	// These fields describe a state after the incident.
 	isReturning  bool // a step that returns a broker has occurred
-	hasLeader    bool // the controller has elected a running broker that has the record
 	absent       int  // the number of brokers that have not returned
-	hasRecovered bool // every broker has returned, and that leader knows of its election
+	hasRecovered bool // every broker has returned, and a leader with the record knows of its election
 }
-
-// waits reports whether the run is stuck unless its next fault occurs, or the partition recovers.
-func (n node) waits() bool { return n.isDue || n.isAfter && !n.hasRecovered }
 
 // edge is a step. It comes from -1 if it leads to an initial state.
 type edge struct {
 	from, to int32
 	action   model.Action
 	isEvent  bool  // of the incident
-	isFault  bool  // an event that a whole run cannot omit
+	isIdle   bool  // the run omits a fault
 	lost     uint8 // the records that a fault removes
 }
 
-// newRuns returns the guide for a search of a schedule.
-func (in *Incident) newRuns(m *module, schedule *timing.Schedule) *runs {
-	n := len(m.limits)
-	r := &runs{Incident: in, module: m, schedule: schedule, spenders: make([]string, n), exceeded: make([]bool, n),
-		isCommitted: in.committed(), hasLeader: fmt.Sprintf(in.table.HasLeader, in.Records), isRoutine: in.table.KeepsCommits,
-		step: edge{from: -1}, next: node{spent: make([]int, n)}}
-	if n > 0 {
-		r.isRoutine += ` /\ ` + in.table.SpendsNothing
-	}
-	return r
-}
-
-// searchWholeRuns searches the runs that commit the record and have every fault, and continues them until the brokers have returned.
-// Such a run may omit the other events, because they depend on which broker the design elects.
-func (in *Incident) searchWholeRuns(ctx context.Context, m *module, properties []*transition.Property, maxStates int) (*runs, error) {
-	r := in.newRuns(m, in.table.requiringFaults(in.Schedule))
-	r.isWhole, r.lookahead = true, m.sys.ForWorker().NewStepper(transition.Exact)
-	return r, r.search(ctx, properties, maxStates)
-}
-
-func (r *runs) search(ctx context.Context, properties []*transition.Property, maxStates int) (err error) {
-	search := timing.Search{Schedule: r.schedule, Properties: properties, MaxStates: maxStates, StopAtFirst: true, Guide: r}
-	for _, row := range r.table.Returns {
-		if r.isWhole {
-			search.Later = append(search.Later, row.Action)
-		}
-	}
-	r.Result, err = search.Run(ctx, r.sys)
-	return err
+// searchWholeRuns searches the runs of a module until it finds a counterexample. The audit may be nil.
+func (in *Incident) searchWholeRuns(m *module, a *audit, properties []*transition.Property, maxStates int) (r *runs, err error) {
+	r = &runs{observer: observer{module: m, audit: a}, schedule: in.table.requiringFaults(in.Schedule), commit: in.Commit, from: -1,
+		returns: m.countersOf(m.returnBounds()...), isCommitted: in.committed(), hasLeader: fmt.Sprintf(m.HasLeader, in.Records),
+		returner: m.newStepper(m.sys, func(rule *transition.Rule) bool { return m.returnOf(rule.Name) != nil })}
+	r.Result, err = timing.Search{Schedule: r.schedule, Properties: properties, MaxStates: maxStates, StopAtFirst: true, Guide: r}.Run(m.ctx, m.sys)
+	return r, err
 }
 
 // nextFault returns the position of the first required event after a prefix, or -1.
@@ -108,67 +94,49 @@ func (r *runs) nextFault(used int) int {
 	return -1
 }
 
-// Expands rejects a whole run that has not committed the record in time.
+// Expands ends a run that has not committed the record in time, and lets the brokers return after the incident.
 //
 // While no leader has the record, the brokers return with any timing. Once one has it, the others return without delay,
 // and the run ends when that leader serves. The later steps belong to no incident, and would multiply the states.
-func (r *runs) Expands(number, used int, s transition.Ptr) (bool, error) {
-	n := &r.nodes[number]
-	n.used, r.state, r.step.from = used, s, int32(number)
-	if !r.isWhole {
-		return true, nil
-	}
-	isCommitted := r.holds(r.isCommitted, s, nil)
-	if !isCommitted && used > r.Commit {
-		return false, r.err
+func (r *runs) Expands(number, used int, s transition.Ptr) (x timing.Expansion, _ error) {
+	n, isCommitted := &r.nodes[number], r.holds(r.isCommitted, s, nil)
+	n.used, r.from, r.state = used, number, s
+	if !isCommitted && used > r.commit {
+		return x, r.err
 	}
 	r.furthest, r.commits = max(r.furthest, used), r.commits || isCommitted
-	switch next := r.nextFault(used); {
-	case !isCommitted:
-	case next >= 0:
-		fault := r.schedule.Events[next]
-		n.isDue = r.holds(about(r.table.Unpreventable[fault.Rule], fault.Args[0]), s, nil)
-	default:
-		n.isAfter, n.absent, n.hasLeader = true, r.count(r.table.Absent, s, nil), r.holds(r.hasLeader, s, nil)
-		n.hasRecovered = n.absent == 0 && n.hasLeader && r.holds(r.table.Serves, s, nil)
+	x.Steps, x.MayIdle = true, isCommitted
+	if n.isAfter = isCommitted && r.nextFault(used) < 0; n.isAfter {
+		hasLeader := r.holds(r.hasLeader, s, nil)
+		if n.absent = r.count(r.Absent, s, nil); n.absent > 0 {
+			x.Further = r.returnSteps(s)
+		}
+		n.hasRecovered = n.absent == 0 && hasLeader && r.holds(r.Serves, s, nil)
+		x.Steps = !n.isReturning || !hasLeader || x.Further == nil && !n.hasRecovered
 	}
-	if r.onlyReturns = false; !n.isReturning || !n.hasLeader {
-		return true, r.err
+	if r.further = len(x.Further); x.Steps && n.isReturning { // The search of every timing has audited the other states.
+		r.audit.examine(s)
 	}
-	if n.absent == 0 {
-		return !n.hasRecovered, r.err
-	}
-	err := r.lookahead.Successors(s, func(step *transition.Step) { r.onlyReturns = r.onlyReturns || r.isReturn(step.Action) })
-	return true, cmp.Or(err, r.err)
+	return x, r.err
 }
 
-// Admits accepts the steps of the schedule within the bounds of the question, and the returns of the brokers after the incident.
-func (r *runs) Admits(a model.Action, after transition.Ptr, isScheduled bool) (bool, error) {
-	from, rule := r.nodes[r.step.from], &r.sys.Rules[a.Rule]
-	isReturn := from.isAfter && r.isReturn(a)
-	if !isReturn && (!isScheduled || r.onlyReturns) {
-		return false, r.err
+// Reaches records a step.
+func (r *runs) Reaches(number int, a model.Action, after transition.Ptr, isIdle bool) error {
+	e, target := edge{from: int32(r.from), to: int32(number), action: a, isIdle: isIdle}, node{}
+	if rule := &r.sys.Rules[a.Rule]; r.from >= 0 && !isIdle {
+		isReturn := r.further > 0
+		e.isEvent, target.isReturning = r.schedule.IsEvent(rule) && !isReturn, r.nodes[r.from].isReturning || isReturn
+		if r.further--; rule.Name == r.Lossy {
+			e.lost = uint8(max(0, r.count(about(r.Loses, r.brokerOf(a)), r.state, after)))
+		}
 	}
-	r.step = edge{from: r.step.from, action: a, isEvent: r.schedule.IsEvent(rule) && !isReturn}
-	r.step.isFault = r.step.isEvent && !from.isAfter && r.table.Unpreventable[rule.Name] != ""
-	r.next = node{spent: from.spent, isReturning: from.isReturning || isReturn}
-	if r.isWhole && rule.Name == r.table.Lossy {
-		r.step.lost = uint8(max(0, r.count(about(r.table.Loses, r.brokerOf(a)), r.state, after)))
+	if number == len(r.nodes) {
+		r.nodes = append(r.nodes, target)
 	}
-	if r.holds(r.isRoutine, r.state, after) {
-		return true, r.err
+	if e.to != e.from {
+		r.edges = append(r.edges, e)
 	}
-	r.forgets = r.forgets || !r.holds(r.table.KeepsCommits, r.state, after)
-	isAllowed := isReturn || r.charge(rule, after)
-	if !isAllowed && r.step.isFault { // The bound ends the run, and not the design.
-		r.nodes[r.step.from].isDue = false
-	}
-	return isAllowed, r.err
-}
-
-func (r *runs) isReturn(a model.Action) bool {
-	row := r.table.returnOf(r.sys.Rules[a.Rule].Name)
-	return row != nil && r.holds(about(row.If, r.brokerOf(a)), r.state, nil)
+	return r.observer.Reaches(number, a, after, isIdle)
 }
 
 // brokerOf returns the first argument of an event.
@@ -177,30 +145,4 @@ func (r *runs) brokerOf(a model.Action) string {
 		return arguments[0].Value
 	}
 	return ""
-}
-
-// charge adds a step to r.next, and reports whether the bounds of the question allow it.
-func (r *runs) charge(rule *transition.Rule, after transition.Ptr) (isAllowed bool) {
-	spent := slices.Clone(r.next.spent)
-	r.next.spent, isAllowed = spent, true
-	for i, l := range r.limits {
-		n := r.count(about(r.table.Spends, l.Counter), r.state, after)
-		if n > 0 && !slices.Contains(l.Actions, rule.Name) {
-			r.spenders[i] = rule.Name
-		}
-		if spent[i] += n; spent[i] > l.value {
-			r.exceeded[i], isAllowed = true, false
-		}
-	}
-	return isAllowed
-}
-
-// Reaches records the admitted step.
-func (r *runs) Reaches(number int) {
-	if r.steps++; number == len(r.nodes) {
-		r.nodes = append(r.nodes, r.next)
-	}
-	if r.step.to = int32(number); r.isWhole && r.step.to != r.step.from {
-		r.edges = append(r.edges, r.step)
-	}
 }

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"maps"
 	"slices"
 	"strings"
 
@@ -23,31 +22,29 @@ const tableFile = "help/incident.yml"
 type table struct {
 	module *modes.Catalog
 
-	Model   string // the Go model
-	Brokers string // the constant of the module that has the set of brokers
+	Model    string // the Go model
+	Counters string // the variable of the module that says how many steps each bound still allows
 
 	// These fields are TLA+ expressions. In them, %d stands for a number of records, and $1 for the subject.
-	Start         string // selects the initial states of the module that the Go model has
-	Committed     string // some records are committed
-	KeepsCommits  string `yaml:"keeps_commits"` // a step removes no record from the history of commits
-	Loses         string // the number of records that a step removes from the log of a broker
-	Absent        string // the number of brokers that are stopped or fenced
-	HasLeader     string `yaml:"has_leader"` // the controller has elected a running broker that has the first committed records
-	Serves        string // that broker knows of its election
-	SpendsNothing string `yaml:"spends_nothing"` // a step counts toward no bound
-	Spends        string // how much a step counts toward a bound
+	Start        string // selects the initial states of the module that the Go model has
+	Committed    string // some records are committed
+	KeepsCommits string `yaml:"keeps_commits"` // a step removes no record from the history of commits
+	Loses        string // the number of records that a step removes from the log of a broker
+	Absent       string // the number of brokers that are stopped or fenced
+	HasLeader    string `yaml:"has_leader"` // the controller has elected a running broker that has the first committed records
+	Serves       string // that broker knows of its election
+	Refilled     string // the counters, with room for another step in some of them
+	Restored     string // the counters after a step, with the former values of some of them
+	Spends       string // a step changes one of some counters
 
-	Events     []eventRow // the first row that matches an event applies
-	Lossy      string     // the event that can lose records
-	Fencing    fencing
-	Returns    []returnRow
-	Bounds     []bound
-	Needs      []need
-	Properties map[string]string
-
-	// Unpreventable has the events of the module that happen to a design whatever it does.
-	// Each has the states in which it can still happen to its broker.
-	Unpreventable map[string]string
+	Events        []eventRow // the first row that matches an event applies
+	Unpreventable []string   // the events of the module that happen to a design whatever it does
+	Lossy         string     // the event that can lose records
+	Fencing       fencing
+	Returns       []returnRow
+	Bounds        []bound
+	Needs         []need
+	Properties    map[string]string
 
 	// OriginalInvariants are those of the module's own configuration. A correct design can violate them during an incident.
 	OriginalInvariants []string `yaml:"original_invariants"`
@@ -187,7 +184,7 @@ func (t *table) isNeeded(n need, events []timing.Event) bool {
 // requiringFaults returns a copy of a schedule whose runs have every unpreventable event.
 // They need not fence a broker twice, as the expired session of a broker in controlled shutdown would.
 func (t *table) requiringFaults(s timing.Schedule) *timing.Schedule {
-	faults := s.Requiring(slices.Collect(maps.Keys(t.Unpreventable)))
+	faults := s.Requiring(t.Unpreventable)
 	for i, isFenced := range t.Fencing.fencedBefore(s.Events) {
 		if isFenced && s.Events[i].Rule == t.Fencing.Action {
 			faults.Events[i].Required = false

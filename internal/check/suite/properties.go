@@ -15,7 +15,6 @@ import (
 	"mc/internal/check/specfile"
 	"mc/internal/tla"
 	"mc/model"
-	"mc/model/transition"
 )
 
 // selectProperties resolves the properties and the expectations of a spec of a Go model.
@@ -125,9 +124,7 @@ func selectModuleProperties(spec *specfile.Spec, module *tla.Spec) {
 func leaveToSearch(spec *specfile.Spec, module *tla.Spec) {
 	for _, name := range module.Properties() {
 		parts := module.System().Parts(name)
-		isTemporal := slices.ContainsFunc(parts, func(p *transition.Property) bool { return p.Kind.Temporal() })
-		checksParts := len(parts) > 1 && spec.Steps != nil // A script has a result for each part.
-		if isTemporal && !checksParts && !slices.Contains(spec.PredicateNames(), name) {
+		if isTemporal := len(parts) == 1 && parts[0].Kind.Temporal(); isTemporal && !slices.Contains(spec.PredicateNames(), name) {
 			spec.NeedsSearch = append(spec.NeedsSearch, name)
 		}
 	}

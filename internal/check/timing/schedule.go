@@ -120,16 +120,10 @@ func (s *Schedule) OmittedBy(steps []Event) (omitted []string) {
 	return omitted
 }
 
-// Position returns the position of the event that a step is, once a run has used a prefix of the schedule.
-// It returns -1 if the schedule does not allow the step.
+// Position returns the position of the first event after a prefix of the schedule that a step repeats, or -1.
 func (s *Schedule) Position(used int, step Event) int {
-	for i := used; i < len(s.Events); i++ {
-		if step.repeats(s.Events[i]) {
-			return i
-		}
-		if s.Events[i].Required {
-			break
-		}
+	if i := slices.IndexFunc(s.Events[used:], step.repeats); i >= 0 {
+		return used + i
 	}
 	return -1
 }

@@ -30,24 +30,28 @@ type Search struct {
 	Watched model.Budgets
 	// Observe receives each step, and whether its state is new.
 	Observe func(before, after transition.Ptr, isNew bool)
-	// Guide selects the states and the steps of the search, and can record its graph.
+	// Guide selects the steps of the search, and can record its graph.
 	Guide Guide
-	// Later names the events that the guide may admit against the schedule, once no required event is left.
-	Later []string
 }
 
 // A Guide follows a search. The states have numbers from 0, in the order of their discovery.
 type Guide interface {
-	// Expands reports whether the search continues from state n, which has used a prefix of the events.
-	// If it rejects a state, it must also reject that state at every longer prefix.
-	Expands(n, used int, s transition.Ptr) (bool, error)
+	// Expands says how the search continues from state n, which has used a prefix of the events.
+	// If it stops at a state, it must also stop at that state with every longer prefix.
+	Expands(n, used int, s transition.Ptr) (Expansion, error)
 
-	// Admits reports whether the search takes a step from that state. If it admits an event
-	// of [Search.Later] that the schedule does not allow, the run omits the remaining events.
-	Admits(a model.Action, after transition.Ptr, isScheduled bool) (bool, error)
+	// Reaches receives each step from that state, and each initial state, with the number of its target.
+	// If isIdle is set, the run has passed a required event without a step.
+	Reaches(n int, a model.Action, after transition.Ptr, isIdle bool) error
+}
 
-	// Reaches receives the number of the state to which that step leads, or that of an initial state.
-	Reaches(n int)
+// An Expansion selects the steps from a state. The zero value has none.
+type Expansion struct {
+	Steps   bool // those of the model that the schedule allows
+	MayIdle bool // if the next required event is disabled, the run continues without it
+
+	// Further has steps outside the schedule, after which a run omits the remaining events. None of those may be required.
+	Further []transition.Transition
 }
 
 // CanCheck reports whether a search can decide a property, although its runs may stop at any time.
@@ -195,8 +199,7 @@ func newSearcher(s Search, sys *transition.System) *searcher {
 // impossibleRules reports for each rule whether no run takes it at the current prefix.
 func (x *searcher) impossibleRules() (isImpossible []bool) {
 	for i, rule := range x.sys.Rules {
-		isLater := x.events.ends[x.used] == len(x.Events) && slices.Contains(x.Later, rule.Name)
-		isImpossible = append(isImpossible, rule.Absent || x.events.isEvent[i] && !x.events.isNext(x.used, i) && !isLater)
+		isImpossible = append(isImpossible, rule.Absent || x.events.isEvent[i] && !x.events.isNext(x.used, i))
 	}
 	return isImpossible
 }
@@ -233,26 +236,28 @@ func (x *searcher) start() {
 
 // expand visits the successors of state n that the schedule allows.
 func (x *searcher) expand(n int) {
+	expansion := Expansion{Steps: true}
 	if x.stages[x.used].load(x.current, n); x.Guide != nil {
-		var expands bool
-		if expands, x.err = x.Guide.Expands(x.stages[x.used].numbers[n], x.used, x.current); !expands || x.err != nil {
-			return
-		}
+		expansion, x.err = x.Guide.Expands(x.stages[x.used].numbers[n], x.used, x.current)
+	}
+	for _, step := range expansion.Further {
+		x.visit(origin{state: n, action: step.Action}, len(x.Events), step.After.Ptr(), true)
+	}
+	if !expansion.Steps || x.err != nil {
+		return
 	}
 	required, isEnabled := x.events.ends[x.used], false
 	err := x.stepper.Successors(x.current, func(step *transition.Step) {
-		used, positions := x.used, []int(nil)
+		used := x.used
 		if x.events.isEvent[step.Action.Rule] {
-			used = len(x.Events)
-			if positions = x.events.candidates(x.used, step.Action); len(positions) > 0 {
-				used = positions[0] + 1
+			positions := x.events.candidates(used, step.Action)
+			if len(positions) == 0 {
+				return
 			}
-		}
-		if !x.admits(step, !x.events.isEvent[step.Action.Rule] || len(positions) > 0) {
-			return
-		}
-		for _, i := range positions {
-			x.Taken[i], isEnabled = true, isEnabled || i == required
+			for _, i := range positions {
+				x.Taken[i] = true
+			}
+			used, isEnabled = positions[0]+1, isEnabled || slices.Contains(positions, required)
 		}
 		x.fired[step.Action.Rule] = true
 		x.visit(origin{state: n, action: step.Action}, used, step.State, step.Within())
@@ -260,30 +265,17 @@ func (x *searcher) expand(n int) {
 	if x.err = cmp.Or(err, x.err); x.err == nil && x.Watched&^x.Blocked != 0 {
 		x.noteBlocked()
 	}
-	if x.err == nil && !isEnabled && x.hasNoEffect(required) {
+	if x.err == nil && !isEnabled && required < len(x.Events) && (expansion.MayIdle || x.hasNoEffect(required)) {
 		x.Taken[required] = true
 		x.store(origin{state: n, isIdle: true}, required+1, x.current)
 	}
-}
-
-// admits reports whether the search takes a step from the current state.
-func (x *searcher) admits(step *transition.Step, isScheduled bool) bool {
-	if x.Guide == nil {
-		return isScheduled
-	}
-	if x.StopAtFirst && x.open < len(x.Properties) { // The last step that the guide knows is then that of the trace.
-		return false
-	}
-	admits, err := x.Guide.Admits(step.Action, step.State, isScheduled)
-	x.err = cmp.Or(x.err, err)
-	return admits && x.err == nil
 }
 
 // hasNoEffect reports whether the event at a position occurs in the current state, although its action is disabled.
 // Otherwise the search would lack every run in which a flush precedes the fetch that gives it something to write.
 func (x *searcher) hasNoEffect(position int) bool {
 	env := x.sys.Profile().Environment
-	if position == len(x.Events) || env == nil || env.HasNoEffect == nil {
+	if env == nil || env.HasNoEffect == nil {
 		return false
 	}
 	return env.HasNoEffect(unsafe.Pointer(x.current), x.Events[position].Rule, x.Events[position].Args)
@@ -356,7 +348,7 @@ func (x *searcher) store(from origin, used int, s transition.Ptr) (isNew bool) {
 		if isNew {
 			to.numbers = append(to.numbers, x.States)
 		}
-		x.Guide.Reaches(to.numbers[n])
+		x.err = cmp.Or(x.err, x.Guide.Reaches(to.numbers[n], from.action, s, from.isIdle))
 	}
 	if isNew {
 		x.States++

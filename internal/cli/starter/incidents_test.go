@@ -82,12 +82,12 @@ var proposals = map[string]proposal{
 	"a fenced broker stays away": {edits: append([]string{`Spend("unfences")`, `FALSE /\ Spend("unfences")`}, flushes...), codes: bothOpen, says: "2 brokers may never return"},
 	"only a real loss stalls": {edits: []string{keepsLastInIsr, `IF newIsr = {} THEN {r \in @ : r \notin unclean \/ Leo(r) >= Len(committed)} ELSE newIsr]`},
 		codes: bothOpen, says: neverLeads + ".* b1 loses r1"},
-	"a broker stays down after a loss":     {edits: []string{restartGuard, `/\ Leo(r) >= Len(committed) ` + restartGuard}, codes: bothOpen, says: "can never take Restart b1"},
+	"a broker stays down after a loss":     {edits: []string{restartGuard, `/\ Leo(r) >= Len(committed) ` + restartGuard}, codes: bothOpen, says: "1 broker may never return"},
 	"a used bound hides an election":       {edits: recovering("TRUE", `Spend("fences")`), codes: bothOpen, says: "no room for Recover.* --set MaxFences=4"},
 	"a bound of 0 hides an election":       {edits: recovering("TRUE", `Spend("crashes")`), codes: bothOpen, says: "no room for Recover.* --set MaxCrashes=1"},
-	"a guard on a bound hides an election": {edits: recovering("remaining.crashes > 0", unbounded), codes: bothOpen, says: "--set MaxCrashes=1,"},
+	"a guard on a bound hides an election": {edits: recovering("remaining.crashes > 0", unbounded), codes: bothOpen, says: "--set MaxCrashes=1 "},
 	"a broker is not fenced after a loss": {edits: []string{`r \notin controller.fenced /\ Spend`, `(controller.isr = {r} => HasAll(r)) /\ r \notin controller.fenced /\ Spend`},
-		codes: bothOpen, says: "can never take Fence b1"},
+		codes: bothOpen, says: "may never return"},
 }
 
 // propose makes a project with an edit, and with the incidents in first.yaml and second.yaml.
@@ -142,29 +142,67 @@ func TestBoundOfTheUser(t *testing.T) {
 	})
 }
 
-// mc raises the bounds that it has derived, but that must not change the verdict on a design that reads them.
-func TestDesignReadsBounds(t *testing.T) {
+// withAction returns the edits that add an action of a broker r. It changes only the variables that it names.
+func withAction(conditions, unchanged string) []string {
+	return []string{lastActions, `\/ Own(r) ` + lastActions, "Init ==", "Own(r) == " + conditions + ` /\ UNCHANGED <<` + unchanged + ">>\nInit =="}
+}
+
+// withProperty returns a proposal whose configuration lists a formula.
+func withProperty(keyword, formula string) proposal {
+	return proposal{edits: []string{"Symmetry ==", "Own == " + formula + "\nSymmetry =="}, config: []string{"INVARIANTS", keyword + " Own INVARIANTS"}}
+}
+
+// Each of these designs flushes, and has one further edit that concerns the bounds or the events.
+func TestBoundsAndEventsOfADesign(t *testing.T) {
 	testtier.Long(t)
-	ownFault := []string{lastActions, `\/ Wipe(r) ` + lastActions, "Init ==", `Wipe(r) == remaining.crashes > 0 /\ Stop(r, 0) /\ UNCHANGED remaining` + "\nInit =="}
+	const (
+		brokers    = "replicaVars, metadata, running, followerLeo, isrVars, committed"
+		besidesLog = "epochCache, metadata, running, followerLeo, isrVars, controller, committed"
+		restarted  = `running[r] /\ metadata[r] = NoMetadata /\ TruncateTo(r, 0) /\ `
+	)
+	guardedFault := proposal{edits: withAction(`remaining.crashes > 0 /\ Stop(r, 0)`, "remaining")}
+	readsBound := proposal{edits: []string{minIsrGate, `IF Cardinality(isr'[l]) <= MaxPowerFailures THEN {hw[l]}`}}
 	for name, c := range map[string]struct {
 		proposal
-		flags string
-		code  judge.Code
+		flags, says string
+		code        judge.Code
 	}{
-		"assumption":              {proposal: proposal{edits: []string{"Init ==", "ASSUME MaxPowerFailures <= 1\nInit =="}}},
-		"assumption about fences": {proposal: proposal{edits: []string{"Init ==", "ASSUME MaxFences <= 1\nInit =="}}, code: judge.Inconclusive},
-		"rule":                    {proposal: proposal{edits: []string{minIsrGate, `IF Cardinality(isr'[l]) <= MaxPowerFailures THEN {hw[l]}`}}},
-		"invariant":               {proposal: proposal{edits: []string{"Init ==", `Intact == remaining.powerFailures > 0 => \A r \in Replicas : running[r]` + "\nInit =="}, config: []string{"INVARIANTS", "INVARIANTS Intact"}}},
-		"derived bound":           {proposal: proposal{edits: ownFault}, code: judge.Inconclusive},
-		"bound of the user":       {proposal: proposal{edits: ownFault}, flags: " --set MaxCrashes=0"},
-		"liveness in a property":  {proposal: proposal{edits: []string{"Symmetry ==", `Mixed == [](hw = hw) /\ <>(hw = hw)` + "\nSymmetry =="}, config: []string{"INVARIANTS", "PROPERTY Mixed INVARIANTS"}}},
+		"assumption": {proposal: proposal{edits: []string{"Init ==", "ASSUME MaxPowerFailures <= 1\nInit =="}}},
+		"assumption about fences": {proposal: proposal{edits: []string{"Init ==", "ASSUME MaxFences <= 1\nInit =="}},
+			code: judge.Inconclusive, says: "only through Spend"},
+		"rule reads a derived bound": {proposal: readsBound, code: judge.Inconclusive, says: "--set MaxPowerFailures=1 "},
+		"rule reads a given bound":   {proposal: readsBound, flags: "--set MaxPowerFailures=1"},
+		"invariant reads a counter":  {proposal: withProperty("INVARIANT", `remaining.unfences > 0 => controller.fenced = {}`)},
+		"guard on a derived bound":   {proposal: guardedFault, code: judge.Inconclusive, says: "--set MaxCrashes=1 "},
+		"guard on a given bound":     {proposal: guardedFault, flags: "--set MaxCrashes=0"},
+		"guard on a bound of the returns": {proposal: proposal{edits: withAction(restarted+"remaining.unfences > 0", besidesLog+", remaining")},
+			flags: "--set MaxUnfences=0"},
+		"hidden step after a return": {proposal: proposal{edits: withAction(restarted+`Spend("crashes")`, besidesLog)},
+			code: judge.Inconclusive, says: "no room for Own.* --set MaxCrashes=1 "},
+		"action shares the bound of a fault": {proposal: proposal{edits: withAction(`Spend("powerFailures")`, brokers+", controller")},
+			flags: "--set MaxPowerFailures=2"},
+		"design fences a broker again": {proposal: proposal{edits: withAction(
+			`controller.leader = None /\ r \notin controller.isr \cup controller.fenced /\ controller' \in Fenced(controller, r, {})`, brokers+", remaining")}},
+		"liveness property":      {proposal: withProperty("PROPERTY", `<>(committed # <<>>)`), says: "Not checked: .*Own"},
+		"liveness in a property": {proposal: withProperty("PROPERTY", `[](Len(committed) < 2) /\ <>(committed # <<>>)`), code: judge.Inconclusive, says: "design survives"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c.edits = slices.Concat(flushes, c.edits)
 			propose(t, c.proposal)
-			mc(t, replayOf("second")+c.flags, c.code)
+			mc(t, replayOf("second")+" "+c.flags, c.code, c.says)
 		})
 	}
+}
+
+// A design cannot avoid the runs with a real loss by fencing the broker itself.
+func TestDesignTakesOverAFault(t *testing.T) {
+	testtier.Long(t)
+	const hasLost = `~running[r] /\ ~HasAll(r)`
+	propose(t, proposal{edits: append([]string{`r \notin controller.fenced /\ Spend`, `~(` + hasLost + `) /\ r \notin controller.fenced /\ Spend`},
+		withAction(hasLost+` /\ r \notin controller.fenced /\ controller' \in Fenced(controller, r, {})`,
+			"replicaVars, metadata, running, followerLeo, isrVars, committed, remaining")...)})
+	write(t, "second.yaml", strings.Replace(read(t, "second.yaml"), "power-failure b1", "power-failure b1, expire b1", 1))
+	mc(t, replayOf("second"), judge.Unmet, losesRecord)
 }
 
 // An earlier copy has no clean stop, so an action of that name is the user's own.
