@@ -47,7 +47,10 @@ var (
 	updaters = []string{"AdoptIsr", "ClearRequest", "AdvanceHw", "RecordCommit", "TruncateTo", "AppendRecord"}
 )
 
-// mutantsOf mutates the protocol. It keeps Init, the fault bounds, the properties and the diagram.
+// ofCleanStop matches the definitions and the expressions of the clean stop, which is off by default.
+var ofCleanStop = regexp.MustCompile(`Clean|^Restart controller' \\in Unfenced\(controller`)
+
+// mutantsOf mutates the protocol. It keeps Init, the fault bounds, the clean stop, the properties and the diagram.
 func mutantsOf(source string) (all []mutant) {
 	assigned := map[string][]string{} // the variables of each definition so far
 	for _, d := range protocolOf(source) {
@@ -62,8 +65,11 @@ func mutantsOf(source string) (all []mutant) {
 				mutations = append(mutations, mutation{"guard", d.operand(i), "TRUE"})
 			}
 			for _, m := range mutations {
-				count[m.kind]++
 				start, end := m.tokens[0].start, m.tokens[len(m.tokens)-1].end
+				if ofCleanStop.MatchString(d.name + " " + source[start:end]) {
+					continue
+				}
+				count[m.kind]++
 				all = append(all, mutant{
 					name:   fmt.Sprintf("%s.%s.%d", d.name, m.kind, count[m.kind]),
 					change: strings.Join(strings.Fields(source[start:end]+" becomes "+m.text), " "),
