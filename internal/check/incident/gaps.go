@@ -69,7 +69,7 @@ var (
 	constrained    = gap("a constraint of the configuration excludes some runs", otherConfig)
 	forgetsCommits = gap("a step of the module removes a record from the history of commits", "Let only RecordCommit change the variable committed.")
 	readsBounds    = gap(errNoRoom.Error(),
-		"Use the bounds on fencing and unfencing only through Spend, and not in an assumption, a condition or an invariant.")
+		"Let Init take the counters from MaxFences and MaxUnfences, and use those bounds only through Spend.")
 )
 
 // untaken returns a gap unless each event occurs in some run.
