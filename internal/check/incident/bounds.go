@@ -105,13 +105,13 @@ func (t *trial) readBounds() judge.Omissions {
 
 // needsSetting returns the gap of some derived bounds, which the user should set with a given room.
 func (t *trial) needsSetting(bounds []bound, room int, clause string) judge.Omission {
-	var values, flags []string
+	var values, settings []string
 	for _, b := range bounds {
 		n, _ := strconv.Atoi(t.Set[b.Constant]) // The incident has counted its events.
-		values, flags = append(values, fmt.Sprintf("%s=%d", b.Constant, n)), append(flags, fmt.Sprintf("--set %s=%d", b.Constant, n+room))
+		values = append(values, fmt.Sprintf("%s=%d", b.Constant, n))
+		settings = append(settings, fmt.Sprintf("%s=%d", b.Constant, n+room))
 	}
-	return gap(fmt.Sprintf("the incident sets %s, which %s", strings.Join(values, ", "), clause),
-		fmt.Sprintf("Choose that bound yourself: add %s or a higher value, or the same to the key set of the spec.", strings.Join(flags, " ")))
+	return gap(fmt.Sprintf("the incident sets %s, which %s", strings.Join(values, ", "), clause), judge.ChooseBounds(settings))
 }
 
 // returnSteps returns the steps with which a broker can return in a state. They count toward no bound.

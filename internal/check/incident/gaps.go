@@ -12,7 +12,6 @@ import (
 )
 
 const (
-	restore     = "Restore it from the original module, which mc init --module writes to an empty directory."
 	allowEvents = "Check the conditions of that action. If the design prevents the event on purpose, remove the event from the incident."
 	otherConfig = "Use a configuration without it for the incident, whose events already limit the search."
 	allowCommit = "Check the design's rule for the high watermark, and that the incident has a write that the brokers can commit."
@@ -23,13 +22,12 @@ const (
 func (in *Incident) missingParts(sys *transition.System) judge.Omissions {
 	for _, e := range in.Schedule.Events {
 		if !slices.Contains(in.Schedule.Declared, e.Rule) || sys.Rule(e.Rule) < 0 {
-			return judge.Omissions{gap(fmt.Sprintf("no run takes %s, because the next-state relation has no action %s", e, e.Rule),
-				"Copy that action, and its uses, from the original module, which mc init --module writes to an empty directory.")}
+			return judge.Omissions{gap(fmt.Sprintf("no run takes %s, because the next-state relation has no action %s", e, e.Rule), judge.CopyAction)}
 		}
 	}
 	for _, name := range in.Properties {
 		if !sys.Source.Defines(name) {
-			return judge.Omissions{gap("the module has no property "+name, restore)}
+			return judge.Omissions{gap("the module has no property "+name, judge.RestoreDefinition)}
 		}
 	}
 	t := in.table
@@ -45,7 +43,7 @@ func (in *Incident) missingParts(sys *transition.System) judge.Omissions {
 func (t *trial) weakenings(edits transition.Edits) judge.Omissions {
 	switch out := t.out; {
 	case len(edits.Redefined) > 0:
-		return judge.Omissions{gap(edits.Redefined[0].Name+" differs from the original, so the result may not be about the same guarantee", restore)}
+		return judge.Omissions{gap(edits.Redefined[0].Name+" differs from the original, so the result may not be about the same guarantee", judge.RestoreDefinition)}
 	case t.first.forgets:
 		return judge.Omissions{forgetsCommits}
 	case out.Cut.Constraint > 0:

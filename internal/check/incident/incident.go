@@ -117,9 +117,7 @@ func gap(text, remedy string) judge.Omission {
 }
 
 // lacking returns the gap of an incident that has something that the module does not model.
-func lacking(text string) judge.Omission {
-	return gap(text, "Write the incident without it, or check the script on the Go model with --any-timing.")
-}
+func lacking(text string) judge.Omission { return gap(text, judge.OmitFromIncident) }
 
 // addEvents translates the events of a record, and finds its commit among them.
 func (in *Incident) addEvents(r Record, violation *traces.File) error {

@@ -77,8 +77,7 @@ func (in *Incident) compareWithOriginal(ctx context.Context, design *tla.Spec, m
 	return nil, err
 }
 
-var lacksCause = gap("the module lacks the cause of the incident",
-	"The unedited module does not show the violation, so it cannot show a fix. Check the script on the Go model with --any-timing.")
+var lacksCause = gap("the module lacks the cause of the incident", judge.UseGoModel)
 
 // isOriginal reports whether a design is the built-in module, or an unedited copy.
 func (in *Incident) isOriginal(design *tla.Spec) bool {

@@ -21,6 +21,20 @@ const (
 	AcceptUnconfirmedFix = "To accept this result, add --expect holds-within-bounds."
 )
 
+// These sentences say what to do if a module cannot be checked against an incident.
+const (
+	RestoreDefinition = "Restore it from the original module, which mc init --module writes to an empty directory."
+	CopyAction        = "Copy that action, and its uses, from the original module, which mc init --module writes to an empty directory."
+	OmitFromIncident  = "Write the incident without it, or check the script on the Go model with --any-timing."
+	UseGoModel        = "The unedited module does not show the violation, so it cannot show a fix. Check the script on the Go model with --any-timing."
+)
+
+// ChooseBounds returns the sentence that asks the user to set some bounds. Each setting has the form NAME=VALUE.
+func ChooseBounds(settings []string) string {
+	flags := "--set " + strings.Join(settings, " --set ")
+	return fmt.Sprintf("Choose that bound yourself: add %s or a higher value, or the same to the key set of the spec.", flags)
+}
+
 // Remedies returns the cause of each gap that keeps a result from passing, and the ways to accept those gaps.
 // names has the name by which the user expects a verdict for each finding.
 func (j Judgement) Remedies(names []string) []string { return j.remedies(names, false) }
