@@ -32,7 +32,7 @@ func TestRecoveryExampleApplies(t *testing.T) {
 	recoveryProject(t)
 	mc(t, "check specs/recovery-after-crashes.yaml specs/recovery-figure-8.yaml specs/recovery-twice.yaml", judge.OK,
 		"1 control as expected.* 1 control as expected.* 2 controls as expected")
-	mc(t, "prove specs/kafka-balanced-recovery.yaml --set Replicas={b1,b2} --max-int 1 --max-length 1", judge.OK, "21 lemmas, 18 actions")
+	mc(t, "prove specs/kafka-balanced-recovery.yaml --set Replicas={b1,b2} --max-int 1 --max-length 1", judge.OK, "21 lemmas, 19 actions")
 }
 
 func TestGridRefutesARecoveryThatAsksAll(t *testing.T) {
