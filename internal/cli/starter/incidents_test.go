@@ -58,7 +58,10 @@ Recover(r) ==
 ` + beforeRequests})
 }
 
-const unbounded = "UNCHANGED remaining"
+const (
+	unbounded  = "UNCHANGED remaining"
+	isSurvivor = `(HasAll(r) \/ \A s \in Replicas : ~HasAll(s))`
+)
 
 var proposals = map[string]proposal{
 	"every write is flushed":        {edits: flushes},
@@ -66,12 +69,13 @@ var proposals = map[string]proposal{
 	"a commit flushes":              {edits: keeping("hw[r]")},
 	"a small ISR flushes":           {edits: keeping(`IF controller.isr = {r} THEN Leo(r) ELSE 0`)},
 	"the ELR is always on":          {edits: []string{"IF ~ElrEnabled THEN", "IF FALSE THEN", `IF ElrEnabled /\ ElectLastLeader`, "IF ElectLastLeader"}},
-	"an operator elects a survivor": {edits: recovering(`(HasAll(r) \/ \A s \in Replicas : ~HasAll(s))`, unbounded), progress: fairRecovery},
+	"an operator elects a survivor": {edits: recovering(isSurvivor+` /\ (\A s \in Replicas : ~IsLeader(s))`, unbounded), progress: fairRecovery},
 
 	"nothing changes":                  {codes: bothLose, says: losesRecord},
 	"only followers flush":             {edits: keeping("IF IsLeader(r) THEN 0 ELSE Leo(r)"), codes: bothLose, says: losesRecord},
 	"any broker recovers":              {edits: recovering("TRUE", unbounded), codes: bothLose, says: losesRecord},
 	"the longest running log recovers": {edits: recovering(`(\A s \in Ready : Leo(r) >= Leo(s))`, unbounded), codes: bothLose, says: losesRecord},
+	"a deposed leader commits late":    {inSuite: judge.Safety, edits: recovering(isSurvivor, unbounded), progress: fairRecovery},
 	"another broker succeeds the last": {inSuite: judge.Safety, edits: []string{"IF ~ElrEnabled THEN",
 		`IF ~ElrEnabled /\ c.isr # {} /\ c.isr \subseteq unclean THEN [c EXCEPT !.isr = {}, !.lastLeader = Replicas \ unclean] ELSE IF ~ElrEnabled THEN`}},
 	"an invariant of the design fails": {config: []string{"INVARIANTS", "INVARIANTS LeaderHasEveryWrite"}, codes: [2]judge.Code{judge.Unmet, judge.OK}, says: "FAILS .* LeaderHasEveryWrite",
