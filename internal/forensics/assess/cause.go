@@ -20,13 +20,16 @@ type counterexample struct {
 }
 
 // unknownCause is the risk for a violation that no known fix removes.
-// The settings that help against any known risk are its candidate remedies.
-func (s *search) unknownCause(property string) *Harm {
+// The settings that help against any known risk are its candidate remedies. A remedy that would require
+// more than the recommended settings is a candidate only if the counterexample has the faults of its risk.
+func (s *search) unknownCause(property string, c *counterexample) *Harm {
 	h := &Harm{Name: "unknown-cause", Title: "Data loss with no single known cause", Property: property, Likely: Often,
 		Story: "No single known fix removes this counterexample. It may combine several causes.", Shows: []string{}}
 	for i := range s.Harms {
 		for _, r := range s.remedies(&s.Harms[i]) {
-			if !r.Proposed && !slices.ContainsFunc(h.Remedies, func(other Remedy) bool { return other.Name == r.Name }) {
+			isSame := func(other Remedy) bool { return other.Name == r.Name }
+			applies := r.Optional || slices.ContainsFunc(s.recommended, isSame) || s.unmet(c.set, s.Harms[i].Needs).Why == ""
+			if applies && !r.Proposed && !slices.ContainsFunc(h.Remedies, isSame) {
 				h.Remedies = append(h.Remedies, r)
 			}
 		}
@@ -95,7 +98,7 @@ func (s *search) causeOf(h *Harm, c *counterexample) (*Harm, error) {
 	}
 	i, err := s.firstFix(h, c, changes...)
 	if i < 0 {
-		return s.unknownCause(h.Property), err
+		return s.unknownCause(h.Property, c), err
 	}
 	return risks[i], nil
 }

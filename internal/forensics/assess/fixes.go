@@ -1,6 +1,7 @@
 package assess
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -48,14 +49,16 @@ func (s *search) stillLoses(r Remedy, faults Budgets) bool {
 	})
 }
 
-// addRemedy records a tested remedy. Effective remedies come first.
+// addRemedy records a tested remedy. Effective remedies come first, and the optional ones last among them.
 func (f *Finding) addRemedy(r Remedy, t Tested) {
 	t.Name, t.Says, t.Proposed, t.Optional = r.Name, r.Says, r.Proposed, r.Optional
 	f.Remedies = append(f.Remedies, t)
 	if avoids := t.Helps && !t.Proposed && !t.Optional; avoids && !f.Avoidable {
 		f.Avoidable, f.avoidedBy = true, r.Set
 	}
-	slices.SortStableFunc(f.Remedies, func(a, b Tested) int { return no(a.Helps) - no(b.Helps) })
+	slices.SortStableFunc(f.Remedies, func(a, b Tested) int {
+		return cmp.Or(no(a.Helps)-no(b.Helps), yes(a.Optional)-yes(b.Optional))
+	})
 }
 
 // fixedIn looks up the releases that fix a risk, and replays its trace on them. It returns nil

@@ -10,6 +10,9 @@ import (
 	"mc/internal/base/collect"
 )
 
+// together joins the settings in the name of a remedy.
+const together = " with "
+
 // combined returns several remedies as one.
 func combined(remedies []Remedy) (all Remedy) {
 	var names, effects []string
@@ -17,7 +20,7 @@ func combined(remedies []Remedy) (all Remedy) {
 		all.Set = collect.Merged(all.Set, r.Set)
 		names, effects = append(names, r.Name), append(effects, r.Says)
 	}
-	all.Name, all.Says = strings.Join(names, " with "), strings.Join(effects, "; ")
+	all.Name, all.Says = strings.Join(names, together), strings.Join(effects, "; ")
 	return all
 }
 

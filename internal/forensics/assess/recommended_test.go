@@ -89,3 +89,17 @@ func TestStoppedRemedyStaysOpen(t *testing.T) {
 		}
 	}
 }
+
+// A loss without a known cause must not borrow min.insync.replicas=3 from a risk that needs two power failures.
+func TestUnknownCauseGetsOnlyRecommendedSettings(t *testing.T) {
+	testtier.Long(t)
+	a := assessCluster(t, "4.4 min.insync.replicas=1 unclean.leader.election.enable=true"+withELR, assess.Options{Survive: onlyFaults(t, "1 power failure, 2 session expiries")})
+	var text strings.Builder
+	if err := shippedRisks(t).Text(&text, a, false, 0); err != nil {
+		t.Fatal(err)
+	}
+	expectPhrases(t, text.String(), "--add-config min.insync.replicas=2; no single known cause")
+	if strings.Contains(text.String(), "min.insync.replicas=3") || strings.Contains(text.String(), "(risk 2)") {
+		t.Errorf("the advice has a needless or a repeated setting:\n%s", &text)
+	}
+}

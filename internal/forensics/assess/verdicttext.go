@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/base/collect"
 	"mc/internal/base/english"
 	"mc/internal/base/term"
 )
@@ -23,15 +24,7 @@ func (t *writer) verdict(a *Answer) {
 		t.field("Assumed", "This verdict is for "+english.List(defaults, "and")+".")
 	}
 	t.problems(a.Setup)
-	var changes []string
-	for i, f := range a.Found {
-		change := f.change()
-		named := slices.ContainsFunc(a.Found[:i], func(earlier Finding) bool { return earlier.change() == change })
-		if change != "" && !named && t.know.sectionOf(&f) == avoidableLosses {
-			changes = append(changes, fmt.Sprintf("%s (risk %d)", change, i+1))
-		}
-	}
-	if len(changes) > 0 {
+	if changes := t.know.changes(a); len(changes) > 0 {
 		t.field("Change", "Set "+english.List(changes, "and")+".")
 	}
 	if !a.isSummarized {
@@ -120,6 +113,21 @@ func (f *Finding) change() string {
 		return f.Remedies[i].Name
 	}
 	return ""
+}
+
+// changes names each setting that avoids a loss once, with the first risk that needs it.
+func (k *Know) changes(a *Answer) (changes []string) {
+	var named []string
+	for i, f := range a.Found {
+		if k.sectionOf(&f) != avoidableLosses {
+			continue
+		}
+		known := len(named)
+		if named = collect.AppendNew(named, strings.Split(f.change(), together)...); len(named) > known {
+			changes = append(changes, fmt.Sprintf("%s (risk %d)", strings.Join(named[known:], together), i+1))
+		}
+	}
+	return changes
 }
 
 // remaining summarizes the losses that no recommended setting prevents.
