@@ -7,7 +7,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"mc/internal/base/collect"
@@ -15,9 +14,6 @@ import (
 	"mc/internal/base/lazyregexp"
 	"mc/internal/forensics/procedure"
 )
-
-// recommendedReplicas lets acks=all writes continue with min.insync.replicas=2 while one broker restarts.
-const recommendedReplicas = 3
 
 var adviceAssignment = lazyregexp.New(`([a-z.]+)=(\w+)`)
 
@@ -35,25 +31,30 @@ type planner struct {
 	deployment Deployment
 	defaults   map[string]string            // the new default of each setting
 	own        map[string]map[string]string // the new value of each setting, by topic
-	topics     map[string]topicLayout
+	topics     map[string]topicLayout       // that get a new value
+	short      map[string]topicLayout       // that need more replicas
 }
 
 // Steps returns one procedure that carries out all advice for a cluster.
 func Steps(d Deployment, advice ...Advice) []procedure.Step {
-	p := planner{layout: &layout{}, deployment: d, defaults: map[string]string{}, own: map[string]map[string]string{}, topics: map[string]topicLayout{}}
+	p := planner{layout: &layout{}, deployment: d, defaults: map[string]string{}, own: map[string]map[string]string{},
+		topics: map[string]topicLayout{}, short: map[string]topicLayout{}}
 	for _, a := range advice {
 		p.layout = cmp.Or(a.Target.cluster, p.layout)
 		p.addAdvice(a)
 	}
 	p.Tools = procedure.Tools{Managed: p.manager != nil, LacksELR: d.Release.Before(4, 0), Before: d.Release.Before}
 	p.Offline = p.outages(d)
+	p.MayElectUnclean = p.mayElectUnclean()
 	p.planReplicas()
+	restoration := p.planLowering()
 	p.planMetadataUpgrade()
 	p.changeFiles()
 	for _, s := range settingTable {
 		p.changeTopics(&s)
 		p.changeCluster(&s)
 	}
+	p.change(procedure.AnyHealth, restoration...)
 	return p.Steps()
 }
 
@@ -103,51 +104,6 @@ func safer(name, a, b string) string {
 	return a
 }
 
-// planReplicas finds the topics that need replicas. No input proves that it lists every topic,
-// so a new default concerns them all.
-func (p *planner) planReplicas() {
-	need := func(value string) int { return max(recommendedReplicas, Value{Text: value}.number()) }
-	addTopic := func(t topicLayout, replicas int) {
-		if t.replicas < replicas {
-			p.Replicas, p.ShortTopics = max(p.Replicas, replicas), collect.AppendNew(p.ShortTopics, t.name)
-		}
-	}
-	for _, name := range []string{Factor, MinISR} {
-		for topic, value := range p.own[name] {
-			addTopic(p.topics[topic], need(value))
-		}
-		if value := p.defaults[name]; value != "" {
-			p.Replicas, p.AllTopics = max(p.Replicas, need(value)), true
-		}
-	}
-	for _, t := range p.allTopics {
-		if p.AllTopics && t.replicas > 0 {
-			addTopic(t, p.Replicas)
-		}
-	}
-	// The brokers use the settings of an internal topic only when they create it.
-	for _, t := range internalTopics {
-		topic := topicLayout{name: t.name, mayBeAbsent: true}
-		if value := cmp.Or(p.defaults[t.factor], p.defaults[t.minISR]); value != "" {
-			addTopic(topic, need(value))
-		}
-		if value := p.defaults[t.minISR]; value != "" {
-			p.setForTopic(topic, MinISR, value)
-		}
-	}
-	slices.Sort(p.ShortTopics)
-	if p.Replicas > 0 {
-		p.Health = procedure.InSync
-	}
-	// New topics need the replicas too.
-	if minISR := p.defaults[MinISR]; p.deployment.Release.RejectsWrites(max(1, p.defaultFactor), Value{Text: minISR}.number()) {
-		p.defaults[Factor] = safer(Factor, p.defaults[Factor], strconv.Itoa(need(minISR)))
-	}
-	if value := p.defaults[Factor]; value != "" {
-		p.defaults[Factor] = safer(Factor, value, p.safest[Factor])
-	}
-}
-
 func (p *planner) planMetadataUpgrade() {
 	if p.defaults[ELR] == "" {
 		return
@@ -168,13 +124,35 @@ func (p *planner) needsCommand(s *setting) bool {
 	return p.clusterWide[s.name] || len(p.brokersWith[s.name]) > 0 || s.copiedOnce(p.deployment)
 }
 
+// isPrecaution reports whether a command changes the default of a setting before any other step.
+// The controller applies a dynamic default for unclean election from Kafka 2.0 (KAFKA-6526).
+func (p *planner) isPrecaution(s *setting) bool {
+	return s.name == Unclean && p.manager == nil && !p.deployment.Release.Before(2, 0)
+}
+
+// mayElectUnclean reports whether a topic still allows unclean election after the dynamic changes.
+func (p *planner) mayElectUnclean() bool {
+	if p.deployment.KRaft && p.deployment.Release.Before(3, 9) { // KAFKA-12670
+		return false
+	}
+	changesDefault := p.defaults[Unclean] != ""
+	isDefaultSafe := changesDefault && p.isPrecaution(settingNamed(Unclean)) || !changesDefault && !p.defaultUnclean
+	if !isDefaultSafe {
+		return true
+	}
+	return slices.ContainsFunc(p.allTopics, func(t topicLayout) bool {
+		isChanged := p.own[Unclean][t.name] != "" || changesDefault && !t.own[Unclean]
+		return t.isUnclean && t.replicas != 1 && !isChanged
+	})
+}
+
 // changeFiles changes the static settings, with one restart for all of them.
 func (p *planner) changeFiles() {
 	var groups []role
 	settings := map[role][]string{}
 	for _, s := range settingTable {
 		value := p.defaults[s.name]
-		if value == "" || s.nodeName == "" || p.manager == nil && p.needsCommand(&s) {
+		if value == "" || s.nodeName == "" || p.isPrecaution(&s) || p.manager == nil && p.needsCommand(&s) {
 			continue
 		}
 		nodes := s.readers(p.deployment)
@@ -194,7 +172,8 @@ func (p *planner) changeFiles() {
 		p.change(procedure.InSync, procedure.Step{Text: fmt.Sprintf("Set %s in %s.", english.List(settings[nodes], "and"), where)})
 	}
 	if groups != nil && p.manager == nil {
-		p.change(procedure.InSync, procedure.Step{Text: "Restart those nodes one at a time. After each restart, wait until every replica is in sync."})
+		const restart = "Restart those nodes one at a time. After each restart, wait until every replica is in sync."
+		p.change(procedure.InSync, procedure.Step{Text: restart + p.outageOfRestart()})
 	}
 }
 
@@ -211,6 +190,15 @@ func healthFor(s *setting) procedure.Health {
 	return procedure.AnyHealth
 }
 
+// changeDynamically records the steps of a change that needs no restart.
+func (p *planner) changeDynamically(s *setting, steps ...procedure.Step) {
+	if s.name == Unclean {
+		p.Precautions = append(p.Precautions, steps...)
+	} else {
+		p.change(healthFor(s), steps...)
+	}
+}
+
 // changeTopics changes a setting of the topics that have their own value.
 func (p *planner) changeTopics(s *setting) {
 	var values []string
@@ -220,7 +208,7 @@ func (p *planner) changeTopics(s *setting) {
 	}
 	slices.Sort(values)
 	for _, value := range values {
-		p.change(healthFor(s), p.topicSteps(s, s.topicName+"="+value, byValue[value])...)
+		p.changeDynamically(s, p.topicSteps(s, s.topicName+"="+value, byValue[value])...)
 	}
 }
 
@@ -250,9 +238,7 @@ func (p *planner) topicSteps(s *setting, assignment string, topics []topicLayout
 	if len(existing) == 1 {
 		subject, topic = "the topic "+existing[0], existing[0]
 	}
-	if p.Managed {
-		condition += " If a resource defines the topic, edit that resource."
-	}
+	condition += p.OrEditResource()
 	return append(steps, procedure.Step{Text: fmt.Sprintf("Set %s for %s.%s", assignment, subject, condition), Command: p.SetForTopic(topic, assignment)})
 }
 
@@ -265,6 +251,10 @@ func (p *planner) changeCluster(s *setting) {
 		p.enableELR()
 	case s.sources == producerConfig:
 		p.change(procedure.AnyHealth, procedure.Step{Text: fmt.Sprintf("Set %s=%s in the configuration of every producer.", s.name, value)})
+	case p.isPrecaution(s) && !p.needsCommand(s):
+		p.changeDynamically(s, procedure.Step{Text: "Turn unclean election off with the cluster-wide value:", Command: procedure.SetForCluster(s.nodeName + "=" + value)})
+		p.change(procedure.AnyHealth, procedure.Step{Text: fmt.Sprintf("Set %s=%s in the configuration of every %s. "+
+			"The cluster-wide value already applies, so this edit needs no restart.", s.nodeName, value, s.readers(p.deployment))})
 	case !p.needsCommand(s), p.manager != nil && p.manager.isDynamic:
 	case p.manager != nil:
 		p.change(healthFor(s), procedure.Step{Text: fmt.Sprintf("Check that the topics now have %s=%s. "+
@@ -274,9 +264,9 @@ func (p *planner) changeCluster(s *setting) {
 		if s.copiedOnce(p.deployment) {
 			why = "With ELR, an edit of a node's file does not change " + s.nodeName + "."
 		}
-		p.change(healthFor(s), procedure.Step{Text: why + " Set the cluster-wide value:", Command: procedure.SetForCluster(s.nodeName + "=" + value)})
+		p.changeDynamically(s, procedure.Step{Text: why + " Set the cluster-wide value:", Command: procedure.SetForCluster(s.nodeName + "=" + value)})
 		for _, id := range p.brokersWith[s.name] {
-			p.change(healthFor(s), procedure.Step{Text: "Remove the value that overrides it on one broker:", Command: procedure.DeleteForBroker(id, s.nodeName)})
+			p.changeDynamically(s, procedure.Step{Text: "Remove the value that overrides it on one broker:", Command: procedure.DeleteForBroker(id, s.nodeName)})
 		}
 	}
 }

@@ -68,9 +68,9 @@ func (k *kafka) enableELR() {
 }
 
 var (
-	editStep = regexp.MustCompile(`^Set (.+) in the configuration of every (.*?)\.$`)
+	editStep = regexp.MustCompile(`^Set (.+) in the configuration of every (.*?)\.`)
 	// The reference has no partitions and no metadata version; see TestStepsHarmNoPartition.
-	preparation  = regexp.MustCompile(`^(Wait until|Reassign|Repeat|Restart|If the cluster.s metadata version)`)
+	preparation  = regexp.MustCompile(`^(Wait until|Reassign|Repeat|Restart|If the cluster.s metadata version)|topic`)
 	alterStep    = regexp.MustCompile(`^kafka-configs.sh --bootstrap-server HOST:PORT --alter --entity-type brokers --entity-default --add-config (\S+)=(\S+)$`)
 	adviceInSpec = regexp.MustCompile(`name: ([a-z.]+=\w+(?: with \S+)?)`)
 )

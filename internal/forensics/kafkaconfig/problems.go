@@ -32,9 +32,11 @@ var internalTopics = []internalTopic{
 // Internal reports whether a setting configures an internal topic.
 func Internal(name string) bool { return slices.Contains(internalSettings, name) }
 
-// RejectsWrites reports whether a partition rejects every acks=all write. From Kafka 3.7,
-// the leader lowers min.insync.replicas to the replication factor (KAFKA-15583).
-func (r Release) RejectsWrites(factor, minISR int) bool { return minISR > factor && r.Before(3, 7) }
+// capsMinISR reports whether the leader lowers min.insync.replicas to the replication factor (KAFKA-15583).
+func (r Release) capsMinISR() bool { return !r.Before(3, 7) }
+
+// RejectsWrites reports whether a partition rejects every acks=all write.
+func (r Release) RejectsWrites(factor, minISR int) bool { return minISR > factor && !r.capsMinISR() }
 
 func (v Value) number() int {
 	n, _ := strconv.Atoi(v.Text) // An absent value counts as 0.

@@ -52,7 +52,7 @@ func (r *reader) resolve() (*Cluster, error) {
 		isGuess := isDeclared && settings[MinISR].From == KafkaDefault && !r.sawBroker && r.platform == nil
 		g.MinISRMayBeHigher = isGuess && (g.MinISRMayBeHigher || len(g.Topics) == 1)
 		g.Unknown = collect.AppendNew(g.Unknown, unknown...)
-		r.addToTarget(&g.Target, topic, cmp.Or(settings[Factor], Value{Text: r.overridden[Factor]}))
+		r.addToTarget(&g.Target, topic, settings)
 	}
 	if err := cmp.Or(r.checkMisplaced(c), r.audit(c, inherited), r.checkInternalTopics(c, inherited)); err != nil {
 		return nil, err

@@ -29,6 +29,7 @@ type layout struct {
 
 	metadataVersion string // in lower case; empty if the input does not show it
 	defaultFactor   int    // 0 if the input does not show it
+	defaultUnclean  bool
 
 	// brokerMinISR is the min.insync.replicas that topics inherit without ELR. It is
 	// empty if the input does not show it. elrMinISR is the value that they inherit with ELR.
@@ -40,6 +41,8 @@ type topicLayout struct {
 	name        string
 	own         map[string]bool // the settings that the topic does not inherit
 	replicas    int             // of the existing topic; 0 if the input does not show them
+	minISR      int             // as configured, without the limit of the replicas
+	isUnclean   bool            // the topic allows unclean election
 	definition  string          // the place that declares the topic, if any
 	isResource  bool            // an operator or Terraform applies that declaration to the existing topic
 	mayBeAbsent bool
@@ -108,7 +111,11 @@ func (t Target) LacksMinISRWithELR() bool {
 
 // OfTopic returns the target of the settings that one existing topic of the same cluster overrides.
 func (t Target) OfTopic(name string) Target {
-	return Target{t.cluster, []topicLayout{{name: name, own: map[string]bool{MinISR: true, Unclean: true}}}}
+	minISR := 0
+	if i := slices.IndexFunc(t.cluster.allTopics, func(topic topicLayout) bool { return topic.name == name }); i >= 0 {
+		minISR = t.cluster.allTopics[i].minISR
+	}
+	return Target{t.cluster, []topicLayout{{name: name, own: map[string]bool{MinISR: true, Unclean: true}, minISR: minISR}}}
 }
 
 // completeLayout adds the facts that depend on all inputs.
@@ -137,15 +144,19 @@ func (r *reader) completeLayout(inherited map[string]entry) {
 	if factor := inherited[Factor]; factor.unseen == 0 {
 		l.defaultFactor = Value{Text: cmp.Or(r.overridden[Factor], factor.Text)}.number()
 	}
+	l.defaultUnclean = inherited[Unclean].Text == "true"
 	if r.platform != nil {
 		l.manager = &manager{name: r.platform.name, resource: "the cluster's configuration in " + r.platform.name + " (" + r.platformPlace + ")"}
 	}
 }
 
-// addToTarget records where a topic with a replication factor gets its settings from.
-func (r *reader) addToTarget(t *Target, topic *scope, factor Value) {
+// addToTarget records the settings of a topic, and where it gets them from.
+func (r *reader) addToTarget(t *Target, topic *scope, settings map[string]Value) {
+	value := func(name string) Value {
+		return cmp.Or(settings[name], Value{Text: strings.ToLower(r.overridden[name])})
+	}
 	one := topicLayout{name: topic.name, own: map[string]bool{}, definition: cmp.Or(topic.definition, topic.file),
-		isResource: topic.isResource, mayBeAbsent: !topic.listed()}
+		isResource: topic.isResource, mayBeAbsent: !topic.listed(), minISR: value(MinISR).number(), isUnclean: value(Unclean).Text == "true"}
 	for _, s := range settingTable {
 		one.own[s.name] = len(r.ownValues(topic, &s)) > 0 || topic.listed() && s.name == Factor
 	}
@@ -154,7 +165,7 @@ func (r *reader) addToTarget(t *Target, topic *scope, factor Value) {
 	}
 	// A script does not show the replicas of a topic that existed before it ran.
 	if len(topic.values[Factor]) > 0 && (topic.listed() || topic.isResource) {
-		one.replicas = factor.number()
+		one.replicas = value(Factor).number()
 	}
 	t.topics, r.layout.allTopics = append(t.topics, one), append(r.layout.allTopics, one)
 }

@@ -9,7 +9,7 @@ func Named(name string) ([]Step, bool) {
 	}
 	switch name {
 	case "raise-min-isr":
-		return Plan{Health: InSync, Replicas: 3, ShortTopics: []string{"the topic"}, Changes: setMinISR("2")}.Steps(), true
+		return Plan{Health: InSync, Replicas: 3, ShortTopics: []string{"the topic"}, Lowering: []Step{t.LowerMinISR()}, Changes: setMinISR("2")}.Steps(), true
 	case "lower-min-isr":
 		return Plan{Health: Online, Changes: setMinISR("N")}.Steps(), true
 	case "enable-elr":

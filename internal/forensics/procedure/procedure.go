@@ -4,6 +4,7 @@ package procedure
 
 import (
 	"fmt"
+	"slices"
 
 	"mc/internal/base/english"
 )
@@ -40,12 +41,17 @@ const (
 // Plan lists what a set of changes needs. [Plan.Steps] alone decides the order.
 type Plan struct {
 	Tools
+
+	Precautions     []Step // dynamic changes that are harmless in every state of the cluster
+	MayElectUnclean bool   // a topic may allow unclean election despite the precautions
+
 	Offline []Partition // according to the input
 	Health  Health
 
 	Replicas    int      // the number that existing topics need, or 0
 	ShortTopics []string // topics that may have fewer replicas
 	AllTopics   bool     // topics that the input omits need the replicas too
+	Lowering    []Step   // keeps the effective min.insync.replicas of those topics constant; Changes must raise it again
 
 	MetadataUpgrade Knowledge // to the version that ELR needs
 	MetadataField   string    // where a managed cluster defines that version, if anywhere
@@ -53,14 +59,21 @@ type Plan struct {
 	Changes []Step
 }
 
-// Steps returns the actions in this order: recover the stranded partitions, wait until no partition is
-// offline, add replicas, upgrade the metadata version, and change the settings.
+// Steps orders the actions by one rule: the changes that cannot harm come first, and the effective
+// min.insync.replicas stays constant until the new replicas are in sync.
 //
-// With ELR, a change of min.insync.replicas erases the candidates of an offline partition. Before
-// Kafka 3.7, a topic with fewer replicas than min.insync.replicas rejects every acks=all write.
+// With unclean election, a stale broker that starts first erases records. With ELR, a change of
+// min.insync.replicas erases the candidates of an offline partition. Before Kafka 3.7, a topic with fewer
+// replicas than min.insync.replicas rejects every acks=all write. From 3.7, it does so during a reassignment.
 func (p Plan) Steps() []Step {
-	steps := p.recovery()
-	steps = append(steps, p.waiting()...)
+	repairs := slices.Concat(p.recovery(), p.waiting())
+	steps := slices.Clone(p.Precautions)
+	if p.MayElectUnclean && len(repairs) > 0 {
+		const setting = "unclean.leader.election.enable=false"
+		steps = append(steps, Step{"If a partition is offline, set " + setting + " for its topic before you start any broker." + p.OrEditResource(),
+			p.SetForTopic("", setting)})
+	}
+	steps = append(steps, repairs...)
 	steps = append(steps, p.reassignment()...)
 	steps = append(steps, p.metadataUpgrade()...)
 	steps = append(steps, p.Changes...)
@@ -81,18 +94,19 @@ func (p Plan) waiting() (steps []Step) {
 	if !p.LacksELR {
 		text += " With ELR, a partition that is offline when you set min.insync.replicas stays offline after its replicas return."
 	}
-	steps = append(steps, p.check(text, "--unavailable-partitions"))
+	steps = append(steps, p.check(text, p.describeTopics("--unavailable-partitions")))
 	if p.Health == InSync {
-		steps = append(steps, p.check("Wait until every broker is running and every replica is in sync.", "--under-replicated-partitions"))
+		text = "Wait until every broker is running and every replica is in sync."
+		steps = append(steps, p.check(text, p.describeTopics("--under-replicated-partitions")))
 	}
 	return steps
 }
 
-func (p Plan) check(text, filter string) Step {
+func (p Plan) check(text, command string) Step {
 	if !p.Managed {
 		text += " This command must list no partition:"
 	}
-	return Step{text, p.describeTopics(filter)}
+	return Step{text, command}
 }
 
 func (p Plan) reassignment() []Step {
@@ -107,13 +121,22 @@ func (p Plan) reassignment() []Step {
 	}
 	text := fmt.Sprintf("Reassign the partitions of %s so that each has at least %d replicas, which needs %[2]d brokers.%s "+
 		"Keep the current replicas first in each assignment.", topics, p.Replicas, known)
+	steps := append([]Step{p.waitForReassignments()}, p.Lowering...)
 	if p.Managed {
-		return []Step{{Text: text + " Wait until the reassignment is complete."}}
+		return append(steps, Step{Text: text + " Wait until the reassignment is complete."})
 	}
-	return []Step{
-		{text + " " + assignmentFile, p.reassign("--execute")},
-		{"Repeat this command until every reassignment is complete:", p.reassign("--verify")},
+	return append(steps,
+		Step{text + " " + assignmentFile, p.reassign("--execute")},
+		Step{"Repeat this command until every reassignment is complete:", p.reassign("--verify")})
+}
+
+// waitForReassignments is a step of its own, because --under-replicated-partitions ignores the replicas that are being added.
+func (p Plan) waitForReassignments() Step {
+	const text = "Wait until no reassignment is running."
+	if p.isBefore(2, 6) { // The tool has no --list.
+		return Step{Text: text}
 	}
+	return p.check(text, "kafka-reassign-partitions.sh "+bootstrap+" --list")
 }
 
 // metadataUpgrade names only the metadata version, because --release-version would also enable other features.

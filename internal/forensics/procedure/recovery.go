@@ -93,7 +93,7 @@ func (t Tools) recoverByElection(names string, one Partition) []Step {
 	return []Step{
 		{Text: fmt.Sprintf("Recover %s, for which the controller has no candidate. %s", names, startReplicas)},
 		{Text: "Choose the replica with " + BestLog + ". To find it, pass the logs of all brokers and controllers to mc validate."},
-		{reorder, t.reassign("--execute")},
+		{reorder, t.reassign("--execute --additional")}, // A running reassignment may be unable to end during the outage.
 		{"Request an unclean election, which loses any records that the chosen replica lacks.", elect("unclean", one.Topic, one.Index)},
 	}
 }

@@ -34,9 +34,11 @@ func placeholder(name, otherwise string) string {
 	return otherwise
 }
 
+func (t Tools) isBefore(major, minor int) bool { return t.Before != nil && t.Before(major, minor) }
+
 // server returns the address option of a tool that needed ZooKeeper before a release.
 func (t Tools) server(major, minor int) string {
-	if t.Before != nil && t.Before(major, minor) {
+	if t.isBefore(major, minor) {
 		return "--zookeeper HOST:PORT"
 	}
 	return bootstrap
@@ -76,6 +78,26 @@ func upgradeFeature(level string) string {
 func elect(kind, topic, partition string) string {
 	return fmt.Sprintf("kafka-leader-election.sh %s --election-type %s --topic %s --partition %s",
 		bootstrap, kind, placeholder(topic, "TOPIC"), placeholder(partition, "N"))
+}
+
+// OrEditResource returns a sentence for a step that changes a topic of a managed cluster, or "".
+func (t Tools) OrEditResource() string {
+	if t.Managed {
+		return " If a resource defines the topic, edit that resource."
+	}
+	return ""
+}
+
+// WhyLower explains a step that sets min.insync.replicas to a topic's number of replicas.
+const WhyLower = "Kafka already uses the number of replicas as the limit, and would count the new replicas before they are in sync."
+
+// LowerMinISR returns that step for the topics whose layout is unknown.
+func (t Tools) LowerMinISR() Step {
+	text := "If a topic that needs replicas has a min.insync.replicas above its number of replicas, N, set the value to N. " + WhyLower
+	if t.Before == nil {
+		text += " Skip this step before Kafka 3.7."
+	}
+	return Step{text + t.OrEditResource(), t.SetForTopic("", "min.insync.replicas=N")}
 }
 
 // EnableELR returns the step that enables the feature.
