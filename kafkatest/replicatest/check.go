@@ -92,6 +92,7 @@ func (k *checker) runPhases() {
 	for i, file := range k.config.Traces {
 		scenarios[i] = readScenario(file)
 	}
+	k.measureWaits()
 	if k.runSaved(); k.shortest != nil {
 		return
 	}
@@ -108,6 +109,12 @@ func (k *checker) runPhases() {
 		if !k.config.NoExhaustiveSearch && k.shortest == nil {
 			k.runSearch(c)
 		}
+	}
+}
+
+func (k *checker) measureWaits() {
+	for _, c := range k.clusters {
+		c.longestWait = c.measureWait()
 	}
 }
 
@@ -148,6 +155,9 @@ func (k *checker) isDone() bool {
 func (k *checker) rerun(s schedule) (report string, passes bool) {
 	if s.minISR != 0 && !slices.Contains(k.config.MinISR, s.minISR) {
 		stop("%s has min ISR %d, but Config.MinISR is %v", stepsVariable, s.minISR, k.config.MinISR)
+	}
+	if slices.ContainsFunc(s.steps, func(next step) bool { return next.op.isRecovery() }) {
+		k.measureWaits()
 	}
 	r := k.clusterFor(s.minISR).play(s.steps)
 	if r.fails() {
@@ -217,6 +227,7 @@ func (k *checker) runWalks() {
 func (k *checker) runSearch(live *cluster) {
 	s := newSearch(k.config, live.minISR)
 	defer s.nodes.close()
+	s.longestWait = live.longestWait
 	ladder := k.config.ladder()
 	var largest searchResult
 	for _, next := range ladder {

@@ -43,6 +43,8 @@ type cluster struct {
 	all     brokerSet
 	nodes   nodes
 
+	longestWait int // the result of measureWait, in ticks
+
 	witness string   // describes the last violation
 	journal *journal // may be nil
 

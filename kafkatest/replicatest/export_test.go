@@ -13,9 +13,18 @@ func Search(config Config) []string {
 
 // FailsWithoutWalks runs only the built-in traces and schedules.
 func FailsWithoutWalks(config Config) bool {
+	k := &checker{failures: maxFailures} // The first failure ends the check.
+	k.open(config)
+	defer k.close()
+	k.measureWaits()
+	k.runBuiltin()
+	return k.shortest != nil
+}
+
+// MeasureWait returns the ticks for which a schedule waits after each step.
+func MeasureWait(config Config) int {
 	k := &checker{}
 	k.open(config)
 	defer k.close()
-	k.runBuiltin()
-	return k.shortest != nil
+	return k.clusters[0].measureWait()
 }

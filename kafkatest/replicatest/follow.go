@@ -42,6 +42,17 @@ func (names renaming) set(model brokerSet) (code brokerSet) {
 	return code
 }
 
+func (names renaming) step(s step) step {
+	s.broker = names[s.broker]
+	switch {
+	case s.op.canElect():
+		s.arg = uint8(names[s.arg])
+	case s.op == opShrink:
+		s.arg = uint8(names.set(brokerSet(s.arg)))
+	}
+	return s
+}
+
 // renamings returns ways to name the brokers so that the model's leader is the code's.
 // A controller with a fixed order elects the model's leaders under one of them.
 func (c *cluster) renamings(modelLeader, codeLeader ID) (all []renaming) {
@@ -66,7 +77,7 @@ func (c *cluster) renamings(modelLeader, codeLeader ID) (all []renaming) {
 func (c *cluster) follow(s *scenario, judge func(*run)) traceResult {
 	best := traceResult{name: s.name, matched: -1}
 	for _, names := range c.renamings(s.start.leader, c.newRun().view(Controller).leader) {
-		for _, p := range paces {
+		for _, p := range c.paces() {
 			f := c.newFollower(names, p)
 			if result := f.follow(s); result.matched > best.matched {
 				best = result
@@ -92,7 +103,9 @@ type follower struct {
 }
 
 func (c *cluster) newFollower(names renaming, p pace) *follower {
-	return &follower{run: c.newRun(), pace: p, names: names, isNew: c.all}
+	f := &follower{run: c.newRun(), pace: p, names: names, isNew: c.all}
+	f.tick(c.all, p.wait) // The first metadata may have started timers.
+	return f
 }
 
 func (f *follower) follow(s *scenario) traceResult {
@@ -199,9 +212,6 @@ func (f *follower) imitate(m modelStep) {
 		if f.take(s) && o == opLearn {
 			f.isNew |= only(b)
 		}
-	}
-	if f.handshake == maxHandshake && !f.isEager { // A tick after each step of the model is enough for some designs.
-		f.take(step{op: opTick, broker: b})
 	}
 }
 

@@ -6,20 +6,25 @@ const maxHandshake = 2
 // pace has the steps that a design needs, beyond Kafka's, to make the same progress.
 type pace struct {
 	handshake int // the round trips before a broker's first fetch after new metadata
+	wait      int // the ticks after each step, in which the timers fire that the step has started
 
-	// isEager is for designs that act on a timer, learn their ISR only from metadata, or have no broker sessions.
+	// isEager is for designs that learn their ISR only from metadata, or have no broker sessions.
 	isEager bool
 }
 
-// paces has every pace. Each trace and schedule runs with all of them, because the design is unknown.
-var paces = func() (all []pace) {
-	for _, isEager := range []bool{false, true} {
-		for handshake := range maxHandshake + 1 {
-			all = append(all, pace{handshake, isEager})
+// paces returns every pace for the code. Each trace and schedule runs with all of them, because the design is unknown.
+func (c *cluster) paces() (all []pace) {
+	kinds := []pace{{}, {wait: max(c.longestWait, 1), isEager: true}} // A tick can matter without progress, as for a checkpoint.
+	if c.longestWait > 0 {
+		kinds = append(kinds, pace{wait: c.longestWait})
+	}
+	for _, p := range kinds {
+		for p.handshake = range maxHandshake + 1 {
+			all = append(all, p)
 		}
 	}
 	return all
-}()
+}
 
 // recovery returns the last step of a trace or schedule. The paces divide the two kinds of recovery check among them.
 func (p pace) recovery() step {
@@ -31,11 +36,8 @@ func (p pace) recovery() step {
 
 // take takes a step of a trace or schedule, and the steps that the pace adds.
 func (f *follower) take(s step) bool {
-	if !f.isEager {
-		return f.run.take(s)
-	}
-	if !f.takeEagerly(s) {
-		return false
+	if isTaken := f.takeAndWait(s); !isTaken || !f.isEager {
+		return isTaken
 	}
 	switch leader := f.view(Controller).leader; {
 	case s.op == opExpire:
@@ -48,19 +50,22 @@ func (f *follower) take(s step) bool {
 	return true
 }
 
-// takeEagerly delivers the metadata with a response of the controller, and then fires the timers that a step may have started.
-func (f *follower) takeEagerly(s step) bool {
+// takeAndWait takes a step, and waits for the timers of its broker and of the leaders.
+// An eager pace delivers the metadata with a response of the controller.
+func (f *follower) takeAndWait(s step) bool {
 	if !f.run.take(s) {
 		return false
 	}
-	if s.op == opAnswer {
+	if f.isEager && s.op == opAnswer {
 		f.run.take(step{op: opLearn, broker: s.broker})
 	}
+	var involved brokerSet
 	for _, b := range f.brokers {
 		if b == s.broker || f.view(b).leader == b {
-			f.run.take(step{op: opTick, broker: b})
+			involved |= only(b)
 		}
 	}
+	f.tick(involved, f.wait)
 	return true
 }
 
@@ -73,9 +78,9 @@ func (f *follower) shrinkWithoutSessions() {
 		return
 	}
 	if l := f.world.link(leader); l.requests == 0 && l.answers == 0 {
-		f.takeEagerly(step{op: opShrink, broker: leader, arg: uint8(f.leaving)})
-		f.takeEagerly(step{op: opAlterPartition, broker: leader})
-		f.takeEagerly(step{op: opAnswer, broker: leader})
+		f.takeAndWait(step{op: opShrink, broker: leader, arg: uint8(f.leaving)})
+		f.takeAndWait(step{op: opAlterPartition, broker: leader})
+		f.takeAndWait(step{op: opAnswer, broker: leader})
 		f.leaving = 0
 	}
 }

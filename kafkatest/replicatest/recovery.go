@@ -3,6 +3,7 @@ package replicatest
 const (
 	maxRounds      = 200
 	maxQuietRounds = 12 // in which no node reports a new state
+	quietWaits     = 4  // Slow code gets enough quiet rounds for this many of its longest waits.
 	maxProbes      = 3  // the writes that a recovery check tries
 )
 
@@ -35,7 +36,9 @@ func (c *cluster) settle(w *world, s step, isKnown func(*world) bool) (hasWaited
 		return false
 	}
 	var probe valueSet // the last write
-	lastRound := maxRounds
+	// A round has one tick, and a timer can fire several times in vain, as for an expansion that the controller rejects.
+	slowdown := 1 + c.longestWait*quietWaits/maxQuietRounds
+	lastRound := maxRounds * slowdown
 	for round, quiet, probes := 1, 0, 0; w.violated == noViolation; round++ {
 		if probe == 0 && !hasWaited && isKnown != nil && isKnown(w) {
 			return false
@@ -47,7 +50,7 @@ func (c *cluster) settle(w *world, s step, isKnown func(*world) bool) (hasWaited
 			quiet = 0
 		}
 		problem, b := c.findObstacle(w, held, probe)
-		isStuck := quiet >= maxQuietRounds || round >= lastRound
+		isStuck := quiet >= maxQuietRounds*slowdown || round >= lastRound
 		wantsProbe := problem == lacksAck && (probe == 0 || isStuck) && probes < maxProbes
 		if waits && isStuck && (problem == lacksAck || c.skips(goal)) {
 			c.checkEarlierWrites(w)
@@ -61,7 +64,7 @@ func (c *cluster) settle(w *world, s step, isKnown func(*world) bool) (hasWaited
 			return hasWaited
 		case wantsProbe && (w.behind == 0 || isStuck) && w.records < maxRecords: // Heartbeats can keep a broker behind.
 			if probe == 0 {
-				lastRound = round + maxRounds
+				lastRound = round + maxRounds*slowdown
 			}
 			probe, probes, quiet = 1<<w.records, probes+1, 0
 			c.take(w, step{op: opProduce, broker: b})
@@ -83,30 +86,35 @@ func (c *cluster) viewsOf(w *world) (views [maxBrokers + 1]view) {
 
 func (c *cluster) runRound(w *world, held brokerSet, round int) {
 	for _, b := range c.brokers {
-		l := w.link(b)
-		if w.down.has(b) {
-			c.take(w, step{op: opExpire, broker: b})
-			c.take(w, step{op: opRestart, broker: b})
-		}
-		c.take(w, step{op: opReconnect, broker: b})
-		c.drain(w, step{op: opAlterPartition, broker: b}, l.requests)
-		if held != 0 { // The two kinds of recovery cover both orders of a response and the metadata.
-			c.drain(w, step{op: opAnswer, broker: b}, l.answers)
-		}
-		c.take(w, step{op: opLearn, broker: b})
-		c.drain(w, step{op: opAnswer, broker: b}, l.answers)
-		for _, to := range c.brokers { // The order of the queue can be that of a map.
-			c.drain(w, step{op: opDeliverCall, broker: b, arg: uint8(to)}, l.late)
-		}
-		c.drain(w, step{op: opRespond, broker: b}, l.responses)
-		if !held.has(b) {
-			c.take(w, step{op: opReplicate, broker: b})
-		}
+		c.exchangeMessages(w, b, held)
 		c.take(w, step{op: opTick, broker: b})
 		// A shrink in every round could keep the leader from ever proposing an expansion.
 		if lagging := held &^ only(b); lagging != 0 && round%2 == 0 {
 			c.take(w, step{op: opShrink, broker: b, arg: uint8(lagging)})
 		}
+	}
+}
+
+// exchangeMessages gives a broker a session, delivers its messages, and lets it fetch unless it is held.
+func (c *cluster) exchangeMessages(w *world, b ID, held brokerSet) {
+	l := w.link(b)
+	if w.down.has(b) {
+		c.take(w, step{op: opExpire, broker: b})
+		c.take(w, step{op: opRestart, broker: b})
+	}
+	c.take(w, step{op: opReconnect, broker: b})
+	c.drain(w, step{op: opAlterPartition, broker: b}, l.requests)
+	if held != 0 { // The two kinds of recovery cover both orders of a response and the metadata.
+		c.drain(w, step{op: opAnswer, broker: b}, l.answers)
+	}
+	c.take(w, step{op: opLearn, broker: b})
+	c.drain(w, step{op: opAnswer, broker: b}, l.answers)
+	for _, to := range c.brokers { // The order of the queue can be that of a map.
+		c.drain(w, step{op: opDeliverCall, broker: b, arg: uint8(to)}, l.late)
+	}
+	c.drain(w, step{op: opRespond, broker: b}, l.responses)
+	if !held.has(b) {
+		c.take(w, step{op: opReplicate, broker: b})
 	}
 }
 

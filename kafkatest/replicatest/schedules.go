@@ -92,7 +92,7 @@ func (c *cluster) followOwn(steps []step, judge func(*run)) {
 		return
 	}
 	for _, names := range c.renamings(1, c.newRun().view(Controller).leader) {
-		for _, p := range paces {
+		for _, p := range c.paces() {
 			f := c.newFollower(names, p)
 			unused := c.all &^ names.set(firstBrokers(ownScheduleBrokers))
 			f.leaveOut(unused)
@@ -111,15 +111,10 @@ func (c *cluster) followOwn(steps []step, judge func(*run)) {
 }
 
 func (f *follower) takeRenamed(s step) {
-	s.broker = f.names[s.broker]
-	switch {
-	case s.op.canElect():
-		s.arg = uint8(f.names[s.arg])
-	case s.op == opShrink:
-		s.arg = uint8(f.names.set(brokerSet(s.arg)))
-	case s.op == opReplicate || s.op == opFetch:
+	switch s = f.names.step(s); s.op {
+	case opReplicate, opFetch:
 		f.shakeHands(s.broker)
-	case s.op == opLearn:
+	case opLearn:
 		f.isNew |= only(s.broker)
 	}
 	f.take(s)

@@ -24,6 +24,7 @@ type Design struct {
 	Files              bool // The log is in a real file.
 	NoSessions         bool // The controller only replaces a silent leader, which stays in the ISR. This design needs NoELR.
 	TimedISR           bool // The leader proposes ISR changes only on a tick.
+	TimedHW            bool // The leader moves the high watermark only on a tick.
 	ISRFromMetadata    bool // The leader ignores the controller's acceptance.
 	WaitsForOutsiders  bool // As in Kafka, only a new offset moves the high watermark, which waits for followers that may join the ISR.
 	FailsWaitingWrites bool // The leader rejects the waiting writes when its ISR falls below min ISR.
@@ -37,7 +38,7 @@ type Bug string
 // Bugs has the mistakes that need no particular design.
 var Bugs = []Bug{
 	NoEpochCheck, LateEpochStart, keepsEpochCache, AcksOnAppend, keepsWaiters, readsUncommitted, AcceptsStaleResponse,
-	unlimitedFollowerHW, NoRetry, revertsAfterRetry, AppliesRepeatedMetadata, ignoresBrokerEpoch, TruncatesOnRestart,
+	unlimitedFollowerHW, NoRetry, RevertsAfterRetry, AppliesRepeatedMetadata, ignoresBrokerEpoch, TruncatesOnRestart,
 	AcceptsStaleTruncation, ComparesOnlyLogEnd, CachesCurrentEpoch,
 }
 
@@ -58,7 +59,7 @@ const (
 	ComparesOnlyLogEnd      Bug = "a follower accepts a truncation of an earlier epoch if its log is unchanged"
 	unlimitedFollowerHW     Bug = "a follower does not limit its high watermark"
 	NoRetry                 Bug = "the leader does not retry AlterPartition"
-	revertsAfterRetry       Bug = "the leader forgets an expansion whose retry is rejected"
+	RevertsAfterRetry       Bug = "the leader forgets an expansion whose retry is rejected"
 	AppliesRepeatedMetadata Bug = "repeated metadata ends a pending request"
 	ignoresBrokerEpoch      Bug = "the controller ignores broker epochs"
 	TruncatesOnRestart      Bug = "a restart truncates to the checkpoint"
