@@ -39,6 +39,10 @@ const (
 	EnableELRAgain    = "Enable ELR again with kafka-features.sh upgrade --feature " + elrLevel + "."
 	PreferredElection = "kafka-leader-election.sh --election-type preferred"
 
+	// StartLastMembers is the exception to the rule that ELR is enabled before any broker starts.
+	StartLastMembers = "As an exception, first start any broker that shut down uncleanly and is in the Isr field of another offline partition. " +
+		"With ELR enabled, that partition would stay offline (KAFKA-21982)."
+
 	// kafka-reassign-partitions.sh refuses an assignment with a broker that is down.
 	startReplicas = "Start all replicas with their data, while unclean.leader.election.enable is false."
 	// An unclean election takes no broker as an argument.
@@ -78,7 +82,7 @@ func only(partitions []Partition) Partition {
 func (t Tools) recoverWithELR(names string, one Partition) []Step {
 	return []Step{
 		{fmt.Sprintf("Recover %s, which cannot get a leader while ELR is disabled. Do not force an unclean election. "+
-			"Enable ELR again before you start any broker.", names), upgradeFeature(elrLevel)},
+			"Enable ELR again before you start any broker. %s", names, StartLastMembers), upgradeFeature(elrLevel)},
 		{Text: "Start all replicas with their data. If the broker in the LastKnownElr field lost power or its disk, " +
 			"first pass the logs of all brokers and controllers to mc validate, which names the replica to elect."},
 		{"For each partition that still has no leader, request a preferred election.", elect("preferred", one.Topic, one.Index)},
