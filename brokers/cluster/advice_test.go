@@ -4,19 +4,18 @@ package main
 
 import (
 	"archive/zip"
-	"encoding/json"
 	"fmt"
+	"maps"
 	"os"
 	"os/exec"
 	"path"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
 	"time"
-
-	"github.com/twmb/franz-go/pkg/kgo"
 
 	"mc/brokers/cluster/driver"
 )
@@ -24,52 +23,93 @@ import (
 // operator runs Kafka's tools against a cluster.
 type operator struct {
 	*testing.T
-	c *cluster
+	c      *cluster
+	writer *writer
+
+	topics  map[string]bool
+	lowered map[string]bool // the topics whose min ISR the operator has set to N
+	edited  map[*node]bool  // the nodes whose files have changed
 }
 
-// TestFollowedAdvice needs MC_BINARY, the path of mc, and MC_RELEASES, such as "4.0.0 4.4.0".
+// A start is the state of a cluster when the operator runs mc assess.
+type start struct {
+	name, since string // the first release that can have the state
+	settings    string // as in a driver file
+	prepare     func(*cluster)
+	input       func(operator) []string // brings about the state, and returns the files for mc
+}
+
+func onBrokers(ids ...int) func(*cluster) { return func(c *cluster) { c.settings.Brokers = ids } }
+
+var starts = []start{
+	{"one_replica", "3", "min-isr=1", onBrokers(1), operator.nodeFiles},
+	{"offline", "3", "min-isr=1", onBrokers(1, 2, 3), func(o operator) []string {
+		for _, id := range []int{3, 2, 1} {
+			o.stop(o.c.brokers[id])
+		}
+		o.start(o.c.brokers[3])
+		return o.outage()
+	}},
+	{"old_metadata", "4", "min-isr=2", func(c *cluster) { c.metadataVersion, c.settings.Elr = "3.9", "" }, operator.nodeFiles},
+	{"unclean_topic", "3.9", "min-isr=1 unclean=on", onBrokers(1, 2), operator.staleReplica},
+	{"unclean_default", "3.9", "min-isr=1 unclean=on", onBrokers(1, 2), func(o operator) []string {
+		o.staleReplica() // The description would show the default as the topic's own value.
+		return o.nodeFiles()
+	}},
+	// A new replica copies one batch in each round trip, so the reassignment takes several seconds.
+	{"min_isr_above_replicas", "3.7", "min-isr=2 delay.b1=20ms broker.replica.fetch.max.bytes=1", onBrokers(1), func(o operator) []string {
+		for range 200 {
+			o.produce()
+		}
+		return []string{o.save("topics.txt", o.describe())}
+	}},
+}
+
+// TestFollowedAdvice needs MC_BINARY, the path of mc, and MC_RELEASES, such as "3.9.1 4.4.0".
 func TestFollowedAdvice(t *testing.T) {
 	if os.Getenv("MC_BINARY") == "" {
 		t.Skip("set MC_BINARY and MC_RELEASES to run this test")
 	}
 	for release := range strings.FieldsSeq(os.Getenv("MC_RELEASES")) {
-		t.Run(release+"/one_replica", func(t *testing.T) {
-			elr := " elr=on"
-			if release < "4" {
-				elr = ""
+		for _, s := range starts {
+			if release < s.since {
+				continue
 			}
-			o := startCluster(t, release, "min-isr=1"+elr, func(c *cluster) { c.settings.Brokers = []int{1} })
-			o.followAdvice(o.nodeFiles()...)
-		})
-		if release < "4" {
-			continue
+			t.Run(release+"/"+s.name, func(t *testing.T) {
+				hasELR := release >= "4"
+				o := startCluster(t, release, s.settings+map[bool]string{true: " elr=on"}[hasELR], s.prepare)
+				o.followAdvice(s.input(o)...)
+				if features := o.features(); hasELR && !regexp.MustCompile(`eligible.*FinalizedVersionLevel: 1`).MatchString(features) {
+					t.Errorf("ELR is not enabled:\n%s", features)
+				}
+			})
 		}
-		t.Run(release+"/offline", func(t *testing.T) {
-			o := startCluster(t, release, "min-isr=1 elr=on", func(*cluster) {})
-			for _, id := range []int{3, 2, 1} {
-				o.stop(o.c.brokers[id])
-			}
-			o.start(o.c.brokers[3])
-			description := o.run("kafka-topics.sh --bootstrap-server HOST:PORT --describe")
-			if !regexp.MustCompile(`Leader: none.*\sElr: 1`).MatchString(description) {
-				t.Fatalf("the partition does not wait for broker 1:\n%s", description)
-			}
-			o.followAdvice(o.save("topics.txt", description))
-		})
-		t.Run(release+"/old_metadata", func(t *testing.T) {
-			o := startCluster(t, release, "min-isr=2", func(c *cluster) { c.metadataVersion = "3.9" })
-			o.followAdvice(o.nodeFiles()...)
-			if features := o.features(); !regexp.MustCompile(`eligible.*FinalizedVersionLevel: 1`).MatchString(features) {
-				t.Errorf("ELR is not enabled:\n%s", features)
-			}
-		})
 	}
+}
+
+// staleReplica takes the topic offline while only broker 1 has its last record. A second topic waits for broker 2.
+func (o operator) staleReplica() []string {
+	o.run("kafka-topics.sh --bootstrap-server HOST:PORT --create --topic u --replica-assignment 2")
+	o.topics["u"] = true
+	o.stop(o.c.brokers[2])
+	o.produce()
+	o.stop(o.c.brokers[1])
+	return o.outage()
+}
+
+// outage saves the description of a cluster whose topic waits for broker 1.
+func (o operator) outage() []string {
+	description := o.describe()
+	if !regexp.MustCompile(`Topic: t\s.*Leader: none.*\s(Isr|Elr): 1`).MatchString(description) {
+		o.Fatalf("the partition does not wait for broker 1:\n%s", description)
+	}
+	return []string{o.save("topics.txt", description)}
 }
 
 // startCluster starts a controller and three brokers, and writes one record.
 func startCluster(t *testing.T, release, settings string, prepare func(*cluster)) operator {
 	t.Parallel()
-	o := operator{T: t}
+	o := operator{T: t, topics: map[string]bool{topic: true}, lowered: map[string]bool{}, edited: map[*node]bool{}}
 	k, err := fetched(release)
 	o.check(err)
 	d, err := driver.Read(strings.NewReader("set brokers=b1,b2,b3 session=30s " + settings + "\n"))
@@ -89,6 +129,7 @@ func startCluster(t *testing.T, release, settings string, prepare func(*cluster)
 		o.check(o.c.configure(n))
 	}
 	o.check(o.c.up(t.Context()))
+	o.writer = &writer{c: o.c}
 	o.produce()
 	return o
 }
@@ -116,10 +157,11 @@ func (o operator) stop(n *node) {
 
 // produce writes one record with acks=all.
 func (o operator) produce() {
-	client, err := o.c.clients.client(o.c.clients.seeds(), kgo.RequiredAcks(kgo.AllISRAcks()), kgo.DisableIdempotentWrite(), kgo.RecordDeliveryTimeout(time.Minute))
-	o.check(err)
-	defer client.Close()
-	o.check(client.ProduceSync(o.Context(), &kgo.Record{Topic: topic, Value: []byte("v")}).FirstErr())
+	for end := time.Now().Add(time.Minute); !o.writer.write(o.Context()); time.Sleep(writeInterval) {
+		if time.Now().After(end) {
+			o.Fatal("the topic accepts no write")
+		}
+	}
 }
 
 func (o operator) save(name, text string) string {
@@ -140,6 +182,10 @@ func (o operator) nodeFiles() (files []string) {
 
 func (o operator) features() string {
 	return o.run("kafka-features.sh --bootstrap-server HOST:PORT describe")
+}
+
+func (o operator) describe() string {
+	return o.run("kafka-topics.sh --bootstrap-server HOST:PORT --describe")
 }
 
 var toolClasses = map[string]string{
@@ -165,7 +211,11 @@ func (o operator) classOf(tool string) (class string) {
 // run fills in the placeholders of a command, and fails if Kafka rejects it.
 func (o operator) run(command string) string {
 	broker := o.c.brokers[3]
-	assignment := o.save("assignment.json", `{"version":1,"partitions":[{"topic":"t","partition":0,"replicas":[1,2,3]}]}`)
+	partitions := `{"topic":"t","partition":0,"replicas":[1,2,3]}`
+	if o.topics["u"] {
+		partitions += `,{"topic":"u","partition":0,"replicas":[2,1,3]}`
+	}
+	assignment := o.save("assignment.json", `{"version":1,"partitions":[`+partitions+`]}`)
 	words := strings.Fields(strings.NewReplacer("HOST:PORT", fmt.Sprint("127.0.0.1:", broker.port), "FILE", assignment).Replace(command))
 	words[0] = o.classOf(words[0])
 	hosts := []string{"-Djdk.net.hosts.file=" + filepath.Join(broker.dir, "hosts")}
@@ -189,62 +239,74 @@ func (o operator) repeat(command, phrase string) {
 	}
 }
 
-// followAdvice carries out the steps for some files. The topic must then be safe, complete and writable.
+// followAdvice carries out the steps for some files. A producer writes throughout.
 func (o operator) followAdvice(files ...string) {
-	args := append([]string{"assess", "-q", "--json", "--max-states", "1000", o.save("features.txt", o.features())}, files...)
+	args := append([]string{"assess", "-q", "--max-states", "1000", o.save("features.txt", o.features())}, files...)
 	out, err := exec.Command(os.Getenv("MC_BINARY"), args...).Output()
-	var answer struct {
-		Steps []struct{ Text, Command string }
-	}
-	if json.Unmarshal(out, &answer) != nil || len(answer.Steps) == 0 {
+	how := howField.FindSubmatch(out)
+	if how == nil {
 		o.Fatalf("mc gave no steps: %v\n%s", err, out)
 	}
-	edited := map[*node]bool{}
-	for i, step := range answer.Steps {
-		o.Logf("%d. %s %s", i+1, step.Text, step.Command)
-		o.follow(step.Text, step.Command, edited)
+	stopWriting := o.writer.start(o.Context())
+	defer stopWriting()
+	for i, step := range stepNumber.Split(string(how[1]), -1)[1:] {
+		command := strings.TrimSpace(commandLine.FindString(step))
+		text := strings.Join(strings.Fields(commandLine.ReplaceAllString(step, "")), " ")
+		o.Logf("%d. %s %s", i+1, text, command)
+		o.follow(text, command)
 	}
+	stopWriting()
 	o.produce()
-	description := o.run("kafka-topics.sh --bootstrap-server HOST:PORT --describe")
-	if !regexp.MustCompile(`(?s)min.insync.replicas=2.*Leader: \d.*Isr: \d,\d,\d`).MatchString(description) {
+	if description := o.describe(); !regexp.MustCompile(`Topic: t\s.*min.insync.replicas=2.*\n.*Leader: \d.*Isr: \d,\d,\d`).MatchString(description) {
 		o.Errorf("the topic lacks a leader, three in-sync replicas or min ISR 2:\n%s", description)
 	}
-	if records, _, err := o.c.clients.readAll(o.Context()); err != nil || len(records) < 2 {
-		o.Errorf("got %d of 2 records: %v", len(records), err)
-	}
+	o.writer.judge(o.T)
 }
 
 var (
-	editStep = regexp.MustCompile(`^Set (.*) in the configuration of every (.*)\.$`)
-	setting  = regexp.MustCompile(`(\S+)=(\w+)`)
+	howField    = regexp.MustCompile(`(?m)^How:((?: .*\n)+)`)
+	stepNumber  = regexp.MustCompile(`(?m)^(?: {10}| {14})\d+\. `)
+	commandLine = regexp.MustCompile(`(?m)^ +kafka-\S+\.sh --.*`)
+
+	editStep  = regexp.MustCompile(`^Set (.*) in the configuration of every (.*?)\.`)
+	setting   = regexp.MustCompile(`(\S+)=(\w+)`)
+	startStep = regexp.MustCompile(`start brokers? (.*) with the existing data`)
+	topicList = regexp.MustCompile(`each of the topics ([^.]*)\.`)
+	summary   = regexp.MustCompile(`Topic: (\w+)\s.*ReplicationFactor: (\d).*min.insync.replicas=(\d)`)
 )
 
-// follow carries out one step as it is written. edited collects the nodes whose files have changed.
-func (o operator) follow(text, command string, edited map[*node]bool) {
-	for id, n := range o.c.brokers {
-		if strings.Contains(text, fmt.Sprint("start broker ", id)) || strings.Contains(text, "every broker is running") {
-			o.start(n)
+// follow carries out one step as it is written. Of the brokers that a step starts, the stale ones start first.
+func (o operator) follow(text, command string) {
+	listed := startStep.FindStringSubmatch(text)
+	startsAll := listed == nil && strings.HasPrefix(text, "Wait until")
+	for _, id := range []int{3, 2, 1} {
+		if startsAll || listed != nil && strings.Contains(listed[1], fmt.Sprint(id)) {
+			o.start(o.c.brokers[id])
 		}
 	}
 	switch edit := editStep.FindStringSubmatch(text); {
+	case strings.HasSuffix(command, "--list"):
+		o.repeat(command, "replicas:")
 	case strings.HasPrefix(text, "Wait until"):
 		o.repeat(command, "Partition:")
 	case strings.HasPrefix(text, "Repeat this command"):
 		o.repeat(command, "still in progress")
+	case strings.Contains(command, "TOPIC"):
+		o.runForTopics(text, command)
 	case command != "":
 		o.run(command)
 	case edit != nil:
 		for _, n := range o.c.all() {
 			if strings.Contains(edit[2], map[bool]string{true: "controller", false: "broker"}[n == o.c.controller]) {
 				for _, m := range setting.FindAllStringSubmatch(edit[1], -1) {
-					n.settings[m[1]], edited[n] = m[2], true
+					n.settings[m[1]], o.edited[n] = m[2], true
 				}
 				o.check(o.c.configure(n))
 			}
 		}
 	case strings.HasPrefix(text, "Restart those nodes"):
 		for _, n := range o.c.all() {
-			if edited[n] {
+			if o.edited[n] {
 				o.stop(n)
 				o.start(n)
 				o.repeat("kafka-topics.sh --bootstrap-server HOST:PORT --describe --under-replicated-partitions", "Partition:")
@@ -252,5 +314,30 @@ func (o operator) follow(text, command string, edited map[*node]bool) {
 		}
 	default:
 		o.Fatalf("cannot follow %q", text)
+	}
+}
+
+// runForTopics runs a command for each topic that its step names or describes.
+func (o operator) runForTopics(text, command string) {
+	var topics []string
+	switch listed := topicList.FindStringSubmatch(text); {
+	case listed != nil:
+		topics = strings.Split(listed[1], ", ")
+	case strings.HasSuffix(command, "=N"):
+		for _, m := range summary.FindAllStringSubmatch(o.describe(), -1) {
+			if name, replicas, minISR := m[1], m[2], m[3]; minISR > replicas {
+				o.run(strings.NewReplacer("TOPIC", name, "=N", "="+replicas).Replace(command))
+				o.lowered[name] = true
+			}
+		}
+	case strings.HasPrefix(text, "If a partition is offline"):
+		topics = slices.Sorted(maps.Keys(o.topics))
+	case strings.Contains(text, "whose value you set to N"):
+		topics = slices.Sorted(maps.Keys(o.lowered))
+	default:
+		o.Fatalf("cannot follow %q", text)
+	}
+	for _, name := range topics {
+		o.run(strings.Replace(command, "TOPIC", name, 1))
 	}
 }
