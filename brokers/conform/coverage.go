@@ -79,6 +79,8 @@ var coverage = []cover{
 	{"LoadingCrash", missing, "The harness cannot interrupt log loading."},
 	{"LoadFails", missing, "The harness does not inject disk errors."},
 	{"HalfAppend", missing, "The harness does not inject disk errors."},
+	{"LoseLogDir", missing, "The harness gives each broker one log directory, so it sets `lost_dir_keeps_clean_shutdown=off`. " +
+		"The driver `kafka-21954-broken` runs this action on a real cluster."},
 	{"DirFails", missing, "The harness does not inject disk errors."},
 	{"ReportDir", missing, "The harness does not inject disk errors."},
 	{"CheckpointEarly", none, "A Kafka 4 broker never checkpoints high watermarks before it has received its partition " +

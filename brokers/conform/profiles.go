@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/model"
 	"mc/model/kafka"
 )
 
@@ -75,6 +76,13 @@ func (o *options) constants(p *profile) (map[string]string, error) {
 	maps.Copy(all, meant.Set)
 	maps.Copy(all, o.set)
 	all["generation"] = meant.Name
+	// A broker of the harness has one log directory. A release without ELR rejects the constant.
+	const lostDir = "lost_dir_keeps_clean_shutdown"
+	constants, _ := kafka.Template.Constants(all) // Building the model reports the error.
+	losesLogDir := slices.ContainsFunc(constants, func(c model.Constant) bool { return c.Name == lostDir && c.Default == "on" })
+	if losesLogDir && all["disk_replacements"] != "" {
+		all[lostDir] = "off"
+	}
 	return all, nil
 }
 

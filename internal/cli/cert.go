@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"strings"
 	"time"
@@ -236,6 +237,7 @@ func (c *certRun) load(ctx context.Context, env *environment, file string, f *ce
 	if isKnown {
 		s.Uncorrected = f.Constants[entry.Variants().VersionKey()] == ""
 		entry.Profile(f.Constants).AddImplied(f.Set, s.Set, "off") // A newer certificate has these switches.
+		maps.Copy(s.Set, entry.Profile(f.Constants).FormerDefaults(f.Constants))
 	}
 	search := c.search()
 	search.Store, search.SumLayout = f.Store, f.Layout

@@ -224,6 +224,9 @@ func diskActions(p *protocol.Protocol, n *narrate.Narrator) []draft {
 			p.FailLogDir, n.LogDirFailure, b).fault().needs(p.Bounds().DirFailures.Enabled()),
 		action("ReplaceDisk", "", "A broker's disk is replaced with an empty one. If the broker is running, it crashes as part of this action.",
 			p.ReplaceDisk, narrate.DiskReplacement, b).fault().needs(p.Bounds().DiskReplacements.Enabled()),
+		action("LoseLogDir", "KAFKA-21954", "A broker that has shut down cleanly loses the log directory that holds its replica. "+
+			"Its other log directories keep their clean-shutdown files.",
+			p.LoseLogDir, narrate.LostLogDir, b).fault().needs(p.Bounds().DiskReplacements.Enabled() && p.LostDirKeepsCleanShutdown),
 		action("ReportDir", "KIP-858", "A broker tells the controller that the replica's log directory has failed.",
 			p.ReportFailedLogDir, narrate.ControllerEvent("%s reports its failed log directory", "%s tells the controller that the log directory with its replica has failed."), b).elects(p).
 			needs(p.Bounds().DirFailures.Enabled() && p.DirectoryFailsAlone),

@@ -42,6 +42,7 @@ load_error_stops_cleanly        off off on on on off off
 append_after_failed_append      off off on on off off off
 broker_survives_dir_failure           off off on on off off on
 replica_recreated_in_other_dir  off off off off off off off
+lost_dir_keeps_clean_shutdown   - - - - - - off
 log_start_replicated            off on on on on on on
 retention_stops_at_hw           off off on on on on on
 hw_stays_above_start            off off on on on on on

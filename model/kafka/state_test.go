@@ -37,6 +37,7 @@ var variants = []map[string]string{
 	{"generation": "kip-320", "reassignment": "process", "reassignments": "2", "replicas": "3", "initial_replicas": "1", "session_expirations": "0"},
 	{"generation": "kip-966", "reassignment": "process", "reassignment_requests": "any", "reassignments": "2", "replicas": "3", "records": "0"},
 	{"generation": "kip-966", "admin_unclean_elections": "1", "disk_replacements": "1", "session_expirations": "2", "max_leader_epoch": "3"},
+	{"generation": "4.1", "replicas": "2", "records": "0", "controlled_shutdowns": "1", "disk_replacements": "1", "session_expirations": "0"},
 	{"generation": "kip-966", "replicas": "1", "power_failures": "1"},
 	{"generation": "kip-101", "reassignment": "process", "fetcher_failures": "1", "planned_elections": "1"},
 	{"generation": "kip-966", "restart": "in-steps", "process_crashes": "1", "controlled_shutdowns": "1"},

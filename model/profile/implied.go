@@ -22,3 +22,11 @@ func (p *Profile) AddImplied(written, set map[string]string, value string) {
 		}
 	}
 }
+
+// FormerDefaults returns the result of AddedSwitches, or nil if the model has no such function.
+func (p *Profile) FormerDefaults(stored map[string]string) map[string]string {
+	if p.AddedSwitches == nil {
+		return nil
+	}
+	return p.AddedSwitches(stored)
+}

@@ -40,6 +40,10 @@ type Profile struct {
 	Recovery    *Recovery    // nil if the model has no outages
 	Restriction *Restriction // nil if the model has no restricted search
 
+	// AddedSwitches, if set, takes all constants of a stored run or certificate. It returns the switches
+	// that the file predates and whose defaults would change its search, with the values that keep the search.
+	AddedSwitches func(stored map[string]string) map[string]string
+
 	// Correction, if set, describes the model correction after which a step no longer leads to the state that
 	// a release recorded, or returns "". Its arguments point to states. See model.Migration for an older layout.
 	Correction func(before, recorded, actual unsafe.Pointer) string

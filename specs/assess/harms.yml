@@ -479,6 +479,31 @@
   remedies:
     - {set: {fsync_each_write: "on"}, optional: true, name: log.flush.interval.messages=1, says: "flushing every batch lowers throughput"}
 
+- name: lost-log-directory
+  title: A broker with several log directories restarts without one and is elected with an empty log
+  property: acked-all-never-lost
+  bug: true
+  apart: {lost_dir_keeps_clean_shutdown: "off"}
+  spec: kafka-21954-search-broken
+  evidence: cluster
+  evidence_note: Kafka 4.4.0
+  needs: [elr=on, "min_insync_replicas>1", disk_replacements, controlled_shutdowns]
+  scenarios:
+    - write, isolate, ShutDown b1, Stop b1, LoseLogDir b1, Restart b1, Learn b1
+  story: >-
+    A broker shuts down cleanly as an eligible leader replica (ELR), and restarts without the log directory that held
+    the replica. Its other directories have clean-shutdown files, so it stays in the ELR. The controller elects it, and
+    the other replicas truncate their complete logs. A broker with one log directory is not affected.
+  shows:
+    - "after a directory is removed from log.dirs, the controller elects the broker 'using ELR', and the broker starts as leader from offset 0"
+  remedies:
+    - set: {lost_dir_keeps_clean_shutdown: "off"}
+      name: detect the missing directory
+      proposed: true
+      says: >-
+        the controller should treat such a restart as unclean. Until Kafka does so, replace a lost directory with a
+        newly formatted one instead of removing it from log.dirs
+
 - name: disk-replaced
   title: A broker whose disk was replaced becomes leader with an empty log
   property: acked-all-never-lost
@@ -490,7 +515,7 @@
     The last electable broker restarts with an empty disk. The controller elects it, and the followers truncate their
     logs to match. Flushing does not help.
   remedies:
-    - {set: {elr: "on", recovery: last-leader}, within: ["4.0", 4.0-elr, "4.1", "4.3"], needs: ["replicas>1"], name: eligible.leader.replicas.version=1, says: the controller can then elect a replica that left the ISR but has every committed record}
+    - {set: {elr: "on", recovery: last-leader}, within: ["4.0", 4.0-elr, "4.1", "4.3"], needs: ["replicas>1"], name: eligible.leader.replicas.version=1, says: "the controller can then elect a replica that left the ISR but has every committed record. A broker with several log directories must not restart with fewer of them (KAFKA-21954)"}
 
 - name: unclean-shutdowns-empty-the-elr
   title: After every eligible leader replica crashed, the controller elects a broker that lost records

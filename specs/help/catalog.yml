@@ -43,7 +43,7 @@
 - name: disks
   title: Bugs in log recovery, checkpoints and disks
   specs: [kafka-851-broken, kafka-6604-broken, kafka-10101-broken, kafka-10471-broken, kafka-10778-broken,
-          kafka-13773-broken, kafka-16234-broken]
+          kafka-13773-broken, kafka-16234-broken, kafka-21954-broken]
 - name: retention
   title: Bugs in retention and the log start offset
   specs: [kafka-2143-broken, kafka-2477-broken, kafka-3978-broken, kafka-5634-broken, kafka-7104-broken, kafka-12996-broken]

@@ -78,6 +78,7 @@
 - {spec: kafka-13773-search-broken, property: recovered-is-durable}
 - {spec: kafka-10778-search-broken, property: acked-all-never-lost}
 - {spec: kafka-16234-search-broken, property: committed-on-leader}
+- {spec: kafka-21954-search-broken, property: committed-on-leader, needs: [lost_dir_keeps_clean_shutdown]}
 - {spec: kafka-6082-search-broken, property: one-leader-per-epoch, needs: [deposed_controller_writes]}
 - {spec: kafka-1382-search-broken, property: stale-leader-has-news, needs: [zk_retry_conflicts_with_own_write]}
 - {spec: kafka-15109-search-broken, property: pending-change-under-way, needs: [zk_mode_brokers]}

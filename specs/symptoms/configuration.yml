@@ -87,6 +87,21 @@ entries:
       broker returns. To enable ELR, follow these steps.
     procedure: enable-elr
     see: [elr, elr-disabled, kip-966, "4.0", "4.1", last-replica-standing-broken, KAFKA-19522, two-power-failures]
+  - name: log.dirs
+    words: [log.dirs, several log directories, JBOD, remove a log directory, log directory removed, lost log directory]
+    by: brokers
+    is: setting
+    means: >-
+      This setting lists the directories that hold a broker's replicas. After a clean shutdown, each directory has a
+      clean-shutdown file, and a starting broker reads only the files in the listed directories. If you remove one of
+      several directories, the restart therefore counts as clean, although the broker has lost the replicas in that
+      directory. With eligible leader replicas (ELR), the controller can elect the broker with an empty log, and the
+      other replicas then delete every record (KAFKA-21954).
+    releases: The bug affects 4.0 and later if ELR is enabled and the broker has several log directories. No release has a fix.
+    next: >-
+      Replace a lost directory with a newly formatted one instead of removing it from log.dirs. The new directory has no
+      clean-shutdown file, so the controller removes the broker from the ELR.
+    see: [kafka-21954-broken, KAFKA-21954, lost_dir_keeps_clean_shutdown, clean_shutdown_detection, elr]
   - name: acks=all
     words: [acks=all, acks=-1, "acks = all", "acks = -1", request.required.acks=-1, acks all]
     by: producers

@@ -64,12 +64,13 @@ entries:
       the surviving broker was in the ISR when the other two failed, no committed records are lost. If the only ISR
       member never returns, the partition stays offline until an unclean election takes place. That election can lose
       records. Before Kafka 3.5, a broker could be added to the ISR just after it had restarted with an empty disk
-      (KAFKA-14139).
+      (KAFKA-14139). With eligible leader replicas (ELR), a broker that restarts without one of several log directories
+      can be elected with an empty log (KAFKA-21954).
     releases: all
     next: >-
       Pass --without "Restart b1" to `mc check` to check a scenario in which a broker never returns. With that flag, mc
       never restarts the broker named b1 after it stops.
-    see: [Restart, two-failures-make-it-unavailable, last-leader-returns, kafka-14139-broken, reassignments]
+    see: [Restart, two-failures-make-it-unavailable, last-leader-returns, kafka-14139-broken, kafka-21954-broken, reassignments]
   - name: power failure
     words: [power failure, power outage, all replicas restart uncleanly, rack power, power loss, page cache lost, all machines lost power]
     by: operators

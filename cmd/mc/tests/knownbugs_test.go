@@ -22,7 +22,7 @@ var bugGroups = []struct{ heading, bugs string }{
 	{"Controllers and ZooKeeper", "news/kafka-1382 news/kafka-6082 news/kafka-15109"},
 	{"Producers and consumers", "clients/producer-retry clients/kafka-725 clients/kafka-1148 clients/kafka-2960 clients/kafka-14372 clients/kafka-20716"},
 	{"Reassignments", "reassign/kafka-1097 reassign/kafka-5758 reassign/kafka-9539 reassign/kafka-15665 reassign/kafka-16121"},
-	{"Log recovery and checkpoint files", "files/kafka-851 files/kafka-6604 files/kafka-10101 files/kafka-10471 files/kafka-10778 files/kafka-13773 files/kafka-16234"},
+	{"Log recovery and checkpoint files", "files/kafka-851 files/kafka-6604 files/kafka-10101 files/kafka-10471 files/kafka-10778 files/kafka-13773 files/kafka-16234 files/kafka-21954"},
 	{"Retention and the log start offset", "logstart/kafka-2143 logstart/kafka-2477 logstart/kafka-3978 logstart/kafka-5634 logstart/kafka-7104 logstart/kafka-12996"},
 	{"Tiered storage", "tiers/kafka-15241 tiers/kafka-16146 tiers/kafka-16452"},
 }
@@ -33,6 +33,7 @@ var bugNotes = map[string][]string{
 	"KAFKA-9807":  {"The releases above are those of KAFKA-9835."},
 	"KAFKA-10471": {"Not covered: The spec shows the corrupt time index, but does not show retention deleting a segment as a result."},
 	"KAFKA-10778": {"Not covered: In Kafka, a failed append can also advance the log end offset without updating the index. The spec's append fails before that offset advances."},
+	"KAFKA-21954": {"Not covered: Kafka elects the broker only after the broker has reported the replica's new directory. If the controller unfences the broker before that report, the broker stays in the ELR with an empty log, but another ELR member can win the next election."},
 	"KAFKA-16121": {"Not covered: During a real migration, brokers change the ISR with AlterPartition requests. In the spec, they write to ZooKeeper."},
 }
 

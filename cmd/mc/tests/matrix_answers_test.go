@@ -58,6 +58,7 @@ const affectedColumns = `0.10.2 0.10.2 kafka-1211-broken hw-truncation-min-isr-2
 3.6 3.6 kafka-15241-search-broken kafka-15510-progress-broken
 3.6 3.7 kafka-16452-search-broken kafka-16146-search-broken
 3.7 3.7 kafka-16234-search-broken
+4.0 4.3 kafka-21954-search-broken
 - - kafka-10432-broken kafka-13173-broken kafka-1382-search-broken kafka-15109-search-broken kafka-16540-broken
 `
 

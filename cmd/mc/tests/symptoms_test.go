@@ -34,6 +34,7 @@ var symptoms = []struct {
 	{"Shrink", []string{"follower falls out of the ISR", "replica dropped out of the ISR", "why does a follower leave the ISR", "replica keeps getting kicked out of the ISR", "a replica fell out of sync"}},
 	{"latest-offset-goes-back-broken", []string{"offsets going backwards after leader election", "offsets went backwards", "KAFKA-2334"}},
 	{"dir_failures", []string{"KAFKA-7837"}},
+	{"kafka-21954-broken", []string{"log.dirs", "JBOD", "log directory removed"}},
 	{"kafka-7128-broken", []string{"Expanding ISR", "ISR updated to right after a leader change", "Expanding ISR from 1 to 1,2"}},
 	{"kafka-15353-broken", []string{"ISR updated to and an empty list"}},
 	{"strict_min_isr_hw", []string{"Not increasing HWM because partition is under min ISR", "TRACE [Partition orders-7 broker=1] Not increasing HWM because partition is under min ISR(ISR=1)"}},

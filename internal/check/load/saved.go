@@ -13,6 +13,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/base/builtin"
+	"mc/internal/base/collect"
 	"mc/internal/base/sourcefs"
 	"mc/internal/check/cache"
 	"mc/internal/check/modes"
@@ -131,8 +132,20 @@ func (h Host) ReadRun(dir string, parse func(args []string) *Request) (*SavedRun
 	}
 	if run.Question != nil {
 		run.Reading.Builtin = builtin.ReleaseWith(run.Question.digests())
+		h.keepFormerDefaults(run, run.Question.Constants)
 	}
 	return run, nil
+}
+
+// keepFormerDefaults adds to the defaults of a run the switches that its stored constants predate.
+func (h Host) keepFormerDefaults(run *SavedRun, stored map[string]string) {
+	entry, isKnown := h.Suite.Models.Find(run.Question.Model)
+	if !isKnown {
+		return
+	}
+	if former := entry.Profile(stored).FormerDefaults(stored); former != nil {
+		run.Defaults = collect.Merged(run.Defaults, former)
+	}
 }
 
 func (l *Loader) newSavedRun(t Target) *SavedRun {

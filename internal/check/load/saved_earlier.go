@@ -54,6 +54,7 @@ func (h Host) convertRun(dir, text string, manifest *explorer.SavedRun, parse fu
 		return run
 	}
 	run.Question, run.Defaults = questionOf(today), note.defaults(today)
+	h.keepFormerDefaults(run, manifest.Constants())
 	if then, isValid := h.resolveRun(run); isValid {
 		run.Question = questionOf(then)
 	}

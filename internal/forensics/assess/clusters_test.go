@@ -120,6 +120,8 @@ func TestKnownScenarios(t *testing.T) {
 		{"3.7 controller=zookeeper" + unclean, "3 fences, 1 returning session", "Unclean leader election loses"},
 		{"3.7", "3 fences, 1 returning session, 1 admin unclean election", "An admin-requested unclean election"},
 		{"4.0 eligible.leader.replicas.version=0", "3 fences, 1 replaced disk", "disk was replaced becomes leader; Set eligible.leader.replicas.version=1"},
+		{"4.4" + withELR, "3 controlled shutdowns, 1 replaced disk, nothing else", "1. A broker with several log directories; KAFKA-21954"},
+		{"4.4 eligible.leader.replicas.version=0", "3 controlled shutdowns, 1 replaced disk, nothing else", "disk was replaced becomes leader; !restarts without one"},
 		{"3.9 min.insync.replicas=1", "", "Set min.insync.replicas=2; !offline during the change; !keeps an offline; the same faults can cause a different kind of data loss"},
 		{"3.9 replication.factor=1 min.insync.replicas=1", "", "no redundancy; Set replication.factor=3"},
 		{"3.9 replication.factor=5 min.insync.replicas=3" + unclean, "", "Unclean leader election loses; last ISR member; re-elected leader"},
@@ -167,7 +169,7 @@ func TestDefaultAssessments(t *testing.T) {
 	} {
 		report := reportOf(t, assessCluster(t, cluster, assess.Options{}))
 		expectPhrases(t, report, phrases+"; !INCOMPLETE")
-		if lines := strings.Count(report, "\n") - strings.Count(report, "Evidence:") - strings.Count(report, "Assumed:"); lines > 45 { // the command adds two
+		if lines := strings.Count(report, "\n") - strings.Count(report, "Evidence:") - strings.Count(report, "Assumed:"); lines > 47 { // the command adds two
 			t.Errorf("%d lines:\n%s", lines, report)
 		}
 	}

@@ -57,7 +57,7 @@ func init() {
 		{"power-failure", "LossyCrash", "broker keeps", "A broker suffers a power failure and loses unflushed records. With `keeps: N`, the first N records survive in the broker's log. If every record survives, the trace shows a crash.", crash},
 		{"crash", "LossyCrash", "broker keeps", "In a spec with the `mode` key, this command means `kill`. In any other spec, it means `power-failure`, and mc prints a warning.", crash},
 		{"stop", "Stop", "broker", "A broker completes its controlled shutdown.", each("Stop", running)},
-		{"replace-disk", "ReplaceDisk", "broker", "A broker gets an empty disk. A running broker crashes first.", each("ReplaceDisk", anyhow)},
+		{"replace-disk", "ReplaceDisk", "broker", "A broker gets an empty disk. A running broker crashes first. In a release with KAFKA-21954, a broker that has shut down cleanly loses only the replica's log directory, and keeps the clean-shutdown file of another one. For a broker with one log directory, set `lost_dir_keeps_clean_shutdown=off`.", replaceDisk},
 		{"restart", "Restart", "broker", "A broker starts and registers.", restart},
 		{"checkpoint", "Checkpoint", "broker", "A broker writes its high watermark to disk.", writeToDisk("Checkpoint")},
 		{"flush", "Flush", "broker", "A broker forces its log to disk.", writeToDisk("Flush")},

@@ -86,6 +86,20 @@ func restart(x *Player, a args) error {
 	return err
 }
 
+// replaceDisk takes the worse of the two outcomes of a lost disk, if the release allows both.
+func replaceDisk(x *Player, a args) error {
+	list, err := x.brokers(a, "broker")
+	for _, b := range list {
+		if x.take("LoseLogDir", b) {
+			continue
+		}
+		if err := x.must("ReplaceDisk", b); err != nil {
+			return err
+		}
+	}
+	return err
+}
+
 // ofRequest is a command about a request that has come so far.
 func ofRequest(rule string, stages ...kafka.Stage) func(*Player, args) error {
 	return func(x *Player, a args) error {

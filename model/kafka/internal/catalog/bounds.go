@@ -378,7 +378,7 @@ var Bounds = declare(model.OfBounds, []Entry{
 		Doc: "Maximum number of times that a broker gets an empty disk. The broker loses all its records, including flushed " +
 			"ones. Any property that makes an exception for power failures makes the same exception for disk replacements.",
 		Field:    bound(func(p *config) *protocol.Bound { return &p.Bounds().DiskReplacements }, 15),
-		Actions:  []string{"ReplaceDisk"},
+		Actions:  []string{"ReplaceDisk", "LoseLogDir"},
 		Counter:  func(c *protocol.EventCounts) *uint8 { return &c.DiskReplacements },
 		Default:  "0",
 		Noun:     wording.Noun{"disk replacement", "disk replacements"},

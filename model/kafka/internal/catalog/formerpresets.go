@@ -1,6 +1,7 @@
 package catalog
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -78,6 +79,23 @@ func formerRelease(name string) map[string]string {
 		}
 		name = name[:dot]
 	}
+}
+
+const lostDirSwitch = "lost_dir_keeps_clean_shutdown"
+
+// AddedSwitches implements profile.Profile.AddedSwitches. The releases with ELR have
+// gained KAFKA-21954, which adds steps only to a search with disk replacements.
+func AddedSwitches(stored map[string]string) map[string]string {
+	_, isListed := stored[lostDirSwitch]
+	replacesDisks := cmp.Or(stored["disk_replacements"], "0") != "0"
+	release := releaseNamed(stored[versionKey])
+	if isListed || !replacesDisks || release == nil || stored["elr"] != "on" {
+		return nil
+	}
+	if _, isAffected := Named(lostDirSwitch).valueIn(release.number, KRaft); !isAffected {
+		return nil
+	}
+	return map[string]string{lostDirSwitch: "off"}
 }
 
 // formerConstants implements model.Variants.Former for a known generation or release.

@@ -46,6 +46,7 @@ func resolvedValues(t *testing.T, set map[string]string) map[string]string {
 func TestReleaseFacts(t *testing.T) {
 	for _, c := range []struct{ values, mode, in, notIn string }{
 		{"log_dir_move_keeps_epoch=off", "", "4.3.1 4.4.0", ""},
+		{"lost_dir_keeps_clean_shutdown=on", "", "4.0-elr 4.1 4.4.0", "3.9 4.0 kip-966"},
 		{"ignore_metadata_during_shutdown=on", KRaft, "3.1 3.3 3.3.1", "3.3.2 3.4"},
 		{"ignore_metadata_during_shutdown=on", ZooKeeper, "", "3.1 3.3.1"},
 		{"consumer_read_atomic=off", "", "2.0.0 2.4 2.5.0", "2.5.1 2.6"},

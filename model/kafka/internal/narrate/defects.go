@@ -76,6 +76,9 @@ func (p *Narrator) recoveryDefect(rule string, before, after *protocol.State, b 
 	case rule == "LoadFails" && is.Clean && !was.Clean:
 		return name(b) + " writes the clean-shutdown file after a failed start",
 			"But it has not recovered its log, so the next start skips recovery and trusts damaged records"
+	case rule == "LoseLogDir" && is.Log.End < was.Log.End && before.Controller.Elr.Has(b):
+		return name(b) + " loses its log but keeps the clean-shutdown file of another log directory",
+			"Its restart therefore counts as clean, and the controller keeps it in the ELR"
 	case is.IndexTorn && !was.IndexTorn:
 		return name(b) + " keeps its clean-shutdown file while it loads its log",
 			"The file survives the power failure, so the next start counts as clean and skips recovery"

@@ -138,8 +138,20 @@ func DiskReplacement(args model.Args, before, _ *protocol.State) model.Story {
 	if !was.Down() {
 		words = fmt.Sprintf("%s's disk fails, and the broker stops. %s", b, words)
 	}
+	return model.Story{Title: b + "'s disk is replaced", Words: words + lostLogSentence(b, was)}
+}
+
+func LostLogDir(args model.Args, before, _ *protocol.State) model.Story {
+	b := name(int(args[0]))
+	words := fmt.Sprintf("An operator removes the log directory with %s's replica from log.dirs, as after a disk failure. "+
+		"Another log directory still has a clean-shutdown file.", b)
+	return model.Story{Title: b + " loses a log directory", Words: words + lostLogSentence(b, &before.Brokers[args[0]])}
+}
+
+// lostLogSentence names the records of a broker that loses its whole log.
+func lostLogSentence(broker string, was *protocol.Broker) string {
 	if lost := recordNames(was.Log.Records[:was.Log.End]); lost != "" {
-		words += fmt.Sprintf(" %s loses %s.", b, lost)
+		return fmt.Sprintf(" %s loses %s.", broker, lost)
 	}
-	return model.Story{Title: b + "'s disk is replaced", Words: words}
+	return ""
 }

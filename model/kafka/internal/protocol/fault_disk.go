@@ -62,15 +62,45 @@ func (p *Protocol) ReplaceDisk(s *State, out *Steps) {
 		return
 	}
 	for b := range p.Brokers {
+		p.emptyDisk(out.Step(uint8(b)), b)
+	}
+}
+
+// LoseLogDir removes the replica's log directory from a broker that has shut down cleanly.
+// The broker's other directories still have their clean-shutdown files, and the broker reads
+// only those when it registers (KAFKA-21954).
+//
+// This outcome is separate from ReplaceDisk, because the same releases detect a broker
+// that starts with a new, empty directory.
+//
+// Kafka: LogManager.readBrokerEpochFromCleanShutdownFiles.
+func (p *Protocol) LoseLogDir(s *State, out *Steps) {
+	bound := &p.bounds.DiskReplacements
+	if !p.LostDirKeepsCleanShutdown || !bound.Enabled() {
+		return
+	}
+	for b := range p.Brokers {
+		if !s.Brokers[b].Down() || !s.Brokers[b].Clean {
+			continue
+		}
+		if bound.blocks(s.Used.DiskReplacements, out) {
+			return
+		}
 		next := out.Step(uint8(b))
-		bound.count(&next.Used.DiskReplacements)
-		if !next.Brokers[b].Down() {
-			p.stopProcess(next, b)
-		}
-		next.Brokers[b] = Broker{Role: Stopped}
-		if p.TrackRestarts {
-			next.Ghosts.Suspects |= SetOf(b)
-		}
+		p.emptyDisk(next, b)
+		next.Brokers[b].Clean = true
+	}
+}
+
+// emptyDisk stops broker b and deletes all its files.
+func (p *Protocol) emptyDisk(s *State, b int) {
+	p.bounds.DiskReplacements.count(&s.Used.DiskReplacements)
+	if !s.Brokers[b].Down() {
+		p.stopProcess(s, b)
+	}
+	s.Brokers[b] = Broker{Role: Stopped}
+	if p.TrackRestarts {
+		s.Ghosts.Suspects |= SetOf(b)
 	}
 }
 

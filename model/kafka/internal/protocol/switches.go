@@ -93,6 +93,7 @@ type Switches struct {
 	AppendAfterFailedAppend    bool // bug: appends continue after a failed one (KAFKA-10778)
 	DirectoryFailsAlone        bool // a broker survives a log directory failure (KIP-112, KIP-858)
 	ReplicaRecreatedInOtherDir bool // bug: the failed replica returns empty (KAFKA-16234)
+	LostDirKeepsCleanShutdown  bool // bug: a restart without a log directory counts as clean (KAFKA-21954)
 	SwapKeepsEpoch             bool // a move between log directories keeps the epoch cache (KAFKA-15608)
 
 	// Retention and tiered storage.

@@ -61,6 +61,7 @@ var rare = []map[string]string{
 	{"torn_writes": "on", "power_failures": "2", "dir_failures": "2", "load_error_stops_cleanly": "on", "partial_loss": "on", "records": "3"},
 	{"failed_appends": "2", "append_after_failed_append": "on", "process_crashes": "2", "records": "4", "restart_before_fence": "on"},
 	{"dir_failures": "2", "broker_survives_dir_failure": "on", "replica_recreated_in_other_dir": "on", "records": "2"},
+	{"elr": "on", "lost_dir_keeps_clean_shutdown": "on", "disk_replacements": "2", "controlled_shutdowns": "2", "track_restarts": "on"},
 	{"log_start_replicated": "on", "deletes": "2", "records": "3", "fetch_records": "1", "process_crashes": "1", "checkpoints": "2"},
 	{"retentions": "2", "records": "2", "hw_stays_above_start": "off", "process_crashes": "1", "checkpoints": "1", "planned_elections": "3", "restart_before_fence": "on"},
 	{"retentions": "2", "records": "3", "planned_elections": "2", "unclean_elections": "1", "out_of_range": "truncate"},
@@ -156,7 +157,7 @@ func TestOperations(t *testing.T) {
 		{"generation": "kip-320"},
 		{"generation": "kip-966", "initial_replicas": "1", "unclean_elections": "1"},
 	} {
-		r := run{name: fmt.Sprint("case ", i), set: set, width: testtier.Pick(25, 500), depth: 25}
+		r := run{name: fmt.Sprint("case ", i), set: set, seed: 1, width: testtier.Pick(25, 500), depth: 25}
 		r.tryAll(map[string]string{"reassignment": "process", "reassignment_requests": "any", "reassignments": "3", "reassignment_cancellations": "1",
 			"initial_replicas": "2", "session_expirations": "3", "max_leader_epoch": "7", "admin_unclean_elections": "1", "disk_replacements": "1"})
 		fired := r.compare(t).fired

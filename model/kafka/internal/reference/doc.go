@@ -63,7 +63,7 @@
 //   - Torn writes and log recovery: torn_writes, recovery_point_at_end_after_recovery
 //   - Disk failures: dir_failures, clean_shutdown_file_removed_late, failed_appends,
 //     append_after_failed_append, broker_survives_dir_failure,
-//     replica_recreated_in_other_dir
+//     replica_recreated_in_other_dir, lost_dir_keeps_clean_shutdown
 //   - Log start offset: deletes, retentions, log_start_replicated,
 //     fetch_response_log_start, hw_stays_above_start, checkpoints
 //   - Out-of-range recovery: out_of_range, fence_fetch

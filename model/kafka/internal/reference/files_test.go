@@ -186,3 +186,17 @@ func (t *twin) replaceDisk(s state) []step {
 		return true
 	})
 }
+
+func (t *twin) loseLogDir(s state) []step {
+	return t.each(s, "LoseLogDir", func(to *state, b int) bool {
+		x := &to.brokers[b]
+		if !t.on("lost_dir_keeps_clean_shutdown") || x.role != down || !x.clean || !t.spend(to, "disk_replacements") {
+			return false
+		}
+		*x = asFresh(broker{role: down, cache: noCache(), clean: true})
+		if t.on("track_restarts") {
+			to.ghosts.suspects = to.ghosts.suspects.with(b)
+		}
+		return true
+	})
+}

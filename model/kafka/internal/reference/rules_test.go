@@ -72,6 +72,7 @@ var rules = []rule{
 	{"HalfAppend", (*twin).halfAppend},
 	{"DirFails", (*twin).dirFails},
 	{"ReplaceDisk", (*twin).replaceDisk},
+	{"LoseLogDir", (*twin).loseLogDir},
 	{"ReportDir", (*twin).reportDir},
 	{"AckCheck", (*twin).ackCheck},
 	{"Retry", (*twin).retry},

@@ -109,6 +109,12 @@ var _ = explain(map[string]reason{
 		return ""
 	}),
 	"ReplaceDisk": func(*view, model.Args) string { return "" }, // Only the fault bound prevents a replacement.
+	"LoseLogDir": of(func(v *view, b int) string {
+		if x := v.broker(b); !x.Down() || !x.Clean {
+			return name(b) + " has not shut down cleanly"
+		}
+		return ""
+	}),
 	"ReportDir": of(func(v *view, b int) string {
 		switch x := v.broker(b); {
 		case x.Dir != kafka.DirFailed:
