@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"maps"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
@@ -126,7 +125,7 @@ func (o *options) recordSchedule(ctx context.Context, k kafka, s campaign.Schedu
 }
 
 func newTrial(k kafka, s campaign.Schedule, dir string) (*trial, error) {
-	settings := driver.Settings{MinIsr: 1, Session: 6 * time.Second, Lag: 10 * time.Second}
+	settings := driver.Settings{MinIsr: 1, Session: 6 * time.Second, Lag: 10 * time.Second, TwoLogDirs: true}
 	for b := 1; b <= campaign.Brokers; b++ {
 		settings.Brokers = append(settings.Brokers, b)
 	}
@@ -149,9 +148,6 @@ func newTrial(k kafka, s campaign.Schedule, dir string) (*trial, error) {
 			"num.network.threads":                    "1",
 		}
 		n.flags = append([]string{"-XX:+DisableAttachMechanism"}, k.archiveFlags(n)...)
-		if n != c.controller {
-			maps.Copy(n.settings, map[string]string{"log.dirs": n.disk(0) + "," + n.disk(1), "metadata.log.dir": n.metadataDir()})
-		}
 		if err := c.configure(n); err != nil {
 			return nil, err
 		}

@@ -109,6 +109,9 @@ func (c *cluster) configure(n *node) error {
 		settings["process.roles"] = "broker"
 		settings["listeners"] = fmt.Sprintf("PLAINTEXT://127.0.0.1:%d", n.port)
 		settings["advertised.listeners"] = fmt.Sprintf("PLAINTEXT://b%d:%d", n.id, n.port)
+		if c.settings.TwoLogDirs {
+			settings["log.dirs"], settings["metadata.log.dir"] = n.disk(0)+","+n.disk(1), n.metadataDir()
+		}
 		maps.Copy(settings, c.settings.Broker)
 	}
 	maps.Copy(settings, n.settings)

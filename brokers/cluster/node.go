@@ -39,8 +39,13 @@ func (n *node) name() string {
 // log is its own log, which all that is known of it is read from.
 func (n *node) log() string { return filepath.Join(n.dir, "server.log") }
 
-// replica is the folder of the partition.
-func (n *node) replica() string { return filepath.Join(n.dir, "data", "t-0") }
+// replica is the folder of the partition. Kafka chooses its log directory if the broker has two.
+func (n *node) replica() string {
+	if found, _ := filepath.Glob(filepath.Join(n.dir, "disk?", "t-0")); len(found) > 0 {
+		return found[0]
+	}
+	return filepath.Join(n.dir, "data", "t-0")
+}
 
 // java is the command line of a process of Kafka.
 func (k kafka) java(megabytes int, log string, more []string, args ...string) *exec.Cmd {

@@ -46,6 +46,7 @@ var operations = map[string]func(*course, context.Context, *driver.Step) (string
 
 	"elect-unclean":   (*course).electUnclean,
 	"elect-preferred": (*course).electPreferred,
+	"lose-log-dir":    (*course).loseLogDir,
 	"describe":        (*course).describe,
 }
 
@@ -231,10 +232,40 @@ func (n *node) cut(keep int) (string, error) {
 
 func (x *course) startBroker(_ context.Context, s *driver.Step) (string, error) {
 	n := x.brokers[s.Brokers[0]]
-	if n.up() && !n.ended(30*time.Second) {
-		return "", errors.New("it still runs; stop or kill it first")
+	if err := n.awaitExit(); err != nil {
+		return "", err
 	}
 	return "", x.start(n)
+}
+
+// awaitExit gives a stopping broker time to exit.
+func (n *node) awaitExit() error {
+	if n.up() && !n.ended(30*time.Second) {
+		return errors.New("it still runs; stop or kill it first")
+	}
+	return nil
+}
+
+// loseLogDir deletes the log directory that holds a stopped broker's replica. The directory
+// leaves log.dirs, unless the step replaces it with a newly formatted one.
+func (x *course) loseLogDir(_ context.Context, s *driver.Step) (string, error) {
+	n := x.brokers[s.Brokers[0]]
+	if err := n.awaitExit(); err != nil {
+		return "", err
+	}
+	lost := filepath.Dir(n.replica())
+	if s.Has("replaced") {
+		return "", n.formatDir(lost)
+	}
+	if err := os.RemoveAll(lost); err != nil {
+		return "", err
+	}
+	remaining, _ := filepath.Glob(filepath.Join(n.dir, "disk?"))
+	if len(remaining) == 0 {
+		return "", errors.New("the broker has no other log directory")
+	}
+	n.settings = map[string]string{"log.dirs": remaining[0]}
+	return "", x.configure(n)
 }
 
 func (x *course) order(ctx context.Context, s *driver.Step) (string, error) {

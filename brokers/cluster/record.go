@@ -123,7 +123,7 @@ var ofPartition = regexp.MustCompile(`(?m)^t 0 (\d+)$`)
 
 // files reads what a broker has on disk beside its log.
 func (n *node) files() (f files) {
-	data := filepath.Join(n.dir, "data")
+	data := filepath.Dir(n.replica())
 	text := func(path ...string) *string {
 		raw, err := os.ReadFile(filepath.Join(append([]string{data}, path...)...))
 		if err != nil {

@@ -25,6 +25,8 @@ type Settings struct {
 	Unclean bool
 	Delay   map[int]time.Duration // what every byte between a broker and the others takes, each way
 	Broker  map[string]string     // settings of every broker as Kafka names them
+
+	TwoLogDirs bool // each broker has two log directories, and a third directory for its metadata
 }
 
 // Step is one operation.

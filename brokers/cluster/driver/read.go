@@ -40,6 +40,7 @@ var verbs = map[string]verb{
 
 	"elect-unclean":   {[2]int{0, 0}, [2]int{0, 0}, nil, "elect-unclean"},
 	"elect-preferred": {[2]int{0, 0}, [2]int{0, 0}, nil, "elect-preferred"},
+	"lose-log-dir":    {[2]int{1, 1}, [2]int{0, 1}, nil, "lose-log-dir b2 [replaced]"},
 	"describe":        {[2]int{1, 1}, [2]int{0, 0}, nil, "describe b3"},
 }
 
@@ -89,6 +90,9 @@ func (d *Driver) line(n int, words []string, note string) error {
 		return err
 	}
 	s.Line, s.Note = n, note
+	if s.Verb == "lose-log-dir" {
+		d.Settings.TwoLogDirs = true
+	}
 	d.Steps = append(d.Steps, s)
 	return nil
 }
@@ -195,6 +199,10 @@ func (v verb) fits(s *Step) error {
 		}
 		_, err := number(s.Words[0], 1, 9)
 		return err
+	case "lose-log-dir":
+		if len(s.Words) == 1 && !s.Has("replaced") {
+			return fmt.Errorf("it is written %s", v.doc)
+		}
 	case "produce":
 		if s.Words[0] == "async" || len(s.Words) == 2 && s.Words[1] != "async" {
 			return fmt.Errorf("it is written %s", v.doc)

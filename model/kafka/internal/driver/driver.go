@@ -3,6 +3,7 @@ package driver
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"mc/model"
 	"mc/model/kafka"
@@ -57,7 +58,8 @@ func (p *plan) prepare(property string) error {
 		case r.kind == operation:
 			p.others = append(p.others, i+1)
 		}
-		p.brief = p.brief || name == "Fence"
+		// Even after a clean shutdown, the controller rejects a registration until the old session expires.
+		p.brief = p.brief || slices.Contains([]string{"Fence", "Restart", "Start"}, name)
 	}
 	return nil
 }

@@ -48,6 +48,7 @@ var rules = map[string]rule{
 	"ShutDown":      {kind: operation, runs: first},
 	"Kill":          {kind: operation, runs: always},
 	"LossyCrash":    {kind: operation, runs: always},
+	"LoseLogDir":    {kind: operation, runs: always},
 	"Restart":       {kind: operation, runs: always},
 	"Start":         {kind: operation, runs: always},
 	"RemoveReplica": {kind: operation, runs: always},

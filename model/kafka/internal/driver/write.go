@@ -189,6 +189,8 @@ func (w *writer) operation(n *node) string {
 		return "kill " + text(0)
 	case "LossyCrash":
 		return fmt.Sprintf("crash %s keep=%d", text(0), n.states[0].Brokers[a.Args[0]].Log.End)
+	case "LoseLogDir":
+		return "lose-log-dir " + text(0)
 	case "Restart", "Start":
 		return "start " + text(0)
 	case "RemoveReplica":
