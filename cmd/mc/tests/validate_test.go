@@ -85,6 +85,19 @@ func TestValidatedLossesOnOtherReleases(t *testing.T) {
 	}
 }
 
+// The logs come from the driver kafka-21954-broken and from the same steps with stock logging.
+func TestValidateLostLogDirectory(t *testing.T) {
+	testtier.Long(t)
+	trace := t.TempDir() + "/trace.json"
+	for _, logs := range []string{"stock/p07-lost-log-directory-4.4.0.tar.gz", "unmodelled/d11-lost-log-directory-4.4.0.tar.gz"} {
+		matchOutput(t, []string{"validate", recordings + logs, "-o", trace}, 12,
+			`^Cause: Broker 2 restarted .*several log directories.*KAFKA-21954`, `^t-0 +lost +explained`)
+		matchOutput(t, []string{"show", trace}, 0, `LoseLogDir b2`)
+	}
+	matchOutput(t, []string{"validate", recordings + "stock/p07-lost-log-directory-4.4.0.tar.gz", "--set", "lost_dir_keeps_clean_shutdown=off"}, 12,
+		`^t-0 +lost +not modelled`)
+}
+
 func TestValidateHealthyPartitions(t *testing.T) {
 	for _, name := range []string{"orders.v1-0", "orders.v1-2", "app.audit-log-0", "app.audit-log-1",
 		"click-stream-0", "click-stream-1", "click-stream-2"} {

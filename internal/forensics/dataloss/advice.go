@@ -19,6 +19,8 @@ const (
 	causeUnknown         = "The logs do not show the election or restart that caused the loss."
 	causeLastKnownLeader = "Every replica in the ISR and the ELR crashed or lost its log, so the controller elected the last known leader. " +
 		"unclean.leader.election.enable=false does not prevent that election."
+	causeLostLogDir = "The restart counted as clean, so the controller elected that broker from the ELR. " +
+		"That happens if one of several log directories is removed from log.dirs (KAFKA-21954)."
 	actionDisableUnclean = "Set unclean.leader.election.enable=false for the topic now. Otherwise the controller elects any running replica."
 
 	causeErasedELR = "min.insync.replicas was set while the partition was offline. That change erased the ELR and the last known leader, " +

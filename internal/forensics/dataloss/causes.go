@@ -43,6 +43,8 @@ func (t *timeline) describeCause(f finding) string {
 	switch o := t.rootCause(f); {
 	case o != nil && f.cause != nil && f.cause.lastKnown:
 		return t.describeOpening(o) + " " + causeLastKnownLeader
+	case o != nil && t.stayedInELR(o, f.cause):
+		return t.describeOpening(o) + " " + causeLostLogDir
 	case o != nil:
 		return t.describeOpening(o)
 	case f.cause == nil || f.cause.leader < 0:
@@ -53,6 +55,29 @@ func (t *timeline) describeCause(f finding) string {
 		return ""
 	}
 	return fmt.Sprintf("Broker %d became leader with an incomplete log.", f.cause.leader)
+}
+
+// elrElection is a controller's announcement that it elects an ELR member.
+type elrElection struct {
+	topicID           string
+	partition, leader int32
+	at                int64 // on the clock of the stream
+	stream            *stream
+}
+
+// stayedInELR reports whether a broker that restarted without its log was then elected
+// from the ELR. The controller allows that only after a clean shutdown.
+func (t *timeline) stayedInELR(o *opening, ep *epoch) bool {
+	if !o.empty || ep == nil || ep.recovery == nil || ep.leader != o.Node || ep.unclean != nil {
+		return false
+	}
+	in := t.report.in
+	return slices.ContainsFunc(in.elrElections, func(e elrElection) bool {
+		topic, isNamed := in.topicNames[e.topicID]
+		isOfPartition := e.partition == t.partition.Index && (!isNamed || topic == t.partition.Topic)
+		at := e.at - e.stream.offset
+		return isOfPartition && e.leader == o.Node && o.at-minSkew <= at && at <= ep.at+minSkew
+	})
 }
 
 // holders returns the brokers that may still have records of f, because they

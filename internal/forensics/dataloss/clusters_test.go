@@ -27,7 +27,22 @@ const (
 	replacedDiskCluster = "p05-replaced-disk-3.8.1"
 	// The same incident with ELR enabled, except that broker 2 is killed.
 	crashedDiskCluster = "p06-crash-and-replaced-disk-4.1.1"
+	// The three brokers stop cleanly. Broker 2 returns first, without one of its two log
+	// directories. Each node logs to one file.
+	lostLogDirCluster = "p07-lost-log-directory-4.4.0"
 )
+
+// Each cluster elects a broker that lost its log, but only one elects it from the ELR.
+func TestLostLogDirectoryIsNamed(t *testing.T) {
+	for _, name := range []string{lostLogDirCluster, replacedDiskCluster, crashedDiskCluster} {
+		partitions := recording(t, "stock/"+name, Options{Partition: new(int32(0))}).Partitions
+		isLost := slices.ContainsFunc(partitions, func(p *Partition) bool { return p.Verdict == Lost })
+		isNamed := slices.ContainsFunc(partitions, func(p *Partition) bool { return strings.HasSuffix(p.Cause, causeLostLogDir) })
+		if !isLost || isNamed != (name == lostLogDirCluster) {
+			t.Errorf("%s: a loss is reported: %t; KAFKA-21954 is named: %t", name, isLost, isNamed)
+		}
+	}
+}
 
 func TestStockClustersAgainstGroundTruth(t *testing.T) {
 	// The only holder of these partitions crashed. No line shows what it had.

@@ -34,6 +34,7 @@ type input struct {
 
 	nodeEvents      []*Event          // events without a partition
 	notices         []*Event          // of an excerpt
+	elrElections    []elrElection     // in the controllers' logs
 	unnamed         []*Event          // events that have a topic id but no topic name
 	topicNames      map[string]string // by topic id
 	creations       map[string]*Event // the latest creation of a log, by topic
@@ -178,6 +179,9 @@ func (in *input) line(l *logbundle.Line, e *kafkalog.Event) {
 	switch e.Kind {
 	case kafkalog.None:
 	case kafkalog.Notice:
+		if e.Template.ID == "elr-election" && len(in.elrElections) < maxPartitions {
+			in.elrElections = append(in.elrElections, elrElection{e.TopicID, e.Partition, e.Leader, l.Time, s})
+		}
 		if in.messages <= maxExcerpt && e.Partition >= 0 && e.Topic != "" && e.Topic != kafkalog.MetadataTopic && notices[e.Template.ID] != "" {
 			in.notices = append(in.notices, &Event{Event: *e, Line: l.Number, at: l.Time, stream: s})
 		}

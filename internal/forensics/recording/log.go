@@ -341,6 +341,9 @@ func (l *logged) learns() {
 		if (end < l.leo || as == asLeader) && (l.meta.until == 0 || at <= l.meta.until) && l.meta.inSession(l.b, l.up, at) {
 			l.meta.unsupported(l.file, l.n, "a broker restarts as leader or with a shorter log before its session expires")
 		}
+		if end < l.leo && l.lines[l.back-1].Fact[0] == stopped {
+			l.meta.unsupported(l.file, l.n, "a broker loses records after a clean shutdown")
+		}
 		if end < l.leo && l.lines[l.back-1].Fact[0] == ended {
 			l.lines[l.back-1].Fact[2] = short(end)
 			l.lost++

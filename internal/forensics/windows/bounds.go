@@ -12,7 +12,7 @@ import (
 var boundOf = map[string]string{
 	"Produce": "records", "Kill": "process_crashes", "LossyCrash": "power_failures", "PartialCrash": "power_failures",
 	"ShutDown": "controlled_shutdowns", "Fence": "session_expirations", "Unfence": "session_recoveries", "Elect": "planned_elections",
-	"ElectUnclean": "admin_unclean_elections", "ReplaceDisk": "disk_replacements", "ChangeMinIsr": "min_isr_changes",
+	"ElectUnclean": "admin_unclean_elections", "ReplaceDisk": "disk_replacements", "LoseLogDir": "disk_replacements", "ChangeMinIsr": "min_isr_changes",
 	"Reassign": "reassignments", "CancelReassignment": "reassignment_cancellations", "ProposeShrink": "lag_timeouts", "LagTimeout": "lag_timeouts",
 }
 

@@ -81,14 +81,21 @@ func (s *search) changeRole(n *node, b int, o *observation) bool {
 
 func (s *search) restartMoves(from *node, b int) {
 	o := s.pending(from, b)
+	start := func(n *node) bool {
+		if !s.do(n, "Start", b) {
+			return false
+		}
+		s.consume(n, b)
+		return true
+	}
 	for _, how := range []shutdown{cleanShutdown, uncleanShutdown} {
 		s.try(from, o.shutdown == how || o.shutdown == unknownShutdown, func(n *node) bool {
-			if !n.state.Brokers[b].Down() && !s.stop(n, b, how) || !s.do(n, "Start", b) {
-				return false
-			}
-			s.consume(n, b)
-			return true
+			return (n.state.Brokers[b].Down() || s.stop(n, b, how)) && start(n)
 		})
+	}
+	// An ELR member that returns without its log may have lost only one of its directories.
+	if o.newLog && s.protocol.LostDirKeepsCleanShutdown && from.state.Controller.Elr.Has(b) {
+		s.try(from, true, func(n *node) bool { return s.stopCleanly(n, b) && s.do(n, "LoseLogDir", b) && start(n) })
 	}
 }
 
@@ -103,10 +110,15 @@ func (s *search) stop(n *node, b int, how shutdown) bool {
 	case x.Log.End > end:
 		return s.do(n, "PartialCrash", b, int(end)) || s.do(n, "LossyCrash", b) && x.Log.End == end
 	case how == cleanShutdown:
-		c := &n.state.Controller
-		return (c.ShuttingDown.Has(b) || (!c.Isr.Has(b) || c.Fenced.Has(b)) && s.do(n, "ShutDown", b)) && s.do(n, "Stop", b)
+		return s.stopCleanly(n, b)
 	}
 	return s.do(n, "Kill", b)
+}
+
+// stopCleanly completes a controlled shutdown. It starts one only if that leaves the ISR unchanged.
+func (s *search) stopCleanly(n *node, b int) bool {
+	c := &n.state.Controller
+	return (c.ShuttingDown.Has(b) || (!c.Isr.Has(b) || c.Fenced.Has(b)) && s.do(n, "ShutDown", b)) && s.do(n, "Stop", b)
 }
 
 func (s *search) registrationMoves(from *node, b int) {
