@@ -47,8 +47,8 @@ func (c *cluster) measureWait() (longest int) {
 func (r *run) waitFor(s step) int {
 	try := func() bool { return r.take(s) }
 	if s.op.isRecovery() {
-		earlier := r.world.records
-		try = func() bool { return r.recoversWithoutTick(^valueSet(0) << earlier) }
+		p := pendingWrite{values: ^valueSet(0) << r.world.records}
+		try = func() bool { return r.recoversWithoutTick(&p) }
 	}
 	for ticks := range maxWait + 1 {
 		if try() {
@@ -59,9 +59,16 @@ func (r *run) waitFor(s step) int {
 	return 0
 }
 
-// recoversWithoutTick reports whether messages alone complete a recovery in which one of newWrites is acknowledged.
-func (r *run) recoversWithoutTick(newWrites valueSet) bool {
-	hasWritten := false
+// A pendingWrite is the write whose acknowledgment completes a recovery. A leader may reject it until a timer fires, so it is
+// repeated after each tick, but only until the leader appends it. A slow follower would never catch up with more writes.
+type pendingWrite struct {
+	values     valueSet // that the write can have
+	isAppended bool
+}
+
+// recoversWithoutTick reports whether messages alone complete a recovery.
+func (r *run) recoversWithoutTick(p *pendingWrite) bool {
+	hasWritten := p.isAppended
 	for round, quiet := 0, 0; round < maxUntimedRounds && quiet < maxUntimedQuietRounds; round++ {
 		before := r.viewsOf(&r.world)
 		for _, b := range r.brokers {
@@ -70,11 +77,13 @@ func (r *run) recoversWithoutTick(newWrites valueSet) bool {
 		if quiet++; r.viewsOf(&r.world) != before {
 			quiet = 0
 		}
-		switch problem, leader := r.findObstacle(&r.world, 0, newWrites); {
+		switch problem, leader := r.findObstacle(&r.world, 0, p.values); {
 		case problem == recovered:
 			return true
 		case problem == lacksAck && !hasWritten:
+			log := r.view(leader).log
 			hasWritten = r.take(step{op: opProduce, broker: leader})
+			p.isAppended = r.view(leader).log != log
 		}
 	}
 	return false

@@ -166,3 +166,26 @@ func TestRerunWaitsForTimers(t *testing.T) {
 	passes(t, isr.config(14, ""))
 	fails(t, isr.config(1000, ""), "b3 never joins the controller's ISR")
 }
+
+// throttled lets a follower fetch once in a number of ticks.
+func throttled(node replicatest.Node, ticks int) func(replicatest.Event) {
+	remaining := 0
+	return func(event replicatest.Event) {
+		switch event.(type) {
+		case replicatest.Tick:
+			remaining--
+		case replicatest.Fetch:
+			if remaining > 0 {
+				return
+			}
+			remaining = ticks
+		}
+		node.Handle(event)
+	}
+}
+
+// Such a follower cannot catch up if the measurement writes after every tick.
+func TestThrottledFollowerPasses(t *testing.T) {
+	testtier.Long(t)
+	passes(t, slowDesign{timer: throttled}.config(8, ""))
+}
