@@ -330,9 +330,7 @@ func (o operator) runForTopics(text, command string) {
 				o.lowered[name] = true
 			}
 		}
-	case strings.HasPrefix(text, "If a partition is offline"):
-		topics = slices.Sorted(maps.Keys(o.topics))
-	case strings.Contains(text, "whose value you set to N"):
+	case strings.Contains(text, "that you have noted"):
 		topics = slices.Sorted(maps.Keys(o.lowered))
 	default:
 		o.Fatalf("cannot follow %q", text)

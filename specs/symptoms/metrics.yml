@@ -38,7 +38,8 @@ entries:
       then never ends the outage. Disabling ELR during the outage can have the same effect.
     releases: In all releases, a partition can stay offline if unclean leader election is disabled.
     next: >-
-      Do not set min.insync.replicas or disable ELR now. If ELR was disabled, run `mc why elr-disabled`. Otherwise, run
+      Do not set min.insync.replicas or disable ELR now. If ELR was disabled, run `mc why elr-disabled`. Otherwise, set
+      unclean.leader.election.enable=false for the topic before you start any broker. Then run
       kafka-topics --describe and restart a broker that the output lists in the Isr or Elr field. If Isr and Elr are
       both empty, restart the broker in the LastKnownElr field. If the broker lost power or its disk, first copy the
       other replicas' data, because they delete the records that the new leader lacks. If all three fields are empty,

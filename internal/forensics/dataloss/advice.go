@@ -82,8 +82,8 @@ func actionElect(complete int32) string {
 func actionEnableELR(lastKnown int32, isRunning bool) string {
 	next := fmt.Sprintf("Then run %s, which elects the last known leader, broker %d.", procedure.PreferredElection, lastKnown)
 	if !isRunning {
-		next = fmt.Sprintf("Do so before you start any broker. %s Then restart the last known leader, broker %d, with its data.",
-			procedure.StartLastMembers, lastKnown)
+		next = fmt.Sprintf("Do so before you start any broker. Then restart the last known leader, broker %d, with its data. %s",
+			lastKnown, procedure.MayStrandOthers)
 	}
 	return procedure.EnableELRAgain + " " + next +
 		" Until the partition has a leader, do not set min.insync.replicas or force an unclean election."

@@ -106,7 +106,8 @@ func TestTheStateDecidesWhetherAPartitionIsStranded(t *testing.T) {
 	const outage = "stop2 stop3 write stop1 "
 	for _, c := range []struct{ script, cause, action string }{
 		{"on " + outage + "off boot1", causeDisabledELR, "--election-type preferred"},
-		{"on " + outage + "off", causeDisabledELR, "before you start any broker. " + procedure.StartLastMembers},
+		{"on " + outage + "off", causeDisabledELR, "before you start any broker"},
+		{"on " + outage + "off", causeDisabledELR, "KAFKA-21982"},
 		{"on " + outage + "off wipe1 boot1", causeDisabledELR, procedure.HowToElect},
 		{"on " + outage + "erase off boot1", causeErasedELR, "Elect broker 1"},
 		{"on " + outage + "erase off on boot1", causeErasedELR, "Elect broker 1"},

@@ -37,7 +37,15 @@ type planner struct {
 
 // Steps returns one procedure that carries out all advice for a cluster.
 func Steps(d Deployment, advice ...Advice) []procedure.Step {
-	p := planner{layout: &layout{}, deployment: d, defaults: map[string]string{}, own: map[string]map[string]string{},
+	p := newPlan(d, advice)
+	if p.StartsBrokers() {
+		p = newPlan(d, slices.Concat(advice, p.againstUncleanElection()))
+	}
+	return p.Steps()
+}
+
+func newPlan(d Deployment, advice []Advice) *planner {
+	p := &planner{layout: &layout{}, deployment: d, defaults: map[string]string{}, own: map[string]map[string]string{},
 		topics: map[string]topicLayout{}, short: map[string]topicLayout{}}
 	for _, a := range advice {
 		p.layout = cmp.Or(a.Target.cluster, p.layout)
@@ -45,17 +53,34 @@ func Steps(d Deployment, advice ...Advice) []procedure.Step {
 	}
 	p.Tools = procedure.Tools{Managed: p.manager != nil, LacksELR: d.Release.Before(4, 0), Before: d.Release.Before}
 	p.Offline = p.outages(d)
-	p.MayElectUnclean = p.mayElectUnclean()
+	p.MayElectUnclean = p.defaults[Unclean] != "" && !p.isPrecaution(settingNamed(Unclean))
 	p.planReplicas()
-	restoration := p.planLowering()
+	p.planLowering()
 	p.planMetadataUpgrade()
 	p.changeFiles()
 	for _, s := range settingTable {
 		p.changeTopics(&s)
 		p.changeCluster(&s)
 	}
-	p.change(procedure.AnyHealth, restoration...)
-	return p.Steps()
+	return p
+}
+
+// againstUncleanElection turns that setting off wherever the input shows it. The faults of an assessment may not reveal
+// its risk, and a topic with one replica gets that risk only from its new replicas.
+func (p *planner) againstUncleanElection() (advice []Advice) {
+	const off = Unclean + "=false"
+	if p.deployment.KRaft && p.deployment.Release.Before(3, 9) { // KAFKA-12670
+		return nil
+	}
+	for _, t := range p.allTopics {
+		if t.isUnclean {
+			advice = append(advice, Advice{Target: Target{p.layout, []topicLayout{t}}, Topics: off})
+		}
+	}
+	if p.defaultUnclean {
+		advice = append(advice, Advice{Defaults: off})
+	}
+	return advice
 }
 
 // addAdvice assigns each recommended value to the topics that override it, and to the defaults.
@@ -67,9 +92,11 @@ func (p *planner) addAdvice(a Advice) {
 		isInherited := len(a.Target.topics) == 0
 		lowersDefault := safer(name, value, p.safest[name]) != value // The other topics must keep their value.
 		for _, t := range a.Target.topics {
-			if t.own[name] || lowersDefault && t.name != "" {
+			switch {
+			case t.own[name] || lowersDefault && t.name != "":
 				p.setForTopic(t, name, value)
-			} else {
+			case name == MinISR && t.minISR > Value{Text: value}.number(): // A lower default would affect the existing topics.
+			default:
 				isInherited = true
 			}
 		}
@@ -128,22 +155,6 @@ func (p *planner) needsCommand(s *setting) bool {
 // The controller applies a dynamic default for unclean election from Kafka 2.0 (KAFKA-6526).
 func (p *planner) isPrecaution(s *setting) bool {
 	return s.name == Unclean && p.manager == nil && !p.deployment.Release.Before(2, 0)
-}
-
-// mayElectUnclean reports whether a topic still allows unclean election after the dynamic changes.
-func (p *planner) mayElectUnclean() bool {
-	if p.deployment.KRaft && p.deployment.Release.Before(3, 9) { // KAFKA-12670
-		return false
-	}
-	changesDefault := p.defaults[Unclean] != ""
-	isDefaultSafe := changesDefault && p.isPrecaution(settingNamed(Unclean)) || !changesDefault && !p.defaultUnclean
-	if !isDefaultSafe {
-		return true
-	}
-	return slices.ContainsFunc(p.allTopics, func(t topicLayout) bool {
-		isChanged := p.own[Unclean][t.name] != "" || changesDefault && !t.own[Unclean]
-		return t.isUnclean && t.replicas != 1 && !isChanged
-	})
 }
 
 // changeFiles changes the static settings, with one restart for all of them.

@@ -53,6 +53,11 @@ func (p *planner) planReplicas() {
 			p.setForTopic(topic, MinISR, value)
 		}
 	}
+	for _, t := range p.short {
+		if t.isResource { // Otherwise its operator would find a difference.
+			p.setForTopic(t, Factor, strconv.Itoa(p.Replicas))
+		}
+	}
 	p.ShortTopics = slices.Sorted(maps.Keys(p.short))
 	if p.Replicas > 0 {
 		p.Health = procedure.InSync
@@ -73,40 +78,51 @@ func (t topicLayout) hasEnoughReplicas() bool {
 }
 
 // planLowering keeps the effective min.insync.replicas of each topic constant during the reassignment.
-// Afterwards, the value stays below the number of replicas. The result restores it on the topics that the steps cannot name.
-func (p *planner) planLowering() (restoration []procedure.Step) {
+// Afterwards, the value stays below the number of replicas.
+func (p *planner) planLowering() {
 	if p.Replicas == 0 || !p.deployment.Release.capsMinISR() {
-		return nil
+		return
 	}
-	s, highest := settingNamed(MinISR), p.Replicas-1
-	byReplicas, hasUnknown := map[int][]topicLayout{}, p.AllTopics
+	highest, hasUnknown := p.Replicas-1, p.AllTopics
+	lowered, restored := map[int][]topicLayout{}, map[int][]topicLayout{}
 	for _, t := range p.short {
-		switch {
-		case t.replicas > 0 && t.minISR > t.replicas:
-			p.setForTopic(t, MinISR, strconv.Itoa(min(t.minISR, highest)))
-			if !t.own[MinISR] {
-				p.setForTopic(t, MinISR, p.defaults[MinISR])
-			}
-			if !t.isResource { // The change is temporary.
-				t.definition = ""
-			}
-			byReplicas[t.replicas] = append(byReplicas[t.replicas], t)
-		case !t.hasEnoughReplicas():
-			hasUnknown = true
+		if isCapped := t.replicas > 0 && t.minISR > t.replicas; !isCapped {
+			hasUnknown = hasUnknown || !t.hasEnoughReplicas()
+			continue
+		}
+		advised := p.own[MinISR][t.name]
+		delete(p.own[MinISR], t.name)
+		if !t.own[MinISR] {
+			advised = safer(MinISR, advised, p.defaults[MinISR])
+		}
+		final := max(min(t.minISR, highest), Value{Text: advised}.number())
+		restored[final] = append(restored[final], t)
+		if !t.isResource { // The change is temporary.
+			t.definition = ""
+		}
+		lowered[t.replicas] = append(lowered[t.replicas], t)
+	}
+	p.Lowering = p.minISRSteps(lowered, func(n int) string {
+		return fmt.Sprintf("%s Skip a topic whose partitions now all have more than %s.", procedure.WhyLower, english.Count(n, "replica"))
+	})
+	p.Restoration = p.minISRSteps(restored, func(int) string { return whyNotHigher })
+	if hasUnknown {
+		assignment := fmt.Sprintf("%s=%d", MinISR, highest)
+		p.Lowering = append(p.Lowering, p.LowerMinISR())
+		p.Restoration = append(p.Restoration, procedure.Step{Text: "Set " + assignment + " for each topic that you have noted.", Command: p.SetForTopic("", assignment)})
+	}
+}
+
+const whyNotHigher = "The value must stay below the number of replicas, so that writes continue during a restart."
+
+// minISRSteps gives topics the values under which they are listed, and explains each value.
+func (p *planner) minISRSteps(byValue map[int][]topicLayout, reason func(int) string) (steps []procedure.Step) {
+	for _, n := range slices.Sorted(maps.Keys(byValue)) {
+		for _, step := range p.topicSteps(settingNamed(MinISR), fmt.Sprintf("%s=%d", MinISR, n), byValue[n]) {
+			steps = append(steps, procedure.Step{Text: step.Text + " " + reason(n), Command: step.Command})
 		}
 	}
-	for _, n := range slices.Sorted(maps.Keys(byReplicas)) {
-		for _, step := range p.topicSteps(s, fmt.Sprintf("%s=%d", MinISR, n), byReplicas[n]) {
-			step.Text += fmt.Sprintf(" %s Skip a topic that now has more than %s.", procedure.WhyLower, english.Count(n, "replica"))
-			p.Lowering = append(p.Lowering, step)
-		}
-	}
-	if !hasUnknown {
-		return nil
-	}
-	p.Lowering = append(p.Lowering, p.LowerMinISR())
-	assignment := fmt.Sprintf("%s=%d", MinISR, highest)
-	return []procedure.Step{{Text: "Set " + assignment + " for each topic whose value you set to N.", Command: p.SetForTopic("", assignment)}}
+	return steps
 }
 
 // outageOfRestart returns a sentence about the topics that need every replica for an acks=all write, or "".

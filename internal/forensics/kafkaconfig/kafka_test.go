@@ -207,7 +207,7 @@ func TestFollowedAdvice(t *testing.T) {
 		}
 		after, asked := k.behavior(), assignments(line)
 		want := behavior{cmp.Or(asked[Factor], before.factor), cmp.Or(asked[MinISR], max(before.minISR, after.minISR)),
-			cmp.Or(asked[Unclean], before.unclean), cmp.Or(asked[Flush], before.flush), cmp.Or(asked[ELR], before.elr)}
+			cmp.Or(asked[Unclean], min(before.unclean, after.unclean)), cmp.Or(asked[Flush], before.flush), cmp.Or(asked[ELR], before.elr)}
 		if got, _ := resolved(t, k.release, k.files(true)); after != want || got != want {
 			t.Fatalf("%s in %v: Kafka has %v and mc has %v; want %v", line, k, after, got, want)
 		}

@@ -117,7 +117,7 @@ func (c running) steps(t *rapid.T) []procedure.Step {
 var (
 	reassignStep = regexp.MustCompile(`^Reassign the partitions of (.*) so that each has at least (\d)`)
 	topicStep    = regexp.MustCompile(`^Set (\S+)=(\w+) for (?:the topic|each of the topics) ([^.]*)\.`)
-	restoreStep  = regexp.MustCompile(`^Set min.insync.replicas=(\d) for each topic whose value you set to N`)
+	restoreStep  = regexp.MustCompile(`^Set min.insync.replicas=(\d) for each topic that you have noted`)
 )
 
 // follow carries out a step, and returns the harm that it does.
@@ -154,9 +154,9 @@ func (c *running) changeTopic(t *runningTopic, step procedure.Step) error {
 	isOffline := t.state == "waiting" || t.state == "stranded"
 	startsBrokers := strings.Contains(step.Command, "--unavailable-partitions") || strings.Contains(step.Text, "Start all replicas")
 	switch {
-	case startsBrokers && isOffline && t.replicas > 1 && (t.unclean || c.unclean && !t.isProtected):
+	case startsBrokers && isOffline && (t.unclean || c.unclean && !t.isProtected):
 		return errors.New("a stale replica can win an unclean election")
-	case strings.HasPrefix(step.Text, "If a partition is offline, set "+Unclean) && isOffline, set != nil && set[1] == Unclean && names(set[3]):
+	case set != nil && set[1] == Unclean && names(set[3]):
 		t.unclean, t.isProtected = false, true
 	case strings.Contains(step.Command, "--election-type unclean") && t.state == "stranded":
 		t.state = "lagging"

@@ -155,6 +155,7 @@ func (r *reader) topicLine(fields map[string]string, at string) error {
 	topic.existing = true
 	configs, summary := fields["configs"]
 	count := func(field string) int { return len(brokerIDs(fields[field])) }
+	moving := max(count("adding replicas"), count("removing replicas"))
 	switch {
 	case summary:
 		r.add(topic, Property{Factor, fields["replicationfactor"], at})
@@ -164,9 +165,9 @@ func (r *reader) topicLine(fields map[string]string, at string) error {
 	case count("observers") > 0 && count("replicas") > count("observers"):
 		// Confluent's observers never acknowledge a write. The summary counts them, so this value outranks it.
 		r.record(topic, Property{Factor, strconv.Itoa(count("replicas") - count("observers")), at + ", without observers"}, topicConfig, dynamicCluster)
-	case count("replicas") > count("adding replicas"):
-		// The summary shows the replication factor of the first partition only.
-		r.add(topic, Property{Factor, strconv.Itoa(count("replicas") - count("adding replicas")), at})
+	case count("replicas") > moving:
+		// The summary shows the replication factor of the first partition only. A reassignment can also lower it.
+		r.add(topic, Property{Factor, strconv.Itoa(count("replicas") - moving), at})
 	}
 	r.partitionState(fields, at)
 	return nil

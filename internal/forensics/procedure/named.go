@@ -9,11 +9,12 @@ func Named(name string) ([]Step, bool) {
 	}
 	switch name {
 	case "raise-min-isr":
-		return Plan{Health: InSync, Replicas: 3, ShortTopics: []string{"the topic"}, Lowering: []Step{t.LowerMinISR()}, Changes: setMinISR("2")}.Steps(), true
+		return Plan{MayElectUnclean: true, Health: InSync, Replicas: 3, ShortTopics: []string{"the topic"},
+			Lowering: []Step{t.LowerMinISR()}, Changes: setMinISR("2")}.Steps(), true
 	case "lower-min-isr":
-		return Plan{Health: Online, Changes: setMinISR("N")}.Steps(), true
+		return Plan{MayElectUnclean: true, Health: Online, Changes: setMinISR("N")}.Steps(), true
 	case "enable-elr":
-		return Plan{Health: InSync, MetadataUpgrade: MayBeNeeded, Changes: []Step{KeepMinISR(""), EnableELR()}}.Steps(), true
+		return Plan{MayElectUnclean: true, Health: InSync, MetadataUpgrade: MayBeNeeded, Changes: []Step{KeepMinISR(""), EnableELR()}}.Steps(), true
 	case "recover-by-election":
 		return t.recoverByElection("each partition with empty Isr, Elr and LastKnownElr fields", Partition{}), true
 	case "recover-with-elr":

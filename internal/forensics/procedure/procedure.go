@@ -51,7 +51,8 @@ type Plan struct {
 	Replicas    int      // the number that existing topics need, or 0
 	ShortTopics []string // topics that may have fewer replicas
 	AllTopics   bool     // topics that the input omits need the replicas too
-	Lowering    []Step   // keeps the effective min.insync.replicas of those topics constant; Changes must raise it again
+	Lowering    []Step   // keeps the effective min.insync.replicas of those topics constant
+	Restoration []Step   // raises it again when they have the replicas
 
 	MetadataUpgrade Knowledge // to the version that ELR needs
 	MetadataField   string    // where a managed cluster defines that version, if anywhere
@@ -66,17 +67,13 @@ type Plan struct {
 // min.insync.replicas erases the candidates of an offline partition. Before Kafka 3.7, a topic with fewer
 // replicas than min.insync.replicas rejects every acks=all write. From 3.7, it does so during a reassignment.
 func (p Plan) Steps() []Step {
-	repairs := slices.Concat(p.recovery(), p.waiting())
 	steps := slices.Clone(p.Precautions)
-	if p.MayElectUnclean && len(repairs) > 0 {
+	if p.MayElectUnclean && p.StartsBrokers() {
 		const setting = "unclean.leader.election.enable=false"
-		steps = append(steps, Step{"If a partition is offline, set " + setting + " for its topic before you start any broker." + p.OrEditResource(),
+		steps = append(steps, Step{"If an offline partition allows unclean election, set " + setting + " for its topic before you start any broker." + p.OrEditResource(),
 			p.SetForTopic("", setting)})
 	}
-	steps = append(steps, repairs...)
-	steps = append(steps, p.reassignment()...)
-	steps = append(steps, p.metadataUpgrade()...)
-	steps = append(steps, p.Changes...)
+	steps = slices.Concat(steps, p.recovery(), p.waiting(), p.reassignment(), p.Restoration, p.metadataUpgrade(), p.Changes)
 	if p.Managed {
 		for i := range steps {
 			steps[i].Command = ""
@@ -84,6 +81,9 @@ func (p Plan) Steps() []Step {
 	}
 	return steps
 }
+
+// StartsBrokers reports whether a step can make the operator start a stopped broker.
+func (p Plan) StartsBrokers() bool { return p.Health != AnyHealth || len(p.recovery()) > 0 }
 
 // waiting returns the checks of the cluster's health. Saved output cannot prove that they pass now.
 func (p Plan) waiting() (steps []Step) {

@@ -39,9 +39,10 @@ const (
 	EnableELRAgain    = "Enable ELR again with kafka-features.sh upgrade --feature " + elrLevel + "."
 	PreferredElection = "kafka-leader-election.sh --election-type preferred"
 
-	// StartLastMembers is the exception to the rule that ELR is enabled before any broker starts.
-	StartLastMembers = "As an exception, first start any broker that shut down uncleanly and is in the Isr field of another offline partition. " +
-		"With ELR enabled, that partition would stay offline (KAFKA-21982)."
+	// MayStrandOthers follows the advice to enable ELR. Starting the other partition's broker first would avoid that
+	// outage, but could erase the ELR of the partition that is being recovered, and so lose records.
+	MayStrandOthers = "If another offline partition waits for a broker that shut down uncleanly, enabling ELR leaves it without a candidate (KAFKA-21982). " +
+		"In that case, run mc why OfflinePartitionsCount afterwards for the steps that recover it."
 
 	// kafka-reassign-partitions.sh refuses an assignment with a broker that is down.
 	startReplicas = "Start all replicas with their data, while unclean.leader.election.enable is false."
@@ -82,7 +83,7 @@ func only(partitions []Partition) Partition {
 func (t Tools) recoverWithELR(names string, one Partition) []Step {
 	return []Step{
 		{fmt.Sprintf("Recover %s, which cannot get a leader while ELR is disabled. Do not force an unclean election. "+
-			"Enable ELR again before you start any broker. %s", names, StartLastMembers), upgradeFeature(elrLevel)},
+			"Enable ELR again before you start any broker. %s", names, MayStrandOthers), upgradeFeature(elrLevel)},
 		{Text: "Start all replicas with their data. If the broker in the LastKnownElr field lost power or its disk, " +
 			"first pass the logs of all brokers and controllers to mc validate, which names the replica to elect."},
 		{"For each partition that still has no leader, request a preferred election.", elect("preferred", one.Topic, one.Index)},

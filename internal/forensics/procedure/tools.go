@@ -89,11 +89,13 @@ func (t Tools) OrEditResource() string {
 }
 
 // WhyLower explains a step that sets min.insync.replicas to a topic's number of replicas.
-const WhyLower = "Kafka already uses the number of replicas as the limit, and would count the new replicas before they are in sync."
+const WhyLower = "Kafka already limits the value to the number of replicas, but counts new replicas before they are in sync. " +
+	"If some partitions of the topic have more replicas, they have less protection until a later step raises the value."
 
 // LowerMinISR returns that step for the topics whose layout is unknown.
 func (t Tools) LowerMinISR() Step {
-	text := "If a topic that needs replicas has a min.insync.replicas above its number of replicas, N, set the value to N. " + WhyLower
+	text := "Look at each topic that you are about to reassign. If its smallest partition has N replicas and its min.insync.replicas is higher, " +
+		"note the topic, and set the value to N. " + WhyLower
 	if t.Before == nil {
 		text += " Skip this step before Kafka 3.7."
 	}
