@@ -29,7 +29,8 @@ func (r *follower) repeats(a model.Action, e *Event, infer bool) bool {
 	if r.m.hasLabel(a, e) {
 		return true
 	}
-	if r.m.Rules[a.Rule].Name != e.Rule || r.outcome == "" && !infer {
+	name := r.m.Rules[a.Rule].Name
+	if name != e.Rule && name != r.alternatives[e.Rule] || r.outcome == "" && !infer {
 		return false
 	}
 	args := r.m.Arguments(a)

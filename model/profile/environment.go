@@ -17,6 +17,9 @@ type Environment struct {
 	Write string
 	// Instead lists the events that replace an action in a version that lacks it.
 	Instead map[string][]Substitute
+	// Alternatives pairs the actions that are two outcomes of one event, in both directions. They have the same
+	// parameters. A replay on another version and a search of timings may take either action for the event.
+	Alternatives map[string]string
 	// Enables names the constants that count or enable events. Lowering one is no fix.
 	Enables []string
 	// Lifted raises the bounds that steps of the protocol can use up.

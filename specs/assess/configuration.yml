@@ -73,7 +73,7 @@ events:
   - {name: controlled shutdown, also: [clean stop, restart, shutdown], budget: controlled_shutdowns, usual: 3, all: rolling restart}
   - {name: lag timeout, also: [slow follower, lagging follower], budget: lag_timeouts, usual: 2, means: removes a slow follower from the ISR}
   - {name: disk replacement, also: [replaced disk, lost disk], budget: disk_replacements, weight: 2}
-  - {name: log directory failure, also: [disk failure, disk error], budget: dir_failures}
+  - {name: log directory failure, also: [disk failure, disk error], budget: dir_failures, means: "keeps the log, which only a disk replacement loses"}
   - {name: admin unclean election, also: [unclean election, manual unclean election, admin-requested unclean election], budget: admin_unclean_elections}
   - {name: min.insync.replicas change, also: [min isr change], budget: min_isr_changes, routine: true}
 

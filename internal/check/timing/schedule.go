@@ -21,6 +21,9 @@ type Event struct {
 	Rule string
 	Args []string
 
+	// Alternative names another action that may stand for the event.
+	Alternative string
+
 	// Required says that a run cannot omit the event and continue. It can still end before the event.
 	Required bool
 }
@@ -58,6 +61,7 @@ func Of(sys *transition.System, env *profile.Environment, steps []Event) *Schedu
 		if slices.ContainsFunc(sys.ActionsNamed(step.Rule), func(name string) bool { return name != step.Rule }) {
 			return nil
 		}
+		step.Alternative = env.Alternatives[step.Rule]
 		s.add(sys, step)
 		if i := sys.Rule(step.Rule); i >= 0 && !sys.Rules[i].Absent {
 			continue
@@ -131,7 +135,7 @@ func (s *Schedule) Position(used int, step Event) int {
 // repeats reports whether a step has the action and the arguments of an event.
 func (e Event) repeats(event Event) bool {
 	n := len(event.Args)
-	return e.Rule == event.Rule && len(e.Args) >= n && slices.EqualFunc(e.Args[:n], event.Args, tlatext.Equal)
+	return (e.Rule == event.Rule || e.Rule == event.Alternative) && len(e.Args) >= n && slices.EqualFunc(e.Args[:n], event.Args, tlatext.Equal)
 }
 
 // IsEvent reports whether an action is a write, a fault or a request.
@@ -148,7 +152,7 @@ func (s *Schedule) eventRules(sys *transition.System) (isEvent []bool) {
 }
 
 func (e Event) isOf(rule *transition.Rule) bool {
-	return e.Rule == rule.Name || e.Rule == rule.Counterpart
+	return e.Rule == rule.Name || e.Rule == rule.Counterpart || e.Alternative == rule.Name
 }
 
 // matcher finds the actions of a model in a schedule.
