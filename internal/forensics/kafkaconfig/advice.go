@@ -92,11 +92,9 @@ func (p *planner) addAdvice(a Advice) {
 		isInherited := len(a.Target.topics) == 0
 		lowersDefault := safer(name, value, p.safest[name]) != value // The other topics must keep their value.
 		for _, t := range a.Target.topics {
-			switch {
-			case t.own[name] || lowersDefault && t.name != "":
+			if t.own[name] || lowersDefault && t.name != "" {
 				p.setForTopic(t, name, value)
-			case name == MinISR && t.minISR > Value{Text: value}.number(): // A lower default would affect the existing topics.
-			default:
+			} else {
 				isInherited = true
 			}
 		}
@@ -203,9 +201,12 @@ func healthFor(s *setting) procedure.Health {
 
 // changeDynamically records the steps of a change that needs no restart.
 func (p *planner) changeDynamically(s *setting, steps ...procedure.Step) {
-	if s.name == Unclean {
+	switch s.name {
+	case Unclean:
 		p.Precautions = append(p.Precautions, steps...)
-	} else {
+	case Factor:
+		p.Definitions = append(p.Definitions, steps...)
+	default:
 		p.change(healthFor(s), steps...)
 	}
 }

@@ -47,9 +47,9 @@ func TestStepsThatApply(t *testing.T) {
 		{"t", strings.Replace(unclean, "Factor: 3", "Factor: 1", 1), "1", grow, "a --add-config " + off + "; Wait"},
 		{"t", unclean, "1", "acks=all", "!" + Unclean},
 		{"t", topic + "\tTopic: a\tPartition: 0\tLeader: 1\tReplicas: 4,1,2,3\tIsr: 1,2,3\tAdding Replicas: 4\tRemoving Replicas: 1,2,3", "1", raise, "--list; Reassign; " + raise},
-		{"s.properties", "node.id=1\n" + MinISR + "=3", "0", grow, defaultFactor + "=3 in; !" + raise + " in the configuration"},
+		{"s.properties", "node.id=1\n" + MinISR + "=3", "0", grow, "--verify; " + defaultFactor + "=3 and " + raise},
 		{"k.yaml", "apiVersion: kafka.strimzi.io/v1\nkind: KafkaTopic\nspec: {topicName: a, replicas: 2, config: {min.insync.replicas: 1}}", "1", raise,
-			"Reassign; " + Factor + "=3 in the definition of a"},
+			Factor + "=3 in the definition of a; Reassign; " + raise},
 		{"s.properties", "node.id=1\n" + Unclean + "=true", "0", off, "--entity-default --add-config " + off + "; every controller; !Restart; !Wait"},
 		{"k.yaml", strimzi, "1", off, off + " for its topic before you start; Wait; " + off + " in spec.kafka.config"},
 	} {

@@ -199,8 +199,7 @@ func TestStepsForOverrides(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		advice := MinISR + "=" + safer(MinISR, "2", c.Groups[0].Settings[MinISR].Text) // No step lowers a default.
-		steps := Steps(Deployment{Release: parsed(c.Release.Text), ELR: "0"}, Advice{Target: c.Groups[0].Target, Topics: advice})
+		steps := Steps(Deployment{Release: parsed(c.Release.Text), ELR: "0"}, Advice{Target: c.Groups[0].Target, Topics: MinISR + "=2"})
 		if !strings.Contains(fmt.Sprint(steps), want) {
 			t.Errorf("%s: got %v, want %s", args, steps, want)
 		}

@@ -52,6 +52,7 @@ type Plan struct {
 	ShortTopics []string // topics that may have fewer replicas
 	AllTopics   bool     // topics that the input omits need the replicas too
 	Lowering    []Step   // keeps the effective min.insync.replicas of those topics constant
+	Definitions []Step   // declare the new replicas, which an operator may start to copy at once
 	Restoration []Step   // raises it again when they have the replicas
 
 	MetadataUpgrade Knowledge // to the version that ELR needs
@@ -111,7 +112,7 @@ func (p Plan) check(text, command string) Step {
 
 func (p Plan) reassignment() []Step {
 	if p.Replicas == 0 {
-		return nil
+		return p.Definitions
 	}
 	topics, known := "the existing topics, including the internal ones,", ""
 	if few := english.Few(p.ShortTopics, MaxNames); !p.AllTopics {
@@ -121,7 +122,7 @@ func (p Plan) reassignment() []Step {
 	}
 	text := fmt.Sprintf("Reassign the partitions of %s so that each has at least %d replicas, which needs %[2]d brokers.%s "+
 		"Keep the current replicas first in each assignment.", topics, p.Replicas, known)
-	steps := append([]Step{p.waitForReassignments()}, p.Lowering...)
+	steps := slices.Concat([]Step{p.waitForReassignments()}, p.Lowering, p.Definitions)
 	if p.Managed {
 		return append(steps, Step{Text: text + " Wait until the reassignment is complete."})
 	}
