@@ -30,7 +30,9 @@ func (r *follower) repeats(a model.Action, e *Event, infer bool) bool {
 		return true
 	}
 	name := r.m.Rules[a.Rule].Name
-	if name != e.Rule && name != r.alternatives[e.Rule] || r.outcome == "" && !infer {
+	isSameEvent := name == e.Rule || name == r.alternatives[e.Rule]
+	hasOutcomes := r.outcome != "" || infer
+	if !isSameEvent || !hasOutcomes {
 		return false
 	}
 	args := r.m.Arguments(a)

@@ -135,7 +135,8 @@ func (s *Schedule) Position(used int, step Event) int {
 // repeats reports whether a step has the action and the arguments of an event.
 func (e Event) repeats(event Event) bool {
 	n := len(event.Args)
-	return (e.Rule == event.Rule || e.Rule == event.Alternative) && len(e.Args) >= n && slices.EqualFunc(e.Args[:n], event.Args, tlatext.Equal)
+	isSameAction := e.Rule == event.Rule || e.Rule == event.Alternative
+	return isSameAction && len(e.Args) >= n && slices.EqualFunc(e.Args[:n], event.Args, tlatext.Equal)
 }
 
 // IsEvent reports whether an action is a write, a fault or a request.

@@ -68,7 +68,8 @@ type elrElection struct {
 // stayedInELR reports whether a broker that restarted without its log was then elected
 // from the ELR. The controller allows that only after a clean shutdown.
 func (t *timeline) stayedInELR(o *opening, ep *epoch) bool {
-	if !o.empty || ep == nil || ep.recovery == nil || ep.leader != o.Node || ep.unclean != nil {
+	isElected := ep != nil && ep.recovery != nil && ep.leader == o.Node
+	if !o.empty || !isElected || ep.unclean != nil {
 		return false
 	}
 	in := t.report.in
@@ -76,7 +77,8 @@ func (t *timeline) stayedInELR(o *opening, ep *epoch) bool {
 		topic, isNamed := in.topicNames[e.topicID]
 		isOfPartition := e.partition == t.partition.Index && (!isNamed || topic == t.partition.Topic)
 		at := e.at - e.stream.offset
-		return isOfPartition && e.leader == o.Node && o.at-minSkew <= at && at <= ep.at+minSkew
+		isBetweenRestartAndEpoch := o.at-minSkew <= at && at <= ep.at+minSkew
+		return isOfPartition && e.leader == o.Node && isBetweenRestartAndEpoch
 	})
 }
 

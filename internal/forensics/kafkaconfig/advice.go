@@ -161,7 +161,8 @@ func (p *planner) changeFiles() {
 	settings := map[role][]string{}
 	for _, s := range settingTable {
 		value := p.defaults[s.name]
-		if value == "" || s.nodeName == "" || p.isPrecaution(&s) || p.manager == nil && p.needsCommand(&s) {
+		changesByCommand := p.isPrecaution(&s) || p.manager == nil && p.needsCommand(&s)
+		if value == "" || s.nodeName == "" || changesByCommand {
 			continue
 		}
 		nodes := s.readers(p.deployment)

@@ -73,7 +73,8 @@ func (p *planner) planReplicas() {
 
 // hasEnoughReplicas reports whether the input shows that an existing topic has at least min.insync.replicas replicas.
 func (t topicLayout) hasEnoughReplicas() bool {
-	showsMinISR := t.minISR > 0 && (!t.mayBeAbsent || t.isResource && t.own[MinISR])
+	isListed, isSetByResource := !t.mayBeAbsent, t.isResource && t.own[MinISR]
+	showsMinISR := t.minISR > 0 && (isListed || isSetByResource)
 	return showsMinISR && t.minISR <= max(1, t.replicas)
 }
 

@@ -118,7 +118,9 @@ func (s *search) stop(n *node, b int, how shutdown) bool {
 // stopCleanly completes a controlled shutdown. It starts one only if that leaves the ISR unchanged.
 func (s *search) stopCleanly(n *node, b int) bool {
 	c := &n.state.Controller
-	return (c.ShuttingDown.Has(b) || (!c.Isr.Has(b) || c.Fenced.Has(b)) && s.do(n, "ShutDown", b)) && s.do(n, "Stop", b)
+	keepsISR := !c.Isr.Has(b) || c.Fenced.Has(b)
+	isShuttingDown := c.ShuttingDown.Has(b) || keepsISR && s.do(n, "ShutDown", b)
+	return isShuttingDown && s.do(n, "Stop", b)
 }
 
 func (s *search) registrationMoves(from *node, b int) {

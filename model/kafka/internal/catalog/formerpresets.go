@@ -89,7 +89,8 @@ func AddedSwitches(stored map[string]string) map[string]string {
 	_, isListed := stored[lostDirSwitch]
 	replacesDisks := cmp.Or(stored["disk_replacements"], "0") != "0"
 	release := releaseNamed(stored[versionKey])
-	if isListed || !replacesDisks || release == nil || stored["elr"] != "on" {
+	isReleaseWithELR := release != nil && stored["elr"] == "on"
+	if isListed || !replacesDisks || !isReleaseWithELR {
 		return nil
 	}
 	if _, isAffected := Named(lostDirSwitch).valueIn(release.number, KRaft); !isAffected {
