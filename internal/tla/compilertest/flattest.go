@@ -20,6 +20,7 @@ package compilertest
 import (
 	"errors"
 	"math/rand/v2"
+	"slices"
 
 	"mc/internal/tla/compiler"
 	"mc/internal/tla/source"
@@ -69,6 +70,12 @@ func direct(sys *transition.System, newDecision func() decision) *transition.Sys
 // Compiled returns a System whose searches compile at their first level, after random walks with
 // the given number of steps. They compile again whenever the Program has given up on half of the states.
 func Compiled(sys *transition.System, steps int) *transition.System {
+	return CompiledAs(sys, steps, compiler.Inferred)
+}
+
+// CompiledAs is like [Compiled], but stores every variable in the given form. A handle counts as
+// a field with many values, so a small model with handles gets the code of a large one.
+func CompiledAs(sys *transition.System, steps int, form compiler.Form) *transition.System {
 	const stored = 1024
 	return direct(sys, func() decision {
 		compiled := false
@@ -76,7 +83,7 @@ func Compiled(sys *transition.System, steps int) *transition.System {
 			if compiled && 2*uint64(r.GivenUp()) < p.States {
 				return nil
 			}
-			recoding, err := r.CompileNow(p, stored, steps, compiler.Variation{})
+			recoding, err := r.CompileNow(p, stored, steps, compiler.Variation{Forms: slices.Repeat([]compiler.Form{form}, len(sys.Source.Names))})
 			if err != nil && !compiled {
 				panic(err)
 			}

@@ -6,6 +6,12 @@
 // treat x' = e as an assignment: it tries every value of a primed variable, and
 // evaluates the action as a predicate.
 //
+// TestRandomSpecifications compares the states, the steps and the verdicts. Its specifications
+// have fairness, action properties, constraints, and constants that select branches. mc checks
+// each with its evaluator and with compiled code. The test also gives the reference evaluator an
+// ENABLED that reads only the steps that the constraints have left, and fails unless the
+// comparison finds that error.
+//
 // The tests of the prover also need evaluation errors, which depend on TLC's order of
 // evaluation. For them, a solver assigns the variables in that order.
 //

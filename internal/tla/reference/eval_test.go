@@ -11,6 +11,8 @@ func domain(variable *name) []any {
 	switch variable.text {
 	case "f":
 		return []any{tuple(0, 0), tuple(0, 1), tuple(1, 0), tuple(1, 1)}
+	case "h":
+		return choices(functions(set{0, 1}, []any{set{0, 1}, set{0, 1}}))
 	case "s":
 		return []any{set{}, set{0}, set{1}, set{0, 1}}
 	}

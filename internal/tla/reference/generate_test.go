@@ -2,6 +2,7 @@ package reference
 
 import (
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -9,13 +10,35 @@ import (
 
 const rootModule = "Root"
 
-var properties = []string{"Step", "Live", "Refines"}
+// liveness names the properties of a specification other than Inv and the action property Step.
+var liveness = []string{"Live", "Refines"}
 
 // A specification is a root module that defines Init, Next, Fair, Spec, Inv and the properties.
-type specification struct{ modules map[string]string }
+type specification struct {
+	modules     map[string]string
+	constants   map[string]any // the values that the configuration gives to constants
+	constraints []string       // lines of the configuration, which can name Within and Allowed
+}
+
+// The configuration of a specification can have these lines.
+const (
+	stateConstraint  = "CONSTRAINT Within"
+	actionConstraint = "ACTION_CONSTRAINT Allowed"
+)
+
+// settings returns the lines of the configuration that set constants and constraints.
+func (s specification) settings() (lines string) {
+	for _, name := range slices.Sorted(maps.Keys(s.constants)) {
+		lines += "CONSTANT " + name + " = " + text(s.constants[name]) + "\n"
+	}
+	for _, line := range s.constraints {
+		lines += line + "\n"
+	}
+	return lines
+}
 
 func (s specification) String() string {
-	return s.modules["Inner"] + s.modules["Mid"] + s.modules[rootModule]
+	return s.modules["Inner"] + s.modules["Mid"] + s.modules[rootModule] + s.settings()
 }
 
 // The generator derives text for these symbols. No expression that it derives can fail,
@@ -29,7 +52,8 @@ func (s specification) String() string {
 //	A  an action that assigns all variables of the module
 //	B  an action that needs no earlier assignment      E  a B under ENABLED   D  a B as an argument
 //	O  an operator from I to I        C  an operator from A to B
-//	F  a fairness condition
+//	F  a fairness condition           L  a subscript with all or some variables
+//	M  a condition on the constants of the configuration
 //
 // In a rule, ~ precedes a symbol and $ is a fresh name, which a lower-case symbol can use.
 // A rule that starts with ' needs assigned primes, and TLC misreads one that starts with !.
@@ -55,6 +79,16 @@ var rules = map[byte][]string{
 		"!Apply(LAMBDA $ : WF_<<~U>>(~Z /\\ $), ~A)"},
 	'O': {"LAMBDA $ : ~n"},
 	'C': {"LAMBDA $ : ~Z /\\ $", "LAMBDA $ : ~Z /\\ ($ \\/ ~G)", "LAMBDA $ : ENABLED (~Z /\\ $)"},
+}
+
+// configuredRules are further rules for a root module that has the constants Mode and On.
+var configuredRules = map[byte][]string{
+	'I': {"IF ~M THEN ~I ELSE ~I", "CASE ~M -> ~I [] ~M -> ~I [] OTHER -> ~I"},
+	'P': {"~M /\\ ~P", "~P /\\ ~M", "~M \\/ ~P", "~M => ~P", "IF ~M THEN ~P ELSE ~P", "'UNCHANGED ~L", "'UNCHANGED ~L \\/ ~P"},
+	'X': {"IF ~M THEN ~X ELSE ~X", "(~M /\\ ~X) \\/ ~X"},
+	'A': {"IF ~M THEN ~A ELSE ~A", "CASE ~M -> ~A [] ~M -> ~A [] OTHER -> ~A", "(~M /\\ ~A) \\/ ~A", "(~M \\/ ~G) /\\ ~A",
+		"(On => ~A) /\\ (\\lnot On => ~A)", "~Y /\\ (~M => ~Q)"},
+	'F': {"WF_~L(~A)", "SF_~L(~A)", "~M => ~F", "IF ~M THEN ~F ELSE ~F"},
 }
 
 const util = `---- MODULE Util ----
@@ -102,8 +136,9 @@ type context struct {
 
 type generator struct {
 	*rand.Rand
-	forTLC bool
-	names  int
+	forTLC     bool
+	configured bool // the generator also uses configuredRules
+	names      int
 }
 
 func (g *generator) pick(choices ...string) string { return choices[g.IntN(len(choices))] }
@@ -183,6 +218,11 @@ func (g *generator) derive(symbol byte, c context) string {
 		return g.pick(c.variables...)
 	case 'U':
 		return "<<" + strings.Join(c.all(), ", ") + ">>"
+	case 'L':
+		all := c.all()
+		return g.pick("<<"+strings.Join(all, ", ")+">>", "<<"+strings.Join(all[1:], ", ")+">>", "("+g.pick(all...)+")")
+	case 'M':
+		return "(" + g.pick("On", "\\lnot On", "Mode = 0", "Mode # 1", "Mode < 2", "Mode \\in {1, 2}") + ")"
 	case 'Y', 'Z':
 		return g.assignAll(c, symbol == 'Z')
 	case 'O', 'C':
@@ -198,8 +238,12 @@ func (g *generator) derive(symbol byte, c context) string {
 			'X': {"#' = ~N", "#' \\in 0..2", "UNCHANGED #"}, 'A': {"~Y"}, 'B': {"~Y"}, 'F': {"WF_<<~U>>(~A)"}}[symbol]
 		return "(" + g.expand(g.pick(leaves...), c) + ")"
 	}
+	choices := rules[symbol]
+	if g.configured && configuredRules[symbol] != nil && g.IntN(3) == 0 {
+		choices = configuredRules[symbol]
+	}
 	for {
-		if rule := g.pick(rules[symbol]...); (rule[0] != '\'' || c.assigned) && (!strings.Contains(rule[:2], "!") || !g.forTLC) {
+		if rule := g.pick(choices...); (rule[0] != '\'' || c.assigned) && (!strings.Contains(rule[:2], "!") || !g.forTLC) {
 			return "(" + g.expand(strings.TrimLeft(rule, "'!"), c) + ")"
 		}
 	}
@@ -208,6 +252,8 @@ func (g *generator) derive(symbol byte, c context) string {
 // structured has the assignments of the variables that are not integers. The first allows any value.
 var structured = map[string][]string{
 	"f": {"\\E $ \\in 0..3 : f' = <<$ % 2, $ \\div 2>>", "f' = f", "f' = [f EXCEPT ![1 + (~N % 2)] = 1 - @]", "f' = [$ \\in 1..2 |-> ~n % 2]"},
+	"h": {"\\E $ \\in 0..3 : h' = [$k \\in 0..1 |-> ($ \\div ($k + 1)) % 2]", "UNCHANGED h", "h' = [h EXCEPT ![~N % 2] = 1 - @]",
+		"h' = [$ \\in 0..1 |-> ~n % 2]", "h' = [$ \\in 0..1 |-> (x + h[0] * h[1] + ~n + $) % 2]"},
 	"s": {"s' \\subseteq {0, 1}", "UNCHANGED s", "s' = s \\cup {~N % 2}", "s' = s \\ {~N}", "s' = ~T \\cap {0, 1}"},
 }
 
@@ -216,6 +262,9 @@ func (c context) all() []string {
 	all := slices.Clone(c.variables)
 	if slices.Contains(c.operators, operator{text: "f[1]", result: 'I'}) {
 		all = append(all, "f")
+	}
+	if slices.Contains(c.operators, operator{text: "h[0]", result: 'I'}) {
+		all = append(all, "h")
 	}
 	if slices.Contains(c.operators, operator{text: "s", result: 'S'}) {
 		all = append(all, "s")
@@ -266,6 +315,8 @@ func (g *generator) newModule(name string, inherits bool, variables ...string) *
 		switch v {
 		case "f":
 			m.context = m.with(operator{text: "f[1]", result: 'I'}).with(operator{text: "f[1 + (~I % 2)]", result: 'I'})
+		case "h": // Unlike f, it is not a sequence, so the compiler stores it differently.
+			m.context = m.with(operator{text: "h[0]", result: 'I'}).with(operator{text: "h[~I % 2]", result: 'I'})
 		case "s":
 			m.context = m.with(operator{text: "s", result: 'S'})
 		default:
@@ -368,46 +419,99 @@ func (g *generator) defineSome(m *module, results string) {
 	}
 }
 
-// generate returns the specification for a seed. TLC can check those with even seeds.
-func generate(seed int) specification {
-	g := &generator{Rand: rand.New(rand.NewPCG(uint64(seed), 45)), forTLC: seed%2 == 0}
-	base := g.IntN(4) == 0
-	inner := g.newModule("Inner", base, []string{"m", "n"}[:1+g.IntN(2)]...)
-	g.defineSome(inner, "IJQAAPPF")
-	mid := g.newModule("Mid", base && g.IntN(3) > 0, []string{"c", "d"}[:1+g.IntN(2)]...)
-	g.instantiate(mid, inner)
-	g.defineSome(mid, "QAPPFF")
-	variables := []string{"x", g.pick("y", "y", "f", "s")}
+func newGenerator(seed int) *generator {
+	return &generator{Rand: rand.New(rand.NewPCG(uint64(seed), 45)), forTLC: seed%2 == 0}
+}
+
+// newRoot returns a root module, and the other modules. If nested is set, the root module has instances.
+// Its variables are x, one of second, and sometimes that of module Base.
+func (g *generator) newRoot(nested bool, second ...string) (*module, specification) {
+	spec := specification{modules: map[string]string{
+		"Util": util + map[bool]string{false: beyondTLC}[g.forTLC] + "====\n", "Base": "---- MODULE Base ----\nVARIABLE b\n====\n"}}
+	base := nested && g.IntN(4) == 0
+	var inner, mid *module
+	if nested {
+		inner = g.newModule("Inner", base, []string{"m", "n"}[:1+g.IntN(2)]...)
+		g.defineSome(inner, "IJQAAPPF")
+		mid = g.newModule("Mid", base && g.IntN(3) > 0, []string{"c", "d"}[:1+g.IntN(2)]...)
+		g.instantiate(mid, inner)
+		g.defineSome(mid, "QAPPFF")
+		spec.modules["Inner"], spec.modules["Mid"] = inner.text(), mid.text()
+	}
+	variables := []string{"x", g.pick(second...)}
 	root := g.newModule(rootModule, base && g.IntN(3) > 0, variables...)
-	g.instantiate(root, mid)
-	g.instantiate(root, []*module{inner, mid}[g.IntN(2)])
-	g.defineSome(root, "IA")
+	if nested {
+		g.instantiate(root, mid)
+		g.instantiate(root, []*module{inner, mid}[g.IntN(2)])
+		g.defineSome(root, "IA")
+	}
 	var initial []string
 	for _, v := range root.all() {
-		initial = append(initial, v+map[string]string{"f": " = <<0, 1>>", "s": " = {}"}[v])
+		initial = append(initial, v+map[string]string{"f": " = <<0, 1>>", "h": " = [k \\in 0..1 |-> k]", "s": " = {}"}[v])
 		if structured[v] == nil {
 			initial[len(initial)-1] += g.pick(" = 0", " \\in 0..2", " \\in {1, 2}")
 		}
 	}
-	imported := func(result byte, fallback string) string {
-		var texts []string
-		for _, op := range root.context.operators {
-			if op.result == result && strings.Contains(op.text, "!") {
-				texts = append(texts, op.text)
-			}
-		}
-		return g.pick(append(texts, fallback)...)
-	}
 	root.lines = append(root.lines, "Init == "+strings.Join(initial, " /\\ "))
-	root.depth++
-	for _, rule := range []string{
-		"Next == ~A \\/ ~A", "Fair == " + g.pick("TRUE", "WF_<<~U>>(Next)", "WF_<<~U>>(Next)", "SF_<<~U>>(Next) /\\ ~F"),
+	return root, spec
+}
+
+// imported returns a definition of an instance with the given result, or sometimes the fallback.
+func (g *generator) imported(m *module, result byte, fallback string) string {
+	var texts []string
+	for _, op := range m.context.operators {
+		if op.result == result && strings.Contains(op.text, "!") {
+			texts = append(texts, op.text)
+		}
+	}
+	return g.pick(append(texts, fallback)...)
+}
+
+// complete adds the given rules, which define Next and Fair, and then Spec and the properties.
+// The subscript is that of Step. The result is the text of the module.
+func (g *generator) complete(root *module, subscript string, behavior ...string) string {
+	predicate := func() string { return g.imported(root, 'P', "~P") }
+	for _, rule := range append(behavior,
 		"Spec == Init /\\ [][Next]_<<~U>> /\\ Fair",
-		"Inv == " + g.pick("~P", imported('P', "~P"), imported('P', "~P")+" = "+imported('P', "~P")) + " \\/ x = 3",
-		"Step == [][~Q]_<<~U>>", "Live == " + g.pick("[]<>(~P \\/ x = 3)", "<>[](~P \\/ x = 3)", "~F"), "Refines == " + imported('F', "~F"),
-	} {
+		"Inv == "+g.pick("~P", predicate(), predicate()+" = "+predicate())+" \\/ x = 3",
+		"Step == [][~Q]_"+subscript, "Live == "+g.pick("[]<>(~P \\/ x = 3)", "<>[](~P \\/ x = 3)", "~F"), "Refines == "+g.imported(root, 'F', "~F"),
+	) {
 		root.lines = append(root.lines, g.expand(rule, root.context))
 	}
-	return specification{map[string]string{"Util": util + map[bool]string{false: beyondTLC}[g.forTLC] + "====\n", "Base": "---- MODULE Base ----\nVARIABLE b\n====\n",
-		"Inner": inner.text(), "Mid": mid.text(), rootModule: root.text()}}
+	return root.text()
+}
+
+// generate returns a specification without constants and constraints. TLC can check those with even seeds.
+func generate(seed int) specification {
+	g := newGenerator(seed)
+	root, spec := g.newRoot(true, "y", "y", "f", "s")
+	root.depth++
+	spec.modules[rootModule] = g.complete(root, "<<~U>>",
+		"Next == ~A \\/ ~A", "Fair == "+g.pick("TRUE", "WF_<<~U>>(Next)", "WF_<<~U>>(Next)", "SF_<<~U>>(Next) /\\ ~F"))
+	return spec
+}
+
+// partsOfNext names the actions of a configured specification whose steps are all steps of Next.
+var partsOfNext = []string{"Next", "First", "Second"}
+
+// generateConfigured is like generate, but adds constants that select branches, constraints,
+// and more forms of fairness. Without nested, the result is smaller: it has no instances and only two variables.
+func generateConfigured(seed int, nested bool) specification {
+	g := newGenerator(seed)
+	root, spec := g.newRoot(nested, "y", "y", "f", "h", "s")
+	g.configured = true
+	root.lines = append(root.lines, "CONSTANTS Mode, On")
+	root.context = root.with(operator{text: "Mode", result: 'K'})
+	spec.constants = map[string]any{"Mode": g.IntN(3), "On": g.IntN(2) == 0}
+	spec.constraints = [][]string{nil, {stateConstraint}, {actionConstraint}, {stateConstraint, actionConstraint}}[g.IntN(4)]
+	if nested {
+		root.depth++
+	}
+	fair := func() string { return g.pick("WF", "WF", "SF") + "_~L(" + g.pick(partsOfNext...) + ")" }
+	spec.modules[rootModule] = g.complete(root, "~L",
+		"First == ~A", "Second == ~A", "Next == First \\/ Second"+g.pick("", "", " \\/ (~M /\\ ~Y)"),
+		"Fair == "+g.pick("TRUE", "~F", fair(), fair(), fair()+" /\\ "+fair(), fair()+" /\\ "+fair(), fair()+" /\\ ~F"),
+		"Within == "+g.pick("~W < 2", "~W # 1", "~M => ~W # 1", "x = 0 \\/ ~G"),
+		"Allowed == "+g.pick("x' >= x", "~W' # ~K", "~M => ~W' <= x", "x' = x \\/ ~Q"))
+	return spec
 }

@@ -38,7 +38,7 @@ type problem struct {
 
 // load reads the modules.
 func (p *problem) load() {
-	ms := &modules{p.modules, map[string]*scope{}}
+	ms := &modules{texts: p.modules, scopes: map[string]*scope{}}
 	elements := []*name{{text: "S"}}
 	ms.scopes["Constants"] = &scope{modules: ms, terms: map[string]*term{
 		"None": literal(modelValue("None")), "m1": literal(modelValue("m1")), "m2": literal(modelValue("m2")), "m3": literal(modelValue("m3")),

@@ -130,8 +130,9 @@ type scope struct {
 }
 
 type modules struct {
-	texts  map[string]string
-	scopes map[string]*scope
+	texts     map[string]string
+	scopes    map[string]*scope
+	constants map[string]any // the constants whose values are known
 }
 
 func (ms *modules) load(module string) *scope {
@@ -183,7 +184,11 @@ func (s *scope) define(units []syntax.Unit) {
 			}
 		case *syntax.Constants:
 			for _, p := range u.Params {
-				s.declare(p.Name, false)
+				if v, ok := s.modules.constants[p.Name]; ok {
+					s.terms[p.Name] = literal(v)
+				} else {
+					s.declare(p.Name, false)
+				}
 			}
 		case *syntax.OperatorDef:
 			inner, self := s.with(u.Name.Name)

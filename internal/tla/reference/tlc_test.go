@@ -21,12 +21,13 @@ func TestRandomSpecificationsOfTLC(t *testing.T) {
 	dir, counts := t.TempDir(), map[string]int{}
 	first, end := seeds(40, 200)
 	for seed := first + first%2; seed < end; seed += 2 {
-		if strings.Contains(fmt.Sprint(generate(seed)), "After(@)") {
+		spec := generateConfigured(seed, seed%8 < 4)
+		if strings.Contains(spec.String(), "After(@)") {
 			counts["TLC does not prime @"]++
 			continue
 		}
-		liveness := properties[1+seed/2%2]
-		facts := must(observed(t, write(t, dir, generate(seed), "INVARIANT Inv PROPERTIES Step "+liveness), seed))
+		property := liveness[seed/2%2]
+		facts := must(observed(t, write(t, dir, spec, "INVARIANT Inv PROPERTIES Step "+property), seed, true))
 		tlc := exec.Command(command[0], append(command[1:], "-continue", "-noGenerateSpecTE", "-cleanup", rootModule)...)
 		tlc.Dir = dir
 		output, _ := tlc.CombinedOutput() // The output tells whether TLC failed.
@@ -38,12 +39,12 @@ func TestRandomSpecificationsOfTLC(t *testing.T) {
 		}
 		states := len(slices.DeleteFunc(slices.Clone(facts), func(fact string) bool { return !strings.HasPrefix(fact, "state ") }))
 		got, want := fmt.Sprint(states, " states"), string(count.FindSubmatch(output)[1])+" states"
-		for _, check := range [][2]string{{"Inv", "Invariant Inv"}, {"Step", "Action property"}, {liveness, "Temporal propert"}} {
+		for _, check := range [][2]string{{"Inv", "Invariant Inv"}, {"Step", "Action property"}, {property, "Temporal propert"}} {
 			got += fmt.Sprintf(", %s %v", check[0], slices.Contains(facts, verdictFact(check[0], true)))
 			want += fmt.Sprintf(", %s %v", check[0], strings.Contains(string(output), "Error: "+check[1]))
 		}
 		if got != want {
-			t.Errorf("seed %d: mc has %s; TLC has %s\n%s", seed, got, want, generate(seed))
+			t.Errorf("seed %d: mc has %s; TLC has %s\n%s", seed, got, want, spec)
 		}
 		counts[fmt.Sprint("agree ", got == want)]++
 	}
