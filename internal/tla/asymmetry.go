@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"mc/internal/tla/builtin"
 	"mc/internal/tla/eval"
 	"mc/internal/tla/flow"
 	"mc/internal/tla/ir"
@@ -29,16 +30,19 @@ func (s *Spec) restrictSymmetry() error {
 	if s.symmetry == nil || r.Next == nil || s.options.ForProof {
 		return nil
 	}
-	a, err := newAsymmetry(s)
+	var formulas []*ir.Expr
+	for _, f := range slices.Concat([]ir.Formula{*r.Next}, r.Invariants, r.Predicates, r.Properties, r.Constraints, r.ActionConstraints) {
+		formulas = append(formulas, f.Expr)
+	}
+	a, err := newAsymmetry(s, formulas)
 	if err != nil {
 		return err
 	}
 	var changed []*changedConstant
-	var formulas []*ir.Expr
 	chooses, unevaluated := false, false
-	for _, f := range slices.Concat([]ir.Formula{*r.Next}, r.Invariants, r.Predicates, r.Properties, r.Constraints, r.ActionConstraints) {
-		d := a.examine(f.Expr)
-		changed, formulas, chooses = union(changed, d.changed), append(formulas, f.Expr), chooses || d.choice != nil
+	for _, f := range formulas {
+		d := a.examine(f)
+		changed, chooses = union(changed, d.changed), chooses || d.choice != nil
 		unevaluated = unevaluated || d.unevaluated
 	}
 	ordered := a.orderedValues(r, formulas, chooses, unevaluated)
@@ -58,7 +62,7 @@ func (s *Spec) restrictSymmetry() error {
 		r.Warnings = append(r.Warnings, ir.Warning{Span: r.Symmetry.Use, Message: fmt.Sprintf("a permutation of SYMMETRY %s changes %s, %s", r.Symmetry.Name, changed[0], effect)})
 	}
 	if ordered != nil {
-		s.planAudit(formulas, a.exempt)
+		s.planAudit(formulas, a.exempt, a.dead)
 	}
 	return nil
 }
@@ -70,7 +74,7 @@ func (a *asymmetry) orderedValues(r *ir.Spec, formulas []*ir.Expr, chooses, loca
 	if r.Init != nil {
 		formulas, a.exempt[r.Init.Expr] = append(formulas, r.Init.Expr), true
 	}
-	names, ok := flow.Ordered(formulas, a.exempt)
+	names, ok := flow.Ordered(formulas, a.exempt, a.dead)
 	if !ok && chooses {
 		names = r.ModelValues
 	}
@@ -82,7 +86,7 @@ func (a *asymmetry) orderedValues(r *ir.Spec, formulas []*ir.Expr, chooses, loca
 		}
 	}
 	if changed != nil && locates {
-		sites, _ := flow.Sites(formulas, a.exempt, permuted[:1])
+		sites, _ := flow.Sites(formulas, a.exempt, a.dead, permuted[:1])
 		changed[0].choices = orderSitesIn(&ir.Expr{Op: ir.Tuple, Args: formulas}, sites)
 	}
 	return changed
@@ -110,27 +114,59 @@ type dependence struct {
 	unevaluated bool // such a part is a constant, for example one that uses local definitions
 }
 
-// asymmetry evaluates constants in its own table, because a saved run depends on the table of the search.
+// A scratch evaluates constants in its own table, because a saved run depends on the table of the search.
+type scratch struct {
+	spec    *Spec
+	machine *eval.Machine
+	polls   int // of the current evaluation
+}
+
+func newScratch(r *ir.Spec) (*scratch, error) {
+	c, constants := new(scratch), *r
+	constants.Init, constants.Next = nil, nil
+	program, err := eval.Compile(&constants, eval.Options{Memory: asymmetryMemory, Cancelled: func() bool { c.polls++; return c.polls > asymmetryPolls }})
+	if err != nil {
+		return nil, err
+	}
+	c.spec, c.machine = &Spec{program: program}, program.NewMachine()
+	return c, nil
+}
+
+// evaluate is knownValue within the limits for one constant. It refuses even the effects that a constant
+// has only once, because the search may draw another number or read another environment.
+func (c *scratch) evaluate(e *ir.Expr, k known) value.Value {
+	isImpure := func(x *ir.Expr) bool {
+		if x.Op != ir.Builtin {
+			return false
+		}
+		_, isPure := builtin.Lookup(x.Text)
+		return !isPure
+	}
+	if ir.Contains(e, isImpure) {
+		return value.None
+	}
+	c.polls = 0
+	return c.spec.knownValue(c.machine, e, k, nil)
+}
+
+// asymmetry finds the constants and the choices of some formulas.
 type asymmetry struct {
-	scratch  *Spec
-	machine  *eval.Machine
+	*scratch
 	group    *value.Group
 	permuter *value.Permuter
-	polls    int
 	defs     map[*ir.Def]dependence
 	exempt   map[*ir.Expr]bool // the evaluated constants and the initial predicate
+	dead     map[*ir.Expr]bool // see deadBranches
 
 	recursive []*changedConstant // of recursive definitions, which defs may lack for the other members of a cycle
 }
 
-func newAsymmetry(s *Spec) (*asymmetry, error) {
-	a, constants := &asymmetry{defs: map[*ir.Def]dependence{}, exempt: map[*ir.Expr]bool{}}, *s.resolved
-	constants.Init, constants.Next = nil, nil
-	program, err := eval.Compile(&constants, eval.Options{Memory: asymmetryMemory, Cancelled: func() bool { a.polls++; return a.polls > asymmetryPolls }})
+func newAsymmetry(s *Spec, formulas []*ir.Expr) (*asymmetry, error) {
+	c, err := newScratch(s.resolved)
 	if err != nil {
 		return nil, err
 	}
-	a.scratch, a.machine = &Spec{program: program}, program.NewMachine()
+	a := &asymmetry{scratch: c, defs: map[*ir.Def]dependence{}, exempt: map[*ir.Expr]bool{}, dead: deadBranches(s.resolved, formulas)}
 	a.group = a.machine.Heap().CopyGroup(s.symmetry, s.program.Table().NewHeap())
 	a.permuter = a.machine.Heap().NewPermuter(a.group)
 	return a, nil
@@ -143,6 +179,9 @@ func (a *asymmetry) changes(permutation int, v value.Value) (differs bool) {
 
 // examine evaluates a constant expression only if its parts are not symmetric, as in {a, b}.
 func (a *asymmetry) examine(e *ir.Expr) dependence {
+	if a.dead[e] {
+		return dependence{}
+	}
 	d := a.examineParts(e)
 	isParam := func(x any) bool { _, ok := x.(*ir.Param); return ok }
 	if d.choice != nil && e.Level == ir.ConstantLevel && e.Op != ir.Lambda && !slices.ContainsFunc(d.free, isParam) {
@@ -153,7 +192,7 @@ func (a *asymmetry) examine(e *ir.Expr) dependence {
 	}
 	a.polls = 0
 	h := a.machine.Heap()
-	v, ok := a.scratch.constantValue(a.machine, e)
+	v, ok := a.spec.constantValue(a.machine, e)
 	if e.Op == ir.ModelValue {
 		v, ok = h.Model(e.Text), true
 	}

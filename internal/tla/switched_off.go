@@ -210,26 +210,35 @@ func namesConstants(e *ir.Expr) bool {
 
 // constant returns the value of e if only constants decide it, and otherwise value.None.
 func (x *switches) constant(e *ir.Expr, k known) value.Value {
-	if e == nil || e.Level > ir.ConstantLevel || e.Op == ir.Lambda {
+	if !isConstantLevel(e) {
 		return value.None
 	}
 	return x.evaluate(e, k, nil)
 }
 
-// evaluate returns value.None if e has effects, fails, or needs an unknown identifier.
+// isConstantLevel reports whether e is a value that depends only on constants and on the identifiers around it.
+func isConstantLevel(e *ir.Expr) bool {
+	return e != nil && e.Level == ir.ConstantLevel && e.Op != ir.Lambda
+}
+
 func (x *switches) evaluate(e *ir.Expr, k known, state eval.State) value.Value {
+	return x.w.spec.knownValue(x.w.machine(0), e, k, state)
+}
+
+// knownValue returns value.None if e has effects, fails, or needs an unknown identifier.
+func (s *Spec) knownValue(m *eval.Machine, e *ir.Expr, k known, state eval.State) value.Value {
 	var bindings []eval.Binding
 	for p, v := range k {
 		bindings = append(bindings, eval.Binding{Param: p, Value: v})
 	}
-	code, err := x.w.spec.program.PlainFormula(e, bindings...)
+	code, err := s.program.PlainFormula(e, bindings...)
 	if err != nil || e.Level > ir.StateLevel {
 		return value.None
 	}
 	if effects, _ := effectsOf(code); effects != 0 {
 		return value.None
 	}
-	v, err := x.w.machine(0).Value(code, state, nil)
+	v, err := m.Value(code, state, nil)
 	if err != nil {
 		return value.None
 	}

@@ -18,7 +18,7 @@ import (
 )
 
 // planAudit prepares the audit of some formulas, in which the exempt expressions are symmetric constants.
-func (s *Spec) planAudit(formulas []*ir.Expr, exempt map[*ir.Expr]bool) {
+func (s *Spec) planAudit(formulas []*ir.Expr, exempt, dead map[*ir.Expr]bool) {
 	h := s.program.Table().NewHeap()
 	permuter := h.NewPermuter(s.symmetry)
 	permuted := slices.DeleteFunc(slices.Clone(s.resolved.ModelValues), func(name string) bool {
@@ -28,13 +28,16 @@ func (s *Spec) planAudit(formulas []*ir.Expr, exempt map[*ir.Expr]bool) {
 	if len(permuted) == 0 {
 		return
 	}
-	sites, ok := flow.Sites(append(slices.Clip(formulas), s.resolved.Init.Expr), exempt, permuted)
+	sites, ok := flow.Sites(append(slices.Clip(formulas), s.resolved.Init.Expr), exempt, dead, permuted)
 	if !ok {
 		s.asymmetry = "the formulas are too large to audit"
 		return
 	}
+	maps.Copy(exempt, dead)
+	audit := eval.NewAudit(formulas, sites, exempt)
+	audit.Skip(dead)
 	s.audited, s.auditedSites, s.exemptFromAudit = true, sites, exempt
-	s.program.SetAudit(eval.NewAudit(formulas, sites, exempt), s.symmetry)
+	s.program.SetAudit(audit, s.symmetry)
 	for _, f := range append(s.safetyFormulas(), s.nextFormula()) {
 		if f.HasEffects() && f.NeedsAudit() { // The audit would repeat the effects.
 			s.asymmetry = s.subjectOf(f) + " has effects and may tell the permuted values apart" + throughSites(s.sitesOf(f))

@@ -33,7 +33,7 @@ func (s *Spec) unusedSymmetry() *transition.SymmetryDefinition {
 	for _, f := range slices.Concat(r.Invariants, r.Properties, r.Constraints, r.ActionConstraints) {
 		formulas = append(formulas, f.Expr)
 	}
-	sets := analysis.SymmetricSets(r, formulas, func(name string) *ir.Expr { return s.useOf(name, "") })
+	sets := analysis.SymmetricSets(r, formulas, deadBranches(r, formulas), func(name string) *ir.Expr { return s.useOf(name, "") })
 	slices.SortStableFunc(sets, func(a, b analysis.SymmetricSet) int { return b.Size - a.Size })
 
 	d, operator := &transition.SymmetryDefinition{Name: s.unusedName("Symmetry"), Permutations: 1}, "Permutations"

@@ -9,13 +9,21 @@ import (
 
 // FindSymmetry returns the sets of two or more untyped model values that can be permuted.
 // The result does not depend on the configured values of the arbitrary constants.
-func FindSymmetry(h *value.Heap, names []string, arbitrary []*ir.Def, formulas ...*ir.Expr) (classes [][]value.Value) {
+func FindSymmetry(h *value.Heap, names []string, arbitrary []*ir.Def, formulas ...*ir.Expr) [][]value.Value {
+	return findLiveSymmetry(h, names, arbitrary, nil, formulas)
+}
+
+// findLiveSymmetry is FindSymmetry for the formulas without their dead expressions.
+func findLiveSymmetry(h *value.Heap, names []string, arbitrary []*ir.Def, dead map[*ir.Expr]bool, formulas []*ir.Expr) (classes [][]value.Value) {
 	literals, known := map[value.Value]bool{}, map[*ir.Expr]value.Value{}
 	for _, def := range arbitrary {
 		known[def.Body] = value.None
 	}
 	for _, f := range formulas {
 		ir.Walk(f, func(x *ir.Expr) bool {
+			if dead[x] {
+				return false
+			}
 			v := literalSet(h, x, known)
 			if v != value.None {
 				literals[v] = true
@@ -112,12 +120,12 @@ type SymmetricSet struct {
 
 // SymmetricSets returns disjoint sets whose elements occur in the state, and whose permutations
 // preserve the formulas. Unlike a proof, a search has no type invariant with which to decide
-// doubts, so a set is omitted if its order could matter at all.
+// doubts, so a set is omitted if its order could matter outside the dead expressions.
 //
 // The function lookup returns the meaning of a name in the root module, or nil.
-func SymmetricSets(spec *ir.Spec, formulas []*ir.Expr, lookup func(name string) *ir.Expr) (sets []SymmetricSet) {
+func SymmetricSets(spec *ir.Spec, formulas []*ir.Expr, dead map[*ir.Expr]bool, lookup func(name string) *ir.Expr) (sets []SymmetricSet) {
 	h := value.NewTable(spec.Names).NewHeap() // The table of a search must not change.
-	classes := FindSymmetry(h, flow.Unordered(formulas, spec.Next.Expr), nil, formulas...)
+	classes := findLiveSymmetry(h, flow.Unordered(formulas, spec.Next.Expr, dead), nil, dead, formulas)
 	var names []string
 	for _, c := range spec.Constants {
 		names = append(names, c.Name)

@@ -18,7 +18,7 @@ import (
 	"mc/internal/tla/value"
 )
 
-// An Audit maps sites and regions to their replacements.
+// An Audit maps sites and regions to their replacements, and dead expressions to nil.
 type Audit map[*ir.Expr]*ir.Expr
 
 // SetAudit sets the Audit and the group of the audited code. It must precede every use of that code.
@@ -33,10 +33,18 @@ func (sp *Specializer) Audit() { sp.l.audited = sp.original.audit }
 // NeedsAudit reports whether the audited code of f differs from its usual code.
 func (f *Formula) NeedsAudit() bool { return f.needsAudit() }
 
+// Skip declares some expressions dead, so a formula needs no audit for a site that it reaches only through them.
+func (a Audit) Skip(dead map[*ir.Expr]bool) {
+	for e := range dead {
+		a[e] = nil
+	}
+}
+
 func (a Audit) changes(e *ir.Expr) (found bool) {
 	ir.Walk(e, func(x *ir.Expr) bool {
-		found = found || a[x] != nil
-		return !found
+		replacement, isListed := a[x]
+		found = found || replacement != nil
+		return !found && !isListed
 	})
 	return found
 }

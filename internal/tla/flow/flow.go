@@ -4,7 +4,8 @@
 // not, so the question is which model values can reach them. The package answers it by type
 // inference: each expression has a shape, and two shapes are unified wherever a value can pass
 // from one to the other. Each call of a definition is analyzed anew, except for a recursive
-// call. The answer errs only by letting a value reach too much.
+// call. The answer errs only by letting a value reach too much. Each function
+// takes a set of dead expressions, which cannot affect a formula, and skips them.
 //
 // The package ignores one use of order: a quantifier stops at the element that decides it, and
 // so avoids an evaluation error at a later element. It does account for Assert in that place.
@@ -38,6 +39,7 @@ type analysis struct {
 	enumerates bool
 	// exempt has the expressions in which order may matter. Only Ordered sets it.
 	exempt map[*ir.Expr]bool
+	dead   map[*ir.Expr]bool
 }
 
 // An operand is a value whose order or text matters to the operator at site.
@@ -85,8 +87,8 @@ type call struct {
 // Unordered returns the sorted names of the model values that can reach a variable, but no
 // operator that depends on their order or names. It returns nil if the formulas have effects
 // other than printing, or are too large to analyze. One of the formulas is the next-state relation.
-func Unordered(formulas []*ir.Expr, next *ir.Expr) (names []string) {
-	a := newAnalysis()
+func Unordered(formulas []*ir.Expr, next *ir.Expr, dead map[*ir.Expr]bool) (names []string) {
+	a := newAnalysis(dead)
 	for _, f := range formulas {
 		a.enumerates = f == next
 		a.infer(f, nil)
@@ -109,9 +111,9 @@ func Unordered(formulas []*ir.Expr, next *ir.Expr) (names []string) {
 
 // Ordered returns the sorted names of the model values that can reach an operator that depends on
 // their order or names, outside the exempt expressions and messages. It ignores errors and effects.
-// The map must not be nil. If the formulas are too large to analyze, ok is false.
-func Ordered(formulas []*ir.Expr, exempt map[*ir.Expr]bool) (names []string, ok bool) {
-	a := analyzeOrder(formulas, exempt)
+// The exempt map must not be nil. If the formulas are too large to analyze, ok is false.
+func Ordered(formulas []*ir.Expr, exempt, dead map[*ir.Expr]bool) (names []string, ok bool) {
+	a := analyzeOrder(formulas, exempt, dead)
 	ordered := within(shapesOf(a.ordered))
 	for name, uses := range a.literals {
 		if slices.ContainsFunc(uses, func(s *shape) bool { return ordered[s.root()] }) {
@@ -123,8 +125,8 @@ func Ordered(formulas []*ir.Expr, exempt map[*ir.Expr]bool) (names []string, ok 
 }
 
 // Sites is like Ordered, but it returns the operators that the given model values can reach.
-func Sites(formulas []*ir.Expr, exempt map[*ir.Expr]bool, names []string) (sites map[*ir.Expr]bool, ok bool) {
-	a, sites := analyzeOrder(formulas, exempt), map[*ir.Expr]bool{}
+func Sites(formulas []*ir.Expr, exempt, dead map[*ir.Expr]bool, names []string) (sites map[*ir.Expr]bool, ok bool) {
+	a, sites := analyzeOrder(formulas, exempt, dead), map[*ir.Expr]bool{}
 	operands := map[*ir.Expr][]*shape{}
 	for _, o := range a.ordered {
 		operands[o.site] = append(operands[o.site], o.shape)
@@ -140,8 +142,8 @@ func Sites(formulas []*ir.Expr, exempt map[*ir.Expr]bool, names []string) (sites
 	return sites, !a.tooLarge
 }
 
-func analyzeOrder(formulas []*ir.Expr, exempt map[*ir.Expr]bool) *analysis {
-	a := newAnalysis()
+func analyzeOrder(formulas []*ir.Expr, exempt, dead map[*ir.Expr]bool) *analysis {
+	a := newAnalysis(dead)
 	a.exempt = maps.Clone(exempt)
 	for _, f := range formulas {
 		ir.Walk(f, func(x *ir.Expr) bool {
@@ -157,8 +159,8 @@ func analyzeOrder(formulas []*ir.Expr, exempt map[*ir.Expr]bool) *analysis {
 
 var messageOperand = map[string]int{"TLC!Print": 0, "TLC!PrintT": 0, "TLC!Assert": 1}
 
-func newAnalysis() *analysis {
-	return &analysis{variables: map[*ir.Variable]*shape{}, literals: map[string][]*shape{}, active: map[*ir.Def]*call{}, summing: map[*ir.Expr]bool{}}
+func newAnalysis(dead map[*ir.Expr]bool) *analysis {
+	return &analysis{dead: dead, variables: map[*ir.Variable]*shape{}, literals: map[string][]*shape{}, active: map[*ir.Def]*call{}, summing: map[*ir.Expr]bool{}}
 }
 
 func (a *analysis) giveUp() *shape {
@@ -188,6 +190,9 @@ func (a *analysis) infer(x *ir.Expr, scope *binding) *shape {
 	if a.expressions++; a.tooLarge || a.expressions > maxExpressions || a.depth > maxDepth {
 		a.tooLarge = true
 		return a.giveUp()
+	}
+	if a.dead[x] {
+		return new(shape)
 	}
 	if a.exempt[x] {
 		defer func(n int) { a.ordered = a.ordered[:n] }(len(a.ordered))
