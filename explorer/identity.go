@@ -31,6 +31,7 @@ type origin struct {
 	Asymmetry string `json:",omitempty"`
 
 	// FirstSearch is set if the run has proceeded from the configured VIEW to the extended one.
+	// For a model without an extended view, it is set if the run has dropped the symmetry after a complete search.
 	FirstSearch *firstSearch `json:",omitempty"`
 
 	// Superseded lists the digests of state files that a migration has replaced.

@@ -50,6 +50,8 @@ type Options struct {
 	// Symmetry explores one state of each orbit of the model's Canonical. The search audits the
 	// SYMMETRY of a TLA+ specification, and repeats without it if it is unsound; see [Result.Asymmetry].
 	Symmetry bool
+	// OnUnreduced, if set, receives Result.Asymmetry when the search without the symmetry starts.
+	OnUnreduced func(asymmetry string)
 
 	MaxDepth  int           // levels to expand; 0 means no limit
 	MaxStates uint64        // distinct states; 0 means no limit
@@ -119,7 +121,7 @@ type Options struct {
 	share ahead.Share // lowers Memory and Workers while other tasks run
 
 	audit       *transition.SymmetryAudit // shared with the searches that continue or repeat this one
-	firstSearch *firstSearch              // set for the search under an extended VIEW
+	firstSearch *firstSearch              // set for a search that replaces another in its directory
 
 	_ struct{}
 }

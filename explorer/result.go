@@ -25,10 +25,12 @@ type Result[S comparable] struct {
 	// StrictOrder names the effect that made the search use one worker, in TLC's order. It is usually empty.
 	StrictOrder string
 
-	// Asymmetry says why the SYMMETRY of a TLA+ specification has failed its audit. It is usually empty.
+	// Asymmetry says why the SYMMETRY of a TLA+ specification has failed its audit, and names any remedy. It is usually empty.
 	// Unreduced says that the result is therefore that of a search without the symmetry.
 	Asymmetry string
 	Unreduced bool
+	// ReducedStates is the number of states of a complete search with that symmetry, if a limit has stopped the search without it.
+	ReducedStates uint64
 
 	// AddedToView lists the variables by which mc has extended the VIEW of the search that States describes.
 	AddedToView []string

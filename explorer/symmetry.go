@@ -45,14 +45,17 @@ func searchWithSymmetry(ctx context.Context, m *transition.System, opt Options) 
 		return searchWithAbstraction(ctx, m, opt)
 	}
 	opt.audit = new(transition.SymmetryAudit)
-	if startsUnreduced(m, opt) {
+	if reducedStates, ok := startsUnreduced(m, opt); ok {
 		opt.Symmetry = false
-		return runSearch(ctx, m, opt)
+		return runUnreduced(ctx, m, opt, reducedStates, 0)
 	}
 	began := time.Now()
 	reduced, err := runSearch(ctx, m, opt)
 	if err != nil || !needsUnreducedSearch(reduced, opt) {
 		return reduced, err
+	}
+	if opt.OnUnreduced != nil {
+		opt.OnUnreduced(reduced.Asymmetry)
 	}
 	if isLikeTLC(m) {
 		return findHiddenViolation(ctx, m, opt, reduced, time.Since(began))
@@ -67,16 +70,20 @@ func searchWithSymmetry(ctx context.Context, m *transition.System, opt Options) 
 
 // startsUnreduced reports whether the audit has failed before the search: in a saved
 // run that has already dropped the symmetry, or because the model cannot be audited.
-func startsUnreduced(m *transition.System, opt Options) bool {
+// It also returns the size of the complete search that the saved run has replaced, or 0.
+func startsUnreduced(m *transition.System, opt Options) (reducedStates uint64, ok bool) {
 	if opt.Result != "" || isLikeTLC(m) {
-		return false
+		return 0, false
 	}
 	if !opt.Resume {
 		m.ForWorker().AuditSymmetry(opt.audit)
 	} else if saved, err := readSummary(opt.diskOrOS(), opt.Dir); err == nil && saved.Origin != nil && !saved.Origin.Symmetry {
 		opt.audit.Fail(saved.Origin.Asymmetry)
+		if first := saved.Origin.FirstSearch; first != nil && !m.HasExtendedView() {
+			reducedStates = first.States
+		}
 	}
-	return opt.audit.Failure() != ""
+	return reducedStates, opt.audit.Failure() != ""
 }
 
 // needsUnreducedSearch reports whether a verdict depends on an unsound symmetry, and a search without it may
@@ -92,13 +99,33 @@ func needsUnreducedSearch(r *Result[transition.State], opt Options) bool {
 // searchUnreduced searches without the symmetry, in the time that the reduced search has left.
 func searchUnreduced(ctx context.Context, m *transition.System, opt Options, reduced *Result[transition.State], spent time.Duration) (*Result[transition.State], error) {
 	opt.Symmetry, opt.Resume = false, false
-	r, err := inRemainingTime(ctx, runSearch, m, opt, spent)
+	r, err := runUnreduced(ctx, m, opt, completeStates(reduced), spent)
 	if err != nil {
 		return nil, err
 	}
 	r.Elapsed += reduced.Elapsed
 	keepConfirmed(r, reduced)
 	return r, nil
+}
+
+// completeStates returns the number of states of a complete search, and otherwise 0.
+func completeStates(r *Result[transition.State]) uint64 {
+	if !r.Complete || len(r.Cut.Reasons) > 0 {
+		return 0
+	}
+	return r.States.Distinct
+}
+
+// runUnreduced runs the search without the symmetry. It keeps reducedStates for a result that a limit stops.
+func runUnreduced(ctx context.Context, m *transition.System, opt Options, reducedStates uint64, spent time.Duration) (*Result[transition.State], error) {
+	if reducedStates > 0 && !m.HasExtendedView() {
+		opt.firstSearch = &firstSearch{States: reducedStates}
+	}
+	r, err := inRemainingTime(ctx, runSearch, m, opt, spent)
+	if err == nil && len(r.Cut.Reasons) > 0 {
+		r.ReducedStates = reducedStates
+	}
+	return r, err
 }
 
 // findHiddenViolation returns TLC's result, which is that of the reduced search, unless the symmetry has hidden a violation.
@@ -114,6 +141,7 @@ func findHiddenViolation(ctx context.Context, m *transition.System, opt Options,
 		r.Kept, r.Checkpoint = reduced.Kept, reduced.Checkpoint
 		return r, nil
 	}
+	reduced.ReducedStates = r.ReducedStates
 	leaveOpenAtLimits(reduced, slices.DeleteFunc(r.Cut.Reasons, func(why Reason) bool { return reduced.Cut.By(why.Kind) }))
 	return reduced, nil
 }

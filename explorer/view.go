@@ -15,7 +15,7 @@ import (
 	"mc/model/transition"
 )
 
-// firstSearch marks a saved run under the extended view. The search under the configured view has then ended.
+// firstSearch describes the search that a saved run has replaced; see origin.FirstSearch.
 type firstSearch struct {
 	Found  []string `json:",omitempty"` // the properties that it violated or reached
 	States uint64   `json:",omitempty"`

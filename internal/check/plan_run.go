@@ -143,7 +143,7 @@ func (p *Plan) search(ctx context.Context, q request, usesHalf bool) (*report.Ou
 	search, hint := q.searchOf(), p.checker.newSymmetryHint(q)
 	search.UsesHalf = usesHalf
 	search.Doubts, search.Options.Progress = p.doubts, hint.during(search.Options.Progress)
-	search.Doubts.Suspected = nil
+	search.Doubts.Suspected, search.Options.OnUnreduced = nil, p.checker.announceUnreduced(q)
 	cuts := p.work.Cuts()
 	out, err := p.checker.Search(ctx, search)
 	if err != nil {

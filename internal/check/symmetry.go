@@ -1,6 +1,6 @@
 package check
 
-// This file tells the user of a long search about a SYMMETRY that would shorten it.
+// This file tells the user of a long search about a SYMMETRY that would shorten it, or that mc must drop.
 
 import (
 	"strings"
@@ -54,6 +54,19 @@ func (c *Checker) newSymmetryHint(q request) symmetryHint {
 				strings.Join(d.Sets, " and within "), d.Permutations, module, strings.Join(d.Lines, "\n    "), config, d.Name)
 		}
 	})
+}
+
+// announceUnreduced returns explorer.Options.OnUnreduced for a request. The second search can take
+// far longer than the first, so the user learns its cause and any remedy at once.
+func (c *Checker) announceUnreduced(q request) func(asymmetry string) {
+	if !q.hintsSymmetry {
+		return nil
+	}
+	return func(asymmetry string) {
+		if _, isRepeated := c.hinted.LoadOrStore([2]string{q.Spec.Name, asymmetry}, true); !isRepeated {
+			c.notifyf(Hint, "mc now searches %s again without its SYMMETRY, because %s.", term.Visible(q.Spec.Name), term.Visible(asymmetry))
+		}
+	}
 }
 
 // isEditable reports whether a path names one of the user's own files.

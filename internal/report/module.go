@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"mc/explorer"
+	"mc/internal/base/english"
 	"mc/model"
 	"mc/traces/explanation/page"
 )
@@ -25,6 +26,8 @@ type Module struct {
 
 	// Asymmetry says why the SYMMETRY has failed its audit. Symmetry is empty if the search has dropped it.
 	Asymmetry string `json:"asymmetry,omitempty"`
+	// ReducedStates is explorer.Result.ReducedStates.
+	ReducedStates uint64 `json:"reduced_states,omitempty"`
 
 	Effects  bool         `json:"effects,omitempty"` // the run has effects or observes itself, so its result is never cached
 	Order    string       `json:"order,omitempty"`   // the operator that made the search use one worker, in TLC's order
@@ -95,6 +98,15 @@ func (m *Module) describeSymmetry() string {
 		return "not used, because " + m.Asymmetry
 	}
 	return m.Symmetry + ", which failed its audit because " + m.Asymmetry
+}
+
+// FirstSearch describes a complete search with a SYMMETRY that has failed its audit, if a limit has
+// stopped the search without it. Otherwise it returns "". The module may be nil.
+func (m *Module) FirstSearch() string {
+	if m == nil || m.ReducedStates == 0 {
+		return ""
+	}
+	return "the first search was complete with " + english.Count(m.ReducedStates, "distinct state") + ", but its SYMMETRY can hide violations"
 }
 
 // passesAny reports whether the result has more than counterexamples, and so depends on the size of the model.

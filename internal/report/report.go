@@ -317,6 +317,9 @@ func (r *Report) cuts() (lines []string) {
 // sizeNotes explain the size of a search: what grows in one that stopped, and how much the constraints excluded.
 func (r *Report) sizeNotes() (lines []string) {
 	cut := r.Outcome.Cut
+	if note := r.Outcome.Module.FirstSearch(); note != "" {
+		lines = append(lines, note)
+	}
 	if run := r.Outcome.Run; run.Bottlenecks != "" {
 		lines = append(lines, strings.Split(run.Bottlenecks, "\n")...)
 	} else if run.Values != nil {

@@ -67,6 +67,32 @@ func throughSites(list []orderSite) string {
 	return " through " + english.List(places[:min(most, len(places))], "or")
 }
 
+// tieRemedy says how an action can keep the symmetry, if its decisive operators are only ties that \E can replace.
+// Otherwise it returns "". The steps of \E are symmetric, and include those of every winner.
+func (s *Spec) tieRemedy(decisive []orderSite) string {
+	needsOrder := func(site orderSite) bool { return site.at.Op != ir.Choose || isIterated(s.resolved.Next.Expr, site.at) }
+	if len(decisive) == 0 || slices.ContainsFunc(decisive, needsOrder) {
+		return ""
+	}
+	return `; to keep the symmetry, the action can choose with \E instead, which checks every winner of the tie`
+}
+
+// isIterated reports whether a recursion or the operator of a fold may make a choice anew in each of its steps.
+func isIterated(formula, choice *ir.Expr) bool {
+	return ir.Contains(formula, func(e *ir.Expr) (found bool) {
+		isLoop := e.Op == ir.Call && e.Def.Recursive || e.Op == ir.Lambda
+		if !isLoop || e.Def.Body.Level > ir.StateLevel {
+			return false
+		}
+		ir.Walk(e.Def.Body, func(x *ir.Expr) bool {
+			found = found || x == choice
+			hasOneValue := x.Op == ir.Call && !x.Def.Local && len(x.Args) == 0
+			return !found && !hasOneValue
+		})
+		return found
+	})
+}
+
 // sitesOf returns the audited operators of a formula.
 func (s *Spec) sitesOf(f *eval.Formula) []orderSite { return orderSitesIn(f.Expr(), s.auditedSites) }
 

@@ -100,13 +100,13 @@ func (w *worker) audits(f *eval.Formula) bool { return isRunning(w.audit) && f.N
 
 // judgeImages records the result of a comparison of images. An evaluation error in an image also fails the
 // audit. The function returns an error that says nothing about the model, such as an interrupt.
-// It calls sites only after a failure.
-func (w *worker) judgeImages(subject string, sites func() []orderSite, agree bool, err error) error {
+// Only after a failure, it calls details for the end of the cause.
+func (w *worker) judgeImages(subject string, details func() string, agree bool, err error) error {
 	if err = publicError(err); errors.Is(err, eval.ErrCancelled) || errors.Is(err, transition.ErrMemory) {
 		return err
 	}
 	if err != nil || !agree {
-		w.audit.Fail(subject + " tells the permuted values apart" + throughSites(sites()))
+		w.audit.Fail(subject + " tells the permuted values apart" + details())
 	}
 	return nil
 }
@@ -183,8 +183,11 @@ func (w *worker) auditActions(selected int, s eval.State) error {
 			continue
 		}
 		agree, err := a.commutes(action, s)
-		sites := func() []orderSite { return a.decisiveSites(w.spec.nextFormula(), action, s, nil) }
-		if err := w.judgeImages("the action "+rule.Name, sites, agree, err); err != nil {
+		details := func() string {
+			sites := a.decisiveSites(w.spec.nextFormula(), action, s, nil)
+			return throughSites(sites) + w.spec.tieRemedy(sites)
+		}
+		if err := w.judgeImages("the action "+rule.Name, details, agree, err); err != nil {
 			return err
 		}
 	}
@@ -200,7 +203,7 @@ func (w *worker) auditedHolds(r role, f *eval.Formula, s, next eval.State) bool 
 	}
 	if !ok {
 		agree, err := a.hasOneResult(f, s, next)
-		sites := func() []orderSite { return a.decisiveSites(f, allActions, s, next) }
+		sites := func() string { return throughSites(a.decisiveSites(f, allActions, s, next)) }
 		failOn(w.judgeImages(w.spec.subjectOf(f), sites, agree, err))
 	}
 	return holds
@@ -217,13 +220,13 @@ func (w *worker) auditSuspect(x suspect, s eval.State) {
 		subject = "an action that assigns " + x.Variable
 	}
 	agree, err := a.hasOneResult(x.harmless, s, nil)
-	sites := func() []orderSite { return a.decisiveSites(x.harmless, allActions, s, nil) }
+	sites := func() string { return throughSites(a.decisiveSites(x.harmless, allActions, s, nil)) }
 	_ = w.judgeImages(subject, sites, agree, err) // The expansion of s notices an interrupt or a full memory.
 }
 
 // auditInitialState fails the audit if s, which satisfies an initial predicate, has an image that violates it.
 func (w *worker) auditInitialState(part *propertyPart, s eval.State, violators map[string]bool) {
-	sites := func() []orderSite { return orderSitesIn(part.whole.Expr, w.spec.auditedSites) }
+	sites := func() string { return throughSites(orderSitesIn(part.whole.Expr, w.spec.auditedSites)) }
 	for p := 1; isRunning(w.audit) && p < w.spec.symmetry.Len(); p++ {
 		image, err := w.ownAuditor().image(p, s)
 		failOn(w.judgeImages("the property "+part.whole.Name, sites, !violators[stateKey(image)], err))

@@ -194,6 +194,33 @@ func TestAuditNamesItsCause(t *testing.T) {
 	}
 }
 
+const tieRemedy = `; to keep the symmetry, the action can choose with \E instead, which checks every winner of the tie`
+
+func TestOnlyATieInAnActionHasARemedy(t *testing.T) {
+	const start = `RECURSIVE Listed(_), Count(_)
+Listed(S) == IF S = {} THEN <<>> ELSE LET k == CHOOSE j \in S : TRUE IN <<k>> \o Listed(S \ {k})
+Some == CHOOSE n \in Nodes : load[n] >= 0
+Count(i) == IF i = 0 THEN load[Some] ELSE Count(i - 1)
+Init == load \in [Nodes -> 0..1]
+Low == load[Some] = 0
+Next == UNCHANGED load /\ `
+	for _, c := range []struct {
+		guard, config string
+		want          bool
+	}{
+		{`Count(1) = 0`, "", true},
+		{`TRUE`, "CONSTRAINT Low", false},
+		{`load[Head(Listed(DOMAIN load))] = 0`, "", false},
+		{`FoldSet(LAMBDA k, n : n + load[CHOOSE j \in Nodes : j # k], 0, Nodes) < 2`, "", false},
+		{`ToString(Some) = "a" /\ Low`, "", false},
+	} {
+		cause := auditOf(t, start+c.guard, "INIT Init NEXT Next "+c.config).Asymmetry
+		if cause == "" || strings.HasSuffix(cause, tieRemedy) != c.want {
+			t.Errorf("%s %s: got the cause %q, want a remedy: %t", c.guard, c.config, cause, c.want)
+		}
+	}
+}
+
 func TestFailedAuditNamesTheOperator(t *testing.T) {
 	const start = "Init == load \\in [Nodes -> 0..1]\nLeast == load[CHOOSE n \\in Nodes : \\A m \\in Nodes : load[n] <= load[m]]\n"
 	for _, c := range []struct{ name, first, want string }{
@@ -205,6 +232,9 @@ func TestFailedAuditNamesTheOperator(t *testing.T) {
 			"Stay == UNCHANGED load\nNext == Least >= 0 /\\ load' = [load EXCEPT ![First] = 1]"
 		for config, subject := range map[string]string{"NEXT Next": "the action Next", "NEXT Stay INVARIANT Inv": "the formula Inv"} {
 			want := fmt.Sprintf("%s tells the permuted values apart through the %s at Test.tla:11", subject, c.want)
+			if c.want == "CHOOSE" && subject == "the action Next" {
+				want += tieRemedy
+			}
 			if r := auditOf(t, definitions, "INIT Init "+config); r.Asymmetry != want {
 				t.Errorf("%s: got %q, want %q", c.name, r.Asymmetry, want)
 			}

@@ -7,7 +7,7 @@ import "sync/atomic"
 type SymmetryAudit struct{ cause atomic.Pointer[string] }
 
 // Fail records the cause of a failure, such as "the action Elect tells its values apart".
-// It ignores an empty cause, and keeps the first one.
+// A remedy may follow it, because a saved run keeps only this text. Fail ignores an empty cause, and keeps the first one.
 func (a *SymmetryAudit) Fail(cause string) {
 	if cause != "" {
 		a.cause.CompareAndSwap(nil, &cause)

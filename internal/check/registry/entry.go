@@ -281,7 +281,7 @@ func (e *Entry) search(ctx context.Context, job Job) (_ *report.Outcome, err err
 	job.Options.Symmetry = job.Options.Symmetry && !r.Unreduced
 	out.Module, out.First = e.describeModule(m, job), r.FirstViolated
 	if out.Module != nil {
-		out.Module.Asymmetry = r.Asymmetry
+		out.Module.Asymmetry, out.Module.ReducedStates = r.Asymmetry, r.ReducedStates
 		if r.AddedToView != nil {
 			out.Module.View += ", extended by " + english.List(r.AddedToView, "and")
 		}

@@ -40,6 +40,7 @@ var apart = map[string]string{
 	"Note":         "as Dir",
 	"SameQuestion": "as Dir",
 	"Progress":     "it is told while the run lasts",
+	"OnUnreduced":  "as Progress",
 }
 
 // Key names all that decides what comes of a spec, and what is said of that: its

@@ -69,6 +69,9 @@ func (r *run) noteAsymmetry(m *report.Module) {
 		r.spec.Symmetry, effect = specfile.Off, "It hides the following error from TLC."
 	}
 	r.warnf(codeGeneral, "The SYMMETRY failed its audit, because %s. %s", m.Asymmetry, effect)
+	if note := m.FirstSearch(); note != "" {
+		r.infof(codeGeneral, "Note: %s.", note)
+	}
 }
 
 // checkOptions returns the options that say what the search checks, and how.
