@@ -35,7 +35,18 @@ func (p *Program) assign(shape *eval.Shape, t *eval.Term, sc *scope, base int) o
 		}
 		return p.giveUp(t, "a value with effects is not compiled, nor one with an ENABLED "+uncompiledEnabled)
 	}
-	return (&assignment{Program: p, scope: sc, base: base}).alternative(shape, t)
+	key := assignmentKey{shape, keyOf(t, sc), base}
+	if p.assignments[key] == nil {
+		p.assignments[key] = (&assignment{Program: p, scope: sc, base: base}).alternative(shape, t)
+	}
+	return p.assignments[key]
+}
+
+// An assignmentKey lets equal assignments share their tables, as those of an action and its ENABLED do.
+type assignmentKey struct {
+	shape *eval.Shape
+	value termKey
+	base  int
 }
 
 // alternative compiles the writes for t as a separate operation, which follows those so far.
@@ -75,6 +86,9 @@ func (a *assignment) setParts(shape *eval.Shape, t *eval.Term) bool {
 		return a.setItems(shape, t)
 	}
 	if parts := a.terms.Parts(t, shape); parts != nil {
+		if a.readAlike(t, parts) {
+			return false
+		}
 		for i, part := range parts {
 			a.set(shape.Parts[i], part)
 		}
@@ -102,6 +116,17 @@ func (a *assignment) setParts(shape *eval.Shape, t *eval.Term) bool {
 		return true
 	}
 	return false
+}
+
+// readAlike reports whether the parts of a wide term each read most of its bits. Each part would
+// then need a table as large as that of the whole term, and would repeat its evaluation.
+func (a *assignment) readAlike(t *eval.Term, parts []*eval.Term) bool {
+	const share = 0.7
+	whole, sum := a.layout.weight(a.Program.reads(t, a.scope)), float32(0)
+	for _, part := range parts {
+		sum += a.layout.weight(a.Program.reads(part, a.scope))
+	}
+	return whole > narrow && sum >= share*whole*float32(len(parts))
 }
 
 // update sets a shape to base, and then changes it.

@@ -32,7 +32,7 @@ func (f Faults) refuses(v value.Value) bool { return f.strikes(f.Values, uint64(
 // inject returns l with faults. A table would hide most of them, so every other lookup loses its table.
 func (f Faults) inject(l lookup) lookup {
 	if f.strikes(0.5, uint64(l.id)) {
-		l = lookup{id: l.id, stride: l.stride - l.keySize, fill: l.fill}
+		l = lookup{id: l.id, stride: l.stride - l.keySize, fill: l.fill, reads: l.reads}
 	}
 	fill := l.fill
 	l.fill = func(m *Machine, result []uint64) {

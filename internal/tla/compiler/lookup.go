@@ -27,6 +27,7 @@ type lookup struct {
 	// cheap is set if fill usually costs little more than a lookup. A table then needs many
 	// hits, unless fill turns out to need the evaluator.
 	cheap bool
+	reads region // the bits of the key
 }
 
 // A keyPart moves bits of a register to a word of a key.
@@ -65,7 +66,7 @@ func (p *Program) newLookup(key region, words int, fill func(*Machine, []uint64)
 
 // newConversion is newLookup for a change of encoding, which never gives up.
 func (p *Program) newConversion(key region, words int, fill func(*Machine, []uint64)) lookup {
-	l := lookup{id: int(p.lookups.Add(1)) - 1, fill: fill}
+	l := lookup{id: int(p.lookups.Add(1)) - 1, fill: fill, reads: key}
 	used := []uint64{occupied}
 	for pending := slices.Clone(key); len(pending) > 0; pending = pending[1:] {
 		part := pending[0]

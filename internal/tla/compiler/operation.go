@@ -132,7 +132,10 @@ func (l *loop) iterate(m *Machine, saved []uint64, found *bool) bool {
 }
 
 // A selection runs the operation whose index in Machine.specialized a lookup gives.
-type selection struct{ lookup }
+type selection struct {
+	lookup
+	general operation // serves every value
+}
 
 func (s *selection) run(m *Machine) bool {
 	i := s.word(m)

@@ -9,9 +9,6 @@ import (
 	"mc/internal/tla/value"
 )
 
-// maxCases limits the values for which one selection has specialized operations.
-const maxCases = 64
-
 // predicate compiles a Boolean term. The primed variables that it reads must have values.
 func (p *Program) predicate(t *eval.Term, sc *scope) operation {
 	t = p.resolve(t, sc)
@@ -38,6 +35,9 @@ func (p *Program) newPredicate(t *eval.Term, sc *scope) operation {
 	if p.isNarrow(reads) && t.HasCode() {
 		return p.opaque(t, sc)
 	}
+	if u := new(unchanged); u.addEquations(p.layout, t) {
+		return u
+	}
 	op := p.decompose(t, sc)
 	switch {
 	case op == nil && !t.HasCode():
@@ -47,15 +47,26 @@ func (p *Program) newPredicate(t *eval.Term, sc *scope) operation {
 		return p.giveUp(t, "the compiler does not support an ENABLED "+uncompiledEnabled)
 	case op == nil:
 		return p.selecting(t, sc, p.predicate, p.opaque(t, sc))
-	case cost(op) < 4:
+	case t.Kind() == eval.Enabled:
+		return p.cachedEnabled(op.(*enabled), reads)
+	}
+	return p.cached(op, reads)
+}
+
+// cached puts a table in front of a costly predicate that depends only on the given bits.
+// The fields of a state depend on each other, so a key often has few values despite its size.
+func (p *Program) cached(op operation, reads region) operation {
+	if cost(op) < 4 {
 		return op
 	}
-	// The fields of a state depend on each other, so a key often has few values despite its size.
 	cached := &test{p.newLookup(reads, 1, func(m *Machine, result []uint64) {
 		if op.run(m) {
 			result[0] = 1
 		}
 	})}
+	if cached.keySize == 0 { // The function keeps cost from visiting shared operands again.
+		return &function{op.run}
+	}
 	cached.cheap = cost(op) < 32
 	return cached
 }
@@ -290,31 +301,4 @@ func (p *Program) equality(t *eval.Term, sc *scope) operation {
 		e.writes, e.general = writes, p.opaque(t, sc)
 	}
 	return e
-}
-
-// selecting specializes a term for the value of a subterm that selects among fields.
-// It returns general if the term has no such subterm.
-func (p *Program) selecting(t *eval.Term, sc *scope, compile func(*eval.Term, *scope) operation, general operation) operation {
-	selectors := p.terms.Selectors(t)
-	i := slices.IndexFunc(selectors, func(s *eval.Term) bool { return s.HasCode() && p.layout.weight(p.reads(s, sc)) <= 1.5*narrow })
-	if i < 0 {
-		return general
-	}
-	selector, known := selectors[i], map[value.Value]operation{}
-	e := p.evaluation(selector, sc)
-	return &selection{p.newLookup(p.reads(selector, sc), 1, func(m *Machine, result []uint64) {
-		op, key := general, value.None
-		if m.speculate(func() { m.evaluate(e, func(v value.Value) bool { key = m.heap.Intern(v); return true }) }) {
-			p.extend(func() {
-				if known[key] == nil && len(known) < maxCases {
-					known[key] = compile(p.terms.Replace(t, selector, p.terms.ConstantFor(selector, key)), sc)
-				}
-				if known[key] != nil {
-					op = known[key]
-				}
-			})
-			m.addTables()
-		}
-		result[0], m.specialized = uint64(len(m.specialized)), append(m.specialized, op)
-	})}
 }

@@ -30,17 +30,20 @@ type Program struct {
 	sieveCount  atomic.Int32
 
 	// Compilation continues while machines run, for the values that they meet.
-	mu        sync.Mutex
-	terms     *eval.Specializer
-	maxWork   int64 // 0 once Compile has returned
-	compiled  map[termKey]operation
-	steps     map[termKey]operation
-	sieves    map[sieveKey]*sieve // those that no Machine has used, and that can therefore take further loops
-	regions   map[termKey]region
-	guards    map[operation]region // the operations that a filter may run in advance
-	never     map[operation]bool   // the guards that can only be false or fail
-	fallbacks []*fallback
-	size      int
+	mu          sync.Mutex
+	terms       *eval.Specializer
+	maxWork     int64 // 0 once Compile has returned
+	firstCost   int64 // of Compile
+	allowed     int64 // see Allow; negative if there is no limit
+	compiled    map[termKey]operation
+	steps       map[termKey]operation
+	assignments map[assignmentKey]operation
+	sieves      map[sieveKey]*sieve // those that no Machine has used, and that can therefore take further loops
+	regions     map[termKey]region
+	guards      map[operation]region // the operations that a filter may run in advance
+	never       map[operation]bool   // the guards that can only be false or fail
+	fallbacks   []*fallback
+	size        int
 }
 
 // A Predicate is a compiled formula.
@@ -66,7 +69,7 @@ type Options struct {
 // It panics with errors that eval.Catch returns.
 func Compile(model *eval.Program, layout *Layout, o Options) *Program {
 	p := &Program{layout: layout, skipped: o.Skipped, predicates: map[*eval.Formula]*Predicate{}, symmetry: o.Symmetry, tableBudget: o.TableBytes, maxWork: o.MaxWork,
-		steps: map[termKey]operation{}, sieves: map[sieveKey]*sieve{},
+		steps: map[termKey]operation{}, assignments: map[assignmentKey]operation{}, sieves: map[sieveKey]*sieve{},
 		compiled: map[termKey]operation{}, regions: map[termKey]region{}, guards: map[operation]region{}, never: map[operation]bool{}}
 	p.terms = model.Specialize(layout.variables, len(layout.fields), func() bool { return p.maxWork > 0 && p.cost() > p.maxWork })
 	p.terms.LimitCode(o.CodeBytes)
@@ -90,7 +93,7 @@ func Compile(model *eval.Program, layout *Layout, o Options) *Program {
 	for _, e := range o.Functions {
 		p.functions = append(p.functions, p.function(p.terms.Expression(e)))
 	}
-	p.maxWork = 0
+	p.maxWork, p.firstCost, p.allowed = 0, p.cost(), -1
 	clear(p.sieves)
 	return p
 }
@@ -118,6 +121,10 @@ func (p *Program) extend(compile func()) bool {
 	defer clear(p.sieves)
 	return eval.Catch(compile) == nil
 }
+
+// Allow limits the work that p spends after Compile. Beyond it, p specializes no more terms, and runs their
+// general code. A later call can only raise the limit. No Machine may run during a call.
+func (p *Program) Allow(work int64) { p.allowed = max(p.allowed, work) }
 
 // CodeBytes returns the memory of the code so far.
 func (p *Program) CodeBytes() uint64 { return p.terms.CodeBytes() }

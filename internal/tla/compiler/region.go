@@ -49,6 +49,11 @@ func (r region) overlaps(other region) bool {
 	})
 }
 
+// hasNextState reports whether r has a bit of the next state.
+func (r region) hasNextState() bool {
+	return slices.ContainsFunc(r, func(part bitMask) bool { return nextBase <= part.register && part.register < scratchBase })
+}
+
 const (
 	// narrow is the greatest weight of a key whose table is expected to have almost every answer.
 	narrow = 12
