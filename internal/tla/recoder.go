@@ -2,7 +2,7 @@ package tla
 
 // This file decides when a search compiles its model to flat states, widens their layout,
 // or returns to the evaluator. The decisions never affect a result. The work of the evaluator, in the
-// unit of eval.Machine.Work, decides when to compile, and whether the code stays.
+// unit of eval.Machine.Work, decides when to compile. See review.go for whether the code stays.
 
 import (
 	"cmp"
@@ -25,17 +25,9 @@ const (
 	budgetShare, simulationShare = 4, 16
 	// maxAdvance is the part of the first budget that a forecast alone may justify.
 	maxAdvance = 8 << 20
-	// maxSimulatedCost limits the compilation for a simulation in which a variable is not flat.
-	// Larger code has so many tables that their lookups take longer than the evaluator.
-	maxSimulatedCost = 24 << 20
-	// reviewGrowth is the factor by which a search grows before the next review, which visits up to reviewStates.
-	reviewGrowth, reviewStates = 3, 128
-	// Compiled code stays if the work that is counted under it is at most this share of the evaluator's
-	// work alone. A variable that is not flat makes many lookups miss, and their time is not counted.
-	maxResidue, maxResidueWithHandles = 0.8, 0.125
 	// conversionWork is the work of converting one stored state.
 	conversionWork = 50
-	tableBytes     = 32 << 20 // for each worker
+	tableBytes     = 128 << 20 // for each worker, within transition.System.LimitCaches
 )
 
 // recoder is the transition.Recoder of one search.
@@ -49,7 +41,8 @@ type recoder struct {
 	ledger    ledger
 	audit     *transition.SymmetryAudit // of the search; may be nil
 
-	view []viewPart // that of the original worker
+	view   []viewPart // that of the original worker
+	clocks clocks
 
 	history
 }
@@ -59,7 +52,7 @@ type history struct {
 	layouts int
 	refusal string // why the search uses the original System
 	final   bool   // the search will not compile again
-	dropped bool   // a review has dropped code that a larger sample may improve
+	dropped bool   // slow code was dropped, and another attempt is due at reviewAt
 	handles int    // the number of variables that are not flat in the last layout
 
 	frontier uint64    // of the previous level
@@ -72,14 +65,14 @@ type history struct {
 
 	measuredAt uint64 // the states that a search had found when perState was set
 
-	recompiled   int64  // the cost of the compilations for new tables of values
-	maxCodeBytes uint64 // 0 if there is no limit
+	watch        stopwatch // of a simulation
+	maxCodeBytes uint64    // 0 if there is no limit
 }
 
 func (w *worker) newRecoder(original *transition.System, r transition.Reduction) transition.Recoder {
 	start := milestone{work: w.meter.Load()}
 	return &recoder{spec: w.spec, original: original, reduction: r, meter: w.meter, ledger: w.ledger, audit: w.audit,
-		view: w.view, history: history{since: start, metered: start}}
+		view: w.view, clocks: defaultClocks, history: history{since: start, metered: start}}
 }
 
 // Recode implements transition.Recoder.
@@ -88,27 +81,25 @@ func (r *recoder) Recode(p transition.Progress) *transition.Recoding {
 		return nil
 	}
 	r.maxCodeBytes = codeBytesWithin(p.Memory)
-	previous, now := r.current, r.measure(p)
+	previous, now, isSimulation := r.current, r.measure(p), p.Planned > 0
+	if isSimulation {
+		r.watch.endLap(r.clocks.cpu(), int64(p.States), previous != nil)
+		defer func() { r.watch.began = r.clocks.cpu() }()
+	}
 	remaining := r.remaining(p)
 	budget := r.budget(p, remaining)
 	lostPerState := float64(now.work-r.metered.work) / float64(max(1, now.states-r.metered.states))
 	r.frontier, r.metered, r.lost = p.Frontier, now, r.lost+now.work-r.metered.work
 	switch {
-	case r.dropped:
-		if now.states >= r.reviewAt {
-			r.reviewAt = reviewGrowth * now.states
-			r.flatten(p, remaining)
-		}
+	case r.dropped && now.states < r.reviewAt:
+	case r.dropped && !isSimulation:
+		r.reviewAt = reviewGrowth * now.states
+		r.flatten(p, remaining)
 	case previous == nil:
-		sampling := budget / 8
-		if p.Planned > 0 {
-			sampling = remaining / budgetShare / 8
-		}
-		if r.perState > 0 && r.perState < 2*conversionWork {
-			r.refusal = "the evaluator does too little work per state to gain from them."
-		} else if budget >= max(minBudget, 2*r.cost) {
-			r.compile(p, budget, sampling)
-		}
+		r.leaveEvaluator(p, budget, remaining)
+	case r.watch.hasLostTooMuch():
+		r.reviewAt = retryGrowth * now.states
+		r.drop(slowerCode)
 	case budget > r.cost && r.repaysWidening(p, remaining, lostPerState):
 		r.compile(p, budget, min(budget/8, now.states*r.perState/128))
 	case r.isDueForReview(p):
@@ -116,11 +107,28 @@ func (r *recoder) Recode(p transition.Progress) *transition.Recoding {
 			return &transition.Recoding{Err: err}
 		}
 	}
+	if r.current != nil {
+		r.current.program.Allow(budgetForLaterCode(p, remaining))
+	}
 	if r.current == previous {
 		return nil
 	}
 	r.since, r.lost = now, 0
 	return r.recoding(previous, r.current)
+}
+
+// leaveEvaluator compiles the model if the budget suffices. It is given the work that the original System would still need.
+func (r *recoder) leaveEvaluator(p transition.Progress, budget, remaining int64) {
+	switch {
+	case r.perState > 0 && r.perState < 2*conversionWork:
+		r.refusal = "the evaluator does too little work per state to gain from them."
+	case budget < max(minBudget, 2*r.cost):
+	case p.Planned == 0:
+		r.compile(p, budget, budget/8)
+	case r.watch.knowsEvaluator():
+		r.watch.openAccount(p.Workers)
+		r.compile(p, budget, remaining/budgetShare/8)
+	}
 }
 
 // budget returns the work that a compilation may take, given the work that the original System would still need.
@@ -133,6 +141,14 @@ func (r *recoder) budget(p transition.Progress, remaining int64) int64 {
 		return remaining / simulationShare
 	}
 	return min(remaining/budgetShare, maxAdvance+int64(p.States)*r.perState/budgetShare)
+}
+
+// budgetForLaterCode returns the work that a Program may spend on code for the values that it meets.
+func budgetForLaterCode(p transition.Progress, remaining int64) int64 {
+	if p.Planned > 0 {
+		return remaining / simulationShare
+	}
+	return remaining / budgetShare
 }
 
 // remaining estimates the work that the original System would need for the rest of the search.
@@ -190,21 +206,16 @@ func (r *recoder) repaysWidening(p transition.Progress, remaining int64, lostPer
 // within the budget.
 func (r *recoder) compile(p transition.Progress, budget, sampling int64) {
 	var c *compilation
-	limit, last := max(budget, 2*r.cost), false
+	limit := max(budget, 2*r.cost)
 	err := eval.Catch(func() {
 		layout := r.sample(p, r.effortWithin(sampling, p), compiler.Variation{})
 		if layout == nil {
 			r.stop(fmt.Sprintf("a packed state would exceed %d bytes", 8*compiler.MaxWords))
 			return
 		}
-		if p.Planned > 0 && limit > maxSimulatedCost && len(layout.WithHandles()) > 0 {
-			limit, last = maxSimulatedCost, true
-		}
 		c = r.newCompilation(layout, limit)
 	})
 	switch {
-	case errors.Is(err, eval.ErrCancelled) && last:
-		r.stop("the compiled code would be too large for random walks")
 	case errors.Is(err, eval.ErrCancelled):
 		r.cost, r.refusal = limit, "compiling would have taken longer than it saves."
 	case errors.Is(err, eval.ErrCodeSize) && r.current != nil:
@@ -283,48 +294,6 @@ func (r *recoder) adopt(p transition.Progress, c *compilation) {
 	r.current, r.layouts, r.perState = c, r.layouts+1, cmp.Or(r.perState, t.work/max(1, t.states))
 	r.reviewAt = r.metered.states + r.warmUpStates()
 	r.dropped, r.handles = false, len(c.program.Layout().WithHandles())
-}
-
-// warmUpStates returns the number of states in which new code can fill its tables before a review.
-func (r *recoder) warmUpStates() int64 { return max(1, r.cost/max(1, r.perState)) }
-
-// isDueForReview reports whether the code has had its time. A review comes early if the next
-// level is much wider than the rest of the warm-up, which the trial then completes.
-func (r *recoder) isDueForReview(p transition.Progress) bool {
-	const width = 8
-	missing := r.reviewAt - r.metered.states
-	isEarly := p.Planned == 0 && r.metered.states-r.since.states < r.warmUpStates() && int64(p.Frontier) > width*missing
-	return missing <= 0 || isEarly
-}
-
-// review replaces the compiled code if it leaves much of the work to the evaluator. It tries a better
-// layout before it returns to the original System. It is given the work that the original System would still need.
-// It fails if the code, which the search has already used, gives other results than the evaluator.
-func (r *recoder) review(p transition.Progress, remaining int64) error {
-	r.reviewAt = reviewGrowth * max(r.reviewAt, r.metered.states)
-	share := maxResidue
-	if len(r.current.program.Layout().WithHandles()) > 0 {
-		share = maxResidueWithHandles
-	}
-	reviewed := r.current
-	affordable := min(int64(p.States), remaining/max(1, r.perState)) / measuredShare
-	switch t := r.sampler.try(p, reviewed, reviewed, min(reviewStates, affordable)); {
-	case t.differs:
-		return transition.ErrRecoding
-	case float64(t.residue) <= share*float64(t.work), p.IsHalted():
-		return nil
-	}
-	r.flatten(p, remaining)
-	const reason = "the compiled code left too much work to the evaluator"
-	canReturn := remaining > conversionOf(p) && (p.Fits == nil || p.Fits(r.original))
-	switch {
-	case r.current != reviewed || !canReturn || p.IsHalted():
-	case r.mayFlatten(p):
-		r.drop(reason)
-	default:
-		r.stop(reason)
-	}
-	return nil
 }
 
 // stop returns to the original System for the rest of the search.

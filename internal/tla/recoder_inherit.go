@@ -50,17 +50,11 @@ func (r *recoder) moveSample(old *recoder) (layout *compiler.Layout) {
 	return layout
 }
 
-// recompile compiles the model for an inherited layout, unless such compilations have
-// cost half of what the evaluator would have needed for all steps.
+// recompile compiles the model for an inherited layout. The stopwatch counts that time as a loss.
 func (r *recoder) recompile(layout *compiler.Layout, steps int64) {
-	if r.perState > 0 && r.recompiled/r.perState > steps/2 {
-		r.stop("compiling again for each table of values took too long")
-		return
-	}
 	if err := eval.Catch(func() { r.current = r.newCompilation(layout, 0) }); err != nil {
 		r.stop(firstLine(err))
 		return
 	}
-	r.recompiled += r.current.program.Cost()
 	r.reviewAt = max(r.reviewAt, steps+r.warmUpStates())
 }

@@ -104,12 +104,8 @@ func (th thrifty) Recode(p transition.Progress) *transition.Recoding {
 func TestSetBecomesFlatAfterItsCodeWasDropped(t *testing.T) {
 	testtier.Long(t)
 	hasDropped := false
-	sys := loadVote(t, "testdata/Vote.tla").Edit(func(sys *transition.System) {
-		if newRecoder := sys.NewRecoder; newRecoder != nil {
-			sys.NewRecoder = func(original *transition.System, r transition.Reduction) transition.Recoder {
-				return thrifty{newRecoder(original, r).(*recoder), new(int64), &hasDropped}
-			}
-		}
+	sys := withRecoder(loadVote(t, "testdata/Vote.tla"), func(r *recoder) transition.Recoder {
+		return thrifty{slowInTrials(r), new(int64), &hasDropped}
 	})
 	r, err := explorer.CheckSystem(t.Context(), sys, explorer.Options{Workers: 1, Symmetry: true})
 	if requireFlat(t, r, err); !hasDropped || r.States.Distinct != voteStates {

@@ -1,10 +1,11 @@
 package tla
 
-// This file runs compiled code and the evaluator on the same states, and compares their results
-// and their counted work.
+// This file runs compiled code and the evaluator on the same states, and compares their results,
+// their counted work and their time.
 
 import (
 	"slices"
+	"time"
 
 	"mc/internal/tla/eval"
 	"mc/model/transition"
@@ -20,8 +21,16 @@ type trial struct {
 
 	differs      bool
 	states, work int64 // of the evaluator alone
-	residue      int64 // the work that is counted under the compiled code
+
+	// These describe the batches whose successors all fit the layout.
+	batches       int
+	slowerBatches int   // for which the compiled code took longer
+	residue       int64 // the work that is counted under the compiled code
 }
+
+// wasSlower reports whether the compiled code lost most batches. Unlike a sum of the times,
+// that count hardly changes if another process or the garbage collector delays some batches.
+func (t *trial) wasSlower() bool { return 2*t.slowerBatches > t.batches }
 
 // try visits about the given number of recent states with a candidate and with the original
 // System. The search holds its states in the encoding of c, which may be nil.
@@ -45,9 +54,7 @@ func (s *sampler) try(p transition.Progress, c, candidate *compilation, states i
 	if unseen > 0 && p.Planned == 0 {
 		_ = eval.Catch(func() { t.warmUp(p, read, uint64(unseen)) })
 	}
-	before := w.machine.Work()
 	_ = eval.Catch(func() { t.run(p, read, states) })
-	t.residue = w.machine.Work() - before
 	return t
 }
 
@@ -104,13 +111,22 @@ func (t *trial) turns(p transition.Progress, batch []eval.State, first int) bool
 	work := func() int64 { return w.machine.Work() + s.rival.work() }
 	limit := work() + 8*int64(len(batch))*s.recoder.perState + minBudget
 	t.compiled.system.SetInterrupt(func() bool { return work() > limit || p.IsHalted() })
+	misfits := w.misfits.Load()
+	visitors := [2]*visitor{t.original, t.compiled}
+	var spent [2]int64
+	var took [2]time.Duration
 	for _, side := range [2]int{first, 1 - first} {
-		v, before := [2]*visitor{t.original, t.compiled}[side], s.rival.work()
-		if !v.visitAll(states[side]) {
+		before, began := work(), s.recoder.clocks.wall()
+		if !visitors[side].visitAll(states[side]) {
 			return false
 		}
-		if side == 0 {
-			t.states, t.work = t.states+int64(len(batch)), t.work+s.rival.work()-before
+		spent[side], took[side] = work()-before, s.recoder.clocks.wall().Sub(began)
+	}
+	t.states, t.work = t.states+int64(len(batch)), t.work+spent[0]
+	if w.misfits.Load() == misfits { // Otherwise the batch would judge a layout that the search can widen.
+		t.residue, t.batches = t.residue+spent[1], t.batches+1
+		if took[1] > took[0] {
+			t.slowerBatches++
 		}
 	}
 	// Decoding is slow, so only the successors of the first states are compared.

@@ -134,13 +134,7 @@ func TestDifferenceInUsedCodeEndsTheSearch(t *testing.T) {
 			return err
 		},
 	} {
-		sys := loadCounters(t, Options{}).System().Edit(func(sys *transition.System) {
-			if newRecoder := sys.NewRecoder; newRecoder != nil {
-				sys.NewRecoder = func(original *transition.System, r transition.Reduction) transition.Recoder {
-					return misled{newRecoder(original, r).(*recoder)}
-				}
-			}
-		})
+		sys := withRecoder(loadCounters(t, Options{}).System(), func(r *recoder) transition.Recoder { return misled{r} })
 		if err := run(sys); !errors.Is(err, transition.ErrRecoding) {
 			t.Errorf("%s: got %v", name, err)
 		}
@@ -169,23 +163,6 @@ Inv == h # [i \in 1..15 |-> 2] /\ ` + invariant + "\n===="} {
 
 const costlyInvariant = `\A i, j \in DOMAIN h : h[i] + h[j] + i < 99 + j`
 
-func TestReviewDropsCodeThatSavesLittleWork(t *testing.T) {
-	testtier.Long(t)
-	search := func(o Options) (result, notes string) {
-		sys := loadHistories(t, costlyInvariant, o)
-		r, err := explorer.CheckSystem(t.Context(), sys, explorer.Options{Workers: 1})
-		if err != nil || r.Properties[0].Path == nil {
-			t.Fatal(r, err)
-		}
-		return fmt.Sprint(r.States, r.Actions, len(r.Properties[0].Path.Steps)), strings.Join(r.Encoding, " ")
-	}
-	want, _ := search(Options{NoCompile: true})
-	got, notes := search(Options{})
-	if _, again := search(Options{}); got != want || again != notes || !strings.Contains(notes, "too much work") {
-		t.Errorf("got %s with the notes %q and %q, want %s", got, notes, again, want)
-	}
-}
-
 // cramped is a Recoder of a search that has no memory for the states of the evaluator.
 type cramped struct{ transition.Recoder }
 
@@ -196,13 +173,7 @@ func (c cramped) Recode(p transition.Progress) *transition.Recoding {
 
 func TestReviewKeepsCodeIfOtherStatesDoNotFit(t *testing.T) {
 	testtier.Long(t)
-	sys := loadHistories(t, costlyInvariant, Options{}).Edit(func(sys *transition.System) {
-		if newRecoder := sys.NewRecoder; newRecoder != nil {
-			sys.NewRecoder = func(original *transition.System, r transition.Reduction) transition.Recoder {
-				return cramped{newRecoder(original, r)}
-			}
-		}
-	})
+	sys := withRecoder(loadHistories(t, costlyInvariant, Options{}), func(r *recoder) transition.Recoder { return cramped{slowInTrials(r)} })
 	r, err := explorer.CheckSystem(t.Context(), sys, explorer.Options{Workers: 1})
 	if err != nil || !strings.Contains(r.Encoding[0], "was compiled") {
 		t.Fatal(r, err)

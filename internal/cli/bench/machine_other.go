@@ -2,5 +2,4 @@
 
 package bench
 
-func cpu() (user, system float64) { return 0, 0 } // not known on this system
-func peakRSS() uint64             { return 0 }
+func peakRSS() uint64 { return 0 } // not known on this system

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"mc/explorer"
+	"mc/internal/base/cputime"
 	"mc/internal/cli/bench/baseline"
 )
 
@@ -39,11 +40,11 @@ func Measure(ctx context.Context, c Case, explore Explore) (s Sample, err error)
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)
 	began := time.Now()
-	user, system := cpu()
+	user, system := cputime.Times()
 	s.Counts, err = run(ctx, c, explore)
 	s.Wall = time.Since(began).Seconds()
-	s.User, s.System = cpu()
-	s.User, s.System = s.User-user, s.System-system
+	userAfter, systemAfter := cputime.Times()
+	s.User, s.System = (userAfter - user).Seconds(), (systemAfter - system).Seconds()
 	runtime.ReadMemStats(&after)
 	s.Allocations, s.PeakRSS = after.Mallocs-before.Mallocs, peakRSS()
 	return s, err
