@@ -30,13 +30,19 @@ type arena struct {
 // maxChunks bounds the arena: at 16 MiB each, a terabyte.
 const maxChunks = 1 << 16
 
+// A chunkList has room for the chunks of any arena.
+type chunkList [maxChunks]unsafe.Pointer
+
+// chunkLists holds empty lists. A simulation searches the graph of each walk, and a new list would cost more than that search.
+var chunkLists = sync.Pool{New: func() any { return new(chunkList) }}
+
 // newArena returns an empty arena whose chunks have at most the given size.
 func newArena(words, bytes int) *arena {
 	a := &arena{words: words, maps: map[uint64][]uint64{}}
 	for bytes>>(a.shift+1) >= words*8 {
 		a.shift++
 	}
-	a.mask, a.chunks = 1<<a.shift-1, make([]unsafe.Pointer, min(maxChunks, 1<<numberBits>>a.shift+1))
+	a.mask, a.chunks = 1<<a.shift-1, chunkLists.Get().(*chunkList)[:min(maxChunks, 1<<numberBits>>a.shift+1)]
 	return a
 }
 
@@ -110,8 +116,12 @@ func (a *arena) add(c uint64) (err error) {
 
 func (a *arena) free() {
 	a.freeSpare()
-	for _, w := range a.maps {
+	for c, w := range a.maps {
 		mem.Free(w)
+		a.chunks[c] = nil
+	}
+	if a.chunks != nil {
+		chunkLists.Put((*chunkList)(a.chunks[:maxChunks]))
 	}
 	a.maps, a.chunks = nil, nil
 }
