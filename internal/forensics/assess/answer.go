@@ -101,7 +101,8 @@ type Finding struct {
 	trace   *traces.File
 	rank    int // of the impact
 
-	avoidedBy map[string]string // the constants of the first remedy that makes the risk avoidable
+	avoidedBy      map[string]string // the constants of the first remedy that makes the risk avoidable
+	mayBeAvoidable bool              // a limit stopped the test of a recommended setting; a brief answer keeps this fact
 }
 
 // Ran is a search.
@@ -138,6 +139,9 @@ type Tested struct {
 	Proposed bool `json:"proposed,omitempty"` // an unreleased code change, as opposed to a setting
 	Partial  bool `json:"partial,omitempty"`  // the same faults still lose data in another way
 }
+
+// isRecommended reports whether the remedy belongs to the recommended configuration.
+func (r *Tested) isRecommended() bool { return !r.Proposed && !r.Optional }
 
 // Trace is the shortest way to the harm; nil if it was not found.
 func (f *Finding) Trace() *traces.File { return f.trace }

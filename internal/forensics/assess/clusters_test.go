@@ -146,6 +146,17 @@ func TestKnownScenarios(t *testing.T) {
 	}
 }
 
+// A loss is a limitation of the protocol only if mc has tested the recommended settings against it.
+func TestUncheckedRemedyIsNoLimitation(t *testing.T) {
+	testtier.Long(t)
+	const cluster = "4.4 replication.factor=2 min.insync.replicas=1 eligible.leader.replicas.version=0"
+	const phrases = "1 risk that a setting may prevent; Losses that a setting may prevent 2. A broker whose disk; !Limitations; !protocol limitation"
+	o := assess.Options{Survive: onlyFaults(t, "1 replaced disk, 1 controlled shutdown"), States: 20}
+	expectPhrases(t, reportOf(t, assessCluster(t, cluster, o)), phrases+"; mc did not check whether min.insync.replicas=2")
+	o.Brief = true
+	expectPhrases(t, reportOf(t, assessCluster(t, cluster, o)), phrases)
+}
+
 // A report without a loss must still point out unsafe settings.
 func TestNotesOnSettings(t *testing.T) {
 	testtier.Long(t)

@@ -22,7 +22,7 @@ func (s *search) available(remedies []Remedy) []Remedy {
 
 // testRemedies checks which remedies remove the counterexample.
 func (s *search) testRemedies(f *Finding, c *counterexample) error {
-	f.Remedies, f.Avoidable = nil, false
+	f.Remedies, f.Avoidable, f.mayBeAvoidable = nil, false, false
 	if err := s.testRecommended(f, c); err != nil {
 		return err
 	}
@@ -53,8 +53,11 @@ func (s *search) stillLoses(r Remedy, faults Budgets) bool {
 func (f *Finding) addRemedy(r Remedy, t Tested) {
 	t.Name, t.Says, t.Proposed, t.Optional = r.Name, r.Says, r.Proposed, r.Optional
 	f.Remedies = append(f.Remedies, t)
-	if avoids := t.Helps && !t.Proposed && !t.Optional; avoids && !f.Avoidable {
+	if t.Helps && t.isRecommended() && !f.Avoidable {
 		f.Avoidable, f.avoidedBy = true, r.Set
+	}
+	if t.Open && t.isRecommended() {
+		f.mayBeAvoidable = true
 	}
 	slices.SortStableFunc(f.Remedies, func(a, b Tested) int {
 		return cmp.Or(no(a.Helps)-no(b.Helps), yes(a.Optional)-yes(b.Optional))

@@ -107,9 +107,12 @@ func (s *search) sweepRecommended() error {
 		if len(s.lacking) == 0 || f.Avoidable || f.example == nil || s.guaranteeOf(f.harm) == nil || !s.found(f) || s.redundant(f) {
 			continue
 		}
-		if i, err := s.firstFix(f.harm, f.example, all.Set); err != nil {
+		switch i, err := s.firstFix(f.harm, f.example, all.Set); {
+		case err != nil:
 			return err
-		} else if i == 0 {
+		case i == undecided:
+			f.addRemedy(all, Tested{Open: true})
+		case i == 0:
 			candidates = append(candidates, f)
 		}
 	}

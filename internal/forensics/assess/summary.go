@@ -87,6 +87,7 @@ type section int
 
 const (
 	avoidableLosses section = iota
+	uncheckedLosses
 	otherLosses
 	upstreamBugs
 	otherRisks
@@ -100,6 +101,8 @@ func (k *Know) sectionOf(f *Finding) section {
 		return otherRisks
 	case f.Bug:
 		return upstreamBugs
+	case f.mayBeAvoidable:
+		return uncheckedLosses
 	}
 	return otherLosses
 }

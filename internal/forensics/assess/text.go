@@ -22,6 +22,7 @@ func (a *Answer) JSON(w io.Writer) error {
 
 var sectionTitles = [...]string{
 	avoidableLosses: "Settings to change",
+	uncheckedLosses: "Losses that a setting may prevent",
 	otherLosses:     "Limitations of the protocol",
 	upstreamBugs:    "Upstream bugs",
 	otherRisks:      "Other risks",
@@ -212,6 +213,11 @@ func (t *writer) summary(n int, f *Finding, short bool) {
 	t.line("    Trigger: %s%s. %s", f.Events, timing[f.Likely], f.Closed.text())
 	if f.Bug {
 		t.line("    Evidence: %s.", f.evidenceText())
+	}
+	for _, r := range f.Remedies {
+		if r.Open && r.isRecommended() && !f.Avoidable {
+			t.line("    %s", r.text())
+		}
 	}
 	for _, r := range f.Remedies {
 		if r.Helps && !r.Proposed {

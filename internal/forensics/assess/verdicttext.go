@@ -109,7 +109,7 @@ func (t *writer) warnings(s *Setup) {
 
 // change returns the recommended setting that removes the risk, or "".
 func (f *Finding) change() string {
-	if i := slices.IndexFunc(f.Remedies, func(r Tested) bool { return r.Helps && !r.Proposed && !r.Optional }); i >= 0 {
+	if i := slices.IndexFunc(f.Remedies, func(r Tested) bool { return r.Helps && r.isRecommended() }); i >= 0 {
 		return f.Remedies[i].Name
 	}
 	return ""
@@ -130,20 +130,17 @@ func (k *Know) changes(a *Answer) (changes []string) {
 	return changes
 }
 
-// remaining summarizes the losses that no recommended setting prevents.
+// remaining summarizes the losses that no recommended setting is known to prevent.
 func (t *writer) remaining(a *Answer) {
 	var smallest *Finding
-	bugs, others := 0, 0
+	counts := map[section]int{}
 	for i := range a.Found {
 		f := &a.Found[i]
-		switch section := t.know.sectionOf(f); {
-		case section == upstreamBugs:
-			bugs++
-		case section == otherLosses:
-			others++
-		default:
+		section := t.know.sectionOf(f)
+		if section == avoidableLosses || section == otherRisks {
 			continue
 		}
+		counts[section]++
 		if smallest == nil || t.know.count(f.Takes) < t.know.count(smallest.Takes) {
 			smallest = f
 		}
@@ -152,11 +149,14 @@ func (t *writer) remaining(a *Answer) {
 		return
 	}
 	var causes []string
-	if bugs > 0 {
-		causes = append(causes, english.Count(bugs, "upstream bug"))
+	if n := counts[upstreamBugs]; n > 0 {
+		causes = append(causes, english.Count(n, "upstream bug"))
 	}
-	if others > 0 {
-		causes = append(causes, english.Count(others, "protocol limitation"))
+	if n := counts[otherLosses]; n > 0 {
+		causes = append(causes, english.Count(n, "protocol limitation"))
+	}
+	if n := counts[uncheckedLosses]; n > 0 {
+		causes = append(causes, english.Count(n, "risk")+" that a setting may prevent")
 	}
 	t.field("Other loss", fmt.Sprintf("Data can still be lost through %s. The smallest trigger is %s.", english.List(causes, "and"), smallest.Events))
 }
