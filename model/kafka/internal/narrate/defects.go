@@ -77,6 +77,9 @@ func (p *Narrator) recoveryDefect(rule string, before, after *protocol.State, b 
 		return name(b) + " writes the clean-shutdown file after a failed start",
 			"But it has not recovered its log, so the next start skips recovery and trusts damaged records"
 	case rule == "LoseLogDir" && is.Log.End < was.Log.End && before.Controller.Elr.Has(b):
+		if p.LeadsAfterUncleanRestart(*after, b) { // The file is not the cause, because the election does not depend on it.
+			return "", ""
+		}
 		return name(b) + " loses its log but keeps the clean-shutdown file of another log directory",
 			"Its restart therefore counts as clean, and the controller keeps it in the ELR"
 	case is.IndexTorn && !was.IndexTorn:

@@ -169,6 +169,16 @@ func (p *Protocol) Restart(s *State, out *Steps) {
 	}
 }
 
+// LeadsAfterUncleanRestart reports whether the controller would elect stopped broker b
+// if b restarted now without a clean-shutdown file.
+func (p *Protocol) LeadsAfterUncleanRestart(s State, b int) bool {
+	s.Brokers[b].Clean = false
+	p.register(&s, b)
+	s.Controller.Fenced &^= SetOf(b)
+	p.changeIsr(&s, s.Controller.Isr)
+	return s.Controller.Leader == IDOf(b)
+}
+
 // StartProcess has a broker load its log. It can fetch before it registers, but cannot lead.
 func (p *Protocol) StartProcess(s *State, out *Steps) {
 	for b := range p.Brokers {
