@@ -12,6 +12,7 @@ import (
 
 	"mc/explorer"
 	"mc/internal/base/budget"
+	"mc/internal/base/collect"
 	"mc/internal/base/fileguard"
 	"mc/internal/base/sourcefs"
 	"mc/internal/check"
@@ -393,7 +394,18 @@ func (c *certDiffCommand) readSide(ctx context.Context, env *environment, file s
 		fmt.Fprintf(env.err, "mc: %v; comparing only the recorded results\n", err)
 		return load.Target{}, f, nil
 	}
-	return p, f, nil
+	return p, f, addLaterConstants(f, p)
+}
+
+// addLaterConstants gives a certificate the constants that it predates, with the values that repeat its search.
+// Those values are known only if the model declares its added switches, because any other new default can change the search.
+func addLaterConstants(f *certificate.File, p load.Target) error {
+	if p.Entry.Profile(f.Constants).AddedSwitches == nil {
+		return nil
+	}
+	values, err := registry.Values(p.Entry, p.Job.Set)
+	f.Constants = collect.Merged(values, f.Constants)
+	return err
 }
 
 func (c *certDiffCommand) print(env *environment, d *certificate.Diff) error {
