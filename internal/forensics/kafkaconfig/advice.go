@@ -286,16 +286,18 @@ func (p *planner) changeCluster(s *setting) {
 
 func (p *planner) enableELR() {
 	mayLowerMinISR := p.defaults[MinISR] == "" && (p.brokerMinISR.Text == "" || p.brokerMinISR.number() > max(1, p.elrMinISR.number()))
-	if p.manager == nil {
-		if mayLowerMinISR {
-			p.change(procedure.InSync, procedure.KeepMinISR(p.brokerMinISR.Text))
-		}
-		p.change(procedure.InSync, procedure.EnableELR())
-		return
+	keepMinISR, enable := procedure.KeepMinISR(p.brokerMinISR.Text), procedure.EnableELR()
+	if p.manager != nil {
+		keepMinISR = procedure.Step{Text: "Give the controllers the brokers' min.insync.replicas in " + p.manager.resource +
+			", because enabling ELR applies the controller's value."}
+		enable = procedure.Step{Text: fmt.Sprintf("Enable the feature %s=1, which is not a setting in %s. %s", ELR, p.manager.resource, p.manager.askForIt())}
 	}
+	var steps []procedure.Step
 	if mayLowerMinISR {
-		p.change(procedure.InSync, procedure.Step{Text: "Give the controllers the brokers' min.insync.replicas in " + p.manager.resource +
-			", because enabling ELR applies the controller's value."})
+		steps = append(steps, keepMinISR)
 	}
-	p.change(procedure.InSync, procedure.Step{Text: fmt.Sprintf("Enable the feature %s=1, which is not a setting in %s. %s", ELR, p.manager.resource, p.manager.askForIt())})
+	if !p.RecoveryEnablesELR() {
+		steps = append(steps, enable)
+	}
+	p.change(procedure.InSync, steps...)
 }

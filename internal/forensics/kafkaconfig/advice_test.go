@@ -34,6 +34,7 @@ func TestStepsThatApply(t *testing.T) {
 		{"t", offline + "Elr: N/A\tLastKnownElr: N/A", "", raise, "start all replicas; !unclean"},
 		{"t", offline + "Elr: \tLastKnownElr: ", "1", raise, "Start all replicas; --execute --additional; unclean --topic a --partition 0; Wait; --add-config"},
 		{"t", offline + "Elr: \tLastKnownElr: 1", "0", raise, "KAFKA-21982; " + ELR + "=1; Start all replicas; preferred; Wait; --add-config"},
+		{"t", offline + "Elr: \tLastKnownElr: 1", "0", ELR + "=1", ELR + "=1; preferred; in sync; " + MinISR + "=N; !Enable ELR as a feature"},
 		{"s.properties", "node.id=1\n", "0", transactionMinISR + "=2", "Reassign the partitions of __transaction_state; Restart; --entity-name __transaction_state"},
 		{"t", single, "1", grow, "in sync; --list; a --add-config " + MinISR + "=1; --execute; --verify; a --add-config " + raise + "; !=N"},
 		{"t", strings.Replace(single, "=2", "=1", 1), "1", grow, "--list; --execute; !" + MinISR + "=1; !=N"},

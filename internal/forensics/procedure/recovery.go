@@ -72,6 +72,12 @@ func (p Plan) recovery() (steps []Step) {
 	return steps
 }
 
+// RecoveryEnablesELR reports whether the recovery of an offline partition enables ELR before any of the changes.
+func (p Plan) RecoveryEnablesELR() bool {
+	partitions, _ := p.offline(ELRDisabled)
+	return partitions != nil
+}
+
 // only returns the partition if there is one, so that a command can name it.
 func only(partitions []Partition) Partition {
 	if len(partitions) > 1 {
