@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"mc/internal/tla/builtin"
+	"mc/internal/tla/effect"
 	"mc/internal/tla/eval"
 	"mc/internal/tla/flow"
 	"mc/internal/tla/ir"
@@ -112,6 +113,7 @@ type dependence struct {
 	free    []any    // the parameters and local definitions that the expression needs from its context
 
 	unevaluated bool // such a part is a constant, for example one that uses local definitions
+	drawn       bool // a part is a random constant, whose value only the search knows
 }
 
 // A scratch evaluates constants in its own table, because a saved run depends on the table of the search.
@@ -187,7 +189,9 @@ func (a *asymmetry) examine(e *ir.Expr) dependence {
 	if d.choice != nil && e.Level == ir.ConstantLevel && e.Op != ir.Lambda && !slices.ContainsFunc(d.free, isParam) {
 		d.unevaluated = true
 	}
-	if e.Level != ir.ConstantLevel || e.Op == ir.Lambda || len(d.free) > 0 || len(d.changed) == 0 && d.choice == nil && e.Op != ir.ModelValue {
+	hasKnownValue := e.Level == ir.ConstantLevel && e.Op != ir.Lambda && len(d.free) == 0 && !d.drawn
+	mayBeAsymmetric := len(d.changed) > 0 || d.choice != nil || e.Op == ir.ModelValue
+	if !hasKnownValue || !mayBeAsymmetric {
 		return d
 	}
 	a.polls = 0
@@ -219,7 +223,8 @@ func (a *asymmetry) examine(e *ir.Expr) dependence {
 func (a *asymmetry) examineParts(e *ir.Expr) dependence {
 	var d dependence
 	add := func(part dependence) {
-		d = dependence{union(d.changed, part.changed), cmp.Or(d.choice, part.choice), union(d.free, part.free), d.unevaluated || part.unevaluated}
+		d = dependence{union(d.changed, part.changed), cmp.Or(d.choice, part.choice), union(d.free, part.free), d.unevaluated || part.unevaluated,
+			d.drawn || part.drawn}
 	}
 	for child := range e.Children() {
 		add(a.examine(child))
@@ -255,12 +260,38 @@ func (a *asymmetry) examineDefinition(def *ir.Def) dependence {
 		}
 		a.defs[def] = d // for recursive calls
 		body := a.examine(def.Body)
-		d = dependence{body.changed, body.choice, union(d.free, unbound(body.free, def.Params...)), body.unevaluated}
+		d = dependence{body.changed, body.choice, union(d.free, unbound(body.free, def.Params...)), body.unevaluated, body.drawn}
+		if isRandomConstant(def) {
+			d.changed, d.drawn = union(d.changed, a.possibleDraws(def)), true
+		}
 		if a.defs[def] = d; def.Recursive {
 			a.recursive = union(a.recursive, d.changed)
 		}
 	}
 	return d
+}
+
+// isRandomConstant reports whether a definition makes a random choice once, for all states.
+func isRandomConstant(def *ir.Def) bool {
+	isRandom := func(e *ir.Expr) bool {
+		op, _ := effect.Lookup(e.Text)
+		return e.Op == ir.Builtin && op.Effects&effect.Random != 0
+	}
+	return !def.Local && len(def.Params) == 0 && def.Body.Level == ir.ConstantLevel && ir.Contains(def.Body, isRandom)
+}
+
+// possibleDraws returns the permuted model values that a random constant may single out.
+func (a *asymmetry) possibleDraws(def *ir.Def) (changed []*changedConstant) {
+	ir.Walk(def.Body, func(e *ir.Expr) bool {
+		if e.Op != ir.ModelValue {
+			return true
+		}
+		if v := a.machine.Heap().Model(e.Text); a.isPermuted(v) {
+			changed = append(changed, &changedConstant{name: e.Text + ", which the random constant " + def.Name + " may single out", value: v})
+		}
+		return true
+	})
+	return changed
 }
 
 // ignoresOrder reports whether a native operator is known not to depend on the order of a set's elements.

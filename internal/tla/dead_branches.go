@@ -60,6 +60,7 @@ func deadBranches(r *ir.Spec, formulas []*ir.Expr) map[*ir.Expr]bool {
 
 // findEnumerated marks the parts of an action that a search may evaluate to find successors.
 // There, as in TLC, a disjunction evaluates every operand, even after one that is true.
+// The search also takes apart the body of a function that an action applies.
 func (b *branches) findEnumerated(action *ir.Expr) {
 	isGuard := map[*ir.Expr]bool{}
 	ir.Walk(action, func(e *ir.Expr) bool {
@@ -68,7 +69,7 @@ func (b *branches) findEnumerated(action *ir.Expr) {
 		}
 		b.enumerated[e] = true
 		switch e.Op {
-		case ir.Not, ir.Eq, ir.NotEq, ir.In, ir.NotIn, ir.Choose, ir.SetFilter, ir.SetMap, ir.Function, ir.Except:
+		case ir.Not, ir.Eq, ir.NotEq, ir.In, ir.NotIn, ir.Choose, ir.SetFilter, ir.SetMap, ir.Except:
 			return false
 		case ir.If, ir.Case, ir.Implies:
 			for i := 0; i+1 < len(e.Args); i += 2 {

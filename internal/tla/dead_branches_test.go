@@ -11,6 +11,7 @@ import (
 	"mc/internal/test/proptest"
 	"mc/internal/test/testtier"
 	"mc/internal/tla"
+	"mc/model"
 )
 
 // In this module, each node counts to 2. A search with the whole symmetry expands no state in which Senior leads.
@@ -42,26 +43,27 @@ func keepsSymmetry(spec *tla.Spec) bool {
 func TestDeadBranchKeepsTheSymmetry(t *testing.T) {
 	const never, always, whenOff = "never", "always", "when off"
 	for step, want := range map[string]string{
-		`IF On THEN Set(Senior, 0) ELSE FALSE`:                                                        whenOff,
-		`CASE load = <<>> -> FALSE [] Off -> FALSE [] OTHER -> Set(Senior, 0)`:                        whenOff,
-		`On /\ Set(Busiest, 0)`:                                                                       whenOff,
-		`\E n \in Nodes : (On /\ load[n] > 0 => n = Senior) /\ Set(n, 0)`:                             whenOff,
-		`\E n \in Nodes : (Off \/ n = Senior) /\ Set(n, 0)`:                                           whenOff,
-		`\E n \in Nodes : (Off \/ n \in {Senior}) /\ Set(n, 0)`:                                       whenOff,
-		`\E n \in {k \in Nodes : Off \/ load[Senior] > 0} : Set(n, 0)`:                                whenOff,
-		`\E i \in (IF On THEN {1} ELSE {}) : Set(Senior, i)`:                                          whenOff,
-		`LET on == On Go(is) == is /\ Set(Senior, 0) IN Go(on)`:                                       whenOff,
-		`(Senior \notin Nodes) /\ Set(Senior, 0)`:                                                     always,
-		`Leads(Senior) /\ On /\ UNCHANGED load`:                                                       never,
-		`(Off \/ Assert(~Leads(Senior), "")) /\ UNCHANGED load`:                                       never,
-		`LET Go(is) == is /\ Set(Senior, 0) IN Go(On) \/ Go(Off)`:                                     never,
-		`\E is \in BOOLEAN : is /\ Set(Senior, 0)`:                                                    never,
-		`(1 \div 0 = 1) /\ Set(Senior, 0)`:                                                            never,
-		`(\E i, j \in 1..100000 : i + j = 0) /\ Set(Senior, 0)`:                                       never,
-		`RandomElement({FALSE}) /\ Set(Senior, 0)`:                                                    never,
-		`Coin /\ Set(Senior, 0)` + "\n" + `Coin == RandomElement({FALSE})`:                            never,
-		`Asked /\ Set(Senior, 0)` + "\n" + `IO == INSTANCE IOUtils Asked == "NO" \in DOMAIN IO!IOEnv`: never,
-		`TLCGet("level") < 0 /\ Set(Senior, 0)`:                                                       never,
+		`IF On THEN Set(Senior, 0) ELSE FALSE`:                                                                         whenOff,
+		`CASE load = <<>> -> FALSE [] Off -> FALSE [] OTHER -> Set(Senior, 0)`:                                         whenOff,
+		`On /\ Set(Busiest, 0)`:                                                                                        whenOff,
+		`\E n \in Nodes : (On /\ load[n] > 0 => n = Senior) /\ Set(n, 0)`:                                              whenOff,
+		`\E n \in Nodes : (Off \/ n = Senior) /\ Set(n, 0)`:                                                            whenOff,
+		`\E n \in Nodes : (Off \/ n \in {Senior}) /\ Set(n, 0)`:                                                        whenOff,
+		`\E n \in {k \in Nodes : Off \/ load[Senior] > 0} : Set(n, 0)`:                                                 whenOff,
+		`\E i \in (IF On THEN {1} ELSE {}) : Set(Senior, i)`:                                                           whenOff,
+		`LET on == On Go(is) == is /\ Set(Senior, 0) IN Go(on)`:                                                        whenOff,
+		`(Senior \notin Nodes) /\ Set(Senior, 0)`:                                                                      always,
+		`Leads(Senior) /\ On /\ UNCHANGED load`:                                                                        never,
+		`(Off \/ Assert(~Leads(Senior), "")) /\ UNCHANGED load`:                                                        never,
+		`\E n \in Nodes : Act[n]` + "\n" + `Act[n \in Nodes] == (Off \/ Assert(~Leads(Senior), "")) /\ UNCHANGED load`: never,
+		`LET Go(is) == is /\ Set(Senior, 0) IN Go(On) \/ Go(Off)`:                                                      never,
+		`\E is \in BOOLEAN : is /\ Set(Senior, 0)`:                                                                     never,
+		`(1 \div 0 = 1) /\ Set(Senior, 0)`:                                                                             never,
+		`(\E i, j \in 1..100000 : i + j = 0) /\ Set(Senior, 0)`:                                                        never,
+		`RandomElement({FALSE}) /\ Set(Senior, 0)`:                                                                     never,
+		`Coin /\ Set(Senior, 0)` + "\n" + `Coin == RandomElement({FALSE})`:                                             never,
+		`Asked /\ Set(Senior, 0)` + "\n" + `IO == INSTANCE IOUtils Asked == "NO" \in DOMAIN IO!IOEnv`:                  never,
+		`TLCGet("level") < 0 /\ Set(Senior, 0)`:                                                                        never,
 	} {
 		action, definition, _ := strings.Cut(step, "\n")
 		for _, on := range []string{"FALSE", "TRUE"} {
@@ -141,4 +143,23 @@ func TestDeadBranchesGiveTheVerdictsOfNoSymmetry(t *testing.T) {
 		}
 	})
 	t.Logf("%d modules kept their symmetry, and %d did not", kept, removed)
+}
+
+// Every draw lets one node reach 3, so no seed may hide that violation behind the symmetry.
+func TestRandomConstantRestrictsTheSymmetry(t *testing.T) {
+	const rest = "\nInv == \\A n \\in Nodes : load[n] < 3\nStep == \\E n \\in Chosen : Leads(n) /\\ Set(n, 3)"
+	for _, chosen := range []string{
+		`Leader == RandomElement(Nodes) Chosen == {Leader}`,
+		`Other == RandomElement(Nodes) Chosen == {CHOOSE n \in Nodes : n # Other}`,
+		`R == INSTANCE Randomization Chosen == R!RandomSubset(1, Nodes)`,
+	} {
+		spec := loadSwitched(t, chosen+rest, "SYMMETRY Perms INVARIANT Inv CONSTANT On = FALSE")
+		r := must(explorer.CheckSystem(t.Context(), spec.System(), optionsFor(spec, 1)))
+		if warnings := fmt.Sprint(spec.Warnings()); r.Verdict != model.Violated || !strings.Contains(warnings, "the random constant") {
+			t.Errorf("%s: got %s with the warnings %s", chosen, r.Verdict, warnings)
+		}
+	}
+	if spec := loadSwitched(t, `Top == RandomElement(1..2) Step == \E n \in Nodes : Set(n, Top)`, "SYMMETRY Perms CONSTANT On = FALSE"); !keepsSymmetry(spec) {
+		t.Errorf("a random number removed the symmetry: %v", spec.Warnings())
+	}
 }
