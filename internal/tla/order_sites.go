@@ -70,23 +70,46 @@ func throughSites(list []orderSite) string {
 // tieRemedy says how an action can keep the symmetry, if its decisive operators are only ties that \E can replace.
 // Otherwise it returns "". The steps of \E are symmetric, and include those of every winner.
 func (s *Spec) tieRemedy(decisive []orderSite) string {
-	needsOrder := func(site orderSite) bool { return site.at.Op != ir.Choose || isIterated(s.resolved.Next.Expr, site.at) }
+	needsOrder := func(site orderSite) bool {
+		return site.at.Op != ir.Choose || isIterated(s.resolved.Next.Expr, site.at) || s.isTested(site.at)
+	}
 	if len(decisive) == 0 || slices.ContainsFunc(decisive, needsOrder) {
 		return ""
 	}
 	return `; to keep the symmetry, the action can choose with \E instead, which checks every winner of the tie`
 }
 
-// isIterated reports whether a recursion or the operator of a fold may make a choice anew in each of its steps.
+// isTested reports whether a choice belongs to an action that the model tests, in place of taking it.
+// Further winners could then remove a step or satisfy a property, and so hide a violation.
+func (s *Spec) isTested(choice *ir.Expr) bool {
+	r := s.resolved
+	formulas := slices.Concat([]ir.Formula{*r.Next}, r.Invariants, r.Predicates, r.Constraints)
+	tests := slices.Concat(r.Properties, r.ActionConstraints)
+	if s.liveness != nil {
+		tests = append(tests, r.Temporal...)
+	}
+	hasChoice := func(e *ir.Expr) bool { return ir.Contains(e, func(x *ir.Expr) bool { return x == choice }) }
+	isEnabled := func(e *ir.Expr) bool { return e.Op == ir.Enabled && hasChoice(e) }
+	return slices.ContainsFunc(tests, func(f ir.Formula) bool { return hasChoice(f.Expr) }) ||
+		slices.ContainsFunc(formulas, func(f ir.Formula) bool { return ir.Contains(f.Expr, isEnabled) })
+}
+
+// isIterated reports whether a recursion, a fold or a constructor may make a choice anew for each of its values.
 func isIterated(formula, choice *ir.Expr) bool {
 	return ir.Contains(formula, func(e *ir.Expr) (found bool) {
-		isLoop := e.Op == ir.Call && e.Def.Recursive || e.Op == ir.Lambda
-		if !isLoop || e.Def.Body.Level > ir.StateLevel {
+		var body *ir.Expr
+		switch {
+		case e.Op == ir.Call && e.Def.Recursive, e.Op == ir.Lambda:
+			body = e.Def.Body
+		case slices.Contains([]ir.Op{ir.Function, ir.SetMap, ir.SetFilter, ir.Choose, ir.Forall}, e.Op):
+			body = e.Args[0]
+		default:
 			return false
 		}
-		ir.Walk(e.Def.Body, func(x *ir.Expr) bool {
-			found = found || x == choice
-			hasOneValue := x.Op == ir.Call && !x.Def.Local && len(x.Args) == 0
+		var inner []*ir.Def
+		ir.Walk(body, func(x *ir.Expr) bool {
+			found, inner = found || x == choice, append(inner, x.Defs...)
+			hasOneValue := x.Op == ir.Call && len(x.Args) == 0 && !slices.Contains(inner, x.Def)
 			return !found && !hasOneValue
 		})
 		return found

@@ -203,6 +203,7 @@ Some == CHOOSE n \in Nodes : load[n] >= 0
 Count(i) == IF i = 0 THEN load[Some] ELSE Count(i - 1)
 Init == load \in [Nodes -> 0..1]
 Low == load[Some] = 0
+Stays == [][Low \/ TRUE]_load
 Next == UNCHANGED load /\ `
 	for _, c := range []struct {
 		guard, config string
@@ -212,6 +213,11 @@ Next == UNCHANGED load /\ `
 		{`TRUE`, "CONSTRAINT Low", false},
 		{`load[Head(Listed(DOMAIN load))] = 0`, "", false},
 		{`FoldSet(LAMBDA k, n : n + load[CHOOSE j \in Nodes : j # k], 0, Nodes) < 2`, "", false},
+		{`[n \in Nodes |-> load[CHOOSE j \in Nodes : j # n /\ load[j] >= 0]] = [n \in Nodes |-> 0]`, "", false},
+		{`LET k == CHOOSE j \in Nodes : load[j] >= 0 IN {n \in Nodes : load[n] > load[k]} = {}`, "", true},
+		{`\A n \in Nodes : load[n] >= load[Some]`, "", true},
+		{`~ENABLED (Low /\ UNCHANGED load)`, "", false},
+		{`Low`, "PROPERTY Stays", false},
 		{`ToString(Some) = "a" /\ Low`, "", false},
 	} {
 		cause := auditOf(t, start+c.guard, "INIT Init NEXT Next "+c.config).Asymmetry
