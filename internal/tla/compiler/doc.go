@@ -32,6 +32,7 @@
 //	write      sets fields of a state to the result of a lookup, and returns true
 //	patch      sets fields of a state to constants, and returns true
 //	matches    writes to the scratch state, and compares that with another state
+//	unchanged  compares parts of the next state with the current one
 //	choice     runs each alternative from the same next state, until one returns true
 //	filter     is a choice that finds the enabled alternatives with a few lookups
 //	emit       records the next state as a successor, and returns false
@@ -45,7 +46,7 @@
 // A lookup is a table whose key consists of the bits that a term reads. It is filled on
 // demand with the code of package eval, so this package implements no operator of TLA+.
 // The compiler takes a term apart until each part reads so few bits that its table
-// almost always has the answer.
+// almost always has the answer. It keeps an assignment whole if its parts read the same bits.
 //
 // # Symmetry and views
 //
