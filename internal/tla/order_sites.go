@@ -70,38 +70,72 @@ func throughSites(list []orderSite) string {
 // tieRemedy says how an action can keep the symmetry, if its decisive operators are only ties that \E can replace.
 // Otherwise it returns "". The steps of \E are symmetric, and include those of every winner.
 func (s *Spec) tieRemedy(decisive []orderSite) string {
-	needsOrder := func(site orderSite) bool {
-		return site.at.Op != ir.Choose || isIterated(s.resolved.Next.Expr, site.at) || s.isTested(site.at)
-	}
+	needsOrder := func(site orderSite) bool { return site.at.Op != ir.Choose || !s.choosesOnce(site.at) }
 	if len(decisive) == 0 || slices.ContainsFunc(decisive, needsOrder) {
 		return ""
 	}
 	return `; to keep the symmetry, the action can choose with \E instead, which checks every winner of the tie`
 }
 
-// isTested reports whether a choice belongs to an action that the model tests, in place of taking it.
-// Further winners could then remove a step or satisfy a property, and so hide a violation.
-func (s *Spec) isTested(choice *ir.Expr) bool {
+// choosesOnce reports whether an action makes a choice once, and the model only takes that action. If a formula
+// tested the action, further winners could remove a step or satisfy a property, and so hide a violation.
+func (s *Spec) choosesOnce(choice *ir.Expr) bool {
 	r := s.resolved
-	formulas := slices.Concat([]ir.Formula{*r.Next}, r.Invariants, r.Predicates, r.Constraints)
-	tests := slices.Concat(r.Properties, r.ActionConstraints)
+	formulas := slices.Concat(r.Invariants, r.Predicates, r.Constraints, r.Properties, r.ActionConstraints)
 	if s.liveness != nil {
-		tests = append(tests, r.Temporal...)
+		formulas = append(formulas, r.Temporal...)
 	}
-	hasChoice := func(e *ir.Expr) bool { return ir.Contains(e, func(x *ir.Expr) bool { return x == choice }) }
-	isEnabled := func(e *ir.Expr) bool { return e.Op == ir.Enabled && hasChoice(e) }
-	return slices.ContainsFunc(tests, func(f ir.Formula) bool { return hasChoice(f.Expr) }) ||
-		slices.ContainsFunc(formulas, func(f ir.Formula) bool { return ir.Contains(f.Expr, isEnabled) })
+	isChoice := func(e *ir.Expr) bool { return e == choice }
+	usesAction := func(e *ir.Expr) bool {
+		isAction := e.Op == ir.Enabled || e.Op == ir.Call && e.Level == ir.ActionLevel
+		return isAction && ir.Contains(e, isChoice)
+	}
+	isUnfit := func(operand *ir.Expr) bool { return ir.Contains(operand, usesAction) || isIterated(operand, choice) }
+	return !slices.ContainsFunc(operandsOfAction(r.Next.Expr), isUnfit) &&
+		!slices.ContainsFunc(formulas, func(f ir.Formula) bool { return ir.Contains(f.Expr, usesAction) })
 }
 
-// isIterated reports whether a recursion, a fold or a constructor may make a choice anew for each of its values.
+// operandsOfAction takes an action apart at the forms in which a weaker part can only add steps.
+func operandsOfAction(action *ir.Expr) (operands []*ir.Expr) {
+	seen := map[*ir.Def]bool{}
+	var split func(parts ...*ir.Expr)
+	split = func(parts ...*ir.Expr) {
+		for _, e := range parts {
+			switch {
+			case e.Op == ir.And, e.Op == ir.Or, e.Op == ir.Let:
+				split(e.Args...)
+			case e.Op == ir.Exists:
+				for _, bound := range e.Bounds {
+					if bound.Set != nil {
+						operands = append(operands, bound.Set)
+					}
+				}
+				split(e.Args...)
+			case e.Op == ir.If:
+				operands = append(operands, e.Args[0])
+				split(e.Args[1:]...)
+			case e.Op == ir.Call && !e.Def.Recursive:
+				if operands = append(operands, e.Args...); !seen[e.Def] {
+					seen[e.Def] = true
+					split(e.Def.Body)
+				}
+			default:
+				operands = append(operands, e)
+			}
+		}
+	}
+	split(action)
+	return operands
+}
+
+// isIterated reports whether a recursion, a fold or a binder may make a choice anew for each of its values.
 func isIterated(formula, choice *ir.Expr) bool {
 	return ir.Contains(formula, func(e *ir.Expr) (found bool) {
 		var body *ir.Expr
 		switch {
 		case e.Op == ir.Call && e.Def.Recursive, e.Op == ir.Lambda:
 			body = e.Def.Body
-		case slices.Contains([]ir.Op{ir.Function, ir.SetMap, ir.SetFilter, ir.Choose, ir.Forall}, e.Op):
+		case len(e.Bounds) > 0:
 			body = e.Args[0]
 		default:
 			return false

@@ -203,7 +203,9 @@ Some == CHOOSE n \in Nodes : load[n] >= 0
 Count(i) == IF i = 0 THEN load[Some] ELSE Count(i - 1)
 Init == load \in [Nodes -> 0..1]
 Low == load[Some] = 0
-Stays == [][Low \/ TRUE]_load
+Copy == Low /\ UNCHANGED load
+Stuck(A) == ~ENABLED A
+Stays == [][Copy \/ TRUE]_load
 Next == UNCHANGED load /\ `
 	for _, c := range []struct {
 		guard, config string
@@ -217,7 +219,11 @@ Next == UNCHANGED load /\ `
 		{`LET k == CHOOSE j \in Nodes : load[j] >= 0 IN {n \in Nodes : load[n] > load[k]} = {}`, "", true},
 		{`\A n \in Nodes : load[n] >= load[Some]`, "", true},
 		{`~ENABLED (Low /\ UNCHANGED load)`, "", false},
-		{`Low`, "PROPERTY Stays", false},
+		{`Copy`, "", true},
+		{`Copy`, "PROPERTY Stays", false},
+		{`~Copy`, "", false},
+		{`Stuck(Copy)`, "", false},
+		{`~\E n \in Nodes : load[CHOOSE j \in Nodes : j # n /\ load[j] >= 0] = 1`, "", false},
 		{`ToString(Some) = "a" /\ Low`, "", false},
 	} {
 		cause := auditOf(t, start+c.guard, "INIT Init NEXT Next "+c.config).Asymmetry
