@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"mc/internal/tla/builtin"
-	"mc/internal/tla/effect"
 	"mc/internal/tla/eval"
 	"mc/internal/tla/flow"
 	"mc/internal/tla/ir"
@@ -41,6 +40,7 @@ func (s *Spec) restrictSymmetry() error {
 	}
 	var changed []*changedConstant
 	chooses, unevaluated := false, false
+	hidden := a.hiddenConstants(s.program, r, formulas)
 	for _, f := range formulas {
 		d := a.examine(f)
 		changed, chooses = union(changed, d.changed), chooses || d.choice != nil
@@ -50,7 +50,7 @@ func (s *Spec) restrictSymmetry() error {
 	if unevaluated { // Otherwise such a choice is usually unique, and the audit decides.
 		changed = append(changed, ordered...)
 	}
-	changed = union(changed, a.recursive)
+	changed = union(union(changed, a.recursive), hidden)
 	if len(changed) > 0 && s.options.LikeTLC { // The whole group gives TLC's counts.
 		s.asymmetry = "a permutation changes " + changed[0].String()
 		return nil
@@ -113,7 +113,6 @@ type dependence struct {
 	free    []any    // the parameters and local definitions that the expression needs from its context
 
 	unevaluated bool // such a part is a constant, for example one that uses local definitions
-	drawn       bool // a part is a random constant, whose value only the search knows
 }
 
 // A scratch evaluates constants in its own table, because a saved run depends on the table of the search.
@@ -189,9 +188,9 @@ func (a *asymmetry) examine(e *ir.Expr) dependence {
 	if d.choice != nil && e.Level == ir.ConstantLevel && e.Op != ir.Lambda && !slices.ContainsFunc(d.free, isParam) {
 		d.unevaluated = true
 	}
-	hasKnownValue := e.Level == ir.ConstantLevel && e.Op != ir.Lambda && len(d.free) == 0 && !d.drawn
+	isConstant := e.Level == ir.ConstantLevel && e.Op != ir.Lambda && len(d.free) == 0
 	mayBeAsymmetric := len(d.changed) > 0 || d.choice != nil || e.Op == ir.ModelValue
-	if !hasKnownValue || !mayBeAsymmetric {
+	if !isConstant || !mayBeAsymmetric {
 		return d
 	}
 	a.polls = 0
@@ -223,8 +222,7 @@ func (a *asymmetry) examine(e *ir.Expr) dependence {
 func (a *asymmetry) examineParts(e *ir.Expr) dependence {
 	var d dependence
 	add := func(part dependence) {
-		d = dependence{union(d.changed, part.changed), cmp.Or(d.choice, part.choice), union(d.free, part.free), d.unevaluated || part.unevaluated,
-			d.drawn || part.drawn}
+		d = dependence{union(d.changed, part.changed), cmp.Or(d.choice, part.choice), union(d.free, part.free), d.unevaluated || part.unevaluated}
 	}
 	for child := range e.Children() {
 		add(a.examine(child))
@@ -260,38 +258,12 @@ func (a *asymmetry) examineDefinition(def *ir.Def) dependence {
 		}
 		a.defs[def] = d // for recursive calls
 		body := a.examine(def.Body)
-		d = dependence{body.changed, body.choice, union(d.free, unbound(body.free, def.Params...)), body.unevaluated, body.drawn}
-		if isRandomConstant(def) {
-			d.changed, d.drawn = union(d.changed, a.possibleDraws(def)), true
-		}
+		d = dependence{body.changed, body.choice, union(d.free, unbound(body.free, def.Params...)), body.unevaluated}
 		if a.defs[def] = d; def.Recursive {
 			a.recursive = union(a.recursive, d.changed)
 		}
 	}
 	return d
-}
-
-// isRandomConstant reports whether a definition makes a random choice once, for all states.
-func isRandomConstant(def *ir.Def) bool {
-	isRandom := func(e *ir.Expr) bool {
-		op, _ := effect.Lookup(e.Text)
-		return e.Op == ir.Builtin && op.Effects&effect.Random != 0
-	}
-	return !def.Local && len(def.Params) == 0 && def.Body.Level == ir.ConstantLevel && ir.Contains(def.Body, isRandom)
-}
-
-// possibleDraws returns the permuted model values that a random constant may single out.
-func (a *asymmetry) possibleDraws(def *ir.Def) (changed []*changedConstant) {
-	ir.Walk(def.Body, func(e *ir.Expr) bool {
-		if e.Op != ir.ModelValue {
-			return true
-		}
-		if v := a.machine.Heap().Model(e.Text); a.isPermuted(v) {
-			changed = append(changed, &changedConstant{name: e.Text + ", which the random constant " + def.Name + " may single out", value: v})
-		}
-		return true
-	})
-	return changed
 }
 
 // ignoresOrder reports whether a native operator is known not to depend on the order of a set's elements.

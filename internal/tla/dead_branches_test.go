@@ -16,7 +16,7 @@ import (
 
 // In this module, each node counts to 2. A search with the whole symmetry expands no state in which Senior leads.
 const switchedModule = `---- MODULE Test ----
-EXTENDS Naturals, TLC
+EXTENDS Naturals, FiniteSets, Sequences, TLC
 CONSTANTS Nodes, On
 VARIABLE load
 Off == ~On
@@ -145,21 +145,34 @@ func TestDeadBranchesGiveTheVerdictsOfNoSymmetry(t *testing.T) {
 	t.Logf("%d modules kept their symmetry, and %d did not", kept, removed)
 }
 
-// Every draw lets one node reach 3, so no seed may hide that violation behind the symmetry.
-func TestRandomConstantRestrictsTheSymmetry(t *testing.T) {
+// The chosen node can reach 3, whichever it is, so the symmetry must not hide that violation.
+func TestHiddenConstantRestrictsTheSymmetry(t *testing.T) {
 	const rest = "\nInv == \\A n \\in Nodes : load[n] < 3\nStep == \\E n \\in Chosen : Leads(n) /\\ Set(n, 3)"
 	for _, chosen := range []string{
 		`Leader == RandomElement(Nodes) Chosen == {Leader}`,
 		`Other == RandomElement(Nodes) Chosen == {CHOOSE n \in Nodes : n # Other}`,
 		`R == INSTANCE Randomization Chosen == R!RandomSubset(1, Nodes)`,
+		`ASSUME TLCSet(1, Senior) Chosen == {TLCGet(1)}`,
+		`ASSUME TLCSet(1, RandomElement(Nodes)) Chosen == {TLCGet(1)}`,
+		`Words == Seq({RandomElement(Nodes)}) Chosen == {n \in Nodes : <<n>> \in Words}`,
+		`Put(v) == TLCSet(1, v) ASSUME Put(Senior) Chosen == {TLCGet(1)}`,
 	} {
 		spec := loadSwitched(t, chosen+rest, "SYMMETRY Perms INVARIANT Inv CONSTANT On = FALSE")
 		r := must(explorer.CheckSystem(t.Context(), spec.System(), optionsFor(spec, 1)))
-		if warnings := fmt.Sprint(spec.Warnings()); r.Verdict != model.Violated || !strings.Contains(warnings, "the random constant") {
+		if warnings := fmt.Sprint(spec.Warnings()); r.Verdict != model.Violated || !strings.Contains(warnings, "changes") {
 			t.Errorf("%s: got %s with the warnings %s", chosen, r.Verdict, warnings)
 		}
 	}
-	if spec := loadSwitched(t, `Top == RandomElement(1..2) Step == \E n \in Nodes : Set(n, Top)`, "SYMMETRY Perms CONSTANT On = FALSE"); !keepsSymmetry(spec) {
-		t.Errorf("a random number removed the symmetry: %v", spec.Warnings())
+	for _, limit := range []string{
+		`Top == RandomElement(1..2) Max == [n \in Nodes |-> Top]`,
+		`Top == RandomElement(1..Cardinality(Nodes)) Max == [n \in Nodes |-> Top]`,
+		`Max == IF On THEN RandomElement([Nodes -> 1..2]) ELSE [n \in Nodes |-> 1]`,
+		`Top == RandomElement(1..2) Pairs == Nodes \X Nat \X (1..Top) Max == [n \in Nodes |-> IF <<n, 0, 2>> \in Pairs THEN 2 ELSE 1]`,
+		`ASSUME TLCSet(1, 2) Max == [n \in Nodes |-> TLCGet(1)]`,
+	} {
+		spec := loadSwitched(t, limit+` Step == \E n \in Nodes : Set(n, Max[n])`, "SYMMETRY Perms CONSTANT On = FALSE")
+		if !keepsSymmetry(spec) {
+			t.Errorf("%s removed the symmetry: %v", limit, spec.Warnings())
+		}
 	}
 }

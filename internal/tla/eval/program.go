@@ -284,3 +284,22 @@ func (u *unit) generate(g *generator) {
 		return true
 	}
 }
+
+// HasValue reports whether p has computed the one value of a constant definition.
+func (p *Program) HasValue(def *ir.Def) bool {
+	shared := p.constants[def]
+	return shared != nil && value.Value(shared.Load()) != value.None
+}
+
+// CopyValue gives a definition the value that another Program for the same module has, and returns the copy.
+// It fails for a value that no state can hold, such as an infinite set. It adds nothing to the table of from.
+func (p *Program) CopyValue(from *Program, def *ir.Def) (copied value.Value, ok bool) {
+	block := from.table.NewHeap().NewCodec().Append(nil, []uint64{uint64(from.constants[def].Load())})
+	_ = value.Catch(func() { // The table may be full.
+		if vector, err := p.table.NewHeap().NewCodec().Decode(block, nil); err == nil {
+			copied, ok, p.constants[def] = value.Value(vector[0]), true, new(atomic.Uint32)
+			p.constants[def].Store(uint32(copied))
+		}
+	})
+	return copied, ok
+}
