@@ -136,11 +136,12 @@ func TestGainsPayForALaterLoss(t *testing.T) {
 	}
 	lap(9*time.Second, false)
 	lap(time.Second, false)
-	w.openAccount(1)
+	w.openAccount()
+	w.allowWarmUp(1)
 	for i, c := range []struct {
 		took   time.Duration
 		isLost bool
-	}{{1200 * time.Millisecond, false}, {200 * time.Millisecond, false}, {1800 * time.Millisecond, false}, {1100 * time.Millisecond, true}} {
+	}{{1200 * time.Millisecond, false}, {200 * time.Millisecond, false}, {1800 * time.Millisecond, false}, {1200 * time.Millisecond, true}} {
 		if lap(c.took, true); w.hasLostTooMuch() != c.isLost {
 			t.Errorf("after lap %d, the code has lost %v of %v", i+1, w.lost, w.allowance)
 		}

@@ -52,11 +52,15 @@ func (w *stopwatch) endLap(now time.Duration, steps int64, compiled bool) {
 // knowsEvaluator reports whether perStep is reliable. The first lap fills the caches, and its walks evaluate every action.
 func (w *stopwatch) knowsEvaluator() bool { return w.evaluatorLaps >= 2 }
 
-// openAccount starts to compare compiled code with the evaluator. Each worker fills its own tables.
-func (w *stopwatch) openAccount(workers int) {
-	const least, share = 250 * time.Millisecond, 16
-	soFar := time.Duration(float64(w.steps) * w.perStep)
-	w.lost, w.allowance = 0, max(least*time.Duration(workers), soFar/share)
+// openAccount starts to compare compiled code with the evaluator.
+func (w *stopwatch) openAccount() {
+	const share = 16 // of the time so far
+	w.lost, w.allowance = 0, time.Duration(float64(w.steps)*w.perStep)/share
+}
+
+// allowWarmUp gives each worker the time to fill the tables of a new layout.
+func (w *stopwatch) allowWarmUp(workers int) {
+	w.allowance += time.Duration(workers) * 250 * time.Millisecond
 }
 
 // hasLostTooMuch reports whether the compiled code has exceeded its allowance.
