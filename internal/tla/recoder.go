@@ -126,7 +126,7 @@ func (r *recoder) leaveEvaluator(p transition.Progress, budget, remaining int64)
 	case p.Planned == 0:
 		r.compile(p, budget, budget/8)
 	case r.watch.knowsEvaluator():
-		r.watch.openAccount()
+		r.watch.openAccount(p.Workers)
 		r.compile(p, budget, remaining/budgetShare/8)
 	}
 }
@@ -293,7 +293,6 @@ func (r *recoder) adopt(p transition.Progress, c *compilation) {
 	}
 	r.current, r.layouts, r.perState = c, r.layouts+1, cmp.Or(r.perState, t.work/max(1, t.states))
 	r.reviewAt = r.metered.states + r.warmUpStates()
-	r.watch.allowWarmUp(p.Workers)
 	r.dropped, r.handles = false, len(c.program.Layout().WithHandles())
 }
 

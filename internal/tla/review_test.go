@@ -113,7 +113,7 @@ func TestSimulationDropsCodeThatLosesTime(t *testing.T) {
 		want     []string
 	}{
 		"faster":               {step / 2, []string{"compile"}},
-		"within the allowance": {step + step/1000, []string{"compile"}},
+		"within the tolerance": {step + step/6, []string{"compile"}},
 		"slower":               {5 * step, []string{"compile", "drop", "compile", "drop"}},
 	} {
 		p := &paced{evaluated: step, compiled: c.compiled}
@@ -136,12 +136,11 @@ func TestGainsPayForALaterLoss(t *testing.T) {
 	}
 	lap(9*time.Second, false)
 	lap(time.Second, false)
-	w.openAccount()
-	w.allowWarmUp(1)
+	w.openAccount(1)
 	for i, c := range []struct {
 		took   time.Duration
 		isLost bool
-	}{{1200 * time.Millisecond, false}, {200 * time.Millisecond, false}, {1800 * time.Millisecond, false}, {1200 * time.Millisecond, true}} {
+	}{{1400 * time.Millisecond, false}, {200 * time.Millisecond, false}, {2000 * time.Millisecond, false}, {1300 * time.Millisecond, true}} {
 		if lap(c.took, true); w.hasLostTooMuch() != c.isLost {
 			t.Errorf("after lap %d, the code has lost %v of %v", i+1, w.lost, w.allowance)
 		}

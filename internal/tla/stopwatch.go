@@ -39,7 +39,9 @@ func (w *stopwatch) endLap(now time.Duration, steps int64, compiled bool) {
 	switch {
 	case taken == 0:
 	case compiled:
-		w.lost += spent - time.Duration(taken*w.perStep)
+		const tolerance = 5 // perStep comes from a few short laps, so a fifth more proves no loss.
+		expected := time.Duration(taken * w.perStep)
+		w.lost += min(0, spent-expected) + max(0, spent-expected-expected/tolerance)
 	default:
 		if w.evaluatorLaps++; w.evaluatorLaps <= 2 {
 			w.perStep = float64(spent) / taken
@@ -52,15 +54,11 @@ func (w *stopwatch) endLap(now time.Duration, steps int64, compiled bool) {
 // knowsEvaluator reports whether perStep is reliable. The first lap fills the caches, and its walks evaluate every action.
 func (w *stopwatch) knowsEvaluator() bool { return w.evaluatorLaps >= 2 }
 
-// openAccount starts to compare compiled code with the evaluator.
-func (w *stopwatch) openAccount() {
-	const share = 16 // of the time so far
-	w.lost, w.allowance = 0, time.Duration(float64(w.steps)*w.perStep)/share
-}
-
-// allowWarmUp gives each worker the time to fill the tables of a new layout.
-func (w *stopwatch) allowWarmUp(workers int) {
-	w.allowance += time.Duration(workers) * 250 * time.Millisecond
+// openAccount starts to compare compiled code with the evaluator. Each worker fills its own tables.
+func (w *stopwatch) openAccount(workers int) {
+	const least, share = 250 * time.Millisecond, 16
+	soFar := time.Duration(float64(w.steps) * w.perStep)
+	w.lost, w.allowance = 0, max(least*time.Duration(workers), soFar/share)
 }
 
 // hasLostTooMuch reports whether the compiled code has exceeded its allowance.
