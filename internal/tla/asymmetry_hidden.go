@@ -41,7 +41,9 @@ func (a *asymmetry) hiddenConstants(search *eval.Program, r *ir.Spec, formulas [
 }
 
 func isConstantDefinition(e *ir.Expr) bool {
-	return e.Op == ir.Call && !e.Def.Local && len(e.Args) == 0 && e.Level == ir.ConstantLevel
+	callsTopLevel := e.Op == ir.Call && !e.Def.Local
+	hasOneValue := len(e.Args) == 0 && e.Level == ir.ConstantLevel
+	return callsTopLevel && hasOneValue
 }
 
 // draws reports whether e makes a random choice outside the constant definitions that it uses.

@@ -49,8 +49,10 @@ func (r *recoder) review(p transition.Progress, remaining int64) error {
 		r.flatten(p, remaining)
 	}
 	canReturn := remaining > conversionOf(p) && (p.Fits == nil || p.Fits(r.original))
+	isStillSlow := isSlower && r.current == reviewed // flatten may have replaced the code.
+	returns := isStillSlow && canReturn && !p.IsHalted()
 	switch {
-	case !isSlower || r.current != reviewed || !canReturn || p.IsHalted():
+	case !returns:
 	case r.mayFlatten(p):
 		r.drop(slowerCode)
 	default:

@@ -30,7 +30,10 @@ func (u *unchanged) addEquations(layout *Layout, t *eval.Term) bool {
 		return !slices.ContainsFunc(t.Args(), func(t *eval.Term) bool { return !u.addEquations(layout, t) })
 	case eval.Equal:
 		left, right := t.Arg(0), t.Arg(1)
-		if shape := left.Shape(); shape != nil && !shape.Optional && shape == right.Shape() && left.IsPrimed() != right.IsPrimed() {
+		shape := left.Shape()
+		isAlwaysStored := shape != nil && !shape.Optional
+		comparesWithNextState := shape == right.Shape() && left.IsPrimed() != right.IsPrimed()
+		if isAlwaysStored && comparesWithNextState {
 			u.parts = append(u.parts, matches{part: layout.region(shape, currentBase)})
 			return true
 		}
