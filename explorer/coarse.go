@@ -11,7 +11,10 @@ import (
 	"mc/model/transition"
 )
 
-func searchCoarseModel(ctx context.Context, m *transition.System, opt Options) (*Result[transition.State], error) {
+// searchCoarseModel searches the coarse model in place of m. The result is a pass or inconclusive.
+func searchCoarseModel(ctx context.Context, m *transition.System, opt Options, next searchFunc) (*Result[transition.State], error) {
+	doubts := transition.DoubtsOf(ctx)
+	ctx = transition.WithDoubts(ctx, doubts)
 	properties, err := m.Select(opt.Check)
 	if err != nil {
 		return nil, err
@@ -20,7 +23,7 @@ func searchCoarseModel(ctx context.Context, m *transition.System, opt Options) (
 	for _, p := range properties {
 		undecided.Properties = append(undecided.Properties, PropertyResult[transition.State]{Name: p.Name, Kind: p.Kind, Verdict: model.Inconclusive})
 	}
-	coarse, doubts := m.Coarse(properties), transition.DoubtsOf(ctx)
+	coarse := m.Coarse(properties)
 	isSaved := opt.Dir != "" || opt.Resume
 	asksForVerdicts := len(properties) > 0 && !opt.needsEveryState() && !isSaved
 	if coarse == nil || !asksForVerdicts || doubts.Coarse != nil {
@@ -30,7 +33,7 @@ func searchCoarseModel(ctx context.Context, m *transition.System, opt Options) (
 	opt.Check = withStuttering(properties)
 	began := time.Now()
 	defer func() { undecided.Elapsed = time.Since(began) }()
-	r, err := runAudited(ctx, coarse, opt, true)
+	r, err := runAudited(ctx, next, coarse, opt, true)
 	if err != nil { // The search of m reports an error of the model itself.
 		doubts.FailAudit(&transition.CoarseAuditError{Err: err})
 		return undecided, nil

@@ -13,7 +13,17 @@ import (
 	"mc/model/transition/conclude"
 )
 
-// addPostconditions appends a result for each postcondition, and updates the verdict.
+// checkPostconditions searches, and then evaluates the postconditions.
+func checkPostconditions(ctx context.Context, m *transition.System, opt Options, next searchFunc) (*Result[transition.State], error) {
+	began := time.Now()
+	r, err := next(ctx, m, opt)
+	if err != nil {
+		return nil, err
+	}
+	return r, addPostconditions(ctx, m, opt, r, time.Since(began))
+}
+
+// addPostconditions appends a result for each postcondition.
 //
 // A postcondition describes a complete search, and a violation that ends the check takes
 // precedence over its failure. TLC also treats a search that its time limit stopped as complete.
@@ -42,7 +52,6 @@ func addPostconditions(ctx context.Context, m *transition.System, opt Options, r
 		}
 		r.Properties = append(r.Properties, p)
 	}
-	r.Verdict = overallVerdict(r)
 	return nil
 }
 

@@ -11,8 +11,6 @@ import (
 	"mc/model/transition"
 )
 
-type searchFunc func(context.Context, *transition.System, Options) (*Result[transition.State], error)
-
 // inRemainingTime searches in the time that earlier searches have left. The result names the whole timeout.
 func inRemainingTime(ctx context.Context, search searchFunc, m *transition.System, opt Options, spent time.Duration) (*Result[transition.State], error) {
 	timeout := opt.Timeout
@@ -66,31 +64,4 @@ func (p *PropertyResult[S]) isFinding() bool { return p.hasTrace() || p.Verdict 
 func hasOpenProperty(r *Result[transition.State]) bool {
 	isOpen := func(p PropertyResult[transition.State]) bool { return !p.hasTrace() && p.Witness != StoppedAtFirst }
 	return len(r.Properties) == 0 || slices.ContainsFunc(r.Properties, isOpen)
-}
-
-// leaveOpenAtLimits withdraws the passes of r if limits have stopped another search that they need.
-func leaveOpenAtLimits(r *Result[transition.State], limits []Reason) {
-	if len(limits) == 0 {
-		return
-	}
-	for _, why := range limits {
-		r.Cut.add(why)
-	}
-	r.Exhaustive, r.Complete = false, false
-	for i := range r.Properties {
-		if p := &r.Properties[i]; !p.isFinding() && p.Verdict != model.Inconclusive {
-			p.Verdict, p.Witness = model.Inconclusive, ""
-		}
-	}
-	if r.Verdict = overallVerdict(r); len(r.Properties) == 0 {
-		r.Verdict = model.Inconclusive
-	}
-}
-
-func overallVerdict(r *Result[transition.State]) model.Verdict {
-	verdicts := make([]model.Verdict, len(r.Properties))
-	for i, p := range r.Properties {
-		verdicts[i] = p.Verdict
-	}
-	return model.Overall(verdicts, r.Exhaustive)
 }

@@ -38,19 +38,19 @@ func (s *search) concludeAudit(r *Result[transition.State]) {
 
 func isLikeTLC(m *transition.System) bool { return m.Source != nil && m.Source.LikeTLC }
 
-// searchWithSymmetry is searchWithAbstraction, but it repeats the search without a symmetry that has failed its
-// audit. The first search still runs to its end, because its traces are real and it finds them sooner.
-func searchWithSymmetry(ctx context.Context, m *transition.System, opt Options) (*Result[transition.State], error) {
+// auditSymmetry repeats the search without a symmetry that has failed its audit.
+// The first search still runs to its end, because its traces are real and it finds them sooner.
+func auditSymmetry(ctx context.Context, m *transition.System, opt Options, next searchFunc) (*Result[transition.State], error) {
 	if m == nil || m.AuditSymmetry == nil || !opt.Symmetry {
-		return searchWithAbstraction(ctx, m, opt)
+		return next(ctx, m, opt)
 	}
 	opt.audit = new(transition.SymmetryAudit)
 	if reducedStates, ok := startsUnreduced(m, opt); ok {
 		opt.Symmetry = false
-		return runUnreduced(ctx, m, opt, reducedStates, 0)
+		return runUnreduced(ctx, next, m, opt, reducedStates, 0)
 	}
 	began := time.Now()
-	reduced, err := runSearch(ctx, m, opt)
+	reduced, err := next(ctx, m, opt)
 	if err != nil || !needsUnreducedSearch(reduced, opt) {
 		return reduced, err
 	}
@@ -58,14 +58,14 @@ func searchWithSymmetry(ctx context.Context, m *transition.System, opt Options) 
 		opt.OnUnreduced(reduced.Asymmetry)
 	}
 	if isLikeTLC(m) {
-		return findHiddenViolation(ctx, m, opt, reduced, time.Since(began))
+		return findHiddenViolation(ctx, next, m, opt, reduced, time.Since(began))
 	}
 	if opt.Result != "" { // The directory belongs to the sharded run.
 		opt = opt.inMemory()
 	} else if err := discardRun(opt.Dir, reduced); err != nil {
 		return nil, err
 	}
-	return searchUnreduced(ctx, m, opt, reduced, time.Since(began))
+	return searchUnreduced(ctx, next, m, opt, reduced, time.Since(began))
 }
 
 // startsUnreduced reports whether the audit has failed before the search: in a saved
@@ -97,9 +97,9 @@ func needsUnreducedSearch(r *Result[transition.State], opt Options) bool {
 }
 
 // searchUnreduced searches without the symmetry, in the time that the reduced search has left.
-func searchUnreduced(ctx context.Context, m *transition.System, opt Options, reduced *Result[transition.State], spent time.Duration) (*Result[transition.State], error) {
+func searchUnreduced(ctx context.Context, next searchFunc, m *transition.System, opt Options, reduced *Result[transition.State], spent time.Duration) (*Result[transition.State], error) {
 	opt.Symmetry, opt.Resume = false, false
-	r, err := runUnreduced(ctx, m, opt, completeStates(reduced), spent)
+	r, err := runUnreduced(ctx, next, m, opt, completeStates(reduced), spent)
 	if err != nil {
 		return nil, err
 	}
@@ -117,11 +117,11 @@ func completeStates(r *Result[transition.State]) uint64 {
 }
 
 // runUnreduced runs the search without the symmetry. It keeps reducedStates for a result that a limit stops.
-func runUnreduced(ctx context.Context, m *transition.System, opt Options, reducedStates uint64, spent time.Duration) (*Result[transition.State], error) {
+func runUnreduced(ctx context.Context, next searchFunc, m *transition.System, opt Options, reducedStates uint64, spent time.Duration) (*Result[transition.State], error) {
 	if reducedStates > 0 && !m.HasExtendedView() {
 		opt.firstSearch = &firstSearch{States: reducedStates}
 	}
-	r, err := inRemainingTime(ctx, runSearch, m, opt, spent)
+	r, err := inRemainingTime(ctx, next, m, opt, spent)
 	if err == nil && len(r.Cut.Reasons) > 0 {
 		r.ReducedStates = reducedStates
 	}
@@ -130,9 +130,9 @@ func runUnreduced(ctx context.Context, m *transition.System, opt Options, reduce
 
 // findHiddenViolation returns TLC's result, which is that of the reduced search, unless the symmetry has hidden a violation.
 // The result is incomplete if a limit stops only the search without the symmetry.
-func findHiddenViolation(ctx context.Context, m *transition.System, opt Options, reduced *Result[transition.State], spent time.Duration) (*Result[transition.State], error) {
+func findHiddenViolation(ctx context.Context, next searchFunc, m *transition.System, opt Options, reduced *Result[transition.State], spent time.Duration) (*Result[transition.State], error) {
 	r, err := rehearseFirst(m, opt.inMemory(), reduced, func(opt Options) (*Result[transition.State], error) {
-		return searchUnreduced(ctx, m, opt, reduced, spent)
+		return searchUnreduced(ctx, next, m, opt, reduced, spent)
 	})
 	if err != nil {
 		return nil, err

@@ -4,7 +4,6 @@ package explorer
 // Each view keeps other states, so it can hide a trace that another view finds.
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -26,6 +25,7 @@ type viewSearches struct {
 	ctx   context.Context
 	m     *transition.System
 	opt   Options
+	next  searchFunc
 	began time.Time
 
 	result      *Result[transition.State] // has the counts of one search, and the findings of all
@@ -53,12 +53,12 @@ func (s endedSearch) replaces(view transition.View) bool {
 	return view.IsForSteps && !lacksVariable && (s.complete || isSameSearch && s.stop.cause != "")
 }
 
-// searchViews is searchAndConclude under the configured view, and then under each further one.
-func searchViews(ctx context.Context, m *transition.System, opt Options) (*Result[transition.State], error) {
+// searchViews searches under the configured view, and then under each further one.
+func searchViews(ctx context.Context, m *transition.System, opt Options, next searchFunc) (*Result[transition.State], error) {
 	if !m.HasFurtherViews() {
-		return searchAndConclude(ctx, m, opt)
+		return next(ctx, m, opt)
 	}
-	v := &viewSearches{ctx: ctx, m: m, opt: opt, began: time.Now()}
+	v := &viewSearches{ctx: ctx, m: m, opt: opt, next: next, began: time.Now()}
 	pending, err := v.start()
 	if err != nil {
 		return nil, err
@@ -206,7 +206,7 @@ func (v *viewSearches) supplement(view transition.View) error {
 	}
 	v.add(view, r, stop)
 	isUndecided := func(p PropertyResult[transition.State]) bool { return p.Witness == StoppedAtFirst }
-	v.hasStoppedAtFirst = r.Verdict == model.Violated && slices.ContainsFunc(r.Properties, isUndecided)
+	v.hasStoppedAtFirst = countViolated(r) > 0 && slices.ContainsFunc(r.Properties, isUndecided)
 	return nil
 }
 
@@ -215,7 +215,7 @@ func (v *viewSearches) leaveUndecided(view transition.View) {
 	r := v.result
 	for i, p := range r.Properties {
 		if v.belongsTo(p.Name, view) && v.isOpen(p, view) {
-			r.Properties[i] = PropertyResult[transition.State]{Name: p.Name, Kind: p.Kind, Verdict: model.Inconclusive, Witness: StoppedAtFirst}
+			r.Properties[i].withdraw(StoppedAtFirst)
 			r.Exhaustive = false
 		}
 	}
@@ -256,7 +256,7 @@ func (v *viewSearches) belongsTo(property string, view transition.View) bool {
 
 // search searches m in the remaining time. A failure also names the violations that are already known.
 func (v *viewSearches) search(m *transition.System, opt Options) (*Result[transition.State], error) {
-	r, err := inRemainingTime(v.ctx, searchAndConclude, m, opt, time.Since(v.began))
+	r, err := inRemainingTime(v.ctx, v.next, m, opt, time.Since(v.began))
 	if failure, ok := errors.AsType[*transition.Failure](err); ok && v.result != nil {
 		for _, p := range v.result.Properties {
 			if p.Verdict == model.Violated && !slices.Contains(failure.Violated, p.Name) {
@@ -331,40 +331,9 @@ func (v *viewSearches) add(view transition.View, other *Result[transition.State]
 	}
 	addFindings(r, other)
 	leaveOpenAtLimits(r, other.Cut.Reasons)
-	if len(r.Properties) > 0 {
-		r.Verdict = overallVerdict(r)
-	} else if r.Verdict == model.Holds && (isStopped || meetsHiddenBound) {
-		r.Verdict = model.HoldsWithinBounds
+	if isStopped || meetsHiddenBound {
+		weakenSearch(r, model.HoldsWithinBounds)
 	}
-}
-
-// addFindings gives r the traces of a search under another view.
-func addFindings(r, other *Result[transition.State]) {
-	r.Elapsed += other.Elapsed
-	hasAdded := false
-	for _, p := range other.Properties {
-		if own := r.property(p.Name); own != nil && p.isFinding() && !own.isFinding() {
-			*own, hasAdded = p, true
-		}
-	}
-	for i, action := range other.Actions { // Another view can allow an action that is dead under the view of r.
-		if r.Actions[i].Fired == 0 {
-			r.Actions[i] = action
-		}
-	}
-	if !hasAdded {
-		return
-	}
-	r.Verdict, r.FirstViolated = overallVerdict(r), cmp.Or(r.FirstViolated, other.FirstViolated)
-	r.InnerActions.Dead = slices.DeleteFunc(r.InnerActions.Dead, func(name string) bool { return !slices.Contains(other.InnerActions.Dead, name) })
-}
-
-// property returns the result of a property, or nil.
-func (r *Result[S]) property(name string) *PropertyResult[S] {
-	if i := slices.IndexFunc(r.Properties, func(p PropertyResult[S]) bool { return p.Name == name }); i >= 0 {
-		return &r.Properties[i]
-	}
-	return nil
 }
 
 // muted returns a worker of m that prints nothing.

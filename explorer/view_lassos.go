@@ -25,8 +25,7 @@ func (v *viewSearches) withdrawOpenLassos(r *Result[transition.State], variables
 		}
 		if !closes {
 			v.withdrawn = append(v.withdrawn, p)
-			r.Properties[i] = PropertyResult[transition.State]{Name: p.Name, Kind: p.Kind, Verdict: model.Inconclusive}
-			r.Verdict = overallVerdict(r)
+			r.Properties[i].withdraw("")
 		}
 	}
 	return nil
@@ -41,7 +40,6 @@ func (v *viewSearches) restoreLassos() {
 		isRefuted := slices.Contains(v.exhausted, p.Name) && own.Verdict != model.Inconclusive
 		if !isRefuted && !own.isFinding() {
 			*own = p
-			r.Verdict = overallVerdict(r)
 		}
 	}
 }

@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 	"slices"
 
-	"mc/model"
 	"mc/model/transition"
 )
 
@@ -94,21 +93,6 @@ func removeViewLimits(cut *Cut, ownsMemory bool) (stop viewStop) {
 		return viewStop{}
 	}
 	return stop
-}
-
-// stopAtView weakens the verdict on a property whose further search has stopped at its limit.
-func (p *PropertyResult[S]) stopAtView(limit ViewLimit) {
-	if p.ViewLimit != nil {
-		return
-	}
-	switch p.Verdict {
-	case model.Holds:
-		p.Verdict, limit.IsOnlyBound = model.HoldsWithinBounds, true
-	case model.Unreachable:
-		p.Verdict = model.Inconclusive
-	}
-	limit.IsGoal = p.Kind.IsGoal()
-	p.ViewLimit = &limit
 }
 
 // systemOfTasks returns the model that the tasks of a sharded run search. They use the configured

@@ -21,6 +21,7 @@ func TestOnlyTheUsersLimitBeyondAViewWithdrawsAPass(t *testing.T) {
 		wider := &Result[transition.State]{Cut: Cut{Reasons: []Reason{test.why}}}
 		searches := viewSearches{m: new(transition.System), result: r}
 		searches.add(transition.View{IsProbe: true}, wider, removeViewLimits(&wider.Cut, false))
+		combineVerdicts(r)
 		if r.Verdict != test.want || r.Properties[0].Verdict != test.want {
 			t.Errorf("after %v, got %s, want %s", test.why, r.Verdict, test.want)
 		}

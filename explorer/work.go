@@ -12,11 +12,11 @@ import (
 	"mc/model/transition"
 )
 
-// searchWithinWork searches for as many states as the context's work allows, and charges its steps.
-func searchWithinWork(ctx context.Context, m *transition.System, opt Options) (*Result[transition.State], error) {
+// limitWork searches for as many states as the context's work allows, and charges its steps.
+func limitWork(ctx context.Context, m *transition.System, opt Options, next searchFunc) (*Result[transition.State], error) {
 	work, own := budget.WorkOf(ctx), opt.MaxStates
 	opt.MaxStates = work.Limit(own)
-	r, err := searchWithinShare(ctx, m, opt)
+	r, err := next(ctx, m, opt)
 	if err != nil || work == nil {
 		return r, err
 	}
@@ -31,8 +31,8 @@ func searchWithinWork(ctx context.Context, m *transition.System, opt Options) (*
 	return r, nil
 }
 
-// searchWithinShare searches with the workers and the memory of the context's task. If they are too few, the task gives up.
-func searchWithinShare(ctx context.Context, m *transition.System, opt Options) (*Result[transition.State], error) {
+// limitResources searches with the workers and the memory of the context's task. If they are too few, the task gives up.
+func limitResources(ctx context.Context, m *transition.System, opt Options, next searchFunc) (*Result[transition.State], error) {
 	share := ahead.ShareOf(ctx)
 	opt.share = share
 	if show := opt.Progress; show != nil && !share.IsWhole() {
@@ -42,7 +42,7 @@ func searchWithinShare(ctx context.Context, m *transition.System, opt Options) (
 			}
 		}
 	}
-	r, err := searchWithSymmetry(ctx, m, opt)
+	r, err := next(ctx, m, opt)
 	if errors.Is(err, transition.ErrMemory) || err == nil && r.lackedResources() {
 		share.GiveUp()
 	}
