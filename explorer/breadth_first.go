@@ -8,16 +8,16 @@ package explorer
 
 // visitLevels searches until no new state is left, every property is decided, or a limit is reached.
 func (b *breadthFirst) visitLevels() error {
-	err := b.startOrResume() // resume.go
+	err := b.startOrResume() // disk_resume.go
 	for more := true; more && err == nil && b.hasLevel(); {
 		more, err = b.visitLevel()
 	}
-	return b.finishOrMoveToDisk(err) // disk.go
+	return b.finishOrMoveToDisk(err) // disk_spill.go
 }
 
 // visitLevel turns the last level into the next one. It reports whether the search continues.
 func (b *breadthFirst) visitLevel() (more bool, err error) {
-	if err := b.saveIfDue(); err != nil { // resume.go
+	if err := b.saveIfDue(); err != nil { // disk_resume.go
 		return false, err
 	}
 
@@ -42,7 +42,7 @@ func (b *breadthFirst) visitLevel() (more bool, err error) {
 	// next level, so the search accepts that level even if every property is settled.
 	depth := int(b.s.progress.depth.Load())
 	longestTrace := b.s.decide(depth, b.takeFind)
-	limited, err := b.stopsAtLimit(depth) // state_limit.go
+	limited, err := b.stopsAtLimit(depth) // level_state_limit.go
 	if err != nil {
 		return false, err
 	}

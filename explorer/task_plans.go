@@ -1,7 +1,7 @@
 package explorer
 
 // This file plans the tasks that visit and merge levels. Each method that receives the reports of a
-// plan returns the next plan. A search in FIFO order applies the rules of fifo_events.go across
+// plan returns the next plan. A search in FIFO order applies the rules of tla_fifo_events.go across
 // plans, so it ends at the same event as in memory. Other searches have no such events.
 
 import (

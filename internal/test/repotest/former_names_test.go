@@ -12,7 +12,7 @@ import (
 
 // readersOfStoredFiles are the source files that may import a table of former names.
 var readersOfStoredFiles = []string{
-	"explorer/identity.go",                      // the manifests of runs
+	"explorer/disk_identity.go",                 // the manifests of runs
 	"internal/check/certificate/parse.go",       // certificates
 	"internal/check/load/saved_earlier.go",      // the notes of runs, and the spec of a trace
 	"internal/check/specfile/former_names.go",   // specs and the answers to exercises

@@ -3,7 +3,7 @@ package explorer
 // This file opens a breadth-first search, and reports its result. The loop is in breadth_first.go.
 //
 // The files named fifo_* serve only a search in FIFO order (see search.inFIFOOrder), and
-// predecessors.go and packed_files.go only the others.
+// predecessors.go and task_packed.go only the others.
 
 import (
 	"context"
@@ -20,26 +20,26 @@ import (
 type breadthFirst struct {
 	levelCounts
 	set    *store.Ranked
-	files  *stateFiles   // see disk.go
+	files  *stateFiles   // see disk_spill.go
 	record *graph.Record // nil unless the search has temporal formulas
 
-	encoding                     // see fifo_recode.go
+	encoding                     // see tla_fifo_recode.go
 	recoder   transition.Recoder // may be nil
 	codeBytes atomic.Uint64      // of the encoding, at the last commit
 
 	workers       []*worker // created on demand, because each may need its own evaluator
-	headcount     headcount // see worker_count.go
+	headcount     headcount // see options_workers.go
 	running       sync.WaitGroup
 	work          portions // of the current level
 	visiting      store.RankRange
 	visitingDepth int             // the level of those states
 	rest          store.RankRange // of a resumed level
-	haltAbove     uint64          // see state_limit.go
-	narrowLimit   uint64          // see fifo_narrow.go
-	cost          stateCost       // see cost.go
-	first         firstEvent      // see fifo_events.go
+	haltAbove     uint64          // see level_state_limit.go
+	narrowLimit   uint64          // see tla_fifo_narrow.go
+	cost          stateCost       // see level_cost.go
+	first         firstEvent      // see tla_fifo_events.go
 
-	firstAborted firstEvent // the first state that an abort may have left unchecked; see final_check.go
+	firstAborted firstEvent // the first state that an abort may have left unchecked; see level_final_check.go
 
 	// A worker that finds the last open property violated stops the expansion of the level.
 	decided []atomic.Bool // by property: a state of the current level decides it

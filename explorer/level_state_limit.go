@@ -1,6 +1,6 @@
 package explorer
 
-// This file ends a breadth-first search at Options.MaxStates. final_check.go checks the last level.
+// This file ends a breadth-first search at Options.MaxStates. level_final_check.go checks the last level.
 //
 // The checked states must not depend on the workers. A search in FIFO order ends where a single
 // worker would discover the first state beyond the limit, and checks the states before that one.

@@ -175,13 +175,13 @@ type (
 // sharded implements Shards. It publishes plans and collects reports; see task_plans.go.
 //
 // Its files have one of two forms. A search in FIFO order identifies states by their fingerprints,
-// and links each to its parent (fifo_tasks.go). Any other search stores whole packed states (packed_files.go).
+// and links each to its parent (task_fifo.go). Any other search stores whole packed states (task_packed.go).
 type sharded struct {
 	levelCounts
 	dir    string
 	folder shards.Folder
 	inline Inline
-	local  bool            // one process performs all tasks; see disk.go
+	local  bool            // one process performs all tasks; see disk_spill.go
 	paths  []*partialTrace // once the search is over
 	sums   []sum.Sum
 	began  time.Time

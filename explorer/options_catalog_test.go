@@ -46,7 +46,7 @@ func TestCatalogueIsWired(t *testing.T) {
 // TestConstructorsHaveRows: a kind of set or frontier that nobody can ask for
 // is not there.
 func TestConstructorsHaveRows(t *testing.T) {
-	catalogue, err := os.ReadFile("catalogue.go")
+	catalogue, err := os.ReadFile("options_catalog.go")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,6 +1,6 @@
 package explorer
 
-// This file is final_check.go for a search that has moved to disk. Its unfinished level consists
+// This file is level_final_check.go for a search that has moved to disk. Its unfinished level consists
 // of the candidates that the tasks have written.
 
 import (
