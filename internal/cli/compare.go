@@ -103,39 +103,25 @@ func (c *compareCommand) Run(env *environment) error {
 		}
 		grids := c.judgeEdit(ctx, env, table, loader.Cache)
 		check.WarnOfEdits(&env.Suite, table.Targets())
-		status, failsStrict := grids.err, c.Strict && table.HasOmissions()
-		interrupted := budget.Err(ctx) == context.Canceled
-		isComplete := table.Complete() && releases.Complete()
-		hasGap := table.HasUntestedProperty() || failsStrict
-		if !isComplete || hasGap {
-			if status == nil || interrupted {
-				status = incompleteStatus(ctx)
-			}
+		outcome := judge.Comparison{
+			Edit:         grids.code,
+			Unfinished:   !table.Complete() || !releases.Complete() || grids.isUnfinished,
+			Interrupted:  budget.Err(ctx) == context.Canceled,
+			Untested:     table.HasUntestedProperty(),
+			HasOmissions: table.HasOmissions(),
 		}
+		code := outcome.Code(judge.Options{Strict: c.Strict})
+		status := cmp.Or[error](grids.err, exit.Status(code))
 		if c.JSON {
 			return cmp.Or(exit.IO(printTableJSON(env, table, releases)), status)
 		}
-		p := c.page(env, table, releases, interrupted)
+		p := c.page(env, table, releases, outcome.Interrupted)
 		grids.addTo(p, table, c.Verbose)
-		p.Exit = exitOf(status)
+		if grids.err == nil { // Otherwise the command ends with an error message.
+			p.Exit = new(int(code))
+		}
 		return cmp.Or(exit.IO(env.print(p)), status)
 	})
-}
-
-// incompleteStatus returns the exit status of a comparison that lacks a verdict.
-func incompleteStatus(ctx context.Context) error {
-	if budget.Err(ctx) == context.Canceled {
-		return exit.Status(judge.Interrupted)
-	}
-	return exit.Status(judge.Inconclusive)
-}
-
-// exitOf returns the exit code for the headline of a result, or nil if the command ends with an error message.
-func exitOf(err error) *int {
-	if status, isStatus := errors.AsType[exit.Status](err); isStatus || err == nil {
-		return new(int(status))
-	}
-	return nil
 }
 
 // load returns the table of the built-in model, or of the module among the arguments.

@@ -29,7 +29,9 @@ import (
 
 // gridResult is what the grids beside an edited module add to its table.
 type gridResult struct {
-	err error // the exit status of the edit
+	code         judge.Code // of the edit
+	err          error      // has ended the check of the grids
+	isUnfinished bool       // the time ran out between two grids
 
 	passed    []string // the grids without a violation
 	omissions []string
@@ -44,10 +46,8 @@ type gridResult struct {
 
 // judgeEdit judges an edited module. If its table is complete and shows no new failure, judgeEdit checks the grids beside the module.
 func (c *compareCommand) judgeEdit(ctx context.Context, env *environment, table compare.Table, results *cache.Cache) *gridResult {
-	g, cell := &gridResult{}, table[0][0]
-	if code := table.JudgeEdit(); code != judge.OK {
-		g.err = exit.Status(code)
-	} else if cell.Original != nil && table.Complete() {
+	g, cell := &gridResult{code: table.JudgeEdit()}, table[0][0]
+	if g.code == judge.OK && cell.Original != nil && table.Complete() {
 		g.err = c.checkGrids(ctx, env, cell, results, g)
 	}
 	if c.JSON {
@@ -58,7 +58,7 @@ func (c *compareCommand) judgeEdit(ctx context.Context, env *environment, table 
 	return g
 }
 
-// checkGrids adds the results of the grids beside the module of a cell to g, and returns their exit status.
+// checkGrids adds the results of the grids beside the module of a cell to g.
 func (c *compareCommand) checkGrids(ctx context.Context, env *environment, cell *compare.Cell, results *cache.Cache, g *gridResult) error {
 	loader := env.loader(load.Request{WithControls: true, Search: explorer.Options{Workers: c.Workers, MaxStates: c.MaxStates, Memory: uint64(c.Memory)}})
 	grids, err := gridsBeside(ctx, loader, cell)
@@ -77,12 +77,18 @@ func (c *compareCommand) checkGrids(ctx context.Context, env *environment, cell 
 	summary, err := b.Run(ctx, loader, &check.Checker{Suite: &loader.Suite, Searcher: suite.Searcher{Cache: results}}, func(r batch.Result) error {
 		return g.add(r, c.Strict)
 	})
-	if err == nil && summary.NotRun > 0 { // The time ran out between two grids.
+	if errors.Is(err, errGridDoesNotPass) {
+		return nil
+	}
+	if err == nil && summary.NotRun > 0 {
+		g.isUnfinished = true
 		g.fail(page.Incomplete, gridsIncomplete, "To finish them, raise --timeout.")
-		return exit.Status(judge.Inconclusive)
 	}
 	return err
 }
+
+// errGridDoesNotPass ends the batch of grids at the first one that decides the result.
+var errGridDoesNotPass = errors.New("a grid does not pass")
 
 const gridsIncomplete = "The searches outside this table are incomplete"
 
@@ -96,7 +102,7 @@ func (g *gridResult) fail(status page.Verdict, answer, next string) {
 	g.say("%s. %s", answer, next)
 }
 
-// add records the result of a grid, and returns its exit status.
+// add records the result of a grid. It returns an error if no further grid should run.
 func (g *gridResult) add(r batch.Result, strict bool) error {
 	if r.Report != nil && r.Report.Wrong() == nil {
 		for _, m := range r.Report.Outcome.Omissions().Notable() {
@@ -106,6 +112,7 @@ func (g *gridResult) add(r batch.Result, strict bool) error {
 			}
 		}
 	}
+	fixesBug := r.Report != nil && onlyControlsPass(r.Report)
 	switch command := suggest.Command("check", r.Target.Spec.File()); {
 	case errors.Is(r.Err, context.Canceled):
 		g.status, g.answer = page.Incomplete, gridsIncomplete
@@ -118,21 +125,20 @@ func (g *gridResult) add(r batch.Result, strict bool) error {
 		g.answer = "The edit FAILS outside this table: it violates " + r.Report.Wrong().Property.Name
 		g.say("%s.", g.answer)
 		g.say("%s", g.next)
-	case r.Code == judge.Unmet && onlyControlsPass(r.Report):
+	case r.Code == judge.Unmet && fixesBug:
 		g.passed, g.controls = append(g.passed, r.Name), append(g.controls, passingControls(r))
 		g.say("The edit fixes or hides a known bug, so a control of %s passes. To see what to do, run: %s", r.Name, command)
-		if !strict { // A fix is no failure of the edit.
-			return nil
-		}
 	case r.Code == judge.Unmet:
 		g.fail(page.Fails, "A search outside this table has an unexpected result", "To see it, run: "+command)
 	case r.Code == judge.OK:
 		g.passed = append(g.passed, r.Name)
-		return nil
 	default:
 		g.fail(page.Incomplete, gridsIncomplete, "To finish them, run: "+command)
 	}
-	return exit.Status(r.Code)
+	if g.code = judge.GridOfEdit(r.Code, fixesBug, judge.Options{Strict: strict}); g.code != judge.OK {
+		return errGridDoesNotPass
+	}
+	return nil
 }
 
 // passingControls says which controls of a grid no longer fail, and what to do about them.

@@ -8,12 +8,14 @@ import (
 	"errors"
 
 	"mc/explorer"
+	"mc/internal/base/budget"
 	"mc/internal/check"
 	"mc/internal/check/compare"
 	"mc/internal/check/load"
 	"mc/internal/cli/exit"
 	"mc/internal/cli/progress"
 	"mc/internal/cli/suggest"
+	"mc/internal/report/judge"
 )
 
 // search runs the cells of a table and the surveys of its releases. It skips the cells if the surveys replace them.
@@ -53,12 +55,10 @@ func (c *compareCommand) survey(ctx context.Context, env *environment, l *load.L
 
 // printOnlyReleases prints a comparison that has no cells, and returns its exit status.
 func (c *compareCommand) printOnlyReleases(ctx context.Context, env *environment, table compare.Table, releases compare.Releases) error {
-	var status error
-	if !releases.Complete() {
-		status = incompleteStatus(ctx)
-	}
+	outcome := judge.Comparison{Unfinished: !releases.Complete(), Interrupted: budget.Err(ctx) == context.Canceled}
+	code := outcome.Code(judge.Options{})
 	p := releases.Page(env.style(c.Verbose), nil)
 	p.Scope = append(p.Scope, table.Substitutions()...)
-	p.Next, p.Exit = suggest.AfterFixes(releases), exitOf(status)
-	return cmp.Or(exit.IO(env.print(p)), status)
+	p.Next, p.Exit = suggest.AfterFixes(releases), new(int(code))
+	return cmp.Or[error](exit.IO(env.print(p)), exit.Status(code))
 }

@@ -4,6 +4,7 @@
 // for mc's commands, its reports and package mctest:
 //
 //   - [Check] and [Simulation] compare the verdicts with the expected ones.
+//   - [Comparison.Code] gives the exit code of a table of checks.
 //   - [Violation] gives the exit code of an unexpected violation.
 //   - [Run.Row] and [Sampled.Status] give the status that a result shows for each property.
 //   - [Trace] selects the trace to show.
