@@ -113,5 +113,5 @@ func (s *search) announceMigration(dir string, b *baseline) {
 
 // migrationStopped is the error of a recomputation that could not finish.
 func migrationStopped(dir string, cause error) error {
-	return fmt.Errorf("explorer: verification of %s stopped (%w); the saved run is unchanged, so repeat the command", dir, cause)
+	return fmt.Errorf("verification of %s stopped (%w); the saved run is unchanged, so repeat the command", dir, cause)
 }

@@ -73,7 +73,7 @@ func makeRunDirectory(disk runs.Disk, dir string) error {
 	if err := disk.MkdirAll(dir); errors.Is(err, syscall.ENOTDIR) {
 		return &NoDirectory{dir, err}
 	} else if err != nil {
-		return fmt.Errorf("explorer: cannot create the run directory: %w", err)
+		return fmt.Errorf("cannot create the run directory: %w", err)
 	}
 	return nil
 }
@@ -83,7 +83,7 @@ func admit(disk runs.Disk, dir string) error {
 	there, err := runs.Look(disk, dir)
 	switch {
 	case err != nil:
-		return fmt.Errorf("explorer: the run directory cannot be read: %w", err)
+		return fmt.Errorf("the run directory cannot be read: %w", err)
 	case there.Stray():
 		return &Stray{dir, fileNames(there.Files)}
 	case there.Taken():
@@ -113,7 +113,7 @@ func (d *runDirectory) lock(disk runs.Disk) (err error) {
 		err = disk.SyncDir(d.path)
 	}
 	if err != nil {
-		return fmt.Errorf("explorer: the run directory cannot be locked: %w", err)
+		return fmt.Errorf("the run directory cannot be locked: %w", err)
 	}
 	return nil
 }
@@ -295,7 +295,7 @@ func (d *runDirectory) abandon() {
 // clear removes the files of a finished run.
 func (d *runDirectory) clear() error {
 	if err := d.clearInOrder(); err != nil {
-		return fmt.Errorf("explorer: removing the finished run: %w", err)
+		return fmt.Errorf("removing the finished run: %w", err)
 	}
 	return nil
 }

@@ -55,7 +55,7 @@ func OpenJournal(dir string, warn func(string)) (*Journal, error) {
 	j.unlock = unlock
 	if err := disk.SyncDir(dir); err != nil {
 		j.Close()
-		return nil, fmt.Errorf("explorer: cannot create the run directory: %w", err)
+		return nil, fmt.Errorf("cannot create the run directory: %w", err)
 	}
 	return j, nil
 }
@@ -111,7 +111,7 @@ func (j *Journal) Remove() (removed []string, err error) {
 			continue
 		}
 		if err := os.Remove(filepath.Join(j.dir, name)); err != nil {
-			return removed, fmt.Errorf("explorer: removing the run: %w", err)
+			return removed, fmt.Errorf("removing the run: %w", err)
 		}
 		removed = append(removed, filepath.Join(runs.JournalDir, name))
 	}

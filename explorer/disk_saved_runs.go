@@ -123,7 +123,7 @@ func Discard(dir string) (*Discarded, error) {
 	disk := runs.OS{}
 	there, err := surveyRun(disk, dir)
 	if err != nil {
-		return nil, fmt.Errorf("explorer: the run directory cannot be read: %w", err)
+		return nil, fmt.Errorf("the run directory cannot be read: %w", err)
 	}
 	if !there.Manifest && len(there.Files) == 0 && (len(there.Leftovers) == 0 || !there.Locked) {
 		return nil, &NothingToResume{dir}
@@ -134,18 +134,18 @@ func Discard(dir string) (*Discarded, error) {
 	}
 	defer unlock()
 	if there, err = surveyRun(disk, dir); err != nil {
-		return nil, fmt.Errorf("explorer: the run directory cannot be read: %w", err)
+		return nil, fmt.Errorf("the run directory cannot be read: %w", err)
 	}
 	d := &Discarded{Kept: there.Foreign}
 	if m, err := readSummary(disk, dir); err == nil {
 		d.Kept = withoutSources(disk, dir, m.Sources, d.Kept)
 		if d.Removed, err = removeSources(disk, dir, m.Sources); err != nil {
-			return d, fmt.Errorf("explorer: discarding the run: %w", err)
+			return d, fmt.Errorf("discarding the run: %w", err)
 		}
 	}
 	for _, name := range there.Own() {
 		if err := disk.Remove(filepath.Join(dir, name)); err != nil {
-			return d, fmt.Errorf("explorer: discarding the run: %w", err)
+			return d, fmt.Errorf("discarding the run: %w", err)
 		}
 		d.Removed = append(d.Removed, name)
 	}

@@ -27,7 +27,7 @@ import (
 )
 
 // errOutgrown ends the work on a level, which the search then repeats from files.
-var errOutgrown = errors.New("explorer: the search has outgrown memory")
+var errOutgrown = errors.New("the search has outgrown memory")
 
 // savedTasks is the position of a search that has outgrown memory.
 type savedTasks struct {

@@ -19,7 +19,7 @@ type ModelError struct {
 }
 
 func (e *ModelError) Error() string {
-	return fmt.Sprintf("explorer: model %s: %s", e.Model, e.Detail)
+	return fmt.Sprintf("model %s: %s", e.Model, e.Detail)
 }
 
 // modelError converts a defect that the core reports to a ModelError.
@@ -33,7 +33,7 @@ func modelError(err error) error {
 // Unsupported reports an option that cannot be used with the model.
 type Unsupported struct{ detail string }
 
-func (e *Unsupported) Error() string { return "explorer: " + e.detail }
+func (e *Unsupported) Error() string { return e.detail }
 
 func unsupported(m *transition.System, feature, remedy string) error {
 	name := m.Name
@@ -67,7 +67,7 @@ type NoDirectory struct {
 }
 
 func (e *NoDirectory) Error() string {
-	return fmt.Sprintf("explorer: cannot use %s as a run directory: %v; choose a new or empty directory", e.Dir, e.Err)
+	return fmt.Sprintf("cannot use %s as a run directory: %v; choose a new or empty directory", e.Dir, e.Err)
 }
 
 func (e *NoDirectory) Unwrap() error { return e.Err }
@@ -76,7 +76,7 @@ func (e *NoDirectory) Unwrap() error { return e.Err }
 type NothingToResume struct{ Dir string }
 
 func (e *NothingToResume) Error() string {
-	return fmt.Sprintf("explorer: %s contains no run to resume; start a new run", e.Dir)
+	return fmt.Sprintf("%s contains no run to resume; start a new run", e.Dir)
 }
 
 // Occupied says that a directory holds an unfinished run, or the result of one
@@ -88,9 +88,9 @@ type Occupied struct {
 
 func (e *Occupied) Error() string {
 	if e.Ended {
-		return fmt.Sprintf("explorer: %s contains a finished run; resume it to get the result, discard it, or choose another directory", e.Dir)
+		return fmt.Sprintf("%s contains a finished run; resume it to get the result, discard it, or choose another directory", e.Dir)
 	}
-	return fmt.Sprintf("explorer: %s contains an unfinished run; resume it, discard it, or choose another directory", e.Dir)
+	return fmt.Sprintf("%s contains an unfinished run; resume it, discard it, or choose another directory", e.Dir)
 }
 
 // Taken says that a directory holds what is not of a run. Nothing was written
@@ -101,7 +101,7 @@ type Taken struct {
 }
 
 func (e *Taken) Error() string {
-	return fmt.Sprintf("explorer: %s is not a run directory: it contains %s; choose a new or empty directory",
+	return fmt.Sprintf("%s is not a run directory: it contains %s; choose a new or empty directory",
 		e.Dir, Named(e.Names))
 }
 
@@ -113,7 +113,7 @@ type Stray struct {
 }
 
 func (e *Stray) Error() string {
-	return fmt.Sprintf("explorer: %s contains run files but no manifest: %s; discard them, or choose another directory",
+	return fmt.Sprintf("%s contains run files but no manifest: %s; discard them, or choose another directory",
 		e.Dir, Named(e.Names))
 }
 
@@ -130,7 +130,7 @@ func Named(names []string) string {
 type Busy struct{ Dir string }
 
 func (e *Busy) Error() string {
-	return fmt.Sprintf("explorer: another process is using %s; wait for it or give another directory", e.Dir)
+	return fmt.Sprintf("another process is using %s; wait for it or give another directory", e.Dir)
 }
 
 // DiskError says that a run with a directory could not go on.
@@ -141,7 +141,7 @@ type DiskError struct {
 }
 
 func (e *DiskError) Error() string {
-	return fmt.Sprintf("explorer: %s: %v; %s", e.Doing, e.Err, e.Remedy())
+	return fmt.Sprintf("%s: %v; %s", e.Doing, e.Err, e.Remedy())
 }
 
 // Remedy says what remains of the run, and how to continue.

@@ -76,6 +76,6 @@ func ExampleOptions_Validate() {
 		fmt.Println(p.Option, p.With, p.WithWorks)
 	}
 	// Output:
-	// explorer: search guided keeps its states in memory and cannot be saved; omit the directory, or use search breadth-first
+	// search guided keeps its states in memory and cannot be saved; omit the directory, or use search breadth-first
 	// Dir Search [breadth-first]
 }

@@ -91,7 +91,7 @@ func (s *search) suppose() error {
 			d.fates = append(d.fates, &fate{p: &one, part: len(d.Property.Each) > 0, fairness: f})
 		}
 		if s.opt.Symmetry && d.Property.Kind != model.TemporalFormula { // As in TLC, a formula gets a caveat instead.
-			return fmt.Errorf("explorer: %s is a liveness property, and symmetry reduction is unsound "+
+			return fmt.Errorf("%s is a liveness property, and symmetry reduction is unsound "+
 				"for liveness; run with symmetry off, or omit the property",
 				d.Property.Name)
 		}
@@ -115,7 +115,7 @@ func (s *search) supposed(p *transition.Property) (*transition.Fairness, error) 
 	f, known := s.m.FairnessNamed(name)
 	switch {
 	case own == nil && !known:
-		return nil, fmt.Errorf("explorer: %s has no fairness assumption %q%s; it has %s", s.m.Name, name,
+		return nil, fmt.Errorf("%s has no fairness assumption %q%s; it has %s", s.m.Name, name,
 			model.DidYouMean(name, s.m.FairnessNames()), listed(s.m.FairnessNames()))
 	case !known:
 		return own, nil

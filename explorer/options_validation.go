@@ -30,15 +30,15 @@ func (p *Problem) Error() string {
 	option, with := inWords(p.Option), inWords(p.With)
 	switch {
 	case p.With != "":
-		return fmt.Sprintf("explorer: %s %s %s; omit %s, or use %s %s", with, p.WithValue, p.Why, option, with,
+		return fmt.Sprintf("%s %s %s; omit %s, or use %s %s", with, p.WithValue, p.Why, option, with,
 			strings.Join(p.WithWorks, " or "))
 	case p.Needs != "":
-		return fmt.Sprintf("explorer: %s %s; also set %s", option, p.Why, inWords(p.Needs))
+		return fmt.Sprintf("%s %s; also set %s", option, p.Why, inWords(p.Needs))
 	case p.Works != nil:
-		return fmt.Sprintf("explorer: unknown %s %q%s; choose from %s", option, p.Value, model.DidYouMean(p.Value, p.Works),
+		return fmt.Sprintf("unknown %s %q%s; choose from %s", option, p.Value, model.DidYouMean(p.Value, p.Works),
 			listed(p.Works))
 	}
-	return fmt.Sprintf("explorer: %s %s, got %s", option, p.Why, p.Value)
+	return fmt.Sprintf("%s %s, got %s", option, p.Why, p.Value)
 }
 
 // inWords is the field of Options as a sentence has it: "max depth".

@@ -13,7 +13,7 @@ import (
 )
 
 // errNoStep reports that the model does not reproduce a step that the search took.
-var errNoStep = errors.New("explorer: no matching step")
+var errNoStep = errors.New("no matching step")
 
 // A replayFunc returns a behavior through the given stored states.
 type replayFunc func(states [][]uint64) (*transition.Path, error)

@@ -69,12 +69,12 @@ func newDepthFirst(s *search, order *Search) (*depthFirst, error) {
 func (s *search) checkDepthFirstSupport(order *Search) error {
 	switch i := slices.IndexFunc(s.decisions, func(d *decision) bool { return d.fates != nil }); {
 	case i >= 0:
-		return fmt.Errorf("explorer: %s is a liveness property, which %s search cannot check; use %s, or omit the property",
+		return fmt.Errorf("%s is a liveness property, which %s search cannot check; use %s, or omit the property",
 			s.decisions[i].Property.Name, order.Name, BreadthFirst)
 	case s.m.Key != nil || len(s.m.Rules) > store.MaxRules:
 		return unsupported(s.m, order.Name+" search", fmt.Sprintf("use %s search for a model with a view or more than %d actions", BreadthFirst, store.MaxRules))
 	case s.opt.Sums:
-		return fmt.Errorf("explorer: %s search cannot compute per-level digests; use %s", order.Name, BreadthFirst)
+		return fmt.Errorf("%s search cannot compute per-level digests; use %s", order.Name, BreadthFirst)
 	}
 	return nil
 }

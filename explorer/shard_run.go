@@ -72,7 +72,7 @@ type Stand struct {
 type TooEarly struct{ dir, task string }
 
 func (e *TooEarly) Error() string {
-	return fmt.Sprintf("explorer: the plan for task %s is not in %s; if it does not appear, "+
+	return fmt.Sprintf("the plan for task %s is not in %s; if it does not appear, "+
 		"check that this machine shares that directory with the planner", e.task, e.dir)
 }
 
@@ -215,7 +215,7 @@ func NewShardsSystem(m *transition.System, dir string, opt Options) (Shards, err
 		return nil, unshardable(m)
 	}
 	if opt.Dir != "" || cmp.Or(opt.Search, BreadthFirst) != BreadthFirst || cmp.Or(opt.Store, StoreExact) != StoreExact {
-		return nil, errors.New("explorer: a sharded run requires breadth-first search, the exact store and its own directory")
+		return nil, errors.New("a sharded run requires breadth-first search, the exact store and its own directory")
 	}
 	opt.SumLayout = ""
 	s, err := newSearch(systemOfTasks(m, opt, dir), opt)
@@ -276,7 +276,7 @@ func (r *sharded) Init() error {
 		return err
 	}
 	if err := r.copySources(); err != nil {
-		return fmt.Errorf("explorer: cannot copy the source files to the run directory: %w", err)
+		return fmt.Errorf("cannot copy the source files to the run directory: %w", err)
 	}
 	r.began = time.Now()
 	p, err := r.begin(0)
@@ -290,7 +290,7 @@ func (r *sharded) Init() error {
 func (r *sharded) admit() error {
 	there, err := runs.Look(r.folder.Disk, r.dir)
 	if err != nil {
-		return fmt.Errorf("explorer: the run directory cannot be read: %w", err)
+		return fmt.Errorf("the run directory cannot be read: %w", err)
 	}
 	names := append(slices.DeleteFunc(there.Foreign, shards.FromInit), fileNames(there.Files)...)
 	if there.Manifest {

@@ -45,7 +45,7 @@ func (r *sharded) Do(ctx context.Context, task string) error {
 		return err
 	}
 	if a.Task >= len(p.Tasks) {
-		return fmt.Errorf("explorer: plan %d has %d tasks, and %s is not one of them", a.Plan, len(p.Tasks), task)
+		return fmt.Errorf("plan %d has %d tasks, and %s is not one of them", a.Plan, len(p.Tasks), task)
 	}
 	if err := r.restore(p); err != nil {
 		return err
@@ -69,7 +69,7 @@ func (r *sharded) Do(ctx context.Context, task string) error {
 func (r *sharded) attempt(task string) (a shards.Attempt, err error) {
 	var work string
 	if _, err := fmt.Sscanf(strings.ReplaceAll(task, "/", " "), "%d %s %d", &a.Plan, &work, &a.Task); err != nil || a.Plan < 1 || a.Task < 0 {
-		return a, fmt.Errorf("explorer: %q is not a task name; use a name from the plan, such as 12/merge/3", task)
+		return a, fmt.Errorf("%q is not a task name; use a name from the plan, such as 12/merge/3", task)
 	}
 	return a, nil
 }

@@ -27,7 +27,7 @@ import (
 )
 
 // errAborted is the error of a task that was given up.
-var errAborted = errors.New("explorer: the task was interrupted")
+var errAborted = errors.New("the task was interrupted")
 
 // visitors is what the tasks of one process share.
 type visitors struct {
@@ -172,7 +172,7 @@ func (r *sharded) visitInOrder(p *plan, i int) (*report, error) {
 	case uint64(v.valueLimit()) == mostValueBytes():
 		err = &transition.TableFull{Bytes: mostValueBytes()}
 	default:
-		err = fmt.Errorf("explorer: the values of one step need more than the %d MiB that the memory limit leaves them: %w", v.valueLimit()>>20, transition.ErrMemory)
+		err = fmt.Errorf("the values of one step need more than the %d MiB that the memory limit leaves them: %w", v.valueLimit()>>20, transition.ErrMemory)
 	}
 	return made, cmp.Or(err, unwritten)
 }

@@ -30,17 +30,17 @@ func without(untyped unsafe.Pointer, names []string) (unsafe.Pointer, error) {
 		rule, instance, _ := strings.Cut(strings.Join(strings.Fields(name), " "), " ")
 		i := m.Rule(rule)
 		if i < 0 {
-			return nil, fmt.Errorf("model: %s has no action %q%s", m.Name, rule, DidYouMean(rule, ruleNames(m)))
+			return nil, fmt.Errorf("%s has no action %q%s", m.Name, rule, DidYouMean(rule, ruleNames(m)))
 		}
 		if banned[rule] == nil {
 			banned[rule] = map[string]bool{}
 		}
 		if n := len(strings.Fields(instance)); n != 0 && n != len(m.Rules[i].Params) {
-			return nil, fmt.Errorf("model: %q names %d arguments, but %s takes %d; give all of them or none", name, n,
+			return nil, fmt.Errorf("%q names %d arguments, but %s takes %d; give all of them or none", name, n,
 				rule, len(m.Rules[i].Params))
 		}
 		if err := checkInstance(&m.Rules[i], instance); err != nil {
-			return nil, fmt.Errorf("model: there is no %q: %w", name, err)
+			return nil, fmt.Errorf("there is no %q: %w", name, err)
 		}
 		banned[rule][instance] = true
 		if instance != "" && out.Canonical != nil {

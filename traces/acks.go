@@ -1,17 +1,13 @@
 package traces
 
-import (
-	"strings"
-
-	"mc/model"
-)
+import "mc/model"
 
 // ackedIn is the list of acknowledged records, of whichever lane has it.
 func ackedIn(v model.View) (records []string, lane string) {
 	for _, l := range v.Lanes {
 		for _, f := range l.Fields {
 			if f.Kind == model.Acknowledged {
-				return strings.FieldsFunc(f.Value, func(r rune) bool { return strings.ContainsRune(", {}[]", r) }), l.Name
+				return f.Members(), l.Name
 			}
 		}
 	}
@@ -25,7 +21,7 @@ func (f *File) acked(i int) (m Moment, any bool) {
 	}
 	before, _ := ackedIn(f.Frame(i - 1).View)
 	after, lane := ackedIn(f.Frame(i).View)
-	known := map[string]bool{"none": true}
+	known := map[string]bool{}
 	for _, r := range before {
 		known[r] = true
 	}

@@ -149,7 +149,7 @@ func (r *replayedRun) waiver(name string) (string, error) {
 	})
 }
 
-var errNoRuns = errors.New("traces: the comparison does not come from a replay")
+var errNoRuns = errors.New("the comparison does not come from a replay")
 
 // check is violation with the panics of the model turned into errors.
 func (r *replayedRun) check(name string, loop *Loop) (string, error) {

@@ -39,7 +39,7 @@ const (
 
 // Error is place, problem and remedy.
 func (e *FileError) Error() string {
-	return fmt.Sprintf("traces: %s: %s; %s", e.Where, e.Problem, e.Remedy)
+	return fmt.Sprintf("%s: %s; %s", e.Where, e.Problem, e.Remedy)
 }
 
 // Read reads a trace file of at most 1 GiB and verifies its checksums. White

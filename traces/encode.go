@@ -64,7 +64,7 @@ func (f *File) seal() (*editedFile, error) {
 }
 
 func unreadable(err error) error {
-	return fmt.Errorf("traces: refusing to write a trace that could not be read back: %w", err)
+	return fmt.Errorf("refusing to write a trace that could not be read back: %w", err)
 }
 
 func (f *File) sum() string {

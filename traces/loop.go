@@ -109,7 +109,7 @@ func assess(m *executor, p *transition.Property, l *Loop, lasso *transition.Lass
 // closing finds the step that closes the lasso, the first of the model's.
 func closing(m *executor, lasso *transition.Lasso) (*Loop, error) {
 	if lasso.Loop < 0 || lasso.Loop > len(lasso.Steps) {
-		return nil, fmt.Errorf("traces: the cycle begins at state %d, but the trace has states 0 to %d", lasso.Loop,
+		return nil, fmt.Errorf("the cycle begins at state %d, but the trace has states 0 to %d", lasso.Loop,
 			len(lasso.Steps))
 	}
 	out := &Loop{To: lasso.Loop}
@@ -124,7 +124,7 @@ func closing(m *executor, lasso *transition.Lasso) (*Loop, error) {
 		}
 	}
 	if out.Stays() && lasso.Loop < len(lasso.Steps) {
-		return nil, fmt.Errorf("traces: no step leads from the last state to state %d; the cycle is not a behavior of %s",
+		return nil, fmt.Errorf("no step leads from the last state to state %d; the cycle is not a behavior of %s",
 			lasso.Loop, m.Name)
 	}
 	return out, nil

@@ -111,7 +111,7 @@ func minimize(m *executor, property string, path *transition.Path, opt MinimizeO
 	}
 	a, path := newAim(m, partOf(m, property, path, false)), withArguments(m, nil, path)
 	if !a.met(path) {
-		return nil, fmt.Errorf("traces: the trace does not end in a violation of %s, so it cannot be minimized", property)
+		return nil, fmt.Errorf("the trace does not end in a violation of %s, so it cannot be minimized", property)
 	}
 	w := newWeigher(m)
 	for steps := len(path.Steps) + 1; len(path.Steps) < steps; { // Without some steps, another outcome may make further ones needless.
@@ -134,13 +134,13 @@ func (a aim) verify(path *transition.Path) error {
 	before := path.Start
 	for i := range path.Steps {
 		if !canStep(a.m, before.Ptr(), &path.Steps[i]) {
-			return fmt.Errorf("traces: step %d of the minimized trace does not match %s; the model is not deterministic",
+			return fmt.Errorf("step %d of the minimized trace does not match %s; the model is not deterministic",
 				i+1, a.m.Name)
 		}
 		before = path.Steps[i].After
 	}
 	if !a.met(path) {
-		return fmt.Errorf("traces: the minimized trace does not violate %s", a.p.Name)
+		return fmt.Errorf("the minimized trace does not violate %s", a.p.Name)
 	}
 	return nil
 }

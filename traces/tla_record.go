@@ -176,7 +176,7 @@ func closeSourceLoop(m *executor, lasso *transition.Lasso, f *File) error {
 	}
 	step, found, err := m.ClosingStep(lasso)
 	if err != nil || !found {
-		return cmp.Or(err, fmt.Errorf("traces: no step leads from the last state to state %d", lasso.Loop))
+		return cmp.Or(err, fmt.Errorf("no step leads from the last state to state %d", lasso.Loop))
 	}
 	after := m.Describe(step.After.Ptr())
 	if m.Source.Alias != nil {

@@ -144,7 +144,7 @@ func (p *checkPrinter) result(ctx context.Context, result batch.Result) error {
 		if result.Code == judge.Inconclusive {
 			status = page.NotChecked
 		}
-		p.rows = append(p.rows, p.reasonRow(status, result.Name, strings.TrimPrefix(result.Err.Error(), result.Name+": ")))
+		p.rows = append(p.rows, p.reasonRow(status, result.Name, cmp.Or(result.Cause, result.Err).Error()))
 		p.env.printErrorJSON(result.Name, result.Code, result.Err, log)
 		return nil
 	}

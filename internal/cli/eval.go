@@ -172,7 +172,7 @@ func (e *evaluation) printValue(ctx context.Context, x *transition.Expression, s
 	case errors.Is(err, context.Canceled):
 		return exit.WithCode(errors.New("interrupted"), judge.Interrupted)
 	case errors.Is(err, context.DeadlineExceeded):
-		return exit.AddHint(fmt.Errorf("the evaluation took longer than %v: %w", e.timeout, context.DeadlineExceeded))
+		return exit.AddHint(budget.TimedOut("the evaluation took longer than %v", e.timeout))
 	case err != nil:
 		return exit.AddHint(err)
 	}

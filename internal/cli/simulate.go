@@ -118,7 +118,7 @@ func (c *simulateCommand) Run(env *environment) error {
 	case stopped != nil:
 		env.notify(exit.AddHint(stopped).Error())
 	case code == judge.Inconclusive && s.Cut && s.Steps == 0:
-		return exit.AddHint(fmt.Errorf("the time limit ended before the first step: %w", context.DeadlineExceeded))
+		return exit.AddHint(budget.TimedOut("the time limit ended before the first step"))
 	}
 	return exit.Status(code)
 }

@@ -234,5 +234,5 @@ func AppendScalar(out []byte, v reflect.Value) ([]byte, error) {
 	case reflect.String:
 		return appendJSON(out, v.String())
 	}
-	return nil, fmt.Errorf("traces: a state contains a %s; only booleans, integers, strings, arrays and structs are supported", v.Kind())
+	return nil, fmt.Errorf("a state contains a %s; only booleans, integers, strings, arrays and structs are supported", v.Kind())
 }

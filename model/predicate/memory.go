@@ -181,7 +181,7 @@ func (x *relay) expand(s transition.Ptr, out *transition.Steps) (reusable bool) 
 	}
 	overflow, failed := errors.AsType[*transition.Error](x.stepper.Overflow())
 	if failed {
-		out.Overflow(strings.TrimPrefix(overflow.Detail, "action "+x.sys.Rules[0].Name+": "))
+		out.Overflow(overflow.Cause)
 	}
 	return !failed
 }

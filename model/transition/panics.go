@@ -20,6 +20,9 @@ type Error struct {
 	Model    string
 	Detail   string
 	Overflow bool // a rule could not encode a successor; otherwise model code panicked
+
+	// Cause is the message that an action has passed with an overflow. Detail also names the action.
+	Cause string
 }
 
 func (e *Error) Error() string { return "model " + e.Model + ": " + e.Detail }

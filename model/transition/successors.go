@@ -187,7 +187,7 @@ func (g *Stepper) overflow() error {
 	if message == "" {
 		return nil
 	}
-	return &Error{Model: g.sys.Name, Detail: "action " + g.sys.Rules[rule].Name + ": " + message, Overflow: true}
+	return &Error{Model: g.sys.Name, Detail: "action " + g.sys.Rules[rule].Name + ": " + message, Overflow: true, Cause: message}
 }
 
 // Reduces reports whether a state can differ from its normal form.

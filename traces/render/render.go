@@ -145,7 +145,7 @@ func For(file string) (found Format, ok bool) {
 func Render(w io.Writer, f *traces.File, name string, o Options) error {
 	format, ok := Find(name)
 	if !ok {
-		return fmt.Errorf("traces: unknown format %q%s; choose from %s", name, model.DidYouMean(name, Names()),
+		return fmt.Errorf("unknown format %q%s; choose from %s", name, model.DidYouMean(name, Names()),
 			strings.Join(Names(), ", "))
 	}
 	if c := o.Comparison; c != nil && c.Script != nil && f.Violation != nil && format.Name != "text" {
@@ -187,7 +187,7 @@ func renderText(w io.Writer, f *traces.File, o Options) error {
 // renderDriver writes what the model has made.
 func renderDriver(w io.Writer, f *traces.File, o Options) error {
 	if o.Driver == "" {
-		return fmt.Errorf("traces: the cluster format does not support model %s", f.Model)
+		return fmt.Errorf("the cluster format does not support model %s", f.Model)
 	}
 	_, err := io.WriteString(w, o.Driver)
 	return err

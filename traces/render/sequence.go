@@ -155,8 +155,7 @@ func (d *diagram) acknowledged(i int) {
 
 // items are the members of a list of records in words.
 func items(text string) []string {
-	list := strings.FieldsFunc(text, func(r rune) bool { return strings.ContainsRune(", {}[]", r) })
-	return slices.DeleteFunc(list, func(word string) bool { return word == "none" })
+	return model.Field{Value: text, Kind: model.Acknowledged}.Members()
 }
 
 // isPromise reports a change of a field that has what is acknowledged.

@@ -28,7 +28,7 @@ func renderSVG(w io.Writer, f *traces.File, o Options) error {
 	sentences := explanationOf(f, o.Comparison)
 	if r := o.Steps; r != nil {
 		if r.From < 0 || r.From > r.Until || r.Until > len(played.Steps) {
-			return fmt.Errorf("traces: cannot draw steps %d to %d; the trace has steps 0 to %d", r.From, r.Until, len(played.Steps))
+			return fmt.Errorf("cannot draw steps %d to %d; the trace has steps 0 to %d", r.From, r.Until, len(played.Steps))
 		}
 		if r.From == r.Until {
 			return newSlide(d, d.rowOf(r.From)).write(w)

@@ -44,7 +44,7 @@ func TestRebuiltProgram(t *testing.T) {
 	bin := t.TempDir()
 	buildEdited(t, filepath.Join(bin, "harmless.exe"),
 		sourceEdit{"internal/cli/environment.go", "func version() string {", "func version() string { return \"v9.9.9\" }\nfunc _() string {"},
-		sourceEdit{"explorer/errors.go", `"explorer: `, `"explorer: reworded: `},
+		sourceEdit{"explorer/errors.go", `"another process is using `, `"a reworded process is using `},
 		sourceEdit{"model/kafka/actionparams.go", "Doc: doc,", `Doc: "Reworded. " + doc,`},
 		sourceEdit{"model/kafka/internal/protocol/state.go", "type State struct {", "type State struct {\nUnused [64]uint8"})
 	buildEdited(t, filepath.Join(bin, "changed.exe"),

@@ -190,18 +190,18 @@ func renameOnce(d Disk, temporary, path string) (first bool, err error) {
 // a full disk is to make room; nothing that was published is lost.
 func unwritten(path string, err error) error {
 	if tooMany(err) {
-		return fmt.Errorf("runs: cannot write %s: %w; completed files are intact: raise the open-file limit (ulimit -n) and resume", path, err)
+		return fmt.Errorf("cannot write %s: %w; completed files are intact: raise the open-file limit (ulimit -n) and resume", path, err)
 	}
 	if errors.Is(err, fs.ErrNotExist) { // The directory has vanished.
-		return fmt.Errorf("runs: cannot write %s: %w", path, err)
+		return fmt.Errorf("cannot write %s: %w", path, err)
 	}
-	return fmt.Errorf("runs: cannot write %s: %w; completed files are intact: free disk space or repair the disk, then resume", path, err)
+	return fmt.Errorf("cannot write %s: %w; completed files are intact: free disk space or repair the disk, then resume", path, err)
 }
 
 // unread is the error for a file that could not be read.
 func unread(path string, err error) error {
 	if tooMany(err) {
-		return fmt.Errorf("runs: cannot read %s: %w; raise the open-file limit (ulimit -n)", path, err)
+		return fmt.Errorf("cannot read %s: %w; raise the open-file limit (ulimit -n)", path, err)
 	}
-	return fmt.Errorf("runs: cannot read %s: %w", path, err)
+	return fmt.Errorf("cannot read %s: %w", path, err)
 }

@@ -6,10 +6,10 @@ import (
 )
 
 // ErrBusy says that another process works in a run directory.
-var ErrBusy = errors.New("runs: another process is using the directory")
+var ErrBusy = errors.New("another process is using the directory")
 
 // ErrNoLocks reports that a file system does not support locks.
-var ErrNoLocks = errors.New("runs: the file system does not support locks")
+var ErrNoLocks = errors.New("the file system does not support locks")
 
 // Damaged says that a file is not what was written: cut short, changed, or
 // put together from parts of several. Nothing of it is to be believed.
@@ -20,7 +20,7 @@ type Damaged struct {
 }
 
 func (e *Damaged) Error() string {
-	return fmt.Sprintf("runs: %s is damaged at byte %d: %s; check the disk, discard the run and start it again", e.Path, e.Offset, e.What)
+	return fmt.Sprintf("%s is damaged at byte %d: %s; check the disk, discard the run and start it again", e.Path, e.Offset, e.What)
 }
 
 // Foreign says that a file is intact but not of this run: it was written for
@@ -31,6 +31,6 @@ type Foreign struct {
 }
 
 func (e *Foreign) Error() string {
-	return fmt.Sprintf("runs: %s belongs to a different run: %s; resume it with the program "+
+	return fmt.Sprintf("%s belongs to a different run: %s; resume it with the program "+
 		"and spec that wrote it, or start a new run in another directory", e.Path, e.What)
 }

@@ -97,7 +97,7 @@ func (h Header) record() string {
 // validate refuses a header that no file can have.
 func (h Header) validate() error {
 	if h.Words < 1 || h.Words > MaxWords {
-		return fmt.Errorf("runs: a state has 1 to %d words, not %d", MaxWords, h.Words)
+		return fmt.Errorf("a state has 1 to %d words, not %d", MaxWords, h.Words)
 	}
 	return nil
 }

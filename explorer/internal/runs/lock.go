@@ -20,7 +20,7 @@ func Lock(dir string) (unlock func(), err error) {
 	path := filepath.Join(dir, LockFile)
 	f, err := openRegular(path, os.O_CREATE|os.O_RDWR)
 	if err != nil {
-		return nil, fmt.Errorf("runs: the run directory cannot be locked: %w", err)
+		return nil, fmt.Errorf("the run directory cannot be locked: %w", err)
 	}
 	f.Close()
 	lock := flock.New(path, flock.SetFlag(os.O_CREATE|os.O_RDWR|regularFlags), flock.SetPermissions(0o666))
@@ -28,7 +28,7 @@ func Lock(dir string) (unlock func(), err error) {
 	case isUnsupported(err):
 		return nil, ErrNoLocks
 	case err != nil:
-		return nil, fmt.Errorf("runs: the run directory %s cannot be locked: %w; choose one on another file system", dir, err)
+		return nil, fmt.Errorf("the run directory %s cannot be locked: %w; choose one on another file system", dir, err)
 	case !locked:
 		return nil, ErrBusy
 	}

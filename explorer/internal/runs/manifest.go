@@ -121,7 +121,7 @@ func ReadSummary(d Disk, path string, contents any) error {
 func encodeBody(contents any) ([]byte, error) {
 	body, err := json.MarshalIndent(contents, "", "  ")
 	if err != nil {
-		return nil, fmt.Errorf("runs: cannot encode the manifest: %w", err)
+		return nil, fmt.Errorf("cannot encode the manifest: %w", err)
 	}
 	return body, nil
 }

@@ -140,12 +140,12 @@ func (r *Reader) First(i int) []uint64 { return r.index.first(i) }
 // file has none. After an error the memory holds nothing of use.
 func (r *Reader) ReadBlock(i int, states []uint64, rules []byte) (n int, err error) {
 	if i < 0 || i >= r.Blocks() {
-		return 0, fmt.Errorf("runs: %s has %d blocks and no block %d", r.path, r.Blocks(), i)
+		return 0, fmt.Errorf("%s has %d blocks and no block %d", r.path, r.Blocks(), i)
 	}
 	n = int(min(BlockRecords, r.foot.records-uint64(i)*BlockRecords))
 	withRules := r.head.Rules && rules != nil
 	if len(states) < n*r.head.Words || withRules && len(rules) < n {
-		return 0, fmt.Errorf("runs: block %d of %s has %d records of %s, which do not fit a buffer of %d words and %d actions",
+		return 0, fmt.Errorf("block %d of %s has %d records of %s, which do not fit a buffer of %d words and %d actions",
 			i, r.path, n, r.head.record(), len(states), len(rules))
 	}
 	if withRules {

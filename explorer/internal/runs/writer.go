@@ -35,7 +35,7 @@ type Writer struct {
 // outBytes, at least, go to the file at a time.
 const outBytes = 1 << 16
 
-var errClosed = errors.New("runs: the file is already closed")
+var errClosed = errors.New("the file is already closed")
 
 // Create begins a file. It has the name path only after Close; until then it
 // is path with ".tmp" behind it.
@@ -67,7 +67,7 @@ func (w *Writer) Append(state []uint64, rule byte) error {
 		return w.err
 	}
 	if len(state) != w.head.Words {
-		w.err = fmt.Errorf("runs: got %d words for a record of %s", len(state), w.head.record())
+		w.err = fmt.Errorf("got %d words for a record of %s", len(state), w.head.record())
 		return w.err
 	}
 	copy(w.states[w.count*len(state):], state)

@@ -33,6 +33,14 @@ type Limits struct {
 // ErrMemory is the cause of every error that reports the memory limit.
 var ErrMemory = errors.New("the memory limit was reached")
 
+// TimedOut returns an error with the given message that matches context.DeadlineExceeded.
+func TimedOut(format string, args ...any) error { return timeoutError(fmt.Sprintf(format, args...)) }
+
+type timeoutError string
+
+func (e timeoutError) Error() string { return string(e) }
+func (timeoutError) Unwrap() error   { return context.DeadlineExceeded }
+
 // Exceeded reports the limit that ended a budget. Exactly one field is set.
 type Exceeded struct {
 	Time   time.Duration

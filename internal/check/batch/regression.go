@@ -40,15 +40,13 @@ func (b Batch) replay(ctx context.Context, savedJudge *replay.SavedJudge, saved 
 	case errors.Is(err, replay.ErrInterrupted):
 		return interrupted
 	case property == "" && errors.As(err, new(*registry.EvaluationError)):
-		return Result{Name: saved.File, Code: code, Err: fmt.Errorf("%s: the model still reaches an error: %w", saved.File, err)}
+		return failedReplay(saved, code, fmt.Errorf("the model still reaches an error: %w", err))
 	case errors.As(err, new(*replay.Stopped)):
-		return Result{Name: saved.File, Code: judge.Inconclusive, Err: fmt.Errorf("%s: the saved trace was not checked: %w", saved.File, err)}
+		return failedReplay(saved, judge.Inconclusive, fmt.Errorf("the saved trace was not checked: %w", err))
 	case load.IsEvaluationError(err):
-		return Result{Name: saved.File, Code: judge.Inconclusive,
-			Err: fmt.Errorf("%s: the saved trace is inconclusive until you repair this error in the module: %v", saved.File, err)}
+		return failedReplay(saved, judge.Inconclusive, fmt.Errorf("the saved trace is inconclusive until you repair this error in the module: %v", err))
 	case err != nil:
-		return Result{Name: saved.File, Code: judge.Inconclusive,
-			Err: fmt.Errorf("%s: the saved trace is inconclusive: %v; record it again, or delete the file if the trace is obsolete", saved.File, err)}
+		return failedReplay(saved, judge.Inconclusive, fmt.Errorf("the saved trace is inconclusive: %v; record it again, or delete the file if the trace is obsolete", err))
 	}
 	expect := map[string]specfile.Expectation{}
 	for _, q := range b.originsOf(saved) {
@@ -166,4 +164,8 @@ func hasFilesOf(module *tla.Spec, f *traces.File) bool {
 	before := append([]string{recorded.Module, recorded.Config}, recorded.Library...)
 	now := append([]string{source.Module, source.Config}, source.Library...)
 	return slices.EqualFunc(before, now, load.IsSamePath)
+}
+
+func failedReplay(saved regression.Saved, code judge.Code, cause error) Result {
+	return Result{Name: saved.File, Code: code, Err: fmt.Errorf("%s: %w", saved.File, cause), Cause: cause}
 }

@@ -24,4 +24,7 @@ type Result struct {
 	// Fatal is set if Err ends the batch. In a batch of several specs, an error in a
 	// TLA+ specification is only the result of that spec.
 	Fatal bool
+
+	// Cause is the Err of a saved trace without the name of its file. It is nil for any other result.
+	Cause error
 }

@@ -2,7 +2,6 @@ package registry
 
 import (
 	"errors"
-	"strings"
 
 	"mc/model"
 	"mc/model/schedule"
@@ -28,7 +27,7 @@ func (e *Entry) Starting(given []model.Given) *Entry {
 		}
 		there, problems := e.started(m, v, given)
 		for _, p := range problems {
-			return nil, errors.New("init: " + strings.TrimPrefix(p.Message, "init: "))
+			return nil, errors.New(p.Message)
 		}
 		return there, nil
 	}

@@ -52,10 +52,8 @@ func indexDeceptive(line string) int {
 // characterHint returns a suffix for the message of p that names a deceptive
 // character in its line, or "".
 func (p *Problem) characterHint() string {
-	if i := indexDeceptive(p.Place.Excerpt); i >= 0 {
-		if hint := describeCharacter(p.Place.Excerpt[i:]); !strings.Contains(p.Message, hint) {
-			return "; " + hint
-		}
+	if i := indexDeceptive(p.Place.Excerpt); i >= 0 && !p.namesCharacter {
+		return "; " + describeCharacter(p.Place.Excerpt[i:])
 	}
 	return ""
 }
@@ -86,7 +84,7 @@ func misplacedCharacter(file string, lines []string) *Problem {
 		// YAML allows a tab anywhere but in indentation.
 		if i := indexDeceptive(line); i >= 0 && (line[i] != '\t' || i == indent) {
 			place := Place{File: file, Line: n + 1, Column: utf8.RuneCountInString(line[:i]) + 1, Excerpt: line}
-			return &Problem{place, "invalid YAML: " + describeCharacter(line[i:])}
+			return &Problem{Place: place, Message: "invalid YAML: " + describeCharacter(line[i:]), namesCharacter: true}
 		}
 	}
 	return nil

@@ -20,7 +20,7 @@ import (
 // its form.
 func Parse(file string, data []byte) (*Spec, error) {
 	if len(data) > maxFile {
-		return nil, &Problem{Place{File: file}, fmt.Sprintf("is larger than %d KiB, the limit for a spec file", maxFile>>10)}
+		return nil, &Problem{Place: Place{File: file}, Message: fmt.Sprintf("is larger than %d KiB, the limit for a spec file", maxFile>>10)}
 	}
 	text := textenc.Decode(data)
 	d := newDecoder(file, text)
@@ -67,9 +67,9 @@ func (d *decoder) body(text string, isValid bool) (ast.Node, *Problem) {
 	case failure != nil:
 		return nil, d.refusal(failure)
 	case len(documents) == 0:
-		return nil, &Problem{Place{File: d.file}, "is empty; a spec needs at least name: and model:"}
+		return nil, &Problem{Place: Place{File: d.file}, Message: "is empty; a spec needs at least name: and model:"}
 	case len(documents) > 1:
-		return nil, &Problem{d.place(documents[1]), "starts a second YAML document; put each spec in its own file"}
+		return nil, &Problem{Place: d.place(documents[1]), Message: "starts a second YAML document; put each spec in its own file"}
 	}
 	return documents[0], nil
 }
@@ -78,12 +78,12 @@ func (d *decoder) body(text string, isValid bool) (ast.Node, *Problem) {
 func (d *decoder) refusal(e *yamldoc.Error) *Problem {
 	at := d.placeAt(e.Line, e.Column)
 	if !e.IsSyntax {
-		return &Problem{at, e.Message}
+		return &Problem{Place: at, Message: e.Message}
 	}
 	if problem := misplacedCharacter(d.file, d.lines); problem != nil {
 		return problem
 	}
-	return &Problem{at, "invalid YAML: " + cmp.Or(d.stepSyntax(at.Line), predicateSyntax(at.Excerpt, e.Message), e.Message)}
+	return &Problem{Place: at, Message: "invalid YAML: " + cmp.Or(d.stepSyntax(at.Line), predicateSyntax(at.Excerpt, e.Message), e.Message)}
 }
 
 // QuotingRemedy names the forms in which YAML leaves an expression unchanged.
@@ -133,7 +133,7 @@ func start(n ast.Node) *token.Token {
 }
 
 func (d *decoder) complain(n ast.Node, format string, args ...any) {
-	d.problems = append(d.problems, &Problem{d.place(n), fmt.Sprintf(format, args...)})
+	d.problems = append(d.problems, &Problem{Place: d.place(n), Message: fmt.Sprintf(format, args...)})
 }
 
 // reader decodes the value at path.
@@ -161,7 +161,7 @@ func (d *decoder) unknown(path, key string, at, value ast.Node, known []string) 
 		known = append(known, releaseKey)
 	}
 	near := model.DidYouMean(key, known) != ""
-	mistake := &Problem{d.place(at), unknownKey(key, known)}
+	mistake := &Problem{Place: d.place(at), Message: unknownKey(key, known)}
 	if word, ok := text(value); ok && path == key && !near {
 		d.spec.foreign = append(d.spec.foreign, foreign{key, word, mistake})
 		return

@@ -30,6 +30,8 @@ func (p Place) String() string {
 type Problem struct {
 	Place   Place
 	Message string
+
+	namesCharacter bool // the message already describes the deceptive character of its line
 }
 
 func (p *Problem) Error() string {

@@ -58,7 +58,7 @@ func (s *Spec) Misasked(q predicate.Question, wrong *predicate.Problem) *Problem
 	if quoted(n) {
 		place.Column++
 	}
-	return &Problem{place, wrong.Error()}
+	return &Problem{Place: place, Message: wrong.Error()}
 }
 
 // exact reports whether a text stands in its line as it is.

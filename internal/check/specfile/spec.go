@@ -199,7 +199,7 @@ func (f foreign) problem(constant string) *Problem {
 	}
 	known := append(Keys(), constant, releaseKey)
 	slices.Sort(known)
-	return &Problem{f.mistake.Place, unknownKey(f.key, slices.Compact(known))}
+	return &Problem{Place: f.mistake.Place, Message: unknownKey(f.key, slices.Compact(known))}
 }
 
 // Adopt sets Variant from the key release, or from the key that is named after the model's
@@ -270,13 +270,13 @@ func (s *Spec) Complain(path, format string, args ...any) *Problem {
 	parent, _, _ := strings.Cut(path, ".")
 	for _, p := range []string{path, parent} {
 		if place, known := s.places[p]; known && p != "" {
-			return &Problem{place, message}
+			return &Problem{Place: place, Message: message}
 		}
 	}
 	if s.file == "" {
-		return &Problem{s.places["model"], message} // what stands for a file
+		return &Problem{Place: s.places["model"], Message: message} // what stands for a file
 	}
-	return &Problem{Place{File: s.file}, message}
+	return &Problem{Place: Place{File: s.file}, Message: message}
 }
 
 // File is where the spec was read from.
@@ -324,15 +324,15 @@ func Read(file string) (*Spec, error) {
 func Unreadable(file string, err error) *Problem {
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
-		return &Problem{Place{File: file}, "no such file; check the path"}
+		return &Problem{Place: Place{File: file}, Message: "no such file; check the path"}
 	case errors.Is(err, fs.ErrPermission):
-		return &Problem{Place{File: file}, "permission denied; make it readable"}
+		return &Problem{Place: Place{File: file}, Message: "permission denied; make it readable"}
 	}
 	var path *fs.PathError
 	if errors.As(err, &path) {
 		err = path.Err
 	}
-	return &Problem{Place{File: file}, err.Error()}
+	return &Problem{Place: Place{File: file}, Message: err.Error()}
 }
 
 var nameForm = regexp.MustCompile(`^[a-z0-9][a-z0-9-]*$`)

@@ -540,7 +540,7 @@ func (r *resolver) without() {
 		if err == nil {
 			return false
 		}
-		cause := strings.TrimRight(strings.TrimPrefix(err.Error(), "model: "), "?")
+		cause := strings.TrimRight(err.Error(), "?")
 		if rule, _, _ := strings.Cut(name, " "); r.vocabulary.Without(rule) == nil {
 			r.warn("without."+name, "%s; this entry has no effect", cause)
 			return true

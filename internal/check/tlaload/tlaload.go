@@ -32,7 +32,7 @@ func Load(path string, o tla.Options, timeout time.Duration) (*tla.Spec, error) 
 	}
 	module, err := tla.Load(path, o)
 	if exceeded, ok := errors.AsType[*budget.Exceeded](err); ok && exceeded.Time > 0 {
-		err = fmt.Errorf("%s: the time limit of %v ended before the constants and assumptions were evaluated: %w", path, exceeded.Time, context.DeadlineExceeded)
+		err = budget.TimedOut("%s: the time limit of %v ended before the constants and assumptions were evaluated", path, exceeded.Time)
 	}
 	return module, err
 }

@@ -40,8 +40,7 @@ var flagHints = map[transition.Need]string{
 // and appends the trace of an evaluation error. It returns other errors, and nil, unchanged.
 func AddHint(err error) error {
 	raise := func(flag string) error {
-		text := strings.TrimSuffix(err.Error(), ": "+context.DeadlineExceeded.Error())
-		return &hintedError{cause: err, message: text + "\nThe result is inconclusive; raise " + flag + "."}
+		return &hintedError{cause: err, message: err.Error() + "\nThe result is inconclusive; raise " + flag + "."}
 	}
 	switch {
 	case errors.As(err, new(*hintedError)):
@@ -102,5 +101,5 @@ func traceMessage(err error) string {
 	if e, ok := errors.AsType[*traces.FileError](err); ok && traceRemedies[e.Remedy] != "" {
 		err = &traces.FileError{Where: e.Where, Problem: e.Problem, Remedy: traceRemedies[e.Remedy]}
 	}
-	return strings.TrimPrefix(err.Error(), "traces: ")
+	return err.Error()
 }

@@ -116,38 +116,34 @@ func describe(err error) string {
 		}
 		return fmt.Sprintf("%s: %s; %s", disk.Doing, describe(disk.Err), checkpoint)
 	}
-	var remedy string
-	var cause error
 	switch {
 	case errors.As(err, &foreign):
-		cause, remedy = foreign, fmt.Sprintf("%s belongs to a different run: %s; resume it with the program, spec and flags "+
+		return fmt.Sprintf("%s belongs to a different run: %s; resume it with the program, spec and flags "+
 			"that wrote it, choose another --dir, or remove it with mc run discard %s", foreign.Path, foreign.What, dirOf(foreign.Path))
 	case errors.As(err, &nothing):
-		cause, remedy = nothing, fmt.Sprintf("%s contains no run to resume; start one without --resume", nothing.Dir)
+		return fmt.Sprintf("%s contains no run to resume; start one without --resume", nothing.Dir)
 	case errors.As(err, &occupied) && occupied.Ended:
-		cause, remedy = occupied, fmt.Sprintf("%s contains a finished run whose result was not fully reported; "+
+		return fmt.Sprintf("%s contains a finished run whose result was not fully reported; "+
 			"print it with --resume, or remove it with mc run discard %s", occupied.Dir, program.Quote(occupied.Dir))
 	case errors.As(err, &occupied):
-		cause, remedy = occupied, fmt.Sprintf("%s contains an unfinished run; continue it with --resume, remove it with mc run discard %s, or choose another --dir", occupied.Dir, program.Quote(occupied.Dir))
+		return fmt.Sprintf("%s contains an unfinished run; continue it with --resume, remove it with mc run discard %s, or choose another --dir", occupied.Dir, program.Quote(occupied.Dir))
 	case errors.As(err, &taken):
-		cause, remedy = taken, fmt.Sprintf("%s is not a run directory: it contains %s; nothing was written; choose a new or empty --dir", taken.Dir, explorer.Named(taken.Names))
+		return fmt.Sprintf("%s is not a run directory: it contains %s; nothing was written; choose a new or empty --dir", taken.Dir, explorer.Named(taken.Names))
 	case errors.As(err, &stray):
-		cause, remedy = stray, fmt.Sprintf("%s contains run files but no run.json: %s; the run cannot be resumed; "+
+		return fmt.Sprintf("%s contains run files but no run.json: %s; the run cannot be resumed; "+
 			"remove the files with mc run discard %s, or choose another --dir", stray.Dir, explorer.Named(stray.Names), program.Quote(stray.Dir))
 	case errors.As(err, &busy):
-		cause, remedy = busy, fmt.Sprintf("another process is using %s; wait for it or give another --dir", busy.Dir)
+		return fmt.Sprintf("another process is using %s; wait for it or give another --dir", busy.Dir)
 	case errors.As(err, &damaged):
-		cause, remedy = damaged, fmt.Sprintf("%s is damaged at byte %d: %s; check the disk, remove the run "+
+		return fmt.Sprintf("%s is damaged at byte %d: %s; check the disk, remove the run "+
 			"with mc run discard %s and start it again without --resume", damaged.Path, damaged.Offset, damaged.What, dirOf(damaged.Path))
 	case errors.As(err, &none):
-		cause, remedy = none, fmt.Sprintf("--dir %s is not a directory (%v); choose a new or empty directory", program.Quote(none.Dir), none.Err)
+		return fmt.Sprintf("--dir %s is not a directory (%v); choose a new or empty directory", program.Quote(none.Dir), none.Err)
 	case errors.As(err, &noPlace):
-		cause, remedy = noPlace, fmt.Sprintf("cannot create the fingerprint store's files: %v; choose a directory with --dir",
+		return fmt.Sprintf("cannot create the fingerprint store's files: %v; choose a directory with --dir",
 			noPlace.Err)
-	default:
-		return strings.TrimPrefix(strings.TrimPrefix(err.Error(), "explorer: "), "runs: ")
 	}
-	return strings.TrimPrefix(strings.Replace(err.Error(), cause.Error(), remedy, 1), "explorer: ")
+	return err.Error()
 }
 
 // dirOf returns the quoted run directory that is or contains file.

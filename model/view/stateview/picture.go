@@ -116,9 +116,6 @@ func (p *Painter) Next(view model.View, messages []model.Arrow) *Picture {
 // acknowledgment returns the response to the producer that a step implies, if the step
 // acknowledged records without a message of its own.
 func acknowledgment(before, view model.View, leaders map[string]string, messages []model.Arrow) []model.Arrow {
-	names := func(list string) []string {
-		return strings.FieldsFunc(list, func(r rune) bool { return strings.ContainsRune(", {}[]", r) })
-	}
 	// The sender is the leader whose high watermark advanced.
 	from := slices.IndexFunc(view.Lanes, func(l model.Lane) bool {
 		was := laneOf(before, l.Name).Log
@@ -130,7 +127,8 @@ func acknowledgment(before, view model.View, leaders map[string]string, messages
 			continue
 		}
 		old, _ := valueOf(laneOf(before, lane.Name), lane.Fields[i].Name)
-		fresh := slices.DeleteFunc(names(lane.Fields[i].Value), func(name string) bool { return slices.Contains(names(old), name) })
+		known := model.Field{Value: old, Kind: model.Acknowledged}.Members()
+		fresh := slices.DeleteFunc(lane.Fields[i].Members(), func(name string) bool { return slices.Contains(known, name) })
 		if len(fresh) > 0 {
 			return []model.Arrow{{From: view.Lanes[from].Name, To: lane.Name, Text: "ack " + strings.Join(abridged(fresh), ", ")}}
 		}
@@ -233,8 +231,8 @@ func authority(view model.View, field string) string {
 func setsOf(view model.View, name string) (sets []string) {
 	for _, lane := range view.Lanes {
 		for _, f := range lane.Fields {
-			members, isSet := strings.CutPrefix(strings.TrimSuffix(f.Value, "}"), "{")
-			if lane.Log == nil && isSet && f.Kind == "" && slices.Contains(strings.Split(members, ", "), name) && !slices.Contains(sets, f.Name) {
+			isMember := f.Kind == "" && slices.Contains(f.Members(), name)
+			if lane.Log == nil && isMember && !slices.Contains(sets, f.Name) {
 				sets = append(sets, f.Name)
 			}
 		}

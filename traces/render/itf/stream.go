@@ -54,7 +54,7 @@ func writeStream(w io.Writer, f *traces.File, states stateSource) error {
 	for i := range f.States() {
 		s, err := states(i)
 		if err != nil {
-			return fmt.Errorf("traces: state %d: %w", i, err)
+			return fmt.Errorf("state %d: %w", i, err)
 		}
 		if i == 0 {
 			vars, _ := jsontext.Compact(keysOf(s.variables)) // Strings can always be encoded.
@@ -69,7 +69,7 @@ func writeStream(w io.Writer, f *traces.File, states stateSource) error {
 		head, _ := jsontext.Compact(streamStateHead{i, streamSum(variables), s.picks})
 		text := withMeta(head, s.variables)
 		if len(text) > maxPart || len(meta) > maxPart {
-			return fmt.Errorf("traces: state %d is too large for ITF; use the json format", i)
+			return fmt.Errorf("state %d is too large for ITF; use the json format", i)
 		}
 		if _, err := out.Write(text); err != nil {
 			return err

@@ -125,7 +125,7 @@ func encode(f *traces.File, states stateSource) (*document, error) {
 			text, err = encodeState(f, i, s)
 		}
 		if err != nil {
-			return nil, fmt.Errorf("traces: state %d: %w", i, err)
+			return nil, fmt.Errorf("state %d: %w", i, err)
 		}
 		out.Vars, out.States = keysOf(s.variables), append(out.States, text)
 	}
@@ -145,7 +145,7 @@ func numberStates(f *traces.File) (stateSource, error) {
 	for i := range f.States() {
 		s, err := stateOf(f, i)
 		if err != nil {
-			return nil, fmt.Errorf("traces: state %d: %w", i, err)
+			return nil, fmt.Errorf("state %d: %w", i, err)
 		}
 		if !slices.ContainsFunc(samples, func(t jsontext.Tree) bool { return slices.Equal(keysOf(t.Object), keysOf(s.Object)) }) {
 			samples = append(samples, s)
