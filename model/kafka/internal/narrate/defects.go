@@ -76,11 +76,8 @@ func (p *Narrator) recoveryDefect(rule string, before, after *protocol.State, b 
 	case rule == "LoadFails" && is.Clean && !was.Clean:
 		return name(b) + " writes the clean-shutdown file after a failed start",
 			"But it has not recovered its log, so the next start skips recovery and trusts damaged records"
-	case rule == "LoseLogDir" && is.Log.End < was.Log.End && before.Controller.Elr.Has(b):
-		if p.LeadsAfterUncleanRestart(*after, b) { // The file is not the cause, because the election does not depend on it.
-			return "", ""
-		}
-		return name(b) + " loses its log but keeps the clean-shutdown file of another log directory",
+	case (rule == "Restart" || rule == "Register") && p.trustsEmptyLog(before, b):
+		return name(b) + " has lost its log, but registers with the clean-shutdown file of another log directory",
 			"Its restart therefore counts as clean, and the controller keeps it in the ELR"
 	case is.IndexTorn && !was.IndexTorn:
 		return name(b) + " keeps its clean-shutdown file while it loads its log",
@@ -96,6 +93,16 @@ func (p *Narrator) recoveryDefect(rule string, before, after *protocol.State, b 
 		return name(b) + "'s log recovery rebuilds the epoch cache without epoch 0", "But the log still has records of epoch 0"
 	}
 	return "", ""
+}
+
+// trustsEmptyLog reports whether broker b, which is about to register, stays eligible only because of a
+// clean-shutdown file that has outlived its log. The file is no cause if b would be elected without it.
+func (p *Narrator) trustsEmptyLog(s *protocol.State, b int) bool {
+	broker := &s.Brokers[b]
+	lacksRecords := broker.Log.End == 0 && s.Ghosts.Committed.End > 0
+	canLoseDir := p.LostDirKeepsCleanShutdown && p.Bounds().DiskReplacements.Enabled()
+	hasLostDir := canLoseDir && broker.Clean && lacksRecords
+	return hasLostDir && s.Controller.Elr.Has(b) && !p.LeadsAfterUncleanRestart(*s, b)
 }
 
 // storageDefect describes why running broker b discards or overwrites something on its disk.
