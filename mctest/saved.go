@@ -62,7 +62,7 @@ func (c *checking) breaksAgain(t *testing.T, property string) bool {
 	r, err := traces.ReplaySystem(c.m, f)
 	var parted *traces.Divergence
 	switch {
-	case errors.As(err, &parted) && parted.Kind == traces.NotBroken:
+	case errors.As(err, &parted) && parted.Kind == traces.NotViolated:
 		t.Logf("%s: the saved trace no longer violates the property", file)
 	case errors.As(err, new(*transition.Error)):
 		t.Errorf("%s: %v", file, err)

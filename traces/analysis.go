@@ -36,7 +36,7 @@ func (f *File) Analysis() *Analysis {
 // watermark, or acknowledged, or were cut although they had been, or were lost.
 type Moment struct {
 	Step    int
-	What    string // MomentCommitted, MomentAcked, MomentCut or MomentLost
+	What    string // MomentCommitted, MomentAcked, MomentRemoved or MomentLost
 	Records []string
 	Lane    string // whose high watermark or log, or who was told
 }
@@ -45,7 +45,7 @@ type Moment struct {
 const (
 	MomentCommitted = "committed"
 	MomentAcked     = "acknowledged"
-	MomentCut       = "cut"
+	MomentRemoved   = "cut"
 
 	// MomentLost means that the acting leader, which is Moment.Lane, lacks committed records.
 	// Without such a leader, Lane is empty and no replica has them.
@@ -75,7 +75,7 @@ func analyze(f *File) *Analysis {
 			a.Timeline = append(a.Timeline, m)
 		}
 		for _, l := range cuts {
-			a.cuts, a.Timeline = append(a.cuts, l), append(a.Timeline, Moment{i, MomentCut, l.Records, l.From})
+			a.cuts, a.Timeline = append(a.cuts, l), append(a.Timeline, Moment{i, MomentRemoved, l.Records, l.From})
 		}
 		for _, c := range news.Lost {
 			note(i, MomentLost, news.Leader, c.Cell.Text)

@@ -260,17 +260,17 @@ func damagedHeader() error {
 func (f *File) complete() error {
 	switch {
 	case f.Model == "":
-		return Missing("the file header", "model")
+		return MissingKey("the file header", "model")
 	case f.MC == "":
-		return Missing("the file header", "mc")
+		return MissingKey("the file header", "mc")
 	case f.Constants == nil:
-		return Missing("the file header", "constants")
+		return MissingKey("the file header", "constants")
 	case f.Verdict == "":
-		return Missing("the file header", "verdict")
+		return MissingKey("the file header", "verdict")
 	case f.Steps == nil:
-		return Missing("the end of the file", "steps")
+		return MissingKey("the end of the file", "steps")
 	case len(f.Start.State) == 0:
-		return Missing("the initial state", "state")
+		return MissingKey("the initial state", "state")
 	case f.hasFixVerdict() && !f.Closed.Check.isValid():
 		return &FileError{`key "closed"`, "the verdict on the fix is unknown, or does not match its remaining violation", WriteAgain}
 	}
@@ -283,17 +283,17 @@ func (f *File) complete() error {
 		where := fmt.Sprintf("step %d", i+1)
 		switch {
 		case e.Rule == "":
-			return Missing(where, "rule")
+			return MissingKey(where, "rule")
 		case e.Action == "":
-			return Missing(where, "action")
+			return MissingKey(where, "action")
 		case len(e.State) == 0 && !f.elided(i+1):
-			return Missing(where, "state")
+			return MissingKey(where, "state")
 		}
 	}
 	return nil
 }
 
-// Missing is the error of a part that is not there.
-func Missing(where, key string) error {
+// MissingKey is the error of a part that is not there.
+func MissingKey(where, key string) error {
 	return &FileError{where, fmt.Sprintf("%q is missing", key), WriteAgain}
 }

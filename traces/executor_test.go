@@ -55,7 +55,7 @@ func checkOperations(t *testing.T, m *transition.System, want string) {
 	_, errs["Compare, first model"] = CompareSystem(m, f, sound, [2]string{})
 	_, errs["Compare, second model"] = CompareSystem(sound, f, m, [2]string{})
 	_, errs["Minimize"] = MinimizeSystem(m, "small", path, MinimizeOptions{})
-	_, errs["MarkAside"] = MarkAsideSystem(m, f)
+	_, errs["MarkAside"] = MarkUnneededSystem(m, f)
 	for name, err := range errs {
 		if want == "" && err == nil {
 			continue

@@ -165,7 +165,7 @@ func closes(m *executor, path *transition.Path, f *File) error {
 		}
 	}
 	return &Divergence{
-		Step: len(f.Steps) + 1, action: f.Loop.Action, Kind: NotClosed,
+		Step: len(f.Steps) + 1, action: f.Loop.Action, Kind: CycleNotClosed,
 		detail: fmt.Sprintf("the model has no such step from the last state back to the state after step %d", f.Loop.To),
 	}
 }

@@ -57,7 +57,7 @@ func TestLassoOfAClaim(t *testing.T) {
 	}
 	// Where the lamp can be mended, the same run is not fair.
 	var d *Divergence
-	if _, err = Replay(lamp(true), again); !errors.As(err, &d) || d.Kind != NotBroken || !strings.Contains(d.detail, "violates the fairness assumption") {
+	if _, err = Replay(lamp(true), again); !errors.As(err, &d) || d.Kind != NotViolated || !strings.Contains(d.detail, "violates the fairness assumption") {
 		t.Errorf("%v", err)
 	}
 	again.Loop.Fairness = "repairs"

@@ -41,7 +41,7 @@ func TestLassoUpToWhatIsForgotten(t *testing.T) {
 		m := rising()
 		spoil(m)
 		var d *Divergence
-		if _, err := Replay(m, again); !errors.As(err, &d) || d.Kind != NotClosed {
+		if _, err := Replay(m, again); !errors.As(err, &d) || d.Kind != CycleNotClosed {
 			t.Errorf("%v", err)
 		}
 	}

@@ -64,7 +64,7 @@ func TestLassosReadBackAndReplay(t *testing.T) {
 		if _, err := Replay(m, back); err != nil {
 			t.Fatal(err)
 		}
-		if n, err := MarkAsideSystem(transition.Of(m), back); n != 0 || err != nil {
+		if n, err := MarkUnneededSystem(transition.Of(m), back); n != 0 || err != nil {
 			t.Fatalf("%d steps of a lasso are aside, %v", n, err)
 		}
 	})
@@ -123,7 +123,7 @@ func TestReplayTakesTheStepThatLeadsBack(t *testing.T) {
 		f := loopFile(t)
 		f.Loop = &loop
 		var d *Divergence
-		if _, err := Replay(toy.Commit(true), f); !errors.As(err, &d) || d.Kind != NotClosed || d.Step != 6 {
+		if _, err := Replay(toy.Commit(true), f); !errors.As(err, &d) || d.Kind != CycleNotClosed || d.Step != 6 {
 			t.Errorf("%s: got %v, want a Divergence at step 6", name, err)
 		}
 	}

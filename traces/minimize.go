@@ -26,29 +26,29 @@ type MinimizeOptions struct {
 	Context context.Context
 }
 
-// Shortfall is what there was too little of for a search to consider every
+// StopReason is what there was too little of for a search to consider every
 // trace.
-type Shortfall uint8
+type StopReason uint8
 
 // The shortfalls that there are; the first is that there was none.
 const (
-	Complete Shortfall = iota
-	ShortOfStates
-	ShortOfMemory
-	ShortOfTime // a time limit or an interrupt
-	Positional  // the model observes the path to a state, so no step can be removed or moved
+	Complete StopReason = iota
+	StateLimit
+	MemoryLimit
+	TimeLimit     // a time limit or an interrupt
+	PathDependent // the model observes the path to a state, so no step can be removed or moved
 )
 
 // String says what happened, as a sentence.
-func (s Shortfall) String() string {
+func (s StopReason) String() string {
 	switch s {
-	case ShortOfStates:
+	case StateLimit:
 		return "minimization stopped at its state limit"
-	case ShortOfMemory:
+	case MemoryLimit:
 		return "minimization ran out of memory"
-	case Positional:
+	case PathDependent:
 		return "mc keeps every step, because the specification reads the level or the predecessors of a state"
-	case ShortOfTime:
+	case TimeLimit:
 		return "minimization was stopped by the time limit or an interrupt"
 	}
 	return "every trace was considered"
@@ -58,7 +58,7 @@ func (s Shortfall) String() string {
 type Minimized[S comparable] struct {
 	Path       model.Path[S]
 	exhaustive bool // every trace of this length was considered, and none shorter exists
-	Short      Shortfall
+	Short      StopReason
 	cost       traceCost
 }
 
@@ -98,16 +98,16 @@ func MinimizeSystem(sys *transition.System, property string, path *transition.Pa
 	if err == nil || err != budget.Err(ctx) {
 		return out, err
 	}
-	out = &Minimized[transition.State]{Path: *path, Short: ShortOfTime}
+	out = &Minimized[transition.State]{Path: *path, Short: TimeLimit}
 	if errors.Is(err, transition.ErrMemory) {
-		out.Short = ShortOfMemory
+		out.Short = MemoryLimit
 	}
 	return out, m.guard.Guard(func() { out.cost = newWeigher(m).path(path) })
 }
 
 func minimize(m *executor, property string, path *transition.Path, opt MinimizeOptions) (*Minimized[transition.State], error) {
 	if m.Effects != nil && m.Effects.Positional {
-		return &Minimized[transition.State]{Path: *path, Short: Positional, cost: newWeigher(m).path(path)}, nil
+		return &Minimized[transition.State]{Path: *path, Short: PathDependent, cost: newWeigher(m).path(path)}, nil
 	}
 	a, path := newAim(m, partOf(m, property, path, false)), withArguments(m, nil, path)
 	if !a.met(path) {

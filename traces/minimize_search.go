@@ -10,7 +10,7 @@ import (
 // search considers every shortest trace from start, of at most limit steps,
 // that breaks the property, and returns the one that costs least of those that
 // it came to, if any. It says what kept it from considering all.
-func (a aim) search(w *weigher, start transition.State, limit int, left *allowance) (*transition.Path, Shortfall) {
+func (a aim) search(w *weigher, start transition.State, limit int, left *allowance) (*transition.Path, StopReason) {
 	g := &shortestGraph{aim: a, states: transition.NewSet(a.m.Size()), last: map[int][]transition.Transition{}, left: left}
 	if !g.grow(start, limit) {
 		return nil, left.short
@@ -28,7 +28,7 @@ func (a aim) search(w *weigher, start transition.State, limit int, left *allowan
 type allowance struct {
 	states int
 	bytes  uint64
-	short  Shortfall // what there was too little of
+	short  StopReason // what there was too little of
 }
 
 // newAllowance is what the options allow. The collector lets the heap grow to
@@ -48,9 +48,9 @@ func newAllowance(o MinimizeOptions) *allowance {
 func (l *allowance) take(states int, bytes uint64) bool {
 	switch {
 	case states > l.states:
-		l.short = ShortOfStates
+		l.short = StateLimit
 	case bytes > l.bytes:
-		l.short = ShortOfMemory
+		l.short = MemoryLimit
 	default:
 		l.states, l.bytes = l.states-states, l.bytes-bytes
 	}

@@ -134,7 +134,7 @@ func TestMinimizeWithin(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		want := ShortOfMemory
+		want := MemoryLimit
 		if memory == 1<<30 {
 			want = Complete
 		}
@@ -155,7 +155,7 @@ func TestMarkAsideFindsWhatTheViolationDoesNotNeed(t *testing.T) {
 	c := toy.Config{Brokers: 3, Records: 2, Kills: 2}
 	m := toy.Model(c)
 	f := record(t, m, toy.Run(t, m, "Produce", "Fetch b3", "Fetch b2", "Fetch b3", "Fetch b2", "Produce", "Kill b2", "Restart b2", "Kill b1", "Elect b2"), c)
-	n, err := MarkAsideSystem(transition.Of(m), f)
+	n, err := MarkUnneededSystem(transition.Of(m), f)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -163,7 +163,7 @@ func TestMarkAsideFindsWhatTheViolationDoesNotNeed(t *testing.T) {
 		t.Errorf("%d steps aside, want only the second Produce: %v", n, f.Steps)
 	}
 	small, short := lossFile(t)
-	if n, err := MarkAsideSystem(transition.Of(small), short); n != 0 || err != nil {
+	if n, err := MarkUnneededSystem(transition.Of(small), short); n != 0 || err != nil {
 		t.Errorf("%d steps of a shortest trace are aside, %v", n, err)
 	}
 }

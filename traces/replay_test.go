@@ -70,7 +70,7 @@ func TestReplayFindsTheFirstStepThatDiffers(t *testing.T) {
 		{"start differs out of sight", hidden, 0, StartDiffers, "state Kills is 1 in the model but 0 in the trace"},
 		{"kip-101", kip101, 6, StateDiffers, "offset 0 is m0@e0 in the model but nothing in the trace"},
 		{"cuts nothing", kept, 6, StateDiffers, "offset 0 is m0@e0 in the model but nothing in the trace"},
-		{"property holds now", harmless, 7, NotBroken, "committed-on-leader"},
+		{"property holds now", harmless, 7, NotViolated, "committed-on-leader"},
 	} {
 		t.Run(strings.ReplaceAll(c.name, " ", "-"), func(t *testing.T) {
 			_, err := Replay(c.m, f)

@@ -8,12 +8,12 @@ import (
 	"mc/model/transition"
 )
 
-// MarkAsideSystem marks the steps of f that the violation does not depend on: it
+// MarkUnneededSystem marks the steps of f that the violation does not depend on: it
 // still comes about when they are left out, together with the later steps
 // that only they made possible. It returns how many there are; a shortest
 // trace has none, nor has one with a loop, which every step is a part of or
 // leads to. f must be a trace of m.
-func MarkAsideSystem(sys *transition.System, f *File) (int, error) {
+func MarkUnneededSystem(sys *transition.System, f *File) (int, error) {
 	if sys.Source == nil {
 		return markAside(sys, f)
 	}

@@ -17,7 +17,7 @@ func (m Moment) Words() string {
 		records = fmt.Sprintf("%d records, %s, are", n, names)
 	}
 	switch m.What {
-	case MomentCut:
+	case MomentRemoved:
 		return fmt.Sprintf("%s removed from %s", records, m.Lane)
 	case MomentLost:
 		if m.Lane == "" {

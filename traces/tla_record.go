@@ -60,7 +60,7 @@ func (f *File) normalizeVariables() error {
 
 // namedVariables returns the state after step i of a TLA+ trace in the notation of ITF.
 // It does not need the model. The values of the picks are in TLA+ syntax.
-func (f *File) namedVariables(i int) (*Named, error) {
+func (f *File) namedVariables(i int) (*NamedState, error) {
 	values, err := f.Variables(i)
 	if err != nil {
 		return nil, err
@@ -69,12 +69,12 @@ func (f *File) namedVariables(i int) (*Named, error) {
 	for _, name := range slices.Sorted(maps.Keys(values)) {
 		state.Object = append(state.Object, jsontext.Member{Key: name, Value: itfValue(values[name])})
 	}
-	out := &Named{State: state.Text(nil)}
+	out := &NamedState{State: state.Text(nil)}
 	if i > 0 {
 		e := &f.Steps[i-1]
 		out.Rule = e.Rule
 		for k := range min(len(e.Params), len(e.Args)) {
-			out.Picks = append(out.Picks, Pick{e.Params[k], e.Args[k]})
+			out.Picks = append(out.Picks, Argument{e.Params[k], e.Args[k]})
 		}
 	}
 	return out, nil

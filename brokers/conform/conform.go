@@ -23,7 +23,7 @@ func build(set map[string]string) (*system, error) {
 	if err != nil {
 		return nil, &usageError{err}
 	}
-	if p.IsrUpdate != kafka.AlterPartition || p.Truncation != kafka.OnFetch {
+	if p.IsrUpdate != kafka.ViaAlterPartition || p.Truncation != kafka.TruncateOnFetch {
 		return nil, &usageError{fmt.Errorf("generation %s is none of Kafka 4: give one that "+
 			"truncates on fetch and asks the controller for ISR changes", p.Generation)}
 	}

@@ -163,7 +163,7 @@ func (y *system) refillsCache(p *path, out *outcome) bool {
 }
 
 // knows is the partition epoch that broker b has heard of in the first n steps.
-func (y *system) knows(p *path, b, n int) kafka.Version {
+func (y *system) knows(p *path, b, n int) kafka.Known[kafka.PartitionEpoch] {
 	for i := n - 1; i >= 0; i-- {
 		if y.rule(p.Steps[i].Action) == "Learn" && y.acting(p.Steps[i].Action) == b {
 			return p.Steps[i].After.Controller.Version

@@ -78,7 +78,7 @@ func endsStall(ctx context.Context, q request, f *traces.File, ending modes.Endi
 
 // goalOf returns the predicate that tells progress from an exemption of a built-in property, or "" if it has no exemption.
 func goalOf(f *traces.File) string {
-	if slices.ContainsFunc(f.Asked, func(q traces.Question) bool { return q.Name == f.Property.Name }) {
+	if slices.ContainsFunc(f.Asked, func(q traces.UserProperty) bool { return q.Name == f.Property.Name }) {
 		return ""
 	}
 	goal := traces.WordsOf(f).Stalls[f.Property.Name].Goal

@@ -57,7 +57,7 @@ func (p *Plan) nameFixingMode(ctx context.Context, q request, failed *report.Pro
 			if !isWhole {
 				extent, result = "with "+pass.within.String(), traces.FixUndecided
 			}
-			failed.Trace.Closed = &traces.Cure{Rules: mode.Name, Ref: mode.Ref, Check: &traces.FixResult{Verdict: result},
+			failed.Trace.Closed = &traces.Fix{Rules: mode.Name, Ref: mode.Ref, Check: &traces.FixResult{Verdict: result},
 				Words: fmt.Sprintf("Fixed by %s: %s. In %s mode, the property holds %s.", mode.Ref, mode.Rule, mode.Name, extent)}
 			failed.Diagnosis = &report.Diagnosis{Kind: string(diagnose.Released), Ticket: mode.Ref, Keys: modeKeys(q, changed, &mode),
 				States: pass.out.States.Distinct, Exhaustive: isWhole, Confirmed: true}

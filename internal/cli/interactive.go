@@ -14,6 +14,7 @@ import (
 	"mc/internal/cli/repl"
 	"mc/internal/teaching/web"
 	"mc/traces"
+	"mc/traces/explanation"
 	"mc/traces/tell"
 )
 
@@ -70,7 +71,7 @@ func (k *walk) stroll() error {
 func (k *walk) greeting() string {
 	about := tell.Summary(k.f)
 	if k.other != nil {
-		about = []string{tell.Lesson(k.other)}
+		about = []string{tell.ComparisonSummary(k.other)}
 	}
 	return tell.Wrap(about, k.text) + "\n" + strollHelp + "\n"
 }
@@ -150,7 +151,12 @@ func (k *walk) jump(to int) error {
 
 // wrong is where a reader should look first.
 func (k *walk) wrong() int {
-	step := tell.Wrong(k.f, k.other)
+	var step int
+	if k.other != nil && k.other.Parting >= 0 {
+		step = explanation.Compare(k.other).Marked()
+	} else {
+		step = explanation.OfTrace(k.f).Marked()
+	}
 	return min(max(step, k.from), k.until)
 }
 

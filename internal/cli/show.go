@@ -208,11 +208,11 @@ func (c *showCommand) least(ctx context.Context, env *environment, loader *load.
 }
 
 // mayBeLess says why a trace may not be the least.
-func mayBeLess(short traces.Shortfall, limit uint64) string {
+func mayBeLess(short traces.StopReason, limit uint64) string {
 	switch short {
 	case traces.Complete:
 		return ""
-	case traces.ShortOfMemory:
+	case traces.MemoryLimit:
 		return fmt.Sprintf("; a simpler trace may exist: %v; raise --memory above %v to search further", short, report.Size(limit))
 	}
 	return fmt.Sprintf("; a simpler trace may exist: %v", short)

@@ -1,4 +1,4 @@
-// Package statejson writes the states of Go models as JSON, with sets, maps and names in the notation of traces.Named.
+// Package statejson writes the states of Go models as JSON, with sets, maps and names in the notation of traces.NamedState.
 package statejson
 
 import (

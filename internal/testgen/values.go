@@ -29,7 +29,7 @@ func (m *Model) Arguments(a model.Action) (arguments []model.Field) {
 }
 
 // Variables returns the variables of a state. Those of a Go model are the fields of its state, as
-// traces.Named has them. A state that is not a struct is the variable "value".
+// traces.NamedState has them. A state that is not a struct is the variable "value".
 func (m *Model) Variables(s transition.State) (variables []model.Field, err error) {
 	if m.Source != nil {
 		return m.Source.Whole(s.Ptr())

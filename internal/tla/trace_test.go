@@ -38,7 +38,7 @@ func TestReplayAgainstEditedSpec(t *testing.T) {
 		{"other effect", []string{`= "critical"]`, `= "in"]`}, traces.StateDiffers, `pc[a] is "in" in the specification but "critical" in the trace`},
 		{"other start", []string{"history = <<>>", "history = <<1>>"}, traces.StartDiffers, "history is <<1>>"},
 		{"renamed variable", []string{"history", "log"}, traces.StartDiffers, `variable "history"`},
-		{"weaker invariant", []string{"owner = c", "owner # Nobody"}, traces.NotBroken, "Safe"},
+		{"weaker invariant", []string{"owner = c", "owner # Nobody"}, traces.NotViolated, "Safe"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			sys := must(tla.Load(writeLock(t, c.edits...), tla.Options{})).System()

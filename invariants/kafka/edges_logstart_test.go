@@ -5,13 +5,13 @@ import "mc/model/kafka"
 // begins makes the log of b begin at 1, where it ends too.
 func begins(n *State, b int) {
 	x := &n.Brokers[b]
-	x.Log, x.Start, x.Cache[0] = kafka.Log{End: 1}, 1, kafka.Know(kafka.Offset(1))
+	x.Log, x.Start, x.Cache[0] = kafka.Log{End: 1}, 1, kafka.Some(kafka.Offset(1))
 }
 
 // longer gives b three records of epoch 0 and of another, from the second on.
 func longer(n *State, b int, last kafka.Record) {
 	n.Brokers[b].Log = logOf(0, kafka.NewRecord(0, 2), last)
-	n.Brokers[b].Start, n.Brokers[b].Cache[0] = 1, kafka.Know(kafka.Offset(1))
+	n.Brokers[b].Start, n.Brokers[b].Cache[0] = 1, kafka.Some(kafka.Offset(1))
 }
 
 // asks makes b2 ask b1 where its log begins; the answer is there.
@@ -98,11 +98,11 @@ var logStartEdges = []reason{
 	{"epoch-cache-matches-log", "it begins at 1", false, on(func(n *State) { begins(n, 1) })},
 	{"epoch-cache-matches-log", "the first entry is where the log began before", false, on(func(n *State) {
 		longer(n, 1, kafka.NewRecord(0, 3))
-		n.Brokers[1].Cache[0] = kafka.Know(kafka.Offset(2))
+		n.Brokers[1].Cache[0] = kafka.Some(kafka.Offset(2))
 	})},
 	{"epoch-cache-matches-log", "the first entry is where no log began", true, on(func(n *State) {
 		n.Brokers[1].Log = logOf(first, kafka.NewRecord(0, 2))
-		n.Brokers[1].Cache[0] = kafka.Know(kafka.Offset(1))
+		n.Brokers[1].Cache[0] = kafka.Some(kafka.Offset(1))
 	})},
 	{"log-epochs-monotone", "what was deleted does not count", false, on(func(n *State) {
 		n.Brokers[1].Log, n.Brokers[1].Start = logOf(other, first), 1

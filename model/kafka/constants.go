@@ -36,14 +36,14 @@ const Unbounded = catalog.Unbounded
 
 // The values of Truncation.
 const (
-	HighWatermark = protocol.TruncateToHighWatermark
-	OnFetch       = protocol.TruncateOnFetch
+	TruncateToHighWatermark = protocol.TruncateToHighWatermark
+	TruncateOnFetch         = protocol.TruncateOnFetch
 )
 
 // The values of IsrUpdate.
 const (
-	ZkCas          = protocol.ViaZooKeeper
-	AlterPartition = protocol.ViaAlterPartition
+	ViaZooKeeper      = protocol.ViaZooKeeper
+	ViaAlterPartition = protocol.ViaAlterPartition
 )
 
 // The values of Recovery.
@@ -53,17 +53,17 @@ const (
 
 // The values of ReplyHW.
 const (
-	ReplyEither = protocol.HWEither
+	HWEither = protocol.HWEither
 )
 
 // The values of CommitBy.
 const (
-	AnyLeader = protocol.CommitByAnyLeader
+	CommitByAnyLeader = protocol.CommitByAnyLeader
 )
 
 // The values of RangeAnswer.
 const (
-	RangeRetry = protocol.OutOfRangeRetries
+	OutOfRangeRetries = protocol.OutOfRangeRetries
 )
 
 // The values of AfterError.
@@ -73,13 +73,13 @@ const (
 
 // The values of Mover.
 const (
-	ByKRaft = protocol.KRaftController
+	KRaftController = protocol.KRaftController
 )
 
 // The values of StrangerFetch.
 const (
-	StrangersFail     = protocol.UnassignedFetchFailsRequest
-	StrangersAnswered = protocol.UnassignedFetchServed
+	UnassignedFetchFailsRequest = protocol.UnassignedFetchFailsRequest
+	UnassignedFetchServed       = protocol.UnassignedFetchServed
 )
 
 // The values of TrackAcks.

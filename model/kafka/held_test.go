@@ -88,7 +88,7 @@ func heldByWaiting(x toldStep, m []string) bool {
 		return false
 	}
 	for _, f := range regexp.MustCompile(`b\d`).FindAllString(m[3], -1) {
-		after.Brokers[l].Remotes[index(f)].End = Know(after.Brokers[l].Log.End)
+		after.Brokers[l].Remotes[index(f)].End = Some(after.Brokers[l].Log.End)
 	}
 	_, can := q.CanRaiseHW(&after, l)
 	return can
@@ -101,7 +101,7 @@ func heldCut(x toldStep, m []string) bool {
 	if is.Role != Follower || int(is.HW) != number10(m[2]) || is.Log.End <= is.HW || is.Log != x.before.Brokers[f].Log {
 		return false
 	}
-	return x.p.Truncation != HighWatermark
+	return x.p.Truncation != TruncateToHighWatermark
 }
 
 // TestWhatDidNotHappenDidNot holds every sentence about what a step did not bring about

@@ -50,11 +50,8 @@ type (
 // Known is a number that can be unknown.
 type Known[T ~uint8] = protocol.Optional[T]
 
-// Version is a partition epoch that can be unknown.
-type Version = Known[PartitionEpoch]
-
-// Know returns the known number v.
-func Know[T ~uint8](v T) Known[T] { return protocol.Some(v) }
+// Some returns the known number v.
+func Some[T ~uint8](v T) Known[T] { return protocol.Some(v) }
 
 // NodeOf returns the ID of the broker with index b.
 func NodeOf(b int) Node { return protocol.IDOf(b) }

@@ -42,7 +42,7 @@ func finding(f *traces.File) string {
 // stall states what stays wrong in the cycle of a liveness counterexample, and which brokers stay away.
 func stall(f *traces.File) string {
 	opening := cmp.Or(traces.WordsOf(f).Stalls[f.Property.Name].Fact, view.Sentence(FirstSentence(f.Property.Doc)))
-	if slices.ContainsFunc(f.Asked, func(q traces.Question) bool { return q.Name == f.Property.Name }) {
+	if slices.ContainsFunc(f.Asked, func(q traces.UserProperty) bool { return q.Name == f.Property.Name }) {
 		opening = "" // The witness quotes the false part of the predicate.
 	}
 	return sentences(opening, english.Capital(view.Sentence(f.Property.Witness)), cause.Absent(f))

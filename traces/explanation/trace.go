@@ -38,8 +38,8 @@ type Trace struct {
 	Requirement string // the property in words, unless the finding makes it evident
 	Outcome     string // the final logs of a trace that violates nothing
 	Cause       cause.Cause
-	Disallowed  *Disallowed  // nil unless the trace is a counterexample of an edited copy of a built-in module
-	Fix         *traces.Cure // nil if mc names none
+	Disallowed  *Disallowed // nil unless the trace is a counterexample of an edited copy of a built-in module
+	Fix         *traces.Fix // nil if mc names none
 }
 
 // Step is a row of the state table.

@@ -136,7 +136,7 @@ func (d *drawing) tag(c column) tag {
 			if n := len(m.Records); n > 1 {
 				what = fmt.Sprintf("%d records", n)
 			}
-			if m.What == traces.MomentCut {
+			if m.What == traces.MomentRemoved {
 				return tag{"bd", d.clipped(what + " deleted")}
 			}
 			switch {

@@ -126,7 +126,7 @@ func chapters(f *traces.File, d *drawing) []pageChapter {
 		begins[begin(c)] = tell.Chapter(c)
 	}
 	out := []pageChapter{{Heading: begins[0]}}
-	quiet, until := tell.Quiet(f), 0
+	quiet, until := tell.CollapsedRanges(f), 0
 	for i := range d.f.States() {
 		if begins[i] != "" && i > 0 {
 			out = append(out, pageChapter{Heading: begins[i]})
@@ -136,7 +136,7 @@ func chapters(f *traces.File, d *drawing) []pageChapter {
 		c.Row = len(at.Steps)%d.perPrintedRow() == 0
 		if c.Until = quiet[i]; c.Until > 0 {
 			until = c.Until
-			c.Folding = tell.Folding(f, i, until)
+			c.Folding = tell.CollapsedLine(f, i, until)
 		}
 		c.Quiet = i > 0 && i <= until
 		at.Steps = append(at.Steps, c)
@@ -189,7 +189,7 @@ func renderHTML(w io.Writer, f *traces.File, o Options) error {
 	p := page{
 		MC: f.MC, Name: f.Spec.Name, Title: tell.Heading(f), Verdict: string(f.Verdict), Property: explanation.PropertyLabel(f),
 		Subject: o.Background.Subject, Origin: tell.Source(f) + found(f), Settings: tell.Settings(f),
-		Refs: wording.Refs(f.Spec.Refs), Losses: tell.Losses(f), Why: tell.Why(f), Closed: tell.Closed(f), Summary: tell.Finding(f), Fair: tell.Evidence(f),
+		Refs: wording.Refs(f.Spec.Refs), Losses: tell.Losses(f), Why: tell.Cause(f), Closed: tell.Closed(f), Summary: tell.Finding(f), Fair: tell.Evidence(f),
 		WrongLabel: "Go to cause", EndLabel: "Last step", Replay: o.Replay,
 		Ending: d.endingNote(), Last: len(played.Steps), States: f.States(), Width: d.width, Height: d.height, Names: d.names, Data: newPageData(f, o.Comparison, d),
 		Logs: d.logs, Acks: acknowledges(f), Kept: len(f.Analysis().Losses) > 0, Lanes: template.HTML(d.drawNames()), Bands: template.HTML(d.drawBands(10)),
@@ -214,17 +214,17 @@ func renderHTML(w io.Writer, f *traces.File, o Options) error {
 		p.Good = "good"
 	}
 	if c := o.Comparison; c != nil {
-		p.Under, p.Other, p.Lesson, p.Sides = d.under(c.Label(0)), c.Label(1), tell.Lesson(c), sides(c)
+		p.Under, p.Other, p.Lesson, p.Sides = d.under(c.Label(0)), c.Label(1), tell.ComparisonSummary(c), sides(c)
 		if x := explanation.Compare(c); p.Closed == nil {
 			p.Answer = append([]string{x.Answer}, x.Qualifications...)
 		}
 		leadLacksFix := p.Closed == nil && p.Lead != ""
 		otherSidePasses := len(p.Sides) == 2 && p.Sides[1].Good != ""
-		if how := tell.Mechanism(c); how != "" && leadLacksFix && otherSidePasses {
+		if how := explanation.Compare(c).Mechanism(); how != "" && leadLacksFix && otherSidePasses {
 			p.Lead += fmt.Sprintf(" Under %s, in contrast, %s.", p.Other, how)
 		}
 		for i := 0; c.Recovery != nil && i < len(c.Recovery.Steps); i++ {
-			p.Recovery = append(p.Recovery, tell.Account(&c.Recovery.Steps[i]))
+			p.Recovery = append(p.Recovery, explanation.Account(&c.Recovery.Steps[i]))
 		}
 	}
 	p.Chapters, p.Watched = chapters(f, d), newPageWatched(f, o.Comparison, o.Text.Watched)
@@ -355,7 +355,7 @@ func pageLanes(f *traces.File, i int) []pageLane {
 func newPageOther(p *traces.Pair, kind string) *pageOther {
 	o := &pageOther{Changes: p.Changes}
 	for _, e := range p.Extra {
-		o.Extra = append(o.Extra, tell.Account(&e))
+		o.Extra = append(o.Extra, explanation.Account(&e))
 	}
 	switch {
 	case kind == traces.Same:
@@ -363,7 +363,7 @@ func newPageOther(p *traces.Pair, kind string) *pageOther {
 	case kind == traces.NotTaken:
 		o.Words = "This step is not enabled in this version and is skipped."
 	case p.Other != nil:
-		o.Title, o.Words = p.Other.Title, tell.Account(p.Other)
+		o.Title, o.Words = p.Other.Title, explanation.Account(p.Other)
 	}
 	return o
 }
@@ -375,10 +375,10 @@ func pageTimeline(f *traces.File, c *traces.Comparison, parting int) []pageMomen
 	for i, moments := range byStep(f) {
 		for _, m := range moments {
 			class := "good"
-			if m.What == traces.MomentCut || m.What == traces.MomentLost {
+			if m.What == traces.MomentRemoved || m.What == traces.MomentLost {
 				class = "bad"
 			}
-			words := tell.Moment(m)
+			words := m.Words()
 			if i > 0 {
 				words += " (" + f.Steps[i-1].Action + ")"
 			}

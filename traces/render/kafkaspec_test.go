@@ -86,7 +86,7 @@ func TestLadderTracesReplayAndPart(t *testing.T) {
 			if r, err := traces.Replay(m, f); err != nil || !r.Broken {
 				t.Errorf("replay: %v", err)
 			}
-			if n, err := traces.MarkAsideSystem(transition.Of(m), f); n != 0 || err != nil {
+			if n, err := traces.MarkUnneededSystem(transition.Of(m), f); n != 0 || err != nil {
 				t.Errorf("%d steps of a shortest trace are aside, %v", n, err)
 			}
 			other, _ := ladder(t, c.mended, c.set)
@@ -95,7 +95,7 @@ func TestLadderTracesReplayAndPart(t *testing.T) {
 				t.Fatal(err)
 			}
 			if got.Parting < 1 || got.Broken[1] {
-				t.Errorf("parts at %d, broken %v: %s", got.Parting, got.Broken, tell.Lesson(got))
+				t.Errorf("parts at %d, broken %v: %s", got.Parting, got.Broken, tell.ComparisonSummary(got))
 			}
 			for _, format := range render.Names(func(f render.Format) bool { return !f.Drives }) {
 				if err := render.Render(&bytes.Buffer{}, f, format, render.Options{Comparison: got}); err != nil {

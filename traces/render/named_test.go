@@ -46,7 +46,7 @@ func TestNamesInITFReadBack(t *testing.T) {
 			t.Fatal(err)
 		}
 		var text, plain, back bytes.Buffer
-		if err := itf.WriteNamed(&text, f, func(i int) (*traces.Named, error) { return again.Named(m, f, i) }); err != nil {
+		if err := itf.WriteNamed(&text, f, func(i int) (*traces.NamedState, error) { return again.Named(m, f, i) }); err != nil {
 			t.Fatal(err)
 		}
 		if err := itfcheck.Trace(text.Bytes()); err != nil {
@@ -107,7 +107,7 @@ func TestNamesAreGuarded(t *testing.T) {
 		t.Fatal(err)
 	}
 	var text bytes.Buffer
-	if err := itf.WriteNamed(&text, f, func(i int) (*traces.Named, error) { return again.Named(m, f, i) }); err != nil {
+	if err := itf.WriteNamed(&text, f, func(i int) (*traces.NamedState, error) { return again.Named(m, f, i) }); err != nil {
 		t.Fatal(err)
 	}
 	damaged := strings.Replace(text.String(), `"mbt::actionTaken": "init"`, `"mbt::actionTaken": "End"`, 1)

@@ -28,7 +28,7 @@ type Options struct {
 
 	// Named is the state after step i with the names that its types give, for programs.
 	// Nil: there is none, and a state is its numbers.
-	Named func(i int) (*traces.Named, error)
+	Named func(i int) (*traces.NamedState, error)
 
 	// Driver is the course as a driver of a real system, for the format that is one. It is
 	// the model's to make; empty: there is none.
@@ -66,10 +66,10 @@ type Options struct {
 
 // Background has the facts about a trace that only its model knows.
 type Background struct {
-	Subject   string       // the mode or the release, such as "legacy mode"
-	Guarantee string       // the sentence of the violated property
-	Design    string       // the proposals that the compared mode implements
-	Fix       *traces.Cure // the fix that a deck presents
+	Subject   string      // the mode or the release, such as "legacy mode"
+	Guarantee string      // the sentence of the violated property
+	Design    string      // the proposals that the compared mode implements
+	Fix       *traces.Fix // the fix that a deck presents
 }
 
 // Format is one way to write a trace.

@@ -90,9 +90,9 @@ func pictureHead(p *pen, f *traces.File, sentences []string) int {
 
 // explanationOf returns the paragraphs above the picture of a whole trace. The comparison may be nil.
 func explanationOf(f *traces.File, c *traces.Comparison) []string {
-	cause := tell.Why(f)
+	cause := tell.Cause(f)
 	if c != nil {
-		cause = []string{tell.Lesson(c)} // It has the cause.
+		cause = []string{tell.ComparisonSummary(c)} // It has the cause.
 	}
 	return slices.Concat(tell.Finding(f), tell.Losses(f), tell.Evidence(f), cause, tell.Closed(f))
 }

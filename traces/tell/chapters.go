@@ -17,9 +17,9 @@ func Chapter(c traces.Chapter) string {
 	return steps + ": " + strings.Join(c.Turns, "; ")
 }
 
-// Quiet are the runs of steps without news in a long trace, by their first step, with
+// CollapsedRanges are the runs of steps without news in a long trace, by their first step, with
 // their last. Where a trace has no chapters there is nothing to fold.
-func Quiet(f *traces.File) map[int]int {
+func CollapsedRanges(f *traces.File) map[int]int {
 	out, wrong := map[int]int{}, explanation.OfTrace(f).Marked()
 	for _, c := range f.Chapters() {
 		first := 0
@@ -47,12 +47,12 @@ func titles(f *traces.File, from, until int) string {
 	return strings.Join(all, "; ")
 }
 
-// Folding is the line that stands for a run of steps without news.
-func Folding(f *traces.File, from, until int) string {
+// CollapsedLine is the line that stands for a run of steps without news.
+func CollapsedLine(f *traces.File, from, until int) string {
 	return fmt.Sprintf("... routine steps %d to %d: %s", from, until, titles(f, from, until))
 }
 
-// Why returns the paragraphs on the cause of a violation, or nil if no cause is known.
-func Why(f *traces.File) []string {
+// Cause returns the paragraphs on the cause of a violation, or nil if no cause is known.
+func Cause(f *traces.File) []string {
 	return explanation.OfTrace(f).Diagnosis()
 }

@@ -24,7 +24,7 @@ func TestQuiet(t *testing.T) {
 			}
 		}
 		inside := map[int]bool{}
-		for from, until := range Quiet(f) {
+		for from, until := range CollapsedRanges(f) {
 			if until <= from {
 				t.Fatalf("one step, %d, is folded", from)
 			}
@@ -69,11 +69,11 @@ func TestWhy(t *testing.T) {
 	f.Steps[2].Turns = []model.Turn{{Words: "r1 is committed"}}
 	f.Steps[3].Turns = []model.Turn{{Words: "b2 is elected", Cause: ", though it lacks r1"}}
 	want := "Cause (step 2): b1 missed epoch 1, and leads."
-	if got := Why(f); len(got) != 1 || got[0] != want {
+	if got := Cause(f); len(got) != 1 || got[0] != want {
 		t.Errorf("told %q, want %q", got, want)
 	}
 	f.Verdict = model.Reached
-	if got := Why(f); got != nil {
+	if got := Cause(f); got != nil {
 		t.Errorf("of what is no harm: %q", got)
 	}
 }

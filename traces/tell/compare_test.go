@@ -14,8 +14,8 @@ func TestLessonSaysWhereTheTwoPart(t *testing.T) {
 	c := lossComparison(t)
 	for _, want := range []string{"Version hw-truncation loses committed record m0. With the same faults, version kip-101 keeps it.",
 		"Step 6 under version hw-truncation: b2 comes back and cuts", "Step 6 under version kip-101: b2 comes back and asks the leader"} {
-		if !strings.Contains(Lesson(c), want) {
-			t.Errorf("the lesson does not say %q:\n%s", want, Lesson(c))
+		if !strings.Contains(ComparisonSummary(c), want) {
+			t.Errorf("the lesson does not say %q:\n%s", want, ComparisonSummary(c))
 		}
 	}
 	var out bytes.Buffer
@@ -31,7 +31,7 @@ func TestLessonOfTheSameRules(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if lesson := Lesson(c); !strings.Contains(lesson, "Every step has the same effect") {
+	if lesson := ComparisonSummary(c); !strings.Contains(lesson, "Every step has the same effect") {
 		t.Errorf("got %s", lesson)
 	}
 }
@@ -44,7 +44,7 @@ func TestLessonNamesTheStepsLeftOut(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if lesson := Lesson(c); !strings.Contains(lesson, "The replay skips steps 5 and 6, which are not enabled") {
+	if lesson := ComparisonSummary(c); !strings.Contains(lesson, "The replay skips steps 5 and 6, which are not enabled") {
 		t.Errorf("the lesson does not name the steps left out: %s", lesson)
 	}
 	if answer := explanation.Compare(c).Answer; !strings.Contains(answer, "under 1 kill is inconclusive") {
@@ -55,7 +55,7 @@ func TestLessonNamesTheStepsLeftOut(t *testing.T) {
 func TestLessonTellsStepsInBetween(t *testing.T) {
 	c := lossComparison(t)
 	c.Pairs[6].Extra = []traces.Event{{Title: "b2 asks", Words: "b2 asks where its epoch ended"}}
-	if lesson := Lesson(c); !strings.Contains(lesson, "an extra step comes first: b2 asks where its epoch ended.") {
+	if lesson := ComparisonSummary(c); !strings.Contains(lesson, "an extra step comes first: b2 asks where its epoch ended.") {
 		t.Errorf("the lesson passes over the step in between: %s", lesson)
 	}
 }
@@ -70,7 +70,7 @@ func TestFactor(t *testing.T) {
 		{"Since 3.7, A.", "Since 3.9, A.", "", "Since 3.7, A.", "Since 3.9, A."},
 		{"", "A.", "", "", "A."},
 	} {
-		if shared, a, b := Factor(c[0], c[1]); [3]string{shared, a, b} != [3]string(c[2:]) {
+		if shared, a, b := explanation.Factor(c[0], c[1]); [3]string{shared, a, b} != [3]string(c[2:]) {
 			t.Errorf("Factor(%q, %q) = %q, %q, %q; want %q", c[0], c[1], shared, a, b, c[2:])
 		}
 	}

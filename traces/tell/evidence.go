@@ -37,7 +37,7 @@ func Evidence(f *traces.File) (out []string) {
 		met[e.Words] = e.Met
 	}
 	for _, reason := range reasons {
-		out = append(out, view.Sentence(verdictOn(strings.Join(brief(Folded(of[reason])), "; "), reason, met[reason])))
+		out = append(out, view.Sentence(verdictOn(strings.Join(brief(GroupFairness(of[reason])), "; "), reason, met[reason])))
 	}
 	if f.Loop.Longer {
 		out = append(out, "The steps before the cycle are as few as possible, but a shorter cycle may exist.")
@@ -68,9 +68,9 @@ func brief(conditions []string) []string {
 	return out
 }
 
-// Folded says conditions of one rule that differ in one word at once: "weak
+// GroupFairness says conditions of one rule that differ in one word at once: "weak
 // fairness of Fetch b1, b2, b3".
-func Folded(conditions []string) (out []string) {
+func GroupFairness(conditions []string) (out []string) {
 	for _, g := range alike(conditions) {
 		out = append(out, g.String())
 	}

@@ -28,7 +28,7 @@ func TestFolded(t *testing.T) {
 		{"said twice", []string{"weak fairness of Fetch b1", "weak fairness of Fetch b1"},
 			[]string{"weak fairness of Fetch b1", "Fetch b1"}},
 	} {
-		if diff := cmp.Diff(c.want, brief(Folded(c.conditions))); diff != "" {
+		if diff := cmp.Diff(c.want, brief(GroupFairness(c.conditions))); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", c.name, diff)
 		}
 	}

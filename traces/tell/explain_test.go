@@ -13,7 +13,7 @@ func TestExplainEvaluatesThePartsInTheLastTwoStates(t *testing.T) {
 	}
 	words := []string{}
 	for _, m := range x.Timeline {
-		words = append(words, Moment(m))
+		words = append(words, m.Words())
 	}
 	if got, want := strings.Join(words, "; "), "record m0 (epoch 0) is committed when b1's high watermark advances; record m0 (epoch 0) is removed from b2; record m0 is lost: the leader b2 has no copy"; got != want {
 		t.Errorf("timeline: %s; want %s", got, want)

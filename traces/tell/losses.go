@@ -5,7 +5,6 @@ import (
 
 	"mc/model/view"
 	"mc/traces"
-	"mc/traces/explanation"
 )
 
 // Losses tells each loss of f in a few sentences.
@@ -90,16 +89,4 @@ func (l loss) title(step int) string {
 		return " (" + l.f.Title(step) + ")"
 	}
 	return ", when " + l.f.Title(step)
-}
-
-// Moment is a moment as a line of a timeline.
-func Moment(m traces.Moment) string { return m.Words() }
-
-// Wrong returns the step that every view marks: the cause of a violation, or else the first difference
-// of the comparison, or else the last step. c may be nil.
-func Wrong(f *traces.File, c *traces.Comparison) int {
-	if c != nil && c.Parting >= 0 {
-		return explanation.Compare(c).Marked()
-	}
-	return explanation.OfTrace(f).Marked()
 }

@@ -14,7 +14,7 @@ func TestScene(t *testing.T) {
 	for _, unicode := range []bool{true, false} {
 		var scene, story bytes.Buffer
 		o := Options{Unicode: unicode}
-		if err := Scene(&scene, f, nil, o); err != nil {
+		if err := FinalState(&scene, f, nil, o); err != nil {
 			t.Fatal(err)
 		}
 		if err := Text(&story, f, o); err != nil {
@@ -31,7 +31,7 @@ func TestScene(t *testing.T) {
 	for _, lane := range f.Frame(len(f.Steps)).View.Lanes {
 		for _, field := range lane.Fields {
 			var with bytes.Buffer
-			if err := Scene(&with, f, []string{field.Name}, Options{Width: 1000}); err != nil {
+			if err := FinalState(&with, f, []string{field.Name}, Options{Width: 1000}); err != nil {
 				t.Fatal(err)
 			}
 			owner := lane.Name

@@ -67,7 +67,7 @@ func (t *teller) steps() {
 	heading, quiet := map[int]string{}, map[int]int{}
 	if t.o.From <= 0 && t.o.Until <= 0 {
 		if !t.o.Unfolded {
-			quiet = Quiet(t.f)
+			quiet = CollapsedRanges(t.f)
 		}
 		for _, c := range t.f.Chapters() {
 			heading[c.From] = Chapter(c)
@@ -79,7 +79,7 @@ func (t *teller) steps() {
 			t.line("")
 		}
 		if until := quiet[i]; until > 0 {
-			t.Paragraph("     ", Folding(t.f, i, until))
+			t.Paragraph("     ", CollapsedLine(t.f, i, until))
 			t.line("")
 			i = until
 			continue

@@ -91,7 +91,7 @@ func init() {
 // A program that lacks the model of an earlier trace writes the former names in the newest format.
 func TestFormerNamesInTheNewestFormat(t *testing.T) {
 	f := &traces.File{MC: "test", Model: "renamed", Constants: map[string]string{"kills": "1"}, Verdict: model.Violated,
-		Closed: &traces.Cure{Rules: "kills=0"}, Start: traces.Frame{State: []byte("0")}, Steps: []traces.Event{}}
+		Closed: &traces.Fix{Rules: "kills=0"}, Start: traces.Frame{State: []byte("0")}, Steps: []traces.Event{}}
 	var text bytes.Buffer
 	if err := f.Write(&text); err != nil {
 		t.Fatal(err)

@@ -14,15 +14,15 @@ import (
 	"mc/internal/check/registry"
 	"mc/model/profile/wording"
 	"mc/traces"
-	"mc/traces/tell"
+	"mc/traces/explanation"
 )
 
 // Cure describes the diagnosis for a trace file. It returns nil if d is nil, or turns off a safeguard that later versions keep.
-func (d *Diagnosis) Cure(e *registry.Entry) *traces.Cure {
+func (d *Diagnosis) Cure(e *registry.Entry) *traces.Fix {
 	if d == nil || d.Kind != Released && d.model.weakens(d.Fix) {
 		return nil
 	}
-	cure := &traces.Cure{Rules: d.Rules.String(), Ref: d.Ticket(), Step: max(d.Replay.Parting, 0), Check: d.result()}
+	cure := &traces.Fix{Rules: d.Rules.String(), Ref: d.Ticket(), Step: max(d.Replay.Parting, 0), Check: d.result()}
 	cure.Words = sentences(d.model.statement(d, d.heading(e)), d.effect(), d.coverage(), d.model.remainingBug(d), d.origin())
 	return cure
 }
@@ -144,13 +144,13 @@ func (d *Diagnosis) label() string {
 // effect says what the fix changes in the trace. A skipped step need not be impossible,
 // because a model omits an event that changes nothing.
 func (d *Diagnosis) effect() string {
-	if mechanism := tell.Mechanism(d.Replay); mechanism != "" {
+	if mechanism := explanation.Compare(d.Replay).Mechanism(); mechanism != "" {
 		return "With this fix, " + mechanism + "."
 	}
 	if c := d.Replay; c.Parting > 0 && c.Pairs[c.Parting].Kind == traces.NotTaken {
 		return fmt.Sprintf("With this fix, step %d is blocked or changes nothing.", c.Parting)
 	}
-	return "With this fix, the same steps " + tell.Effect(d.Replay)
+	return "With this fix, the same steps " + effectOfFix(d.Replay)
 }
 
 // statement returns a heading, followed by the rule of each change that the fix needs and the names of its prerequisites.

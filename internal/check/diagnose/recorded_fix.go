@@ -15,7 +15,7 @@ import (
 )
 
 // FindFix returns the fix that removes counterexample f, or nil if none is known.
-func FindFix(ctx context.Context, models registry.Models, own *registry.Entry, f *traces.File) (*traces.Cure, error) {
+func FindFix(ctx context.Context, models registry.Models, own *registry.Entry, f *traces.File) (*traces.Fix, error) {
 	if f.Source != nil { // A TLA+ specification has no known fixes.
 		return nil, nil
 	}

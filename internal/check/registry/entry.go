@@ -364,7 +364,7 @@ func withConstants(o explorer.Options, settings []report.Setting) explorer.Optio
 }
 
 // recordLeast keeps the path that is as long as another and easiest to follow.
-func recordLeast(m *transition.System, path *transition.Path, meta traces.Meta, o traces.MinimizeOptions) (*traces.File, traces.Shortfall, error) {
+func recordLeast(m *transition.System, path *transition.Path, meta traces.Meta, o traces.MinimizeOptions) (*traces.File, traces.StopReason, error) {
 	less, err := traces.MinimizeSystem(m, meta.Property, path, o)
 	if err != nil {
 		return nil, 0, err
@@ -375,7 +375,7 @@ func recordLeast(m *transition.System, path *transition.Path, meta traces.Meta, 
 
 // record keeps the path of a property, or if the job asks for it the easiest one
 // that is as long.
-func record(m *transition.System, path *transition.Path, meta traces.Meta, job Job, limit uint64) (*traces.File, traces.Shortfall, error) {
+func record(m *transition.System, path *transition.Path, meta traces.Meta, job Job, limit uint64) (*traces.File, traces.StopReason, error) {
 	if job.Minimize {
 		return recordLeast(m, path, meta, traces.MinimizeOptions{Memory: limit})
 	}
@@ -394,7 +394,7 @@ func aside(m *transition.System, f *traces.File, job Job) error {
 	if shortest || len(f.Steps) > asideSteps {
 		return nil
 	}
-	_, err := traces.MarkAsideSystem(m, f)
+	_, err := traces.MarkUnneededSystem(m, f)
 	return err
 }
 
@@ -490,7 +490,7 @@ func (e *Entry) Replay(f *traces.File) (_ *Replayed, err error) {
 		}
 		return list
 	}
-	named := func(i int) (_ *traces.Named, err error) {
+	named := func(i int) (_ *traces.NamedState, err error) {
 		defer e.guard(&err)
 		return traces.NamedSystem(m, r, f, i)
 	}

@@ -9,7 +9,7 @@ import (
 // Minimize finds the trace that breaks the same property and is easiest to
 // follow, as seen by taking it again, and says what kept it from looking at all
 // others.
-func (e *Entry) Minimize(f *traces.File, o traces.MinimizeOptions) (_ *traces.File, _ traces.Shortfall, err error) {
+func (e *Entry) Minimize(f *traces.File, o traces.MinimizeOptions) (_ *traces.File, _ traces.StopReason, err error) {
 	defer e.guard(&err)
 	m, _, err := e.buildFor(f)
 	if err != nil {

@@ -22,7 +22,7 @@ type Replayed struct {
 	Choices func(i int) []traces.Choice
 
 	// Named is the state after step i with the names that its types give.
-	Named func(i int) (*traces.Named, error)
+	Named func(i int) (*traces.NamedState, error)
 
 	// Commands returns the steps in the model's script language. It is nil if that language only names actions.
 	Commands func() ([]schedule.Command, error)

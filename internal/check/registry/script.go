@@ -219,7 +219,7 @@ func (p *played) judge(property *transition.Property) (v report.Property, err er
 	}
 	v.Witness = v.Trace.Property.Witness // in the script's names
 	if len(decisive.Steps) <= asideSteps {
-		_, err = traces.MarkAsideSystem(p.m, v.Trace)
+		_, err = traces.MarkUnneededSystem(p.m, v.Trace)
 	}
 	return v, err
 }

@@ -14,7 +14,7 @@ import (
 // The error is a *traces.Divergence if the model no longer produces them.
 func ByStates(entry *registry.Entry, f *traces.File) (*report.Outcome, error) {
 	r, err := entry.Replay(f)
-	if d, ok := errors.AsType[*traces.Divergence](err); ok && d.Kind == traces.NotBroken || err == nil && !r.Broken {
+	if d, ok := errors.AsType[*traces.Divergence](err); ok && d.Kind == traces.NotViolated || err == nil && !r.Broken {
 		return Passed(f, ""), nil
 	} else if err != nil {
 		return nil, err

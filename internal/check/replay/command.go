@@ -133,7 +133,7 @@ func searchCommand(l *load.Loader, f *traces.File, property string, set map[stri
 	for _, action := range f.Without {
 		args = append(args, l.Option("without"), action)
 	}
-	switch asked := slices.IndexFunc(f.Asked, func(q traces.Question) bool { return q.Name == property }); {
+	switch asked := slices.IndexFunc(f.Asked, func(q traces.UserProperty) bool { return q.Name == property }); {
 	case asked >= 0:
 		args = append(args, l.Option(registry.PredicatesOf(f)[asked].Verb()), f.Asked[asked].Text)
 	case property != "":

@@ -221,7 +221,7 @@ func (c *Checker) find(ctx context.Context, p *dataloss.Partition, v *interval) 
 			return nil, nil, unsupported(fmt.Sprintf("The model does not support this configuration: %v.", err))
 		case m.protocol.Brokers != len(v.brokers):
 			return nil, nil, unsupported("The number of replicas in the model differs from the number in the logs.")
-		case m.protocol.Truncation != kafka.OnFetch || m.protocol.IsrUpdate != kafka.AlterPartition:
+		case m.protocol.Truncation != kafka.TruncateOnFetch || m.protocol.IsrUpdate != kafka.ViaAlterPartition:
 			return nil, nil, unsupported("Logs can be explained only for Kafka 2.8 and later.")
 		}
 		s := &search{interval: v, machine: m, scenario: one, exactEpochs: !c.cluster.zooKeeper, mayLose: mayLose(p)}

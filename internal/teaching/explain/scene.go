@@ -28,7 +28,7 @@ func (l *Library) Draw(p model.Picture) (*Scene, error) {
 		return nil, fmt.Errorf("%s: %w", p.Spec, err)
 	}
 	var drawn bytes.Buffer
-	if err := words.Scene(&drawn, out.Script.Trace, p.Fields, words.Options{Unicode: true}); err != nil {
+	if err := words.FinalState(&drawn, out.Script.Trace, p.Fields, words.Options{Unicode: true}); err != nil {
 		return nil, err
 	}
 	return &Scene{p.Spec, strings.Split(strings.TrimSuffix(drawn.String(), "\n"), "\n"), p.Says}, nil

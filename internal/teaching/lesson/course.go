@@ -53,7 +53,7 @@ type Part struct {
 func (b *Book) ending(f *traces.File) (all []string) {
 	if f.Verdict == model.Violated && f.Property.Name != "" {
 		all = append(all, "The trace violates "+b.propertyPhrase(f.Model, f.Property.Name)+"."+witness(f.Property.Witness))
-		all = slices.Concat(all, tell.Losses(f), tell.Why(f))
+		all = slices.Concat(all, tell.Losses(f), tell.Cause(f))
 	}
 	return all
 }
@@ -138,7 +138,7 @@ func (b *Book) word(name string, drawn bool, width int) (w Word, err error) {
 		return w, err
 	}
 	var out bytes.Buffer
-	if err := tell.Scene(&out, f, term.Picture.Fields, options(width)); err != nil {
+	if err := tell.FinalState(&out, f, term.Picture.Fields, options(width)); err != nil {
 		return w, err
 	}
 	w.Says, w.Picture = term.Picture.Says, lines(out.String())
@@ -172,7 +172,7 @@ func (b *Book) part(l *Lesson, s *Scene, width int) (*Part, error) {
 	p.Course = upTo(whole, s.Until)
 	p.marks = map[int][]string{explanation.OfTrace(whole).Cause.Step: {explanation.MarkCause}}
 	for i := max(s.From, 1); i <= s.Until; i++ {
-		p.Steps = append(p.Steps, Step{Number: i, Words: tell.Account(&whole.Steps[i-1])})
+		p.Steps = append(p.Steps, Step{Number: i, Words: explanation.Account(&whole.Steps[i-1])})
 	}
 	p.Ending = b.ending(p.Course)
 	return p, p.draw(width, l.diagram(whole, s.Until))
@@ -193,16 +193,16 @@ func (b *Book) beside(l *Lesson, p *Part, whole *traces.File, width int) error {
 		return err
 	}
 	diagnose.Judge(context.Background(), c, change, nil)
-	p.Comparison, p.Lesson, p.marks = c, tell.Lesson(c), explanation.Compare(c).Marks
+	p.Comparison, p.Lesson, p.marks = c, tell.ComparisonSummary(c), explanation.Compare(c).Marks
 	labels := p.Against.Labels
 	if len(labels) == 0 {
 		labels = []string{"with " + c.Label(0), "with " + c.Label(1)}
 	}
 	for i := max(p.From, 1); i <= p.Until; i++ {
-		s := Step{Number: i, Label: "In both runs", Words: tell.Account(&whole.Steps[i-1]), Other: elsewhere(&whole.Steps[i-1], &c.Pairs[i])}
+		s := Step{Number: i, Label: "In both runs", Words: explanation.Account(&whole.Steps[i-1]), Other: elsewhere(&whole.Steps[i-1], &c.Pairs[i])}
 		if s.Other != "" {
 			s.Label, s.OtherLabel = capitalize(labels[0]), capitalize(labels[1])
-			s.Shared, s.Words, s.Other = tell.Factor(s.Words, s.Other)
+			s.Shared, s.Words, s.Other = explanation.Factor(s.Words, s.Other)
 			switch {
 			case s.Other == "":
 				s.Label, s.OtherLabel = "Only "+labels[0], ""
@@ -230,14 +230,14 @@ func elsewhere(own *traces.Event, p *traces.Pair) string {
 	if p.Kind == traces.NotTaken {
 		return "The protocol forbids that action, so nothing happens in this step."
 	}
-	if p.Other == nil || len(p.Extra) == 0 && tell.Account(p.Other) == tell.Account(own) {
+	if p.Other == nil || len(p.Extra) == 0 && explanation.Account(p.Other) == explanation.Account(own) {
 		return ""
 	}
 	var accounts []string
 	for i := range p.Extra {
-		accounts = append(accounts, tell.Account(&p.Extra[i]))
+		accounts = append(accounts, explanation.Account(&p.Extra[i]))
 	}
-	return strings.Join(append(accounts, tell.Account(p.Other)), " ")
+	return strings.Join(append(accounts, explanation.Account(p.Other)), " ")
 }
 
 // Run is the run of a spec: the course of its script, as far as what it breaks if it

@@ -37,7 +37,7 @@ func (l *Lesson) diagram(f *traces.File, step int) Diagram {
 	return l.transition(fmt.Sprintf("After step %d", step), f.Frame(step-1).View, f.Frame(step).View, &f.Steps[step-1])
 }
 
-// termDiagram shows the last state of f. Like [tell.Scene], it shows the fields that are
+// termDiagram shows the last state of f. Like [tell.FinalState], it shows the fields that are
 // named or that begin with one of the names.
 func termDiagram(f *traces.File, names []string) *Diagram {
 	selection := Lesson{Show: []Field{}}
@@ -98,7 +98,7 @@ func (l *Lesson) reduce(v model.View) model.View {
 func (d *Diagram) text(width int) ([]string, error) {
 	var logs bytes.Buffer
 	f := &traces.File{Start: traces.Frame{View: d.Before}, Steps: []traces.Event{{Frame: traces.Frame{View: d.View}}}}
-	if err := tell.Scene(&logs, f, nil, options(width)); err != nil {
+	if err := tell.FinalState(&logs, f, nil, options(width)); err != nil {
 		return nil, err
 	}
 	out := lines(logs.String())

@@ -193,7 +193,7 @@ func listFairness(models registry.Models, f *Filter) (out Listing, err error) {
 		}
 		last = r.Model
 		out.Page.row("  "+r.Name, r.Doc)
-		for _, c := range tell.Folded(r.Conditions) {
+		for _, c := range tell.GroupFairness(r.Conditions) {
 			out.Page.row("  ", "  "+c)
 		}
 	}

@@ -13,8 +13,8 @@ import (
 	"mc/model"
 	"mc/model/view/stateview"
 	"mc/traces"
+	"mc/traces/explanation"
 	"mc/traces/explanation/storyboard"
-	"mc/traces/tell"
 )
 
 // film is a trace with a picture of each state. It is the response to askPlay.
@@ -145,7 +145,7 @@ func sidesOf(f *traces.File, c *traces.Comparison, show map[string]string) []fil
 	for i, picture := range storyboard.OfOther(c, stateview.Painter{Show: show, Brief: true}) {
 		var titles []string
 		for _, step := range storyboard.OtherSteps(&c.Pairs[i]) {
-			titles = append(titles, cmp.Or(step.Title, tell.Account(&step)))
+			titles = append(titles, cmp.Or(step.Title, explanation.Account(&step)))
 		}
 		frame := filmFrame{Title: cmp.Or(strings.Join(titles, "; then "), f.Title(i)), Picture: picture}
 		if c.Pairs[i].Kind == traces.NotTaken {

@@ -62,7 +62,7 @@ func changeOfFix(f *traces.File) Change {
 }
 
 // fixOfSpec returns the fix that mc check names for an unchanged spec that expects a violation, or nil.
-func (e *Engine) fixOfSpec(ctx context.Context, p *place) (*traces.Cure, error) {
+func (e *Engine) fixOfSpec(ctx context.Context, p *place) (*traces.Fix, error) {
 	changed := len(p.place.Set) > 0 || len(p.place.Without) > 0 || p.place.Init != nil
 	if changed || p.isModule() || !expectsViolation(p.spec) {
 		return nil, nil

@@ -16,7 +16,6 @@ import (
 	"mc/traces"
 	"mc/traces/explanation"
 	"mc/traces/explanation/storyboard"
-	"mc/traces/tell"
 )
 
 // worlds compares the steps of a request with its change, as mc replay does.
@@ -102,7 +101,7 @@ func twin(p *traces.Pair) Twin {
 	}
 	t.View = p.Frame.View
 	for i := range p.Extra {
-		t.Extra = append(t.Extra, tell.Account(&p.Extra[i]))
+		t.Extra = append(t.Extra, explanation.Account(&p.Extra[i]))
 	}
 	return t
 }

@@ -121,7 +121,7 @@ func (x *Player) noteFetch(before *kafka.State, f int) {
 	case x.p.CaughtUpByPreviousFetch && t.leaderEnd[f].Known() && offset >= t.leaderEnd[f].Value():
 		t.caughtUp[f] = max(t.caughtUp[f], t.fetched[f])
 	}
-	t.leaderEnd[f], t.fetched[f] = max(t.leaderEnd[f], kafka.Know(end)), t.now
+	t.leaderEnd[f], t.fetched[f] = max(t.leaderEnd[f], kafka.Some(end)), t.now
 }
 
 // noteLeader starts the clocks of the followers of a new leader.

@@ -44,7 +44,7 @@ func shrink(x *Player, a args) error {
 
 // shrinkRule is how the ISR shrinks in this protocol.
 func (x *Player) shrinkRule() string {
-	if x.p.IsrUpdate == kafka.ZkCas {
+	if x.p.IsrUpdate == kafka.ViaZooKeeper {
 		return "Shrink"
 	}
 	return "ProposeShrink"

@@ -227,7 +227,7 @@ func (g *beginning) controller() {
 	g.each("leader_epoch", func(at model.Given, _ int) error { return number8(at, &c.Epoch, kafka.MaxLeaderEpoch) })
 	version := kafka.PartitionEpoch(c.Epoch)
 	g.each("partition_epoch", func(at model.Given, _ int) error { return number8(at, &version, mostVersions) })
-	c.Version = kafka.Know(version)
+	c.Version = kafka.Some(version)
 	for key, to := range map[string]*kafka.Set{"fenced": &c.Fenced, "stopping": &c.ShuttingDown, "elr": &c.Elr, "last_known": &c.LastKnown} {
 		g.each(key, func(at model.Given, _ int) error { return g.set(at, to) })
 	}
@@ -291,7 +291,7 @@ func (g *beginning) leaders() {
 		if x := &g.s.Brokers[b]; x.Role == kafka.Leader {
 			x.Version, x.Isr = c.Version, c.Isr
 			if x.Epoch != c.Epoch {
-				x.Version, x.Isr = kafka.Know(c.Version.Value()-min(c.Version.Value(), kafka.PartitionEpoch(c.Epoch-x.Epoch))), all
+				x.Version, x.Isr = kafka.Some(c.Version.Value()-min(c.Version.Value(), kafka.PartitionEpoch(c.Epoch-x.Epoch))), all
 			}
 			x.EpochStart = x.Log.LeadsFrom(x.Epoch)
 		}
@@ -308,7 +308,7 @@ func (g *beginning) leaders() {
 	ofLeader("known_partition_epoch", func(at model.Given, x *state) error {
 		version := kafka.PartitionEpoch(0)
 		err := number8(at, &version, int(c.Version.Value()))
-		x.Version = kafka.Know(version)
+		x.Version = kafka.Some(version)
 		return err
 	})
 	ofLeader("epoch_start", func(at model.Given, x *state) error { return number8(at, &x.EpochStart, kafka.Capacity) })
@@ -339,7 +339,7 @@ func (g *beginning) remotes() {
 		}
 		var end kafka.Offset
 		err := number8(at, &end, kafka.Capacity)
-		r.End = kafka.Know(end)
+		r.End = kafka.Some(end)
 		return err
 	})
 	ofFollower("caught_up", func(at model.Given, r *kafka.Remote) error { return flag(at, &r.CaughtUp) })

@@ -286,7 +286,7 @@ func TestStartBeginsAnywhere(t *testing.T) {
 	if x.Start != 2 || x.Log.End != 4 || x.Log.Records[2] != c || x.Log.Records[3] != d || s.Brokers[1].Log.Records[2] != c {
 		t.Errorf("logs: %+v, %+v", x, s.Brokers[1].Log)
 	}
-	if want := (kafka.Cache{1: kafka.Know(kafka.Offset(2)), 2: kafka.Know(kafka.Offset(3))}); x.Cache != want {
+	if want := (kafka.Cache{1: kafka.Some(kafka.Offset(2)), 2: kafka.Some(kafka.Offset(3))}); x.Cache != want {
 		t.Errorf("cache: %v", x.Cache)
 	}
 	if g := &s.Ghosts; g.Committed.End != 3 || g.Committed.Records[2] != c || g.Deleted != 2 || s.Used.Records != 4 {

@@ -209,7 +209,7 @@ func (g *beginning) cache(at model.Given, x *state) error {
 		case int(e) <= last || start < lastStart:
 			return fmt.Errorf("the entry for epoch %d is out of order; epochs must increase and start offsets must not decrease", e)
 		}
-		x.Cache[e], last, lastStart = kafka.Know(start), int(e), start
+		x.Cache[e], last, lastStart = kafka.Some(start), int(e), start
 	}
 	return nil
 }

@@ -60,7 +60,7 @@ func (t *trace) stallCause(decisions []decision) Cause {
 
 // awaited returns the progress that a built-in property waits for, or "".
 func (t *trace) awaited() wording.Progress {
-	if slices.ContainsFunc(t.file.Asked, func(q traces.Question) bool { return q.Name == t.file.Property.Name }) {
+	if slices.ContainsFunc(t.file.Asked, func(q traces.UserProperty) bool { return q.Name == t.file.Property.Name }) {
 		return ""
 	}
 	return traces.WordsOf(t.file).Stalls[t.file.Property.Name].Awaits

@@ -11,10 +11,10 @@ import (
 )
 
 // argumentEncoder converts an action's argument to an ITF expression.
-type argumentEncoder func(traces.Pick) jsontext.Tree
+type argumentEncoder func(traces.Argument) jsontext.Tree
 
 // namedStates returns the states of a Go model with the names that their types give.
-func namedStates(f *traces.File, named func(i int) (*traces.Named, error)) (stateSource, error) {
+func namedStates(f *traces.File, named func(i int) (*traces.NamedState, error)) (stateSource, error) {
 	var params []string
 	for i := range f.States() {
 		n, err := named(i)
@@ -39,7 +39,7 @@ func namedStates(f *traces.File, named func(i int) (*traces.Named, error)) (stat
 			all = []jsontext.Member{{Key: oneValue, Value: tree}}
 		}
 		all, _ = portableVariables(all)
-		return withAction(all, n, params, func(p traces.Pick) jsontext.Tree { return text(p.Value) }), nil
+		return withAction(all, n, params, func(p traces.Argument) jsontext.Tree { return text(p.Value) }), nil
 	}, nil
 }
 
@@ -52,7 +52,7 @@ func withParam(params []string, name string) []string {
 
 // withAction returns the state that has the variables and the action of n. params lists
 // the parameters of all actions in the trace.
-func withAction(variables []jsontext.Member, n *traces.Named, params []string, encode argumentEncoder) state {
+func withAction(variables []jsontext.Member, n *traces.NamedState, params []string, encode argumentEncoder) state {
 	// itf-py cannot load the tag None, so the variable has only the action's own arguments.
 	own, all := jsontext.Tree{Object: []jsontext.Member{}}, jsontext.Tree{Object: []jsontext.Member{}}
 	var names []string
@@ -70,7 +70,7 @@ func withAction(variables []jsontext.Member, n *traces.Named, params []string, e
 }
 
 // pickOf is an option: an argument, or none of that name.
-func pickOf(n *traces.Named, name string, encode argumentEncoder) jsontext.Tree {
+func pickOf(n *traces.NamedState, name string, encode argumentEncoder) jsontext.Tree {
 	tag, value := "None", jsontext.Tree{Object: []jsontext.Member{{Key: "#tup", Value: jsontext.Tree{Array: []jsontext.Tree{}}}}}
 	for _, p := range n.Picks {
 		if p.Name == name {

@@ -55,7 +55,7 @@ func Parse(text []byte) (*traces.File, error) {
 			f.Schema), Remedy: "read it with the mc that wrote it"}
 	}
 	if len(d.States) == 0 {
-		return nil, traces.Missing("the file", "states")
+		return nil, traces.MissingKey("the file", "states")
 	}
 	f.Steps = []traces.Event{}
 	for i, state := range d.States {
@@ -117,7 +117,7 @@ func decodeState(f *traces.File, i int, text json.RawMessage, vars []string) err
 	}
 	orderMembers(all.Object, vars[:min(len(vars), len(all.Object))])
 	if len(all.Object) == 0 || all.Object[0].Key != "#meta" {
-		return traces.Missing("the state", "#meta")
+		return traces.MissingKey("the state", "#meta")
 	}
 	if len(all.Object)-1 != len(vars) {
 		return fmt.Errorf(`the state has %d variables, but "vars" declares %d`, len(all.Object)-1, len(vars))

@@ -28,7 +28,7 @@ func moduleStates(f *traces.File) (stateSource, error) {
 			params = withParam(params, p.Name)
 		}
 	}
-	argument := func(p traces.Pick) jsontext.Tree {
+	argument := func(p traces.Argument) jsontext.Tree {
 		return jsontext.Tree{Literal: e.Append(nil, itfvalue.Argument, p.Name, p.Value)}
 	}
 	return func(i int) (state, error) {
@@ -42,13 +42,13 @@ func moduleStates(f *traces.File) (stateSource, error) {
 }
 
 // actionOf returns the action that leads to state i, without the state.
-func actionOf(f *traces.File, i int) *traces.Named {
-	action := &traces.Named{}
+func actionOf(f *traces.File, i int) *traces.NamedState {
+	action := &traces.NamedState{}
 	if i > 0 {
 		e := &f.Steps[i-1]
 		action.Rule = e.Rule
 		for k := range min(len(e.Params), len(e.Args)) {
-			action.Picks = append(action.Picks, traces.Pick{Name: e.Params[k], Value: e.Args[k]})
+			action.Picks = append(action.Picks, traces.Argument{Name: e.Params[k], Value: e.Args[k]})
 		}
 	}
 	return action

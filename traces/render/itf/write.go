@@ -66,7 +66,7 @@ type stateSource func(i int) (state, error)
 // WriteNamed is Write with sets, maps, lists and names in the states, as named gives them
 // for each step, and with the action that led to a state where Quint has it.
 // A TLA+ trace does not need named.
-func WriteNamed(w io.Writer, f *traces.File, named func(i int) (*traces.Named, error)) (err error) {
+func WriteNamed(w io.Writer, f *traces.File, named func(i int) (*traces.NamedState, error)) (err error) {
 	if err := f.Seal(); err != nil {
 		return err
 	}

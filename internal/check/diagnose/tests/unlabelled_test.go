@@ -36,7 +36,7 @@ type checked struct {
 	}
 	Trace struct {
 		Property traces.Property
-		Closed   traces.Cure
+		Closed   traces.Fix
 	}
 }
 
@@ -114,13 +114,13 @@ func TestCopiesWithoutLabelsKeepTheirFixes(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			want := traces.Cure{Rules: fixWithoutLabels[name]}
+			want := traces.Fix{Rules: fixWithoutLabels[name]}
 			if want.Rules == "" {
 				want = check(t, name).Trace.Closed
 			}
 			bare := copyWithout(t, spec, labels+"|expect")
 			r := check(t, bare)
-			for _, got := range []traces.Cure{r.Trace.Closed, check(t, copyWithout(t, spec, labels)).Trace.Closed} {
+			for _, got := range []traces.Fix{r.Trace.Closed, check(t, copyWithout(t, spec, labels)).Trace.Closed} {
 				if hasSameTicket := got.Ref != "" && got.Ref == want.Ref; got.Rules != want.Rules && !hasSameTicket {
 					t.Errorf("a copy names %q, want %q", got.Rules, want.Rules)
 				}

@@ -160,7 +160,7 @@ func noCompletion(v *view) string {
 	switch {
 	case !underway(v):
 		return "no reassignment is in progress"
-	case v.p.MovedBy == kafka.ByKRaft:
+	case v.p.MovedBy == kafka.KRaftController:
 		return "KRaft completes a reassignment as soon as it can, without a separate step"
 	case !v.p.Staying(c).Subset(c.Isr):
 		return fmt.Sprintf("the remaining replicas %s are not all in the ISR %s", v.p.Staying(c), c.Isr)

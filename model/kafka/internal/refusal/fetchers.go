@@ -98,7 +98,7 @@ func fetchRefused(v *view, f int) string {
 		return "the broker is shutting down, has left the ISR and has stopped fetching"
 	case !inIsr && !v.p.Reassigns && c.Removed.Has(f):
 		return "the broker is no longer a replica"
-	case v.p.Reassigns && v.p.Strangers != kafka.StrangersAnswered:
+	case v.p.Reassigns && v.p.Strangers != kafka.UnassignedFetchServed:
 		return strangerRefused(v, f)
 	}
 	return ""
@@ -111,7 +111,7 @@ func strangerRefused(v *view, f int) string {
 	switch {
 	case b.Starved.Has(b.Leader.Index()):
 		return fmt.Sprintf("the whole Fetch request fails at %s, because another partition was moved off %s", b.Leader, name(f))
-	case gone && v.p.Strangers == kafka.StrangersFail:
+	case gone && v.p.Strangers == kafka.UnassignedFetchFailsRequest:
 		return fmt.Sprintf("the whole Fetch request fails: %s is not a replica in %s's metadata", name(f), b.Leader)
 	case gone:
 		return fmt.Sprintf("UNKNOWN_LEADER_EPOCH: %s is not a replica in %s's metadata", name(f), b.Leader)
@@ -128,7 +128,7 @@ func noFetch(v *view, f int) string {
 	switch {
 	case v.p.HWOutOfSight(lead):
 		return fmt.Sprintf("every fetch fails: %s's high watermark %d is below its local log start offset %d", b.Leader, lead.HW, lead.Local)
-	case v.p.OutOfRange == kafka.RangeRetry && (b.Log.End > lead.Log.End || b.Log.End < lead.Start):
+	case v.p.OutOfRange == kafka.OutOfRangeRetries && (b.Log.End > lead.Log.End || b.Log.End < lead.Start):
 		return fmt.Sprintf("OFFSET_OUT_OF_RANGE: the follower keeps retrying offset %d, but %s's log spans offsets %d to %d",
 			b.Log.End, b.Leader, lead.Start, lead.Log.End)
 	}
@@ -137,7 +137,7 @@ func noFetch(v *view, f int) string {
 
 func noEarlyFetch(v *view, f int) string {
 	switch why := noFetch(v, f); {
-	case v.p.ReplyHW != kafka.ReplyEither:
+	case v.p.ReplyHW != kafka.HWEither:
 		return "the constant fetch_response_hw allows only one choice of high watermark in a Fetch response"
 	case why != "the Fetch request would not change the state":
 		return why
@@ -198,7 +198,7 @@ func noFailureElsewhere(v *view, f int) string {
 }
 
 func noOtherLeaves(v *view, f int) string {
-	if v.p.Strangers != kafka.StrangersFail {
+	if v.p.Strangers != kafka.UnassignedFetchFailsRequest {
 		return "the error affects only the other partition, so the rest of the request succeeds"
 	}
 	if why := noFailure(v, f); why != "" {
@@ -277,7 +277,7 @@ func noNews(v *view, b int) string {
 }
 
 func noOlderNews(v *view, a model.Args) string {
-	b, version := int(a[0]), kafka.Know(kafka.PartitionEpoch(a[1]))
+	b, version := int(a[0]), kafka.Some(kafka.PartitionEpoch(a[1]))
 	if why := first(v, b, isDown, appends); why != "" {
 		return why
 	}

@@ -80,9 +80,9 @@ func asksAlready(v *view, l int) string {
 func mayNotShrink(v *view, l int) string {
 	lead, c := v.broker(l), &v.s.Controller
 	switch {
-	case v.p.IsrUpdate == kafka.ZkCas && lead.Version != c.Version:
+	case v.p.IsrUpdate == kafka.ViaZooKeeper && lead.Version != c.Version:
 		return fmt.Sprintf("%s has partition epoch %d, but ZooKeeper has %d", name(l), lead.Version.Int(), c.Version.Int())
-	case v.p.IsrUpdate == kafka.ZkCas:
+	case v.p.IsrUpdate == kafka.ViaZooKeeper:
 		return ""
 	case lead.Change.Kind != kafka.NoChange:
 		return fmt.Sprintf("a change is pending already (%s)", lead.Change)

@@ -1,4 +1,4 @@
-package tell
+package diagnose
 
 import (
 	"fmt"
@@ -7,9 +7,9 @@ import (
 	"mc/traces"
 )
 
-// Effect completes the sentence "Under the second version, the same steps ...", for a
+// effectOfFix completes the sentence "Under the second version, the same steps ...", for a
 // comparison in which only the first version violates the property.
-func Effect(c *traces.Comparison) string {
+func effectOfFix(c *traces.Comparison) string {
 	for _, l := range c.File.Analysis().Losses {
 		if l.Cut > 0 && keeps(c, l) {
 			what := fmt.Sprintf("record %s", view.Name(l.Names[0]))
