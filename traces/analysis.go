@@ -5,23 +5,28 @@ import (
 	"mc/model/view/stateview"
 )
 
-// Analysis is what became of the records of a trace. It reads the pictures of
-// the logs only, so there is one for every model that keeps logs; for the
-// others it is empty.
+// Analysis reports when a trace commits, acknowledges, removes and loses records. [File.Analysis]
+// computes it from the logs in the trace's views, so it works for any model whose views have logs.
+// It is empty for other models.
 type Analysis struct {
-	// Losses are the committed records that the trace cuts, each once; or, if
-	// it cuts none, those that the violation finds missing.
+	// Losses lists the committed records that a step removes from a replica's log, each record
+	// once. If no step removes any, Losses equals Missing.
 	Losses []Loss
 
-	cuts     []Loss   // every step at which a replica cuts committed records for good
-	Missing  []Loss   // the committed records that the violation finds missing
-	Timeline []Moment // what was committed, acknowledged, cut and lost, in the order of steps
+	cuts []Loss // every step at which a replica cuts committed records for good
+
+	// Missing lists the committed records that the property's witness names, and that a replica
+	// named by the witness lacks in the last state.
+	Missing []Loss
+
+	// Timeline lists the commits, acknowledgments, removals and losses in the order of the steps.
+	Timeline []Moment
 
 	endsInLoss bool
 }
 
-// Analysis is made at the first call and kept: f must not be changed after it,
-// other than by its own methods.
+// Analysis reports what happens to the records of f. The first call computes the result, and later
+// calls reuse it. After the first call, change f only through its own methods.
 func (f *File) Analysis() *Analysis {
 	if f.analysis == nil && f.listsVariables() {
 		f.analysis = &Analysis{}
@@ -32,20 +37,28 @@ func (f *File) Analysis() *Analysis {
 	return f.analysis
 }
 
-// Moment is a step after which records were for the first time below a high
-// watermark, or acknowledged, or were cut although they had been, or were lost.
+// Moment is one entry of [Analysis.Timeline]: a step that commits, acknowledges, removes or loses
+// some records.
 type Moment struct {
-	Step    int
-	What    string // MomentCommitted, MomentAcked, MomentRemoved or MomentLost
-	Records []string
-	Lane    string // whose high watermark or log, or who was told
+	Step    int      // the number of the step; 0 is the initial state
+	What    string   // MomentCommitted, MomentAcked, MomentRemoved or MomentLost
+	Records []string // the affected records
+	Lane    string   // the participant concerned; see the values of What
 }
 
-// What a Moment can be.
+// The values of [Moment.What].
 const (
+	// MomentCommitted means that the records are below a high watermark for the first time.
+	// Moment.Lane is the replica with that high watermark.
 	MomentCommitted = "committed"
-	MomentAcked     = "acknowledged"
-	MomentRemoved   = "cut"
+
+	// MomentAcked means that the producer has received an acknowledgment of the records.
+	// Moment.Lane is the participant whose view lists the acknowledged records.
+	MomentAcked = "acknowledged"
+
+	// MomentRemoved means that the step removes committed records from the log of the replica
+	// Moment.Lane, and that the replica still lacks them at the end of the trace.
+	MomentRemoved = "cut"
 
 	// MomentLost means that the acting leader, which is Moment.Lane, lacks committed records.
 	// Without such a leader, Lane is empty and no replica has them.

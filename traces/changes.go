@@ -12,36 +12,37 @@ import (
 	"mc/model/view"
 )
 
-// Change is one thing that a step changed, as the view names it: a field of a
-// lane, the lane's role, its high watermark, or one cell of its log ("offset
-// 3"). An empty text stands for "nothing there".
+// Change is one difference between two views of a state, usually those before and after a step.
+// [Diff] returns the changes. Each belongs to one lane, which is one participant of the system.
 type Change struct {
-	Lane   string `json:"lane"`
-	Field  string `json:"field"` // what changed, in words
-	Before string `json:"before"`
-	After  string `json:"after"`
+	Lane   string `json:"lane"`   // the participant, such as "b1"
+	Field  string `json:"field"`  // a field's name, "role", "HW" or "offset 3"
+	Before string `json:"before"` // the old value; empty if there was none
+	After  string `json:"after"`  // the new value; empty if there is none
 
-	// What changed, for programs. A file has only the words; reading one
-	// finds this again in the views.
-	What   Aspect `json:"-"`
-	Offset int    `json:"-"` // of a record that changed
+	// What classifies the change for programs. A trace file does not store it, so [Read] recomputes
+	// it from the views.
+	What Aspect `json:"-"`
+
+	// Offset is the position of the record in the log, if What is RecordChanged.
+	Offset int `json:"-"`
 }
 
-// Aspect is what of a lane changed.
+// Aspect identifies the part of a lane that a [Change] affects.
 type Aspect uint8
 
-// The aspects of a lane.
+// The values of [Change.What].
 const (
-	FieldChanged     Aspect = iota // a field by its name
-	RoleChanged                    // what it is
-	WatermarkChanged               // the high watermark of its log
-	RecordChanged                  // a cell of its log
-	LaneChanged                    // whether it is there at all
+	FieldChanged     Aspect = iota // the value of a named field
+	RoleChanged                    // the lane's role, such as leader or follower
+	WatermarkChanged               // the high watermark of the lane's log
+	RecordChanged                  // the record at one offset of the lane's log
+	LaneChanged                    // the lane is absent from the second view
 	ValueChanged                   // a TLA+ variable, or the part of it that Field selects
 )
 
-// OfReplica reports a change of what makes a lane a replica: its role, its
-// log, or its high watermark.
+// OfReplica reports whether c changes a lane's role, a record in its log or its high watermark. It
+// returns false for a change of any other field.
 func (c Change) OfReplica() bool {
 	return c.What == RoleChanged || c.What == WatermarkChanged || c.What == RecordChanged
 }
@@ -52,8 +53,8 @@ const (
 	wordHW   = "HW"
 )
 
-// Diff lists what differs between two views, lane by lane in the order of
-// after, and nothing else.
+// Diff lists the differences between two views. Use it to show what a step has changed. The changes
+// follow the order of the lanes in the second view, and removed lanes come last.
 func Diff(before, after model.View) []Change {
 	var out []Change
 	for _, lane := range after.Lanes {
@@ -67,7 +68,8 @@ func Diff(before, after model.View) []Change {
 	return out
 }
 
-// DiffLane lists what differs between two states of a lane.
+// DiffLane is [Diff] for one lane. It lists the differences between the old and the new role, log
+// and fields of one participant.
 func DiffLane(was, is model.Lane) []Change {
 	d := laneDiff{lane: is.Name}
 	d.note(RoleChanged, wordRole, view.Role(was), view.Role(is))
@@ -133,8 +135,8 @@ func (d *laneDiff) logs(was, is model.Log) {
 	d.note(WatermarkChanged, wordHW, strconv.Itoa(was.HighWatermark), strconv.Itoa(is.HighWatermark))
 }
 
-// DiffShared lists what differs between two views of different models, as far
-// as both show it: a field that only one has is no difference.
+// DiffShared is [Diff] for the views of two different models. It ignores a field or a TLA+ variable
+// that only one of the views has.
 func DiffShared(before, after model.View) []Change {
 	return slices.DeleteFunc(Diff(before, after), func(c Change) bool { return isOneSided(c, before, after) })
 }
@@ -184,9 +186,12 @@ func recognise(changes []Change, before, after model.View) {
 // isVariables reports whether a lane lists the variables of a TLA+ specification.
 func isVariables(l model.Lane) bool { return len(l.Fields) > 0 && l.Fields[0].Kind == model.TLAValue }
 
-// Items takes the values of a list apart: what went, what came, and how many
-// items stayed. Lists are divided by semicolons, or by commas if they are
-// long; kept is 0 for texts that are no lists, or too short to be worth it.
+// Items compares Before and After as lists, so that a display can show only the difference. It
+// returns the removed items, the added items and the number of unchanged items.
+//
+// Semicolons separate the items if either value has any, and otherwise commas do. The results are
+// zero if no item is unchanged, or if a list with commas has fewer than three unchanged items. They
+// are also zero for an empty value and for a TLA+ value.
 func (c Change) Items() (gone, come []string, kept int) {
 	least := 1
 	was, is := strings.Split(c.Before, "; "), strings.Split(c.After, "; ")

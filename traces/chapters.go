@@ -6,10 +6,11 @@ import (
 	"mc/model"
 )
 
-// Chapter is a part of a long run: steps of which a reader can be told at once.
+// Chapter is a range of consecutive steps of a long trace, which a report shows under one heading.
+// See [File.Chapters].
 type Chapter struct {
-	From, Until int      // its first step and its last
-	Turns       []string // what it is about, in order
+	From, Until int      // the first and the last step, inclusive
+	Turns       []string // the key events of those steps, such as "b3 is elected in epoch 1"
 }
 
 // A run of few steps is told as it is. A chapter has few turns, as its heading does.
@@ -18,9 +19,10 @@ const (
 	fewTurns = 3
 )
 
-// Chapters divide the steps of a long run: each is in one, in order. A chapter begins
-// where somebody is elected, or where the one before has enough to tell. A short run
-// has none, nor has one whose model knows of no turns.
+// Chapters divides the steps of a long trace into consecutive chapters. A new chapter usually
+// begins at a leader election, or after the previous chapter has three key events (see
+// [Event.Turns]). The result is nil if the trace has at most 12 steps, or if no step has a key
+// event.
 func (f *File) Chapters() (out []Chapter) {
 	if len(f.Steps) <= longRun || !slices.ContainsFunc(f.Steps, func(e Event) bool { return len(e.Turns) > 0 }) {
 		return nil
@@ -46,8 +48,9 @@ func (f *File) Chapters() (out []Chapter) {
 	return append(out, begun)
 }
 
-// News reports whether step i has something that a reader of a long run goes by: a
-// turn, something that did not happen, another log or high watermark, or the end.
+// News reports whether step i is important enough to show in a shortened report of a long trace.
+// That is true of a step that has a key event ([Event.Turns]), sets [Event.Held], or changes a log
+// or a high watermark. It is also true of the initial state (i = 0) and the last step.
 func (f *File) News(i int) bool {
 	if i == 0 || i == len(f.Steps) {
 		return true

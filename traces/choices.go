@@ -6,18 +6,20 @@ import (
 	"mc/model/transition"
 )
 
-// Choice is a step that a model can take in a state of a trace.
+// Choice is an action that is enabled in one state of a trace. Reports use choices to show the
+// alternatives to the step that the trace takes.
 type Choice struct {
-	Action string // "Fetch b2"
-	Title  string
-	Taken  bool // it is the step that the trace takes there
+	Action string // the action with its arguments, such as "Fetch b2"
+	Title  string // a short description of the step
+	Taken  bool   // the trace takes this action next
 
-	Leads  int  // to which state of the trace; -1 if to none
-	Breaks bool // the property of the trace is decided by it, as the trace decides it
+	Leads  int  // the number of the trace's state that the step leads to, or -1 for any other state
+	Breaks bool // the step violates the trace's safety property, or reaches its goal
 }
 
-// ChoicesSystem lists what m can do after step i of f, which it was seen to replay:
-// each action once, in the model's order. It panics if the model does.
+// ChoicesSystem lists the actions that sys enables after step i of f, each once and in the model's
+// order. The argument r must be the result of [ReplaySystem] for sys and f. A panic in the model is
+// returned as an error.
 func ChoicesSystem(sys *transition.System, r *Replayed[transition.State], f *File, i int) ([]Choice, error) {
 	m := newExecutor(sys)
 	return execute(m, func() ([]Choice, error) { return choices(m, &r.Path, f, i), nil })

@@ -15,11 +15,12 @@ import (
 	"mc/model/view/stateview"
 )
 
-// Violation is a property, other than that of the trace, that the second run of a comparison violates.
+// Violation is an element of [Comparison.Others]: a property that the second run of a comparison
+// violates, other than the trace's own property.
 type Violation struct {
-	Property string `json:"property"`
-	Witness  string `json:"witness"`            // names the step
-	Expected bool   `json:"expected,omitempty"` // the spec of the trace expects this violation
+	Property string `json:"property"`           // the property's name
+	Witness  string `json:"witness"`            // describes the violation and names its step
+	Expected bool   `json:"expected,omitempty"` // the trace's spec expects this violation
 }
 
 // replayedRun keeps the states of one side of a comparison.
@@ -77,11 +78,15 @@ func (r *replayedRun) violation(name string, loop *Loop) (at *attempt, witness s
 	return nil, "", nil
 }
 
-// CheckProperties evaluates the named properties and those of [Spec.Checked] in the second run, and sets
-// c.Others. A property that cannot be evaluated gives a Caveat, as does a listed one that is missing or waived.
-// Goals are ignored, as are liveness properties without a cycle.
+// CheckProperties evaluates further properties on the second run, and lists the violated ones in
+// c.Others. Use it to find out whether a fix causes another violation.
 //
-// For a Go model, nil selects the default safety properties of both models that the first run satisfies.
+// It evaluates the named properties and those in [Spec.Checked]. For a Go model, nil names selects
+// the safety properties that both models check by default and that the first run satisfies. Goals
+// are ignored, and so are liveness properties if the run has no cycle.
+//
+// CheckProperties sets c.Caveat if a property cannot be evaluated. It also does so if a listed
+// property is missing from the second model, or stops applying in some state of the run.
 func (c *Comparison) CheckProperties(names []string) error {
 	first, second := c.runs[0], c.runs[1]
 	if second == nil {
@@ -159,7 +164,8 @@ func (r *replayedRun) check(name string, loop *Loop) (string, error) {
 	})
 }
 
-// Counterexample returns the second run up to its violation of the trace's property, or nil if it has none.
+// Counterexample returns the second run as a trace of the second model. That trace ends where the
+// run violates the property of c.File. The result is nil if the run does not violate that property.
 func (c *Comparison) Counterexample() (*File, error) {
 	r, f := c.runs[1], c.File
 	if r == nil {
@@ -183,8 +189,9 @@ func (c *Comparison) Counterexample() (*File, error) {
 	return RecordSystem(r.m.System, &at.lasso(0).Path, meta)
 }
 
-// Unreached returns a clause that says why the second run never reaches the situation in which the
-// first run violates the property. It returns "" if no such reason is known.
+// Unreached says why the second run never gets into the situation in which the first run violates
+// the property, such as "the steps never satisfy the premise of the property". It returns "" if no
+// such reason is known.
 func (c *Comparison) Unreached() string {
 	var ledger stateview.Ledger
 	for _, p := range c.Pairs {
@@ -203,8 +210,9 @@ func (c *Comparison) Unreached() string {
 	return ""
 }
 
-// FollowSystem takes the actions of f on a model that may no longer reproduce its states.
-// The first run of the comparison is the recorded one.
+// FollowSystem takes the actions of f on a model that has changed since f was recorded. Unlike
+// [ReplaySystem], it continues if the states differ. Unlike [Compare], it does not need the old
+// model, because the first run of the comparison consists of the recorded states.
 func FollowSystem(sys *transition.System, f *File) (*Comparison, error) {
 	return compareWithRecording(f, sys, [2]string{"the recorded model", "the current model"})
 }

@@ -19,32 +19,32 @@ const (
 	maxTraceFile = 1 << 30
 )
 
-// FileError says that a trace file is damaged, or is not for this model or
-// this version of mc: where, what is wrong, and what to do about it.
+// FileError reports that a trace file is damaged, or belongs to another model or another version of
+// mc.
 type FileError struct {
-	Where   string // "line 12, step 3"
-	Problem string
-	Remedy  Remedy
+	Where   string // the place in the file, such as "line 12, column 3" or "step 3"
+	Problem string // what is wrong there
+	Remedy  Remedy // what the user can do about it
 }
 
-// Remedy is what to do about a file that is refused. A program that has
-// commands for it may say the named ones in its own words.
+// Remedy is the advice in a [FileError], as an English instruction to the user.
 type Remedy string
 
-// The remedies that stand for themselves.
+// Two common remedies. A program can compare [FileError.Remedy] with them, and print its own advice
+// instead.
 const (
-	WriteAgain Remedy = "get the file again, or write a new one"
-	GiveTrace  Remedy = "give a trace file"
+	WriteAgain Remedy = "get the file again, or write a new one" // the file is damaged or incomplete
+	GiveTrace  Remedy = "give a trace file"                      // the file is not a trace
 )
 
-// Error is place, problem and remedy.
+// Error returns the place, the problem and the remedy in one line.
 func (e *FileError) Error() string {
 	return fmt.Sprintf("%s: %s; %s", e.Where, e.Problem, e.Remedy)
 }
 
-// Read reads a trace file of at most 1 GiB and verifies its checksums. White
-// space, line endings, key order and a byte order mark do not matter. A malformed
-// or modified file is refused with a *FileError; other errors come from r.
+// Read reads a trace file of at most 1 GiB and verifies its checksums. White space, line endings,
+// key order and a byte order mark do not matter. Read returns a *[FileError] for a malformed or
+// modified file. Other errors come from r.
 func Read(r io.Reader) (*File, error) {
 	text, err := ReadText(r)
 	if err != nil {
@@ -53,7 +53,9 @@ func Read(r io.Reader) (*File, error) {
 	return parseUTF8(text)
 }
 
-// ReadText reads all of r, if that is not too long for a trace.
+// ReadText reads all of r and converts it to UTF-8, without parsing it. Readers of other trace
+// formats use it to apply the size limits of [Read]. The limit is 1 GiB if the text begins like a
+// trace, and otherwise 64 MiB.
 func ReadText(r io.Reader) ([]byte, error) {
 	limit := maxFile
 	text, err := io.ReadAll(io.LimitReader(r, maxFile+1))
@@ -83,7 +85,7 @@ func tooLarge(limit int, remedy Remedy) error {
 	return &FileError{"the file", fmt.Sprintf("exceeds the %d MiB limit for traces", limit>>20), remedy}
 }
 
-// Parse is Read of a text.
+// Parse is [Read] for a trace file that is already in memory.
 func Parse(text []byte) (*File, error) {
 	text, err := toUTF8(text)
 	if err != nil {
@@ -149,8 +151,9 @@ func decodeStrict(text []byte, into any) error {
 	return nil
 }
 
-// Decode decodes one JSON value, a part of a trace in another format, without
-// unknown keys or anything after it. What it finds wrong is a *FileError.
+// Decode unmarshals one JSON value into into. It returns a *[FileError] for invalid JSON, an
+// unknown key, text after the value, or text that would decode to far more memory than its own
+// size. mc's reader of the Informal Trace Format (ITF) uses it for the parts of a trace.
 func Decode(text []byte, into any) error {
 	if err := checkSize(text, into); err != nil {
 		return err
@@ -215,9 +218,9 @@ func place(text []byte, offset int64) string {
 	return fmt.Sprintf("line %d, column %d", line, max(column, 1))
 }
 
-// Verify asks of a file that was read that nothing is missing or damaged; then
-// it finds again what the file has in words only. Read has done so; it is for
-// readers of other formats. It converts a verified file that has former names.
+// Verify checks that f has all required fields and that its checksums match. It then recomputes
+// Change.What and Change.Offset, which files do not store, and renames constants as [ConvertNames]
+// does. [Read] and [Parse] already do all this, so only a reader of another format needs Verify.
 func (f *File) Verify() error {
 	if err := f.complete(); err != nil {
 		return err
@@ -293,7 +296,9 @@ func (f *File) complete() error {
 	return nil
 }
 
-// MissingKey is the error of a part that is not there.
+// MissingKey returns the *[FileError] for a required JSON key that a trace file lacks. The argument
+// where names the place in the file, such as "step 3". mc's reader of the Informal Trace Format
+// (ITF) uses it.
 func MissingKey(where, key string) error {
 	return &FileError{where, fmt.Sprintf("%q is missing", key), WriteAgain}
 }

@@ -12,9 +12,9 @@ import (
 	"mc/traces/internal/jsontext"
 )
 
-// Write writes f with one line per part of the header and one per step, so that two
-// files can be compared line by line. It sets the schema and the checksums in f, and
-// writes nothing that Read would refuse.
+// Write writes f as JSON, with one line for each header field and each step, so that two files can
+// be compared line by line. It first calls [File.Seal], which modifies f. If [Read] would reject
+// the file, Write returns an error and writes nothing.
 func (f *File) Write(w io.Writer) error {
 	edited, err := f.seal()
 	if err != nil {
@@ -34,9 +34,9 @@ func (f *File) Write(w io.Writer) error {
 	return err
 }
 
-// Seal sets the schema and the checksums: one per step, which tells where a
-// file is damaged, and one over the whole, which tells that it is. It refuses
-// a file that lacks what Read asks for.
+// Seal sets f.Schema and the checksums. The checksum of the whole file detects damage, and the
+// checksum of each step locates it. Seal returns an error if f lacks a field that [Read] requires.
+// [File.Write] calls Seal, so only a writer of another format needs it.
 func (f *File) Seal() error {
 	_, err := f.seal()
 	return err

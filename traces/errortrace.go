@@ -6,8 +6,9 @@ import (
 	"mc/model"
 )
 
-// EndsInError reports whether f is a TLA+ trace that leads to the error that ended a check, such as a failed assertion.
-// No other trace without a property has digests. Neither has an older trace, which therefore cannot be judged.
+// EndsInError reports whether f is a TLA+ trace that leads to an evaluation error, such as a failed
+// assertion, and not to a violation. It recognizes such a trace by its property digests
+// ([Source.Properties]). It therefore returns false for an older trace that has no digests.
 func EndsInError(f *File) bool {
 	decidesNoProperty := f.Verdict == model.Inconclusive && f.Property.Name == ""
 	hasDigests := f.Source != nil && len(f.Source.Properties) > 0

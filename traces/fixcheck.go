@@ -7,17 +7,18 @@ import "slices"
 // FixVerdict says whether a property holds after a fix. Its values appear in JSON results and in trace files.
 type FixVerdict string
 
-// The verdicts.
+// The values of [FixResult.Verdict].
 const (
 	FixPasses    FixVerdict = "passes"      // a complete search within the bounds finds no violation
 	FixProved    FixVerdict = "theorem"     // a theorem about the TLA+ module covers the fixed mode
 	FixFails     FixVerdict = "still-fails" // another trace violates the property or its guarantee
-	FixUndecided FixVerdict = "undecided"
+	FixUndecided FixVerdict = "undecided"   // mc could not decide whether the property holds
 )
 
-// FixResult is a verdict with its counterexample.
+// FixResult is the result of checking a model after a [Fix] is applied. A fix can prevent one
+// counterexample and still allow another.
 type FixResult struct {
-	Verdict   FixVerdict          `json:"verdict"`
+	Verdict   FixVerdict          `json:"verdict"`             // whether the property then holds
 	Remaining *RemainingViolation `json:"remaining,omitempty"` // nil unless the verdict is FixFails
 }
 
@@ -27,18 +28,24 @@ func (r *FixResult) isValid() bool {
 	return isKnown && (r.Verdict == FixFails) == (r.Remaining != nil)
 }
 
-// RemainingViolation identifies the search that finds another counterexample after a fix.
+// RemainingViolation identifies a check that still fails after a [Fix] is applied. It has what is
+// needed to find that counterexample again, but not the counterexample itself.
 type RemainingViolation struct {
-	Model     string            `json:"model"`
-	Constants map[string]string `json:"constants"`
-	Property  string            `json:"property"`
-	// SameFaults says that the counterexample has only the faults and requests of the trace, so a replay finds it.
+	Model     string            `json:"model"`     // the model's name
+	Constants map[string]string `json:"constants"` // the constants, with the fix
+	Property  string            `json:"property"`  // the violated property
+
+	// SameFaults means that the counterexample has only the faults and requests of the original
+	// trace, so that replaying that trace with the fix finds it.
 	SameFaults bool `json:"same_faults,omitempty"`
 
-	Command string `json:"-"` // shows the counterexample; empty until a command line program has set it
+	// Command is a command line that shows the counterexample. It is empty until the caller sets
+	// it.
+	Command string `json:"-"`
 }
 
-// Command returns the command that shows the remaining violation, or "". The result may be nil.
+// Command returns the command line that shows the remaining violation. It returns "" if there is
+// none, or if r is nil.
 func (r *FixResult) Command() string {
 	if r == nil || r.Remaining == nil {
 		return ""

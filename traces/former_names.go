@@ -16,8 +16,10 @@ func (f *File) convertFormerNames() error {
 	return nil
 }
 
-// ConvertNames gives the constants in f the names that they have now in a model, and reports whether
-// any name has changed. [Read] has done so, unless the trace is of a renamed copy of that model.
+// ConvertNames updates a trace from an earlier release of mc. It replaces the former names of
+// constants in f by their current names in the named model, and reports whether any name changed.
+// [Read] does this for f.Model, so call ConvertNames only for the trace of a renamed copy of a
+// model.
 func ConvertNames(f *File, model string) (changed bool) {
 	table := former.Of(model)
 	convert := func(set *map[string]string) {

@@ -16,10 +16,12 @@ import (
 	"mc/traces/internal/jsontext"
 )
 
-// Inline seals f and returns a function that writes it as one line of JSON, without a
-// newline. Unlike [File.Write], the function includes the state, view and changes of
-// every step even if the trace is large. It holds one such step in memory at a time.
-// [Parse] accepts the output. The caller must not modify f before it calls the function.
+// Inline prepares f for embedding in another JSON document. It calls [File.Seal], and returns a
+// function that writes f as one line of JSON without a newline. [Parse] accepts that output. The
+// caller must not modify f before it calls the function.
+//
+// Unlike [File.Write], the function includes the state, view and changes of every step even if the
+// trace is large. It holds one such step in memory at a time.
 func (f *File) Inline() (write func(io.Writer) error, err error) {
 	edited, err := f.seal()
 	if err != nil {

@@ -13,9 +13,9 @@ import (
 // The match includes the @ of diagram notation, as in r1@e0.
 var modelName = regexp.MustCompile(`\b[a-z]\d+\b@?`)
 
-// Label gives things other names than the model has for them ("r1" is
-// "ok-1"), wherever a reader sees them. The states stay as they are, so the
-// trace is replayed as before.
+// Label replaces the model's names by display names in the descriptions and views of f. For
+// example, {"r1": "ok-1"} shows record r1 as ok-1. Each key must be one lowercase letter followed
+// by digits. The exact states do not change, so the trace replays as before.
 func (f *File) Label(labels map[string]string) {
 	if len(labels) == 0 {
 		return
@@ -42,7 +42,8 @@ func (f *File) speakOf(why model.Witness) {
 	f.analysis = nil
 }
 
-// Labelled puts the labels into a sentence. It quotes a label that could be read as a word.
+// Labelled returns text with the model's names replaced by the display names in f.Labels. It quotes
+// a display name that could be mistaken for a word of the sentence.
 func (f *File) Labelled(text string) string { return f.relabel(text, view.Name) }
 
 // labelledValue puts the labels into a value of a view, without quotes.

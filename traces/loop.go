@@ -8,45 +8,57 @@ import (
 	"mc/model/transition"
 )
 
-// Loop is how a run goes on for ever: its last state leads back to one that it
-// has passed. Where nothing is taken any more the last state itself stays.
+// Loop is the cycle of a lasso, which is an infinite trace such as a liveness counterexample.
+// Either one more step leads from the last state back to an earlier state, or the trace stutters in
+// its last state forever.
 type Loop struct {
-	To     int    `json:"to"`               // the state that it goes back to: 0 is the start, i the state after step i
-	Action string `json:"action,omitempty"` // the step that leads back; empty if nothing is taken any more
-	Title  string `json:"title,omitempty"`  // that step in a few words
+	// To is the state at which the cycle begins: 0 is the initial state, and i is the state after
+	// step i.
+	To int `json:"to"`
 
-	// In a TLA+ trace, Ref is the source line of that step and View shows the state after it.
-	// Under a VIEW, that state can differ from state To.
-	Ref  string      `json:"ref,omitempty"`
+	Action string `json:"action,omitempty"` // the step back to state To; empty if the trace stutters
+	Title  string `json:"title,omitempty"`  // a short description of that step
+
+	// Ref is the source line of that step, in a TLA+ trace.
+	Ref string `json:"ref,omitempty"`
+
+	// View shows the state after that step, in a TLA+ trace. If the configuration has a VIEW, that
+	// state can differ from state To.
 	View *model.View `json:"view,omitempty"`
 
-	// Adds is what one turn adds to numbers that the model forgets when it tells states
-	// apart: the step leads back but for that. It is empty if nothing is added.
+	// Adds describes how much each pass through the cycle increases numbers that the model ignores
+	// when it compares states. Apart from those numbers, the step returns to state To. Adds is
+	// empty if nothing increases.
 	Adds string `json:"adds,omitempty"`
 
-	// Of a run that breaks a claim about what goes on for ever: the fairness that
-	// is supposed, and how the run meets each of its conditions.
-	Fairness string           `json:"fairness,omitempty"`
+	// Fairness names the fairness assumption under which the trace violates a liveness property.
+	Fairness string `json:"fairness,omitempty"`
+
+	// Evidence says how the trace satisfies each condition of that assumption.
 	Evidence []model.Evidence `json:"evidence,omitempty"`
-	// Longer says that a run with a stem as short may have a shorter loop.
+
+	// Longer means that the cycle may not be minimal: a trace with an equally short prefix may have
+	// a shorter cycle.
 	Longer bool `json:"longer,omitempty"`
 
-	// Wants is what the violated property waits for. A trace that was read from a file
-	// has it only after a replay.
+	// Wants lists the conditions that the violated property requires to become true. A trace that
+	// was read from a file has them only after a replay.
 	Wants []transition.Want `json:"-"`
 }
 
-// Stays reports that nothing is taken any more.
+// Stays reports whether the trace stutters: it stays in its last state forever, and takes no
+// further step.
 func (l *Loop) Stays() bool { return l.Action == "" }
 
-// RecordLasso is Record of a run that goes on for ever. It refuses a lasso that
-// does not close: whose last state has no step to the state where the loop
-// begins, and is not that state.
+// RecordLasso is [Record] for a lasso, which is a trace that ends in a cycle. Use it for a liveness
+// counterexample. It returns an error unless the last state is the first state of the cycle, or has
+// a step to that state.
 func RecordLasso[S comparable](m *model.Model[S], lasso *model.Lasso[S], meta Meta) (*File, error) {
 	return RecordLassoSystem(transition.Of(m), transition.LassoOf(lasso), meta)
 }
 
-// RecordLassoSystem is RecordLasso for an untyped model.
+// RecordLassoSystem is [RecordLasso] for a model of type transition.System, such as a TLA+
+// specification.
 func RecordLassoSystem(sys *transition.System, lasso *transition.Lasso, meta Meta) (*File, error) {
 	m := newRecorder(sys)
 	f, err := execute(m, func() (*File, error) { return recordLasso(m, lasso, meta) })

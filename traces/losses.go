@@ -8,26 +8,31 @@ import (
 	"mc/model/view/stateview"
 )
 
-// Loss is a run of records that were below some replica's high watermark and
-// that another replica does not have at the end: it cut them from its log, or
-// the violation says that it never had them.
+// Loss describes committed records at consecutive offsets that one replica lacks at the end of a
+// trace. Either a step removed them from that replica's log, or the property's witness reports that
+// they are missing there. [Analysis] lists the losses of a trace.
 type Loss struct {
-	Records   []string     // "m0@e0", one per offset
-	Names     []string     // "m0", the same without their epochs
-	Offset    int          // of the first
-	Committed int          // the step after which they were below a high watermark
-	By        string       // whose
-	Cut       int          // the step that cut them though committed; 0 if none did
-	Early     int          // Cut is 0: the step that cut them before they were committed; 0 if the replica never had them
-	From      string       // the replica that lacks them
-	Also      []Truncation // later cuts of the same records from other replicas
-	Holders   []string     // the replicas that still have them at the end, running or not
+	Records   []string // the records with their epochs, such as "m0@e0"
+	Names     []string // the records without their epochs, such as "m0"
+	Offset    int      // the offset of the first record
+	Committed int      // the step in which a high watermark first passed the records
+	By        string   // the replica with that high watermark
+	Cut       int      // the step that removed the records after they were committed, or 0
+
+	// Early applies if Cut is 0. It is the step that removed the records before they were
+	// committed, or 0 if the replica never had them.
+	Early int
+
+	From    string       // the replica that lacks the records
+	Also    []Truncation // later removals of the same records from other replicas
+	Holders []string     // the replicas that have the records at the end, even if stopped
 }
 
-// Truncation is a step at which a replica lost records.
+// Truncation is an element of [Loss.Also]: a step that removes the lost records from a further
+// replica.
 type Truncation struct {
-	Step int
-	From string
+	Step int    // the number of the step
+	From string // the replica that loses the records
 }
 
 // once merges the cuts of the same records from one replica after the other.

@@ -14,32 +14,34 @@ import (
 	"mc/model/view"
 )
 
-// MinimizeOptions say what counts as less.
+// MinimizeOptions limits the work of [Minimize]. The zero value is valid.
+//
+// Minimize first removes and reorders steps, and then searches the model for a simpler trace. If
+// that search reaches a limit, Minimize returns the best trace that it has found so far.
 type MinimizeOptions struct {
-	// States and Memory, in bytes, bound the search for other traces of the same
-	// length; States 0 is 200,000, Memory 0 no bound. If one is met, only those
-	// that were come to are considered, beside reordering and leaving out.
+	// States is the maximum number of states in the search. Zero means 200,000.
 	States int
+
+	// Memory is the maximum memory use in bytes. Zero means no limit.
 	Memory uint64
 
-	// Context, if set, ends the minimization early. The result is then the original trace.
+	// Context, if set, can cancel the minimization. The result is then the original trace.
 	Context context.Context
 }
 
-// StopReason is what there was too little of for a search to consider every
-// trace.
+// StopReason says why [Minimize] did not consider every trace, or that it did.
 type StopReason uint8
 
-// The shortfalls that there are; the first is that there was none.
+// The values of [Minimized.Short].
 const (
-	Complete StopReason = iota
-	StateLimit
-	MemoryLimit
-	TimeLimit     // a time limit or an interrupt
-	PathDependent // the model observes the path to a state, so no step can be removed or moved
+	Complete      StopReason = iota // no limit stopped the minimization
+	StateLimit                      // the search reached MinimizeOptions.States
+	MemoryLimit                     // the minimization reached its memory limit
+	TimeLimit                       // a time limit or an interrupt stopped the minimization
+	PathDependent                   // the model reads its own history, so no step can be removed
 )
 
-// String says what happened, as a sentence.
+// String returns the reason in English, such as "minimization ran out of memory".
 func (s StopReason) String() string {
 	switch s {
 	case StateLimit:
@@ -54,11 +56,11 @@ func (s StopReason) String() string {
 	return "every trace was considered"
 }
 
-// Minimized is a trace that says the same with less.
+// Minimized is the result of [Minimize].
 type Minimized[S comparable] struct {
-	Path       model.Path[S]
-	exhaustive bool // every trace of this length was considered, and none shorter exists
-	Short      StopReason
+	Path       model.Path[S] // the simplest counterexample that was found
+	exhaustive bool          // every trace of this length was considered, and none shorter exists
+	Short      StopReason    // Complete, or the reason why a simpler counterexample may exist
 	cost       traceCost
 }
 
@@ -75,10 +77,13 @@ func (c traceCost) compare(d traceCost) int {
 		cmp.Compare(c.records, d.records))
 }
 
-// Minimize looks for the trace that is easiest to follow: first the fewest
-// steps, then the fewest participants, faults and records, then the order of
-// steps that comes first. The result is a run of m that breaks the property,
-// as seen by taking it again; it is never worse than path.
+// Minimize looks for the simplest counterexample to the named property, starting from the
+// counterexample path. It prefers the fewest steps, then the fewest participants, faults and
+// records, and then the model's order of actions.
+//
+// Minimize replays the result to verify that it is a trace of m and violates the property. The
+// result is never worse than path. It is an error if path does not end in a violation of the
+// property.
 func Minimize[S comparable](m *model.Model[S], property string, path *model.Path[S],
 	opt MinimizeOptions) (*Minimized[S], error) {
 	out, err := MinimizeSystem(transition.Of(m), property, transition.PathOf(path), opt)
@@ -88,7 +93,7 @@ func Minimize[S comparable](m *model.Model[S], property string, path *model.Path
 	return &Minimized[S]{Path: *transition.TypedPath[S](&out.Path), exhaustive: out.exhaustive, Short: out.Short, cost: out.cost}, nil
 }
 
-// MinimizeSystem is Minimize for an untyped model.
+// MinimizeSystem is [Minimize] for a model of type transition.System, such as a TLA+ specification.
 func MinimizeSystem(sys *transition.System, property string, path *transition.Path, opt MinimizeOptions) (*Minimized[transition.State], error) {
 	// The search counts its states, but not the values and labels of an interpreted model.
 	ctx, stop := budget.Start(cmp.Or(opt.Context, sys.Budget.Context()), budget.Limits{Memory: opt.Memory, Metered: sys.Source == nil})

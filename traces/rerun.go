@@ -10,8 +10,10 @@ import (
 	"mc/model/transition"
 )
 
-// RerunSystem takes the actions of f on sys, which may have a fix that the trace's own model lacks. Each step has
-// the outcome that is nearest to the recorded one, so a fault does the same damage.
+// RerunSystem takes the actions of f on sys, which may have a fix that the trace's own model lacks.
+// If an action has several outcomes, it chooses the one nearest to the recorded state, so that a
+// fault does the same damage. mc uses the result to test an implementation against a
+// counterexample.
 func RerunSystem(sys *transition.System, f *File) (*transition.Rerun, error) {
 	m := newExecutor(sys)
 	return execute(m, func() (*transition.Rerun, error) {

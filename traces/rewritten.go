@@ -5,11 +5,12 @@ import (
 	"reflect"
 )
 
-// Rewritten is a copy of the file in which every text that people read is what
-// text makes of it: what a file says comes from elsewhere, and some readers obey
-// control characters. States stay as they are. The file itself is given if
-// nothing changes. If f keeps its states as edits, the copy has the values of only
-// its first and last states.
+// Rewritten returns a copy of f in which the function text has been applied to every exported
+// string, except the exact states. Use it to escape control characters before displaying a trace
+// from an untrusted source. If no string changes, Rewritten may return f itself.
+//
+// For a TLA+ trace whose states exceed 64 MiB, the copy has the values of only the first and the
+// last state.
 func (f *File) Rewritten(text func(string) string) *File {
 	if f == nil {
 		return nil
@@ -24,7 +25,8 @@ func (f *File) Rewritten(text func(string) string) *File {
 	return &c
 }
 
-// Rewritten is a copy of the comparison, as of a file.
+// Rewritten is [File.Rewritten] for a comparison. It applies the function text to the strings of
+// both runs.
 func (c *Comparison) Rewritten(text func(string) string) *Comparison {
 	if c == nil {
 		return nil

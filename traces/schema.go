@@ -10,7 +10,8 @@ import (
 	"slices"
 )
 
-// Schema is the format in which a trace is written, unless it is large.
+// Schema names the version of the file format that [File.Write] uses, unless the trace is large. A
+// large trace has another version, which stores each state as an edit of the previous one.
 const Schema = "mc.trace/21"
 
 // schemaEdited is the format in which a large trace is written. It stores each state as an edit.
@@ -22,7 +23,7 @@ const (
 	lastVersion        = 22
 )
 
-// Schemas are the formats that [Read] accepts, in the order of their versions.
+// Schemas lists the versions of the file format that [Read] accepts, oldest first.
 var Schemas = func() (names []string) {
 	for version := 1; version <= lastVersion; version++ {
 		names = append(names, fmt.Sprintf("mc.trace/%d", version))
@@ -30,7 +31,8 @@ var Schemas = func() (names []string) {
 	return names
 }()
 
-// HasEdits reports whether the format of f stores each state as an edit, as that of a large trace does.
+// HasEdits reports whether f.Schema is a format for large traces, which stores each state as an
+// edit of the previous one.
 func (f *File) HasEdits() bool { return hasEdits(f.Schema) }
 
 func hasEdits(schema string) bool {

@@ -8,11 +8,12 @@ import (
 	"mc/model/transition"
 )
 
-// MarkUnneededSystem marks the steps of f that the violation does not depend on: it
-// still comes about when they are left out, together with the later steps
-// that only they made possible. It returns how many there are; a shortest
-// trace has none, nor has one with a loop, which every step is a part of or
-// leads to. f must be a trace of m.
+// MarkUnneededSystem sets [Event.Aside] on the steps of f that its violation does not need, and
+// returns their number. The violation still occurs if those steps are left out, together with the
+// later steps that only they enable. The trace f must be a trace of sys.
+//
+// A shortest counterexample has no such steps. No step of a lasso is marked, because each one is
+// part of the cycle or leads to it.
 func MarkUnneededSystem(sys *transition.System, f *File) (int, error) {
 	if sys.Source == nil {
 		return markAside(sys, f)

@@ -6,7 +6,8 @@ import (
 	"mc/model/view"
 )
 
-// Words describes the moment in one line.
+// Words describes the moment in one line of English, such as "record r1 is acknowledged to the
+// producer".
 func (m Moment) Words() string {
 	names := view.Records(m.Records)
 	records := "records " + names + " are"

@@ -98,10 +98,13 @@ func whichState(i int) string {
 	return fmt.Sprint("after step ", i)
 }
 
-// Diagram returns a copy of a TLA+ trace whose views are those of the module's TraceDiagram
-// operator. It returns f if the trace has no diagram, with an error if the operator is at fault.
-// For a stored trace of a Go model with logs, the copy has the views and titles of today's model.
-// A trace that was read from a file has a diagram only after a replay.
+// Diagram returns the form of f that reports draw. For a TLA+ trace whose module defines the
+// operator TraceDiagram, that is a copy whose views show replicas and logs instead of variables.
+// For a saved trace of a Go model with logs, it is a copy with the current model's views and
+// titles.
+//
+// In all other cases Diagram returns f itself, with an error if the operator could not be
+// evaluated. A trace that was read from a file has a diagram only after a replay.
 func (f *File) Diagram() (*File, error) {
 	switch d := f.drawing; {
 	case d == nil:
@@ -125,7 +128,8 @@ func (f *File) Diagram() (*File, error) {
 	return out, nil
 }
 
-// DropDiagram makes a TLA+ trace show its variables instead of a diagram.
+// DropDiagram discards the views that [File.Diagram] would return, so that reports show the
+// variables of a TLA+ trace instead.
 func (f *File) DropDiagram() { f.drawing = &drawing{} }
 
 func (f *File) lanes() (all [][]model.Lane) {

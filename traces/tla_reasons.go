@@ -21,9 +21,10 @@ const (
 	maxCycleStates = 2000 // in a cycle that gets reasons
 )
 
-// Reasons explains a TLA+ counterexample that ends in a deadlock, in stuttering or in a cycle. Each
-// group is a sentence followed by the items that it introduces. A trace that was read from
-// a file has reasons only after a replay.
+// Reasons explains why a TLA+ counterexample that ends in a deadlock, in stuttering or in a cycle
+// makes no progress. For example, it lists the false conjunct of each action, or the enabled
+// actions that lack fairness. Each element is one sentence, followed by the items that the sentence
+// introduces. A trace that was read from a file has reasons only after a replay.
 func (f *File) Reasons() [][]string { return f.reasons }
 
 // findReasons sets the reasons of f, whose states are those of path.

@@ -67,11 +67,15 @@ func showsVariables(f *File, i int, values map[string]string) bool {
 	return len(lanes) == 1 && !slices.ContainsFunc(lanes[0].Fields, func(field model.Field) bool { return values[field.Name] != field.Value })
 }
 
-// ShowRecorded prepares a judged comparison of TLA+ specifications for display.
+// ShowRecorded prepares a comparison of TLA+ specifications for display, after its verdict is
+// known.
 //
-// The search for a verdict prefers any outcome that enables later steps, and so may even change a fault.
-// ShowRecorded replaces Pairs by the run that stays nearest to the recorded states in each step, if that run has the same result.
-// If the modules differ, it also sets OnSecond. Then own is the specification of the trace, or nil if that is gone.
+// Where an action has several outcomes, the comparison prefers any outcome that enables later
+// steps, and so may even change a fault. ShowRecorded replaces c.Pairs by the run that stays
+// nearest to the recorded states, provided that this run has the same result.
+//
+// If modulesDiffer is true, ShowRecorded also sets c.OnSecond. The argument own is then the trace's
+// own specification, or nil if that is no longer available.
 func (c *Comparison) ShowRecorded(own *transition.System, modulesDiffer bool) {
 	second, f := c.runs[1], c.recorded
 	if second == nil || f == nil {

@@ -6,6 +6,8 @@ import (
 	"mc/model/profile/wording"
 )
 
-// WordsOf returns the vocabulary of the model that recorded or replayed f.
-// A trace that was only read gets the vocabulary that is stored for its model's name.
+// WordsOf returns the model's vocabulary for reports on f, such as the display names of fields and
+// constants. It comes from the model that recorded or replayed f. For a trace that was only read,
+// it is the vocabulary that is registered under the name f.Model. WordsOf is meant for mc's own
+// report writers.
 func WordsOf(f *File) *wording.Vocabulary { return wording.Of(f, f.Model) }

@@ -40,8 +40,9 @@ func (d draft) counterpart(other string) draft {
 	return d
 }
 
-// Elected names the last argument of an action that can elect a leader, with next_leader=any.
-// The argument is Nobody if the step holds no election.
+// Elected is the name of an extra, last parameter that each action that can elect a leader has with
+// the constant next_leader=any. The argument is the [Node] that the step elects, or [Nobody] if the
+// step holds no election.
 const Elected = "elected"
 
 // elects marks an action that can elect a leader.
@@ -78,7 +79,9 @@ func tailParam(p *protocol.Protocol) model.Param {
 	return param
 }
 
-// ReassignTarget returns the target of a Reassign or ReassignOrdered action.
+// ReassignTarget decodes the arguments of a step that starts a partition reassignment, and returns
+// the requested replicas in order. The argument rule is the action's name, "Reassign" or
+// "ReassignOrdered".
 func ReassignTarget(rule string, args model.Args) ReplicaList {
 	if rule == "Reassign" {
 		return Set(args[0]).List()
@@ -90,7 +93,8 @@ func targetOf(rule string) func(model.Args) ReplicaList {
 	return func(args model.Args) ReplicaList { return ReassignTarget(rule, args) }
 }
 
-// ReassignAction returns the action that requests a target. It is the inverse of ReassignTarget.
+// ReassignAction returns the name and the arguments of the action that starts a reassignment to the
+// given replicas. It is the inverse of [ReassignTarget].
 func ReassignAction(to ReplicaList) (rule string, args []uint8) {
 	if to.Ascending() {
 		return "Reassign", []uint8{uint8(to.Set())}

@@ -17,38 +17,45 @@ import (
 	"mc/traces/tell"
 )
 
-// Options go beyond the trace itself.
+// Options has the optional inputs of [Render] and [Deck]. The zero value suits every format except
+// "cluster", which needs Driver. A format ignores the fields that it cannot show.
 type Options struct {
-	// Comparison puts a second set of rules beside the trace, in the formats
-	// that can show it.
+	// Comparison, if set, shows the same steps on a second model beside the trace. It applies to
+	// the formats that have [Format.Beside].
 	Comparison *traces.Comparison
 
-	Replay string       // the command that takes the steps again; "" says nothing of it
-	Text   tell.Options // for the format text
+	Replay string       // a command that replays the trace, for the output to mention; may be empty
+	Text   tell.Options // the options of the format "text"
 
-	// Named is the state after step i with the names that its types give, for programs.
-	// Nil: there is none, and a state is its numbers.
+	// Named, if set, returns the state after step i with sets, maps and names, as
+	// traces.Replayed.Named does. The format "itf" uses it. Without it, that format has the numbers
+	// that a Go model stores.
 	Named func(i int) (*traces.NamedState, error)
 
-	// Driver is the course as a driver of a real system, for the format that is one. It is
-	// the model's to make; empty: there is none.
+	// Driver is the output of the format "cluster": a script that reproduces the trace on a real
+	// Kafka cluster. Only the model can produce that script. If Driver is empty, the format returns
+	// an error.
 	Driver string
 
-	// Choices are what could be done after step i, for pictures of what was possible.
-	// Nil: that is not known.
+	// Choices, if set, returns the actions that are enabled after step i, as traces.ChoicesSystem
+	// does. The format "dot" draws them as branches.
 	Choices func(i int) []traces.Choice
 
-	// Watches are expressions that the formats text, markdown and html show at every step.
+	// Watches are expressions whose values the formats "text", "markdown" and "html" show at every
+	// step.
 	Watches []stateview.Watch
 
-	// Commands, if set, replace the names of the actions in the format script.
+	// Commands, if set, are the script commands that the format "script" writes in place of the
+	// names of the actions.
 	Commands []schedule.Command
 
-	// Selections, if set, has the expectations that select each state of a TLA+ trace in the format script.
-	// Otherwise the script expects every variable.
+	// Selections, if set, applies to a TLA+ trace in the format "script". It has the expectations
+	// that identify each state among the possible ones. Without it, the script states the expected
+	// value of every variable.
 	Selections [][]schedule.Want
 
-	// Dir is the directory of a script, from which it names its TLA+ files. The default is the working directory.
+	// Dir is the directory in which the output of the format "script" will be saved. The script's
+	// paths to TLA+ files are relative to Dir. The default is the working directory.
 	Dir string
 
 	// Outline, if set, has the commands of the script that produced the trace. The format svg and a deck
@@ -64,24 +71,26 @@ type Options struct {
 	frame func(i int) *traces.Frame // of the original file, because a rewritten one may lack states
 }
 
-// Background has the facts about a trace that only its model knows.
+// Background has the facts with which a slide deck or an HTML report introduces a trace. A trace
+// file does not store all of them, so the caller supplies them in [Options.Background].
 type Background struct {
-	Subject   string      // the mode or the release, such as "legacy mode"
-	Guarantee string      // the sentence of the violated property
-	Design    string      // the proposals that the compared mode implements
+	Subject   string      // the mode or the release that was checked, such as "legacy mode"
+	Guarantee string      // the violated guarantee, as a sentence
+	Design    string      // the proposals that the second model of a comparison implements
 	Fix       *traces.Fix // the fix that a deck presents
 }
 
-// Format is one way to write a trace.
+// Format describes one output format of [Render]. Its Boolean fields tell a caller which [Options]
+// are worth computing.
 type Format struct {
-	Name, Doc string
-	Extension string // of a file that holds one, with its dot
-	Beside    bool   // can show a comparison beside the trace
-	Compares  bool   // shows by itself what closes a violation, if the trace knows it
-	ReadsBack bool   // what is written is read by Read, and nothing is lost
-	Names     bool   // has use for the names in states
-	Branches  bool   // has use for what else could be done
-	Drives    bool   // is a driver of a real system, which not every model has for every trace
+	Name, Doc string // the name to pass to Render, and a one-line description
+	Extension string // the file extension, with its dot
+	Beside    bool   // the format can show Options.Comparison beside the trace
+	Compares  bool   // by default, mc passes the format a comparison with the trace's known fix
+	ReadsBack bool   // Read accepts the output, and recovers the whole trace from it
+	Names     bool   // the format uses Options.Named
+	Branches  bool   // the format uses Options.Choices
+	Drives    bool   // the format needs Options.Driver, which not every model or trace has
 
 	render func(io.Writer, *traces.File, Options) error
 }
@@ -109,10 +118,11 @@ var formats = []Format{
 		Drives: true, render: renderDriver},
 }
 
-// Formats are all formats that Render knows.
+// Formats returns all formats that [Render] supports.
 func Formats() []Format { return slices.Clone(formats) }
 
-// Names are those of the formats for which every filter holds.
+// Names returns the names of the formats that satisfy every filter. Without filters, it returns the
+// names of all formats.
 func Names(filters ...func(Format) bool) (names []string) {
 	for _, f := range formats {
 		if !slices.ContainsFunc(filters, func(holds func(Format) bool) bool { return !holds(f) }) {
@@ -122,7 +132,7 @@ func Names(filters ...func(Format) bool) (names []string) {
 	return names
 }
 
-// Find is the format of that name.
+// Find returns the format with the given name, such as "svg", and reports whether it exists.
 func Find(name string) (Format, bool) {
 	i := slices.IndexFunc(formats, func(f Format) bool { return f.Name == name })
 	if i < 0 {
@@ -131,7 +141,8 @@ func Find(name string) (Format, bool) {
 	return formats[i], true
 }
 
-// For is the format that the name of a file asks for by its extension.
+// For returns the format that matches the extension of a file name, and reports whether there is
+// one. The longest extension wins, so "t.itf.json" selects "itf" and not "json".
 func For(file string) (found Format, ok bool) {
 	for _, f := range formats {
 		if strings.HasSuffix(file, f.Extension) && len(f.Extension) > len(found.Extension) {
@@ -141,7 +152,8 @@ func For(file string) (found Format, ok bool) {
 	return found, ok
 }
 
-// Render writes f in the named format.
+// Render writes f to w in the named format, such as "markdown" or "svg". It returns an error if the
+// name is not one of [Names].
 func Render(w io.Writer, f *traces.File, name string, o Options) error {
 	format, ok := Find(name)
 	if !ok {
@@ -171,7 +183,8 @@ var spaced = strings.NewReplacer("\n", " ", "\t", " ")
 // oneLine is a text that ends no line and moves no cursor.
 func oneLine(text string) string { return term.Visible(spaced.Replace(text)) }
 
-// Read reads a trace in any format that reads back.
+// Read reads a trace that [Render] wrote in the format "json" or "itf" (the Informal Trace Format).
+// It detects the format from the content.
 func Read(r io.Reader) (*traces.File, error) { return itf.Read(r) }
 
 func renderText(w io.Writer, f *traces.File, o Options) error {

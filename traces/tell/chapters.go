@@ -8,7 +8,8 @@ import (
 	"mc/traces/explanation"
 )
 
-// Chapter is the heading of a chapter: its steps and what happens in them.
+// Chapter returns the heading for a chapter of a long trace, with its range of steps and its key
+// events. An example is "Steps 4-9: b3 is elected in epoch 1".
 func Chapter(c traces.Chapter) string {
 	steps := fmt.Sprintf("Steps %d-%d", c.From, c.Until)
 	if c.From == c.Until {
@@ -17,8 +18,11 @@ func Chapter(c traces.Chapter) string {
 	return steps + ": " + strings.Join(c.Turns, "; ")
 }
 
-// CollapsedRanges are the runs of steps without news in a long trace, by their first step, with
-// their last. Where a trace has no chapters there is nothing to fold.
+// CollapsedRanges returns the ranges of unimportant steps that a report of a long trace shows as
+// one line each. The result maps the first step of each range to its last step.
+//
+// A range has at least two steps. It contains no step for which [traces.File.News] is true, and not
+// the step that causes the violation. A trace without chapters has no ranges.
 func CollapsedRanges(f *traces.File) map[int]int {
 	out, wrong := map[int]int{}, explanation.OfTrace(f).Marked()
 	for _, c := range f.Chapters() {
@@ -47,12 +51,15 @@ func titles(f *traces.File, from, until int) string {
 	return strings.Join(all, "; ")
 }
 
-// CollapsedLine is the line that stands for a run of steps without news.
+// CollapsedLine returns the line that replaces the steps from..until, inclusive, in a shortened
+// report. The line lists the titles of those steps. See [CollapsedRanges].
 func CollapsedLine(f *traces.File, from, until int) string {
 	return fmt.Sprintf("... routine steps %d to %d: %s", from, until, titles(f, from, until))
 }
 
-// Cause returns the paragraphs on the cause of a violation, or nil if no cause is known.
+// Cause returns paragraphs that say which step causes the violation in f, and how. For an edited
+// copy of a built-in TLA+ module, they also name the steps that the original does not allow. The
+// result is nil if no cause is known.
 func Cause(f *traces.File) []string {
 	return explanation.OfTrace(f).Diagnosis()
 }

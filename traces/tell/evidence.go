@@ -21,8 +21,9 @@ func supposed(f *traces.File) []string {
 	return []string{fmt.Sprintf("The check assumes that certain actions eventually happen (the fairness assumption named %q).", f.Loop.Fairness)}
 }
 
-// Evidence says of each condition of fairness how the run meets it, one sentence
-// for those that it meets in one way, and where the run may not be the shortest.
+// Evidence returns sentences that show that a liveness counterexample is fair. They say how the
+// trace satisfies each fairness condition, with one sentence for all conditions that have the same
+// reason. A last sentence warns if a shorter cycle may exist. The result is nil for a finite trace.
 func Evidence(f *traces.File) (out []string) {
 	if f.Loop == nil {
 		return nil
@@ -68,8 +69,9 @@ func brief(conditions []string) []string {
 	return out
 }
 
-// GroupFairness says conditions of one rule that differ in one word at once: "weak
-// fairness of Fetch b1, b2, b3".
+// GroupFairness shortens a list of fairness conditions. It merges adjacent conditions on the same
+// action that differ in one argument. For example, "weak fairness of Fetch b1" and "weak fairness
+// of Fetch b2" become "weak fairness of Fetch b1, b2".
 func GroupFairness(conditions []string) (out []string) {
 	for _, g := range alike(conditions) {
 		out = append(out, g.String())

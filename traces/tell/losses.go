@@ -7,7 +7,9 @@ import (
 	"mc/traces"
 )
 
-// Losses tells each loss of f in a few sentences.
+// Losses returns one paragraph for each group of committed records that a replica loses in f. The
+// paragraph says when the records were committed, when the replica lost them, and which replicas
+// still have them. The result is nil if the trace loses no records.
 func Losses(f *traces.File) (out []string) {
 	f = drawn(f)
 	for _, l := range f.Analysis().Losses {

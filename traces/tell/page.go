@@ -11,8 +11,10 @@ import (
 	"mc/traces/explanation/page"
 )
 
-// Page lays out an explanation. With o.Short, its trace is a state table. Otherwise each step has its
-// changes and a diagram of the logs.
+// Page lays out the explanation of a result as a page of text, which the caller can extend and
+// print. With o.Short, the trace appears as a table of steps and states. Otherwise each step has
+// its changes and a diagram of the logs. Page is meant for mc's own reports; other programs use
+// [Brief] and [Text].
 func Page(x *explanation.Explanation, o Options) *page.Page {
 	p := x.Summary
 	if table := x.Beside; table != nil {
@@ -39,7 +41,8 @@ func Page(x *explanation.Explanation, o Options) *page.Page {
 	return &p
 }
 
-// Text prints the verdict of f and its explanation, then each step with its changes and a diagram of the logs.
+// Text prints f in full: the verdict and its explanation, and then each step with its changes and a
+// diagram of the logs.
 func Text(w io.Writer, f *traces.File, o Options) error {
 	x := explanation.Of(explanation.Run{Trace: f, Script: o.Script})
 	if all := Settings(f); all != "" {
@@ -49,8 +52,8 @@ func Text(w io.Writer, f *traces.File, o Options) error {
 	return Page(x, o).Print(w, o.Color, o.Width)
 }
 
-// Brief prints the violation of f, a table of its steps and states, the cause and the fix.
-// No step is omitted, so every fault is visible.
+// Brief prints the short form of f that mc check shows: the violation, a table of the steps and
+// states, the cause and the fix. The table omits no step, so every fault is visible.
 func Brief(w io.Writer, f *traces.File, o Options) error {
 	x := explanation.Of(explanation.Run{Trace: f, Script: o.Script})
 	x.Summary, o.Short = page.Page{}, true

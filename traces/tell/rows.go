@@ -8,10 +8,13 @@ import (
 	"mc/model/view"
 )
 
-// Row is one thing that a lane shows, before and after.
+// Row is one line of a table that shows a participant before and after a step. Name labels a value,
+// such as "role" or "HW". Was is the value before the step, and Is is the value after it.
 type Row struct{ Name, Was, Is string }
 
-// Rows are all that a lane shows: role and log first, then its fields.
+// Rows returns a row for each value that a lane (one participant in a view) shows, whether or not
+// the value has changed. The arguments are the lane before and after a step. The role, the log, the
+// high watermark and the log end offset come first, and then the lane's fields.
 func Rows(was, is model.Lane) (rows []Row) {
 	add := func(name string, value func(l model.Lane) string) {
 		rows = append(rows, Row{name, value(was), value(is)})

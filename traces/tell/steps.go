@@ -5,8 +5,8 @@ import (
 	"mc/traces/explanation"
 )
 
-// Step tells step i of f alone, the start if it is 0; after the last the
-// property that is broken.
+// Step returns the text that [Text] prints for step i of f, or for the initial state if i is 0. The
+// text of the last step ends with the violation. Use it to show a trace one step at a time.
 func Step(f *traces.File, i int, o Options) string {
 	t := tellerOf(explanation.OfTrace(f), o)
 	if i == 0 {
@@ -20,7 +20,8 @@ func Step(f *traces.File, i int, o Options) string {
 	return t.String()
 }
 
-// Pair prints one step of a comparison in detail. The answer follows the last step.
+// Pair returns a detailed description of step i in both runs of a comparison. The text of the last
+// step ends with the result of the comparison. Use it to show a comparison one step at a time.
 func Pair(c *traces.Comparison, i int, o Options) string {
 	x := explanation.Compare(c)
 	t := pairTeller(c, o)
@@ -32,7 +33,8 @@ func Pair(c *traces.Comparison, i int, o Options) string {
 	return t.String()
 }
 
-// State lists everything that the view shows after step i.
+// State returns every value in the view after step i of f, one per line. For a TLA+ trace, those
+// are the variables.
 func State(f *traces.File, i int, o Options) string {
 	t := newTeller(f, o)
 	if f.Source != nil {
@@ -47,7 +49,7 @@ func State(f *traces.File, i int, o Options) string {
 	return t.String()
 }
 
-// Wrap breaks sentences into lines as Text does.
+// Wrap returns the sentences as indented paragraphs, wrapped at o.Width columns as in [Text].
 func Wrap(sentences []string, o Options) string {
 	t := newTeller(&traces.File{}, o)
 	t.Wrap("  ", sentences...)

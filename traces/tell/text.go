@@ -15,26 +15,36 @@ import (
 	"mc/traces/steptable"
 )
 
-// Options choose how Text writes.
+// Options controls the output of this package. The zero value prints the whole trace without colors
+// or Unicode symbols, wrapped at 96 columns.
 type Options struct {
-	Color   bool // ANSI colours: for a terminal
-	Unicode bool // box drawing and signs; plain ASCII without
-	From    int  // first step to tell; 0 is the start
-	Until   int  // last step to tell; 0 is all
-	Width   int  // columns to wrap sentences at; 0 is 96
+	Color   bool // use ANSI colors, for a terminal
+	Unicode bool // use Unicode symbols in diagrams, instead of ASCII
+	From    int  // the first step to print in detail; 0 is the initial state
+	Until   int  // the last step to print in detail; 0 means the end of the trace
+	Width   int  // the column at which lines wrap; 0 means 96
 
-	// Unfolded tells also those steps of a long trace that have no news.
+	// Unfolded makes Text print every step of a long trace in full. By default, Text prints one
+	// line for each range of unimportant steps; see [CollapsedRanges].
 	Unfolded bool
 
-	Replay string // how to take the steps again, in the words of the program; "" says nothing of it
+	// Replay, if set, is a command that replays the trace. Brief and Text print it at the end.
+	Replay string
 
-	// Short makes Comparison print only its answer and one table of events and outcomes.
+	// Short makes Comparison omit the details of each step and the final states. It also selects
+	// the short layout of Page.
 	Short bool
-	// Replayed, if set, names the model that has reproduced the trace. Brief then starts with that result.
+
+	// Replayed, if set, names the model that has reproduced the trace. Brief then starts with that
+	// result.
 	Replayed string
-	// Script, if set, is a longer run that begins with the trace. Brief and Text list its remaining steps.
+
+	// Script, if set, is a longer trace that begins with the printed one. Brief and Text list its
+	// remaining steps.
 	Script *traces.File
-	// Watched, if set, adds columns to the table of steps.
+
+	// Watched, if set, adds a column to the table of steps for each expression that the user
+	// watches.
 	Watched *explanation.Watched
 }
 

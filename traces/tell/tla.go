@@ -66,7 +66,8 @@ func (t *teller) lastState() {
 	}
 }
 
-// Behavior prints only the states and steps of a TLA+ trace.
+// Behavior prints only the states and steps of a TLA+ trace, without a verdict or an explanation.
+// The mc command uses it for the trace that leads to an evaluation error.
 func Behavior(w io.Writer, f *traces.File, o Options) error {
 	t := tellerOf(explanation.OfTrace(f), o)
 	t.stateTable(t.x.Steps)
